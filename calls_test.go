@@ -34,6 +34,7 @@ func TestResultsAreNotFilledInTheirReturnStatement(t *testing.T) {
 		if !ok {
 			return
 		}
+
 		for inner := range ast.Preorder(statement) {
 			call, _ := inner.(*ast.CallExpr)
 			for _, result := range statement.Results {
@@ -62,6 +63,7 @@ func isIdent(e ast.Expr, name string) bool {
 func TestRequestsFitTheirEndpoints(t *testing.T) {
 	templates := map[string]protocol.Template{}
 	checked := 0
+
 	declaration := regexp.MustCompile(`(\w+) +Endpoint\[.*\] += "(.*)"`)
 	for path, source := range readFiles(t, ".go") {
 		if strings.HasPrefix(path, "shared/protocol/") {
@@ -70,12 +72,14 @@ func TestRequestsFitTheirEndpoints(t *testing.T) {
 			}
 		}
 	}
+
 	forEachNode(t, func(node ast.Node, report func(string)) {
 		call, _ := node.(*ast.CallExpr)
 		method, template := requestStep(call, templates)
 		if template == "" {
 			return
 		}
+
 		checked++
 		variables := strings.Count(template.Pattern(), "{")
 		switch {
@@ -88,6 +92,7 @@ func TestRequestsFitTheirEndpoints(t *testing.T) {
 			}
 		}
 	})
+
 	if checked < len(templates) {
 		t.Errorf("found only %d calls for %d endpoints", checked, len(templates))
 	}
@@ -98,10 +103,12 @@ func requestStep(call *ast.CallExpr, templates map[string]protocol.Template) (me
 	if call == nil {
 		return "", ""
 	}
+
 	selector, ok := call.Fun.(*ast.SelectorExpr)
 	if !ok {
 		return "", ""
 	}
+
 	switch receiver := selector.X.(type) {
 	case *ast.CallExpr:
 		_, template = requestStep(receiver, templates)
@@ -110,5 +117,6 @@ func requestStep(call *ast.CallExpr, templates map[string]protocol.Template) (me
 			template = templates[receiver.Sel.Name]
 		}
 	}
+
 	return selector.Sel.Name, template
 }

@@ -15,6 +15,7 @@ import (
 func readFiles(t *testing.T, suffix string) map[string]string {
 	t.Helper()
 	files := map[string]string{}
+
 	err := filepath.WalkDir(".", func(path string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
@@ -24,6 +25,7 @@ func readFiles(t *testing.T, suffix string) map[string]string {
 		case d.IsDir() || !strings.HasSuffix(path, suffix):
 			return nil
 		}
+
 		data, err := os.ReadFile(path)
 		files[path] = string(data)
 		return err
@@ -31,6 +33,7 @@ func readFiles(t *testing.T, suffix string) map[string]string {
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no %s files: %v", suffix, err)
 	}
+
 	return files
 }
 
@@ -72,6 +75,7 @@ func TestDocumentedTestsExist(t *testing.T) {
 			defined[m[1]] = true
 		}
 	}
+
 	for path, text := range readFiles(t, ".md") {
 		for _, name := range regexp.MustCompile(`\bTest[A-Z]\w+`).FindAllString(text, -1) {
 			if !defined[name] {
@@ -86,6 +90,7 @@ func TestDocumentedMakeTargetsExist(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for path, text := range readFiles(t, ".md") {
 		for _, m := range regexp.MustCompile("(?m)(?:`|^ {4,})make ([a-z-]+)").FindAllStringSubmatch(text, -1) {
 			if !strings.Contains(string(makefile), "\n"+m[1]+":") {
@@ -115,6 +120,7 @@ func TestSecurityRequirementsAgreeInBothLanguages(t *testing.T) {
 			testsByPage[path] += cells[id] + strings.Join(names, " ") + "\n"
 		}
 	}
+
 	if testsByPage[english] == "" || testsByPage[english] != testsByPage[vietnamese] {
 		t.Errorf("the rows differ.\nEnglish:\n%sVietnamese:\n%s", testsByPage[english], testsByPage[vietnamese])
 	}

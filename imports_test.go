@@ -52,13 +52,16 @@ var listPackages = sync.OnceValues(func() (map[string][]listedPackage, error) {
 			"-json=ImportPath,Dir,Standard,GoFiles,CgoFiles,Imports,TestImports,XTestImports,Deps",
 			"./...",
 		)
+
 		cmd.Env = append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch, "CGO_ENABLED=1", "GOPROXY=off")
 		var stderr bytes.Buffer
 		cmd.Stderr = &stderr
+
 		out, err := cmd.Output()
 		if err != nil {
 			return nil, errors.Join(err, errors.New(system+": "+stderr.String()))
 		}
+
 		for d := json.NewDecoder(bytes.NewReader(out)); ; {
 			var p listedPackage
 			if err := d.Decode(&p); errors.Is(err, io.EOF) {
@@ -71,6 +74,7 @@ var listPackages = sync.OnceValues(func() (map[string][]listedPackage, error) {
 			}
 		}
 	}
+
 	return all, nil
 })
 
@@ -82,6 +86,7 @@ func forEachPackage(t *testing.T, check func(t *testing.T, system string, p list
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	seen := 0
 	for _, system := range platforms {
 		for _, p := range all[system] {
@@ -91,6 +96,7 @@ func forEachPackage(t *testing.T, check func(t *testing.T, system string, p list
 			}
 		}
 	}
+
 	if seen == 0 {
 		t.Fatalf("there is no package below %v", folders)
 	}
@@ -172,11 +178,13 @@ func TestServerNeverUsesLocalTimeZone(t *testing.T) {
 		if system != platforms[0] {
 			return
 		}
+
 		for _, name := range p.GoFiles {
 			file, err := parser.ParseFile(token.NewFileSet(), filepath.Join(p.Dir, name), nil, 0)
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			ast.Inspect(file, func(n ast.Node) bool {
 				s, ok := n.(*ast.SelectorExpr)
 				if !ok || s.Sel.Name != "Local" {
@@ -202,9 +210,11 @@ func usedSymbols(file *ast.File, path string) []string {
 			}
 		}
 	}
+
 	if name == "" {
 		return nil
 	}
+
 	var all []string
 	ast.Inspect(file, func(n ast.Node) bool {
 		if s, ok := n.(*ast.SelectorExpr); ok {
@@ -214,6 +224,7 @@ func usedSymbols(file *ast.File, path string) []string {
 		}
 		return true
 	})
+
 	return all
 }
 
@@ -354,12 +365,14 @@ func TestWebClientHasNoUnneededDependencies(t *testing.T) {
 		"net/http/httptest",
 		"testing",
 	}
+
 	seen := false
 	natively := map[string]bool{}
 	forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
 		if p.ImportPath != module+"client" {
 			return
 		}
+
 		for _, d := range p.Deps {
 			switch {
 			case system != "js/wasm":
@@ -371,6 +384,7 @@ func TestWebClientHasNoUnneededDependencies(t *testing.T) {
 			}
 		}
 	}, "client")
+
 	if !seen || !natively["github.com/alecthomas/kong"] || !natively["github.com/grandcat/zeroconf"] {
 		t.Error("the client was not checked, or the native client no longer uses the libraries that this test forbids")
 	}
@@ -385,6 +399,7 @@ func TestWebClientImportsNoTLS(t *testing.T) {
 			linked = append(slices.Clone(p.Deps), p.ImportPath)
 		}
 	}, "client")
+
 	forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
 		for _, i := range p.Imports {
 			if system == "js/wasm" && slices.Contains(linked, p.ImportPath) && isUnderAny(i, "net/http", "crypto/tls", "crypto/x509") {
@@ -434,6 +449,7 @@ func TestLibrariesHaveOneImporter(t *testing.T) {
 		"github.com/cloudflare/circl":      {"shared/ballot", "server/internal/engine/ballotbox"},
 		"fyne.io":                          {"client/internal/ui", "client/internal/platform/pointer", "client/internal/platform/android"},
 	}
+
 	found := map[string]bool{}
 	forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
 		for library, folders := range importers {
@@ -449,6 +465,7 @@ func TestLibrariesHaveOneImporter(t *testing.T) {
 			}
 		}
 	}, "shared", "server", "client", "assets")
+
 	for library := range importers {
 		if !found[library] {
 			t.Errorf("no package imports %s: remove it from the list", library)

@@ -36,6 +36,7 @@ func parseSources(t *testing.T) map[string]*ast.File {
 		}
 		files[name] = file
 	}
+
 	return files
 }
 
@@ -85,9 +86,11 @@ func findStructs(files map[string]*ast.File) (all []structDecl) {
 				}
 				all = append(all, s)
 			}
+
 			return true
 		})
 	}
+
 	return all
 }
 
@@ -106,6 +109,7 @@ func (s structDecl) typeName(e ast.Expr) string {
 			}
 		}
 	}
+
 	return ""
 }
 
@@ -119,6 +123,7 @@ func (s structDecl) taggedNames(byName map[string]structDecl) (names []string) {
 			names = append(names, name)
 		}
 	}
+
 	return names
 }
 
@@ -128,20 +133,24 @@ func TestJSONTagsMatchTheirFields(t *testing.T) {
 	for _, s := range structs {
 		byName[s.name] = s
 	}
+
 	for name := range foreignJSONTypes {
 		if _, ok := byName[name]; !ok {
 			t.Errorf("foreignJSONTypes lists %s, which does not exist", name)
 		}
 	}
+
 	for _, s := range structs {
 		if foreignJSONTypes[s.name] != "" {
 			continue
 		}
+
 		for _, field := range s.fields {
 			tag := jsonName(field)
 			if tag == "" || tag == "-" {
 				continue
 			}
+
 			name := strings.TrimPrefix(path.Ext(s.typeName(field.Type)), ".")
 			if len(field.Names) > 0 {
 				name = field.Names[0].Name
@@ -150,6 +159,7 @@ func TestJSONTagsMatchTheirFields(t *testing.T) {
 				t.Errorf("%s: the field %s has the JSON name %q; use its name in snake case", s.name, name, tag)
 			}
 		}
+
 		// Of two fields with one name, encoding/json silently drops one or both.
 		names := slices.Sorted(slices.Values(s.taggedNames(byName)))
 		for i := 1; i < len(names); i++ {
@@ -172,6 +182,7 @@ func kindMatchesType(kind, typeName string) bool {
 			want = append(want, strings.ToLower(word))
 		}
 	}
+
 	slices.Sort(want)
 	hasWords := func(s string) bool { return slices.Equal(slices.Sorted(strings.SplitSeq(s, "_")), want) }
 	return hasWords(action) || hasWords(topic+"_"+action)
@@ -185,10 +196,12 @@ func TestKindsMatchTheirTypes(t *testing.T) {
 			if !ok || !isUnder(name, "shared/domain") || method.Name.Name != "Kind" || method.Recv == nil {
 				continue
 			}
+
 			result, ok := method.Body.List[0].(*ast.ReturnStmt)
 			if !ok {
 				continue
 			}
+
 			if kind, ok := stringValue(result.Results[0]); ok {
 				checked++
 				if typeName := method.Recv.List[0].Type.(*ast.Ident).Name; !kindMatchesType(kind, typeName) {
@@ -197,6 +210,7 @@ func TestKindsMatchTheirTypes(t *testing.T) {
 			}
 		}
 	}
+
 	if checked == 0 {
 		t.Error("found no kinds")
 	}
@@ -213,20 +227,24 @@ func TestCodesMatchTheirConstants(t *testing.T) {
 			if !ok || len(spec.Values) != 1 {
 				return true
 			}
+
 			constant := spec.Names[0].Name
 			rest, isCode := strings.CutPrefix(strings.ToUpper(constant[:1])+constant[1:], "Code")
 			if typ, ok := spec.Type.(*ast.Ident); ok && typ.Name == "Code" {
 				isCode = true
 			}
+
 			if value, ok := stringValue(spec.Values[0]); ok && isCode {
 				checked++
 				if !snakeCase.MatchString(value) || !strings.HasSuffix(squash(value), squash(rest)) {
 					t.Errorf("%s: the code %q does not end with the name of %s", name, value, constant)
 				}
 			}
+
 			return true
 		})
 	}
+
 	if checked == 0 {
 		t.Error("found no codes")
 	}
@@ -242,16 +260,19 @@ func TestEnumeratedValuesMatchTheirConstants(t *testing.T) {
 			if !ok || !isUnder(name, "shared") || len(spec.Values) != 1 || !spec.Names[0].IsExported() {
 				return true
 			}
+
 			constant := spec.Names[0].Name
 			value, _ := stringValue(spec.Values[0])
 			if !snakeCase.MatchString(value) || valuesThatAreNotNames.MatchString(constant) {
 				return true
 			}
+
 			for word := range strings.SplitSeq(value, "_") {
 				if !strings.Contains(squash(constant), strings.TrimSuffix(word, "s")) {
 					t.Errorf("%s: the value %q has a word that %s lacks", name, value, constant)
 				}
 			}
+
 			return true
 		})
 	}

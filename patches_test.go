@@ -13,11 +13,13 @@ func TestEveryPatchIsAppliedAndExplained(t *testing.T) {
 	if err != nil || len(patches) == 0 {
 		t.Fatal(patches, err)
 	}
+
 	script, scriptErr := os.ReadFile("packaging/patch-modules.sh")
 	page, pageErr := os.ReadFile("docs/dev/patches.md")
 	if scriptErr != nil || pageErr != nil {
 		t.Fatal(scriptErr, pageErr)
 	}
+
 	for _, path := range patches {
 		module := filepath.Base(filepath.Dir(path))
 		name := strings.TrimSuffix(filepath.Base(path), ".patch")

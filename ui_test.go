@@ -34,6 +34,7 @@ func TestOnlyAppImportsAreasAndController(t *testing.T) {
 		}
 		reserved = append(reserved, module+uiFolder+"/"+area)
 	}
+
 	forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
 		for _, i := range p.Imports {
 			if isUnderAny(i, reserved...) && !isUnder(p.ImportPath, module+uiFolder+"/app") {
@@ -58,6 +59,7 @@ func uiSources(t *testing.T) map[string][][]byte {
 	if err != nil || len(sources) == 0 {
 		t.Fatalf("found %d UI packages: %v", len(sources), err)
 	}
+
 	return sources
 }
 
@@ -84,6 +86,7 @@ func TestUIInterfacesAreSmall(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			for n := range ast.Preorder(file) {
 				if spec, ok := n.(*ast.TypeSpec); ok {
 					if i, ok := spec.Type.(*ast.InterfaceType); ok {
@@ -93,6 +96,7 @@ func TestUIInterfacesAreSmall(t *testing.T) {
 			}
 		}
 	}
+
 	for name := range interfaces {
 		if n := countMethods(interfaces, name); n > maxUIInterfaceMethods {
 			t.Errorf("%s has %d methods, want at most %d", name, n, maxUIInterfaceMethods)
@@ -105,6 +109,7 @@ func countMethods(interfaces map[string]*ast.InterfaceType, name string) (n int)
 	if interfaces[name] == nil {
 		return 1
 	}
+
 	pkg, _, _ := strings.Cut(name, ".")
 	for _, m := range interfaces[name].Methods.List {
 		switch embedded := m.Type.(type) {
@@ -116,5 +121,6 @@ func countMethods(interfaces map[string]*ast.InterfaceType, name string) (n int)
 			n++
 		}
 	}
+
 	return n
 }

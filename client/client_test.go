@@ -27,6 +27,7 @@ func TestCommandLine(t *testing.T) {
 	if s.Lang != "en" || s.windowSize != fyne.NewSize(360, 740) || s.Data != "" || s.Projector {
 		t.Errorf("%+v", s)
 	}
+
 	for _, bad := range [][]string{
 		{"--as", "Hòa"},
 		{"--as", "Hòa", "--server", "x"},
@@ -67,15 +68,18 @@ func TestPreferencesCarryOverFromAnotherRoom(t *testing.T) {
 	prefs := test.NewTempApp(t).Preferences()
 	var s settings
 	s.parseInitialPrefs("en 2 150")
+
 	want := shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 1.5, Mouse: systemPreferences().Mouse}
 	if p := s.preferences(prefs); p != want {
 		t.Errorf("first start: %+v", p)
 	}
+
 	chosen := shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: 2}
 	s.savePreferences(prefs, chosen)
 	if p := s.preferences(prefs); p != chosen {
 		t.Errorf("after saving: %+v", p)
 	}
+
 	for _, invalid := range []string{"", "en", "xx 77 -5", "en 1 99999999999999999999"} {
 		var s settings
 		s.parseInitialPrefs(invalid)
@@ -92,15 +96,18 @@ func TestPreferencesAreSavedAndKeptWithinLimits(t *testing.T) {
 	if p := s.preferences(prefs); p.Language != i18n.Vietnamese || p.Scale != 1 || p.Mode != theme.Light {
 		t.Errorf("first start: %+v", p)
 	}
+
 	want := shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 1.5, Mouse: systemPreferences().Mouse}
 	s.savePreferences(prefs, want)
 	if p := s.preferences(prefs); p != want {
 		t.Errorf("%+v, want %+v", p, want)
 	}
+
 	other := settings{Data: "/elsewhere"}
 	if p := other.preferences(prefs); p.Language != i18n.Vietnamese || p.Scale != 1 {
 		t.Errorf("another data folder shares the preferences: %+v", p)
 	}
+
 	s.savePreferences(prefs, shell.Preferences{Language: "xx", Mode: 17, Scale: 40})
 	if p := s.preferences(prefs); p.Language != i18n.Vietnamese || p.Mode != theme.Light || p.Scale != theme.MaxScale {
 		t.Errorf("invalid saved values: %+v", p)
@@ -186,6 +193,7 @@ func TestWindowSizeIsRemembered(t *testing.T) {
 	if fyne.CurrentDevice().IsMobile() {
 		t.Skip("a mobile app has no window size")
 	}
+
 	reopen := func(closedAt fyne.Size, args ...string) fyne.Size {
 		s, err := parseArgs(append(args, "--data", "-"))
 		if err != nil {
@@ -196,6 +204,7 @@ func TestWindowSizeIsRemembered(t *testing.T) {
 		s.saveWindowSize(a.Preferences(), w)
 		return s.initialWindowSize(a.Preferences())
 	}
+
 	for i, c := range [][2]fyne.Size{
 		{reopen(fyne.NewSize(1300, 700)), fyne.NewSize(1300, 700)},
 		{reopen(fyne.NewSize(900, 600), "--size", "360x740"), fyne.NewSize(360, 740)},

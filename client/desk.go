@@ -38,6 +38,7 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 	if render.IsMobileDriver() { // the mobile apps cannot print
 		printFile = nil
 	}
+
 	drops := &fileDrops{}
 	return shell.ConsoleConstructors{
 		Poll: func(id string, nav shell.NavigationCallbacks) shell.Console {
@@ -49,6 +50,7 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 				Uploads:  ctrl.MeetingAdmin,
 				Drafts:   ctrl.Drafts,
 			}, id, files, nav.Leave)
+
 			screen.OpenDocument = nav.OpenDocument
 			screen.OnSubmitted = nav.ShowPoll
 			return screen
@@ -97,6 +99,7 @@ func deskConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) she
 				Security:  room,
 				Templates: room,
 			}
+
 			return adminscreen.New(nav.Stack, services, adminscreen.Links{
 				OpenMeeting:    nav.OpenMeeting,
 				Save:           files.Save,
@@ -116,6 +119,7 @@ func deskServices(c *controller.Controller) deskscreen.Services {
 	agenda := c.Agenda
 	meetings := c.MeetingAdmin
 	room := c.RoomAdmin
+
 	return deskscreen.Services{
 		Device:       c.Device,
 		Drafts:       c.Drafts,

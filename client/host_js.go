@@ -29,20 +29,24 @@ func loadSettings() (settings, error) {
 	if lang := query.Call("get", "lang"); lang.Type() == js.TypeString && (lang.String() == "vi" || lang.String() == "en") {
 		s.Lang = lang.String()
 	}
+
 	id := func(name string) string {
 		if v := query.Call("get", name); v.Type() == js.TypeString && text.ValidID(v.String()) {
 			return v.String()
 		}
 		return ""
 	}
+
 	s.scannedQRCodeTarget = shell.QRCodeTarget{MeetingID: id(protocol.CheckInParam), Person: meeting.PersonID(id(protocol.PersonParam))}
 	if chosen := id("open"); chosen != "" {
 		s.scannedQRCodeTarget = shell.QRCodeTarget{MeetingID: chosen, OpenEvenIfEnded: true}
 	}
+
 	s.sharedDevice = query.Call("has", "shared").Bool()
 	if look := query.Call("get", "look"); look.Type() == js.TypeString {
 		s.parseInitialPrefs(look.String())
 	}
+
 	return s, s.applyDefaults()
 }
 
@@ -81,12 +85,14 @@ func keepScreenAwake() {
 	if !lock.Truthy() {
 		return
 	}
+
 	ask := js.FuncOf(func(js.Value, []js.Value) any {
 		if page.Get("visibilityState").String() == "visible" {
 			lock.Call("request", "screen").Call("catch", ignorePromiseRejection) // e.g. low battery
 		}
 		return nil
 	})
+
 	page.Call("addEventListener", "visibilitychange", ask)
 	ask.Invoke()
 }
@@ -103,10 +109,12 @@ func fullScreenToggler() func() {
 		ask := n[0]
 		leave := n[1]
 		now := n[2]
+
 		whole := page.Get("documentElement")
 		if whole.Get(ask).Type() != js.TypeFunction || js.Global().Call("matchMedia", "(display-mode: standalone)").Get("matches").Bool() {
 			continue
 		}
+
 		return func() {
 			var done js.Value
 			if page.Get(now).Truthy() {
@@ -119,6 +127,7 @@ func fullScreenToggler() func() {
 			}
 		}
 	}
+
 	return nil
 }
 
@@ -129,6 +138,7 @@ func systemPreferences() shell.Preferences {
 	p.Mouse = matches("(pointer: fine)") && !matches("(any-pointer: coarse)")
 	p.Still = matches("(prefers-reduced-motion: reduce)")
 	p.Contrast = matches("(prefers-contrast: more), (forced-colors: active)")
+
 	// Safari on iOS reports the system's text size only through its own font keyword.
 	scale := max(fontSizeOf("medium sans-serif")/16, fontSizeOf("-apple-system-body")/17)
 	p.Scale = min(max(float32(math.Round(scale*4)/4), theme.MinScale), theme.MaxScale) // the settings have steps of 25 %

@@ -32,6 +32,7 @@ func parseArgs(args []string) (settings, error) {
 	if _, err := parser.Parse(args); err != nil {
 		return s, fmt.Errorf("%w (see phonghop --help)", err)
 	}
+
 	return s, s.applyDefaults()
 }
 

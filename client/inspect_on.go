@@ -23,11 +23,13 @@ func serveUIInspector(w fyne.Window) (stop func()) {
 	if path == "" {
 		return func() {}
 	}
+
 	l, err := net.Listen("unix", path)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "phonghop: UI inspector:", err)
 		os.Exit(2)
 	}
+
 	go func() {
 		for {
 			c, err := l.Accept()
@@ -37,6 +39,7 @@ func serveUIInspector(w fyne.Window) (stop func()) {
 			sendElements(c, w)
 		}
 	}()
+
 	return func() { _ = l.Close() }
 }
 

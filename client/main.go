@@ -62,6 +62,7 @@ func main() {
 		fmt.Fprintln(os.Stderr, "phonghop:", err)
 		os.Exit(2)
 	}
+
 	// Show all times in the meeting room's time zone (Vietnam), because a borrowed tablet may be set to any time zone.
 	time.Local = workday.VietnamTimeZone
 	if settings.Version {
@@ -69,11 +70,13 @@ func main() {
 		warnIfUnpatched(os.Stdout)
 		return
 	}
+
 	warnIfUnpatched(os.Stderr)
 	if err := checkDisplayIsAvailable(runtime.GOOS, os.Getenv); err != nil {
 		fmt.Fprintln(os.Stderr, "phonghop:", err)
 		os.Exit(1)
 	}
+
 	limitMemory()
 	run(settings)
 }
@@ -106,11 +109,13 @@ func run(settings settings) {
 		Version:    "0.1.0",
 		Migrations: map[string]bool{"fyneDo": true},
 	})
+
 	a := fyneapp.NewWithID(appID)
 	releaseWork := prepareUIGoroutine()
 	widget.ListenToBrowserPointers()
 	var size windowSize
 	pdfEngine := pdfrender.New()
+
 	deviceOptions := device.Options{
 		CacheDir:       settings.Data,
 		ClientVersion:  programName(),
@@ -124,6 +129,7 @@ func run(settings settings) {
 		TabKeyStore:    tabKeyStore(),
 		OpenRoomPage:   roomPageOpener(func() shell.Preferences { return settings.preferences(a.Preferences()) }),
 	}
+
 	continueStartPage(&deviceOptions)
 	ctrl := controller.New(deviceOptions)
 	defer ctrl.Device.Close()
@@ -136,6 +142,7 @@ func run(settings settings) {
 	var ui shellMessages
 	files := filepicker.FileDialogs{Window: window, Messages: &ui, PDFEngine: pdfEngine}
 	defer osfile.RemovePrintFiles()
+
 	screens := app.New(app.ServicesFromController(ctrl), window, shell.Options{
 		Preferences:            settings.preferences(a.Preferences()),
 		SavePreferences:        func(p shell.Preferences) { settings.savePreferences(a.Preferences(), p) },
@@ -153,9 +160,11 @@ func run(settings settings) {
 		PickFiles:              files.Pick,
 		Consoles:               newConsoles(ctrl, files),
 	})
+
 	ui.Shell = screens.Shell
 	defer ui.Close()
 	defer connectToTab(ctrl.Device, screens)()
+
 	a11y.Start(window.Canvas(), ui.AccessibleScreen)
 	stop := forwardControllerUpdatesToUI(ctrl, ui.Shell, settings)
 	defer stop()
@@ -163,6 +172,7 @@ func run(settings settings) {
 	defer serveUIInspector(window)()
 
 	defer followAppLifecycle(a, ctrl.Device, &inBackground, settings.Projector)()
+
 	a.Lifecycle().SetOnStarted(func() {
 		releaseWork()
 		keepScreenAwake()
@@ -170,12 +180,14 @@ func run(settings settings) {
 			window.SetFullScreen(true)
 		}
 	})
+
 	window.SetCloseIntercept(func() {
 		settings.saveWindowSize(a.Preferences(), window)
 		window.Close()
 	})
 	ui.StartClocks()
 	defer startWatchdog(settings, ctrl)()
+
 	window.ShowAndRun()
 }
 
@@ -192,6 +204,7 @@ func followAppLifecycle(a fyne.App, d *device.Device, inBackground *atomic.Bool,
 		screen.SetInBackground(false)
 		go d.CheckConnection() // browser callbacks must not block
 	})
+
 	return d.Subscribe(func() {
 		v := d.SessionView()
 		screen.SetNeeded(isProjector || v.Me.Kind == roster.KindProjector || hasOpenSitting(v.MeetingList))
@@ -210,6 +223,7 @@ func startWatchdog(settings settings, ctrl *controller.Controller) (stop func())
 	if inBrowser || fyne.CurrentDevice().IsMobile() {
 		return stop
 	}
+
 	go watchdog.Watch(ctx, []watchdog.ResponsivenessProbe{
 		{Component: "the window", Ping: func(answered func()) { mainthread.Do(answered) }},
 		{Component: "the screen", Ping: mainthread.DoAfterTap},
@@ -220,6 +234,7 @@ func startWatchdog(settings settings, ctrl *controller.Controller) (stop func())
 			}()
 		}},
 	}, watchdog.NewHangReporter(settings.Data, time.Now, os.Stderr))
+
 	return stop
 }
 
@@ -232,6 +247,7 @@ func forwardControllerUpdatesToUI(ctrl *controller.Controller, ui *shell.Shell, 
 		auto.performNextStep(ctrl.Device)
 		ui.ScheduleUpdate()
 	})
+
 	noticed := ctrl.Device.OnNotice(func(n device.UserNotice) { ui.ShowErrorToast(device.NewError(n.ErrorCode)) })
 	auto.performNextStep(ctrl.Device)
 	return func() {

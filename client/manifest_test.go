@@ -15,6 +15,7 @@ func TestAndroidManifest(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var m struct {
 		Package     string `xml:"package,attr"`
 		Permissions []struct {
@@ -34,9 +35,11 @@ func TestAndroidManifest(t *testing.T) {
 	if err := xml.Unmarshal(data, &m); err != nil {
 		t.Fatal(err)
 	}
+
 	if m.Package != appID {
 		t.Errorf("app ID %s, manifest package %s", appID, m.Package)
 	}
+
 	described, err := os.ReadFile("../packaging/FyneApp.toml")
 	if err != nil {
 		t.Fatal(err)
@@ -47,6 +50,7 @@ func TestAndroidManifest(t *testing.T) {
 	if m.Application.Backup != "false" {
 		t.Errorf("backup %q", m.Application.Backup)
 	}
+
 	a := m.Application.Activity
 	if a.Name != "org.golang.app.GoNativeActivity" ||
 		len(a.Meta) != 1 ||
@@ -54,10 +58,12 @@ func TestAndroidManifest(t *testing.T) {
 		a.Meta[0].Value == "" {
 		t.Errorf("Fyne cannot start with the activity %+v", a)
 	}
+
 	var asked []string
 	for _, p := range m.Permissions {
 		asked = append(asked, strings.TrimPrefix(p.Name, "android.permission."))
 	}
+
 	slices.Sort(asked)
 	if !slices.Equal(asked, []string{
 		"ACCESS_NETWORK_STATE",

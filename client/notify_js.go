@@ -15,6 +15,7 @@ func newNotifier(fyne.App, func() bool) func(title, text string) {
 	if api.Type() != js.TypeFunction {
 		return nil
 	}
+
 	return func(title, text string) {
 		switch api.Get("permission").String() {
 		case "default":

@@ -62,6 +62,7 @@ func (s *settings) applyDefaults() error {
 	if s.As != "" && (s.Server == "" || s.PIN == "") {
 		return errors.New("--as needs --server and --pin; omit all three to sign in on the screen")
 	}
+
 	s.windowSize = defaultWindowSize
 	if s.Size != "" {
 		size, ok := parseWindowSize(s.Size)
@@ -70,12 +71,14 @@ func (s *settings) applyDefaults() error {
 		}
 		s.windowSize = size
 	}
+
 	if s.Data == "" {
 		s.Data = defaultDataDir(runtime.GOOS)
 	}
 	if s.Data == "-" {
 		s.Data = ""
 	}
+
 	return nil
 }
 
@@ -136,9 +139,11 @@ func defaultDataDir(goos string) string {
 			err = nil
 		}
 	}
+
 	if err != nil || inBrowser {
 		return ""
 	}
+
 	return filepath.Join(dir, "phonghop")
 }
 
@@ -184,26 +189,32 @@ func (s *settings) preferencesForDataDir(appPrefs fyne.Preferences) perDataDirPr
 func (s *settings) preferences(appPrefs fyne.Preferences) shell.Preferences {
 	prefs := s.preferencesForDataDir(appPrefs)
 	first := s.initialPrefs
+
 	system := systemPreferences()
 	if first == (shell.Preferences{}) {
 		first = system
 	}
+
 	p := shell.Preferences{
 		Language: i18n.ParseLanguage(prefs.StringWithFallback(languagePreferenceKey+prefs.keySuffix, string(first.Language))),
 		Mode:     theme.Mode(prefs.IntWithFallback(themeModePreferenceKey+prefs.keySuffix, int(first.Mode))),
 		Scale:    float32(prefs.FloatWithFallback(fontScalePreferenceKey+prefs.keySuffix, float64(first.Scale))),
 		Paper:    pageview.ColorMode(prefs.IntWithFallback(pageColourPreferenceKey+prefs.keySuffix, int(pageview.ColorModeNormal))),
 	}
+
 	switch l := pageview.PageLayout(prefs.IntWithFallback(pageLayoutPreferenceKey+prefs.keySuffix, int(pageview.OnePage))); l {
 	case pageview.TwoPages, pageview.Continuous:
 		p.Layout = l
 	}
+
 	p.Cover = prefs.BoolWithFallback(coverPagePreferenceKey+prefs.keySuffix, false)
 	p.LeftHand = prefs.BoolWithFallback(leftHandedPreferenceKey+prefs.keySuffix, false)
+
 	p.Mouse = prefs.BoolWithFallback(mousePreferenceKey+prefs.keySuffix, system.Mouse)
 	if s.Density != "" {
 		p.Mouse = s.Density == "mouse"
 	}
+
 	p.Still = prefs.BoolWithFallback(reduceMotionPreferenceKey+prefs.keySuffix, system.Still)
 	p.Contrast = prefs.BoolWithFallback(contrastPreferenceKey+prefs.keySuffix, system.Contrast)
 	if p.Paper < pageview.ColorModeNormal || p.Paper > pageview.ColorModeNight {
@@ -215,6 +226,7 @@ func (s *settings) preferences(appPrefs fyne.Preferences) shell.Preferences {
 	if p.Mode < theme.System || p.Mode > theme.Dark {
 		p.Mode = theme.Light
 	}
+
 	p.Scale = min(max(p.Scale, theme.MinScale), theme.MaxScale)
 	return p
 }
@@ -231,6 +243,7 @@ func (s *settings) savePreferences(appPrefs fyne.Preferences, p shell.Preference
 	to.SetBool(reduceMotionPreferenceKey+to.keySuffix, p.Still)
 	to.SetBool(mousePreferenceKey+to.keySuffix, p.Mouse)
 	to.SetBool(contrastPreferenceKey+to.keySuffix, p.Contrast)
+
 	// A value that equals the system's is not stored, so that it keeps following the system.
 	system := systemPreferences()
 	for key, same := range map[string]bool{

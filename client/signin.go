@@ -40,9 +40,11 @@ func newAutoSignIn(s settings) *autoSignIn {
 func (a *autoSignIn) performNextStep(flow signInFlow) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
+
 	if a.server == "" {
 		return
 	}
+
 	switch flow.Stage() {
 	case device.StageRoomList:
 		if !a.addressEntered {
@@ -62,13 +64,16 @@ func (a *autoSignIn) signIn(flow signInFlow) {
 	if a.idOrName == "" || a.signInAttempted || v.Busy {
 		return
 	}
+
 	if v.IsFirstVisit {
 		flow.ConfirmKeyCode()
 		v = flow.SignIn()
 	}
+
 	if v.IsFirstVisit || len(v.People) == 0 {
 		return
 	}
+
 	a.signInAttempted = true
 	if who, ok := findPerson(v.People, a.idOrName); ok {
 		flow.SignInAs(who, a.pin, true)
@@ -89,5 +94,6 @@ func findPerson(people []device.PersonRow, idOrName string) (meeting.PersonID, b
 			count++
 		}
 	}
+
 	return found, count == 1
 }

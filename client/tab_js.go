@@ -73,6 +73,7 @@ func connectToTab(d *device.Device, ui *app.App) (stop func()) {
 		go mainthread.Do(ui.SaveScreen) // it has run when this callback returns, because Go returns only once it is idle
 		return nil
 	}))
+
 	startPage().Call("onPersonTapped", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		person := meeting.PersonID(args[0].String())
 		go mainthread.Do(func() {
@@ -81,20 +82,24 @@ func connectToTab(d *device.Device, ui *app.App) (stop func()) {
 		})
 		return nil
 	}))
+
 	var last device.SignInStage
 	report := func() {
 		stage := d.Stage()
 		if last == "" && stage == device.StageSignIn && d.SignIn().RoomName == "" {
 			return // the cookie is being checked
 		}
+
 		if stage != last {
 			last = stage
 			startPage().Call("setSignedIn", stage == device.StageSignedIn, string(d.SignIn().Usage))
 		}
+
 		if stage != device.StageSignedIn {
 			browserTab{}.Uncover()
 		}
 	}
+
 	report()
 	return d.Subscribe(report)
 }
@@ -182,13 +187,16 @@ func reloadOnVersionMismatch(ctrl *controller.Controller) {
 		}
 		why = st.EndErrorCode
 	}
+
 	if !session.IsVersionMismatch(why) {
 		return
 	}
+
 	last, err := strconv.ParseInt(readSessionStorage(reloadTimeStorageKey), 10, 64)
 	if err == nil && time.Since(time.Unix(last, 0)) < minReloadInterval {
 		return
 	}
+
 	writeSessionStorage(reloadTimeStorageKey, strconv.FormatInt(time.Now().Unix(), 10))
 	js.Global().Get("location").Call("reload")
 }

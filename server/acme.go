@@ -26,6 +26,7 @@ func (f acmeFlags) acmeConfig(names []string) (*pki.ACMEConfig, error) {
 	if f.DirectoryURL == "" {
 		return nil, nil //nolint:nilnil // ACME is optional
 	}
+
 	out := &pki.ACMEConfig{DirectoryURL: f.DirectoryURL, KeyID: f.KeyID}
 	for _, n := range names {
 		if _, err := netip.ParseAddr(n); err != nil {
@@ -33,17 +34,21 @@ func (f acmeFlags) acmeConfig(names []string) (*pki.ACMEConfig, error) {
 			break
 		}
 	}
+
 	if out.HostName == "" {
 		return nil, errors.New("--acme needs --name with the room's host name, such as phonghop.example.gov.vn")
 	}
+
 	var err error
 	if f.RootCertFile != "" {
 		if out.RootsPEM, err = os.ReadFile(f.RootCertFile); err != nil {
 			return nil, fmt.Errorf("--acme-root: %w", err)
 		}
 	}
+
 	if out.HMACKey, err = base64.RawURLEncoding.DecodeString(strings.TrimRight(f.HMACKey, "=")); err != nil {
 		return nil, fmt.Errorf("--acme-hmac-key is not base64url: %w", err)
 	}
+
 	return out, nil
 }

@@ -29,9 +29,11 @@ func (c allowInstallersCommand) Run(out io.Writer) error {
 			list.WriteString(sum.String() + "\n")
 		}
 	}
+
 	if err := writeForServer(filepath.Join(c.DataDir, installers.AllowlistFile), list.String()); err != nil {
 		return err
 	}
+
 	_, err := fmt.Fprintf(out, "Administrators can now upload these files, and no others, on the page /installers:\n%s", list.String())
 	return err
 }

@@ -17,6 +17,7 @@ func TestAllowInstallersReplacesTheList(t *testing.T) {
 	dir, source := t.TempDir(), t.TempDir()
 	exeLine := strings.Repeat("1", 64) + "  phonghop-windows-setup.exe\n"
 	apkLine := fmt.Sprintf("%x  app.apk\n", sha256.Sum256([]byte("PK")))
+
 	for name, content := range map[string]string{
 		"app.apk":    "PK",
 		"notes.txt":  "text",
@@ -26,6 +27,7 @@ func TestAllowInstallersReplacesTheList(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	for _, step := range []struct {
 		files, want string
 		fails       bool

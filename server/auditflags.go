@@ -25,6 +25,7 @@ func (f syslogFlags) syslogConfig() (*syslog.Config, error) {
 	if host, port, err := net.SplitHostPort(f.Address); err != nil || host == "" || port == "" {
 		return nil, fmt.Errorf("--syslog %q: write HOST:PORT, such as siem.example.vn:6514", f.Address)
 	}
+
 	config := &tls.Config{MinVersion: tls.VersionTLS12}
 	if f.CAFile != "" {
 		pem, err := os.ReadFile(f.CAFile)
@@ -36,6 +37,7 @@ func (f syslogFlags) syslogConfig() (*syslog.Config, error) {
 			return nil, fmt.Errorf("--syslog-ca: %s contains no certificate in PEM format", f.CAFile)
 		}
 	}
+
 	if f.CertFile != "" {
 		certificate, err := tls.LoadX509KeyPair(f.CertFile, f.KeyFile)
 		if err != nil {
@@ -43,5 +45,6 @@ func (f syslogFlags) syslogConfig() (*syslog.Config, error) {
 		}
 		config.Certificates = []tls.Certificate{certificate}
 	}
+
 	return &syslog.Config{Address: f.Address, TLS: config}, nil
 }

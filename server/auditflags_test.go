@@ -39,10 +39,12 @@ func writeSyslogCertificate(t *testing.T, name string) (certFile, keyFile string
 		NotAfter:              time.Now().Add(time.Hour),
 		KeyUsage:              x509.KeyUsageCertSign | x509.KeyUsageDigitalSignature,
 	}
+
 	certificate, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	keyBytes, _ := x509.MarshalPKCS8PrivateKey(key)
 	certFile = filepath.Join(t.TempDir(), "cert.pem")
 	keyFile = filepath.Join(t.TempDir(), "key.pem")
@@ -54,6 +56,7 @@ func writeSyslogCertificate(t *testing.T, name string) (certFile, keyFile string
 			t.Fatal(err)
 		}
 	}
+
 	return certFile, keyFile
 }
 
@@ -62,6 +65,7 @@ func writeSyslogCertificate(t *testing.T, name string) (certFile, keyFile string
 func startRsyslog(t *testing.T, certFile, keyFile, clientCAFile string) (address string, received func() string) {
 	t.Helper()
 	dir := t.TempDir()
+
 	config := fmt.Sprintf(
 		`global(workDirectory=%[1]q DefaultNetstreamDriverCAFile=%[2]q DefaultNetstreamDriverCertFile=%[3]q DefaultNetstreamDriverKeyFile=%[4]q)
 module(load="imtcp" StreamDriver.Name="gtls" StreamDriver.Mode="1" StreamDriver.AuthMode="x509/certvalid")
@@ -78,6 +82,7 @@ action(type="omfile" file="%[1]s/own")
 	if err := os.WriteFile(filepath.Join(dir, "conf"), []byte(config), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	cmd := exec.CommandContext(
 		t.Context(),
 		"rsyslogd",
@@ -87,16 +92,19 @@ action(type="omfile" file="%[1]s/own")
 		"-i",
 		filepath.Join(dir, "pid"),
 	) //nolint:gosec // the test's own files
+
 	cmd.Stderr = t.Output()
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() { _ = cmd.Wait() }) // the end of the test kills it
 	read := func(name string) string {
 		data, _ := os.ReadFile(filepath.Join(dir, name)) //nolint:gosec // the test's own files
 		return string(data)
 	}
 	waitForSyslog(t, "rsyslog's port", func() bool { return read("port") != "" })
+
 	return "127.0.0.1:" + strings.TrimSpace(read("port")), func() string { return read("out") }
 }
 
@@ -116,11 +124,13 @@ func TestAuditLogReachesRsyslogOverTLS(t *testing.T) {
 	clientCert, clientKey := writeSyslogCertificate(t, "room")
 	address, received := startRsyslog(t, serverCert, serverKey, clientCert)
 	log := audit.New(sqlitetest.New(t).AuditLog(), time.Now)
+
 	forward := func(caFile string) *syslog.Forwarder {
 		config, err := syslogFlags{Address: address, CAFile: caFile, CertFile: clientCert, KeyFile: clientKey}.syslogConfig()
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		f := &syslog.Forwarder{
 			Config: *config,
 			Log:    log,
@@ -128,16 +138,19 @@ func TestAuditLogReachesRsyslogOverTLS(t *testing.T) {
 			RoomID: "room-1",
 			Logger: slog.New(slog.DiscardHandler),
 		}
+
 		var wait sync.WaitGroup
 		wait.Go(func() { f.Run(t.Context()) })
 		t.Cleanup(wait.Wait)
 		return f
 	}
+
 	const downloads = 1200 // more than one batch
 	ctx := audit.WithSource(context.Background(), &audit.Source{Account: "p-an", Address: "192.168.1.20:4000"})
 	for i := range downloads {
 		log.Enqueue(ctx, audit.Entry{Action: protocol.AuditDownloaded, Object: fmt.Sprint("file-", i), Title: "restricted title"})
 	}
+
 	if err := log.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -146,6 +159,7 @@ func TestAuditLogReachesRsyslogOverTLS(t *testing.T) {
 	waitForSyslog(t, "the refusal of an unknown server", func() bool { return strings.Contains(distrustful.Status().Error, "certificate") })
 	forward(serverCert)
 	waitForSyslog(t, "all records and one alert", func() bool { return strings.Count(received(), "\n") == downloads+1 })
+
 	for _, want := range []string{
 		`.info|phonghop|downloaded|id=1 room="room-1" action="downloaded" category="document" account="p-an" src="192.168.1.20" object="file-0"`,
 		`.warning|phonghop|bulk_download|id=31 `,
@@ -154,6 +168,7 @@ func TestAuditLogReachesRsyslogOverTLS(t *testing.T) {
 			t.Errorf("rsyslog did not receive %s; its output starts with %.400s", want, received())
 		}
 	}
+
 	if strings.Contains(received(), "restricted title") {
 		t.Error("a document's title was forwarded")
 	}

@@ -35,6 +35,7 @@ func runWithBackups(ctx context.Context, server *app.Server, backups *backup.Sch
 	stopSchedule()
 	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), lastBackupTimeout)
 	defer cancel()
+
 	result := make(chan error, 1)
 	go func() {
 		<-stopped
@@ -44,17 +45,20 @@ func runWithBackups(ctx context.Context, server *app.Server, backups *backup.Sch
 			result <- backups.BackUpPendingChanges(last)
 		}
 	}()
+
 	failure := context.DeadlineExceeded
 	select {
 	case failure = <-result:
 	case <-time.After(lastBackupTimeout + time.Second): // a disk or a share hangs
 	}
+
 	if failure != nil {
 		backups.Log.Error("the latest changes are not backed up; start the server again to back them up",
 			"folder", backups.BackupDir,
 			"err", failure,
 		)
 	}
+
 	return err
 }
 
@@ -71,10 +75,12 @@ func (c backupCommand) Run(ctx context.Context, out io.Writer) error {
 	if id, err := postgres.ReadRoomMarkerFile(c.DataDir); err != nil || id != "" {
 		return errors.Join(err, errPostgresBackup)
 	}
+
 	r, err := backup.WriteFile(ctx, c.DataDir, c.OutputFile)
 	if err != nil {
 		return err
 	}
+
 	var b strings.Builder
 	if r.SecretVoteWasOpen {
 		b.WriteString("A secret vote is open: its ballots are not in this backup. Make another one after the vote.\n")
@@ -82,6 +88,7 @@ func (c backupCommand) Run(ctx context.Context, out io.Writer) error {
 	if r.BallotsDamaged {
 		b.WriteString("ballots.db is damaged and is not in this backup. The results of the votes are.\n")
 	}
+
 	if r.MissingDocuments > 0 {
 		fmt.Fprintf(
 			&b,
@@ -89,13 +96,16 @@ func (c backupCommand) Run(ctx context.Context, out io.Writer) error {
 			r.MissingDocuments,
 		)
 	}
+
 	for _, hash := range r.DamagedHashes {
 		fmt.Fprintf(&b, "A document is damaged on this disk and is not in this backup: %s. Upload it again.\n", hash)
 	}
+
 	fmt.Fprintf(&b, "%s: %d documents, %d MB, encrypted and verified\n", c.OutputFile, r.DocumentCount, r.WrittenBytes>>20)
 	if backup.IsKeyUnconfirmed(c.DataDir) {
 		b.WriteString(recoverySheetReminder)
 	}
+
 	_, err = io.WriteString(out, b.String())
 	return err
 }
@@ -113,10 +123,12 @@ func (f recoveryKeyFlag) readKey() (*backup.RecoveryKey, error) {
 	if _, err := os.Stat(f.RecoveryKey); errors.Is(err, os.ErrPermission) || err == nil {
 		return backup.ReadKey(f.RecoveryKey)
 	}
+
 	key, err := backup.ParseKey(f.RecoveryKey)
 	if err != nil { // a mistyped key must not be echoed as a file name
 		return nil, fmt.Errorf("--recovery-key is neither a file nor a valid key: %w", err)
 	}
+
 	return key, nil
 }
 
@@ -127,6 +139,7 @@ func (f recoveryKeyFlag) openBackupWithKey(path string, out io.Writer) (b *backu
 	if err != nil {
 		return nil, false, err
 	}
+
 	b, err = backup.Open(path, key)
 	if key != nil || !isInteractive(out) {
 		return b, key != nil, err
@@ -134,6 +147,7 @@ func (f recoveryKeyFlag) openBackupWithKey(path string, out io.Writer) (b *backu
 	if errors.Is(err, os.ErrNotExist) || errors.Is(err, backup.ErrDamaged) || errors.Is(err, backup.ErrPreReleaseFormat) {
 		return nil, false, err
 	}
+
 	typed, failed := prompt(out, "Khóa khôi phục (recovery key, on one line): ")
 	if failed != nil || typed == "" {
 		return b, false, err
@@ -144,6 +158,7 @@ func (f recoveryKeyFlag) openBackupWithKey(path string, out io.Writer) (b *backu
 	if key, err = backup.ParseKey(typed); err != nil {
 		return nil, false, err
 	}
+
 	b, err = backup.Open(path, key)
 	return b, true, err
 }

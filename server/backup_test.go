@@ -56,17 +56,21 @@ func (a *apiClient) requestPage(t *testing.T, method, path, form string) (int, s
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	req.Header.Set("Authorization", "Bearer "+a.token)
+
 	resp, err := a.http.Do(req)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = resp.Body.Close() }()
+
 	body, err := io.ReadAll(resp.Body)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return resp.StatusCode, string(body)
 }
 
@@ -77,6 +81,7 @@ func TestRecoverySheetIsForAdministratorsUntilConfirmed(t *testing.T) {
 	checkTextContains(t, sheet, "Phòng họp số 2", "Phiếu khôi phục", "Recovery sheet", "phonghop-server restore", "█")
 	key := recoveryKeyPattern.FindString(sheet)
 	code := key[len(key)-6:]
+
 	warned := func() (bool, bool) {
 		_, report := secretary.requestPage(t, "GET", "/v1/health-report?lang=en", "")
 		return secretary.maintenanceAlerts(t).RecoverySheet, strings.Contains(report, "recovery sheet is not confirmed")
@@ -84,10 +89,12 @@ func TestRecoverySheetIsForAdministratorsUntilConfirmed(t *testing.T) {
 	if atDesk, byDoctor := warned(); !atDesk || !byDoctor {
 		t.Errorf("maintenance alert: %t, doctor warning: %t; want both", atDesk, byDoctor)
 	}
+
 	person := protocol.CreatePersonRequest{Person: roster.Person{ID: "hung", Name: "Đỗ Văn Hưng"}, PIN: "730164"}
 	if status, err := secretary.call("POST", "/v1/people", person, nil); status != http.StatusCreated {
 		t.Fatal(status, err)
 	}
+
 	confirm := func(a *apiClient, code string) int {
 		status, _ := a.call("POST", "/v1/recovery-sheet/confirmation", protocol.RecoveryConfirmation{Code: code}, nil)
 		return status
@@ -100,9 +107,11 @@ func TestRecoverySheetIsForAdministratorsUntilConfirmed(t *testing.T) {
 			t.Errorf("somebody who is no administrator gets %d, want %d", status, want)
 		}
 	}
+
 	if status := confirm(secretary, "BBBBBB"); status != http.StatusUnprocessableEntity {
 		t.Errorf("a wrong code: %d", status)
 	}
+
 	status, file := secretary.requestPage(t, "GET", "/v1/recovery-sheet", "")
 	if status != http.StatusOK || !strings.HasPrefix(file, "%PDF") {
 		t.Errorf("the sheet: %d", status)
@@ -113,11 +122,13 @@ func TestRecoverySheetIsForAdministratorsUntilConfirmed(t *testing.T) {
 	if status, _ := secretary.requestPage(t, "GET", "/v1/recovery-sheet", ""); status != http.StatusNotFound {
 		t.Errorf("the sheet after the confirmation: %d", status)
 	}
+
 	_, log := secretary.requestPage(t, "GET", "/v1/audit?category=setting", "")
 	checkTextContains(t, log, protocol.AuditRecoveryKeyShown, protocol.AuditRecoveryKeyStored)
 	if strings.Contains(log, code) {
 		t.Error("the code is in the audit log")
 	}
+
 	checkTextContains(t, runCLI(t, 1, "backup-key", "show", "--data", dir), "backup-key replace")
 
 	next := recoveryKeyPattern.FindString(runCLI(t, 0, "backup-key", "replace", "--data", dir))
@@ -125,6 +136,7 @@ func TestRecoverySheetIsForAdministratorsUntilConfirmed(t *testing.T) {
 	if next == key || !secretary.maintenanceAlerts(t).RecoverySheet {
 		t.Error("a replaced key must be new and unconfirmed")
 	}
+
 	runCLI(t, 0, "backup-key", "confirm", "--data", dir, next[len(next)-6:])
 	p.kill()
 	if strings.Contains(p.stderr.String(), "AGE-SECRET") {
@@ -142,6 +154,7 @@ func TestServiceOutputHasNoRecoveryKey(t *testing.T) {
 			t.Fatalf("%v: %s", err, out)
 		}
 	}
+
 	p.kill()
 	if strings.Contains(string(out)+p.stderr.String(), "AGE-SECRET") {
 		t.Errorf("the key was printed: %s", out)
@@ -173,6 +186,7 @@ func TestBackupRunsAtMeetingBreakAndCloseAndOnRequest(t *testing.T) {
 		"--pin",
 		firstPIN,
 	)
+
 	secretary := p.signIn(firstSecretaryID, firstPIN)
 	sent := 0
 	send := func(commands ...meeting.Command) {
@@ -183,10 +197,12 @@ func TestBackupRunsAtMeetingBreakAndCloseAndOnRequest(t *testing.T) {
 			}
 		}
 	}
+
 	count := func() int {
 		found, _ := filepath.Glob(filepath.Join(share, "*", "*.json"))
 		return len(found)
 	}
+
 	send(
 		meeting.Create{Description: meeting.Description{Title: "Họp", Starts: time.Now()}},
 		meeting.SetParticipant{
@@ -196,6 +212,7 @@ func TestBackupRunsAtMeetingBreakAndCloseAndOnRequest(t *testing.T) {
 		meeting.Publish{},
 		meeting.OpenSitting{},
 	)
+
 	for _, commands := range [][]meeting.Command{
 		{meeting.PauseSitting{}, meeting.ResumeSitting{}}, {meeting.EndSitting{}}, {meeting.OpenSitting{}, meeting.Close{}},
 	} {
@@ -203,16 +220,19 @@ func TestBackupRunsAtMeetingBreakAndCloseAndOnRequest(t *testing.T) {
 		send(commands...)
 		waitForCondition(t, fmt.Sprintf("a backup after %T", commands[0]), func() bool { return count() > before })
 	}
+
 	var state protocol.Backups
 	asked := time.Now()
 	if status, err := secretary.call("POST", "/v1/backups", nil, &state); status != http.StatusOK || state.Folder != share {
 		t.Fatalf("%d, %+v, %v", status, state, err)
 	}
+
 	waitForCondition(t, "the requested backup", func() bool {
 		state = protocol.Backups{}
 		_, err := secretary.call("GET", "/v1/backups", nil, &state)
 		return err == nil && !state.Running
 	})
+
 	if state.Last.Before(asked.Truncate(time.Second)) || len(state.Backups) != count() {
 		t.Errorf("after the request: %+v", state)
 	}
@@ -223,12 +243,15 @@ func TestWorkBeforeAShutdownIsRestored(t *testing.T) {
 	dir, p := newRoom(t)
 	key := recoveryKeyPattern.FindString(runCLI(t, 0, "backup-key", "show", "--data", dir))
 	create := meeting.Create{Description: meeting.Description{Title: "Họp cuối ngày", Starts: time.Now()}}
+
 	secretary := p.signIn(firstSecretaryID, firstPIN)
 	if answer, status, err := secretary.runCommand("c", create); status != http.StatusOK {
 		t.Fatalf("%d %+v %v", status, answer, err)
 	}
+
 	body, upload := io.Pipe()
 	defer func() { _ = upload.Close() }()
+
 	go func() {
 		request, _ := http.NewRequestWithContext(t.Context(), http.MethodPost, secretary.url+"/v1/documents?name=a.pdf", body)
 		request.Header.Set("Authorization", "Bearer "+secretary.token)
@@ -236,39 +259,47 @@ func TestWorkBeforeAShutdownIsRestored(t *testing.T) {
 			_ = response.Body.Close()
 		}
 	}()
+
 	if _, err := upload.Write(append([]byte("%PDF-1.7\n"), make([]byte, 16<<20)...)); err != nil { // more than the buffers hold
 		t.Fatal(err)
 	}
 	if err := p.cmd.Process.Signal(os.Interrupt); err != nil {
 		t.Skipf("this system cannot interrupt a process: %v", err)
 	}
+
 	p.wait()
 	to := filepath.Join(t.TempDir(), "data")
 	runCLI(t, 0, "restore", "--data", to, "--recovery-key", key, filepath.Join(dir, "backups"))
+
 	var list json.RawMessage
 	if _, err := startServer(t, to).signIn(firstSecretaryID, firstPIN).call("GET", "/v1/meetings", nil, &list); err != nil {
 		t.Fatal(err)
 	}
+
 	checkTextContains(t, string(list), create.Title)
 }
 
 func TestRestorePrintsBackupAgeAndRevokesSessions(t *testing.T) {
 	dir, p := newRoom(t)
 	secretary := p.signIn(firstSecretaryID, firstPIN)
+
 	var feed protocol.TaskCalendar
 	if _, err := secretary.call("POST", "/v1/task-calendar", nil, &feed); err != nil || feed.Path == "" {
 		t.Fatal("no calendar feed", err)
 	}
+
 	key := recoveryKeyPattern.FindString(runCLI(t, 0, "backup-key", "show", "--data", dir))
 	encrypted := filepath.Join(t.TempDir(), "room.backup")
 	runCLI(t, 0, "backup", "--data", dir, encrypted)
 	checkTextContains(t, runCLI(t, 0, "restore", "--lang", "en", "--check", encrypted), "origin is not checked")
+
 	checkTextContains(
 		t,
 		runCLI(t, 0, "restore", "--lang", "vi", "--check", "--recovery-key", key, encrypted),
 		"còn nguyên vẹn",
 		"cách đây 0 phút",
 	)
+
 	checkTextContains(t, runCLI(t, 1, "restore", "--lang", "vi", "--data", dir, encrypted), "không trống")
 	checkTextContains(t, runCLI(t, 1, "restore", "--lang", "vi", "--check", t.TempDir()), "không có bản sao lưu nào")
 	checkTextContains(
@@ -277,15 +308,18 @@ func TestRestorePrintsBackupAgeAndRevokesSessions(t *testing.T) {
 		"mã PIN đã đổi",
 		"Đã khôi phục",
 	)
+
 	checkTextContains(t, runCLI(t, 1, "restore", "--data", t.TempDir(), encrypted), "--recovery-key")
 	if output := runCLI(t, 1, "restore", "--check", "--recovery-key", key[:len(key)-1], encrypted); strings.Contains(output, key[16:40]) {
 		t.Errorf("a mistyped key is echoed: %s", output)
 	}
+
 	to := filepath.Join(t.TempDir(), "data")
 	output := runCLI(t, 0, "restore", "--lang", "en", "--data", to, "--recovery-key", key, encrypted)
 	if !regexp.MustCompile(`(?s)Its age is \d+ minutes.*people who were removed.*PINs that were changed.*is restored`).MatchString(output) {
 		t.Errorf("restore printed:\n%s", output)
 	}
+
 	back := startServer(t, to)
 	stale := &apiClient{http: back.anonymousClient(), url: back.url, token: secretary.token}
 	if status, _ := stale.call("GET", "/v1/me", nil, nil); status != http.StatusUnauthorized {

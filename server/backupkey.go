@@ -39,10 +39,12 @@ func printRecoverySheet(out io.Writer, key *backup.RecoveryKey, room, dataDir st
 	if isInteractive(out) {
 		style = discovery.QRStyleColored
 	}
+
 	text, err := key.Sheet(room, dataDir).Text(style)
 	if err == nil {
 		_, err = io.WriteString(out, text)
 	}
+
 	return err
 }
 
@@ -65,6 +67,7 @@ func (f dataDirFlag) findDataDirAndRoomName(ctx context.Context) (dataDir, name 
 	if err := checkDataDirFormat(dataDir); err != nil {
 		return "", "", err
 	}
+
 	name, err = sqlite.RoomName(ctx, dataDir)
 	return dataDir, name, err
 }
@@ -82,12 +85,14 @@ func (c showKeyCommand) Run(ctx context.Context, out io.Writer) error {
 	if _, err := backup.EnsureKey(data); err != nil {
 		return err
 	}
+
 	key, err := backup.LoadUnconfirmedKey(data)
 	if errors.Is(err, backup.ErrKeyNotOnServer) {
 		return fmt.Errorf("%w. If the sheet is lost, run phonghop-server backup-key replace", err)
 	} else if err != nil {
 		return err
 	}
+
 	return printRecoverySheet(out, key, name, data)
 }
 
@@ -109,6 +114,7 @@ func (c confirmKeyCommand) Run(ctx context.Context, out io.Writer) error {
 	if err := backup.ConfirmKeyStored(data, c.Code); err != nil {
 		return err
 	}
+
 	_, err = io.WriteString(out, "The recovery key is deleted from the server. From now on only the recovery sheet opens the backups.\n")
 	return err
 }
@@ -123,6 +129,7 @@ func (c replaceKeyCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
+
 	key, err := backup.ReplaceKey(data)
 	if err != nil {
 		return err
@@ -130,6 +137,7 @@ func (c replaceKeyCommand) Run(ctx context.Context, out io.Writer) error {
 	if err := printRecoverySheet(out, key, name, data); err != nil {
 		return err
 	}
+
 	_, err = io.WriteString(out, "\nA running server now writes a complete backup with the new key, into a new directory.\n"+
 		"Existing backups need the old key. If that is lost or disclosed, delete them once the new backup exists.\n"+recoverySheetReminder)
 	return err

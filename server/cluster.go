@@ -43,10 +43,12 @@ func parseListenAddress(listen string) (host string, port uint16, err error) {
 	if err != nil {
 		return "", 0, fmt.Errorf("listen on %s: %w", listen, err)
 	}
+
 	number, err := strconv.ParseUint(cmp.Or(service, "0"), 10, 16)
 	if err != nil {
 		return "", 0, fmt.Errorf("listen on %s: the port must be a number from 0 to 65535", listen)
 	}
+
 	return host, uint16(number), nil
 }
 
@@ -62,10 +64,12 @@ func (c serveCommand) clusterConfig(options app.Options) (config cluster.Config,
 	if _, err := (app.RoomStorageLocation{DocumentStoreURL: c.DocumentStoreURL}).ForRoom("", nil); err != nil {
 		return config, err
 	}
+
 	timeouts := cluster.Timeouts(c.clusterTimeouts)
 	if err := timeouts.Validate(); err != nil {
 		return config, fmt.Errorf("check --cluster-heartbeat, --cluster-timeout and --cluster-lease: %w", err)
 	}
+
 	host, sharedPort, err := parseListenAddress(c.ListenAddr)
 	return cluster.Config{
 		Timeouts:   timeouts,
@@ -84,36 +88,43 @@ func (c serveCommand) serveCluster(ctx context.Context, options app.Options, out
 	if err != nil {
 		return err
 	}
+
 	secretKey, err := secretkey.Parse(c.SecretKey)
 	if err != nil {
 		return err
 	}
+
 	registry, err := openRegistryWithRetry(ctx, c.DatabaseURL, secretKey, options.Log)
 	if err != nil {
 		return err
 	}
 	defer registry.Close()
+
 	release, err := sqlite.LockDir(c.DataDir)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, release()) }()
+
 	tools, err := app.OpenDocumentTools(c.DataDir, c.sandboxPolicy(), options.Log)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, tools.Close()) }()
+
 	keys, err := keyring.Open(filepath.Join(c.DataDir, "vote-keys"), registry.KeyExchange(), options.Log)
 	if err != nil {
 		return err
 	}
 	defer runInBackground(ctx, keys.Run)()
+
 	if config.ServeUnknownHost, err = app.NewUnknownHostHandler(c.DataDir, options); err != nil {
 		return err
 	}
 	if config.PeerListener, err = new(net.ListenConfig).Listen(ctx, "tcp", c.ClusterAddr); err != nil {
 		return fmt.Errorf("listen on %s: %w", c.ClusterAddr, err)
 	}
+
 	config.Registry = registry
 	node := newNode(config, app.RoomStorageLocation{
 		Dir:              c.DataDir,
@@ -124,6 +135,7 @@ func (c serveCommand) serveCluster(ctx context.Context, options app.Options, out
 		DocumentTools:    tools,
 		Registry:         registry,
 	}, options)
+
 	_, err = fmt.Fprintf(out, "Cluster node started; the other nodes reach it at %s\n", c.ClusterAddr)
 	return errors.Join(err, node.Run(ctx))
 }
@@ -136,9 +148,11 @@ func newNode(config cluster.Config, at app.RoomStorageLocation, options app.Opti
 		if err != nil {
 			return nil, err
 		}
+
 		opt := options
 		opt.Listener = l
 		opt.FallbackAddr = func() string { return node.FallbackAddr(r.Port) }
+
 		opt.Cluster = app.Cluster{
 			Lease:         lease,
 			IsMisdirected: func(req *http.Request) bool { return node.IsMisdirected(r.Name, req) },
@@ -148,9 +162,11 @@ func newNode(config cluster.Config, at app.RoomStorageLocation, options app.Opti
 		if config.SharedPort != 0 {
 			opt.Cluster.Host = r.Host
 		}
+
 		opt.Log = slog.New(logbuffer.New(opt.Log.With("room", r.Name).Handler())) // secretaries see only their own room's log
 		return app.OpenTenant(ctx, location, opt)
 	}
+
 	return cluster.New(config)
 }
 
@@ -162,6 +178,7 @@ func runInBackground(ctx context.Context, f func(context.Context)) (stop func())
 		f(ctx)
 		close(ended)
 	}()
+
 	return func() {
 		cancel()
 		<-ended
@@ -174,10 +191,12 @@ func openRegistry(ctx context.Context, url string, key secretkey.Key) (*postgres
 	if err != nil {
 		return nil, err
 	}
+
 	if err := r.CheckSecretKey(ctx, key.ID()); err != nil {
 		r.Close()
 		return nil, err
 	}
+
 	return r, nil
 }
 
@@ -192,6 +211,7 @@ func openRegistryWithRetry(ctx context.Context, url string, key secretkey.Key, l
 		if tries == 1 {
 			log.Warn("the database is unreachable; retrying", "err", err)
 		}
+
 		select {
 		case <-ctx.Done():
 			return nil, err
@@ -222,24 +242,29 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 	if err != nil {
 		return err
 	}
+
 	room := cluster.Room{Name: c.ShortName, Port: int(c.Port), Host: normalizeHost(c.Host)}
 	secretKey, err := secretkey.Parse(c.SecretKey)
 	if err != nil {
 		return err
 	}
+
 	registry, err := openRegistry(ctx, c.DatabaseURL, secretKey)
 	if err != nil {
 		return err
 	}
 	defer registry.Close()
+
 	if err := registry.PrepareRoom(ctx, room); err != nil {
 		return err
 	}
+
 	folder, err := os.MkdirTemp("", "phonghop-room-")
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(folder)) }()
+
 	at, err := app.RoomStorageLocation{
 		Dir:              folder,
 		DatabaseURL:      c.DatabaseURL,
@@ -250,11 +275,13 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 	if err != nil {
 		return err
 	}
+
 	if c.ImportDir != "" {
 		if err := app.MoveToPostgres(ctx, c.ImportDir, at, log); err != nil {
 			return err
 		}
 	}
+
 	made, err := c.createSecretaryAndKeys(ctx, at, log)
 	if err != nil {
 		return err
@@ -262,10 +289,12 @@ func (c addRoomCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger
 	if err := registry.AddRoom(ctx, room); err != nil {
 		return err
 	}
+
 	made.Host = host
 	made.Port = port
 	_, err = fmt.Fprintf(out, "  Địa chỉ (address)      %s\n  Mã phòng (room's code) %s\n  %s\n",
 		made.URL(), made.Fingerprint.ShortCode(), made.JoinURL())
+
 	return err
 }
 
@@ -281,11 +310,13 @@ func (c addRoomCommand) createSecretaryAndKeys(
 		return address, err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
+
 	if c.ImportDir != "" {
 		if err := f.ReencryptSecrets(ctx, c.ImportDir); err != nil {
 			return address, err
 		}
 	}
+
 	if !f.HasAdmin() {
 		first, err := promptFirstStart(
 			app.RoomSetup{RoomName: cmp.Or(f.Registry.Roster().State().Name, c.RoomName), SecretaryName: c.SecretaryName, PIN: c.PIN},
@@ -298,6 +329,7 @@ func (c addRoomCommand) createSecretaryAndKeys(
 			return address, err
 		}
 	}
+
 	key, err := f.Fingerprint(c.HostNames)
 	return discovery.Address{Fingerprint: key, Room: f.RoomID}, err
 }
@@ -315,6 +347,7 @@ func (c addRoomCommand) joinLinkHostAndPort() (host string, port uint16, err err
 	case len(c.HostNames) > 0:
 		return c.HostNames[0], c.Port, nil
 	}
+
 	return "localhost", c.Port, nil
 }
 
@@ -333,12 +366,15 @@ func (c setHostCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer registry.Close()
+
 	if err := registry.SetHost(ctx, c.RoomShortName, normalizeHost(c.Host)); err != nil {
 		return err
 	}
+
 	_, err = fmt.Fprintln(
 		out,
 		"Saved. If the name has changed, the room restarts now and its devices reconnect. Host names are served on the port of --listen.",
 	)
+
 	return err
 }

@@ -28,10 +28,12 @@ func freePortOnBothIPs(t *testing.T) string {
 	for range 100 {
 		lastTriedPort++
 		port := strconv.Itoa(lastTriedPort)
+
 		a, err := lc.Listen(t.Context(), "tcp", "127.0.0.1:"+port)
 		if err != nil {
 			continue
 		}
+
 		b, err := lc.Listen(t.Context(), "tcp", "127.0.0.2:"+port)
 		_ = a.Close()
 		if err == nil {
@@ -39,6 +41,7 @@ func freePortOnBothIPs(t *testing.T) string {
 			return port
 		}
 	}
+
 	t.Fatal("no free port")
 	return ""
 }
@@ -49,10 +52,12 @@ func TestCommandsAreAppliedOnceWhenNodeFails(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("each node needs its own loopback address")
 	}
+
 	t.Setenv("PHONGHOP_SECRET_KEY", testSecretKey)
 	t.Setenv("PHONGHOP_DATABASE", pgtest.Start(t).Database(t))
 	port := freePortOnBothIPs(t)
 	inner := freePortOnBothIPs(t)
+
 	made, err := serverCommand(
 		t, "add-room", "xa_1", "--port", port, "--name", "127.0.0.1", "--room", "Phòng họp số 2", "--secretary",
 		firstSecretary, "--pin", firstPIN,
@@ -60,14 +65,17 @@ func TestCommandsAreAppliedOnceWhenNodeFails(t *testing.T) {
 	if err != nil {
 		t.Fatalf("add-room: %v\n%s", err, made)
 	}
+
 	// Both nodes present the same TLS key. The client pins that key on its first connection.
 	device := &http.Client{
 		Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{})), DisableKeepAlives: true},
 		Timeout:   30 * time.Second,
 	}
+
 	serve := func(host string) (*process, *apiClient) {
 		p := launchServer(t, t.TempDir(), "--cluster", net.JoinHostPort(host, inner), "--listen", host+":0")
 		go p.wait()
+
 		at := &apiClient{http: device, url: "https://" + net.JoinHostPort(host, port)}
 		for status := 0; status != http.StatusOK; time.Sleep(10 * time.Millisecond) {
 			select {
@@ -77,8 +85,10 @@ func TestCommandsAreAppliedOnceWhenNodeFails(t *testing.T) {
 			}
 			status, _ = at.call("GET", "/healthz", nil, nil) // fails until the server is ready
 		}
+
 		return p, at
 	}
+
 	owner, a := serve("127.0.0.1")
 	_, b := serve("127.0.0.2")
 
@@ -92,10 +102,12 @@ func TestCommandsAreAppliedOnceWhenNodeFails(t *testing.T) {
 	if status != http.StatusCreated {
 		t.Fatal(status, err)
 	}
+
 	a.token, b.token = s.Token, s.Token
 	if _, status, err := b.runCommand("create", meeting.Create{Description: meeting.Description{Title: "Họp"}}); status != http.StatusOK {
 		t.Fatal(status, err)
 	}
+
 	const before, all = 20, 60
 	last := uint64(0)
 	moved := false
@@ -103,12 +115,15 @@ func TestCommandsAreAppliedOnceWhenNodeFails(t *testing.T) {
 		if n == before {
 			go owner.kill()
 		}
+
 		id := fmt.Sprint("c-", n)
 		c := meeting.Describe{Description: meeting.Description{Title: "Họp lần " + id}}
+
 		at := a
 		if moved {
 			at = b
 		}
+
 		answer, status, err := at.runCommand(id, c)
 		for ; status != http.StatusOK; answer, status, err = b.runCommand(id, c) {
 			if status != 0 && status != http.StatusServiceUnavailable {
@@ -116,16 +131,20 @@ func TestCommandsAreAppliedOnceWhenNodeFails(t *testing.T) {
 			}
 			moved = true
 		}
+
 		seq := answer.Positions[0].Seq
 		if last != 0 && seq != last+1 {
 			t.Fatalf("%s has sequence number %d after %d", id, seq, last)
 		}
+
 		last = seq
 	}
+
 	var view protocol.MeetingView
 	if status, err := b.call("GET", "/v1/meetings/m", nil, &view); status != http.StatusOK || view.Streams[0].Seq != last {
 		t.Errorf("the stream is at %d, want the last acknowledged %d (%v)", view.Streams[0].Seq, last, err)
 	}
+
 	for room, want := range map[string]string{"xa_1": "lines, unmodified", "xa_2": "no such room", "": "--room"} {
 		output, err := serverCommand(t, "verify-log", "--room="+room).CombinedOutput()
 		if !strings.Contains(string(output), want) || (err == nil) != (room == "xa_1") {

@@ -34,12 +34,14 @@ func newTestCluster(t *testing.T) *testCluster {
 	if runtime.GOOS != "linux" {
 		t.Skip("each node needs its own loopback address")
 	}
+
 	c := &testCluster{t: t, db: pgtest.Start(t), sharedPort: freePortOnBothIPs(t), peerPort: freePortOnBothIPs(t)}
 	t.Setenv("PHONGHOP_SECRET_KEY", testSecretKey)
 	t.Setenv("PHONGHOP_DATABASE", c.db.Database(t))
 	t.Setenv("PHONGHOP_LISTEN", ":"+c.sharedPort)
 	t.Setenv("PHONGHOP_CLUSTER_LEASE", "6s") // the machine may be busy
 	t.Setenv("PHONGHOP_CLUSTER_TIMEOUT", "4s")
+
 	return c
 }
 
@@ -67,6 +69,7 @@ func newClientDialingIP(ip, url string, config *tls.Config) *apiClient {
 		return new(net.Dialer).DialContext(ctx, network, net.JoinHostPort(ip, port))
 	}
 	const timeout = 3 * time.Minute // a server's first upload can take a minute under the race detector on a busy machine
+
 	return &apiClient{
 		url: url,
 		http: &http.Client{
@@ -98,14 +101,17 @@ func (a *apiClient) fetch(t *testing.T, path string, edits ...func(*http.Request
 	if a.token != "" {
 		req.Header.Set("Authorization", "Bearer "+a.token)
 	}
+
 	for _, edit := range edits {
 		edit(req)
 	}
+
 	resp, err := a.http.Do(req)
 	if err != nil {
 		return 0, err.Error()
 	}
 	defer func() { _ = resp.Body.Close() }()
+
 	data, _ := io.ReadAll(resp.Body) // callers check the body
 	return resp.StatusCode, string(data)
 }
@@ -117,6 +123,7 @@ func (a *apiClient) waitAndSignIn(t *testing.T, person string) *apiClient {
 		return status == http.StatusOK
 	})
 	var s protocol.Session
+
 	status, err := a.call(
 		"POST",
 		"/v1/sessions",
@@ -126,6 +133,7 @@ func (a *apiClient) waitAndSignIn(t *testing.T, person string) *apiClient {
 	if status != http.StatusCreated {
 		t.Fatal("sign-in:", status, err)
 	}
+
 	a.token = s.Token
 	return a
 }
@@ -136,18 +144,22 @@ func (a *apiClient) openSocket(t *testing.T, header http.Header) (ws *websocket.
 	tr, _ := a.http.Transport.(*http.Transport)
 	header.Set("Authorization", "Bearer "+a.token)
 	d := websocket.Dialer{NetDialContext: tr.DialContext, TLSClientConfig: tr.TLSClientConfig}
+
 	ws, resp, err := d.DialContext(t.Context(), "wss"+strings.TrimPrefix(a.url, "https")+"/v1/socket", header)
 	if err != nil {
 		return nil, welcome
 	}
+
 	t.Cleanup(func() {
 		_ = resp.Body.Close()
 		_ = ws.Close()
 	})
+
 	if ws.WriteJSON(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, ClientID: "c"}) != nil ||
 		ws.ReadJSON(&welcome) != nil {
 		return nil, welcome
 	}
+
 	return ws, welcome
 }
 
@@ -159,13 +171,16 @@ func (a *apiClient) attachDocument(t *testing.T, padding int) string {
 	if err := demodata.Documents()[0].WritePDF(&file); err != nil {
 		t.Fatal(err)
 	}
+
 	trailer := bytes.Clone(file.Bytes()[bytes.LastIndex(file.Bytes(), []byte("startxref")):])
 	file.WriteString(strings.Repeat("% padding\n", padding/10))
 	file.Write(trailer)
+
 	var up protocol.UploadResponse
 	if status, err := a.send("POST", "/v1/documents?name=a.pdf", "application/pdf", &file, &up); status != http.StatusCreated {
 		t.Fatal("upload:", status, err)
 	}
+
 	mustSubmitCommand(t, a, "a", meeting.Create{Description: meeting.Description{Title: "Họp"}})
 	mustSubmitCommand(t, a, "b", meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	mustSubmitCommand(t, a, "c", meeting.AttachDocument{Item: "i", Document: "d", Title: "T", Hash: up.Hash, Name: up.Name})
@@ -178,6 +193,7 @@ func TestExpiredLeaseServesOnlyDocuments(t *testing.T) {
 	c.startNode("127.0.0.1")
 	a := newClientDialingIP("127.0.0.1", "https://a.test:"+c.sharedPort, nativeClientTLSConfig()).waitAndSignIn(t, firstSecretaryID)
 	document := a.attachDocument(t, 0)
+
 	ws, _ := a.openSocket(t, http.Header{})
 	if status, _ := a.fetch(t, document); status != http.StatusOK || ws == nil {
 		t.Fatal("before the outage:", status, ws)
@@ -190,11 +206,13 @@ func TestExpiredLeaseServesOnlyDocuments(t *testing.T) {
 		}
 		close(closed)
 	}()
+
 	select {
 	case <-closed:
 	case <-time.After(time.Minute):
 		t.Fatal("the socket stays open without a lease")
 	}
+
 	for path, want := range map[string]int{
 		document: 200, document + "/info": 200, document + "/pages/1?width=1600": 200,
 		document + "/annotated": 503, "/v1/meetings/m": 503, "/read/m/now": 503, "/healthz": 503,
@@ -203,6 +221,7 @@ func TestExpiredLeaseServesOnlyDocuments(t *testing.T) {
 			t.Errorf("%s: %d, want %d: %.100q", path, status, want, body)
 		}
 	}
+
 	if status, _ := newClientDialingIP("127.0.0.1", a.url, nativeClientTLSConfig()).fetch(t, document); status != http.StatusUnauthorized {
 		t.Errorf("a document without a session: %d", status)
 	}
@@ -213,6 +232,7 @@ func TestExpiredLeaseServesOnlyDocuments(t *testing.T) {
 	if err := c.db.Run(); err != nil {
 		t.Fatal(err)
 	}
+
 	waitUntil(t, "a write", func() bool {
 		_, status, _ := a.runCommand("d", meeting.Describe{Description: meeting.Description{Title: "Họp tiếp"}})
 		return status == http.StatusOK
@@ -226,6 +246,7 @@ func TestRoomsShareOnePort(t *testing.T) {
 	if out := c.addRoom("a", firstSecretary, "--host", "A.test"); !strings.Contains(out, urlOf("a.test")+"/join?fp=") {
 		t.Errorf("add-room prints %s", out)
 	}
+
 	c.addRoom("b", "Binh", "--port", ownPort)
 	c.startNode("127.0.0.1")
 	c.startNode("127.0.0.2")
@@ -241,6 +262,7 @@ func TestRoomsShareOnePort(t *testing.T) {
 	if status, err := a.call("PUT", "/v1/room-requests/b", nil, nil); status != http.StatusNoContent {
 		t.Fatal("agree:", status, err)
 	}
+
 	waitUntil(t, "the person is added", func() bool {
 		_, body := b.fetch(t, "/v1/room")
 		return strings.Contains(body, firstSecretaryID)
@@ -250,12 +272,14 @@ func TestRoomsShareOnePort(t *testing.T) {
 	mustSubmitCommand(t, b, "c", meeting.SetParticipant{
 		Participant: meeting.Participant{Person: firstSecretaryID, Roles: []meeting.Role{meeting.Secretary}},
 	})
+
 	waitForLink := func(link string) {
 		waitUntil(t, link, func() bool {
 			_, body := a.fetch(t, "/v1/meetings")
 			return strings.Contains(body, link)
 		})
 	}
+
 	waitForLink(`"host":"all.test","host_port":` + ownPort)
 	c.runCommand("set-host", "b", "b.test")
 	waitForLink(`"host":"b.test","host_port":` + c.sharedPort)
@@ -265,6 +289,7 @@ func TestRoomsShareOnePort(t *testing.T) {
 			checkBrowserCanConnect(t, ip, room, urlOf(room+".test"))
 		}
 	}
+
 	waitUntil(t, "the dedicated port", func() bool {
 		status, _ := b.fetch(t, "/v1/me")
 		return status == http.StatusOK
@@ -272,6 +297,7 @@ func TestRoomsShareOnePort(t *testing.T) {
 	if status, _ := a.fetch(t, "/v1/room", func(r *http.Request) { r.Host = "b.test" }); status != http.StatusMisdirectedRequest {
 		t.Errorf("a connection reused for another room: %d", status)
 	}
+
 	checkUnknownHost(t, "c.test:"+c.sharedPort)
 	checkUnknownHost(t, "127.0.0.1:"+c.sharedPort)
 }
@@ -282,6 +308,7 @@ func checkBrowserCanConnect(t *testing.T, ip, room, url string) {
 	t.Helper()
 	roots := x509.NewCertPool()
 	browser := newClientDialingIP(ip, strings.Replace(url, "https", "http", 1), &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12})
+
 	waitUntil(t, url+" at "+ip, func() bool {
 		_, authority := browser.fetch(t, "/authority.pem")
 		roots.AppendCertsFromPEM([]byte(authority))
@@ -299,6 +326,7 @@ func checkUnknownHost(t *testing.T, address string) {
 			t.Errorf("%s%s: %d %s", scheme, address, status, body)
 		}
 	}
+
 	_, body := newClientDialingIP("127.0.0.1", "https://"+address, nativeClientTLSConfig()).fetch(t, "/")
 	if !strings.Contains(body, "unrecognized name") {
 		t.Errorf("a native client at %s gets %s", address, body)
@@ -323,11 +351,13 @@ func TestImportedRoomKeepsItsSecrets(t *testing.T) {
 	dir, totpSecret, _ := newRoomWithSecrets(t)
 	c := newTestCluster(t)
 	c.runCommand("add-room", "a", "--host", "a.test", "--from", dir)
+
 	for key, want := range map[string]string{"short": "openssl rand", testSecretKey + "2": "another secret key"} {
 		out, _ := serverCommand(t, "serve", "--data", t.TempDir(), "--cluster", "127.0.0.2:"+c.peerPort, "--secret-key", key).
 			CombinedOutput()
 		checkTextContains(t, string(out), want)
 	}
+
 	c.startNode("127.0.0.1")
 	admin := newClientDialingIP("127.0.0.1", "https://a.test:"+c.sharedPort, nativeClientTLSConfig())
 	waitUntil(t, "the room", func() bool {
@@ -339,6 +369,7 @@ func TestImportedRoomKeepsItsSecrets(t *testing.T) {
 	var before, after protocol.Backups
 	_, _ = admin.call("GET", "/v1/backups", nil, &before)
 	c.runCommand("record-backup")
+
 	_, err := admin.call("GET", "/v1/backups", nil, &after)
 	if !before.Postgres || !before.Last.IsZero() || time.Since(after.Last) > time.Hour {
 		t.Errorf("backups before and after record-backup: %+v, %+v, %v", before, after, err)

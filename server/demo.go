@@ -35,8 +35,10 @@ func (c demoCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) (
 	if c.MeetingDay.IsZero() {
 		c.MeetingDay = time.Now().In(workday.VietnamTimeZone) // the time zone that clients use
 	}
+
 	location := app.RoomStorageLocation{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL}
 	location.Now = time.Now // a new room has no last good time to remember
+
 	var past *sample.Past
 	if c.WithHistory {
 		if c.MeetingDay.After(time.Now().AddDate(0, 0, 1)) {
@@ -45,19 +47,23 @@ func (c demoCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) (
 		past = &sample.Past{Clock: &sample.Clock{}}
 		location.Now = past.Clock.Now
 	}
+
 	f, err := app.Open(ctx, location, log)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
+
 	if f.Registry.Roster().State().Name != "" {
 		return errRoomExists
 	}
+
 	if past != nil {
 		if past.API, err = f.LocalAPI(ctx, log); err != nil {
 			return err
 		}
 	}
+
 	people, err := sample.Seed(ctx, f.Services, c.MeetingDay, past)
 	if err == nil && c.Prerender {
 		err = f.Documents.WaitIdle(ctx)
@@ -65,21 +71,25 @@ func (c demoCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) (
 	if err != nil {
 		return err
 	}
+
 	if c.PrintJSON {
 		e := json.NewEncoder(out)
 		e.SetIndent("", "  ")
 		e.SetEscapeHTML(false)
 		return e.Encode(people)
 	}
+
 	t := tabwriter.NewWriter(out, 0, 4, 2, ' ', 0)
 	for _, p := range people {
 		if _, err := fmt.Fprintf(t, "%s\t%s\t%s\tPIN %s\n", p.Role, p.Name, p.Position, p.PIN); err != nil {
 			return err
 		}
 	}
+
 	if err := t.Flush(); err != nil {
 		return err
 	}
+
 	_, err = fmt.Fprintf(out, "\nphonghop-server serve --data %s\n", c.DataDir)
 	return err
 }

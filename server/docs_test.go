@@ -44,6 +44,7 @@ func configurationReference(app *kong.Application) string {
 		}
 		return "`" + s + "`"
 	}
+
 	escape := strings.NewReplacer("<", "&lt;", "|", `\|`).Replace
 	for _, command := range app.Leaves(true) {
 		name := command.Path()
@@ -52,9 +53,11 @@ func configurationReference(app *kong.Application) string {
 		if len(command.Flags)+len(command.Positional) > 0 {
 			body.WriteString("\n| Flag or argument | Environment variable | Default | Description |\n|---|---|---|---|\n")
 		}
+
 		for _, arg := range command.Positional {
 			fmt.Fprintf(&body, "| %s | | | %s |\n", code(strings.ToUpper(arg.Name)), escape(arg.Help))
 		}
+
 		for _, f := range command.Flags {
 			value := code(f.Default)
 			if f.Required {
@@ -63,6 +66,7 @@ func configurationReference(app *kong.Application) string {
 			fmt.Fprintf(&body, "| %s | %s | %s | %s |\n", code("--"+f.Name), code(strings.Join(f.Envs, ", ")), value, escape(f.Help))
 		}
 	}
+
 	return configurationIntro + contents.String() + body.String()
 }
 
@@ -74,6 +78,7 @@ func TestConfigurationReference(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	if got, err := os.ReadFile(path); err != nil || string(got) != want {
 		t.Errorf("%s is out of date (%v); run this test with -update", path, err)
 	}
@@ -87,6 +92,7 @@ func TestDocumentedCommandsAndFlagsExist(t *testing.T) {
 			flags[name] = append(flags[name], "--"+f.Name, "--no-"+f.Name)
 		}
 	}
+
 	// A command line is inline code or an indented code block.
 	commandLine := regexp.MustCompile("(?m)(?:`|^ {4,})(?:sudo |PHONGHOP_\\S+ )*phonghop-server ([a-z][a-z-]*)([^`#\\n]*)")
 	checked := 0
@@ -97,6 +103,7 @@ func TestDocumentedCommandsAndFlagsExist(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			for _, m := range commandLine.FindAllStringSubmatch(string(text), -1) {
 				checked++
 				if flags[m[1]] == nil {
@@ -110,6 +117,7 @@ func TestDocumentedCommandsAndFlagsExist(t *testing.T) {
 			}
 		}
 	}
+
 	if checked < 20 {
 		t.Errorf("only %d command lines were found", checked)
 	}

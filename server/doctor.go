@@ -43,10 +43,12 @@ func (c doctorCommand) Run(ctx context.Context, out io.Writer) error {
 			return err
 		}
 	}
+
 	language := doctor.SystemLanguage()
 	if c.Lang != "" {
 		language = doctor.LanguageFor(c.Lang)
 	}
+
 	report, err := doctor.Diagnose(ctx, doctor.Config{
 		DataDir:        c.DataDir,
 		BackupDir:      backupDir(c.BackupDir, c.DataDir),
@@ -60,6 +62,7 @@ func (c doctorCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
+
 	if c.PrintJSON {
 		lines := json.NewEncoder(out)
 		lines.SetEscapeHTML(false)
@@ -68,9 +71,11 @@ func (c doctorCommand) Run(ctx context.Context, out io.Writer) error {
 	} else {
 		_, err = io.WriteString(out, language.FormatTable(report, terminalWidth(out)))
 	}
+
 	if err == nil && doctor.HasFailures(report) {
 		return errChecksFailed
 	}
+
 	return err
 }
 
@@ -93,11 +98,13 @@ func flagValueFromServiceEnvFile(c *kong.Context, _ *kong.Path, f *kong.Flag) (a
 		slices.ContainsFunc(f.Envs, func(name string) bool { return os.Getenv(name) != "" }) {
 		return nil, nil
 	}
+
 	file, err := os.Open(filepath.Join(filepath.Dir(service.DefaultSettingsPath()), "server.env"))
 	if err != nil {
 		return nil, nil //nolint:nilerr // missing, or readable only by root
 	}
 	defer func() { _ = file.Close() }()
+
 	return findValueInEnvFile(file, f.Envs), nil
 }
 

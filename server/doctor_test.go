@@ -30,21 +30,26 @@ func TestDoctor(t *testing.T) {
 			"--listen",
 			strings.TrimPrefix(p.url, "https://"),
 		)
+
 		out, err := cmd.Output()
 		if exit := (*exec.ExitError)(nil); err != nil && !errors.As(err, &exit) {
 			// exit status 1 means that a check failed on the test machine
 			t.Fatal(err)
 		}
+
 		var r protocol.HealthReport
 		if err := json.Unmarshal(out, &r); err != nil {
 			t.Fatalf("%v: %s", err, out)
 		}
+
 		all := map[string]protocol.HealthCheck{}
 		for _, c := range r.Checks {
 			all[c.ID] = c
 		}
+
 		return all
 	}
+
 	running := runDoctor()
 	for id, want := range map[string]string{
 		"port":        "The server is serving “Phòng họp số 1”",
@@ -57,6 +62,7 @@ func TestDoctor(t *testing.T) {
 			t.Errorf("%s: %+v", id, c)
 		}
 	}
+
 	p.kill()
 	stopped := runDoctor()
 	if c := stopped["port"]; c.State != protocol.HealthCheckWarning || !strings.Contains(c.Summary, "is not running") {

@@ -25,18 +25,22 @@ func TestDocumentsInS3(t *testing.T) {
 	if compiled := pdftest.CacheDir(); os.MkdirAll(compiled, 0o700) == nil && os.MkdirAll(filepath.Join(dir, "cache"), 0o700) == nil {
 		_ = os.Symlink(compiled, filepath.Join(dir, "cache", "code")) // avoids compiling it again
 	}
+
 	f, err := open(store.Address)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	content, err := os.ReadFile("tools/compare/samples/watermark.pdf")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	acked, err := f.Documents.Upload(t.Context(), "a.pdf", bytes.NewReader(content))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	store.SetUnavailable(true)
 	if d, err := f.Documents.Upload(t.Context(), "b.pdf", io.MultiReader(bytes.NewReader(content), strings.NewReader("\n"))); err == nil {
 		t.Errorf("an upload was accepted while S3 is unavailable: %+v", d)
@@ -47,6 +51,7 @@ func TestDocumentsInS3(t *testing.T) {
 	if f, err = open(store.Address); err != nil {
 		t.Fatalf("open while S3 is unavailable: %v", err)
 	}
+
 	store.SetUnavailable(false)
 	file, err := f.Documents.Open(t.Context(), acked.Hash)
 	if err != nil {

@@ -38,14 +38,17 @@ func BenchmarkFirstPage(b *testing.B) {
 	plain := newBaselineServer(b)
 	var all, bare []time.Duration
 	b.ResetTimer()
+
 	for n := range b.N {
 		data := fmt.Appendf(slices.Clone(file), "\n%% copy %d\n", n)
 		began := time.Now()
 		var up protocol.UploadResponse
+
 		status, err := secretary.send("POST", "/v1/documents?name=a.pdf", "application/pdf", bytes.NewReader(data), &up)
 		if status != http.StatusCreated {
 			b.Fatal(status, err)
 		}
+
 		mustSubmitCommand(b, secretary, fmt.Sprintf("d%d", n), meeting.AttachDocument{
 			Item:     "i",
 			Document: meeting.DocumentID(fmt.Sprintf("d%d", n)),
@@ -53,11 +56,13 @@ func BenchmarkFirstPage(b *testing.B) {
 			Hash:     up.Hash,
 			Name:     up.Name,
 		})
+
 		waitForMessage(b, events, up.Hash)
 		path := "/v1/meetings/m/items/i/documents/" + up.Hash + "/pages/1?width=1600"
 		if status, err := other.send("GET", path, "application/json", nil, nil); status != http.StatusOK {
 			b.Fatal(status, err)
 		}
+
 		all = append(all, time.Since(began))
 		began = time.Now()
 		plain.upload(b, data)
@@ -69,6 +74,7 @@ func BenchmarkFirstPage(b *testing.B) {
 		})
 		b.StartTimer()
 	}
+
 	b.StopTimer()
 	slices.Sort(all)
 	slices.Sort(bare)
@@ -106,6 +112,7 @@ func largeSampleDocument(b *testing.B) []byte {
 			return out.Bytes()
 		}
 	}
+
 	b.Fatal("the sample has no 300-page document")
 	return nil
 }
@@ -117,13 +124,16 @@ func subscribe(b *testing.B, p *process, client *apiClient, stream string) <-cha
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	d := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(keypin.New(want))}
 	ws, resp, err := d.Dial("wss"+p.url[5:]+"/v1/socket", http.Header{"Authorization": {"Bearer " + client.token}})
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	_ = resp.Body.Close()
 	b.Cleanup(func() { _ = ws.Close() })
+
 	err = ws.WriteJSON(protocol.Message{
 		Type:            protocol.TypeHello,
 		Version:         protocol.Version,
@@ -133,6 +143,7 @@ func subscribe(b *testing.B, p *process, client *apiClient, stream string) <-cha
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	out := make(chan string, 1000)
 	go func() {
 		defer close(out)
@@ -144,6 +155,7 @@ func subscribe(b *testing.B, p *process, client *apiClient, stream string) <-cha
 			out <- string(data)
 		}
 	}()
+
 	return out
 }
 
@@ -153,10 +165,12 @@ type diskWriteBaselineServer struct{ url string }
 func newBaselineServer(b *testing.B) *diskWriteBaselineServer {
 	b.Helper()
 	var lc net.ListenConfig
+
 	l, err := lc.Listen(context.Background(), "tcp", "127.0.0.1:0")
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	dir := b.TempDir()
 	s := &http.Server{ReadHeaderTimeout: 10 * time.Second, Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		f, err := os.Create(filepath.Join(dir, "file")) //nolint:gosec // in a temporary directory
@@ -168,11 +182,13 @@ func newBaselineServer(b *testing.B) *diskWriteBaselineServer {
 			w.WriteHeader(http.StatusInternalServerError)
 		}
 	})}
+
 	go func() {
 		if err := s.Serve(l); !errors.Is(err, http.ErrServerClosed) {
 			b.Error(err)
 		}
 	}()
+
 	b.Cleanup(func() { _ = s.Close() })
 	return &diskWriteBaselineServer{"http://" + l.Addr().String()}
 }
@@ -183,9 +199,11 @@ func (p *diskWriteBaselineServer) upload(b *testing.B, data []byte) {
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	resp, err := http.DefaultClient.Do(req)
 	if err != nil || resp.StatusCode != http.StatusOK {
 		b.Fatal(err)
 	}
+
 	_ = resp.Body.Close()
 }

@@ -27,8 +27,10 @@ func (c healthCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return fmt.Errorf("listen on %s: %w", c.ListenAddr, err)
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, healthTimeout)
 	defer cancel()
+
 	output, err := checkHealth(ctx, net.JoinHostPort("127.0.0.1", port))
 	if ip := net.ParseIP(host); err != nil && host != "" && !ip.IsUnspecified() {
 		output, err = checkHealth(ctx, c.ListenAddr)
@@ -36,6 +38,7 @@ func (c healthCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
+
 	_, err = fmt.Fprintln(out, output)
 	return err
 }
@@ -47,20 +50,24 @@ func checkHealth(ctx context.Context, address string) (output string, err error)
 	// host name used here.
 	client := http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}} //nolint:gosec // see above
 	defer client.CloseIdleConnections()
+
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+address+"/healthz", nil)
 	if err != nil {
 		return "", err
 	}
+
 	resp, err := client.Do(req)
 	if err != nil {
 		return "", errors.Join(errUnhealthy, err)
 	}
 	defer func() { _ = resp.Body.Close() }()
+
 	switch {
 	case resp.StatusCode != http.StatusOK:
 		return "", fmt.Errorf("%w: status %s", errUnhealthy, resp.Status)
 	case resp.TLS == nil:
 		return "the server is waiting for setup", nil
 	}
+
 	return "the room is open", nil
 }

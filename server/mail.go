@@ -17,6 +17,7 @@ func (c serveCommand) mailConfig() (*mailqueue.SMTP, mail.Address, error) {
 	if c.SMTPAddr == "" {
 		return nil, mail.Address{}, nil
 	}
+
 	from, err := mail.ParseAddress(c.MailFrom)
 	if err != nil || !mailqueue.IsAddress(from.Address) {
 		return nil, mail.Address{}, fmt.Errorf("--mail-from %q is not an e-mail address such as vanphong@example.vn", c.MailFrom)
@@ -24,10 +25,12 @@ func (c serveCommand) mailConfig() (*mailqueue.SMTP, mail.Address, error) {
 	if c.SMTPGreeting != "" && !mailqueue.IsGreeting(c.SMTPGreeting) {
 		return nil, mail.Address{}, fmt.Errorf("--smtp-greeting %q is not a full host name such as hop.example.vn", c.SMTPGreeting)
 	}
+
 	out := &mailqueue.SMTP{User: c.SMTPUser, Password: c.SMTPPassword, Greeting: c.SMTPGreeting}
 	if out.Host, out.Port, err = net.SplitHostPort(c.SMTPAddr); err != nil || out.Host == "" || out.Port == "" {
 		return nil, mail.Address{}, fmt.Errorf("--smtp %q is not a host:port such as mail.example.vn:587", c.SMTPAddr)
 	}
+
 	if c.PasswordFile != "" {
 		password, err := os.ReadFile(c.PasswordFile)
 		if err != nil {
@@ -35,11 +38,13 @@ func (c serveCommand) mailConfig() (*mailqueue.SMTP, mail.Address, error) {
 		}
 		out.Password = strings.TrimRight(string(password), "\r\n")
 	}
+
 	if (out.User == "") != (out.Password == "") {
 		return nil, mail.Address{}, errors.New(
 			"--smtp-user and its password go together: set both, or neither if the mail server needs no authentication",
 		)
 	}
+
 	return out, *from, nil
 }
 

@@ -12,15 +12,18 @@ func TestMailConfig(t *testing.T) {
 	if sender, _, err := (serveCommand{}).mailConfig(); sender != nil || err != nil {
 		t.Errorf("without settings: %v, %v", sender, err)
 	}
+
 	file := filepath.Join(t.TempDir(), "password")
 	if err := os.WriteFile(file, []byte("mật khẩu \r\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	c := serveCommand{SMTPAddr: "mail.hailam.vn:587", MailFrom: "Văn phòng <vp@hailam.vn>", SMTPUser: "vp", PasswordFile: file}
 	s, from, err := c.mailConfig()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if s.Host != "mail.hailam.vn" ||
 		s.Port != "587" ||
 		s.User != "vp" ||
@@ -28,6 +31,7 @@ func TestMailConfig(t *testing.T) {
 		from != (mail.Address{Name: "Văn phòng", Address: "vp@hailam.vn"}) {
 		t.Errorf("%+v, %v", s, from)
 	}
+
 	for _, wrong := range []struct {
 		c    serveCommand
 		want string

@@ -84,6 +84,7 @@ func run(args []string, out, errOut io.Writer) (code int) {
 func runWithContext(ctx context.Context, args []string, out, errOut io.Writer) (code int) {
 	var c cli
 	exited := -1
+
 	parser, err := kong.New(&c,
 		kong.Name("phonghop-server"),
 		kong.Description("The server of a paperless meeting room.\n\nA first room:  phonghop-server serve --data ./data\nA sample:      phonghop-server demo --data ./sample && phonghop-server serve --data ./sample"),
@@ -105,26 +106,31 @@ func runWithContext(ctx context.Context, args []string, out, errOut io.Writer) (
 		_, _ = fmt.Fprintln(errOut, err)
 		return 2
 	}
+
 	parsed, err := parser.Parse(args)
 	if exited >= 0 {
 		return exited
 	}
+
 	if err != nil {
 		parser.FatalIfErrorf(err)
 		return 2
 	}
+
 	parsed.BindTo(ctx, (*context.Context)(nil))
 	parsed.Bind(slog.New(logbuffer.New(slog.NewTextHandler(errOut, nil))))
 	if err = checkDataDirFlags(parsed); err == nil {
 		err = parsed.Run()
 		err = errors.Join(err, returnFilesToService(parsed))
 	}
+
 	if errors.Is(err, errChecksFailed) {
 		return 1
 	} else if err != nil {
 		_, _ = fmt.Fprintf(errOut, "phonghop-server: %s\n", errorWithHint(err))
 		return 1
 	}
+
 	return 0
 }
 
@@ -142,6 +148,7 @@ func returnFilesToService(parsed *kong.Context) error {
 			return fmt.Errorf("give the files in %s to the service's user: %w", dir, err)
 		}
 	}
+
 	return nil
 }
 
@@ -173,6 +180,7 @@ func loadConfigFile(r io.Reader) (kong.Resolver, error) {
 	if err := json.NewDecoder(r).Decode(&given); err != nil {
 		return nil, err
 	}
+
 	return kong.ResolverFunc(func(_ *kong.Context, _ *kong.Path, f *kong.Flag) (any, error) {
 		if v, ok := given[f.Name]; ok {
 			return v, nil

@@ -52,6 +52,7 @@ func newNginx(t *testing.T) *nginx {
 	if runtime.GOOS != "linux" {
 		t.Skip("needs several loopback addresses")
 	}
+
 	prereq.SkipInQuickTier(t, "nginx")
 	prereq.RequirePrograms(t, nginxPath)
 	n := &nginx{t: t, dir: t.TempDir(), port: freePortOnBothIPs(t)}
@@ -62,12 +63,14 @@ func newNginx(t *testing.T) *nginx {
 		NotBefore: time.Now().Add(-time.Hour),
 		NotAfter:  time.Now().AddDate(1, 0, 0),
 	}
+
 	cert, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
 	n.failOnError(err)
 	private, err := x509.MarshalPKCS8PrivateKey(key)
 	n.failOnError(err)
 	n.writeFile("fullchain.pem", pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: cert}))
 	n.writeFile("key.pem", pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private}))
+
 	return n
 }
 
@@ -87,6 +90,7 @@ func (n *nginx) writeFile(name string, data []byte) {
 func (n *nginx) start(upstream string, edits ...string) {
 	shipped, err := os.ReadFile("../packaging/nginx/phonghop.conf")
 	n.failOnError(err)
+
 	config := string(shipped)
 	edits = append(edits, "listen 443", "listen 127.0.0.1:"+n.port, "/etc/phonghop/tls", n.dir, "https://127.0.0.1:8443", upstream)
 	for i := 0; i < len(edits); i += 2 {
@@ -95,6 +99,7 @@ func (n *nginx) start(upstream string, edits ...string) {
 		}
 		config = strings.ReplaceAll(config, edits[i], edits[i+1])
 	}
+
 	n.writeFile("phonghop.conf", []byte(config))
 	n.writeFile("nginx.conf", []byte(nginxMainConfig))
 	cmd := exec.Command(nginxPath, "-p", n.dir, "-c", "nginx.conf", "-e", "error.log") //nolint:gosec,noctx // stopped below
@@ -104,6 +109,7 @@ func (n *nginx) start(upstream string, edits ...string) {
 		_ = cmd.Wait()
 	})
 	n.t.Cleanup(n.stop)
+
 	waitUntil(n.t, "nginx", func() bool {
 		if log := n.readLog("error.log"); strings.Contains(log, "[emerg]") {
 			n.t.Fatal(log)
@@ -178,20 +184,25 @@ func (a *apiClient) obtainSignedBallot(t *testing.T) protocol.SecretBallot {
 	} {
 		mustSubmitCommand(t, a, fmt.Sprint("vote-", i), c)
 	}
+
 	var view protocol.MeetingView
 	_, _ = a.call("GET", "/v1/meetings/m", nil, &view) // without it there is no key below
+
 	var state meeting.State
 	for _, s := range view.Streams {
 		if s.Stream == protocol.ItemStream("m", "i") {
 			state, _ = state.Restore(meeting.ItemStream("i"), s.Snapshot)
 		}
 	}
+
 	vote, _ := state.Contents["i"].FindVote("v")
 	key, _ := base64.StdEncoding.DecodeString(vote.Key)
+
 	request, err := ballot.NewBlindSignatureRequest("m/i/v", key, bytes.Repeat([]byte{1}, ballot.SeedSize))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var answer protocol.CredentialResponse
 	status, _ := a.call(
 		"POST",
@@ -199,10 +210,12 @@ func (a *apiClient) obtainSignedBallot(t *testing.T) protocol.SecretBallot {
 		protocol.CredentialRequest{Blinded: request.BlindedToken()},
 		&answer,
 	)
+
 	signature, err := request.UnblindSignature(answer.Signature)
 	if err != nil {
 		t.Fatal("credential:", status, err)
 	}
+
 	token := request.Token()
 	return protocol.SecretBallot{Vote: "m/i/v", Token: hex.EncodeToString(token[:]), Signature: signature, Marks: []int{0}}
 }
@@ -212,6 +225,7 @@ func TestShippedNginxConfig(t *testing.T) {
 	p := n.startServer("--trusted-proxy", "127.0.0.2")
 	n.start(p.url)
 	a := n.newClient("hop.example.vn").waitAndSignIn(t, firstSecretaryID)
+
 	status, body := (&apiClient{http: p.anonymousClient(), url: "https://127.0.0.1:" + n.port}).fetch(t, "/healthz")
 	if status != http.StatusOK {
 		t.Errorf("a client that pins the room's printed key: %s", body)
@@ -219,10 +233,12 @@ func TestShippedNginxConfig(t *testing.T) {
 	if ws, welcome := a.openSocket(t, http.Header{"Origin": {a.url}}); ws == nil || "https://"+welcome.Address != a.url {
 		t.Errorf("socket: %t; the QR code would show %q", ws != nil, welcome.Address)
 	}
+
 	const size = 30 << 20
 	if status, body := a.fetch(t, a.attachDocument(t, size)); status != http.StatusOK || len(body) < size {
 		t.Errorf("download: %d, %d bytes", status, len(body))
 	}
+
 	n.checkLocalOnlyPathsAreDenied("/metrics", "/v1/health-report")
 	if status, _ := p.signIn(firstSecretaryID, firstPIN).fetch(t, "/metrics"); status != http.StatusOK {
 		t.Errorf("metrics for a local program: %d", status)
@@ -233,15 +249,18 @@ func TestShippedNginxConfig(t *testing.T) {
 	if status, err := anonymous.call("POST", "/v1/ballots", signed, nil); status != http.StatusOK {
 		t.Error("ballot:", status, err)
 	}
+
 	p.kill()
 	if status, err := anonymous.call("POST", "/v1/ballots", signed, nil); status != http.StatusBadGateway {
 		t.Error("ballot without a server:", status, err)
 	}
+
 	anonymous.fetch(t, "/v1/room")
 	n.stop()
 	if log := n.readLog("error.log"); !strings.Contains(log, "/v1/room") {
 		t.Errorf("other failures must be logged:\n%s", log)
 	}
+
 	for name, log := range map[string]string{
 		"access": n.readLog("access.log"),
 		"error":  n.readLog("error.log"),
@@ -268,12 +287,14 @@ func TestMisconfiguredNginxProducesHint(t *testing.T) {
 			n := newNginx(t)
 			p := n.startServer()
 			n.start(p.url, append(c.edits, "proxy_bind", "#")...)
+
 			a := n.newClient("hop.example.vn").waitAndSignIn(t, firstSecretaryID)
 			for range 3 {
 				if ws, _ := a.openSocket(t, http.Header{"Origin": {a.url}}); ws != nil {
 					t.Fatal("the socket opens")
 				}
 			}
+
 			n.checkLocalOnlyPathsAreDenied("/metrics", "/v1/health-report")
 			p.kill()
 			if log := p.stderr.String(); strings.Count(log, c.hint) != 1 {
@@ -312,6 +333,7 @@ func TestNginxInFrontOfACluster(t *testing.T) {
 	t.Setenv("PHONGHOP_TRUSTED_PROXY", "127.0.0.2")
 	c.startNode("127.0.0.1")
 	n.start("https://127.0.0.1:" + c.sharedPort)
+
 	for host, person := range map[string]string{"a.test": firstSecretaryID, "b.test": "binh"} {
 		a := n.newClient(host).waitAndSignIn(t, person)
 		if ws, welcome := a.openSocket(t, http.Header{"Origin": {a.url}}); ws == nil || "https://"+welcome.Address != a.url {

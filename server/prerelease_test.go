@@ -23,6 +23,7 @@ func TestPreReleaseDataFolderIsRefusedAndUnchanged(t *testing.T) {
 			noError(t, os.WriteFile(filepath.Join(dir, path, "room-in-postgresql"), []byte("id\n"), 0o600))
 		}
 	}
+
 	for name, fill := range map[string]func(dir string){
 		"stopped": func(dir string) { sqlitetest.Alter(t, dir, preReleaseDatabaseSQL) },
 		"killed before the first checkpoint": func(dir string) {
@@ -40,6 +41,7 @@ func TestPreReleaseDataFolderIsRefusedAndUnchanged(t *testing.T) {
 		dir := t.TempDir()
 		elsewhere := filepath.Join(t.TempDir(), "file")
 		fill(dir)
+
 		before := readFolder(t, dir)
 		for _, args := range [][]string{
 			{"serve", "--data", dir}, {"demo", "--data", dir}, {"unlock", "--data", dir, "somebody"}, {"doctor", "--data", dir},
@@ -69,5 +71,6 @@ func readFolder(t *testing.T, dir string) map[string]string {
 		files[path] = string(content)
 		return err
 	}))
+
 	return files
 }

@@ -42,6 +42,7 @@ func TestMain(m *testing.M) {
 	if os.Getenv(envRunAsServer) != "" {
 		os.Exit(run(os.Args[1:], os.Stdout, os.Stderr))
 	}
+
 	os.Exit(m.Run())
 }
 
@@ -84,8 +85,10 @@ func launchServer(t testing.TB, dir string, args ...string) *process {
 	if !slices.Contains(args, "--listen") {
 		args = append(args, "--listen", "127.0.0.1:0")
 	}
+
 	p.cmd = serverCommand(t, append([]string{"serve", "--data", dir, "--no-mdns"}, args...)...)
 	p.cmd.Stderr = &p.stderr
+
 	out, err := p.cmd.StdoutPipe()
 	if err != nil {
 		t.Fatal(err)
@@ -93,6 +96,7 @@ func launchServer(t testing.TB, dir string, args ...string) *process {
 	if err := p.cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
+
 	p.stdout = out
 	t.Cleanup(p.kill)
 	return p
@@ -110,10 +114,12 @@ func (p *process) waitForPrintedAddress() {
 			break
 		}
 	}
+
 	if p.url == "" || p.fingerprint == "" {
 		p.kill()
 		p.t.Fatalf("the server did not start: %s", p.stderr.String())
 	}
+
 	go p.wait()
 }
 
@@ -156,10 +162,12 @@ func (p *process) signIn(person, secret string) *apiClient {
 	p.t.Helper()
 	a := &apiClient{http: p.anonymousClient(), url: p.url}
 	var s protocol.Session
+
 	status, err := a.call("POST", "/v1/sessions", protocol.SignInRequest{Person: person, PIN: secret, Device: protocol.Device{ID: "d"}}, &s)
 	if err != nil || status != http.StatusCreated {
 		p.t.Fatalf("sign in: %d %v", status, err)
 	}
+
 	a.token = s.Token
 	return a
 }
@@ -177,15 +185,18 @@ func (a *apiClient) send(method, path, contentType string, body io.Reader, out a
 	if err != nil {
 		return 0, err
 	}
+
 	req.Header.Set("Content-Type", contentType)
 	if a.token != "" {
 		req.Header.Set("Authorization", "Bearer "+a.token)
 	}
+
 	resp, err := a.http.Do(req)
 	if err != nil {
 		return 0, err
 	}
 	defer func() { _ = resp.Body.Close() }()
+
 	data, err := io.ReadAll(resp.Body)
 	if err != nil {
 		return 0, err
@@ -193,6 +204,7 @@ func (a *apiClient) send(method, path, contentType string, body io.Reader, out a
 	if out != nil {
 		_ = json.Unmarshal(data, out) // the caller checks the status
 	}
+
 	return resp.StatusCode, nil
 }
 
@@ -224,10 +236,12 @@ func TestFirstStartAndRestart(t *testing.T) {
 	if err == nil || !strings.Contains(string(out), "--secretary") {
 		t.Errorf("an empty folder without flags: %v\n%s", err, out)
 	}
+
 	out, err = serverCommand(t, "serve", "--data", dir, "--room", "R", "--secretary", "V", "--pin", "123456").CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "6 digits") {
 		t.Errorf("a weak PIN: %v\n%s", err, out)
 	}
+
 	first := startServer(t, dir, "--room", "Phòng họp số 2", "--secretary", firstSecretary, "--pin", firstPIN)
 	first.signIn(firstSecretaryID, firstPIN)
 
@@ -235,6 +249,7 @@ func TestFirstStartAndRestart(t *testing.T) {
 	if err == nil || !strings.Contains(string(out), "another server uses this data folder") {
 		t.Errorf("a second server: %v\n%s", err, out)
 	}
+
 	out, err = serverCommand(t, "demo", "--data", dir).CombinedOutput()
 	if err == nil {
 		t.Errorf("a sample in a folder in use: %s", out)
@@ -242,18 +257,22 @@ func TestFirstStartAndRestart(t *testing.T) {
 	if err := first.cmd.Process.Signal(syscall.SIGTERM); err != nil {
 		t.Fatal(err)
 	}
+
 	<-first.done
 	if !first.cmd.ProcessState.Success() {
 		t.Errorf("exit after SIGTERM: %s\n%s", first.cmd.ProcessState, first.stderr.String())
 	}
+
 	out, err = serverCommand(t, "demo", "--data", dir).CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "has a room already") {
 		t.Errorf("a sample in a room's folder: %v\n%s", err, out)
 	}
+
 	second := startServer(t, dir) // a restart needs no flags and keeps the key
 	if second.fingerprint != first.fingerprint {
 		t.Error("the key changed after a restart")
 	}
+
 	second.signIn(firstSecretaryID, firstPIN)
 	if out, err := serverCommand(t, "version").Output(); err != nil || !strings.HasPrefix(string(out), "phonghop-server ") {
 		t.Errorf("version: %v %s", err, out)
@@ -276,6 +295,7 @@ func checkNoDataIsLostWhenServerIsKilled(t *testing.T) {
 	if _, status, err := a.runCommand("create", meeting.Create{Description: meeting.Description{Title: "Họp"}}); status != 200 {
 		t.Fatal(status, err)
 	}
+
 	var mu sync.Mutex
 	acked := map[string]protocol.CommandResponse{}
 	for round := range 4 {
@@ -286,35 +306,42 @@ func checkNoDataIsLostWhenServerIsKilled(t *testing.T) {
 				for n := range 1000 {
 					id := fmt.Sprintf("r%d-w%d-%d", round, w, n)
 					c := meeting.Describe{Description: meeting.Description{Title: "Họp lần " + id}}
+
 					answer, status, err := a.runCommand(id, c)
 					if err != nil {
 						return // killed
 					}
+
 					if status != http.StatusOK {
 						t.Errorf("%s: %d", id, status)
 						return
 					}
+
 					mu.Lock()
 					acked[id] = answer
 					mu.Unlock()
 				}
 			})
 		}
+
 		for count := 0; count < 40*(round+1); { // some commands are acknowledged, others are in flight
 			mu.Lock()
 			count = len(acked)
 			mu.Unlock()
 			time.Sleep(time.Millisecond)
 		}
+
 		p.kill()
 		wait.Wait()
 		p = startServer(t, dir)
 	}
+
 	a = p.signIn(firstSecretaryID, firstPIN)
 	var view protocol.MeetingView
 	if status, err := a.call("GET", "/v1/meetings/m", nil, &view); status != 200 {
 		t.Fatal(status, err)
 	}
+
 	seq := view.Streams[0].Seq
 	for id, answer := range acked {
 		again, status, err := a.runCommand(id, meeting.Describe{Description: meeting.Description{Title: "Họp lần " + id}})
@@ -323,9 +350,11 @@ func checkNoDataIsLostWhenServerIsKilled(t *testing.T) {
 				id, answer.Positions, again.Positions, status, err, seq)
 		}
 	}
+
 	if status, err := a.call("GET", "/v1/meetings/m", nil, &view); status != 200 || view.Streams[0].Seq != seq {
 		t.Errorf("retried commands advanced the stream from %d to %d (%v)", seq, view.Streams[0].Seq, err)
 	}
+
 	t.Logf("%d acknowledged commands in 4 kills, none lost", len(acked))
 }
 
@@ -355,6 +384,7 @@ func TestKillDuringUpload(t *testing.T) {
 		firstPartSent: make(chan struct{}),
 		resumeReading: make(chan struct{}),
 	}
+
 	ended := make(chan error, 1)
 	go func() {
 		status, err := a.send("POST", "/v1/documents?name=a.pdf", "application/pdf", body, nil)
@@ -365,15 +395,18 @@ func TestKillDuringUpload(t *testing.T) {
 		}
 		ended <- nil
 	}()
+
 	<-body.firstPartSent
 	p.kill()
 	close(body.resumeReading)
 	if err := <-ended; err != nil {
 		t.Error(err)
 	}
+
 	p = startServer(t, dir)
 	a = p.signIn(firstSecretaryID, firstPIN)
 	var left []string
+
 	err := filepath.WalkDir(filepath.Join(dir, "documents"), func(path string, d os.DirEntry, err error) error {
 		if err == nil && !d.IsDir() {
 			left = append(left, path)
@@ -383,6 +416,7 @@ func TestKillDuringUpload(t *testing.T) {
 	if err != nil || len(left) != 0 {
 		t.Errorf("files left by the interrupted upload: %v %v", left, err)
 	}
+
 	var up protocol.Problem
 	status, err := a.send("POST", "/v1/documents?name=a.pdf", "application/pdf", strings.NewReader(""), &up)
 	if status != 422 || up.Code != "pdf_empty" {

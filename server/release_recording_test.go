@@ -54,11 +54,13 @@ func (c *replayClient) call(request string, body json.RawMessage) (status int, r
 	method, path, _ := strings.Cut(request, " ")
 	status, err := c.api.send(method, path, "application/json", bytes.NewReader(body), &response)
 	noError(c.t, err)
+
 	if c.api.token == "" {
 		var session protocol.Session
 		noError(c.t, json.Unmarshal(response, &session))
 		c.api.token = session.Token
 	}
+
 	return status, response
 }
 
@@ -76,6 +78,7 @@ func (c *replayClient) writeAndRead(message json.RawMessage, isLast func(json.Ra
 		})
 		c.socket = socket
 	}
+
 	err := errors.Join(c.socket.SetReadDeadline(time.Now().Add(time.Minute)), c.socket.WriteMessage(websocket.TextMessage, message))
 	for err == nil {
 		var data []byte
@@ -83,6 +86,7 @@ func (c *replayClient) writeAndRead(message json.RawMessage, isLast func(json.Ra
 			break
 		}
 	}
+
 	return err
 }
 
@@ -98,6 +102,7 @@ func record(t *testing.T, room *servertest.Room, at time.Time) recording {
 		status, response := c.call(request, body)
 		out.Exchanges = append(out.Exchanges, exchange{request, body, status, []json.RawMessage{response}})
 	}
+
 	writeAndRead := func(m protocol.Message) {
 		e := exchange{Sent: must(json.Marshal(m))}
 		awaited := max(len(m.StreamPositions), 1)
@@ -112,8 +117,10 @@ func record(t *testing.T, room *servertest.Room, at time.Time) recording {
 			}
 			return awaited == 0
 		}))
+
 		out.Exchanges = append(out.Exchanges, e)
 	}
+
 	send := func(stream string, body json.RawMessage) {
 		writeAndRead(protocol.Message{Type: protocol.TypeCommand, Stream: stream, Command: fmt.Sprint(len(out.Exchanges)), Body: body})
 	}
@@ -122,8 +129,10 @@ func record(t *testing.T, room *servertest.Room, at time.Time) recording {
 		PIN:    firstPIN,
 		Device: protocol.Device{ID: "tablet"},
 	})))
+
 	state, err := room.Services().Registry.UnfilteredState(t.Context(), "m")
 	noError(t, err)
+
 	hash := state.Contents["i"].Documents[0].LatestVersion().Hash
 	for _, path := range []string{
 		"me",
@@ -140,12 +149,14 @@ func record(t *testing.T, room *servertest.Room, at time.Time) recording {
 	} {
 		call("GET /v1/"+path, nil)
 	}
+
 	hello := protocol.Message{
 		Type:     protocol.TypeHello,
 		Version:  protocol.Version,
 		ClientID: "tablet",
 		Program:  "phonghop " + *releaseToRecord,
 	}
+
 	for _, stream := range []string{
 		protocol.RoomStream,
 		protocol.MeetingStream("m"),
@@ -155,6 +166,7 @@ func record(t *testing.T, room *servertest.Room, at time.Time) recording {
 	} {
 		hello.StreamPositions = append(hello.StreamPositions, protocol.Position{Stream: stream})
 	}
+
 	writeAndRead(hello)
 	note := textNoteStroke()
 	note.ID = "later"
@@ -164,6 +176,7 @@ func record(t *testing.T, room *servertest.Room, at time.Time) recording {
 		Description: "Lập dự toán",
 		Assignee:    task.Party{Person: firstSecretaryID},
 	})))
+
 	for _, command := range []meeting.Command{
 		meeting.RecordPresence{People: []meeting.PersonID{firstSecretaryID}, As: attendance.Present},
 		meeting.GivePresenter{Item: "i", To: firstSecretaryID},
@@ -180,6 +193,7 @@ func record(t *testing.T, room *servertest.Room, at time.Time) recording {
 	} {
 		send(protocol.MeetingStream("m"), must(meeting.EncodeCommand(command)))
 	}
+
 	return out
 }
 
@@ -195,6 +209,7 @@ func (r recording) replay(t *testing.T, room *servertest.Room) {
 			}
 			continue
 		}
+
 		awaited := slices.Clone(e.Received)
 		err := c.writeAndRead(e.Sent, func(got json.RawMessage) bool {
 			unmatched = append(unmatched, got)
@@ -206,6 +221,7 @@ func (r recording) replay(t *testing.T, room *servertest.Room) {
 		if err != nil {
 			t.Fatalf("after %s: %v\nawaited %s\nreceived %s", e.Sent, err, awaited, unmatched)
 		}
+
 		unmatched = slices.DeleteFunc(unmatched, func(got json.RawMessage) bool {
 			return slices.ContainsFunc(e.Received, func(want json.RawMessage) bool { return missingFrom(got, want) == "" })
 		})
@@ -221,22 +237,27 @@ func (r recording) checkClientReadsIt(t *testing.T) {
 			if e.Request != "" {
 				continue
 			}
+
 			noError(t, json.Unmarshal(data, &m))
 			again, err := json.Marshal(m)
 			if difference := missingFrom(again, data); err != nil || difference != "" {
 				t.Errorf("%s: %v %s", m.Type, err, difference)
 			}
+
 			name, _ := protocol.ParseStream(m.Stream)
 			if name.Meeting == "" || name.Kind == protocol.StreamPrivateNotes {
 				continue
 			}
+
 			if m.Snapshot != nil {
 				state, err = state.Restore(name.Stream, m.Snapshot)
 				noError(t, err)
 			}
+
 			if m.Body != nil {
 				m.Events = append(m.Events, protocol.Event{At: m.At, By: m.By, Body: m.Body})
 			}
+
 			for _, event := range m.Events {
 				body, err := meeting.DecodeBody(event.Body)
 				if _, isUnknown := body.(meeting.UnknownBody); err != nil || isUnknown {
@@ -246,6 +267,7 @@ func (r recording) checkClientReadsIt(t *testing.T) {
 			}
 		}
 	}
+
 	if vote, _ := state.Contents["i"].FindVote("later"); state.Phase != meeting.Closed || vote.Result.Verdict != poll.Passed {
 		t.Errorf("the meeting ends as %s, and its last vote as %q", state.Phase, vote.Result.Verdict)
 	}
@@ -285,6 +307,7 @@ func compareJSON(path string, got, want any) (difference string) {
 			return ""
 		}
 	}
+
 	return fmt.Sprintf("%s is %v, was %v", path, got, want)
 }
 

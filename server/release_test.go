@@ -30,14 +30,17 @@ func TestReleasesStillWork(t *testing.T) {
 	if *releaseToRecord != "" {
 		recordRelease(t, filepath.Join("testdata", "releases", *releaseToRecord))
 	}
+
 	recordings, _ := filepath.Glob(filepath.Join("testdata", "releases", "*", releaseRecording))
 	if len(recordings) == 0 {
 		t.Fatal("testdata/releases is empty")
 	}
+
 	for _, path := range recordings {
 		release := filepath.Dir(path)
 		var recorded recording
 		noError(t, json.Unmarshal(readFile(t, path), &recorded))
+
 		for name, open := range map[string]func(*testing.T, string) string{"data folder": unpackRelease, "backup": restoreRelease} {
 			t.Run(filepath.Base(release)+"/"+name, func(t *testing.T) {
 				dir := open(t, release)
@@ -50,6 +53,7 @@ func TestReleasesStillWork(t *testing.T) {
 				recorded.replay(t, servertest.OpenSQLite(t, open(t, release), recorded.At))
 			})
 		}
+
 		t.Run(filepath.Base(release)+"/client", recorded.checkClientReadsIt)
 	}
 }

@@ -88,15 +88,18 @@ func (c restoreCommand) Run(ctx context.Context, out io.Writer) error {
 	if !c.CheckOnly && c.DataDir == "" {
 		return errors.New(c.say("hãy chỉ ra thư mục dữ liệu: --data THƯ_MỤC", "name the data folder to restore into: --data DIR"))
 	}
+
 	err := c.restore(ctx, out)
 	if errors.Is(err, errRestoreCancelled) {
 		return errors.New(c.say("đã hủy; chưa ghi gì", "cancelled; nothing was written"))
 	}
+
 	for _, known := range vietnameseRestoreErrors {
 		if err != nil && c.Lang != "en" && (known.err == nil || errors.Is(err, known.err)) {
 			return fmt.Errorf("%s\nChi tiết: %w", known.text, err)
 		}
 	}
+
 	return err
 }
 
@@ -108,14 +111,17 @@ func (c restoreCommand) restore(ctx context.Context, out io.Writer) (err error) 
 			return err
 		}
 	}
+
 	b, hasKey, err := c.openBackupWithKey(c.BackupPath, out)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, b.Close()) }()
+
 	if !hasKey && !c.CheckOnly {
 		return fmt.Errorf("%w with the key %s", backup.ErrKeyRequired, b.KeyID)
 	}
+
 	b.SkipDamagedDocuments = c.SkipDamaged
 	if err := b.Verify(ctx); err != nil {
 		return fmt.Errorf("%s: %w", b.Path, err)
@@ -129,6 +135,7 @@ func (c restoreCommand) restore(ctx context.Context, out io.Writer) (err error) 
 	if err := b.Restore(ctx, c.DataDir); err != nil {
 		return fmt.Errorf("restore %s: %w", b.Path, err)
 	}
+
 	_, err = io.WriteString(out, c.say("\nĐã khôi phục phòng họp vào %s. Hãy khởi động máy chủ.\n",
 		"\nThe room is restored in %s. Start the server.\n", c.DataDir))
 	return err
@@ -139,10 +146,12 @@ func (c restoreCommand) askForConfirmation(out io.Writer) error {
 	if err != nil || c.AssumeYes || !isInteractive(out) {
 		return err
 	}
+
 	answer, err := prompt(out, c.say("\nKhôi phục? [có/KHÔNG] ", "\nRestore? [y/N] "))
 	if err != nil || !slices.Contains([]string{"y", "yes", "c", "co", "có"}, strings.ToLower(answer)) {
 		return errRestoreCancelled
 	}
+
 	return nil
 }
 
@@ -165,6 +174,7 @@ func (c restoreCommand) describeBackup(b *backup.Backup, locked bool, now time.T
 			strings.Join(skipped, "\n  "),
 		)
 	}
+
 	made := b.Created.In(workday.VietnamTimeZone).Format(c.say("15:04 ngày 02/01/2006", "2006-01-02 15:04 -07:00"))
 	return result +
 		c.say("Bản này được tạo lúc %s, cách đây %s.\n", "It was made at %s. Its age is %s.\n", made, c.formatAge(now.Sub(b.Created)))
@@ -182,5 +192,6 @@ func (c restoreCommand) formatAge(d time.Duration) string {
 	case d < 48*time.Hour:
 		return c.say("%d giờ", "%d hours", d/time.Hour)
 	}
+
 	return c.say("%d ngày", "%d days", d/(24*time.Hour))
 }

@@ -31,6 +31,7 @@ func (a *apiClient) signInWithTOTP(t *testing.T, secret string, step time.Durati
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	request.Person = firstSecretaryID
 	request.Device = protocol.Device{ID: "d"}
 	request.SecondFactor = true
@@ -38,6 +39,7 @@ func (a *apiClient) signInWithTOTP(t *testing.T, secret string, step time.Durati
 	var session protocol.Session
 	status, _ := a.call("POST", "/v1/sessions", request, &session)
 	a.token = session.Token
+
 	return status
 }
 
@@ -52,19 +54,23 @@ func newRoomWithSecrets(t *testing.T) (dir, totpSecret string, secrets []string)
 		NewPIN:       adminPassword,
 		SecondFactor: true,
 	}
+
 	body, _ := json.Marshal(request)
 	response, err := admin.http.Post(admin.url+"/v1/sessions", "application/json", bytes.NewReader(body)) //nolint:noctx // the client has a timeout
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer response.Body.Close()
+
 	var offer protocol.Problem
 	_ = json.NewDecoder(response.Body).Decode(&offer)
 	uri, _ := url.Parse(offer.What)
+
 	totpSecret = uri.Query().Get("secret")
 	if status := admin.signInWithTOTP(t, totpSecret, 0, request); status != http.StatusCreated {
 		t.Fatalf("setting up TOTP: status %d", status)
 	}
+
 	var hooks protocol.Integrations
 	for path, settings := range map[string]any{
 		"/v1/mail": protocol.MailSettings{
@@ -86,9 +92,11 @@ func newRoomWithSecrets(t *testing.T) (dir, totpSecret string, secrets []string)
 			t.Fatal(path, status, err)
 		}
 	}
+
 	if err := p.cmd.Process.Signal(os.Interrupt); err != nil {
 		t.Skipf("this system cannot interrupt a process: %v", err)
 	}
+
 	p.wait()
 	_, encoded, _ := strings.Cut(hooks.Secret, "_")
 	return dir, totpSecret, []string{secretMarker, encoded, totpSecret, base64.StdEncoding.EncodeToString([]byte(totpSecret))}
@@ -99,6 +107,7 @@ func (a *apiClient) checkSecretsWork(t *testing.T, totpSecret string) {
 	if status := a.signInWithTOTP(t, totpSecret, 1, protocol.SignInRequest{PIN: adminPassword}); status != http.StatusCreated {
 		t.Fatalf("the TOTP code is refused: status %d", status)
 	}
+
 	for path, want := range map[string]string{
 		"/v1/mail":              "vp@ubnd.test",
 		"/v1/identity-provider": "DC=test",
@@ -131,11 +140,13 @@ func TestDatabaseHoldsNoReadableSecret(t *testing.T) {
 	if err := os.Remove(filepath.Join(dir, secretkey.FileName)); err != nil {
 		t.Fatal(err)
 	}
+
 	admin := startServer(t, dir).signIn(firstSecretaryID, adminPassword) // the room works without its key
 	var mail protocol.MailSettings
 	if _, err := admin.call("GET", "/v1/mail", nil, &mail); err != nil || mail.Host != "" {
 		t.Errorf("mail settings without the key: %+v, %v", mail, err)
 	}
+
 	for _, secret := range []string{totpSecret, ""} {
 		if status := admin.signInWithTOTP(t, secret, 1, protocol.SignInRequest{PIN: adminPassword}); status != http.StatusForbidden {
 			t.Errorf("the code of the secret %q without the key: status %d", secret, status)

@@ -106,14 +106,17 @@ func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) 
 	if err != nil {
 		return err
 	}
+
 	hook, err := c.newReminderWebhook()
 	if err != nil {
 		return err
 	}
+
 	issuer, err := c.acmeConfig(c.HostNames)
 	if err != nil {
 		return err
 	}
+
 	opt := app.Options{
 		ListenAddr:      c.ListenAddr,
 		PlainHTTPAddr:   c.PlainHTTPAddr,
@@ -133,12 +136,14 @@ func (c serveCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) 
 	if opt.TrustedProxies, err = parseTrustedProxies(c.TrustedProxy); err != nil {
 		return err
 	}
+
 	if opt.Syslog, err = c.syslogConfig(); err != nil {
 		return err
 	}
 	if c.ClusterAddr != "" {
 		return c.serveCluster(ctx, opt, out)
 	}
+
 	return c.serve(ctx, opt, out)
 }
 
@@ -151,21 +156,25 @@ func (c serveCommand) serve(ctx context.Context, options app.Options, out io.Wri
 		DocumentStoreURL: c.DocumentStoreURL,
 		Sandbox:          c.sandboxPolicy(),
 	}
+
 	f, err := app.Open(ctx, location, log)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
+
 	var newKey bool
 	options.Backups = c.newBackupScheduler(log)
 	if options.Backups != nil {
 		newKey, _ = backup.EnsureKey(c.DataDir) // a failure must not keep the room closed; the scheduler reports it
 	}
+
 	if !f.HasRoom() {
 		if err := c.setUpRoom(ctx, f, options, out); err != nil || !f.HasRoom() {
 			return err
 		}
 	}
+
 	s, err := app.New(ctx, f, options)
 	if err != nil {
 		return err
@@ -173,10 +182,12 @@ func (c serveCommand) serve(ctx context.Context, options app.Options, out io.Wri
 	if err := printJoinInfo(out, f.Registry.Roster().State().Name, s); err != nil {
 		return err
 	}
+
 	if options.Backups != nil {
 		printRecoverySheetOrReminder(out, c.DataDir, f.Registry.Roster().State().Name, newKey)
 		return runWithBackups(ctx, s, options.Backups)
 	}
+
 	if c.DatabaseURL != "" {
 		log.Info(
 			"scheduled backups are off for PostgreSQL; back up the database and the data folder yourself, see docs/admin/postgresql.md",
@@ -184,6 +195,7 @@ func (c serveCommand) serve(ctx context.Context, options app.Options, out io.Wri
 	} else {
 		log.Warn("scheduled backups are turned off; run phonghop-server backup yourself, or set a folder with --backups")
 	}
+
 	return s.Run(ctx)
 }
 
@@ -199,10 +211,12 @@ func (c serveCommand) setUpRoom(ctx context.Context, f *app.DataDir, options app
 			)
 		})
 	}
+
 	first, err := promptFirstStart(app.RoomSetup{RoomName: c.RoomName, SecretaryName: c.SecretaryName, PIN: c.PIN}, out)
 	if err != nil {
 		return err
 	}
+
 	_, err = f.CreateRoom(ctx, first)
 	return err
 }
@@ -215,6 +229,7 @@ func promptFirstStart(setup app.RoomSetup, out io.Writer) (app.RoomSetup, error)
 	if !term.IsTerminal(int(os.Stdin.Fd())) { //nolint:gosec // a descriptor is a small number
 		return setup, errSetupFlagsMissing
 	}
+
 	in := bufio.NewReader(os.Stdin)
 	for _, q := range []struct {
 		prompt string
@@ -234,6 +249,7 @@ func promptFirstStart(setup app.RoomSetup, out io.Writer) (app.RoomSetup, error)
 			*q.answer = strings.TrimSpace(line)
 		}
 	}
+
 	for setup.PIN == "" {
 		pin, err := promptPIN(out, func() (string, error) {
 			b, err := term.ReadPassword(int(os.Stdin.Fd())) //nolint:gosec // a descriptor is a small number
@@ -244,6 +260,7 @@ func promptFirstStart(setup app.RoomSetup, out io.Writer) (app.RoomSetup, error)
 		}
 		setup.PIN = pin
 	}
+
 	return setup, nil
 }
 
@@ -254,10 +271,12 @@ func promptPIN(out io.Writer, read func() (string, error)) (string, error) {
 		if _, err := fmt.Fprint(out, ask); err != nil {
 			return "", err
 		}
+
 		pin, err := read()
 		if err != nil {
 			return "", fmt.Errorf("no PIN: %w", err)
 		}
+
 		_, _ = fmt.Fprintln(out)
 		if account.ValidateSecret(pin) != nil && i == 0 {
 			_, _ = fmt.Fprintln(
@@ -266,12 +285,15 @@ func promptPIN(out io.Writer, read func() (string, error)) (string, error) {
 			)
 			return "", nil
 		}
+
 		typed[i] = pin
 	}
+
 	if typed[0] != typed[1] {
 		_, _ = fmt.Fprintln(out, "Hai lần nhập không giống nhau (the two entries differ).")
 		return "", nil
 	}
+
 	return typed[0], nil
 }
 
@@ -279,13 +301,16 @@ func promptPIN(out io.Writer, read func() (string, error)) (string, error) {
 func printJoinInfo(out io.Writer, name string, s *app.Server) error {
 	var b strings.Builder
 	fmt.Fprintf(&b, "\n%s\n\n", name)
+
 	addresses := s.Addresses()
 	for _, a := range addresses {
 		fmt.Fprintf(&b, "  Địa chỉ (address)      %s\n", a.URL())
 	}
+
 	if port := s.PlainHTTPPort(); port != 0 {
 		fmt.Fprintf(&b, "  Không mã hóa (not encrypted) cổng (port) %d: http://…:%d\n", port, port)
 	}
+
 	fmt.Fprintf(&b, "  Mã phòng (room's code) %s\n", s.Fingerprint().ShortCode())
 	fmt.Fprintf(&b, "  Khóa (key fingerprint) %s\n\n", s.Fingerprint())
 	if f, ok := out.(*os.File); ok && len(addresses) > 0 && term.IsTerminal(int(f.Fd())) { //nolint:gosec // as above
@@ -295,6 +320,7 @@ func printJoinInfo(out io.Writer, name string, s *app.Server) error {
 		}
 		b.WriteString(code + "\n")
 	}
+
 	_, err := io.WriteString(out, b.String())
 	return err
 }
@@ -304,11 +330,13 @@ func errorWithHint(err error) string {
 	if _, weak := errors.AsType[*account.WeakSecretError](err); weak {
 		return err.Error() + "\n  choose another PIN: at least 6 digits that are not a sequence or a repetition, or at least 8 characters"
 	}
+
 	for _, h := range errorHints {
 		if errors.Is(err, h.err) {
 			return err.Error() + "\n  " + h.text
 		}
 	}
+
 	return err.Error()
 }
 

@@ -13,6 +13,7 @@ import (
 func TestSettingsFile(t *testing.T) {
 	dir := t.TempDir()
 	file := filepath.Join(dir, "server.json")
+
 	data, err := json.Marshal(map[string]any{
 		"data": filepath.Join(dir, "data"), "listen": "127.0.0.1:0", "mdns": false, "name": []string{"room.example.vn"},
 		"smtp": "mail.example.vn:587", "mail-from": "vanphong@example.vn", // these two settings are only valid together
@@ -24,6 +25,7 @@ func TestSettingsFile(t *testing.T) {
 	if err := os.WriteFile(file, data, 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	out, err := serverCommand(t, "serve", "--config", file).CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "choose another PIN") {
 		t.Errorf("%v: %s", err, out)

@@ -33,10 +33,12 @@ func (c setupCommand) Run(ctx context.Context, out io.Writer) error {
 	if status, _, err := c.send(ctx, http.MethodGet, nil); err != nil || status != http.StatusOK {
 		return errors.Join(fmt.Errorf("%s: %w", c.ServerURL, errNotAwaitingSetup), err)
 	}
+
 	first, err := promptFirstStart(app.RoomSetup{RoomName: c.RoomName, SecretaryName: c.SecretaryName, PIN: c.PIN}, out)
 	if err != nil {
 		return err
 	}
+
 	status, answer, err := c.send(ctx, http.MethodPost, url.Values{
 		"room": {first.RoomName}, "secretary": {first.SecretaryName}, "pin": {first.PIN}, "again": {first.PIN},
 	})
@@ -46,6 +48,7 @@ func (c setupCommand) Run(ctx context.Context, out io.Writer) error {
 	if status != http.StatusOK {
 		return errors.New(strings.TrimSpace(answer))
 	}
+
 	_, err = io.WriteString(out, answer)
 	return err
 }
@@ -54,23 +57,28 @@ func (c setupCommand) Run(ctx context.Context, out io.Writer) error {
 func (c setupCommand) send(ctx context.Context, method string, form url.Values) (status int, answer string, err error) {
 	ctx, cancel := context.WithTimeout(ctx, setupTimeout)
 	defer cancel()
+
 	req, err := http.NewRequestWithContext(ctx, method, strings.TrimSuffix(c.ServerURL, "/")+"/", strings.NewReader(form.Encode()))
 	if err != nil {
 		return 0, "", err
 	}
+
 	req.Header.Set("Accept", "text/plain")
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+
 	// Do not follow redirects: a server that is already set up redirects to HTTPS.
 	client := http.Client{
 		Transport:     &http.Transport{},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
 	defer client.CloseIdleConnections()
+
 	resp, err := client.Do(req)
 	if err != nil {
 		return 0, "", err
 	}
 	defer func() { _ = resp.Body.Close() }()
+
 	body, err := io.ReadAll(io.LimitReader(resp.Body, 64<<10))
 	return resp.StatusCode, string(body), err
 }

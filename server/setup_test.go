@@ -26,6 +26,7 @@ func TestSetupPageCreatesRoom(t *testing.T) {
 		_ = cmd.Process.Kill()
 		_ = cmd.Wait()
 	}()
+
 	lines := bufio.NewScanner(out)
 	after := func(mark string) string {
 		for lines.Scan() {
@@ -36,6 +37,7 @@ func TestSetupPageCreatesRoom(t *testing.T) {
 		t.Fatalf("the server exited without printing %q", mark)
 		return ""
 	}
+
 	at := after("at this machine, open)")
 	wantHealthy(t, at, "waiting for setup")
 
@@ -44,16 +46,19 @@ func TestSetupPageCreatesRoom(t *testing.T) {
 			t.Errorf("Host %s: status %d, want 403", host, status)
 		}
 	}
+
 	form := url.Values{"room": {"Phòng họp số 2"}, "secretary": {firstSecretary}, "pin": {firstPIN}, "again": {"480264"}}
 	status, page := postSetupForm(t, at, "", form)
 	if status != http.StatusUnprocessableEntity || !strings.Contains(page, "không giống nhau") || !strings.Contains(page, firstSecretary) {
 		t.Errorf("different PINs: %d %s", status, page)
 	}
+
 	name := []string{"setup", "--at", at, "--room", "Phòng họp số 2", "--secretary", firstSecretary, "--pin"}
 	if output, err := serverCommand(t, append(name, "123456")...).CombinedOutput(); err == nil ||
 		!strings.Contains(string(output), "quá dễ đoán") {
 		t.Errorf("a weak PIN: %v %s", err, output)
 	}
+
 	output, err := serverCommand(t, append(name, firstPIN)...).CombinedOutput()
 	if err != nil {
 		t.Fatalf("%v: %s", err, output)
@@ -61,11 +66,13 @@ func TestSetupPageCreatesRoom(t *testing.T) {
 	if !recoveryKeyPattern.Match(output) {
 		t.Errorf("setup did not print the recovery sheet: %s", output)
 	}
+
 	address := after("(address)")
 	code := after("(room's code)")
 	if !strings.Contains(string(output), code) || !strings.Contains(string(output), "https://127.0.0.1:") {
 		t.Errorf("the room at %s with code %s was announced as %s", address, code, output)
 	}
+
 	p := &process{t: t, url: address, fingerprint: after("(key fingerprint)")}
 	p.signIn(firstSecretaryID, firstPIN)
 	wantHealthy(t, address, "the room is open")
@@ -90,6 +97,7 @@ func TestHealthFailsWithoutServer(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	at := l.Addr().String()
 	if err := l.Close(); err != nil {
 		t.Fatal(err)
@@ -105,16 +113,20 @@ func postSetupForm(t *testing.T, serverURL, host string, form url.Values) (statu
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	req.Host = host
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+
 	resp, err := http.DefaultClient.Do(req)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = resp.Body.Close() }()
+
 	body, err := io.ReadAll(resp.Body)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return resp.StatusCode, string(body)
 }

@@ -38,8 +38,10 @@ func (c unlockCommand) Run(ctx context.Context, out io.Writer) error {
 		_ = os.Remove(request)
 		_ = os.Remove(answer)
 	}()
+
 	ctx, cancel := context.WithTimeout(ctx, unlockTimeout)
 	defer cancel()
+
 	var result app.UnlockResult
 	for {
 		if data, err := os.ReadFile(answer); err == nil && json.Unmarshal(data, &result) == nil { //nolint:gosec // in the data folder
@@ -51,9 +53,11 @@ func (c unlockCommand) Run(ctx context.Context, out io.Writer) error {
 		case <-time.After(100 * time.Millisecond):
 		}
 	}
+
 	if result.Error != "" {
 		return errors.New(result.Error)
 	}
+
 	_, err := fmt.Fprintf(out, "%s is unlocked. The old password, authenticator and recovery codes no longer work.\nTemporary PIN: %s\n"+
 		"Sign in with it within one hour, and choose a new password.\n", result.Name, result.PIN)
 	return err

@@ -20,11 +20,13 @@ func TestUnlockPrintsTemporaryPINWhileServerRuns(t *testing.T) {
 		CombinedOutput(); err == nil || !strings.Contains(string(output), firstSecretaryID) {
 		t.Errorf("an unknown name: %v %s", err, output)
 	}
+
 	output, err := serverCommand(t, "unlock", "--data", dir, firstSecretary).CombinedOutput()
 	pin := regexp.MustCompile(`\d{12}`).Find(output)
 	if err != nil || pin == nil {
 		t.Fatalf("%v: %s", err, output)
 	}
+
 	p.signIn(firstSecretaryID, string(pin))
 }
 
@@ -38,6 +40,7 @@ func TestUnlockDoesNotWriteThroughSymlinks(t *testing.T) {
 			t.Skip("no symbolic links:", err)
 		}
 	}
+
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	if err := (unlockCommand{Administrator: "x", DataDir: dir}).Run(ctx, io.Discard); !errors.Is(err, errUnlockUnanswered) {

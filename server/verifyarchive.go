@@ -26,21 +26,26 @@ func (c verifyArchiveCommand) Run(ctx context.Context, out io.Writer) (err error
 	} else {
 		report, err = app.VerifyExport(ctx, app.RoomStorageLocation{Dir: c.DataDir, DatabaseURL: c.DatabaseURL}, c.RoomShortName, c.File)
 	}
+
 	if err != nil {
 		return err
 	}
+
 	var text strings.Builder
 	fmt.Fprintf(&text, "%s\nchecked: %d files\n", report.Format, report.Files)
 	if report.Logs > 0 {
 		fmt.Fprintf(&text, "checked: %d events in %d logs, and %d electronic secret votes\n",
 			report.Events, report.Logs, report.BallotLists)
 	}
+
 	for _, line := range report.Unchecked {
 		fmt.Fprintln(&text, "not checked:", line)
 	}
+
 	for _, line := range report.Problems {
 		fmt.Fprintln(&text, "MISMATCH:", line)
 	}
+
 	if len(report.Problems) == 0 {
 		fmt.Fprintf(
 			&text,
@@ -51,8 +56,10 @@ func (c verifyArchiveCommand) Run(ctx context.Context, out io.Writer) (err error
 	} else {
 		fmt.Fprintln(&text, "Tệp có chỗ không khớp. The file has mismatches.")
 	}
+
 	if _, err := io.WriteString(out, text.String()); err != nil || len(report.Problems) == 0 {
 		return err
 	}
+
 	return errChecksFailed
 }

@@ -25,6 +25,7 @@ func TestVerifyArchive(t *testing.T) {
 		}
 		return file.Bytes()
 	}
+
 	whole := write(1)
 	for _, c := range []struct {
 		file []byte

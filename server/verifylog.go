@@ -33,16 +33,20 @@ func (c verifyLogCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
+
 	p := verifyLogPrinter{out: out}
 	p.printHashChainReport("meetings", found.Events)
 	p.printHashChainReport("sign-ins", found.AuditLog)
 	broken := found.Events.FirstBreak != nil || found.AuditLog.FirstBreak != nil
+
 	if found.Events.FirstBreak == nil {
 		p.printReport(found.Report)
 	}
+
 	for _, head := range c.KnownHeads {
 		p.printKnownHeadHash(head, found.HashChainReports)
 	}
+
 	switch {
 	case p.err != nil:
 		return p.err
@@ -51,6 +55,7 @@ func (c verifyLogCommand) Run(ctx context.Context, out io.Writer) error {
 	case len(found.Problems) > 0:
 		return errDataChanged
 	}
+
 	p.printLine("\nAnyone who can write to the server's disk can rewrite a whole chain. Record the heads elsewhere, and check them later with --seen.\n")
 	return p.err
 }
@@ -66,6 +71,7 @@ func (c verifyLogCommand) verify(ctx context.Context, out io.Writer) (result app
 	case c.DatabaseURL == "" && c.DataDir == "":
 		return result, errors.New("specify --data DIR or a backup file")
 	}
+
 	return app.Verify(
 		ctx,
 		app.RoomStorageLocation{Dir: c.DataDir, DatabaseURL: c.DatabaseURL, DocumentStoreURL: c.DocumentStoreURL},
@@ -98,10 +104,12 @@ func (p *verifyLogPrinter) printHashChainReport(name string, c codec.HashChainRe
 		)
 		return
 	}
+
 	if c.EntryCount == 0 {
 		p.printLine("%s: empty\n", name)
 		return
 	}
+
 	p.printLine("%s: %d lines, unmodified\n", name, c.EntryCount)
 	p.printLine("          head %s\n", c.HeadHash)
 }
@@ -119,12 +127,15 @@ func (p *verifyLogPrinter) printReport(r verifylog.Report) {
 		r.BallotLists,
 		r.Files,
 	)
+
 	for _, what := range r.Unchecked {
 		p.printLine("not checked: %s\n", what)
 	}
+
 	for _, problem := range r.Problems[:min(len(r.Problems), maxPrintedProblems)] {
 		p.printLine("MISMATCH: %s\n", problem)
 	}
+
 	if more := len(r.Problems) - maxPrintedProblems; more > 0 {
 		p.printLine("MISMATCH: and %d more\n", more)
 	}

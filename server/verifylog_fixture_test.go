@@ -57,6 +57,7 @@ func newRoomWithAllDataKinds(t *testing.T, database string) (dir string) {
 	f.writePrivateNotes()
 	f.createTasks()
 	f.numberInvitation(hash)
+
 	for _, name := range []string{
 		editedPassagesKey,
 		kvstore.TemplateKeyPrefix + "minutes",
@@ -71,6 +72,7 @@ func newRoomWithAllDataKinds(t *testing.T, database string) (dir string) {
 			Data:  []byte("cấp 2 tỷ"),
 		}))
 	}
+
 	noError(t, f.KV.Delete(t.Context(), kvstore.TemplateKeyPrefix+"dropped"))
 	noError(t, f.Close())
 	return dir
@@ -92,6 +94,7 @@ func putDocument(t *testing.T, location app.RoomStorageLocation) (hash string) {
 	text := func(word string) document.Text {
 		return document.Text{RendererVersion: document.RendererVersion, Lines: []document.Line{{Words: []document.Word{{Text: word}}}}}
 	}
+
 	noError(t, errors.Join(
 		store.PutDocument(ctx, document.Record{Hash: pdf.Hash, SizeBytes: pdf.SizeBytes, Info: info}),
 		store.PutUploader(ctx, pdf.Hash, firstSecretaryID),
@@ -103,6 +106,7 @@ func putDocument(t *testing.T, location app.RoomStorageLocation) (hash string) {
 		store.DeleteDocument(ctx, docx.Hash),
 		db.Close(),
 	))
+
 	return pdf.Hash
 }
 
@@ -113,6 +117,7 @@ func documentStore(t *testing.T, location app.RoomStorageLocation) (document.Sto
 		noError(t, err)
 		return db.Documents(), db
 	}
+
 	db, err := sqlite.Open(t.Context(), location.Dir)
 	noError(t, err)
 	return db.Documents(), db
@@ -195,6 +200,7 @@ func (f *verifyLogFixture) numberInvitation(hash string) {
 	ctx := f.t.Context()
 	ref := meeting.OfficialRef{Type: official.Invitation}
 	office := official.Office{Level: official.Commune, Place: "Tân Minh"}.Propose(org.State{})
+
 	noError(f.t, errors.Join(
 		f.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, roster.ChangeOrg{Change: office}),
 		f.Registry.ExecuteTrusted(ctx, "m", firstSecretaryID, meeting.SubmitOfficial{
@@ -242,6 +248,7 @@ func (f *verifyLogFixture) runSecretVote() {
 	f.mustDo(meeting.CloseVote{Item: "i", Vote: "secret"})
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Minute)
 	defer cancel()
+
 	for ; ; time.Sleep(10 * time.Millisecond) {
 		view, _, err := f.Registry.Vote(ctx, firstSecretaryID, "m", "i", "secret")
 		noError(f.t, err)
@@ -249,6 +256,7 @@ func (f *verifyLogFixture) runSecretVote() {
 			break
 		}
 	}
+
 	f.mustDo(meeting.AnnounceVote{Item: "i", Vote: "secret"})
 }
 
@@ -259,6 +267,7 @@ func (f *verifyLogFixture) writePrivateNotes() {
 	for n := range 6 {
 		cmds = append(cmds, meeting.SaveReadingPosition{Item: "i", PageRef: meeting.PageRef{Document: "d", Version: 1, Page: n%2 + 1}})
 	}
+
 	for _, cmd := range cmds {
 		_, err := f.Notes.Submit(f.t.Context(), privatenotes.Command{
 			NotebookID: privatenotes.NotebookID{Person: firstSecretaryID, Meeting: "m"},

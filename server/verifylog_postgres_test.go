@@ -27,6 +27,7 @@ func checkTamperingIsDetected(t *testing.T, server *pgtest.Server, original, sch
 	noError(t, err)
 	template := strings.TrimPrefix(u.Path, "/")
 	u.Path = "/tampered"
+
 	for _, c := range cases {
 		t.Run(c.sql, func(t *testing.T) {
 			server.Exec(t, "postgres", "DROP DATABASE IF EXISTS tampered WITH (FORCE)")
@@ -46,6 +47,7 @@ func TestVerifyLogFindsTamperingInPostgreSQL(t *testing.T) {
 		tamperingTestCase{"UPDATE entry SET file = 'x' WHERE id = 2", "wrong file"},
 		tamperingTestCase{"UPDATE task SET people = '{other}' WHERE id = 't1'", `task list: "t1"`},
 	), "--data", dir)
+
 	t.Run("a setting cannot redirect the check of the files", func(t *testing.T) {
 		server.ExecInDatabaseAtURL(t, database, "UPDATE setting SET value = 'the database' WHERE name = 'document_store'")
 		verifyAndReturnHeadHash(t, "--data", dir, "--database", database)
@@ -70,6 +72,7 @@ func TestVerifyLogFindsTamperingInAClusterRoom(t *testing.T) {
 	_, err = f.Registry.View(t.Context(), firstSecretaryID, "m") // closing then stores its snapshots
 	noError(t, errors.Join(err, f.Close()))
 	registry.Close()
+
 	checkTamperingIsDetected(t, server, database, postgres.RoomSchemaName("a"), []tamperingTestCase{
 		tamperingTestCases(postgresReplaceSQL)[0],
 		{"UPDATE kv_file SET title = 'x'", `"kv/template/minutes" differs`},

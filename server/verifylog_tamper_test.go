@@ -61,6 +61,7 @@ func tamperingTestCases(replace string) []tamperingTestCase {
 	snapshot := func(name, old, with string) tamperingTestCase {
 		return tamperingTestCase{edit("snapshot", "state", old, with) + " WHERE stream = " + stream(name), `snapshot of "` + name + `"`}
 	}
+
 	return []tamperingTestCase{
 		snapshot("meeting/m", "2 tỷ", "9 tỷ"),
 		snapshot("meeting/m", `"serial":7`, `"serial":8`),
@@ -135,6 +136,7 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 			wantVerifyLogMismatch(t, c.want, "--data", dir, "--seen", head)
 		})
 	}
+
 	t.Run("snapshots that are old, absent or differently encoded are no mismatch", func(t *testing.T) {
 		dir := copyFolder(t, original)
 		for _, statement := range []string{
@@ -151,11 +153,13 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 			}
 		}
 	})
+
 	t.Run("ballots", func(t *testing.T) {
 		dir := copyFolder(t, original)
 		sqlitetest.AlterFile(t, filepath.Join(dir, ballots.FileName), "UPDATE slot SET ballots = zeroblob(length(ballots))")
 		wantVerifyLogMismatch(t, `ballots of "m/i/secret"`, "--data", dir)
 	})
+
 	t.Run("files", func(t *testing.T) {
 		dir := copyFolder(t, original)
 		files, err := filepath.Glob(filepath.Join(dir, "documents", "??", "*"))
@@ -165,6 +169,7 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 		noError(t, os.WriteFile(filepath.Join(dir, "documents-in-s3"), nil, 0o600))
 		wantVerifyLogMismatch(t, "give --files", "--data", dir)
 	})
+
 	t.Run("neither a restart nor a later edit hides tampering", func(t *testing.T) {
 		dir := copyFolder(t, original)
 		sqlitetest.Alter(t, dir, "UPDATE kv_file SET title = 'x'")
@@ -186,6 +191,7 @@ func TestVerifyLogChecksABackup(t *testing.T) {
 		}
 		return []string{"--recovery-key", filepath.Join(dir, "backup-key", "recovery-key.txt"), file}
 	}
+
 	head := verifyAndReturnHeadHash(t, backUp()...)
 	sqlitetest.Alter(t, dir, tamperingTestCases(sqliteReplaceSQL)[0].sql)
 	wantVerifyLogMismatch(t, `snapshot of "meeting/m"`, append(backUp(), "--seen", head)...)
@@ -197,12 +203,14 @@ func TestVerifyLogChecksFilesInABucket(t *testing.T) {
 	wantVerifyLogMismatch(t, "is missing", "--data", dir, "--files", bucket.Address)
 	files, err := filepath.Glob(filepath.Join(dir, "documents", "??", "*"))
 	noError(t, err)
+
 	object := func(path string) string { return filepath.Base(path)[:2] + "/" + filepath.Base(path) }
 	for _, path := range files {
 		content, err := os.ReadFile(path)
 		noError(t, err)
 		bucket.Corrupt(object(path), string(content))
 	}
+
 	verifyAndReturnHeadHash(t, "--data", dir, "--files", bucket.Address)
 	bucket.Corrupt(object(files[0]), "cấp 9 tỷ")
 	wantVerifyLogMismatch(t, "does not have that hash", "--data", dir, "--files", bucket.Address)

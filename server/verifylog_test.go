@@ -18,15 +18,18 @@ func TestVerifyLog(t *testing.T) {
 		code = run(append([]string{"verify-log"}, args...), &out, &out)
 		return code, out.String()
 	}
+
 	code, output := verify("--data", dir)
 	heads := regexp.MustCompile(`[0-9a-f]{64}`).FindAllString(output, -1)
 	if code != 0 || len(heads) != 2 {
 		t.Fatalf("%d: %s", code, output)
 	}
+
 	file := filepath.Join(t.TempDir(), "room.backup")
 	if code := run([]string{"backup", "--data", dir, file}, &bytes.Buffer{}, &bytes.Buffer{}); code != 0 {
 		t.Fatal("no backup")
 	}
+
 	if code, output := verify(
 		"--seen",
 		heads[0],
@@ -38,10 +41,12 @@ func TestVerifyLog(t *testing.T) {
 	); code != 0 || strings.Count(output, "still begins with") != 2 {
 		t.Errorf("the backup: %d: %s", code, output)
 	}
+
 	if code, output := verify("--data", dir, "--seen", strings.Repeat("0", 64)); code != 1 ||
 		!strings.Contains(output, "NO log here has this head") {
 		t.Errorf("a head of another room: %d: %s", code, output)
 	}
+
 	p.kill()
 	if code, output := verify("--data", dir); code != 0 {
 		t.Errorf("a room that was killed: %d: %s", code, output)

@@ -26,6 +26,7 @@ func secretBallotList(t *testing.T) protocol.BallotList {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	l := protocol.BallotList{
 		Format:   protocol.BallotFormat,
 		Vote:     "m/i/v",
@@ -34,26 +35,32 @@ func secretBallotList(t *testing.T) protocol.BallotList {
 		Poll:     poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false)},
 		Roll:     poll.VoterRoll{Members: []poll.PersonID{"an"}, Voters: []poll.PersonID{"an"}},
 	}
+
 	l.Poll.Rule, _ = poll.BuiltinRule(poll.RuleSetCommittee)
 	if l.Key, err = x509.MarshalPKIXPublicKey(&k.PublicKey); err != nil {
 		t.Fatal(err)
 	}
+
 	r, err := ballot.NewBlindSignatureRequest(l.Vote, l.Key, make([]byte, ballot.SeedSize))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	answer, err := blindrsa.NewSigner(k).BlindSign(r.BlindedToken())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	signature, err := r.UnblindSignature(answer)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	token := r.Token()
 	l.Ballots = []protocol.SecretBallot{{Token: hex.EncodeToString(token[:]), Signature: signature, Marks: []int{0}}}
 	l.Digest = poll.BallotListDigest(l.Vote, []poll.ListedBallot{{Token: token, Marks: []int{0}}})
 	l.Result = poll.Tally(l.Poll, l.Roll, poll.Votes{Secret: []poll.Ballot{{Marks: []int{0}}}, BallotsIssued: 1})
+
 	return l
 }
 
@@ -74,14 +81,17 @@ func TestVerifyVote(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	code, out, errOut := runVerifyVote(t, data)
 	if code != 0 || !strings.Contains(out, l.Digest) || !strings.Contains(out, "passed") || strings.Contains(out, "\x1b") {
 		t.Errorf("%d %q %q", code, out, errOut)
 	}
+
 	l.Ballots[0].Marks = []int{1}
 	if data, err = json.Marshal(l); err != nil {
 		t.Fatal(err)
 	}
+
 	for name, content := range map[string][]byte{
 		"forged": data,
 		"text":   []byte("no list"),

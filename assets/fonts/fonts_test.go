@@ -34,6 +34,7 @@ func vietnameseLetters() []rune {
 			out = append(out, []rune(norm.NFC.String(string(vowel)+tone))...)
 		}
 	}
+
 	return append(out, []rune(strings.ToUpper(string(out)))...)
 }
 
@@ -51,6 +52,7 @@ func TestFontsCoverVietnamese(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			var buf sfnt.Buffer
 			for _, r := range append(vietnameseLetters(), []rune(marks)...) {
 				glyph, err := font.GlyphIndex(&buf, r)

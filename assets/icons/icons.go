@@ -126,10 +126,12 @@ func Names() []Name {
 	if err != nil {
 		return nil
 	}
+
 	names := make([]Name, 0, len(entries))
 	for _, e := range entries {
 		names = append(names, Name(strings.TrimSuffix(e.Name(), ".svg")))
 	}
+
 	sort.Slice(names, func(i, j int) bool { return names[i] < names[j] })
 	return names
 }

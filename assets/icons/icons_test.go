@@ -17,12 +17,14 @@ func TestConstantsMatchFiles(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	named := map[Name]bool{}
 	ast.Inspect(file, func(n ast.Node) bool {
 		spec, ok := n.(*ast.ValueSpec)
 		if !ok || len(spec.Values) != 1 {
 			return true
 		}
+
 		if lit, ok := spec.Values[0].(*ast.BasicLit); ok && lit.Kind == token.STRING {
 			s, err := strconv.Unquote(lit.Value)
 			if err != nil {
@@ -30,8 +32,10 @@ func TestConstantsMatchFiles(t *testing.T) {
 			}
 			named[Name(s)] = true
 		}
+
 		return true
 	})
+
 	for _, n := range Names() {
 		if !named[n] {
 			t.Errorf("%s.svg has no constant", n)
@@ -42,6 +46,7 @@ func TestConstantsMatchFiles(t *testing.T) {
 			t.Errorf("%s: not a single-colour icon on a 24 grid", n)
 		}
 	}
+
 	for n := range named {
 		t.Errorf("constant %q has no file", n)
 	}
@@ -71,9 +76,11 @@ func TestEveryIconHasStrokes(t *testing.T) {
 			t.Errorf("%s: %v", n, err)
 			continue
 		}
+
 		if len(list) == 0 {
 			t.Errorf("%s draws nothing", n)
 		}
+
 		for _, s := range list {
 			for _, p := range s {
 				if p.X < 0.5 || p.X > GridSize-0.5 || p.Y < 0.5 || p.Y > GridSize-0.5 {
@@ -82,6 +89,7 @@ func TestEveryIconHasStrokes(t *testing.T) {
 			}
 		}
 	}
+
 	if got := Strokes("no-such"); got != nil {
 		t.Errorf("strokes of nothing: %v", got)
 	}
@@ -114,6 +122,7 @@ func TestFlattenPath(t *testing.T) {
 			t.Errorf("%q ends at %v", c.data, e)
 		}
 	}
+
 	for _, bad := range []string{"M", "M1", "X1 2", "M1 2L", "M1 2L3", "M0 0A1 1 0 0 1 5", "1 2"} {
 		if got, err := flattenPath(bad); err == nil {
 			t.Errorf("%q is understood as %v", bad, got)

@@ -20,9 +20,11 @@ func flattenPath(data string) ([]Stroke, error) {
 			return nil, fmt.Errorf("path %q: %w", data, err)
 		}
 	}
+
 	if p.failed {
 		return nil, fmt.Errorf("path %q: invalid syntax", data)
 	}
+
 	p.endStroke()
 	return p.finishedStrokes, nil
 }
@@ -56,11 +58,13 @@ func (p *pathBuilder) runCommand(command byte) error {
 	if !ok {
 		return errors.New("unknown command")
 	}
+
 	if n == 0 {
 		p.lineTo(p.start.X, p.start.Y)
 		p.endStroke()
 		return nil
 	}
+
 	for first := true; ; first = false {
 		v, ok := p.nextNumbers(n, upper == 'A')
 		if !ok {
@@ -69,9 +73,11 @@ func (p *pathBuilder) runCommand(command byte) error {
 			}
 			return nil
 		}
+
 		if command != upper {
 			p.toAbsolute(upper, v)
 		}
+
 		p.draw(upper, v, first)
 	}
 }
@@ -101,6 +107,7 @@ func (p *pathBuilder) draw(command byte, args []float64, isFirst bool) {
 	if command != 'M' && len(p.current) == 0 {
 		p.current = Stroke{p.position}
 	}
+
 	control := Point{2*p.position.X - p.lastControlPoint.X, 2*p.position.Y - p.lastControlPoint.Y}
 	switch command {
 	case 'M':
@@ -128,6 +135,7 @@ func (p *pathBuilder) draw(command byte, args []float64, isFirst bool) {
 	case 'A':
 		p.arc(args[0], args[1], args[2], args[3] != 0, args[4] != 0, Point{args[5], args[6]})
 	}
+
 	p.lastControlPoint = p.position
 }
 
@@ -145,6 +153,7 @@ func (p *pathBuilder) cubic(c1, c2, end Point) {
 		q := lerp(lerp(a, b, t), lerp(b, c, t), t)
 		p.lineTo(q.X, q.Y)
 	}
+
 	p.lastControlPoint = c2
 }
 
@@ -155,20 +164,25 @@ func (p *pathBuilder) arc(rx, ry, degrees float64, largeArc, sweep bool, end Poi
 		p.lineTo(end.X, end.Y)
 		return
 	}
+
 	sin, cos := math.Sincos(degrees * math.Pi / 180)
 	dx := (p.position.X - end.X) / 2
 	dy := (p.position.Y - end.Y) / 2
+
 	x1, y1 := cos*dx+sin*dy, cos*dy-sin*dx
 	if l := x1*x1/(rx*rx) + y1*y1/(ry*ry); l > 1 {
 		rx, ry = rx*math.Sqrt(l), ry*math.Sqrt(l)
 	}
+
 	k := math.Sqrt(max(0, (rx*rx*ry*ry-rx*rx*y1*y1-ry*ry*x1*x1)/(rx*rx*y1*y1+ry*ry*x1*x1)))
 	if largeArc == sweep {
 		k = -k
 	}
+
 	cx1, cy1 := k*rx*y1/ry, -k*ry*x1/rx
 	centre := Point{cos*cx1 - sin*cy1 + (p.position.X+end.X)/2, sin*cx1 + cos*cy1 + (p.position.Y+end.Y)/2}
 	from := math.Atan2((y1-cy1)/ry, (x1-cx1)/rx)
+
 	turn := math.Atan2((-y1-cy1)/ry, (-x1-cx1)/rx) - from
 	if sweep && turn < 0 {
 		turn += 2 * math.Pi
@@ -176,11 +190,13 @@ func (p *pathBuilder) arc(rx, ry, degrees float64, largeArc, sweep bool, end Poi
 	if !sweep && turn > 0 {
 		turn -= 2 * math.Pi
 	}
+
 	n := max(2, int(math.Ceil(math.Abs(turn)/(math.Pi/2)*curveSegments)))
 	for i := 1; i < n; i++ {
 		s, c := math.Sincos(from + turn*float64(i)/float64(n))
 		p.lineTo(centre.X+cos*rx*c-sin*ry*s, centre.Y+sin*rx*c+cos*ry*s)
 	}
+
 	p.lineTo(end.X, end.Y)
 }
 
@@ -217,6 +233,7 @@ func (s *pathScanner) nextNumbers(n int, isArc bool) ([]float64, bool) {
 		}
 		v[i] = value
 	}
+
 	return v, true
 }
 
@@ -232,11 +249,13 @@ func (s *pathScanner) nextNumber(isFlag bool) (float64, bool) {
 		} else if (c < '0' || c > '9') && !sign {
 			break
 		}
+
 		s.pos++
 		if isFlag {
 			break
 		}
 	}
+
 	v, err := strconv.ParseFloat(s.data[begin:s.pos], 64)
 	return v, err == nil
 }

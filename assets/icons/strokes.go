@@ -33,11 +33,13 @@ func Strokes(n Name) []Stroke {
 		list, _ := s.([]Stroke)
 		return list
 	}
+
 	var list []Stroke
 	if source, ok := SVG(n); ok {
 		// The error is ignored because a test checks that every embedded icon parses.
 		list, _ = parseSVG(source)
 	}
+
 	strokeCache.Store(n, list)
 	return list
 }
@@ -53,14 +55,17 @@ func parseSVG(source []byte) ([]Stroke, error) {
 		if err != nil {
 			return nil, fmt.Errorf("icons: %w", err)
 		}
+
 		start, ok := token.(xml.StartElement)
 		if !ok {
 			continue
 		}
+
 		part, err := elementStrokes(start)
 		if err != nil {
 			return nil, fmt.Errorf("icons: %s: %w", start.Name.Local, err)
 		}
+
 		all = append(all, part...)
 	}
 }
@@ -80,6 +85,7 @@ func elementStrokes(e xml.StartElement) ([]Stroke, error) {
 	for _, attr := range e.Attr {
 		a[attr.Name.Local] = attr.Value
 	}
+
 	switch e.Name.Local {
 	case "svg":
 		return nil, nil

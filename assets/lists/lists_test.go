@@ -15,6 +15,7 @@ func TestSuggestionsAreValidFieldValues(t *testing.T) {
 		if len(list) < 10 && name != "recipients" {
 			t.Errorf("%s: only %d lines", name, len(list))
 		}
+
 		for i, s := range list {
 			if s == "" || strings.TrimSpace(s) != s || !norm.NFC.IsNormalString(s) || utf8.RuneCountInString(s) > 100 {
 				t.Errorf("%s, line %d: %q", name, i+1, s)

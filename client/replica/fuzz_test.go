@@ -35,6 +35,7 @@ func callAllMethods(t *testing.T, r *replica.Replica) {
 			t.Fatal(err)
 		}
 	}
+
 	s, _ := r.Meeting("m1")
 	for id := range s.Items {
 		_ = s.ItemNumber(id)
@@ -43,24 +44,28 @@ func callAllMethods(t *testing.T, r *replica.Replica) {
 			_, _ = d.Version(0)
 		}
 	}
+
 	r.HandleDisconnected()
 	for _, m := range r.HandleConnected(noon) {
 		if _, err := json.Marshal(m); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	copied := newClient(t, "member")
 	for _, saved := range [][]byte{must(r.ExportRoom()), must(r.ExportMeeting("m1"))} {
 		if _, err := copied.Import(saved); err != nil {
 			t.Fatalf("its own export is not read: %v\n%s", err, saved)
 		}
 	}
+
 	if _, err := copied.ImportOutbox(must(r.ExportOutbox())); err != nil {
 		t.Fatalf("its own commands are not read: %v", err)
 	}
 	if n := r.CompletedCommandCount() + r.PendingCount(); copied.PendingCount() != n {
 		t.Fatalf("%d of %d commands were kept", copied.PendingCount(), n)
 	}
+
 	r.CloseAndForgetMeeting("m1")
 }
 
@@ -70,11 +75,13 @@ func FuzzImport(f *testing.F) {
 	if _, err := c.Submit(noon, "k1", "meeting/m1", showPageCommand(3)); err != nil {
 		f.Fatal(err)
 	}
+
 	for _, saved := range [][]byte{must(c.ExportRoom()), must(c.ExportMeeting("m1")), must(c.ExportOutbox())} {
 		f.Add(saved)
 		f.Add(bytes.ReplaceAll(saved, []byte(`"m1"`), []byte("null")))
 		f.Add(saved[:len(saved)/2])
 	}
+
 	f.Add([]byte(`{"format_version":1,"reducer_versions":[1,1],"person":"member","streams":[{"stream":"item/m1/i1","snapshot":null}]}`))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		for _, order := range []func(*client) error{
@@ -104,6 +111,7 @@ func FuzzReceive(f *testing.F) {
 		}
 		return out
 	}
+
 	f.Add(line(pageShownMessage(4, 2, "k1", "member"), protocol.Message{Type: protocol.TypeCommandDone, Command: "k1"}))
 	f.Add(line(
 		snapshotMessage("meeting/m1", "e", 9, newRunningMeetingState()),
@@ -116,11 +124,13 @@ func FuzzReceive(f *testing.F) {
 	)
 	f.Add([]byte(`{"type":"stream","stream":"item/m1/i1","seq":1,"snapshot":{"documents":[{"id":"d1"}],"presenter":"member"}}`))
 	f.Add([]byte(`{"type":"refused","command":"k1"}` + "\n" + `{"type":"presence","stream":"room","body":{"kind":"meeting_list_changed"}}`))
+
 	f.Fuzz(func(t *testing.T, data []byte) {
 		c := newSubscribedClient(t)
 		if _, err := c.Submit(noon, "k1", "meeting/m1", showPageCommand(3)); err != nil {
 			t.Fatal(err)
 		}
+
 		for l := range bytes.Lines(data) {
 			var m protocol.Message
 			if json.Unmarshal(l, &m) != nil {
@@ -133,6 +143,7 @@ func FuzzReceive(f *testing.F) {
 				break
 			}
 		}
+
 		callAllMethods(t, c.Replica)
 	})
 }

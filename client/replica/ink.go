@@ -34,11 +34,13 @@ func inkStream(meetingID string, layerID meeting.LayerID) string {
 func (r *Replica) OpenLayer(meetingID string, layerID meeting.LayerID) Effects {
 	var e Effects
 	f := r.meeting(meetingID)
+
 	l, ok := f.layers[layerID]
 	if !ok {
 		l = &layerSubscription{}
 		f.layers[layerID] = l
 	}
+
 	l.isOpen = true
 	r.subscribeLayer(f, layerID, l, &e)
 	return e
@@ -61,11 +63,13 @@ func (r *Replica) CloseLayer(meetingID string, layerID meeting.LayerID) Effects 
 	if !ok || f.layers[layerID] == nil {
 		return e
 	}
+
 	l := f.layers[layerID]
 	l.isOpen = false
 	e.unsubscribe(markUnsubscribed(&l.subscription, inkStream(meetingID, layerID))...)
 	r.evictLayer(f, layerID, &e)
 	r.recomputePrediction(f, &e)
+
 	return e
 }
 
@@ -76,10 +80,12 @@ func (r *Replica) evictLayer(sub *meetingSubscription, layerID meeting.LayerID, 
 	if l.hasCachedState {
 		effects.markChanged(inkStream(sub.id, layerID))
 	}
+
 	l.hasCachedState = false
 	l.epoch = ""
 	l.seq = 0
 	sub.confirmedState = sub.confirmedState.Without(meeting.InkStream(layerID))
+
 	if !l.isOpen && l.pendingResponses == 0 {
 		delete(sub.layers, layerID)
 	}
@@ -147,10 +153,12 @@ func (r *Replica) applyNoteEvents(sub *meetingSubscription, events []protocol.Ev
 		}
 		s = notes.Apply(s, event)
 	}
+
 	sub.notes.confirmedNotes = s
 	for _, ev := range events {
 		r.markCommandApplied(ev)
 	}
+
 	return nil
 }
 
@@ -185,6 +193,7 @@ func (sub *meetingSubscription) pageBounds(c meeting.Command) ink.PageBounds {
 	if !ok {
 		return ink.PageBounds{}
 	}
+
 	return ink.PageBounds{Pages: func(version int) (int, bool) {
 		v, ok := doc.Version(version)
 		return v.Pages, ok && version > 0

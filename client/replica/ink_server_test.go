@@ -49,14 +49,17 @@ func newInkServer(t *testing.T) *inkServer {
 			t.Fatal(c.Kind(), code)
 		}
 	}
+
 	for id, c := range map[string]meeting.Command{"open": meeting.OpenSitting{}} {
 		if code := d.execute("an", id, c); code != "" {
 			t.Fatal(c.Kind(), code)
 		}
 	}
+
 	if code := d.execute("an", "run", meeting.SetItemState{Item: "i1", To: meeting.Running}); code != "" {
 		t.Fatal(code)
 	}
+
 	return d
 }
 
@@ -76,6 +79,7 @@ func (d *inkServer) execute(by, id string, c meeting.Command) string {
 	if errors.As(err, &r) {
 		return string(r.Code)
 	}
+
 	for _, e := range events {
 		body, err := meeting.EncodeBody(e.Body)
 		if err != nil {
@@ -85,6 +89,7 @@ func (d *inkServer) execute(by, id string, c meeting.Command) string {
 		d.appendEvent(stream.String(), string(e.By), id, body)
 		d.state = meeting.Apply(d.state, e)
 	}
+
 	return ""
 }
 
@@ -95,6 +100,7 @@ func (d *inkServer) handle(person string, m protocol.Message) (out []protocol.Me
 		if m.Type == protocol.TypeHello {
 			out = append(out, protocol.Message{Type: protocol.TypeWelcome, Person: person, Room: "r", Now: midday})
 		}
+
 		for _, at := range m.StreamPositions {
 			name, _ := protocol.ParseStream(at.Stream)
 			if name.Kind == meeting.StreamInk && d.state.Layers[testLayer].Hidden && !d.state.MayChair(meeting.PersonID(person)) {
@@ -106,29 +112,35 @@ func (d *inkServer) handle(person string, m protocol.Message) (out []protocol.Me
 				})
 				continue
 			}
+
 			out = append(out, d.streamMessage(at))
 		}
 	case protocol.TypeCommand:
 		if at, ok := d.positionsByCommandID[m.Command]; ok {
 			return []protocol.Message{{Type: protocol.TypeCommandDone, Command: m.Command, PositionsAfterCommand: at}}
 		}
+
 		c, err := meeting.DecodeCommand(m.Body)
 		if err != nil {
 			d.t.Fatal(err)
 		}
+
 		before := map[string]int{}
 		for s, l := range d.eventsByStream {
 			before[s] = len(l)
 		}
+
 		var code string
 		if name, _ := protocol.ParseStream(m.Stream); name.Kind == protocol.StreamPrivateNotes {
 			code = d.executeNote(person, m.Command, c)
 		} else {
 			code = d.execute(person, m.Command, c)
 		}
+
 		if code != "" {
 			return []protocol.Message{{Type: protocol.TypeCommandRefused, Command: m.Command, Stream: m.Stream, Code: code}}
 		}
+
 		for s, l := range d.eventsByStream {
 			for _, e := range l[before[s]:] {
 				out = append(out, protocol.Message{
@@ -142,12 +154,14 @@ func (d *inkServer) handle(person string, m protocol.Message) (out []protocol.Me
 				})
 			}
 		}
+
 		out = append(out, protocol.Message{
 			Type:                  protocol.TypeCommandDone,
 			Command:               m.Command,
 			PositionsAfterCommand: d.positionsByCommandID[m.Command],
 		})
 	}
+
 	return out
 }
 
@@ -160,10 +174,12 @@ func (d *inkServer) executeNote(person, id string, c meeting.Command) string {
 	if e == nil {
 		return ""
 	}
+
 	body, err := notes.Encode(*e)
 	if err != nil {
 		d.t.Fatal(err)
 	}
+
 	d.appendEvent(noteStream, person, id, body)
 	d.notes = notes.Apply(d.notes, *e)
 	return ""
@@ -175,6 +191,7 @@ func (d *inkServer) streamMessage(at protocol.Position) protocol.Message {
 		m.Events = d.eventsByStream[at.Stream][at.Seq:]
 		return m
 	}
+
 	name, _ := protocol.ParseStream(at.Stream)
 	var err error
 	switch {
@@ -189,9 +206,11 @@ func (d *inkServer) streamMessage(at protocol.Position) protocol.Message {
 	default:
 		m.Snapshot, err = d.state.Snapshot(meeting.MeetingStream())
 	}
+
 	if err != nil {
 		d.t.Fatal(err)
 	}
+
 	return m
 }
 
@@ -215,9 +234,11 @@ func (tab *tablet) applyEffects(e replica.Effects) {
 	tab.t.Helper()
 	tab.doneCommandIDs = append(tab.doneCommandIDs, e.DoneCommandIDs...)
 	tab.refusedCommands = append(tab.refusedCommands, e.RefusedCommands...)
+
 	for _, l := range e.LostStreams {
 		tab.lostStreams = append(tab.lostStreams, l.Stream)
 	}
+
 	if tab.online {
 		tab.send(e.MessagesToSend)
 	}
@@ -229,6 +250,7 @@ func (tab *tablet) send(all []protocol.Message) {
 	if tab.sending {
 		return // messages caused by a response are sent after the earlier responses
 	}
+
 	tab.sending = true
 	for len(tab.outgoing) > 0 {
 		m := tab.outgoing[0]
@@ -237,6 +259,7 @@ func (tab *tablet) send(all []protocol.Message) {
 			tab.receive(answer)
 		}
 	}
+
 	tab.sending = false
 }
 
@@ -266,6 +289,7 @@ func (tab *tablet) addStroke(stream, id string) {
 	if err != nil {
 		tab.t.Fatal(err)
 	}
+
 	e, err := tab.Submit(midday, "k-"+id, stream, meeting.AddStroke{
 		Item:     "i1",
 		Document: "d1",
@@ -277,6 +301,7 @@ func (tab *tablet) addStroke(stream, id string) {
 	if !slices.Contains(e.ChangedStreams, stream) {
 		tab.t.Errorf("%s does not show at once: %v", id, e.ChangedStreams)
 	}
+
 	tab.applyEffects(e)
 }
 

@@ -22,6 +22,7 @@ func TestSharedLayerAcrossDisconnect(t *testing.T) {
 	if s, _ := x.Status(layerStream); s != replica.Live {
 		t.Fatalf("the layer is %v", s)
 	}
+
 	x.addStroke(layerStream, "s1")
 	x.wantLayer("s1")
 	x.disconnect()
@@ -31,6 +32,7 @@ func TestSharedLayerAcrossDisconnect(t *testing.T) {
 	if code := d.execute("an", "other", meeting.OpenInk{Item: "i1"}); code != "" {
 		t.Fatal(code)
 	}
+
 	code := d.execute("binh", "other2", meeting.AddStroke{
 		Item:     "i1",
 		Document: "d1",
@@ -39,11 +41,13 @@ func TestSharedLayerAcrossDisconnect(t *testing.T) {
 	if code != string(meeting.IDAlreadyUsed) {
 		t.Fatal(code)
 	}
+
 	other := d.state.Layers[testLayer].StrokesOnPage(0)[0]
 	other.ID = "b1"
 	if code := d.execute("binh", "other3", meeting.AddStroke{Item: "i1", Document: "d1", Stroke: other}); code != "" {
 		t.Fatal(code)
 	}
+
 	// The first of the two pending commands reached the server before the disconnect.
 	x.server.handle("an", protocol.Message{
 		Type:    protocol.TypeCommand,
@@ -51,6 +55,7 @@ func TestSharedLayerAcrossDisconnect(t *testing.T) {
 		Stream:  layerStream,
 		Body:    pendingCommandBody(t, x, 0),
 	})
+
 	x.connect()
 	x.wantLayer("s1", "b1", "s2", "s3")
 	if got := strokeIDs(d.state.Layers[testLayer]); !slices.Equal(got, []string{"s1", "b1", "s2", "s3"}) || x.PendingCount() != 0 {
@@ -82,6 +87,7 @@ func TestHiddenLayerIsEvicted(t *testing.T) { // [W1a]
 		y.connect()
 		y.applyEffects(y.OpenLayer("m1", testLayer))
 	}
+
 	told := 0
 	tell := func(to ...*tablet) {
 		t.Helper()
@@ -98,14 +104,17 @@ func TestHiddenLayerIsEvicted(t *testing.T) { // [W1a]
 				})
 			}
 		}
+
 		told = len(d.eventsByStream[layerStream])
 	}
+
 	hide := func(id string, on bool) {
 		t.Helper()
 		if code := d.execute("an", id, meeting.HideLayer{Item: "i1", Document: "d1", On: on}); code != "" {
 			t.Fatal(code)
 		}
 	}
+
 	chair.addStroke(layerStream, "s1")
 	tell(x)
 	x.wantLayer("s1")
@@ -116,6 +125,7 @@ func TestHiddenLayerIsEvicted(t *testing.T) { // [W1a]
 	if l, _ := x.Layer("m1", testLayer); !l.Hidden {
 		t.Error("the layer is not hidden")
 	}
+
 	chair.addStroke(layerStream, "s2")
 	told = len(d.eventsByStream[layerStream])
 	x.disconnect()
@@ -136,6 +146,7 @@ func TestLayerIsEvictedWhenAccessIsLost(t *testing.T) {
 	if s, _ := x.Status(layerStream); s != replica.Live {
 		t.Fatalf("the layer is %v", s)
 	}
+
 	y := newTablet(t, d, "an")
 	y.applyEffects(y.OpenMeeting("m1"))
 	y.applyEffects(y.OpenLayer("m1", testLayer))
@@ -144,6 +155,7 @@ func TestLayerIsEvictedWhenAccessIsLost(t *testing.T) {
 	e := d.eventsByStream[layerStream][0]
 	x.receive(protocol.Message{Type: protocol.TypeEvent, Stream: layerStream, Seq: 1, Command: e.Command, At: e.At, By: e.By, Body: e.Body})
 	x.wantLayer("s1")
+
 	// The server refuses the command, and the replica reports the refusal.
 	_, err := x.Submit(midday, "k-no", layerStream, meeting.AddStroke{
 		Item:     "i1",
@@ -153,14 +165,17 @@ func TestLayerIsEvictedWhenAccessIsLost(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	x.receive(protocol.Message{Type: protocol.TypeCommandRefused, Command: "k-no", Stream: layerStream, Code: string(meeting.NotAllowed)})
 	if len(x.refusedCommands) != 1 || x.refusedCommands[0].Command.(meeting.AddStroke).Stroke.ID != "s1" {
 		t.Errorf("refused: %+v", x.refusedCommands)
 	}
+
 	before := len(d.eventsByStream["meeting/m1"])
 	if code := d.execute("desk", "shut", meeting.SetAudience{ID: "i1", Restricted: true, Audience: []meeting.PersonID{"an"}}); code != "" {
 		t.Fatal(code)
 	}
+
 	for _, e := range d.eventsByStream["meeting/m1"][before:] {
 		x.receive(protocol.Message{
 			Type:    protocol.TypeEvent,
@@ -172,14 +187,17 @@ func TestLayerIsEvictedWhenAccessIsLost(t *testing.T) {
 			Body:    e.Body,
 		})
 	}
+
 	x.wantLayer()
 	if _, held := x.Position(layerStream); held {
 		t.Error("the layer is still held")
 	}
+
 	y.applyEffects(y.CloseLayer("m1", testLayer))
 	if _, held := y.Position(layerStream); held {
 		t.Error("a closed layer is still held")
 	}
+
 	y.applyEffects(y.CloseLayer("m1", testLayer))
 	y.applyEffects(y.CloseLayer("none", testLayer))
 }
@@ -195,10 +213,12 @@ func TestOfflineNotesSurviveRestart(t *testing.T) {
 	x.disconnect()
 	x.addStroke(noteStream, "n2")
 	x.wantNotes("n1", "n2")
+
 	outbox, err := x.ExportOutbox()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	saved, err := x.ExportMeeting("m1")
 	if err != nil {
 		t.Fatal(err)
@@ -213,6 +233,7 @@ func TestOfflineNotesSurviveRestart(t *testing.T) {
 			t.Fatal(name, err)
 		}
 	}
+
 	again.wantNotes("n1", "n2")
 	again.addStroke(noteStream, "n3")
 
@@ -228,6 +249,7 @@ func TestOfflineNotesSurviveRestart(t *testing.T) {
 	if got := strokeIDs(d.notes.Layer(testLayer)); !slices.Equal(got, []string{"n1", "other", "n2", "n3"}) || again.PendingCount() != 0 {
 		t.Errorf("the server has %v, %d wait", got, again.PendingCount())
 	}
+
 	for _, s := range []string{"meeting/m1", layerStream} {
 		for _, e := range d.eventsByStream[s] {
 			if slices.Contains([]string{"k-n1", "k-n2", "k-n3"}, e.Command) {
@@ -235,9 +257,11 @@ func TestOfflineNotesSurviveRestart(t *testing.T) {
 			}
 		}
 	}
+
 	if err := again.CheckNotesCommand(midday, "m1", meeting.Publish{}); err == nil {
 		t.Error("a meeting's command on notes would be carried out")
 	}
+
 	again.applyEffects(again.CloseNotes("m1"))
 	again.wantNotes("n1", "other", "n2", "n3")
 	again.applyEffects(again.CloseAndForgetMeeting("m1"))
@@ -253,6 +277,7 @@ func TestCorruptInkIsRejected(t *testing.T) {
 	x.applyEffects(x.OpenLayer("m1", testLayer))
 	x.addStroke(layerStream, "s1")
 	x.addStroke(noteStream, "n1")
+
 	for _, stream := range []string{layerStream, noteStream} {
 		for name, m := range map[string]protocol.Message{
 			"event":    {Type: protocol.TypeEvent, Stream: stream, Seq: 2, Body: json.RawMessage(`{"kind":"stroke.added","v":1,"data":7}`)},
@@ -263,6 +288,7 @@ func TestCorruptInkIsRejected(t *testing.T) {
 			}
 		}
 	}
+
 	x.wantLayer("s1")
 	x.wantNotes("n1")
 }
@@ -280,32 +306,39 @@ func TestNewReadingPositionReplacesPendingOne(t *testing.T) {
 		}
 		return e
 	}
+
 	at := func(document string, page int) meeting.SaveReadingPosition {
 		return meeting.SaveReadingPosition{
 			Item:    "i1",
 			PageRef: meeting.PageRef{Document: meeting.DocumentID(document), Version: 1, Page: page},
 		}
 	}
+
 	submit("a", at("d1", 3))
 	submit("b", at("d2", 5))
 	submit("c", meeting.BookmarkPage{Item: "i1", PageRef: at("d1", 3).PageRef, On: true})
 	if e := submit("d", at("d1", 9)); !slices.Equal(e.DoneCommandIDs, []string{"a"}) {
 		t.Errorf("done: %v", e.DoneCommandIDs)
 	}
+
 	var ids []string
 	for _, p := range r.PendingCommands() {
 		ids = append(ids, p.ID)
 	}
+
 	if !slices.Equal(ids, []string{"b", "c", "d"}) {
 		t.Errorf("waiting: %v", ids)
 	}
+
 	s, _ := r.Notes("m1")
 	if p, _ := s.ReadingPosition(testLayer); p.Page != 9 || !s.IsBookmarked(testLayer, 1, 3) {
 		t.Errorf("at %+v, marks %v", p, s.Bookmarks(testLayer))
 	}
+
 	for n := range replica.MaxPendingCommands * 2 {
 		submit(fmt.Sprint("more-", n), at("d1", n%9+1))
 	}
+
 	if n := r.PendingCount(); n != 3 {
 		t.Errorf("%d wait", n)
 	}

@@ -14,14 +14,17 @@ func TestContentOfNewItemStaysVisible(t *testing.T) { // [C9]
 	state := newRunningMeetingState()
 	state.People["member"] = meeting.Participant{Person: "member", Name: "Thư ký", Roles: []meeting.Role{meeting.Secretary}}
 	add := meeting.AddItem{ID: "i2", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Hai"}}
+
 	events, err := meeting.Decide(state, meeting.Actor{Person: "member"}, add, noon)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	added, err := meeting.EncodeBody(events[0].Body)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for name, news := range map[string]func(*client){
 		"as an event": func(c *client) {
 			c.receive(snapshotMessage("meeting/m1", "e", 5, state))
@@ -41,14 +44,17 @@ func TestContentOfNewItemStaysVisible(t *testing.T) { // [C9]
 		c.OpenMeeting("m1")
 		c.receiveWelcome()
 		c.receive(snapshotMessage("meeting/m1", "e", 5, state))
+
 		for i, wish := range []meeting.Command{add, attachDocumentCommand("i2"), attachDocumentCommand("i1")} {
 			if _, err := c.Submit(noon, fmt.Sprint("k", i), "meeting/m1", wish); err != nil {
 				t.Fatal(err)
 			}
 		}
+
 		c.receiveWelcome()
 		news(c)
 		c.HandleDisconnected()
+
 		s, _ := c.Meeting("m1")
 		if confirmed, _ := c.ConfirmedMeeting("m1"); len(confirmed.Agenda) != 2 || len(s.Contents["i2"].Documents) != 1 {
 			t.Errorf("%s: the agenda is %v, and the new item has %v", name, confirmed.Agenda, s.Contents["i2"].Documents)

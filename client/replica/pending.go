@@ -71,8 +71,10 @@ func (r *Replica) Submit(localNow time.Time, commandID, stream string, c meeting
 	if err := r.checkCommandID(commandID); err != nil {
 		return e, err
 	}
+
 	r.dropOlderReadingPosition(stream, c, &e)
 	body, err := meeting.EncodeCommand(c)
+
 	p := &pendingCommand{
 		id:          commandID,
 		stream:      stream,
@@ -84,6 +86,7 @@ func (r *Replica) Submit(localNow time.Time, commandID, stream string, c meeting
 	if err := r.enqueue(p, err); err != nil {
 		return e, err
 	}
+
 	f := r.meeting(name.Meeting)
 	if len(e.DoneCommandIDs) > 0 {
 		r.recomputePrediction(f, &e)
@@ -91,9 +94,11 @@ func (r *Replica) Submit(localNow time.Time, commandID, stream string, c meeting
 		r.predictCommand(f, p)
 		e.markChanged(f.predictedStreams...)
 	}
+
 	if r.phase == ready {
 		e.MessagesToSend = append(e.MessagesToSend, r.commandMessage(p))
 	}
+
 	return e, nil
 }
 
@@ -115,12 +120,14 @@ func (r *Replica) enqueue(p *pendingCommand, err error) error {
 		}
 		r.pendingCommands = slices.Delete(r.pendingCommands, i, i+1)
 	}
+
 	if err != nil {
 		return fmt.Errorf("%w: %w", ErrInvalidCommand, err)
 	}
 	if len(p.body) > MaxCommandSize {
 		return fmt.Errorf("%w: %s of %d bytes", ErrInvalidCommand, p.command.Kind(), len(p.body))
 	}
+
 	r.pendingCommands = append(r.pendingCommands, p)
 	return nil
 }
@@ -133,6 +140,7 @@ func (r *Replica) dropOlderReadingPosition(stream string, c meeting.Command, eff
 	if !ok {
 		return
 	}
+
 	r.pendingCommands = slices.DeleteFunc(r.pendingCommands, func(p *pendingCommand) bool {
 		earlier, ok := p.command.(meeting.SaveReadingPosition)
 		if !ok || p.stream != stream || p.acked || meeting.TargetLayer(earlier) != meeting.TargetLayer(later) {
@@ -156,6 +164,7 @@ func (r *Replica) commandMessage(p *pendingCommand) protocol.Message {
 			m.PreviousCommandID = o.id
 		}
 	}
+
 	return m
 }
 
@@ -182,12 +191,15 @@ func (r *Replica) handleDone(m protocol.Message, effects *Effects) {
 	if i < 0 {
 		return
 	}
+
 	p := r.pendingCommands[i]
 	p.acked = true
 	p.positionsAfterCommand = m.PositionsAfterCommand
+
 	if p.meetingID == "" {
 		return
 	}
+
 	// If the server denied the subscription to the meeting, subscribe again, because this command may have created the
 	// meeting or given the user access to it.
 	if f := r.meeting(p.meetingID); f.isOpen && f.status() == Denied {
@@ -200,12 +212,14 @@ func (r *Replica) handleRefused(m protocol.Message, effects *Effects) {
 	if i < 0 {
 		return
 	}
+
 	p := r.pendingCommands[i]
 	if protocol.IsTransient(m.Code) {
 		p.needsRetry = true
 		effects.TransientRefusalCode = m.Code
 		return
 	}
+
 	r.pendingCommands = slices.Delete(r.pendingCommands, i, i+1)
 	effects.RefusedCommands = append(effects.RefusedCommands, RefusedCommand{p.id, p.stream, p.command, m.Code, m.What})
 	effects.SaveOutbox = true
@@ -236,6 +250,7 @@ func (r *Replica) completeAcknowledgedCommands(effects *Effects) {
 		if !p.reportedAsDone {
 			effects.DoneCommandIDs = append(effects.DoneCommandIDs, p.id)
 		}
+
 		p.reportedAsDone = true
 		changed = append(changed, p)
 		if len(p.positionsAfterCommand) == 0 {
@@ -243,8 +258,10 @@ func (r *Replica) completeAcknowledgedCommands(effects *Effects) {
 		} else if len(r.completedCommands) < MaxPendingCommands {
 			r.completedCommands = append(r.completedCommands, p)
 		}
+
 		return true
 	})
+
 	for _, p := range changed {
 		r.recomputePredictionFor(p, effects)
 	}
@@ -278,6 +295,7 @@ func (r *Replica) hasReachedPositions(positions []protocol.Position) bool {
 		if !ok {
 			continue
 		}
+
 		l, _ := r.findSubscription(name)
 		switch {
 		case l == nil:
@@ -287,6 +305,7 @@ func (r *Replica) hasReachedPositions(positions []protocol.Position) bool {
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -304,11 +323,13 @@ func (r *Replica) recomputePrediction(sub *meetingSubscription, effects *Effects
 	sub.predictedState = sub.confirmedState
 	sub.predictedStreams = nil
 	sub.notes.predictedNotes = sub.notes.confirmedNotes
+
 	for _, p := range r.pendingCommands {
 		if p.meetingID == sub.id && !p.hasConfirmedEvent {
 			r.predictCommand(sub, p)
 		}
 	}
+
 	effects.markChanged(sub.predictedStreams...)
 }
 
@@ -317,10 +338,12 @@ func (r *Replica) predictCommand(sub *meetingSubscription, p *pendingCommand) {
 	if p.command == nil {
 		return
 	}
+
 	if name, ok := protocol.ParseStream(p.stream); ok && name.Kind == protocol.StreamPrivateNotes {
 		r.predictNotesCommand(sub, p)
 		return
 	}
+
 	events, err := meeting.Decide(
 		sub.predictedState,
 		r.actor(),
@@ -330,14 +353,17 @@ func (r *Replica) predictCommand(sub *meetingSubscription, p *pendingCommand) {
 	if err != nil {
 		return
 	}
+
 	for _, ev := range events {
 		if !isPredictable(ev.Body) {
 			continue
 		}
+
 		changed := ev.Stream
 		if changed.Kind == meeting.StreamSealed { // the user's own hidden ballot is shown with the item
 			changed = meeting.ItemStream(ev.Item)
 		}
+
 		if changed.HasLimitedReaders() {
 			if !sub.predictedState.MayRead(r.options.Person, changed) {
 				continue // addressed to someone else
@@ -351,6 +377,7 @@ func (r *Replica) predictCommand(sub *meetingSubscription, p *pendingCommand) {
 		} else if added, ok := ev.Body.(meeting.ItemAdded); ok {
 			sub.locallyAddedItems[added.ID] = true
 		}
+
 		sub.predictedState = meeting.Apply(sub.predictedState, ev)
 		if stream := protocol.NameOf(sub.id, changed).String(); !slices.Contains(sub.predictedStreams, stream) {
 			sub.predictedStreams = append(sub.predictedStreams, stream)
@@ -385,5 +412,6 @@ func (r *Replica) withRosterNames(s meeting.State, c meeting.Command, now time.T
 		}
 		return c
 	}
+
 	return c
 }

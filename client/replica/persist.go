@@ -59,12 +59,14 @@ func (r *Replica) ExportOutbox() ([]byte, error) {
 		Person:        r.options.Person,
 		Pending:       make([]savedCommand, 0, len(r.completedCommands)+len(r.pendingCommands)),
 	}
+
 	free := max(0, MaxPendingCommands-len(r.pendingCommands)) // settled commands must not crowd out pending ones
 	for _, p := range slices.Concat(r.completedCommands[max(0, len(r.completedCommands)-free):], r.pendingCommands) {
 		out.Pending = append(out.Pending, savedCommand{
 			p.id, p.stream, p.submittedAt, p.body, p.acked, p.positionsAfterCommand, p.reportedAsDone,
 		})
 	}
+
 	return json.Marshal(out)
 }
 
@@ -80,39 +82,47 @@ func (r *Replica) ImportOutbox(data []byte) (Effects, error) {
 	if in.Person != r.options.Person {
 		return e, ErrOtherRoom
 	}
+
 	taken := map[string]*pendingCommand{}
 	for _, p := range r.pendingCommands {
 		taken[p.id] = p
 	}
+
 	free := MaxPendingCommands - len(r.pendingCommands) // space left for settled commands; pending ones have priority
 	for _, k := range in.Pending {
 		if !k.Completed && taken[k.ID] == nil {
 			free--
 		}
 	}
+
 	if free < 0 && len(r.pendingCommands) > 0 {
 		return e, ErrOutboxFull
 	}
+
 	var all []*pendingCommand
 	for _, k := range in.Pending {
 		p, err := k.decode()
 		if err != nil {
 			return e, err
 		}
+
 		p.hasConfirmedEvent = p.acked && r.cacheHasReachedPositions(p.positionsAfterCommand)
 		if other := taken[p.id]; other != nil {
 			other.mergeAck(p)
 			continue
 		}
+
 		if p.reportedAsDone && (free <= 0 || len(p.positionsAfterCommand) == 0) || len(all)+len(r.pendingCommands) >= MaxPendingCommands {
 			continue
 		}
 		if p.reportedAsDone {
 			free--
 		}
+
 		taken[p.id] = p
 		all = append(all, p)
 	}
+
 	r.pendingCommands = append(all, r.pendingCommands...)
 	r.addMeetingsOfPendingCommands()
 	r.recomputeAllPredictions(&e)
@@ -133,6 +143,7 @@ func (k savedCommand) decode() (*pendingCommand, error) {
 	if !ok || name.Meeting == "" && name.Kind != protocol.StreamTasks || len(k.Body) == 0 || len(k.Body) > MaxCommandSize {
 		return nil, fmt.Errorf("%w: command %q", ErrUnreadableSavedState, k.ID)
 	}
+
 	p := &pendingCommand{
 		id:                    k.ID,
 		stream:                k.Stream,
@@ -150,6 +161,7 @@ func (k savedCommand) decode() (*pendingCommand, error) {
 	} else if c, err := meeting.DecodeCommand(k.Body); err == nil {
 		p.command = c
 	}
+
 	return p, nil
 }
 
@@ -187,6 +199,7 @@ func (r *Replica) cacheHasReachedPositions(positions []protocol.Position) bool {
 			return false
 		}
 	}
+
 	return len(positions) > 0
 }
 
@@ -200,6 +213,7 @@ func (r *Replica) ExportRoom() ([]byte, error) {
 		}
 		out.add(protocol.RoomStream, &r.rosterSub, snapshot)
 	}
+
 	if r.tasks.hasCachedState {
 		snapshot, err := r.tasks.confirmedTasks.Snapshot()
 		if err != nil {
@@ -207,6 +221,7 @@ func (r *Replica) ExportRoom() ([]byte, error) {
 		}
 		out.add(r.tasksStream(), &r.tasks.subscription, snapshot)
 	}
+
 	return json.Marshal(out)
 }
 
@@ -218,10 +233,12 @@ func (r *Replica) ExportMeeting(meetingID string) ([]byte, error) {
 	if !ok || !f.hasCachedState {
 		return json.Marshal(out)
 	}
+
 	snapshot, err := f.confirmedState.Snapshot(meeting.MeetingStream())
 	if err != nil {
 		return nil, fmt.Errorf("cannot export meeting %s: %w", meetingID, err)
 	}
+
 	out.add(protocol.MeetingStream(meetingID), &f.subscription, snapshot)
 	for _, item := range sortedItems(f.items) {
 		if l := f.items[item]; l.hasCachedState {
@@ -232,9 +249,11 @@ func (r *Replica) ExportMeeting(meetingID string) ([]byte, error) {
 			out.add(protocol.ItemStream(meetingID, string(item)), l, snapshot)
 		}
 	}
+
 	if err := r.exportRestrictedStreams(f, &out); err != nil {
 		return nil, err
 	}
+
 	if f.notes.hasCachedState {
 		snapshot, err := f.notes.confirmedNotes.Snapshot()
 		if err != nil {
@@ -242,6 +261,7 @@ func (r *Replica) ExportMeeting(meetingID string) ([]byte, error) {
 		}
 		out.add(protocol.PrivateStream(meetingID), &f.notes.subscription, snapshot)
 	}
+
 	if len(f.notes.commandsToResubmit) > 0 {
 		lapsed, err := f.exportResubmissions()
 		if err != nil {
@@ -249,6 +269,7 @@ func (r *Replica) ExportMeeting(meetingID string) ([]byte, error) {
 		}
 		out.CommandsToResubmitByMeeting = map[string][]json.RawMessage{meetingID: lapsed}
 	}
+
 	return json.Marshal(out)
 }
 
@@ -274,6 +295,7 @@ func (k *savedState) add(stream string, streamSub *subscription, snapshot []byte
 func (r *Replica) Import(data []byte) (Effects, error) {
 	var e Effects
 	var in savedState
+
 	err := json.Unmarshal(data, &in)
 	if err != nil || in.FormatVersion != storageFormatVersion || in.ReducerVersions != r.newSavedState().ReducerVersions {
 		return e, fmt.Errorf("%w: state", ErrUnreadableSavedState)
@@ -281,6 +303,7 @@ func (r *Replica) Import(data []byte) (Effects, error) {
 	if in.Person != r.options.Person || r.roomID != "" && in.Room != "" && in.Room != r.roomID {
 		return e, ErrOtherRoom
 	}
+
 	trial := New(r.options) // import into a scratch replica, so that corrupt data has no effect
 	for _, k := range in.Streams {
 		name, _ := protocol.ParseStream(k.Stream)
@@ -292,13 +315,16 @@ func (r *Replica) Import(data []byte) (Effects, error) {
 			return e, err
 		}
 	}
+
 	if in.Room != "" {
 		r.roomID = in.Room
 	}
+
 	r.mergeFrom(trial, &e)
 	for id, all := range in.CommandsToResubmitByMeeting {
 		r.meeting(id).importResubmissions(all)
 	}
+
 	return e, nil
 }
 
@@ -307,11 +333,13 @@ func (r *Replica) importStream(k savedStream) error {
 	if !ok || len(k.Snapshot) == 0 || name.Kind == meeting.StreamInk {
 		return fmt.Errorf("%w: stream %q", ErrUnreadableSavedState, k.Stream)
 	}
+
 	var f *meetingSubscription
 	l := &r.rosterSub
 	if name.Kind == protocol.StreamTasks {
 		l = &r.tasks.subscription
 	}
+
 	if name.Meeting != "" {
 		f = r.meeting(name.Meeting)
 		l = &f.subscription
@@ -323,9 +351,11 @@ func (r *Replica) importStream(k savedStream) error {
 			l = f.item(name.Item)
 		}
 	}
+
 	if err := r.restoreStreamSnapshot(name, f, k.Snapshot); err != nil {
 		return fmt.Errorf("%w: %w", ErrUnreadableSavedState, err)
 	}
+
 	l.hasCachedState = true
 	l.epoch = k.Epoch
 	l.seq = k.Seq
@@ -339,6 +369,7 @@ func (r *Replica) mergeFrom(from *Replica, effects *Effects) {
 		effects.markChanged(protocol.RoomStream)
 		r.copyProjectorsToMeetings(effects)
 	}
+
 	if from.tasks.hasCachedState && !r.tasks.hasCachedState {
 		r.tasks.hasCachedState = true
 		r.tasks.epoch = from.tasks.epoch
@@ -346,6 +377,7 @@ func (r *Replica) mergeFrom(from *Replica, effects *Effects) {
 		r.tasks.confirmedTasks = from.tasks.confirmedTasks
 		effects.markChanged(r.tasksStream())
 	}
+
 	for id, f := range from.meetings {
 		mine := r.meeting(id)
 		if f.notes.hasCachedState && !mine.notes.hasCachedState {
@@ -355,9 +387,11 @@ func (r *Replica) mergeFrom(from *Replica, effects *Effects) {
 			mine.notes.confirmedNotes = f.notes.confirmedNotes
 			effects.markChanged(protocol.PrivateStream(id))
 		}
+
 		if mine.hasCachedState || !f.hasCachedState {
 			continue
 		}
+
 		mine.hasCachedState = true
 		mine.epoch = f.epoch
 		mine.seq = f.seq
@@ -366,10 +400,13 @@ func (r *Replica) mergeFrom(from *Replica, effects *Effects) {
 		mine.confirmedState = f.confirmedState
 		mine.confirmedState.RoomProjectors = r.roster.Projectors()
 		effects.markChanged(protocol.MeetingStream(id))
+
 		for _, item := range sortedItems(mine.items) {
 			effects.markChanged(protocol.ItemStream(id, string(item)))
 		}
+
 		r.reconcileSubscriptions(mine, effects)
 	}
+
 	r.recomputeAllPredictions(effects)
 }

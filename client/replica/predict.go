@@ -23,5 +23,6 @@ func isPredictable(b meeting.Body) bool {
 		official.VersionIssued, official.VersionExtended:
 		return false
 	}
+
 	return true
 }

@@ -19,6 +19,7 @@ func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
 		"official.version_scanned", "official.version_numbered", "official.version_issued",
 		"official.version_extended",
 	}
+
 	tap := []string{
 		"absence.explained", "acting.allowed", "acting.taken", "acting.ended", "rsvp.given", "chair.passed",
 		"document.attached", "document.moved", "document.removed", "document.replaced",
@@ -45,6 +46,7 @@ func TestEveryEventKindIsClassifiedForPrediction(t *testing.T) {
 		"script.set", "speaker_clock.set", "attendance.corrected", "attendance.correction_explained",
 		"speaker.corrected",
 	}
+
 	for _, kind := range meeting.EventKinds() {
 		body, err := meeting.DecodeBody([]byte(`{"kind":"` + kind + `","v":1,"data":{}}`))
 		if err != nil {

@@ -37,9 +37,11 @@ func (r *Replica) Receive(localNow time.Time, m protocol.Message) (Effects, erro
 	case protocol.TypePresence:
 		r.handlePresence(m, &e)
 	}
+
 	if err != nil {
 		return Effects{}, err
 	}
+
 	r.completeAcknowledgedCommands(&e)
 	return e, nil
 }
@@ -51,6 +53,7 @@ func (r *Replica) handleWelcome(localNow time.Time, m protocol.Message, effects 
 	if m.Person != string(r.options.Person) || r.roomID != "" && m.Room != r.roomID {
 		return ErrOtherRoom
 	}
+
 	r.roomID = m.Room
 	r.phase = ready
 	if !m.Now.IsZero() {
@@ -58,11 +61,13 @@ func (r *Replica) handleWelcome(localNow time.Time, m protocol.Message, effects 
 		r.clockOffset = m.Now.Sub(r.helloSentAt.Add(localNow.Sub(r.helloSentAt) / 2))
 		r.hasClockOffset = true
 	}
+
 	for _, p := range r.pendingCommands {
 		if !p.acked {
 			effects.MessagesToSend = append(effects.MessagesToSend, r.commandMessage(p))
 		}
 	}
+
 	return nil
 }
 
@@ -84,10 +89,12 @@ func (r *Replica) handleStream(m protocol.Message, effects *Effects) error {
 	if !ok {
 		return nil
 	}
+
 	l, f := r.findSubscription(name)
 	if l == nil || l.pendingResponses == 0 {
 		return nil
 	}
+
 	if l.pendingResponses > 1 || l.ignoreResponses {
 		l.pendingResponses--
 		if l.pendingResponses == 0 && name.HasLimitedReaders() {
@@ -101,18 +108,22 @@ func (r *Replica) handleStream(m protocol.Message, effects *Effects) error {
 		} else if l.pendingResponses == 0 && name.Kind == meeting.StreamItem && !l.hasCachedState {
 			delete(f.items, name.Item)
 		}
+
 		l.ignoreResponses = l.ignoreResponses && l.pendingResponses > 0
 		return nil
 	}
+
 	if m.Code != "" {
 		l.pendingResponses = 0
 		r.markStreamDenied(l, f, m, effects)
 		return nil
 	}
+
 	took, err := r.applyStreamMessage(name, l, f, m, effects)
 	if err != nil {
 		return err
 	}
+
 	l.pendingResponses = 0
 	if !took {
 		if l.wantSnapshot {
@@ -122,12 +133,14 @@ func (r *Replica) handleStream(m protocol.Message, effects *Effects) error {
 		effects.subscribe(markSubscriptionRequested(l, m.Stream))
 		return nil
 	}
+
 	l.hasCachedState = true
 	l.isLive = true
 	l.wantSnapshot = false
 	l.epoch = m.Epoch
 	l.seq = m.Seq
 	r.onConfirmedStateChange(name, f, effects)
+
 	return nil
 }
 
@@ -150,16 +163,20 @@ func (r *Replica) applyStreamMessage(
 		}
 		return true, r.applyRollback(name, sub, m, effects)
 	}
+
 	if !streamSub.hasCachedState || streamSub.wantSnapshot || streamSub.epoch != m.Epoch {
 		return false, nil
 	}
+
 	events := slices.Clone(m.Events)
 	for len(events) > 0 && events[0].Seq <= streamSub.seq {
 		events = events[1:]
 	}
+
 	if streamSub.seq+uint64(len(events)) != m.Seq || !areContiguous(events, streamSub.seq) {
 		return false, nil
 	}
+
 	return true, r.applyEvents(name, sub, events)
 }
 
@@ -182,9 +199,11 @@ func (r *Replica) restoreStreamSnapshot(name protocol.StreamName, sub *meetingSu
 	default:
 		sub.confirmedState, err = sub.confirmedState.Restore(name.Stream, snapshot)
 	}
+
 	if err != nil {
 		return protocolError("snapshot of %s: %v", name, err)
 	}
+
 	return nil
 }
 
@@ -193,6 +212,7 @@ func (r *Replica) applyEvents(name protocol.StreamName, sub *meetingSubscription
 	if name.Kind == protocol.StreamTasks {
 		return r.applyTaskEvents(name, events)
 	}
+
 	if sub == nil {
 		s := r.roster
 		for _, ev := range events {
@@ -205,15 +225,18 @@ func (r *Replica) applyEvents(name protocol.StreamName, sub *meetingSubscription
 		r.roster = s
 		return nil
 	}
+
 	if name.Kind == protocol.StreamPrivateNotes {
 		return r.applyNoteEvents(sub, events)
 	}
+
 	s := sub.confirmedState
 	for _, ev := range events {
 		body, err := meeting.DecodeBody(ev.Body)
 		if err != nil {
 			return protocolError("%s %d: %v", name, ev.Seq, err)
 		}
+
 		s = meeting.Apply(s, meeting.Event{
 			Stream: name.Stream,
 			By:     meeting.PersonID(ev.By),
@@ -222,10 +245,12 @@ func (r *Replica) applyEvents(name protocol.StreamName, sub *meetingSubscription
 			Body:   body,
 		})
 	}
+
 	sub.confirmedState = s
 	for _, ev := range events {
 		r.markCommandApplied(ev)
 	}
+
 	return nil
 }
 
@@ -236,34 +261,42 @@ func (r *Replica) handleEvents(localNow time.Time, stream string, events []proto
 	if !ok {
 		return nil
 	}
+
 	l, f := r.findSubscription(name)
 	if l == nil || !l.isLive {
 		return nil
 	}
+
 	for len(events) > 0 && events[0].Seq <= l.seq {
 		events = events[1:]
 	}
+
 	if len(events) == 0 {
 		return nil
 	}
 	if name.Kind != protocol.StreamPrivateNotes {
 		r.adjustClockOffset(localNow, events[len(events)-1].At)
 	}
+
 	// The position stays before a correction of times, so that the server sends a snapshot also after a restart.
 	if !areContiguous(events, l.seq) || slices.ContainsFunc(events, changesTimes) {
 		effects.subscribe(markSubscriptionRequested(l, stream))
 		return nil
 	}
+
 	if err := r.applyEvents(name, f, events); err != nil {
 		return err
 	}
+
 	l.seq = events[len(events)-1].Seq
 	r.onConfirmedStateChange(name, f, effects)
+
 	hidden := func(ev protocol.Event) bool { return r.eventHidesLayer(f, name.Layer(), ev.Body) }
 	if name.Kind == meeting.StreamInk && slices.ContainsFunc(events, hidden) {
 		l.wantSnapshot = true // the response has no strokes and replaces the cached ones
 		effects.subscribe(markSubscriptionRequested(l, stream))
 	}
+
 	return nil
 }
 
@@ -300,11 +333,13 @@ func (r *Replica) onConfirmedStateChange(name protocol.StreamName, sub *meetingS
 		r.recomputePredictedTasks(effects)
 		return
 	}
+
 	if sub == nil {
 		r.copyProjectorsToMeetings(effects)
 		r.recomputeAllPredictions(effects) // names and the right to create meetings come from the roster
 		return
 	}
+
 	if name.Kind == meeting.StreamMeeting {
 		if slices.Contains(effects.ReplacedStreams, name.String()) {
 			for _, l := range sub.items {
@@ -317,8 +352,10 @@ func (r *Replica) onConfirmedStateChange(name protocol.StreamName, sub *meetingS
 				l.refusalCode = ""
 			}
 		}
+
 		r.reconcileSubscriptions(sub, effects)
 	}
+
 	r.recomputePrediction(sub, effects)
 }
 
@@ -329,10 +366,12 @@ func (r *Replica) handleStreamDropped(m protocol.Message, effects *Effects) {
 	if !ok {
 		return
 	}
+
 	l, f := r.findSubscription(name)
 	if l == nil || !l.isLive {
 		return
 	}
+
 	l.isLive = false
 	r.markStreamDenied(l, f, m, effects)
 }
@@ -343,9 +382,11 @@ func (r *Replica) markStreamDenied(streamSub *subscription, sub *meetingSubscrip
 	name, _ := protocol.ParseStream(m.Stream)
 	effects.LostStreams = append(effects.LostStreams, LostStream{m.Stream, m.Code})
 	streamSub.refusalCode = m.Code
+
 	if sub == nil || m.Code != protocol.CodeNotFound && m.Code != protocol.CodeNotAllowed {
 		return
 	}
+
 	switch {
 	case name.Kind == protocol.StreamPrivateNotes:
 		if sub.notes.confirmedNotes.HasWriting() { // a server that has the notes serves them even to former participants
@@ -361,6 +402,7 @@ func (r *Replica) markStreamDenied(streamSub *subscription, sub *meetingSubscrip
 	default:
 		r.evictItem(sub, name.Item, effects)
 	}
+
 	r.recomputePrediction(sub, effects)
 }
 
@@ -372,10 +414,12 @@ func (r *Replica) handlePresence(m protocol.Message, effects *Effects) {
 	if l, _ := r.findSubscription(name); l == nil || !l.isLive {
 		return
 	}
+
 	var p protocol.Presence
 	if json.Unmarshal(m.Body, &p) != nil {
 		return // presence may be lost, so ignore what cannot be decoded
 	}
+
 	effects.Presence = append(effects.Presence, Presence{m.Stream, p})
 	if p.Kind == protocol.PresenceKindMeetingListChanged {
 		for _, f := range r.openMeetings() {

@@ -51,6 +51,7 @@ func newSubscribedClient(t testing.TB) *client {
 	if s, _ := c.Status("item/m1/i1"); s != replica.Live {
 		t.Fatalf("the item is %v", s)
 	}
+
 	return c
 }
 
@@ -136,6 +137,7 @@ func TestMismatchedEventsTriggerSnapshotRequest(t *testing.T) { // [R6]
 			m.Type = protocol.TypeStream
 			m.Stream = "item/m1/i1"
 			e := c.receive(m)
+
 			want := protocol.Position{Stream: "item/m1/i1"}
 			if len(e.MessagesToSend) != 1 ||
 				e.MessagesToSend[0].Type != protocol.TypeSubscribe ||
@@ -143,6 +145,7 @@ func TestMismatchedEventsTriggerSnapshotRequest(t *testing.T) { // [R6]
 				e.MessagesToSend[0].StreamPositions[0] != want {
 				t.Fatalf("sent %+v", e.MessagesToSend)
 			}
+
 			if at, _ := c.Position("item/m1/i1"); at.Seq != 3 || c.presentedPage() != 0 {
 				t.Errorf("part of it was taken: %+v, page %d", at, c.presentedPage())
 			}
@@ -162,6 +165,7 @@ func TestDuplicateEventIsIgnored(t *testing.T) { // [R3]
 		At:     noon,
 		Body:   []byte(`{"kind":"followers.recalled","v":1}`),
 	}
+
 	c.receive(recalled)
 	c.receive(recalled)
 	if s, _ := c.ConfirmedMeeting("m1"); s.Contents["i1"].RecallCount != 1 {
@@ -172,6 +176,7 @@ func TestDuplicateEventIsIgnored(t *testing.T) { // [R3]
 func TestDroppedStreamIsEvicted(t *testing.T) { // [A6]
 	c := newSubscribedClient(t)
 	e := c.receive(protocol.Message{Type: protocol.TypeStreamAccessLost, Stream: "item/m1/i1", Code: protocol.CodeNotFound})
+
 	s, _ := c.Meeting("m1")
 	if _, held := s.Contents["i1"]; held || len(e.LostStreams) != 1 {
 		t.Errorf("held %v, lost %+v", held, e.LostStreams)
@@ -179,6 +184,7 @@ func TestDroppedStreamIsEvicted(t *testing.T) { // [A6]
 	if _, ok := c.Position("item/m1/i1"); ok {
 		t.Error("a position is left")
 	}
+
 	// The refusal code "unavailable" is temporary, so the cached stream is kept.
 	c = newSubscribedClient(t)
 	c.receive(protocol.Message{Type: protocol.TypeStreamAccessLost, Stream: "item/m1/i1", Code: protocol.CodeUnavailable})
@@ -205,11 +211,13 @@ func TestConfirmedCommandDoesNotOverrideLaterEvents(t *testing.T) { // [C9]
 	if c.presentedPage() != 3 {
 		t.Fatalf("page %d is shown, before any answer", c.presentedPage())
 	}
+
 	c.receive(pageShownMessage(4, 3, "k1", "member"))
 	c.receive(pageShownMessage(5, 7, "k2", "member")) // from the user's other device
 	if c.presentedPage() != 7 {
 		t.Errorf("page %d", c.presentedPage())
 	}
+
 	e := c.receive(protocol.Message{
 		Type:                  protocol.TypeCommandDone,
 		Command:               "k1",
@@ -225,6 +233,7 @@ func TestCommandIsDoneOnlyAfterItsEvents(t *testing.T) { // [C9]
 	if _, err := c.Submit(noon, "k1", "meeting/m1", showPageCommand(3)); err != nil {
 		t.Fatal(err)
 	}
+
 	e := c.receive(protocol.Message{
 		Type:                  protocol.TypeCommandDone,
 		Command:               "k1",
@@ -233,6 +242,7 @@ func TestCommandIsDoneOnlyAfterItsEvents(t *testing.T) { // [C9]
 	if len(e.DoneCommandIDs) != 0 || c.presentedPage() != 3 || !c.PendingCommands()[0].Acknowledged {
 		t.Fatalf("done %v, page %d, %+v", e.DoneCommandIDs, c.presentedPage(), c.PendingCommands())
 	}
+
 	e = c.receive(pageShownMessage(4, 3, "k1", "member"))
 	if len(e.DoneCommandIDs) != 1 || c.presentedPage() != 3 || c.PendingCount() != 0 {
 		t.Errorf("done %v, page %d", e.DoneCommandIDs, c.presentedPage())
@@ -250,6 +260,7 @@ func TestCreatedMeetingIsResubscribed(t *testing.T) { // [S6]
 	if _, err := c.Submit(noon, "k1", "meeting/m9", meeting.Create{Description: meeting.Description{Title: "Họp"}}); err != nil {
 		t.Fatal(err)
 	}
+
 	e := c.receive(protocol.Message{
 		Type:                  protocol.TypeCommandDone,
 		Command:               "k1",
@@ -258,6 +269,7 @@ func TestCreatedMeetingIsResubscribed(t *testing.T) { // [S6]
 	if len(e.MessagesToSend) != 1 || e.MessagesToSend[0].Type != protocol.TypeSubscribe || len(e.DoneCommandIDs) != 0 {
 		t.Fatalf("sent %+v, done %v", e.MessagesToSend, e.DoneCommandIDs)
 	}
+
 	e = c.receive(snapshotMessage("meeting/m9", "e", 2, meeting.State{Phase: meeting.Published}))
 	if len(e.DoneCommandIDs) != 1 {
 		t.Errorf("done %v", e.DoneCommandIDs)
@@ -274,6 +286,7 @@ func TestDeniedItemIsRetriedAfterSnapshot(t *testing.T) { // [A5]
 		At:     noon,
 		Body:   []byte(`{"kind":"sitting.paused","v":1}`),
 	})
+
 	e := c.receive(snapshotMessage("meeting/m1", "e", 9, newRunningMeetingState()))
 	if len(e.MessagesToSend) != 1 ||
 		len(e.MessagesToSend[0].StreamPositions) != 1 ||
@@ -312,11 +325,13 @@ func TestSubmitRefusesWhatCannotBeSent(t *testing.T) { // [C2]
 			t.Errorf("%s: %v", name, err)
 		}
 	}
+
 	for i := range replica.MaxPendingCommands {
 		if _, err := c.Submit(noon, fmt.Sprint("k", i), "meeting/m1", meeting.RequestPresenter{Item: "i1"}); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	if err := errOf(c.Submit(noon, "k0", "meeting/m1", showPageCommand(1))); !errors.Is(err, replica.ErrInvalidCommand) {
 		t.Errorf("taken id: %v", err)
 	}
@@ -330,6 +345,7 @@ func errOf(_ replica.Effects, err error) error { return err }
 func TestServerClockOffset(t *testing.T) { // [M5]
 	c := newClient(t, "member")
 	c.HandleConnected(noon)
+
 	m := protocol.Message{Type: protocol.TypeWelcome, Now: noon.Add(time.Hour), Person: "member", Room: "room-1"}
 	if _, err := c.Receive(noon.Add(2*time.Second), m); err != nil {
 		t.Fatal(err)
@@ -346,6 +362,7 @@ func TestClockJumpUpdatesOffset(t *testing.T) { // [M5]
 		m := pageShownMessage(4, 2, "", "member")
 		m.At = noon.Add(by)
 		c.receive(m)
+
 		want := by
 		if by == time.Second {
 			want = 0 // within normal network delay
@@ -363,14 +380,17 @@ func TestHelloFitsIntoAMessage(t *testing.T) { // [L1]
 	s.Agenda = nil
 	s.Items = map[meeting.ItemID]meeting.AgendaItem{}
 	s.Current = ""
+
 	for i := range meeting.MaxItems {
 		id := meeting.ItemID(long("i", i))
 		s.Agenda = append(s.Agenda, id)
 		s.Items[id] = meeting.AgendaItem{ID: id, State: meeting.Waiting}
 	}
+
 	for i := range 3 {
 		c.OpenMeeting(long("m", i))
 	}
+
 	c.receiveWelcome()
 	for i := range 3 {
 		stream := protocol.MeetingStream(long("m", i))
@@ -384,6 +404,7 @@ func TestHelloFitsIntoAMessage(t *testing.T) { // [L1]
 			))
 		}
 	}
+
 	c.HandleDisconnected()
 	streams := 0
 	for _, m := range c.HandleConnected(noon) {
@@ -393,6 +414,7 @@ func TestHelloFitsIntoAMessage(t *testing.T) { // [L1]
 		}
 		streams += len(m.StreamPositions)
 	}
+
 	if streams != protocol.MaxStreams {
 		t.Errorf("%d streams are asked for", streams)
 	}
@@ -402,11 +424,13 @@ func TestLargestMeetingLeavesStreamsForTheItemOnScreen(t *testing.T) { // [S7]
 	c := newClient(t, "member")
 	s := newRunningMeetingState()
 	s.People["member"] = meeting.Participant{Person: "member", Name: "Thư ký", Roles: []meeting.Role{meeting.Secretary}}
+
 	for i := 2; i <= meeting.MaxItems; i++ {
 		id := meeting.ItemID(fmt.Sprint("i", i))
 		s.Agenda = append(s.Agenda, id)
 		s.Items[id] = meeting.AgendaItem{ID: id, State: meeting.Waiting}
 	}
+
 	subscribed := map[string]bool{}
 	var record func(e replica.Effects)
 	record = func(e replica.Effects) {
@@ -420,9 +444,11 @@ func TestLargestMeetingLeavesStreamsForTheItemOnScreen(t *testing.T) { // [S7]
 			}
 		}
 	}
+
 	c.OpenMeeting("m1")
 	c.receiveWelcome()
 	record(c.receive(snapshotMessage("meeting/m1", "e", 5, s)))
+
 	for _, id := range s.Agenda[meeting.MaxItems-40:] {
 		record(c.PreferItem("m1", id))
 		for _, item := range []string{"i1", string(id)} {
@@ -434,6 +460,7 @@ func TestLargestMeetingLeavesStreamsForTheItemOnScreen(t *testing.T) { // [S7]
 			}
 		}
 	}
+
 	if e := c.OpenLayer("m1", meeting.LayerID{Item: "i1", Document: "d1"}); len(e.MessagesToSend) != 1 {
 		t.Error("no stream is left for annotations")
 	}

@@ -175,6 +175,7 @@ func (streamSub *subscription) status() Status {
 	case streamSub.refusalCode != "":
 		return Denied
 	}
+
 	return Unsubscribed
 }
 
@@ -217,6 +218,7 @@ func (r *Replica) meeting(id string) *meetingSubscription {
 		f.confirmedState.RoomProjectors = r.roster.Projectors()
 		r.meetings[id] = f
 	}
+
 	return f
 }
 
@@ -238,13 +240,16 @@ func (r *Replica) findSubscription(name protocol.StreamName) (*subscription, *me
 		}
 		return &r.tasks.subscription, nil
 	}
+
 	if name.Meeting == "" {
 		return &r.rosterSub, nil
 	}
+
 	f, ok := r.meetings[name.Meeting]
 	if !ok {
 		return nil, nil
 	}
+
 	switch {
 	case name.Kind == protocol.StreamPrivateNotes:
 		return &f.notes.subscription, f
@@ -258,6 +263,7 @@ func (r *Replica) findSubscription(name protocol.StreamName) (*subscription, *me
 	case name.Kind == meeting.StreamMeeting:
 		return &f.subscription, f
 	}
+
 	return f.items[name.Item], f
 }
 
@@ -292,10 +298,12 @@ func (r *Replica) Status(stream string) (s Status, code string) {
 	if !ok {
 		return Unsubscribed, ""
 	}
+
 	l, _ := r.findSubscription(name)
 	if l == nil {
 		return Unsubscribed, ""
 	}
+
 	return l.status(), l.refusalCode
 }
 
@@ -305,10 +313,12 @@ func (r *Replica) Position(stream string) (p protocol.Position, ok bool) {
 	if !valid {
 		return p, false
 	}
+
 	l, _ := r.findSubscription(name)
 	if l == nil || !l.hasCachedState {
 		return p, false
 	}
+
 	return protocol.Position{Stream: stream, Epoch: l.epoch, Seq: l.seq}, true
 }
 

@@ -33,6 +33,7 @@ func (r *Replica) applyRollback(name protocol.StreamName, sub *meetingSubscripti
 	if err := r.restoreStreamSnapshot(name, sub, m.Snapshot); err != nil {
 		return err
 	}
+
 	switch {
 	case name.Kind == protocol.StreamPrivateNotes:
 		sub.notes.commandsToResubmit = append(sub.notes.commandsToResubmit, sub.notes.confirmedNotes.CommandsToRestoreLostNotes(written)...)
@@ -50,6 +51,7 @@ func (r *Replica) applyRollback(name protocol.StreamName, sub *meetingSubscripti
 			lostItemChanges(was.Contents[id], sub.confirmedState.Contents[id])...,
 		)
 	}
+
 	return nil
 }
 
@@ -70,11 +72,13 @@ func lostMeetingChanges(before, after meeting.State) (out []string) {
 			out = append(out, before.Contents[id].Details.Title)
 		}
 	}
+
 	for _, id := range slices.Sorted(maps.Keys(before.People)) {
 		if _, there := after.People[id]; !there {
 			out = append(out, before.People[id].Name)
 		}
 	}
+
 	return out
 }
 
@@ -84,6 +88,7 @@ func lostItemChanges(before, after meeting.Content) (out []string) {
 			out = append(out, d.Title)
 		}
 	}
+
 	for _, v := range before.Votes {
 		if !slices.ContainsFunc(after.Votes, func(o meeting.Voting) bool {
 			return o.ID == v.ID && (o.Closed.IsZero() == v.Closed.IsZero())
@@ -91,6 +96,7 @@ func lostItemChanges(before, after meeting.Content) (out []string) {
 			out = append(out, v.Plan.Question)
 		}
 	}
+
 	return out
 }
 

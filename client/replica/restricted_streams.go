@@ -19,11 +19,13 @@ func (r *Replica) restrictedStreamsToSubscribe(sub *meetingSubscription) (out []
 	me := r.options.Person
 	items := r.itemsToSubscribe(sub)
 	first, others := sub.splitItemsByPriority(items)
+
 	ofItems := slices.Concat(s.LimitedStreamsOfItems(me, first), s.LimitedStreamsOfItems(me, others))
 	room := max(protocol.MaxStreams-reservedStreams-len(items), 0)
 	for _, stream := range append(s.LimitedStreamsOfMeeting(me), ofItems[:min(len(ofItems), room)]...) {
 		out = append(out, protocol.NameOf(sub.id, stream))
 	}
+
 	return out
 }
 
@@ -41,6 +43,7 @@ func (sub *meetingSubscription) splitItemsByPriority(items []meeting.ItemID) (fi
 	if fitsWithRestrictedStreams(len(items)) {
 		return nil, items
 	}
+
 	s := sub.confirmedState
 	postponed := 0
 	for _, id := range items {
@@ -54,6 +57,7 @@ func (sub *meetingSubscription) splitItemsByPriority(items []meeting.ItemID) (fi
 			others = append(others, id)
 		}
 	}
+
 	return first, others
 }
 
@@ -98,6 +102,7 @@ func (r *Replica) reconcileRestrictedStreams(sub *meetingSubscription, effects *
 	for _, name := range wanted {
 		isWanted[name] = true
 	}
+
 	for _, name := range sortedRestrictedStreams(sub) {
 		if !isWanted[name] {
 			l := sub.restrictedStreams[name]
@@ -108,9 +113,11 @@ func (r *Replica) reconcileRestrictedStreams(sub *meetingSubscription, effects *
 			}
 		}
 	}
+
 	if !sub.isOpen || !sub.isLive {
 		return
 	}
+
 	var requests []protocol.Position
 	n := r.subscriptionCount()
 	for _, name := range wanted {
@@ -119,6 +126,7 @@ func (r *Replica) reconcileRestrictedStreams(sub *meetingSubscription, effects *
 			requests = append(requests, markSubscriptionRequested(l, name.String()))
 		}
 	}
+
 	effects.subscribe(requests...)
 }
 
@@ -155,6 +163,7 @@ func (r *Replica) exportRestrictedStreams(sub *meetingSubscription, out *savedSt
 			out.add(name.String(), l, snapshot)
 		}
 	}
+
 	return nil
 }
 

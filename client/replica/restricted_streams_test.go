@@ -38,15 +38,18 @@ func newSecretaryClient(t *testing.T) *client {
 	c.OpenMeeting("m1")
 	c.receiveWelcome()
 	c.receive(snapshotMessage("meeting/m1", "e", 5, stateWithSecretary()))
+
 	got := requestedStreams(c)
 	if !slices.Equal(got, []string{"item/m1/i1", "inbox/m1/member", "secretariat/m1", "absence/m1", "secretariat/m1/i1", "script/m1/i1"}) {
 		t.Fatalf("a secretary follows %v", got)
 	}
+
 	c.receive(snapshotMessage("item/m1/i1", "e", 3, newRunningItemContent()))
 	c.receive(snapshotMessage("secretariat/m1", "e", 0, records.State{}))
 	c.receive(snapshotMessage("secretariat/m1/i1", "e", 1, records.State{
 		Notes: []records.Note{{ID: "a", At: noon, By: "member", Text: "Một"}},
 	}))
+
 	return c
 }
 
@@ -63,18 +66,22 @@ func TestOnlySecretariesSubscribeToSecretariat(t *testing.T) { // [A8]
 	if s, _ := c.Status("secretariat/m1"); s != replica.Unsubscribed {
 		t.Errorf("a member follows the secretaries' stream: %v", s)
 	}
+
 	c = newSecretaryClient(t)
 	if noteIDs(c) != "a" {
 		t.Errorf("notes %q", noteIDs(c))
 	}
+
 	// When the user stops being a secretary, the secretariat streams are removed from the cache.
 	c.receive(snapshotMessage("meeting/m1", "e", 5, stateWithSecretary())) // ignored: not requested
 	s := stateWithSecretary().People["member"]
 	s.Roles = nil
+
 	body, err := meeting.EncodeBody(meeting.ParticipantSet{Participant: s})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	c.receive(protocol.Message{Type: protocol.TypeEvent, Stream: "meeting/m1", Seq: 6, At: noon, By: "head", Body: body})
 	if _, held := c.Position("secretariat/m1/i1"); held || noteIDs(c) != "" {
 		t.Errorf("still held: %q", noteIDs(c))
@@ -91,14 +98,17 @@ func TestNotesSurviveOfflineRestart(t *testing.T) { // [C9]
 	if noteIDs(c) != "ab" {
 		t.Errorf("while it waits: %q", noteIDs(c))
 	}
+
 	saved, err := c.ExportMeeting("m1")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	outbox, err := c.ExportOutbox()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	again := newClient(t, "member")
 	if _, err := again.Import(saved); err != nil {
 		t.Fatal(err)
@@ -109,8 +119,10 @@ func TestNotesSurviveOfflineRestart(t *testing.T) { // [C9]
 	if noteIDs(again) != "ab" {
 		t.Errorf("after a restart: %q", noteIDs(again))
 	}
+
 	again.OpenMeeting("m1")
 	hello := again.HandleConnected(noon)
+
 	at := hello[0].StreamPositions
 	if !slices.ContainsFunc(at, func(p protocol.Position) bool { return p.Stream == "secretariat/m1/i1" && p.Seq == 1 }) {
 		t.Errorf("goes on from %+v", at)
@@ -126,6 +138,7 @@ func TestNotesAreResubmittedToRestoredServer(t *testing.T) { // [R9]
 	c.receive(snapshotMessage("meeting/m1", "x", 5, stateWithSecretary()))
 	c.receive(snapshotMessage("item/m1/i1", "x", 3, newRunningItemContent()))
 	c.receive(snapshotMessage("secretariat/m1/i1", "x", 0, records.State{}))
+
 	all := c.TakeCommandsToResubmit("m1", 10)
 	if len(all) != 1 || all[0].(meeting.TakeNote).Note != "a" || !strings.Contains(all[0].(meeting.TakeNote).Text, "Một") {
 		t.Errorf("wished once more: %+v", all)

@@ -84,6 +84,7 @@ func newFakeServer(rnd *rand.Rand) *fakeServer {
 		refusals:              map[string]*meeting.Refusal{},
 		everVisibleItems:      map[string]bool{},
 	}
+
 	return s
 }
 
@@ -92,10 +93,12 @@ func (s *fakeServer) restart() {
 	for _, c := range s.conns {
 		c.device.loseConnection(c)
 	}
+
 	s.conns = nil
 	s.roster = roster.State{}
 	s.meetings = map[string]meeting.State{}
 	s.refusals = map[string]*meeting.Refusal{}
+
 	at := map[string]int{}
 	for _, w := range s.orderedLog {
 		s.apply(w.stream, s.eventsByStream[w.stream][at[w.stream]])
@@ -110,10 +113,12 @@ func (s *fakeServer) restoreBackup() {
 	for cut > 0 && cut < len(s.orderedLog) && s.orderedLog[cut].command == s.orderedLog[cut-1].command {
 		cut++ // a command's events are atomic
 	}
+
 	for i := len(s.orderedLog) - 1; i >= cut; i-- {
 		stream := s.orderedLog[i].stream
 		s.eventsByStream[stream] = s.eventsByStream[stream][:len(s.eventsByStream[stream])-1]
 	}
+
 	s.orderedLog = s.orderedLog[:cut]
 	for key, r := range s.resultsByCommandID {
 		for _, at := range r.positions {
@@ -125,6 +130,7 @@ func (s *fakeServer) restoreBackup() {
 			}
 		}
 	}
+
 	s.epoch += "x"
 	s.restart()
 }
@@ -140,6 +146,7 @@ func (s *fakeServer) apply(stream string, e protocol.Event) {
 	} else {
 		s.meetings[name.Meeting] = meeting.Apply(s.meetings[name.Meeting], decodeEvent(name, e))
 	}
+
 	s.stateByPosition[stateKey(s.epoch, stream, e.Seq)] = string(s.snapshot(name))
 }
 
@@ -161,6 +168,7 @@ func (s *fakeServer) setPerson(p roster.Person) {
 	if err != nil {
 		return
 	}
+
 	for _, e := range events {
 		body, err := roster.EncodeEvent(e)
 		if err != nil {
@@ -184,6 +192,7 @@ func (s *fakeServer) broadcast(stream string, e protocol.Event) {
 		if !c.subscribedStreams[stream] {
 			continue
 		}
+
 		last := len(c.messagesToClient) - 1
 		if last >= 0 && c.messagesToClient[last].Type == protocol.TypeEvents && c.messagesToClient[last].Stream == stream {
 			c.messagesToClient[last].Events = append(c.messagesToClient[last].Events, e)
@@ -228,6 +237,7 @@ func (s *fakeServer) handleWaitingMessages(n int) {
 		c.messagesToServer = c.messagesToServer[1:]
 		s.handle(c, m, &b)
 	}
+
 	s.flush(&b)
 }
 
@@ -241,6 +251,7 @@ func (s *fakeServer) handle(c *conn, m protocol.Message, b *unsentBatch) {
 			Person: string(c.device.person),
 			Room:   "room-1",
 		})
+
 		s.flush(b)
 		for _, at := range m.StreamPositions {
 			s.subscribe(c, at)
@@ -281,18 +292,22 @@ func (s *fakeServer) subscribe(c *conn, at protocol.Position) {
 		})
 		return
 	}
+
 	if c.subscribedStreams == nil {
 		c.subscribedStreams = map[string]bool{}
 	}
+
 	c.subscribedStreams[at.Stream] = true
 	events := s.eventsByStream[at.Stream]
 	m := protocol.Message{Type: protocol.TypeStream, Stream: at.Stream, Epoch: s.epoch, Seq: uint64(len(events))}
+
 	behind := len(events) - int(at.Seq)
 	if at.Epoch == s.epoch && at.Seq > 0 && behind >= 0 && behind <= maxResumeEvents {
 		m.Events = slices.Clone(events[at.Seq:])
 	} else {
 		m.Snapshot = s.snapshot(name)
 	}
+
 	c.messagesToClient = append(c.messagesToClient, m)
 }
 
@@ -304,15 +319,18 @@ func (s *fakeServer) snapshot(name protocol.StreamName) []byte {
 	} else {
 		data, err = s.meetings[name.Meeting].Snapshot(name.Stream)
 	}
+
 	if err != nil {
 		panic(err)
 	}
+
 	return data
 }
 
 func (s *fakeServer) handleCommand(c *conn, m protocol.Message, b *unsentBatch) {
 	name, _ := protocol.ParseStream(m.Stream)
 	key := c.device.name + "/" + m.Command
+
 	answer := func(a protocol.Message) {
 		a.Command = m.Command
 		b.responses = append(b.responses, func() { c.messagesToClient = append(c.messagesToClient, a) })
@@ -321,23 +339,28 @@ func (s *fakeServer) handleCommand(c *conn, m protocol.Message, b *unsentBatch) 
 		answer(protocol.Message{Type: protocol.TypeCommandDone, PositionsAfterCommand: s.withEpoch(r.positions)})
 		return
 	}
+
 	if s.refusals[key] == nil && (m.PreviousCommandID != "" && !s.decidedCommands[m.PreviousCommandID] || s.rnd.IntN(50) == 0) {
 		answer(protocol.Message{Type: protocol.TypeCommandRefused, Code: protocol.CodeUnavailable})
 		return
 	}
+
 	if !s.decidedCommands[m.Command] {
 		s.decidedCommands[m.Command] = true
 		s.decisionOrder[c.device.name+" "+name.Meeting] = append(s.decisionOrder[c.device.name+" "+name.Meeting], m.Command)
 	}
+
 	cmd, err := meeting.DecodeCommand(m.Body)
 	var events []meeting.Event
 	if r := s.refusals[key]; r != nil {
 		err = r
 	}
+
 	if err == nil {
 		actor := meeting.Actor{Person: c.device.person, IsRoomSecretary: s.roster.People[c.device.person].IsSecretary()}
 		events, err = meeting.Decide(s.state(name.Meeting), actor, s.withRosterNames(cmd, c.device.person), s.now)
 	}
+
 	if err != nil {
 		var refusal *meeting.Refusal
 		if !errors.As(err, &refusal) {
@@ -347,6 +370,7 @@ func (s *fakeServer) handleCommand(c *conn, m protocol.Message, b *unsentBatch) 
 		answer(protocol.Message{Type: protocol.TypeCommandRefused, Code: string(refusal.Code), What: refusal.What})
 		return
 	}
+
 	positions := s.commit(name.Meeting, m.Command, events, b)
 	if len(events) > 0 {
 		s.resultsByCommandID[key] = commandResult{m.Command, positions}
@@ -354,6 +378,7 @@ func (s *fakeServer) handleCommand(c *conn, m protocol.Message, b *unsentBatch) 
 	} else {
 		s.noOpCommands[m.Command] = true
 	}
+
 	answer(protocol.Message{Type: protocol.TypeCommandDone, PositionsAfterCommand: s.withEpoch(positions)})
 }
 
@@ -364,10 +389,12 @@ func (s *fakeServer) commit(id, command string, events []meeting.Event, b *unsen
 		if err != nil {
 			panic(err)
 		}
+
 		stream := protocol.NameOf(id, e.Stream).String()
 		if s.voteEventCounts != nil {
 			s.voteEventCounts[e.Body.Kind()]++
 		}
+
 		if e.Stream.Kind == meeting.StreamSealed {
 			s.apply(stream, s.appendEvent(stream, protocol.Event{
 				Command: command,
@@ -378,16 +405,19 @@ func (s *fakeServer) commit(id, command string, events []meeting.Event, b *unsen
 			}))
 			continue
 		}
+
 		stored := s.appendEvent(stream, protocol.Event{Command: command, At: e.At, By: string(e.By), For: string(e.For), Body: body})
 		s.apply(stream, stored)
 		b.streams = append(b.streams, stream)
 		b.events = append(b.events, stored)
 		last[stream] = stored.Seq
 	}
+
 	var positions []protocol.Position
 	for stream, seq := range last {
 		positions = append(positions, protocol.Position{Stream: stream, Seq: seq})
 	}
+
 	s.recordVisibleItems(id)
 	return positions
 }
@@ -424,6 +454,7 @@ func (s *fakeServer) withRosterNames(c meeting.Command, who meeting.PersonID) me
 		p.Order = from.Order
 		return p
 	}
+
 	switch c := c.(type) {
 	case meeting.Create:
 		c.Creator = fill(c.Creator, s.roster.People[who])
@@ -432,6 +463,7 @@ func (s *fakeServer) withRosterNames(c meeting.Command, who meeting.PersonID) me
 		c.Participant = fill(c.Participant, s.roster.People[c.Participant.Person])
 		return c
 	}
+
 	return c
 }
 
@@ -442,6 +474,7 @@ func (s *fakeServer) flush(b *unsentBatch) {
 	if len(done.events) > 0 {
 		s.dropUnauthorizedSubscriptions()
 	}
+
 	listed := false
 	for i, e := range done.events {
 		s.broadcast(done.streams[i], e)
@@ -451,12 +484,15 @@ func (s *fakeServer) flush(b *unsentBatch) {
 			listed = true
 		}
 	}
+
 	for _, answer := range done.responses {
 		answer()
 	}
+
 	if !listed {
 		return
 	}
+
 	for _, c := range s.conns {
 		if c.subscribedStreams[protocol.RoomStream] {
 			c.messagesToClient = append(c.messagesToClient, protocol.Message{

@@ -18,12 +18,14 @@ func (sim *simulation) checkStreamState(d *device, stream string) {
 	if !ok {
 		return
 	}
+
 	name, _ := protocol.ParseStream(stream)
 	held := must(d.replica.Roster().Snapshot())
 	if name.Meeting != "" {
 		s, _ := d.replica.ConfirmedMeeting(name.Meeting)
 		held = must(s.Snapshot(name.Stream))
 	}
+
 	want := sim.server.stateByPosition[stateKey(at.Epoch, stream, at.Seq)]
 	if name.HasLimitedReaders() && at.Seq == 0 {
 		want = "{}" // nothing was written yet
@@ -50,10 +52,12 @@ func (sim *simulation) check() {
 			sim.failf("%s: commands were overtaken: %v", who, all) // [C9]
 		}
 	}
+
 	for _, d := range sim.devices {
 		if n := d.replica.PendingCount(); n > 0 {
 			sim.failf("%s: %d commands wait: %+v", d.name, n, d.replica.PendingCommands())
 		}
+
 		for id := range d.submittedCommands {
 			n := sim.server.applyCountByCommandID[id]
 			done := n == 1 || sim.server.noOpCommands[id] || sim.server.rolledBackCommands[id]
@@ -64,9 +68,11 @@ func (sim *simulation) check() {
 				sim.failf("%s: %s applied %d times, answered %q", d.name, id, n, d.commandOutcomes[id])
 			}
 		}
+
 		if got, want := toJSON(d.replica.Roster()), toJSON(sim.server.roster); got != want {
 			sim.failf("%s: roster\ngot  %s\nwant %s", d.name, got, want)
 		}
+
 		for _, id := range simulatedMeetingIDs {
 			sim.checkMeeting(d, id)
 		}
@@ -80,21 +86,25 @@ func (sim *simulation) checkMeeting(d *device, id string) {
 	if !truth.MaySeeMeeting(d.person) {
 		truth = meeting.State{}
 	}
+
 	for item := range truth.Contents {
 		if !truth.MaySeeItem(d.person, item) {
 			truth = truth.Without(meeting.ItemStream(item)).Without(meeting.SealedStream(item))
 		}
 	}
+
 	for item := range truth.Secretariat {
 		if !truth.MayRead(d.person, meeting.SecretariatStream(item)) {
 			truth = truth.Without(meeting.SecretariatStream(item))
 		}
 	}
+
 	for who := range truth.Inboxes {
 		if !truth.MayRead(d.person, meeting.InboxStream(who)) {
 			truth = truth.Without(meeting.InboxStream(who))
 		}
 	}
+
 	if got, want := stateFingerprint(confirmed), stateFingerprint(truth); got != want {
 		sim.failf("%s(%s): %s\ngot  %s\nwant %s", d.name, d.person, id, got, want)
 	}
@@ -115,12 +125,15 @@ func stateFingerprint(s meeting.State) string {
 	if len(s.Contents) == 0 {
 		s.Contents = nil
 	}
+
 	notes := ""
 	for _, item := range append([]meeting.ItemID{""}, simulatedItemIDs...) {
 		notes += toJSON(s.Secretariat[item])
 	}
+
 	for _, who := range simulatedPeople {
 		notes += toJSON(s.Inboxes[who])
 	}
+
 	return toJSON(s) + toJSON(s.Contents) + notes
 }

@@ -34,13 +34,16 @@ func TestSimulation(t *testing.T) {
 		simulate(t, *seedFlag)
 		return
 	}
+
 	n := 300
 	if s, err := strconv.Atoi(os.Getenv("PHONGHOP_SEEDS")); err == nil {
 		n = s
 	}
+
 	for name, seed := range regressionSeeds {
 		t.Run(name, func(t *testing.T) { simulate(t, seed) })
 	}
+
 	for seed := range uint64(n) {
 		simulate(t, seed+1)
 		if t.Failed() {
@@ -114,6 +117,7 @@ func simulateWith(t *testing.T, seed uint64, prepare func(*simulation)) {
 	w := &simulation{t: t, seed: seed, rnd: rnd, server: newFakeServer(rnd), losesMessages: rnd.IntN(2) == 0}
 	prepare(w)
 	w.server.voteEventCounts = w.voteEventCounts
+
 	screen := rnd.IntN(2) == 0 // the projector belongs to the room, not to the meetings
 	for i, p := range simulatedPeople {
 		who := roster.Person{ID: p, Name: string(p), Order: i, Admin: p == "desk"}
@@ -122,10 +126,12 @@ func simulateWith(t *testing.T, seed uint64, prepare func(*simulation)) {
 		}
 		w.server.setPerson(who)
 	}
+
 	devices := 3 + rnd.IntN(5)
 	if w.voteEventCounts != nil {
 		devices += 2
 	}
+
 	for i := range devices {
 		d := &device{
 			sim:               w,
@@ -138,10 +144,12 @@ func simulateWith(t *testing.T, seed uint64, prepare func(*simulation)) {
 		d.replica = d.newReplica()
 		w.devices = append(w.devices, d)
 	}
+
 	w.prepare()
 	for range 150 + rnd.IntN(250) {
 		w.step()
 	}
+
 	w.runUntilIdle()
 	w.check()
 }
@@ -176,9 +184,11 @@ func (sim *simulation) prepare() {
 			sim.submit(desk, "m1", c)
 		}
 	}
+
 	if sim.voteEventCounts == nil && (len(sim.devices) < 3 || sim.rnd.IntN(3) == 0) {
 		return
 	}
+
 	head := sim.devices[2]
 	sim.open(head, "m1")
 	sim.connect(desk)
@@ -205,6 +215,7 @@ func (sim *simulation) step() {
 	if sim.voteEventCounts != nil {
 		sim.endExpiredVotes()
 	}
+
 	d := sim.devices[sim.rnd.IntN(len(sim.devices))]
 	switch x := sim.rnd.IntN(200); {
 	case x < 70:
@@ -265,10 +276,12 @@ func (sim *simulation) dropOrDuplicateMessage(d *device) {
 	if d.conn == nil || len(d.conn.messagesToClient) == 0 {
 		return
 	}
+
 	i := sim.rnd.IntN(len(d.conn.messagesToClient))
 	if t := d.conn.messagesToClient[i].Type; t != protocol.TypeEvent && t != protocol.TypeEvents {
 		return
 	}
+
 	if sim.rnd.IntN(2) == 0 {
 		d.conn.messagesToClient = slices.Insert(d.conn.messagesToClient, i, d.conn.messagesToClient[i])
 	} else {
@@ -284,10 +297,12 @@ func (sim *simulation) open(d *device, id string) {
 func (sim *simulation) submit(d *device, id string, c meeting.Command) {
 	sim.counter++
 	name := fmt.Sprintf("k%d", sim.counter)
+
 	e, err := d.replica.Submit(sim.server.now, name, protocol.MeetingStream(id), c)
 	if err != nil {
 		sim.failf("submit %s: %v", c.Kind(), err)
 	}
+
 	sim.tracef("%s(%s) submits %s %s", d.name, d.person, name, c.Kind())
 	d.submittedCommands[name] = true
 	sim.applyEffects(d, e, nil)
@@ -301,6 +316,7 @@ func (sim *simulation) connect(d *device) {
 		// Reconnect before the server notices that the first connection is lost.
 		d.loseConnection(d.conn)
 	}
+
 	d.conn = &conn{device: d}
 	sim.server.conns = append(sim.server.conns, d.conn)
 	sim.tracef("%s connects", d.name)
@@ -312,6 +328,7 @@ func (sim *simulation) disconnect(d *device) {
 	if c == nil {
 		return
 	}
+
 	sim.tracef("%s is cut off", d.name)
 	d.loseConnection(c)
 	if sim.rnd.IntN(2) == 0 { // the server notices now; otherwise later
@@ -324,23 +341,28 @@ func (sim *simulation) restartDevice(d *device) {
 	if d.conn != nil {
 		sim.disconnect(d)
 	}
+
 	sim.tracef("%s starts again", d.name)
 	next := d.newReplica()
+
 	saved := [][]byte{must(d.replica.ExportRoom())}
 	for _, id := range simulatedMeetingIDs {
 		saved = append(saved, must(d.replica.ExportMeeting(id)))
 	}
+
 	if sim.rnd.IntN(3) == 0 {
 		saved = nil // lose the cached state but keep the pending commands
 	}
 	if _, err := next.ImportOutbox(must(d.replica.ExportOutbox())); err != nil {
 		sim.failf("outbox: %v", err)
 	}
+
 	for _, k := range saved {
 		if _, err := next.Import(k); err != nil {
 			sim.failf("import: %v", err)
 		}
 	}
+
 	d.replica = next
 	for _, id := range simulatedMeetingIDs {
 		if d.openMeetings[id] {
@@ -371,23 +393,28 @@ func (sim *simulation) applyEffects(d *device, e replica.Effects, err error) {
 	if err != nil {
 		sim.failf("%s: %v", d.name, err)
 	}
+
 	for _, m := range e.MessagesToSend {
 		if d.conn == nil {
 			sim.failf("%s sends %s without a connection", d.name, m.Type)
 		}
 		d.conn.messagesToServer = append(d.conn.messagesToServer, m)
 	}
+
 	d.needsRetry = d.needsRetry || e.TransientRefusalCode != ""
 	for _, id := range e.DoneCommandIDs {
 		sim.recordOutcome(d, id, "done")
 		sim.checkDoneCommandIsVisible(d, id)
 	}
+
 	for _, stream := range e.ChangedStreams {
 		sim.checkStreamState(d, stream)
 	}
+
 	for _, r := range e.RefusedCommands {
 		sim.recordOutcome(d, r.ID, r.Code)
 	}
+
 	for _, id := range simulatedMeetingIDs {
 		s, _ := d.replica.ConfirmedMeeting(id)
 		for item := range s.Contents {
@@ -419,6 +446,7 @@ func (sim *simulation) runUntilIdle() {
 			sim.open(d, id)
 		}
 	}
+
 	for range 100000 {
 		busy := false
 		for _, d := range sim.devices {
@@ -430,11 +458,13 @@ func (sim *simulation) runUntilIdle() {
 			}
 			sim.deliver(d)
 		}
+
 		sim.server.handleWaitingMessages(1 + sim.rnd.IntN(3))
 		if !busy {
 			return
 		}
 	}
+
 	sim.failf("it does not come to rest")
 }
 
@@ -449,6 +479,7 @@ func (sim *simulation) randomCommand(d *device) meeting.Command {
 	if sim.voteEventCounts != nil && sim.rnd.IntN(3) > 0 {
 		return sim.randomVoteCommand(d, item)
 	}
+
 	functions := pick(sim, [][]meeting.Role{nil, {meeting.Chair}, {meeting.Secretary}, {meeting.Guest}, {meeting.Projector}})
 	brief := meeting.ItemDetails{Title: fmt.Sprint("title ", sim.rnd.IntN(9))}
 	switch sim.rnd.IntN(30) {

@@ -21,6 +21,7 @@ func TestSimulationOfVotes(t *testing.T) {
 	if s, err := strconv.Atoi(os.Getenv("PHONGHOP_SEEDS")); err == nil {
 		n = s
 	}
+
 	seen := map[string]int{}
 	for seed := range uint64(n) {
 		simulateWith(t, seed+1, func(w *simulation) { w.voteEventCounts = seen })
@@ -28,6 +29,7 @@ func TestSimulationOfVotes(t *testing.T) {
 			return
 		}
 	}
+
 	for _, kind := range []string{
 		"vote.opened", "vote.cast", "vote.voter_participated", "vote.ballot_sealed", "vote.closed", "vote.counted",
 		"vote.announced", "vote.corrected", "vote.cancelled",
@@ -50,13 +52,16 @@ func (sim *simulation) prepareVotes() {
 	if sim.voteEventCounts == nil {
 		return
 	}
+
 	for _, d := range sim.devices {
 		sim.open(d, "m1")
 		sim.connect(d)
 	}
+
 	for _, v := range []meeting.VoteID{"v1", "v2"} {
 		sim.submit(sim.devices[2], "m1", meeting.PrepareVote{Item: "i1", Vote: v, Plan: sim.randomVotePlan()})
 	}
+
 	sim.deliverAll()
 }
 
@@ -78,10 +83,12 @@ func (sim *simulation) randomVotePlan() meeting.VotePlan {
 			Rule:    rule,
 		},
 	}
+
 	p.Poll.AllowChanges = p.Poll.Mode == poll.NamesShownLive // a changed sealed ballot emits no event that a client could wait for
 	if sim.rnd.IntN(3) == 0 {
 		p.Seconds = 1 + sim.rnd.IntN(40)
 	}
+
 	return p
 }
 
@@ -91,6 +98,7 @@ func (sim *simulation) randomVoteCommand(d *device, item meeting.ItemID) meeting
 	if c := sim.nextVoteCommand(d); c != nil && sim.rnd.IntN(3) > 0 {
 		return c
 	}
+
 	figures := poll.ManualTally{Counts: []int{sim.rnd.IntN(2), sim.rnd.IntN(2), 0}, Chairman: -1}
 	figures.Cast = figures.Counts[0] + figures.Counts[1]
 	switch sim.rnd.IntN(20) {
@@ -151,12 +159,14 @@ func (sim *simulation) nextVoteCommand(d *device) meeting.Command {
 						Participant: meeting.Participant{Person: pick(sim, []meeting.PersonID{"deputy", "guest"}), Member: true},
 					}
 				}
+
 				if slices.Contains(v.Roll.Absent, d.person) {
 					return meeting.RecordPresence{As: attendance.Present}
 				}
 				if sim.rnd.IntN(6) == 0 {
 					return meeting.CloseVote{Item: item, Vote: v.ID}
 				}
+
 				return meeting.CastVote{Item: item, Vote: v.ID, Ballot: poll.Ballot{Marks: []int{sim.rnd.IntN(3)}}}
 			case meeting.Tallied:
 				return meeting.AnnounceVote{Item: item, Vote: v.ID}
@@ -182,6 +192,7 @@ func (sim *simulation) nextVoteCommand(d *device) meeting.Command {
 			}
 		}
 	}
+
 	return nil
 }
 
@@ -194,6 +205,7 @@ func (sim *simulation) endExpiredVotes() {
 			if !ok || v.Deadline.IsZero() || sim.server.now.Before(v.Deadline) {
 				continue
 			}
+
 			events, err := meeting.Decide(
 				sim.server.meetings[id],
 				meeting.Actor{IsServer: true},
@@ -203,8 +215,10 @@ func (sim *simulation) endExpiredVotes() {
 			if err != nil {
 				sim.failf("the end of %s: %v", v.ID, err)
 			}
+
 			sim.server.commit(id, "", events, &b)
 		}
 	}
+
 	sim.server.flush(&b)
 }

@@ -17,6 +17,7 @@ func (r *Replica) HandleConnected(localNow time.Time) []protocol.Message {
 	r.resetConnection()
 	r.phase = awaitingWelcome
 	r.helloSentAt = localNow
+
 	var requests []protocol.Position
 	for _, f := range r.openMeetings() {
 		requests = append(requests, markSubscriptionRequested(&f.subscription, protocol.MeetingStream(f.id)))
@@ -26,11 +27,13 @@ func (r *Replica) HandleConnected(localNow time.Time) []protocol.Message {
 			}
 			requests = append(requests, markSubscriptionRequested(f.item(id), protocol.ItemStream(f.id, string(id))))
 		}
+
 		for _, name := range r.restrictedStreamsToSubscribe(f) {
 			if r.subscriptionCount() < protocol.MaxStreams-1 {
 				requests = append(requests, markSubscriptionRequested(f.restrictedStream(name), name.String()))
 			}
 		}
+
 		for _, layerID := range sortedLayerIDs(f.layers) {
 			l := f.layers[layerID]
 			if l.isOpen && f.confirmedState.MaySeeItem(r.options.Person, layerID.Item) && r.subscriptionCount() < protocol.MaxStreams-1 {
@@ -38,21 +41,25 @@ func (r *Replica) HandleConnected(localNow time.Time) []protocol.Message {
 			}
 		}
 	}
+
 	for _, id := range slices.Sorted(maps.Keys(r.meetings)) {
 		f := r.meetings[id]
 		if f.notes.isOpen && r.subscriptionCount() < protocol.MaxStreams-1 {
 			requests = append(requests, markSubscriptionRequested(&f.notes.subscription, protocol.PrivateStream(f.id)))
 		}
 	}
+
 	if r.tasks.isOpen {
 		requests = append(requests, markSubscriptionRequested(&r.tasks.subscription, r.tasksStream()))
 	}
+
 	requests = append(requests, markSubscriptionRequested(&r.rosterSub, protocol.RoomStream))
 	out := splitPositionsIntoMessages(protocol.TypeHello, requests)
 	out[0].Version = protocol.Version
 	out[0].ClientID = r.options.Client
 	out[0].Program = r.options.Program
 	out[0].Now = localNow.UTC().Truncate(time.Second)
+
 	return out
 }
 
@@ -63,6 +70,7 @@ func (r *Replica) resetConnection() {
 	r.phase = offline
 	r.rosterSub.resetConnection()
 	r.tasks.resetConnection()
+
 	for _, f := range r.meetings {
 		f.resetConnection()
 		f.notes.resetConnection()
@@ -72,12 +80,14 @@ func (r *Replica) resetConnection() {
 				delete(f.layers, layerID)
 			}
 		}
+
 		for id, l := range f.items {
 			l.resetConnection()
 			if !l.hasCachedState {
 				delete(f.items, id)
 			}
 		}
+
 		for name, l := range f.restrictedStreams {
 			l.resetConnection()
 			if !l.hasCachedState {
@@ -107,6 +117,7 @@ func (r *Replica) Close(meetingID string) Effects {
 	if !ok || !f.isOpen {
 		return e
 	}
+
 	f.isOpen = false
 	e.unsubscribe(markUnsubscribed(&f.subscription, protocol.MeetingStream(meetingID))...)
 	for _, layerID := range sortedLayerIDs(f.layers) {
@@ -115,6 +126,7 @@ func (r *Replica) Close(meetingID string) Effects {
 		e.unsubscribe(markUnsubscribed(&l.subscription, inkStream(meetingID, layerID))...)
 		r.evictLayer(f, layerID, &e)
 	}
+
 	for _, item := range sortedItems(f.items) {
 		l := f.items[item]
 		e.unsubscribe(markUnsubscribed(l, protocol.ItemStream(meetingID, string(item)))...)
@@ -122,6 +134,7 @@ func (r *Replica) Close(meetingID string) Effects {
 			delete(f.items, item)
 		}
 	}
+
 	f.closeRestrictedStreams(&e)
 	return e
 }
@@ -136,6 +149,7 @@ func (r *Replica) CloseAndForgetMeeting(meetingID string) Effects {
 		r.evictMeeting(f, &e)
 		r.recomputePrediction(f, &e)
 	}
+
 	return e
 }
 
@@ -147,12 +161,14 @@ func (r *Replica) openMeetings() []*meetingSubscription {
 			out = append(out, f)
 		}
 	}
+
 	slices.SortFunc(out, func(a, b *meetingSubscription) int {
 		if a.id < b.id {
 			return -1
 		}
 		return 1
 	})
+
 	return out
 }
 
@@ -163,11 +179,13 @@ func (r *Replica) itemsToSubscribe(sub *meetingSubscription) []meeting.ItemID {
 	if s.Current != "" && s.MaySeeItem(r.options.Person, s.Current) {
 		out = append(out, s.Current)
 	}
+
 	for _, id := range s.Agenda {
 		if id != s.Current && s.MaySeeItem(r.options.Person, id) {
 			out = append(out, id)
 		}
 	}
+
 	return out
 }
 
@@ -177,29 +195,34 @@ func (r *Replica) subscriptionCount() int {
 	if r.tasks.isOpen {
 		n++
 	}
+
 	for _, f := range r.meetings {
 		for _, l := range f.items {
 			if l.isLive || l.pendingResponses > 0 {
 				n++
 			}
 		}
+
 		if f.isLive || f.pendingResponses > 0 {
 			n++
 		}
 		if f.notes.isLive || f.notes.pendingResponses > 0 {
 			n++
 		}
+
 		for _, l := range f.layers {
 			if l.isLive || l.pendingResponses > 0 {
 				n++
 			}
 		}
+
 		for _, l := range f.restrictedStreams {
 			if l.isLive || l.pendingResponses > 0 {
 				n++
 			}
 		}
 	}
+
 	return n
 }
 
@@ -218,6 +241,7 @@ func (r *Replica) reconcileSubscriptions(sub *meetingSubscription, effects *Effe
 			delete(sub.items, id)
 		}
 	}
+
 	for _, layerID := range sortedLayerIDs(sub.layers) {
 		if l := sub.layers[layerID]; !sub.confirmedState.MaySeeItem(r.options.Person, layerID.Item) {
 			effects.unsubscribe(markUnsubscribed(&l.subscription, inkStream(sub.id, layerID))...)
@@ -225,9 +249,11 @@ func (r *Replica) reconcileSubscriptions(sub *meetingSubscription, effects *Effe
 		}
 	}
 	defer r.reconcileRestrictedStreams(sub, effects)
+
 	if !sub.isOpen || !sub.isLive {
 		return
 	}
+
 	var requests []protocol.Position
 	n := r.subscriptionCount()
 	for _, id := range r.itemsToSubscribe(sub) {
@@ -238,6 +264,7 @@ func (r *Replica) reconcileSubscriptions(sub *meetingSubscription, effects *Effe
 		n++
 		requests = append(requests, markSubscriptionRequested(l, protocol.ItemStream(sub.id, string(id))))
 	}
+
 	effects.subscribe(requests...)
 	for _, layerID := range sortedLayerIDs(sub.layers) {
 		r.subscribeLayer(sub, layerID, sub.layers[layerID], effects)
@@ -261,6 +288,7 @@ func (r *Replica) evictMeeting(sub *meetingSubscription, effects *Effects) {
 	if sub.hasCachedState {
 		effects.markChanged(protocol.MeetingStream(sub.id))
 	}
+
 	sub.hasCachedState = false
 	sub.epoch = ""
 	sub.seq = 0
@@ -275,6 +303,7 @@ func (r *Replica) evictItem(sub *meetingSubscription, id meeting.ItemID, effects
 	if l.hasCachedState {
 		effects.markChanged(protocol.ItemStream(sub.id, string(id)))
 	}
+
 	l.hasCachedState = false
 	l.epoch = ""
 	l.seq = 0
@@ -289,11 +318,13 @@ func markSubscriptionRequested(streamSub *subscription, stream string) protocol.
 	streamSub.isLive = false
 	streamSub.ignoreResponses = false
 	streamSub.refusalCode = ""
+
 	p := protocol.Position{Stream: stream}
 	if streamSub.hasCachedState && !streamSub.wantSnapshot {
 		p.Epoch = streamSub.epoch
 		p.Seq = streamSub.seq
 	}
+
 	return p
 }
 

@@ -42,6 +42,7 @@ func (r *Replica) SubmitTask(localNow time.Time, commandID string, c task.Comman
 	if err := r.checkCommandID(commandID); err != nil {
 		return e, err
 	}
+
 	body, err := task.EncodeCommand(c)
 	p := &pendingCommand{
 		id:          commandID,
@@ -53,6 +54,7 @@ func (r *Replica) SubmitTask(localNow time.Time, commandID string, c task.Comman
 	if err := r.enqueue(p, err); err != nil {
 		return e, err
 	}
+
 	r.predictTaskCommand(p)
 	if r.tasks.hasPredictedChanges {
 		e.markChanged(r.tasksStream())
@@ -60,6 +62,7 @@ func (r *Replica) SubmitTask(localNow time.Time, commandID string, c task.Comman
 	if r.phase == ready {
 		e.MessagesToSend = append(e.MessagesToSend, r.commandMessage(p))
 	}
+
 	return e, nil
 }
 
@@ -92,6 +95,7 @@ func (r *Replica) decideTask(c task.Command, at time.Time) ([]task.Event, error)
 		w.By = r.partyFromRoster(task.Party{Person: r.options.Person})
 		c = w
 	}
+
 	return task.Decide(r.tasks.predictedTasks, a, c, at)
 }
 
@@ -118,10 +122,12 @@ func (r *Replica) predictTaskCommand(p *pendingCommand) {
 	if !ok {
 		return
 	}
+
 	events, err := r.decideTask(c, p.submittedAt)
 	if err != nil {
 		return
 	}
+
 	for _, e := range events {
 		before, _ := r.tasks.predictedTasks.Task(e.Body.TaskID())
 		all := task.Apply(r.tasks.predictedTasks, e)
@@ -141,11 +147,13 @@ func (r *Replica) recomputePredictedTasks(effects *Effects) {
 	was := r.tasks.hasPredictedChanges
 	r.tasks.predictedTasks = r.tasks.confirmedTasks
 	r.tasks.hasPredictedChanges = false
+
 	for _, p := range r.pendingCommands {
 		if p.meetingID == "" && !p.hasConfirmedEvent {
 			r.predictTaskCommand(p)
 		}
 	}
+
 	if was || r.tasks.hasPredictedChanges {
 		effects.markChanged(r.tasksStream())
 	}
@@ -169,10 +177,12 @@ func (r *Replica) applyTaskEvents(name protocol.StreamName, events []protocol.Ev
 		}
 		all = append(all, task.Event{By: meeting.PersonID(ev.By), For: meeting.PersonID(ev.For), At: ev.At, Body: body})
 	}
+
 	r.tasks.confirmedTasks = task.Apply(r.tasks.confirmedTasks, all...)
 	for _, ev := range events {
 		r.markCommandApplied(ev)
 	}
+
 	return nil
 }
 
@@ -184,11 +194,13 @@ func (r *Replica) applyTasksRollback(m protocol.Message, effects *Effects) error
 	if err := r.restoreStreamSnapshot(name, nil, m.Snapshot); err != nil {
 		return err
 	}
+
 	for _, x := range was.All() {
 		if now, there := r.tasks.confirmedTasks.Task(x.ID); !there || now.UpdatedAt.Before(x.UpdatedAt) {
 			title, _, _ := strings.Cut(x.Description, "\n")
 			effects.LostByServerRestore = append(effects.LostByServerRestore, strings.TrimSuffix(title, "."))
 		}
 	}
+
 	return nil
 }

@@ -69,18 +69,22 @@ func TestTaskIsAcceptedOffline(t *testing.T) { // [C9] [Z1]
 	if _, err := c.SubmitTask(noon, "k1", task.Accept{Ref: taskRef}); err != nil {
 		t.Fatal(err)
 	}
+
 	report := task.Report{Ref: taskRef, Message: task.Message{Step: "s1", Text: "Đã họp các sở"}}
 	if _, err := c.SubmitTask(noon.Add(time.Minute), "k2", report); err != nil || stateOf(c) != task.Accepted {
 		t.Fatalf("%v, it looks %q", err, stateOf(c))
 	}
+
 	saved, err := c.ExportRoom()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	outbox, err := c.ExportOutbox()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	c = newClient(t, "member")
 	if _, err := c.Import(saved); err != nil {
 		t.Fatal(err)
@@ -91,17 +95,21 @@ func TestTaskIsAcceptedOffline(t *testing.T) { // [C9] [Z1]
 	if stateOf(c) != task.Accepted || c.PendingCount() != 2 {
 		t.Fatalf("after a restart it looks %q", stateOf(c))
 	}
+
 	c.OpenTasks()
 	c.receiveWelcome()
+
 	var sent []protocol.Message
 	for _, m := range c.lastEffects.MessagesToSend {
 		if m.Type == protocol.TypeCommand {
 			sent = append(sent, m)
 		}
 	}
+
 	if len(sent) != 2 || sent[0].Command != "k1" || sent[1].PreviousCommandID != "k1" || sent[0].Stream != memberTasksStream {
 		t.Fatalf("sent %+v", sent)
 	}
+
 	c.receive(protocol.Message{Type: protocol.TypeStream, Stream: memberTasksStream, Epoch: "e", Seq: 1})
 	c.receive(taskEventMessage(t, 2, "k1", "member", task.TaskAccepted{Ref: taskRef}))
 	c.receive(protocol.Message{
@@ -110,9 +118,11 @@ func TestTaskIsAcceptedOffline(t *testing.T) { // [C9] [Z1]
 		Stream:                memberTasksStream,
 		PositionsAfterCommand: []protocol.Position{{Stream: memberTasksStream, Epoch: "e", Seq: 2}},
 	})
+
 	if c.PendingCount() != 1 || len(c.lastEffects.DoneCommandIDs) != 1 {
 		t.Errorf("%d wait, done %v", c.PendingCount(), c.lastEffects.DoneCommandIDs)
 	}
+
 	c.receive(protocol.Message{Type: protocol.TypeCommandRefused, Command: "k2", Stream: memberTasksStream, Code: "bad_state"})
 	b, _ := c.Tasks()
 	if x, _ := b.Task("t1"); len(c.lastEffects.RefusedCommands) != 1 || len(x.Steps) != 2 {
@@ -128,10 +138,12 @@ func TestOtherPersonsTasksAreIgnored(t *testing.T) {
 	if stateOf(c) != task.Open {
 		t.Error("it was folded into his")
 	}
+
 	var r *meeting.Refusal
 	if err := c.CheckTaskCommand(noon, task.Confirm{Ref: taskRef}); !errors.As(err, &r) || r.Code != meeting.NotAllowed {
 		t.Errorf("he judges his own work: %v", err)
 	}
+
 	bad := taskEventMessage(t, 2, "", "head", task.TaskWithdrawn{Ref: taskRef})
 	bad.Body = json.RawMessage(`7`)
 	if _, err := c.Receive(noon, bad); !errors.Is(err, replica.ErrProtocol) {
@@ -147,6 +159,7 @@ func TestHiddenTaskIsRemoved(t *testing.T) {
 	if b, _ := c.Tasks(); b.Len() != 0 {
 		t.Error("it is still there")
 	}
+
 	c.receive(taskEventMessage(t, 4, "", "head", task.Hidden{Ref: taskRef})) // a gap in the sequence
 	if got := requestedStreams(c); len(got) != 1 || got[0] != memberTasksStream {
 		t.Errorf("after a gap it asks for %v", got)
@@ -168,12 +181,14 @@ func TestTasksLostByServerRestoreAreReported(t *testing.T) { // [R9]
 		accepted := taskEventMessage(t, 2, "", "member", task.TaskAccepted{Ref: taskRef})
 		accepted.At = noon.Add(time.Minute)
 		x.receive(accepted)
+
 		x.receive(taskEventMessage(t, 3, "", "head", task.Assigned{
 			Ref:         task.Ref{Task: "t2"},
 			Description: "Việc khác\nvà chi tiết",
 			Assigner:    task.Party{Person: "head"},
 			Assignee:    task.Party{Person: "member"},
 		}))
+
 		x.HandleDisconnected()
 		x.receiveWelcome()
 		back := tasksSnapshotMessage(t, "f", 1, taskList())

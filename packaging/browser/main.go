@@ -35,10 +35,12 @@ func main() {
 	pdfium := flag.String("pdfium", "", "pdfium as WebAssembly; without it, browsers show the server's page images")
 	desk := flag.String("desk", "", "the program with the desk, if PROGRAM was built with the tag no_desk")
 	flag.Parse()
+
 	if flag.NArg() != 3 {
 		fmt.Fprintln(os.Stderr, "browser [-quality N] [-pdfium PDFIUM.wasm] [-desk DESK.wasm] PROGRAM.wasm WASM_EXEC.js FOLDER")
 		os.Exit(2)
 	}
+
 	if err := writeWebClientFiles(flag.Arg(0), flag.Arg(1), *pdfium, *desk, flag.Arg(2), *quality); err != nil {
 		fmt.Fprintln(os.Stderr, "browser:", err)
 		os.Exit(1)
@@ -69,10 +71,12 @@ func writeWebClientFiles(wasmPath, wasmExecPath, pdfiumPath, deskPath, outputDir
 	if err != nil {
 		return err
 	}
+
 	exec, err := os.ReadFile(wasmExecPath) //nolint:gosec // the path comes from the command line
 	if err != nil {
 		return err
 	}
+
 	var previous, built buildInfo
 	described := filepath.Join(outputDir, "built.json")
 	if old, err := os.ReadFile(described); err == nil { //nolint:gosec // the path comes from the command line
@@ -87,16 +91,19 @@ func writeWebClientFiles(wasmPath, wasmExecPath, pdfiumPath, deskPath, outputDir
 	if err := checkDownloadSize(filepath.Join(outputDir, "phonghop.wasm.gz")); err != nil {
 		return err
 	}
+
 	if deskPath != "" {
 		if built.Desk, err = copyCompressed(deskPath, filepath.Join(outputDir, "phonghop-desk.wasm"), quality, previous.Desk); err != nil {
 			return err
 		}
 	}
+
 	if pdfiumPath != "" {
 		if err := built.writePDFEngine(pdfiumPath, outputDir, quality, previous); err != nil {
 			return err
 		}
 	}
+
 	description, err := json.Marshal(built)
 	if err != nil {
 		return err
@@ -104,6 +111,7 @@ func writeWebClientFiles(wasmPath, wasmExecPath, pdfiumPath, deskPath, outputDir
 	if err := writePublicFile(filepath.Join(outputDir, "wasm_exec.js"), exec); err != nil {
 		return err
 	}
+
 	return writePublicFile(described, append(description, '\n'))
 }
 
@@ -116,6 +124,7 @@ func checkDownloadSize(path string) error {
 			bytesToMegabytes(maxProgramBytes),
 		)
 	}
+
 	return err
 }
 
@@ -132,6 +141,7 @@ func (b *buildInfo) writePDFEngine(pdfiumPath, outputDir string, quality int, pr
 	if b.PDFium, err = copyCompressed(pdfiumPath, filepath.Join(outputDir, "pdfium.wasm"), quality, previous.PDFium); err != nil {
 		return err
 	}
+
 	b.Fonts = map[string]fileInfo{}
 	var index []indexedFont
 	fonts := pdffonts.Files()
@@ -143,10 +153,12 @@ func (b *buildInfo) writePDFEngine(pdfiumPath, outputDir string, quality int, pr
 		}
 		index = append(index, indexedFont{path, b.Fonts[name].Hash, len(font), pdffonts.ListedParts(font)})
 	}
+
 	encoded, err := json.Marshal(index)
 	if err != nil {
 		return err
 	}
+
 	b.PDFFonts, err = writeCompressed(filepath.Join(outputDir, "pdf-fonts.json"), encoded, quality, previous.PDFFonts)
 	return err
 }
@@ -167,6 +179,7 @@ func writeCompressed(path string, data []byte, quality int, previous fileInfo) (
 		_, err := fmt.Printf("%s: unchanged\n", filepath.Base(path))
 		return info, err
 	}
+
 	br, gz, err := compressBrotliAndGzip(data, quality)
 	if err != nil {
 		return info, err
@@ -174,6 +187,7 @@ func writeCompressed(path string, data []byte, quality int, previous fileInfo) (
 	if err := errors.Join(writePublicFile(path+".br", br), writePublicFile(path+".gz", gz)); err != nil {
 		return info, err
 	}
+
 	_, err = fmt.Printf("%s: %.1f MB, as brotli %.2f MB, as gzip %.2f MB\n",
 		filepath.Base(path), bytesToMegabytes(len(data)), bytesToMegabytes(len(br)), bytesToMegabytes(len(gz)))
 	return info, err
@@ -194,11 +208,13 @@ func compressBrotliAndGzip(data []byte, quality int) (br, gz []byte, err error) 
 			return brotli.NewWriterOptions(to, brotli.WriterOptions{Quality: quality, LGWin: 24}), nil
 		})
 	})
+
 	wait.Go(func() {
 		gz, gzErr = compress(data, func(to io.Writer) (io.WriteCloser, error) {
 			return gzip.NewWriterLevel(to, gzip.BestCompression)
 		})
 	})
+
 	wait.Wait()
 	return br, gz, errors.Join(brErr, gzErr)
 }
@@ -215,5 +231,6 @@ func compress(data []byte, compressor func(io.Writer) (io.WriteCloser, error)) (
 	if err := w.Close(); err != nil {
 		return nil, err
 	}
+
 	return out.Bytes(), nil
 }

@@ -50,16 +50,19 @@ func main() {
 	flag.StringVar(&o.buildClient, "build-client", "", "shell command that builds the native client once the server runs")
 	flag.BoolVar(&o.browserOnly, "browser", false, "only serve the browser client, until Ctrl-C")
 	flag.DurationVar(&o.stepTimeout, "timeout", 2*time.Minute, "timeout of each step")
+
 	flag.BoolVar(
 		&o.headless,
 		"headless",
 		os.Getenv("DISPLAY") == "" && os.Getenv("WAYLAND_DISPLAY") == "",
 		"run a scripted meeting on virtual displays",
 	)
+
 	flag.Parse()
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
+
 	if err := run(ctx, o); err != nil {
 		fmt.Fprintf(os.Stderr, "demo: %v\n", err)
 		stop()
@@ -74,6 +77,7 @@ func run(ctx context.Context, o options) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+
 	h := &harness.Env{Dir: dir, BinDir: o.binDir, StepTimeout: o.stepTimeout, DumpOnTimeout: true, Logf: logf}
 	// Stop all processes before their directory is removed.
 	defer h.StopAll()
@@ -85,10 +89,12 @@ func run(ctx context.Context, o options) (err error) {
 	if err := h.StartServer(ctx, o.listenAddr, true); err != nil {
 		return err
 	}
+
 	printInvitation(h)
 	if o.browserOnly {
 		return serveUntilInterrupted(ctx, h)
 	}
+
 	if err := prepareWindows(ctx, o); err != nil && ctx.Err() == nil {
 		logf("cannot open the native client: %v", err)
 		if o.headless && os.Getenv("CI") != "" {
@@ -96,12 +102,14 @@ func run(ctx context.Context, o options) (err error) {
 		}
 		return serveUntilInterrupted(ctx, h)
 	}
+
 	switch {
 	case ctx.Err() != nil:
 		return nil
 	case o.headless:
 		return runHeadless(ctx, h, o)
 	}
+
 	return runInteractive(ctx, h)
 }
 
@@ -112,9 +120,11 @@ func prepareWindows(ctx context.Context, o options) error {
 			return err
 		}
 	}
+
 	if o.buildClient == "" {
 		return nil
 	}
+
 	logf("building the native client (about 1 minute); the address above works already")
 	build := exec.CommandContext(ctx, "sh", "-c", "exec "+o.buildClient) //nolint:gosec // given by whoever runs the demo
 	build.Stdout, build.Stderr = os.Stdout, os.Stderr
@@ -132,6 +142,7 @@ func serveUntilInterrupted(ctx context.Context, testEnv *harness.Env) error {
 		}
 	case <-ctx.Done():
 	}
+
 	return nil
 }
 
@@ -145,6 +156,7 @@ func runInteractive(ctx context.Context, testEnv *harness.Env) error {
 		}
 		windows = append(windows, p)
 	}
+
 	printSuggestions(testEnv)
 	logf("three windows open: the chair, a delegate and the projector; close them all, or press Ctrl-C, to end the demo")
 	for _, p := range windows {
@@ -157,6 +169,7 @@ func runInteractive(ctx context.Context, testEnv *harness.Env) error {
 			return nil
 		}
 	}
+
 	return nil
 }
 
@@ -170,19 +183,23 @@ func runHeadless(ctx context.Context, testEnv *harness.Env, o options) error {
 	if err := os.MkdirAll(screenshotDir, 0o755); err != nil { //nolint:gosec // screenshots are not secret
 		return err
 	}
+
 	// Delete old screenshots, which could be mistaken for the screenshots of this run.
 	old, err := filepath.Glob(filepath.Join(screenshotDir, "*.png"))
 	if err != nil {
 		return err
 	}
+
 	for _, f := range old {
 		if err := os.Remove(f); err != nil {
 			return err
 		}
 	}
+
 	if err := runScenario(ctx, testEnv, screenshotDir); err != nil {
 		return err
 	}
+
 	logf("to use the room yourself, run: make demo DEMO=-browser")
 	printSuggestions(testEnv)
 	return nil
@@ -215,5 +232,6 @@ func printSuggestions(testEnv *harness.Env) {
 			fmt.Printf("  %d. As the %s, %s (PIN %s):\n     %s\n", i+1, s.role, p.Name, p.PIN, s.text)
 		}
 	}
+
 	fmt.Println()
 }

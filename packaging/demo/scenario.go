@@ -42,6 +42,7 @@ func runScenario(ctx context.Context, testEnv *harness.Env, screenshotDir string
 			err = errors.Join(err, s.saveScreenshots(context.WithoutCancel(ctx), "-failed"))
 		}
 	}()
+
 	for _, step := range []struct {
 		name string
 		do   func(context.Context) error
@@ -62,6 +63,7 @@ func runScenario(ctx context.Context, testEnv *harness.Env, screenshotDir string
 			return fmt.Errorf("%s: %w", step.name, err)
 		}
 	}
+
 	logf("every window showed every step; screenshots are in %s", screenshotDir)
 	return nil
 }
@@ -70,14 +72,17 @@ func (s *scenario) openWindows(ctx context.Context) (err error) {
 	if s.chair, err = s.PersonFor(initialWindows[0]); err != nil {
 		return err
 	}
+
 	for _, spec := range initialWindows {
 		if err := s.openWindow(ctx, spec); err != nil {
 			return err
 		}
 	}
+
 	if err := s.API.SignIn(ctx, s.chair); err != nil {
 		return err
 	}
+
 	s.meetingID, err = s.API.PublishedMeeting(ctx)
 	return err
 }
@@ -88,10 +93,12 @@ func (s *scenario) openWindow(ctx context.Context, spec harness.WindowSpec) erro
 	if err != nil {
 		return err
 	}
+
 	s.screens = append(s.screens, sc)
 	if _, err := s.StartClient(spec, sc.Env()); err != nil {
 		return err
 	}
+
 	return s.waitForContent(ctx, sc)
 }
 
@@ -100,6 +107,7 @@ func (s *scenario) openMeeting(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	for _, id := range m.Agenda {
 		for _, d := range m.Contents[id].Documents {
 			if s.item == "" && d.LatestVersion().Pages >= 4 {
@@ -108,12 +116,14 @@ func (s *scenario) openMeeting(ctx context.Context) error {
 			}
 		}
 	}
+
 	if s.item == "" {
 		return errors.New("no item has a document with at least four pages")
 	}
 	if s.followerWatcher, err = s.API.WatchFollowers(ctx, s.meetingID, string(s.item)); err != nil {
 		return err
 	}
+
 	err = s.doAndWaitForChange(ctx, s.screens, func() (err error) {
 		if err = s.API.StartPresenting(ctx, s.meetingID, s.item, s.chair, s.presentedPage); err == nil {
 			s.delegateAPI, err = s.CheckIn(ctx, initialWindows[1], s.meetingID)
@@ -123,6 +133,7 @@ func (s *scenario) openMeeting(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	return s.waitForFollowerCount(ctx, 1)
 }
 
@@ -146,6 +157,7 @@ func (s *scenario) tapPrimaryButton(ctx context.Context, sc *harness.Screen) err
 	if err != nil {
 		return err
 	}
+
 	return s.doAndWaitForChange(ctx, []*harness.Screen{sc}, func() error { return sc.Click(ctx, at) })
 }
 
@@ -171,6 +183,7 @@ func (s *scenario) addLateDelegate(ctx context.Context) error {
 	if err := s.waitForFollowerCount(ctx, 2); err != nil {
 		return err
 	}
+
 	return s.tapPrimaryButton(ctx, s.screens[len(s.screens)-1])
 }
 
@@ -183,6 +196,7 @@ func (s *scenario) letDelegateSpeak(ctx context.Context) error {
 	if err := s.delegateAPI.SendCommand(ctx, s.meetingID, meeting.RequestFloor{Item: s.item, Type: floor.NewPoint}); err != nil {
 		return err
 	}
+
 	return s.doAndWaitForChange(ctx, s.screens[2:3], func() error {
 		return s.API.SendCommand(ctx, s.meetingID, meeting.GiveFloor{Item: s.item, To: meeting.PersonID(delegate.ID), Seconds: 300})
 	})
@@ -210,6 +224,7 @@ func (s *scenario) doAndWaitForChange(ctx context.Context, screens []*harness.Sc
 	if err := do(); err != nil {
 		return err
 	}
+
 	for _, sc := range screens {
 		before := sc.LastScreenshot
 		err := s.WaitFor(ctx, sc.Spec.Name+" shows the change", func(ctx context.Context) (bool, error) {
@@ -225,6 +240,7 @@ func (s *scenario) doAndWaitForChange(ctx context.Context, screens []*harness.Sc
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -253,5 +269,6 @@ func (s *scenario) saveScreenshots(ctx context.Context, step string) error {
 			return err
 		}
 	}
+
 	return nil
 }

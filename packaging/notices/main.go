@@ -37,6 +37,7 @@ func writeFiles(noticesFile, sbomFile, version string) error {
 	if err != nil {
 		return err
 	}
+
 	var notices, sbom bytes.Buffer
 	if err := writeNotices(&notices, linked); err != nil {
 		return err
@@ -44,6 +45,7 @@ func writeFiles(noticesFile, sbomFile, version string) error {
 	if err := writeSBOM(&sbom, version, linked); err != nil {
 		return err
 	}
+
 	return errors.Join(os.WriteFile(noticesFile, notices.Bytes(), 0o644), os.WriteFile(sbomFile, sbom.Bytes(), 0o644)) //nolint:gosec // the files are public
 }
 
@@ -81,6 +83,7 @@ func allLinkedPackages() ([]goListPackage, error) {
 			seen[p.ImportPath] = true
 		}
 	}
+
 	slices.SortFunc(all, func(a, b goListPackage) int { return strings.Compare(a.ImportPath, b.ImportPath) })
 	return all, nil
 }
@@ -96,13 +99,16 @@ func listDeps(platform, program string) (all []goListPackage, err error) {
 		"-json=ImportPath,Dir,Standard,CgoFiles,EmbedFiles,Module",
 		program,
 	) //nolint:gosec // fixed arguments
+
 	cmd.Env = append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch, "CGO_ENABLED=1")
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr
+
 	out, err := cmd.Output()
 	if err != nil {
 		return nil, fmt.Errorf("list %s for %s: %w\n%s", program, platform, err, stderr.String())
 	}
+
 	for d := json.NewDecoder(bytes.NewReader(out)); ; {
 		var p goListPackage
 		if err := d.Decode(&p); errors.Is(err, io.EOF) {

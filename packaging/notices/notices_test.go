@@ -15,10 +15,12 @@ func TestEveryComponentHasNotice(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var out bytes.Buffer
 	if err := writeNotices(&out, linked); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, part := range []string{
 		"Go go1.", "fyne.io/fyne/v2 v", "github.com/pdfcpu/pdfcpu v", "modernc.org/sqlite v", "github.com/miekg/dns v",
 		"Copyright (c) 2006-2019 Camilla Löwy", // GLFW
@@ -40,6 +42,7 @@ func TestMissingNoticeIsAnError(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	p := goListPackage{ImportPath: "example.org/part", Dir: module}
 	p.Module = &goListModule{Path: "example.org/part", Version: "v1.2.3", Dir: module}
 	check := func(want string) {
@@ -54,6 +57,7 @@ func TestMissingNoticeIsAnError(t *testing.T) {
 			t.Errorf("error %v instead of one with %q, %d bytes written", err, want, out.Len())
 		}
 	}
+
 	write("NOTICE", "Somebody's.")
 	check("example.org/part v1.2.3 has no licence")
 	write("LICENSE.md", "As you like.\r\n")

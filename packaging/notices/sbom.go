@@ -26,6 +26,7 @@ func writeSBOM(out io.Writer, version string, linked []goListPackage) error {
 	if err != nil {
 		return err
 	}
+
 	components := []cdx.Component{moduleComponent("stdlib", strings.TrimSpace(strings.TrimPrefix(string(goVersion), "go")))}
 	for _, p := range linked {
 		if !p.Module.Main {
@@ -33,6 +34,7 @@ func writeSBOM(out io.Writer, version string, linked []goListPackage) error {
 		} else if len(licenceDirs(p)) > 0 { // third-party files that were copied into this module
 			components = append(components, cdx.Component{Type: cdx.ComponentTypeLibrary, BOMRef: p.ImportPath, Name: p.ImportPath})
 		}
+
 		for _, file := range p.EmbedFiles {
 			embedded, err := embeddedComponents(p, file)
 			if err != nil {
@@ -41,9 +43,11 @@ func writeSBOM(out io.Writer, version string, linked []goListPackage) error {
 			components = append(components, embedded...)
 		}
 	}
+
 	slices.SortFunc(components, func(a, b cdx.Component) int { return strings.Compare(a.BOMRef, b.BOMRef) })
 	components = slices.CompactFunc(components, func(a, b cdx.Component) bool { return a.BOMRef == b.BOMRef })
 	bom := cdx.NewBOM()
+
 	bom.Metadata = &cdx.Metadata{Component: &cdx.Component{
 		Type:     cdx.ComponentTypeApplication,
 		BOMRef:   "phonghop",
@@ -51,6 +55,7 @@ func writeSBOM(out io.Writer, version string, linked []goListPackage) error {
 		Version:  version,
 		Licenses: &cdx.Licenses{{License: &cdx.License{ID: "Apache-2.0"}}},
 	}}
+
 	bom.Components = &components
 	return cdx.NewBOMEncoder(out, cdx.BOMFileFormatJSON).SetPretty(true).EncodeVersion(bom, cdx.SpecVersion1_6)
 }
@@ -67,24 +72,29 @@ func embeddedComponents(p goListPackage, file string) ([]cdx.Component, error) {
 	if err != nil || len(notices) == 0 {
 		return nil, err
 	}
+
 	data, err := os.ReadFile(filepath.Join(p.Dir, file)) //nolint:gosec // a file of a linked module
 	if err != nil {
 		return nil, err
 	}
+
 	c := cdx.Component{
 		Type:   cdx.ComponentTypeFile,
 		BOMRef: path.Join(p.ImportPath, file),
 		Name:   path.Base(file),
 		Hashes: &[]cdx.Hash{{Algorithm: cdx.HashAlgoSHA256, Value: fmt.Sprintf("%x", sha256.Sum256(data))}},
 	}
+
 	var bundled []cdx.Component
 	for _, m := range bundledLibraryPattern.FindAllStringSubmatch(notices[0].noticeTexts[0], -1) {
 		if !strings.HasPrefix(m[1], "end of ") {
 			bundled = append(bundled, cdx.Component{Type: cdx.ComponentTypeLibrary, Name: m[1]})
 		}
 	}
+
 	if len(bundled) > 0 {
 		c.Components = &bundled
 	}
+
 	return []cdx.Component{c}, nil
 }

@@ -14,10 +14,12 @@ func TestSBOMListsEveryComponent(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var out bytes.Buffer
 	if err := writeSBOM(&out, "1.2.3", linked); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, part := range []string{
 		`"specVersion": "1.6"`,
 		`"version": "1.2.3"`,
@@ -30,13 +32,16 @@ func TestSBOMListsEveryComponent(t *testing.T) {
 			t.Errorf("the SBOM lacks %s", part)
 		}
 	}
+
 	if strings.Contains(out.String(), "chromedp") {
 		t.Error("the SBOM lists a module that only tests use")
 	}
+
 	var bom cdx.BOM
 	if err := cdx.NewBOMDecoder(&out, cdx.BOMFileFormatJSON).Decode(&bom); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, p := range linked {
 		if !p.Module.Main &&
 			!slices.ContainsFunc(*bom.Components, func(c cdx.Component) bool {

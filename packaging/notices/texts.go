@@ -41,6 +41,7 @@ type thirdPartyComponent struct {
 func writeNotices(out io.Writer, linked []goListPackage) error {
 	own, err := goStdlibComponent()
 	parts := []thirdPartyComponent{own}
+
 	missing := []error{err}
 	folders := map[string][]string{}
 	names := []string{} // by module: the directories in use
@@ -49,30 +50,36 @@ func writeNotices(out io.Writer, linked []goListPackage) error {
 			missing = append(missing, fmt.Errorf("%s belongs to no module", p.ImportPath))
 			continue
 		}
+
 		name := p.Module.Path + " " + p.Module.Version
 		if p.Module.Main { // third-party code in our module has its licence in its own directory
 			name = p.ImportPath
 		}
+
 		if own := licenceDirs(p); len(own) > 0 {
 			if _, ok := folders[name]; !ok {
 				names = append(names, name)
 			}
 			folders[name] = append(folders[name], own...)
 		}
+
 		for _, file := range p.EmbedFiles {
 			more, err := componentsOfEmbeddedFile(filepath.Join(p.Dir, file))
 			missing = append(missing, err)
 			parts = append(parts, more...)
 		}
 	}
+
 	for _, name := range names {
 		p, err := readComponent(name, folders[name])
 		missing = append(missing, err)
 		parts = append(parts, p)
 	}
+
 	if err := errors.Join(missing...); err != nil {
 		return err
 	}
+
 	return writeNoticesGroupedByText(out, parts)
 }
 
@@ -96,16 +103,19 @@ func licenceDirs(p goListPackage) []string {
 		}
 		return []string{p.Dir}
 	}
+
 	out := []string{p.Module.Dir}
 	for at := p.Dir; len(at) > len(p.Module.Dir); at = filepath.Dir(at) {
 		out = append(out, at)
 	}
+
 	if len(p.CgoFiles) > 0 {
 		below, _ := filepath.Glob(filepath.Join(p.Dir, "*", "LICEN*")) // the pattern is valid
 		for _, file := range below {
 			out = append(out, filepath.Dir(file))
 		}
 	}
+
 	return out
 }
 
@@ -115,11 +125,13 @@ func readComponent(name string, folders []string) (thirdPartyComponent, error) {
 	p := thirdPartyComponent{name: name}
 	ok := false
 	slices.Sort(folders)
+
 	for _, folder := range slices.Compact(folders) {
 		files, err := os.ReadDir(folder)
 		if err != nil {
 			return p, err
 		}
+
 		for _, f := range files {
 			if f.IsDir() || !noticeFilePattern.MatchString(f.Name()) || filepath.Ext(f.Name()) == ".go" {
 				continue
@@ -132,9 +144,11 @@ func readComponent(name string, folders []string) (thirdPartyComponent, error) {
 			ok = ok || licenceFilePattern.MatchString(f.Name())
 		}
 	}
+
 	if !ok {
 		return p, fmt.Errorf("%s has no licence: add its text or remove the dependency", name)
 	}
+
 	return p, nil
 }
 
@@ -151,6 +165,7 @@ func componentsOfEmbeddedFile(file string) ([]thirdPartyComponent, error) {
 		}
 		return []thirdPartyComponent{{name: name, noticeTexts: []string{string(text)}}}, err
 	}
+
 	return nil, nil // text and images fall under the module's licence
 }
 
@@ -160,20 +175,24 @@ func fontComponents(file string) ([]thirdPartyComponent, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	f, err := sfnt.Parse(data)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", file, err)
 	}
+
 	var words []string
 	for _, id := range []sfnt.NameID{sfnt.NameIDCopyright, sfnt.NameIDTrademark, sfnt.NameIDLicense, sfnt.NameIDLicenseURL} {
 		if s, err := f.Name(nil, id); err == nil && s != "" {
 			words = append(words, s)
 		}
 	}
+
 	licences, err := readComponent(filepath.Base(file), []string{filepath.Dir(file)})
 	if own, _ := f.Name(nil, sfnt.NameIDLicense); err != nil && own == "" {
 		return nil, err
 	}
+
 	return []thirdPartyComponent{
 		{name: "The font " + filepath.Base(file), noticeTexts: append([]string{strings.Join(words, "\n")}, licences.noticeTexts...)},
 	}, nil
@@ -194,13 +213,16 @@ func writeNoticesGroupedByText(out io.Writer, components []thirdPartyComponent) 
 			}
 		}
 	}
+
 	if _, err := io.WriteString(out, "phonghop includes the following third-party software, under these licences.\n"); err != nil {
 		return err
 	}
+
 	for _, text := range order {
 		if _, err := fmt.Fprintf(out, "\n%s\n%s\n\n%s\n", strings.Repeat("=", 72), strings.Join(of[text], "\n"), text); err != nil {
 			return err
 		}
 	}
+
 	return nil
 }

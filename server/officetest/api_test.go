@@ -24,11 +24,13 @@ func useAPI(o *office) (check func()) {
 	o.call(secretary, http.MethodPost, account+"/keys", nil, &current)
 	o.call(secretary, http.MethodDelete, account+"/keys/"+old.Accounts[0].Keys[0].ID, nil, nil)
 	id := draftAprilMeeting(o, current.Secret, http.StatusCreated)
+
 	return func() {
 		again := draftAprilMeeting(o, current.Secret, http.StatusOK)
 		if again != id || len(o.state(secretary, id).Contents["economy"].Documents) != 1 {
 			o.t.Errorf("the repeated request gave the meeting %s instead of %s, or another document", again, id)
 		}
+
 		past := callAPI[integration.MeetingPage](
 			o,
 			current.Secret,
@@ -37,15 +39,18 @@ func useAPI(o *office) (check func()) {
 			nil,
 			http.StatusOK,
 		)
+
 		for _, id := range regularMeetings {
 			if !slices.ContainsFunc(past.Meetings, func(m integration.Meeting) bool { return m.ID == id }) {
 				o.t.Errorf("the past meetings lack %s: %+v", id, past)
 			}
 		}
+
 		d := callAPI[integration.DecisionList](o, current.Secret, http.MethodGet, "/meetings/march/decisions", nil, http.StatusOK).Decisions
 		if len(d) != 1 || d[0].Votes[0].Verdict != "passed" {
 			o.t.Errorf("decisions: %+v", d)
 		}
+
 		p := callAPI[protocol.Problem](o, old.Secret, http.MethodGet, "/tasks", nil, http.StatusUnauthorized)
 		if p.Code != protocol.CodeAPIKeyRevoked {
 			o.t.Errorf("the revoked key got %+v", p)
@@ -59,10 +64,12 @@ func draftAprilMeeting(o *office, key string, wantStatus int) (id string) {
 		StartsAt: date(time.April, 20, 8, 0),
 		Agenda:   []integration.NewAgendaItem{{ID: "economy", Title: "Tình hình quý I"}},
 	})
+
 	o.must(err)
 	id = callAPI[integration.MeetingDetail](o, key, http.MethodPost, "/meetings", body, wantStatus).ID
 	path := "/meetings/" + id + "/items/economy/documents/report?name=bao-cao.pdf"
 	callAPI[integration.UploadResult](o, key, http.MethodPut, path, servertest.PDF("report april", 3), wantStatus)
+
 	return id
 }
 
@@ -71,16 +78,20 @@ func callAPI[T any](o *office, key, method, path string, body []byte, wantStatus
 	o.t.Helper()
 	req, err := http.NewRequestWithContext(o.t.Context(), method, o.address.URL()+"/api/v1"+path, bytes.NewReader(body))
 	o.must(err)
+
 	req.Header = http.Header{"Authorization": {"Bearer " + key}, "Idempotency-Key": {"lich-2027-04"}}
 	if method == http.MethodPost {
 		req.Header.Set("Content-Type", "application/json")
 	}
+
 	transport := &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{})), DisableKeepAlives: true}
 	resp, err := transport.RoundTrip(req)
 	o.must(err)
 	defer func() { _ = resp.Body.Close() }()
+
 	if err := json.NewDecoder(resp.Body).Decode(&out); err != nil || resp.StatusCode != wantStatus {
 		o.t.Fatalf("%s %s: status %d, %v", method, path, resp.StatusCode, err)
 	}
+
 	return out
 }

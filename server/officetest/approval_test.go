@@ -19,12 +19,14 @@ import (
 func holdShortMeeting(o *office, body org.BodyID, chair meeting.PersonID, plans ...meeting.VotePlan) document {
 	id := string(body)
 	o.send(clerk, id, meeting.Create{Description: meeting.Description{Title: "Kỳ họp cuối năm", Place: "Hội trường", Body: body}})
+
 	var present []meeting.PersonID
 	for who, p := range o.state(clerk, id).People {
 		if p.Member {
 			present = append(present, who)
 		}
 	}
+
 	for n := range plans {
 		o.send(clerk, id, meeting.AddItem{
 			ID:      meeting.ItemID(fmt.Sprint("i", n)),
@@ -32,6 +34,7 @@ func holdShortMeeting(o *office, body org.BodyID, chair meeting.PersonID, plans 
 			Details: meeting.ItemDetails{Title: "Việc"},
 		})
 	}
+
 	o.send(clerk, id, meeting.Publish{}, meeting.RecordPresence{People: present, As: attendance.Present})
 	o.send(chair, id, meeting.OpenSitting{})
 	for n, plan := range plans {
@@ -40,6 +43,7 @@ func holdShortMeeting(o *office, body org.BodyID, chair meeting.PersonID, plans 
 		o.send(chair, id, meeting.SetItemState{Item: item, To: meeting.Running}, meeting.PrepareVote{Item: item, Vote: "v", Plan: plan},
 			meeting.EnterManualTally{Item: item, Vote: "v", Tally: tally}, meeting.AnnounceVote{Item: item, Vote: "v"})
 	}
+
 	o.send(chair, id, meeting.Close{})
 	return document{office: o, meetingID: id, chair: chair}
 }
@@ -52,14 +56,17 @@ func TestDocumentsForApproval(t *testing.T) {
 	if slices.Contains(o.state(clerk, council.meetingID).OfficialRefs(), council.of(official.Resolution, "i0.v").ref) {
 		t.Error("adopting the agenda has a resolution")
 	}
+
 	council.of(official.Minutes, "").approve().issue().expect("01/BB-HĐND", "!Kết luận của|…")
 
 	committee := holdShortMeeting(o, official.CommitteeBody, "tuong", motion(meeting.Adoption, "Thông qua Kế hoạch năm 2027", ""))
 	committee.of(official.Resolution, "i0.v").approve().issue().expect("01/NQ-UBND", "TM. ỦY BAN NHÂN DÂN CHỦ TỊCH Đỗ Khắc Tường")
+
 	notice := committee.of(official.Notice, "").approve()
 	if step := notice.status("dinh").Step; step != official.StepSign {
 		t.Errorf("the head of the office has the step %q", step)
 	}
+
 	notice.file("dinh")
 	notice.issue().expect("01/TB-UBND", "Tường, Phó Bí thư Thành ủy, Chủ tịch", "TL. CHỦ TỊCH CHÁNH VĂN PHÒNG Cao Xuân Đĩnh")
 
@@ -72,6 +79,7 @@ func TestDocumentsForApproval(t *testing.T) {
 			Subject: "Thu phí",
 			Fills:   []string{"01"},
 		}
+
 		committee.of(official.Plan, "own").configure(own).approve().issue().expect("01/KH-UBND", "150.000", "Đỗ Khắc Tường", "!DỰ THẢO|…")
 		var template []byte
 		o.call(clerk, http.MethodGet, "/v1/templates/minutes/sample", nil, &template)

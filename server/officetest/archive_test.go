@@ -39,6 +39,7 @@ func startDossierMeeting(t *testing.T) *office {
 		meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Phí chợ"}},
 		meeting.Publish{},
 	)
+
 	return o
 }
 
@@ -49,6 +50,7 @@ func (o *office) attach(name string, file []byte) string {
 		_, err := w.Write(file)
 		return err
 	})
+
 	o.send(clerk, dossierMeeting, meeting.AttachDocument{
 		Item:     "a",
 		Document: meeting.DocumentID(hash[:8]),
@@ -56,6 +58,7 @@ func (o *office) attach(name string, file []byte) string {
 		Hash:     hash,
 		Name:     name,
 	})
+
 	return "/v1/meetings/" + dossierMeeting + "/items/a/documents/" + hash
 }
 
@@ -70,11 +73,13 @@ func TestIncomingFilesKeepTheirCommentsAndSignedVersions(t *testing.T) { // [H19
 	o := startDossierMeeting(t)
 	var info protocol.DocumentInfo
 	o.call(dossierChair, http.MethodGet, o.attach("y-kien.pdf", o.readTestFile("pdf/testdata/sticky-notes.pdf"))+"/info", nil, &info)
+
 	if !slices.ContainsFunc(info.Comments, func(c protocol.Comment) bool {
 		return c.Author == "Sở Tài chính" && c.Text == "Không thống nhất mức 20 tỷ"
 	}) {
 		t.Errorf("comments: %+v", info.Comments)
 	}
+
 	var found protocol.SearchResponse
 	o.call(dossierChair, http.MethodGet, "/v1/meetings/"+dossierMeeting+"/search?q="+url.QueryEscape("bo dieu nay"), nil, &found)
 	if len(found.Hits) != 1 {
@@ -94,9 +99,11 @@ func TestIncomingFilesKeepTheirCommentsAndSignedVersions(t *testing.T) { // [H19
 	if s := info.Signatures[0]; s.State != "changed" || s.HiddenOnPage != 1 || !s.HasSignedVersion || !bytes.Equal(version, signed) {
 		t.Errorf("got %+v, and %d of %d signed bytes", s, len(version), len(signed))
 	}
+
 	if err := o.as(dossierChair).Call(t.Context(), http.MethodGet, covered+"?signature=3", nil, nil); err == nil {
 		t.Error("got the version of a signature that does not exist")
 	}
+
 	err := o.as(dossierChair).Call(
 		t.Context(),
 		http.MethodPost,
@@ -122,12 +129,14 @@ func TestArchivePackageOfRealFiles(t *testing.T) { // [X5] [X11] [O19]
 	o.attach("nghi-quyet.docx", word.Bytes())
 	scan := o.attach("ban-quet.pdf", o.readTestFile("testdata/handwriting.pdf"))
 	o.send(dossierChair, dossierMeeting, meeting.OpenSitting{}, meeting.Close{})
+
 	for progress := (protocol.Recognition{}); progress.Recognized == 0; time.Sleep(20 * time.Millisecond) {
 		o.call(clerk, http.MethodGet, scan+"/recognition", nil, &progress)
 	}
 
 	var contents protocol.ArchiveContents
 	o.call(clerk, http.MethodGet, "/v1/meetings/"+dossierMeeting+"/archive/contents", nil, &contents)
+
 	got := fmt.Sprint(
 		contents.Warnings,
 		contents.Documents[0].Number,
@@ -139,9 +148,11 @@ func TestArchivePackageOfRealFiles(t *testing.T) { // [X5] [X11] [O19]
 		"[{minutes_not_issued }]12/NQ-HĐND2026-11-02HỘI ĐỒNG NHÂN DÂN THÀNH PHỐ HẢI LAM" {
 		t.Errorf("before packing: %s", got)
 	}
+
 	minutes := document{office: o, meetingID: dossierMeeting, chair: dossierChair}.of(official.Minutes, "").approve().issue()
 	authority := signtest.NewTimestampAuthority()
 	o.call(clerk, http.MethodPost, "/v1/signature-trust", authority.Issuer.Raw, nil)
+
 	o.call(
 		clerk,
 		http.MethodPut,
@@ -149,6 +160,7 @@ func TestArchivePackageOfRealFiles(t *testing.T) { // [X5] [X11] [O19]
 		protocol.TimestampServer{URL: authority.ServeTimestamps(t, func() time.Time { return sessionTime(9, 9, 0) }).URL},
 		nil,
 	)
+
 	contents.Documents[1].Issuer = "Ban Quản lý chợ"
 	files := o.unzip(o.export(clerk, protocol.ExportRequest{
 		Kind:      protocol.ExportArchive,
@@ -165,6 +177,7 @@ func TestArchivePackageOfRealFiles(t *testing.T) { // [X5] [X11] [O19]
 			text += o.requirePDFA(data)
 		}
 	}
+
 	v := minutes.version()
 	for _, want := range []string{
 		"<codeNumber>12<",
@@ -178,9 +191,11 @@ func TestArchivePackageOfRealFiles(t *testing.T) { // [X5] [X11] [O19]
 			t.Errorf("the package lacks %q; the minutes have %+v", want, v.Extension)
 		}
 	}
+
 	if !strings.Contains(text, servertest.RecognizedText) {
 		t.Errorf("no file has the words of the scan:\n%s", text)
 	}
+
 	o.call(clerk, http.MethodGet, "/v1/meetings/"+dossierMeeting+"/archive/contents", nil, &contents)
 	if contents.Documents[1].Issuer != "Ban Quản lý chợ" || !contents.Documents[1].Confirmed {
 		t.Errorf("after packing: %+v", contents.Documents)
@@ -195,21 +210,25 @@ func TestIndexDoesNotCallATypedDocumentWithAnAnnexAScan(t *testing.T) { // [X5]
 	o.must(err)
 	report := o.attach("bao-cao.pdf", merged)
 	o.send(dossierChair, dossierMeeting, meeting.OpenSitting{}, meeting.Close{})
+
 	for progress := (protocol.Recognition{}); progress.Recognized == 0; time.Sleep(20 * time.Millisecond) {
 		o.call(clerk, http.MethodGet, report+"/recognition", nil, &progress)
 	}
+
 	request := protocol.ExportRequest{
 		Kind:      protocol.ExportArchive,
 		Meeting:   dossierMeeting,
 		Dossier:   protocol.Dossier{Office: "K26", Number: "05.VP", Retention: 1},
 		Documents: []protocol.DossierDocument{{Hash: path.Base(report), Issuer: "Sở Tài chính", Subject: "Báo cáo quý I"}},
 	}
+
 	var text string
 	for name, data := range o.unzip(o.export(clerk, request)) {
 		if path.Ext(name) == ".pdf" && !bytes.Equal(data, merged) {
 			text += strings.Join(strings.Fields(o.requirePDFA(data)), " ")
 		}
 	}
+
 	if !strings.Contains(text, "của tài liệu ở trên") ||
 		strings.Contains(text, "của bản quét") ||
 		!strings.Contains(text, "SỞ TÀI CHÍNH") ||
@@ -226,10 +245,12 @@ func TestIssuingKeepsTheRevocationListsOfItsDay(t *testing.T) { // [O19]
 	o.call(clerk, http.MethodPost, "/v1/signature-trust", authority.RevocationListAt(o.now), nil)
 	server := authority.ServeTimestamps(t, func() time.Time { return sessionTime(9, 9, 0) })
 	o.call(clerk, http.MethodPut, "/v1/timestamp-server", protocol.TimestampServer{URL: server.URL}, nil)
+
 	v := document{office: o, meetingID: dossierMeeting, chair: dossierChair}.of(official.Minutes, "").approve().issue().version()
 	if x := v.Extension; x.File.Bytes <= v.LatestFile().Bytes || !x.Timestamp.IsZero() || x.Complete { // the signers' roots are missing
 		t.Errorf("got %+v", x)
 	}
+
 	var contents protocol.ArchiveContents
 	o.call(clerk, http.MethodGet, "/v1/meetings/"+dossierMeeting+"/archive/contents", nil, &contents)
 	if !strings.Contains(fmt.Sprint(contents.Warnings), protocol.WarningNoValidationData) {
@@ -243,6 +264,7 @@ func TestOwnTextOfAnOfficialDocumentKeepsItsWarnings(t *testing.T) { // [O16]
 	o := startDossierMeeting(t)
 	hash := path.Base(o.attach("a.docx", o.readTestFile("convert/office/testdata/comment-in-word.docx")))
 	o.send(dossierChair, dossierMeeting, meeting.OpenSitting{}, meeting.Close{})
+
 	minutes := document{office: o, meetingID: dossierMeeting}.of(official.Minutes, "").
 		configure(official.Settings{Source: official.File{Hash: hash}})
 	if got := minutes.status(clerk).Source.Omissions; len(got) != 2 {
@@ -266,13 +288,16 @@ func (o *office) requirePDFA(file []byte) string {
 	name := signtest.WriteFile(o.t, "a.pdf", file)
 	text, err := exec.CommandContext(o.t.Context(), "pdftotext", name, "-").Output() //nolint:gosec // the test's own file
 	o.must(err)
+
 	report := []byte("PASS")
 	if _, err := exec.LookPath("verapdf"); err == nil {
 		report, _ = exec.CommandContext(o.t.Context(), "verapdf", "--flavour", "2b", "--format", "text", "-v", name).
 			Output() //nolint:gosec // as above
 	}
+
 	if !bytes.HasPrefix(report, []byte("PASS")) || !bytes.Contains(file, []byte("pdfaid:part")) {
 		o.t.Errorf("%.100q is not PDF/A: %s", text, report)
 	}
+
 	return string(text)
 }

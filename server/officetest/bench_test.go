@@ -57,10 +57,12 @@ func signIn(b *testing.B, room *servertest.Room, person string) *harness.Client 
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	client := harness.NewClient(address)
 	if err := client.SignIn(b.Context(), harness.Person{ID: person, PIN: servertest.PIN}); err != nil {
 		b.Fatal(err)
 	}
+
 	return client
 }
 
@@ -77,6 +79,7 @@ func timeRuns(b *testing.B, runs int, f func() error) (median, cpu time.Duration
 	const precision = 100 * time.Microsecond
 	durations := make([]time.Duration, runs)
 	cpuBefore := cpuTime()
+
 	for i := range durations {
 		start := time.Now()
 		if err := f(); err != nil {
@@ -84,6 +87,7 @@ func timeRuns(b *testing.B, runs int, f func() error) (median, cpu time.Duration
 		}
 		durations[i] = time.Since(start)
 	}
+
 	slices.Sort(durations)
 	return durations[runs/2].Round(precision), ((cpuTime() - cpuBefore) / time.Duration(runs)).Round(precision)
 }
@@ -97,25 +101,31 @@ func BenchmarkFiveYears(b *testing.B) {
 	room.AdvanceClock(date(time.January, 4, 8, 0).Sub(room.Now()))
 	room.Start()
 	client := signIn(b, room, secretary)
+
 	measure := func(name, path, sql string, hasTarget bool, runs int) {
 		var answer []byte
 		ours, oursCPU := timeRuns(b, runs, func() error { return client.Call(b.Context(), http.MethodGet, path, nil, &answer) })
 		bare, bareCPU := timeRuns(b, runs, func() error {
 			return room.Query(sql, nil, func(scan codec.ScanFunc) error { return scan(new(any)) })
 		})
+
 		verdict := "–"
 		if hasTarget {
 			verdict = map[bool]string{true: "yes", false: "**no**"}[ours <= maxRatio*bare || ours < fastEnough]
 		}
+
 		fmt.Printf("| %s | %d KB | %v | %v | %.2f | %s | %v | %v |\n",
 			name, len(answer)/1000, ours, bare, float64(ours)/float64(bare), verdict, oursCPU, bareCPU)
 	}
+
 	fmt.Print("\n| Request | Answer | Ours | Bare SQL | Ratio | Target met | Our CPU | SQL CPU |\n|---|---|---|---|---|---|---|---|\n")
 	measure("statistics of a year, once, with an empty cache", "/v1/statistics?"+lastYear, countEventsSQL, true, 1)
 	room.Services().Registry.WarmSearchCache(b.Context()) // as the real server does after a start
+
 	for _, r := range timedRequests {
 		measure(r.name, r.path, r.sql, r.hasTarget, map[bool]int{true: 5, false: 1}[r.hasTarget])
 	}
+
 	if load, err := os.ReadFile("/proc/loadavg"); err == nil {
 		fmt.Println("\nLoad average:", strings.Fields(string(load))[0])
 	}

@@ -20,6 +20,7 @@ func askForWrittenOpinions(o *office) (check func()) {
 		return meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{mark}, Remark: remark}}, Late: true}
 	}
 	o.setTime(date(time.March, 22, 8, 0))
+
 	o.send(secretary, id, meeting.Create{Description: meeting.Description{Title: title, Purpose: meeting.ForOpinions}},
 		meeting.PlanConsultation{Title: title, Questions: []string{"Thông qua dự thảo Kế hoạch"}, Workdays: 3},
 		meeting.AttachDocument{
@@ -29,6 +30,7 @@ func askForWrittenOpinions(o *office) (check func()) {
 			Name:     "tai-lieu.pdf",
 			Hash:     o.upload(secretary, "storm plan", 6),
 		})
+
 	for _, person := range members {
 		p := meeting.Participant{Person: person, Member: true}
 		if person == chair {
@@ -37,6 +39,7 @@ func askForWrittenOpinions(o *office) (check func()) {
 		}
 		o.send(secretary, id, meeting.SetParticipant{Participant: p})
 	}
+
 	o.send(secretary, id, meeting.SubmitConsultation{})
 	o.send(chair, id, meeting.SendConsultation{Submission: 1}, answer(0, ""))
 	o.send(police, id, answer(1, "Chưa rõ nguồn kinh phí"))
@@ -53,6 +56,7 @@ func askForWrittenOpinions(o *office) (check func()) {
 	issuer := org.Unit{ID: "issuer", Name: "Văn phòng xã", Letterhead: org.Letterhead{Name: []string{"Văn phòng"}, Place: "Tân Minh"}}
 	o.call(secretary, http.MethodPost, "/v1/organization/changes", org.Change{Units: []org.Unit{issuer}}, nil)
 	issuing := org.Issuing{Issuer: issuer.ID, Symbol: "BC-VP", Signer: secretary, Capacity: []org.CapacityLine{{Title: "Chánh Văn phòng"}}}
+
 	o.call(
 		secretary,
 		http.MethodPut,
@@ -60,6 +64,7 @@ func askForWrittenOpinions(o *office) (check func()) {
 		protocol.ConfigureOfficial{Version: 1, Settings: official.Settings{Issuing: issuing}},
 		nil,
 	)
+
 	o.call(secretary, http.MethodPost, summary+"submit", protocol.SubmitOfficial{Version: 1}, &status)
 	o.call(chair, http.MethodPost, summary+"approve", protocol.OfficialFile{Version: 1, Hash: status.Document.Latest().File.Hash}, nil)
 	return func() {

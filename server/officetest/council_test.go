@@ -58,11 +58,13 @@ func (o *office) vote(item meeting.ItemID, id meeting.VoteID, plan meeting.VoteP
 	o.t.Helper()
 	o.send(clerk, session, meeting.PrepareVote{Item: item, Vote: id, Plan: plan})
 	o.send(councilChairman, session, meeting.OpenVote{Item: item, Vote: id})
+
 	for i, choice := range choices {
 		if choice != '-' {
 			o.send(deputies[i], session, meeting.CastVote{Item: item, Vote: id, Ballot: poll.Ballot{Marks: []int{int(choice - '0')}}})
 		}
 	}
+
 	o.send(councilChairman, session, meeting.CloseVote{Item: item, Vote: id}, meeting.AnnounceVote{Item: item, Vote: id})
 }
 
@@ -79,12 +81,14 @@ func prepareSession(o *office) {
 	complaint := item("complaint", "Xem xét đơn tố cáo", "")
 	complaint.Restricted = true
 	complaint.Audience = append([]meeting.PersonID{clerk}, deputies...)
+
 	budget := o.uploadAs("du-toan.pdf", func(w io.Writer) error {
 		content, err := os.ReadFile("../internal/app/demodata/documents/du-thao-nghi-quyet.pdf")
 		o.must(err)
 		_, err = w.Write(content)
 		return err
 	})
+
 	o.send(clerk, session,
 		meeting.Create{Description: meeting.Description{
 			Title:  "Kỳ họp thứ tư Hội đồng nhân dân thành phố khóa XVII",
@@ -134,6 +138,7 @@ func playFirstDay(o *office) {
 	o.vote("fee", "amendment", motion(meeting.Amendment, "Giảm mức thu tại Điều 1 còn 150.000 đồng", "draft"), "01100-00-")
 	o.setTime(sessionTime(9, 11, 0))
 	o.send(councilChairman, session, meeting.EndSitting{})
+
 	o.send(clerk, session, meeting.ReplaceDocument{
 		Item:     "fee",
 		Document: "draft",
@@ -151,6 +156,7 @@ func playSecondDay(o *office) {
 	o.startItem(sessionTime(10, 8, 5), "fee")
 	o.vote("fee", "adoption", motion(meeting.Adoption, "Thông qua Nghị quyết về mức thu phí chợ", "draft"), "00200-000")
 	o.send(clerk, session, meeting.RecordConclusion{Item: "fee", Text: "Đề nghị Ủy ban nhân dân thành phố niêm yết mức thu tại các chợ."})
+
 	o.sendTask(councilChairman, task.Assign{
 		Ref:         task.Ref{Task: "post"},
 		Description: "Niêm yết mức thu mới",
@@ -172,6 +178,7 @@ func playSecondDay(o *office) {
 	election.Poll.MaxChoices = 2
 	election.Poll.Rule.Seats = 2
 	election.Poll.Options = []poll.Option{{Label: "Ông Hà Thiện Lương"}, {Label: "Bà Trương Thị Lan Chi"}, {Label: "Ông Châu Bảo Toàn"}}
+
 	count := func(vote meeting.VoteID, invalid int, counts ...int) {
 		o.send(clerk, session, meeting.EnterManualTally{
 			Item:  "election",
@@ -180,6 +187,7 @@ func playSecondDay(o *office) {
 		})
 		o.send(councilChairman, session, meeting.AnnounceVote{Item: "election", Vote: vote})
 	}
+
 	o.send(clerk, session, meeting.PrepareVote{Item: "election", Vote: "round1", Plan: election},
 		meeting.AppointTellers{Item: "election", Vote: "round1", People: []meeting.PersonID{"lanh", "thoa", "an"}})
 	count("round1", 1, 6, 4, 4)
@@ -238,6 +246,7 @@ func TestCouncilSession(t *testing.T) {
 	o.setTime(sessionTime(11, 9, 0))
 	d.of(official.Resolution, "fee.amendment").configure(official.Settings{Fills: []string{"10"}})
 	d.of(official.Resolution, "budget.first").configure(official.Settings{Fills: []string{"215", "20", "10"}})
+
 	refs := o.state(clerk, session).OfficialRefs()
 	for _, d.ref = range refs {
 		want, ok := sessionDocuments[string(d.ref.Type)+" "+string(d.ref.Item)+d.ref.Key]
@@ -247,6 +256,7 @@ func TestCouncilSession(t *testing.T) {
 		if d.ref.Type != official.Invitation {
 			d.approve().issue()
 		}
+
 		patterns := append(want[1:],
 			"^HỘI ĐỒNG NHÂN DÂN",
 			"Trần Đình Huấn",
@@ -255,12 +265,14 @@ func TestCouncilSession(t *testing.T) {
 		if d.ref.Item == "" {
 			patterns = append(patterns, "!tố cáo")
 		}
+
 		d.expect(want[0], patterns...)
 		isForGuests := d.ref.Item == "" && d.ref.Type != official.VoteProtocol && d.ref.Type != official.AttendanceList
 		if err := o.as("trach").Call(t.Context(), http.MethodGet, d.filePath(), nil, nil); (err == nil) != isForGuests {
 			t.Errorf("the guest reads %v: %v", d.ref, err)
 		}
 	}
+
 	d.of(official.Resolution, "fee.amendment").file("trong") // of the People's Committee, which is a recipient
 	o.verifyExport(clerk, protocol.ExportRequest{
 		Kind:    protocol.ExportArchive,

@@ -19,16 +19,19 @@ func exportTheQuarter(o *office) (check func()) {
 	if !bytes.HasSuffix(pack, []byte("%%EOF\n")) {
 		o.t.Errorf("the pack has %d bytes and no end", len(pack))
 	}
+
 	o.verifyExport(secretary, protocol.ExportRequest{
 		Kind:    protocol.ExportArchive,
 		Meeting: "january",
 		Dossier: protocol.Dossier{Office: "H26.12", Number: "01.VP", Retention: 1},
 	})
+
 	everything := protocol.ExportRequest{Kind: protocol.ExportData}
 	before := o.verifyExport(secretary, everything)
 	if own := o.verifyExport(finance, everything); own.Logs <= len(regularMeetings) {
 		o.t.Errorf("a member's export lacks a meeting or the tasks: %+v", own)
 	}
+
 	return func() {
 		after := o.verifyExport(secretary, everything)
 		if after.Files != before.Files || after.Events != before.Events || after.Logs < len(regularMeetings) {
@@ -54,5 +57,6 @@ func (o *office) verifyExport(person meeting.PersonID, request protocol.ExportRe
 	if len(report.Problems) > 0 {
 		o.t.Errorf("the %s export of %s: %q", request.Kind, person, report.Problems)
 	}
+
 	return report
 }

@@ -72,9 +72,11 @@ func writeHistory(b *testing.B, room *servertest.Room) {
 		))
 		h.files = append(h.files, file.Hash)
 	}
+
 	if len(h.registry.Roster().State().Org.Units) == 0 {
 		h.addOrganization()
 	}
+
 	for n := len(h.registry.Meetings(secretary)); n < historyMeetings; n++ {
 		starts := historyStart.AddDate(n/meetingsPerYear, 0, 1+n%meetingsPerYear*360/meetingsPerYear)
 		h.holdMeeting(n, starts)
@@ -91,10 +93,12 @@ func (h *history) addOrganization() {
 		}
 		structure.Units = append(structure.Units, unit)
 	}
+
 	for n := range historyPeople - len(servertest.People()) {
 		change(roster.SetPerson{Person: roster.Person{ID: staffID(n), Kind: roster.KindPerson, Name: fmt.Sprint("Nguyễn Văn Bình ", n)}})
 		structure.Positions = append(structure.Positions, org.Position{Person: staffID(n), Unit: unitID(n), Title: "Chuyên viên"})
 	}
+
 	for n := range historyBodies {
 		body := org.Body{
 			ID:      org.BodyID(fmt.Sprint("b", n)),
@@ -106,6 +110,7 @@ func (h *history) addOrganization() {
 		}
 		structure.Bodies = append(structure.Bodies, body)
 	}
+
 	change(roster.ChangeOrg{Change: structure})
 }
 
@@ -150,6 +155,7 @@ func (h *history) holdMeeting(n int, starts time.Time) {
 	id := fmt.Sprint("m", n)
 	body := org.BodyID(fmt.Sprint("b", n%historyBodies))
 	h.setTime(starts.Add(-12 * time.Hour))
+
 	h.send(secretary, id, meeting.Create{
 		Description: meeting.Description{
 			Title:    fmt.Sprint("Phiên họp thường kỳ số ", n),
@@ -159,16 +165,20 @@ func (h *history) holdMeeting(n int, starts time.Time) {
 			HostUnit: unitID(n),
 		},
 	})
+
 	var voters, guests []meeting.PersonID
 	for _, m := range h.registry.Roster().State().Org.MembersOn(body, org.DateOf(starts)) {
 		voters = append(voters, m.Person)
 	}
+
 	for i := range guestsPerMeeting {
 		guests = append(guests, staffID(historyBodies*membersPerBody+(n*guestsPerMeeting+i)%(historyPeople-200)))
 		h.send(secretary, id, meeting.SetParticipant{Participant: meeting.Participant{Person: guests[i]}})
 	}
+
 	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
 	plan.Question = "Thông qua dự thảo"
+
 	items := make([]meeting.ItemID, itemsPerMeeting)
 	for i := range items {
 		items[i] = meeting.ItemID(fmt.Sprint("i", i))
@@ -185,19 +195,23 @@ func (h *history) holdMeeting(n int, starts time.Time) {
 			meeting.PrepareVote{Item: items[i], Vote: "v", Plan: plan},
 		)
 	}
+
 	h.send(secretary, id, meeting.Publish{})
 	h.setTime(starts)
 	h.send(secretary, id, meeting.RecordPresence{People: append(guests, voters...), As: attendance.Present})
 	h.send(chair, id, meeting.OpenSitting{})
+
 	for i, item := range items {
 		h.send(chair, id, meeting.SetItemState{Item: item, To: meeting.Running}, meeting.GivePresenter{Item: item, To: chair})
 		for page := range pageTurnsPerItem {
 			h.send(chair, id, meeting.ShowPage{Item: item, PageRef: meeting.PageRef{Document: "a", Page: page + 1}})
 		}
+
 		h.send(chair, id, meeting.OpenVote{Item: item, Vote: "v"})
 		for _, voter := range voters {
 			h.send(voter, id, meeting.CastVote{Item: item, Vote: "v", Ballot: poll.Ballot{Marks: []int{0}}})
 		}
+
 		h.send(
 			chair,
 			id,
@@ -205,8 +219,10 @@ func (h *history) holdMeeting(n int, starts time.Time) {
 			meeting.AnnounceVote{Item: item, Vote: "v"},
 			meeting.GiveFloor{Item: item, To: guests[i]},
 		)
+
 		h.setTime(starts.Add(time.Duration(i+1) * 30 * time.Minute))
 	}
+
 	h.send(chair, id, meeting.Close{})
 	h.setTime(starts.Add(3 * time.Hour))
 	for i, item := range items[:tasksPerMeeting] {
@@ -226,6 +242,7 @@ func (h *history) assignTask(source task.Source, assignee meeting.PersonID, isDo
 	if isDone {
 		commands = append(commands, task.Confirm{Ref: ref})
 	}
+
 	for _, c := range commands {
 		r, err := h.registry.Tasks().Do(h.b.Context(), engine.TaskCommand{Key: newCommandKey(chair), Payload: c})
 		if err != nil || r.Code != "" {

@@ -21,14 +21,17 @@ func holdRegularMeetings(o *office) (check func()) {
 	for i, starts := range []time.Time{date(time.January, 20, 8, 0), date(time.February, 24, 8, 0), date(time.March, 19, 8, 0)} {
 		id := regularMeetings[i]
 		present := members
+
 		reportAt := starts.AddDate(0, 0, -7)
 		if i == 1 {
 			present = []meeting.PersonID{chair, deputy, police, finance}
 			reportAt = starts.AddDate(0, 0, -1)
 		}
+
 		o.setTime(starts.AddDate(0, 0, -9))
 		prepareMeeting(o, id, starts)
 		o.setTime(reportAt)
+
 		o.send(secretary, id, meeting.AttachDocument{
 			Item:     "economy",
 			Document: "report",
@@ -36,6 +39,7 @@ func holdRegularMeetings(o *office) (check func()) {
 			Name:     "tai-lieu.pdf",
 			Hash:     o.upload(secretary, "report "+id, 10),
 		})
+
 		runMeeting(o, id, starts, present)
 		ref := task.Ref{Task: task.ID(id)}
 		o.sendTask(chair, task.Assign{
@@ -45,11 +49,13 @@ func holdRegularMeetings(o *office) (check func()) {
 			Assignee:    task.Party{Person: finance},
 			Source:      task.Source{Meeting: id, Item: "economy"},
 		})
+
 		if i < 2 {
 			o.setTime(starts.AddDate(0, 0, 6))
 			o.sendTask(chair, task.Confirm{Ref: ref})
 		}
 	}
+
 	return func() {
 		for _, id := range regularMeetings {
 			s := o.state(deputy, id)
@@ -69,6 +75,7 @@ func prepareMeeting(o *office, id string, starts time.Time) {
 		Starts: starts.UTC(),
 		Body:   committee,
 	}})
+
 	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
 	plan.Question = "Thông qua nhiệm vụ trọng tâm tháng tới"
 	o.send(secretary, id,
@@ -104,12 +111,14 @@ func runMeeting(o *office, id string, starts time.Time, present []meeting.Person
 	if len(absent) > 0 {
 		o.send(secretary, id, meeting.RecordPresence{People: absent, As: attendance.Absent})
 	}
+
 	o.setTime(starts)
 	o.send(chair, id, meeting.OpenSitting{}, meeting.SetItemState{Item: "economy", To: meeting.Running})
 	o.setTime(starts.Add(10 * time.Minute))
 	o.send(chair, id, meeting.GiveFloor{Item: "economy", To: finance})
 	o.setTime(starts.Add(25 * time.Minute))
 	o.send(chair, id, meeting.EndSpeech{Item: "economy", Person: finance}, meeting.OpenVote{Item: "economy", Vote: "plan"})
+
 	for _, person := range present {
 		ballot := poll.Ballot{Marks: []int{0}}
 		if person == police {
@@ -117,6 +126,7 @@ func runMeeting(o *office, id string, starts time.Time, present []meeting.Person
 		}
 		o.send(person, id, meeting.CastVote{Item: "economy", Vote: "plan", Ballot: ballot})
 	}
+
 	o.send(chair, id, meeting.CloseVote{Item: "economy", Vote: "plan"}, meeting.AnnounceVote{Item: "economy", Vote: "plan"})
 	o.setTime(starts.Add(90 * time.Minute))
 	o.send(chair, id, meeting.SetItemState{Item: "staff", To: meeting.Running})

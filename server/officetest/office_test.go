@@ -58,6 +58,7 @@ func openCommune(t *testing.T, dir string, now time.Time) *servertest.Room {
 			}
 		}
 	}
+
 	return room
 }
 
@@ -82,6 +83,7 @@ func runServer(t *testing.T, open openRoom) {
 		}
 		return at
 	}
+
 	room := open(t, os.Getenv(envDataDir), parse(os.Getenv(envStartTime)))
 	fmt.Println(readyPrefix + room.URL)
 	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
@@ -118,6 +120,7 @@ func (o *office) start() {
 	self, err := os.Executable()
 	o.must(err)
 	o.process = exec.Command(self, "-test.run=^"+o.testName+"$") //nolint:gosec,noctx // the test binary, which kill ends
+
 	// The server's clock has run on since it was set, so add a margin to keep it from going back.
 	o.now = o.now.Add(10 * time.Minute)
 	o.process.Env = append(os.Environ(), envDataDir+"="+o.dir, envStartTime+"="+o.now.Format(time.RFC3339))
@@ -144,6 +147,7 @@ func (o *office) waitUntilReady() {
 		}
 		other = append(other, o.output.Text())
 	}
+
 	o.t.Fatalf("the server exited:\n%s", strings.Join(other, "\n"))
 }
 
@@ -169,6 +173,7 @@ func (o *office) setTime(at time.Time) {
 	if at.YearDay() != o.now.YearDay() {
 		clear(o.clients)
 	}
+
 	o.now = at
 	_, err := fmt.Fprintln(o.input, at.Format(time.RFC3339))
 	o.must(err)

@@ -39,6 +39,7 @@ var steps = []struct {
 func TestQuarter(t *testing.T) {
 	o := startOffice(t, date(time.January, 4, 7, 0), openCommune)
 	o.call(secretary, http.MethodPut, "/v1/room", map[string]string{"name": "Ủy ban nhân dân xã Tân Minh"}, nil)
+
 	var checks []func()
 	for _, step := range steps {
 		passed := t.Run(step.name, func(t *testing.T) {

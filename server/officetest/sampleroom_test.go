@@ -55,10 +55,12 @@ func startSampleRoom(t *testing.T, now time.Time) *office {
 			must(err)
 		})
 	})
+
 	o.pins = map[meeting.PersonID]string{}
 	for _, p := range demodata.People() {
 		o.pins[meeting.PersonID(p.Key)] = p.PIN
 	}
+
 	return o
 }
 
@@ -129,6 +131,7 @@ func (d document) issue() document {
 			d.sign(role, roster.SetCertificate{Unit: v.Issuing.Issuer, Subject: string(v.Issuing.Issuer)}, signtest.SealImage())
 		}
 	}
+
 	d.call(clerk, http.MethodPost, d.path("/issue"), protocol.IssueOfficial{Version: 1, Hash: d.version().LatestFile().Hash}, nil)
 	signtest.CheckWithPdfsig(d.t, d.file(clerk), bytes.Count(d.file(clerk), []byte("/ByteRange")))
 	return d
@@ -147,6 +150,7 @@ func (d document) sign(role official.SignerRole, holder roster.SetCertificate, i
 		Image:         image,
 		SigningTarget: protocol.SigningTarget{Version: 1, Hash: d.version().LatestFile().Hash, Role: role},
 	}, &progress)
+
 	for progress.Digest != nil {
 		signed := protocol.SignedDigest{Digest: progress.Digest, Signature: key.Sign(progress.Digest)}
 		progress.Digest = nil
@@ -182,6 +186,7 @@ func (d document) expect(number string, patterns ...string) {
 	if got := d.version().NumberText(); got != number {
 		d.t.Errorf("%v has the number %q, want %q", d.ref, got, number)
 	}
+
 	for _, p := range patterns {
 		if pattern, isForbidden := strings.CutPrefix(p, "!"); regexp.MustCompile(pattern).MatchString(text) == isForbidden {
 			d.t.Errorf("%v fails %q:\n%s", d.ref, p, text)

@@ -24,20 +24,24 @@ func setUpUnits(o *office) (check func()) {
 	body.IssuesForOtherMeetings = true
 	body.Documents = map[org.DocumentKind]org.Issuing{"report": {Issuer: "commune", Symbol: "BC-UBND"}}
 	letterhead := org.Letterhead{Name: []string{"Ủy ban nhân dân", "xã Tân Minh"}, Place: "Tân Minh"}
+
 	for _, person := range members[1:] {
 		body.Members = append(body.Members, org.Membership{Person: person})
 	}
+
 	o.call(secretary, http.MethodPost, "/v1/organization/changes", org.Change{
 		Bodies: []org.Body{body},
 		Units: []org.Unit{{ID: "commune", Name: "UBND xã Tân Minh", Letterhead: letterhead},
 			{ID: "economy", Parent: "commune", Name: "Phòng Kinh tế", Admins: []org.PersonID{finance}}},
 		Positions: []org.Position{{Person: finance, Unit: "economy", Title: "Trưởng phòng"}},
 	}, nil)
+
 	o.call(finance, http.MethodPost, "/v1/people", protocol.CreatePersonRequest{
 		Person:    roster.Person{ID: clerk, Name: "Vũ Thị Chi", Order: 20},
 		PIN:       servertest.PIN,
 		Positions: []org.Position{{Unit: "economy", Title: "Chuyên viên"}},
 	}, nil)
+
 	o.send(
 		secretary,
 		id,
@@ -51,6 +55,7 @@ func setUpUnits(o *office) (check func()) {
 		meeting.InviteUnit{Unit: "economy"},
 		meeting.Publish{},
 	)
+
 	o.send(finance, id, meeting.NameAttendees{Unit: "economy", People: []meeting.PersonID{clerk}})
 	o.call(finance, http.MethodPut, "/v1/people/"+clerk+"/lock", protocol.AccountLock{On: true}, nil)
 	return func() {
@@ -58,6 +63,7 @@ func setUpUnits(o *office) (check func()) {
 		if len(s.People) != len(members)+2 || !s.People[chair].Chairman || s.People[clerk].Position != "Chuyên viên" {
 			o.t.Errorf("participants: %+v", s.People)
 		}
+
 		var list protocol.UnitMeetings
 		o.call(finance, http.MethodGet, "/v1/units/economy/meetings?role=attends&from=2027-04-20&to=2027-04-20", nil, &list)
 		if len(list.Meetings) != 1 {

@@ -25,6 +25,7 @@ func listen(address string) (*trackingListener, error) {
 		}
 		time.Sleep(20 * time.Millisecond)
 	}
+
 	return nil, err
 }
 

@@ -16,15 +16,18 @@ import (
 func NewWithPostgreSQL(t testing.TB, url string) *Room {
 	t.Helper()
 	ctx := context.Background()
+
 	db, err := postgres.Open(ctx, url)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() {
 		if err := db.Close(); err != nil {
 			t.Error(err)
 		}
 	})
+
 	r := newRoom(t, t.TempDir(), time.Time{}, app.Dependencies{
 		EventLog:   db.Log(),
 		Accounts:   db.Accounts(),
@@ -34,6 +37,7 @@ func NewWithPostgreSQL(t testing.TB, url string) *Room {
 		Notes:      db.Notes(),
 		Mail:       db.MailQueue(),
 	})
+
 	r.Stop()
 	remote, err := db.Blobs(ctx)
 	if err == nil {
@@ -42,6 +46,7 @@ func NewWithPostgreSQL(t testing.TB, url string) *Room {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	r.Start()
 	return r
 }

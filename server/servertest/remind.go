@@ -14,6 +14,7 @@ import (
 func (r *Room) SendReminders() map[string]string {
 	r.t.Helper()
 	sent := mailRecorder{r, map[string]string{}}
+
 	s := reminder.Service{
 		Tasks:    r.services.Registry.Tasks(),
 		Settings: r.settings,
@@ -25,6 +26,7 @@ func (r *Room) SendReminders() map[string]string {
 	if err := s.SendDue(context.Background()); err != nil {
 		r.t.Fatal(err)
 	}
+
 	return sent.emailTextByPerson
 }
 

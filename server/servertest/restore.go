@@ -26,10 +26,12 @@ func (r *Room) restore(ctx context.Context, file, dir string) error {
 	if err != nil {
 		return err
 	}
+
 	b, err := backup.Open(file, key)
 	if err != nil {
 		return err
 	}
+
 	return errors.Join(b.Restore(ctx, dir), b.Close())
 }
 
@@ -39,25 +41,30 @@ func (r *Room) RestoreBackup(file string) {
 	r.t.Helper()
 	r.Stop()
 	ctx := context.Background()
+
 	dir := filepath.Join(r.t.TempDir(), "data")
 	if err := r.restore(ctx, file, dir); err != nil {
 		r.t.Fatal(err)
 	}
+
 	db := sqlitetest.Open(r.t, dir)
 	ballotStore, err := ballots.Open(ctx, dir)
 	if err != nil {
 		r.t.Fatal(err)
 	}
+
 	r.t.Cleanup(func() {
 		r.Stop()
 		if err := ballotStore.Close(); err != nil {
 			r.t.Error(err)
 		}
 	})
+
 	blobs, err := blob.Open(filepath.Join(dir, "documents"))
 	if err != nil {
 		r.t.Fatal(err)
 	}
+
 	p := &r.deps
 	p.EventLog = db.Log()
 	p.Accounts = db.Accounts()

@@ -162,10 +162,12 @@ func OpenWithTools(t testing.TB, dir string, now time.Time, pool *pdf.Pool, conv
 	deps.Renderer = pool
 	deps.Converter = converter
 	deps.Recognizer = recognizer{RecognizedText}
+
 	r := startRoom(t, dir, now, deps)
 	if !r.services.HasRoom() {
 		seed(r.services)
 	}
+
 	return r
 }
 
@@ -189,15 +191,18 @@ func startRoom(t testing.TB, dir string, now time.Time, deps app.Dependencies) *
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	ballotStore, err := ballots.Open(context.Background(), dir)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() {
 		if err := ballotStore.Close(); err != nil {
 			t.Error(err)
 		}
 	})
+
 	deps.Ballots = ballotStore
 	deps.Blobs = blobs
 	deps.ImageCacheDir = filepath.Join(dir, "pages")
@@ -209,9 +214,11 @@ func startRoom(t testing.TB, dir string, now time.Time, deps app.Dependencies) *
 		problems, _ := r.NetworkProblems.Load().([]string)
 		return problems
 	}
+
 	if !now.IsZero() {
 		r.AdvanceClock(time.Until(now))
 	}
+
 	r.Start()
 	t.Cleanup(r.Stop)
 	return r
@@ -221,19 +228,23 @@ func startRoom(t testing.TB, dir string, now time.Time, deps app.Dependencies) *
 func newRoom(t testing.TB, dir string, now time.Time, deps app.Dependencies) *Room {
 	t.Helper()
 	deps.Renderer = Renderer{}
+
 	r := startRoom(t, dir, now, deps)
 	if r.services.HasRoom() {
 		return r
 	}
+
 	ctx := context.Background()
 	if err := r.services.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, roster.SetRoomName{Name: "Phòng họp số 1"}); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, p := range People() {
 		if err := r.services.AddPerson(ctx, p, PIN); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	return r
 }
 
@@ -241,10 +252,12 @@ func newRoom(t testing.TB, dir string, now time.Time, deps app.Dependencies) *Ro
 func (r *Room) Start() {
 	r.t.Helper()
 	r.openServices()
+
 	identity, err := pki.Open(filepath.Join(r.dir, "tls"), time.Now(), []string{"localhost", "127.0.0.1"})
 	if err != nil {
 		r.t.Fatal(err)
 	}
+
 	metrics := prometheus.NewRegistry()
 	mailQueue := r.newMailQueue()
 	ctx, cancel := context.WithCancel(context.Background())
@@ -254,10 +267,12 @@ func (r *Room) Start() {
 	mailings.QueueIssued(ctx)
 	mailings.QueueRequests(ctx)
 	jobs.Go(func() { r.services.Documents.RunRecognition(ctx, r.services.Registry.UrgentFiles) })
+
 	apiKeys, webhooks, err := r.services.OpenIntegrations(ctx, r.ID, r.deps.Logger)
 	if err != nil {
 		r.t.Fatal(err)
 	}
+
 	jobs.Go(func() { webhooks.Run(ctx) })
 	jobs.Go(func() { r.services.Erasure.Run(ctx) })
 	figures := statistics.New(r.services.Registry, r.services.KV, "test")
@@ -266,10 +281,12 @@ func (r *Room) Start() {
 		cancel()
 		jobs.Wait()
 	}
+
 	provider, err := r.services.OpenIdentityProvider(ctx, r.services.Clock.Now, r.deps.Logger)
 	if err != nil {
 		r.t.Fatal(err)
 	}
+
 	r.web, err = web.New(web.Config{
 		Identity:          provider,
 		Registry:          r.services.Registry,
@@ -306,10 +323,12 @@ func (r *Room) Start() {
 	if err != nil {
 		r.t.Fatal(err)
 	}
+
 	jobs.Go(func() { mailQueue.Run(ctx) })
 	if r.Fingerprint, err = keypin.Parse(identity.Fingerprint()); err != nil {
 		r.t.Fatal(err)
 	}
+
 	r.serve(app.NewHTTPServer(r.web, identity, time.Now, r.deps.Logger))
 }
 
@@ -317,16 +336,19 @@ func (r *Room) openServices() {
 	r.t.Helper()
 	deps := r.deps
 	deps.DataDir = r.dir
+
 	if r.WithOCR {
 		deps.Recognizer = recognizer{cmp.Or(r.OCRText, RecognizedText)}
 	}
 	if r.WithConverter {
 		deps.Converter = converter{r.t.TempDir()}
 	}
+
 	var err error
 	if r.services, err = app.NewServices(context.Background(), deps); err != nil {
 		r.t.Fatal(err)
 	}
+
 	r.confirmIfRight(r.services.Clock)
 }
 
@@ -352,22 +374,27 @@ func (r *Room) newMailQueue() *mailqueue.Service {
 		mailQueue.Fixed = &mailqueue.SMTP{Host: "mail.test", Port: "25", Dial: r.SMTPServer.Dial}
 		mailQueue.From.Address = "vanphong@hailam.gov.vn"
 	}
+
 	if err := mailQueue.LoadSettings(context.Background()); err != nil {
 		r.t.Fatal(err)
 	}
+
 	return mailQueue
 }
 
 func (r *Room) serve(server *http.Server) {
 	r.t.Helper()
 	r.http = server
+
 	var err error
 	if r.listener, err = listen(r.address); err != nil {
 		r.t.Fatal(err)
 	}
+
 	r.address = r.listener.Addr().String()
 	r.URL = "https://" + r.address
 	r.serveDone = make(chan struct{})
+
 	go func(h *http.Server, l *trackingListener, served chan struct{}) {
 		defer close(served)
 		if err := h.ServeTLS(l, "", ""); !errors.Is(err, http.ErrServerClosed) {
@@ -405,19 +432,23 @@ func (r *Room) Stop() {
 	if r.services == nil {
 		return
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
 	defer cancel()
+
 	if err := r.web.Close(ctx); err != nil {
 		r.t.Errorf("close the sockets: %v", err)
 	}
 	if err := r.http.Close(); err != nil {
 		r.t.Errorf("close the HTTP server: %v", err)
 	}
+
 	<-r.serveDone
 	r.stopJobs()
 	if err := r.services.Close(); err != nil {
 		r.t.Errorf("close: %v", err)
 	}
+
 	r.services = nil
 }
 

@@ -82,6 +82,7 @@ func (d *Doc) drawLetterheadLine(x, y, width float64, text, style string, leaveB
 		d.DrawTextInBox(x, y, width, text, style, letterheadFontSize, "C")
 		return
 	}
+
 	blanks := map[string]struct {
 		anchor *Anchor
 		digits int
@@ -91,6 +92,7 @@ func (d *Doc) drawLetterheadLine(x, y, width float64, text, style string, leaveB
 		label, _, _ := strings.Cut(match, " ")
 		return label + " " + strings.Repeat("0", blanks[label].digits)
 	})
+
 	x += (width - measure(withDigits)) / 2
 	from := 0
 	for _, m := range matches {
@@ -101,6 +103,7 @@ func (d *Doc) drawLetterheadLine(x, y, width float64, text, style string, leaveB
 		x = x + blankWidth
 		from = m[1]
 	}
+
 	if from < len(text) {
 		d.DrawTextAt(x, y, text[from:], style, letterheadFontSize)
 	}

@@ -71,6 +71,7 @@ func New(opt Options) *Doc {
 		UnitStr:        "mm",
 		Size:           fpdf.SizeType{Wd: A4.Width, Ht: A4.Height},
 	})
+
 	pdf.SetCatalogSort(true)
 	pdf.SetCreationDate(opt.Date)
 	pdf.SetModificationDate(opt.Date)
@@ -81,10 +82,12 @@ func New(opt Options) *Doc {
 	pdf.SetMargins(opt.Margins[3], opt.Margins[0], opt.Margins[1])
 	pdf.SetCellMargin(0)
 	pdf.SetAutoPageBreak(false, 0)
+
 	d := &Doc{pdf: pdf, measurer: newTextMeasurer(), opt: opt, fontFamily: "tinos"}
 	if opt.Sans {
 		d.fontFamily = "noto"
 	}
+
 	d.NewPage()
 	return d
 }
@@ -93,11 +96,13 @@ func withDefaults(opt Options) Options {
 	if opt.BodySize == 0 {
 		opt.BodySize = 14
 	}
+
 	for i, usual := range [4]float64{20, 18, 20, 30} {
 		if opt.Margins[i] == 0 {
 			opt.Margins[i] = usual
 		}
 	}
+
 	return opt
 }
 
@@ -196,6 +201,7 @@ func (d *Doc) Write(w io.Writer) error {
 	if err := errors.Join(d.err, d.pdf.Error()); err != nil {
 		return fmt.Errorf("cannot typeset %q: %w", d.opt.Title, err)
 	}
+
 	file, err := d.outputPDFA()
 	if err == nil {
 		_, err = w.Write(file)
@@ -203,6 +209,7 @@ func (d *Doc) Write(w io.Writer) error {
 	if err != nil {
 		return fmt.Errorf("write %q: %w", d.opt.Title, err)
 	}
+
 	return nil
 }
 

@@ -42,23 +42,28 @@ func (d *Doc) DrawLetterhead(h Letterhead) {
 	d.drawHorizontalLine(d.LeftMargin()+leftW*0.34, left+0.4, leftW*0.32)
 	left += 2.6
 	right := d.drawNationalTitle(top, d.LeftMargin()+leftW, d.ContentWidth()-leftW)
+
 	bottom := max(left, right)
 	if h.Unnumbered {
 		d.y = bottom + 6
 		return
 	}
+
 	if h.Number+h.Symbol != "" || h.DateLine == "" { // a list has a date but no number
 		d.drawLetterheadLine(d.LeftMargin(), bottom, leftW, "Số: "+h.numberText(), "", h.LeaveBlanks)
 	}
+
 	when := h.DateLine
 	if when == "" {
 		when = placeAndDate(h.Place, h.Date)
 	}
+
 	d.drawLetterheadLine(d.LeftMargin()+leftW, bottom, d.ContentWidth()-leftW, when, "I", h.LeaveBlanks)
 	d.y = d.drawIssuerColumn(bottom+lh, h.Subject, "")
 	if h.Draft {
 		d.drawDraftMark(d.LeftMargin()+leftW/2, d.y+1)
 	}
+
 	d.y += 6
 }
 
@@ -149,6 +154,7 @@ func (d *Doc) drawCheckbox(text string, ticked bool) {
 	d.pdf.SetDrawColor(0, 0, 0)
 	d.pdf.SetLineWidth(0.35)
 	d.pdf.Rect(x, y, side, side, "D")
+
 	style := ""
 	if ticked {
 		style = "B"
@@ -156,6 +162,7 @@ func (d *Doc) drawCheckbox(text string, ticked bool) {
 		d.pdf.Line(x+0.8, y+0.8, x+side-0.8, y+side-0.8)
 		d.pdf.Line(x+0.8, y+side-0.8, x+side-0.8, y+0.8)
 	}
+
 	d.Paragraph(text, ParagraphStyle{Style: style, Align: "L", Hang: checkboxIndent})
 	d.drawDeferredBlock()
 }
@@ -174,6 +181,7 @@ func (d *Doc) DrawDottedLines(lines int) {
 			d.y += lh
 		})
 	}
+
 	d.AddVerticalSpace(spaceAfterBodyParagraph)
 }
 
@@ -197,6 +205,7 @@ func (d *Doc) Title(kind string, subject ...string) {
 	for _, line := range subject {
 		lines = append(lines, d.breakSubject(line)...)
 	}
+
 	for i, line := range lines {
 		after := 0.1
 		if i == len(lines)-1 {
@@ -204,6 +213,7 @@ func (d *Doc) Title(kind string, subject ...string) {
 		}
 		d.Paragraph(line, ParagraphStyle{Style: "B", Align: "C", After: after})
 	}
+
 	d.drawDeferredContent()
 	w := d.ContentWidth() * 0.36
 	d.drawHorizontalLine(d.LeftMargin()+(d.ContentWidth()-w)/2, d.y, w)
@@ -219,16 +229,19 @@ func (d *Doc) breakSubject(text string) []string {
 		return d.breakLines(d.parseWords(s, style.Style, style.Size), style, d.ContentWidth())
 	}
 	lines := wrap(text)
+
 	words := strings.Split(text, " ")
 	if len(lines) < 2 || len(lines[len(lines)-1]) > shortLine || len(words) <= movedWords {
 		return []string{text}
 	}
+
 	divide := func(at int) []string { return []string{strings.Join(words[:at], " "), strings.Join(words[at:], " ")} }
 	for at := len(words) - shortLine - 1; at > 0; at-- {
 		if parts := divide(at); strings.HasSuffix(parts[0], ",") && len(wrap(parts[0])) == 1 && len(wrap(parts[1])) == 1 {
 			return parts
 		}
 	}
+
 	return divide(len(words) - movedWords)
 }
 
@@ -246,6 +259,7 @@ func (d *Doc) queueHeading(level int, below float64, p ParagraphStyle, lines ...
 	for _, line := range lines {
 		height += d.paragraphHeight(line, p)
 	}
+
 	d.pendingHeadings = append(d.pendingHeadings, measuredBlock{height, func() {
 		if level >= 0 {
 			d.AddBookmark(joinTitleLines(lines), level)
@@ -284,14 +298,17 @@ func (d *Doc) DrawSignatureBlock(s Signature) {
 	d.startSignature(3, max(float64(len(s.Lines)+1)*lh+signatureSpace, d.recipientsHeight(s.Recipients, half)))
 	y := d.y
 	page := d.pdf.PageNo()
+
 	for _, line := range s.Lines {
 		d.DrawTextInBox(d.LeftMargin()+half, y, d.ContentWidth()-half, line, "B", letterheadFontSize, "C")
 		y += lh
 	}
+
 	d.setChairAnchors(d.LeftMargin()+(half+d.ContentWidth())/2, y)
 	y += signatureSpace
 	d.DrawTextInBox(d.LeftMargin()+half, y, d.ContentWidth()-half, s.Name, "B", letterheadFontSize+0.5, "C")
 	d.drawRecipients(s.Recipients, half) // last, because a very long list continues on the next page
+
 	if d.pdf.PageNo() == page {
 		d.y = max(d.y, y+lh)
 	}
@@ -335,16 +352,19 @@ func (d *Doc) drawRecipients(list []string, width float64) {
 func (d *Doc) DrawSignatureOnRight(s Signature) {
 	lh := LineHeight(letterheadFontSize)
 	d.startSignature(0, float64(len(s.Lines)+2)*lh+signatureSpace)
+
 	half := d.ContentWidth() / 2
 	x := d.LeftMargin() + half
 	for _, line := range s.Lines {
 		d.DrawTextInBox(x, d.y, half, line, "B", letterheadFontSize, "C")
 		d.y += lh
 	}
+
 	if s.Note != "" {
 		d.DrawTextInBox(x, d.y, half, s.Note, "I", letterheadFontSize-1, "C")
 		d.y += lh
 	}
+
 	d.y += signatureSpace
 	d.DrawTextInBox(x, d.y, half, s.Name, "B", letterheadFontSize+0.5, "C")
 	d.y += lh
@@ -355,10 +375,12 @@ func (d *Doc) DrawSignatureOnRight(s Signature) {
 func (d *Doc) DrawTwoSignatures(left, right Signature) {
 	const recipientsGap = 4.0
 	lh := LineHeight(letterheadFontSize)
+
 	height := float64(max(len(left.Lines), len(right.Lines))+1)*lh + signatureSpace
 	if len(right.Recipients) > 0 {
 		height += recipientsGap + d.recipientsHeight(right.Recipients, d.ContentWidth())
 	}
+
 	d.startSignature(4, height)
 	top, bottom := d.y, d.y
 	half := d.ContentWidth() / 2
@@ -368,15 +390,18 @@ func (d *Doc) DrawTwoSignatures(left, right Signature) {
 			d.DrawTextInBox(x, y, half, line, "B", letterheadFontSize, "C")
 			y += lh
 		}
+
 		if i == 0 {
 			d.anchors.Secretary = d.signatureAnchor(x+half/2, y)
 		} else {
 			d.setChairAnchors(x+half/2, y)
 		}
+
 		y += signatureSpace
 		d.DrawTextInBox(x, y, half, s.Name, "B", letterheadFontSize+0.5, "C")
 		bottom = max(bottom, y+lh)
 	}
+
 	d.y = bottom
 	if len(right.Recipients) > 0 {
 		d.y += recipientsGap

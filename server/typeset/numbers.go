@@ -13,6 +13,7 @@ func Number(v int64) string {
 		sign = "-"
 		v = -v
 	}
+
 	digits := strconv.FormatInt(v, 10)
 	var b strings.Builder
 	for i, r := range digits {
@@ -21,6 +22,7 @@ func Number(v int64) string {
 		}
 		b.WriteRune(r)
 	}
+
 	return sign + b.String()
 }
 
@@ -29,6 +31,7 @@ func FormatDecimal(v float64, digits int) string {
 	scale := math.Pow(10, float64(digits))
 	rounded := math.Round(math.Abs(v)*scale) / scale
 	whole, frac := math.Modf(rounded)
+
 	out := Number(int64(whole))
 	if digits > 0 {
 		out += "," + strconv.FormatInt(int64(math.Round(frac*scale))+int64(scale), 10)[1:]
@@ -36,6 +39,7 @@ func FormatDecimal(v float64, digits int) string {
 	if v < 0 && rounded != 0 {
 		out = "-" + out
 	}
+
 	return out
 }
 

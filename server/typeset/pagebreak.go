@@ -57,16 +57,20 @@ func (d *Doc) EnsureSpace(height float64) {
 	waiting := d.pendingHeadings
 	total := height
 	d.pendingHeadings = nil
+
 	for _, h := range waiting {
 		total += h.height
 	}
+
 	if d.RemainingHeight() < total {
 		d.NewPage()
 	}
+
 	for _, h := range waiting {
 		h.draw()
 		d.drawDeferredBlock()
 	}
+
 	const roundingError = 0.01
 	if len(waiting) > 0 && d.RemainingHeight() < height-roundingError { // together they are taller than a page
 		d.NewPage()

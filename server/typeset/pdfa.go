@@ -28,10 +28,12 @@ func (d *Doc) outputPDFA() ([]byte, error) {
 		OutputConditionIdentifier: "sRGB",
 		ICCProfile:                SRGBProfile(),
 	})
+
 	var out bytes.Buffer
 	if err := d.pdf.Output(&out); err != nil {
 		return nil, err
 	}
+
 	return fixTrailer(out.Bytes())
 }
 
@@ -46,10 +48,12 @@ func fixTrailer(file []byte) ([]byte, error) {
 	if at == nil {
 		return nil, errors.New("the PDF trailer has no /Info entry")
 	}
+
 	profile, err := strconv.Atoi(string(file[start+at[2] : start+at[3]]))
 	if err != nil {
 		return nil, err
 	}
+
 	sum := sha256.Sum256(file)
 	rest := string(file[start+at[1]:])
 	return fmt.Appendf(file[:start+at[0]], "/Info %d 0 R\n/ID [<%x> <%[2]x>]\n%s", profile-1, sum[:16], rest), nil
@@ -64,6 +68,7 @@ func XMPMetadata(opt Options) []byte {
 		`<rdf:Description rdf:about="" xmlns:pdfaid="http://www.aiim.org/pdfa/ns/id/" xmlns:dc="http://purl.org/dc/elements/1.1/"` +
 		` xmlns:xmp="http://ns.adobe.com/xap/1.0/" xmlns:pdf="http://ns.adobe.com/pdf/1.3/">` +
 		`<pdfaid:part>2</pdfaid:part><pdfaid:conformance>B</pdfaid:conformance><pdf:Producer>` + pdfProducerName + `</pdf:Producer>`)
+
 	add := func(format, value string) {
 		var escaped strings.Builder
 		_ = xml.EscapeText(&escaped, []byte(value)) // a Builder never fails
@@ -71,12 +76,15 @@ func XMPMetadata(opt Options) []byte {
 			fmt.Fprintf(&b, format, escaped.String())
 		}
 	}
+
 	add(`<dc:title><rdf:Alt><rdf:li xml:lang="x-default">%s</rdf:li></rdf:Alt></dc:title>`, opt.Title)
 	add(`<dc:description><rdf:Alt><rdf:li xml:lang="x-default">%s</rdf:li></rdf:Alt></dc:description>`, opt.Subject)
 	add(`<dc:creator><rdf:Seq><rdf:li>%s</rdf:li></rdf:Seq></dc:creator>`, opt.Author)
+
 	if !opt.Date.IsZero() { // without a zone, as fpdf writes it
 		add(`<xmp:CreateDate>%[1]s</xmp:CreateDate><xmp:ModifyDate>%[1]s</xmp:ModifyDate>`, opt.Date.Format("2006-01-02T15:04:05"))
 	}
+
 	b.WriteString(`</rdf:Description></rdf:RDF></x:xmpmeta><?xpacket end="w"?>`)
 	return b.Bytes()
 }
@@ -87,6 +95,7 @@ func SRGBProfile() []byte {
 	const headerSize, tagEntrySize = 128, 12
 	white := iccXYZ(0.9642, 1, 0.82491)
 	curve := srgbCurve()
+
 	tags := []struct{ name, data string }{
 		{"desc", "desc" + encodeBigEndianUint32s(0, 5) + "sRGB\x00" + strings.Repeat("\x00", 78)}, // empty Unicode and Macintosh names
 		{"cprt", "text" + encodeBigEndianUint32s(0) + "No copyright\x00"},
@@ -98,6 +107,7 @@ func SRGBProfile() []byte {
 		{"gTRC", curve},
 		{"bTRC", curve},
 	}
+
 	table := encodeBigEndianUint32s(len(tags))
 	data := ""
 	start := headerSize + 4 + tagEntrySize*len(tags)
@@ -105,9 +115,11 @@ func SRGBProfile() []byte {
 		table += tag.name + encodeBigEndianUint32s(start+len(data), len(tag.data))
 		data += tag.data + strings.Repeat("\x00", -len(tag.data)&3) // tags start at multiples of 4
 	}
+
 	header := make([]byte, headerSize)
 	// dated 2026-01-01
 	copy(header, encodeBigEndianUint32s(start+len(data), 0, 0x02100000)+"mntrRGB XYZ "+encodeBigEndianUint32s(2026<<16|1, 1<<16, 0)+"acsp")
+
 	// the illuminant
 	copy(header[68:], white[8:])
 	return slices.Concat(header, []byte(table+data))
@@ -125,6 +137,7 @@ func srgbCurve() string {
 		}
 		out = binary.BigEndian.AppendUint16(out, uint16(math.Round(linear*math.MaxUint16)))
 	}
+
 	return string(out)
 }
 

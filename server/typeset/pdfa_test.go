@@ -24,6 +24,7 @@ func pdfWithEveryFeature(t *testing.T, opt Options) []byte {
 	if err := png.Encode(&picture, image.NewNRGBA(image.Rect(0, 0, 4, 4))); err != nil {
 		t.Fatal(err)
 	}
+
 	d := New(opt)
 	d.DrawLetterhead(Letterhead{Issuer: []string{"ỦY BAN NHÂN DÂN"}, Draft: true})
 	d.Section("I. NỘI DUNG", 0)
@@ -37,6 +38,7 @@ func pdfWithEveryFeature(t *testing.T, opt Options) []byte {
 	if err := d.Write(&out); err != nil {
 		t.Fatal(err)
 	}
+
 	return out.Bytes()
 }
 
@@ -63,8 +65,10 @@ func TestOutputIsPDFA2b(t *testing.T) {
 	if _, err := exec.LookPath("verapdf"); err != nil { // not prereq.RequirePrograms, because Debian has no package
 		t.Skip("verapdf is not installed; .ci/run all installs it if micromamba is present")
 	}
+
 	serif := filepath.Join(t.TempDir(), "serif.pdf")
 	sans := filepath.Join(t.TempDir(), "sans.pdf")
+
 	err := errors.Join(
 		os.WriteFile(serif, pdfWithEveryFeature(t, fullMetadata), 0o600),
 		os.WriteFile(sans, pdfWithEveryFeature(t, Options{Sans: true}), 0o600),
@@ -72,6 +76,7 @@ func TestOutputIsPDFA2b(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	out, err := exec.CommandContext(t.Context(), "verapdf", "--flavour", "2b", "--format", "text", "--verbose", serif, sans).
 		CombinedOutput()
 	if err != nil || strings.Count(string(out), "PASS ") != 2 {

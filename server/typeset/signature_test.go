@@ -12,6 +12,7 @@ func TestRecipientsStayOnThePageOfTheSignature(t *testing.T) {
 		Name:       "Trần Văn Minh",
 		Recipients: slices.Repeat([]string{strings.Repeat("Đại biểu Hội đồng nhân dân thành phố ", 4)}, 4),
 	}
+
 	for name, draw := range map[string]func(*Doc){
 		"one signer":  func(d *Doc) { d.DrawSignatureBlock(s) },
 		"two signers": func(d *Doc) { d.DrawTwoSignatures(Signature{Lines: []string{"THƯ KÝ"}}, s) },

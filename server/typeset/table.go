@@ -39,14 +39,17 @@ func (d *Doc) startTable(t Table) *tableWriter {
 	if t.Size == 0 {
 		t.Size = 12
 	}
+
 	s := &tableWriter{d: d, t: t}
 	total := 0.0
 	for _, c := range t.Columns {
 		total += c.Width
 	}
+
 	for _, c := range t.Columns {
 		s.widths = append(s.widths, c.Width/total*d.ContentWidth())
 	}
+
 	return s
 }
 
@@ -56,12 +59,15 @@ func (d *Doc) DrawTable(t Table, rows []Row) {
 	if t.KeepTogether && s.writeUnbroken(rows) {
 		return
 	}
+
 	for _, r := range rows {
 		s.writeRow(r)
 	}
+
 	if len(rows) == 0 {
 		s.ensureSpace(0) // an empty table still gets its header
 	}
+
 	d.AddVerticalSpace(spaceBelowTable)
 }
 
@@ -117,6 +123,7 @@ func (s *tableWriter) ensureSpace(height float64) {
 	if s.lastPageWithHeader == 0 {
 		height = max(height, 3*s.d.lineSpacing(s.t.Size)) + s.headerHeight()
 	}
+
 	s.d.EnsureSpace(height)
 	if page := s.d.pdf.PageNo(); page != s.lastPageWithHeader {
 		s.lastPageWithHeader = page
@@ -132,11 +139,13 @@ func (s *tableWriter) writeRow(r Row) {
 		s.splitRow(cells)
 		return
 	}
+
 	s.d.drawDeferredBlock()
 	total := height
 	if s.lastPageWithHeader == 0 {
 		total = max(height, 3*s.d.lineSpacing(s.t.Size)) + s.headerHeight()
 	}
+
 	s.d.deferBlock(total, func() {
 		s.ensureSpace(height)
 		s.drawRow(cells, height)
@@ -149,12 +158,14 @@ func (s *tableWriter) layOutRow(r Row) (cells [][][]word, height float64) {
 		s.d.fail("a row has %d cells, the table %d columns", len(r.Cells), len(s.widths))
 		return nil, 0
 	}
+
 	cells = make([][][]word, len(s.widths))
 	height = s.t.MinRowHeight
 	for i, text := range r.Cells {
 		cells[i] = s.wrap(text, r.Style, s.widths[i])
 		height = max(height, float64(len(cells[i]))*s.d.lineSpacing(s.t.Size)+2*cellPad)
 	}
+
 	return cells, height
 }
 
@@ -165,9 +176,11 @@ func (s *tableWriter) writeUnbroken(rows []Row) bool {
 		_, height := s.layOutRow(r)
 		total += height
 	}
+
 	if !s.fitsOnPage(2 * total) {
 		return false
 	}
+
 	s.d.deferBlock(total, func() {
 		s.d.EnsureSpace(total)
 		s.drawHead()
@@ -176,6 +189,7 @@ func (s *tableWriter) writeUnbroken(rows []Row) bool {
 		}
 		s.d.y += spaceBelowTable
 	})
+
 	return true
 }
 
@@ -191,6 +205,7 @@ func (s *tableWriter) splitRow(cells [][][]word) {
 	for left := true; left; {
 		s.ensureSpace(3*lh + 2*cellPad)
 		available := max(1, int((s.d.RemainingHeight()-2*cellPad)/lh))
+
 		most := 0
 		part := make([][][]word, len(cells))
 		left = false
@@ -200,6 +215,7 @@ func (s *tableWriter) splitRow(cells [][][]word) {
 			most = max(most, n)
 			left = left || len(cells[i]) > 0
 		}
+
 		s.drawRow(part, float64(most)*lh+2*cellPad)
 	}
 }

@@ -77,6 +77,7 @@ func (d *Doc) drawAlignedText(x, y, width float64, text, style string, size floa
 	case "R":
 		x += width - natural
 	}
+
 	baseline := y + LineHeight(size)*0.5 + 0.3*size/pointsPerMM
 	d.pdf.Text(x, baseline, text)
 }
@@ -127,10 +128,12 @@ func (d *Doc) Paragraph(text string, p ParagraphStyle) {
 	d.drawDeferredBlock()
 	p = d.withParagraphDefaults(p)
 	lines := d.breakLines(d.parseWords(text, p.Style, p.Size), p, d.ContentWidth())
+
 	split := 0
 	if len(lines) > maxWholeLines {
 		split = len(lines) - heldLines
 	}
+
 	d.drawLines(lines, 0, split, p)
 	d.deferBlock(float64(len(lines)-split)*d.lineSpacing(p.Size)+p.After, func() {
 		d.drawLines(lines, split, len(lines), p)
@@ -163,6 +166,7 @@ func (d *Doc) withParagraphDefaults(p ParagraphStyle) ParagraphStyle {
 	if p.Align == "" {
 		p.Align = "J"
 	}
+
 	return p
 }
 
@@ -188,23 +192,28 @@ func (d *Doc) parseWords(text, style string, size float64) []word {
 				mark = m
 			}
 		}
+
 		part := text[:next]
 		for i, w := range strings.Fields(strings.ReplaceAll(part, "\u00a0", "\ue000")) {
 			w = strings.ReplaceAll(w, "\ue000", "\u00a0")
 			st := styleOf(bold, italic)
 			out = append(out, word{w, st, d.TextWidth(w, st, size), i == 0 && glue && !strings.HasPrefix(part, " ")})
 		}
+
 		if part != "" {
 			glue = !strings.HasSuffix(part, " ")
 		}
+
 		switch mark {
 		case "**":
 			bold = !bold
 		case "__":
 			italic = !italic
 		}
+
 		text = text[next+len(mark):]
 	}
+
 	return out
 }
 
@@ -229,6 +238,7 @@ func (d *Doc) breakLines(words []word, p ParagraphStyle, width float64) [][]word
 		if len(line) > 0 && !w.noSpaceBefore {
 			gap = d.TextWidth(" ", w.style, p.Size)
 		}
+
 		if len(line) > 0 && used+gap+w.width > available && !w.noSpaceBefore {
 			lines = append(lines, line)
 			line = nil
@@ -236,6 +246,7 @@ func (d *Doc) breakLines(words []word, p ParagraphStyle, width float64) [][]word
 			gap = 0
 			available = width - p.Hang
 		}
+
 		for w.width > available+0.01 && utf8.RuneCountInString(w.text) > 1 {
 			var head word
 			head, w = d.splitWord(w, p.Size, available-used)
@@ -244,12 +255,15 @@ func (d *Doc) breakLines(words []word, p ParagraphStyle, width float64) [][]word
 			used = 0
 			available = width - p.Hang
 		}
+
 		line = append(line, w)
 		used += gap + w.width
 	}
+
 	if len(line) > 0 {
 		lines = append(lines, line)
 	}
+
 	return lines
 }
 
@@ -278,6 +292,7 @@ func (d *Doc) splitWord(w word, size, width float64) (head, tail word) {
 			preferredEnd = i
 		}
 	}
+
 	end = cmp.Or(preferredEnd, end)
 	head = word{w.text[:end], w.style, d.TextWidth(w.text[:end], w.style, size), w.noSpaceBefore}
 	return head, word{w.text[end:], w.style, w.width - head.width, false}
@@ -294,6 +309,7 @@ func (d *Doc) drawLine(line []word, x, width float64, p ParagraphStyle, last boo
 			gaps++
 		}
 	}
+
 	extra := 0.0
 	switch {
 	case p.Align == "J" && !last && gaps > 0:
@@ -303,6 +319,7 @@ func (d *Doc) drawLine(line []word, x, width float64, p ParagraphStyle, last boo
 	case p.Align == "R":
 		x += width - natural
 	}
+
 	for start := 0; start < len(line); {
 		end := start + 1
 		for end < len(line) && line[end].style == line[start].style {
@@ -326,15 +343,18 @@ func (d *Doc) drawSameStyleWords(run []word, x, size, extra float64, trailing bo
 		text.WriteString(w.text)
 		width += w.width
 	}
+
 	if trailing {
 		text.WriteByte(' ')
 		width += space
 	}
+
 	d.setFont(run[0].style, size)
 	align := "L"
 	if extra > 0.001 && strings.Contains(text.String(), " ") {
 		align = "J"
 	}
+
 	d.pdf.SetXY(x, d.y)
 	d.pdf.CellFormat(width, LineHeight(size), text.String(), "", 0, align, false, 0, "")
 	return width

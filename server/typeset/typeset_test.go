@@ -34,6 +34,7 @@ func TestDecimal(t *testing.T) {
 			t.Errorf("Decimal(%v, %d) = %q, want %q", c.v, c.digits, got, c.want)
 		}
 	}
+
 	if got := FormatPercent(1, 0); got != "-" {
 		t.Errorf("Percent of nothing = %q", got)
 	}
@@ -57,6 +58,7 @@ func TestMarkupParsing(t *testing.T) {
 		}
 		got = append(got, glue+w.text+"/"+w.style)
 	}
+
 	want := "Có/ 10/19/B thành/B viên/B +,/ tán/I thành/I"
 	if s := strings.Join(got, " "); s != want {
 		t.Errorf("words are %q, want %q", s, want)
@@ -66,6 +68,7 @@ func TestMarkupParsing(t *testing.T) {
 func TestLinesFitTheirWidth(t *testing.T) {
 	d := New(Options{})
 	text := strings.Repeat("Ủy ban nhân dân thành phố xem xét, quyết định ", 12)
+
 	p := ParagraphStyle{Size: 14, Indent: 12.7, Align: "J"}
 	lines := d.breakLines(d.parseWords(text, "", p.Size), p, 120)
 	count := 0
@@ -78,6 +81,7 @@ func TestLinesFitTheirWidth(t *testing.T) {
 			}
 			count++
 		}
+
 		available := 120.0
 		if i == 0 {
 			available -= p.Indent
@@ -86,6 +90,7 @@ func TestLinesFitTheirWidth(t *testing.T) {
 			t.Errorf("line %d takes %.2f of %.2f mm", i, used, available)
 		}
 	}
+
 	if count != len(strings.Fields(text)) {
 		t.Errorf("%d words in lines, %d in the text", count, len(strings.Fields(text)))
 	}
@@ -122,6 +127,7 @@ func TestHeadingStaysWithNextBlock(t *testing.T) {
 				t.Errorf("from %.0f mm on: the heading is on page %d, %s on page %d", y, stands, name, last)
 			}
 		}
+
 		if err := d.Write(&bytes.Buffer{}); err != nil {
 			t.Error(err)
 		}
@@ -142,12 +148,14 @@ func TestTallRowContinuesOnNextPage(t *testing.T) {
 	long := strings.Repeat("Đề nghị bổ sung giải trình về nguồn vốn. ", 200)
 	s := d.startTable(Table{Columns: []Column{{Title: "Họ và tên", Width: 1}, {Title: "Ý kiến", Width: 2}}})
 	lines := len(s.wrap(long, "", s.widths[1]))
+
 	for range 3 {
 		s.writeRow(Row{Cells: []string{"Nguyễn Văn An", long}})
 		if d.RemainingHeight() < 0 {
 			t.Fatalf("%.0f mm lie below the edge", -d.RemainingHeight())
 		}
 	}
+
 	_, page := d.PageSize()
 	if least := 3 * float64(lines) * LineHeight(12) / page; float64(d.pdf.PageNo()) < least {
 		t.Errorf("%d pages for %d lines three times", d.pdf.PageNo(), lines)

@@ -46,6 +46,7 @@ func SyncDir(dir string) error {
 	if runtime.GOOS == "windows" {
 		return nil
 	}
+
 	d, err := os.Open(dir) //nolint:gosec // the caller chooses the directory
 	if err != nil {
 		return err
@@ -53,5 +54,6 @@ func SyncDir(dir string) error {
 	if err = d.Sync(); errors.Is(err, syscall.EINVAL) || errors.Is(err, errors.ErrUnsupported) {
 		err = nil
 	}
+
 	return errors.Join(err, d.Close())
 }

@@ -16,6 +16,7 @@ func TestFailedWriteLeavesOnlyTheOldFile(t *testing.T) {
 			return errors.Join(err, result)
 		})
 	}
+
 	err := errors.Join(write("a", "old", nil), write("a", "new", nil), os.Mkdir(filepath.Join(dir, "folder"), 0o700), SyncDir(dir))
 	if err != nil {
 		t.Fatal(err)
@@ -23,6 +24,7 @@ func TestFailedWriteLeavesOnlyTheOldFile(t *testing.T) {
 	if err := write("a", "half", io.ErrShortWrite); !errors.Is(err, io.ErrShortWrite) || write("folder", "text", nil) == nil {
 		t.Errorf("a failure was not reported: %v", err)
 	}
+
 	data, _ := os.ReadFile(filepath.Join(dir, "a"))
 	if entries, _ := os.ReadDir(dir); string(data) != "new" || len(entries) != 2 {
 		t.Errorf("content %q, entries %v", data, entries)

@@ -87,23 +87,28 @@ func NewBlindSignatureRequest(voteName string, key, seed []byte) (*BlindSignatur
 	if len(seed) != SeedSize {
 		return nil, fmt.Errorf("seed must have %d bytes, got %d", SeedSize, len(seed))
 	}
+
 	pub, err := ParsePublicKey(key)
 	if err != nil {
 		return nil, err
 	}
+
 	client, err := blindrsa.NewClient(blindrsa.SHA384PSSDeterministic, pub)
 	if err != nil {
 		return nil, fmt.Errorf("ballot: %w", err)
 	}
+
 	random := seededReader(voteName, key, seed)
 	r := &BlindSignatureRequest{client: client}
 	if _, err := io.ReadFull(random, r.token[:]); err != nil {
 		return nil, err
 	}
+
 	r.blindedToken, r.blindingState, err = client.Blind(random, signedMessage(voteName, r.token))
 	if err != nil {
 		return nil, fmt.Errorf("cannot blind ballot: %w", err)
 	}
+
 	return r, nil
 }
 
@@ -147,10 +152,12 @@ func NewVerifier(voteName string, key []byte) (*Verifier, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	v, err := blindrsa.NewVerifier(blindrsa.SHA384PSSDeterministic, pub)
 	if err != nil {
 		return nil, fmt.Errorf("ballot: %w", err)
 	}
+
 	return &Verifier{voteName, pub.Size(), v}, nil
 }
 

@@ -44,14 +44,17 @@ func signToken(t testing.TB, k *rsa.PrivateKey, voteName string, s []byte) (ball
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	blindSig, err := blindrsa.NewSigner(k).BlindSign(r.BlindedToken())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	signature, err := r.UnblindSignature(blindSig)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return r.Token(), signature
 }
 
@@ -64,10 +67,12 @@ func TestBlindSignatureVerifies(t *testing.T) {
 	if err := c.Verify(token, signature); err != nil {
 		t.Error(err)
 	}
+
 	other := token
 	other[0] ^= 1
 	bent := bytes.Clone(signature)
 	bent[9] ^= 1
+
 	for name, err := range map[string]error{
 		"another token":    c.Verify(other, signature),
 		"a bent signature": c.Verify(token, bent),
@@ -80,6 +85,7 @@ func TestBlindSignatureVerifies(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
+
 	elsewhere, err := ballot.NewVerifier("m/i/w", publicKeyDER(t, &testKey().PublicKey))
 	if err != nil {
 		t.Fatal(err)
@@ -100,10 +106,12 @@ func TestRequestIsDeterministic(t *testing.T) {
 		}
 		return fmt.Sprintf("%x %x", r.Token(), r.BlindedToken())
 	}
+
 	first := make("m/i/v", pub, newSeed(1))
 	if again := make("m/i/v", pub, newSeed(1)); again != first {
 		t.Errorf("%s\n%s", first, again)
 	}
+
 	for name, other := range map[string]string{
 		"vote": make("m/i/w", pub, newSeed(1)), "seed": make("m/i/v", pub, newSeed(2)),
 		"key": make("m/i/v", publicKeyDER(t, &generateKey(2048).PublicKey), newSeed(1)),
@@ -119,6 +127,7 @@ func TestUnblindRejectsInvalidSignature(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for name, blindSig := range map[string][]byte{
 		"nothing":     nil,
 		"zeros":       make([]byte, 256),
@@ -136,6 +145,7 @@ func TestInvalidKeysAreRejected(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	odd := testKey().PublicKey
 	odd.E = 3
 	for name, der := range map[string][]byte{
@@ -148,6 +158,7 @@ func TestInvalidKeysAreRejected(t *testing.T) {
 			t.Errorf("%s is taken for a key", name)
 		}
 	}
+
 	if _, err := ballot.NewBlindSignatureRequest("v", publicKeyDER(t, &testKey().PublicKey), []byte("short")); err == nil {
 		t.Error("a short seed is taken")
 	}
@@ -160,14 +171,17 @@ func BenchmarkKeySizes(b *testing.B) {
 		k := generateKey(bits)
 		pub := publicKeyDER(b, &k.PublicKey)
 		token, signature := signToken(b, k, "m/i/v", newSeed(1))
+
 		c, err := ballot.NewVerifier("m/i/v", pub)
 		if err != nil {
 			b.Fatal(err)
 		}
+
 		r, err := ballot.NewBlindSignatureRequest("m/i/v", pub, newSeed(1))
 		if err != nil {
 			b.Fatal(err)
 		}
+
 		signer := blindrsa.NewSigner(k)
 		for name, f := range map[string]func() error{
 			"make": func() error {
@@ -203,6 +217,7 @@ func TestParsePublicKeyAcceptsOnlyWhatX509Accepts(t *testing.T) {
 		changed[bit/8] ^= 1 << (bit % 8)
 		inputs = append(inputs, changed, valid[:bit/8])
 	}
+
 	for i, der := range inputs {
 		got, err := ballot.ParsePublicKey(der)
 		if want, _ := x509.ParsePKIXPublicKey(der); err == nil && !got.Equal(want) || err != nil && i == 0 {

@@ -25,6 +25,7 @@ func Recount(ballotList protocol.BallotList) (poll.Result, error) {
 	if ballotList.Format != protocol.BallotFormat {
 		return none, fmt.Errorf("unsupported file format %q, want %q", ballotList.Format, protocol.BallotFormat)
 	}
+
 	p, what := ballotList.Poll.Normalize()
 	if what != "" || p.Mode != poll.Secret {
 		return none, fmt.Errorf("not a valid secret poll: %s", what)
@@ -32,6 +33,7 @@ func Recount(ballotList protocol.BallotList) (poll.Result, error) {
 	if len(ballotList.Ballots) > maxRecountBallots {
 		return none, fmt.Errorf("more than %d ballots", maxRecountBallots)
 	}
+
 	list, err := parseBallots(ballotList.Ballots)
 	if err != nil {
 		return none, err
@@ -42,10 +44,12 @@ func Recount(ballotList protocol.BallotList) (poll.Result, error) {
 	if got := poll.BallotListDigest(ballotList.Vote, list); got != ballotList.Digest {
 		return none, fmt.Errorf("ballot digest is %s, but the list states %s", got, ballotList.Digest)
 	}
+
 	votes := poll.Votes{BallotsIssued: ballotList.Taken}
 	for _, b := range list {
 		votes.Secret = append(votes.Secret, poll.Ballot{Marks: b.Marks})
 	}
+
 	r := poll.Tally(p, ballotList.Roll, votes)
 	for _, result := range []poll.Result{r, r.LegacySecretResult(p)} {
 		same, err := sameJSON(result, ballotList.Result)
@@ -53,6 +57,7 @@ func Recount(ballotList protocol.BallotList) (poll.Result, error) {
 			return result, err
 		}
 	}
+
 	return none, errors.New("recounted result differs from the stated result")
 }
 
@@ -70,6 +75,7 @@ func parseBallots(ballots []protocol.SecretBallot) ([]poll.ListedBallot, error) 
 			return nil, fmt.Errorf("ballot %d: token %s is duplicated or out of order", i+1, b.Token)
 		}
 	}
+
 	return out, nil
 }
 
@@ -79,6 +85,7 @@ func checkSignatures(ballotList protocol.BallotList, list []poll.ListedBallot) e
 	if err != nil {
 		return err
 	}
+
 	failed := make([]error, len(list))
 	var wait sync.WaitGroup
 	workers := runtime.GOMAXPROCS(0)
@@ -89,12 +96,14 @@ func checkSignatures(ballotList protocol.BallotList, list []poll.ListedBallot) e
 			}
 		})
 	}
+
 	wait.Wait()
 	for i, err := range failed {
 		if err != nil {
 			return fmt.Errorf("ballot %d, %x: %w", i+1, list[i].Token, err)
 		}
 	}
+
 	return nil
 }
 

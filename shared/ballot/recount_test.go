@@ -17,6 +17,7 @@ func newBallotList(t testing.TB) (protocol.BallotList, ballot.Token) {
 	t.Helper()
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	members := []poll.PersonID{"a", "b", "c", "d"}
+
 	l := protocol.BallotList{
 		Format:   protocol.BallotFormat,
 		Vote:     "m/i/v",
@@ -26,6 +27,7 @@ func newBallotList(t testing.TB) (protocol.BallotList, ballot.Token) {
 		Poll:     poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule},
 		Roll:     poll.VoterRoll{Members: members, Voters: members, Chairman: "a"},
 	}
+
 	var list []poll.ListedBallot
 	signatures := map[ballot.Token][]byte{}
 	for i, mark := range []int{0, 0, 1} {
@@ -33,8 +35,10 @@ func newBallotList(t testing.TB) (protocol.BallotList, ballot.Token) {
 		signatures[token] = signature
 		list = append(list, poll.ListedBallot{Token: token, Marks: []int{mark}})
 	}
+
 	first := list[0].Token
 	poll.SortBallotsByToken(list)
+
 	votes := poll.Votes{BallotsIssued: 3}
 	for _, b := range list {
 		l.Ballots = append(l.Ballots, protocol.SecretBallot{
@@ -44,6 +48,7 @@ func newBallotList(t testing.TB) (protocol.BallotList, ballot.Token) {
 		})
 		votes.Secret = append(votes.Secret, poll.Ballot{Marks: b.Marks})
 	}
+
 	l.Digest = poll.BallotListDigest(l.Vote, list)
 	l.Result = poll.Tally(l.Poll, l.Roll, votes)
 	return l, first
@@ -55,14 +60,17 @@ func TestRecount(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var back protocol.BallotList
 	if err := json.Unmarshal(data, &back); err != nil {
 		t.Fatal(err)
 	}
+
 	r, err := ballot.Recount(back)
 	if err != nil || r.For != 2 || r.Against != 1 || r.NotVoted != 1 {
 		t.Fatalf("%+v, %v", r, err)
 	}
+
 	if !ballot.ListContainsBallot(back, first, []int{0}) ||
 		ballot.ListContainsBallot(back, first, []int{1}) ||
 		ballot.ListContainsBallot(back, ballot.Token{}, []int{0}) {
@@ -112,6 +120,7 @@ func FuzzRecount(f *testing.F) {
 	if err != nil {
 		f.Fatal(err)
 	}
+
 	f.Add(data)
 	f.Fuzz(func(_ *testing.T, data []byte) {
 		var l protocol.BallotList

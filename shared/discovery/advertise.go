@@ -36,10 +36,13 @@ func Advertise(ctx context.Context, s Service, onError func(error)) error {
 	if err != nil {
 		return err
 	}
+
 	a := announcer{service: s, onError: onError}
 	defer a.stopAnnouncing()
+
 	tick := time.NewTicker(interfacePollInterval)
 	defer tick.Stop()
+
 	for {
 		a.refresh(ctx)
 		select {
@@ -71,6 +74,7 @@ func (a *announcer) refresh(ctx context.Context) {
 	if !a.startAnnouncing(ifaces, on) || a.hasNameConflict {
 		return
 	}
+
 	if a.detectNameConflict(ctx) {
 		a.hasNameConflict = true
 		a.startAnnouncing(ifaces, on)
@@ -88,10 +92,12 @@ func (a *announcer) startAnnouncing(ifaces []net.Interface, ifacesKey string) bo
 		}
 		return false
 	}
+
 	a.server = server
 	a.lastInterfacesSummary = ifacesKey
 	a.lastError = ""
 	a.responder = startResponder(a.service, a.service.instanceName(a.hasNameConflict), ifaces)
+
 	return true
 }
 
@@ -111,16 +117,19 @@ func (a *announcer) register(ifaces []net.Interface) (*zeroconf.Server, error) {
 	if len(ifaces) == 0 {
 		return nil, errNoInterface
 	}
+
 	var ips []string
 	if runtime.GOOS == "windows" || ifaces[0].Flags&net.FlagLoopback != 0 {
 		ips = interfaceAddresses(ifaces)
 	}
+
 	instance := a.service.instanceName(a.hasNameConflict)
 	server, err := zeroconf.RegisterProxy(escapeDNSName(instance), ServiceType, mdnsDomain, int(a.service.Port), HostName(a.service.ID)+".",
 		ips, a.service.txtRecords(instance), ifaces)
 	if err == nil {
 		setTTL(server, recordTTLSeconds)
 	}
+
 	return server, err
 }
 
@@ -138,6 +147,7 @@ func setTTL(s *zeroconf.Server, seconds uint32) { s.TTL(seconds) }
 func (a *announcer) detectNameConflict(ctx context.Context) bool {
 	ctx, cancel := context.WithTimeout(ctx, nameConflictListenTime)
 	defer cancel()
+
 	mine := a.service.instanceName(false)
 	found := make(chan struct{}, 1)
 	multicastSource(nameConflictListenTime)(ctx, func(other announcement) {
@@ -149,6 +159,7 @@ func (a *announcer) detectNameConflict(ctx context.Context) bool {
 			cancel()
 		}
 	}, func(error) {})
+
 	return len(found) > 0
 }
 

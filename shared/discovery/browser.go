@@ -99,6 +99,7 @@ func browse(ctx context.Context, o Options, src announcementSource, local func()
 		probeResults:  make(chan probeResult),
 		cancel:        cancel,
 	}
+
 	b.wg.Go(func() {
 		for b.search(ctx); ctx.Err() == nil; {
 			b.table = newRoomTable(o.ExpireAfter)
@@ -110,6 +111,7 @@ func browse(ctx context.Context, o Options, src announcementSource, local func()
 			}
 		}
 	})
+
 	return b
 }
 
@@ -118,10 +120,13 @@ func (b *Browser) search(ctx context.Context) {
 	if b.opts.AllowMulticast != nil {
 		defer b.opts.AllowMulticast()()
 	}
+
 	var running sync.WaitGroup
 	defer running.Wait()
+
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
+
 	running.Go(func() { b.source(ctx, func(a announcement) { b.handleAnnouncement(ctx, a) }, b.setError) })
 	b.run(ctx, &running)
 }
@@ -132,8 +137,10 @@ func (b *Browser) Rooms() []Room {
 	case b.demand <- struct{}{}:
 	default:
 	}
+
 	b.mu.Lock()
 	defer b.mu.Unlock()
+
 	out := make([]Room, len(b.rooms))
 	copy(out, b.rooms)
 	return out
@@ -185,6 +192,7 @@ func (b *Browser) notifyUpdate() {
 func (b *Browser) run(ctx context.Context, probes *sync.WaitGroup) {
 	tick := time.NewTicker(min(time.Second, b.opts.ProbeInterval))
 	defer tick.Stop()
+
 	var interfacesAt time.Time
 	for demandAt := time.Now(); b.opts.IdleAfter == 0 || time.Since(demandAt) < b.opts.IdleAfter; {
 		now := time.Now()
@@ -192,6 +200,7 @@ func (b *Browser) run(ctx context.Context, probes *sync.WaitGroup) {
 			b.table.localNetwork = b.localNetwork()
 			interfacesAt = now
 		}
+
 		var changed bool
 		select {
 		case <-ctx.Done():
@@ -206,9 +215,11 @@ func (b *Browser) run(ctx context.Context, probes *sync.WaitGroup) {
 		case <-tick.C:
 			changed = b.table.removeExpired(time.Now())
 		}
+
 		if changed {
 			b.publishRooms()
 		}
+
 		for _, p := range b.table.startDueProbes(time.Now(), maxConcurrentProbes) {
 			probes.Go(func() { b.probe(ctx, p) })
 		}

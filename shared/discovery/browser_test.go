@@ -37,9 +37,11 @@ func (w *fakeNetwork) reportAnnouncements(ctx context.Context, onAdvert func(ann
 		}
 		w.mu.Unlock()
 		onError(nil)
+
 		for _, a := range all {
 			onAdvert(a)
 		}
+
 		select {
 		case <-ctx.Done():
 			return
@@ -53,10 +55,12 @@ func (w *fakeNetwork) probe(ctx context.Context, _ Room, addr netip.AddrPort) er
 	ok := w.reachableHosts[addr.Addr().String()]
 	w.probeCount++
 	w.mu.Unlock()
+
 	if ok {
 		time.Sleep(10 * time.Millisecond)
 		return nil
 	}
+
 	<-ctx.Done() // an offline host does not even refuse the connection
 	return ctx.Err()
 }
@@ -89,6 +93,7 @@ func waitForRooms(t *testing.T, b *Browser, timeout time.Duration, description s
 		}
 		time.Sleep(100 * time.Millisecond)
 	}
+
 	return time.Since(begin)
 }
 
@@ -100,6 +105,7 @@ func TestRoomsAreAddedAndRemoved(t *testing.T) {
 		}
 		b := w.browse(t)
 		defer b.Stop()
+
 		waitForRooms(t, b, 2*time.Second, "A answers", func(r []Room) bool { return len(r) == 1 && r[0].Status == Reachable })
 		if got := b.Rooms()[0].URL(); got != "https://192.168.1.10:8443/" {
 			t.Errorf("URL %s", got)
@@ -139,6 +145,7 @@ func TestRoomExpiresWithin60Seconds(t *testing.T) {
 			if took := waitForRooms(t, b, time.Minute, "A leaves", func(r []Room) bool { return len(r) == 0 }); took > 45*time.Second {
 				t.Errorf("it took %v", took)
 			}
+
 			b.Stop()
 		}
 	})
@@ -152,6 +159,7 @@ func TestReachableRoomStaysWhenAnnouncementsAreLost(t *testing.T) {
 		}
 		b := w.browse(t)
 		defer b.Stop()
+
 		time.Sleep(5 * time.Second)
 		w.update(func() { clear(w.rooms) })
 		time.Sleep(10 * time.Minute)
@@ -166,10 +174,12 @@ func TestAnnouncedRoomCanBeUnreachable(t *testing.T) {
 		w := &fakeNetwork{rooms: map[string]announcement{"a": newAnnouncement("a", "A", "192.168.1.10")}}
 		b := w.browse(t)
 		defer b.Stop()
+
 		time.Sleep(time.Second)
 		if r := b.Rooms(); len(r) != 1 || r[0].Status != Checking {
 			t.Fatalf("at first: %+v", r)
 		}
+
 		time.Sleep(10 * time.Minute)
 		if r := b.Rooms(); len(r) != 1 || r[0].Status != Unreachable || !r[0].Addr.IsValid() {
 			t.Fatalf("%+v", r)
@@ -185,25 +195,31 @@ func TestRoomWithManyAddressesIsListedOnce(t *testing.T) {
 			},
 			reachableHosts: map[string]bool{"2001:db8::1": true, "fe80::1%wlan0": true},
 		}
+
 		b := w.browse(t)
 		defer b.Stop()
+
 		time.Sleep(time.Second)
 		r := b.Rooms()
 		if len(r) != 1 {
 			t.Fatalf("%+v", r)
 		}
+
 		want := []string{"192.168.1.10:8443", "[fd00:1::9]:8443", "10.0.0.5:8443", "[2001:db8::1]:8443",
 			"[fe80::1%eth0]:8443", "[fe80::1%wlan0]:8443"}
+
 		var got []string
 		for _, a := range r[0].Addrs {
 			got = append(got, a.String())
 		}
+
 		if !slices.Equal(got, want) {
 			t.Errorf("order %v, want %v", got, want)
 		}
 		if r[0].Addr.String() != "[2001:db8::1]:8443" && r[0].Addr.String() != "[fe80::1%wlan0]:8443" {
 			t.Errorf("chose %v, which does not answer", r[0].Addr)
 		}
+
 		kept := r[0].Addr
 
 		// A higher-ranked address of the room becomes reachable. Room.Addr must keep the old address as long as that
@@ -213,6 +229,7 @@ func TestRoomWithManyAddressesIsListedOnce(t *testing.T) {
 		if r := b.Rooms(); r[0].Addr != kept {
 			t.Errorf("changed from %v to %v", kept, r[0].Addr)
 		}
+
 		w.update(func() { w.reachableHosts = map[string]bool{"192.168.1.10": true} })
 		time.Sleep(15 * time.Second)
 		if r := b.Rooms(); r[0].Addr.String() != "192.168.1.10:8443" || r[0].Status != Reachable {
@@ -229,6 +246,7 @@ func TestRoomAddressChangeIsDetected(t *testing.T) {
 		}
 		b := w.browse(t)
 		defer b.Stop()
+
 		time.Sleep(5 * time.Second)
 		moved := newAnnouncement("a", "Phòng mới", "192.168.1.77")
 		w.update(func() {
@@ -236,6 +254,7 @@ func TestRoomAddressChangeIsDetected(t *testing.T) {
 			w.reachableHosts = map[string]bool{"192.168.1.77": true}
 		})
 		time.Sleep(75 * time.Second)
+
 		r := b.Rooms()
 		if len(r) != 1 || r[0].Name != "Phòng mới" || len(r[0].Addrs) != 1 || r[0].Addr.String() != "192.168.1.77:8443" {
 			t.Fatalf("%+v", r)
@@ -251,6 +270,7 @@ func TestSpoofedIDGetsSeparateEntry(t *testing.T) {
 		w := &fakeNetwork{rooms: map[string]announcement{"real": real, "fake": fake}, reachableHosts: map[string]bool{"192.168.1.10": true}}
 		b := w.browse(t)
 		defer b.Stop()
+
 		time.Sleep(5 * time.Second)
 		r := b.Rooms()
 		if len(r) != 2 || r[0].Fingerprint == r[1].Fingerprint || len(r[0].Addrs) != 1 || len(r[1].Addrs) != 1 {
@@ -269,16 +289,20 @@ func TestRoomListStaysLimitedWithManyAnnouncements(t *testing.T) {
 			}
 			w.rooms[a.ID] = a
 		}
+
 		b := w.browse(t)
 		time.Sleep(30 * time.Second)
+
 		r := b.Rooms()
 		if len(r) != maxDiscoveredRooms || len(r[0].Addrs) != maxAddrsPerRoom {
 			t.Errorf("%d rooms, the first with %d addresses", len(r), len(r[0].Addrs))
 		}
+
 		b.Stop()
 		b.Stop()
 		w.mu.Lock()
 		defer w.mu.Unlock()
+
 		if w.probeCount > 12*maxConcurrentProbes {
 			t.Errorf("%d probes in 30 s", w.probeCount)
 		}
@@ -294,12 +318,15 @@ func TestErrReportsSourceFailure(t *testing.T) {
 			report(nil)
 			<-ctx.Done()
 		}
+
 		b := browse(t.Context(), Options{Probe: (&fakeNetwork{}).probe}.withDefaults(), src, func() network { return homeNetwork })
 		defer b.Stop()
+
 		<-b.Updates()
 		if !errors.Is(b.Err(), broken) {
 			t.Errorf("Err() = %v", b.Err())
 		}
+
 		<-b.Updates()
 		if b.Err() != nil {
 			t.Errorf("Err() = %v", b.Err())
@@ -325,6 +352,7 @@ func TestIdleBrowserStopsUntilItIsAskedAgain(t *testing.T) {
 		}
 		b := browse(t.Context(), o.withDefaults(), w.reportAnnouncements, func() network { return homeNetwork })
 		defer b.Stop()
+
 		isListed := func(r []Room) bool { return len(r) == 1 && r[0].Status == Reachable }
 		for range 2 {
 			waitForRooms(t, b, 2*time.Second, "A answers", isListed)
@@ -334,6 +362,7 @@ func TestIdleBrowserStopsUntilItIsAskedAgain(t *testing.T) {
 					t.Fatal("the search stopped or holds no multicast lock although the list is in use")
 				}
 			}
+
 			time.Sleep(time.Minute)
 			before := probes.Load()
 			time.Sleep(time.Hour)

@@ -48,10 +48,12 @@ func (a Address) JoinURL() string {
 	if a.Room != "" {
 		q.Set("id", a.Room)
 	}
+
 	link := a.URL() + joinLinkPath
 	if len(q) > 0 {
 		link += "?" + q.Encode()
 	}
+
 	return link
 }
 
@@ -90,6 +92,7 @@ func (e *AddressError) Error() string {
 	if e.InvalidPart == "" {
 		return what
 	}
+
 	return fmt.Sprintf("%s: %q", what, e.InvalidPart)
 }
 

@@ -119,6 +119,7 @@ func TestJoinURLRoundTrip(t *testing.T) {
 		rapid.StringMatching(`fe80::[1-9a-f]%[A-Za-z0-9]{1,12}`),
 		rapid.StringMatching(`fd0[1-9a-f]::[1-9a-f]{1,4}`),
 	)
+
 	rapid.Check(t, func(t *rapid.T) {
 		a := Address{Host: hosts.Draw(t, "host"), Port: rapid.Uint16Range(1, 65535).Draw(t, "port")}
 		if rapid.Bool().Draw(t, "full") {
@@ -137,6 +138,7 @@ func FuzzParseAddress(f *testing.F) {
 		"https://a:1/join?fp=" + keypin.Fingerprint{1}.String() + "&id=x", "fe80::1%2525"} {
 		f.Add(s)
 	}
+
 	f.Fuzz(func(t *testing.T, s string) {
 		a, err := ParseAddress(s)
 		if err != nil {
@@ -145,6 +147,7 @@ func FuzzParseAddress(f *testing.F) {
 			}
 			return
 		}
+
 		again, err := ParseAddress(a.JoinURL())
 		if err != nil || again != a {
 			t.Errorf("%q -> %+v -> %s -> %+v, %v", s, a, a.JoinURL(), again, err)

@@ -48,18 +48,21 @@ func runQueryRound(ctx context.Context, rounds *sync.WaitGroup, wait time.Durati
 	limited, cancel := context.WithTimeout(ctx, wait+queryListenOverlap)
 	ifaces := multicastInterfaces()
 	err4 := queryAndListen(limited, rounds, zeroconf.IPv4, ifaces, onAdvert)
+
 	err6 := queryAndListen(limited, rounds, zeroconf.IPv6, ifaces, onAdvert)
 	if err := queryUnicast(limited, rounds, ifaces, onAdvert); err != nil && err4 != nil && err6 != nil {
 		onError(err)
 	} else {
 		onError(nil)
 	}
+
 	rounds.Go(func() {
 		<-limited.Done()
 		cancel()
 	})
 	timer := time.NewTimer(wait)
 	defer timer.Stop()
+
 	select {
 	case <-ctx.Done():
 		return false
@@ -79,10 +82,12 @@ func queryAndListen(
 	if len(ifaces) == 0 {
 		return errNoInterface
 	}
+
 	resolver, err := zeroconf.NewResolver(zeroconf.SelectIPTraffic(ip), zeroconf.SelectIfaces(ifaces))
 	if err != nil {
 		return err
 	}
+
 	entries := make(chan *zeroconf.ServiceEntry)
 	rounds.Go(func() {
 		for e := range entries {
@@ -91,6 +96,7 @@ func queryAndListen(
 			}
 		}
 	})
+
 	// Even if Browse fails, zeroconf closes the entries channel and its sockets.
 	return resolver.Browse(ctx, ServiceType, mdnsDomain, entries)
 }
@@ -100,6 +106,7 @@ func parseMDNSServiceEntry(e *zeroconf.ServiceEntry) (announcement, bool) {
 	if !ok {
 		return announcement{}, false
 	}
+
 	a := announcement{Service: s}
 	for _, ips := range [][]net.IP{e.AddrIPv4, e.AddrIPv6} {
 		for _, ip := range ips[:min(len(ips), maxAddrsPerRoom)] {
@@ -108,6 +115,7 @@ func parseMDNSServiceEntry(e *zeroconf.ServiceEntry) (announcement, bool) {
 			}
 		}
 	}
+
 	return a, len(a.addrs) > 0
 }
 
@@ -118,6 +126,7 @@ func multicastInterfaces() []net.Interface {
 	if err != nil {
 		return nil
 	}
+
 	var out, loopback []net.Interface
 	for _, ifi := range all {
 		switch {
@@ -128,9 +137,11 @@ func multicastInterfaces() []net.Interface {
 			out = append(out, ifi)
 		}
 	}
+
 	if len(out) == 0 {
 		return loopback
 	}
+
 	return out
 }
 

@@ -44,6 +44,7 @@ func runRoomProcess() {
 		cancel()
 	}()
 	id := os.Getenv("DISCOVERY_TEST_ID")
+
 	s := Service{ID: id, Name: testRoomName, Version: 1, Fingerprint: keypin.Fingerprint{9}, Port: 8443, Path: "/"}
 	if err := Advertise(ctx, s, func(err error) { os.Stderr.WriteString(err.Error() + "\n") }); err != nil {
 		os.Stderr.WriteString(err.Error())
@@ -58,11 +59,13 @@ func runDeviceProcess() {
 		QueryInterval: 2 * time.Second,
 		ExpireAfter:   5 * time.Second,
 	})
+
 	end := make(chan struct{})
 	go func() {
 		_, _ = os.Stdin.Read(make([]byte, 1))
 		close(end)
 	}()
+
 	out := json.NewEncoder(os.Stdout)
 	for {
 		select {
@@ -100,6 +103,7 @@ func createNamespaces(t *testing.T) (a, b string) {
 	prereq.RequirePrograms(t, "ip")
 	suffix := rand.Text()[:8]
 	a, b = "phA"+suffix, "phB"+suffix
+
 	run := func(args ...string) error {
 		out, err := exec.Command("ip", args...).CombinedOutput()
 		if err != nil {
@@ -107,10 +111,12 @@ func createNamespaces(t *testing.T) (a, b string) {
 		}
 		return err
 	}
+
 	t.Cleanup(func() {
 		_ = run("netns", "del", a)
 		_ = run("netns", "del", b)
 	})
+
 	for _, args := range [][]string{
 		{"netns", "add", a}, {"netns", "add", b},
 		{"link", "add", "ph0", "netns", a, "type", "veth", "peer", "name", "ph0", "netns", b},
@@ -120,6 +126,7 @@ func createNamespaces(t *testing.T) (a, b string) {
 	} {
 		prereq.SkipOrFailIfMissing(t, run(args...)) // fails without root
 	}
+
 	return a, b
 }
 
@@ -134,19 +141,23 @@ func startInNamespace(t *testing.T, ns, role, id string, lines chan<- []Room) ch
 	t.Helper()
 	cmd := exec.Command("ip", "netns", "exec", ns, os.Args[0])
 	cmd.Env = append(os.Environ(), "DISCOVERY_TEST_ROLE="+role, "DISCOVERY_TEST_ID="+id)
+
 	in, err := cmd.StdinPipe()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	out, err := cmd.StdoutPipe()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	p := childProcess{cmd, in, &strings.Builder{}}
 	cmd.Stderr = p.stderr
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() { _ = cmd.Process.Kill() })
 	go func() {
 		dec := json.NewDecoder(out)
@@ -158,6 +169,7 @@ func startInNamespace(t *testing.T, ns, role, id string, lines chan<- []Room) ch
 			lines <- rooms
 		}
 	}()
+
 	return p
 }
 
@@ -208,6 +220,7 @@ func TestAcrossTwoNetworkNamespaces(t *testing.T) {
 		return len(r) == 2
 	})
 	t.Logf("second room after %v", took)
+
 	for i, r := range both {
 		if r.Name != testRoomName || r.ID != []string{"room-1", "room-2"}[i] || r.Port != 8443 || r.Fingerprint != (keypin.Fingerprint{9}) {
 			t.Errorf("%+v", r)
@@ -243,6 +256,7 @@ func TestStopLeavesNoGoroutine(t *testing.T) {
 	if err := <-done; err != nil {
 		t.Error(err)
 	}
+
 	if left := leakedGoroutines(6 * time.Second); left != "" {
 		t.Errorf("left behind:\n%s", left)
 	}
@@ -260,6 +274,7 @@ func TestEncodeDNSQuery(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var m dnsmessage.Message
 	if err := m.Unpack(b); err != nil || len(m.Questions) != 1 {
 		t.Fatalf("%+v, %v", m, err)

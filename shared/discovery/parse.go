@@ -25,10 +25,12 @@ func ParseAddress(s string) (Address, error) {
 	if len(s) > MaxAddressBytes || !utf8.ValidString(s) {
 		return Address{}, addressError(AddressTooLong, "")
 	}
+
 	s, err := stripScheme(normalizeInput(s))
 	if err != nil {
 		return Address{}, err
 	}
+
 	rest := ""
 	if i := strings.IndexAny(s, "/?#"); i >= 0 {
 		s, rest = s[:i], s[i:]
@@ -36,6 +38,7 @@ func ParseAddress(s string) (Address, error) {
 	if s == "" {
 		return Address{}, addressError(AddressEmpty, "")
 	}
+
 	a, err := parseHostPort(s)
 	if err != nil {
 		return Address{}, err
@@ -43,6 +46,7 @@ func ParseAddress(s string) (Address, error) {
 	if err := a.parsePathAndQuery(rest); err != nil {
 		return Address{}, err
 	}
+
 	return a, nil
 }
 
@@ -71,11 +75,13 @@ func stripScheme(s string) (string, error) {
 		}
 		return strings.TrimLeft(rest, "/"), nil
 	}
+
 	for _, scheme := range []string{"https", "http"} {
 		if len(s) > len(scheme) && strings.EqualFold(s[:len(scheme)], scheme) && strings.IndexByte(":;/", s[len(scheme)]) >= 0 {
 			return strings.TrimLeft(s[len(scheme):], ":;/"), nil
 		}
 	}
+
 	return strings.TrimLeft(s, "/"), nil
 }
 
@@ -83,6 +89,7 @@ func stripScheme(s string) (string, error) {
 func parseHostPort(s string) (Address, error) {
 	s = strings.NewReplacer(",", ".", ";", ":").Replace(s)
 	s = strings.TrimRight(s, ".")
+
 	host := s
 	port := ""
 	hasPort := false
@@ -92,6 +99,7 @@ func parseHostPort(s string) (Address, error) {
 		if end < 0 || (end+1 < len(s) && s[end+1] != ':') {
 			return Address{}, addressError(BadHost, s)
 		}
+
 		host = s[1:end]
 		hasPort = end+1 < len(s)
 		if hasPort {
@@ -103,6 +111,7 @@ func parseHostPort(s string) (Address, error) {
 	case colons == 1:
 		host, port, hasPort = strings.Cut(s, ":")
 	}
+
 	a := Address{Port: DefaultPort}
 	var err error
 	if a.Host, err = parseHost(host); err != nil {
@@ -111,6 +120,7 @@ func parseHostPort(s string) (Address, error) {
 	if hasPort {
 		a.Port, err = parsePort(port)
 	}
+
 	return a, err
 }
 
@@ -126,6 +136,7 @@ func parseHost(s string) (string, error) {
 	if strings.Contains(s, ":") {
 		return parseIPv6(s)
 	}
+
 	s = strings.TrimRight(s, ".")
 	if ip, err := netip.ParseAddr(s); err == nil {
 		if ip.IsUnspecified() || ip.IsMulticast() {
@@ -133,10 +144,12 @@ func parseHost(s string) (string, error) {
 		}
 		return ip.String(), nil
 	}
+
 	s = strings.ToLower(s)
 	if !isValidHostName(s) {
 		return "", addressError(BadHost, s)
 	}
+
 	return s, nil
 }
 
@@ -146,10 +159,12 @@ func parseIPv6(s string) (string, error) {
 	if len(zone) > 2 && strings.HasPrefix(zone, "25") {
 		zone = zone[2:]
 	}
+
 	ip, err := netip.ParseAddr(address)
 	if err != nil || ip.IsUnspecified() || ip.IsMulticast() {
 		return "", addressError(BadHost, s)
 	}
+
 	ip = ip.Unmap()
 	if !zoned {
 		return ip.String(), nil
@@ -157,6 +172,7 @@ func parseIPv6(s string) (string, error) {
 	if !isValidIPv6Zone(zone) || !ip.IsLinkLocalUnicast() || !ip.Is6() {
 		return "", addressError(BadHost, s)
 	}
+
 	return ip.WithZone(zone).String(), nil
 }
 
@@ -164,11 +180,13 @@ func isValidIPv6Zone(s string) bool {
 	if len(s) == 0 || len(s) > 32 {
 		return false
 	}
+
 	for i := range len(s) {
 		if c := s[i]; !isAlphanumeric(c) && c != '-' && c != '_' && c != '.' {
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -178,6 +196,7 @@ func isValidHostName(s string) bool {
 	if len(s) == 0 || len(s) > 253 {
 		return false
 	}
+
 	labels := strings.Split(s, ".")
 	for _, l := range labels {
 		if len(l) == 0 || len(l) > 63 || l[0] == '-' || l[len(l)-1] == '-' {
@@ -189,6 +208,7 @@ func isValidHostName(s string) bool {
 			}
 		}
 	}
+
 	return strings.Trim(labels[len(labels)-1], "0123456789") != ""
 }
 
@@ -205,20 +225,24 @@ func (a *Address) parsePathAndQuery(s string) error {
 	if p := strings.TrimRight(path, "/"); p != "" && p != joinLinkPath {
 		return addressError(BadPath, path)
 	}
+
 	q, err := url.ParseQuery(query)
 	if err != nil {
 		return addressError(BadPath, query)
 	}
+
 	if fp := q["fp"]; len(fp) > 0 {
 		if a.Fingerprint, err = keypin.Parse(fp[0]); err != nil || len(fp) > 1 {
 			return addressError(BadFingerprint, fp[0])
 		}
 	}
+
 	if id := q["id"]; len(id) > 0 {
 		a.Room = id[0]
 		if len(id) > 1 || !text.ValidID(a.Room) {
 			return addressError(BadRoomID, id[0])
 		}
 	}
+
 	return nil
 }

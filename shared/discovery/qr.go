@@ -40,11 +40,13 @@ func TerminalQR(text string, style QRStyle) (string, error) {
 	if err != nil {
 		return "", err
 	}
+
 	var b strings.Builder
 	for y := -qrBorderModules; y < code.Size+qrBorderModules; y += 2 {
 		if style == QRStyleColored {
 			b.WriteString("\x1b[30;107m")
 		}
+
 		for x := -qrBorderModules; x < code.Size+qrBorderModules; x++ {
 			top := code.Black(x, y)
 			// A QR code has an odd number of rows, so the lower half of the last text line becomes part of the empty
@@ -52,11 +54,14 @@ func TerminalQR(text string, style QRStyle) (string, error) {
 			bottom := code.Black(x, y+1)
 			b.WriteString(halfBlockCharacter(top == (style != OnDark), bottom == (style != OnDark)))
 		}
+
 		if style == QRStyleColored {
 			b.WriteString("\x1b[0m")
 		}
+
 		b.WriteByte('\n')
 	}
+
 	return b.String(), nil
 }
 
@@ -80,10 +85,12 @@ func QRImage(text string, scale int) (image.Image, error) {
 	if scale < 1 || scale > 64 {
 		return nil, ErrQRScale
 	}
+
 	code, err := qr.Encode(text, qr.M)
 	if err != nil {
 		return nil, err
 	}
+
 	side := (code.Size + 2*qrBorderModules) * scale
 	img := image.NewPaletted(image.Rect(0, 0, side, side), color.Palette{color.White, color.Black})
 	for y := range side {
@@ -93,6 +100,7 @@ func QRImage(text string, scale int) (image.Image, error) {
 			}
 		}
 	}
+
 	return img, nil
 }
 
@@ -102,9 +110,11 @@ func QRPNG(text string, scale int) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var b bytes.Buffer
 	if err := png.Encode(&b, img); err != nil {
 		return nil, err
 	}
+
 	return b.Bytes(), nil
 }

@@ -33,6 +33,7 @@ func parseDarkQRModules(t *testing.T, drawing string, style QRStyle) [][]bool {
 				t.Fatal("a line does not set and reset its colours")
 			}
 		}
+
 		var top, bottom []bool
 		for _, r := range line {
 			ink := map[rune][2]bool{'█': {true, true}, '▀': {true, false}, '▄': {false, true}, ' ': {false, false}}
@@ -44,8 +45,10 @@ func parseDarkQRModules(t *testing.T, drawing string, style QRStyle) [][]bool {
 			top = append(top, halves[0] == inked)
 			bottom = append(bottom, halves[1] == inked)
 		}
+
 		rows = append(rows, top, bottom)
 	}
+
 	return rows
 }
 
@@ -54,15 +57,18 @@ func TestTerminalQR(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, style := range []QRStyle{QRStyleColored, OnDark, OnLight} {
 		drawing, err := TerminalQR(testJoinURL, style)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		rows := parseDarkQRModules(t, drawing, style)
 		if len(rows) != code.Size+9 {
 			t.Fatalf("%d rows for a code of %d", len(rows), code.Size)
 		}
+
 		for y, row := range rows {
 			if len(row) != code.Size+8 {
 				t.Fatalf("row %d has %d modules", y, len(row))
@@ -73,12 +79,14 @@ func TestTerminalQR(t *testing.T) {
 				}
 			}
 		}
+
 		// The QR code must have an empty border that is four squares wide. The corner marker (finder pattern) must
 		// start just inside that border.
 		if rows[3][4] || rows[4][3] || !rows[4][4] || !rows[4][10] || rows[5][5] || !rows[6][6] {
 			t.Errorf("style %d: no finder pattern in the corner", style)
 		}
 	}
+
 	lines := strings.Count(mustQR(t, OnDark), "\n")
 	if lines > 25 {
 		t.Errorf("a join address takes %d lines", lines)
@@ -100,10 +108,12 @@ func TestQRPNG(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	img, err := png.Decode(bytes.NewReader(b))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	code, err := qr.Encode(testJoinURL, qr.M)
 	if err != nil {
 		t.Fatal(err)
@@ -111,6 +121,7 @@ func TestQRPNG(t *testing.T) {
 	if side := (code.Size + 8) * scale; img.Bounds().Dx() != side || img.Bounds().Dy() != side {
 		t.Fatalf("bounds %v, want a side of %d", img.Bounds(), side)
 	}
+
 	for y := range img.Bounds().Dy() {
 		for x := range img.Bounds().Dx() {
 			gray := color.GrayModel.Convert(img.At(x, y)).(color.Gray).Y
@@ -129,6 +140,7 @@ func TestQRRejectsInvalidInput(t *testing.T) {
 	if _, err := QRPNG(long, 4); err == nil {
 		t.Error("3000 bytes fit in a code")
 	}
+
 	for _, scale := range []int{-1, 0, 65} {
 		if _, err := QRPNG(testJoinURL, scale); !errors.Is(err, ErrQRScale) {
 			t.Errorf("scale %d: %v", scale, err)

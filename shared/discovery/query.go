@@ -28,11 +28,13 @@ func queryUnicast(ctx context.Context, running *sync.WaitGroup, ifaces []net.Int
 	if err != nil {
 		return err
 	}
+
 	if len(ifaces) == 0 {
 		for index := range maxGuessedInterfaceIndex {
 			ifaces = append(ifaces, net.Interface{Index: index + 1})
 		}
 	}
+
 	sent := false
 	for _, group := range mdnsGroups {
 		conn, listenErr := listenUDP(group, &net.UDPAddr{})
@@ -40,9 +42,11 @@ func queryUnicast(ctx context.Context, running *sync.WaitGroup, ifaces []net.Int
 			err = errors.Join(err, listenErr)
 			continue
 		}
+
 		for _, ifi := range ifaces {
 			sent = conn.multicast(packet, ifi) == nil || sent
 		}
+
 		context.AfterFunc(ctx, func() { _ = conn.Close() })
 		running.Go(func() {
 			conn.readMessages(func(m *dns.Msg, _ *net.UDPAddr) {
@@ -52,9 +56,11 @@ func queryUnicast(ctx context.Context, running *sync.WaitGroup, ifaces []net.Int
 			})
 		})
 	}
+
 	if !sent {
 		return errors.Join(errNoInterface, err)
 	}
+
 	return nil
 }
 
@@ -78,14 +84,17 @@ func parseResponse(m *dns.Msg) (announcement, bool) {
 			entry.Port = int(srv.Port)
 		}
 	}
+
 	if !m.Response || name == "" {
 		return announcement{}, false
 	}
+
 	entry.Instance = strings.TrimSuffix(name, "."+serviceDomainName)
 	for _, record := range records {
 		if owner := record.Header().Name; owner != name && owner != entry.HostName {
 			continue
 		}
+
 		switch r := record.(type) {
 		case *dns.TXT:
 			entry.Text = r.Txt
@@ -95,5 +104,6 @@ func parseResponse(m *dns.Msg) (announcement, bool) {
 			entry.AddrIPv6 = append(entry.AddrIPv6, r.AAAA)
 		}
 	}
+
 	return parseMDNSServiceEntry(&entry)
 }

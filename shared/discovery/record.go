@@ -60,6 +60,7 @@ func (s Service) normalize() (Service, error) {
 	if s.Path == "" {
 		s.Path = "/"
 	}
+
 	switch {
 	case !text.ValidID(s.ID):
 		return s, fmt.Errorf("invalid room ID %q: want 1 to %d letters, digits, - or _", s.ID, text.MaxID)
@@ -72,9 +73,11 @@ func (s Service) normalize() (Service, error) {
 	case !isValidAPIPath(s.Path):
 		return s, fmt.Errorf("invalid path %q: want a plain path of at most %d characters", s.Path, MaxPathBytes)
 	}
+
 	if s.Name, ok = text.CleanLine(s.Name, 1, MaxNameRunes); !ok {
 		return s, fmt.Errorf("room name must have 1 to %d characters", MaxNameRunes)
 	}
+
 	return s, nil
 }
 
@@ -83,6 +86,7 @@ func isValidAPIPath(p string) bool {
 	if len(p) > MaxPathBytes || !strings.HasPrefix(p, "/") || strings.Contains(p, "//") || strings.Contains(p, "..") {
 		return false
 	}
+
 	for i := range len(p) {
 		c := p[i]
 		switch {
@@ -91,6 +95,7 @@ func isValidAPIPath(p string) bool {
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -101,11 +106,13 @@ func (s Service) instanceName(addIDSuffix bool) string {
 	if addIDSuffix {
 		suffix = " (" + s.ID[:min(6, len(s.ID))] + ")"
 	}
+
 	// zeroconf trims dots from both ends of a name, even escaped ones.
 	name := strings.Trim(truncate(s.Name, maxInstanceNameBytes-len(suffix)), ". ")
 	if name+suffix == "" {
 		return s.ID[:min(maxInstanceNameBytes, len(s.ID))]
 	}
+
 	return name + suffix
 }
 
@@ -121,9 +128,11 @@ func (s Service) txtRecords(instance string) []string {
 	if instance != s.Name {
 		txt = append(txt, "name="+truncate(s.Name, maxTXTStringBytes-len("name=")))
 	}
+
 	for i := range txt {
 		txt[i] = escapeDNSName(txt[i])
 	}
+
 	return txt
 }
 
@@ -138,13 +147,16 @@ func parseService(instance string, txt []string, port int) (s Service, ok bool) 
 	if s.Fingerprint, err = keypin.Parse(fields["fp"]); err != nil || port < 1 || port > 65535 {
 		return s, false
 	}
+
 	s.ID = fields["id"]
 	s.Path = fields["path"]
 	s.Port = uint16(port)
+
 	s.Name = fields["name"]
 	if s.Name == "" {
 		s.Name = unescapeDNSName(instance)
 	}
+
 	s, err = s.normalize()
 	return s, err == nil
 }
@@ -159,6 +171,7 @@ func parseTXT(txt []string) map[string]string {
 			fields[key] = value
 		}
 	}
+
 	return fields
 }
 
@@ -188,6 +201,7 @@ func escapeDNSName(s string) string {
 			b.WriteByte(c)
 		}
 	}
+
 	return b.String()
 }
 
@@ -197,17 +211,20 @@ func unescapeDNSName(s string) string {
 	if strings.IndexByte(s, '\\') < 0 {
 		return s
 	}
+
 	var b strings.Builder
 	for i := 0; i < len(s); i++ {
 		if s[i] != '\\' {
 			b.WriteByte(s[i])
 			continue
 		}
+
 		i++
 		if i == len(s) {
 			b.WriteByte('.')
 			break
 		}
+
 		if i+2 < len(s) {
 			if n, err := strconv.ParseUint(s[i:i+3], 10, 8); err == nil {
 				b.WriteByte(byte(n))
@@ -215,7 +232,9 @@ func unescapeDNSName(s string) string {
 				continue
 			}
 		}
+
 		b.WriteByte(s[i])
 	}
+
 	return b.String()
 }

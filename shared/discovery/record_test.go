@@ -26,18 +26,22 @@ func wireRoundTrip(t interface{ Fatalf(string, ...any) }, s Service, addIDSuffix
 		&dns.PTR{Hdr: dns.RR_Header{Name: ServiceType + ".local.", Rrtype: dns.TypePTR, Class: 1, Ttl: 9}, Ptr: name},
 		&dns.TXT{Hdr: dns.RR_Header{Name: name, Rrtype: dns.TypeTXT, Class: 1, Ttl: 9}, Txt: s.txtRecords(instance)},
 	}
+
 	b, err := m.Pack()
 	if err != nil {
 		t.Fatalf("pack %q: %v", name, err)
 	}
+
 	var got dns.Msg
 	if err := got.Unpack(b); err != nil {
 		t.Fatalf("unpack: %v", err)
 	}
+
 	ptr := got.Answer[0].(*dns.PTR).Ptr
 	if ptr != name {
 		t.Fatalf("the library reads %q where %q was sent: it would not recognise its own name", ptr, name)
 	}
+
 	return strings.Trim(strings.ReplaceAll(ptr, ServiceType+".local.", ""), "."), got.Answer[1].(*dns.TXT).Txt
 }
 
@@ -55,6 +59,7 @@ func TestNamesRoundTrip(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%q: %v", name, err)
 		}
+
 		for _, distinct := range []bool{false, true} {
 			instance, txt := wireRoundTrip(t, s, distinct)
 			got, ok := parseService(instance, txt, 8443)
@@ -75,10 +80,12 @@ func TestNameRoundTripProperty(t *testing.T) {
 		if err != nil {
 			return // the name has no visible characters
 		}
+
 		distinct := rapid.Bool().Draw(t, "distinct")
 		if in := s.instanceName(distinct); len(in) > maxInstanceNameBytes || !utf8.ValidString(in) {
 			t.Fatalf("instance %q", in)
 		}
+
 		instance, txt := wireRoundTrip(t, s, distinct)
 		got, ok := parseService(instance, txt, 8443)
 		if !ok || got != s {
@@ -108,6 +115,7 @@ func TestParseServiceRejectsInvalidRecords(t *testing.T) {
 	if s, ok := parseService("x", with("V=2"), 8443); !ok || s.Version != 2 {
 		t.Error("keys are to be read regardless of case, the first counts")
 	}
+
 	for name, txt := range map[string][]string{
 		"nothing":      nil,
 		"no version":   good[1:],
@@ -124,6 +132,7 @@ func TestParseServiceRejectsInvalidRecords(t *testing.T) {
 			t.Errorf("%s: accepted as %+v", name, s)
 		}
 	}
+
 	for _, port := range []int{-1, 0, 65536} {
 		if _, ok := parseService("x", good, port); ok {
 			t.Errorf("port %d accepted", port)

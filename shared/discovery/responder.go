@@ -43,6 +43,7 @@ func startResponder(s Service, instance string, ifaces []net.Interface) *respond
 	for _, ifi := range ifaces {
 		r.links = append(r.links, link{ifi, interfacePrefixes(ifi)})
 	}
+
 	for _, group := range mdnsGroups {
 		conn, err := listenUDP(group, group)
 		if err != nil {
@@ -54,6 +55,7 @@ func startResponder(s Service, instance string, ifaces []net.Interface) *respond
 		r.sockets = append(r.sockets, conn)
 		r.running.Go(func() { r.serve(conn) })
 	}
+
 	return r
 }
 
@@ -72,10 +74,12 @@ func (r *responder) serve(conn mdnsSocket) {
 		if !ok {
 			return
 		}
+
 		response, unicast := r.respond(query, from.Port != mdnsPort, l)
 		if response == nil {
 			return
 		}
+
 		packet, err := response.Pack()
 		switch {
 		case err != nil:
@@ -104,8 +108,10 @@ func (r *responder) respond(query *dns.Msg, oneShot bool, l link) (response *dns
 	if query.Response || query.Opcode != dns.OpcodeQuery {
 		return nil, false
 	}
+
 	ttl := uint32(recordTTLSeconds)
 	class := uint16(dns.ClassINET | cacheFlushBit)
+
 	response = &dns.Msg{MsgHdr: dns.MsgHdr{Response: true, Authoritative: true}, Compress: true}
 	if oneShot {
 		ttl = oneShotTTLSeconds
@@ -114,13 +120,16 @@ func (r *responder) respond(query *dns.Msg, oneShot bool, l link) (response *dns
 		response.Question = query.Question
 		response.RecursionDesired = query.RecursionDesired
 	}
+
 	header := func(name string, recordType uint16) dns.RR_Header {
 		return dns.RR_Header{Name: name, Rrtype: recordType, Class: class, Ttl: ttl}
 	}
+
 	records := r.hostRecords(l, header)
 	if oneShot {
 		records = append(r.serviceRecords(header), records...)
 	}
+
 	// The last question about one of our names decides. The other records are sent as additional records.
 	var question dns.Question
 	for _, q := range query.Question {
@@ -128,9 +137,11 @@ func (r *responder) respond(query *dns.Msg, oneShot bool, l link) (response *dns
 			question = q
 		}
 	}
+
 	if question.Name == "" {
 		return nil, false
 	}
+
 	for _, rr := range records {
 		if h := rr.Header(); strings.EqualFold(h.Name, question.Name) && (h.Rrtype == question.Qtype || question.Qtype == dns.TypeANY) {
 			response.Answer = append(response.Answer, rr)
@@ -138,6 +149,7 @@ func (r *responder) respond(query *dns.Msg, oneShot bool, l link) (response *dns
 			response.Extra = append(response.Extra, rr)
 		}
 	}
+
 	return response, oneShot || question.Qclass&unicastResponseBit != 0
 }
 
@@ -158,6 +170,7 @@ func (r *responder) hostRecords(l link, header recordHeaderFunc) []dns.RR {
 			types = append(types, dns.TypeAAAA)
 		}
 	}
+
 	slices.Sort(types)
 	return append(records, &dns.NSEC{Hdr: header(host, dns.TypeNSEC), NextDomain: host, TypeBitMap: slices.Compact(types)})
 }

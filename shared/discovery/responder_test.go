@@ -22,10 +22,12 @@ func testResponder() *responder {
 func askResponder(t *testing.T, q dns.Question, oneShot bool) (response *dns.Msg, unicast bool) {
 	t.Helper()
 	r := testResponder()
+
 	response, unicast = r.respond(&dns.Msg{MsgHdr: dns.MsgHdr{Id: 4711}, Question: []dns.Question{q}}, oneShot, r.links[0])
 	if response == nil {
 		return nil, false
 	}
+
 	packet, err := response.Pack()
 	if err != nil {
 		t.Fatal(err)
@@ -33,6 +35,7 @@ func askResponder(t *testing.T, q dns.Question, oneShot bool) (response *dns.Msg
 	if err := response.Unpack(packet); err != nil {
 		t.Fatal(err)
 	}
+
 	return response, unicast
 }
 
@@ -42,11 +45,13 @@ func TestOneShotResponseFollowsRFC6762(t *testing.T) {
 	if !unicast || m.Id != 4711 || len(m.Question) != 1 || m.Question[0] != q || len(m.Answer) != 1 {
 		t.Fatalf("unicast %v: %v", unicast, m)
 	}
+
 	for _, rr := range append(m.Answer, m.Extra...) {
 		if h := rr.Header(); h.Ttl > 10 || h.Class != dns.ClassINET {
 			t.Errorf("want a TTL of at most 10 s and no cache-flush bit: %v", rr)
 		}
 	}
+
 	a, ok := parseResponse(m)
 	if !ok || a.Service != testService("room-1", testRoomName) || len(a.addrs) != 1 || a.addrs[0].String() != "10.77.0.1" {
 		t.Errorf("the client reads %+v, %v", a, ok)
@@ -59,10 +64,12 @@ func TestResponderAnswersForHostName(t *testing.T) {
 	if unicast || m.Id != 0 || len(m.Question) != 0 || len(m.Answer) != 1 || m.Answer[0].(*dns.A).A.String() != "10.77.0.1" {
 		t.Errorf("unicast %v: %v", unicast, m)
 	}
+
 	m, unicast = askResponder(t, dns.Question{Name: host, Qtype: dns.TypeAAAA, Qclass: dns.ClassINET | unicastResponseBit}, false)
 	if !unicast || len(m.Answer) != 0 || len(m.Extra) != 2 || m.Extra[1].Header().Rrtype != dns.TypeNSEC {
 		t.Errorf("want a unicast response that denies an IPv6 address, got %v: %v", unicast, m)
 	}
+
 	for _, name := range []string{HostName("room-2") + ".", serviceDomainName} { // zeroconf answers the second
 		if m, _ := askResponder(t, dns.Question{Name: name, Qtype: dns.TypeANY, Qclass: dns.ClassINET}, false); m != nil {
 			t.Errorf("%s: %v", name, m)

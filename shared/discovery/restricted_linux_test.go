@@ -23,6 +23,7 @@ func init() { //nolint:gochecknoinits // TestMain is shared with other systems
 	if os.Getenv("DISCOVERY_TEST_ID") != restrictedDeviceID {
 		return
 	}
+
 	const load, jumpIfEqual, syscallOffset, firstArgumentOffset = unix.BPF_LD | unix.BPF_W |
 		unix.BPF_ABS, unix.BPF_JMP | unix.BPF_JEQ, 0, 16
 	filter := []unix.SockFilter{
@@ -33,6 +34,7 @@ func init() { //nolint:gochecknoinits // TestMain is shared with other systems
 		{Code: unix.BPF_RET, K: unix.SECCOMP_RET_ERRNO | uint32(unix.EACCES)},
 		{Code: unix.BPF_RET, K: unix.SECCOMP_RET_ALLOW},
 	}
+
 	program := unix.SockFprog{Len: uint16(len(filter)), Filter: &filter[0]}
 	_, _, errno := unix.Syscall(
 		unix.SYS_SECCOMP,
@@ -62,6 +64,7 @@ func waitForOutput(t *testing.T, ns string, command []string, want ...string) {
 		for _, w := range want {
 			complete = complete && strings.Contains(out, w)
 		}
+
 		if complete {
 			return
 		}
@@ -79,6 +82,7 @@ func TestRestrictedTabletFindsRooms(t *testing.T) { // [D6]
 		add rule inet tablet input meta l4proto udp meta pkttype multicast drop`); err != nil {
 		t.Fatal(err, out)
 	}
+
 	first := startInNamespace(t, a, "room", "room-1", nil)
 	second := startInNamespace(t, a, "room", "room-2", nil)
 	lines := make(chan []Room, 100)
@@ -109,16 +113,19 @@ func TestDigResolvesRoom(t *testing.T) {
 func TestAvahiResolvesRoom(t *testing.T) {
 	a, b := createNamespaces(t)
 	prereq.RequirePrograms(t, "avahi-daemon", "avahi-resolve", "avahi-browse", "dbus-daemon", "dbus-run-session", "unshare", "nft")
+
 	// Announcements carry the addresses too, but are longer than a response for the host name.
 	if out, err := runInNamespace(b, "nft", `add table inet test; add chain inet test input { type filter hook input priority 0; };
 		add rule inet test input udp length > 250 drop`); err != nil {
 		t.Fatal(err, out)
 	}
+
 	room := startInNamespace(t, a, "room", "room-1", nil)
 	config := filepath.Join(t.TempDir(), "avahi.conf")
 	if err := os.WriteFile(config, []byte("[publish]\ndisable-publishing=yes\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	// withAvahi runs a shell command with its own D-Bus, Avahi daemon and /run. All of them end with the command.
 	withAvahi := func(command string) []string {
 		return []string{
@@ -133,11 +140,13 @@ func TestAvahiResolvesRoom(t *testing.T) {
 				config + " && " + command,
 		}
 	}
+
 	host := HostName("room-1")
 	waitForOutput(t, b, withAvahi("avahi-resolve -4 --name "+host), host+"\t10.77.0.1\n")
 	if out, err := runInNamespace(b, "nft", "delete table inet test"); err != nil {
 		t.Fatal(err, out)
 	}
+
 	waitForOutput(t, b, withAvahi("avahi-browse --resolve --terminate --parsable "+ServiceType), host+";10.77.0.1;8443;", `"id=room-1"`)
 	room.stop(t)
 }

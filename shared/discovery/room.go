@@ -65,28 +65,34 @@ func localNetwork() network {
 	if err != nil {
 		return n
 	}
+
 	for _, ifi := range ifaces {
 		if ifi.Flags&net.FlagUp == 0 {
 			continue
 		}
+
 		addrs, err := ifi.Addrs()
 		if err != nil {
 			continue
 		}
+
 		for _, a := range addrs {
 			p, err := netip.ParsePrefix(a.String())
 			if err != nil {
 				continue
 			}
+
 			if p.Addr().Is6() && p.Addr().IsLinkLocalUnicast() {
 				if !slices.Contains(n.ipv6Zones, ifi.Name) {
 					n.ipv6Zones = append(n.ipv6Zones, ifi.Name)
 				}
 				continue
 			}
+
 			n.prefixes = append(n.prefixes, p.Masked())
 		}
 	}
+
 	return n
 }
 
@@ -101,6 +107,7 @@ func (n network) candidateAddrs(addrs []netip.Addr, port uint16) []netip.AddrPor
 			out = append(out, ap)
 		}
 	}
+
 	for _, a := range addrs {
 		a = a.Unmap()
 		switch {
@@ -113,6 +120,7 @@ func (n network) candidateAddrs(addrs []netip.Addr, port uint16) []netip.AddrPor
 			add(a)
 		}
 	}
+
 	return out
 }
 

@@ -46,16 +46,19 @@ func listenUDP(group, local *net.UDPAddr) (mdnsSocket, error) {
 	if group.IP.To4() != nil {
 		network = "udp4"
 	}
+
 	conn, err := net.ListenUDP(network, local)
 	if err != nil {
 		return mdnsSocket{}, err
 	}
+
 	// Errors are ignored, because receivers also accept the default TTL.
 	if network == "udp4" {
 		options := ipv4.NewPacketConn(conn)
 		_ = options.SetMulticastTTL(ipTTL)
 		return mdnsSocket{conn, options, group}, nil
 	}
+
 	options := ipv6.NewPacketConn(conn)
 	_ = options.SetMulticastHopLimit(ipTTL)
 	return mdnsSocket{conn, options, group}, nil

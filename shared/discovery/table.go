@@ -54,6 +54,7 @@ func newRoomTable(expireAfter time.Duration) *roomTable {
 func (t *roomTable) recordAnnouncement(a announcement, now time.Time) bool {
 	k := roomKey{a.ID, a.Fingerprint}
 	e, known := t.rooms[k]
+
 	candidates := t.localNetwork.candidateAddrs(a.addrs, a.Port)
 	if !known {
 		if len(t.rooms) >= maxDiscoveredRooms || len(candidates) == 0 {
@@ -62,9 +63,11 @@ func (t *roomTable) recordAnnouncement(a announcement, now time.Time) bool {
 		e = &trackedRoom{addrs: make(map[netip.AddrPort]*addressReachability)}
 		t.rooms[k] = e
 	}
+
 	changed := !known || e.service != a.Service
 	e.service = a.Service
 	e.lastSeen = now
+
 	for _, ap := range candidates {
 		o, ok := e.addrs[ap]
 		if !ok {
@@ -77,6 +80,7 @@ func (t *roomTable) recordAnnouncement(a announcement, now time.Time) bool {
 		}
 		o.lastSeen = now
 	}
+
 	t.chooseAddr(e)
 	return changed
 }
@@ -87,6 +91,7 @@ func (t *roomTable) recordProbe(k roomKey, addr netip.AddrPort, reachable bool, 
 	if e == nil || e.addrs[addr] == nil {
 		return false
 	}
+
 	o := e.addrs[addr]
 	before := e.status()
 	chosen := e.chosenAddr
@@ -94,9 +99,11 @@ func (t *roomTable) recordProbe(k roomKey, addr netip.AddrPort, reachable bool, 
 	o.wasProbed = true
 	o.reachable = reachable
 	o.nextProbeAt = nextProbeAt
+
 	if reachable {
 		o.lastSeen, e.lastSeen = now, now
 	}
+
 	t.chooseAddr(e)
 	return e.status() != before || e.chosenAddr != chosen
 }
@@ -110,14 +117,17 @@ func (t *roomTable) removeExpired(now time.Time) bool {
 			changed = true
 			continue
 		}
+
 		for ap, o := range e.addrs {
 			if now.Sub(o.lastSeen) >= t.expireAfter {
 				delete(e.addrs, ap)
 				changed = true
 			}
 		}
+
 		t.chooseAddr(e)
 	}
+
 	return changed
 }
 
@@ -132,6 +142,7 @@ func (t *roomTable) startDueProbes(now time.Time, limit int) []probe {
 			}
 		}
 	}
+
 	for k, e := range t.rooms {
 		for ap, o := range e.addrs {
 			if o.isProbing || o.nextProbeAt.After(now) || len(out) >= limit {
@@ -141,6 +152,7 @@ func (t *roomTable) startDueProbes(now time.Time, limit int) []probe {
 			out = append(out, probe{key: k, room: t.room(e), addr: ap})
 		}
 	}
+
 	return out
 }
 
@@ -150,6 +162,7 @@ func (t *roomTable) chooseAddr(e *trackedRoom) {
 	if o := e.addrs[e.chosenAddr]; o != nil && o.reachable {
 		return
 	}
+
 	e.chosenAddr = netip.AddrPort{}
 	for _, ap := range t.sortedAddrs(e) {
 		if !e.chosenAddr.IsValid() {
@@ -183,6 +196,7 @@ func (e *trackedRoom) status() Status {
 			status = Unreachable
 		}
 	}
+
 	return status
 }
 
@@ -196,9 +210,11 @@ func (t *roomTable) sortedRooms() []Room {
 	for _, e := range t.rooms {
 		out = append(out, t.room(e))
 	}
+
 	slices.SortStableFunc(out, func(a, b Room) int {
 		return cmp.Or(strings.Compare(a.Name, b.Name), strings.Compare(a.ID, b.ID),
 			strings.Compare(a.Fingerprint.String(), b.Fingerprint.String()))
 	})
+
 	return out
 }

@@ -30,14 +30,17 @@ func Parse(s string) (Fingerprint, error) {
 	if len(s) != base64.RawURLEncoding.EncodedLen(FingerprintSize) || strings.ContainsAny(s, "\r\n") {
 		return f, ErrInvalidFingerprint
 	}
+
 	b, err := base64.RawURLEncoding.Strict().DecodeString(s)
 	if err != nil || len(b) != FingerprintSize {
 		return f, ErrInvalidFingerprint
 	}
+
 	copy(f[:], b)
 	if f.IsZero() {
 		return f, ErrInvalidFingerprint
 	}
+
 	return f, nil
 }
 
@@ -69,10 +72,12 @@ func (f *Fingerprint) UnmarshalText(b []byte) error {
 		*f = Fingerprint{}
 		return nil
 	}
+
 	g, err := Parse(string(b))
 	if err != nil {
 		return err
 	}
+
 	*f = g
 	return nil
 }
@@ -103,5 +108,6 @@ func (f Fingerprint) ShortCode() string {
 		have -= 5
 		b.WriteByte(shortCodeAlphabet[acc>>have&31])
 	}
+
 	return b.String()
 }

@@ -17,12 +17,14 @@ func TestShortCodeEncodesFirst60BitsInBase32(t *testing.T) {
 	if got, want := f.ShortCode(), "0123-4567-89AB"; got != want {
 		t.Fatalf("Code() = %q, want %q", got, want)
 	}
+
 	g := f
 	g[7] ^= 0x0F // bits 61 to 64 are not shown
 	g[8] = 0
 	if g.ShortCode() != f.ShortCode() {
 		t.Error("the code shows more than its 60 bits")
 	}
+
 	g = f
 	g[7] ^= 0x10 // bit 60 is shown
 	if g.ShortCode() == f.ShortCode() {
@@ -40,10 +42,12 @@ func TestFingerprintRoundTrips(t *testing.T) {
 		if !form.MatchString(f.ShortCode()) {
 			t.Fatalf("code %q", f.ShortCode())
 		}
+
 		b, err := json.Marshal(struct{ F Fingerprint }{f})
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		var back struct{ F Fingerprint }
 		if err := json.Unmarshal(b, &back); err != nil || back.F != f {
 			t.Fatalf("JSON round trip of %s: %v", b, err)

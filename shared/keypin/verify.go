@@ -32,11 +32,13 @@ func IsRoomCA(cert *x509.Certificate) bool {
 	if !cert.IsCA || !cert.BasicConstraintsValid || !cert.MaxPathLenZero {
 		return false
 	}
+
 	for _, unit := range cert.Subject.OrganizationalUnit {
 		if unit == RoomCAOrganizationalUnit {
 			return cert.CheckSignatureFrom(cert) == nil
 		}
 	}
+
 	return false
 }
 
@@ -47,11 +49,13 @@ func FingerprintOfChain(chain []*x509.Certificate) (Fingerprint, error) {
 	if len(chain) == 0 {
 		return Fingerprint{}, ErrNoCertificate
 	}
+
 	for _, ca := range chain[1:] {
 		if IsRoomCA(ca) && verifyIssuedBy(ca, chain[0]) == nil {
 			return FingerprintOf(ca), nil
 		}
 	}
+
 	return FingerprintOf(chain[0]), nil
 }
 
@@ -70,6 +74,7 @@ func VerifyChain(want Fingerprint, chain []*x509.Certificate) error {
 	if !want.IsZero() && FingerprintOf(chain[0]).Equal(want) {
 		return nil
 	}
+
 	var broken error
 	for _, ca := range chain[1:] {
 		if want.IsZero() || !FingerprintOf(ca).Equal(want) || !IsRoomCA(ca) {
@@ -80,6 +85,7 @@ func VerifyChain(want Fingerprint, chain []*x509.Certificate) error {
 			return nil
 		}
 	}
+
 	got, err := FingerprintOfChain(chain)
 	if err != nil {
 		return err
@@ -87,6 +93,7 @@ func VerifyChain(want Fingerprint, chain []*x509.Certificate) error {
 	if broken != nil {
 		return &ChainError{Err: broken}
 	}
+
 	return &KeyChangedError{Want: want, Got: got}
 }
 
@@ -97,6 +104,7 @@ func verifyIssuedBy(ca, leaf *x509.Certificate) error {
 	if at.After(ca.NotAfter) || at.After(leaf.NotAfter) {
 		return errors.New("the validity periods of the certificate and its CA do not overlap")
 	}
+
 	roots := x509.NewCertPool()
 	roots.AddCert(ca)
 	_, err := leaf.Verify(x509.VerifyOptions{
@@ -105,6 +113,7 @@ func verifyIssuedBy(ca, leaf *x509.Certificate) error {
 		CurrentTime:   at,
 		KeyUsages:     []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 	})
+
 	return err
 }
 
@@ -120,6 +129,7 @@ func laterTime(a, b time.Time) time.Time {
 func (p *Pin) VerifyConnection(cs tls.ConnectionState) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	var err error
 	switch chain := cs.PeerCertificates; {
 	case p.acceptedChain != nil && slices.EqualFunc(p.acceptedChain, chain, isEncodingOf):
@@ -129,12 +139,14 @@ func (p *Pin) VerifyConnection(cs tls.ConnectionState) error {
 	default:
 		err = VerifyChain(p.fingerprint, chain)
 	}
+
 	if err == nil {
 		p.acceptedChain = nil
 		for _, cert := range cs.PeerCertificates {
 			p.acceptedChain = append(p.acceptedChain, cert.Raw)
 		}
 	}
+
 	return err
 }
 

@@ -34,14 +34,17 @@ func newKey(t *testing.T) *ecdsa.PrivateKey {
 func signCertificate(t *testing.T, tpl, parent *x509.Certificate, pub, signer *ecdsa.PrivateKey) *x509.Certificate {
 	t.Helper()
 	tpl.SerialNumber = big.NewInt(time.Now().UnixNano())
+
 	der, err := x509.CreateCertificate(rand.Reader, tpl, parent, pub.Public(), signer)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	c, err := x509.ParseCertificate(der)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return c
 }
 
@@ -58,6 +61,7 @@ func newAuthority(t *testing.T, unit string) testCA {
 		KeyUsage:              x509.KeyUsageCertSign,
 		PermittedDNSDomains:   []string{"local"},
 	}
+
 	return testCA{signCertificate(t, tpl, tpl, k, k), k}
 }
 
@@ -74,6 +78,7 @@ func (a testCA) issueLeaf(t *testing.T, k *ecdsa.PrivateKey, change func(*x509.C
 	if change != nil {
 		change(tpl)
 	}
+
 	return signCertificate(t, tpl, a.cert, k, a.key)
 }
 
@@ -84,10 +89,12 @@ func handshake(t *testing.T, verify func(tls.ConnectionState) error, key *ecdsa.
 	for _, c := range chain {
 		cert.Certificate = append(cert.Certificate, c.Raw)
 	}
+
 	ln, err := tls.Listen("tcp", "127.0.0.1:0", &tls.Config{Certificates: []tls.Certificate{cert}})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var wg sync.WaitGroup
 	wg.Go(func() {
 		conn, err := ln.Accept()
@@ -99,12 +106,15 @@ func handshake(t *testing.T, verify func(tls.ConnectionState) error, key *ecdsa.
 	})
 	defer wg.Wait()
 	defer ln.Close()
+
 	cfg := ClientConfig(New(Fingerprint{}))
 	cfg.VerifyConnection = verify
+
 	conn, err := tls.DialWithDialer(&net.Dialer{Timeout: 10 * time.Second}, "tcp", ln.Addr().String(), cfg)
 	if err == nil {
 		err = conn.Close()
 	}
+
 	return err
 }
 
@@ -114,12 +124,14 @@ func TestHandshake(t *testing.T) {
 	public := newAuthority(t, "some public authority")
 	key, otherKey := newKey(t), newKey(t)
 	leaf := room.issueLeaf(t, key, nil)
+
 	years := func(n int) func(*x509.Certificate) {
 		return func(c *x509.Certificate) {
 			c.NotBefore = time.Now().AddDate(n, 0, 0)
 			c.NotAfter = time.Now().AddDate(n+1, 0, 0)
 		}
 	}
+
 	tests := []struct {
 		name  string
 		want  Fingerprint
@@ -201,6 +213,7 @@ func TestHandshake(t *testing.T) {
 		},
 		{"nothing expected", Fingerprint{}, key, []*x509.Certificate{leaf, room.cert}, new(*KeyChangedError)},
 	}
+
 	for _, tc := range tests {
 		t.Run(tc.name, func(t *testing.T) {
 			err := handshake(t, verifierOf(tc.want), tc.key, tc.chain...)
@@ -231,6 +244,7 @@ func TestPinTrustsOnFirstUse(t *testing.T) {
 	room := newAuthority(t, RoomCAOrganizationalUnit)
 	other := newAuthority(t, RoomCAOrganizationalUnit)
 	key := newKey(t)
+
 	p := New(Fingerprint{})
 	if err := handshake(t, p.VerifyConnection, key, room.issueLeaf(t, key, nil), room.cert); err != nil {
 		t.Fatal(err)
@@ -238,6 +252,7 @@ func TestPinTrustsOnFirstUse(t *testing.T) {
 	if p.Fingerprint() != FingerprintOf(room.cert) {
 		t.Fatal("learnt something else than the room's authority")
 	}
+
 	err := handshake(t, p.VerifyConnection, key, other.issueLeaf(t, key, nil), other.cert)
 	if changed := (*KeyChangedError)(nil); !errors.As(err, &changed) {
 		t.Fatalf("another room: %v", err)
@@ -253,6 +268,7 @@ func TestPinCachesOnlyAcceptedChain(t *testing.T) {
 	room := newAuthority(t, RoomCAOrganizationalUnit)
 	other := newAuthority(t, RoomCAOrganizationalUnit)
 	key := newKey(t)
+
 	p := New(FingerprintOf(room.cert))
 	ours := room.issueLeaf(t, key, nil)
 	theirs := other.issueLeaf(t, key, nil)
@@ -278,6 +294,7 @@ func TestPinUsesLeafKeyForExternalCA(t *testing.T) {
 	public := newAuthority(t, "some public authority")
 	key := newKey(t)
 	leaf := public.issueLeaf(t, key, nil)
+
 	p := New(Fingerprint{})
 	if err := handshake(t, p.VerifyConnection, key, leaf, public.cert); err != nil {
 		t.Fatal(err)
@@ -301,6 +318,7 @@ func TestConcurrentFirstUsePinsOneKey(t *testing.T) {
 			}
 		})
 	}
+
 	wg.Wait()
 	close(ok)
 	if len(ok) != 1 || <-ok != p.Fingerprint() {

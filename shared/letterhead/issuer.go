@@ -29,16 +29,19 @@ func ReadOrigin(page protocol.PageText) (out Origin) {
 	if page.Recognized || page.Pending || page.Unreadable || top < 0 {
 		return out
 	}
+
 	var left []row
 	for _, r := range rows[top:min(len(rows), top+maxLetterheadRows)] {
 		if _, _, isHeading := parseHeading(r.text()); isHeading {
 			break
 		}
+
 		if m := datePattern().FindStringSubmatch(r.text()); m != nil && out.Date == "" && r.right() > right {
 			if day, err := time.Parse("2 1 2006", strings.Join(m[1:], " ")); err == nil {
 				out.Date = day.Format(time.DateOnly)
 			}
 		}
+
 		words := slices.DeleteFunc(slices.Clone(r.columns()[0].words), func(w protocol.TextWord) bool { return w.Box[0] >= right-1 })
 		if len(words) > 0 {
 			// r.bold also depends on the right column, where a Party document has its date.
@@ -48,6 +51,7 @@ func ReadOrigin(page protocol.PageText) (out Origin) {
 			left = append(left, row{words, isBold})
 		}
 	}
+
 	out.Number = Read(page).Number
 	out.Issuer = issuerOf(left)
 	return out
@@ -63,6 +67,7 @@ func findMotto(rows []row) (index int, left float64) {
 			}
 		}
 	}
+
 	return -1, 0
 }
 
@@ -82,5 +87,6 @@ func issuerOf(left []row) string {
 		}
 		names = append(names, name)
 	}
+
 	return strings.Join(names, " ")
 }

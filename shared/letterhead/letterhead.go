@@ -26,15 +26,18 @@ func (l Letterhead) Title() string {
 	if l.Number == "" && l.Subject == "" {
 		return ""
 	}
+
 	title := strings.TrimSpace(l.Kind + " " + l.Number)
 	if about, ok := strings.CutPrefix(l.Subject, "Về "); ok {
 		title += " về " + about
 	} else if l.Subject != "" {
 		title += ": " + l.Subject
 	}
+
 	if runes := []rune(title); len(runes) > meeting.MaxTitle {
 		title = string(runes[:meeting.MaxTitle-1]) + "…"
 	}
+
 	title, _ = text.CleanLine(title, 0, meeting.MaxTitle)
 	return title
 }
@@ -84,6 +87,7 @@ func Read(page protocol.PageText) (out Letterhead) {
 	if page.Recognized || page.Pending || page.Unreadable {
 		return out
 	}
+
 	rows, isDraft := withoutDraftMarks(rowsOf(page))
 	for i, r := range rows[:min(len(rows), maxHeadingRow)] {
 		line := r.text()
@@ -92,15 +96,18 @@ func Read(page protocol.PageText) (out Letterhead) {
 			out.Number = strings.ReplaceAll(m[1]+m[2], " ", "")
 			continue
 		}
+
 		if kind, rest, ok := parseHeading(line); ok {
 			out.Kind, out.Subject = kindAndSubject(kind, rest, subjectBelow(r, rows[i+1:]))
 			break
 		}
+
 		if letterSubjectPattern().MatchString(line) && hasMotto(rows[:i]) {
 			out.Kind = letter
 			out.Subject = letterSubject(rows[i:])
 			break
 		}
+
 		if folded := text.FoldedForm(line); strings.HasPrefix(folded, "kinh gui") || strings.HasPrefix(folded, "can cu") {
 			if out.Number != "" && numberPattern().MatchString(rows[i-1].text()) && strings.HasPrefix(folded, "kinh gui") {
 				out.Kind = letter // without a subject
@@ -108,19 +115,23 @@ func Read(page protocol.PageText) (out Letterhead) {
 			break
 		}
 	}
+
 	if out.Kind == "" {
 		return Letterhead{}
 	}
+
 	if m := annexNumberPattern().FindStringSubmatch(out.Subject); m != nil && out.Kind == annex {
 		out.Number = m[1]
 		out.Subject = out.Subject[len(m[0]):]
 	}
+
 	if isDraft {
 		out.Kind = "Dự thảo " + out.Kind
 	}
 	if start := letterSubjectPattern().FindString(out.Subject); start != "" {
 		out.Subject = "Về việc " + out.Subject[len(start):]
 	}
+
 	return out
 }
 
@@ -135,10 +146,12 @@ func withoutDraftMarks(rows []row) (out []row, isDraft bool) {
 				words = append(words, c.words...)
 			}
 		}
+
 		if len(words) > 0 {
 			out = append(out, row{words, r.bold})
 		}
 	}
+
 	return out, isDraft
 }
 
@@ -160,6 +173,7 @@ func parseHeading(line string) (kind, rest string, ok bool) {
 		words = words[2:]
 		prefix = "Dự thảo "
 	}
+
 	for _, kind := range kinds {
 		n := strings.Count(kind, " ") + 1
 		if n > len(words) || !spells(strings.Join(words[:n], " "), kind) {
@@ -168,6 +182,7 @@ func parseHeading(line string) (kind, rest string, ok bool) {
 		rest = strings.Join(words[n:], " ")
 		return prefix + kind, rest, isUpper(line) || kind == annex && (rest == "" || annexNumberPattern().FindString(rest) == rest)
 	}
+
 	return "", "", false
 }
 
@@ -192,6 +207,7 @@ func kindAndSubject(kind, rest, below string) (fullKind, subject string) {
 	if startsUpperOrDigit(below) {
 		rest += " -"
 	}
+
 	return kind, rest + " " + below
 }
 
@@ -208,15 +224,18 @@ func subjectBelow(heading row, rows []row) string {
 	if subject := bracketedSubject(rows); subject != "" {
 		return subject
 	}
+
 	var lines []string
 	previous := heading
 	for i, r := range rows[:min(len(rows), maxSubjectRows)] {
 		line := r.text()
 		maxDistance := float64(maxSubjectRowDistance)
 		folded := text.FoldedForm(line)
+
 		if i == 0 {
 			maxDistance *= 2
 		}
+
 		isPlaced := r.isBoldOrCentredUnder(heading) || i == 0 && letterSubjectPattern().MatchString(line)
 		if folded == "" ||
 			!isPlaced ||
@@ -226,9 +245,11 @@ func subjectBelow(heading row, rows []row) string {
 			len(r.columns()) > 1 {
 			break
 		}
+
 		lines = append(lines, line)
 		previous = r
 	}
+
 	return strings.Join(lines, " ")
 }
 
@@ -245,6 +266,7 @@ func bracketedSubject(rows []row) string {
 			return subject
 		}
 	}
+
 	return ""
 }
 
@@ -264,6 +286,7 @@ func letterSubject(rows []row) string {
 		if c.left() > first.right() {
 			continue // the date in the right column
 		}
+
 		folded := text.FoldedForm(c.text())
 		if folded == "" ||
 			strings.HasPrefix(folded, "kinh gui") ||
@@ -271,9 +294,11 @@ func letterSubject(rows []row) string {
 			math.Abs(c.centre()-first.centre()) > maxCentreOffset && math.Abs(c.left()-first.left()) > maxCentreOffset {
 			break
 		}
+
 		lines = append(lines, c.text())
 		previous = c
 	}
+
 	return strings.Join(lines, " ")
 }
 

@@ -22,21 +22,25 @@ func layOut(rows string) (page protocol.PageText) {
 			if len(columns) == 2 {
 				centre = 140 + 290*float64(i)
 			}
+
 			x := centre - runeWidth*float64(utf8.RuneCountInString(column))/2
 			y := 18 * float64(n)
 			if body, ok := strings.CutPrefix(column, ">"); ok {
 				column = body
 				x = 90
 			}
+
 			var line protocol.TextLine
 			for _, w := range strings.Fields(column) {
 				width := runeWidth * float64(utf8.RuneCountInString(w))
 				line.Words = append(line.Words, protocol.TextWord{Text: w, Box: [4]float64{x, y, x + width, y + 13}})
 				x += width + runeWidth
 			}
+
 			page.Lines = append(page.Lines, line)
 		}
 	}
+
 	slices.Reverse(page.Lines)
 	return page
 }

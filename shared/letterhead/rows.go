@@ -46,6 +46,7 @@ func rowsOf(page protocol.PageText) (rows []row) {
 			lines = append(lines, row{slices.Clone(l.Words), l.Bold})
 		}
 	}
+
 	slices.SortStableFunc(lines, func(a, b row) int { return cmp.Compare(a.middle(), b.middle()) })
 	for _, l := range lines {
 		if last := len(rows) - 1; last >= 0 && l.middle()-rows[last].middle() < maxRowOffset {
@@ -54,9 +55,11 @@ func rowsOf(page protocol.PageText) (rows []row) {
 			rows = append(rows, l)
 		}
 	}
+
 	for _, r := range rows {
 		slices.SortStableFunc(r.words, func(a, b protocol.TextWord) int { return cmp.Compare(a.Box[0], b.Box[0]) })
 	}
+
 	return rows
 }
 

@@ -59,12 +59,15 @@ func Entries(p Page, c Content) (out []Entry) {
 	if p.IsBookmarked {
 		out = append(out, Entry{Kind: Bookmark})
 	}
+
 	var handwriting []ink.Box
 	highlights := map[string]int{}
+
 	isCommented := map[string]bool{}
 	for _, s := range p.Strokes {
 		isCommented[s.AttachedTo] = true
 	}
+
 	for _, s := range p.Strokes {
 		switch quote := c.wordsUnder(s); {
 		case s.Tool == ink.Note || s.Tool == ink.BlankPage:
@@ -75,6 +78,7 @@ func Entries(p Page, c Content) (out []Entry) {
 			handwriting = append(handwriting, s.Bounds())
 		}
 	}
+
 	for _, s := range p.Strokes {
 		if at, ok := highlights[s.AttachedTo]; ok {
 			out[at].Note = strings.TrimSpace(out[at].Note + "\n" + s.Text)
@@ -87,6 +91,7 @@ func Entries(p Page, c Content) (out []Entry) {
 			})
 		}
 	}
+
 	for _, box := range c.cluster(handwriting) {
 		out = append(out, Entry{
 			Kind:          Handwriting,
@@ -95,6 +100,7 @@ func Entries(p Page, c Content) (out []Entry) {
 			IsOnBlankPage: c.sheetOf(box) > 0,
 		})
 	}
+
 	slices.SortStableFunc(out, func(a, b Entry) int {
 		return cmp.Or(cmp.Compare(a.Box.MinY, b.Box.MinY), cmp.Compare(a.Box.MinX, b.Box.MinX))
 	})
@@ -118,6 +124,7 @@ func (c Content) wordsUnder(s ink.Stroke) string {
 	if !s.Tool.UsesMultiplyBlend() {
 		return ""
 	}
+
 	var words []string
 	covers := coverageOf(s)
 	hasSkipped := false
@@ -136,6 +143,7 @@ func (c Content) wordsUnder(s ink.Stroke) string {
 			}
 		}
 	}
+
 	return strings.Join(words, " ")
 }
 
@@ -148,6 +156,7 @@ func coverageOf(s ink.Stroke) func(word ink.Box) bool {
 			return len(index.StrokesTouchedBy(x, y, x, y, 1)) > 0
 		}
 	}
+
 	p, _ := ink.Unpack(s.Ink) // an invalid stroke covers nothing
 	return func(word ink.Box) bool {
 		for i := 0; i+1 < len(p); i += 2 {
@@ -169,6 +178,7 @@ func (c Content) cluster(boxes []ink.Box) (out []ink.Box) {
 			out = append(out, b)
 		}
 	}
+
 	return out
 }
 
@@ -178,8 +188,10 @@ func (c Content) regionAround(box ink.Box) ink.Box {
 	if c.Width == 0 || c.sheetOf(box) > 0 {
 		return band
 	}
+
 	band.MinX = min(band.MinX, 0)
 	band.MaxX = max(band.MaxX, c.Width)
+
 	hasWords := false
 	for _, line := range c.Text.Lines {
 		for _, w := range line.Words {
@@ -189,9 +201,11 @@ func (c Content) regionAround(box ink.Box) ink.Box {
 			}
 		}
 	}
+
 	if !hasWords {
 		return band.Grow(contextHeight)
 	}
+
 	return box.Grow(picturePadding)
 }
 

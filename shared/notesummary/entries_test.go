@@ -33,6 +33,7 @@ func sampleContent() Content {
 		}
 		c.Text.Lines = append(c.Text.Lines, protocol.TextLine{Words: words})
 	}
+
 	return c
 }
 
@@ -49,10 +50,12 @@ func TestHighlightsQuoteTheirWords(t *testing.T) {
 		c := sampleContent()
 		c.Text.Recognized = true
 		got := Entries(p, c)
+
 		e := got[0]
 		if len(got) != 1 || e.Quote != want || e.Note != "why?" || e.HasPicture() != (want == "") || e.IsMachineRead == e.HasPicture() {
 			t.Errorf("%q: %+v", want, got)
 		}
+
 		c.NoCopy = true
 		if e := Entries(p, c)[0]; e.Quote != "" || !e.HasPicture() {
 			t.Errorf("%q is copied: %+v", want, e)
@@ -67,6 +70,7 @@ func TestHandwritingIsClusteredWithTheLinesBesideIt(t *testing.T) {
 	p := Page{IsBookmarked: true, Strokes: []ink.Stroke{stroke(ink.Pen, 50, 803, 90, 803), stroke(ink.Pen, 50, 797, 90, 797),
 		stroke(ink.Pen, 150, 115, 195, 115), stroke(ink.Pen, 620, 105, 700, 105)}}
 	c := sampleContent()
+
 	got := Entries(p, c)
 	if len(got) != 4 || got[0].Kind != Bookmark || got[2].IsOnBlankPage || !got[3].IsOnBlankPage {
 		t.Fatalf("%+v", got)
@@ -74,6 +78,7 @@ func TestHandwritingIsClusteredWithTheLinesBesideIt(t *testing.T) {
 	if r := got[1].Region; r.MinX != 98 || r.MinY != 98 || r.MaxY != 132 || r.MaxX < 700 {
 		t.Errorf("region = %v, want two whole lines and the margin", r)
 	}
+
 	img := got[1].Draw(t.Context(), p, c, image.NewGray(image.Rect(0, 0, 60, 80)))
 	for at, blue := range map[image.Point]uint8{{590, 125}: 0, {610, 125}: 255, {650, 105}: p.Strokes[0].RGB().B} {
 		if got := img.RGBAAt((at.X-98)*pixelsPerPoint, (at.Y-98)*pixelsPerPoint); got.B != blue {

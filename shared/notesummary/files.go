@@ -24,6 +24,7 @@ func (s Source) files(item meeting.ItemID) (out []Document) {
 			out = append(out, d)
 		}
 	}
+
 	return out
 }
 
@@ -36,17 +37,20 @@ func (s Source) describeFile(item meeting.ItemID, hash string) (out Document, is
 			isRecalled = isRecalled || s.State.IsRecalled(item, d.Handling)
 		}
 	}
+
 	for _, v := range s.State.ReadableOfficialVersions(s.Person) {
 		if v.Ref.RouteItem() == item && slices.ContainsFunc(v.Files(), func(f official.File) bool { return f.Hash == hash }) {
 			out.Title = s.State.OfficialTitleWithSubject(v)
 		}
 	}
+
 	if submission, ok := s.State.FindSubmission(s.Person, item, hash); ok && out.Title == "" {
 		out.Title = submission.Name
 	}
 	if name, ok := s.State.AnswerFileName(s.Person, hash); ok && out.Title == "" {
 		out.Title = name
 	}
+
 	out.IsFile, out.IsReplaced = true, out.Title == ""
 	return out, isRecalled
 }

@@ -29,14 +29,17 @@ func (e Entry) Draw(ctx context.Context, p Page, c Content, page image.Image) *i
 	scale := min(pixelsPerPoint, maxPictureSide/max(w, h))
 	out := image.NewRGBA(pixelsOf(e.Region, scale))
 	draw.Draw(out, out.Rect, image.White, image.Point{}, draw.Src)
+
 	if page != nil {
 		draw.ApproxBiLinear.Scale(out, pixelsOf(ink.Box{MaxX: c.Width, MaxY: c.Height}, scale), page, page.Bounds(), draw.Src, nil)
 	}
+
 	for _, s := range p.Strokes {
 		if ctx.Err() == nil {
 			drawStroke(out, s, scale)
 		}
 	}
+
 	out.Rect = out.Rect.Sub(out.Rect.Min)
 	return out
 }
@@ -56,9 +59,11 @@ func drawStroke(dst *image.RGBA, s ink.Stroke, scale float64) {
 	if area.Empty() || s.Tool == ink.Note {
 		return
 	}
+
 	raster := vector.NewRasterizer(area.Dx(), area.Dy())
 	mask := image.NewAlpha(area.Sub(area.Min))
 	c := s.RGB()
+
 	for _, path := range s.Paths(ink.DrawTolerance) {
 		for _, polygon := range path.Outline(ink.DrawTolerance) {
 			to := raster.MoveTo
@@ -69,6 +74,7 @@ func drawStroke(dst *image.RGBA, s ink.Stroke, scale float64) {
 			raster.ClosePath()
 		}
 	}
+
 	raster.Draw(mask, mask.Rect, image.Opaque, image.Point{})
 	for i, alpha := range mask.Pix {
 		if alpha == 0 {

@@ -65,12 +65,14 @@ func (s Source) Collect(pagesOf func(meeting.LayerID, meeting.Document) []Page) 
 		if !s.State.MaySeeItem(s.Person, id) {
 			continue
 		}
+
 		item := Item{
 			ID:           id,
 			Number:       numbers[id],
 			Title:        s.State.ItemDetails(id).Title,
 			SpeakingNote: s.Notes.SpeakingNote(id),
 		}
+
 		for _, d := range s.State.Contents[id].Documents {
 			if s.State.IsRecalled(id, d.Handling) {
 				continue
@@ -81,12 +83,15 @@ func (s Source) Collect(pagesOf func(meeting.LayerID, meeting.Document) []Page) 
 				item.Documents = append(item.Documents, Document{Title: d.Title, IsConfidential: d.Handling.IsConfidential(), Pages: pages})
 			}
 		}
+
 		item.Documents = append(item.Documents, s.files(id)...)
 		out = append(out, item)
 	}
+
 	if files := s.files(official.RouteItem); len(files) > 0 {
 		out = append(out, Item{ID: official.RouteItem, Documents: files})
 	}
+
 	return out
 }
 
@@ -96,6 +101,7 @@ func (s Source) Pages(id meeting.LayerID, d meeting.Document, toLatest func(meet
 	latest := d.LatestVersion().Number
 	pages := map[meeting.PageRef]Page{}
 	mapByVersion := map[int]reanchor.Map{}
+
 	mapFrom := func(version int) reanchor.Map {
 		_, isKnown := mapByVersion[version]
 		if v, ok := d.Version(version); ok && !isKnown && version < latest && !s.Erased[v.Hash] {
@@ -103,16 +109,19 @@ func (s Source) Pages(id meeting.LayerID, d meeting.Document, toLatest func(meet
 		}
 		return mapByVersion[version]
 	}
+
 	add := func(version, page int, isBookmarked bool, strokes ...ink.Stroke) {
 		if v, ok := d.Version(version); ok && page <= v.Pages {
 			at := meeting.PageRef{Document: d.ID, Version: version, Page: page}
 			pages[at] = Page{at, v.Hash, append(pages[at].Strokes, strokes...), isBookmarked, version != latest}
 		}
 	}
+
 	strokes := s.Notes.Layer(id).StrokesOnPage(0)
 	for _, stroke := range strokes {
 		mapFrom(stroke.Version)
 	}
+
 	placed := reanchor.Place(strokes, latest, mapByVersion)
 	for _, stroke := range strokes {
 		if moved, ok := placed[stroke.ID]; ok {
@@ -122,12 +131,14 @@ func (s Source) Pages(id meeting.LayerID, d meeting.Document, toLatest func(meet
 			add(stroke.Version, stroke.Page, false, stroke)
 		}
 	}
+
 	for _, b := range s.Notes.Bookmarks(id) {
 		if page := mapFrom(b.Version).MapPage(b.Page); page > 0 {
 			b.Version, b.Page = latest, page
 		}
 		add(b.Version, b.Page, true)
 	}
+
 	return slices.SortedStableFunc(maps.Values(pages), func(a, b Page) int { return cmp.Or(b.Version-a.Version, a.Page-b.Page) })
 }
 
@@ -147,5 +158,6 @@ func (s Source) Overview(m protocol.MeetingSummary) (out protocol.MeetingNotes, 
 			}
 		}
 	}
+
 	return out, out.Pages > 0 || out.Text != ""
 }

@@ -50,6 +50,7 @@ func Lines(note ink.Stroke) (lines []string) {
 		}
 		lines = append(lines, string(text))
 	}
+
 	return lines
 }
 
@@ -69,6 +70,7 @@ func Glyphs(note ink.Stroke) (lines [][]Glyph) {
 		}
 		lines = append(lines, glyphs)
 	}
+
 	return lines
 }
 
@@ -91,6 +93,7 @@ func wrap(paragraphs [][]cluster, fontSize, boxWidth float64) (lines [][]cluster
 				lineStart = wordStart
 				lineWidth = wordWidth
 			}
+
 			lineWidth = lineWidth + c.width
 			wordWidth = wordWidth + c.width
 			if isSpace {
@@ -98,8 +101,10 @@ func wrap(paragraphs [][]cluster, fontSize, boxWidth float64) (lines [][]cluster
 				wordWidth = 0
 			}
 		}
+
 		lines = append(lines, p[lineStart:])
 	}
+
 	return lines
 }
 
@@ -123,5 +128,6 @@ func Background(note ink.Stroke) (edge ink.Polygon) {
 			edge = append(edge, [2]float64{centre[0] + radius*cos, centre[1] + radius*sin})
 		}
 	}
+
 	return edge
 }

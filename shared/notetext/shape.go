@@ -63,6 +63,7 @@ func shape(text string) (paragraphs [][]cluster) {
 	s := loadShaper()
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	for paragraph := range strings.SplitSeq(text, "\n") {
 		var clusters []cluster
 		runes := []rune(paragraph)
@@ -84,8 +85,10 @@ func shape(text string) (paragraphs [][]cluster) {
 				c.width += float64(g.XAdvance) / em
 			}
 		}
+
 		paragraphs = append(paragraphs, clusters)
 	}
+
 	return paragraphs
 }
 
@@ -95,8 +98,10 @@ func (g Glyph) Outline(size float64) (edges []ink.Polygon) {
 	s := loadShaper()
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	outline, _ := s.face.GlyphData(font.GID(g.ID)).(font.GlyphOutline)
 	scale := size / float64(s.face.Upem())
+
 	var from opentype.SegmentPoint
 	lineTo := func(x, y float32) {
 		edges[len(edges)-1] = append(edges[len(edges)-1], [2]float64{g.X + float64(x)*scale, g.Y - float64(y)*scale})
@@ -107,12 +112,15 @@ func (g Glyph) Outline(size float64) (edges []ink.Polygon) {
 		if segment.Op == opentype.SegmentOpMoveTo {
 			edges = append(edges, nil)
 		}
+
 		for i := float32(1); segment.Op == opentype.SegmentOpQuadTo && i < curveSteps; i++ { // TrueType has no cubic curves
 			t, u := i/curveSteps, 1-i/curveSteps
 			lineTo(u*u*from.X+2*u*t*control.X+t*t*to.X, u*u*from.Y+2*u*t*control.Y+t*t*to.Y)
 		}
+
 		lineTo(to.X, to.Y)
 		from = to
 	}
+
 	return edges
 }

@@ -35,11 +35,13 @@ func TestAllTextIsDrawnInsideTheBox(t *testing.T) {
 			rapid.Float64Range(0, 700).Draw(t, "width"),
 			a4,
 		)
+
 		box := note.Bounds()
 		lines := notetext.Lines(note)
 		if err != nil || a4.Grow(0.1).Union(box) != a4.Grow(0.1) || strings.Join(lines, "") != strings.ReplaceAll(text, "\n", "") {
 			t.Fatalf("lines %q in %v, %v", lines, box, err)
 		}
+
 		for _, g := range slices.Concat(notetext.Glyphs(note)...) {
 			for _, p := range slices.Concat(g.Outline(note.Thickness())...) {
 				if g.ID == 0 || !box.Contains(p[0], p[1]) {

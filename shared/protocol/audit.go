@@ -52,12 +52,15 @@ func (r AuditRecord) Describe(translate func(key string, values ...any) string) 
 		}
 		return name
 	}
+
 	action = text("audit.did.", r.What, r.Detail)
 	object = r.Title
 	detail = r.Detail
+
 	if action == r.What {
 		action = text("sign_ins.did.", r.What)
 	}
+
 	switch {
 	case r.Code != "":
 		detail = text("sign_ins.code.", r.Code)
@@ -72,6 +75,7 @@ func (r AuditRecord) Describe(translate func(key string, values ...any) string) 
 		}
 		detail = strings.Join(roles, ", ")
 	}
+
 	switch key := "audit.setting." + r.settingName(); {
 	case r.What == AuditSettingChanged && translate("audit.did."+r.Object) != "audit.did."+r.Object:
 		action = translate("audit.did." + r.Object)
@@ -80,6 +84,7 @@ func (r AuditRecord) Describe(translate func(key string, values ...any) string) 
 	case object == "" && r.Category != AuditLogAccess:
 		object = r.Object
 	}
+
 	return action, object, detail
 }
 

@@ -13,6 +13,7 @@ func TestAuditRecordsNameSettingsInWords(t *testing.T) {
 		"audit.setting.hall":          "halls",
 		"audit.setting.mail":          "e-mail",
 	}
+
 	translate := func(key string, _ ...any) string { return cmp.Or(texts[key], key) }
 	for want, r := range map[string]AuditRecord{
 		"changed: halls":          {What: AuditSettingChanged, Object: "hall.set"},

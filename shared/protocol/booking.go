@@ -35,11 +35,13 @@ func (b Booking) ConflictWith(o Booking) (samePlace bool, chairs []roster.Person
 	if b.Meeting == o.Meeting || b.Starts.IsZero() || !b.Starts.Before(o.EndOrDefault()) || !o.Starts.Before(b.EndOrDefault()) {
 		return false, nil
 	}
+
 	for _, who := range b.Chairs {
 		if slices.Contains(o.Chairs, who) {
 			chairs = append(chairs, who)
 		}
 	}
+
 	place := text.FoldedForm(b.Place)
 	return place != "" && place == text.FoldedForm(o.Place), chairs
 }

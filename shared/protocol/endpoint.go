@@ -96,10 +96,12 @@ func (c Call) WithQuery(name, value string) Call {
 	if value == "" {
 		return c
 	}
+
 	separator := "?"
 	if strings.Contains(c.Path, "?") {
 		separator = "&"
 	}
+
 	c.Path += separator + name + "=" + url.QueryEscape(value)
 	return c
 }
@@ -133,6 +135,7 @@ func (t Template) call(body any, args []string) Call {
 	if strings.Count(path, "{") != len(args) {
 		panic("protocol: wrong number of arguments for " + string(t))
 	}
+
 	isInvalid := slices.ContainsFunc(args, func(arg string) bool { return arg == "" || arg == "." || arg == ".." })
 	segments := strings.Split(path, "/")
 	for i, segment := range segments {
@@ -141,5 +144,6 @@ func (t Template) call(body any, args []string) Call {
 			args = args[1:]
 		}
 	}
+
 	return Call{Template: t, Path: strings.Join(segments, "/"), Body: body, IsInvalid: isInvalid}
 }

@@ -20,6 +20,7 @@ func TestEndpointExpandsItsTemplate(t *testing.T) {
 			t.Errorf("got %+v, want the path %s", c.call, c.want)
 		}
 	}
+
 	call := SendTestMail.With(MailTest{To: "a@b"}).Call
 	if call.Template.Method() != "POST" || call.Body != (MailTest{To: "a@b"}) {
 		t.Errorf("got %+v", call)

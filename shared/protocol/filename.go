@@ -37,6 +37,7 @@ func (f FileNameParts) Name(extension string) string {
 	if !f.Date.IsZero() {
 		parts = append(parts, f.Date.In(workday.VietnamTimeZone).Format(time.DateOnly))
 	}
+
 	return strings.Join(parts, "_") + "." + extension
 }
 
@@ -70,6 +71,7 @@ func TemplateFields(kind string) []string {
 			"người ký",
 		})
 	}
+
 	return slices.Concat(head, end)
 }
 
@@ -89,13 +91,16 @@ func SanitizeFileName(title string) string {
 		}
 		return r
 	}, title)
+
 	for len(name) > limit {
 		_, size := utf8.DecodeLastRuneInString(name)
 		name = name[:len(name)-size]
 	}
+
 	name = strings.Trim(name, " .")
 	if name == "" {
 		return "document"
 	}
+
 	return name
 }

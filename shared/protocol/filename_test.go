@@ -37,6 +37,7 @@ func TestDraftsAboutVotesHaveDistinctNames(t *testing.T) {
 		Contents: map[meeting.ItemID]meeting.Content{"a": {Votes: []meeting.Voting{{ID: "w", Order: 2}, {ID: "v", Order: 1}}},
 			"b": {Votes: []meeting.Voting{{ID: "v", Order: 1}}}},
 	}
+
 	for key, want := range map[string]string{
 		"a.v": "-noi-dung-1-bieu-quyet-1",
 		"a.w": "-noi-dung-1-bieu-quyet-2",

@@ -213,11 +213,13 @@ func OfficialFileName(s meeting.State, v meeting.OfficialVersion) string {
 	if v.Ref.Item != "" || v.Number.Serial == 0 {
 		file.Part = OfficialFilePart(s, v.Ref)
 	}
+
 	if v.Number.Serial > 0 {
 		file.Date = v.Number.Day()
 	} else if v.Version.Version > 1 {
 		file.Part += " bản " + strconv.Itoa(v.Version.Version)
 	}
+
 	return file.Name("pdf")
 }
 
@@ -231,10 +233,12 @@ func OfficialFilePart(s meeting.State, ref meeting.OfficialRef) string {
 	if item == "" {
 		return ""
 	}
+
 	part := "nội dung " + s.ItemNumber(item)
 	content := s.Contents[item]
 	if v, _ := content.FindVote(vote); v.Order > 0 && len(content.Votes) > 1 {
 		part += " biểu quyết " + strconv.Itoa(v.Order)
 	}
+
 	return part
 }

@@ -73,6 +73,7 @@ func (p Passage) ChangedFigures() (out []string) {
 	if p.GeneratedText == "" || p.SourceChanged {
 		return nil
 	}
+
 	before := figuresIn(p.GeneratedText)
 	after := figuresIn(p.Text)
 	if len(unmatchedFigures(after, before)) == 0 {
@@ -81,14 +82,17 @@ func (p Passage) ChangedFigures() (out []string) {
 	if len(before) != len(after) {
 		return unmatchedFigures(before, after)
 	}
+
 	for i, figure := range before {
 		if !isSameFigure(figure, after[i]) {
 			out = append(out, figure+" › "+after[i])
 		}
 	}
+
 	if gone := unmatchedFigures(before, after); len(gone) < len(out) { // the figures have shifted, and form no pairs
 		return gone
 	}
+
 	return out
 }
 

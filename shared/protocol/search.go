@@ -95,6 +95,7 @@ func (p PageText) Find(q text.Query, limit int) []PageMatch {
 			out = append(out, PageText{Lines: []TextLine{line}}.findInLines(q, limit-len(out))...)
 		}
 	}
+
 	return out
 }
 
@@ -105,11 +106,13 @@ func (p PageText) findInLines(q text.Query, limit int) []PageMatch {
 			words = append(words, w.Text)
 		}
 	}
+
 	spans := q.Find(words, limit)
 	out := make([]PageMatch, 0, len(spans))
 	for _, s := range spans {
 		out = append(out, p.matchAt(s))
 	}
+
 	return out
 }
 
@@ -121,20 +124,25 @@ func (p PageText) matchAt(s text.WordRange) (out PageMatch) {
 		first := max(s.First-begin, 0)
 		last := min(s.Last-begin, len(line.Words)-1)
 		begin = end
+
 		if first > last {
 			continue
 		}
+
 		if len(out.Boxes) == 0 {
 			out.Before = truncateStart(joinWords(line.Words[:first]), MaxSnippetContext)
 			out.Match = truncateEnd(joinWords(line.Words[first:last+1]), 2*MaxSnippetContext)
 			out.After = truncateEnd(joinWords(line.Words[last+1:]), MaxSnippetContext)
 		}
+
 		box := line.Words[first].Box
 		for _, w := range line.Words[first : last+1] {
 			box = [4]float64{min(box[0], w.Box[0]), min(box[1], w.Box[1]), max(box[2], w.Box[2]), max(box[3], w.Box[3])}
 		}
+
 		out.Boxes = append(out.Boxes, box)
 	}
+
 	return out
 }
 

@@ -89,11 +89,13 @@ func (h MeetingHit) WithSnippet(content string, q text.Query) (hit MeetingHit, o
 	if len(found) == 0 {
 		return h, false
 	}
+
 	at := found[0]
 	h.Before = truncateStart(strings.Join(words[:at.First], " "), MaxSnippetContext)
 	h.Match = truncateEnd(strings.Join(words[at.First:at.Last+1], " "), 2*MaxSnippetContext)
 	h.After = truncateEnd(strings.Join(words[at.Last+1:], " "), MaxSnippetContext)
 	h.Near = at.Near
+
 	return h, true
 }
 
@@ -108,6 +110,7 @@ func ExactHitsFirst(hits []MeetingHit, limit int) []MeetingHit {
 		}
 		return -1
 	})
+
 	return hits[:min(len(hits), limit)]
 }
 

@@ -23,6 +23,7 @@ func TestSnippet(t *testing.T) { // [H24a]
 	hit, ok := protocol.MeetingHit{}.WithSnippet(content, q)
 	before := hit.Before
 	match := hit.Match
+
 	after := hit.After
 	if !ok ||
 		before != "Thống nhất" ||
@@ -31,6 +32,7 @@ func TestSnippet(t *testing.T) { // [H24a]
 		len([]rune(after)) > protocol.MaxSnippetContext {
 		t.Errorf("%q %q %q %v", before, match, after, ok)
 	}
+
 	q, _ = text.ParseQuery("không có")
 	if true {
 		if _, ok = hit.WithSnippet(content, q); ok {
@@ -47,6 +49,7 @@ func TestFind(t *testing.T) { // [H24]
 		textLine(140, "đầu"),
 		textLine(160, "tư"),
 	}}
+
 	for _, c := range []struct {
 		typed string
 		most  int
@@ -76,6 +79,7 @@ func TestFindTruncatesLongLines(t *testing.T) { // [H24]
 	words := append(strings.Fields(strings.Repeat("trước ", 9000)), "đây")
 	words = append(words, strings.Fields(strings.Repeat("sau ", 9000))...)
 	q, _ := text.ParseQuery("đây")
+
 	got := protocol.PageText{Lines: []protocol.TextLine{textLine(1, words...)}}.Find(q, 9)
 	if len(got) != 1 ||
 		got[0].Match != "đây" ||
@@ -85,6 +89,7 @@ func TestFindTruncatesLongLines(t *testing.T) { // [H24]
 		!strings.HasSuffix(got[0].After, "…") {
 		t.Errorf("%+v", got)
 	}
+
 	q, _ = text.ParseQuery("trước")
 	if all := (protocol.PageText{Lines: []protocol.TextLine{textLine(1, words...)}}).Find(q, 7); len(all) != 7 {
 		t.Errorf("%d places", len(all))

@@ -38,16 +38,19 @@ func constantValues(t testing.TB, file, prefix string) (out []string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, d := range parsed.Decls {
 		g, ok := d.(*ast.GenDecl)
 		if !ok || g.Tok != token.CONST {
 			continue
 		}
+
 		for _, s := range g.Specs {
 			v, ok := s.(*ast.ValueSpec)
 			if !ok || len(v.Values) == 0 || !strings.HasPrefix(v.Names[0].Name, prefix) {
 				continue
 			}
+
 			if lit, ok := v.Values[0].(*ast.BasicLit); ok {
 				value, err := strconv.Unquote(lit.Value)
 				if err != nil {
@@ -57,9 +60,11 @@ func constantValues(t testing.TB, file, prefix string) (out []string) {
 			}
 		}
 	}
+
 	if len(out) == 0 {
 		t.Fatalf("%s has no constants %s…", file, prefix)
 	}
+
 	return out
 }
 
@@ -67,26 +72,31 @@ func constantValues(t testing.TB, file, prefix string) (out []string) {
 func commentsByTestFile(t testing.TB) map[string]string {
 	t.Helper()
 	out := map[string]string{}
+
 	err := filepath.WalkDir("../..", func(path string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() || !strings.HasSuffix(path, "_test.go") {
 			return err
 		}
+
 		data, err := os.ReadFile(path)
 		if err != nil {
 			return err
 		}
+
 		var comments strings.Builder
 		for line := range strings.Lines(string(data)) {
 			if _, comment, ok := strings.Cut(line, "//"); ok {
 				comments.WriteString(comment)
 			}
 		}
+
 		out[path] = comments.String()
 		return nil
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return out
 }
 
@@ -121,6 +131,7 @@ func TestCloseCodeDeterminesReconnectPolicy(t *testing.T) { // [K1]
 			t.Errorf("after %s: %v", n, protocol.ReconnectPolicyAfterClose(code))
 		}
 	}
+
 	for _, other := range []int{0, 1000, 1001, 1006, 3999, 4300, -1} {
 		if protocol.ReconnectPolicyAfterClose(other) != protocol.RetryLater {
 			t.Errorf("after %d: %v", other, protocol.ReconnectPolicyAfterClose(other))
@@ -287,6 +298,7 @@ func TestSpecTableOfLimits(t *testing.T) { // [L1]
 		"MaxAdvanceReminders":      task.MaxAdvanceReminders,
 		"MaxReminderDays":          task.MaxReminderDays,
 	}
+
 	table := spec.Table{}
 	for name, value := range want {
 		if d, ok := value.(time.Duration); ok {
@@ -294,6 +306,7 @@ func TestSpecTableOfLimits(t *testing.T) { // [L1]
 		}
 		table[name] = []string{fmt.Sprint(value)}
 	}
+
 	spec.Generate(t, "Name", table)
 }
 
@@ -303,12 +316,14 @@ func TestSpecTablesOfCommandsAndEvents(t *testing.T) { // [C1] [E1] [Z2] [Z4]
 	for _, e := range privateEvents {
 		events[e.Kind()] = fieldCell(e)
 	}
+
 	for _, e := range []roster.Event{roster.RoomNamed{}, roster.PersonSet{}, roster.PersonRemoved{}, roster.ListSet{}, roster.EmblemSet{},
 		roster.FileErased{}, roster.FileRestored{}, roster.ProfileSet{}, roster.GroupSet{}, roster.GroupRemoved{}, roster.OrgChanged{},
 		roster.PersonLocked{}, roster.HallSet{}, roster.DayBegun{}, roster.CertificateSet{}, roster.RuleSet{}, roster.RuleRemoved{},
 		roster.DaysOffSet{}, roster.DaysOffRemoved{}} {
 		events[e.Kind()] = fieldCell(e)
 	}
+
 	spec.Generate(t, "Event", events)
 	spec.Generate(t, "Command", fieldTable(t, meeting.CommandKinds(), command, meeting.DecodeCommand))
 	spec.Generate(t, "Task event", fieldTable(t, task.EventKinds(), event, task.DecodeBody))
@@ -325,6 +340,7 @@ func fieldTable[T any](t *testing.T, kinds []string, envelope string, decode fun
 		}
 		table[kind] = fieldCell(value)
 	}
+
 	return table
 }
 
@@ -348,6 +364,7 @@ func fieldsOf(typ reflect.Type) (out []string) {
 		}
 		out = append(out, name)
 	}
+
 	return out
 }
 
@@ -363,6 +380,7 @@ func permissionsFromGolden(t testing.TB) map[string][]string {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		kind := ""
 		for line := range strings.Lines(string(data)) {
 			f := strings.Fields(line)
@@ -377,11 +395,13 @@ func permissionsFromGolden(t testing.TB) map[string][]string {
 			}
 		}
 	}
+
 	for kind, who := range was {
 		if len(did[kind]) == 0 {
 			did[kind] = who
 		}
 	}
+
 	return did
 }
 
@@ -395,6 +415,7 @@ func TestSpecRolesMatchPermissions(t *testing.T) { // [C8]
 		"elector":  {"chair", "vice", "member"},
 		"preparer": {"delegate"},
 	}
+
 	may := permissionsFromGolden(t)
 	checked := 0
 	for _, row := range spec.Rows(t, "Command") {
@@ -406,6 +427,7 @@ func TestSpecRolesMatchPermissions(t *testing.T) { // [C8]
 			}
 			want = append(want, who...)
 		}
+
 		if strings.HasPrefix(row[0], "recusal.") { // the sample command is about the member
 			want[slices.Index(want, "invited")] = "member"
 		}
@@ -418,18 +440,22 @@ func TestSpecRolesMatchPermissions(t *testing.T) { // [C8]
 		if row[0] == "service.request" { // anyone may request service
 			want = append(want, "member", "invited", "guest")
 		}
+
 		got := slices.Sorted(slices.Values(may[row[0]]))
 		if len(got) == 0 || row[2] == "writer" {
 			continue // depends on the stroke's author or on a ballot
 		}
+
 		checked++
 		slices.Sort(want)
 		got = slices.Compact(got)
+
 		want = slices.Compact(want)
 		if !slices.Equal(got, want) {
 			t.Errorf("%s: SPEC.md lets in %q, the program %q", row[0], want, got)
 		}
 	}
+
 	if checked < 40 {
 		t.Errorf("only %d commands were compared", checked)
 	}

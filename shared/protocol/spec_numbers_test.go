@@ -22,6 +22,7 @@ func specRule(t testing.TB, ruleID string) string {
 	if end := strings.Index(rest, "\n**["); end >= 0 {
 		rest = rest[:end]
 	}
+
 	return strings.Join(strings.Fields(rest), " ")
 }
 
@@ -39,13 +40,16 @@ func TestSpecValuesMatchCode(t *testing.T) { // [D1] [D5] [P1] [P2] [P5]
 			t.Errorf("[%s] does not say %q", c.mark, c.want)
 		}
 	}
+
 	var all keypin.Fingerprint
 	for i := range all {
 		all[i] = byte(i * 37)
 	}
+
 	if code := all.ShortCode(); !regexp.MustCompile(`^[0-9A-HJKMNP-TV-Z]{4}(-[0-9A-HJKMNP-TV-Z]{4}){2}$`).MatchString(code) {
 		t.Errorf("a code looks like %s", code)
 	}
+
 	link := discovery.Address{Host: "h", Port: 8443, Fingerprint: all, Room: "r"}.JoinURL()
 	if want := "https://h:8443/join?fp=" + all.String() + "&id=r"; link != want {
 		t.Errorf("a link is %s, and by [J1] %s", link, want)

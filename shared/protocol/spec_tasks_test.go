@@ -43,6 +43,7 @@ func checkTaskExample(kind string, data []byte, seen map[string]bool) error {
 			return err
 		}
 	}
+
 	return sameJSON(data, again)
 }
 
@@ -52,6 +53,7 @@ func TestSpecTaskRolesMatchPermissions(t *testing.T) { // [Z2]
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	may := map[string][]string{}
 	cast := []string(nil)
 	for line := range strings.Lines(string(data)) {
@@ -68,6 +70,7 @@ func TestSpecTaskRolesMatchPermissions(t *testing.T) { // [Z2]
 			}
 		}
 	}
+
 	who := map[string][]string{"assigner": {"chair", "clerk"}, "assignee": {"lead"}, "helper": {"helper"}, "desk": {"desk"}}
 	for _, row := range spec.Rows(t, "Task command") {
 		if row[0] == "task.assign" {

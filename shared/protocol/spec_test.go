@@ -185,35 +185,45 @@ func TestSpecExamplesRoundTrip(t *testing.T) {
 			seen[b.Label] = true
 			err = checkBody(typ, data, seen)
 		}
+
 		if err != nil {
 			t.Errorf("%s: %v", b.Position, err)
 		}
 	}
+
 	want := []string{"roster room.named", "roster person.set", "roster person.removed", "roster list.set"}
 	for name := range exampleBodyTypes {
 		want = append(want, name)
 	}
+
 	for _, kind := range meeting.CommandKinds() {
 		want = append(want, "command "+kind)
 	}
+
 	for _, kind := range meeting.EventKinds() {
 		want = append(want, "event "+kind)
 	}
+
 	for _, b := range privateEvents {
 		want = append(want, "event "+b.Kind())
 	}
+
 	for _, kind := range task.CommandKinds() {
 		want = append(want, "task command "+kind)
 	}
+
 	for _, kind := range task.EventKinds() {
 		want = append(want, "task event "+kind)
 	}
+
 	for _, typ := range constantValues(t, "protocol.go", "Type") {
 		want = append(want, "message "+typ)
 	}
+
 	for _, kind := range constantValues(t, "codes.go", "Presence") {
 		want = append(want, "presence "+kind)
 	}
+
 	slices.Sort(want)
 	for _, w := range want {
 		if !seen[w] {
@@ -229,10 +239,12 @@ func decodeStrict(data []byte, into any) error {
 	if err := d.Decode(into); err != nil {
 		return err
 	}
+
 	again, err := json.Marshal(into)
 	if err != nil {
 		return err
 	}
+
 	return sameJSON(data, again)
 }
 
@@ -247,6 +259,7 @@ func sameJSON(fromSpec, fromCode []byte) error {
 	if !reflect.DeepEqual(a, b) {
 		return fmt.Errorf("the program writes\n%s\nfor\n%s", fromCode, fromSpec)
 	}
+
 	return nil
 }
 
@@ -256,21 +269,25 @@ func checkMessage(m protocol.Message, seen map[string]bool) error {
 			return err
 		}
 	}
+
 	if m.Stream != "" {
 		if err := checkStream(m.Stream); err != nil {
 			return err
 		}
 	}
+
 	if m.Snapshot != nil {
 		if err := checkSnapshot(m.Stream, m.Snapshot); err != nil {
 			return err
 		}
 	}
+
 	for _, e := range m.Events {
 		if err := checkEvent(e.Body, seen); err != nil {
 			return err
 		}
 	}
+
 	switch m.Type {
 	case protocol.TypeHello:
 		if m.Version != protocol.Version {
@@ -286,6 +303,7 @@ func checkMessage(m protocol.Message, seen map[string]bool) error {
 		seen["presence "+p.Kind] = true
 		return err
 	}
+
 	return nil
 }
 
@@ -312,6 +330,7 @@ func checkBody(typ reflect.Type, data []byte, seen map[string]bool) error {
 	if err := decodeStrict(data, v.Interface()); err != nil {
 		return err
 	}
+
 	switch v := v.Interface().(type) {
 	case *protocol.CommandRequest:
 		return checkCommand(v.Body, seen)
@@ -322,6 +341,7 @@ func checkBody(typ reflect.Type, data []byte, seen map[string]bool) error {
 			}
 		}
 	}
+
 	return nil
 }
 
@@ -330,10 +350,12 @@ func checkCommand(data []byte, seen map[string]bool) error {
 	if err != nil {
 		return err
 	}
+
 	again, err := meeting.EncodeCommand(c)
 	if err != nil {
 		return err
 	}
+
 	seen["command "+c.Kind()] = true
 	return sameJSON(data, again)
 }
@@ -346,10 +368,12 @@ func checkNotesSnapshot(data []byte) error {
 	if err != nil {
 		return err
 	}
+
 	again, err := s.Snapshot()
 	if err != nil {
 		return err
 	}
+
 	return sameJSON(data, again)
 }
 
@@ -359,18 +383,22 @@ func checkPrivateEventExample(data []byte, seen map[string]bool) (ok bool, err e
 	if err != nil || !slices.ContainsFunc(privateEvents, func(b ink.Body) bool { return b.Kind() == e.Body.Kind() }) {
 		return false, err
 	}
+
 	again, err := json.Marshal(e.Body)
 	if err != nil {
 		return true, err
 	}
+
 	var in meeting.Envelope
 	if err := json.Unmarshal(data, &in); err != nil {
 		return true, err
 	}
+
 	seen["event "+e.Body.Kind()] = true
 	if in.Data == nil {
 		in.Data = []byte("{}") // a kind without fields
 	}
+
 	return true, sameJSON(in.Data, again)
 }
 
@@ -378,6 +406,7 @@ func checkEvent(data []byte, seen map[string]bool) error {
 	if ok, err := checkPrivateEventExample(data, seen); ok || err != nil {
 		return err
 	}
+
 	e, err := meeting.DecodeBody(data)
 	if err != nil {
 		return err
@@ -385,10 +414,12 @@ func checkEvent(data []byte, seen map[string]bool) error {
 	if _, unknown := e.(meeting.UnknownBody); unknown {
 		return fmt.Errorf("no such event: %s", e.Kind())
 	}
+
 	again, err := meeting.EncodeBody(e)
 	if err != nil {
 		return err
 	}
+
 	seen["event "+e.Kind()] = true
 	return sameJSON(data, again)
 }
@@ -401,10 +432,12 @@ func checkRosterExample(data []byte, seen map[string]bool) error {
 	if _, unknown := e.(roster.UnknownEvent); unknown {
 		return fmt.Errorf("no such event: %s", e.Kind())
 	}
+
 	again, err := roster.EncodeEvent(e)
 	if err != nil {
 		return err
 	}
+
 	seen["roster "+e.Kind()] = true
 	return sameJSON(data, again)
 }
@@ -426,14 +459,17 @@ func TestRuleIDs(t *testing.T) {
 		last[m[1][0]] = n
 		rules[m[1]+m[2]] = true
 	}
+
 	if len(rules) < 80 {
 		t.Errorf("only %d rules were found", len(rules))
 	}
+
 	for _, m := range ruleIDPattern.FindAllStringSubmatch(spec.Text(t), -1) {
 		if !rules[m[1]] {
 			t.Errorf("SPEC.md cites [%s], which is no rule", m[1])
 		}
 	}
+
 	cited := 0
 	for file, text := range commentsByTestFile(t) {
 		for _, m := range ruleIDPattern.FindAllStringSubmatch(text, -1) {
@@ -443,6 +479,7 @@ func TestRuleIDs(t *testing.T) {
 			}
 		}
 	}
+
 	if cited < 40 {
 		t.Errorf("only %d marks were found in tests", cited)
 	}

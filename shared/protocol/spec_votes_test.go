@@ -21,6 +21,7 @@ func TestSpecListsAllVoteFields(t *testing.T) { // [Q15] [Q16]
 			told = append(told, m[1])
 		}
 	}
+
 	table := " " + strings.Join(told, " ") + " "
 	for _, of := range []any{
 		meeting.VotePlan{},
@@ -39,6 +40,7 @@ func TestSpecListsAllVoteFields(t *testing.T) { // [Q15] [Q16]
 			}
 		}
 	}
+
 	all := spec.Text(t)
 	for _, of := range []any{
 		poll.VoterRoll{},
@@ -55,15 +57,18 @@ func TestSpecListsAllVoteFields(t *testing.T) { // [Q15] [Q16]
 			}
 		}
 	}
+
 	for _, value := range constantValues(t, "../domain/poll/tally.go", "") {
 		if !strings.Contains(all, "`"+value+"`") {
 			t.Errorf("SPEC.md does not have the verdict or reason %q", value)
 		}
 	}
+
 	words, err := os.ReadFile("../../assets/translations/vi.json")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, m := range regexp.MustCompile(`"vote\.option\.([a-z_]+)":`).FindAllStringSubmatch(string(words), -1) {
 		if !strings.Contains(all, "`"+m[1]+"`") {
 			t.Errorf("SPEC.md does not name the option %s, which has words", m[1])
@@ -77,6 +82,7 @@ func TestSpecInkExamplesAreValid(t *testing.T) { // [W4]
 	if len(found) == 0 {
 		t.Fatal("no ink was found")
 	}
+
 	for _, m := range found {
 		if points, err := ink.Unpack(m[1]); err != nil || len(points) == 0 {
 			t.Errorf("%s: %v", m[1], err)

@@ -60,9 +60,11 @@ func ParseStoredStream(name string) (s StreamName, ok bool) {
 		s.Meeting = ids[0]
 		s.Stream, ok = meeting.NewStream(s.Kind, ids[1:])
 	}
+
 	if !ok {
 		return StreamName{}, false
 	}
+
 	return s, true
 }
 

@@ -29,6 +29,7 @@ func TestStreamNames(t *testing.T) { // [S1] [B2]
 			t.Errorf("%q: %+v %v", name, got, ok)
 		}
 	}
+
 	for _, name := range []string{
 		"",
 		"room/",

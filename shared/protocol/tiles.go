@@ -25,5 +25,6 @@ func MaxTileWidth(w, h float64) int {
 		}
 		finest = finer
 	}
+
 	return finest
 }

@@ -34,6 +34,7 @@ func TestMaxTileWidth(t *testing.T) { // [H21]
 			t.Errorf("%s: %d, want %d", c.name, got, c.want)
 		}
 	}
+
 	// For any page size, the result is one of TileWidths. A result above TileWidthXL respects the height limit and has
 	// no more resolution than a screen can show.
 	rapid.Check(t, func(t *rapid.T) {

@@ -16,5 +16,6 @@ func IsLegible(s string) bool {
 		}
 		seen++
 	}
+
 	return 2*lost <= seen
 }

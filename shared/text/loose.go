@@ -32,6 +32,7 @@ func numberTokens(number string) []string {
 			whole++
 		}
 	}
+
 	out := append([]string{strings.Join(groups[:whole], "")}, groups[whole:]...)
 	isDecimal := len(out) == 2 // otherwise a date or a list
 	for i, g := range out {
@@ -39,6 +40,7 @@ func numberTokens(number string) []string {
 			out[i] = strings.TrimLeft(g[:len(g)-1], "0") + g[len(g)-1:]
 		}
 	}
+
 	return out
 }
 

@@ -15,6 +15,7 @@ func FilterByName[T any](list []T, input string, name func(T) string) []T {
 	if r := []rune(input); len(r) > MaxQueryRunes {
 		input = string(r[:MaxQueryRunes])
 	}
+
 	words := Tokens(LowerWithoutAccents(input))
 	if len(words) == 0 {
 		if strings.TrimSpace(input) == "" {
@@ -22,18 +23,21 @@ func FilterByName[T any](list []T, input string, name func(T) string) []T {
 		}
 		return nil
 	}
+
 	var found []T
 	for _, x := range list {
 		if allPrefixesMatch(Tokens(LowerWithoutAccents(name(x))), words, strings.HasPrefix) {
 			found = append(found, x)
 		}
 	}
+
 	if LowerWithAccents(input) == LowerWithoutAccents(input) {
 		return found
 	}
 	if exact := filterByAccents(found, Tokens(LowerWithAccents(input)), name, false); len(exact) > 0 {
 		return exact
 	}
+
 	return filterByAccents(found, Tokens(lowerCaseNFC(input)), name, true)
 }
 
@@ -58,6 +62,7 @@ func filterByAccents[T any](list []T, words []string, name func(T) string, parti
 				return true
 			}
 		}
+
 		return false
 	})
 }
@@ -79,11 +84,13 @@ func matchesPartlyTypedWord(name, word string) bool {
 	if len(want) > len(have) {
 		return false
 	}
+
 	for i, w := range want {
 		if w[0] != have[i][0] || slices.ContainsFunc(w[1:], func(mark rune) bool { return !slices.Contains(have[i][1:], mark) }) {
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -99,6 +106,7 @@ func splitLettersAndAccents(word string) (out [][]rune) {
 			out = append(out, []rune{r})
 		}
 	}
+
 	return out
 }
 
@@ -109,6 +117,7 @@ func NameInitials(name string) string {
 	if len(parts) > 2 {
 		parts = parts[len(parts)-2:]
 	}
+
 	out := ""
 	for _, p := range parts {
 		for _, r := range p {
@@ -116,5 +125,6 @@ func NameInitials(name string) string {
 			break
 		}
 	}
+
 	return strings.ToUpper(out)
 }

@@ -52,14 +52,17 @@ func FuzzFilterByName(f *testing.F) {
 	f.Add("ĐẶNG thị Hoà", 3)
 	f.Add("a\u0300", 2)
 	f.Add("\u05bb\ubec5\u05bb", 1)
+
 	f.Fuzz(func(t *testing.T, name string, n int) {
 		name, ok := CleanLine(name, 1, 100)
 		if !ok || len(Tokens(LowerWithoutAccents(name))) == 0 {
 			t.Skip()
 		}
+
 		runes := []rune(name)
 		input := string(runes[:1+((n%len(runes))+len(runes))%len(runes)])
 		list := []string{"x", name}
+
 		same := func(s string) string { return s }
 		if len(Tokens(LowerWithoutAccents(input))) > 0 && !slices.Contains(FilterByName(list, input, same), name) {
 			t.Errorf("%q does not find %q", input, name)

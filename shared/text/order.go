@@ -57,9 +57,11 @@ func syllableKey(syllables []string) string {
 				b.WriteRune(letter)
 			}
 		}
+
 		b.WriteByte(endOfSyllable)
 		b.WriteByte(byte(firstToneByte + tone))
 	}
+
 	return b.String()
 }
 
@@ -88,6 +90,7 @@ func splitToneMark(r rune) (letter rune, tone int) {
 	if known, ok := vietnameseLetters[r]; ok {
 		return known.letter, known.tone
 	}
+
 	var rest []rune
 	for _, d := range norm.NFD.String(string(r)) {
 		if at := strings.IndexRune(toneMarksInSortOrder, d); at >= 0 {
@@ -96,9 +99,11 @@ func splitToneMark(r rune) (letter rune, tone int) {
 		}
 		rest = append(rest, d)
 	}
+
 	for _, whole := range norm.NFC.String(string(rest)) {
 		return whole, tone
 	}
+
 	return r, tone
 }
 
@@ -116,9 +121,11 @@ func SortPeople[T any](people []T, sortFields func(T) (precedence int, name, id 
 		order, name, id := sortFields(one)
 		keys[i] = personKey{i, order, NameSortKey(name), name + "\x00" + id}
 	}
+
 	slices.SortStableFunc(keys, func(a, b personKey) int {
 		return cmp.Or(ComparePrecedence(a.order, b.order), strings.Compare(a.name, b.name), strings.Compare(a.raw, b.raw))
 	})
+
 	for i, k := range keys {
 		people[i] = unsorted[k.index]
 	}

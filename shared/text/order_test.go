@@ -17,6 +17,7 @@ func TestPeopleAreSortedByTheirGivenNames(t *testing.T) {
 		"Hoa", "Lê Hoa", "Lê Thị Hoa", "Nguyễn Hòa", "Trần Văn Hoàn", "Lê Ánh Minh", "Nguyễn An Minh",
 		"Nguyễn Văn Minh", "Nguyễn Văn Ước", "Trần Thị Y",
 	}
+
 	got := slices.Clone(want)
 	for range 20 {
 		rand.Shuffle(len(got), func(i, j int) { got[i], got[j] = got[j], got[i] })

@@ -93,6 +93,7 @@ func containsPhrase(form, phrase string) bool {
 		}
 		at = from + 1
 	}
+
 	return false
 }
 
@@ -108,6 +109,7 @@ func (q Query) MayOccurIn(data string) bool {
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -124,10 +126,12 @@ func (q Query) Find(words []string, limit int) []WordRange {
 	if q.accentSensitive {
 		tokenize = exactTokens
 	}
+
 	exact := findTokens(words, tokenize, q.tokens, limit)
 	if !q.includesNearMisses || len(exact) >= limit {
 		return exact
 	}
+
 	out := exact
 	for _, r := range findTokens(words, looseTokens, q.looseTokens, limit+len(exact)) {
 		overlaps := func(e WordRange) bool { return e.First <= r.Last && r.First <= e.Last }
@@ -136,6 +140,7 @@ func (q Query) Find(words []string, limit int) []WordRange {
 			out = append(out, r)
 		}
 	}
+
 	return out
 }
 
@@ -144,6 +149,7 @@ func findTokens(words []string, tokenize func(string) []string, phrase []string,
 	if len(phrase) == 0 || limit <= 0 {
 		return nil
 	}
+
 	var all []string
 	var owners []int
 	at := 0
@@ -152,6 +158,7 @@ func findTokens(words []string, tokenize func(string) []string, phrase []string,
 			all = append(all, t)
 			owners = append(owners, i)
 		}
+
 		for end := at + len(phrase); end <= len(all); end = at + len(phrase) {
 			if !slices.Equal(all[at:end], phrase) {
 				at++
@@ -164,5 +171,6 @@ func findTokens(words []string, tokenize func(string) []string, phrase []string,
 			at = end
 		}
 	}
+
 	return out
 }

@@ -42,6 +42,7 @@ func LowerWithoutAccents(s string) string {
 	if isASCII(s) {
 		return strings.ToLower(s)
 	}
+
 	for _, r := range s {
 		if int(r) >= len(unaccentedLatinLetters) || unaccentedLatinLetters[r] == 0 {
 			// NFD also splits scripts such as Hangul into parts that are letters, not accents. Convert back to NFC to
@@ -49,6 +50,7 @@ func LowerWithoutAccents(s string) string {
 			return norm.NFC.String(strings.Map(foldRune, norm.NFD.String(s)))
 		}
 	}
+
 	return strings.Map(func(r rune) rune { return unaccentedLatinLetters[r] }, s)
 }
 
@@ -62,6 +64,7 @@ func foldRune(r rune) rune {
 	case r == 'ƣ' || r == 'Ƣ':
 		return 'u'
 	}
+
 	return unicode.ToLower(r)
 }
 

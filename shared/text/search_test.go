@@ -71,10 +71,12 @@ func TestQueryFind(t *testing.T) {
 			t.Errorf("%q is no query", c.query)
 			continue
 		}
+
 		var got []string
 		for _, s := range q.Find(words, 100) {
 			got = append(got, strings.Join(words[s.First:s.Last+1], " "))
 		}
+
 		if g := strings.Join(got, "|"); g != c.want {
 			t.Errorf("%q finds %q, want %q", c.query, g, c.want)
 		}
@@ -96,9 +98,11 @@ func TestQueryBounds(t *testing.T) {
 			t.Errorf("%.20q is a query: %q", bad, q.Phrase())
 		}
 	}
+
 	if _, ok := text.ParseQuery(strings.Repeat("ữ", text.MaxQueryRunes)); !ok {
 		t.Error("the longest query is refused")
 	}
+
 	q, _ := text.ParseQuery("a")
 	if got := q.Find(strings.Fields(strings.Repeat("a ", 50)), 7); len(got) != 7 {
 		t.Errorf("%d places, want 7", len(got))
@@ -114,18 +118,22 @@ func TestIndexAgreesWithFind(t *testing.T) {
 	syllable := rapid.SampledFrom([]string{
 		"đầu", "Đầu", "dau", "tư", "tu", "(tư)", "hòa", "hoà", "HOA", "KT-XH", "xh", "12/TTr", "…", "ủy", "uỷ",
 	})
+
 	rapid.Check(t, func(t *rapid.T) {
 		words := rapid.SliceOfN(syllable, 0, 12).Draw(t, "words")
 		input := strings.Join(rapid.SliceOfN(syllable, 1, 3).Draw(t, "typed"), " ")
+
 		q, ok := text.ParseQuery(input)
 		if !ok {
 			return
 		}
+
 		forms := text.SearchableForms(strings.Join(words, " "))
 		in := forms.Folded
 		if q.IsAccentSensitive() {
 			in = forms.Exact
 		}
+
 		indexed := strings.Contains(" "+in+" ", " "+q.Phrase()+" ")
 		if found := q.Find(words, 1); indexed != (len(found) > 0) {
 			t.Fatalf("%q in %q: found %v, index %t", input, words, found, indexed)
@@ -141,11 +149,13 @@ func FuzzParseQuery(f *testing.F) {
 		if !ok {
 			return
 		}
+
 		for _, r := range q.Phrase() {
 			if r == '"' || r == '*' || r == '\n' {
 				t.Fatalf("%q leads to the phrase %q", input, q.Phrase())
 			}
 		}
+
 		line, _ := text.CleanLine(input, 1, text.MaxQueryRunes)
 		if got := q.Find([]string{line}, 1); len(got) != 1 {
 			t.Fatalf("%q is not found in itself", line)
@@ -163,6 +173,7 @@ func TestMatchesAgreesWithFind(t *testing.T) {
 			0,
 			9,
 		)
+
 		words := some.Draw(t, "words")
 		q, ok := text.ParseQuery(strings.Join(some.Draw(t, "typed"), " "))
 		if !ok {
@@ -171,11 +182,13 @@ func TestMatchesAgreesWithFind(t *testing.T) {
 		if rapid.Bool().Draw(t, "near") {
 			q = q.WithNearMisses()
 		}
+
 		page := strings.Join(words, " ")
 		if in, found := q.Matches(text.SearchableForms(page)), len(q.Find(words, 1)) > 0; in != found || found && !q.MayOccurIn(page) {
 			t.Fatalf("%q in %q: %v, found: %v", q.Phrase(), words, in, found)
 		}
 	})
+
 	if (text.Query{}).WithNearMisses().Matches(text.SearchableForms("đầu tư")) {
 		t.Error("nothing is found")
 	}

@@ -18,6 +18,7 @@ func ValidID(s string) bool {
 	if len(s) == 0 || len(s) > MaxID {
 		return false
 	}
+
 	for i := range len(s) {
 		c := s[i]
 		switch {
@@ -26,6 +27,7 @@ func ValidID(s string) bool {
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -46,6 +48,7 @@ func clean(s string, minRunes, maxRunes int, keepNewlines bool) (string, bool) {
 	if len(s) > maxRunes*16+16 || !utf8.ValidString(s) {
 		return "", false
 	}
+
 	// Repeat until the text stops changing. Removing a character can let a letter combine with an accent, and
 	// normalization can turn a mark into a space. The loop ends because no round makes the text longer.
 	out := norm.NFC.String(stripInvisible(norm.NFC.String(s), keepNewlines))
@@ -54,6 +57,7 @@ func clean(s string, minRunes, maxRunes int, keepNewlines bool) (string, bool) {
 	); again != out; again = norm.NFC.String(stripInvisible(out, keepNewlines)) {
 		out = again
 	}
+
 	n := utf8.RuneCountInString(out)
 	return out, n >= minRunes && n <= maxRunes
 }
@@ -62,6 +66,7 @@ func clean(s string, minRunes, maxRunes int, keepNewlines bool) (string, bool) {
 func stripInvisible(s string, keepNewlines bool) string {
 	var b strings.Builder
 	b.Grow(len(s))
+
 	blank := false
 	for _, r := range s {
 		switch {
@@ -80,5 +85,6 @@ func stripInvisible(s string, keepNewlines bool) string {
 			b.WriteRune(r)
 		}
 	}
+
 	return strings.TrimSpace(b.String())
 }

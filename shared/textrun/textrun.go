@@ -49,6 +49,7 @@ func Parse(data []byte) (run Run, err error) {
 		run = append(run, Page{Pending: data[0] == 1, Gzip: rest[:size]})
 		data = rest[size:]
 	}
+
 	return run, nil
 }
 
@@ -61,9 +62,11 @@ func (t Page) JSON() ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	data, err := io.ReadAll(io.LimitReader(r, maxPageTextBytes+1))
 	if len(data) > maxPageTextBytes {
 		return nil, errInvalid
 	}
+
 	return data, err
 }

@@ -22,6 +22,7 @@ func FuzzParse(f *testing.F) {
 	} {
 		f.Add(seed)
 	}
+
 	f.Fuzz(func(t *testing.T, data []byte) {
 		run, err := textrun.Parse(data)
 		var again []byte

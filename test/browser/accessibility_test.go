@@ -53,6 +53,7 @@ func (b *browserTab) checkWithAxe(screen string) {
 		`(window.axeResult = null, axe.run({resultTypes: ["violations"], preload: false, rules: {"target-size": {enabled: true}}}).then(r => { window.axeResult = {
 		passes: r.passes.length, violations: r.violations.map(v => ({id: v.id, impact: v.impact, html: v.nodes.map(n => n.html).join(" ")}))} }), 0)`,
 	)
+
 	b.waitFor("axe-core has finished", func() bool { return eval[bool](b, `window.axeResult !== null`) })
 	result := eval[struct {
 		Passes     int
@@ -60,6 +61,7 @@ func (b *browserTab) checkWithAxe(screen string) {
 	}](b, `window.axeResult`)
 	b.saveScreenshot("axe-" + screen)
 	b.t.Logf("axe-core, %s: %d rules passed, violations: %+v", screen, result.Passes, result.Violations)
+
 	for _, v := range result.Violations {
 		if v.Impact == "serious" || v.Impact == "critical" {
 			b.t.Errorf("axe-core, %s: %s", screen, v.ID)
@@ -103,6 +105,7 @@ func (b *browserTab) accessibilityTree() (nodes []axNode) {
 	for i, n := range all {
 		index[n.ID] = i
 	}
+
 	var visit func(ids []string)
 	visit = func(ids []string) {
 		for _, id := range ids {
@@ -110,16 +113,20 @@ func (b *browserTab) accessibilityTree() (nodes []axNode) {
 			if !ok {
 				continue
 			}
+
 			n := axNode{role: fmt.Sprint(all[i].Role.Value), name: fmt.Sprint(all[i].Name.Value)}
 			for _, p := range all[i].Properties {
 				n.focused = n.focused || p.Name == "focused" && p.Value.Value == true
 			}
+
 			if !all[i].Ignored && n.role != "InlineTextBox" {
 				nodes = append(nodes, n)
 			}
+
 			visit(all[i].Children)
 		}
 	}
+
 	visit(all[0].Children)
 	return nodes
 }
@@ -134,6 +141,7 @@ func (b *browserTab) waitForAXNode(description string, match func(axNode) bool) 
 			b.t.Logf("accessibility tree: %+v", tree)
 		}
 	}()
+
 	b.waitFor(description, func() bool {
 		tree = b.accessibilityTree()
 		found = slices.ContainsFunc(tree, match)
@@ -161,6 +169,7 @@ func (b *browserTab) tabTo(role, namePrefix string) {
 		}
 		b.pressKeys(kb.Tab)
 	}
+
 	b.t.Fatalf("Tab does not reach %s %s: %+v", role, namePrefix, b.accessibilityTree())
 }
 
@@ -242,6 +251,7 @@ func TestPlacesWithScreenReaderAndKeyboard(t *testing.T) {
 	b.waitForControl(pageRegion(1))
 	b.checkWithAxe("console")
 	b.pressKeys(kb.Escape)
+
 	tab := "/meeting/" + h.meetingID + "/tab/"
 	for _, to := range []struct{ key, address string }{
 		{"agenda.people", tab + "people"}, {"ink.my_notes", tab + "notes"}, {"place.documents", tab + "documents"},
@@ -258,6 +268,7 @@ func TestPlacesWithScreenReaderAndKeyboard(t *testing.T) {
 		}
 		b.checkWithAxe(to.key)
 	}
+
 	b.assertNoConsoleErrors()
 }
 
@@ -302,6 +313,7 @@ func (b *browserTab) waitForPageText(h *testServer, page int) {
 	if len(want) < 20 {
 		b.t.Fatalf("page %d has only %d words", page, len(want))
 	}
+
 	var rest []string
 	var tree []axNode
 	defer func() {
@@ -309,6 +321,7 @@ func (b *browserTab) waitForPageText(h *testServer, page int) {
 			b.t.Logf("missing words: %q\naccessibility tree: %+v", rest, tree)
 		}
 	}()
+
 	b.waitFor(fmt.Sprintf("the text of page %d is exposed", page), func() bool {
 		rest = want
 		tree = b.accessibilityTree()
@@ -348,18 +361,21 @@ func (b *browserTab) castSecretBallotByKeyboard(h *testServer, p person) {
 	if tree := b.accessibilityTree(); slices.ContainsFunc(tree, func(n axNode) bool { return n.role == "region" }) {
 		b.t.Errorf("the page behind the ballot is still exposed: %+v", tree)
 	}
+
 	b.checkWithAxe("ballot")
 	b.pressButton(choice)
 	b.waitForControl(button("vote.send"))
 	b.waitForFocus("heading", question)
 	b.checkWithAxe("ballot confirmation")
 	b.tabTo("button", label("vote.send"))
+
 	b.waitFor("the ballot is sent", func() bool { // the button ignores presses during its first second
 		if b.hasFocus("button", label("vote.send")) {
 			b.pressKeys(kb.Enter)
 		}
 		return h.ballotCount("secret") == 1
 	})
+
 	b.waitForAnnouncement(label("vote.counted"))
 	b.checkWithAxe("ballot receipt")
 	for _, message := range eval[[]string](b, `announced`) {
@@ -367,6 +383,7 @@ func (b *browserTab) castSecretBallotByKeyboard(h *testServer, p person) {
 			b.t.Errorf("a secret was announced: %q", message)
 		}
 	}
+
 	b.pressButton(label("vote.dismiss"))
 	b.waitForRole("region", "")
 }
@@ -378,6 +395,7 @@ func TestBrowserKeysAndSystemSettings(t *testing.T) {
 	b := newTab(t, startBrowser(t, h), laptop)
 	b.visit(h.proxyURL + "/")
 	normal := b.waitForControl(textBox("signin.search_name"))
+
 	for key, wantCancelled := range map[string]bool{
 		`key: "F5"`:               false,
 		`key: "F11"`:              false,
@@ -405,6 +423,7 @@ func TestBrowserKeysAndSystemSettings(t *testing.T) {
 	if large := b.waitForControl(textBox("signin.search_name")); large.h < 1.4*normal.h {
 		t.Errorf("with a font size of 150 %%, a field is %v high instead of %v", large.h, 1.5*normal.h)
 	}
+
 	b.tapAndExpect(button("common.settings"), control{"button", "150%"})
 	pressed := eval[[]string](b, `Array.from(document.querySelectorAll("#mirror [aria-pressed=true]"), e => e.textContent)`)
 	for _, want := range []string{"150%", label("settings.contrast_high"), label("settings.motion_off")} {
@@ -412,6 +431,7 @@ func TestBrowserKeysAndSystemSettings(t *testing.T) {
 			t.Errorf("the selected settings are %q, want %q among them", pressed, want)
 		}
 	}
+
 	b.selectButton(control{"button", "100%"}) // the user's choice overrides the system's
 	b.assertNoConsoleErrors()
 }
@@ -431,6 +451,7 @@ func TestBrowserZoom(t *testing.T) {
 	b.visit(h.proxyURL + "/")
 	b.signIn(h.personWithRole("delegate"))
 	b.followPresenter(pages, 1)
+
 	for i, zoom := range []float64{1.25, 1.75, 1} {
 		b.device = zoomed(zoom)
 		callCDP(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{
@@ -438,6 +459,7 @@ func TestBrowserZoom(t *testing.T) {
 			Height:            b.height,
 			DeviceScaleFactor: zoom,
 		})
+
 		b.waitFor("the page view is as wide as the window", func() bool {
 			at, _ := b.findStillControl(pageRegion(i + 1))
 			return math.Abs(at.w-float64(b.width)) <= 1
@@ -446,5 +468,6 @@ func TestBrowserZoom(t *testing.T) {
 		b.waitForPage(pages, i+2)
 		b.saveScreenshot(fmt.Sprint("zoom-", zoom))
 	}
+
 	b.assertNoConsoleErrors()
 }

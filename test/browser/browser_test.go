@@ -153,6 +153,7 @@ func graphicsFlags() []chromedp.ExecAllocatorOption {
 			chromedp.Flag("enable-unsafe-swiftshader", true),
 		}
 	}
+
 	return []chromedp.ExecAllocatorOption{
 		chromedp.Flag("use-gl", "angle"), chromedp.Flag("use-angle", "gl-egl"), chromedp.Flag("ignore-gpu-blocklist", true),
 		chromedp.Flag("disable-gpu-compositing", true), chromedp.Flag("disable-gpu-rasterization", true),
@@ -186,8 +187,10 @@ func launchWithProfile(t testing.TB, program, dir string, extraOptions ...chrome
 			"WebUIOmniboxPopup,WebUIOmniboxAimPopup,PreloadTopChromeWebUI,Translate,OptimizationHints,SpareRendererForSitePerProcess",
 		),
 	}, graphicsFlags(), extraOptions)...)
+
 	touches := new(touchCounter)
 	ctx, cancel := chromedp.NewContext(context.WithValue(allocator, touchCounterKey{}, touches), chromedp.WithDebugf(touches.observe))
+
 	end = sync.OnceFunc(func() {
 		if err := chromedp.Cancel(ctx); err != nil { // closes the browser and waits for its exit
 			t.Logf("close the browser: %v", err)
@@ -199,6 +202,7 @@ func launchWithProfile(t testing.TB, program, dir string, extraOptions ...chrome
 		end()
 		t.Fatalf("start the browser: %v", err)
 	}
+
 	return ctx, end
 }
 
@@ -212,18 +216,21 @@ func newTab(t testing.TB, browser context.Context, d device) *browserTab {
 	if err := chromedp.Listen(ctx, b.onEvent); err != nil {
 		t.Fatal(err)
 	}
+
 	// chromedp attaches its debugger to every worker. Chromium then keeps an idle service worker running, which it does
 	// not do on a user's device, and page loads have hung.
 	callCDP(b, target.SetAutoAttach, target.SetAutoAttachParams{AutoAttach: false, Flatten: new(true)})
 	callCDP(b, network.Enable, network.EnableParams{})
 	callCDP(b, log.Enable, cdp.Empty{})
 	callCDP(b, runtime.Enable, cdp.Empty{})
+
 	callCDP(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{
 		Width:             d.width,
 		Height:            d.height,
 		DeviceScaleFactor: d.scale,
 		Mobile:            d.userAgent != "",
 	})
+
 	if d.userAgent != "" {
 		callCDP(b, emulation.SetTouchEmulationEnabled, emulation.SetTouchEmulationEnabledParams{Enabled: true, MaxTouchPoints: 10})
 		callCDP(b, emulation.SetUserAgentOverride, emulation.SetUserAgentOverrideParams{
@@ -232,6 +239,7 @@ func newTab(t testing.TB, browser context.Context, d device) *browserTab {
 			Platform:       d.platform,
 		})
 	}
+
 	return b
 }
 
@@ -267,6 +275,7 @@ func (b *browserTab) onEvent(e any) {
 	default:
 		return
 	}
+
 	b.logConsole(text)
 }
 
@@ -284,8 +293,10 @@ func (b *browserTab) runDriver(description string, do func(ctx context.Context) 
 	if ctx == nil {
 		ctx = b.t.Context()
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute)
 	defer cancel()
+
 	if err := do(ctx); err != nil {
 		b.t.Fatalf("%s: %v; console: %q", description, err, b.takeConsoleOutput())
 	}
@@ -308,8 +319,10 @@ func (b *browserTab) do(description string, steps ...chromedp.Action[chromedp.Vo
 		}
 		return
 	}
+
 	ctx, cancel := context.WithTimeout(b.ctx, 3*time.Minute)
 	defer cancel()
+
 	if err := chromedp.Do(ctx, steps...); err != nil {
 		b.t.Fatalf("%s: %v; console: %q", description, err, b.takeConsoleOutput())
 	}
@@ -325,6 +338,7 @@ func eval[T any](b *browserTab, expression string) (out T) {
 		}
 		return json.Unmarshal(data, &out)
 	})
+
 	return out
 }
 
@@ -377,6 +391,7 @@ func (b *browserTab) screenshot() (img image.Image) {
 		}
 		return err
 	})
+
 	return img
 }
 
@@ -387,6 +402,7 @@ func (b *browserTab) saveScreenshot(name string) {
 	if folder == "" {
 		return
 	}
+
 	var out bytes.Buffer
 	if err := png.Encode(&out, b.screenshot()); err != nil {
 		b.t.Fatal(err)

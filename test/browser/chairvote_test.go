@@ -34,10 +34,12 @@ func TestVoteWithDesktopChairAndBrowserDelegates(t *testing.T) {
 		v, _ := s.meetingState().Contents[s.item].FindVote("v1")
 		return v.State == meeting.Announced
 	})
+
 	v, _ := s.meetingState().Contents[s.item].FindVote("v1")
 	if v.Result.Cast != 2 || v.Result.For != 2 {
 		t.Errorf("the result is %+v", v.Result)
 	}
+
 	s.waitForText(label("chair.next_item", "2"))
 	s.portraitTab.waitFor("the delegates see it", func() bool {
 		return changedPixelRatio(portraitBefore, s.portraitTab.screenshot()) > 0.01 &&

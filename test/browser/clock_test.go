@@ -26,6 +26,7 @@ func TestClientWorksWithClockOffByAYear(t *testing.T) {
 	h.openMeeting()
 	all := h.renderReferencePages()
 	electors := h.peopleWithRole("delegate")[:2]
+
 	const year = 365 * 24 * time.Hour
 	late := newTab(t, startBrowser(t, h), portraitTablet)
 	early := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
@@ -38,6 +39,7 @@ func TestClientWorksWithClockOffByAYear(t *testing.T) {
 		b.signIn(electors[i])
 		b.followPresenter(all, 1)
 	}
+
 	h.proxy.setDisconnected(true)
 	h.presentPage(2)
 	time.Sleep(time.Second)
@@ -56,10 +58,12 @@ func TestClientWorksWithClockOffByAYear(t *testing.T) {
 func TestUntrustedServerReceivesNothing(t *testing.T) {
 	t.Parallel()
 	h, b, all := startWithPresenterTab(t)
+
 	other := startServer(t)
 	if other.spkiHash() == h.spkiHash() {
 		t.Fatal("both servers have the same key")
 	}
+
 	own := h.url
 	h.proxy.setDisconnected(true)
 	b.turnPageByKey(all, 2)
@@ -75,9 +79,11 @@ func TestUntrustedServerReceivesNothing(t *testing.T) {
 	if n := b.countPendingPageTurns(2); n != 1 {
 		t.Errorf("%d outboxes contain the command, want 1", n)
 	}
+
 	if output := strings.Join(b.takeConsoleOutput(), "\n"); !strings.Contains(output, "ERR_CERT") {
 		t.Errorf("the browser did not refuse the other server: %s", output)
 	}
+
 	h.proxy.setDisconnected(true) // drop connections to the other server
 	h.pointProxyAt(own)
 	h.proxy.setDisconnected(false)

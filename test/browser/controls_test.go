@@ -113,6 +113,7 @@ func (b *browserTab) tapElement(element string) {
 		const r = e.getClientRects()[0];
 		return [r.x + r.width / 2, r.y + r.height / 2];
 	})(`+element+`)`)
+
 	// The browser decides what a tap on HTML is, and Chromium allows less drift than the client.
 	b.touchPath(harness.TapDuration/3, linePoints(point{at[0], at[1]}, point{at[0] + 5, at[1] + 4}, 2)...)
 }
@@ -167,6 +168,7 @@ func (srv *testServer) bodyWords(page int) (words []string) {
 			)
 		}
 	}
+
 	for _, line := range text.Lines {
 		for _, w := range line.Words {
 			if len(line.Words) >= 12 {
@@ -174,6 +176,7 @@ func (srv *testServer) bodyWords(page int) (words []string) {
 			}
 		}
 	}
+
 	return words
 }
 
@@ -190,5 +193,6 @@ func (srv *testServer) openSecretVote(vote meeting.VoteID, elector person) (ques
 		meeting.PoseVote{Item: srv.item, Vote: vote},
 		meeting.OpenVote{Item: srv.item, Vote: vote},
 	)
+
 	return plan.Question
 }

@@ -10,6 +10,7 @@ func TestDeskIsDownloadedOnlyWhenItIsOpened(t *testing.T) {
 	srv := startServer(t)
 	b := newTab(t, startBrowser(t, srv), laptop)
 	runsDesk := func() bool { return strings.Contains(b.clientURL(), "phonghop-desk-") }
+
 	isDeskCached := func() bool {
 		eval[int](
 			b,
@@ -18,6 +19,7 @@ func TestDeskIsDownloadedOnlyWhenItIsOpened(t *testing.T) {
 		b.waitFor("the cache responds", func() bool { return eval[bool](b, `window.cached !== null`) })
 		return eval[bool](b, `window.cached`)
 	}
+
 	const agendaDepth = 2
 	waitForDepth := func(depth int) {
 		b.waitFor("the screen is open", func() bool { return eval[int](b, `history.state ? history.state.index : 0`) == depth })

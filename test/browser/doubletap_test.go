@@ -35,6 +35,7 @@ func TestDoubleTapOnABlockedPageOnlyStartsTheItem(t *testing.T) {
 	b.waitFor("an item runs", func() bool { return srv.meetingState().Current != "" })
 	b.waitFor("the button has changed", func() bool { return !b.hasControl(start) })
 	b.waitFrames()
+
 	asks := eval[bool](b, `!!document.querySelector('#mirror [role="dialog"]')`)
 	if asks || srv.meetingState().Current != first {
 		t.Error("the second tap took the next step")

@@ -56,15 +56,18 @@ func TestTapsThatDriftPressTheKeyThatTheyTouched(t *testing.T) {
 			p := h.personWithRole("delegate")
 			b.visit(h.proxyURL + "/")
 			b.choosePerson(p)
+
 			keys := map[rune]rect{}
 			for _, digit := range p.PIN {
 				keys[digit] = b.waitForControl(control{"button", string(digit)})
 			}
+
 			for i, digit := range p.PIN {
 				from := point{keys[digit].x + 6, keys[digit].y + 6}
 				by := drifts[i%len(drifts)]
 				tap(b, from, point{from.x + by.x, from.y + by.y})
 			}
+
 			b.tapAndWait(button("pin.enter"), func() bool { return !b.hasControl(textBox("a11y.pin")) })
 			b.assertNoConsoleErrors()
 		})
@@ -82,10 +85,12 @@ func (b *browserTab) dragUp(c control) {
 	const distance = 40
 	at := b.waitForControl(c)
 	from := point{at.x + at.w/3, at.y + at.h/2}
+
 	path := linePoints(from, point{from.x + 4, from.y - distance}, 8)
 	for range 6 { // the finger rests, so the list does not glide on
 		path = append(path, path[len(path)-1])
 	}
+
 	b.touchPath(30*time.Millisecond, path...)
 	b.waitFor("the drag on "+c.name+" scrolls", func() bool {
 		now, ok := b.findControl(c)
@@ -108,17 +113,20 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 	field := textBox("desk.kind")
 	b.tapAndExpect(button("common.more_actions"), button("desk.edit_details"))
 	b.tapAndExpect(button("desk.edit_details"), field)
+
 	callCDP(b, emulation.SetDeviceMetricsOverride, emulation.SetDeviceMetricsOverrideParams{
 		Width:             b.width,
 		Height:            620,
 		DeviceScaleFactor: b.scale,
 		Mobile:            true,
 	})
+
 	eval[int](b, `(document.activeElement.blur(), 0)`)
 	b.dragUp(field)
 	if b.hasKeyboard() {
 		t.Errorf("scrolling opened the keyboard for %q", eval[string](b, `document.activeElement.ariaLabel`))
 	}
+
 	b.tapAndWait(field, b.hasKeyboard)
 	b.dragUp(field) // now an HTML input covers it
 
@@ -128,11 +136,13 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 		DeviceScaleFactor: b.scale,
 		Mobile:            true,
 	})
+
 	inputMiddle := func() float64 {
 		return eval[float64](b, `(r => r.y + r.height / 2)(document.getElementById("keyboard").getBoundingClientRect())`)
 	}
 	b.waitUntilScreenIsStable()
 	b.tapAndWait(field, b.hasKeyboard)
+
 	const headerHeight = 56
 	for i := 0; i < 10 && inputMiddle() > headerHeight; i++ {
 		y := inputMiddle() + 20 // a finger that lifts beside the field would end the input
@@ -142,12 +152,14 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 		)
 		b.waitUntilScreenIsStable()
 	}
+
 	b.saveScreenshot("field-behind-the-header")
 	if y := inputMiddle(); y < 0 || y > headerHeight || !b.hasKeyboard() {
 		t.Fatalf("the focused field is not behind the header: its middle is at %.0f", y)
 	} else if eval[bool](b, fmt.Sprintf(`document.elementFromPoint(100, %f) === document.activeElement`, y-1)) {
 		t.Error("the HTML input covers the header")
 	}
+
 	b.assertNoConsoleErrors()
 }
 
@@ -206,9 +218,11 @@ func TestRestingFingerTapsNothingThatTheBallotCoversOrReplaces(t *testing.T) {
 	if n := h.ballotCount("second"); n != 0 {
 		t.Errorf("%d ballots were cast", n)
 	}
+
 	if h.meetingState().Contents[h.item].Floor.QueuePosition(meeting.PersonID(delegate.ID)) > 0 {
 		t.Error("the covered button asked for the floor")
 	}
+
 	b.assertNoConsoleErrors()
 }
 

@@ -83,10 +83,12 @@ func (chrome) typeText(ctx context.Context, text string) error {
 				return err
 			}
 		}
+
 		if _, err := chromedp.Call(ctx, input.InsertText, input.InsertTextParams{Text: word}); err != nil {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -141,5 +143,6 @@ func keyActions(keys string) []any {
 		}
 		steps = append(steps, map[string]any{"type": "keyDown", "value": key}, map[string]any{"type": "keyUp", "value": key})
 	}
+
 	return []any{inputSource("key", "keyboard", nil, steps...)}
 }

@@ -67,33 +67,40 @@ func newFirefoxTab(t testing.TB, srv *testServer, d device) *browserTab {
 	if err := os.WriteFile(filepath.Join(profile, "user.js"), []byte(firefoxSettings), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	addCAToNSS(t, profile, srv.fetchBody("/authority.pem"))
 	program, err := exec.LookPath("firefox-esr")
 	if err != nil {
 		program, err = exec.LookPath("firefox")
 	}
+
 	prereq.SkipOrFailIfMissing(t, err)
 	startProcess(t, startXvfb(t, d), program, "--no-remote", "--profile", profile, "--remote-debugging-port=0", "about:blank")
 
 	b := &browserTab{t: t, device: d}
 	f := &firefox{responseChanByID: map[int]chan bidiMessage{}, onConsole: b.logConsole}
 	b.driver = f
+
 	b.waitFor("Firefox accepts WebDriver connections", func() bool {
 		var at struct {
 			Port int `json:"ws_port"`
 		}
+
 		data, err := os.ReadFile(filepath.Join(profile, "WebDriverBiDiServer.json"))
 		if err != nil || json.Unmarshal(data, &at) != nil {
 			return false
 		}
+
 		ws, resp, err := websocket.DefaultDialer.DialContext(t.Context(), "ws://127.0.0.1:"+strconv.Itoa(at.Port)+"/session", nil)
 		if err != nil {
 			return false
 		}
+
 		_ = resp.Body.Close()
 		f.ws = ws
 		return true
 	})
+
 	ended := make(chan struct{})
 	go func() {
 		defer close(ended)
@@ -105,9 +112,11 @@ func newFirefoxTab(t testing.TB, srv *testServer, d device) *browserTab {
 	})
 	ctx, cancel := context.WithTimeout(t.Context(), waitTimeout)
 	defer cancel()
+
 	if err := f.startSession(ctx, d); err != nil {
 		t.Fatal(err)
 	}
+
 	return b
 }
 
@@ -118,6 +127,7 @@ func startXvfb(t testing.TB, d device) []string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	cmd := exec.CommandContext(
 		t.Context(),
 		"Xvfb",
@@ -129,19 +139,23 @@ func startXvfb(t testing.TB, d device) []string {
 		"0",
 		fmt.Sprintf("%dx%dx24", d.width+200, d.height+200),
 	)
+
 	cmd.ExtraFiles = []*os.File{writeEnd}
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() {
 		_ = cmd.Process.Kill()
 		_ = cmd.Wait()
 	})
 	_ = writeEnd.Close()
+
 	output, err := bufio.NewReader(number).ReadString('\n')
 	if err != nil {
 		t.Fatalf("Xvfb: %v", err)
 	}
+
 	_ = number.Close()
 	return append(os.Environ(), "DISPLAY=:"+strings.TrimSpace(output), "WAYLAND_DISPLAY=", "MOZ_ENABLE_WAYLAND=0")
 }
@@ -155,6 +169,7 @@ func startProcess(t testing.TB, env []string, program string, arguments ...strin
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() {
 		_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGTERM)
 		stop := time.AfterFunc(20*time.Second, func() { _ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) })
@@ -170,6 +185,7 @@ func addCAToNSS(t testing.TB, dir string, caCert []byte) {
 	if err := os.WriteFile(file, caCert, 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, args := range [][]string{
 		{"-d", "sql:" + dir, "-N", "--empty-password"},
 		{"-d", "sql:" + dir, "-A", "-t", "C,,", "-n", "phonghop", "-i", file},
@@ -184,18 +200,22 @@ func (f *firefox) startSession(ctx context.Context, d device) error {
 	if _, err := f.call(ctx, "session.new", map[string]any{"capabilities": map[string]any{}}); err != nil {
 		return err
 	}
+
 	data, err := f.call(ctx, "browsingContext.getTree", map[string]any{})
 	if err != nil {
 		return err
 	}
+
 	var tree struct{ Contexts []struct{ Context string } }
 	if err := json.Unmarshal(data, &tree); err != nil || len(tree.Contexts) == 0 {
 		return errors.Join(fmt.Errorf("no tab in %s", data), err)
 	}
+
 	f.tabID = tree.Contexts[0].Context
 	if _, err := f.call(ctx, "session.subscribe", map[string]any{"events": []string{"log.entryAdded"}}); err != nil {
 		return err
 	}
+
 	_, err = f.call(ctx, "browsingContext.setViewport", map[string]any{
 		"context": f.tabID, "viewport": map[string]any{"width": d.width, "height": d.height}, "devicePixelRatio": d.scale,
 	})
@@ -208,6 +228,7 @@ func (f *firefox) readLoop() {
 		var a bidiMessage
 		err := f.ws.ReadJSON(&a)
 		f.mu.Lock()
+
 		if err != nil {
 			f.closeErr = err
 			for _, to := range f.responseChanByID {
@@ -217,9 +238,11 @@ func (f *firefox) readLoop() {
 			f.mu.Unlock()
 			return
 		}
+
 		to := f.responseChanByID[a.ID]
 		delete(f.responseChanByID, a.ID)
 		f.mu.Unlock()
+
 		switch {
 		case a.Type == "event":
 			var entry struct{ Type, Level, Text string }
@@ -245,6 +268,7 @@ func (f *firefox) call(ctx context.Context, method string, params any) (json.Raw
 		defer f.mu.Unlock()
 		return nil, fmt.Errorf("%s: the connection to Firefox is closed: %w", method, f.closeErr)
 	}
+
 	f.lastID++
 	f.responseChanByID[f.lastID] = to
 	err := f.ws.WriteJSON(map[string]any{"id": f.lastID, "method": method, "params": params})
@@ -252,6 +276,7 @@ func (f *firefox) call(ctx context.Context, method string, params any) (json.Raw
 	if err != nil {
 		return nil, err
 	}
+
 	select {
 	case a, ok := <-to:
 		switch {
@@ -278,6 +303,7 @@ func (f *firefox) evaluate(ctx context.Context, expression string) (json.RawMess
 	if err != nil {
 		return nil, err
 	}
+
 	var out struct {
 		Type             string
 		Result           struct{ Value string }
@@ -286,6 +312,7 @@ func (f *firefox) evaluate(ctx context.Context, expression string) (json.RawMess
 	if err := json.Unmarshal(data, &out); err != nil || out.Type != "success" {
 		return nil, errors.Join(errors.New(out.ExceptionDetails.Text), err)
 	}
+
 	return json.RawMessage(out.Result.Value), nil
 }
 
@@ -294,10 +321,12 @@ func (f *firefox) screenshot(ctx context.Context) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var shot struct{ Data string }
 	if err := json.Unmarshal(data, &shot); err != nil {
 		return nil, err
 	}
+
 	return base64.StdEncoding.DecodeString(shot.Data)
 }
 

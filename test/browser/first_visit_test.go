@@ -42,6 +42,7 @@ func TestUnsupportedBrowserOffersFallback(t *testing.T) {
 	browser := startBrowser(t, h)
 	wrongAnswer := `const real = window.fetch; window.fetch = (to, o) => String(to).includes(".wasm")
 		? Promise.resolve(new Response("<html>sign in</html>", {headers: {"Content-Type": "text/html"}})) : real(to, o);`
+
 	// This script delays the result of the WebGL check until the client has finished downloading.
 	lateWorker := `window.Worker = function () { this.terminate = () => {} }; HTMLCanvasElement.prototype.getContext = () => null`
 	for name, x := range map[string]struct {
@@ -68,15 +69,18 @@ func TestUnsupportedBrowserOffersFallback(t *testing.T) {
 			if output := b.text("#boot-text"); !strings.Contains(output, x.message) || !b.isVisible("#boot-text") {
 				t.Errorf("the error was replaced by %q", output)
 			}
+
 			b.saveScreenshot("cannot-" + strings.ReplaceAll(name, " ", "-"))
 			for _, link := range x.links {
 				if b.text(link) == "" {
 					t.Errorf("the link %s is missing", link)
 				}
 			}
+
 			if x.links[0] != "#boot-plain" {
 				return
 			}
+
 			b.takeConsoleOutput() // the client may have started before the WebGL check, and then logged its failure
 			b.do(
 				"open the HTML reader",
@@ -97,6 +101,7 @@ func TestMissingWebGLStopsDownload(t *testing.T) {
 		chromedp.Flag("ignore-certificate-errors-spki-list", h.spkiHash()),
 		chromedp.Flag("disable-3d-apis", true),
 	)
+
 	t.Cleanup(end)
 	b := newTab(t, browser, phone)
 	h.proxy.setBandwidth(300_000)
@@ -107,6 +112,7 @@ func TestMissingWebGLStopsDownload(t *testing.T) {
 	if b.text("#boot-plain") == "" || eval[bool](b, `performance.getEntriesByName("phonghop-fetched").length > 0`) {
 		t.Error("the client was downloaded anyway, or the link to the HTML reader is missing")
 	}
+
 	b.assertNoConsoleErrors()
 }
 
@@ -117,6 +123,7 @@ func (b *browserTab) readDocumentWithoutJS(srv *testServer) {
 	b.signInOnPages(p, p.PIN, "")
 	b.waitFor("meetings are listed", func() bool { return eval[bool](b, `!!document.querySelector("main[data-person] li a")`) })
 	b.saveScreenshot("plain-meetings")
+
 	for _, step := range []string{
 		`document.querySelector("li a[href^='/read/']")`,
 		`document.querySelector("li a[href*='/read/'][href*='/i']")||document.querySelector("li a")`,
@@ -125,6 +132,7 @@ func (b *browserTab) readDocumentWithoutJS(srv *testServer) {
 		time.Sleep(time.Second)
 		b.saveScreenshot("plain-step")
 	}
+
 	b.waitFor("the page image is loaded", func() bool {
 		return eval[bool](b, `(i => !!i && i.complete && i.naturalWidth > 100)(document.querySelector("img.sheet"))`)
 	})
@@ -145,6 +153,7 @@ func TestInterruptedDownloadIsReportedAndRetried(t *testing.T) {
 	if output := b.text("#boot-text"); !strings.Contains(output, "%") || !strings.Contains(output, "MB") {
 		t.Errorf("the download progress is missing from %q", output)
 	}
+
 	b.saveScreenshot("progress")
 	h.proxy.setDisconnected(true)
 	b.waitFor("the page announces a retry", func() bool { return strings.Contains(b.text("#boot-text"), "Đang tự tải lại") })
@@ -159,6 +168,7 @@ func TestInterruptedDownloadIsReportedAndRetried(t *testing.T) {
 func TestInstalledCAIsTrusted(t *testing.T) {
 	t.Parallel()
 	prereq.RequirePrograms(t, "certutil")
+
 	h := startServer(t)
 	name := h.roomName()
 	for _, installed := range []bool{false, true} {
@@ -166,19 +176,23 @@ func TestInstalledCAIsTrusted(t *testing.T) {
 		if installed {
 			installCA(t, home, h.fetchBody("/authority.pem"))
 		}
+
 		ctx, end := launchBrowser(t, chromiumPath(t), chromedp.Env(
 			"HOME="+home,
 			"XDG_CONFIG_HOME="+filepath.Join(home, "config"),
 			"XDG_DATA_HOME="+filepath.Join(home, "data"),
 		))
+
 		b := newTab(t, ctx, laptop)
 		opened, cancel := context.WithTimeout(b.ctx, time.Minute)
 		err := chromedp.Do(opened, chromedp.Navigate(h.url+"/join"))
 		cancel()
+
 		trusted := err == nil && eval[string](b, `document.title`) == name
 		if trusted != installed {
 			t.Errorf("CA installed: %v; server trusted: %v (%v)", installed, trusted, err)
 		}
+
 		if installed {
 			b.saveScreenshot("join")
 			b.do("help", chromedp.Navigate(h.url+"/help"))
@@ -187,11 +201,13 @@ func TestInstalledCAIsTrusted(t *testing.T) {
 			if !eval[bool](b, `isSecureContext`) {
 				t.Error("the page is not in a secure context")
 			}
+
 			b.assertNoConsoleErrors()
 			helped := newTab(t, ctx, portraitTablet)
 			helped.do("help on a tablet", chromedp.Navigate(h.url+"/help"))
 			helped.saveScreenshot("help-tablet")
 		}
+
 		end()
 	}
 }
@@ -200,6 +216,7 @@ func TestInstalledCAIsTrusted(t *testing.T) {
 func installCA(t *testing.T, home string, caCert []byte) {
 	t.Helper()
 	file := filepath.Join(home, "phonghop.crt")
+
 	db := filepath.Join(home, ".pki", "nssdb")
 	if err := os.MkdirAll(db, 0o700); err != nil {
 		t.Fatal(err)
@@ -207,6 +224,7 @@ func installCA(t *testing.T, home string, caCert []byte) {
 	if err := os.WriteFile(file, caCert, 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, args := range [][]string{
 		{"-d", "sql:" + db, "-N", "--empty-password"},
 		{"-d", "sql:" + db, "-A", "-t", "C,,", "-n", "phonghop", "-i", file},
@@ -248,6 +266,7 @@ func TestInputIsFocusedDuringTouchEvent(t *testing.T) {
 	if !eval[bool](b, `document.activeElement === document.getElementById("keyboard")`) {
 		t.Error("the input has no focus")
 	}
+
 	b.typeText("Nguyễn")
 	b.waitFor("the typed text is in the field", func() bool {
 		return eval[string](b, `document.getElementById("keyboard").value`) == "Nguyễn"
@@ -262,6 +281,7 @@ func TestReadingOverPlainHTTP(t *testing.T) {
 	if h.plainHTTPURL == "" {
 		t.Fatal("the server does not serve plain HTTP")
 	}
+
 	h.signInChair()
 	h.openMeeting()
 	all := h.renderReferencePages()
@@ -276,14 +296,17 @@ func TestReadingOverPlainHTTP(t *testing.T) {
 	if eval[string](b, `document.cookie`) != "" {
 		t.Error("scripts can read the cookie")
 	}
+
 	b.visit(h.plainHTTPURL + "/") // the cookie persists
 	b.followPresenter(all, 3)
 	b.assertNoConsoleErrors()
+
 	resp, err := http.Get(h.plainHTTPURL + "/healthz") //nolint:noctx // once, at the end
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = resp.Body.Close() }()
+
 	if body, err := io.ReadAll(resp.Body); err != nil || len(body) == 0 {
 		t.Errorf("%s %v", body, err)
 	}
@@ -299,6 +322,7 @@ func TestLostRuntimeScriptIsRequestedAgain(t *testing.T) {
 			URLPatterns: []*network.BlockPattern{{URLPattern: "*://*:*/client/wasm_exec*", Block: on}},
 		})
 	}
+
 	block(true)
 	b.navigate(h.proxyURL + "/")
 	b.waitFor("the page announces a retry", func() bool { return b.text("#boot-text") == label("browser.retrying") })

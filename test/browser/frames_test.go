@@ -53,6 +53,7 @@ func TestReaderSleepsAndTurnsPagesCheaply(t *testing.T) {
 	b.followPresenter(all, 1)
 	b.waitFor("the page texts are cached", func() bool { return b.countStoredKeys("pages", textRunKeyPattern) > 0 })
 	page := 1
+
 	// Background events, such as the end of a download, can add work to a turn, so one cheap turn is enough.
 	b.waitFor("a page turn is cheap", func() bool {
 		key := kb.ArrowRight
@@ -61,15 +62,18 @@ func TestReaderSleepsAndTurnsPagesCheaply(t *testing.T) {
 			key = kb.ArrowLeft
 			step = -1
 		}
+
 		page += step
 		eval[int](b, `resetWork()`)
 		b.pressKeys(key)
 		b.waitForPage(all, page)
 		work := b.waitUntilIdle()
 		t.Logf("turn to page %d: %+v", page, work)
+
 		// The uploads are the page number and the two bands of a page that is rendered ahead. Refreshing the screen
 		// would add a dozen icons.
 		return work.Frames <= 2 && work.Uploads >= 2 && work.Uploads <= 4 && work.LargestUpload <= 1<<20
 	})
+
 	b.assertNoConsoleErrors()
 }

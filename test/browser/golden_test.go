@@ -60,9 +60,11 @@ func downscale(img image.Image) *image.RGBA {
 					n = n + 1
 				}
 			}
+
 			out.SetRGBA(x, y, color.RGBA{byte(r / n), byte(g / n), byte(b / n), 255}) //nolint:gosec // means of bytes
 		}
 	}
+
 	return out
 }
 
@@ -72,6 +74,7 @@ func diffRatio(golden, actual *image.RGBA) float64 {
 	if golden.Bounds() != actual.Bounds() {
 		return 1
 	}
+
 	near := func(x, y int) bool {
 		for _, d := range [...]image.Point{{0, 0}, {-1, 0}, {1, 0}, {0, -1}, {0, 1}, {-1, -1}, {1, -1}, {-1, 1}, {1, 1}} {
 			at := image.Pt(x, y).Add(d)
@@ -81,6 +84,7 @@ func diffRatio(golden, actual *image.RGBA) float64 {
 		}
 		return false
 	}
+
 	n := 0
 	size := actual.Bounds().Size()
 	for y := range size.Y {
@@ -90,6 +94,7 @@ func diffRatio(golden, actual *image.RGBA) float64 {
 			}
 		}
 	}
+
 	return float64(n) / float64(size.X*size.Y)
 }
 
@@ -114,10 +119,12 @@ func readGolden(t testing.TB, name string) *image.RGBA {
 		t.Fatal(err)
 	}
 	defer func() { _ = f.Close() }()
+
 	img, err := png.Decode(f)
 	if err != nil {
 		t.Fatalf("%s: %v", name, err)
 	}
+
 	return toRGBA(img)
 }
 
@@ -134,6 +141,7 @@ func (b *browserTab) assertMatchesGolden(name string) {
 		}
 		return
 	}
+
 	golden := readGolden(b.t, name)
 	for deadline := time.Now().Add(waitTimeout / 2); ; {
 		share := diffRatio(golden, downscale(b.screenshot()))
@@ -142,11 +150,13 @@ func (b *browserTab) assertMatchesGolden(name string) {
 			b.saveScreenshot(name)
 			return
 		}
+
 		if time.Now().After(deadline) {
 			b.saveScreenshot("differs-" + name)
 			b.t.Errorf("%s: %.2f %% of the pixels differ, want at most %.2f %%", name, share*100, maxDiffRatio*100)
 			return
 		}
+
 		time.Sleep(300 * time.Millisecond)
 	}
 }
@@ -170,13 +180,16 @@ func writeGolden(t testing.TB, path string, img *image.RGBA) {
 			few.Set(x, y, img.At(x, y))
 		}
 	}
+
 	if err := os.MkdirAll(filepath.Dir(path), 0o750); err != nil {
 		t.Fatal(err)
 	}
+
 	f, err := os.Create(path) //nolint:gosec // the name comes from this test
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	err = (&png.Encoder{CompressionLevel: png.BestCompression}).Encode(f, few)
 	if err := errors.Join(err, f.Close()); err != nil {
 		t.Fatal(err)
@@ -191,6 +204,7 @@ func TestDiffRatio(t *testing.T) {
 			b.SetRGBA(x, y, color.RGBA{200, 200, 200, 255})
 		}
 	}
+
 	if d := diffRatio(a, a); d != 0 {
 		t.Errorf("equal images: got %v, want 0", d)
 	}
@@ -245,6 +259,7 @@ func (b *browserTab) useBundledFonts() {
 				base64.StdEncoding.EncodeToString(font)+`"), c => c.charCodeAt(0)), {weight: "`+weight+`"})), 0)`,
 		)
 	}
+
 	eval[int](b, `(document.querySelectorAll("code").forEach(c => { c.style.fontFamily = "Noto Sans" }), 0)`)
 	b.waitFor("the fonts are loaded", func() bool {
 		return eval[bool](b, `[...document.fonts].length == 2 && [...document.fonts].every(f => f.status == "loaded")`)
@@ -273,6 +288,7 @@ func TestDelegateScreensMatchGolden(t *testing.T) {
 	h := startServer(t)
 	h.signInChair()
 	h.openMeeting()
+
 	all := h.renderReferencePages()
 	delegates := h.peopleWithRole("delegate")[:len(goldenDevices)]
 	tabs := make([]*browserTab, len(goldenDevices))
@@ -289,6 +305,7 @@ func TestDelegateScreensMatchGolden(t *testing.T) {
 		b.waitForPage(all, 8)
 		b.assertMatchesGolden(x.name + "-reader")
 	}
+
 	h.openVote("v1", delegates)
 	for i, x := range goldenDevices {
 		callCDP(tabs[i], page.BringToFront, cdp.Empty{})

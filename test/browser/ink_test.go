@@ -21,6 +21,7 @@ import (
 func (srv *testServer) privateStrokes(token string) (strokes []ink.Stroke) {
 	srv.t.Helper()
 	d := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{}))}
+
 	ws, resp, err := d.DialContext(
 		srv.t.Context(),
 		strings.Replace(srv.url, "https:", "wss:", 1)+"/v1/socket",
@@ -33,6 +34,7 @@ func (srv *testServer) privateStrokes(token string) (strokes []ink.Stroke) {
 		_ = resp.Body.Close()
 		_ = ws.Close()
 	}()
+
 	stream := "private_notes/" + srv.meetingID
 	if err := ws.WriteJSON(protocol.Message{
 		Type:            protocol.TypeHello,
@@ -43,6 +45,7 @@ func (srv *testServer) privateStrokes(token string) (strokes []ink.Stroke) {
 	}); err != nil {
 		srv.t.Fatal(err)
 	}
+
 	for {
 		var m protocol.Message
 		if err := ws.ReadJSON(&m); err != nil {
@@ -51,13 +54,16 @@ func (srv *testServer) privateStrokes(token string) (strokes []ink.Stroke) {
 		if m.Type != protocol.TypeStream || m.Stream != stream {
 			continue
 		}
+
 		s, err := notes.Restore(m.Snapshot)
 		if err != nil {
 			srv.t.Fatalf("%s %s: %v", m.Stream, m.Code, err)
 		}
+
 		for _, id := range s.LayerIDs() {
 			strokes = append(strokes, s.Layer(id).StrokesOnPage(0)...)
 		}
+
 		return strokes
 	}
 }
@@ -72,6 +78,7 @@ func (srv *testServer) signInOverAPI(p person) (token string) {
 		protocol.SignInRequest{Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: "beside", Name: "test"}},
 		&s,
 	)
+
 	return s.Token
 }
 
@@ -91,6 +98,7 @@ func (b *browserTab) sendPenEvent(kind input.DispatchMouseEventType, at point, f
 	if kind == input.DispatchMouseEventTypeMouseReleased {
 		p.Buttons = 0
 	}
+
 	callCDP(b, input.DispatchMouseEvent, p)
 }
 
@@ -99,6 +107,7 @@ func (b *browserTab) drawLine(from, to point, onStep func(step int)) {
 	b.t.Helper()
 	const steps = 12
 	b.sendPenEvent(input.DispatchMouseEventTypeMousePressed, from, 0.1)
+
 	for i := 1; i <= steps; i++ {
 		part := float64(i) / steps
 		b.sendPenEvent(
@@ -111,6 +120,7 @@ func (b *browserTab) drawLine(from, to point, onStep func(step int)) {
 		}
 		time.Sleep(16 * time.Millisecond)
 	}
+
 	b.sendPenEvent(input.DispatchMouseEventTypeMouseReleased, to, 0)
 }
 
@@ -124,6 +134,7 @@ func (b *browserTab) sendPalmTouch(kind input.DispatchTouchEventType, at ...poin
 		high := 31.0
 		points = append(points, &input.TouchPoint{X: p.x, Y: p.y, ID: &id, RadiusX: &wide, RadiusY: &high})
 	}
+
 	callCDP(b, input.DispatchTouchEvent, input.DispatchTouchEventParams{Type: kind, TouchPoints: points})
 }
 
@@ -138,6 +149,7 @@ func (b *browserTab) countInkPixels() (n int) {
 			}
 		}
 	}
+
 	return n
 }
 
@@ -159,6 +171,7 @@ func TestWritingWithFingersAndPen(t *testing.T) {
 	left := float64(b.width) * 0.15
 	right := float64(b.width) * 0.5
 	line := func(y float64) [2]point { return [2]point{{left, y}, {right, y + 20}} }
+
 	has := func(what string, want int) {
 		t.Helper()
 		b.waitFor(what, func() bool { return len(h.privateStrokes(token)) >= want })
@@ -170,24 +183,29 @@ func TestWritingWithFingersAndPen(t *testing.T) {
 	b.drag(10, line(200))
 	has("a finger stroke is saved", 1)
 	b.waitUntilScreenIsStable()
+
 	before := b.countInkPixels()
 	if before == 0 {
 		t.Error("the stroke is not visible")
 	}
+
 	b.dragAndCancel(line(260))
 	b.waitUntilScreenIsStable()
 	if after := b.countInkPixels(); after != before {
 		t.Errorf("a cancelled stroke is visible: %d more pixels", after-before)
 	}
+
 	b.drag(10, line(320))
 	has("a finger stroke after a cancelled one is saved", 2)
 
 	b.drawWithPalmDown(line)
 	has("the pen stroke is saved, and the palm is ignored", 3)
 	b.sendPalmTouch(input.DispatchTouchEventTypeTouchStart, point{right, 600})
+
 	for i := range 8 {
 		b.sendPalmTouch(input.DispatchTouchEventTypeTouchMove, point{right - float64(i)*6, 600})
 	}
+
 	b.sendPalmTouch(input.DispatchTouchEventTypeTouchEnd)
 	b.dragAndCancel(line(440))
 	b.drawLine(line(500)[0], line(500)[1], nil)
@@ -208,6 +226,7 @@ func TestWritingWithFingersAndPen(t *testing.T) {
 	b.waitUntilScreenIsStable()
 	b.saveScreenshot("ink-pressure")
 	pressed := h.privateStrokes(token)[5]
+
 	points, err := ink.Unpack(pressed.Ink)
 	if err != nil || !ink.HasPressure(pressed.Ink) {
 		t.Fatalf("%s without pressure: %v", pressed, err)
@@ -215,6 +234,7 @@ func TestWritingWithFingersAndPen(t *testing.T) {
 	if first, last := points[0].Pressure, points[len(points)-1].Pressure; first > 0.4 || last < 0.6 {
 		t.Errorf("pressure goes from %.2f to %.2f", first, last)
 	}
+
 	b.assertNoConsoleErrors()
 }
 
@@ -271,12 +291,14 @@ func TestStrokeKeepsItsLookWhenThePenLifts(t *testing.T) {
 	b.signIn(h.personWithRole("delegate"))
 	b.followPresenter(all, 1)
 	b.drawLine(point{1000, 100}, point{1010, 100}, nil) // the first stroke changes the toolbar
+
 	for i, tool := range []string{"reader.pen", "reader.highlighter"} {
 		const points = 240
 		top := 110 + 300*float64(1-i) // the highlighter begins outside the text, to which it would snap
 		if i > 0 {
 			b.selectButton(button(tool))
 		}
+
 		b.waitUntilScreenIsStable()
 		b.waitUntilIdle()
 		clean := b.screenshot()
@@ -299,6 +321,7 @@ func TestStrokeKeepsItsLookWhenThePenLifts(t *testing.T) {
 			t.Errorf("%s: the stroke changes at the lift, or is not drawn by the browser", tool)
 		}
 	}
+
 	b.write(20, 600)
 	h.openVote("v", []person{h.personWithRole("delegate")})
 	b.waitFor("the ballot ends the stroke", func() bool { return !b.isVisible("#live-strokes canvas") })
@@ -316,5 +339,6 @@ func countChangedPixels(a, b image.Image, area image.Rectangle, limit int) (n in
 			}
 		}
 	}
+
 	return n
 }

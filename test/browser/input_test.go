@@ -78,10 +78,12 @@ func (b *browserTab) touchPaths(interval time.Duration, paths ...[]point) {
 				e.Type = input.DispatchTouchEventTypeTouchEnd
 				e.TouchPoints = e.TouchPoints[:0]
 			}
+
 			events = append(events, e)
 			steps = append(append(steps, pointerSteps(e.Type, at)...), map[string]any{"type": "pause", "duration": interval.Milliseconds()})
 		}
 	}
+
 	b.runDriver("touch", func(ctx context.Context) error {
 		if other, ok := b.driver.(interface {
 			performGesture(context.Context, []map[string]any) error
@@ -124,9 +126,11 @@ func dispatchTouches(ctx context.Context, interval time.Duration, events []input
 			time.Sleep(time.Millisecond)
 		}
 	}
+
 	for range events {
 		err = errors.Join(err, <-results)
 	}
+
 	return err
 }
 
@@ -163,10 +167,12 @@ func (b *browserTab) drag(steps int, lines ...[2]point) {
 		}
 		return all
 	}
+
 	b.touch(input.DispatchTouchEventTypeTouchStart, at(0)...)
 	for i := 1; i <= steps; i++ {
 		b.touch(input.DispatchTouchEventTypeTouchMove, at(float64(i)/float64(steps))...)
 		time.Sleep(16 * time.Millisecond)
 	}
+
 	b.touch(input.DispatchTouchEventTypeTouchEnd)
 }

@@ -43,9 +43,11 @@ func (b *browserTab) recognisePage(img image.Image, refPages referencePages) (in
 	if !ok {
 		return 0, in
 	}
+
 	// Compare only the upper part of the page, because a button may cover the bottom.
 	part := rect{in.x, in.y, in.w, min(in.h, float64(b.height)*0.78-in.y)}
 	screen := newIntegralImage(img)
+
 	best := 0
 	least := 255.0
 	second := 255.0
@@ -59,9 +61,11 @@ func (b *browserTab) recognisePage(img image.Image, refPages referencePages) (in
 			second = d
 		}
 	}
+
 	if least > 9 || second-least < 2 {
 		return 0, in
 	}
+
 	return best, in
 }
 
@@ -89,10 +93,12 @@ func (b *browserTab) followPresenter(refPages referencePages, pageNumber int) {
 	b.t.Helper()
 	checkIn := button("attendance.i_am_here")
 	ways := []control{checkIn, button("agenda.enter_presented"), button("reader.back_to_presenter", ""), button("reader.back_short", "")}
+
 	b.waitFor("the presented page is shown", func() bool {
 		if n, _ := b.visiblePage(refPages); n == pageNumber {
 			return true
 		}
+
 		for _, c := range ways {
 			at, ok := b.findStillControl(c)
 			if !ok {
@@ -101,6 +107,7 @@ func (b *browserTab) followPresenter(refPages referencePages, pageNumber int) {
 			if c != checkIn && b.hasControl(checkIn) { // the page appeared, with both buttons, after the first was looked for
 				break
 			}
+
 			b.tap(at.x+at.w/2, at.y+at.h/2)
 			if c == checkIn {
 				b.waitUntilCheckedIn()
@@ -108,8 +115,10 @@ func (b *browserTab) followPresenter(refPages referencePages, pageNumber int) {
 			} else {
 				ways = nil
 			}
+
 			break
 		}
+
 		return false
 	})
 }
@@ -152,6 +161,7 @@ func (b *browserTab) choosePerson(p person) {
 	} else { // each letter is a frame
 		callCDP(b, input.InsertText, input.InsertTextParams{Text: p.Name})
 	}
+
 	b.waitFor("the name is in the field", func() bool {
 		return eval[string](b, textBox("signin.search_name").element()+`.value`) == p.Name
 	})
@@ -182,6 +192,7 @@ func TestDelegateJourneyOnTablet(t *testing.T) {
 	h := startServer(t)
 	h.signInChair()
 	h.openMeeting()
+
 	all := h.renderReferencePages()
 	for name, d := range map[string]device{"landscape": landscapeTablet, "portrait": portraitTablet} {
 		t.Run(name, func(t *testing.T) {
@@ -243,6 +254,7 @@ func (b *browserTab) checkPinchZoom(srv *testServer, at rect) {
 	picture := newIntegralImage(srv.renderPage(8, 800))
 	view := rect{float64(b.width) * 0.05, float64(b.height) * 0.15, float64(b.width) * 0.9, float64(b.height) * 0.6}
 	least, zoom := 255.0, 0.0
+
 	b.waitFor("the page is zoomed in", func() bool {
 		screen := newIntegralImage(b.screenshot())
 		least = 255
@@ -256,8 +268,10 @@ func (b *browserTab) checkPinchZoom(srv *testServer, at rect) {
 				}
 			}
 		}
+
 		return zoom > 1.1
 	})
+
 	b.saveScreenshot("pinched")
 	if zoom < ratio*0.88 || zoom > ratio*1.12 || least > 14 {
 		b.t.Errorf("a pinch by a factor of %.2f zoomed the page by %.2f (image distance %.1f)", ratio, zoom, least)
@@ -279,6 +293,7 @@ func TestTouchScrollsLists(t *testing.T) {
 			x := float64(b.width) / 2
 			b.drag(12, [2]point{{x, float64(b.height) * 0.8}, {x, float64(b.height) * 0.4}})
 			b.waitFor("the list has moved", func() bool { return changedPixelRatio(before, b.screenshot()) > 0.02 })
+
 			moved := eval[float64](
 				b,
 				"Math.abs(scrollX)+Math.abs(scrollY)+Math.abs(visualViewport.offsetTop)+Math.abs(visualViewport.scale-1)",
@@ -286,6 +301,7 @@ func TestTouchScrollsLists(t *testing.T) {
 			if moved != 0 {
 				t.Errorf("the page itself moved: %v", moved)
 			}
+
 			b.assertNoConsoleErrors()
 		})
 	}
@@ -304,6 +320,7 @@ func changedPixelRatio(a, b image.Image) float64 {
 			}
 		}
 	}
+
 	return float64(n) / float64(all)
 }
 
@@ -322,9 +339,11 @@ func TestVietnameseTextInput(t *testing.T) {
 	}
 	b.typeText(text)
 	field(text)
+
 	for range []rune(text) {
 		b.pressKeys("\b")
 	}
+
 	field("")
 	callCDP(b, input.InsertText, input.InsertTextParams{Text: "Phượng 😀☕✓"}) // a decomposed word, two emoji and a symbol of our font
 	field("Phượng ✓")
@@ -361,6 +380,7 @@ func TestPageBlocksForeignScriptsAndHidesSession(t *testing.T) {
 	b := newTab(t, startBrowser(t, h), laptop)
 	b.visit(h.proxyURL + "/")
 	p := h.personWithRole("delegate")
+
 	got := eval[string](b, `(() => { const r = new XMLHttpRequest(); r.open("POST", "/v1/sessions", false);
 		r.setRequestHeader("Content-Type", "application/json"); r.setRequestHeader("X-Phonghop-Cookie", "1");
 		r.send(JSON.stringify({person: "`+p.ID+`", pin: "`+p.PIN+
@@ -368,12 +388,14 @@ func TestPageBlocksForeignScriptsAndHidesSession(t *testing.T) {
 	if got != "201 " {
 		t.Errorf("signed in with %q: scripts must not see the session token", got)
 	}
+
 	// The script is inserted from a timer, because expressions run by the debugger have more rights than the page.
 	eval[int](
 		b,
 		`setTimeout(() => { const s = document.createElement("script"); s.textContent = "window.injected = 1"; document.body.appendChild(s);
 		try { eval("window.injected = 1") } catch (e) { window.refused = 1 } }, 0)`,
 	)
+
 	b.waitFor("the injection has run", func() bool { return eval[bool](b, `!!window.refused || !!window.injected`) })
 	ran := eval[bool](b, `!!window.injected`)
 	if ran {

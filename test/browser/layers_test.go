@@ -34,6 +34,7 @@ func TestBallotCoversANoteThatIsBeingTyped(t *testing.T) {
 	if eval[bool](b, `!!document.querySelector("#keyboard-lines.open")`) || b.hasControl(button("common.save")) {
 		t.Error("the note is still over the ballot")
 	}
+
 	b.pressKeys(" 1" + kb.Enter)
 	b.waitUntilScreenIsStable()
 	b.saveScreenshot("ballot-over-note")
@@ -49,5 +50,6 @@ func TestBallotCoversANoteThatIsBeingTyped(t *testing.T) {
 	if got := h.privateStrokes(token)[0].Text; got != "Đề nghị xem lại" {
 		t.Errorf("the note is %q", got)
 	}
+
 	b.assertNoConsoleErrors()
 }

@@ -32,19 +32,23 @@ type desktopAndBrowserMeeting struct {
 func (srv *testServer) joinURL() string {
 	srv.t.Helper()
 	key := keypin.New(keypin.Fingerprint{})
+
 	conn, err := tls.Dial("tcp", strings.TrimPrefix(srv.url, "https://"), keypin.ClientConfig(key)) // learns the server's key
 	if err != nil {
 		srv.t.Fatal(err)
 	}
+
 	_ = conn.Close()
 	at, err := url.Parse(srv.url)
 	if err != nil {
 		srv.t.Fatal(err)
 	}
+
 	port, err := strconv.ParseUint(at.Port(), 10, 16)
 	if err != nil {
 		srv.t.Fatal(err)
 	}
+
 	return discovery.Address{Host: at.Hostname(), Port: uint16(port), Fingerprint: key.Fingerprint()}.JoinURL()
 }
 
@@ -65,11 +69,13 @@ func buildInspectableClient(t *testing.T) (dir string) {
 	if testing.Short() {
 		t.Skip("tests in real windows take minutes")
 	}
+
 	prereq.SkipOrFailIfMissing(t, harness.CheckScreenTools())
 	program, err := sharedFixtures.Client()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return filepath.Dir(program)
 }
 
@@ -79,10 +85,12 @@ func newDesktopAndBrowserMeeting(t *testing.T) *desktopAndBrowserMeeting {
 	chromiumPath(t)
 	programs := buildInspectableClient(t)
 	s := &desktopAndBrowserMeeting{testServer: startServer(t)}
+
 	dir, err := os.MkdirTemp("", "sitting-") // t.TempDir is too long for socket paths
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	s.chairEnv = &harness.Env{Dir: dir, BinDir: programs, StepTimeout: waitTimeout, Logf: t.Logf}
 	t.Cleanup(func() {
 		s.chairEnv.StopAll()
@@ -90,6 +98,7 @@ func newDesktopAndBrowserMeeting(t *testing.T) *desktopAndBrowserMeeting {
 			t.Error(err)
 		}
 	})
+
 	s.testServer.signInChair() // only to read the meeting's state
 	st := s.meetingState()
 	s.item = st.Agenda[0]
@@ -100,6 +109,7 @@ func newDesktopAndBrowserMeeting(t *testing.T) *desktopAndBrowserMeeting {
 	s.chairWindow, err = s.chairEnv.OpenWindow(t.Context(), harness.WindowSpec{Name: "chair", Role: "chair", Width: 1280, Height: 800},
 		"--server", s.joinURL(), "--as", p.ID, "--pin", p.PIN, "--data", filepath.Join(dir, "chair"))
 	s.must(err)
+
 	return s
 }
 
@@ -120,6 +130,7 @@ func (s *desktopAndBrowserMeeting) saveScreenshot(name string) {
 	if folder == "" || s.chairWindow == nil {
 		return
 	}
+
 	var err error
 	if s.chairWindow.LastScreenshot, err = s.chairWindow.Screenshot(context.Background()); err == nil {
 		err = s.chairWindow.SaveScreenshot(folder, name)
@@ -191,6 +202,7 @@ func (s *desktopAndBrowserMeeting) joinAndOpenMeeting() {
 	s.press(label("chair.open_meeting"))
 	s.press(label("attendance.open_anyway"))
 	s.press(label("chair.start_item", "1"))
+
 	// the reporter has not checked in
 	s.waitForText(label("chair.presenter_absent"))
 	// the item starts with its reporter
@@ -228,6 +240,7 @@ func (s *desktopAndBrowserMeeting) checkIndependentReading() {
 	if n, _ := b.visiblePage(s.referencePages); n != 8 {
 		s.t.Errorf("a delegate who reads alone was moved to page %d", n)
 	}
+
 	b.followPresenter(s.referencePages, 9)
 }
 

@@ -28,6 +28,7 @@ func TestFrozenTabCatchesUpAfterNetworkLoss(t *testing.T) {
 	b.signIn(h.personWithRole("delegate"))
 	b.followPresenter(all, 1)
 	b.waitUntilPresentedDocumentIsCached()
+
 	for _, to := range []int{5, 7} {
 		callCDP(b, page.SetWebLifecycleState, page.SetWebLifecycleStateParams{State: page.SetWebLifecycleStateStateFrozen})
 		h.proxy.setDisconnected(true)
@@ -39,6 +40,7 @@ func TestFrozenTabCatchesUpAfterNetworkLoss(t *testing.T) {
 		b.waitForPage(all, to)
 		t.Logf("the resumed tab caught up after %v", time.Since(from).Round(10*time.Millisecond))
 	}
+
 	b.assertNoConsoleErrors()
 }
 
@@ -70,6 +72,7 @@ func TestSearchWorksOfflineAfterReload(t *testing.T) {
 	if changedPixelRatio(before, b.screenshot()) < 0.05 {
 		t.Error("the screen shows no list")
 	}
+
 	b.saveScreenshot("search-without-network")
 	// The test does not check the console, because requests that were running when the network was cut log errors
 	// there.
@@ -85,6 +88,7 @@ func countHighlightPixels(img image.Image) (n int) {
 			}
 		}
 	}
+
 	return n
 }
 
@@ -110,6 +114,7 @@ func TestSecretBallotSurvivesTabCrash(t *testing.T) {
 	if !ok || plan.Poll.Mode != poll.Secret {
 		t.Fatal("no template for a secret vote")
 	}
+
 	plan.Question = "Nhân sự?"
 	h.markAllPresent()
 	h.sendAsChair(
@@ -117,13 +122,16 @@ func TestSecretBallotSurvivesTabCrash(t *testing.T) {
 		meeting.PoseVote{Item: h.item, Vote: "v1"},
 		meeting.OpenVote{Item: h.item, Vote: "v1"},
 	)
+
 	if v, _ := h.meetingState().Contents[h.item].FindVote("v1"); v.State != meeting.AcceptingBallots {
 		t.Fatalf("the vote is %s", v.State)
 	}
+
 	b.voteYes("secret-chosen", func() bool { return b.countRecordsContaining(`"stage":"signed"`) == 1 })
 	if n := b.countRecordsContaining(`"stage":"counted"`); n != 0 {
 		t.Fatal("the ballot was cast before the crash")
 	}
+
 	b.crash()
 	t.Log("the tab has crashed")
 
@@ -136,10 +144,12 @@ func TestSecretBallotSurvivesTabCrash(t *testing.T) {
 		return v.State == meeting.Tallied
 	})
 	h.sendAsChair(meeting.AnnounceVote{Item: h.item, Vote: "v1"})
+
 	v, _ := h.meetingState().Contents[h.item].FindVote("v1")
 	if v.Result.Cast != 1 || v.Result.For+v.Result.Against != 1 {
 		t.Errorf("the result is %+v", v.Result)
 	}
+
 	next.saveScreenshot("secret-counted")
 	next.assertNoConsoleErrors()
 }
@@ -153,6 +163,7 @@ func (srv *testServer) votingDelegate() person {
 			return p
 		}
 	}
+
 	srv.t.Fatal("the sample has no members")
 	return person{}
 }
@@ -171,8 +182,10 @@ func (b *browserTab) crash() {
 	}); err != nil {
 		b.t.Fatal(err)
 	}
+
 	ctx, cancel := context.WithTimeout(b.ctx, waitTimeout)
 	defer cancel()
+
 	go func() { _, _ = chromedp.Call(ctx, page.Crash, cdp.Empty{}) }() // a crashed tab never answers
 	select {
 	case <-gone:

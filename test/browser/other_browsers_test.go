@@ -11,6 +11,7 @@ func TestOtherBrowsers(t *testing.T) {
 	h.signInChair()
 	h.openMeeting()
 	all := h.renderReferencePages()
+
 	t.Run("Firefox", func(t *testing.T) {
 		h.t = t
 		b := newFirefoxTab(t, h, portraitTablet)
@@ -23,6 +24,7 @@ func TestOtherBrowsers(t *testing.T) {
 		b.swipeToPage(all, 9)
 		b.reloadAndResume(all)
 	})
+
 	t.Run("WebKitGTK", func(t *testing.T) {
 		h.t = t
 		b := newWebKitTab(t, laptop)
@@ -44,6 +46,7 @@ func (b *browserTab) joinMeeting(srv *testServer, refPages referencePages) {
 	b.followPresenter(refPages, 1)
 	b.waitUntilPresentedDocumentIsCached()
 	b.saveScreenshot("other-browser")
+
 	// A browser that can run pdfium must use it, and any other must fall back to page images.
 	canRender := eval[bool](
 		b,

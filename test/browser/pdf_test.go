@@ -82,6 +82,7 @@ func TestDeviceRendersLikeServer(t *testing.T) {
 	eval[int](b, compareScript)
 	var hash string
 	count := 0
+
 	compare := func(pdf []byte) (result string) {
 		count++
 		hash = h.attachPDF(item, "sample-"+strconv.Itoa(count), "Mẫu", pdf)
@@ -94,10 +95,12 @@ func TestDeviceRendersLikeServer(t *testing.T) {
 		})
 		return result
 	}
+
 	samples, err := filepath.Glob("../../server/tools/compare/samples/*.pdf")
 	if err != nil || len(samples) == 0 {
 		t.Fatalf("no samples: %v", err)
 	}
+
 	for _, path := range samples {
 		pdf, err := os.ReadFile(path) //nolint:gosec // a sample file
 		if err != nil {
@@ -107,6 +110,7 @@ func TestDeviceRendersLikeServer(t *testing.T) {
 			t.Errorf("%s: differing values or error: %s", filepath.Base(path), got)
 		}
 	}
+
 	for colors, want := range map[string]string{
 		`{invert: true, black: [24, 24, 24], white: [226, 226, 226]}`: "24,24,24,255",
 		`{invert: false, black: [0, 0, 0], white: [249, 241, 222]}`:   "249,241,222,255",
@@ -114,9 +118,11 @@ func TestDeviceRendersLikeServer(t *testing.T) {
 		eval[int](b, fmt.Sprintf(`(mapWhite(%q, %s), 0)`, hash, colors))
 		b.waitFor("white becomes "+want, func() bool { return eval[string](b, `window.result`) == want })
 	}
+
 	if got := compare([]byte(lineAnnotationPDF)); got != "Error: page 1 has markup without an appearance" {
 		t.Errorf("a line that only the server can draw: %s", got)
 	}
+
 	b.assertNoConsoleErrors()
 }
 
@@ -130,6 +136,7 @@ func (b *browserTab) documentTraffic() (requests, bytes int64) {
 	for _, size := range sizes {
 		bytes += size
 	}
+
 	return int64(len(sizes)), bytes
 }
 
@@ -142,6 +149,7 @@ func TestTabletDownloadsLittleMoreThanThePDFs(t *testing.T) {
 	all := h.renderReferencePages()
 	var pdfBytes int64
 	state := h.meetingState()
+
 	delegate := h.personWithRole("delegate")
 	pages := 0
 	runs := 0
@@ -154,6 +162,7 @@ func TestTabletDownloadsLittleMoreThanThePDFs(t *testing.T) {
 			}
 		}
 	}
+
 	b := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
 	b.addInitScript(`performance.setResourceTimingBufferSize(10000)`)
 	b.visit(h.proxyURL + "/")
@@ -165,6 +174,7 @@ func TestTabletDownloadsLittleMoreThanThePDFs(t *testing.T) {
 	if bytes > 2*pdfBytes {
 		t.Errorf("downloaded %d bytes for PDFs of %d bytes", bytes, pdfBytes)
 	}
+
 	h.presentPage(9)
 	b.waitForPage(all, 9)
 	b.pressKeys(kb.ArrowRight)
@@ -176,6 +186,7 @@ func TestTabletDownloadsLittleMoreThanThePDFs(t *testing.T) {
 	if after, _ := b.documentTraffic(); after != requests {
 		t.Errorf("turning pages and zooming made %d requests", after-requests)
 	}
+
 	b.assertNoConsoleErrors()
 }
 
@@ -256,15 +267,18 @@ func TestHighlighterKeepsTextOfDevicePageBlack(t *testing.T) {
 		return !strings.Contains(eval[string](b, `document.getElementById("mirror").textContent`), label("attendance.noted", ""))
 	})
 	before := b.waitUntilScreenIsStable()
+
 	points, err := ink.Pack([]ink.Point{{X: 100, Y: 100}, {X: 500, Y: 400}}, false)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	stroke := ink.Stroke{ID: "highlight001", Page: 10, Version: h.presentedPage.Version, Tool: ink.Highlighter, Width: 2, Ink: points}
 	h.sendAsChair(meeting.AddStroke{Item: h.item, Document: h.presentedPage.Document, Stroke: stroke})
 	b.waitFor("the highlight is shown", func() bool { return countHighlightPixels(b.screenshot()) > countHighlightPixels(before)+2000 })
 	after := b.waitUntilScreenIsStable()
 	b.saveScreenshot("device-highlight")
+
 	lighter := 0
 	for y := after.Bounds().Dy() / 10; y < after.Bounds().Dy()/2; y++ {
 		for x := range after.Bounds().Dx() {
@@ -274,8 +288,10 @@ func TestHighlighterKeepsTextOfDevicePageBlack(t *testing.T) {
 			}
 		}
 	}
+
 	if lighter > 20 {
 		t.Errorf("the highlighter made %d pixels of the text lighter", lighter)
 	}
+
 	b.assertNoConsoleErrors()
 }

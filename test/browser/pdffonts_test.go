@@ -49,6 +49,7 @@ func (b *browserTab) makePDFFilesOutdated() {
 		}
 		window.renamed = true;
 	}), 0)`)
+
 	b.waitFor("the files are renamed", func() bool { return eval[bool](b, `!!window.renamed`) })
 }
 
@@ -64,6 +65,7 @@ func TestPDFiumIsFetchedAfterSignInAndFontsWhenNeeded(t *testing.T) {
 	b.visit(h.proxyURL + "/")
 	b.waitUntilReadyForOffline()
 	b.waitStableThreeSeconds()
+
 	// Only the proxy sees the requests of workers. pdfium has over 2 MB.
 	if extra := h.proxy.bytesToClients.Load() - eval[int64](b, `+document.body.dataset.wire`); extra > 500e3 || b.storedPDFFiles() != "" {
 		t.Errorf("before the sign-in: %d bytes besides the program; stored: %s", extra, b.storedPDFFiles())
@@ -123,9 +125,11 @@ func TestLateFontDoesNotFailThePDF(t *testing.T) {
 	b.visit(h.proxyURL + "/")
 	b.signIn(h.personWithRole("delegate"))
 	b.waitFor("the texts, which come last, are cached", func() bool { return b.countStoredKeys("pages", textRunKeyPattern) > 0 })
+
 	images := b.countStoredKeys("pages", pageImageKeyPattern)
 	if images >= referencePageCount || b.countStoredKeys("pages", checkedPDFKeyPattern) == 0 {
 		t.Errorf("the device fetched %d page images instead of the PDF", images)
 	}
+
 	b.assertNoConsoleErrors()
 }

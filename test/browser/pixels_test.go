@@ -30,6 +30,7 @@ func newIntegralImage(img image.Image) integralImage {
 			here[x] = above[x] + float64(row)
 		}
 	}
+
 	return l
 }
 
@@ -38,10 +39,12 @@ func (l integralImage) meanAround(x, y, radius float64) float64 {
 	left := max(int(x-radius), 0)
 	top := max(int(y-radius), 0)
 	right := min(int(x+radius)+1, l.w)
+
 	below := min(int(y+radius)+1, l.h)
 	if left >= right || top >= below {
 		return 255
 	}
+
 	at := func(x, y int) float64 { return l.sum[y*(l.w+1)+x] }
 	return (at(right, below) - at(left, below) - at(right, top) + at(left, top)) / float64((right-left)*(below-top))
 }
@@ -59,6 +62,7 @@ func colourAt(img image.Image, x, y int) (r, g, b int) {
 		at := p.PixOffset(x, y)
 		return int(p.Pix[at]), int(p.Pix[at+1]), int(p.Pix[at+2])
 	}
+
 	c := color.RGBAModel.Convert(img.At(x, y)).(color.RGBA)
 	return int(c.R), int(c.G), int(c.B)
 }
@@ -80,6 +84,7 @@ func isPrimaryColour(img image.Image, x, y int) bool {
 func (b *browserTab) findPage(img image.Image, aspectRatio float64) (rect, bool) {
 	size := img.Bounds().Size()
 	left := size.X
+
 	right := -1
 	top := size.Y
 	count := 0
@@ -93,21 +98,26 @@ func (b *browserTab) findPage(img image.Image, aspectRatio float64) (rect, bool)
 				last = x
 			}
 		}
+
 		if first < 0 || last-first < size.X/5 {
 			continue
 		}
+
 		left = min(left, first)
 		right = max(right, last)
 		top = min(top, y)
 		count = count + 1
 	}
+
 	if count < size.Y/10 {
 		return rect{}, false
 	}
+
 	// The page may start above the first row that was scanned.
 	for middle := (left + right) / 2; top > 0 && isWhite(img, middle, top-1); {
 		top--
 	}
+
 	w := float64(right-left+1) / b.scale
 	return rect{float64(left) / b.scale, float64(top) / b.scale, w, w * aspectRatio}, true
 }
@@ -127,10 +137,12 @@ func (b *browserTab) pageImageDifference(screen, page integralImage, pageRect, c
 			x := comparedRect.x + comparedRect.w*(float64(i)+0.5)/steps
 			y := comparedRect.y + comparedRect.h*(float64(j)+0.5)/steps
 			u := (x - pageRect.x) / pageRect.w
+
 			v := (y - pageRect.y) / pageRect.h
 			if u < 0.02 || v < 0.02 || u > 0.98 || v > 0.98 {
 				continue
 			}
+
 			sum += math.Abs(
 				screen.meanAround(x*b.scale, y*b.scale, reach*b.scale) -
 					page.meanAround(u*float64(page.w), v*float64(page.h), reach*float64(page.w)/pageRect.w),
@@ -138,9 +150,11 @@ func (b *browserTab) pageImageDifference(screen, page integralImage, pageRect, c
 			n++
 		}
 	}
+
 	if n == 0 {
 		return 255
 	}
+
 	return sum / float64(n)
 }
 
@@ -165,8 +179,10 @@ func (b *browserTab) findPrimaryButton(img image.Image) (point, bool) {
 			}
 		}
 	}
+
 	if float64(best) < 40*b.scale {
 		return point{}, false
 	}
+
 	return point{float64(at.X) / b.scale, float64(at.Y)/b.scale + 8}, true
 }

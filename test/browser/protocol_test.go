@@ -19,15 +19,18 @@ func (s buildOverlay) bumpProtocolVersion(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	was := "const Version = " + strconv.Itoa(protocol.Version) + "\n"
 	is := "const Version = " + strconv.Itoa(protocol.Version+1) + "\n"
 	if !strings.Contains(string(text), was) {
 		t.Fatalf("protocol.go has no %q", was)
 	}
+
 	file := filepath.Join(t.TempDir(), "protocol.go")
 	if err := os.WriteFile(file, []byte(strings.Replace(string(text), was, is, 1)), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	s.replaceFile(t, "shared/protocol/protocol.go", file)
 }
 
@@ -61,6 +64,7 @@ func TestProtocolChangeReloadsClient(t *testing.T) {
 	if n := loads.Load(); n != 1 {
 		t.Errorf("the page was reloaded %d times, want 1", n)
 	}
+
 	b.saveScreenshot("later-protocol")
 	h.waitClientUpdated(b, all, 2, before[0], old)
 	b.waitForPage(all, 2)
@@ -73,6 +77,7 @@ func TestProtocolChangeReloadsClient(t *testing.T) {
 	if is := b.clientURL(); is != old {
 		t.Errorf("client after the downgrade: got %s, want %s", is, old)
 	}
+
 	h.waitClientUpdated(b, all, 3, since[0], middle)
 	b.assertNoConsoleErrors()
 }
@@ -96,9 +101,11 @@ func TestIncompatibleClientReloadsOnlyOnce(t *testing.T) {
 	if n := loads.Load(); n != 1 {
 		t.Errorf("the page was reloaded %d times, want 1", n)
 	}
+
 	if n := b.countPendingPageTurns(2); n != 1 {
 		t.Errorf("%d outboxes contain the command, want 1", n)
 	}
+
 	h.stop()
 	h.serve(first, nil)
 	h.pointProxyAt(h.url)

@@ -32,10 +32,12 @@ type tcpProxy struct {
 func startProxy(t testing.TB, targetAddr string) *tcpProxy {
 	t.Helper()
 	var lc net.ListenConfig
+
 	l, err := lc.Listen(context.Background(), "tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	w := &tcpProxy{Listener: l, target: targetAddr, conns: map[net.Conn]bool{}}
 	w.wg.Go(w.serve)
 	t.Cleanup(func() {
@@ -43,6 +45,7 @@ func startProxy(t testing.TB, targetAddr string) *tcpProxy {
 		w.setDisconnected(true)
 		w.wg.Wait()
 	})
+
 	return w
 }
 
@@ -58,22 +61,27 @@ func (w *tcpProxy) serve() {
 
 func (w *tcpProxy) forward(c net.Conn) {
 	defer func() { _ = c.Close() }()
+
 	var d net.Dialer
 	w.mu.Lock()
 	to := w.target
 	w.mu.Unlock()
+
 	s, err := d.DialContext(context.Background(), "tcp", to)
 	if err != nil {
 		return
 	}
 	defer func() { _ = s.Close() }()
+
 	w.mu.Lock()
 	if w.isDisconnected {
 		w.mu.Unlock()
 		return
 	}
+
 	w.conns[c], w.conns[s] = true, true
 	w.mu.Unlock()
+
 	var both sync.WaitGroup
 	for _, pair := range [][2]net.Conn{{s, c}, {c, s}} {
 		both.Go(func() {
@@ -82,6 +90,7 @@ func (w *tcpProxy) forward(c net.Conn) {
 			_ = pair[1].Close()
 		})
 	}
+
 	both.Wait()
 	w.mu.Lock()
 	delete(w.conns, c)
@@ -94,10 +103,12 @@ func (w *tcpProxy) forward(c net.Conn) {
 func (w *tcpProxy) setDisconnected(cut bool) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+
 	w.isDisconnected = cut
 	if !cut {
 		return
 	}
+
 	for c := range w.conns {
 		if tcp, ok := c.(*net.TCPConn); ok {
 			_ = tcp.SetLinger(0) // close with a TCP reset
@@ -159,6 +170,7 @@ func (w *tcpProxy) relay(to io.Writer, from io.Reader) {
 	}
 	inFlight := make(chan chunk, 64) // when it is full, reading pauses
 	var writer sync.WaitGroup
+
 	writer.Go(func() {
 		for p := range inFlight {
 			time.Sleep(time.Until(p.due))
@@ -168,6 +180,7 @@ func (w *tcpProxy) relay(to io.Writer, from io.Reader) {
 			}
 		}
 	})
+
 	for {
 		data := make([]byte, 16<<10)
 		n, err := from.Read(data)
@@ -181,6 +194,7 @@ func (w *tcpProxy) relay(to io.Writer, from io.Reader) {
 			break
 		}
 	}
+
 	close(inFlight)
 	writer.Wait()
 }
@@ -196,13 +210,16 @@ func (p *throttledReader) Read(b []byte) (int, error) {
 	p.proxy.mu.Lock()
 	slow := p.proxy.bytesPerSecond
 	p.proxy.mu.Unlock()
+
 	n, err := p.source.Read(b[:min(len(b), 16<<10)])
 	if slow > 0 {
 		time.Sleep(time.Duration(n) * time.Second / time.Duration(slow))
 	}
+
 	p.proxy.waitForSharedLink(n)
 	if p.isFromServer {
 		p.proxy.bytesToClients.Add(int64(n))
 	}
+
 	return n, err
 }

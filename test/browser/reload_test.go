@@ -111,6 +111,7 @@ func (b *browserTab) recordCommands() func() map[string]int {
 	b.t.Helper()
 	type transmission struct{ socket, command string }
 	sent := map[transmission]int{}
+
 	err := chromedp.Listen(b.ctx, func(e any) {
 		frame, ok := e.(*network.EventWebSocketFrameSent)
 		var m protocol.Message
@@ -120,13 +121,16 @@ func (b *browserTab) recordCommands() func() map[string]int {
 			!strings.Contains(string(m.Body), `"page.show"`) {
 			return
 		}
+
 		b.mu.Lock()
 		defer b.mu.Unlock()
+
 		sent[transmission{string(frame.RequestID), m.Command}]++
 	})
 	if err != nil {
 		b.t.Fatal(err)
 	}
+
 	return func() map[string]int {
 		b.mu.Lock()
 		defer b.mu.Unlock()
@@ -157,11 +161,13 @@ func (srv *testServer) countItemEvents() uint64 {
 	srv.t.Helper()
 	var view protocol.MeetingView
 	srv.call("GET", "/v1/meetings/"+srv.meetingID, nil, &view)
+
 	for _, v := range view.Streams {
 		if v.Stream == protocol.ItemStream(srv.meetingID, string(srv.item)) {
 			return v.Seq
 		}
 	}
+
 	return 0
 }
 
@@ -202,23 +208,28 @@ func TestOfflineReloadKeepsPageAndSendsCommandOnce(t *testing.T) {
 	if n := b.countPendingPageTurns(3); n != 1 {
 		t.Errorf("the first command is stored %d times, want 1", n)
 	}
+
 	if n := len(sent()); n != 0 {
 		t.Errorf("%d commands were sent while offline", n)
 	}
+
 	h.proxy.setDisconnected(false)
 	h.waitUntilPagePresented(b, 4)
 	b.waitFor("the outbox is empty", func() bool { return b.countOutboxes() == 0 })
+
 	for id, n := range sent() {
 		if n != 1 {
 			t.Errorf("command %s was sent %d times on one connection", id, n)
 		}
 	}
+
 	if n := len(sent()); n != 2 {
 		t.Errorf("%d commands were sent, want 2", n)
 	}
 	if n := h.countItemEvents() - eventsBefore; n != 2 {
 		t.Errorf("the server recorded %d events, want 2", n)
 	}
+
 	b.assertNoConsoleErrors()
 }
 
@@ -261,6 +272,7 @@ func TestSecondTabSendsCommandsOfClosedTab(t *testing.T) {
 	if err := chromedp.Cancel(one.ctx); err != nil {
 		t.Fatal(err)
 	}
+
 	front(two)
 	h.proxy.setDisconnected(false)
 	h.waitUntilPagePresented(two, 3)
@@ -269,6 +281,7 @@ func TestSecondTabSendsCommandsOfClosedTab(t *testing.T) {
 	if got := sent(); len(got) != 1 {
 		t.Errorf("the other tab sent %v", got)
 	}
+
 	two.assertNoConsoleErrors()
 }
 
@@ -278,6 +291,7 @@ func TestClientWorksWithLittleOrNoStorage(t *testing.T) {
 	h.signInChair()
 	h.openMeeting()
 	all := h.renderReferencePages()
+
 	try := func(t *testing.T, b *browserTab) {
 		t.Helper()
 		h.t = t
@@ -295,6 +309,7 @@ func TestClientWorksWithLittleOrNoStorage(t *testing.T) {
 		b.followPresenter(all, 3)
 		b.assertNoConsoleErrors()
 	}
+
 	t.Run("storage denied", func(t *testing.T) {
 		b := newTab(t, startBrowser(t, h), portraitTablet)
 		callCDP(b, page.Enable, page.EnableParams{})
@@ -304,11 +319,13 @@ func TestClientWorksWithLittleOrNoStorage(t *testing.T) {
 				Object.defineProperty(window, "sessionStorage", {configurable: true, get() { throw new DOMException("no", "SecurityError") }})`})
 		try(t, b)
 	})
+
 	t.Run("quota exceeded", func(t *testing.T) {
 		b := newTab(t, startBrowser(t, h), portraitTablet)
 		b.limitStorageQuota(h.proxyURL)
 		try(t, b)
 	})
+
 	t.Run("incognito", func(t *testing.T) {
 		ctx, end := launchBrowser(
 			t,

@@ -39,6 +39,7 @@ func TestBookmarkBackAndReturnOnSharedDevice(t *testing.T) {
 	profile := t.TempDir()
 	agenda := "/meeting/" + h.meetingID
 	document := agenda + "/item/" + string(h.item) + "/document/" + string(h.presentedPage.Document) + "/page/"
+
 	visit := func() (b *browserTab, closeBrowser func()) {
 		ctx, end := launchWithProfile(t, chromiumPath(t), profile, wasmBaselineCompilerFlags...)
 		t.Cleanup(end)
@@ -52,10 +53,12 @@ func TestBookmarkBackAndReturnOnSharedDevice(t *testing.T) {
 		b.waitForClient()
 		b.signIn(h.personWithRole("delegate"))
 		b.waitForPage(pages, 4)
-		b.waitUntilPresentedDocumentIsCached()                                        // which needs pdfium
+		b.waitUntilPresentedDocumentIsCached() // which needs pdfium
+
 		for before := -1.0; b.receivedBytes() != before; b.waitStableThreeSeconds() { // until the downloads have ended
 			before = b.receivedBytes()
 		}
+
 		return b, end
 	}
 
@@ -74,10 +77,12 @@ func TestBookmarkBackAndReturnOnSharedDevice(t *testing.T) {
 	b.goBack()
 	b.waitForAddress(agenda)
 	const readable = `d => /PNG|PDF-/.test(new TextDecoder().decode(d.slice(0, 44))) || new TextDecoder().decode(d).includes("Phiên họp thường kỳ")`
+
 	n := b.countInDB("pages", "getAll", readable) + b.countInDB("small", "getAll", readable)
 	if n > 0 || b.countStoredKeys("pages", ".") == 0 {
 		t.Errorf("%d stored files are readable, or none is stored", n)
 	}
+
 	b.assertNoConsoleErrors()
 	closeBrowser()
 
@@ -89,6 +94,7 @@ func TestBookmarkBackAndReturnOnSharedDevice(t *testing.T) {
 	if second > first/20 {
 		t.Error("the return downloads more than a twentieth of the first visit")
 	}
+
 	b.assertNoConsoleErrors()
 }
 
@@ -101,6 +107,7 @@ func TestReloadKeepsPlaceAndMeetingTab(t *testing.T) {
 	b := newTab(t, startBrowser(t, h), landscapeTablet.lowDPI())
 	b.visit(h.proxyURL + "/")
 	b.signIn(h.personWithRole("delegate"))
+
 	for _, to := range []struct{ key, address string }{
 		{"agenda.people", "/meeting/" + h.meetingID + "/tab/people"},
 		{"place.tasks", "/tasks"},
@@ -111,6 +118,7 @@ func TestReloadKeepsPlaceAndMeetingTab(t *testing.T) {
 		b.waitFor(to.key+" is selected again", func() bool { return b.isSelected(button(to.key)) })
 		b.waitForAddress(to.address)
 	}
+
 	b.goBack()
 	b.waitForControl(button("home.enter"))
 	b.waitForAddress("")

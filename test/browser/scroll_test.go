@@ -13,6 +13,7 @@ func (b *browserTab) fling(from point, distance, speed float64) {
 	b.t.Helper()
 	const steps = 10
 	began := float64(time.Now().UnixMicro()) / 1e6
+
 	touch := func(kind input.DispatchTouchEventType, part float64, points ...point) {
 		p := input.DispatchTouchEventParams{
 			Type:        kind,
@@ -25,11 +26,13 @@ func (b *browserTab) fling(from point, distance, speed float64) {
 		}
 		callCDP(b, input.DispatchTouchEvent, p)
 	}
+
 	touch(input.DispatchTouchEventTypeTouchStart, 0, from)
 	for i := 1; i <= steps; i++ {
 		part := float64(i) / steps
 		touch(input.DispatchTouchEventTypeTouchMove, part, point{from.x, from.y - distance*part})
 	}
+
 	touch(input.DispatchTouchEventTypeTouchEnd, 1.02)
 }
 
@@ -47,6 +50,7 @@ func TestListsScrollWithMomentum(t *testing.T) {
 			from := point{float64(b.width) / 2, float64(b.height) * 0.75}
 			row := control{"button", h.personWithRole("chair").Name} // the rows look too much alike to compare pixels
 			const distance = 60.0
+
 			went := func(least float64, do func()) int {
 				t.Helper()
 				before := b.waitForControl(row)
@@ -58,6 +62,7 @@ func TestListsScrollWithMomentum(t *testing.T) {
 				b.waitUntilScreenIsStable()
 				return int(before.y - b.waitForControl(row).y)
 			}
+
 			slow := went(distance*0.6, func() { b.fling(from, distance, 40) })
 			far := went(distance*2, func() { b.fling(from, distance, 400) })
 			short := went(distance*0.6, func() { // at the speed of the fling above
@@ -71,12 +76,14 @@ func TestListsScrollWithMomentum(t *testing.T) {
 			if slow < distance*0.6 || slow > distance*1.2 {
 				t.Errorf("a slow drag scrolled %d px, want about %.0f", slow, distance)
 			}
+
 			if !stopped {
 				t.Errorf("a touch did not stop the fling: %d of %d px", short, far)
 			}
 			if open := eval[string](b, `document.getElementById("keyboard").className`); open != "" {
 				t.Errorf("the finger that stopped the list pressed something: the keyboard is %s", open)
 			}
+
 			b.assertNoConsoleErrors()
 		})
 	}

@@ -77,10 +77,12 @@ func buildServer(t testing.TB) string {
 	if _, err := os.Stat(filepath.Join(webClientDir, "built.json")); err != nil {
 		prereq.SkipOrFailIfMissing(t, fmt.Errorf("run make browser first: %w", err))
 	}
+
 	program, err := serverProgram()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return program
 }
 
@@ -108,15 +110,18 @@ func startServerWith(t testing.TB, documents fixtures.DocumentSet, extraArgs []s
 	program := buildServer(t)
 	h := &testServer{t: t, dataDir: folder}
 	data := filepath.Join(folder, "data")
+
 	var err error
 	if h.people, err = sharedFixtures.CopySampleData(t.Context(), documents, data); err != nil {
 		t.Fatalf("copy the sample data: %v", err)
 	}
+
 	t.Cleanup(func() {
 		if err := sharedFixtures.SaveRenderedPages(documents, data); err != nil {
 			t.Error(err)
 		}
 	})
+
 	h.start(program, extraArgs)
 	return h
 }
@@ -145,6 +150,7 @@ func (srv *testServer) serve(program string, extraArgs []string) {
 	srv.t.Helper()
 	args := append([]string{"serve", "--data", filepath.Join(srv.dataDir, "data"), "--listen", "127.0.0.1:0", "--no-mdns"}, extraArgs...)
 	cmd := exec.Command(program, args...) //nolint:gosec // built by this test
+
 	log, err := cmd.StderrPipe()
 	if err != nil {
 		srv.t.Fatal(err)
@@ -152,11 +158,14 @@ func (srv *testServer) serve(program string, extraArgs []string) {
 	if err := cmd.Start(); err != nil {
 		srv.t.Fatal(err)
 	}
+
 	srv.pid = cmd.Process.Pid
 	port := make(chan string, 1)
 	ended := make(chan struct{})
+
 	go func() {
 		defer close(ended)
+
 		var output bytes.Buffer
 		for lines := bufio.NewScanner(io.TeeReader(log, &output)); lines.Scan(); {
 			if m := plainHTTPPattern.FindStringSubmatch(lines.Text()); m != nil {
@@ -169,10 +178,12 @@ func (srv *testServer) serve(program string, extraArgs []string) {
 				}
 			}
 		}
+
 		if srv.t.Failed() {
 			srv.t.Logf("server log:\n%s", output.String())
 		}
 	}()
+
 	srv.stop = sync.OnceFunc(func() {
 		_ = cmd.Process.Signal(syscall.SIGTERM)
 		<-ended
@@ -180,6 +191,7 @@ func (srv *testServer) serve(program string, extraArgs []string) {
 			srv.t.Errorf("the server exited with %v", err)
 		}
 	})
+
 	srv.t.Cleanup(srv.stop)
 	select {
 	case p := <-port:
@@ -215,19 +227,23 @@ func (srv *testServer) call(method, path string, reqBody, respBody any) int {
 		}
 		body = bytes.NewReader(data)
 	}
+
 	req, err := http.NewRequestWithContext(context.Background(), method, srv.url+path, body)
 	if err != nil {
 		srv.t.Fatal(err)
 	}
+
 	req.Header.Set("Content-Type", "application/json")
 	if srv.sessionToken != "" {
 		req.Header.Set("Authorization", "Bearer "+srv.sessionToken)
 	}
+
 	resp, err := srv.http.Do(req)
 	if err != nil {
 		srv.t.Fatal(err)
 	}
 	defer func() { _ = resp.Body.Close() }()
+
 	data, err := io.ReadAll(resp.Body)
 	if err != nil {
 		srv.t.Fatal(err)
@@ -235,6 +251,7 @@ func (srv *testServer) call(method, path string, reqBody, respBody any) int {
 	if resp.StatusCode >= http.StatusBadRequest {
 		srv.t.Fatalf("%s %s: %s %s", method, path, resp.Status, data)
 	}
+
 	switch o := respBody.(type) {
 	case nil:
 	case *[]byte:
@@ -244,6 +261,7 @@ func (srv *testServer) call(method, path string, reqBody, respBody any) int {
 			srv.t.Fatalf("%s %s: %v", method, path, err)
 		}
 	}
+
 	return resp.StatusCode
 }
 
@@ -258,21 +276,25 @@ func (srv *testServer) signInAs(role string) {
 	srv.t.Helper()
 	p := srv.personWithRole(role)
 	var s protocol.Session
+
 	srv.call(
 		"POST",
 		"/v1/sessions",
 		protocol.SignInRequest{Person: p.ID, PIN: p.PIN, Device: protocol.Device{ID: srv.clientID, Name: "test"}},
 		&s,
 	)
+
 	srv.sessionToken = s.Token
 	var all protocol.Meetings
 	srv.call("GET", "/v1/meetings", nil, &all)
+
 	for _, m := range all.Meetings {
 		if m.Phase == string(meeting.Published) {
 			srv.meetingID = m.ID
 			return
 		}
 	}
+
 	srv.t.Fatal("no meeting is in the published phase")
 }
 
@@ -299,6 +321,7 @@ func (srv *testServer) meetingState() meeting.State {
 	var s meeting.State
 	var view protocol.MeetingView
 	srv.call("GET", "/v1/meetings/"+srv.meetingID, nil, &view)
+
 	for _, v := range view.Streams {
 		name, ok := protocol.ParseStream(v.Stream)
 		if !ok || name.Meeting != srv.meetingID || name.HasLimitedReaders() {
@@ -310,6 +333,7 @@ func (srv *testServer) meetingState() meeting.State {
 			srv.t.Fatalf("%s: %v", v.Stream, err)
 		}
 	}
+
 	return s
 }
 
@@ -320,6 +344,7 @@ func (srv *testServer) openMeeting() {
 	srv.item = s.Agenda[0]
 	d := s.Contents[srv.item].Documents[0]
 	srv.presentedPage = meeting.PageRef{Document: d.ID, Version: d.LatestVersion().Number, Page: 1}
+
 	srv.sendAsChair(
 		meeting.OpenSitting{},
 		meeting.SetItemState{Item: srv.item, To: meeting.Running},
@@ -376,9 +401,11 @@ func (srv *testServer) renderPage(page, width int) image.Image {
 			)
 		}
 	}
+
 	img, _, err := image.Decode(bytes.NewReader(data))
 	if err != nil {
 		srv.t.Fatalf("page %d: %v", page, err)
 	}
+
 	return img
 }

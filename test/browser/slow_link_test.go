@@ -32,6 +32,7 @@ func checkSlowLink(t *testing.T, initScript string) {
 	h.proxy.setLatency(slowLinkLatency)
 	b.signIn(h.personWithRole("delegate"))
 	b.followPresenter(all, 1)
+
 	for _, pages := range [][]int{{9}, {3, 4, 5, 6, 10}} {
 		from := time.Now()
 		for _, to := range pages {
@@ -40,9 +41,11 @@ func checkSlowLink(t *testing.T, initScript string) {
 		b.waitForPage(all, pages[len(pages)-1])
 		t.Logf("%d page turns in a row: the last page was shown after %v", len(pages), time.Since(from).Round(100*time.Millisecond))
 	}
+
 	if n := b.countStoredKeys("pages", pageImageKeyPattern); n >= 77 {
 		t.Errorf("%d pages were fetched before the presented one", n)
 	}
+
 	b.saveScreenshot("slow-link")
 	h.proxy.setBandwidth(0)
 	h.proxy.setLatency(0)

@@ -36,6 +36,7 @@ func (srv *testServer) chooseLevel2() {
 		SecondFactor: true,
 		NewPIN:       "mùa xuân 4938",
 	}
+
 	body, err := json.Marshal(signIn)
 	check(srv.t, err)
 	request, err := http.NewRequestWithContext(srv.t.Context(), http.MethodPost, srv.url+"/v1/sessions", bytes.NewReader(body))
@@ -44,6 +45,7 @@ func (srv *testServer) chooseLevel2() {
 	response, err := srv.http.Do(request)
 	check(srv.t, err)
 	defer func() { _ = response.Body.Close() }()
+
 	var enrolment protocol.Problem
 	check(srv.t, json.NewDecoder(response.Body).Decode(&enrolment))
 	address, err := url.Parse(enrolment.What)
@@ -154,6 +156,7 @@ func TestStartFollowsTheRulesOfTheShownDocument(t *testing.T) {
 			h.sendAsChair(meeting.SetDocumentHandling{Item: h.item, Document: h.presentedPage.Document, Handling: rules})
 		})
 	}
+
 	b := h.waitInHTML(t, landscapeTablet, h.personWithRole("delegate"))
 	b.waitForSheet(1)
 	b.waitUntilScreenIsStable()
@@ -167,6 +170,7 @@ func TestStartFollowsTheRulesOfTheShownDocument(t *testing.T) {
 	if n := countChangedPixels(clean, b.screenshot(), clean.Bounds(), 8); n < 1000 {
 		t.Errorf("the watermark changes only %d pixels", n)
 	}
+
 	setRules(meeting.Handling{Watermark: true, Recall: meeting.RecallNow})
 	b.waitForHTML(".paper", "đã được thu hồi")
 	b.saveScreenshot("start-recalled")
@@ -197,6 +201,7 @@ func TestErasedFileLeavesEveryScreen(t *testing.T) {
 	if eval[bool](start, `!!`+inPages(".sheet")) {
 		t.Error("the start shows the erased page")
 	}
+
 	client.waitFor("the reader says that the file was erased", func() bool { return strings.Contains(client.text("#mirror"), erased) })
 	client.saveScreenshot("erased-while-reading")
 	if client.hide() {

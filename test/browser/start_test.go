@@ -61,6 +61,7 @@ func (b *browserTab) signInOnPages(p person, pin, usage string) {
 	if usage != "" {
 		b.tapElement(inPages(`input[value=` + usage + `]`))
 	}
+
 	b.tapElement(inPages("#pin"))
 	b.waitFor("the field has the focus", func() bool { return eval[bool](b, `!!`+inPages("#pin:focus")) })
 	callCDP(b, input.InsertText, input.InsertTextParams{Text: pin})
@@ -86,6 +87,7 @@ func TestMemberFollowsInHTMLUntilTheClientTakesOver(t *testing.T) {
 	if got := h.proxy.bytesToClients.Load(); got > maxBytesBeforeSignIn {
 		t.Errorf("%d bytes until the names are shown, want at most %d", got, maxBytesBeforeSignIn)
 	}
+
 	b.tapElement(inPages("[type=search]"))
 	b.typeText("khong co ai")
 	b.waitForHTML("#names", label("signin.no_name"))
@@ -115,6 +117,7 @@ func TestMemberFollowsInHTMLUntilTheClientTakesOver(t *testing.T) {
 	if moved := b.textShift(before, b.screenshot()); moved > 2 {
 		t.Errorf("the text moved by %.0f pixels when the client took over", moved)
 	}
+
 	h.presentPage(4)
 	b.waitForPage(all, 4)
 	b.reloadWithoutProgram()
@@ -137,6 +140,7 @@ func TestVoteIsAnnouncedWhileTheClientLoads(t *testing.T) {
 	h.openVote("v", []person{member, h.personWithRole("chair")})
 	b.waitForHTML("[role=alert]", label("browser.vote_waits"))
 	b.saveScreenshot("start-vote")
+
 	loading := func() []poll.PersonID {
 		var view protocol.VoteView
 		h.call("GET", "/v1/meetings/"+h.meetingID+"/items/"+string(h.item)+"/votes/v", nil, &view)
@@ -145,6 +149,7 @@ func TestVoteIsAnnouncedWhileTheClientLoads(t *testing.T) {
 	if got := loading(); !slices.Equal(got, []poll.PersonID{poll.PersonID(member.ID)}) {
 		t.Errorf("the chair sees %v loading", got)
 	}
+
 	b.releaseProgram()
 	b.waitFor("the ballot is shown", func() bool { return strings.Contains(b.text("#mirror"), "Thông qua dự thảo Nghị quyết") })
 	if got := loading(); len(got) > 0 {
@@ -153,6 +158,7 @@ func TestVoteIsAnnouncedWhileTheClientLoads(t *testing.T) {
 	if b.countRecordsContaining("Thông qua dự thảo") > 0 || b.countRecordsContaining(`"shared_device":true`) == 0 {
 		t.Error("the client does not treat the device as shared")
 	}
+
 	b.assertNoConsoleErrors()
 }
 
@@ -171,6 +177,7 @@ func TestClientWaitsForASignInThatHasBegun(t *testing.T) {
 	if title := eval[string](b, `document.title`); !strings.Contains(title, member.Name) {
 		t.Errorf("the client shows %q", title)
 	}
+
 	b.assertNoConsoleErrors()
 }
 
@@ -182,6 +189,7 @@ func TestNameTappedWhileTheClientStartsIsSelected(t *testing.T) {
 	b.addInitScript(holdProgramScript)
 	b.navigate(h.proxyURL + "/")
 	b.waitForHTML("#names", member.Name)
+
 	// Keep the names on screen after the hand-over, as on a slow tablet.
 	eval[int](b, `phonghopStart.whenUncovered = then => { window.uncoverClient = then }, releaseProgram(), 0`)
 	b.waitFor("the client has drawn", func() bool { return eval[bool](b, `!!window.uncoverClient`) })
@@ -192,6 +200,7 @@ func TestNameTappedWhileTheClientStartsIsSelected(t *testing.T) {
 	if !eval[bool](b, `document.getElementById("mirror").textContent.includes(`+strconv.Quote(member.Name)+`)`) {
 		t.Error("another person is selected")
 	}
+
 	b.assertNoConsoleErrors()
 }
 
@@ -208,12 +217,15 @@ func (b *browserTab) textShift(before, after image.Image) (shift float64) {
 			}
 		}
 	}
+
 	if edges[0].Empty() {
 		b.t.Fatal("the screenshot shows no text")
 	}
+
 	for _, d := range []image.Point{edges[0].Min.Sub(edges[1].Min), edges[0].Max.Sub(edges[1].Max)} {
 		shift = max(shift, math.Abs(float64(d.X)), math.Abs(float64(d.Y)))
 	}
+
 	return shift / b.scale
 }
 
@@ -252,6 +264,7 @@ func (srv *testServer) startReadingInHTML(t *testing.T, usage string) *browserTa
 	b.signInOnPages(member, member.PIN, usage)
 	b.waitForSheet(1)
 	b.releaseProgram()
+
 	return b
 }
 
@@ -265,6 +278,7 @@ func TestLastPageIsShownAtOnceAfterAReload(t *testing.T) {
 	if !b.reloadWithoutProgram() {
 		t.Fatal("no picture is shown")
 	}
+
 	b.waitUntilScreenIsStable()
 	b.saveScreenshot("last-page")
 	picture := b.screenshot()
@@ -276,17 +290,20 @@ func TestLastPageIsShownAtOnceAfterAReload(t *testing.T) {
 	if !b.hide() {
 		t.Fatal("a hidden tab stores no picture")
 	}
+
 	h.sessionToken = h.signInOverAPI(h.personWithRole("secretary"))
 	h.sendAsChair(meeting.SetDocumentHandling{
 		Item:     h.item,
 		Document: h.presentedPage.Document,
 		Handling: meeting.Handling{Watermark: true},
 	})
+
 	b.waitFor("the picture of a document that became confidential is deleted", func() bool { return !b.hasStoredPicture() })
 	b.waitUntilScreenIsStable()
 	if b.hide() || b.reloadWithoutProgram() {
 		t.Error("there is a picture of a confidential document")
 	}
+
 	b.assertNoConsoleErrors()
 }
 
@@ -308,6 +325,7 @@ func TestStartShowsNothingAfterSigningOut(t *testing.T) {
 	if !b.hide() {
 		t.Fatal("a hidden tab stores no picture")
 	}
+
 	h.proxy.setDisconnected(true)
 	words := strings.Fields(h.personWithRole("delegate").Name)
 	other.tapControl(control{"button", words[len(words)-1]})
@@ -395,6 +413,7 @@ func TestStartShowsASmallImageBeforeTheSharpOne(t *testing.T) {
 	if source := eval[string](b, sheet+`.currentSrc`); !strings.HasSuffix(source, "width=800") {
 		t.Errorf("the first image is %s", source)
 	}
+
 	small := bounds()
 	eval[int](b, `releaseSharp(), 0`)
 	b.waitFor("the page is sharp", func() bool { return eval[bool](b, sheet+`.currentSrc.endsWith("width=1600")`) })
@@ -431,6 +450,7 @@ func TestStartUsesTheLanguageAndThemeOfTheClient(t *testing.T) {
 	callCDP(b, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
 		Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: "dark"}},
 	})
+
 	expect := func(query, title, loading, background string) {
 		t.Helper()
 		b.navigate(h.proxyURL + "/" + query)
@@ -440,6 +460,7 @@ func TestStartUsesTheLanguageAndThemeOfTheClient(t *testing.T) {
 			t.Errorf("%q: backgrounds %s, status %q", query, got, b.text("#boot-text"))
 		}
 	}
+
 	const light, dark = "rgb(246, 245, 241),rgb(255, 255, 255)", "rgb(22, 25, 29),rgb(30, 34, 39)"
 	expect("", label("signin.choose_name"), label("browser.loading"), light)
 	expect("?look=en+0+100", "name", "Loading", dark)

@@ -56,6 +56,7 @@ func fetchTestHandler() http.Handler {
 		if c, err := r.Cookie("who"); err == nil {
 			cookie = c.Value
 		}
+
 		_ = json.NewEncoder(w).Encode(map[string]string{
 			"Method": r.Method,
 			"Header": r.Header.Get("X-Header"),
@@ -63,6 +64,7 @@ func fetchTestHandler() http.Handler {
 			"Body":   string(body),
 		})
 	})
+
 	mux.HandleFunc("/large", func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Length", "5000000")
 		_, _ = w.Write(bytes.Repeat([]byte("0123456789"), 500_000))
@@ -77,6 +79,7 @@ func fetchTestHandler() http.Handler {
 		_ = http.NewResponseController(w).Flush()
 		<-r.Context().Done() // until the browser cancels the request
 	})
+
 	mux.Handle("/elsewhere", http.RedirectHandler("/large", http.StatusFound))
 	return mux
 }
@@ -92,18 +95,22 @@ func runPackageTestsInBrowser(t *testing.T, pkgPath string, fallback http.Handle
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("build the tests: %v\n%s", err, out)
 	}
+
 	root, err := exec.Command("go", "env", "GOROOT").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	run, err := os.ReadFile(filepath.Join(strings.TrimSpace(string(root)), "lib", "wasm", "wasm_exec.js"))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	output, err := json.Marshal(arguments)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for name, data := range map[string][]byte{
 		"wasm_exec.js": run,
 		"index.html":   []byte(strings.Replace(testPage, "ARGUMENTS", string(output), 1)),
@@ -112,12 +119,15 @@ func runPackageTestsInBrowser(t *testing.T, pkgPath string, fallback http.Handle
 			t.Fatal(err)
 		}
 	}
+
 	mux := http.NewServeMux()
 	mux.Handle("/", fallback)
+
 	files := http.FileServer(http.Dir(folder))
 	for _, name := range []string{"/{$}", "/wasm_exec.js", "/test.wasm"} {
 		mux.Handle(name, files)
 	}
+
 	runTestPage(t, program, mux, minPassed)
 }
 
@@ -135,15 +145,18 @@ func runTestPage(t *testing.T, program string, page http.Handler, minPassed int)
 	if err := chromedp.Listen(tab, b.onEvent); err != nil {
 		t.Fatal(err)
 	}
+
 	callCDP(b, runtime.Enable, cdp.Empty{})
 	b.do("run the tests", chromedp.Navigate(strings.Replace(server.URL, "127.0.0.1", "localhost", 1)+"/"))
 	b.waitFor("the tests have finished", func() bool { return eval[bool](b, `window.ended !== undefined`) })
+
 	var output bytes.Buffer
 	passed := 0
 	for _, line := range b.takeConsoleOutput() {
 		output.WriteString(line + "\n")
 		passed += strings.Count(line, "--- PASS")
 	}
+
 	if code := eval[int](b, `window.ended`); code != 0 || passed < minPassed {
 		t.Errorf("exit code %d, %d tests passed:\n%s", code, passed, output.String())
 	}

@@ -128,6 +128,7 @@ func BenchmarkTablet(b *testing.B) {
 	if runtime.GOOS != "linux" {
 		b.Fatal("this benchmark needs Linux")
 	}
+
 	tb := &tabletBench{files: generatePack(b), byTitle: map[string]*table{}}
 	bytes, pages, _ := tb.files.totals()
 	for _, name := range devicesFlag.selected {
@@ -135,25 +136,30 @@ func BenchmarkTablet(b *testing.B) {
 			tb.deviceTable(name, slowdown) // fixes the order of the tables
 		}
 	}
+
 	load := strings.Fields(readProc("/proc/loadavg"))[0]
 	binDir, err := filepath.Abs(*programsFlag)
 	check(b, err)
+
 	for _, s := range subjectsFlag.selected {
 		if rowsFlag.has(browserRows...) || rowsFlag.has("native", "room") {
 			b.Run(s, func(b *testing.B) { tb.measureSubject(b, subject(s), binDir) })
 		}
 	}
+
 	for _, name := range rowsFlag.selected {
 		if measure := separateRows()[name]; measure != nil {
 			b.Run(name, func(b *testing.B) { measure(tb, b, binDir) })
 		}
 	}
+
 	fmt.Printf("\nMeasured on %s in %.0f minutes, on %d cores with a load of %s at the start, with %s and pdf.js %s.\n",
 		time.Now().Format(time.DateOnly), time.Since(processStart).Minutes(), runtime.NumCPU(), load,
 		strings.TrimSpace(string(runShell(b, `"$1" --version 2>/dev/null | cut -d' ' -f1,2`, chromiumPath(b)))), pdfjsVersion)
 	fmt.Printf("The pack has %d pages in %d PDFs of %.1f MB. Memory is measured after %d pages.\n",
 		pages, len(fixtures.Pack), float64(bytes)/1e6, *pagesFlag)
 	fmt.Println(`"main" is the CPU time of the main thread, to which the targets apply, and "all" that of all threads of the tab.`)
+
 	for _, t := range tb.tables {
 		fmt.Print(t.markdown())
 	}
@@ -164,6 +170,7 @@ func (tb *tabletBench) measureSubject(b *testing.B, s subject, binDir string) {
 	if s != pdfjs {
 		srv = startPackServer(b, binDir, tb.files)
 	}
+
 	// run continues with the next measurement after a failure.
 	run := func(name string, do func(b *testing.B)) {
 		b.Run(name, func(inner *testing.B) {
@@ -174,12 +181,14 @@ func (tb *tabletBench) measureSubject(b *testing.B, s subject, binDir string) {
 			do(inner)
 		})
 	}
+
 	var downloads []documentRequest
 	for i, name := range devicesFlag.selected {
 		needsDownloads := i == 0 && srv != nil && rowsFlag.has("room")
 		if !rowsFlag.has(browserRows...) && !needsDownloads {
 			continue
 		}
+
 		run(name, func(b *testing.B) {
 			r := &readerBench{tabletBench: tb, subject: s, deviceName: name, srv: srv}
 			if requests := r.open(b); i == 0 {
@@ -188,11 +197,13 @@ func (tb *tabletBench) measureSubject(b *testing.B, s subject, binDir string) {
 			r.measureRows()
 		})
 	}
+
 	if srv != nil && rowsFlag.has("native") {
 		run("native", func(b *testing.B) {
 			measureNativeClient(b, srv, binDir, s, tb.table("native client, 1180x820 at scale 2"))
 		})
 	}
+
 	if srv != nil && rowsFlag.has("room") && downloads != nil {
 		run("room", func(b *testing.B) {
 			measureRoom(b, srv, downloads, s, tb.table(fmt.Sprintf("%d devices behind one link of %d Mbit/s",

@@ -43,11 +43,13 @@ func (tb *tabletBench) startLargePackServer(b *testing.B, binDir string) *testSe
 		b.Setenv("PATH", "") // hides Tesseract
 		return servePrepared(b, program, dir)
 	}
+
 	_, _, checksum := tb.files.totals()
 	prepared := cachedDir(b, fmt.Sprintf("large-%s-%s", checksum, time.Now().Format(time.DateOnly)), func(dir string) {
 		runShell(b, `rm -rf "$1/../large-"*; "$2" demo --data "$1/data" --json >"$1/people.json"`, dir, program)
 		srv := serve(dir)
 		srv.signInAs("secretary")
+
 		items := srv.removeDocuments()
 		for _, d := range largePack {
 			file := tb.files[d.ID]
@@ -58,13 +60,16 @@ func (tb *tabletBench) startLargePackServer(b *testing.B, binDir string) *testSe
 			check(b, err)
 			srv.attachPDF(items[d.Item], d.ID, d.Title, file)
 		}
+
 		srv.waitUntilServerIsIdle()
 		srv.stop()
 	})
+
 	dir := b.TempDir()
 	runShell(b, `cp -a "$1/." "$2"`, prepared, dir)
 	srv := serve(dir)
 	srv.waitUntilServerIsIdle()
+
 	return srv
 }
 
@@ -80,6 +85,7 @@ func (tb *tabletBench) measureFetchingAhead(b *testing.B, binDir string) {
 	srv.signInChair()
 	srv.openMeeting()
 	srv.markAllPresent()
+
 	for _, slowdown := range slowdowns() {
 		b.Run(fmt.Sprint(slowdown), func(b *testing.B) {
 			r := &readerBench{tabletBench: tb, subject: ours, deviceName: devicesFlag.selected[0], srv: srv}
@@ -91,6 +97,7 @@ func (tb *tabletBench) measureFetchingAhead(b *testing.B, binDir string) {
 			r.attach()
 			r.throttle(slowdown)
 			var fetching span
+
 			recorded := r.recordRow("ahead", func() {
 				fetching.from = time.Now()
 				eval[int](r.browserTab, `(releaseDocuments(), 0)`)
@@ -98,6 +105,7 @@ func (tb *tabletBench) measureFetchingAhead(b *testing.B, binDir string) {
 				r.settle()
 				fetching.to = time.Now()
 			})
+
 			cost := recorded.cost(fetching)
 			cost[0] -= float64((packQuietPeriod + settlePeriod).Milliseconds())
 			r.saveScreenshot("ahead")
@@ -120,11 +128,13 @@ func (tb *tabletBench) measureServerMemory(b *testing.B, binDir string) {
 		}
 		tb.table(serverTable).set(r, ours, sum)
 	}
+
 	report(rowServerStart)
 	srv.downloadClient()
 	for _, role := range []string{"delegate", "chair", "secretary"} {
 		srv.signInAs(role)
 	}
+
 	state := srv.meetingState()
 	for item, content := range state.Contents {
 		for _, d := range content.Documents {
@@ -135,6 +145,7 @@ func (tb *tabletBench) measureServerMemory(b *testing.B, binDir string) {
 			}
 		}
 	}
+
 	time.Sleep(serverRestPeriod)
 	report(rowServerRest)
 }
@@ -175,6 +186,7 @@ func (tb *tabletBench) measureUpload(b *testing.B, binDir string) {
 	check(b, err)
 	srv := tb.startLargePackServer(b, binDir)
 	srv.signInAs("secretary")
+
 	item := srv.meetingState().Agenda[0]
 	var uploads, references []float64
 	for i := range 1 + *stepsFlag {
@@ -183,14 +195,17 @@ func (tb *tabletBench) measureUpload(b *testing.B, binDir string) {
 		references = append(references, float64(time.Since(from).Milliseconds()))
 		file = append(file, '\n') // another hash, so that nothing is reused
 		from = time.Now()
+
 		hash := srv.attachPDF(item, fmt.Sprint("upload-", i), "Báo cáo", file)
 		for state := (protocol.Recognition{Running: true}); state.Running; time.Sleep(20 * time.Millisecond) {
 			state = protocol.Recognition{}
 			srv.call("GET", srv.documentPath(item, hash)+"/recognition", nil, &state)
 		}
+
 		uploads = append(uploads, float64(time.Since(from).Milliseconds()))
 		srv.waitUntilServerIsIdle()
 	}
+
 	results := tb.table(serverTable)
 	reference := median(references)
 	results.set(rowFirstUpload, ours, uploads[0])
@@ -210,5 +225,6 @@ func (srv *testServer) removeDocuments() (items []meeting.ItemID) {
 			items = append(items, item)
 		}
 	}
+
 	return items
 }

@@ -67,10 +67,12 @@ const (
 func (b *browserTab) handwritingPoint(i int, top float64) point {
 	const pointsPerLine = 360
 	line := i / pointsPerLine
+
 	along := float64(i % pointsPerLine)
 	if line%2 == 1 {
 		along = pointsPerLine - along
 	}
+
 	width := float64(b.width)
 	return point{
 		width*0.1 + width*0.55*along/pointsPerLine + 12*math.Cos(float64(i)/3),
@@ -82,6 +84,7 @@ func (b *browserTab) handwritingPoint(i int, top float64) point {
 func (b *browserTab) write(points int, top float64) (sent []time.Time) {
 	b.t.Helper()
 	b.sendPenEvent(input.DispatchMouseEventTypeMousePressed, b.handwritingPoint(0, top), 0.5)
+
 	results := make(chan error, points)
 	began := time.Now()
 	for i := range points {
@@ -89,6 +92,7 @@ func (b *browserTab) write(points int, top float64) (sent []time.Time) {
 		due := began.Add(time.Duration(i+1) * penInterval)
 		time.Sleep(time.Until(due))
 		started := make(chan struct{})
+
 		go func() {
 			close(started)
 			_, err := chromedp.Call(b.ctx, input.DispatchMouseEvent, input.DispatchMouseEventParams{
@@ -101,15 +105,19 @@ func (b *browserTab) write(points int, top float64) (sent []time.Time) {
 				PointerType: input.DispatchMouseEventPointerTypePen,
 				Timestamp:   input.TimeSinceEpoch(due.UnixMicro()) / 1e6,
 			})
+
 			results <- err
 		}()
+
 		<-started
 		sent = append(sent, time.Now())
 	}
+
 	var err error
 	for range points {
 		err = errors.Join(err, <-results)
 	}
+
 	check(b.t, err)
 	return sent
 }
@@ -123,14 +131,17 @@ func (r *readerBench) measureWriting(top float64) {
 		r.sendPenEvent(input.DispatchMouseEventTypeMouseReleased, r.handwritingPoint(points, top), 0)
 		r.settle()
 	})
+
 	for i, seconds := range writingSeconds {
 		at := int(seconds * penPointsPerSecond)
 		cost := recorded.cost(span{sent[at-window], sent[at+window]})
 		r.report(rowsWriting[i], cost[1]/window, cost[2]/window)
 	}
+
 	if r.subject == ours {
 		r.report(rowWritingTask, recorded.longestTaskMillis())
 	}
+
 	r.attach()
 }
 
@@ -151,6 +162,7 @@ func (srv *testServer) annotate(pageNumber, count int) {
 				Pressure: 0.5 + 0.2*math.Sin(turn),
 			})
 		}
+
 		s := ink.Stroke{
 			ID:      fmt.Sprintf("p%d-%d", pageNumber, i),
 			Page:    pageNumber,
@@ -161,6 +173,7 @@ func (srv *testServer) annotate(pageNumber, count int) {
 		if i%40 == 39 {
 			s.Tool = ink.Highlighter
 		}
+
 		var err error
 		s.Ink, err = ink.Pack(points, s.Tool == ink.Pen)
 		check(srv.t, err)
@@ -173,6 +186,7 @@ func (r *readerBench) measurePinch(name string) values {
 	const moves = 16
 	var spans []span
 	x, y := float64(r.width)/2, float64(r.height)*0.45
+
 	recorded := r.recordRow(name, func() {
 		for _, gap := range [][2]float64{{0.1, 0.2}, {0.2, 0.1}} {
 			fingers := func(i float64) []point {
@@ -180,6 +194,7 @@ func (r *readerBench) measurePinch(name string) values {
 				return []point{{x - half, y}, {x + half, y}}
 			}
 			r.touch(input.DispatchTouchEventTypeTouchStart, fingers(0)...)
+
 			for i := 1.0; i <= moves; i++ {
 				from := time.Now()
 				r.touch(input.DispatchTouchEventTypeTouchMove, fingers(i)...)
@@ -187,13 +202,16 @@ func (r *readerBench) measurePinch(name string) values {
 					spans = append(spans, span{from, time.Now()})
 				}
 			}
+
 			r.touch(input.DispatchTouchEventTypeTouchEnd)
 			r.settle()
 		}
 	})
+
 	if len(spans) < moves {
 		r.t.Fatalf("only %d of %d movements changed the screen", len(spans), 2*moves)
 	}
+
 	return recorded.medianCost(spans)[1:]
 }
 
@@ -204,13 +222,16 @@ func measureInk(tb *tabletBench, b *testing.B, binDir string) {
 	for pageNumber, count := range map[int]int{2: 200, 3: 2000, 4: 200} {
 		srv.annotate(pageNumber, count)
 	}
+
 	browser, end := launchBrowser(b, chromiumPath(b), chromedp.Flag("ignore-certificate-errors-spki-list", srv.spkiHash()))
 	defer end()
+
 	r := &readerBench{tabletBench: tb, subject: ours, deviceName: name, srv: srv, meter: newMeter(newTab(b, browser, benchDevices[name]))}
 	r.signInByCookie()
 	r.enterReader()
 	r.waitUntilPresentedDocumentIsCached()
 	r.attach()
+
 	present := func(pageNumber int) { r.step(func() { srv.presentPage(pageNumber) }) }
 	before := residentMB(b, r.rendererPID)
 	for i, slowdown := range slowdowns() {
@@ -224,14 +245,17 @@ func measureInk(tb *tabletBench, b *testing.B, binDir string) {
 		results.set(rowPinchMany, cleanPage, clean...)
 		r.report(rowPinchMany, r.measurePinch("pinch-2000")...)
 		r.saveScreenshot("annotated")
+
 		if i == 0 {
 			present(4)
 			r.measurePinch("pinch-200")
 			results.set(rowMemoryPinched, tabAtRest, before)
 			r.report(rowMemoryPinched, residentMB(b, r.rendererPID))
 		}
+
 		present(1)
 	}
+
 	for _, s := range []subject{ours, bareCanvas} {
 		r.subject = s
 		if s == bareCanvas {
@@ -240,10 +264,12 @@ func measureInk(tb *tabletBench, b *testing.B, binDir string) {
 			eval[int](r.browserTab, bareCanvasScript)
 			r.attach()
 		}
+
 		for i, slowdown := range slowdowns() {
 			r.throttle(slowdown)
 			r.measureWriting(float64(r.height) * (0.2 + 0.3*float64(i)))
 		}
 	}
+
 	r.assertNoConsoleErrors()
 }

@@ -54,6 +54,7 @@ func (tb *tabletBench) measureLargeMeeting(b *testing.B, binDir string) {
 					deviceName:  devicesFlag.selected[0],
 					srv:         startServerWithPeople(b, binDir, size),
 				}
+
 				r.meter = newMeter(newTab(b, startFullBrowser(b, r.srv), benchDevices[r.deviceName]))
 				r.setSessionCookie(r.srv.personWithRole("secretary"))
 				r.visit(r.srv.proxyURL + "/?desk")
@@ -79,6 +80,7 @@ func (r *readerBench) measureOpening() {
 		progress("%s: %v", c.name, cost)
 		sum[0], sum[1] = sum[0]+cost[1], sum[1]+cost[2]
 	}
+
 	r.report(rowOpenLarge, sum...)
 }
 
@@ -86,6 +88,7 @@ func (r *readerBench) measureOpening() {
 func (r *readerBench) measureCheckIns() {
 	people := slices.Collect(maps.Values(r.srv.meetingState().People))
 	slices.SortFunc(people, func(a, b meeting.Participant) int { return a.Order - b.Order })
+
 	var late, early []meeting.PersonID
 	for _, p := range people {
 		if p.Member && p.Roles == nil && len(late) < *stepsFlag {
@@ -94,6 +97,7 @@ func (r *readerBench) measureCheckIns() {
 			early = append(early, p.Person)
 		}
 	}
+
 	r.srv.signInChair()
 	r.srv.sendAsChair(meeting.OpenSitting{}, meeting.SetItemState{Item: r.srv.meetingState().Agenda[0], To: meeting.Running})
 	r.srv.signInAs("secretary")
@@ -101,6 +105,7 @@ func (r *readerBench) measureCheckIns() {
 	time.Sleep(checkInTail)
 	r.settle()
 	spans := make([]span, len(late))
+
 	recorded := r.recordRow("check-in", func() {
 		for i, who := range late {
 			spans[i].from = time.Now()
@@ -110,6 +115,7 @@ func (r *readerBench) measureCheckIns() {
 			spans[i].to = time.Now()
 		}
 	})
+
 	present := fmt.Sprint(r.srv.meetingState().Quorum(poll.Rule{}).Present, "/")
 	r.waitFor("the roll call counts "+present, func() bool {
 		return strings.Contains(eval[string](r.browserTab, `mirror.textContent`), present)
@@ -144,11 +150,13 @@ func startServerWithPeople(t testing.TB, binDir string, size int) *testServer {
 		srv.growMeeting(size)
 		srv.stop()
 	})
+
 	dir := t.TempDir()
 	runShell(t, `cp -a "$1/." "$2"`, prepared, dir)
 	srv := servePrepared(t, program, dir)
 	srv.signInChair()
 	srv.waitUntilServerIsIdle()
+
 	return srv
 }
 
@@ -156,6 +164,7 @@ func (srv *testServer) removeAllDocuments() {
 	var all protocol.Meetings
 	srv.call("GET", "/v1/meetings", nil, &all)
 	defer func(id string) { srv.meetingID = id }(srv.meetingID)
+
 	for _, m := range all.Meetings {
 		srv.meetingID = m.ID
 		if m.Phase == string(meeting.Closed) {

@@ -67,6 +67,7 @@ func newMeter(tab *browserTab) *meter {
 func (m *meter) onMeterEvent(e any) {
 	m.eventsMu.Lock()
 	defer m.eventsMu.Unlock()
+
 	switch e := e.(type) {
 	case *network.EventRequestWillBeSent:
 		if parts := strings.SplitN(e.Request.URL, "/", 4); strings.Contains(e.Request.URL, "/documents/") {
@@ -106,11 +107,13 @@ func hashFrameMiddle(file []byte) (hash uint32) {
 	if err != nil {
 		return 0
 	}
+
 	img := toRGBA(decoded)
 	w, h := img.Rect.Dx(), img.Rect.Dy()
 	for y := h * 25 / 100; y < h*70/100; y++ {
 		hash = crc32.Update(hash, crc32.IEEETable, img.Pix[img.PixOffset(w*15/100, y):img.PixOffset(w*85/100, y)])
 	}
+
 	return hash
 }
 
@@ -123,6 +126,7 @@ func (m *meter) attach() {
 			m.gpuPID = pid
 		}
 	}
+
 	callCDP(m.browserTab, performance.Disable, cdp.Empty{})
 	callCDP(m.browserTab, performance.Enable, performance.EnableParams{TimeDomain: "threadTicks"})
 	callCDP(m.browserTab, page.Enable, page.EnableParams{})
@@ -189,6 +193,7 @@ func (m *meter) settle() {
 			return
 		}
 	}
+
 	m.t.Fatalf("the tab is still busy after %v", waitTimeout)
 }
 
@@ -220,6 +225,7 @@ func (m *meter) record(do func()) recording {
 	if len(r.tasks) == 0 {
 		m.t.Fatal("the trace has no tasks of the tab")
 	}
+
 	return r
 }
 
@@ -232,6 +238,7 @@ func newRecording(events []traceEvent, markedAt float64) (r recording) {
 			break
 		}
 	}
+
 	for _, e := range events {
 		switch {
 		case e.PID != r.main.PID || e.Phase != "X":
@@ -241,6 +248,7 @@ func newRecording(events []traceEvent, markedAt float64) (r recording) {
 			r.timers++
 		}
 	}
+
 	return r
 }
 
@@ -260,6 +268,7 @@ func (r recording) cost(s span) values {
 			others += e.CPUMicros * overlap / e.DurationMicros
 		}
 	}
+
 	return values{(to - from) / 1000, main / 1000, (main + others*r.slowdown) / 1000}
 }
 
@@ -291,6 +300,7 @@ func TestRecordingCost(t *testing.T) {
 	task := func(at thread, from, wall, cpu float64) traceEvent {
 		return traceEvent{thread: at, Name: taskEventNames[0], Phase: "X", TimestampMicros: from, DurationMicros: wall, CPUMicros: cpu}
 	}
+
 	r := newRecording([]traceEvent{
 		task(gpu, 1000, 9000, 9000),
 		{thread: main, Name: eventTimeStamp, Phase: "I", TimestampMicros: 1000},
@@ -299,6 +309,7 @@ func TestRecordingCost(t *testing.T) {
 		task(worker, 7000, 8000, 4000),
 		{thread: main, Name: "TimerFire", Phase: "X"},
 	}, 501_000)
+
 	r.slowdown = 4
 	// Half of the worker's task lies in the span.
 	if got, want := r.cost(span{time.UnixMicro(501_000), time.UnixMicro(511_000)}), (values{10, 3, 3 + 4*2}); !slices.Equal(got, want) {

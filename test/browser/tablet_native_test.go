@@ -28,6 +28,7 @@ func measureNativeClient(b *testing.B, srv *testServer, binDir string, s subject
 	c := startNativeClient(b, srv, binDir)
 	c.waitForPage(1, true)
 	waitUntilSteady(b, 3*time.Second, 3000, srv.proxy.bytesToClients.Load) // until the pack is downloaded
+
 	position := 1
 	backwards := false
 	for range *pagesFlag {
@@ -37,6 +38,7 @@ func measureNativeClient(b *testing.B, srv *testServer, binDir string, s subject
 			c.waitForPage(position, false)
 		}
 	}
+
 	c.waitForPage(position, false)
 	results.set(rowNativeMemory, s, residentMB(b, c.Client.PID()))
 	time.Sleep(idlePause)
@@ -57,6 +59,7 @@ func startNativeClient(b *testing.B, srv *testServer, binDir string) *nativeClie
 	check(b, err)
 	p := srv.personWithRole("delegate")
 	c.Window = &harness.Window{Screen: screen}
+
 	c.Client, err = c.env.Start("native", filepath.Join(binDir, "phonghop"),
 		[]string{
 			"--server",
@@ -68,6 +71,7 @@ func startNativeClient(b *testing.B, srv *testServer, binDir string) *nativeClie
 		},
 		append(screen.Env(), "PHONGHOP_PIN="+p.PIN, "PHONGHOP_DENSITY=touch", "FYNE_SCALE=2", "LP_NUM_THREADS=0",
 			"XDG_CONFIG_HOME="+filepath.Join(c.env.Dir, "config")))
+
 	check(b, err)
 	return c
 }
@@ -87,10 +91,12 @@ func (c *nativeClient) waitForPage(number int, enter bool) {
 		if shown, _ := c.pixel.recognisePage(c.LastScreenshot, reference); shown == number {
 			return
 		}
+
 		if at, ok := c.pixel.findPrimaryButton(c.LastScreenshot); ok && enter && at != clicked {
 			clicked = at
 			check(c.t, c.Click(c.t.Context(), image.Pt(int(at.x*c.pixel.scale), int(at.y*c.pixel.scale))))
 		}
 	}
+
 	c.t.Fatalf("the native client does not show page %d:\n%s", number, c.Client.LogTail())
 }

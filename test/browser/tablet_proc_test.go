@@ -66,6 +66,7 @@ func waitUntilSteady[T ~int64](t testing.TB, period time.Duration, limit T, coun
 		}
 		before = after
 	}
+
 	t.Fatalf("still busy after %v", timeout)
 }
 

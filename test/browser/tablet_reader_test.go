@@ -55,16 +55,19 @@ func (r *readerBench) open(b *testing.B) []documentRequest {
 		r.reportPack(float64(size), len(r.files))
 		return nil
 	}
+
 	r.show(typedDocument, 1)
 	r.meter = newMeter(newTab(b, startFullBrowser(b, r.srv), benchDevices[r.deviceName]))
 	if *noMirrorFlag {
 		r.addInitScript(`Object.defineProperty(window, "phonghopMirror", {get() {}, set() {}})`)
 	}
+
 	r.signInByCookie()
 	requests := r.waitForPack(fixtures.Pack)
 	r.enterReader()
 	r.attach()
 	r.reportPack(r.srv.responseBytes(requests), len(requests))
+
 	return requests
 }
 
@@ -94,6 +97,7 @@ func (r *readerBench) setSessionCookie(p person) {
 	if len(resp.Cookies()) == 0 {
 		r.t.Fatalf("sign in: %s without a cookie", resp.Status)
 	}
+
 	for _, c := range resp.Cookies() {
 		callCDP(r.browserTab, network.SetCookie, network.SetCookieParams{
 			Name:   c.Name,
@@ -130,9 +134,11 @@ func (r *readerBench) waitForPack(documents []fixtures.PackDocument) []documentR
 	count := 0
 	runs := 0
 	lastRequest := time.Now()
+
 	for _, d := range documents {
 		runs += countTextRuns(d.Pages)
 	}
+
 	for time.Since(lastRequest) < waitTimeout {
 		time.Sleep(200 * time.Millisecond)
 		requests, pending := r.traffic()
@@ -148,16 +154,19 @@ func (r *readerBench) waitForPack(documents []fixtures.PackDocument) []documentR
 			count = len(requests)
 			lastRequest = time.Now()
 		}
+
 		texts := 0
 		for _, request := range requests {
 			if strings.Contains(request.path, "/texts") {
 				texts++
 			}
 		}
+
 		if texts >= runs && pending == 0 && time.Since(lastRequest) > packQuietPeriod {
 			return requests
 		}
 	}
+
 	r.saveScreenshot("stopped")
 	r.t.Fatalf("the download stopped after %d requests; console: %q", count, r.takeConsoleOutput())
 	return nil
@@ -227,24 +236,29 @@ func (r *readerBench) measureRows() {
 			}
 		}
 	}
+
 	if rowsFlag.has("rest") {
 		r.measureOpenMemory()
 	}
+
 	atEachSpeed("jump", r.measureJumps)
 	if rowsFlag.has("scan") {
 		r.showAndSettle(scannedDocument, 1)
 		atEachSpeed("scan", r.measureScanJumps)
 		r.showAndSettle(typedDocument, 1)
 	}
+
 	atEachSpeed("turn", r.measureTurns)
 	if r.srv != nil {
 		atEachSpeed("pen", r.measurePen)
 	}
+
 	r.measureMemoryAndIdle()
 	atEachSpeed("reload", r.measureReload)
 	if r.srv != nil && rowsFlag.has("scroll") {
 		r.reloadWithContinuousLayout()
 	}
+
 	atEachSpeed("scroll", r.measureScrolling)
 	r.assertNoConsoleErrors()
 }
@@ -310,6 +324,7 @@ func (r *readerBench) measurePen() {
 	if r.slowdown == slowdowns()[0] {
 		r.report(rowFirstPen, recorded.cost(spans[0])...)
 	}
+
 	r.report(rowPen, recorded.medianCost(spans[1:])...)
 }
 
@@ -332,6 +347,7 @@ func (r *readerBench) turnQuickly(count int) {
 			r.t.Fatalf("%d turns did not change the screen; console: %q", unseen, r.takeConsoleOutput())
 		}
 	}
+
 	r.settle()
 }
 
@@ -342,9 +358,11 @@ func (r *readerBench) measureMemoryAndIdle() {
 		r.report(rowMemory, residentMB(r.t, r.rendererPID))
 		r.report(rowGPUMemory, residentMB(r.t, r.gpuPID))
 	}
+
 	if !withMemory && !rowsFlag.has("idle") {
 		return
 	}
+
 	callCDP(r.browserTab, page.StopScreencast, cdp.Empty{})
 	time.Sleep(idlePause)
 	var idle span
@@ -353,15 +371,18 @@ func (r *readerBench) measureMemoryAndIdle() {
 		r.do("wait", chromedp.Sleep(idlePeriod))
 		idle.to = time.Now()
 	})
+
 	cost := recorded.cost(idle)
 	perMinute := float64(time.Minute) / float64(idlePeriod)
 	r.report(rowIdle, cost[1]*perMinute, cost[2]*perMinute)
 	r.report(rowIdleTimers, float64(recorded.timers)*perMinute)
+
 	if withMemory {
 		callCDP(r.browserTab, heapprofiler.CollectGarbage, cdp.Empty{})
 		time.Sleep(time.Second) // freed memory is returned in the background
 		r.report(rowMemoryAtRest, residentMB(r.t, r.rendererPID))
 	}
+
 	r.attach()
 }
 
@@ -382,6 +403,7 @@ func (r *readerBench) measureScrolling() {
 		r.show(typedDocument, 20*int(r.slowdown)) // pages that are not cached
 		r.settle()
 	}
+
 	const movesPerDrag = 10
 	x := float64(r.width) / 2
 	bottom := float64(r.height) * 0.72
@@ -389,6 +411,7 @@ func (r *readerBench) measureScrolling() {
 	drags := int(math.Round(5 * float64(r.width) * math.Sqrt2 / (movesPerDrag * move)))
 	var scrolling span
 	frames := 0
+
 	recorded := r.recordRow("scroll", func() {
 		scrolling.from = time.Now()
 		for range drags {
@@ -400,6 +423,7 @@ func (r *readerBench) measureScrolling() {
 				check(r.t, err)
 			case <-time.After(100 * time.Millisecond):
 			}
+
 			for i := 1.0; i <= movesPerDrag; i++ {
 				from := time.Now()
 				r.touch(input.DispatchTouchEventTypeTouchMove, point{x, bottom - i*move})
@@ -411,16 +435,20 @@ func (r *readerBench) measureScrolling() {
 					frames++
 				}
 			}
+
 			time.Sleep(150 * time.Millisecond) // the finger rests, so the page does not glide on
 			r.touch(input.DispatchTouchEventTypeTouchEnd)
 		}
+
 		r.settle()
 		scrolling.to = time.Now().Add(-settlePeriod)
 	})
+
 	r.saveScreenshot(fmt.Sprintf("%s-%s-scrolled-%vx", r.deviceName, r.subject, r.slowdown))
 	if frames < drags*movesPerDrag*2/3 {
 		r.t.Fatalf("only %d of %d movements changed the screen", frames, drags*movesPerDrag)
 	}
+
 	r.report(rowScroll, recorded.cost(scrolling)...)
 	r.report(rowScrollTask, recorded.longestTaskMillis())
 }

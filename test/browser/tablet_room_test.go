@@ -31,8 +31,10 @@ const (
 func measureRoom(b *testing.B, srv *testServer, downloads []documentRequest, s subject, results *table) {
 	ctx, cancel := context.WithCancel(b.Context())
 	defer cancel()
+
 	srv.presentedPage.Document = meeting.DocumentID(typedDocument.ID)
 	srv.presentPage(1)
+
 	delegates := srv.peopleWithRole("delegate")
 	turned := make(chan struct{}, roomDevices)
 	var tokens []string
@@ -48,8 +50,10 @@ func measureRoom(b *testing.B, srv *testServer, downloads []documentRequest, s s
 		tokens = append(tokens, session.Token)
 		srv.followPresenter(ctx, session.Token, turned)
 	}
+
 	srv.proxy.setSharedBandwidth(roomBitsPerSecond / 8)
 	defer srv.proxy.setSharedBandwidth(0)
+
 	from := time.Now()
 	var running sync.WaitGroup
 	var received, finished atomic.Int64
@@ -61,6 +65,7 @@ func measureRoom(b *testing.B, srv *testServer, downloads []documentRequest, s s
 			finished.Add(1)
 		})
 	}
+
 	var delays []float64
 	for page, next := 2, from; finished.Load() < roomDevices; time.Sleep(20 * time.Millisecond) {
 		if time.Now().After(next) {
@@ -69,6 +74,7 @@ func measureRoom(b *testing.B, srv *testServer, downloads []documentRequest, s s
 			next = time.Now().Add(roomTurnInterval)
 		}
 	}
+
 	seconds := time.Since(from).Seconds()
 	cancel()
 	running.Wait()
@@ -81,6 +87,7 @@ func (srv *testServer) measureTurnDelay(page int, turned <-chan struct{}) float6
 	srv.t.Helper()
 	from := time.Now()
 	srv.presentPage(page)
+
 	for range roomDevices {
 		select {
 		case <-turned:
@@ -88,6 +95,7 @@ func (srv *testServer) measureTurnDelay(page int, turned <-chan struct{}) float6
 			srv.t.Fatal("a device did not receive the page turn")
 		}
 	}
+
 	return float64(time.Since(from).Microseconds()) / 1000
 }
 
@@ -100,12 +108,14 @@ func (srv *testServer) followPresenter(ctx context.Context, token string, turned
 		strings.Replace(srv.proxyURL, "https:", "wss:", 1)+"/v1/socket",
 		http.Header{"Authorization": {"Bearer " + token}},
 	)
+
 	check(srv.t, err)
 	context.AfterFunc(ctx, func() {
 		_ = resp.Body.Close()
 		_ = ws.Close()
 	})
 	stream := protocol.ItemStream(srv.meetingID, string(srv.item))
+
 	check(srv.t, ws.WriteJSON(protocol.Message{
 		Type:            protocol.TypeHello,
 		Version:         protocol.Version,
@@ -113,9 +123,11 @@ func (srv *testServer) followPresenter(ctx context.Context, token string, turned
 		Program:         "test",
 		StreamPositions: []protocol.Position{{Stream: protocol.MeetingStream(srv.meetingID)}, {Stream: stream}},
 	}))
+
 	for m := (protocol.Message{}); m.Type != protocol.TypeStream || m.Stream != stream; {
 		check(srv.t, ws.ReadJSON(&m))
 	}
+
 	go func() {
 		for _, data, err := ws.ReadMessage(); err == nil; _, data, err = ws.ReadMessage() {
 			if bytes.Contains(data, []byte(strconv.Quote(meeting.PageShown{}.Kind()))) {
@@ -138,21 +150,25 @@ func (srv *testServer) responseBytes(downloads []documentRequest) float64 {
 func repeatDownloads(ctx context.Context, serverURL, token string, downloads []documentRequest, received *atomic.Int64) error {
 	transport := &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{})), ForceAttemptHTTP2: true}
 	defer transport.CloseIdleConnections()
+
 	for _, d := range downloads {
 		req, err := http.NewRequestWithContext(ctx, http.MethodGet, serverURL+d.path, nil)
 		if err != nil {
 			return err
 		}
+
 		req.Header.Set("Authorization", "Bearer "+token)
 		if d.byteRange != "" {
 			req.Header.Set("Range", d.byteRange)
 		} else {
 			req.Header.Set("Accept-Encoding", "gzip") // set by hand, so that the response is not decompressed
 		}
+
 		resp, err := transport.RoundTrip(req)
 		if err != nil {
 			return err
 		}
+
 		n, err := io.Copy(io.Discard, resp.Body)
 		_ = resp.Body.Close()
 		received.Add(n)
@@ -163,5 +179,6 @@ func repeatDownloads(ctx context.Context, serverURL, token string, downloads []d
 			return fmt.Errorf("GET %s: %s", d.path, resp.Status)
 		}
 	}
+
 	return nil
 }

@@ -29,19 +29,23 @@ func cachedDir(t testing.TB, name string, create func(dir string)) string {
 	root, err := os.UserCacheDir()
 	check(t, err)
 	root = filepath.Join(root, "phonghop", "bench-tablet")
+
 	dir := filepath.Join(root, name)
 	if _, err := os.Stat(dir); err == nil {
 		return dir
 	}
+
 	progress("preparing %s, once", dir)
 	check(t, os.MkdirAll(root, 0o700))
 	unfinished, err := os.MkdirTemp(root, "unfinished-")
 	check(t, err)
 	defer func() { _ = os.RemoveAll(unfinished) }()
+
 	create(unfinished)
 	if err := os.Rename(unfinished, dir); !os.IsExist(err) { // another run may have been faster
 		check(t, err)
 	}
+
 	return dir
 }
 
@@ -71,6 +75,7 @@ func generatePack(t testing.TB) pack {
 	t.Helper()
 	generator, err := os.ReadFile("../fixtures/pack.go")
 	check(t, err)
+
 	dir := cachedDir(t, fmt.Sprintf("pack-%.4x", sha256.Sum256(generator)), func(dir string) {
 		for _, d := range fixtures.Pack {
 			file, err := d.PDF()
@@ -78,11 +83,13 @@ func generatePack(t testing.TB) pack {
 			check(t, os.WriteFile(filepath.Join(dir, d.ID+".pdf"), file, 0o600))
 		}
 	})
+
 	files := pack{}
 	for _, d := range fixtures.Pack {
 		files[d.ID], err = os.ReadFile(filepath.Join(dir, d.ID+".pdf")) //nolint:gosec // in the cache directory
 		check(t, err)
 	}
+
 	return files
 }
 
@@ -105,6 +112,7 @@ func servePDFJS(t testing.TB, files pack) string {
 	mux.HandleFunc("/{$}", func(w http.ResponseWriter, r *http.Request) { http.ServeFile(w, r, "testdata/pdfjs.html") })
 	server := httptest.NewServer(mux)
 	t.Cleanup(server.Close)
+
 	return server.URL
 }
 
@@ -114,6 +122,7 @@ func startPackServer(t testing.TB, binDir string, files pack) *testServer {
 	t.Helper()
 	program := filepath.Join(binDir, "phonghop-server")
 	_, _, checksum := files.totals()
+
 	// The sample meeting takes place on the day of its creation. Rendered pages are taken over from an earlier day.
 	prepared := cachedDir(t, fmt.Sprintf("room-%s-%s", checksum, time.Now().Format(time.DateOnly)), func(dir string) {
 		runShell(t, `mkdir -m 700 "$1/data"
@@ -126,6 +135,7 @@ func startPackServer(t testing.TB, binDir string, files pack) *testServer {
 		srv.waitUntilServerIsIdle()
 		srv.stop()
 	})
+
 	dir := t.TempDir()
 	runShell(t, `cp -a "$1/." "$2"`, prepared, dir)
 	srv := servePrepared(t, program, dir)
@@ -133,6 +143,7 @@ func startPackServer(t testing.TB, binDir string, files pack) *testServer {
 	srv.openMeeting()
 	srv.markAllPresent() // so that the filled button leads to the presented page
 	srv.waitUntilServerIsIdle()
+
 	return srv
 }
 
@@ -151,6 +162,7 @@ func (srv *testServer) replaceDocuments(files pack) {
 	srv.t.Helper()
 	prefetchedParts := []string{"/text", "?width=2400"} // the image is for the native client
 	srv.signInAs("secretary")
+
 	items := srv.removeDocuments()
 	for _, d := range fixtures.Pack {
 		path := srv.documentPath(items[d.Item], srv.attachPDF(items[d.Item], d.ID, d.Title, files[d.ID]))
@@ -159,6 +171,7 @@ func (srv *testServer) replaceDocuments(files pack) {
 				srv.call("GET", path+"/pages/"+strconv.Itoa(page)+part, nil, nil)
 			}
 		}
+
 		// Text recognition has the lowest priority, so on a busy machine the server would look idle before it has finished.
 		for progress := (protocol.Recognition{Running: true}); progress.Running; time.Sleep(time.Second) {
 			progress = protocol.Recognition{}

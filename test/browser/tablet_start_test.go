@@ -36,6 +36,7 @@ func startSampleForBench(b *testing.B, binDir string) *testServer {
 	srv.markAllPresent()
 	srv.renderPage(1, 1600)
 	srv.waitUntilServerIsIdle()
+
 	return srv
 }
 
@@ -53,6 +54,7 @@ func measureFirstVisit(tb *tabletBench, b *testing.B, binDir string) {
 				}
 			}
 		}
+
 		for _, r := range []*row{rowUntilNames, rowUntilPage, rowUntilSharp, rowUntilClient} {
 			for s, byRow := range samples {
 				if len(byRow[r]) > 0 {
@@ -67,12 +69,14 @@ func measureFirstVisit(tb *tabletBench, b *testing.B, binDir string) {
 func visitFirstTime(b *testing.B, srv *testServer, s subject, d device, slowdown float64, waitsForClient bool) (millis map[*row]float64) {
 	browser, end := launchBrowser(b, chromiumPath(b), chromedp.Flag("ignore-certificate-errors-spki-list", srv.spkiHash()))
 	defer end()
+
 	tab := newTab(b, browser, d)
 	member := srv.personWithRole("delegate")
 	callCDP(tab, emulation.SetCPUThrottlingRate, emulation.SetCPUThrottlingRateParams{Rate: slowdown})
 	time.Sleep(3 * time.Second) // the browser is still starting
 	srv.proxy.setSharedBandwidth(roomBitsPerSecond / roomDevices / 8)
 	defer srv.proxy.setSharedBandwidth(0)
+
 	from := time.Now()
 	until := func(expression string) float64 {
 		for !eval[bool](tab, `!!(`+expression+`)`) {
@@ -83,6 +87,7 @@ func visitFirstTime(b *testing.B, srv *testServer, s subject, d device, slowdown
 		}
 		return float64(time.Since(from).Milliseconds())
 	}
+
 	card := inPages(`a[href$="person=` + member.ID + `"]`)
 	eval[int](tab, fmt.Sprintf(`location.assign(%q), 0`, srv.proxyURL+map[subject]string{ours: "/", scriptFreePages: "/read"}[s]))
 	millis = map[*row]float64{rowUntilNames: until(card)}
@@ -90,15 +95,18 @@ func visitFirstTime(b *testing.B, srv *testServer, s subject, d device, slowdown
 	until(inPages("#sign-in button"))
 	eval[int](tab, fmt.Sprintf(`%s?.click(), %s.value = %q, %s.click(), 0`,
 		inPages("[value=personal]"), inPages("#pin"), member.PIN, inPages("#sign-in button")))
+
 	if s == scriptFreePages {
 		until(inPages("[data-now]"))
 		eval[int](tab, `location.assign(`+inPages("[data-now]")+`.dataset.now), 0`)
 	}
+
 	millis[rowUntilPage] = until(hasLoadedSheet(1))
 	millis[rowUntilSharp] = until(hasLoadedSheet(1) + ` && ` + inPages(".sheet") + `.srcset.includes("1600w")`)
 	if waitsForClient {
 		millis[rowUntilClient] = until(`document.querySelector("#boot.gone")`)
 	}
+
 	return millis
 }
 
@@ -118,6 +126,7 @@ func (r *readerBench) measureReload() {
 	if r.srv == nil {
 		eval[int](r.browserTab, fmt.Sprintf(`history.replaceState(null, "", "#%s/%d"), 0`, typedDocument.ID, r.position))
 	}
+
 	spans := make([]span, 3)
 	recorded := r.recordRow("reload", func() {
 		for i := range spans {
@@ -128,6 +137,7 @@ func (r *readerBench) measureReload() {
 			limit := frameDifference(r.t, want, blank[len(blank)-1].file) / 3
 			spans[i].from = time.Now()
 			eval[int](r.browserTab, `window.isOldPage = true, setTimeout(() => location.reload(), 0), 0`)
+
 			r.waitFor("the page is visible", func() bool {
 				for _, f := range r.takeFrames() {
 					if spans[i].to.IsZero() && frameDifference(r.t, want, f.file) < limit {
@@ -136,12 +146,15 @@ func (r *readerBench) measureReload() {
 				}
 				return !spans[i].to.IsZero()
 			})
+
 			if r.srv != nil {
 				r.waitForClient()
 			}
+
 			r.settle()
 		}
 	})
+
 	r.report(rowReload, recorded.medianCost(spans)...)
 }
 
@@ -152,6 +165,7 @@ func frameDifference(t testing.TB, a, b []byte) float64 {
 	check(t, err)
 	second, err := png.Decode(bytes.NewReader(b))
 	check(t, err)
+
 	size := first.Bounds().Size()
 	sum := 0.0
 	count := 0.0
@@ -163,5 +177,6 @@ func frameDifference(t testing.TB, a, b []byte) float64 {
 			count = count + 1
 		}
 	}
+
 	return sum / count
 }

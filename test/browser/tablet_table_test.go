@@ -37,6 +37,7 @@ func (v values) String() string {
 		}
 		texts = append(texts, strings.NewReplacer("NaN", "–", "+Inf", "–").Replace(strconv.FormatFloat(x, 'f', digits, 64)))
 	}
+
 	return strings.Join(texts, " / ")
 }
 
@@ -86,10 +87,12 @@ func (t *table) set(r *row, s subject, v ...float64) {
 	if t.results == nil {
 		t.results = map[*row]map[subject]values{}
 	}
+
 	if t.results[r] == nil {
 		t.results[r] = map[subject]values{}
 		t.measured = append(t.measured, r)
 	}
+
 	t.results[r][s] = v
 	progress("%s; %s; %s: %v", t.title, s.title(), r.label, values(v))
 }
@@ -99,6 +102,7 @@ func (t *table) markdown() string {
 	if t.results == nil {
 		return ""
 	}
+
 	var out strings.Builder
 	fmt.Fprintf(&out, "\n### %s\n\n| Work | %s | Reference | Ratio | Target |\n|---|---|---|---|---|\n", t.title, ours.title())
 	for _, r := range t.measured {
@@ -107,6 +111,7 @@ func (t *table) markdown() string {
 			fmt.Fprintf(&out, "| %s | %v | %v | %v | %s |\n", r.label, got[ours], got[cmp.Or(r.reference, pdfjs)], ratio, verdict)
 		}
 	}
+
 	return out.String()
 }
 
@@ -117,6 +122,7 @@ func (t *table) judge(r *row) (ratio values, verdict string) {
 	if t.isPhone && r.onPhone > 0 {
 		target = r.onPhone
 	}
+
 	verdict = fmt.Sprintf("at most %v", target)
 	if r.reference != "" {
 		for i, reference := range t.results[r][r.reference] {
@@ -127,6 +133,7 @@ func (t *table) judge(r *row) (ratio values, verdict string) {
 		judged = ratio
 		verdict = verdict + "x " + r.reference.title()
 	}
+
 	switch {
 	case !r.hasTarget && ratio != nil:
 		return ratio, "none; ratio to " + r.reference.title()
@@ -137,6 +144,7 @@ func (t *table) judge(r *row) (ratio values, verdict string) {
 	case judged.judged() <= target:
 		return ratio, verdict + ": yes"
 	}
+
 	return ratio, verdict + ": **no**"
 }
 

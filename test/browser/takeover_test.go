@@ -20,6 +20,7 @@ func (srv *testServer) waitInHTML(t *testing.T, d device, member person) *browse
 		`(e => (e.scrollIntoView({block: "center"}), (r => [r.x + 90, r.y + 30])(e.getBoundingClientRect())))(`+
 			inPages(`a[href$="person=`+member.ID+`"]`)+`)`,
 	)
+
 	b.penTap(point{at[0], at[1]}, point{at[0] + 9, at[1] + 5})
 	b.waitFor("the pen's tap opens the sign-in", func() bool { return eval[bool](b, `!!`+inPages("#pin")) })
 	b.signInOnPages(member, member.PIN, "personal")
@@ -79,6 +80,7 @@ func TestEnlargedPageKeepsItsPlaceAtTheTakeover(t *testing.T) {
 	if moved := b.textShift(before, b.screenshot()); moved > 4 {
 		t.Errorf("the text moved by %.0f pixels", moved)
 	}
+
 	b.assertNoConsoleErrors()
 }
 
@@ -103,6 +105,7 @@ func TestHTMLPageStaysDuringAnOutageAtTheTakeover(t *testing.T) {
 	if !b.isVisible("#start") || !eval[bool](b, hasLoadedSheet(1)) {
 		t.Fatalf("the page is gone; the client shows %q", strings.TrimSpace(b.text("#mirror")))
 	}
+
 	h.proxy.setDisconnected(false)
 	b.waitForClient()
 	h.presentPage(2)

@@ -64,11 +64,13 @@ func TestAccidentalTouchesAreIgnored(outer *testing.T) {
 		t.Run(strings.ReplaceAll(name, " ", "-"), func(t *testing.T) {
 			h.t, b.t = t, t
 			defer func() { h.t, b.t = outer, outer }()
+
 			do()
 			b.waitUntilScreenIsStable()
 			if n := h.meetingState().Contents[h.item].Shown.Page; n != 3 {
 				t.Errorf("the presented page changed to %d", n)
 			}
+
 			switch n, _ := b.visiblePage(all); n {
 			case 3:
 			case 0: // zoomed in on part of the page
@@ -76,10 +78,12 @@ func TestAccidentalTouchesAreIgnored(outer *testing.T) {
 			default:
 				t.Errorf("page %d is shown", n)
 			}
+
 			h.assertResponsive(b, all, 4)
 			h.assertResponsive(b, all, 3)
 		})
 	}
+
 	b.assertNoConsoleErrors()
 }
 
@@ -117,11 +121,13 @@ func (b *browserTab) dragAndCancel(lines ...[2]point) {
 		}
 		return all
 	}
+
 	b.touch(input.DispatchTouchEventTypeTouchStart, at(0)...)
 	for i := 1; i <= 5; i++ {
 		b.touch(input.DispatchTouchEventTypeTouchMove, at(float64(i)/8)...)
 		time.Sleep(16 * time.Millisecond)
 	}
+
 	b.touch(input.DispatchTouchEventTypeTouchCancel)
 }
 
@@ -143,6 +149,7 @@ func telexTypingSteps(word string) (steps []string) {
 		}
 		return r
 	}, norm.NFD.String(word)))
+
 	before := ""
 	for _, r := range flat {
 		bare := []rune(norm.NFD.String(string(r)))[0]
@@ -155,9 +162,11 @@ func telexTypingSteps(word string) (steps []string) {
 			steps = append(steps, before)
 		}
 	}
+
 	if flat != word {
 		steps = append(steps, word)
 	}
+
 	return steps
 }
 
@@ -183,6 +192,7 @@ func TestTelexTyping(t *testing.T) {
 	b := newTab(t, startBrowser(t, h), portraitTablet)
 	b.visit(h.proxyURL + "/")
 	b.openNameField()
+
 	field := func() string { return eval[string](b, `document.getElementById("keyboard").value`) }
 	written := ""
 	for _, word := range strings.SplitAfter("Nguyễn Thị Phượng, quận Bình Thạnh", " ") {
@@ -195,6 +205,7 @@ func TestTelexTyping(t *testing.T) {
 		written += word
 		b.waitFor(written+" is in the field", func() bool { return field() == written })
 	}
+
 	b.saveScreenshot("telex")
 	b.assertNoConsoleErrors()
 }

@@ -68,6 +68,7 @@ func (b *browserTab) writeStrokeAndNote(h *testServer, token string) {
 	if got := h.privateStrokes(token)[1].Text; got != note {
 		b.t.Errorf("note text: got %q, want %q", got, note)
 	}
+
 	b.saveScreenshot("tour-ink")
 	b.tapAndExpect(button("ink.read"), button("reader.find"))
 }
@@ -86,6 +87,7 @@ func (b *browserTab) voteAndCloseResult(h *testServer, vote meeting.VoteID) {
 	if result := find().Result; result.For != 1 {
 		b.t.Errorf("the result of the vote %q is %+v", vote, result)
 	}
+
 	b.waitFor("the result is announced", func() bool { return strings.HasPrefix(b.text("#announcements"), label("vote.result")) })
 	b.tapAndExpect(button("vote.dismiss"), button("reader.pen"))
 }

@@ -48,6 +48,7 @@ func (b *browserTab) trace(categories, eventNames []string, do func()) []traceEv
 	finish := sync.OnceFunc(func() { close(done) })
 	ctx, stop := context.WithCancel(b.ctx)
 	defer stop()
+
 	err := chromedp.Listen(ctx, func(e any) {
 		switch e := e.(type) {
 		case *tracing.EventDataCollected:
@@ -66,6 +67,7 @@ func (b *browserTab) trace(categories, eventNames []string, do func()) []traceEv
 	if err != nil {
 		b.t.Fatal(err)
 	}
+
 	callCDP(b, tracing.Start, tracing.StartParams{
 		TransferMode: tracing.StartTransferModeReportEvents,
 		TraceConfig: &tracing.TraceConfig{
@@ -73,6 +75,7 @@ func (b *browserTab) trace(categories, eventNames []string, do func()) []traceEv
 			ExcludedCategories: []string{"*"},
 		},
 	})
+
 	do()
 	callCDP(b, tracing.End, cdp.Empty{})
 	select {
@@ -80,8 +83,10 @@ func (b *browserTab) trace(categories, eventNames []string, do func()) []traceEv
 	case <-time.After(waitTimeout):
 		b.t.Fatal("timed out waiting for the trace")
 	}
+
 	mu.Lock()
 	defer mu.Unlock()
+
 	return all
 }
 
@@ -93,9 +98,11 @@ func (b *browserTab) saveProfile(name string, do func()) {
 	if folder == "" {
 		return
 	}
+
 	callCDP(b, profiler.Enable, cdp.Empty{})
 	callCDP(b, profiler.Start, cdp.Empty{})
 	do()
+
 	profile, err := json.Marshal(callCDP(b, profiler.Stop, cdp.Empty{}).Profile)
 	if err != nil {
 		b.t.Fatal(err)

@@ -40,10 +40,12 @@ func (s buildOverlay) writeFileAndReturnFlag(t testing.TB) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	file := filepath.Join(t.TempDir(), "swap.json")
 	if err := os.WriteFile(file, data, 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	return "-overlay=" + file
 }
 
@@ -75,24 +77,29 @@ func modifiedWebClient(t *testing.T) (dir string) {
 		t.Fatal(err)
 	}
 	defer func() { _ = packed.Close() }()
+
 	unpacked, err := gzip.NewReader(packed)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	program, err := io.ReadAll(unpacked)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	program = append(program, "\x00\x06\x05other"...) // a custom WebAssembly section, which is ignored
 	runtime, err := os.ReadFile(filepath.Join(webClientDir, "wasm_exec.js"))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var br, gz bytes.Buffer
 	quick, err := gzip.NewWriterLevel(&gz, gzip.BestSpeed)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, w := range []io.WriteCloser{brotli.NewWriterLevel(&br, 1), quick} {
 		if _, err := w.Write(program); err != nil {
 			t.Fatal(err)
@@ -101,8 +108,10 @@ func modifiedWebClient(t *testing.T) (dir string) {
 			t.Fatal(err)
 		}
 	}
+
 	sum := sha256.Sum256(program)
 	var built map[string]any
+
 	description, err := os.ReadFile(filepath.Join(webClientDir, "built.json"))
 	if err == nil {
 		err = json.Unmarshal(description, &built)
@@ -110,11 +119,13 @@ func modifiedWebClient(t *testing.T) (dir string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	built["hash"] = hex.EncodeToString(sum[:])
 	built["uncompressed_bytes"] = len(program)
 	if description, err = json.Marshal(built); err != nil {
 		t.Fatal(err)
 	}
+
 	dir = t.TempDir()
 	for name, data := range map[string][]byte{
 		"phonghop.wasm.br": br.Bytes(), "phonghop.wasm.gz": gz.Bytes(), "wasm_exec.js": runtime,
@@ -124,6 +135,7 @@ func modifiedWebClient(t *testing.T) (dir string) {
 			t.Fatal(err)
 		}
 	}
+
 	return dir
 }
 
@@ -168,6 +180,7 @@ func (b *browserTab) countPageLoads() *atomic.Int32 {
 	b.t.Helper()
 	var n atomic.Int32
 	callCDP(b, page.Enable, page.EnableParams{})
+
 	if err := chromedp.Listen(b.ctx, func(e any) {
 		if at, ok := e.(*page.EventFrameNavigated); ok && at.Frame.ParentID == "" {
 			n.Add(1)
@@ -175,6 +188,7 @@ func (b *browserTab) countPageLoads() *atomic.Int32 {
 	}); err != nil {
 		b.t.Fatal(err)
 	}
+
 	return &n
 }
 
@@ -193,6 +207,7 @@ func startWithPresenterTab(t *testing.T) (*testServer, *browserTab, referencePag
 	b.waitUntilReadyForOffline()
 	b.reload() // now controlled by the service worker
 	b.waitForPage(all, 1)
+
 	return h, b, all
 }
 
@@ -208,17 +223,20 @@ func (srv *testServer) waitClientUpdated(b *browserTab, refPages referencePages,
 		}
 		return now != "" && now != before
 	})
+
 	b.waitUntilReadyForOffline()
 	running := b.clientURL()
 	if running == old {
 		srv.t.Errorf("the old client %s is still running", old)
 	}
+
 	srv.proxy.setDisconnected(true)
 	b.reload()
 	b.waitForPage(refPages, page)
 	if is := b.clientURL(); is != running {
 		srv.t.Errorf("client after an offline reload: got %s, want %s", is, running)
 	}
+
 	srv.proxy.setDisconnected(false)
 }
 
@@ -236,6 +254,7 @@ func TestServerUpgradeReplacesCachedClient(t *testing.T) {
 	if len(before) != 1 {
 		t.Fatalf("unexpected client caches: %v", before)
 	}
+
 	h.replaceServer(b, all, 2, program)
 	h.waitCommandSent(b, all, 2)
 	if n := loads.Load(); n != 0 {
@@ -244,6 +263,7 @@ func TestServerUpgradeReplacesCachedClient(t *testing.T) {
 	if b.clientURL() != old {
 		t.Error("the open tab switched to another client")
 	}
+
 	b.reload()
 	b.waitForPage(all, 2)
 	b.turnPageByKey(all, 3)
@@ -267,11 +287,13 @@ func TestClientFilesAreCachedAfterNetworkReturns(t *testing.T) {
 	if eval[bool](b, `!!navigator.serviceWorker.controller`) {
 		t.Error("the client files were cached while offline")
 	}
+
 	h.proxy.setDisconnected(false)
 	b.waitUntilReadyForOffline()
 	if sets := b.clientCacheNames(); len(sets) != 1 {
 		t.Errorf("unexpected client caches: %v", sets)
 	}
+
 	b.assertNoConsoleErrors()
 }
 
@@ -291,10 +313,12 @@ func TestStaleClientCachesAreDeleted(t *testing.T) {
 	if sets := b.clientCacheNames(); len(sets) != 2 {
 		t.Fatalf("unexpected client caches: %v", sets)
 	}
+
 	b.reload()
 	b.waitFor("the stale cache is deleted", func() bool { return len(b.clientCacheNames()) == 1 })
 	if sets := b.clientCacheNames(); sets[0] == "phonghop-client-earlier" {
 		t.Errorf("unexpected client caches: %v", sets)
 	}
+
 	b.assertNoConsoleErrors()
 }

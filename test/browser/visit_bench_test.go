@@ -20,6 +20,7 @@ func BenchmarkVisits(b *testing.B) {
 	h := startServerWithAllDocuments(b)
 	h.signInChair()
 	h.openMeeting()
+
 	all := h.renderReferencePages()
 	for b.Loop() {
 		var took, slow [len(loadLimitsByVisit)][]float64
@@ -33,6 +34,7 @@ func BenchmarkVisits(b *testing.B) {
 					t.closeTab()
 				}
 			})
+
 			withIdleBrowser(b, h, func(browser context.Context) {
 				for visit := range loadLimitsByVisit[:2] {
 					t := newTab(b, browser, portraitTablet)
@@ -43,12 +45,14 @@ func BenchmarkVisits(b *testing.B) {
 				}
 			})
 		}
+
 		for visit, name := range visitOrdinalNames {
 			reportWithLimit(b, median(took[visit]), "ms-"+name, loadLimitsByVisit[visit].ms)
 			if len(slow[visit]) > 0 {
 				reportWithLimit(b, median(slow[visit]), "ms-slow-device-"+name, 5000)
 			}
 		}
+
 		withIdleBrowser(b, h, func(browser context.Context) {
 			t := newTab(b, browser, portraitTablet)
 			t.visit(h.proxyURL + "/")
@@ -68,6 +72,7 @@ func BenchmarkVisits(b *testing.B) {
 func BenchmarkFirstVisit(b *testing.B) {
 	ours := startServerWithAllDocuments(b)
 	b.Setenv("PHONGHOP_SERVER_PROGRAM", buildServerWithEmptyClient(b))
+
 	empty := startServerWithAllDocuments(b)
 	for b.Loop() {
 		took := map[*testServer][]float64{}
@@ -93,6 +98,7 @@ func buildServerWithEmptyClient(b *testing.B) (program string) {
 		"./testdata/empty",
 	) //nolint:gosec // a fixed program
 	build.Env = append(os.Environ(), "GOFLAGS=", "GOWORK=off", "GOOS=js", "GOARCH=wasm")
+
 	pack := exec.Command(
 		"go",
 		"run",
@@ -103,11 +109,13 @@ func buildServerWithEmptyClient(b *testing.B) (program string) {
 		filepath.Join(webClientDir, "wasm_exec.js"),
 		folder,
 	) //nolint:gosec // likewise
+
 	for _, cmd := range []*exec.Cmd{build, pack} {
 		if out, err := cmd.CombinedOutput(); err != nil {
 			b.Fatalf("%s: %v\n%s", cmd, err, out)
 		}
 	}
+
 	s := buildOverlay{}
 	s.useWebClient(b, folder)
 	return s.buildServer(b)

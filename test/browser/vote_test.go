@@ -22,6 +22,7 @@ func (srv *testServer) joinByQRLink(b *browserTab, p person) {
 	if err != nil {
 		b.t.Fatal(err)
 	}
+
 	b.do("open the link of the QR code", chromedp.Navigate(srv.proxyURL+link.RequestURI()))
 	b.tapElement(`document.querySelector("a.go")`)
 	b.waitForClient()
@@ -35,11 +36,13 @@ func (srv *testServer) newTestVotePlan(electors []person) meeting.VotePlan {
 	if !ok || plan.Poll.Mode == poll.Secret {
 		srv.t.Fatal("no template for an open vote")
 	}
+
 	plan.Question = "Thông qua dự thảo Nghị quyết"
 	plan.Electors = meeting.NamedElectors
 	for _, p := range electors {
 		plan.Named = append(plan.Named, meeting.PersonID(p.ID))
 	}
+
 	return plan
 }
 
@@ -62,6 +65,7 @@ func (srv *testServer) openVote(vote meeting.VoteID, electors []person) {
 		meeting.PoseVote{Item: srv.item, Vote: vote},
 		meeting.OpenVote{Item: srv.item, Vote: vote},
 	)
+
 	v, _ := srv.meetingState().Contents[srv.item].FindVote(vote)
 	if v.State != meeting.AcceptingBallots || len(v.Roll.Voters) != len(electors) {
 		srv.t.Fatalf("the vote is %s, its roll %v", v.State, v.Roll.Voters)
@@ -110,10 +114,12 @@ func TestDelegatesJoinedByQRLinkCanVote(t *testing.T) {
 		return v.State == meeting.Tallied
 	})
 	h.sendAsChair(meeting.AnnounceVote{Item: h.item, Vote: "v1"})
+
 	v, _ := h.meetingState().Contents[h.item].FindVote("v1")
 	if v.Result.Cast != 2 || v.Result.For != 2 {
 		t.Errorf("the result is %+v", v.Result)
 	}
+
 	portraitTab.assertNoConsoleErrors()
 	landscapeTab.assertNoConsoleErrors()
 }

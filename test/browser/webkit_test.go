@@ -34,15 +34,18 @@ func (w *webkit) call(ctx context.Context, method, path string, reqBody, respBod
 		}
 		body = bytes.NewReader(data)
 	}
+
 	req, err := http.NewRequestWithContext(ctx, method, w.sessionURL+path, body)
 	if err != nil {
 		return err
 	}
+
 	resp, err := http.DefaultClient.Do(req)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = resp.Body.Close() }()
+
 	data, err := io.ReadAll(resp.Body)
 	if err != nil {
 		return err
@@ -50,6 +53,7 @@ func (w *webkit) call(ctx context.Context, method, path string, reqBody, respBod
 	if resp.StatusCode != http.StatusOK {
 		return fmt.Errorf("%s %s: %s", method, path, data)
 	}
+
 	return json.Unmarshal(data, &struct{ Value any }{respBody})
 }
 
@@ -65,6 +69,7 @@ func miniBrowserPath(t testing.TB) string {
 			return found[0]
 		}
 	}
+
 	prereq.SkipOrFailIfMissing(t, errors.New("MiniBrowser is not installed: run packaging/debian-packages.sh browser"))
 	return ""
 }
@@ -75,10 +80,12 @@ func newWebKitTab(t testing.TB, d device) *browserTab {
 	program := miniBrowserPath(t)
 	driver, err := exec.LookPath("WebKitWebDriver")
 	prereq.SkipOrFailIfMissing(t, err)
+
 	free, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	port := free.Addr().(*net.TCPAddr).Port
 	_ = free.Close()
 	startProcess(t, startXvfb(t, d), driver, "--port="+strconv.Itoa(port))
@@ -89,6 +96,7 @@ func newWebKitTab(t testing.TB, d device) *browserTab {
 		return w.call(t.Context(), "GET", "/status", nil, &ready) == nil
 	})
 	var made struct{ SessionID string }
+
 	b.runDriver("open a window", func(ctx context.Context) error {
 		return w.call(ctx, "POST", "/session", map[string]any{"capabilities": map[string]any{"alwaysMatch": map[string]any{
 			"acceptInsecureCerts": true,
@@ -98,6 +106,7 @@ func newWebKitTab(t testing.TB, d device) *browserTab {
 			},
 		}}}, &made)
 	})
+
 	w.sessionURL += "/session/" + made.SessionID
 	t.Cleanup(func() { _ = w.call(context.WithoutCancel(t.Context()), "DELETE", "", nil, nil) })
 	return b
@@ -116,6 +125,7 @@ func (w *webkit) evaluate(ctx context.Context, expression string) (json.RawMessa
 		map[string]any{"script": "return JSON.stringify((" + expression + "))", "args": []any{}},
 		&out,
 	)
+
 	return json.RawMessage(out), err
 }
 

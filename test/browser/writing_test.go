@@ -50,6 +50,7 @@ func (u penUser) underline(y float64, wantPage int, midway func()) {
 	palm := point{700, 560}
 	u.sendPalmTouch(input.DispatchTouchEventTypeTouchStart, palm)
 	u.sendPalmTouch(input.DispatchTouchEventTypeTouchMove, point{palm.x, palm.y - 30})
+
 	u.drawLine(point{150, y}, point{550, y}, func(step int) {
 		u.sendPalmTouch(input.DispatchTouchEventTypeTouchMove, point{palm.x + float64(step)*9, palm.y})
 		if step == 6 && midway != nil {
@@ -57,10 +58,12 @@ func (u penUser) underline(y float64, wantPage int, midway func()) {
 			midway()
 		}
 	})
+
 	u.sendPalmTouch(input.DispatchTouchEventTypeTouchEnd)
 	u.waitFor("the stroke is saved", func() bool { return len(u.server.privateStrokes(u.token)) > count })
 	all := u.server.privateStrokes(u.token)[count:]
 	s := all[0]
+
 	b := all[0].Bounds()
 	if len(all) != 1 || s.Page != wantPage || b.MaxY-b.MinY > 4 || b.MaxX-b.MinX < 200 || !ink.HasPressure(s.Ink) {
 		u.t.Fatalf("got %v at %v, want one whole level line with pressure on page %d", all, b, wantPage)
@@ -85,6 +88,7 @@ func (u penUser) checkUnderliningDoesNotTurn() {
 	if after := u.waitForPage(u.pages, 2); math.Abs(after.y-before.y) > 1 || after.w != before.w {
 		u.t.Errorf("the page moved from %v to %v", before, after)
 	}
+
 	back := button("reader.follow_again")
 	u.tapAndWait(back, func() bool { return !u.hasControl(back) })
 }
@@ -119,6 +123,7 @@ func (u penUser) checkFingerTapsBesideAHandThatGrew() {
 	page := u.waitForPage(u.pages, 3)
 	redo := u.waitForControl(button("ink.redo"))
 	time.Sleep(500 * time.Millisecond) // a touch just after the pen is a palm at once
+
 	// In the margin, because on a busy machine the first touch lasts long enough to select a word, which moves the toast.
 	hand := &input.TouchPoint{X: page.x + page.w/25, Y: 620, ID: new(0.0), RadiusX: new(10.0), RadiusY: new(10.0)}
 	finger := &input.TouchPoint{X: redo.x + redo.w/2, Y: redo.y + redo.h/2, ID: new(1.0), RadiusX: new(10.0), RadiusY: new(10.0)}
@@ -153,13 +158,16 @@ func (u penUser) checkStrokeOnTheOtherVisiblePageIsKept() {
 	u.pressButton(label("reader.display"))
 	u.tapControl(button("reader.layout_rolling"))
 	u.tapAndWait(button("common.close"), func() bool { return !u.hasControl(button("common.close")) })
+
 	page := u.waitForPage(u.pages, 4)
 	for range 2 {
 		u.scroll((page.y + page.h - 480) / 2)
 	}
+
 	if !u.hasControl(pageRegion(4)) {
 		u.t.Fatal("page 4 is no longer the current one")
 	}
+
 	u.underline(600, 5, nil)
 	u.saveScreenshot("pen-continuous")
 }

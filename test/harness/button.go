@@ -36,6 +36,7 @@ func FindPrimaryButton(img *image.RGBA) (at image.Point, ok bool) {
 			a.last = y
 		}
 	}
+
 	best := minButtonHeight - 1
 	for r, a := range areas {
 		if a.rowCount > best {
@@ -44,6 +45,7 @@ func FindPrimaryButton(img *image.RGBA) (at image.Point, ok bool) {
 			at = image.Pt((r.from+r.to)/2, (a.first+a.last)/2)
 		}
 	}
+
 	return at, ok
 }
 
@@ -62,6 +64,7 @@ func accentPixelRuns(img *image.RGBA, y int) []sameColourPixelRun {
 			all = append(all, r)
 		}
 	}
+
 	return all
 }
 

@@ -55,29 +55,35 @@ func (r *Client) Call(ctx context.Context, method, path string, reqBody, respBod
 	if !isFile {
 		kind = "application/json"
 	}
+
 	if !isFile && reqBody != nil {
 		if sent, err = json.Marshal(reqBody); err != nil {
 			return err
 		}
 	}
+
 	req, err := http.NewRequestWithContext(ctx, method, r.Address.URL()+path, bytes.NewReader(sent))
 	if err != nil {
 		return err
 	}
+
 	req.Header.Set("Content-Type", kind)
 	req.Header.Set("Accept-Language", "en")
 	if r.sessionToken != "" {
 		req.Header.Set("Authorization", "Bearer "+r.sessionToken)
 	}
+
 	res, err := r.http.Do(req)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = res.Body.Close() }()
+
 	answer, err := io.ReadAll(io.LimitReader(res.Body, protocol.MaxServerMessage))
 	if err != nil {
 		return err
 	}
+
 	if res.StatusCode >= http.StatusBadRequest {
 		var p protocol.Problem
 		if json.Unmarshal(answer, &p) == nil && p.Code != "" {
@@ -85,6 +91,7 @@ func (r *Client) Call(ctx context.Context, method, path string, reqBody, respBod
 		}
 		return fmt.Errorf("%s %s: %s", method, path, res.Status)
 	}
+
 	switch out := respBody.(type) {
 	case nil:
 	case *[]byte:
@@ -92,6 +99,7 @@ func (r *Client) Call(ctx context.Context, method, path string, reqBody, respBod
 	default:
 		err = json.Unmarshal(answer, out)
 	}
+
 	return err
 }
 
@@ -113,11 +121,13 @@ func (r *Client) PublishedMeeting(ctx context.Context) (string, error) {
 	if err := r.Call(ctx, http.MethodGet, "/v1/meetings", nil, &all); err != nil {
 		return "", err
 	}
+
 	for _, m := range all.Meetings {
 		if m.Phase == string(meeting.Published) {
 			return m.ID, nil
 		}
 	}
+
 	return "", fmt.Errorf("none of the %d meetings is in the published phase", len(all.Meetings))
 }
 
@@ -128,6 +138,7 @@ func (r *Client) MeetingState(ctx context.Context, meetingID string) (meeting.St
 	if err := r.Call(ctx, http.MethodGet, "/v1/meetings/"+meetingID, nil, &view); err != nil {
 		return s, err
 	}
+
 	for _, v := range view.Streams {
 		name, ok := protocol.ParseStream(v.Stream)
 		if !ok || name.Meeting != meetingID {
@@ -138,6 +149,7 @@ func (r *Client) MeetingState(ctx context.Context, meetingID string) (meeting.St
 			return s, fmt.Errorf("%s: %w", v.Stream, err)
 		}
 	}
+
 	return s, nil
 }
 
@@ -147,6 +159,7 @@ func (r *Client) SendCommand(ctx context.Context, meetingID string, c meeting.Co
 	if err != nil {
 		return err
 	}
+
 	err = r.Call(ctx, http.MethodPost, "/v1/meetings/"+meetingID+"/commands", protocol.CommandRequest{
 		Client:  r.clientID,
 		Command: uuid.NewString(),
@@ -155,6 +168,7 @@ func (r *Client) SendCommand(ctx context.Context, meetingID string, c meeting.Co
 	if err != nil {
 		return fmt.Errorf("%s: %w", c.Kind(), err)
 	}
+
 	return nil
 }
 
@@ -197,6 +211,7 @@ func (r *Client) dial(ctx context.Context, streams ...protocol.Position) (*webso
 	if err != nil {
 		return nil, fmt.Errorf("socket: %w", err)
 	}
+
 	hello := protocol.Message{
 		Type:            protocol.TypeHello,
 		Version:         protocol.Version,
@@ -207,6 +222,7 @@ func (r *Client) dial(ctx context.Context, streams ...protocol.Position) (*webso
 	if err := ws.WriteJSON(hello); err != nil {
 		return nil, fmt.Errorf("socket: %w", errors.Join(err, ws.Close()))
 	}
+
 	return ws, nil
 }
 
@@ -218,6 +234,7 @@ func (r *Client) SendOverSocket(ctx context.Context, stream string, command []by
 		return err
 	}
 	defer func() { _ = ws.Close() }()
+
 	err = errors.Join(ws.SetReadDeadline(time.Now().Add(r.http.Timeout)),
 		ws.WriteJSON(protocol.Message{
 			Type:    protocol.TypeCommand,
@@ -225,6 +242,7 @@ func (r *Client) SendOverSocket(ctx context.Context, stream string, command []by
 			Command: uuid.NewString(),
 			Body:    command,
 		}))
+
 	for err == nil {
 		var m protocol.Message
 		switch err = ws.ReadJSON(&m); m.Type {
@@ -234,6 +252,7 @@ func (r *Client) SendOverSocket(ctx context.Context, stream string, command []by
 			return fmt.Errorf("command to %s: %s %s", stream, m.Code, m.What)
 		}
 	}
+
 	return fmt.Errorf("socket: %w", err)
 }
 
@@ -258,6 +277,7 @@ func (f *FollowerWatcher) readFollowerCounts(stream string) {
 		if m.Type != protocol.TypePresence || m.Stream != stream {
 			continue
 		}
+
 		var p protocol.Presence
 		if json.Unmarshal(m.Body, &p) == nil && p.Kind == protocol.PresenceKindFollowerCount {
 			f.Count.Store(int64(p.FollowerCount))

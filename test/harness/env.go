@@ -79,11 +79,13 @@ func (s WindowSpec) densityVariable() string {
 func (h *Env) CreateSampleData(ctx context.Context, extraArgs ...string) error {
 	ctx, cancel := context.WithTimeout(ctx, 5*h.StepTimeout)
 	defer cancel()
+
 	cmd := command(
 		ctx,
 		filepath.Join(h.BinDir, "phonghop-server"),
 		append([]string{"demo", "--data", h.DataDir(), "--json"}, extraArgs...)...,
 	)
+
 	cmd.Stderr = os.Stderr
 	out, err := cmd.Output()
 	if err != nil {
@@ -92,6 +94,7 @@ func (h *Env) CreateSampleData(ctx context.Context, extraArgs ...string) error {
 	if err := json.Unmarshal(out, &h.People); err != nil {
 		return fmt.Errorf("parse the list of sample users: %w", err)
 	}
+
 	return nil
 }
 
@@ -109,6 +112,7 @@ func (h *Env) PersonFor(spec WindowSpec) (Person, error) {
 			n--
 		}
 	}
+
 	return Person{}, fmt.Errorf("the sample has no %s number %d", spec.Role, spec.Index+1)
 }
 
@@ -118,10 +122,12 @@ func (h *Env) CheckIn(ctx context.Context, spec WindowSpec, meetingID string) (*
 	if err != nil {
 		return nil, err
 	}
+
 	own := h.API.NewSession()
 	if err := own.SignIn(ctx, p); err != nil {
 		return nil, err
 	}
+
 	return own, own.SendCommand(ctx, meetingID, meeting.RecordPresence{As: attendance.Present})
 }
 
@@ -138,12 +144,15 @@ func (h *Env) chooseAddress(ctx context.Context, listenAddr string, announce boo
 	if err != nil {
 		return err
 	}
+
 	h.listenAddr = net.JoinHostPort(host, port)
 	h.advertiseMDNS = announce
+
 	number, err := strconv.ParseUint(port, 10, 16)
 	if err != nil {
 		return err
 	}
+
 	h.API = NewClient(discovery.Address{Host: "127.0.0.1", Port: uint16(number)})
 	return nil
 }
@@ -177,6 +186,7 @@ func (h *Env) freePort(ctx context.Context, listenAddr string) (host, port strin
 	if host, _, err = net.SplitHostPort(listenAddr); err != nil {
 		return "", "", err
 	}
+
 	var lc net.ListenConfig
 	l, err := lc.Listen(ctx, "tcp", listenAddr)
 	if err != nil {
@@ -185,6 +195,7 @@ func (h *Env) freePort(ctx context.Context, listenAddr string) (host, port strin
 			return "", "", err
 		}
 	}
+
 	_, port, err = net.SplitHostPort(l.Addr().String())
 	return host, port, errors.Join(err, l.Close())
 }
@@ -195,12 +206,15 @@ func (h *Env) StartClient(spec WindowSpec, env []string) (*Process, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	at := h.API.Address
 	at.Fingerprint = h.API.keyPin.Fingerprint()
+
 	args := []string{"--server", at.JoinURL(), "--as", p.ID, "--data", filepath.Join(h.Dir, spec.Name)}
 	if spec.Role == "projector" {
 		args = append(args, "--projector")
 	}
+
 	return h.Start(spec.Name, h.clientProgram(spec), args, append(slices.Clone(env), spec.densityVariable(), "PHONGHOP_PIN="+p.PIN))
 }
 
@@ -209,6 +223,7 @@ func (h *Env) StartClient(spec WindowSpec, env []string) (*Process, error) {
 func (h *Env) WaitFor(ctx context.Context, description string, condition func(context.Context) (bool, error)) error {
 	ctx, cancel := context.WithTimeout(ctx, h.StepTimeout)
 	defer cancel()
+
 	for {
 		ok, err := condition(ctx)
 		if err != nil {
@@ -220,6 +235,7 @@ func (h *Env) WaitFor(ctx context.Context, description string, condition func(co
 		if p := h.FirstExitedProcess(); p != nil {
 			return fmt.Errorf("%s: %s exited (%w)\n%s", description, p.Name, p.Err, p.LogTail())
 		}
+
 		select {
 		case <-ctx.Done():
 			return fmt.Errorf("%s: timed out after %v%s", description, h.StepTimeout, h.dumpGoroutines())

@@ -28,6 +28,7 @@ func (w *Window) SendDeviceEvent(event string) (keyboardShown bool, err error) {
 		return false, err
 	}
 	defer func() { _ = c.Close() }()
+
 	_ = c.SetDeadline(time.Now().Add(time.Minute))
 	if _, err := io.WriteString(c, event); err != nil {
 		return false, err
@@ -35,6 +36,7 @@ func (w *Window) SendDeviceEvent(event string) (keyboardShown bool, err error) {
 	if err := c.CloseWrite(); err != nil {
 		return false, err
 	}
+
 	reply, err := io.ReadAll(c)
 	return string(reply) == "true", err
 }

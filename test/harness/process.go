@@ -40,20 +40,24 @@ func (h *Env) Start(name, path string, args, env []string) (*Process, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	// Use a context that is never cancelled, because StopAll must stop the processes in a fixed order.
 	p.cmd = command(context.Background(), path, args...)
 	p.cmd.Env = env
 	p.cmd.Stdout = out
 	p.cmd.Stderr = out
+
 	err = p.cmd.Start()
 	if err = errors.Join(err, out.Close()); err != nil {
 		return nil, fmt.Errorf("start %s: %w", name, err)
 	}
+
 	go func() {
 		p.Err = p.cmd.Wait()
 		close(p.Done)
 	}()
 	h.processes = append(h.processes, p)
+
 	return p, nil
 }
 
@@ -63,6 +67,7 @@ func (h *Env) FirstExitedProcess() *Process {
 		if p.killed {
 			continue
 		}
+
 		select {
 		case <-p.Done:
 			if p.Err == nil {
@@ -72,6 +77,7 @@ func (h *Env) FirstExitedProcess() *Process {
 		default:
 		}
 	}
+
 	return nil
 }
 
@@ -81,9 +87,11 @@ func (h *Env) dumpGoroutines() string {
 	if !h.DumpOnTimeout {
 		return ""
 	}
+
 	for _, p := range h.processes {
 		_ = p.cmd.Process.Signal(syscall.SIGQUIT) // a Go program prints its goroutines and exits
 	}
+
 	var b strings.Builder
 	b.WriteByte('\n')
 	for _, p := range h.processes {
@@ -93,6 +101,7 @@ func (h *Env) dumpGoroutines() string {
 		}
 		fmt.Fprintf(&b, "  %s:\n%s\n", p.Name, p.LogTail())
 	}
+
 	return b.String()
 }
 
@@ -138,9 +147,11 @@ func (p *Process) LogTail() string {
 		return err.Error()
 	}
 	defer func() { _ = f.Close() }()
+
 	if info, err := f.Stat(); err == nil && info.Size() > maxBytes {
 		_, _ = f.Seek(-maxBytes, io.SeekEnd)
 	}
+
 	text, _ := io.ReadAll(f)
 	return "    " + strings.ReplaceAll(strings.TrimSpace(string(text)), "\n", "\n    ")
 }

@@ -54,6 +54,7 @@ func (h *Env) NewScreen(ctx context.Context, spec WindowSpec) (*Screen, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	sc := &Screen{Spec: spec}
 	err = h.WaitFor(ctx, p.Name+" is ready", func(context.Context) (bool, error) {
 		text, err := os.ReadFile(p.LogPath)
@@ -67,6 +68,7 @@ func (h *Env) NewScreen(ctx context.Context, spec WindowSpec) (*Screen, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	config := filepath.Join(h.Dir, spec.Name+".openbox.xml")
 	rules := openboxConfig
 	if spec.Mobile {
@@ -75,6 +77,7 @@ func (h *Env) NewScreen(ctx context.Context, spec WindowSpec) (*Screen, error) {
 	if err := os.WriteFile(config, []byte(rules), 0o600); err != nil {
 		return nil, err
 	}
+
 	_, err = h.Start("window manager of "+spec.Name, "openbox", []string{"--config-file", config}, sc.Env())
 	return sc, err
 }
@@ -90,6 +93,7 @@ func (s *Screen) Env() []string {
 			env = append(env, v)
 		}
 	}
+
 	// Tests can read only the client's own window, so it must not open the system's file dialog.
 	return append(env, "PHONGHOP_BUILTIN_FILE_DIALOG=1", "DISPLAY="+s.display, "LIBGL_ALWAYS_SOFTWARE=1", "XDG_SESSION_TYPE=x11")
 }
@@ -100,14 +104,17 @@ func (s *Screen) Screenshot(ctx context.Context) (*image.RGBA, error) {
 	cmd.Env = s.Env()
 	var failed bytes.Buffer
 	cmd.Stderr = &failed
+
 	out, err := cmd.Output()
 	if err != nil {
 		return nil, fmt.Errorf("screenshot of %s: %w %s", s.Spec.Name, err, bytes.TrimSpace(failed.Bytes()))
 	}
+
 	img, err := png.Decode(bytes.NewReader(out))
 	if err != nil {
 		return nil, fmt.Errorf("screenshot of %s: %w", s.Spec.Name, err)
 	}
+
 	rgba := image.NewRGBA(img.Bounds())
 	draw.Draw(rgba, rgba.Bounds(), img, img.Bounds().Min, draw.Src)
 	return rgba, nil
@@ -124,6 +131,7 @@ func (s *Screen) SaveScreenshot(folder, step string) (err error) {
 			err = e
 		}
 	}()
+
 	return encodePNG(f, s.LastScreenshot)
 }
 
@@ -156,6 +164,7 @@ func DiffRatio(a, b *image.RGBA) float64 {
 	if a == nil || b == nil || a.Bounds() != b.Bounds() {
 		return 1
 	}
+
 	const threshold = 24 // out of 255, in any channel
 	n := 0
 	for p := 0; p+3 < len(a.Pix); p += 4 {
@@ -166,6 +175,7 @@ func DiffRatio(a, b *image.RGBA) float64 {
 			}
 		}
 	}
+
 	return float64(n) / float64(len(a.Pix)/4)
 }
 
@@ -196,6 +206,7 @@ func pressArgs(at, drift image.Point) []string {
 			strconv.Itoa(max(p.Y, 0)),
 		)
 	}
+
 	return append(args, "mouseup", "1")
 }
 

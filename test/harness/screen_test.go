@@ -28,13 +28,16 @@ func TestHasContent(t *testing.T) {
 	if HasContent(img) {
 		t.Error("an image of one colour counts as content")
 	}
+
 	fill(img, image.Rect(10, 10, 300, 300), blue)
 	if HasContent(img) {
 		t.Error("an image of two colours counts as content")
 	}
+
 	for i := range 100 {
 		fill(img, image.Rect(i*6, 300, i*6+6, 340), color.RGBA{byte(i), byte(2 * i), 90, 255})
 	}
+
 	if !HasContent(img) {
 		t.Error("an image of 100 colours counts as blank")
 	}
@@ -45,10 +48,12 @@ func TestDiffRatio(t *testing.T) {
 	if d := DiffRatio(a, b); d != 0 {
 		t.Errorf("equal images: got %v, want 0", d)
 	}
+
 	fill(b, image.Rect(0, 0, 64, 40), grey)
 	if d := DiffRatio(a, b); d != 0 {
 		t.Errorf("a slightly different shade: got %v, want 0", d)
 	}
+
 	fill(b, image.Rect(0, 0, 64, 40), blue)
 	if d := DiffRatio(a, b); d != 0.01 {
 		t.Errorf("1 %% of the pixels changed: got %v, want 0.01", d)
@@ -68,8 +73,10 @@ func TestFindPrimaryButton(t *testing.T) {
 	if at, ok := FindPrimaryButton(img); ok {
 		t.Fatalf("found a button at %v, want none", at)
 	}
+
 	fill(img, image.Rect(420, 300, 620, 360), blue)
 	fill(img, image.Rect(450, 320, 590, 340), dark) // its label
+
 	at, ok := FindPrimaryButton(img)
 	if !ok || !at.In(image.Rect(420, 300, 620, 360)) {
 		t.Errorf("the button is at %v, %t", at, ok)

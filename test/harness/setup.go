@@ -18,6 +18,7 @@ func (h *Env) StartServerWithSetupPage(ctx context.Context, fields map[string]st
 	if err := h.startServerProcess("--first-page"); err != nil {
 		return "", err
 	}
+
 	err = h.WaitFor(ctx, "the setup page is served", func(ctx context.Context) (bool, error) {
 		page, _ = h.requestSetupPage(ctx, http.MethodGet, nil)
 		return page != "", nil
@@ -25,13 +26,16 @@ func (h *Env) StartServerWithSetupPage(ctx context.Context, fields map[string]st
 	if err != nil {
 		return "", err
 	}
+
 	form := url.Values{}
 	for name, value := range fields {
 		form.Set(name, value)
 	}
+
 	if _, err := h.requestSetupPage(ctx, http.MethodPost, form); err != nil {
 		return "", err
 	}
+
 	return page, h.waitUntilHealthy(ctx)
 }
 
@@ -40,15 +44,18 @@ func (h *Env) requestSetupPage(ctx context.Context, method string, form url.Valu
 	if err != nil {
 		return "", err
 	}
+
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
 	res, err := http.DefaultClient.Do(req)
 	if err != nil {
 		return "", err
 	}
 	defer func() { _ = res.Body.Close() }()
+
 	body, err := io.ReadAll(res.Body)
 	if res.StatusCode != http.StatusOK {
 		return "", fmt.Errorf("setup page: %s", res.Status)
 	}
+
 	return string(body), err
 }

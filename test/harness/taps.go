@@ -37,6 +37,7 @@ func (w *Window) DoubleClickWhileStalling(ctx context.Context, at image.Point, s
 	signal := func(name string) []string {
 		return []string{"exec", "--sync", "--args", "3", "sh", "-c", fmt.Sprintf("kill -%s %d", name, w.Client.PID())}
 	}
+
 	return w.xdotool(ctx, slices.Concat(
 		[]string{"mousemove", strconv.Itoa(at.X), strconv.Itoa(at.Y), "click", "1", "sleep", "0.15"},
 		signal("STOP"),

@@ -63,21 +63,25 @@ func (h *Env) startInputMethod(ctx context.Context, sc *Screen, k InputMethod) (
 	if err != nil {
 		return nil, err
 	}
+
 	program := "ibus-daemon"
 	args := []string{"--xim", "--panel=disable", "--config=disable"}
 	if k == Fcitx {
 		program = "fcitx5"
 		args = []string{"--disable=wayland,waylandim,notifications,notificationitem,kimpanel"}
 	}
+
 	if _, err := h.Start("input method of "+sc.Spec.Name, program, args, env); err != nil {
 		return nil, err
 	}
+
 	output := func(ctx context.Context, program string, args ...string) string {
 		cmd := command(ctx, program, args...)
 		cmd.Env = env
 		out, _ := cmd.Output() // the caller polls
 		return strings.TrimSpace(string(out))
 	}
+
 	return client, h.WaitFor(ctx, string(k)+" is ready", func(ctx context.Context) (bool, error) {
 		if !strings.Contains(output(ctx, "xprop", "-root", "XIM_SERVERS"), "@server="+string(k)) {
 			return false, nil
@@ -112,12 +116,15 @@ func (h *Env) startSessionBus(ctx context.Context, name string, env []string) ([
 			return nil, err
 		}
 	}
+
 	env = append(slices.Clone(env), "HOME="+home, "XDG_CONFIG_HOME="+home, "XDG_CACHE_HOME="+home, "XDG_RUNTIME_DIR="+home,
 		"DBUS_SESSION_BUS_ADDRESS=unix:path="+bus, "GSETTINGS_BACKEND=memory", "NO_AT_BRIDGE=1")
+
 	_, err := h.Start("D-Bus of "+name, "dbus-daemon", []string{"--nofork", "--config-file", filepath.Join(home, "bus.conf")}, env)
 	if err != nil {
 		return nil, err
 	}
+
 	return env, h.WaitFor(ctx, "D-Bus is ready", func(context.Context) (bool, error) {
 		_, err := os.Stat(bus)
 		if errors.Is(err, fs.ErrNotExist) {

@@ -48,7 +48,9 @@ func (h *Env) OpenWindow(ctx context.Context, spec WindowSpec, args ...string) (
 	if err != nil {
 		return nil, err
 	}
+
 	w := &Window{Screen: sc, testEnv: h, inspectSocket: filepath.Join(h.Dir, spec.Name+".inspect")}
+
 	// Give each client its own settings directory.
 	env := sc.Env()
 	if spec.InputMethod != "" {
@@ -56,6 +58,7 @@ func (h *Env) OpenWindow(ctx context.Context, spec WindowSpec, args ...string) (
 			return nil, err
 		}
 	}
+
 	w.env = append(env, "PHONGHOP_INSPECT_SOCKET="+w.inspectSocket, "PHONGHOP_DEVICE_SOCKET="+w.deviceSocket(),
 		spec.densityVariable(), "XDG_CONFIG_HOME="+filepath.Join(h.Dir, spec.Name+".config"))
 	if args == nil {
@@ -63,9 +66,11 @@ func (h *Env) OpenWindow(ctx context.Context, spec WindowSpec, args ...string) (
 	} else {
 		w.Client, err = h.Start(spec.Name, h.clientProgram(spec), args, w.env)
 	}
+
 	if err != nil {
 		return nil, err
 	}
+
 	return w, h.WaitFor(ctx, spec.Name+" shows something", func(ctx context.Context) (bool, error) {
 		if spec.InputMethod == Fcitx {
 			if err := wakeFcitx(ctx, sc); err != nil {
@@ -98,15 +103,18 @@ func (w *Window) Elements(ctx context.Context) ([]VisibleElement, error) {
 		return nil, err
 	}
 	defer func() { _ = c.Close() }()
+
 	_ = c.SetDeadline(time.Now().Add(time.Minute))
 	text, err := io.ReadAll(io.LimitReader(c, 16<<20))
 	if err != nil {
 		return nil, err
 	}
+
 	var elements []VisibleElement
 	if err := json.Unmarshal(text, &elements); err != nil {
 		return nil, err
 	}
+
 	return elements, nil
 }
 
@@ -128,6 +136,7 @@ func (w *Window) Find(ctx context.Context, substring string, kind ...string) (Vi
 	if err != nil {
 		return last, errors.Join(err, w.ErrorWithVisibleText(ctx))
 	}
+
 	return last, nil
 }
 
@@ -158,9 +167,11 @@ func bestMatchingElement(elements []VisibleElement, substring string, kind []str
 			found = append(found, t)
 		}
 	}
+
 	if len(found) == 0 {
 		return VisibleElement{}, false
 	}
+
 	return slices.MinFunc(found, func(a, b VisibleElement) int {
 		if n := len(a.Text) - len(b.Text); n != 0 {
 			return n
@@ -175,6 +186,7 @@ func (w *Window) ErrorWithVisibleText(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s shows:", w.Spec.Name)
 	for _, t := range elements {
@@ -182,6 +194,7 @@ func (w *Window) ErrorWithVisibleText(ctx context.Context) error {
 			fmt.Fprintf(&b, "\n  %s", t.Text)
 		}
 	}
+
 	return errors.New(b.String())
 }
 
@@ -234,6 +247,7 @@ func (w *Window) ScrollDownAt(ctx context.Context, substring string) error {
 	if err != nil {
 		return err
 	}
+
 	return w.xdotool(
 		ctx,
 		"mousemove",
@@ -268,6 +282,7 @@ func (w *Window) PressTabUntilFocused(ctx context.Context, substring string) (pr
 		if err := w.PressKeys(ctx, "Tab"); err != nil {
 			return presses, err
 		}
+
 		// The window has handled the key before it answers, but may still have to scroll the focus into view.
 		for deadline := time.Now().Add(time.Second); time.Now().Before(deadline); {
 			now, err := w.focusedElement(ctx)
@@ -277,6 +292,7 @@ func (w *Window) PressTabUntilFocused(ctx context.Context, substring string) (pr
 			time.Sleep(25 * time.Millisecond)
 		}
 	}
+
 	return presses, errors.Join(fmt.Errorf("%s: cannot reach %q with the Tab key", w.Spec.Name, substring), w.ErrorWithVisibleText(ctx))
 }
 
@@ -290,6 +306,7 @@ func (w *Window) focusedElement(ctx context.Context) (VisibleElement, error) {
 			at = t
 		}
 	}
+
 	return at, err
 }
 
@@ -301,11 +318,13 @@ func (w *Window) Type(ctx context.Context, text string) error {
 		if plain < 0 {
 			plain = len(text)
 		}
+
 		if plain > 0 {
 			if err := w.xdotool(ctx, "type", "--delay", "60", text[:plain]); err != nil {
 				return err
 			}
 		}
+
 		text = text[plain:]
 		if text == "" {
 			break
@@ -313,8 +332,10 @@ func (w *Window) Type(ctx context.Context, text string) error {
 		if err := w.typeCapital(ctx, text[:1]); err != nil {
 			return err
 		}
+
 		text = text[1:]
 	}
+
 	return nil
 }
 
@@ -336,6 +357,7 @@ func (w *Window) typeCapital(ctx context.Context, letter string) error {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -350,5 +372,6 @@ func (w *Window) Drag(ctx context.Context, points ...image.Point) error {
 			args = append(args, "mousemove", strconv.Itoa(p.X), strconv.Itoa(p.Y), "sleep", "0.02")
 		}
 	}
+
 	return w.xdotool(ctx, append(args, "mouseup", "1")...)
 }

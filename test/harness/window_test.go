@@ -9,6 +9,7 @@ func TestBestMatchPrefersExactSmallestOfKind(t *testing.T) {
 		{Kind: "line", Text: "Close the meeting", W: 120, H: 20},
 		{Kind: "line", Text: "Cancel", W: 50, H: 20},
 	}
+
 	for _, c := range []struct {
 		words string
 		kind  []string
@@ -26,6 +27,7 @@ func TestBestMatchPrefersExactSmallestOfKind(t *testing.T) {
 			t.Errorf("%q %q: %+v, %t", c.words, c.kind, got, ok)
 		}
 	}
+
 	if at := elements[1].Centre(); at.X != 100 || at.Y != 24 {
 		t.Errorf("Centre: got %v, want (100,24)", at)
 	}

@@ -49,6 +49,7 @@ func (r *benchRun) startArrivalsProcess(ctx context.Context, plan deviceJoinPlan
 	if err != nil {
 		return nil, nil, err
 	}
+
 	args := []string{program, "-arrive"}
 	if r.joinDevicesAtLowCPUPriority && exec.CommandContext(ctx, "chrt", "--idle", "0", "true").Run() == nil {
 		// Linux: yields immediately, not at the end of its time slice
@@ -56,12 +57,15 @@ func (r *benchRun) startArrivalsProcess(ctx context.Context, plan deviceJoinPlan
 	} else if nice, err := exec.LookPath("nice"); err == nil && r.joinDevicesAtLowCPUPriority {
 		args = append([]string{nice, "-n", "19"}, args...)
 	}
+
 	cmd := exec.CommandContext(ctx, args[0], args[1:]...) //nolint:gosec // this program
 	cmd.Stderr = os.Stderr
+
 	in, err := cmd.StdinPipe()
 	if err != nil {
 		return nil, nil, err
 	}
+
 	out, err := cmd.StdoutPipe()
 	if err != nil {
 		return nil, nil, err
@@ -69,17 +73,21 @@ func (r *benchRun) startArrivalsProcess(ctx context.Context, plan deviceJoinPlan
 	if err := cmd.Start(); err != nil {
 		return nil, nil, err
 	}
+
 	leave = func() {
 		_ = in.Close()
 		_ = cmd.Wait()
 	}
+
 	for _, p := range r.room.people[:r.deviceCount] {
 		plan.People = append(plan.People, joiningUser{p.id, p.token})
 	}
+
 	if err := json.NewEncoder(in).Encode(plan); err != nil {
 		leave()
 		return nil, nil, err
 	}
+
 	answer := make(chan deviceJoinResult, 1)
 	go func() {
 		var a deviceJoinResult
@@ -88,6 +96,7 @@ func (r *benchRun) startArrivalsProcess(ctx context.Context, plan deviceJoinPlan
 		}
 		answer <- a
 	}()
+
 	return answer, leave, nil
 }
 
@@ -95,22 +104,27 @@ func (r *benchRun) startArrivalsProcess(ctx context.Context, plan deviceJoinPlan
 func runArrivalsProcess(in io.Reader, out io.Writer) error {
 	debug.SetGCPercent(800) // no real device pays for the garbage of a thousand
 	var plan deviceJoinPlan
+
 	from := json.NewDecoder(in)
 	if err := from.Decode(&plan); err != nil {
 		return err
 	}
+
 	at, err := discovery.ParseAddress(plan.ServerAddr)
 	if err != nil {
 		return err
 	}
+
 	c := &testRoom{api: harness.NewClient(at), keyPin: keypin.New(keypin.Fingerprint{})}
 	all := make([]*device, len(plan.People))
 	defer func() { closeAll(all) }()
+
 	begin := time.Now()
 	_, err = callEvenlyOverPeriod(len(all), plan.Duration, func(i int) (_ time.Duration, err error) {
 		all[i], err = c.join(context.Background(), person{id: plan.People[i].ID, token: plan.People[i].Token}, plan.MeetingID, nil)
 		return 0, err
 	})
+
 	a := deviceJoinResult{Elapsed: time.Since(begin)}
 	if err != nil {
 		a.Err = err.Error()
@@ -121,5 +135,6 @@ func runArrivalsProcess(in io.Reader, out io.Writer) error {
 	if _, err := io.Copy(io.Discard, io.MultiReader(from.Buffered(), in)); err != nil && !errors.Is(err, os.ErrClosed) {
 		return err
 	}
+
 	return nil
 }

@@ -34,11 +34,13 @@ func runBaselineServer(address, folder string) error {
 	if err := f.Sync(); err != nil {
 		return err
 	}
+
 	s := &http.Server{
 		Addr:              address,
 		Handler:           &baselineServer{queues: map[*websocket.Conn]chan *websocket.PreparedMessage{}, logFile: f},
 		ReadHeaderTimeout: 10 * time.Second,
 	}
+
 	return s.ListenAndServeTLS(filepath.Join(folder, "cert.pem"), filepath.Join(folder, "key.pem"))
 }
 
@@ -47,17 +49,20 @@ func (f *baselineServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if !websocket.IsWebSocketUpgrade(r) {
 		return // an empty response
 	}
+
 	up := websocket.Upgrader{ReadBufferSize: 4 << 10, WriteBufferSize: 4 << 10}
 	ws, err := up.Upgrade(w, r, nil)
 	if err != nil {
 		return
 	}
+
 	out := make(chan *websocket.PreparedMessage, 512)
 	ready, _ := websocket.NewPreparedMessage(websocket.TextMessage, []byte("ready"))
 	out <- ready
 	f.mu.Lock()
 	f.queues[ws] = out
 	f.mu.Unlock()
+
 	go func() {
 		for m := range out {
 			if ws.WritePreparedMessage(m) != nil {
@@ -65,12 +70,14 @@ func (f *baselineServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 			}
 		}
 	}()
+
 	for {
 		kind, data, err := ws.ReadMessage()
 		if err != nil || f.broadcast(kind, data) != nil {
 			break
 		}
 	}
+
 	f.mu.Lock()
 	delete(f.queues, ws)
 	close(out)
@@ -83,17 +90,22 @@ func (f *baselineServer) broadcast(kind int, data []byte) error {
 	if err != nil {
 		return err
 	}
+
 	f.mu.Lock()
 	defer f.mu.Unlock()
+
 	if _, err := f.logFile.WriteAt(data, f.logOffset); err != nil {
 		return err
 	}
+
 	f.logOffset = (f.logOffset + int64(len(data))) % (baselineLogBytes - 1<<16)
 	if err := datasync(f.logFile); err != nil {
 		return err
 	}
+
 	for _, out := range f.queues {
 		out <- m
 	}
+
 	return nil
 }

@@ -20,11 +20,13 @@ func (t *comparisonServerSet) startEchoClient(ctx context.Context) (*echoClient,
 	if err := t.start(ctx, p); err != nil {
 		return nil, err
 	}
+
 	ws, err := t.dial(ctx, p)
 	if err != nil {
 		p.process.Kill()
 		return nil, err
 	}
+
 	return &echoClient{p, ws}, nil
 }
 
@@ -41,6 +43,7 @@ func (e *echoClient) measureRoundTrips(messageBytes, n int) (elapsed latencies, 
 		}
 		elapsed = append(elapsed, time.Since(at))
 	}
+
 	return elapsed, nil
 }
 
@@ -57,6 +60,7 @@ func (r *benchRun) measureBaselineCPU(ctx context.Context) (Measurement, error) 
 		return Measurement{}, err
 	}
 	defer e.close()
+
 	before := cpuSeconds(e.process)
 	_, err = e.measureRoundTrips(turn, commands)
 	return Measurement{(cpuSeconds(e.process) - before) * 1000 / commands, "ms"}, err
@@ -81,10 +85,12 @@ func (r *benchRun) measureBaselineConnectTime(ctx context.Context, period time.D
 		return 0, err
 	}
 	defer p.process.Kill()
+
 	arrived, leave, err := r.startArrivalsProcess(ctx, deviceJoinPlan{ServerAddr: "https://" + p.address, Duration: period})
 	if err != nil {
 		return 0, err
 	}
 	defer leave()
+
 	return (<-arrived).elapsedOrError()
 }

@@ -56,11 +56,13 @@ func (r *benchRun) benchPageTurns(ctx context.Context) (rows []ResultRow, err er
 	if err != nil {
 		return nil, err
 	}
+
 	for _, n := range slices.Compact([]int{min(20, r.deviceCount), min(100, r.deviceCount), r.deviceCount}) {
 		id, err := r.room.createMeeting(ctx, n)
 		if err != nil {
 			return rows, err
 		}
+
 		if n >= min(100, r.deviceCount) {
 			cost, err := r.measureCommandCPU(ctx, id)
 			if err != nil {
@@ -68,10 +70,12 @@ func (r *benchRun) benchPageTurns(ctx context.Context) (rows []ResultRow, err er
 			}
 			rows = append(rows, cpuCostRows(n, cost, baseline)...)
 		}
+
 		ours, err := r.newBroadcasterWithMemory(ctx, id, n)
 		if err != nil {
 			return rows, err
 		}
+
 		targets := []*broadcastServerUnderTest{ours}
 		for _, p := range r.comparisonServersFor("turns") {
 			payload := []byte(
@@ -84,16 +88,20 @@ func (r *benchRun) benchPageTurns(ctx context.Context) (rows []ResultRow, err er
 			}
 			targets = append(targets, f)
 		}
+
 		r.logf("%d devices, %d page turns on each of %d servers", n, r.repetitionsPerMeasurement, len(targets))
 		err = measureInterleaved(targets, r.repetitionsPerMeasurement)
 		for _, f := range targets {
 			f.close()
 		}
+
 		if err != nil {
 			return rows, err
 		}
+
 		rows = append(rows, pageTurnRows(n, targets, n == r.deviceCount)...)
 	}
+
 	return rows, nil
 }
 
@@ -114,6 +122,7 @@ func pageTurnRows(n int, targets []*broadcastServerUnderTest, withMemory bool) (
 		if i == 0 {
 			limit = 1.3 // relative to the baseline server
 		}
+
 		rows = append(rows, newRow(
 			fmt.Sprintf("page turn, until the last of %d devices has it: median", n),
 			millis(ours.latencies.quantile(0.5)),
@@ -122,6 +131,7 @@ func pageTurnRows(n int, targets []*broadcastServerUnderTest, withMemory bool) (
 			limit,
 		))
 	}
+
 	rows = append(rows, newRow(
 		fmt.Sprintf("page turn, until the last of %d devices has it: p99", n),
 		millis(ours.latencies.quantile(0.99)),
@@ -132,6 +142,7 @@ func pageTurnRows(n int, targets []*broadcastServerUnderTest, withMemory bool) (
 	if !withMemory {
 		return rows
 	}
+
 	rows = append(rows, newRow(
 		"server memory per device",
 		Measurement{ours.bytesPerDevice / 1e3, "KB"},
@@ -139,6 +150,7 @@ func pageTurnRows(n int, targets []*broadcastServerUnderTest, withMemory bool) (
 		Measurement{60, "KB"},
 		1,
 	))
+
 	for _, f := range targets[1:] {
 		rows = append(rows, newRow(
 			"server memory per device",
@@ -148,6 +160,7 @@ func pageTurnRows(n int, targets []*broadcastServerUnderTest, withMemory bool) (
 			0,
 		))
 	}
+
 	return rows
 }
 
@@ -161,6 +174,7 @@ func (r *benchRun) measureCommandCPU(ctx context.Context, meetingID string) (Mea
 		return Measurement{}, err
 	}
 	defer d.close()
+
 	const rounds = 5
 	var elapsed float64
 	for range rounds {
@@ -169,18 +183,22 @@ func (r *benchRun) measureCommandCPU(ctx context.Context, meetingID string) (Mea
 		if err != nil {
 			return Measurement{}, err
 		}
+
 		for i := range commandBurstLimit {
 			if _, err := d.sendAndWait(protocol.MeetingStream(meetingID), showPageCommand(i+1)); err != nil {
 				return Measurement{}, err
 			}
 		}
+
 		after, err := r.room.fetchMetrics(ctx)
 		if err != nil {
 			return Measurement{}, err
 		}
+
 		elapsed += after[metricCPU] - before[metricCPU]
 		time.Sleep(4 * time.Second) // until the rate limit has refilled
 	}
+
 	return Measurement{elapsed * 1000 / (rounds * commandBurstLimit), "ms"}, nil
 }
 
@@ -206,15 +224,18 @@ func (r *benchRun) benchVotes(ctx context.Context) ([]ResultRow, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	idle, err := r.newBroadcaster(ctx, id, r.deviceCount)
 	if err != nil {
 		return nil, err
 	}
+
 	rows, err := r.measureVoteAndSpeakRequestBroadcasts(ctx, id, idle)
 	idle.close()
 	if err != nil {
 		return nil, err
 	}
+
 	err = r.room.doAsChair(
 		ctx,
 		id,
@@ -224,11 +245,14 @@ func (r *benchRun) benchVotes(ctx context.Context) ([]ResultRow, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	all, err := r.subscribeAll(ctx, r.deviceCount, nil, protocol.MeetingStream(id), protocol.ItemStream(id, itemID))
 	defer closeAll(all)
+
 	if err != nil {
 		return nil, err
 	}
+
 	r.logf("%d people vote within 5 s", r.deviceCount)
 	elapsed, err := callEvenlyOverPeriod(r.deviceCount, 5*time.Second, func(i int) (time.Duration, error) {
 		return all[i].sendAndWait(protocol.ItemStream(id, itemID), voteForFirstOptionCommand(itemID, "v-1"))
@@ -236,6 +260,7 @@ func (r *benchRun) benchVotes(ctx context.Context) ([]ResultRow, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	turn := millis(idle.latencies.quantile(0.5))
 	label := fmt.Sprintf("%d people cast named ballots within 5 s, until each is acknowledged: ", r.deviceCount)
 	return append(rows,
@@ -254,22 +279,26 @@ func (r *benchRun) measureVoteAndSpeakRequestBroadcasts(
 	if err := measureInterleaved([]*broadcastServerUnderTest{idle}, r.repetitionsPerMeasurement); err != nil {
 		return nil, err
 	}
+
 	chair, err := r.room.connect(ctx, r.room.people[0], nil)
 	if err != nil {
 		return nil, err
 	}
 	defer chair.close()
+
 	do := func(c meeting.Command) error {
 		_, err := chair.sendAndWait(protocol.MeetingStream(meetingID), c)
 		return err
 	}
 	vote := func(i int) meeting.VoteID { return meeting.VoteID(fmt.Sprint("vote-", i)) }
+
 	prepare := func(i int) error {
 		return do(meeting.PrepareVote{Item: itemID, Vote: vote(i), Plan: newNonSecretVotePlan(false)})
 	}
 	if err := prepare(0); err != nil {
 		return nil, err
 	}
+
 	opened, err := idle.measure(
 		min(20, r.repetitionsPerMeasurement),
 		func(i int) error { return do(meeting.OpenVote{Item: itemID, Vote: vote(i)}) },
@@ -280,6 +309,7 @@ func (r *benchRun) measureVoteAndSpeakRequestBroadcasts(
 	if err != nil {
 		return nil, err
 	}
+
 	asked, err := idle.measure(
 		r.repetitionsPerMeasurement,
 		func(int) error { return do(meeting.RequestFloor{Item: itemID, Type: floor.NewPoint}) },
@@ -287,6 +317,7 @@ func (r *benchRun) measureVoteAndSpeakRequestBroadcasts(
 			return do(meeting.CancelFloorRequest{Item: itemID, Person: meeting.PersonID(r.room.people[0].id)})
 		},
 	)
+
 	turn := millis(idle.latencies.quantile(0.5))
 	return []ResultRow{
 		newRow(
@@ -316,6 +347,7 @@ func (r *benchRun) benchBallots(ctx context.Context) ([]ResultRow, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	for i := range votes {
 		err := r.room.api.SendCommand(ctx, id, meeting.AddItem{
 			ID:      advanceVoteItemID(i),
@@ -325,6 +357,7 @@ func (r *benchRun) benchBallots(ctx context.Context) ([]ResultRow, error) {
 		if err != nil {
 			return nil, err
 		}
+
 		err = r.room.doAsChair(
 			ctx,
 			id,
@@ -335,11 +368,14 @@ func (r *benchRun) benchBallots(ctx context.Context) ([]ResultRow, error) {
 			return nil, err
 		}
 	}
+
 	all, err := r.subscribeAll(ctx, r.deviceCount, nil)
 	defer closeAll(all)
+
 	if err != nil {
 		return nil, err
 	}
+
 	count := votes * r.deviceCount
 	messages := make([][]protocol.Message, r.deviceCount) // encode everything before the timing starts
 	for i := range messages {
@@ -351,6 +387,7 @@ func (r *benchRun) benchBallots(ctx context.Context) ([]ResultRow, error) {
 			messages[i] = append(messages[i], m)
 		}
 	}
+
 	r.logf("%d ballots at once", count)
 	begin := time.Now()
 	_, err = callEvenlyOverPeriod(r.deviceCount, 0, func(i int) (time.Duration, error) {
@@ -359,21 +396,26 @@ func (r *benchRun) benchBallots(ctx context.Context) ([]ResultRow, error) {
 				return 0, err
 			}
 		}
+
 		for range votes {
 			if err := all[i].waitAnswer(); err != nil {
 				return 0, err
 			}
 		}
+
 		return 0, nil
 	})
+
 	elapsed := time.Since(begin)
 	if err != nil {
 		return nil, err
 	}
+
 	label := fmt.Sprintf("%d ballots of %d people at once, until all are durable", count, r.deviceCount)
 	if !r.isInstalledByServerName["sqlite"] {
 		return []ResultRow{newRow(label, millis(elapsed), "nothing", Measurement{}, 0)}, nil
 	}
+
 	same, bare, err := r.comparisonServers.measureSQLite(ctx, count, r.deviceCount)
 	return []ResultRow{
 		newRow(label, millis(elapsed), fmt.Sprintf("SQLite, the same rows with their keys in %d commits", votes), same, 5),
@@ -386,11 +428,14 @@ func (r *benchRun) benchBallots(ctx context.Context) ([]ResultRow, error) {
 func (t *comparisonServerSet) measureSQLite(ctx context.Context, ballots, people int) (withKeys, withoutKeys Measurement, err error) {
 	folder := filepath.Join(t.dir, "sqlite")
 	defer func() { _ = os.Remove(filepath.Join(folder, "rows.db")) }()
+
 	out, err := exec.CommandContext(ctx, filepath.Join(folder, "peer"), folder, strconv.Itoa(ballots), strconv.Itoa(people)).
 		Output() //nolint:gosec // built by this program
 	withKeys.Unit, withoutKeys.Unit = "ms", "ms"
+
 	if err == nil {
 		_, err = fmt.Sscan(string(out), &withKeys.Value, &withoutKeys.Value)
 	}
+
 	return withKeys, withoutKeys, err
 }

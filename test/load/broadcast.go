@@ -31,6 +31,7 @@ func measureInterleaved(targets []*broadcastServerUnderTest, rounds int) error {
 			if err := f.send(i); err != nil {
 				return fmt.Errorf("%s: %w", f.name, err)
 			}
+
 			elapsed, err := r.wait(stepTimeout)
 			if err != nil {
 				return fmt.Errorf("%s: %w", f.name, err)
@@ -40,6 +41,7 @@ func measureInterleaved(targets []*broadcastServerUnderTest, rounds int) error {
 			}
 		}
 	}
+
 	return nil
 }
 
@@ -56,14 +58,17 @@ func (t *comparisonServerSet) newBroadcaster(
 	if err := t.start(ctx, p); err != nil {
 		return nil, err
 	}
+
 	f := &broadcastServerUnderTest{name: p.name, expectedDeliveries: n * messagesPerSend, counter: &deliveryCounter{}}
 	before := p.residentBytes()
+
 	onMessage := f.counter.countingHandler(marker)
 	for range n {
 		ws, err := t.dial(ctx, p)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", p.name, err)
 		}
+
 		go func() {
 			for {
 				_, data, err := ws.ReadMessage()
@@ -74,11 +79,13 @@ func (t *comparisonServerSet) newBroadcaster(
 			}
 		}()
 	}
+
 	f.bytesPerDevice = (p.residentBytes() - before) / float64(n)
 	publisher, err := t.dial(ctx, p)
 	if err != nil {
 		return nil, err
 	}
+
 	go func() { // drain the sender's own copies without counting them
 		for {
 			if _, _, err := publisher.ReadMessage(); err != nil {
@@ -86,6 +93,7 @@ func (t *comparisonServerSet) newBroadcaster(
 			}
 		}
 	}()
+
 	f.send = func(int) error {
 		for range messagesPerSend {
 			kind := 1
@@ -97,12 +105,15 @@ func (t *comparisonServerSet) newBroadcaster(
 				kind = 2
 				data = m
 			}
+
 			if err := publisher.WriteMessage(kind, data); err != nil {
 				return err
 			}
 		}
+
 		return nil
 	}
+
 	f.close = p.process.Kill
 	return f, nil
 }
@@ -145,16 +156,19 @@ func (r *benchRun) newBroadcaster(ctx context.Context, meetingID string, n int) 
 	if err != nil {
 		return nil, err
 	}
+
 	presenter, err := r.room.connect(ctx, r.room.people[0], nil)
 	if err != nil {
 		return nil, err
 	}
+
 	turned := 0 // always turn to a different page
 	f.send = func(int) error {
 		turned++
 		_, err := presenter.sendAndWait(protocol.MeetingStream(meetingID), showPageCommand(turned))
 		return err
 	}
+
 	f.close = func() { closeAll(append(all, presenter)) }
 	return f, nil
 }
@@ -170,14 +184,17 @@ func (r *benchRun) newBroadcasterWithMemory(ctx context.Context, meetingID strin
 		}
 		waitForIdle()
 	}
+
 	before, err := r.room.fetchMetrics(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	f, err := r.newBroadcaster(ctx, meetingID, n)
 	if err != nil {
 		return nil, err
 	}
+
 	after, err := r.room.fetchMetrics(ctx)
 	f.bytesPerDevice = (after[metricMemory] - before[metricMemory]) / float64(n)
 	return f, err
@@ -198,6 +215,7 @@ func (r *benchRun) comparisonServersFor(name string) []*comparisonServer {
 	case r.isInstalledByServerName["node"]:
 		out = append(out, r.comparisonServers.yjsServer())
 	}
+
 	return out
 }
 
@@ -212,6 +230,7 @@ func callEvenlyOverPeriod(n int, period time.Duration, do func(i int) (time.Dura
 		time.Sleep(time.Until(begin.Add(period * time.Duration(i) / time.Duration(n))))
 		all.Go(func() { elapsed[i], failed[i] = do(i) })
 	}
+
 	all.Wait()
 	return elapsed, errors.Join(failed...)
 }
@@ -224,14 +243,17 @@ func (f *broadcastServerUnderTest) measure(rounds int, do, undo func(i int) erro
 		if err := do(i); err != nil {
 			return nil, err
 		}
+
 		t, err := r.wait(stepTimeout)
 		if err != nil {
 			return nil, err
 		}
+
 		elapsed = append(elapsed, t)
 		if err := undo(i); err != nil {
 			return nil, err
 		}
 	}
+
 	return elapsed, nil
 }

@@ -30,9 +30,11 @@ func (r *benchRun) benchArrivalBurst(ctx context.Context) ([]ResultRow, error) {
 			return nil, err
 		}
 	}
+
 	label := fmt.Sprintf("%d new devices arrive within 3 s, until the last has the meeting: median of %d runs",
 		r.deviceCount, len(w.joinLatencies))
 	elapsed := millis(w.joinLatencies.quantile(0.5))
+
 	return []ResultRow{
 		newRow(label, elapsed, "the arrival period", millis(arrivalBurstDuration), 1.2),
 		newRow(label, elapsed, "the same connections to the baseline server", millis(w.baselineJoinLatencies.quantile(0.5)), 0),
@@ -59,24 +61,30 @@ func (r *benchRun) runArrivalBurst(ctx context.Context, w *arrivalBurstResults) 
 	if err != nil {
 		return err
 	}
+
 	baseline, err := r.measureBaselineConnectTime(ctx, arrivalBurstDuration)
 	if err != nil {
 		return err
 	}
+
 	early, err := r.newBroadcaster(ctx, id, min(50, r.deviceCount))
 	if err != nil {
 		return err
 	}
 	defer early.close()
+
 	if err := measureInterleaved([]*broadcastServerUnderTest{early}, pageCount); err != nil { // warm-up
 		return err
 	}
+
 	idleDone := make(chan deviceJoinResult, 1)
 	time.AfterFunc(arrivalBurstDuration, func() { idleDone <- deviceJoinResult{} })
+
 	idleTurns, _, err := early.turnPagesUntil(idleDone)
 	if err != nil {
 		return err
 	}
+
 	r.logf("%d devices arrive within %v", r.deviceCount, arrivalBurstDuration)
 	done, leave, err := r.startArrivalsProcess(ctx, deviceJoinPlan{
 		ServerAddr: r.room.api.Address.URL(),
@@ -87,11 +95,13 @@ func (r *benchRun) runArrivalBurst(ctx context.Context, w *arrivalBurstResults) 
 		return err
 	}
 	defer leave()
+
 	burstTurns, elapsed, err := early.turnPagesUntil(done)
 	w.joinLatencies = append(w.joinLatencies, elapsed)
 	w.baselineJoinLatencies = append(w.baselineJoinLatencies, baseline)
 	w.idlePageTurnLatencies = append(w.idlePageTurnLatencies, idleTurns...)
 	w.burstPageTurnLatencies = append(w.burstPageTurnLatencies, burstTurns...)
+
 	return err
 }
 
@@ -101,6 +111,7 @@ func (f *broadcastServerUnderTest) turnPagesUntil(arrivalsDone <-chan deviceJoin
 	f.latencies = nil
 	next := time.NewTicker(fastPageTurnInterval)
 	defer next.Stop()
+
 	for {
 		select {
 		case all := <-arrivalsDone:
@@ -120,6 +131,7 @@ func sampleStroke(i int) (meeting.AddStroke, error) {
 	for p := range 60 {
 		points = append(points, ink.Point{X: 100 + float64(p)*0.8, Y: 200 + float64(p%9)*0.7, Millis: p * 16})
 	}
+
 	packed, err := ink.Pack(points, false)
 	return meeting.AddStroke{Item: itemID, Document: documentID, Stroke: ink.Stroke{
 		ID:      fmt.Sprint("s-", i),
@@ -135,17 +147,21 @@ func sampleStroke(i int) (meeting.AddStroke, error) {
 func (r *benchRun) benchAnnotations(ctx context.Context) ([]ResultRow, error) {
 	viewers := min(100, r.deviceCount)
 	writers := min(10, r.deviceCount)
+
 	id, err := r.room.createMeeting(ctx, viewers)
 	if err != nil {
 		return nil, err
 	}
+
 	layer := protocol.InkStream(id, itemID, documentID)
 	ours := &broadcastServerUnderTest{name: "phonghop", expectedDeliveries: viewers * writers, counter: &deliveryCounter{}}
 	all, err := r.subscribeAll(ctx, viewers, ours.counter.countingHandler(`"stroke.added"`), layer)
 	defer closeAll(all)
+
 	if err != nil {
 		return nil, err
 	}
+
 	written := 0
 	ours.send = func(int) error {
 		for _, d := range all[:writers] {
@@ -155,17 +171,21 @@ func (r *benchRun) benchAnnotations(ctx context.Context) ([]ResultRow, error) {
 				return err
 			}
 		}
+
 		for _, d := range all[:writers] {
 			if err := d.waitAnswer(); err != nil {
 				return err
 			}
 		}
+
 		return nil
 	}
+
 	sample, err := sampleStroke(0)
 	if err != nil {
 		return nil, err
 	}
+
 	payload := []byte(
 		`{"kind":"stroke.added","v":1,"data":{"stroke":{"id":"s-1000","page":4,"version":1,"tool":"pen","ink":"` +
 			sample.Stroke.Ink + `"}}}`,
@@ -179,10 +199,12 @@ func (r *benchRun) benchAnnotations(ctx context.Context) ([]ResultRow, error) {
 		defer f.close()
 		targets = append(targets, f)
 	}
+
 	r.logf("%d people draw, %d devices watch", writers, viewers)
 	if err := measureInterleaved(targets, r.repetitionsPerMeasurement); err != nil {
 		return nil, err
 	}
+
 	var rows []ResultRow
 	for _, f := range targets[1:] {
 		rows = append(rows, newRow(
@@ -193,6 +215,7 @@ func (r *benchRun) benchAnnotations(ctx context.Context) ([]ResultRow, error) {
 			0,
 		))
 	}
+
 	return rows, nil
 }
 
@@ -210,6 +233,7 @@ func writeStrokes(devices []*device, layer string, strokes int) error {
 		}
 		return 0, nil
 	})
+
 	return err
 }
 
@@ -220,12 +244,15 @@ func (r *benchRun) benchLongMeeting(ctx context.Context) ([]ResultRow, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	label := fmt.Sprintf("a command in a meeting with %d strokes: p99.9", 20*r.deviceCount)
 	rows := []ResultRow{newRow(label, millis(elapsed.quantile(0.999)), "median", millis(elapsed.quantile(0.5)), 3)}
+
 	baseline, err := r.measureBaselineLatencies(ctx, len(elapsed))
 	if err != nil {
 		return rows, err
 	}
+
 	return append(rows, newRow(
 		label,
 		millis(elapsed.quantile(0.999)),
@@ -241,21 +268,27 @@ func (r *benchRun) measureStrokes(ctx context.Context) (latencies, error) {
 	half := 10 * r.deviceCount
 	commands := 10 * r.repetitionsPerMeasurement
 	writers := min(100, r.deviceCount)
+
 	id, err := r.room.createMeeting(ctx, writers)
 	if err != nil {
 		return nil, err
 	}
+
 	all, err := r.subscribeAll(ctx, writers, nil)
 	defer closeAll(all)
+
 	if err != nil {
 		return nil, err
 	}
+
 	r.logf("%d strokes, and %d commands after them", 2*half, commands)
 	first := protocol.InkStream(id, itemID, documentID)
+
 	second := protocol.InkStream(id, itemID, otherDocumentID)
 	if err := errors.Join(writeStrokes(all, first, half), writeStrokes(all, second, half)); err != nil {
 		return nil, err
 	}
+
 	waitForIdle()
 	var elapsed latencies
 	for i := range commands {
@@ -269,5 +302,6 @@ func (r *benchRun) measureStrokes(ctx context.Context) (latencies, error) {
 		}
 		elapsed = append(elapsed, t)
 	}
+
 	return elapsed, nil
 }

@@ -54,23 +54,28 @@ func (c *clusterBench) measure(ctx context.Context) (*ResultTable, error) {
 		Machine:    describeMachine(),
 		Versions:   map[string]string{"Go": strings.TrimPrefix(runtime.Version(), "go")},
 	}
+
 	single, err := c.runSingleServer(ctx)
 	if err != nil {
 		return t, fmt.Errorf("one server: %w", err)
 	}
 	defer c.close()
+
 	meetings, err := c.startCluster(ctx)
 	if c.storage != nil {
 		maps.Copy(t.Versions, c.storage.versions)
 		t.MissingPrograms = c.storage.missingTools
 	}
+
 	if err != nil {
 		return t, fmt.Errorf("%d servers: %w", len(nodeHosts), err)
 	}
+
 	clustered, err := c.runMeetings(ctx, meetings, c.servers, c.storage.database)
 	if err != nil {
 		return t, fmt.Errorf("%d servers: %w", len(nodeHosts), err)
 	}
+
 	t.Rows = c.comparisonRows(clustered, single)
 	rows, err := c.killServer(ctx, meetings)
 	t.Rows = append(t.Rows, rows...)
@@ -81,6 +86,7 @@ func (c *clusterBench) comparisonRows(clustered, single clusterResult) []ResultR
 	turn := fmt.Sprintf("a page turn each second in %d rooms on %d servers, until the last of %d devices has it: ",
 		c.roomCount, len(nodeHosts), c.deviceCount)
 	stroke := "a concurrent stroke, until it is durable: "
+
 	return []ResultRow{
 		newRow(
 			turn+"median",
@@ -140,16 +146,20 @@ func (c *clusterBench) runSingleServer(ctx context.Context) (p clusterResult, er
 		return p, err
 	}
 	defer c.env.Server.Kill()
+
 	all, err := newTestRoom(ctx, c.env, c.env.API, testPIN)
 	if err == nil {
 		logf("creating %d people on one server", c.roomCount*c.deviceCount)
 		err = all.ensurePeople(ctx, c.roomCount*c.deviceCount)
 	}
+
 	if err != nil {
 		return p, err
 	}
+
 	ctx, leave := context.WithCancel(ctx)
 	defer leave()
+
 	meetings := make([]*liveMeeting, c.roomCount)
 	err = forEachParallel(c.roomCount, func(i int) (err error) {
 		part := *all
@@ -160,6 +170,7 @@ func (c *clusterBench) runSingleServer(ctx context.Context) (p clusterResult, er
 	if err != nil {
 		return p, err
 	}
+
 	return c.runMeetings(ctx, meetings, []*harness.Process{c.env.Server}, nil)
 }
 
@@ -171,6 +182,7 @@ func (c *clusterBench) startCluster(ctx context.Context) (meetings []*liveMeetin
 	if c.ports, err = freePorts(ctx, c.roomCount+1, nodeHosts...); err != nil {
 		return nil, err
 	}
+
 	logf("creating %d rooms", c.roomCount)
 	server := filepath.Join(c.env.BinDir, "phonghop-server")
 	for i, port := range c.ports[1:] {
@@ -184,26 +196,32 @@ func (c *clusterBench) startCluster(ctx context.Context) (meetings []*liveMeetin
 			"--name",
 			nodeHosts[0],
 		) //nolint:gosec // our own program
+
 		add.Env = c.storage.env
 		if out, err := add.CombinedOutput(); err != nil {
 			return nil, fmt.Errorf("add a room: %w: %s", err, lastLine(out))
 		}
 	}
+
 	for i, host := range nodeHosts {
 		name := fmt.Sprint("server-", i+1)
 		data := filepath.Join(c.env.Dir, name)
+
 		// Reuse the compiled PDF renderer that the single server cached when it rendered its first document.
 		const compiled = "cache/code"
 		if err := os.CopyFS(filepath.Join(data, compiled), os.DirFS(filepath.Join(c.env.DataDir(), compiled))); err != nil {
 			return nil, err
 		}
+
 		p, err := c.env.Start(name, server, []string{"serve", "--data", data, "--cluster", net.JoinHostPort(host, strconv.Itoa(c.ports[0])),
 			"--listen", host + ":0", "--no-mdns"}, c.storage.env)
 		if err != nil {
 			return nil, err
 		}
+
 		c.servers = append(c.servers, p)
 	}
+
 	err = c.env.WaitFor(ctx, "each server has its rooms", func(ctx context.Context) (bool, error) {
 		has, err := c.roomsByServer(ctx)
 		for _, rooms := range has {
@@ -216,6 +234,7 @@ func (c *clusterBench) startCluster(ctx context.Context) (meetings []*liveMeetin
 	if err != nil {
 		return nil, err
 	}
+
 	logf("creating %d people on %d servers", c.roomCount*c.deviceCount, len(nodeHosts))
 	meetings = make([]*liveMeeting, c.roomCount)
 	return meetings, forEachParallel(c.roomCount, func(i int) (err error) {
@@ -235,6 +254,7 @@ func (c *clusterBench) openRoom(ctx context.Context, i int) (*liveMeeting, error
 			endpoints = append(endpoints, &endpoint)
 			continue
 		}
+
 		first, err := newTestRoom(ctx, nil, at, testPIN)
 		if err == nil {
 			err = first.ensurePeople(ctx, c.deviceCount)
@@ -242,8 +262,10 @@ func (c *clusterBench) openRoom(ctx context.Context, i int) (*liveMeeting, error
 		if err != nil {
 			return nil, err
 		}
+
 		endpoints = []*testRoom{first}
 	}
+
 	return newLiveMeeting(ctx, endpoints, c.deviceCount)
 }
 
@@ -260,6 +282,7 @@ func (c *clusterBench) roomsByServer(ctx context.Context) ([][]int, error) {
 			has[server] = append(has[server], slices.Index(c.ports[1:], number))
 		}
 	}
+
 	return has, err
 }
 
@@ -273,11 +296,13 @@ func (c *clusterBench) runMeetings(
 	logf("%d rooms of %d devices, %d page turns in each", len(meetings), c.deviceCount, c.rounds)
 	waitForIdle()
 	before := cpuSeconds(servers...)
+
 	if _, err := callEvenlyOverPeriod(len(meetings), pageTurnInterval, func(i int) (time.Duration, error) {
 		return 0, meetings[i].connectAll(ctx)
 	}); err != nil {
 		return p, err
 	}
+
 	p.cpuMillisPerJoiningDevice = (cpuSeconds(servers...) - before) * 1000 / float64(len(meetings)*c.deviceCount)
 	waitForIdle()
 	before = cpuSeconds(servers...)
@@ -285,10 +310,12 @@ func (c *clusterBench) runMeetings(
 	_, err = callEvenlyOverPeriod(len(meetings), pageTurnInterval, func(i int) (time.Duration, error) {
 		return 0, meetings[i].run(ctx, c.rounds)
 	})
+
 	for _, h := range meetings {
 		p.pageTurnLatencies = append(p.pageTurnLatencies, h.pageTurnLatencies...)
 		p.strokeLatencies = append(p.strokeLatencies, h.strokeLatencies()...)
 	}
+
 	each := 1000 / float64(len(meetings)*c.rounds)
 	p.serverCPUMillisPerPageTurn = (cpuSeconds(servers...) - before) * each
 	p.databaseCPUMillisPerPageTurn = (cpuSeconds(database) - stored) * each
@@ -301,28 +328,34 @@ func (c *clusterBench) killServer(ctx context.Context, meetings []*liveMeeting) 
 	if err != nil {
 		return nil, err
 	}
+
 	victim := 0
 	for i := range has {
 		if len(has[i]) > len(has[victim]) {
 			victim = i
 		}
 	}
+
 	logf("killing the server at %s, which owns %d rooms", nodeHosts[victim], len(has[victim]))
 	var stops []func() error
 	for _, h := range meetings {
 		stops = append(stops, h.startAnnotators(ctx))
 	}
+
 	sleep(ctx, strokeInterval+strokeInterval/2)
 	at := time.Now()
 	c.servers[victim].Kill()
 	back, err := callEvenlyOverPeriod(len(meetings), 0, func(i int) (time.Duration, error) { return meetings[i].turnPage(ctx, at) })
 	sleep(ctx, strokeInterval)
+
 	for _, stopWriters := range stops {
 		err = errors.Join(err, stopWriters())
 	}
+
 	if err != nil {
 		return nil, err
 	}
+
 	var its, others time.Duration
 	for i, elapsed := range back {
 		if slices.Contains(has[victim], i) {
@@ -331,6 +364,7 @@ func (c *clusterBench) killServer(ctx context.Context, meetings []*liveMeeting) 
 			others = max(others, elapsed)
 		}
 	}
+
 	rows := []ResultRow{
 		newRow(
 			fmt.Sprintf("failover of %d of the %d rooms, until each has delivered a page turn to all its devices",
@@ -348,6 +382,7 @@ func (c *clusterBench) killServer(ctx context.Context, meetings []*liveMeeting) 
 			1,
 		),
 	}
+
 	lost, err := c.checkStrokesStoredExactlyOnce(ctx, meetings)
 	return append(rows, lost), err
 }
@@ -362,10 +397,12 @@ func (c *clusterBench) checkStrokesStoredExactlyOnce(ctx context.Context, meetin
 		}
 		wrong, all = wrong+n, all+len(h.strokeLatencies())
 	}
+
 	var err error
 	if wrong > 0 {
 		err = fmt.Errorf("%d of %d acknowledged strokes are lost or duplicated", wrong, all)
 	}
+
 	return newRow(
 		"acknowledged strokes that are lost or duplicated",
 		Measurement{Value: float64(wrong)},

@@ -48,16 +48,19 @@ func newLiveMeeting(ctx context.Context, endpoints []*testRoom, people int) (*li
 	if err != nil {
 		return nil, err
 	}
+
 	h := &liveMeeting{
 		roomViaEachServer: endpoints,
 		meetingID:         id,
 		pageTurnTracker:   pageTurnTracker{lastSeenTurnByDevice: make([]int, people)},
 	}
+
 	all := endpoints[0].people[:people]
 	h.presenter = h.newSender(all[0], 0)
 	for i := range min(maxAnnotators, people) {
 		h.annotators = append(h.annotators, &annotator{commandSender: h.newSender(all[people-1-i], i), firstStrokeID: i * 1e6})
 	}
+
 	return h, nil
 }
 
@@ -78,6 +81,7 @@ func (h *liveMeeting) runDevice(ctx context.Context, p person, device int) {
 			h.pageTurnTracker.recordPage(device, page)
 		}
 	}
+
 	for endpoint := device; ctx.Err() == nil; endpoint++ {
 		d, err := h.roomViaEachServer[endpoint%len(h.roomViaEachServer)].connect(
 			ctx,
@@ -90,10 +94,12 @@ func (h *liveMeeting) runDevice(ctx context.Context, p person, device int) {
 			sleep(ctx, reconnectDelay)
 			continue
 		}
+
 		select {
 		case <-d.readLoopResult: //nolint:errcheck // reconnect whatever the error was
 		case <-ctx.Done():
 		}
+
 		d.close()
 	}
 }
@@ -112,6 +118,7 @@ func parseShownPage(data []byte) (page int, ok bool) {
 	if i < 0 {
 		return 0, false
 	}
+
 	rest := data[i+len(place):]
 	end := bytes.IndexFunc(rest, func(r rune) bool { return r < '0' || r > '9' })
 	page, err := strconv.Atoi(string(rest[:max(end, 0)]))
@@ -142,14 +149,17 @@ func (b *pageTurnTracker) beginTurn() (turn int, allSeen <-chan time.Time) {
 func (b *pageTurnTracker) recordPage(device, page int) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
+
 	turn := b.currentTurn - (b.currentTurn-page+1+pageCount)%pageCount
 	if turn <= b.lastSeenTurnByDevice[device] {
 		return
 	}
+
 	b.lastSeenTurnByDevice[device] = turn
 	if turn != b.currentTurn {
 		return
 	}
+
 	b.pendingDeviceCount--
 	if b.pendingDeviceCount == 0 {
 		b.turnSeenByAllDevices <- time.Now()
@@ -163,6 +173,7 @@ func (h *liveMeeting) turnPage(ctx context.Context, since time.Time) (time.Durat
 	if err := h.presenter.sendWithRetries(ctx, protocol.MeetingStream(h.meetingID), showPageCommand(turn)); err != nil {
 		return 0, fmt.Errorf("page turn %d: %w", turn, err)
 	}
+
 	select {
 	case at := <-all:
 		return at.Sub(since), nil
@@ -186,6 +197,7 @@ func (h *liveMeeting) run(ctx context.Context, rounds int) (err error) {
 		}
 		sleep(ctx, pageTurnInterval-elapsed)
 	}
+
 	return errors.Join(err, stopWriters())
 }
 
@@ -203,6 +215,7 @@ func (h *liveMeeting) startAnnotators(ctx context.Context) (stopWriters func() e
 			}
 		})
 	}
+
 	return func() error {
 		stop()
 		wg.Wait()
@@ -216,10 +229,12 @@ func (w *annotator) addStroke(ctx context.Context, layer string) error {
 	if err != nil {
 		return err
 	}
+
 	begin := time.Now()
 	if err := w.sendWithRetries(ctx, layer, stroke); err != nil {
 		return err
 	}
+
 	w.ackLatencies = append(w.ackLatencies, time.Since(begin))
 	return nil
 }
@@ -242,6 +257,7 @@ func (h *liveMeeting) countMissingOrDuplicateStrokes(ctx context.Context) (n int
 			}
 		}
 	}
+
 	return n, err
 }
 
@@ -255,13 +271,16 @@ func (h *liveMeeting) fetchStrokes(ctx context.Context) (string, error) {
 			last = err
 			continue
 		}
+
 		if err := d.waitReady(); err != nil {
 			return "", err
 		}
+
 		d.close()
 		<-d.readLoopResult //nolint:errcheck // wait until the handler has stopped
 		return has.String(), nil
 	}
+
 	return "", last
 }
 
@@ -283,10 +302,12 @@ func (h *liveMeeting) newSender(p person, endpoint int) *commandSender {
 func (s *commandSender) sendWithRetries(ctx context.Context, stream string, c meeting.Command) error {
 	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 	defer cancel()
+
 	m, err := commandMessage(stream, c)
 	if err != nil {
 		return err
 	}
+
 	for ctx.Err() == nil {
 		answer, err := s.sendOnce(ctx, m)
 		switch {
@@ -302,8 +323,10 @@ func (s *commandSender) sendWithRetries(ctx context.Context, stream string, c me
 		case !protocol.IsTransient(answer.Code):
 			return fmt.Errorf("refused: %s %s", answer.Code, answer.What)
 		}
+
 		sleep(ctx, reconnectDelay)
 	}
+
 	return fmt.Errorf("no answer to a command: %w", ctx.Err())
 }
 
@@ -314,9 +337,11 @@ func (s *commandSender) sendOnce(ctx context.Context, m protocol.Message) (answe
 			return answer, err
 		}
 	}
+
 	if err := s.device.ws.WriteJSON(m); err != nil {
 		return answer, err
 	}
+
 	select {
 	case data := <-s.device.responses:
 		err := json.Unmarshal(data, &answer)

@@ -18,6 +18,7 @@ func cpuSeconds(all ...*harness.Process) (seconds float64) {
 			ids[strconv.Itoa(p.PID())] = true
 		}
 	}
+
 	files, _ := filepath.Glob("/proc/[0-9]*/stat") // the pattern is valid
 	for _, name := range files {
 		text, err := os.ReadFile(name) //nolint:gosec // a path under /proc
@@ -29,6 +30,7 @@ func cpuSeconds(all ...*harness.Process) (seconds float64) {
 			seconds += hundredths / 100
 		}
 	}
+
 	return seconds
 }
 
@@ -40,6 +42,7 @@ func parseProcStat(text string) (pid, parentPID string, centiseconds float64) {
 	if len(fields) < 15 {
 		return pid, "", 0
 	}
+
 	for _, f := range fields[11:15] {
 		n, err := strconv.ParseFloat(f, 64)
 		if err != nil {
@@ -47,5 +50,6 @@ func parseProcStat(text string) (pid, parentPID string, centiseconds float64) {
 		}
 		centiseconds += n
 	}
+
 	return pid, fields[1], centiseconds
 }

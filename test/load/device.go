@@ -40,6 +40,7 @@ func (c *testRoom) dial(ctx context.Context, p person) (*websocket.Conn, error) 
 	if err != nil {
 		return nil, err
 	}
+
 	_ = resp.Body.Close()
 	ws.EnableWriteCompression(false)
 	return ws, nil
@@ -51,24 +52,29 @@ func (c *testRoom) connect(ctx context.Context, p person, onMessage func([]byte)
 	if err != nil {
 		return nil, err
 	}
+
 	hello := protocol.Message{
 		Type:     protocol.TypeHello,
 		Version:  protocol.Version,
 		ClientID: cmp.Or(p.clientID, uuid.NewString()),
 		Program:  "load",
 	}
+
 	for _, s := range streams {
 		hello.StreamPositions = append(hello.StreamPositions, protocol.Position{Stream: s})
 	}
+
 	if err := ws.WriteJSON(hello); err != nil {
 		return nil, errors.Join(err, ws.Close())
 	}
+
 	out := &device{
 		ws:               ws,
 		responses:        make(chan []byte, 16),
 		allStreamsLoaded: make(chan struct{}),
 		readLoopResult:   make(chan error, 1),
 	}
+
 	go func() { out.readLoopResult <- out.readLoop(onMessage, len(streams)) }()
 	return out, nil
 }
@@ -90,14 +96,17 @@ func (d *device) read(decompressAll bool) ([]byte, error) {
 		_, data, err := d.ws.ReadMessage()
 		return data, err
 	}
+
 	_, r, err := d.ws.NextReader()
 	if err != nil {
 		return nil, err
 	}
+
 	data, err := io.ReadAll(io.LimitReader(r, messagePrefixBytes))
 	if err != nil || len(data) < messagePrefixBytes || messageHasType(data, protocol.TypeStream) {
 		return data, err
 	}
+
 	rest, err := io.ReadAll(r)
 	return append(data, rest...), err
 }
@@ -108,6 +117,7 @@ func (d *device) readLoop(onMessage func([]byte), pending int) error {
 		if err != nil {
 			return err
 		}
+
 		switch {
 		case messageHasType(data, protocol.TypeWelcome) && pending == 0:
 			close(d.allStreamsLoaded)
@@ -122,6 +132,7 @@ func (d *device) readLoop(onMessage func([]byte), pending int) error {
 		case messageHasType(data, protocol.TypeCommandDone), messageHasType(data, protocol.TypeCommandRefused):
 			d.responses <- data
 		}
+
 		if onMessage != nil {
 			onMessage(data)
 		}
@@ -187,11 +198,13 @@ func (d *device) close() { _ = d.ws.Close() }
 func (c *testRoom) join(ctx context.Context, p person, meetingID string, onMessage func([]byte)) (*device, error) {
 	web := &http.Client{Transport: rawGzipTransport{&http.Transport{TLSClientConfig: keypin.ClientConfig(c.keyPin)}}}
 	defer web.CloseIdleConnections()
+
 	for _, path := range []string{"/v1/room", "/v1/meetings"} {
 		if _, err := c.request(ctx, web, p, http.MethodGet, path, nil); err != nil {
 			return nil, err
 		}
 	}
+
 	if meetingID == "" {
 		ws, err := c.dial(ctx, p)
 		if err != nil {
@@ -200,6 +213,7 @@ func (c *testRoom) join(ctx context.Context, p person, meetingID string, onMessa
 		_, _, err = ws.ReadMessage()
 		return &device{ws: ws}, err
 	}
+
 	d, err := c.connect(
 		ctx,
 		p,
@@ -212,6 +226,7 @@ func (c *testRoom) join(ctx context.Context, p person, meetingID string, onMessa
 	if err != nil {
 		return nil, err
 	}
+
 	return d, d.waitReady()
 }
 

@@ -23,6 +23,7 @@ func (r *benchRun) benchLargeDataSet(ctx context.Context) ([]ResultRow, error) {
 	if r.room.env == nil {
 		return nil, errExternalServer
 	}
+
 	var old []string
 	for range max(1, r.oldMeetingCount) {
 		id, err := r.room.createMeeting(ctx, 10)
@@ -34,10 +35,12 @@ func (r *benchRun) benchLargeDataSet(ctx context.Context) ([]ResultRow, error) {
 		}
 		old = append(old, id)
 	}
+
 	start, err := r.measureRestart(ctx, old[0])
 	if err != nil {
 		return nil, err
 	}
+
 	rows, err := r.measureOldMeetings(ctx, old)
 	return append([]ResultRow{start}, rows...), err
 }
@@ -66,14 +69,17 @@ func (c *testRoom) loadStreamsAndDisconnect(ctx context.Context, streams ...stri
 func (r *benchRun) measureRestart(ctx context.Context, meetingID string) (ResultRow, error) {
 	c := r.room
 	c.env.Server.Kill()
+
 	size, err := dropPageCacheAll(c.env.DataDir())
 	if err != nil {
 		return ResultRow{}, err
 	}
+
 	r.logf("restarting with %.0f MB of data", size)
 	begin := time.Now()
 	back := make(chan error, 1)
 	var elapsed time.Duration
+
 	go func() {
 		streams := []string{protocol.MeetingStream(meetingID), protocol.ItemStream(meetingID, itemID)}
 		err := c.loadStreamsAndDisconnect(ctx, streams...)
@@ -83,9 +89,11 @@ func (r *benchRun) measureRestart(ctx context.Context, meetingID string) (Result
 		elapsed = time.Since(begin)
 		back <- err
 	}()
+
 	if err := errors.Join(c.env.RestartServer(ctx), <-back); err != nil {
 		return ResultRow{}, err
 	}
+
 	return newRow(
 		fmt.Sprintf("cold start with %.0f MB of data, until a device has its meeting", size),
 		millis(elapsed),
@@ -103,6 +111,7 @@ func (r *benchRun) measureOldMeetings(ctx context.Context, meetingIDs []string) 
 	if err != nil {
 		return nil, err
 	}
+
 	addMemoryRow := func(label string) error {
 		now, err := r.room.fetchMetrics(ctx)
 		if err == nil {
@@ -114,22 +123,27 @@ func (r *benchRun) measureOldMeetings(ctx context.Context, meetingIDs []string) 
 				0,
 			))
 		}
+
 		return err
 	}
+
 	for _, id := range meetingIDs {
 		if err := r.room.loadStreamsAndDisconnect(ctx, protocol.MeetingStream(id), protocol.InkStream(id, itemID, documentID)); err != nil {
 			return nil, err
 		}
 	}
+
 	label := fmt.Sprintf("memory after %d old meetings were opened once", len(meetingIDs))
 	if err := addMemoryRow(label); err != nil || r.waitBeforeIdleMemoryCheck <= 0 {
 		return rows, err
 	}
+
 	r.logf("idling for %v", r.waitBeforeIdleMemoryCheck)
 	select {
 	case <-ctx.Done():
 	case <-time.After(r.waitBeforeIdleMemoryCheck):
 	}
+
 	err = addMemoryRow(fmt.Sprintf("%s, %.0f minutes later", label, r.waitBeforeIdleMemoryCheck.Minutes()))
 	return rows, err
 }
@@ -140,6 +154,7 @@ func dropPageCacheAll(folder string) (sizeMB float64, err error) {
 		if err != nil || !e.Type().IsRegular() || strings.HasSuffix(path, "-shm") {
 			return err
 		}
+
 		f, err := os.OpenFile(path, os.O_RDWR, 0) //nolint:gosec // inside its own temporary directory
 		if err != nil {
 			return err
@@ -147,7 +162,9 @@ func dropPageCacheAll(folder string) (sizeMB float64, err error) {
 		if info, err := f.Stat(); err == nil {
 			sizeMB += float64(info.Size()) / 1e6
 		}
+
 		return errors.Join(dropPageCache(f), f.Close())
 	})
+
 	return sizeMB, err
 }

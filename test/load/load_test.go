@@ -35,15 +35,19 @@ func TestBenchmarksRunAgainstRealServer(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Setenv("PHONGHOP_SECRETARY", room.Services().Registry.Roster().State().People[servertest.Secretary].Name)
 	ctx := t.Context()
+
 	c, err := newTestRoom(ctx, nil, harness.NewClient(at), servertest.PIN)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	c.newDocument = func() ([]byte, error) { return servertest.PDF("Tờ trình", pageCount), nil }
 	env := &harness.Env{Dir: t.TempDir(), StepTimeout: stepTimeout}
 	defer env.StopAll()
+
 	r := &benchRun{
 		room:                      c,
 		comparisonServers:         &comparisonServerSet{dir: env.Dir, env: env},
@@ -54,6 +58,7 @@ func TestBenchmarksRunAgainstRealServer(t *testing.T) {
 	if err := r.comparisonServers.createCertificate(); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, w := range []struct {
 		name string
 		do   func(context.Context) ([]ResultRow, error)
@@ -71,6 +76,7 @@ func TestBenchmarksRunAgainstRealServer(t *testing.T) {
 		if len(rows) != w.rows {
 			t.Fatalf("%s: %d rows, want %d", w.name, len(rows), w.rows)
 		}
+
 		for _, row := range rows {
 			if row.OurResult.Value <= 0 {
 				t.Errorf("%s: nothing was measured: %+v", w.name, row)
@@ -84,23 +90,28 @@ func runBroadcastSteps(ctx context.Context, r *benchRun) ([]ResultRow, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	f, err := r.newBroadcaster(ctx, id, r.deviceCount)
 	if err != nil {
 		return nil, err
 	}
 	defer f.close()
+
 	long := &backgroundLoad{run: r, meetingID: id}
 	if err := errors.Join(long.tick(ctx, 30), long.runVote(ctx)); err != nil {
 		return nil, err
 	}
+
 	late, err := r.room.join(ctx, r.room.people[1], id, nil)
 	if err != nil {
 		return nil, err
 	}
 	defer late.close()
+
 	if _, err := late.sendAndWait(protocol.MeetingStream(id), showPageCommand(1)); err == nil {
 		return nil, errors.New("a rejected command was reported as successful")
 	}
+
 	return r.measureVoteAndSpeakRequestBroadcasts(ctx, id, f)
 }
 
@@ -108,6 +119,7 @@ func TestDeliveryCounterWaitsForLastDelivery(t *testing.T) {
 	var g deliveryCounter
 	g.add(1) // no countdown yet
 	r := g.startCountdown(4)
+
 	onMessage := g.countingHandler("page.shown", "vote.opened")
 	for _, messages := range []string{
 		`{"kind":"page.shown"}`,
@@ -116,9 +128,11 @@ func TestDeliveryCounterWaitsForLastDelivery(t *testing.T) {
 	} {
 		onMessage([]byte(messages))
 	}
+
 	if _, err := r.wait(0); err == nil || !strings.HasPrefix(err.Error(), "1 deliveries still missing") {
 		t.Fatalf("after three of four deliveries: %v", err)
 	}
+
 	onMessage([]byte(`page.shown`))
 	if _, err := r.wait(time.Minute); err != nil {
 		t.Fatal(err)
@@ -130,6 +144,7 @@ func TestLatencyQuantiles(t *testing.T) {
 	for i := 100; i > 0; i-- {
 		all = append(all, time.Duration(i))
 	}
+
 	if got := [3]time.Duration{all.quantile(0.5), all.quantile(0.99), all.quantile(1)}; got != [3]time.Duration{51, 100, 100} {
 		t.Error(got)
 	}
@@ -151,6 +166,7 @@ func TestResultTableOutput(t *testing.T) {
 		},
 		MissingPrograms: []string{"socket.io: npm is not installed"},
 	}
+
 	const want = `| Benchmark | phonghop | Compared with, in the same run | Ratio | Target |
 |---|---|---|---|---|
 | page turn | 19.8 ms | centrifuge: 16.6 ms | 1.20 | at most 1: **no** |
@@ -161,6 +177,7 @@ Measured on 2026-12-24 at abc1234: 2 cores (Some CPU), linux/amd64, Go 1.26.8, c
 
 Not measured: socket.io: npm is not installed
 `
+
 	var text bytes.Buffer
 	if err := table.writeMarkdown(&text); err != nil {
 		t.Fatal(err)
@@ -168,10 +185,12 @@ Not measured: socket.io: npm is not installed
 	if text.String() != want {
 		t.Errorf("got\n%s\nwant\n%s", &text, want)
 	}
+
 	text.Reset()
 	if err := table.writeJSON(&text); err != nil {
 		t.Fatal(err)
 	}
+
 	var back ResultTable
 	if err := json.Unmarshal(text.Bytes(), &back); err != nil || !reflect.DeepEqual(&back, table) {
 		t.Errorf("%v: the JSON does not round-trip:\n%s", err, &text)
@@ -230,8 +249,10 @@ func TestCheckResourceGrowth(t *testing.T) {
 				P99:        float64(i),
 			})
 		}
+
 		return checkResourceGrowth(all)
 	}
+
 	for name, c := range map[string]struct {
 		memory func(i int) float64
 		good   bool
@@ -244,6 +265,7 @@ func TestCheckResourceGrowth(t *testing.T) {
 			t.Errorf("%s: %v\n%s", name, passed, text)
 		}
 	}
+
 	if text, passed := checkResourceGrowth(make([]ServerMetricsSample, 3)); !passed || !strings.Contains(text, "too few") {
 		t.Error(text)
 	}

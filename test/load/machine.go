@@ -46,10 +46,12 @@ func (r *benchRun) versions() map[string]string {
 	if r.isInstalledByServerName["centrifuge"] {
 		out["centrifuge"] = strings.TrimPrefix(centrifugeVersion, "v")
 	}
+
 	if r.isInstalledByServerName["node"] {
 		out["socket.io"] = socketIOVersion
 		out["y-websocket"] = yWebsocketVersion
 	}
+
 	return out
 }
 
@@ -60,6 +62,7 @@ func describeMachine() Machine {
 		Processor:                "unknown",
 		CoresUsedByOtherPrograms: -1,
 	}
+
 	data, _ := os.ReadFile("/proc/cpuinfo")
 	for line := range strings.Lines(string(data)) {
 		if name, value, ok := strings.Cut(line, ":"); ok && strings.TrimSpace(name) == "model name" {
@@ -67,14 +70,17 @@ func describeMachine() Machine {
 			break
 		}
 	}
+
 	before, ok := systemBusyCPUSeconds()
 	if !ok {
 		return m
 	}
+
 	begin := time.Now()
 	time.Sleep(time.Second)
 	after, _ := systemBusyCPUSeconds()
 	m.CoresUsedByOtherPrograms = (after - before) / time.Since(begin).Seconds()
+
 	return m
 }
 
@@ -93,6 +99,7 @@ func parseBusySeconds(text string) (seconds float64, ok bool) {
 	if len(fields) < 9 || fields[0] != "cpu" {
 		return 0, false
 	}
+
 	hundredths := 0
 	for i, f := range fields[1:9] {
 		n, err := strconv.Atoi(f)
@@ -103,5 +110,6 @@ func parseBusySeconds(text string) (seconds float64, ok bool) {
 			hundredths += n
 		}
 	}
+
 	return float64(hundredths) / 100, true
 }

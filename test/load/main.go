@@ -37,6 +37,7 @@ func main() {
 		fmt.Fprintln(os.Stderr, runBaselineServer(os.Args[2], os.Args[3]))
 		os.Exit(1)
 	}
+
 	if len(os.Args) == 2 && os.Args[1] == "-arrive" { // child process: arriving devices
 		if err := runArrivalsProcess(os.Stdin, os.Stdout); err != nil {
 			fmt.Fprintln(os.Stderr, err)
@@ -44,10 +45,12 @@ func main() {
 		}
 		return
 	}
+
 	var names []string
 	for _, w := range benchmarks {
 		names = append(names, w.name)
 	}
+
 	o := options{}
 	flag.StringVar(&o.binDir, "programs", "bin", "`folder` that contains the phonghop-server to measure")
 	flag.StringVar(
@@ -56,6 +59,7 @@ func main() {
 		"",
 		"`address` of a running local server to measure, with its secretary's name in PHONGHOP_SECRETARY and PIN in PHONGHOP_PIN. This adds people and meetings: never use a real room",
 	)
+
 	flag.StringVar(&o.benchmarkFilter, "only", "", "run only these `benchmarks`: "+strings.Join(names, ","))
 	flag.StringVar(&o.outputDir, "out", "", "also write the results to this `folder`")
 	flag.IntVar(&o.devices, "devices", 0, "maximum number of devices (default 1000; 200 with -soak; 40 per room with -cluster)")
@@ -70,6 +74,7 @@ func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	err := o.run(ctx)
 	stop()
+
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
@@ -83,28 +88,34 @@ func (o *options) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	programs, err := filepath.Abs(o.binDir)
 	if err != nil {
 		return err
 	}
+
 	env := &harness.Env{Dir: dir, BinDir: programs, StepTimeout: stepTimeout, Logf: logf}
 	defer func() {
 		env.StopAll()
 		_ = os.RemoveAll(dir)
 	}()
+
 	if o.cluster {
 		return o.measureCluster(ctx, env)
 	}
+
 	c, err := o.openRoom(ctx, env)
 	if err != nil {
 		return err
 	}
+
 	if o.soakDuration > 0 {
 		if o.devices == 0 {
 			o.devices = 200
 		}
 		return runSoakTest(ctx, c, o)
 	}
+
 	return o.measure(ctx, &benchRun{
 		room:                        c,
 		comparisonServers:           &comparisonServerSet{dir: dir, env: env},
@@ -124,6 +135,7 @@ func (o *options) measureCluster(ctx context.Context, env *harness.Env) error {
 	if err := setRoomEnv("Phòng họp"); err != nil {
 		return err
 	}
+
 	c := &clusterBench{env: env, roomCount: o.rooms, deviceCount: cmp.Or(o.devices, 40), rounds: cmp.Or(o.rounds, 60)}
 	t, err := c.measure(ctx)
 	return errors.Join(err, o.printAndSaveTable(t))
@@ -150,6 +162,7 @@ func (o *options) openRoom(ctx context.Context, env *harness.Env) (*testRoom, er
 		}
 		return newTestRoom(ctx, env, env.API, testPIN)
 	}
+
 	at, err := discovery.ParseAddress(o.serverAddr)
 	if err != nil {
 		return nil, err
@@ -157,6 +170,7 @@ func (o *options) openRoom(ctx context.Context, env *harness.Env) (*testRoom, er
 	if !isLocalHost(at.Host) {
 		return nil, errors.New("-at must name a server on this machine: " + o.serverAddr)
 	}
+
 	return newTestRoom(ctx, nil, harness.NewClient(at), os.Getenv("PHONGHOP_PIN"))
 }
 
@@ -169,6 +183,7 @@ func (o *options) measure(ctx context.Context, r *benchRun) error {
 	if !o.skipComparisonServers {
 		r.isInstalledByServerName, t.MissingPrograms = r.comparisonServers.install(ctx, logf)
 	}
+
 	t.Versions = r.versions()
 	var failed error
 	for _, w := range benchmarks {
@@ -178,9 +193,11 @@ func (o *options) measure(ctx context.Context, r *benchRun) error {
 		if ctx.Err() != nil {
 			break
 		}
+
 		logf("%s", w.name)
 		rows, err := w.run(r, ctx)
 		t.Rows = append(t.Rows, rows...)
+
 		if err != nil {
 			t.MissingPrograms = append(t.MissingPrograms, fmt.Sprintf("%s: %.300v", w.name, err))
 			if !errors.Is(err, errExternalServer) {
@@ -188,6 +205,7 @@ func (o *options) measure(ctx context.Context, r *benchRun) error {
 			}
 		}
 	}
+
 	return errors.Join(failed, o.printAndSaveTable(t))
 }
 
@@ -199,6 +217,7 @@ func (o *options) printAndSaveTable(t *ResultTable) error {
 	if err := os.MkdirAll(o.outputDir, 0o750); err != nil {
 		return err
 	}
+
 	for name, write := range map[string]func(*os.File) error{
 		"bench.md":   func(f *os.File) error { return t.writeMarkdown(f) },
 		"bench.json": func(f *os.File) error { return t.writeJSON(f) },
@@ -211,5 +230,6 @@ func (o *options) printAndSaveTable(t *ResultTable) error {
 			return err
 		}
 	}
+
 	return nil
 }

@@ -20,6 +20,7 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
+
 	node.OnConnecting(func(context.Context, centrifuge.ConnectEvent) (centrifuge.ConnectReply, error) {
 		return centrifuge.ConnectReply{
 			Credentials:    &centrifuge.Credentials{UserID: "somebody"},
@@ -27,12 +28,15 @@ func main() {
 			PingPongConfig: &centrifuge.PingPongConfig{PingInterval: 24 * time.Hour, PongTimeout: time.Hour},
 		}, nil
 	})
+
 	node.OnConnect(func(c *centrifuge.Client) {
 		c.OnPublish(func(_ centrifuge.PublishEvent, done centrifuge.PublishCallback) { done(centrifuge.PublishReply{}, nil) })
 	})
+
 	if err := node.Run(); err != nil {
 		log.Fatal(err)
 	}
+
 	http.Handle("/", centrifuge.NewWebsocketHandler(node, centrifuge.WebsocketConfig{}))
 	log.Fatal(http.ListenAndServeTLS(os.Args[1], filepath.Join(os.Args[2], "cert.pem"), filepath.Join(os.Args[2], "key.pem"), nil))
 }

@@ -35,10 +35,12 @@ func main() {
 	db.SetMaxOpenConns(1)
 	_, err = db.Exec(tables)
 	check(err)
+
 	ids := make([]string, ballots)
 	for i := range ids {
 		ids[i] = rand.Text() + "-123456789" // as long as a UUID
 	}
+
 	some := bytes.Repeat([]byte("x"), 400)
 	answer := string(some[:90])
 	same := insert(db, ballots, people, map[string]func(int) []any{
@@ -47,6 +49,7 @@ func main() {
 		},
 		"INSERT INTO receipt VALUES (1, ?, ?, ?, ?)": func(i int) []any { return []any{ids[i%people], ids[i%people], ids[i], answer} },
 	})
+
 	bare := insert(db, ballots, people, map[string]func(int) []any{
 		"INSERT INTO bare (body) VALUES (?)": func(int) []any { return []any{some} },
 	})
@@ -67,8 +70,10 @@ func insert(db *sql.DB, count, batchSize int, rows map[string]func(int) []any) f
 				check(err)
 			}
 		}
+
 		check(tx.Commit())
 	}
+
 	return float64(time.Since(at)) / float64(time.Millisecond)
 }
 

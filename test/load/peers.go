@@ -122,12 +122,14 @@ func encodeYjsUpdate(client, clock int, content []byte) []byte {
 		}
 		return append(to, byte(n))
 	}
+
 	text := func(to, s []byte) []byte { return append(number(to, len(s)), s...) }
 	const binary, ofRoot = 3, 1
 	var u []byte
 	for _, n := range []int{1, 1, client, clock, binary, ofRoot} { // one client, one item
 		u = number(u, n)
 	}
+
 	u = append(text(text(u, []byte("strokes")), content), 0) // an empty delete set
 	return text([]byte{0, 2}, u)
 }
@@ -146,8 +148,10 @@ func (t *comparisonServerSet) install(ctx context.Context, logf func(string, ...
 				return
 			}
 		}
+
 		installed[name] = true
 	}
+
 	for file, folder := range map[string]string{
 		"peer_centrifuge.go": "centrifuge",
 		"peer_sqlite.go":     "sqlite",
@@ -164,18 +168,21 @@ func (t *comparisonServerSet) install(ctx context.Context, logf func(string, ...
 			return installed, []string{err.Error()}
 		}
 	}
+
 	try(
 		"centrifuge",
 		[]string{"go", "mod", "init", "peer"},
 		[]string{"go", "get", "github.com/centrifugal/centrifuge@" + centrifugeVersion},
 		[]string{"go", "build", "-o", "peer", "peer_centrifuge.go"},
 	)
+
 	try(
 		"sqlite",
 		[]string{"go", "mod", "init", "peer"},
 		[]string{"go", "get", "modernc.org/sqlite@" + moduleVersion(ctx, "modernc.org/sqlite")},
 		[]string{"go", "build", "-o", "peer", "peer_sqlite.go"},
 	)
+
 	try("node", []string{
 		"npm",
 		"install",
@@ -186,6 +193,7 @@ func (t *comparisonServerSet) install(ctx context.Context, logf func(string, ...
 		"y-websocket@" + yWebsocketVersion,
 		"ws@" + wsVersion,
 	})
+
 	return installed, missing
 }
 
@@ -200,6 +208,7 @@ func (t *comparisonServerSet) createCertificate() error {
 	if err != nil {
 		return err
 	}
+
 	c := &x509.Certificate{
 		SerialNumber:          big.NewInt(1),
 		NotAfter:              time.Now().Add(48 * time.Hour),
@@ -207,14 +216,17 @@ func (t *comparisonServerSet) createCertificate() error {
 		IsCA:                  true,
 		BasicConstraintsValid: true,
 	}
+
 	der, err := x509.CreateCertificate(rand.Reader, c, c, key.Public(), key)
 	if err != nil {
 		return err
 	}
+
 	private, err := x509.MarshalPKCS8PrivateKey(key)
 	if err != nil {
 		return err
 	}
+
 	chain := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})
 	t.rootCAs = x509.NewCertPool()
 	t.rootCAs.AppendCertsFromPEM(chain)
@@ -229,10 +241,12 @@ func (t *comparisonServerSet) start(ctx context.Context, p *comparisonServer) er
 	if err != nil {
 		return err
 	}
+
 	p.address = l.Addr().String()
 	if err := l.Close(); err != nil {
 		return err
 	}
+
 	program, args := p.commandLine(p.address)
 	if program == "node" {
 		args[0] = filepath.Join(t.dir, "node", args[0])
@@ -240,6 +254,7 @@ func (t *comparisonServerSet) start(ctx context.Context, p *comparisonServer) er
 	if p.process, err = t.env.Start(strings.Fields(p.name)[0], program, args, os.Environ()); err != nil {
 		return err
 	}
+
 	return t.env.WaitFor(ctx, p.name+" is ready", func(ctx context.Context) (bool, error) {
 		ws, err := t.dial(ctx, p)
 		if err != nil {
@@ -255,16 +270,19 @@ func (t *comparisonServerSet) dial(ctx context.Context, p *comparisonServer) (*w
 	if err != nil {
 		return nil, err
 	}
+
 	_ = resp.Body.Close()
 	if p.helloMessage != "" {
 		err = ws.WriteMessage(websocket.TextMessage, []byte(p.helloMessage))
 	}
+
 	for err == nil {
 		var data []byte
 		if _, data, err = ws.ReadMessage(); err == nil && bytes.Contains(data, []byte(p.connectionConfirmationText)) {
 			return ws, nil
 		}
 	}
+
 	return nil, errors.Join(err, ws.Close())
 }
 
@@ -274,11 +292,13 @@ func (p *comparisonServer) residentBytes() float64 {
 	if err != nil {
 		return 0
 	}
+
 	for line := range strings.Lines(string(data)) {
 		if rest, ok := strings.CutPrefix(line, "VmRSS:"); ok {
 			kb, _ := strconv.ParseFloat(strings.Fields(rest)[0], 64)
 			return kb * 1024
 		}
 	}
+
 	return 0
 }

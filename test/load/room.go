@@ -63,20 +63,24 @@ func newTestRoom(ctx context.Context, env *harness.Env, room *harness.Client, se
 		signInPIN:   secretaryPIN,
 		newDocument: blankPDF,
 	}
+
 	c.client = &http.Client{Transport: &http.Transport{TLSClientConfig: keypin.ClientConfig(c.keyPin), MaxIdleConnsPerHost: 4}}
 	var info protocol.RoomInfo
 	if err := room.Call(ctx, http.MethodGet, "/v1/room", nil, &info); err != nil {
 		return nil, err
 	}
+
 	i := slices.IndexFunc(info.People, func(p roster.Person) bool { return p.Name == os.Getenv("PHONGHOP_SECRETARY") })
 	if i < 0 {
 		return nil, errors.New("PHONGHOP_SECRETARY is not the name of a person in the room")
 	}
+
 	c.id = info.Room
 	id := string(info.People[i].ID)
 	if err := room.SignIn(ctx, harness.Person{ID: id, PIN: secretaryPIN}); err != nil {
 		return nil, err
 	}
+
 	var err error
 	c.secretary, err = c.signIn(ctx, id)
 	return c, err
@@ -95,6 +99,7 @@ func (c *testRoom) ensurePeople(ctx context.Context, count int) error {
 	if first >= count {
 		return nil
 	}
+
 	c.people = append(c.people, make([]person, count-first)...)
 	return forEachParallel(count-first, func(i int) error {
 		id := fmt.Sprintf("load-%d-%s", first+i, c.id) // IDs must be unique across the rooms of an installation
@@ -107,6 +112,7 @@ func (c *testRoom) ensurePeople(ctx context.Context, count int) error {
 		if err := c.api.Call(ctx, http.MethodPost, "/v1/people", in, nil); err != nil {
 			return err
 		}
+
 		p, err := c.signIn(ctx, id)
 		c.people[first+i] = p
 		return err
@@ -128,9 +134,11 @@ func forEachParallel(count int, do func(i int) error) error {
 			}
 		})
 	}
+
 	for i := range count {
 		next <- i
 	}
+
 	close(next)
 	all.Wait()
 	return failed
@@ -142,10 +150,12 @@ func (c *testRoom) createMeeting(ctx context.Context, count int) (string, error)
 	if err := c.ensurePeople(ctx, count); err != nil {
 		return "", err
 	}
+
 	id := "m-" + uuid.NewString()
 	if err := c.api.SendCommand(ctx, id, meeting.Create{Description: meeting.Description{Title: "Phiên họp đông người"}}); err != nil {
 		return "", err
 	}
+
 	members := make([]meeting.PersonID, count)
 	err := forEachParallel(count, func(i int) error {
 		members[i] = meeting.PersonID(c.people[i].id)
@@ -158,10 +168,12 @@ func (c *testRoom) createMeeting(ctx context.Context, count int) (string, error)
 	if err != nil {
 		return "", err
 	}
+
 	hash, err := c.uploadNewDocument(ctx)
 	if err != nil {
 		return "", err
 	}
+
 	err = c.api.SendCommands(ctx, id,
 		meeting.AddItem{ID: itemID, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Nội dung trình phiên họp"}},
 		meeting.AttachDocument{Item: itemID, Document: documentID, Title: "Tờ trình", Hash: hash, Name: "a.pdf"},
@@ -172,6 +184,7 @@ func (c *testRoom) createMeeting(ctx context.Context, count int) (string, error)
 	if err != nil {
 		return "", err
 	}
+
 	return id, c.doAsChair(
 		ctx,
 		id,
@@ -188,11 +201,13 @@ func (c *testRoom) doAsChair(ctx context.Context, meetingID string, commands ...
 		return err
 	}
 	defer d.close()
+
 	for _, cmd := range commands {
 		if _, err := d.sendAndWait(protocol.MeetingStream(meetingID), cmd); err != nil {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -211,11 +226,13 @@ func (c *testRoom) uploadNewDocument(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
+
 	var up protocol.UploadResponse
 	answer, err := c.request(ctx, c.client, c.secretary, http.MethodPost, "/v1/documents?name=a.pdf", bytes.NewReader(file))
 	if err == nil {
 		err = json.Unmarshal(answer, &up)
 	}
+
 	return up.Hash, err
 }
 
@@ -225,16 +242,19 @@ func (c *testRoom) request(ctx context.Context, httpClient *http.Client, user pe
 	if err != nil {
 		return nil, err
 	}
+
 	r.Header.Set("Authorization", "Bearer "+user.token)
 	resp, err := httpClient.Do(r)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = resp.Body.Close() }()
+
 	answer, err := io.ReadAll(resp.Body)
 	if err == nil && resp.StatusCode >= http.StatusMultipleChoices {
 		err = fmt.Errorf("%s %s: %s: %.200s", method, path, resp.Status, answer)
 	}
+
 	return answer, err
 }
 

@@ -24,10 +24,12 @@ type tcpProxy struct {
 func startProxy(t *testing.T, targetAddr string) *tcpProxy {
 	t.Helper()
 	var lc net.ListenConfig
+
 	l, err := lc.Listen(t.Context(), "tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	c := &tcpProxy{listener: l}
 	t.Cleanup(c.closeAllConnections)
 	go func() {
@@ -36,12 +38,14 @@ func startProxy(t *testing.T, targetAddr string) *tcpProxy {
 			if err != nil {
 				return
 			}
+
 			var d net.Dialer
 			there, err := d.DialContext(context.Background(), "tcp", targetAddr)
 			if err != nil {
 				_ = from.Close()
 				continue
 			}
+
 			c.mu.Lock()
 			c.conns = append(c.conns, from, there)
 			c.mu.Unlock()
@@ -49,6 +53,7 @@ func startProxy(t *testing.T, targetAddr string) *tcpProxy {
 			go func() { _, _ = io.Copy(from, there) }()
 		}
 	}()
+
 	return c
 }
 
@@ -70,23 +75,29 @@ func TestDevicesReconnectWithoutLosingStrokes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Setenv("PHONGHOP_SECRETARY", room.Services().Registry.Roster().State().People[servertest.Secretary].Name)
 	ctx := t.Context()
+
 	c, err := newTestRoom(ctx, nil, harness.NewClient(at), servertest.PIN)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	c.newDocument = func() ([]byte, error) { return servertest.PDF("Tờ trình", pageCount), nil }
 	proxy := startProxy(t, strings.TrimPrefix(room.URL, "https://"))
 	other := *c
+
 	through, err := discovery.ParseAddress("https://" + proxy.listener.Addr().String())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	other.api = harness.NewClient(through)
 	if err := c.ensurePeople(ctx, 4); err != nil {
 		t.Fatal(err)
 	}
+
 	other.people = c.people
 	h, err := newLiveMeeting(ctx, []*testRoom{c, &other}, 4)
 	if err != nil {
@@ -95,6 +106,7 @@ func TestDevicesReconnectWithoutLosingStrokes(t *testing.T) {
 	if err := h.connectAll(ctx); err != nil {
 		t.Fatal(err)
 	}
+
 	stopWriters := h.startAnnotators(ctx)
 	proxy.closeAllConnections()
 	for range pageCount + 2 { // more turns than the document has pages
@@ -102,12 +114,14 @@ func TestDevicesReconnectWithoutLosingStrokes(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	if err := stopWriters(); err != nil {
 		t.Fatal(err)
 	}
 	if n, err := h.countMissingOrDuplicateStrokes(ctx); n != 0 || err != nil || len(h.strokeLatencies()) < len(h.annotators) {
 		t.Errorf("%d of %d strokes are lost or duplicated: %v", n, len(h.strokeLatencies()), err)
 	}
+
 	h.annotators[0].ackLatencies = append(h.annotators[0].ackLatencies, 0)
 	if n, err := h.countMissingOrDuplicateStrokes(ctx); n != 1 || err != nil {
 		t.Errorf("one missing stroke: counted %d, %v", n, err)
@@ -120,11 +134,13 @@ func TestPageTurnTracker(t *testing.T) {
 	b.recordPage(0, showPageCommand(turn).PageRef.Page)
 	b.recordPage(0, showPageCommand(turn).PageRef.Page) // again, as after a reconnection
 	b.recordPage(1, showPageCommand(turn-1).PageRef.Page)
+
 	select {
 	case <-all:
 		t.Fatal("the turn completed before the second device saw it")
 	default:
 	}
+
 	b.recordPage(1, showPageCommand(turn).PageRef.Page)
 	<-all
 }

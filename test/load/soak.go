@@ -23,13 +23,16 @@ func runSoakTest(ctx context.Context, c *testRoom, o *options) error {
 	if err != nil {
 		return err
 	}
+
 	f, err := r.newBroadcaster(ctx, id, o.devices)
 	if err != nil {
 		return err
 	}
 	defer f.close()
+
 	ctx, cancel := context.WithTimeout(ctx, o.soakDuration)
 	defer cancel()
+
 	background := &backgroundLoad{run: r, meetingID: id}
 	done := make(chan error, 1)
 	go func() {
@@ -37,15 +40,18 @@ func runSoakTest(ctx context.Context, c *testRoom, o *options) error {
 		cancel() // stop sampling too
 		done <- err
 	}()
+
 	logf("%d devices for %v", o.devices, o.soakDuration)
 	all, err := collectSamples(ctx, c, f, max(time.Second, o.soakDuration/360))
 	if err = errors.Join(err, <-done); err != nil {
 		return err
 	}
+
 	folder := o.outputDir
 	if folder == "" {
 		folder = "."
 	}
+
 	err = errors.Join(
 		os.MkdirAll(folder, 0o750),
 		writeCSV(filepath.Join(folder, "soak.csv"), all),
@@ -54,12 +60,15 @@ func runSoakTest(ctx context.Context, c *testRoom, o *options) error {
 	if err != nil {
 		return err
 	}
+
 	logf("soak.csv and soak.svg are in %s", folder)
 	text, passed := checkResourceGrowth(all)
 	fmt.Println(text)
+
 	if !passed {
 		return errors.New("the server's resource use grows")
 	}
+
 	return nil
 }
 
@@ -76,15 +85,18 @@ func collectSamples(
 		if err := measureInterleaved([]*broadcastServerUnderTest{f}, 1); err != nil {
 			return samples, err
 		}
+
 		time.Sleep(500 * time.Millisecond)
 		if time.Now().Before(next) {
 			continue
 		}
+
 		next = next.Add(interval)
 		is, err := c.fetchMetrics(context.WithoutCancel(ctx))
 		if err != nil {
 			return samples, err
 		}
+
 		samples = append(samples, ServerMetricsSample{
 			Elapsed:    time.Since(begin),
 			Memory:     is[metricMemory] / 1e6,
@@ -94,8 +106,10 @@ func collectSamples(
 			Median:     millis(f.latencies.quantile(0.5)).Value,
 			P99:        millis(f.latencies.quantile(0.99)).Value,
 		})
+
 		f.latencies = nil
 	}
+
 	return samples, nil
 }
 
@@ -127,26 +141,32 @@ func (l *backgroundLoad) tick(ctx context.Context, i int) error {
 		return err
 	}
 	defer d.close()
+
 	w, err := sampleStroke(i)
 	if err != nil {
 		return err
 	}
+
 	for _, stream := range []string{protocol.InkStream(l.meetingID, itemID, documentID), protocol.PrivateStream(l.meetingID)} {
 		if _, err := d.sendAndWait(stream, w); err != nil {
 			return err
 		}
 	}
+
 	if _, err := d.sendAndWait(protocol.PrivateStream(l.meetingID), meeting.ClearLayer{Item: itemID, Document: documentID}); err != nil {
 		return err
 	}
+
 	if i%30 == 0 {
 		if err := c.doAsChair(ctx, l.meetingID, meeting.ClearLayer{Item: itemID, Document: documentID}); err != nil {
 			return err
 		}
 	}
+
 	if i%120 == 0 && l.voteCount < meeting.MaxVotes {
 		return l.runVote(ctx)
 	}
+
 	return nil
 }
 
@@ -154,6 +174,7 @@ func (l *backgroundLoad) tick(ctx context.Context, i int) error {
 func (l *backgroundLoad) runVote(ctx context.Context) error {
 	l.voteCount++
 	vote := meeting.VoteID(fmt.Sprint("v-", l.voteCount))
+
 	c := l.run.room
 	if err := c.doAsChair(
 		ctx,
@@ -163,6 +184,7 @@ func (l *backgroundLoad) runVote(ctx context.Context) error {
 	); err != nil {
 		return err
 	}
+
 	err := forEachParallel(len(c.people), func(i int) error {
 		d, err := c.connect(ctx, c.people[i], nil)
 		if err != nil {
@@ -175,6 +197,7 @@ func (l *backgroundLoad) runVote(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	return c.doAsChair(ctx, l.meetingID, meeting.CloseVote{Item: itemID, Vote: vote})
 }
 
@@ -183,11 +206,13 @@ func writeCSV(name string, samples []ServerMetricsSample) error {
 	if err != nil {
 		return err
 	}
+
 	w := csv.NewWriter(f)
 	var names []string
 	for _, c := range metricColumns {
 		names = append(names, c.name)
 	}
+
 	err = w.Write(names)
 	for _, s := range samples {
 		var line []string
@@ -196,6 +221,7 @@ func writeCSV(name string, samples []ServerMetricsSample) error {
 		}
 		err = errors.Join(err, w.Write(line))
 	}
+
 	w.Flush()
 	return errors.Join(err, w.Error(), f.Close())
 }

@@ -48,6 +48,7 @@ func checkResourceGrowth(samples []ServerMetricsSample) (text string, passed boo
 	if len(samples) < minSamplesForGrowthCheck {
 		return fmt.Sprintf("%d samples are too few to detect growth", len(samples)), true
 	}
+
 	var b strings.Builder
 	passed = true
 	for _, c := range metricColumns[1:] {
@@ -55,9 +56,11 @@ func checkResourceGrowth(samples []ServerMetricsSample) (text string, passed boo
 		for i, s := range samples {
 			values[i] = c.value(s)
 		}
+
 		n := len(values)
 		from := lowerQuartile(values[n/4 : n/2])
 		to := lowerQuartile(values[n-n/4:])
+
 		word := "not checked"
 		if c.allowedAbsoluteGrowth > 0 {
 			word = "steady"
@@ -66,8 +69,10 @@ func checkResourceGrowth(samples []ServerMetricsSample) (text string, passed boo
 				passed = false
 			}
 		}
+
 		fmt.Fprintf(&b, "%-30s %8.1f → %8.1f %-3s %s\n", c.title, from, to, c.unit, word)
 	}
+
 	return b.String(), passed
 }
 
@@ -91,14 +96,17 @@ func drawChart(samples []ServerMetricsSample) string {
 		chartWidth,
 		chartHeight*float64(len(metricColumns)-1),
 	)
+
 	for i, c := range metricColumns[1:] {
 		high := 1.0
 		for _, s := range samples {
 			high = max(high, c.value(s))
 		}
+
 		top := chartHeight*float64(i) + chartTop
 		width := chartWidth - chartLeft - 10
 		height := chartHeight - chartTop - 20
+
 		fmt.Fprintf(
 			&b,
 			`<text x="%v" y="%v" font-weight="bold">%s</text>`+"\n",
@@ -106,6 +114,7 @@ func drawChart(samples []ServerMetricsSample) string {
 			top-8,
 			strings.TrimSuffix(c.title+", "+c.unit, ", "),
 		)
+
 		fmt.Fprintf(
 			&b,
 			`<text x="%v" y="%v" text-anchor="end">%.0f</text><text x="%v" y="%v" text-anchor="end">0</text>`+"\n",
@@ -115,6 +124,7 @@ func drawChart(samples []ServerMetricsSample) string {
 			chartLeft-6,
 			top+height,
 		)
+
 		fmt.Fprintf(
 			&b,
 			`<path d="M%v %vh%vM%v %vh%v" stroke="#bbb"/>`+"\n<polyline fill=\"none\" stroke=\"#0b5a8f\" stroke-width=\"1.5\" points=\"",
@@ -125,12 +135,15 @@ func drawChart(samples []ServerMetricsSample) string {
 			top+height,
 			width,
 		)
+
 		for _, s := range samples {
 			x := chartLeft + width*s.Elapsed.Seconds()/samples[len(samples)-1].Elapsed.Seconds()
 			fmt.Fprintf(&b, "%.1f,%.1f ", x, top+height*(1-c.value(s)/high))
 		}
+
 		b.WriteString("\"/>\n")
 	}
+
 	if len(samples) > 0 {
 		fmt.Fprintf(
 			&b,
@@ -140,6 +153,7 @@ func drawChart(samples []ServerMetricsSample) string {
 			samples[len(samples)-1].Elapsed.Round(time.Second),
 		)
 	}
+
 	b.WriteString("</svg>\n")
 	return b.String()
 }

@@ -35,6 +35,7 @@ const versitygwVersion = "v1.8.0"
 func startStorage(ctx context.Context, env *harness.Env, rooms int) (*clusterStorage, error) {
 	e := &clusterStorage{testEnv: env, versions: map[string]string{}}
 	files := filepath.Join(env.Dir, "documents") // fallback, shared by all servers
+
 	program, err := e.installS3(ctx)
 	if err == nil {
 		if files, err = e.startS3(ctx, program); err != nil {
@@ -43,9 +44,11 @@ func startStorage(ctx context.Context, env *harness.Env, rooms int) (*clusterSto
 	} else {
 		e.missingTools = append(e.missingTools, fmt.Sprintf("S3; documents are in a shared folder instead: %.300v", err))
 	}
+
 	if err := e.startDatabase(ctx, rooms); err != nil {
 		return e, fmt.Errorf("PostgreSQL: %w", err)
 	}
+
 	e.env = append(os.Environ(), "PHONGHOP_DATABASE=postgres:///city?user=phonghop&host="+e.postgresDataDir, "PHONGHOP_FILES="+files,
 		"PHONGHOP_SECRET_KEY=the secret key of a cluster under test",
 		"AWS_ACCESS_KEY_ID="+s3AccessKey, "AWS_SECRET_ACCESS_KEY="+testPIN)
@@ -59,12 +62,15 @@ func (e *clusterStorage) installS3(ctx context.Context) (string, error) {
 	if program, err := exec.LookPath("versitygw"); err == nil {
 		return program, nil
 	}
+
 	logf("installing versitygw %s", versitygwVersion)
 	install := exec.CommandContext(ctx, "go", "install", "github.com/versity/versitygw/cmd/versitygw@"+versitygwVersion)
 	install.Env = append(os.Environ(), "GOBIN="+e.testEnv.Dir, "CGO_ENABLED=0")
+
 	if out, err := install.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("%w: %s", err, lastLine(out))
 	}
+
 	e.versions["versitygw"] = strings.TrimPrefix(versitygwVersion, "v")
 	return filepath.Join(e.testEnv.Dir, "versitygw"), nil
 }
@@ -75,10 +81,12 @@ func (e *clusterStorage) startS3(ctx context.Context, program string) (documents
 	if err := os.MkdirAll(filepath.Join(folder, "rooms"), 0o700); err != nil {
 		return "", err
 	}
+
 	port, err := freePorts(ctx, 1, "127.0.0.1")
 	if err != nil {
 		return "", err
 	}
+
 	address := net.JoinHostPort("127.0.0.1", strconv.Itoa(port[0]))
 	if _, err := e.testEnv.Start(
 		"versitygw",
@@ -88,6 +96,7 @@ func (e *clusterStorage) startS3(ctx context.Context, program string) (documents
 	); err != nil {
 		return "", err
 	}
+
 	return "s3://rooms/city?endpoint=http://" + address, e.testEnv.WaitFor(
 		ctx,
 		"the S3 store is ready",
@@ -111,6 +120,7 @@ func (e *clusterStorage) startDatabase(ctx context.Context, rooms int) (err erro
 	if len(found) == 0 {
 		return errors.New("not installed: run packaging/debian-packages.sh database")
 	}
+
 	slices.Sort(found)
 	e.postgresBinDir = filepath.Dir(found[len(found)-1])
 	if e.postgresDataDir, err = os.MkdirTemp("", "pg"); err != nil { // socket paths must be short
@@ -119,6 +129,7 @@ func (e *clusterStorage) startDatabase(ctx context.Context, rooms int) (err erro
 	if err := e.choosePostgresUser(); err != nil {
 		return err
 	}
+
 	data := filepath.Join(e.postgresDataDir, "data")
 	init := e.postgresCommandLine(
 		"initdb", "--pgdata", data, "--username", "postgres", "--auth", "trust", "--encoding", "UTF8", "--locale", "C",
@@ -126,6 +137,7 @@ func (e *clusterStorage) startDatabase(ctx context.Context, rooms int) (err erro
 	if out, err := exec.CommandContext(ctx, init[0], init[1:]...).CombinedOutput(); err != nil { //nolint:gosec // PostgreSQL's own program
 		return fmt.Errorf("initdb: %w: %s", err, lastLine(out))
 	}
+
 	const each, others = 6, 50 // connections per room (also while it moves to another server), and extra ones
 	run := e.postgresCommandLine(
 		"postgres",
@@ -141,16 +153,19 @@ func (e *clusterStorage) startDatabase(ctx context.Context, rooms int) (err erro
 	if e.database, err = e.testEnv.Start("postgresql", run[0], run[1:], os.Environ()); err != nil {
 		return err
 	}
+
 	err = e.testEnv.WaitFor(ctx, "PostgreSQL is ready", func(ctx context.Context) (bool, error) {
 		version, err := e.query(ctx, "postgres", `SHOW server_version`)
 		e.versions["PostgreSQL"], _, _ = strings.Cut(version, " ")
 		return err == nil, nil
 	})
+
 	for _, text := range []string{`CREATE ROLE phonghop LOGIN`, `CREATE DATABASE city OWNER phonghop TEMPLATE template0`} {
 		if err == nil {
 			_, err = e.query(ctx, "postgres", text)
 		}
 	}
+
 	return err
 }
 
@@ -161,6 +176,7 @@ func (e *clusterStorage) choosePostgresUser() error {
 	if os.Getuid() != 0 {
 		return nil
 	}
+
 	for _, name := range []string{"postgres", "nobody"} {
 		u, err := user.Lookup(name)
 		if err != nil {
@@ -171,6 +187,7 @@ func (e *clusterStorage) choosePostgresUser() error {
 		gid, wrong := strconv.Atoi(u.Gid)
 		return errors.Join(err, wrong, os.Chown(e.postgresDataDir, uid, gid))
 	}
+
 	return errors.New("no unprivileged user to run it as")
 }
 
@@ -195,9 +212,11 @@ func freePorts(ctx context.Context, n int, hosts ...string) (out []int, err erro
 			out = append(out, port)
 		}
 	}
+
 	if len(out) < n {
 		return nil, fmt.Errorf("cannot find %d free ports: %w", n, err)
 	}
+
 	return out, nil
 }
 
@@ -212,5 +231,6 @@ func checkPortFree(ctx context.Context, port int, hosts []string) error {
 			return err
 		}
 	}
+
 	return nil
 }

@@ -91,11 +91,13 @@ func (t *ResultTable) writeMarkdown(w io.Writer) error {
 		}
 		fmt.Fprintf(&b, "| %s | %v | %s | %s | %s |\n", r.Benchmark, r.OurResult, comparedWith, ratio, target)
 	}
+
 	fmt.Fprintf(&b, "\nMeasured on %s at %s: %d cores (%s), %s",
 		t.MeasuredAt.Format("2006-01-02"), t.Commit, t.Machine.Cores, t.Machine.Processor, t.Machine.System)
 	for _, name := range sortedKeys(t.Versions) {
 		fmt.Fprintf(&b, ", %s %s", name, t.Versions[name])
 	}
+
 	b.WriteString(".")
 	if t.Machine.CoresUsedByOtherPrograms >= 0.5 {
 		fmt.Fprintf(
@@ -104,10 +106,12 @@ func (t *ResultTable) writeMarkdown(w io.Writer) error {
 			t.Machine.CoresUsedByOtherPrograms,
 		)
 	}
+
 	b.WriteString("\n")
 	for _, m := range t.MissingPrograms {
 		fmt.Fprintf(&b, "\nNot measured: %s\n", m)
 	}
+
 	_, err := io.WriteString(w, b.String())
 	return err
 }

@@ -19,6 +19,7 @@ func SignatureImage() []byte {
 			picture.SetColorIndex(int(x)+i%4, int(y)+i/4, 1)
 		}
 	}
+
 	var out bytes.Buffer
 	_ = png.Encode(&out, picture) // a Buffer never fails
 	return out.Bytes()
@@ -38,6 +39,7 @@ func SealImage() []byte {
 		}
 		picture.SetRGBA(i%side, i/side, c)
 	}
+
 	var out bytes.Buffer
 	_ = jpeg.Encode(&out, picture, nil) // a Buffer never fails
 	return out.Bytes()

@@ -33,18 +33,22 @@ func NewSignService(t testing.TB, sign func(r SignServiceRequest, file []byte) [
 			return
 		}
 		defer func() { _ = conn.Close() }()
+
 		request := SignServiceRequest{Function: r.URL.Path}
 		if conn.ReadJSON(&request) != nil {
 			return
 		}
+
 		stored, err := signAndUpload(request, sign)
 		reply := map[string]any{"Status": 0, "Message": "", "FileName": request.FileName, "FileServer": stored}
 		if err != nil {
 			reply["Status"] = 14
 			reply["Message"] = err.Error()
 		}
+
 		_ = conn.WriteJSON(reply) // the client may have left
 	}))
+
 	t.Cleanup(server.Close)
 	roots = x509.NewCertPool()
 	roots.AddCert(server.Certificate())
@@ -58,25 +62,30 @@ func signAndUpload(r SignServiceRequest, sign func(SignServiceRequest, []byte) [
 	client := &http.Client{
 		Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, DisableKeepAlives: true},
 	} //nolint:gosec // a test server
+
 	download, err := client.Get(r.FileName)
 	if err != nil {
 		return "", err
 	}
 	defer download.Body.Close()
+
 	file, err := io.ReadAll(download.Body)
 	if err != nil || download.StatusCode != http.StatusOK {
 		return "", errors.New("download failed")
 	}
+
 	file = sign(r, file)
 	if file == nil {
 		return "", errors.New("cancelled")
 	}
+
 	body, contentType := UploadForm(file)
 	upload, err := client.Post(r.FileUploadHandler, contentType, body)
 	if err != nil {
 		return "", err
 	}
 	defer upload.Body.Close()
+
 	var receipt struct {
 		Status              bool
 		Message, FileServer string
@@ -84,6 +93,7 @@ func signAndUpload(r SignServiceRequest, sign func(SignServiceRequest, []byte) [
 	if json.NewDecoder(upload.Body).Decode(&receipt) != nil || !receipt.Status {
 		return "", errors.New(receipt.Message)
 	}
+
 	return receipt.FileServer, nil
 }
 

@@ -66,6 +66,7 @@ func newIdentity(name, issuerName string, key crypto.Signer, endYear int, extens
 	issue := func(c, parent *x509.Certificate, public crypto.PublicKey) *x509.Certificate {
 		return must(x509.ParseCertificate(must(x509.CreateCertificate(rand.Reader, c, parent, public, authorityKey))))
 	}
+
 	ca := &x509.Certificate{
 		Subject:               pkix.Name{CommonName: issuerName},
 		IsCA:                  true,
@@ -74,6 +75,7 @@ func newIdentity(name, issuerName string, key crypto.Signer, endYear int, extens
 		NotBefore:             start,
 		NotAfter:              start.AddDate(50, 0, 0),
 	}
+
 	ca = issue(ca, ca, authorityKey.Public())
 	own := &x509.Certificate{
 		Subject:         pkix.Name{CommonName: name},
@@ -82,6 +84,7 @@ func newIdentity(name, issuerName string, key crypto.Signer, endYear int, extens
 		NotAfter:        start.AddDate(endYear-start.Year(), 0, 0),
 		ExtraExtensions: extensions,
 	}
+
 	return Identity{Key: key, Certificate: issue(own, ca, key.Public()), Issuer: ca, issuerKey: authorityKey}
 }
 
@@ -155,6 +158,7 @@ func (id Identity) SignWithPdfsig(t testing.TB, file []byte) []byte {
 	_, nicknames, _ := strings.Cut(run(t, "pdfsig", "-nssdir", dir, "-list-nicks"), "\n")
 	signed := filepath.Join(dir, "signed.pdf")
 	run(t, "pdfsig", "-nssdir", dir, "-add-signature", "-nick", strings.TrimSpace(nicknames), WriteFile(t, "in.pdf", file), signed)
+
 	return must(os.ReadFile(signed)) //nolint:gosec // in the test's directory
 }
 

@@ -43,6 +43,7 @@ func (id Identity) reply(request *timestamp.Request, at time.Time) []byte {
 		Policy:            testPolicy,
 		AddTSACertificate: request.Certificates,
 	}
+
 	return must(t.CreateResponseWithOpts(id.Certificate, id.Key, crypto.SHA256))
 }
 
@@ -76,6 +77,7 @@ func (id Identity) ServeWithOpenSSL(t testing.TB) *httptest.Server {
 	config := WriteFile(t, "tsa.cnf", fmt.Appendf(nil, "[tsa]\ndefault_tsa=own\n[own]\nserial=%s\nsigner_cert=%s\nsigner_key=%s\n"+
 		"signer_digest=sha256\ndefault_policy=%s\ndigests=sha256\ness_cert_id_alg=sha256\n",
 		WriteFile(t, "serial", []byte("01\n")), WriteFile(t, "tsa.pem", PEM(id.Certificate)), key, testPolicy))
+
 	return serve(t, func(query []byte) []byte {
 		path := filepath.Join(filepath.Dir(config), "query")
 		if err := os.WriteFile(path, query, 0o600); err != nil {

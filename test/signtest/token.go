@@ -26,6 +26,7 @@ func NewToken(t testing.TB, id Identity) Token {
 	key := WriteFile(t, "key.pem", pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: must(x509.MarshalPKCS8PrivateKey(id.Key))}))
 	run(t, "softhsm2-util", "--init-token", "--free", "--label", "test", "--pin", PIN, "--so-pin", "13579135")
 	run(t, "softhsm2-util", "--import", key, "--token", "test", "--label", "key", "--id", "01", "--pin", PIN)
+
 	for objectID, c := range map[string]*x509.Certificate{"01": id.Certificate, "02": id.Issuer} {
 		run(
 			t,
@@ -44,6 +45,7 @@ func NewToken(t testing.TB, id Identity) Token {
 			WriteFile(t, "c.der", c.Raw),
 		)
 	}
+
 	return Token{dir: filepath.Join(tokens, must(os.ReadDir(tokens))[0].Name()), unplugged: filepath.Join(t.TempDir(), "token")}
 }
 

@@ -42,9 +42,11 @@ func readChapters(t testing.TB) (chapters []chapter) {
 			chapters = append(chapters, chapter{path, strings.Split(string(data), "\n")})
 		}
 	}
+
 	if len(chapters) == 0 {
 		t.Fatal("the specification was not found")
 	}
+
 	return chapters
 }
 
@@ -82,6 +84,7 @@ func Examples(t testing.TB) (examples []Example) {
 			i += length
 		}
 	}
+
 	return examples
 }
 
@@ -121,9 +124,11 @@ func Rows(t testing.TB, heading string) (rows [][]string) {
 			rows = append(rows, parseRow(c.lines[i]))
 		}
 	}
+
 	if len(rows) == 0 {
 		t.Fatalf("the specification has no table %q", heading)
 	}
+
 	return rows
 }
 
@@ -136,10 +141,12 @@ type Table map[string][]string
 func Generate(t testing.TB, heading string, declared Table) {
 	t.Helper()
 	unused := maps.Clone(declared)
+
 	missing := maps.Clone(declared)
 	for _, row := range Rows(t, heading) {
 		delete(missing, row[0])
 	}
+
 	for _, c := range readChapters(t) {
 		lines := c.generate(heading, unused, missing)
 		text := strings.Join(lines, "\n")
@@ -149,6 +156,7 @@ func Generate(t testing.TB, heading string, declared Table) {
 		if slices.Equal(lines, c.lines) {
 			continue
 		}
+
 		if os.Getenv(updateEnvVar) == "" {
 			t.Errorf("%s: the table %q differs from the code; run `make spec`", c.path, heading)
 		} else if err := os.WriteFile(c.path, []byte(text), 0o600); err != nil {
@@ -165,11 +173,13 @@ func (c chapter) generate(heading string, unused, missing Table) (lines []string
 			lines = append(lines, line)
 			continue
 		}
+
 		cells := parseRow(line)
 		if generated, ok := unused[cells[0]]; ok {
 			lines = append(lines, formatRow(cells[0], cells[1:], generated))
 			delete(unused, cells[0])
 		}
+
 		if i == rows[len(rows)-1] {
 			for _, key := range slices.Sorted(maps.Keys(missing)) {
 				lines = append(lines, formatRow(key, slices.Repeat([]string{unwritten}, len(cells)-1), missing[key]))
@@ -177,5 +187,6 @@ func (c chapter) generate(heading string, unused, missing Table) (lines []string
 			clear(missing)
 		}
 	}
+
 	return lines
 }

@@ -33,6 +33,7 @@ func TestGenerate(t *testing.T) {
 			if err := os.WriteFile("shared/protocol/spec/01.md", []byte(header+c.before+other), 0o600); err != nil {
 				t.Fatal(err)
 			}
+
 			run := func(update, wantRows string, wantFailure bool) {
 				t.Setenv(updateEnvVar, update)
 				r := &recorder{TB: t}
@@ -41,6 +42,7 @@ func TestGenerate(t *testing.T) {
 					t.Errorf("update %q: failures %q, text:\n%s", update, r.failures, got)
 				}
 			}
+
 			run("", c.before, c.before != c.after)
 			run("1", c.after, strings.Contains(c.after, unwritten))
 		})

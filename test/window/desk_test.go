@@ -14,18 +14,22 @@ import (
 func TestEveryPlaceOfTheDeskOpens(t *testing.T) {
 	t.Parallel()
 	c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t)}
+
 	s, err := c.OpenWindow(c.ctx, harness.WindowSpec{Name: "secretary", Role: "secretary", Width: 1366, Height: 768})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	c.secretary = s
 	id, err := c.signInChair()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	send := func(command meeting.Command) func() error {
 		return func() error { return c.API.SendCommand(c.ctx, id, command) }
 	}
+
 	visit := func(key, kind, wantKey string) step {
 		return step{key, func() error {
 			err := runAll(func() error { return s.Tap(c.ctx, c.label(key), kind) }, c.waitForText(s, c.label(wantKey)))
@@ -35,6 +39,7 @@ func TestEveryPlaceOfTheDeskOpens(t *testing.T) {
 			return err
 		}}
 	}
+
 	const tab, place = "widget.Tab", "pane.NavigationItem"
 	c.run(
 		visit("home.open_documents", "widget.Button", "desk.paste_agenda"),

@@ -22,6 +22,7 @@ func TestWordUploadSurvivesServerKill(t *testing.T) {
 		label:        labelLookup(t),
 		meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026",
 	}
+
 	home := filepath.Join(c.Dir, "home")
 	if err := os.MkdirAll(filepath.Join(home, "Downloads"), 0o750); err != nil {
 		t.Fatal(err)
@@ -29,9 +30,11 @@ func TestWordUploadSurvivesServerKill(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(home, "Downloads", "1. To trinh bo sung.docx"), newWordFile(t), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	t.Setenv("HOME", home) // the file dialog starts there
 	w := &keyboardSession{scenario: c}
 	send := w.label("desk.files_send.other", "1")
+
 	c.run(
 		step{"the secretary opens the meeting editor", w.openSecretaryWindow},
 		step{"the server is killed during the conversion", func() error {
@@ -68,10 +71,12 @@ func TestWordUploadSurvivesServerKill(t *testing.T) {
 func newWordFile(t *testing.T) []byte {
 	t.Helper()
 	const header, main = `<?xml version="1.0" encoding="UTF-8"?>`, `application/vnd.openxmlformats-officedocument.wordprocessingml.document.main+xml`
+
 	var text string
 	for _, line := range []string{"CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM", "Độc lập - Tự do - Hạnh phúc", "TỜ TRÌNH", "Về việc bổ sung"} {
 		text += `<w:p><w:pPr><w:jc w:val="center"/></w:pPr><w:r><w:rPr><w:rFonts w:ascii="Times New Roman" w:hAnsi="Times New Roman"/><w:sz w:val="32"/></w:rPr><w:t>` + line + `</w:t></w:r></w:p>`
 	}
+
 	var out bytes.Buffer
 	z := zip.NewWriter(&out)
 	for name, part := range map[string]string{
@@ -89,8 +94,10 @@ func newWordFile(t *testing.T) []byte {
 			t.Fatal(err)
 		}
 	}
+
 	if err := z.Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	return out.Bytes()
 }

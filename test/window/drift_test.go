@@ -15,6 +15,7 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 	if err := sharedFixtures.BuildMobileClient(); err != nil {
 		t.Fatal(err)
 	}
+
 	for name, mobile := range map[string]bool{"desktop": false, "mobile": true} {
 		t.Run(name, func(t *testing.T) {
 			c := &scenario{Env: startServer(t), ctx: t.Context(), t: t, label: labelLookup(t)}
@@ -22,6 +23,7 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 			if !mobile {
 				spec.Height = 380 // the form must not fit at the mouse density either
 			}
+
 			w, err := c.OpenWindow(c.ctx, spec)
 			if err == nil && mobile {
 				err = w.Resize(c.ctx, spec.Width, spec.Height)
@@ -29,6 +31,7 @@ func TestDragThatStartsOnAControlScrolls(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			c.secretary = w
 			place := c.label("desk.place")
 			c.run(
@@ -53,14 +56,17 @@ func (c *scenario) dragUp(w *harness.Window, text, kind string) func() error {
 		if err != nil {
 			return err
 		}
+
 		to := before.Centre().Add(image.Pt(4, -distance))
 		if err := w.Drag(c.ctx, before.Centre(), to.Add(image.Pt(0, 8)), to); err != nil { // it ends slowly, so nothing glides on
 			return err
 		}
+
 		after, err := w.Find(c.ctx, text, kind)
 		if moved := before.Y - after.Y; err == nil && (moved < distance-2 || moved > distance+2) {
 			err = fmt.Errorf("%q moved by %d px, want %d", text, moved, distance)
 		}
+
 		return err
 	}
 }

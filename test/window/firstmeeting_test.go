@@ -47,15 +47,18 @@ func TestFirstMeetingTakesFewClicks(t *testing.T) {
 		scenario: &scenario{Env: newEnv(t), ctx: t.Context(), t: t, label: labelLookup(t), meetingTitle: "Phien hop thang 1"},
 	}
 	m.StepTimeout *= 4 // a new server compiles its PDF engine on the first upload
+
 	downloads := filepath.Join(m.Dir, "home", "Downloads")
 	if err := os.MkdirAll(downloads, 0o750); err != nil {
 		t.Fatal(err)
 	}
+
 	for n, name := range []string{"1. Bao cao.pdf", "2. To trinh.pdf", "2. Phu luc.pdf", "Quy che tiep dan.pdf"} {
 		if err := os.WriteFile(filepath.Join(downloads, name), onePagePDF(n), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	t.Setenv("HOME", filepath.Dir(downloads)) // the file chooser starts there
 	for _, s := range []step{
 		{"the room is set up", m.setUpRoom},
@@ -77,6 +80,7 @@ func TestFirstMeetingTakesFewClicks(t *testing.T) {
 		}
 		t.Logf("%d clicks so far", m.clicks)
 	}
+
 	if m.clicks > maxClicksForFirstMeeting {
 		t.Errorf("%d clicks, want at most %d", m.clicks, maxClicksForFirstMeeting)
 	}
@@ -137,10 +141,12 @@ func (m *firstMeeting) setUpRoom() error {
 		"pin":       secretaryPIN,
 		"again":     secretaryPIN,
 	})
+
 	m.clicks += strings.Count(page, "<input")
 	if err == nil && (m.clicks == 0 || !strings.Contains(page, "autofocus")) {
 		return errors.New("the setup page has no focused field")
 	}
+
 	return err
 }
 
@@ -157,6 +163,7 @@ func (m *firstMeeting) signIn() (err error) {
 	if err != nil {
 		return err
 	}
+
 	return runAll(
 		m.button("join.fingerprint_same"),
 		m.click(m.label("signin.own")),
@@ -288,20 +295,24 @@ func (m *firstMeeting) signInThroughAPI(
 	if err = api.Call(ctx, http.MethodGet, "/v1/room", nil, &room); err != nil {
 		return nil, "", state, err
 	}
+
 	for _, p := range room.People {
 		if p.Name == name {
 			err = api.SignIn(ctx, harness.Person{ID: string(p.ID), PIN: pin})
 		}
 	}
+
 	if err == nil {
 		err = m.WaitFor(ctx, "the meeting is published", func(ctx context.Context) (bool, error) {
 			id, _ = api.PublishedMeeting(ctx)
 			return id != "", nil
 		})
 	}
+
 	if err == nil {
 		state, err = api.MeetingState(ctx, id)
 	}
+
 	return api, id, state, err
 }
 
@@ -310,14 +321,17 @@ func (m *firstMeeting) handIn() error {
 	const name = "Phạm Thị Dung"
 	_, row, _ := strings.Cut(m.pins, name)
 	row, _, _ = strings.Cut(row, "\n")
+
 	api, id, state, err := m.signInThroughAPI(m.ctx, name, strings.ReplaceAll(row[strings.LastIndex(row, "\t")+1:], " ", ""))
 	if err != nil {
 		return err
 	}
+
 	var file protocol.UploadResponse
 	if err := api.Call(m.ctx, http.MethodPost, "/v1/documents?name=Ke+hoach.pdf", onePagePDF(9), &file); err != nil {
 		return err
 	}
+
 	return api.SendCommand(m.ctx, id, meeting.Submit{Item: state.Agenda[2], Submission: "s1", Hash: file.Hash, Name: file.Name})
 }
 
@@ -331,6 +345,7 @@ func (m *firstMeeting) checkServer() error {
 	if err != nil {
 		return err
 	}
+
 	want := []string{
 		"7 members, 3 guests, chair Nguyễn Văn An",
 		"Vũ Minh Đức, 30 min, 1 files, 0 votes",
@@ -338,6 +353,7 @@ func (m *firstMeeting) checkServer() error {
 		"Phạm Thị Dung, 20 min, 1 files, 0 votes",
 		"Trần Thị Bình, 25 min, 1 files, 1 votes",
 	}
+
 	var got []string
 	err = m.WaitFor(m.ctx, "the server has the meeting", func(ctx context.Context) (bool, error) {
 		state, err := api.MeetingState(ctx, id)
@@ -347,6 +363,7 @@ func (m *firstMeeting) checkServer() error {
 	if err != nil {
 		return fmt.Errorf("got %q, want %q: %w", got, want, err)
 	}
+
 	return nil
 }
 
@@ -366,6 +383,7 @@ func summarize(s meeting.State) []string {
 			chair += p.Name
 		}
 	}
+
 	lines := []string{fmt.Sprintf("%d members, %d guests, chair %s", members, guests, chair)}
 	for _, id := range s.Agenda {
 		i := s.Items[id]
@@ -373,5 +391,6 @@ func summarize(s meeting.State) []string {
 		lines = append(lines, fmt.Sprintf("%s, %d min, %d files, %d votes",
 			s.People[i.Details.Reporter].Name, i.Minutes, len(content.Documents), len(content.Votes)))
 	}
+
 	return lines
 }

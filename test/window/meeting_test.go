@@ -18,6 +18,7 @@ func (c *scenario) addItem() (err error) {
 	if err != nil {
 		return err
 	}
+
 	s := c.secretary
 	return runAll(
 		c.openNextMeeting(s),
@@ -36,6 +37,7 @@ func (c *scenario) openMeeting() (err error) {
 	if err != nil {
 		return err
 	}
+
 	w := c.chair
 	return runAll(
 		c.openNextMeeting(w),
@@ -84,6 +86,7 @@ func countInkPixels(img *image.RGBA, linePoints []image.Point) int {
 			}
 		}
 	}
+
 	return n
 }
 
@@ -153,9 +156,11 @@ func (c *scenario) killServerWhileDrawing() error {
 	if err != nil {
 		return err
 	}
+
 	spec := d.Spec
 	spec.Name = "second-device"
 	var other *harness.Window
+
 	return runAll(
 		func() error {
 			c.Server.Kill()
@@ -180,6 +185,7 @@ func (c *scenario) killServerWhileDrawing() error {
 				"--data",
 				filepath.Join(c.Dir, spec.Name),
 			)
+
 			return err
 		},
 		func() error { return c.press(other, c.label("attendance.i_am_here"))() },

@@ -40,9 +40,11 @@ func TestMobileDriver(t *testing.T) {
 		itemTitle:     "Báo cáo tình hình kinh tế",
 		documentTitle: "14 trang",
 	}}
+
 	if err := sharedFixtures.BuildMobileClient(); err != nil {
 		t.Fatal(err)
 	}
+
 	s.run(
 		step{"a delegate opens a document", s.openDocument},
 		step{"the back key closes the document", s.goBack},
@@ -64,6 +66,7 @@ func (s *tabletScenario) openDocument() (err error) {
 	if s.delegate, err = s.OpenWindow(s.ctx, spec, "--server", s.API.Address.URL(), "--data", filepath.Join(s.Dir, spec.Name)); err != nil {
 		return err
 	}
+
 	d := s.delegate
 	steps := []func() error{
 		s.resize(tabletLongSide, tabletShortSide),
@@ -71,9 +74,11 @@ func (s *tabletScenario) openDocument() (err error) {
 		s.tap(d, who.Name),
 		s.tap(d, s.label("signin.own")),
 	}
+
 	for _, digit := range who.PIN {
 		steps = append(steps, s.tap(d, string(digit)))
 	}
+
 	return runAll(append(steps, s.tap(d, s.label("pin.enter")),
 		s.pressSlowly(s.label("home.open_documents")), s.tap(d, s.itemTitle), s.tap(d, s.documentTitle), s.waitForText(d, "/14"))...)
 }
@@ -177,20 +182,24 @@ func (s *tabletScenario) openVote() (err error) {
 	if s.meetingID, err = s.API.PublishedMeeting(s.ctx); err != nil {
 		return err
 	}
+
 	state, err := s.API.MeetingState(s.ctx, s.meetingID)
 	if err != nil {
 		return err
 	}
+
 	s.itemID = state.Agenda[0]
 	plan, _ := meeting.VoteTemplate(meeting.TemplateMajorityOfPresent)
 	plan.Question = tabletVoteQuestion
 	send := func(c meeting.Command) func() error {
 		return func() error { return s.API.SendCommand(s.ctx, s.meetingID, c) }
 	}
+
 	rollCall := meeting.RecordPresence{People: slices.Collect(maps.Keys(state.People)), As: attendance.Present}
 	if err := runAll(send(meeting.OpenSitting{}), s.signInAs("secretary"), send(rollCall), s.signInAs("chair")); err != nil {
 		return err
 	}
+
 	return s.API.SendCommands(s.ctx, s.meetingID,
 		meeting.SetItemState{Item: s.itemID, To: meeting.Running},
 		meeting.PrepareVote{Item: s.itemID, Vote: tabletVoteID, Plan: plan},

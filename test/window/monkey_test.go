@@ -45,6 +45,7 @@ func TestMonkey(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		seed := *monkeySeed + uint64(i) //nolint:gosec // i is small
 		monkeys = append(monkeys, &randomInputSender{
 			Window:      w,
@@ -52,6 +53,7 @@ func TestMonkey(t *testing.T) {
 			cancelLabel: labelLookup(t)("fyne.Cancel"),
 		})
 	}
+
 	until := time.Now().Add(*monkeyDuration)
 	var wg sync.WaitGroup
 	for _, m := range monkeys {
@@ -64,10 +66,12 @@ func TestMonkey(t *testing.T) {
 			}
 		})
 	}
+
 	wg.Wait()
 	if p := h.FirstExitedProcess(); p != nil {
 		t.Errorf("%s exited: %v\n%s", p.Name, p.Err, p.LogTail())
 	}
+
 	for _, m := range monkeys {
 		if strings.Contains(m.Client.LogTail(), "panic") {
 			t.Errorf("%s:\n%s", m.Spec.Name, m.Client.LogTail())
@@ -81,11 +85,13 @@ func (m *randomInputSender) performRandomAction(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("the window does not respond: %w", err)
 	}
+
 	// Skip Fyne's own file dialog, which hangs in /dev.
 	_, files := findElement(elements, "widget.GridWrap", "")
 	if cancel, ok := findElement(elements, "widget.Button", m.cancelLabel); ok && files {
 		return m.Click(ctx, cancel.Centre())
 	}
+
 	area := image.Rect(0, 0, m.Spec.Width, m.Spec.Height)
 	point := func() image.Point { return image.Pt(m.rand.IntN(area.Dx()), m.rand.IntN(area.Dy())) }
 	var did string
@@ -116,10 +122,12 @@ func (m *randomInputSender) performRandomAction(ctx context.Context) error {
 		did = "typed " + text
 		err = m.Type(ctx, text)
 	}
+
 	m.recentActions = append(m.recentActions, did)
 	if len(m.recentActions) > 12 {
 		m.recentActions = m.recentActions[1:]
 	}
+
 	return err
 }
 

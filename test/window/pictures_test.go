@@ -46,6 +46,7 @@ func TestPicturesOfTheSampleRoom(t *testing.T) {
 		dir:      cmp.Or(os.Getenv("PICTURES_DIR"), t.TempDir()),
 		sessions: map[string]*harness.Client{},
 	}
+
 	p.run(
 		step{"the room starts", p.startRoom},
 		step{"the secretary prepares", p.showDesk},
@@ -88,6 +89,7 @@ func (p *pictureTour) showDesk() error {
 func (p *pictureTour) findYearWithFigures() error {
 	s := p.secretary
 	isEmpty := false
+
 	err := p.WaitFor(p.ctx, "the statistics are loaded", func(ctx context.Context) (bool, error) {
 		isEmpty = s.ShowsText(ctx, p.label("stats.none"))
 		return isEmpty || s.ShowsText(ctx, p.label("stats.by_poll")), nil
@@ -95,6 +97,7 @@ func (p *pictureTour) findYearWithFigures() error {
 	if !isEmpty {
 		return err
 	}
+
 	return s.PressButton(p.ctx, p.label("stats.last_year"))
 }
 
@@ -173,6 +176,7 @@ func (p *pictureTour) vote() error {
 	ballot := func(mark int) meeting.Command {
 		return meeting.CastVote{Item: budgetItem, Vote: budgetVote, Ballot: poll.Ballot{Marks: []int{mark}}}
 	}
+
 	return runAll(
 		p.send("tuong", meeting.GiveFloor{Item: budgetItem, To: "uyen"}, meeting.GiveFloor{Item: budgetItem, To: "hien"},
 			meeting.GiveFloor{Item: budgetItem, To: "thuoc"}, meeting.EndSpeech{Item: budgetItem, Person: "thuoc"}),
@@ -255,6 +259,7 @@ func (p *pictureTour) capture(w *harness.Window) (path string, err error) {
 	if err != nil {
 		return "", err
 	}
+
 	return filepath.Join(p.Dir, w.Spec.Name+".png"), w.SaveScreenshot(p.Dir, "")
 }
 

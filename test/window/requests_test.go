@@ -21,10 +21,12 @@ func TestRequestAndMinutesSurviveServerKill(t *testing.T) {
 			if err := c.API.SendCommand(c.ctx, id, meeting.OpenSitting{}); err != nil {
 				return err
 			}
+
 			c.secretary, err = c.OpenWindow(c.ctx, harness.WindowSpec{Name: "secretary", Role: "secretary", Width: 1440, Height: 900})
 			if err != nil {
 				return err
 			}
+
 			c.delegate, err = c.OpenWindow(c.ctx, harness.WindowSpec{Name: "delegate", Role: "delegate", Width: 1180, Height: 820})
 			return err
 		}},

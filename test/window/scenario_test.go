@@ -38,6 +38,7 @@ func TestTypicalMeeting(t *testing.T) {
 		itemTitle:     "Báo cáo tình hình kinh tế",
 		documentTitle: "14 trang",
 	}
+
 	c.run(
 		step{"a delegate joins with a PIN", c.joinAsNewDevice},
 		step{"a delegate reads", c.readDocument},
@@ -71,6 +72,7 @@ func (c *scenario) run(steps ...step) {
 		if !ok {
 			return
 		}
+
 		c.t.Logf("%s: %v", s.name, time.Since(from).Round(100*time.Millisecond))
 	}
 }
@@ -156,10 +158,12 @@ func (c *scenario) joinAsNewDevice() (err error) {
 	if err != nil {
 		return err
 	}
+
 	c.delegate, err = c.OpenWindow(c.ctx, spec, "--server", c.API.Address.URL(), "--data", filepath.Join(c.Dir, spec.Name))
 	if err != nil {
 		return err
 	}
+
 	d := c.delegate
 	return runAll(
 		c.waitForText(d, c.API.FingerprintCode()),

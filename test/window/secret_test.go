@@ -43,6 +43,7 @@ func TestSecretVote(t *testing.T) {
 			meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026",
 		},
 	}
+
 	s.run(
 		step{"the vote is prepared", s.startItemWithVote},
 		step{"three voters open their windows", s.openWindows},
@@ -73,20 +74,24 @@ func (s *secretVote) startItemWithVote() (err error) {
 	if s.meetingID, err = s.API.PublishedMeeting(s.ctx); err != nil {
 		return err
 	}
+
 	state, err := s.API.MeetingState(s.ctx, s.meetingID)
 	if err != nil {
 		return err
 	}
+
 	s.itemID = state.Agenda[0]
 	plan, ok := meeting.VoteTemplate(meeting.TemplatePersonnel)
 	if !ok {
 		return errors.New("no template for personnel")
 	}
+
 	plan.Question = secretVoteQuestion
 	plan.Kind = meeting.Procedural                                                 // any other kind needs the quorum
 	if plan.Poll.Rule, ok = poll.BuiltinRule(poll.RuleSetMajorityOfPresent); !ok { // the other members have no device here
 		return errors.New("no rule for those present")
 	}
+
 	return s.API.SendCommands(s.ctx, s.meetingID,
 		meeting.OpenSitting{},
 		meeting.SetItemState{Item: s.itemID, To: meeting.Running},
@@ -101,10 +106,12 @@ func (s *secretVote) openWindows() (err error) {
 	if s.delegate, err = s.OpenWindow(s.ctx, harness.WindowSpec{Name: "delegate", Role: "delegate", Width: 1280, Height: 800}); err != nil {
 		return err
 	}
+
 	s.secondDelegate, err = s.OpenWindow(s.ctx, harness.WindowSpec{Name: "second", Role: "delegate", Index: 1, Width: 800, Height: 1280})
 	if err != nil {
 		return err
 	}
+
 	return runAll(s.tap(s.delegate, s.label("attendance.i_am_here")), s.tap(s.secondDelegate, s.label("attendance.i_am_here")),
 		s.waitForText(s.chair, s.label("vote.chair.pose")))
 }
@@ -247,6 +254,7 @@ func (s *secretVote) checkOwnBallots() error {
 			return err
 		}
 	}
+
 	s.maybeSaveScreenshots("result")
 	return nil
 }
@@ -256,6 +264,7 @@ func (s *secretVote) recountBallotList() error {
 	if err := s.API.SignIn(s.ctx, s.chairPerson); err != nil {
 		return err
 	}
+
 	var list protocol.BallotList
 	err := s.API.Call(
 		s.ctx,
@@ -267,22 +276,27 @@ func (s *secretVote) recountBallotList() error {
 	if err != nil {
 		return err
 	}
+
 	v, err := s.fetchVoteState(s.ctx)
 	if err != nil {
 		return err
 	}
+
 	r := v.Result
 	if r.Cast != 3 || r.For != 2 || r.Against != 1 || v.Choices.Len() > 0 || v.Digest != list.Digest || r.Verdict != poll.Passed {
 		return fmt.Errorf("the result is %+v, the digests %s and %s", r, v.Digest, list.Digest)
 	}
+
 	data, err := json.Marshal(list)
 	if err != nil {
 		return err
 	}
+
 	file := filepath.Join(s.Dir, "ballots.json")
 	if err := os.WriteFile(file, data, 0o600); err != nil {
 		return err
 	}
+
 	out, err := exec.CommandContext(s.ctx, filepath.Join(s.BinDir, "phonghop-server"), "verify-vote", file).
 		CombinedOutput() //nolint:gosec // a fixed program
 	s.t.Logf("%s", out)

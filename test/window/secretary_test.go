@@ -34,10 +34,12 @@ func TestPrepareMeetingWithKeyboardOnly(t *testing.T) {
 		label:        labelLookup(t),
 		meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026",
 	}
+
 	home := filepath.Join(c.Dir, "home")
 	if err := writeDocuments(filepath.Join(home, "Downloads")); err != nil {
 		t.Fatal(err)
 	}
+
 	t.Setenv("HOME", home) // the file dialog starts there
 	w := &keyboardSession{scenario: c}
 	c.run(
@@ -47,6 +49,7 @@ func TestPrepareMeetingWithKeyboardOnly(t *testing.T) {
 		step{"a title change is undone", w.editAndUndo},
 		step{"the meeting is published", w.publish},
 	)
+
 	t.Logf("%d steps, %d keys, %v spent waiting for the client", w.stepCount, w.keyPressCount, w.totalWait.Round(10*time.Millisecond))
 }
 
@@ -56,12 +59,14 @@ func writeDocuments(dir string) error {
 	if err := os.MkdirAll(dir, 0o750); err != nil {
 		return err
 	}
+
 	for n := range documentCount {
 		name := fmt.Sprintf("%d. Bao cao so %d.pdf", n%5+1, n+1)
 		if err := os.WriteFile(filepath.Join(dir, name), onePagePDF(n), 0o600); err != nil {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -70,6 +75,7 @@ func onePagePDF(n int) []byte {
 	text := fmt.Sprintf("BT /F1 24 Tf 72 720 Td (Bao cao so %d) Tj ET", n+1)
 	var b bytes.Buffer
 	b.WriteString("%PDF-1.4\n")
+
 	var at []int
 	for i, o := range []string{"<</Type/Catalog/Pages 2 0 R>>", "<</Type/Pages/Kids[3 0 R]/Count 1>>",
 		"<</Type/Page/Parent 2 0 R/MediaBox[0 0 595 842]/Contents 4 0 R/Resources<</Font<</F1 5 0 R>>>>>>",
@@ -77,11 +83,13 @@ func onePagePDF(n int) []byte {
 		at = append(at, b.Len())
 		fmt.Fprintf(&b, "%d 0 obj\n%s\nendobj\n", i+1, o)
 	}
+
 	table := b.Len()
 	fmt.Fprintf(&b, "xref\n0 %d\n0000000000 65535 f \n", len(at)+1)
 	for _, o := range at {
 		fmt.Fprintf(&b, "%010d 00000 n \n", o)
 	}
+
 	fmt.Fprintf(&b, "trailer<</Size %d/Root 1 0 R>>\nstartxref\n%d\n%%%%EOF\n", len(at)+1, table)
 	return b.Bytes()
 }
@@ -105,15 +113,18 @@ func (w *keyboardSession) pressAndWait(want, key string) error {
 	if err := w.window.PressKeys(w.ctx, key); err != nil {
 		return err
 	}
+
 	from := time.Now()
 	ctx, cancel := context.WithTimeout(w.ctx, stepTimeout)
 	defer cancel()
+
 	for !w.window.ShowsText(ctx, want) {
 		if ctx.Err() != nil {
 			return fmt.Errorf("after %s: no %q: %w", key, want, w.window.ErrorWithVisibleText(w.ctx))
 		}
 		time.Sleep(10 * time.Millisecond)
 	}
+
 	took := time.Since(from)
 	w.totalWait += took
 	w.t.Logf("%q after %v", want, took.Round(time.Millisecond))

@@ -31,12 +31,15 @@ func newEnv(t testing.TB) *harness.Env {
 	if testing.Short() {
 		t.Skip("tests in real windows take minutes")
 	}
+
 	prereq.SkipOrFailIfMissing(t, harness.CheckScreenTools())
+
 	// The path from t.TempDir would be too long for a Unix socket.
 	dir, err := os.MkdirTemp("", "windows-")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	h := &harness.Env{Dir: dir, BinDir: binDir(t), StepTimeout: stepTimeout, Logf: t.Logf}
 	t.Cleanup(func() {
 		h.StopAll()
@@ -47,6 +50,7 @@ func newEnv(t testing.TB) *harness.Env {
 			t.Error(err)
 		}
 	})
+
 	return h
 }
 
@@ -60,6 +64,7 @@ func startServerWith(t testing.TB, documents fixtures.DocumentSet) *harness.Env 
 			t.Error(err)
 		}
 	})
+
 	var err error
 	if h.People, err = sharedFixtures.CopySampleData(t.Context(), documents, h.DataDir()); err != nil {
 		t.Fatal(err)
@@ -67,6 +72,7 @@ func startServerWith(t testing.TB, documents fixtures.DocumentSet) *harness.Env 
 	if err := h.StartServer(t.Context(), "127.0.0.1:0", false); err != nil {
 		t.Fatal(err)
 	}
+
 	return h
 }
 
@@ -101,6 +107,7 @@ func labelLookup(t testing.TB) func(key string, values ...string) string {
 	if err := json.Unmarshal(translations.Vietnamese, &all); err != nil {
 		t.Fatal(err)
 	}
+
 	return func(key string, values ...string) string {
 		t.Helper()
 		text, ok := all[key]

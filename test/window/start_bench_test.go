@@ -24,16 +24,19 @@ func BenchmarkStart(b *testing.B) {
 	if err := openMeetingAndPresent(b.Context(), h); err != nil {
 		b.Fatal(err)
 	}
+
 	c := &scenario{Env: h, ctx: b.Context(), label: labelLookup(b), meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026"}
 	c.isPersonalDevice = true // a shared device forgets its user
 	if err := c.joinAsNewDevice(); err != nil {
 		b.Fatal(err)
 	}
+
 	w := c.delegate
 	enter := c.label("agenda.enter_presented")
 	if _, err := waitForFirstPage(b.Context(), w, enter); err != nil {
 		b.Fatal(err)
 	}
+
 	var all, agendas []time.Duration
 	for b.Loop() {
 		b.StopTimer()
@@ -43,13 +46,16 @@ func BenchmarkStart(b *testing.B) {
 		if err := w.Restart("--data", filepath.Join(h.Dir, w.Spec.Name)); err != nil {
 			b.Fatal(err)
 		}
+
 		agenda, err := waitForFirstPage(b.Context(), w, enter)
 		if err != nil {
 			b.Fatal(err, "\n", w.Client.LogTail())
 		}
+
 		all = append(all, time.Since(from))
 		agendas = append(agendas, agenda.Sub(from))
 	}
+
 	slices.Sort(all)
 	slices.Sort(agendas)
 	middle := all[len(all)/2]
@@ -68,22 +74,27 @@ func openMeetingAndPresent(ctx context.Context, h *harness.Env) error {
 	if err := h.API.SignIn(ctx, chair); err != nil {
 		return err
 	}
+
 	id, err := h.API.PublishedMeeting(ctx)
 	if err != nil {
 		return err
 	}
+
 	m, err := h.API.MeetingState(ctx, id)
 	if err != nil {
 		return err
 	}
+
 	item, d, ok := firstDocument(m)
 	if !ok {
 		return errors.New("the sample's agenda has no document")
 	}
+
 	err = h.API.StartPresenting(ctx, id, item, chair, meeting.PageRef{Document: d.ID, Version: d.LatestVersion().Number, Page: 1})
 	if err == nil {
 		_, err = h.CheckIn(ctx, harness.WindowSpec{Role: "delegate"}, id)
 	}
+
 	return err
 }
 
@@ -101,15 +112,18 @@ func firstDocument(m meeting.State) (meeting.ItemID, meeting.Document, bool) {
 func waitForFirstPage(ctx context.Context, w *harness.Window, buttonLabel string) (agendaShownAt time.Time, err error) {
 	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 	defer cancel()
+
 	for {
 		if ctx.Err() != nil {
 			return agendaShownAt, w.ErrorWithVisibleText(context.WithoutCancel(ctx))
 		}
+
 		elements, err := w.Elements(ctx)
 		if err != nil { // no window yet
 			time.Sleep(5 * time.Millisecond)
 			continue
 		}
+
 		if b, ok := findElement(elements, "widget.Button", buttonLabel); ok && agendaShownAt.IsZero() {
 			agendaShownAt = time.Now()
 			if err := w.Click(ctx, b.Centre()); err != nil {
@@ -117,11 +131,13 @@ func waitForFirstPage(ctx context.Context, w *harness.Window, buttonLabel string
 			}
 			continue
 		}
+
 		page, ok := findElement(elements, "pageview.PageView", "")
 		if !ok {
 			time.Sleep(5 * time.Millisecond)
 			continue
 		}
+
 		if w.LastScreenshot, err = w.Screenshot(ctx); err != nil {
 			return agendaShownAt, err
 		}
@@ -145,6 +161,7 @@ func hasPrintedPage(img *image.RGBA, area image.Rectangle) bool {
 			}
 		}
 	}
+
 	all := area.Dx() * area.Dy()
 	return white > all/8 && black > all/500
 }

@@ -18,6 +18,7 @@ func TestVietnameseInputMethods(t *testing.T) {
 		label:        labelLookup(t),
 		meetingTitle: "Phiên họp thường kỳ tháng 11 năm 2026",
 	}
+
 	for _, k := range []harness.InputMethod{harness.IBus, harness.Fcitx} {
 		c.run(step{string(k), func() error { return c.typeTitlesWithInputMethod(k) }})
 	}
@@ -28,8 +29,10 @@ func (c *scenario) typeTitlesWithInputMethod(k harness.InputMethod) (err error) 
 	if err != nil {
 		return err
 	}
+
 	s := c.secretary
 	defer func() { s.Client.Kill() }()
+
 	add := func() error { return s.Tap(c.ctx, c.label("common.add"), "widget.Button") }
 	// IBus handles keys asynchronously, so a click could overtake them. It shows the word being composed; Fcitx does not.
 	waitForComposed := func(text string) func() error {
@@ -38,6 +41,7 @@ func (c *scenario) typeTitlesWithInputMethod(k harness.InputMethod) (err error) 
 		}
 		return c.waitForText(s, text)
 	}
+
 	return runAll(
 		c.openNextMeeting(s),
 		c.tapButton(s, c.label("desk.add_item_short")),

@@ -32,6 +32,7 @@ func Files() map[string][]byte {
 		name := "usr/share/fonts/" + strings.ReplaceAll(face.family+" "+face.style, " ", "-") + ".ttf"
 		out[name] = renameFont(face.font, face.family, face.style)
 	}
+
 	return out
 }
 
@@ -53,6 +54,7 @@ func ListedParts(font []byte) []Part {
 			parts = append(parts, Part{offset, font[offset:][:order.Uint32(entry[12:])]})
 		}
 	}
+
 	return parts
 }
 
@@ -70,6 +72,7 @@ func renameFont(font []byte, family, style string) []byte {
 	for len(out)%4 != 0 {
 		out = append(out, 0)
 	}
+
 	names := nameTable(family, style)
 	for i := range int(order.Uint16(out[4:])) {
 		entry := out[sfntHeaderSize+i*sfntEntrySize:]
@@ -78,6 +81,7 @@ func renameFont(font []byte, family, style string) []byte {
 			order.PutUint32(entry[12:], uint32(len(names)))
 		}
 	}
+
 	return append(out, names...)
 }
 
@@ -92,6 +96,7 @@ func nameTable(family, style string) []byte {
 			table = order.AppendUint16(table, uint16(v)) //nolint:gosec // names are short
 		}
 	}
+
 	put(0, 2, 6+2*12) // version, record count, string offset
 	put(macintosh, roman, english, familyName, len(family), 0)
 	put(macintosh, roman, english, styleName, len(style), len(family))

@@ -44,13 +44,16 @@ func TestOfflineReadingIsReportedAfterARestart(t *testing.T) {
 	r.Stop()
 	d.mustSucceed(d.Reader.OpenDocument(m.id, m.item, m.doc, 0, 1))
 	hash := d.Reader.View(m.id).DocumentHash
+
 	doc, err := d.Reader.Document(m.id, m.item, hash)
 	if doc == nil {
 		t.Fatal("no document without the server:", err)
 	}
+
 	for page := 1; page <= 3; page++ {
 		_, _ = doc.PageImage(t.Context(), page, protocol.WidthSmall) // only the request matters
 	}
+
 	d.RoomAdmin.ReportPrinted("giay-moi.pdf", []byte("%PDF"))
 	d.Device.Close()
 
@@ -65,10 +68,12 @@ func TestOfflineReadingIsReportedAfterARestart(t *testing.T) {
 		got = auditor.auditRecords(t, servertest.Delegate, "document")
 		return len(got) > 0
 	})
+
 	byAction := map[string]protocol.AuditRecord{}
 	for _, record := range got {
 		byAction[record.What] = record
 	}
+
 	opened := byAction[protocol.AuditOpened]
 	if len(got) != 2 || opened.Object != hash || opened.DeviceTime.IsZero() || byAction[protocol.AuditPrinted].Title != "giay-moi.pdf" {
 		t.Errorf("recorded %+v, want one opening and one print", got)
@@ -93,6 +98,7 @@ func TestUnsentPrintReportHidesFileNameOnSharedDevice(t *testing.T) {
 	if len(area.RecordNames(session.ActivityRecordPrefix)) != 1 {
 		t.Fatal("the report is not saved")
 	}
+
 	for _, record := range area.RecordNames("") {
 		if data, _ := area.LoadRecord(record); bytes.Contains(data, []byte(name)) {
 			t.Errorf("the record %s has the file's name without the user's key", record)

@@ -20,6 +20,7 @@ func TestChangesSinceTheVersionThatWasRead(t *testing.T) {
 	if got := d.Reader.VersionReadBefore(m.id, meeting.LayerID{Item: m.item, Document: m.doc}, 3); got != 2 {
 		t.Errorf("the comparison starts from version %d, want 2", got)
 	}
+
 	_, all := d.Reader.Versions(m.id, m.item, m.doc)
 	d.waitFor("the new cover and the changed page", func() bool {
 		got, _ := d.Reader.Changes(m.id, m.item, all[1].Hash, all[2].Hash)

@@ -69,11 +69,13 @@ func TestDeviceReplacesCleanPagesAndObeysRecall(t *testing.T) {
 		Document: m.doc,
 		Handling: meeting.Handling{Recall: meeting.RecallAfterItem},
 	}))
+
 	reader.waitFor("only watermarked pages", func() bool {
 		marked, ok := s.CachedPageImage(ref, 1, protocol.WidthLarge)
 		// with the small image of the presented page
 		return ok && !bytes.Equal(marked, clean) && s.CachedImageWidth(ref, 2) > 0 && cachedParts(t, dir) <= 4
 	})
+
 	if _, ok := s.CachedPageText(ref, 1); ok || reader.Reader.SearchResults(m.id).HitCount > 0 {
 		t.Error("the device still has the text")
 	}
@@ -108,6 +110,7 @@ func TestStoredCopyClosesWhenItsFileGetsRulesElsewhere(t *testing.T) { // [A23]
 			_, err := secretary.Library.Copy(shelf, library.Place{MeetingID: m.id, Item: m.item})
 			secretary.mustSucceed(err)
 			copied := secretary.Agenda.Meeting(m.id).Items[0].Documents[1].ID
+
 			if !seesRules {
 				secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetAudience{
 					ID:         m.item,
@@ -115,6 +118,7 @@ func TestStoredCopyClosesWhenItsFileGetsRulesElsewhere(t *testing.T) { // [A23]
 					Audience:   []meeting.PersonID{servertest.Chair},
 				}))
 			}
+
 			d.signIn(r, servertest.Delegate, false)
 			d.Device.OpenMeeting(m.id)
 			d.Library.Open()
@@ -134,6 +138,7 @@ func TestStoredCopyClosesWhenItsFileGetsRulesElsewhere(t *testing.T) { // [A23]
 					return m.Meeting.ID == shelf.MeetingID && m.Pages > 0
 				})
 			}
+
 			d.waitFor("the index", func() bool { return hasExcerpt(d.findMeetingsAndWait(reader.MeetingFilter{}, "bao cao")) })
 			d.mustSucceed(d.Reader.OpenDocument(shelf.MeetingID, shelf.Item, shelf.Document, 0, 1))
 			d.mustSucceed(d.Reader.ToggleBookmark(shelf.MeetingID, d.Reader.CurrentPosition(shelf.MeetingID)))
@@ -144,6 +149,7 @@ func TestStoredCopyClosesWhenItsFileGetsRulesElsewhere(t *testing.T) { // [A23]
 				Document: copied,
 				Handling: meeting.Handling{Watermark: true},
 			}))
+
 			d.waitFor("the open document to close", open.IsWithheld)
 			if seesRules {
 				d.waitFor("the watermarked copy", func() bool {
@@ -157,6 +163,7 @@ func TestStoredCopyClosesWhenItsFileGetsRulesElsewhere(t *testing.T) { // [A23]
 			} else if open.CachedImageWidth(1) > 0 {
 				t.Error("the device still has the page")
 			}
+
 			if load() || device.ErrorCode(err) != string(meeting.ConfidentialElsewhere) {
 				t.Errorf("the document opens again: %v", err)
 			}
@@ -199,6 +206,7 @@ func TestBlockedDocumentIsNotWaitingForItsDownload(t *testing.T) { // [A23]
 		Document: copied,
 		Handling: meeting.Handling{Watermark: true},
 	}))
+
 	secretary.waitFor("the rules", func() bool { return secretary.Agenda.Meeting(plain.id).Status.PendingCommands == 0 })
 	d.signIn(r, servertest.Delegate, false)
 	d.Device.OpenMeeting(plain.id)
@@ -221,6 +229,7 @@ func TestOnlineOnlyDocumentIsNeverStored(t *testing.T) {
 		doc, _ := reader.Reader.Document(m.id, m.item, m.documentHash)
 		return doc != nil && reader.Reader.View(m.id).DocumentHash != ""
 	})
+
 	doc, _ := reader.Reader.Document(m.id, m.item, m.documentHash)
 	if _, err := doc.PageImage(t.Context(), 2, protocol.WidthSmall); err != nil {
 		t.Fatal(err)
@@ -228,6 +237,7 @@ func TestOnlineOnlyDocumentIsNeverStored(t *testing.T) {
 	if n, status := cachedParts(t, dir), reader.Agenda.Meeting(m.id).Status; n != 0 || status.TotalDocuments != 0 {
 		t.Errorf("%d parts are stored, and %d documents wait for their download", n, status.TotalDocuments)
 	}
+
 	r.Stop()
 	reader.waitFor("the document to close", func() bool {
 		v := reader.Reader.View(m.id)
@@ -265,6 +275,7 @@ func TestCopiedMeetingKeepsTheTimeOfRecall(t *testing.T) {
 		desk.MeetingForm{Title: "Phiên sau"},
 		desk.CopyOptions{OtherItems: true, OtherDocuments: true},
 	)
+
 	d.mustSucceed(err)
 	d.waitFor("the copy", func() bool {
 		v := d.Agenda.Meeting(id)
@@ -288,11 +299,13 @@ func TestCoverWorksOfflineIsNoOpeningAndEndsWithConfidentiality(t *testing.T) {
 	if img, err := d.Reader.Cover(t.Context(), m.id, m.item, m.documentHash); err != nil || img.Rect.Dx() != protocol.WidthSmall {
 		t.Fatal("no cover without the server:", err)
 	}
+
 	d.mustSucceed(d.Device.Submit(m.id, meeting.SetDocumentHandling{
 		Item:     m.item,
 		Document: m.doc,
 		Handling: meeting.Handling{Watermark: true},
 	}))
+
 	d.waitFor("the cover to be refused", func() bool {
 		_, err := d.Reader.Cover(t.Context(), m.id, m.item, m.documentHash)
 		return device.ErrorCode(err) == protocol.CodeNotFound

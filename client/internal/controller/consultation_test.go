@@ -46,6 +46,7 @@ func sendConsultation(t *testing.T, r *servertest.Room) (id string, secretary, c
 		secretary.Device.Send(protocol.RenameRoom.With(roster.SetRoomName{Name: "Ủy ban nhân dân xã Tân Minh"}).Call, nil, done)
 	}))
 	opinions := consultations.Desk{Service: secretary.Consultations}
+
 	id, err := opinions.Save(
 		"",
 		consultations.Draft{Leader: servertest.Chair, Chairman: servertest.Chair, PlanConsultation: meeting.PlanConsultation{
@@ -54,9 +55,11 @@ func sendConsultation(t *testing.T, r *servertest.Room) (id string, secretary, c
 			Workdays:  2,
 		}},
 	)
+
 	secretary.mustSucceed(err)
 	secretary.mustSucceed(opinions.SetMembers(id, []meeting.PersonID{servertest.Chair, servertest.Delegate, servertest.Guest}))
 	secretary.MeetingAdmin.AttachFile(id, meeting.ConsultationItem, samplePDF("Tờ trình", 2))
+
 	// The questions are in the item's stream, which arrives one round trip after the consultation's own.
 	secretary.waitForConsultation(id, "the stored draft", func(v consultations.View) bool {
 		return len(v.Documents) == 1 && len(v.Questions) == 2 && secretary.Device.SessionView().PendingCommandCount == 0
@@ -64,14 +67,17 @@ func sendConsultation(t *testing.T, r *servertest.Room) (id string, secretary, c
 	secretary.mustSucceed(secretary.Device.Submit(id, meeting.SubmitConsultation{}))
 	v := chair.waitForConsultation(id, "the submission", func(v consultations.View) bool { return v.Stage == meeting.StageSubmitted })
 	chair.mustSucceed(chair.Device.Submit(id, meeting.SendConsultation{Submission: v.Submissions}))
+
 	for _, d := range []*testDevice{secretary, chair, member} {
 		d.waitForConsultation(id, "the request", func(v consultations.View) bool {
 			return v.AcceptsAnswers && v.Stage == meeting.StageOpen
 		})
 	}
+
 	if len(member.Votes.ActiveBallots())+len(member.Device.SessionView().MeetingList) > 0 {
 		t.Error("the consultation appears as a meeting or as a vote")
 	}
+
 	return id, secretary, chair, member
 }
 
@@ -91,6 +97,7 @@ func TestConsultationFromDraftToNextAgenda(t *testing.T) { // [Y2] [Y3] [Y5] [Y6
 		File:    <-uploaded,
 		Late:    true,
 	}))
+
 	member.waitForConsultation(id, "the acknowledgement", func(v consultations.View) bool { return !v.IsUnsent })
 	form := signing.Document{MeetingID: id, Ref: meeting.AnswerRef, SigningTarget: mustFetch(member, protocol.CreateAnswerForm.At(id))}
 	expectErrorCode(t, member.signWithKey(r, form, "Đỗ Khắc Tường"), protocol.CodeCertificateReused)
@@ -106,15 +113,18 @@ func TestConsultationFromDraftToNextAgenda(t *testing.T) { // [Y2] [Y3] [Y5] [Y6
 	})
 	secretary.mustSucceed(secretary.Device.Submit(id, meeting.CloseConsultation{}))
 	chair.Device.OpenMeeting(id)
+
 	v := chair.waitForConsultation(id, "the result", func(v consultations.View) bool { return len(v.AnswerDocuments) == 2 })
 	if v.Questions[0].Result.Verdict != poll.Passed || v.Questions[1].Result.Verdict != poll.Failed {
 		t.Errorf("%+v", v.Questions)
 	}
+
 	signedForm := chair.readOfficial(t, officialdocs.Target{
 		Meeting: id,
 		Ref:     meeting.OfficialRef{Item: meeting.ConsultationItem},
 		Hash:    v.AnswerDocuments[0].Hash,
 	})
+
 	issueSummary(t, r, id, secretary, chair)
 
 	opinions := consultations.Desk{Service: secretary.Consultations}
@@ -125,6 +135,7 @@ func TestConsultationFromDraftToNextAgenda(t *testing.T) { // [Y2] [Y3] [Y5] [Y6
 		return len(offers) == 1 && offers[0].SummaryHash != "" && secretary.Device.SessionView().PendingCommandCount == 0
 	})
 	secretary.mustSucceed(awaitError(func(done func(error)) { opinions.AddToAgenda(next, opinions.Offers(next)[0], done) }))
+
 	secretary.waitFor("the item with the summary", func() bool {
 		items := secretary.Agenda.Meeting(next).Items
 		return len(items) == 2 &&
@@ -132,6 +143,7 @@ func TestConsultationFromDraftToNextAgenda(t *testing.T) { // [Y2] [Y3] [Y5] [Y6
 			strings.HasSuffix(items[0].Documents[0].Title, "số 01/BC-UBND") &&
 			len(opinions.Offers("another")) == 0
 	})
+
 	secretary.waitFor("the vote on the question that did not pass, with the request's documents", func() bool {
 		s := secretary.Device.SessionView().Meetings[next]
 		referred := s.Contents[s.Agenda[1]]
@@ -139,6 +151,7 @@ func TestConsultationFromDraftToNextAgenda(t *testing.T) { // [Y2] [Y3] [Y5] [Y6
 			referred.Votes[0].Plan.Question == v.Questions[1].Text &&
 			len(referred.Documents) == len(v.Documents)
 	})
+
 	signtest.CheckWithPdfsig(t, signedForm, 1)
 }
 
@@ -157,6 +170,7 @@ func issueSummary(t *testing.T, r *servertest.Room, id string, secretary, chair 
 		})
 		return v
 	}
+
 	r.AddOffice()
 	issuing := org.Issuing{
 		Issuer:   official.CommitteeUnit,
@@ -164,9 +178,11 @@ func issueSummary(t *testing.T, r *servertest.Room, id string, secretary, chair 
 		Signer:   servertest.Chair,
 		Capacity: []org.CapacityLine{{Title: "Chủ tịch"}},
 	}
+
 	secretary.mustSucceed(awaitError(func(done func(error)) {
 		secretary.Official.Configure(await(secretary, official.StepSubmit).Target, official.Settings{Issuing: issuing}, nil, done)
 	}))
+
 	sign := func(d *testDevice, step official.Step, name string) {
 		v := await(d, step)
 		d.mustSucceed(d.signWithKey(
@@ -175,6 +191,7 @@ func issueSummary(t *testing.T, r *servertest.Room, id string, secretary, chair 
 			name,
 		))
 	}
+
 	secretary.mustSucceed(awaitError(func(done func(error)) {
 		secretary.Official.Submit(await(secretary, official.StepSubmit).Target, time.Time{}, done)
 	}))
@@ -196,10 +213,12 @@ func TestAnswerGivenOfflineIsDelivered(t *testing.T) { // [Y3]
 	ballots := []poll.Ballot{{Marks: []int{1}, Remark: "Chưa rõ nguồn"}, {Marks: []int{0}}}
 	r.Stop()
 	member.mustSucceed(member.Device.Submit(id, meeting.AnswerConsultation{Ballots: ballots, Late: true}))
+
 	v := member.Consultations.Consultation(id)
 	if !v.IsUnsent || !v.HasAnswered || !slices.EqualFunc(v.Answer.Ballots, ballots, poll.Ballot.Equal) {
 		t.Fatalf("offline: %+v", v)
 	}
+
 	r.Start()
 	secretary.waitForConsultation(id, "the answer", func(v consultations.View) bool {
 		return slices.EqualFunc(v.Members[1].Answer.Ballots, ballots, poll.Ballot.Equal)
@@ -217,6 +236,7 @@ func TestDraftOfABodyIsUpdatedAndTakenOver(t *testing.T) { // [Y2] [Y8]
 		Name:    "Ủy ban",
 		Members: []org.Membership{{Person: servertest.Chair, Role: org.Chairman}, {Person: servertest.Delegate}},
 	}}}))
+
 	secretary.waitFor("the body", func() bool { return len(secretary.RoomAdmin.Org().Room.Org.Bodies) == 1 })
 	opinions := consultations.Desk{Service: secretary.Consultations}
 	id, err := opinions.Save("", consultations.Draft{
@@ -229,6 +249,7 @@ func TestDraftOfABodyIsUpdatedAndTakenOver(t *testing.T) { // [Y2] [Y8]
 			return v.DiffersFromBody == differs && len(v.Questions) == 1 && secretary.Device.SessionView().PendingCommandCount == 0
 		})
 	}
+
 	awaitDraft(false)
 	secretary.mustSucceed(opinions.SetMembers(id, []meeting.PersonID{servertest.Guest}))
 	awaitDraft(true)
@@ -246,6 +267,7 @@ func TestDraftOfABodyIsUpdatedAndTakenOver(t *testing.T) { // [Y2] [Y8]
 	if list := other.MeetingAdmin.TakeoverCandidates(); len(list) != 1 || !list[0].IsConsultation {
 		t.Fatalf("%+v", list)
 	}
+
 	other.mustSucceed(await(func(done func(error)) { other.Device.Send(session.Command(id, meeting.TakeOver{}), nil, done) }))
 	secretary.waitForConsultation(id, "the notice", func(v consultations.View) bool { return v.TakenOverBy == person.Name })
 }

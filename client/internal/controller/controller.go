@@ -90,5 +90,6 @@ func newWithBallotDelay(opt device.Options, ballotDelay func() time.Duration) *C
 	c.Consultations = consultations.New(c.Device, c.MeetingAdmin)
 	c.RoomAdmin = admin.NewRoomService(c.Device)
 	c.Device.Start()
+
 	return c
 }

@@ -47,18 +47,21 @@ func startDeviceWith(t testing.TB, opt device.Options, ballotDelay func() time.D
 	c := newWithBallotDelay(opt, ballotDelay)
 	d := &testDevice{Controller: c, t: t, changed: make(chan struct{}, 1)}
 	t.Cleanup(c.Device.Close)
+
 	c.Device.Subscribe(func() {
 		select {
 		case d.changed <- struct{}{}:
 		default:
 		}
 	})
+
 	c.Device.OnNotice(func(n device.UserNotice) {
 		d.mu.Lock()
 		defer d.mu.Unlock()
 		d.noticeCodes = append(d.noticeCodes, n.ErrorCode)
 		d.Device.MarkChanged()
 	})
+
 	return d
 }
 
@@ -68,8 +71,10 @@ func (d *testDevice) waitFor(description string, condition func() bool) {
 	d.t.Helper()
 	limit := time.NewTimer(waitTimeout)
 	defer limit.Stop()
+
 	again := time.NewTicker(50 * time.Millisecond)
 	defer again.Stop()
+
 	for !condition() {
 		select {
 		case <-again.C:
@@ -105,6 +110,7 @@ func (d *testDevice) signIn(r *servertest.Room, person meeting.PersonID, sharedD
 	if err := d.Device.JoinRoomAtAddress(r.URL); err != nil {
 		d.t.Fatalf("entering the address: %s", err)
 	}
+
 	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn })
 	d.Device.ConfirmKeyCode()
 	d.Device.SignInAs(person, servertest.PIN, sharedDevice)
@@ -156,12 +162,14 @@ func openTestMeetingWith(d *testDevice, file desk.File) testMeeting {
 		desk.ItemForm{Title: "Báo cáo kinh tế - xã hội", Kind: meeting.ItemReport, PlannedMinutes: 20},
 		"",
 	)
+
 	d.mustSucceed(err)
 	for who, functions := range map[meeting.PersonID][]meeting.Role{
 		servertest.Chair: {meeting.Chair}, servertest.Delegate: nil, servertest.Screen: {meeting.Projector},
 	} {
 		d.mustSucceed(d.Device.Submit(id, meeting.SetParticipant{Participant: meeting.Participant{Person: who, Roles: functions}}))
 	}
+
 	d.MeetingAdmin.AttachFile(id, item, file)
 	d.waitFor("document", func() bool {
 		v := d.MeetingAdmin.MeetingEditorView(id)
@@ -170,6 +178,7 @@ func openTestMeetingWith(d *testDevice, file desk.File) testMeeting {
 		}
 		return len(v.Items) == 1 && len(v.Items[0].Documents) == 1 && v.Status.PendingCommands == 0
 	})
+
 	d.mustSucceed(d.Device.Submit(id, meeting.Publish{}))
 	d.mustSucceed(d.Device.Submit(id, meeting.AllowActing{Person: servertest.Secretary, On: true}))
 	d.mustSucceed(d.Device.Submit(id, meeting.OpenSitting{}))
@@ -179,6 +188,7 @@ func openTestMeetingWith(d *testDevice, file desk.File) testMeeting {
 		return v.CurrentItem == item && v.Status.PendingCommands == 0
 	})
 	row := d.Agenda.Meeting(id).Items[0].Documents[0]
+
 	return testMeeting{id, item, row.ID, row.Hash}
 }
 
@@ -197,10 +207,12 @@ func TestPrepareRunAndFollowMeeting(t *testing.T) {
 	if v := secretary.Reader.View(m.id); !v.CanTurnPageForAll || v.Page != 2 {
 		t.Fatalf("the presenter does not see the presented page: %+v", v)
 	}
+
 	secretary.mustSucceed(secretary.Reader.TurnPage(m.id, 1))
 	if got := secretary.Reader.View(m.id).Page; got != 3 {
 		t.Errorf("the presenter's own turn shows page %d at once, want 3", got)
 	}
+
 	reader.waitFor("page 3", func() bool { return reader.Reader.View(m.id).Page == 3 })
 	secretary.waitFor("one follower", func() bool { return secretary.Reader.View(m.id).Followers.Following == 1 })
 
@@ -208,6 +220,7 @@ func TestPrepareRunAndFollowMeeting(t *testing.T) {
 	if v := reader.Reader.View(m.id); v.Page != 5 || v.IsFollowingPresenter || !v.IsAwayFromPresentedPage {
 		t.Errorf("reading apart: %+v", v)
 	}
+
 	secretary.waitFor("the secretary's own device has what it sent", func() bool {
 		return secretary.Agenda.Meeting(m.id).Status.CachedDocuments == 1
 	})
@@ -217,6 +230,7 @@ func TestPrepareRunAndFollowMeeting(t *testing.T) {
 		v := reader.Reader.View(m.id)
 		return v.IsFollowingPresenter && v.Page == 3
 	})
+
 	err := reader.Device.Submit(m.id, meeting.RecallFollowers{Item: reader.currentItem(m.id)})
 	if device.ErrorCode(err) != string(meeting.NotAllowed) {
 		t.Errorf("a delegate recalls everybody: %q", err)
@@ -229,14 +243,17 @@ func TestKeyIsConfirmedOnlyOnFirstVisit(t *testing.T) {
 	d := startDevice(t, dir)
 	d.mustSucceed(d.Device.JoinRoomAtAddress(r.URL))
 	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn })
+
 	v := d.Device.SignIn()
 	if !v.IsFirstVisit || v.KeyCode != r.Fingerprint.ShortCode() || v.RoomName != "Phòng họp số 1" || len(v.People) == 0 {
 		t.Fatalf("first visit: %+v", v)
 	}
+
 	d.Device.SignInAs(servertest.Delegate, servertest.PIN, false)
 	if d.Device.SignIn().Busy {
 		t.Error("a PIN was sent before the key code was confirmed")
 	}
+
 	d.Device.ConfirmKeyCode()
 	d.Device.SignInAs(servertest.Delegate, "000001", false)
 	d.waitFor("wrong PIN", func() bool { return d.Device.SignIn().ErrorCode == "wrong_pin" })
@@ -248,6 +265,7 @@ func TestKeyIsConfirmedOnlyOnFirstVisit(t *testing.T) {
 	if again.Device.Stage() != device.StageSignedIn {
 		t.Fatal("a signed-in device asks for the PIN again")
 	}
+
 	again.waitFor("live", func() bool { return again.Agenda.Meetings().Status.ConnState == session.ConnLive })
 	again.Device.SignOut()
 	again.waitFor("sign-in", func() bool { return again.Device.Stage() == device.StageSignIn })
@@ -265,6 +283,7 @@ func TestKeyMismatchIsRefused(t *testing.T) {
 	if d.Device.Stage() != device.StageRoomList {
 		t.Errorf("stage %s", d.Device.Stage())
 	}
+
 	d.mustSucceed(d.Device.JoinRoomAtAddress(first.URL + "/join?fp=" + first.Fingerprint.String()))
 	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn })
 	if d.Device.SignIn().IsFirstVisit {
@@ -296,6 +315,7 @@ func TestReadingWorksOfflineAndAfterRestart(t *testing.T) {
 	d.waitFor("offline", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
 	d.mustSucceed(d.Reader.OpenDocument(m.id, m.item, m.doc, 0, 3))
 	v := d.Reader.View(m.id)
+
 	doc, err := d.Reader.Document(m.id, m.item, v.DocumentHash)
 	if doc == nil {
 		t.Fatalf("no document without the server: %q", err)
@@ -303,18 +323,21 @@ func TestReadingWorksOfflineAndAfterRestart(t *testing.T) {
 	if doc.Pages() != 4 || len(doc.Outline()) != 1 {
 		t.Errorf("%d pages, outline %v", doc.Pages(), doc.Outline())
 	}
+
 	for _, width := range []int{200, 800, 1600} {
 		img, err := doc.PageImage(context.Background(), v.Page, width)
 		if err != nil || img.Bounds().Dx() < 200 {
 			t.Errorf("page %d at %d: %v", v.Page, width, err)
 		}
 	}
+
 	if img, err := doc.Tile(context.Background(), 1, 3200, 1, 1); device.ErrorCode(err) != session.CodeNetwork || img.Bounds().Dx() != 512 {
 		t.Errorf("fallback for a tile: %v", err)
 	}
 	if _, err := doc.Text(context.Background(), 5); device.ErrorCode(err) != session.CodeNetwork {
 		t.Errorf("text that was never fetched: %v", err)
 	}
+
 	secretary.waitFor("the secretary offline", func() bool { return secretary.Agenda.Meeting(m.id).Status.ConnState != session.ConnLive })
 
 	r.Start()
@@ -334,6 +357,7 @@ func TestPendingCommandsSurviveRestart(t *testing.T) {
 	if v := secretary.Agenda.Meeting(m.id); len(v.Items) != 2 || v.Status.PendingCommands != 1 {
 		t.Fatalf("the command is not applied optimistically: %d items, %d pending", len(v.Items), v.Status.PendingCommands)
 	}
+
 	secretary.Device.Close()
 	r.Start()
 
@@ -373,11 +397,13 @@ func TestUploadShowsProgressAndFailure(t *testing.T) {
 	if u := secretary.MeetingAdmin.MeetingEditorView(id).Uploads; len(u) != 2 || u[1].Stage != desk.UploadWaiting {
 		t.Errorf("the second one does not wait: %+v", u)
 	}
+
 	close(gate)
 	secretary.waitFor("attached, and the other refused", func() bool {
 		v := secretary.MeetingAdmin.MeetingEditorView(id)
 		return len(v.Items[0].Documents) == 1 && len(v.Uploads) == 1 && v.Uploads[0].Stage == desk.UploadFailed
 	})
+
 	v := secretary.MeetingAdmin.MeetingEditorView(id)
 	if got := v.Items[0].Documents[0]; got.Title != "Tờ trình" || got.PageCount != 2 {
 		t.Errorf("document: %+v", got)
@@ -385,15 +411,18 @@ func TestUploadShowsProgressAndFailure(t *testing.T) {
 	if v.Uploads[0].ErrorCode != "pdf_not_pdf" {
 		t.Errorf("code %q", v.Uploads[0].ErrorCode)
 	}
+
 	secretary.MeetingAdmin.CancelUpload(bad)
 	if u := secretary.MeetingAdmin.MeetingEditorView(id).Uploads; len(u) != 0 {
 		t.Errorf("still listed: %+v", u)
 	}
+
 	secretary.MeetingAdmin.AttachFile(id, item, desk.File{
 		Name: "gone.pdf",
 		Size: 9,
 		Open: func() (io.ReadCloser, error) { return nil, errors.New("gone") },
 	})
+
 	secretary.waitFor("a file that cannot be read", func() bool {
 		u := secretary.MeetingAdmin.MeetingEditorView(id).Uploads
 		return len(u) == 1 && u[0].Stage == desk.UploadFailed && u[0].ErrorCode == session.CodeFileUnreadable
@@ -411,6 +440,7 @@ func TestUploadWarnsOfMissingGlyphs(t *testing.T) {
 	item, err := secretary.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Mục", Kind: meeting.ItemReport}, "")
 	secretary.mustSucceed(err)
 	body := servertest.PDF(servertest.TitlePrefixMissingGlyphs+" "+servertest.TitleSigned, 2)
+
 	upload := secretary.MeetingAdmin.AttachFile(
 		id,
 		item,
@@ -418,10 +448,12 @@ func TestUploadWarnsOfMissingGlyphs(t *testing.T) {
 			return io.NopCloser(bytes.NewReader(body)), nil
 		}},
 	)
+
 	secretary.waitFor("attached, and told", func() bool {
 		v := secretary.MeetingAdmin.MeetingEditorView(id)
 		return len(v.Items[0].Documents) == 1 && len(v.Uploads) == 1 && v.Uploads[0].Stage == desk.UploadDone && v.Uploads[0].MissingGlyphs
 	})
+
 	secretary.waitFor("who signed it", func() bool {
 		papers := secretary.MeetingAdmin.MeetingEditorView(id).Items[0].Documents
 		if len(papers) == 0 {
@@ -430,6 +462,7 @@ func TestUploadWarnsOfMissingGlyphs(t *testing.T) {
 		all, _ := secretary.Reader.Signatures(id, item, papers[0].Hash)
 		return len(all) == 1 && all[0].Name == servertest.SignerName && all[0].State == protocol.SignatureIntact
 	})
+
 	secretary.MeetingAdmin.CancelUpload(upload)
 	if v := secretary.MeetingAdmin.MeetingEditorView(id); len(v.Uploads) != 0 || len(v.Items[0].Documents) != 1 {
 		t.Errorf("after it was read: %+v", v.Uploads)
@@ -457,15 +490,18 @@ func TestManageRoster(t *testing.T) {
 	if err := <-errs; err != nil {
 		t.Fatalf("add: %s", err)
 	}
+
 	secretary.waitFor("on the roster", func() bool { return len(secretary.RoomAdmin.People().People) == len(servertest.People())+1 })
 	secretary.RoomAdmin.SetPIN(id, "", "123456", done)
 	if err := <-errs; device.ErrorCode(err) != "weak_pin" {
 		t.Errorf("weak PIN: %q", err)
 	}
+
 	secretary.Device.Send(protocol.RemovePerson.At(string(id)).Call, nil, done)
 	if err := <-errs; err != nil {
 		t.Errorf("remove: %s", err)
 	}
+
 	secretary.waitFor("off the roster", func() bool { return len(secretary.RoomAdmin.People().People) == len(servertest.People()) })
 	secretary.Device.Send(protocol.RemovePerson.At(string(servertest.Secretary)).Call, nil, done)
 	if err := <-errs; device.ErrorCode(err) != "last_secretary" {

@@ -15,14 +15,17 @@ import (
 func copyDir(t *testing.T, source string) string {
 	t.Helper()
 	to := filepath.Join(t.TempDir(), "device")
+
 	var before, files fstest.MapFS
 	for files == nil || !reflect.DeepEqual(before, files) {
 		before = files
 		files = readFiles(t, os.DirFS(source))
 	}
+
 	if err := os.CopyFS(to, files); err != nil {
 		t.Fatal(err)
 	}
+
 	return to
 }
 
@@ -30,6 +33,7 @@ func copyDir(t *testing.T, source string) string {
 func readFiles(t *testing.T, dir fs.FS) fstest.MapFS {
 	t.Helper()
 	files := fstest.MapFS{}
+
 	err := fs.WalkDir(dir, ".", func(name string, e fs.DirEntry, err error) error {
 		if err != nil {
 			return err
@@ -45,5 +49,6 @@ func readFiles(t *testing.T, dir fs.FS) fstest.MapFS {
 	} else if err != nil {
 		t.Fatal(err)
 	}
+
 	return files
 }

@@ -24,6 +24,7 @@ func (c *disconnectingReader) Read(p []byte) (int, error) {
 	if c.bytesUntilDisconnect > 0 {
 		p = p[:min(len(p), c.bytesUntilDisconnect)]
 	}
+
 	n, err := c.Reader.Read(p)
 	if c.bytesUntilDisconnect > 0 {
 		c.bytesUntilDisconnect -= n
@@ -31,6 +32,7 @@ func (c *disconnectingReader) Read(p []byte) (int, error) {
 			c.disconnect()
 		}
 	}
+
 	return n, err
 }
 
@@ -44,6 +46,7 @@ func TestInterruptedUploadResumes(t *testing.T) {
 	secretary.mustSucceed(err)
 	body := servertest.PDF("Báo cáo", 30)
 	opened := 0
+
 	secretary.MeetingAdmin.AttachFile(id, item, desk.File{Name: "Báo cáo.pdf", Size: int64(len(body)), Open: func() (io.ReadCloser, error) {
 		opened++
 		left := 0
@@ -52,6 +55,7 @@ func TestInterruptedUploadResumes(t *testing.T) {
 		}
 		return io.NopCloser(&disconnectingReader{bytes.NewReader(body), left, r.DropConnections}), nil
 	}})
+
 	secretary.waitFor("attached", func() bool {
 		v := secretary.MeetingAdmin.MeetingEditorView(id)
 		return len(v.Items[0].Documents) == 1 && len(v.Uploads) == 0 && v.Status.PendingCommands == 0
@@ -75,6 +79,7 @@ func TestRemovedItemsCanBeRestored(t *testing.T) {
 	secretary.mustSucceed(err)
 	secretary.MeetingAdmin.AttachFile(id, child, samplePDF("Tờ trình", 2))
 	secretary.MeetingAdmin.AttachFile(id, child, samplePDF("Phụ lục", 3))
+
 	// Wait until the server confirms the change: the client hides unconfirmed changes to a new item while the item's
 	// stream loads.
 	secretary.waitFor("attached", func() bool {
@@ -98,6 +103,7 @@ func TestRemovedItemsCanBeRestored(t *testing.T) {
 	secretary.mustSucceed(secretary.Device.Submit(id, meeting.RestoreItem{ID: child, Parent: parent}))
 	other.signIn(r, servertest.Secretary, false)
 	other.Device.OpenMeeting(id)
+
 	for name, d := range map[string]*testDevice{"this one": secretary, "another": other} {
 		d.waitFor(name, func() bool {
 			v := d.MeetingAdmin.MeetingEditorView(id)
@@ -142,6 +148,7 @@ func TestRotatePagesCreatesVersion(t *testing.T) {
 	if err := <-errs; device.ErrorCode(err) != "not_allowed" {
 		t.Errorf("a delegate turns pages: %q", err)
 	}
+
 	secretary.MeetingAdmin.RotatePages(m.id, m.item, m.doc, nil, 45, func(err error) { errs <- err })
 	if err := <-errs; device.ErrorCode(err) != "invalid" {
 		t.Errorf("by 45 degrees: %q", err)

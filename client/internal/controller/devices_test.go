@@ -31,15 +31,18 @@ func TestSecretarySignsOutDevice(t *testing.T) {
 	fetch(secretary, protocol.ListDevices.At(), func(found protocol.AllDevices, err error) { answers <- answer{found, err} })
 	all := <-answers
 	secretary.mustSucceed(all.err)
+
 	var his protocol.DeviceState
 	for _, one := range all.found.Devices {
 		if one.Person == servertest.Delegate {
 			his = one
 		}
 	}
+
 	if len(all.found.Devices) != 2 || !his.Online || his.Current {
 		t.Fatalf("%+v", all.found)
 	}
+
 	errs := make(chan error, 1)
 	secretary.Device.Send(protocol.SignOutDevice.At(string(servertest.Delegate), his.ID).Call, nil, func(err error) { errs <- err })
 	secretary.mustSucceed(<-errs)
@@ -47,6 +50,7 @@ func TestSecretarySignsOutDevice(t *testing.T) {
 	if countCachedPages(t, dir) == 0 {
 		t.Error("the user's cached data was deleted")
 	}
+
 	d.Device.SignInAs(servertest.Delegate, servertest.PIN, false)
 	d.waitFor("inside", func() bool {
 		return d.Device.Stage() == device.StageSignedIn && d.Device.SessionView().ConnState == session.ConnLive

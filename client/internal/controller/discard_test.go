@@ -29,6 +29,7 @@ func TestDiscardCommandIsNotQueuedOffline(t *testing.T) { // [C36]
 	if err := <-told; device.ErrorCode(err) != session.CodeNetwork {
 		t.Errorf("refused with %q", err)
 	}
+
 	if v := secretary.MeetingAdmin.MeetingEditorView(id); v.Status.PendingCommands != 0 || !v.CanDiscard {
 		t.Errorf("%d commands are pending; can still be deleted: %t", v.Status.PendingCommands, v.CanDiscard)
 	}

@@ -30,6 +30,7 @@ func TestDownloadAll(t *testing.T) {
 	})
 	to := memFolder{}
 	told := make(chan annotations.DownloadProgress, 100)
+
 	end := func() (t annotations.DownloadProgress) {
 		for t = range told {
 			if t.Finished {
@@ -38,10 +39,12 @@ func TestDownloadAll(t *testing.T) {
 		}
 		return t
 	}
+
 	b.reader.Annotations.DownloadAll(b.meeting.id, to, func(t annotations.DownloadProgress) { told <- t })
 	if got := end(); got.ErrorCode != "not_found" || got.TotalCount != 0 {
 		t.Fatalf("without notes: %+v", got)
 	}
+
 	for _, d := range docs {
 		for page := 1; page <= 2; page++ {
 			b.reader.mustSucceed(b.reader.Annotations.AddStroke(
@@ -51,16 +54,19 @@ func TestDownloadAll(t *testing.T) {
 			))
 		}
 	}
+
 	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 })
 	b.reader.Annotations.DownloadAll(b.meeting.id, to, func(t annotations.DownloadProgress) { told <- t })
 	if got := end(); got.TotalCount != 2 || got.SavedCount() != 2 || got.ErrorCode != "" || len(to) != 2 {
 		t.Fatalf("%+v, files %v", got, to)
 	}
+
 	for name, f := range to {
 		if !f.closed || !strings.HasPrefix(f.String(), "%PDF") || !strings.HasPrefix(name, "1 ") {
 			t.Errorf("%s: closed %t, %d bytes", name, f.closed, f.Len())
 		}
 	}
+
 	b.reader.Annotations.DownloadAll("nowhere", to, func(t annotations.DownloadProgress) { told <- t })
 	if got := end(); got.ErrorCode != "not_found" {
 		t.Errorf("unknown meeting: %+v", got)

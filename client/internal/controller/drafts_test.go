@@ -22,17 +22,20 @@ func TestDraftsSurviveRestart(t *testing.T) {
 	if got := d.Drafts.LoadDraft("a"); got != "Đề nghị" {
 		t.Errorf("at once: %q", got)
 	}
+
 	d.Device.Close()
 	again := startDevice(t, dir)
 	again.waitFor("in by the same sign-in", func() bool { return again.Device.Stage() == device.StageSignedIn })
 	if a, b := again.Drafts.LoadDraft("a"), again.Drafts.LoadDraft("b"); a != "Đề nghị" || b != "" {
 		t.Errorf("after a restart: %q and %q", a, b)
 	}
+
 	again.Device.SignOut()
 	again.signIn(r, servertest.Chair, true)
 	if got := again.Drafts.LoadDraft("a"); got != "" {
 		t.Errorf("somebody else reads %q", got)
 	}
+
 	again.Drafts.SaveDraft("a", "của Chủ tịch")
 	again.Device.SignOut()
 	again.signIn(r, servertest.Chair, true)

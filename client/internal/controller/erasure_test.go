@@ -16,6 +16,7 @@ func TestDevicesDeleteAnErasedFile(t *testing.T) { // [H62]
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, 2)
+
 	onlineDir, offlineDir := t.TempDir(), t.TempDir()
 	online := startDevice(t, onlineDir)
 	offline := startDevice(t, offlineDir)
@@ -29,14 +30,17 @@ func TestDevicesDeleteAnErasedFile(t *testing.T) { // [H62]
 				countCachedPages(t, dir) > 0
 		})
 	}
+
 	offline.Device.Close()
 	screen := startDevice(t, t.TempDir())
 	screen.signIn(r, servertest.Screen, false)
 	screen.waitFor("the projected page", func() bool { return screen.Chair.Projector().DocumentHash != "" })
+
 	row := online.Agenda.Meeting(m.id).Items[0].Documents[0]
 	if err := online.Reader.OpenDocument(m.id, row.Item, row.ID, 0, 1); err != nil {
 		t.Fatal(err)
 	}
+
 	online.waitFor("the open document", func() bool {
 		d, _ := online.Reader.Document(m.id, row.Item, row.Hash)
 		return d != nil
@@ -53,6 +57,7 @@ func TestDevicesDeleteAnErasedFile(t *testing.T) { // [H62]
 	if v := online.Reader.View(m.id); v.DocumentHash != "" || !v.IsErased {
 		t.Errorf("the reader shows %q", v.DocumentHash)
 	}
+
 	screen.waitFor("a projector without the page", func() bool { return screen.Chair.Projector().DocumentHash == "" })
 	startDevice(t, offlineDir).waitFor("an empty cache after reconnecting", func() bool { return countCachedPages(t, offlineDir) == 0 })
 }

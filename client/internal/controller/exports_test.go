@@ -39,8 +39,10 @@ func TestExportIsSavedOrFailsClearly(t *testing.T) {
 				}
 			},
 		)
+
 		return <-created
 	}
+
 	save := func(out io.WriteCloser) error {
 		saved := make(chan error, 1)
 		svc.SaveExport(create(), out, func(err error) { saved <- err })
@@ -50,6 +52,7 @@ func TestExportIsSavedOrFailsClearly(t *testing.T) {
 	file := &memFile{}
 	err := save(file)
 	_, zipErr := zip.NewReader(bytes.NewReader(file.Bytes()), int64(file.Len()))
+
 	v := svc.CurrentExport()
 	if errors.Join(err, zipErr) != nil || !file.closed || v.State != protocol.ExportDone || v.Bytes != int64(file.Len()) {
 		t.Errorf("got %+v, %v, %v", v, err, zipErr)
@@ -79,5 +82,6 @@ func TestExportIsSavedOrFailsClearly(t *testing.T) {
 			io.Discard,
 		) //nolint:errcheck,gosec // the view shows the outcome
 	})
+
 	b.reader.waitFor("the browser's download", func() bool { return svc.CurrentExport().State == protocol.ExportDone })
 }

@@ -16,14 +16,17 @@ func TestClientsFailOverToStandby(t *testing.T) {
 	t.Parallel()
 	room := servertest.New(t)
 	var lc net.ListenConfig
+
 	l, err := lc.Listen(t.Context(), "tcp", "127.0.0.2:0")
 	if err != nil {
 		t.Skipf("this system has one loopback address only: %v", err)
 	}
+
 	room.FallbackAddr = l.Addr().String()
 	if err := l.Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	room.Stop()
 	room.Start()
 	live := func(d *testDevice) {
@@ -31,6 +34,7 @@ func TestClientsFailOverToStandby(t *testing.T) {
 			return d.Device.SessionView().ConnState == session.ConnLive && d.Device.SessionView().MeetingListLoaded
 		})
 	}
+
 	stays := startDevice(t, t.TempDir())
 	off := t.TempDir()
 	stays.signIn(room, servertest.Delegate, false)

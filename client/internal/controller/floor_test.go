@@ -35,6 +35,7 @@ func TestRequestToSpeakMadeOfflineArrivesOnce(t *testing.T) {
 	secretary.Speakers.SetSpeechTimeLimit(m.id, 5*time.Minute)
 	secretary.mustSucceed(secretary.Speakers.GiveFloor(m.id, servertest.Delegate, false))
 	delegate.waitFor("the floor", func() bool { return delegate.Speakers.Floor(m.id).IsSpeaking })
+
 	v := delegate.Speakers.Floor(m.id)
 	if v.QueuePosition != 0 ||
 		!v.Speaker.HasTimeLimit() ||
@@ -42,6 +43,7 @@ func TestRequestToSpeakMadeOfflineArrivesOnce(t *testing.T) {
 		v.Speaker.Remaining(time.Now()) < 4*time.Minute {
 		t.Errorf("with the floor: %+v", v)
 	}
+
 	secretary.mustSucceed(secretary.Speakers.ExtendSpeakingTime(m.id, 2*time.Minute))
 	delegate.waitFor("more time", func() bool { return delegate.Speakers.Floor(m.id).Speaker.Remaining(time.Now()) > 5*time.Minute })
 	delegate.mustSucceed(delegate.Speakers.EndSpeech(m.id, ""))
@@ -68,6 +70,7 @@ func TestQuestionIsCalledAndAnswered(t *testing.T) {
 	if delegate.Speakers.Questions(m.id).CanAsk {
 		t.Error("questions are enabled by default")
 	}
+
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.EnableQuestions{On: true}))
 	delegate.waitFor("questions", func() bool { return delegate.Speakers.Questions(m.id).CanAsk })
 	to := delegate.Speakers.QuestionAddressees(m.id)[0].ID
@@ -77,6 +80,7 @@ func TestQuestionIsCalledAndAnswered(t *testing.T) {
 	if step := secretary.Chair.ConsoleView(m.id).NextStep; step.Kind != chair.StepChooseQuestion {
 		t.Errorf("the step while a question waits is %+v", step)
 	}
+
 	q := secretary.Speakers.Questions(m.id).Rows[0]
 	secretary.mustSucceed(secretary.Speakers.StartAnsweringQuestion(m.id, q.ID))
 	delegate.waitFor("the answer", func() bool {
@@ -89,10 +93,12 @@ func TestQuestionIsCalledAndAnswered(t *testing.T) {
 	if step := secretary.Chair.ConsoleView(m.id).NextStep; step.LabelTranslationKey != "question.settle" || !step.Enabled {
 		t.Errorf("the step during the answer is %+v", step)
 	}
+
 	secretary.mustSucceed(secretary.Speakers.EndSpeech(m.id, to))
 	delegate.waitFor("the end", func() bool {
 		return len(delegate.Speakers.Questions(m.id).Rows) == 0 && delegate.Speakers.Floor(m.id).Speaker.ID == ""
 	})
+
 	d := delegate.Speakers.Debate(m.id, m.item)
 	if len(d.Speakers) != 1 || len(d.Questions) != 1 || d.Questions[0].State != floor.Answered {
 		t.Errorf("the debate is %+v, want one speaker and the answered question", d)
@@ -110,6 +116,7 @@ func TestQuestionSentAheadDoesNotHoldUpTheRunningItem(t *testing.T) {
 		Type:    meeting.ItemQuestions,
 		Details: meeting.ItemDetails{Title: "Hỏi đáp"},
 	}))
+
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.EnableQuestions{On: true}))
 	delegate.signIn(r, servertest.Delegate, false)
 	delegate.Device.OpenMeeting(m.id)
@@ -119,6 +126,7 @@ func TestQuestionSentAheadDoesNotHoldUpTheRunningItem(t *testing.T) {
 	if v := secretary.Chair.ConsoleView(m.id); v.NextStep.Kind == chair.StepChooseQuestion || v.Waiting.HasPeople() {
 		t.Errorf("the question holds up another item: %+v", v.Waiting)
 	}
+
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetItemState{Item: "ask", To: meeting.Running}))
 	secretary.waitFor("the question in its item", func() bool {
 		v := secretary.Chair.ConsoleView(m.id)
@@ -140,6 +148,7 @@ func TestUnfinishedNoteKeepsItsItemAfterARestart(t *testing.T) {
 		Type:    meeting.ItemDiscuss,
 		Details: meeting.ItemDetails{Title: "Việc khác"},
 	}))
+
 	d.mustSucceed(d.Device.Submit(m.id, meeting.SetItemState{Item: "next", To: meeting.Running}))
 	d.Device.Close()
 

@@ -34,12 +34,14 @@ func TestSavedGroupsSurviveRestart(t *testing.T) {
 		append(want[:2:2], meeting.Participant{Person: people[2].ID, StandInFor: people[0].ID}, meeting.Participant{Person: "removed"}),
 		done,
 	)
+
 	secretary.mustSucceed(<-errs)
 	id := secretary.RoomAdmin.Groups()[0].ID
 	delegate.Device.Send(protocol.DeleteGroup.At(string(id)).Call, nil, done)
 	if err := <-errs; device.ErrorCode(err) != "not_allowed" {
 		t.Errorf("a delegate removes a group: %v", err)
 	}
+
 	r.Stop()
 	r.Start()
 	again := startDevice(t, t.TempDir())
@@ -48,6 +50,7 @@ func TestSavedGroupsSurviveRestart(t *testing.T) {
 	if got := again.RoomAdmin.Groups(); len(got) != 1 || !reflect.DeepEqual(got[0].Participants, want) {
 		t.Errorf("groups %+v, want one with %+v", got, want)
 	}
+
 	again.Device.Send(protocol.DeleteGroup.At(string(id)).Call, nil, done)
 	again.mustSucceed(<-errs)
 	again.waitFor("the removal", func() bool { return len(again.RoomAdmin.Groups()) == 0 })

@@ -28,9 +28,11 @@ func TestFollowersCannotReadAheadWhenLimited(t *testing.T) {
 	if v := secretary.Reader.View(m.id); !v.CanForbidReadingAhead || v.ReadingAheadForbidden {
 		t.Fatalf("the chair sees %+v", v)
 	}
+
 	if d.Reader.View(m.id).CanForbidReadingAhead {
 		t.Error("a delegate may hold the followers")
 	}
+
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.HoldFollowers{Item: secretary.currentItem(m.id), On: true}))
 	d.waitFor("back at the presented page", func() bool {
 		v := d.Reader.View(m.id)
@@ -39,16 +41,19 @@ func TestFollowersCannotReadAheadWhenLimited(t *testing.T) {
 	if v := secretary.Reader.View(m.id); v.LastAllowedPage != 0 {
 		t.Errorf("the presenter is held at %d", v.LastAllowedPage)
 	}
+
 	for _, code := range []string{device.ErrorCode(d.Reader.TurnPage(m.id, 1)), device.ErrorCode(d.Reader.ShowPage(m.id, 30))} {
 		if code != "reading_ahead_forbidden" || d.Reader.View(m.id).Page != 5 {
 			t.Errorf("ahead: %q, page %d", code, d.Reader.View(m.id).Page)
 		}
 	}
+
 	d.mustSucceed(d.Reader.ShowPage(m.id, 2))
 	d.mustSucceed(d.Reader.OpenDocument(m.id, m.item, m.doc, 0, 28))
 	if v := d.Reader.View(m.id); v.Page != 5 {
 		t.Errorf("opened at %d", v.Page)
 	}
+
 	d.mustSucceed(d.Reader.ShowPage(m.id, 2))
 	secretary.mustSucceed(secretary.Reader.ShowPage(m.id, 9))
 	secretary.mustSucceed(secretary.Reader.ShowPage(m.id, 7))
@@ -56,6 +61,7 @@ func TestFollowersCannotReadAheadWhenLimited(t *testing.T) {
 	if v := d.Reader.View(m.id); v.Page != 2 || v.IsFollowingPresenter {
 		t.Errorf("the reader who was behind is on page %d", v.Page)
 	}
+
 	d.mustSucceed(d.Reader.ShowPage(m.id, 9))
 
 	r.Stop()
@@ -64,6 +70,7 @@ func TestFollowersCannotReadAheadWhenLimited(t *testing.T) {
 	if v := d.Reader.View(m.id); v.Page != 25 || v.LastAllowedPage != 0 {
 		t.Errorf("without the server at %d, held at %d", v.Page, v.LastAllowedPage)
 	}
+
 	r.Start()
 	d.waitFor("held again", func() bool {
 		v := d.Reader.View(m.id)

@@ -50,10 +50,12 @@ func TestReloadedPageIsSignedInOffline(t *testing.T) {
 	d.signInToHomeRoom(false)
 	d.Device.Close()
 	room.Stop()
+
 	d = startWebDevice(t, dir, room.URL, false)
 	if d.Device.Stage() != device.StageSignedIn || d.Agenda.Meetings().Me.ID != servertest.Delegate || !d.Agenda.Meetings().Loaded {
 		t.Errorf("without the network: %s, %+v", d.Device.Stage(), d.Agenda.Meetings().Me)
 	}
+
 	room.Start()
 	d.waitFor("live again", func() bool { return d.Agenda.Meetings().Status.ConnState == session.ConnLive })
 }
@@ -64,6 +66,7 @@ func TestSharedBrowserStaysSignedInOnlyInSameTab(t *testing.T) {
 	d := startWebDevice(t, dir, room.URL, false)
 	d.signInToHomeRoom(true)
 	d.waitFor("something is kept", func() bool { return len(d.Device.CurrentLogin().UserCache.RecordNames("meeting-list")) > 0 })
+
 	// The page closes without signing out. A test device has no cookie, so a running server would sign it out.
 	room.Stop()
 	next := startWebDevice(t, dir, room.URL, true)
@@ -90,11 +93,13 @@ func TestWebSignOutWorksOffline(t *testing.T) {
 	if d.Device.Stage() != device.StageSignIn {
 		t.Errorf("signed out: %s", d.Device.Stage())
 	}
+
 	d.Device.Close()
 	d = startWebDevice(t, dir, room.URL, false)
 	if d.Device.Stage() != device.StageSignIn {
 		t.Errorf("the next start: %s", d.Device.Stage())
 	}
+
 	leaves := func() bool {
 		rooms, _ := d.Device.DeviceCache().LoadRecord("rooms")
 		return bytes.Contains(rooms, []byte(`"sign_out_pending":true`))
@@ -102,6 +107,7 @@ func TestWebSignOutWorksOffline(t *testing.T) {
 	if !leaves() {
 		t.Error("no sign-out is pending for the server")
 	}
+
 	room.Start()
 	d.waitFor("the server was told", func() bool {
 		return d.Device.Stage() == device.StageSignIn && len(d.Device.SignIn().People) > 0 && !leaves()
@@ -116,6 +122,7 @@ func TestSignOutInOtherTabKeepsOnlyUnsentData(t *testing.T) {
 	one.signInToHomeRoom(false)
 	two := startWebDevice(t, dir, room.URL, false)
 	two.waitFor("live", func() bool { return two.Agenda.Meetings().Status.ConnState == session.ConnLive })
+
 	area := two.Device.CurrentLogin().UserCache
 	unsent := session.OutboxRecordName + "/two"
 	done := `{"format_version":1,"person":"` + servertest.Delegate + `","pending":[{"id":"k","stream":"meeting/m","body":{},"acked":true,"completed":true}]}`
@@ -124,6 +131,7 @@ func TestSignOutInOtherTabKeepsOnlyUnsentData(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	one.Device.SignOut()
 	two.waitFor("signed out, too", func() bool { return two.Device.Stage() == device.StageSignIn && len(two.Device.SignIn().People) > 0 })
 	if got := area.RecordNames(""); !slices.Equal(got, []string{unsent}) {
@@ -142,16 +150,19 @@ func TestDeviceReportedLostErasesDataInAllTabs(t *testing.T) {
 	one.signInToHomeRoom(false)
 	two := startWebDevice(t, dir, room.URL, false)
 	two.waitFor("live", func() bool { return two.Agenda.Meetings().Status.ConnState == session.ConnLive })
+
 	area := two.Device.CurrentLogin().UserCache
 	if err := area.SaveRecord(session.OutboxRecordName+"/two", []byte("a wish")); err != nil {
 		t.Fatal(err)
 	}
+
 	errs := make(chan error, 1)
 	secretary.Device.Send(
 		protocol.ReportDeviceLost.At(string(servertest.Delegate), listSignedInDevices(t, secretary)[0].ID).Call,
 		nil,
 		func(err error) { errs <- err },
 	)
+
 	secretary.mustSucceed(<-errs)
 	for _, tab := range []*testDevice{one, two} {
 		tab.waitFor("signed out", func() bool { return tab.Device.Stage() == device.StageSignIn && len(tab.Device.SignIn().People) > 0 })
@@ -159,6 +170,7 @@ func TestDeviceReportedLostErasesDataInAllTabs(t *testing.T) {
 			t.Errorf("it says %q", code)
 		}
 	}
+
 	area.ReloadRecords()
 	if got := area.RecordNames(""); len(got) != 0 {
 		t.Errorf("on the device: %v", got)

@@ -48,6 +48,7 @@ func newInkFixtureIn(t *testing.T, room *servertest.Room) *inkFixture {
 	b.secretary.Device.OpenMeeting(b.meeting.id)
 	b.secretary.mustSucceed(b.secretary.Chair.TakePresenterRole(b.meeting.id))
 	b.presentPage(t, 1)
+
 	return b
 }
 
@@ -78,6 +79,7 @@ func TestLiveStrokeIsShownThenCommitted(t *testing.T) {
 	s := penStroke(t, 100, 100)
 	points, _ := ink.Unpack(s.Ink)
 	points[0].Pressure, points[1].Pressure = 0.2, 0.8
+
 	b.reader.waitFor("the stroke grows", func() bool {
 		b.secretary.Annotations.SendLiveStroke(b.meeting.id, to, s, 0, points[:2]) // resend, because live segments may be lost
 		v := b.reader.Annotations.Ink(b.meeting.id)
@@ -86,16 +88,19 @@ func TestLiveStrokeIsShownThenCommitted(t *testing.T) {
 			v.LiveStrokes[0].Stroke.ID == s.ID &&
 			v.LiveStrokes[0].Stroke.Author == servertest.Secretary
 	})
+
 	if got := b.reader.Annotations.Ink(b.meeting.id).LiveStrokes[0].Points; got[0].Pressure != 0.2 || got[1].Pressure != 0.8 {
 		t.Errorf("the live stroke has lost its pressure, and would change at the lift: %v", got)
 	}
 	if n := len(b.secretary.Annotations.Ink(b.meeting.id).LiveStrokes); n != 0 {
 		t.Errorf("the user's own stroke was echoed as a live stroke: %d", n)
 	}
+
 	b.secretary.mustSucceed(b.secretary.Annotations.AddStroke(b.meeting.id, to, s))
 	if b.secretary.Annotations.Ink(b.meeting.id).SharedStrokeCount() != 1 {
 		t.Error("the user's own ink is not shown until it is sent")
 	}
+
 	b.reader.waitFor("it is finished", func() bool {
 		v := b.reader.Annotations.Ink(b.meeting.id)
 		return len(v.LiveStrokes) == 0 && v.SharedStrokeCount() == 1 && v.Authors[0].StrokeCount == 1 && v.Authors[0].Name != ""
@@ -111,16 +116,19 @@ func TestPrivateInkIsNotShared(t *testing.T) {
 	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, b.reader.Annotations.Ink(b.meeting.id).Target, s))
 	other.waitFor("on all devices of its owner", func() bool { return other.Annotations.Ink(b.meeting.id).PrivateStrokeCount() == 1 })
 	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 })
+
 	// Turn a page after drawing the stroke. If the other devices receive the page turn but not the earlier stroke, the
 	// stroke was never sent to them, rather than delayed.
 	b.presentPage(t, 2)
 	b.presentPage(t, 1)
+
 	v := b.secretary.Annotations.Ink(b.meeting.id)
 	if v.PrivateStrokeCount()+v.SharedStrokeCount() != 0 ||
 		len(v.AnnotatedPages) != 0 ||
 		len(b.secretary.annotatedPages(b.meeting.id)) != 0 {
 		t.Errorf("the others see it: %+v", v)
 	}
+
 	if rows := b.reader.annotatedPages(b.meeting.id); len(rows) != 1 || len(rows[0].Strokes) != 1 || rows[0].Page != 1 {
 		t.Errorf("my notes: %+v", rows)
 	}
@@ -134,6 +142,7 @@ func TestSharedLayerFallsBackToPrivate(t *testing.T) {
 	if b.secretary.Annotations.Ink(b.meeting.id).Target.IsShared {
 		t.Error("still on the shared layer after the page was turned")
 	}
+
 	b.selectSharedLayer(t)
 	b.secretary.mustSucceed(b.secretary.Device.Submit(b.meeting.id, meeting.GivePresenter{
 		Item: b.secretary.currentItem(b.meeting.id),
@@ -157,6 +166,7 @@ func TestChairOpensLocksHidesAndClearsSharedLayer(t *testing.T) {
 	if err := b.reader.Annotations.SetInkOpenToAll(b.meeting.id, true); err == nil {
 		t.Error("a delegate opened the shared layer to all")
 	}
+
 	b.secretary.mustSucceed(b.secretary.Annotations.SetInkOpenToAll(b.meeting.id, true))
 	b.reader.waitFor("common", func() bool {
 		return b.reader.Annotations.Ink(b.meeting.id).CanWriteSharedLayer && b.reader.Annotations.Ink(b.meeting.id).OpenToAll
@@ -176,6 +186,7 @@ func TestChairOpensLocksHidesAndClearsSharedLayer(t *testing.T) {
 	if v := b.reader.Annotations.Ink(b.meeting.id); v.SharedStrokeCount() != 1 || v.PrivateStrokeCount() != 1 {
 		t.Errorf("a stroke that came too late: %d shared, %d private", v.SharedStrokeCount(), v.PrivateStrokeCount())
 	}
+
 	b.reader.waitFor("told", func() bool { return b.reader.gotNotice("stroke_saved_privately") })
 
 	b.secretary.mustSucceed(b.secretary.Annotations.HideInk(b.meeting.id, true))
@@ -199,17 +210,21 @@ func TestOfflineInkIsMergedOnce(t *testing.T) {
 	b.room.Stop()
 	b.secretary.waitFor("offline", func() bool { return b.secretary.Agenda.Meeting(b.meeting.id).Status.ConnState == session.ConnOffline })
 	b.reader.waitFor("offline", func() bool { return b.reader.Agenda.Meeting(b.meeting.id).Status.ConnState == session.ConnOffline })
+
 	for i := range 20 {
 		b.secretary.mustSucceed(b.secretary.Annotations.AddStroke(b.meeting.id, to, penStroke(t, 10, float64(20*i))))
 		b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, mine, penStroke(t, 90, float64(20*i))))
 	}
+
 	if v := b.secretary.Annotations.Ink(b.meeting.id); v.SharedStrokeCount() != 20 || v.PendingCommandCount < 20 {
 		t.Errorf("offline: %d strokes, %d wait", v.SharedStrokeCount(), v.PendingCommandCount)
 	}
+
 	b.room.Start()
 	for range 5 {
 		b.room.DropConnections() // disconnect again while sending
 	}
+
 	b.secretary.waitFor("all sent", func() bool { return b.secretary.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 })
 	b.reader.waitFor("all there", func() bool {
 		v := b.reader.Annotations.Ink(b.meeting.id)
@@ -229,15 +244,18 @@ func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
 		HighlighterColour: 1,
 		HighlighterWidth:  0,
 	})
+
 	mine := b.reader.Annotations.Ink(b.meeting.id).Target
 	b.room.Stop()
 	b.reader.waitFor("offline", func() bool { return b.reader.Agenda.Meeting(b.meeting.id).Status.ConnState == session.ConnOffline })
+
 	var ids []string
 	for i := range 7 {
 		s := penStroke(t, 30, float64(30*i))
 		ids = append(ids, s.ID)
 		b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, mine, s))
 	}
+
 	area := b.reader.Device.CurrentLogin().UserCache
 	b.reader.waitFor("kept on the device", func() bool {
 		found := 0
@@ -251,8 +269,10 @@ func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
 				}
 			}
 		}
+
 		return found >= len(ids) && meeting
 	})
+
 	killed := copyDir(t, b.readerCacheDir)
 	b.reader.Device.Close()
 	again := startDevice(t, killed)
@@ -260,15 +280,18 @@ func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
 	again.waitFor("there without the network", func() bool {
 		return len(again.annotatedPages(b.meeting.id)) == 1 && len(again.annotatedPages(b.meeting.id)[0].Strokes) == 7
 	})
+
 	h := again.Annotations.PenSettings()
 	if h.Tool != annotations.ToolHighlighter || h.Colour != 3 || h.HighlighterColour != 1 || h.HighlighterWidth != 0 || h.Width != 2 {
 		t.Errorf("the pen settings were lost: %+v", h)
 	}
+
 	b.room.Start()
 	again.waitFor("sent", func() bool {
 		return again.Agenda.Meetings().Status.ConnState == session.ConnLive && again.Annotations.Ink(b.meeting.id).PendingCommandCount == 0
 	})
 	again.Device.Close()
+
 	// Start a third device from a copy of the reader's cache. It resends the reader's commands, and the server must not
 	// apply them twice.
 	twin := startDevice(t, copyDir(t, b.readerCacheDir))
@@ -290,6 +313,7 @@ func TestStrokeStaysOnItsStartingPage(t *testing.T) {
 	if v := b.reader.Annotations.Ink(b.meeting.id); v.PrivateStrokeCount() != 0 || fmt.Sprint(v.AnnotatedPages) != "[1]" {
 		t.Errorf("page 3 has %d strokes; written on %v", v.PrivateStrokeCount(), v.AnnotatedPages)
 	}
+
 	h := b.reader.Annotations.PenSettings()
 	h.Tool = annotations.ToolArrow
 	h.Colour = 4
@@ -309,14 +333,17 @@ func TestUndoRedoAndErase(t *testing.T) {
 	two := penStroke(t, 10, 60)
 	d.mustSucceed(d.Annotations.AddStroke(id, to, one))
 	d.mustSucceed(d.Annotations.AddStroke(id, to, two))
+
 	piece := penStroke(t, 11, 11)
 	for _, s := range []*ink.Stroke{&one, &two, &piece} {
 		s.Page, s.Version = to.Page, to.Version
 	}
+
 	d.mustSucceed(d.Annotations.EraseStrokes(id, to, []annotations.EraseResult{
 		{Stroke: one, RemainingPieces: []ink.Stroke{piece}},
 		{Stroke: two},
 	}))
+
 	has := func(want ...ink.Stroke) {
 		t.Helper()
 		page := d.Annotations.Ink(id).Private.StrokesOnPage(1)
@@ -324,15 +351,18 @@ func TestUndoRedoAndErase(t *testing.T) {
 		for _, s := range page {
 			got[s.ID] = true
 		}
+
 		for _, s := range want {
 			if !got[s.ID] {
 				t.Errorf("missing %s", s.ID)
 			}
 		}
+
 		if len(page) != len(want) {
 			t.Errorf("%d strokes, want %d", len(page), len(want))
 		}
 	}
+
 	has(piece)
 	d.mustRevert(d.Annotations.UndoInk(id, d.Reader.CurrentPosition(id)))
 	has(one, two)
@@ -342,16 +372,20 @@ func TestUndoRedoAndErase(t *testing.T) {
 	has(one, two)
 	d.mustRevert(d.Annotations.RedoInk(id, d.Reader.CurrentPosition(id)))
 	has(piece)
+
 	for range 3 {
 		d.mustRevert(d.Annotations.UndoInk(id, d.Reader.CurrentPosition(id)))
 	}
+
 	has()
 	if v := d.Annotations.Ink(id); v.CanUndo || !v.CanRedo {
 		t.Errorf("undo %v, redo %v", v.CanUndo, v.CanRedo)
 	}
+
 	d.waitFor("the server agrees", func() bool { return d.Annotations.Ink(id).PendingCommandCount == 0 })
 	has()
 	b.presentPage(t, 2)
+
 	change, err := d.Annotations.RedoInk(id, d.Reader.CurrentPosition(id))
 	if err != nil || len(change.Added) != 1 || change.Added[0].Page != 1 {
 		t.Errorf("redo from another page: %+v, %v", change, err)
@@ -371,12 +405,15 @@ func TestEraseOnTheSharedLayer(t *testing.T) {
 	b.reader.mustSucceed(b.reader.Annotations.AddStroke(b.meeting.id, b.reader.Annotations.Ink(b.meeting.id).Target, mine))
 	b.reader.waitFor("both", func() bool { return b.reader.Annotations.Ink(b.meeting.id).SharedStrokeCount() == 2 })
 	theirs.Author = servertest.Secretary
+
 	err := b.reader.Annotations.EraseStrokes(b.meeting.id, to, []annotations.EraseResult{{Stroke: theirs}})
 	if device.ErrorCode(err) != "not_allowed" {
 		t.Errorf("somebody else's stroke: %q", err)
 	}
+
 	b.secretary.waitFor("both", func() bool { return b.secretary.Annotations.Ink(b.meeting.id).SharedStrokeCount() == 2 })
 	mine.Author = servertest.Delegate
+
 	// allowed for the chair
 	b.secretary.mustSucceed(b.secretary.Annotations.EraseStrokes(b.meeting.id, to, []annotations.EraseResult{{Stroke: mine}}))
 	b.reader.waitFor("gone", func() bool { return b.reader.Annotations.Ink(b.meeting.id).SharedStrokeCount() == 1 })
@@ -390,11 +427,13 @@ func TestLaserIsVisibleButNotStored(t *testing.T) {
 	if b.reader.Annotations.Ink(b.meeting.id).CanUseLaser || !b.secretary.Annotations.Ink(b.meeting.id).CanUseLaser {
 		t.Fatal("the wrong person can use the laser pointer")
 	}
+
 	screen.waitFor("seen on the wall", func() bool {
 		b.secretary.Annotations.MoveLaser(b.meeting.id, 120, 130, false)
 		l := screen.Chair.ProjectorInk().Laser
 		return l != nil && l.X == 120 && l.Y == 130
 	})
+
 	screen.waitFor("taken away", func() bool {
 		b.secretary.Annotations.MoveLaser(b.meeting.id, 0, 0, true)
 		return screen.Chair.ProjectorInk().Laser == nil
@@ -405,6 +444,7 @@ func TestLaserIsVisibleButNotStored(t *testing.T) {
 		b.secretary.Annotations.Ink(b.meeting.id).Target,
 		penStroke(t, 5, 5),
 	))
+
 	screen.waitFor("the shared layer is on the wall", func() bool { return screen.Chair.ProjectorInk().SharedStrokeCount() == 1 })
 }
 
@@ -416,6 +456,7 @@ func TestCopyInkBetweenLayers(t *testing.T) {
 	if v := d.Annotations.Ink(b.meeting.id); v.PrivateStrokeCount() != 1 || v.SharedStrokeCount() != 1 {
 		t.Errorf("%d private, %d shared", v.PrivateStrokeCount(), v.SharedStrokeCount())
 	}
+
 	d.mustSucceed(d.Annotations.CopyInk(b.meeting.id, false, ink.Paper{Width: 595, Height: 842}))
 	if v := d.Annotations.Ink(b.meeting.id); v.PrivateStrokeCount() != 2 || v.SharedStrokeCount() != 1 {
 		t.Errorf("and back: %d private, %d shared", v.PrivateStrokeCount(), v.SharedStrokeCount())
@@ -444,6 +485,7 @@ func TestBadStrokesAreRefused(t *testing.T) {
 			t.Errorf("%s: %q", what, err)
 		}
 	}
+
 	b.reader.Annotations.SetPenSettings(annotations.PenSettings{Tool: "?", Colour: 99, Width: -1})
 	if h := b.reader.Annotations.PenSettings(); h.Tool != annotations.ToolPen || h.Colour != ink.ColourCount-1 || h.Width != 0 {
 		t.Errorf("hand: %+v", h)
@@ -462,10 +504,12 @@ func TestUnsentInkOnSharedDeviceWaitsForItsAuthor(t *testing.T) {
 	d.mustSucceed(d.Annotations.AddStroke(b.meeting.id, d.Annotations.Ink(b.meeting.id).Target, penStroke(t, 10, 10)))
 	d.Device.Close()
 	b.room.Start()
+
 	d = startDevice(t, dir)
 	if d.Device.Stage() != device.StageRoomList {
 		t.Fatalf("stage %s: the sign-in survived a restart", d.Device.Stage())
 	}
+
 	d.signIn(b.room, servertest.Chair, true)
 	d.Device.OpenMeeting(b.meeting.id)
 	d.waitFor("sent", func() bool {
@@ -483,11 +527,13 @@ func TestDownloadDocument(t *testing.T) {
 	if got := <-err; got != nil || !file.closed || !strings.HasPrefix(file.String(), "%PDF") {
 		t.Errorf("code %q, %d bytes, closed %v", got, file.Len(), file.closed)
 	}
+
 	original := &memFile{}
 	b.reader.Annotations.Download(b.meeting.id, session.OriginalDocument, original, func(c error) { err <- c })
 	if got := <-err; got != nil || !original.closed || !bytes.HasPrefix(file.Bytes(), original.Bytes()) || original.Len() == file.Len() {
 		t.Errorf("the original: code %q, %d bytes, with notes %d", got, original.Len(), file.Len())
 	}
+
 	b.room.Stop()
 	b.reader.waitFor("offline", func() bool { return b.reader.Agenda.Meeting(b.meeting.id).Status.ConnState == session.ConnOffline })
 	b.reader.Annotations.Download(b.meeting.id, session.WithSharedNotes, &memFile{}, func(c error) { err <- c })

@@ -21,12 +21,14 @@ func TestImportAddsEachStrokeOnce(t *testing.T) { // [H22d]
 	downloaded := make(chan error, 1)
 	d.Annotations.Download(b.meeting.id, session.OriginalDocument, original, func(err error) { downloaded <- err })
 	d.mustSucceed(<-downloaded)
+
 	strokes := make([]ink.Stroke, 20)
 	for i := range strokes {
 		strokes[i] = penStroke(t, 10, 10)
 		strokes[i].ID = "s" + strconv.Itoa(i)
 		strokes[i].Page = 1 + i%5
 	}
+
 	d.mustSucceed(json.NewEncoder(original).Encode(strokes)) // as the fake renderer annotates
 	for _, want := range []annotations.ImportResult{{Added: len(strokes)}, {Known: len(strokes)}} {
 		file := session.UploadFile{
@@ -42,6 +44,7 @@ func TestImportAddsEachStrokeOnce(t *testing.T) { // [H22d]
 		if got != want {
 			t.Errorf("got %+v, want %+v", got, want)
 		}
+
 		d.waitFor("sent", func() bool { return d.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 })
 	}
 }

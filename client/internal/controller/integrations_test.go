@@ -19,15 +19,18 @@ func TestAdministratorManagesKeysAndWebhooks(t *testing.T) {
 	}
 	send(protocol.SaveServiceAccount.With(protocol.ServiceAccountSettings{Name: "Lịch", Scopes: protocol.Scopes()}, "a"))
 	issued := send(protocol.IssueAPIKey.At("a"))
+
 	keyID := issued.Accounts[0].Keys[0].ID
 	if !strings.HasPrefix(issued.Secret, protocol.APIKeyPrefix+keyID) ||
 		send(protocol.RevokeAPIKey.At("a", keyID)).Accounts[0].Keys[0].Revoked.IsZero() {
 		t.Errorf("the key was not issued or not revoked: %+v", issued)
 	}
+
 	created := send(protocol.SaveWebhook.With(
 		protocol.WebhookSettings{URL: "http://127.0.0.1:1", Events: protocol.WebhookEventTypes()},
 		"w",
 	))
+
 	replaced := send(protocol.ReplaceWebhookSecret.At("w"))
 	if created.Secret == "" || replaced.Secret == "" || created.Secret == replaced.Secret {
 		t.Errorf("secrets: %q, then %q", created.Secret, replaced.Secret)
@@ -35,6 +38,7 @@ func TestAdministratorManagesKeysAndWebhooks(t *testing.T) {
 	if send(protocol.TestWebhook.At("w")).Webhooks[0].LastAttempt.Error == "" {
 		t.Error("a test of a closed port succeeded")
 	}
+
 	send(protocol.DeleteServiceAccount.At("a"))
 	send(protocol.DeleteWebhook.At("w"))
 	if left := send(protocol.ListIntegrations.At()); len(left.Accounts)+len(left.Webhooks) > 0 {

@@ -50,6 +50,7 @@ func (d *testDevice) addFolderWithDocument(shelfID, title string, audience libra
 		return shelf.CanUpload
 	})
 	d.MeetingAdmin.AttachFile(shelfID, id, samplePDF(title, 3))
+
 	return library.Source{Place: at, Document: d.waitForOnlyDocument(at).ID}
 }
 
@@ -79,17 +80,20 @@ func TestLibraryWorksOffline(t *testing.T) {
 	d.mustSucceed(d.Reader.OpenDocument(own.MeetingID, own.Item, own.Document, 0, 2))
 	d.mustSucceed(d.Reader.ToggleBookmark(own.MeetingID, d.Reader.CurrentPosition(own.MeetingID)))
 	d.Reader.LeaveReader(own.MeetingID)
+
 	for _, s := range []library.Source{kept, own} {
 		d.waitFor("the download", func() bool {
 			row := d.waitForOnlyDocument(s.Place)
 			return row.Progress.IsComplete() && d.countPagesWithCachedText(testMeeting{id: s.MeetingID, item: s.Item}, row) == row.PageCount
 		})
 	}
+
 	row := d.waitForOnlyDocument(other.Place)
 	status := d.Reader.View(other.MeetingID).Status
 	if row.Progress.CachedPages > 0 || status.TotalDocuments != 1 {
 		t.Errorf("a document that is neither kept nor read is downloaded: %+v, %+v", row.Progress, status)
 	}
+
 	check := func(isOffline bool) {
 		t.Helper()
 		v := d.findMeetingsAndWait(reader.MeetingFilter{}, "quy che 2")
@@ -100,6 +104,7 @@ func TestLibraryWorksOffline(t *testing.T) {
 			t.Errorf("notes: %+v", list)
 		}
 	}
+
 	secretary.waitFor("the search index", func() bool {
 		return len(secretary.findMeetingsAndWait(reader.MeetingFilter{}, "quy che 2").Meetings) == 1
 	})
@@ -107,6 +112,7 @@ func TestLibraryWorksOffline(t *testing.T) {
 	if v := d.Agenda.Meetings(); len(v.Running)+len(v.Upcoming)+len(v.Past) > 0 {
 		t.Errorf("a shelf is listed as a meeting: %+v", v)
 	}
+
 	d.Device.Close()
 	r.Stop()
 	d = startDevice(t, dir)
@@ -141,9 +147,11 @@ func TestCopyingBetweenLibraryAndMeeting(t *testing.T) {
 	if e := secretary.Library.Exposure(public, item); e.Widens {
 		t.Errorf("a document that everyone may read: %+v", e)
 	}
+
 	if e := secretary.Library.Exposure(limited, item); !e.Widens || !slices.Equal(e.Names, []string{people[servertest.Delegate].Name}) {
 		t.Errorf("a restricted document: %+v", e)
 	}
+
 	_, err := secretary.Library.Copy(public, item)
 	secretary.mustSucceed(err)
 	chair.Device.OpenMeeting(m.id)
@@ -163,10 +171,12 @@ func TestCopyingBetweenLibraryAndMeeting(t *testing.T) {
 	folder, err := secretary.Library.AddFolder(meeting.SharedShelfID, "", "Biên bản", library.Audience{})
 	secretary.mustSucceed(err)
 	minutes := library.Source{Place: library.Place{MeetingID: m.id}, OfficialHash: issued.Hash}
+
 	to := library.Place{MeetingID: meeting.SharedShelfID, Item: folder}
 	if e := secretary.Library.Exposure(minutes, to); !slices.Equal(e.Names, []string{people[servertest.Guest].Name}) {
 		t.Errorf("issued minutes: %+v", e)
 	}
+
 	_, err = secretary.Library.Copy(minutes, to)
 	secretary.mustSucceed(err)
 	chair.Library.Open()

@@ -28,6 +28,7 @@ func TestRescheduleAndCancelReachTheInvitees(t *testing.T) { // [C38] [C39] [H14
 	done := func(err error) { results <- err }
 	secretary.Device.Send(protocol.SaveContact.With(roster.Contact{Mail: "tuong@hailam.gov.vn"}, string(servertest.Chair)).Call, nil, done)
 	secretary.mustSucceed(<-results)
+
 	form := desk.MeetingForm{Title: "Phiên họp tháng 11", Place: "Hội trường", Starts: time.Date(2099, 11, 24, 1, 0, 0, 0, time.UTC)}
 	var ids [2]string
 	for i := range ids {
@@ -38,6 +39,7 @@ func TestRescheduleAndCancelReachTheInvitees(t *testing.T) { // [C38] [C39] [H14
 			Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}},
 		}))
 	}
+
 	id := ids[0]
 	secretary.mustSucceed(secretary.Device.Submit(id, meeting.Publish{}))
 	secretary.waitFor("the conflict", func() bool {
@@ -55,6 +57,7 @@ func TestRescheduleAndCancelReachTheInvitees(t *testing.T) { // [C38] [C39] [H14
 		nil,
 		done,
 	)
+
 	secretary.mustSucceed(<-results)
 	chair.waitFor("the new invitation", func() bool {
 		v := chair.Agenda.Meeting(id)
@@ -83,6 +86,7 @@ func TestNextMeetingTakesOverPostponedItemsSeatsAndTasks(t *testing.T) {
 	meetings := d.MeetingAdmin
 	_, err := meetings.AddItem(m.id, desk.ItemForm{Title: "Nội dung khác", Kind: meeting.ItemReport}, "")
 	d.mustSucceed(err)
+
 	for _, c := range []meeting.Command{
 		meeting.SetScript{Item: m.item, Text: "Mời Sở trình bày"},
 		meeting.SetItemState{Item: m.item, To: meeting.Postponed, Reason: "Chưa đủ hồ sơ"},
@@ -90,12 +94,14 @@ func TestNextMeetingTakesOverPostponedItemsSeatsAndTasks(t *testing.T) {
 	} {
 		d.mustSucceed(d.Device.Submit(m.id, c))
 	}
+
 	assign := task.Assign{
 		Ref:         task.Ref{Task: "t-1"},
 		Description: "Rà soát",
 		Assignee:    task.Party{Person: servertest.Delegate},
 		Source:      task.Source{Meeting: m.id, Item: m.item},
 	}
+
 	d.waitFor("the commands", func() bool { return meetings.MeetingEditorView(m.id).Status.PendingCommands == 0 })
 	d.mustSucceed(d.Device.SubmitTask(assign))
 	d.waitFor("the old script", func() bool {
@@ -107,21 +113,25 @@ func TestNextMeetingTakesOverPostponedItemsSeatsAndTasks(t *testing.T) {
 		return ok && !row.HasUnsentCommand
 	})
 	preview, _ := meetings.PreviewCopy(m.id)
+
 	want := []desk.UnfinishedItem{{ID: m.item, Title: "Báo cáo kinh tế - xã hội", DocumentCount: 1}}
 	if !slices.Equal(preview.Unfinished, want) || !preview.HasSeatPlan {
 		t.Fatalf("preview = %+v", preview)
 	}
+
 	id, err := meetings.CopyMeeting(
 		m.id,
 		desk.MeetingForm{Title: "Phiên sau", Kind: meetings.MeetingEditorView(m.id).Form.Kind},
 		desk.CopyOptions{Unfinished: []meeting.ItemID{m.item}, ReviewTasks: true},
 	)
+
 	d.mustSucceed(err)
 	d.waitFor("both documents", func() bool {
 		v := meetings.MeetingEditorView(id)
 		return v.DocumentCount == 2 && v.Status.PendingCommands == 0
 	})
 	items := meetings.MeetingEditorView(id).Items
+
 	seats := d.Device.SessionView().Meetings[id].Seating
 	if len(items) != 2 ||
 		items[0].Title != task.TaskReviewItemTitle ||
@@ -130,6 +140,7 @@ func TestNextMeetingTakesOverPostponedItemsSeatsAndTasks(t *testing.T) {
 		seats.Occupant(7) != servertest.Delegate {
 		t.Errorf("items = %+v, seats = %+v", items, seats)
 	}
+
 	d.waitFor("the script", func() bool {
 		script, _ := d.Chair.Script(id, items[1].ID)
 		return script == "Mời Sở trình bày"

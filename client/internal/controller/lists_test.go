@@ -21,6 +21,7 @@ func TestSuggestionListsReachEveryDevice(t *testing.T) {
 	reader.signIn(r, servertest.Delegate, false)
 	errs := make(chan error, 1)
 	done := func(err error) { errs <- err }
+
 	secretary.Device.Send(
 		protocol.SetSuggestionList.With(
 			protocol.SuggestionList{Entries: []string{"Hội trường Thống Nhất", "Phòng họp số 1"}},
@@ -29,6 +30,7 @@ func TestSuggestionListsReachEveryDevice(t *testing.T) {
 		nil,
 		done,
 	)
+
 	secretary.mustSucceed(<-errs)
 	has := func() bool {
 		return slices.Equal(reader.RoomAdmin.People().SuggestionLists[roster.ListOfMeetingKinds], []string{
@@ -36,19 +38,23 @@ func TestSuggestionListsReachEveryDevice(t *testing.T) {
 			"Phòng họp số 1",
 		})
 	}
+
 	reader.waitFor("the list", has)
 	reader.Device.Send(
 		protocol.SetSuggestionList.With(protocol.SuggestionList{Entries: nil}, string(roster.ListOfMeetingKinds)).Call,
 		nil,
 		done,
 	)
+
 	if err := <-errs; device.ErrorCode(err) != "not_allowed" {
 		t.Errorf("a delegate changes a list: %q", err)
 	}
+
 	secretary.Device.Send(protocol.SetSuggestionList.With(protocol.SuggestionList{Entries: nil}, "no such list").Call, nil, done)
 	if err := <-errs; device.ErrorCode(err) != "invalid" {
 		t.Errorf("unknown list: %q", err)
 	}
+
 	r.Stop()
 	r.Start()
 	again := startDevice(t, t.TempDir())
@@ -62,6 +68,7 @@ func TestSuggestionListsReachEveryDevice(t *testing.T) {
 		nil,
 		done,
 	)
+
 	secretary.mustSucceed(<-errs)
 	again.waitFor("the way back", func() bool {
 		_, own := again.RoomAdmin.People().SuggestionLists[roster.ListOfMeetingKinds]

@@ -26,6 +26,7 @@ func TestNamesWithEveryVietnameseLetter(t *testing.T) {
 	r := servertest.New(t)
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
+
 	id := publishFutureMeeting(secretary)
 	for _, name := range vietnameseNames {
 		errs := make(chan error, 1)
@@ -45,6 +46,7 @@ func TestNamesWithEveryVietnameseLetter(t *testing.T) {
 			Reply:  meeting.SendsSubstitute,
 			Name:   norm.NFD.String(name),
 		}))
+
 		other.waitFor("the answer", func() bool { return other.Agenda.Meeting(id).Invitation.Answer.Name == name })
 	}
 }
@@ -72,6 +74,7 @@ func TestPersonRemovedWhileSignedIn(t *testing.T) {
 	if reader.Device.Stage() != device.StageSignedIn {
 		t.Errorf("at stage %s", reader.Device.Stage())
 	}
+
 	errs := make(chan error, 1)
 	secretary.Device.Send(protocol.RemovePerson.At(string(servertest.Delegate)).Call, nil, func(err error) { errs <- err })
 	secretary.mustSucceed(<-errs)
@@ -104,10 +107,12 @@ func TestAgendaEditedWhilePresented(t *testing.T) {
 	form.Title = "Báo cáo đã sửa tên"
 	secretary.mustSucceed(secretary.Device.Submit(m.id, form.ChangeCommand(m.item)))
 	secretary.MeetingAdmin.AttachFile(m.id, m.item, samplePDF("Phụ lục", 2))
+
 	err = secretary.Device.Submit(m.id, meeting.RemoveDocument{Item: m.item, Document: m.doc})
 	if device.ErrorCode(err) != string(meeting.InUse) {
 		t.Errorf("the presented document was taken away: %q", err)
 	}
+
 	reader.waitFor("the edited agenda", func() bool {
 		v := reader.Agenda.Meeting(m.id)
 		return len(v.Items) == 2 && v.Items[0].Title == form.Title && len(v.Items[0].Documents) == 2
@@ -115,6 +120,7 @@ func TestAgendaEditedWhilePresented(t *testing.T) {
 	if v := reader.Reader.View(m.id); v.Page != 3 || !v.IsFollowingPresenter || reader.Agenda.Meeting(m.id).CurrentItem != m.item {
 		t.Errorf("the reader is on page %d, following %t, item %s", v.Page, v.IsFollowingPresenter, reader.Agenda.Meeting(m.id).CurrentItem)
 	}
+
 	secretary.mustSucceed(secretary.Reader.TurnPage(m.id, 1))
 	reader.waitFor("the next page", func() bool { return reader.Reader.View(m.id).Page == 4 })
 }
@@ -136,6 +142,7 @@ func TestDocumentReplacedWhileRead(t *testing.T) {
 	reader.Reader.LeaveReader(m.id)
 	secretary.MeetingAdmin.ReplaceFile(m.id, m.item, m.doc, samplePDF("Báo cáo (sửa)", 3))
 	reader.waitFor("the new version", func() bool { return reader.Reader.View(m.id).HasNewerVersion })
+
 	v := reader.Reader.View(m.id)
 	if v.Page != 5 ||
 		v.PageCount != 6 ||
@@ -143,9 +150,11 @@ func TestDocumentReplacedWhileRead(t *testing.T) {
 		!reader.Agenda.Meeting(m.id).Items[0].Documents[0].HasUnreadVersion() {
 		t.Errorf("the reader is on page %d of %d, %s", v.Page, v.PageCount, v.DocumentHash)
 	}
+
 	reader.mustSucceed(reader.Reader.TurnPage(m.id, -1)) // continue reading the old version
 	reader.mustSucceed(reader.Reader.OpenDocument(m.id, m.item, m.doc, 0, 4))
 	reader.Reader.LeaveReader(m.id)
+
 	if v := reader.Reader.View(m.id); v.HasNewerVersion ||
 		v.Page != 3 ||
 		v.PageCount != 3 ||

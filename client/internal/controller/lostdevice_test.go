@@ -39,6 +39,7 @@ func TestSignOutOfOfflineDevice(t *testing.T) {
 			secretary.waitFor("back", func() bool { return secretary.Device.SessionView().ConnState == session.ConnLive })
 			found := listSignedInDevices(t, secretary)
 			errs := make(chan error, 1)
+
 			pin := servertest.PIN
 			if lost {
 				secretary.Device.Send(
@@ -50,6 +51,7 @@ func TestSignOutOfOfflineDevice(t *testing.T) {
 				pin = newPIN
 				secretary.RoomAdmin.SetPIN(servertest.Delegate, "", pin, func(err error) { errs <- err })
 			}
+
 			secretary.mustSucceed(<-errs)
 
 			d = startDevice(t, dir)
@@ -60,6 +62,7 @@ func TestSignOutOfOfflineDevice(t *testing.T) {
 			if n := countCachedPages(t, dir); n != 0 {
 				t.Errorf("%d pages stay", n)
 			}
+
 			secretary.waitFor("the desk sees that it wiped", func() bool { return len(listSignedInDevices(t, secretary)) == 0 })
 			d.Device.SignInAs(servertest.Delegate, pin, false)
 			d.waitFor("inside", func() bool { return d.Device.Stage() == device.StageSignedIn })
@@ -69,6 +72,7 @@ func TestSignOutOfOfflineDevice(t *testing.T) {
 					d.Agenda.Meeting(m.id).Status.CachedDocuments == 1 &&
 					d.Votes.CountUnsent().OtherCommandCount == 0
 			})
+
 			n := len(d.Device.SessionView().Meetings[m.id].Contents[m.item].PresenterRequests)
 			if n != map[bool]int{true: 0, false: 1}[lost] {
 				t.Errorf("%d requests to present", n)
@@ -89,6 +93,7 @@ func listSignedInDevices(t *testing.T, secretary *testDevice) []protocol.SignedI
 		protocol.ListPersonDevices.At(string(servertest.Delegate)),
 		func(found protocol.Devices, err error) { answers <- answer{found.Devices, err} },
 	)
+
 	a := <-answers
 	secretary.mustSucceed(a.err)
 	return a.found

@@ -20,11 +20,13 @@ func TestManualTallyAndCorrection(t *testing.T) {
 	if _, ok := h.member.Votes.ManualTally(h.voteRef); ok {
 		t.Error("a delegate may enter a manual tally")
 	}
+
 	h.secretary.waitFor("who is there", func() bool {
 		h.secretary.Votes.RefreshVoteStatus(h.voteRef)
 		r := h.currentVoteRow()
 		return len(r.Electors) == 2 && r.Electors[0].Connected && r.Electors[1].Connected && r.CanEnterTally
 	})
+
 	f, ok := h.secretary.Votes.ManualTally(h.voteRef)
 	if !ok ||
 		f.PresentCount != 2 ||
@@ -35,30 +37,37 @@ func TestManualTallyAndCorrection(t *testing.T) {
 		len(f.Choices) != 3 {
 		t.Fatalf("the form is %+v, %t", f, ok)
 	}
+
 	h.mark(servertest.Delegate, attendance.Absent)
 	f, _ = h.secretary.Votes.ManualTally(h.voteRef)
 	if f.PresentCount != 1 {
 		t.Errorf("%d present after one was marked absent", f.PresentCount)
 	}
+
 	h.mark(servertest.Delegate, attendance.Present)
 	h.secretary.mustSucceed(h.secretary.enterTally(h.voteRef, poll.ManualTally{Counts: []int{1, 1, 0}, Cast: 2, Chairman: 0}))
 	h.secretary.waitFor("the result", func() bool { return h.currentVoteRow().Result != nil && h.currentVoteRow().CanAnnounce })
+
 	r := h.currentVoteRow()
 	if r.CloseCause != meeting.ClosedByManualTally || r.Result.Reason != poll.ChairmanVotedFor || !r.CanEnterTally || r.ResultIsPublic {
 		t.Errorf("entered: %+v", r)
 	}
+
 	f, ok = h.secretary.Votes.ManualTally(h.voteRef)
 	if !ok || f.CurrentTally == nil || f.CurrentTally.Counts[1] != 1 || f.CurrentTally.Cast != 2 {
 		t.Errorf("the reloaded form is %+v, %t", f, ok)
 	}
+
 	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.AnnounceVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
 	if got := h.waitForResult(h.member); got.OptionResults[0].VoteCount != 1 || got.BallotCount != 2 {
 		t.Errorf("the delegate sees %+v", got)
 	}
+
 	h.secretary.waitFor("it can be corrected", func() bool { return h.currentVoteRow().CanCorrectTally })
 	if f, ok = h.secretary.Votes.ManualTally(h.voteRef); !ok || !f.IsCorrection || f.CurrentTally == nil || f.CurrentTally.Counts[0] != 1 {
 		t.Fatalf("the form of a correction is %+v, %t", f, ok)
 	}
+
 	err := h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CorrectManualTally{
 		Item:   h.voteRef.Item,
 		Vote:   h.voteRef.Vote,
@@ -68,6 +77,7 @@ func TestManualTallyAndCorrection(t *testing.T) {
 	if device.ErrorCode(err) != string(meeting.NeedsReason) {
 		t.Errorf("without a reason: %q", err)
 	}
+
 	err = h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CorrectManualTally{
 		Item:   h.voteRef.Item,
 		Vote:   h.voteRef.Vote,
@@ -77,12 +87,14 @@ func TestManualTallyAndCorrection(t *testing.T) {
 	if device.ErrorCode(err) != string(meeting.Invalid) {
 		t.Errorf("more hands than people: %q", err)
 	}
+
 	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CorrectManualTally{
 		Item:   h.voteRef.Item,
 		Vote:   h.voteRef.Vote,
 		Tally:  poll.ManualTally{Counts: []int{2, 0, 0}, Cast: 2, Chairman: -1},
 		Reason: "Đếm lại",
 	}))
+
 	h.member.waitFor("the correction", func() bool {
 		b, _ := h.member.Votes.Ballot(h.voteRef)
 		return b.Result.OptionResults[0].VoteCount == 2
@@ -102,6 +114,7 @@ func TestManualTallyOfUnknownVote(t *testing.T) {
 	if err := h.secretary.enterTally(none, poll.ManualTally{Chairman: -1}); err == nil {
 		t.Error("a tally for an unknown vote was accepted")
 	}
+
 	err := h.secretary.enterTally(h.voteRef, poll.ManualTally{Counts: []int{1}, Cast: 1, Chairman: -1})
 	if device.ErrorCode(err) != string(meeting.Invalid) {
 		t.Errorf("tally with the wrong number of options: %q", err)
@@ -141,6 +154,7 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 			r := row()
 			return len(r.Electors) == 2 && r.Electors[0].Connected && r.Electors[1].Connected
 		})
+
 		if f, ok := h.secretary.Votes.ManualTally(at); !ok ||
 			!row().CanEnterTally ||
 			f.PresentCount != 2 ||
@@ -148,20 +162,24 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 			(f.Method == poll.Grade) != (len(f.Grades) == 3) {
 			t.Errorf("%s: the form is %+v", name, f)
 		}
+
 		h.secretary.mustSucceed(h.secretary.enterTally(at, c.first))
 		h.secretary.waitFor("counted", func() bool { return row().Result != nil })
 		h.secretary.mustSucceed(h.secretary.Device.Submit(at.Meeting, meeting.AnnounceVote{Item: at.Item, Vote: at.Vote}))
 		h.secretary.waitFor("announced, and it can be corrected", func() bool { return row().CanCorrectTally })
+
 		f, ok := h.secretary.Votes.ManualTally(at)
 		if !ok || !f.IsCorrection || f.CurrentTally == nil || !reflect.DeepEqual(*f.CurrentTally, c.first) {
 			t.Errorf("%s: the reloaded form has %+v", name, f.CurrentTally)
 		}
+
 		h.secretary.mustSucceed(h.secretary.Device.Submit(at.Meeting, meeting.CorrectManualTally{
 			Item:   at.Item,
 			Vote:   at.Vote,
 			Tally:  c.correct,
 			Reason: "Đếm lại",
 		}))
+
 		h.member.waitFor("corrected", func() bool { return voteRowOf(t, h.member, at).CorrectionCount == 1 })
 	}
 }

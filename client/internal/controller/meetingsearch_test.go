@@ -44,6 +44,7 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 	row := d.Agenda.Meeting(m.id).Items[0].Documents[0]
 	d.waitFor("its texts", func() bool { return d.countPagesWithCachedText(m, row) == row.PageCount })
 	title := d.Agenda.Meeting(m.id).Title
+
 	asked := []string{"bao cao 7", "báo cáo", "bao cao", "báo cao 07", title, "không có ở đâu"}
 	online := map[string][]protocol.MeetingMatch{}
 	for _, typed := range asked {
@@ -53,6 +54,7 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 		}
 		online[typed] = v.Meetings
 	}
+
 	got := online["bao cao 7"]
 	if len(got) != 1 || got[0].Pages != 1 || got[0].Hits[0].Page != 7 || len(online[title]) != 1 || len(online["không có ở đâu"]) != 0 {
 		t.Errorf("found %+v", online)
@@ -60,6 +62,7 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 	if v := d.findMeetingsAndWait(reader.MeetingFilter{Year: 1999}, title); len(v.Meetings) != 0 {
 		t.Errorf("in another year: %+v", v.Meetings)
 	}
+
 	units := func(when string) {
 		for unit, want := range map[string]int{"Sở Tài chính": 1, "Sở Y tế": 0} {
 			v := d.findMeetingsAndWait(reader.MeetingFilter{Unit: unit}, "")
@@ -68,17 +71,20 @@ func TestMeetingSearchMatchesOffline(t *testing.T) { // [H24a]
 			}
 		}
 	}
+
 	units("online")
 	if device.ErrorCode(d.Reader.FindMeetings(reader.MeetingFilter{}, "-")) != protocol.CodeInvalid ||
 		d.Reader.FindMeetings(reader.MeetingFilter{}, "") != nil ||
 		d.Reader.MeetingSearchResults().Phrase != "" {
 		t.Error("the search does not end")
 	}
+
 	d.Device.Close()
 	r.Stop()
 	d = startDevice(t, dir)
 	d.waitFor("offline", func() bool { return d.Agenda.Meetings().Status.ConnState == session.ConnOffline })
 	units("offline")
+
 	for _, typed := range asked {
 		v := d.findMeetingsAndWait(reader.MeetingFilter{}, typed)
 		if !v.SearchedCacheOnly || v.ErrorCode != "" || len(v.Meetings) != len(online[typed]) {
@@ -109,15 +115,18 @@ func TestMeetingSearchHidesResultsAfterAccessIsRevoked(t *testing.T) { // [H24a]
 	if v := d.findMeetingsAndWait(reader.MeetingFilter{}, "báo cáo kinh tế"); len(v.Meetings) != 1 {
 		t.Fatalf("found %+v", v)
 	}
+
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetAudience{
 		ID:         m.item,
 		Restricted: true,
 		Audience:   []meeting.PersonID{servertest.Chair},
 	}))
+
 	d.waitFor("the place is gone", func() bool { return len(d.Reader.MeetingSearchResults().Meetings) == 0 })
 	if v := d.findMeetingsAndWait(reader.MeetingFilter{}, d.Agenda.Meeting(m.id).Title); len(v.Meetings) != 1 {
 		t.Fatalf("by its title: %+v", v)
 	}
+
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.RemoveParticipant{Person: servertest.Delegate}))
 	d.waitFor("the meeting is gone", func() bool { return len(d.Reader.MeetingSearchResults().Meetings) == 0 })
 }
@@ -132,6 +141,7 @@ func TestSearchFindsPollsOnlineAndOffline(t *testing.T) { // [H24a]
 		_, ok := d.Device.CurrentLogin().Session.CachedPageText(ref, 2)
 		return ok
 	})
+
 	check := func(offline bool) {
 		for phrase, in := range map[string]string{"thien tai": protocol.HitInMeeting, "350 triệu": protocol.HitInPoll,
 			doc.Title: protocol.HitInDocument, "Tờ trình 2": protocol.HitInPage} {
@@ -141,6 +151,7 @@ func TestSearchFindsPollsOnlineAndOffline(t *testing.T) { // [H24a]
 			}
 		}
 	}
+
 	check(false)
 	r.Stop()
 	check(true)
@@ -151,6 +162,7 @@ func TestSearchFindsPollsOnlineAndOffline(t *testing.T) { // [H24a]
 		Document: doc.ID,
 		Handling: meeting.Handling{Recall: meeting.RecallNow},
 	}))
+
 	d.waitFor("the recall to remove the result", func() bool { return len(d.Reader.MeetingSearchResults().Meetings) == 0 })
 	r.Stop()
 	if v := d.findMeetingsAndWait(reader.MeetingFilter{}, doc.Title); len(v.Meetings) != 0 {

@@ -28,6 +28,7 @@ func TestDroppedConnectionLosesNothing(t *testing.T) {
 	reader.signIn(r, servertest.Delegate, false)
 	reader.Device.OpenMeeting(m.id)
 	secretary.mustSucceed(secretary.Chair.TakePresenterRole(m.id))
+
 	for page := 1; page <= 4; page++ {
 		r.DropConnections()
 		secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.ShowPage{
@@ -36,6 +37,7 @@ func TestDroppedConnectionLosesNothing(t *testing.T) {
 		}))
 		reader.waitFor("the page", func() bool { return reader.Reader.View(m.id).Page == page })
 	}
+
 	secretary.waitFor("all carried out", func() bool { return secretary.Agenda.Meeting(m.id).Status.PendingCommands == 0 })
 	if len(secretary.noticeCodes) != 0 {
 		t.Errorf("told: %v", secretary.noticeCodes)
@@ -56,11 +58,13 @@ func TestRestrictedItemIsDeletedFromCache(t *testing.T) {
 	if countCachedPages(t, dir) == 0 {
 		t.Fatal("no pages in the directory")
 	}
+
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetAudience{
 		ID:         m.item,
 		Restricted: true,
 		Audience:   []meeting.PersonID{servertest.Chair},
 	}))
+
 	d.waitFor("taken away", func() bool {
 		v := d.Agenda.Meeting(m.id)
 		return v.CurrentItemHidden && v.Items[0].Title == "" && countCachedPages(t, dir) == 0
@@ -87,6 +91,7 @@ func countCachedPages(t *testing.T, dir string) int {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return n
 }
 
@@ -101,6 +106,7 @@ func TestSharedDeviceForgetsItsUser(t *testing.T) {
 	d.Device.OpenMeeting(m.id)
 	d.waitFor("on the device", func() bool { return d.Agenda.Meeting(m.id).Status.CachedDocuments == 1 })
 	d.Device.Close()
+
 	d = startDeviceWith(t, device.Options{CacheDir: dir, Now: func() time.Time { return time.Now().Add(protocol.CacheKeyTTL) }}, nil)
 	if n := countCachedPages(t, dir); n != 0 {
 		t.Errorf("%d pages stay after their key has expired", n)
@@ -108,10 +114,12 @@ func TestSharedDeviceForgetsItsUser(t *testing.T) {
 	if d.Device.Stage() != device.StageRoomList {
 		t.Errorf("stage %s", d.Device.Stage())
 	}
+
 	rows := d.Device.Rooms().Rooms
 	if len(rows) != 1 || !rows[0].Remembered || rows[0].LastUserName != "" {
 		t.Errorf("rooms: %+v", rows)
 	}
+
 	d.waitFor("the room answers", func() bool { return d.Device.Rooms().Rooms[0].Status == device.RoomReachable })
 	d.Device.ChooseRoom(rows[0].Key)
 	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn })
@@ -128,24 +136,30 @@ func TestRememberAndForgetRooms(t *testing.T) {
 	if d.Device.Stage() != device.StageRoomList {
 		t.Fatalf("stage %s", d.Device.Stage())
 	}
+
 	d.signIn(two, servertest.Delegate, false)
 	d.Device.LeaveRoom()
+
 	rows := d.Device.Rooms().Rooms
 	if len(rows) != 2 {
 		t.Fatalf("rooms: %+v", rows)
 	}
+
 	d.mustSucceed(d.Device.JoinRoomAtAddress(one.URL))
 	if d.Device.Stage() != device.StageSignedIn {
 		t.Error("a signed-in room asks for the PIN again")
 	}
+
 	d.waitFor("live", func() bool { return d.Agenda.Meetings().Status.ConnState == session.ConnLive })
 	d.Device.LeaveRoom()
 	for _, row := range rows {
 		d.Device.ForgetRoom(row.Key)
 	}
+
 	if len(d.Device.Rooms().Rooms) != 0 {
 		t.Error("forgotten, and listed")
 	}
+
 	d.mustSucceed(d.Device.JoinRoomAtAddress(one.URL))
 	d.waitFor("like the first time", func() bool { return d.Device.Stage() == device.StageSignIn && d.Device.SignIn().IsFirstVisit })
 }
@@ -171,10 +185,12 @@ func TestConflictingCommandIsRolledBack(t *testing.T) {
 	d.signIn(r, servertest.Chair, false)
 	d.Device.OpenMeeting(m.id)
 	d.waitFor("running", func() bool { return d.Agenda.Meeting(m.id).CurrentItem == m.item })
+
 	step := d.Chair.ConsoleView(m.id).NextStep
 	if step.Kind != chair.StepEndLastItem || !step.Enabled {
 		t.Fatalf("next step: %+v", step)
 	}
+
 	r.Stop()
 	d.waitFor("offline", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
 	secretary.waitFor("offline", func() bool { return secretary.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
@@ -204,11 +220,13 @@ func TestProjectorShowsRunningMeeting(t *testing.T) {
 	screen := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	screen.signIn(r, servertest.Screen, false)
+
 	v := screen.Chair.Projector()
 	if v.Meeting != "" || v.ShortKeyFingerprint != r.Fingerprint.ShortCode() || v.JoinURL != r.URL ||
 		!strings.Contains(v.QRCodeLink, r.Fingerprint.String()) {
 		t.Errorf("before a meeting: %+v", v)
 	}
+
 	m := openTestMeeting(secretary, 3)
 	secretary.mustSucceed(secretary.Chair.TakePresenterRole(m.id))
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.ShowPage{Item: m.item, PageRef: meeting.PageRef{Document: m.doc, Page: 3}}))
@@ -234,10 +252,12 @@ func TestProjectorShowsAnyOpenMeeting(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	secretary := startDevice(t, t.TempDir())
 	screen := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	screen.signIn(r, "left", false)
+
 	for _, pages := range []int{3, 4} { // one meeting after the other
 		m := openTestMeeting(secretary, pages)
 		screen.waitFor("the page", func() bool {
@@ -247,11 +267,13 @@ func TestProjectorShowsAnyOpenMeeting(t *testing.T) {
 		if doc, err := screen.Reader.Document(m.id, m.item, m.documentHash); doc == nil && err != nil {
 			t.Errorf("the document: %s", err)
 		}
+
 		secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetAudience{
 			ID:         m.item,
 			Restricted: true,
 			Audience:   []meeting.PersonID{servertest.Chair, servertest.Secretary},
 		}))
+
 		screen.waitFor("neutral words", func() bool {
 			v := screen.Chair.Projector()
 			return v.CurrentItemHidden && v.Item.ID == "" && v.Page == 0
@@ -276,6 +298,7 @@ func TestProjectorShowsAdvertisedAddress(t *testing.T) {
 	r.Start()
 	screen := startDevice(t, t.TempDir())
 	screen.signIn(r, servertest.Screen, false)
+
 	screen.waitFor("the address of others", func() bool {
 		v := screen.Chair.Projector()
 		return v.JoinURL == "https://192.168.1.10:8443" &&
@@ -308,10 +331,12 @@ func TestRoomListReportsChangedKey(t *testing.T) {
 	d := startDevice(t, dir)
 	d.signIn(first, servertest.Delegate, false)
 	d.Device.Close()
+
 	rooms, _ := d.Device.DeviceCache().LoadRecord("rooms")
 	if err := d.Device.DeviceCache().SaveRecord("rooms", bytes.ReplaceAll(rooms, []byte(first.URL), []byte(second.URL))); err != nil {
 		t.Fatal(err)
 	}
+
 	d = startDevice(t, dir) // another server now responds at that address
 	refused := func() string {
 		d.waitFor("refused", func() bool {
@@ -325,6 +350,7 @@ func TestRoomListReportsChangedKey(t *testing.T) {
 		}
 		return v.MismatchedRoom
 	}
+
 	old := refused()
 	d.waitFor("the other key", func() bool {
 		rooms := d.Device.Rooms().Rooms
@@ -334,6 +360,7 @@ func TestRoomListReportsChangedKey(t *testing.T) {
 	if again := refused(); again != old {
 		t.Errorf("refused %q, then %q", old, again)
 	}
+
 	d.Device.ForgetRoom(old)
 	if v := d.Device.Rooms(); len(v.Rooms) != 0 {
 		t.Errorf("forgotten: %+v", v.Rooms)
@@ -357,6 +384,7 @@ func BenchmarkPageTurn(b *testing.B) {
 	reader.waitFor("all fetched ahead", func() bool {
 		return reader.Agenda.Meeting(m.id).Status.CachedDocuments == 1 && secretary.Agenda.Meeting(m.id).Status.CachedDocuments == 1
 	})
+
 	for b.Loop() {
 		page = page%500 + 1
 		secretary.mustSucceed(secretary.Reader.ShowPage(m.id, page))

@@ -65,11 +65,13 @@ func (d *testDevice) readOfficial(t *testing.T, target officialdocs.Target) []by
 		d.mustSucceed(err)
 		return doc != nil
 	})
+
 	_, err := doc.PageImage(t.Context(), 1, 200)
 	d.mustSucceed(err)
 	if d.Device.SessionView().CacheFailing {
 		t.Error("the page cannot be cached")
 	}
+
 	data := mustFetch(
 		d,
 		session.DocumentRef{Meeting: target.Meeting, Item: target.Ref.RouteItem(), Hash: target.Hash}.Download(session.OriginalDocument),
@@ -77,6 +79,7 @@ func (d *testDevice) readOfficial(t *testing.T, target officialdocs.Target) []by
 	if got := fmt.Sprintf("%x", sha256.Sum256(data)); got != target.Hash {
 		t.Errorf("downloaded %s, want %s", got, target.Hash)
 	}
+
 	return data
 }
 
@@ -89,15 +92,18 @@ func (d *testDevice) markOfficial(t officialdocs.Target) (marks []ink.Stroke) {
 		}
 		return d.Annotations.InkAt(t.Meeting, v.Position)
 	}
+
 	packed, _ := ink.Box{MinX: 10, MinY: 10, MaxX: 90, MaxY: 20}.Pack()
 	d.mustSucceed(d.Annotations.AddStroke(t.Meeting, inkOn(t.Hash).Target, ink.Stroke{ID: "s", Tool: ink.Pen, Ink: packed}))
 	d.waitForMinutes(t.Meeting, "the stored stroke", func(officialdocs.View) bool { return inkOn(t.Hash).Private.Len() == 1 })
 	if inkOn("other").Private.Len() > 0 {
 		d.t.Error("the stroke is on another file")
 	}
+
 	for s := inkOn(t.Hash).Private.StrokesOnPage(1)[0]; len(marks) < 1000; marks = append(marks, s) {
 		s.ID = annotations.NewStrokeID()
 	}
+
 	return marks
 }
 
@@ -124,6 +130,7 @@ func TestMinutesFromClosingToIssued(t *testing.T) {
 	if len(chair.Official.Inbox())+len(member.Official.Inbox()) > 0 {
 		t.Error("others are told about minutes that were not submitted")
 	}
+
 	secretary.mustSucceed(awaitError(func(done func(error)) { secretary.Official.Submit(draft.Target, time.Now().Add(time.Hour), done) }))
 
 	v := member.openFromInbox(m.id, official.StepComment)
@@ -144,6 +151,7 @@ func TestMinutesFromClosingToIssued(t *testing.T) {
 			return e.NeedsResubmission()
 		}) && slices.ContainsFunc(secretary.Official.Rows(m.id), officialdocs.Row.NeedsResubmission)
 	})
+
 	expectErrorCode(t, awaitError(func(done func(error)) { chair.Official.Approve(v.Target, done) }), "official_outdated")
 	marks := chair.markOfficial(v.Target)
 	chair.mustSucceed(chair.Official.Return(v.Target, "Trình bản có kết luận", marks...))
@@ -159,14 +167,17 @@ func TestMinutesFromClosingToIssued(t *testing.T) {
 	if !bytes.Equal(member.readOfficial(t, v.Target), servertest.PDF("Bản quét 0", 1)) || v.Number[:3] != "01/" {
 		t.Errorf("the member does not get the scan with the first number: %+v", v.Row)
 	}
+
 	secretary.mustSucceed(secretary.Official.StartCorrection(secretary.openFromInbox(m.id, official.StepRead).Target, "Sai số liệu"))
 	v = secretary.openFromInbox(m.id, official.StepSubmit)
 	secretary.mustSucceed(awaitError(func(done func(error)) { secretary.Official.Submit(v.Target, time.Time{}, done) }))
 	issueOnPaper(t, m.id, secretary, chair, 45)
+
 	v = member.waitForMinutes(m.id, "the correction", func(v officialdocs.View) bool { return v.Version == 2 })
 	if len(v.OtherVersions) != 1 || v.OtherVersions[0].State != official.Replaced || v.Number[:3] != "45/" {
 		t.Fatalf("after the correction: %+v", v)
 	}
+
 	member.readOfficial(t, v.OtherVersions[0].Target)
 	member.waitFor("a search hit in the version in force", func() bool {
 		results := member.Reader.MeetingSearchResults()
@@ -177,10 +188,12 @@ func TestMinutesFromClosingToIssued(t *testing.T) {
 		return len(found) == 1 &&
 			slices.ContainsFunc(found[0].Hits, func(h protocol.MeetingHit) bool { return h.Official == official.Minutes && h.Version == 2 })
 	})
+
 	found := member.searchAndWait(m.id, reader.SearchScope{}, "paper")
 	if len(found.Groups) != 1 || found.Groups[0].Title != "Biên bản số "+v.Number || found.Hits()[0].Official != minutesRef {
 		t.Errorf("the search within the meeting finds %+v", found.Groups)
 	}
+
 	r.Stop()
 	got := member.findMeetingsAndWait(reader.MeetingFilter{}, v.Number).Meetings
 	if len(got) != 1 || got[0].Hits[0].OfficialRef() != minutesRef {
@@ -196,6 +209,7 @@ func issueOnPaper(t *testing.T, meetingID string, secretary, chair *testDevice, 
 	chair.readOfficial(t, v.Target)
 	chair.mustSucceed(awaitError(func(done func(error)) { chair.Official.Approve(v.Target, done) }))
 	v = secretary.openFromInbox(meetingID, official.StepSign)
+
 	setNumber := func(n official.Number) error {
 		return awaitError(func(done func(error)) { secretary.Official.SetNumber(v.Target, n, protocol.LastSerial{}, done) })
 	}
@@ -203,6 +217,7 @@ func issueOnPaper(t *testing.T, meetingID string, secretary, chair *testDevice, 
 		expectErrorCode(t, setNumber(official.Number{Serial: 1}), "official_number_taken")
 		expectErrorCode(t, setNumber(official.Number{Date: "2001-01-01"}), "official_date")
 	}
+
 	secretary.mustSucceed(setNumber(official.Number{Serial: serial}))
 	chair.waitFor("the chair to have nothing to do", func() bool {
 		return !slices.ContainsFunc(chair.Official.Inbox(), func(e officialdocs.InboxEntry) bool { return e.Step.NeedsAction() })
@@ -239,6 +254,7 @@ func TestMinutesAreSignedDigitally(t *testing.T) {
 		}
 		return awaitError(func(done func(error)) { chair.Official.AttachSignedFile(v.Target, v.SignerRole, file, done) })
 	}
+
 	approved := chair.readOfficial(t, v.Target)
 	expectErrorCode(t, upload(approved), "signature_missing")
 	chair.mustSucceed(upload(boundIdentity(r, v.Approved.Name, signtest.RSA(2048)).SignWithPdfsig(t, approved)))
@@ -252,6 +268,7 @@ func TestMinutesAreSignedDigitally(t *testing.T) {
 		}
 		secretary.mustSucceed(awaitError(func(done func(error)) { secretary.Signing.Sign(doc, choice, signtest.Password, done) }))
 	}
+
 	v = secretary.waitForMinutes(m.id, "the chair's signature", func(v officialdocs.View) bool { return len(v.Signatures) == 1 })
 	sign(v.Submitted.Name)
 	v = secretary.openFromInbox(m.id, official.StepNumber)

@@ -33,6 +33,7 @@ func countPendingOpinions(d *testDevice, meetingID string) int {
 			}
 		}
 	}
+
 	return -1
 }
 
@@ -47,6 +48,7 @@ func TestWrittenOpinions(t *testing.T) {
 	if f, ok := h.secretary.Votes.VoteForm(h.voteRef); !ok || !f.Deadline.Equal(deadline) || !f.Template.IsWrittenOpinion() {
 		t.Errorf("the form is %+v", f)
 	}
+
 	r := h.currentVoteRow()
 	if r.CanShowQuestion || !r.CanOpen || !r.IsWrittenOpinion || !r.Deadline.Equal(deadline) || r.Electors[0].Absent {
 		t.Errorf("prepared: %+v", r)
@@ -54,6 +56,7 @@ func TestWrittenOpinions(t *testing.T) {
 	if _, ok := findVoteInAgenda(h.member, h.voteRef); ok {
 		t.Error("the vote is on the agenda before it was opened")
 	}
+
 	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.OpenVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
 	h.member.waitFor("the agenda asks", func() bool {
 		v, _ := findVoteInAgenda(h.member, h.voteRef)
@@ -74,14 +77,17 @@ func TestWrittenOpinions(t *testing.T) {
 	h.secretary.waitFor("turnout", func() bool { return h.currentVoteRow().VotedCount == 1 && len(h.currentVoteRow().NotYetVoted) == 1 })
 	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CloseVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
 	h.secretary.waitFor("the count", func() bool { return h.currentVoteRow().Result != nil })
+
 	if r := h.currentVoteRow().Result; len(r.NamedBallots) != 1 ||
 		r.NamedBallots[0].Remark != "Chưa rõ nguồn vốn" ||
 		h.currentVoteRow().ResultIsPublic {
 		t.Errorf("the secretary's summary is %+v", r)
 	}
+
 	if b, _ := h.chair.Votes.Ballot(h.voteRef); b.Result != nil {
 		t.Errorf("a voter sees %+v before the announcement", b.Result)
 	}
+
 	h.member.waitFor("it is over", func() bool {
 		_, ok := findVoteInAgenda(h.member, h.voteRef)
 		return !ok
@@ -91,6 +97,7 @@ func TestWrittenOpinions(t *testing.T) {
 		v, _ := findVoteInAgenda(h.chair, h.voteRef)
 		return v.ResultAnnounced && v.Verdict == poll.Failed && !v.ResultText.Empty()
 	})
+
 	got := h.waitForResult(h.chair)
 	if len(got.NamedBallots) != 1 || got.NamedBallots[0].Remark != "Chưa rõ nguồn vốn" || got.OptionResults[1].VoteCount != 1 {
 		t.Errorf("the summary is %+v", got)
@@ -115,6 +122,7 @@ func TestAgendaShowsAnnouncedResults(t *testing.T) {
 	if v, _ := findVoteInAgenda(h.member, h.voteRef); !v.IsUndecided || v.Verdict != "" || !v.ResultText.Empty() {
 		t.Error("the result is shown before it was announced")
 	}
+
 	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.AnnounceVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
 	h.member.waitFor("announced", func() bool {
 		v, _ := findVoteInAgenda(h.member, h.voteRef)

@@ -44,6 +44,7 @@ func TestSwitchRoom(t *testing.T) {
 	if !d.isInRoom(ward) {
 		t.Fatalf("stage %s", d.Device.Stage())
 	}
+
 	area := d.Device.CurrentLogin().UserCache
 	d.waitFor("the meeting", func() bool {
 		return findUpcomingMeetingRow(d, id).ID == id && len(d.Agenda.Meeting(id).Items) == 1 && session.IsMeetingCached(area, id)
@@ -55,6 +56,7 @@ func TestSwitchRoom(t *testing.T) {
 	if err := d.switchRoom(ward, "unknown"); device.ErrorCode(err) != session.CodeNetwork || !d.isInRoom(province) {
 		t.Errorf("unreachable room: %q", err)
 	}
+
 	d.mustSucceed(d.switchRoom(ward, id))
 	d.waitFor("read without the network", func() bool { return d.isInRoom(ward) && len(d.Agenda.Meeting(id).Items) == 1 })
 	d.mustSucceed(d.switchRoom(province, "another"))
@@ -62,12 +64,14 @@ func TestSwitchRoom(t *testing.T) {
 	if left := area.RecordNames(""); len(left) != 0 {
 		t.Errorf("data of the other room remains: %v", left)
 	}
+
 	for _, r := range d.Device.Rooms().Rooms {
 		d.Device.ChooseRoom(r.Key)
 		if d.Device.Stage() == device.StageSignedIn {
 			t.Errorf("%s is accessible to other users", r.Name)
 		}
 	}
+
 	ward.Start() // stopped when the test ends
 }
 
@@ -85,12 +89,14 @@ func TestRemovalFromOtherRoomKeepsSignIn(t *testing.T) {
 	secretary.Device.Send(protocol.RemovePerson.At(string(servertest.Delegate)).Call, nil, func(err error) { told <- err })
 	<-told
 	d.waitFor("he is out", func() bool { return d.Device.Stage() != device.StageSignedIn })
+
 	for _, r := range d.Device.Rooms().Rooms {
 		d.Device.ChooseRoom(r.Key)
 		if d.isInRoom(province) {
 			return
 		}
 	}
+
 	t.Errorf("the device is at stage %s", d.Device.Stage())
 }
 
@@ -109,11 +115,13 @@ func TestDeviceReportedLostErasesDataOfAllRooms(t *testing.T) {
 	d.Device.LeaveRoom()
 	d.signIn(province, servertest.Delegate, false)
 	office.signIn(province, servertest.Secretary, false)
+
 	for _, lost := range listSignedInDevices(t, office) {
 		told := make(chan error, 1)
 		office.Device.Send(protocol.ReportDeviceLost.At(string(servertest.Delegate), lost.ID).Call, nil, func(err error) { told <- err })
 		office.mustSucceed(<-told)
 	}
+
 	d.waitFor("signed out", func() bool { return d.Device.Stage() == device.StageSignIn })
 	area.ReloadRecords()
 	if len(area.RecordNames("")) != 0 {
@@ -139,6 +147,7 @@ func TestWebClientNavigatesToOtherRoom(t *testing.T) {
 	province := servertest.New(t)
 	ward := province.NewRoomSharingAccounts()
 	var went []any
+
 	d := startDeviceWith(
 		t,
 		device.Options{
@@ -148,16 +157,19 @@ func TestWebClientNavigatesToOtherRoom(t *testing.T) {
 		},
 		nil,
 	)
+
 	d.signInToHomeRoom(true)
 	d.mustSucceed(d.switchRoom(ward, "w"))
 	if len(went) != 3 || went[0] != ward.URL || went[1] != "w" || went[2] != true {
 		t.Errorf("went to %v", went)
 	}
+
 	province.Stop()
 	d.waitFor("offline", func() bool { return d.Agenda.Meetings().Status.ConnState != session.ConnLive })
 	if err := d.switchRoom(ward, "w"); device.ErrorCode(err) != session.CodeNetwork {
 		t.Errorf("without the network: %q", err)
 	}
+
 	province.Start()
 }
 
@@ -182,6 +194,7 @@ func TestSwitchToRoomWithOwnHostName(t *testing.T) {
 		"any",
 		func(c error) { err <- c },
 	)
+
 	d.mustSucceed(<-err)
 	if base := d.Device.CurrentLogin().Session.Server().BaseURL(); !d.isInRoom(ward) || !strings.HasPrefix(base, "https://localhost:") {
 		t.Errorf("the device is at %s", base)

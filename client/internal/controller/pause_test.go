@@ -25,6 +25,7 @@ func TestStalledServerLosesNoCommands(t *testing.T) { // [C6] [C9]
 			h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
 			h.openVote()
 			h.member.mustSucceed(h.member.Reader.OpenDocument(h.id, h.item, h.doc, 0, 1))
+
 			rnd := rand.New(rand.NewPCG(seed, 0)) //nolint:gosec // deterministic faults per seed
 			choice, calls := 0, 12
 			for range calls {
@@ -34,6 +35,7 @@ func TestStalledServerLosesNoCommands(t *testing.T) { // [C6] [C9]
 				case 1:
 					h.room.DropConnections()
 				}
+
 				choice = (choice + 1) % 3
 				h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{choice}}))
 				h.member.mustSucceed(h.member.Annotations.AddStroke(h.id, h.member.Annotations.Ink(h.id).Target, penStroke(t, 10, 10)))
@@ -42,16 +44,19 @@ func TestStalledServerLosesNoCommands(t *testing.T) { // [C6] [C9]
 					Vote: h.voteRef.Vote,
 				}))
 			}
+
 			for _, d := range []*testDevice{h.secretary, h.member} {
 				d.waitFor("all is done", func() bool { return d.Agenda.Meeting(h.id).Status.PendingCommands == 0 })
 				if len(d.noticeCodes) > 0 {
 					t.Errorf("told %v", d.noticeCodes)
 				}
 			}
+
 			v, _ := h.secretary.Device.SessionView().Meetings[h.id].Contents[h.item].FindVote(h.voteRef.Vote)
 			if v.Reminded != calls || h.member.Annotations.Ink(h.id).PrivateStrokeCount() != calls {
 				t.Errorf("%d calls and %d strokes of %d", v.Reminded, h.member.Annotations.Ink(h.id).PrivateStrokeCount(), calls)
 			}
+
 			h.closeAndAnnounceVote()
 			if r := h.waitForResult(h.member); r.BallotCount != 1 || r.OptionResults[choice].VoteCount != 1 {
 				t.Errorf("not the last choice, %d, counts: %+v", choice, r)
@@ -87,6 +92,7 @@ func TestCloseWaitsForInFlightBallots(t *testing.T) { // [Q9]
 	if r := h.waitForResult(h.member); r.BallotCount != 1 || r.OptionResults[1].VoteCount != 1 {
 		t.Errorf("result %+v", r)
 	}
+
 	h.member.waitFor("found in the list", func() bool {
 		b, _ := h.member.Votes.Ballot(h.voteRef)
 		return b.BallotListCheck == votes.BallotFoundInList

@@ -31,11 +31,13 @@ func BenchmarkNextPage(b *testing.B) {
 				data, ok = secretary.Device.CurrentLogin().Session.CachedPageImage(m.documentRef(), 1, c.width)
 				return ok
 			})
+
 			for b.Loop() {
 				if img, err := doc.PageImage(context.Background(), 1, c.width); err != nil || img.Bounds().Dx() != c.width {
 					b.Fatal(err)
 				}
 			}
+
 			b.ReportMetric(float64(len(data)), "file-bytes")
 		})
 	}

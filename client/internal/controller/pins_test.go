@@ -23,16 +23,19 @@ func TestSetPINsInBulk(t *testing.T) {
 		pins = pins[1:]
 		return p
 	}
+
 	told := make(chan admin.BulkPINChangeProgress, 10)
 	secretary.RoomAdmin.SetPINs(
 		[]meeting.PersonID{servertest.Chair, "nobody", servertest.Delegate},
 		next,
 		func(p admin.BulkPINChangeProgress) { told <- p },
 	)
+
 	var last admin.BulkPINChangeProgress
 	for !last.Finished {
 		last = <-told
 	}
+
 	if last.DoneCount != 2 ||
 		len(last.FailedPeople) != 1 ||
 		last.FailedPeople[0] != "nobody" ||
@@ -40,11 +43,13 @@ func TestSetPINsInBulk(t *testing.T) {
 		!bytes.HasPrefix(last.HandoutPDF, []byte("%PDF")) {
 		t.Fatalf("at the end: done %d, failed %v, %q, %d bytes", last.DoneCount, last.FailedPeople, last.ErrorCode, len(last.HandoutPDF))
 	}
+
 	last.HandoutPDF = nil
 	secretary.RoomAdmin.RetryPINHandouts(last, func(p admin.BulkPINChangeProgress) { told <- p })
 	if again := <-told; len(again.HandoutPDF) == 0 {
 		t.Errorf("printed again: %q", again.ErrorCode)
 	}
+
 	d := startDevice(t, t.TempDir())
 	d.mustSucceed(d.Device.JoinRoomAtAddress(r.URL))
 	d.waitFor("sign-in", func() bool { return d.Device.Stage() == device.StageSignIn })
@@ -56,9 +61,11 @@ func TestSetPINsInBulk(t *testing.T) {
 		func() string { return "519402" },
 		func(p admin.BulkPINChangeProgress) { told <- p },
 	)
+
 	for last = <-told; !last.Finished; {
 		last = <-told
 	}
+
 	if last.DoneCount != 0 || last.ErrorCode != "not_allowed" || last.HandoutPDF != nil {
 		t.Errorf("a delegate sets PINs: %+v", last)
 	}

@@ -26,6 +26,7 @@ func TestReadingPositionsAndBookmarks(t *testing.T) {
 		return len(v.Items) == 1 && len(v.Items[0].Documents) == 2
 	})
 	other := d.Agenda.Meeting(m.id).Items[0].Documents[1].ID
+
 	at := func(want string) {
 		t.Helper()
 		v := d.Reader.View(m.id)
@@ -35,6 +36,7 @@ func TestReadingPositionsAndBookmarks(t *testing.T) {
 			t.Errorf("at %s, want %s", got, want)
 		}
 	}
+
 	d.mustSucceed(d.Reader.OpenDocument(m.id, m.item, m.doc, 0, 3))
 	d.mustSucceed(d.Reader.TurnPage(m.id, 1))
 	d.mustSucceed(d.Reader.TurnPage(m.id, 1))
@@ -59,9 +61,11 @@ func TestReadingPositionsAndBookmarks(t *testing.T) {
 		d.mustSucceed(d.Reader.ShowPage(m.id, page))
 		d.mustSucceed(d.Reader.ToggleBookmark(m.id, d.Reader.CurrentPosition(m.id)))
 	}
+
 	if !d.Reader.View(m.id).Bookmarked {
 		t.Error("the page is not marked")
 	}
+
 	d.mustSucceed(d.Reader.ToggleBookmark(m.id, d.Reader.CurrentPosition(m.id)))
 	marks := func() (out string) {
 		for _, b := range d.Reader.Bookmarks(m.id) {
@@ -69,21 +73,26 @@ func TestReadingPositionsAndBookmarks(t *testing.T) {
 		}
 		return out
 	}
+
 	const want = "1 Báo cáo 2;1 Báo cáo 10;"
 	if got := marks(); got != want {
 		t.Errorf("bookmarks %q, want %q", got, want)
 	}
+
 	for range 70 {
 		d.mustSucceed(d.Reader.ShowPage(m.id, 1))
 		d.mustSucceed(d.Reader.ShowPage(m.id, 25))
 	}
+
 	back := 0
 	for ; d.Reader.View(m.id).CanGoBack; back++ {
 		d.mustSucceed(d.Reader.GoBack(m.id))
 	}
+
 	if back != 50 {
 		t.Errorf("%d entries in the back history", back)
 	}
+
 	d.mustSucceed(d.Reader.ShowPage(m.id, 25))
 
 	// Bookmarks and positions sync to the user's other device.
@@ -96,6 +105,7 @@ func TestReadingPositionsAndBookmarks(t *testing.T) {
 			second.Reader.LastReadPage(m.id, m.item, m.doc) == 25 &&
 			second.Reader.LastReadPage(m.id, m.item, other) == 7
 	})
+
 	second.mustSucceed(second.Reader.OpenDocument(m.id, m.item, m.doc, 0, 12))
 	second.mustSucceed(second.Reader.ToggleBookmark(m.id, second.Reader.CurrentPosition(m.id)))
 	second.Reader.LeaveReader(m.id)
@@ -117,8 +127,10 @@ func TestReadingPositionsAndBookmarks(t *testing.T) {
 	if got := marks(); got != want {
 		t.Errorf("after a restart: bookmarks %q, want %q", got, want)
 	}
+
 	a := d.Reader.LastReadPage(m.id, m.item, m.doc)
 	b := d.Reader.LastReadPage(m.id, m.item, other)
+
 	none := d.Reader.LastReadPage(m.id, "x", "y")
 	if a != 24 || b != 7 || none != 1 {
 		t.Errorf("after a restart: last pages %d %d %d", a, b, none)
@@ -160,15 +172,18 @@ func TestOfflineReadingPositionsAreMerged(t *testing.T) {
 	other := d.Agenda.Meeting(m.id).Items[0].Documents[1].ID
 	r.Stop()
 	d.waitFor("offline", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
+
 	for n := range 40 {
 		d.mustSucceed(d.Reader.OpenDocument(m.id, m.item, []meeting.DocumentID{m.doc, other}[n%2], 0, n%9+1))
 		d.Reader.LeaveReader(m.id)
 	}
+
 	d.mustSucceed(d.Reader.ToggleBookmark(m.id, d.Reader.CurrentPosition(m.id)))
 	v := d.Device.SessionView()
 	if v.PendingCommandCount != 1 || len(v.Outbox) != 3 {
 		t.Errorf("%d commands are reported as pending, %d are queued", v.PendingCommandCount, len(v.Outbox))
 	}
+
 	r.Start()
 	second := startDevice(t, t.TempDir())
 	second.signIn(r, servertest.Delegate, false)

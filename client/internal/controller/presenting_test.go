@@ -30,11 +30,13 @@ func TestPresenterSwitchesToNewVersion(t *testing.T) {
 	if err := reader.Reader.PresentLatestVersion(m.id); err == nil {
 		t.Error("a non-presenter presented a page")
 	}
+
 	secretary.waitFor("replaced", func() bool { return secretary.Reader.View(m.id).HasNewerVersion })
 	secretary.mustSucceed(secretary.Reader.OpenDocument(m.id, m.item, m.doc, 0, 2))
 	if v := secretary.Reader.View(m.id); v.CanTurnPageForAll || !v.Presenting.HasNewerVersion || v.Presenting.Position.Place.Page != 5 {
 		t.Errorf("the presenter reads the new version without presenting it: %+v", v.Presenting)
 	}
+
 	secretary.Reader.BackToPresenter(m.id)
 	secretary.mustSucceed(secretary.Reader.PresentLatestVersion(m.id))
 	reader.waitFor("the part of the new one", func() bool {
@@ -60,10 +62,12 @@ func TestUnsentPageTurnIsFlagged(t *testing.T) {
 	if secretary.Reader.View(m.id).Presenting.PageTurnUnsent {
 		t.Error("the previous state is still shown")
 	}
+
 	secretary.mustSucceed(secretary.Reader.TurnPage(m.id, 1))
 	if v := secretary.Reader.View(m.id); v.Page != 2 || !v.Presenting.PageTurnUnsent {
 		t.Errorf("turned without the server: page %d, %+v", v.Page, v.Presenting)
 	}
+
 	r.Start()
 	secretary.waitFor("sent", func() bool { return !secretary.Reader.View(m.id).Presenting.PageTurnUnsent })
 }
@@ -80,10 +84,12 @@ func TestWritingPausesFollowingAndDelaysTheChairsCall(t *testing.T) {
 	if v := d.Reader.View(id); v.Page != 1 || !v.IsAwayFromPresentedPage {
 		t.Errorf("while writing: page %d, way back offered %t", v.Page, v.IsAwayFromPresentedPage)
 	}
+
 	d.Reader.ReleasePosition(id)
 	if v := d.Reader.View(id); v.Page != 2 || !v.IsFollowingPresenter {
 		t.Errorf("after writing: page %d, following %t", v.Page, v.IsFollowingPresenter)
 	}
+
 	d.Reader.HoldPosition(id, d.Reader.View(id).Position)
 	d.Reader.ReleasePosition(id)
 	b.secretary.mustSucceed(b.secretary.Device.Submit(id, meeting.GivePresenter{Item: b.meeting.item, To: d.Device.SessionView().Me.ID}))

@@ -28,10 +28,12 @@ func setupReplacedDocument(t *testing.T) *inkFixture {
 		b.meeting.doc,
 		samplePDF(servertest.TitlePrefixTopicPerPage+" budget roads schools", 3),
 	)
+
 	b.reader.waitFor("the second version", func() bool {
 		_, all := b.reader.Reader.Versions(b.meeting.id, b.meeting.item, b.meeting.doc)
 		return len(all) == 2
 	})
+
 	for page := 1; page <= 3; page++ {
 		b.reader.mustSucceed(b.reader.Reader.OpenDocument(b.meeting.id, b.meeting.item, b.meeting.doc, 2, page))
 		b.reader.mustSucceed(b.reader.Annotations.AddStroke(
@@ -41,6 +43,7 @@ func setupReplacedDocument(t *testing.T) *inkFixture {
 		))
 		b.reader.mustSucceed(b.reader.Reader.ToggleBookmark(b.meeting.id, b.reader.Reader.CurrentPosition(b.meeting.id)))
 	}
+
 	b.reader.Reader.LeaveReader(b.meeting.id)
 	b.reader.waitFor("taken", func() bool { return b.reader.Annotations.Ink(b.meeting.id).PendingCommandCount == 0 })
 	b.secretary.MeetingAdmin.ReplaceFile(
@@ -49,10 +52,12 @@ func setupReplacedDocument(t *testing.T) *inkFixture {
 		b.meeting.doc,
 		samplePDF(servertest.TitlePrefixTopicPerPage+" cover budget bridges schools", 4),
 	)
+
 	b.reader.waitFor("the third version", func() bool {
 		_, all := b.reader.Reader.Versions(b.meeting.id, b.meeting.item, b.meeting.doc)
 		return len(all) == 3
 	})
+
 	return b
 }
 
@@ -70,6 +75,7 @@ func describeAnnotations(d *testDevice, fixture *inkFixture, version, pages int)
 		}
 		summary += " "
 	}
+
 	return strings.TrimSpace(summary)
 }
 
@@ -91,13 +97,16 @@ func TestAnnotationsMoveToNewDocumentVersion(t *testing.T) {
 	if got := describeAnnotations(d, b, 1, 5); got != "0 0 0 0 0" {
 		t.Errorf("on the first version, what came later: %s", got)
 	}
+
 	var rows, marks string
 	for _, r := range d.annotatedPages(id) {
 		rows += fmt.Sprintf("%d of %d %t;", r.Page, r.Version, r.IsOnOldVersion && r.IsBookmarked)
 	}
+
 	for _, m := range d.Reader.Bookmarks(id) {
 		marks += fmt.Sprintf("%d of %d %t;", m.Position.Place.Page, m.Position.Place.Version, m.OnOldVersion)
 	}
+
 	if want := "2 of 3 false;4 of 3 false;2 of 2 true;"; rows != want || marks != want {
 		t.Errorf("notes %s marks %s", rows, marks)
 	}
@@ -108,15 +117,18 @@ func TestAnnotationsMoveToNewDocumentVersion(t *testing.T) {
 	d.mustSucceed(d.Reader.ToggleBookmark(id, d.Reader.CurrentPosition(id)))
 	v := d.Annotations.Ink(id)
 	d.mustSucceed(d.Annotations.EraseStrokes(id, v.Target, []annotations.EraseResult{{Stroke: v.Private.StrokesOnPage(4)[0]}}))
+
 	v = d.Annotations.Ink(id)
 	if v.PrivateStrokeCount() != 0 || d.Reader.View(id).Bookmarked {
 		t.Errorf("%d strokes, marked %t", v.PrivateStrokeCount(), d.Reader.View(id).Bookmarked)
 	}
+
 	d.mustRevert(d.Annotations.UndoInk(id, d.Reader.CurrentPosition(id)))
 	v = d.Annotations.Ink(id)
 	if v.PrivateStrokeCount() != 1 || v.Private.StrokesOnPage(4)[0].Version != 3 {
 		t.Errorf("back again: %+v", v.Private.StrokesOnPage(4))
 	}
+
 	d.waitFor("the server agrees", func() bool { return d.Annotations.Ink(id).PendingCommandCount == 0 })
 	if got := describeAnnotations(d, b, 2, 3); got != "1! 1! 0" {
 		t.Errorf("on the second version: %s", got)
@@ -128,6 +140,7 @@ func TestReadingPositionMovesToNewDocumentVersion(t *testing.T) {
 	d := b.reader
 	id := b.meeting.id
 	d.waitFor("the last page read", func() bool { return d.Reader.LastReadPage(id, b.meeting.item, b.meeting.doc) == 4 })
+
 	for page, want := range map[int]int{1: 2, 2: 2, 3: 4} {
 		d.mustSucceed(d.Reader.OpenDocument(id, b.meeting.item, b.meeting.doc, 2, page))
 		d.mustSucceed(d.Reader.OpenLatestVersion(id))
@@ -158,6 +171,7 @@ func TestAnnotationsMoveToNewDocumentVersionOffline(t *testing.T) {
 	if got := describeAnnotations(d, b, 3, 4); got != wantAnnotationsOnVersion3 {
 		t.Errorf("without the server: %s", got)
 	}
+
 	pages, known := d.Reader.PageMapping(id, b.meeting.item, b.meeting.doc, 2, 3)
 	if !known || !slices.Equal(pages, []int{2, 0, 4}) {
 		t.Errorf("pages of the second version are on %v, known %t", pages, known)
@@ -179,6 +193,7 @@ func TestClearInkOnNewVersion(t *testing.T) {
 		_, all := d.Reader.Versions(id, b.meeting.item, b.meeting.doc)
 		return len(all) == 2
 	})
+
 	for page := 1; page <= 2; page++ {
 		d.mustSucceed(d.Device.Submit(id, meeting.ShowPage{
 			Item:    b.meeting.item,
@@ -189,6 +204,7 @@ func TestClearInkOnNewVersion(t *testing.T) {
 		b.selectSharedLayer(t)
 		d.mustSucceed(d.Annotations.AddStroke(id, d.Annotations.Ink(id).Target, penStroke(t, 100, 110)))
 	}
+
 	d.MeetingAdmin.ReplaceFile(id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePrefixTopicPerPage+" cover budget roads", 3))
 	d.waitFor("the third version", func() bool {
 		_, all := d.Reader.Versions(id, b.meeting.item, b.meeting.doc)
@@ -199,6 +215,7 @@ func TestClearInkOnNewVersion(t *testing.T) {
 	if v := d.Annotations.Ink(id); !v.CanClear || v.OldestSourceVersion != 2 {
 		t.Errorf("can clear %t, old version %d", v.CanClear, v.OldestSourceVersion)
 	}
+
 	d.mustSucceed(d.Annotations.ClearInk(id))
 	if got := describeAnnotations(d, b, 3, 3); got != "0 0 1" {
 		t.Errorf("cleared page 2: %s", got)
@@ -212,6 +229,7 @@ func TestVoteSubjectMovesToNewDocumentVersion(t *testing.T) {
 	b := newInkFixture(t)
 	d := b.secretary
 	id := b.meeting.id
+
 	replace := func(title string, pages, version int) {
 		d.MeetingAdmin.ReplaceFile(id, b.meeting.item, b.meeting.doc, samplePDF(servertest.TitlePrefixTopicPerPage+title, pages))
 		d.waitFor("the version", func() bool {
@@ -219,12 +237,14 @@ func TestVoteSubjectMovesToNewDocumentVersion(t *testing.T) {
 			return len(all) == version
 		})
 	}
+
 	replace(" budget roads schools", 3, 2)
 	form := votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive, Document: b.meeting.doc}
 	for page, vote := range []meeting.VoteID{"whole", "budget", "roads"} {
 		form.Page = page
 		d.mustSucceed(d.Votes.PrepareVote(id, b.meeting.item, vote, form))
 	}
+
 	replace(" cover budget bridges schools", 4, 3)
 	about := func(vote meeting.VoteID) string {
 		at := agenda.VoteRef{Meeting: id, Item: b.meeting.item, Vote: vote}
@@ -232,6 +252,7 @@ func TestVoteSubjectMovesToNewDocumentVersion(t *testing.T) {
 		f, _ := d.Votes.VoteForm(at)
 		return fmt.Sprintf("%d of %d, form %d", v.SubjectPage.Place.Page, v.SubjectPage.Place.Version, f.Page)
 	}
+
 	d.waitFor("where the places are", func() bool { return about("budget") == "2 of 3, form 2" })
 	if whole, roads := about("whole"), about("roads"); whole != "0 of 0, form 0" || roads != "2 of 2, form 0" {
 		t.Errorf("subject is the whole document: %s; subject was removed: %s", whole, roads)

@@ -30,6 +30,7 @@ func TestRecognizedTextReachesOfflineSearch(t *testing.T) {
 	r.WithOCR = true
 	r.Start()
 	d.waitFor("the recognised texts", func() bool { return doc.WasTextReplaced(1) && doc.WasTextReplaced(2) && doc.WasTextReplaced(3) })
+
 	search := func(offline bool) {
 		t.Helper()
 		v := d.searchAndWait(m.id, reader.SearchScope{}, "nha nuoc")
@@ -40,6 +41,7 @@ func TestRecognizedTextReachesOfflineSearch(t *testing.T) {
 			t.Errorf("offline %v: %+v", offline, v)
 		}
 	}
+
 	search(false)
 	r.Stop()
 	search(true)

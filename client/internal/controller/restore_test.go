@@ -77,15 +77,18 @@ func TestNotesAreResentAfterServerRestore(t *testing.T) {
 	b.reader.mustSucceed(b.reader.Annotations.AddStroke(id, to, early))
 	sent(b.reader)
 	file := b.room.Backup()
+
 	for _, s := range late {
 		b.reader.mustSucceed(b.reader.Annotations.AddStroke(id, to, s))
 	}
+
 	sent(b.reader)
 	b.reader.Device.Close() // this device's cache is newer than the backup
 	b.room.RestoreBackup(file)
 	b.reader = startDevice(t, b.readerCacheDir)
 	b.reader.signInAgain(servertest.Delegate, false)
 	b.reader.Device.OpenMeeting(id)
+
 	b.reader.waitFor("live", func() bool {
 		v := b.reader.Device.SessionView()
 		return v.ConnState == session.ConnLive &&
@@ -93,9 +96,11 @@ func TestNotesAreResentAfterServerRestore(t *testing.T) {
 			v.NotesLoaded[id] &&
 			v.RestoreReport.ResentNoteCount == len(late)
 	})
+
 	if n := written(b.reader); n != 3 {
 		t.Errorf("%d strokes on the device, want 3", n)
 	}
+
 	held, err := b.room.Services().Notes.Notes(t.Context(), servertest.Delegate, id)
 	if err != nil || held.Layer(sheet).Len() != 3 {
 		t.Errorf("%d strokes on the server, want 3: %v", held.Layer(sheet).Len(), err)
@@ -130,6 +135,7 @@ func TestErasedStrokesStayErasedAfterRestore(t *testing.T) {
 			count(second) == 1 &&
 			second.Device.SessionView().PendingCommandCount == 0
 	})
+
 	if n := second.Device.SessionView().RestoreReport.ResentNoteCount; n != 0 {
 		t.Errorf("%d notes were resent", n)
 	}
@@ -149,12 +155,14 @@ func TestRestoreReportListsLostItems(t *testing.T) {
 	secretary.mustSucceed(err)
 	_, err = secretary.MeetingAdmin.CreateMeeting(desk.MeetingForm{Title: "Phiên họp đột xuất", Starts: time.Now()})
 	secretary.mustSucceed(err)
+
 	secretary.waitFor("all of it", func() bool {
 		v := secretary.Agenda.Meetings()
 		return v.Status.PendingCommands == 0 &&
 			len(v.Running)+len(v.Upcoming)+len(v.Past) == 2 &&
 			len(secretary.Agenda.Meeting(m.id).Items) == 2
 	})
+
 	room.RestoreBackup(file)
 	secretary.signInAgain(servertest.Secretary, false)
 	const lacks = "Phiên họp đột xuất; Đề án chuyển đổi số"
@@ -163,6 +171,7 @@ func TestRestoreReportListsLostItems(t *testing.T) {
 		slices.Sort(all)
 		return strings.Join(all, "; ") == lacks && !secretary.Agenda.Meetings().Status.RestoredTo.IsZero()
 	}
+
 	secretary.waitFor("what is missing", told)
 	secretary.Device.Close()
 	secretary = startDevice(t, dir)
@@ -174,6 +183,7 @@ func TestRestoreReportListsLostItems(t *testing.T) {
 	if s := secretary.Agenda.Meetings().Status; s.LostTitles != "" || s.ResentNotes != 0 || !s.RestoredTo.IsZero() {
 		t.Errorf("told again: %+v", s)
 	}
+
 	newcomer := startDevice(t, t.TempDir())
 	newcomer.signIn(room, servertest.Secretary, false)
 	newcomer.waitFor("the time of the backup", func() bool { return !newcomer.Agenda.Meetings().Status.RestoredTo.IsZero() })
@@ -198,10 +208,12 @@ func TestRestoreReportListsLostMeetingWithNotes(t *testing.T) {
 			if away {
 				b.reader.Device.Close()
 			}
+
 			room.RestoreBackup(file)
 			if away {
 				b.reader = startDevice(t, b.readerCacheDir)
 			}
+
 			b.reader.signInAgain(servertest.Delegate, false)
 			b.reader.waitFor("told", func() bool { return b.reader.Agenda.Meetings().Status.LostTitles == "Phiên họp tháng 11" })
 		})

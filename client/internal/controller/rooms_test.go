@@ -15,6 +15,7 @@ func TestInvalidAddressIsRejectedImmediately(t *testing.T) {
 			t.Errorf("%q: %q", text, err)
 		}
 	}
+
 	for _, text := range []string{" 127.0.0.1:1 ", "127. 0. 0. 1:1"} {
 		if err := d.Device.JoinRoomAtAddress(text); err != nil {
 			t.Errorf("%q: %q", text, err)

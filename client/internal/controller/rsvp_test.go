@@ -36,6 +36,7 @@ func publishFutureMeeting(d *testDevice) string {
 	d.mustSucceed(d.Device.Submit(id, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}}))
 	d.mustSucceed(d.Device.Submit(id, meeting.Publish{}))
 	d.waitFor("sent", func() bool { return d.MeetingAdmin.MeetingEditorView(id).Status.PendingCommands == 0 })
+
 	return id
 }
 
@@ -54,12 +55,15 @@ func TestRSVPFromMeetingListIsCounted(t *testing.T) {
 		Name:     "Phạm Thị Chi",
 		Position: "Phó Chánh Văn phòng",
 	}))
+
 	if got := guest.Agenda.Meeting(id).Invitation; got.Answer.Reply != meeting.SendsSubstitute || got.Reminded {
 		t.Errorf("the user's own answer is not shown immediately: %+v", got)
 	}
+
 	secretary.waitFor("the answer", func() bool {
 		return secretary.MeetingAdmin.MeetingEditorView(id).InvitationResponses.StandInCount == 1
 	})
+
 	v := secretary.MeetingAdmin.MeetingEditorView(id).InvitationResponses
 	if v.UnansweredCount != 1 ||
 		v.InviteeCount() != 2 ||
@@ -67,9 +71,11 @@ func TestRSVPFromMeetingListIsCounted(t *testing.T) {
 		v.Rows[1].RecordedByName != "" && v.Rows[0].RecordedByName != "" {
 		t.Errorf("answers: %+v", v)
 	}
+
 	if err := guest.Device.Submit(id, meeting.RemindInvited{}); device.ErrorCode(err) != string(meeting.NotAllowed) {
 		t.Errorf("a delegate reminds: %q", err)
 	}
+
 	secretary.mustSucceed(secretary.Agenda.AnswerInvitation(id, meeting.GiveRSVP{Person: servertest.Chair, Reply: meeting.Coming}))
 	secretary.waitFor("noted down", func() bool {
 		v := secretary.MeetingAdmin.MeetingEditorView(id).InvitationResponses
@@ -82,6 +88,7 @@ func TestRSVPFromMeetingListIsCounted(t *testing.T) {
 	p.ID = secretary.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{Person: p, PIN: servertest.PIN}, func(err error) { errs <- err })
 	secretary.mustSucceed(<-errs)
 	secretary.mustSucceed(secretary.MeetingAdmin.AddStandIn(id, servertest.Delegate, p))
+
 	secretary.waitFor("the stand-in", func() bool {
 		for _, row := range secretary.MeetingAdmin.MeetingEditorView(id).InvitationResponses.Rows {
 			if row.ID == servertest.Delegate {
@@ -90,6 +97,7 @@ func TestRSVPFromMeetingListIsCounted(t *testing.T) {
 		}
 		return false
 	})
+
 	sub := startDevice(t, t.TempDir())
 	sub.signIn(r, p.ID, false)
 	sub.waitFor("the meeting", func() bool { return len(sub.Agenda.Meeting(id).Items) == 1 })
@@ -113,6 +121,7 @@ func TestPostponedMeetingAsksForNoReply(t *testing.T) {
 	if v := secretary.MeetingAdmin.MeetingEditorView(id); !v.IsPostponed() || v.InvitationResponses.CanRecordResponses {
 		t.Errorf("the secretary sees %q and %+v", v.PhaseTranslationKey, v.InvitationResponses)
 	}
+
 	secretary.mustSucceed(secretary.Device.Submit(id, meeting.Reschedule{Starts: time.Now().AddDate(0, 0, 9), Reason: "Hết bão"}))
 	guest.waitFor("the new invitation", func() bool {
 		row := findUpcomingMeetingRow(guest, id)

@@ -24,15 +24,18 @@ func TestCustomRuleAppliesToVote(t *testing.T) {
 		Tie:      roster.TieFails,
 		StandIns: true,
 	}
+
 	answered := make(chan error, 1)
 	h.secretary.Device.Send(protocol.SaveVotingRule.With(rule, string(rule.ID)).Call, nil, func(err error) { answered <- err })
 	h.secretary.mustSucceed(<-answered)
 	h.member.waitFor("everybody knows the rule", func() bool { return len(h.member.RoomAdmin.Rules().CustomRules) == 1 })
 	h.secretary.waitFor("the desk, too", func() bool { return len(h.secretary.RoomAdmin.Rules().CustomRules) == 1 })
+
 	own := h.secretary.RoomAdmin.Rules().CustomRules[0].Rule
 	if !h.secretary.RoomAdmin.Rules().CanEdit || h.member.RoomAdmin.Rules().CanEdit || own.Version != 1 {
 		t.Errorf("%+v", h.secretary.RoomAdmin.Rules())
 	}
+
 	f, _ := h.secretary.Votes.VoteForm(h.voteRef)
 	f.Rule = own.ID
 	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.voteRef.Item, h.voteRef.Vote, f))

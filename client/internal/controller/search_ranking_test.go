@@ -33,27 +33,33 @@ func TestExactMatchesComeBeforeNearMisses(t *testing.T) { // [H23] [H24a]
 	dir := t.TempDir()
 	d := startDevice(t, dir)
 	d.signIn(r, servertest.Secretary, false)
+
 	meetings := []testMeeting{openTestMeeting(d, 1), openTestMeeting(d, 1), openTestMeeting(d, 1)}
 	for _, m := range meetings {
 		attachDocument(d, m, "Cấp 1.250 tỷ", pages)
 	}
+
 	m := meetings[1]
 	attachDocument(d, m, "Cấp 1250 tỷ", pages)
 	d.Device.OpenMeeting(m.id)
+
 	for _, row := range d.Agenda.Meeting(m.id).Items[0].Documents {
 		d.waitFor("the texts of "+row.Title, func() bool { return d.countPagesWithCachedText(m, row) == row.PageCount })
 	}
+
 	check := func(d *testDevice) []protocol.MeetingHit {
 		v := d.searchAndWait(m.id, reader.SearchScope{}, "1250")
 		if len(v.Groups) != 2 || v.HitCount != 2*pages {
 			t.Fatalf("%d groups, %d hits", len(v.Groups), v.HitCount)
 		}
+
 		for i, h := range v.Hits() {
 			want := fmt.Sprint(map[bool]string{false: "Cấp 1250 tỷ", true: "Cấp 1.250 tỷ"}[i >= pages], i >= pages, i%pages+1)
 			if got := fmt.Sprint(h.MatchedText, h.IsNearMiss, h.Position.Place.Page); got != want || len(h.LineRectangles) != 1 {
 				t.Fatalf("hit %d is %s, want %s", i, got, want)
 			}
 		}
+
 		all := d.findMeetingsAndWait(reader.MeetingFilter{}, "1250").Meetings
 		if len(all) != 3 ||
 			all[0].Meeting.ID != m.id ||
@@ -63,8 +69,10 @@ func TestExactMatchesComeBeforeNearMisses(t *testing.T) { // [H23] [H24a]
 			!all[2].IsNear() {
 			t.Fatalf("meetings: %+v", all)
 		}
+
 		return all[0].Hits
 	}
+
 	online := check(d)
 	d = restartOffline(t, d, r, dir)
 	d.Device.OpenMeeting(m.id)
@@ -88,6 +96,7 @@ func TestOnlyTheAuthorFindsAPrivateNote(t *testing.T) { // [H23] [H24a]
 	})
 	doc := d.Agenda.Meeting(m.id).Items[0].Documents[0]
 	at, _ := ink.Box{MinX: 50, MinY: 50, MaxX: 200, MaxY: 80}.Pack()
+
 	d.mustSucceed(
 		d.Annotations.AddStroke(
 			m.id,
@@ -95,6 +104,7 @@ func TestOnlyTheAuthorFindsAPrivateNote(t *testing.T) { // [H23] [H24a]
 			ink.Stroke{ID: annotations.NewStrokeID(), Tool: ink.Note, Ink: at, Text: "Hỏi lại ngân sách"},
 		),
 	)
+
 	want := []protocol.MeetingHit{
 		{
 			In:       protocol.HitInNote,
@@ -109,12 +119,14 @@ func TestOnlyTheAuthorFindsAPrivateNote(t *testing.T) { // [H23] [H24a]
 			Near:     true,
 		},
 	}
+
 	find := func(d *testDevice) (inMeeting, acrossMeetings []protocol.MeetingHit) {
 		for _, found := range d.findMeetingsAndWait(reader.MeetingFilter{}, "ngân sach").Meetings {
 			acrossMeetings = append(acrossMeetings, found.Hits...)
 		}
 		return d.searchAndWait(m.id, reader.SearchScope{}, "ngân sach").Own, acrossMeetings
 	}
+
 	d.waitFor("the note", func() bool {
 		a, b := find(d)
 		return reflect.DeepEqual(a, want) && reflect.DeepEqual(b, want)
@@ -122,6 +134,7 @@ func TestOnlyTheAuthorFindsAPrivateNote(t *testing.T) { // [H23] [H24a]
 	if a, b := find(secretary); len(a)+len(b) > 0 {
 		t.Errorf("the secretary finds %+v and %+v", a, b)
 	}
+
 	d.waitFor("the acknowledgement", func() bool { return d.Annotations.Ink(m.id).PendingCommandCount == 0 })
 	d = restartOffline(t, d, r, dir)
 	d.Device.OpenMeeting(m.id)

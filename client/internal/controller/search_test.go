@@ -62,14 +62,17 @@ func TestSearchOnlineAndOffline(t *testing.T) {
 		v := d.Agenda.Meeting(m.id)
 		return len(v.Items) == 1 && len(v.Items[0].Documents) == 3
 	})
+
 	for _, row := range rows() {
 		d.waitFor("the texts of "+row.Title, func() bool { return d.countPagesWithCachedText(m, row) == row.PageCount })
 	}
+
 	type asked struct {
 		in    reader.SearchScope
 		typed string
 		total int
 	}
+
 	all := []asked{
 		{reader.SearchScope{}, "ĐẦU TƯ", 70},
 		{reader.SearchScope{}, "dau tu cong", 70},
@@ -80,6 +83,7 @@ func TestSearchOnlineAndOffline(t *testing.T) {
 		{reader.SearchScope{Item: m.item}, "1", 2},
 		{reader.SearchScope{Hash: rows()[1].Hash}, "bao cao", 0},
 	}
+
 	online := map[asked]reader.SearchView{}
 	for _, a := range all {
 		v := d.searchAndWait(m.id, a.in, a.typed)
@@ -88,6 +92,7 @@ func TestSearchOnlineAndOffline(t *testing.T) {
 		}
 		online[a] = v
 	}
+
 	v := online[all[0]]
 	if len(v.Groups) != 1 ||
 		v.Groups[0].Title != "Đầu tư công" ||
@@ -95,16 +100,19 @@ func TestSearchOnlineAndOffline(t *testing.T) {
 		v.Groups[0].Hits[69].Position.Place.Page != 70 {
 		t.Errorf("groups: %+v", v.Groups)
 	}
+
 	if len(v.UnsearchableDocuments) != 1 ||
 		!v.UnsearchableDocuments[0].AllPagesAreScans ||
 		v.UnsearchableDocuments[0].Title != servertest.TitlePrefixNoText {
 		t.Errorf("scans: %+v", v.UnsearchableDocuments)
 	}
+
 	d.Device.Close()
 	r.Stop()
 	d = startDevice(t, dir)
 	d.Device.OpenMeeting(m.id)
 	d.waitFor("offline", func() bool { return d.Agenda.Meeting(m.id).Status.ConnState == session.ConnOffline })
+
 	for _, a := range all {
 		v := d.searchAndWait(m.id, a.in, a.typed)
 		want := online[a]
@@ -129,6 +137,7 @@ func TestSearchRespectsAccess(t *testing.T) {
 		v := d.Agenda.Meeting(m.id)
 		return len(v.Items) == 1 && len(v.Items[0].Documents) == 1
 	})
+
 	// The server extracts text in the background, page by page.
 	d.waitFor("all hits", func() bool { return d.searchAndWait(m.id, reader.SearchScope{}, "báo cáo").HitCount == 3 })
 	secretary.mustSucceed(secretary.Device.Submit(m.id, meeting.SetAudience{
@@ -136,16 +145,19 @@ func TestSearchRespectsAccess(t *testing.T) {
 		Restricted: true,
 		Audience:   []meeting.PersonID{servertest.Chair},
 	}))
+
 	d.waitFor("hits that are not for him any more go", func() bool { return d.Reader.SearchResults(m.id).HitCount == 0 })
 	if v := d.searchAndWait(m.id, reader.SearchScope{Item: m.item}, "báo cáo"); v.ErrorCode != protocol.CodeNotFound {
 		t.Errorf("in an item that the user may not see: %+v", v)
 	}
+
 	for _, bad := range []string{"…", "\xff", strings.Repeat("a", 201)} {
 		err := d.Reader.Search(m.id, reader.SearchScope{}, bad)
 		if device.ErrorCode(err) != protocol.CodeInvalid || d.Reader.SearchResults(m.id).Phrase != "" {
 			t.Errorf("%.10q: %q, %+v", bad, err, d.Reader.SearchResults(m.id))
 		}
 	}
+
 	if err := d.Reader.Search(m.id, reader.SearchScope{}, "  "); err != nil || d.Reader.SearchResults(m.id).IsSearching {
 		t.Errorf("nothing: %q", err)
 	}
@@ -156,15 +168,18 @@ func TestSearchIsBounded(t *testing.T) {
 	secretary := startDevice(t, t.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeeting(secretary, reader.MaxSearchHits+30)
+
 	// The server extracts text in the background, page by page.
 	secretary.waitFor("all hits", func() bool {
 		v := secretary.searchAndWait(m.id, reader.SearchScope{}, "bao cao")
 		return v.HitCount == reader.MaxSearchHits && v.HasMore
 	})
+
 	// When a new search replaces a running search, no results of the old search may appear in the new search.
 	for i := range 20 {
 		secretary.mustSucceed(secretary.Reader.Search(m.id, reader.SearchScope{}, fmt.Sprintf("bao cao %d", i+1)))
 	}
+
 	secretary.waitFor("the last search", func() bool {
 		v := secretary.Reader.SearchResults(m.id)
 		return !v.IsSearching && v.Phrase == "bao cao 20" && v.HitCount == 1

@@ -42,9 +42,11 @@ func TestOfflineNotesAndRequestsArriveOnce(t *testing.T) {
 		Type: secretariat.ServiceKindQuestion,
 		Text: "Phụ lục 3 ở đâu?",
 	}))
+
 	if rows := office.Minutes.NotesView(m.id, "", 9).Rows; len(rows) != 1 || rows[0].Speaker != speaker {
 		t.Errorf("without the server: %+v", rows)
 	}
+
 	r.Start()
 	office.waitFor("the call", func() bool { return len(office.Requests.AssistanceRequests(m.id).OpenRequests) == 1 })
 	call := office.Requests.AssistanceRequests(m.id).OpenRequests[0]
@@ -58,12 +60,15 @@ func TestOfflineNotesAndRequestsArriveOnce(t *testing.T) {
 		To:     servertest.Delegate,
 		Text:   "Trang 14",
 	}))
+
 	delegate.waitFor("the answer", func() bool { return len(delegate.Controller.Requests.Announcements(m.id)) == 1 })
 	office.waitFor("the note on the server", func() bool { return office.Agenda.Meeting(m.id).Status.PendingCommands == 0 })
+
 	rows := office.Minutes.NotesView(m.id, "", 9).Rows
 	if len(rows) != 1 || rows[0].Speaker != speaker || time.Since(rows[0].At) > time.Minute {
 		t.Errorf("on the server: %+v", rows)
 	}
+
 	approveAndClose(office, delegate, m)
 	if v := delegate.Minutes.NotesView(m.id, "", 9); v.CanTakeNotes || len(v.Rows) != 0 {
 		t.Errorf("a delegate reads %+v", v)

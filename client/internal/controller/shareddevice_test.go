@@ -23,10 +23,12 @@ func TestSharedDeviceKeepsAnEncryptedCacheForTheUsersReturn(t *testing.T) {
 	room := d.Device.SessionView().RoomID
 	key := d.Device.CurrentLogin().Session.Server().Fingerprint()
 	d.Device.Close()
+
 	pages := countCachedPages(t, dir)
 	if pages == 0 {
 		t.Fatal("no page is kept")
 	}
+
 	// An attacker with the device's files, including its keys, can read this much.
 	stored, ok := cache.Open(dir, 0).Area("person", room, key.String(), string(servertest.Delegate)).LoadRecord("probe")
 	if !ok || bytes.Contains(stored, []byte(secret)) {
@@ -40,6 +42,7 @@ func TestSharedDeviceKeepsAnEncryptedCacheForTheUsersReturn(t *testing.T) {
 	if got, _ := d.Device.CurrentLogin().UserCache.LoadRecord("probe"); string(got) != secret || countCachedPages(t, dir) < pages {
 		t.Errorf("after the user's return: record %q, %d of %d pages", got, countCachedPages(t, dir), pages)
 	}
+
 	d.Device.SignOut()
 	if n := countCachedPages(t, dir); n != 0 {
 		t.Errorf("%d pages stay after signing out", n)

@@ -26,6 +26,7 @@ func TestDeviceLearnsOfTrustChanges(t *testing.T) {
 	secretary.mustSucceed(err)
 	item, err := secretary.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Mục", Kind: meeting.ItemReport}, "")
 	secretary.mustSucceed(err)
+
 	file := func(name string, data []byte) desk.File {
 		return desk.File{
 			Name: name,
@@ -33,6 +34,7 @@ func TestDeviceLearnsOfTrustChanges(t *testing.T) {
 			Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(data)), nil },
 		}
 	}
+
 	pdf, certificate, _ := servertest.SignedPDF(t)
 	secretary.MeetingAdmin.AttachFile(id, item, file("a.pdf", pdf))
 	waitForTrusted := func(description string, want bool) {
@@ -46,6 +48,7 @@ func TestDeviceLearnsOfTrustChanges(t *testing.T) {
 			return len(all) == 1 && all[0].Trusted == want
 		})
 	}
+
 	waitForTrusted("an unknown signer", false)
 	trust := awaitResult(t, func(done func(protocol.SignatureTrust, error)) {
 		secretary.RoomAdmin.AddSignatureTrust(file("ca.cer", certificate), done)

@@ -49,6 +49,7 @@ func newSigningFixture(t *testing.T) *signingFixture {
 		f.meetingID,
 		string(minutesToSign.Type),
 	))
+
 	return f
 }
 
@@ -72,10 +73,12 @@ func (f *signingFixture) sign(d *testDevice, doc signing.Document, choice signin
 	before := f.latest()
 	result := make(chan error, 1)
 	d.Signing.Sign(doc, choice, secret, func(err error) { result <- err })
+
 	err := <-result
 	if changed := !reflect.DeepEqual(before, f.latest()); device.ErrorCode(err) != wantCode || changed != (err == nil) {
 		f.t.Fatalf("%s: error %v and changed %t, want code %q", doc.Role, err, changed, wantCode)
 	}
+
 	return err
 }
 
@@ -108,6 +111,7 @@ func TestSignAndSealWithTokenAndKeyFile(t *testing.T) {
 	f.sign(f.secretary, f.document(official.SecretarySigner), secretaryFile, "wrong", signing.CodeWrongPassword)
 	f.sign(f.secretary, f.document(official.SecretarySigner), secretaryFile, signtest.Password, "")
 	f.sign(f.chair, seenByChair, chairFile, signtest.Password, protocol.CodeSigningOutdated)
+
 	f.sign(
 		f.chair,
 		f.document(official.ChairSigner),
@@ -115,6 +119,7 @@ func TestSignAndSealWithTokenAndKeyFile(t *testing.T) {
 		signtest.Password,
 		protocol.CodeCertificateExpired,
 	)
+
 	f.sign(f.chair, f.document(official.ChairSigner), chairFile, signtest.Password, "")
 
 	mustFetch(f.secretary, protocol.NumberDocument.With(protocol.NumberOfficial{Version: 1}, f.meetingID, string(minutesToSign.Type)))
@@ -129,6 +134,7 @@ func TestSignAndSealWithTokenAndKeyFile(t *testing.T) {
 			t.Error("cannot unplug the token")
 		}
 	}
+
 	f.sign(f.secretary, f.document(official.Seal), seal, signtest.PIN, signing.CodeTokenRemoved)
 	f.sign(f.secretary, f.document(official.Seal), seal, signtest.PIN, signing.CodeNoToken)
 	f.secretary.mustSucceed(token.PlugIn())
@@ -151,6 +157,7 @@ func TestSigningChoiceIsKeptPerPersonAcrossSignIns(t *testing.T) {
 	choice := keyFileChoice(t, boundIdentity(f.room, "Đỗ Khắc Tường", signtest.ECDSA()))
 	choice.Image = signtest.SignatureImage()
 	f.sign(f.chair, f.document(official.ChairSigner), choice, signtest.Password, "")
+
 	choiceOf := func(person meeting.PersonID) signing.Choice {
 		f.chair.Device.SignOut()
 		f.chair.signInAgain(person, true)
@@ -170,6 +177,7 @@ func TestSignAndSealWithSignService(t *testing.T) {
 	key := signtest.RSA(2048)
 	choice := signing.Choice{Method: signing.SignService}
 	requests := make(chan signtest.SignServiceRequest, 1)
+
 	useProgram := func(d *testDevice, sign func(file []byte) []byte) {
 		origin, roots := signtest.NewSignService(t, func(r signtest.SignServiceRequest, file []byte) []byte {
 			requests <- r
@@ -177,6 +185,7 @@ func TestSignAndSealWithSignService(t *testing.T) {
 		})
 		d.Signing.SignServiceClient = signservice.Client{Origin: origin, RootCAs: roots}
 	}
+
 	signAs := func(d *testDevice, role official.SignerRole, name string) signtest.SignServiceRequest {
 		signed := boundIdentity(f.room, name, key).SignWithPdfsig(t, f.latestFile())
 		useProgram(d, func([]byte) []byte { return signed })
@@ -187,24 +196,29 @@ func TestSignAndSealWithSignService(t *testing.T) {
 	f.chair.Signing.SignServiceClient.Origin = "wss://127.0.0.1:1"
 	f.sign(f.chair, f.document(official.ChairSigner), choice, "", signing.CodeSignServiceMissing)
 	useProgram(f.chair, func(file []byte) []byte { return file })
+
 	err := f.sign(f.chair, f.document(official.ChairSigner), choice, "", signing.CodeSignServiceFailed)
 	if e, _ := errors.AsType[*session.Error](err); !strings.Contains(e.Detail, "chưa có chữ ký số mới") {
 		t.Errorf("the server's reason did not reach the signer: %v", err)
 	}
+
 	<-requests
 
 	if r := signAs(f.chair, official.ChairSigner, "Đỗ Khắc Tường"); r.Function != "/SignApproved" || r.DocNumber != "" {
 		t.Errorf("the chair's request: %+v", r)
 	}
+
 	signAs(f.secretary, official.SecretarySigner, "Trần Thu Vân")
 	mustFetch(
 		f.secretary,
 		protocol.NumberDocument.With(protocol.NumberOfficial{Version: 1, Serial: 7}, f.meetingID, string(minutesToSign.Type)),
 	)
+
 	r := signAs(f.secretary, official.Seal, "UBND xã")
 	if r.Function != "/SignIssued" || r.DocNumber != "07" || !strings.HasPrefix(r.IssuedDate, f.latest().Number.Date+"T") {
 		t.Errorf("the clerk's request: %+v", r)
 	}
+
 	signtest.CheckWithPdfsig(t, f.latestFile(), 3)
 }
 
@@ -216,6 +230,7 @@ func TestCancelStopsWaitingForSignService(t *testing.T) {
 		<-t.Context().Done()
 		return nil
 	})
+
 	f.chair.Signing.SignServiceClient = signservice.Client{Origin: origin, RootCAs: roots}
 	result := make(chan error, 1)
 	cancel := f.chair.Signing.Sign(
@@ -224,6 +239,7 @@ func TestCancelStopsWaitingForSignService(t *testing.T) {
 		"",
 		func(err error) { result <- err },
 	)
+
 	<-waiting
 	cancel()
 	if !errors.Is(<-result, context.Canceled) {

@@ -42,15 +42,18 @@ type slowLink struct {
 func newSlowLink(t testing.TB, target string) *slowLink {
 	t.Helper()
 	var lc net.ListenConfig
+
 	l, err := lc.Listen(t.Context(), "tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	k := &slowLink{Listener: l, targetAddress: target, openConns: map[net.Conn]struct{}{}}
 	k.uplink.rand = rand.New(rand.NewPCG(1, 1))
 	k.downlink.rand = rand.New(rand.NewPCG(2, 2)) //nolint:gosec // deterministic
 	k.wg.Go(k.accept)
 	t.Cleanup(k.shutdown)
+
 	return k
 }
 
@@ -60,12 +63,14 @@ func (link *slowLink) accept() {
 		if err != nil {
 			return
 		}
+
 		var d net.Dialer
 		far, err := d.DialContext(context.Background(), "tcp", link.targetAddress)
 		if err != nil {
 			_ = near.Close()
 			continue
 		}
+
 		link.mu.Lock()
 		ended := link.openConns == nil
 		if !ended {
@@ -73,11 +78,13 @@ func (link *slowLink) accept() {
 			link.openConns[far] = struct{}{}
 		}
 		link.mu.Unlock()
+
 		if ended {
 			_ = near.Close()
 			_ = far.Close()
 			return
 		}
+
 		link.wg.Go(func() { link.forward(&link.uplink, near, far) })
 		link.wg.Go(func() { link.forward(&link.downlink, far, near) })
 	}
@@ -117,6 +124,7 @@ func (link *slowLink) forward(direction *linkDirection, from, to net.Conn) {
 	})
 	defer close(way)
 	defer func() { _ = from.Close() }()
+
 	var last time.Time
 	buf := make([]byte, linkWindowSegments*linkSegmentBytes)
 	for {
@@ -131,6 +139,7 @@ func (link *slowLink) forward(direction *linkDirection, from, to net.Conn) {
 			last = at
 			way <- delayedDataChunk{append([]byte(nil), one...), at}
 		}
+
 		if err != nil {
 			return
 		}
@@ -148,10 +157,12 @@ type linkDirection struct {
 func (p *linkDirection) scheduleSegment(size, followingSegments int) time.Time {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	takes := time.Duration(float64(size) / linkBytesPerSecond * float64(time.Second))
 	if now := time.Now(); p.idleAt.Before(now) {
 		p.idleAt = now
 	}
+
 	p.idleAt = p.idleAt.Add(takes)
 	at := p.idleAt.Add(linkDelay)
 	for lost := p.rand.Float64() < linkLossRate; lost; lost = p.rand.Float64() < linkLossRate {
@@ -163,6 +174,7 @@ func (p *linkDirection) scheduleSegment(size, followingSegments int) time.Time {
 		p.idleAt = p.idleAt.Add(takes)
 		at = at.Add(wait + takes)
 	}
+
 	return at
 }
 
@@ -173,18 +185,22 @@ type baselineConn struct{ net.Conn }
 func newBaselineConn(t testing.TB) baselineConn {
 	t.Helper()
 	var lc net.ListenConfig
+
 	l, err := lc.Listen(t.Context(), "tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
+
 		c, err := l.Accept()
 		if err != nil {
 			return
 		}
 		defer func() { _ = c.Close() }()
+
 		var ask [4]byte
 		for {
 			if _, err := io.ReadFull(c, ask[:]); err != nil {
@@ -196,15 +212,18 @@ func newBaselineConn(t testing.TB) baselineConn {
 			}
 		}
 	}()
+
 	t.Cleanup(func() {
 		_ = l.Close()
 		<-done
 	})
 	var d net.Dialer
+
 	c, err := d.DialContext(t.Context(), "tcp", newSlowLink(t, l.Addr().String()).Addr().String())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() { _ = c.Close() })
 	return baselineConn{c}
 }
@@ -219,6 +238,7 @@ func (b baselineConn) measureTransfer(t testing.TB, byteCount int) time.Duration
 	if _, err := io.CopyN(io.Discard, b, int64(byteCount)); err != nil {
 		t.Fatal(err)
 	}
+
 	return time.Since(from)
 }
 

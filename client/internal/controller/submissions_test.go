@@ -31,10 +31,12 @@ func TestSubmissionFromRequestToApproval(t *testing.T) {
 		v := unit.MeetingAdmin.SubmissionsDue()
 		return len(v) == 1 && v[0].Title == "Đề án" && v[0].Overdue
 	})
+
 	v := secretary.MeetingAdmin.MeetingEditorView(id)
 	if len(v.Submissions) != 1 || !v.Submissions[0].Overdue || len(unit.Agenda.Meetings().Upcoming) != 0 {
 		t.Errorf("the secretary sees %+v, the unit sees %+v", v.Submissions, unit.Agenda.Meetings().Upcoming)
 	}
+
 	unit.MeetingAdmin.SubmitDocument(id, item, samplePDF("Đề án", 3))
 	waits := func() []desk.SubmissionRow {
 		if v := secretary.MeetingAdmin.MeetingEditorView(id).Submissions; len(v) == 1 {
@@ -42,6 +44,7 @@ func TestSubmissionFromRequestToApproval(t *testing.T) {
 		}
 		return nil
 	}
+
 	secretary.waitFor("it waits for a word", func() bool { return len(waits()) == 1 })
 	hash := waits()[0].Hash
 	unit.waitFor("his own file", func() bool {
@@ -51,6 +54,7 @@ func TestSubmissionFromRequestToApproval(t *testing.T) {
 	if _, err := unit.Reader.Document(id, item, "0"+hash[1:]); device.ErrorCode(err) != protocol.CodeNotFound {
 		t.Errorf("a file that the user did not submit: %q", err)
 	}
+
 	secretary.waitFor("the submitted file", func() bool {
 		d, _ := secretary.Reader.Document(id, item, hash)
 		return d != nil
@@ -60,6 +64,7 @@ func TestSubmissionFromRequestToApproval(t *testing.T) {
 		Submission: waits()[0].ID,
 		Text:       "Thiếu phụ lục",
 	}))
+
 	unit.waitFor("the word", func() bool {
 		v := unit.MeetingAdmin.SubmissionsDue()
 		return len(v) == 1 &&
@@ -68,10 +73,12 @@ func TestSubmissionFromRequestToApproval(t *testing.T) {
 			v[0].Submissions[0].Text == "Thiếu phụ lục" &&
 			v[0].Awaited
 	})
+
 	for pages := 4; pages <= 5; pages++ { // the second submission becomes a new version
 		unit.MeetingAdmin.SubmitDocument(id, item, samplePDF("Đề án", pages))
 		secretary.waitFor("it waits again", func() bool { return len(waits()) == 1 })
 		secretary.mustSucceed(secretary.MeetingAdmin.AcceptSubmission(id, item, waits()[0].ID, "Đề án chuyển đổi số", "Đề án"))
+
 		secretary.waitFor("approved", func() bool {
 			d := secretary.MeetingAdmin.MeetingEditorView(id).Items[0].Documents
 			return len(d) == 1 &&
@@ -81,6 +88,7 @@ func TestSubmissionFromRequestToApproval(t *testing.T) {
 				len(waits()) == 0
 		})
 	}
+
 	unit.waitFor("all is well", func() bool {
 		v := unit.MeetingAdmin.SubmissionsDue()
 		return len(v) == 1 && !v[0].Awaited && !v[0].Overdue

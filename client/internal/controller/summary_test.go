@@ -34,11 +34,13 @@ func TestSpeakingNoteWrittenOfflineIsFoundAndSurvivesARestore(t *testing.T) {
 	d.waitFor("the note", func() bool { return d.Annotations.SpeakingNote(id, item).Text == text })
 	b.room.Start()
 	d.waitFor("the note on the server", isOnServer)
+
 	for who, want := range map[*testDevice]int{d: 1, b.secretary: 0} {
 		if v := who.findMeetingsAndWait(reader.MeetingFilter{}, "tram y te"); len(v.Meetings) != want {
 			t.Errorf("search = %+v, want %d meetings", v, want)
 		}
 	}
+
 	b.room.RestoreBackup(backup)
 	d.signInAgain(servertest.Delegate, false)
 	d.Device.OpenMeeting(id)

@@ -52,6 +52,7 @@ func TestTaskLifecycle(t *testing.T) {
 		OfficialNotice: "Thông báo số 12/TB-BNV",
 		DatesOff:       []string{"2040-02-10", "2040-02-13", "2040-02-14", "2040-02-15", "2040-02-16"},
 	}
+
 	err := r.Services().Registry.Roster().Do(
 		context.Background(),
 		roster.Actor{IsOwner: true},
@@ -60,6 +61,7 @@ func TestTaskLifecycle(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	c := &taskScenario{T: t, room: r, secretary: startDevice(t, t.TempDir()), assignee: startDevice(t, t.TempDir())}
 	c.secretary.signIn(r, servertest.Secretary, false)
 	c.assignee.signIn(r, servertest.Delegate, false)
@@ -69,6 +71,7 @@ func TestTaskLifecycle(t *testing.T) {
 
 	c.assertEmail(c.advanceClockToMorning(3)(servertest.Delegate), "còn 5 ngày làm việc")
 	c.assertEmail(c.advanceClockToMorning(7)(servertest.Delegate), "")
+
 	// the second-to-last working day before the holidays
 	c.assertEmail(c.advanceClockToMorning(8)(servertest.Delegate), "còn 2 ngày làm việc")
 	c.assertEmail(c.advanceClockToMorning(15)(servertest.Delegate), "") // the deadline, which is a day off
@@ -90,10 +93,12 @@ func (c *taskScenario) assignTasksFromConclusion() {
 		Item: m.item,
 		Text: "Thống nhất.\nGiao Lưu Thị Hoài Ngân hoàn thiện phương án trước ngày 08/02/2040.\nGiao Châu Bảo Toàn tham mưu văn bản.",
 	}))
+
 	all := c.secretary.Tasks.SuggestConclusionTasks(m.id, m.item)
 	if len(all) != 2 || all[0].Assignee != servertest.Delegate || all[0].DueDate != "2040-02-08" || all[0].Assigner != servertest.Chair {
 		c.Fatalf("the conclusion gives %+v", all)
 	}
+
 	for i := range all {
 		id, err := c.secretary.Tasks.AssignTask(all[i])
 		c.secretary.mustSucceed(err)
@@ -101,6 +106,7 @@ func (c *taskScenario) assignTasksFromConclusion() {
 			c.id = id
 		}
 	}
+
 	c.assignee.waitFor("it is there", func() bool { return len(c.assignee.Tasks.Board().AssignedToUser) == 1 })
 }
 
@@ -123,6 +129,7 @@ func (c *taskScenario) acceptAndReport() {
 			Message: tasks.NewMessage("Đã họp với các sở", files...),
 		})
 	})
+
 	c.assignee.mustSucceed(err)
 	c.secretary.waitFor("it is reported, with the file", func() bool {
 		all := c.secretary.Tasks.TaskHistory(c.id)
@@ -168,6 +175,7 @@ func (c *taskScenario) reviewAtNextMeeting() {
 	c.secretary.mustSucceed(err)
 	_, err = c.secretary.MeetingAdmin.AddItem(next, desk.ItemForm{Title: "Báo cáo", Kind: meeting.ItemReport}, "")
 	c.secretary.mustSucceed(err)
+
 	said := make(chan error, 1)
 	for range 2 { // the second call adds a new version of the list
 		c.secretary.MeetingAdmin.AddTaskReviewItem(next, func(_ meeting.ItemID, err error) { said <- err })
@@ -181,6 +189,7 @@ func (c *taskScenario) reviewAtNextMeeting() {
 				v.Status.PendingCommands == 0
 		})
 	}
+
 	text := servertest.DOCXText(c, mustFetch(c.secretary, protocol.ExportTasks.At().Query("format", "docx").Flag("review", true)).Data)
 	for _, want := range []string{
 		"có 1 việc chưa kết thúc",

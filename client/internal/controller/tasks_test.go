@@ -32,6 +32,7 @@ func TestTaskCommandsWorkOffline(t *testing.T) {
 	if row, _ := d.Tasks.Task(id); row.State != task.Accepted || !row.HasUnsentCommand || row.Question.IsZero() {
 		t.Errorf("the immediate view is %+v", row)
 	}
+
 	d.Device.Close()
 	d = startDevice(t, dir)
 	d.waitFor("still so", func() bool {
@@ -44,10 +45,12 @@ func TestTaskCommandsWorkOffline(t *testing.T) {
 		v := secretary.Tasks.Board()
 		return len(v.AssignedByUser) == 1 && v.AssignedByUser[0].State == task.Submitted
 	})
+
 	row, _ := secretary.Tasks.Task(id)
 	if len(row.Steps) != 4 || !row.NeedsAction {
 		t.Errorf("the steps are %+v", row.Steps)
 	}
+
 	secretary.mustSucceed(secretary.Tasks.ConfirmTaskComplete(row))
 	d.waitFor("confirmed", func() bool {
 		row, _ := d.Tasks.Task(id)

@@ -34,6 +34,7 @@ func openDocumentFixture(t *testing.T, title string) (r *servertest.Room, d *tes
 		doc, _ = d.Reader.Document(m.id, m.item, m.documentHash)
 		return doc != nil
 	})
+
 	return r, d, doc
 }
 
@@ -43,6 +44,7 @@ func TestMaxTileWidthIsReducedWhenServerRejectsTiles(t *testing.T) {
 	if got := doc.MaxTileWidth(1); got != protocol.TileWidthFinest {
 		t.Fatalf("an A4 page has tiles up to %d", got)
 	}
+
 	for _, c := range []struct{ width, then int }{{25600, 12800}, {12800, 6400}, {6400, 6400}, {3200, 6400}} {
 		img, err := doc.Tile(context.Background(), 1, c.width, 1, 1)
 		if refused := c.width > 6400; refused != (err != nil) || refused != (img == nil) {
@@ -52,6 +54,7 @@ func TestMaxTileWidthIsReducedWhenServerRejectsTiles(t *testing.T) {
 			t.Errorf("after %d there are tiles up to %d, want %d", c.width, got, c.then)
 		}
 	}
+
 	if got := doc.MaxTileWidth(2); got != protocol.TileWidthFinest {
 		t.Errorf("another page: %d", got)
 	}
@@ -64,12 +67,15 @@ func TestTilesOffline(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	r.Stop()
 	d.waitFor("offline", func() bool { return d.Agenda.Meetings().Status.ConnState == session.ConnOffline })
+
 	again, err := doc.Tile(context.Background(), 1, 12800, 3, 3)
 	if err != nil || again.Bounds() != fine.Bounds() {
 		t.Errorf("previously read page: %v", err)
 	}
+
 	finer, err := doc.Tile(context.Background(), 1, 25600, 7, 6) // covers a quarter of the coarser tile
 	if device.ErrorCode(err) != session.CodeNetwork || finer == nil || finer.Bounds() != image.Rect(0, 0, 512, 512) {
 		t.Fatalf("fallback: %v", err)

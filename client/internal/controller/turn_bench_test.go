@@ -21,6 +21,7 @@ func (d *testDevice) measurePageTurn(m testMeeting, page int) time.Duration {
 	from := time.Now()
 	d.mustSucceed(d.Reader.ShowPage(m.id, page))
 	v := d.Reader.View(m.id)
+
 	doc, err := d.Reader.Document(m.id, m.item, v.DocumentHash)
 	if doc == nil || v.Page != page {
 		d.t.Fatalf("page %d of %v: %q", v.Page, doc, err)
@@ -28,6 +29,7 @@ func (d *testDevice) measurePageTurn(m testMeeting, page int) time.Duration {
 	if img, err := doc.PageImage(context.Background(), page, 1600); err != nil || img.Bounds().Dx() != 1600 {
 		d.t.Fatal(err)
 	}
+
 	return time.Since(from)
 }
 
@@ -46,6 +48,7 @@ func openOnNewDevice(b *testing.B, address string, m testMeeting) *testDevice {
 		doc, _ := d.Reader.Document(m.id, m.item, m.documentHash)
 		return doc != nil
 	})
+
 	return d
 }
 
@@ -58,18 +61,21 @@ func BenchmarkTapToPage(b *testing.B) {
 	secretary := startDevice(b, b.TempDir())
 	secretary.signIn(r, servertest.Secretary, false)
 	m := openTestMeetingWith(secretary, samplePDF(servertest.TitlePrefixLargeImages+"Báo cáo", pages))
+
 	// Warm the server's render cache first.
 	secretary.waitFor("opened", func() bool { return secretary.Reader.OpenDocument(m.id, m.item, m.doc, 0, 1) == nil })
 	secretary.waitFor("the document", func() bool {
 		doc, _ := secretary.Reader.Document(m.id, m.item, m.documentHash)
 		return doc != nil
 	})
+
 	doc, _ := secretary.Reader.Document(m.id, m.item, m.documentHash)
 	for page := 1; page <= pages; page++ {
 		if _, err := doc.PageImage(context.Background(), page, 1600); err != nil {
 			b.Fatal(err)
 		}
 	}
+
 	kept := func(page int) []byte {
 		data, ok := secretary.Device.CurrentLogin().Session.CachedPageImage(m.documentRef(), page, 1600)
 		if !ok {
@@ -77,11 +83,13 @@ func BenchmarkTapToPage(b *testing.B) {
 		}
 		return data
 	}
+
 	b.Run("kept", func(b *testing.B) {
 		d := openOnNewDevice(b, r.URL, m)
 		for page := 1; page <= pages; page++ {
 			d.measurePageTurn(m, page)
 		}
+
 		var taps, limits latencies
 		for page := 1; b.Loop(); {
 			page = page%pages + 1
@@ -92,15 +100,19 @@ func BenchmarkTapToPage(b *testing.B) {
 			}
 			limits = append(limits, time.Since(from))
 		}
+
 		reportLatencies(b, taps, limits)
 	})
+
 	b.Run("link", func(b *testing.B) {
 		at, err := url.Parse(r.URL)
 		if err != nil {
 			b.Fatal(err)
 		}
+
 		at.Host = newSlowLink(b, at.Host).Addr().String()
 		line := newBaselineConn(b)
+
 		var taps, limits latencies
 		var d *testDevice
 		page := 0
@@ -116,6 +128,7 @@ func BenchmarkTapToPage(b *testing.B) {
 			limits = append(limits, line.measureTransfer(b, len(kept(page))))
 			page--
 		}
+
 		reportLatencies(b, taps, limits)
 	})
 }

@@ -38,6 +38,7 @@ func TestUndoNextItemRestoresSpeakerQueue(t *testing.T) {
 	if secretary.Chair.ConsoleView(m.id).ItemToReturnTo.ID != "" {
 		t.Error("undo is offered before any item was left")
 	}
+
 	secretary.mustSucceed(secretary.Chair.PerformStep(m.id, secretary.Chair.ConsoleView(m.id).Alternative))
 	secretary.waitFor("it has begun", func() bool {
 		v := secretary.Chair.ConsoleView(m.id)
@@ -46,6 +47,7 @@ func TestUndoNextItemRestoresSpeakerQueue(t *testing.T) {
 	if back := secretary.Chair.ConsoleView(m.id).ItemToReturnTo; back.ID != m.item {
 		t.Fatalf("back to %q", back.ID)
 	}
+
 	secretary.mustSucceed(secretary.Chair.ReturnToItem(m.id))
 	waits := func(d *testDevice) func() bool {
 		return func() bool {
@@ -55,6 +57,7 @@ func TestUndoNextItemRestoresSpeakerQueue(t *testing.T) {
 				})
 		}
 	}
+
 	secretary.waitFor("back, with who waited", waits(secretary))
 	other.waitFor("the guest who presented", func() bool {
 		s := other.Device.SessionView().Meetings[m.id]

@@ -40,6 +40,7 @@ func TestWorkbookMovesUnitsToAnotherRoom(t *testing.T) {
 	if err := source.changeOrg(org.Change{Units: []org.Unit{{ID: "a", Parent: "b", Name: "Xã"}}}); device.ErrorCode(err) != "unit_cycle" {
 		t.Errorf("a cycle: %v", err)
 	}
+
 	add := protocol.CreatePersonRequest{
 		PIN:       servertest.PIN,
 		Positions: []org.Position{{Unit: "a"}, {Unit: "b", Period: org.Period{From: "2020-02-29"}}},
@@ -48,6 +49,7 @@ func TestWorkbookMovesUnitsToAnotherRoom(t *testing.T) {
 	source.mustSucceed(await(func(done func(error)) { source.RoomAdmin.CreatePerson(add, done) }))
 	workbook := mustFetch(source, protocol.ExportOrg.At()).Data
 	file := desk.File{Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(workbook)), nil }}
+
 	preview := func() (out protocol.ImportPreview) {
 		target.mustSucceed(await(func(done func(error)) {
 			target.RoomAdmin.PreviewImport(file, func(p protocol.ImportPreview, err error) {
@@ -57,16 +59,19 @@ func TestWorkbookMovesUnitsToAnotherRoom(t *testing.T) {
 		}))
 		return out
 	}
+
 	first := preview()
 	people := admin.NewPeopleOf(first)
 	if len(people) != 1 || len(people[0].Positions) != 2 {
 		t.Fatalf("new people: %+v", people)
 	}
+
 	people[0].PIN = servertest.PIN
 	for range 2 { // as after a lost response
 		target.mustSucceed(await(func(done func(error)) { target.RoomAdmin.ApplyImport(first, done) }))
 		target.mustSucceed(await(func(done func(error)) { target.RoomAdmin.CreatePerson(people[0], done) }))
 	}
+
 	for _, r := range preview().Rows {
 		if r.Error != "" || r.NewPerson || r.NewUnit || r.Position.Unit != "" {
 			t.Errorf("after the import: %+v", r)
@@ -82,6 +87,7 @@ func TestMeetingFollowsTheMembershipOfItsBody(t *testing.T) {
 		{Person: servertest.Delegate, Role: org.Chairman, Period: org.Period{From: "2031-01-01"}},
 	}}}}))
 	d.waitFor("the body", func() bool { return len(d.RoomAdmin.Org().Room.Org.Bodies) == 1 })
+
 	expect := func(id string, chairman meeting.PersonID, participants int) {
 		t.Helper()
 		d.waitFor("the chairman "+string(chairman), func() bool {
@@ -91,6 +97,7 @@ func TestMeetingFollowsTheMembershipOfItsBody(t *testing.T) {
 				len(d.MeetingAdmin.MeetingEditorView(id).MemberUpdates) == 0
 		})
 	}
+
 	before := desk.MeetingForm{Title: "Phiên họp", Body: "b", Starts: time.Date(2030, 12, 31, 16, 0, 0, 0, time.UTC)}
 	after := before
 	after.Starts = before.Starts.Add(time.Hour) // midnight in Vietnam
@@ -106,6 +113,7 @@ func TestMeetingFollowsTheMembershipOfItsBody(t *testing.T) {
 	for _, p := range d.MeetingAdmin.MeetingEditorView(id).MemberUpdates {
 		d.mustSucceed(d.Device.Submit(id, meeting.SetParticipant{Participant: p}))
 	}
+
 	expect(id, servertest.Delegate, 3)
 
 	// expect also accepts a predicted state, and an HTTP request can overtake queued commands.

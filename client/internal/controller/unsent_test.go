@@ -25,6 +25,7 @@ func TestUnsentBallotSurvivesSignOut(t *testing.T) {
 			if restarted {
 				name += ", switched off"
 			}
+
 			t.Run(name, func(t *testing.T) {
 				h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplatePersonnel, Mode: mode})
 				dir := t.TempDir()
@@ -35,6 +36,7 @@ func TestUnsentBallotSurvivesSignOut(t *testing.T) {
 				if u := shared.Votes.CountUnsent(); u != (votes.UnsentCounts{}) {
 					t.Errorf("unsent %+v before the vote", u)
 				}
+
 				h.room.Stop()
 				shared.waitFor("offline", func() bool { return shared.Device.SessionView().ConnState == session.ConnOffline })
 				shared.mustSucceed(shared.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{1}}))
@@ -42,28 +44,33 @@ func TestUnsentBallotSurvivesSignOut(t *testing.T) {
 				if u := shared.Votes.CountUnsent(); u != (votes.UnsentCounts{BallotCount: 1, OtherCommandCount: 1}) {
 					t.Errorf("unsent %+v", u)
 				}
+
 				if restarted {
 					shared.Device.Close()
 					shared = startVoter(t, dir, 0) // a shared device signs out on restart
 				} else {
 					shared.Device.SignOut()
 				}
+
 				h.room.Start()
 				other := shared
 				other.waitFor("sign-in", func() bool { return other.Device.Stage() != device.StageSignedIn })
 				if u := other.Votes.CountUnsent(); u != (votes.UnsentCounts{}) {
 					t.Errorf("another user sees %+v", u)
 				}
+
 				other.signIn(h.room, servertest.Delegate, true)
 				h.secretary.waitFor("it counts", func() bool { return h.currentVoteRow().VotedCount == 1 })
 				other.waitFor("sent", func() bool { return other.Votes.CountUnsent() == (votes.UnsentCounts{}) })
 				h.secretary.waitFor("back", func() bool { return h.secretary.Device.SessionView().ConnState == session.ConnLive })
+
 				if mode == poll.Secret {
 					other.waitFor("counted", func() bool {
 						b, ok := other.Votes.Ballot(h.voteRef)
 						return ok && b.BallotState == votes.BallotCounted
 					})
 				}
+
 				h.closeAndAnnounceVote()
 				if r := h.waitForResult(other); r.BallotCount != 1 || r.OptionResults[1].VoteCount != 1 {
 					t.Errorf("result %+v", r)
@@ -98,13 +105,16 @@ func TestTwoTabsShareOneSecretBallot(t *testing.T) {
 		return ok && b.MayVote
 	})
 	h.room.Stop()
+
 	for _, d := range []*testDevice{h.member, other} {
 		d.waitFor("offline", func() bool { return d.Device.SessionView().ConnState == session.ConnOffline })
 	}
+
 	h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{1}}))
 	if err := other.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{0}}); device.ErrorCode(err) != "conflict" {
 		t.Errorf("the second ballot: %q", err)
 	}
+
 	one := h.savedBallot(h.member)
 	two := h.savedBallot(other)
 	if len(one.Seed) == 0 || !bytes.Equal(one.Seed, two.Seed) || !slices.Equal(two.Ballot.Marks, []int{1}) {

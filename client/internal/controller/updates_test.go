@@ -34,6 +34,7 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 		v := secretary.MeetingAdmin.MeetingEditorView(id)
 		return len(v.Items[0].Documents) == 1 && v.Status.PendingCommands == 0
 	})
+
 	tablet := startDevice(t, t.TempDir())
 	phone := startDevice(t, t.TempDir())
 	for _, d := range []*testDevice{tablet, phone} {
@@ -47,6 +48,7 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 			t.Errorf("updates for a meeting that was never viewed: %v", kindsOfUpdates(v))
 		}
 	}
+
 	tablet.Agenda.MarkMeetingSeen(id)
 	phone.waitFor("seen on the other device", func() bool { return !findUpcomingMeetingRow(phone, id).Unseen })
 	doc := phone.Agenda.Meeting(id).Items[0].Documents[0].ID
@@ -65,6 +67,7 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 	secretary.mustSucceed(err)
 	secretary.MeetingAdmin.ReplaceFile(id, item, doc, samplePDF("Tờ trình (sửa)", 9))
 	secretary.MeetingAdmin.AttachFile(id, item, samplePDF("Phụ lục", 3))
+
 	want := []agenda.UpdateKind{agenda.UpdateKindSchedule, agenda.UpdateKindVersion, agenda.UpdateKindDocument, agenda.UpdateKindItem}
 	for _, d := range []*testDevice{tablet, phone} {
 		d.waitFor("the news", func() bool { return slices.Equal(kindsOfUpdates(d.Agenda.Updates()), want) })
@@ -75,6 +78,7 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 			t.Errorf("the new item is not marked")
 		}
 	}
+
 	// Opening the new version clears the document's "new" mark. Viewing the meeting clears those of the date and the item.
 	tablet.mustSucceed(tablet.Reader.OpenDocument(id, item, doc, 0, 5))
 	tablet.Reader.LeaveReader(id)
@@ -85,11 +89,13 @@ func TestUpdatesAreSyncedAcrossDevices(t *testing.T) {
 			agenda.UpdateKindItem,
 		})
 	})
+
 	phone.Agenda.MarkMeetingSeen(id)
 	left := phone.Agenda.Updates()
 	if len(left) != 1 || left[0].Kind != agenda.UpdateKindDocument {
 		t.Fatalf("updates after viewing the meeting: %v, want the unopened document", kindsOfUpdates(left))
 	}
+
 	phone.mustSucceed(phone.Reader.OpenDocument(id, item, left[0].Document.ID, 0, 1))
 	phone.Reader.LeaveReader(id)
 	tablet.waitFor("looked at on the other device", func() bool { return len(tablet.Agenda.Updates()) == 0 })
@@ -116,6 +122,7 @@ func TestReadingListPriority(t *testing.T) {
 	f := secretary.MeetingAdmin.MeetingEditorView(near).Form
 	f.Starts = time.Now().Add(24 * time.Hour)
 	secretary.mustSucceed(secretary.Device.Submit(near, meeting.Describe{Description: f.Description()}))
+
 	for _, id := range []string{far, near} {
 		vote, err := secretary.MeetingAdmin.AddItem(id, desk.ItemForm{Title: "Biểu quyết", Kind: meeting.ItemVote}, "")
 		secretary.mustSucceed(err)
@@ -124,12 +131,14 @@ func TestReadingListPriority(t *testing.T) {
 			desk.ItemForm{Title: "Báo cáo của tôi", Kind: meeting.ItemOther, Reporter: servertest.Delegate},
 			"",
 		)
+
 		secretary.mustSucceed(err)
 		secretary.MeetingAdmin.AttachFile(id, secretary.MeetingAdmin.MeetingEditorView(id).Items[0].ID, samplePDF("Không phải của tôi", 2))
 		secretary.MeetingAdmin.AttachFile(id, vote, samplePDF("Dự thảo", 6))
 		secretary.MeetingAdmin.AttachFile(id, own, samplePDF("Báo cáo", 6))
 		secretary.waitFor("three documents", func() bool { return secretary.MeetingAdmin.MeetingEditorView(id).DocumentCount == 3 })
 	}
+
 	d := startDevice(t, t.TempDir())
 	d.signIn(r, servertest.Delegate, false)
 	list := func() (out []string) {
@@ -142,6 +151,7 @@ func TestReadingListPriority(t *testing.T) {
 		}
 		return out
 	}
+
 	d.waitFor("what to read", func() bool {
 		return slices.Equal(list(), []string{"near vote", "near report", "far vote", "far report"})
 	})

@@ -22,10 +22,12 @@ func TestEarlierVersionsStayReadable(t *testing.T) {
 		_, all := d.Reader.Versions(id, b.meeting.item, b.meeting.doc)
 		return len(all) == 2
 	})
+
 	title, all := d.Reader.Versions(id, b.meeting.item, b.meeting.doc)
 	if title == "" || all[0].Number != 1 || all[1].Number != 2 || all[1].PageCount != 5 {
 		t.Fatalf("%q: %+v", title, all)
 	}
+
 	for _, v := range all {
 		var doc *reader.Document
 		d.waitFor("the document", func() bool {
@@ -35,17 +37,21 @@ func TestEarlierVersionsStayReadable(t *testing.T) {
 		if _, err := doc.PageImage(t.Context(), 1, 800); err != nil {
 			t.Errorf("version %d: %v", v.Number, err)
 		}
+
 		at := agenda.Position{Item: b.meeting.item, Place: meeting.PageRef{Document: b.meeting.doc, Version: v.Number, Page: 1}}
 		// the page looks the same
 		d.waitFor("where the places of the first are", func() bool { return d.Annotations.InkAt(id, at).Private.CountOnPage(1) > 0 })
+
 		got := d.Annotations.InkAt(id, at)
 		if got.Private.CountOnPage(1) != 1 || got.Target.Version != v.Number || got.CanWriteSharedLayer {
 			t.Errorf("ink on version %d: %d strokes, %+v", v.Number, got.Private.CountOnPage(1), got.Target)
 		}
 	}
+
 	if _, none := d.Reader.Versions(id, b.meeting.item, "none"); none != nil {
 		t.Errorf("versions of an unknown document: %+v", none)
 	}
+
 	got := d.Reader.ViewAt(id, agenda.Position{Item: b.meeting.item, Place: meeting.PageRef{Document: b.meeting.doc, Version: 9, Page: 1}})
 	if !got.Position.IsZero() {
 		t.Errorf("view at an invalid position: %+v", got.Position)

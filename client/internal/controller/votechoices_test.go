@@ -41,6 +41,7 @@ func TestVoteSettingsRoundTrip(t *testing.T) {
 			Page:             1,
 			Settings:         &c,
 		}
+
 		h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, at.Vote, f))
 		got, ok := h.secretary.Votes.VoteForm(at)
 		if !ok ||
@@ -52,6 +53,7 @@ func TestVoteSettingsRoundTrip(t *testing.T) {
 			t.Errorf("%s came back as %+v with %+v", name, got, got.Settings)
 		}
 	}
+
 	for _, template := range votes.Templates() {
 		for _, mode := range []poll.Mode{poll.NamesShownLive, poll.NamesShownAfterResult, poll.Secret} {
 			f := votes.VoteForm{Question: "?", Template: template, Mode: mode, Options: []string{"A", "B"}, Seats: 1}
@@ -62,6 +64,7 @@ func TestVoteSettingsRoundTrip(t *testing.T) {
 				AllowRemarks:        true,
 				WaitForDisconnected: true,
 			}
+
 			f.Settings = &c
 			err := h.secretary.Votes.PrepareVote(h.id, h.item, "", f)
 			if (err != nil) != (template.IsWrittenOpinion() && mode == poll.Secret) {
@@ -69,6 +72,7 @@ func TestVoteSettingsRoundTrip(t *testing.T) {
 			}
 		}
 	}
+
 	f := votes.VoteForm{
 		Question: "?",
 		Template: meeting.TemplateResolution,
@@ -83,6 +87,7 @@ func TestVoteSettingsRoundTrip(t *testing.T) {
 func TestOnlyAudienceOfAgendaItemMayVote(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
 	e := h.secretary.Votes.EligibleVoters(h.id, h.item)
+
 	has := func(who meeting.PersonID) bool {
 		return slices.ContainsFunc(e.People, func(p votes.EligibleVoter) bool { return p.ID == who })
 	}
@@ -92,9 +97,11 @@ func TestOnlyAudienceOfAgendaItemMayVote(t *testing.T) {
 	if n := e.CountAllowedBy(votes.VoteSettings{Electors: meeting.Members}); n != 2 {
 		t.Errorf("%d members", n)
 	}
+
 	h.secretary.mustSucceed(h.secretary.Device.Submit(h.id, meeting.SetParticipant{
 		Participant: meeting.Participant{Person: servertest.Delegate, StandInFor: servertest.Chair},
 	}))
+
 	e = h.secretary.Votes.EligibleVoters(h.id, h.item)
 	if has(servertest.Delegate) || len(e.StandIns) != 1 || e.StandIns[0].StandsInFor == "" {
 		t.Errorf("with a stand-in: %+v", e)
@@ -113,6 +120,7 @@ func TestNamedElectorsAndAutoClose(t *testing.T) {
 		NamedVoters:   []meeting.PersonID{servertest.Delegate},
 		AutoClose:     true,
 	}
+
 	h := newVoteFixture(t, votes.VoteForm{
 		Question: "Thông qua?",
 		Template: meeting.TemplateResolution,
@@ -120,11 +128,13 @@ func TestNamedElectorsAndAutoClose(t *testing.T) {
 		Document: "",
 		Settings: &choices,
 	})
+
 	h.secretary.waitFor("he is there", func() bool {
 		h.secretary.Votes.RefreshVoteStatus(h.voteRef)
 		r := h.currentVoteRow()
 		return len(r.Electors) == 1 && r.Electors[0].Connected
 	})
+
 	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.OpenVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote}))
 	h.member.waitFor("asked", func() bool {
 		return len(h.member.Votes.ActiveBallots()) == 1 && h.member.Votes.ActiveBallots()[0].MayVote
@@ -132,6 +142,7 @@ func TestNamedElectorsAndAutoClose(t *testing.T) {
 	if b := h.member.Votes.ActiveBallots()[0]; b.AllowsChanges || translationKeyOfPhrase(b.Choices[2].Label) != "vote.option.blank" {
 		t.Errorf("asked %+v", b)
 	}
+
 	h.chair.waitFor("the vote is known", func() bool {
 		b, ok := h.chair.Votes.Ballot(h.voteRef)
 		return ok && b.State == meeting.AcceptingBallots
@@ -139,6 +150,7 @@ func TestNamedElectorsAndAutoClose(t *testing.T) {
 	if len(h.chair.Votes.ActiveBallots()) != 0 {
 		t.Error("a person who was not named is asked to vote")
 	}
+
 	h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{2}}))
 	h.secretary.waitFor("closed by itself", func() bool {
 		r := h.currentVoteRow()
@@ -157,6 +169,7 @@ func TestVoteSubjectKeepsVersionAtOpening(t *testing.T) {
 		Document: h.doc,
 		Page:     1,
 	}))
+
 	h.openVote()
 	h.castBallot(h.member, 0)
 	h.secretary.MeetingAdmin.ReplaceFile(h.id, h.item, h.doc, samplePDF("Bản mới", 1))
@@ -167,6 +180,7 @@ func TestVoteSubjectKeepsVersionAtOpening(t *testing.T) {
 	h.closeAndAnnounceVote()
 	h.waitForResult(h.secretary)
 	h.secretary.MeetingAdmin.ReplaceFile(h.id, h.item, h.doc, samplePDF("Bản mới", 1))
+
 	newest := func(d *testDevice) int { return d.Agenda.Meeting(h.id).Items[0].Documents[0].Version }
 	for _, d := range []*testDevice{h.member, h.chair} {
 		d.waitFor("the newer version", func() bool { return newest(d) == 2 })

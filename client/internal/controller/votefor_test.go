@@ -16,10 +16,12 @@ import (
 func TestCastBallotOnBehalfOfVoter(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Thông qua?", Template: meeting.TemplateResolution, Mode: poll.NamesShownLive})
 	h.openVote()
+
 	agree := poll.Ballot{Marks: []int{0}}
 	if err := h.member.Votes.CastBallotFor(h.voteRef, servertest.Chair, agree); device.ErrorCode(err) != string(meeting.NotAllowed) {
 		t.Errorf("a delegate votes for another: %q", err)
 	}
+
 	h.secretary.waitFor("the vote is open", func() bool { return h.currentVoteRow().CanVoteOnBehalf })
 	h.secretary.mustSucceed(h.secretary.Votes.CastBallotFor(h.voteRef, servertest.Delegate, agree))
 	h.member.waitFor("his ballot", func() bool {

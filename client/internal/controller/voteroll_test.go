@@ -25,6 +25,7 @@ func TestConnectedMemberVotesOnlyAfterCheckingIn(t *testing.T) {
 	if got := h.currentVoteRow().CannotPassReason.Key; got != "vote.result.no_quorum" {
 		t.Errorf("warning before the opening = %q", got)
 	}
+
 	h.secretary.mustSucceed(h.secretary.Device.Submit(h.id, meeting.OpenVote{Item: h.item, Vote: h.voteRef.Vote}))
 	h.member.waitFor("the request to check in", func() bool {
 		all := h.member.Votes.ActiveBallots()
@@ -43,12 +44,14 @@ func TestVoteRowReportsAnAbsentTellerAndARecusal(t *testing.T) {
 	if got := h.currentVoteRow().Obstacle; got != "" {
 		t.Errorf("obstacle at the start = %q", got)
 	}
+
 	for _, c := range []meeting.Command{
 		meeting.AppointTellers{Item: h.item, Vote: h.voteRef.Vote, People: []meeting.PersonID{servertest.Delegate}},
 		meeting.DeclareRecusal{Item: h.item, Person: servertest.Delegate, Reason: "Có người thân"},
 	} {
 		h.secretary.mustSucceed(h.secretary.Device.Submit(h.id, c))
 	}
+
 	h.mark(servertest.Delegate, attendance.Left)
 	if r := h.currentVoteRow(); r.Obstacle != meeting.TellerIneligible || len(r.RecusedNames) != 1 {
 		t.Errorf("obstacle %q, recused %q", r.Obstacle, r.RecusedNames)
@@ -65,6 +68,7 @@ func TestCandidateIsNotOfferedAsTeller(t *testing.T) {
 		Seats:    1,
 		Options:  []string{all[0].Name, "Vũ Hà"},
 	}
+
 	h.voteRef.Vote = "election"
 	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, h.voteRef.Vote, election))
 	if got := h.secretary.Votes.PossibleTellers(h.voteRef); !slices.Equal(got, all[1:]) {

@@ -43,6 +43,7 @@ func newVoteFixture(t *testing.T, form votes.VoteForm) *voteFixture {
 	h := &voteFixture{t: t, room: servertest.New(t), secretary: startDevice(t, t.TempDir()), memberCacheDir: t.TempDir()}
 	h.secretary.signIn(h.room, servertest.Secretary, false)
 	h.testMeeting = openTestMeeting(h.secretary, 1)
+
 	for _, who := range []meeting.PersonID{servertest.Chair, servertest.Delegate} {
 		p := meeting.Participant{Person: who, Member: true, Chairman: who == servertest.Chair}
 		if p.Chairman {
@@ -51,6 +52,7 @@ func newVoteFixture(t *testing.T, form votes.VoteForm) *voteFixture {
 		h.secretary.mustSucceed(h.secretary.Device.Submit(h.id, meeting.SetParticipant{Participant: p}))
 		h.mark(who, attendance.Present)
 	}
+
 	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, "v1", form))
 	h.secretary.waitFor("prepared", func() bool { return h.secretary.MeetingAdmin.MeetingEditorView(h.id).Status.PendingCommands == 0 })
 	h.voteRef = agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: "v1"}
@@ -58,6 +60,7 @@ func newVoteFixture(t *testing.T, form votes.VoteForm) *voteFixture {
 	h.member = startVoter(t, h.memberCacheDir, 0)
 	h.chair.signIn(h.room, servertest.Chair, false)
 	h.member.signIn(h.room, servertest.Delegate, false)
+
 	return h
 }
 
@@ -88,11 +91,13 @@ func (fx *voteFixture) openVote() {
 		r := fx.currentVoteRow()
 		return len(r.Electors) == 2 && r.Electors[0].Connected && r.Electors[1].Connected
 	})
+
 	fx.secretary.mustSucceed(fx.secretary.Device.Submit(fx.voteRef.Meeting, meeting.OpenVote{Item: fx.voteRef.Item, Vote: fx.voteRef.Vote}))
 	fx.secretary.waitFor("the vote is open", func() bool {
 		v, _ := fx.secretary.Device.SessionView().Meetings[fx.id].Contents[fx.item].FindVote(fx.voteRef.Vote)
 		return v.State == meeting.AcceptingBallots
 	})
+
 	for _, d := range []*testDevice{fx.chair, fx.member} {
 		d.waitFor("the vote", func() bool { return len(d.Votes.ActiveBallots()) == 1 && d.Votes.ActiveBallots()[0].MayVote })
 	}
@@ -118,6 +123,7 @@ func (fx *voteFixture) closeAndAnnounceVote() {
 	if fx.currentVoteRow().ResultIsPublic {
 		fx.t.Error("the result is public before it was announced")
 	}
+
 	fx.secretary.mustSucceed(fx.secretary.Device.Submit(fx.voteRef.Meeting, meeting.AnnounceVote{
 		Item: fx.voteRef.Item,
 		Vote: fx.voteRef.Vote,
@@ -161,6 +167,7 @@ func TestNamedVote(t *testing.T) {
 		Document:         "",
 		TimeLimitSeconds: 0,
 	})
+
 	h.openVote()
 	h.castBallot(h.member, 1)
 	h.secretary.waitFor("turnout", func() bool {
@@ -172,10 +179,12 @@ func TestNamedVote(t *testing.T) {
 		b, _ := h.chair.Votes.Ballot(h.voteRef)
 		return b.ReminderCount == 1
 	})
+
 	b, _ := h.member.Votes.Ballot(h.voteRef)
 	if !b.MayChangeBallot || b.MayVote || b.OwnBallot == nil || b.OwnBallot.Marks[0] != 1 || b.CountedAt.IsZero() {
 		t.Errorf("the voter sees %+v", b)
 	}
+
 	h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{0}}))
 	h.member.waitFor("changed", func() bool {
 		b, _ := h.member.Votes.Ballot(h.voteRef)
@@ -183,6 +192,7 @@ func TestNamedVote(t *testing.T) {
 	})
 	h.castBallot(h.chair, 0)
 	h.closeAndAnnounceVote()
+
 	r := h.waitForResult(h.member)
 	if r.Verdict != poll.Passed ||
 		r.OptionResults[0].VoteCount != 2 ||
@@ -190,6 +200,7 @@ func TestNamedVote(t *testing.T) {
 		translationKeyOfPhrase(r.Sentence) != "vote.result.passed" {
 		t.Errorf("result %+v", r)
 	}
+
 	if len(h.member.Votes.ActiveBallots()) != 0 {
 		t.Error("the vote still asks for a ballot")
 	}
@@ -206,6 +217,7 @@ func TestNamedVoteRevealsNamesAfterClose(t *testing.T) {
 	if b, _ := h.member.Votes.Ballot(h.voteRef); b.OwnBallot == nil || b.OwnBallot.Marks[0] != 2 {
 		t.Errorf("the voter does not see their own choice: %+v", b.OwnBallot)
 	}
+
 	h.castBallot(h.chair, 0)
 	h.closeAndAnnounceVote()
 	if r := h.waitForResult(h.chair); len(r.NamedBallots) != 2 || r.Reason != poll.ChairmanVotedFor {
@@ -220,8 +232,10 @@ func TestSecretBallotIsInPublishedList(t *testing.T) {
 	if err := h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{0}}); err == nil {
 		t.Error("a second secret ballot was accepted")
 	}
+
 	h.castBallot(h.chair, 0)
 	h.closeAndAnnounceVote()
+
 	r := h.waitForResult(h.member)
 	if r.BallotCount != 2 ||
 		len(r.NamedBallots) != 0 ||
@@ -230,6 +244,7 @@ func TestSecretBallotIsInPublishedList(t *testing.T) {
 		r.BallotListDigest == "" {
 		t.Errorf("result %+v", r)
 	}
+
 	for _, d := range []*testDevice{h.member, h.chair} {
 		d.waitFor("found in the list", func() bool {
 			b, _ := d.Votes.Ballot(h.voteRef)
@@ -239,17 +254,21 @@ func TestSecretBallotIsInPublishedList(t *testing.T) {
 			t.Errorf("the choice is still on the device: %+v", b)
 		}
 	}
+
 	again, err := h.secretary.Votes.RepeatVote(h.voteRef, true)
 	h.secretary.mustSucceed(err)
+
 	all := h.secretary.Votes.ListVotes(h.id).Votes
 	if len(all) != 2 || all[1].Mode != poll.NamesShownLive || all[1].EarlierRounds != 1 || all[1].VoteRef != again {
 		t.Errorf("repeated openly: %+v", all)
 	}
+
 	// A second tap on "repeat vote", on any device, must not create a third vote. After the repeated vote has opened,
 	// the first has no other successor.
 	if same, err := h.secretary.Votes.RepeatVote(h.voteRef, true); err != nil || same != again {
 		t.Errorf("asked again: %+v %q", same, err)
 	}
+
 	h.secretary.mustSucceed(h.secretary.Device.Submit(again.Meeting, meeting.OpenVote{Item: again.Item, Vote: again.Vote}))
 	h.secretary.waitFor("the repetition is open", func() bool {
 		v, _ := h.secretary.Device.SessionView().Meetings[h.id].Contents[h.item].FindVote(again.Vote)
@@ -268,15 +287,18 @@ func TestWifiLostWhileVoting(t *testing.T) {
 			h.room.Stop()
 			h.member.waitFor("offline", func() bool { return h.member.Device.SessionView().ConnState == session.ConnOffline })
 			h.member.mustSucceed(h.member.Votes.CastBallot(h.voteRef, poll.Ballot{Marks: []int{0}}))
+
 			b, _ := h.member.Votes.Ballot(h.voteRef)
 			if b.BallotState != votes.BallotWaitingForConnection || len(h.member.Votes.ActiveBallots()) != 1 {
 				t.Errorf("without network: %+v", b)
 			} else if b.VotedCount != 0 {
 				t.Error("the turnout counts a ballot that was not sent")
 			}
+
 			if row := h.member.Votes.ListVotes(h.voteRef.Meeting).Votes[0]; row.VotedCount != 0 || len(row.NotYetVoted) != row.VoterCount {
 				t.Errorf("the list of votes counts a ballot that was not sent: %+v", row)
 			}
+
 			h.room.Start()
 			h.member.waitFor("it goes out by itself", func() bool {
 				b, _ := h.member.Votes.Ballot(h.voteRef)
@@ -337,6 +359,7 @@ func TestRestartBetweenGettingCredentialAndCastingBallot(t *testing.T) {
 	if r := h.waitForResult(back); r.BallotCount != 1 || r.OptionResults[1].VoteCount != 1 {
 		t.Errorf("result %+v", r)
 	}
+
 	back.waitFor("found", func() bool {
 		b, _ := back.Votes.Ballot(h.voteRef)
 		return b.BallotListCheck == votes.BallotFoundInList
@@ -366,6 +389,7 @@ func TestChairPerformsEachVoteStep(t *testing.T) {
 		Mode:             poll.NamesShownLive,
 		TimeLimitSeconds: 300,
 	})
+
 	step := func(want chair.StepKind) {
 		t.Helper()
 		h.secretary.waitFor(string(want), func() bool {
@@ -374,6 +398,7 @@ func TestChairPerformsEachVoteStep(t *testing.T) {
 		})
 		h.secretary.mustSucceed(h.secretary.Chair.PerformStep(h.id, h.secretary.Chair.ConsoleView(h.id).NextStep))
 	}
+
 	step(chair.StepShowVoteQuestion)
 	h.chair.waitFor("on the big screen", func() bool {
 		v := h.chair.Chair.Projector().Vote
@@ -389,6 +414,7 @@ func TestChairPerformsEachVoteStep(t *testing.T) {
 	if got := h.currentVoteRow().ClosesAt; !got.After(before) {
 		t.Errorf("extended from %s to %s", before, got)
 	}
+
 	step(chair.StepCloseVote)
 	h.secretary.waitFor("counted", func() bool { return h.currentVoteRow().State == meeting.Tallied })
 	step(chair.StepAnnounceResult)
@@ -406,15 +432,18 @@ func TestCancelledVote(t *testing.T) {
 	h := newVoteFixture(t, votes.VoteForm{Question: "Nhân sự?", Template: meeting.TemplatePersonnel, Mode: poll.Secret})
 	h.openVote()
 	h.castBallot(h.member, 0)
+
 	err := h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CancelVote{Item: h.voteRef.Item, Vote: h.voteRef.Vote, Reason: " "})
 	if device.ErrorCode(err) != string(meeting.NeedsReason) {
 		t.Errorf("without reason: %q", err)
 	}
+
 	h.secretary.mustSucceed(h.secretary.Device.Submit(h.voteRef.Meeting, meeting.CancelVote{
 		Item:   h.voteRef.Item,
 		Vote:   h.voteRef.Vote,
 		Reason: "Nhầm nội dung",
 	}))
+
 	h.member.waitFor("cancelled", func() bool {
 		b, _ := h.member.Votes.Ballot(h.voteRef)
 		return b.State == meeting.Cancelled && b.CancelReason == "Nhầm nội dung"
@@ -440,6 +469,7 @@ func TestInvalidVoteFormsAreRejected(t *testing.T) {
 			t.Errorf("%s: accepted", name)
 		}
 	}
+
 	f := votes.VoteForm{
 		Question:         "Bầu?",
 		Template:         meeting.TemplateElection,
@@ -448,6 +478,7 @@ func TestInvalidVoteFormsAreRejected(t *testing.T) {
 		Seats:            2,
 		TimeLimitSeconds: 60,
 	}
+
 	h.secretary.mustSucceed(h.secretary.Votes.PrepareVote(h.id, h.item, "v2", f))
 	got, ok := h.secretary.Votes.VoteForm(agenda.VoteRef{Meeting: h.id, Item: h.item, Vote: "v2"})
 	if !ok ||
@@ -475,10 +506,12 @@ func TestVoteReport(t *testing.T) {
 	if _, err := fetch(h.secretary, "pdf"); device.ErrorCode(err) != string(meeting.BadState) {
 		t.Errorf("before the vote: %q", err)
 	}
+
 	h.openVote()
 	h.castBallot(h.member, 0)
 	h.closeAndAnnounceVote()
 	h.waitForResult(h.member)
+
 	for form, begin := range map[string]string{"pdf": "%PDF-", "csv": "\ufeff", "json": "{"} {
 		if data, err := fetch(h.member, form); err != nil || !strings.HasPrefix(data, begin) {
 			t.Errorf("%s: %q, %.20q", form, err, data)
@@ -498,6 +531,7 @@ func TestUnconfirmedVoteStateIsNotShown(t *testing.T) {
 		h.room.Stop()
 		h.secretary.waitFor("offline", func() bool { return h.secretary.Agenda.Meeting(h.id).Status.ConnState == session.ConnOffline })
 	}
+
 	waits := func(state meeting.VoteState) {
 		t.Helper()
 		r := h.currentVoteRow()
@@ -510,11 +544,13 @@ func TestUnconfirmedVoteStateIsNotShown(t *testing.T) {
 			t.Errorf("the projector shows a result: %+v", shown.Result)
 		}
 	}
+
 	away()
 	err := h.secretary.Chair.PerformStep(h.id, h.secretary.Chair.ConsoleView(h.id).NextStep)
 	if !errors.Is(err, device.ErrCloseVoteOffline) {
 		t.Errorf("closing the vote offline: %v", err)
 	}
+
 	// A device that has not noticed the outage yet queues the command.
 	h.secretary.mustSucceed(h.secretary.Device.CurrentLogin().Session.Submit(h.id, meeting.CloseVote{Item: h.item, Vote: h.voteRef.Vote}))
 	waits(meeting.AcceptingBallots)
@@ -529,6 +565,7 @@ func TestUnconfirmedVoteStateIsNotShown(t *testing.T) {
 	if r := h.currentVoteRow().Result; r == nil || r.Verdict != poll.Passed || r.OptionResults[0].VoteCount != 2 {
 		t.Errorf("the chair's undo state was lost: %+v", r)
 	}
+
 	h.room.Start()
 	h.secretary.waitFor("announced", func() bool {
 		r := h.currentVoteRow()

@@ -22,10 +22,12 @@ func (d *sessionScenario) verifyAgainstExpectedRecord() {
 		s := fresh.Device.SessionView().Meetings[d.meetingID]
 		return len(s.Contents) == len(d.items) && len(s.Secretariat) > len(d.items) // plus one for general notes
 	})
+
 	s := fresh.Device.SessionView().Meetings[d.meetingID]
 	if len(s.Sittings) != 1 || !slices.Equal(s.Sittings[0].Presided, d.expectedRecord.presidingChairs) {
 		d.t.Fatalf("sittings %+v, presided %v", s.Sittings, d.expectedRecord.presidingChairs)
 	}
+
 	d.compareAttendance(s.Sittings[0])
 	for _, id := range d.items {
 		if got := s.Items[id].State; got != meeting.Done {
@@ -34,6 +36,7 @@ func (d *sessionScenario) verifyAgainstExpectedRecord() {
 		d.compareItem(id, s.Contents[id])
 		d.compareGuests(id, s)
 	}
+
 	for _, own := range d.devices {
 		own.waitFor("the same on every device", func() bool {
 			return own.Device.SessionView().Meetings[d.meetingID].Phase == meeting.Closed
@@ -53,6 +56,7 @@ func (d *sessionScenario) compareAttendance(s meeting.Sitting) {
 			late = append(late, p)
 		}
 	}
+
 	slices.Sort(late)
 	if !maps.EqualFunc(got, d.expectedRecord.attendance, slices.Equal) || !slices.Equal(late, d.expectedRecord.lateArrivals) {
 		d.t.Errorf("attendance %v, late %v; the ledger has %v, %v", got, late, d.expectedRecord.attendance, d.expectedRecord.lateArrivals)
@@ -67,13 +71,16 @@ func (d *sessionScenario) compareGuests(id meeting.ItemID, s meeting.State) {
 			guest = append(guest, m.As)
 		}
 	}
+
 	if !slices.Equal(guest, d.expectedRecord.guestPresenceByItem[id]) {
 		d.t.Errorf("item %s: its guest %v; the ledger has %v", id, guest, d.expectedRecord.guestPresenceByItem[id])
 	}
+
 	var spoke []meeting.PersonID
 	for _, n := range s.Secretariat[id].Notes {
 		spoke = append(spoke, n.Speaker)
 	}
+
 	if !slices.Equal(spoke, d.expectedRecord.speakersOfNotesByItem[id]) {
 		d.t.Errorf("item %s: notes on what %v said; the ledger has %v", id, spoke, d.expectedRecord.speakersOfNotesByItem[id])
 	}
@@ -85,18 +92,22 @@ func (d *sessionScenario) compareItem(id meeting.ItemID, c meeting.Content) {
 	for _, one := range c.Floor.History {
 		said = append(said, speech{one.Person, one.Kind, int(one.To.Sub(one.From).Minutes())})
 	}
+
 	if !slices.Equal(said, d.expectedRecord.speeches[id]) {
 		d.t.Errorf("item %s: said %v; the ledger has %v", id, said, d.expectedRecord.speeches[id])
 	}
+
 	answered := 0
 	for _, q := range c.Floor.Questions {
 		if q.State == floor.Answered {
 			answered++
 		}
 	}
+
 	if answered != d.expectedRecord.answeredQuestionCountByItem[id] {
 		d.t.Errorf("item %s: %d questions answered, the ledger has %d", id, answered, d.expectedRecord.answeredQuestionCountByItem[id])
 	}
+
 	for _, v := range c.Votes {
 		got := expectedVoteCounts{presentCount: v.Result.Present}
 		want := *d.expectedRecord.votes[v.ID]

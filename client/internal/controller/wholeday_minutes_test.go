@@ -26,6 +26,7 @@ func (d *sessionScenario) verifyMinutes() {
 		}
 		got <- file.Data
 	})
+
 	text := normalizeMinutes(servertest.DOCXText(d.t, <-got))
 	file := filepath.Join("testdata", "minutes.txt")
 	if *updateGolden {
@@ -33,6 +34,7 @@ func (d *sessionScenario) verifyMinutes() {
 			d.t.Fatal(err)
 		}
 	}
+
 	want, err := os.ReadFile(file)
 	if err != nil {
 		d.t.Fatal(err)
@@ -58,5 +60,6 @@ func normalizeMinutes(text string) string {
 			from = to
 		}
 	}
+
 	return strings.Join(lines, "\n")
 }

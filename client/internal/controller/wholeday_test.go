@@ -117,6 +117,7 @@ func newSessionScenario(t *testing.T) *sessionScenario {
 			speakersOfNotesByItem:       map[meeting.ItemID][]meeting.PersonID{},
 		},
 	}
+
 	d.addPeople()
 	d.secretary.signIn(d.room, servertest.Secretary, false)
 	var err error
@@ -126,6 +127,7 @@ func newSessionScenario(t *testing.T) *sessionScenario {
 		Starts: d.room.Now().Add(30 * time.Minute),
 	})
 	d.mustSucceed(err)
+
 	for n := 1; n <= 19; n++ {
 		p := meeting.Participant{Person: memberID(n), Member: true, Chairman: n == 1}
 		if n <= 2 {
@@ -133,14 +135,17 @@ func newSessionScenario(t *testing.T) *sessionScenario {
 		}
 		d.mustSucceed(d.secretary.Device.Submit(d.meetingID, meeting.SetParticipant{Participant: p}))
 	}
+
 	d.mustSucceed(d.secretary.Device.Submit(d.meetingID, meeting.SetParticipant{
 		Participant: meeting.Participant{Person: substituteAttendeeID, StandInFor: memberID(17)},
 	}))
+
 	for n := range 6 {
 		guest := meeting.PersonID(fmt.Sprintf("guest-%d", n+1))
 		d.mustSucceed(d.secretary.Device.Submit(d.meetingID, meeting.SetParticipant{
 			Participant: meeting.Participant{Person: guest, Roles: []meeting.Role{meeting.Guest}},
 		}))
+
 		item, err := d.secretary.MeetingAdmin.AddItem(d.meetingID, desk.ItemForm{
 			Title:          fmt.Sprintf("Nội dung số %d", n+1),
 			Kind:           meeting.ItemDiscuss,
@@ -148,9 +153,11 @@ func newSessionScenario(t *testing.T) *sessionScenario {
 			Reporter:       guest,
 			Audience:       []meeting.PersonID{guest},
 		}, "")
+
 		d.mustSucceed(err)
 		d.items = append(d.items, item)
 	}
+
 	d.secretary.MeetingAdmin.AttachFile(d.meetingID, d.items[0], samplePDF("Báo cáo", 5))
 	for vote, n := range map[meeting.VoteID]int{"early": 1, "late": 4} {
 		d.mustSucceed(d.secretary.Votes.PrepareVote(d.meetingID, d.items[n], vote, votes.VoteForm{
@@ -159,11 +166,13 @@ func newSessionScenario(t *testing.T) *sessionScenario {
 			Mode:     poll.NamesShownLive,
 		}))
 	}
+
 	d.secretary.waitFor("all is prepared", func() bool {
 		v := d.secretary.MeetingAdmin.MeetingEditorView(d.meetingID)
 		return v.Status.PendingCommands == 0 && len(v.Items) == 6 && len(v.Items[0].Documents) == 1
 	})
 	d.mustSucceed(d.secretary.Device.Submit(d.meetingID, meeting.Publish{}))
+
 	return d
 }
 
@@ -176,9 +185,11 @@ func (d *sessionScenario) addPeople() {
 			d.t.Fatal(err)
 		}
 	}
+
 	for n := 3; n <= 19; n++ {
 		add(memberID(n), fmt.Sprintf("Ủy viên %d", n), 10+n)
 	}
+
 	add(substituteAttendeeID, "Người dự thay", 40)
 	for n := 1; n <= 6; n++ {
 		add(meeting.PersonID(fmt.Sprintf("guest-%d", n)), fmt.Sprintf("Đại biểu mời %d", n), 50+n)
@@ -196,6 +207,7 @@ func (d *sessionScenario) checkIn(p meeting.PersonID) *testDevice {
 	own.waitFor("he is there", func() bool { return own.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0 })
 	d.devices[p] = own
 	d.expectedRecord.attendance[p] = append(d.expectedRecord.attendance[p], attendance.Present)
+
 	return own
 }
 
@@ -206,6 +218,7 @@ func (d *sessionScenario) checkInAndOpenSitting() {
 	for n := 1; n <= 14; n++ {
 		d.checkIn(memberID(n))
 	}
+
 	d.checkIn(substituteAttendeeID)
 	d.recordPresence(memberID(17), attendance.Absent)
 	d.recordPresence(memberID(18), attendance.AttendsByPhone)
@@ -261,6 +274,7 @@ func (d *sessionScenario) requestAndSpeak(p meeting.PersonID, kind floor.Kind, m
 			Type:   kind,
 		}))
 	}
+
 	d.chair.waitFor("the wish of "+string(p), func() bool {
 		q := d.chair.Speakers.Floor(d.meetingID).Queue
 		return len(q) == 1 && q[0].ID == p
@@ -272,10 +286,12 @@ func (d *sessionScenario) requestAndSpeak(p meeting.PersonID, kind floor.Kind, m
 func (d *sessionScenario) giveFloor(p meeting.PersonID, kind floor.Kind, minutes int) {
 	d.t.Helper()
 	d.mustSucceed(d.chair.Speakers.GiveFloor(d.meetingID, p, false))
+
 	ends := d.devices[p]
 	if ends == nil {
 		ends = d.chair
 	}
+
 	ends.waitFor("the floor", func() bool {
 		return ends.Speakers.Floor(d.meetingID).Speaker.ID == p && ends.Agenda.Meeting(d.meetingID).Status.PendingCommands == 0
 	})
@@ -320,12 +336,14 @@ func (d *sessionScenario) callInGuest() {
 		return len(d.secretary.Device.SessionView().Meetings[d.meetingID].Items[now].Guests) == 1
 	})
 	d.mustSucceed(d.secretary.Device.Submit(d.meetingID, meeting.SetGuestPresence{Item: now, As: attendance.Present}))
+
 	d.chair.waitFor("the guest", func() bool {
 		for p := range d.chair.Device.SessionView().Meetings[d.meetingID].Items[now].Guests {
 			return d.chair.Device.SessionView().Meetings[d.meetingID].Items[now].Guests.LatestEntry(p).As == attendance.Present
 		}
 		return false
 	})
+
 	d.expectedRecord.guestPresenceByItem[now] = []attendance.Presence{attendance.CalledIntoRoom, attendance.Present, attendance.Left}
 }
 
@@ -373,6 +391,7 @@ func (d *sessionScenario) runVote(id meeting.VoteID, voters []meeting.PersonID) 
 	d.performChairStep(chair.StepOpenVote)
 	counted := &expectedVoteCounts{d.countPresentMembers(), make([]int, 3)}
 	d.expectedRecord.votes[id] = counted
+
 	for n, p := range voters {
 		own := d.devices[p]
 		choice := min(n%5, 2)
@@ -383,6 +402,7 @@ func (d *sessionScenario) runVote(id meeting.VoteID, voters []meeting.PersonID) 
 		d.mustSucceed(own.Votes.CastBallot(at, poll.Ballot{Marks: []int{choice}}))
 		counted.ballotCountByAnswer[choice]++
 	}
+
 	for _, p := range voters {
 		own := d.devices[p]
 		own.waitFor("counted", func() bool {
@@ -390,6 +410,7 @@ func (d *sessionScenario) runVote(id meeting.VoteID, voters []meeting.PersonID) 
 			return b.BallotState == votes.BallotCounted
 		})
 	}
+
 	d.performChairStep(chair.StepCloseVote)
 	d.performChairStep(chair.StepAnnounceResult)
 }
@@ -406,16 +427,20 @@ func (d *sessionScenario) runFirstItems() {
 		Item:    d.items[0],
 		PageRef: meeting.PageRef{Document: d.secretary.Agenda.Meeting(d.meetingID).Items[0].Documents[0].ID, Page: 4},
 	}))
+
 	for _, own := range d.devices {
 		own.waitFor("page 4", func() bool { return own.Reader.View(d.meetingID).Page == 4 })
 	}
+
 	d.requestAndSpeak(memberID(4), floor.NewPoint, 5)
 	d.requestAndSpeak(memberID(5), floor.NewPoint, 3)
 	d.room.AdvanceClock(2 * time.Minute)
+
 	for n := 15; n <= 16; n++ {
 		d.checkIn(memberID(n))
 		d.expectedRecord.lateArrivals = append(d.expectedRecord.lateArrivals, memberID(n))
 	}
+
 	d.startNextItem()
 	d.requestAndSpeak(memberID(18), floor.NewPoint, 2)
 	d.requestAndSpeak(memberID(15), floor.Reply, 4)
@@ -473,11 +498,13 @@ func (d *sessionScenario) requestFloorOffline() {
 	d.t.Helper()
 	d.requestAndSpeak(memberID(8), floor.NewPoint, 4)
 	d.room.Stop()
+
 	for n := 9; n <= 10; n++ {
 		own := d.devices[memberID(n)]
 		own.waitFor("offline", func() bool { return own.Agenda.Meeting(d.meetingID).Status.ConnState == session.ConnOffline })
 		d.mustSucceed(own.Device.Submit(d.meetingID, meeting.RequestFloor{Item: own.currentItem(d.meetingID), Type: floor.NewPoint}))
 	}
+
 	d.room.Start()
 	d.chair.waitFor("both wishes", func() bool { return d.chair.Speakers.Floor(d.meetingID).QueueLength == 2 })
 	first := d.chair.Speakers.Floor(d.meetingID).Queue[0].ID

@@ -19,18 +19,21 @@ func workOf(t testing.TB, size agendatest.Size, user meeting.PersonID) map[strin
 	m := agendatest.NewSitting(t, size)
 	m.MustExecute("tuong", meeting.OpenVote{Item: firstItem, Vote: "v"})
 	o := newOffice(t, m, user)
+
 	command := func(by meeting.PersonID, c meeting.Command) func() {
 		return func() {
 			scratch := *m
 			scratch.MustExecute(by, c)
 		}
 	}
+
 	work := map[string]func(){
 		"check in":    command(agendatest.Member(0), meeting.RecordPresence{As: attendance.Present}),
 		"turn a page": command("tuong", showPage(2)),
 		"draw":        command("tuong", addStroke(t, 0)),
 		"vote":        command(agendatest.Member(1), meeting.CastVote{Item: firstItem, Vote: "v", Ballot: poll.Ballot{Marks: []int{0}}}),
 	}
+
 	for name, build := range o.models {
 		work[name] = func() {
 			o.view.Memo = &memo.Table{}
@@ -38,6 +41,7 @@ func workOf(t testing.TB, size agendatest.Size, user meeting.PersonID) map[strin
 			build()
 		}
 	}
+
 	return work
 }
 

@@ -60,6 +60,7 @@ func newOffice(t testing.TB, m *agendatest.Meeting, user meeting.PersonID) *offi
 	polls := consultations.New(d, desk)
 	calls := requests.New(d)
 	minute := minutes.New(d)
+
 	o.models = map[string]func() any{
 		"meetings":     func() any { return a.Meetings() },
 		"agenda":       func() any { return a.Meeting("m") },
@@ -96,6 +97,7 @@ func newOffice(t testing.TB, m *agendatest.Meeting, user meeting.PersonID) *offi
 		"notes":     func() any { return []any{minute.NotesView("m", "", 20), minute.NoteTargets("m")} },
 		"documents": func() any { return official.Rows("m") },
 	}
+
 	return o
 }
 
@@ -124,6 +126,7 @@ func addStroke(t testing.TB, n int) meeting.Command {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return meeting.AddStroke{
 		Item:     firstItem,
 		Document: "doc",

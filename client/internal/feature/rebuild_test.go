@@ -35,6 +35,7 @@ func (o *office) rebuilds(event func()) string {
 	before := o.view.Memo.Builds()
 	event()
 	o.buildAll()
+
 	var names []string
 	for name, n := range o.view.Memo.Builds() {
 		n -= before[name]
@@ -42,6 +43,7 @@ func (o *office) rebuilds(event func()) string {
 			names = append(names, fmt.Sprint(name, " ", n))
 		}
 	}
+
 	slices.Sort(names)
 	return strings.Join(names, ", ")
 }
@@ -51,6 +53,7 @@ func TestRebuildsPerEvent(t *testing.T) {
 		o := newOffice(t, agendatest.NewSitting(t, smallOffice), user)
 		o.MustExecute("tuong", meeting.OpenVote{Item: firstItem, Vote: "v"})
 		delete(o.models, "all votes") // a page of its own
+
 		stream := protocol.ItemStream("m", string(firstItem))
 		for _, c := range []struct {
 			name  string
@@ -181,12 +184,14 @@ func asShown(model any) any {
 		i.ExceedsPlannedTime = false
 		return i
 	}
+
 	items := func(rows []agenda.ItemRow) (out []agenda.ItemRow) {
 		for _, i := range rows {
 			out = append(out, item(i))
 		}
 		return out
 	}
+
 	switch m := model.(type) {
 	case agenda.MeetingView:
 		m.Now = m.Now.Truncate(time.Minute)
@@ -211,6 +216,7 @@ func asShown(model any) any {
 		m.Now = time.Time{}
 		return m
 	}
+
 	return model
 }
 
@@ -220,14 +226,17 @@ func TestModelsDoNotChangeBeforeTheNextTimedChange(t *testing.T) {
 		if o.State.Phase == meeting.Adjourned {
 			return // the check-in opens again at some time within a minute
 		}
+
 		before := o.buildAll()
 		now := o.Now
 		o.wait(agenda.NextTimedChange(o.view, now) - time.Millisecond)
+
 		for name, after := range o.buildAll() {
 			if !reflect.DeepEqual(asShown(before[name]), asShown(after)) {
 				rt.Fatalf("%s changes without an alarm within %v:\nfrom %+v\n  to %+v", name, o.Now.Sub(now), before[name], after)
 			}
 		}
+
 		o.Now = now
 	})
 }
@@ -240,10 +249,12 @@ func TestForDecisionsKeepsWhatCommandsNeed(t *testing.T) {
 		reduced := full.ForDecisions()
 		i := firstItem
 		who := agendatest.Member(2)
+
 		v, _ := o.State.Contents[i].FindVote("v")
 		if v.State != meeting.AcceptingBallots {
 			reduced = full.WithoutBallots()
 		}
+
 		reduced.Now = full.Now
 		for _, c := range []meeting.Command{
 			meeting.GivePresenter{Item: i, To: who},

@@ -44,6 +44,7 @@ func (u *simulatedUser) nextAction() userAction {
 			})
 		}
 	}
+
 	switch n := u.random.IntN(20); {
 	case n < 7:
 		return u.voteAction(runningItemID)
@@ -61,6 +62,7 @@ func (u *simulatedUser) nextAction() userAction {
 		id := u.strokeIDs[u.random.IntN(len(u.strokeIDs))]
 		return u.inkAction("strokes.erase", sharedDocumentID, false, jsonObject{"ids": []string{id}})
 	}
+
 	return u.strokeAction(sharedDocumentID, u.random.IntN(4) == 0)
 }
 
@@ -86,10 +88,12 @@ func (u *simulatedUser) voteAction(item string) userAction {
 func (u *simulatedUser) inkAction(kind, document string, private bool, data jsonObject) userAction {
 	data["item"] = runningItemID
 	data["document"] = document
+
 	stream := fmt.Sprintf("ink/%s/%s/%s", meetingID, runningItemID, document)
 	if private {
 		stream = "private_notes/" + meetingID
 	}
+
 	a := u.newAction(stream, kind, data)
 	a.documentID = document
 	a.isPrivate = private

@@ -34,6 +34,7 @@ func (tr *testRoom) fetchSnapshots(p person) (map[string][]byte, error) {
 		return nil, err
 	}
 	defer func() { _ = ws.Close() }()
+
 	out := map[string][]byte{}
 	_ = ws.SetReadDeadline(time.Now().Add(15 * time.Second))
 	for answered := 0; answered < len(allStreams()); {
@@ -41,6 +42,7 @@ func (tr *testRoom) fetchSnapshots(p person) (map[string][]byte, error) {
 		if err != nil {
 			return nil, fmt.Errorf("read snapshots as %s: %w", p.id, err)
 		}
+
 		var m struct {
 			Type, Stream string
 			Snapshot     json.RawMessage
@@ -48,6 +50,7 @@ func (tr *testRoom) fetchSnapshots(p person) (map[string][]byte, error) {
 		if err := json.Unmarshal(data, &m); err != nil {
 			return nil, err
 		}
+
 		if m.Type == "stream" {
 			answered++
 			if m.Snapshot != nil {
@@ -55,6 +58,7 @@ func (tr *testRoom) fetchSnapshots(p person) (map[string][]byte, error) {
 			}
 		}
 	}
+
 	return out, nil
 }
 
@@ -72,6 +76,7 @@ func (tr *testRoom) fetchServerState() (*ledger.State, error) {
 			}
 		}
 	}
+
 	return s, nil
 }
 
@@ -84,10 +89,12 @@ func (d *device) diffWithServer() ([]string, error) {
 		if err != nil {
 			return nil, err
 		}
+
 		held, err := d.snapshotsByStream()
 		if err != nil {
 			return nil, err
 		}
+
 		out = out[:0]
 		for _, stream := range slices.Sorted(maps.Keys(held)) {
 			var is struct{ Snapshot any }
@@ -97,17 +104,21 @@ func (d *device) diffWithServer() ([]string, error) {
 					return nil, err
 				}
 			}
+
 			if err := json.Unmarshal(held[stream], &has); err != nil {
 				return nil, err
 			}
+
 			if !reflect.DeepEqual(is.Snapshot, has) {
 				out = append(out, fmt.Sprintf("%s has stream %s as\n      %.2000s\n    but the server has\n      %.2000s",
 					d.clientID, stream, held[stream], all[stream]))
 			}
 		}
+
 		if len(out) == 0 || time.Now().After(until) {
 			return out, nil
 		}
+
 		time.Sleep(50 * time.Millisecond)
 	}
 }
@@ -119,11 +130,13 @@ func (tr *testRoom) resendAnsweredCommands(p person, clientID string, backupTime
 	if len(all) == 0 {
 		return 0, nil
 	}
+
 	ws, err := tr.dial(p, clientID, "https://"+tr.backend.nextServerAddress())
 	if err != nil {
 		return 0, err
 	}
 	defer func() { _ = ws.Close() }()
+
 	written := make(chan error, 1)
 	go func() {
 		for _, id := range all {
@@ -134,6 +147,7 @@ func (tr *testRoom) resendAnsweredCommands(p person, clientID string, backupTime
 		}
 		written <- nil
 	}()
+
 	for answered := 0; answered < len(all); {
 		_ = ws.SetReadDeadline(time.Now().Add(15 * time.Second))
 		_, data, err := ws.ReadMessage()
@@ -145,5 +159,6 @@ func (tr *testRoom) resendAnsweredCommands(p person, clientID string, backupTime
 			answered++
 		}
 	}
+
 	return len(all), <-written
 }

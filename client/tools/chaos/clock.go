@@ -51,6 +51,7 @@ func buildServer(ctx context.Context, dir string) (binaryPath string, clock *ske
 		replace[at] = filepath.Join(dir, name)
 		err = errors.Join(err, failed, os.WriteFile(replace[at], data, 0o600)) //nolint:gosec // writes to its own temporary directory
 	}
+
 	source, err := os.ReadFile(clockFile)
 	if err != nil {
 		return "", nil, fmt.Errorf("cannot read the server's sources (run from the repository root, or pass -server): %w", err)
@@ -58,19 +59,24 @@ func buildServer(ctx context.Context, dir string) (binaryPath string, clock *ske
 	if !bytes.Contains(source, []byte(systemClockUse)) {
 		return "", nil, errors.New("roomclock takes the system clock in another way: update systemClockUse")
 	}
+
 	put(filepath.Base(clockFile), bytes.Replace(source, []byte(systemClockUse), []byte("System: skewed(time.Now),"), 1))
 	put("skewedclock.go", []byte(skewedClockSource))
 	overlay, failed := json.Marshal(map[string]any{"Replace": replace})
+
 	list := filepath.Join(dir, "overlay.json")
 	if err = errors.Join(err, failed, os.WriteFile(list, overlay, 0o600)); err != nil {
 		return "", nil, err
 	}
+
 	binaryPath = filepath.Join(dir, "phonghop-server")
 	build := exec.CommandContext(ctx, "go", "build", "-ldflags=-w", "-overlay", list, "-o", binaryPath, "./server") //nolint:gosec // paths in its own temporary directory
 	build.Env = append(os.Environ(), "CGO_ENABLED=0")
+
 	if out, err := build.CombinedOutput(); err != nil {
 		return "", nil, fmt.Errorf("build the server: %w\n%s", err, out)
 	}
+
 	return binaryPath, &skewedClock{filepath.Join(dir, "clock")}, nil
 }
 

@@ -29,26 +29,31 @@ const staleReadCheckersPerServer = 8
 func (f *clusterFaultInjector) inject(ctx context.Context, deadline time.Time) error {
 	watching, stop := context.WithCancel(ctx)
 	defer stop()
+
 	var all sync.WaitGroup
 	all.Go(func() { f.watchRoomOwner(watching) })
 	for _, server := range slices.Repeat(f.cluster.addresses(), staleReadCheckersPerServer) {
 		random := rand.New(rand.NewPCG(f.random.Uint64(), 0)) //nolint:gosec // runs must be reproducible
 		all.Go(func() { f.room.checkStaleReads(watching, random, server) })
 	}
+
 	votes, err := f.room.startSecretVote(ctx, time.Until(deadline), f.random)
 	if err != nil {
 		return err
 	}
+
 	f.faultInjectors = []func() error{
 		f.killServer, f.killServer, f.killServer, f.suspendServer, f.suspendServer, f.suspendServer, f.killDatabase,
 		f.skewRandomClock, f.resetConnections, f.resetConnections, f.resetConnections,
 	}
 	err = f.injectUntil(ctx, deadline, f.err)
 	f.pendingRecoveries.Wait()
+
 	err = errors.Join(err, f.err(), f.room.waitHealthy())
 	if err == nil {
 		err = votes.closeAndVerify(ctx)
 	}
+
 	stop()
 	all.Wait()
 	return err
@@ -94,6 +99,7 @@ func (f *clusterFaultInjector) pickServerForFault() (serverIndex int, isOwner bo
 	if f.cluster.runningServerCount() < 2 || !f.cluster.isServerRunning(serverIndex) {
 		return -1, false
 	}
+
 	return serverIndex, serverIndex == has
 }
 
@@ -102,20 +108,24 @@ func (f *clusterFaultInjector) killServer() error {
 	if one < 0 {
 		return nil
 	}
+
 	duration := time.Duration(1000+f.random.IntN(4000)) * time.Millisecond
 	f.cluster.setServerRunning(one, false)
 	f.cluster.servers[one].kill()
 	f.recordFault("kills", "server %d is killed", one+1)
+
 	if owner {
 		f.countByFaultKind["kills of the room's owner"]++
 		f.pendingRecoveries.Go(f.measureFailover)
 	}
+
 	f.pendingRecoveries.Go(func() {
 		time.Sleep(duration)
 		if err := f.cluster.start(one); err != nil {
 			f.recordFailure(err)
 		}
 	})
+
 	return nil
 }
 
@@ -127,8 +137,10 @@ func (f *clusterFaultInjector) measureFailover() {
 	if err := f.room.waitHealthy(); err != nil {
 		f.recordFailure(err)
 	}
+
 	f.mu.Lock()
 	defer f.mu.Unlock()
+
 	if f.databaseStopAndRestartCount == away {
 		f.failoverDurations = append(f.failoverDurations, time.Since(began))
 	}
@@ -144,6 +156,7 @@ func (f *clusterFaultInjector) failoverSummary() string {
 	if len(f.failoverDurations) == 0 {
 		return "no failover: the room's owner was never killed"
 	}
+
 	slices.Sort(f.failoverDurations)
 	return fmt.Sprintf(
 		"failover time: median %s, maximum %s",
@@ -157,16 +170,20 @@ func (f *clusterFaultInjector) suspendServer() error {
 	if one < 0 {
 		return nil
 	}
+
 	duration := time.Duration(100+f.random.IntN(4900)) * time.Millisecond
 	process := f.cluster.servers[one].process
 	f.cluster.setServerRunning(one, false)
+
 	if err := setSuspended(process, true); err != nil {
 		return fmt.Errorf("pause server %d: %w", one+1, err)
 	}
+
 	f.recordFault("pauses", "server %d is paused for %s", one+1, duration)
 	if owner {
 		f.countByFaultKind["pauses of the room's owner"]++
 	}
+
 	f.pendingRecoveries.Go(func() {
 		time.Sleep(duration)
 		f.room.ledger.AddTimelineNote("server %d resumes", one+1)
@@ -175,6 +192,7 @@ func (f *clusterFaultInjector) suspendServer() error {
 		}
 		f.cluster.setServerRunning(one, true)
 	})
+
 	return nil
 }
 
@@ -191,6 +209,7 @@ func (f *clusterFaultInjector) killDatabase() error {
 	f.mu.Lock()
 	f.databaseStopAndRestartCount++
 	f.mu.Unlock()
+
 	return err
 }
 

@@ -35,12 +35,14 @@ func newCluster(ctx context.Context, program, dir string, count int) (c *cluster
 		}
 		skewClocks = true
 	}
+
 	if c.database, err = newPostgres(ctx); err != nil {
 		return nil, err
 	}
 	if err := c.setUp(ctx, program, skewClocks); err != nil {
 		return nil, errors.Join(err, c.close(true))
 	}
+
 	return c, nil
 }
 
@@ -51,15 +53,18 @@ func (c *cluster) setUp(ctx context.Context, program string, skewClocks bool) er
 	if c.port, err = findFreePort(ctx, len(c.runningByServerIndex)); err == nil {
 		clusterPort, err = findFreePort(ctx, len(c.runningByServerIndex))
 	}
+
 	files := filepath.Join(c.dir, "documents")
 	if err = errors.Join(err, os.Mkdir(files, 0o700)); err != nil {
 		return err
 	}
+
 	env := []string{
 		"PHONGHOP_DATABASE=" + c.database.url(),
 		"PHONGHOP_FILES=" + files,
 		"PHONGHOP_SECRET_KEY=the secret key of a cluster under test",
 	}
+
 	for i := range c.runningByServerIndex {
 		host := loopbackAddress(i)
 		name := fmt.Sprint("server", i+1)
@@ -71,20 +76,25 @@ func (c *cluster) setUp(ctx context.Context, program string, skewClocks bool) er
 			address:    net.JoinHostPort(host, strconv.Itoa(c.port)),
 			env:        env,
 		}
+
 		s.args = []string{"--cluster", net.JoinHostPort(host, strconv.Itoa(clusterPort)), "--listen", net.JoinHostPort(host, "0")}
 		if skewClocks {
 			s.clock = &skewedClock{filepath.Join(c.dir, name+"-clock")}
 		}
+
 		c.servers = append(c.servers, s)
 	}
+
 	if err := c.servers[0].runSubcommand("add-room", "xa_1", "--port", strconv.Itoa(c.port), "--name", loopbackAddress(0)); err != nil {
 		return err
 	}
+
 	for i := range c.servers {
 		if err := c.start(i); err != nil {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -112,10 +122,12 @@ func findFreePort(ctx context.Context, serverCount int) (int, error) {
 			port = l.Addr().(*net.TCPAddr).Port //nolint:forcetypeassert // a TCP listener
 			defer func() { _ = l.Close() }()
 		}
+
 		if free {
 			return port, nil
 		}
 	}
+
 	return 0, errors.New("no port is free on all server addresses")
 }
 
@@ -125,6 +137,7 @@ func (c *cluster) start(serverIndex int) error {
 	if err := s.start(); err != nil {
 		return err
 	}
+
 	d := net.Dialer{Timeout: time.Second}
 	for range 1200 {
 		if conn, err := d.DialContext(context.Background(), "tcp", s.address); err == nil {
@@ -136,6 +149,7 @@ func (c *cluster) start(serverIndex int) error {
 		}
 		time.Sleep(50 * time.Millisecond)
 	}
+
 	return fmt.Errorf("%s does not accept connections:\n%s", s.name, s.logTail())
 }
 
@@ -167,12 +181,14 @@ func (c *cluster) runningServerCount() (n int) {
 func (c *cluster) nextServerAddress() string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	for range c.runningByServerIndex {
 		c.nextServerIndex = (c.nextServerIndex + 1) % len(c.runningByServerIndex)
 		if c.runningByServerIndex[c.nextServerIndex] {
 			break
 		}
 	}
+
 	return c.servers[c.nextServerIndex].address
 }
 
@@ -201,14 +217,17 @@ func (c *cluster) queryRoomOwner(ctx context.Context) (serverIndex int, term str
 	if err != nil {
 		return -1, ""
 	}
+
 	var address string
 	_, _ = fmt.Sscan(output, &term, &address) // a room may have no owner
+
 	host, _, _ := net.SplitHostPort(address)
 	for i := range c.servers {
 		if loopbackAddress(i) == host {
 			return i, term
 		}
 	}
+
 	return -1, term
 }
 
@@ -230,21 +249,25 @@ func (cfg config) runCluster(ctx context.Context, dir string) (passed bool, err 
 		return false, errors.Join(err, os.RemoveAll(dir))
 	}
 	defer func() { err = errors.Join(err, c.close(cfg.keepFiles)) }()
+
 	fmt.Printf("running a cluster of %d servers on PostgreSQL\n", cfg.serverCount)
 	n, err := newProxy(c.addresses()...)
 	if err != nil {
 		return false, err
 	}
 	defer n.close()
+
 	h := newTestRoom(c, n)
 	if err := h.setUp(ctx, cfg.clientCount); err != nil {
 		return false, err
 	}
+
 	s := &clusterFaultInjector{faultSchedule: newFaultSchedule(h, cfg.newRandom(0)), cluster: c}
 	r := &testRun{config: cfg, room: h, schedule: &s.faultSchedule}
 	if err := r.runWithFaults(ctx, s.inject); err != nil {
 		return false, err
 	}
+
 	fmt.Println(s.failoverSummary())
 	return r.verify(ctx)
 }

@@ -46,6 +46,7 @@ func (d *device) start() {
 			return &recordingSocket{Socket: s, device: d}, nil
 		},
 	})
+
 	d.session.SubscribeMeetings(meetingID)
 	d.session.SubscribeLayer(meetingID, d.openAnnotationLayer())
 }
@@ -99,15 +100,18 @@ func (d *device) generateLoad(ctx context.Context, nextPause func() time.Duratio
 			return
 		case <-time.After(nextPause()):
 		}
+
 		if d.random.IntN(150) == 0 && !d.neverRestarts {
 			d.close()
 			d.start()
 		}
+
 		a := d.nextAction()
 		c, err := meeting.DecodeCommand(a.body)
 		if err != nil {
 			panic(fmt.Sprintf("%s: %v", a.body, err)) // a bug in actions.go
 		}
+
 		// The client may reject a command that is invalid in its local state, so errors are ignored.
 		if a.documentID != "" {
 			_ = d.session.SubmitInk(
@@ -129,12 +133,14 @@ func (d *device) waitUntilAllAnswered(deadline time.Time) string {
 		if len(v.Outbox) == 0 && v.ConnState == session.ConnLive {
 			return ""
 		}
+
 		if time.Now().After(deadline) {
 			if len(v.Outbox) == 0 {
 				return string(v.ConnState)
 			}
 			return v.Outbox[0].ID
 		}
+
 		time.Sleep(20 * time.Millisecond)
 	}
 }
@@ -145,22 +151,26 @@ func (d *device) snapshotsByStream() (map[string]json.RawMessage, error) {
 	m := v.Meetings[meetingID]
 	out := map[string]json.RawMessage{}
 	var failed error
+
 	put := func(stream string, data []byte, err error) {
 		out[stream] = data
 		if err != nil {
 			failed = err
 		}
 	}
+
 	data, err := m.Snapshot(meeting.MeetingStream())
 	put("meeting/"+meetingID, data, err)
 	for id := range m.Contents {
 		data, err := m.Snapshot(meeting.ItemStream(id))
 		put("item/"+meetingID+"/"+string(id), data, err)
 	}
+
 	for sheet := range m.Layers {
 		data, err := m.Snapshot(meeting.InkStream(sheet))
 		put(fmt.Sprintf("ink/%s/%s/%s", meetingID, sheet.Item, sheet.Document), data, err)
 	}
+
 	data, err = v.Notes[meetingID].Snapshot()
 	put("private_notes/"+meetingID, data, err)
 	return out, failed

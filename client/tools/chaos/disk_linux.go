@@ -28,12 +28,14 @@ func (d *tmpfsDisk) fillFreeSpace() error {
 	if err != nil {
 		return err
 	}
+
 	block := make([]byte, 1<<20)
 	for size := len(block); size >= 1<<12; { // halve the block on each failure, down to one page
 		if _, err := f.Write(block[:size]); err != nil {
 			size /= 2
 		}
 	}
+
 	return f.Close()
 }
 

@@ -93,11 +93,13 @@ func (t *failoverRun) injectNetworkPartition(ctx context.Context) error {
 	if err := t.primary.isolate(ctx); err != nil {
 		return err
 	}
+
 	since := time.Now()
 	t.logEvent("%s is cut off", t.primary.name)
 	if err := t.awaitFailover(ctx); err != nil {
 		return err
 	}
+
 	// The device connected to the isolated host may have stopped sending, so try a new connection as well.
 	isolated := t.newRoomConnectedThrough(t.primary.server, nil)
 	isolated.http = newHTTPClientWithoutKeepAlive(t.room.serverKeyPin, 3*time.Second)
@@ -108,6 +110,7 @@ func (t *failoverRun) injectNetworkPartition(ctx context.Context) error {
 	}) == nil {
 		t.fail(splitBrain, "%s accepted a command while it was cut off", t.primary.name)
 	}
+
 	t.reportAcksAsViolations(since, t.deviceByOnlyReachableHost[t.primary].clientID, t.primary.name, "its host was cut off")
 	return nil
 }
@@ -120,19 +123,23 @@ func (t *failoverRun) blockReplication(ctx context.Context) error {
 	for _, h := range standbys {
 		err = errors.Join(err, h.setFirewallRules(ctx, "", "oif eth0 meta skuid postgres tcp dport 5432 tcp flags syn drop"))
 	}
+
 	if err = errors.Join(err, t.primary.setFirewallRules(ctx, "", "tcp sport 5432 tcp dport { "+ports+" } drop")); err != nil {
 		return err
 	}
+
 	since := time.Now()
 	t.logEvent("replication is blocked")
 	time.Sleep(45 * time.Second)
 	t.reportAcksAsViolations(since, "", "", "no standby could have received it")
+
 	if out, err := standbys[0].runHAScript(ctx, "three-hosts.sh", "promote"); err == nil || !strings.Contains(out, "is a running primary") {
 		return fmt.Errorf("three-hosts.sh promote was not refused while the primary runs: %s", out)
 	}
 	if err := errors.Join(t.powerOff(ctx, t.primary), standbys[0].restoreNetwork(ctx), standbys[1].restoreNetwork(ctx)); err != nil {
 		return err
 	}
+
 	err = waitFor(ctx, "the leader's lease to expire", func() bool {
 		roles := t.hostsByPatroniRole(ctx)
 		return len(roles) > 0 && roles["leader"] == nil
@@ -140,16 +147,19 @@ func (t *failoverRun) blockReplication(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	t.logEvent("three-hosts.sh promote")
 	if _, err := standbys[0].runHAScript(ctx, "three-hosts.sh", "promote"); err != nil {
 		return err
 	}
+
 	return t.awaitFailover(ctx)
 }
 
 func (t *failoverRun) injectStaleStandby(ctx context.Context) error {
 	roles := t.hostsByPatroniRole(ctx)
 	stale := roles["sync_standby"]
+
 	current := roles["replica"]
 	if stale == nil || current == nil {
 		return fmt.Errorf("expected two standbys, found the roles %v", roles)
@@ -157,6 +167,7 @@ func (t *failoverRun) injectStaleStandby(ctx context.Context) error {
 	if err := t.powerOff(ctx, stale); err != nil {
 		return err
 	}
+
 	err := waitFor(ctx, "a new synchronous standby", func() bool { return t.hostsByPatroniRole(ctx)["sync_standby"] == current })
 	if err != nil {
 		return err
@@ -170,9 +181,11 @@ func (t *failoverRun) injectStaleStandby(ctx context.Context) error {
 	if err := t.awaitFailover(ctx); err != nil {
 		return err
 	}
+
 	if stale.queryBool(ctx, "SELECT NOT pg_is_in_recovery()") {
 		t.fail(ledger.ViolationLost, "the stale standby %s was promoted", stale.name)
 	}
+
 	return nil
 }
 
@@ -180,11 +193,13 @@ func (t *failoverRun) injectSlowLink(ctx context.Context) error {
 	if err := t.primary.addLatency(ctx); err != nil {
 		return err
 	}
+
 	t.logEvent("the link of %s is slow", t.primary.name)
 	time.Sleep(8 * time.Second)
 	if err := t.waitUntilWritesSucceed(ctx, t.primary); err != nil {
 		return err
 	}
+
 	return t.powerOffPrimary(ctx)
 }
 
@@ -194,19 +209,23 @@ func (t *failoverRun) uploadDocumentThenKillPrimary(ctx context.Context) error {
 	if err := typeset.New(typeset.Options{Title: id}).Write(&content); err != nil {
 		return err
 	}
+
 	// Append a long PDF comment and a second PDF trailer, so that the upload needs several chunks.
 	trailer := bytes.Clone(content.Bytes()[bytes.LastIndex(content.Bytes(), []byte("\nstartxref")):])
 	for content.WriteString("%"); content.Len() < 3<<20; {
 		content.WriteString(rand.Text())
 	}
+
 	content.Write(trailer)
 	var file struct{ Hash string }
 	secretary := t.room.secretary()
 	uploader := t.newRoomConnectedThrough(t.deployment, nil)
 	uploader.http = newHTTPClientWithoutKeepAlive(t.room.serverKeyPin, 3*time.Minute) // a server compiles pdfium for its first document
+
 	if err := uploader.sendHTTPRequest(secretary.token, "POST", "/v1/documents?name=b.pdf", content.Bytes(), &file); err != nil {
 		return err
 	}
+
 	err := t.room.sendCommand(secretary, "document.attach", jsonObject{
 		"item":     runningItemID,
 		"document": id,
@@ -217,6 +236,7 @@ func (t *failoverRun) uploadDocumentThenKillPrimary(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	t.finalCheck = func(ctx context.Context) error {
 		got, err := t.download(ctx, "/v1/meetings/"+meetingID+"/items/"+runningItemID+"/documents/"+file.Hash)
 		if !bytes.Equal(got, content.Bytes()) {
@@ -224,9 +244,11 @@ func (t *failoverRun) uploadDocumentThenKillPrimary(ctx context.Context) error {
 		}
 		return err
 	}
+
 	if err := t.killPrimary(ctx); err != nil {
 		return err
 	}
+
 	return t.finalCheck(ctx) // also before the host that took the upload is back
 }
 
@@ -235,12 +257,14 @@ func (t *failoverRun) download(ctx context.Context, path string) ([]byte, error)
 	if err != nil {
 		return nil, err
 	}
+
 	r.Header.Set("Authorization", "Bearer "+t.room.secretary().token)
 	resp, err := t.room.http.Do(r)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = resp.Body.Close() }()
+
 	return io.ReadAll(resp.Body)
 }
 
@@ -251,8 +275,10 @@ func (t *failoverRun) failOverDuringSecretVote(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	vote := &secretVote{room: t.room, acceptedBallotsByOption: make([]int, 2)}
 	voters := t.room.people[1:] // the secretary is not a member
+
 	cast := func(voter int) error {
 		seed := make([]byte, ballot.SeedSize)
 		_, _ = rand.Read(seed) // never fails
@@ -265,16 +291,19 @@ func (t *failoverRun) failOverDuringSecretVote(ctx context.Context) error {
 	if err := errors.Join(cast(0), cast(1)); err != nil {
 		return err
 	}
+
 	t.primary.kill()
 	t.logEvent("%s was killed", t.primary.name)
 	if err := errors.Join(cast(2), t.awaitFailover(ctx)); err != nil {
 		return err
 	}
+
 	for voter := 3; voter < len(voters); voter++ {
 		if err := cast(voter); err != nil {
 			return err
 		}
 	}
+
 	t.finalCheck = vote.closeAndVerify
 	return nil
 }
@@ -284,16 +313,19 @@ func (t *failoverRun) injectLossOfOnlyStandby(ctx context.Context) error {
 	if err := t.powerOff(ctx, standby); err != nil {
 		return err
 	}
+
 	since := time.Now()
 	time.Sleep(8 * time.Second)
 	if err := t.expectStatus(ctx, t.primary, "NO STANDBY"); err != nil {
 		return err
 	}
+
 	t.reportAcksAsViolations(since, "", "", "the only standby was off")
 	t.logEvent("two-hosts.sh alone")
 	if err := runSteps(ctx, scriptStep{t.primary, "alone", ""}); err != nil {
 		return err
 	}
+
 	err := errors.Join(t.waitUntilWritesSucceed(ctx, t.primary), t.expectStatus(ctx, t.primary, "ALONE"), t.powerOn(ctx, standby))
 	if err != nil {
 		return err
@@ -301,6 +333,7 @@ func (t *failoverRun) injectLossOfOnlyStandby(ctx context.Context) error {
 	if err := runSteps(ctx, scriptStep{standby, "start", ""}, scriptStep{t.primary, "sync", ""}); err != nil {
 		return err
 	}
+
 	return t.expectStatus(ctx, t.primary, "primary, synchronous")
 }
 
@@ -314,10 +347,12 @@ func (t *failoverRun) expectStatus(ctx context.Context, h *testHost, want string
 func (t *failoverRun) promoteManually(ctx context.Context) error {
 	old := t.primary
 	standby := t.otherHosts(t.primary)[0]
+
 	err := runSteps(ctx, scriptStep{standby, "promote --fenced", "still running"}, scriptStep{old, "standby", "not a running primary"})
 	if err = errors.Join(err, t.powerOff(ctx, old)); err != nil {
 		return err
 	}
+
 	t.logEvent("two-hosts.sh promote")
 	if err := runSteps(ctx, scriptStep{standby, "promote", "--fenced"}, scriptStep{standby, "promote --fenced", ""}); err != nil {
 		return err
@@ -325,5 +360,6 @@ func (t *failoverRun) promoteManually(ctx context.Context) error {
 	if err := errors.Join(t.awaitFailover(ctx), t.powerOn(ctx, old)); err != nil {
 		return err
 	}
+
 	return runSteps(ctx, scriptStep{old, "start", "is the primary now"}, scriptStep{old, "standby", ""}, scriptStep{standby, "sync", ""})
 }

@@ -39,6 +39,7 @@ func newDeployment(ctx context.Context, program, logDir string, hostCount int) (
 		}
 		d.hosts = append(d.hosts, h)
 	}
+
 	return d, nil
 }
 
@@ -55,23 +56,28 @@ func (d *deployment) install(ctx context.Context) error {
 	for _, h := range d.hosts {
 		addresses = append(addresses, h.address)
 	}
+
 	if _, err := first.runHAScript(ctx, "init.sh", addresses...); err != nil {
 		return err
 	}
+
 	for _, h := range d.hosts[1:] {
 		if err := runShell(ctx, `cp -rp "$1/etc/phonghop-ha" "$2/etc/"`, first.rootDir, h.rootDir); err != nil {
 			return err
 		}
 	}
+
 	installDatabase := d.installPatroni
 	if len(d.hosts) == 2 {
 		installDatabase = func(ctx context.Context) error {
 			return runSteps(ctx, scriptStep{first, "primary", ""}, scriptStep{d.hosts[1], "standby", ""}, scriptStep{first, "sync", ""})
 		}
 	}
+
 	if err := installDatabase(ctx); err != nil {
 		return err
 	}
+
 	primary, err := d.findPrimary(ctx)
 	if err != nil {
 		return err
@@ -82,11 +88,13 @@ func (d *deployment) install(ctx context.Context) error {
 	if err := first.server.runSubcommand("add-room", "xa_1", "--port", roomPort, "--name", first.address); err != nil {
 		return err
 	}
+
 	for _, h := range d.hosts {
 		if err := h.server.start(); err != nil {
 			return err
 		}
 	}
+
 	return d.awaitServers(ctx)
 }
 
@@ -99,11 +107,13 @@ func (d *deployment) installPatroni(ctx context.Context) error {
 			return err
 		}
 	}
+
 	folder := filepath.Join(d.hosts[0].rootDir, "etc", "phonghop-ha")
 	certificate, err := tls.LoadX509KeyPair(filepath.Join(folder, "ha.crt"), filepath.Join(folder, "ha.key"))
 	if err != nil {
 		return err
 	}
+
 	roots := x509.NewCertPool()
 	roots.AddCert(certificate.Leaf)
 	client := func(certificates ...tls.Certificate) *http.Client {
@@ -111,9 +121,11 @@ func (d *deployment) installPatroni(ctx context.Context) error {
 		return &http.Client{Timeout: 20 * time.Second, Transport: &http.Transport{TLSClientConfig: config, DisableKeepAlives: true}}
 	}
 	d.patroniClient = client(certificate)
+
 	if err := d.awaitReplication(ctx); err != nil {
 		return err
 	}
+
 	for _, path := range []string{":2379/version", ":2380/version", ":8008/patroni"} {
 		url := "https://" + d.hosts[0].address + path
 		// etcd's peer port also checks that the client's IP address belongs to one of the deployment's hosts. The test
@@ -125,6 +137,7 @@ func (d *deployment) installPatroni(ctx context.Context) error {
 			return fmt.Errorf("%s answers a client without the hosts' certificate", url)
 		}
 	}
+
 	status, err := d.hosts[0].runHAScript(ctx, "three-hosts.sh", "status")
 	fmt.Println(status)
 	return err
@@ -135,14 +148,17 @@ func getJSON(ctx context.Context, c *http.Client, url string, out any) error {
 	if err != nil {
 		return err
 	}
+
 	resp, err := c.Do(r)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = resp.Body.Close() }()
+
 	if resp.StatusCode != http.StatusOK {
 		return fmt.Errorf("%s: %s", url, resp.Status)
 	}
+
 	return json.NewDecoder(resp.Body).Decode(out)
 }
 
@@ -236,6 +252,7 @@ func (d *deployment) awaitServers(ctx context.Context) error {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -247,11 +264,13 @@ func (d *deployment) powerOn(ctx context.Context, h *testHost) error {
 	if err := h.boot(ctx, d.serverBinary); err != nil {
 		return err
 	}
+
 	if d.patroniClient != nil {
 		if err := h.startPatroni(ctx); err != nil {
 			return err
 		}
 	}
+
 	return h.server.start()
 }
 
@@ -262,9 +281,11 @@ func (d *deployment) undoFaults(ctx context.Context) error {
 			return err
 		}
 	}
+
 	if err := d.awaitReplication(ctx); err != nil {
 		return err
 	}
+
 	return d.awaitServers(ctx)
 }
 
@@ -280,18 +301,22 @@ func (d *deployment) forceRoomToChangeServer(ctx context.Context, primary *testH
 	if placed() {
 		return nil
 	}
+
 	paused := []*testHost{primary}
 	if onPrimary {
 		paused = d.otherHosts(primary)
 	}
+
 	var err error
 	for _, h := range paused {
 		err = errors.Join(err, setSuspended(h.server.process, true))
 	}
+
 	err = errors.Join(err, waitFor(ctx, "the room to move", placed))
 	for _, h := range paused {
 		err = errors.Join(err, setSuspended(h.server.process, false))
 	}
+
 	return errors.Join(err, d.awaitServers(ctx))
 }
 
@@ -311,5 +336,6 @@ func runSteps(ctx context.Context, steps ...scriptStep) error {
 			return fmt.Errorf("two-hosts.sh %s on %s was not refused with %q: %s", s.command, s.host.name, s.wantError, out)
 		}
 	}
+
 	return nil
 }

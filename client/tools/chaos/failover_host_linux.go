@@ -25,12 +25,15 @@ const (
 func runCommand(ctx context.Context, args ...string) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute)
 	defer cancel()
+
 	cmd := exec.CommandContext(ctx, args[0], args[1:]...) //nolint:gosec // the test's own commands
 	cmd.WaitDelay = time.Second
+
 	out, err := cmd.CombinedOutput()
 	if err != nil {
 		return string(out), fmt.Errorf("%s: %w: %s", strings.Join(args, " "), err, out)
 	}
+
 	return strings.TrimSpace(string(out)), nil
 }
 
@@ -49,6 +52,7 @@ func prepareSandbox(ctx context.Context, logDir string) error {
 	if err := syscall.Mount("proc", "/proc", "proc", 0, ""); err != nil {
 		return fmt.Errorf("mount /proc: %w", err)
 	}
+
 	return runShell(ctx, `mount -t tmpfs -o mode=755,size=8g tmpfs /run
 		mkdir -m 755 /run/postgresql "$2"
 		ip link set lo up
@@ -75,6 +79,7 @@ func newTestHost(ctx context.Context, name, address, logDir string) (*testHost, 
 	if err != nil {
 		return nil, err
 	}
+
 	h := &testHost{name: name, address: address, rootDir: filepath.Join(hostDisksDir, name), logDir: logDir}
 	h.database = &postgres{binDir: programs, dir: filepath.Join(h.rootDir, "run")}
 	h.server = &server{
@@ -84,6 +89,7 @@ func newTestHost(ctx context.Context, name, address, logDir string) (*testHost, 
 		dataDir:    filepath.Join(h.rootDir, "phonghop"),
 		address:    net.JoinHostPort(address, roomPort),
 	}
+
 	err = runShell(ctx, `umask 022; mkdir "$3"; cd "$3"
 		cp -a /etc etc
 		rm -rf etc/postgresql/* etc/phonghop etc/phonghop-ha etc/patroni/config.yml
@@ -99,6 +105,7 @@ func newTestHost(ctx context.Context, name, address, logDir string) (*testHost, 
 	if err != nil {
 		return nil, err
 	}
+
 	return h, h.database.setSystemUser("postgres")
 }
 
@@ -114,6 +121,7 @@ func (h *testHost) boot(ctx context.Context, program string) error {
 		mount --bind "$1/etc" /etc
 		echo ready
 		sleep infinity & wait`
+
 	cmd := exec.CommandContext(
 		context.WithoutCancel(ctx),
 		"nsenter",
@@ -125,8 +133,10 @@ func (h *testHost) boot(ctx context.Context, program string) error {
 		h.rootDir,
 		filepath.Join(h.logDir, h.name+"-postgresql"),
 	) //nolint:gosec // the test's own
+
 	cmd.SysProcAttr = &syscall.SysProcAttr{Cloneflags: syscall.CLONE_NEWPID | syscall.CLONE_NEWIPC | syscall.CLONE_NEWNS}
 	cmd.Stderr = os.Stderr
+
 	out, err := cmd.StdoutPipe()
 	if err != nil {
 		return err
@@ -134,16 +144,19 @@ func (h *testHost) boot(ctx context.Context, program string) error {
 	if err := cmd.Start(); err != nil {
 		return err
 	}
+
 	h.init = cmd
 	if _, err := out.Read(make([]byte, 16)); err != nil {
 		return fmt.Errorf("boot %s: %w", h.name, err)
 	}
+
 	// The server process stays in the test's PID namespace, so that the test can pause the process and wait for its
 	// exit.
 	wrapper := fmt.Sprintf(`#!/bin/sh
 		exec nsenter -t %d -n -m unshare --mount-proc sh -ec 'set -a; . /etc/phonghop/server.env; exec "$@"' sh '%s' "$@"
 		`, cmd.Process.Pid, program)
 	h.reachable.Store(true)
+
 	return os.WriteFile(h.server.binaryPath, []byte(wrapper), 0o700) //nolint:gosec // a script
 }
 
@@ -224,6 +237,7 @@ func (h *testHost) addLatency(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	err = runShell(ctx, `ip link add name slow type bridge
 		ip tuntap add dev near mode tap
 		ip tuntap add dev far mode tap
@@ -238,11 +252,13 @@ func (h *testHost) addLatency(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	h.removeLatency = func(ctx context.Context) error {
 		return runShell(ctx, `ip link set dev "$1" master lan
 			kill -9 "$(cat "$2/hub.pid")" "-$(cat "$2/wire.pid")"
 			for link in near far slow; do ip link delete dev $link; done`, h.name, folder)
 	}
+
 	began := time.Now()
 	conn, err := (&net.Dialer{Timeout: time.Minute}).DialContext(ctx, "tcp", h.server.address)
 	if err != nil {
@@ -251,6 +267,7 @@ func (h *testHost) addLatency(ctx context.Context) error {
 	if took := time.Since(began); took < 50*time.Millisecond {
 		err = fmt.Errorf("the link is not delayed: a round trip took %s", took)
 	}
+
 	return errors.Join(err, conn.Close())
 }
 

@@ -31,10 +31,12 @@ func (cfg config) runFailoverTest() int {
 	} else {
 		err = cfg.runInSandbox()
 	}
+
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "failover:", err)
 		return 1
 	}
+
 	return 0
 }
 
@@ -47,29 +49,36 @@ func (cfg config) runInSandbox() error {
 	if os.Getuid() != 0 || cfg.serverBinary == "" {
 		return errors.New("this test needs root, for network namespaces, and -server: use make failover")
 	}
+
 	logs, err := os.MkdirTemp("", "phonghop-failover-")
 	if err != nil {
 		return err
 	}
+
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer stop()
+
 	runtime.LockOSThread() // Pdeathsig is tied to the parent's OS thread
 	defer runtime.UnlockOSThread()
+
 	cmd := exec.CommandContext(ctx, "/proc/self/exe", os.Args[1:]...) //nolint:gosec // this program
 	cmd.Env = append(os.Environ(), sandboxLogDirEnv+"="+logs)
 	cmd.Stdout = os.Stdout
 	cmd.Stderr = os.Stderr
+
 	cmd.SysProcAttr = &syscall.SysProcAttr{
 		Cloneflags:   syscall.CLONE_NEWPID | syscall.CLONE_NEWNET,
 		Unshareflags: syscall.CLONE_NEWNS,
 		Pdeathsig:    syscall.SIGKILL,
 		Setsid:       true,
 	}
+
 	err = cmd.Run()
 	if cfg.keepFiles || err != nil && ctx.Err() == nil {
 		fmt.Println("the logs are in", logs)
 		return err
 	}
+
 	return errors.Join(ctx.Err(), os.RemoveAll(logs))
 }
 
@@ -77,6 +86,7 @@ func selectCases(names string) ([]failoverCase, error) {
 	if names == "all" {
 		return failoverCases, nil
 	}
+
 	var selected []failoverCase
 	for name := range strings.SplitSeq(names, ",") {
 		i := slices.IndexFunc(failoverCases, func(c failoverCase) bool { return c.name == name })
@@ -89,6 +99,7 @@ func selectCases(names string) ([]failoverCase, error) {
 		}
 		selected = append(selected, failoverCases[i])
 	}
+
 	return selected, nil
 }
 
@@ -103,6 +114,7 @@ func (cfg config) runFailoverCases(ctx context.Context, logDir string) error {
 	if err := prepareSandbox(ctx, logDir); err != nil {
 		return err
 	}
+
 	var results []caseResult
 	for _, size := range []int{3, 2} {
 		some := slices.DeleteFunc(slices.Clone(cases), func(c failoverCase) bool { return c.hostCount != size })
@@ -112,9 +124,11 @@ func (cfg config) runFailoverCases(ctx context.Context, logDir string) error {
 			err = errors.Join(err, failed)
 		}
 	}
+
 	if passed := printResults(results); passed < len(cases) {
 		err = errors.Join(err, fmt.Errorf("%d of %d cases passed; seed %d", passed, len(cases), cfg.seed))
 	}
+
 	return err
 }
 
@@ -132,26 +146,33 @@ func (cfg config) runCasesOnNewDeployment(
 		return nil, err
 	}
 	defer d.close()
+
 	if err := d.install(ctx); err != nil {
 		return nil, err
 	}
+
 	room := newTestRoom(d, nil)
 	if err := room.setUp(ctx, failoverUserCount); err != nil {
 		return nil, err
 	}
+
 	for _, c := range cases {
 		logProgress("%s: %s", c.name, c.description)
 		cfg.seed++
+
 		result, err := (&failoverRun{deployment: d}).run(ctx, cfg, room, c)
 		if err != nil {
 			return results, fmt.Errorf("case %s: %w", c.name, err)
 		}
+
 		for _, s := range result.reports[:min(len(result.reports), maxPrintedViolations)] {
 			fmt.Println(s)
 		}
+
 		logProgress("%s", result)
 		results = append(results, result)
 	}
+
 	return results, nil
 }
 
@@ -183,23 +204,30 @@ func (t *failoverRun) run(ctx context.Context, p config, baseRoom *testRoom, c f
 	if err := t.forceRoomToChangeServer(ctx, t.primary, c.roomRunsOnPrimaryHost); err != nil {
 		return caseResult{}, err
 	}
+
 	r, closeNetworks, err := t.connectDevices(p, baseRoom)
 	defer closeNetworks()
+
 	if err != nil {
 		return caseResult{}, err
 	}
+
 	t.violations.countByKind = map[ledger.Kind]int{}
 	t.probe = &databaseCommitProbe{}
 	var began, ended time.Time
+
 	err = r.runClients(ctx, func(ctx context.Context) error {
 		defer t.startMonitors(ctx, p)()
+
 		if err := t.waitUntilWritesSucceed(ctx, t.primary); err != nil {
 			return err
 		}
+
 		began = time.Now()
 		if err := c.injectFault(t, ctx); err != nil {
 			return err
 		}
+
 		err := t.undoFaultsAndWait(ctx)
 		ended = time.Now()
 		return err
@@ -207,15 +235,18 @@ func (t *failoverRun) run(ctx context.Context, p config, baseRoom *testRoom, c f
 	if err == nil && t.finalCheck != nil {
 		err = t.finalCheck(ctx)
 	}
+
 	if err == nil {
 		err = t.checkNoDataWasLost(ctx, r)
 	}
+
 	if err != nil {
 		return caseResult{}, errors.Join(err, errors.New(strings.Join(
 			t.violations.reports[:min(len(t.violations.reports), maxPrintedViolations)],
 			"\n",
 		)))
 	}
+
 	acks := t.room.ledger.Acks()
 	result := caseResult{
 		name:             c.name,
@@ -223,6 +254,7 @@ func (t *failoverRun) run(ctx context.Context, p config, baseRoom *testRoom, c f
 		ackCount:         len(acks),
 		databaseOutage:   longestGapBetweenAcks(t.probe.copyConfirmedCommits(), began, ended),
 	}
+
 	// Measure the outage only with the real client, so that the result includes the client's reconnect delay.
 	acks = slices.DeleteFunc(acks, func(a ledger.AcknowledgedCommand) bool { return !strings.HasPrefix(a.Client, "device-") })
 	result.deviceOutage = longestGapBetweenAcks(acks, began, ended)
@@ -237,10 +269,12 @@ func (t *failoverRun) connectDevices(p config, baseRoom *testRoom) (r *testRun, 
 			n.close()
 		}
 	}
+
 	var all []string
 	for _, h := range t.hosts {
 		all = append(all, h.server.address)
 	}
+
 	for _, to := range append(slices.Collect(slices.Chunk(all, 1)), all) {
 		n, err := newProxy(to...)
 		if err != nil {
@@ -248,6 +282,7 @@ func (t *failoverRun) connectDevices(p config, baseRoom *testRoom) (r *testRun, 
 		}
 		networks = append(networks, n)
 	}
+
 	t.room = &testRoom{
 		backend:      t.deployment,
 		proxy:        networks[len(all)],
@@ -256,6 +291,7 @@ func (t *failoverRun) connectDevices(p config, baseRoom *testRoom) (r *testRun, 
 		people:       baseRoom.people,
 		http:         newHTTPClientWithoutKeepAlive(baseRoom.serverKeyPin, 30*time.Second),
 	}
+
 	t.room.ledger.ExpectRestarts()
 	r = &testRun{config: p, room: t.room, maxPauseBetweenCommands: time.Second}
 	t.deviceByOnlyReachableHost = map[*testHost]*device{}
@@ -264,20 +300,24 @@ func (t *failoverRun) connectDevices(p config, baseRoom *testRoom) (r *testRun, 
 		if i < len(t.hosts) {
 			player.room = t.newRoomConnectedThrough(t.deployment, networks[i])
 		}
+
 		if i == len(baseRoom.people)-1 {
 			s := newMinimalProtocolClient(player)
 			r.minimalProtocolClients = append(r.minimalProtocolClients, s)
 			r.clients = append(r.clients, s)
 			continue
 		}
+
 		d := newDevice(player)
 		d.neverRestarts = true
 		r.devices = append(r.devices, d)
 		r.clients = append(r.clients, d)
+
 		if i < len(t.hosts) {
 			t.deviceByOnlyReachableHost[t.hosts[i]] = d
 		}
 	}
+
 	return r, closeNetworks, nil
 }
 
@@ -308,6 +348,7 @@ func (t *failoverRun) startMonitors(ctx context.Context, p config) (stop func())
 		all.Go(func() { t.probe.run(ctx, h) })
 		all.Go(func() { t.room.checkStaleReads(ctx, p.newRandom(100+i), h.server.address) })
 	}
+
 	return func() {
 		cancel()
 		all.Wait()
@@ -328,12 +369,14 @@ func (t *failoverRun) fail(kind ledger.Kind, format string, args ...any) {
 func (t *failoverRun) waitUntilWritesSucceed(ctx context.Context, primary *testHost) error {
 	const enough = 10
 	since := time.Now()
+
 	err := waitFor(ctx, "a commit on "+primary.name, func() bool {
 		return len(acksBetween(t.probe.copyConfirmedCommits(), since, time.Now(), primary.name)) > 0
 	})
 	if err != nil {
 		return err
 	}
+
 	since = time.Now()
 	return waitFor(ctx, "acknowledged commands with the primary "+primary.name, func() bool {
 		return len(acksBetween(t.room.ledger.Acks(), since, time.Now(), "")) >= enough
@@ -347,10 +390,12 @@ func (t *failoverRun) undoFaultsAndWait(ctx context.Context) error {
 	if err := t.undoFaults(ctx); err != nil {
 		return err
 	}
+
 	primary, err := t.findPrimary(ctx)
 	if err != nil {
 		return err
 	}
+
 	time.Sleep(4 * time.Second)
 	return t.waitUntilWritesSucceed(ctx, primary)
 }
@@ -361,20 +406,25 @@ func (t *failoverRun) checkNoDataWasLost(ctx context.Context, r *testRun) error 
 	for _, s := range append(ledger.FindSplitBrain(t.room.ledger.Acks()), ledger.FindSplitBrain(t.probe.copyConfirmedCommits())...) {
 		t.fail(splitBrain, "%s", s)
 	}
+
 	primary, err := t.findPrimary(ctx)
 	if err != nil {
 		return err
 	}
+
 	missing, err := t.probe.missingCommits(ctx, primary)
 	if err != nil {
 		return err
 	}
+
 	for _, a := range missing {
 		t.fail(ledger.ViolationLost, "the database lost the probe's commit %s, which %s had confirmed", a.Command, a.Client)
 	}
+
 	if err := r.compareDevicesWithServer(&t.violations); err != nil {
 		return err
 	}
+
 	// Audit the state before resending commands. Resending a lost command would execute it again and hide the loss.
 	if err := r.audit(&t.violations); err != nil {
 		return err
@@ -382,10 +432,12 @@ func (t *failoverRun) checkNoDataWasLost(ctx context.Context, r *testRun) error 
 	if _, err := r.resendAnsweredCommands(time.Time{}); err != nil {
 		return err
 	}
+
 	for _, f := range t.room.ledger.ViolationsSinceAudit() {
 		t.violations.countByKind[f.Kind]++
 		t.violations.reports = append(t.violations.reports, t.room.ledger.FormatViolation(f))
 	}
+
 	return nil
 }
 
@@ -425,6 +477,7 @@ func (r caseResult) String() string {
 	if ratio > 1.3 {
 		note = " (target: at most 1.3)"
 	}
+
 	return fmt.Sprintf(
 		"%-13s acknowledged %4d, lost %d, duplicated %d, reordered %d, diverged %d, split brain %d; recovery %5.1f s, database %5.1f s, ratio %.2f%s",
 		r.name,
@@ -451,6 +504,7 @@ func printResults(results []caseResult) (passed int) {
 		}
 		fmt.Println(outcome, r)
 	}
+
 	return passed
 }
 
@@ -458,6 +512,7 @@ func printResults(results []caseResult) (passed int) {
 func waitFor(ctx context.Context, description string, condition func() bool) error {
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Minute)
 	defer cancel()
+
 	for !condition() {
 		select {
 		case <-ctx.Done():
@@ -465,5 +520,6 @@ func waitFor(ctx context.Context, description string, condition func() bool) err
 		case <-time.After(500 * time.Millisecond):
 		}
 	}
+
 	return nil
 }

@@ -51,6 +51,7 @@ func (p *databaseCommitProbe) commitUntilDisconnected(ctx context.Context, h *te
 	if err != nil {
 		return
 	}
+
 	out, err := cmd.StdoutPipe()
 	if err != nil || cmd.Start() != nil {
 		return
@@ -59,12 +60,14 @@ func (p *databaseCommitProbe) commitUntilDisconnected(ctx context.Context, h *te
 		_ = in.Close()
 		_ = cmd.Wait()
 	}()
+
 	for answers := bufio.NewScanner(out); ; time.Sleep(probeInterval) {
 		a := ledger.AcknowledgedCommand{Client: h.name, Command: rand.Text(), SentAt: time.Now()}
 		attempt := p.attemptCount.Add(1)
 		if _, err := fmt.Fprintf(in, "SELECT probe('%s');\n", a.Command); err != nil || !answers.Scan() {
 			return
 		}
+
 		if timeline, err := strconv.ParseUint(answers.Text(), 16, 32); err == nil {
 			// The position combines the PostgreSQL timeline and the attempt number. It decreases only if an old primary
 			// confirms a commit after the new primary has confirmed one.

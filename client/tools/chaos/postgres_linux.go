@@ -33,9 +33,11 @@ func postgresBinDir() (string, error) {
 		path, err = filepath.EvalSymlinks(path) // the other programs are in the same directory
 		found = []string{path}
 	}
+
 	if err != nil || len(found) == 0 {
 		return "", errors.Join(err, errors.New("PostgreSQL is not installed; run packaging/debian-packages.sh database"))
 	}
+
 	slices.Sort(found)
 	return filepath.Dir(found[len(found)-1]), nil
 }
@@ -46,15 +48,18 @@ func newPostgres(ctx context.Context) (*postgres, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	p := &postgres{binDir: programs}
 	if p.dir, err = os.MkdirTemp("", "pg"); err != nil { // socket paths must be short
 		return nil, err
 	}
+
 	if os.Getuid() == 0 {
 		if err := p.setSystemUser("postgres"); err != nil {
 			return nil, errors.Join(err, os.RemoveAll(p.dir))
 		}
 	}
+
 	err = p.run(
 		ctx,
 		"initdb",
@@ -73,6 +78,7 @@ func newPostgres(ctx context.Context) (*postgres, error) {
 	if err == nil {
 		err = p.start(ctx)
 	}
+
 	if err == nil {
 		_, err = p.query(ctx, "postgres", "CREATE ROLE phonghop LOGIN")
 	}
@@ -82,6 +88,7 @@ func newPostgres(ctx context.Context) (*postgres, error) {
 	if err != nil {
 		return nil, errors.Join(err, p.close())
 	}
+
 	return p, nil
 }
 
@@ -90,14 +97,17 @@ func (p *postgres) setSystemUser(userName string) error {
 	if err != nil {
 		return err
 	}
+
 	uid, err := strconv.ParseUint(u.Uid, 10, 32)
 	if err != nil {
 		return err
 	}
+
 	gid, err := strconv.ParseUint(u.Gid, 10, 32)
 	if err != nil {
 		return err
 	}
+
 	p.credential = &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}
 	return os.Chown(p.dir, int(uid), int(gid))
 }
@@ -134,13 +144,16 @@ func (p *postgres) start(ctx context.Context) error {
 		return err
 	}
 	defer func() { _ = output.Close() }()
+
 	for until := time.Now().Add(time.Minute); time.Now().Before(until); {
 		cmd := p.newCommand(context.Background(), "postgres", "-D", filepath.Join(p.dir, "data"), "-k", p.dir,
 			"-c", "listen_addresses=", "-c", "max_connections=200", "-c", "fsync=off") // the test kills processes, never the machine
 		cmd.Stdout, cmd.Stderr = output, output
+
 		if err := cmd.Start(); err != nil {
 			return err
 		}
+
 		ended := make(chan struct{})
 		p.mu.Lock()
 		p.processGroup = cmd.Process.Pid
@@ -150,6 +163,7 @@ func (p *postgres) start(ctx context.Context) error {
 			_ = cmd.Wait()
 			close(ended)
 		}()
+
 		for alive := true; alive && time.Now().Before(until); {
 			if _, err = p.query(ctx, "postgres", "SELECT 1"); err == nil || ctx.Err() != nil {
 				return err
@@ -161,6 +175,7 @@ func (p *postgres) start(ctx context.Context) error {
 			}
 		}
 	}
+
 	text, _ := os.ReadFile(output.Name())
 	return fmt.Errorf("PostgreSQL does not start: %w\n%s", err, text[max(0, len(text)-2000):])
 }
@@ -187,5 +202,6 @@ func (p *postgres) close() error {
 		}
 		time.Sleep(20 * time.Millisecond)
 	}
+
 	return err
 }

@@ -47,11 +47,13 @@ func (px *proxy) accept() {
 		if err != nil {
 			return
 		}
+
 		far, err := px.dialNextServer()
 		if err != nil {
 			_ = near.Close()
 			continue
 		}
+
 		l := &proxyConn{
 			tcpConns:        [2]*net.TCPConn{near.(*net.TCPConn), far.(*net.TCPConn)},
 			bytesUntilReset: [2]int{-1, -1},
@@ -62,6 +64,7 @@ func (px *proxy) accept() {
 		var both sync.WaitGroup
 		both.Go(func() { l.forward(0) })
 		both.Go(func() { l.forward(1) })
+
 		px.wg.Go(func() {
 			both.Wait()
 			px.mu.Lock()
@@ -89,6 +92,7 @@ func (pc *proxyConn) forward(sourceEnd int) {
 	for {
 		n, err := pc.tcpConns[sourceEnd].Read(buffer)
 		pc.mu.Lock()
+
 		cut := pc.bytesUntilReset[sourceEnd] >= 0 && n >= pc.bytesUntilReset[sourceEnd]
 		if cut {
 			n = pc.bytesUntilReset[sourceEnd]
@@ -96,23 +100,28 @@ func (pc *proxyConn) forward(sourceEnd int) {
 			pc.bytesUntilReset[sourceEnd] -= n
 		}
 		pc.mu.Unlock()
+
 		if n > 0 {
 			if _, err := pc.tcpConns[1-sourceEnd].Write(buffer[:n]); err != nil {
 				break
 			}
 		}
+
 		if cut {
 			pc.reset()
 			return
 		}
+
 		if err == io.EOF { //nolint:errorlint // never wrapped
 			_ = pc.tcpConns[1-sourceEnd].CloseWrite()
 			return
 		}
+
 		if err != nil {
 			break
 		}
 	}
+
 	pc.reset()
 }
 
@@ -129,6 +138,7 @@ func (pc *proxyConn) reset() {
 func (px *proxy) scheduleConnectionResets(random *rand.Rand, probability float64) (count int) {
 	px.mu.Lock()
 	defer px.mu.Unlock()
+
 	for _, l := range px.conns {
 		if random.Float64() < probability {
 			l.mu.Lock()
@@ -137,6 +147,7 @@ func (px *proxy) scheduleConnectionResets(random *rand.Rand, probability float64
 			count++
 		}
 	}
+
 	return count
 }
 

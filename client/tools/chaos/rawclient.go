@@ -56,14 +56,17 @@ func (rc *minimalProtocolClient) runConnection(ctx context.Context, ws *websocke
 		_ = ws.Close()
 		<-ended
 	}()
+
 	select {
 	case <-welcome:
 	case <-ended:
 		return
 	}
+
 	if rc.resendPending(ws) != nil {
 		return
 	}
+
 	left := -1 // commands to send before disconnecting; -1 while answers are still read
 	for {
 		select {
@@ -73,6 +76,7 @@ func (rc *minimalProtocolClient) runConnection(ctx context.Context, ws *websocke
 			return
 		case <-time.After(nextPause()):
 		}
+
 		switch {
 		case left < 0 && rc.random.IntN(12) == 0:
 			close(ignoreAnswers)
@@ -82,6 +86,7 @@ func (rc *minimalProtocolClient) runConnection(ctx context.Context, ws *websocke
 		case left > 0:
 			left--
 		}
+
 		if rc.send(ws, rc.enqueue(rc.nextAction())) != nil {
 			return
 		}
@@ -93,11 +98,13 @@ func (rc *minimalProtocolClient) resendPending(ws *websocket.Conn) error {
 	rc.mu.Lock()
 	again := slices.Clone(rc.pendingCommands)
 	rc.mu.Unlock()
+
 	for _, w := range again {
 		if err := rc.send(ws, rc.encode(w)); err != nil {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -115,6 +122,7 @@ func (rc *minimalProtocolClient) encode(cmd pendingCommand) []byte {
 	m := jsonObject{"type": "command", "command": cmd.id, "stream": cmd.streamName, "body": cmd.body}
 	private := func(o pendingCommand) bool { return strings.HasPrefix(o.streamName, "private_notes/") }
 	rc.mu.Lock()
+
 	for _, o := range rc.pendingCommands {
 		if o.id == cmd.id {
 			break
@@ -124,10 +132,12 @@ func (rc *minimalProtocolClient) encode(cmd pendingCommand) []byte {
 		}
 	}
 	rc.mu.Unlock()
+
 	data, err := json.Marshal(m)
 	if err != nil {
 		panic(err) // only strings and numbers: cannot fail
 	}
+
 	return data
 }
 
@@ -146,6 +156,7 @@ func (rc *minimalProtocolClient) readLoop(ws *websocket.Conn, welcome, ignoreAns
 		if err != nil {
 			return
 		}
+
 		rc.room.ledger.RecordReceived(rc.user.id, data)
 		var m struct{ Type, Command, Code string }
 		if json.Unmarshal(data, &m) != nil {
@@ -154,11 +165,13 @@ func (rc *minimalProtocolClient) readLoop(ws *websocket.Conn, welcome, ignoreAns
 		if m.Type == "welcome" {
 			close(welcome)
 		}
+
 		select {
 		case <-ignoreAnswers:
 			continue
 		default:
 		}
+
 		if m.Type == "done" || m.Type == "refused" && m.Code != "unavailable" && m.Code != "storage_full" {
 			rc.mu.Lock()
 			rc.pendingCommands = slices.DeleteFunc(rc.pendingCommands, func(w pendingCommand) bool { return w.id == m.Command })
@@ -174,6 +187,7 @@ func (rc *minimalProtocolClient) waitUntilAllAnswered(deadline time.Time) string
 		if first := rc.oldestPendingCommandID(); first == "" || time.Now().After(deadline) {
 			return first
 		}
+
 		ctx, cancel := context.WithTimeout(context.Background(), timeout)
 		go func() {
 			for rc.oldestPendingCommandID() != "" && ctx.Err() == nil {
@@ -181,6 +195,7 @@ func (rc *minimalProtocolClient) waitUntilAllAnswered(deadline time.Time) string
 			}
 			cancel()
 		}()
+
 		rc.generateLoad(ctx, never)
 		cancel()
 	}

@@ -83,6 +83,7 @@ func (tr *testRoom) sendHTTPRequest(token, method, path string, request, respons
 			return err
 		}
 	}
+
 	r, err := http.NewRequestWithContext(
 		context.Background(),
 		method,
@@ -92,15 +93,18 @@ func (tr *testRoom) sendHTTPRequest(token, method, path string, request, respons
 	if err != nil {
 		return err
 	}
+
 	r.Header.Set("Content-Type", kind)
 	if token != "" {
 		r.Header.Set("Authorization", "Bearer "+token)
 	}
+
 	resp, err := tr.http.Do(r)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = resp.Body.Close() }()
+
 	answer, err := io.ReadAll(resp.Body)
 	if err != nil {
 		return err
@@ -111,6 +115,7 @@ func (tr *testRoom) sendHTTPRequest(token, method, path string, request, respons
 	if response == nil {
 		return nil
 	}
+
 	return json.Unmarshal(answer, response)
 }
 
@@ -126,6 +131,7 @@ func (tr *testRoom) waitHealthy() error {
 		}
 		time.Sleep(50 * time.Millisecond)
 	}
+
 	return fmt.Errorf("the server does not answer: %w\n%s", err, tr.backend.logTail())
 }
 
@@ -150,10 +156,12 @@ func (tr *testRoom) createPeople(count int) error {
 	if err := tr.sendHTTPRequest("", "GET", "/v1/room", nil, &room); err != nil {
 		return err
 	}
+
 	first, err := tr.signIn(room.People[0].ID)
 	if err != nil {
 		return err
 	}
+
 	tr.people = []person{first}
 	for i := 1; i < count; i++ {
 		id := fmt.Sprintf("p-%d", i)
@@ -167,6 +175,7 @@ func (tr *testRoom) createPeople(count int) error {
 		}
 		tr.people = append(tr.people, p)
 	}
+
 	return nil
 }
 
@@ -199,6 +208,7 @@ func (tr *testRoom) prepareMeeting() error {
 	var file struct {
 		Hash string `json:"hash"`
 	}
+
 	content, err := samplePDF()
 	if err != nil {
 		return err
@@ -206,11 +216,13 @@ func (tr *testRoom) prepareMeeting() error {
 	if err := tr.sendHTTPRequest(tr.secretary().token, "POST", "/v1/documents?name=a.pdf", content, &file); err != nil {
 		return err
 	}
+
 	type step struct {
 		by   person
 		kind string
 		data jsonObject
 	}
+
 	steps := []step{{tr.secretary(), "meeting.create", jsonObject{"title": "Phiên họp thử"}}}
 	var members []string
 	for i, p := range tr.people[1:] {
@@ -221,6 +233,7 @@ func (tr *testRoom) prepareMeeting() error {
 		}
 		steps = append(steps, step{tr.secretary(), "participant.set", jsonObject{"participant": part}})
 	}
+
 	for _, id := range []string{runningItemID, restrictedItemID, advanceVoteItemID, secretVoteItemID} {
 		steps = append(steps, step{
 			tr.secretary(),
@@ -228,6 +241,7 @@ func (tr *testRoom) prepareMeeting() error {
 			jsonObject{"id": id, "type": "vote", "details": jsonObject{"title": "Nội dung " + id}},
 		})
 	}
+
 	for _, id := range []string{sharedDocumentID, clearedDocumentID} {
 		steps = append(steps, step{
 			tr.secretary(),
@@ -235,12 +249,14 @@ func (tr *testRoom) prepareMeeting() error {
 			jsonObject{"item": runningItemID, "document": id, "title": id, "hash": file.Hash, "name": "a.pdf"},
 		})
 	}
+
 	plan := func(ahead bool, mode string) jsonObject {
 		rule := jsonObject{"set": "custom", "base": "members", "need": jsonObject{"num": 1, "den": 2, "more": true}}
 		options := []jsonObject{{"key": "agree", "side": "for"}, {"key": "disagree", "side": "against"}}
 		return jsonObject{"question": "Thông qua?", "electors": "members", "in_advance": ahead,
 			"poll": jsonObject{"method": "approve", "mode": mode, "allow_changes": mode != "secret", "options": options, "rule": rule}}
 	}
+
 	steps = append(steps,
 		step{tr.secretary(), "vote.prepare", jsonObject{"item": runningItemID, "vote": "v-1", "plan": plan(false, "live")}},
 		step{tr.secretary(), "vote.prepare", jsonObject{"item": advanceVoteItemID, "vote": "v-1", "plan": plan(true, "live")}},
@@ -255,11 +271,13 @@ func (tr *testRoom) prepareMeeting() error {
 		step{tr.chair(), "ink.open", jsonObject{"item": runningItemID}},
 		step{tr.chair(), "vote.open", jsonObject{"item": runningItemID, "vote": "v-1"}},
 	)
+
 	for _, s := range steps {
 		if err := tr.sendCommand(s.by, s.kind, s.data); err != nil {
 			return fmt.Errorf("%s: %w", s.kind, err)
 		}
 	}
+
 	return nil
 }
 
@@ -282,14 +300,17 @@ func (tr *testRoom) dial(p person, client, url string, streams ...string) (*webs
 	if err != nil {
 		return nil, err
 	}
+
 	_ = resp.Body.Close()
 	at := []jsonObject{}
 	for _, s := range streams {
 		at = append(at, jsonObject{"stream": s})
 	}
+
 	err = ws.WriteJSON(jsonObject{"type": "hello", "version": 2, "client_id": client, "program": "faults", "stream_positions": at})
 	if err != nil {
 		return nil, errors.Join(err, ws.Close())
 	}
+
 	return ws, nil
 }

@@ -43,29 +43,35 @@ func (cfg config) runChaosTest(ctx context.Context) (passed bool, err error) {
 	if cfg.serverCount > 1 {
 		return cfg.runCluster(ctx, dir)
 	}
+
 	s, err := newServer(ctx, cfg.serverBinary, dir)
 	if err != nil {
 		return false, errors.Join(err, os.RemoveAll(dir))
 	}
 	defer func() { err = errors.Join(err, s.close(cfg.keepFiles)) }()
+
 	fmt.Println(s.describeAvailableFaults())
 	if err := s.start(); err != nil {
 		return false, err
 	}
+
 	n, err := newProxy(s.address)
 	if err != nil {
 		return false, err
 	}
 	defer n.close()
+
 	h := newTestRoom(s, n)
 	if err := h.setUp(ctx, cfg.clientCount); err != nil {
 		return false, err
 	}
+
 	w := &serverFaultInjector{faultSchedule: newFaultSchedule(h, cfg.newRandom(0)), server: s}
 	r := &testRun{config: cfg, room: h, schedule: &w.faultSchedule, server: s}
 	if err := r.runWithFaults(ctx, w.inject); err != nil {
 		return false, err
 	}
+
 	return r.verify(ctx)
 }
 
@@ -99,6 +105,7 @@ func (r *testRun) runWithFaults(ctx context.Context, inject func(context.Context
 			r.clients = append(r.clients, r.devices[len(r.devices)-1])
 		}
 	}
+
 	return r.runClients(ctx, func(ctx context.Context) error { return inject(ctx, time.Now().Add(r.duration)) })
 }
 
@@ -106,6 +113,7 @@ func (r *testRun) runWithFaults(ctx context.Context, inject func(context.Context
 func (r *testRun) runClients(ctx context.Context, during func(context.Context) error) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
+
 	var all sync.WaitGroup
 	limit := cmp.Or(int(r.maxPauseBetweenCommands.Milliseconds()), 500)
 	for i, c := range r.clients {
@@ -114,12 +122,15 @@ func (r *testRun) runClients(ctx context.Context, during func(context.Context) e
 			c.generateLoad(ctx, func() time.Duration { return time.Duration(random.IntN(limit)) * time.Millisecond })
 		})
 	}
+
 	err := during(ctx)
 	cancel()
 	all.Wait()
+
 	if err != nil {
 		return err
 	}
+
 	r.room.ledger.AddTimelineNote("the clients stop sending new commands")
 	until := time.Now().Add(3 * time.Minute) // generous, for a busy machine
 	for i, c := range r.clients {
@@ -128,6 +139,7 @@ func (r *testRun) runClients(ctx context.Context, during func(context.Context) e
 				r.room.people[i].id, pending, r.room.ledger.FormatViolation(r.room.ledger.ViolationForUnansweredCommand(pending)))
 		}
 	}
+
 	return nil
 }
 
@@ -147,6 +159,7 @@ func (r *testRun) verify(ctx context.Context) (bool, error) {
 	if err := r.compareDevicesWithServer(v); err != nil {
 		return false, err
 	}
+
 	resent, err := r.resendAnsweredCommands(time.Time{})
 	if err != nil {
 		return false, err
@@ -154,12 +167,14 @@ func (r *testRun) verify(ctx context.Context) (bool, error) {
 	if err := r.audit(v); err != nil {
 		return false, err
 	}
+
 	done, changing, refused := r.room.ledger.CommandCounts()
 	if !r.schedule.backupTime.IsZero() {
 		if err := r.verifyRestore(ctx, v); err != nil {
 			return false, fmt.Errorf("verify the restored backup: %w", err)
 		}
 	}
+
 	fmt.Printf("%s; %d commands were resent\n", r.schedule, resent)
 	fmt.Printf(
 		"acknowledged %d (%d changed state; another %d were refused), lost %d, duplicated %d, reordered %d, diverged replicas %d\n",
@@ -171,9 +186,11 @@ func (r *testRun) verify(ctx context.Context) (bool, error) {
 		v.countByKind[ledger.ViolationReordered],
 		v.countByKind[ledger.ViolationDiverged],
 	)
+
 	for _, s := range v.reports[:min(len(v.reports), maxPrintedViolations)] {
 		fmt.Println(s)
 	}
+
 	return len(v.reports) == 0, nil
 }
 
@@ -187,9 +204,11 @@ func (r *testRun) compareDevicesWithServer(v *violationSummary) error {
 		v.countByKind[ledger.ViolationDiverged] += len(diffs)
 		v.reports = append(v.reports, diffs...)
 	}
+
 	for _, d := range r.devices {
 		d.close()
 	}
+
 	return nil
 }
 
@@ -198,10 +217,12 @@ func (r *testRun) audit(v *violationSummary) error {
 	if err != nil {
 		return err
 	}
+
 	for _, f := range r.room.ledger.Audit(now) {
 		v.countByKind[f.Kind]++
 		v.reports = append(v.reports, r.room.ledger.FormatViolation(f))
 	}
+
 	return nil
 }
 
@@ -213,12 +234,15 @@ func (r *testRun) resendAnsweredCommands(backupTime time.Time) (count int, err e
 		count = count + n
 		err = errors.Join(err, failed)
 	}
+
 	for _, s := range r.minimalProtocolClients {
 		each(s.simulatedUser, s.clientID)
 	}
+
 	for _, d := range r.devices {
 		each(d.simulatedUser, d.clientID)
 	}
+
 	return count, err
 }
 
@@ -229,6 +253,7 @@ func (r *testRun) verifyRestore(ctx context.Context, v *violationSummary) error 
 	s := r.server
 	s.kill()
 	key := filepath.Join(s.dataDir, "backup-key", "recovery-key.txt")
+
 	s.dataDir += "-restored"
 	if err := s.runSubcommand("restore", "--recovery-key", key, "--data", s.dataDir, s.backupPath()); err != nil {
 		return err
@@ -242,27 +267,33 @@ func (r *testRun) verifyRestore(ctx context.Context, v *violationSummary) error 
 	if err := r.signInAgain(); err != nil {
 		return err
 	}
+
 	r.room.ledger.AddTimelineNote("the backup is restored")
 	if _, err := r.resendAnsweredCommands(r.schedule.backupTime); err != nil {
 		return err
 	}
+
 	for _, f := range r.room.ledger.ViolationsSinceAudit() {
 		v.countByKind[f.Kind]++
 		v.reports = append(v.reports, r.room.ledger.FormatViolation(f))
 	}
+
 	r.room.ledger = ledger.New() // sequence numbers are reused after a restore
 	for _, d := range r.devices {
 		d.start()
 	}
+
 	if err := r.runClients(ctx, func(context.Context) error {
 		time.Sleep(time.Second)
 		return nil
 	}); err != nil {
 		return err
 	}
+
 	if err := r.compareDevicesWithServer(v); err != nil {
 		return err
 	}
+
 	return r.audit(v)
 }
 
@@ -275,11 +306,14 @@ func (r *testRun) signInAgain() (err error) {
 		}
 		byID[p.id] = r.room.people[i]
 	}
+
 	for _, s := range r.minimalProtocolClients {
 		s.user = byID[s.user.id]
 	}
+
 	for _, d := range r.devices {
 		d.user = byID[d.user.id]
 	}
+
 	return nil
 }

@@ -34,6 +34,7 @@ func (sched *faultSchedule) injectUntil(ctx context.Context, deadline time.Time,
 			return ctx.Err()
 		case <-time.After(time.Duration(100+sched.random.IntN(900)) * time.Millisecond):
 		}
+
 		if err := errors.Join(sched.room.backend.checkExited(), beforeEach()); err != nil {
 			return err
 		}
@@ -41,6 +42,7 @@ func (sched *faultSchedule) injectUntil(ctx context.Context, deadline time.Time,
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -66,6 +68,7 @@ func (sched *faultSchedule) injectNext() error {
 			sched.injectorsLeftInRound[i], sched.injectorsLeftInRound[j] = sched.injectorsLeftInRound[j], sched.injectorsLeftInRound[i]
 		})
 	}
+
 	next := sched.injectorsLeftInRound[0]
 	sched.injectorsLeftInRound = sched.injectorsLeftInRound[1:]
 	return next()

@@ -36,13 +36,16 @@ func (tr *testRoom) startSecretVote(ctx context.Context, period time.Duration, r
 	if err != nil {
 		return nil, err
 	}
+
 	for _, p := range tr.people[1:] { // the secretary is not a member
 		wait := time.Duration(random.Int64N(int64(period)))
 		mark := random.IntN(2)
+
 		seed := make([]byte, ballot.SeedSize)
 		for i := range seed {
 			seed[i] = byte(random.Uint32()) //nolint:gosec // any bits
 		}
+
 		v.wg.Go(func() {
 			time.Sleep(wait)
 			err := v.castBallot(ctx, p, key, seed, mark)
@@ -55,6 +58,7 @@ func (tr *testRoom) startSecretVote(ctx context.Context, period time.Duration, r
 			v.acceptedBallotsByOption[mark]++
 		})
 	}
+
 	return v, nil
 }
 
@@ -69,11 +73,13 @@ func (tr *testRoom) secretVoteKey() ([]byte, error) {
 	if err := tr.sendHTTPRequest(tr.chair().token, "GET", "/v1/meetings/"+meetingID, nil, &view); err != nil {
 		return nil, err
 	}
+
 	for _, s := range view.Streams {
 		if s.Stream == "item/"+meetingID+"/"+secretVoteItemID {
 			return base64.StdEncoding.DecodeString(s.Snapshot.Votes[0].Key)
 		}
 	}
+
 	return nil, errors.New("secret vote not found")
 }
 
@@ -81,10 +87,12 @@ func (tr *testRoom) secretVoteKey() ([]byte, error) {
 func (v *secretVote) castBallot(ctx context.Context, p person, key, seed []byte, option int) error {
 	server := session.NewServer(v.room.proxy.url(), v.room.serverKeyPin)
 	server.SetToken(p.token)
+
 	request, err := ballot.NewBlindSignatureRequest(secretVoteRef.Name(), key, seed)
 	if err != nil {
 		return err
 	}
+
 	var credential protocol.CredentialResponse
 	err = retry(ctx, func() (err error) {
 		body := protocol.CredentialRequest{Blinded: request.BlindedToken()}
@@ -94,10 +102,12 @@ func (v *secretVote) castBallot(ctx context.Context, p person, key, seed []byte,
 	if err != nil {
 		return err
 	}
+
 	signature, err := request.UnblindSignature(credential.Signature)
 	if err != nil {
 		return err
 	}
+
 	token := request.Token()
 	b := protocol.SecretBallot{
 		Vote:      secretVoteRef.Name(),
@@ -105,6 +115,7 @@ func (v *secretVote) castBallot(ctx context.Context, p person, key, seed []byte,
 		Signature: signature,
 		Marks:     []int{option},
 	}
+
 	return retry(ctx, func() error {
 		_, err := server.CastSecretBallot(ctx, b)
 		return err
@@ -129,15 +140,18 @@ func (v *secretVote) closeAndVerify(ctx context.Context) error {
 	if v.failure != nil {
 		return v.failure
 	}
+
 	err := v.room.sendCommand(v.room.chair(), "vote.close", jsonObject{"item": secretVoteItemID, "vote": secretVoteRef.Vote})
 	if err != nil {
 		return err
 	}
+
 	return retry(ctx, func() error {
 		var is struct {
 			State  meeting.VoteState
 			Result json.RawMessage
 		}
+
 		at := "/v1/meetings/" + meetingID + "/items/" + secretVoteItemID + "/votes/" + string(secretVoteRef.Vote)
 		if err := v.room.sendHTTPRequest(v.room.chair().token, "GET", at, nil, &is); err != nil {
 			return err
@@ -145,6 +159,7 @@ func (v *secretVote) closeAndVerify(ctx context.Context) error {
 		if is.State != meeting.Tallied {
 			return fmt.Errorf("the secret vote is %s, want tallied", is.State)
 		}
+
 		return v.room.ledger.CheckBallotCounts(v.acceptedBallotsByOption, is.Result)
 	})
 }

@@ -40,20 +40,24 @@ func newServer(ctx context.Context, program, dir string) (*server, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	s := &server{binaryPath: program, dir: dir, name: "server", address: l.Addr().String()}
 	s.args = []string{"--listen", s.address, "--backups", "-"}
 	if err := l.Close(); err != nil {
 		return nil, err
 	}
+
 	if program == "" {
 		if s.binaryPath, s.clock, err = buildServer(ctx, dir); err != nil {
 			return nil, err
 		}
 	}
+
 	room := filepath.Join(dir, "disk")
 	if err := os.Mkdir(room, 0o700); err != nil {
 		return nil, err
 	}
+
 	s.dataDir = filepath.Join(room, "data")
 	s.disk = newFullDiskSimulator(room, s)
 	return s, nil
@@ -74,17 +78,21 @@ func (s *server) start() error {
 	if err != nil {
 		return err
 	}
+
 	cmd := exec.CommandContext(
 		context.Background(),
 		s.binaryPath,
 		append([]string{"serve", "--data", s.dataDir, "--no-mdns"}, s.args...)...,
 	) //nolint:gosec // the program under test
+
 	cmd.Env = s.environment()
 	cmd.Stdout, cmd.Stderr = out, out
+
 	err = cmd.Start()
 	if err = errors.Join(err, out.Close()); err != nil {
 		return fmt.Errorf("start %s: %w", s.binaryPath, err)
 	}
+
 	ended := make(chan struct{})
 	s.mu.Lock()
 	s.process = cmd.Process
@@ -95,6 +103,7 @@ func (s *server) start() error {
 		_ = cmd.Wait()
 		close(ended)
 	}()
+
 	return nil
 }
 
@@ -113,6 +122,7 @@ func (s *server) kill() {
 	process := s.process
 	ended := s.exited
 	s.mu.Unlock()
+
 	if process != nil {
 		_ = process.Kill()
 		<-ended
@@ -137,10 +147,12 @@ func (s *server) close(keepFiles bool) (err error) {
 	if s.disk != nil && !keepFiles {
 		err = s.disk.close()
 	}
+
 	if keepFiles {
 		fmt.Println("files kept in", s.dir)
 		return err
 	}
+
 	return errors.Join(err, os.RemoveAll(s.dir))
 }
 
@@ -151,6 +163,7 @@ func (s *server) nextServerAddress() string { return s.address }
 func (s *server) checkExited() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	select {
 	case <-s.exited:
 		if !s.killed {
@@ -158,6 +171,7 @@ func (s *server) checkExited() error {
 		}
 	default:
 	}
+
 	return nil
 }
 
@@ -169,9 +183,11 @@ func (s *server) logTail() string {
 		return err.Error()
 	}
 	defer func() { _ = f.Close() }()
+
 	if info, err := f.Stat(); err == nil && info.Size() > limit {
 		_, _ = f.Seek(-limit, io.SeekEnd)
 	}
+
 	text, _ := io.ReadAll(f)
 	return string(text)
 }
@@ -180,11 +196,14 @@ func (s *server) logTail() string {
 func (s *server) runSubcommand(args ...string) error {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
+
 	cmd := exec.CommandContext(ctx, s.binaryPath, args...) //nolint:gosec // the program under test
 	cmd.Env = s.environment()
+
 	out, err := cmd.CombinedOutput()
 	if err != nil {
 		return fmt.Errorf("%s: %w: %s", args[0], err, strings.TrimSpace(string(out)))
 	}
+
 	return nil
 }

@@ -22,10 +22,12 @@ func (f *serverFaultInjector) inject(ctx context.Context, deadline time.Time) er
 	if err != nil {
 		return err
 	}
+
 	f.faultInjectors = []func() error{
 		f.killServer, f.killServer, f.killServer, f.suspendServer, f.skewRandomClock, f.fillDisk, f.resetConnections,
 		f.resetConnections, f.resetConnections, f.resetConnections,
 	}
+
 	return f.injectUntil(ctx, deadline, func() error {
 		if !f.backupTime.IsZero() || time.Now().Before(half) {
 			return nil
@@ -68,10 +70,12 @@ func (f *serverFaultInjector) fillDisk() error {
 	if disk == nil {
 		return nil
 	}
+
 	f.recordFault("full disks", "the disk is full")
 	if err := disk.fillFreeSpace(); err != nil {
 		return fmt.Errorf("fill the disk: %w", err)
 	}
+
 	time.Sleep(duration)
 	f.room.ledger.AddTimelineNote("the disk has free space again")
 	return disk.restoreFreeSpace()

@@ -40,18 +40,21 @@ type UnlockResult struct{ Name, PIN, Error string }
 func (s *Server) maintainAccounts(ctx context.Context) {
 	poll := time.NewTicker(unlockPollInterval)
 	defer poll.Stop()
+
 	for nextCheck := time.Now(); ; {
 		select {
 		case <-ctx.Done():
 			return
 		case <-poll.C:
 		}
+
 		if err := s.dataDir.AnswerUnlockRequest(ctx, s.dataDir.Path); err != nil {
 			s.options.Log.Error("cannot answer the unlock command", "err", err)
 		}
 		if time.Now().Before(nextCheck) || !s.dataDir.Clock.AllowsDeletion() {
 			continue
 		}
+
 		nextCheck = time.Now().Add(time.Hour)
 		if err := s.dataDir.LockUnusedAccounts(ctx); err != nil && ctx.Err() == nil {
 			s.options.Log.Error("cannot lock unused accounts", "err", err)
@@ -66,18 +69,22 @@ func (s *Services) AnswerUnlockRequest(ctx context.Context, dir string) error {
 	if err != nil {
 		return nil //nolint:nilerr // there is no request
 	}
+
 	who, err := os.ReadFile(request) //nolint:gosec // in the data directory
 	if err := errors.Join(err, os.Remove(request)); err != nil || time.Since(info.ModTime()) > unlockRequestMaxAge {
 		return err
 	}
+
 	result, err := s.unlockAdministrator(ctx, string(who))
 	if err != nil {
 		result = UnlockResult{Error: err.Error()}
 	}
+
 	data, err := json.Marshal(result)
 	if err != nil {
 		return err
 	}
+
 	return fileowner.WriteFile(filepath.Join(dir, UnlockResultFile), data)
 }
 
@@ -89,24 +96,29 @@ func (s *Services) unlockAdministrator(ctx context.Context, nameOrID string) (Un
 		if !p.Admin {
 			continue
 		}
+
 		if string(p.ID) == nameOrID {
 			matches = []roster.Person{p}
 			break
 		}
+
 		all = append(all, fmt.Sprintf("%s (%s)", p.ID, p.Name))
 		if text.FoldedForm(p.Name) == text.FoldedForm(nameOrID) {
 			matches = append(matches, p)
 		}
 	}
+
 	if len(matches) != 1 {
 		return UnlockResult{}, fmt.Errorf("%q does not name exactly one administrator; use one of these IDs: %s",
 			nameOrID, strings.Join(all, ", "))
 	}
+
 	p := matches[0]
 	pin := temporaryPIN()
 	if err := s.Accounts.RequireHomeRoom(ctx, p.ID); err != nil { // before the log records an unlock
 		return UnlockResult{}, err
 	}
+
 	err := s.AuditLog.RecordSignIn(ctx, protocol.SignInRecord{What: protocol.ConsoleUnlock, Person: string(p.ID), Name: p.Name}, "")
 	if err != nil {
 		return UnlockResult{}, err
@@ -114,6 +126,7 @@ func (s *Services) unlockAdministrator(ctx context.Context, nameOrID string) (Un
 	if err := s.Accounts.ResetFromConsole(ctx, p.ID, pin); err != nil {
 		return UnlockResult{}, err
 	}
+
 	return UnlockResult{Name: p.Name, PIN: pin}, s.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, roster.LockPerson{Person: p.ID})
 }
 
@@ -138,8 +151,10 @@ func (s *Services) LockUnusedAccounts(ctx context.Context) error {
 	if !s.Clock.AllowsDeletion() {
 		return nil
 	}
+
 	old := map[roster.PersonID]time.Time{}
 	countFrom := map[roster.PersonID]time.Time{}
+
 	file, ok, err := s.KV.Open(ctx, unusedSinceKey)
 	if err == nil && ok {
 		err = json.Unmarshal(file.Data, &old)
@@ -147,6 +162,7 @@ func (s *Services) LockUnusedAccounts(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	state := s.Registry.Roster().State()
 	now := s.Registry.Now().UTC().Truncate(time.Second)
 	limit := state.Profile.Policy().UnusedAccountLimit
@@ -157,14 +173,17 @@ func (s *Services) LockUnusedAccounts(ctx context.Context) error {
 			}
 		}
 	}
+
 	err = s.lockAccountsUnusedSince(ctx, now.Add(-limit), countFrom)
 	if maps.EqualFunc(old, countFrom, time.Time.Equal) {
 		return err
 	}
+
 	data, encodeErr := json.Marshal(countFrom)
 	if encodeErr != nil {
 		return encodeErr
 	}
+
 	return errors.Join(err, s.KV.Put(ctx, kvstore.File{Name: unusedSinceKey, At: now, Data: data}))
 }
 
@@ -183,6 +202,7 @@ func (s *Services) lockAccountsUnusedSince(ctx context.Context, cutoff time.Time
 			lastUsed[id] = details.LastUsedAt
 		}
 	}
+
 	// The roster refuses to lock its last administrator. In this order, that is the one who was active last.
 	for _, id := range slices.SortedFunc(maps.Keys(lastUsed), func(a, b roster.PersonID) int { return lastUsed[a].Compare(lastUsed[b]) }) {
 		err := s.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, roster.LockPerson{Person: id, On: true})
@@ -190,6 +210,7 @@ func (s *Services) lockAccountsUnusedSince(ctx context.Context, cutoff time.Time
 		if errors.As(err, &refusal) {
 			continue
 		}
+
 		if err == nil {
 			delete(countFrom, id)
 			err = s.AuditLog.RecordSignIn(
@@ -202,10 +223,12 @@ func (s *Services) lockAccountsUnusedSince(ctx context.Context, cutoff time.Time
 				"",
 			)
 		}
+
 		if err != nil {
 			return err
 		}
 	}
+
 	return nil
 }
 

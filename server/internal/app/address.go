@@ -31,13 +31,16 @@ func (s *Server) Addresses() []discovery.Address {
 			Room:        s.dataDir.RoomID,
 		})
 	}
+
 	if s.options.Cluster.HostOnly {
 		return named
 	}
+
 	var bindIP net.IP
 	if a, ok := s.listener.Addr().(*net.TCPAddr); ok && !a.IP.IsUnspecified() {
 		bindIP = a.IP
 	}
+
 	return append(named, s.addressesForBindIP(bindIP, s.Port())...)
 }
 
@@ -53,6 +56,7 @@ func (s *Server) addressesForBindIP(bindIP net.IP, port int) []discovery.Address
 			}
 		}
 	}
+
 	out := make([]discovery.Address, 0, len(hosts))
 	for _, h := range hosts {
 		out = append(out, discovery.Address{
@@ -62,6 +66,7 @@ func (s *Server) addressesForBindIP(bindIP net.IP, port int) []discovery.Address
 			Room:        s.dataDir.RoomID,
 		})
 	}
+
 	return out
 }
 
@@ -78,6 +83,7 @@ func (s *Server) advertisedAddress(local, remote netip.Addr) string {
 		!slices.ContainsFunc(s.localAddresses(), func(p pki.LocalAddr) bool { return p.IsVirtual && p.Addr == local }) {
 		return ""
 	}
+
 	return s.bestAddress()
 }
 
@@ -107,12 +113,14 @@ const addressCacheTTL = 3 * time.Second
 func (s *Server) localAddresses() []pki.LocalAddr {
 	s.localAddressCache.Lock()
 	defer s.localAddressCache.Unlock()
+
 	if now := time.Now(); s.localAddressCache.fetchedAt.IsZero() || now.Sub(s.localAddressCache.fetchedAt) > addressCacheTTL {
 		if all, err := pki.Addresses(); err == nil {
 			s.localAddressCache.addrs = all
 			s.localAddressCache.fetchedAt = now
 		}
 	}
+
 	return s.localAddressCache.addrs
 }
 

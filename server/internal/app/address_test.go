@@ -15,6 +15,7 @@ func TestAdvertisedAddress(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = l.Close() }()
+
 	l = fixedPortListener{l}
 	docker := netip.MustParseAddr("172.17.0.1")
 	lan := netip.MustParseAddr("192.168.1.10")
@@ -23,6 +24,7 @@ func TestAdvertisedAddress(t *testing.T) {
 		fetchedAt: time.Now().Add(time.Hour),
 		addrs:     []pki.LocalAddr{{Addr: lan}, {Addr: docker, IsVirtual: true}},
 	}
+
 	for name, test := range map[string]struct{ local, remote, want string }{
 		"a tablet":                              {"192.168.1.10", "192.168.1.23", ""},
 		"the server's own machine":              {"127.0.0.1", "127.0.0.1", "192.168.1.10:8443"},
@@ -37,13 +39,16 @@ func TestAdvertisedAddress(t *testing.T) {
 			t.Errorf("%s: %q, want %q", name, got, test.want)
 		}
 	}
+
 	if got := s.urlForEmails(); got != "https://192.168.1.10:8443" {
 		t.Errorf("in e-mails: %q", got)
 	}
+
 	s.options.TrustedProxies = []netip.Prefix{netip.PrefixFrom(docker, 32)}
 	if s.urlForEmails() != "" {
 		t.Errorf("in e-mails behind a proxy: %q", s.urlForEmails())
 	}
+
 	s.options.HostNames = []string{"hop.ubnd.gov.vn"}
 	if got := s.advertisedAddress(lan, netip.MustParseAddr("192.168.1.23")); got != "hop.ubnd.gov.vn:8443" {
 		t.Errorf("the operator's name: %q", got)

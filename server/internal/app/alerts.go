@@ -28,11 +28,13 @@ func (f *DataDir) maintenanceAlerts(backups *backup.Scheduler) *protocol.Mainten
 			out.LastBackup = last
 		}
 	}
+
 	out.RecoverySheet = backup.IsKeyUnconfirmed(f.Path)
 	out.LogMismatch = f.logChecker.hasMismatch.Load()
 	if out.Backup == "" && !out.RecoverySheet && !out.LogMismatch && len(out.Damaged) == 0 && !out.Ballots {
 		return nil
 	}
+
 	return &out
 }
 
@@ -43,9 +45,11 @@ func (f *DataDir) setUpMaintenance(reg prometheus.Registerer, backups *backup.Sc
 	}
 	gauge("phonghop_documents_damaged", "Number of damaged or missing documents. The log names them; upload the same files again.",
 		func() float64 { return float64(len(f.Documents.DamagedHashes())) })
+
 	if backups == nil {
 		return
 	}
+
 	backups.RoomID = f.RoomID
 	backups.Activity = f.activity
 	backups.Now = f.Clock.Now
@@ -56,6 +60,7 @@ func (f *DataDir) setUpMaintenance(reg prometheus.Registerer, backups *backup.Sc
 		last, _ := backups.Status()
 		return float64(max(0, last.Unix()))
 	})
+
 	gauge(
 		"phonghop_backup_trouble",
 		"1 if the last successful backup is older than a day, or if backups fail. See the log for the cause.",

@@ -13,6 +13,7 @@ func newSyslogForwarder(dataDir *DataDir, options Options) *syslog.Forwarder {
 	if options.Syslog == nil {
 		return nil
 	}
+
 	return &syslog.Forwarder{
 		Config: *options.Syslog,
 		Log:    dataDir.AuditLog,

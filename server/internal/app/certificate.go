@@ -49,6 +49,7 @@ func (s *Server) registerCertificateMetrics(reg prometheus.Registerer) {
 func (s *Server) watchCertificate(ctx context.Context) {
 	day := time.NewTicker(24 * time.Hour)
 	defer day.Stop()
+
 	for {
 		if c := s.tlsIdentity.InstitutionCert(); c != nil && pki.ExpiresSoon(c, time.Now()) {
 			s.options.Log.Warn("the institution's certificate expires soon; upload a new one at /certificate or replace the --cert file",
@@ -57,6 +58,7 @@ func (s *Server) watchCertificate(ctx context.Context) {
 			)
 			s.dataDir.Registry.NotifyListChanged() // so that administrators fetch the alert
 		}
+
 		select {
 		case <-ctx.Done():
 			return

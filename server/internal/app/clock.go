@@ -53,6 +53,7 @@ func (c *databaseClock) synchronize(ctx context.Context, read func(context.Conte
 	if receivedAt.Sub(sentAt) <= maxClockReadingDelay || c.last.Load() == nil {
 		c.last.Store(&clockReading{databaseTime: databaseTime, receivedAt: receivedAt})
 	}
+
 	return nil
 }
 
@@ -79,14 +80,17 @@ func (s withoutBackup) Put(ctx context.Context, f kvstore.File) error {
 func (s *Services) followClock(change roomclock.Change) {
 	ctx, cancel := context.WithTimeout(context.Background(), clockChangeTimeout)
 	defer cancel()
+
 	for _, shift := range change.Shifts {
 		if err := s.Accounts.ShiftSessions(ctx, shift.From, shift.To, shift.By); err != nil {
 			s.AuditLog.Logger.Error("cannot correct the times of sessions; some may end too early or too late", "err", err)
 		}
 	}
+
 	if change.Step != 0 && change.IsAutomatic { // the handler records what an administrator does
 		s.AuditLog.Enqueue(ctx, audit.Entry{Action: protocol.AuditClockSet, Detail: change.Step.String()})
 	}
+
 	s.Registry.FollowClock(ctx)
 	s.Registry.NotifyListChanged()
 }

@@ -19,6 +19,7 @@ func TestDatabaseClockKeepsItsLastGoodReading(t *testing.T) { // [H40b]
 				time.Sleep(delay)
 				return now, readErr
 			})
+
 			time.Sleep(time.Minute)
 			got := time.Until(clock.now())
 			if !errors.Is(err, readErr) || got != offset {

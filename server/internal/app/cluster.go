@@ -67,6 +67,7 @@ func (d directoryWithFullRoomLinks) RemoteMeetings(person roster.PersonID) []pro
 			to.HostPort = to.Port
 		}
 	}
+
 	return meetings
 }
 
@@ -86,9 +87,11 @@ func NewUnknownHostHandler(dataDir string, options Options) (func(c net.Conn, ho
 	} else {
 		identity, err = pki.Open(filepath.Join(dataDir, "tls-unknown-host"), time.Now(), options.HostNames)
 	}
+
 	if err != nil {
 		return nil, fmt.Errorf("load the certificate for unknown host names: %w", err)
 	}
+
 	config := identity.TLSConfig(time.Now)
 	// Do not send this certificate to a native client: the client would pin the wrong key, or stop permanently with
 	// "the key has changed". The client gets the TLS alert unrecognized_name instead, and tries again later.
@@ -98,6 +101,7 @@ func NewUnknownHostHandler(dataDir string, options Options) (func(c net.Conn, ho
 		}
 		return nil, nil //nolint:nilnil // keeps the configuration
 	}
+
 	warn := rate.Sometimes{Interval: time.Minute}
 	return func(c net.Conn, host string) {
 		warn.Do(func() {
@@ -118,9 +122,11 @@ func answerUnknownHost(c net.Conn, config *tls.Config) {
 		in = bufio.NewReader(c)
 	}
 	defer func() { _ = c.Close() }()
+
 	if _, err := http.ReadRequest(bufio.NewReader(io.LimitReader(in, maxPlainRequestBytes))); err != nil {
 		return
 	}
+
 	resp := http.Response{
 		StatusCode:    http.StatusNotFound,
 		ProtoMajor:    1,
@@ -130,6 +136,7 @@ func answerUnknownHost(c net.Conn, config *tls.Config) {
 		Body:          io.NopCloser(strings.NewReader(unknownHostText)),
 		ContentLength: int64(len(unknownHostText)),
 	}
+
 	_ = resp.Write(c)
 }
 

@@ -24,12 +24,15 @@ func TestRequestAfterASlowOneIsNotCancelled(t *testing.T) {
 			httpx.AllowSlowDownload(w, r)
 			time.Sleep(1200 * time.Millisecond)
 		}
+
 		if r.Context().Err() != nil {
 			w.WriteHeader(http.StatusServiceUnavailable)
 		}
 	}), slog.New(slog.DiscardHandler))
+
 	server.Start()
 	defer server.Close()
+
 	for _, path := range []string{"/slow", "/next", "/download"} {
 		resp, err := server.Client().Get(server.URL + path)
 		if err != nil {

@@ -43,6 +43,7 @@ func TestOpenWithDamagedOrMissingDatabases(t *testing.T) {
 	if _, err := f.Ballots.PublicKey(t.Context(), "m/i/v"); err != nil {
 		t.Fatal(err)
 	}
+
 	mustClose(t, f)
 
 	ballotStore := filepath.Join(path, "ballots.db")
@@ -50,6 +51,7 @@ func TestOpenWithDamagedOrMissingDatabases(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	whole := string(data)
 	copy(data[len(data)/2:], strings.Repeat("\xd7", len(data)/4))
 	for name, content := range map[string]string{
@@ -60,6 +62,7 @@ func TestOpenWithDamagedOrMissingDatabases(t *testing.T) {
 		if err := os.WriteFile(ballotStore, []byte(content), 0o600); err != nil {
 			t.Fatal(err)
 		}
+
 		f = mustOpen(t, path)
 		kept, err := os.ReadFile(f.DamagedBallotDBPath)
 		if err != nil || string(kept) != content || !f.HasRoom() {
@@ -71,6 +74,7 @@ func TestOpenWithDamagedOrMissingDatabases(t *testing.T) {
 		if _, err := f.Ballots.PublicKey(t.Context(), "m/i/w"); err != nil {
 			t.Errorf("%s: open a new vote: %v", name, err)
 		}
+
 		mustClose(t, f)
 	}
 
@@ -81,6 +85,7 @@ func TestOpenWithDamagedOrMissingDatabases(t *testing.T) {
 	if err := os.WriteFile(document, []byte("%PDF"), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	mustClose(t, mustOpen(t, path))
 	db := filepath.Join(path, "phonghop.db")
 	for name, lose := range map[string]func() error{
@@ -120,33 +125,40 @@ func TestServerStopsOnDamagedDatabase(t *testing.T) {
 	if _, err := f.CreateRoom(t.Context(), app.RoomSetup{RoomName: "Phòng họp", SecretaryName: "Trần Thu Vân", PIN: "480263"}); err != nil {
 		t.Fatal(err)
 	}
+
 	mustClose(t, f)
 	db, err := sqlite.Open(t.Context(), path)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	b := engine.LogWriteBatch{Owner: "meeting/old"}
 	for i := range uint64(300) {
 		b.Entries = append(b.Entries, engine.LogEntry{Stream: "meeting/old", Seq: i + 1, Body: fmt.Appendf(nil, "%400d", i)})
 	}
+
 	b.Entries = append(b.Entries, engine.LogEntry{Stream: "item/old/i", Seq: 1, Body: make([]byte, 20_000)}) // the newest is needed
 	if err := errors.Join(db.Log().Append(t.Context(), b), db.Close()); err != nil {
 		t.Fatal(err)
 	}
+
 	name := filepath.Join(path, sqlite.FileName)
 	data, err := os.ReadFile(name)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	const page = 4096
 	at := bytes.Index(data, fmt.Appendf(nil, "%400d", 150)) // nobody opens this meeting
 	if at < 0 {
 		t.Fatal("the entry was not found in the database file")
 	}
+
 	copy(data[at/page*page:], bytes.Repeat([]byte{0xd7}, page))
 	if err := os.WriteFile(name, data, 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	simulatePowerCut(t, path)
 
 	f = mustOpen(t, path)
@@ -157,6 +169,7 @@ func TestServerStopsOnDamagedDatabase(t *testing.T) {
 	if err := s.Run(t.Context()); !errors.Is(err, sqlite.ErrDamaged) {
 		t.Errorf("Run returned %v, want ErrDamaged", err)
 	}
+
 	mustClose(t, f)
 	again, err := app.Open(t.Context(), app.RoomStorageLocation{Dir: path}, slog.New(slog.DiscardHandler))
 	if !errors.Is(err, sqlite.ErrDamaged) {
@@ -168,10 +181,12 @@ func TestServerStopsOnDamagedDatabase(t *testing.T) {
 func simulatePowerCut(t *testing.T, path string) {
 	t.Helper()
 	name := filepath.Join(path, "phonghop.lock")
+
 	text, err := os.ReadFile(name)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	left := strings.Fields(string(text)) // the process ID, and the database's creation and modification times
 	if err := os.WriteFile(name, fmt.Appendf(nil, "%-79s\n", left[0]+"\n"+left[1]+" 0"), 0o600); err != nil {
 		t.Fatal(err)

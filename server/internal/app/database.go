@@ -62,6 +62,7 @@ func openDatabase(ctx context.Context, location RoomStorageLocation) (database, 
 		if err != nil {
 			return nil, Dependencies{}, err
 		}
+
 		return db, Dependencies{
 			EventLog:   db.Log(),
 			Accounts:   db.Accounts(),
@@ -72,18 +73,22 @@ func openDatabase(ctx context.Context, location RoomStorageLocation) (database, 
 			Mail:       db.MailQueue(),
 		}, nil
 	}
+
 	if _, err := os.Stat(filepath.Join(location.Dir, sqlite.FileName)); err == nil {
 		return nil, Dependencies{}, fmt.Errorf("%w: in the SQLite file %s; use an empty directory for a room in PostgreSQL",
 			postgres.ErrDataDirOfOtherDatabase, sqlite.FileName)
 	}
+
 	release, err := sqlite.LockDir(location.Dir)
 	if err != nil {
 		return nil, Dependencies{}, err
 	}
+
 	db, err := location.Room.Open(ctx, location.DatabaseURL)
 	if err != nil {
 		return nil, Dependencies{}, errors.Join(err, release())
 	}
+
 	pg := &postgresDB{DB: db, unlockDir: release}
 	id, err := db.RoomID(ctx)
 	if err == nil {
@@ -95,6 +100,7 @@ func openDatabase(ctx context.Context, location RoomStorageLocation) (database, 
 	if err != nil {
 		return nil, Dependencies{}, errors.Join(err, pg.Close())
 	}
+
 	deps := Dependencies{
 		EventLog:   db.Log(),
 		Accounts:   db.Accounts(),
@@ -111,6 +117,7 @@ func openDatabase(ctx context.Context, location RoomStorageLocation) (database, 
 		}
 		deps.Ballots = ballotStore
 	}
+
 	if c := location.Room.SharedDirectory; c != nil {
 		shared := &directory{SharedDirectory: c}
 		if err := shared.clock.synchronize(ctx, c.DatabaseTime); err != nil {
@@ -120,6 +127,7 @@ func openDatabase(ctx context.Context, location RoomStorageLocation) (database, 
 		deps.Mail = c.MailQueue(deps.Mail)
 		deps.Directory = shared
 	}
+
 	return pg, deps, nil
 }
 
@@ -147,10 +155,12 @@ func openSQLite(ctx context.Context, folder string) (*sqlite.DB, error) {
 	if id, err := postgres.ReadRoomMarkerFile(folder); err != nil || id != "" {
 		return nil, errors.Join(err, fmt.Errorf("%w: in PostgreSQL", postgres.ErrDataDirOfOtherDatabase))
 	}
+
 	if info, err := os.Stat(filepath.Join(folder, sqlite.FileName)); errors.Is(err, fs.ErrNotExist) || err == nil && info.Size() == 0 {
 		if err := checkDataDirHasNoDocuments(folder); err != nil {
 			return nil, err
 		}
 	}
+
 	return sqlite.Open(ctx, folder)
 }

@@ -64,6 +64,7 @@ func OpenDocumentTools(folder string, policy sandbox.Policy, log *slog.Logger) (
 	if t.converter, err = office.Open(filepath.Join(folder, "cache", "office"), t.pdfPool, policy, log); err != nil {
 		return nil, errors.Join(fmt.Errorf("open the office converter: %w", err), t.pdfPool.Close())
 	}
+
 	return t, nil
 }
 
@@ -81,6 +82,7 @@ func Open(ctx context.Context, location RoomStorageLocation, log *slog.Logger) (
 	if err != nil {
 		return nil, err
 	}
+
 	f := &DataDir{Path: path, db: db, openedAt: time.Now()}
 	err = f.open(ctx, location, deps, log)
 	if err == nil && !f.HasRoom() {
@@ -88,6 +90,7 @@ func Open(ctx context.Context, location RoomStorageLocation, log *slog.Logger) (
 			err = errors.Join(err, f.Services.Close())
 		}
 	}
+
 	if err != nil {
 		if f.ownsDocumentTools {
 			err = errors.Join(err, f.documentTools.Close())
@@ -97,6 +100,7 @@ func Open(ctx context.Context, location RoomStorageLocation, log *slog.Logger) (
 		}
 		return nil, errors.Join(err, db.Close())
 	}
+
 	return f, nil
 }
 
@@ -104,22 +108,26 @@ func (f *DataDir) open(ctx context.Context, location RoomStorageLocation, deps D
 	if f.RoomID, err = f.db.RoomID(ctx); err != nil {
 		return err
 	}
+
 	deps.SecretKey = location.SecretKey
 	if deps.SecretKey == (secretkey.Key{}) {
 		if deps.SecretKey, err = secretkey.Load(f.Path); err != nil {
 			return err
 		}
 	}
+
 	blobs, err := f.openDocuments(ctx, location, log)
 	if err != nil {
 		return err
 	}
+
 	if deps.Ballots == nil {
 		if err = f.openBallots(ctx, log); err != nil {
 			return err
 		}
 		deps.Ballots = f.ballotStore
 	}
+
 	f.documentTools = location.DocumentTools
 	if f.documentTools == nil {
 		if f.documentTools, err = OpenDocumentTools(f.Path, location.Sandbox, log); err != nil {
@@ -127,25 +135,31 @@ func (f *DataDir) open(ctx context.Context, location RoomStorageLocation, deps D
 		}
 		f.ownsDocumentTools = true
 	}
+
 	deps.Blobs = blobs
 	deps.Renderer = f.documentTools.pdfPool
 	deps.Converter = f.documentTools.converter
+
 	if f.documentTools.ocr.IsAvailable() {
 		deps.Recognizer = f.documentTools.ocr
 	}
+
 	deps.DataDir = f.Path
 	deps.TrustDir = f.documentTools.trustDir
 	deps.ImageCacheDir = filepath.Join(f.Path, "cache", "pages")
 	deps.Now = location.Now
 	deps.Logger = log
 	deps.ClockSource = location.ClockSource
+
 	if f.Services, err = NewServices(ctx, deps); err != nil {
 		return err
 	}
+
 	f.logChecker = f.newLogChecker(location, log)
 	if err = f.publishPeople(ctx, log); err != nil {
 		err = errors.Join(err, f.Services.Close())
 	}
+
 	return err
 }
 
@@ -156,14 +170,17 @@ func (f *DataDir) openBallots(ctx context.Context, log *slog.Logger) (err error)
 	if !errors.Is(err, ballots.ErrDamaged) {
 		return err
 	}
+
 	aside, failed := ballots.RenameDamagedDatabase(f.Path)
 	if failed != nil {
 		return errors.Join(err, failed)
 	}
+
 	log.Error("the secret ballot database is damaged and was moved aside. Repeat any secret vote that was open. "+
 		"The results of earlier votes are intact, and their ballot lists are in the last backup", "file", aside, "err", err)
 	f.DamagedBallotDBPath = aside
 	f.ballotStore, err = ballots.Open(ctx, f.Path)
+
 	return err
 }
 

@@ -68,12 +68,15 @@ func (d *directory) Refresh(ctx context.Context) (changed bool, err error) {
 	if err != nil {
 		return false, err // keep the last known list
 	}
+
 	before := d.remoteMeetings.Swap(&now)
 	changed = before == nil && len(now) > 0 || before != nil && !reflect.DeepEqual(*before, now)
+
 	requests, err := d.RoomRequests(ctx)
 	if err != nil {
 		return changed, err
 	}
+
 	changed = changed || !slices.Equal(d.knownRequests(), requests)
 	d.requests.Store(&requests)
 	return changed, nil
@@ -107,6 +110,7 @@ func (d *directory) RemoteMeetings(person roster.PersonID) (out []protocol.Other
 	if all == nil || d.HasIDConflict(person) {
 		return nil
 	}
+
 	for _, e := range *all {
 		if !slices.Contains(e.People, string(person)) {
 			continue
@@ -115,6 +119,7 @@ func (d *directory) RemoteMeetings(person roster.PersonID) (out []protocol.Other
 			out = append(out, protocol.OtherRoomMeeting{Room: e.Room, Meeting: line})
 		}
 	}
+
 	slices.SortStableFunc(out, func(a, b protocol.OtherRoomMeeting) int {
 		a1, b1 := a.Meeting.Starts, b.Meeting.Starts
 		if a1.IsZero() != b1.IsZero() { // meetings without a start time sort last
@@ -122,6 +127,7 @@ func (d *directory) RemoteMeetings(person roster.PersonID) (out []protocol.Other
 		}
 		return a1.Compare(b1)
 	})
+
 	return out[:min(len(out), protocol.MaxOtherRoomMeetings)]
 }
 
@@ -170,10 +176,12 @@ func (f *DataDir) publishPeople(ctx context.Context, log *slog.Logger) error {
 	if f.directory == nil {
 		return nil
 	}
+
 	people := f.Registry.Roster().State()
 	if err := f.directory.PublishPeople(ctx, people); err != nil {
 		return err
 	}
+
 	for id, p := range people.People {
 		if f.directory.HasIDConflict(id) {
 			log.Error("a person cannot sign in because their ID is used in another room; remove them and add them again with a PIN",
@@ -181,6 +189,7 @@ func (f *DataDir) publishPeople(ctx context.Context, log *slog.Logger) error {
 			)
 		}
 	}
+
 	return nil
 }
 
@@ -206,6 +215,7 @@ const clusterPollTimeout = 10 * time.Second
 func (s *Server) pollCluster(ctx context.Context) {
 	ticker := time.NewTicker(clusterPollInterval)
 	defer ticker.Stop()
+
 	for published, unavailable := false, false; ; {
 		var err error
 		poll, cancel := context.WithTimeout(ctx, clusterPollTimeout)
@@ -213,6 +223,7 @@ func (s *Server) pollCluster(ctx context.Context) {
 			err = s.dataDir.directory.PublishRoom(poll, s.dataDir.RoomID, s.dataDir.Registry.Roster().State().Name, s.fingerprint.String())
 			published = err == nil
 		}
+
 		changed, refreshErr := s.dataDir.directory.Refresh(poll)
 		if changed {
 			s.dataDir.Registry.NotifyListChanged()
@@ -220,12 +231,14 @@ func (s *Server) pollCluster(ctx context.Context) {
 		if refreshErr == nil {
 			refreshErr = s.dataDir.addConsentingGuests(poll, s.options.Log)
 		}
+
 		err = errors.Join(err, refreshErr, s.web.RecheckSessions(poll), s.dataDir.syncGuests(poll))
 		cancel()
 		if unavailable != (err != nil) && ctx.Err() == nil {
 			unavailable = err != nil
 			s.options.Log.Warn("cluster directory availability changed", "unavailable", unavailable, "err", err)
 		}
+
 		select {
 		case <-ctx.Done():
 			return
@@ -240,6 +253,7 @@ func (f *DataDir) addConsentingGuests(ctx context.Context, log *slog.Logger) err
 	for _, r := range f.directory.AcceptedRequests() {
 		room := f.Registry.Roster().State()
 		actor := roster.Actor{Person: r.By, Today: org.DateOf(f.Registry.Now())}
+
 		add := roster.SetPerson{Person: r.Person, Returning: true, FromOtherRoom: true}
 		if _, refusal := roster.Decide(room, actor, add); refusal != nil || !room.People[r.By].Admin {
 			log.Warn("a person has agreed to join, but cannot be added; ask again", "person", r.Person.ID, "err", refusal)
@@ -252,16 +266,19 @@ func (f *DataDir) addConsentingGuests(ctx context.Context, log *slog.Logger) err
 				add.Person = p
 				err = f.Registry.Roster().Do(ctx, actor, add)
 			}
+
 			if _, isRefusal := errors.AsType[*roster.Refusal](err); isRefusal {
 				log.Warn("a person has agreed to join, but the roster refuses them", "person", r.Person.ID, "err", err)
 			} else if err != nil {
 				return err
 			}
 		}
+
 		if err := f.directory.WithdrawRequest(ctx, r.Person.ID); err != nil {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -271,6 +288,7 @@ func (f *DataDir) syncGuests(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	for _, p := range guests {
 		here, ok := f.Registry.Roster().State().People[p.ID]
 		p.Order = here.Order
@@ -278,6 +296,7 @@ func (f *DataDir) syncGuests(ctx context.Context) error {
 		p.Roles = here.Roles
 		p.Kind = here.Kind // these are local to each room
 		update := roster.SetPerson{Person: p, FromOtherRoom: true}
+
 		events, _ := roster.Decide(f.Registry.Roster().State(), roster.Actor{IsOwner: true, Today: org.DateOf(f.Registry.Now())}, update)
 		if !ok || len(events) == 0 || f.directory.HasIDConflict(p.ID) {
 			continue
@@ -286,5 +305,6 @@ func (f *DataDir) syncGuests(ctx context.Context) error {
 			return err
 		}
 	}
+
 	return nil
 }

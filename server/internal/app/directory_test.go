@@ -49,15 +49,18 @@ func openTestRooms(t *testing.T, names ...string) (out []*testRoom) {
 	url := pgtest.Start(t).Database(t)
 	folder := t.TempDir()
 	log := slog.New(slog.DiscardHandler)
+
 	registry, err := postgres.OpenRegistry(t.Context(), url)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(registry.Close)
 	tools, err := app.OpenDocumentTools(filepath.Join(folder, "data"), sandbox.Optional, log)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() { _ = tools.Close() })
 	all := app.RoomStorageLocation{
 		Dir:              filepath.Join(folder, "data"),
@@ -66,26 +69,32 @@ func openTestRooms(t *testing.T, names ...string) (out []*testRoom) {
 		DocumentTools:    tools,
 		Registry:         registry,
 	}
+
 	for i, name := range names {
 		if err := registry.PrepareRoom(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
 		}
+
 		at, err := all.ForRoom(name, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		f, err := app.Open(t.Context(), at, log)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		first, err := f.CreateRoom(t.Context(), app.RoomSetup{RoomName: "Phòng " + name, SecretaryName: "Trần Thu Vân", PIN: testPIN})
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		mustClose(t, f)
 		if err := registry.AddRoom(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
 		}
+
 		tenant, address := serveTenant(t, at, log)
 		h := &testRoom{t: t, address: address, secretaryID: string(first.ID), isIdle: tenant.Idle}
 		h.dir = at.Dir
@@ -93,6 +102,7 @@ func openTestRooms(t *testing.T, names ...string) (out []*testRoom) {
 		h.adminToken = h.signIn(h.secretaryID)
 		out = append(out, h)
 	}
+
 	return out
 }
 
@@ -100,23 +110,28 @@ func openTestRooms(t *testing.T, names ...string) (out []*testRoom) {
 func serveTenant(t *testing.T, location app.RoomStorageLocation, log *slog.Logger) (_ *app.Tenant, address string) {
 	t.Helper()
 	var lc net.ListenConfig
+
 	l, err := lc.Listen(t.Context(), "tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	h, err := app.OpenTenant(t.Context(), location, app.Options{Listener: l, Log: log})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	ctx, end := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
 	go func() { ended <- h.Run(ctx) }()
+
 	t.Cleanup(func() {
 		end()
 		if err := <-ended; err != nil {
 			t.Errorf("Run: %v", err)
 		}
 	})
+
 	return h, l.Addr().String()
 }
 
@@ -126,6 +141,7 @@ func TestRoomWithAConnectedClientIsNotIdle(t *testing.T) {
 	if !room.isIdle() {
 		t.Fatal("a room without clients is not idle")
 	}
+
 	dialer := websocket.Dialer{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}}
 	conn, resp, err := dialer.DialContext(t.Context(), "wss://"+room.address+"/v1/socket", http.Header{
 		"Authorization": {"Bearer " + room.adminToken},
@@ -133,8 +149,10 @@ func TestRoomWithAConnectedClientIsNotIdle(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	_ = resp.Body.Close()
 	defer conn.Close()
+
 	for deadline := time.Now().Add(20 * time.Second); room.isIdle(); time.Sleep(time.Millisecond) {
 		if time.Now().After(deadline) {
 			t.Fatal("a room with a connected client is idle")
@@ -151,16 +169,20 @@ func (h *testRoom) request(token, method, path string, body, response any) (stat
 	if err != nil {
 		h.t.Fatal(err)
 	}
+
 	r, err := http.NewRequestWithContext(h.t.Context(), method, "https://"+h.address+path, bytes.NewReader(data))
 	if err != nil {
 		h.t.Fatal(err)
 	}
+
 	r.Header.Set("Content-Type", "application/json")
 	r.Header.Set("Authorization", "Bearer "+token)
+
 	resp, err := insecureClient.Do(r)
 	if err != nil {
 		h.t.Fatal(err)
 	}
+
 	got, err := io.ReadAll(resp.Body)
 	_ = resp.Body.Close()
 	if err == nil && resp.StatusCode >= 300 {
@@ -172,6 +194,7 @@ func (h *testRoom) request(token, method, path string, body, response any) (stat
 	if err != nil {
 		h.t.Fatalf("%s %s: %d %s: %v", method, path, resp.StatusCode, got, err)
 	}
+
 	return resp.StatusCode, problem
 }
 
@@ -195,6 +218,7 @@ func (h *testRoom) signIn(person string) string {
 		protocol.SignInRequest{Person: person, PIN: testPIN, Device: protocol.Device{ID: "tablet-of-" + person}},
 		&s,
 	)
+
 	return s.Token
 }
 
@@ -205,6 +229,7 @@ func (h *testRoom) addGuest(home *testRoom, name, person string) {
 	for range 2 { // a retry after a lost response
 		h.expectResponse(http.StatusNoContent, "", h.adminToken, "PUT", "/v1/directory/"+person+"/request", roster.Person{}, nil)
 	}
+
 	home.expectResponse(http.StatusNoContent, "", token, "PUT", "/v1/room-requests/"+name, nil, nil)
 	h.waitUntil("the person is added", func() bool {
 		status, _ := h.request(token, "GET", "/v1/me", nil, nil)
@@ -225,6 +250,7 @@ func TestPersonAgreesBeforeAnotherRoomAddsThem(t *testing.T) { // [H40a]
 	all := openTestRooms(t, "a", "b")
 	a, b := all[0], all[1]
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
+
 	a.expectResponse(
 		http.StatusCreated,
 		"",
@@ -234,6 +260,7 @@ func TestPersonAgreesBeforeAnotherRoomAddsThem(t *testing.T) { // [H40a]
 		protocol.CreatePersonRequest{Person: lam, PIN: testPIN},
 		nil,
 	)
+
 	token := a.signIn("p-lam")
 	waitForRequests := func(count int) (list protocol.Meetings) {
 		a.waitUntil(fmt.Sprint("there are ", count, " requests"), func() bool {
@@ -243,6 +270,7 @@ func TestPersonAgreesBeforeAnotherRoomAddsThem(t *testing.T) { // [H40a]
 		})
 		return list
 	}
+
 	b.expectResponse(
 		http.StatusConflict,
 		"id_already_used",
@@ -252,16 +280,19 @@ func TestPersonAgreesBeforeAnotherRoomAddsThem(t *testing.T) { // [H40a]
 		protocol.CreatePersonRequest{Person: lam},
 		nil,
 	)
+
 	a.expectResponse(http.StatusNoContent, "", token, "PUT", "/v1/room-requests/b", nil, nil) // consent in advance does not count
 	b.expectResponse(http.StatusNoContent, "", b.adminToken, "PUT", "/v1/directory/p-lam/request", roster.Person{}, nil)
 	for room, admin := range map[*testRoom]string{a: a.adminToken, b: b.adminToken} { // nobody else can agree
 		room.expectResponse(http.StatusNoContent, "", admin, "PUT", "/v1/room-requests/b", nil, nil)
 	}
+
 	var found protocol.Directory
 	b.expectResponse(http.StatusOK, "", b.adminToken, "GET", "/v1/directory?q=lam", nil, &found)
 	if got := waitForRequests(1).RoomRequests[0]; got != (protocol.RoomRequest{Room: "b", Name: "Phòng b"}) || !found.People[0].Requested {
 		t.Errorf("the person sees %+v, and the room %+v", got, found)
 	}
+
 	a.expectResponse(http.StatusNoContent, "", token, "DELETE", "/v1/room-requests/b", nil, nil)
 	waitForRequests(0)
 	b.expectResponse(http.StatusUnauthorized, protocol.CodeSignInRequired, token, "GET", "/v1/me", nil, nil)
@@ -276,6 +307,7 @@ func TestPersonInTwoRooms(t *testing.T) {
 	if a.secretaryID == b.secretaryID {
 		t.Fatalf("the secretaries of two rooms are both %s", a.secretaryID)
 	}
+
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm", Order: 7}
 	a.expectResponse(
 		http.StatusCreated,
@@ -286,6 +318,7 @@ func TestPersonInTwoRooms(t *testing.T) {
 		protocol.CreatePersonRequest{Person: lam, PIN: testPIN, Contact: roster.Contact{Mail: "lam@hailam.gov.vn"}},
 		nil,
 	)
+
 	b.expectResponse(
 		http.StatusConflict,
 		"id_already_used",
@@ -295,6 +328,7 @@ func TestPersonInTwoRooms(t *testing.T) {
 		protocol.CreatePersonRequest{Person: lam, PIN: "730591"},
 		nil,
 	)
+
 	token := a.signIn("p-lam")
 	b.expectResponse(http.StatusUnauthorized, protocol.CodeSignInRequired, token, "GET", "/v1/me", nil, nil)
 
@@ -303,22 +337,26 @@ func TestPersonInTwoRooms(t *testing.T) {
 	if len(found.People) != 1 || found.People[0] != (protocol.DirectoryPerson{Person: lam, Room: "Phòng a"}) {
 		t.Fatalf("directory search: got %+v", found.People)
 	}
+
 	b.addGuest(a, "b", "p-lam")
 	var me roster.Person
 	b.expectResponse(http.StatusOK, "", token, "GET", "/v1/me", nil, &me)
 	if me != lam {
 		t.Errorf("/v1/me: got %+v", me)
 	}
+
 	var reached protocol.Contacts
 	b.expectResponse(http.StatusOK, "", b.adminToken, "GET", "/v1/contacts", nil, &reached)
 	if reached.Contacts["p-lam"].Mail != "lam@hailam.gov.vn" {
 		t.Errorf("contacts are %+v", reached)
 	}
+
 	b.checkGuestIsReadOnly(lam)
 	lam.Position = "Chủ tịch"
 	lam.Kind = roster.KindProjector
 	a.expectResponse(http.StatusOK, "", a.adminToken, "PUT", "/v1/people/p-lam", lam, nil)
 	a.expectResponse(http.StatusNoContent, "", a.adminToken, "PUT", "/v1/people/p-lam/pin", protocol.ChangePINRequest{New: "730591"}, nil)
+
 	for { // poll until the other room sees the change
 		if status, value := b.request(token, "GET", "/v1/me", nil, nil); status == http.StatusUnauthorized {
 			if value.Wipe != protocol.WipeModeKeepUnsentCommands {
@@ -327,10 +365,12 @@ func TestPersonInTwoRooms(t *testing.T) {
 			break
 		}
 	}
+
 	var room protocol.RoomInfo
 	for !strings.Contains(string(mustJSON(t, room.People)), "Chủ tịch") {
 		b.expectResponse(http.StatusOK, "", "", "GET", "/v1/room", nil, &room)
 	}
+
 	if strings.Contains(string(mustJSON(t, room.People)), string(roster.KindProjector)) {
 		t.Errorf("the home room turned a guest into a projector, which sees all meetings of this room: %+v", room.People)
 	}
@@ -341,6 +381,7 @@ func TestNoRoomReusesAnID(t *testing.T) {
 	all := openTestRooms(t, "a", "b")
 	a, b := all[0], all[1]
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
+
 	a.expectResponse(
 		http.StatusCreated,
 		"",
@@ -350,10 +391,12 @@ func TestNoRoomReusesAnID(t *testing.T) {
 		protocol.CreatePersonRequest{Person: lam, PIN: testPIN},
 		nil,
 	)
+
 	for range 2 { // the same person may be added again
 		b.addGuest(a, "b", "p-lam")
 		b.expectResponse(http.StatusNoContent, "", b.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
 	}
+
 	a.expectResponse(http.StatusNoContent, "", a.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
 	for _, h := range all {
 		h.expectResponse(
@@ -366,6 +409,7 @@ func TestNoRoomReusesAnID(t *testing.T) {
 			nil,
 		)
 	}
+
 	b.checkCannotAddPerson("p-lam", "lam")
 }
 
@@ -377,6 +421,7 @@ func (h *testRoom) checkCannotAddPerson(id roster.PersonID, name string) {
 	if len(found.People) > 0 {
 		h.t.Errorf("directory search: got %+v, want nobody", found.People)
 	}
+
 	h.expectResponse(
 		http.StatusNotFound,
 		protocol.CodeNotFound,
@@ -394,21 +439,25 @@ func TestPersonIDConflict(t *testing.T) {
 	url := pgtest.Start(t).Database(t)
 	folder := t.TempDir()
 	log := slog.New(slog.DiscardHandler)
+
 	registry, err := postgres.OpenRegistry(t.Context(), url)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(registry.Close)
 	tools, err := app.OpenDocumentTools(filepath.Join(folder, "data"), sandbox.Optional, log)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() { _ = tools.Close() })
 	var b app.RoomStorageLocation
 	for i, name := range []string{"a", "b"} {
 		if err := registry.PrepareRoom(t.Context(), cluster.Room{Name: name, Port: 9101 + i}); err != nil {
 			t.Fatal(err)
 		}
+
 		all := app.RoomStorageLocation{
 			Dir:              filepath.Join(folder, "data"),
 			DatabaseURL:      url,
@@ -419,14 +468,17 @@ func TestPersonIDConflict(t *testing.T) {
 		if b, err = all.ForRoom(name, nil); err != nil {
 			t.Fatal(err)
 		}
+
 		alone := b
 		if name == "b" {
 			alone.Room.SharedDirectory = nil
 		}
+
 		f, err := app.Open(t.Context(), alone, log)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		_, err = f.CreateRoom(t.Context(), app.RoomSetup{RoomName: "Phòng " + name, SecretaryName: "Trần Thu Vân", PIN: testPIN})
 		if err == nil {
 			err = f.AddPerson(t.Context(), roster.Person{ID: roster.PersonID("nam-" + name), Name: "Lê Nam", Admin: true}, testPIN)
@@ -434,12 +486,15 @@ func TestPersonIDConflict(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		mustClose(t, f)
 	}
+
 	_, address := serveTenant(t, b, log)
 	h := &testRoom{t: t, address: address}
 	h.adminToken = h.signIn("nam-b")
 	const duplicateID = "tran-thu-van"
+
 	h.expectResponse(
 		http.StatusUnauthorized,
 		"wrong_pin",
@@ -449,6 +504,7 @@ func TestPersonIDConflict(t *testing.T) {
 		protocol.SignInRequest{Person: duplicateID, PIN: testPIN, Device: protocol.Device{ID: "d"}},
 		nil,
 	)
+
 	h.expectResponse(http.StatusNoContent, "", h.adminToken, "DELETE", "/v1/people/"+duplicateID, nil, nil)
 	h.checkCannotAddPerson(duplicateID, "van")
 }
@@ -459,6 +515,7 @@ func TestMeetingsOfOtherRoomsAreInOneList(t *testing.T) {
 	all := openTestRooms(t, "a", "b")
 	a, b := all[0], all[1]
 	lam := roster.Person{ID: "p-lam", Kind: roster.KindPerson, Name: "Nguyễn Văn Lâm"}
+
 	a.expectResponse(
 		http.StatusCreated,
 		"",
@@ -468,6 +525,7 @@ func TestMeetingsOfOtherRoomsAreInOneList(t *testing.T) {
 		protocol.CreatePersonRequest{Person: lam, PIN: testPIN},
 		nil,
 	)
+
 	b.addGuest(a, "b", "p-lam")
 	token := a.signIn("p-lam")
 	for i, command := range []string{
@@ -486,24 +544,29 @@ func TestMeetingsOfOtherRoomsAreInOneList(t *testing.T) {
 			nil,
 		)
 	}
+
 	var here, there protocol.Meetings
 	for len(here.OtherRooms) == 0 { // poll until the room sees the change
 		a.expectResponse(http.StatusOK, "", token, "GET", "/v1/meetings", nil, &here)
 	}
+
 	var info protocol.RoomInfo
 	b.expectResponse(http.StatusOK, "", "", "GET", "/v1/room", nil, &info)
 	b.expectResponse(http.StatusOK, "", token, "GET", "/v1/meetings", nil, &there)
+
 	want := []protocol.OtherRoomMeeting{
 		{Room: protocol.OtherRoom{ID: info.Room, Name: "Phòng b", Port: 9102, Fingerprint: info.Fingerprint}, Meeting: there.Meetings[0]},
 	}
 	if len(here.Meetings) > 0 || len(there.OtherRooms) > 0 || !reflect.DeepEqual(here.OtherRooms, want) {
 		t.Errorf("the participant sees\n%+v\nwant\n%+v", here, want)
 	}
+
 	var others protocol.Meetings
 	a.expectResponse(http.StatusOK, "", a.adminToken, "GET", "/v1/meetings", nil, &others)
 	if len(others.OtherRooms) > 0 {
 		t.Errorf("a non-participant sees %+v", others.OtherRooms)
 	}
+
 	b.expectResponse(http.StatusNoContent, "", b.adminToken, "DELETE", "/v1/people/p-lam", nil, nil)
 	for len(here.OtherRooms) > 0 {
 		here = protocol.Meetings{}
@@ -527,6 +590,7 @@ func (h *testRoom) checkGuestIsReadOnly(guest roster.Person) {
 	path := "/v1/people/" + string(guest.ID)
 	renamed := guest
 	renamed.Name = "Người khác"
+
 	for what, body := range map[string]any{
 		"":         renamed,
 		"/pin":     protocol.ChangePINRequest{New: "730591"},
@@ -537,6 +601,7 @@ func (h *testRoom) checkGuestIsReadOnly(guest roster.Person) {
 			h.t.Errorf("PUT %s%s: %d %+v", path, what, status, value)
 		}
 	}
+
 	var devices protocol.Devices
 	h.expectResponse(http.StatusOK, "", h.adminToken, "GET", path+"/devices", nil, &devices)
 	for _, what := range []string{"", "/sign-in"} {
@@ -550,6 +615,7 @@ func (h *testRoom) checkGuestIsReadOnly(guest roster.Person) {
 			nil,
 		)
 	}
+
 	guest.Order = 99
 	h.expectResponse(http.StatusOK, "", h.adminToken, "PUT", path, guest, nil)
 }

@@ -32,10 +32,12 @@ func (f *DataDir) openDocuments(ctx context.Context, location RoomStorageLocatio
 	if !ok {
 		return openDocumentStore(ctx, location, nil, f.RoomID, log)
 	}
+
 	files, err := openDocumentStore(ctx, location, pg.DB, f.RoomID, log)
 	if err != nil {
 		return nil, err
 	}
+
 	return files, checkDocumentStore(ctx, pg.DB, location.documentStoreName(), files)
 }
 
@@ -70,10 +72,12 @@ func checkDocumentStore(ctx context.Context, db *postgres.DB, name string, files
 	if err != nil || last == name {
 		return err
 	}
+
 	newest, err := db.Documents().NewestHashes(ctx, documentsToCheckInNewStore)
 	if err != nil {
 		return err
 	}
+
 	missing, err := countMissingDocuments(ctx, files, newest)
 	switch {
 	case err != nil:
@@ -82,12 +86,14 @@ func checkDocumentStore(ctx context.Context, db *postgres.DB, name string, files
 		return fmt.Errorf("%w: %s lacks %d of the %d newest documents; the room last used %s",
 			ErrDocumentStoreMismatch, name, missing, len(newest), cmp.Or(last, "another value of --files"))
 	}
+
 	return db.SetSetting(ctx, documentStoreSettingName, name)
 }
 
 func countMissingDocuments(ctx context.Context, files document.BlobStore, hashes []string) (missing int, err error) {
 	ctx, cancel := context.WithTimeout(ctx, documentStoreCheckTimeout)
 	defer cancel()
+
 	for _, hash := range hashes {
 		if cache, ok := files.(*blob.Cache); ok {
 			err = cache.Check(ctx, hash)
@@ -100,6 +106,7 @@ func countMissingDocuments(ctx context.Context, files document.BlobStore, hashes
 			return 0, err
 		}
 	}
+
 	return missing, nil
 }
 
@@ -124,6 +131,7 @@ func openDocumentStore(
 		}
 		return blob.Open(location.DocumentStoreURL)
 	}
+
 	return openLocalOrS3Store(ctx, location, room, log)
 }
 
@@ -133,6 +141,7 @@ func openLocalOrS3Store(ctx context.Context, location RoomStorageLocation, room 
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
+
 	known := err == nil
 	switch {
 	case location.DocumentStoreURL == "" && known:
@@ -147,6 +156,7 @@ func openLocalOrS3Store(ctx context.Context, location RoomStorageLocation, room 
 		return nil, fmt.Errorf("%w: in the local documents directory; copy its contents to the bucket and move the directory away",
 			ErrDocumentStoreMismatch)
 	}
+
 	files, err := s3.Open(ctx, location.DocumentStoreURL, filepath.Join(location.Dir, "cache", "documents"), room, func(err error) error {
 		if !known && location.Room.Claim == nil { // a cluster room already exists and is only new to this node
 			return err
@@ -157,10 +167,12 @@ func openLocalOrS3Store(ctx context.Context, location RoomStorageLocation, room 
 	if err != nil {
 		return nil, err
 	}
+
 	if !known {
 		// Create the documents directory even if it stays empty, because the code that backs up or copies a data folder
 		// expects it.
 		err = errors.Join(os.MkdirAll(filepath.Join(location.Dir, "documents"), 0o700), fileowner.WriteFile(marker, nil))
 	}
+
 	return files, err
 }

@@ -18,6 +18,7 @@ import (
 func folderWithDocument(t *testing.T) (folder, hash string) {
 	t.Helper()
 	folder = filepath.Join(t.TempDir(), "data")
+
 	f, err := app.Open(t.Context(), app.RoomStorageLocation{Dir: folder}, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
@@ -25,6 +26,7 @@ func folderWithDocument(t *testing.T) (folder, hash string) {
 	if _, err := f.CreateRoom(t.Context(), app.RoomSetup{RoomName: "Phòng họp", SecretaryName: "Trần Thu Vân", PIN: "480263"}); err != nil {
 		t.Fatal(err)
 	}
+
 	mustClose(t, f)
 	return folder, addDocument(t, folder)
 }
@@ -45,13 +47,16 @@ func TestRoomRefusesAnEmptyDocumentStore(t *testing.T) {
 				}
 				return at
 			}
+
 			stores := map[string]string{"database": "", "folder": t.TempDir(), "bucket": s3test.New(t).Address}
 			stores["other folder"] = t.TempDir()
 			stores["other bucket"] = s3test.New(t).Address
+
 			folder, hash := folderWithDocument(t)
 			if err := app.MoveToPostgres(t.Context(), folder, place(stores[home]), log); err != nil {
 				t.Fatal(err)
 			}
+
 			for _, recorded := range []bool{false, true} { // the second time, the document is cached too
 				for name, files := range stores {
 					if name == home {
@@ -64,6 +69,7 @@ func TestRoomRefusesAnEmptyDocumentStore(t *testing.T) {
 						t.Errorf("%s: %v", name, err)
 					}
 				}
+
 				f, err := app.Open(t.Context(), place(stores[home]), log)
 				if err != nil {
 					t.Fatal(err)
@@ -71,6 +77,7 @@ func TestRoomRefusesAnEmptyDocumentStore(t *testing.T) {
 				if file, err := f.Documents.Open(t.Context(), hash); err != nil || file.Close() != nil {
 					t.Errorf("the document: %v", err)
 				}
+
 				mustClose(t, f)
 			}
 		})
@@ -83,6 +90,7 @@ func TestMoveToPostgresIsRefusedIfDocumentsAreInS3(t *testing.T) {
 	url := pgtest.Database(t)
 	pgtest.AcquireRoom(t, url, "a")
 	folder, _ := folderWithDocument(t)
+
 	to, err := app.RoomStorageLocation{Dir: t.TempDir(), DatabaseURL: url}.ForRoom("a", nil)
 	if err = errors.Join(err, os.WriteFile(filepath.Join(folder, "documents-in-s3"), nil, 0o600)); err != nil {
 		t.Fatal(err)

@@ -48,20 +48,24 @@ func (c *handshakeLimitedConn) Read(p []byte) (int, error) {
 	if c.skipsLimit.Load() {
 		return c.Conn.Read(p)
 	}
+
 	c.releaseSlot()
 	n, err := c.Conn.Read(p)
 	if err != nil {
 		return n, err
 	}
+
 	select {
 	case c.slots <- struct{}{}:
 	case <-time.After(handshakeSlotTimeout):
 		return 0, os.ErrDeadlineExceeded
 	}
+
 	c.hasSlot.Store(true)
 	if c.skipsLimit.Load() { // closed while it waited
 		c.releaseSlot()
 	}
+
 	return n, nil
 }
 

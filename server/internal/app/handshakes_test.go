@@ -28,6 +28,7 @@ func (c testConn) startRead() (finished func() bool) {
 		_, err := c.Read(make([]byte, 1))
 		read <- err
 	}()
+
 	return func() bool {
 		synctest.Wait()
 		return len(read) > 0
@@ -50,14 +51,17 @@ func TestHandshakesAreLimited(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				l := limitHandshakes(nil, 2)
 				newTestConn(t, l).startRead() // a silent client does not take a handshake slot
+
 				first := newTestConn(t, l)
 				if !first.sendAndRead()() {
 					t.Fatal("the first handshake got no slot")
 				}
+
 				second := newTestConn(t, l).sendAndRead()
 				if second() {
 					t.Fatal("two handshakes run at once")
 				}
+
 				next(first)
 				if !second() {
 					t.Fatal("the slot was not released")

@@ -36,6 +36,7 @@ func (s *Server) doctorConfig() doctor.Config {
 		Mail:               s.mail,
 		HasRemoteClient:    s.hasRemoteClientConnected.Load,
 	}
+
 	c := doctor.Config{
 		DataDir:        s.dataDir.Path,
 		ListenAddr:     s.listener.Addr().String(),
@@ -46,13 +47,16 @@ func (s *Server) doctorConfig() doctor.Config {
 		Live:           inner,
 		Now:            time.Now,
 	}
+
 	if i := s.certificateStore(); i != nil {
 		inner.InstitutionCert = func() (*x509.Certificate, bool) { return i.InstitutionCert(), i.Renews() }
 	}
+
 	if k := s.options.Backups; k != nil {
 		c.BackupDir = k.BackupDir
 		inner.BackupStatus = k.Status
 	}
+
 	return c
 }
 
@@ -62,11 +66,13 @@ func (s *Server) recordIfClientIsRemote(c net.Conn, _ http.ConnState) {
 	if s.hasRemoteClientConnected.Load() {
 		return
 	}
+
 	local, ok := c.LocalAddr().(*net.TCPAddr)
 	remote, ok2 := c.RemoteAddr().(*net.TCPAddr)
 	if !ok || !ok2 || remote.IP.IsLoopback() || remote.IP.Equal(local.IP) {
 		return
 	}
+
 	at := local.AddrPort().Addr().Unmap().WithZone("")
 	if !slices.ContainsFunc(s.localAddresses(), func(p pki.LocalAddr) bool { return p.IsVirtual && p.Addr == at }) {
 		s.hasRemoteClientConnected.Store(true)

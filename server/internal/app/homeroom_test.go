@@ -98,6 +98,7 @@ func TestEveryRouteIsClassifiedForGuests(t *testing.T) { // [H40b]
 		for _, prefix := range pathsWithoutCredentials {
 			isHarmless = isHarmless || strings.HasPrefix(path+"/", prefix+"/")
 		}
+
 		isTried := slices.ContainsFunc(guestAttempts, func(a guestAttempt) bool { return a.route == pattern })
 		isListed := slices.Contains(slices.Concat(routesForOwnAccount, routesForRoomClock, routesWithoutCredentials), pattern)
 		if !isHarmless && !isTried && !isListed {
@@ -122,6 +123,7 @@ func (h *testRoom) credentialsOf(person roster.PersonID) (c credentials) {
 	if errs != [3]error{} {
 		h.t.Fatal(errs)
 	}
+
 	return c
 }
 
@@ -135,10 +137,12 @@ func (h *testRoom) unlockFromConsole(person roster.PersonID) (result app.UnlockR
 	if err != nil {
 		h.t.Fatal(err)
 	}
+
 	h.waitUntil("the server answers", func() bool {
 		data, err := os.ReadFile(filepath.Join(h.dir, app.UnlockResultFile))
 		return err == nil && json.Unmarshal(data, &result) == nil
 	})
+
 	return result
 }
 
@@ -146,6 +150,7 @@ func TestOnlyTheHomeRoomChangesCredentials(t *testing.T) { // [H40b]
 	a, b := openRoomsWithGuest(t)
 	token := a.signIn("p-lam")
 	before := a.credentialsOf(guest.ID)
+
 	checkUnchanged := func(what string) {
 		t.Helper()
 		diff := cmp.Diff(before, a.credentialsOf(guest.ID))
@@ -159,6 +164,7 @@ func TestOnlyTheHomeRoomChangesCredentials(t *testing.T) { // [H40b]
 	if len(contacts.HomeRooms) != 1 || contacts.HomeRooms[guest.ID] != "Phòng a" {
 		t.Errorf("home rooms = %v", contacts.HomeRooms)
 	}
+
 	var devices protocol.AllDevices
 	b.expectResponse(http.StatusOK, "", b.adminToken, "GET", "/v1/devices", nil, &devices)
 	for _, d := range devices.Devices {
@@ -170,10 +176,12 @@ func TestOnlyTheHomeRoomChangesCredentials(t *testing.T) { // [H40b]
 	administrator := guest
 	administrator.Admin = true
 	b.expectResponse(http.StatusOK, "", b.adminToken, "PUT", "/v1/people/p-lam", administrator, nil)
+
 	result := b.unlockFromConsole(guest.ID)
 	if result.PIN != "" || !strings.Contains(result.Error, "Phòng a") {
 		t.Errorf("unlock: %+v", result)
 	}
+
 	checkUnchanged("the command unlock")
 	b.expectResponse(http.StatusOK, "", b.adminToken, "PUT", "/v1/people/p-lam", guest, nil)
 

@@ -15,6 +15,7 @@ func (s *Services) OpenIntegrations(ctx context.Context, roomID string, log *slo
 	if err != nil {
 		return nil, nil, err
 	}
+
 	source := &integration.EventSource{Registry: s.Registry, RoomID: roomID}
 	webhooks, err := webhook.Open(ctx, webhook.Config{
 		KV:             s.KV,
@@ -24,5 +25,6 @@ func (s *Services) OpenIntegrations(ctx context.Context, roomID string, log *slo
 		IsClockInDoubt: s.Clock.IsInDoubt,
 		Log:            log,
 	})
+
 	return keys, webhooks, err
 }

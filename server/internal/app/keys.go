@@ -34,6 +34,7 @@ func (h *postgresDB) restoreKeys(ctx context.Context, folder string) error {
 	if err != nil || !ok {
 		return err
 	}
+
 	var files map[string][]byte
 	if err := json.Unmarshal([]byte(value), &files); err != nil {
 		return fmt.Errorf("cannot decode the room's keys stored in the database: %w", err)
@@ -44,11 +45,13 @@ func (h *postgresDB) restoreKeys(ctx context.Context, folder string) error {
 	if err := os.MkdirAll(h.keysDir, 0o700); err != nil {
 		return err
 	}
+
 	for name, data := range files {
 		if err := fileowner.WriteFile(filepath.Join(h.keysDir, filepath.Base(name)), data); err != nil {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -57,11 +60,13 @@ func (h *postgresDB) saveKeys() error {
 	if h.keysDir == "" {
 		return nil
 	}
+
 	files := map[string][]byte{}
 	found, err := os.ReadDir(h.keysDir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
+
 	for _, f := range found {
 		if f.IsDir() || keyFilesNotSavedInDatabase[f.Name()] {
 			continue
@@ -70,15 +75,19 @@ func (h *postgresDB) saveKeys() error {
 			return err
 		}
 	}
+
 	value, err := json.Marshal(files)
 	if err != nil {
 		return err
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), keySaveTimeout)
 	defer cancel()
+
 	if was, ok, err := h.Setting(ctx, tlsKeysSettingName); err != nil || ok && was == string(value) {
 		return err
 	}
+
 	return h.SetSetting(ctx, tlsKeysSettingName, string(value))
 }
 

@@ -43,12 +43,14 @@ func (f *DataDir) newLogChecker(location RoomStorageLocation, log *slog.Logger) 
 	if claim := location.Room.Claim; claim != nil {
 		room = claim.Name
 	}
+
 	verify := func(ctx context.Context) (string, error) {
 		if db, ok := f.db.(*sqlite.DB); ok {
 			var end context.CancelFunc
 			ctx, end = db.BeginLongRead(ctx)
 			defer end()
 		}
+
 		result, _, err := verifyDatabase(ctx, location, room, nil)
 		switch {
 		case ctx.Err() != nil: // a cancelled read can look like a difference
@@ -56,8 +58,10 @@ func (f *DataDir) newLogChecker(location RoomStorageLocation, log *slog.Logger) 
 		case errors.Is(err, sqlite.ErrDamaged):
 			return err.Error(), nil
 		}
+
 		return result.firstProblem(f.Registry.Now()), err
 	}
+
 	return &logChecker{
 		verify:      verify,
 		isInSitting: f.Registry.HasActiveSitting,
@@ -73,11 +77,13 @@ func (r VerifyResult) firstProblem(now time.Time) string {
 			return fmt.Sprintf("line %d of a hash chain was modified, or an earlier line is missing: %s", b.Index, b.Description)
 		}
 	}
+
 	for _, problem := range r.Problems {
 		if at, isOver := r.OverwrittenAt[problem]; !isOver || now.Sub(at) < overwrittenAlertDuration {
 			return problem
 		}
 	}
+
 	return ""
 }
 
@@ -90,6 +96,7 @@ func (c *logChecker) run(ctx context.Context) {
 			return
 		case <-time.After(wait):
 		}
+
 		mayWait := time.Since(due) < maxLogCheckDelay
 		switch {
 		case mayWait && c.isInSitting():
@@ -107,13 +114,16 @@ func (c *logChecker) run(ctx context.Context) {
 func (c *logChecker) check(ctx context.Context, yieldsToSitting bool) bool {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
+
 	if yieldsToSitting {
 		go c.cancelAtSitting(ctx, cancel)
 	}
+
 	problem, err := c.verify(ctx)
 	if ctx.Err() != nil {
 		return false
 	}
+
 	if problem != "" {
 		c.log.Error("the stored data does not match the room's log; run phonghop-server verify-log, and see docs/admin/verify-log.md",
 			"first", problem,
@@ -122,9 +132,11 @@ func (c *logChecker) check(ctx context.Context, yieldsToSitting bool) bool {
 		c.log.Warn("cannot verify the room's log; the server will try again", "err", err)
 		return false
 	}
+
 	if found := problem != ""; c.hasMismatch.Swap(found) != found {
 		c.onChange()
 	}
+
 	return true
 }
 

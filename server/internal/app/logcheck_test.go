@@ -32,6 +32,7 @@ func TestLogIsCheckedDailyOutsideSittings(t *testing.T) {
 				}
 			},
 		}
+
 		go c.run(t.Context())
 		after := func(d time.Duration, when string, want int64) {
 			t.Helper()
@@ -41,6 +42,7 @@ func TestLogIsCheckedDailyOutsideSittings(t *testing.T) {
 				t.Fatalf("%s: %d checks, want %d; mismatch: %t", when, finished.Load(), want, c.hasMismatch.Load())
 			}
 		}
+
 		after(firstLogCheckDelay+time.Second, "during the first check", 0)
 		inSitting.Store(true)
 		after(3*time.Hour, "a sitting began", 0)
@@ -67,6 +69,7 @@ func TestChangedLogWarnsTheAdministrator(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer func() { _ = f.Close() }()
+
 			_, err = f.CreateRoom(t.Context(), RoomSetup{RoomName: "Phòng họp", SecretaryName: "Trần Thu Vân", PIN: "480263"})
 			if err != nil {
 				t.Fatal(err)
@@ -74,6 +77,7 @@ func TestChangedLogWarnsTheAdministrator(t *testing.T) {
 			if !f.logChecker.check(t.Context(), true) || f.logChecker.hasMismatch.Load() {
 				t.Fatal("an untouched room does not pass")
 			}
+
 			sqlitetest.Alter(t, f.Path, change)
 			f.logChecker.check(t.Context(), true)
 			if alerts := f.maintenanceAlerts(nil); alerts == nil || !alerts.LogMismatch {
@@ -89,6 +93,7 @@ func TestOverwrittenRecordIsReportedForTwoWeeks(t *testing.T) {
 	r.Problems = []string{"overwritten", "current"}
 	r.OverwrittenAt = map[string]time.Time{"overwritten": at}
 	early := r.firstProblem(at.AddDate(0, 0, 13))
+
 	late := r.firstProblem(at.AddDate(0, 0, 15))
 	if early != "overwritten" || late != "current" {
 		t.Errorf("after 13 days: %q, after 15 days: %q", early, late)

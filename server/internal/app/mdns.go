@@ -20,10 +20,12 @@ func (s *Server) announceOverMDNS(ctx context.Context) {
 			"port", s.Port(),
 		)
 	}
+
 	currentName := func() string {
 		name := []rune(s.dataDir.Registry.Roster().State().Name)
 		return string(name[:min(len(name), discovery.MaxNameRunes)])
 	}
+
 	followRoomName(ctx, currentName, func(ctx context.Context, name string) {
 		service := discovery.Service{
 			ID:          s.dataDir.RoomID,
@@ -43,17 +45,20 @@ func (s *Server) announceOverMDNS(ctx context.Context) {
 func followRoomName(ctx context.Context, currentName func() string, announce func(ctx context.Context, name string)) {
 	poll := time.NewTicker(roomNamePollInterval)
 	defer poll.Stop()
+
 	for ctx.Err() == nil {
 		var running sync.WaitGroup
 		name := currentName()
 		untilRenamed, cancel := context.WithCancel(ctx)
 		running.Go(func() { announce(untilRenamed, name) })
+
 		for ctx.Err() == nil && currentName() == name {
 			select {
 			case <-ctx.Done():
 			case <-poll.C:
 			}
 		}
+
 		cancel()
 		running.Wait()
 	}

@@ -17,6 +17,7 @@ func TestRenamedRoomIsAnnouncedAgain(t *testing.T) { // [D1]
 		var running sync.WaitGroup
 		name.Store("Phòng A")
 		ctx, cancel := context.WithCancel(t.Context())
+
 		running.Go(func() {
 			followRoomName(ctx, func() string { return name.Load().(string) }, func(ctx context.Context, name string) {
 				steps = append(steps, "announce "+name)
@@ -24,6 +25,7 @@ func TestRenamedRoomIsAnnouncedAgain(t *testing.T) { // [D1]
 				steps = append(steps, "goodbye "+name)
 			})
 		})
+
 		time.Sleep(time.Minute)
 		name.Store("Phòng B")
 		time.Sleep(time.Minute)

@@ -38,54 +38,65 @@ func MoveToPostgres(ctx context.Context, folder string, to RoomStorageLocation, 
 	if err != nil {
 		return err
 	}
+
 	if _, err := os.Stat(filepath.Join(folder, sqlite.FileName)); err != nil && marker != "" {
 		return fmt.Errorf("%w: in PostgreSQL", postgres.ErrDataDirOfOtherDatabase)
 	} else if err != nil {
 		return fmt.Errorf("the folder has no room: %w", err)
 	}
+
 	if _, err := os.Stat(filepath.Join(folder, s3MarkerFile)); err == nil && !strings.HasPrefix(to.DocumentStoreURL, "s3:") {
 		return fmt.Errorf("%w: in an S3 store; copy the bucket's folders into %s, delete the file %s and try again",
 			ErrDocumentStoreMismatch, filepath.Join(folder, "documents"), filepath.Join(folder, s3MarkerFile))
 	}
+
 	old, err := sqlite.Open(ctx, folder)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, old.Close()) }()
+
 	id, err := old.RoomID(ctx)
 	if err != nil {
 		return err
 	}
+
 	ballotStore, err := ballots.Open(ctx, folder)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, ballotStore.Close()) }()
+
 	votes, err := ballotStore.ClosedVotes(ctx)
 	if err != nil {
 		return err
 	}
+
 	db, err := to.Room.Open(ctx, to.DatabaseURL)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
+
 	importing, err := db.IsImporting(ctx)
 	if err != nil {
 		return err
 	}
+
 	if marker != "" && !importing {
 		if there, err := db.RoomID(ctx); err != nil || there == id {
 			return err
 		}
 		return fmt.Errorf("%w: in PostgreSQL", postgres.ErrDataDirOfOtherDatabase)
 	}
+
 	if err = db.Import(ctx, old); err == nil {
 		err = copyBallotsToPostgres(ctx, votes, ballotStore, db.BallotStore(nil))
 	}
 	if err == nil {
 		err = copyFilesAndFinishImport(ctx, folder, id, db, to, log)
 	}
+
 	return err
 }
 
@@ -104,6 +115,7 @@ func copyFilesAndFinishImport(ctx context.Context, folder, id string, db *postgr
 	if err := postgres.WriteRoomMarkerFile(folder, id); err != nil {
 		return err
 	}
+
 	return db.FinishImport(ctx)
 }
 
@@ -114,11 +126,13 @@ func (s *Services) ReencryptSecrets(ctx context.Context, oldDir string) error {
 	if err != nil {
 		return err
 	}
+
 	for person := range s.Registry.Roster().State().People {
 		if err := s.Accounts.ReencryptTOTP(ctx, person, old); err != nil {
 			return err
 		}
 	}
+
 	return s.secrets.Reencrypt(ctx, old)
 }
 
@@ -129,6 +143,7 @@ func copyBallotsToPostgres(ctx context.Context, votes []string, from *ballots.St
 		if err != nil {
 			return err
 		}
+
 		all, err := from.Ballots(ctx, vote)
 		if err == nil {
 			err = to.ImportClosed(ctx, b, all)
@@ -137,6 +152,7 @@ func copyBallotsToPostgres(ctx context.Context, votes []string, from *ballots.St
 			return fmt.Errorf("copy ballots of %s: %w", vote, err)
 		}
 	}
+
 	return nil
 }
 
@@ -160,10 +176,12 @@ func copyDocumentFile(ctx context.Context, path string, to document.BlobStore) e
 		return err
 	}
 	defer func() { _ = f.Close() }() // read-only
+
 	info, err := f.Stat()
 	if err != nil || info.IsDir() {
 		return err
 	}
+
 	got, err := to.Put(ctx, f, info.Size())
 	if err == nil && got.Hash != filepath.Base(path) {
 		err = fmt.Errorf("%s is damaged: restore it from a backup", path)
@@ -171,5 +189,6 @@ func copyDocumentFile(ctx context.Context, path string, to document.BlobStore) e
 	if cache, ok := to.(*blob.Cache); ok && err == nil {
 		err = cache.RemoveLocalCopy(got.Hash) // the temporary folder may be smaller than the documents
 	}
+
 	return err
 }

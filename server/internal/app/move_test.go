@@ -32,14 +32,17 @@ func TestMoveToPostgresKeepsRoomData(t *testing.T) {
 	url := pgtest.Database(t)
 	log := slog.New(slog.DiscardHandler)
 	folder := filepath.Join(t.TempDir(), "data")
+
 	f, err := app.Open(t.Context(), app.RoomStorageLocation{Dir: folder}, log)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	who, err := f.CreateRoom(t.Context(), app.RoomSetup{RoomName: "Phòng họp", SecretaryName: "Trần Thu Vân", PIN: "480263"})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	createMeeting(t, f, who.ID)
 	checkIntegrations := addIntegrations(t, f, who.ID)
 	mustClose(t, f)
@@ -47,6 +50,7 @@ func TestMoveToPostgresKeepsRoomData(t *testing.T) {
 	if f, err = app.Open(t.Context(), app.RoomStorageLocation{Dir: folder}, log); err != nil {
 		t.Fatal(err)
 	}
+
 	was := takeRoomSnapshot(t, f, who.ID)
 	mustClose(t, f)
 
@@ -55,6 +59,7 @@ func TestMoveToPostgresKeepsRoomData(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer registry.Close()
+
 	err = errors.Join(
 		registry.PrepareRoom(t.Context(), cluster.Room{Name: "old", Port: 9001}),
 		registry.PrepareRoom(t.Context(), cluster.Room{Name: "other", Port: 9002}),
@@ -62,18 +67,22 @@ func TestMoveToPostgresKeepsRoomData(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	to, err := app.RoomStorageLocation{Dir: t.TempDir(), DatabaseURL: url}.ForRoom("old", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	checkRepeatedMoveToPostgres(t, folder, hash, to)
 	if f, err = app.Open(t.Context(), to, log); err != nil {
 		t.Fatal(err)
 	}
 	defer mustClose(t, f)
+
 	if err := f.ReencryptSecrets(t.Context(), folder); err != nil {
 		t.Fatal(err)
 	}
+
 	checkIntegrations(f)
 	now := takeRoomSnapshot(t, f, who.ID)
 	if now.roomID != was.roomID ||
@@ -83,22 +92,27 @@ func TestMoveToPostgresKeepsRoomData(t *testing.T) {
 		!reflect.DeepEqual(now.meetings, was.meetings) {
 		t.Errorf("the room was\n%+v\nand is\n%+v", was, now)
 	}
+
 	for i := range was.streams {
 		if !reflect.DeepEqual(now.streams[i], was.streams[i]) {
 			t.Errorf("stream %s differs after the move", was.streams[i].Stream)
 		}
 	}
+
 	if _, _, err := f.Accounts.SignIn(t.Context(), who.ID, "480263", protocol.Device{ID: "d"}, "10.0.0.1"); err != nil {
 		t.Errorf("signing in: %v", err)
 	}
+
 	if file, err := f.Documents.Open(t.Context(), hash); err != nil {
 		t.Errorf("the document: %v", err)
 	} else if err := file.Close(); err != nil {
 		t.Error(err)
 	}
+
 	if again, err := app.Open(t.Context(), app.RoomStorageLocation{Dir: folder}, log); !errors.Is(err, postgres.ErrDataDirOfOtherDatabase) {
 		t.Errorf("the old folder: %v, %v", again, err)
 	}
+
 	found, err := postgres.VerifyChains(t.Context(), url, "old", nil)
 	if err != nil || found.Events.FirstBreak != nil || found.Events.EntryCount == 0 {
 		t.Errorf("the chain: %+v, %v", found, err)
@@ -109,12 +123,15 @@ func TestMoveToPostgresKeepsRoomData(t *testing.T) {
 func addIntegrations(t *testing.T, f *app.DataDir, owner roster.PersonID) (check func(*app.DataDir)) {
 	t.Helper()
 	log := slog.New(slog.DiscardHandler)
+
 	keys, webhooks, err := f.OpenIntegrations(t.Context(), f.RoomID, log)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	accountErr := keys.Save(t.Context(), "a", protocol.ServiceAccountSettings{Name: "Lịch", Scopes: protocol.Scopes()}, owner)
 	_, key, keyErr := keys.IssueKey(t.Context(), "a")
+
 	_, webhookErr := webhooks.Save(t.Context(), "w", protocol.WebhookSettings{
 		URL:    "https://example.vn",
 		Events: protocol.WebhookEventTypes(),
@@ -122,6 +139,7 @@ func addIntegrations(t *testing.T, f *app.DataDir, owner roster.PersonID) (check
 	if err := errors.Join(accountErr, keyErr, webhookErr); err != nil {
 		t.Fatal(err)
 	}
+
 	return func(f *app.DataDir) {
 		keys, webhooks, err := f.OpenIntegrations(t.Context(), f.RoomID, log)
 		if err != nil {
@@ -139,10 +157,12 @@ func checkRepeatedMoveToPostgres(t *testing.T, folder, hash string, to app.RoomS
 	t.Helper()
 	log := slog.New(slog.DiscardHandler)
 	path := filepath.Join(folder, "documents", hash[:2], hash)
+
 	intact, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, step := range []struct {
 		content []byte
 		fails   bool
@@ -150,17 +170,20 @@ func checkRepeatedMoveToPostgres(t *testing.T, folder, hash string, to app.RoomS
 		if err := os.WriteFile(path, step.content, 0o600); err != nil {
 			t.Fatal(err)
 		}
+
 		at := to
 		at.Dir = t.TempDir()
 		if err := app.MoveToPostgres(t.Context(), folder, at, log); (err != nil) != step.fails {
 			t.Fatalf("the document is %q: %v", step.content, err)
 		}
+
 		if step.fails {
 			if f, err := app.Open(t.Context(), at, log); err == nil {
 				t.Errorf("a partly imported room was opened: %v", f.Close())
 			}
 		}
 	}
+
 	other, err := app.RoomStorageLocation{
 		Dir:              t.TempDir(),
 		DatabaseURL:      to.DatabaseURL,
@@ -181,10 +204,12 @@ func TestUnmountedDocumentShareIsRefused(t *testing.T) {
 	share := filepath.Join(t.TempDir(), "share")
 	log := slog.New(slog.DiscardHandler)
 	pgtest.AcquireRoom(t, url, "xa_1")
+
 	at, err := app.RoomStorageLocation{Dir: t.TempDir(), DatabaseURL: url, DocumentStoreURL: share}.ForRoom("xa_1", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	f, err := app.Open(t.Context(), at, log)
 	if err != nil {
 		t.Fatal(err)
@@ -192,6 +217,7 @@ func TestUnmountedDocumentShareIsRefused(t *testing.T) {
 	if _, err := f.CreateRoom(t.Context(), app.RoomSetup{RoomName: "Phòng họp", SecretaryName: "Trần Thu Vân", PIN: "480263"}); err != nil {
 		t.Fatal(err)
 	}
+
 	mustClose(t, f)
 	if err := os.Rename(share, share+"-away"); err != nil {
 		t.Fatal(err)
@@ -208,6 +234,7 @@ func TestUnmountedDocumentShareIsRefused(t *testing.T) {
 func createMeeting(t *testing.T, dataDir *app.DataDir, creator roster.PersonID) {
 	t.Helper()
 	answer := make(chan engine.CommandResult, 1)
+
 	err := dataDir.Registry.Submit(t.Context(), "m", engine.Command{
 		Key:      engine.CommandKey{PersonID: string(creator), ClientID: "c", CommandID: "1"},
 		Actor:    meeting.Actor{Person: creator},
@@ -229,16 +256,20 @@ func addDocument(t *testing.T, folder string) (hash string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	info, err := files.Put(t.Context(), strings.NewReader("a paper"), 100)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	db, err := sqlite.Open(t.Context(), folder)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	words := document.Text{RendererVersion: 1_000, Lines: []document.Line{{Words: []document.Word{{Text: "Ngân"}, {Text: "sách"}}}}}
 	store := db.Documents()
+
 	err = errors.Join(
 		store.PutDocument(t.Context(), document.Record{
 			Hash:      info.Hash,
@@ -254,6 +285,7 @@ func addDocument(t *testing.T, folder string) (hash string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return info.Hash
 }
 
@@ -271,8 +303,10 @@ func takeRoomSnapshot(t *testing.T, dataDir *app.DataDir, viewer roster.PersonID
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	s.roomID = dataDir.RoomID
 	s.key = key.String()
+
 	s.meetings = dataDir.Registry.Meetings(string(viewer))
 	if len(s.meetings) == 0 {
 		t.Fatal("there is no meeting")
@@ -280,16 +314,20 @@ func takeRoomSnapshot(t *testing.T, dataDir *app.DataDir, viewer roster.PersonID
 	if s.streams, err = dataDir.Registry.View(t.Context(), string(viewer), s.meetings[0].ID); err != nil {
 		t.Fatal(err)
 	}
+
 	for i := range s.streams {
 		s.streams[i].Snapshot = bytes.Clone(s.streams[i].Snapshot)
 	}
+
 	q, _ := text.ParseQuery("ngân sách")
 	pages, err := dataDir.Documents.SearchAll(t.Context(), q)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, n := range pages {
 		s.searchHitCount += n
 	}
+
 	return s
 }

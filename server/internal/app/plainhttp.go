@@ -26,11 +26,13 @@ func (s *Server) listenPlainHTTP(ctx context.Context) (err error) {
 	if s.plainHTTP, err = s.newPlainServer(ctx, s.options.PlainHTTPAddr, handler); err != nil {
 		return fmt.Errorf("listen for plain HTTP on %s: %w", s.options.PlainHTTPAddr, err)
 	}
+
 	if s.plainHTTP != nil {
 		s.options.Log.Warn("also serving plain HTTP: anyone on this network can read all traffic, including PINs",
 			"at", s.plainHTTP.listener.Addr().String(),
 		)
 	}
+
 	if s.metrics, err = s.newPlainServer(ctx, s.options.MetricsAddr, s.web.Metrics()); err != nil {
 		err = fmt.Errorf("serve metrics on %s: %w", s.options.MetricsAddr, err)
 		if s.plainHTTP != nil {
@@ -38,9 +40,11 @@ func (s *Server) listenPlainHTTP(ctx context.Context) (err error) {
 		}
 		return err
 	}
+
 	if s.metrics != nil {
 		s.options.Log.Info("metrics served", "at", s.metrics.listener.Addr().String())
 	}
+
 	s.listenACME(ctx)
 	return nil
 }
@@ -51,8 +55,10 @@ func (s *Server) listenACME(ctx context.Context) {
 	if s.acmeRenewer == nil || s.options.ACMEListenAddr == "" || s.options.ACMEListenAddr == s.options.PlainHTTPAddr {
 		return
 	}
+
 	room := "https://" + net.JoinHostPort(s.options.ACME.HostName, strconv.Itoa(s.Port())) + "/"
 	var err error
+
 	s.acme, err = s.newPlainServer(
 		ctx,
 		s.options.ACMEListenAddr,
@@ -69,11 +75,13 @@ func (s *Server) newPlainServer(ctx context.Context, address string, handler htt
 	if address == "" {
 		return nil, nil //nolint:nilnil // not configured
 	}
+
 	var lc net.ListenConfig
 	l, err := lc.Listen(ctx, "tcp", address)
 	if err != nil {
 		return nil, err
 	}
+
 	p := &plainHTTPServer{listener: l}
 	configureHTTP(&p.Server, handler, s.options.Log)
 	return p, nil

@@ -33,14 +33,17 @@ func TestRoomInPostgreSQL(t *testing.T) {
 	open := func(at app.RoomStorageLocation) (*app.DataDir, error) {
 		return app.Open(t.Context(), at, slog.New(slog.DiscardHandler))
 	}
+
 	f, err := open(app.RoomStorageLocation{Dir: folder, DatabaseURL: here})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	p, err := f.CreateRoom(t.Context(), app.RoomSetup{RoomName: "Phòng họp", SecretaryName: "Trần Thu Vân", PIN: "480263"})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for name, c := range map[string]struct {
 		at   app.RoomStorageLocation
 		want error
@@ -52,6 +55,7 @@ func TestRoomInPostgreSQL(t *testing.T) {
 			t.Errorf("%s: %v, %v", name, f, err)
 		}
 	}
+
 	mustClose(t, f)
 	for name, at := range map[string]app.RoomStorageLocation{
 		"the folder alone": {Dir: folder},
@@ -61,10 +65,12 @@ func TestRoomInPostgreSQL(t *testing.T) {
 			t.Errorf("%s: %v, %v", name, f, err)
 		}
 	}
+
 	if f, err = open(app.RoomStorageLocation{Dir: folder, DatabaseURL: here}); err != nil {
 		t.Fatal(err)
 	}
 	defer mustClose(t, f)
+
 	if again := f.Registry.Roster().State().People[p.ID]; !f.HasRoom() || again.Name != "Trần Thu Vân" {
 		t.Errorf("after a start the secretary is %+v", again)
 	}
@@ -76,6 +82,7 @@ func TestRoomOpensWithoutDocumentStore(t *testing.T) {
 	store := s3test.New(t)
 	folder := t.TempDir()
 	store.SetUnavailable(true)
+
 	at, err := app.RoomStorageLocation{
 		Dir:              folder,
 		DatabaseURL:      url,
@@ -84,10 +91,12 @@ func TestRoomOpensWithoutDocumentStore(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	f, err := app.Open(t.Context(), at, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	mustClose(t, f)
 }
 
@@ -98,12 +107,15 @@ func openRoomOnNewNode(t *testing.T, url, name string) (room *app.DataDir, folde
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(registry.Close)
 	folder = t.TempDir()
+
 	keys, err := keyring.Open(filepath.Join(folder, "vote-keys"), registry.KeyExchange(), slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan struct{})
 	go func() {
@@ -114,6 +126,7 @@ func openRoomOnNewNode(t *testing.T, url, name string) (room *app.DataDir, folde
 		cancel()
 		<-ended
 	})
+
 	at, err := app.RoomStorageLocation{
 		Dir:              folder,
 		DatabaseURL:      url,
@@ -129,9 +142,11 @@ func openRoomOnNewNode(t *testing.T, url, name string) (room *app.DataDir, folde
 	if err := os.MkdirAll(at.DocumentStoreURL, 0o700); err != nil {
 		t.Fatal(err)
 	}
+
 	if room, err = app.Open(t.Context(), at, slog.New(slog.DiscardHandler)); err != nil {
 		t.Fatal(err)
 	}
+
 	return room, folder
 }
 
@@ -142,10 +157,12 @@ func obtainSignedBallot(t *testing.T, dataDir *app.DataDir, person string, seed 
 	t.Helper()
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	question := poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
+
 	key, err := dataDir.Ballots.PublicKey(t.Context(), testVoteName)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	r, err := ballot.NewBlindSignatureRequest(testVoteName, key, append(make([]byte, ballot.SeedSize-1), seed))
 	if err != nil {
 		t.Fatal(err)
@@ -153,14 +170,17 @@ func obtainSignedBallot(t *testing.T, dataDir *app.DataDir, person string, seed 
 	if err := dataDir.Ballots.Claim(t.Context(), testVoteName, question, 5, person, r.BlindedToken()); err != nil {
 		t.Fatal(err)
 	}
+
 	answer, err := dataDir.Ballots.Sign(t.Context(), testVoteName, person, r.BlindedToken())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	signature, err := r.UnblindSignature(answer)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return ballotbox.Ballot{Vote: testVoteName, Token: r.Token(), Signature: signature, Marks: []int{0}}
 }
 
@@ -175,21 +195,25 @@ func TestSecretVoteSurvivesFailover(t *testing.T) {
 			t.Errorf("cast: again %t, %v", again, err)
 		}
 	}
+
 	an := obtainSignedBallot(t, first, "an", 1)
 	binh := obtainSignedBallot(t, first, "binh", 2)
 	cast(first, an, false)
 
 	second, _ := openRoomOnNewNode(t, url, "a")
 	defer mustClose(t, second)
+
 	if _, err := first.Ballots.Cast(t.Context(), binh); !errors.Is(err, postgres.ErrOwnershipLost) {
 		t.Errorf("the server that lost the room: %v", err)
 	}
+
 	cast(second, an, true)
 	cast(second, binh, false)
 	cast(second, obtainSignedBallot(t, second, "chi", 3), false)
 	if list, err := second.Ballots.Seal(t.Context(), testVoteName); len(list) != 3 || err != nil {
 		t.Errorf("%d ballots, %v", len(list), err)
 	}
+
 	_ = first.Close() // it has lost the room
 	if _, err := os.Stat(filepath.Join(folder, "rooms", "a", "ballots.db")); !errors.Is(err, os.ErrNotExist) {
 		t.Errorf("a cluster room has a local ballots.db: %v", err)
@@ -201,6 +225,7 @@ func TestMoveToPostgresCopiesSecretVotes(t *testing.T) {
 	url := pgtest.Database(t)
 	log := slog.New(slog.DiscardHandler)
 	folder := filepath.Join(t.TempDir(), "data")
+
 	f, err := app.Open(t.Context(), app.RoomStorageLocation{Dir: folder}, log)
 	if err != nil {
 		t.Fatal(err)
@@ -211,11 +236,13 @@ func TestMoveToPostgresCopiesSecretVotes(t *testing.T) {
 	if _, err := f.Fingerprint(nil); err != nil {
 		t.Fatal(err)
 	}
+
 	for i, who := range []string{"an", "binh"} {
 		if _, err := f.Ballots.Cast(t.Context(), obtainSignedBallot(t, f, who, byte(i))); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	mustClose(t, f)
 	to, err := app.RoomStorageLocation{
 		Dir:              t.TempDir(),
@@ -231,20 +258,25 @@ func TestMoveToPostgresCopiesSecretVotes(t *testing.T) {
 	if err := app.MoveToPostgres(t.Context(), folder, to, log); !errors.Is(err, ballots.ErrVoteInProgress) {
 		t.Fatalf("during the vote: %v", err)
 	}
+
 	if f, err = app.Open(t.Context(), app.RoomStorageLocation{Dir: folder}, log); err != nil {
 		t.Fatal(err)
 	}
+
 	_, err = f.Ballots.Seal(t.Context(), testVoteName)
 	want, failed := f.Ballots.Ballots(t.Context(), testVoteName)
 	if err = errors.Join(err, failed); err != nil || len(want) != 2 {
 		t.Fatal(want, err)
 	}
+
 	mustClose(t, f)
 	if err := app.MoveToPostgres(t.Context(), folder, to, log); err != nil {
 		t.Fatal(err)
 	}
+
 	f, _ = openRoomOnNewNode(t, url, "moved")
 	defer mustClose(t, f)
+
 	if got, err := f.Ballots.Ballots(t.Context(), testVoteName); err != nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("the list is %v, %v, want %v", got, err, want)
 	}

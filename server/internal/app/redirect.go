@@ -45,10 +45,12 @@ func (c *httpDetectingConn) Read(p []byte) (int, error) {
 	if c.firstByteChecked || n == 0 {
 		return n, err
 	}
+
 	c.firstByteChecked = true
 	if p[0] < 'A' || p[0] > 'Z' { // a TLS record starts with byte 22 (RFC 8446, 5.1), an HTTP request with a method name
 		return n, err
 	}
+
 	c.servePlainHTTP(io.MultiReader(bytes.NewReader(p[:n]), c.Conn))
 	return 0, io.EOF
 }
@@ -63,13 +65,16 @@ func (c *httpDetectingConn) servePlainHTTP(request io.Reader) {
 	if err != nil {
 		return
 	}
+
 	if !pages.IsCAInstallationRequest(r) {
 		redirectToHTTPS(c.Conn, r)
 		return
 	}
+
 	r.RemoteAddr = c.RemoteAddr().String()
 	a := &bufferedResponse{header: http.Header{}, status: http.StatusOK}
 	c.handler.ServeHTTP(a, r.WithContext(context.WithValue(r.Context(), http.LocalAddrContextKey, c.LocalAddr())))
+
 	resp := http.Response{
 		StatusCode:    a.status,
 		ProtoMajor:    1,
@@ -79,6 +84,7 @@ func (c *httpDetectingConn) servePlainHTTP(request io.Reader) {
 		ContentLength: int64(a.body.Len()),
 		Close:         true,
 	}
+
 	_ = resp.Write(c.Conn)
 }
 
@@ -102,10 +108,12 @@ func redirectToHTTPS(c net.Conn, r *http.Request) {
 	if u, err := url.Parse("https://" + host); err != nil || u.Host != host || u.Hostname() == "" {
 		host = c.LocalAddr().String()
 	}
+
 	to := "https://" + host + r.URL.RequestURI()
 	if !strings.HasPrefix(r.URL.RequestURI(), "/") {
 		to = "https://" + host + "/"
 	}
+
 	// Use the temporary redirect 307, not the permanent redirect 308. Browsers cache a permanent redirect, which would
 	// become wrong if the operator later reconfigures the port.
 	_, _ = fmt.Fprintf(

@@ -21,6 +21,7 @@ func newTestServer(t *testing.T) *httptest.Server {
 	s.Listener = limitHandshakes(httpsRedirectListener{s.Listener, inner}, 1)
 	s.StartTLS()
 	t.Cleanup(s.Close)
+
 	return s
 }
 
@@ -31,6 +32,7 @@ func TestPlainHTTPIsRedirected(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = resp.Body.Close() }()
+
 	body, err := io.ReadAll(resp.Body)
 	if err != nil || string(body) != "within /read" || resp.Request.URL.String() != s.URL+"/read?a=b" {
 		t.Errorf("%v: %q at %s", err, body, resp.Request.URL)
@@ -76,16 +78,20 @@ func TestRedirectOfRawRequests(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		_, _ = fmt.Fprint(c, request)
 		resp, err := http.ReadResponse(bufio.NewReader(c), nil)
+
 		got := ""
 		if err == nil {
 			got = resp.Header.Get("Location")
 			_ = resp.Body.Close()
 		}
+
 		if got != want {
 			t.Errorf("%.60q leads to %q, want %q", request, got, want)
 		}
+
 		_ = c.Close()
 	}
 }

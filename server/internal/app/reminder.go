@@ -23,6 +23,7 @@ func (f *DataDir) newReminderServices(mailQueue *mailqueue.Service, hook *remind
 			Log:      log,
 		})
 	}
+
 	by("", reminder.EmailNotifier{Queue: reminderMailQueue{mailQueue}, Roster: f.Registry.Roster().State})
 	if hook != nil {
 		own := *hook // copied, because other rooms share hook
@@ -30,6 +31,7 @@ func (f *DataDir) newReminderServices(mailQueue *mailqueue.Service, hook *remind
 		own.Contacts = reminderMailQueue{mailQueue}.Contacts
 		by("/hook", &own)
 	}
+
 	return out
 }
 

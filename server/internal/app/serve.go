@@ -115,13 +115,16 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 	if !dataDir.HasRoom() {
 		return nil, ErrNoRoom
 	}
+
 	s := &Server{dataDir: dataDir, options: options, statistics: statistics.New(dataDir.Registry, dataDir.KV, options.ProgramVersion)}
 	if err := s.loadTLSIdentity(); err != nil {
 		return nil, fmt.Errorf("the room's certificate: %w", err)
 	}
+
 	reg := s.newMetrics()
 	dataDir.setUpMaintenance(reg, options.Backups)
 	roomName := func() string { return dataDir.Registry.Roster().State().Name }
+
 	s.mail = mailqueue.New(mailqueue.Config{
 		Store:          dataDir.Mail,
 		KV:             dataDir.KV,
@@ -137,11 +140,13 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 	if err := s.mail.LoadSettings(ctx); err != nil {
 		return nil, err
 	}
+
 	s.reminders = dataDir.newReminderServices(s.mail, options.ReminderWebhook, options.Log)
 	client, err := loadBrowserClient(options.Log)
 	if err != nil {
 		return nil, err
 	}
+
 	handler := dataDir.withServices(web.Config{
 		Mail:              s.mail,
 		ProgramVersion:    options.ProgramVersion,
@@ -166,6 +171,7 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		Alerts:            func() *protocol.MaintenanceAlerts { return s.maintenanceAlerts(dataDir.Clock.Now()) },
 		RecentLogs:        func() []protocol.LogEntry { return logbuffer.Entries(options.Log) },
 	})
+
 	handler.Backups = s.backupsForAPI()
 	handler.LastPostgresBackup = dataDir.lastPostgresBackup()
 	if handler.APIKeys, handler.Webhooks, err = dataDir.OpenIntegrations(ctx, dataDir.RoomID, options.Log); err != nil {
@@ -174,10 +180,12 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 	if handler.Identity, err = dataDir.OpenIdentityProvider(ctx, dataDir.Clock.Now, options.Log); err != nil {
 		return nil, err
 	}
+
 	s.webhooks = handler.Webhooks
 	s.identityProvider = handler.Identity
 	s.syslog = newSyslogForwarder(dataDir, options)
 	handler.AuditForwarding = s.syslog.Status
+
 	s.web, err = web.New(handler)
 	if err != nil {
 		return nil, err
@@ -185,6 +193,7 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 	if err := s.openListeners(ctx); err != nil {
 		return nil, err
 	}
+
 	return s, nil
 }
 
@@ -205,6 +214,7 @@ func (f *DataDir) withServices(c web.Config) web.Config {
 	c.Restore = f.Restore
 	c.RoomID = f.RoomID
 	c.Now = f.Clock.Now
+
 	return c
 }
 
@@ -247,12 +257,15 @@ func (s *Server) openListeners(ctx context.Context) (err error) {
 			return fmt.Errorf("listen on %s: %w", s.options.ListenAddr, err)
 		}
 	}
+
 	s.http = NewHTTPServer(s.web, s.tlsIdentity, s.dataDir.Clock.Earliest, s.options.Log)
 	s.http.ConnState = s.recordIfClientIsRemote
 	s.doctor = doctor.New(s.doctorConfig())
+
 	if err := s.listenPlainHTTP(ctx); err != nil {
 		return errors.Join(err, s.listener.Close())
 	}
+
 	return nil
 }
 
@@ -263,9 +276,11 @@ func loadBrowserClient(log *slog.Logger) (pages.WebClient, error) {
 		log.Warn("the browser client is not built in; only native apps can join", "err", err)
 		return nil, nil
 	}
+
 	if err != nil {
 		return nil, err
 	}
+
 	return c, nil
 }
 
@@ -280,19 +295,23 @@ func (s *Server) loadTLSIdentity() (err error) {
 		if err != nil {
 			return err
 		}
+
 		var own *pki.Authority
 		own, err = pki.Open(filepath.Join(s.dataDir.Path, "tls"), s.dataDir.Clock.Earliest(), names)
 		if err == nil && s.options.ACME != nil {
 			s.acmeRenewer, err = own.EnableACME(*s.options.ACME, s.options.Log)
 		}
+
 		s.tlsIdentity = own
 	}
+
 	if err == nil {
 		err = s.dataDir.saveKeys()
 	}
 	if err != nil {
 		return err
 	}
+
 	s.fingerprint, err = keypin.Parse(s.tlsIdentity.Fingerprint())
 	return err
 }
@@ -314,11 +333,14 @@ func (s *Server) Fingerprint() keypin.Fingerprint { return s.fingerprint }
 func (s *Server) Run(ctx context.Context) error {
 	var wait sync.WaitGroup
 	defer wait.Wait()
+
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
+
 	if s.options.AnnounceMDNS && !s.options.Cluster.HostOnly { // mDNS announces IP addresses
 		wait.Go(func() { s.announceOverMDNS(ctx) })
 	}
+
 	wait.Go(func() {
 		s.dataDir.Registry.WarmSearchCache(ctx)
 		s.statistics.Run(ctx)
@@ -336,15 +358,18 @@ func (s *Server) Run(ctx context.Context) error {
 	wait.Go(func() { mailings.RunRequests(ctx) })
 	wait.Go(func() { s.dataDir.Documents.RunRecognition(ctx, s.dataDir.Registry.UrgentFiles) })
 	wait.Go(func() { s.watchCertificate(ctx) })
+
 	if s.acmeRenewer != nil {
 		wait.Go(func() { s.acmeRenewer.Run(ctx) })
 	}
 	if s.dataDir.directory != nil {
 		wait.Go(func() { s.pollCluster(ctx) })
 	}
+
 	for _, r := range s.reminders {
 		wait.Go(func() { r.Run(ctx) })
 	}
+
 	ended := make(chan error, 5)
 	wait.Go(func() {
 		if err := s.dataDir.db.Monitor(ctx); errors.Is(err, sqlite.ErrDamaged) || errors.Is(err, postgres.ErrOwnershipLost) {
@@ -353,6 +378,7 @@ func (s *Server) Run(ctx context.Context) error {
 			s.options.Log.Warn("the database integrity check did not finish", "err", err)
 		}
 	})
+
 	handler := limitHandshakes(httpsRedirectListener{s.listener, s.web}, runtime.GOMAXPROCS(0))
 	go func() { ended <- wrapServeError(s.listener, s.http.ServeTLS(handler, "", "")) }()
 	for _, p := range []*plainHTTPServer{s.plainHTTP, s.metrics, s.acme} {
@@ -360,12 +386,14 @@ func (s *Server) Run(ctx context.Context) error {
 			go func() { ended <- wrapServeError(p.listener, p.Serve(p.listener)) }()
 		}
 	}
+
 	s.options.Log.Info("serving", "address", s.listener.Addr().String(), "version", s.options.ProgramVersion)
 	select {
 	case err := <-ended:
 		return errors.Join(err, s.shutdown(context.WithoutCancel(ctx)))
 	case <-ctx.Done():
 	}
+
 	s.options.Log.Info("shutting down")
 	return s.shutdown(context.WithoutCancel(ctx))
 }
@@ -378,19 +406,23 @@ func wrapServeError(l net.Listener, err error) error {
 func (s *Server) shutdown(ctx context.Context) error {
 	short, cancel := context.WithTimeout(ctx, socketShutdownTimeout)
 	defer cancel()
+
 	err := s.web.Close(short)
 	long, cancelLong := context.WithTimeout(ctx, requestShutdownTimeout)
 	defer cancelLong()
+
 	all := []*http.Server{s.http}
 	for _, p := range []*plainHTTPServer{s.plainHTTP, s.metrics, s.acme} {
 		if p != nil {
 			all = append(all, &p.Server)
 		}
 	}
+
 	for _, h := range all {
 		if late := h.Shutdown(long); late != nil {
 			err = errors.Join(err, late, h.Close())
 		}
 	}
+
 	return err
 }

@@ -93,14 +93,17 @@ func NewServices(ctx context.Context, deps Dependencies) (*Services, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	secrets := secretkey.Store{Store: deps.KV, Key: deps.SecretKey, Log: deps.Logger}
 	deps.Now = clock.Now
 	deps.KV = secrets
+
 	s, err := newServices(ctx, deps, clock)
 	if err != nil {
 		clock.Close()
 		return nil, err
 	}
+
 	s.secrets = secrets
 	clock.OnChange(s.followClock)
 	clock.Check()
@@ -112,10 +115,12 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 	if err != nil {
 		return nil, err
 	}
+
 	restored, err := restorestate.Open(ctx, deps.KV)
 	if err != nil {
 		return nil, err
 	}
+
 	docs, err := document.New(document.Config{
 		Store:      deps.Documents,
 		Blobs:      deps.Blobs,
@@ -129,18 +134,23 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 	if err != nil {
 		return nil, fmt.Errorf("open the documents: %w", err)
 	}
+
 	accounts, err := account.New(accountConfig(deps, clock))
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("open the accounts: %w", err), docs.Close())
 	}
+
 	auditLog := audit.New(deps.AuditStore, deps.Now)
 	auditLog.Logger = deps.Logger
+
 	lan, err := confidential.OpenLAN(ctx, deps.KV, deps.CheckNetwork, deps.Now, deps.Logger)
 	if err != nil {
 		return nil, errors.Join(err, docs.Close())
 	}
+
 	stats := &engine.Stats{}
 	box := ballotbox.Open(deps.Ballots)
+
 	registry, err := engine.Open(ctx, engine.Options{
 		Log:              deps.EventLog,
 		Files:            documentFileStore{docs},
@@ -158,6 +168,7 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 		lan.Close()
 		return nil, errors.Join(fmt.Errorf("open the room: %w", err), docs.Close())
 	}
+
 	auditLog.NameOf = func(id string) string { return registry.Roster().State().People[roster.PersonID(id)].Name }
 	auditLog.OnAlert = registry.NotifyListChanged
 	notes := privatenotes.New(privatenotes.Config{
@@ -167,6 +178,7 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 		Now:      deps.Now,
 		Log:      deps.Logger,
 	})
+
 	eraser := erasure.New(erasure.Config{
 		Registry:  registry,
 		Documents: docs,
@@ -177,6 +189,7 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 		Now:       deps.Now,
 		Log:       auditLog.Logger,
 	})
+
 	s := &Services{
 		Clock:      clock,
 		Registry:   registry,
@@ -194,10 +207,12 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 		Restore:    restored,
 		directory:  deps.Directory,
 	}
+
 	s.Confidential = confidential.New(registry, docs, deps.KV, lan, deps.Now)
 	if err := s.Confidential.LoadDeliveries(ctx); err != nil {
 		return nil, errors.Join(err, s.Close())
 	}
+
 	return s, nil
 }
 
@@ -242,9 +257,11 @@ func (f documentFileStore) File(ctx context.Context, hash string) (engine.FileIn
 	case err != nil:
 		return engine.FileInfo{}, false, err
 	}
+
 	sizes := make([][2]float64, len(d.Info.PageSizes))
 	for i, page := range d.Info.PageSizes {
 		sizes[i] = [2]float64{float64(page.W), float64(page.H)}
 	}
+
 	return engine.FileInfo{PageCount: d.Info.PageCount(), SizeBytes: d.SizeBytes, PageSizes: sizes}, true, nil
 }

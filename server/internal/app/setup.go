@@ -32,11 +32,13 @@ func (s *Services) HasRoom() bool {
 	if state.Name == "" {
 		return false
 	}
+
 	for _, p := range state.People {
 		if p.Admin {
 			return true
 		}
 	}
+
 	return false
 }
 
@@ -47,14 +49,17 @@ func (s *Services) CreateRoom(ctx context.Context, setup RoomSetup) (roster.Pers
 	if err := s.Registry.Roster().Do(ctx, owner, roster.SetRoomName{Name: setup.RoomName}); err != nil {
 		return roster.Person{}, fmt.Errorf("the room's name: %w", err)
 	}
+
 	id, err := s.reserveFreePersonID(ctx, personIDFromName(setup.SecretaryName))
 	if err != nil {
 		return roster.Person{}, fmt.Errorf("the first secretary: %w", err)
 	}
+
 	p := roster.Person{ID: id, Kind: roster.KindPerson, Name: setup.SecretaryName, Admin: true}
 	if err := s.AddPerson(ctx, p, setup.PIN); err != nil {
 		return roster.Person{}, fmt.Errorf("the first secretary: %w", err)
 	}
+
 	return s.Registry.Roster().State().People[p.ID], nil
 }
 
@@ -71,6 +76,7 @@ func (s *Services) AddPerson(ctx context.Context, p roster.Person, pin string) e
 	if err := s.Accounts.SetSecret(ctx, p.ID, pin); err != nil {
 		return err
 	}
+
 	return s.Registry.Roster().Do(ctx, owner, roster.SetPerson{Person: p})
 }
 
@@ -80,10 +86,12 @@ func personIDFromName(name string) roster.PersonID {
 	if err != nil {
 		plain = ""
 	}
+
 	plain = strings.NewReplacer("đ", "d", "Đ", "d").Replace(plain)
 	words := strings.FieldsFunc(strings.ToLower(plain), func(r rune) bool {
 		return r > unicode.MaxASCII || !unicode.IsLetter(r) && !unicode.IsDigit(r)
 	})
+
 	id := strings.Join(words, "-")
 	if len(id) > text.MaxID {
 		id = id[:text.MaxID]
@@ -91,5 +99,6 @@ func personIDFromName(name string) roster.PersonID {
 	if id == "" {
 		id = "secretary"
 	}
+
 	return roster.PersonID(id)
 }

@@ -19,14 +19,17 @@ func RunSetupPage(ctx context.Context, dataDir *DataDir, options Options, onRead
 	if err := s.loadTLSIdentity(); err != nil {
 		return fmt.Errorf("the room's certificate: %w", err)
 	}
+
 	host, port, err := net.SplitHostPort(options.ListenAddr)
 	if err != nil {
 		return fmt.Errorf("listen on %s: %w", options.ListenAddr, err)
 	}
+
 	var lc net.ListenConfig
 	if s.listener, err = lc.Listen(ctx, "tcp", net.JoinHostPort("127.0.0.1", port)); err != nil {
 		return fmt.Errorf("listen for the setup page: %w", err)
 	}
+
 	first := &pages.Setup{
 		Code:     s.Fingerprint().ShortCode(),
 		Recovery: recoverySheetProvider{dataDir},
@@ -35,28 +38,34 @@ func RunSetupPage(ctx context.Context, dataDir *DataDir, options Options, onRead
 			return err
 		},
 	}
+
 	bindIP := net.ParseIP(host)
 	if bindIP.IsUnspecified() {
 		bindIP = nil
 	}
+
 	for _, a := range s.addressesForBindIP(bindIP, s.Port()) {
 		first.Addresses = append(first.Addresses, a.URL())
 	}
+
 	page, err := web.NewSetupHandler(first, web.Config{Log: options.Log, TrustedProxies: options.TrustedProxies})
 	if err != nil {
 		return errors.Join(err, s.listener.Close())
 	}
+
 	h := &http.Server{} //nolint:gosec // configureHTTP sets the timeouts
 	configureHTTP(h, page, options.Log)
 	ended := make(chan error, 1)
 	go func() { ended <- h.Serve(s.listener) }()
 	onReady("http://" + s.listener.Addr().String())
+
 	select {
 	case err := <-ended:
 		return wrapServeError(s.listener, err)
 	case <-ctx.Done():
 	case <-first.Done():
 	}
+
 	return shutdownSetupPage(context.WithoutCancel(ctx), h)
 }
 

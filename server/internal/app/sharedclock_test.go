@@ -44,10 +44,12 @@ func TestRoomClockDoesNotChangeSharedSessions(t *testing.T) { // [H40b]
 	a, b := openRoomsWithGuest(t)
 	a.signIn("p-lam")
 	lost := a.credentialsOf(guest.ID).Sessions[0]
+
 	_, err := a.accounts.WipeSession(t.Context(), guest.ID, lost.ID)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	tokens := []string{a.signIn("p-lam"), b.signIn("p-lam")}
 	before := a.credentialsOf(guest.ID)
 
@@ -59,6 +61,7 @@ func TestRoomClockDoesNotChangeSharedSessions(t *testing.T) { // [H40b]
 		if diff != "" {
 			t.Fatalf("a clock that is off by %v changed the guest's credentials:\n%s", offset, diff)
 		}
+
 		for _, token := range tokens {
 			a.expectResponse(http.StatusOK, "", token, "GET", "/v1/me", nil, nil)
 			b.expectResponse(http.StatusOK, "", token, "GET", "/v1/me", nil, nil)
@@ -69,6 +72,7 @@ func TestRoomClockDoesNotChangeSharedSessions(t *testing.T) { // [H40b]
 func TestRoomClockDoesNotRefillSharedGuesses(t *testing.T) { // [H40b]
 	_, b := openRoomsWithGuest(t)
 	devices := 0
+
 	countGuesses := func() int {
 		for n := range 60 {
 			devices++
@@ -101,6 +105,7 @@ func TestRoomClockDoesNotDateSharedState(t *testing.T) { // [H40b]
 
 		token := b.signIn("p-lam")
 		a.expectResponse(http.StatusOK, "", token, "GET", "/v1/me", nil, nil)
+
 		lifetime := time.Until(a.credentialsOf(guest.ID).Sessions[0].ExpiresAt)
 		if (lifetime - account.OwnDeviceSessionTTL).Abs() > time.Hour {
 			t.Errorf("with a clock that is off by %v, a new session lasts %v", offset, lifetime)
@@ -121,14 +126,17 @@ func TestRoomClockDoesNotMoveTOTPOrIdleLocks(t *testing.T) { // [H40b]
 	signIn := protocol.SignInRequest{Person: room.secretaryID, PIN: testPIN, Device: protocol.Device{ID: "desk"}, SecondFactor: true}
 	signIn.NewPIN = "Mua-thu-Ha-Noi-1954!"
 	_, problem := room.request("", "POST", "/v1/sessions", signIn, nil)
+
 	key, err := otp.NewKeyFromURL(problem.What)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	signIn.Code, err = totp.GenerateCode(key.Secret(), time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var session protocol.Session
 	room.expectResponse(http.StatusCreated, "", "", "POST", "/v1/sessions", signIn, &session)
 
@@ -139,6 +147,7 @@ func TestRoomClockDoesNotMoveTOTPOrIdleLocks(t *testing.T) { // [H40b]
 	var state struct {
 		IdleLocks []account.IdleLock `json:"idle_locks"`
 	}
+
 	err = json.Unmarshal([]byte(room.credentialsOf(roster.PersonID(room.secretaryID)).Account.State), &state)
 	if err != nil {
 		t.Fatal(err)

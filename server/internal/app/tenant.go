@@ -33,11 +33,13 @@ func (p RoomStorageLocation) ForRoom(room string, claim *cluster.Room) (RoomStor
 		u.Path = path.Join("/", u.Path, room)
 		p.DocumentStoreURL = u.String()
 	}
+
 	p.Dir = filepath.Join(p.Dir, "rooms", room)
 	p.Room = postgres.Room{Schema: postgres.RoomSchemaName(room), Claim: claim}
 	if p.Registry != nil {
 		p.Room.SharedDirectory = p.Registry.SharedDirectory(room)
 	}
+
 	return p, nil
 }
 
@@ -61,14 +63,17 @@ func OpenTenant(ctx context.Context, location RoomStorageLocation, options Optio
 			return nil, fmt.Errorf("cannot access the room's documents; is the share mounted? %w", err)
 		}
 	}
+
 	f, err := Open(ctx, location, options.Log)
 	if err != nil {
 		return nil, err
 	}
+
 	s, err := New(ctx, f, options)
 	if err != nil {
 		return nil, errors.Join(err, f.Close())
 	}
+
 	return &Tenant{s, f}, nil
 }
 

@@ -50,14 +50,17 @@ func verifyDatabase(ctx context.Context, location RoomStorageLocation, room stri
 		if view.Chains.Events.FirstBreak != nil {
 			return nil // there is nothing trustworthy to compare with
 		}
+
 		if room == "" && location.Dir != "" {
 			view.Ballots = func(vote string) ([]ballotbox.Ballot, error) {
 				return ballots.ReadBallotsOfClosedVote(ctx, location.Dir, vote)
 			}
 		}
+
 		if out.Report, err = verifylog.Verify(view); err != nil {
 			return err
 		}
+
 		return view.Query(
 			`SELECT name, value FROM setting WHERE name IN ($1, $2)`,
 			[]any{sqlcommon.SettingRoomID, documentStoreSettingName},
@@ -69,6 +72,7 @@ func verifyDatabase(ctx context.Context, location RoomStorageLocation, room stri
 			},
 		)
 	}
+
 	out.HashChainReports, err = verifyChains(ctx, location, room, knownHeads, inspect)
 	return out, settings, err
 }
@@ -92,6 +96,7 @@ func VerifyExport(ctx context.Context, location RoomStorageLocation, room, file 
 		if view.Chains.Events.FirstBreak != nil {
 			return errors.New("the room's log was modified; run verify-log")
 		}
+
 		stored := export.Room{Log: func(owner string) ([]engine.LogEntry, error) { return verifylog.Entries(view, owner) }}
 		summaries, err := verifylog.ReadSummaries(view.Query)
 		if err != nil {
@@ -100,9 +105,11 @@ func VerifyExport(ctx context.Context, location RoomStorageLocation, room, file 
 		if stored.IsConfidential, err = engine.ConfidentialIn(maps.Values(summaries)); err != nil {
 			return err
 		}
+
 		report, err = export.Verify(file, stored)
 		return err
 	})
+
 	return report, err
 }
 
@@ -120,6 +127,7 @@ func verifyDocumentFiles(
 			return err
 		}
 	}
+
 	_, notS3 := os.Stat(filepath.Join(location.Dir, s3MarkerFile))
 	root := location.DocumentStoreURL
 	switch {
@@ -138,6 +146,7 @@ func verifyDocumentFiles(
 	case !filepath.IsAbs(location.DocumentStoreURL):
 		return verifyS3Documents(ctx, location.DocumentStoreURL, settings[sqlcommon.SettingRoomID], report)
 	}
+
 	return report.CheckFiles(func(hash string) error { return blob.Verify(root, hash) })
 }
 
@@ -148,10 +157,12 @@ func verifyS3Documents(ctx context.Context, address, roomID string, report *veri
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(scratch)) }()
+
 	store, err := s3.Open(ctx, address, scratch, roomID, func(err error) error { return err })
 	if err != nil {
 		return err
 	}
+
 	return report.CheckFiles(func(hash string) error {
 		path, err := store.Path(hash) // verifies the hash
 		if err != nil {

@@ -109,6 +109,7 @@ func (t Timeouts) Validate() error {
 		return fmt.Errorf("the lease (%s) must be at least the heartbeat interval (%s) plus the timeout (%s)",
 			t.Lease, t.Heartbeat, t.Request)
 	}
+
 	return nil
 }
 

@@ -49,6 +49,7 @@ func (d *failureDetector) recordSnapshot(v RegistrySnapshot, now time.Time) {
 		d.roomsWithoutLiveOwner = map[string]roomWithoutLiveOwner{}
 		d.exclusionStartByNode = map[string]time.Duration{}
 	}
+
 	elapsed := now.Sub(d.lastSnapshotAt)
 	outage := elapsed > d.timeouts.Request+d.timeouts.Heartbeat/2
 	elapsed = min(elapsed, 2*d.timeouts.Heartbeat)
@@ -56,6 +57,7 @@ func (d *failureDetector) recordSnapshot(v RegistrySnapshot, now time.Time) {
 	d.uptime += elapsed
 	maps.DeleteFunc(d.exclusionStartByNode, func(_ string, at time.Duration) bool { return d.uptime-at > rebalanceExclusionPeriod })
 	d.observeMembers(v, elapsed, outage)
+
 	for _, r := range v.Rooms {
 		o := d.roomsWithoutLiveOwner[r.Name]
 		if o.ownershipTerm != r.OwnershipTerm || d.isAlive(r.OwnerID) || !d.hasStartupWaitEnded() {
@@ -76,9 +78,11 @@ func (d *failureDetector) observeMembers(v RegistrySnapshot, elapsed time.Durati
 			current[r.OwnerID] = memberObservation{leaseDuration: r.LeaseDuration}
 		}
 	}
+
 	for _, m := range v.Members {
 		current[m.ID()] = memberObservation{heartbeatCount: m.HeartbeatCount, leaseDuration: m.LeaseDuration}
 	}
+
 	for id, o := range current {
 		before, known := d.members[id]
 		o.uptimeWhenFirstSeen = d.uptime
@@ -90,6 +94,7 @@ func (d *failureDetector) observeMembers(v RegistrySnapshot, elapsed time.Durati
 		}
 		current[id] = o
 	}
+
 	d.members = current
 }
 
@@ -123,6 +128,7 @@ func (d *failureDetector) chooseRoomsToAcquire(v RegistrySnapshot, self string) 
 			load[m.ID()] = 0
 		}
 	}
+
 	var free []Room
 	for _, r := range v.Rooms {
 		if r.OwnerID != self && !d.isAlive(r.OwnerID) {
@@ -131,6 +137,7 @@ func (d *failureDetector) chooseRoomsToAcquire(v RegistrySnapshot, self string) 
 			load[r.OwnerID]++
 		}
 	}
+
 	for _, r := range free {
 		planned := leastLoadedNode(load)
 		load[planned]++
@@ -142,10 +149,12 @@ func (d *failureDetector) chooseRoomsToAcquire(v RegistrySnapshot, self string) 
 			wanted = append(wanted, r)
 		}
 	}
+
 	maps.DeleteFunc(load, func(id string, _ int) bool {
 		_, unfit := d.exclusionStartByNode[id]
 		return id != self && (unfit || !d.hasRunLongEnoughToOwnRooms(id))
 	})
+
 	return wanted, len(free) == 0 && load[self] > load[leastLoadedNode(load)]+1
 }
 

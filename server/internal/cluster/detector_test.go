@@ -24,12 +24,15 @@ func newSimulatedNodeGroup(nodes, rooms int) *simulatedNodeGroup {
 		detectors:            map[string]*failureDetector{},
 		heartbeatCountByNode: map[string]int64{},
 	}
+
 	for i := range rooms {
 		c.view.Rooms = append(c.view.Rooms, Room{Name: fmt.Sprint("r", i)})
 	}
+
 	for i := range nodes {
 		c.start(i)
 	}
+
 	return c
 }
 
@@ -58,12 +61,14 @@ func (c *simulatedNodeGroup) heartbeat(id string) {
 		HeartbeatCount: c.heartbeatCountByNode[id],
 		LeaseDuration:  testTimeouts.Lease,
 	}
+
 	for i, o := range c.view.Members {
 		if o.Address == s.Address {
 			c.view.Members[i] = s
 			return
 		}
 	}
+
 	c.view.Members = append(c.view.Members, s)
 }
 
@@ -75,6 +80,7 @@ func (c *simulatedNodeGroup) step(elapsed time.Duration, paused func(id string) 
 			c.heartbeat(id)
 		}
 	}
+
 	for id, w := range c.detectors {
 		if !paused(id) {
 			w.recordSnapshot(c.view, c.now)
@@ -91,6 +97,7 @@ func (c *simulatedNodeGroup) acquirePlannedRooms() map[string]int {
 		if !w.hasStartupWaitEnded() {
 			continue
 		}
+
 		wanted, _ := w.chooseRoomsToAcquire(view, id)
 		for _, r := range wanted {
 			wantedBy[r.Name]++
@@ -103,6 +110,7 @@ func (c *simulatedNodeGroup) acquirePlannedRooms() map[string]int {
 			}
 		}
 	}
+
 	return wantedBy
 }
 
@@ -142,6 +150,7 @@ func TestEveryRoomGetsOneOwner(t *testing.T) {
 				c.acquirePlannedRooms()
 			}
 		}
+
 		c.start(nodes)
 		c.runUntilStable()
 		for id := range c.detectors {
@@ -150,11 +159,13 @@ func TestEveryRoomGetsOneOwner(t *testing.T) {
 				break
 			}
 		}
+
 		for name, n := range c.runUntilStable() {
 			if n != 1 {
 				t.Errorf("%d nodes want %s", n, name)
 			}
 		}
+
 		for _, r := range c.view.Rooms {
 			if c.detectors[r.OwnerID] == nil {
 				t.Errorf("%s has %q", r.Name, r.OwnerID)
@@ -167,10 +178,12 @@ func TestDistributionIsEven(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		c := newSimulatedNodeGroup(rapid.IntRange(1, 5).Draw(t, "nodes"), rapid.IntRange(0, 20).Draw(t, "rooms"))
 		c.runUntilStable()
+
 		count := map[string]int{}
 		for _, r := range c.view.Rooms {
 			count[r.OwnerID]++
 		}
+
 		low, high := len(c.view.Rooms), 0
 		for id, w := range c.detectors {
 			low = min(low, count[id])
@@ -179,6 +192,7 @@ func TestDistributionIsEven(t *testing.T) {
 				t.Errorf("%s has %d of %v", id, count[id], count)
 			}
 		}
+
 		if high > low+1 {
 			t.Errorf("distribution: %v", count)
 		}
@@ -194,18 +208,22 @@ func TestOutageMovesNoRooms(t *testing.T) {
 			if rapid.Bool().Draw(t, "crash") {
 				c.view.Members = nil
 			}
+
 			late := address(rapid.IntRange(0, len(c.detectors)-1).Draw(t, "late"))
 			isLate := func(id string) bool { return addressOf(id) == late }
+
 			steps := []time.Duration{time.Duration(rapid.IntRange(1400, 60_000).Draw(t, "pause")) * time.Millisecond}
 			for long := time.Duration(0); long < testTimeouts.Request; long += testTimeouts.Heartbeat {
 				steps = append(steps, testTimeouts.Heartbeat)
 			}
+
 			for _, elapsed := range steps {
 				c.step(elapsed, isLate)
 				if n := len(c.acquirePlannedRooms()); n > 0 {
 					t.Fatalf("%d rooms are taken", n)
 				}
 			}
+
 			c.step(testTimeouts.Heartbeat, neverPaused)
 		}
 	})
@@ -226,6 +244,7 @@ func TestNodeThatIsShuttingDownGetsNoRooms(t *testing.T) {
 	c.runUntilStable()
 	c.view.Rooms = append(c.view.Rooms, Room{Name: "new1"}, Room{Name: "new2"}, Room{Name: "new3"})
 	c.view.Members[0].IsShuttingDown = true
+
 	draining := c.view.Members[0].ID()
 	for id, w := range c.detectors {
 		wanted, _ := w.chooseRoomsToAcquire(c.view, id)

@@ -51,6 +51,7 @@ func (n *Node) dialPeer(ctx context.Context, address string, client net.Conn, re
 	n.mu.Unlock()
 	ctx, cancel := context.WithTimeout(ctx, n.Timeouts.Request)
 	defer cancel()
+
 	peer, err := n.dial(ctx, address)
 	if err != nil {
 		return nil, err
@@ -61,6 +62,7 @@ func (n *Node) dialPeer(ctx context.Context, address string, client net.Conn, re
 	if err := writeProxyHeader(secret, client, peer, request); err != nil {
 		return nil, errors.Join(err, peer.Close())
 	}
+
 	return peer, nil
 }
 
@@ -81,15 +83,18 @@ func readProxyHeader(secret string, raw net.Conn) (c net.Conn, request string, e
 	if secret == "" { // no heartbeat has succeeded yet
 		return nil, "", errNotPeer
 	}
+
 	p := proxyproto.NewConn(raw, proxyproto.WithPolicy(proxyproto.REQUIRE), proxyproto.SetReadHeaderTimeout(proxyHeaderTimeout))
 	h := p.ProxyHeader()
 	if h == nil {
 		return nil, "", errNotPeer
 	}
+
 	fields, err := h.TLVs()
 	if err != nil {
 		return nil, "", err
 	}
+
 	for _, f := range fields {
 		if f.Type != requestTLVType || len(f.Value) <= sha256.Size {
 			continue
@@ -99,6 +104,7 @@ func readProxyHeader(secret string, raw net.Conn) (c net.Conn, request string, e
 			return p, request, nil
 		}
 	}
+
 	return nil, "", errNotPeer
 }
 
@@ -107,14 +113,17 @@ func (n *Node) servePeer(ctx context.Context, raw net.Conn) {
 	n.mu.Lock()
 	secret := n.peerSecret
 	n.mu.Unlock()
+
 	c, request, err := readProxyHeader(secret, raw)
 	if err == nil && request == probeRequest {
 		n.answerProbe(ctx, c)
 	}
+
 	room, relayed := strings.CutPrefix(request, relayPrefix)
 	n.mu.Lock()
 	r := n.routeByRoom[room]
 	n.mu.Unlock()
+
 	switch {
 	case err != nil || r == nil:
 		_ = raw.Close()
@@ -136,6 +145,7 @@ func copyBothWays(a, b net.Conn) {
 		}
 		_ = closeWrite(to) // it may be closed already
 	}
+
 	wg.Go(func() { copyTo(a, b) })
 	wg.Go(func() { copyTo(b, a) })
 	wg.Wait()

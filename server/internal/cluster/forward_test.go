@@ -11,24 +11,29 @@ import (
 func tcpPair(t *testing.T) (near, far *net.TCPConn) {
 	t.Helper()
 	var lc net.ListenConfig
+
 	l, err := lc.Listen(t.Context(), "tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = l.Close() }()
+
 	c, err := dialTCP(t.Context(), l.Addr().String())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	d, err := l.Accept()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	near, far = c.(*net.TCPConn), d.(*net.TCPConn) //nolint:forcetypeassert // dialed as TCP
 	t.Cleanup(func() {
 		_ = near.Close()
 		_ = far.Close()
 	})
+
 	return near, far
 }
 
@@ -39,6 +44,7 @@ func TestForwardedConnection(t *testing.T) {
 	if err := writeProxyHeader("secret", accepted, out, "xa_1"); err != nil {
 		t.Fatal(err)
 	}
+
 	go copyBothWays(accepted, out)
 	if _, err := client.Write([]byte("question")); err != nil {
 		t.Fatal(err)
@@ -46,6 +52,7 @@ func TestForwardedConnection(t *testing.T) {
 	if err := client.CloseWrite(); err != nil {
 		t.Fatal(err)
 	}
+
 	c, room, err := readProxyHeader("secret", in)
 	if err != nil || room != "xa_1" || c.RemoteAddr().String() != client.LocalAddr().String() {
 		t.Fatalf("%v came to %q: %v", c, room, err)
@@ -59,6 +66,7 @@ func TestForwardedConnection(t *testing.T) {
 	if err := c.Close(); err != nil {
 		t.Error(err)
 	}
+
 	if data, err := io.ReadAll(client); err != nil || string(data) != "answer" {
 		t.Errorf("the client reads %q, %v", data, err)
 	}
@@ -80,11 +88,13 @@ func TestPeerPortRejectsOutsiders(t *testing.T) {
 	if err := connect("secret", "secret"); err != nil {
 		t.Errorf("a peer: %v", err)
 	}
+
 	for _, sentSecret := range []string{"", "guessed"} {
 		if err := connect(sentSecret, "secret"); !errors.Is(err, errNotPeer) {
 			t.Errorf("an outsider with %q: %v", sentSecret, err)
 		}
 	}
+
 	if err := connect("", ""); !errors.Is(err, errNotPeer) {
 		t.Errorf("before the first heartbeat: %v", err)
 	}

@@ -41,9 +41,11 @@ func (l *Lease) state() (valid, revoked bool, changed <-chan struct{}) {
 func (l *Lease) renew(expiresAt time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	if l.revoked {
 		return
 	}
+
 	l.expiresAt = expiresAt
 	l.timer.Reset(time.Until(expiresAt))
 	close(l.stateChanged)
@@ -53,9 +55,11 @@ func (l *Lease) renew(expiresAt time.Time) {
 func (l *Lease) revoke() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	if l.revoked {
 		return
 	}
+
 	l.revoked = true
 	l.timer.Stop()
 	close(l.stateChanged)

@@ -21,12 +21,15 @@ func TestFailedHeartbeatDoesNotRenewLease(t *testing.T) {
 		if servedBy := socket.addressOfServingNode(); servedBy != a.Address {
 			t.Fatalf("unexpected reply from %q", servedBy)
 		}
+
 		a.registry.isDisconnected.Store(true)
 		_ = b.PeerListener.Close()
+
 		cut := time.Now()
 		if _, err := io.ReadAll(socket); err != nil || time.Since(cut) > testTimeouts.Lease {
 			t.Errorf("the idle socket ended after %s: %v", time.Since(cut), err)
 		}
+
 		time.Sleep(time.Minute)
 		if servedBy := s.connect(2, 0).addressOfServingNode(); servedBy != b.Address {
 			t.Errorf("the owner is %q", servedBy)
@@ -45,10 +48,12 @@ func TestRefusedConnectionDoesNotEndLease(t *testing.T) {
 		a, b := s.startOwnerAndPeer()
 		_ = a.PeerListener.Close()
 		defer a.registry.pause()()
+
 		time.Sleep(testTimeouts.Lease - testTimeouts.Heartbeat)
 		if len(b.Rooms()) != 0 {
 			t.Error("the room was acquired before its lease expired")
 		}
+
 		time.Sleep(3 * testTimeouts.Heartbeat)
 		if len(b.Rooms()) != 1 {
 			t.Error("the room was not acquired after its lease expired")
@@ -92,9 +97,11 @@ func TestAcquisitionDoesNotRenewLease(t *testing.T) {
 				v.Rooms = append(v.Rooms, Room{Name: string(name), Port: int(name)})
 			}
 		})
+
 		for len(a.Rooms()) == 0 {
 			time.Sleep(10 * time.Millisecond)
 		}
+
 		a.registry.failsHeartbeats.Store(true)
 		time.Sleep(10 * time.Second)
 		if len(b.Rooms()) != 12 {
@@ -125,6 +132,7 @@ func TestDatabaseOutage(t *testing.T) {
 		a.registry.isHanging.Store(true)
 		b.registry.isHanging.Store(true)
 		time.Sleep(testTimeouts.Lease)
+
 		for range 20 {
 			for node := 1; node <= 2; node++ {
 				if s.connect(node, 0).addressOfServingNode() != "" || s.connect(node, 0).sendLine("document") != a.Address {
@@ -133,14 +141,17 @@ func TestDatabaseOutage(t *testing.T) {
 			}
 			time.Sleep(time.Second)
 		}
+
 		b.registry.isHanging.Store(false) // the peer reconnects first
 		time.Sleep(time.Second)
 		a.registry.isHanging.Store(false)
 		back := time.Now()
+
 		servedBy := s.reconnectUntilServed(2, 0)
 		if servedBy != a.Address || time.Since(back) > testTimeouts.Request+testTimeouts.Heartbeat {
 			t.Errorf("%q answers after %s", servedBy, time.Since(back))
 		}
+
 		time.Sleep(5 * time.Second)
 		if counts, acquisitions := s.roomCountsByNode(); !slices.Equal(counts, []int{1, 0}) || acquisitions != 1 {
 			t.Errorf("distribution %v after %d acquisitions", counts, acquisitions)
@@ -155,12 +166,14 @@ func TestNodeWithoutDatabaseRelaysClients(t *testing.T) {
 		time.Sleep(5 * time.Second)
 		a.registry.isDisconnected.Store(true)
 		time.Sleep(5 * time.Second)
+
 		for room := range 2 { // one of them needs a second hop
 			servedBy := s.connect(1, room).addressOfServingNode()
 			if servedBy == "" || servedBy == a.Address || servedBy != s.connect(2, room).addressOfServingNode() {
 				t.Errorf("room %d: %q answers", room, servedBy)
 			}
 		}
+
 		a.registry.isDisconnected.Store(false)
 		time.Sleep(time.Second)
 		if servedBy := s.connect(1, 0).addressOfServingNode(); servedBy == "" || len(a.Rooms()) != 0 {
@@ -180,12 +193,14 @@ func TestLeasesNeverOverlap(t *testing.T) {
 				n.timeouts = Timeouts{100 * time.Millisecond, 200 * time.Millisecond, 400 * time.Millisecond}
 			})
 			s.start(3, func(n *simNode) { n.timeouts = Timeouts{time.Second, time.Second, 4 * time.Second} })
+
 			for step := range 61 {
 				for _, n := range s.nodes {
 					fault := random.IntN(8)
 					if step == 60 {
 						fault = -1
 					}
+
 					n.registry.isDisconnected.Store(fault == 0)
 					n.registry.isHanging.Store(fault == 1)
 					n.registry.loseReplies.Store(fault == 2)
@@ -195,8 +210,10 @@ func TestLeasesNeverOverlap(t *testing.T) {
 						n.registry.replyDelay.Store(random.Int64N(int64(2 * time.Second)))
 					}
 				}
+
 				time.Sleep(time.Duration(random.Int64N(int64(4 * time.Second))))
 			}
+
 			for room := range 4 {
 				if s.reconnectUntilServed(1, room) == "" {
 					t.Errorf("seed %d: room %d is not served", seed, room)

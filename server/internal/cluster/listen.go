@@ -24,6 +24,7 @@ type endpoint struct {
 func (n *Node) updateRoutes(ctx context.Context, detector *failureDetector, rooms []Room) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
+
 	routes := map[string]*route{}
 	endpoints := map[endpoint]*route{}
 	ports := map[int]bool{}
@@ -37,25 +38,31 @@ func (n *Node) updateRoutes(ctx context.Context, detector *failureDetector, room
 				targetChanged: make(chan struct{}),
 			}
 		}
+
 		routes[room.Name] = r
 		if room.Port != 0 {
 			endpoints[endpoint{port: room.Port}] = r
 			ports[room.Port] = true
 		}
+
 		if room.Host != "" {
 			endpoints[endpoint{n.SharedPort, room.Host}] = r
 			ports[n.SharedPort] = true
 		}
+
 		if room.OwnerID == n.self.ID() || !detector.isAlive(room.OwnerID) {
 			room.OwnerID = ""
 		}
+
 		r.update(func(t *routeTarget) { t.ownerID = room.OwnerID })
 	}
+
 	n.routeByRoom = routes
 	n.routeByEndpoint = endpoints
 	for port := range ports {
 		n.openPort(ctx, port)
 	}
+
 	for port, l := range n.listenerByPort {
 		if !ports[port] {
 			_ = l.Close()
@@ -71,16 +78,19 @@ func (n *Node) openPort(ctx context.Context, port int) {
 	if n.listenerByPort[port] != nil || time.Now().Before(n.listenRetryTimeByPort[port]) {
 		return
 	}
+
 	l := net.Listener(nil)
 	err := errNoSharedPort
 	if port != 0 {
 		l, err = n.Listen(ctx, port)
 	}
+
 	if err != nil {
 		n.Log.Error("cannot listen for clients", "port", port, "err", err)
 		n.listenRetryTimeByPort[port] = time.Now().Add(retryDelayAfterFailure)
 		return
 	}
+
 	n.listenerByPort[port] = l
 	n.backgroundWaitGroup.Go(func() { acceptLoop(ctx, l, func(c net.Conn) { n.serveClient(ctx, c, port) }) })
 }
@@ -101,10 +111,12 @@ func acceptLoop(ctx context.Context, l net.Listener, serve func(net.Conn)) {
 		if errors.Is(err, net.ErrClosed) {
 			return
 		}
+
 		if err == nil {
 			go serve(c)
 			continue
 		}
+
 		select { // for example too many open files; net/http retries too
 		case <-ctx.Done():
 			return
@@ -122,6 +134,7 @@ func (n *Node) serveClient(ctx context.Context, c net.Conn, port int) {
 			return
 		}
 	}
+
 	if r := n.findRoute(port, host); r != nil {
 		r.deliverConn(ctx, c, fromClient)
 	} else {
@@ -167,6 +180,7 @@ const (
 func peekHostName(c net.Conn) (replay net.Conn, host string, ok bool) {
 	var consumed bytes.Buffer
 	_ = c.SetReadDeadline(time.Now().Add(proxyHeaderTimeout)) // if this fails, so does the read
+
 	reader := bufio.NewReader(io.TeeReader(io.LimitReader(c, maxPeekBytes), &consumed))
 	if first, err := reader.Peek(1); err == nil && first[0] == tlsHandshakeRecord {
 		config := &tls.Config{MinVersion: tls.VersionTLS12, GetConfigForClient: func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
@@ -179,6 +193,7 @@ func peekHostName(c net.Conn) (replay net.Conn, host string, ok bool) {
 		host = withoutPort(r.Host)
 		ok = true
 	}
+
 	_ = c.SetReadDeadline(time.Time{})
 	return replayConn{c, io.MultiReader(&consumed, c)}, host, ok
 }

@@ -20,6 +20,7 @@ func TestRouteByHostName(t *testing.T) {
 			v.Rooms[0].Port = 0
 			v.Rooms[1].Host = "b.example"
 		})
+
 		s.startOwnerAndPeer()
 		for host, want := range map[string]string{
 			"a.example": "r0/a.example", "B.Example.:8443": "r1/b.example", "c.example": "unknown", "10.0.0.1": "unknown",
@@ -30,9 +31,11 @@ func TestRouteByHostName(t *testing.T) {
 				}
 			}
 		}
+
 		if got := s.connect(2, 1).sendLine("room"); got != "r1/b.example" {
 			t.Errorf("the dedicated port leads to %q", got)
 		}
+
 		s.editRegistry(func(v *RegistrySnapshot) { v.Rooms[1].Host, v.Rooms[2].Host = "", "b.example" })
 		time.Sleep(5 * time.Second)
 		if got := s.roomByHost(2, "b.example"); got != "r2/b.example" {
@@ -83,6 +86,7 @@ func TestPeekFragmentedClientHello(t *testing.T) {
 	}()
 	c, host, ok := peekHostName(far)
 	<-done
+
 	replayed, _ := io.ReadAll(c) // the comparison catches an error
 	if !ok || host != "a.example" || !bytes.Equal(replayed, client.sent.Bytes()) {
 		t.Errorf("host %q, ok %t, replayed %d of %d bytes", host, ok, len(replayed), client.sent.Len())

@@ -89,13 +89,16 @@ func New(c Config) *Node {
 func (n *Node) FallbackAddr(port int) string {
 	n.mu.Lock()
 	defer n.mu.Unlock()
+
 	if len(n.peers) == 0 || port == 0 {
 		return ""
 	}
+
 	host, _, err := net.SplitHostPort(n.peers[port%len(n.peers)].Address)
 	if err != nil {
 		return ""
 	}
+
 	return net.JoinHostPort(host, strconv.Itoa(port))
 }
 
@@ -111,6 +114,7 @@ func (n *Node) Rooms() []string {
 func (n *Node) Run(ctx context.Context) error {
 	serving, stop := context.WithCancel(context.WithoutCancel(ctx)) // rooms shut down gracefully
 	defer stop()
+
 	n.backgroundWaitGroup.Go(func() { acceptLoop(serving, n.PeerListener, func(c net.Conn) { n.servePeer(serving, c) }) })
 	reconciled := make(chan struct{})
 	go func() {
@@ -123,6 +127,7 @@ func (n *Node) Run(ctx context.Context) error {
 	n.closeListeners()
 	stop()
 	n.backgroundWaitGroup.Wait()
+
 	return err
 }
 
@@ -131,6 +136,7 @@ func (n *Node) Run(ctx context.Context) error {
 func (n *Node) heartbeatLoop(ctx context.Context, shutdown <-chan struct{}) error {
 	tick := time.NewTicker(n.Timeouts.Heartbeat)
 	defer tick.Stop()
+
 	drained := make(chan struct{})
 	failing := false
 	self := n.self
@@ -150,6 +156,7 @@ func (n *Node) heartbeatLoop(ctx context.Context, shutdown <-chan struct{}) erro
 		case err == nil && failing:
 			n.Log.Info("cluster heartbeat succeeds again")
 		}
+
 		failing = err != nil
 		self.IsJoining = self.IsJoining && failing
 		select {
@@ -171,18 +178,21 @@ func (n *Node) heartbeatLoop(ctx context.Context, shutdown <-chan struct{}) erro
 func (n *Node) heartbeat(ctx context.Context, self Member) error {
 	callCtx, cancel := context.WithTimeout(ctx, n.Timeouts.Request)
 	defer cancel()
+
 	sent := time.Now()
 	v, err := n.Registry.Heartbeat(callCtx, self)
 	if err != nil {
 		n.checkForNetworkPartition(ctx)
 		return err
 	}
+
 	n.recordHeartbeat(sent)
 	n.updateLeases(v.Rooms, n.Timeouts.leaseExpiry(sent))
 	select {
 	case <-n.newestSnapshot: // superseded
 	default:
 	}
+
 	n.newestSnapshot <- v
 	return nil
 }
@@ -192,6 +202,7 @@ func (n *Node) heartbeat(ctx context.Context, self Member) error {
 func (n *Node) updateLeases(rooms []Room, expiresAt time.Time) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
+
 	for name, t := range n.tenantByRoom {
 		i := slices.IndexFunc(rooms, func(r Room) bool { return r.Name == name })
 		switch {

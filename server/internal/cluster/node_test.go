@@ -17,12 +17,14 @@ func TestNodesShareRoomsAndForward(t *testing.T) {
 		if s.connect(1, 0).addressOfServingNode() == "" {
 			t.Error("a client that came before the first owner was rejected")
 		}
+
 		time.Sleep(5 * time.Second)
 		counts, acquisitions := s.roomCountsByNode()
 		slices.Sort(counts)
 		if !slices.Equal(counts, []int{2, 2, 3}) || acquisitions != 7 {
 			t.Errorf("distribution %v after %d acquisitions", counts, acquisitions)
 		}
+
 		for room := range 7 {
 			servedBy := s.connect(1, room).addressOfServingNode()
 			if servedBy == "" ||
@@ -38,12 +40,15 @@ func TestPausedNodeLosesItsRooms(t *testing.T) {
 	runClusterSimulation(t, 2, func(t *testing.T, s *simCluster) {
 		a, b := s.startOwnerAndPeer()
 		direct := s.connect(1, 0)
+
 		forwarded := s.connect(2, 0)
 		if direct.sendLine("document") != a.Address || forwarded.sendLine("document") != a.Address {
 			t.Fatal("the first node does not own the room")
 		}
+
 		resume := a.registry.pause()
 		defer resume()
+
 		time.Sleep(testTimeouts.Lease + 2*testTimeouts.Heartbeat)
 		if servedBy := s.connect(2, 0).addressOfServingNode(); servedBy != b.Address {
 			t.Errorf("the owner is %q", servedBy)
@@ -54,6 +59,7 @@ func TestPausedNodeLosesItsRooms(t *testing.T) {
 		if servedBy := s.connect(1, 0).addressOfServingNode(); servedBy != "" {
 			t.Errorf("stale state from %q", servedBy)
 		}
+
 		resume()
 		time.Sleep(time.Second)
 		if servedBy := direct.sendLine("document"); servedBy != "" {
@@ -131,16 +137,19 @@ func TestRebalanceAndGracefulShutdown(t *testing.T) {
 		if counts, _ := s.roomCountsByNode(); !slices.Equal(counts, []int{3, 3}) {
 			t.Errorf("distribution %v", counts)
 		}
+
 		a.stop()
 		if err := a.wait(); err != nil {
 			t.Error(err)
 		}
+
 		stopped := time.Now()
 		for room := range 6 {
 			if servedBy := s.reconnectUntilServed(2, room); servedBy != b.Address {
 				t.Errorf("room %d: %q", room, servedBy)
 			}
 		}
+
 		if gap := time.Since(stopped); gap > time.Second {
 			t.Errorf("released rooms were unavailable for %s", gap)
 		}

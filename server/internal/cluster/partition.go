@@ -29,12 +29,15 @@ func (n *Node) checkForNetworkPartition(ctx context.Context) {
 	if !n.isProbingPeers.CompareAndSwap(false, true) {
 		return
 	}
+
 	n.backgroundWaitGroup.Go(func() {
 		defer n.isProbingPeers.Store(false)
+
 		started := time.Now()
 		peer := n.findHealthyPeer(ctx)
 		n.mu.Lock()
 		defer n.mu.Unlock()
+
 		switch {
 		case n.lastHeartbeat.After(started):
 		case peer == "":
@@ -54,16 +57,20 @@ func (n *Node) setRelayPeer(peer string) {
 	if peer == n.relayAddr {
 		return
 	}
+
 	n.relayAddr = peer
 	for _, r := range n.routeByRoom {
 		r.update(func(t *routeTarget) { t.relayAddr = peer })
 	}
+
 	if peer == "" {
 		return
 	}
+
 	n.Log.Error("this node cannot reach the database, but another node can; relaying clients to it. Check this node's network",
 		"peer", peer,
 	)
+
 	for _, t := range n.tenantByRoom {
 		t.listener.conns.closeAll()
 	}
@@ -76,9 +83,11 @@ func (n *Node) findHealthyPeer(ctx context.Context) string {
 	peers := n.peers
 	relay := n.relayAddr
 	n.mu.Unlock()
+
 	if relay != "" && n.probePeer(ctx, relay) {
 		return relay
 	}
+
 	results := make(chan string, len(peers))
 	for _, p := range peers {
 		n.backgroundWaitGroup.Go(func() {
@@ -89,11 +98,13 @@ func (n *Node) findHealthyPeer(ctx context.Context) string {
 			}
 		})
 	}
+
 	for range peers {
 		if address := <-results; address != "" {
 			return address
 		}
 	}
+
 	return ""
 }
 
@@ -105,6 +116,7 @@ func (n *Node) probePeer(ctx context.Context, address string) bool {
 		return false
 	}
 	defer func() { _ = c.Close() }()
+
 	var reply [1]byte
 	_ = c.SetReadDeadline(time.Now().Add(n.Timeouts.Lease)) // if this fails, so does the read
 	_, err = c.Read(reply[:])
@@ -116,15 +128,18 @@ func (n *Node) probePeer(ctx context.Context, address string) bool {
 func (n *Node) answerProbe(ctx context.Context, c net.Conn) {
 	ctx, cancel := context.WithTimeout(ctx, n.Timeouts.Lease)
 	defer cancel()
+
 	for probedAt := time.Now(); ; {
 		n.mu.Lock()
 		last := n.lastHeartbeat
 		done := n.heartbeatDone
 		n.mu.Unlock()
+
 		if last.After(probedAt) {
 			_, _ = c.Write([]byte{probeReplyDatabaseReachable}) // the peer may have given up
 			return
 		}
+
 		select {
 		case <-done:
 		case <-ctx.Done():

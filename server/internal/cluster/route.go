@@ -75,6 +75,7 @@ func (r *route) update(change func(*routeTarget)) {
 func (r *route) deliverConn(ctx context.Context, c net.Conn, source connSource) {
 	ctx, cancel := context.WithTimeout(ctx, ownerWaitTimeout)
 	defer cancel()
+
 	for {
 		t, changed := r.currentTarget()
 		var retry <-chan time.Time
@@ -92,6 +93,7 @@ func (r *route) deliverConn(ctx context.Context, c net.Conn, source connSource) 
 		case t.ownerID != "": // the sender's view is outdated
 			cancel()
 		}
+
 		select {
 		case <-changed:
 		case <-retry:
@@ -111,6 +113,7 @@ func (r *route) forward(c, upstream net.Conn, source connSource, peer string) {
 		copyBothWays(c, upstream)
 		close(done)
 	}()
+
 	for {
 		t, changed := r.currentTarget()
 		if nextHop, _ := t.nextHop(source); nextHop != peer {
@@ -118,6 +121,7 @@ func (r *route) forward(c, upstream net.Conn, source connSource, peer string) {
 			_ = upstream.Close()
 			return
 		}
+
 		select {
 		case <-changed:
 		case <-done:
@@ -174,6 +178,7 @@ func (l *tenantListener) Close() error {
 			}
 		})
 	})
+
 	return nil
 }
 

@@ -44,6 +44,7 @@ func runClusterSimulation(t *testing.T, rooms int, f func(t *testing.T, s *simCl
 		for i := range rooms {
 			s.view.Rooms = append(s.view.Rooms, Room{Name: fmt.Sprint("r", i), Port: 9000 + i})
 		}
+
 		go func() {
 			for t.Context().Err() == nil && s.checkLeasesDoNotOverlap() {
 				select {
@@ -52,13 +53,16 @@ func runClusterSimulation(t *testing.T, rooms int, f func(t *testing.T, s *simCl
 				}
 			}
 		}()
+
 		f(t, s)
 		for _, c := range s.conns {
 			_ = c.Close()
 		}
+
 		for _, n := range s.nodes {
 			n.stop()
 		}
+
 		for _, n := range s.nodes {
 			if err := n.wait(); err != nil && !errors.Is(err, ErrNodeReplaced) {
 				t.Error(err)
@@ -70,6 +74,7 @@ func runClusterSimulation(t *testing.T, rooms int, f func(t *testing.T, s *simCl
 func (s *simCluster) checkLeasesDoNotOverlap() bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	for lease, r := range s.leases {
 		valid, _, _ := lease.state()
 		if valid && !slices.ContainsFunc(s.view.Rooms, func(now Room) bool {
@@ -79,6 +84,7 @@ func (s *simCluster) checkLeasesDoNotOverlap() bool {
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -122,12 +128,14 @@ func (r *simRegistry) call(ctx context.Context, f func(*RegistrySnapshot)) error
 	if ctx.Err() != nil || r.dbDown.Load() || r.isDisconnected.Load() {
 		return errDatabaseDown
 	}
+
 	r.editRegistry(f)
 	r.checkLeasesDoNotOverlap()
 	time.Sleep(time.Duration(r.replyDelay.Load()))
 	if r.loseReplies.Load() {
 		return errDatabaseDown
 	}
+
 	return nil
 }
 
@@ -135,6 +143,7 @@ func (r *simRegistry) Heartbeat(ctx context.Context, m Member) (out RegistrySnap
 	if r.failsHeartbeats.Load() {
 		return out, errDatabaseDown
 	}
+
 	err := r.call(ctx, func(v *RegistrySnapshot) {
 		switch i := slices.IndexFunc(v.Members, func(o Member) bool { return o.Address == m.Address }); {
 		case i < 0:
@@ -146,6 +155,7 @@ func (r *simRegistry) Heartbeat(ctx context.Context, m Member) (out RegistrySnap
 		}
 		out = RegistrySnapshot{Members: slices.Clone(v.Members), Rooms: slices.Clone(v.Rooms), PeerSecret: v.PeerSecret}
 	})
+
 	return out, errors.Join(err, replaced)
 }
 
@@ -156,6 +166,7 @@ func (r *simRegistry) Acquire(ctx context.Context, room Room, lastSeen, owner Me
 		}) {
 			return
 		}
+
 		for i, o := range v.Rooms {
 			if o.Name == room.Name && o.OwnershipTerm == room.OwnershipTerm {
 				o.OwnerID = owner.ID()
@@ -166,6 +177,7 @@ func (r *simRegistry) Acquire(ctx context.Context, room Room, lastSeen, owner Me
 			}
 		}
 	})
+
 	return ok, err
 }
 
@@ -236,6 +248,7 @@ func (s *simCluster) dial(to string) (net.Conn, error) {
 	if l == nil {
 		return nil, syscall.ECONNREFUSED
 	}
+
 	near, far := net.Pipe()
 	from := tcpAddr("10.1.1.1:5000")
 	select {
@@ -266,6 +279,7 @@ func (s *simCluster) start(number int, options ...func(*simNode)) *simNode {
 	for _, o := range options {
 		o(n)
 	}
+
 	n.Node = New(Config{
 		Registry:     n.registry,
 		Timeouts:     n.timeouts,
@@ -282,6 +296,7 @@ func (s *simCluster) start(number int, options ...func(*simNode)) *simNode {
 			return s.listen(net.JoinHostPort(ip, strconv.Itoa(port))), nil
 		},
 	})
+
 	n.dial = func(ctx context.Context, to string) (net.Conn, error) {
 		if n.cannotDialPeers.Load() {
 			<-ctx.Done()
@@ -289,12 +304,14 @@ func (s *simCluster) start(number int, options ...func(*simNode)) *simNode {
 		}
 		return s.dial(to)
 	}
+
 	ctx, cancel := context.WithCancel(s.t.Context())
 	done := make(chan error, 1)
 	go func() { done <- n.Run(ctx) }()
 	n.stop = cancel
 	n.wait = sync.OnceValue(func() error { return <-done })
 	s.nodes = append(s.nodes, n)
+
 	return n
 }
 
@@ -312,11 +329,13 @@ func (n *simNode) open(_ context.Context, r Room, l net.Listener, lease *Lease) 
 	if n.unopenableRoomPrefix != "" && strings.HasPrefix(r.Name, n.unopenableRoomPrefix) {
 		return nil, errors.New("disk full")
 	}
+
 	s := n.registry.simCluster
 	s.mu.Lock()
 	s.leases[lease] = r
 	s.mu.Unlock()
 	time.Sleep(200 * time.Millisecond)
+
 	return &simTenant{n, r, l, lease}, nil
 }
 
@@ -333,8 +352,10 @@ func (t *simTenant) Idle() bool { return !t.node.neverIdle }
 
 func (t *simTenant) Run(ctx context.Context) error {
 	defer context.AfterFunc(ctx, func() { _ = t.listener.Close() })()
+
 	var all sync.WaitGroup
 	defer all.Wait()
+
 	for {
 		c, err := t.listener.Accept()
 		if err != nil {
@@ -349,6 +370,7 @@ func (t *simTenant) Run(ctx context.Context) error {
 
 func (t *simTenant) serve(c net.Conn) {
 	defer func() { _ = c.Close() }()
+
 	var err error
 	for lines := bufio.NewScanner(c); err == nil && lines.Scan(); {
 		switch lines.Text() {
@@ -408,10 +430,12 @@ func (s *simCluster) roomCountsByNode() (counts []int, acquisitions int64) {
 	for _, n := range s.nodes {
 		counts = append(counts, len(n.Rooms()))
 	}
+
 	s.editRegistry(func(v *RegistrySnapshot) {
 		for _, r := range v.Rooms {
 			acquisitions += r.OwnershipTerm
 		}
 	})
+
 	return counts, acquisitions
 }

@@ -29,20 +29,24 @@ func (n *Node) applyRegistrySnapshotsLoop(ctx context.Context) {
 		d.recordSnapshot(v, time.Now())
 		n.updatePeers(d, v)
 		n.updateRoutes(ctx, d, v.Rooms)
+
 		if !d.hasStartupWaitEnded() {
 			continue
 		}
+
 		wanted, overloaded := d.chooseRoomsToAcquire(v, n.self.ID())
 		for _, r := range v.Rooms {
 			if r.OwnerID == n.self.ID() { // possibly from a call whose reply was lost
 				wanted = append(wanted, r)
 			}
 		}
+
 		for _, r := range wanted {
 			if n.acquireRoom(ctx, r, d.lastSeenHeartbeat(r.OwnerID)) != nil {
 				break // the next view shows what was applied
 			}
 		}
+
 		if overloaded && n.isRebalancing.CompareAndSwap(false, true) {
 			go func() {
 				defer n.isRebalancing.Store(false)
@@ -55,6 +59,7 @@ func (n *Node) applyRegistrySnapshotsLoop(ctx context.Context) {
 func (n *Node) updatePeers(detector *failureDetector, v RegistrySnapshot) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
+
 	n.peerSecret = v.PeerSecret
 	n.peers = nil
 	for _, m := range v.Members {
@@ -71,10 +76,12 @@ func (n *Node) acquireRoom(ctx context.Context, r Room, lastSeen Member) error {
 	canOpen := n.listenerByPort[cmp.Or(r.Port, n.SharedPort)] != nil &&
 		!n.isShuttingDown &&
 		!time.Now().Before(n.openRetryTimeByRoom[r.Name])
+
 	// Compute the lease's end from this node's last heartbeat, not from the time of acquisition, because the other
 	// nodes compute it that way.
 	until := n.Timeouts.leaseExpiry(n.lastHeartbeat)
 	n.mu.Unlock()
+
 	isOwner := r.OwnerID == n.self.ID()
 	switch {
 	case isOpen, !canOpen && !isOwner:
@@ -84,17 +91,22 @@ func (n *Node) acquireRoom(ctx context.Context, r Room, lastSeen Member) error {
 	case isOwner:
 		lastSeen = Member{} // its own heartbeats must not stop it
 	}
+
 	callCtx, cancel := context.WithTimeout(ctx, n.Timeouts.Request)
 	defer cancel()
+
 	if acquired, err := n.Registry.Acquire(callCtx, r, lastSeen, n.self); err != nil || !acquired {
 		return err
 	}
+
 	r.OwnerID = n.self.ID()
 	r.OwnershipTerm = r.OwnershipTerm + 1
 	r.LeaseDuration = n.self.LeaseDuration
+
 	if !n.startTenant(ctx, r, until) {
 		return n.releaseRoom(ctx, r)
 	}
+
 	return nil
 }
 
@@ -108,9 +120,11 @@ func (n *Node) releaseRoom(ctx context.Context, r Room) error {
 func (n *Node) startTenant(ctx context.Context, r Room, expiresAt time.Time) bool {
 	n.mu.Lock()
 	defer n.mu.Unlock()
+
 	if n.isShuttingDown {
 		return false
 	}
+
 	ctx, stop := context.WithCancel(ctx)
 	t := &tenant{
 		ownershipTerm: r.OwnershipTerm,
@@ -120,20 +134,24 @@ func (n *Node) startTenant(ctx context.Context, r Room, expiresAt time.Time) boo
 		releaseDone:   make(chan struct{}),
 		listener:      n.routeByRoom[r.Name].listen(n.listenerByPort[cmp.Or(r.Port, n.SharedPort)].Addr()),
 	}
+
 	n.tenantByRoom[r.Name] = t
 	n.tenantWaitGroup.Go(func() {
 		defer stop()
 		n.releaseStoppedRoom(ctx, r, t, n.runTenant(ctx, r, t))
 	})
+
 	return true
 }
 
 func (n *Node) runTenant(ctx context.Context, r Room, t *tenant) error {
 	defer func() { _ = t.listener.Close() }()
+
 	opened, err := n.OpenTenant(ctx, r, t.listener, t.lease)
 	if err != nil {
 		return fmt.Errorf("open the room: %w", err)
 	}
+
 	n.mu.Lock()
 	t.openedTenant = opened
 	n.mu.Unlock()
@@ -144,16 +162,20 @@ func (n *Node) runTenant(ctx context.Context, r Room, t *tenant) error {
 func (n *Node) releaseStoppedRoom(ctx context.Context, r Room, t *tenant, err error) {
 	t.lease.revoke() // first: another node may acquire the room right after the release
 	t.listener.conns.closeAll()
+
 	backoff := 2 * n.Timeouts.Heartbeat // the next view may predate the release
 	if err != nil {
 		n.Log.Error("room stopped on this node", "room", r.Name, "err", err)
 		backoff = retryDelayAfterFailure
 	}
+
 	if err := n.releaseRoom(ctx, r); err != nil {
 		n.Log.Warn("cannot release room", "room", r.Name, "err", err)
 	}
+
 	n.mu.Lock()
 	defer n.mu.Unlock()
+
 	delete(n.tenantByRoom, r.Name)
 	n.openRetryTimeByRoom[r.Name] = time.Now().Add(backoff)
 	close(t.releaseDone)

@@ -43,6 +43,7 @@ func (reg *Registry) committedStateOf(ctx context.Context, id string) (meeting.S
 	if err != nil {
 		return meeting.State{}, err
 	}
+
 	actor.idleTracker.usedSinceCheck.Store(true)
 	s := actor.lastCommittedState.get()
 	return reg.options.accounts().applyTo(s), nil
@@ -55,10 +56,12 @@ func (reg *Registry) VisibleState(ctx context.Context, person, id string) (visib
 	if err != nil {
 		return visible, false, err
 	}
+
 	for _, name := range readableStreams(s, id, meeting.PersonID(person)) {
 		if name.Kind == meeting.StreamInbox || name.Kind == meeting.StreamScript {
 			continue
 		}
+
 		snapshot, err := s.Snapshot(name.Stream)
 		if err == nil {
 			visible, err = visible.Restore(name.Stream, snapshot)
@@ -66,8 +69,10 @@ func (reg *Registry) VisibleState(ctx context.Context, person, id string) (visib
 		if err != nil {
 			return meeting.State{}, false, fmt.Errorf("%s: %w", name, err)
 		}
+
 		ok = true
 	}
+
 	return visible, ok, nil
 }
 
@@ -79,6 +84,7 @@ func (reg *Registry) Events(ctx context.Context, id string) ([]meeting.Event, er
 	if err != nil {
 		return nil, err
 	}
+
 	events := make([]meeting.Event, 0, len(saved.Entries))
 	for _, e := range saved.Entries {
 		if name, _ := protocol.ParseStoredStream(e.Stream); name.Kind == meeting.StreamInk || name.Kind == meeting.StreamScript {
@@ -90,6 +96,7 @@ func (reg *Registry) Events(ctx context.Context, id string) ([]meeting.Event, er
 		}
 		events = append(events, event)
 	}
+
 	return meeting.CorrectTimes(events), nil
 }
 
@@ -130,6 +137,7 @@ func (reg *Registry) FindFile(ctx context.Context, person, id, item, hash string
 	if err != nil {
 		return f, false, err
 	}
+
 	who := meeting.PersonID(person)
 	itemID := meeting.ItemID(item)
 	if s.MaySeeItem(who, itemID) {
@@ -137,6 +145,7 @@ func (reg *Registry) FindFile(ctx context.Context, person, id, item, hash string
 			return FoundFile{v.Name, titleOfFile(s.Contents[itemID], hash), hasRules(s.Contents[itemID], hash)}, true, nil
 		}
 	}
+
 	if submission, ok := s.FindSubmission(who, itemID, hash); ok && submission.Hash != "" {
 		return FoundFile{Name: submission.Name}, true, nil
 	}
@@ -146,6 +155,7 @@ func (reg *Registry) FindFile(ctx context.Context, person, id, item, hash string
 	if v, ok := findOfficialFile(s, who, itemID, hash); ok {
 		return FoundFile{Name: protocol.OfficialFileName(s, v)}, true, nil
 	}
+
 	return f, false, nil
 }
 
@@ -210,10 +220,12 @@ func readableFiles(s meeting.State, person meeting.PersonID, item meeting.ItemID
 			})
 		}
 	}
+
 	for _, i := range s.Agenda {
 		if item != "" && i != item || !s.MaySeeItem(person, i) {
 			continue
 		}
+
 		for _, d := range s.Contents[i].Documents {
 			if hash == "" {
 				add(i, d, d.LatestVersion())
@@ -226,10 +238,12 @@ func readableFiles(s meeting.State, person meeting.PersonID, item meeting.ItemID
 			}
 		}
 	}
+
 	for _, f := range searchableOfficialFiles(s, person, item, hash) {
 		if !seen[f.Hash] {
 			out = append(out, f)
 		}
 	}
+
 	return out
 }

@@ -93,11 +93,13 @@ func loadActor(ctx context.Context, id string, epoch *LogEpochTracker, options O
 		sizeByStream:    map[meeting.Stream]snapshotSize{},
 		receipts:        newReceiptCache(),
 	}
+
 	actor.snapshotSaver.done = make(chan struct{}, 1)
 	actor.idleTracker.timer = time.NewTimer(idleCheckInterval)
 	actor.presence.init()
 	actor.unbroadcastBallots.init()
 	actor.voteScheduler.init()
+
 	saved, err := options.Log.Load(ctx, actor.streamGroupName, meeting.ReducerVersion)
 	if err != nil {
 		return nil, fmt.Errorf("load %s: %w", actor.streamGroupName, err)
@@ -105,6 +107,7 @@ func loadActor(ctx context.Context, id string, epoch *LogEpochTracker, options O
 	if err := actor.restoreStateFromLog(ctx, saved); err != nil {
 		return nil, fmt.Errorf("load %s: %w", actor.streamGroupName, err)
 	}
+
 	return actor, nil
 }
 
@@ -116,19 +119,23 @@ func (a *MeetingActor) restoreStateFromLog(ctx context.Context, saved LoadResult
 		if !ok {
 			return fmt.Errorf("snapshot of unknown stream %q", s.Stream)
 		}
+
 		var err error
 		if a.state, err = a.state.Restore(name.Stream, s.State); err != nil {
 			return fmt.Errorf("snapshot of %s: %w", s.Stream, err)
 		}
+
 		f := newFeed(s.Stream, a.epoch, s.Seq)
 		f.storedSnapshot.seq = s.Seq
 		f.snapshotBytes.Store(int64(len(s.State)))
 		a.feedByStream[s.Stream] = f
 	}
+
 	events, err := decodeEntries(saved.Entries)
 	if err != nil {
 		return err
 	}
+
 	for i, e := range saved.Entries {
 		f := a.feedFor(e.Stream)
 		if e.Seq != f.seq+1 {
@@ -137,11 +144,13 @@ func (a *MeetingActor) restoreStateFromLog(ctx context.Context, saved LoadResult
 		a.state = meeting.Apply(a.state, events[i])
 		a.keepEntryForReconnectingSubscribers(f, e, events[i])
 	}
+
 	if slices.ContainsFunc(events, meeting.Event.ChangesTimes) { // the snapshots may have the wrong times
 		if a.state, err = a.replayLog(ctx, nil); err != nil {
 			return err
 		}
 	}
+
 	a.lastCommittedState.set(a.state)
 	a.snapshotSaver.eventsSinceCheck = len(saved.Entries)
 	a.lastEventAt = saved.LastEntryAt
@@ -153,10 +162,12 @@ func decodeEntry(e LogEntry) (meeting.Event, error) {
 	if !ok {
 		return meeting.Event{}, fmt.Errorf("entry of unknown stream %q", e.Stream)
 	}
+
 	body, err := meeting.DecodeBody(e.Body)
 	if err != nil {
 		return meeting.Event{}, fmt.Errorf("%s %d: %w", e.Stream, e.Seq, err)
 	}
+
 	return meeting.Event{
 		Stream: name.Stream,
 		By:     meeting.PersonID(e.By),
@@ -185,6 +196,7 @@ func (a *MeetingActor) keepEntryForReconnectingSubscribers(feed *streamFeed, e L
 	} else {
 		feed.addRecentEvent(e.wireEvent())
 	}
+
 	a.voteScheduler.needsCheck = a.voteScheduler.needsCheck || affectsVoteScheduler(event.Body)
 	if body, ok := event.Body.(meeting.AudienceSet); ok && body.Restricted {
 		feed.minResumeSeq = e.Seq
@@ -199,10 +211,12 @@ func (a *MeetingActor) keepEntryForReconnectingSubscribers(feed *streamFeed, e L
 
 func (a *MeetingActor) run() {
 	defer close(a.done)
+
 	for {
 		if a.voteScheduler.needsCheck {
 			a.checkVotes()
 		}
+
 		select {
 		case r := <-a.inbox:
 			a.handleQueuedRequests(r)
@@ -239,6 +253,7 @@ func (a *MeetingActor) handleQueuedRequests(first request) {
 		}
 		break
 	}
+
 	a.commit()
 	a.saveSnapshots()
 }
@@ -254,6 +269,7 @@ func (a *MeetingActor) finishBeforeStop() {
 		}
 		break
 	}
+
 	a.commit()
 	a.flushBallots()
 	a.unbroadcastBallots.timer.Stop()
@@ -278,12 +294,14 @@ func (a *MeetingActor) close() {
 func (a *MeetingActor) enqueueRequest(ctx context.Context, r request) error {
 	a.inboxMu.RLock()
 	defer a.inboxMu.RUnlock()
+
 	if a.evicted {
 		return errEvicted
 	}
 	if a.closed {
 		return ErrClosed
 	}
+
 	select {
 	case a.inbox <- r:
 		return nil
@@ -302,6 +320,7 @@ func (a *MeetingActor) runOnActorGoroutine(ctx context.Context, f func()) error 
 	if err != nil {
 		return err
 	}
+
 	select {
 	case <-answered:
 		return nil

@@ -17,6 +17,7 @@ func (reg *Registry) PageBounds(
 	var versions []meeting.Version
 	var canSeeMeeting bool
 	sizes := map[int][][2]float64{}
+
 	err = reg.queryActor(ctx, id, func(actor *MeetingActor) {
 		canSeeMeeting = actor.state.MaySeeMeeting(meeting.PersonID(person))
 		if !actor.state.MaySeeItem(meeting.PersonID(person), meeting.ItemID(item)) {
@@ -31,9 +32,11 @@ func (reg *Registry) PageBounds(
 	if err != nil {
 		return bounds, false, err
 	}
+
 	if len(versions) == 0 {
 		return bounds, canSeeMeeting, nil
 	}
+
 	bounds.Pages = func(version int) (int, bool) {
 		for _, v := range versions {
 			if v.Number == version {
@@ -42,6 +45,7 @@ func (reg *Registry) PageBounds(
 		}
 		return 0, false
 	}
+
 	bounds.Size = func(version, page int) (float64, float64) {
 		if pageSizes := sizes[version]; page >= 1 && page <= len(pageSizes) {
 			paper := ink.Paper{
@@ -54,6 +58,7 @@ func (reg *Registry) PageBounds(
 		}
 		return 0, 0
 	}
+
 	return bounds, canSeeMeeting, nil
 }
 
@@ -73,12 +78,14 @@ func (reg *Registry) SharedAnnotations(ctx context.Context, person, id, item, ha
 	if err != nil || !s.MaySeeItem(who, meeting.ItemID(item)) {
 		return SharedAnnotations{}, false, err
 	}
+
 	out = SharedAnnotations{
 		VersionByDocument: map[meeting.DocumentID]int{},
 		HashesByVersion:   map[meeting.DocumentID]map[int]string{},
 		StrokesByDocument: map[meeting.DocumentID][]ink.Stroke{},
 		ParticipantNames:  map[string]string{},
 	}
+
 	for _, d := range s.Contents[meeting.ItemID(item)].Documents {
 		files := map[int]string{}
 		for _, v := range d.Versions {
@@ -87,18 +94,23 @@ func (reg *Registry) SharedAnnotations(ctx context.Context, person, id, item, ha
 				out.VersionByDocument[d.ID] = v.Number
 			}
 		}
+
 		if out.VersionByDocument[d.ID] == 0 {
 			continue
 		}
+
 		out.Documents = append(out.Documents, d.ID)
 		out.HashesByVersion[d.ID] = files
+
 		layer := s.Layers[meeting.LayerID{Item: meeting.ItemID(item), Document: d.ID}]
 		if !layer.Hidden || s.MayChair(who) {
 			out.StrokesByDocument[d.ID] = layer.StrokesOnPage(0)
 		}
 	}
+
 	for id, p := range s.People {
 		out.ParticipantNames[string(id)] = p.Name
 	}
+
 	return out, len(out.Documents) > 0, nil
 }

@@ -26,6 +26,7 @@ func (fx *fixture) allowedReaders(stream string) (who []string) {
 		}
 		fx.registry.UnsubscribeAll(r)
 	}
+
 	return who
 }
 
@@ -40,6 +41,7 @@ func TestDraftIsVisibleToSecretaries(t *testing.T) { // [A2]
 		if _, ok, err := fx.registry.MayReadFile(context.Background(), "head", "m1", "i1", fakeHash("a")); ok || err != nil {
 			t.Errorf("the head may read a draft's document: %v %v", ok, err)
 		}
+
 		fx.mustSubmit("desk", "m1", meeting.Publish{})
 		assertEqual(t, "published", fx.allowedReaders("meeting/m1"), []string{"desk", "clerk", "head", "deputy", "member", "guest", "wall"})
 	})
@@ -71,17 +73,20 @@ func TestStreamAccess(t *testing.T) { // [A3] [A4] [S5]
 		} {
 			assertEqual(t, stream, fx.allowedReaders(stream), want)
 		}
+
 		for who, want := range map[string]bool{"deputy": true, "desk": true, "head": false, "guest": false, "nobody": false} {
 			name, ok, err := fx.registry.MayReadFile(context.Background(), who, "m1", "i2", fakeHash("b"))
 			if ok != want || err != nil || ok && name != "kin.pdf" {
 				t.Errorf("%s may read: %q %v %v", who, name, ok, err)
 			}
 		}
+
 		for _, c := range [][3]string{{"m1", "i1", fakeHash("b")}, {"m1", "i9", fakeHash("a")}} {
 			if _, ok, err := fx.registry.MayReadFile(context.Background(), "desk", c[0], c[1], c[2]); ok || err != nil {
 				t.Errorf("%v: %v %v", c, ok, err)
 			}
 		}
+
 		// The meeting's main event stream, which all participants receive, reveals nothing about the restricted agenda
 		// item.
 		if s := string(fx.view("head", "m1")["meeting/m1"].Snapshot); strings.Contains(s, "Kín") || strings.Contains(s, "kin.pdf") {
@@ -120,9 +125,11 @@ func TestSubscriberWhoLosesAccessIsDroppedBeforeDelivery(t *testing.T) { // [A6]
 					readers[who] = fx.newSubscriberTo(who, "item/m1/i1")
 					readers[who].takeMessages(t)
 				}
+
 				fx.mustSubmit(c.by, "m1", c.cmd)
 				// refused if the meeting is closed
 				fx.submitAndWait("desk", "m1", meeting.RetitleDocument{Item: "i1", Document: "d1", Title: "Sau đó"})
+
 				for who, r := range readers {
 					got := withoutPresence(r.takeMessages(t))
 					if slices.Contains(c.dropped, who) {

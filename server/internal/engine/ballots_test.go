@@ -20,10 +20,12 @@ func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
 				fx.openVote(mode, nil)
 				const stream = "item/m1/i1"
 				observer := fx.newSubscriberTo("member", stream)
+
 				var voters []*fakeSubscriber
 				for _, who := range people {
 					voters = append(voters, fx.newSubscriberTo(who, stream))
 				}
+
 				startSeq := fx.view("member", "m1")[stream].Seq
 				for i, who := range people {
 					fx.castBallot(who, i%2)
@@ -33,22 +35,26 @@ func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
 					}
 					time.Sleep(10 * time.Millisecond)
 				}
+
 				fx.mustSubmit("head", "m1", showPageCommand(2)) // sent at once, after the buffered ballots
 
 				got := withoutPresence(observer.takeFrames(t))
 				if n := len(got) - 1; n > 25 {
 					t.Errorf("%d messages for %d ballots in a second", n, len(people))
 				}
+
 				all := eventsOf(got)
 				if len(all) != len(people)+1 {
 					t.Errorf("got %d events, want one per command", len(all))
 				}
+
 				s, err := meeting.State{}.Restore(meeting.ItemStream("i1"), got[0].Snapshot)
 				must(t, err)
 				for i, e := range all {
 					if e.Seq != startSeq+uint64(i)+1 {
 						t.Fatalf("event with seq %d is out of order at index %d", e.Seq, i)
 					}
+
 					s = meeting.Apply(s, decodeEvent(t, protocol.Message{
 						Stream:  stream,
 						Seq:     e.Seq,
@@ -59,6 +65,7 @@ func TestBallotsAreBatched(t *testing.T) { // [S3a] [C5]
 						Body:    e.Body,
 					}))
 				}
+
 				snapshot, err := s.Snapshot(meeting.ItemStream("i1"))
 				must(t, err)
 				if want := fx.view("member", "m1")[stream].Snapshot; string(snapshot) != string(want) {
@@ -73,16 +80,19 @@ func TestBallotIntervalGrowsWithAudience(t *testing.T) { // [S3a]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		people := fx.openMeetingWithVoters(100)
 		fx.openVote(poll.NamesShownLive, nil)
+
 		var r *fakeSubscriber
 		for range 1000 {
 			r = &fakeSubscriber{personID: "member"}
 			fx.subscribe(r, protocol.Position{Stream: "item/m1/i1"})
 		}
+
 		r.takeMessages(t)
 		for _, who := range people {
 			fx.castBallot(who, 0)
 			time.Sleep(10 * time.Millisecond)
 		}
+
 		time.Sleep(201 * time.Millisecond)
 		if got := withoutPresence(r.takeFrames(t)); len(got) > 7 || len(eventsOf(got)) != len(people) {
 			t.Errorf("%d ballots of a second came in %d messages", len(eventsOf(got)), len(got))
@@ -103,6 +113,7 @@ func TestLateSubscriberMissesNoBallot(t *testing.T) { // [S3] [R3]
 		if n := len(eventsOf(first.takeMessages(t))); n != 3 {
 			t.Errorf("early subscriber got %d ballots, want 3", n)
 		}
+
 		got := withoutPresence(late.takeMessages(t))
 		all := slices.DeleteFunc(eventsOf(got), func(e protocol.Event) bool { return e.Seq <= got[0].Seq })
 		if len(all) != 1 || all[0].Seq != got[0].Seq+1 {
@@ -121,5 +132,6 @@ func eventsOf(messages []protocol.Message) (out []protocol.Event) {
 			out = append(out, m.Events...)
 		}
 	}
+
 	return out
 }

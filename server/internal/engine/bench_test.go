@@ -22,6 +22,7 @@ func (fx *fixture) openMeetingWithVoters(n int) (people []string) {
 		fx.mustSubmit(string(who.ID), "m1", meeting.RecordPresence{As: attendance.Present})
 		people = append(people, string(who.ID))
 	}
+
 	return people
 }
 
@@ -46,6 +47,7 @@ func BenchmarkBallots(b *testing.B) {
 		b.Run(map[bool]string{true: "live", false: "after"}[live], func(b *testing.B) {
 			fx := newFixture(b)
 			defer func() { fx.registry.Close() }()
+
 			people := fx.openMeetingWithVoters(1000)
 			b.ReportAllocs()
 			for i := 0; b.Loop(); i++ {
@@ -54,6 +56,7 @@ func BenchmarkBallots(b *testing.B) {
 				fx.mustSubmit("head", "m1", meeting.PrepareVote{Item: "i1", Vote: vote, Plan: namedVotePlan(live, true)})
 				fx.mustSubmit("head", "m1", meeting.OpenVote{Item: "i1", Vote: vote})
 				b.StartTimer()
+
 				var results []<-chan engine.CommandResult
 				for _, who := range people {
 					results = append(results, fx.send(fx.nextCommandKey(who), "m1", meeting.CastVote{
@@ -62,11 +65,13 @@ func BenchmarkBallots(b *testing.B) {
 						Ballot: ballot(i),
 					}))
 				}
+
 				for _, a := range results {
 					if r := <-a; r.Code != "" {
 						b.Fatal(r)
 					}
 				}
+
 				b.StopTimer()
 				fx.mustSubmit("head", "m1", meeting.CloseVote{Item: "i1", Vote: vote})
 				fx.mustSubmit("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: vote})

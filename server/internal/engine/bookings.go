@@ -18,10 +18,12 @@ func (reg *Registry) Bookings(person string) (out []protocol.Booking) {
 	if !reg.MayPrepareMeetings(person) {
 		return nil
 	}
+
 	now := reg.Now()
 	isRoomSecretary := reg.rosterActor.State().People[roster.PersonID(person)].IsSecretary()
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
+
 	for id, s := range reg.summaryByMeeting {
 		b := protocol.Booking{Meeting: id, Place: s.body.Place, Starts: s.body.Starts, Ends: s.body.Ends}
 		if !s.body.isMeeting() || isClosed(s.body.Phase) || s.body.Discarded != "" || b.EndOrDefault().Before(now) {
@@ -30,14 +32,17 @@ func (reg *Registry) Bookings(person string) (out []protocol.Booking) {
 		if _, visible := s.body.summaryForPerson(person, s.StoredMeetingSummary); visible || isRoomSecretary {
 			b.Title = s.body.Title
 		}
+
 		for who, roles := range s.body.RolesByPerson {
 			if slices.Contains(roles, string(meeting.Chair)) {
 				b.Chairs = append(b.Chairs, roster.PersonID(who))
 			}
 		}
+
 		slices.Sort(b.Chairs)
 		out = append(out, b)
 	}
+
 	slices.SortFunc(out, func(a, b protocol.Booking) int {
 		return cmp.Or(a.Starts.Compare(b.Starts), cmp.Compare(a.Meeting, b.Meeting))
 	})

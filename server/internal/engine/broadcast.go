@@ -90,10 +90,12 @@ func (a *MeetingActor) broadcastBallots(g eventGroup, newest []meeting.Event) {
 		a.unbroadcastBallots.timer.Reset(g.ballotDelay())
 		return
 	}
+
 	voters := map[string]bool{}
 	for _, e := range newest {
 		voters[string(e.By)] = true
 	}
+
 	a.broadcast(g, voters)
 	a.unbroadcastBallots.eventGroup = g
 }
@@ -119,6 +121,7 @@ func (a *MeetingActor) broadcast(g eventGroup, onlyPeople map[string]bool) {
 	if len(g.events) == 0 {
 		return
 	}
+
 	name, _ := protocol.ParseStream(g.feed.name)
 	var frame *Frame
 	for sub := range g.feed.subscribers.all() {
@@ -128,6 +131,7 @@ func (a *MeetingActor) broadcast(g eventGroup, onlyPeople map[string]bool) {
 		if !g.hidesAnnotationLayer && name.Kind == meeting.StreamInk && a.isLayerHiddenFrom(meeting.PersonID(sub.Person()), name) {
 			continue
 		}
+
 		if frame == nil {
 			var err error
 			if frame, err = a.encoder.encodeFrame(g.message()); err != nil {
@@ -135,6 +139,7 @@ func (a *MeetingActor) broadcast(g eventGroup, onlyPeople map[string]bool) {
 				return
 			}
 		}
+
 		sub.Deliver(frame)
 	}
 }

@@ -31,6 +31,7 @@ func (reg *Registry) FollowClock(ctx context.Context) {
 		}
 	}
 	reg.mu.Unlock()
+
 	for _, id := range ids {
 		if err := reg.queryActor(ctx, id, (*MeetingActor).checkVotes); err != nil && !errors.Is(err, ErrClosed) {
 			slog.Error("cannot start a meeting that has a vote in progress or times to correct", "meeting", id, "err", err)
@@ -56,9 +57,11 @@ func (a *MeetingActor) eventTime() time.Time {
 		by, _ := a.options.Clock.Correction(open)
 		now = now.Add(-by) // the correction is not in the log yet, and will apply to this event too
 	}
+
 	if !a.voteScheduler.isCountdownRunning {
 		a.clockOffset = roomclock.NotBefore(now, a.lastEventAt).Sub(now)
 	}
+
 	return roomclock.NotBefore(now.Add(a.clockOffset), a.lastEventAt)
 }
 
@@ -86,14 +89,17 @@ func (a *MeetingActor) correctTimes() {
 			corrections = append(corrections, meeting.ClockCorrected{Period: period, Seconds: int64(by / time.Second)})
 		}
 	}
+
 	if len(corrections) == 0 {
 		return
 	}
+
 	a.commit()
 	if err := a.addCorrectionsToBatch(corrections); err != nil {
 		a.batch = pendingBatch{}
 		slog.Error("cannot correct the times of a meeting", "owner", a.streamGroupName, "err", err)
 	}
+
 	a.commit()
 }
 
@@ -108,12 +114,15 @@ func (a *MeetingActor) addCorrectionsToBatch(corrections []meeting.ClockCorrecte
 			}
 		}
 	}
+
 	a.startBatch()
 	if _, err := a.appendEvents("", "", events); err != nil || !slices.ContainsFunc(events, meeting.Event.ChangesTimes) {
 		return err
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
+
 	state, err := a.replayLog(ctx, events)
 	a.batch.state = state
 	return err
@@ -125,10 +134,12 @@ func (a *MeetingActor) replayLog(ctx context.Context, more []meeting.Event) (mee
 	if err != nil {
 		return meeting.State{}, fmt.Errorf("load %s: %w", a.streamGroupName, err)
 	}
+
 	events, err := decodeEntries(saved.Entries)
 	if err != nil {
 		return meeting.State{}, err
 	}
+
 	state := replay(append(events, more...))
 	state = accountListsOf(a.state).applyTo(state)
 	return state, nil

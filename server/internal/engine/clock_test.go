@@ -41,16 +41,19 @@ func (h *fakeHost) restart(downtime, systemError time.Duration) {
 	if h.fx.clock != nil {
 		h.fx.clock.Close()
 	}
+
 	h.fx.registry.Close()
 	time.Sleep(downtime)
 	h.systemError.Store(int64(systemError))
 	source := roomclock.Host()
 	source.System = func() time.Time { return time.Now().Add(time.Duration(h.systemError.Load())) }
 	source.IsSynced = func() bool { return false }
+
 	var err error
 	if h.fx.clock, err = roomclock.Open(context.Background(), source, h.store, slog.New(slog.DiscardHandler)); err != nil {
 		h.fx.t.Fatal(err)
 	}
+
 	h.fx.open()
 }
 
@@ -71,6 +74,7 @@ func (fx *fixture) checkTimesAreTrue(from time.Time) {
 	if err != nil {
 		fx.t.Fatal(err)
 	}
+
 	for _, e := range events[1:] { // a meeting that does not exist yet has no period of doubt
 		if _, isCreator := e.Body.(meeting.ParticipantSet); !isCreator && (e.At.Before(from) || e.At.After(time.Now())) {
 			fx.t.Errorf("%s at %v, want from %v to %v", e.Body.Kind(), e.At, from, time.Now())
@@ -94,10 +98,12 @@ func TestCorrectionDuringAVoteKeepsItsDuration(t *testing.T) { // [E15] [Q17]
 				fx.castBallot("member", 0)
 				time.Sleep(time.Second)
 				synctest.Wait()
+
 				v := fx.voteView("head").Voting
 				if v.State != meeting.Tallied || !v.Opened.Equal(start) || v.Closed.Sub(start) != time.Minute {
 					t.Errorf("%s from %v to %v, want one minute from %v", v.State, v.Opened, v.Closed, start)
 				}
+
 				fx.checkTimesAreTrue(start)
 			})
 		})
@@ -114,6 +120,7 @@ func TestReplicasAndSnapshotsConvergeAfterACorrection(t *testing.T) { // [E15]
 				start := time.Now()
 				fx.openSitting()
 				host.restart(time.Hour, 7*time.Hour)
+
 				all := []*testClient{fx.newClient("desk"), fx.newClient("head"), fx.newClient("member"), fx.newClient("wall")}
 				for n := range 160 {
 					randomStep(fx, rnd, all, n, cmds.Example(seed*1000+n))
@@ -126,6 +133,7 @@ func TestReplicasAndSnapshotsConvergeAfterACorrection(t *testing.T) { // [E15]
 					}
 					host.correct(seed%2 == 0)
 				}
+
 				runUntilClientsAreIdle(fx, all)
 				fx.registry.FollowClock(t.Context())
 				runUntilClientsAreIdle(fx, all)

@@ -20,10 +20,12 @@ func TestCloseAnswersQueuedCommands(t *testing.T) { // [C10]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		release := fx.log.blockAppends()
+
 		var results []<-chan engine.CommandResult
 		for page := 2; page < 9; page++ {
 			results = append(results, fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(page)))
 		}
+
 		closed := make(chan struct{})
 		go func() {
 			fx.registry.Close()
@@ -32,11 +34,13 @@ func TestCloseAnswersQueuedCommands(t *testing.T) { // [C10]
 		synctest.Wait()
 		release()
 		<-closed
+
 		for i, a := range results {
 			if r, ok := resultIfReady(a); !ok || r.Code != "" {
 				t.Errorf("command %d: %+v, answered %v", i, r, ok)
 			}
 		}
+
 		fx.open()
 		var c meeting.Content
 		decode(t, fx.view("head", "m1")["item/m1/i1"].Snapshot, &c)
@@ -85,6 +89,7 @@ func TestRequestsAfterClose(t *testing.T) { // [C10]
 		closed.Close()
 		closed.Close()
 		r.takeMessages(t)
+
 		result := func(engine.CommandResult) { t.Error("answered after the close") }
 		_, view := closed.View(ctx, "head", "m1")
 		_, _, read := closed.MayReadFile(ctx, "head", "m1", "i1", fakeHash("a"))
@@ -106,6 +111,7 @@ func TestRequestsAfterClose(t *testing.T) { // [C10]
 				t.Errorf("%s: %v", name, err)
 			}
 		}
+
 		closed.UnsubscribeAll(r)
 		expectMessages(t, "the reader", r.takeMessages(t))
 		fx.open()
@@ -117,6 +123,7 @@ func TestCloseUnderLoad(t *testing.T) { // [C10]
 	for range 20 {
 		fx := newFixture(t)
 		fx.openSitting()
+
 		var results, taken atomic.Int64
 		var done sync.WaitGroup
 		for i := range 8 {
@@ -139,27 +146,33 @@ func TestCloseUnderLoad(t *testing.T) { // [C10]
 						}
 						return
 					}
+
 					taken.Add(1)
 				}
 			})
 		}
+
 		for taken.Load() < 500 {
 			time.Sleep(time.Microsecond)
 		}
+
 		fx.registry.Close()
 		if n := results.Load(); n < 500 {
 			t.Errorf("%d answers", n)
 		}
+
 		done.Wait()
 		if a, n := results.Load(), taken.Load(); a != n {
 			t.Fatalf("%d commands were accepted, but %d answered", n, a)
 		}
+
 		fx.open()
 		var c meeting.Content
 		decode(t, fx.view("head", "m1")["item/m1/i1"].Snapshot, &c)
 		if int64(c.RecallCount) != results.Load() {
 			t.Fatalf("%d commands were acknowledged, but %d are stored", results.Load(), c.RecallCount)
 		}
+
 		fx.registry.Close()
 	}
 }

@@ -55,6 +55,7 @@ func (c *Command) handle(actor *MeetingActor) {
 	if !c.Actor.IsServer {
 		actor.correctTimes()
 	}
+
 	actor.startBatch()
 	if !c.Actor.IsServer {
 		actor.extendVotesAfterStall()
@@ -62,6 +63,7 @@ func (c *Command) handle(actor *MeetingActor) {
 	if !actor.mustLookUpReceipts && actor.tryExecuteWithoutReceiptLookup(c) {
 		return
 	}
+
 	if receipt, ok, err := actor.findReceipt(c.Key); err != nil {
 		slog.Error("cannot read command receipt", "owner", actor.streamGroupName, "err", err)
 		c.OnResult(CommandResult{Code: protocol.CodeUnavailable})
@@ -70,10 +72,12 @@ func (c *Command) handle(actor *MeetingActor) {
 		actor.replyFromReceipt(c, receipt)
 		return
 	}
+
 	if actor.isOutOfOrder(c) {
 		c.OnResult(CommandResult{Code: protocol.CodeUnavailable, RefusalSubject: "previous_command_id"})
 		return
 	}
+
 	at := actor.eventTime()
 	if why := actor.checkAgainstServerData(c, at); why != nil {
 		if protocol.IsTransient(string(why.Code)) {
@@ -83,6 +87,7 @@ func (c *Command) handle(actor *MeetingActor) {
 		}
 		return
 	}
+
 	actor.addRoomFacts(&c.Actor)
 	events, err := meeting.Decide(b.state, c.Actor, c.Payload, at)
 	if err != nil {
@@ -94,6 +99,7 @@ func (c *Command) handle(actor *MeetingActor) {
 		}
 		return
 	}
+
 	actor.addEventsToBatch(c, events)
 }
 
@@ -104,15 +110,18 @@ func (a *MeetingActor) tryExecuteWithoutReceiptLookup(c *Command) bool {
 	if _, ok := a.findReceiptInMemory(c.Key); ok || a.isOutOfOrder(c) {
 		return false
 	}
+
 	at := a.eventTime()
 	if a.checkAgainstServerData(c, at) != nil {
 		return false
 	}
+
 	a.addRoomFacts(&c.Actor)
 	events, err := meeting.Decide(a.batch.state, c.Actor, c.Payload, at)
 	if err != nil || len(events) == 0 {
 		return false
 	}
+
 	a.addEventsToBatch(c, events)
 	return true
 }
@@ -141,6 +150,7 @@ func (a *MeetingActor) retryWithReceiptLookup(commands []*Command) {
 func (a *MeetingActor) addEventsToBatch(c *Command, events []meeting.Event) {
 	b := &a.batch
 	var positions []protocol.Position
+
 	var err error
 	if len(events) > 0 {
 		err = a.markDoubt(events[0].At)
@@ -148,19 +158,23 @@ func (a *MeetingActor) addEventsToBatch(c *Command, events []meeting.Event) {
 	if err == nil {
 		positions, err = a.appendEvents(c.Key.CommandID, c.Actor.Person, events)
 	}
+
 	if refusal, ok := errors.AsType[*meeting.Refusal](err); ok {
 		a.refuse(c, refusal)
 		return
 	}
+
 	if err != nil {
 		slog.Error("cannot encode event", "command", c.Payload.Kind(), "err", err)
 		a.replyAfterCommit(c, CommandResult{Code: protocol.CodeUnavailable})
 		return
 	}
+
 	receipt := Receipt{CommandKey: c.Key, Positions: positions}
 	if len(events) > 0 || !c.Actor.IsServer {
 		b.receipts = append(b.receipts, receipt)
 	}
+
 	a.observeAfterCommit(c, events)
 	a.replyAfterCommit(c, receipt.result(a.epoch.Name()))
 }
@@ -182,6 +196,7 @@ func (a *MeetingActor) appendEvents(
 	b := &a.batch
 	state := b.state
 	lastSeqByStream := maps.Clone(b.lastSeqByStream)
+
 	entries := make([]LogEntry, len(events))
 	for i, e := range events {
 		if entries[i], err = a.encodeEvent(command, e); err != nil {
@@ -193,13 +208,16 @@ func (a *MeetingActor) appendEvents(
 			positions = setPosition(positions, entries[i].Stream, entries[i].Seq)
 		}
 	}
+
 	if err == nil {
 		err = a.checkSnapshotSizes(sender, events, entries, state)
 	}
+
 	if err != nil {
 		b.lastSeqByStream = lastSeqByStream
 		return nil, err
 	}
+
 	b.state = state
 	b.entries = append(b.entries, entries...)
 	b.events = append(b.events, events...)
@@ -214,6 +232,7 @@ func (a *MeetingActor) checkAgainstServerData(c *Command, at time.Time) *meeting
 	if refusal == nil {
 		refusal = a.refuseSecretVoteWithoutKey(c.Payload)
 	}
+
 	proof := c.fileAccessProof
 	if refusal == nil && proof != nil && (a.options.room().ErasedFiles[proof.hash] || !proof.isValid(a.batch.state, c.Actor.Person)) {
 		refusal = &meeting.Refusal{Code: meeting.NotFound, What: "hash"} // indistinguishable from a missing file
@@ -221,8 +240,10 @@ func (a *MeetingActor) checkAgainstServerData(c *Command, at time.Time) *meeting
 	if refusal == nil {
 		return a.checkStrokeBounds(c.Actor.Person, c.Payload)
 	}
+
 	var earlier *meeting.Refusal
 	_, err := meeting.Decide(a.batch.state, c.Actor, c.Payload, at)
+
 	// Ignore refusals that depend on facts about the file, because they would reveal that it exists.
 	if errors.As(err, &earlier) &&
 		!slices.Contains(
@@ -231,6 +252,7 @@ func (a *MeetingActor) checkAgainstServerData(c *Command, at time.Time) *meeting
 		) {
 		return earlier
 	}
+
 	return refusal
 }
 
@@ -275,6 +297,7 @@ func (a *MeetingActor) encodeEvent(command string, e meeting.Event) (LogEntry, e
 	if err != nil {
 		return LogEntry{}, err
 	}
+
 	stream := protocol.NameOf(a.id, e.Stream).String()
 	seq, ok := a.batch.lastSeqByStream[stream]
 	if !ok {
@@ -282,9 +305,11 @@ func (a *MeetingActor) encodeEvent(command string, e meeting.Event) (LogEntry, e
 			seq = f.seq
 		}
 	}
+
 	seq++
 	a.batch.lastSeqByStream[stream] = seq
 	a.lastEventAt = e.At
+
 	return LogEntry{
 		Stream:    stream,
 		Seq:       seq,
@@ -304,17 +329,20 @@ func (a *MeetingActor) commit() {
 	if !b.started {
 		return
 	}
+
 	if len(b.entries) > 0 {
 		err := a.appendBatchToLog(b)
 		if errors.Is(err, ErrConflict) && !a.mustLookUpReceipts {
 			a.retryWithReceiptLookup(b.commands)
 			return
 		}
+
 		if err != nil {
 			code := protocol.CodeUnavailable
 			if errors.Is(err, ErrStorageFull) {
 				code = protocol.CodeStorageFull
 			}
+
 			slog.Error("cannot commit events", "owner", a.streamGroupName, "events", len(b.entries), "err", err)
 			for i, reply := range b.onFailure {
 				res := CommandResult{Code: code}
@@ -323,12 +351,15 @@ func (a *MeetingActor) commit() {
 				}
 				reply(res)
 			}
+
 			return
 		}
+
 		a.deliverBatchToSubscribers(b)
 	} else {
 		a.queueReceiptsForNextWrite(b.receipts)
 	}
+
 	for _, reply := range b.onSuccess {
 		reply()
 	}
@@ -337,8 +368,10 @@ func (a *MeetingActor) commit() {
 func (a *MeetingActor) appendBatchToLog(b pendingBatch) error {
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
+
 	out := LogWriteBatch{Owner: a.streamGroupName, Entries: b.entries, Receipts: slices.Concat(a.unsavedReceipts, b.receipts)}
 	summary := a.encodedSummary
+
 	changed := false
 	if a.isSummaryStale || slices.ContainsFunc(b.events, affectsSummary) {
 		var err error
@@ -347,22 +380,26 @@ func (a *MeetingActor) appendBatchToLog(b pendingBatch) error {
 		}
 		changed = string(summary) != string(a.encodedSummary)
 	}
+
 	if changed {
 		out.Summary = &StoredMeetingSummary{MeetingID: a.id, ChangedAt: b.entries[len(b.entries)-1].At, Body: summary}
 	}
 	if err := a.options.Log.Append(ctx, out); err != nil {
 		return err
 	}
+
 	a.unsavedReceipts = nil
 	a.isSummaryStale = false
 	for _, r := range b.receipts {
 		a.receipts.put(r)
 	}
+
 	if changed {
 		a.encodedSummary = summary
 		a.lastCommittedState.set(b.state) // the jobs that a new summary wakes read the state at once
 		a.options.onSummary(*out.Summary)
 	}
+
 	return nil
 }
 
@@ -375,16 +412,19 @@ func (a *MeetingActor) deliverBatchToSubscribers(b pendingBatch) {
 	a.options.revisionByMeeting.Store(a.id, a.stateVersion)
 	a.snapshotSaver.eventsSinceCheck += len(b.entries)
 	a.options.Stats.CommittedEvents.Add(int64(len(b.entries)))
+
 	ballots := areAllBallotEvents(b.events)
 	if !ballots {
 		a.flushBallots()
 	}
+
 	for _, e := range b.events {
 		if changesAudience(e.Body) {
 			a.unsubscribeThoseWithoutAccess()
 			break
 		}
 	}
+
 	g := a.unbroadcastBallots.eventGroup
 	for i, e := range b.entries {
 		f := a.feedFor(e.Stream)
@@ -398,11 +438,13 @@ func (a *MeetingActor) deliverBatchToSubscribers(b pendingBatch) {
 		}
 		g.add(f, e, b.events[i])
 	}
+
 	if ballots {
 		a.broadcastBallots(g, b.events)
 	} else {
 		a.broadcast(g, nil)
 	}
+
 	a.presence.clearOutdatedViewports(a.state)
 }
 

@@ -35,6 +35,7 @@ func confidentialFilesOf(id string, s meeting.State) (out []ConfidentialFile) {
 			}
 			return &out[start+at]
 		}
+
 		_, isOnAgenda := s.Items[item]
 		for _, d := range s.Contents[item].Documents {
 			for _, v := range d.Versions {
@@ -45,6 +46,7 @@ func confidentialFilesOf(id string, s meeting.State) (out []ConfidentialFile) {
 				}
 			}
 		}
+
 		for _, record := range s.Contents[item].Secrets {
 			f := entry(record.Hash, true)
 			f.Handling.Grade = meeting.GradeSecret
@@ -52,6 +54,7 @@ func confidentialFilesOf(id string, s meeting.State) (out []ConfidentialFile) {
 			f.Handling = f.Handling.WithImpliedRules()
 		}
 	}
+
 	return out
 }
 
@@ -72,17 +75,20 @@ func officialFilesOf(s meeting.State) (out [][]string) {
 			for _, f := range v.Files() {
 				hashes = append(hashes, f.Hash)
 			}
+
 			if v.Source.Hash != "" {
 				hashes = append(hashes, v.Source.Hash)
 				if wasAdopted && adopted.Hash != v.Source.Hash {
 					hashes = append(hashes, adopted.Hash)
 				}
 			}
+
 			if len(hashes) > 1 {
 				out = append(out, hashes)
 			}
 		}
 	}
+
 	return out
 }
 
@@ -102,14 +108,17 @@ func (x confidentialIndex) replace(old, current meetingSummaryBody) {
 	for _, f := range old.Confidential {
 		removeFromIndex(x.usesByHash, f.Hash, func(o ConfidentialFile) bool { return o.Meeting == f.Meeting })
 	}
+
 	for _, f := range current.Confidential {
 		x.usesByHash[f.Hash] = append(slices.Clip(x.usesByHash[f.Hash]), f)
 	}
+
 	for _, version := range old.OfficialFiles {
 		for _, hash := range version {
 			removeFromIndex(x.versionsByHash, hash, func(o []string) bool { return slices.Equal(o, version) })
 		}
 	}
+
 	for _, version := range current.OfficialFiles {
 		for _, hash := range version {
 			x.versionsByHash[hash] = append(slices.Clip(x.versionsByHash[hash]), version)
@@ -141,6 +150,7 @@ func (x confidentialIndex) uses(hash string) []ConfidentialFile {
 			}
 		}
 	}
+
 	return uses
 }
 
@@ -154,6 +164,7 @@ func ConfidentialIn(list iter.Seq[StoredMeetingSummary]) (func(hash string) bool
 		}
 		index.replace(meetingSummaryBody{}, body)
 	}
+
 	return func(hash string) bool { return len(index.uses(hash)) > 0 }, nil
 }
 
@@ -174,6 +185,7 @@ func (reg *Registry) IsConfidential(hash string) bool { return len(reg.Confident
 func (reg *Registry) SecretFiles() (out []ConfidentialFile) {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
+
 	for _, uses := range reg.confidential.usesByHash {
 		for _, f := range uses {
 			if f.Secret.Hash != "" {
@@ -181,6 +193,7 @@ func (reg *Registry) SecretFiles() (out []ConfidentialFile) {
 			}
 		}
 	}
+
 	return out
 }
 

@@ -9,6 +9,7 @@ func TestMeetingsWithTheSameOfficialFilesKeepTheirOwnEntries(t *testing.T) { // 
 	index.replace(none, meetingSummaryBody{Confidential: []ConfidentialFile{{Meeting: "m", Hash: "draft"}}})
 	index.replace(none, submitted)
 	index.replace(none, submitted)
+
 	for _, want := range []bool{true, false} {
 		index.replace(submitted, none)
 		if got := len(index.uses("submitted")) > 0; got != want {
@@ -23,6 +24,7 @@ func TestVersionsMadeFromOneDraftShareTheirRules(t *testing.T) { // [A23]
 		Confidential:  []ConfidentialFile{{Meeting: "m", Hash: "scan"}},
 		OfficialFiles: [][]string{{"first", "scan", "draft"}, {"correction", "draft"}, {"minutes", "signed minutes"}},
 	})
+
 	for hash, want := range map[string]int{"scan": 1, "first": 1, "draft": 1, "correction": 1, "minutes": 0} {
 		if got := len(index.uses(hash)); got != want {
 			t.Errorf("%s has %d uses, want %d", hash, got, want)

@@ -18,6 +18,7 @@ func (b *meetingSummaryBody) addConsultation(s meeting.State) {
 	if s.Purpose != meeting.ForOpinions {
 		return
 	}
+
 	members := s.ConsultedMembers()
 	questions := s.ConsultationQuestions()
 	status := protocol.ConsultationStatus{
@@ -27,6 +28,7 @@ func (b *meetingSummaryBody) addConsultation(s meeting.State) {
 		Reminded:   s.RemindedAt,
 		ReportedIn: s.Consultation.ReportedIn,
 	}
+
 	b.RSVPByPerson = nil
 	b.AnswerByPerson = map[string]string{}
 	for _, who := range members {
@@ -40,17 +42,20 @@ func (b *meetingSummaryBody) addConsultation(s meeting.State) {
 			b.AnswerByPerson[string(who)] = protocol.AnswerAwaited
 		}
 	}
+
 	for _, v := range questions {
 		status.IsAdvisory = v.Result.Verdict == poll.NonBinding
 		if v.Result.Verdict == poll.Passed {
 			status.Passed++
 		}
 	}
+
 	ref := meeting.OfficialRef{Type: official.OpinionSummary}
 	if v, ok := s.OfficialDocument(ref).InForce(); ok {
 		status.SummaryHash = v.LatestFile().Hash
 		status.SummaryTitle = s.OfficialTitle(meeting.OfficialVersion{Ref: ref, Version: v})
 	}
+
 	b.Consultation = status
 	b.WasSubmitted = s.Consultation.Submissions > 0
 	if status.Stage == string(meeting.StageClosed) && len(questions) > 0 {
@@ -63,6 +68,7 @@ func (b *meetingSummaryBody) addConsultation(s meeting.State) {
 func (reg *Registry) AwaitingAction(changedAfter time.Time) (ids []string) {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
+
 	for id, s := range reg.summaryByMeeting {
 		stage := meeting.ConsultationStage(s.body.Consultation.Stage)
 		awaitsLeader := stage == meeting.StageSubmitted || slices.ContainsFunc(s.body.OfficialNotices, officialNotices.awaitsLeader)
@@ -70,6 +76,7 @@ func (reg *Registry) AwaitingAction(changedAfter time.Time) (ids []string) {
 			ids = append(ids, id)
 		}
 	}
+
 	slices.Sort(ids)
 	return ids
 }
@@ -79,12 +86,14 @@ func (reg *Registry) AwaitsAnswerFile(person string) bool {
 	now := reg.Now()
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
+
 	for _, s := range reg.summaryByMeeting {
 		_, takesPart := s.body.RolesByPerson[person]
 		if takesPart && s.body.AnswerByPerson[person] != "" && now.Sub(s.body.Ends) < lateAnswerUploadPeriod {
 			return true
 		}
 	}
+
 	return false
 }
 

@@ -25,6 +25,7 @@ func TestConsultationEndsAtDeadline(t *testing.T) { // [Y4] [Y8]
 				} {
 					fx.mustSubmit("desk", "m1", cmd)
 				}
+
 				answer := meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{0}}}, Late: true}
 				entry := func() protocol.MeetingSummary {
 					synctest.Wait()
@@ -33,6 +34,7 @@ func TestConsultationEndsAtDeadline(t *testing.T) { // [Y4] [Y8]
 				fx.mustSubmit("head", "m1", meeting.SendConsultation{Submission: 1})
 				fx.mustSubmit("head", "m1", answer)
 				untilAfterDeadline := time.Until(entry().Ends) + time.Second
+
 				want := protocol.ConsultationStatus{Stage: "closed", Asked: 2, Answered: 1, Questions: 2, Answer: protocol.AnswerLate}
 				if isServerOff {
 					fx.registry.Close()
@@ -44,6 +46,7 @@ func TestConsultationEndsAtDeadline(t *testing.T) { // [Y4] [Y8]
 				} else {
 					time.Sleep(untilAfterDeadline)
 				}
+
 				fx.mustSubmit("member", "m1", answer)
 				time.Sleep(opinionPollGracePeriod + time.Minute)
 				if got := entry().Consultation; got != want || len(fx.registry.Meetings("member")) > 0 {

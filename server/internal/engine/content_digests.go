@@ -25,18 +25,21 @@ func contentDigestsOf(s meeting.State) contentDigests {
 	if s.Purpose != meeting.ForMeeting {
 		return contentDigests{}
 	}
+
 	milestones, details := sha256.New(), sha256.New()
 	writeValues(milestones, s.Starts.UnixMilli(), s.Ends.UnixMilli(), s.Rescheduled.At.UnixMilli())
 	for _, id := range slices.Sorted(maps.Keys(s.People)) {
 		p := s.People[id]
 		writeValues(details, id, p.Name, p.Position, p.Unit, p.Order, p.Member, p.WholeMeetingGuest)
 	}
+
 	for _, id := range s.Agenda {
 		item := s.Items[id]
 		content := s.Contents[id]
 		if item.Restricted {
 			continue
 		}
+
 		writeValues(details, id, item.Number, item.Parent, item.Kind, item.Details, item.Minutes, item.State)
 		for _, d := range content.Documents {
 			if !d.Handling.IsConfidential() {
@@ -44,8 +47,10 @@ func contentDigestsOf(s meeting.State) contentDigests {
 				writeValues(details, d.Title, d.Kind)
 			}
 		}
+
 		writeDecisions(details, content)
 	}
+
 	return contentDigests{fmt.Sprintf("%x", milestones.Sum(nil)[:digestBytes]), fmt.Sprintf("%x", details.Sum(nil)[:digestBytes])}
 }
 
@@ -53,6 +58,7 @@ func writeDecisions(w io.Writer, content meeting.Content) {
 	if c, _ := content.Conclusion(); !c.ApprovedAt.IsZero() {
 		writeValues(w, c.Text, c.ApprovedAt.UnixMilli())
 	}
+
 	for _, v := range content.Votes {
 		if v.WasAnnounced() {
 			matter := content.MatterOf(v)

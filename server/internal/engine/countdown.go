@@ -46,6 +46,7 @@ func (a *MeetingActor) setCountdownRunning(enabled bool) {
 func (a *MeetingActor) extendVotesAfterStall() (extended bool) {
 	scheduler := &a.voteScheduler
 	at := a.eventTime()
+
 	isInDoubt := a.isInDoubt()
 	if scheduler.detectStall(a.options.Clock.Steady(), a.reading.Time, isInDoubt) {
 		scheduler.nextCheckAt = time.Time{}
@@ -53,10 +54,12 @@ func (a *MeetingActor) extendVotesAfterStall() (extended bool) {
 		scheduler.lastStallEndedAt = at
 		clear(scheduler.ballotWaitStartByVote)
 	}
+
 	graceEnd := scheduler.lastStallEndedAt.Add(reconnectGracePeriod)
 	if scheduler.lastStallEndedAt.IsZero() || !at.Before(graceEnd) {
 		return false
 	}
+
 	for item, c := range a.currentState().Contents {
 		v, ok := c.ActiveVote()
 		if !ok ||
@@ -66,15 +69,18 @@ func (a *MeetingActor) extendVotesAfterStall() (extended bool) {
 			!v.Opened.Before(scheduler.lastStallEndedAt) {
 			continue
 		}
+
 		until := graceEnd
 		if v.Plan.InAdvance && isInDoubt {
 			continue // it does not close, and the new deadline would be a wrong date
 		} else if v.Plan.InAdvance {
 			until = scheduler.lastStallEndedAt.Add(opinionPollGracePeriod)
 		}
+
 		a.issueVoteCommand("wait", item, v, meeting.ExtendVote{Item: item, Vote: v.ID, Until: until})
 		extended = true
 	}
+
 	return extended
 }
 

@@ -19,6 +19,7 @@ func (fx *fixture) checkTimeMonotonic() {
 	if err != nil || len(saved.Entries) == 0 {
 		fx.t.Fatalf("%d events, %v", len(saved.Entries), err)
 	}
+
 	last := saved.Entries[0].At
 	for _, e := range saved.Entries {
 		if e.At.Before(last) {
@@ -42,16 +43,20 @@ func TestSystemClockJumpDoesNotChangeVoteDuration(t *testing.T) { // [E4] [Q17]
 				time.Sleep(39 * time.Second)
 				synctest.Wait()
 				fx.castBallot("member", 0)
+
 				s := fx.voteView("head")
 				if left := s.Voting.Deadline.Sub(fx.registry.Now()); s.Voting.State != meeting.AcceptingBallots || left != time.Second {
 					t.Fatalf("%s after 59 seconds, with %v left", s.Voting.State, left)
 				}
+
 				time.Sleep(time.Second)
 				synctest.Wait()
+
 				s = fx.voteView("head")
 				if s.Voting.State != meeting.Tallied || s.Voting.Closed.Sub(s.Voting.Opened) != time.Minute {
 					t.Errorf("%s, closed %v after its opening", s.Voting.State, s.Voting.Closed.Sub(s.Voting.Opened))
 				}
+
 				fx.mustSubmit("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
 				fx.checkTimeMonotonic()
 			})
@@ -74,6 +79,7 @@ func TestVoteAfterTheClockWasSetBack(t *testing.T) {
 		if s := fx.voteView("head"); s.Voting.State != meeting.Tallied || s.Result.Cast != 1 {
 			t.Errorf("state = %s after a minute, want tallied with one ballot", s.Voting.State)
 		}
+
 		fx.checkTimeMonotonic()
 	})
 }
@@ -88,20 +94,24 @@ func TestVoteIsExtendedAfterStall(t *testing.T) { // [Q17]
 		cast := func(who string) <-chan engine.CommandResult {
 			return fx.send(fx.nextCommandKey(who), "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}})
 		}
+
 		for range 2 { // the first attempt to save the extension fails too
 			fx.log.FailNext(errBallotBoxFailure)
 		}
+
 		release := fx.log.blockAppends()
 		first := cast("head")
 		time.Sleep(3 * time.Second)
 		second := cast("deputy")
 		time.Sleep(5 * time.Second)
 		release()
+
 		for _, r := range []engine.CommandResult{<-first, <-second} {
 			if r.Code != "" && !protocol.IsTransient(r.Code) {
 				t.Errorf("got permanent refusal %s %s, want a retryable one", r.Code, r.RefusalSubject)
 			}
 		}
+
 		fx.castBallot("head", 0)
 		fx.castBallot("deputy", 0)
 		time.Sleep(8 * time.Second)
@@ -138,6 +148,7 @@ func TestOpinionPollEndsAtDeadline(t *testing.T) { // [Q17]
 				fx.createDraft()
 				fx.mustSubmit("desk", "m1", meeting.Publish{})
 				rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
+
 				plan := meeting.VotePlan{
 					Question:  "Thông qua?",
 					Electors:  meeting.Members,
@@ -150,11 +161,13 @@ func TestOpinionPollEndsAtDeadline(t *testing.T) { // [Q17]
 						Rule:    rule,
 					},
 				}
+
 				fx.mustSubmit("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
 				fx.mustSubmit("desk", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
 				synctest.Wait()
 				c.meanwhile(fx)
 				synctest.Wait()
+
 				if c.open > 0 {
 					fx.castBallot("member", 0)
 					time.Sleep(c.open - time.Minute)
@@ -163,9 +176,11 @@ func TestOpinionPollEndsAtDeadline(t *testing.T) { // [Q17]
 					time.Sleep(time.Minute + 2*maxVoteDeadlineTimer)
 					synctest.Wait()
 				}
+
 				if s := fx.voteView("head"); s.Voting.State != meeting.Tallied {
 					t.Errorf("%s, until %v", s.Voting.State, s.Voting.Deadline)
 				}
+
 				fx.checkTimeMonotonic()
 			})
 		})

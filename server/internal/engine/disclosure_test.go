@@ -16,6 +16,7 @@ func TestRefusalsRevealNoRestrictedData(t *testing.T) { // [H4] [C8]
 		fx.files[fakeHash("b")] = engine.FileInfo{PageCount: 1, SizeBytes: 400, PageSizes: [][2]float64{{100, 100}}}
 		fx.openSitting()
 		rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
+
 		fx.mustSubmit("desk", "m1", meeting.PrepareVote{Item: "i2", Vote: "v1", Plan: meeting.VotePlan{
 			Question: "Kín?",
 			Electors: meeting.Everybody,
@@ -26,6 +27,7 @@ func TestRefusalsRevealNoRestrictedData(t *testing.T) { // [H4] [C8]
 				Rule:    rule,
 			},
 		}})
+
 		offPageStroke := func(item meeting.ItemID) meeting.AddStroke {
 			return meeting.AddStroke{Item: item, Document: "d1", Stroke: ink.Stroke{
 				ID:      "s1",
@@ -35,6 +37,7 @@ func TestRefusalsRevealNoRestrictedData(t *testing.T) { // [H4] [C8]
 				Ink:     packPoints(t, ink.Point{X: 3000, Y: 3000}),
 			}}
 		}
+
 		for name, c := range map[string]struct {
 			who       string
 			cmd       meeting.Command
@@ -85,6 +88,7 @@ func TestRefusalsRevealNoRestrictedData(t *testing.T) { // [H4] [C8]
 					name, c.who, got.Code, got.RefusalSubject, want.Code, want.RefusalSubject)
 			}
 		}
+
 		// A user who is allowed to prepare the meeting is told the real reason for the refusal.
 		r := fx.submitAndWait("clerk", "m1", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("c")})
 		if r.Code != string(meeting.NotFound) || r.RefusalSubject != "hash" {

@@ -35,6 +35,7 @@ func TestChangesAreNotVisibleUntilSaved(t *testing.T) { // [C5]
 		if _, ok := resultIfReady(result); ok {
 			t.Error("answered while the disk is still writing")
 		}
+
 		expectMessages(t, "while the disk is writing", r.takeMessages(t))
 		release()
 		got := <-result
@@ -53,6 +54,7 @@ func TestReadsDoNotWaitForCommit(t *testing.T) { // [C5] [A1]
 		reads := func() [4]bool {
 			ctx, cancel := context.WithTimeout(context.Background(), time.Millisecond)
 			defer cancel()
+
 			_, page, err := fx.registry.MayReadFile(ctx, "member", "m1", "i1", fakeHash("a"))
 			must(t, err)
 			_, search, err := fx.registry.ReadableFiles(ctx, "member", "m1", "i1", "")
@@ -61,14 +63,17 @@ func TestReadsDoNotWaitForCommit(t *testing.T) { // [C5] [A1]
 			must(t, err)
 			seen, _, err := fx.registry.VisibleState(ctx, "member", "m1")
 			must(t, err)
+
 			return [4]bool{page, search, annotations, len(seen.Contents["i1"].Documents) > 0}
 		}
+
 		release := fx.log.blockAppends()
 		result := fx.send(fx.nextCommandKey("desk"), "m1", meeting.SetAudience{
 			ID:         "i1",
 			Restricted: true,
 			Audience:   []meeting.PersonID{"head"},
 		})
+
 		synctest.Wait()
 		assertEqual(t, "while it is written", reads(), [4]bool{true, true, true, true})
 		release()
@@ -106,6 +111,7 @@ func TestFailedCommitHasNoEffect(t *testing.T) { // [C6]
 				assertEqual(t, "state", fx.view("desk", "m1"), before)
 				assertEqual(t, "list", fx.registry.Meetings("desk"), list)
 				time.Sleep(20 * time.Second)
+
 				// The write failed, so the client can retry the command with its original command ID.
 				if again := <-fx.send(key, "m1", showPageCommand(2)); again.Code != "" {
 					t.Errorf("again: %+v", again)
@@ -121,21 +127,26 @@ func TestBatchFailsAtomically(t *testing.T) { // [C6]
 		release := fx.log.blockAppends()
 		first := fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(2))
 		synctest.Wait() // the first batch is being written; later commands form the next batch
+
 		var results []<-chan engine.CommandResult
 		for _, c := range []meeting.Command{showPageCommand(3), meeting.Close{}, showPageCommand(4)} {
 			results = append(results, fx.send(fx.nextCommandKey("head"), "m1", c))
 		}
+
 		before := fx.log.AppendCount()
 		fx.log.FailNext(errors.New("broken"))
 		fx.log.FailNext(errors.New("broken"))
 		release()
+
 		for _, a := range append(results, first) {
 			// Nobody gets a "meeting closed" error, because the close was not committed.
 			assertEqual(t, "answer", <-a, engine.CommandResult{Code: protocol.CodeUnavailable})
 		}
+
 		if n := fx.log.AppendCount() - before; n != 0 {
 			t.Errorf("%d batches were written", n)
 		}
+
 		fx.mustSubmit("head", "m1", showPageCommand(4))
 	})
 }
@@ -157,16 +168,19 @@ func TestCommandKeyIsIdempotent(t *testing.T) { // [C4]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		key := fx.nextCommandKey("head")
+
 		first := <-fx.send(key, "m1", meeting.RecallFollowers{Item: "i1"})
 		if len(first.Positions) != 1 {
 			t.Fatalf("%+v", first)
 		}
+
 		subscriber := fx.newSubscriberTo("member", "item/m1/i1")
 		subscriber.takeMessages(t)
 		assertEqual(t, "again", <-fx.send(key, "m1", meeting.RecallFollowers{Item: "i1"}), first)
 		fx.reopen()
 		assertEqual(t, "after a restart", <-fx.send(key, "m1", meeting.RecallFollowers{Item: "i1"}), first)
 		expectMessages(t, "the reader", withoutPresence(subscriber.takeMessages(t)))
+
 		for _, other := range []engine.CommandKey{
 			{PersonID: "head", ClientID: "c-other", CommandID: key.CommandID},
 			{PersonID: "head", ClientID: key.ClientID, CommandID: "k-other"},
@@ -186,20 +200,24 @@ func TestARefusedCommandStaysRefused(t *testing.T) { // [C4]
 		fx.openSitting()
 		turn := fx.nextCommandKey("member")
 		add := fx.nextCommandKey("desk")
+
 		refused := <-fx.send(turn, "m1", showPageCommand(2))
 		if refused.Code != protocol.CodeNotAllowed {
 			t.Fatalf("%+v", refused)
 		}
+
 		unknown := <-fx.send(add, "m1", meeting.AttachDocument{Item: "i1", Document: "d9", Hash: fakeHash("c"), Name: "c.pdf"})
 		fx.mustSubmit("head", "m1", meeting.GivePresenter{Item: "i1", To: "member"})
 		fx.files[fakeHash("c")] = engine.FileInfo{PageCount: 1, SizeBytes: 1}
 		assertEqual(t, "again", <-fx.send(turn, "m1", showPageCommand(2)), refused)
+
 		assertEqual(
 			t,
 			"again",
 			<-fx.send(add, "m1", meeting.AttachDocument{Item: "i1", Document: "d9", Hash: fakeHash("c"), Name: "c.pdf"}),
 			unknown,
 		)
+
 		fx.mustSubmit("member", "m1", showPageCommand(2)) // with a new key it succeeds
 
 		release := fx.log.blockAppends() // the same within one batch
@@ -244,6 +262,7 @@ func TestExecutedCommandIsNeverRefusedOnRetry(t *testing.T) { // [C4]
 			set:    meeting.SetParticipant{Participant: meeting.Participant{Person: "outsider"}},
 			attach: meeting.AttachDocument{Item: "i1", Document: "d9", Hash: fakeHash("b"), Name: "x.pdf"},
 		}
+
 		meetings := map[engine.CommandKey]string{create: "m2", set: "m1", attach: "m1"}
 		first := map[engine.CommandKey]engine.CommandResult{}
 		for key, c := range cmds {
@@ -252,13 +271,16 @@ func TestExecutedCommandIsNeverRefusedOnRetry(t *testing.T) { // [C4]
 				t.Fatalf("%s: %+v", c.Kind(), first[key])
 			}
 		}
+
 		must(t, fx.registry.Roster().Do(ctx, ownerActor, setPersonByIDCommand("second", true)))
 		must(t, fx.registry.Roster().Do(ctx, ownerActor, setPersonByIDCommand("desk", false)))
 		must(t, fx.registry.Roster().Do(ctx, ownerActor, removePersonCommand("outsider")))
 		delete(fx.files, fakeHash("b"))
+
 		for key, c := range cmds {
 			assertEqual(t, c.Kind(), <-fx.send(key, meetings[key], c), first[key])
 		}
+
 		// The retried command is not rejected even if the write of another command in the same batch fails.
 		release := fx.log.blockAppends()
 		fx.send(fx.nextCommandKey("desk"), "m1", meeting.MoveItem{ID: "i1"})
@@ -271,6 +293,7 @@ func TestExecutedCommandIsNeverRefusedOnRetry(t *testing.T) { // [C4]
 		if r := <-other; r.Code != protocol.CodeUnavailable {
 			t.Errorf("the other one: %+v", r)
 		}
+
 		assertEqual(t, "with a failing batch", <-again, first[set])
 	})
 }
@@ -286,6 +309,7 @@ func TestServerOverwritesUntrustedCommandFields(t *testing.T) { // [C7]
 			Pages:    1,
 			Bytes:    1,
 		})
+
 		fx.mustSubmit("desk", "m1", meeting.ReplaceDocument{
 			Item:     "i3",
 			Document: "d1",
@@ -294,11 +318,13 @@ func TestServerOverwritesUntrustedCommandFields(t *testing.T) { // [C7]
 			Pages:    1,
 			Bytes:    1,
 		})
+
 		fx.mustSubmit("desk", "m1", meeting.SetParticipant{
 			Participant: meeting.Participant{Person: "outsider", Name: "Ai đó", Position: "Bí thư", Order: 77},
 		})
 		var c meeting.Content
 		decode(t, fx.view("desk", "m1")["item/m1/i3"].Snapshot, &c)
+
 		for i, want := range []meeting.Version{
 			{Number: 1, Name: "của-tôi.pdf", Pages: 9, Bytes: 900},
 			{Number: 2, Name: "hai.pdf", Pages: 4, Bytes: 400},
@@ -308,11 +334,13 @@ func TestServerOverwritesUntrustedCommandFields(t *testing.T) { // [C7]
 				t.Errorf("version %d: %+v", i+1, got)
 			}
 		}
+
 		var s meeting.State
 		decode(t, fx.view("desk", "m1")["meeting/m1"].Snapshot, &s)
 		if got := s.People["outsider"]; got.Name != "Người ngoài" || got.Position != "" || got.Order != 8 {
 			t.Errorf("participant %+v", got)
 		}
+
 		for _, c := range []meeting.Command{
 			meeting.AttachDocument{Item: "i3", Document: "d2", Hash: fakeHash("c"), Name: "x.pdf", Pages: 1, Bytes: 1},
 			meeting.ReplaceDocument{Item: "i3", Document: "d1", Hash: fakeHash("c"), Name: "x.pdf", Pages: 1, Bytes: 1},
@@ -335,13 +363,16 @@ func TestSmallStepBackKeepsTimesInOrder(t *testing.T) { // [E4]
 		Files: fx.files,
 		Clock: roomclock.Simulated(func() time.Time { return now }),
 	})
+
 	must(t, err)
 	defer fx.registry.Close()
+
 	fx.openSitting()
 	r := fx.newSubscriberTo("head", "item/m1/i1")
 	now = now.Add(-time.Minute)
 	fx.mustSubmit("head", "m1", showPageCommand(3))
 	all := withoutPresence(r.takeMessages(t))
+
 	last := all[len(all)-1]
 	if want := time.Date(2026, 11, 24, 1, 0, 0, 123_000_000, time.UTC); !last.At.Equal(want) {
 		t.Errorf("at %v, want %v", last.At, want)
@@ -359,6 +390,7 @@ func TestStateIsVisibleBeforeItsSummary(t *testing.T) {
 			}
 			titles = append(titles, state.Title)
 		})
+
 		fx.mustSubmit("desk", "m1", meeting.Create{Description: meeting.Description{Title: "first"}})
 		fx.mustSubmit("desk", "m1", meeting.Describe{Description: meeting.Description{Title: "second"}})
 		assertEqual(t, "titles", titles, []string{"first", "second"})

@@ -50,17 +50,21 @@ func (e *LogEpochTracker) LastPositionSharedWithPreviousEpoch(person string, pos
 	if position.Epoch == "" || position.Epoch == e.Name() {
 		return nil
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
+
 	previous, err := e.log.PreviousEpoch(ctx, person, position.Stream)
 	if err != nil {
 		// the device then treats its history as lost, which is safe
 		slog.Warn("cannot read the stream position of the previous epoch", "err", err)
 		return nil
 	}
+
 	if previous.Epoch == "" {
 		return nil
 	}
+
 	return &previous
 }
 
@@ -73,16 +77,20 @@ func (e *LogEpochTracker) LastPositionSharedWithPreviousEpoch(person string, pos
 func (e *LogEpochTracker) HandleClientAheadOfLog(person string, position protocol.Position, logSeq uint64) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
+
 	if e.wasRenewalTriggeredByClient || position.Epoch != e.Name() {
 		return
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
+
 	name, err := e.log.RenewEpoch(ctx)
 	if err != nil {
 		slog.Error("a device is ahead of the log, and starting a new epoch failed", "err", err) // retried for the next such device
 		return
 	}
+
 	slog.Warn("a device is ahead of the log: the data directory is an older copy; all devices will resync",
 		"person", person, "stream", position.Stream, "device_has", position.Seq, "log_has", logSeq)
 	e.wasRenewalTriggeredByClient = true

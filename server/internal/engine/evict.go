@@ -64,6 +64,7 @@ func (reg *Registry) triggerEviction() {
 	if len(reg.actorByMeeting) <= maxMeetingsInMemory {
 		return
 	}
+
 	remaining := evictionSampleSize
 	for _, slot := range reg.actorByMeeting {
 		select {
@@ -73,6 +74,7 @@ func (reg *Registry) triggerEviction() {
 			}
 		default: // still loading
 		}
+
 		remaining--
 		if remaining == 0 {
 			return
@@ -88,11 +90,13 @@ func (a *MeetingActor) canEvict() bool {
 		a.snapshotSaver.streamsBeingSaved != nil {
 		return false
 	}
+
 	for _, f := range a.feedByStream {
 		if f.subscribers.len() > 0 {
 			return false
 		}
 	}
+
 	for item, c := range a.state.Contents {
 		for _, v := range c.Votes {
 			if v.State == meeting.Cancelled &&
@@ -102,6 +106,7 @@ func (a *MeetingActor) canEvict() bool {
 			}
 		}
 	}
+
 	return a.flushReceipts()
 }
 
@@ -113,9 +118,11 @@ func (a *MeetingActor) tryEvict() bool {
 		return false
 	}
 	defer a.inboxMu.Unlock()
+
 	if a.closed || len(a.inbox) > 0 {
 		return false
 	}
+
 	a.closed, a.evicted = true, true
 	return true
 }

@@ -23,6 +23,7 @@ func TestIdleMeetingIsEvicted(t *testing.T) {
 		if got := fx.registry.LoadedMeetingIDs(); !slices.Equal(got, []string{"m1"}) {
 			t.Fatalf("Running() = %q, want m1, which has a subscriber", got)
 		}
+
 		fx.registry.UnsubscribeAll(r)
 		key := fx.nextCommandKey("head")
 		first := <-fx.send(key, "m1", showPageCommand(3))
@@ -32,6 +33,7 @@ func TestIdleMeetingIsEvicted(t *testing.T) {
 		if got := fx.registry.LoadedMeetingIDs(); len(got) > 0 {
 			t.Fatalf("still in memory: %q", got)
 		}
+
 		assertEqual(t, "the list", fx.registry.Meetings("desk"), list)
 		assertEqual(t, "view", fx.view("desk", "m1"), before)
 		assertEqual(t, "the same command again", <-fx.send(key, "m1", showPageCommand(3)), first)
@@ -53,10 +55,12 @@ func TestDisconnectDoesNotDelayOtherEvictions(t *testing.T) {
 		fx.registry.UnsubscribeAll(r)
 		time.Sleep(time.Minute)
 		assertEqual(t, "running right after the disconnect", fx.registry.LoadedMeetingIDs(), []string{"m1"})
+
 		for range 10 {
 			fx.registry.UnsubscribeAll(&fakeSubscriber{personID: "head"})
 			time.Sleep(engine.IdleCheckInterval / 4)
 		}
+
 		if got := fx.registry.LoadedMeetingIDs(); len(got) > 0 {
 			t.Errorf("still in memory: %q", got)
 		}
@@ -67,6 +71,7 @@ func TestEvictionIsFasterAboveLimit(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		r := fx.newSubscriberTo("member", "item/m1/i1")
+
 		const many = 10 * engine.MaxMeetingsInMemory
 		for i := range many {
 			fx.mustSubmit("desk", fmt.Sprint("old", i), meeting.Create{Description: meeting.Description{Title: "Phiên họp cũ"}})
@@ -75,11 +80,13 @@ func TestEvictionIsFasterAboveLimit(t *testing.T) {
 				t.Fatalf("after %d: %q", i, got)
 			}
 		}
+
 		for i := range many {
 			if v := fx.view("desk", fmt.Sprint("old", i)); len(v) == 0 {
 				t.Fatalf("meeting %d is empty after eviction", i)
 			}
 		}
+
 		r.takeMessages(t)
 		fx.mustSubmit("head", "m1", showPageCommand(4))
 		expectMessages(t, "subscriber", withoutPresence(r.takeMessages(t)), "event item/m1/i1 page.shown")
@@ -97,6 +104,7 @@ func TestTimedVotePreventsEviction(t *testing.T) {
 		if got := fx.registry.LoadedMeetingIDs(); len(got) != 1 {
 			t.Fatalf("running: %q", got)
 		}
+
 		time.Sleep(4 * engine.IdleCheckInterval)
 		if got := fx.registry.LoadedMeetingIDs(); len(got) > 0 {
 			t.Errorf("after the vote still in memory: %q", got)
@@ -115,6 +123,7 @@ func TestRequestDuringEvictionIsNotLost(t *testing.T) { // [C5] [S3]
 		for i := range rounds {
 			fx.registry.EvictIdle()
 			fx.view("head", "m1") // loads the actor; the second idle check is the first to find it idle
+
 			r := &fakeSubscriber{personID: "member"}
 			done := make(chan engine.CommandResult, perRound)
 			for n := range perRound {
@@ -125,6 +134,7 @@ func TestRequestDuringEvictionIsNotLost(t *testing.T) { // [C5] [S3]
 							t.Error(err)
 						}
 					}
+
 					err := fx.registry.Submit(context.Background(), "m1", engine.Command{
 						Key: engine.CommandKey{
 							PersonID:  "head",
@@ -140,19 +150,23 @@ func TestRequestDuringEvictionIsNotLost(t *testing.T) { // [C5] [S3]
 					}
 				}()
 			}
+
 			for range perRound {
 				if a := <-done; a.Code != "" {
 					t.Fatalf("%+v", a)
 				}
 			}
+
 			now := fx.view("head", "m1")["item/m1/i1"].Seq
 			if want := start + uint64((i+1)*perRound); now != want {
 				t.Fatalf("the stream is at %d, want %d", now, want)
 			}
+
 			all := withoutPresence(r.takeMessages(t))
 			if len(all) == 0 || all[0].Type != protocol.TypeStream || all[0].Seq+uint64(len(all)-1) != now {
 				t.Fatalf("the reader has %q up to %d, want all to %d", describeMessages(all), all[0].Seq, now)
 			}
+
 			fx.registry.UnsubscribeAll(r)
 		}
 	})
@@ -175,6 +189,7 @@ func TestInFlightCommandReloadsEvictedMeeting(t *testing.T) { // [C5]
 		fx.registry.Close()
 		times := 0
 		var err error
+
 		fx.registry, err = engine.Open(
 			context.Background(),
 			engine.Options{Log: fx.log, Clock: roomclock.Simulated(time.Now), Files: evictingFileStore{fx.files, func() {
@@ -187,6 +202,7 @@ func TestInFlightCommandReloadsEvictedMeeting(t *testing.T) { // [C5]
 				}
 			}}},
 		)
+
 		must(t, err)
 		before := fx.view("desk", "m1")["item/m1/i1"].Seq
 		fx.mustSubmit("desk", "m1", meeting.AttachDocument{Item: "i1", Document: "d7", Hash: fakeHash("b"), Name: "b.pdf"})

@@ -42,6 +42,7 @@ func (a *MeetingActor) evictNow() (retry bool) {
 	if err != nil || !evictable {
 		return false
 	}
+
 	a.idleTracker.timer.Reset(0) // no request is pending now
 	select {
 	case <-a.done:

@@ -70,12 +70,14 @@ func (e frameEncoder) lazyFrame(weight int64, encode func() (protocol.Message, e
 		if err == nil {
 			frame, err = e.encodeFrame(msg)
 		}
+
 		if err != nil {
 			slog.Error("cannot encode stream message", "stream", refusal.Stream, "err", err)
 			if frame, err = e.encodeFrame(refusal); err != nil {
 				return nil, nil // cannot happen: the refusal has only a name and a code
 			}
 		}
+
 		return frame.Content()
 	})}
 }
@@ -132,10 +134,12 @@ func (f *streamFeed) eventsAfter(at uint64) (events []protocol.Event, ok bool) {
 	if at > f.seq || at < f.minResumeSeq {
 		return nil, false
 	}
+
 	n := f.seq - at
 	if n > uint64(len(f.recentEvents)) || n > protocol.MaxResume {
 		return nil, false
 	}
+
 	events = slices.Clip(f.recentEvents[uint64(len(f.recentEvents))-n:])
 	return events, protocol.TotalBodySize(events) <= protocol.MaxResumeSize
 }
@@ -152,6 +156,7 @@ func (f *streamFeed) subscribeResponse(
 	if position.Seq > f.seq {
 		f.epoch.HandleClientAheadOfLog(sub.Person(), position, f.seq)
 	}
+
 	key := subscribeResponseKey{epoch: f.epoch.Name()}
 	events, ok := f.eventsAfter(position.Seq)
 	if ok && position.Seq > 0 && position.Epoch == key.epoch {
@@ -159,11 +164,14 @@ func (f *streamFeed) subscribeResponse(
 	} else {
 		key.isOtherEpoch = position.Epoch != "" && position.Epoch != key.epoch
 	}
+
 	if frame, ok := f.cachedResponses[key]; ok {
 		return frame
 	}
+
 	msg := protocol.Message{Type: protocol.TypeStream, Stream: f.name, Epoch: key.epoch, Seq: f.seq}
 	weight := int64(protocol.TotalBodySize(events))
+
 	encode := func() (protocol.Message, error) {
 		msg.Events = events
 		return msg, nil
@@ -172,6 +180,7 @@ func (f *streamFeed) subscribeResponse(
 		weight = f.snapshotBytes.Load()
 		encodeSnapshot := f.cachedSnapshot(snapshot)
 		epoch := f.epoch
+
 		encode = func() (_ protocol.Message, err error) {
 			msg.PreviousEpochEnd = epoch.LastPositionSharedWithPreviousEpoch("", protocol.Position{
 				Stream: msg.Stream,
@@ -181,9 +190,11 @@ func (f *streamFeed) subscribeResponse(
 			return msg, err
 		}
 	}
+
 	if len(f.cachedResponses) >= maxCachedSubscribeResponses || f.cachedResponses == nil {
 		f.cachedResponses = map[subscribeResponseKey]*Frame{}
 	}
+
 	frame := encoder.lazyFrame(weight, encode, subscriptionRefusedMessage(f.name, protocol.CodeUnavailable))
 	f.cachedResponses[key] = frame
 	return frame
@@ -203,6 +214,7 @@ func (f *streamFeed) cachedSnapshot(snapshot func() ([]byte, error)) func() ([]b
 			return data, nil
 		})
 	}
+
 	return f.snapshot
 }
 

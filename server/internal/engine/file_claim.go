@@ -25,12 +25,14 @@ func (c *fileAccessProof) isValid(s meeting.State, person meeting.PersonID) bool
 	if c.isUploadedOrReadableElsewhere {
 		return true
 	}
+
 	isSecretary := s.People[person].HasRole(meeting.Secretary)
 	for _, i := range s.Agenda {
 		if s.MaySeeItem(person, i) && findDocumentVersionByHash(s.Contents[i], c.hash).Hash != "" {
 			return isSecretary || !c.isConfidential && !hasRules(s.Contents[i], c.hash)
 		}
 	}
+
 	return isSecretary && slices.ContainsFunc(c.itemsWithFile, func(i meeting.ItemID) bool { return s.MaySeeItem(person, i) })
 }
 
@@ -47,6 +49,7 @@ func (reg *Registry) findReasonsPersonMayUseFile(
 	if hash == "" {
 		return nil, nil //nolint:nilnil // the command names no file
 	}
+
 	c := &fileAccessProof{hash: hash, isConfidential: reg.IsConfidential(hash)}
 	attach, ok := cmd.(meeting.AttachDocument)
 	if ok && reg.isParticipant(string(person), attach.Source) && reg.mayCopyFrom(string(person), attach.Source, hash) {
@@ -56,33 +59,40 @@ func (reg *Registry) findReasonsPersonMayUseFile(
 			return c, err
 		}
 	}
+
 	c.isUploadedOrReadableElsewhere = !c.isConfidential && reg.isIssuedSummaryOf(string(person), c.hash)
 	if c.isUploadedOrReadableElsewhere {
 		return c, nil
 	}
+
 	var err error
 	c.isUploadedOrReadableElsewhere, err = reg.options.Files.WasUploadedBy(ctx, c.hash, string(person))
 	if err != nil || c.isUploadedOrReadableElsewhere {
 		return c, err
 	}
+
 	streams, err := reg.options.Log.StreamsWithFile(ctx, c.hash)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, stream := range streams {
 		name, _ := protocol.ParseStream(stream)
 		if name.Meeting == id {
 			c.itemsWithFile = append(c.itemsWithFile, name.Item)
 			continue
 		}
+
 		if !reg.isSharedShelfOrParticipant(string(person), name.Meeting) || !reg.mayCopyFrom(string(person), name.Meeting, c.hash) {
 			continue
 		}
+
 		_, c.isUploadedOrReadableElsewhere, err = reg.MayReadFile(ctx, string(person), name.Meeting, string(name.Item), c.hash)
 		if err != nil || c.isUploadedOrReadableElsewhere {
 			return c, err
 		}
 	}
+
 	return c, nil
 }
 
@@ -98,6 +108,7 @@ func hashOfAddedFile(cmd meeting.Command) string {
 	case meeting.AnswerConsultation:
 		return c.File.Hash
 	}
+
 	return ""
 }
 

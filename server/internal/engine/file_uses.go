@@ -38,10 +38,12 @@ func (reg *Registry) FileUses(ctx context.Context) (uses []FileUse, err error) {
 	if err != nil {
 		return nil, err
 	}
+
 	for _, e := range entries {
 		if e.Stream == protocol.RoomStream {
 			continue // it names only erased files
 		}
+
 		var body struct {
 			Kind string         `json:"kind"`
 			Data map[string]any `json:"data"`
@@ -49,6 +51,7 @@ func (reg *Registry) FileUses(ctx context.Context) (uses []FileUse, err error) {
 		if err := json.Unmarshal(e.Body, &body); err != nil {
 			return nil, fmt.Errorf("event %d of %s: %w", e.Seq, e.Stream, err)
 		}
+
 		topic, _, _ := strings.Cut(body.Kind, ".")
 		use := FileUse{
 			By:         e.By,
@@ -57,10 +60,12 @@ func (reg *Registry) FileUses(ctx context.Context) (uses []FileUse, err error) {
 			IsDocument: topic == "document",
 			Task:       task.ID(textAt(body.Data, "task")),
 		}
+
 		// until it is submitted
 		isRecord := !use.IsTask && !use.IsDocument && topic != "submission" && body.Kind != official.Configured{}.Kind()
 		use.IsRepeat = body.Kind == task.Shown{}.Kind() || body.Kind == meeting.DocumentRemoved{}.Kind()
 		use.Stream, _ = protocol.ParseStoredStream(e.Stream)
+
 		forEachFile(body.Data, func(hash, name string) {
 			use.Hash = hash
 			use.Name = name
@@ -68,6 +73,7 @@ func (reg *Registry) FileUses(ctx context.Context) (uses []FileUse, err error) {
 			uses = append(uses, use)
 		})
 	}
+
 	return uses, nil
 }
 
@@ -116,11 +122,13 @@ func (reg *Registry) ManagesFileUse(ctx context.Context, person roster.Person, u
 	if id != meeting.SharedShelfID && !reg.isParticipant(string(person.ID), id) {
 		return "", false, nil
 	}
+
 	s, err := reg.committedStateOf(ctx, id)
 	item := use.Stream.Item
 	_, itemExists := s.Items[item]
 	isSecretary := s.People[person.ID].HasRole(meeting.Secretary) || id == meeting.SharedShelfID && person.IsSecretary() ||
 		id == meeting.PrivateShelfID(person.ID)
+
 	return s.Title, isSecretary && (s.MaySeeItem(person.ID, item) || !itemExists && use.By == string(person.ID)), err
 }
 
@@ -144,6 +152,7 @@ func (reg *Registry) IsProtected(ctx context.Context, uses []FileUse) (bool, err
 			}
 		}
 	}
+
 	return false, nil
 }
 
@@ -154,11 +163,13 @@ func (reg *Registry) WaitForCommits(ctx context.Context) error {
 	reg.mu.Lock()
 	ids := slices.Collect(maps.Keys(reg.actorByMeeting))
 	reg.mu.Unlock()
+
 	for _, id := range ids {
 		if err := reg.queryActor(ctx, id, func(*MeetingActor) {}); err != nil {
 			return err
 		}
 	}
+
 	return reg.tasks.store.exclusively(ctx, func() error { return nil })
 }
 
@@ -173,5 +184,6 @@ func (reg *Registry) RemovalTimes(ctx context.Context) (map[roster.PersonID]time
 			times[r.Person] = e.At
 		}
 	}
+
 	return times, err
 }

@@ -37,6 +37,7 @@ func TestCommandsSeeAnErasureThatOvertookThem(t *testing.T) { // [H60]
 			Payload:  showPageCommand(2),
 			OnResult: func(engine.CommandResult) { <-resume },
 		}))
+
 		synctest.Wait()
 		resultByKind := map[string]<-chan engine.CommandResult{}
 		for _, c := range []meeting.Command{
@@ -45,11 +46,13 @@ func TestCommandsSeeAnErasureThatOvertookThem(t *testing.T) { // [H60]
 		} {
 			resultByKind[c.Kind()] = fx.send(fx.nextCommandKey("desk"), "m1", c)
 		}
+
 		must(t, fx.registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.EraseFile{Hash: fakeHash("e")}))
 		close(resume)
 		for kind, result := range resultByKind {
 			assertEqual(t, kind, (<-result).Code, protocol.CodeNotFound)
 		}
+
 		for _, c := range []task.Command{
 			task.Report{Ref: firstTaskRef, Message: messageWithFile},
 			task.Submit{Ref: firstTaskRef, Message: messageWithFile},
@@ -80,6 +83,7 @@ func TestWaitForCommitsIncludesDecidedCommands(t *testing.T) { // [H60]
 				if len(waited) > 0 {
 					t.Error("WaitForCommits returned during a commit")
 				}
+
 				release()
 				must(t, <-waited)
 				if after, err := fx.registry.FileUses(t.Context()); err != nil || len(after) <= len(before) {

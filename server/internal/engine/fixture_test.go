@@ -55,6 +55,7 @@ func (d *faultyLog) SaveSnapshots(ctx context.Context, owner string, reducerVers
 	if saving != nil {
 		saving(all)
 	}
+
 	return d.FaultyLog.SaveSnapshots(ctx, owner, reducerVersion, all)
 }
 
@@ -82,6 +83,7 @@ func (d *faultyLog) setDropSnapshots(enabled bool) {
 func (d *faultyLog) blockAppends() (release func()) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	snapshot := make(chan struct{})
 	d.appendsUnblocked = snapshot
 	return func() {
@@ -96,6 +98,7 @@ func (d *faultyLog) Append(ctx context.Context, b engine.LogWriteBatch) error {
 	d.mu.Lock()
 	snapshot := d.appendsUnblocked
 	d.mu.Unlock()
+
 	if snapshot != nil {
 		select {
 		case <-snapshot:
@@ -103,12 +106,14 @@ func (d *faultyLog) Append(ctx context.Context, b engine.LogWriteBatch) error {
 			return ctx.Err()
 		}
 	}
+
 	err := d.FaultyLog.Append(ctx, b)
 	if err != nil && len(b.Entries) == 0 {
 		d.mu.Lock()
 		d.lostReceipts = true
 		d.mu.Unlock()
 	}
+
 	return err
 }
 
@@ -171,6 +176,7 @@ func newFixture(t testingT) *fixture {
 			fakeHash("a"): {PageCount: 9, SizeBytes: 900}, fakeHash("b"): {PageCount: 4, SizeBytes: 400},
 		},
 	}
+
 	p.open()
 	p.firstEpoch = p.registry.Epoch().Name()
 	for _, who := range testPeople {
@@ -178,6 +184,7 @@ func newFixture(t testingT) *fixture {
 			t.Fatal(err)
 		}
 	}
+
 	return p
 }
 
@@ -187,6 +194,7 @@ func (fx *fixture) open() {
 	if clock == nil {
 		clock = roomclock.Simulated(func() time.Time { return time.Now().Add(time.Duration(fx.clockOffset.Load())) })
 	}
+
 	registry, err := engine.Open(context.Background(), engine.Options{
 		Log:       fx.log,
 		Files:     fx.files,
@@ -203,6 +211,7 @@ func (fx *fixture) open() {
 	if err != nil {
 		fx.t.Fatal(err)
 	}
+
 	fx.registry = registry
 }
 
@@ -232,6 +241,7 @@ func (fx *fixture) send(key engine.CommandKey, id string, c meeting.Command) <-c
 func (fx *fixture) sendAfter(afterCommandID string, key engine.CommandKey, id string, c meeting.Command) <-chan engine.CommandResult {
 	fx.t.Helper()
 	result := make(chan engine.CommandResult, 2)
+
 	err := fx.registry.Submit(context.Background(), id, engine.Command{
 		Key:            key,
 		Actor:          meeting.Actor{Person: meeting.PersonID(key.PersonID)},
@@ -242,6 +252,7 @@ func (fx *fixture) sendAfter(afterCommandID string, key engine.CommandKey, id st
 	if err != nil {
 		fx.t.Fatal(err)
 	}
+
 	return result
 }
 
@@ -342,6 +353,7 @@ func (r *fakeSubscriber) takeMessages(t testingT) (out []protocol.Message) {
 			out = append(out, m)
 			continue
 		}
+
 		for _, e := range m.Events {
 			out = append(out, protocol.Message{
 				Type:    protocol.TypeEvent,
@@ -355,6 +367,7 @@ func (r *fakeSubscriber) takeMessages(t testingT) (out []protocol.Message) {
 			})
 		}
 	}
+
 	return out
 }
 
@@ -365,6 +378,7 @@ func (r *fakeSubscriber) takeFrames(t testingT) []protocol.Message {
 	frames := r.frames
 	r.frames = nil
 	r.mu.Unlock()
+
 	var out []protocol.Message
 	for _, f := range frames {
 		var m protocol.Message
@@ -374,6 +388,7 @@ func (r *fakeSubscriber) takeFrames(t testingT) []protocol.Message {
 		}
 		out = append(out, m)
 	}
+
 	return out
 }
 
@@ -407,6 +422,7 @@ func describeMessages(messages []protocol.Message) []string {
 		_ = json.Unmarshal(m.Body, &body) // not every message has one
 		out = append(out, strings.TrimSpace(m.Type+" "+m.Stream+" "+body.Kind+m.Code))
 	}
+
 	return out
 }
 
@@ -428,10 +444,12 @@ func (fx *fixture) view(person, id string) map[string]protocol.StreamView {
 	if err != nil {
 		fx.t.Fatal(err)
 	}
+
 	out := map[string]protocol.StreamView{}
 	for _, v := range all {
 		out[v.Stream] = v
 	}
+
 	return out
 }
 

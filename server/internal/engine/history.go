@@ -54,12 +54,15 @@ func (reg *Registry) History(ctx context.Context, person, id string) (h History,
 	if err != nil {
 		return h, false, err
 	}
+
 	var s meeting.State
 	who := meeting.PersonID(person)
+
 	events, err := decodeEntries(saved.Entries)
 	if err != nil {
 		return h, false, err
 	}
+
 	events = meeting.CorrectTimes(events)
 	wasOutsideAudience := make([]bool, len(events))
 	draftEnd := 0
@@ -71,6 +74,7 @@ func (reg *Registry) History(ctx context.Context, person, id string) (h History,
 		item := s.Items[events[i].Item]
 		wasOutsideAudience[i] = item.Restricted && !slices.Contains(item.Audience, who)
 	}
+
 	stored := s
 	if who == OfficeReader {
 		s = withOfficeReader(s)
@@ -78,14 +82,17 @@ func (reg *Registry) History(ctx context.Context, person, id string) (h History,
 	if !s.MaySeeMeeting(who) {
 		return h, false, nil
 	}
+
 	isSecretary := s.People[who].HasRole(meeting.Secretary)
 	if isSecretary || s.Purpose.IsShelf() { // a shelf is always a draft
 		draftEnd = 0
 	}
+
 	h.State = s
 	if h.Snapshots, err = readableSnapshots(s, stored, id, who); err != nil {
 		return History{}, false, err
 	}
+
 	pastIsHidden := map[string]bool{} // by stream
 	for i, e := range slices.Backward(saved.Entries) {
 		if h.Snapshots[e.Stream] == nil {
@@ -99,6 +106,7 @@ func (reg *Registry) History(ctx context.Context, person, id string) (h History,
 		h.Entries = append(h.Entries, e)
 		pastIsHidden[e.Stream] = hidesPastFrom(s, who, events[i])
 	}
+
 	slices.Reverse(h.Entries)
 	return h, true, nil
 }
@@ -125,6 +133,7 @@ func readableSnapshots(s, stored meeting.State, id string, who meeting.PersonID)
 			names = append(names, name)
 		}
 	}
+
 	out := map[string]json.RawMessage{}
 	for _, name := range names {
 		snapshot, err := stored.Snapshot(name.Stream)
@@ -133,6 +142,7 @@ func readableSnapshots(s, stored meeting.State, id string, who meeting.PersonID)
 		}
 		out[name.String()] = snapshot
 	}
+
 	return out, nil
 }
 

@@ -34,6 +34,7 @@ func TestRetriedNoOpIsNotExecutedLater(t *testing.T) { // [C4]
 					fx.mustSubmit("head", "m1", showPageCommand(1))
 					fx.openVote(poll.NamesShownLive, func(plan *meeting.VotePlan) { plan.Poll.AllowChanges = true })
 					fx.castBallot("head", 0)
+
 					keys := []engine.CommandKey{}
 					results := []engine.CommandResult{}
 					for _, w := range cmds {
@@ -45,11 +46,13 @@ func TestRetriedNoOpIsNotExecutedLater(t *testing.T) { // [C4]
 						keys = append(keys, fx.nextCommandKey(who))
 						results = append(results, <-fx.send(keys[len(keys)-1], "m1", w))
 					}
+
 					before := fx.captureObservedState()
 					restart(fx)
 					for i, w := range cmds {
 						assertEqual(t, "retry of "+w.Kind(), <-fx.send(keys[i], "m1", w), results[i])
 					}
+
 					assertEqual(t, "the meeting", fx.captureObservedState(), before)
 				})
 			})
@@ -63,19 +66,24 @@ func TestNoOpCommandsCauseNoWrite(t *testing.T) {
 		fx.openSitting()
 		fx.mustSubmit("head", "m1", showPageCommand(1))
 		before := fx.log.AppendCount()
+
 		for range 50 {
 			fx.mustSubmit("head", "m1", showPageCommand(1))
 		}
+
 		if n := fx.log.AppendCount() - before; n != 0 {
 			t.Errorf("got %d writes for no-op commands, want 0", n)
 		}
+
 		fx.mustSubmit("head", "m1", showPageCommand(2))
 		if n := fx.log.AppendCount() - before; n != 1 {
 			t.Errorf("%d writes for one change", n)
 		}
+
 		for range 2000 {
 			fx.mustSubmit("head", "m1", showPageCommand(2))
 		}
+
 		if n := fx.log.AppendCount() - before; n < 2 || n > 5 {
 			t.Errorf("got %d writes for 2,000 no-op commands, want 2 to 5", n)
 		}
@@ -91,6 +99,7 @@ func TestOrderIsPreservedAfterRetryableFailure(t *testing.T) { // [C6]
 		second := fx.nextCommandKey("head")
 		fx.log.FailNext(errors.New("broken"))
 		assertEqual(t, "the first", <-fx.send(first, "m1", showPageCommand(2)), engine.CommandResult{Code: protocol.CodeUnavailable})
+
 		next := func() engine.CommandResult { return <-fx.sendAfter(first.CommandID, second, "m1", showPageCommand(5)) }
 		if r := next(); r.Code != protocol.CodeUnavailable {
 			t.Fatalf("second command ran before the first: %+v", r)
@@ -101,6 +110,7 @@ func TestOrderIsPreservedAfterRetryableFailure(t *testing.T) { // [C6]
 		if r := next(); r.Code != "" {
 			t.Fatalf("the second, again: %+v", r)
 		}
+
 		fx.crash()
 		if r := next(); r.Code != "" {
 			t.Errorf("the second after a power cut: %+v", r)
@@ -116,20 +126,25 @@ func TestCommandWithoutReceiptLookupIsIdempotent(t *testing.T) { // [C4]
 		recall := meeting.RecallFollowers{Item: "i1"} // produces an event every time
 		old := fx.nextCommandKey("head")
 		first := <-fx.send(old, "m1", recall)
+
 		for range 3000 { // evicts the receipt from the cache, so that only the log has it
 			fx.mustSubmit("head", "m1", recall)
 		}
+
 		before := fx.log.receiptLookupCount()
 		for i := range 100 {
 			fx.mustSubmit("head", "m1", showPageCommand(2+i%2))
 		}
+
 		if n := fx.log.receiptLookupCount() - before; n != 0 {
 			t.Errorf("got %d receipt lookups for 100 new commands, want 0", n)
 		}
+
 		at := fx.view("head", "m1")["item/m1/i1"].Seq
 		release := fx.log.blockAppends()
 		busy := fx.send(fx.nextCommandKey("head"), "m1", recall)
 		synctest.Wait() // the write is in progress; the following commands form one batch
+
 		results := []<-chan engine.CommandResult{
 			busy,
 			fx.send(fx.nextCommandKey("head"), "m1", recall),
@@ -137,6 +152,7 @@ func TestCommandWithoutReceiptLookupIsIdempotent(t *testing.T) { // [C4]
 			fx.send(old, "m1", recall),
 			fx.send(fx.nextCommandKey("head"), "m1", recall),
 		}
+
 		release()
 		for i, want := range []uint64{at + 1, at + 2, 0, first.Positions[0].Seq, at + 3} {
 			r := <-results[i]
@@ -144,6 +160,7 @@ func TestCommandWithoutReceiptLookupIsIdempotent(t *testing.T) { // [C4]
 				t.Errorf("answer %d: %+v, want %d", i, r, want)
 			}
 		}
+
 		synctest.Wait()
 		for i, a := range results {
 			if r, twice := resultIfReady(a); twice {

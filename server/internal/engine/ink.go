@@ -57,10 +57,12 @@ func (req *presenceRequest) handleLiveStroke(actor *MeetingActor, feed *streamFe
 	if layer := actor.state.Layers[req.name.Layer()]; (layer.Locked || layer.Hidden) && !actor.state.MayChair(who) {
 		return
 	}
+
 	s := req.body.Strokes[0]
 	if !isValidLiveStroke(s) {
 		return
 	}
+
 	s.AuthorID = string(who)
 	segments := actor.presence.liveStrokesByStream[feed.name]
 	ownCount, oldest := 0, -1
@@ -72,12 +74,14 @@ func (req *presenceRequest) handleLiveStroke(actor *MeetingActor, feed *streamFe
 			}
 		}
 	}
+
 	switch {
 	case ownCount >= maxLiveStrokesPerWriter:
 		segments = append(segments[:oldest], segments[oldest+1:]...)
 	case len(segments) >= maxLiveStrokesPerLayer:
 		return
 	}
+
 	actor.presence.liveStrokesByStream[feed.name] = append(segments, s)
 	actor.presence.armTimer()
 }
@@ -91,6 +95,7 @@ func isValidLiveStroke(s protocol.LiveStroke) bool {
 		len(s.PackedPoints) > 16*protocol.MaxLivePoints {
 		return false
 	}
+
 	_, err := ink.Stroke{
 		ID:      s.ID,
 		Page:    s.Page,
@@ -103,6 +108,7 @@ func isValidLiveStroke(s protocol.LiveStroke) bool {
 	if err != nil {
 		return false
 	}
+
 	points, err := ink.Unpack(s.PackedPoints)
 	return err == nil && len(points) <= protocol.MaxLivePoints
 }
@@ -125,10 +131,12 @@ func (a *MeetingActor) flushLiveStrokes() {
 func (req *presenceRequest) handleLaser(actor *MeetingActor, i *itemPresence) {
 	b := req.body
 	c := actor.state.Contents[req.name.Item]
+
 	page := meeting.PageRef{Document: meeting.DocumentID(b.Document), Version: b.Version, Page: b.Page}
 	if c.Presenter != meeting.PersonID(req.subscriber.Person()) || page != c.Shown || !isValidCoordinate(b.X) || !isValidCoordinate(b.Y) {
 		return
 	}
+
 	i.unsentLaserPosition = &protocol.Presence{
 		Kind:            b.Kind,
 		Document:        b.Document,
@@ -138,6 +146,7 @@ func (req *presenceRequest) handleLaser(actor *MeetingActor, i *itemPresence) {
 		Y:               b.Y,
 		PointerLeftPage: b.PointerLeftPage,
 	}
+
 	actor.presence.armTimer()
 }
 
@@ -160,10 +169,12 @@ func (a *MeetingActor) checkStrokeBounds(person meeting.PersonID, c meeting.Comm
 	default:
 		return nil
 	}
+
 	doc, ok := a.batch.state.Contents[layer.Item].Document(layer.Document)
 	if !ok || len(strokes) > ink.MaxStrokesPerCommand || !a.batch.state.MaySeeItem(person, layer.Item) {
 		return nil // Decide refuses these
 	}
+
 	for _, s := range strokes {
 		if s.Tool == ink.BlankPage {
 			return &meeting.Refusal{Code: meeting.Invalid, What: "tool"}
@@ -176,6 +187,7 @@ func (a *MeetingActor) checkStrokeBounds(person meeting.PersonID, c meeting.Comm
 			return &meeting.Refusal{Code: meeting.Invalid, What: "place of a point"}
 		}
 	}
+
 	return nil
 }
 
@@ -187,19 +199,23 @@ func (a *MeetingActor) pageSizes(hash string) [][2]float64 {
 	if sizes, ok := a.pageSizesByFileHash[hash]; ok {
 		return sizes
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
+
 	f, ok, err := a.options.Files.File(ctx, hash)
 	if err != nil {
 		slog.Warn("cannot read page sizes", "owner", a.streamGroupName, "err", err)
 		return nil
 	}
+
 	if a.pageSizesByFileHash == nil || len(a.pageSizesByFileHash) >= maxCachedPageSizes {
 		a.pageSizesByFileHash = map[string][][2]float64{}
 	}
 	if !ok {
 		f.PageSizes = nil
 	}
+
 	a.pageSizesByFileHash[hash] = f.PageSizes
 	return f.PageSizes
 }

@@ -54,11 +54,13 @@ func TestStrokesUseOnlyLayerStream(t *testing.T) {
 		assertEqual(t, "positions", res.Positions, []protocol.Position{{Stream: layerStream, Epoch: fx.firstEpoch, Seq: 1}})
 		expectMessages(t, "layer subscriber", withoutPresence(member.takeMessages(t)), "event "+layerStream+" stroke.added")
 		expectMessages(t, "subscriber without the layer", withoutPresence(unsubscribed.takeMessages(t)))
+
 		for stream, v := range fx.view("member", "m1") {
 			if strings.Contains(string(v.Snapshot), "s1") {
 				t.Errorf("the stroke is in %s", stream)
 			}
 		}
+
 		late := fx.newSubscriberTo("guest", layerStream)
 		l := decodeLayer(t, late.takeMessages(t)[0])
 		if l.Len() != 1 || l.StrokesOnPage(3)[0].Author != "head" || l.StrokesOnPage(3)[0].At == 0 {
@@ -87,20 +89,24 @@ func TestHiddenLayerStrokesAreNotSent(t *testing.T) {
 		late := fx.newSubscriberTo("deputy", layerStream)
 		back := &fakeSubscriber{personID: "member"}
 		fx.subscribe(back, protocol.Position{Stream: layerStream, Epoch: snapshot.Epoch, Seq: snapshot.Seq})
+
 		for who, r := range map[string]*fakeSubscriber{"new subscriber": late, "resuming subscriber": back} {
 			if m := r.takeMessages(t)[0]; string(m.Snapshot) != `{"hidden":true}` || m.Seq != 0 || m.Epoch == snapshot.Epoch {
 				t.Errorf("%s has %s, %s %d", who, m.Snapshot, m.Epoch, m.Seq)
 			}
 		}
+
 		fx.mustSubmit("head", "m1", hide(false))
 		for who, r := range map[string]*fakeSubscriber{"earlier subscriber": here, "subscriber who joined while hidden": late} {
 			shown := r.takeMessages(t)
 			expectMessages(t, who, shown, "event "+layerStream+" layer.hidden")
+
 			// Both clients see a gap in the sequence numbers, so both subscribe again.
 			at := protocol.Position{Stream: layerStream, Epoch: snapshot.Epoch, Seq: snapshot.Seq + 1}
 			if shown[0].Seq <= at.Seq+1 {
 				t.Errorf("%s gets number %d", who, shown[0].Seq)
 			}
+
 			fx.subscribe(r, at)
 			if m := r.takeMessages(t)[0]; len(m.Events) > 0 || decodeLayer(t, m).Len() != 2 {
 				t.Errorf("%s then has %s, %d events", who, m.Snapshot, len(m.Events))
@@ -118,6 +124,7 @@ func TestOnlyAudienceReadsLayer(t *testing.T) {
 		} {
 			expectMessages(t, stream+" for "+who, fx.newSubscriberTo(who, stream).takeMessages(t), "stream "+stream+" not_found")
 		}
+
 		expectMessages(t, "the guest", fx.newSubscriberTo("guest", layerStream).takeMessages(t), "stream "+layerStream)
 		guest := fx.newSubscriberTo("guest", layerStream)
 		deputy := fx.newSubscriberTo("deputy", "ink/m1/i2/d1")
@@ -143,24 +150,29 @@ func TestStrokesSurviveRestart(t *testing.T) {
 				for n := range 30 {
 					fx.mustSubmit("member", "m1", addStrokeCommand(t, fmt.Sprint("s", n)))
 				}
+
 				key := fx.nextCommandKey("head")
 				first := <-fx.send(key, "m1", addStrokeCommand(t, "last"))
 				at := protocol.Position{Stream: layerStream, Epoch: fx.firstEpoch, Seq: 25}
 				again(fx)
 				assertEqual(t, "sent again", <-fx.send(key, "m1", addStrokeCommand(t, "last")), first)
+
 				assertEqual(
 					t,
 					"from somebody else",
 					fx.submitAndWait("member", "m1", addStrokeCommand(t, "last")).Code,
 					string(meeting.IDAlreadyUsed),
 				)
+
 				r := &fakeSubscriber{personID: "deputy"}
 				fx.subscribe(r, protocol.Position{Stream: layerStream})
 				if l := decodeLayer(t, r.takeMessages(t)[0]); l.Len() != 31 {
 					t.Errorf("%d strokes", l.Len())
 				}
+
 				resumed := &fakeSubscriber{personID: "member"}
 				fx.subscribe(resumed, at)
+
 				m := resumed.takeMessages(t)[0]
 				if got := len(m.Events); m.Seq != 31 || got != 6 && len(m.Snapshot) == 0 {
 					t.Errorf("resumed with %d events to %d", got, m.Seq)
@@ -176,12 +188,14 @@ func TestStrokesOffTheirPageAreRefused(t *testing.T) {
 		for i := range sizes {
 			sizes[i] = [2]float64{595, 842}
 		}
+
 		fx.files[fakeHash("a")] = engine.FileInfo{PageCount: 9, SizeBytes: 900, PageSizes: sizes}
 		fx.openSitting()
 		far := addStrokeCommand(t, "far")
 		far.Stroke.Ink = packPoints(t, ink.Point{X: 700, Y: 10})
 		assertEqual(t, "outside the page", fx.submitAndWait("head", "m1", far), fx.submitAndWait("head", "m1", far))
 		assertEqual(t, "outside the page", fx.submitAndWait("head", "m1", far).Code, protocol.CodeInvalid)
+
 		assertEqual(
 			t,
 			"ReplaceStrokes outside the page",
@@ -193,6 +207,7 @@ func TestStrokesOffTheirPageAreRefused(t *testing.T) {
 			}).Code,
 			protocol.CodeInvalid,
 		)
+
 		far.Stroke.Page = 10
 		assertEqual(t, "on no page", fx.submitAndWait("head", "m1", far).Code, protocol.CodeInvalid)
 		fx.mustSubmit("head", "m1", addStrokeCommand(t, "near"))
@@ -220,13 +235,16 @@ func TestLiveStrokes(t *testing.T) {
 		member := fx.newSubscriberTo("member", layerStream, "item/m1/i1")
 		unsubscribed := fx.newSubscriberTo("deputy", "item/m1/i1")
 		time.Sleep(time.Second)
+
 		for _, r := range []*fakeSubscriber{head, member, unsubscribed} {
 			r.takeMessages(t)
 		}
+
 		for n := range 30 { // 30 a second
 			fx.sendPresence(head, layerStream, liveStrokePresence(t, "s", n, ink.Point{X: float64(n), Y: 5}))
 			time.Sleep(time.Second / 30)
 		}
+
 		time.Sleep(time.Second)
 		got := takePresence(t, member, protocol.PresenceKindLiveStrokes)
 		parts := 0
@@ -236,15 +254,18 @@ func TestLiveStrokes(t *testing.T) {
 				t.Errorf("by %s", g.Strokes[0].AuthorID)
 			}
 		}
+
 		if parts != 30 || len(got) > 21 {
 			t.Errorf("%d parts in %d frames", parts, len(got))
 		}
+
 		assertEqual(
 			t,
 			"subscriber without the layer",
 			takePresence(t, unsubscribed, protocol.PresenceKindLiveStrokes),
 			[]protocol.Presence(nil),
 		)
+
 		fx.waitIdle("m1")
 		late := fx.newSubscriberTo("member", layerStream)
 		if l := decodeLayer(t, late.takeMessages(t)[0]); l.Len() != 0 {
@@ -260,6 +281,7 @@ func TestUnauthorizedLiveStrokesAreDropped(t *testing.T) {
 		member := fx.newSubscriberTo("member", layerStream)
 		stranger := &fakeSubscriber{personID: "deputy"}
 		segment := liveStrokePresence(t, "s", 0, ink.Point{X: 1})
+
 		checkFrames := func(what string, r *fakeSubscriber, body protocol.Presence, want int) {
 			t.Helper()
 			time.Sleep(time.Second)
@@ -270,9 +292,11 @@ func TestUnauthorizedLiveStrokesAreDropped(t *testing.T) {
 				t.Errorf("%s: %d frames, want %d", what, got, want)
 			}
 		}
+
 		checkFrames("the presenter", head, segment, 1)
 		checkFrames("not the presenter", member, segment, 0)
 		checkFrames("not subscribed", stranger, segment, 0)
+
 		for what, change := range map[string]func(*protocol.LiveStroke){
 			"no ink": func(s *protocol.LiveStroke) { s.PackedPoints = "" }, "no id": func(s *protocol.LiveStroke) { s.ID = "" },
 			"odd tool": func(s *protocol.LiveStroke) { s.Tool = "spray" }, "from": func(s *protocol.LiveStroke) { s.FirstPointIndex = -1 },
@@ -284,22 +308,26 @@ func TestUnauthorizedLiveStrokesAreDropped(t *testing.T) {
 			change(&b.Strokes[0])
 			checkFrames(what, head, b, 0)
 		}
+
 		checkFrames(
 			"two at once",
 			head,
 			protocol.Presence{Kind: protocol.PresenceKindLiveStrokes, Strokes: append(segment.Strokes, segment.Strokes...)},
 			0,
 		)
+
 		fx.mustSubmit("head", "m1", meeting.OpenInk{Item: "i1"})
 		checkFrames("layer open to everyone", member, segment, 1)
 		fx.mustSubmit("head", "m1", meeting.LockLayer{Item: "i1", Document: "d1", On: true})
 		checkFrames("locked", member, segment, 0)
 		checkFrames("locked, the chair", head, segment, 1)
+
 		// If one user sends stroke segments too fast, the server keeps only the newest segments.
 		head.takeMessages(t)
 		for n := range 50 {
 			fx.sendPresence(head, layerStream, liveStrokePresence(t, "s", n, ink.Point{X: 1}))
 		}
+
 		time.Sleep(time.Second)
 		got := takePresence(t, head, protocol.PresenceKindLiveStrokes)
 		if len(got) == 0 || len(got[0].Strokes) > 4 || got[len(got)-1].Strokes[len(got[len(got)-1].Strokes)-1].FirstPointIndex != 49 {
@@ -314,6 +342,7 @@ func TestLaserPointer(t *testing.T) {
 		head := fx.newSubscriberTo("head", "item/m1/i1")
 		wall := fx.newSubscriberTo("wall", "item/m1/i1")
 		member := fx.newSubscriberTo("member", "item/m1/i1")
+
 		at := func(x float64, page int) protocol.Presence {
 			return protocol.Presence{
 				Kind:          protocol.PresenceKindLaserPointer,
@@ -325,6 +354,7 @@ func TestLaserPointer(t *testing.T) {
 				FollowerCount: 7,
 			}
 		}
+
 		take := func(r *fakeSubscriber, body protocol.Presence) []protocol.Presence {
 			t.Helper()
 			time.Sleep(time.Second)
@@ -333,6 +363,7 @@ func TestLaserPointer(t *testing.T) {
 			time.Sleep(time.Second)
 			return takePresence(t, wall, protocol.PresenceKindLaserPointer)
 		}
+
 		want := at(12.5, 1)
 		want.FollowerCount = 0
 		assertEqual(t, "the presenter's", take(head, at(12.5, 1)), []protocol.Presence{want})
@@ -360,6 +391,7 @@ func TestLaserRejectsNaN(t *testing.T) {
 			Page:     1,
 			X:        math.NaN(),
 		})
+
 		time.Sleep(time.Second)
 		assertEqual(t, "NaN coordinate", takePresence(t, head, protocol.PresenceKindLaserPointer), []protocol.Presence(nil))
 	})

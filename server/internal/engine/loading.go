@@ -35,11 +35,13 @@ func (reg *Registry) loadingParticipants(s meeting.State, connected map[meeting.
 	now := reg.Now()
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	maps.DeleteFunc(l.lastSeen, func(_ meeting.PersonID, at time.Time) bool { return now.Sub(at).Abs() > loadingTimeout })
 	for _, who := range slices.Sorted(maps.Keys(l.lastSeen)) {
 		if _, takesPart := s.People[who]; takesPart && !connected[who] {
 			out = append(out, who)
 		}
 	}
+
 	return out
 }

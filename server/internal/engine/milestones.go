@@ -26,6 +26,7 @@ type Milestones struct {
 func (reg *Registry) MilestonesChangedSince(since time.Time) (out []Milestones) {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
+
 	for id, s := range reg.summaryByMeeting {
 		if !s.body.isMeeting() || s.body.Phase == string(meeting.Draft) || s.ChangedAt.Before(since) || s.body.HasDoubtfulTimes {
 			continue
@@ -38,6 +39,7 @@ func (reg *Registry) MilestonesChangedSince(since time.Time) (out []Milestones) 
 		}
 		out = append(out, m)
 	}
+
 	return out
 }
 
@@ -58,6 +60,7 @@ func (reg *Registry) ClosedMeetings() (ids []string) {
 	}
 	reg.mu.Unlock()
 	slices.SortFunc(ids, func(a, b string) int { return changedAt[b].Compare(changedAt[a]) })
+
 	return ids
 }
 
@@ -65,12 +68,14 @@ func (reg *Registry) ClosedMeetings() (ids []string) {
 func (reg *Registry) PublishedMeetings() (out []protocol.MeetingSummary) {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
+
 	for _, s := range reg.summaryByMeeting {
 		if m := s.body.MeetingSummary; !s.body.isShelf() && m.Phase != string(meeting.Draft) {
 			m.Changed = s.ChangedAt
 			out = append(out, m)
 		}
 	}
+
 	slices.SortFunc(out, func(a, b protocol.MeetingSummary) int {
 		return cmp.Or(a.Starts.Compare(b.Starts), cmp.Compare(a.ID, b.ID))
 	})

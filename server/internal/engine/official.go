@@ -51,6 +51,7 @@ func officialSummaries(s meeting.State) (out []officialSummary) {
 			if v.Mail {
 				entry.MailedAt = v.Issued.At
 			}
+
 			if v.Number.Serial == 0 && v.WasIssued() {
 				entry.Number.Date = v.Issued.At.In(workday.VietnamTimeZone).Format(time.DateOnly)
 			}
@@ -59,6 +60,7 @@ func officialSummaries(s meeting.State) (out []officialSummary) {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -75,6 +77,7 @@ func officialTimesByPerson(s meeting.State) map[string]time.Time {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -106,6 +109,7 @@ func (reg *Registry) ExecuteTrustedIfUnchanged(
 	for range maxAttempts {
 		var before *MeetingActor
 		var stateVersion uint64
+
 		err := reg.runOnMeeting(ctx, id, func(actor *MeetingActor) error {
 			before = actor
 			stateVersion = actor.stateVersion
@@ -114,10 +118,12 @@ func (reg *Registry) ExecuteTrustedIfUnchanged(
 		if err != nil {
 			return err
 		}
+
 		cmd, err := prepare()
 		if err != nil {
 			return err
 		}
+
 		err = reg.runOnMeeting(ctx, id, func(actor *MeetingActor) error {
 			if actor != before || actor.stateVersion != stateVersion {
 				return errMeetingChanged
@@ -128,6 +134,7 @@ func (reg *Registry) ExecuteTrustedIfUnchanged(
 			return err
 		}
 	}
+
 	return errMeetingChanged
 }
 
@@ -154,6 +161,7 @@ func (a *MeetingActor) executeTrusted(room roster.State, person meeting.PersonID
 		Payload:  cmd,
 		OnResult: func(r CommandResult) { result = r },
 	}).handle(a)
+
 	a.commit()
 	switch result.Code {
 	case "":
@@ -163,6 +171,7 @@ func (a *MeetingActor) executeTrusted(room roster.State, person meeting.PersonID
 	case protocol.CodeUnavailable:
 		return fmt.Errorf("cannot commit %s", cmd.Kind())
 	}
+
 	return &meeting.Refusal{Code: meeting.Code(result.Code), What: result.RefusalSubject}
 }
 
@@ -175,21 +184,25 @@ func (reg *Registry) NumberOfficial(ctx context.Context, id string, person meeti
 	return reg.runOnMeeting(ctx, id, func(actor *MeetingActor) error {
 		reg.numberMu.Lock() // until the commit has updated the summary
 		defer reg.numberMu.Unlock()
+
 		now := actor.eventTime()
 		current, _ := actor.state.OfficialDocument(cmd.OfficialRef).Version(cmd.Version)
 		number := &cmd.Number
 		isInDoubt := actor.isInDoubt()
 		isDateUnconfirmed := isInDoubt && number.Date == "" && current.Number.Date == ""
 		number.Date = cmp.Or(number.Date, current.Number.Date, now.In(workday.VietnamTimeZone).Format(time.DateOnly))
+
 		year := number.Day().Year()
 		if year == current.Number.Day().Year() {
 			number.Serial = cmp.Or(number.Serial, current.Number.Serial)
 		}
+
 		number.Serial = cmp.Or(number.Serial, reg.NextSerial(current.Issuing.Issuer, cmd.Type, year))
 		sender := meeting.Actor{Person: person, IsServer: true, IsClockInDoubt: isInDoubt, Roster: reg.Roster().State()}
 		if _, err := meeting.Decide(actor.state, sender, cmd, now); err != nil {
 			return err // so that only those who may take a number learn which ones are in use
 		}
+
 		_, isKnown := reg.options.LastSerial(current.Issuing.Issuer, cmd.Type, year)
 		if !isKnown && number.Serial != current.Number.Serial {
 			return &meeting.Refusal{Code: protocol.CodeLastSerialUnknown, What: "last_serial"}
@@ -197,12 +210,14 @@ func (reg *Registry) NumberOfficial(ctx context.Context, id string, person meeti
 		if isDateUnconfirmed {
 			return &meeting.Refusal{Code: meeting.ClockInDoubt, What: "date"}
 		}
+
 		if slices.ContainsFunc(reg.NumberRegister(year), func(e protocol.RegisterEntry) bool {
 			isOwn := e.Meeting == id && e.Kind == cmd.Type && e.Item == string(cmd.Item) && e.Key == cmd.Key && e.Version == cmd.Version
 			return e.Issuer == current.Issuing.Issuer && e.Kind.Series() == cmd.Type.Series() && e.Serial == number.Serial && !isOwn
 		}) {
 			return &meeting.Refusal{Code: meeting.IDAlreadyUsed, What: "serial"}
 		}
+
 		return actor.executeTrusted(reg.rosterActor.State(), person, cmd)
 	})
 }
@@ -223,6 +238,7 @@ func (reg *Registry) NextSerial(issuer org.UnitID, kind official.Kind, year int)
 func (reg *Registry) NumberRegister(year int) []protocol.RegisterEntry {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
+
 	out := []protocol.RegisterEntry{}
 	for id, s := range reg.summaryByMeeting {
 		for _, v := range s.body.OfficialVersions {
@@ -243,6 +259,7 @@ func (reg *Registry) NumberRegister(year int) []protocol.RegisterEntry {
 			}
 		}
 	}
+
 	kinds := official.AllKinds()
 	slices.SortFunc(out, func(a, b protocol.RegisterEntry) int {
 		return cmp.Or(
@@ -251,6 +268,7 @@ func (reg *Registry) NumberRegister(year int) []protocol.RegisterEntry {
 			a.Serial-b.Serial,
 		)
 	})
+
 	return out
 }
 
@@ -265,6 +283,7 @@ type IssuedVersion struct {
 func (reg *Registry) IssuedForMail(after time.Time) (out []IssuedVersion) {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
+
 	for id, s := range reg.summaryByMeeting {
 		for _, v := range s.body.OfficialVersions {
 			if v.State == official.Issued && v.MailedAt.After(after) {
@@ -272,6 +291,7 @@ func (reg *Registry) IssuedForMail(after time.Time) (out []IssuedVersion) {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -298,10 +318,12 @@ func searchableOfficialFiles(s meeting.State, who meeting.PersonID, item meeting
 		}
 		return out
 	}
+
 	for _, v := range s.ReadableOfficialVersions(who) {
 		if v.State == official.Issued && (item == "" || item == v.Ref.RouteItem()) {
 			add(v, v.SearchableFile().Hash)
 		}
 	}
+
 	return out
 }

@@ -44,11 +44,13 @@ func officialNoticesOf(s meeting.State) (out []officialNotices) {
 		if len(doc.Versions) == 0 {
 			continue
 		}
+
 		peopleByStep := map[official.Step][]meeting.PersonID{}
 		people := slices.Collect(maps.Keys(s.People))
 		for _, v := range doc.Versions {
 			people = append(append(people, v.Readers...), v.Signers.Secretary.Person, v.Signers.Chair.Person)
 		}
+
 		slices.Sort(people)
 		for _, who := range slices.Compact(people) {
 			step := s.NextOfficialStep(who, ref, time.Time{})
@@ -56,12 +58,15 @@ func officialNoticesOf(s meeting.State) (out []officialNotices) {
 				peopleByStep[step] = append(peopleByStep[step], who)
 			}
 		}
+
 		entry := officialNotices{OfficialRef: ref}
 		for _, step := range slices.Sorted(maps.Keys(peopleByStep)) {
 			entry.Groups = append(entry.Groups, officialNoticeGroup{newOfficialNotice(s, ref, step), peopleByStep[step]})
 		}
+
 		out = append(out, entry)
 	}
+
 	return out
 }
 
@@ -70,11 +75,13 @@ func unsubmittedNoticesOf(s meeting.State, closedAt time.Time) (out []officialNo
 	if s.Phase != meeting.Closed || closedAt.IsZero() {
 		return nil
 	}
+
 	people := slices.Sorted(maps.Keys(s.People))
 	for _, ref := range s.OfficialRefs() {
 		if len(s.OfficialDocument(ref).Versions) > 0 || !s.NeedsOfficial(ref) {
 			continue
 		}
+
 		g := officialNoticeGroup{Notice: newOfficialNotice(s, ref, official.StepSubmit)}
 		g.Notice.Until = closedAt.Add(unsubmittedNoticePeriod)
 		for _, who := range people {
@@ -82,8 +89,10 @@ func unsubmittedNoticesOf(s meeting.State, closedAt time.Time) (out []officialNo
 				g.People = append(g.People, who)
 			}
 		}
+
 		out = append(out, officialNotices{ref, []officialNoticeGroup{g}})
 	}
+
 	return out
 }
 
@@ -98,15 +107,18 @@ func newOfficialNotice(s meeting.State, ref meeting.OfficialRef, step official.S
 		v, _ = doc.InForce()
 		until = v.Issued.At.Add(issuedNoticePeriod)
 	}
+
 	var subject, itemNumber, hash string
 	if ref.Item == "" {
 		subject = s.OfficialSubject(ref, v)
 	} else {
 		itemNumber = s.ItemNumber(ref.Item)
 	}
+
 	if step != official.StepSubmit {
 		hash = v.LatestFile().Hash
 	}
+
 	return protocol.OfficialNotice{
 		Kind:       ref.Type,
 		Item:       string(ref.Item),
@@ -139,10 +151,12 @@ func (b meetingSummaryBody) officialNoticesFor(person string, now time.Time) (ou
 func (reg *Registry) Received(person string) (out []protocol.MeetingSummary) {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
+
 	for id, s := range reg.summaryByMeeting {
 		if _, takesPart := s.body.RolesByPerson[person]; takesPart {
 			continue
 		}
+
 		if notices := s.body.officialNoticesFor(person, time.Time{}); len(notices) > 0 {
 			out = append(out, protocol.MeetingSummary{
 				ID:       id,
@@ -152,6 +166,7 @@ func (reg *Registry) Received(person string) (out []protocol.MeetingSummary) {
 			})
 		}
 	}
+
 	slices.SortFunc(out, func(a, b protocol.MeetingSummary) int {
 		return cmp.Or(b.Starts.Compare(a.Starts), cmp.Compare(a.ID, b.ID))
 	})

@@ -15,6 +15,7 @@ func TestOfficialNoticesReachOnlyTheAudienceAndExpire(t *testing.T) {
 	closed := time.Date(2026, 11, 23, 10, 0, 0, 0, time.UTC)
 	minutes := official.Version{Version: 1, State: official.Submitted, CommentsUntil: closed.Add(2 * day)}
 	issued := official.Version{Version: 1, State: official.Issued, Issued: official.Action{At: closed}}
+
 	s := meeting.State{
 		Phase:    meeting.Closed,
 		Sittings: []meeting.Sitting{{Started: closed.Add(-time.Hour), Ended: closed}},
@@ -29,11 +30,13 @@ func TestOfficialNoticesReachOnlyTheAudienceAndExpire(t *testing.T) {
 		},
 		Official: official.Documents{{Kind: official.Notice, Versions: []official.Version{issued}}},
 	}
+
 	var body meetingSummaryBody
 	stored, err := summaryOf("m", s)
 	if err != nil || json.Unmarshal(stored, &body) != nil {
 		t.Fatalf("summary %s: %v", stored, err)
 	}
+
 	for _, c := range []struct {
 		person string
 		after  time.Duration
@@ -69,6 +72,7 @@ func TestNoticeOfConclusionsWaitsAfterTheMinutesAreIssued(t *testing.T) {
 		Items:    map[meeting.ItemID]meeting.AgendaItem{"road": {State: meeting.Done}},
 		Official: official.Documents{{Kind: official.Minutes, Versions: []official.Version{{Version: 1, State: official.Issued}}}},
 	}
+
 	for conclusions, want := range []int{0, 1} {
 		s.Contents = map[meeting.ItemID]meeting.Content{"road": {Conclusions: make([]meeting.Conclusion, conclusions)}}
 		got := unsubmittedNoticesOf(s, closed)

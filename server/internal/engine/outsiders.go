@@ -23,6 +23,7 @@ func (ra *RosterActor) subscribe(ctx context.Context, sub Subscriber, position p
 	} else if !p.IsOutsider() {
 		return ra.store.subscribe(ctx, sub, position)
 	}
+
 	return ra.store.exclusively(ctx, func() error {
 		snapshot, err := ra.stream.state.ForOutsider(person).Snapshot()
 		if err == nil {
@@ -35,6 +36,7 @@ func (ra *RosterActor) subscribe(ctx context.Context, sub Subscriber, position p
 				Snapshot: snapshot,
 			})
 		}
+
 		return err
 	})
 }

@@ -61,6 +61,7 @@ func (a *MeetingActor) sendInitialPresence(sub Subscriber, name protocol.StreamN
 	i := a.presence.item(name.Item)
 	i.followerCountsChanged = true
 	a.presence.armTimer()
+
 	if i.viewport == nil || i.viewportChanged { // the next flush sends it to everyone
 		return
 	}
@@ -74,6 +75,7 @@ func (p *presence) removeSubscriber(item meeting.ItemID, sub Subscriber) {
 	if !ok {
 		return
 	}
+
 	if _, had := i.isFollowingPresenter[sub]; had {
 		delete(i.isFollowingPresenter, sub)
 		i.followerCountsChanged = true
@@ -110,10 +112,12 @@ func (req *presenceRequest) handle(actor *MeetingActor) {
 	if !f.subscribers.has(req.subscriber) {
 		return
 	}
+
 	if req.name.Kind == meeting.StreamInk {
 		req.handleLiveStroke(actor, f)
 		return
 	}
+
 	i := actor.presence.item(req.name.Item)
 	switch req.body.Kind {
 	case protocol.PresenceKindLaserPointer:
@@ -133,6 +137,7 @@ func (req *presenceRequest) handle(actor *MeetingActor) {
 			!isFraction(req.body.ViewportHeight) {
 			return
 		}
+
 		v := req.body
 		v.Following = false
 		v.FollowerCount = 0
@@ -157,10 +162,12 @@ func (a *MeetingActor) flushPresence() {
 		if !ok {
 			continue
 		}
+
 		if i.followerCountsChanged {
 			i.followerCountsChanged = false
 			a.sendFollowerCounts(id, i, f)
 		}
+
 		if i.unsentLaserPosition != nil {
 			frame := a.presenceFrame(f.name, *i.unsentLaserPosition)
 			i.unsentLaserPosition = nil
@@ -168,6 +175,7 @@ func (a *MeetingActor) flushPresence() {
 				f.deliver(frame)
 			}
 		}
+
 		if i.viewportChanged && i.viewport != nil {
 			i.viewportChanged = false
 			if frame := a.presenceFrame(f.name, *i.viewport); frame != nil {
@@ -189,6 +197,7 @@ func (a *MeetingActor) sendFollowerCounts(item meeting.ItemID, i *itemPresence, 
 		}
 		people[who] = people[who] || following
 	}
+
 	p := protocol.Presence{Kind: protocol.PresenceKindFollowerCount}
 	for _, following := range people {
 		if following {
@@ -197,10 +206,12 @@ func (a *MeetingActor) sendFollowerCounts(item meeting.ItemID, i *itemPresence, 
 			p.IndependentReaderCount++
 		}
 	}
+
 	frame := a.presenceFrame(feed.name, p)
 	if frame == nil {
 		return
 	}
+
 	for sub := range feed.subscribers.all() {
 		who := meeting.PersonID(sub.Person())
 		if who == presenter || a.state.MayChair(who) {
@@ -217,6 +228,7 @@ func (a *MeetingActor) presenceFrame(stream string, p protocol.Presence) *Frame 
 			return frame
 		}
 	}
+
 	slog.Error("cannot encode presence message", "stream", stream, "err", err)
 	return nil
 }

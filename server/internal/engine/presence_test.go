@@ -23,6 +23,7 @@ func takePresence(t testingT, subscriber *fakeSubscriber, kind string) (out []pr
 			out = append(out, p)
 		}
 	}
+
 	return out
 }
 
@@ -44,9 +45,11 @@ func TestFollowerCounts(t *testing.T) { // [N5] [N6]
 		deputy := fx.newSubscriberTo("deputy", "item/m1/i1")
 		wall := fx.newSubscriberTo("wall", "item/m1/i1")
 		time.Sleep(time.Second)
+
 		for _, r := range []*fakeSubscriber{head, member, phone, deputy, wall} {
 			r.takeMessages(t)
 		}
+
 		fx.sendPresence(head, "item/m1/i1", followingStatusPresence(true)) // the presenter follows nobody
 		fx.sendPresence(wall, "item/m1/i1", followingStatusPresence(true)) // projectors are not counted
 		fx.sendPresence(member, "item/m1/i1", followingStatusPresence(false))
@@ -56,9 +59,11 @@ func TestFollowerCounts(t *testing.T) { // [N5] [N6]
 		assertEqual(t, "the presenter", takePresence(t, head, protocol.PresenceKindFollowerCount), []protocol.Presence{
 			{Kind: protocol.PresenceKindFollowerCount, FollowerCount: 1, IndependentReaderCount: 1},
 		})
+
 		for name, r := range map[string]*fakeSubscriber{"member": member, "deputy": deputy, "wall": wall} {
 			assertEqual(t, name, takePresence(t, r, protocol.PresenceKindFollowerCount), []protocol.Presence(nil))
 		}
+
 		fx.registry.UnsubscribeAll(phone)
 		time.Sleep(time.Second)
 		assertEqual(
@@ -67,6 +72,7 @@ func TestFollowerCounts(t *testing.T) { // [N5] [N6]
 			takePresence(t, head, protocol.PresenceKindFollowerCount),
 			[]protocol.Presence{{Kind: protocol.PresenceKindFollowerCount, IndependentReaderCount: 2}},
 		)
+
 		fx.sendPresence(deputy, "item/m1/i1", followingStatusPresence(false)) // nothing new
 		time.Sleep(time.Second)
 		assertEqual(t, "nothing new", takePresence(t, head, protocol.PresenceKindFollowerCount), []protocol.Presence(nil))
@@ -80,6 +86,7 @@ func TestOnlyPresenterSetsViewport(t *testing.T) { // [N7]
 		member := fx.newSubscriberTo("member", "item/m1/i1")
 		time.Sleep(time.Second)
 		member.takeMessages(t)
+
 		view := protocol.Presence{
 			Kind:           protocol.PresenceKindPresenterViewport,
 			Document:       "d1",
@@ -88,11 +95,13 @@ func TestOnlyPresenterSetsViewport(t *testing.T) { // [N7]
 			ViewportTop:    0.25,
 			ViewportHeight: 0.5,
 		}
+
 		with := func(change func(*protocol.Presence)) protocol.Presence {
 			v := view
 			change(&v)
 			return v
 		}
+
 		fx.sendPresence(member, "item/m1/i1", view)
 		for _, bad := range []protocol.Presence{
 			with(func(v *protocol.Presence) { v.Page = 2 }), with(func(v *protocol.Presence) { v.Document = "d2" }),
@@ -101,6 +110,7 @@ func TestOnlyPresenterSetsViewport(t *testing.T) { // [N7]
 		} {
 			fx.sendPresence(head, "item/m1/i1", bad)
 		}
+
 		fx.sendPresence(head, "room", view)
 		fx.sendPresence(head, "meeting/m1", view)
 		fx.sendPresence(head, "item/m1/i3", view)                              // not subscribed
@@ -108,27 +118,32 @@ func TestOnlyPresenterSetsViewport(t *testing.T) { // [N7]
 		fx.sendPresence(head, "item/m9/i1", view)                              // no such meeting
 		time.Sleep(time.Second)
 		assertEqual(t, "invalid viewports", takePresence(t, member, protocol.PresenceKindPresenterViewport), []protocol.Presence(nil))
+
 		for i := range 100 { // fast scrolling
 			fx.sendPresence(head, "item/m1/i1", with(func(v *protocol.Presence) {
 				v.ViewportTop = float64(i) / 100
 				v.FollowerCount = 99
 			}))
 		}
+
 		time.Sleep(time.Second)
 		last := with(func(v *protocol.Presence) { v.ViewportTop = 0.99 })
 		assertEqual(t, "only the newest counts", takePresence(t, member, protocol.PresenceKindPresenterViewport), []protocol.Presence{last})
 		late := fx.newSubscriberTo("deputy", "item/m1/i1")
 		time.Sleep(time.Second)
 		assertEqual(t, "late subscriber", takePresence(t, late, protocol.PresenceKindPresenterViewport), []protocol.Presence{last})
+
 		assertEqual(
 			t,
 			"existing subscriber after another joins",
 			takePresence(t, member, protocol.PresenceKindPresenterViewport),
 			[]protocol.Presence(nil),
 		)
+
 		fx.mustSubmit("head", "m1", showPageCommand(2))
 		later := fx.newSubscriberTo("clerk", "item/m1/i1")
 		time.Sleep(time.Second)
+
 		assertEqual(
 			t,
 			"of a page that was turned",
@@ -151,12 +166,14 @@ func TestPresenceIsSentOnlyToItemAudience(t *testing.T) { // [N2]
 		fx.mustSubmit("desk", "m1", meeting.SetAudience{ID: "i1"})
 		time.Sleep(time.Second)
 		guest.takeMessages(t)
+
 		assertEqual(
 			t,
 			"without the guest",
 			takePresence(t, head, protocol.PresenceKindFollowerCount),
 			[]protocol.Presence{{Kind: protocol.PresenceKindFollowerCount}},
 		)
+
 		fx.sendPresence(guest, "item/m1/i1", followingStatusPresence(true))
 		fx.sendPresence(head, "item/m1/i1", protocol.Presence{
 			Kind:           protocol.PresenceKindPresenterViewport,
@@ -165,6 +182,7 @@ func TestPresenceIsSentOnlyToItemAudience(t *testing.T) { // [N2]
 			Page:           1,
 			ViewportHeight: 1,
 		})
+
 		time.Sleep(time.Second)
 		expectMessages(t, "the guest", guest.takeMessages(t))
 		assertEqual(

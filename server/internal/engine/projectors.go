@@ -48,9 +48,11 @@ func (reg *Registry) refreshAccounts() {
 		slots = append(slots, slot)
 	}
 	reg.mu.Unlock()
+
 	if len(slots) == 0 {
 		return
 	}
+
 	go func() {
 		for _, slot := range slots {
 			<-slot.ready
@@ -72,5 +74,6 @@ func (b meetingSummaryBody) summaryForProjector(stored StoredMeetingSummary, now
 	case meeting.Closed:
 		return out, now.Sub(stored.ChangedAt) < closedMeetingProjectorListDuration
 	}
+
 	return out, true
 }

@@ -34,15 +34,18 @@ func TestProjectorReceivesPublicStreams(t *testing.T) { // [A1a]
 		fx.addAccount("left", roster.KindProjector)
 		fx.addAccount("right", roster.KindProjector)
 		fx.createDraft()
+
 		for _, projector := range []string{"left", "right"} {
 			assertEqual(t, "drafts on "+projector, fx.listedMeetings(projector), []string(nil))
 			assertEqual(t, "a draft's streams for "+projector, len(fx.view(projector, "m1")), 0)
 		}
+
 		fx.mustSubmit("desk", "m1", meeting.Publish{})
 		assertEqual(t, "published", fx.listedMeetings("left"), []string{"m1"})
 		assertEqual(t, "streams before the sitting", len(fx.view("left", "m1")), 1)
 		fx.mustSubmit("head", "m1", meeting.OpenSitting{})
 		fx.mustSubmit("head", "m1", meeting.SetItemState{Item: "i1", To: meeting.Running})
+
 		both := []*fakeSubscriber{
 			fx.newSubscriberTo("left", "meeting/m1", "item/m1/i1"),
 			fx.newSubscriberTo("right", "meeting/m1", "item/m1/i1", "item/m1/i2"),
@@ -50,13 +53,16 @@ func TestProjectorReceivesPublicStreams(t *testing.T) { // [A1a]
 		for _, r := range both {
 			r.takeMessages(t)
 		}
+
 		fx.mustSubmit("head", "m1", showPageCommand(2))
 		for _, r := range both {
 			expectMessages(t, r.personID, withoutPresence(r.takeMessages(t)), "event item/m1/i1 page.shown")
 		}
+
 		if _, ok, err := fx.registry.MayReadFile(context.Background(), "left", "m1", "i1", fakeHash("a")); !ok || err != nil {
 			t.Errorf("the presented document: %v, %v", ok, err)
 		}
+
 		fx.mustSubmit("head", "m1", meeting.EndSitting{})
 		assertEqual(t, "streams after the sitting", len(fx.view("left", "m1")), 1)
 		fx.mustSubmit("head", "m1", meeting.Close{})
@@ -76,6 +82,7 @@ func TestProjectorReceivesNoRestrictedItem(t *testing.T) { // [A1a] [A4]
 		fx.mustSubmit("desk", "m1", meeting.PassChair{To: "deputy"})
 		fx.mustSubmit("deputy", "m1", meeting.SetItemState{Item: "i2", To: meeting.Running})
 		fx.mustSubmit("deputy", "m1", meeting.ShowPage{Item: "i2", PageRef: meeting.PageRef{Document: "d1", Page: 3}})
+
 		all = append(all, r.takeMessages(t)...)
 		for _, m := range all {
 			if m.Stream == "item/m1/i2" && m.Code != protocol.CodeNotFound {
@@ -86,9 +93,11 @@ func TestProjectorReceivesNoRestrictedItem(t *testing.T) { // [A1a] [A4]
 				t.Errorf("message leaks restricted content: %s", text)
 			}
 		}
+
 		if _, ok, err := fx.registry.MayReadFile(context.Background(), "left", "m1", "i2", fakeHash("b")); ok || err != nil {
 			t.Errorf("the restricted document: %v, %v", ok, err)
 		}
+
 		// An item becomes restricted while it is on the projector.
 		fx.mustSubmit("deputy", "m1", meeting.SetItemState{Item: "i3", To: meeting.Running})
 		r.takeMessages(t)
@@ -96,6 +105,7 @@ func TestProjectorReceivesNoRestrictedItem(t *testing.T) { // [A1a] [A4]
 		fx.mustSubmit("desk", "m1", meeting.ChangeItem{ID: "i3", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Kín rồi"}})
 		got := withoutPresence(r.takeMessages(t))
 		expectMessages(t, "the wall", got[:1], "stream_access_lost item/m1/i3 "+protocol.CodeNotFound)
+
 		for _, m := range got {
 			if strings.Contains(string(m.Body), "Kín") {
 				t.Errorf("message leaks restricted content: %s", m.Body)
@@ -128,12 +138,14 @@ func TestProjectorIsNotCountedAsFollower(t *testing.T) { // [N5]
 		fx.addAccount("left", roster.KindProjector)
 		fx.openSitting()
 		head := fx.newSubscriberTo("head", "item/m1/i1")
+
 		for _, who := range []string{"left", "wall", "member"} {
 			fx.sendPresence(fx.newSubscriberTo(who, "item/m1/i1"), "item/m1/i1", protocol.Presence{
 				Kind:      protocol.PresenceKindFollowingStatus,
 				Following: true,
 			})
 		}
+
 		time.Sleep(time.Second)
 		var last string
 		for _, m := range head.takeMessages(t) {
@@ -141,6 +153,7 @@ func TestProjectorIsNotCountedAsFollower(t *testing.T) { // [N5]
 				last = string(m.Body)
 			}
 		}
+
 		assertEqual(t, "followers", last, `{"kind":"follower_count","follower_count":1}`)
 	})
 }

@@ -26,6 +26,7 @@ func (c *receiptCache) put(r Receipt) {
 	if _, ok := c.byKey[r.CommandKey]; !ok {
 		c.keysInInsertionOrder = append(c.keysInInsertionOrder, r.CommandKey)
 	}
+
 	c.byKey[r.CommandKey] = r
 	if len(c.keysInInsertionOrder) > maxCachedReceipts {
 		for _, k := range c.keysInInsertionOrder[:maxCachedReceipts/2] {
@@ -86,8 +87,10 @@ func (a *MeetingActor) flushReceipts() bool {
 	if len(a.unsavedReceipts) == 0 {
 		return true
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
+
 	if err := a.options.Log.Append(ctx, LogWriteBatch{Owner: a.streamGroupName, Receipts: a.unsavedReceipts}); err != nil {
 		// Losing the receipts is harmless for now: the state is unchanged, so a retry still changes nothing.
 		slog.Warn("cannot save command receipts", "owner", a.streamGroupName, "answers", len(a.unsavedReceipts), "err", err)
@@ -96,6 +99,7 @@ func (a *MeetingActor) flushReceipts() bool {
 		}
 		return false
 	}
+
 	a.unsavedReceipts = nil
 	return true
 }

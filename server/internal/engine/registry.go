@@ -120,20 +120,24 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 	if options.Stats == nil {
 		options.Stats = &Stats{}
 	}
+
 	reg := &Registry{
 		actorByMeeting:   map[string]*loadingActor{},
 		summaryByMeeting: map[string]cachedMeetingSummary{},
 		searchCache:      newSearchCache(),
 	}
+
 	reg.summaryChanged = make(chan struct{}, 1)
 	reg.scheduleChanged = make(chan struct{}, 1)
 	reg.closedMeetingChanged = make(chan struct{}, 1)
 	reg.confidential = newConfidentialIndex()
 	options.onSummary = reg.onSummary
 	options.room = func() roster.State { return reg.rosterActor.State() }
+
 	if options.LastSerial == nil {
 		options.LastSerial = func(org.UnitID, official.Kind, int) (int, bool) { return 0, true }
 	}
+
 	options.accounts = func() accountLists { return *reg.rosterActor.accounts.Load() }
 	options.onAccountsChanged = reg.refreshAccounts
 	options.onOfficeChanged = reg.followOffice
@@ -144,23 +148,28 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 	options.revisionByMeeting = &sync.Map{}
 	options.highestSecretOrder = &atomic.Int64{}
 	reg.options = options
+
 	var err error
 	if reg.epoch, err = openEpoch(ctx, options.Log); err != nil {
 		return nil, err
 	}
+
 	summaries, err := options.Log.Summaries(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("summaries: %w", err)
 	}
+
 	for _, s := range summaries {
 		if err := reg.cacheSummary(s); err != nil {
 			return nil, err
 		}
 	}
+
 	reg.tasks = newTaskService(reg)
 	if reg.rosterActor, err = openRosterActor(ctx, reg.epoch, options); err != nil {
 		return nil, err
 	}
+
 	reg.tasks.reconcileRemovedPeople()
 	reg.FollowClock(ctx)
 	reg.reassignOrphanedMeetingsAtStart(ctx)
@@ -174,18 +183,21 @@ func (reg *Registry) Close() {
 		reg.mu.Unlock()
 		return
 	}
+
 	reg.closed = true
 	slots := make([]*loadingActor, 0, len(reg.actorByMeeting))
 	for _, slot := range reg.actorByMeeting {
 		slots = append(slots, slot)
 	}
 	reg.mu.Unlock()
+
 	for _, slot := range slots {
 		<-slot.ready
 		if slot.actor != nil {
 			slot.actor.close()
 		}
 	}
+
 	reg.tasks.close()
 	reg.rosterActor.close()
 }
@@ -205,15 +217,18 @@ func (reg *Registry) getOrStartActor(ctx context.Context, id string, create bool
 	if !text.ValidID(id) {
 		return nil, errNotFound
 	}
+
 	reg.mu.Lock()
 	if reg.closed {
 		reg.mu.Unlock()
 		return nil, ErrClosed
 	}
+
 	if _, exists := reg.summaryByMeeting[id]; !exists && !create && reg.actorByMeeting[id] == nil {
 		reg.mu.Unlock()
 		return nil, errNotFound
 	}
+
 	slot, ok := reg.actorByMeeting[id]
 	if !ok {
 		reg.triggerEviction()
@@ -221,6 +236,7 @@ func (reg *Registry) getOrStartActor(ctx context.Context, id string, create bool
 		reg.actorByMeeting[id] = slot
 	}
 	reg.mu.Unlock()
+
 	if ok {
 		select {
 		case <-slot.ready:
@@ -229,12 +245,14 @@ func (reg *Registry) getOrStartActor(ctx context.Context, id string, create bool
 			return nil, ctx.Err()
 		}
 	}
+
 	slot.actor, slot.err = startActor(context.WithoutCancel(ctx), id, reg.epoch, reg.options)
 	if slot.err != nil {
 		reg.mu.Lock()
 		delete(reg.actorByMeeting, id) // so that the next caller retries
 		reg.mu.Unlock()
 	}
+
 	close(slot.ready)
 	return slot.actor, slot.err
 }
@@ -261,15 +279,18 @@ func (reg *Registry) Submit(ctx context.Context, id string, c Command) error {
 		c.OnResult(CommandResult{Code: protocol.CodeNotAllowed, RefusalSubject: "person"})
 		return nil
 	}
+
 	c.Actor.IsRoomSecretary = who.IsSecretary()
 	c.Actor.IsServer = false
 	c.Actor.IsOutsideIndependentLAN = reg.options.IsIndependentLAN == nil || !reg.options.IsIndependentLAN()
 	creation, create := c.Payload.(meeting.Create)
+
 	mayStart := create && reg.mayCreate(who, creation.Purpose, id)
 	if create && !mayStart && (creation.Purpose.IsShelf() || meeting.IsShelfID(id)) { // the actor may be running already
 		c.OnResult(CommandResult{Code: protocol.CodeNotAllowed, RefusalSubject: c.Payload.Kind()})
 		return nil
 	}
+
 	err := reg.withActor(ctx, id, mayStart, func(actor *MeetingActor) error { return reg.submit(ctx, actor, c, who) })
 	if err == error(errNotFound) { //nolint:errorlint // sentinel, never wrapped
 		res := CommandResult{Code: protocol.CodeNotFound, RefusalSubject: errNotFound.What}
@@ -279,6 +300,7 @@ func (reg *Registry) Submit(ctx context.Context, id string, c Command) error {
 		c.OnResult(res)
 		return nil
 	}
+
 	return err
 }
 
@@ -288,21 +310,25 @@ func (reg *Registry) submit(ctx context.Context, actor *MeetingActor, c Command,
 	if open, ok := cmd.(meeting.OpenVote); ok {
 		cmd, err = reg.fillSecretVoteKey(ctx, actor, open, person.ID)
 	}
+
 	if errors.As(err, &c.refusal) {
 		// Queue the command despite the error. The command may be a retry of one that already succeeded. In that case
 		// the actor replies with the stored result instead of the error.
 		return actor.enqueueRequest(ctx, &c)
 	}
+
 	if err == nil {
 		c.fileAccessProof, err = reg.findReasonsPersonMayUseFile(ctx, person.ID, actor.id, cmd)
 	}
 	if err != nil {
 		return err
 	}
+
 	room := reg.rosterActor.State()
 	c.Payload = cmd
 	c.Actor.RemovedFromRoster = room.RemovedPersonIDs
 	c.Actor.Roster = room
+
 	return actor.enqueueRequest(ctx, &c)
 }
 
@@ -355,6 +381,7 @@ func (reg *Registry) fillTrustedFields(
 		c.Bytes = f.SizeBytes
 		return c, err
 	}
+
 	return c, nil
 }
 
@@ -377,6 +404,7 @@ func (reg *Registry) Subscribe(ctx context.Context, sub Subscriber, position pro
 	if name.Kind == protocol.StreamRoom {
 		return reg.rosterActor.subscribe(ctx, sub, position)
 	}
+
 	if ok && name.Meeting != "" {
 		err := reg.withActor(ctx, name.Meeting, false, func(actor *MeetingActor) error {
 			return actor.enqueueRequest(ctx, &subscribeRequest{sub, name, position})
@@ -388,6 +416,7 @@ func (reg *Registry) Subscribe(ctx context.Context, sub Subscriber, position pro
 			reg.epoch.HandleClientAheadOfLog(sub.Person(), position, 0) // meetings are never deleted, so the log was rolled back
 		}
 	}
+
 	return refuseSubscription(sub, position.Stream, protocol.CodeNotFound)
 }
 
@@ -403,6 +432,7 @@ func (reg *Registry) Unsubscribe(ctx context.Context, sub Subscriber, stream str
 	if name.Meeting == "" {
 		return reg.rosterActor.unsubscribe(ctx, sub)
 	}
+
 	return reg.withRunningActor(name.Meeting, func(actor *MeetingActor) error {
 		return actor.enqueueRequest(ctx, &unsubscribeRequest{sub, stream})
 	})
@@ -414,6 +444,7 @@ func (reg *Registry) UnsubscribeAll(sub Subscriber) {
 	reg.mu.Lock()
 	ids := slices.Collect(maps.Keys(reg.actorByMeeting))
 	reg.mu.Unlock()
+
 	for _, id := range ids {
 		if actor := reg.runningActor(id); actor != nil {
 			req := disconnectRequest{sub, make(chan struct{})}
@@ -423,6 +454,7 @@ func (reg *Registry) UnsubscribeAll(sub Subscriber) {
 			<-req.done
 		}
 	}
+
 	_ = reg.tasks.store.unsubscribe(ctx, sub, protocol.TasksStream(sub.Person()))
 	_ = reg.rosterActor.unsubscribe(ctx, sub)
 }
@@ -443,9 +475,11 @@ func (reg *Registry) runningActor(id string) *MeetingActor {
 	reg.mu.Lock()
 	slot := reg.actorByMeeting[id]
 	reg.mu.Unlock()
+
 	if slot == nil {
 		return nil
 	}
+
 	select {
 	case <-slot.ready:
 		return slot.actor
@@ -462,12 +496,14 @@ func (reg *Registry) View(ctx context.Context, person, id string) ([]protocol.St
 	if err := reg.queryActor(ctx, id, func(actor *MeetingActor) { views, snapshots = actor.readableStreamViews(person) }); err != nil {
 		return nil, err
 	}
+
 	for i, snapshot := range snapshots {
 		var err error
 		if views[i].Snapshot, err = snapshot(); err != nil {
 			return nil, err
 		}
 	}
+
 	return views, nil
 }
 

@@ -41,6 +41,7 @@ func NewEventReplayer(owner string) EventReplayer {
 	case ok && owner == logOwnerOf(name.Meeting):
 		return &MeetingReplayer{ID: name.Meeting}
 	}
+
 	return nil
 }
 
@@ -61,12 +62,14 @@ func (r *MeetingReplayer) Apply(e LogEntry) error {
 	if err != nil {
 		return err
 	}
+
 	r.events = append(r.events, event)
 	if event.ChangesTimes() && event.Stream.Kind == meeting.StreamMeeting {
 		r.State = replay(r.events)
 	} else {
 		r.State = meeting.Apply(r.State, event)
 	}
+
 	return nil
 }
 
@@ -77,6 +80,7 @@ func (r *MeetingReplayer) Check(s Snapshot) error {
 	if err != nil {
 		return err
 	}
+
 	return checkSameState(s.State, want, func(data []byte) ([]byte, error) {
 		state, err := meeting.State{}.Restore(name.Stream, data)
 		if err != nil {
@@ -92,6 +96,7 @@ func (r *MeetingReplayer) CheckSummary(body []byte) error {
 	if err != nil {
 		return err
 	}
+
 	return checkSameState(body, want, func(data []byte) ([]byte, error) {
 		var b meetingSummaryBody
 		if err := json.Unmarshal(data, &b); err != nil {
@@ -111,6 +116,7 @@ func (r *TasksReplayer) Rows() (out []TaskRow, err error) {
 	if !strings.HasPrefix(r.name, rootTaskStreamPrefix) {
 		return nil, nil
 	}
+
 	for _, t := range r.current().All() {
 		row, err := taskRowOf(t)
 		if err != nil {
@@ -118,6 +124,7 @@ func (r *TasksReplayer) Rows() (out []TaskRow, err error) {
 		}
 		out = append(out, row)
 	}
+
 	return out, nil
 }
 
@@ -140,6 +147,7 @@ func CheckSnapshot[S interface{ Snapshot() ([]byte, error) }](stored []byte, rep
 	if err != nil {
 		return err
 	}
+
 	return checkSameState(stored, want, func(data []byte) ([]byte, error) {
 		state, err := restore(data)
 		if err != nil {
@@ -156,6 +164,7 @@ func checkSameState(stored, want []byte, roundTrip func([]byte) ([]byte, error))
 	if bytes.Equal(stored, want) {
 		return nil
 	}
+
 	var trees [2]any
 	for i, data := range [][]byte{stored, want} {
 		data, err := roundTrip(data)
@@ -168,9 +177,11 @@ func checkSameState(stored, want []byte, roundTrip func([]byte) ([]byte, error))
 			return err
 		}
 	}
+
 	if !reflect.DeepEqual(emptyAsNull(trees[0]), emptyAsNull(trees[1])) {
 		return ErrReplayMismatch
 	}
+
 	return nil
 }
 
@@ -193,6 +204,7 @@ func emptyAsNull(tree any) any {
 			v[k] = emptyAsNull(v[k])
 		}
 	}
+
 	return tree
 }
 

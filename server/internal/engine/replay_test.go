@@ -22,9 +22,11 @@ func TestReplayedStateEqualsLiveState(t *testing.T) { // [R3] [C4] [C6]
 	rapid.Check(t, func(t *rapid.T) {
 		fx := newFixture(t)
 		defer func() { fx.registry.Close() }()
+
 		if rapid.Bool().Draw(t, "begun") {
 			fx.openSitting()
 		}
+
 		var all, answered []issuedCommand // all has those whose answer is stored
 		for range rapid.IntRange(1, 40).Draw(t, "steps") {
 			switch rapid.IntRange(0, 19).Draw(t, "step") {
@@ -47,10 +49,12 @@ func TestReplayedStateEqualsLiveState(t *testing.T) { // [R3] [C4] [C6]
 			default:
 				g := generateRandomCommand(t)
 				g.result = <-fx.send(g.key, g.meeting, g.cmd)
+
 				again := slices.ContainsFunc(answered, func(o issuedCommand) bool { return o.key == g.key && o.meeting == g.meeting })
 				if again || g.result.Code == protocol.CodeUnavailable {
 					continue
 				}
+
 				// No receipts are stored for a meeting that does not exist, also not for a refused attempt to create it.
 				s, err := fx.registry.UnfilteredState(context.Background(), g.meeting)
 				answered = append(answered, g)
@@ -59,13 +63,16 @@ func TestReplayedStateEqualsLiveState(t *testing.T) { // [R3] [C4] [C6]
 				}
 			}
 		}
+
 		fx.checkSameAfterRestart(fx.crash)
 		fx.checkSameAfterRestart(fx.reopen)
 		fx.checkSameAfterRestart(fx.registry.EvictIdle)
 		before := fx.captureObservedState()
+
 		for _, g := range all {
 			fx.checkRetryResult(g)
 		}
+
 		assertEqual(t, "state after retrying all commands", fx.captureObservedState(), before)
 	})
 }
@@ -109,6 +116,7 @@ func (fx *fixture) captureObservedState() observedState {
 			}
 		}
 	}
+
 	return o
 }
 
@@ -120,6 +128,7 @@ func (fx *fixture) checkSameAfterRestart(restart func()) {
 	after := fx.captureObservedState()
 	assertEqual(fx.t, "the roster after a restart", after.roster, before.roster)
 	assertEqual(fx.t, "the lists after a restart", after.meetingListsByPerson, before.meetingListsByPerson)
+
 	for _, who := range allTestPeople {
 		for stream, was := range before.views[who] {
 			now := after.views[who][stream]
@@ -136,27 +145,32 @@ func (fx *fixture) checkSameAfterRestart(restart func()) {
 func (fx *fixture) checkMatchesReplay() {
 	fx.t.Helper()
 	const noReducer = -1 // so that every entry is read
+
 	summaries, err := fx.log.Summaries(context.Background())
 	if err != nil {
 		fx.t.Fatal(err)
 	}
+
 	for _, id := range []string{"m1", "m2"} {
 		saved, err := fx.log.Load(context.Background(), protocol.MeetingStream(id), noReducer)
 		if err != nil {
 			fx.t.Fatal(err)
 		}
+
 		replayer := engine.MeetingReplayer{ID: id}
 		for _, e := range saved.Entries {
 			if err := replayer.Apply(e); err != nil {
 				fx.t.Fatal(err)
 			}
 		}
+
 		s := replayer.State
 		for _, stored := range summaries {
 			if want, err := engine.SummaryOf(id, s); stored.MeetingID == id && (err != nil || string(stored.Body) != string(want)) {
 				fx.t.Errorf("in the list\nlive %s\nlog  %s", stored.Body, want)
 			}
 		}
+
 		for who := range s.People {
 			for stream, v := range fx.view(string(who), id) {
 				name, _ := protocol.ParseStream(stream)
@@ -186,6 +200,7 @@ func generateRandomCommand(t *rapid.T) issuedCommand {
 	page := rapid.IntRange(1, 10).Draw(t, "page")
 	state := meeting.ItemState(pick("state", "running", "running", "done", "suspended", "postponed", "withdrawn", "waiting"))
 	role := meeting.Role(pick("function", "chair", "secretary", "guest", "projector"))
+
 	cmds := []meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: details.Title}},
 		meeting.Describe{Description: meeting.Description{Title: details.Title}},
@@ -230,8 +245,10 @@ func generateRandomCommand(t *rapid.T) issuedCommand {
 		meeting.SetServiceState{Call: "c1", State: "seen"},
 		meeting.Announce{Notice: "t1", To: someone, Text: details.Title},
 	}
+
 	vote := meeting.VoteID(pick("vote", "v1", "v2"))
 	mine := ballot(page)
+
 	cmds = append(cmds,
 		meeting.PrepareVote{Item: item, Vote: vote, Plan: namedVotePlan(yes, page%2 == 0)},
 		meeting.OpenVote{Item: item, Vote: vote},
@@ -244,6 +261,7 @@ func generateRandomCommand(t *rapid.T) issuedCommand {
 	if rapid.IntRange(0, 30).Draw(t, "the end") == 0 {
 		cmds = []meeting.Command{meeting.Close{}}
 	}
+
 	return issuedCommand{
 		key: engine.CommandKey{
 			PersonID:  who,
@@ -268,6 +286,7 @@ func namedVotePlan(live, closes bool) meeting.VotePlan {
 	if live {
 		p.Mode = poll.NamesShownLive
 	}
+
 	return meeting.VotePlan{Question: "Thông qua?", Electors: meeting.Everybody, Poll: p, AllowLate: true, AutoClose: closes}
 }
 

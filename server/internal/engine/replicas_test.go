@@ -75,6 +75,7 @@ func (s *testClient) handleClientMessages(all ...protocol.Message) {
 					Room:   "room-1",
 				})
 			}
+
 			for _, at := range m.StreamPositions {
 				s.failOnError(s.fixture.registry.Subscribe(ctx, s.conn, at))
 			}
@@ -93,6 +94,7 @@ func (s *testClient) handleCommandMessage(m protocol.Message) {
 	s.failOnError(err)
 	name, _ := protocol.ParseStream(m.Stream)
 	to := s.conn
+
 	s.failOnError(s.fixture.registry.Submit(context.Background(), name.Meeting, engine.Command{
 		Key:            engine.CommandKey{PersonID: s.personID, ClientID: "c-" + s.personID, CommandID: m.Command},
 		Actor:          meeting.Actor{Person: meeting.PersonID(s.personID)},
@@ -123,6 +125,7 @@ func (s *testClient) receive(n int) (received int) {
 			s.conn.mu.Unlock()
 			break
 		}
+
 		f := s.conn.frames[0]
 		s.conn.frames = s.conn.frames[1:]
 		s.conn.mu.Unlock()
@@ -133,6 +136,7 @@ func (s *testClient) receive(n int) (received int) {
 		s.failOnError(err)
 		s.applyEffects(e)
 	}
+
 	return received
 }
 
@@ -140,10 +144,12 @@ func (s *testClient) applyEffects(e replica.Effects) {
 	if s.conn != nil {
 		s.handleClientMessages(e.MessagesToSend...)
 	}
+
 	s.needsRetry = s.needsRetry || e.TransientRefusalCode != ""
 	for _, id := range e.DoneCommandIDs {
 		s.recordResult(id, "done")
 	}
+
 	for _, r := range e.RefusedCommands {
 		s.recordResult(r.ID, r.Code)
 	}
@@ -180,13 +186,16 @@ func TestReplicasConvergeWithRegistry(t *testing.T) { // [R3] [C3] [C4] [C6] [C9
 			withFixture(t, func(t *testing.T, fx *fixture) {
 				rnd := rand.New(rand.NewPCG(uint64(seed), 5))
 				fx.openSitting()
+
 				var all []*testClient
 				for _, who := range []string{"desk", "clerk", "head", "deputy", "member", "guest", "wall"} {
 					all = append(all, fx.newClient(who))
 				}
+
 				for n := range 300 {
 					randomStep(fx, rnd, all, n, cmds.Example(seed*1000+n))
 				}
+
 				runUntilClientsAreIdle(fx, all)
 				checkConverged(fx, all)
 			})
@@ -233,6 +242,7 @@ func runUntilClientsAreIdle(fx *fixture, all []*testClient) {
 		s.applyEffects(s.replica.OpenMeeting("m1"))
 		s.applyEffects(s.replica.OpenMeeting("m2"))
 	}
+
 	for range 100 {
 		time.Sleep(time.Second) // lets the server finish its work
 		received := 0
@@ -243,10 +253,12 @@ func runUntilClientsAreIdle(fx *fixture, all []*testClient) {
 				received++
 			}
 		}
+
 		if received == 0 {
 			return
 		}
 	}
+
 	fx.t.Error("clients are still receiving messages after 100 rounds")
 }
 
@@ -258,6 +270,7 @@ func checkConverged(fx *fixture, all []*testClient) {
 		if err != nil {
 			fx.t.Fatal(err)
 		}
+
 		for _, e := range saved.Entries {
 			traces[e.CommandID] = true
 			who, number, _ := strings.Cut(e.CommandID, "-")
@@ -268,15 +281,18 @@ func checkConverged(fx *fixture, all []*testClient) {
 			last[who+" "+id] = n
 		}
 	}
+
 	for _, s := range all {
 		if n := s.replica.PendingCount(); n > 0 {
 			fx.t.Errorf("%s: %d commands wait", s.personID, n)
 		}
+
 		for id, how := range s.results {
 			if how == "" || how != "done" && traces[id] {
 				fx.t.Errorf("%s: %s was answered %q, and left a trace: %v", s.personID, id, how, traces[id])
 			}
 		}
+
 		assertEqual(fx.t, s.personID+": roster", s.replica.Roster(), fx.registry.Roster().State())
 		for _, id := range []string{"m1", "m2"} {
 			s.checkReplicaMatchesServer(id)
@@ -289,8 +305,10 @@ func (s *testClient) checkReplicaMatchesServer(id string) {
 	if err != nil && !errors.As(err, new(*meeting.Refusal)) {
 		s.fixture.t.Fatal(err)
 	}
+
 	confirmed, _ := s.replica.ConfirmedMeeting(id)
 	predicted, _ := s.replica.Meeting(id)
+
 	snapshot := len(confirmed.Contents) + len(confirmed.Secretariat) + len(confirmed.Inboxes)
 	if confirmed.Exists() {
 		snapshot++
@@ -298,14 +316,17 @@ func (s *testClient) checkReplicaMatchesServer(id string) {
 	if _, ok := s.replica.Position(protocol.NameOf(id, meeting.AbsenceStream()).String()); ok {
 		snapshot++
 	}
+
 	for _, item := range confirmed.Agenda {
 		if _, ok := s.replica.Position(protocol.NameOf(id, meeting.ScriptStream(item)).String()); ok {
 			snapshot++
 		}
 	}
+
 	if snapshot != len(views) {
 		s.fixture.t.Errorf("%s: replica has %d streams of %s, want %d", s.personID, snapshot, id, len(views))
 	}
+
 	for _, v := range views {
 		name, _ := protocol.ParseStream(v.Stream)
 		for _, state := range []meeting.State{confirmed, predicted} {

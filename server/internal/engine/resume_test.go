@@ -27,21 +27,25 @@ func TestSubscriberGetsSnapshotThenEvents(t *testing.T) { // [S3] [R3]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		r := fx.newSubscriberTo("member", "item/m1/i1")
+
 		m := takeStreamMessage(t, r)
 		if m.Epoch != fx.firstEpoch || m.Seq == 0 || len(m.Events) != 0 {
 			t.Fatalf("%+v", m)
 		}
+
 		s, err := meeting.State{}.Restore(meeting.ItemStream("i1"), m.Snapshot)
 		must(t, err)
 		for page := 2; page < 6; page++ {
 			fx.mustSubmit("head", "m1", showPageCommand(page))
 		}
+
 		for i, e := range withoutPresence(r.takeMessages(t)) {
 			if e.Seq != m.Seq+uint64(i)+1 || e.By != "head" || e.Command == "" || e.At.IsZero() {
 				t.Errorf("event %d: %+v", i, e)
 			}
 			s = meeting.Apply(s, decodeEvent(t, e))
 		}
+
 		snapshot, err := s.Snapshot(meeting.ItemStream("i1"))
 		must(t, err)
 		if now := fx.view("member", "m1")["item/m1/i1"].Snapshot; string(snapshot) != string(now) {
@@ -65,6 +69,7 @@ func TestResume(t *testing.T) { // [R2]
 		for i := range uint64(protocol.MaxResume) {
 			fx.mustSubmit("head", "m1", showPageCommand(2+int(i%2)))
 		}
+
 		last := start + protocol.MaxResume
 		check := func(when string, cases map[string]resumeCase) {
 			for name, c := range cases {
@@ -80,6 +85,7 @@ func TestResume(t *testing.T) { // [R2]
 				}
 			}
 		}
+
 		at := func(epoch string, seq uint64) protocol.Position { return protocol.Position{Epoch: epoch, Seq: seq} }
 		all := map[string]resumeCase{
 			"new":             {at("", 0), 0, true},
@@ -90,6 +96,7 @@ func TestResume(t *testing.T) { // [R2]
 			"too far behind":  {at(fx.firstEpoch, start-1), 0, true},
 			"another history": {at("epoch-0", last), 0, true},
 		}
+
 		check("live", all)
 		// After a restart, the server does not reload events that are older than its last snapshot. A killed server has
 		// only a snapshot from partway through the log. A server that shut down cleanly has a snapshot of the final
@@ -117,6 +124,7 @@ func TestClientAheadOfLogRenewsEpoch(t *testing.T) { // [R1]
 			fx.subscribe(r, protocol.Position{Stream: name, Epoch: epoch, Seq: seq})
 			return takeStreamMessage(t, r)
 		}
+
 		for _, m := range []protocol.Message{
 			subscribe("member", item, "epoch-0", seq+1),
 			subscribe("outsider", item, fx.firstEpoch, seq+1),
@@ -126,6 +134,7 @@ func TestClientAheadOfLogRenewsEpoch(t *testing.T) { // [R1]
 				t.Errorf("epoch was renewed by %+v, want no renewal", m)
 			}
 		}
+
 		m := subscribe("member", item, fx.firstEpoch, seq+1)
 		if m.Snapshot == nil || m.Epoch == fx.firstEpoch || renewals != 1 {
 			t.Errorf("got %d renewals, want 1; message %+v", renewals, m)
@@ -136,16 +145,19 @@ func TestClientAheadOfLogRenewsEpoch(t *testing.T) { // [R1]
 		if fx.mustSubmit("head", "m1", showPageCommand(3)).Positions[0].Epoch != m.Epoch {
 			t.Error("a command was answered in the old epoch")
 		}
+
 		// Repeating the request does not start another epoch (history of the log).
 		for range 3 {
 			if again := subscribe("member", item, m.Epoch, seq+99); again.Epoch != m.Epoch || renewals != 1 {
 				t.Errorf("got %d renewals, want 1; message %+v", renewals, again)
 			}
 		}
+
 		fx.reopen()
 		if is := fx.registry.Epoch().Name(); is != m.Epoch {
 			t.Errorf("after a restart the epoch is %s, not %s", is, m.Epoch)
 		}
+
 		subscribe("member", "meeting/m2", m.Epoch, 7)
 		if fx.registry.Epoch().Name() == m.Epoch {
 			t.Error("epoch was not renewed for a position in a missing meeting")
@@ -168,6 +180,7 @@ func TestNoResumeAcrossPublicTitleChange(t *testing.T) { // [R4]
 			Type:    meeting.ItemOther,
 			Details: meeting.ItemDetails{Title: "Nhân sự chủ chốt"},
 		})
+
 		before := fx.view("member", "m1")["meeting/m1"]
 		fx.mustSubmit("desk", "m1", meeting.ChangeItem{
 			ID:      "i9",
@@ -175,6 +188,7 @@ func TestNoResumeAcrossPublicTitleChange(t *testing.T) { // [R4]
 			Details: meeting.ItemDetails{Title: "Nhân sự chủ chốt"},
 			Minutes: 5,
 		})
+
 		fx.mustSubmit("desk", "m1", meeting.SetAudience{ID: "i9", Restricted: true})
 		fx.mustSubmit("desk", "m1", meeting.MoveItem{ID: "i1"})
 		for _, when := range []string{"live", "after a crash"} {
@@ -201,12 +215,15 @@ func TestSlowSubscriberDoesNotBlockOthers(t *testing.T) { // [R7]
 		slow.mu.Lock()
 		slow.closed = true // its queue is full, so it is disconnected and will reconnect
 		slow.mu.Unlock()
+
 		for page := 3; page < 9; page++ {
 			fx.mustSubmit("head", "m1", showPageCommand(page))
 		}
+
 		if n := len(withoutPresence(quick.takeMessages(t))); n != 7 {
 			t.Errorf("the other one got %d events", n)
 		}
+
 		fx.registry.UnsubscribeAll(slow)
 		again := &fakeSubscriber{personID: "member"}
 		fx.subscribe(again, protocol.Position{Stream: at.Stream, Epoch: at.Epoch, Seq: at.Seq + 1})
@@ -223,20 +240,25 @@ func TestEventIsEncodedOnceForAllSubscribers(t *testing.T) {
 		for range 50 {
 			all = append(all, fx.newSubscriberTo("member", "item/m1/i1"))
 		}
+
 		for _, r := range all {
 			r.takeMessages(t)
 		}
+
 		fx.mustSubmit("head", "m1", showPageCommand(2))
 		synctest.Wait()
+
 		first := all[0].frames
 		if len(first) == 0 {
 			t.Fatal("no event")
 		}
+
 		for _, r := range all {
 			if r.frames[0] != first[0] {
 				t.Fatal("two readers got two encodings of one event")
 			}
 		}
+
 		data, prepared := first[0].Content()
 		if n := fx.encodeCountByMessage[string(data)]; n != 1 || prepared != len(data) {
 			t.Errorf("prepared %d times, as %v", n, prepared)
@@ -270,10 +292,12 @@ func TestMissedEventsFitIntoAMessage(t *testing.T) { // [R2]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		fx.mustSubmit("head", "m1", addStrokeCommand(t, "first"))
+
 		var points []ink.Point
 		for i := range ink.MaxStrokePoints {
 			points = append(points, ink.Point{X: 100 + float64(i*7919%397), Y: 100 + float64(i*7907%397), Millis: i * 100})
 		}
+
 		long := packPoints(t, points...)
 		for size := 0; size < protocol.MaxResumeSize; {
 			var ids []string
@@ -286,6 +310,7 @@ func TestMissedEventsFitIntoAMessage(t *testing.T) { // [R2]
 			}
 			fx.mustSubmit("head", "m1", meeting.EraseStrokes{Item: "i1", Document: "d1", IDs: ids})
 		}
+
 		r := &fakeSubscriber{personID: "member"}
 		fx.subscribe(r, protocol.Position{Stream: layerStream, Epoch: fx.firstEpoch, Seq: 1})
 		if m := takeStreamMessage(t, r); m.Snapshot == nil || len(m.Events) > 0 {

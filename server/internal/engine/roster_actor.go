@@ -62,10 +62,12 @@ func openRosterActor(ctx context.Context, epoch *LogEpochTracker, options Option
 		done:               make(chan struct{}),
 		meetingListChanged: make(chan struct{}, 1),
 	}
+
 	var err error
 	if ra.stream, err = ra.store.load(ctx, protocol.RoomStream); err != nil {
 		return nil, fmt.Errorf("load the roster: %w", err)
 	}
+
 	ra.publishState(ra.stream.state)
 	ra.updateShownPositions()
 	go ra.run()
@@ -93,11 +95,14 @@ func (ra *RosterActor) StatePointer() *roster.State { return ra.lastCommittedSta
 // run does the periodic work until close.
 func (ra *RosterActor) run() {
 	defer close(ra.done)
+
 	timer := time.NewTimer(time.Hour)
 	timer.Stop()
 	defer timer.Stop()
+
 	dayCheck := time.NewTicker(dayCheckInterval)
 	defer dayCheck.Stop()
+
 	dirty := ra.meetingListChanged
 	for {
 		select {
@@ -125,10 +130,12 @@ func (ra *RosterActor) updateShownPositions() {
 	if today == ra.positionsShownFor {
 		return
 	}
+
 	if err := ra.Do(context.Background(), roster.Actor{IsOwner: true}, roster.BeginDay{}); err != nil {
 		slog.Error("cannot update the people's titles; will retry", "err", err)
 		return
 	}
+
 	ra.positionsShownFor = today
 }
 
@@ -153,6 +160,7 @@ func (ra *RosterActor) Do(ctx context.Context, by roster.Actor, c roster.Command
 		}
 		result <- err
 	}()
+
 	select {
 	case err := <-result:
 		return err
@@ -171,6 +179,7 @@ func (ra *RosterActor) affectsMeetings(c roster.Command) bool {
 		return exists &&
 			(old.Name != p.Name || old.Order != p.Order || old.Honorific != p.Honorific || old.Position != p.Position || old.Unit != p.Unit)
 	}
+
 	return false
 }
 
@@ -178,10 +187,12 @@ func (ra *RosterActor) execute(ctx context.Context, by roster.Actor, c roster.Co
 	now := ra.options.Clock.Now()
 	before := ra.stream.state
 	by.Today = org.DateOf(now)
+
 	events, err := roster.Decide(before, by, c)
 	if err != nil || len(events) == 0 {
 		return err
 	}
+
 	change := &streamChange[roster.State]{storedStream: ra.stream, after: rosterModel.apply(before, events...)}
 	for _, e := range events {
 		body, err := roster.EncodeEvent(e)
@@ -190,16 +201,19 @@ func (ra *RosterActor) execute(ctx context.Context, by roster.Actor, c roster.Co
 		}
 		change.append(LogEntry{At: now.UTC().Truncate(time.Millisecond), By: string(by.Person), Body: body})
 	}
+
 	size, ok := ra.size.grow(change.entries, maxRosterBytes(before.ScopeOf(by), c), before.Snapshot, change.after.Snapshot)
 	if !ok {
 		return &roster.Refusal{Code: protocol.CodeTooMany, What: "bytes"}
 	}
+
 	batch := LogWriteBatch{Owner: rosterLogOwner}
 	for id, p := range change.after.People {
 		if p != before.People[id] {
 			batch.People = append(batch.People, p)
 		}
 	}
+
 	publish := func() {
 		ra.size = size
 		ra.publishState(change.after)
@@ -207,10 +221,12 @@ func (ra *RosterActor) execute(ctx context.Context, by roster.Actor, c roster.Co
 	if err := ra.store.commit(batch, []*streamChange[roster.State]{change}, publish); err != nil {
 		return fmt.Errorf("save roster: %w", err)
 	}
+
 	ra.deliverToOutsiders(events, change.entries[0].At)
 	if ra.options.Observer != nil {
 		ra.options.Observer.RosterChanged(ctx, by.Person, before, events)
 	}
+
 	return nil
 }
 

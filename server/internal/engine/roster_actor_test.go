@@ -50,6 +50,7 @@ func TestRoster(t *testing.T) { // [T1] [T3]
 		must(t, rosterActor.Do(ctx, roster.Actor{Person: "desk"}, setPersonByIDCommand("new", false))) // a no-op
 		must(t, rosterActor.Do(ctx, roster.Actor{Person: "desk"}, removePersonCommand("new")))
 		expectMessages(t, "told", r.takeMessages(t), "event room room.named", "event room person.set", "event room person.removed")
+
 		for name, c := range map[string]struct {
 			who  roster.Actor
 			cmd  roster.Command
@@ -64,6 +65,7 @@ func TestRoster(t *testing.T) { // [T1] [T3]
 				t.Errorf("%s: %v", name, err)
 			}
 		}
+
 		expectMessages(t, "after refusals", r.takeMessages(t))
 		want := rosterActor.State()
 		fx.reopen()
@@ -76,14 +78,17 @@ func TestRosterIsRestoredFromItsSnapshot(t *testing.T) {
 		for i := range 310 {
 			must(t, fx.registry.Roster().Do(t.Context(), ownerActor, setPersonByIDCommand(fmt.Sprint("p", i), false)))
 		}
+
 		must(t, fx.registry.Roster().Do(t.Context(), ownerActor, removePersonCommand("p1")))
 		want := fx.registry.Roster().State()
 		fx.reopen()
 		assertEqual(t, "after a restart", fx.registry.Roster().State(), want)
+
 		saved, err := fx.log.Load(t.Context(), "room", roster.ReducerVersion)
 		if err != nil || len(saved.Snapshots) != 1 || len(saved.Entries) > 50 {
 			t.Errorf("%d snapshots and %d later events, %v", len(saved.Snapshots), len(saved.Entries), err)
 		}
+
 		must(t, fx.registry.Roster().Do(t.Context(), ownerActor, removePersonCommand("p2"))) // the sequence continues
 	})
 }
@@ -110,6 +115,7 @@ func TestRosterChangeIsSavedBeforeItIsVisible(t *testing.T) { // [C5] [C6]
 		if err := rosterActor.Do(ctx, ownerActor, setPersonByIDCommand("other", false)); !errors.Is(err, engine.ErrStorageFull) {
 			t.Errorf("%v", err)
 		}
+
 		assertEqual(t, "after a full disk", rosterActor.State(), before)
 		expectMessages(t, "after a full disk", r.takeMessages(t))
 		must(t, rosterActor.Do(ctx, ownerActor, setPersonByIDCommand("other", false)))
@@ -121,6 +127,7 @@ func TestCancelledCallerDoesNotRaceWithActor(t *testing.T) {
 		fx.openSitting()
 		ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 		defer cancel()
+
 		release := fx.log.blockAppends()
 		fx.send(fx.nextCommandKey("head"), "m1", showPageCommand(2))
 		go func() {
@@ -137,11 +144,13 @@ func TestCancelledCallerDoesNotRaceWithActor(t *testing.T) {
 			_, _, err := fx.registry.PageBounds(ctx, "head", "m1", "i1", "d1")
 			done <- err
 		}()
+
 		for range 3 {
 			if err := <-done; !errors.Is(err, context.DeadlineExceeded) {
 				t.Errorf("%v", err)
 			}
 		}
+
 		time.Sleep(2 * time.Second)
 	})
 }
@@ -153,6 +162,7 @@ func TestMeetingListHasSittingTimes(t *testing.T) { // [H14]
 		fx.mustSubmit("desk", "m1", meeting.Publish{})
 		since := func() time.Time { return fx.registry.Meetings("member")[0].Since }
 		assertEqual(t, "before the first", since(), time.Time{})
+
 		for _, c := range []meeting.Command{meeting.OpenSitting{}, meeting.EndSitting{}} {
 			time.Sleep(time.Hour)
 			at := fx.registry.Now()
@@ -176,12 +186,14 @@ func TestMeetingList(t *testing.T) { // [H14] [N4]
 		})
 		time.Sleep(time.Second)
 		expectMessages(t, "many changes", r.takeMessages(t), "presence room meeting_list_changed")
+
 		ids := func(who string) (out []string) {
 			for _, m := range fx.registry.Meetings(who) {
 				out = append(out, m.ID)
 			}
 			return out
 		}
+
 		assertEqual(t, "desk", ids("desk"), []string{"m2", "m1"})
 		assertEqual(t, "clerk", ids("clerk"), []string{"m1"})
 		assertEqual(t, "member, of a draft", ids("member"), []string(nil))
@@ -189,6 +201,7 @@ func TestMeetingList(t *testing.T) { // [H14] [N4]
 		assertEqual(t, "member", ids("member"), []string{"m1"})
 		assertEqual(t, "outsider", ids("outsider"), []string(nil))
 		row := fx.registry.Meetings("head")[0]
+
 		want := protocol.MeetingSummary{
 			ID:      "m1",
 			Title:   "Phiên họp thường kỳ",
@@ -198,10 +211,12 @@ func TestMeetingList(t *testing.T) { // [H14] [N4]
 			Roles:   []string{"chair"},
 			RSVP:    protocol.RSVPNone,
 		}
+
 		assertEqual(t, "line", row, want)
 		list := fx.registry.Meetings("desk")
 		fx.reopen()
 		assertEqual(t, "after a restart", fx.registry.Meetings("desk"), list)
+
 		for who, may := range map[string]bool{"desk": true, "clerk": true, "head": false, "outsider": false, "nobody": false} {
 			if fx.registry.MayUpload(who) != may || fx.registry.MayPrepareMeetings(who) != may {
 				t.Errorf("%s may upload: %v", who, !may)
@@ -219,11 +234,13 @@ func TestUnknownPersonIsRefused(t *testing.T) { // [C8]
 				t.Errorf("%s: %+v", who, r)
 			}
 		}
+
 		for id, who := range map[string]string{"m9": "desk", "not an id": "desk", "": "desk", "m1": "outsider"} {
 			if r := fx.submitAndWait(who, id, meeting.Publish{}); r.Code != protocol.CodeNotFound {
 				t.Errorf("%q: %+v", id, r)
 			}
 		}
+
 		// The server ignores the Creator field that the client sends.
 		create.Creator = meeting.Participant{Person: "head", Name: "x"}
 		fx.mustSubmit("desk", "m3", create)

@@ -26,6 +26,7 @@ func (reg *Registry) Schedules() map[string]Schedule {
 	now := reg.Now()
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
+
 	out := map[string]Schedule{}
 	for id, s := range reg.summaryByMeeting {
 		awaitsSitting := s.body.Phase == string(meeting.Published) || s.body.Phase == string(meeting.Adjourned)
@@ -33,6 +34,7 @@ func (reg *Registry) Schedules() map[string]Schedule {
 			out[id] = s.body.schedule()
 		}
 	}
+
 	return out
 }
 

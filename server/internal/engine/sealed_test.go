@@ -21,6 +21,7 @@ func TestSealedBallotsAreUnreadable(t *testing.T) {
 			Options:      []poll.Option{{Key: "agree", Side: poll.For}, {Key: "disagree", Side: poll.Against}},
 			AllowRemarks: true,
 		}}
+
 		fx.mustSubmit("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
 		fx.mustSubmit("head", "m1", meeting.OpenVote{Item: "i1", Vote: "v1"})
 		fx.submitAndWait("member", "m1", meeting.CastVote{
@@ -28,6 +29,7 @@ func TestSealedBallotsAreUnreadable(t *testing.T) {
 			Vote:   "v1",
 			Ballot: poll.Ballot{Marks: []int{1}, Remark: "chưa đồng tình"},
 		})
+
 		fx.submitAndWait("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 		for _, m := range r.takeMessages(t) {
 			s := string(m.Body) + string(m.Snapshot)
@@ -35,12 +37,14 @@ func TestSealedBallotsAreUnreadable(t *testing.T) {
 				t.Errorf("%s %s %s", m.Type, m.Stream, s)
 			}
 		}
+
 		fx.checkSameAfterRestart(fx.crash)
 		for stream, v := range fx.view("head", "m1") {
 			if strings.Contains(string(v.Snapshot), "chưa đồng tình") {
 				t.Errorf("%s: %s", stream, v.Snapshot)
 			}
 		}
+
 		fx.mustSubmit("head", "m1", showPageCommand(2)) // and the meeting goes on
 	})
 }

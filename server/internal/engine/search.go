@@ -56,13 +56,16 @@ func (reg *Registry) Search(ctx context.Context, person string, filter MeetingFi
 		candidates = append(candidates, reg.Received(person)...)
 		slices.SortStableFunc(candidates, func(a, b protocol.MeetingSummary) int { return b.Starts.Compare(a.Starts) })
 	}
+
 	if filter.WithShelves {
 		candidates = append(reg.Shelves(person), candidates...)
 	}
+
 	for _, summary := range candidates {
 		if !filter.matches(summary) {
 			continue
 		}
+
 		entry, err := reg.indexedMeetingFor(ctx, summary.ID)
 		switch {
 		case err != nil && (ctx.Err() != nil || errors.Is(err, ErrClosed)):
@@ -71,11 +74,13 @@ func (reg *Registry) Search(ctx context.Context, person string, filter MeetingFi
 			slog.Error("cannot load meeting for search", "meeting", summary.ID, "err", err)
 			continue
 		}
+
 		m := SearchableMeeting{summary, reg.rosterActor.State().ErasedFiles, meeting.PersonID(person), entry}
 		if (filter.WithReceived || !m.IsExternal()) && m.matchesUnit(filter.Unit) && !visit(m) {
 			return nil
 		}
 	}
+
 	return nil
 }
 
@@ -126,6 +131,7 @@ func (m SearchableMeeting) SearchHitForPage(d ReadableFile, page int) protocol.M
 		hit.Page = page
 		return hit
 	}
+
 	doc, _ := m.indexedMeeting.state.Contents[d.Item].Document(d.Document)
 	return protocol.MeetingHit{
 		In:       protocol.HitInPage,
@@ -158,9 +164,11 @@ func newIndexedMeeting(s meeting.State, stateVersion uint64) *indexedMeeting {
 		Consultation: s.Consultation,
 		Contents:     make(map[meeting.ItemID]meeting.Content, len(s.Contents)),
 	}
+
 	for id, c := range s.Contents {
 		trimmed.Contents[id] = meeting.Content{Details: c.Details, Documents: c.Documents, Official: c.Official}
 	}
+
 	return &indexedMeeting{stateVersion, trimmed, search.New(s)}
 }
 
@@ -201,6 +209,7 @@ func (reg *Registry) indexedMeetingFor(ctx context.Context, id string) (*indexed
 	if actor := reg.runningActor(id); actor != nil {
 		var state meeting.State
 		var stateVersion uint64
+
 		err := actor.runOnActorGoroutine(ctx, func() {
 			state = actor.state
 			stateVersion = actor.stateVersion
@@ -209,30 +218,37 @@ func (reg *Registry) indexedMeetingFor(ctx context.Context, id string) (*indexed
 			<-actor.done
 			return reg.indexedMeetingFor(ctx, id)
 		}
+
 		if err != nil {
 			return nil, err
 		}
 		if entry := reg.searchCache.get(id); entry != nil && entry.stateVersion == stateVersion {
 			return entry, nil
 		}
+
 		return reg.searchCache.put(id, newIndexedMeeting(state, stateVersion)), nil
 	}
+
 	if entry := reg.searchCache.get(id); entry != nil {
 		return entry, nil
 	}
+
 	select {
 	case reg.searchCache.loadSemaphore <- struct{}{}:
 		defer func() { <-reg.searchCache.loadSemaphore }()
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
+
 	if entry := reg.searchCache.get(id); entry != nil {
 		return entry, nil
 	}
+
 	actor, err := loadActor(ctx, id, reg.epoch, reg.options)
 	if err != nil {
 		return nil, err
 	}
+
 	actor.presence.stop()
 	actor.voteScheduler.stop()
 	actor.idleTracker.timer.Stop()
@@ -247,6 +263,7 @@ func (reg *Registry) WarmSearchCache(ctx context.Context) {
 		ids = append(ids, id)
 	}
 	reg.mu.Unlock()
+
 	for _, id := range ids {
 		if _, err := reg.indexedMeetingFor(ctx, id); err != nil && (ctx.Err() != nil || errors.Is(err, ErrClosed)) {
 			return

@@ -17,6 +17,7 @@ import (
 func (fx *fixture) search(person, phrase string, filter engine.MeetingFilter) (out []string) {
 	fx.t.Helper()
 	q, _ := text.ParseQuery(phrase)
+
 	err := fx.registry.Search(context.Background(), person, filter, func(m engine.SearchableMeeting) bool {
 		for _, at := range m.FindText(q, 9) {
 			out = append(out, fmt.Sprintf("%s: %s %s", m.Summary.ID, at.In, at.Item))
@@ -26,6 +27,7 @@ func (fx *fixture) search(person, phrase string, filter engine.MeetingFilter) (o
 	if err != nil {
 		fx.t.Fatal(err)
 	}
+
 	return out
 }
 
@@ -40,10 +42,12 @@ func (fx *fixture) checkSearchMatchesAccess(when string) {
 		}); err != nil {
 			fx.t.Fatal(err)
 		}
+
 		want, ok, err := fx.registry.ReadableFiles(context.Background(), who, "m1", "", "")
 		if _, listed := found["m1"]; err != nil || listed != ok {
 			fx.t.Errorf("%s: %s finds the meeting: %v, may read it: %v, %v", when, who, listed, ok, err)
 		}
+
 		assertEqual(fx.t, when+": "+who+" searches", found["m1"], want)
 	}
 }
@@ -77,6 +81,7 @@ func TestSearchRespectsAccess(t *testing.T) { // [H24a] [A1] [A2]
 				fx.checkSearchMatchesAccess("after a start")
 			}
 		}
+
 		fx.crash()
 		fx.registry.WarmSearchCache(context.Background())
 		fx.checkSearchMatchesAccess("at the end")
@@ -93,12 +98,14 @@ func TestSearchFindsMeetingText(t *testing.T) { // [H24a]
 			Type:    meeting.ItemOther,
 			Details: meeting.ItemDetails{Title: "Ba", Unit: "Sở Tài chính"},
 		})
+
 		fx.mustSubmit("desk", "m1", meeting.RecordConclusion{Item: "i1", Text: "Giao lập phương án cũ"})
 		fx.mustSubmit("desk", "m1", meeting.RecordConclusion{Item: "i1", Text: "Thống nhất chủ trương.\n\nGiao Sở Xây dựng hoàn thiện."})
 		starts := time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC)
 		fx.mustSubmit("desk", "m2", meeting.Create{
 			Description: meeting.Description{Title: "Họp giao ban", Kind: "Giao ban", Place: "Phòng họp số 2", Starts: starts},
 		})
+
 		for _, c := range []struct {
 			who, phrase string
 			filter      engine.MeetingFilter
@@ -125,6 +132,7 @@ func TestSearchFindsMeetingText(t *testing.T) { // [H24a]
 				t.Errorf("%s finds %q in %+v: %q, want %q", c.who, c.phrase, c.filter, got, c.want)
 			}
 		}
+
 		q := query("chu truong")
 		_ = fx.registry.Search(context.Background(), "member", engine.MeetingFilter{}, func(m engine.SearchableMeeting) bool {
 			assertEqual(t, "the place", m.FindText(q, 9), []protocol.MeetingHit{{

@@ -14,13 +14,16 @@ func (reg *Registry) Shelves(person string) (out []protocol.MeetingSummary) {
 	if slices.Contains(reg.options.accounts().excludedFromLibrary, roster.PersonID(person)) {
 		ids = ids[1:]
 	}
+
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
+
 	for _, id := range ids {
 		if s := reg.summaryByMeeting[id].body; s.isShelf() {
 			out = append(out, s.MeetingSummary)
 		}
 	}
+
 	return out
 }
 

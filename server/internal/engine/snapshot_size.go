@@ -38,15 +38,18 @@ func (s snapshotSize) grow(entries []LogEntry, limit int, before, after func() (
 	for _, e := range entries {
 		size += snapshotSize(2*len(e.Body) + 256) // a state may also keep an event's IDs as keys, its sender and its time
 	}
+
 	if s > 0 && int(size) <= limit {
 		return size, true
 	}
+
 	encoded, _ := after() // a subscription reports the error
 	if len(encoded) > limit {
 		if old, _ := before(); len(encoded) > len(old) {
 			return s, false
 		}
 	}
+
 	return snapshotSize(len(encoded)), true
 }
 
@@ -57,12 +60,14 @@ func (a *MeetingActor) checkSnapshotSizes(sender meeting.PersonID, events []meet
 	if p := before.People[sender]; sender == "" || p.HasRole(meeting.Secretary) || p.HasRole(meeting.Chair) {
 		limit = maxSnapshotBytes
 	}
+
 	entriesByStream := map[meeting.Stream][]LogEntry{}
 	for i, e := range events {
 		if e.Stream.Kind != meeting.StreamSealed { // it has no subscribers
 			entriesByStream[e.Stream] = append(entriesByStream[e.Stream], entries[i])
 		}
 	}
+
 	for stream, added := range entriesByStream {
 		size, ok := a.sizeByStream[stream].grow(added, limit,
 			func() ([]byte, error) { return before.Snapshot(stream) }, func() ([]byte, error) { return after.Snapshot(stream) })
@@ -71,5 +76,6 @@ func (a *MeetingActor) checkSnapshotSizes(sender meeting.PersonID, events []meet
 		}
 		a.sizeByStream[stream] = size
 	}
+
 	return nil
 }

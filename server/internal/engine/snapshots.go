@@ -42,14 +42,17 @@ func (a *MeetingActor) saveSnapshots() {
 	if a.snapshotSaver.eventsSinceCheck < eventsBetweenSnapshotChecks || a.snapshotSaver.streamsBeingSaved != nil {
 		return
 	}
+
 	snapshots := a.snapshotsToSave(snapshotGrowthDivisor)
 	a.snapshotSaver.eventsSinceCheck = 0
 	if len(snapshots) == 0 {
 		return
 	}
+
 	for _, s := range snapshots {
 		a.snapshotSaver.streamsBeingSaved = append(a.snapshotSaver.streamsBeingSaved, s.stream)
 	}
+
 	go func() {
 		a.snapshotSaver.failed.Store(!a.writeSnapshots(snapshots))
 		a.snapshotSaver.done <- struct{}{}
@@ -93,6 +96,7 @@ func (a *MeetingActor) snapshotsToSave(divisor int64) (out []pendingSnapshot) {
 		out = append(out, pendingSnapshot{name, f.seq, f.cachedSnapshot(a.snapshotEncoder(name))})
 		f.storedSnapshot = storedSnapshot{seq: f.seq}
 	}
+
 	return out
 }
 
@@ -106,21 +110,26 @@ func (a *MeetingActor) writeSnapshots(snapshots []pendingSnapshot) (ok bool) {
 			slog.Error("cannot encode snapshot", "stream", s.stream, "err", err)
 			return false
 		}
+
 		group = append(group, Snapshot{Stream: s.stream, Seq: s.seq, State: state})
 		size += len(state)
 		if size < maxSnapshotWriteBytes && i < len(snapshots)-1 {
 			continue
 		}
+
 		ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 		err = a.options.Log.SaveSnapshots(ctx, a.streamGroupName, meeting.ReducerVersion, group)
 		cancel()
+
 		if err != nil {
 			slog.Warn("cannot save snapshots", "owner", a.streamGroupName, "err", err)
 			return false
 		}
+
 		group = nil
 		size = 0
 	}
+
 	return true
 }
 

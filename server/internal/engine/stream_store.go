@@ -80,9 +80,11 @@ func (s *streamStore[S, E]) exclusively(ctx context.Context, f func() error) err
 	case <-ctx.Done():
 		return ctx.Err()
 	}
+
 	if s.closed {
 		return ErrClosed
 	}
+
 	return f()
 }
 
@@ -104,18 +106,22 @@ func (s *streamStore[S, E]) load(ctx context.Context, name string) (*storedStrea
 	if stream, ok := s.streams[name]; ok {
 		return stream, nil
 	}
+
 	saved, err := s.options.Log.Load(ctx, name, s.model.reducerVersion)
 	if err != nil {
 		return nil, err
 	}
+
 	stream, err := s.emptyStream(name)
 	for _, snapshot := range saved.Snapshots {
 		stream.state, err = s.model.restore(name, snapshot.State)
 		stream.feed.setSeq(snapshot.Seq)
 	}
+
 	if err != nil {
 		return nil, fmt.Errorf("snapshot of %s: %w", name, err)
 	}
+
 	events := make([]E, len(saved.Entries))
 	for i, e := range saved.Entries {
 		if events[i], err = s.model.decode(e); err != nil {
@@ -123,10 +129,12 @@ func (s *streamStore[S, E]) load(ctx context.Context, name string) (*storedStrea
 		}
 		stream.feed.addRecentEvent(e.wireEvent())
 	}
+
 	stream.state = s.model.apply(stream.state, events...)
 	stream.eventsSinceSnapshot = len(events)
 	s.lastEventAt = laterTime(s.lastEventAt, saved.LastEntryAt)
 	s.cache(stream)
+
 	return stream, nil
 }
 
@@ -140,6 +148,7 @@ func (s *streamStore[S, E]) cache(stream *storedStream[S]) {
 			delete(s.streams, name)
 		}
 	}
+
 	s.streams[stream.feed.name] = stream
 }
 
@@ -157,6 +166,7 @@ func (s *streamStore[S, E]) commit(batch LogWriteBatch, changes []*streamChange[
 	if len(changes)+len(batch.Receipts) == 0 {
 		return nil
 	}
+
 	for _, c := range changes {
 		if c.feed.name == batch.Owner {
 			batch.Entries = c.entries
@@ -164,33 +174,41 @@ func (s *streamStore[S, E]) commit(batch LogWriteBatch, changes []*streamChange[
 			batch.OtherOwners = append(batch.OtherOwners, LogWriteBatch{Owner: c.feed.name, Entries: c.entries})
 		}
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
+
 	if err := s.options.Log.Append(ctx, batch); err != nil {
 		return err
 	}
+
 	for _, r := range batch.Receipts {
 		s.receipts.put(r)
 	}
+
 	if beforeBroadcast != nil {
 		beforeBroadcast()
 	}
+
 	for _, c := range changes {
 		c.state = c.after
 		if _, cached := s.streams[c.feed.name]; !cached {
 			s.cache(c.storedStream)
 		}
+
 		s.options.Stats.CommittedEvents.Add(int64(len(c.entries)))
 		for _, e := range c.entries {
 			s.lastEventAt = e.At
 			c.feed.addRecentEvent(e.wireEvent())
 			s.broadcast(c.feed, eventMessage(e.Stream, e.wireEvent()))
 		}
+
 		c.eventsSinceSnapshot += len(c.entries)
 		if c.eventsSinceSnapshot >= eventsBetweenSnapshots {
 			s.saveSnapshot(ctx, c.storedStream)
 		}
 	}
+
 	return nil
 }
 
@@ -198,11 +216,13 @@ func (s *streamStore[S, E]) broadcast(feed *streamFeed, msg protocol.Message) {
 	if feed.subscribers.len() == 0 {
 		return
 	}
+
 	frame, err := frameEncoder{s.options.PrepareFrame}.encodeFrame(msg)
 	if err != nil {
 		slog.Error("cannot encode message", "stream", feed.name, "err", err)
 		return
 	}
+
 	feed.deliver(frame)
 }
 
@@ -213,10 +233,12 @@ func (s *streamStore[S, E]) saveSnapshot(ctx context.Context, stream *storedStre
 	if err == nil {
 		err = s.options.Log.SaveSnapshots(ctx, name, s.model.reducerVersion, []Snapshot{{Stream: name, Seq: stream.feed.seq, State: state}})
 	}
+
 	if err != nil {
 		slog.Warn("cannot save snapshot", "owner", name, "err", err)
 		return
 	}
+
 	stream.eventsSinceSnapshot = 0
 }
 

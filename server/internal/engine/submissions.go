@@ -19,6 +19,7 @@ func submissionRequests(id string, s meeting.State) map[string][]protocol.Submis
 		if s.IsUnitDraft || !s.IsSubmitter(secretariatState.SubmissionRequest.From, item) || !s.AcceptsSubmissions(item) {
 			continue
 		}
+
 		req := protocol.SubmissionRequest{
 			Meeting:      id,
 			Item:         string(item),
@@ -29,6 +30,7 @@ func submissionRequests(id string, s meeting.State) map[string][]protocol.Submis
 			Awaited:      s.AwaitsSubmission(item),
 			Reminded:     secretariatState.SubmissionRequest.RemindedAt,
 		}
+
 		for _, submission := range secretariatState.Submissions {
 			if submission.By == secretariatState.SubmissionRequest.From && submission.State != secretariat.Retracted {
 				req.Submissions = append(req.Submissions, protocol.Submission{
@@ -42,11 +44,14 @@ func submissionRequests(id string, s meeting.State) map[string][]protocol.Submis
 				})
 			}
 		}
+
 		if out == nil {
 			out = map[string][]protocol.SubmissionRequest{}
 		}
+
 		out[string(secretariatState.SubmissionRequest.From)] = append(out[string(secretariatState.SubmissionRequest.From)], req)
 	}
+
 	return out
 }
 
@@ -54,10 +59,12 @@ func submissionRequests(id string, s meeting.State) map[string][]protocol.Submis
 func (reg *Registry) SubmissionRequests(person string) []protocol.SubmissionRequest {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
+
 	var out []protocol.SubmissionRequest
 	for _, s := range reg.summaryByMeeting {
 		out = append(out, s.body.SubmissionRequests[person]...)
 	}
+
 	slices.SortStableFunc(out, func(a, b protocol.SubmissionRequest) int {
 		return cmp.Or(cmp.Compare(a.Due, b.Due), cmp.Compare(a.Meeting, b.Meeting))
 	})
@@ -70,6 +77,7 @@ func (reg *Registry) MayUpload(person string) bool {
 	if reg.MayPrepareMeetings(person) {
 		return true
 	}
+
 	reg.mu.Lock()
 	for _, s := range reg.summaryByMeeting {
 		if len(s.body.SubmissionRequests[person]) > 0 || slices.Contains(s.body.RolesByPerson[person], string(meeting.Secretary)) {
@@ -78,6 +86,7 @@ func (reg *Registry) MayUpload(person string) bool {
 		}
 	}
 	reg.mu.Unlock()
+
 	return reg.tasks.hasOpenTask(person)
 }
 
@@ -86,12 +95,15 @@ func (reg *Registry) MayPrepareMeetings(person string) bool {
 	if reg.rosterActor.State().People[roster.PersonID(person)].IsSecretary() {
 		return true
 	}
+
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
+
 	for _, s := range reg.summaryByMeeting {
 		if !s.body.IsUnitDraft && slices.Contains(s.body.RolesByPerson[person], string(meeting.Secretary)) {
 			return true
 		}
 	}
+
 	return false
 }

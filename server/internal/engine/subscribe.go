@@ -19,15 +19,18 @@ type subscribeRequest struct {
 func (s *subscribeRequest) handle(actor *MeetingActor) {
 	stream := s.name.String()
 	who := meeting.PersonID(s.subscriber.Person())
+
 	// Do not commit the pending batch for each subscription: the subscriber gets those changes later as events. Commit
 	// only if the subscriber has no access yet, because a pending command may grant access.
 	if !actor.state.MayRead(who, s.name.Stream) {
 		actor.commit()
 	}
+
 	if !actor.state.MayRead(who, s.name.Stream) {
 		deliverMessage(s.subscriber, subscriptionRefusedMessage(stream, protocol.CodeNotFound))
 		return
 	}
+
 	f := actor.feedFor(stream)
 	if actor.isLayerHiddenFrom(who, s.name) {
 		msg, err := hiddenLayerMessage(stream)
@@ -39,6 +42,7 @@ func (s *subscribeRequest) handle(actor *MeetingActor) {
 	} else {
 		s.subscriber.Deliver(f.subscribeResponse(s.subscriber, s.position, actor.encoder, actor.snapshotEncoder(stream)))
 	}
+
 	f.subscribers.add(s.subscriber)
 	if s.name.Kind == meeting.StreamItem {
 		actor.sendInitialPresence(s.subscriber, s.name)
@@ -51,6 +55,7 @@ func readableStreams(s meeting.State, id string, person meeting.PersonID) []prot
 	for _, item := range s.Agenda {
 		streams = append(streams, meeting.ItemStream(item))
 	}
+
 	streams = slices.Concat(streams, s.LimitedStreamsOfMeeting(person), s.LimitedStreamsOfItems(person, s.Agenda))
 	var names []protocol.StreamName
 	for _, stream := range streams {
@@ -58,6 +63,7 @@ func readableStreams(s meeting.State, id string, person meeting.PersonID) []prot
 			names = append(names, protocol.NameOf(id, stream))
 		}
 	}
+
 	return names
 }
 
@@ -84,12 +90,14 @@ func (a *MeetingActor) unsubscribeThoseWithoutAccess() {
 		if f.subscribers.len() == 0 {
 			continue
 		}
+
 		name, _ := protocol.ParseStream(stream)
 		var frame *Frame
 		for _, sub := range slices.Collect(f.subscribers.all()) {
 			if a.state.MayRead(meeting.PersonID(sub.Person()), name.Stream) {
 				continue
 			}
+
 			if frame == nil {
 				var err error
 				frame, err = a.encoder.encodeFrame(protocol.Message{
@@ -102,10 +110,12 @@ func (a *MeetingActor) unsubscribeThoseWithoutAccess() {
 					return
 				}
 			}
+
 			f.subscribers.remove(sub)
 			if name.Kind == meeting.StreamItem {
 				a.presence.removeSubscriber(name.Item, sub)
 			}
+
 			sub.Deliver(frame)
 		}
 	}

@@ -32,6 +32,7 @@ func (a *MeetingActor) checkChairPresence() (checkAgain, issued bool) {
 		a.voteScheduler.chairAbsentSince = time.Time{}
 		return false, false
 	}
+
 	chairConnected := false
 	substituteConnected := false
 	if f, ok := a.feedByStream[protocol.MeetingStream(a.id)]; ok {
@@ -41,6 +42,7 @@ func (a *MeetingActor) checkChairPresence() (checkAgain, issued bool) {
 			substituteConnected = substituteConnected || s.People[who].HasRole(meeting.Secretary) || s.People[who].HasRole(meeting.Chair)
 		}
 	}
+
 	reportedAway := !s.ChairAwaySince.IsZero()
 	switch {
 	case chairConnected || !substituteConnected:
@@ -48,6 +50,7 @@ func (a *MeetingActor) checkChairPresence() (checkAgain, issued bool) {
 	case a.voteScheduler.chairAbsentSince.IsZero():
 		a.voteScheduler.chairAbsentSince = time.Now()
 	}
+
 	timedOut := !a.voteScheduler.chairAbsentSince.IsZero() && time.Since(a.voteScheduler.chairAbsentSince) >= chairAbsenceTimeout
 	if reportedAway && chairConnected || !reportedAway && timedOut {
 		a.issueServerCommand(
@@ -57,6 +60,7 @@ func (a *MeetingActor) checkChairPresence() (checkAgain, issued bool) {
 		)
 		return true, true
 	}
+
 	return true, false
 }
 
@@ -73,18 +77,22 @@ func (reg *Registry) ReassignOrphanedMeetings(ctx context.Context, remover roste
 func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, remover roster.Person, include func(meetingSummaryBody) bool) error {
 	room := reg.rosterActor.State()
 	candidates := append([]roster.Person{room.People[remover.ID]}, room.SortedPeople()...)
+
 	i := slices.IndexFunc(candidates, roster.Person.IsSecretary)
 	if i < 0 {
 		return nil // the next room secretary can take the meetings over
 	}
+
 	successor := candidates[i]
 	people := room.People
 	removedByMeeting := map[string][]meeting.PersonID{}
 	reg.mu.Lock()
+
 	for id, s := range reg.summaryByMeeting {
 		if s.body.Purpose == string(meeting.ForPrivateLibrary) {
 			continue
 		}
+
 		var removed []meeting.PersonID
 		hasSecretary := false
 		for who, roles := range s.body.RolesByPerson {
@@ -94,11 +102,13 @@ func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, remover roste
 				hasSecretary = hasSecretary || slices.Contains(roles, string(meeting.Secretary))
 			}
 		}
+
 		if !hasSecretary || len(removed) > 0 && include(s.body) {
 			removedByMeeting[id] = removed
 		}
 	}
 	reg.mu.Unlock()
+
 	for id, removed := range removedByMeeting {
 		err := reg.withActor(ctx, id, false, func(actor *MeetingActor) error {
 			return actor.runOnActorGoroutine(ctx, func() {
@@ -114,6 +124,7 @@ func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, remover roste
 			return fmt.Errorf("reassign orphaned meeting: %w", err)
 		}
 	}
+
 	return nil
 }
 

@@ -24,6 +24,7 @@ func eventSummaries(t *testing.T, subscriber *fakeSubscriber) (out []string) {
 			out = append(out, strings.TrimSpace(body.Kind+" "+m.By+" "+m.For))
 		}
 	}
+
 	return out
 }
 
@@ -38,10 +39,12 @@ func TestChairDisconnects(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.openSitting()
 		head := fx.newSubscriberTo("head", "meeting/m1")
+
 		clerk := fx.newSubscriberTo("clerk", "meeting/m1")
 		if r := fx.submitAndWait("clerk", "m1", meeting.AllowActing{Person: "clerk", On: true}); r.Code != "not_allowed" {
 			t.Errorf("a secretary took over from a chair who is there: %+v", r)
 		}
+
 		eventSummaries(t, clerk)
 		fx.disconnect(head)
 		time.Sleep(10 * time.Second)
@@ -51,22 +54,26 @@ func TestChairDisconnects(t *testing.T) {
 		if all := eventSummaries(t, clerk); len(all) > 0 {
 			t.Fatalf("events after a short disconnect = %q, want none", all)
 		}
+
 		fx.disconnect(head)
 		time.Sleep(time.Minute)
 		synctest.Wait()
 		if all := eventSummaries(t, clerk); len(all) != 1 || all[0] != "chair.disconnected" {
 			t.Fatalf("events = %q, want chair.disconnected", all)
 		}
+
 		fx.mustSubmit("clerk", "m1", meeting.AllowActing{Person: "clerk", On: true})
 		fx.mustSubmit("clerk", "m1", meeting.SetItemState{Item: "i1", To: meeting.Done})
 		if all := eventSummaries(t, clerk); len(all) != 2 || all[0] != "acting.taken clerk" || all[1] != "item.state_set clerk" {
 			t.Errorf("events = %q, want both in the secretary's own name", all)
 		}
+
 		fx.newSubscriberTo("head", "meeting/m1")
 		fx.mustSubmit("head", "m1", meeting.AllowActing{Person: "clerk"})
 		if r := fx.submitAndWait("clerk", "m1", meeting.PauseSitting{}); r.Code != "not_allowed" {
 			t.Errorf("after the chair stopped it: %+v", r)
 		}
+
 		fx.checkSameAfterRestart(fx.crash)
 	})
 }
@@ -84,6 +91,7 @@ func TestChairReconnects(t *testing.T) {
 		if all := eventSummaries(t, clerk); len(all) != 2 || all[0] != "chair.disconnected" || all[1] != "chair.reconnected" {
 			t.Errorf("events = %q, want chair.disconnected and chair.reconnected", all)
 		}
+
 		fx.mustSubmit("clerk", "m1", meeting.PassChair{To: "deputy"})
 		if all := eventSummaries(t, clerk); len(all) != 1 || all[0] != "chair.passed clerk" {
 			t.Errorf("handed over: %q", all)
@@ -96,6 +104,7 @@ func TestAMeetingIsNeverWithoutSecretary(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		ctx := context.Background()
 		fx.createDraft()
+
 		owner := roster.Actor{IsOwner: true}
 		successor := roster.Person{ID: "heir", Name: "Thư ký mới", Admin: true, Order: 20}
 		for _, c := range []roster.Command{roster.SetPerson{Person: successor}, roster.RemovePerson{Person: "desk"}} {
@@ -103,16 +112,19 @@ func TestAMeetingIsNeverWithoutSecretary(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
+
 		if err := fx.registry.ReassignOrphanedMeetings(ctx, successor); err != nil || len(fx.registry.Meetings("heir")) != 0 {
 			t.Fatalf("meeting was reassigned although it has a secretary (error %v)", err)
 		}
 		if err := fx.registry.Roster().Do(ctx, owner, roster.RemovePerson{Person: "clerk"}); err != nil {
 			t.Fatal(err)
 		}
+
 		fx.reopen() // the server stopped before the reassignment
 		if all := fx.registry.Meetings("heir"); len(all) != 1 || all[0].ID != "m1" {
 			t.Fatalf("successor's meetings = %+v, want m1", all)
 		}
+
 		fx.mustSubmit("heir", "m1", meeting.Publish{})
 	})
 }
@@ -130,11 +142,13 @@ func TestARestrictedItemIsNeverWithoutAReader(t *testing.T) {
 			Details:    meeting.ItemDetails{Title: "Kín, phần hai"},
 			Restricted: true,
 		})
+
 		owner := roster.Actor{IsOwner: true}
 		successor := roster.Person{ID: "heir", Name: "Thư ký mới", Admin: true, Order: 20}
 		if err := fx.registry.Roster().Do(ctx, owner, roster.SetPerson{Person: successor}); err != nil {
 			t.Fatal(err)
 		}
+
 		reads := func(who string, item meeting.ItemID) bool {
 			return fx.submitAndWait(who, "m1", meeting.ChangeItem{
 				ID:      item,
@@ -142,15 +156,18 @@ func TestARestrictedItemIsNeverWithoutAReader(t *testing.T) {
 				Details: meeting.ItemDetails{Title: "Thư ký đọc"},
 			}).Code != "not_found"
 		}
+
 		removeFromRoster := func(who roster.PersonID) {
 			if err := fx.registry.Roster().Do(ctx, owner, roster.RemovePerson{Person: who}); err != nil {
 				t.Fatal(err)
 			}
 		}
+
 		removeFromRoster("desk")
 		if err := fx.registry.ReassignOrphanedMeetings(ctx, successor); err != nil || reads("clerk", "i2") || reads("clerk", "i4") {
 			t.Fatalf("an item that the deputy reads is given to somebody else: %v", err)
 		}
+
 		time.Sleep(time.Minute)
 		removeFromRoster("deputy")
 		fx.reopen() // the server stopped before the reassignment

@@ -86,12 +86,14 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 	if s.Purpose.IsShelf() {
 		b.Items = 0 // otherwise each new folder would make all devices fetch the list again
 	}
+
 	if n := len(s.Sittings); n > 0 {
 		b.Since = s.Sittings[n-1].Ended
 		if b.Since.IsZero() {
 			b.Since = s.Sittings[n-1].Started
 		}
 	}
+
 	for id, p := range s.People {
 		roles := make([]string, len(p.Roles))
 		for i, f := range p.Roles {
@@ -104,12 +106,15 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 			b.RSVPByPerson[string(id)] = protocol.RSVPNone
 		}
 	}
+
 	b.addConsultation(s)
 	b.OfficialNotices = append(unsubmittedNoticesOf(s, b.Since), officialNoticesOf(s)...)
+
 	out, err := json.Marshal(b)
 	if err != nil {
 		return nil, fmt.Errorf("summary of %s: %w", id, err)
 	}
+
 	return out, nil
 }
 
@@ -120,6 +125,7 @@ func affectsSummary(e meeting.Event) bool {
 	if kind := e.Stream.Kind; kind == meeting.StreamInk || kind == meeting.StreamSealed || kind == meeting.StreamScript {
 		return false
 	}
+
 	switch e.Body.(type) {
 	case meeting.PageShown, meeting.PresenterSet, meeting.PresenterRequested, meeting.PresenterRequestCancelled,
 		meeting.FollowersRecalled, meeting.FollowersHeld,
@@ -128,6 +134,7 @@ func affectsSummary(e meeting.Event) bool {
 		meeting.FloorRequested, meeting.FloorRequestCancelled, meeting.FloorRequestMoved, meeting.FloorGiven, meeting.SpeechEnded:
 		return false
 	}
+
 	return true
 }
 
@@ -139,15 +146,18 @@ func (b meetingSummaryBody) summaryForPerson(person string, stored StoredMeeting
 	if !ok {
 		return protocol.MeetingSummary{}, false
 	}
+
 	out := b.MeetingSummary
 	out.Roles = roles
 	out.RSVP = b.RSVPByPerson[person]
 	out.OfficialAt = b.OfficialAtByPerson[person]
 	out.Changed = stored.ChangedAt
 	out.Consultation.Answer = b.AnswerByPerson[person]
+
 	if slices.Contains(roles, string(meeting.Secretary)) {
 		return out, true
 	}
+
 	out.TakenOver = protocol.TakenOver{}
 	return out, out.Phase != string(meeting.Draft) || b.WasSubmitted && slices.Contains(roles, string(meeting.Chair))
 }
@@ -167,6 +177,7 @@ func (reg *Registry) IsInSitting(person string) bool {
 func (reg *Registry) SittingStart(person string) (start time.Time, ok bool) {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
+
 	for _, s := range reg.summaryByMeeting {
 		if s.body.isMeeting() && (s.body.Phase == string(meeting.Open) || s.body.Phase == string(meeting.Paused)) {
 			if _, takesPart := s.body.RolesByPerson[person]; takesPart && (!ok || s.body.Since.Before(start)) {
@@ -175,6 +186,7 @@ func (reg *Registry) SittingStart(person string) (start time.Time, ok bool) {
 			}
 		}
 	}
+
 	return start, ok
 }
 
@@ -184,20 +196,24 @@ func (reg *Registry) List(person string, purposes ...meeting.Purpose) []protocol
 	now := reg.Now()
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
+
 	out := []protocol.MeetingSummary{}
 	for _, s := range reg.summaryByMeeting {
 		if !slices.Contains(purposes, meeting.Purpose(s.body.Purpose)) {
 			continue
 		}
+
 		summary, ok := s.body.summaryForPerson(person, s.StoredMeetingSummary)
 		if _, isParticipant := s.body.RolesByPerson[person]; isProjector && !isParticipant && s.body.isMeeting() {
 			summary, ok = s.body.summaryForProjector(s.StoredMeetingSummary, now)
 		}
+
 		if ok {
 			summary.Official = s.body.officialNoticesFor(person, now)
 			out = append(out, summary)
 		}
 	}
+
 	slices.SortFunc(out, func(a, b protocol.MeetingSummary) int {
 		return cmp.Or(b.Starts.Compare(a.Starts), cmp.Compare(a.ID, b.ID))
 	})
@@ -224,21 +240,25 @@ func (reg *Registry) takeoverCandidates(person string, purpose meeting.Purpose) 
 	now := reg.Now()
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
+
 	for id, s := range reg.summaryByMeeting {
 		if s.body.Purpose != string(purpose) ||
 			s.body.Discarded != "" ||
 			isClosed(s.body.Phase) && now.Sub(s.ChangedAt) >= closedMeetingTakeoverPeriod {
 			continue
 		}
+
 		secretaries := []string{}
 		for who, roles := range s.body.RolesByPerson {
 			if slices.Contains(roles, string(meeting.Secretary)) {
 				secretaries = append(secretaries, who)
 			}
 		}
+
 		if slices.Contains(secretaries, person) {
 			continue
 		}
+
 		slices.Sort(secretaries)
 		out = append(out, protocol.TakeoverCandidate{
 			ID:          id,
@@ -250,6 +270,7 @@ func (reg *Registry) takeoverCandidates(person string, purpose meeting.Purpose) 
 			IsUnitDraft: s.body.IsUnitDraft,
 		})
 	}
+
 	slices.SortFunc(out, func(a, b protocol.TakeoverCandidate) int {
 		if closed := isClosed(a.Phase); closed != isClosed(b.Phase) {
 			if closed {
@@ -261,6 +282,7 @@ func (reg *Registry) takeoverCandidates(person string, purpose meeting.Purpose) 
 		}
 		return cmp.Or(a.Starts.Compare(b.Starts), cmp.Compare(a.ID, b.ID))
 	})
+
 	return out
 }
 
@@ -288,29 +310,35 @@ func (reg *Registry) cacheSummary(s StoredMeetingSummary) error {
 	if err := json.Unmarshal(s.Body, &e.body); err != nil {
 		return fmt.Errorf("summary of %s: %w", s.MeetingID, err)
 	}
+
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
+
 	previous := reg.summaryByMeeting[s.MeetingID].body
 	interrupted := previous.Phase != e.body.Phase && isSittingInterrupted(e.body.Phase)
 	if previous.Phase != "" &&
 		(interrupted || countNumbersAndIssues(e.body.OfficialVersions) > countNumbersAndIssues(previous.OfficialVersions)) {
 		reg.urgentChangeCount++
 	}
+
 	if previous.Phase != string(meeting.Draft) && previous.schedule() != e.body.schedule() {
 		select {
 		case reg.scheduleChanged <- struct{}{}:
 		default:
 		}
 	}
+
 	if isClosed(e.body.Phase) {
 		select {
 		case reg.closedMeetingChanged <- struct{}{}:
 		default:
 		}
 	}
+
 	for _, f := range e.body.Confidential {
 		reg.options.highestSecretOrder.Store(max(reg.options.highestSecretOrder.Load(), int64(f.Secret.Order)))
 	}
+
 	reg.confidential.replace(previous, e.body)
 	reg.summaryByMeeting[s.MeetingID] = e
 	return nil
@@ -329,6 +357,7 @@ func countNumbersAndIssues(versions []officialSummary) (n int) {
 			n++
 		}
 	}
+
 	return n
 }
 

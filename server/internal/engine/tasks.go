@@ -70,6 +70,7 @@ func (t *Tasks) Do(ctx context.Context, c TaskCommand) (CommandResult, error) {
 	if who.ID == "" {
 		return CommandResult{Code: protocol.CodeNotAllowed, RefusalSubject: "person"}, nil
 	}
+
 	resolved := resolvedTaskCommand{commandID: c.Key.CommandID, commandAsReceived: c.Payload}
 	var err error
 	if resolved.actor, err = t.registry.taskActor(ctx, who, c.Payload); err == nil {
@@ -78,6 +79,7 @@ func (t *Tasks) Do(ctx context.Context, c TaskCommand) (CommandResult, error) {
 	if err != nil && !errors.As(err, &resolved.refusal) {
 		return CommandResult{}, err
 	}
+
 	var r Receipt
 	err = t.store.exclusively(ctx, func() (err error) {
 		r, err = t.executeOnce(ctx, c, resolved)
@@ -93,6 +95,7 @@ func (t *Tasks) Do(ctx context.Context, c TaskCommand) (CommandResult, error) {
 	case ctx.Err() != nil:
 		return CommandResult{}, ctx.Err()
 	}
+
 	slog.Error("cannot save task command", "command", c.Payload.Kind(), "err", err)
 	return CommandResult{Code: protocol.CodeUnavailable}, nil
 }
@@ -102,6 +105,7 @@ func (t *Tasks) executeOnce(ctx context.Context, c TaskCommand, resolved resolve
 	if r, answered, err := t.store.receipt(ctx, tasksLogOwner, c.Key); err != nil || answered {
 		return r, err
 	}
+
 	if c.AfterCommandID != "" {
 		before := c.Key
 		before.CommandID = c.AfterCommandID
@@ -111,6 +115,7 @@ func (t *Tasks) executeOnce(ctx context.Context, c TaskCommand, resolved resolve
 			return Receipt{Code: protocol.CodeUnavailable, RefusalSubject: "previous_command_id"}, nil
 		}
 	}
+
 	return t.execute(ctx, c.Key, resolved)
 }
 
@@ -143,11 +148,13 @@ func (t *Tasks) execute(ctx context.Context, k CommandKey, cmd resolvedTaskComma
 	if err != nil {
 		return r, err
 	}
+
 	cmd.actor.IsClockInDoubt = t.registry.Clock().IsInDoubt()
 	erased := t.registry.rosterActor.State().ErasedFiles
 	if slices.ContainsFunc(filesOf(cmd.commandAsReceived), func(f task.File) bool { return erased[f.Hash] }) {
 		cmd.refusal = &meeting.Refusal{Code: meeting.NotFound, What: "hash"}
 	}
+
 	events, err := cmd.decide(family.state, t.now())
 	var refusal *meeting.Refusal
 	if errors.As(err, &refusal) {
@@ -156,18 +163,22 @@ func (t *Tasks) execute(ctx context.Context, k CommandKey, cmd resolvedTaskComma
 	} else if err != nil {
 		return r, err
 	}
+
 	plan, err := t.planChanges(ctx, family, cmd.commandID, events)
 	if err != nil {
 		return r, err
 	}
+
 	for _, change := range plan.changes {
 		if change.feed.name == protocol.TasksStream(k.PersonID) {
 			r.Positions = setPosition(r.Positions, change.feed.name, change.entries[len(change.entries)-1].Seq)
 		}
 	}
+
 	if k != (CommandKey{}) {
 		plan.batch.Receipts = []Receipt{r}
 	}
+
 	return r, t.store.commit(plan.batch, plan.changes, nil)
 }
 
@@ -183,6 +194,7 @@ func (t *Tasks) rootTaskStreamOf(ctx context.Context, c task.Command) (*taskStre
 	if assign, ok := c.(task.Assign); ok && assign.Parent != "" {
 		ids = append(ids, assign.Parent)
 	}
+
 	for _, id := range ids {
 		if id == "" {
 			continue
@@ -195,6 +207,7 @@ func (t *Tasks) rootTaskStreamOf(ctx context.Context, c task.Command) (*taskStre
 			return t.store.load(ctx, rootTaskStreamPrefix+rows[0].RootTaskID)
 		}
 	}
+
 	return t.store.emptyStream(rootTaskStreamPrefix + string(c.TaskID()))
 }
 

@@ -41,6 +41,7 @@ const maxTaskQueries = 100
 func (t *Tasks) ListForBoard(ctx context.Context, person roster.PersonID, query TaskQuery) ([]task.Task, error) {
 	query.IncludeFinished = query.IncludeFinished || query.ForPublicReview
 	found := map[string]TaskRow{}
+
 	add := func(f TaskFilter, accept func(task.Source) bool) error {
 		rows, err := t.registry.options.Log.Tasks(ctx, f)
 		for _, row := range rows {
@@ -55,21 +56,25 @@ func (t *Tasks) ListForBoard(ctx context.Context, person roster.PersonID, query 
 			}
 			found[row.TaskID] = row
 		}
+
 		return err
 	}
 	if err := add(TaskFilter{Person: string(person), Meeting: query.MeetingID, OnlyOpen: !query.IncludeFinished}, nil); err != nil {
 		return nil, err
 	}
+
 	visible := map[string]func(task.Source) bool{}
 	for _, id := range t.registry.meetingsManagedBy(person) {
 		if !query.OnlyOwn && (query.MeetingID == "" || id == query.MeetingID) {
 			visible[id] = t.registry.visibleTaskSourceFilter(ctx, person, id)
 		}
 	}
+
 	meetingIDs := slices.Collect(maps.Keys(visible))
 	if len(meetingIDs) > maxTaskQueries {
 		meetingIDs = []string{""} // matches all tasks
 	}
+
 	isVisible := func(source task.Source) bool {
 		return visible[source.Meeting] != nil && visible[source.Meeting](source)
 	}
@@ -78,14 +83,17 @@ func (t *Tasks) ListForBoard(ctx context.Context, person roster.PersonID, query 
 			return nil, err
 		}
 	}
+
 	tasks, err := DecodeTasks(slices.Collect(maps.Values(found)))
 	structure := t.registry.rosterActor.State().Org
 	for i := range tasks {
 		tasks[i] = tasks[i].WithUnitNames(structure)
 	}
+
 	if query.ForPublicReview {
 		tasks = t.keepForPublicReview(ctx, tasks, query)
 	}
+
 	return tasks, err
 }
 
@@ -114,6 +122,7 @@ func (t *Tasks) AssignedAtMeeting(ctx context.Context, id string, at time.Time) 
 	if err != nil {
 		return nil, err
 	}
+
 	for _, found := range all {
 		if found.Parent == "" && !at.IsZero() && found.UpdatedAt.After(at) {
 			if found, err = t.rootTaskAt(ctx, found.ID, at); err != nil {
@@ -124,6 +133,7 @@ func (t *Tasks) AssignedAtMeeting(ctx context.Context, id string, at time.Time) 
 			out = append(out, found)
 		}
 	}
+
 	return out, nil
 }
 
@@ -195,6 +205,7 @@ func DecodeTasks(rows []TaskRow) ([]task.Task, error) {
 			}
 		})
 	}
+
 	wg.Wait()
 	slices.SortFunc(out, func(a, b task.Task) int { return cmp.Or(a.AssignedAt.Compare(b.AssignedAt), cmp.Compare(a.ID, b.ID)) })
 	return out, errors.Join(errs...)
@@ -204,12 +215,14 @@ func DecodeTasks(rows []TaskRow) ([]task.Task, error) {
 func (reg *Registry) meetingsManagedBy(person roster.PersonID) (out []string) {
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
+
 	for id, s := range reg.summaryByMeeting {
 		ownRoles := s.body.RolesByPerson[string(person)]
 		if slices.Contains(ownRoles, string(meeting.Chair)) || slices.Contains(ownRoles, string(meeting.Secretary)) {
 			out = append(out, id)
 		}
 	}
+
 	return out
 }
 
@@ -238,6 +251,7 @@ func (t *Tasks) LatestReports(ctx context.Context, tasks []task.Task) (map[task.
 			}
 		}
 	}
+
 	return out, nil
 }
 

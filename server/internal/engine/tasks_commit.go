@@ -28,11 +28,13 @@ func (c *taskChanges) add(name, command string, e task.Event, after task.Task, l
 		c.byStream[name] = change
 		c.changes = append(c.changes, change)
 	}
+
 	e = change.after.EventOrFullTaskToSend(e, after)
 	body, err := task.EncodeBody(e.Body)
 	if err != nil {
 		return err
 	}
+
 	change.after = task.Apply(change.after, e)
 	change.append(LogEntry{CommandID: command, At: e.At, By: string(e.By), For: string(e.For), Body: body})
 	return nil
@@ -42,32 +44,39 @@ func (c *taskChanges) add(name, command string, e task.Event, after task.Task, l
 func (t *Tasks) planChanges(ctx context.Context, family *taskStream, command string, events []task.Event) (taskChanges, error) {
 	plan := taskChanges{batch: LogWriteBatch{Owner: tasksLogOwner}, byStream: map[string]*streamChange[task.List]{}}
 	list := family.state
+
 	loadFamily := func(string) (*taskStream, error) { return family, nil }
 	loadStream := func(name string) (*taskStream, error) { return t.store.load(ctx, name) }
 	rowIndex := map[string]int{}
 	for _, e := range events {
 		before, _ := list.Task(e.Body.TaskID())
 		list = task.Apply(list, e)
+
 		after, _ := list.Task(e.Body.TaskID())
 		if err := plan.add(family.feed.name, command, e, after, loadFamily); err != nil {
 			return plan, err
 		}
+
 		for _, c := range task.DeliveriesForEvent(before, after, e) {
 			if err := plan.add(protocol.TasksStream(string(c.To)), command, c.Event, after, loadStream); err != nil {
 				return plan, err
 			}
 		}
+
 		row, err := taskRowOf(after)
 		if err != nil {
 			return plan, err
 		}
+
 		if i, ok := rowIndex[row.TaskID]; ok {
 			plan.batch.Tasks[i] = row
 			continue
 		}
+
 		rowIndex[row.TaskID] = len(plan.batch.Tasks)
 		plan.batch.Tasks = append(plan.batch.Tasks, row)
 	}
+
 	return plan, nil
 }
 
@@ -75,6 +84,7 @@ func (t *Tasks) planChanges(ctx context.Context, family *taskStream, command str
 func taskRowOf(t task.Task) (TaskRow, error) {
 	t.Result = task.HistoryStep{ID: t.Result.ID, Kind: t.Result.Kind, By: t.Result.By, At: t.ReportedDoneAt()}
 	t.Steps = nil
+
 	row := TaskRow{
 		TaskID:     string(t.ID),
 		RootTaskID: string(t.Root),
@@ -87,9 +97,11 @@ func taskRowOf(t task.Task) (TaskRow, error) {
 	if row.RootTaskID == "" {
 		row.RootTaskID = row.TaskID
 	}
+
 	for _, who := range t.InvolvedPeople() {
 		row.People = append(row.People, string(who))
 	}
+
 	var err error
 	row.Body, err = json.Marshal(t)
 	return row, err
@@ -119,6 +131,7 @@ func (t *Tasks) MayReadFile(ctx context.Context, person string, id task.ID, hash
 			}
 		}
 	}
+
 	return "", false, err
 }
 

@@ -21,16 +21,19 @@ func (reg *Registry) taskActor(ctx context.Context, person roster.Person, c task
 	if !ok {
 		return a, nil
 	}
+
 	reg.mu.Lock()
 	for _, s := range reg.summaryByMeeting {
 		if !s.body.isMeeting() || s.body.IsUnitDraft {
 			continue
 		}
+
 		ownRoles := s.body.RolesByPerson[string(person.ID)]
 		a.MayAssign = a.MayAssign || slices.Contains(ownRoles, string(meeting.Chair))
 		if !slices.Contains(ownRoles, string(meeting.Secretary)) {
 			continue
 		}
+
 		for other, roles := range s.body.RolesByPerson {
 			if slices.Contains(roles, string(meeting.Chair)) {
 				a.MayAssignFor = append(a.MayAssignFor, roster.PersonID(other))
@@ -38,10 +41,12 @@ func (reg *Registry) taskActor(ctx context.Context, person roster.Person, c task
 		}
 	}
 	reg.mu.Unlock()
+
 	assigner := person.ID
 	if !assign.Assigner.IsZero() {
 		assigner = assign.Assigner.Person
 	}
+
 	open, err := reg.options.Log.Tasks(ctx, TaskFilter{Assigner: string(assigner), OnlyOpen: true})
 	a.OpenTasks = len(open)
 	return a, err
@@ -87,6 +92,7 @@ func (reg *Registry) fillTrustedTaskFields(ctx context.Context, person roster.Pe
 		c.Files, err = reg.fillTaskFileMetadata(ctx, person.ID, c.Files)
 		return c, err
 	}
+
 	return c, nil
 }
 
@@ -102,6 +108,7 @@ func filesOf(c task.Command) []task.File {
 	case task.Submit:
 		return c.Files
 	}
+
 	return nil
 }
 
@@ -115,6 +122,7 @@ func (reg *Registry) fillPartiesFromRoster(field string, parties ...*task.Party)
 		}
 		*p = task.PartyOf(room, person.ID)
 	}
+
 	return nil
 }
 
@@ -122,12 +130,14 @@ func (reg *Registry) fillHelpersFromRoster(helpers []task.Party) ([]task.Party, 
 	if len(helpers) > task.MaxHelpers {
 		return helpers, &meeting.Refusal{Code: meeting.TooMany, What: "helpers"}
 	}
+
 	helpers = slices.Clone(helpers)
 	for i := range helpers {
 		if err := reg.fillPartiesFromRoster("helpers", &helpers[i]); err != nil {
 			return helpers, err
 		}
 	}
+
 	return helpers, nil
 }
 
@@ -136,11 +146,13 @@ func (reg *Registry) checkTaskSourceVisible(ctx context.Context, person roster.P
 	if source.Meeting == "" {
 		return nil
 	}
+
 	s, err := reg.committedStateOf(ctx, source.Meeting)
 	visible := s.MaySeeMeeting(person) && (source.Item == "" || s.MaySeeItem(person, source.Item))
 	if err == nil && !visible {
 		err = &meeting.Refusal{Code: meeting.NotFound, What: "source"}
 	}
+
 	return err
 }
 
@@ -149,12 +161,14 @@ func (reg *Registry) fillTaskFileMetadata(ctx context.Context, person roster.Per
 	if len(files) > task.MaxFiles {
 		return files, &meeting.Refusal{Code: meeting.TooMany, What: "files"}
 	}
+
 	files = slices.Clone(files)
 	for i := range files {
 		f, err := reg.lookUpFileInfo(ctx, files[i].Hash)
 		if err != nil {
 			return files, err
 		}
+
 		sent, err := reg.options.Files.WasUploadedBy(ctx, files[i].Hash, string(person))
 		if err == nil && !sent {
 			err = &meeting.Refusal{Code: meeting.NotFound, What: "hash"}
@@ -162,9 +176,11 @@ func (reg *Registry) fillTaskFileMetadata(ctx context.Context, person roster.Per
 		if err != nil {
 			return files, err
 		}
+
 		files[i].Pages = f.PageCount
 		files[i].Bytes = f.SizeBytes
 	}
+
 	return files, nil
 }
 
@@ -210,6 +226,7 @@ func (t *Tasks) reconcileRemovedPeople() {
 			slog.Warn("cannot list open tasks", "err", err)
 			return
 		}
+
 		people := t.registry.rosterActor.State().People
 		removed := map[roster.PersonID]bool{}
 		for _, row := range rows {
@@ -219,6 +236,7 @@ func (t *Tasks) reconcileRemovedPeople() {
 				}
 			}
 		}
+
 		for who := range removed {
 			t.onPersonRemoved(who)
 		}

@@ -48,10 +48,12 @@ func assignTaskCommand(lead roster.PersonID) task.Assign {
 func (fx *fixture) tasksOf(person string) task.List {
 	fx.t.Helper()
 	r := fx.newSubscriberTo(person, protocol.TasksStream(person))
+
 	all := r.takeMessages(fx.t)
 	if len(all) != 1 || all[0].Snapshot == nil {
 		fx.t.Fatalf("%s gets %+v", person, all)
 	}
+
 	b, err := task.Restore(all[0].Snapshot)
 	must(fx.t, err)
 	return b
@@ -76,6 +78,7 @@ func TestTaskReachesAssignee(t *testing.T) { // [Z1] [Z3]
 		if messages[0].By != "clerk" || messages[0].For != "head" {
 			t.Errorf("given by %q for %q", messages[0].By, messages[0].For)
 		}
+
 		must(t, fx.registry.Unsubscribe(context.Background(), member, "tasks/member"))
 		fx.mustDoTasks("member", task.Accept{Ref: firstTaskRef}, task.Submit{
 			Ref:     firstTaskRef,
@@ -85,10 +88,12 @@ func TestTaskReachesAssignee(t *testing.T) { // [Z1] [Z3]
 		expectMessages(t, "away", member.takeMessages(t))
 		at := protocol.Position{Stream: "tasks/member", Epoch: fx.registry.Epoch().Name(), Seq: 1}
 		fx.subscribe(member, at)
+
 		missed := member.takeMessages(t)
 		if len(missed) != 1 || len(missed[0].Events) != 3 || missed[0].Seq != 4 {
 			t.Errorf("back again: %+v", missed)
 		}
+
 		got, _ := fx.tasksOf("member").Task("t1")
 		if got.State != task.Confirmed || got.Assignee.Name != "Ủy viên" || got.Assigner.Name != "Chủ tịch" {
 			t.Errorf("task = %+v, want confirmed, with names from the roster", got)
@@ -106,11 +111,13 @@ func TestTaskCommandIsIdempotent(t *testing.T) { // [C4] [C5] [C6]
 		if r := fx.doTask(key, report); r.Code != protocol.CodeStorageFull {
 			t.Errorf("on a full disk: %+v", r)
 		}
+
 		first := fx.doTask(key, report)
 		refused := fx.nextCommandKey("guest")
 		if r := fx.doTask(refused, task.Accept{Ref: firstTaskRef}); r.Code != protocol.CodeNotFound {
 			t.Errorf("another person's task: result = %+v, want not_found", r)
 		}
+
 		for name, restart := range map[string]func(){"at once": func() {}, "after a restart": fx.reopen, "after a crash": fx.crash} {
 			restart()
 			assertEqual(t, name, fx.doTask(key, report), first)
@@ -121,6 +128,7 @@ func TestTaskCommandIsIdempotent(t *testing.T) { // [C4] [C5] [C6]
 				t.Errorf("%s: %+v", name, got)
 			}
 		}
+
 		early := engine.TaskCommand{Key: fx.nextCommandKey("member"), Payload: task.Accept{Ref: firstTaskRef}, AfterCommandID: "unheard"}
 		if r, err := fx.registry.Tasks().Do(context.Background(), early); err != nil || r.Code != protocol.CodeUnavailable {
 			t.Errorf("out-of-order command = %+v, %v, want unavailable", r, err)
@@ -138,12 +146,14 @@ func TestServerOverwritesUntrustedTaskFields(t *testing.T) { // [C7] [Z2]
 				Message: task.Message{Step: "s1", Files: []task.File{{Hash: fakeHash(c), Name: "a.pdf", Pages: 77}}},
 			}
 		}
+
 		hidden := assignTaskCommand("member")
 		own := assignTaskCommand("member")
 		nobody := assignTaskCommand("nobody")
 		projector := assignTaskCommand("wall")
 		hidden.Source.Item = "i2"
 		own.Assigner = task.Party{}
+
 		for name, c := range map[string]struct {
 			who  string
 			cmd  task.Command
@@ -163,12 +173,15 @@ func TestServerOverwritesUntrustedTaskFields(t *testing.T) { // [C7] [Z2]
 				t.Errorf("%s: %+v, want %s", name, r, c.code)
 			}
 		}
+
 		fx.mustDoTasks("clerk", assignTaskCommand("member"))
 		if r := fx.doTask(fx.nextCommandKey("member"), file("a")); r.Code != protocol.CodeNotFound {
 			t.Errorf("file uploaded by someone else: result = %+v, want not_found", r)
 		}
+
 		fx.files[fakeHash("e")] = engine.FileInfo{PageCount: 3, SizeBytes: 30}
 		fx.mustDoTasks("member", file("e"))
+
 		got, _ := fx.tasksOf("head").Task("t1")
 		if got.Steps[1].Files[0] != (task.File{Hash: fakeHash("e"), Name: "a.pdf", Pages: 3, Bytes: 30}) {
 			t.Errorf("the file is %+v", got.Steps[1].Files)
@@ -185,6 +198,7 @@ func TestRemovedPersonIsMarkedOnTasks(t *testing.T) { // [Z4]
 		if got, _ := fx.tasksOf("head").Task("t1"); got.Assignee.RemovedAt.IsZero() {
 			t.Errorf("assignee = %+v, want RemovedAt set", got.Assignee)
 		}
+
 		// The server is killed before the tasks are updated.
 		fx.mustDoTasks("head", task.Reassign{Ref: firstTaskRef, To: task.Party{Person: "guest"}})
 		body, err := roster.EncodeEvent(roster.PersonRemoved{Person: "guest"})
@@ -198,6 +212,7 @@ func TestRemovedPersonIsMarkedOnTasks(t *testing.T) { // [Z4]
 		}))
 		fx.open()
 		synctest.Wait()
+
 		got, _ := fx.tasksOf("head").Task("t1")
 		if got.Assignee.Person != "guest" || got.Assignee.RemovedAt.IsZero() {
 			t.Errorf("after the next start: %+v", got.Assignee)
@@ -213,12 +228,14 @@ func TestTaskStreamReloadsFromSnapshot(t *testing.T) {
 			time.Sleep(time.Minute)
 			fx.mustDoTasks("head", task.Amend{Ref: firstTaskRef, Description: "Việc " + string(rune('a'+n%20))})
 		}
+
 		want, err := json.Marshal(fx.tasksOf("member").All())
 		must(t, err)
 		fx.crash()
 		if got, err := json.Marshal(fx.tasksOf("member").All()); err != nil || string(got) != string(want) {
 			t.Errorf("after a crash\n%s\nwant\n%s", got, want)
 		}
+
 		part := task.Assign{Ref: task.Ref{Task: "t2"}, Description: "Một phần", Assignee: task.Party{Person: "guest"}, Parent: "t1"}
 		fx.mustDoTasks("member", part)
 		fx.crash()

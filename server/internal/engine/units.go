@@ -33,6 +33,7 @@ func preparersOf(s meeting.State) (out preparers) {
 			out.Units = append(out.Units, item.Details.UnitID)
 		}
 	}
+
 	return preparers{sortedSet(out.People), sortedSet(out.Units)}
 }
 
@@ -56,6 +57,7 @@ func (reg *Registry) FindMeetings(viewer string, filter MeetingFilter) []protoco
 	reg.mu.Lock()
 	summaries := slices.Collect(maps.Values(reg.summaryByMeeting))
 	reg.mu.Unlock()
+
 	structure := reg.rosterActor.State().Org
 	out := []protocol.UnitMeeting{}
 	for _, s := range summaries {
@@ -66,11 +68,13 @@ func (reg *Registry) FindMeetings(viewer string, filter MeetingFilter) []protoco
 			filter.Person != "" && !takesPart {
 			continue
 		}
+
 		m := s.withUnits(viewer, structure)
 		if filter.matchesUnits(structure, m) {
 			out = append(out, m)
 		}
 	}
+
 	slices.SortFunc(out, func(a, b protocol.UnitMeeting) int {
 		return cmp.Or(b.Starts.Compare(a.Starts), cmp.Compare(a.ID, b.ID))
 	})
@@ -84,19 +88,23 @@ func (s cachedMeetingSummary) withUnits(viewer string, structure org.State) prot
 		Invitations:    maps.Clone(s.body.UnitInvitations),
 		AttendingUnits: slices.Collect(maps.Keys(s.body.UnitInvitations)),
 	}
+
 	m.MeetingSummary, m.Visible = s.body.summaryForPerson(viewer, s.StoredMeetingSummary)
 	if !m.Visible {
 		m.MeetingSummary = s.body.MeetingSummary
 		m.Changed = s.ChangedAt
 		m.TakenOver = protocol.TakenOver{}
 	}
+
 	day := meeting.Description{Starts: m.Starts}.Day(s.ChangedAt)
 	for person := range s.body.RolesByPerson {
 		m.AttendingUnits = append(m.AttendingUnits, structure.UnitsOf(roster.PersonID(person), day)...)
 	}
+
 	for _, person := range s.body.Preparers.People {
 		m.PreparingUnits = append(m.PreparingUnits, structure.UnitsOf(person, day)...)
 	}
+
 	m.PreparingUnits = append(m.PreparingUnits, s.body.Preparers.Units...)
 	m.AttendingUnits = sortedSet(m.AttendingUnits)
 	m.PreparingUnits = sortedSet(m.PreparingUnits)
@@ -128,6 +136,7 @@ func (reg *Registry) UnitMeetings(viewer string, filter MeetingFilter) []protoco
 			return !seesAll || !room.Org.IsWithin(unit, filter.UnitID)
 		})
 	}
+
 	return out
 }
 
@@ -142,6 +151,7 @@ func (reg *Registry) OpenUnitInvitations() (out []OpenUnitInvitation) {
 	today := org.DateOf(reg.Now())
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
+
 	for _, s := range reg.summaryByMeeting {
 		for unit, named := range s.body.UnitInvitations {
 			if len(named) == 0 &&
@@ -151,6 +161,7 @@ func (reg *Registry) OpenUnitInvitations() (out []OpenUnitInvitation) {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -168,6 +179,7 @@ func (reg *Registry) HasMeetingRights(ctx context.Context, person roster.PersonI
 	ids := []string{meeting.SharedShelfID}
 	hasRights := false
 	reg.mu.Lock()
+
 	for id, s := range reg.summaryByMeeting {
 		roles, takesPart := s.body.RolesByPerson[string(person)]
 		if takesPart && !s.body.isShelf() && (!s.body.IsUnitDraft || slices.Contains(roles, string(meeting.Secretary))) {
@@ -177,6 +189,7 @@ func (reg *Registry) HasMeetingRights(ctx context.Context, person roster.PersonI
 		}
 	}
 	reg.mu.Unlock()
+
 	for i := 0; i < len(ids) && !hasRights; i++ {
 		s, err := reg.committedStateOf(ctx, ids[i])
 		if err != nil {
@@ -188,6 +201,7 @@ func (reg *Registry) HasMeetingRights(ctx context.Context, person roster.PersonI
 				return s.Items[id].Restricted && slices.Contains(s.Items[id].Audience, person)
 			})
 	}
+
 	return hasRights, nil
 }
 
@@ -196,6 +210,7 @@ func (reg *Registry) NewOrgChange(change org.Change) roster.ChangeOrg {
 	c := roster.ChangeOrg{Change: change, UsedUnits: map[org.UnitID]bool{}, UsedBodies: map[org.BodyID]bool{}}
 	reg.mu.Lock()
 	defer reg.mu.Unlock()
+
 	for _, s := range reg.summaryByMeeting {
 		c.UsedUnits[s.body.HostUnit] = true
 		c.UsedBodies[s.body.Body] = true
@@ -206,6 +221,7 @@ func (reg *Registry) NewOrgChange(change org.Change) roster.ChangeOrg {
 			c.UsedUnits[v.Issuer] = true
 		}
 	}
+
 	return c
 }
 
@@ -215,6 +231,7 @@ func (reg *Registry) followOffice(ctx context.Context, by roster.PersonID) {
 	var ids []string
 	now := reg.Now()
 	reg.mu.Lock()
+
 	for id, s := range reg.summaryByMeeting {
 		phase := meeting.Phase(s.body.Phase)
 		isPast := meeting.Description{Starts: s.body.Starts}.Day(now) < org.DateOf(now)
@@ -225,6 +242,7 @@ func (reg *Registry) followOffice(ctx context.Context, by roster.PersonID) {
 		}
 	}
 	reg.mu.Unlock()
+
 	for _, id := range ids {
 		err := reg.withActor(ctx, id, false, func(actor *MeetingActor) error {
 			return actor.runOnActorGoroutine(ctx, func() {

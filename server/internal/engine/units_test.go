@@ -19,6 +19,7 @@ func TestShownPositionChangesOnTheDayOfATransfer(t *testing.T) { // [U2]
 						t.Fatal(err)
 					}
 				}
+
 				do(roster.SetPerson{Person: roster.Person{ID: "new", Name: "Vũ Thị Chi"}})
 				do(roster.ChangeOrg{Change: org.Change{Units: []org.Unit{{ID: "u", Name: "Văn phòng"}}, Positions: []org.Position{
 					{Person: "new", Unit: "u", Title: "Chuyên viên", Period: org.Period{Until: org.DateOf(time.Now())}},
@@ -27,10 +28,12 @@ func TestShownPositionChangesOnTheDayOfATransfer(t *testing.T) { // [U2]
 				if isServerOff {
 					fx.registry.Close()
 				}
+
 				time.Sleep(day)
 				if isServerOff {
 					fx.open()
 				}
+
 				synctest.Wait()
 				assertEqual(t, "title after", fx.registry.Roster().State().People["new"].Position, "Chánh Văn phòng")
 			})

@@ -28,6 +28,7 @@ func (reg *Registry) UrgentFiles(ctx context.Context) (hashes []string) {
 			}
 		}
 	}
+
 	return hashes
 }
 
@@ -35,6 +36,7 @@ func (reg *Registry) urgentMeetingIDs() (ids []string) {
 	yesterday := reg.Now().Add(-24 * time.Hour) // a meeting may start late, or continue the next day
 	var running, upcoming []protocol.MeetingSummary
 	reg.mu.Lock()
+
 	for _, s := range reg.summaryByMeeting {
 		switch m := s.body.MeetingSummary; {
 		case m.Phase == string(meeting.Open) || m.Phase == string(meeting.Paused):
@@ -50,8 +52,10 @@ func (reg *Registry) urgentMeetingIDs() (ids []string) {
 	slices.SortFunc(upcoming, func(a, b protocol.MeetingSummary) int {
 		return cmp.Or(a.Starts.Compare(b.Starts), cmp.Compare(a.ID, b.ID))
 	})
+
 	for _, m := range slices.Concat(running, upcoming) {
 		ids = append(ids, m.ID)
 	}
+
 	return ids[:min(len(ids), maxUrgentMeetings)]
 }

@@ -18,6 +18,7 @@ func TestUrgentFilesStartWithTheCurrentItem(t *testing.T) {
 			fx.mustSubmit("desk", id, meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Một"}})
 			fx.mustSubmit("desk", id, meeting.AttachDocument{Item: "i1", Document: "d1", Hash: fakeHash(id), Name: "a.pdf"})
 		}
+
 		fx.openSitting()
 		fx.mustSubmit("head", "m1", meeting.SetItemState{Item: "i2", To: meeting.Running})
 		assertEqual(t, "files", fx.registry.UrgentFiles(t.Context()), []string{fakeHash("b"), fakeHash("a"), fakeHash("d"), fakeHash("c")})

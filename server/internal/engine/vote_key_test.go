@@ -42,6 +42,7 @@ func TestClientVoteKeyIsIgnored(t *testing.T) {
 	l.state.Contents = map[meeting.ItemID]meeting.Content{"i": {Votes: []meeting.Voting{v}}}
 	go func() { (<-l.inbox).handle(l) }()
 	h := &Registry{}
+
 	got, err := h.fillSecretVoteKey(t.Context(), l, meeting.OpenVote{Item: "i", Vote: "v", Key: "forged"}, "head")
 	if err != nil || got.Key != "" || got.Vote != "v" {
 		t.Errorf("%+v, %v", got, err)

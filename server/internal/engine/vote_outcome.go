@@ -19,6 +19,7 @@ type VoteOutcome struct {
 func (reg *Registry) VoteOutcome(ctx context.Context, person, id, item, vote string) (report VoteOutcome, ok bool, err error) {
 	var out VoteOutcome
 	var found bool
+
 	err = reg.queryActor(ctx, id, func(actor *MeetingActor) {
 		itemID := meeting.ItemID(item)
 		out.VoteView, found = voteViewFor(actor.state, meeting.PersonID(person), itemID, meeting.VoteID(vote))
@@ -34,6 +35,7 @@ func (reg *Registry) VoteOutcome(ctx context.Context, person, id, item, vote str
 	if err != nil {
 		return report, false, err // the actor may still be writing to out
 	}
+
 	return out, found, nil
 }
 

@@ -18,6 +18,7 @@ func TestBallotTimesAreRevealedWithChoices(t *testing.T) {
 		fx.openVote(poll.NamesShownAfterResult, nil)
 		fx.castBallot("member", 0)
 		fx.castBallot("deputy", 1)
+
 		checkTimes := func(when string, want map[string][]meeting.PersonID) {
 			t.Helper()
 			for who, people := range want {
@@ -30,6 +31,7 @@ func TestBallotTimesAreRevealedWithChoices(t *testing.T) {
 				}
 			}
 		}
+
 		hidden := map[string][]meeting.PersonID{"head": nil, "member": {"member"}, "deputy": {"deputy"}, "guest": nil}
 		checkTimes("while the vote runs", hidden)
 		fx.mustSubmit("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})

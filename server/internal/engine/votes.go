@@ -118,6 +118,7 @@ func (a *MeetingActor) checkVotes() {
 	a.setCountdownRunning(countingDown)
 	now := a.eventTime()
 	next := time.Duration(-1)
+
 	checkWithin := func(d time.Duration) {
 		d = min(max(d, time.Millisecond), maxVoteDeadlineTimer)
 		if next < 0 || d < next {
@@ -127,10 +128,12 @@ func (a *MeetingActor) checkVotes() {
 	if countingDown {
 		checkWithin(countdownInterval)
 	}
+
 	watchChair, issued := a.checkChairPresence()
 	if watchChair {
 		checkWithin(chairCheckInterval)
 	}
+
 	for item, c := range a.state.Contents {
 		for _, v := range c.Votes {
 			switch {
@@ -150,10 +153,12 @@ func (a *MeetingActor) checkVotes() {
 			}
 		}
 	}
+
 	if issued || extended {
 		a.commit()
 		checkWithin(failedWriteRetryDelay) // in case the commit failed
 	}
+
 	a.voteScheduler.nextCheckAt = time.Time{}
 	if next >= 0 {
 		a.voteScheduler.timer.Reset(next)
@@ -176,6 +181,7 @@ func (a *MeetingActor) connectedPeople(stream string) map[meeting.PersonID]bool 
 			}
 		}
 	}
+
 	return connected
 }
 
@@ -192,6 +198,7 @@ func (reg *Registry) ConnectedPeople(ctx context.Context, id string) ([]string, 
 	if err != nil {
 		return nil, err
 	}
+
 	slices.Sort(out)
 	return out, nil
 }
@@ -228,6 +235,7 @@ func (a *MeetingActor) callBallotBox(name string, f func(ctx context.Context) re
 	if a.options.BallotBox == nil || a.voteScheduler.hasBallotBoxCallByVote[name] {
 		return
 	}
+
 	a.voteScheduler.hasBallotBoxCallByVote[name] = true
 	a.voteScheduler.wg.Go(func() {
 		r := f(a.voteScheduler.ctx)
@@ -249,6 +257,7 @@ func (a *MeetingActor) countSecretVote(item meeting.ItemID, v meeting.Voting) ti
 		since = time.Now()
 		a.voteScheduler.ballotWaitStartByVote[name] = since
 	}
+
 	stillWaiting := time.Since(since) < lateBallotTimeout
 	a.callBallotBox(name, func(ctx context.Context) request {
 		if stillWaiting && v.Voted.Len() > 0 {
@@ -256,6 +265,7 @@ func (a *MeetingActor) countSecretVote(item meeting.ItemID, v meeting.Voting) ti
 				return runFunctionRequest(func() {})
 			}
 		}
+
 		list, err := a.options.BallotBox.Seal(ctx, name)
 		return runFunctionRequest(func() {
 			if err != nil {
@@ -266,9 +276,11 @@ func (a *MeetingActor) countSecretVote(item meeting.ItemID, v meeting.Voting) ti
 			a.issueVoteCommand("count", item, v, meeting.CountVote{Item: item, Vote: v.ID, Name: name, List: list})
 		})
 	})
+
 	if stillWaiting {
 		return lateBallotCheckInterval
 	}
+
 	return failedWriteRetryDelay
 }
 
@@ -279,6 +291,7 @@ func (a *MeetingActor) discardBallots(item meeting.ItemID, v meeting.Voting) {
 	if a.voteScheduler.votesWithDestroyedBallots[name] {
 		return
 	}
+
 	a.callBallotBox(name, func(ctx context.Context) request {
 		err := a.options.BallotBox.Discard(ctx, name)
 		return runFunctionRequest(func() {
@@ -306,6 +319,7 @@ func hasPendingVote(s meeting.State) bool {
 			}
 		}
 	}
+
 	return false
 }
 
@@ -330,6 +344,7 @@ type VoteView struct {
 func (reg *Registry) Vote(ctx context.Context, person, id, item, vote string) (s VoteView, ok bool, err error) {
 	var view VoteView
 	var found bool
+
 	err = reg.queryActor(ctx, id, func(actor *MeetingActor) {
 		view, found = voteViewFor(actor.state, meeting.PersonID(person), meeting.ItemID(item), meeting.VoteID(vote))
 		if view.CanManage {
@@ -341,6 +356,7 @@ func (reg *Registry) Vote(ctx context.Context, person, id, item, vote string) (s
 	if err != nil {
 		return s, false, err
 	}
+
 	return view, found, nil
 }
 
@@ -351,19 +367,23 @@ func voteViewFor(s meeting.State, person meeting.PersonID, item meeting.ItemID, 
 	if out.Voting, ok = s.Contents[item].FindVote(vote); !ok {
 		return out, false
 	}
+
 	out.WhyMayNotVote = s.WhyMayNotVote(person, item, out.Voting)
 	out.CanManage = s.MayChair(person) || out.Voting.Plan.InAdvance && s.People[person].HasRole(meeting.Secretary)
 	if b, voted := s.BallotOf(item, vote, person); voted {
 		out.OwnBallot = &b
 	}
+
 	mayPreview := s.MayPreviewResult(person, out.Voting)
 	if mayPreview {
 		out.Voting = s.Sealed[item].Votes[vote].Preview(out.Voting)
 	}
+
 	if v := out.Voting; v.WasAnnounced() || v.HasResult() && mayPreview {
 		out.Result = &v.Result
 		out.Digest = v.Digest
 	}
+
 	return out, true
 }
 
@@ -379,10 +399,12 @@ func (reg *Registry) closeIfAllVoted(ctx context.Context, actor *MeetingActor, i
 	if err != nil || v.State != meeting.AcceptingBallots || !v.Plan.AutoClose || len(v.PendingVoters()) > 0 {
 		return err
 	}
+
 	n, err := reg.options.BallotBox.Count(ctx, VoteNameInBallotBox(actor.id, meeting.ItemID(item), v.ID))
 	if err != nil || n < v.Voted.Len() {
 		return err
 	}
+
 	return actor.enqueueRequest(ctx, runFunctionRequest(func() {
 		current, _ := actor.state.Contents[meeting.ItemID(item)].FindVote(v.ID)
 		if current.Voted.Len() != v.Voted.Len() || len(current.PendingVoters()) > 0 {
@@ -399,10 +421,12 @@ func (a *MeetingActor) refuseSecretVoteWithoutKey(c meeting.Command) *meeting.Re
 	if !ok || open.Key != "" {
 		return nil
 	}
+
 	v, ok := a.batch.state.Contents[open.Item].FindVote(open.Vote)
 	if !ok || v.Plan.Poll.Mode != poll.Secret || v.State != meeting.Prepared && v.State != meeting.QuestionDisplayed {
 		return nil
 	}
+
 	return &meeting.Refusal{Code: protocol.CodeUnavailable, What: "key"}
 }
 
@@ -415,6 +439,7 @@ func (reg *Registry) fillSecretVoteKey(
 ) (meeting.OpenVote, error) {
 	c.Key = ""
 	var secret bool
+
 	err := actor.runOnActorGoroutine(ctx, func() {
 		s, _ := voteViewFor(actor.state, person, c.Item, c.Vote)
 		v := s.Voting
@@ -426,6 +451,7 @@ func (reg *Registry) fillSecretVoteKey(
 	if reg.options.BallotBox == nil {
 		return c, &meeting.Refusal{Code: meeting.BadState, What: "ballot box"}
 	}
+
 	key, err := reg.options.BallotBox.PublicKey(ctx, VoteNameInBallotBox(actor.id, c.Item, c.Vote))
 	c.Key = base64.StdEncoding.EncodeToString(key)
 	return c, err

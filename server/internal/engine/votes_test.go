@@ -66,6 +66,7 @@ func (b *fakeBallotBox) Count(context.Context, string) (int, error) {
 	if meanwhile != nil {
 		meanwhile(n)
 	}
+
 	return n, nil
 }
 
@@ -87,6 +88,7 @@ func listedBallot(token byte, mark int) poll.ListedBallot {
 func (fx *fixture) openVote(mode poll.Mode, change func(*meeting.VotePlan)) {
 	fx.t.Helper()
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
+
 	plan := meeting.VotePlan{
 		Question: "Thông qua?",
 		Electors: meeting.Members,
@@ -95,6 +97,7 @@ func (fx *fixture) openVote(mode poll.Mode, change func(*meeting.VotePlan)) {
 	if change != nil {
 		change(&plan)
 	}
+
 	fx.mustSubmit("desk", "m1", meeting.PrepareVote{Item: "i1", Vote: "v1", Plan: plan})
 	fx.mustSubmit("head", "m1", meeting.OpenVote{Item: "i1", Vote: "v1", Key: "forged"})
 }
@@ -126,8 +129,10 @@ func TestVoteClosesAtDeadline(t *testing.T) {
 		if s := fx.voteView("head"); s.Voting.State != meeting.AcceptingBallots {
 			t.Fatalf("state = %s after 59 seconds, want polling", s.Voting.State)
 		}
+
 		time.Sleep(time.Second)
 		synctest.Wait()
+
 		s := fx.voteView("head")
 		if s.Voting.State != meeting.Tallied || s.Voting.Cause != meeting.ClosedByDeadline || s.Result == nil || s.Result.For != 1 {
 			t.Errorf("%+v", s)
@@ -138,14 +143,17 @@ func TestVoteClosesAtDeadline(t *testing.T) {
 		if s := fx.voteView("deputy"); s.OwnBallot != nil || s.Voting.Choices.Len() > 0 {
 			t.Errorf("the deputy: %+v", s)
 		}
+
 		last := withoutPresence(r.takeMessages(t))
 		if n := len(last); n < 2 || !strings.Contains(string(last[n-2].Body), "vote.closed") || last[n-2].By != "" {
 			t.Errorf("messages = %q, want vote.closed by the server", describeMessages(last))
 		}
+
 		fx.mustSubmit("head", "m1", meeting.AnnounceVote{Item: "i1", Vote: "v1"})
 		if s := fx.voteView("deputy"); s.Result == nil || s.Voting.Choices.Len() != 1 {
 			t.Errorf("the deputy, after it: %+v", s)
 		}
+
 		fx.checkSameAfterRestart(fx.crash)
 	})
 }
@@ -162,6 +170,7 @@ func TestVoteEndsAfterARestart(t *testing.T) {
 				time.Sleep(away)
 				before := fx.log.AppendCount() // expired votes end while the registry opens
 				fx.open()
+
 				if away < time.Minute {
 					time.Sleep(time.Minute - away - time.Second)
 					synctest.Wait()
@@ -169,11 +178,13 @@ func TestVoteEndsAfterARestart(t *testing.T) {
 						t.Fatal("vote ended early")
 					}
 				}
+
 				time.Sleep(9 * time.Second)
 				synctest.Wait()
 				if away > time.Minute {
 					fx.castBallot("member", 0) // the ballot that the client queued while the server was down
 				}
+
 				time.Sleep(5 * time.Second)
 				synctest.Wait()
 				if fx.log.AppendCount() == before {
@@ -197,6 +208,7 @@ func TestExtendedVoteEndsLater(t *testing.T) {
 		if s := fx.voteView("head"); s.Voting.State != meeting.AcceptingBallots {
 			t.Fatal("vote ended at its original deadline")
 		}
+
 		fx.mustSubmit("head", "m1", meeting.ExtendVote{Item: "i1", Vote: "v1"})
 		time.Sleep(24 * time.Hour)
 		synctest.Wait()
@@ -221,10 +233,12 @@ func TestVoteWaitsForDisconnectedVoters(t *testing.T) {
 		fx.registry.UnsubscribeAll(deputy)
 		time.Sleep(time.Hour)
 		synctest.Wait()
+
 		s := fx.voteView("head")
 		if s.Voting.State != meeting.AcceptingBallots || !slices.Equal(s.Voting.OfflineVoters, []meeting.PersonID{"deputy"}) {
 			t.Fatalf("%s, held for %v", s.Voting.State, s.Voting.OfflineVoters)
 		}
+
 		fx.newSubscriberTo("deputy", "item/m1/i1")
 		fx.mustSubmit("head", "m1", meeting.ExtendVote{Item: "i1", Vote: "v1", Until: time.Now().Add(time.Minute)})
 		time.Sleep(time.Minute)
@@ -242,11 +256,13 @@ func TestVoteEndIsRetriedAfterFullDisk(t *testing.T) {
 		for range 3 {
 			fx.log.FailNext(engine.ErrStorageFull)
 		}
+
 		time.Sleep(61 * time.Second)
 		synctest.Wait()
 		if s := fx.voteView("head"); s.Voting.State != meeting.AcceptingBallots {
 			t.Fatalf("state = %s although the write failed, want polling", s.Voting.State)
 		}
+
 		time.Sleep(10 * time.Second)
 		synctest.Wait()
 		if s := fx.voteView("head"); s.Voting.State != meeting.Tallied {
@@ -262,9 +278,11 @@ func TestSecretVoteIsCounted(t *testing.T) {
 		if s := fx.voteView("head"); s.Voting.Key != "a2V5IG9mIG0xL2kxL3Yx" { // "key of m1/i1/v1"
 			t.Errorf("the key is %q", s.Voting.Key)
 		}
+
 		for _, who := range []string{"head", "deputy", "member"} {
 			fx.mustSubmit(who, "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 		}
+
 		fx.ballotBox.put(listedBallot(7, 0), listedBallot(3, 1))
 		fx.ballotBox.setFailing(true)
 		fx.mustSubmit("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
@@ -272,10 +290,12 @@ func TestSecretVoteIsCounted(t *testing.T) {
 		if s := fx.voteView("head"); s.Voting.State != meeting.PollClosed {
 			t.Fatalf("state = %s while the ballot box fails, want closed", s.Voting.State)
 		}
+
 		fx.crash() // it goes on after a restart
 		fx.ballotBox.setFailing(false)
 		time.Sleep(30 * time.Second) // one ballot never comes
 		synctest.Wait()
+
 		s := fx.voteView("head")
 		if s.Voting.State != meeting.Tallied || s.Result.Cast != 2 || s.Result.NotVoted != 1 || s.Result.Reason != poll.TooFewVotes {
 			t.Fatalf("%s %+v", s.Voting.State, s.Result)
@@ -283,11 +303,13 @@ func TestSecretVoteIsCounted(t *testing.T) {
 		if want := poll.BallotListDigest("m1/i1/v1", []poll.ListedBallot{listedBallot(3, 1), listedBallot(7, 0)}); s.Digest != want {
 			t.Errorf("digest %s, want %s", s.Digest, want)
 		}
+
 		for stream, v := range fx.view("head", "m1") {
 			if text := string(v.Snapshot); strings.Contains(text, "0700000000") || strings.Contains(text, `"cast":`) {
 				t.Errorf("%s reveals the result before the announcement: %s", stream, text)
 			}
 		}
+
 		fx.checkSameAfterRestart(fx.reopen)
 		if fx.ballotBox.sealCount != 1 {
 			t.Errorf("counted %d times", fx.ballotBox.sealCount)
@@ -311,6 +333,7 @@ func TestVotesOfSimilarNamesAreAllCounted(t *testing.T) {
 				Rule:    rule,
 			},
 		}
+
 		for _, at := range []struct {
 			item meeting.ItemID
 			vote meeting.VoteID
@@ -320,15 +343,18 @@ func TestVotesOfSimilarNamesAreAllCounted(t *testing.T) {
 				Type:    meeting.ItemDecide,
 				Details: meeting.ItemDetails{Title: string(at.item)},
 			})
+
 			fx.mustSubmit("desk", "m1", meeting.PrepareVote{Item: at.item, Vote: at.vote, Plan: plan})
 			fx.mustSubmit("head", "m1", meeting.SetItemState{Item: at.item, To: meeting.Running})
 			fx.mustSubmit("head", "m1", meeting.OpenVote{Item: at.item, Vote: at.vote})
 			fx.mustSubmit("head", "m1", meeting.CloseVote{Item: at.item, Vote: at.vote})
 			synctest.Wait()
+
 			s, _, err := fx.registry.Vote(context.Background(), "head", "m1", string(at.item), string(at.vote))
 			if err != nil || s.Voting.State != meeting.Tallied {
 				t.Fatalf("the vote %s of %s is %s: %v", at.vote, at.item, s.Voting.State, err)
 			}
+
 			fx.mustSubmit("head", "m1", meeting.AnnounceVote{Item: at.item, Vote: at.vote})
 		}
 	})
@@ -345,6 +371,7 @@ func TestCountWaitsForInFlightBallots(t *testing.T) { // [Q9]
 				for _, who := range []string{"head", "deputy", "member"} {
 					fx.mustSubmit(who, "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 				}
+
 				fx.ballotBox.put(listedBallot(1, 0))
 				fx.ballotBox.setFailing(true) // a failed count must not end the wait
 				fx.mustSubmit("head", "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
@@ -357,6 +384,7 @@ func TestCountWaitsForInFlightBallots(t *testing.T) { // [Q9]
 				if s := fx.voteView("head"); s.Voting.State != meeting.PollClosed {
 					t.Fatalf("state = %s while a ballot is in flight", s.Voting.State)
 				}
+
 				fx.ballotBox.put(listedBallot(3, 0))
 				time.Sleep(time.Second)
 				synctest.Wait()
@@ -379,6 +407,7 @@ func TestSecretVoteClosesWithItsLastBallot(t *testing.T) {
 			}
 			synctest.Wait()
 		}
+
 		fx.mustSubmit("head", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 		castBallot(1)
 		fx.mustSubmit("deputy", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
@@ -387,6 +416,7 @@ func TestSecretVoteClosesWithItsLastBallot(t *testing.T) {
 		if s := fx.voteView("head"); s.Voting.State != meeting.AcceptingBallots {
 			t.Fatalf("state = %s while a ballot is in flight", s.Voting.State)
 		}
+
 		castBallot(3)
 		if s := fx.voteView("head"); s.Voting.State != meeting.Tallied || s.Voting.Cause != meeting.ClosedAllVoted || s.Result.For != 3 {
 			t.Errorf("%s %+v", s.Voting.State, s.Result)
@@ -401,15 +431,18 @@ func TestAutoCloseWaitsForLateVoter(t *testing.T) {
 		fx.openSitting()
 		fx.mustSubmit("desk", "m1", meeting.SetParticipant{Participant: meeting.Participant{Person: "outsider", Member: true}})
 		fx.openVote(poll.Secret, func(plan *meeting.VotePlan) { plan.AutoClose, plan.AllowLate = true, true })
+
 		for _, who := range []string{"head", "deputy", "member"} {
 			fx.mustSubmit(who, "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 		}
+
 		fx.ballotBox.onCount = func(n int) {
 			if n == 3 {
 				fx.mustSubmit("outsider", "m1", meeting.RecordPresence{As: attendance.Present})
 				fx.mustSubmit("outsider", "m1", meeting.TakeBallot{Item: "i1", Vote: "v1"})
 			}
 		}
+
 		for token := range byte(4) {
 			if s := fx.voteView("head"); s.Voting.State != meeting.AcceptingBallots {
 				t.Fatalf("%s with %d ballots of 4", s.Voting.State, token)
@@ -420,6 +453,7 @@ func TestAutoCloseWaitsForLateVoter(t *testing.T) {
 			}
 			synctest.Wait()
 		}
+
 		if s := fx.voteView("head"); s.Voting.Cause != meeting.ClosedAllVoted || s.Result == nil || s.Result.For != 4 {
 			t.Errorf("%s %+v", s.Voting.State, s.Result)
 		}
@@ -449,12 +483,14 @@ func TestSealedStreamRejectsSubscription(t *testing.T) {
 		fx.openSitting()
 		fx.openVote(poll.NamesShownAfterResult, nil)
 		fx.castBallot("member", 1)
+
 		r := fx.newSubscriberTo("head", "sealed/m1/i1", "item/sealed/m1", "sealed/m1")
 		for _, m := range r.takeMessages(t) {
 			if m.Code == "" || len(m.Snapshot) > 0 {
 				t.Errorf("%s %s %s", m.Type, m.Stream, m.Snapshot)
 			}
 		}
+
 		res := fx.submitAndWait("deputy", "m1", meeting.CastVote{Item: "i1", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}})
 		if len(res.Positions) != 1 || strings.HasPrefix(res.Positions[0].Stream, "sealed") {
 			t.Errorf("Positions = %v, want one stream that is not sealed", res.Positions)
@@ -471,11 +507,13 @@ func TestOnlyAudienceReadsVote(t *testing.T) {
 				t.Errorf("%s: %v, %v", who, ok, err)
 			}
 		}
+
 		for _, at := range [][3]string{{"m1", "i1", "none"}, {"m1", "none", "v1"}, {"none", "i1", "v1"}, {"m 1", "i1", "v1"}} {
 			if _, ok, err := fx.registry.Vote(context.Background(), "head", at[0], at[1], at[2]); ok || err != nil {
 				t.Errorf("%v: %v, %v", at, ok, err)
 			}
 		}
+
 		if s := fx.voteView("guest"); (s.WhyMayNotVote == "") || s.CanManage {
 			t.Errorf("%+v", s)
 		}
@@ -488,6 +526,7 @@ func TestConcurrentVoteOpenAndCloseLosesNoBallot(t *testing.T) {
 		withFixture(t, func(t *testing.T, fx *fixture) {
 			fx.openSitting()
 			fx.openVote(poll.NamesShownAfterResult, nil)
+
 			var wait []<-chan engine.CommandResult
 			for _, who := range []string{"head", "deputy", "member"} {
 				wait = append(wait, fx.send(fx.nextCommandKey(who), "m1", meeting.CastVote{
@@ -501,12 +540,14 @@ func TestConcurrentVoteOpenAndCloseLosesNoBallot(t *testing.T) {
 					fx.send(fx.nextCommandKey("head"), "m1", meeting.CloseVote{Item: "i1", Vote: "v1"})
 				}
 			}
+
 			counted := 0
 			for _, w := range wait {
 				if r := <-w; r.Code == "" {
 					counted++
 				}
 			}
+
 			if s := fx.voteView("head"); s.Result == nil || s.Result.Cast != counted || counted != 2 {
 				t.Errorf("%d acknowledged, %+v", counted, s.Result)
 			}

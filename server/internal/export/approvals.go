@@ -54,6 +54,7 @@ func (a *Approvals) List(ctx context.Context) (protocol.ExportApprovals, error) 
 			out.Requests = append(out.Requests, r)
 		}
 	}
+
 	return out, err
 }
 
@@ -79,6 +80,7 @@ func (a *Approvals) Request(ctx context.Context, by string) error {
 func (a *Approvals) Approve(ctx context.Context, by, requester string) error {
 	a.mu.Lock()
 	defer a.mu.Unlock()
+
 	r, err := a.find(ctx, requester)
 	switch {
 	case err != nil || r.ApprovedBy != "":
@@ -86,6 +88,7 @@ func (a *Approvals) Approve(ctx context.Context, by, requester string) error {
 	case by == requester:
 		return refuse(protocol.CodeSecondPerson, "")
 	}
+
 	r.ApprovedBy = by
 	return a.save(ctx, "export_approved", r, approvalLifetime)
 }
@@ -94,12 +97,14 @@ func (a *Approvals) Approve(ctx context.Context, by, requester string) error {
 func (a *Approvals) Withdraw(ctx context.Context, requester string) error {
 	a.mu.Lock()
 	defer a.mu.Unlock()
+
 	if _, err := a.find(ctx, requester); err != nil {
 		return err
 	}
 	if err := a.KV.Delete(ctx, approvalKeyPrefix+requester); err != nil {
 		return err
 	}
+
 	return a.record(ctx, "export_withdrawn", requester)
 }
 
@@ -108,11 +113,13 @@ func (a *Approvals) check(ctx context.Context, person roster.PersonID) error {
 	if !a.Registry.Roster().State().People[person].IsSecretary() {
 		return refuse(meeting.NotAllowed, "role")
 	}
+
 	all, err := a.List(ctx)
 	isApproved := func(r protocol.ExportApproval) bool { return r.RequestedBy == string(person) && r.ApprovedBy != "" }
 	if err == nil && all.SecondPerson && !slices.ContainsFunc(all.Requests, isApproved) {
 		return refuse(protocol.CodeSecondPerson, "")
 	}
+
 	return err
 }
 
@@ -121,11 +128,13 @@ func (a *Approvals) find(ctx context.Context, requester string) (protocol.Export
 	if err != nil {
 		return protocol.ExportApproval{}, err
 	}
+
 	for _, r := range all.Requests {
 		if r.RequestedBy == requester {
 			return r, nil
 		}
 	}
+
 	return protocol.ExportApproval{}, refuse(meeting.NotFound, "person")
 }
 
@@ -133,6 +142,7 @@ func (a *Approvals) find(ctx context.Context, requester string) (protocol.Export
 func (a *Approvals) save(ctx context.Context, action string, r protocol.ExportApproval, lifetime time.Duration) error {
 	now := a.Registry.Now().UTC().Truncate(time.Second)
 	r.Expires = now.Add(lifetime)
+
 	data, err := json.Marshal(r)
 	if err != nil {
 		return err
@@ -140,6 +150,7 @@ func (a *Approvals) save(ctx context.Context, action string, r protocol.ExportAp
 	if err := a.record(ctx, action, r.RequestedBy); err != nil {
 		return err
 	}
+
 	return a.KV.Put(ctx, kvstore.File{Name: approvalKeyPrefix + r.RequestedBy, By: r.RequestedBy, At: now, Data: data})
 }
 

@@ -32,6 +32,7 @@ func (j *Job) checkDossier() error {
 		slices.ContainsFunc(documents, func(d protocol.DossierDocument) bool { return !d.IsValid() }):
 		return refuse(meeting.Invalid, "documents")
 	}
+
 	return nil
 }
 
@@ -67,6 +68,7 @@ func (j *Job) listArchive(s meeting.State, data generator.MeetingData) ([]dossie
 		s.Purpose == meeting.ForMeeting {
 		j.Warn(protocol.WarningMinutesNotIssued, "")
 	}
+
 	entries := j.issuedDocuments(s, data.Office.Org)
 	for _, id := range s.Agenda {
 		ofItem, err := j.itemDocuments(s, id, data)
@@ -75,6 +77,7 @@ func (j *Job) listArchive(s meeting.State, data generator.MeetingData) ([]dossie
 		}
 		entries = append(entries, ofItem...)
 	}
+
 	return slices.DeleteFunc(entries, func(e dossierEntry) bool {
 		isOmitted := e.hasRules || j.Registry.IsConfidential(e.hash)
 		if isOmitted {
@@ -91,6 +94,7 @@ func (j *Job) writeArchive(ctx context.Context, w io.Writer, s meeting.State, da
 	if err != nil {
 		return err
 	}
+
 	dossier := sip.Dossier{
 		Meeting:    j.Meeting,
 		FileCode:   j.fileCode(s),
@@ -103,10 +107,12 @@ func (j *Job) writeArchive(ctx context.Context, w io.Writer, s meeting.State, da
 		Software:   j.Program,
 		Created:    j.Now,
 	}
+
 	for _, e := range entries {
 		dossier.Start = slices.MinFunc([]time.Time{dossier.Start, e.at, cmp.Or(e.Date, e.at)}, time.Time.Compare)
 		dossier.End = slices.MaxFunc([]time.Time{dossier.End, e.at}, time.Time.Compare)
 	}
+
 	a := &archiveWriter{Job: j, out: sip.NewWriter(w, dossier)}
 	for n, e := range entries {
 		a.share = float64(n) / float64(len(entries))
@@ -119,6 +125,7 @@ func (j *Job) writeArchive(ctx context.Context, w io.Writer, s meeting.State, da
 			return err
 		}
 	}
+
 	contents := sip.Document{
 		Subject:    "Mục lục văn bản",
 		Date:       j.Now,
@@ -128,23 +135,27 @@ func (j *Job) writeArchive(ctx context.Context, w io.Writer, s meeting.State, da
 	if err := a.addGenerated(dossierEntry{Document: contents, generated: data.DossierIndex(dossier.FileCode, a.index, j.Now)}); err != nil {
 		return err
 	}
+
 	return a.out.Close()
 }
 
 func (e *dossierEntry) indexRow(zone *time.Location) []string {
 	number := e.Number
 	date := ""
+
 	subject := e.Subject
 	if e.Symbol != "" {
 		number = cmp.Or(e.fullNumber, number+"/"+e.Symbol)
 		subject = strings.Replace(subject, " số "+number+":", ":", 1) // the number has its own column
 	}
+
 	if !e.Date.IsZero() {
 		date = datefmt.Date(e.Date.In(zone))
 	}
 	if e.Remark != "" {
 		subject += " (" + e.Remark + ")"
 	}
+
 	// as on a letterhead, where some issuers are read
 	return []string{number, date, subject, strings.ToUpper(e.Issuer), strconv.Itoa(e.Pages)}
 }
@@ -169,6 +180,7 @@ func (j *Job) issuedDocuments(s meeting.State, office org.State) (out []dossierE
 		if !v.WasIssued() || v.Ref.Item != "" && !j.includesItem(s, v.Ref.Item) {
 			continue
 		}
+
 		e := dossierEntry{at: v.Issued.At, item: v.Ref.RouteItem(), hash: v.ArchivalFile().Hash, issued: v, Document: sip.Document{
 			Kind:       s.OfficialKindTitle(v.Ref),
 			Date:       v.Issued.At,
@@ -183,9 +195,11 @@ func (j *Job) issuedDocuments(s meeting.State, office org.State) (out []dossierE
 			e.Symbol = v.Issuing.Symbol
 			e.Date = v.Number.Day()
 		}
+
 		if v.State == official.Replaced {
 			e.Remark = "đã được thay thế"
 		}
+
 		out = append(out, e)
 		if e.Scanned {
 			e.hash = v.SearchableFile().Hash
@@ -195,6 +209,7 @@ func (j *Job) issuedDocuments(s meeting.State, office org.State) (out []dossierE
 			out = append(out, e)
 		}
 	}
+
 	return out
 }
 
@@ -203,6 +218,7 @@ func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data generator.M
 	if !j.includesItem(s, id) {
 		return nil, nil
 	}
+
 	restricted := s.Items[id].Restricted
 	remark := "nội dung " + s.ItemNumber(id)
 	for _, d := range s.Contents[id].Documents {
@@ -211,10 +227,12 @@ func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data generator.M
 			if !isArchived {
 				continue
 			}
+
 			if j.Documents.CheckNotErased(v.Hash) != nil {
 				j.Warn(protocol.WarningFileOmitted, d.Title)
 				continue
 			}
+
 			e := dossierEntry{
 				at:         v.At,
 				item:       id,
@@ -232,20 +250,24 @@ func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data generator.M
 			if detail != "" && len(d.Versions) > 1 {
 				e.version = v.Number
 			}
+
 			j.addConfirmedFacts(&e)
 			out = append(out, e)
 		}
 	}
+
 	byTime := func(a, b meeting.Voting) int { return a.Closed.Compare(b.Closed) }
 	for _, v := range slices.SortedStableFunc(slices.Values(s.Contents[id].Votes), byTime) {
 		ref := s.OfficialRefOfVote(official.VoteProtocol, id, v.ID)
 		if !needsVoteRecord(s, id, v) {
 			continue
 		}
+
 		record, err := data.VoteProtocol(id, v.ID)
 		if err != nil {
 			return nil, err
 		}
+
 		out = append(out, dossierEntry{at: v.Closed, generated: record, Document: sip.Document{
 			Kind:       record.Kind,
 			Date:       v.Closed,
@@ -255,6 +277,7 @@ func (j *Job) itemDocuments(s meeting.State, id meeting.ItemID, data generator.M
 			Restricted: restricted,
 		}})
 	}
+
 	return out, nil
 }
 
@@ -267,6 +290,7 @@ func versionRemark(c meeting.Content, d meeting.Document, v meeting.Version) (re
 	case v.Hash == final.Hash:
 		return "", v.Number == final.Number
 	}
+
 	return fmt.Sprintf(", bản %d, đã đưa ra biểu quyết", v.Number), slices.ContainsFunc(c.Votes, func(x meeting.Voting) bool {
 		return x.WasAnnounced() && x.Plan.About.Document == d.ID && x.TextVersion == v.Number
 	})

@@ -20,24 +20,29 @@ func (j *Job) ArchiveContents(ctx context.Context) (out protocol.ArchiveContents
 	if err != nil {
 		return out, err
 	}
+
 	data, err := j.Record(ctx)
 	if err != nil {
 		return out, err
 	}
+
 	j.Warn = func(code, what string) {
 		w := (protocol.ExportWarning{Code: code, What: what})
 		if len(out.Warnings) < protocol.MaxDossierDocuments && !slices.Contains(out.Warnings, w) {
 			out.Warnings = append(out.Warnings, w)
 		}
 	}
+
 	entries, err := j.listArchive(s, data)
 	if err != nil {
 		return out, err
 	}
+
 	for n, e := range entries {
 		if err := j.Progress(float64(n) / float64(len(entries))); err != nil {
 			return out, err
 		}
+
 		switch {
 		case e.issued.IsSignedDigitally():
 			err = j.checkSignatureSupport(ctx, e)
@@ -45,13 +50,16 @@ func (j *Job) ArchiveContents(ctx context.Context) (out protocol.ArchiveContents
 			!slices.ContainsFunc(out.Documents, func(d protocol.DossierDocument) bool { return d.Hash == e.hash }):
 			err = j.propose(ctx, e, &out)
 		}
+
 		if isFaultOfFile(err) {
 			j.Warn(protocol.WarningFileOmitted, e.Subject)
 		} else if err != nil {
 			return out, err
 		}
+
 		err = nil
 	}
+
 	return out, nil
 }
 
@@ -61,15 +69,18 @@ func (j *Job) propose(ctx context.Context, e dossierEntry, out *protocol.Archive
 	if err != nil {
 		return err
 	}
+
 	_ = f.Close() // it was opened only to find a damaged file
 	page, err := j.Documents.Text(ctx, e.hash, 1)
 	if err != nil {
 		return err
 	}
+
 	scans, err := j.Documents.RecognitionProgress(ctx, e.hash)
 	if needsSearchableCopy(scans, e.Pages) && (len(scans.PendingPages) > 0 || scans.RecognizedCount == 0) {
 		j.Warn(protocol.WarningScanNotSearchable, e.Subject)
 	}
+
 	origin := letterhead.ReadOrigin(page.PageText(1))
 	d := protocol.DossierDocument{
 		Hash:   e.hash,
@@ -81,6 +92,7 @@ func (j *Job) propose(ctx context.Context, e dossierEntry, out *protocol.Archive
 	if !d.IsValid() {
 		d = protocol.DossierDocument{Hash: e.hash, Title: e.Subject}
 	}
+
 	d.Version = e.version
 	out.Documents = append(out.Documents, d)
 	return err
@@ -103,14 +115,17 @@ func (j *Job) checkSignatureSupport(ctx context.Context, e dossierEntry) error {
 	if url == "" && e.issued.Extension.Timestamp.IsZero() {
 		j.Warn(protocol.WarningNoTimestamp, e.Subject)
 	}
+
 	signatures, err := j.Documents.Signatures(ctx, e.hash)
 	if err != nil {
 		return err
 	}
+
 	set, err := j.Documents.Trust().CurrentAndAt(ctx, signing.CertifiedTimes(signatures))
 	if err == nil && signing.ValidationDataOf(set, signatures, j.Now, e.issued.Extension.Complete).Incomplete {
 		j.Warn(protocol.WarningNoValidationData, e.Subject)
 	}
+
 	return err
 }
 
@@ -126,6 +141,7 @@ func (j *Job) addConfirmedFacts(e *dossierEntry) {
 				}
 				e.Subject = subject
 			}
+
 			e.fullNumber = number
 			e.Number, e.Symbol = splitNumber(number)
 			e.Date = official.Number{Date: d.Date}.Day()

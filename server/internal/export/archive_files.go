@@ -50,11 +50,13 @@ func (a *archiveWriter) addStored(ctx context.Context, e dossierEntry) error {
 	if err := a.checkMayArchive(ctx, e); err != nil {
 		return err
 	}
+
 	if e.issued.IsSignedDigitally() {
 		if err := a.extend(ctx, &e); err != nil {
 			return err
 		}
 	}
+
 	f, err := a.openFile(ctx, e.hash, e.Subject)
 	if err != nil {
 		if isFaultOfFile(err) {
@@ -63,20 +65,25 @@ func (a *archiveWriter) addStored(ctx context.Context, e dossierEntry) error {
 		return err
 	}
 	defer func() { _ = f.Close() }() // read-only
+
 	scans, err := a.Documents.RecognitionProgress(ctx, e.hash)
 	if err != nil {
 		return err
 	}
+
 	e.Scanned = e.Scanned || isScan(scans.Scans, e.Pages)
 	isPDFA, err := a.add(e, a.copyVerified(f))
 	count := len(a.index)
+
 	if err == nil && e.isIncoming && needsSearchableCopy(scans, e.Pages) {
 		err = a.addSearchableCopy(ctx, e, scans.Scans)
 	}
+
 	// A scan has its own warning, or is followed by the approved PDF/A.
 	if hasCopy := len(a.index) > count; err == nil && !isPDFA && !hasCopy && !e.Scanned {
 		a.Warn(protocol.WarningNotPDFA, e.Subject)
 	}
+
 	return err
 }
 
@@ -100,10 +107,12 @@ func (a *archiveWriter) extend(ctx context.Context, e *dossierEntry) error {
 	case result.TimestampErr != nil:
 		a.Warn(protocol.WarningNoTimestamp, e.Subject)
 	}
+
 	e.hash = file.Hash
 	if result.LacksValidationData {
 		a.Warn(protocol.WarningNoValidationData, e.Subject)
 	}
+
 	return nil
 }
 
@@ -113,32 +122,38 @@ func (a *archiveWriter) addSearchableCopy(ctx context.Context, e dossierEntry, s
 		a.Warn(protocol.WarningScanNotSearchable, e.Subject)
 		return nil
 	}
+
 	folder, err := a.Documents.MkdirTemp()
 	if err != nil {
 		return err
 	}
-	defer func() { _ = os.RemoveAll(folder) }()                  // the next start removes leftovers
+	defer func() { _ = os.RemoveAll(folder) }() // the next start removes leftovers
+
 	f, err := os.Create(filepath.Join(folder, "searchable.pdf")) //nolint:gosec // in our own temporary directory
 	if err != nil {
 		return err
 	}
 	defer func() { _ = f.Close() }() // it is deleted
+
 	if err := a.writeSearchable(ctx, f, e.hash); isFaultOfFile(err) {
 		a.Warn(protocol.WarningScanNotSearchable, e.Subject)
 		return nil
 	} else if err != nil {
 		return err
 	}
+
 	if _, err := f.Seek(0, io.SeekStart); err != nil {
 		return err
 	}
 	if err := a.checkMayArchive(ctx, e); err != nil { // rendering may have taken minutes
 		return err
 	}
+
 	e.Remark = "bản sao tìm kiếm được của bản quét ở trên; chữ do máy nhận dạng, không có chữ ký số"
 	if !e.Scanned {
 		e.Remark = "bản sao tìm kiếm được của tài liệu ở trên; chữ ở các trang quét do máy nhận dạng, không có chữ ký số"
 	}
+
 	_, err = a.add(e, copyFrom(f))
 	return err
 }
@@ -152,6 +167,7 @@ func (a *archiveWriter) writeSearchable(ctx context.Context, f *os.File, hash st
 	if err := document.CheckTempSpace(filepath.Dir(f.Name()), int64(record.Info.PageCount())*bytesPerPage); err != nil {
 		return err
 	}
+
 	w := bufio.NewWriter(f)
 	err = imagepdf.WriteSearchable(w, record.Info.PageSizes, func(page int) (document.Image, []document.Line, error) {
 		if err := a.Progress(a.share); err != nil { // so that others get a turn
@@ -161,5 +177,6 @@ func (a *archiveWriter) writeSearchable(ctx context.Context, f *os.File, hash st
 		rendered, err := a.Documents.Page(ctx, hash, page, document.WidthXL) // over 200 dpi on A4 in both orientations
 		return rendered.Image, text.Lines, errors.Join(textErr, err)
 	})
+
 	return errors.Join(err, w.Flush())
 }

@@ -45,11 +45,13 @@ func (j *Job) writeData(ctx context.Context, w io.Writer) error {
 		ExportedBy: string(j.Person.ID),
 		ExportedAt: j.Now,
 	})}
+
 	d.withOriginals = j.Registry.MayPrepareMeetings(string(j.Person.ID))
 	d.reader = j.Person.ID
 	if j.Kind == protocol.ExportOffice {
 		d.reader = engine.OfficeReader
 	}
+
 	ids := []string{j.Meeting}
 	if j.Meeting == "" {
 		ids = d.allMeetings()
@@ -61,6 +63,7 @@ func (j *Job) writeData(ctx context.Context, w io.Writer) error {
 			return err
 		}
 	}
+
 	for d.steps = len(ids) + 1; d.step < len(ids); d.step++ {
 		if _, err := j.authorize(ctx); err != nil { // a role or an approval may have been withdrawn
 			return err
@@ -69,9 +72,11 @@ func (j *Job) writeData(ctx context.Context, w io.Writer) error {
 			return err
 		}
 	}
+
 	if err := d.addTasks(ctx); err != nil {
 		return err
 	}
+
 	return d.out.Close()
 }
 
@@ -91,19 +96,23 @@ func (d *dataWriter) addMeeting(ctx context.Context, id string) error {
 	if err := d.Progress(float64(d.step) / float64(d.steps)); err != nil {
 		return err
 	}
+
 	h, ok, err := d.Registry.History(ctx, string(d.reader), id)
 	if err != nil || !ok { // the person may have been removed from it meanwhile
 		return err
 	}
+
 	s := h.State
 	day := ""
 	if !s.Starts.IsZero() {
 		day = s.Starts.In(d.Now.Location()).Format("2006-01-02_")
 	}
+
 	group, known := map[meeting.Purpose]string{meeting.ForMeeting: "meetings", meeting.ForOpinions: "opinions"}[s.Purpose]
 	if !known {
 		group = "library"
 	}
+
 	folder := group + "/" + day + protocol.FileNamePart(s.Title) + "_" + id
 	if err := d.out.AddJSON(folder+"/"+bundle.StateName, bundle.State{
 		ID:      id,
@@ -112,20 +121,24 @@ func (d *dataWriter) addMeeting(ctx context.Context, id string) error {
 	}); err != nil {
 		return err
 	}
+
 	if err := d.out.AddLog(folder, h.Entries, h.Withheld); err != nil {
 		return err
 	}
+
 	if d.reader == engine.OfficeReader {
 		err = d.collectOfficeTasks(ctx, id, s)
 	} else {
 		err = d.addOwnNotes(ctx, folder, id)
 	}
+
 	if err != nil {
 		return err
 	}
 	if err := d.addBallots(ctx, folder, id, s); err != nil {
 		return err
 	}
+
 	return d.addFiles(ctx, folder, readableFiles(s, d.reader))
 }
 
@@ -145,10 +158,12 @@ func (d *dataWriter) addOwnNotes(ctx context.Context, folder, id string) error {
 	if err != nil || !notes.HasWritingOrBookmarks() {
 		return err
 	}
+
 	snapshot, err := notes.Snapshot()
 	if err != nil {
 		return err
 	}
+
 	return d.out.AddJSON(folder+"/my-notes.json", json.RawMessage(snapshot))
 }
 
@@ -164,6 +179,7 @@ func (d *dataWriter) addBallots(ctx context.Context, folder, id string, s meetin
 			}
 		}
 	}
+
 	return nil
 }
 
@@ -173,16 +189,19 @@ func (d *dataWriter) addBallotList(ctx context.Context, file, name string, v mee
 	if d.Ballots != nil {
 		ballots, err = d.Ballots.Ballots(ctx, name)
 	}
+
 	if errors.Is(err, ballotbox.ErrNoVote) { // a restored room can lack them
 		d.omit(protocol.WarningBallotsOmitted, file)
 		return nil
 	} else if err != nil {
 		return err
 	}
+
 	list, err := ballotbox.PublicList(name, v, ballots)
 	if err != nil {
 		return err
 	}
+
 	return d.out.AddJSON(file, list)
 }
 
@@ -201,6 +220,7 @@ func readableFiles(s meeting.State, who meeting.PersonID) (files []storedFile) {
 				}
 			}
 		}
+
 		for i, p := range s.Secretariat[id].Submissions {
 			if readable, ok := s.FindSubmission(who, id, p.Hash); ok && readable.ID == p.ID {
 				files = append(files, storedFile{
@@ -212,11 +232,13 @@ func readableFiles(s meeting.State, who meeting.PersonID) (files []storedFile) {
 			}
 		}
 	}
+
 	for _, v := range s.ReadableOfficialVersions(who) {
 		name := fmt.Sprintf("%s_v%d", strings.TrimSuffix(protocol.OfficialFileName(s, v), ".pdf"), v.Version.Version)
 		if v.Ref.Key != "" { // several documents of a kind may have no number yet
 			name += "_" + v.File.Hash[:8]
 		}
+
 		files = append(files, storedFile{bundle.OfficialFolder, name, v.LatestFile().Hash, false})
 		if extended := v.Extension.File.Hash; extended != "" {
 			files = append(files, storedFile{bundle.OfficialFolder, name + "_luu-tru", extended, false})
@@ -225,6 +247,7 @@ func readableFiles(s meeting.State, who meeting.PersonID) (files []storedFile) {
 			files = append(files, storedFile{bundle.OfficialFolder, name + "_ban-dien-tu", v.SearchableFile().Hash, false})
 		}
 	}
+
 	return append(files, answerFiles(s, who, files)...)
 }
 
@@ -236,6 +259,7 @@ func answerFiles(s meeting.State, who meeting.PersonID, listed []storedFile) (fi
 		if a.Late {
 			prefix += "_late"
 		}
+
 		for _, f := range []storedFile{
 			{"answers", prefix + "_" + nameWithoutExtension(a.File.Name), a.File.Hash, false},
 			{"answers", prefix + ".signed", a.Form.Signed.Hash, false},
@@ -247,6 +271,7 @@ func answerFiles(s meeting.State, who meeting.PersonID, listed []storedFile) (fi
 			}
 		}
 	}
+
 	return files
 }
 
@@ -260,10 +285,12 @@ func (d *dataWriter) addFiles(ctx context.Context, folder string, files []stored
 		if err := d.Progress((float64(d.step) + float64(n)/float64(len(files))) / float64(d.steps)); err != nil {
 			return err
 		}
+
 		if file.hasRules || d.Registry.IsConfidential(file.hash) {
 			d.omit(protocol.WarningConfidentialOmitted, path.Join(folder, file.folder, file.name+".pdf"))
 			continue
 		}
+
 		f, err := d.openFile(ctx, file.hash, file.name)
 		if err := d.addFile(path.Join(folder, file.folder, file.name+".pdf"), f, err); err != nil {
 			return err
@@ -271,15 +298,18 @@ func (d *dataWriter) addFiles(ctx context.Context, folder string, files []stored
 		if !d.withOriginals {
 			continue
 		}
+
 		f, name, err := d.Documents.OpenOriginal(ctx, file.hash)
 		if errors.Is(err, &document.Refusal{Code: document.CodeNotFound}) {
 			continue // it was uploaded as a PDF
 		}
+
 		extension := strings.TrimSuffix("."+protocol.FileNamePart(path.Ext(name)), ".")
 		if err := d.addFile(path.Join(folder, bundle.OriginalsFolder, file.name+extension), f, err); err != nil {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -301,14 +331,17 @@ func (d *dataWriter) addTasks(ctx context.Context) error {
 	if d.reader == engine.OfficeReader {
 		return d.out.AddJSON(folder+"/tasks.json", append([]task.Task{}, d.officeTasks...))
 	}
+
 	all, err := d.Registry.Tasks().ListForBoard(ctx, d.Person.ID, engine.TaskQuery{MeetingID: d.Meeting, IncludeFinished: true})
 	if err != nil || len(all) == 0 {
 		return err
 	}
+
 	entries, own, err := d.Registry.Tasks().History(ctx, string(d.Person.ID))
 	if err != nil {
 		return err
 	}
+
 	var files []storedFile
 	for _, t := range own {
 		if at := slices.IndexFunc(all, func(listed task.Task) bool { return listed.ID == t.ID }); at >= 0 {
@@ -316,14 +349,17 @@ func (d *dataWriter) addTasks(ctx context.Context) error {
 			files = append(files, taskFiles(t)...)
 		}
 	}
+
 	if err := d.out.AddJSON(folder+"/tasks.json", all); err != nil {
 		return err
 	}
+
 	if d.Meeting == "" { // the stream has the tasks of all meetings
 		if err := d.out.AddLog(folder, entries, 0); err != nil {
 			return err
 		}
 	}
+
 	return d.addFiles(ctx, folder, files)
 }
 
@@ -340,5 +376,6 @@ func taskFiles(t task.Task) (files []storedFile) {
 			}
 		}
 	}
+
 	return files
 }

@@ -79,6 +79,7 @@ func (j *Job) Check(ctx context.Context) (name string, err error) {
 	default:
 		return bundle.ZIPName(protocol.FileNameParts{Kind: "Dữ liệu", Part: s.Title, Date: j.Now}.Name("zip")), err
 	}
+
 	return file.Name("pdf"), err
 }
 
@@ -96,6 +97,7 @@ func (j *Job) Write(ctx context.Context, w io.Writer) error {
 	case j.Kind == protocol.ExportData || j.Kind == protocol.ExportOffice:
 		return j.writeData(ctx, w)
 	}
+
 	data, err := j.Record(ctx)
 	switch {
 	case err != nil:
@@ -105,6 +107,7 @@ func (j *Job) Write(ctx context.Context, w io.Writer) error {
 	case j.Kind == protocol.ExportForms:
 		return data.PaperForms(w, j.paperVotes(s), j.Now)
 	}
+
 	return j.writeArchive(ctx, w, s, data)
 }
 
@@ -126,9 +129,11 @@ func (j *Job) authorize(ctx context.Context) (s meeting.State, err error) {
 	case j.Kind == protocol.ExportData && j.Meeting == "":
 		return s, nil
 	}
+
 	if s, err = j.authorizeMeeting(ctx); err == nil && j.Kind == protocol.ExportArchive {
 		err = j.checkDossier()
 	}
+
 	return s, err
 }
 
@@ -146,6 +151,7 @@ func (j *Job) authorizeMeeting(ctx context.Context) (meeting.State, error) {
 	case j.Kind == protocol.ExportArchive && (s.Phase != meeting.Closed || s.IsCancelled()):
 		return s, refuse(meeting.BadState, string(s.Phase))
 	}
+
 	return s, nil
 }
 

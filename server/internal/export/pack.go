@@ -36,6 +36,7 @@ func (j *Job) writePack(ctx context.Context, w io.Writer, s meeting.State, data 
 		return err
 	}
 	defer func() { _ = os.RemoveAll(folder) }() // the next start removes leftovers
+
 	p := &packWriter{Job: j, joined: pdfjoin.NewWriter(w), folder: folder}
 	for n, id := range s.Agenda {
 		err := p.addItem(ctx, s, id, func(share float64) error { return j.Progress((float64(n) + share) / float64(len(s.Agenda))) })
@@ -43,11 +44,13 @@ func (j *Job) writePack(ctx context.Context, w io.Writer, s meeting.State, data 
 			return err
 		}
 	}
+
 	if j.Forms {
 		if err := p.addForms(ctx, s, data); err != nil {
 			return err
 		}
 	}
+
 	return p.finish(ctx, s, data)
 }
 
@@ -61,10 +64,12 @@ func (p *packWriter) addEntry(e generator.PackEntry, firstPage int) {
 func (p *packWriter) addItem(ctx context.Context, s meeting.State, id meeting.ItemID, progress func(float64) error) error {
 	item := s.Items[id]
 	number := s.ItemNumber(id)
+
 	entry := generator.PackEntry{Title: number + ". " + s.ItemDetails(id).Title, IsItem: true}
 	if item.Parent != "" {
 		entry.Level = 1
 	}
+
 	documents := s.Contents[id].Documents
 	switch included := p.includesItem(s, id); {
 	case item.Restricted && !included:
@@ -81,10 +86,12 @@ func (p *packWriter) addItem(ctx context.Context, s meeting.State, id meeting.It
 	case item.Restricted:
 		entry.Note = "hạn chế"
 	}
+
 	at := len(p.entries)
 	bookmark := len(p.bookmarks)
 	firstSection := len(p.sections)
 	p.addEntry(entry, 0)
+
 	for n, d := range documents {
 		if err := progress(float64(n) / float64(len(documents))); err != nil {
 			return err
@@ -93,10 +100,12 @@ func (p *packWriter) addItem(ctx context.Context, s meeting.State, id meeting.It
 			return err
 		}
 	}
+
 	if len(p.sections) > firstSection {
 		p.targets[at] = p.sections[firstSection].FirstPage
 		p.bookmarks[bookmark].Page = p.sections[firstSection].FirstPage
 	}
+
 	return nil
 }
 
@@ -106,34 +115,42 @@ func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, c
 ) error {
 	const maxFooterTitle = 70 // runes
 	version, isAdopted := content.VersionOfRecord(d)
+
 	title := []rune(d.Title)
 	if len(title) > maxFooterTitle {
 		title = append(title[:maxFooterTitle], '…')
 	}
+
 	entry := generator.PackEntry{
 		Title: "Tài liệu " + label + ": " + d.Title,
 		Note:  fmt.Sprintf("%d\u00a0trang", version.Pages),
 		Level: level,
 	}
+
 	footer := "Tài liệu " + label + ": " + string(title)
 	if isAdopted {
 		entry.Note = "đã thông qua, " + entry.Note
 	}
+
 	if version.Number > 1 || isAdopted {
 		entry.Note = fmt.Sprintf("bản %d, %s", version.Number, entry.Note)
 		footer = fmt.Sprintf("%s (bản %d)", footer, version.Number)
 	}
+
 	if item.Restricted {
 		footer = "HẠN CHẾ · " + footer
 	}
+
 	request := p.copyRequest(item.ID, version.Hash)
 	request.HasRules = d.Handling.IsConfidential()
+
 	rules, err := p.Confidential.Check(request)
 	if err != nil {
 		p.Warn(protocol.WarningConfidentialOmitted, d.Title)
 		p.addEntry(generator.PackEntry{Title: "Tài liệu " + label, Note: "tài liệu bảo mật, không đưa vào tập này", Level: level}, 0)
 		return nil //nolint:nilerr // the rules forbid a copy, and the pack says so
 	}
+
 	section, strokes, err := p.copyDocument(ctx, item.ID, d.Title, version, rules, footer)
 	if isFaultOfFile(err) {
 		p.Warn(protocol.WarningFileOmitted, d.Title)
@@ -146,12 +163,15 @@ func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, c
 	} else if err != nil {
 		return err
 	}
+
 	section.LabelPrefix = label + ": "
 	p.sections = append(p.sections, section)
 	p.addEntry(entry, section.FirstPage)
+
 	if rules.IsConfidential() {
 		return nil // the outline is part of the text
 	}
+
 	record, err := p.Documents.Document(ctx, version.Hash)
 	offsets := pageOffsets(record.Info.PageSizes, strokes)
 	for _, o := range record.Info.Outline {
@@ -163,6 +183,7 @@ func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, c
 			})
 		}
 	}
+
 	return err
 }
 
@@ -196,20 +217,24 @@ func (p *packWriter) copyDocument(ctx context.Context, item meeting.ItemID, titl
 	if err := p.checkStillReadable(ctx, item, hash); err != nil {
 		return section, nil, err
 	}
+
 	f, err := p.openFile(ctx, hash, version.Name)
 	if err != nil {
 		return section, nil, err
 	}
 	defer func() { _ = f.Close() }() // read-only
+
 	if err := document.CheckTempSpace(p.folder, temporaryCopies*f.SizeBytes); err != nil {
 		return section, nil, err
 	}
+
 	file := f.Name()
 	if rules.IsConfidential() {
 		if file, err = p.writeMarkedCopy(ctx, item, hash); err != nil {
 			return section, nil, err
 		}
 	}
+
 	if p.Notes {
 		annotated := filepath.Join(p.folder, "annotated.pdf")
 		strokes, err := p.Strokes(ctx, item, hash)
@@ -219,12 +244,14 @@ func (p *packWriter) copyDocument(ctx context.Context, item meeting.ItemID, titl
 				written = strokes
 			}
 		}
+
 		if isFaultOfFile(err) {
 			p.Warn(protocol.WarningNotesOmitted, title)
 		} else if err != nil {
 			return section, nil, err
 		}
 	}
+
 	section, err = p.join(ctx, file, pdfjoin.Part{Footer: footer})
 	return section, written, err
 }
@@ -233,15 +260,18 @@ func (p *packWriter) copyDocument(ctx context.Context, item meeting.ItemID, titl
 func (p *packWriter) join(ctx context.Context, file string, part pdfjoin.Part) (pdfjoin.Section, error) {
 	out := filepath.Join(p.folder, "fragment")
 	part.FirstObject = p.joined.NextObject()
+
 	fragment, err := p.Worker.WriteFragment(ctx, file, out, part)
 	if err != nil {
 		return pdfjoin.Section{}, err
 	}
+
 	objects, err := os.Open(out) //nolint:gosec // in our own temporary directory
 	if err != nil {
 		return pdfjoin.Section{}, err
 	}
 	defer func() { _ = objects.Close() }() // read-only
+
 	return p.joined.Add(fragment, objects)
 }
 
@@ -259,6 +289,7 @@ func (j *Job) paperVotes(s meeting.State) (votes []generator.PaperVote) {
 		if state := s.Items[id].State; !j.includesItem(s, id) || state == meeting.Withdrawn || state == meeting.Postponed {
 			continue
 		}
+
 		rank := map[meeting.VoteKind]int{meeting.Amendment: -1} // amendments are put first
 		byRank := func(a, b meeting.Voting) int { return rank[a.Plan.Kind] - rank[b.Plan.Kind] }
 		for _, v := range slices.SortedStableFunc(slices.Values(s.Contents[id].Votes), byRank) {
@@ -271,6 +302,7 @@ func (j *Job) paperVotes(s meeting.State) (votes []generator.PaperVote) {
 			}
 		}
 	}
+
 	return votes
 }
 
@@ -279,6 +311,7 @@ func (p *packWriter) addForms(ctx context.Context, s meeting.State, data generat
 	if err := data.PaperForms(&pdf, p.paperVotes(s), p.Now); err != nil {
 		return err
 	}
+
 	section, err := p.joinGenerated(ctx, pdf.Bytes(), pdfjoin.Part{})
 	section.LabelPrefix = "Biểu mẫu: "
 	p.sections = append(p.sections, section)
@@ -286,6 +319,7 @@ func (p *packWriter) addForms(ctx context.Context, s meeting.State, data generat
 		generator.PackEntry{Title: "Biểu mẫu giấy", Note: "điểm danh, ghi kết quả, phiếu biểu quyết", IsItem: true},
 		section.FirstPage,
 	)
+
 	return err
 }
 
@@ -296,6 +330,7 @@ func (p *packWriter) finish(ctx context.Context, s meeting.State, data generator
 	if err != nil {
 		return err
 	}
+
 	var part pdfjoin.Part
 	for i, a := range places {
 		if p.targets[i] != 0 {
@@ -306,20 +341,24 @@ func (p *packWriter) finish(ctx context.Context, s meeting.State, data generator
 			})
 		}
 	}
+
 	cover, err := p.joinGenerated(ctx, pdf.Bytes(), part)
 	if err != nil {
 		return err
 	}
+
 	cover.LabelPrefix = "Mục lục: "
 	agendaPage := cover.FirstPage + cover.Pages - 1
 	if len(places) > 0 {
 		agendaPage = cover.FirstPage + places[0].Page - 1
 	}
+
 	bookmarks := slices.Insert(p.bookmarks, 0, pdfjoin.Bookmark{Title: "Chương trình và tài liệu"})
 	for i := range bookmarks {
 		if bookmarks[i].Page == 0 { // an entry without pages leads to the agenda
 			bookmarks[i].Page = agendaPage
 		}
 	}
+
 	return p.joined.Finish("Tài liệu họp: "+s.Title, slices.Insert(p.sections, 0, cover), bookmarks)
 }

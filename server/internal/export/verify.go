@@ -40,15 +40,18 @@ func Verify(path string, room Room) (Report, error) {
 		return Report{}, err
 	}
 	defer func() { _ = f.Close() }() // read-only
+
 	sum := sha256.New()
 	size, err := io.Copy(sum, f)
 	if err != nil {
 		return Report{}, err
 	}
+
 	a, err := hashzip.Open(f, size)
 	if err != nil {
 		return Report{}, fmt.Errorf("%s is not a whole ZIP file; if its download was interrupted, export it again: %w", path, err)
 	}
+
 	if !bundle.Verify(a, room.Log) {
 		header, ok := sip.Verify(a)
 		switch {
@@ -60,6 +63,7 @@ func Verify(path string, room Room) (Report, error) {
 			comparePackage(a, header, room)
 		}
 	}
+
 	return Report{a.Report, hex.EncodeToString(sum.Sum(nil))}, nil
 }
 
@@ -72,11 +76,14 @@ func comparePackage(a *hashzip.Archive, header sip.Header, room Room) {
 		a.AddProblem("%v", errors.Join(err, roomErr))
 		return
 	}
+
 	if s.Phase != meeting.Closed || s.IsCancelled() {
 		a.AddProblem("the package names a meeting that has not been held")
 	}
+
 	a.AddUnchecked("whether this is the right dossier; it belongs to the meeting %q", s.Title)
 	a.Logs, a.Events = 1, len(entries)
+
 	isPresent := func(hash string) bool { return slices.Contains(header.Files, hash) }
 	for _, f := range bundle.IssuedFiles(entries) {
 		switch v, _ := s.OfficialDocument(f.Ref).Version(f.Version); {
@@ -93,6 +100,7 @@ func comparePackage(a *hashzip.Archive, header sip.Header, room Room) {
 			a.AddProblem("the package lacks %s; if the package is older than that, make a new one", f)
 		}
 	}
+
 	checkMeetingDocuments(a, s, isPresent, func(hash string) bool { // the room's stream names only erased files
 		return room.IsConfidential(hash) ||
 			slices.ContainsFunc(roomEntries, func(e engine.LogEntry) bool { return bytes.Contains(e.Body, []byte(hash)) })
@@ -128,8 +136,10 @@ func checkGeneratedCount(a *hashzip.Archive, s meeting.State, count int) {
 			}
 		}
 	}
+
 	if count < want {
 		a.AddProblem("the package lacks its index or the record of a vote")
 	}
+
 	a.AddUnchecked("%d files that the log does not name, such as the index, unsigned vote records and copies of scans", count)
 }

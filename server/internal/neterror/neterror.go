@@ -37,6 +37,7 @@ func describe(err error) string {
 	if op, ok := errors.AsType[*net.OpError](err); ok {
 		return op.Error() // an address, and an error of the operating system or the name of a TLS alert
 	}
+
 	netErr, isNetErr := errors.AsType[net.Error](err)
 	invalid, isInvalid := errors.AsType[x509.CertificateInvalidError](err)
 	switch {
@@ -57,6 +58,7 @@ func describe(err error) string {
 	case isInvalid, is[*tls.CertificateVerificationError](err):
 		return "the server's certificate is not valid"
 	}
+
 	return "no valid response; check the address and the port"
 }
 

@@ -101,6 +101,7 @@ func Open(ctx context.Context, source Source, store Store, log *slog.Logger) (*C
 	if err != nil {
 		return nil, err
 	}
+
 	c := &Clock{source: source, periods: saved.Periods, originByPerson: map[string]time.Time{}, verifiedAt: never}
 	elapsed := source.Monotonic()
 	system := source.System().Round(0)
@@ -108,9 +109,11 @@ func Open(ctx context.Context, source Source, store Store, log *slog.Logger) (*C
 	c.origin = start.Add(-elapsed)
 	c.systemOrigin = system.Add(-elapsed)
 	c.steadyOrigin = start.Add(-elapsed)
+
 	if doubt != "" {
 		c.beginDoubt(doubt, saved.LastGood.Add(-elapsed))
 	}
+
 	c.weighEvidence()
 	c.start(store, log)
 	return c, nil
@@ -121,11 +124,13 @@ func (r record) startTime(system time.Time) (time.Time, protocol.ClockProblem) {
 	if r.LastGood.IsZero() {
 		return system, ""
 	}
+
 	guesses := []time.Time{system.Add(r.SystemCorrection), system} // the system clock may have been corrected meanwhile
 	guesses = slices.DeleteFunc(guesses, func(t time.Time) bool { return t.Sub(r.LastGood) < -Tolerance })
 	if len(guesses) == 0 {
 		return r.LastGood, protocol.ClockBehind
 	}
+
 	best := slices.MinFunc(guesses, time.Time.Compare)
 	if guesses[0].Sub(r.LastGood) <= maxOrdinaryGap {
 		best = guesses[0]
@@ -133,6 +138,7 @@ func (r record) startTime(system time.Time) (time.Time, protocol.ClockProblem) {
 	if best.Sub(r.LastGood) <= maxRestartGap && !slices.ContainsFunc(r.Periods, period.isOpen) {
 		return best, ""
 	}
+
 	return best, protocol.ClockUnverified
 }
 
@@ -148,12 +154,14 @@ type Reading struct {
 func (c *Clock) Read() Reading {
 	elapsed := c.lockAndObserve()
 	defer c.mu.Unlock()
+
 	r := Reading{Time: c.origin.Add(elapsed)}
 	if c.doubt != "" {
 		open := c.periods[len(c.periods)-1]
 		r.Period = open.ID
 		r.Since = open.From
 	}
+
 	return r
 }
 
@@ -216,6 +224,7 @@ func (c *Clock) Set(t time.Time) (by time.Duration, err error) {
 	if !t.IsZero() && !isPlausible(t) {
 		return 0, ErrImplausibleTime
 	}
+
 	elapsed := c.lockAndObserve()
 	target := c.origin
 	if !t.IsZero() {
@@ -224,16 +233,19 @@ func (c *Clock) Set(t time.Time) (by time.Duration, err error) {
 	if agree(target, c.systemOrigin) && !c.isSimulated { // a lasting difference of minutes would break TOTP
 		target = c.systemOrigin
 	}
+
 	by = roundStep(target.Sub(c.origin))
 	if by != 0 && c.doubt == "" && c.holdCount > 0 {
 		c.mu.Unlock()
 		return 0, ErrCountdownRunning
 	}
+
 	clear(c.originByPerson)
 	c.trust(target, false)
 	c.verifiedAt = 0
 	c.mu.Unlock()
 	c.publish()
+
 	return by, nil
 }
 
@@ -244,10 +256,12 @@ func (c *Clock) lockAndObserve() (elapsed time.Duration) {
 	if c.isSimulated {
 		return elapsed
 	}
+
 	system := c.source.System().Round(0).Add(-elapsed)
 	if c.source.Monotonic()-elapsed > maxIgnoredDrift/10 { // the goroutine was interrupted between the readings
 		return elapsed
 	}
+
 	switch jump := system.Sub(c.systemOrigin); {
 	case jump.Abs() <= maxIgnoredDrift:
 	case c.doubt == "" && agree(system, c.origin):
@@ -260,6 +274,7 @@ func (c *Clock) lockAndObserve() (elapsed time.Duration) {
 	default:
 		c.systemOrigin = system
 	}
+
 	return elapsed
 }
 
@@ -273,6 +288,7 @@ func (c *Clock) onSystemJump(system time.Time) {
 		c.periods[len(c.periods)-1].EndedByJump = true
 		c.beginDoubt(c.doubt, c.lowerOrigin)
 	}
+
 	c.systemOrigin = system
 	clear(c.originByPerson)
 	c.pending.DevicesMustReconnect = true

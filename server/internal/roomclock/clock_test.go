@@ -61,11 +61,13 @@ func (h *host) restart(downtime, systemError time.Duration) {
 	if h.Clock != nil {
 		h.Close()
 	}
+
 	time.Sleep(downtime)
 	h.isCrashed.Store(false)
 	h.systemError.Store(int64(systemError))
 	start := time.Now()
 	var err error
+
 	h.Clock, err = roomclock.Open(h.t.Context(), roomclock.Source{
 		System:    func() time.Time { return time.Now().Add(time.Duration(h.systemError.Load())) },
 		Monotonic: func() time.Duration { return time.Since(start) - time.Duration(h.slept.Load()) },
@@ -169,6 +171,7 @@ func TestSleepInDoubtDoesNotChangeEarlierTimes(t *testing.T) { // [E15]
 		afternoon := h.Read().Period
 		h.connect(1, 0)
 		h.want("", 0)
+
 		first, _ := h.Correction(morning)
 		if second, _ := h.Correction(afternoon); first != 0 || second != 2*time.Hour {
 			t.Errorf("corrections %v and %v, want 0 and 2h", first, second)
@@ -195,6 +198,7 @@ func TestDevicesMoveOnlyADoubtfulTime(t *testing.T) { // [E14]
 			})
 		})
 	}
+
 	withHost(t, func(h *host) {
 		time.Sleep(12 * time.Hour)
 		h.connect(50, -time.Hour)
@@ -210,6 +214,7 @@ func TestJumpAndSleepAreToldApartByTheDevices(t *testing.T) { // [E13] [E14]
 				reconnects++
 			}
 		})
+
 		h.systemError.Store(int64(46 * day))
 		h.want(protocol.ClockJumped, 0)
 		synctest.Wait()
@@ -269,6 +274,7 @@ func TestPeriodOfAnEarlierRunIsCorrected(t *testing.T) { // [E15]
 				for _, e := range c.deviceErrors {
 					h.connect(1, e)
 				}
+
 				time.Sleep(time.Hour)
 				h.restart(c.downtime, c.nextSystemError)
 				if _, ok := h.Correction(period); ok {
@@ -277,6 +283,7 @@ func TestPeriodOfAnEarlierRunIsCorrected(t *testing.T) { // [E15]
 				if _, err := h.Set(time.Now()); err != nil {
 					t.Fatal(err)
 				}
+
 				h.restart(0, c.nextSystemError)
 				if by, ok := h.Correction(period); by != c.want || !ok {
 					t.Errorf("correction %v, %t, want %v", by, ok, c.want)
@@ -294,10 +301,12 @@ func TestTimeAheadOfTheSystemClockAllowsNoDeletion(t *testing.T) { // [E16]
 		if _, err := h.Set(time.Now().Add(400 * day)); err != nil || h.AllowsDeletion() {
 			t.Errorf("deletions are allowed, or %v", err)
 		}
+
 		h.Hold(true)
 		if _, err := h.Set(time.Now()); !errors.Is(err, roomclock.ErrCountdownRunning) {
 			t.Errorf("during a countdown: %v", err)
 		}
+
 		h.Hold(false)
 		if _, err := h.Set(time.Unix(0, 0)); !errors.Is(err, roomclock.ErrImplausibleTime) {
 			t.Errorf("1970: %v", err)
@@ -305,6 +314,7 @@ func TestTimeAheadOfTheSystemClockAllowsNoDeletion(t *testing.T) { // [E16]
 		if _, err := h.Set(time.Now()); err != nil {
 			t.Fatal(err)
 		}
+
 		h.restart(time.Minute, 0)
 		h.want("", 0)
 	})

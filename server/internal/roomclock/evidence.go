@@ -55,12 +55,14 @@ func (c *Clock) Report(person string, deviceTime time.Time) {
 	if c.isSimulated || !isPlausible(deviceTime) {
 		return
 	}
+
 	elapsed := c.lockAndObserve()
 	before := c.problem()
 	c.originByPerson[person] = deviceTime.Add(-elapsed)
 	c.weighEvidence()
 	changed := c.problem() != before
 	c.mu.Unlock()
+
 	if changed {
 		c.publish()
 	}
@@ -77,6 +79,7 @@ func (c *Clock) problem() protocol.ClockProblem {
 	if c.isSimulated {
 		return ""
 	}
+
 	supporters := c.countAgreeing(c.origin)
 	switch others := len(c.originByPerson) - supporters; {
 	case c.doubt == protocol.ClockUnverified && others > supporters:
@@ -88,9 +91,11 @@ func (c *Clock) problem() protocol.ClockProblem {
 			return protocol.ClockDevicesDiffer
 		}
 	}
+
 	if !agree(c.origin, c.systemOrigin) {
 		return protocol.ClockSystemDiffers
 	}
+
 	return ""
 }
 
@@ -100,6 +105,7 @@ func (c *Clock) weighEvidence() {
 	if c.doubt == "" && c.source.Monotonic() < c.verifiedAt {
 		c.checkProbation()
 	}
+
 	switch {
 	case c.doubt == "":
 	case c.isSupported(c.systemOrigin):
@@ -145,10 +151,12 @@ func (c *Clock) countSupport(origin time.Time) (supporters, rivals int) {
 	maps.DeleteFunc(others, func(_ string, o time.Time) bool { return agree(o, origin) })
 	_, rivals = largestGroup(others)
 	supporters = len(c.originByPerson) - len(others)
+
 	isCorrected := c.doubt == protocol.ClockUnverified && !agree(c.origin, c.systemOrigin)
 	if agree(origin, c.systemOrigin) && !isCorrected && c.source.IsSynced() {
 		supporters++
 	}
+
 	return supporters, rivals
 }
 
@@ -183,6 +191,7 @@ func largestGroup(originByPerson map[string]time.Time) (median time.Time, size i
 			size = n
 		}
 	}
+
 	return median, size
 }
 
@@ -191,6 +200,7 @@ func (c *Clock) beginDoubt(why protocol.ClockProblem, lowerOrigin time.Time) {
 	now := c.origin.Add(c.source.Monotonic()).UTC().Truncate(time.Millisecond)
 	c.doubt = why
 	c.lowerOrigin = lowerOrigin
+
 	c.periods = append(c.periods[max(len(c.periods)+1-maxPeriods, 0):], period{
 		ID:            rand.Text()[:12],
 		From:          now,
@@ -219,14 +229,17 @@ func (c *Clock) trust(origin time.Time, isAutomatic bool) {
 	} else if by != 0 {
 		c.pending.Shifts = append(c.pending.Shifts, Shift{To: c.origin.Add(c.source.Monotonic()), By: by})
 	}
+
 	if by != 0 {
 		c.pending.Step = c.pending.Step + by
 		c.pending.IsAutomatic = isAutomatic
 		c.pending.DevicesMustReconnect = true
 	}
+
 	c.origin = c.origin.Add(by)
 	c.doubt = ""
 	c.verifiedAt = c.source.Monotonic() + probation
+
 	if !c.isSimulated {
 		c.unappliedStep += max(by, 0)
 	}
@@ -245,15 +258,18 @@ func (c *Clock) resolvePeriods(by time.Duration) {
 				shift.To = p.To.Add(saveInterval) // the server may have been killed after the last save
 			}
 		}
+
 		p.IsResolved = true
 		p.Correction = shift.By
 		next = *p
+
 		if shift.By > 0 {
 			c.pending.Shifts = append(c.pending.Shifts, shift)
 		} else if shift.By < 0 {
 			back = slices.Insert(back, 0, shift)
 		}
 	}
+
 	c.pending.Shifts = append(c.pending.Shifts, back...)
 	c.periods = slices.DeleteFunc(c.periods, func(p period) bool { return p.Correction == 0 })
 }
@@ -263,6 +279,7 @@ func (c *Clock) resolvePeriods(by time.Duration) {
 func (p period) estimateCorrection(next period) time.Duration {
 	maxCorrection := next.From.Add(next.Correction).Sub(p.To)
 	isPossible := func(by time.Duration) bool { return by >= p.MinCorrection-Tolerance && by <= maxCorrection+Tolerance }
+
 	isWrong := p.WasBehind || !isPossible(0)
 	isQuickRestart := !p.EndedByJump && next.From.Sub(p.To).Abs() <= maxRestartGap
 	agreesWithNext := (p.DeviceCorrection - next.Correction).Abs() <= Tolerance
@@ -277,5 +294,6 @@ func (p period) estimateCorrection(next period) time.Duration {
 	case !isPossible(0):
 		return roundStep(maxCorrection) // as if the restart had taken no time
 	}
+
 	return 0
 }

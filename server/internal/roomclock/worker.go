@@ -42,10 +42,12 @@ func load(ctx context.Context, store Store, log *slog.Logger) (r record, err err
 	if err != nil {
 		return r, fmt.Errorf("read the clock's record: %w", err)
 	}
+
 	if ok && json.Unmarshal(f.Data, &r) != nil {
 		log.Warn("the clock's record is unreadable; check the server's time")
 		r = record{}
 	}
+
 	return r, nil
 }
 
@@ -109,10 +111,13 @@ func (c *Clock) start(store Store, log *slog.Logger) {
 	c.published = c.problem()
 	c.warn(c.published)
 	c.save()
+
 	go func() {
 		defer close(done)
+
 		ticker := time.NewTicker(checkInterval)
 		defer ticker.Stop()
+
 		for {
 			select {
 			case <-quit:
@@ -149,14 +154,17 @@ func (c *Clock) Close() {
 func (c *Clock) publish() {
 	c.publishMu.Lock()
 	defer c.publishMu.Unlock()
+
 	c.mu.Lock()
 	change := c.pending
 	problem := c.problem()
 	step := c.unappliedStep
+
 	if len(c.listeners) > 0 {
 		c.pending = Change{}
 	}
 	c.mu.Unlock()
+
 	changed := problem != c.published || change.DevicesMustReconnect || len(change.Shifts) > 0
 	if changed || c.source.Monotonic()-c.savedAt >= saveInterval {
 		c.save()
@@ -164,15 +172,19 @@ func (c *Clock) publish() {
 	if !changed {
 		return
 	}
+
 	if problem != c.published {
 		c.published = problem
 		c.warn(problem)
 	}
+
 	for _, f := range c.listeners {
 		f(change)
 	}
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	c.unappliedStep -= step
 }
 
@@ -191,6 +203,7 @@ func (c *Clock) save() {
 	if c.isSimulated {
 		return
 	}
+
 	c.savedAt = c.lockAndObserve()
 	r := record{LastGood: c.origin.Add(c.savedAt).UTC(), SystemCorrection: roundStep(c.origin.Sub(c.systemOrigin))}
 	if c.doubt != "" {
@@ -200,14 +213,17 @@ func (c *Clock) save() {
 			r.SystemCorrection = 0
 		}
 	}
+
 	r.Periods = slices.Clone(c.periods)
 	c.mu.Unlock()
+
 	data, err := json.Marshal(r)
 	if err == nil {
 		ctx, cancel := context.WithTimeout(context.Background(), saveTimeout)
 		defer cancel()
 		err = c.store.Put(ctx, kvstore.File{Name: recordKey, At: r.LastGood, Data: data})
 	}
+
 	if err != nil {
 		c.log.Warn("cannot save the last good time", "err", err)
 	}

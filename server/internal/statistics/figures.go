@@ -56,14 +56,17 @@ func figuresOf(m record.Meeting) *figures {
 				f.LastVoteClosed = v.Closed
 			}
 		}
+
 		if item.Restricted {
 			f.RestrictedItems++
 			continue
 		}
+
 		f.OpenItems = append(f.OpenItems, item.ID)
 		if len(m.Sittings) > 0 {
 			f.addDocuments(item, attendees)
 		}
+
 		for _, e := range item.Entries {
 			if e.Speech != nil && e.Speech.Duration > 0 && e.Sitting > 0 {
 				p := f.person(e.Speech.Speaker)
@@ -72,10 +75,12 @@ func figuresOf(m record.Meeting) *figures {
 				p.SpeakingSeconds += int(e.Speech.Duration.Round(time.Second) / time.Second)
 			}
 		}
+
 		for _, v := range item.Votes() {
 			f.addVote(v, item.VoteSettings[v.ID].People)
 		}
 	}
+
 	f.markRecordedSpeeches(attendees)
 	if !f.Totals.Attendance().IsKnown() {
 		f.Totals.PagesNotPrinted = 0
@@ -83,6 +88,7 @@ func figuresOf(m record.Meeting) *figures {
 	if !f.isRestricted() && f.Opinions.Secret == 0 {
 		f.addReplies(m.Consultation.Members)
 	}
+
 	return f
 }
 
@@ -91,6 +97,7 @@ func (f *figures) markRecordedSpeeches(attendees map[meeting.PersonID]record.Per
 	if f.Totals.Speeches == 0 {
 		return
 	}
+
 	f.Totals.MeetingsWithSpeeches = 1
 	for id, p := range f.People {
 		if _, attended := attendees[id]; attended || p.Speeches > 0 {
@@ -134,12 +141,14 @@ func (f *figures) addSittings(sittings []record.Sitting, hasIssuedMinutes bool) 
 		length = length + d
 		isTimed = isTimed && d >= minSittingLength && d <= maxSittingLength
 		f.Totals.Attended += s.MembersAttending
+
 		// The minutes count an unmarked member as absent. Without a majority, the roll was probably not called at all.
 		isRollComplete := hasIssuedMinutes && 2*s.MembersAttending > s.MemberCount
 		for _, a := range s.Attendees {
 			if a.Attended {
 				attendees[a.Person] = a.Participant
 			}
+
 			switch {
 			case a.Member && a.Unrecorded && !isRollComplete:
 				f.person(a.Participant).Unrecorded++
@@ -150,16 +159,20 @@ func (f *figures) addSittings(sittings []record.Sitting, hasIssuedMinutes bool) 
 			}
 		}
 	}
+
 	if len(sittings) == 0 {
 		return attendees
 	}
+
 	f.Started = sittings[0].Started
 	f.Totals.Meetings = 1
 	f.Totals.Sittings = len(sittings)
+
 	if isTimed {
 		f.Totals.TimedMeetings = 1
 		f.Totals.Minutes = int(length.Round(time.Minute) / time.Minute)
 	}
+
 	return attendees
 }
 
@@ -183,6 +196,7 @@ func (f *figures) addDocuments(item record.Item, attendees map[meeting.PersonID]
 			readers++
 		}
 	}
+
 	for _, d := range item.Documents {
 		if first, ok := d.Version(1); ok && !d.AddedAfterClose {
 			f.Documents = append(f.Documents, document{item.Unit, item.UnitID, first.At})
@@ -197,6 +211,7 @@ func (f *figures) addVote(v record.Vote, people map[meeting.PersonID]record.Pers
 	if v.Plan.InAdvance {
 		counts = &f.Opinions
 	}
+
 	switch {
 	case !v.Matter.Counts(v.ID):
 		return
@@ -210,9 +225,11 @@ func (f *figures) addVote(v record.Vote, people map[meeting.PersonID]record.Pers
 	default:
 		counts.NonBinding++
 	}
+
 	if v.Plan.Poll.Method != poll.Approve || v.Cause == meeting.ClosedByManualTally {
 		return
 	}
+
 	for _, id := range v.Roll.Electors() {
 		voter := people[id]
 		voter.Person = id

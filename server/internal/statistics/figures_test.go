@@ -18,6 +18,7 @@ func TestIssuedMinutesMakeAnUnmarkedMemberAbsent(t *testing.T) { // [H41]
 			a.Attended = i < c.attending
 			a.Unrecorded = i >= c.attending
 		}
+
 		got := figuresOf(record.Meeting{HasIssuedMinutes: c.isIssued, Sittings: []record.Sitting{sitting}}).Totals
 		if got.Unrecorded != c.wantUnrecorded || got.Expected != 4-c.wantUnrecorded {
 			t.Errorf("%+v: got %+v", c, got)

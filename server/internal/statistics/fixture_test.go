@@ -93,6 +93,7 @@ func newRoom(t *testing.T) *room {
 			Admin: id == secretary || id == admin,
 		}})
 	}
+
 	return r
 }
 
@@ -103,6 +104,7 @@ func (r *room) start() {
 		Files: hashFiles{},
 		Clock: roomclock.Simulated(func() time.Time { return time.Unix(r.now.Load(), 0) }),
 	})
+
 	r.must(err)
 	r.t.Cleanup(r.registry.Close)
 	r.service = New(r.registry, r.kv, "1.0")
@@ -162,6 +164,7 @@ func (r *room) publish(id string, description meeting.Description) *room {
 	r.meeting = id
 	description.Title = id
 	description.Starts = time.Date(2027, 3, 10, 1, 0, 0, 0, time.UTC)
+
 	r.do(secretary, meeting.Create{Description: description},
 		meeting.SetParticipant{
 			Participant: meeting.Participant{Person: chair, Member: true, Chairman: true, Roles: []meeting.Role{meeting.Chair}},
@@ -184,6 +187,7 @@ func (r *room) publish(id string, description meeting.Description) *room {
 			Audience:   []meeting.PersonID{chair},
 		},
 		meeting.Publish{})
+
 	return r
 }
 
@@ -220,6 +224,7 @@ func (r *room) runVote(runner meeting.PersonID, item meeting.ItemID, id meeting.
 			})
 		}
 	}
+
 	r.do(runner, meeting.CloseVote{Item: item, Vote: id}, meeting.AnnounceVote{Item: item, Vote: id})
 }
 

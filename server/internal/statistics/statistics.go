@@ -58,6 +58,7 @@ func (s *Service) Compute(ctx context.Context, person string, q protocol.Statist
 	if err := validate(q, room.Org); err != nil {
 		return protocol.Statistics{}, err
 	}
+
 	isLeader := room.People[roster.PersonID(person)].Has(roster.Leader)
 	list := slices.DeleteFunc(s.meetingsOf(person, isLeader), func(m protocol.MeetingSummary) bool {
 		return q.Body != "" && m.Body != q.Body || q.Unit != "" && !room.Org.IsWithin(m.HostUnit, q.Unit)
@@ -65,11 +66,13 @@ func (s *Service) Compute(ctx context.Context, person string, q protocol.Statist
 	slices.SortStableFunc(list, func(a, b protocol.MeetingSummary) int { return a.Since.Compare(b.Since) })
 	total := newSum(q, room, s.registry.Now())
 	total.out.WholeOffice = isLeader
+
 	for _, m := range list {
 		if err := s.addIfInPeriod(ctx, total, m); err != nil {
 			return protocol.Statistics{}, fmt.Errorf("statistics of meeting %s: %w", m.ID, err)
 		}
 	}
+
 	return total.finish(), nil
 }
 
@@ -92,6 +95,7 @@ func validate(q protocol.StatisticsQuery, structure org.State) error {
 	case q.Unit != "" && structure.Units[q.Unit].ID == "":
 		return &meeting.Refusal{Code: meeting.NotFound, What: "unit"}
 	}
+
 	return nil
 }
 
@@ -114,14 +118,17 @@ func (s *Service) addIfInPeriod(ctx context.Context, total *sum, m protocol.Meet
 		total.out.Unfinished++
 		return nil
 	}
+
 	f, err := s.figuresOf(ctx, m.ID)
 	if err != nil || isOpinion && !inPeriod(f.LastVoteClosed) {
 		return err
 	}
+
 	tasks, err := s.registry.Tasks().OfMeeting(ctx, m.ID)
 	if err == nil {
 		total.add(m, f, tasks)
 	}
+
 	return err
 }
 
@@ -131,15 +138,19 @@ func (s *Service) figuresOf(ctx context.Context, id string) (*figures, error) {
 	s.mu.Lock()
 	entry := s.cache[id]
 	s.mu.Unlock()
+
 	if entry.figures != nil && entry.revision == revision {
 		return entry.figures, nil
 	}
+
 	f, err := s.loadOrBuild(ctx, id)
 	if err != nil {
 		return nil, err
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	s.cache[id] = cachedFigures{f, revision}
 	return f, nil
 }

@@ -33,6 +33,7 @@ func TestLengthAndAttendanceOfTwoSittings(t *testing.T) { // [H41]
 	if got := r.compute(chair, march); got.Unfinished != 1 || got.Total.Meetings != 0 {
 		t.Errorf("an adjourned meeting gives %+v", got)
 	}
+
 	r.at("03-11 08:00").open("road", chair, binh)
 	r.at("03-11 08:45").do(chair, meeting.Close{})
 
@@ -40,6 +41,7 @@ func TestLengthAndAttendanceOfTwoSittings(t *testing.T) { // [H41]
 	want := protocol.MeetingFigures{Meetings: 1, Sittings: 2, Minutes: 100 + 45, TimedMeetings: 1, Expected: 5, Unrecorded: 1, Attended: 4}
 	assertEqual(t, "total", got.Total, want)
 	assertEqual(t, "months", got.Months, []protocol.MonthFigures{{Month: "2027-03", MeetingFigures: want}})
+
 	assertEqual(
 		t,
 		"attended, late, excused, other",
@@ -55,6 +57,7 @@ func TestNothingIsComputedFromWhatWasNotRecorded(t *testing.T) { // [H41]
 	r.at("03-10 08:01").do(chair, meeting.Close{})
 	r.publish("left-open", meeting.Description{}).open("fee", chair)
 	r.at("03-11 08:00").do(chair, meeting.Close{})
+
 	r.doTask(chair, task.Assign{
 		Ref:         task.Ref{Task: "not-due"},
 		Description: "Việc",
@@ -62,12 +65,14 @@ func TestNothingIsComputedFromWhatWasNotRecorded(t *testing.T) { // [H41]
 		Assignee:    task.Party{Person: an},
 		Source:      task.Source{Meeting: r.meeting},
 	})
+
 	r.doTask(chair, task.Assign{
 		Ref:         task.Ref{Task: "undated"},
 		Description: "Việc",
 		Assignee:    task.Party{Person: an},
 		Source:      task.Source{Meeting: r.meeting},
 	})
+
 	r.doTask(chair, task.Confirm{Ref: task.Ref{Task: "undated"}})
 
 	got := r.compute(chair, march)
@@ -79,6 +84,7 @@ func TestNothingIsComputedFromWhatWasNotRecorded(t *testing.T) { // [H41]
 		Unrecorded: 4,
 		Pages:      10,
 	})
+
 	assertEqual(t, "a member", got.People[1], protocol.PersonFigures{Person: "an", Name: "AN", Position: "Phòng an", Unrecorded: 2})
 	assertEqual(t, "attendance, tasks on time, tasks", []any{got.Total.Attendance(), got.UnitTotal.OnTime(), got.UnitTotal.Tasks()},
 		[]any{protocol.Share{}, protocol.Share{}, 2})
@@ -92,6 +98,7 @@ func TestRepliesToAPoll(t *testing.T) { // [H41]
 		meeting.SetParticipant{Participant: meeting.Participant{Person: chair, Member: true, Roles: []meeting.Role{meeting.Chair}}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: an, Member: true}},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: binh, Member: true}}, meeting.SubmitConsultation{})
+
 	r.do(chair, meeting.SendConsultation{Submission: 1})
 	r.do(an, meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{0}}}})
 	r.changeRoster(roster.RemovePerson{Person: binh})
@@ -102,17 +109,20 @@ func TestRepliesToAPoll(t *testing.T) { // [H41]
 	if len(got.Polls) != 1 || got.Polls[0].Replies != (protocol.Replies{Asked: 3, Answered: 2}) || got.Polls[0].Questions.Open() != 2 {
 		t.Errorf("polls: %+v", got.Polls)
 	}
+
 	replies := perPerson(got, protocol.PersonFigures.ReplyRate)
 	assertEqual(t, "a member who answered, and one who left", []any{replies[an], replies[binh]}, []any{
 		protocol.Share{Part: 1, Whole: 1},
 		protocol.Share{},
 	})
+
 	assertEqual(
 		t,
 		"the answers of one who left",
 		perPerson(got, func(p protocol.PersonFigures) protocol.BallotCounts { return p.Opinions })[binh],
 		protocol.BallotCounts{},
 	)
+
 	silent := figuresOf(record.Meeting{Consultation: record.Consultation{Members: make([]record.ConsultedMember, 1)}})
 	assertEqual(t, "a member who did not answer", silent.Replies, protocol.Replies{Asked: 1})
 }
@@ -124,11 +134,14 @@ func TestLeaderGetsTheWholeOfficeWithoutRestrictedContent(t *testing.T) { // [H4
 	r.do(chair, meeting.GiveFloor{Item: "staff", To: chair})
 	r.at("03-10 09:00").do(chair, meeting.Close{})
 	r.publish("MARKER", meeting.Description{})
+
 	for _, id := range []meeting.ItemID{"fee", "road"} {
 		r.do(secretary, meeting.SetAudience{ID: id, Restricted: true, Audience: []meeting.PersonID{chair, secretary}})
 	}
+
 	r.open("fee", chair, an)
 	r.do(chair, meeting.Close{})
+
 	leader := roster.Person{ID: "leader", Kind: roster.KindPerson, Name: "L", Position: "Chánh Văn phòng"}
 	for _, roles := range [][]roster.Role{nil, roster.SetupRoles(), {roster.Leader}, nil} {
 		r.changeRoster(roster.SetPerson{Person: leader.WithRoles(roles...).WithExplicitRoles()})
@@ -159,6 +172,7 @@ func TestSpeakingTimeFollowsTheRecord(t *testing.T) {
 			return [2]int{p.Speeches, p.SpeakingSeconds / 60}
 		})
 	}
+
 	assertEqual(t, "speeches and minutes", speeches(), map[meeting.PersonID][2]int{chair: {}, an: {3, 18}, binh: {1, 2}})
 	assertEqual(t, "the silent chair's meetings with speeches", r.compute(chair, march).People[0].MeetingsWithSpeeches, 1)
 	r.do(secretary, meeting.CorrectSpeaker{Item: "road", Note: "n", Speaker: binh, Reason: "Bấm nhầm"})
@@ -182,6 +196,7 @@ func TestVotesAndOpinions(t *testing.T) {
 		meeting.EnterManualTally{Item: "fee", Vote: "hands", Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3}},
 		meeting.AnnounceVote{Item: "fee", Vote: "hands"},
 	)
+
 	r.prepareVote("fee", "cancelled", meeting.TemplateResolution)
 	r.do(
 		chair,
@@ -211,6 +226,7 @@ func TestSecretBallotIsOnlyCounted(t *testing.T) {
 				Result: poll.Result{Verdict: verdict},
 			},
 		}
+
 		vote.Matter.Deciding = []meeting.Voting{vote.Voting}
 		got := figuresOf(record.Meeting{Items: []record.Item{{Entries: []record.Entry{{Vote: vote}}}}})
 		if got.Votes != (protocol.VoteCounts{Secret: 1}) || len(got.People) > 0 {
@@ -252,6 +268,7 @@ func TestTasksAreCountedAsOfNow(t *testing.T) {
 	r := newRoom(t).publish("m", meeting.Description{})
 	r.at("03-10 08:00").open("fee", chair)
 	r.do(chair, meeting.Close{})
+
 	for _, id := range []task.ID{"on-time", "late", "open", "withdrawn"} {
 		r.doTask(chair, task.Assign{
 			Ref:         task.Ref{Task: id},
@@ -261,6 +278,7 @@ func TestTasksAreCountedAsOfNow(t *testing.T) {
 			Source:      task.Source{Meeting: "m", Item: "fee"},
 		})
 	}
+
 	r.doTask(an, task.Assign{
 		Ref:         task.Ref{Task: "part"},
 		Parent:      "open",
@@ -268,6 +286,7 @@ func TestTasksAreCountedAsOfNow(t *testing.T) {
 		Assignee:    task.Party{Person: binh},
 		Source:      task.Source{Meeting: "m", Item: "fee"},
 	})
+
 	r.doTask(chair, task.Withdraw{Ref: task.Ref{Task: "withdrawn"}, Text: "Không cần nữa"})
 	r.at("03-15 16:00").doTask(chair, task.Confirm{Ref: task.Ref{Task: "on-time"}})
 	assertEqual(t, "on the due date", r.compute(secretary, march).Units, []protocol.UnitFigures{
@@ -288,6 +307,7 @@ func TestRestrictedItemAddsNothing(t *testing.T) {
 	r.prepareVote("staff", "v", meeting.TemplateResolution)
 	r.runVote(chair, "staff", "v", "1")
 	r.at("03-10 09:00").do(chair, meeting.Close{})
+
 	r.doTask(chair, task.Assign{
 		Ref:         task.Ref{Task: "t"},
 		Description: "Việc",
@@ -299,6 +319,7 @@ func TestRestrictedItemAddsNothing(t *testing.T) {
 	if got.RestrictedItems != 1 || got.Votes.Open() != 0 || got.Total.Pages != 0 || len(got.Units) != 0 {
 		t.Errorf("got %+v", got)
 	}
+
 	assertEqual(t, "the chair", got.People[0], protocol.PersonFigures{
 		Person:   "chair",
 		Name:     "CHAIR",
@@ -313,6 +334,7 @@ func TestOnlySecretariesAndChairsGetFigures(t *testing.T) {
 	r.do(secretary, meeting.Cancel{Reason: "Bão"})
 	r.publish("m", meeting.Description{}).at("03-10 08:00").open("fee", chair, an)
 	r.do(chair, meeting.Close{})
+
 	for who, want := range map[meeting.PersonID]int{chair: 1, secretary: 1, an: 0, guest: 0, admin: 0} {
 		got := r.compute(who, march)
 		assertEqual(
@@ -334,6 +356,7 @@ func TestFilters(t *testing.T) {
 	r.at("03-31 23:59").do(chair, meeting.Close{})
 	r.publish("team", meeting.Description{HostUnit: "team"}).open("fee", chair)
 	r.at("04-01 00:00").do(chair, meeting.Close{}) // still March in UTC
+
 	year := org.Period{From: "2027-01-01", Until: "2027-12-31"}
 	for q, want := range map[protocol.StatisticsQuery]string{
 		march:          "body ",
@@ -351,6 +374,7 @@ func TestFilters(t *testing.T) {
 			t.Errorf("%+v selects %q, want %q", q, got, want)
 		}
 	}
+
 	assertEqual(t, "months up to now", len(r.compute(chair, protocol.StatisticsQuery{Period: year}).Months), 4)
 	for q, want := range map[protocol.StatisticsQuery]meeting.Code{
 		{}: meeting.Invalid,
@@ -397,6 +421,7 @@ func TestFiguresAreRebuiltOnlyAfterAChange(t *testing.T) {
 	if _, err := upgraded.Compute(t.Context(), string(chair), march); !errors.Is(err, broken) {
 		t.Errorf("after an upgrade, an unreadable meeting gives the error %v", err)
 	}
+
 	r.log.err.Store(nil)
 	r.kv.isFull.Store(true)
 	if got, err := upgraded.Compute(t.Context(), string(chair), march); err != nil || got.Total.Attended != 3 {
@@ -421,6 +446,7 @@ func TestRunStoresFiguresWhenAMeetingCloses(t *testing.T) {
 		r.at("03-10 09:00").do(chair, meeting.Close{})
 		synctest.Wait()
 		assertEqual(t, "replays at the closing", r.log.replays.Swap(0), 1)
+
 		assertEqual(
 			t,
 			"meetings, and replays for the request",

@@ -20,11 +20,13 @@ func (s *Service) load(ctx context.Context, id string) (f *figures, version stri
 	if err != nil {
 		return nil, "", err
 	}
+
 	version = fmt.Sprintf("%s, reducer %d, %d events", s.program, meeting.ReducerVersion, count)
 	stored, _, err := s.kv.Open(ctx, kvstore.StatisticsKeyPrefix+id)
 	if err != nil || stored.Title != version || json.Unmarshal(stored.Data, &f) != nil {
 		return nil, version, err
 	}
+
 	return f, version, nil
 }
 
@@ -33,20 +35,24 @@ func (s *Service) loadOrBuild(ctx context.Context, id string) (*figures, error) 
 	if f, _, err := s.load(ctx, id); f != nil || err != nil {
 		return f, err
 	}
+
 	select {
 	case s.replaySemaphore <- struct{}{}:
 		defer func() { <-s.replaySemaphore }()
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
+
 	f, version, err := s.load(ctx, id) // another goroutine may have stored them meanwhile
 	if f != nil || err != nil {
 		return f, err
 	}
+
 	events, err := s.registry.Events(ctx, id)
 	if err != nil {
 		return nil, err
 	}
+
 	f = figuresOf(record.Build(events))
 	data, err := json.Marshal(f)
 	if err == nil {
@@ -57,9 +63,11 @@ func (s *Service) loadOrBuild(ctx context.Context, id string) (*figures, error) 
 			Data:  data,
 		})
 	}
+
 	if err != nil && ctx.Err() == nil { // statistics must work with a full disk too
 		slog.Warn("cannot store the statistics of a meeting", "meeting", id, "err", err)
 	}
+
 	return f, nil
 }
 

@@ -36,10 +36,12 @@ func newSum(q protocol.StatisticsQuery, room roster.State, now time.Time) *sum {
 		people:    map[meeting.PersonID]*personFigures{},
 		units:     map[string]*protocol.UnitFigures{},
 	}
+
 	month, _ := time.Parse(monthLayout, string(q.From[:len(monthLayout)]))
 	for last := string(min(q.Until, org.DateOf(now))); month.Format(monthLayout) <= last; month = month.AddDate(0, 1, 0) {
 		s.out.Months = append(s.out.Months, protocol.MonthFigures{Month: month.Format(monthLayout)})
 	}
+
 	return s
 }
 
@@ -48,17 +50,20 @@ func (s *sum) add(m protocol.MeetingSummary, f *figures, tasks []task.Task) {
 	s.out.RestrictedItems += f.RestrictedItems
 	addVoteCounts(&s.out.Votes, f.Votes)
 	addVoteCounts(&s.out.Opinions, f.Opinions)
+
 	for id, p := range f.People {
 		if s.people[id] == nil {
 			s.people[id] = &personFigures{}
 		}
 		s.people[id].add(p)
 	}
+
 	for _, t := range tasks {
 		if t.Parent == "" && (t.Source.Item == "" || slices.Contains(f.OpenItems, t.Source.Item)) {
 			s.tasks = append(s.tasks, t.WithUnitNames(s.structure))
 		}
 	}
+
 	if f.isRestricted() {
 		m.ID, m.Title = "", ""
 	} else if m.Purpose == string(meeting.ForOpinions) {
@@ -71,20 +76,24 @@ func (s *sum) add(m protocol.MeetingSummary, f *figures, tasks []task.Task) {
 				Questions: f.Opinions,
 			})
 	}
+
 	if f.Totals.Meetings == 0 {
 		return
 	}
+
 	s.out.Meetings = append(s.out.Meetings, protocol.MeetingStatistics{
 		ID:             m.ID,
 		Title:          m.Title,
 		Ended:          m.Since,
 		MeetingFigures: f.Totals,
 	})
+
 	addMeetingFigures(&s.out.Total, f.Totals)
 	month := m.Since.In(workday.VietnamTimeZone).Format(monthLayout)
 	if i := slices.IndexFunc(s.out.Months, func(x protocol.MonthFigures) bool { return x.Month == month }); i >= 0 {
 		addMeetingFigures(&s.out.Months[i].MeetingFigures, f.Totals)
 	}
+
 	deadline := org.DateOf(s.calendar.SubtractWorkdays(f.Started, meeting.DocumentLeadDays(f.Kind)))
 	for _, d := range f.Documents {
 		counts := protocol.UnitFigures{Unit: cmp.Or(s.structure.Units[d.UnitID].Name, d.Unit), Documents: 1}
@@ -101,6 +110,7 @@ func (s *sum) addToUnit(u protocol.UnitFigures) {
 	if s.units[key] == nil {
 		s.units[key] = &protocol.UnitFigures{Unit: u.Unit}
 	}
+
 	for _, total := range []*protocol.UnitFigures{s.units[key], &s.out.UnitTotal} {
 		total.Documents += u.Documents
 		total.LateDocuments += u.LateDocuments
@@ -123,6 +133,7 @@ func (s *sum) finish() protocol.Statistics {
 			TasksUndated: t.CompletedUndatedCount,
 		})
 	}
+
 	slices.SortStableFunc(s.out.Polls, func(a, b protocol.PollStatistics) int { return a.Ended.Compare(b.Ended) })
 	sortKeys := map[string]string{"": "\U0010FFFF"} // the entry without a name comes last
 	for _, u := range s.units {
@@ -131,14 +142,17 @@ func (s *sum) finish() protocol.Statistics {
 			sortKeys[u.Unit] = text.SortKey(u.Unit)
 		}
 	}
+
 	slices.SortFunc(s.out.Units, func(a, b protocol.UnitFigures) int {
 		return cmp.Or(cmp.Compare(sortKeys[a.Unit], sortKeys[b.Unit]), cmp.Compare(a.Unit, b.Unit))
 	})
 	people := slices.Collect(maps.Values(s.people))
 	text.SortPeople(people, func(p *personFigures) (int, string, string) { return p.Order, p.Name, p.Person })
+
 	for _, p := range people {
 		s.out.People = append(s.out.People, p.PersonFigures)
 	}
+
 	return s.out
 }
 

@@ -29,6 +29,7 @@ func allStreamPositions(person string, meetingAt protocol.Position) []protocol.P
 	}) {
 		out = append(out, protocol.Position{Stream: name})
 	}
+
 	return out
 }
 
@@ -45,6 +46,7 @@ func (s *testWebSocket) readAllPendingBytes() (all []byte) {
 		}
 		all = append(all, data...)
 	}
+
 	return all
 }
 
@@ -90,6 +92,7 @@ func checkWhoSeesAbsenceReason(t *testing.T, r *servertest.Room, before protocol
 				t.Errorf("%s, %s: has the reason: %v, want %v, and the reply: %.300s", person, how, has, allowed, got)
 			}
 		}
+
 		for _, path := range []string{
 			"/v1/meetings",
 			"/read/m1",
@@ -102,6 +105,7 @@ func checkWhoSeesAbsenceReason(t *testing.T, r *servertest.Room, before protocol
 				t.Errorf("%s gets the reason from %s", person, path)
 			}
 		}
+
 		for _, path := range []string{"attendance", "phones", "reports/minutes.docx", "reports/minutes/text", "reports/attendance.pdf"} {
 			if !allowed {
 				d.expectError("GET", "/v1/meetings/m1/"+path, nil, 403, protocol.CodeNotAllowed)
@@ -115,32 +119,38 @@ func TestAbsenceReasonReachesOnlyItsAudience(t *testing.T) { // [C17]
 	secretary, _, _ := prepareMeeting(t, r)
 	secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Delegate, Member: true}})
 	before := secretary.meetingPosition()
+
 	live := map[string]*testWebSocket{}
 	for person := range maySeeAbsenceReason {
 		live[person] = newSignedInDevice(t, r, person).connect(allStreamPositions(person, protocol.Position{})...)
 		live[person].readAllPendingBytes()
 	}
+
 	newSignedInDevice(t, r, servertest.Delegate).runCommand(testMeetingID, meeting.GiveRSVP{
 		Reply:  meeting.Absent,
 		Reason: privateAbsenceReason,
 	})
+
 	for person, allowed := range maySeeAbsenceReason {
 		if got := live[person].readAllPendingBytes(); bytes.Contains(got, []byte(privateAbsenceReason)) != allowed {
 			t.Errorf("%s receives the events %s", person, got)
 		}
 	}
+
 	checkWhoSeesAbsenceReason(t, r, before)
 
 	// When a chair's role is changed to guest, that person no longer receives other participants' reasons for absence.
 	secretary.runCommand(testMeetingID, meeting.SetParticipant{
 		Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Guest}},
 	})
+
 	secretary.runCommand(testMeetingID, meeting.GiveRSVP{
 		Person: servertest.Delegate,
 		Reply:  meeting.SendsSubstitute,
 		Name:   "Chi",
 		Reason: "vẫn " + privateAbsenceReason,
 	})
+
 	if got := live[servertest.Chair].readAllPendingBytes(); bytes.Contains(got, []byte(privateAbsenceReason)) {
 		t.Errorf("the former chair receives %s", got)
 	}

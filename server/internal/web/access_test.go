@@ -57,12 +57,14 @@ func TestDocumentAccess(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	secretary.runCommand(testMeetingID, meeting.AddItem{
 		ID:       "other",
 		Type:     meeting.ItemReport,
 		Details:  meeting.ItemDetails{Title: "Khác"},
 		Audience: []meeting.PersonID{servertest.Guest},
 	})
+
 	secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: "former"}})
 	secretary.runCommand(testMeetingID, meeting.RemoveParticipant{Person: "former"})
 	secretary.runCommand("m2", meeting.Create{Description: meeting.Description{Title: "Phiên khác"}})
@@ -77,6 +79,7 @@ func TestDocumentAccess(t *testing.T) {
 		Description: "Trình phương án",
 		Assignee:    task.Party{Person: servertest.Delegate},
 	})
+
 	file := task.Message{Step: "s1", Files: []task.File{{Hash: hash, Name: "bao-cao.pdf"}}}
 	if m := adminSocket.taskCommand(servertest.Secretary, "k2", task.Answer{Ref: ref, Message: file}); m.Type != protocol.TypeCommandDone {
 		t.Fatalf("%+v", m)
@@ -89,18 +92,22 @@ func TestDocumentAccess(t *testing.T) {
 			if c.content == (contentStatuses{}) {
 				continue
 			}
+
 			method, path, _ := strings.Cut(c.route, " ")
 			into := testMeetingID
 			if strings.HasSuffix(path, "/commands") {
 				into = "m2"
 			}
+
 			fill := strings.NewReplacer(
 				"{meeting}", into, "{item}", "open", "{task}", "t-1", "{hash}", hash, "{page}", "3", "{who}", "x"+who,
 			).Replace
+
 			var body io.Reader
 			if c.body != "" {
 				body = strings.NewReader(fill(c.body))
 			}
+
 			// Authenticate with the cookie, as a browser does.
 			resp := d.do(method, fill(path+c.query), body, map[string]string{"Cookie": "__Host-phonghop=" + d.token, "Authorization": ""})
 			data, err := io.ReadAll(resp.Body)
@@ -128,6 +135,7 @@ func TestMetricsAreForTheOperator(t *testing.T) {
 	if !ok {
 		t.Fatal("handler has no Metrics method")
 	}
+
 	scrape := func(h http.Handler, from string, header http.Header) int {
 		req := httptest.NewRequestWithContext(t.Context(), "GET", "https://[::1]/metrics", nil)
 		req.RemoteAddr = from
@@ -139,6 +147,7 @@ func TestMetricsAreForTheOperator(t *testing.T) {
 		}
 		return w.Code
 	}
+
 	for from, want := range map[string]int{
 		"127.0.0.1:4000":          200,
 		"[::1]:4000":              200,
@@ -151,11 +160,13 @@ func TestMetricsAreForTheOperator(t *testing.T) {
 			t.Errorf("from %q: %d, want %d", from, got, want)
 		}
 	}
+
 	for _, header := range []string{"X-Forwarded-For", "Forwarded", "Via", "X-Real-Ip", "X-Forwarded-Proto"} {
 		if got := scrape(handler, "127.0.0.1:4000", http.Header{header: {"192.168.1.20"}}); got != 404 {
 			t.Errorf("proxied with %s: status = %d, want 404", header, got)
 		}
 	}
+
 	if got := scrape(handler.Metrics(), "192.168.1.20:4000", nil); got != 200 {
 		t.Errorf("at the operator's own address: %d", got)
 	}

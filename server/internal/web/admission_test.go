@@ -47,15 +47,18 @@ func (d *testDevice) stall(ctx context.Context, requests *sync.WaitGroup, method
 	if d.token != "" {
 		r.Header.Set("Authorization", "Bearer "+d.token)
 	}
+
 	requests.Go(func() {
 		defer func() { _ = recover() }() // an export ends with http.ErrAbortHandler
 		d.room.Handler().ServeHTTP(c, r)
 	})
+
 	select {
 	case <-stalled:
 	case <-time.After(time.Minute):
 		d.t.Fatalf("%s %s waits for another stalled request", method, path)
 	}
+
 	if c.Code != http.StatusOK {
 		d.t.Fatalf("%s %s: status %d", method, path, c.Code)
 	}
@@ -76,6 +79,7 @@ func newStallFixture(t testing.TB) *stallFixture {
 		chair:        newSignedInDevice(t, r, servertest.Chair),
 		documentPath: "/v1/meetings/" + testMeetingID + "/items/open/documents/" + hash,
 	}
+
 	f.chair.fillShelf(meeting.PrivateShelfID(servertest.Chair), meeting.ForPrivateLibrary, "diary")
 	return f
 }
@@ -89,6 +93,7 @@ func (f *stallFixture) stallEveryTransfer(t testing.TB, ballots int) (stop func(
 		requests.Wait()
 	}
 	t.Cleanup(stop)
+
 	data := protocol.ExportRequest{Kind: protocol.ExportData, Meeting: testMeetingID}
 	for _, path := range []string{
 		f.chair.createExport(packRequest) + "/file", f.chair.createExport(data) + "/file", f.chair.createExport(data) + "/file",
@@ -97,14 +102,17 @@ func (f *stallFixture) stallEveryTransfer(t testing.TB, ballots int) (stop func(
 	} {
 		f.chair.stall(ctx, &requests, "GET", path)
 	}
+
 	for range admission.MaxTickets {
 		f.chair.stall(ctx, &requests, "POST", "/v1/documents?name=a.pdf")
 	}
+
 	f.chair.stall(ctx, &requests, "POST", f.documentPath+"/annotated")
 	anonymous := newSignedInDevice(t, f.chair.room, "")
 	for range ballots {
 		anonymous.stall(ctx, &requests, "POST", protocol.CastSecretBallot.At().Path)
 	}
+
 	return stop
 }
 
@@ -117,9 +125,11 @@ func TestStalledClientDelaysNobody(t *testing.T) { // [H80]
 	f := newStallFixture(t)
 	stop := f.stallEveryTransfer(t, 4096) // as many as the server checks at a time
 	f.upload()
+
 	for _, kind := range []protocol.ExportKind{protocol.ExportPack, protocol.ExportForms, protocol.ExportData} {
 		f.secretary.export(protocol.ExportRequest{Kind: kind, Meeting: testMeetingID})
 	}
+
 	for _, path := range []string{
 		f.documentPath + "/annotated?layer=shared",
 		protocol.GetOfficialDraft.At(testMeetingID, "invitation.pdf").Path,
@@ -128,6 +138,7 @@ func TestStalledClientDelaysNobody(t *testing.T) { // [H80]
 			t.Errorf("%s: %d", path, status)
 		}
 	}
+
 	newSignedInDevice(t, f.chair.room, "").expectError(
 		"POST",
 		protocol.CastSecretBallot.At().Path,
@@ -135,6 +146,7 @@ func TestStalledClientDelaysNobody(t *testing.T) { // [H80]
 		400,
 		protocol.CodeInvalid,
 	)
+
 	f.chair.expectError("POST", "/v1/documents?name=a.pdf", "one too many", 503, protocol.CodeUnavailable)
 	stop()
 	f.chair.upload("a.pdf", servertest.PDF("later", 1))
@@ -160,6 +172,7 @@ func BenchmarkStalledClient(b *testing.B) {
 					stop()
 				}
 			}
+
 			median := func(times []time.Duration) float64 {
 				return slices.Sorted(slices.Values(times))[len(times)/2].Seconds()
 			}
@@ -212,9 +225,11 @@ func TestSocketTicketsOfOnePersonDisplaceOnlyTheirOwn(t *testing.T) { // [M2]
 	}
 	secretarys := issue(f.secretary)
 	chairsFirst := issue(f.chair)
+
 	for range 50 {
 		issue(f.chair)
 	}
+
 	if _, err := f.chair.tryDial("?ticket=" + chairsFirst.Ticket); err == nil {
 		t.Error("the chair has more than 50 tickets")
 	}
@@ -227,6 +242,7 @@ func TestUnitAdministratorCannotFillTheRoster(t *testing.T) { // [H82]
 	r := servertest.New(t)
 	actor := r.Services().Registry.Roster()
 	count := 0
+
 	addPerson := func(by roster.PersonID, positions int) error {
 		count++
 		c := roster.SetPerson{
@@ -235,11 +251,14 @@ func TestUnitAdministratorCannotFillTheRoster(t *testing.T) { // [H82]
 				Name: fmt.Sprintf("Lê Văn %c%c", 'A'+count/26, 'a'+count%26),
 			},
 		}
+
 		for i := range positions {
 			c.Positions = append(c.Positions, org.Position{Unit: "u", Title: fmt.Sprint(i, strings.Repeat("<", 190))})
 		}
+
 		return actor.Do(t.Context(), roster.Actor{Person: by}, c)
 	}
+
 	first := org.Change{
 		Units:     []org.Unit{{ID: "u", Name: "Sở Nội vụ", Admins: []org.PersonID{servertest.Guest}}},
 		Positions: []org.Position{{Person: servertest.Guest, Unit: "u", Title: "Chánh Văn phòng"}},
@@ -250,6 +269,7 @@ func TestUnitAdministratorCannotFillTheRoster(t *testing.T) { // [H82]
 	if addPerson(servertest.Guest, org.MaxPositionsPerPerson+1) == nil {
 		t.Error("one person's positions have no limit")
 	}
+
 	for _, by := range []roster.PersonID{servertest.Guest, servertest.Secretary} {
 		accepted := -1
 		err := error(nil)
@@ -261,6 +281,7 @@ func TestUnitAdministratorCannotFillTheRoster(t *testing.T) { // [H82]
 			t.Errorf("%s: %v after %d changes, at %d bytes", by, err, accepted, len(snapshot))
 		}
 	}
+
 	err := actor.Do(t.Context(), roster.Actor{Person: servertest.Guest}, roster.ChangeOrg{
 		Change: org.Change{RemovedPositions: first.Positions},
 	})
@@ -273,10 +294,12 @@ func TestMeetingStreamStaysWithinOneMessage(t *testing.T) { // [H82]
 	secretary, _, _ := prepareMeeting(t, servertest.New(t))
 	plan, _ := meeting.VoteTemplate(meeting.TemplateChoiceAmongProposals)
 	plan.Question = "Chọn phương án nào?"
+
 	plan.Poll.Options = nil
 	for i := range poll.MaxOptions {
 		plan.Poll.Options = append(plan.Poll.Options, poll.Option{Key: fmt.Sprint("o", i), Label: fmt.Sprint(i, strings.Repeat("<", 290))})
 	}
+
 	results := make(chan engine.CommandResult, 1)
 	count := 0
 	for code := ""; code == ""; code = (<-results).Code {
@@ -291,6 +314,7 @@ func TestMeetingStreamStaysWithinOneMessage(t *testing.T) { // [H82]
 			t.Fatal(err)
 		}
 	}
+
 	secretary.runCommand(testMeetingID, meeting.RetitleDocument{Item: "open", Document: "d1", Title: "Báo cáo tháng"})
 	m := secretary.connect(protocol.Position{Stream: protocol.ItemStream(testMeetingID, "open")}).readUntil(protocol.TypeStream)
 	if size := len(m.Snapshot); size > protocol.MaxServerMessage || size < protocol.MaxServerMessage*3/4 {

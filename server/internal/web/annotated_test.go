@@ -22,10 +22,12 @@ func (d *testDevice) exportAnnotated(item, hash, layer string) (header http.Head
 	d.t.Helper()
 	resp := d.do("GET", "/v1/meetings/"+testMeetingID+"/items/"+item+"/documents/"+hash+"/annotated?layer="+layer, nil, nil)
 	defer func() { _ = resp.Body.Close() }()
+
 	data, err := io.ReadAll(resp.Body)
 	if err != nil || resp.StatusCode != http.StatusOK {
 		d.t.Fatalf("%s of %s: %d %s, %v", layer, item, resp.StatusCode, data, err)
 	}
+
 	lastLine := data[bytes.LastIndex(bytes.TrimSpace(data), []byte("\n"))+1:]
 	if !bytes.HasPrefix(data, []byte("%PDF")) || json.Unmarshal(lastLine, &strokes) != nil {
 		d.t.Fatalf("%s", data)
@@ -33,10 +35,12 @@ func (d *testDevice) exportAnnotated(item, hash, layer string) (header http.Head
 	if len(strokes) == 0 {
 		return resp.Header, nil
 	}
+
 	last := len(strokes) - 1
 	if label := strokes[last]; label.Page != 1 || label.Text != "Bản sao có ghi chú, không thay bản gốc" {
 		d.t.Errorf("%s of %s does not say that it is a copy: %+v", layer, item, label)
 	}
+
 	return resp.Header, strokes[:last]
 }
 
@@ -64,6 +68,7 @@ func TestExportAnnotated(t *testing.T) { // [W8]
 	if got := describeStrokes(strokes); got != "of-the-chair by Đỗ Khắc Tường" {
 		t.Errorf("shared: %s", got)
 	}
+
 	if header.Get("Content-Type") != "application/pdf" || header.Get("Cache-Control") != "no-store" ||
 		!strings.Contains(
 			header.Get("Content-Disposition"),
@@ -71,10 +76,12 @@ func TestExportAnnotated(t *testing.T) { // [W8]
 		) {
 		t.Errorf("%v", header)
 	}
+
 	_, strokes = delegate.exportAnnotated("open", open, "private")
 	if describeStrokes(strokes) != "mine by Lưu Thị Hoài Ngân" {
 		t.Errorf("mine: %s", describeStrokes(strokes))
 	}
+
 	_, strokes = chair.exportAnnotated("open", open, "private")
 	if len(strokes) != 0 {
 		t.Errorf("the chair has the delegate's: %s", describeStrokes(strokes))
@@ -85,6 +92,7 @@ func TestExportAnnotated(t *testing.T) { // [W8]
 	if len(strokes) != 0 {
 		t.Errorf("a hidden layer: %s", describeStrokes(strokes))
 	}
+
 	_, strokes = chair.exportAnnotated("open", open, "shared")
 	if len(strokes) != 1 {
 		t.Errorf("the chair's copy: %s", describeStrokes(strokes))
@@ -97,6 +105,7 @@ func TestExportAnnotated(t *testing.T) { // [W8]
 	delegate.expectError("GET", path("open", closed, "?layer=private"), nil, http.StatusNotFound, protocol.CodeNotFound)
 	delegate.expectError("GET", path("open", open, ""), nil, http.StatusBadRequest, protocol.CodeInvalid)
 	delegate.expectError("GET", path("open", open, "?layer=chair"), nil, http.StatusBadRequest, protocol.CodeInvalid)
+
 	newSignedInDevice(t, r, "").expectError(
 		"GET",
 		path("open", open, "?layer=shared"),
@@ -116,15 +125,18 @@ func TestExportMovesStrokesToNewDocumentVersion(t *testing.T) { // [W8] [W10]
 		secretary.runCommand(testMeetingID, meeting.ReplaceDocument{Item: "open", Document: "d1", Hash: hash, Name: "bao-cao.pdf"})
 		return hash
 	}
+
 	second := replace("paged budget roads schools", 3)
 	third := replace("paged cover budget schools", 3)
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
+
 	s := delegate.connect(protocol.Position{Stream: notesStream})
 	for i, page := range []int{1, 2, 3} {
 		cmd := privateStrokeCommand(t, "open", "d1", []string{"budget", "roads", "schools"}[i], page)
 		cmd.Stroke.Version = 2
 		s.sendCommand(notesStream, "k"+strconv.Itoa(page), cmd)
 	}
+
 	where := func(hash string) (out string) {
 		_, strokes := delegate.exportAnnotated("open", hash, "private")
 		for _, stroke := range strokes {
@@ -136,6 +148,7 @@ func TestExportMovesStrokesToNewDocumentVersion(t *testing.T) { // [W8] [W10]
 	if got := where(second); got != "budget on 1 ; roads on 2 ; schools on 3 ; " {
 		t.Errorf("on the second: %s", got)
 	}
+
 	got := where(third)
 	if got != "budget on 2 phiên bản 2; schools on 3 phiên bản 2; left-behind on 1 Còn 1 ghi chú trên bản 2, trang 2; " {
 		t.Errorf("on the third: %s", got)
@@ -151,6 +164,7 @@ func TestExportMovesStrokesToNewDocumentVersion(t *testing.T) { // [W8] [W10]
 	if delegate.callJSON("GET", carried("open", third, second), nil, &m) != 200 || fmt.Sprint(m.Pages) != "[2 0 3]" || len(m.Areas) != 2 {
 		t.Errorf("carried: %+v", m)
 	}
+
 	for _, path := range []string{
 		carried("open", third, closed),
 		carried("closed", closed, closed),
@@ -174,6 +188,7 @@ func TestExportRechecksAccess(t *testing.T) {
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	guest := newSignedInDevice(t, r, servertest.Guest)
 	path := "/v1/meetings/m1/items/open/documents/" + open + "/annotated?layer=private"
+
 	r.BeforeAnnotate = func() {
 		secretary.runCommand(testMeetingID, meeting.SetAudience{
 			ID:         "open",
@@ -181,6 +196,7 @@ func TestExportRechecksAccess(t *testing.T) {
 			Audience:   []meeting.PersonID{servertest.Guest},
 		})
 	}
+
 	delegate.expectError("GET", path, nil, http.StatusNotFound, protocol.CodeNotFound)
 	r.BeforeAnnotate = func() {
 		status := secretary.callJSON("PUT", "/v1/people/"+servertest.Guest+"/pin", protocol.ChangePINRequest{New: "904417"}, nil)
@@ -188,6 +204,7 @@ func TestExportRechecksAccess(t *testing.T) {
 			t.Errorf("the guest's PIN: %d", status)
 		}
 	}
+
 	guest.expectError("GET", path, nil, http.StatusUnauthorized, protocol.CodeSignInRequired)
 }
 

@@ -22,6 +22,7 @@ func TestEachRouteNeedsTheScopeThatOpenAPINames(t *testing.T) { // [I2] [I3]
 			if route.Public || !strings.Contains(path, "/v1/") || path == "/v1/socket" || route.Scope == "" && i > 0 {
 				continue
 			}
+
 			var problem protocol.Problem
 			s.callJSON(method, path, nil, &problem)
 			if route.Scope == "" && problem.Code != protocol.CodeSignInRequired {
@@ -51,16 +52,20 @@ func TestKeysAreRevocableLoggedAndBackedUp(t *testing.T) { // [I2] [I3] [I4]
 	r.RestoreBackup(backup)
 	admin = newSignedInDevice(t, r, servertest.Secretary)
 	s.expectError("GET", "/api/v1/meetings", nil, http.StatusUnauthorized, protocol.CodeAPIKeyRevoked)
+
 	s = withAPIKey(admin, admin.manage("POST", "/v1/service-accounts/a/keys", nil).Secret)
 	if got := s.meetingIDs(""); got != id {
 		t.Errorf("the new key lists %q, want the account's draft", got)
 	}
+
 	var log protocol.AuditLog
 	admin.callJSON("GET", "/v1/audit?category=sign_in,guessing&person=api:a", nil, &log)
+
 	var got []string
 	for _, record := range slices.Backward(log.Records) {
 		got = append(got, strings.TrimSpace(record.What+" "+record.Code))
 	}
+
 	const want = "service_account_saved, api_key_issued, api_key_issued, api_write, api_key_revoked, refused api_scope_missing, refused api_key_revoked, refused api_key_revoked, api_key_issued, api_read"
 	if strings.Join(got, ", ") != want || log.Records[6].Device != (protocol.Device{ID: oldID, Name: "POST /api/v1/meetings"}) {
 		t.Errorf("log: %+v", log.Records)
@@ -68,6 +73,7 @@ func TestKeysAreRevocableLoggedAndBackedUp(t *testing.T) { // [I2] [I3] [I4]
 
 	list := admin.manage("GET", "/v1/integrations", nil)
 	stored, _, err := r.Services().KV.Open(t.Context(), "api/account/a")
+
 	secret := s.token[strings.LastIndexByte(s.token, '_')+1:]
 	if err != nil || len(stored.Data) == 0 || bytes.Contains(stored.Data, []byte(secret)) || list.Secret != "" {
 		t.Errorf("the key is stored or sent again: %s, %v", stored.Data, err)
@@ -75,6 +81,7 @@ func TestKeysAreRevocableLoggedAndBackedUp(t *testing.T) { // [I2] [I3] [I4]
 	if list.Accounts[0].Keys[2].LastUsed.IsZero() {
 		t.Error("the key's use was not recorded")
 	}
+
 	admin.manage("DELETE", "/v1/service-accounts/a", nil)
 	s.expectError("GET", "/api/v1/meetings", nil, http.StatusUnauthorized, protocol.CodeAPIKeyInvalid)
 }
@@ -102,6 +109,7 @@ func TestKeysWorkOnlyInTheHeaderAndOverTLS(t *testing.T) { // [I3]
 		if c.plain {
 			handler = httpx.MarkPlainHTTP(handler)
 		}
+
 		handler.ServeHTTP(w, req)
 		if w.Code != c.want {
 			t.Errorf("%+v: status %d", c, w.Code)

@@ -33,6 +33,7 @@ func parseAppleProfile(t *testing.T, profile []byte) map[string]string {
 		if err != nil {
 			t.Fatalf("%v in %s", err, profile)
 		}
+
 		start, ok := token.(xml.StartElement)
 		if !ok {
 			if end, ok := token.(xml.EndElement); ok && end.Name.Local == "array" {
@@ -40,6 +41,7 @@ func parseAppleProfile(t *testing.T, profile []byte) map[string]string {
 			}
 			continue
 		}
+
 		var text string
 		switch start.Name.Local {
 		case "plist", "dict":
@@ -48,13 +50,16 @@ func parseAppleProfile(t *testing.T, profile []byte) map[string]string {
 			within = "root "
 			continue
 		}
+
 		if err := d.DecodeElement(&text, &start); err != nil {
 			t.Fatal(err)
 		}
+
 		if start.Name.Local == "key" {
 			key = text
 			continue
 		}
+
 		out[within+key] = text
 	}
 }
@@ -75,6 +80,7 @@ func TestAppleProfile(t *testing.T) {
 		}
 		return data
 	}
+
 	first := parseAppleProfile(t, fetch("/phonghop.mobileconfig"))
 	block, _ := pem.Decode(fetch("/authority.pem"))
 	for key, want := range map[string]string{
@@ -90,22 +96,27 @@ func TestAppleProfile(t *testing.T) {
 			t.Errorf("%s is %q, want %q", key, first[key], want)
 		}
 	}
+
 	if _, err := uuid.Parse(first["PayloadUUID"]); err != nil || first["PayloadUUID"] == first["root PayloadUUID"] {
 		t.Errorf("UUIDs %q and %q", first["PayloadUUID"], first["root PayloadUUID"])
 	}
+
 	const name = `Phòng "A" & <B>`
 	if err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.SetRoomName{Name: name}); err != nil {
 		t.Fatal(err)
 	}
+
 	later := parseAppleProfile(t, fetch("/phonghop.mobileconfig"))
 	if later["PayloadDisplayName"] != name {
 		t.Errorf("the room's new name: %q", later["PayloadDisplayName"])
 	}
+
 	for _, key := range []string{"PayloadUUID", "PayloadIdentifier", "root PayloadUUID", "root PayloadIdentifier"} {
 		if first[key] == "" || later[key] != first[key] {
 			t.Errorf("%s was %q, is %q", key, first[key], later[key])
 		}
 	}
+
 	r.AdvertisedAddress = "192.168.1.10:8443"
 	code, err := discovery.QRPNG("http://192.168.1.10:8443/help", 8)
 	if err != nil || !bytes.Equal(fetch("/help.png"), code) {
@@ -133,12 +144,14 @@ func TestHelpListsDetectedSystemFirst(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		page := string(data)
 		own, others, _ := strings.Cut(page, "<details>")
 		if !strings.Contains(own, `<section id="`+want.first+`">`) ||
 			strings.Count(own, "<section")+strings.Count(others, "<section") != 6 {
 			t.Errorf("%s: %s", agent, page)
 		}
+
 		if strings.Contains(page, "/help.png") != want.scans {
 			t.Errorf("%s: a code to scan: %v", agent, !want.scans)
 		}

@@ -30,6 +30,7 @@ func BenchmarkAuditOverhead(b *testing.B) {
 	plain := newPackFetcher(b, server.HandlerWithoutAudit(), tokens, paths)
 	plain() // renders the pages
 	audited()
+
 	var ratios []float64
 	var totalWith, totalWithout time.Duration
 	for b.Loop() {
@@ -40,12 +41,14 @@ func BenchmarkAuditOverhead(b *testing.B) {
 		if err := r.Services().AuditLog.Flush(b.Context()); err != nil {
 			b.Fatal(err)
 		}
+
 		with += time.Since(start)
 		without := (before + plain()) / 2
 		ratios = append(ratios, float64(with)/float64(without))
 		totalWith = totalWith + with
 		totalWithout = totalWithout + without
 	}
+
 	found, err := r.Services().AuditLog.Find(b.Context(), audit.Query{
 		Categories: []protocol.AuditCategory{protocol.AuditDelivery},
 		Limit:      1 << 30,
@@ -53,6 +56,7 @@ func BenchmarkAuditOverhead(b *testing.B) {
 	if want := (len(ratios) + 1) * devices * documents; err != nil || len(found) != want {
 		b.Fatalf("%d deliveries were recorded, want %d; error: %v", len(found), want, err)
 	}
+
 	slices.Sort(ratios)
 	b.ReportMetric(ratios[len(ratios)/2], "median-ratio")
 	b.ReportMetric(totalWith.Seconds()/float64(len(ratios)), "s-with")
@@ -73,6 +77,7 @@ func preparePack(b *testing.B, r *servertest.Room, devices, documents, pages int
 			Hash:     hash,
 			Name:     name,
 		})
+
 		paths = append(paths, openDocumentPath(hash)+"/info")
 		for page := 1; page <= pages; page++ {
 			paths = append(paths,
@@ -81,6 +86,7 @@ func preparePack(b *testing.B, r *servertest.Room, devices, documents, pages int
 			)
 		}
 	}
+
 	for i := range devices {
 		id := fmt.Sprint("reader-", i)
 		err := r.Services().AddPerson(
@@ -91,9 +97,11 @@ func preparePack(b *testing.B, r *servertest.Room, devices, documents, pages int
 		if err != nil {
 			b.Fatal(err)
 		}
+
 		secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: meeting.PersonID(id)}})
 		tokens = append(tokens, r.SignIn(id))
 	}
+
 	return tokens, paths
 }
 
@@ -103,19 +111,23 @@ func newPackFetcher(b *testing.B, handler http.Handler, tokens, paths []string) 
 	b.Cleanup(server.Close)
 	transport, _ := server.Client().Transport.(*http.Transport)
 	transport.MaxIdleConnsPerHost = len(tokens)
+
 	fetch := func(token, path string) {
 		request, _ := http.NewRequestWithContext(b.Context(), http.MethodGet, server.URL+path, nil)
 		request.Header.Set("Authorization", "Bearer "+token)
+
 		response, err := transport.RoundTrip(request)
 		if err != nil {
 			b.Error(err)
 			return
 		}
 		defer func() { _ = response.Body.Close() }()
+
 		if _, err := io.Copy(io.Discard, response.Body); err != nil || response.StatusCode != http.StatusOK {
 			b.Errorf("%s: %s, %v", path, response.Status, err)
 		}
 	}
+
 	return func() time.Duration {
 		start := time.Now()
 		var wait sync.WaitGroup
@@ -126,6 +138,7 @@ func newPackFetcher(b *testing.B, handler http.Handler, tokens, paths []string) 
 				}
 			})
 		}
+
 		wait.Wait()
 		return time.Since(start)
 	}

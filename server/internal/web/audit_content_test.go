@@ -15,6 +15,7 @@ func TestSearchExcerptsAreAudited(t *testing.T) { // [H72]
 	r := servertest.New(t)
 	secretary, hash, _ := prepareMeeting(t, r)
 	secretary.extractText("open", hash, 20)
+
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	log := watchAuditLog(t, r)
 	for _, path := range []string{"/v1/meetings/" + testMeetingID + "/search", "/v1/search"} {
@@ -33,6 +34,7 @@ func TestAuditorDoesNotSeeNamesOfSecretFiles(t *testing.T) { // [H71]
 	secretary, _, _ := prepareMeeting(t, r)
 	secretary.callJSON("PUT", "/v1/independent-lan", protocol.LANDeclaration{Declared: true}, nil)
 	hash := secretary.upload(name, markedPDF()).Hash // recorded before the file has a grade
+
 	secretary.runCommand(testMeetingID, meeting.AttachDocument{
 		Item:     "closed",
 		Document: "d3",
@@ -40,6 +42,7 @@ func TestAuditorDoesNotSeeNamesOfSecretFiles(t *testing.T) { // [H71]
 		Name:     name,
 		Handling: meeting.Handling{Grade: meeting.GradeSecret},
 	})
+
 	secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "closed", Document: "d3"})
 	auditor := addPersonWithRole(t, r, roster.Auditor)
 	for _, form := range []string{"json", "csv"} {
@@ -48,6 +51,7 @@ func TestAuditorDoesNotSeeNamesOfSecretFiles(t *testing.T) { // [H71]
 			t.Errorf("the log must have the hash of the secret file, and the names of the others only: %s", body)
 		}
 	}
+
 	for words, want := range map[string]int{"xyzzy": 0, hash: 3} {
 		var page protocol.AuditLog
 		auditor.callJSON("GET", "/v1/audit?category=document&text="+words, nil, &page)

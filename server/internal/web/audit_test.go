@@ -50,6 +50,7 @@ func (w *auditWatcher) newRecords() []protocol.AuditRecord {
 	if len(records) > 0 {
 		w.lastID = records[len(records)-1].ID
 	}
+
 	return records
 }
 
@@ -65,6 +66,7 @@ func (w *auditWatcher) expect(step string, want ...string) {
 			w.t.Errorf("%s: the record %+v lacks the client's address", step, r)
 		}
 	}
+
 	if !slices.EqualFunc(got, want, strings.HasPrefix) {
 		w.t.Errorf("%s: recorded %q, want %q", step, got, want)
 	}
@@ -101,6 +103,7 @@ func TestEveryWayToADocumentIsAudited(t *testing.T) { // [H70] [H72]
 		log.expect(part, "delivered delegate bao-cao.pdf|Phiên họp thường kỳ")
 		r.AdvanceClock(time.Hour)
 	}
+
 	delegate.expectError(
 		"GET",
 		strings.Replace(openDocumentPath(restrictedHash), "open", "closed", 1),
@@ -108,6 +111,7 @@ func TestEveryWayToADocumentIsAudited(t *testing.T) { // [H70] [H72]
 		http.StatusNotFound,
 		protocol.CodeNotFound,
 	)
+
 	log.expect("refused request")
 	delegate.fetchBody(path)
 	delegate.fetchBody(path)
@@ -131,6 +135,7 @@ func TestEveryWayToADocumentIsAudited(t *testing.T) { // [H70] [H72]
 	browser.open("/read/" + testMeetingID + "/open/" + hash)
 	browser.open("/read/" + testMeetingID + "/open/" + hash + "?page=2")
 	log.expect("page without scripts", "opened delegate bao-cao.pdf")
+
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	for _, c := range []meeting.Command{
 		meeting.OpenSitting{},
@@ -140,6 +145,7 @@ func TestEveryWayToADocumentIsAudited(t *testing.T) { // [H70] [H72]
 	} {
 		chair.runCommand(testMeetingID, c)
 	}
+
 	r.AdvanceClock(10 * time.Minute)
 	browser.open("/read/" + testMeetingID + "/now")
 	log.expect("presented page without scripts", "opened delegate bao-cao.pdf")
@@ -154,8 +160,10 @@ func TestMailedAttachmentsAreAudited(t *testing.T) { // [H70]
 		Attachments: []mailqueue.Attachment{{Name: "giay-moi.pdf"}},
 		Emails:      []mailqueue.Email{{Person: servertest.Chair}, {Person: servertest.Guest, NoAttachments: true}},
 	}
+
 	trail.RecordMailing(t.Context(), mailing)
 	trail.RecordMailing(t.Context(), mailing)
+
 	got := log.newRecords()
 	if len(got) != 1 || got[0].What != protocol.AuditMailed || got[0].Title != "giay-moi.pdf" || got[0].Detail != "Đỗ Khắc Tường" {
 		t.Errorf("recorded %+v, want one attachment with one recipient", got)
@@ -167,21 +175,25 @@ func TestRightsAndSettingsAreAudited(t *testing.T) { // [H70]
 	admin, _, _ := prepareMeeting(t, r)
 	log := watchAuditLog(t, r)
 	person := roster.Person{ID: "lan", Kind: roster.KindPerson, Name: "Lan"}
+
 	admin.expectStatus(
 		"POST",
 		"/v1/people",
 		protocol.CreatePersonRequest{Person: person.WithRoles(roster.Auditor), PIN: servertest.PIN},
 		http.StatusCreated,
 	)
+
 	log.expect("new auditor", "person_added secretary Lan", "right_granted secretary Lan|auditor")
 	admin.callJSON("PUT", "/v1/people/lan", person.WithRoles(roster.Secretary), nil)
 	log.expect("other role", "right_granted secretary Lan|secretary", "right_revoked secretary Lan|auditor")
+
 	admin.expectStatus(
 		"POST",
 		"/v1/organization/changes",
 		org.Change{Units: []org.Unit{{ID: "u", Name: "Tài chính", Admins: []org.PersonID{"lan"}}}},
 		http.StatusNoContent,
 	)
+
 	log.expect("unit administrator", "right_granted secretary Lan · Tài chính|unit_admin", "setting_changed secretary")
 
 	socket := admin.connect()
@@ -193,6 +205,7 @@ func TestRightsAndSettingsAreAudited(t *testing.T) { // [H70]
 			Participant: meeting.Participant{Person: "lan", Roles: []meeting.Role{meeting.Secretary}},
 		}),
 	})
+
 	socket.readUntil(protocol.TypeCommandDone)
 	log.expect("participant", "participant_set secretary Lan · Phiên họp thường kỳ|participant meeting_secretary")
 	admin.runCommand(testMeetingID, meeting.SetAudience{
@@ -200,6 +213,7 @@ func TestRightsAndSettingsAreAudited(t *testing.T) { // [H70]
 		Restricted: true,
 		Audience:   []meeting.PersonID{servertest.Secretary, "lan"},
 	})
+
 	log.expect("audience", "item_restricted secretary Phiên họp thường kỳ|")
 
 	admin.expectStatus("PUT", "/v1/people/lan/contact", roster.Contact{Mail: "lan@example.vn"}, http.StatusOK)
@@ -207,6 +221,7 @@ func TestRightsAndSettingsAreAudited(t *testing.T) { // [H70]
 	if len(got) != 1 || got[0].What != protocol.AuditSettingChanged || got[0].Object != "PUT /v1/people/lan/contact" {
 		t.Errorf("a setting outside the roster: recorded %+v", got)
 	}
+
 	admin.expectStatus("DELETE", "/v1/people/lan", nil, http.StatusNoContent)
 	if got := log.newRecords(); len(got) < 2 ||
 		got[0].What != protocol.AuditRightRevoked ||
@@ -239,6 +254,7 @@ func TestActivitiesAreRecordedOnceAndSurviveRestore(t *testing.T) { // [H73]
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	log := watchAuditLog(t, r)
 	yesterday := time.Now().Add(-24 * time.Hour).UTC().Truncate(time.Second)
+
 	opened := protocol.DocumentActivity{
 		ID:      "a1",
 		Action:  protocol.AuditOpened,
@@ -248,15 +264,18 @@ func TestActivitiesAreRecordedOnceAndSurviveRestore(t *testing.T) { // [H73]
 		Item:    "open",
 		Name:    "forged",
 	}
+
 	report := func(status int, activities ...protocol.DocumentActivity) {
 		t.Helper()
 		delegate.expectStatus("POST", "/v1/audit/activities", protocol.DocumentActivities{Activities: activities}, status)
 	}
 	report(http.StatusNoContent, opened)
+
 	got := log.newRecords()
 	if len(got) != 1 || got[0].Title != "bao-cao.pdf" || !got[0].DeviceTime.Equal(yesterday) || got[0].Device.ID != "d-delegate" {
 		t.Errorf("recorded %+v", got)
 	}
+
 	r.RestoreBackup(r.Backup())
 	delegate = newSignedInDevice(t, r, servertest.Delegate)
 	report(http.StatusNoContent, opened,
@@ -283,6 +302,7 @@ func TestAuditorsFilterAndExportTheAuditLog(t *testing.T) { // [H71] [H74]
 			t.Fatal(err)
 		}
 	}
+
 	newSignedInDevice(t, r, servertest.Delegate).fetchBody(openDocumentPath(hash))
 	auditor := newSignedInDevice(t, r, "auditor")
 	log := watchAuditLog(t, r)
@@ -296,6 +316,7 @@ func TestAuditorsFilterAndExportTheAuditLog(t *testing.T) { // [H71] [H74]
 		page.Head == "" {
 		t.Errorf("filtered page = %+v", page)
 	}
+
 	log.expect("reading", "log_read auditor |category=document,sign_in&person=delegate&text=BAO-CAO thuong ky")
 	in := csv.NewReader(strings.NewReader(strings.TrimPrefix(
 		auditor.fetchBody("/v1/audit?format=csv&category=rights&text=auditor"),
@@ -305,6 +326,7 @@ func TestAuditorsFilterAndExportTheAuditLog(t *testing.T) { // [H71] [H74]
 	if rows, err := in.ReadAll(); err != nil || len(rows) < 5 || !slices.Equal(rows[4][4:7], []string{"Cấp quyền", "auditor", "Giám sát"}) {
 		t.Errorf("CSV = %q, %v", rows, err)
 	}
+
 	log.expect("export", "log_exported auditor ")
 	auditor.expectError("GET", "/v1/audit?category=a+b", nil, http.StatusBadRequest, protocol.CodeInvalid)
 	auditor.expectError("GET", "/v1/audit?text="+strings.Repeat("x", 201), nil, http.StatusBadRequest, protocol.CodeInvalid)
@@ -319,10 +341,12 @@ func TestBulkDownloadAlertsAuditors(t *testing.T) { // [H74]
 		auditor.callJSON("GET", "/v1/meetings", nil, &list)
 		return list.Maintenance != nil && list.Maintenance.AuditAlert
 	}
+
 	for i := range audit.BulkDownloadFiles {
 		if hasAlert() {
 			t.Fatalf("an alert after %d downloads", i)
 		}
+
 		id := fmt.Sprint("bulk-", i)
 		hash := auditor.upload(id+".pdf", servertest.PDF(id, 1)).Hash
 		auditor.runCommand(testMeetingID, meeting.AttachDocument{
@@ -332,11 +356,14 @@ func TestBulkDownloadAlertsAuditors(t *testing.T) { // [H74]
 			Hash:     hash,
 			Name:     id + ".pdf",
 		})
+
 		delegate.fetchBody(openDocumentPath(hash))
 	}
+
 	if !hasAlert() {
 		t.Error("no alert in the auditor's meeting list")
 	}
+
 	var page protocol.AuditLog
 	auditor.callJSON("GET", "/v1/audit?category=alert", nil, &page)
 	if page.Alerts != 1 || len(page.Records) != 1 || page.Records[0].Person != servertest.Delegate {
@@ -352,6 +379,7 @@ func TestAdministratorWhoIsNoAuditorReadsOnlySignIns(t *testing.T) { // [H71]
 	_, hash, _ := prepareMeeting(t, r)
 	newSignedInDevice(t, r, servertest.Delegate).fetchBody(openDocumentPath(hash))
 	r.Services().AuditLog.Enqueue(t.Context(), audit.Entry{Action: protocol.AuditBulkDownload})
+
 	addPersonWithRole(t, r, roster.Secretary).expectError(
 		"GET",
 		"/v1/audit?category=sign_in",
@@ -359,19 +387,23 @@ func TestAdministratorWhoIsNoAuditorReadsOnlySignIns(t *testing.T) { // [H71]
 		http.StatusForbidden,
 		protocol.CodeNotAllowed,
 	)
+
 	admin := addPersonWithRole(t, r, roster.Administrator)
 
 	var page protocol.AuditLog
 	admin.callJSON("GET", "/v1/audit", nil, &page)
+
 	isOther := func(r protocol.AuditRecord) bool { return r.Category != protocol.AuditSignIns }
 	if len(page.Records) == 0 || slices.ContainsFunc(page.Records, isOther) || page.Alerts != 0 {
 		t.Errorf("page = %+v, want only sign-ins", page)
 	}
+
 	for _, query := range []string{"format=csv", "text=" + hash, "category=,"} {
 		if body := admin.fetchBody("/v1/audit?" + query); strings.Contains(body, hash) {
 			t.Errorf("%s names a document: %s", query, body)
 		}
 	}
+
 	for _, query := range []string{"category=document", "category=sign_in,alert", "category=official&format=csv"} {
 		admin.expectError("GET", "/v1/audit?"+query, nil, http.StatusForbidden, protocol.CodeNotAllowed)
 	}
@@ -382,12 +414,14 @@ func TestOfficialStepsAndCorrectionsAreAudited(t *testing.T) { // [H70]
 	f := newOfficialFixture(t, r)
 	log := watchAuditLog(t, r)
 	ref := meeting.OfficialRef{Type: official.Minutes}
+
 	f.secretary.runCommand(f.meetingID, meeting.CorrectAttendance{
 		Sitting: 1,
 		Person:  servertest.Guest,
 		As:      attendance.AttendsByPhone,
 		Reason:  "lý do riêng",
 	})
+
 	issued := f.issue(ref, 1)
 	var got []string
 	for _, record := range log.newRecords() {
@@ -399,6 +433,7 @@ func TestOfficialStepsAndCorrectionsAreAudited(t *testing.T) { // [H70]
 			t.Errorf("the issued file is %q", record.Object)
 		}
 	}
+
 	want := []string{"attendance_corrected secretary Châu Bảo Toàn " + string(attendance.AttendsByPhone), "approved chair Biên bản",
 		"numbered secretary Biên bản số " + issued.NumberText(), "scanned secretary Biên bản số " + issued.NumberText(),
 		"issued secretary Biên bản số " + issued.NumberText()}

@@ -26,16 +26,20 @@ func issueCertificate(t *testing.T, host string, notAfter time.Time) (root *x509
 	sign := func(tpl, parent *x509.Certificate, public, by *ecdsa.PrivateKey) *x509.Certificate {
 		tpl.SerialNumber = big.NewInt(time.Now().UnixNano())
 		tpl.NotBefore = time.Now().Add(-48 * time.Hour)
+
 		der, err := x509.CreateCertificate(rand.Reader, tpl, parent, public.Public(), by)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		c, err := x509.ParseCertificate(der)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		return c
 	}
+
 	var keys [2]*ecdsa.PrivateKey
 	for i := range keys {
 		var err error
@@ -43,6 +47,7 @@ func issueCertificate(t *testing.T, host string, notAfter time.Time) (root *x509
 			t.Fatal(err)
 		}
 	}
+
 	ca := &x509.Certificate{
 		Subject:               pkix.Name{CommonName: "CA của tỉnh"},
 		NotAfter:              time.Now().AddDate(9, 0, 0),
@@ -50,6 +55,7 @@ func issueCertificate(t *testing.T, host string, notAfter time.Time) (root *x509
 		BasicConstraintsValid: true,
 		KeyUsage:              x509.KeyUsageCertSign,
 	}
+
 	ca = sign(ca, ca, keys[0], keys[0])
 	leaf := sign(
 		&x509.Certificate{Subject: pkix.Name{CommonName: host}, NotAfter: notAfter, DNSNames: []string{host}},
@@ -57,10 +63,12 @@ func issueCertificate(t *testing.T, host string, notAfter time.Time) (root *x509
 		keys[1],
 		keys[0],
 	)
+
 	key, err := x509.MarshalPKCS8PrivateKey(keys[1])
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return ca, map[string][]byte{"phonghop.cer": leaf.Raw, "ca.cer": ca.Raw, "phonghop.key": key}
 }
 
@@ -68,6 +76,7 @@ func issueCertificate(t *testing.T, host string, notAfter time.Time) (root *x509
 func (b *noScriptBrowser) sendFiles(path string, files map[string][]byte) (int, string) {
 	b.t.Helper()
 	var body bytes.Buffer
+
 	form := multipart.NewWriter(&body)
 	for name, data := range files {
 		part, err := form.CreateFormFile("files", name)
@@ -76,13 +85,16 @@ func (b *noScriptBrowser) sendFiles(path string, files map[string][]byte) (int, 
 		}
 		_, _ = part.Write(data)
 	}
+
 	if err := form.Close(); err != nil {
 		b.t.Fatal(err)
 	}
+
 	req, err := http.NewRequestWithContext(b.t.Context(), "POST", b.baseURL+path, &body)
 	if err != nil {
 		b.t.Fatal(err)
 	}
+
 	req.Header.Set("Content-Type", form.FormDataContentType())
 	req.Header.Set("Origin", b.baseURL)
 	return b.do(req)
@@ -93,10 +105,12 @@ func TestCertificateUpload(t *testing.T) {
 	r := servertest.New(t)
 	d := newSignedInDevice(t, r, servertest.Delegate)
 	socket := d.connect()
+
 	b := newNoScriptBrowser(t, r)
 	if _, page := b.open("/certificate"); !strings.Contains(page, `name="then" value="/certificate"`) {
 		t.Fatalf("anonymous user did not get the sign-in page: %s", page)
 	}
+
 	status, page := b.send(
 		"/read/sign-in",
 		url.Values{"person": {servertest.Secretary}, "pin": {servertest.PIN}, "then": {"/certificate"}},
@@ -105,20 +119,25 @@ func TestCertificateUpload(t *testing.T) {
 	if status != http.StatusOK || !strings.Contains(page, `enctype="multipart/form-data"`) {
 		t.Fatalf("signed in: %d %s", status, page)
 	}
+
 	root, files := issueCertificate(t, "localhost", time.Now().AddDate(1, 0, 0))
 	without := map[string][]byte{"phonghop.cer": files["phonghop.cer"]}
+
 	status, page = b.sendFiles("/certificate", without)
 	if status != http.StatusUnprocessableEntity || !strings.Contains(page, "Thiếu khóa riêng") {
 		t.Errorf("without a key: %d %s", status, page)
 	}
+
 	large := map[string][]byte{"phonghop.zip": make([]byte, 1<<20)} // a little more with the rest of the form
 	status, page = b.sendFiles("/certificate", large)
 	if status != http.StatusUnprocessableEntity || !strings.Contains(page, "Không thấy chứng thư") {
 		t.Errorf("another file: %d %s", status, page)
 	}
+
 	trusted := func() error {
 		pool := x509.NewCertPool()
 		pool.AddCert(root)
+
 		c, err := tls.Dial("tcp", strings.TrimPrefix(r.URL, "https://"), &tls.Config{
 			RootCAs:    pool,
 			ServerName: "localhost",
@@ -127,25 +146,31 @@ func TestCertificateUpload(t *testing.T) {
 		if err == nil {
 			err = c.Close()
 		}
+
 		return err
 	}
 	if trusted() == nil {
 		t.Fatal("certificate is trusted before the upload")
 	}
+
 	status, page = b.sendFiles("/certificate", files)
 	if status != http.StatusOK || !strings.Contains(page, `role="status"`) || !strings.Contains(page, "https://localhost:") ||
 		!strings.Contains(page, "CA của tỉnh") || strings.Contains(page, `class="wrong"`) {
 		t.Errorf("taken: %d %s", status, page)
 	}
+
 	if err := trusted(); err != nil {
 		t.Errorf("a browser: %v", err)
 	}
+
 	first, _, _ := strings.Cut(page, `action="/certificate/remove"`)
 	if strings.Count(first, "<details>") != strings.Count(first, "</details>")+1 {
 		t.Error("remove button is not inside a details element")
 	}
+
 	socket.send(protocol.Message{Type: protocol.TypeSubscribe, StreamPositions: []protocol.Position{{Stream: protocol.RoomStream}}})
 	socket.readUntil(protocol.TypeStream)
+
 	_, page = b.send("/certificate/remove", nil, b.baseURL)
 	if strings.Contains(page, "https://localhost:") || trusted() == nil {
 		t.Errorf("removed: %s", page)
@@ -170,6 +195,7 @@ func TestCertificateUploadRequiresTLSAndAdmin(t *testing.T) {
 			t.Errorf("%s without encryption: %d", method, resp.StatusCode)
 		}
 	}
+
 	b := newNoScriptBrowser(t, r)
 	plain := newNoScriptBrowser(t, r)
 	plain.baseURL = s.URL
@@ -179,6 +205,7 @@ func TestCertificateUploadRequiresTLSAndAdmin(t *testing.T) {
 	if _, page := plain.open("/certificate"); !strings.Contains(page, "https://") || strings.Contains(page, `name="pin"`) {
 		t.Errorf("plain HTTP page asks for a PIN: %s", page)
 	}
+
 	b.signIn(servertest.Delegate)
 	_, files := issueCertificate(t, "localhost", time.Now().AddDate(1, 0, 0))
 	if status, page := b.sendFiles("/certificate", files); status != http.StatusForbidden {

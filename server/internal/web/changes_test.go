@@ -16,10 +16,12 @@ func TestChangesNeedTheTextOfBothVersions(t *testing.T) { // [H22b]
 	secretary.runCommand(testMeetingID, meeting.ReplaceDocument{Item: "open", Document: "d1", Hash: second, Name: "bao-cao.pdf"})
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	path := func(from, to string) string { return filePath(testMeetingID, "open", to) + "/changes?from=" + from }
+
 	var got protocol.Changes
 	if delegate.callJSON("GET", path(first, second), nil, &got) != 200 || len(got.Changes) == 0 {
 		t.Errorf("changes: %+v", got)
 	}
+
 	expectRefused := func(other, code string) {
 		t.Helper()
 		for _, p := range []string{path(other, second), path(second, other)} {
@@ -28,6 +30,7 @@ func TestChangesNeedTheTextOfBothVersions(t *testing.T) { // [H22b]
 			}
 		}
 	}
+
 	expectRefused(closed, protocol.CodeNotFound)
 	secretary.makeConfidential(first, meeting.Handling{NoDownload: true})
 	expectRefused(first, string(meeting.ConfidentialElsewhere))

@@ -29,6 +29,7 @@ import (
 func (d *testDevice) reportTime() {
 	d.t.Helper()
 	dialer := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(keypin.New(d.room.Fingerprint))}
+
 	ws, resp, err := dialer.Dial("wss"+d.room.URL[len("https"):]+"/v1/socket",
 		http.Header{"Authorization": {"Bearer " + d.token}, "X-Forwarded-For": {"192.0.2.7"}})
 	if err != nil {
@@ -38,12 +39,14 @@ func (d *testDevice) reportTime() {
 		_ = resp.Body.Close()
 		_ = ws.Close()
 	}()
+
 	(&testWebSocket{t: d.t, ws: ws}).send(protocol.Message{
 		Type:     protocol.TypeHello,
 		Version:  protocol.Version,
 		ClientID: "tablet",
 		Now:      d.room.Now(),
 	})
+
 	_, _, _ = ws.ReadMessage() // the welcome, or the end of the connection if the time was set
 }
 
@@ -56,6 +59,7 @@ func (d *testDevice) clockProblem() protocol.ClockProblem {
 	if list.Maintenance == nil {
 		return ""
 	}
+
 	return list.Maintenance.Clock
 }
 
@@ -78,6 +82,7 @@ func runJobs(t *testing.T, r *servertest.Room) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 300*time.Millisecond)
 	defer cancel()
+
 	r.Services().RunAuditRetention(ctx)
 	for _, job := range []func(context.Context) error{r.Services().LockUnusedAccounts, r.Services().Erasure.Collect} {
 		if err := job(t.Context()); err != nil {
@@ -92,9 +97,11 @@ func auditActions(t *testing.T, r *servertest.Room) (out []string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, record := range records {
 		out = append(out, record.What)
 	}
+
 	return out
 }
 
@@ -108,6 +115,7 @@ func newClockFixture(t *testing.T) *officialFixture {
 	f.delegate = newSignedInDevice(t, r, servertest.Delegate)
 	f.draftPoll("poll")
 	f.chair.runCommand("poll", meeting.SendConsultation{Submission: 1})
+
 	return f
 }
 
@@ -143,6 +151,7 @@ func (f *officialFixture) checkMinutesHaveTimes(start, end time.Time) {
 			f.t.Errorf("the minutes lack %q:\n%s", want, text)
 		}
 	}
+
 	if want := datefmt.LongDate(start.In(workday.VietnamTimeZone)); !strings.Contains(text, want) {
 		f.t.Errorf("the minutes lack %q:\n%s", want, text)
 	}
@@ -177,10 +186,12 @@ func holdSittingWithWrongClock(t *testing.T, systemError time.Duration, isFixedB
 	if got := f.secretary.clockProblem(); !got.IsDoubt() || f.delegate.clockProblem() != "" {
 		t.Errorf("the desk is told %q; members must be told nothing", got)
 	}
+
 	start := r.Now()
 	f.chair.runCommand(testMeetingID, meeting.OpenSitting{})
 	r.AdvanceClock(25 * time.Minute)
 	f.delegate.runCommand("poll", meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}}})
+
 	if isFixedByRestart {
 		restartWithClockError(r, 20*time.Minute, 0)
 		f.chair.reportTime()
@@ -188,6 +199,7 @@ func holdSittingWithWrongClock(t *testing.T, systemError time.Duration, isFixedB
 	} else {
 		f.secretary.setClock(r.Now())
 	}
+
 	r.AdvanceClock(2 * time.Hour)
 	f.chair.runCommand(testMeetingID, meeting.Close{})
 	f.checkMinutesHaveTimes(start, r.Now())
@@ -197,11 +209,13 @@ func holdSittingWithWrongClock(t *testing.T, systemError time.Duration, isFixedB
 	if number := f.scan(minutesRef, 1).Number; number.Serial != 1 || number.Date != "2031-11-25" {
 		t.Errorf("the minutes have the number %+v", number)
 	}
+
 	runJobs(t, r)
 	if after := auditActions(t, r); !slices.Equal(after[:len(before)], before) || slices.Contains(after, protocol.AuditLogPruned) ||
 		!isFixedByRestart && !slices.Contains(after, protocol.AuditClockSet) {
 		t.Errorf("the audit log was %q and is %q", before, after)
 	}
+
 	if _, err := r.Services().Documents.Document(t.Context(), unused.Hash); err != nil {
 		t.Errorf("yesterday's upload: %v", err)
 	}
@@ -213,6 +227,7 @@ func TestNobodyIsLockedByAWrongClock(t *testing.T) { // [E13]
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	runJobs(t, r)
 	for _, goWrong := range []func(){
 		func() { r.SetSystemClockError(46 * oneDay) },
@@ -236,15 +251,18 @@ func TestSystemClockJumpsDuringASitting(t *testing.T) { // [E13] [E14]
 		r.SetSystemClockError(jump)
 		r.AdvanceClock(11 * time.Minute)
 		got := f.secretary.clockProblem()
+
 		code := socket.waitForClose()
 		if got != protocol.ClockJumped || code != protocol.CloseServerRestart {
 			t.Errorf("the desk is told %q, and the sockets get %d", got, code)
 		}
+
 		f.chair.runCommand(testMeetingID, meeting.Close{})
 		f.chair.reportTime()
 		if f.secretary.clockProblem() != protocol.ClockSystemDiffers || !f.state("poll").AcceptsAnswers(r.Now()) {
 			t.Errorf("after a device has agreed, the desk is told %q, or the poll is closed", f.secretary.clockProblem())
 		}
+
 		f.checkMinutesHaveTimes(start, r.Now())
 	}
 }
@@ -260,6 +278,7 @@ func TestPollEndsAfterTetOnceDevicesAgree(t *testing.T) { // [E14] [Q17]
 	if f.secretary.clockProblem() != protocol.ClockUnverified || f.state("poll").ConsultationStage() != meeting.StageOpen {
 		t.Fatalf("with one device, the desk is told %q, or the poll is closed", f.secretary.clockProblem())
 	}
+
 	f.delegate.reportTime()
 	if f.secretary.clockProblem() != "" {
 		t.Fatalf("with two devices, the desk is told %q", f.secretary.clockProblem())
@@ -278,6 +297,7 @@ func TestDatesAreNotJudgedInDoubt(t *testing.T) { // [E13]
 	send := protocol.CommandRequest{Client: "c", Command: "send", Body: encodeCommand(t, meeting.SendConsultation{Submission: 1})}
 	f.chair.expectError("POST", "/v1/meetings/second/commands", send, http.StatusConflict, string(meeting.ClockInDoubt))
 	restartWithClockError(f.room, time.Hour, 366*oneDay)
+
 	assign := task.Assign{
 		Ref:         task.Ref{Task: "t1"},
 		Description: "Báo cáo",
@@ -298,15 +318,18 @@ func TestWrongClockLocksNoGuestAndSendsNoReminder(t *testing.T) { // [E13] [U15]
 		Assignee:    task.Party{Person: servertest.Delegate},
 		Due:         f.room.Now().Add(9 * oneDay).Format(time.DateOnly),
 	})
+
 	f.room.SendReminders()
 	restartWithClockError(f.room, time.Hour, 21*oneDay)
 	if sent := f.room.SendReminders(); len(sent) > 0 || !guest.isSignedIn() {
 		t.Errorf("the guest is signed out, or reminders were sent: %q", sent)
 	}
+
 	f.room.AdvanceClock(2 * oneDay)
 	if guest.isSignedIn() {
 		t.Error("the guest's account does not expire on the monotonic clock")
 	}
+
 	f.secretary.setClock(f.room.Now())
 	f.room.AdvanceClock(19 * oneDay)
 	if f.room.SendReminders()[servertest.Delegate] == "" {
@@ -320,6 +343,7 @@ func TestNumberingInDoubtAsksForTheDate(t *testing.T) { // [O6]
 	f.chair.runCommand(testMeetingID, meeting.OpenSitting{})
 	f.chair.runCommand(testMeetingID, meeting.Close{})
 	f.approve(minutesRef, 1)
+
 	f.secretary.expectError(
 		"POST",
 		f.path(minutesRef, "/number"),
@@ -327,6 +351,7 @@ func TestNumberingInDoubtAsksForTheDate(t *testing.T) { // [O6]
 		http.StatusConflict,
 		string(meeting.ClockInDoubt),
 	)
+
 	number := f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1, Date: "2031-11-25"}).Number
 	f.secretary.setClock(f.room.Now())
 	if got := f.status(f.secretary, minutesRef).Document.Latest().Number; got != number || f.register("") != "minutes 1 approved" {
@@ -352,11 +377,13 @@ func TestSessionsKeepTheirLifetime(t *testing.T) { // [E13] [E16]
 	for _, systemError := range []time.Duration{366 * oneDay, -366 * oneDay} {
 		r := servertest.New(t)
 		old := newSignedInDevice(t, r, servertest.Chair)
+
 		// A clock that is behind resumes at its last good time. A session of that very millisecond would count as begun in doubt.
 		r.AdvanceClock(time.Minute)
 		restartWithClockError(r, 9*oneDay, systemError)
 		admin := newSignedInDevice(t, r, servertest.Secretary)
 		admin.setClock(r.Now())
+
 		for _, step := range []struct {
 			days               time.Duration
 			isOldIn, isAdminIn bool

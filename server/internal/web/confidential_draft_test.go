@@ -34,20 +34,24 @@ func TestResolutionSharesRulesThatItsTextGetsAfterSubmission(t *testing.T) { // 
 			f := newOfficialFixture(t, servertest.New(t))
 			f.setAddresses()
 			f, draft := f.withSession(official.CommitteeBody, f.chair)
+
 			own := f.secretary.upload("own.pdf", append(draft, "\n%another file\n"...)).Hash
 			if c.hasOwnText {
 				f.configure(adoptedDraftRef, official.Settings{Source: official.File{Hash: own}})
 			}
+
 			v := f.step(f.secretary, adoptedDraftRef, "/submit", protocol.SubmitOfficial{Version: 1})
 			if c.protectsOwnText {
 				f.secretary.makeConfidential(own, rules)
 			} else {
 				f.secretary.runCommand(f.meetingID, meeting.SetDocumentHandling{Item: "i2", Document: "d", Handling: rules})
 			}
+
 			scan := f.issueOnPaper(adoptedDraftRef, v)
 			f.restart(true)
 			f.wantEmails("chair", "delegate")
 			f.wantLastEmail("Đề nghị đọc văn bản trong ứng dụng", "đầu tư")
+
 			for _, hash := range []string{v.File.Hash, scan} {
 				f.chair.expectError(
 					"GET",
@@ -91,6 +95,7 @@ func TestOwnTextOfAConfidentialDraftHasNoPreview(t *testing.T) { // [A23]
 	own := f.secretary.upload("own.pdf", append(draft, "\n%another file\n"...)).Hash
 	f.configure(adoptedDraftRef, official.Settings{Source: official.File{Hash: own}})
 	f.secretary.runCommand(f.meetingID, meeting.SetDocumentHandling{Item: "i2", Document: "d", Handling: meeting.Handling{Watermark: true}})
+
 	f.secretary.expectError(
 		"GET",
 		f.path(adoptedDraftRef, "/draft")+"&page=1&width=200",

@@ -32,10 +32,12 @@ func TestConfidentialFileIsNotSigned(t *testing.T) { // [A22]
 	if resp, _ := f.chair.fetch(urls.Download); resp.StatusCode != 200 {
 		t.Fatalf("status %d for an ordinary file", resp.StatusCode)
 	}
+
 	f.secretary.makeConfidential(f.secretary.upload("a.pdf", f.latestFile()).Hash, meeting.Handling{NoDownload: true})
 	if resp, data := f.chair.fetch(urls.Download); resp.StatusCode != 403 || bytes.HasPrefix(data, []byte("%PDF")) {
 		t.Errorf("SignService gets status %d and %d bytes", resp.StatusCode, len(data))
 	}
+
 	f.chair.expectError("POST", f.path(minutesRef, "/sign-service"), target, 403, code)
 	if got := f.beginSigning(f.chair, official.ChairSigner, chairKey).Code; got != code {
 		t.Errorf("signing with a key: code %q, want %q", got, code)
@@ -61,6 +63,7 @@ func TestReaderCannotSubmitAConfidentialFile(t *testing.T) { // [A23]
 		From: servertest.Delegate,
 		Due:  r.Now().AddDate(0, 0, 2).Format("2006-01-02"),
 	})
+
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	delegate.runCommand(testMeetingID, meeting.Submit{Item: "open", Submission: "s1", Hash: ordinary, Name: "a.pdf"})
 	delegate.expectCommandRefused(
@@ -69,6 +72,7 @@ func TestReaderCannotSubmitAConfidentialFile(t *testing.T) { // [A23]
 		404,
 		meeting.NotFound,
 	)
+
 	secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "open", Document: "d3"})
 	if _, data := delegate.fetch(filePath(testMeetingID, "open", hash)); bytes.Contains(data, []byte(contentMarker)) {
 		t.Error("the reader gets the file")
@@ -82,6 +86,7 @@ func TestRunningExportOmitsARemovedConfidentialDocument(t *testing.T) { // [A22]
 	secretary.attachMarked(meeting.Handling{NoDownload: true})
 	s := r.Services()
 	filesWritten := 0
+
 	job := export.Job{
 		ExportRequest: protocol.ExportRequest{Kind: protocol.ExportData, Meeting: testMeetingID},
 		Person:        s.Registry.Roster().State().People[servertest.Delegate],
@@ -93,10 +98,12 @@ func TestRunningExportOmitsARemovedConfidentialDocument(t *testing.T) { // [A22]
 		Progress:      func(float64) error { return nil },
 		Warn:          func(_, _ string) {},
 	}
+
 	job.OnFile = func(_, _ string) {
 		filesWritten++
 		secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "open", Document: "d3"})
 	}
+
 	var out bytes.Buffer
 	if err := job.Write(t.Context(), &out); err != nil {
 		t.Fatal(err)
@@ -125,19 +132,23 @@ func TestPagesOfASecretHaveItsRegisterNumber(t *testing.T) { // [A27]
 	secretary.callJSON("PUT", "/v1/independent-lan", protocol.LANDeclaration{Declared: true}, nil)
 	hash := secretary.attachMarked(meeting.Handling{Grade: meeting.GradeSecret})
 	secretary.makeConfidential(hash, meeting.Handling{})
+
 	redPixels := func(path string) (red []image.Point) {
 		_, data := secretary.fetch(path + "/pages/1?width=800&handling=1")
 		img, _, err := image.Decode(bytes.NewReader(data))
 		if err != nil {
 			t.Fatalf("%s: %v", data, err)
 		}
+
 		for i := range 300 * 80 {
 			if r, g, _, _ := img.At(i%300, i/300).RGBA(); r > 0xC000 && g < 0x100 {
 				red = append(red, image.Pt(i%300, i/300))
 			}
 		}
+
 		return red
 	}
+
 	first := redPixels(filePath(testMeetingID, "open", hash))
 	second := redPixels(filePath("m2", "i", hash))
 	if len(first) == 0 || len(second) == 0 || slices.Equal(first, second) {
@@ -150,10 +161,12 @@ func TestFileIsRefusedWhileItsRulesAreNotIndexed(t *testing.T) { // [A20]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
 	hash := secretary.attachMarked(meeting.Handling{NoDownload: true})
+
 	found, _, err := r.Services().Registry.FindFile(t.Context(), servertest.Delegate, testMeetingID, "open", hash)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "open", Document: "d3"})
 	_, err = r.Services().Confidential.Check(confidential.Request{
 		Meeting:  testMeetingID,

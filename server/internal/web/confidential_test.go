@@ -78,6 +78,7 @@ func placesWithMarker(t *testing.T, devices []*testDevice, hash string) (found [
 			found = append(found, place)
 		}
 	}
+
 	for _, d := range devices {
 		for _, c := range routeCases {
 			route, isGet := strings.CutPrefix(c.route, "GET ")
@@ -85,6 +86,7 @@ func placesWithMarker(t *testing.T, devices []*testDevice, hash string) (found [
 			if !isGet || route == "/v1/socket" {
 				continue
 			}
+
 			for _, at := range [][2]string{{testMeetingID, "open"}, {testMeetingID, "closed"}, {meeting.SharedShelfID, "folder"}} {
 				path := strings.NewReplacer(
 					"{meeting}", at[0], "{item}", at[1], "{hash}", hash, "{page}", "1", "{task}", "t-1", "{document}",
@@ -99,19 +101,23 @@ func placesWithMarker(t *testing.T, devices []*testDevice, hash string) (found [
 						check(route, data)
 					}
 				}
+
 				if !strings.Contains(route, "{hash}") && !strings.HasSuffix(route, "/search") {
 					break
 				}
 			}
 		}
 	}
+
 	secretary := devices[0]
 	socket := secretary.connect(protocol.Position{Stream: protocol.ItemStream(testMeetingID, "open")})
 	check("stream", fmt.Appendf(nil, "%s", socket.readUntil(protocol.TypeStream).Snapshot))
+
 	data, _ := secretary.export(protocol.ExportRequest{Kind: protocol.ExportData})
 	for _, content := range unzip(t, data) {
 		check("data export", []byte(content))
 	}
+
 	verifyExport(t, data)
 	return found
 }
@@ -120,22 +126,26 @@ func placesWithMarker(t *testing.T, devices []*testDevice, hash string) (found [
 func TestConfidentialContentReachesNobody(t *testing.T) { // [A21] [A22] [A23]
 	r := servertest.New(t)
 	logPath := filepath.Join(t.TempDir(), "log")
+
 	logFile, err := os.Create(logPath)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = logFile.Close() }()
+
 	r.Stop()
 	r.SetLogger(slog.New(slog.NewTextHandler(logFile, &slog.HandlerOptions{Level: slog.LevelDebug})))
 	r.Start()
 	secretary, _, _ := prepareMeeting(t, r)
 	hash := secretary.attachMarked(meeting.Handling{})
+
 	secretary.runCommand(testMeetingID, meeting.AttachDocument{
 		Item:     "closed",
 		Document: "d3",
 		Hash:     secretary.upload("b.pdf", markedPDF()).Hash,
 		Name:     "b.pdf",
 	})
+
 	secretary.runCommand(meeting.SharedShelfID, createShelfCommand(meeting.ForLibrary))
 	secretary.runCommand(meeting.SharedShelfID, meeting.AddItem{ID: "folder", Details: meeting.ItemDetails{Title: "Chung"}})
 	secretary.runCommand(meeting.SharedShelfID, meeting.AttachDocument{Item: "folder", Document: "d3", Hash: hash, Name: "a.pdf"})
@@ -146,16 +156,19 @@ func TestConfidentialContentReachesNobody(t *testing.T) { // [A21] [A22] [A23]
 		Description: "Trình phương án",
 		Assignee:    task.Party{Person: servertest.Delegate},
 	})
+
 	socket.taskCommand(servertest.Secretary, "k2", task.Answer{
 		Ref:     ref,
 		Message: task.Message{Step: "s1", Files: []task.File{{Hash: hash, Name: "a.pdf"}}},
 	})
+
 	devices := []*testDevice{
 		secretary,
 		newSignedInDevice(t, r, servertest.Delegate),
 		newSignedInDevice(t, r, servertest.Screen),
 		newOtherSystem(secretary, "portal").testDevice,
 	}
+
 	if err := r.Services().Documents.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -178,6 +191,7 @@ func TestConfidentialContentReachesNobody(t *testing.T) { // [A21] [A22] [A23]
 			t.Errorf("the test cannot find an ordinary document in %s", place)
 		}
 	}
+
 	secretary.callJSON("PUT", "/v1/independent-lan", protocol.LANDeclaration{Declared: true}, nil)
 	for _, rules := range []meeting.Handling{{Watermark: true}, {Grade: meeting.GradeSecret}} {
 		secretary.runCommand(testMeetingID, setRules(rules))
@@ -185,6 +199,7 @@ func TestConfidentialContentReachesNobody(t *testing.T) { // [A21] [A22] [A23]
 			t.Errorf("with %+v the content is in %v", rules, found)
 		}
 	}
+
 	secretary.expectError(
 		"POST",
 		filePath(testMeetingID, "open", hash)+"/rotated",
@@ -192,6 +207,7 @@ func TestConfidentialContentReachesNobody(t *testing.T) { // [A21] [A22] [A23]
 		403,
 		protocol.CodeConfidential,
 	)
+
 	secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "open", Document: "d3"})
 	r.Stop()
 	r.Start()
@@ -206,6 +222,7 @@ func TestConfidentialContentReachesNobody(t *testing.T) { // [A21] [A22] [A23]
 func TestConfidentialPagesAreMarkedForEachViewer(t *testing.T) { // [A21] [A22]
 	r := servertest.New(t)
 	secretary, ordinary, _ := prepareMeeting(t, r)
+
 	base := filePath(testMeetingID, "open", secretary.attachMarked(meeting.Handling{NoDownload: true}))
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	projector := newSignedInDevice(t, r, servertest.Screen)
@@ -215,6 +232,7 @@ func TestConfidentialPagesAreMarkedForEachViewer(t *testing.T) { // [A21] [A22]
 		if resp.StatusCode != 200 {
 			t.Errorf("a request without the parameter gets status %d for an ordinary document", resp.StatusCode)
 		}
+
 		seen := []string{string(clean)}
 		for _, d := range []*testDevice{delegate, projector, secretary} {
 			resp, data := d.fetch(base + image + "&handling=1")
@@ -228,9 +246,11 @@ func TestConfidentialPagesAreMarkedForEachViewer(t *testing.T) { // [A21] [A22]
 			seen = append(seen, string(data))
 		}
 	}
+
 	if _, page := delegate.fetch("/read/" + testMeetingID + "/open/" + filepath.Base(base)); !bytes.Contains(page, []byte("handling=1")) {
 		t.Errorf("the page without scripts cannot show the document:\n%s", page)
 	}
+
 	for _, path := range []string{
 		"?handling=1",
 		"/annotated?layer=private&handling=1",
@@ -251,35 +271,43 @@ func TestExportsOfConfidentialDocuments(t *testing.T) { // [A22]
 			return w.Code == protocol.WarningConfidentialOmitted
 		})
 	}
+
 	countImages := func(pdf []byte) int {
 		return bytes.Count(bytes.ReplaceAll(pdf, []byte(" "), nil), []byte("/Subtype/Image"))
 	}
+
 	resp, pdf := secretary.fetch(base + "?handling=1")
 	if resp.StatusCode != 200 || resp.Header.Get("Cache-Control") != "no-store" || countImages(pdf) != 1 {
 		t.Errorf("download: status %d, headers %v, %d images", resp.StatusCode, resp.Header, countImages(pdf))
 	}
+
 	pack, status := secretary.export(packRequest)
 	if isOmitted(status) || countImages(pack) != 1 {
 		t.Errorf("pack: %+v, %d images", status, countImages(pack))
 	}
+
 	var got protocol.Deliveries
 	secretary.callJSON("GET", "/v1/meetings/m1/items/open/deliveries/d3", nil, &got)
 	if len(got.Devices) != 1 || !got.Devices[0].Downloaded {
 		t.Errorf("deliveries: %+v", got)
 	}
+
 	secretary.runCommand(testMeetingID, setRules(meeting.Handling{NoDownload: true}))
 	if pack, status := secretary.export(packRequest); !isOmitted(status) || countImages(pack) != 0 {
 		t.Errorf("pack without downloads: %+v, %d images", status, countImages(pack))
 	}
+
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	chair.runCommand(testMeetingID, meeting.OpenSitting{})
 	chair.runCommand(testMeetingID, meeting.Close{})
+
 	archive, status := secretary.export(archiveRequest)
 	for name, content := range unzip(t, archive) {
 		if !isOmitted(status) || bytes.Contains([]byte(content), []byte(contentMarker)) {
 			t.Fatalf("archive: %+v, file %s", status, name)
 		}
 	}
+
 	text := runProgram(t, "pdftotext", saveExport(t, pack), "-")
 	if strings.Contains(text, contentMarker) || !strings.Contains(text, "report") {
 		t.Errorf("text of the pack:\n%s", text)
@@ -298,6 +326,7 @@ func TestCopyOfConfidentialFileKeepsItsRules(t *testing.T) { // [A23]
 	secretary.runCommand("m2", meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Khác"}})
 	newSignedInDevice(t, r, servertest.Delegate).expectCommandRefused("m2", attach, 404, meeting.NotFound)
 	secretary.runCommand("m2", attach)
+
 	for _, change := range []meeting.Handling{{NoDownload: true, Recall: meeting.RecallAfterMeeting}, {Watermark: true}} {
 		if resp, _ := secretary.fetch(filePath("m2", "i", hash) + "/info?handling=1"); resp.StatusCode != 200 {
 			t.Errorf("the copy is recalled with the first document: %d", resp.StatusCode)
@@ -305,6 +334,7 @@ func TestCopyOfConfidentialFileKeepsItsRules(t *testing.T) { // [A23]
 		secretary.runCommand("m2", meeting.SetDocumentHandling{Item: "i", Document: "d", Handling: change})
 		secretary.expectError("GET", filePath("m2", "i", hash)+"?handling=1", nil, 403, protocol.CodeConfidential)
 	}
+
 	secretary.runCommand(meeting.SharedShelfID, createShelfCommand(meeting.ForLibrary))
 	secretary.runCommand(meeting.SharedShelfID, meeting.AddItem{ID: "i", Details: meeting.ItemDetails{Title: "Chung"}})
 	secretary.expectCommandRefused(meeting.SharedShelfID, attach, 403, meeting.ConfidentialElsewhere)
@@ -317,17 +347,20 @@ func TestRecallIsConfirmedPerDevice(t *testing.T) { // [A24] [A25]
 	page := filePath(testMeetingID, "open", hash) + "/pages/1?width=200&handling=1"
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
+
 	confirm := func(d *testDevice) (recalled []string) {
 		var list protocol.Meetings
 		d.callJSON("GET", "/v1/meetings", nil, &list)
 		d.callJSON("POST", "/v1/recalls/confirmations", protocol.RecallConfirmation{Hashes: []string{hash}}, nil)
 		return list.Recalled
 	}
+
 	chair.fetch(page)
 	delegate.fetch(page)
 	if got := confirm(chair); len(got) > 0 {
 		t.Errorf("recalled too early: %v", got)
 	}
+
 	chair.runCommand(testMeetingID, meeting.OpenSitting{})
 	chair.runCommand(testMeetingID, meeting.Close{})
 	r.Stop()
@@ -336,6 +369,7 @@ func TestRecallIsConfirmedPerDevice(t *testing.T) { // [A24] [A25]
 	if first, second := confirm(delegate), confirm(delegate); !slices.Equal(first, []string{hash}) || len(second) > 0 {
 		t.Errorf("recalled %v, and after the confirmation %v", first, second)
 	}
+
 	var got protocol.Deliveries
 	secretary.callJSON("GET", "/v1/meetings/m1/items/open/deliveries/d3", nil, &got)
 	if d := got.Devices; len(d) != 2 || d[0].Person != servertest.Chair || !d[0].Deleted.IsZero() || d[1].Deleted.IsZero() {
@@ -346,10 +380,12 @@ func TestRecallIsConfirmedPerDevice(t *testing.T) { // [A24] [A25]
 func TestSecretsNeedAnIndependentLAN(t *testing.T) { // [A26] [A27] [A28]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
+
 	file := secretary.upload("a.pdf", servertest.PDF(servertest.TitleSecretStamp, 1))
 	if plain := secretary.upload("b.pdf", markedPDF()); file.SecrecyStamp != string(meeting.GradeSecret) || plain.SecrecyStamp != "" {
 		t.Errorf("stamps %q and %q", file.SecrecyStamp, plain.SecrecyStamp)
 	}
+
 	attach := meeting.AttachDocument{
 		Item:     "closed",
 		Document: "d3",
@@ -358,13 +394,16 @@ func TestSecretsNeedAnIndependentLAN(t *testing.T) { // [A26] [A27] [A28]
 		Name:     "a.pdf",
 		Handling: meeting.Handling{Grade: meeting.GradeSecret},
 	}
+
 	secretary.expectCommandRefused(testMeetingID, attach, 403, meeting.NeedsIndependentLAN)
 	secretary.callJSON("PUT", "/v1/independent-lan", protocol.LANDeclaration{Declared: true}, nil)
 	secretary.runCommand(testMeetingID, attach)
+
 	page := filePath(testMeetingID, "closed", file.Hash) + "/pages/1?width=200&handling=1"
 	if resp, _ := secretary.fetch(page); resp.StatusCode != 200 {
 		t.Errorf("status %d on an independent LAN", resp.StatusCode)
 	}
+
 	r.NetworkProblems.Store([]string{protocol.LANDefaultRoute})
 	secretary.callJSON("GET", "/v1/independent-lan", nil, nil)
 	var problem protocol.Problem
@@ -377,9 +416,11 @@ func TestSecretsNeedAnIndependentLAN(t *testing.T) { // [A26] [A27] [A28]
 		Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}},
 	})
 	secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "closed", Document: "d3"})
+
 	for d, title := range map[*testDevice]string{secretary: "Báo cáo 12", newSignedInDevice(t, r, servertest.Delegate): ""} {
 		var register protocol.SecretRegister
 		d.callJSON("GET", "/v1/secret-register", nil, &register)
+
 		e := register.Entries
 		if len(e) != 1 ||
 			e[0].Number != "1" ||

@@ -23,6 +23,7 @@ func TestConsultationIsMailedOncePerOccasion(t *testing.T) { // [Y2]
 		secretary: newSignedInDevice(t, r, servertest.Secretary),
 		chair:     newSignedInDevice(t, r, servertest.Chair),
 	}
+
 	f.setAddresses()
 	for _, cmd := range []meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: "Kế hoạch", Purpose: meeting.ForOpinions}},
@@ -35,12 +36,14 @@ func TestConsultationIsMailedOncePerOccasion(t *testing.T) { // [Y2]
 	} {
 		f.secretary.runCommand(id, cmd)
 	}
+
 	f.chair.runCommand(id, meeting.SendConsultation{Submission: 1})
 	for _, path := range []string{"invitations", "calendar", "attendance", "reports/minutes.pdf", "reports/invitation.pdf"} {
 		if code := f.secretary.callJSON("GET", "/v1/meetings/"+id+"/"+path, nil, nil); code != http.StatusNotFound {
 			t.Errorf("%s: %d", path, code)
 		}
 	}
+
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	response := httptest.NewRecorder()
 	request := httptest.NewRequestWithContext(t.Context(), "POST", r.URL+"/v1/documents?name=a.pdf", http.NoBody)
@@ -50,6 +53,7 @@ func TestConsultationIsMailedOncePerOccasion(t *testing.T) { // [Y2]
 	if !strings.Contains(response.Body.String(), protocol.CodeUploadLimit) {
 		t.Errorf("a member who is asked has no daily upload limit: %d %s", response.Code, response.Body)
 	}
+
 	entry := func() protocol.MeetingSummary {
 		return r.Services().Registry.List(servertest.Delegate, meeting.ForOpinions)[0]
 	}
@@ -58,6 +62,7 @@ func TestConsultationIsMailedOncePerOccasion(t *testing.T) { // [Y2]
 		r.AdvanceClock(at.Sub(r.Now()))
 		r.Start()
 	}
+
 	restartAt(r.Now())
 	f.wantEmails("chair", "delegate")
 	f.chair.runCommand(id, meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{0}}}})

@@ -22,6 +22,7 @@ func TestCorrectionAfterClosingChangesSubmittedMinutes(t *testing.T) { // [C37]
 		As:      attendance.AttendsByPhone,
 		Reason:  "Dự từ xa",
 	})
+
 	var text protocol.OfficialText
 	f.secretary.callJSON("GET", f.textPath(), nil, &text)
 	if !slices.ContainsFunc(text.Passages, func(p protocol.Passage) bool { return strings.Contains(p.Text, "dự qua điện thoại") }) {
@@ -52,6 +53,7 @@ func TestSecretaryIsToldWhoHasATaskButIsNoRecipient(t *testing.T) { // [O4]
 			Source:      task.Source{Meeting: "small"},
 		})
 	}
+
 	want := f.room.Services().Registry.Roster().State().People[servertest.Guest].Name
 	if got := f.status(f.secretary, meeting.OfficialRef{Type: official.Notice}).OmittedAssignees; !slices.Equal(got, []string{want}) {
 		t.Errorf("got %q, want only %s", got, want)
@@ -67,12 +69,15 @@ func TestSecretaryIsToldOfADoneItemThatTheMinutesCallUnopened(t *testing.T) { //
 		Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}},
 	})
 	f.secretary.runCommand(f.meetingID, meeting.Publish{})
+
 	for _, c := range []meeting.Command{meeting.OpenSitting{}, meeting.SetItemState{Item: "a", To: meeting.Running}, meeting.Close{}} {
 		f.chair.runCommand(f.meetingID, c)
 	}
+
 	if got := f.status(f.secretary, minutesRef).SkippedItems; !slices.Equal(got, []string{"1"}) {
 		t.Errorf("got %q", got)
 	}
+
 	f.secretary.runCommand(f.meetingID, meeting.RecordConclusion{Item: "a", Text: "Thống nhất"})
 	if got := f.status(f.secretary, minutesRef).SkippedItems; got != nil {
 		t.Errorf("with a conclusion: %q", got)

@@ -33,10 +33,12 @@ func TestListAllDevices(t *testing.T) { // [H37] [H38]
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	socket := chair.connect()
+
 	status := chair.callJSON("PUT", "/v1/devices/current", protocol.DeviceReport{Documents: 14, Ready: 11}, nil)
 	if status != http.StatusNoContent {
 		t.Fatal(status)
 	}
+
 	chair.expectError(
 		"PUT",
 		"/v1/devices/current",
@@ -44,6 +46,7 @@ func TestListAllDevices(t *testing.T) { // [H37] [H38]
 		http.StatusBadRequest,
 		protocol.CodeInvalid,
 	)
+
 	all := admin.allDevices()
 	if len(all) != 3 || all[0].Person != servertest.Chair {
 		t.Fatalf("devices = %+v, want 3 with the connected one first", all)
@@ -57,6 +60,7 @@ func TestListAllDevices(t *testing.T) { // [H37] [H38]
 	if !deviceOf(t, all, servertest.Secretary).Current {
 		t.Error("caller's device is not marked as current")
 	}
+
 	delegate.expectError("GET", "/v1/devices", nil, http.StatusForbidden, protocol.CodeNotAllowed)
 
 	_ = socket.ws.Close()
@@ -79,10 +83,12 @@ func TestRemoteSignOut(t *testing.T) { // [H37]
 	if status := admin.callJSON("DELETE", path, nil, nil); status != http.StatusNoContent {
 		t.Fatal(status)
 	}
+
 	admin.expectError("DELETE", path, nil, http.StatusNotFound, protocol.CodeNotFound)
 	if code := socket.waitForClose(); code != protocol.CloseSignInRequired {
 		t.Errorf("its socket was closed with %d", code)
 	}
+
 	chair.expectCommandToEraseData("")
 	if lines := admin.listSignIns("person=" + servertest.Chair); lines[0].What != protocol.SignedOut || lines[0].By == "" {
 		t.Errorf("%+v", lines)
@@ -94,10 +100,12 @@ func TestLostDeviceStaysRevoked(t *testing.T) { // [H28] [H37]
 	r := servertest.New(t)
 	admin := newSignedInDevice(t, r, servertest.Secretary)
 	chair := newSignedInDevice(t, r, servertest.Chair)
+
 	path := "/v1/people/" + servertest.Chair + "/devices/" + admin.devicesOf(servertest.Chair)[0].ID
 	if status := admin.callJSON("DELETE", path, nil, nil); status != http.StatusNoContent {
 		t.Fatal(status)
 	}
+
 	admin.expectError("DELETE", path+"/sign-in", nil, http.StatusNotFound, protocol.CodeNotFound)
 	chair.expectCommandToEraseData(protocol.WipeModeAll)
 }

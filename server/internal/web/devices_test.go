@@ -34,25 +34,31 @@ func TestLostDevice(t *testing.T) { // [G5a] [H28]
 	lost := newSignedInDevice(t, r, servertest.Chair)
 	other := newSignedInDevice(t, r, servertest.Chair)
 	socket := lost.connect()
+
 	all := admin.devicesOf(servertest.Chair)
 	if len(all) != 2 || all[0].Wipe != "" || all[0].Device.ID == "" {
 		t.Fatalf("%+v", all)
 	}
+
 	path := "/v1/people/" + servertest.Chair + "/devices/"
 	admin.expectError("DELETE", path+"unknown", nil, http.StatusNotFound, protocol.CodeNotFound)
 	admin.expectError("DELETE", "/v1/people/"+servertest.Delegate+"/devices/"+all[1].ID, nil, http.StatusNotFound, protocol.CodeNotFound)
+
 	for range 2 { // the request is idempotent
 		if status := admin.callJSON("DELETE", path+all[1].ID, nil, nil); status != http.StatusNoContent {
 			t.Fatal(status)
 		}
 	}
+
 	if code := socket.waitForClose(); code != protocol.CloseSignInRequired {
 		t.Errorf("its socket was closed with %d", code)
 	}
+
 	lost.expectCommandToEraseData(protocol.WipeModeAll)
 	if other.callJSON("GET", "/v1/me", nil, nil) != http.StatusOK {
 		t.Error("the person's other device was signed out")
 	}
+
 	all = admin.devicesOf(servertest.Chair)
 	if len(all) != 2 || all[1].Wipe != protocol.WipeModeAll {
 		t.Errorf("%+v", all)
@@ -60,11 +66,13 @@ func TestLostDevice(t *testing.T) { // [G5a] [H28]
 	if status := lost.callJSON("DELETE", "/v1/sessions/current", nil, nil); status != http.StatusNoContent {
 		t.Errorf("confirming the wipe: status = %d, want 204", status)
 	}
+
 	lost.expectCommandToEraseData("")
 	all = admin.devicesOf(servertest.Chair)
 	if len(all) != 1 {
 		t.Errorf("%+v", all)
 	}
+
 	lines := admin.listSignIns("person=" + servertest.Chair)
 	if len(lines) != 4 || lines[0].What != protocol.DeviceWiped || lines[1].What != protocol.DeviceLost || lines[1].By == "" {
 		t.Errorf("the log has %+v", lines)
@@ -79,6 +87,7 @@ func TestNewPINWipesDevices(t *testing.T) { // [G5a]
 	if admin.callJSON("PUT", "/v1/people/"+servertest.Chair+"/pin", protocol.ChangePINRequest{New: "904419"}, nil) != http.StatusNoContent {
 		t.Error("administrator cannot set the PIN")
 	}
+
 	chair.expectCommandToEraseData(protocol.WipeModeKeepUnsentCommands)
 	r.AccountStore().FailNext(http.ErrAbortHandler) // the person is removed, but their sessions still exist
 	for _, want := range []int{http.StatusServiceUnavailable, http.StatusNoContent} {

@@ -46,16 +46,19 @@ func TestUploaderErasesAndUploadsAgain(t *testing.T) { // [H60] [H62a]
 	if len(found.Files) != 1 || found.Files[0].Hash != hash {
 		t.Errorf("erasable files: %+v", found)
 	}
+
 	delegate.expectError("PUT", "/v1/erasures/"+officeHash, anyErasure, http.StatusNotFound, protocol.CodeNotFound)
 	chair.expectError("PUT", "/v1/erasures/"+hash, anyErasure, http.StatusNotFound, protocol.CodeNotFound)
 	delegate.erase(hash, 1)
 	delegate.erase(hash, 1)
+
 	e := delegate.onlyErasure(r)
 	if e.State != protocol.ErasureErased ||
 		e.Name == "" ||
 		len(filesWithText(t, filepath.Join(r.Dir(), "documents"), erasedMarkerEnd)) > 0 {
 		t.Errorf("the uploader sees %+v", e)
 	}
+
 	if e := secretary.onlyErasure(r); e.Name != "" || !e.MayAllowUpload || strings.Contains(string(chair.rawGet("/v1/erasures")), hash) {
 		t.Errorf("the secretary sees %+v, or the chair sees the erasure", e)
 	}
@@ -67,16 +70,19 @@ func TestUploaderErasesAndUploadsAgain(t *testing.T) { // [H60] [H62a]
 	if delegate.uploadStatus(content) != http.StatusGone {
 		t.Error("the permission lasts more than a day")
 	}
+
 	delegate.expectStatus("POST", permission, nil, http.StatusOK)
 	delegate.expectError("GET", filePath(shelf, "folder", hash)+"/info", nil, http.StatusGone, "document_erased")
 	delegate.upload("a.pdf", content)
 	r.Stop()
 	r.Start()
+
 	records, err := r.Services().AuditLog.Find(t.Context(), audit.Query{Limit: 1000})
 	if e := delegate.onlyErasure(r); e.State != protocol.ErasureRestored ||
 		!strings.Contains(fmt.Sprint(records), "erased_upload_allowed") {
 		t.Errorf("after the upload: %+v, or the permission is not logged (%v)", e, err)
 	}
+
 	delegate.expectStatus("GET", filePath(shelf, "folder", hash)+"/pages/1/text", nil, http.StatusOK)
 	delegate.erase(hash, 1)
 	if delegate.uploadStatus(content) != http.StatusGone {
@@ -88,6 +94,7 @@ func TestOnlyASecretaryOfTheFileAllowsItsUpload(t *testing.T) { // [H62a]
 	r := servertest.New(t)
 	secretary, hash, _ := prepareMeeting(t, r)
 	secretary.erase(hash, 1)
+
 	for _, role := range []roster.Role{roster.Secretary, roster.Administrator} {
 		addPersonWithRole(t, r, role).expectError(
 			"POST",
@@ -97,6 +104,7 @@ func TestOnlyASecretaryOfTheFileAllowsItsUpload(t *testing.T) { // [H62a]
 			protocol.CodeNotAllowed,
 		)
 	}
+
 	secretary.expectStatus("POST", "/v1/erasures/"+hash+"/upload-permission", nil, http.StatusOK)
 }
 
@@ -112,6 +120,7 @@ func TestUploadersNeedTheSecondPersonAndHaveALimit(t *testing.T) { // [H60] [H61
 	delegate.expectStatus("GET", filePath(shelf, "folder", first)+"/info", nil, http.StatusOK)
 	reviewer.expectStatus("POST", "/v1/erasures/"+first+"/approval", nil, http.StatusOK)
 	delegate.expectError("GET", filePath(shelf, "folder", first)+"/info", nil, http.StatusGone, "document_erased")
+
 	for n := 2; n <= 11; n++ {
 		id := fmt.Sprint("d", n)
 		hash := delegate.upload("a.pdf", servertest.PDF(id, 1)).Hash
@@ -122,6 +131,7 @@ func TestUploadersNeedTheSecondPersonAndHaveALimit(t *testing.T) { // [H60] [H61
 			Hash:     hash,
 			Name:     "a.pdf",
 		})
+
 		if status := delegate.callJSON("PUT", "/v1/erasures/"+hash, anyErasure, nil); (status == http.StatusOK) != (n <= 10) {
 			t.Errorf("request %d: status %d", n, status)
 		}
@@ -134,6 +144,7 @@ func TestRecordCannotBeErased(t *testing.T) { // [H60]
 	secretary, votedHash, _ := prepareMeeting(t, r)
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	chair := newSignedInDevice(t, r, servertest.Chair)
+
 	expectProtected := func(hash string, devices ...*testDevice) {
 		t.Helper()
 		for _, d := range append(devices, secretary) {
@@ -143,6 +154,7 @@ func TestRecordCannotBeErased(t *testing.T) { // [H60]
 			}
 		}
 	}
+
 	wrong := secretary.upload("a.pdf", servertest.PDF("wrong", 1)).Hash
 	sent := secretary.upload("a.pdf", servertest.PDF("sent", 1)).Hash
 	for _, c := range []meeting.Command{
@@ -158,6 +170,7 @@ func TestRecordCannotBeErased(t *testing.T) { // [H60]
 	} {
 		secretary.runCommand(id, c)
 	}
+
 	chair.runCommand(id, meeting.SendConsultation{Submission: 1})
 	expectProtected(sent)
 	secretary.erase(wrong, 1)
@@ -170,6 +183,7 @@ func TestRecordCannotBeErased(t *testing.T) { // [H60]
 		})
 		return hash
 	}
+
 	replaced := answerWith("private")
 	expectProtected(replaced, delegate)
 	expectProtected(answerWith("opinion"), delegate)
@@ -181,6 +195,7 @@ func TestRecordCannotBeErased(t *testing.T) { // [H60]
 	if !strings.Contains(string(secretary.rawGet("/v1/erasable-files")), votedHash) {
 		t.Error("a vote protects its text before it has opened")
 	}
+
 	chair.runCommand(testMeetingID, meeting.OpenVote{Item: "open", Vote: "v"})
 	expectProtected(votedHash)
 
@@ -205,12 +220,14 @@ func TestStandingDocumentIsListedBrieflyAndCheckedInFull(t *testing.T) { // [H60
 	chair.runCommand(testMeetingID, meeting.SetItemState{Item: "open", To: meeting.Running})
 	secretary.runCommand(testMeetingID, voteAboutFirstDocument())
 	chair.runCommand(testMeetingID, meeting.OpenVote{Item: "open", Vote: "v"})
+
 	for i := range 21 {
 		id := fmt.Sprint("later", i)
 		secretary.runCommand(id, meeting.Create{Description: meeting.Description{Title: id}})
 		secretary.runCommand(id, meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Một"}})
 		secretary.runCommand(id, meeting.AttachDocument{Item: "i", Document: "d", Hash: hash, Name: "quy-che.pdf"})
 	}
+
 	var found protocol.ErasableFiles
 	secretary.callJSON("GET", "/v1/erasable-files?q=quy-che", nil, &found)
 	if len(found.Files) != 1 ||
@@ -218,6 +235,7 @@ func TestStandingDocumentIsListedBrieflyAndCheckedInFull(t *testing.T) { // [H60
 		fmt.Sprint(found.Files[0].Meetings) != "[later16 later17 later18 later19 later20]" {
 		t.Errorf("erasable files: %+v", found)
 	}
+
 	secretary.expectError(
 		"PUT",
 		"/v1/erasures/"+hash,
@@ -275,6 +293,7 @@ func TestOldConfirmedResultStaysProtectedAndReadable(t *testing.T) { // [H60] [Z
 	socket := secretary.connect()
 	socket.taskCommand(servertest.Secretary, "k5", task.Confirm{Ref: ref, Result: "r"})
 	r.AdvanceClock(time.Hour)
+
 	for i := range 200 { // as many finished tasks as a person's list keeps
 		later := task.Ref{Task: task.ID(fmt.Sprint("x", i))}
 		for j, c := range []task.Command{
@@ -286,10 +305,12 @@ func TestOldConfirmedResultStaysProtectedAndReadable(t *testing.T) { // [H60] [Z
 			}
 		}
 	}
+
 	secretary.expectStatus("GET", "/v1/tasks/t/documents/"+result+"/info", nil, http.StatusOK)
 	if _, exported, err := r.Services().Registry.Tasks().History(t.Context(), servertest.Delegate); err != nil || len(exported) != 201 {
 		t.Errorf("the history for an export has %d tasks: %v", len(exported), err)
 	}
+
 	newSignedInDevice(t, r, servertest.Chair).expectStatus("GET", "/v1/tasks/t/documents/"+result+"/info", nil, http.StatusNotFound)
 	delegate.expectError("PUT", "/v1/erasures/"+result, anyErasure, http.StatusUnprocessableEntity, protocol.CodeOfficialRecord)
 }
@@ -298,6 +319,7 @@ func TestUploadingAFileOfTheOfficeDoesNotMakeItOnesOwn(t *testing.T) { // [H60]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
 	hash := secretary.upload("a.pdf", servertest.PDF("office", 3)).Hash
+
 	secretary.runCommand(testMeetingID, meeting.AttachDocument{
 		Item:     "open",
 		Document: "office",
@@ -305,6 +327,7 @@ func TestUploadingAFileOfTheOfficeDoesNotMakeItOnesOwn(t *testing.T) { // [H60]
 		Hash:     hash,
 		Name:     "a.pdf",
 	})
+
 	secretary.runCommand(testMeetingID, meeting.SetParticipant{
 		Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}},
 	})
@@ -322,6 +345,7 @@ func TestOwnFileCannotBeErasedOnceOthersDependOnIt(t *testing.T) { // [H60]
 				Type:    meeting.ItemReport,
 				Details: meeting.ItemDetails{Title: "Hai"},
 			})
+
 			delegate.runCommand(testMeetingID, meeting.AttachDocument{
 				Item:     "second",
 				Document: "copy",
@@ -350,6 +374,7 @@ func TestOwnFileCannotBeErasedOnceOthersDependOnIt(t *testing.T) { // [H60]
 			})
 			hash := delegate.upload("a.pdf", servertest.PDF("own", 1)).Hash
 			want := http.StatusOK
+
 			delegate.runCommand(testMeetingID, meeting.AttachDocument{
 				Item:     "open",
 				Document: "own",
@@ -357,10 +382,12 @@ func TestOwnFileCannotBeErasedOnceOthersDependOnIt(t *testing.T) { // [H60]
 				Hash:     hash,
 				Name:     "a.pdf",
 			})
+
 			if change != nil {
 				change(secretary, delegate, newSignedInDevice(t, r, servertest.Chair), hash)
 				want = http.StatusNotFound
 			}
+
 			delegate.expectStatus("PUT", "/v1/erasures/"+hash, protocol.EraseFileRequest{Reason: "Tải nhầm", Places: 2}, want)
 		})
 	}
@@ -379,6 +406,7 @@ func TestSubmissionIsNotBothAcceptedAndErased(t *testing.T) { // [H60] [H62]
 				From: servertest.Delegate,
 				Due:  r.Now().AddDate(0, 0, 20).Format(time.DateOnly),
 			})
+
 			hash := delegate.upload("a.pdf", servertest.PDF("submitted", 1)).Hash
 			delegate.runCommand(testMeetingID, meeting.Submit{Item: "open", Submission: "s", Hash: hash, Name: "a.pdf"})
 			r.StopBackgroundJobs()
@@ -386,6 +414,7 @@ func TestSubmissionIsNotBothAcceptedAndErased(t *testing.T) { // [H60] [H62]
 			erasing := make(chan struct{})
 			started := sync.OnceFunc(func() { close(erasing) })
 			erase := func() int { return delegate.callJSON("PUT", "/v1/erasures/"+hash, anyErasure, nil) }
+
 			log.BeforeAppend(func(b engine.LogWriteBatch) {
 				switch {
 				case b.Owner == protocol.MeetingStream(testMeetingID):
@@ -401,6 +430,7 @@ func TestSubmissionIsNotBothAcceptedAndErased(t *testing.T) { // [H60] [H62]
 					log.FailNext(restoreErr)
 				}
 			})
+
 			secretary.runCommand(testMeetingID, meeting.AcceptSubmission{Item: "open", Submission: "s", Document: "s"})
 			if <-status == http.StatusOK || r.Services().Registry.Roster().State().ErasedFiles[hash] != (restoreErr != nil) {
 				t.Error("the member erased an accepted submission, or the erasure was not taken back")
@@ -408,12 +438,14 @@ func TestSubmissionIsNotBothAcceptedAndErased(t *testing.T) { // [H60] [H62]
 			if erase() == http.StatusOK {
 				t.Error("a repeated request succeeds")
 			}
+
 			log.BeforeAppend(func(engine.LogWriteBatch) {})
 			r.Stop()
 			r.Start()
 			if err := r.Services().Erasure.Finish(t.Context()); err != nil || len(r.Services().Registry.Roster().State().ErasedFiles) > 0 {
 				t.Errorf("the file stays erased: %v", err)
 			}
+
 			secretary.expectStatus("GET", filePath(testMeetingID, "open", hash)+"/pages/1/text", nil, http.StatusOK)
 		})
 	}
@@ -422,6 +454,7 @@ func TestSubmissionIsNotBothAcceptedAndErased(t *testing.T) { // [H60] [H62]
 func TestErasureKeepsAnotherConversionThatIsInUse(t *testing.T) { // [H62]
 	r := servertest.New(t)
 	_, first, _ := prepareMeeting(t, r)
+
 	err := r.Services().AddPerson(
 		t.Context(),
 		roster.Person{ID: "reviewer", Name: "Người duyệt"}.WithRoles(roster.Secretary),
@@ -430,10 +463,12 @@ func TestErasureKeepsAnotherConversionThatIsInUse(t *testing.T) { // [H62]
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	secretary := addPersonWithRole(t, r, roster.Secretary)
 	reviewer := newSignedInDevice(t, r, "reviewer")
 	second := secretary.upload("b.pdf", servertest.PDF("second", 1)).Hash
 	secretary.runCommand(testMeetingID, meeting.TakeOver{})
+
 	secretary.runCommand(testMeetingID, meeting.AttachDocument{
 		Item:     "open",
 		Document: "second",
@@ -441,6 +476,7 @@ func TestErasureKeepsAnotherConversionThatIsInUse(t *testing.T) { // [H62]
 		Hash:     second,
 		Name:     "b.pdf",
 	})
+
 	setSecurityProfile(t, r, security.Level2)
 	original := document.OriginalFile{Hash: strings.Repeat("0", 64), Name: "a.docx", SizeBytes: 1}
 	for _, hash := range []string{first, second} { // the second conversion appears while the first request waits
@@ -449,6 +485,7 @@ func TestErasureKeepsAnotherConversionThatIsInUse(t *testing.T) { // [H62]
 		}
 		secretary.erase(hash, 1)
 	}
+
 	reviewer.expectStatus("POST", "/v1/erasures/"+first+"/approval", nil, http.StatusOK)
 	secretary.expectStatus("GET", filePath(testMeetingID, "open", second)+"/pages/1/text", nil, http.StatusOK)
 	reviewer.expectStatus("POST", "/v1/erasures/"+second+"/approval", nil, http.StatusOK)

@@ -27,6 +27,7 @@ func attachScanAndOfficeFile(t *testing.T, r *servertest.Room) (secretary *testD
 	r.OCRText = erasedMarker
 	r.WithConverter = true
 	r.Start()
+
 	secretary, _, _ = prepareMeeting(t, r)
 	for id, content := range map[meeting.DocumentID][]byte{
 		"scan":   servertest.PDF(servertest.TitlePrefixNoText, 2),
@@ -36,11 +37,13 @@ func attachScanAndOfficeFile(t *testing.T, r *servertest.Room) (secretary *testD
 		secretary.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: id, Hash: hash, Name: "a.pdf"})
 		hashes = append(hashes, hash)
 	}
+
 	for deadline := time.Now().Add(time.Minute); len(secretary.search(erasedMarker, "").Hits) < 2; time.Sleep(5 * time.Millisecond) {
 		if time.Now().After(deadline) {
 			t.Fatal("the scan is not recognised")
 		}
 	}
+
 	return secretary, hashes
 }
 
@@ -50,6 +53,7 @@ func (d *testDevice) wantErasures(r *servertest.Room, want protocol.ErasureState
 	var all protocol.Erasures
 	err := r.Services().Erasure.Finish(d.t.Context())
 	d.callJSON("GET", "/v1/erasures", nil, &all)
+
 	if (err == nil) != (want == protocol.ErasureErased) ||
 		len(all.Erasures) == 0 ||
 		slices.ContainsFunc(all.Erasures, func(e protocol.Erasure) bool { return e.State != want }) {
@@ -63,9 +67,11 @@ func TestRecognizedTextAndOriginalsAreErased(t *testing.T) { // [H62]
 	if found := filesWithText(t, r.Dir(), erasedMarkerEnd); len(found) < 2 {
 		t.Fatalf("before the erasure, the marker must be in the original and in the database: %q", found)
 	}
+
 	for _, hash := range hashes {
 		secretary.erase(hash, 1)
 	}
+
 	secretary.wantErasures(r, protocol.ErasureErased)
 	if found := filesWithText(t, r.Dir(), erasedMarkerEnd); len(found) > 0 {
 		t.Errorf("the marker is in %q", found)
@@ -78,6 +84,7 @@ func TestErasureInPostgreSQLAndS3(t *testing.T) { // [H62] [H63]
 		t.Run(store, func(t *testing.T) {
 			url := server.Database(t)
 			bucket := s3test.New(t)
+
 			r := servertest.NewWithPostgreSQL(t, url)
 			if store == "S3" {
 				cache, err := s3.Open(t.Context(), bucket.Address, filepath.Join(r.Dir(), "s3"), r.ID, func(err error) error { return err })
@@ -86,6 +93,7 @@ func TestErasureInPostgreSQLAndS3(t *testing.T) { // [H62] [H63]
 				}
 				r.StoreDocumentsIn(cache)
 			}
+
 			inDatabase := func() (found []string) {
 				server.WalkDataFiles(t, func(name string, content []byte) {
 					if !strings.HasPrefix(name, "/pg_wal/") && bytes.Contains(content, []byte(erasedMarkerEnd)) {
@@ -94,6 +102,7 @@ func TestErasureInPostgreSQLAndS3(t *testing.T) { // [H62] [H63]
 				})
 				return found
 			}
+
 			secretary, hashes := attachScanAndOfficeFile(t, r)
 			server.ExecInDatabaseAtURL(t, url, "ANALYZE") // as autovacuum does; the statistics hold sample values
 			if len(inDatabase()) == 0 ||
@@ -106,14 +115,17 @@ func TestErasureInPostgreSQLAndS3(t *testing.T) { // [H62] [H63]
 			for _, hash := range hashes {
 				secretary.erase(hash, 1)
 			}
+
 			if store == "S3" {
 				secretary.wantErasures(r, protocol.ErasureErasing)
 			}
+
 			bucket.SetUnavailable(false)
 			secretary.wantErasures(r, protocol.ErasureErased)
 			for _, statement := range []string{"ANALYZE", "VACUUM FULL"} { // as docs/admin/erasing.md says
 				server.ExecInDatabaseAtURL(t, url, statement)
 			}
+
 			found := slices.Concat(inDatabase(), filesWithText(t, r.Dir(), erasedMarkerEnd), bucket.ObjectsContaining(erasedMarkerEnd))
 			if len(found) > 0 {
 				t.Errorf("the marker is in %q", found)

@@ -44,6 +44,7 @@ func filesWithText(t *testing.T, dir, text string) (found []string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return found
 }
 
@@ -74,9 +75,11 @@ func addTaskWithFile(t *testing.T, r *servertest.Room, content []byte) (hash str
 		Description: "Trình phương án",
 		Assignee:    task.Party{Person: servertest.Delegate},
 	})
+
 	socket := delegate.connect()
 	socket.taskCommand(servertest.Delegate, "k2", task.Accept{Ref: ref})
 	hash = delegate.upload("tien-do.pdf", content).Hash
+
 	m := socket.taskCommand(servertest.Delegate, "k3", task.Report{
 		Ref:     ref,
 		Message: task.Message{Step: "s", Files: []task.File{{Hash: hash, Name: "tien-do.pdf"}}},
@@ -84,6 +87,7 @@ func addTaskWithFile(t *testing.T, r *servertest.Room, content []byte) (hash str
 	if m.Type != protocol.TypeCommandDone {
 		t.Fatalf("report: %+v", m)
 	}
+
 	return hash
 }
 
@@ -100,6 +104,7 @@ func (d *testDevice) everythingServed(t *testing.T, hash, otherHash string) map[
 		"/v1/erasures",
 		"/v1/erasable-files",
 	}
+
 	for _, place := range []string{"/v1/meetings/m1/items/open", "/v1/meetings/" + meeting.SharedShelfID + "/items/folder", "/v1/tasks/t"} {
 		for _, part := range []string{
 			"",
@@ -117,13 +122,16 @@ func (d *testDevice) everythingServed(t *testing.T, hash, otherHash string) map[
 			paths = append(paths, place+"/documents/"+hash+part)
 		}
 	}
+
 	for _, path := range paths {
 		out[path] = string(d.rawGet(path))
 	}
+
 	for _, request := range []protocol.ExportRequest{{Kind: protocol.ExportData}, archiveRequest} {
 		data, _ := d.export(request)
 		out[string(request.Kind)] = unzip(t, data).text()
 	}
+
 	pack, _ := d.export(protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: testMeetingID})
 	out["pack"] = string(pack)
 	out["streams"] = string(
@@ -133,6 +141,7 @@ func (d *testDevice) everythingServed(t *testing.T, hash, otherHash string) map[
 			protocol.Position{Stream: "item/m1/open"},
 		).readAllPendingBytes(),
 	)
+
 	return out
 }
 
@@ -152,6 +161,7 @@ func TestErasedFileLeavesNoTrace(t *testing.T) { // [H61] [H62]
 	secretary.fillShelf(meeting.SharedShelfID, meeting.ForLibrary, "library")
 	secretary.runCommand(meeting.SharedShelfID, meeting.RemoveDocument{Item: "folder", Document: "file"})
 	hash := secretary.upload("nham.pdf", content).Hash
+
 	secretary.runCommand(testMeetingID, meeting.AttachDocument{
 		Item:     "open",
 		Document: "wrong",
@@ -159,6 +169,7 @@ func TestErasedFileLeavesNoTrace(t *testing.T) { // [H61] [H62]
 		Hash:     hash,
 		Name:     "nham.pdf",
 	})
+
 	secretary.runCommand(meeting.SharedShelfID, meeting.AttachDocument{
 		Item:     "folder",
 		Document: "copy",
@@ -166,13 +177,16 @@ func TestErasedFileLeavesNoTrace(t *testing.T) { // [H61] [H62]
 		Hash:     hash,
 		Name:     "nham.pdf",
 	})
+
 	addTaskWithFile(t, r, content)
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	for _, c := range []meeting.Command{meeting.OpenSitting{}, meeting.EndSitting{}, meeting.Close{}} {
 		chair.runCommand(testMeetingID, c)
 	}
+
 	secretary.extractText("open", hash, 2)
 	secretary.extractText("open", keptHash, 1)
+
 	before := sourcesWithMarker(secretary.everythingServed(t, hash, keptHash))
 	for _, source := range []string{
 		"data",
@@ -184,6 +198,7 @@ func TestErasedFileLeavesNoTrace(t *testing.T) { // [H61] [H62]
 			t.Fatalf("before the erasure, %s lacks the marker; it is in %q", source, before)
 		}
 	}
+
 	if found := filesWithText(t, r.Dir(), erasedMarkerEnd); len(found) < 2 {
 		t.Fatalf("before the erasure, the marker must be in the file and in the database: %q", found)
 	}
@@ -195,20 +210,24 @@ func TestErasedFileLeavesNoTrace(t *testing.T) { // [H61] [H62]
 		http.StatusUnprocessableEntity,
 		protocol.CodeUsedElsewhere,
 	)
+
 	secretary.erase(hash, 3)
 	secretary.erase(hash, 3)
 	if e := secretary.onlyErasure(r); e.State != protocol.ErasureErased || e.Name == "" {
 		t.Errorf("erasure: %+v", e)
 	}
+
 	check := func(when string) {
 		d := newSignedInDevice(t, r, servertest.Secretary)
 		resp := d.do("POST", "/v1/documents?name=a.pdf", bytes.NewReader(content), nil)
 		if resp.Body.Close() != nil || resp.StatusCode != http.StatusGone {
 			t.Errorf("%s, a new upload: status %d", when, resp.StatusCode)
 		}
+
 		served := d.everythingServed(t, hash, keptHash)
 		records, err := r.Services().AuditLog.Find(t.Context(), audit.Query{Limit: 1000})
 		served["audit log"] = fmt.Sprint(records, err)
+
 		found := slices.Concat(
 			sourcesWithMarker(served),
 			filesWithText(t, r.Dir(), erasedMarkerEnd),
@@ -217,17 +236,20 @@ func TestErasedFileLeavesNoTrace(t *testing.T) { // [H61] [H62]
 		if len(found) > 0 {
 			t.Errorf("%s, the marker is in %q", when, found)
 		}
+
 		if !strings.Contains(served["streams"], `"erased_files":{"`+hash) ||
 			!strings.Contains(served["audit log"], "Tải nhầm") ||
 			len(d.search("report", "").Hits) == 0 {
 			t.Errorf("%s, the erasure is not in the logs, or another file is not found", when)
 		}
+
 		d.expectError("GET", "/v1/meetings/m1/items/open/documents/"+hash+"/pages/1?width=200", nil, http.StatusGone, "document_erased")
 		v, err := app.Verify(t.Context(), app.RoomStorageLocation{Dir: r.Dir()}, "", nil)
 		if err != nil || v.Events.FirstBreak != nil || len(v.Problems) > 0 || len(r.Services().Documents.DamagedHashes()) > 0 {
 			t.Errorf("%s, verification: %+v, %v", when, v, err)
 		}
 	}
+
 	check("after the erasure")
 	r.RestoreBackup(r.Backup())
 	check("after restoring a new backup")
@@ -237,6 +259,7 @@ func TestErasureIsFinishedAfterACrash(t *testing.T) { // [H62] [H63]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
 	hash := secretary.upload("nham.pdf", servertest.PDF(erasedMarker, 1)).Hash
+
 	secretary.runCommand(testMeetingID, meeting.AttachDocument{
 		Item:     "open",
 		Document: "wrong",
@@ -244,6 +267,7 @@ func TestErasureIsFinishedAfterACrash(t *testing.T) { // [H62] [H63]
 		Hash:     hash,
 		Name:     "nham.pdf",
 	})
+
 	secretary.extractText("open", hash, 1)
 	secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "open", Document: "wrong"})
 	chair := newSignedInDevice(t, r, servertest.Chair)
@@ -254,11 +278,13 @@ func TestErasureIsFinishedAfterACrash(t *testing.T) { // [H62] [H63]
 	if len(filesWithText(t, filepath.Join(r.Dir(), "documents"), erasedMarkerEnd)) != 1 {
 		t.Fatal("the file is gone before the restart")
 	}
+
 	r.Start()
 	e := secretary.onlyErasure(r)
 	if e.State != protocol.ErasureErasing || len(filesWithText(t, filepath.Join(r.Dir(), "documents"), erasedMarkerEnd)) > 0 {
 		t.Errorf("during a sitting, the file must be deleted and the scrub must wait: %+v", e)
 	}
+
 	chair.runCommand(testMeetingID, meeting.EndSitting{})
 	if e, found := secretary.onlyErasure(r), filesWithText(t, r.Dir(), erasedMarkerEnd); e.State != protocol.ErasureErased ||
 		len(found) > 0 {
@@ -277,10 +303,12 @@ func TestErasureNeedsASecondPersonInStricterProfiles(t *testing.T) { // [H61] [H
 	r := servertest.New(t)
 	_, hash, _ := prepareMeeting(t, r)
 	first := addPersonWithRole(t, r, roster.Secretary)
+
 	second := roster.Person{ID: "second", Name: "Người thứ hai"}.WithRoles(roster.Secretary)
 	if err := r.Services().AddPerson(t.Context(), second, servertest.PIN); err != nil {
 		t.Fatal(err)
 	}
+
 	other := newSignedInDevice(t, r, "second")
 	auditor := addPersonWithRole(t, r, roster.Auditor)
 	path := "/v1/erasures/" + hash
@@ -296,6 +324,7 @@ func TestErasureNeedsASecondPersonInStricterProfiles(t *testing.T) { // [H61] [H
 	if e := other.onlyErasure(r); e.State != protocol.ErasureWaiting || e.Name != "" {
 		t.Errorf("for a person outside the meeting: %+v", e)
 	}
+
 	first.expectStatus("GET", "/v1/meetings/m1/items/open/documents/"+hash+"/info", nil, http.StatusOK)
 
 	first.runCommand(testMeetingID, meeting.AddItem{ID: "more", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Khác"}})
@@ -316,6 +345,7 @@ func TestOnlyManagedFilesCanBeErased(t *testing.T) { // [H60] [H61]
 	request := protocol.EraseFileRequest{Reason: "Thử", Places: 9}
 	f.secretary.runCommand(meeting.SharedShelfID, createShelfCommand(meeting.ForLibrary))
 	f.secretary.runCommand(meeting.SharedShelfID, meeting.AddItem{ID: "folder", Details: meeting.ItemDetails{Title: "Thư mục"}})
+
 	f.secretary.runCommand(meeting.SharedShelfID, meeting.AttachDocument{
 		Item:     "folder",
 		Document: "d",
@@ -323,12 +353,14 @@ func TestOnlyManagedFilesCanBeErased(t *testing.T) { // [H60] [H61]
 		Hash:     scan,
 		Name:     "bien-ban.pdf",
 	})
+
 	f.secretary.expectError("PUT", "/v1/erasures/"+scan, request, http.StatusUnprocessableEntity, protocol.CodeOfficialRecord)
 	private := newSignedInDevice(t, r, servertest.Delegate).fillShelf(
 		meeting.PrivateShelfID(servertest.Delegate),
 		meeting.ForPrivateLibrary,
 		"private",
 	)
+
 	addTaskWithFile(t, r, servertest.PDF("progress", 1))
 
 	names := func(d *testDevice, query string) (out []string) {
@@ -340,13 +372,16 @@ func TestOnlyManagedFilesCanBeErased(t *testing.T) { // [H60] [H61]
 		slices.Sort(out)
 		return out
 	}
+
 	outsider := addPersonWithRole(t, r, roster.Secretary)
 	before := names(outsider, "")
 	outsider.runCommand(testMeetingID, meeting.TakeOver{})
+
 	got := fmt.Sprint(before, names(outsider, ""), names(f.secretary, ""), names(f.secretary, "NHÂN"))
 	if got != "[] [bao-cao.pdf] [bao-cao.pdf nhan-su.pdf tien-do.pdf] [nhan-su.pdf]" {
 		t.Errorf("files: %s", got)
 	}
+
 	var restricted protocol.ErasableFiles
 	f.secretary.callJSON("GET", "/v1/erasable-files?q=nhan", nil, &restricted)
 	for _, hash := range []string{private, restricted.Files[0].Hash} {
@@ -359,6 +394,7 @@ func TestErasureListsTheBackupsThatHoldTheFile(t *testing.T) { // [H63]
 	secretary, hash, _ := prepareMeeting(t, r)
 	attached := r.Now()
 	r.AdvanceClock(time.Hour)
+
 	r.Services().Erasure.ListBackups = func([]string) ([]backup.Contents, error) {
 		return []backup.Contents{
 			{Name: "after", Created: attached.Add(2 * time.Hour)},
@@ -367,6 +403,7 @@ func TestErasureListsTheBackupsThatHoldTheFile(t *testing.T) { // [H63]
 			{Name: "before", Created: attached.Add(-2 * time.Hour)},
 		}, nil
 	}
+
 	secretary.erase(hash, 1)
 	if got := secretary.onlyErasure(r).Backups; len(got) != 2 || got[0].Name != "text" || got[1].Name != "upload" {
 		t.Errorf("backups: %+v", got)
@@ -383,10 +420,12 @@ func collectAfter(t *testing.T, r *servertest.Room, d time.Duration) []string {
 	if err := r.Services().Erasure.Collect(t.Context()); err != nil {
 		t.Fatal(err)
 	}
+
 	hashes, err := r.Services().Documents.ListHashes(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return hashes
 }
 
@@ -404,9 +443,11 @@ func TestOnlyUnreferencedUploadsAreCollected(t *testing.T) { // [H64]
 	if got := collectAfter(t, r, erasure.UnusedUploadLifetime-time.Hour); !slices.Contains(got, unused) {
 		t.Fatal("an upload was deleted early")
 	}
+
 	newSignedInDevice(t, r, servertest.Secretary).upload("b.pdf", servertest.PDF("again", 1))
 	want := append(slices.Clone(referenced), repeated)
 	slices.Sort(want)
+
 	got := collectAfter(t, r, time.Hour)
 	if !slices.Equal(got, want) || len(filesWithText(t, filepath.Join(r.Dir(), "documents"), erasedMarkerEnd)) > 0 {
 		t.Errorf("documents: %q, want %q", got, want)
@@ -423,6 +464,7 @@ func TestPersonalDataOfFormerStaffExpires(t *testing.T) {
 	shelf := meeting.PrivateShelfID(servertest.Delegate)
 	private := delegate.fillShelf(shelf, meeting.ForPrivateLibrary, "private")
 	delegate.runCommand(shelf, meeting.AttachDocument{Item: "folder", Document: "copy", Title: "Bản sao", Hash: shared, Name: "a.pdf"})
+
 	for person, id := range map[string]string{servertest.Delegate: erasedMarker, servertest.Chair: "note-of-the-chair"} {
 		newSignedInDevice(t, r, person).connect().sendCommand(
 			protocol.PrivateStream(testMeetingID),
@@ -430,6 +472,7 @@ func TestPersonalDataOfFormerStaffExpires(t *testing.T) {
 			privateStrokeCommand(t, "open", "d1", id, 1),
 		)
 	}
+
 	secretary.expectStatus("DELETE", "/v1/people/"+servertest.Delegate, nil, http.StatusNoContent)
 	retention := security.Level2.Policy().PersonalDataRetention
 	isKept := func(hashes []string) (file, notes bool) {
@@ -439,12 +482,15 @@ func TestPersonalDataOfFormerStaffExpires(t *testing.T) {
 	if file, notes := isKept(collectAfter(t, r, retention-time.Hour)); !file || !notes {
 		t.Fatal("data was deleted early")
 	}
+
 	setSecurityProfile(t, r, security.Standard)
 	if file, notes := isKept(collectAfter(t, r, time.Hour)); !file || !notes {
 		t.Fatal("the standard profile deleted data")
 	}
+
 	setSecurityProfile(t, r, security.Level2)
 	hashes := collectAfter(t, r, 0)
+
 	file, notes := isKept(hashes)
 	if file || notes || !slices.Contains(hashes, shared) || len(filesWithText(t, r.Dir(), "note-of-the-chair")) == 0 {
 		t.Errorf("private file kept: %t, notes kept: %t; documents: %q", file, notes, hashes)

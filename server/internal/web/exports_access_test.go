@@ -30,6 +30,7 @@ func TestOnlyThoseWhoPrepareMeetingsExportOriginals(t *testing.T) { // [X6] [H18
 	r.Start()
 	secretary, _, _ := prepareMeeting(t, r)
 	hash := secretary.upload("du-thao.docx", []byte("deleted text")).Hash
+
 	secretary.runCommand(testMeetingID, meeting.AttachDocument{
 		Item:     "open",
 		Document: "d3",
@@ -37,6 +38,7 @@ func TestOnlyThoseWhoPrepareMeetingsExportOriginals(t *testing.T) { // [X6] [H18
 		Hash:     hash,
 		Name:     "du-thao.docx",
 	})
+
 	wantTexts(t, secretary.exportData(t), "02_du-thao_v1.pdf", "02_du-thao_v1.docx:deleted text")
 	wantTexts(t, newSignedInDevice(t, r, servertest.Delegate).exportData(t), "02_du-thao_v1.pdf", "!deleted text")
 }
@@ -46,6 +48,7 @@ func TestExportWithholdsWhatHappenedWhileAnItemWasRestricted(t *testing.T) { // 
 	audience := []meeting.PersonID{servertest.Chair, servertest.Secretary, "voter-00"}
 	h.secretary.runCommand(testMeetingID, meeting.SetAudience{ID: "open", Restricted: true, Audience: audience})
 	hash := h.secretary.upload("a.pdf", servertest.PDF("list", 1)).Hash
+
 	h.secretary.runCommand(testMeetingID, meeting.AttachDocument{
 		Item:     "open",
 		Document: "d3",
@@ -53,6 +56,7 @@ func TestExportWithholdsWhatHappenedWhileAnItemWasRestricted(t *testing.T) { // 
 		Hash:     hash,
 		Name:     "a.pdf",
 	})
+
 	h.secretary.runCommand(testMeetingID, meeting.RemoveDocument{Item: "open", Document: "d3"})
 	h.openVote("v1", poll.Secret)
 	h.castBallot(ballotWithMarks(h.obtainSignedBallot(h.members[0], "v1", h.votePublicKey("v1"), 1), 0), false)
@@ -74,6 +78,7 @@ func TestExportHasBookmarksWithoutOtherNotes(t *testing.T) { // [X6]
 		PageRef: meeting.PageRef{Document: "d1", Version: 1, Page: 3},
 		On:      true,
 	})
+
 	wantTexts(t, delegate.exportData(t), "_m1/my-notes.json:")
 }
 
@@ -83,6 +88,7 @@ func TestExportOfWrittenOpinionsHasTheReadableAnswerFiles(t *testing.T) { // [X6
 	secretary := newSignedInDevice(t, r, servertest.Secretary)
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
+
 	for _, cmd := range []meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: "Kế hoạch", Purpose: meeting.ForOpinions}},
 		meeting.PlanConsultation{Title: "Kế hoạch", Questions: []string{"Thông qua"}, Workdays: 2},
@@ -94,6 +100,7 @@ func TestExportOfWrittenOpinionsHasTheReadableAnswerFiles(t *testing.T) { // [X6
 	} {
 		secretary.runCommand(id, cmd)
 	}
+
 	chair.runCommand(id, meeting.SendConsultation{Submission: 1})
 	answer := func(d *testDevice, text string, late bool) {
 		file := secretariat.AnswerFile{Name: "y-kien.pdf", File: official.File{Hash: d.upload("y-kien.pdf", servertest.PDF(text, 1)).Hash}}
@@ -103,6 +110,7 @@ func TestExportOfWrittenOpinionsHasTheReadableAnswerFiles(t *testing.T) { // [X6
 			Late:    late,
 		})
 	}
+
 	answer(delegate, "counted-answer", false)
 	wantTexts(t, secretary.exportData(t), "opinions/", "answers/delegate_y-kien.pdf:%PDF-test 1 counted-answer")
 	wantTexts(t, delegate.exportData(t), "%PDF-test 1 counted-answer")
@@ -117,6 +125,7 @@ func TestExportOfWrittenOpinionsHasTheReadableAnswerFiles(t *testing.T) { // [X6
 	if n := strings.Count(got, "%PDF-test 1 counted-answer"); n != 1 {
 		t.Errorf("the file of a counted answer is there %d times", n)
 	}
+
 	wantTexts(t, chair.exportData(t), "%PDF-test 1 counted-answer", "!late-answer")
 }
 
@@ -124,6 +133,7 @@ func TestExportOfTheLibraryRespectsFolders(t *testing.T) { // [X6]
 	r := servertest.New(t)
 	admin := newSignedInDevice(t, r, servertest.Secretary)
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
+
 	fill := func(d *testDevice, shelf string, folder meeting.AddItem) {
 		folder.Type = meeting.ItemReport
 		folder.Details.Title = "title-" + string(folder.ID)
@@ -131,6 +141,7 @@ func TestExportOfTheLibraryRespectsFolders(t *testing.T) { // [X6]
 		hash := d.upload("a.pdf", servertest.PDF("file-"+string(folder.ID), 1)).Hash
 		d.runCommand(shelf, meeting.AttachDocument{Item: folder.ID, Document: "d", Title: "Văn bản", Hash: hash, Name: "a.pdf"})
 	}
+
 	admin.runCommand(meeting.SharedShelfID, meeting.Create{
 		Description: meeting.Description{Title: "Thư viện", Purpose: meeting.ForLibrary},
 	})
@@ -142,6 +153,7 @@ func TestExportOfTheLibraryRespectsFolders(t *testing.T) { // [X6]
 		Restricted: true,
 		Audience:   []meeting.PersonID{servertest.Secretary},
 	})
+
 	private := meeting.PrivateShelfID(servertest.Delegate)
 	delegate.runCommand(private, meeting.Create{Description: meeting.Description{Title: "Tủ riêng", Purpose: meeting.ForPrivateLibrary}})
 	fill(delegate, private, meeting.AddItem{ID: "mine"})
@@ -157,6 +169,7 @@ func TestExportOfTheLibraryRespectsFolders(t *testing.T) { // [X6]
 		"!title-closed-later",
 		"!file-closed-later",
 	)
+
 	admin.expectError(
 		"POST",
 		"/v1/exports",

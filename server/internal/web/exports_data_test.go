@@ -45,6 +45,7 @@ func unzip(t *testing.T, data []byte) zipFiles {
 		}
 		files[f.Name] = string(content)
 	}
+
 	return files
 }
 
@@ -65,6 +66,7 @@ func (z zipFiles) find(t *testing.T, suffix string) string {
 func (z zipFiles) zip(t *testing.T) []byte {
 	t.Helper()
 	var out bytes.Buffer
+
 	w := zip.NewWriter(&out)
 	for name, content := range z {
 		entry, err := w.Create(name)
@@ -73,9 +75,11 @@ func (z zipFiles) zip(t *testing.T) []byte {
 		}
 		_, _ = entry.Write([]byte(content)) // Close reports the error
 	}
+
 	if err := w.Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	return out.Bytes()
 }
 
@@ -103,9 +107,11 @@ func newVotedFixture(t *testing.T, r *servertest.Room) *voteFixture {
 	t.Helper()
 	h := newVoteFixture(t, r, 2)
 	h.openVote("v1", poll.Secret)
+
 	for i, member := range h.members {
 		h.castBallot(ballotWithMarks(h.obtainSignedBallot(member, "v1", h.votePublicKey("v1"), byte(i+1)), 0), false)
 	}
+
 	h.closeVote("v1")
 	h.waitUntilTallied("v1")
 	h.chair.runCommand(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "v1"})
@@ -121,16 +127,19 @@ func TestDataExportHasOnlyWhatThePersonMayRead(t *testing.T) { // [X6] [X7]
 		Type:    meeting.ItemReport,
 		Details: meeting.ItemDetails{Title: "Kỷ luật"},
 	})
+
 	h.secretary.runCommand(testMeetingID, meeting.SetAudience{
 		ID:         "late",
 		Restricted: true,
 		Audience:   []meeting.PersonID{servertest.Chair, servertest.Secretary},
 	})
+
 	newSignedInDevice(t, r, servertest.Delegate).runCommand(testMeetingID, meeting.GiveRSVP{
 		Person: servertest.Delegate,
 		Reply:  meeting.Absent,
 		Reason: "Đi khám bệnh",
 	})
+
 	member.connect().sendCommand(protocol.PrivateStream(testMeetingID), "n1", privateStrokeCommand(t, "open", "d1", "of-member", 1))
 	h.chair.runCommand(testMeetingID, privateStrokeCommand(t, "open", "d1", "on-shared-layer", 1))
 	h.openVote("v2", poll.NamesShownAfterResult)
@@ -160,6 +169,7 @@ func TestDataExportHasOnlyWhatThePersonMayRead(t *testing.T) { // [X6] [X7]
 			t.Errorf("got %+v", report)
 		}
 	}
+
 	one, _ := h.secretary.export(protocol.ExportRequest{Kind: protocol.ExportData, Meeting: "draft"})
 	wantTexts(t, unzip(t, one).text(), "Dự kiến", "!Báo cáo", "!room.json:")
 }
@@ -169,6 +179,7 @@ func TestVerifyFindsChanges(t *testing.T) { // [X6]
 	if report := verifyExport(t, data); len(report.Problems)+len(report.Unchecked) > 0 || report.BallotLists != 1 || report.Logs != 1 {
 		t.Fatalf("got %+v", report)
 	}
+
 	replace := func(old, replacement string) func(string) string {
 		return func(s string) string { return strings.Replace(s, old, replacement, 1) }
 	}
@@ -199,14 +210,17 @@ func TestVerifyFindsChanges(t *testing.T) { // [X6]
 				t.Fatalf("%s was not changed", name)
 			}
 		}
+
 		if report := verifyExport(t, files.zip(t)); len(report.Problems) == 0 || !strings.Contains(report.Problems[0], name) {
 			t.Errorf("%s with the old checksum: %q", name, report.Problems)
 		}
+
 		files.rewriteChecksums()
 		if report := verifyExport(t, files.zip(t)); !strings.Contains(strings.Join(report.Problems, "\n"), c.want) {
 			t.Errorf("%s: got %q, want %q", name, report.Problems, c.want)
 		}
 	}
+
 	files := unzip(t, data)
 	files["../outside"], files["extra"] = "", ""
 	if report := verifyExport(t, files.zip(t)); len(report.Problems) != 2 {
@@ -220,14 +234,17 @@ func TestVerifyFindsChanges(t *testing.T) { // [X6]
 func TestDamagedFileIsOmittedFromADataExportButStopsAnArchive(t *testing.T) { // [X5] [X6]
 	f := newOfficialFixture(t, servertest.New(t))
 	hash := fmt.Sprintf("%x", sha256.Sum256(servertest.PDF("report", 20)))
+
 	stored, _ := filepath.Glob(filepath.Join(f.room.Dir(), "*", hash[:2], hash))
 	if len(stored) != 1 || os.Remove(stored[0]) != nil {
 		t.Fatalf("cannot remove %v", stored)
 	}
+
 	data, status := f.secretary.export(dataRequest)
 	if report := verifyExport(t, data); len(status.Warnings) != 1 || len(report.Problems) > 0 || len(report.Unchecked) != 1 {
 		t.Errorf("got %+v and %+v", status, report)
 	}
+
 	if _, status, err := f.secretary.tryDownload(f.secretary.createExport(archiveRequest)); err == nil ||
 		status.Code != "document_damaged" {
 		t.Errorf("got %+v, %v", status, err)

@@ -22,6 +22,7 @@ func fillWithMarkers(t *testing.T, r *servertest.Room, h *voteFixture) {
 	s := h.secretary
 	member := h.members[0]
 	insiders := []meeting.PersonID{servertest.Chair, servertest.Secretary}
+
 	attach := func(d *testDevice, id string, item meeting.ItemID, text string, handling meeting.Handling) {
 		hash := d.upload("a.pdf", servertest.PDF(text, 1)).Hash
 		d.runCommand(id, meeting.AttachDocument{
@@ -33,6 +34,7 @@ func fillWithMarkers(t *testing.T, r *servertest.Room, h *voteFixture) {
 			Handling: handling,
 		})
 	}
+
 	addItem := func(d *testDevice, id string, item meeting.ItemID, title string, audience []meeting.PersonID) {
 		d.runCommand(id, meeting.AddItem{
 			ID:         item,
@@ -43,14 +45,17 @@ func fillWithMarkers(t *testing.T, r *servertest.Room, h *voteFixture) {
 		})
 		attach(d, id, item, "file-"+title, meeting.Handling{})
 	}
+
 	addItem(s, testMeetingID, "later", "LEAK-restricted-later", nil)
 	s.runCommand(testMeetingID, meeting.SetAudience{ID: "later", Restricted: true, Audience: insiders})
 	attach(s, testMeetingID, "open", "LEAK-confidential", meeting.Handling{Watermark: true})
 	s.runCommand(testMeetingID, meeting.TakeNote{Item: "open", Note: "n", Text: "LEAK-secretariat"})
 	newSignedInDevice(t, r, servertest.Delegate).runCommand(testMeetingID, meeting.GiveRSVP{Reply: meeting.Absent, Reason: "LEAK-absence"})
+
 	for _, d := range []*testDevice{s, member} {
 		d.connect().sendCommand(protocol.PrivateStream(testMeetingID), "n1", privateStrokeCommand(t, "open", "d1", "LEAK-notes", 1))
 	}
+
 	h.openVote("v2", poll.NamesShownAfterResult)
 	member.runCommand(testMeetingID, meeting.CastVote{Item: "open", Vote: "v2", Ballot: poll.Ballot{Marks: []int{1}}})
 	for id, source := range map[task.ID]task.Source{"open-task": {Meeting: testMeetingID, Item: "open"},
@@ -78,6 +83,7 @@ func TestOfficeExportHasAllUnrestrictedContentAndNothingElse(t *testing.T) { // 
 	r := servertest.New(t)
 	h := newVotedFixture(t, r)
 	fillWithMarkers(t, r, h)
+
 	wantTexts(
 		t,
 		h.secretary.exportData(t),
@@ -113,10 +119,12 @@ func TestOfficeExportHasAllUnrestrictedContentAndNothingElse(t *testing.T) { // 
 			"!"+meeting.BallotSealed{}.Kind(),
 			"!(office)",
 		)
+
 		if report := verifyExport(t, data); len(report.Problems) > 0 {
 			t.Errorf("the export does not verify: %q", report.Problems)
 		}
 	}
+
 	for _, d := range []*testDevice{h.chair, addPersonWithRole(t, r, roster.Leader), addPersonWithRole(t, r, roster.Administrator)} {
 		d.expectError("POST", "/v1/exports", officeRequest, http.StatusForbidden, protocol.CodeNotAllowed)
 	}
@@ -136,11 +144,13 @@ func TestOfficeExportNeedsASecondPersonInStricterProfiles(t *testing.T) { // [X9
 		secretary.expectError("POST", "/v1/exports", officeRequest, http.StatusUnprocessableEntity, protocol.CodeSecondPerson)
 		secretary.expectError("GET", createdEarlier+"/file", nil, http.StatusUnprocessableEntity, protocol.CodeSecondPerson)
 	}
+
 	waitingFor := func(d *testDevice) int {
 		var list protocol.Meetings
 		d.callJSON("GET", "/v1/meetings", nil, &list)
 		return list.ExportRequests
 	}
+
 	approve := func() {
 		t.Helper()
 		secretary.expectStatus("POST", requests, nil, http.StatusOK)
@@ -148,13 +158,16 @@ func TestOfficeExportNeedsASecondPersonInStricterProfiles(t *testing.T) { // [X9
 		if own, others := waitingFor(secretary), waitingFor(leader); own != 0 || others != 1 {
 			t.Errorf("the request waits for its author: %d, for the leader: %d", own, others)
 		}
+
 		leader.expectStatus("PUT", request, nil, http.StatusOK)
 		if waitingFor(leader) != 0 {
 			t.Error("an approved request still waits")
 		}
+
 		data, _ := secretary.export(officeRequest)
 		wantTexts(t, unzip(t, data).text(), "%PDF-test 20 report")
 	}
+
 	expectRefusal()
 	leader.expectError("PUT", request, nil, http.StatusNotFound, protocol.CodeNotFound)
 	leader.expectError("POST", requests, nil, http.StatusForbidden, protocol.CodeNotAllowed)
@@ -183,5 +196,6 @@ func TestOfficeExportNeedsASecondPersonInStricterProfiles(t *testing.T) { // [X9
 	if err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.SetPerson{Person: former}); err != nil {
 		t.Fatal(err)
 	}
+
 	expectRefusal()
 }

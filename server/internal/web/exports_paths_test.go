@@ -38,6 +38,7 @@ func TestExportPathsFitWindows(t *testing.T) { // [X5] [X6]
 			Name:     "a.pdf",
 			Hash:     secretary.upload("a.pdf", servertest.PDF("first", 1)).Hash,
 		})
+
 		secretary.runCommand(id, meeting.ReplaceDocument{
 			Item:     item,
 			Document: "d",
@@ -45,6 +46,7 @@ func TestExportPathsFitWindows(t *testing.T) { // [X5] [X6]
 			Hash:     secretary.upload("a.pdf", servertest.PDF("second", 1)).Hash,
 		})
 	}
+
 	for meetingID, wantLogs := range map[string]int{"": 2, id + "1": 1} {
 		data, status := secretary.export(protocol.ExportRequest{Kind: protocol.ExportData, Meeting: meetingID})
 		files := unzip(t, data)
@@ -52,6 +54,7 @@ func TestExportPathsFitWindows(t *testing.T) { // [X5] [X6]
 		if report := verifyExport(t, data); len(report.Problems) > 0 || report.Logs != wantLogs || path.Ext(status.Name) != ".zip" {
 			t.Errorf("%s: %+v", status.Name, report)
 		}
+
 		wantTexts(
 			t,
 			files.find(t, "_v2.pdf"),

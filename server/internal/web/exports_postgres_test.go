@@ -27,16 +27,19 @@ func TestExportsStatisticsAndAPIInPostgreSQL(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
+
 		r.Start()
 		if len(copies) == 0 {
 			t.Fatal("found no local copies")
 		}
+
 		data, status := h.secretary.export(request)
 		for _, warning := range status.Warnings {
 			if warning.Code == protocol.WarningFileOmitted {
 				t.Errorf("the %s export lacks %s", request.Kind, warning.What)
 			}
 		}
+
 		if request.Kind != protocol.ExportPack {
 			report := verifyExport(t, data)
 			if len(report.Problems) > 0 || len(report.Unchecked) > 0 && request.Kind != protocol.ExportArchive {
@@ -44,6 +47,7 @@ func TestExportsStatisticsAndAPIInPostgreSQL(t *testing.T) {
 			}
 		}
 	}
+
 	wantTexts(t, h.secretary.exportData(t), "%PDF-test 3 personnel", "ballots/open.v1.json", "bí mật mine")
 
 	var figures protocol.Statistics
@@ -55,6 +59,7 @@ func TestExportsStatisticsAndAPIInPostgreSQL(t *testing.T) {
 	if got := system.meetingIDs("status=closed"); got != testMeetingID {
 		t.Errorf("the API lists %q", got)
 	}
+
 	for _, query := range []string{"assignee=%00", "meeting=%ff"} { // PostgreSQL refuses such text
 		if status := system.callJSON("GET", "/api/v1/tasks?"+query, nil, nil); status != 200 {
 			t.Errorf("tasks for %s: status %d", query, status)

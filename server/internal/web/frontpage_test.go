@@ -25,6 +25,7 @@ func TestServerWithoutBrowserClient(t *testing.T) {
 	if resp.StatusCode != http.StatusFound || resp.Header.Get("Location") != "/join" {
 		t.Errorf("GET /: got %d to %q, want 302 to /join", resp.StatusCode, resp.Header.Get("Location"))
 	}
+
 	for language, want := range map[string]string{"vi": "trình duyệt", "en-GB": "no browser client; build it with: make browser"} {
 		resp = d.do("GET", "/join", nil, map[string]string{"Accept-Language": language})
 		page, err := io.ReadAll(resp.Body)
@@ -37,6 +38,7 @@ func TestServerWithoutBrowserClient(t *testing.T) {
 			t.Errorf("the page's policy: %s", h)
 		}
 	}
+
 	d.expectError("GET", "/client/phonghop.wasm", nil, http.StatusNotFound, protocol.CodeNotFound)
 }
 
@@ -46,6 +48,7 @@ func TestCrossOriginWritesAreRejected(t *testing.T) {
 	d := newSignedInDevice(t, r, servertest.Secretary)
 	cookie := "__Host-phonghop=" + d.token
 	d.token = ""
+
 	for _, from := range []map[string]string{
 		{"Sec-Fetch-Site": "cross-site", "Origin": "https://evil.example"},
 		{"Sec-Fetch-Site": "same-site", "Origin": "https://other.127.0.0.1"},
@@ -65,6 +68,7 @@ func TestCrossOriginWritesAreRejected(t *testing.T) {
 			}
 		}
 	}
+
 	resp := d.do("GET", "/v1/me", nil, map[string]string{"Cookie": cookie})
 	_ = resp.Body.Close()
 	if resp.StatusCode != http.StatusOK {
@@ -88,23 +92,28 @@ func TestCrossOriginSocketIsRejected(t *testing.T) {
 		for _, origin := range []string{"https://evil.example", "null"} {
 			query, header := with()
 			header.Set("Origin", origin)
+
 			ws, resp, err := dialer.Dial("wss"+r.URL[len("https"):]+"/v1/socket"+query, header) //nolint:bodyclose // gorilla has read it
 			if err == nil {
 				_ = ws.Close()
 				t.Errorf("%s from %s: a socket", name, origin)
 				continue
 			}
+
 			if resp == nil || resp.StatusCode != http.StatusForbidden {
 				t.Errorf("%s from %s: %v", name, origin, err)
 			}
 		}
+
 		query, header := with()
 		header.Set("Origin", r.URL)
+
 		ws, _, err := dialer.Dial("wss"+r.URL[len("https"):]+"/v1/socket"+query, header) //nolint:bodyclose // empty
 		if err != nil {
 			t.Errorf("%s from the room's own page: %v", name, err)
 			continue
 		}
+
 		_ = ws.Close()
 	}
 }
@@ -116,6 +125,7 @@ func TestCookieOfAnotherPersonIsIgnored(t *testing.T) {
 	d := newSignedInDevice(t, r, servertest.Delegate)
 	cookie := "__Host-phonghop=" + d.token
 	d.token = ""
+
 	for person, want := range map[string]int{
 		servertest.Delegate: http.StatusOK,
 		"":                  http.StatusOK,
@@ -126,6 +136,7 @@ func TestCookieOfAnotherPersonIsIgnored(t *testing.T) {
 		if person != "" {
 			header["X-Phonghop-Person"] = person
 		}
+
 		for _, path := range []string{"/v1/me", "/v1/meetings"} {
 			resp := d.do("GET", path, nil, header)
 			_ = resp.Body.Close()
@@ -141,6 +152,7 @@ func TestSharedDeviceGetsSessionCookie(t *testing.T) {
 	r := servertest.New(t)
 	d := newSignedInDevice(t, r, servertest.Delegate)
 	d.token = ""
+
 	for _, shared := range []bool{false, true} {
 		body, err := json.Marshal(protocol.SignInRequest{
 			Person: servertest.Delegate,
@@ -150,11 +162,13 @@ func TestSharedDeviceGetsSessionCookie(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		resp := d.do("POST", "/v1/sessions", bytes.NewReader(body), map[string]string{
 			"X-Phonghop-Cookie": "1",
 			"Content-Type":      "application/json",
 		})
 		_ = resp.Body.Close()
+
 		all := resp.Cookies()
 		if len(all) != 1 || !all[0].HttpOnly || !all[0].Secure || all[0].Expires.IsZero() != shared {
 			t.Errorf("shared %v: %v", shared, all)

@@ -23,12 +23,14 @@ func TestGeneratedClient(t *testing.T) {
 	dir := t.TempDir()
 	f, _ := holdMeetingWithSecrets(t, r)
 	s := newOtherSystem(f.secretary, "a")
+
 	err := errors.Join(os.CopyFS(dir, os.DirFS("testdata/generatedclient")),
 		os.WriteFile(filepath.Join(dir, "go.mod"), []byte(clientModule), 0o600),
 		os.WriteFile(filepath.Join(dir, "openapi.json"), []byte(s.fetchBody("/api/v1/openapi.json")), 0o600))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, args := range [][]string{
 		{"run", clientGenerator, "-package", "client", "-generate", "types,client", "-o", "client.go", "openapi.json"},
 		{"mod", "tidy"},
@@ -44,6 +46,7 @@ func TestGeneratedClient(t *testing.T) {
 			"MEETING="+testMeetingID,
 			"PDF="+string(servertest.PDF("first", 2)),
 		)
+
 		if out, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("go %v: %v\n%s", args, err, out)
 		}

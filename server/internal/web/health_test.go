@@ -15,6 +15,7 @@ import (
 func TestHealthReport(t *testing.T) {
 	r := servertest.New(t)
 	r.Health = func(language string) protocol.HealthReport { return protocol.HealthReport{Version: language} }
+
 	admin := r.SignIn(servertest.Secretary)
 	for _, test := range []struct {
 		name, from, token, query string
@@ -59,8 +60,10 @@ func TestHealthReport(t *testing.T) {
 		if test.header[0] != "" {
 			req.Header.Set(test.header[0], test.header[1])
 		}
+
 		answer := httptest.NewRecorder()
 		r.Handler().ServeHTTP(answer, req)
+
 		var got protocol.HealthReport
 		if err := json.Unmarshal(answer.Body.Bytes(), &got); err != nil || answer.Code != test.status || got.Version != test.language {
 			t.Errorf("%s: %d %q %v", test.name, answer.Code, got.Version, err)

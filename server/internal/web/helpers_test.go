@@ -35,10 +35,12 @@ func newSignedInDevice(t testing.TB, r *servertest.Room, person string) *testDev
 	tr := &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(r.Fingerprint))}
 	t.Cleanup(tr.CloseIdleConnections)
 	learnRoutes(r)
+
 	d := &testDevice{t: t, room: r, http: &http.Client{Transport: validatingTransport{tr, t}, Timeout: 20 * time.Second}}
 	if person == "" {
 		return d
 	}
+
 	var s protocol.Session
 	status := d.callJSON(
 		"POST",
@@ -49,6 +51,7 @@ func newSignedInDevice(t testing.TB, r *servertest.Room, person string) *testDev
 	if status != http.StatusCreated || s.Token == "" || string(s.Person.ID) != person {
 		t.Fatalf("sign in %s: %d %+v", person, status, s)
 	}
+
 	d.token = s.Token
 	return d
 }
@@ -66,17 +69,21 @@ func (d *testDevice) do(method, path string, body io.Reader, header map[string]s
 	if body != nil {
 		req.Header.Set("Content-Type", "application/json")
 	}
+
 	for k, v := range header {
 		req.Header.Set(k, v)
 	}
+
 	// After a restart, the transport may not yet have noticed that its connections are closed, and it never retries a POST.
 	if now := d.room.Services(); d.lastServices.Swap(now) != any(now) {
 		d.http.CloseIdleConnections()
 	}
+
 	resp, err := d.http.Do(req)
 	if err != nil {
 		d.t.Fatal(err)
 	}
+
 	return resp
 }
 
@@ -91,17 +98,21 @@ func (d *testDevice) callJSON(method, path string, reqBody, respBody any) int {
 		}
 		body = bytes.NewReader(data)
 	}
+
 	resp := d.do(method, path, body, nil)
 	defer func() { _ = resp.Body.Close() }()
+
 	data, err := io.ReadAll(resp.Body)
 	if err != nil {
 		d.t.Fatal(err)
 	}
+
 	if respBody != nil && len(data) > 0 {
 		if err := json.Unmarshal(data, respBody); err != nil {
 			d.t.Fatalf("%s %s: %d %v: %s", method, path, resp.StatusCode, err, data)
 		}
 	}
+
 	return resp.StatusCode
 }
 
@@ -157,6 +168,7 @@ func prepareMeeting(t testing.TB, r *servertest.Room) (secretary *testDevice, pu
 	t.Helper()
 	s := newSignedInDevice(t, r, servertest.Secretary)
 	s.runCommand(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ", Place: "Hội trường"}})
+
 	for person, f := range map[string]meeting.Role{
 		servertest.Chair:    meeting.Chair,
 		servertest.Delegate: "",
@@ -169,6 +181,7 @@ func prepareMeeting(t testing.TB, r *servertest.Room) (secretary *testDevice, pu
 		}
 		s.runCommand(testMeetingID, meeting.SetParticipant{Participant: p})
 	}
+
 	s.runCommand(testMeetingID, meeting.AddItem{ID: "open", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	s.runCommand(testMeetingID, meeting.AddItem{
 		ID:         "closed",
@@ -177,6 +190,7 @@ func prepareMeeting(t testing.TB, r *servertest.Room) (secretary *testDevice, pu
 		Restricted: true,
 		Audience:   []meeting.PersonID{servertest.Chair, servertest.Secretary},
 	})
+
 	publicHash = s.upload("bao-cao.pdf", servertest.PDF("report", 20)).Hash
 	restrictedHash = s.upload("nhan-su.pdf", servertest.PDF("personnel", 3)).Hash
 	s.runCommand(testMeetingID, meeting.AttachDocument{
@@ -186,6 +200,7 @@ func prepareMeeting(t testing.TB, r *servertest.Room) (secretary *testDevice, pu
 		Hash:     publicHash,
 		Name:     "bao-cao.pdf",
 	})
+
 	s.runCommand(testMeetingID, meeting.AttachDocument{
 		Item:     "closed",
 		Document: "d2",
@@ -193,6 +208,7 @@ func prepareMeeting(t testing.TB, r *servertest.Room) (secretary *testDevice, pu
 		Hash:     restrictedHash,
 		Name:     "nhan-su.pdf",
 	})
+
 	s.runCommand(testMeetingID, meeting.Publish{})
 	return s, publicHash, restrictedHash
 }
@@ -222,10 +238,12 @@ func (d *testDevice) tryDial(query string) (*testWebSocket, error) {
 	if d.token != "" && query == "" {
 		header.Set("Authorization", "Bearer "+d.token)
 	}
+
 	ws, resp, err := dialer.Dial("wss"+d.room.URL[len("https"):]+"/v1/socket"+query, header)
 	if err != nil {
 		return nil, err
 	}
+
 	_ = resp.Body.Close()
 	d.t.Cleanup(func() { _ = ws.Close() })
 	return &testWebSocket{t: d.t, ws: ws}, nil
@@ -250,9 +268,11 @@ func (d *testDevice) connectAs(client string, streams ...protocol.Position) *tes
 		Program:         "test",
 		StreamPositions: streams,
 	})
+
 	if m := s.receive(); m.Type != protocol.TypeWelcome || m.Room != d.room.ID || m.Now.IsZero() {
 		d.t.Fatalf("welcome: %+v", m)
 	}
+
 	return s
 }
 
@@ -277,6 +297,7 @@ func (s *testWebSocket) receive() (m protocol.Message) {
 		s.unread = m.Events
 		s.unreadStream = m.Stream
 	}
+
 	e := s.unread[0]
 	s.unread = s.unread[1:]
 	return protocol.Message{

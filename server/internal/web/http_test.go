@@ -21,21 +21,26 @@ import (
 func TestPublicRoutes(t *testing.T) {
 	r := servertest.New(t)
 	d := newSignedInDevice(t, r, "")
+
 	var h protocol.Health
 	if d.callJSON("GET", "/healthz", nil, &h) != 200 || h.Status != "ok" || h.Room != r.ID || h.Protocol != protocol.Version {
 		t.Errorf("health: %+v", h)
 	}
+
 	var info protocol.RoomInfo
 	if d.callJSON("GET", "/v1/room", nil, &info) != 200 || info.Fingerprint != r.Fingerprint.String() || len(info.People) != 5 {
 		t.Errorf("room: %+v", info)
 	}
+
 	for i, p := range servertest.People() {
 		if info.People[i] != p.WithRoles() { // roles are not public
 			t.Errorf("person %d: %+v", i, info.People[i])
 		}
 	}
+
 	resp := d.do("GET", "/", nil, map[string]string{"Accept-Language": "en"})
 	defer func() { _ = resp.Body.Close() }()
+
 	page, _ := io.ReadAll(resp.Body)
 	if resp.StatusCode != 200 ||
 		!strings.Contains(string(page), r.Fingerprint.ShortCode()) ||
@@ -81,6 +86,7 @@ func TestSignInAndOut(t *testing.T) {
 	if code := s.waitForClose(); code != protocol.CloseSignInRequired {
 		t.Errorf("socket of an ended session: %d", code)
 	}
+
 	d.token = old // a token that is replayed
 	d.expectError("GET", "/v1/me", nil, http.StatusUnauthorized, protocol.CodeSignInRequired)
 	if code := d.dial().waitForClose(); code != protocol.CloseSignInRequired {
@@ -101,6 +107,7 @@ func TestWrongPINsAreSlowedDown(t *testing.T) {
 			return
 		}
 	}
+
 	t.Error("ten wrong PINs in a row were not rate limited")
 }
 
@@ -110,14 +117,17 @@ func TestCookie(t *testing.T) {
 	body, _ := json.Marshal(protocol.SignInRequest{Person: servertest.Chair, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}})
 	resp := d.do("POST", "/v1/sessions", bytes.NewReader(body), map[string]string{"X-Phonghop-Cookie": "1"})
 	defer func() { _ = resp.Body.Close() }()
+
 	var s protocol.Session
 	if err := json.NewDecoder(resp.Body).Decode(&s); err != nil || s.Token != "" || len(resp.Cookies()) != 1 {
 		t.Fatalf("%v %+v %v", err, s, resp.Cookies())
 	}
+
 	c := resp.Cookies()[0]
 	if !c.HttpOnly || !c.Secure || c.SameSite != http.SameSiteStrictMode {
 		t.Errorf("cookie: %+v", c)
 	}
+
 	for origin, want := range map[string]int{"": 200, r.URL: 200, "https://evil.example": 200} {
 		resp := d.do("GET", "/v1/me", nil, map[string]string{"Cookie": c.String(), "Origin": origin})
 		_ = resp.Body.Close()
@@ -125,6 +135,7 @@ func TestCookie(t *testing.T) {
 			t.Errorf("GET from %q: %d", origin, resp.StatusCode)
 		}
 	}
+
 	resp = d.do("POST", "/v1/socket-ticket", nil, map[string]string{"Cookie": c.String(), "Origin": "https://evil.example"})
 	_ = resp.Body.Close()
 	if resp.StatusCode != http.StatusForbidden {
@@ -141,12 +152,14 @@ func TestManagePeople(t *testing.T) {
 		PIN:    "618203",
 	}
 	chair.expectError("POST", "/v1/people", p, http.StatusForbidden, protocol.CodeNotAllowed)
+
 	var got roster.Person
 	for range 2 { // the request is idempotent
 		if status := admin.callJSON("POST", "/v1/people", p, &got); status != http.StatusCreated || got.Name != "Lê Thanh Bình" {
 			t.Fatalf("add: %d %+v", status, got)
 		}
 	}
+
 	p.Person.Name = "Another"
 	admin.expectError("POST", "/v1/people", p, http.StatusConflict, "id_already_used")
 	p.Person.ID = "cuong"
@@ -169,6 +182,7 @@ func TestManagePeople(t *testing.T) {
 	if admin.callJSON("DELETE", "/v1/people/binh", nil, nil) != http.StatusNoContent {
 		t.Error("remove")
 	}
+
 	d.expectError(
 		"POST",
 		"/v1/sessions",
@@ -176,6 +190,7 @@ func TestManagePeople(t *testing.T) {
 		401,
 		protocol.CodeWrongPIN,
 	)
+
 	admin.expectError("DELETE", "/v1/people/"+servertest.Secretary, nil, http.StatusUnprocessableEntity, "last_secretary")
 	chair.expectError(
 		"PUT",
@@ -184,6 +199,7 @@ func TestManagePeople(t *testing.T) {
 		http.StatusForbidden,
 		protocol.CodeNotAllowed,
 	)
+
 	chair.expectError(
 		"PUT",
 		"/v1/people/chair/pin",
@@ -191,6 +207,7 @@ func TestManagePeople(t *testing.T) {
 		http.StatusUnauthorized,
 		protocol.CodeWrongPIN,
 	)
+
 	if chair.callJSON(
 		"PUT",
 		"/v1/people/chair/pin",
@@ -199,6 +216,7 @@ func TestManagePeople(t *testing.T) {
 	) != http.StatusNoContent {
 		t.Error("own PIN")
 	}
+
 	if chair.callJSON("GET", "/v1/me", nil, nil) != 200 {
 		t.Error("the session in which the PIN was changed has ended")
 	}
@@ -223,10 +241,12 @@ func TestRemovedPersonLosesAccessImmediately(t *testing.T) { // [G5]
 	if code := s.waitForClose(); code != protocol.CloseSignInRequired {
 		t.Errorf("the socket was closed with %d", code)
 	}
+
 	delegate.expectError("GET", "/v1/me", nil, http.StatusUnauthorized, protocol.CodeSignInRequired)
 	if admin.callJSON("DELETE", "/v1/people/"+servertest.Delegate, nil, nil) != http.StatusNoContent {
 		t.Error("repeated removal failed")
 	}
+
 	delegate.expectError(
 		"POST",
 		"/v1/sessions",
@@ -317,6 +337,7 @@ func TestInvalidRequestBodiesAreRejected(t *testing.T) {
 			t.Errorf("%s: %d %+v, want %d %s", name, resp.StatusCode, p, c.status, c.code)
 		}
 	}
+
 	d.expectError("GET", "/v1/nowhere", nil, 404, protocol.CodeNotFound)
 }
 
@@ -329,16 +350,19 @@ func TestDocuments(t *testing.T) {
 	resp := delegate.do("GET", base, nil, map[string]string{"Range": "bytes=5-8"})
 	part, _ := io.ReadAll(resp.Body)
 	_ = resp.Body.Close()
+
 	if resp.StatusCode != http.StatusPartialContent ||
 		string(part) != "test" ||
 		!strings.Contains(resp.Header.Get("Cache-Control"), "immutable") {
 		t.Errorf("range: %d %q %v", resp.StatusCode, part, resp.Header)
 	}
+
 	resp = delegate.do("GET", base, nil, map[string]string{"If-None-Match": resp.Header.Get("ETag")})
 	_ = resp.Body.Close()
 	if resp.StatusCode != http.StatusNotModified {
 		t.Errorf("conditional: %d", resp.StatusCode)
 	}
+
 	var info protocol.DocumentInfo
 	if delegate.callJSON("GET", base+"/info", nil, &info) != 200 ||
 		info.Pages != 20 ||
@@ -347,12 +371,14 @@ func TestDocuments(t *testing.T) {
 		len(info.Outline) != 1 {
 		t.Errorf("info: %+v", info)
 	}
+
 	var text protocol.PageText
 	if delegate.callJSON("GET", base+"/pages/3/text", nil, &text) != 200 ||
 		text.Lines[0].Words[1].Text != "3" ||
 		text.Lines[0].Words[0].Box != [4]float64{72, 72, 172, 84} {
 		t.Errorf("text: %+v", text)
 	}
+
 	for accept, want := range map[string]string{"gzip": "gzip", "identity": ""} {
 		resp := delegate.do("GET", base+"/pages/3/text", nil, map[string]string{"Accept-Encoding": accept})
 		_ = resp.Body.Close()
@@ -360,6 +386,7 @@ func TestDocuments(t *testing.T) {
 			t.Errorf("text for Accept-Encoding %s has the encoding %q", accept, got)
 		}
 	}
+
 	for path, want := range map[string]int{
 		"/pages/0/texts":                        404,
 		"/pages/21/texts":                       404,
@@ -395,6 +422,7 @@ func TestDocuments(t *testing.T) {
 	if secretary.callJSON("GET", "/v1/meetings/m1/items/closed/documents/"+closed+"/info", nil, nil) != 200 {
 		t.Error("the secretary cannot read the restricted document")
 	}
+
 	delegate.expectError("POST", "/v1/documents?name=a.pdf", struct{}{}, http.StatusForbidden, protocol.CodeNotAllowed)
 	screen := newSignedInDevice(t, r, servertest.Screen)
 	screen.expectError("GET", "/v1/meetings/m1/items/closed/documents/"+closed, nil, 404, protocol.CodeNotFound)
@@ -421,6 +449,7 @@ func TestUpload(t *testing.T) {
 			t.Errorf("%s: %d %+v", name, resp.StatusCode, p)
 		}
 	}
+
 	up := d.upload("..%2F..%2Fetc%2Fpass%00wd%E2%80%AE.pdf", servertest.PDF("x", 2))
 	if strings.ContainsAny(up.Name, "/\x00\u202e") || up.Pages != 2 {
 		t.Errorf("name: %q, %d pages", up.Name, up.Pages)
@@ -429,10 +458,12 @@ func TestUpload(t *testing.T) {
 	// An interrupted upload leaves nothing behind.
 	ctx, cancel := context.WithCancel(context.Background())
 	body, feed := io.Pipe()
+
 	req, err := http.NewRequestWithContext(ctx, "POST", r.URL+"/v1/documents?name=cut.pdf", body)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	req.Header.Set("Authorization", "Bearer "+d.token)
 	req.ContentLength = 1 << 20
 	go func() {
@@ -440,6 +471,7 @@ func TestUpload(t *testing.T) {
 		cancel()
 		_ = feed.CloseWithError(io.ErrUnexpectedEOF)
 	}()
+
 	if resp, err := d.http.Do(req); err == nil {
 		_ = resp.Body.Close()
 		if resp.StatusCode < http.StatusBadRequest { // the server's refusal can arrive before the client notices the cancellation
@@ -453,14 +485,17 @@ func TestRepeatedCommandIsIdempotent(t *testing.T) {
 	prepareMeeting(t, r)
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	req := protocol.CommandRequest{Client: "c", Command: "open-1", Body: encodeCommand(t, meeting.OpenSitting{})}
+
 	var first, second protocol.CommandResponse
 	if chair.callJSON("POST", "/v1/meetings/m1/commands", req, &first) != 200 ||
 		chair.callJSON("POST", "/v1/meetings/m1/commands", req, &second) != 200 {
 		t.Fatal("open")
 	}
+
 	if first.Positions[0] != second.Positions[0] {
 		t.Errorf("%+v and then %+v", first, second)
 	}
+
 	req.Command = "show-1"
 	req.Body = encodeCommand(t, meeting.ShowPage{Item: "open", PageRef: meeting.PageRef{Document: "d1", Page: 1}})
 	chair.expectError("POST", "/v1/meetings/m1/commands", req, http.StatusConflict, "bad_state")

@@ -32,10 +32,12 @@ func TestLockedSessionIsRefusedOnEveryRoute(t *testing.T) { // [G35]
 	app := newSignedInDevice(t, r, servertest.Chair)
 	newStrictRoom(t, r, security.Level2)
 	socket := app.connect()
+
 	for range 3 { // requests are no input
 		r.AdvanceClock(2 * time.Minute)
 		app.isSignedIn()
 	}
+
 	for _, route := range serverRoutes(r) {
 		pattern := route.Template.Pattern()
 		method, path, _ := strings.Cut(regexp.MustCompile(`\{[^}]*\}`).ReplaceAllString(pattern, "x"), " ")
@@ -45,10 +47,12 @@ func TestLockedSessionIsRefusedOnEveryRoute(t *testing.T) { // [G35]
 			}
 		}
 	}
+
 	socket.send(protocol.Message{Type: protocol.TypeSubscribe, StreamPositions: []protocol.Position{{Stream: protocol.RoomStream}}})
 	if code := socket.waitForClose(); code != protocol.CloseSessionLocked {
 		t.Errorf("the socket was closed with %d", code)
 	}
+
 	app.expectError("PUT", idleLockPath, protocol.IdleLockRequest{Seconds: 60}, http.StatusLocked, protocol.CodeSessionLocked)
 	app.expectError(
 		"POST",
@@ -57,10 +61,12 @@ func TestLockedSessionIsRefusedOnEveryRoute(t *testing.T) { // [G35]
 		http.StatusUnauthorized,
 		protocol.CodeWrongPIN,
 	)
+
 	app.unlock(servertest.PIN)
 	if !app.isSignedIn() {
 		t.Error("the PIN does not unlock the session")
 	}
+
 	r.AdvanceClock(time.Hour)
 	if status := app.callJSON("DELETE", "/v1/sessions/current", nil, nil); status != http.StatusNoContent {
 		t.Errorf("a locked app cannot sign out: status %d", status)
@@ -76,20 +82,24 @@ func TestIdleDeadlineAndKeyOutlastARestart(t *testing.T) { // [G35]
 		r.Stop()
 		r.Start()
 	}
+
 	app.postponeLock(24*time.Hour, "key")
 	restartAfter(14 * time.Minute)
 	if !app.isSignedIn() {
 		t.Error("the session is locked before its deadline")
 	}
+
 	restartAfter(2 * time.Minute)
 	if app.isSignedIn() {
 		t.Error("the session is open for more than 15 minutes")
 	}
+
 	if app.postponeLock(time.Minute, "other") != http.StatusLocked ||
 		app.postponeLock(time.Minute, "key") != http.StatusNoContent ||
 		!app.isSignedIn() {
 		t.Error("only the app's key must lift the lock")
 	}
+
 	r.AdvanceClock(2 * time.Minute)
 	if app.isSignedIn() {
 		t.Error("the key opens the session for longer than the app asked")
@@ -119,6 +129,7 @@ func TestSittingDoesNotLiftAnEarlierLock(t *testing.T) { // [G35]
 	chair.unlock(servertest.PIN)
 	chair.runCommand(testMeetingID, meeting.OpenSitting{})
 	r.AdvanceClock(3 * time.Hour)
+
 	if !chair.isSignedIn() || absent.isSignedIn() {
 		t.Errorf("in the sitting, the chair's session works: %t; the one that was locked before: %t",
 			chair.isSignedIn(), absent.isSignedIn())

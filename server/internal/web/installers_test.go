@@ -37,6 +37,7 @@ func uploadSampleInstallers(t *testing.T, r *servertest.Room) *noScriptBrowser {
 	if _, page := b.open("/installers"); !strings.Contains(page, `name="then" value="/installers"`) {
 		t.Fatalf("an anonymous user did not get the sign-in page: %s", page)
 	}
+
 	b.send("/read/sign-in", url.Values{"person": {servertest.Secretary}, "pin": {servertest.PIN}, "then": {"/installers"}}, b.baseURL)
 	files := map[string][]byte{
 		"phonghop-android.apk":       []byte(sampleAPK),
@@ -45,11 +46,13 @@ func uploadSampleInstallers(t *testing.T, r *servertest.Room) *noScriptBrowser {
 		"phonghop-macos.dmg":         []byte("image"),
 		"phonghop_1.0.0_amd64.deb":   []byte("!<arch>\n"),
 	}
+
 	allowInstallers(t, r, files)
 	status, page := b.sendFiles("/installers", files)
 	if status != http.StatusOK || strings.Count(page, `role="status"`) != 5 {
 		t.Fatalf("upload: %d %s", status, page)
 	}
+
 	return b
 }
 
@@ -69,6 +72,7 @@ func TestJoinPageOffersInstallerForEachDevice(t *testing.T) { // [J6]
 	if _, page := visitor.open("/join"); strings.Contains(page, "/app/") || strings.Contains(page, "<details>") {
 		t.Errorf("an offer without installers: %s", page)
 	}
+
 	uploadSampleInstallers(t, r)
 	button := regexp.MustCompile(`class="go plain" href="/app/([a-z]+)"`)
 	for userAgent, want := range map[string]string{
@@ -95,6 +99,7 @@ func TestInstallerUploadDownloadAndRemoval(t *testing.T) { // [J6]
 	r := servertest.New(t)
 	admin := uploadSampleInstallers(t, r)
 	visitor := newNoScriptBrowser(t, r)
+
 	status, page := admin.sendFiles("/installers", map[string][]byte{"broken.apk": []byte("<html>")})
 	if status != http.StatusUnprocessableEntity || !strings.Contains(page, "Không nhận broken.apk") {
 		t.Errorf("an invalid file: %d %s", status, page)
@@ -102,18 +107,22 @@ func TestInstallerUploadDownloadAndRemoval(t *testing.T) { // [J6]
 	if status, body := visitor.open("/app/apk"); status != http.StatusOK || body != sampleAPK {
 		t.Errorf("download: %d %q", status, body)
 	}
+
 	if status, body := visitor.openWithHeader("/app/apk", "Range", "bytes=5-"); status != http.StatusPartialContent ||
 		body != sampleAPK[5:] {
 		t.Errorf("resumed download: %d %q", status, body)
 	}
+
 	plain, _ := servePlainHTTPAs(t, r, servertest.Secretary)
 	if resp := plainHTTPRequest(t, "GET", plain.URL+"/app/apk", nil, nil); resp.StatusCode != http.StatusNotFound {
 		t.Errorf("download without encryption: %d", resp.StatusCode)
 	}
+
 	if _, page := admin.send("/installers/remove", url.Values{"id": {"apk"}}, admin.baseURL); strings.Contains(page, "/app/apk") ||
 		!strings.Contains(page, "/app/exe") {
 		t.Errorf("after the removal: %s", page)
 	}
+
 	if status, _ := visitor.open("/app/apk"); status != http.StatusNotFound {
 		t.Errorf("download after the removal: %d", status)
 	}
@@ -133,6 +142,7 @@ func TestOnlyAllowedInstallersAreAccepted(t *testing.T) { // [J6]
 	r := servertest.New(t)
 	admin := uploadSampleInstallers(t, r)
 	forgedHash := fmt.Sprintf("%x", sha256.Sum256([]byte(forged)))
+
 	status, page := admin.sendFiles("/installers", map[string][]byte{"phonghop-android.apk": []byte(forged)})
 	if status != http.StatusUnprocessableEntity || !strings.Contains(page, forgedHash) {
 		t.Errorf("a forged file: %d %s", status, page)
@@ -140,12 +150,15 @@ func TestOnlyAllowedInstallersAreAccepted(t *testing.T) { // [J6]
 	if _, body := admin.open("/app/apk"); body != sampleAPK {
 		t.Errorf("the room offers %q", body)
 	}
+
 	var log protocol.AuditLog
 	newSignedInDevice(t, r, servertest.Secretary).callJSON("GET", "/v1/audit", nil, &log)
+
 	var got string
 	for _, record := range log.Records {
 		got += fmt.Sprintln(record.What, record.Person, record.Title, record.Object)
 	}
+
 	wantTexts(t, got, "installer_refused secretary phonghop-android.apk "+forgedHash,
 		fmt.Sprintf("installer_uploaded secretary phonghop-android.apk %x", sha256.Sum256([]byte(sampleAPK))))
 }

@@ -23,6 +23,7 @@ func (d *testDevice) replaceDocument(item meeting.ItemID, document meeting.Docum
 func TestMeetingListFindsWhatChangedSince(t *testing.T) { // [I6]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
+
 	s := newOtherSystem(secretary, "a")
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	run := func(d *testDevice, c meeting.Command) func() { return func() { d.runCommand(testMeetingID, c) } }
@@ -57,6 +58,7 @@ func TestMeetingListFindsWhatChangedSince(t *testing.T) { // [I6]
 			t.Errorf("after %s: %q", step.name, got)
 		}
 	}
+
 	if m := getAPI[api.MeetingPage](s, "/meetings").ok.Meetings[0]; r.Now().Sub(m.UpdatedAt).Abs() > time.Minute {
 		t.Errorf("updated at %v", m.UpdatedAt)
 	}

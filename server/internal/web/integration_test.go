@@ -64,12 +64,15 @@ func callAPI[T any](s otherSystem, method, path string, body []byte, header map[
 	s.t.Helper()
 	resp := s.do(method, "/api/v1"+path, bytes.NewReader(body), header)
 	defer func() { _ = resp.Body.Close() }()
+
 	out.status = resp.StatusCode
 	target := cmp.Or(map[int]any{http.StatusOK: &out.ok, http.StatusCreated: &out.created}[out.status], any(&out.problem))
+
 	var err error
 	if out.body, err = io.ReadAll(resp.Body); err != nil || json.Unmarshal(out.body, target) != nil {
 		s.t.Fatalf("%s %s: %d %s, %v", method, path, out.status, out.body, err)
 	}
+
 	return out
 }
 
@@ -109,12 +112,15 @@ func (s otherSystem) meetingIDs(query string) string {
 		if status != http.StatusOK || len(page.Meetings) > 2 {
 			s.t.Fatalf("%s: status %d, %d meetings", query, status, len(page.Meetings))
 		}
+
 		for _, m := range page.Meetings {
 			ids = append(ids, m.ID)
 		}
+
 		if page.NextCursor == "" {
 			return strings.Join(ids, " ")
 		}
+
 		cursor = page.NextCursor
 	}
 }
@@ -139,6 +145,7 @@ func TestOtherSystemPreparesAMeeting(t *testing.T) { // [I7] [I8] [I9]
 	s := newOtherSystem(secretary, "a")
 	other := newOtherSystem(secretary, "b")
 	created := s.create("lịch/11", sampleNewMeeting())
+
 	m := created.created
 	if m == nil ||
 		m.Status != "draft" ||
@@ -148,6 +155,7 @@ func TestOtherSystemPreparesAMeeting(t *testing.T) { // [I7] [I8] [I9]
 		m.Agenda[1].Parent != "budget" {
 		t.Fatalf("created: %s", created.body)
 	}
+
 	first := servertest.PDF("first", 2)
 	second := servertest.PDF("second", 3)
 	for i, step := range []struct {
@@ -159,6 +167,7 @@ func TestOtherSystemPreparesAMeeting(t *testing.T) { // [I7] [I8] [I9]
 			t.Errorf("upload %d: %d %s", i, got.status, got.body)
 		}
 	}
+
 	wantProblem(t, s.put(m.ID, "budget", []byte("not a document")).problem, "pdf_not_pdf", "")
 	wantProblem(t, s.put(m.ID, "missing", first).problem, protocol.CodeNotFound, "item")
 	wantProblem(t, other.put(m.ID, "budget", first).problem, protocol.CodeNotFound, "meeting")
@@ -171,21 +180,26 @@ func TestOtherSystemPreparesAMeeting(t *testing.T) { // [I7] [I8] [I9]
 		Type:    meeting.ItemReport,
 		Details: meeting.ItemDetails{Title: "Phân bổ chi tiết"},
 	})
+
 	secretary.runCommand(m.ID, meeting.Publish{})
 	r.Stop()
 	r.Start()
+
 	again := s.create("lịch/11", sampleNewMeeting())
 	if again.ok == nil || again.ok.ID != m.ID || again.ok.Agenda[1].Title != "Phân bổ chi tiết" {
 		t.Errorf("repeated after a restart: %d %s", again.status, again.body)
 	}
+
 	wantProblem(t, s.create("lịch/11", api.NewMeeting{Title: m.Title}).problem, protocol.CodeIdempotencyConflict, "")
 	if same := other.create("lịch/11", sampleNewMeeting()).created; same == nil || same.ID == m.ID {
 		t.Error("two accounts share an idempotency key")
 	}
+
 	d := getAPI[api.DocumentList](other, "/meetings/"+m.ID+"/documents").ok.Documents[0]
 	if file := other.fetchBody(d.File.Path); d.Title != "Tờ trình số 12" || d.File.Pages != 3 || file != string(second) {
 		t.Errorf("document %+v, %d bytes downloaded", d, len(file))
 	}
+
 	path := "/v1/meetings/" + m.ID + "/items/budget/documents/" + d.File.SHA256
 	if status := newSignedInDevice(t, r, servertest.Delegate).callJSON("GET", path, nil, nil); status != http.StatusOK {
 		t.Errorf("a delegate opens the document: status %d", status)
@@ -212,6 +226,7 @@ func TestInvalidNewMeetingCreatesNothing(t *testing.T) { // [I8]
 		got := s.createFromJSON("k", []byte(body))
 		wantProblem(t, got.problem, protocol.CodeInvalid, what)
 	}
+
 	wantProblem(t, s.create("", sampleNewMeeting()).problem, protocol.CodeInvalid, "Idempotency-Key")
 	if left := r.Services().Registry.Meetings(servertest.Secretary); len(left) > 0 || s.create("k", sampleNewMeeting()).created == nil {
 		t.Errorf("refused requests left %v, or used up their key", left)
@@ -233,6 +248,7 @@ func TestRepeatedRequestCompletesInterruptedMeeting(t *testing.T) { // [I8]
 			t.Errorf("interrupted after %d commits: %s", commits, got.body)
 		}
 	}
+
 	if got := strings.Fields(s.meetingIDs("")); len(got) != 6 {
 		t.Errorf("meetings: %v", got)
 	}
@@ -246,10 +262,12 @@ func TestNewMeetingStartsFromABody(t *testing.T) { // [I8]
 			{ID: "committee", Name: "UBND xã", Unit: "office", Members: []org.Membership{{Person: servertest.Chair, Role: org.Chairman}}},
 		},
 	}
+
 	err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, r.Services().Registry.NewOrgChange(change))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	s := newOtherSystem(newSignedInDevice(t, r, servertest.Secretary), "a")
 	s.create("other", sampleNewMeeting())
 	got := s.create("1", api.NewMeeting{
@@ -257,6 +275,7 @@ func TestNewMeetingStartsFromABody(t *testing.T) { // [I8]
 		Body:   "committee",
 		Agenda: []api.NewAgendaItem{{ID: "1", Title: "Báo cáo", Reporter: servertest.Chair}},
 	})
+
 	m := got.created
 	if m == nil ||
 		m.HostUnit != "office" ||
@@ -270,13 +289,16 @@ func TestNewMeetingStartsFromABody(t *testing.T) { // [I8]
 func TestWritesNeedTheOwnersPermissions(t *testing.T) { // [I7]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
+
 	officer := roster.Person{ID: "officer", Kind: roster.KindPerson, Name: "Lê Văn Tin", Admin: true}
 	if err := r.Services().AddPerson(t.Context(), officer, servertest.PIN); err != nil {
 		t.Fatal(err)
 	}
+
 	s := newOtherSystem(newSignedInDevice(t, r, "officer"), "a")
 	file := servertest.PDF("a", 1)
 	wantProblem(t, s.put(testMeetingID, "open", file).problem, protocol.CodeAPIOwnerNotAllowed, "")
+
 	own := s.create("1", sampleNewMeeting()).created.ID
 	for _, route := range [][2]string{{"PUT", "/v1/people/officer/lock"}, {"DELETE", "/v1/people/officer"}} {
 		if status := secretary.callJSON(route[0], route[1], protocol.AccountLock{On: true}, nil); status != http.StatusNoContent {
@@ -299,10 +321,12 @@ func TestMeetingListFiltersAndPages(t *testing.T) { // [I6]
 		Units:     []org.Unit{{ID: "office", Name: "Văn phòng"}, {ID: "records", Parent: "office", Name: "Văn thư"}},
 		Positions: []org.Position{{Person: servertest.Delegate, Unit: "records"}},
 	}
+
 	err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, r.Services().Registry.NewOrgChange(change))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	day := func(n int) time.Time { return r.Now().Truncate(time.Hour).AddDate(0, 0, n).UTC() }
 	starts := map[string]time.Time{"a": day(-9), "b": day(-2), "c": day(3), "d": day(3), "e": day(8), "draft": day(4)}
 	for id, at := range starts {
@@ -319,6 +343,7 @@ func TestMeetingListFiltersAndPages(t *testing.T) { // [I6]
 			secretary.runCommand(id, meeting.Publish{})
 		}
 	}
+
 	secretary.runCommand("d", meeting.Cancel{Reason: "Hoãn"})
 	s := newOtherSystem(secretary, "a")
 	for query, want := range map[string]string{
@@ -339,6 +364,7 @@ func TestMeetingListFiltersAndPages(t *testing.T) { // [I6]
 			t.Errorf("%q lists %q, want %q", query, got, want)
 		}
 	}
+
 	for query, what := range map[string]string{
 		"limit=0":           "limit",
 		"limit=201":         "limit",
@@ -355,6 +381,7 @@ func TestMeetingListFiltersAndPages(t *testing.T) { // [I6]
 		s.callJSON("GET", "/api/v1/meetings?"+query, nil, &problem)
 		wantProblem(t, &problem, protocol.CodeInvalid, what)
 	}
+
 	if units := getAPI[api.UnitList](s, "/units").ok.Units; len(units) != 2 || units[1].Parent != "office" {
 		t.Errorf("units: %+v", units)
 	}
@@ -378,12 +405,14 @@ func holdMeetingWithSecrets(t *testing.T, r *servertest.Room) (f *officialFixtur
 		Type:    meeting.ItemDecide,
 		Details: meeting.ItemDetails{Title: hidden},
 	})
+
 	secretary.runCommand(testMeetingID, meeting.AddItem{
 		ID:      "closed-part",
 		Parent:  "closed",
 		Type:    meeting.ItemReport,
 		Details: meeting.ItemDetails{Title: hidden},
 	})
+
 	secretary.runCommand(testMeetingID, meeting.AddItem{
 		ID:      "wider",
 		Parent:  "closed",
@@ -391,6 +420,7 @@ func holdMeetingWithSecrets(t *testing.T, r *servertest.Room) (f *officialFixtur
 		Type:    meeting.ItemReport,
 		Details: meeting.ItemDetails{Title: "Công khai"},
 	})
+
 	secretary.runCommand(testMeetingID, meeting.RecordConclusion{Item: "wider", Text: hidden}) // never approved
 	assign := func(id task.ID, text string, source task.Source) {
 		c := task.Assign{
@@ -404,6 +434,7 @@ func holdMeetingWithSecrets(t *testing.T, r *servertest.Room) (f *officialFixtur
 			t.Fatalf("assign %s: %+v", id, m)
 		}
 	}
+
 	for _, c := range []struct {
 		item meeting.ItemID
 		text string
@@ -414,6 +445,7 @@ func holdMeetingWithSecrets(t *testing.T, r *servertest.Room) (f *officialFixtur
 		secretary.runCommand(testMeetingID, meeting.PrepareVote{Item: c.item, Vote: "unannounced", Plan: plan})
 		plan.Question = c.text
 		secretary.runCommand(testMeetingID, meeting.PrepareVote{Item: c.item, Vote: "v", Plan: plan})
+
 		for _, command := range []meeting.Command{
 			meeting.OpenVote{Item: c.item, Vote: "v"},
 			meeting.CastVote{Item: c.item, Vote: "v", Ballot: poll.Ballot{Marks: []int{0}}},
@@ -424,16 +456,20 @@ func holdMeetingWithSecrets(t *testing.T, r *servertest.Room) (f *officialFixtur
 		} {
 			chair.runCommand(testMeetingID, command)
 		}
+
 		assign(task.ID("t-"+c.item), c.text, task.Source{Meeting: testMeetingID, Item: c.item})
 	}
+
 	assign("t-personal", hidden, task.Source{})
 	chair.runCommand(testMeetingID, meeting.Close{})
 	r.AddOffice()
 	f = &officialFixture{t: t, room: r, meetingID: testMeetingID, secretary: secretary, chair: chair}
+
 	state, err := r.Services().Registry.UnfilteredState(t.Context(), testMeetingID)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return f, []string{state.Contents["closed"].Documents[0].LatestVersion().Hash, f.issue(restrictedMinutesRef, 1).Scan.Hash}
 }
 
@@ -460,6 +496,7 @@ func TestOtherSystemsSeeNothingRestricted(t *testing.T) { // [I5]
 		if err != nil || resp.StatusCode != http.StatusOK {
 			t.Fatalf("%s: %d, %v", path, resp.StatusCode, err)
 		}
+
 		for _, secret := range append(slices.Clone(hiddenHashes),
 			hidden,
 			"nhan-su",
@@ -473,23 +510,28 @@ func TestOtherSystemsSeeNothingRestricted(t *testing.T) { // [I5]
 			}
 		}
 	}
+
 	for _, hash := range hiddenHashes {
 		s.expectError("GET", base+"/files/"+hash, nil, http.StatusNotFound, protocol.CodeNotFound)
 	}
+
 	for _, id := range []string{"draft", "library", "missing"} {
 		wantProblem(t, getAPI[api.MeetingDetail](s, "/meetings/"+id).problem, protocol.CodeNotFound, "meeting")
 	}
+
 	wantProblem(t, s.put(testMeetingID, "closed", servertest.PDF("a", 1)).problem, protocol.CodeNotFound, "item")
 
 	if agenda := getAPI[api.MeetingDetail](s, "/meetings/"+testMeetingID).ok.Agenda; len(agenda) != 2 || agenda[1].Title != "Công khai" {
 		t.Errorf("agenda: %+v", agenda)
 	}
+
 	decisions := getAPI[api.DecisionList](s, "/meetings/"+testMeetingID+"/decisions")
 	d := decisions.ok.Decisions
 	if len(d) != 1 || d[0].Conclusion.Text != "Thống nhất" || len(d[0].Votes) != 1 || d[0].Votes[0].Options[0].Count != 1 ||
 		strings.Contains(string(decisions.body), "vote.") { // an untranslated key
 		t.Errorf("decisions: %s", decisions.body)
 	}
+
 	for query, want := range map[string]int{
 		"": 1,
 		"meeting=m1&assignee=secretary&status=assigned": 1,
@@ -514,6 +556,7 @@ func TestDecisionsMarkAVoteThatWasRepeated(t *testing.T) { // [I5]
 		h.closeVote(id)
 		h.chair.runCommand(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: id})
 	}
+
 	h.openVote("first", poll.NamesShownLive)
 	finish("first", 0)
 	h.room.AdvanceClock(time.Minute)
@@ -533,6 +576,7 @@ func TestDecisionsMarkAVoteThatWasRepeated(t *testing.T) { // [I5]
 			}
 		}
 	}
+
 	newOtherSystem(h.secretary, "a").callJSON("GET", "/api/v1/meetings/"+testMeetingID+"/decisions", nil, &got)
 	if text := fmt.Sprint(got); text != "{[{[{passed true first failed Nhầm} {failed false first failed }]}]}" {
 		t.Errorf("verdicts, and whether they were replaced: %s", text)

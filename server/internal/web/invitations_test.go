@@ -22,10 +22,12 @@ func setUpInvitations(t *testing.T, r *servertest.Room) *testDevice {
 	t.Helper()
 	d := newSignedInDevice(t, r, servertest.Secretary)
 	d.runCommand(testMeetingID, meeting.Create{Description: descriptionWithStartHour(8)})
+
 	for _, id := range []meeting.PersonID{servertest.Chair, servertest.Delegate, servertest.Guest} {
 		f := map[meeting.PersonID][]meeting.Role{servertest.Chair: {meeting.Chair}, servertest.Guest: {meeting.Guest}}[id]
 		d.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{Person: id, Roles: f}})
 	}
+
 	d.runCommand(testMeetingID, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	for id, c := range map[string]roster.Contact{
 		servertest.Chair:    {Mail: "tuong@hailam.gov.vn"},
@@ -35,6 +37,7 @@ func setUpInvitations(t *testing.T, r *servertest.Room) *testDevice {
 			t.Fatalf("contact of %s: %d", id, status)
 		}
 	}
+
 	return d
 }
 
@@ -57,6 +60,7 @@ func sendInvitationsAndWait(t *testing.T, d *testDevice, body protocol.SendInvit
 	if status := d.callJSON("POST", invitationsPath, body, &out); status != http.StatusOK {
 		t.Fatalf("%+v: %d", body, status)
 	}
+
 	for deadline := time.Now().Add(emailWaitTimeout); time.Now().Before(deadline); time.Sleep(5 * time.Millisecond) {
 		if !slices.ContainsFunc(out.People, func(p protocol.Invitee) bool { return p.State == protocol.EmailWaiting }) {
 			return out
@@ -66,6 +70,7 @@ func sendInvitationsAndWait(t *testing.T, d *testDevice, body protocol.SendInvit
 			t.Fatal(status)
 		}
 	}
+
 	t.Fatalf("emails are still queued: %+v", out)
 	return out
 }
@@ -89,18 +94,21 @@ func TestInvitationEmailLifecycle(t *testing.T) { // [H33] [H34]
 	d.runCommand(testMeetingID, meeting.Publish{})
 	var before protocol.Invitations
 	d.callJSON("GET", invitationsPath, nil, &before)
+
 	if !before.Mail ||
 		before.Due != 2 ||
 		len(before.People) != 3 ||
 		!strings.Contains(before.Text, "08 giờ 00, thứ Ba, ngày 24 tháng 11 năm 2099") {
 		t.Errorf("%+v", before)
 	}
+
 	got := sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s1"})
 	if formatDeliveryStates(got) != "chair:sent delegate:refusedno_mailbox guest:" ||
 		got.Due != 0 ||
 		got.People[1].ServerReply != "550 5.1.1 no such user" {
 		t.Errorf("%s, %d due", formatDeliveryStates(got), got.Due)
 	}
+
 	sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s1"}) // the answer was lost
 	sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s2"}) // a second request sends nothing new
 	if n := len(r.SMTPServer.Messages()); n != 1 {
@@ -119,31 +127,38 @@ func TestInvitationEmailLifecycle(t *testing.T) { // [H33] [H34]
 	if before.Due != 2 || !before.People[0].Outdated {
 		t.Errorf("after a change: %+v", before)
 	}
+
 	got = sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s4"})
 	if formatDeliveryStates(got) != "chair:sent guest: delegate:withdrawn" || got.Due != 0 {
 		t.Errorf("after a change: %s, %d due", formatDeliveryStates(got), got.Due)
 	}
+
 	// The cancellation e-mail goes to the address that received the invitation, even if the mail server rejected the
 	// last e-mail to that person.
 	r.SMTPServer.Set(func(s *smtptest.Server) {
 		s.RcptReplies = map[string]string{"tuong@hailam.gov.vn": "552 5.2.2 mailbox full"}
 	})
 	d.runCommand(testMeetingID, meeting.Describe{Description: descriptionWithStartHour(15)})
+
 	got = sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s4a"})
 	if formatDeliveryStates(got) != "chair:refusedmailbox_full guest: delegate:withdrawn" {
 		t.Errorf("to a full mailbox: %s", formatDeliveryStates(got))
 	}
+
 	r.SMTPServer.Set(func(s *smtptest.Server) { s.RcptReplies = nil })
 	d.callJSON("PUT", "/v1/people/chair/contact", roster.Contact{}, nil)
+
 	got = sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s5", Withdraw: true})
 	if formatDeliveryStates(got) != "chair:withdrawn guest: delegate:withdrawn" ||
 		!got.Withdrawn ||
 		!strings.Contains(got.Text, "thu hồi giấy mời") {
 		t.Errorf("withdrawn: %s, %+v", formatDeliveryStates(got), got)
 	}
+
 	if n := len(r.SMTPServer.Messages()); n != 5 {
 		t.Errorf("unexpected number of emails: %d", n)
 	}
+
 	d.expectError(
 		"POST",
 		invitationsPath,
@@ -162,10 +177,12 @@ func TestInvitationsWithoutMail(t *testing.T) { // [H34] [H35]
 	d := setUpInvitations(t, r)
 	d.runCommand(testMeetingID, meeting.Publish{})
 	d.expectError("POST", invitationsPath, protocol.SendInvitations{ID: "s1"}, http.StatusConflict, string(meeting.BadState))
+
 	var got protocol.Invitations
 	if status := d.callJSON("GET", invitationsPath, nil, &got); status != http.StatusOK || got.Mail || got.Text == "" {
 		t.Errorf("%d, %+v", status, got)
 	}
+
 	for path, begins := range map[string]string{"phones": "PK", "calendar": "BEGIN:VCALENDAR\r\n"} {
 		resp := d.do("GET", "/v1/meetings/"+testMeetingID+"/"+path, nil, nil)
 		data, err := io.ReadAll(resp.Body)
@@ -186,16 +203,19 @@ func TestContactsAreForSecretaries(t *testing.T) { // [H33]
 	if err != nil || bytes.Contains(data, []byte("hailam.gov.vn")) || bytes.Contains(data, []byte("0912345678")) {
 		t.Errorf("%v %s", err, data)
 	}
+
 	added := protocol.CreatePersonRequest{
 		Person:  roster.Person{ID: "binh", Kind: roster.KindPerson, Name: "Lê Văn Bình"},
 		PIN:     "618203",
 		Contact: roster.Contact{Mail: "binh@"},
 	}
+
 	d.expectError("POST", "/v1/people", added, http.StatusBadRequest, protocol.CodeInvalid)
 	added.Contact = roster.Contact{Phone: "0912 345 678"}
 	if status := d.callJSON("POST", "/v1/people", added, nil); status != http.StatusCreated {
 		t.Errorf("a person with a telephone: %d", status)
 	}
+
 	d.expectError("PUT", "/v1/people/guest/contact", roster.Contact{Mail: "toàn"}, http.StatusBadRequest, protocol.CodeInvalid)
 	d.callJSON("DELETE", "/v1/people/"+servertest.Delegate, nil, nil)
 	var got protocol.Contacts
@@ -211,12 +231,14 @@ func TestCancelledMeetingNotifiesInvitees(t *testing.T) { // [C38] [H34]
 	d.runCommand(testMeetingID, meeting.Publish{})
 	sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s1", People: []roster.PersonID{servertest.Chair}})
 	d.runCommand(testMeetingID, meeting.Cancel{Reason: "Bão số 9"})
+
 	got := sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s2"})
 	if formatDeliveryStates(got) != "chair:withdrawn delegate:withdrawn guest:" ||
 		got.Due != 0 ||
 		!strings.Contains(got.Text, "Lý do: Bão số 9.") {
 		t.Errorf("%s: %+v", formatDeliveryStates(got), got)
 	}
+
 	var list protocol.Meetings
 	newSignedInDevice(t, r, servertest.Guest).callJSON("GET", "/v1/meetings", nil, &list)
 	if m := list.Meetings[0]; m.Cancelled != "Bão số 9" || m.Phase != string(meeting.Closed) || m.RSVP != "" {
@@ -235,6 +257,7 @@ func TestCopiesOfInvitationsBecomeOutdated(t *testing.T) { // [H34a] [H35]
 	r.Start()
 	d := setUpInvitations(t, r)
 	d.runCommand(testMeetingID, meeting.Publish{})
+
 	wantCalendar := func(lines ...string) {
 		t.Helper()
 		resp := d.do("GET", "/v1/meetings/"+testMeetingID+"/calendar", nil, nil)
@@ -246,21 +269,26 @@ func TestCopiesOfInvitationsBecomeOutdated(t *testing.T) { // [H34a] [H35]
 			}
 		}
 	}
+
 	wantOutdated := func(want string) {
 		t.Helper()
 		var got protocol.Invitations
 		d.callJSON("GET", invitationsPath, nil, &got)
+
 		var parts []string
 		for _, c := range got.Copies {
 			parts = append(parts, c.Form+":"+strings.Join(c.Changes, ","))
 		}
+
 		for _, p := range got.People {
 			parts = append(parts, string(p.Person)+"/"+p.Copy+":"+strings.Join(p.Changes, ","))
 		}
+
 		if s := strings.Join(parts, " "); s != want {
 			t.Errorf("got  %s\nwant %s", s, want)
 		}
 	}
+
 	wantCalendar("SEQUENCE:1", "METHOD:PUBLISH")
 	d.callJSON("POST", invitationsPath+"/copies", protocol.RecordInvitationCopy{Form: protocol.InvitationAsText}, nil)
 	d.callJSON(
@@ -269,6 +297,7 @@ func TestCopiesOfInvitationsBecomeOutdated(t *testing.T) { // [H34a] [H35]
 		protocol.RecordInvitationCopy{Form: protocol.InvitationAsText, Person: servertest.Guest},
 		nil,
 	)
+
 	d.expectError(
 		"POST",
 		invitationsPath+"/copies",
@@ -276,6 +305,7 @@ func TestCopiesOfInvitationsBecomeOutdated(t *testing.T) { // [H34a] [H35]
 		http.StatusBadRequest,
 		protocol.CodeInvalid,
 	)
+
 	wantOutdated("calendar: text: chair/text: delegate/text: guest/text:")
 	d.runCommand(testMeetingID, meeting.AddItem{
 		ID:       "b",
@@ -283,6 +313,7 @@ func TestCopiesOfInvitationsBecomeOutdated(t *testing.T) { // [H34a] [H35]
 		Details:  meeting.ItemDetails{Title: "Kế hoạch"},
 		Audience: []meeting.PersonID{servertest.Guest},
 	})
+
 	wantOutdated("calendar:agenda text: chair/text: delegate/text: guest/text:items")
 	wantCalendar("SEQUENCE:2")
 	wantCalendar("SEQUENCE:2")
@@ -293,6 +324,7 @@ func TestCopiesOfInvitationsBecomeOutdated(t *testing.T) { // [H34a] [H35]
 		Starts: descriptionWithStartHour(14).Starts,
 		Reason: "Trùng lịch",
 	})
+
 	wantOutdated("text:time calendar:time chair/calendar:time delegate/calendar:time guest/calendar:time")
 	wantCalendar("SEQUENCE:3")
 	d.runCommand(testMeetingID, meeting.Cancel{Reason: "Bão"})
@@ -302,6 +334,7 @@ func TestCopiesOfInvitationsBecomeOutdated(t *testing.T) { // [H34a] [H35]
 func TestBookingsAreForThoseWhoPrepareMeetings(t *testing.T) { // [H14b]
 	r := servertest.New(t)
 	d := setUpInvitations(t, r)
+
 	bookingsOf := func(who string) []protocol.Booking {
 		var list protocol.Meetings
 		newSignedInDevice(t, r, who).callJSON("GET", "/v1/meetings", nil, &list)
@@ -310,16 +343,19 @@ func TestBookingsAreForThoseWhoPrepareMeetings(t *testing.T) { // [H14b]
 	if got := bookingsOf(servertest.Delegate); got != nil {
 		t.Errorf("a delegate gets %+v", got)
 	}
+
 	d.runCommand("other", meeting.Create{Description: meeting.Description{Title: "Không có giờ"}})
 	d.runCommand("other", meeting.SetParticipant{
 		Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}},
 	})
+
 	for who, title := range map[string]string{servertest.Secretary: "Phiên họp thường kỳ", servertest.Delegate: ""} {
 		got := bookingsOf(who)
 		if len(got) != 1 || got[0].Title != title || !slices.Equal(got[0].Chairs, []roster.PersonID{servertest.Chair}) {
 			t.Errorf("%s gets %+v", who, got)
 		}
 	}
+
 	d.runCommand(testMeetingID, meeting.Publish{})
 	d.runCommand(testMeetingID, meeting.Cancel{Reason: "Bão"})
 	if got := bookingsOf(servertest.Secretary); got != nil {
@@ -366,11 +402,13 @@ func TestServerAnnouncesScheduleChangesByItself(t *testing.T) { // [C38] [C39] [
 			if crashes {
 				r.StopBackgroundJobs()
 			}
+
 			d.runCommand(testMeetingID, change)
 			if crashes {
 				r.Stop()
 				r.Start()
 			}
+
 			for deadline := time.Now().Add(emailWaitTimeout); ; time.Sleep(5 * time.Millisecond) {
 				pending, err := r.Services().Mail.ListPending(t.Context())
 				if len(pending) == 1 && pending[0].ID != "s1" {
@@ -380,13 +418,16 @@ func TestServerAnnouncesScheduleChangesByItself(t *testing.T) { // [C38] [C39] [
 					t.Fatalf("%s: the notices did not replace the invitations; %v", change.Kind(), err)
 				}
 			}
+
 			r.Stop()
 			r.Start()
 			newSignedInDevice(t, r, servertest.Secretary).callJSON("GET", invitationsPath, nil, nil)
+
 			pending, err := r.Services().Mail.ListPending(t.Context())
 			if err != nil || len(pending) != 1 {
 				t.Fatalf("%s: %d mailings after a restart; %v", change.Kind(), len(pending), err)
 			}
+
 			for _, email := range pending[0].Emails {
 				if !strings.HasPrefix(email.Subject, subject) || !strings.Contains(email.Text, "Lý do: Bão.") {
 					t.Errorf("%s: %s\n%s", change.Kind(), email.Subject, email.Text)

@@ -52,6 +52,7 @@ func requireLease(mux *http.ServeMux, lease Lease, misdirected func(*http.Reques
 	if lease == nil {
 		return mux
 	}
+
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		_, r.Pattern = mux.Handler(r)
 		switch {

@@ -28,5 +28,6 @@ func TestLeaseExpiresDuringRequest(t *testing.T) {
 			t.Errorf("the client gets %q, %v", w.Body, err)
 		}
 	}()
+
 	requireLease(mux, lease, nil, nil).ServeHTTP(w, httptest.NewRequestWithContext(t.Context(), "GET", "/state", nil))
 }

@@ -44,10 +44,12 @@ func (d *testDevice) expectShelfAccess(want bool, id, hash, content string) {
 	d.t.Helper()
 	var found protocol.MeetingSearchResponse
 	d.callJSON("GET", "/v1/search?library=1&q="+content, nil, &found)
+
 	status := d.callJSON("GET", "/v1/meetings/"+id+"/items/folder/documents/"+hash+"/info", nil, nil)
 	if (status == http.StatusOK) != want || (len(found.Meetings) > 0) != want {
 		d.t.Errorf("want access %t, got status %d and search results %+v", want, status, found.Meetings)
 	}
+
 	if !want {
 		d.expectRefusal(
 			testMeetingID,
@@ -62,10 +64,12 @@ func TestPrivateShelfIsHiddenFromAdministrators(t *testing.T) { // [C41a] [C41b]
 	r := servertest.New(t)
 	admin, _, _ := prepareMeeting(t, r)
 	owner := newSignedInDevice(t, r, servertest.Delegate)
+
 	id := meeting.PrivateShelfID(servertest.Delegate)
 	for _, purpose := range []meeting.Purpose{meeting.ForMeeting, meeting.ForLibrary, meeting.ForPrivateLibrary} {
 		admin.expectRefusal(id, createShelfCommand(purpose), http.StatusForbidden, protocol.CodeNotAllowed)
 	}
+
 	owner.expectRefusal("other", createShelfCommand(meeting.ForPrivateLibrary), http.StatusForbidden, protocol.CodeNotAllowed)
 	newSignedInDevice(t, r, servertest.Screen).expectRefusal(
 		meeting.PrivateShelfID(servertest.Screen),
@@ -73,11 +77,13 @@ func TestPrivateShelfIsHiddenFromAdministrators(t *testing.T) { // [C41a] [C41b]
 		http.StatusForbidden,
 		protocol.CodeNotAllowed,
 	)
+
 	hash := owner.fillShelf(id, meeting.ForPrivateLibrary, "diary")
 	owner.expectShelfAccess(true, id, hash, "diary")
 	if r.Services().Registry.MayPrepareMeetings(servertest.Delegate) {
 		t.Error("a private shelf makes its owner a secretary")
 	}
+
 	expectHidden := func() {
 		t.Helper()
 		admin.expectShelfAccess(false, id, hash, "diary")
@@ -89,6 +95,7 @@ func TestPrivateShelfIsHiddenFromAdministrators(t *testing.T) { // [C41a] [C41b]
 			t.Errorf("the administrator's list: %+v", list)
 		}
 	}
+
 	expectHidden()
 	for _, c := range routeCases {
 		if path, ok := strings.CutPrefix(c.route, "GET /v1/meetings/{meeting}"); ok {
@@ -102,9 +109,11 @@ func TestPrivateShelfIsHiddenFromAdministrators(t *testing.T) { // [C41a] [C41b]
 			}
 		}
 	}
+
 	if status := admin.callJSON("DELETE", "/v1/people/"+servertest.Delegate, nil, nil); status >= 300 {
 		t.Fatalf("removing the owner: %d", status)
 	}
+
 	r.Stop()
 	r.Start()
 	expectHidden()
@@ -125,6 +134,7 @@ func TestSharedShelfFollowsAudiences(t *testing.T) { // [C18] [C41b] [H24a]
 	if len(found.Meetings) > 0 {
 		t.Errorf("the shelf is listed as a meeting: %+v", found)
 	}
+
 	admin.runCommand(meeting.SharedShelfID, meeting.SetAudience{ID: "folder", Restricted: true})
 	reader.expectShelfAccess(false, meeting.SharedShelfID, hash, "rules")
 	admin.runCommand(meeting.SharedShelfID, meeting.SetAudience{
@@ -132,6 +142,7 @@ func TestSharedShelfFollowsAudiences(t *testing.T) { // [C18] [C41b] [H24a]
 		Restricted: true,
 		Audience:   []meeting.PersonID{servertest.Delegate},
 	})
+
 	reader.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "copy", Name: "a.pdf", Hash: hash})
 }
 
@@ -145,6 +156,7 @@ func TestOnlyReadersCopyIssuedMinutesToTheirShelf(t *testing.T) { // [C18]
 		Hash:     f.issue(minutesRef, 1).LatestFile().Hash,
 		Source:   f.meetingID,
 	}
+
 	guestShelf := meeting.PrivateShelfID(servertest.Guest)
 	memberShelf := meeting.PrivateShelfID(servertest.Delegate)
 	f.guest.fillShelf(guestShelf, meeting.ForPrivateLibrary, "guest")
@@ -167,6 +179,7 @@ func TestNoteListHasOnlyOwnNotesOnReadableDocuments(t *testing.T) { // [H24b]
 		PageRef: meeting.PageRef{Document: "file", Version: 1, Page: 1},
 		On:      true,
 	})
+
 	pagesOf := func(d *testDevice) (out []any) {
 		var list protocol.NoteList
 		d.callJSON("GET", "/v1/notes", nil, &list)
@@ -175,10 +188,12 @@ func TestNoteListHasOnlyOwnNotesOnReadableDocuments(t *testing.T) { // [H24b]
 		}
 		return out
 	}
+
 	want := []any{2, "bí mật a\nbí mật b"}
 	if got := pagesOf(reader); !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
+
 	admin.runCommand(meeting.SharedShelfID, meeting.SetAudience{ID: "folder", Restricted: true})
 	if got := append(pagesOf(admin), pagesOf(reader)...); len(got) > 0 {
 		t.Errorf("another person's notes, or notes in a hidden folder: %+v", got)

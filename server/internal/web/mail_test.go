@@ -22,6 +22,7 @@ func roomWithoutMail(t *testing.T) (*servertest.Room, protocol.MailSettings) {
 	host, port, _ := net.SplitHostPort(r.SMTPServer.Listen(t))
 	settings := protocol.MailSettings{Host: host, From: "vp@hailam.gov.vn"}
 	settings.Port, _ = strconv.Atoi(port)
+
 	return r, settings
 }
 
@@ -31,16 +32,19 @@ func TestMailSettingsApplyAtOnceAndSurviveRestart(t *testing.T) { // [H34b]
 	d.runCommand(testMeetingID, meeting.Publish{})
 	d.expectError("POST", "/v1/mail/test", protocol.MailTest{To: "an@hailam.gov.vn"}, http.StatusConflict, string(meeting.BadState))
 	d.callJSON("PUT", "/v1/mail", settings, nil)
+
 	got := sendInvitationsAndWait(t, d, protocol.SendInvitations{ID: "s1"})
 	if formatDeliveryStates(got) != "chair:sent delegate:sent guest:" {
 		t.Errorf("invitations: %s", formatDeliveryStates(got))
 	}
+
 	r.Stop()
 	r.Start()
 	d = newSignedInDevice(t, r, servertest.Secretary)
 	var result protocol.MailTestResult
 	status := d.callJSON("POST", "/v1/mail/test", protocol.MailTest{To: "an@hailam.gov.vn"}, &result)
 	sent := r.SMTPServer.Messages()
+
 	last := sent[len(sent)-1]
 	if status != http.StatusOK ||
 		result.Code != "" ||
@@ -48,6 +52,7 @@ func TestMailSettingsApplyAtOnceAndSurviveRestart(t *testing.T) { // [H34b]
 		!strings.Contains(last.Header.Get("From"), settings.From) {
 		t.Errorf("test message: %d, %+v, %+v", status, result, last)
 	}
+
 	var after protocol.Invitations
 	d.callJSON("PUT", "/v1/mail", protocol.MailSettings{}, nil)
 	d.callJSON("GET", invitationsPath, nil, &after)
@@ -62,6 +67,7 @@ func TestMailPasswordStaysOnServer(t *testing.T) { // [H34b]
 	if err := json.Unmarshal([]byte(specExamplesWithLabel(t, "MailSettings")[0].body), &settings); err != nil {
 		t.Fatal(err)
 	}
+
 	settings.Password = "secret"
 	var saved, read protocol.MailSettings
 	d.callJSON("PUT", "/v1/mail", settings, &saved)
@@ -72,6 +78,7 @@ func TestMailPasswordStaysOnServer(t *testing.T) { // [H34b]
 	if status := d.callJSON("PUT", "/v1/mail", read, nil); status != http.StatusOK {
 		t.Errorf("saving without the password: %d", status)
 	}
+
 	for _, change := range []func(*protocol.MailSettings){
 		func(s *protocol.MailSettings) { s.Host = "other.example.vn" }, // would get the stored password
 		func(s *protocol.MailSettings) { s.Port++ },

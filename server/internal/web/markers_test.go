@@ -85,6 +85,7 @@ func newMarkerSweep(t *testing.T) *markerSweep {
 	secretary.runCommand(testMeetingID, meeting.AddItem{ID: "other", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Khác"}})
 	secretary.runCommand("m2", meeting.Create{Description: meeting.Description{Title: "Phiên sau"}})
 	secretary.runCommand("m2", meeting.AddItem{ID: "next", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: marked("draft")}})
+
 	for name, at := range map[string]requestTarget{"open": {testMeetingID, "open", ""}, "other": {testMeetingID, "other", ""},
 		"restricted": {testMeetingID, "closed", ""}, "draft": {"m2", "next", ""}} {
 		at.hash = secretary.upload("a.pdf", servertest.PDF(marked(name), 2)).Hash
@@ -97,6 +98,7 @@ func newMarkerSweep(t *testing.T) *markerSweep {
 		})
 		s.targets = append(s.targets, at)
 	}
+
 	shelf := meeting.PrivateShelfID(servertest.Delegate)
 	s.targets = append(s.targets,
 		requestTarget{meeting.SharedShelfID, "folder", secretary.fillShelf(meeting.SharedShelfID, meeting.ForLibrary, marked("library"))},
@@ -109,6 +111,7 @@ func newMarkerSweep(t *testing.T) *markerSweep {
 	delegate.connect().sendCommand(protocol.PrivateStream(testMeetingID), "n1", privateStrokeCommand(t, "open", "marked", "zznotezz", 1))
 	secretary.connect().taskCommand(servertest.Secretary, "k1",
 		task.Assign{Ref: task.Ref{Task: "t"}, Description: marked("task"), Assignee: task.Party{Person: servertest.Delegate}})
+
 	return s
 }
 
@@ -139,6 +142,7 @@ func (s *markerSweep) addAccounts() {
 			s.devices[string(p.ID)] = newSignedInDevice(s.t, s.room, string(p.ID))
 		}
 	}
+
 	secretary := s.devices[servertest.Secretary]
 	secretary.expectStatus(
 		"PUT",
@@ -146,6 +150,7 @@ func (s *markerSweep) addAccounts() {
 		roster.Contact{Mail: "zzcontactzz@example.org"},
 		200,
 	)
+
 	secretary.expectStatus("POST", protocol.ChangeOrg.With(org.Change{}).Path, org.Change{
 		Units:     []org.Unit{{ID: "u", Name: "Sở Nội vụ", Admins: []org.PersonID{unitAdmin}}},
 		Positions: []org.Position{{Person: "colleague", Unit: "u"}},
@@ -183,6 +188,7 @@ func (s *markerSweep) textOf(data []byte) string {
 			text += string(decoded)
 		}
 	}
+
 	return text
 }
 
@@ -197,6 +203,7 @@ func exceptedMarkers(route, role string) []string {
 		slices.Contains([]string{servertest.Secretary, nonParticipantAdmin, pureAuditor}, role):
 		return []string{"open", "other", "restricted", "draft", "shelf"} // auditors see the names of downloaded files [H71]
 	}
+
 	return nil
 }
 
@@ -221,6 +228,7 @@ func (s *markerSweep) sweepExports(role string) {
 			protocol.ExportRequest{Kind: protocol.ExportForms, Meeting: id, Restricted: true},
 			protocol.ExportRequest{Kind: protocol.ExportArchive, Meeting: id, Restricted: true, Dossier: archiveRequest.Dossier})
 	}
+
 	for _, request := range requests {
 		var status protocol.ExportStatus
 		if s.devices[role].callJSON("POST", "/v1/exports", request, &status) == http.StatusCreated {
@@ -236,12 +244,15 @@ func (s *markerSweep) sweepStreams(role string) {
 	if err != nil {
 		s.t.Fatal(err)
 	}
+
 	streams := map[string]bool{protocol.PrivateStream(testMeetingID): true}
 	for _, e := range entries {
 		streams[e.Stream] = true
 	}
+
 	socket := s.devices[role].connect()
 	defer func() { _ = socket.ws.Close() }()
+
 	for stream := range streams {
 		socket.send(protocol.Message{Type: protocol.TypeSubscribe, StreamPositions: []protocol.Position{{Stream: stream}}})
 		data, _ := json.Marshal(socket.readUntil(protocol.TypeStream))
@@ -257,6 +268,7 @@ func TestMarkerWordsReachOnlyTheirReaders(t *testing.T) { // [A1] [A3] [A4] [C41
 			s.advanceMeetingToPhase(meeting.Adjourned)
 			s.advanceMeetingToPhase(meeting.Closed)
 		}
+
 		for _, role := range slices.Sorted(maps.Keys(s.devices)) {
 			s.sweepRoutes(role)
 			if role != removedPerson && role != anonymousRole {
@@ -265,6 +277,7 @@ func TestMarkerWordsReachOnlyTheirReaders(t *testing.T) { // [A1] [A3] [A4] [C41
 			}
 		}
 	}
+
 	for marker := range readersByMarker {
 		if !s.found[marker] {
 			t.Errorf("no reader got the marker %q, so the sweep cannot find it", marker)

@@ -28,6 +28,7 @@ func TestExportsHoldTheAdoptedVersion(t *testing.T) { // [Q21]
 		h.secretary.runCommand(testMeetingID, meeting.ReplaceDocument{Item: "open", Document: "d1", Hash: hash, Name: "x.pdf"})
 		return hash
 	}
+
 	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
 	plan.Question = "Thông qua toàn văn"
 	plan.About.Document = "d1"
@@ -41,6 +42,7 @@ func TestExportsHoldTheAdoptedVersion(t *testing.T) { // [Q21]
 		Vote:  "a",
 		Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3},
 	})
+
 	h.chair.runCommand(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "a"})
 	adopted := replace("adopted")
 	h.chair.runCommand(testMeetingID, meeting.EnterManualTally{
@@ -48,6 +50,7 @@ func TestExportsHoldTheAdoptedVersion(t *testing.T) { // [Q21]
 		Vote:  "v",
 		Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3},
 	})
+
 	h.chair.runCommand(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "v"})
 	replace("afterwards")
 	h.secretary.expectError("PUT", "/v1/erasures/"+adopted, protocol.EraseFileRequest{Reason: "Thử", Places: 9},
@@ -60,6 +63,7 @@ func TestExportsHoldTheAdoptedVersion(t *testing.T) { // [Q21]
 	if n := strings.Count(files, "%PDF-test 1 adopted"); n != 1 {
 		t.Errorf("the archive has the adopted text %d times", n)
 	}
+
 	pack, _ := h.chair.export(packRequest)
 	wantTexts(
 		t,
@@ -86,6 +90,7 @@ func TestApprovedNoticeKeepsItsTasks(t *testing.T) { // [H31] [Z8]
 	f := newOfficialFixture(t, servertest.New(t))
 	socket := f.chair.connect()
 	sent := 0
+
 	send := func(commands ...task.Command) {
 		for _, c := range commands {
 			sent++
@@ -94,6 +99,7 @@ func TestApprovedNoticeKeepsItsTasks(t *testing.T) { // [H31] [Z8]
 			}
 		}
 	}
+
 	assign := func(id task.ID, item meeting.ItemID) task.Assign {
 		return task.Assign{
 			Ref:         task.Ref{Task: id},
@@ -103,6 +109,7 @@ func TestApprovedNoticeKeepsItsTasks(t *testing.T) { // [H31] [Z8]
 			Source:      task.Source{Meeting: testMeetingID, Item: item},
 		}
 	}
+
 	public := assign("public", "open")
 	mistake := assign("mistake", "open")
 	send(
@@ -112,6 +119,7 @@ func TestApprovedNoticeKeepsItsTasks(t *testing.T) { // [H31] [Z8]
 		task.Withdraw{Ref: mistake.Ref, Text: "Nhầm"},
 		task.SetDue{Ref: public.Ref, Due: "2040-02-15"},
 	)
+
 	wantTexts(t, f.chair.wordText(t, "/v1/tasks?format=docx"), "Việc public", "!Việc restricted", "không gồm 1 việc")
 	ref := meeting.OfficialRef{Type: official.Notice}
 	f.approve(ref, 1)

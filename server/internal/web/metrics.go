@@ -40,6 +40,7 @@ func newHTTPMetrics(reg prometheus.Registerer, sockets func() int) httpMetrics {
 			Help: "Sockets open now.",
 		}, func() float64 { return float64(sockets()) }))
 	}
+
 	return m
 }
 

@@ -22,12 +22,14 @@ func withSecurityHeaders(next http.Handler, plainHTTPEnabled bool) http.Handler 
 			"Permissions-Policy",
 			"camera=(), microphone=(), geolocation=(), payment=(), usb=(), screen-wake-lock=(self), fullscreen=(self)",
 		)
+
 		if !httpx.IsPlainHTTP(r) {
 			header.Set("Cross-Origin-Opener-Policy", "same-origin")
 			if !plainHTTPEnabled { // HSTS applies to all ports of the host
 				header.Set("Strict-Transport-Security", "max-age=31536000")
 			}
 		}
+
 		header.Set("Cache-Control", "no-store")
 		next.ServeHTTP(w, r)
 	})
@@ -38,6 +40,7 @@ func withCSRFAndRecovery(next http.Handler, responder *httpx.Responder, panics p
 	csrf := http.NewCrossOriginProtection()
 	csrf.SetDenyHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { responder.WriteError(w, r, httpx.ErrCrossOrigin) }))
 	inner := csrf.Handler(next)
+
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		defer func() {
 			if v := recover(); v != nil {
@@ -49,6 +52,7 @@ func withCSRFAndRecovery(next http.Handler, responder *httpx.Responder, panics p
 				responder.WriteError(w, r, httpx.ErrInternal)
 			}
 		}()
+
 		inner.ServeHTTP(w, r)
 	})
 }

@@ -45,10 +45,12 @@ func (b *noScriptBrowser) do(req *http.Request) (int, string) {
 		b.t.Fatal(err)
 	}
 	defer func() { _ = resp.Body.Close() }()
+
 	page, err := io.ReadAll(resp.Body)
 	if err != nil {
 		b.t.Fatal(err)
 	}
+
 	return resp.StatusCode, string(page)
 }
 
@@ -105,6 +107,7 @@ func TestReadingWithoutScripts(t *testing.T) {
 	if strings.Contains(page, `?person=`+servertest.Screen+`"`) {
 		t.Error("sign-in page lists the projector")
 	}
+
 	status, page = b.send("/read/sign-in", url.Values{"person": {servertest.Delegate}, "pin": {"000000"}}, b.baseURL)
 	if status != http.StatusUnauthorized ||
 		!strings.Contains(page, `role="alert"`) || !strings.Contains(page, `name="person" value="delegate"`) {
@@ -116,34 +119,42 @@ func TestReadingWithoutScripts(t *testing.T) {
 	if status != http.StatusOK {
 		t.Fatalf("agenda: %d %s", status, page)
 	}
+
 	status, page = b.open(b.findLink(page, "Báo cáo"))
 	if status != http.StatusOK || !strings.Contains(page, "1/20") {
 		t.Fatalf("document: %d %s", status, page)
 	}
+
 	status, page = b.open(b.findLink(page, "Sau"))
 	if status != http.StatusOK || !strings.Contains(page, "2/20") {
 		t.Fatalf("next page: %d %s", status, page)
 	}
+
 	picture := regexp.MustCompile(`src="([^"]+)"`).FindStringSubmatch(page)
 	if picture == nil {
 		t.Fatalf("no picture: %s", page)
 	}
+
 	resp, err := b.http.Get(b.baseURL + html.UnescapeString(picture[1])) //nolint:noctx // a test of links
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	_ = resp.Body.Close()
 	if resp.StatusCode != http.StatusOK || !strings.HasPrefix(resp.Header.Get("Content-Type"), "image/") {
 		t.Errorf("the picture: %d %s", resp.StatusCode, resp.Header.Get("Content-Type"))
 	}
+
 	for address, want := range map[string]string{"?page=99": "20/20", "?page=-5": "1/20", "?page=x": "1/20", "": "1/20"} {
 		if _, page := b.open("/read/" + testMeetingID + "/open/" + open + address); !strings.Contains(page, want) {
 			t.Errorf("%s does not lead to %s", address, want)
 		}
 	}
+
 	if status, _ := b.send("/read/sign-out", nil, b.baseURL); status != http.StatusOK {
 		t.Errorf("sign out: %d", status)
 	}
+
 	_, page = b.open("/read/" + testMeetingID)
 	if !strings.Contains(page, `action="/read/sign-in"`) {
 		t.Error("still signed in after signing out")
@@ -159,12 +170,14 @@ func TestNoScriptPagesHideRestrictedItems(t *testing.T) {
 	_, open, closed := prepareMeeting(t, r)
 	b := newNoScriptBrowser(t, r)
 	b.signIn(servertest.Guest)
+
 	base := "/read/" + testMeetingID
 	for _, path := range []string{base, base + "/open/" + open, base + "/now", "/read/nothing", "/read/nothing/now"} {
 		if status, page := b.open(path); status == http.StatusOK && strings.Contains(page, open) {
 			t.Errorf("%s: %d shows what is not for a guest", path, status)
 		}
 	}
+
 	b.signIn(servertest.Delegate)
 	for _, path := range []string{base, base + "/closed/" + closed, base + "/open/" + closed} {
 		status, page := b.open(path)
@@ -180,10 +193,12 @@ func TestNoScriptPageFollowsPresenter(t *testing.T) {
 	_, open, _ := prepareMeeting(t, r)
 	b := newNoScriptBrowser(t, r)
 	b.signIn(servertest.Delegate)
+
 	path := "/read/" + testMeetingID + "/now"
 	if _, page := b.open(path); !strings.Contains(page, `http-equiv="refresh"`) || strings.Contains(page, "<img") {
 		t.Errorf("before anything is presented: %s", page)
 	}
+
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	item := meeting.ItemID("open")
 	for _, c := range []meeting.Command{
@@ -194,6 +209,7 @@ func TestNoScriptPageFollowsPresenter(t *testing.T) {
 	} {
 		chair.runCommand(testMeetingID, c)
 	}
+
 	if _, page := b.open(path); !strings.Contains(page, "20/20") || !strings.Contains(page, open+"/pages/20") {
 		t.Errorf("the presented page is not shown: %s", page)
 	}
@@ -210,6 +226,7 @@ func TestNoScriptReaderChecksInDuringAVote(t *testing.T) { // [C20]
 	if _, page := b.open(path + "/now"); !strings.Contains(page, path+"/check-in?sitting=1") || !strings.Contains(page, `role="alert"`) {
 		t.Fatalf("no request to check in: %s", page)
 	}
+
 	b.send(path+"/check-in?sitting=1", url.Values{}, b.baseURL)
 	h.secretary.runCommand(testMeetingID, meeting.CastVote{
 		Item:   "open",
@@ -230,6 +247,7 @@ func TestNoScriptFormsRejectCrossSite(t *testing.T) {
 			}
 		}
 	}
+
 	if status, _ := b.send("/read/sign-in", url.Values{"pin": {strings.Repeat("1", 10_000)}}, b.baseURL); status != http.StatusBadRequest {
 		t.Errorf("a huge form: %d", status)
 	}
@@ -247,16 +265,20 @@ func TestPagesHaveStrictCSP(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			page := string(data)
 			policy := resp.Header.Get("Content-Security-Policy")
+
 			style := regexp.MustCompile(`(?s)<style>(.*?)</style>`).FindStringSubmatch(page)
 			if style == nil {
 				t.Fatalf("%s has no style: %s", path, page)
 			}
+
 			sum := sha256.Sum256([]byte(style[1]))
 			if !strings.Contains(policy, "style-src 'sha256-"+base64.StdEncoding.EncodeToString(sum[:])+"'") {
 				t.Errorf("%s: the policy does not name the page's style: %s", path, policy)
 			}
+
 			if strings.Contains(policy, "unsafe") ||
 				strings.Contains(policy, "script-src") ||
 				!strings.Contains(policy, "default-src 'none'") ||
@@ -264,12 +286,14 @@ func TestPagesHaveStrictCSP(t *testing.T) {
 				!strings.Contains(policy, "base-uri 'none'") {
 				t.Errorf("%s: policy %s", path, policy)
 			}
+
 			if strings.Contains(page, "<script") ||
 				strings.Contains(page, " style=") ||
 				strings.Contains(page, "ZgotmplZ") ||
 				strings.Contains(page, "<no value>") {
 				t.Errorf("%s: %s", path, page)
 			}
+
 			if path == "/help" && agent != "" && strings.Index(page, `id="ipad"`) > strings.Index(page, `id="android"`) {
 				t.Error("help page does not list the iPad steps first")
 			}
@@ -295,12 +319,14 @@ func TestSecurityHeaders(t *testing.T) {
 				t.Errorf("%s: %s is %q, want %q", path, name, got, want)
 			}
 		}
+
 		policy := resp.Header.Get("Content-Security-Policy")
 		if !strings.Contains(policy, "default-src 'none'") ||
 			!strings.Contains(policy, "frame-ancestors 'none'") ||
 			strings.Contains(policy, "unsafe-inline") {
 			t.Errorf("%s: policy %q", path, policy)
 		}
+
 		if p := resp.Header.Get("Permissions-Policy"); !strings.Contains(p, "camera=()") || !strings.Contains(p, "microphone=()") {
 			t.Errorf("%s: permissions %q", path, p)
 		}

@@ -21,6 +21,7 @@ func TestNoteSummaryObeysHandlingRules(t *testing.T) { // [H24b]
 			d.runCommand(testMeetingID, meeting.SetDocumentHandling{Item: "open", Document: "d3", Handling: rules})
 		}
 	}
+
 	for name, c := range map[string]struct {
 		change func(secretary *testDevice, hash string)
 		want   []string
@@ -46,6 +47,7 @@ func TestNoteSummaryObeysHandlingRules(t *testing.T) { // [H24b]
 			secretary, _, _ := prepareMeeting(t, r)
 			hash := secretary.attachMarked(meeting.Handling{})
 			reader := newSignedInDevice(t, r, servertest.Delegate)
+
 			socket := reader.connect()
 			stream := protocol.PrivateStream(testMeetingID)
 			for _, tool := range []ink.Tool{ink.TextHighlight, ink.Rect} {
@@ -53,6 +55,7 @@ func TestNoteSummaryObeysHandlingRules(t *testing.T) { // [H24b]
 				s.Ink, _ = ink.Box{MinX: 72, MinY: 72, MaxX: 172, MaxY: 84}.Pack()
 				socket.sendCommand(stream, s.ID, meeting.AddStroke{Item: "open", Document: "d3", Stroke: s})
 			}
+
 			socket.sendCommand(stream, "note", privateStrokeCommand(t, "open", "d3", "n", 1))
 			socket.sendCommand(stream, "speech", meeting.SetSpeakingNote{
 				Item: "open",
@@ -60,6 +63,7 @@ func TestNoteSummaryObeysHandlingRules(t *testing.T) { // [H24b]
 			})
 			c.change(secretary, hash)
 			path := protocol.GetNoteSummary.At(testMeetingID).Path
+
 			own := pdfText(t, "notes "+name, reader.getPDF(path))
 			others := pdfText(t, "no notes", secretary.getPDF(path))
 			for _, text := range []string{quote, note, speech} {
@@ -77,6 +81,7 @@ func TestNotesOnTheMinutesAreListedAndExported(t *testing.T) { // [H24b] [W7]
 	submit := func() string {
 		return f.step(f.secretary, minutesRef, "/submit", protocol.SubmitOfficial{Version: 1}).File.Hash
 	}
+
 	expect := func(want, unwanted string) {
 		t.Helper()
 		var list protocol.NoteList
@@ -86,14 +91,17 @@ func TestNotesOnTheMinutesAreListedAndExported(t *testing.T) { // [H24b] [W7]
 			t.Errorf("want %q without %q in %q, and one meeting in %+v", want, unwanted, text, list)
 		}
 	}
+
 	hash := submit()
 	note := privateStrokeCommand(t, official.RouteItem, hash, "n", 1)
 	f.chair.connect().sendCommand(protocol.PrivateStream(testMeetingID), "note", note)
 	expect("bí mật n", "đã được thay")
+
 	header, strokes := f.chair.exportAnnotated(official.RouteItem, hash, "private")
 	if name := header.Get("Content-Disposition"); len(strokes) != 1 || strings.Contains(name, "document") {
 		t.Errorf("exported %s as %s", describeStrokes(strokes), name)
 	}
+
 	f.mustEdit("phương án 1", "Chọn phương án một")
 	submit()
 	expect("đã được thay", "bí mật n")

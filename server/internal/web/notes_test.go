@@ -22,6 +22,7 @@ func privateStrokeCommand(t testing.TB, item, document, id string, page int) mee
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return meeting.AddStroke{Item: meeting.ItemID(item), Document: meeting.DocumentID(document), Stroke: ink.Stroke{
 		ID:      id,
 		Page:    page,
@@ -48,10 +49,12 @@ func decodeNotesFromMessage(t testing.TB, m protocol.Message) notes.State {
 	if m.Code != "" || len(m.Snapshot) == 0 {
 		t.Fatalf("no snapshot: %+v", m)
 	}
+
 	s, err := notes.Restore(m.Snapshot)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return s
 }
 
@@ -64,24 +67,29 @@ func TestNotesSyncAcrossDevices(t *testing.T) { // [W7]
 	second := d.connect(protocol.Position{Stream: notesStream})
 	decodeNotesFromMessage(t, first.readUntil(protocol.TypeStream))
 	at := second.readUntil(protocol.TypeStream)
+
 	done := first.sendCommand(notesStream, "k1", privateStrokeCommand(t, "open", "d1", "s1", 2))
 	if len(done.PositionsAfterCommand) != 1 ||
 		done.PositionsAfterCommand[0].Stream != notesStream ||
 		done.PositionsAfterCommand[0].Seq != 1 {
 		t.Fatalf("%+v", done)
 	}
+
 	e := second.readUntil(protocol.TypeEvent)
 	if e.Stream != notesStream || e.Seq != 1 || e.By != servertest.Delegate || !strings.Contains(string(e.Body), "bí mật s1") {
 		t.Errorf("%+v", e)
 	}
+
 	first.sendCommand(notesStream, "k2", privateStrokeCommand(t, "open", "d1", "s2", 2))
 	r.Stop()
 	r.Start()
 	again := d.connect(protocol.Position{Stream: notesStream, Epoch: at.Epoch, Seq: 1})
+
 	m := again.readUntil(protocol.TypeStream)
 	if len(m.Events) != 1 && len(m.Snapshot) == 0 || m.Seq != 2 || m.Epoch != at.Epoch {
 		t.Errorf("resumed: %+v", m)
 	}
+
 	if done := again.sendCommand(
 		notesStream,
 		"k1",
@@ -90,6 +98,7 @@ func TestNotesSyncAcrossDevices(t *testing.T) { // [W7]
 		len(done.PositionsAfterCommand) != 0 {
 		t.Errorf("the same stroke from another device: %+v", done)
 	}
+
 	fresh := d.connect(protocol.Position{Stream: notesStream})
 	s := decodeNotesFromMessage(t, fresh.readUntil(protocol.TypeStream))
 	if s.Layer(meeting.LayerID{Item: "open", Document: "d1"}).Len() != 2 {
@@ -106,6 +115,7 @@ func TestNotesArePrivate(t *testing.T) { // [W7]
 	if m := owner.sendCommand(notesStream, "k1", privateStrokeCommand(t, "open", "d1", "s1", 2)); m.Type != protocol.TypeCommandDone {
 		t.Fatalf("%+v", m)
 	}
+
 	for _, who := range []string{servertest.Secretary, servertest.Chair, servertest.Screen, servertest.Guest} {
 		d := newSignedInDevice(t, r, who)
 		var seen bytes.Buffer
@@ -114,6 +124,7 @@ func TestNotesArePrivate(t *testing.T) { // [W7]
 			d.callJSON("GET", path, nil, &body)
 			seen.Write(body)
 		}
+
 		streams := []string{
 			notesStream,
 			"private_notes/" + servertest.Delegate,
@@ -124,10 +135,12 @@ func TestNotesArePrivate(t *testing.T) { // [W7]
 			"item/" + testMeetingID + "/open",
 			"ink/" + testMeetingID + "/open/d1",
 		}
+
 		var all []protocol.Position
 		for _, s := range streams {
 			all = append(all, protocol.Position{Stream: s})
 		}
+
 		s := d.connect(all...)
 		for range streams {
 			data, err := json.Marshal(s.readUntil(protocol.TypeStream))
@@ -136,6 +149,7 @@ func TestNotesArePrivate(t *testing.T) { // [W7]
 			}
 			seen.Write(data)
 		}
+
 		// Two users can have strokes with the same ID. Erasing that ID changes only the notes of the user who sends the
 		// command.
 		s.sendCommand(notesStream, "erase", meeting.EraseStrokes{Item: "open", Document: "d1", IDs: []string{"s1"}})
@@ -144,6 +158,7 @@ func TestNotesArePrivate(t *testing.T) { // [W7]
 			t.Errorf("%s sees the notes", who)
 		}
 	}
+
 	fresh := newSignedInDevice(t, r, servertest.Delegate).connect(protocol.Position{Stream: notesStream})
 	if s := decodeNotesFromMessage(t, fresh.readUntil(protocol.TypeStream)); len(s.LayerIDs()) != 1 {
 		t.Error("somebody else changed the notes")
@@ -155,6 +170,7 @@ func TestInvalidNoteCommandsAreRefused(t *testing.T) {
 	secretary, _, _ := prepareMeeting(t, r)
 	s := newSignedInDevice(t, r, servertest.Delegate).connect(protocol.Position{Stream: notesStream})
 	s.readUntil(protocol.TypeStream)
+
 	for name, c := range map[string]struct {
 		stream string
 		cmd    meeting.Command
@@ -177,6 +193,7 @@ func TestInvalidNoteCommandsAreRefused(t *testing.T) {
 			t.Errorf("%s: %+v", name, m)
 		}
 	}
+
 	stranger := secretary // a room administrator who is in this meeting but not in the other
 	stranger.runCommand("m2", meeting.Create{Description: meeting.Description{Title: "Phiên họp khác"}})
 	s.send(protocol.Message{Type: protocol.TypeSubscribe, StreamPositions: []protocol.Position{{Stream: "private_notes/m2"}}})
@@ -196,12 +213,14 @@ func TestRemovedParticipantKeepsNotes(t *testing.T) {
 	if m := s.sendCommand(notesStream, "k2", privateStrokeCommand(t, "open", "d1", "s2", 2)); m.Type != protocol.TypeCommandDone {
 		t.Errorf("note after removal from the meeting: got %+v, want done", m)
 	}
+
 	if s := decodeNotesFromMessage(
 		t,
 		d.connect(protocol.Position{Stream: notesStream}).readUntil(protocol.TypeStream),
 	); s.Layer(meeting.LayerID{Item: "open", Document: "d1"}).Len() != 2 {
 		t.Error("the notes are gone")
 	}
+
 	s.send(protocol.Message{Type: protocol.TypeUnsubscribe, StreamPositions: []protocol.Position{{Stream: notesStream}}})
 	for n := range 3 {
 		m := s.sendCommand(notesStream, fmt.Sprint("late", n), privateStrokeCommand(t, "open", "d1", fmt.Sprint("late", n), 2))
@@ -217,6 +236,7 @@ func TestOnlyPrivateNotesHaveAMarginAndBlankPages(t *testing.T) { // [W3a]
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	chair.runCommand(testMeetingID, meeting.OpenSitting{})
 	chair.runCommand(testMeetingID, meeting.SetItemState{Item: "open", To: meeting.Running})
+
 	s := chair.connect(protocol.Position{Stream: notesStream})
 	for id, c := range map[string]struct {
 		tool            ink.Tool

@@ -28,6 +28,7 @@ func TestOnlyInvitationIsGeneratedBeforeMeetingStarts(t *testing.T) { // [H31]
 	d.runCommand(testMeetingID, meeting.AddItem{ID: "a", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	d.runCommand(testMeetingID, meeting.Publish{})
 	path := "/v1/meetings/" + testMeetingID + "/reports/"
+
 	get := func(name string) []byte {
 		t.Helper()
 		resp := d.do("GET", path+name, nil, nil)
@@ -41,18 +42,22 @@ func TestOnlyInvitationIsGeneratedBeforeMeetingStarts(t *testing.T) { // [H31]
 	if data := get(protocol.DraftInvitation + ".pdf"); !bytes.HasPrefix(data, []byte("%PDF-")) {
 		t.Errorf("the invitation begins with %q", data[:min(8, len(data))])
 	}
+
 	d.expectError("GET", path+"minutes.pdf", nil, http.StatusConflict, string(meeting.BadState))
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	chair.runCommand(testMeetingID, meeting.RecordPresence{As: "present"})
 	chair.runCommand(testMeetingID, meeting.OpenSitting{})
+
 	for _, name := range []string{protocol.DraftMinutes, protocol.DraftNotice, protocol.DraftAttendance, protocol.DraftInvitation} {
 		if data := get(name + ".docx"); !bytes.HasPrefix(data, []byte("PK")) || !bytes.Equal(data, get(name+".docx")) {
 			t.Errorf("%s begins with %q, or differs between two requests", name, data[:min(8, len(data))])
 		}
 	}
+
 	if bytes.Equal(get("minutes.docx?item=a"), get("minutes.docx")) {
 		t.Error("the minutes of one item are those of the meeting")
 	}
+
 	checkFileNames(t, d, path)
 	checkCustomTemplate(t, d, path)
 	for _, name := range []string{"minutes", "minutes.doc", "x.pdf", ".pdf", "minutes.pdf?item=x", "notice.pdf?item=a"} {
@@ -65,6 +70,7 @@ func checkFileNames(t *testing.T, d *testDevice, path string) {
 	t.Helper()
 	var text protocol.OfficialText
 	d.callJSON("GET", path+"minutes/text", nil, &text)
+
 	for _, p := range text.Passages {
 		if p.ID == "number" {
 			d.callJSON(
@@ -75,6 +81,7 @@ func checkFileNames(t *testing.T, d *testDevice, path string) {
 			)
 		}
 	}
+
 	for name, want := range map[string]string{
 		"minutes.pdf":               `bien-ban_07-BB-UBND_20\d\d-\d\d-\d\d\.pdf`,
 		"minutes.docx?item=a":       `bien-ban-noi-dung-1_20[\d-]+\.docx`,
@@ -104,27 +111,33 @@ func checkCustomTemplate(t *testing.T, d *testDevice, path string) {
 		}
 		return d.readResponse("PUT", "/v1/templates/minutes?name=M%E1%BA%ABu.docx", &file)
 	}
+
 	d.expectError("GET", path+"minutes.docx?custom_template", nil, http.StatusNotFound, protocol.CodeNotFound)
 	for _, content := range []string{"Họp {{địa điểm}}", "Về {{trích yếu}}"} {
 		if status, text := saveTemplate(content); status != http.StatusNoContent {
 			t.Fatalf("saving the template: status = %d, %s, want 204", status, text)
 		}
 	}
+
 	if status, text := saveTemplate("Không có gì"); status != http.StatusBadRequest || !strings.Contains(text, protocol.CodeInvalid) {
 		t.Errorf("a file without fields: %d, %s", status, text)
 	}
+
 	if status, text := saveTemplate("{{số}} {{địa chỉ}}"); status != http.StatusBadRequest ||
 		!strings.Contains(text, `"template: {{địa chỉ}}"`) {
 		t.Errorf("a file with an unknown field: %d, %s", status, text)
 	}
+
 	if status, text := saveTemplate("{{số}} {{tới dự}}"); status != http.StatusBadRequest ||
 		!strings.Contains(text, `"template: {{tới dự}}"`) {
 		t.Errorf("a file with a field of the invitation: %d, %s", status, text)
 	}
+
 	_, text := d.readResponse("PUT", "/v1/templates/minutes?name=x.doc", strings.NewReader(`{\rtf1 x}`))
 	if !strings.Contains(text, "libreoffice_missing") {
 		t.Errorf("a .doc file on a server without LibreOffice: %s", text)
 	}
+
 	var all protocol.OfficialTemplates
 	d.callJSON("GET", "/v1/templates", nil, &all)
 	if len(all.Templates) != 1 ||
@@ -133,6 +146,7 @@ func checkCustomTemplate(t *testing.T, d *testDevice, path string) {
 		all.Templates[0].UploaderName == "" {
 		t.Errorf("the templates: %+v", all)
 	}
+
 	status, data := d.readResponse("GET", path+"minutes.docx?custom_template", nil)
 	archive, err := zip.NewReader(strings.NewReader(data), int64(len(data)))
 	if err != nil {
@@ -141,10 +155,12 @@ func checkCustomTemplate(t *testing.T, d *testDevice, path string) {
 	if text, err := fs.ReadFile(archive, "word/document.xml"); err != nil || !strings.Contains(string(text), "Về Phiên họp thường kỳ") {
 		t.Errorf("filled in: %s, %v", text, err)
 	}
+
 	d.expectError("GET", path+"minutes.pdf?custom_template", nil, http.StatusNotFound, protocol.CodeNotFound)
 	if status, text := d.readResponse("DELETE", "/v1/templates/minutes", nil); status != http.StatusNoContent {
 		t.Errorf("taken away: %d, %s", status, text)
 	}
+
 	d.expectError("GET", path+"minutes.docx?custom_template", nil, http.StatusNotFound, protocol.CodeNotFound)
 }
 

@@ -46,17 +46,20 @@ func TestEditsOfRestrictedItemAreHidden(t *testing.T) {
 		Restricted: true,
 		Audience:   []meeting.PersonID{servertest.Secretary, servertest.Chair},
 	})
+
 	for name, e := range map[string]*reportEditor{"invitation": invitation, "minutes": minutes} {
 		if strings.Contains(e.exportedXML(), "ông Y") {
 			t.Errorf("public %s contains the restricted edit", name)
 		}
 	}
+
 	otherEditor := newEditor(other, "minutes")
 	for _, p := range append(otherEditor.current.Passages, otherEditor.current.PassagesWithDeletedSource...) {
 		if strings.Contains(p.Text, "ông Y") {
 			t.Errorf("a secretary who may not see the item reads %s: %q", p.ID, p.Text)
 		}
 	}
+
 	otherEditor.mustWrite("kind", "BIÊN BẢN PHIÊN HỌP")
 	d.runCommand(testMeetingID, meeting.SetAudience{ID: "a"})
 	if text := minutes.exportedXML(); !strings.Contains(text, "Đồng ý với ông Y") || !strings.Contains(text, "BIÊN BẢN PHIÊN HỌP") {
@@ -72,10 +75,12 @@ func TestEditFollowsMovedParagraph(t *testing.T) {
 	d.runCommand(testMeetingID, meeting.RecordConclusion{Item: "a", Text: "Giao Sở Tài chính.\nGiao Sở Xây dựng."})
 	newEditor(d, "notice").mustWrite("item a/text.1", "Giao Sở Xây dựng chủ trì.")
 	d.runCommand(testMeetingID, meeting.RecordConclusion{Item: "a", Text: "Thống nhất chủ trương.\nGiao Sở Tài chính.\nGiao Sở Xây dựng."})
+
 	e := newEditor(d, "notice")
 	if got := e.passage("item a/text.1").Text + e.passage("item a/text.2").Text; got != "Giao Sở Tài chính.Giao Sở Xây dựng chủ trì." {
 		t.Errorf("text = %q, want the edit on the moved paragraph", got)
 	}
+
 	e.mustWrite("item a/text.2", "Giao Sở Xây dựng.")
 	if len(e.current.PassagesWithDeletedSource) > 0 {
 		t.Errorf("Orphaned = %v after the edit was reverted, want none", e.current.PassagesWithDeletedSource)
@@ -89,15 +94,18 @@ func TestChairAndSecretaryReadTheSameMinutes(t *testing.T) {
 	d.runCommand(testMeetingID, meeting.Publish{})
 	chair.runCommand(testMeetingID, meeting.OpenSitting{})
 	d.runCommand(testMeetingID, meeting.TakeNote{Item: "a", Note: "n1", Text: "Hỏi về kinh phí"})
+
 	e := newEditor(d, "minutes")
 	if newEditor(chair, "minutes").exportedXML() != e.exportedXML() {
 		t.Error("the chair's minutes differ from the secretary's")
 	}
+
 	for _, p := range e.current.Passages {
 		if strings.Contains(p.Text, "kinh phí") {
 			e.mustWrite(p.ID, "Hỏi về kinh phí năm 2027.")
 		}
 	}
+
 	if !strings.Contains(e.exportedXML(), "2027") {
 		t.Fatal("it was not changed")
 	}

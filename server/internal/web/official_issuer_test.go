@@ -41,10 +41,12 @@ func (f officialFixture) withSession(body org.BodyID, chair *testDevice) (sessio
 	id := string(body)
 	f.meetingID = id
 	f.chair = chair
+
 	var pdf bytes.Buffer
 	if err := (decree30.Document{Kind: "NGHỊ QUYẾT", Subject: []string{id}}).PDF(&pdf); err != nil {
 		f.t.Fatal(err)
 	}
+
 	f.secretary.runCommand(id, meeting.Create{Description: meeting.Description{Title: "Kỳ họp cuối năm", Place: "Hội trường", Body: body}})
 	for _, item := range []meeting.ItemID{"i0", "i1", "i2"} {
 		f.secretary.runCommand(id, meeting.AddItem{
@@ -53,6 +55,7 @@ func (f officialFixture) withSession(body org.BodyID, chair *testDevice) (sessio
 			Details: meeting.ItemDetails{Title: "Việc " + string(item)},
 		})
 	}
+
 	f.secretary.runCommand(id, meeting.AttachDocument{
 		Item:     "i2",
 		Document: "d",
@@ -60,6 +63,7 @@ func (f officialFixture) withSession(body org.BodyID, chair *testDevice) (sessio
 		Name:     "a.pdf",
 		Hash:     f.secretary.upload("a.pdf", pdf.Bytes()).Hash,
 	})
+
 	f.secretary.runCommand(id, meeting.Publish{})
 	chair.runCommand(id, meeting.OpenSitting{})
 	for n, question := range []string{"Thông qua chương trình kỳ họp", "Thông qua dự toán ngân sách năm 2027", "Thông qua dự thảo"} {
@@ -67,12 +71,14 @@ func (f officialFixture) withSession(body org.BodyID, chair *testDevice) (sessio
 		plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
 		plan.Question = question
 		plan.AutoClose = false
+
 		switch n {
 		case 0:
 			plan.Kind = meeting.Procedural
 		case 2:
 			plan.About.Document = "d"
 		}
+
 		for _, c := range []meeting.Command{
 			meeting.SetItemState{Item: item, To: meeting.Running},
 			meeting.PrepareVote{Item: item, Vote: "v", Plan: plan},
@@ -84,6 +90,7 @@ func (f officialFixture) withSession(body org.BodyID, chair *testDevice) (sessio
 			chair.runCommand(id, c)
 		}
 	}
+
 	f.secretary.runCommand(id, meeting.RecordConclusion{Item: "i1", Text: "Giao Sở Tài chính triển khai."})
 	chair.runCommand(id, meeting.Close{})
 	return &f, pdf.Bytes()
@@ -92,6 +99,7 @@ func (f officialFixture) withSession(body org.BodyID, chair *testDevice) (sessio
 func TestDocumentsNameTheirOwnBody(t *testing.T) { // [O6] [O14] [O15]
 	prereq.RequirePrograms(t, "pdftotext")
 	f := newOfficialFixture(t, servertest.New(t))
+
 	council, _ := f.withSession(official.CouncilBody, f.delegate)
 	committee, _ := f.withSession(official.CommitteeBody, f.chair)
 	budget := meeting.OfficialRef{Type: official.Resolution, Key: "i1.v"}
@@ -111,6 +119,7 @@ func TestDocumentsNameTheirOwnBody(t *testing.T) { // [O6] [O14] [O15]
 			t.Errorf("want %s with %q and without %q, got %s: %s", c.number, c.has, c.lacks, v.NumberText(), got)
 		}
 	}
+
 	f.secretary.expectError("GET", council.path(meeting.OfficialRef{Type: official.Resolution, Key: "i0.v"}, ""), nil, 404, "not_found")
 	state, err := f.room.Services().Registry.UnfilteredState(t.Context(), council.meetingID)
 	if c, _ := state.Contents["i1"].Conclusion(); err != nil || c.ApprovedBy != servertest.Delegate {
@@ -128,6 +137,7 @@ func TestResolutionIsTheAdoptedFile(t *testing.T) { // [O16]
 	if !bytes.HasPrefix(f.read(f.chair, ref, f.issue(ref, 1).File.Hash), draft) {
 		t.Error("the resolution does not begin with the adopted bytes")
 	}
+
 	report := meeting.OfficialRef{Type: official.Report, Key: "figures"}
 	today := org.DateOf(f.room.Now())
 	f.configure(report, official.Settings{Subject: "Thống kê", Statistics: org.Period{From: today, Until: today}})
@@ -147,6 +157,7 @@ func TestSignerAndRecipientNeedNotTakePart(t *testing.T) { // [O7] [O9]
 	if len(list.Received) != 1 || list.Received[0].Official[0].Step != official.StepSign {
 		t.Errorf("the signer is not asked: %+v", list.Received)
 	}
+
 	f.wantSigned("the signer", f.signWithKey(f.delegate, official.ChairSigner, key), "", "chair")
 	f.wantReaders(minutesRef, f.issue(minutesRef, 1).Scan.Hash, "chair delegate guest secretary")
 	f.guest.expectError("GET", "/v1/meetings/m2", nil, 404, "not_found")

@@ -35,12 +35,15 @@ func pdfText(t *testing.T, name string, pdf []byte) string {
 			t.Fatal(err)
 		}
 	}
+
 	cmd := exec.CommandContext(t.Context(), "pdftotext", "-raw", "-htmlmeta", "-", "-")
 	cmd.Stdin = bytes.NewReader(pdf)
+
 	out, err := cmd.Output()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return strings.Join(strings.Fields(string(out)), " ")
 }
 
@@ -49,6 +52,7 @@ func TestFrozenFilesStateNothingFalseOrPrivate(t *testing.T) { // [O2] [O5]
 	f := newOfficialFixture(t, servertest.New(t))
 	f.mustEdit("/BB", "99/BB-HĐND")
 	f.mustEdit("Hải Lam, ngày", "Tân Minh, ngày 01 tháng 01 năm 2020")
+
 	text := map[official.Kind]string{}
 	for _, kind := range []official.Kind{official.Minutes, official.Notice, official.AttendanceList} {
 		ref := meeting.OfficialRef{Type: kind}
@@ -60,19 +64,23 @@ func TestFrozenFilesStateNothingFalseOrPrivate(t *testing.T) { // [O2] [O5]
 			t.Errorf("%s has no blank date: %s", kind, text[kind])
 		}
 	}
+
 	if !strings.Contains(text[official.AttendanceList], "Vắng có lý do") ||
 		!strings.Contains(text[official.Minutes], "Hải Lam, ngày tháng năm") {
 		t.Errorf("the excuse or the recorded place is missing: %v", text)
 	}
+
 	f.secretary.runCommand(testMeetingID, meeting.CorrectOfficial{OfficialRef: minutesRef, Version: 1, Reason: "Ghi nhầm"})
 	got := pdfText(t, "correction", f.read(f.delegate, minutesRef, f.issue(minutesRef, 2).File.Hash))
 	if !strings.Contains(got, "(Thay thế Biên bản số 01/BB-UBND ngày ") {
 		t.Errorf("the correction does not name the old version: %s", got)
 	}
+
 	old := f.status(f.delegate, minutesRef).Document.Versions[0]
 	if old.State != official.Replaced {
 		t.Errorf("the old version is %s", old.State)
 	}
+
 	f.wantReaders(minutesRef, old.Scan.Hash, "chair delegate secretary")
 }
 
@@ -85,10 +93,12 @@ func TestInviteesReadTheInvitation(t *testing.T) { // [O9]
 		data, _ := io.ReadAll(resp.Body)
 		return data
 	}
+
 	want := download(f.secretary)
 	if !bytes.HasPrefix(want, []byte("%PDF")) || !bytes.Equal(download(f.guest), want) || !bytes.Equal(download(f.delegate), want) {
 		t.Error("the invitees do not get the secretary's invitation")
 	}
+
 	newSignedInDevice(t, f.room, servertest.Screen).expectError("GET", path, nil, 403, "not_allowed")
 	ref := meeting.OfficialRef{Type: official.Invitation}
 	f.wantReaders(ref, f.issue(ref, 1).Scan.Hash, "chair delegate guest secretary")
@@ -115,11 +125,13 @@ func (f *officialFixture) wantEmails(want ...string) {
 			break
 		}
 	}
+
 	var got []string
 	for _, m := range f.room.SMTPServer.Messages() {
 		to, _, _ := strings.Cut(m.To, "@")
 		got = append(got, to+map[bool]string{true: "+"}[bytes.Contains(m.Body, []byte("application/pdf"))])
 	}
+
 	slices.Sort(got)
 	slices.Sort(want)
 	if !slices.Equal(got, want) {
@@ -136,12 +148,14 @@ func TestIssuedDocumentsAreMailedOnce(t *testing.T) { // [O8]
 
 	list := meeting.OfficialRef{Type: official.AttendanceList}
 	f.step(f.secretary, list, "/issue", protocol.IssueOfficial{Version: 1, Hash: f.scan(list, 1).Scan.Hash, NoMail: true})
+
 	// The server crashes after it has committed the event, and before it queues the e-mails.
 	notice := meeting.OfficialRef{Type: official.Notice}
 	issue := meeting.IssueOfficial{OfficialRef: notice, Version: 1, Hash: f.scan(notice, 1).Scan.Hash, Mail: true}
 	if err := f.room.Services().Registry.ExecuteTrusted(t.Context(), testMeetingID, servertest.Secretary, issue); err != nil {
 		t.Fatal(err)
 	}
+
 	f.wantEmails(once...)
 	for range 2 {
 		f.room.Stop()
@@ -188,16 +202,19 @@ func TestRestrictedMinutesReachOnlyTheirAudience(t *testing.T) { // [O8] [O9] [O
 	f.setAddresses()
 	v := f.issue(restrictedMinutesRef, 1)
 	f.wantEmails(servertest.Chair)
+
 	for _, hash := range []string{v.File.Hash, v.Scan.Hash} {
 		f.wantReaders(restrictedMinutesRef, hash, "chair secretary")
 		f.wantReaders(minutesRef, hash, "")
 		f.delegate.expectError("GET", "/v1/meetings/"+testMeetingID+"/search?q=paper&hash="+hash, nil, 404, "not_found")
 	}
+
 	f.delegate.expectError("GET", f.path(restrictedMinutesRef, ""), nil, 404, "not_found")
 	var view protocol.MeetingView
 	var list protocol.Meetings
 	f.delegate.callJSON("GET", "/v1/meetings/"+testMeetingID, nil, &view)
 	f.delegate.callJSON("GET", "/v1/meetings", nil, &list)
+
 	if slices.ContainsFunc(view.Streams, func(s protocol.StreamView) bool { return bytes.Contains(s.Snapshot, []byte(`"official"`)) }) ||
 		!list.Meetings[0].OfficialAt.IsZero() {
 		t.Error("the delegate learns of the minutes")
@@ -209,9 +226,11 @@ func TestRestrictedMinutesReachOnlyTheirAudience(t *testing.T) { // [O8] [O9] [O
 	if list.Meetings[0].OfficialAt.IsZero() {
 		t.Error("the delegate's device is not told to download the issued minutes")
 	}
+
 	for deadline := time.Now().Add(emailWaitTimeout); len(f.chair.searchOfficial()) < 2 && time.Now().Before(deadline); {
 		time.Sleep(5 * time.Millisecond) // texts are extracted in the background
 	}
+
 	for d, want := range map[*testDevice]string{f.chair: "[minutes1 minutesclosed1]", f.delegate: "[minutes1]", f.guest: "[]"} {
 		if got := d.searchOfficial(); fmt.Sprint(got) != want {
 			t.Errorf("found %q, want %s", got, want)
@@ -233,6 +252,7 @@ func TestSecretarySeesWhoReceivesADocument(t *testing.T) { // [O8]
 			t.Errorf("addressees of %v: %v, want %v", ref, got, want)
 		}
 	}
+
 	f.approve(restrictedMinutesRef, 1)
 	wantAddressees(restrictedMinutesRef, 1, 1, "")
 	scan := f.scan(minutesRef, 1).Scan
@@ -255,6 +275,7 @@ func TestIssuedInvitationIsTheOnlyEmailOfAnInvitee(t *testing.T) { // [O8]
 	if status.Due != 0 {
 		t.Errorf("%d invitations are still due", status.Due)
 	}
+
 	sent := slices.DeleteFunc(f.status(f.secretary, invitationRef).Addressees, func(a protocol.Addressee) bool {
 		return a.Email != protocol.EmailSent
 	})
@@ -270,6 +291,7 @@ func TestCorrectedInvitationReplacesTheUnsentOne(t *testing.T) { // [O8]
 	f.issue(invitationRef, 1)
 	f.secretary.runCommand(testMeetingID, meeting.CorrectOfficial{OfficialRef: invitationRef, Version: 1, Reason: "Ghi nhầm"})
 	f.issue(invitationRef, 2)
+
 	pending, err := f.room.Services().Mail.ListPending(t.Context())
 	if err != nil || len(pending) != 1 || pending[0].ID != distribution.InviteesMailingID(testMeetingID, 2) || len(pending[0].Emails) != 3 {
 		t.Errorf("%d mailings are queued, want only that of the second version; %v", len(pending), err)

@@ -49,6 +49,7 @@ func newOfficialFixture(t *testing.T, r *servertest.Room) *officialFixture {
 	f.secretary.runCommand(testMeetingID, meeting.RecordConclusion{Item: "open", Text: "Thống nhất phương án 1"})
 	f.chair.runCommand(testMeetingID, meeting.ApproveConclusion{Item: "open", Number: 1})
 	f.chair.runCommand(testMeetingID, meeting.Close{})
+
 	return f
 }
 
@@ -63,6 +64,7 @@ func (f officialFixture) withAnotherMeeting(id string) *officialFixture {
 	f.secretary.runCommand(id, meeting.Publish{})
 	f.chair.runCommand(id, meeting.OpenSitting{})
 	f.chair.runCommand(id, meeting.Close{})
+
 	return &f
 }
 
@@ -95,10 +97,12 @@ func (f *officialFixture) step(d *testDevice, ref meeting.OfficialRef, step stri
 			f.t.Fatalf("%s of %v: %d %+v", step, ref, code, out)
 		}
 	}
+
 	first.Addressees, again.Addressees = nil, nil
 	if fmt.Sprint(first) != fmt.Sprint(again) { // e-mails are sent meanwhile
 		f.t.Errorf("a repeated %s changed the document:\n%+v\n%+v", step, first, again)
 	}
+
 	return first.Document.Latest()
 }
 
@@ -129,13 +133,16 @@ func (f *officialFixture) read(d *testDevice, ref meeting.OfficialRef, hash stri
 	f.t.Helper()
 	resp := d.do("GET", f.filePath(ref, hash), nil, nil)
 	defer func() { _ = resp.Body.Close() }()
+
 	if resp.StatusCode == http.StatusNotFound {
 		return nil
 	}
+
 	data, err := io.ReadAll(resp.Body)
 	if sum := sha256.Sum256(data); err != nil || hex.EncodeToString(sum[:]) != hash {
 		f.t.Fatalf("file %s: status %d, error %v, or other bytes", hash, resp.StatusCode, err)
 	}
+
 	return data
 }
 
@@ -152,6 +159,7 @@ func (f *officialFixture) wantReaders(ref meeting.OfficialRef, hash, want string
 			got = append(got, name)
 		}
 	}
+
 	slices.Sort(got)
 	if strings.Join(got, " ") != want {
 		f.t.Errorf("readers of %v: %q, want %q", ref, got, want)
@@ -164,10 +172,12 @@ func (f *officialFixture) register(query string) string {
 	if code := f.secretary.callJSON("GET", "/v1/register"+query, nil, &out); code != http.StatusOK {
 		f.t.Fatalf("register: %d", code)
 	}
+
 	var entries []string
 	for _, e := range out.Entries {
 		entries = append(entries, fmt.Sprint(e.Kind, " ", e.Serial, " ", e.State))
 	}
+
 	return strings.Join(entries, ", ")
 }
 
@@ -206,14 +216,17 @@ func TestMinutesFromDraftToIssuedOnPaper(t *testing.T) { // [O4] [O5] [O7] [O9]
 			t.Errorf("steps of secretary, chair, delegate and guest: %q, want %q", got, want)
 		}
 	}
+
 	wantSteps("submit", "", "", "")
 	v := f.step(f.secretary, minutesRef, "/submit", protocol.SubmitOfficial{Version: 1})
 	wantSteps("wait", "approve", "", "")
 	f.wantReaders(minutesRef, v.File.Hash, "chair secretary")
+
 	a := v.Anchors
 	if a.Secretary.Page*a.Chair.Page*a.Seal.Page*a.Number.Page*a.Day.Page == 0 || !strings.HasPrefix(v.Issuing.Symbol, "BB") {
 		t.Errorf("a place to sign or number is missing: %+v, symbol %q", a, v.Issuing.Symbol)
 	}
+
 	f.secretary.expectError("POST", f.path(minutesRef, "/number"), protocol.NumberOfficial{Version: 1}, 409, "bad_state")
 	f.step(f.chair, minutesRef, "/approve", protocol.OfficialFile{Version: 1, Hash: v.File.Hash})
 	wantSteps("sign", "sign", "", "")
@@ -222,6 +235,7 @@ func TestMinutesFromDraftToIssuedOnPaper(t *testing.T) { // [O4] [O5] [O7] [O9]
 	f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1})
 	wantSteps("scan", "wait", "", "")
 	f.secretary.expectError("POST", f.path(minutesRef, "/issue"), protocol.IssueOfficial{Version: 1, Hash: v.File.Hash}, 409, "bad_state")
+
 	// not her upload
 	f.secretary.expectError("POST", f.path(minutesRef, "/scan"), protocol.OfficialFile{Version: 1, Hash: v.File.Hash}, 404, "not_found")
 	f.step(f.secretary, minutesRef, "/scan", scan)
@@ -256,12 +270,14 @@ func TestApprovalIsRefusedAfterTextOrFactsChange(t *testing.T) { // [O5]
 		}
 		f.chair.expectError("POST", f.path(minutesRef, "/approve"), read, 422, "changed_since_read")
 	}
+
 	f.secretary.expectError("POST", f.path(minutesRef, "/submit"), submit, 409, protocol.CodeUnreviewedEdits)
 	autosave := f.edit("phương án hai", "Chọn phương án hai nhé")
 	autosave.Unreviewed = true
 	if status := f.secretary.callJSON("PUT", f.textPath(), autosave, &protocol.OfficialText{}); status != 200 {
 		t.Fatalf("autosave: status = %d", status)
 	}
+
 	f.secretary.expectError("POST", f.path(minutesRef, "/submit"), submit, 409, protocol.CodeUnreviewedEdits)
 	f.mustEdit("phương án hai", "Chọn phương án ba")
 	v := f.step(f.secretary, minutesRef, "/submit", submit)
@@ -278,19 +294,23 @@ func TestCommentsAndReasonsStayPrivate(t *testing.T) { // [O3] [O4] [O10]
 	v := f.step(f.secretary, minutesRef, "/submit", protocol.SubmitOfficial{Version: 1, CommentsUntil: f.room.Now().Add(time.Hour)})
 	f.wantReaders(minutesRef, v.File.Hash, "chair delegate secretary")
 	f.delegate.runCommand(testMeetingID, meeting.CommentOnOfficial{OfficialRef: minutesRef, Version: 1, ID: "k", Text: "private comment"})
+
 	f.chair.runCommand(testMeetingID, meeting.ReturnOfficial{
 		OfficialRef: minutesRef,
 		Version:     1,
 		Hash:        v.File.Hash,
 		Reason:      "private reason",
 	})
+
 	f.wantReaders(minutesRef, v.File.Hash, "chair secretary")
 	for d, want := range map[*testDevice]int{f.secretary: 2, f.chair: 2, f.delegate: 1, f.guest: 0} {
 		if got := f.status(d, minutesRef).Remarks; len(got) != want {
 			t.Errorf("remarks %+v, want %d", got, want)
 		}
+
 		var view protocol.MeetingView
 		d.callJSON("GET", "/v1/meetings/"+testMeetingID, nil, &view)
+
 		has := slices.ContainsFunc(view.Streams, func(s protocol.StreamView) bool {
 			return strings.Contains(string(s.Snapshot), "private ")
 		})
@@ -328,30 +348,36 @@ func TestNumbersAreUniqueUnderConcurrencyAndRestart(t *testing.T) { // [O6]
 		all = append(all, f.withAnotherMeeting(fmt.Sprint("other", n)))
 		all[n].approve(minutesRef, 1)
 	}
+
 	var wg sync.WaitGroup
 	for _, m := range slices.Concat(all, all) {
 		wg.Go(func() {
 			m.secretary.callJSON("POST", m.path(minutesRef, "/number"), protocol.NumberOfficial{Version: 1}, nil)
 		})
 	}
+
 	wg.Wait()
 	got := f.register("")
+
 	want := "minutes 1 approved, minutes 2 approved, minutes 3 approved, minutes 4 approved, minutes 5 approved, minutes 6 approved"
 	if got != want {
 		t.Fatalf("register: %s", got)
 	}
+
 	f.room.Stop()
 	f.room.Start()
 	f.approve(minutesRef, 1)
 	f.secretary.expectError("POST", f.path(minutesRef, "/number"), protocol.NumberOfficial{Version: 1, Serial: 3}, 409, "id_already_used")
 	tomorrow := f.room.Now().In(workday.VietnamTimeZone).AddDate(0, 0, 2).Format(time.DateOnly)
 	f.secretary.expectError("POST", f.path(minutesRef, "/number"), protocol.NumberOfficial{Version: 1, Date: tomorrow}, 400, "invalid")
+
 	for _, c := range []struct{ typed, want int }{{0, 7}, {700, 700}, {70, 70}, {0, 70}} {
 		v := f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1, Serial: c.typed})
 		if v.Number.Serial != c.want {
 			t.Errorf("typed %d: number %d, want %d", c.typed, v.Number.Serial, c.want)
 		}
 	}
+
 	f.secretary.runCommand(testMeetingID, meeting.CorrectOfficial{OfficialRef: minutesRef, Version: 1, Reason: "Ghi nhầm"})
 	v := f.scan(minutesRef, 2)
 	if v.Number.Serial != 71 || !strings.HasSuffix(f.register("?kind=minutes"), "minutes 70 cancelled, minutes 71 approved") {
@@ -360,6 +386,7 @@ func TestNumbersAreUniqueUnderConcurrencyAndRestart(t *testing.T) { // [O6]
 	if v := f.scan(meeting.OfficialRef{Type: official.Notice}, 1); v.Number.Serial != 1 {
 		t.Errorf("the first notice has number %d", v.Number.Serial)
 	}
+
 	f.room.AdvanceClock(366 * 24 * time.Hour)
 	f.secretary.token = f.room.SignIn(servertest.Secretary)
 	f.chair.token = f.room.SignIn(servertest.Chair)
@@ -404,10 +431,12 @@ func TestSubmissionIsRefusedWhileEditedPassageHasNoSource(t *testing.T) { // [O5
 	f.mustEdit("Ghi thêm", edit.Text)
 	f.secretary.runCommand(testMeetingID, meeting.RemoveNote{Item: "open", Note: "late"})
 	f.secretary.expectError("POST", f.path(minutesRef, "/submit"), protocol.SubmitOfficial{Version: 1}, 409, protocol.CodeUnreviewedEdits)
+
 	status := f.secretary.callJSON("PUT", f.textPath(), protocol.PassageChange{ID: edit.ID, Undo: true}, &protocol.OfficialText{})
 	if status != 200 {
 		t.Fatalf("deleting the edit: status = %d", status)
 	}
+
 	f.step(f.secretary, minutesRef, "/submit", protocol.SubmitOfficial{Version: 1})
 }
 
@@ -429,6 +458,7 @@ func TestApprovalIsPreparedAgainAfterAConcurrentChange(t *testing.T) { // [O5]
 	f := newOfficialFixture(t, servertest.New(t))
 	v := f.step(f.secretary, minutesRef, "/submit", protocol.SubmitOfficial{Version: 1})
 	digest := v.TextDigest
+
 	err := f.room.Services().Registry.ExecuteTrustedIfUnchanged(
 		t.Context(),
 		testMeetingID,
@@ -440,6 +470,7 @@ func TestApprovalIsPreparedAgainAfterAConcurrentChange(t *testing.T) { // [O5]
 			return cmd, nil
 		},
 	)
+
 	var refusal *meeting.Refusal
 	if !errors.As(err, &refusal) || refusal.Code != meeting.ChangedSinceRead {
 		t.Errorf("error %v", err)
@@ -454,6 +485,7 @@ func TestDocumentsWithoutANumberAreListedOnlyToThoseWhoMayReadThem(t *testing.T)
 	if all, year := f.register("?year=all"), f.register(""); all != "minutes 0 approved" || year != "" {
 		t.Errorf("all years: %q; this year: %q", all, year)
 	}
+
 	f.secretary = addPersonWithRole(t, r, roster.Secretary)
 	if f.register("?year=all") != "" {
 		t.Errorf("a secretary of other meetings gets %q", f.register("?year=all"))

@@ -27,6 +27,7 @@ func newPublishedFixture(t *testing.T) *officialFixture {
 	f.delegate = newSignedInDevice(t, r, servertest.Delegate)
 	f.guest = newSignedInDevice(t, r, servertest.Guest)
 	f.secretary.runCommand(testMeetingID, meeting.Describe{Description: descriptionWithStartHour(8)}) // fixes the date in the metadata
+
 	return f
 }
 
@@ -54,17 +55,20 @@ func TestOnlyAConfirmedCertificateSigns(t *testing.T) { // [O11] [U13]
 		}
 		return roster.SetCertificate(all.Bindings[0].Certificate)
 	}
+
 	renewed := signtest.New("Đỗ Khắc Tường", signtest.ECDSA())
 	f.wantSigned("the office as the chair", f.signWithKey(f.chair, official.ChairSigner, officeKey), protocol.CodeCertificateReused, "")
 	f.wantSigned("only the name", f.signWithKey(f.chair, official.ChairSigner, renewed), protocol.CodeCertificateUnbound, "")
 	f.delegate.expectStatus("PUT", path, proposal(f.chair), http.StatusForbidden)
 	f.chair.expectStatus("PUT", path, proposal(f.chair), http.StatusOK)
+
 	f.chair.expectStatus(
 		"PUT",
 		path,
 		roster.SetCertificate{Fingerprint: roster.FingerprintOf(chairKey.Certificate.Raw), Person: servertest.Chair, Revoked: true},
 		http.StatusOK,
 	)
+
 	f.wantSigned("revoked", f.signWithKey(f.chair, official.ChairSigner, chairKey), protocol.CodeCertificateWithdrawn, "")
 	f.wantSigned("confirmed", f.signWithKey(f.chair, official.ChairSigner, renewed), "", "chair")
 	f.wantSigned("secretary", f.signWithKey(f.secretary, official.SecretarySigner, secretaryKey), "", "chair secretary")
@@ -86,6 +90,7 @@ func TestChairIsNotAskedToSignForAnotherPerson(t *testing.T) { // [O7]
 	if step := f.status(f.chair, minutesRef).Step; step != official.StepWait {
 		t.Errorf("the chair's step is %q", step)
 	}
+
 	f.wantSigned("the chair", f.signWithKey(f.chair, official.ChairSigner, chairKey), string(meeting.NotAllowed), "")
 	f.wantSigned("the named person", f.signWithKey(f.delegate, official.ChairSigner, key), "", "chair")
 }
@@ -120,6 +125,7 @@ func TestInvitationEmailsCarryTheIssuedFileWhileItIsCurrent(t *testing.T) { // [
 	f.step(f.secretary, invitationRef, "/issue", protocol.IssueOfficial{Version: 1, Hash: scan, NoMail: true})
 	encodedScan := []byte(base64.StdEncoding.EncodeToString(f.read(f.secretary, invitationRef, scan)))
 	var sent []string
+
 	sendAndCountScans := func(id string) (scans int) {
 		request := protocol.SendInvitations{ID: id, People: []meeting.PersonID{servertest.Delegate}}
 		if code := f.secretary.callJSON("POST", "/v1/meetings/"+testMeetingID+"/invitations", request, nil); code != http.StatusOK {
@@ -135,10 +141,12 @@ func TestInvitationEmailsCarryTheIssuedFileWhileItIsCurrent(t *testing.T) { // [
 	if sendAndCountScans("first") != 1 {
 		t.Fatal("the issued invitation is not attached")
 	}
+
 	f.secretary.runCommand(testMeetingID, meeting.Describe{Description: descriptionWithStartHour(14)})
 	if sendAndCountScans("second") != 1 {
 		t.Error("the issued invitation is attached, although it has the old time")
 	}
+
 	var status protocol.Invitations
 	f.secretary.callJSON("GET", invitationsPath, nil, &status)
 	if len(status.Copies) != 1 || !slices.Contains(status.Copies[0].Changes, protocol.ChangedTime) {
@@ -155,6 +163,7 @@ func TestMinutesAreIssuedAfterTheOnlyChairLeftTheRoster(t *testing.T) { // [O2]
 	if code := f.secretary.callJSON("DELETE", "/v1/people/"+servertest.Chair, nil, nil); code != http.StatusNoContent {
 		t.Fatal(code)
 	}
+
 	f.secretary.runCommand(testMeetingID, meeting.SetParticipant{
 		Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Chair}},
 	})
@@ -162,5 +171,6 @@ func TestMinutesAreIssuedAfterTheOnlyChairLeftTheRoster(t *testing.T) { // [O2]
 	if v := f.issue(minutesRef, 1); v.Approved.By != servertest.Delegate || v.TextDigest != submitted.TextDigest {
 		t.Errorf("want the same text, approved by the delegate: %+v", v)
 	}
+
 	f.delegate.expectError("GET", f.path(restrictedMinutesRef, ""), nil, 404, "not_found")
 }

@@ -40,15 +40,18 @@ var strictOpenAPI = sync.OnceValue(func() *openapi3.T {
 	if err != nil {
 		panic(err)
 	}
+
 	doc, err := openapi3.NewLoader().LoadFromData(data)
 	if err != nil {
 		panic(err)
 	}
+
 	for _, schema := range doc.Components.Schemas {
 		if len(schema.Value.Properties) > 0 {
 			schema.Value.AdditionalProperties.Has = new(false)
 		}
 	}
+
 	return doc
 })
 
@@ -81,15 +84,18 @@ func validateAgainstOpenAPI(r *http.Request, status int, header http.Header, bod
 	if contentType != "application/json" {
 		body = nil // only the status and the media type are checked
 	}
+
 	_, done := validatedResponses.LoadOrStore(fmt.Sprint(pattern, status, contentType, string(body)), true)
 	if done || len(body) > maxValidatedBytes {
 		return nil
 	}
+
 	item := strictOpenAPI().Paths.Value(path)
 	operation := item.GetOperation(method)
 	if status < 300 && operation.Responses.Status(status) == nil {
 		return fmt.Errorf("%s: the status %d is not documented", pattern, status)
 	}
+
 	err := openapi3filter.ValidateResponse(r.Context(), &openapi3filter.ResponseValidationInput{
 		RequestValidationInput: &openapi3filter.RequestValidationInput{
 			Request: r,
@@ -102,6 +108,7 @@ func validateAgainstOpenAPI(r *http.Request, status int, header http.Header, bod
 	if err != nil {
 		return fmt.Errorf("%s, status %d: %w", pattern, status, err)
 	}
+
 	return nil
 }
 
@@ -123,6 +130,7 @@ func (v validatingTransport) RoundTrip(r *http.Request) (*http.Response, error) 
 	if _, isBenchmark := v.t.(*testing.B); err != nil || isBenchmark || resp.Header.Get("Content-Encoding") != "" {
 		return resp, err
 	}
+
 	var body []byte
 	if resp.Header.Get("Content-Type") == "application/json" {
 		body, err = io.ReadAll(resp.Body)
@@ -132,6 +140,7 @@ func (v validatingTransport) RoundTrip(r *http.Request) (*http.Response, error) 
 		}
 		resp.Body = io.NopCloser(bytes.NewReader(body))
 	}
+
 	checkAgainstOpenAPI(v.t, r, resp.StatusCode, resp.Header, body)
 	return resp, nil
 }
@@ -171,6 +180,7 @@ func TestOpenAPISecurityMatchesAccessTable(t *testing.T) { // [I12]
 	for _, r := range serverRoutes(servertest.New(t)) {
 		public[r.Template.Pattern()] = r.Public
 	}
+
 	for _, row := range routeCases {
 		isPage := !strings.Contains(row.route, "/v1/") // answers with a sign-in form
 		refused := row.access(anonymousRole, meeting.Open) == protocol.CodeSignInRequired

@@ -28,6 +28,7 @@ func (d *testDevice) getPDF(path string) []byte {
 	d.t.Helper()
 	resp := d.do("GET", path, nil, nil)
 	defer resp.Body.Close()
+
 	data, err := io.ReadAll(resp.Body)
 	if err != nil ||
 		resp.StatusCode != http.StatusOK ||
@@ -35,6 +36,7 @@ func (d *testDevice) getPDF(path string) []byte {
 		!bytes.HasPrefix(data, []byte("%PDF-")) {
 		d.t.Fatalf("%s: %d, %v, %.40q", path, resp.StatusCode, err, data)
 	}
+
 	return data
 }
 
@@ -49,13 +51,16 @@ func TestOpinionReports(t *testing.T) { // [Q14]
 		Vote:   "v1",
 		Ballot: poll.Ballot{Marks: []int{1}, Remark: "Chưa rõ nguồn vốn.\nĐề nghị làm rõ."},
 	})
+
 	h.members[1].runCommand(testMeetingID, meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{0}}})
 	if bytes.Equal(blank, h.members[0].getPDF(own(0))) {
 		t.Error("the own answer is not on the form")
 	}
+
 	for _, path := range []string{of, of + "?format=forms", own(0)} {
 		h.secretary.expectError("GET", path, nil, 409, string(meeting.BadState))
 	}
+
 	h.members[1].expectError("GET", own(0), nil, 404, protocol.CodeNotFound)
 	h.members[1].expectError("GET", of+"?format=forms", nil, 403, protocol.CodeNotAllowed)
 	h.secretary.runCommand(testMeetingID, meeting.CloseVote{Item: "open", Vote: "v1"})
@@ -63,10 +68,12 @@ func TestOpinionReports(t *testing.T) { // [Q14]
 	h.secretary.getPDF(of)
 	h.secretary.getPDF(of + "?format=forms")
 	answered := h.secretary.getPDF(own(0))
+
 	silent := h.secretary.getPDF(own(2))
 	if !bytes.Equal(answered, h.members[0].getPDF(own(0))) || bytes.Equal(answered, silent) {
 		t.Error("secretary's copy of the form differs from the voter's")
 	}
+
 	h.members[1].expectError("GET", of, nil, 409, string(meeting.BadState))
 	h.members[1].expectError("GET", own(0), nil, 404, protocol.CodeNotFound)
 	h.secretary.expectError("GET", of+"/nobody", nil, 404, protocol.CodeNotFound)

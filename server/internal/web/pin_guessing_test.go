@@ -27,6 +27,7 @@ func TestOwnSignInDoesNotResetGuessLimit(t *testing.T) { // [G4]
 	admin := newSignedInDevice(t, r, servertest.Secretary)
 	attacker := newSignedInDevice(t, r, "")
 	start := r.Now()
+
 	checked := 0
 	for i := range 60 {
 		id := fmt.Sprintf("attacker-device-%04d", i)
@@ -36,11 +37,13 @@ func TestOwnSignInDoesNotResetGuessLimit(t *testing.T) { // [G4]
 		if attacker.tryPIN(servertest.Chair, fmt.Sprint(730000+i), id) == protocol.CodeWrongPIN {
 			checked++
 		}
+
 		if i == 30 {
 			r.Stop()
 			r.Start()
 		}
 	}
+
 	if limit := 15 + int(r.Now().Sub(start).Minutes()); checked > limit {
 		t.Errorf("%d guesses were checked, want at most %d", checked, limit)
 	}
@@ -61,6 +64,7 @@ func TestPersonIDIsNeverReused(t *testing.T) { // [T1]
 	if status := admin.callJSON("DELETE", "/v1/people/"+servertest.Delegate, nil, nil); status != http.StatusNoContent {
 		t.Fatal(status)
 	}
+
 	for range 2 {
 		again := protocol.CreatePersonRequest{Person: roster.Person{ID: servertest.Delegate, Name: "Người khác"}, PIN: "865214"}
 		admin.expectError("POST", "/v1/people", again, http.StatusConflict, "id_already_used")
@@ -83,6 +87,7 @@ func TestNewPINRevokesCalendarURL(t *testing.T) { // [Z9]
 		if !bytes.Contains(reader.rawGet(calendar.Path), []byte("VCALENDAR")) {
 			t.Fatal("there is no calendar")
 		}
+
 		status := newSignedInDevice(t, otherRoom, by).callJSON(
 			"PUT",
 			"/v1/people/delegate/pin",
@@ -95,6 +100,7 @@ func TestNewPINRevokesCalendarURL(t *testing.T) { // [Z9]
 		if bytes.Contains(reader.rawGet(calendar.Path), []byte("VCALENDAR")) {
 			t.Fatalf("the address outlives a PIN set by %s", by)
 		}
+
 		// This room has not noticed yet that the session has ended.
 		owner.expectError("POST", "/v1/task-calendar", nil, http.StatusUnauthorized, protocol.CodeSignInRequired)
 
@@ -105,11 +111,13 @@ func TestNewPINRevokesCalendarURL(t *testing.T) { // [Z9]
 			protocol.SignInRequest{Person: servertest.Delegate, PIN: "865214", Device: protocol.Device{ID: "d"}},
 			&session,
 		)
+
 		owner.token = session.Token
 		owner.callJSON("GET", "/v1/task-calendar", nil, &shown)
 		if shown.Path != "" {
 			t.Errorf("the ended address is still shown: %s", shown.Path)
 		}
+
 		owner.callJSON("POST", "/v1/task-calendar", nil, &calendar)
 		if !bytes.Contains(reader.rawGet(calendar.Path), []byte("VCALENDAR")) {
 			t.Error("a new address does not work")
@@ -126,6 +134,7 @@ func TestPINResetIsReportedDespiteAnEarlierSignIn(t *testing.T) { // [G7]
 		Token  string
 		Resets []struct{ Name string } `json:"pin_resets"`
 	}
+
 	// The administrator signs in as the person, and changes the PIN once more.
 	d.callJSON(
 		"POST",
@@ -133,17 +142,20 @@ func TestPINResetIsReportedDespiteAnEarlierSignIn(t *testing.T) { // [G7]
 		protocol.SignInRequest{Person: servertest.Delegate, PIN: "865214", Device: protocol.Device{ID: "d"}},
 		&session,
 	)
+
 	d.token = session.Token
 	session.Resets = nil
 	d.callJSON("PUT", "/v1/people/delegate/pin", protocol.ChangePINRequest{Old: "865214", New: servertest.PIN}, nil)
 	r.Stop()
 	r.Start()
+
 	d.callJSON(
 		"POST",
 		"/v1/sessions",
 		protocol.SignInRequest{Person: servertest.Delegate, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}},
 		&session,
 	)
+
 	if len(session.Resets) != 1 || session.Resets[0].Name != "Trần Thu Vân" {
 		t.Errorf("resets: %+v", session.Resets)
 	}
@@ -156,10 +168,12 @@ func TestSecretaryUnblocksSignInWithoutJavaScript(t *testing.T) { // [G4a]
 	r := servertest.New(t)
 	admin := newSignedInDevice(t, r, servertest.Secretary)
 	browser := newSignedInDevice(t, r, "")
+
 	jar, err := cookiejar.New(nil)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	submit := func(pin, want string) {
 		t.Helper()
 		resp := browser.do("POST", "/read/sign-in", strings.NewReader("person=chair&pin="+pin), map[string]string{
@@ -170,17 +184,22 @@ func TestSecretaryUnblocksSignInWithoutJavaScript(t *testing.T) { // [G4a]
 			t.Fatalf("the page lacks %q: %s", want, page[bytes.Index(page, []byte("<body>")):])
 		}
 	}
+
 	for range 20 { // without cookies, each request is a new device
 		submit("730164", "PIN")
 	}
+
 	browser.http.Jar = jar
 	submit("730164", "xin thư ký mã mở khóa")
+
 	var admission protocol.SignInUnblockCode
 	if status := admin.callJSON("POST", "/v1/people/chair/admission", nil, &admission); status != http.StatusCreated {
 		t.Fatal(status)
 	}
+
 	submit(admission.Code[:3]+"+"+admission.Code[3:], "Đã nhận mã mở khóa")
 	submit(servertest.PIN, "/read/sign-out")
+
 	log := fmt.Sprint(admin.listSignIns("person=chair"))
 	for _, want := range []string{" admission chair", " admitted chair", "Trần Thu Vân"} {
 		if !strings.Contains(log, want) || strings.Contains(log, admission.Code) {

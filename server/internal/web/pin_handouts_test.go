@@ -18,14 +18,17 @@ func TestPINHandouts(t *testing.T) { // [H26]
 		Handouts: []protocol.PINHandout{{Person: servertest.Chair, PIN: "485217"}},
 	}
 	newSignedInDevice(t, r, servertest.Chair).expectError("POST", "/v1/pin-handouts", one, http.StatusForbidden, protocol.CodeNotAllowed)
+
 	d := newSignedInDevice(t, r, servertest.Secretary)
 	if got := d.callJSON("POST", "/v1/pin-handouts", one, nil); got != http.StatusOK {
 		t.Errorf("one handout: status = %d, want 200", got)
 	}
+
 	many := one
 	many.Handouts = make([]protocol.PINHandout, protocol.MaxPINHandouts+1)
 	d.expectError("POST", "/v1/pin-handouts", many, http.StatusUnprocessableEntity, protocol.CodeTooMany)
 	d.expectError("POST", "/v1/pin-handouts", protocol.PINHandoutRequest{}, http.StatusUnprocessableEntity, protocol.CodeTooMany)
+
 	d.expectError(
 		"POST",
 		"/v1/pin-handouts",
@@ -33,11 +36,13 @@ func TestPINHandouts(t *testing.T) { // [H26]
 		http.StatusNotFound,
 		protocol.CodeNotFound,
 	)
+
 	for _, address := range []string{"a b", "host/path", `"><script>`, strings.Repeat("a", 300)} {
 		odd := one
 		odd.Address = address
 		d.expectError("POST", "/v1/pin-handouts", odd, http.StatusBadRequest, protocol.CodeInvalid)
 	}
+
 	long := one
 	long.Handouts = []protocol.PINHandout{{Person: servertest.Chair, PIN: strings.Repeat("1", protocol.MaxPINBytes+1)}}
 	d.expectError("POST", "/v1/pin-handouts", long, http.StatusBadRequest, protocol.CodeInvalid)

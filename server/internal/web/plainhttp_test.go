@@ -27,12 +27,15 @@ func servePlainHTTPAs(t *testing.T, r *servertest.Room, person string) (*httptes
 	if !ok {
 		t.Fatal("handler has no PlainHTTPHandler method")
 	}
+
 	s := httptest.NewServer(handler.PlainHTTPHandler())
 	t.Cleanup(s.Close)
+
 	body, err := json.Marshal(protocol.SignInRequest{Person: person, PIN: servertest.PIN, Device: protocol.Device{ID: "d"}})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	resp := plainHTTPRequest(t, "POST", s.URL+"/v1/sessions", body, map[string]string{
 		"X-Phonghop-Cookie": "1",
 		"Origin":            s.URL,
@@ -41,6 +44,7 @@ func servePlainHTTPAs(t *testing.T, r *servertest.Room, person string) (*httptes
 	if resp.StatusCode != http.StatusCreated || len(resp.cookies) != 1 {
 		t.Fatalf("sign in: %d %v", resp.StatusCode, resp.cookies)
 	}
+
 	return s, resp.cookies[0]
 }
 
@@ -57,9 +61,11 @@ func plainHTTPRequest(t *testing.T, method, url string, body []byte, header map[
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for k, v := range header {
 		req.Header.Set(k, v)
 	}
+
 	resp, err := http.DefaultClient.Do(req)
 	if err != nil {
 		t.Fatal(err)
@@ -67,6 +73,7 @@ func plainHTTPRequest(t *testing.T, method, url string, body []byte, header map[
 	if err := resp.Body.Close(); err != nil {
 		t.Error(err)
 	}
+
 	return plainResponse{resp.StatusCode, resp.Header, resp.Cookies()}
 }
 
@@ -80,14 +87,17 @@ func TestPlainHTTPCookie(t *testing.T) {
 	if !c.HttpOnly || c.SameSite != http.SameSiteStrictMode {
 		t.Errorf("%v is open to scripts or other sites", c)
 	}
+
 	own := map[string]string{"Cookie": c.Name + "=" + c.Value}
 	if resp := plainHTTPRequest(t, "GET", s.URL+"/v1/me", nil, own); resp.StatusCode != http.StatusOK {
 		t.Errorf("with its cookie: %d", resp.StatusCode)
 	}
+
 	other := map[string]string{"Cookie": "__Host-phonghop=" + c.Value}
 	if resp := plainHTTPRequest(t, "GET", s.URL+"/v1/me", nil, other); resp.StatusCode != http.StatusUnauthorized {
 		t.Errorf("with the encrypted port's cookie: %d", resp.StatusCode)
 	}
+
 	d := newSignedInDevice(t, r, "")
 	resp := d.do("GET", "/v1/me", nil, own)
 	_ = resp.Body.Close()
@@ -111,6 +121,7 @@ func TestPlainHTTPRejectsCrossSiteRequests(t *testing.T) {
 				t.Errorf("%s from %s: %d", path, origin, resp.StatusCode)
 			}
 		}
+
 		ws, _, err := websocket.DefaultDialer.DialContext(
 			t.Context(),
 			"ws"+strings.TrimPrefix(s.URL, "http")+"/v1/socket", //nolint:bodyclose // gorilla has read it
@@ -121,11 +132,13 @@ func TestPlainHTTPRejectsCrossSiteRequests(t *testing.T) {
 			t.Errorf("a socket from %s", origin)
 		}
 	}
+
 	ws, _, err := websocket.DefaultDialer.DialContext(t.Context(), "ws"+strings.TrimPrefix(s.URL, "http")+"/v1/socket", //nolint:bodyclose // empty
 		http.Header{"Cookie": {cookie}, "Origin": {s.URL}})
 	if err != nil {
 		t.Fatalf("no socket for the room's own page: %v", err)
 	}
+
 	_ = ws.Close()
 }
 
@@ -150,6 +163,7 @@ func TestPlainHTTPRejectsSecretBallots(t *testing.T) {
 func TestPlainHTTPRejectsPINHandouts(t *testing.T) {
 	r := servertest.New(t)
 	s, c := servePlainHTTPAs(t, r, servertest.Secretary)
+
 	body, err := json.Marshal(protocol.PINHandoutRequest{
 		Address:  "192.168.1.10:8443",
 		Handouts: []protocol.PINHandout{{Person: servertest.Chair, PIN: "485217"}},
@@ -157,6 +171,7 @@ func TestPlainHTTPRejectsPINHandouts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	resp := plainHTTPRequest(t, "POST", s.URL+"/v1/pin-handouts", body, map[string]string{
 		"Cookie":       c.Name + "=" + c.Value,
 		"Origin":       s.URL,
@@ -176,6 +191,7 @@ func TestPlainHTTPPagesShowWarning(t *testing.T) {
 			t.Errorf("%s: %s", path, page)
 		}
 	}
+
 	secure := &noScriptBrowser{
 		t,
 		r.URL,

@@ -62,6 +62,7 @@ func (f *officialFixture) submitConsultation() (hash string) {
 	} {
 		f.secretary.runCommand("plan", cmd)
 	}
+
 	return file.Hash
 }
 
@@ -79,15 +80,18 @@ func TestApproverAndSignerAreMailedOnce(t *testing.T) { // [O17]
 	f.configure(minutesRef, official.Settings{Issuing: signedBy(servertest.Delegate, org.Recipient{Person: servertest.Guest})})
 	v := f.step(f.secretary, minutesRef, "/submit", protocol.SubmitOfficial{Version: 1})
 	f.queueDuringOutage()
+
 	for range 2 {
 		f.restart(true)
 		f.wantEmails("chair")
 	}
+
 	f.step(f.chair, minutesRef, "/approve", protocol.OfficialFile{Version: 1, Hash: v.File.Hash})
 	for range 2 {
 		f.restart(true)
 		f.wantEmails("chair", "delegate")
 	}
+
 	f.wantLastEmail("Trình ký Biên bản", "phương án")
 	f.wantLastEmail("Cuộc họp: Phiên họp thường kỳ, ngày ", "phương án")
 	f.step(f.secretary, restrictedMinutesRef, "/submit", protocol.SubmitOfficial{Version: 1})
@@ -103,6 +107,7 @@ func TestRequestForApprovalNamesOnlyAVotesSubject(t *testing.T) { // [O17]
 	report := meeting.OfficialRef{Type: official.Report, Key: "figures"}
 	today := org.DateOf(f.room.Now())
 	f.configure(report, official.Settings{Subject: "Xem xét kỷ luật", Statistics: org.Period{From: today, Until: today}})
+
 	var mailed []string
 	for _, c := range []struct {
 		ref          meeting.OfficialRef
@@ -142,10 +147,12 @@ func TestMembersAreMailedOnceWhenAskedForComments(t *testing.T) { // [O17]
 	f.wantEmails("chair")
 	until := f.room.Services().Registry.Now().Add(72 * time.Hour)
 	f.secretary.runCommand(testMeetingID, meeting.RequestOfficialComments{OfficialRef: minutesRef, Version: 1, Until: until})
+
 	for range 2 {
 		f.restart(true)
 		f.wantEmails("chair", "delegate")
 	}
+
 	f.wantLastEmail("Hạn góp ý: ", "phương án")
 }
 
@@ -187,13 +194,16 @@ func TestQueuedRequestForOpinionFollowsTheConsultation(t *testing.T) { // [O17] 
 			f.wantLastEmail("Trình duyệt phiếu lấy ý kiến: Sáp nhập thôn", "kinh phí")
 			f.chair.runCommand("plan", meeting.SendConsultation{Submission: 1})
 			f.queueDuringOutage()
+
 			sender := f.secretary
 			if _, ok := change.(meeting.AnswerConsultation); ok {
 				sender = f.delegate
 			}
+
 			sender.runCommand("plan", change)
 			f.restart(true)
 			f.wantEmails("chair")
+
 			if _, ok := change.(meeting.SetDocumentHandling); ok {
 				f.restart(true)
 				f.wantEmails("chair", "delegate")

@@ -25,10 +25,12 @@ func TestRestoredRoomAsksForTheLastNumber(t *testing.T) { // [E17]
 	r.RestoreBackup(backup)
 	f.secretary.token = r.SignIn(servertest.Secretary)
 	f.chair.token = r.SignIn(servertest.Chair)
+
 	year := f.status(f.secretary, minutesRef).UnknownSerialYear
 	if year == 0 {
 		t.Error("the status does not ask for the last number")
 	}
+
 	f.chair.expectError(
 		"POST",
 		f.path(minutesRef, "/number"),
@@ -36,6 +38,7 @@ func TestRestoredRoomAsksForTheLastNumber(t *testing.T) { // [E17]
 		403,
 		protocol.CodeNotAllowed,
 	)
+
 	for _, serial := range []int{0, 1} {
 		f.secretary.expectError(
 			"POST",
@@ -45,6 +48,7 @@ func TestRestoredRoomAsksForTheLastNumber(t *testing.T) { // [E17]
 			protocol.CodeLastSerialUnknown,
 		)
 	}
+
 	v := f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{
 		Version:    1,
 		Serial:     1,
@@ -53,16 +57,20 @@ func TestRestoredRoomAsksForTheLastNumber(t *testing.T) { // [E17]
 	if v.Number.Serial != 1 {
 		t.Errorf("the lost number, typed again: %+v", v.Number)
 	}
+
 	r.Stop()
 	r.Start()
+
 	got := second.status(f.secretary, minutesRef)
 	if got.StatedSerial != (protocol.LastSerial{Year: year, Serial: 3}) || got.NextSerial != 4 {
 		t.Errorf("stated %+v, next %d", got.StatedSerial, got.NextSerial)
 	}
+
 	correction := protocol.NumberOfficial{Version: 1, LastSerial: protocol.LastSerial{Year: year, Serial: 2}}
 	if v := second.step(f.secretary, minutesRef, "/number", correction); v.Number.Serial != 3 {
 		t.Errorf("the next number after a correction: %+v", v.Number)
 	}
+
 	own := second.status(f.secretary, minutesRef).StatedSerial
 	other := f.status(f.secretary, minutesRef).StatedSerial
 	if own.Serial != 2 || other.Year != 0 {
@@ -74,6 +82,7 @@ func TestRestoredRoomRepeatsNoNumberOfAStateSecret(t *testing.T) { // [E17] [A27
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
 	secretary.callJSON("PUT", "/v1/independent-lan", protocol.LANDeclaration{Declared: true}, nil)
+
 	register := func(id meeting.DocumentID, pages int) (numbers []string) {
 		file := secretary.upload("a.pdf", servertest.PDF(servertest.TitleSecretStamp, pages))
 		secretary.runCommand(testMeetingID, meeting.AttachDocument{
@@ -84,18 +93,22 @@ func TestRestoredRoomRepeatsNoNumberOfAStateSecret(t *testing.T) { // [E17] [A27
 			Name:     "a.pdf",
 			Handling: meeting.Handling{Grade: meeting.GradeSecret},
 		})
+
 		var register protocol.SecretRegister
 		secretary.callJSON("GET", "/v1/secret-register", nil, &register)
 		for _, e := range register.Entries {
 			numbers = append(numbers, e.Number)
 		}
+
 		return numbers
 	}
+
 	register("kept", 1)
 	backup := r.Backup()
 	if got := register("lost", 2); !slices.Equal(got, []string{"1", "2"}) {
 		t.Fatalf("before the restore: %q", got)
 	}
+
 	r.RestoreBackup(backup)
 	secretary.token = r.SignIn(servertest.Secretary)
 	if got := register("new", 3); len(got) != 2 || got[0] != "1" || !regexp.MustCompile(`^2/\d{6}-\d{4}$`).MatchString(got[1]) {
@@ -111,6 +124,7 @@ func TestRestoredRoomHoldsMailAndRaisesCalendarVersions(t *testing.T) { // [E17]
 		sendInvitationsAndWait(t, secretary, protocol.SendInvitations{ID: "first"})
 		backup := r.Backup()
 		secretary.runCommand(testMeetingID, meeting.Describe{Description: descriptionWithStartHour(9)})
+
 		sequence := func() int {
 			resp := secretary.do("GET", protocol.GetMeetingCalendar.At(testMeetingID).Path, nil, nil)
 			defer func() { _ = resp.Body.Close() }()
@@ -118,6 +132,7 @@ func TestRestoredRoomHoldsMailAndRaisesCalendarVersions(t *testing.T) { // [E17]
 			n, _ := strconv.Atoi(regexp.MustCompile(`SEQUENCE:(\d+)`).FindStringSubmatch(string(calendar))[1])
 			return n
 		}
+
 		sendInvitationsAndWait(t, secretary, protocol.SendInvitations{ID: "lost"})
 		lost := sequence()
 
@@ -131,6 +146,7 @@ func TestRestoredRoomHoldsMailAndRaisesCalendarVersions(t *testing.T) { // [E17]
 		if list.Maintenance == nil || list.Maintenance.HeldMail.Count != 2 || status.People[0].Code != protocol.MailHeld {
 			t.Fatalf("alerts %+v, invitations %+v", list.Maintenance, status.People)
 		}
+
 		secretary.expectStatus("POST", "/v1/mail/release", protocol.MailRelease{Send: send}, http.StatusNoContent)
 		first := sendInvitationsAndWait(t, secretary, again).People[0]
 		if (first.State == protocol.EmailSent) != send || (first.Code == protocol.MailDiscarded) == send {

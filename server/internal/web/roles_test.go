@@ -56,6 +56,7 @@ func newRoleFixture(t *testing.T) *roleFixture {
 	t.Helper()
 	r := servertest.New(t)
 	p := &roleFixture{room: r, devices: map[string]*testDevice{}}
+
 	for i, id := range []string{meetingSecretary, nonParticipantAdmin, formerParticipant, removedPerson, nonParticipantProjector} {
 		kind := map[bool]roster.Kind{true: roster.KindProjector, false: roster.KindPerson}[id == nonParticipantProjector]
 		who := roster.Person{ID: roster.PersonID(id), Kind: kind, Name: "Người " + id, Order: 10 + i, Admin: id == nonParticipantAdmin}
@@ -63,9 +64,11 @@ func newRoleFixture(t *testing.T) *roleFixture {
 			t.Fatal(err)
 		}
 	}
+
 	for _, role := range roles {
 		p.devices[role] = newSignedInDevice(t, r, role)
 	}
+
 	s := p.devices[servertest.Secretary]
 	s.runCommand(testMeetingID, meeting.Create{Description: meeting.Description{Title: "Phiên họp"}})
 	for id, f := range map[string]meeting.Role{
@@ -82,12 +85,14 @@ func newRoleFixture(t *testing.T) *roleFixture {
 		}
 		s.runCommand(testMeetingID, meeting.SetParticipant{Participant: part})
 	}
+
 	s.runCommand(testMeetingID, meeting.AddItem{
 		ID:       "open",
 		Type:     meeting.ItemReport,
 		Details:  meeting.ItemDetails{Title: "Báo cáo"},
 		Audience: []meeting.PersonID{servertest.Guest},
 	})
+
 	s.runCommand(testMeetingID, meeting.AddItem{
 		ID:         "closed",
 		Type:       meeting.ItemDecide,
@@ -95,6 +100,7 @@ func newRoleFixture(t *testing.T) *roleFixture {
 		Restricted: true,
 		Audience:   []meeting.PersonID{servertest.Chair, servertest.Secretary},
 	})
+
 	p.documentHashByItemID = map[string]string{}
 	for _, item := range []string{"open", "closed"} {
 		p.documentHashByItemID[item] = s.upload(item+".pdf", servertest.PDF(item, 2)).Hash
@@ -105,16 +111,19 @@ func newRoleFixture(t *testing.T) *roleFixture {
 			Hash:     p.documentHashByItemID[item],
 			Name:     item + ".pdf",
 		})
+
 		for id, name := range map[meeting.VoteID]string{"secret": meeting.TemplatePersonnel, "written": meeting.TemplateWrittenOpinions} {
 			plan, _ := meeting.VoteTemplate(name)
 			plan.Question = "Thông qua?"
 			s.runCommand(testMeetingID, meeting.PrepareVote{Item: meeting.ItemID(item), Vote: id, Plan: plan})
 		}
 	}
+
 	s.runCommand(testMeetingID, meeting.RemoveParticipant{Person: formerParticipant})
 	if status := s.callJSON("DELETE", "/v1/people/"+removedPerson, nil, nil); status != http.StatusNoContent {
 		t.Fatalf("taken off the room: %d", status)
 	}
+
 	return p
 }
 
@@ -175,18 +184,22 @@ func (p *roleFixture) send(t *testing.T, row routeCase, role string, at requestT
 		"{kind}",
 		"minutes.docx",
 	).Replace(path)
+
 	p.requestCount++
 	body := strings.NewReplacer("COMMAND", fmt.Sprint("k", p.requestCount), "ROLE", role).Replace(row.body)
 	r := httptest.NewRequest(method, "https://room"+path, strings.NewReader(body))
 	r.Header.Set("Content-Type", "application/json")
+
 	if token := p.devices[role].token; strings.HasPrefix(path, "/read") {
 		r.AddCookie(&http.Cookie{Name: "__Host-phonghop", Value: token})
 	} else if token != "" {
 		r.Header.Set("Authorization", "Bearer "+token)
 	}
+
 	if role != removedPerson && role != anonymousRole && (row.route == protocol.SignOut.Pattern() || row.route == "POST /read/sign-out") {
 		defer func() { p.devices[role].token = p.room.SignIn(role) }()
 	}
+
 	resp := httptest.NewRecorder()
 	p.room.Handler().ServeHTTP(resp, r)
 	checkAgainstOpenAPI(t, r, resp.Code, resp.Header(), resp.Body.Bytes())
@@ -206,6 +219,7 @@ func (p *roleFixture) request(t *testing.T, row routeCase, role, item string) st
 	case http.StatusInternalServerError:
 		return "broken"
 	}
+
 	return ""
 }
 
@@ -224,6 +238,7 @@ func TestEveryRouteByRoleAndPhase(t *testing.T) { // [H1] [H4] [H6]
 				if !strings.Contains(row.route, "{item}") {
 					continue
 				}
+
 				secretaryAllowed := row.access(servertest.Secretary, phase) == ""
 				if secretaryAllowed && (want == "" || want == protocol.CodeNotFound) {
 					want = allowRestrictedAudience(role, phase)
@@ -231,6 +246,7 @@ func TestEveryRouteByRoleAndPhase(t *testing.T) { // [H1] [H4] [H6]
 						want = htmlPageAccessRule(allowRestrictedAudience)(role, phase)
 					}
 				}
+
 				if got := p.request(t, row, role, "closed"); got != want {
 					t.Errorf("%s of a restricted item, %q, %s: %q, want %q [A4]", row.route, role, phase, got, want)
 				}
@@ -267,12 +283,14 @@ func TestOwnNotesByRoleAndPhase(t *testing.T) { // [W7] [W9]
 		})
 		return s.receive().Code
 	}
+
 	for _, phase := range phases {
 		p.advanceMeetingToPhase(phase)
 		for _, role := range roles {
 			if role == removedPerson || role == anonymousRole {
 				continue // has no socket [M2]
 			}
+
 			s := p.devices[role].connect()
 			for _, kind := range meeting.CommandKinds() {
 				n, ok := privateNoteCommandsByKind[kind]

@@ -26,6 +26,7 @@ func addPersonWithRole(t *testing.T, r *servertest.Room, role roster.Role) *test
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return newSignedInDevice(t, r, "only-"+string(role))
 }
 
@@ -43,6 +44,7 @@ func TestAdministratorAndAuditorDoNotReadMeetings(t *testing.T) { // [T20]
 	secretary.runCommand("hosted", meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	secretary.runCommand("hosted", meeting.Publish{})
 	p.advanceMeetingToPhase(meeting.Published)
+
 	for _, role := range roster.AllRoles() {
 		d := addPersonWithRole(t, p.room, role)
 		p.devices["only-"+string(role)] = d
@@ -53,9 +55,11 @@ func TestAdministratorAndAuditorDoNotReadMeetings(t *testing.T) { // [T20]
 				t.Errorf("%s, %s: %s", role, path, body)
 			}
 		}
+
 		if role == roster.Secretary {
 			continue
 		}
+
 		for _, path := range []string{"/v1/search?q=open", "/v1/statistics", "/v1/tasks", "/v1/register", "/v1/server-log"} {
 			var body json.RawMessage
 			d.callJSON("GET", path, nil, &body)
@@ -63,6 +67,7 @@ func TestAdministratorAndAuditorDoNotReadMeetings(t *testing.T) { // [T20]
 				t.Errorf("%s, %s: %s", role, path, body)
 			}
 		}
+
 		contentRoutes := []string{
 			"PUT /v1/service-accounts/{account}",
 			"POST /v1/service-accounts/{account}/keys",
@@ -70,6 +75,7 @@ func TestAdministratorAndAuditorDoNotReadMeetings(t *testing.T) { // [T20]
 			"POST /v1/documents",
 			"PUT /v1/groups/{group}",
 		}
+
 		for _, row := range routeCases {
 			if (strings.Contains(row.route, "{meeting}") || slices.Contains(contentRoutes, row.route)) &&
 				row.access(nonParticipantProjector, meeting.Published) != "" &&
@@ -77,6 +83,7 @@ func TestAdministratorAndAuditorDoNotReadMeetings(t *testing.T) { // [T20]
 				t.Errorf("%s may use %s", role, row.route)
 			}
 		}
+
 		for id, c := range map[string]meeting.Command{
 			testMeetingID: meeting.TakeOver{},
 			"new":         meeting.Create{Description: meeting.Description{Title: marker}},
@@ -93,6 +100,7 @@ func TestAdministratorAndAuditorDoNotReadMeetings(t *testing.T) { // [T20]
 			}
 		}
 	}
+
 	p.devices["only-secretary"].runCommand(testMeetingID, meeting.TakeOver{})
 }
 
@@ -102,10 +110,12 @@ func TestAdministratorDoesNotInheritMeetings(t *testing.T) { // [T20]
 		Description: meeting.Description{Title: "Phiên họp"},
 	})
 	administrator := addPersonWithRole(t, r, roster.Administrator)
+
 	secretary := addPersonWithRole(t, r, roster.Secretary)
 	if status := administrator.callJSON("DELETE", "/v1/people/"+servertest.Secretary, nil, nil); status != http.StatusNoContent {
 		t.Fatalf("remove the secretary: status %d", status)
 	}
+
 	for d, want := range map[*testDevice]int{administrator: http.StatusNotFound, secretary: http.StatusOK} {
 		if got := d.callJSON("GET", "/v1/meetings/"+testMeetingID, nil, nil); got != want {
 			t.Errorf("status %d, want %d", got, want)

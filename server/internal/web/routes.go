@@ -41,9 +41,11 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		Now:            c.Now,
 		Log:            c.Log,
 	}
+
 	people.Register(router)
 	(&api.SecurityHandler{PeopleHandler: people, Keys: c.APIKeys}).Register(router)
 	c.Accounts.OnPINGuessing(people.ReportPINGuessing)
+
 	(&api.RoomHandler{
 		Identity:       c.Identity,
 		Auth:           auth,
@@ -58,6 +60,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		StartedAt:      c.Now().UTC().Truncate(time.Second),
 		Now:            c.Now,
 	}).Register(router)
+
 	(&api.AuditHandler{Trail: trail, Forwarding: c.AuditForwarding, Translator: responder.Translator, Now: c.Now}).Register(router)
 	c.Mail.OnQueued(func(ctx context.Context, m mailqueue.Mailing) {
 		trail.RecordMailing(ctx, m)
@@ -65,6 +68,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 			c.Registry.NotifyListChanged() // the administrators are asked
 		}
 	})
+
 	approvals := &export.Approvals{Registry: c.Registry, KV: c.KV, AuditLog: auth.AuditLog}
 	(&api.MeetingHandler{
 		Approvals:    approvals,
@@ -78,6 +82,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		Mail:         c.Mail,
 		Restore:      c.Restore,
 	}).Register(router)
+
 	documents := &api.DocumentHandler{
 		Auth:         auth,
 		Audit:        trail,
@@ -90,6 +95,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		Log:          c.Log,
 		Now:          c.Now,
 	}
+
 	documents.Register(router)
 	(&api.BackupHandler{
 		Scheduler:          c.Backups,
@@ -99,6 +105,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		AuditLog:           c.AuditLog,
 		Now:                c.Now,
 	}).Register(router)
+
 	(&api.ClockHandler{Clock: c.Registry.Clock(), AuditLog: c.AuditLog}).Register(router)
 	(&api.ErasureHandler{Service: c.Erasure, Admission: admit}).Register(router)
 	(&api.IntegrationHandler{
@@ -109,6 +116,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		AuditLog:  c.AuditLog,
 		Responder: responder,
 	}).Register(router)
+
 	reports := &api.OfficialHandler{
 		Worker:      c.Annotator,
 		Statistics:  c.Statistics,
@@ -126,9 +134,11 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		Code:        c.FingerprintCode,
 		Now:         c.Now,
 	}
+
 	reports.Register(router)
 	(&api.StatisticsHandler{Official: reports}).Register(router)
 	(&api.SigningHandler{Official: reports, Auth: auth, Worker: c.Annotator}).Register(router)
+
 	(&api.ExportHandler{
 		Auth:           auth,
 		Documents:      documents,
@@ -137,6 +147,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		ProgramVersion: c.ProgramVersion,
 		Approvals:      approvals,
 	}).Register(router)
+
 	(&api.TaskHandler{Registry: c.Registry, Accounts: c.Accounts, KV: c.KV, Restore: c.Restore, Now: c.Now}).Register(router)
 	(&pages.Handler{
 		Identity:          c.Identity,
@@ -155,6 +166,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		AdvertisedAddress: c.AdvertisedAddress,
 		Now:               c.Now,
 	}).Register(router)
+
 	s.registerOwnRoutes(c)
 }
 
@@ -168,10 +180,12 @@ func (s *Server) registerOwnRoutes(c Config) {
 	router.HandleHTTP(protocol.Template(protocol.OpenSocket), s.sockets.ServeHTTP,
 		httpx.Route{Summary: "Open the WebSocket", Status: http.StatusSwitchingProtocols})
 	notFound := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { responder.WriteError(w, r, httpx.ErrNoRoute) })
+
 	metrics := notFound
 	if c.Gatherer != nil {
 		metrics = httpx.RestrictToLocalRequests(s.Metrics(), notFound).ServeHTTP
 	}
+
 	router.HandleHTTP("GET /metrics", metrics,
 		httpx.Route{Summary: "Get Prometheus metrics, from the server's own machine", Public: true, Produces: "text/plain"})
 	router.Mux.Handle("/", notFound)

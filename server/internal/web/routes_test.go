@@ -297,6 +297,7 @@ func declaredEndpoints(t *testing.T) (patterns []string) {
 			}
 		}
 	}
+
 	return patterns
 }
 
@@ -314,6 +315,7 @@ func TestEveryRouteIsDeclaredServedAndTested(t *testing.T) { // [H6] [I12]
 			t.Errorf("%s has no summary", pattern)
 		}
 	}
+
 	for _, row := range routeCases {
 		tested = append(tested, row.route)
 		for rule := range strings.FieldsSeq(row.specRuleIDs) {
@@ -326,6 +328,7 @@ func TestEveryRouteIsDeclaredServedAndTested(t *testing.T) { // [H6] [I12]
 			t.Errorf("%s names a document, so its row needs servesContent", row.route)
 		}
 	}
+
 	for name, lists := range map[string][2][]string{
 		"the Endpoint constants": {servedToApps, declaredEndpoints(t)}, "routeCases": {served, tested},
 	} {
@@ -342,6 +345,7 @@ func TestSpecTableOfRoutes(t *testing.T) { // [H6] [I12]
 		if r.Body != nil {
 			body = specTypeName(r.Body)
 		}
+
 		if r.Reply != nil {
 			reply = fmt.Sprint(r.SuccessStatus(), " ", specTypeName(r.Reply))
 			if r.Produces != "" {
@@ -350,8 +354,10 @@ func TestSpecTableOfRoutes(t *testing.T) { // [H6] [I12]
 		} else if r.SuccessStatus() == http.StatusNoContent {
 			reply = "204"
 		}
+
 		table[r.Template.Pattern()] = []string{body, reply}
 	}
+
 	delete(table, "GET /{$}") // these two only deliver the browser client
 	delete(table, "GET /client/{file}")
 	spec.Generate(t, "Route", table)
@@ -371,6 +377,7 @@ func TestVoterRoutesAreRoutine(t *testing.T) {
 	for _, r := range serverRoutes(servertest.New(t)) {
 		router.HandleHTTP(r.Template, http.NotFound, r)
 	}
+
 	for pattern, want := range map[string]bool{
 		protocol.CastSecretBallot.Pattern(): true, protocol.IssueBallotCredential.Pattern(): true, protocol.ExecuteCommand.Pattern(): true,
 		protocol.SaveMailSettings.Pattern(): false,

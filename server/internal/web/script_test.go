@@ -14,6 +14,7 @@ func TestScriptReachesOnlyTheChairAndSecretaries(t *testing.T) { // [C25]
 	r := servertest.New(t)
 	secretary, _, _ := prepareMeeting(t, r)
 	secretary.runCommand(testMeetingID, meeting.SetScript{Item: "open", Text: script + " crossing"})
+
 	contains := func(data []byte) bool { return bytes.Contains(data, []byte(script+" crossing")) }
 	for person, allowed := range map[string]bool{
 		servertest.Secretary: true,
@@ -30,6 +31,7 @@ func TestScriptReachesOnlyTheChairAndSecretaries(t *testing.T) { // [C25]
 		if got := contains(d.rawGet("/v1/meetings/m1")); got != allowed {
 			t.Errorf("%s receives the script over HTTP: %v", person, got)
 		}
+
 		for _, path := range []string{
 			"/v1/meetings",
 			"/read/m1",

@@ -40,6 +40,7 @@ func formatMeetingSearchResults(f protocol.MeetingSearchResponse) string {
 		}
 		out = append(out, one)
 	}
+
 	return strings.Join(out, " | ")
 }
 
@@ -51,6 +52,7 @@ func TestSearchAcrossAllMeetings(t *testing.T) { // [H24a]
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	secretary.extractText("open", open, 20)
 	secretary.extractText("closed", closed, 3)
+
 	// The delegate is not a participant of the second meeting, which has the same file.
 	secretary.runCommand("m2", meeting.Create{
 		Description: meeting.Description{Title: "Họp báo cáo riêng", Kind: "Họp riêng", Starts: time.Now()},
@@ -79,6 +81,7 @@ func TestSearchAcrossAllMeetings(t *testing.T) { // [H24a]
 			t.Errorf("%s: %q, want %q", c.query, got, c.want)
 		}
 	}
+
 	got := delegate.searchAll("q=report+7").Meetings[0].Hits[0]
 	if got != (protocol.MeetingHit{
 		In:       protocol.HitInPage,
@@ -92,6 +95,7 @@ func TestSearchAcrossAllMeetings(t *testing.T) { // [H24a]
 	}) {
 		t.Errorf("the place: %+v", got)
 	}
+
 	for _, bad := range []string{
 		"",
 		"?q=",
@@ -105,6 +109,7 @@ func TestSearchAcrossAllMeetings(t *testing.T) { // [H24a]
 	} {
 		delegate.expectError("GET", "/v1/search"+bad, nil, 400, protocol.CodeInvalid)
 	}
+
 	newSignedInDevice(t, r, "").expectError("GET", "/v1/search?q=a", nil, 401, protocol.CodeSignInRequired)
 	secretary.runCommand(testMeetingID, meeting.SetAudience{ID: "open", Restricted: true, Audience: []meeting.PersonID{servertest.Chair}})
 	if got := formatMeetingSearchResults(delegate.searchAll("q=report")); got != "" {
@@ -123,6 +128,7 @@ func TestSearchNormalizesQuery(t *testing.T) { // [H24a]
 		Type:    meeting.ItemReport,
 		Details: meeting.ItemDetails{Title: norm.NFD.String("Hoà giải về nhân sự"), Unit: "Sở Nội vụ"},
 	})
+
 	for _, phrase := range []string{"hoà giải", "hòa giải", "HÒA GIẢI", "hoa giai", "  hòa,  giải "} {
 		for _, form := range []norm.Form{norm.NFC, norm.NFD} {
 			query := "q=" + url.QueryEscape(form.String(phrase))
@@ -134,9 +140,11 @@ func TestSearchNormalizesQuery(t *testing.T) { // [H24a]
 			}
 		}
 	}
+
 	if got := delegate.searchAll("unit=" + url.QueryEscape("Sở Nội vụ")); len(got.Meetings) > 0 || got.Next != 0 {
 		t.Errorf("the unit of a closed item is known: %+v", got)
 	}
+
 	delegate.expectError("GET", "/v1/search?q="+strings.Repeat("a", 10_000), nil, 400, protocol.CodeInvalid)
 }
 
@@ -150,6 +158,7 @@ func TestSearchAllMeetingsPagination(t *testing.T) { // [H24a]
 			Description: meeting.Description{Title: "Họp tuần", Starts: time.Now().Add(-time.Duration(i) * time.Hour)},
 		})
 	}
+
 	var got []string
 	from := 0
 	for range 4 {
@@ -162,11 +171,13 @@ func TestSearchAllMeetingsPagination(t *testing.T) { // [H24a]
 			break
 		}
 	}
+
 	for i, id := range got {
 		if id != fmt.Sprintf("m%02d", i) {
 			t.Fatalf("found %v", got)
 		}
 	}
+
 	if len(got) != all {
 		t.Errorf("%d meetings, want %d", len(got), all)
 	}
@@ -191,6 +202,7 @@ func BenchmarkFind(b *testing.B) {
 		if err := records.PutUploader(b.Context(), hash, servertest.Secretary); err != nil {
 			b.Fatal(err)
 		}
+
 		var wait sync.WaitGroup
 		for page := range 200 { // concurrently, so that the writes share disk syncs
 			wait.Go(func() {
@@ -199,18 +211,22 @@ func BenchmarkFind(b *testing.B) {
 				}
 			})
 		}
+
 		wait.Wait()
 		id := fmt.Sprint("m", doc/2)
 		if doc%2 == 0 {
 			s.runCommand(id, meeting.Create{Description: meeting.Description{Title: "Phiên họp thường kỳ"}})
 			s.runCommand(id, meeting.AddItem{ID: "i1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Kế hoạch"}})
 		}
+
 		s.runCommand(id, meeting.AttachDocument{Item: "i1", Document: meeting.DocumentID(fmt.Sprint("d", doc)), Hash: hash, Name: "a.pdf"})
 	}
+
 	raw, err := sql.Open("sqlite", "file:"+filepath.ToSlash(filepath.Join(r.Dir(), sqlite.FileName))+"?_query_only=1")
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	b.Cleanup(func() { _ = raw.Close() })
 	for _, c := range []struct {
 		name, phrase string
@@ -221,6 +237,7 @@ func BenchmarkFind(b *testing.B) {
 			if c.name == "everywhere" {
 				column = "folded"
 			}
+
 			var ours, plain, slowest time.Duration
 			for b.Loop() {
 				start := time.Now()
@@ -230,14 +247,18 @@ func BenchmarkFind(b *testing.B) {
 				if len(found.Meetings) != min(c.pages, protocol.MaxFoundMeetings) {
 					b.Fatal(formatMeetingSearchResults(found))
 				}
+
 				start = time.Now()
 				hits := 0
+
 				err := raw.QueryRow(`SELECT count(*) FROM search_index WHERE search_index MATCH ?`, column+` : "`+c.phrase+`"`).Scan(&hits)
 				if err != nil || hits != c.pages {
 					b.Fatal(hits, err)
 				}
+
 				plain += time.Since(start)
 			}
+
 			b.ReportMetric(float64(ours.Microseconds())/1000/float64(b.N), "ms/search")
 			b.ReportMetric(float64(slowest.Microseconds())/1000, "ms/slowest")
 			b.ReportMetric(float64(ours)/float64(plain), "x-raw")
@@ -257,13 +278,16 @@ func benchmarkPageText(page int) (text document.Text) {
 			case y == 20 && x < 2 && page%5 == 0:
 				word = []string{"đầu", "tư"}[x]
 			}
+
 			line.Words = append(line.Words, document.Word{
 				Text: word,
 				Box:  document.Box{X: float32(x) * 41.37, Y: float32(y)*16.1 + 50, W: 30, H: 12.6},
 			})
 		}
+
 		text.Lines = append(text.Lines, line)
 	}
+
 	return text
 }
 
@@ -281,17 +305,20 @@ func TestSearchFindsConsultations(t *testing.T) { // [H24a]
 	f.chair.wantFound("kinh phí", "plan 0: poll/opinion/0")
 	f.delegate.wantFound("kinh phí", "")
 	f.chair.runCommand("plan", meeting.SendConsultation{Submission: 1})
+
 	const inTitle = "plan 0: document/opinion/0"
 	for phrase, want := range map[string]string{"sap nhap": "plan 0: meeting//0", "kinh phí": "plan 0: poll/opinion/0",
 		"đề án": inTitle, "lộ trình": "plan 1: page/opinion/1"} {
 		f.delegate.wantFound(phrase, want)
 		f.guest.wantFound(phrase, "")
 	}
+
 	for rules, want := range map[meeting.Handling]string{{Watermark: true}: inTitle, {Recall: meeting.RecallNow}: ""} {
 		f.secretary.runCommand("plan", meeting.SetDocumentHandling{Item: meeting.ConsultationItem, Document: "d1", Handling: rules})
 		f.delegate.wantFound("lộ trình", "")
 		f.delegate.wantFound("đề án", want)
 	}
+
 	f.secretary.runCommand("plan", meeting.SetDocumentHandling{Item: meeting.ConsultationItem, Document: "d1"})
 	f.delegate.wantFound("đề án", inTitle)
 	f.markErased(hash)
@@ -305,6 +332,7 @@ func TestSearchFindsIssuedDocumentsByNumber(t *testing.T) { // [H24a] [O9]
 		f.chair.wantFound(phrase, "m1 0: official/closed/0")
 		f.delegate.wantFound(phrase, "")
 	}
+
 	f.chair.wantFound("1/BB-UBND", "m1 0: ~official/closed/0")
 	f.chair.wantFound(f.scan(minutesRef, 1).NumberText(), "") // not issued
 
@@ -317,6 +345,7 @@ func TestSearchFindsIssuedDocumentsByNumber(t *testing.T) { // [H24a] [O9]
 	if m := f.guest.searchAll("q=bien+ban").Meetings; len(m) != 1 || !m[0].External || m[0].Meeting.Place != "" {
 		t.Errorf("a recipient outside the meeting finds %+v", m)
 	}
+
 	f.markErased(v.File.Hash)
 	f.guest.wantFound(v.NumberText(), "")
 }
@@ -330,6 +359,7 @@ func TestRecipientDoesNotGetSubjectOfUnissuedCorrection(t *testing.T) { // [H24a
 		Statistics: org.Period{From: today, Until: today},
 		Issuing:    signedBy(servertest.Chair, org.Recipient{Person: servertest.Guest}),
 	}
+
 	wantSubject := func(want, hidden string) {
 		t.Helper()
 		f.guest.wantFound(want, "m2 0: official//0")
@@ -338,6 +368,7 @@ func TestRecipientDoesNotGetSubjectOfUnissuedCorrection(t *testing.T) { // [H24a
 			t.Errorf("the meeting list has the subject %q, want %q", got, want)
 		}
 	}
+
 	f.configure(ref, settings)
 	f.issue(ref, 1)
 	f.secretary.runCommand("m2", meeting.CorrectOfficial{OfficialRef: ref, Version: 1, Reason: "Ghi nhầm"})

@@ -59,6 +59,7 @@ func TestSearch(t *testing.T) { // [H23] [H24]
 		got.Hits[0].Match != "report 7" || got.Hits[0].Boxes[0] != [4]float64{72, 72, 200, 84} {
 		t.Errorf("report 7: %+v", got)
 	}
+
 	if got := formatSearchHits(delegate.search("report", "&item=open&hash="+open)); strings.Count(got, "d1/") != 20 {
 		t.Errorf("report: %s", got)
 	}
@@ -68,9 +69,11 @@ func TestSearch(t *testing.T) { // [H23] [H24]
 	if got := formatSearchHits(chair.search("personnel", "&item=closed")); got != "d2/1 d2/2 d2/3" {
 		t.Errorf("the chair finds %s", got)
 	}
+
 	for _, bad := range []string{"&item=closed", "&hash=" + closed, "&item=open&hash=" + closed, "&item=none", "&hash=..%2f"} {
 		delegate.expectError("GET", "/v1/meetings/m1/search?q=personnel"+bad, nil, 404, protocol.CodeNotFound)
 	}
+
 	delegate.expectError("GET", "/v1/meetings/none/search?q=a", nil, 404, protocol.CodeNotFound)
 	for _, bad := range []string{
 		"",
@@ -84,6 +87,7 @@ func TestSearch(t *testing.T) { // [H23] [H24]
 	} {
 		delegate.expectError("GET", "/v1/meetings/m1/search"+bad, nil, 400, protocol.CodeInvalid)
 	}
+
 	newSignedInDevice(t, r, "").expectError("GET", "/v1/meetings/m1/search?q=a", nil, 401, protocol.CodeSignInRequired)
 
 	// An item that becomes restricted is no longer searched for users outside its audience.
@@ -106,6 +110,7 @@ func TestSearchVersionsAndPages(t *testing.T) { // [H23]
 	s.extractText("open", old, 20)
 	s.extractText("open", grown, 120)
 	s.extractText("open", scan, 4)
+
 	var hits []protocol.Hit
 	from := 0
 	for range 5 {
@@ -113,25 +118,30 @@ func TestSearchVersionsAndPages(t *testing.T) { // [H23]
 		if (from == 0) != (len(found.Unsearched) > 0) {
 			t.Errorf("from %d: unseen %+v", from, found.Unsearched)
 		}
+
 		for _, u := range found.Unsearched {
 			if u.Hash == scan && (!u.Scan() || u.Scanned != 4 || u.Document != "d4") {
 				t.Errorf("scan: %+v", u)
 			}
 		}
+
 		hits = append(hits, found.Hits...)
 		from = found.Next
 		if from == 0 {
 			break
 		}
 	}
+
 	if len(hits) != 120 {
 		t.Fatalf("%d hits, want 120", len(hits))
 	}
+
 	for i, h := range hits {
 		if h.Page != i+1 || h.Document != "d1" || h.Version != 2 {
 			t.Fatalf("hit %d: %+v", i, h)
 		}
 	}
+
 	if got := s.search("report", "&hash="+old); len(got.Hits) != 20 || got.Hits[0].Version != 1 {
 		t.Errorf("the older version: %s", formatSearchHits(got))
 	}

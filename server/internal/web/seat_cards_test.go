@@ -21,6 +21,7 @@ func TestSeatCards(t *testing.T) { // [H30]
 	if resp.StatusCode != http.StatusOK || resp.Header.Get("Content-Type") != "application/pdf" {
 		t.Errorf("the cards: %d, %s", resp.StatusCode, resp.Header.Get("Content-Type"))
 	}
+
 	for _, address := range []string{"a%20b", "host/path", strings.Repeat("a", 300)} {
 		d.expectError("GET", path+"?address="+address, nil, http.StatusBadRequest, protocol.CodeInvalid)
 	}

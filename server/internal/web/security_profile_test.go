@@ -58,14 +58,17 @@ func (s *strictRoom) setUpSecondFactor(req protocol.SignInRequest, password stri
 	s.t.Helper()
 	s.refuse(req, protocol.CodeNewPasswordRequired)
 	req.NewPIN = password
+
 	uri, err := url.Parse(s.refuse(req, protocol.CodeTOTPSetup))
 	if err != nil || uri.Scheme != "otpauth" {
 		s.t.Fatalf("TOTP URI %v: %v", uri, err)
 	}
+
 	s.totpSecret = uri.Query().Get("secret")
 	req.Code = s.nextCode()
 	var session protocol.Session
 	s.admin, session = s.signIn(req)
+
 	s.recoveryCodes = session.RecoveryCodes
 	if len(s.recoveryCodes) != 10 {
 		s.t.Fatalf("recovery codes: %q", s.recoveryCodes)
@@ -136,6 +139,7 @@ func TestRoomInfoRevealsNoRoles(t *testing.T) { // [G1]
 	if err := r.Services().AddPerson(t.Context(), auditor, servertest.PIN); err != nil {
 		t.Fatal(err)
 	}
+
 	body := newSignedInDevice(t, r, "").readText("GET", "/v1/room", "", nil)
 	if !strings.Contains(body, auditor.Name) || strings.Contains(body, `"desk"`) || strings.Contains(body, `"roles"`) {
 		t.Error(body)
@@ -159,10 +163,12 @@ func TestStricterProfileNeedsWorkingSecondFactor(t *testing.T) { // [G30] [G32]
 	socket := withoutCode.connect()
 	s.setProfile(security.Level3)
 	socket.waitForClose()
+
 	if withoutCode.isSignedIn() || !s.admin.isSignedIn() || !chair.isSignedIn() {
 		t.Errorf("signed in: administrator without code %t, with code %t, chair %t",
 			withoutCode.isSignedIn(), s.admin.isSignedIn(), chair.isSignedIn())
 	}
+
 	s.setProfile(security.Standard)
 	newSignedInDevice(t, r, servertest.Delegate)
 }
@@ -177,9 +183,11 @@ func TestTOTPAndRecoveryCodesWorkOnce(t *testing.T) { // [G32]
 	s.signIn(adminSignIn(code))
 	s.Stop()
 	s.Start()
+
 	for range 5 {
 		s.refuse(adminSignIn(code), protocol.CodeWrongTOTP)
 	}
+
 	s.refuse(adminSignIn(s.nextCode()), protocol.CodeTooManyAttempts)
 	s.signIn(adminSignIn(strings.ToLower(s.recoveryCodes[0])))
 	s.AdvanceClock(time.Hour)
@@ -190,6 +198,7 @@ func TestTOTPAndRecoveryCodesWorkOnce(t *testing.T) { // [G32]
 	s.admin.callJSON("POST", "/v1/security/recovery-codes", nil, &renewed)
 	s.refuse(adminSignIn(s.recoveryCodes[1]), protocol.CodeWrongTOTP)
 	s.signIn(adminSignIn(renewed.RecoveryCodes[0]))
+
 	log := s.admin.readText("GET", "/v1/audit?category=sign_in", "", nil)
 	if !strings.Contains(log, protocol.CodeWrongTOTP) || strings.Contains(log, s.totpSecret) {
 		t.Error(log)
@@ -200,6 +209,7 @@ func TestServerAcceptsCodeFromOathtool(t *testing.T) { // [G32]
 	prereq.RequirePrograms(t, "oathtool")
 	s := newStrictRoom(t, servertest.New(t), security.Level2)
 	s.AdvanceClock(time.Hour)
+
 	code, err := exec.CommandContext(
 		t.Context(),
 		"oathtool",
@@ -212,6 +222,7 @@ func TestServerAcceptsCodeFromOathtool(t *testing.T) { // [G32]
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	s.signIn(adminSignIn(strings.TrimSpace(string(code))))
 }
 
@@ -224,17 +235,20 @@ func TestAdministratorPasswordExpires(t *testing.T) { // [G31] [G32]
 		http.StatusForbidden,
 		protocol.CodeWeakPassword,
 	)
+
 	s.AdvanceClock(58 * oneDay)
 	late, _ := s.signIn(adminSignIn(s.nextCode()))
 	s.AdvanceClock(3 * oneDay)
 	if late.isSignedIn() {
 		t.Error("a session has outlived the password")
 	}
+
 	req := adminSignIn(s.nextCode())
 	s.refuse(req, protocol.CodeNewPasswordRequired)
 	for _, req.NewPIN = range []string{adminPassword, "49381720", "short"} {
 		s.refuse(req, protocol.CodeWeakPassword)
 	}
+
 	req.NewPIN = "mùa thu 4938"
 	withoutCode := req
 	withoutCode.Code = ""
@@ -254,11 +268,13 @@ func TestSessionWithoutSecondFactorGivesNoAdministration(t *testing.T) { // [G32
 	if socket.waitForClose() != protocol.CloseSignInRequired || delegate.isSignedIn() {
 		t.Error("a new administrator keeps a session without a second factor")
 	}
+
 	var elsewhere protocol.Session
 	status := newSignedInDevice(t, other, "").callJSON("POST", "/v1/sessions", adminSignIn(""), &elsewhere)
 	if status != http.StatusCreated {
 		t.Fatal(status)
 	}
+
 	delegate.token = elsewhere.Token
 	if delegate.isSignedIn() {
 		t.Error("a session from a room with the default profile is accepted")
@@ -270,9 +286,11 @@ func TestIssuedPINMustBeChanged(t *testing.T) { // [G31]
 	s.signIn(signInOn("wall", servertest.Screen, servertest.PIN))
 	req := signInOn("tablet", servertest.Chair, servertest.PIN)
 	s.refuse(req, protocol.CodeNewPINRequired)
+
 	for _, req.NewPIN = range []string{servertest.PIN, "300475"} {
 		s.refuse(req, protocol.CodeWeakPIN)
 	}
+
 	req.NewPIN = ownPIN
 	s.signIn(req)
 	s.refuse(req, protocol.CodeWrongPIN)
@@ -291,9 +309,11 @@ func TestNamesAreHiddenFromUnapprovedDevices(t *testing.T) { // [G33]
 			t.Errorf("%s shows a name: %s", path, body)
 		}
 	}
+
 	if err := s.Services().AddPerson(t.Context(), roster.Person{ID: "a-namesake", Name: name}, "730164"); err != nil {
 		t.Fatal(err)
 	}
+
 	req := signInOn("tablet", "", servertest.PIN)
 	req.Name, req.NewPIN = "Nobody", ownPIN
 	s.refuse(req, protocol.CodeWrongPIN)
@@ -316,6 +336,7 @@ func TestLevel3NeedsDeviceApproval(t *testing.T) { // [G33]
 	if d := list.Devices[0]; d.Code != code || d.Approved || d.Person != servertest.Chair {
 		t.Fatalf("device code %s, list %+v", code, list.Devices)
 	}
+
 	path := "/v1/security/devices/" + list.Devices[0].ID
 	s.admin.callJSON("PUT", path, nil, nil)
 	s.Stop()
@@ -329,12 +350,14 @@ func TestLevel3NeedsDeviceApproval(t *testing.T) { // [G33]
 	if socket.waitForClose() != protocol.CloseSignInRequired || chair.isSignedIn() {
 		t.Error("a removed device is still signed in")
 	}
+
 	s.signIn(adminSignIn(s.nextCode())) // on a new device, with nobody to approve it
 }
 
 func TestPageWithoutScriptsFollowsProfile(t *testing.T) { // [G31] [G32]
 	s := newStrictRoom(t, servertest.New(t), security.Level2)
 	s.anonymous.http.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
+
 	header := map[string]string{"Content-Type": "application/x-www-form-urlencoded"}
 	for field, form := range map[string]url.Values{
 		"code":    {"name": {"Trần Thu Vân"}, "pin": {adminPassword}},
@@ -344,6 +367,7 @@ func TestPageWithoutScriptsFollowsProfile(t *testing.T) { // [G31] [G32]
 		if !strings.Contains(page, `name="`+field+`"`) || strings.Contains(page, "Châu Bảo Toàn") {
 			t.Errorf("the page does not ask for %s, or lists names: %s", field, page)
 		}
+
 		form["code"] = []string{s.nextCode()}
 		form["new_pin"] = []string{ownPIN}
 		form["again"] = []string{ownPIN}
@@ -369,6 +393,7 @@ func TestUnusedAccountsAreLocked(t *testing.T) { // [G34] [G36]
 			}
 		}
 	}
+
 	lockedAfter(100)
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	s := newStrictRoom(t, r, security.Level2)
@@ -388,10 +413,12 @@ func TestUnusedAccountsAreLocked(t *testing.T) { // [G34] [G36]
 	var list protocol.AccountList
 	admin.unlock(adminPassword)
 	admin.callJSON("GET", "/v1/accounts", nil, &list)
+
 	a := list.Accounts[0]
 	if a.ID != servertest.Chair || a.Created.Sub(created).Abs() > time.Hour || a.LastUsed.Sub(used).Abs() > time.Hour {
 		t.Errorf("%+v, want created %v and used %v", a, created, used)
 	}
+
 	file := admin.readText("GET", "/v1/accounts?format=csv", "", nil)
 	for _, want := range []string{
 		"Quản trị,secretary,Trần Thu Vân,Đang hoạt động,,TOTP,",
@@ -413,24 +440,29 @@ func TestConsoleUnlocksAdministrator(t *testing.T) {
 		if err := s.Services().AnswerUnlockRequest(t.Context(), s.Dir()); err != nil {
 			t.Fatal(err)
 		}
+
 		data, err := os.ReadFile(filepath.Join(s.Dir(), app.UnlockResultFile))
 		if err != nil || json.Unmarshal(data, &result) != nil {
 			t.Fatal(string(data), err)
 		}
+
 		return result
 	}
 	if result := unlock(servertest.Chair); result.PIN != "" || !strings.Contains(result.Error, "secretary (Trần Thu Vân)") {
 		t.Errorf("unlocking somebody who is no administrator: %+v", result)
 	}
+
 	pin := unlock("tran thu van").PIN
 	s.refuse(adminSignIn(s.recoveryCodes[0]), protocol.CodeWrongPIN)
 	if s.admin.isSignedIn() {
 		t.Error("an old session is still valid")
 	}
+
 	s.setUpSecondFactor(signInOn("new-laptop", servertest.Secretary, pin), "mùa thu 4938")
 	if log := s.admin.readText("GET", "/v1/audit?category=sign_in", "", nil); !strings.Contains(log, protocol.ConsoleUnlock) {
 		t.Error(log)
 	}
+
 	pin = unlock(servertest.Secretary).PIN
 	s.AdvanceClock(2 * time.Hour)
 	s.refuse(signInOn("another-laptop", servertest.Secretary, pin), protocol.CodeDevicePending)
@@ -447,6 +479,7 @@ func TestUnlockChecksPIN(t *testing.T) { // [G35]
 			protocol.CodeWrongPIN,
 		)
 	}
+
 	d.room.AdvanceClock(time.Minute)
 	status := d.callJSON("POST", "/v1/sessions/current/unlock", protocol.UnlockRequest{PIN: servertest.PIN}, nil)
 	if status != http.StatusNoContent {

@@ -28,6 +28,7 @@ func TestRateLimitDoesNotRevealWhichNamesExist(t *testing.T) { // [G4] [G33]
 		status := s.anonymous.callJSON("POST", "/v1/sessions", req, &p)
 		return fmt.Sprint(status, " ", p.Code, " ", p.What)
 	}
+
 	answersFor := func(person, name string) (answers []string) {
 		for range 16 {
 			answers = append(answers, guess(person, name))
@@ -35,12 +36,14 @@ func TestRateLimitDoesNotRevealWhichNamesExist(t *testing.T) { // [G4] [G33]
 		s.AdvanceClock(time.Minute)
 		return append(answers, guess(person, name), guess(person, name))
 	}
+
 	known := answersFor("", "Đỗ Khắc Tường")
 	for _, unknown := range [][2]string{{"", "Nobody"}, {"nobody", ""}} {
 		if got := answersFor(unknown[0], unknown[1]); !slices.Equal(got, known) {
 			t.Errorf("%q gets %q, but an existing name gets %q", unknown, got, known)
 		}
 	}
+
 	// A client that could compute the ID behind an unknown name could block that ID, and then test the name.
 	answersFor(fmt.Sprintf("%x", sha256.Sum256([]byte(text.FoldedForm("Somebody")))), "")
 	if got := guess("", "Somebody"); got != known[0] {
@@ -63,6 +66,7 @@ func TestStepsOfASignInAreAudited(t *testing.T) { // [G31] [G32]
 			t.Errorf("recorded %q, want %q", got, want)
 		}
 	}
+
 	s := newStrictRoom(t, r, security.Level2)
 	expect(protocol.PINChanged, protocol.RecoveryCodesIssued, protocol.SignedIn)
 	req := adminSignIn(s.nextCode())
@@ -79,6 +83,7 @@ func TestServerLocksIdlePages(t *testing.T) { // [G35]
 	browser := newNoScriptBrowser(t, r)
 	app := newSignedInDevice(t, r, servertest.Chair)
 	isSignInPage := func(page string) bool { return strings.Contains(page, `action="/read/sign-in"`) }
+
 	expectLockAfter := func(idle time.Duration, path string, want bool) {
 		t.Helper()
 		r.AdvanceClock(idle)
@@ -86,6 +91,7 @@ func TestServerLocksIdlePages(t *testing.T) { // [G35]
 			t.Fatalf("%s after %v is locked: %t", path, idle, !want)
 		}
 	}
+
 	browser.signIn(servertest.Delegate)
 	expectLockAfter(time.Hour, "/read", false)
 	newStrictRoom(t, r, security.Level2)
@@ -94,6 +100,7 @@ func TestServerLocksIdlePages(t *testing.T) { // [G35]
 		url.Values{"person": {servertest.Delegate}, "pin": {servertest.PIN}, "new_pin": {ownPIN}, "again": {ownPIN}},
 		browser.baseURL,
 	)
+
 	expectLockAfter(14*time.Minute, "/read", false)
 	expectLockAfter(14*time.Minute, "/read/"+testMeetingID+"/now", false) // it reloads itself, so it is not input
 	expectLockAfter(2*time.Minute, "/read", true)

@@ -20,6 +20,7 @@ func TestTrustAppliesToStoredDocuments(t *testing.T) { // [H19] [H19a]
 	hash := d.upload("signed.pdf", pdf).Hash
 	d.runCommand(testMeetingID, meeting.AttachDocument{Item: "open", Document: "d3", Title: "Quyết định", Hash: hash, Name: "signed.pdf"})
 	infoPath := "/v1/meetings/" + testMeetingID + "/items/open/documents/" + hash + "/info"
+
 	wantSignature := func(when string, trusted, revoked bool) {
 		t.Helper()
 		var info protocol.DocumentInfo
@@ -29,6 +30,7 @@ func TestTrustAppliesToStoredDocuments(t *testing.T) { // [H19] [H19a]
 			t.Errorf("%s: %+v", when, s)
 		}
 	}
+
 	add := func(file []byte, wantStatus int, wantText string) {
 		t.Helper()
 		status, text := d.readResponse("POST", trustPath, bytes.NewBuffer(file))
@@ -36,11 +38,13 @@ func TestTrustAppliesToStoredDocuments(t *testing.T) { // [H19] [H19a]
 			t.Errorf("got %d %s, want %d with %s", status, text, wantStatus, wantText)
 		}
 	}
+
 	wantSignature("at first", false, false)
 	response := d.do("GET", infoPath, nil, nil)
 	if err := response.Body.Close(); err != nil || response.Header.Get("Cache-Control") != "no-store" {
 		t.Errorf("Cache-Control: %q, %v", response.Header.Get("Cache-Control"), err)
 	}
+
 	add(list, http.StatusBadRequest, `"issuer"`)
 	add(certificate, http.StatusOK, "CA của tỉnh")
 	wantSignature("with the CA", true, false)
@@ -55,6 +59,7 @@ func TestTrustAppliesToStoredDocuments(t *testing.T) { // [H19] [H19a]
 	if len(trust.Entries) != 2 {
 		t.Fatalf("entries after a restore: %+v", trust)
 	}
+
 	d.callJSON("DELETE", trustPath+"/"+trust.Entries[1].ID, nil, &trust)
 	wantSignature("without the list", true, false)
 }
@@ -66,6 +71,7 @@ func TestSigningUsesTheRoomsTrust(t *testing.T) { // [O11] [H19a]
 			t.Fatal(status, text)
 		}
 	}
+
 	f.wantSigned("revoked", f.signWithKey(f.secretary, official.SecretarySigner, secretaryKey), protocol.CodeCertificateRevoked, "")
 	f.wantSigned("trusted", f.signWithKey(f.chair, official.ChairSigner, chairKey), "", "chair")
 	if s := f.latestMinutes().Revisions[0].Signatures[0]; !s.Trusted {

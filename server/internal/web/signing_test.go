@@ -75,6 +75,7 @@ func (f *officialFixture) finishSigning(d *testDevice, reply signingReply, id si
 			d.callJSON("POST", url, body, &reply)
 		}
 	}
+
 	return reply.Code
 }
 
@@ -90,10 +91,12 @@ func (f *officialFixture) uploadSigned(d *testDevice, file []byte) (code string)
 		map[string]string{"Content-Type": "application/pdf"},
 	)
 	defer resp.Body.Close()
+
 	var problem protocol.Problem
 	if err := json.NewDecoder(resp.Body).Decode(&problem); err != nil {
 		f.t.Fatal(err)
 	}
+
 	return problem.Code
 }
 
@@ -106,6 +109,7 @@ func (f *officialFixture) wantSigned(action, code, wantCode, wantRoles string) {
 			roles = append(roles, string(s.Role))
 		}
 	}
+
 	if got := strings.Join(roles, " "); code != wantCode || got != wantRoles {
 		f.t.Fatalf("%s: code %q and signatures %q, want %q and %q", action, code, got, wantCode, wantRoles)
 	}
@@ -122,27 +126,32 @@ func TestMinutesAreSignedSealedAndIssued(t *testing.T) { // [O11] [O12]
 	f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1})
 	sealing := f.beginSigning(f.secretary, official.Seal, officeKey)
 	f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1, Serial: 12})
+
 	f.wantSigned(
 		"seal with the old number",
 		f.finishSigning(f.secretary, sealing, officeKey),
 		protocol.CodeSigningOutdated,
 		"chair secretary",
 	)
+
 	f.wantSigned(
 		"seal with her own key",
 		f.signWithKey(f.secretary, official.Seal, secretaryKey),
 		protocol.CodeCertificateReused,
 		"chair secretary",
 	)
+
 	f.wantSigned("seal", f.signWithKey(f.secretary, official.Seal, officeKey), "", "chair secretary seal")
 	v := f.step(f.secretary, minutesRef, "/issue", protocol.IssueOfficial{Version: 1, Hash: f.latestMinutes().LatestFile().Hash})
 	signtest.CheckWithPdfsig(t, f.read(f.delegate, minutesRef, v.LatestFile().Hash), 4)
+
 	var signed string
 	for _, record := range log.newRecords() {
 		if record.What == protocol.AuditSigned {
 			signed += record.Detail + ";"
 		}
 	}
+
 	if signed != "signs_chair;signs_secretary;signs_seal;" {
 		t.Errorf("the audit log has the signatures %q", signed)
 	}
@@ -157,6 +166,7 @@ func TestRefusedSignaturesLeaveTheDocumentUnchanged(t *testing.T) { // [O11] [O1
 		protocol.CodeCertificateExpired,
 		"",
 	)
+
 	f.wantSigned("the chair as secretary", f.signWithKey(f.chair, official.SecretarySigner, chairKey), protocol.CodeNotAllowed, "")
 	f.wantSigned(
 		"the chair's key in the secretary's place",
@@ -164,6 +174,7 @@ func TestRefusedSignaturesLeaveTheDocumentUnchanged(t *testing.T) { // [O11] [O1
 		protocol.CodeCertificateReused,
 		"",
 	)
+
 	f.wantSigned("unsigned upload", f.uploadSigned(f.chair, approved), protocol.CodeSignatureMissing, "")
 	f.wantSigned("another file", f.uploadSigned(f.chair, servertest.PDF("other", 1)), protocol.CodeSignedFileDiffers, "")
 
@@ -179,6 +190,7 @@ func TestRefusedSignaturesLeaveTheDocumentUnchanged(t *testing.T) { // [O11] [O1
 
 	byChair = f.beginSigning(f.chair, official.ChairSigner, chairKey)
 	f.secretary.runCommand(f.meetingID, meeting.CorrectOfficial{OfficialRef: minutesRef, Version: 1, Reason: "Sai số liệu"})
+
 	code := f.finishSigning(f.chair, byChair, chairKey)
 	if old := f.status(f.chair, minutesRef).Document.Versions[0]; code != protocol.CodeSigningOutdated || len(old.Revisions) != 1 {
 		t.Errorf("corrected meanwhile: %q, %d revisions", code, len(old.Revisions))
@@ -189,12 +201,14 @@ func TestSignServiceURLsServeOnlyTheirPurpose(t *testing.T) { // [O13]
 	f := newApprovedMinutes(t, servertest.New(t))
 	program := *f.delegate
 	program.token = ""
+
 	newURLs := func(d *testDevice, role official.SignerRole) (urls protocol.SignServiceURLs) {
 		if code := d.callJSON("POST", f.path(minutesRef, "/sign-service"), f.signingTarget(role), &urls); code != http.StatusOK {
 			t.Fatal(code)
 		}
 		return urls
 	}
+
 	download := func(url string) []byte {
 		resp := program.do("GET", url, nil, nil)
 		defer resp.Body.Close()
@@ -203,6 +217,7 @@ func TestSignServiceURLsServeOnlyTheirPurpose(t *testing.T) { // [O13]
 		}
 		return nil
 	}
+
 	upload := func(url string, file []byte) string {
 		body, contentType := signtest.UploadForm(file)
 		resp := program.do("POST", url, body, map[string]string{"Content-Type": contentType})
@@ -213,18 +228,21 @@ func TestSignServiceURLsServeOnlyTheirPurpose(t *testing.T) { // [O13]
 		}
 		return fmt.Sprint(receipt.Status)
 	}
+
 	urls := newURLs(f.chair, official.ChairSigner)
 	signed := chairKey.SignWithPdfsig(t, download(urls.Download))
 	f.wantSigned("upload with the download token", upload(path.Dir(urls.Download), signed), "false", "")
 	if download(urls.Upload+"/minutes.pdf") != nil {
 		t.Error("the upload token downloads")
 	}
+
 	f.wantSigned("upload", upload(urls.Upload, signed), "true", "chair")
 	f.wantSigned("the same upload again", upload(urls.Upload, signed), "true", "chair")
 	f.wantSigned("another signature", upload(urls.Upload, chairKey.SignWithPdfsig(t, signed)), "false", "chair")
 	if download(urls.Download) != nil {
 		t.Error("the download works after signing")
 	}
+
 	for _, c := range []struct {
 		name string
 		end  func()

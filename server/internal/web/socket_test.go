@@ -26,6 +26,7 @@ func TestSocketDeliversPageTurns(t *testing.T) {
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	open := protocol.ItemStream("m1", "open")
 	mine := protocol.MeetingStream("m1")
+
 	s := delegate.connect(protocol.Position{Stream: mine}, protocol.Position{Stream: open},
 		protocol.Position{Stream: protocol.ItemStream("m1", "closed")}, protocol.Position{Stream: "nonsense/x"})
 	seq := map[string]uint64{}
@@ -45,6 +46,7 @@ func TestSocketDeliversPageTurns(t *testing.T) {
 			}
 		}
 	}
+
 	// The chair turns pages on a separate socket.
 	c := chair.connect()
 	for n, cmd := range []meeting.Command{meeting.OpenSitting{}, meeting.SetItemState{Item: "open", To: meeting.Running},
@@ -58,6 +60,7 @@ func TestSocketDeliversPageTurns(t *testing.T) {
 			t.Errorf("done: %+v", m)
 		}
 	}
+
 	for {
 		m := s.readUntil(protocol.TypeEvent)
 		seq[m.Stream]++
@@ -68,6 +71,7 @@ func TestSocketDeliversPageTurns(t *testing.T) {
 			break
 		}
 	}
+
 	// After reconnecting, the client receives only the missed events.
 	again := delegate.connect(protocol.Position{Stream: open, Epoch: epoch, Seq: seq[open] - 1}, protocol.Position{
 		Stream: open,
@@ -95,11 +99,13 @@ func TestSocketsCloseWhenEventHistoryIDChanges(t *testing.T) { // [R1]
 	at.Seq = first.Seq + 1
 	ahead := d.connect() // otherwise the close could overtake a queued welcome
 	ahead.send(protocol.Message{Type: protocol.TypeSubscribe, StreamPositions: []protocol.Position{at}})
+
 	for _, s := range []*testWebSocket{other, ahead} {
 		if code := s.waitForClose(); code != protocol.CloseServerRestart {
 			t.Errorf("closed with %d", code)
 		}
 	}
+
 	at.Seq = first.Seq
 	for { // a client that connects during the disconnect is disconnected too
 		s := d.connect(at)
@@ -109,12 +115,14 @@ func TestSocketsCloseWhenEventHistoryIDChanges(t *testing.T) { // [R1]
 			m = protocol.Message{}
 			err = s.ws.ReadJSON(&m)
 		}
+
 		if websocket.IsCloseError(err, protocol.CloseServerRestart) {
 			continue
 		}
 		if err != nil || m.Snapshot == nil || m.Epoch == first.Epoch {
 			t.Errorf("went on with %+v, %v", m, err)
 		}
+
 		return
 	}
 }
@@ -125,6 +133,7 @@ func TestSocketRefusesCommandsFromWrongRoles(t *testing.T) {
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	chair.runCommand("m1", meeting.OpenSitting{})
 	chair.runCommand("m1", meeting.SetItemState{Item: "open", To: meeting.Running})
+
 	for _, who := range []string{servertest.Delegate, servertest.Guest, servertest.Screen} {
 		s := newSignedInDevice(t, r, who).connect()
 		for n, cmd := range []meeting.Command{
@@ -149,12 +158,14 @@ func TestSocketRefusesCommandsFromWrongRoles(t *testing.T) {
 				t.Errorf("%s by %s: %+v", cmd.Kind(), who, m)
 			}
 		}
+
 		s.send(protocol.Message{
 			Type:    protocol.TypeCommand,
 			Command: "r",
 			Stream:  "meeting/new",
 			Body:    encodeCommand(t, meeting.Create{Description: meeting.Description{Title: "x"}}),
 		})
+
 		if m := s.readUntil(protocol.TypeCommandRefused); m.Code != protocol.CodeNotAllowed {
 			t.Errorf("create by %s: %+v", who, m)
 		}
@@ -164,6 +175,7 @@ func TestSocketRefusesCommandsFromWrongRoles(t *testing.T) {
 func TestSocketClosesOnInvalidMessage(t *testing.T) {
 	r := servertest.New(t)
 	prepareMeeting(t, r)
+
 	d := newSignedInDevice(t, r, servertest.Delegate)
 	hello := protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, ClientID: "c"}
 	for name, c := range map[string]struct {
@@ -210,11 +222,13 @@ func TestSocketClosesOnInvalidMessage(t *testing.T) {
 			t.Errorf("%s: closed with %d, want %d", name, code, c.code)
 		}
 	}
+
 	// Send a truncated frame.
 	s := d.dial()
 	if _, err := s.ws.NetConn().Write([]byte{0x81, 0xfe, 0x10}); err != nil {
 		t.Fatal(err)
 	}
+
 	_ = s.ws.NetConn().Close()
 	// The other clients are not affected.
 	if m := d.connect(protocol.Position{Stream: "meeting/m1"}).readUntil(protocol.TypeStream); m.Code != "" {
@@ -225,25 +239,31 @@ func TestSocketClosesOnInvalidMessage(t *testing.T) {
 func TestSocketTickets(t *testing.T) { // [M2]
 	r := servertest.New(t)
 	d := newSignedInDevice(t, r, servertest.Delegate)
+
 	var ticket struct{ Ticket string }
 	if d.callJSON("POST", "/v1/socket-ticket", nil, &ticket) != http.StatusCreated || ticket.Ticket == "" {
 		t.Fatal("no ticket")
 	}
+
 	s, err := d.tryDial("?ticket=" + ticket.Ticket)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	s.send(protocol.Message{Type: protocol.TypeHello, Version: protocol.Version, ClientID: "c"})
 	if m := s.receive(); m.Type != protocol.TypeWelcome || m.Person != servertest.Delegate {
 		t.Errorf("%+v", m)
 	}
+
 	// A server restart or pause does not sign anybody out.
 	d.callJSON("POST", "/v1/socket-ticket", nil, &ticket)
 	r.Stop()
 	r.Start()
+
 	for _, used := range []string{ticket.Ticket, "nonsense"} {
 		d.expectError("GET", "/v1/socket?ticket="+used, nil, http.StatusServiceUnavailable, protocol.CodeUnavailable)
 	}
+
 	dialer := websocket.Dialer{TLSClientConfig: keypin.ClientConfig(keypin.New(r.Fingerprint))}
 	_, resp, err := dialer.Dial("wss"+r.URL[5:]+"/v1/socket", http.Header{
 		"Authorization": {"Bearer " + d.token},
@@ -268,9 +288,11 @@ func TestRestrictingItemUnsubscribesOtherReaders(t *testing.T) {
 		Restricted: true,
 		Audience:   []meeting.PersonID{servertest.Chair, servertest.Secretary},
 	})
+
 	if m := s.readUntil(protocol.TypeStreamAccessLost); m.Stream != protocol.ItemStream("m1", "open") {
 		t.Errorf("%+v", m)
 	}
+
 	delegate.expectError("GET", "/v1/meetings/m1/items/open/documents/"+open, nil, 404, protocol.CodeNotFound)
 }
 
@@ -281,6 +303,7 @@ func TestFailedWriteIsNotAcknowledged(t *testing.T) {
 	delegate := newSignedInDevice(t, r, servertest.Delegate)
 	s := delegate.connect(protocol.Position{Stream: "meeting/m1"})
 	s.readUntil(protocol.TypeStream)
+
 	c := chair.connect()
 	for want, failure := range map[string]error{
 		protocol.CodeStorageFull: engine.ErrStorageFull,
@@ -297,6 +320,7 @@ func TestFailedWriteIsNotAcknowledged(t *testing.T) {
 			t.Errorf("%v: %+v", failure, m)
 		}
 	}
+
 	c.send(protocol.Message{Type: protocol.TypeCommand, Command: "y", Stream: "meeting/m1", Body: encodeCommand(t, meeting.OpenSitting{})})
 	c.readUntil(protocol.TypeCommandDone)
 	if m := s.readUntil(protocol.TypeEvent); !strings.Contains(string(m.Body), "sitting.started") {
@@ -314,8 +338,10 @@ func TestClientReconnectsAfterServerRestart(t *testing.T) {
 	if code := s.waitForClose(); code != protocol.CloseServerRestart {
 		t.Errorf("closed with %d", code)
 	}
+
 	r.Start()
 	d.http.CloseIdleConnections()
+
 	s = d.connect(protocol.Position{Stream: "meeting/m1", Epoch: at.Epoch, Seq: at.Seq})
 	if m := s.readUntil(protocol.TypeStream); m.Seq != at.Seq || m.Snapshot != nil || len(m.Events) != 0 {
 		t.Errorf("after the restart: %+v", m)
@@ -329,6 +355,7 @@ func TestReconnectReplacesOldSocket(t *testing.T) {
 	d := newSignedInDevice(t, r, servertest.Delegate)
 	old := d.connectAs("tablet")
 	other := newSignedInDevice(t, r, servertest.Delegate).connectAs("phone")
+
 	again := d.connectAs("tablet", protocol.Position{Stream: "meeting/m1"})
 	if m := again.readUntil(protocol.TypeStream); m.Code != "" {
 		t.Errorf("%+v", m)
@@ -336,6 +363,7 @@ func TestReconnectReplacesOldSocket(t *testing.T) {
 	if code := old.waitForClose(); code != protocol.CloseReplacedByNewConnection {
 		t.Errorf("the old socket was closed with %d", code)
 	}
+
 	other.send(protocol.Message{Type: protocol.TypeSubscribe, StreamPositions: []protocol.Position{{Stream: "meeting/m1"}}})
 	other.readUntil(protocol.TypeStream)
 }
@@ -349,27 +377,32 @@ func TestSlowReaderDoesNotBlockOthers(t *testing.T) {
 	chair.runCommand("m1", meeting.OpenSitting{})
 	chair.runCommand("m1", meeting.SetItemState{Item: "open", To: meeting.Running})
 	open := protocol.ItemStream("m1", "open")
+
 	slow := newSignedInDevice(t, r, servertest.Delegate).dial()
 	if c, ok := slow.ws.NetConn().(interface{ NetConn() net.Conn }); ok {
 		if tcp, ok := c.NetConn().(*net.TCPConn); ok {
 			_ = tcp.SetReadBuffer(4 << 10)
 		}
 	}
+
 	slow.send(protocol.Message{
 		Type:            protocol.TypeHello,
 		Version:         1,
 		ClientID:        "slow",
 		StreamPositions: []protocol.Position{{Stream: open}},
 	})
+
 	quick := newSignedInDevice(t, r, servertest.Screen).connect(protocol.Position{Stream: open})
 	quick.readUntil(protocol.TypeStream)
 	c := chair.connect(protocol.Position{Stream: open})
 	c.readUntil(protocol.TypeStream)
+
 	// Errors go only to the slow client, which never reads them.
 	long, err := json.Marshal(protocol.Message{Type: protocol.TypeSubscribe, StreamPositions: []protocol.Position{{Stream: open}}})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	gone := make(chan struct{})
 	go func() {
 		defer close(gone)
@@ -380,6 +413,7 @@ func TestSlowReaderDoesNotBlockOthers(t *testing.T) {
 			}
 		}
 	}()
+
 	for n := range 40 {
 		c.send(protocol.Message{
 			Type:    protocol.TypeCommand,
@@ -389,8 +423,10 @@ func TestSlowReaderDoesNotBlockOthers(t *testing.T) {
 		})
 		c.readUntil(protocol.TypeCommandDone)
 	}
+
 	for quick.readUntil(protocol.TypeEvent).Command != "p39" { // every page turn reaches the projector
 	}
+
 	_ = slow.ws.NetConn().Close()
 	<-gone
 }

@@ -292,6 +292,7 @@ func commandExamples(t *testing.T) (out []specExample) {
 			all = append(all, specExample{position: e.position, body: string(m.Body)})
 		}
 	}
+
 	seen := map[string]int{}
 	for _, e := range all {
 		var c struct{ Kind string }
@@ -305,6 +306,7 @@ func commandExamples(t *testing.T) (out []specExample) {
 		seen[c.Kind]++
 		out = append(out, e)
 	}
+
 	return out
 }
 
@@ -326,6 +328,7 @@ func (s *specExampleRunner) mustSendCommand(id, person, body string) protocol.Me
 	if s.sentCountByPerson[person]%150 == 0 { // reconnect to avoid the rate limit [L2]
 		s.sockets[person] = newSignedInDevice(s.t, s.room, person).connect()
 	}
+
 	s.sentCountByPerson[person]++
 	stream := protocol.MeetingStream(id)
 	for _, own := range []string{"reading_position.save", "page.bookmark", "speaking_note.set", "meeting.mark_seen"} { // [W9]
@@ -333,6 +336,7 @@ func (s *specExampleRunner) mustSendCommand(id, person, body string) protocol.Me
 			stream = protocol.PrivateStream(id)
 		}
 	}
+
 	command := fmt.Sprint("k-", s.commandCount)
 	s.sockets[person].send(protocol.Message{
 		Type:    protocol.TypeCommand,
@@ -340,6 +344,7 @@ func (s *specExampleRunner) mustSendCommand(id, person, body string) protocol.Me
 		Stream:  stream,
 		Body:    json.RawMessage(s.replacer.Replace(body)),
 	})
+
 	for {
 		if m := s.sockets[person].receive(); m.Command == command && m.Type != protocol.TypeEvent {
 			return m
@@ -356,6 +361,7 @@ func (s *specExampleRunner) runSetupSteps(id, stage string, before []string) {
 			break
 		}
 	}
+
 	for _, step := range append(steps, before...) {
 		who, body, _ := strings.Cut(step, " ")
 		if cmd, ok := s.serverCommand(body); ok {
@@ -365,6 +371,7 @@ func (s *specExampleRunner) runSetupSteps(id, stage string, before []string) {
 			}
 			continue
 		}
+
 		if key, ok := strings.CutPrefix(body, "EXAMPLE "); ok {
 			body = s.exampleBodyByKey[key]
 		}
@@ -393,6 +400,7 @@ func (s *specExampleRunner) serverCommand(step string) (meeting.Command, bool) {
 		},
 		"APPROVE": meeting.ApproveOfficial{OfficialRef: minutesRef, Version: 1, Hash: hash, TextDigest: hash},
 	}[step]
+
 	return cmd, ok
 }
 
@@ -416,6 +424,7 @@ func newSpecExampleRunner(t *testing.T) *specExampleRunner {
 		sentCountByPerson: map[string]int{},
 		exampleBodyByKey:  map[string]string{},
 	}
+
 	for i, id := range []string{personAn, personBinh, personChi, "p-dung", personOffice, personGuest} {
 		who := roster.Person{
 			ID:    roster.PersonID(id),
@@ -428,10 +437,12 @@ func newSpecExampleRunner(t *testing.T) *specExampleRunner {
 			t.Fatal(err)
 		}
 	}
+
 	admin := newSignedInDevice(t, r, personOffice)
 	addSpecUnit(admin, personBinh)
 	first := admin.upload("a.pdf", servertest.PDF("first", 20)).Hash
 	second := admin.upload("b.pdf", servertest.PDF("second", 20)).Hash
+
 	s.replacer = strings.NewReplacer(
 		"FIRST",
 		first,
@@ -448,9 +459,11 @@ func newSpecExampleRunner(t *testing.T) *specExampleRunner {
 		"2026-11-24T",
 		time.Now().AddDate(0, 0, 1).Format("2006-01-02T"),
 	)
+
 	for _, e := range commandExamples(t) {
 		s.exampleBodyByKey[e.key] = e.body
 	}
+
 	return s
 }
 
@@ -465,12 +478,14 @@ func TestServerAcceptsSpecCommands(t *testing.T) { // [C1] [H16]
 			t.Errorf("%s: specExampleSetupsByCommandKind has no entry for %s", e.position, e.key)
 			continue
 		}
+
 		id := fmt.Sprint("m-example-", n)
 		s.runSetupSteps(id, f.stage, f.before)
 		if e.key == "attendance.correct" { // the arrival must be within the sitting
 			e.body = strings.Replace(e.body, "2026-11-24T01:20:00Z", s.room.Now().UTC().Format(time.RFC3339Nano), 1)
 			s.room.AdvanceClock(time.Second)
 		}
+
 		m := s.mustSendCommand(id, f.who, e.body)
 		if m.Type != protocol.TypeCommandDone || len(m.PositionsAfterCommand) == 0 && !commandsWithEventsHiddenFromSender[e.key] {
 			t.Errorf("%s: the server answers %s with %s %s %s", e.position, e.body, m.Type, m.Code, m.What)
@@ -479,6 +494,7 @@ func TestServerAcceptsSpecCommands(t *testing.T) { // [C1] [H16]
 			s.mustSendCommand(id, f.who, `{"kind":"document.set_handling","data":{"item":"i-03","document":"d-1"}}`)
 		}
 	}
+
 	if len(all) < len(specExampleSetupsByCommandKind) {
 		t.Errorf("%d examples were found for %d meetings", len(all), len(specExampleSetupsByCommandKind))
 	}

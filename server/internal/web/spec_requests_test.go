@@ -34,6 +34,7 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 			t.Fatal(err)
 		}
 	}
+
 	admin := newSignedInDevice(t, r, personOffice)
 	addSpecUnit(admin, personAn)
 	hash := admin.upload("a.pdf", servertest.PDF("turned", 3)).Hash
@@ -66,6 +67,7 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 		if body == "MailSettings" {
 			continue // this room's mail server is fixed; see TestMailPasswordStaysOnServer
 		}
+
 		if body == "IdentitySettings" || body == "IdentityLinks" {
 			continue // they need a directory; see TestSpecExamplesAreAccepted in package identity
 		}
@@ -78,6 +80,7 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 		if body == "PassageChange" {
 			continue // needs a current ETag; see report_text_test.go
 		}
+
 		if slices.Contains(
 			[]string{
 				"ConfigureOfficial", "SubmitOfficial", "OfficialFile", "NumberOfficial", "IssueOfficial",
@@ -89,29 +92,36 @@ func TestServerAcceptsSpecRequests(t *testing.T) { // [H6]
 			// each step needs the result of the one before; see TestServerAcceptsSpecOfficialSteps and TestServerAcceptsSpecSigningSteps
 			continue
 		}
+
 		found := specExamplesWithLabel(t, body)
 		if body == "Person" { // SPEC.md shows it only inside other examples
 			found = []specExample{{body: `{"id":"p-binh","kind":"person","name":"Lê Văn Bình"}`}}
 		}
+
 		if len(found) != 1 {
 			t.Errorf("SPEC.md has %d examples of %s", len(found), body)
 			continue
 		}
+
 		method, path, _ := strings.Cut(route, " ")
 		who := admin
+
 		person := "p-binh"              // added by an earlier example
 		if body == "ChangePINRequest" { // the example changes the caller's own PIN
 			who = &testDevice{t: t, room: r, http: admin.http, token: signInToken(t, r, personAn, anPIN)}
 			person = personAn
 		}
+
 		resp := who.do(method, strings.ReplaceAll(fill.Replace(path), "{person}", person), strings.NewReader(found[0].body), nil)
 		respBody, err := io.ReadAll(resp.Body)
 		_ = resp.Body.Close()
 		if err != nil || strconv.Itoa(resp.StatusCode) != want {
 			t.Errorf("%s with SPEC.md's %s: %d %s %v, want %s", route, body, resp.StatusCode, respBody, err, want)
 		}
+
 		requests++
 	}
+
 	if requests < 11 {
 		t.Errorf("only %d requests were found", requests)
 	}
@@ -128,12 +138,14 @@ func TestServerAcceptsSpecOfficialSteps(t *testing.T) { // [O5] [O6] [O7] [O8]
 			Replace(body)
 		v = f.step(d, minutesRef, name, json.RawMessage(body))
 	}
+
 	f.secretary.expectStatus(
 		"PUT",
 		f.path(minutesRef, "/settings"),
 		json.RawMessage(specExamplesWithLabel(t, "ConfigureOfficial")[0].body),
 		200,
 	)
+
 	step(f.secretary, "/submit", "SubmitOfficial", "")
 	step(f.chair, "/approve", "OfficialFile", v.File.Hash)
 	step(f.secretary, "/number", "NumberOfficial", "")
@@ -152,20 +164,24 @@ func TestServerAcceptsSpecSigningSteps(t *testing.T) { // [O12] [O13]
 		if err := json.Unmarshal([]byte(specExamplesWithLabel(t, label)[0].body), &body); err != nil {
 			t.Fatal(err)
 		}
+
 		for name, value := range values {
 			if body[name] == nil {
 				t.Errorf("SPEC.md's %s has no %q", label, name)
 			}
 			body[name] = value
 		}
+
 		if code := d.callJSON("POST", f.path(minutesRef, step), body, out); code != http.StatusOK {
 			t.Fatalf("SPEC.md's %s: %d %+v", label, code, out)
 		}
 	}
+
 	var picture bytes.Buffer
 	if err := png.Encode(&picture, image.NewGray(image.Rect(0, 0, 60, 30))); err != nil {
 		t.Fatal(err)
 	}
+
 	var begun, finished signingReply
 	post(
 		f.chair,
@@ -174,6 +190,7 @@ func TestServerAcceptsSpecSigningSteps(t *testing.T) { // [O12] [O13]
 		map[string]any{"hash": f.latestMinutes().File.Hash, "certificates": chairKey.Chain(), "image": picture.Bytes()},
 		&begun,
 	)
+
 	post(
 		f.chair,
 		"/signing/"+begun.ID,
@@ -181,6 +198,7 @@ func TestServerAcceptsSpecSigningSteps(t *testing.T) { // [O12] [O13]
 		map[string]any{"digest": begun.Digest, "signature": chairKey.Sign(begun.Digest)},
 		&finished,
 	)
+
 	f.wantSigned("secretary", f.signWithKey(f.secretary, official.SecretarySigner, secretaryKey), "", "chair secretary")
 	v := f.step(f.secretary, minutesRef, "/number", protocol.NumberOfficial{Version: 1, Serial: 7})
 	var urls protocol.SignServiceURLs
@@ -200,6 +218,7 @@ func signInToken(t *testing.T, r *servertest.Room, person, code string) string {
 		protocol.SignInRequest{Person: person, PIN: code, Device: protocol.Device{ID: "device-of-" + person}},
 		&s,
 	)
+
 	return s.Token
 }
 
@@ -208,6 +227,7 @@ func TestServerAcceptsSpecMessages(t *testing.T) { // [M3] [S3]
 	s := newSpecExampleRunner(t)
 	const id = "m-0041" // of the examples
 	s.runSetupSteps(id, "open", nil)
+
 	ws := newSignedInDevice(t, s.room, personAn).dial()
 	sent := 0
 	for _, e := range specExamplesWithLabel(t, "message") {
@@ -215,11 +235,13 @@ func TestServerAcceptsSpecMessages(t *testing.T) { // [M3] [S3]
 		if err := json.Unmarshal([]byte(e.body), &m); err != nil {
 			t.Fatal(err)
 		}
+
 		switch m.Type {
 		case protocol.TypeHello, protocol.TypeSubscribe, protocol.TypeUnsubscribe, protocol.TypePresence:
 		default:
 			continue // server messages and commands are tested elsewhere
 		}
+
 		ws.send(m)
 		sent++
 		if m.Type == protocol.TypeHello {
@@ -228,6 +250,7 @@ func TestServerAcceptsSpecMessages(t *testing.T) { // [M3] [S3]
 		if m.Type == protocol.TypeUnsubscribe {
 			continue // has no answer [S4]
 		}
+
 		for range m.StreamPositions {
 			got := ws.readUntil(protocol.TypeStream)
 			isRequested := func(at protocol.Position) bool { return at.Stream == got.Stream }
@@ -236,6 +259,7 @@ func TestServerAcceptsSpecMessages(t *testing.T) { // [M3] [S3]
 			}
 		}
 	}
+
 	ws.send(protocol.Message{Type: protocol.TypeSubscribe, StreamPositions: []protocol.Position{{Stream: "room"}}})
 	if got := ws.readUntil(protocol.TypeStream); got.Stream != "room" || sent < 8 {
 		t.Errorf("after %d messages: %+v", sent, got)

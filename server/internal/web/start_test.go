@@ -27,12 +27,14 @@ func (t *startTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	r.Header.Set("X-Phonghop-Start", "poll")
 	r.Header.Set(protocol.DeviceKeyHeader, "secret")
 	r.Header.Set("If-None-Match", t.etag)
+
 	resp, err := t.RoundTripper.RoundTrip(r)
 	if err == nil {
 		t.etag = resp.Header.Get("ETag")
 		t.cookies = append(t.cookies, resp.Cookies()...)
 		t.idleLimit = resp.Header.Get("X-Phonghop-Idle-Limit")
 	}
+
 	return resp, err
 }
 
@@ -81,12 +83,14 @@ func TestVoteStatusListsLoadingBrowsers(t *testing.T) { // [Q7]
 	if status, _ := b.open(path); status != http.StatusNotModified {
 		t.Errorf("an unchanged page: %d", status)
 	}
+
 	h.openVote("v", poll.NamesShownLive)
 	for _, path := range []string{path, "/read/" + testMeetingID, "/read"} {
 		if _, page := b.open(path); !strings.Contains(page, "Phiếu sẽ hiện") {
 			t.Errorf("%s does not announce the vote: %s", path, page)
 		}
 	}
+
 	loading := func(d *testDevice) []poll.PersonID {
 		var view protocol.VoteView
 		d.callJSON("GET", votesPath+"v", nil, &view)
@@ -95,6 +99,7 @@ func TestVoteStatusListsLoadingBrowsers(t *testing.T) { // [Q7]
 	if got := loading(h.chair); !slices.Equal(got, []poll.PersonID{"voter-00"}) || len(loading(h.members[1])) > 0 {
 		t.Errorf("the chair sees %v loading, and a member %v", got, loading(h.members[1]))
 	}
+
 	r.AdvanceClock(11 * time.Second)
 	if got := loading(h.chair); len(got) > 0 {
 		t.Errorf("after the browser was closed, the chair sees %v loading", got)
@@ -106,11 +111,13 @@ func TestStartPageLeavesALostDeviceToTheClient(t *testing.T) { // [H6]
 	b, _ := signInOnStartPage(t, r, servertest.Delegate, "personal")
 	admin := newSignedInDevice(t, r, servertest.Secretary)
 	admin.callJSON("DELETE", "/v1/people/"+servertest.Delegate+"/devices/"+admin.devicesOf(servertest.Delegate)[0].ID, nil, nil)
+
 	for _, path := range []string{"/read", "/read/sign-in"} {
 		if status, page := b.open(path); status != http.StatusConflict || page != "" {
 			t.Errorf("%s: %d %s", path, status, page)
 		}
 	}
+
 	form := url.Values{"person": {servertest.Chair}, "pin": {servertest.PIN}, "device": {"tablet-7"}}
 	if status, _ := b.send("/read/sign-in", form, b.baseURL); status != http.StatusConflict {
 		t.Errorf("a new sign-in: %d", status)
@@ -121,10 +128,12 @@ func TestStartPageAtLevel3(t *testing.T) { // [G31] [G33] [G35]
 	r := servertest.New(t)
 	prepareMeeting(t, r)
 	s := newStrictRoom(t, r, security.Level3)
+
 	b, start := newStartPage(t, r)
 	if _, page := b.open("/read"); strings.Contains(page, "Đỗ Khắc Tường") {
 		t.Error("an unapproved device sees the names")
 	}
+
 	form := url.Values{
 		"name":    {"Đỗ Khắc Tường"},
 		"pin":     {servertest.PIN},
@@ -133,17 +142,20 @@ func TestStartPageAtLevel3(t *testing.T) { // [G31] [G33] [G35]
 		"usage":   {"personal"},
 		"device":  {"tablet-7"},
 	}
+
 	_, page := b.send("/read/sign-in", form, b.baseURL)
 	var list protocol.Security
 	s.admin.callJSON("GET", "/v1/security", nil, &list)
 	if d := list.Devices[0]; d.Approved || !strings.Contains(page, d.Code) {
 		t.Fatalf("the page lacks the code of %+v: %s", d, page)
 	}
+
 	s.admin.callJSON("PUT", "/v1/security/devices/"+list.Devices[0].ID, nil, nil)
 	if _, page := b.send("/read/sign-in", form, b.baseURL); !strings.Contains(page, `data-person="`+servertest.Chair) ||
 		start.idleLimit != "300" {
 		t.Fatalf("after the approval, with an idle limit of %q: %s", start.idleLimit, page)
 	}
+
 	client := newSignedInDevice(t, r, "")
 	client.token = start.cookies[0].Value
 	client.runCommand(testMeetingID, meeting.OpenSitting{})
@@ -159,6 +171,7 @@ func TestStartPageSendsTheSetupOfTOTPToTheClient(t *testing.T) { // [G32]
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	b, _ := newStartPage(t, r)
 	form := url.Values{
 		"person":  {servertest.Secretary},
@@ -175,6 +188,7 @@ func TestStartPageSendsTheSetupOfTOTPToTheClient(t *testing.T) { // [G32]
 func TestListOfSeveralRunningMeetingsHasNoCheckIn(t *testing.T) { // [C20]
 	r := servertest.New(t)
 	h := newVoteFixture(t, r, 1)
+
 	b, _ := signInOnStartPage(t, r, servertest.Delegate, "personal")
 	if _, page := b.open("/read/" + testMeetingID); !strings.Contains(page, "/check-in") {
 		t.Fatalf("the agenda has no check-in: %s", page)
@@ -182,6 +196,7 @@ func TestListOfSeveralRunningMeetingsHasNoCheckIn(t *testing.T) { // [C20]
 	if _, page := b.open("/read"); !strings.Contains(page, "/check-in") {
 		t.Fatalf("the list of one running meeting has no check-in: %s", page)
 	}
+
 	h.secretary.runCommand("other", meeting.Create{Description: meeting.Description{Title: "Họp giao ban"}})
 	for _, p := range []meeting.Participant{
 		{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}},
@@ -190,12 +205,14 @@ func TestListOfSeveralRunningMeetingsHasNoCheckIn(t *testing.T) { // [C20]
 	} {
 		h.secretary.runCommand("other", meeting.SetParticipant{Participant: p})
 	}
+
 	h.secretary.runCommand("other", meeting.AddItem{ID: "first", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	h.secretary.runCommand("other", meeting.Publish{})
 	h.chair.runCommand("other", meeting.OpenSitting{})
 	if _, page := b.open("/read"); strings.Contains(page, "/check-in") || strings.Count(page, "data-now") != 2 {
 		t.Errorf("the list of two running meetings: %s", page)
 	}
+
 	h.openVote("v", poll.NamesShownLive)
 	voter := newNoScriptBrowser(t, r)
 	voter.signIn("voter-00")

@@ -20,6 +20,7 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 	p := newRoleFixture(t)
 	p.advanceMeetingToPhase(meeting.Published)
 	chair := p.devices[servertest.Chair].connect()
+
 	assign := func(id string, of task.Source) {
 		t.Helper()
 		m := chair.taskCommand(servertest.Chair, id, task.Assign{
@@ -32,9 +33,11 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 			t.Fatalf("%+v", m)
 		}
 	}
+
 	assign("t-open", task.Source{Meeting: testMeetingID, Item: "open"})
 	assign("t-closed", task.Source{Meeting: testMeetingID, Item: "closed"})
 	assign("t-own", task.Source{})
+
 	for _, c := range []struct{ who, query, want string }{
 		{servertest.Delegate, "", "t-open t-closed t-own"},
 		{servertest.Chair, "&meeting=" + testMeetingID, "t-open t-closed"},
@@ -51,8 +54,10 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 		if status != http.StatusOK {
 			t.Fatalf("%+v: %d %s", c, status, data)
 		}
+
 		text := servertest.DOCXText(t, []byte(data))
 		_, workbook := p.devices[c.who].fetch("/v1/tasks?format=xlsx" + c.query)
+
 		cells := unzip(t, workbook).text()
 		for _, id := range []string{"t-open", "t-closed", "t-own"} {
 			want := strings.Contains(c.want, id)
@@ -61,6 +66,7 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 			}
 		}
 	}
+
 	lead := p.devices[servertest.Delegate].connect()
 	for _, step := range []string{"first", "latest"} {
 		lead.taskCommand(servertest.Delegate, step, task.Report{
@@ -68,11 +74,13 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 			Message: task.Message{Step: task.StepID(step), Text: "Báo cáo " + step},
 		})
 	}
+
 	_, review := p.devices[servertest.Secretary].readResponse("GET", "/v1/tasks?format=docx&review", nil)
 	text := servertest.DOCXText(t, []byte(review))
 	if !strings.Contains(text, "Báo cáo latest") || strings.Contains(text, "Báo cáo first") {
 		t.Errorf("the review lacks the latest report: %s", text)
 	}
+
 	for who, want := range map[string]string{
 		servertest.Secretary: "[t-closed t-open]",
 		meetingSecretary:     "[t-open]",
@@ -83,23 +91,28 @@ func TestTaskBoardAccess(t *testing.T) { // [Z8]
 		var listed protocol.MeetingTasks
 		_, body := p.devices[who].readResponse("GET", "/v1/meeting-tasks", nil)
 		err := json.Unmarshal([]byte(body), &listed)
+
 		ids := []task.ID{}
 		for _, x := range listed.Tasks {
 			ids = append(ids, x.ID)
 		}
+
 		slices.Sort(ids)
 		if err != nil || fmt.Sprint(ids) != want || strings.Contains(body, "Báo cáo") {
 			t.Errorf("%s gets %s, want the tasks %s without their reports; %v", who, body, want, err)
 		}
 	}
+
 	var figures protocol.TaskStats
 	status := p.devices[meetingSecretary].callJSON("GET", "/v1/task-stats", nil, &figures)
 	if status != http.StatusOK || len(figures.Stats) != 1 || figures.Stats[0].OpenCount != 1 {
 		t.Errorf("%d, %+v", status, figures)
 	}
+
 	ref := task.Ref{Task: "t-open"}
 	lead.taskCommand(servertest.Delegate, "submit", task.Submit{Ref: ref, Message: task.Message{Step: "done", Text: "Bị trả lại"}})
 	chair.taskCommand(servertest.Chair, "return", task.Return{Ref: ref, Result: "done", Text: "Làm tiếp"})
+
 	for _, isReplaced := range []bool{false, true} {
 		_, review = p.devices[servertest.Secretary].readResponse("GET", "/v1/tasks?format=docx&review", nil)
 		if text := servertest.DOCXText(t, []byte(review)); strings.Contains(text, "Bị trả lại") == isReplaced {
@@ -117,26 +130,31 @@ func TestTaskCalendar(t *testing.T) { // [Z9]
 	chair := newSignedInDevice(t, r, servertest.Chair).connect()
 	nobody := newSignedInDevice(t, r, servertest.Guest)
 	nobody.token = ""
+
 	chair.taskCommand(servertest.Chair, "k1", task.Assign{
 		Ref:         task.Ref{Task: "t-1"},
 		Description: "Trình phương án",
 		Due:         "2100-03-05",
 		Assignee:    task.Party{Person: servertest.Delegate},
 	})
+
 	var at, next protocol.TaskCalendar
 	d.callJSON("GET", "/v1/task-calendar", nil, &at)
 	if at.Path != "" {
 		t.Errorf("calendar = %+v before it was created, want none", at)
 	}
+
 	d.callJSON("POST", "/v1/task-calendar", nil, &at)
 	status, text := nobody.readResponse("GET", at.Path, nil)
 	if status != http.StatusOK || !strings.Contains(text, "DTSTART;VALUE=DATE:21000305") {
 		t.Errorf("%d %s", status, text)
 	}
+
 	d.callJSON("POST", "/v1/task-calendar", nil, &next)
 	if status, _ := nobody.readResponse("GET", at.Path, nil); status != http.StatusNotFound || next.Path == at.Path {
 		t.Errorf("the former address: %d", status)
 	}
+
 	d.callJSON("GET", "/v1/task-calendar", nil, &at)
 	if at != next {
 		t.Errorf("calendar = %+v, want %+v", at, next)

@@ -39,6 +39,7 @@ func TestTimestampsNeverBlockIssuingAndCanBeAddedLater(t *testing.T) { // [H19b]
 	if status := desk.setTimestampServer(server.URL); status.Trusted || status.Authority == "" {
 		t.Errorf("an unknown authority: %+v", status)
 	}
+
 	f.wantSigned("with an unknown authority", f.signWithKey(desk, official.SecretarySigner, secretaryKey), "", "secretary")
 	desk.readResponse("POST", "/v1/signature-trust", bytes.NewBuffer(authority.Issuer.Raw))
 	f.wantSigned("with a trusted authority", f.signWithKey(f.chair, official.ChairSigner, chairKey), "", "secretary chair")
@@ -47,6 +48,7 @@ func TestTimestampsNeverBlockIssuingAndCanBeAddedLater(t *testing.T) { // [H19b]
 	f.step(desk, minutesRef, "/number", protocol.NumberOfficial{Version: 1})
 	f.wantSigned("without a connection", f.signWithKey(desk, official.Seal, officeKey), "", "secretary chair seal")
 	v := f.step(desk, minutesRef, "/issue", protocol.IssueOfficial{Version: 1, Hash: f.latestMinutes().LatestFile().Hash})
+
 	got := fmt.Sprint(
 		v.Revisions[0].Signatures[0].Timestamped,
 		v.Revisions[1].Signatures[0].Timestamped,
@@ -62,6 +64,7 @@ func TestTimestampsNeverBlockIssuingAndCanBeAddedLater(t *testing.T) { // [H19b]
 	if !slices.ContainsFunc(status.Warnings, func(w protocol.ExportWarning) bool { return w.Code == protocol.WarningNoTimestamp }) {
 		t.Errorf("archive without a connection: %+v", status.Warnings)
 	}
+
 	desk.setTimestampServer("")
 	refuseTimestamp(409, protocol.CodeTimestampServerMissing)
 	desk.setTimestampServer(authority.ServeTimestamps(t, f.room.Now).URL)
@@ -70,6 +73,7 @@ func TestTimestampsNeverBlockIssuingAndCanBeAddedLater(t *testing.T) { // [H19b]
 	desk.readResponse("POST", "/v1/signature-trust", bytes.NewBuffer(authority.RevocationListAt(f.room.Now())))
 	later := f.step(desk, minutesRef, "/timestamp", protocol.OfficialFile{Version: 1})
 	issued := f.read(f.delegate, minutesRef, v.LatestFile().Hash)
+
 	extended := f.read(f.delegate, minutesRef, later.ArchivalFile().Hash)
 	if later.LacksTimestamp() ||
 		later.LatestFile() != v.LatestFile() ||
@@ -94,12 +98,14 @@ func TestSlowTimestampServerHoldsNoSlot(t *testing.T) { // [H80] [O19]
 	var duringRequest atomic.Pointer[func()]
 	authority := signtest.NewTimestampAuthority()
 	f.secretary.readResponse("POST", "/v1/signature-trust", bytes.NewBuffer(authority.Issuer.Raw))
+
 	f.secretary.setTimestampServer(authority.ServeTimestamps(t, func() time.Time {
 		if run := duringRequest.Swap(nil); run != nil {
 			(*run)()
 		}
 		return f.room.Now()
 	}).URL)
+
 	var isExported atomic.Bool
 	duringRequest.Store(new(func() { // a person has one slot for ZIP files
 		f.secretary.export(protocol.ExportRequest{Kind: protocol.ExportData, Meeting: testMeetingID})
@@ -117,6 +123,7 @@ func TestVerifyFindsRemovedMinutesDespiteNewChecksums(t *testing.T) { // [X7]
 	f.room.AdvanceClock(protocol.SigningTimeout)
 	issued := f.issue(minutesRef, 1)
 	f.room.AdvanceClock(protocol.SigningTimeout)
+
 	problems := func(file []byte) string {
 		t.Helper()
 		report, err := app.VerifyExport(t.Context(), app.RoomStorageLocation{Dir: f.room.Dir()}, "", saveExport(t, file))
@@ -125,8 +132,10 @@ func TestVerifyFindsRemovedMinutesDespiteNewChecksums(t *testing.T) { // [X7]
 		}
 		return strings.Join(report.Problems, "\n")
 	}
+
 	archive, _ := f.secretary.export(archiveRequest)
 	data, _ := f.secretary.export(protocol.ExportRequest{Kind: protocol.ExportData})
+
 	ofGuest, _ := f.guest.export(protocol.ExportRequest{Kind: protocol.ExportData})
 	if got := problems(archive) + problems(data) + problems(ofGuest); got != "" {
 		t.Errorf("true exports: %s", got)
@@ -138,6 +147,7 @@ func TestVerifyFindsRemovedMinutesDespiteNewChecksums(t *testing.T) { // [X7]
 			delete(files, name)
 		}
 	}
+
 	files.rewriteChecksums()
 	wantTexts(t, strings.Join(verifyExport(t, files.zip(t)).Problems, "\n"), "lacks the issued documents")
 	wantTexts(t, problems(files.zip(t)), "lacks the issued documents")
@@ -153,6 +163,7 @@ func TestVerifyFindsRemovedMinutesDespiteNewChecksums(t *testing.T) { // [X7]
 			}
 		}
 	}
+
 	if removedCount < 3 {
 		t.Errorf("%d files were removed, want at least the minutes, an item's document and the index", removedCount)
 	}
@@ -164,6 +175,7 @@ func TestVerifyFindsRemovedMinutesDespiteNewChecksums(t *testing.T) { // [X7]
 		f.secretary.upload("a.pdf", f.read(f.secretary, minutesRef, issued.LatestFile().Hash)).Hash,
 		meeting.Handling{NoDownload: true},
 	)
+
 	archive, _ = f.secretary.export(archiveRequest)
 	if problems(archive) != "" {
 		t.Errorf("a package without confidential minutes: %s", problems(archive))

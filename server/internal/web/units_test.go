@@ -30,17 +30,20 @@ func newUnits(t *testing.T, r *servertest.Room) (admin, head *testDevice) {
 			}},
 		http.StatusNoContent,
 	)
+
 	head.expectStatus(
 		"POST",
 		"/v1/organization/changes",
 		org.Change{Units: []org.Unit{{ID: "audit", Parent: "finance", Name: "Thanh tra"}}},
 		http.StatusNoContent,
 	)
+
 	head.expectStatus("POST", "/v1/people", protocol.CreatePersonRequest{
 		Person:    roster.Person{ID: "auditor", Name: "Vũ Thị Chi"},
 		PIN:       servertest.PIN,
 		Positions: []org.Position{{Unit: "audit"}},
 	}, http.StatusCreated)
+
 	return admin, head
 }
 
@@ -60,6 +63,7 @@ func TestUnitAdministratorManagesOnlyOwnAccounts(t *testing.T) { // [U3] [U4]
 		protocol.CreatePersonRequest{Person: roster.Person{ID: "x", Name: "X"}, PIN: servertest.PIN},
 		http.StatusForbidden,
 	)
+
 	head.expectStatus("PUT", "/v1/people/"+servertest.Chair+"/pin", protocol.ChangePINRequest{New: servertest.PIN}, http.StatusForbidden)
 	head.expectStatus("PUT", "/v1/people/"+servertest.Chair+"/lock", protocol.AccountLock{On: true}, http.StatusForbidden)
 	head.expectStatus("PUT", "/v1/people/auditor/pin", protocol.ChangePINRequest{New: servertest.PIN}, http.StatusNoContent)
@@ -72,11 +76,13 @@ func TestUnitAdministratorManagesOnlyOwnAccounts(t *testing.T) { // [U3] [U4]
 		http.StatusForbidden,
 		protocol.CodeAccountProtected,
 	)
+
 	socket := auditor.connect()
 	head.expectStatus("PUT", "/v1/people/auditor/lock", protocol.AccountLock{On: true}, http.StatusNoContent)
 	if code := socket.waitForClose(); code != protocol.CloseSignInRequired {
 		t.Errorf("close code %d", code)
 	}
+
 	auditor.expectError("GET", "/v1/me", nil, http.StatusUnauthorized, protocol.CodeSignInRequired)
 	signIn := protocol.SignInRequest{Person: "auditor", PIN: servertest.PIN, Device: protocol.Device{ID: "locked-device", Name: "Tablet"}}
 	auditor.expectError("POST", "/v1/sessions", signIn, http.StatusUnauthorized, protocol.CodeAccountLocked)
@@ -85,6 +91,7 @@ func TestUnitAdministratorManagesOnlyOwnAccounts(t *testing.T) { // [U3] [U4]
 	if len(log.Records) < 2 || log.Records[0].Code != protocol.CodeAccountLocked || log.Records[1].What != protocol.AccountLocked {
 		t.Errorf("sign-in log: %+v", log.Records)
 	}
+
 	admin.expectStatus("PUT", "/v1/people/auditor/lock", protocol.AccountLock{}, http.StatusNoContent)
 	auditor.expectStatus("POST", "/v1/sessions", signIn, http.StatusCreated)
 }
@@ -93,6 +100,7 @@ func TestUnitAdministratorCannotAddADouble(t *testing.T) { // [U3]
 	r := servertest.New(t)
 	r.AddOffice()
 	admin, head := newUnits(t, r)
+
 	request := func(id roster.PersonID, name string) protocol.CreatePersonRequest {
 		return protocol.CreatePersonRequest{
 			Person:    roster.Person{ID: id, Name: name},
@@ -100,6 +108,7 @@ func TestUnitAdministratorCannotAddADouble(t *testing.T) { // [U3]
 			Positions: []org.Position{{Unit: "audit", Title: "Chủ tịch"}},
 		}
 	}
+
 	for _, name := range []string{"Đỗ Khắc Tường", "ĐỖ KHẮC TƯỜNG.", "Do Khac Tuong", "Ông Đỗ Khắc Tường (Chủ tịch)", "Đỗ Khắc-Tường 2",
 		"Đỗ Khắc Tường Chủ tịch", "Đỗ Khắc Tườn\u0261", "Ðỗ Khắc Tường", "Đỗ \u041ahắc Tường"} {
 		if head.callJSON("POST", "/v1/people", request("double", name), nil) < 400 ||
@@ -107,6 +116,7 @@ func TestUnitAdministratorCannotAddADouble(t *testing.T) { // [U3]
 			t.Fatalf("%q was accepted", name)
 		}
 	}
+
 	head.expectError("POST", "/v1/people", request("double", "Đỗ Khắc Tường"), http.StatusUnprocessableEntity, protocol.CodeNameReserved)
 	head.expectStatus("POST", "/v1/people", request("in-the-unit", "Vũ Thị Chi"), http.StatusUnprocessableEntity)
 	head.expectStatus("POST", "/v1/people", request("longer", "Vũ Thị Chi Mai"), http.StatusCreated)
@@ -119,12 +129,14 @@ func TestUnitAdministratorCannotRedirectMail(t *testing.T) { // [U3]
 	own := roster.Contact{Mail: "chi@example.org"}
 	admin.expectStatus("PUT", "/v1/people/auditor/contact", own, http.StatusOK)
 	person := r.Services().Registry.Roster().State().People["auditor"]
+
 	head.callJSON(
 		"POST",
 		"/v1/people",
 		protocol.CreatePersonRequest{Person: person, Contact: roster.Contact{Mail: "head@example.org"}},
 		nil,
 	)
+
 	if contacts, err := r.Services().Mail.Contacts(t.Context()); contacts["auditor"] != own {
 		t.Errorf("contact %+v, %v", contacts["auditor"], err)
 	}
@@ -142,6 +154,7 @@ func TestUnitMeetingsByRoleAndViewer(t *testing.T) { // [U10] [U6] [U1]
 			admin.runCommand(id, c)
 		}
 	}
+
 	item := meeting.AddItem{ID: "i", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo", Unit: "thanh tra"}}
 	restricted := item
 	restricted.Restricted = true
@@ -151,10 +164,12 @@ func TestUnitMeetingsByRoleAndViewer(t *testing.T) { // [U10] [U6] [U1]
 	create("joined", "", meeting.SetParticipant{Participant: meeting.Participant{Person: "auditor"}}, meeting.Publish{})
 	create("prepared", "", item, meeting.Publish{})
 	create("restricted", "", restricted, meeting.Publish{})
+
 	expect := func(d *testDevice, query, want string) {
 		t.Helper()
 		var list protocol.UnitMeetings
 		d.callJSON("GET", "/v1/units/finance/meetings"+query, nil, &list)
+
 		got := ""
 		for _, m := range list.Meetings {
 			got += " " + m.ID
@@ -162,10 +177,12 @@ func TestUnitMeetingsByRoleAndViewer(t *testing.T) { // [U10] [U6] [U1]
 				got += "(" + string(unit) + ")"
 			}
 		}
+
 		if got != want {
 			t.Errorf("%q: got %q, want %q", query, got, want)
 		}
 	}
+
 	expect(admin, "?role=hosts", " draft hosted")
 	expect(head, "", " hosted invited(finance) joined prepared")
 	expect(head, "?role=attends", " invited(finance) joined")
@@ -178,11 +195,13 @@ func TestUnitMeetingsByRoleAndViewer(t *testing.T) { // [U10] [U6] [U1]
 		head.callJSON("GET", "/v1/meetings", nil, &list)
 		return list.UnitInvitations
 	}
+
 	before := unanswered()
 	head.runCommand("invited", meeting.NameAttendees{Unit: "finance", People: []meeting.PersonID{"auditor"}})
 	if before != 1 || unanswered() != 0 {
 		t.Errorf("unanswered invitations: %d, then %d", before, unanswered())
 	}
+
 	head.expectStatus("GET", "/v1/meetings/invited", nil, http.StatusNotFound)
 	newSignedInDevice(t, r, "auditor").expectStatus("GET", "/v1/meetings/invited", nil, http.StatusOK)
 	admin.expectError("POST", "/v1/organization/changes", org.Change{RemovedUnits: []org.UnitID{"health"}}, http.StatusConflict, "in_use")
@@ -194,6 +213,7 @@ func TestUnitAdministratorCannotTakeOverPrivilegedAccounts(t *testing.T) { // [U
 		return meeting.SetParticipant{Participant: p}
 	}
 	named := meeting.NameAttendees{Unit: "finance", People: []meeting.PersonID{"auditor"}}
+
 	restricted := meeting.AddItem{
 		ID:         "i",
 		Type:       meeting.ItemReport,
@@ -201,6 +221,7 @@ func TestUnitAdministratorCannotTakeOverPrivilegedAccounts(t *testing.T) { // [U
 		Restricted: true,
 		Audience:   named.People,
 	}
+
 	for name, test := range map[string]struct {
 		inMeeting, inLibrary []meeting.Command
 		isManageable         bool
@@ -221,9 +242,11 @@ func TestUnitAdministratorCannotTakeOverPrivilegedAccounts(t *testing.T) { // [U
 			}, test.inMeeting...) {
 				admin.runCommand("m", c)
 			}
+
 			for _, c := range test.inLibrary {
 				admin.runCommand(meeting.SharedShelfID, c)
 			}
+
 			auditor := r.Services().Registry.Roster().State().People["auditor"]
 			for _, request := range []struct {
 				method, path string
@@ -249,6 +272,7 @@ func TestInvitedUnitIsMailedOnce(t *testing.T) { // [U6]
 	admin, _ := newUnits(t, r)
 	f := &officialFixture{t: t, room: r, secretary: admin}
 	f.setAddresses()
+
 	restartAfter := func(commands ...meeting.Command) {
 		for _, c := range commands {
 			admin.runCommand("m", c)
@@ -256,12 +280,14 @@ func TestInvitedUnitIsMailedOnce(t *testing.T) { // [U6]
 		r.Stop()
 		r.Start()
 	}
+
 	restartAfter(
 		meeting.Create{Description: meeting.Description{Title: "Họp"}},
 		meeting.InviteUnit{Unit: "audit"},
 		meeting.InviteUnit{Unit: "health"},
 		meeting.SetParticipant{Participant: meeting.Participant{Person: servertest.Chair, Roles: []meeting.Role{meeting.Chair}}},
 	)
+
 	f.wantEmails()
 	restartAfter(meeting.Publish{})
 	f.wantEmails(servertest.Guest)
@@ -273,6 +299,7 @@ func TestOnlyMeetingsStillToBeHeldFollowTheOffice(t *testing.T) { // [U2] [U7]
 	r := servertest.New(t)
 	admin, _ := newUnits(t, r)
 	admin.expectStatus("PUT", "/v1/halls", roster.SetHall{ID: "a", Name: "Phòng A"}, http.StatusNoContent)
+
 	for id, days := range map[string]int{"past": -3, "next": 3} {
 		admin.runCommand(id, meeting.Create{
 			Description: meeting.Description{Title: id, Place: "phòng a", Starts: r.Now().AddDate(0, 0, days)},
@@ -285,8 +312,10 @@ func TestOnlyMeetingsStillToBeHeldFollowTheOffice(t *testing.T) { // [U2] [U7]
 			Type:    meeting.ItemReport,
 			Details: meeting.ItemDetails{Title: "Báo cáo", UnitID: "audit"},
 		})
+
 		admin.runCommand(id, meeting.Publish{})
 	}
+
 	admin.expectStatus("PUT", "/v1/halls", roster.SetHall{ID: "a", Name: "Phòng B"}, http.StatusNoContent)
 	admin.expectStatus(
 		"POST",
@@ -294,18 +323,21 @@ func TestOnlyMeetingsStillToBeHeldFollowTheOffice(t *testing.T) { // [U2] [U7]
 		org.Change{Units: []org.Unit{{ID: "audit", Parent: "finance", Name: "Kiểm tra"}}},
 		http.StatusNoContent,
 	)
+
 	admin.expectStatus(
 		"PUT",
 		"/v1/people/auditor",
 		roster.Person{Name: "Vũ Thị Chi", Honorific: roster.Madam, Position: "Giám đốc", Unit: "Sở Mới"},
 		http.StatusOK,
 	)
+
 	admin.expectStatus(
 		"PUT",
 		"/v1/people/auditor",
 		roster.Person{Name: "Vũ Thị Chí", Honorific: roster.Madam, Position: "Giám đốc", Unit: "Sở Mới"},
 		http.StatusOK,
 	)
+
 	for id, want := range map[string]string{"past": "Phòng A|Thanh tra||Thanh tra", "next": "Phòng B|Kiểm tra|bà|Giám đốc Sở Mới"} {
 		s, err := r.Services().Registry.UnfilteredOutline(t.Context(), id)
 		if err != nil {
@@ -335,21 +367,25 @@ func TestUnitDraftGivesNoRightsOutsideIt(t *testing.T) { // [U14]
 		From: servertest.Chair,
 		Due:  time.Now().AddDate(0, 0, 7).Format(time.DateOnly),
 	})
+
 	admin.expectStatus("PUT", "/v1/people/"+servertest.Chair+"/contact", roster.Contact{Mail: "chutich@hailam.gov.vn"}, http.StatusOK)
 	knowsAddress := func(d *testDevice) bool {
 		var status protocol.Invitations
 		d.callJSON("GET", "/v1/meetings/own/invitations", nil, &status)
 		return slices.ContainsFunc(status.People, func(p protocol.Invitee) bool { return p.Mail != "" })
 	}
+
 	isAsked := func() bool { return len(r.Services().Registry.SubmissionRequests(servertest.Chair)) > 0 }
 	if knowsAddress(head) || isAsked() {
 		t.Errorf("the draft reveals an address: %t, or asks for a document: %t", knowsAddress(head), isAsked())
 	}
+
 	restrict := meeting.SetDocumentHandling{Item: "i", Document: "d", Handling: meeting.Handling{NoDownload: true}}
 	head.expectCommandRefused("own", restrict, http.StatusConflict, meeting.BadState)
 	if r.Services().Registry.IsConfidential(file.Hash) {
 		t.Error("the draft restricts a file in all meetings")
 	}
+
 	socket := head.connect()
 	assign := func(id string) bool {
 		c := task.Assign{
@@ -363,12 +399,14 @@ func TestUnitDraftGivesNoRightsOutsideIt(t *testing.T) { // [U14]
 	if assign("before") {
 		t.Error("a task was assigned in the chair's name")
 	}
+
 	head.expectStatus("GET", "/v1/register", nil, http.StatusForbidden)
 	admin.runCommand("own", meeting.TakeOver{})
 	head.expectStatus("GET", "/v1/register", nil, http.StatusForbidden)
 	if !knowsAddress(admin) || !isAsked() {
 		t.Error("the takeover does not lift the limits")
 	}
+
 	admin.runCommand("own", meeting.SetParticipant{
 		Participant: meeting.Participant{Person: servertest.Guest, Roles: []meeting.Role{meeting.Secretary}},
 	})

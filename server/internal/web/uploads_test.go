@@ -19,6 +19,7 @@ func (d *testDevice) uploadChunk(query string, data []byte) (int, string, protoc
 	d.t.Helper()
 	resp := d.do("POST", "/v1/documents?name=a.pdf&"+query, bytes.NewReader(data), map[string]string{"Content-Type": "application/pdf"})
 	defer func() { _ = resp.Body.Close() }()
+
 	var out struct {
 		protocol.Problem
 		protocol.UploadResponse
@@ -26,6 +27,7 @@ func (d *testDevice) uploadChunk(query string, data []byte) (int, string, protoc
 	if err := json.NewDecoder(resp.Body).Decode(&out); err != nil {
 		d.t.Fatal(err)
 	}
+
 	return resp.StatusCode, out.Code, out.UploadResponse
 }
 
@@ -61,6 +63,7 @@ func TestUploadResumes(t *testing.T) { // [H17a]
 	if part := other.uploadProgress("u1"); part.Bytes != 0 {
 		t.Errorf("another user sees %d uploaded bytes, want 0", part.Bytes)
 	}
+
 	status, code, _ := other.uploadChunk(all(half), file[half:])
 	if status != http.StatusConflict || code != protocol.CodeWrongUploadOffset {
 		t.Errorf("another user resumes: got %d %s, want 409", status, code)
@@ -68,15 +71,18 @@ func TestUploadResumes(t *testing.T) { // [H17a]
 	if got := other.callJSON("DELETE", "/v1/uploads/u1", nil, nil); got != http.StatusNoContent {
 		t.Errorf("another user cancels: status = %d, want 204", got)
 	}
+
 	if status, code, _ := d.uploadChunk(all(half-1), file[half-1:]); status != http.StatusConflict ||
 		code != protocol.CodeWrongUploadOffset {
 		t.Errorf("from before its end: %d %s", status, code)
 	}
+
 	if status, _, created := d.uploadChunk(all(half), file[half:]); status != http.StatusCreated ||
 		created.Pages != 3 ||
 		created.Bytes != int64(len(file)) {
 		t.Errorf("the rest: %d %+v", status, created)
 	}
+
 	if part := d.uploadProgress("u1"); part.Bytes != 0 {
 		t.Errorf("progress = %d bytes after completion, want 0", part.Bytes)
 	}
@@ -99,14 +105,17 @@ func TestUploadsAreBounded(t *testing.T) {
 			t.Errorf("%s: %d %s", query, status, code)
 		}
 	}
+
 	status, code, _ := d.uploadChunk("upload=u1&from=0&size=9000000000000000000", []byte("%PDF-"))
 	if status != http.StatusRequestEntityTooLarge || code != "upload_too_large" {
 		t.Errorf("oversized upload: got %d %s, want 413", status, code)
 	}
+
 	d.expectError("GET", "/v1/uploads/..%2Fu1", nil, http.StatusNotFound, protocol.CodeNotFound)
 	chair := newSignedInDevice(t, r, servertest.Chair)
 	chair.expectError("GET", "/v1/uploads/u1", nil, http.StatusForbidden, protocol.CodeNotAllowed)
 	chair.expectError("DELETE", "/v1/uploads/u1", nil, http.StatusForbidden, protocol.CodeNotAllowed)
+
 	if status, code, _ := chair.uploadChunk("upload=u1&from=0", []byte("%PDF-")); status != http.StatusForbidden ||
 		code != protocol.CodeNotAllowed {
 		t.Errorf("who may not upload: %d %s", status, code)
@@ -120,10 +129,12 @@ func TestRotatePages(t *testing.T) { // [H17b]
 	const items = "/v1/meetings/m1/items/"
 	turn := protocol.RotatePagesRequest{Degrees: 90, Pages: []int{2}}
 	var created protocol.UploadResponse
+
 	got := d.callJSON("POST", items+"open/documents/"+open+"/rotated", turn, &created)
 	if got != http.StatusCreated || created.Hash == open || created.Pages != 20 || created.Name != "bao-cao.pdf" {
 		t.Errorf("turned: %d %+v", got, created)
 	}
+
 	for _, degrees := range []int{0, 45, 360, 450, -450} {
 		d.expectError(
 			"POST",
@@ -133,6 +144,7 @@ func TestRotatePages(t *testing.T) { // [H17b]
 			protocol.CodeInvalid,
 		)
 	}
+
 	d.expectError(
 		"POST",
 		items+"open/documents/"+open+"/rotated",
@@ -140,6 +152,7 @@ func TestRotatePages(t *testing.T) { // [H17b]
 		http.StatusBadRequest,
 		protocol.CodeInvalid,
 	)
+
 	newSignedInDevice(t, r, servertest.Chair).expectError(
 		"POST",
 		items+"open/documents/"+open+"/rotated",
@@ -147,6 +160,7 @@ func TestRotatePages(t *testing.T) { // [H17b]
 		http.StatusForbidden,
 		protocol.CodeNotAllowed,
 	)
+
 	d.runCommand("m2", meeting.Create{Description: meeting.Description{Title: "Giao ban"}})
 	d.runCommand("m2", meeting.SetParticipant{
 		Participant: meeting.Participant{Person: servertest.Delegate, Roles: []meeting.Role{meeting.Secretary}},

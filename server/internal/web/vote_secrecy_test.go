@@ -37,6 +37,7 @@ func (s *logCapture) Write(p []byte) (int, error) {
 func readAllFiles(t *testing.T, dir string) map[string][]byte {
 	t.Helper()
 	out := map[string][]byte{}
+
 	err := filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
 			return err
@@ -48,6 +49,7 @@ func readAllFiles(t *testing.T, dir string) map[string][]byte {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return out
 }
 
@@ -68,11 +70,13 @@ func TestDataDirDoesNotLinkVoterToChoice(t *testing.T) {
 	r := servertest.New(t)
 	h := newVoteFixture(t, r, 12)
 	h.openVote("v1", poll.Secret)
+
 	key := h.votePublicKey("v1")
 	var ballots []protocol.SecretBallot
 	for i, d := range h.members {
 		ballots = append(ballots, ballotWithMarks(h.obtainSignedBallot(d, "v1", key, byte(i+1)), i%3))
 	}
+
 	rand.Shuffle(len(ballots), func(i, j int) { ballots[i], ballots[j] = ballots[j], ballots[i] })
 	for _, b := range ballots {
 		h.castBallot(b, false)
@@ -93,12 +97,14 @@ func TestDataDirDoesNotLinkVoterToChoice(t *testing.T) {
 				}
 			}
 		}
+
 		for i := range h.members {
 			if bytes.Contains(data, bytes.Repeat([]byte{byte(i + 1)}, ballot.SeedSize)) {
 				t.Errorf("%s has the seed of voter %d", name, i)
 			}
 		}
 	}
+
 	if inBox != 2*len(ballots) { // each token and each signature, once
 		t.Fatalf("found %d tokens and signatures in the box: does the search work?", inBox)
 	}
@@ -111,11 +117,13 @@ func TestDataDirDoesNotLinkVoterToChoice(t *testing.T) {
 	checkClosedVoteData(t, r.Dir(), ballots)
 	log.mu.Lock()
 	defer log.mu.Unlock()
+
 	for _, b := range ballots {
 		if strings.Contains(log.String(), b.Token) {
 			t.Errorf("the log has a token: %s", log.String())
 		}
 	}
+
 	if strings.Contains(log.String(), "voter-") {
 		t.Errorf("the log names a voter: %s", log.String())
 	}
@@ -129,12 +137,14 @@ func checkClosedVoteData(t *testing.T, dir string, ballots []protocol.SecretBall
 	for _, b := range ballots {
 		sorted = append(sorted, b.Token)
 	}
+
 	slices.Sort(sorted)
 	all := readAllFiles(t, dir)
 	for name, data := range all {
 		if strings.HasPrefix(name, "ballots.db") && bytes.Contains(data, []byte("voter-")) {
 			t.Errorf("%s contains voter IDs", name)
 		}
+
 		last := -1
 		for _, token := range sorted {
 			at := bytes.Index(data, []byte(token))
@@ -144,6 +154,7 @@ func checkClosedVoteData(t *testing.T, dir string, ballots []protocol.SecretBall
 			last = max(last, at)
 		}
 	}
+
 	if _, ok := all["ballots.db-journal"]; ok {
 		t.Error("a journal is left")
 	}

@@ -37,12 +37,14 @@ func newVoteFixture(t *testing.T, r *servertest.Room, n int) *voteFixture {
 	t.Helper()
 	h := &voteFixture{t: t, room: r}
 	h.secretary, _, _ = prepareMeeting(t, r)
+
 	h.secretary.runCommand(testMeetingID, meeting.SetParticipant{Participant: meeting.Participant{
 		Person:   servertest.Chair,
 		Member:   true,
 		Chairman: true,
 		Roles:    []meeting.Role{meeting.Chair},
 	}})
+
 	present := []meeting.PersonID{servertest.Chair}
 	for i := range n {
 		id := fmt.Sprintf("voter-%02d", i)
@@ -56,10 +58,12 @@ func newVoteFixture(t *testing.T, r *servertest.Room, n int) *voteFixture {
 		present = append(present, p.ID)
 		h.members = append(h.members, h.signedInDevice(id))
 	}
+
 	h.chair = newSignedInDevice(t, r, servertest.Chair)
 	h.chair.runCommand(testMeetingID, meeting.OpenSitting{})
 	h.secretary.runCommand(testMeetingID, meeting.RecordPresence{People: present, As: attendance.Present})
 	h.chair.runCommand(testMeetingID, meeting.SetItemState{Item: "open", To: meeting.Running})
+
 	return h
 }
 
@@ -79,6 +83,7 @@ func (h *voteFixture) openVote(id meeting.VoteID, mode poll.Mode) {
 		Electors: meeting.Members,
 		Poll:     poll.Poll{Method: poll.Approve, Mode: mode, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule},
 	}
+
 	h.secretary.runCommand(testMeetingID, meeting.PrepareVote{Item: "open", Vote: id, Plan: plan})
 	h.chair.runCommand(testMeetingID, meeting.OpenVote{Item: "open", Vote: id})
 }
@@ -93,6 +98,7 @@ func (h *voteFixture) voteState(id meeting.VoteID) meeting.Voting {
 	h.t.Helper()
 	var view protocol.MeetingView
 	h.chair.callJSON("GET", "/v1/meetings/"+testMeetingID, nil, &view)
+
 	var s meeting.State
 	for _, v := range view.Streams {
 		if v.Stream == protocol.ItemStream(testMeetingID, "open") {
@@ -102,10 +108,12 @@ func (h *voteFixture) voteState(id meeting.VoteID) meeting.Voting {
 			}
 		}
 	}
+
 	v, ok := s.Contents["open"].FindVote(id)
 	if !ok {
 		h.t.Fatalf("there is no vote %s", id)
 	}
+
 	return v
 }
 
@@ -133,14 +141,17 @@ func (h *voteFixture) obtainSignedBallot(d *testDevice, id meeting.VoteID, key [
 	h.t.Helper()
 	r := h.newBallotRequest(id, key, seed)
 	var a protocol.CredentialResponse
+
 	status := d.callJSON("POST", votesPath+string(id)+"/credential", protocol.CredentialRequest{Blinded: r.BlindedToken()}, &a)
 	if status != 200 {
 		h.t.Fatalf("credential: %d", status)
 	}
+
 	signature, err := r.UnblindSignature(a.Signature)
 	if err != nil {
 		h.t.Fatal(err)
 	}
+
 	token := r.Token()
 	return protocol.SecretBallot{Vote: "m1/open/" + string(id), Token: hex.EncodeToString(token[:]), Signature: signature}
 }
@@ -179,10 +190,12 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 	h.openVote("v1", poll.Secret)
 	key := h.votePublicKey("v1")
 	first := h.obtainSignedBallot(h.members[0], "v1", key, 1)
+
 	again := h.obtainSignedBallot(h.members[0], "v1", key, 1)
 	if again.Token != first.Token || !bytes.Equal(again.Signature, first.Signature) {
 		t.Error("the same request was signed differently")
 	}
+
 	second := h.newBallotRequest("v1", key, 99)
 	h.signedInDevice("voter-00").expectError(
 		"POST",
@@ -191,6 +204,7 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 		409,
 		string(meeting.IDAlreadyUsed),
 	)
+
 	h.castBallot(ballotWithMarks(first, 0), false)
 	h.castBallot(ballotWithMarks(first, 0), true)
 
@@ -209,10 +223,12 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 	if v := h.voteState("v1"); !slices.Equal(v.Voted.List(), []meeting.PersonID{"voter-00", "voter-01"}) || v.Choices.Len() > 0 {
 		t.Errorf("the room sees %+v", v)
 	}
+
 	h.members[0].expectError("GET", votesPath+"v1/ballots", nil, 404, protocol.CodeNotFound)
 	h.closeVote("v1")
 	h.waitUntilTallied("v1")
 	late := h.newBallotRequest("v1", key, 3)
+
 	h.members[2].expectError(
 		"POST",
 		votesPath+"v1/credential",
@@ -220,30 +236,37 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 		409,
 		string(meeting.BadState),
 	)
+
 	h.castBallot(ballotWithMarks(mine, 1), true) // a voter who lost the response still learns that the ballot counts
 
 	h.members[0].callJSON("GET", votesPath+"v1", nil, &seen)
 	if seen.Result != nil {
 		t.Error("a member sees the result before the announcement")
 	}
+
 	h.chair.callJSON("GET", votesPath+"v1", nil, &seen)
 	if seen.Result == nil || seen.Result.For != 1 || seen.Result.Against != 1 {
 		t.Errorf("the chair sees %+v", seen)
 	}
+
 	h.members[0].expectError("GET", votesPath+"v1/ballots", nil, 404, protocol.CodeNotFound)
 	h.chair.runCommand(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "v1"})
+
 	var list protocol.BallotList
 	if status := h.members[2].callJSON("GET", votesPath+"v1/ballots", nil, &list); status != 200 {
 		t.Fatalf("list: %d", status)
 	}
+
 	result, err := ballot.Recount(list)
 	if err != nil || result.Cast != 2 || result.Reason != poll.TooFewVotes {
 		t.Errorf("%+v, %v", result, err)
 	}
+
 	v := h.voteState("v1")
 	if list.Digest != v.Digest || !bytes.Equal(list.Key, key) {
 		t.Error("the list is not that of the vote")
 	}
+
 	var token ballot.Token
 	raw, err := hex.DecodeString(mine.Token)
 	if err != nil || copy(token[:], raw) != len(token) || !ballot.ListContainsBallot(list, token, []int{1}) {
@@ -267,6 +290,7 @@ func TestInFlightBallotsAreCounted(t *testing.T) { // [Q8] [Q9]
 	if seen.State != string(meeting.PollClosed) || seen.BallotsReceived != 1 || seen.MayVote {
 		t.Errorf("the chair sees %+v", seen)
 	}
+
 	late := h.newBallotRequest("v1", key, 3)
 	h.members[2].expectError(
 		"POST",
@@ -275,6 +299,7 @@ func TestInFlightBallotsAreCounted(t *testing.T) { // [Q8] [Q9]
 		409,
 		string(meeting.BadState),
 	)
+
 	h.castBallot(ballotWithMarks(h.obtainSignedBallot(h.members[1], "v1", key, 2), 1), false)
 	h.waitUntilTallied("v1")
 	h.chair.callJSON("GET", votesPath+"v1", nil, &seen)
@@ -289,6 +314,7 @@ func TestInvalidBallotsAreRefused(t *testing.T) { // [Q9]
 	h.openVote("v1", poll.Secret)
 	one := h.obtainSignedBallot(h.members[0], "v1", h.votePublicKey("v1"), 1)
 	h.castBallot(ballotWithMarks(one, 0), false)
+
 	two := h.obtainSignedBallot(h.members[1], "v1", h.votePublicKey("v1"), 2)
 	nobody := h.anonymousDevice()
 	for name, c := range map[string]struct {
@@ -337,6 +363,7 @@ func TestInvalidBallotsAreRefused(t *testing.T) { // [Q9]
 			d.expectError("POST", "/v1/ballots", c.b, c.status, c.code)
 		})
 	}
+
 	h.members[1].expectError("POST", "/v1/ballots", ballotWithMarks(two, 0), 400, protocol.CodeInvalid) // sent with a session
 	h.secretary.expectError(
 		"POST",
@@ -345,6 +372,7 @@ func TestInvalidBallotsAreRefused(t *testing.T) { // [Q9]
 		403,
 		protocol.CodeNotAllowed,
 	)
+
 	h.chair.expectError("POST", votesPath+"v1/credential", protocol.CredentialRequest{Blinded: []byte("short")}, 400, protocol.CodeInvalid)
 	h.chair.expectError(
 		"POST",
@@ -353,6 +381,7 @@ func TestInvalidBallotsAreRefused(t *testing.T) { // [Q9]
 		404,
 		protocol.CodeNotFound,
 	)
+
 	h.anonymousDevice().expectError(
 		"POST",
 		votesPath+"v1/credential",
@@ -360,6 +389,7 @@ func TestInvalidBallotsAreRefused(t *testing.T) { // [Q9]
 		401,
 		protocol.CodeSignInRequired,
 	)
+
 	outsider := h.signedInDevice(servertest.Guest)
 	outsider.expectError("GET", votesPath+"v1", nil, 404, protocol.CodeNotFound) // not invited to this item
 
@@ -370,6 +400,7 @@ func TestInvalidBallotsAreRefused(t *testing.T) { // [Q9]
 		}
 		time.Sleep(10 * time.Millisecond)
 	}
+
 	t.Error("a ballot of a cancelled vote is still there")
 }
 
@@ -380,6 +411,7 @@ func TestVoterSeesOnlyOwnBallotBeforeAnnouncement(t *testing.T) { // [Q4] [Q7]
 	h := newVoteFixture(t, r, 2)
 	h.openVote("v1", poll.NamesShownAfterResult)
 	h.members[0].runCommand(testMeetingID, meeting.CastVote{Item: "open", Vote: "v1", Ballot: poll.Ballot{Marks: []int{1}}})
+
 	for i, want := range []bool{true, false} {
 		var seen protocol.VoteView
 		h.members[i].callJSON("GET", votesPath+"v1", nil, &seen)
@@ -387,9 +419,11 @@ func TestVoterSeesOnlyOwnBallotBeforeAnnouncement(t *testing.T) { // [Q4] [Q7]
 			t.Errorf("member %d sees %+v", i, seen.Mine)
 		}
 	}
+
 	if v := h.voteState("v1"); v.Choices.Len() > 0 || v.Voted.Len() != 1 {
 		t.Errorf("%+v", v)
 	}
+
 	h.chair.expectError("GET", votesPath+"v1/ballots", nil, 404, protocol.CodeNotFound)
 	h.members[0].expectError(
 		"POST",
@@ -407,6 +441,7 @@ func TestConcurrentVoters(t *testing.T) {
 	const n = 40
 	h := newVoteFixture(t, r, n)
 	h.openVote("v1", poll.Secret)
+
 	key := h.votePublicKey("v1")
 	var wait sync.WaitGroup
 	for i, d := range h.members {
@@ -419,9 +454,11 @@ func TestConcurrentVoters(t *testing.T) {
 			}
 		})
 	}
+
 	for range 5 {
 		h.chair.runCommand(testMeetingID, meeting.RemindVoters{Item: "open", Vote: "v1"})
 	}
+
 	wait.Wait()
 	h.closeVote("v1")
 	h.waitUntilTallied("v1")
@@ -446,20 +483,24 @@ func TestVoteReport(t *testing.T) { // [Q13]
 		Result  poll.Result                      `json:"result"`
 		Choices map[meeting.PersonID]poll.Ballot `json:"choices"`
 	}
+
 	status := h.chair.callJSON("GET", votesPath+"v1/report?format=json", nil, &first)
 	if status != 200 || first.Result.For != 1 || len(first.Choices) > 0 {
 		t.Errorf("the chair first: %d, %+v", status, first)
 	}
+
 	h.chair.runCommand(testMeetingID, meeting.AnnounceVote{Item: "open", Vote: "v1"})
 	if status := h.members[1].callJSON("GET", votesPath+"v1/report?format=json", nil, &later); status != 200 || len(later.Choices) != 1 {
 		t.Errorf("a member later: %d, %+v", status, later)
 	}
+
 	resp := h.members[1].do("GET", votesPath+"v1/report?format=docx", nil, nil)
 	file, err := io.ReadAll(resp.Body)
 	_ = resp.Body.Close()
 	if err != nil || resp.StatusCode != 200 || !bytes.HasPrefix(file, []byte("PK")) {
 		t.Errorf("for Word: %d, %v, %q", resp.StatusCode, err, file[:min(len(file), 40)])
 	}
+
 	h.members[1].expectError("GET", votesPath+"v1/report?format=doc", nil, 400, protocol.CodeInvalid)
 	h.members[1].expectError("GET", votesPath+"v9/report", nil, 404, protocol.CodeNotFound)
 }

@@ -151,10 +151,12 @@ func New(c Config) (*Server, error) {
 	if c.MaxSockets <= 0 {
 		c.MaxSockets = 5_000
 	}
+
 	translator, err := httpx.LoadTranslator()
 	if err != nil {
 		return nil, err
 	}
+
 	responder := &httpx.Responder{Log: c.Log, Translator: translator}
 	auth := &httpx.Authenticator{
 		Responder: responder,
@@ -165,6 +167,7 @@ func New(c Config) (*Server, error) {
 		Identity:  c.Identity,
 		Directory: c.Directory,
 	}
+
 	s := &Server{hub: ws.NewHub(c.MaxSockets), accounts: c.Accounts, gatherer: c.Gatherer}
 	s.sockets = ws.NewHandler(ws.Config{
 		Auth:              auth,
@@ -177,6 +180,7 @@ func New(c Config) (*Server, error) {
 		AdvertisedAddress: c.AdvertisedAddress,
 		FallbackAddr:      c.FallbackAddr,
 	}, responder)
+
 	c.Accounts.OnRevoked(s.hub.DisconnectSession)
 	c.Identity.OnLocked(func(person roster.PersonID) { s.hub.DisconnectPerson(string(person)) })
 	c.Registry.Epoch().OnNewEpoch(s.hub.DisconnectAll)
@@ -194,6 +198,7 @@ func New(c Config) (*Server, error) {
 	handler = withCSRFAndRecovery(handler, responder, metrics.panics)
 	s.routes = metrics.instrument(withSecurityHeaders(handler, c.PlainHTTPEnabled))
 	s.handler = httpx.WithClientAddress(trail.Middleware(s.routes), c.TrustedProxies, c.Log)
+
 	return s, nil
 }
 

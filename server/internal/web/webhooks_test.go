@@ -49,19 +49,23 @@ func (w *webhookReceiver) setDown(down bool) {
 func (w *webhookReceiver) ServeHTTP(resp http.ResponseWriter, r *http.Request) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+
 	body, err := io.ReadAll(r.Body)
 	if err != nil || w.isDown {
 		resp.WriteHeader(http.StatusServiceUnavailable)
 		return
 	}
+
 	var event api.WebhookEvent
 	var untyped any
 	verifier, _ := standardwebhooks.NewWebhook(w.secret)
 	err = errors.Join(verifier.Verify(body, r.Header), json.Unmarshal(body, &event), json.Unmarshal(body, &untyped))
+
 	err = errors.Join(err, strictOpenAPI().Components.Schemas["WebhookEvent"].Value.VisitJSON(untyped))
 	if err != nil || strings.Contains(string(body), hidden) {
 		w.t.Errorf("message %s: %v", body, err)
 	}
+
 	if id := r.Header.Get("Webhook-Id"); !w.seen[id] {
 		w.seen[id] = true
 		w.accepted <- event
@@ -87,14 +91,17 @@ func TestWebhooksReportPublicMilestones(t *testing.T) { // [I10] [I11]
 	r := servertest.New(t)
 	admin := newSignedInDevice(t, r, servertest.Secretary)
 	w := newWebhookReceiver(t, admin)
+
 	list := admin.manage("POST", "/v1/webhooks/w/test", nil)
 	if w.next(protocol.EventWebhookTest).Room != r.ID || list.Webhooks[0].LastAttempt.At.IsZero() {
 		t.Errorf("after the test: %+v", list)
 	}
+
 	f, _ := holdMeetingWithSecrets(t, r) // also issues the minutes of the restricted item
 	if m := w.next(protocol.EventMeetingPublished).Meeting; m.ID != testMeetingID || m.Status != "published" {
 		t.Errorf("published: %+v", m)
 	}
+
 	w.next(protocol.EventMeetingClosed)
 
 	w.setDown(true)
@@ -103,6 +110,7 @@ func TestWebhooksReportPublicMilestones(t *testing.T) { // [I10] [I11]
 	w.setDown(false)
 	r.Start()
 	d := w.next(protocol.EventDocumentIssued).Document
+
 	s := newOtherSystem(f.secretary, "a")
 	if d.Kind != "attendance" || d.File.SHA256 != issued.Scan.Hash || s.callJSON("GET", d.File.Path, nil, nil) != http.StatusOK {
 		t.Errorf("issued: %+v", d)
@@ -120,6 +128,7 @@ func TestWebhooksReportNewDatesAndVersions(t *testing.T) { // [I11]
 	w := newWebhookReceiver(t, newSignedInDevice(t, r, servertest.Secretary))
 	secretary, _, _ := prepareMeeting(t, r)
 	w.next(protocol.EventMeetingPublished)
+
 	first := sampleNewMeeting().StartsAt
 	for _, starts := range []time.Time{first, first.AddDate(0, 0, 7), first, {}} {
 		secretary.runCommand(testMeetingID, meeting.Reschedule{Starts: starts, Reason: "Bão"})
@@ -134,6 +143,7 @@ func TestWebhooksReportNewDatesAndVersions(t *testing.T) { // [I11]
 	secretary.runCommand(testMeetingID, meeting.Describe{Description: meeting.Description{Title: "Tên mới"}})
 	secretary.replaceDocument("closed", "d2", "restricted.pdf")
 	secretary.runCommand(testMeetingID, meeting.SetAudience{ID: "closed"}) // opening the item does not report its past
+
 	secretary.runCommand(testMeetingID, meeting.AttachDocument{
 		Item:     "open",
 		Document: "d3",
@@ -142,6 +152,7 @@ func TestWebhooksReportNewDatesAndVersions(t *testing.T) { // [I11]
 		Hash:     secretary.upload("c.pdf", servertest.PDF("confidential", 1)).Hash,
 		Handling: meeting.Handling{Watermark: true},
 	})
+
 	secretary.replaceDocument("open", "d3", "confidential.pdf")
 
 	s := newOtherSystem(secretary, "a")

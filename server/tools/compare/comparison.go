@@ -59,16 +59,20 @@ func (c *comparison) compareFile(ctx context.Context, path string) ([]difference
 	if err != nil {
 		return nil, err
 	}
+
 	extension := strings.ToLower(filepath.Ext(path))
 	reference := path
+
 	isConverted := slices.Contains(officeExtensions, extension)
 	if isConverted {
 		reference, err = convertWithLibreOffice(ctx, c.dir, path)
 	}
+
 	var theirs referenceText
 	if err == nil {
 		theirs, err = c.popplerRenderer.extractFileText(ctx, reference)
 	}
+
 	switch unreadable := errors.Is(err, errUnreadable); {
 	case unreadable && ours.refusal != "":
 		return nil, nil
@@ -79,9 +83,11 @@ func (c *comparison) compareFile(ctx context.Context, path string) ([]difference
 	case ours.refusal != "":
 		return []difference{{kind: kindRefused, detail: string(ours.refusal)}}, nil
 	}
+
 	if isConverted {
 		return c.compareConversion(ctx, path, ours, reference, theirs)
 	}
+
 	more, err := c.comparePDF(ctx, path, ours.info)
 	return append(compareContent(ours, theirs, false), more...), err
 }
@@ -97,6 +103,7 @@ func (c *comparison) compareConversion(
 ) (out []difference, err error) {
 	ours.scans = nil // a converted page without text is a loss, not a scan
 	extension := strings.ToLower(filepath.Ext(path))
+
 	isWorkbook := strings.HasPrefix(extension, ".xls") || extension == ".ods"
 	if before := len(theirs.pages); !isWorkbook && before != len(ours.pages) {
 		if reference, err = convertWithLibreOffice(ctx, c.dir, path, c.uploader.fontEnv); err != nil {
@@ -105,6 +112,7 @@ func (c *comparison) compareConversion(
 		if theirs, err = c.popplerRenderer.extractFileText(ctx, reference); err != nil {
 			return nil, err
 		}
+
 		if len(theirs.pages) == len(ours.pages) {
 			out = append(out, difference{
 				kindPages,
@@ -113,10 +121,12 @@ func (c *comparison) compareConversion(
 			})
 		}
 	}
+
 	out = append(out, compareContent(ours, theirs, isWorkbook)...)
 	if len(out) == 0 {
 		return nil, nil
 	}
+
 	return out, errors.Join(c.savePDF(path, "server", ours.pdf), c.savePDF(path, "libreoffice", reference))
 }
 
@@ -126,6 +136,7 @@ func (c *comparison) comparePDF(ctx context.Context, path string, info document.
 	if err != nil {
 		return nil, err
 	}
+
 	c.report.signatures += len(info.Signatures)
 	out := compareSignatures(info.Signatures, signatures)
 	for page := 1; page <= min(info.PageCount(), c.maxPagesPerFile); page++ {
@@ -137,6 +148,7 @@ func (c *comparison) comparePDF(ctx context.Context, path string, info document.
 			out = append(out, difference{kind: kindPageContent, detail: fmt.Sprintf("page %d: %s", page, what)})
 		}
 	}
+
 	return out, nil
 }
 
@@ -148,22 +160,27 @@ func (c *comparison) comparePage(ctx context.Context, path string, page int) (st
 	if err != nil {
 		return describeRejectedPDF(err)
 	}
+
 	theirs, err := c.popplerRenderer.extractText(ctx, path, page)
 	if err != nil && !errors.Is(err, errUnreadable) {
 		return "", err
 	}
+
 	if similarity, a, b := compareWords(read.String(), theirs); err == nil && similarity < minWordSimilarity {
 		out = append(out, fmt.Sprintf("%.0f%% of the words match (only the server: %s; only Poppler: %s)",
 			100*similarity, formatFirstWords(a), formatFirstWords(b)))
 	}
+
 	drawn, err := c.ourRenderer.Draw(ctx, path, page, renderWidthPixels, document.Rect{})
 	if err != nil {
 		return describeRejectedPDF(err)
 	}
+
 	a, _, err := image.Decode(bytes.NewReader(drawn.Data))
 	if err != nil {
 		return "", err
 	}
+
 	b, err := c.popplerRenderer.render(ctx, path, page, renderWidthPixels)
 	if errors.Is(err, errUnreadable) {
 		return strings.Join(out, "; "), nil
@@ -171,12 +188,14 @@ func (c *comparison) comparePage(ctx context.Context, path string, page int) (st
 	if err != nil {
 		return "", err
 	}
+
 	if part := imageDiffRatio(a, b); part > maxFractionOfDifferingTiles {
 		out = append(out, fmt.Sprintf("%.1f%% of the image differs", 100*part))
 		if err := c.saveImage(path, page, joinImagesSideBySide(a, b)); err != nil {
 			return "", err
 		}
 	}
+
 	return strings.Join(out, "; "), nil
 }
 
@@ -214,10 +233,12 @@ func (c *comparison) saveImage(path string, page int, img image.Image) error {
 	if c.outputDir == "" {
 		return nil
 	}
+
 	name := strings.TrimSuffix(filepath.Base(path), filepath.Ext(path))
 	f, err := os.Create(filepath.Join(c.outputDir, fmt.Sprintf("%s-%d.png", name, page))) //nolint:gosec // the path comes from the command line
 	if err != nil {
 		return err
 	}
+
 	return errors.Join(png.Encode(f, img), f.Close())
 }

@@ -18,6 +18,7 @@ func compareWords(ours, theirs string) (similarity float64, onlyOurs, onlyTheirs
 	for _, w := range b {
 		counts[w]++
 	}
+
 	for _, w := range a {
 		if counts[w] > 0 {
 			counts[w]--
@@ -25,15 +26,18 @@ func compareWords(ours, theirs string) (similarity float64, onlyOurs, onlyTheirs
 			onlyOurs = append(onlyOurs, w)
 		}
 	}
+
 	for _, w := range b {
 		if counts[w] > 0 {
 			counts[w]--
 			onlyTheirs = append(onlyTheirs, w)
 		}
 	}
+
 	if len(a)+len(b) == 0 {
 		return 1, nil, nil
 	}
+
 	return 1 - float64(len(onlyOurs)+len(onlyTheirs))/float64(len(a)+len(b)), onlyOurs, onlyTheirs
 }
 
@@ -67,6 +71,7 @@ func imageDiffRatio(ours, theirs image.Image) float64 {
 			}
 		}
 	}
+
 	return float64(differ) / float64(columns*rows)
 }
 
@@ -75,6 +80,7 @@ func meanTileColour(img image.Image, x, y, columns, rows int) (sum [3]uint64) {
 	b := img.Bounds()
 	x0 := b.Min.X + x*b.Dx()/columns
 	x1 := b.Min.X + (x+1)*b.Dx()/columns
+
 	y0 := b.Min.Y + y*b.Dy()/rows
 	y1 := b.Min.Y + (y+1)*b.Dy()/rows
 	n := uint64(0)
@@ -87,9 +93,11 @@ func meanTileColour(img image.Image, x, y, columns, rows int) (sum [3]uint64) {
 			n++
 		}
 	}
+
 	for i := range sum {
 		sum[i] /= n
 	}
+
 	return sum
 }
 
@@ -97,6 +105,7 @@ func meanTileColour(img image.Image, x, y, columns, rows int) (sum [3]uint64) {
 func joinImagesSideBySide(a, b image.Image) image.Image {
 	const gap = 8
 	w := a.Bounds().Dx()
+
 	h := max(a.Bounds().Dy(), b.Bounds().Dy())
 	out := image.NewRGBA(image.Rect(0, 0, w+gap+b.Bounds().Dx(), h))
 	for y := range h {
@@ -104,6 +113,7 @@ func joinImagesSideBySide(a, b image.Image) image.Image {
 			out.Set(x, y, color.RGBA{R: 0x30, G: 0x60, B: 0xc0, A: 0xff})
 		}
 	}
+
 	for _, p := range []struct {
 		img image.Image
 		at  int
@@ -115,5 +125,6 @@ func joinImagesSideBySide(a, b image.Image) image.Image {
 			}
 		}
 	}
+
 	return out
 }

@@ -45,6 +45,7 @@ func TestImageDiffRatio(t *testing.T) {
 		}
 		return img
 	}
+
 	for _, c := range []struct {
 		name string
 		a, b image.Image
@@ -69,12 +70,14 @@ func TestKnownDifferences(t *testing.T) {
 			lines++
 		}
 	}
+
 	all := knownDifferences()
 	for name, reason := range all {
 		if reason == "" || !strings.HasSuffix(name, ".pdf") {
 			t.Errorf("%q: %q", name, reason)
 		}
 	}
+
 	if len(all) != lines {
 		t.Errorf("%d reasons in %d lines", len(all), lines)
 	}
@@ -87,6 +90,7 @@ func TestFindFiles(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	got, err := findFiles([]string{dir, filepath.Join(dir, "notes.txt")})
 	want := []string{filepath.Join(dir, "a.PDF"), filepath.Join(dir, "b.pdf"), filepath.Join(dir, "c.xls"), filepath.Join(dir, "notes.txt")}
 	if err != nil || !slices.Equal(got, want) {

@@ -44,9 +44,11 @@ func compareContent(ours uploadResult, theirs referenceText, isWorkbook bool) (o
 		}
 		out = append(out, d)
 	}
+
 	if samePages {
 		theirs, out = withoutScannedPages(ours, theirs)
 	}
+
 	// Headers and page numbers repeat on each page, so repetitions count only if the pages are the same.
 	words, numbers := findMissing(strings.Join(ours.pages, "\n"), theirs, samePages)
 	if len(words) > 0 {
@@ -56,9 +58,11 @@ func compareContent(ours uploadResult, theirs referenceText, isWorkbook bool) (o
 		}
 		out = append(out, d)
 	}
+
 	if len(numbers) > 0 {
 		out = append(out, difference{kind: kindNumbers, detail: formatFirstWords(numbers)})
 	}
+
 	if n := ours.info.MissingTextCount; n > 0 {
 		detail := fmt.Sprintf("the secretary is told of missing text in %d places", n)
 		for _, loss := range ours.info.MissingText {
@@ -70,6 +74,7 @@ func compareContent(ours uploadResult, theirs referenceText, isWorkbook bool) (o
 		}
 		out = append(out, d)
 	}
+
 	return out
 }
 
@@ -84,6 +89,7 @@ func withoutScannedPages(ours uploadResult, theirs referenceText) (_ referenceTe
 			theirs.pages[i] = ""
 		}
 	}
+
 	if len(dropped) > 0 {
 		out = append(out, difference{
 			kindWords,
@@ -91,6 +97,7 @@ func withoutScannedPages(ours uploadResult, theirs referenceText) (_ referenceTe
 			"the server drops the garbled text of a scan, and recognises it again",
 		})
 	}
+
 	return theirs, out
 }
 
@@ -103,18 +110,21 @@ var lookalikeReplacer = strings.NewReplacer("ƣ", "ư", "ð", "đ")
 func findMissing(ours string, theirs referenceText, countRepetitions bool) (words, numbers []string) {
 	normalize := func(s string) string { return lookalikeReplacer.Replace(strings.ToLower(norm.NFC.String(s))) }
 	var source []textcheck.Passage
+
 	inRaw := map[string]int{}
 	for _, word := range wordOrNumberPattern.FindAllString(normalize(theirs.raw), -1) {
 		if countRepetitions || inRaw[word] == 0 {
 			inRaw[word]++
 		}
 	}
+
 	for _, word := range wordOrNumberPattern.FindAllString(normalize(strings.Join(theirs.pages, "\n")), -1) {
 		inRaw[word]--
 		if inRaw[word] >= 0 {
 			source = append(source, textcheck.Passage{Text: word})
 		}
 	}
+
 	for _, loss := range textcheck.Compare(source, normalize(ours)) {
 		if strings.ContainsFunc(loss.Words, unicode.IsLetter) {
 			words = append(words, loss.Words)
@@ -122,6 +132,7 @@ func findMissing(ours string, theirs referenceText, countRepetitions bool) (word
 			numbers = append(numbers, loss.Words)
 		}
 	}
+
 	return words, numbers
 }
 
@@ -135,6 +146,7 @@ func compareSignatures(ours []document.Signature, theirs []referenceSignature) (
 		}
 		return []difference{d}
 	}
+
 	var localAsUTC []string
 	for i, s := range ours {
 		if (s.State == document.SignatureIntact) != (theirs[i].verdict == validVerdict) {
@@ -143,6 +155,7 @@ func compareSignatures(ours []document.Signature, theirs []referenceSignature) (
 				detail: fmt.Sprintf("signature %d is %q, pdfsig: %s", i+1, s.State, theirs[i].verdict),
 			})
 		}
+
 		detail := fmt.Sprintf("signature %d at %s UTC, pdfsig %s",
 			i+1, s.SignedAt.Format(time.DateTime), theirs[i].signedAt.Format(time.DateTime))
 		switch later := theirs[i].signedAt.Sub(s.SignedAt); {
@@ -152,6 +165,7 @@ func compareSignatures(ours []document.Signature, theirs []referenceSignature) (
 			out = append(out, difference{kind: kindSigningTime, detail: detail})
 		}
 	}
+
 	if n := len(localAsUTC); n > 0 {
 		out = append(out, difference{
 			kindSigningTime,
@@ -159,6 +173,7 @@ func compareSignatures(ours []document.Signature, theirs []referenceSignature) (
 			"the signing tool labelled Vietnamese time as UTC",
 		})
 	}
+
 	return out
 }
 

@@ -116,6 +116,7 @@ func TestReportCountsFiles(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	const want = ".doc 2 1 0 1 .pdf 1 0 1 0 total 3 1 1 1 missing words 2 0 1 1 pages 1 0 1 0"
 	if err := r.printTotals(); err != nil || !strings.Contains(strings.Join(strings.Fields(out.String()), " "), want) {
 		t.Errorf("error = %v, want %q in:\n%s", err, want, &out)

@@ -29,12 +29,14 @@ func main() {
 	if pdf.IsWorker(os.Args) {
 		os.Exit(pdf.WorkerMain())
 	}
+
 	pages := flag.Int("pages", 3, "number of pages of each PDF file whose images are compared")
 	imageDir := flag.String(
 		"images",
 		"",
 		"folder for side-by-side images of the pages that differ, and for the converted files that differ",
 	)
+
 	flag.Parse()
 	found, err := run(context.Background(), os.Stdout, *pages, *imageDir, flag.Args())
 	switch {
@@ -53,31 +55,37 @@ func run(ctx context.Context, out io.Writer, maxPages int, imageDir string, args
 		return 0, err
 	}
 	defer os.RemoveAll(dir)
+
 	if len(args) == 0 {
 		if args, err = writeSamples(dir); err != nil {
 			return 0, err
 		}
 	}
+
 	files, err := findFiles(args)
 	if err != nil {
 		return 0, err
 	}
+
 	if imageDir != "" {
 		if err := os.MkdirAll(imageDir, 0o750); err != nil {
 			return 0, err
 		}
 	}
+
 	// The first start compiles pdfium, which takes minutes on a busy machine.
 	pool, err := pdf.NewPool(pdf.Config{CacheDir: compiledPDFiumCacheDir(dir), StartTimeout: 15 * time.Minute, Timeout: pageTimeout})
 	if err != nil {
 		return 0, err
 	}
 	defer func() { err = errors.Join(err, pool.Close()) }()
+
 	uploader, err := newUploader(dir, pool)
 	if err != nil {
 		return 0, err
 	}
 	defer func() { err = errors.Join(err, uploader.close()) }()
+
 	c := comparison{
 		uploader:        uploader,
 		ourRenderer:     pool,
@@ -87,6 +95,7 @@ func run(ctx context.Context, out io.Writer, maxPages int, imageDir string, args
 		outputDir:       imageDir,
 		report:          newReport(out),
 	}
+
 	for _, f := range files {
 		differences, err := c.compareFile(ctx, f)
 		if err == nil {
@@ -96,6 +105,7 @@ func run(ctx context.Context, out io.Writer, maxPages int, imageDir string, args
 			return 0, fmt.Errorf("%s: %w", f, err)
 		}
 	}
+
 	return c.report.total.unexplained, c.report.printTotals()
 }
 
@@ -127,6 +137,7 @@ func writeSamples(dir string) (files []string, err error) {
 		}
 		files = append(files, path)
 	}
+
 	return append(files, filepath.Join(dir, "samples")), os.CopyFS(dir, samplePDFs)
 }
 
@@ -148,8 +159,10 @@ func findFiles(args []string) (files []string, err error) {
 			return nil, err
 		}
 	}
+
 	if len(files) == 0 {
 		return nil, errors.New("no PDF or office files found")
 	}
+
 	return files, nil
 }

@@ -26,12 +26,15 @@ func convertWithLibreOffice(ctx context.Context, dir, file string, env ...string
 	if err := os.RemoveAll(out); err != nil {
 		return "", err
 	}
+
 	file, err := filepath.Abs(file) // a relative name could start with "-"
 	if err != nil {
 		return "", err
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, fileTimeout)
 	defer cancel()
+
 	profile := url.URL{Scheme: "file", Path: filepath.ToSlash(filepath.Join(dir, "profile"))}
 	cmd := exec.CommandContext(
 		ctx,
@@ -44,14 +47,17 @@ func convertWithLibreOffice(ctx context.Context, dir, file string, env ...string
 		out,
 		file,
 	) //nolint:gosec // a tool for developers
+
 	cmd.Env = append(os.Environ(), env...)
 	if err := cmd.Run(); errors.Is(err, exec.ErrNotFound) {
 		return "", fmt.Errorf("%w (Debian: packaging/debian-packages.sh office)", err)
 	}
+
 	written, _ := os.ReadDir(out) // LibreOffice's exit status is unreliable
 	if len(written) == 0 {
 		return "", errUnreadable
 	}
+
 	return filepath.Join(out, written[0].Name()), nil
 }
 
@@ -106,6 +112,7 @@ func parsePdfsig(output string) (out []referenceSignature) {
 			}
 			return ""
 		}
+
 		s := referenceSignature{verdict: find(verdictPattern)}
 		s.end, _ = strconv.Atoi(find(rangeEndPattern)) // absent if the ranges are invalid
 		if at, err := time.Parse("Jan 02 2006 15:04:05", find(timePattern)); err == nil && at.Unix() > 0 {
@@ -115,6 +122,7 @@ func parsePdfsig(output string) (out []referenceSignature) {
 			out = append(out, s)
 		}
 	}
+
 	slices.SortStableFunc(out, func(a, b referenceSignature) int { return cmp.Compare(a.end, b.end) })
 	return out
 }

@@ -58,20 +58,24 @@ func (r *report) addFile(path string, differences []difference) error {
 			fmt.Fprintf(&text, "    known: %s\n", d.reason)
 		}
 	}
+
 	count := func(counts map[string]*fileCounts, key string, differences []difference) {
 		if counts[key] == nil {
 			counts[key] = &fileCounts{}
 		}
 		counts[key].add(differences)
 	}
+
 	r.total.add(differences)
 	count(r.countsByType, strings.ToLower(filepath.Ext(path)), differences)
 	for kind, ofKind := range byKind {
 		count(r.countsByKind, kind, ofKind)
 	}
+
 	if len(differences) == 0 {
 		return nil
 	}
+
 	_, err := fmt.Fprintf(r.out, "%s\n%s", path, &text)
 	return err
 }
@@ -83,17 +87,21 @@ func (r *report) printTotals() error {
 		fmt.Fprintf(&text, "%s\t%d\t%d\t%d\t%d\n", name, c.agree+c.known+c.unexplained, c.agree, c.known, c.unexplained)
 	}
 	text.WriteString("\n\tfiles\tagree\tknown difference\tunexplained\n")
+
 	for _, name := range slices.Sorted(maps.Keys(r.countsByType)) {
 		row(name, *r.countsByType[name])
 	}
+
 	row("total", r.total)
 	for _, name := range slices.Sorted(maps.Keys(r.countsByKind)) {
 		row("  "+name, *r.countsByKind[name])
 	}
+
 	fmt.Fprintf(&text, "\n%d signatures\n", r.signatures)
 	w := tabwriter.NewWriter(r.out, 0, 0, 2, ' ', 0)
 	if _, err := io.WriteString(w, text.String()); err != nil {
 		return err
 	}
+
 	return w.Flush()
 }

@@ -30,17 +30,21 @@ func newUploader(dir string, pool *pdf.Pool) (*uploader, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	officeDir := filepath.Join(dir, "office")
 	log := slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))
+
 	converter, err := office.Open(officeDir, pool, sandbox.Optional, log)
 	if err != nil {
 		return nil, err
 	}
+
 	db, err := sqlite.OpenWithoutSync(context.Background(), dir)
 	if err != nil {
 		converter.Close()
 		return nil, err
 	}
+
 	service, err := document.New(document.Config{
 		Store:          db.Documents(),
 		Blobs:          blobs,
@@ -53,6 +57,7 @@ func newUploader(dir string, pool *pdf.Pool) (*uploader, error) {
 		converter.Close()
 		return nil, errors.Join(err, db.Close())
 	}
+
 	return &uploader{
 		db:        db,
 		service:   service,
@@ -82,6 +87,7 @@ func (u *uploader) upload(ctx context.Context, path string) (out uploadResult, e
 		return out, err
 	}
 	defer func() { _ = f.Close() }() // read-only
+
 	d, err := u.service.Upload(ctx, filepath.Base(path), f)
 	if refusal := (*document.Refusal)(nil); errors.As(err, &refusal) {
 		return uploadResult{refusal: refusal.Code}, nil
@@ -89,6 +95,7 @@ func (u *uploader) upload(ctx context.Context, path string) (out uploadResult, e
 	if err != nil {
 		return out, err
 	}
+
 	out.info = d.Info
 	for page := 1; page <= d.Info.PageCount(); page++ {
 		text, err := u.service.Text(ctx, d.Hash, page)
@@ -100,6 +107,7 @@ func (u *uploader) upload(ctx context.Context, path string) (out uploadResult, e
 			out.scans = append(out.scans, page-1)
 		}
 	}
+
 	out.pdf, err = u.blobs.Path(d.Hash)
 	return out, err
 }

@@ -68,19 +68,23 @@ func main() {
 	if ocr.IsWorker(os.Args) {
 		os.Exit(ocr.WorkerMain())
 	}
+
 	var b benchmark
 	pages := flag.Int("pages", 4, "number of pages of each simulated kind, and of each real scan")
 	seed := flag.Uint64("seed", 0, "selects the simulated scans; 0 picks new ones")
 	flag.BoolVar(&b.verbose, "v", false, "print each page's errors")
 	flag.Parse()
+
 	if *seed == 0 {
 		*seed = uint64(time.Now().Unix()) //nolint:gosec // positive
 	}
+
 	fmt.Println("seed", *seed)
 	if err := b.run(context.Background(), *pages, *seed, flag.Arg(0)); err != nil {
 		fmt.Fprintln(os.Stderr, "ocrbench:", err)
 		os.Exit(2)
 	}
+
 	if b.missed {
 		os.Exit(1)
 	}
@@ -91,18 +95,22 @@ func (b *benchmark) run(ctx context.Context, pages int, seed uint64, folder stri
 		return err
 	}
 	defer os.RemoveAll(b.dir)
+
 	if b.engine, err = ocr.Open(filepath.Join(b.dir, "ocr"), sandbox.Optional, slog.Default()); err != nil || !b.engine.IsAvailable() {
 		return errors.Join(err, errors.New("cannot run Tesseract"))
 	}
+
 	b.engine.UseNormalPriority()
 	sets, err := loadScans(ctx, b.dir, pages, seed, folder)
 	if err != nil {
 		return err
 	}
+
 	// The sandbox's first process outlives bubblewrap. Its CPU time counts only if this process adopts it.
 	if err := unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0); err != nil {
 		return err
 	}
+
 	return errors.Join(b.compareText(ctx, "real scans", sets.real), b.compareText(ctx, "simulated scans", sets.text),
 		b.compareTables(ctx, sets.tables), b.compareRotated(ctx, sets.rotated))
 }
@@ -111,14 +119,17 @@ func (b *benchmark) compareText(ctx context.Context, title string, scans []scan)
 	if len(scans) == 0 {
 		return nil
 	}
+
 	ours, plain, err := b.measure(ctx, scans, countWordErrors)
 	if err != nil {
 		return err
 	}
+
 	n := float64(len(scans))
 	errorRatio := float64(ours.errors) / float64(max(plain.errors, 1))
 	cpuRatio := ours.cpu.Seconds() / plain.cpu.Seconds()
 	fmt.Printf("%s: %d pages, %d words\n", title, len(scans), ours.words)
+
 	b.report(
 		errorRatio <= maxErrorRatio,
 		"word errors %.2f %%, plain Tesseract %.2f %%: ratio %.2f (at most %.1f)",
@@ -127,6 +138,7 @@ func (b *benchmark) compareText(ctx context.Context, title string, scans []scan)
 		errorRatio,
 		maxErrorRatio,
 	)
+
 	b.report(
 		cpuRatio <= maxCPURatio,
 		"CPU per page %.2f s, plain Tesseract %.2f s: ratio %.2f (at most %.1f)",
@@ -135,6 +147,7 @@ func (b *benchmark) compareText(ctx context.Context, title string, scans []scan)
 		cpuRatio,
 		maxCPURatio,
 	)
+
 	return nil
 }
 
@@ -154,6 +167,7 @@ func (b *benchmark) compareRotated(ctx context.Context, scans []scan) error {
 	if err != nil {
 		return err
 	}
+
 	fmt.Printf("rotated by 90°, 180° and 270°: %d pages, %d words\n", len(scans), ours.words)
 	b.report(
 		ours.errorRate() <= maxRotatedErrorRate,
@@ -162,6 +176,7 @@ func (b *benchmark) compareRotated(ctx context.Context, scans []scan) error {
 		100*plain.errorRate(),
 		100*maxRotatedErrorRate,
 	)
+
 	return nil
 }
 
@@ -186,11 +201,13 @@ func (b *benchmark) measure(ctx context.Context, scans []scan, score scorer) (ou
 		if err != nil {
 			return ours, plain, err
 		}
+
 		middle := cpuTime()
 		plainText, err := b.runPlainTesseract(ctx, s.image)
 		if err != nil {
 			return ours, plain, err
 		}
+
 		ours.cpu = ours.cpu + middle - start
 		plain.cpu = plain.cpu + cpuTime() - middle
 		ourErrors, plainErrors, words := score(s.words, splitWords(document.Text{Lines: lines}.String()), splitWords(plainText))
@@ -198,11 +215,13 @@ func (b *benchmark) measure(ctx context.Context, scans []scan, score scorer) (ou
 		plain.errors = plain.errors + len(plainErrors)
 		ours.words = ours.words + words
 		plain.words = plain.words + words
+
 		if b.verbose {
 			fmt.Printf("    %s: %d words, %d errors, plain Tesseract %d: %s\n",
 				s.name, words, len(ourErrors), len(plainErrors), strings.Join(ourErrors, " "))
 		}
 	}
+
 	return ours, plain, nil
 }
 
@@ -224,10 +243,12 @@ func cpuTime() (total time.Duration) {
 			break
 		}
 	}
+
 	for _, who := range []int{unix.RUSAGE_SELF, unix.RUSAGE_CHILDREN} {
 		var usage unix.Rusage
 		_ = unix.Getrusage(who, &usage) // cannot fail with these arguments
 		total += time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
 	}
+
 	return total
 }

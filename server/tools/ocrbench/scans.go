@@ -45,10 +45,12 @@ func loadScans(ctx context.Context, dir string, pages int, seed uint64, folder s
 	if err != nil {
 		return sets, err
 	}
+
 	s := &scanner{ctx: ctx, pool: pool, dir: dir, random: rand.New(rand.NewPCG(seed, 0))} //nolint:gosec // repeatable
 	if folder != "" {
 		sets.real = s.realScans(folder, pages)
 	}
+
 	for i, page := range s.typedPages(pages + 3) {
 		if skew := 3*s.random.Float64() - 1.5; i < pages {
 			sets.text = append(sets.text, s.simulateScan(page, skew))
@@ -56,10 +58,12 @@ func loadScans(ctx context.Context, dir string, pages int, seed uint64, folder s
 			sets.rotated = append(sets.rotated, s.simulateScan(page, skew+90*float64(i-pages+1)))
 		}
 	}
+
 	for i := range pages {
 		skew := 2 * float64(i+1) / float64(pages) * float64(1-i%2*2)
 		sets.tables = append(sets.tables, s.simulateScan(s.render(s.writePDF("table", s.writeTable), 1), skew))
 	}
+
 	return sets, errors.Join(s.err, pool.Close())
 }
 
@@ -69,6 +73,7 @@ func (s *scanner) realScans(folder string, pages int) (out []scan) {
 	if len(files) == 0 {
 		s.err = fmt.Errorf("no PDF files in %s", folder)
 	}
+
 	for _, file := range files {
 		correct, err := os.ReadFile(strings.TrimSuffix(file, "pdf") + "txt") //nolint:gosec // the user's folder
 		s.err = errors.Join(s.err, err)
@@ -80,6 +85,7 @@ func (s *scanner) realScans(folder string, pages int) (out []scan) {
 			out = append(out, page)
 		}
 	}
+
 	return out
 }
 
@@ -89,6 +95,7 @@ func (s *scanner) typedPages(n int) (out []scan) {
 		file string
 		page int
 	}
+
 	var all []pageRef
 	for _, d := range demodata.Documents() {
 		file := s.writePDF(d.Key, d.WritePDF)
@@ -96,6 +103,7 @@ func (s *scanner) typedPages(n int) (out []scan) {
 			all = append(all, pageRef{file, page + 1})
 		}
 	}
+
 	s.random.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
 	for _, ref := range all {
 		if len(out) == n {
@@ -106,6 +114,7 @@ func (s *scanner) typedPages(n int) (out []scan) {
 			out = append(out, s.render(ref.file, ref.page))
 		}
 	}
+
 	return out
 }
 
@@ -126,6 +135,7 @@ func (s *scanner) writeTable(w io.Writer) error {
 		}
 		return out
 	}
+
 	var rows []typeset.Row
 	for i := range 20 {
 		rows = append(rows, typeset.Row{
@@ -138,12 +148,14 @@ func (s *scanner) writeTable(w io.Writer) error {
 			},
 		})
 	}
+
 	d := typeset.New(typeset.Options{})
 	d.Title("PHỤ LỤC", "Dự toán thu, chi ngân sách nhà nước")
 	d.DrawTable(typeset.Table{Columns: []typeset.Column{
 		{Title: "STT", Width: 1, Align: "C"}, {Title: "Nội dung", Width: 4, Align: "L"},
 		{Title: "Dự toán", Width: 2.5, Align: "R"}, {Title: "Thực hiện", Width: 2.5, Align: "R"}, {Title: "Tỷ lệ", Width: 1.5, Align: "R"},
 	}}, rows)
+
 	return d.Write(w)
 }
 
@@ -160,10 +172,12 @@ func (s *scanner) render(file string, page int) scan {
 	if s.err != nil {
 		return scan{}
 	}
+
 	size := info.PageSizes[page-1]
 	img, drawErr := s.pool.Draw(s.ctx, file, page, ocr.ImageWidth(size), document.Rect{})
 	text, err := s.pool.Text(s.ctx, file, page)
 	s.err = errors.Join(drawErr, err)
+
 	return scan{
 		name:  fmt.Sprintf("%s page %d", filepath.Base(file), page),
 		size:  size,
@@ -178,23 +192,28 @@ func (s *scanner) simulateScan(page scan, degrees float64) scan {
 	if s.err != nil {
 		return page
 	}
+
 	var source image.Image
 	source, _, s.err = image.Decode(bytes.NewReader(page.image.Data))
 	if s.err != nil {
 		return page
 	}
+
 	from := source.Bounds().Size()
 	to := source.Bounds().Size()
+
 	sin, cos := math.Sincos(degrees * math.Pi / 180)
 	if math.Abs(sin) > math.Abs(cos) {
 		to = image.Pt(to.Y, to.X)
 		page.size = document.Size{W: page.size.H, H: page.size.W}
 	}
+
 	scale := (150 + 50*s.random.Float64()) / 240
 	small := image.NewRGBA(image.Rect(0, 0, int(float64(to.X)*scale), int(float64(to.Y)*scale)))
 	draw.Draw(small, small.Rect, image.White, image.Point{}, draw.Src)
 	sin, cos = sin*scale, cos*scale
 	x, y := float64(from.X)/2, float64(from.Y)/2
+
 	draw.ApproxBiLinear.Transform(
 		small,
 		f64.Aff3{cos, -sin, float64(small.Rect.Dx())/2 - cos*x + sin*y, sin, cos, float64(small.Rect.Dy())/2 - sin*x - cos*y},
@@ -203,6 +222,7 @@ func (s *scanner) simulateScan(page scan, degrees float64) scan {
 		draw.Src,
 		nil,
 	)
+
 	for i, pixel := range slices.Collect(slices.Chunk(small.Pix, 4)) {
 		paper := 0.8 - 0.1*float64(i%small.Rect.Dx())/float64(small.Rect.Dx())
 		gray := uint8(min(max(40+paper*float64(pixel[1])+6*s.random.NormFloat64(), 0), 255))
@@ -210,11 +230,13 @@ func (s *scanner) simulateScan(page scan, degrees float64) scan {
 		pixel[1] = gray
 		pixel[2] = gray
 	}
+
 	scanned := image.NewRGBA(image.Rectangle{Max: to})
 	draw.ApproxBiLinear.Scale(scanned, scanned.Rect, small, small.Rect, draw.Src, nil)
 	var out bytes.Buffer
 	s.err = jpeg.Encode(&out, scanned, &jpeg.Options{Quality: 70})
 	page.name = fmt.Sprintf("%s at %.1f°", page.name, degrees)
 	page.image = document.Image{Data: out.Bytes()}
+
 	return page
 }

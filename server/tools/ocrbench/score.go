@@ -30,9 +30,11 @@ func countWordErrors(correct, ours, plain []string) (ourErrors, plainErrors []st
 			from, to = min(from, start), max(to, end)
 		}
 	}
+
 	if from < to {
 		correct = correct[from:to]
 	}
+
 	_, _, ourErrors = align(correct, ours, false)
 	_, _, plainErrors = align(correct, plain, false)
 	return ourErrors, plainErrors, len(correct)
@@ -46,6 +48,7 @@ func align(correct, read []string, anywhere bool) (start, end int, edits []strin
 	if last := cost[len(read)]; anywhere {
 		end = slices.Index(last, slices.Min(last))
 	}
+
 	i, j := len(read), end
 	for i > 0 || j > 0 && !anywhere {
 		switch {
@@ -63,6 +66,7 @@ func align(correct, read []string, anywhere bool) (start, end int, edits []strin
 			j = j - 1
 		}
 	}
+
 	slices.Reverse(edits)
 	return j, end, edits
 }
@@ -84,6 +88,7 @@ func editCosts(correct, read []string, anywhere bool) [][]int {
 			}
 		}
 	}
+
 	return cost
 }
 
@@ -99,5 +104,6 @@ func countMissingNumbers(correct, ours, plain []string) (ourErrors, plainErrors 
 		}
 		return missing
 	}
+
 	return missingFrom(ours), missingFrom(plain), len(numbers)
 }

@@ -52,13 +52,16 @@ func (s Register) WithEntry(entry PresenceChange, people ...roster.PersonID) Reg
 	if len(people) == 0 {
 		return s
 	}
+
 	out := maps.Clone(s)
 	if out == nil {
 		out = Register{}
 	}
+
 	for _, who := range people {
 		out[who] = append(slices.Clip(out[who]), entry)
 	}
+
 	return out
 }
 
@@ -75,6 +78,7 @@ func (s Register) WithoutEntriesBefore(from time.Time) Register {
 		}
 		out[who] = marks
 	}
+
 	return out
 }
 

@@ -38,12 +38,14 @@ func (s Stay) Entries(by roster.PersonID) (out []PresenceChange) {
 	if len(s.Spans) == 0 {
 		return []PresenceChange{{As: Absent, By: by, Corrected: true}}
 	}
+
 	for _, x := range s.Spans {
 		out = append(out, PresenceChange{As: s.As, At: x.From, By: by, Corrected: true})
 		if !x.To.IsZero() {
 			out = append(out, PresenceChange{As: Left, At: x.To, By: by, Corrected: true})
 		}
 	}
+
 	return out
 }
 

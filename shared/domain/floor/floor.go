@@ -142,9 +142,11 @@ func (f Floor) FindInsertPosition(kind Kind, ranksBefore func(of PersonID) bool)
 			break
 		}
 	}
+
 	if at == len(f.Requests) {
 		return ""
 	}
+
 	return f.Requests[at].Person
 }
 
@@ -163,10 +165,12 @@ func (f Floor) SortedWaitingPeople(compare func(a, b PersonID) int) []PersonID {
 		}
 		return a.Since.Compare(b.Since)
 	})
+
 	out := make([]PersonID, len(requests))
 	for i, w := range requests {
 		out[i] = w.Person
 	}
+
 	return out
 }
 
@@ -177,10 +181,12 @@ func (f Floor) SetRequest(request RequestToSpeak, before PersonID) Floor {
 	if request.Person == "" || request.Person == f.Speech.Person {
 		return f
 	}
+
 	at := f.PositionOfKind(request.Person, request.Kind) - 1
 	if at < 0 {
 		return f.insertRequest(request, f.ordinaryRequestIndex(before))
 	}
+
 	f.Requests = slices.Clone(f.Requests)
 	f.Requests[at].Kind = request.Kind
 	f.Requests[at].Topic = request.Topic
@@ -235,12 +241,14 @@ func (f Floor) SortRequests(by QueueOrder, people []PersonID) Floor {
 		last[who] = i - len(people)
 		first[who] = min(first[who], last[who])
 	}
+
 	rank := func(w RequestToSpeak) int {
 		if w.Kind == PointOfOrder {
 			return first[w.Person]
 		}
 		return last[w.Person]
 	}
+
 	f.Requests = slices.Clone(f.Requests)
 	slices.SortStableFunc(f.Requests, func(a, b RequestToSpeak) int { return rank(a) - rank(b) })
 	return f
@@ -272,10 +280,12 @@ func (f Floor) EndSpeech(at time.Time) Floor {
 	if at.Before(f.Speech.Since) {
 		at = f.Speech.Since
 	}
+
 	f.History = append(slices.Clip(f.History), PastSpeech{f.Speech.Person, f.Speech.Kind, f.Speech.Since, at, f.Speech.Seconds})
 	if len(f.History) > MaxPastSpeeches {
 		f.History = slices.Clone(f.History[len(f.History)-MaxPastSpeeches:])
 	}
+
 	f.Speech = Speech{}
 	return f
 }
@@ -327,6 +337,7 @@ func (f Floor) SpeakerAt(when time.Time) PersonID {
 	if f.Speech.Person != "" && !when.Before(f.Speech.Since) {
 		return f.Speech.Person
 	}
+
 	for _, s := range slices.Backward(f.History) {
 		if !when.Before(s.From) {
 			if when.Before(s.To) {
@@ -335,5 +346,6 @@ func (f Floor) SpeakerAt(when time.Time) PersonID {
 			break
 		}
 	}
+
 	return ""
 }

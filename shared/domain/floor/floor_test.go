@@ -44,6 +44,7 @@ func applyRandomOperation(t *rapid.T, f floor.Floor, at time.Time) floor.Floor {
 	case 7:
 		return f.EndSpeech(at)
 	}
+
 	return f.ClearSpeechAndQueue(at)
 }
 
@@ -57,6 +58,7 @@ func TestFloorInvariants(t *testing.T) {
 				rapid.SampledFrom(all[max(0, len(all)-3):]).Draw(rt, "from"),
 				noon.Add(time.Duration(n)*time.Minute),
 			)
+
 			all = append(all, f)
 			texts = append(texts, encode(rt, f))
 			for i, w := range f.Requests {
@@ -68,11 +70,13 @@ func TestFloorInvariants(t *testing.T) {
 					rt.Fatalf("the speaker %s still has both requests: %s", w.Person, encode(rt, f))
 				}
 			}
+
 			var again floor.Floor
 			if err := json.Unmarshal([]byte(texts[len(texts)-1]), &again); err != nil || !reflect.DeepEqual(f, again) {
 				rt.Fatalf("%+v came back as %+v, %v", f, again, err)
 			}
 		}
+
 		for i, f := range all {
 			if now := encode(rt, f); now != texts[i] {
 				rt.Fatalf("a floor was changed afterwards\nfrom %s\nto   %s", texts[i], now)
@@ -87,6 +91,7 @@ func TestRequestsAreInsertedInOrder(t *testing.T) {
 		"turn":       func(floor.PersonID, floor.PersonID) int { return 0 },
 		"precedence": func(a, b floor.PersonID) int { return cmp.Compare(a, b) },
 	}
+
 	rapid.Check(t, func(rt *rapid.T) {
 		name := rapid.SampledFrom([]string{"turn", "precedence"}).Draw(rt, "order")
 		compare := compares[name]
@@ -96,10 +101,12 @@ func TestRequestsAreInsertedInOrder(t *testing.T) {
 			before := f.FindInsertPosition(kind, func(of floor.PersonID) bool { return compare(who, of) < 0 })
 			f = f.SetRequest(floor.RequestToSpeak{Person: who, Kind: kind, Since: noon.Add(time.Duration(n) * time.Second)}, before)
 		}
+
 		got := make([]floor.PersonID, len(f.Requests))
 		for i, w := range f.Requests {
 			got[i] = w.Person
 		}
+
 		if want := f.SortedWaitingPeople(compare); !slices.Equal(got, want) {
 			rt.Fatalf("by %s %v, want %v", name, got, want)
 		}
@@ -118,6 +125,7 @@ func TestStatsCountTodaysSpeeches(t *testing.T) {
 	f = f.StartSpeech(floor.Speech{Person: "an", Since: noon.Add(2 * time.Hour)})
 	got := map[floor.PersonID]floor.SpeakingStats{}
 	f.AddSpeakingStats(noon.Add(3*time.Hour), got)
+
 	want := map[floor.PersonID]floor.SpeakingStats{"an": {Times: 2, Total: 5 * time.Minute}, "binh": {Times: 1}}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("counted %v, want %v", got, want)

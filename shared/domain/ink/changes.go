@@ -14,10 +14,12 @@ func (l Layer) ChangesSince(old Layer, page int) (added, removed []Stroke, added
 	if was == nil {
 		was = &none
 	}
+
 	var in, out []*storedStroke
 	for i := range now {
 		in, out = diffBucket(now[i], was[i], page, in, out)
 	}
+
 	slices.SortFunc(in, compareZOrder)
 	slices.SortFunc(out, compareZOrder)
 	addedOnTop = len(in) == 0 || in[0].zOrder > old.nextZOrder
@@ -30,19 +32,23 @@ func diffBucket(current, previous []*storedStroke, page int, added, removed []*s
 	if len(current) == len(previous) && (len(current) == 0 || &current[0] == &previous[0]) {
 		return added, removed
 	}
+
 	for len(current) > 0 && len(previous) > 0 && sameAppearance(current[0], previous[0]) {
 		current, previous = current[1:], previous[1:]
 	}
+
 	for _, k := range current {
 		if k.Page == page && !containsStroke(previous, k) {
 			added = append(added, k)
 		}
 	}
+
 	for _, k := range previous {
 		if k.Page == page && !containsStroke(current, k) {
 			removed = append(removed, k)
 		}
 	}
+
 	return added, removed
 }
 
@@ -58,6 +64,7 @@ func sameAppearance(a, b *storedStroke) bool {
 	if a.zOrder != b.zOrder {
 		return false
 	}
+
 	s := a.Stroke
 	s.Author = b.Author
 	s.At = b.At

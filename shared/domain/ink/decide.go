@@ -33,16 +33,19 @@ func (s PageBounds) check(stroke Stroke) (Stroke, error) {
 		}
 		return stroke, &Refusal{codeInvalid, what}
 	}
+
 	if s.Pages != nil {
 		if pages, ok := s.Pages(stroke.Version); !ok || stroke.Page > pages {
 			return stroke, &Refusal{codeInvalid, "page"}
 		}
 	}
+
 	if s.Size != nil {
 		if w, h := s.Size(stroke.Version, stroke.Page); w > 0 && h > 0 && !stroke.IsOnPage(w, h) {
 			return stroke, &Refusal{codeInvalid, "place of a point"}
 		}
 	}
+
 	return stroke, nil
 }
 
@@ -54,15 +57,18 @@ func (l Layer) Add(bounds PageBounds, s Stroke, author string) (Body, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	if k := l.find(s.ID); k != nil {
 		if k.Author == author && k.sameContent(s) {
 			return nil, nil //nolint:nilnil // already satisfied
 		}
 		return nil, &Refusal{codeIDAlreadyUsed, "id"}
 	}
+
 	if bound := l.exceededLimit([]Stroke{s}, author); bound != "" {
 		return nil, &Refusal{codeTooMany, bound}
 	}
+
 	return StrokeAdded{s}, nil
 }
 
@@ -89,6 +95,7 @@ func (l Layer) erasableIDs(ids []string, author string, anyAuthor bool) ([]strin
 	if len(ids) == 0 || len(ids) > MaxStrokesPerCommand {
 		return nil, &Refusal{codeInvalid, "ids"}
 	}
+
 	var there []string
 	seen := map[string]bool{}
 	for _, id := range ids {
@@ -102,6 +109,7 @@ func (l Layer) erasableIDs(ids []string, author string, anyAuthor bool) ([]strin
 		seen[id] = true
 		there = append(there, id)
 	}
+
 	return there, nil
 }
 
@@ -112,10 +120,12 @@ func (l Layer) Replace(bounds PageBounds, ids []string, strokes []Stroke, author
 	if len(strokes) > MaxStrokesPerCommand {
 		return nil, &Refusal{codeInvalid, "strokes"}
 	}
+
 	there, err := l.erasableIDs(ids, author, false)
 	if err != nil {
 		return nil, err
 	}
+
 	out := make([]Stroke, 0, len(strokes))
 	already := 0
 	fresh := map[string]bool{}
@@ -124,14 +134,17 @@ func (l Layer) Replace(bounds PageBounds, ids []string, strokes []Stroke, author
 		if err != nil {
 			return nil, err
 		}
+
 		if k := l.find(s.ID); k != nil && k.Author == author && k.sameContent(s) {
 			already++
 		} else if k != nil || fresh[s.ID] {
 			return nil, &Refusal{codeIDAlreadyUsed, "id"}
 		}
+
 		fresh[s.ID] = true
 		out = append(out, s)
 	}
+
 	if len(there) == 0 && already == len(strokes) {
 		return nil, nil //nolint:nilnil // already satisfied
 	}
@@ -144,6 +157,7 @@ func (l Layer) Replace(bounds PageBounds, ids []string, strokes []Stroke, author
 	if bound := l.withoutStrokes(there).exceededLimit(out, author); bound != "" {
 		return nil, &Refusal{codeTooMany, bound}
 	}
+
 	return StrokesReplaced{there, out}, nil
 }
 

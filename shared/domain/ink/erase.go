@@ -10,6 +10,7 @@ func (s Stroke) Erase(fromX, fromY, toX, toY, radius float64, newPieceID func(i 
 	if err != nil || !allFinite(fromX, fromY, toX, toY, radius) || radius < 0 {
 		return nil, false
 	}
+
 	tip := Path{Vertices: []Vertex{{fromX, fromY, radius}, {toX, toY, radius}}}
 	paths := s.Paths(DrawTolerance)
 	if s.Tool == Note {
@@ -18,12 +19,14 @@ func (s Stroke) Erase(fromX, fromY, toX, toY, radius float64, newPieceID func(i 
 		p.Filled = true
 		paths = []Path{p}
 	}
+
 	if !touchesAnyPath(paths, tip) {
 		return nil, false
 	}
 	if !s.Tool.IsCurved() {
 		return nil, true
 	}
+
 	// Cut the smoothed curve that appears on screen, not the straight lines between the stored points. This keeps the
 	// remaining pieces in place.
 	reach := radius + s.Thickness()/2
@@ -37,6 +40,7 @@ func (s Stroke) Erase(fromX, fromY, toX, toY, radius float64, newPieceID func(i 
 			pieces = append(pieces, piece)
 		}
 	}
+
 	return pieces, true
 }
 
@@ -59,8 +63,10 @@ func addPointsNearEraser(line []Point, toolPath Path, reach float64) []Point {
 				})
 			}
 		}
+
 		out = append(out, b)
 	}
+
 	return out
 }
 
@@ -87,6 +93,7 @@ func partsOutsideEraser(line []Point, distanceToEraser func(Point) float64) [][]
 		}
 		run = nil
 	}
+
 	for i, p := range line {
 		in := distanceToEraser(p) > 0
 		if i > 0 {
@@ -100,13 +107,16 @@ func partsOutsideEraser(line []Point, distanceToEraser func(Point) float64) [][]
 				run = append(run, findEraserEdgeCrossing(p, q, distanceToEraser))
 			}
 		}
+
 		if in {
 			run = append(run, p)
 		}
 	}
+
 	if len(line) == 1 && len(run) == 1 {
 		return [][]Point{run}
 	}
+
 	end()
 	return out
 }
@@ -126,6 +136,7 @@ func findEraserEdgeCrossing(outside, inside Point, distanceToEraser func(Point) 
 			inside = m
 		}
 	}
+
 	return outside
 }
 
@@ -136,10 +147,12 @@ func (s Stroke) Translate(id string, dx, dy float64) (Stroke, error) {
 	if err != nil {
 		return s, err
 	}
+
 	for i := range points {
 		points[i].X += dx
 		points[i].Y += dy
 	}
+
 	s.ID = id
 	s.Ink, err = Pack(points, pressure)
 	return s, err

@@ -13,6 +13,7 @@ import (
 func simulateHandwriting(seed uint64, letters int, height float64) []ink.Point {
 	r := rand.New(rand.NewPCG(seed, 7))
 	x, y := 60+400*r.Float64(), 60+700*r.Float64()
+
 	a := height / 2
 	var out []ink.Point
 	t := 0.0
@@ -28,16 +29,20 @@ func simulateHandwriting(seed uint64, letters int, height float64) []ink.Point {
 			px += 0.06 * r.NormFloat64()
 			py += 0.06 * r.NormFloat64()
 			const grid = 72 / 25.4 / 100
+
 			out = append(out, ink.Point{
 				X:        math.Round(px/grid) * grid,
 				Y:        math.Round(py/grid) * grid,
 				Millis:   int(t),
 				Pressure: 0.4 + 0.2*math.Sin(u),
 			})
+
 			t += 1000.0 / 120
 		}
+
 		x += a * 1.1
 	}
+
 	return out
 }
 
@@ -61,10 +66,12 @@ func newStroke(id string, tool ink.Tool, points ...ink.Point) ink.Stroke {
 	if err != nil {
 		panic(err)
 	}
+
 	s := ink.Stroke{ID: id, Page: 1, Version: 1, Tool: tool, Width: 1, Ink: packed}
 	if tool == ink.Note {
 		s.Text = "Đề nghị làm rõ số liệu"
 	}
+
 	return s
 }
 
@@ -81,6 +88,7 @@ func polylineDistance(p ink.Point, line []ink.Point) float64 {
 		}
 		minDist = min(minDist, math.Hypot(p.X-a.X-u*dx, p.Y-a.Y-u*dy))
 	}
+
 	return minDist
 }
 

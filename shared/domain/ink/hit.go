@@ -48,12 +48,14 @@ func (x *StrokeGridIndex) Len() int { return len(x.strokes) }
 func (x *StrokeGridIndex) Add(s Stroke) {
 	x.Remove(s.ID)
 	x.sequence++
+
 	e := &indexedStroke{id: s.ID, zOrder: x.sequence, paths: s.Paths(hitTolerance)}
 	if s.Tool == Note {
 		e.bounds = s.Bounds()
 		e.paths = []Path{rectanglePath(Point{X: e.bounds.MinX, Y: e.bounds.MinY}, Point{X: e.bounds.MaxX, Y: e.bounds.MaxY}, 0)}
 		e.paths[0].Filled = true
 	}
+
 	x.strokes[s.ID] = e
 	var cells cellSet
 	for i, p := range e.paths {
@@ -67,6 +69,7 @@ func (x *StrokeGridIndex) Add(s Stroke) {
 			return
 		}
 	}
+
 	for _, c := range cells.list {
 		e.cells = append(e.cells, c)
 		x.cells[c] = append(x.cells[c], e)
@@ -90,6 +93,7 @@ func (s *cellSet) add(c [2]int32) {
 				return
 			}
 		}
+
 		s.list = append(s.list, c)
 		if len(s.list) > 24 {
 			s.set = make(map[[2]int32]struct{}, 64)
@@ -97,8 +101,10 @@ func (s *cellSet) add(c [2]int32) {
 				s.set[c] = struct{}{}
 			}
 		}
+
 		return
 	}
+
 	if _, ok := s.set[c]; !ok {
 		s.set[c] = struct{}{}
 		s.list = append(s.list, c)
@@ -111,9 +117,11 @@ func (x *StrokeGridIndex) Remove(id string) {
 	if !ok {
 		return
 	}
+
 	delete(x.strokes, id)
 	is := func(o *indexedStroke) bool { return o == e }
 	x.oversizedStrokes = slices.DeleteFunc(x.oversizedStrokes, is)
+
 	for _, c := range e.cells {
 		if left := slices.DeleteFunc(x.cells[c], is); len(left) > 0 {
 			x.cells[c] = left
@@ -131,17 +139,20 @@ func (p Path) addCoveredCells(cells *cellSet) bool {
 		b := boundingBox(v)
 		return b.addCoveredCells(cells)
 	}
+
 	for i := range v {
 		a, c := v[max(i-1, 0)], v[i]
 		if i == 0 && p.Closed {
 			a = v[len(v)-1]
 		}
+
 		// Split a long segment into parts. Otherwise a diagonal segment would be added to every cell of its bounding
 		// box.
 		n := max(1, int(math.Ceil(math.Hypot(c.X-a.X, c.Y-a.Y)/gridCellSizePoints)))
 		if n > maxCellsPerSegment {
 			return false
 		}
+
 		for k := range n {
 			u := float64(k) / float64(n)
 			w := float64(k+1) / float64(n)
@@ -155,6 +166,7 @@ func (p Path) addCoveredCells(cells *cellSet) bool {
 			}
 		}
 	}
+
 	return true
 }
 
@@ -170,15 +182,18 @@ func (b Box) addCoveredCells(cells *cellSet) bool {
 	x0 := cellCoord(b.MinX)
 	y0 := cellCoord(b.MinY)
 	x1 := cellCoord(b.MaxX)
+
 	y1 := cellCoord(b.MaxY)
 	if (int64(x1-x0)+1)*(int64(y1-y0)+1) > maxCellsPerSegment {
 		return false
 	}
+
 	for x := x0; x <= x1; x++ {
 		for y := y0; y <= y1; y++ {
 			cells.add([2]int32{x, y})
 		}
 	}
+
 	return true
 }
 
@@ -199,6 +214,7 @@ func (x *StrokeGridIndex) StrokesInsideLasso(lasso [][2]float64) []string {
 	if len(lasso) < 3 || len(lasso) > MaxStrokePoints {
 		return nil
 	}
+
 	v := make([]Vertex, len(lasso))
 	for i, p := range lasso {
 		if !allFinite(p[0], p[1]) {
@@ -206,6 +222,7 @@ func (x *StrokeGridIndex) StrokesInsideLasso(lasso [][2]float64) []string {
 		}
 		v[i] = Vertex{p[0], p[1], 0}
 	}
+
 	return x.search(Path{Vertices: v, Filled: true}, func(e *indexedStroke) bool {
 		for _, p := range e.paths {
 			for _, c := range p.Vertices {
@@ -231,6 +248,7 @@ func (x *StrokeGridIndex) search(area Path, match func(*indexedStroke) bool) []s
 	x.sequence++ // marks the entries that this search has visited
 	box := boundingBox(area.Vertices)
 	var found []*indexedStroke
+
 	look := func(e *indexedStroke) {
 		if e.lastSearchNumber != x.sequence {
 			e.lastSearchNumber = x.sequence
@@ -239,6 +257,7 @@ func (x *StrokeGridIndex) search(area Path, match func(*indexedStroke) bool) []s
 			}
 		}
 	}
+
 	var cells cellSet
 	if area.addCoveredCells(&cells) && len(cells.list) < len(x.strokes) {
 		for _, c := range cells.list {
@@ -254,16 +273,19 @@ func (x *StrokeGridIndex) search(area Path, match func(*indexedStroke) bool) []s
 			look(e)
 		}
 	}
+
 	slices.SortFunc(found, func(a, b *indexedStroke) int {
 		if a.zOrder < b.zOrder {
 			return -1
 		}
 		return 1
 	})
+
 	out := make([]string, len(found))
 	for i, e := range found {
 		out[i] = e.id
 	}
+
 	return out
 }
 
@@ -290,6 +312,7 @@ func touchesAnyPath(paths []Path, toolPath Path) bool {
 				return true
 			}
 		}
+
 		for i := range v {
 			c := v[max(i-1, 0)]
 			if i == 0 && (p.Closed || p.Filled) {
@@ -300,6 +323,7 @@ func touchesAnyPath(paths []Path, toolPath Path) bool {
 			}
 		}
 	}
+
 	return false
 }
 

@@ -19,6 +19,7 @@ func bruteForceHit(s ink.Stroke, x0, y0, x1, y1, radius, margin float64) bool {
 			if i == 0 && len(p.Vertices) > 1 && !p.Closed {
 				continue
 			}
+
 			b := p.Vertices[i]
 			a := p.Vertices[(i+len(p.Vertices)-1)%len(p.Vertices)]
 			for k := range 101 {
@@ -30,6 +31,7 @@ func bruteForceHit(s ink.Stroke, x0, y0, x1, y1, radius, margin float64) bool {
 			}
 		}
 	}
+
 	return false
 }
 
@@ -43,6 +45,7 @@ func TestHitMatchesBruteForce(t *testing.T) {
 		at := func(name string) float64 { return rapid.Float64Range(0, 800).Draw(t, name) }
 		x0, y0 := at("x"), at("y")
 		x1 := x0 + rapid.Float64Range(-60, 60).Draw(t, "dx")
+
 		y1 := y0 + rapid.Float64Range(-60, 60).Draw(t, "dy")
 		radius := rapid.Float64Range(0.5, 30).Draw(t, "r")
 		got := x.StrokesTouchedBy(x0, y0, x1, y1, radius)
@@ -76,6 +79,7 @@ func randomStrokes(n int, seed uint64) []ink.Stroke {
 		}
 		out[i].ID = fmt.Sprintf("s%d", i)
 	}
+
 	return out
 }
 
@@ -91,22 +95,26 @@ func TestHitDetectionForHighlightsNotesAndInvalidInput(t *testing.T) {
 			t.Errorf("at %v,%v: %v, want %v", c.x, c.y, got, c.want)
 		}
 	}
+
 	if got := x.StrokesTouchedBy(math.NaN(), 1, 2, 3, 4); got != nil {
 		t.Errorf("nowhere: %v", got)
 	}
 	if got := x.StrokesTouchedBy(-1e6, -1e6, 1e6, 1e6, 1e6); len(got) != 2 {
 		t.Errorf("everywhere: %v", got)
 	}
+
 	x.Add(note)
 	if x.Len() != 2 {
 		t.Errorf("a stroke added twice counts %d", x.Len())
 	}
+
 	x.Remove("unknown")
 }
 
 func TestLassoSelectsEnclosedStrokes(t *testing.T) {
 	in := newStroke("in", ink.Pen, pt(50, 50), pt(60, 60))
 	across := newStroke("across", ink.Pen, pt(60, 60), pt(200, 60))
+
 	x := ink.NewStrokeGridIndex([]ink.Stroke{in, across})
 	if got := x.StrokesInsideLasso([][2]float64{{40, 40}, {100, 40}, {100, 100}, {40, 100}}); !slices.Equal(got, []string{"in"}) {
 		t.Errorf("caught %v", got)
@@ -126,10 +134,12 @@ func TestPartialErase(t *testing.T) {
 		over := whole[rapid.IntRange(0, len(whole)-1).Draw(t, "where")]
 		radius := rapid.Float64Range(0.5, 6).Draw(t, "radius")
 		to := pt(over.X+rapid.Float64Range(-8, 8).Draw(t, "dx"), over.Y+rapid.Float64Range(-8, 8).Draw(t, "dy"))
+
 		left, touched := s.Erase(over.X, over.Y, to.X, to.Y, radius, testPieceID)
 		if !touched {
 			t.Fatal("not touched")
 		}
+
 		way := []ink.Point{over, to}
 		var rest []ink.Point
 		ids := map[string]bool{}
@@ -140,6 +150,7 @@ func TestPartialErase(t *testing.T) {
 			if ids[piece.ID] || piece.ID == s.ID || piece.Page != s.Page || piece.Tool != s.Tool || piece.Colour != s.Colour {
 				t.Fatalf("piece %v", piece)
 			}
+
 			ids[piece.ID] = true
 			p, _ := ink.Unpack(piece.Ink)
 			for _, q := range ink.SmoothPolyline(p, ink.DrawTolerance) {
@@ -152,6 +163,7 @@ func TestPartialErase(t *testing.T) {
 				rest = append(rest, q)
 			}
 		}
+
 		for _, q := range whole {
 			if polylineDistance(q, way) > radius+s.Thickness()/2+0.3 && distanceToNearestPoint(q, rest) > 1.5 {
 				t.Fatalf("%v was not touched and is gone", q)
@@ -174,6 +186,7 @@ func TestEraseOneLongLineInTheMiddle(t *testing.T) {
 	if !touched || len(left) != 2 {
 		t.Fatalf("%d pieces", len(left))
 	}
+
 	a, _ := ink.Unpack(left[0].Ink)
 	b, _ := ink.Unpack(left[1].Ink)
 	if gap := b[0].X - a[len(a)-1].X; math.Abs(gap-(4+s.Thickness())) > 0.2 {
@@ -182,12 +195,14 @@ func TestEraseOneLongLineInTheMiddle(t *testing.T) {
 	if _, touched := s.Erase(130, 300, 200, 300, 2, testPieceID); touched {
 		t.Error("touched from afar")
 	}
+
 	for _, tool := range []ink.Tool{ink.Line, ink.Rect, ink.Ellipse, ink.Arrow} {
 		left, touched := newStroke("s", tool, pt(0, 0), pt(100, 100)).Erase(100, 100, 100, 100, 30, testPieceID)
 		if tool != ink.Ellipse && (!touched || left != nil) {
 			t.Errorf("%s: %v, %t", tool, left, touched)
 		}
 	}
+
 	dot := newStroke("s", ink.Pen, pt(5, 5))
 	if left, touched := dot.Erase(5, 5, 5, 5, 1, testPieceID); !touched || len(left) != 0 {
 		t.Errorf("a dot leaves %v", left)
@@ -200,6 +215,7 @@ func TestTranslate(t *testing.T) {
 	if err != nil || m.ID != "new" {
 		t.Fatal(m, err)
 	}
+
 	a, _ := ink.Unpack(s.Ink)
 	b, _ := ink.Unpack(m.Ink)
 	for i := range a {
@@ -207,6 +223,7 @@ func TestTranslate(t *testing.T) {
 			t.Fatalf("%v became %v", a[i], b[i])
 		}
 	}
+
 	if _, err := s.Translate("new", 1e9, 0); err == nil {
 		t.Error("moved off the earth")
 	}
@@ -236,9 +253,11 @@ func BenchmarkEraseWith10000Strokes(b *testing.B) {
 	for _, s := range all {
 		byID[s.ID] = s
 	}
+
 	x := ink.NewStrokeGridIndex(all)
 	r := rand.New(rand.NewPCG(2, 2))
 	b.ResetTimer()
+
 	for b.Loop() {
 		px, py := 60+500*r.Float64(), 60+700*r.Float64()
 		for _, id := range x.StrokesTouchedBy(px, py, px+4, py+2, 6) {

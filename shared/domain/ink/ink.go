@@ -117,6 +117,7 @@ func (s Stroke) Normalize() (Stroke, error) {
 	case s.Width < 0 || s.Width >= WidthCount:
 		return s, newOutOfBoundsError("width")
 	}
+
 	points, err := Unpack(s.Ink)
 	if err != nil {
 		return s, err
@@ -124,6 +125,7 @@ func (s Stroke) Normalize() (Stroke, error) {
 	if !s.Tool.acceptsPointCount(len(points)) {
 		return s, newOutOfBoundsError("tool or points")
 	}
+
 	return s.normalizeText()
 }
 
@@ -131,16 +133,19 @@ func (s Stroke) normalizeText() (Stroke, error) {
 	if s.AttachedTo != "" && (s.Tool != Note || !text.ValidID(s.AttachedTo)) {
 		return s, newOutOfBoundsError("attached_to")
 	}
+
 	if s.Tool != Note {
 		if s.Text != "" {
 			return s, newOutOfBoundsError("text")
 		}
 		return s, nil
 	}
+
 	var ok bool
 	if s.Text, ok = text.CleanParagraphs(s.Text, 1, MaxText); !ok || countLines(s.Text) > MaxNoteLines {
 		return s, newOutOfBoundsError("text")
 	}
+
 	return s, nil
 }
 
@@ -164,6 +169,7 @@ func (t Tool) acceptsPointCount(points int) bool {
 	case Line, Arrow, Rect, Ellipse, Note, BlankPage:
 		return points == 2
 	}
+
 	return false
 }
 
@@ -173,6 +179,7 @@ func (s Stroke) IsOnPage(width, height float64) bool {
 	if err != nil {
 		return false
 	}
+
 	for _, p := range points {
 		if p.X < -AllowedPointsBeyondPageEdge ||
 			p.Y < -AllowedPointsBeyondPageEdge ||
@@ -181,6 +188,7 @@ func (s Stroke) IsOnPage(width, height float64) bool {
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -255,13 +263,16 @@ func (s Stroke) Bounds() Box {
 		}
 		return Box{min(p[0].X, p[1].X), min(p[0].Y, p[1].Y), max(p[0].X, p[1].X), max(p[0].Y, p[1].Y)}
 	}
+
 	box := Box{math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)}
 	for _, path := range s.Paths(DrawTolerance) {
 		box = box.Union(path.Bounds())
 	}
+
 	if box.MinX > box.MaxX {
 		return Box{}
 	}
+
 	return box
 }
 

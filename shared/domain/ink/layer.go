@@ -99,6 +99,7 @@ func (l Layer) Apply(b Body, author string, at time.Time) Layer {
 	case LayerHidden:
 		l.Hidden = b.On
 	}
+
 	return l
 }
 
@@ -112,11 +113,13 @@ func (l Layer) find(id string) *storedStroke {
 	if l.strokeBuckets == nil {
 		return nil
 	}
+
 	for _, k := range l.strokeBuckets[bucketIndex(id)] {
 		if k.ID == id {
 			return k
 		}
 	}
+
 	return nil
 }
 
@@ -147,15 +150,19 @@ func (l Layer) cloneForWrite() Layer {
 	if l.strokeBuckets != nil {
 		b = *l.strokeBuckets
 	}
+
 	l.strokeBuckets = &b
 	pages := make(map[int]int, len(l.strokeCountByPage)+1)
 	people := make(map[string]int, len(l.strokeCountByAuthor)+1)
+
 	for k, v := range l.strokeCountByPage {
 		pages[k] = v
 	}
+
 	for k, v := range l.strokeCountByAuthor {
 		people[k] = v
 	}
+
 	l.strokeCountByPage = pages
 	l.strokeCountByAuthor = people
 	return l
@@ -171,6 +178,7 @@ func (l Layer) insertStroke(s Stroke) Layer {
 	l.sizeBytes += k.sizeBytes
 	l.strokeCountByPage[s.Page]++
 	l.strokeCountByAuthor[s.Author]++
+
 	return l
 }
 
@@ -187,6 +195,7 @@ func (l Layer) withoutStrokes(ids []string) Layer {
 		}
 		l = l.removeEntry(k)
 	}
+
 	return l
 }
 
@@ -197,13 +206,16 @@ func (l Layer) removeEntry(k *storedStroke) Layer {
 	l.strokeCount--
 	l.sizeBytes -= k.sizeBytes
 	l.strokeCountByPage[k.Page]--
+
 	if l.strokeCountByPage[k.Page] == 0 {
 		delete(l.strokeCountByPage, k.Page)
 	}
+
 	l.strokeCountByAuthor[k.Author]--
 	if l.strokeCountByAuthor[k.Author] == 0 {
 		delete(l.strokeCountByAuthor, k.Author)
 	}
+
 	return l
 }
 
@@ -214,10 +226,12 @@ func (l Layer) withPageCleared(page int) Layer {
 	if l.strokeCountByPage[page] == 0 {
 		return l
 	}
+
 	l = l.cloneForWrite()
 	for _, k := range l.sortedEntries(page) {
 		l = l.removeEntry(k)
 	}
+
 	return l
 }
 
@@ -231,6 +245,7 @@ func (l Layer) sortedEntries(page int) []*storedStroke {
 	if n == 0 {
 		return nil
 	}
+
 	out := make([]*storedStroke, 0, n)
 	for _, b := range l.strokeBuckets {
 		for _, k := range b {
@@ -239,6 +254,7 @@ func (l Layer) sortedEntries(page int) []*storedStroke {
 			}
 		}
 	}
+
 	slices.SortFunc(out, compareZOrder)
 	return out
 }
@@ -285,11 +301,13 @@ func (l Layer) exceededLimit(newStrokes []Stroke, author string) string {
 		weight += estimateSize(s)
 		pages[s.Page]++
 	}
+
 	for p, n := range pages {
 		if l.strokeCountByPage[p]+n > MaxPageStrokes {
 			return "strokes on the page"
 		}
 	}
+
 	switch {
 	case l.strokeCount+len(newStrokes) > MaxLayerStrokes:
 		return "strokes"
@@ -298,6 +316,7 @@ func (l Layer) exceededLimit(newStrokes []Stroke, author string) string {
 	case weight > MaxLayerBytes:
 		return "ink"
 	}
+
 	return ""
 }
 
@@ -319,15 +338,18 @@ func (l *Layer) UnmarshalJSON(data []byte) error {
 	if err := json.Unmarshal(data, &s); err != nil {
 		return err
 	}
+
 	out := Layer{Locked: s.Locked, Hidden: s.Hidden}
 	if len(s.Strokes) > 0 {
 		out = out.cloneForWrite()
 	}
+
 	for _, stroke := range s.Strokes {
 		if out.find(stroke.ID) == nil {
 			out = out.insertStroke(stroke)
 		}
 	}
+
 	*l = out
 	return nil
 }

@@ -32,6 +32,7 @@ func (m layerModel) apply(b ink.Body, author string) layerModel {
 			m.strokes = append(m.strokes, s)
 		}
 	}
+
 	erase := func(ids []string) {
 		m.strokes = slices.DeleteFunc(m.strokes, func(s ink.Stroke) bool { return slices.Contains(ids, s.ID) })
 	}
@@ -52,6 +53,7 @@ func (m layerModel) apply(b ink.Body, author string) layerModel {
 	case ink.LayerHidden:
 		m.hidden = b.On
 	}
+
 	return m
 }
 
@@ -66,6 +68,7 @@ func genEventBody(t *rapid.T) ink.Body {
 	for range rapid.IntRange(1, 3).Draw(t, "ids") {
 		ids = append(ids, fmt.Sprintf("s%d", rapid.IntRange(0, 30).Draw(t, "id")))
 	}
+
 	switch rapid.IntRange(0, 11).Draw(t, "kind") {
 	case 0:
 		return ink.StrokesErased{IDs: ids}
@@ -78,6 +81,7 @@ func genEventBody(t *rapid.T) ink.Body {
 	case 4:
 		return ink.LayerHidden{On: rapid.Bool().Draw(t, "on")}
 	}
+
 	return ink.StrokeAdded{Stroke: genStroke(t)}
 }
 
@@ -90,6 +94,7 @@ func TestLayerAgainstModel(t *testing.T) {
 			l ink.Layer
 			m layerModel
 		}
+
 		var history []past
 		for range rapid.IntRange(1, 40).Draw(t, "events") {
 			b := genEventBody(t)
@@ -98,6 +103,7 @@ func TestLayerAgainstModel(t *testing.T) {
 			l = l.Apply(b, by, testTime)
 			m = m.apply(b, by)
 		}
+
 		history = append(history, past{l, m})
 		for i, p := range history {
 			checkLayerMatchesModel(t, i, p.l, p.m)
@@ -121,6 +127,7 @@ func checkLayerMatchesModel(t *rapid.T, i int, l ink.Layer, m layerModel) {
 	if got := l.StrokesOnPage(0); len(m.strokes) > 0 && !reflect.DeepEqual(got, m.strokes) {
 		t.Fatalf("after %d: %v, want %v", i, got, m.strokes)
 	}
+
 	var pages []int
 	for _, s := range m.strokes {
 		if got, ok := l.Stroke(s.ID); !ok || got != s {
@@ -128,6 +135,7 @@ func checkLayerMatchesModel(t *rapid.T, i int, l ink.Layer, m layerModel) {
 		}
 		pages = append(pages, s.Page)
 	}
+
 	slices.Sort(pages)
 	if !slices.Equal(l.PagesWithStrokes(), slices.Compact(pages)) {
 		t.Fatalf("after %d: pages %v", i, l.PagesWithStrokes())
@@ -151,6 +159,7 @@ func TestLayerChanges(t *testing.T) {
 			from := history[rapid.IntRange(max(len(history)-3, 0), len(history)-1).Draw(t, "from")]
 			history = append(history, from.Apply(genEventBody(t), rapid.SampledFrom([]string{"", "a"}).Draw(t, "by"), testTime))
 		}
+
 		old := rapid.SampledFrom(history).Draw(t, "old")
 		now := rapid.SampledFrom(history).Draw(t, "now")
 		for page := 1; page <= 3; page++ {
@@ -158,6 +167,7 @@ func TestLayerChanges(t *testing.T) {
 			if n := now.CountOnPage(page); n != len(now.StrokesOnPage(page)) {
 				t.Fatalf("page %d has %d strokes, not %d", page, len(now.StrokesOnPage(page)), n)
 			}
+
 			stayed := old.StrokesOnPage(page)
 			for _, s := range removed {
 				i := slices.IndexFunc(stayed, func(o ink.Stroke) bool { return reflect.DeepEqual(o, s) })
@@ -166,6 +176,7 @@ func TestLayerChanges(t *testing.T) {
 				}
 				stayed = slices.Delete(stayed, i, i+1)
 			}
+
 			got := append(stayed, added...)
 			want := now.StrokesOnPage(page)
 			for _, all := range [][]ink.Stroke{got, want} {
@@ -173,11 +184,13 @@ func TestLayerChanges(t *testing.T) {
 					all[i].Author = "" // author and time may change
 				}
 			}
+
 			if !top {
 				byID := func(a, b ink.Stroke) int { return strings.Compare(a.ID, b.ID) }
 				slices.SortFunc(got, byID)
 				slices.SortFunc(want, byID)
 			}
+
 			if len(got)+len(want) > 0 && !reflect.DeepEqual(got, want) {
 				t.Fatalf("page %d (top %t): %v, want %v", page, top, got, want)
 			}
@@ -188,10 +201,12 @@ func TestLayerChanges(t *testing.T) {
 func TestAddingSameStrokeTwiceIsNoOp(t *testing.T) {
 	var l ink.Layer
 	s := handwrittenStroke(1, 1)
+
 	b, err := l.Add(ink.PageBounds{}, s, "an")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	l = l.Apply(b, "an", testTime)
 	if b, err := l.Add(ink.PageBounds{}, s, "an"); b != nil || err != nil {
 		t.Errorf("the same again: %v, %v", b, err)
@@ -199,6 +214,7 @@ func TestAddingSameStrokeTwiceIsNoOp(t *testing.T) {
 	if _, err := l.Add(ink.PageBounds{}, s, "binh"); refusalCode(err) != "id_already_used" {
 		t.Errorf("from somebody else: %v", err)
 	}
+
 	other := handwrittenStroke(2, 1)
 	other.ID = s.ID
 	if _, err := l.Add(ink.PageBounds{}, other, "an"); refusalCode(err) != "id_already_used" {
@@ -214,6 +230,7 @@ func TestErasingOtherAuthorsStrokes(t *testing.T) {
 	if _, err := l.Replace(ink.PageBounds{}, []string{"s1"}, nil, "binh"); refusalCode(err) != "not_allowed" {
 		t.Errorf("somebody else's, in pieces: %v", err)
 	}
+
 	b, err := l.Remove([]string{"s1", "gone", "s1"}, "binh", true)
 	if err != nil || !reflect.DeepEqual(b, ink.StrokesErased{IDs: []string{"s1"}}) {
 		t.Errorf("by the chair: %v, %v", b, err)
@@ -233,10 +250,12 @@ func TestReplaceStrokeWithPieces(t *testing.T) {
 	s := handwrittenStroke(1, 2)
 	l := ink.Layer{}.Apply(ink.StrokeAdded{Stroke: s}, "an", testTime)
 	pieces := []ink.Stroke{handwrittenStroke(10, 1), handwrittenStroke(11, 1)}
+
 	b, err := l.Replace(ink.PageBounds{}, []string{"s1"}, pieces, "an")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	l = l.Apply(b, "an", testTime)
 	if l.Len() != 2 {
 		t.Fatalf("%d strokes", l.Len())
@@ -244,10 +263,12 @@ func TestReplaceStrokeWithPieces(t *testing.T) {
 	if b, err := l.Replace(ink.PageBounds{}, []string{"s1"}, pieces, "an"); b != nil || err != nil {
 		t.Errorf("the same again: %v, %v", b, err)
 	}
+
 	_, err = l.Replace(ink.PageBounds{}, []string{"s1"}, []ink.Stroke{handwrittenStroke(12, 1)}, "an")
 	if refusalCode(err) != "not_found" {
 		t.Errorf("pieces of what is gone: %v", err)
 	}
+
 	twice := []ink.Stroke{handwrittenStroke(13, 1), handwrittenStroke(13, 1)}
 	if _, err := l.Replace(ink.PageBounds{}, []string{"s10"}, twice, "an"); refusalCode(err) != "id_already_used" {
 		t.Errorf("one id twice: %v", err)
@@ -273,6 +294,7 @@ func TestPageBounds(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
+
 	if _, err := l.Add(bounds, handwrittenStroke(1, 1), "an"); err != nil {
 		t.Error(err)
 	}
@@ -282,6 +304,7 @@ func TestLayerLimits(t *testing.T) {
 	var l ink.Layer
 	note := newStroke("", ink.Note, pt(1, 1), pt(99, 30))
 	n := 0
+
 	add := func(page int, by string) error {
 		s := note
 		s.ID = fmt.Sprintf("n%d", n)
@@ -293,28 +316,35 @@ func TestLayerLimits(t *testing.T) {
 		}
 		return err
 	}
+
 	for i := range ink.MaxPageStrokes {
 		if err := add(1, fmt.Sprintf("p%d", i%2)); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	if err := add(1, "p0"); refusalCode(err) != "too_many" {
 		t.Fatalf("one more on the page: %v", err)
 	}
+
 	for range ink.MaxLayerStrokes - ink.MaxPageStrokes {
 		if err := add(2, "p0"); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	if err := add(3, "p1"); refusalCode(err) != "too_many" {
 		t.Errorf("one more in the layer: %v", err)
 	}
+
 	l = l.Apply(ink.StrokesErased{IDs: []string{"n0"}}, "p0", testTime)
 	if err := add(3, "p1"); err != nil {
 		t.Errorf("after one was erased: %v", err)
 	}
+
 	long := note
 	long.Text = string(slices.Repeat([]byte("x"), ink.MaxText))
+
 	l = ink.Layer{}
 	n = 0
 	var err error
@@ -326,6 +356,7 @@ func TestLayerLimits(t *testing.T) {
 			l = l.Apply(b, "an", testTime)
 		}
 	}
+
 	data, _ := json.Marshal(l)
 	if refusalCode(err) != "too_many" || len(data) > 8<<20 {
 		t.Errorf("%v at %d bytes", err, len(data))
@@ -340,6 +371,7 @@ func TestFullLayerFitsIntoAMessage(t *testing.T) {
 		s.Page = 1000 + i%3
 		l = l.Apply(ink.StrokeAdded{Stroke: s}, fmt.Sprintf("%064d", i%2), testTime)
 	}
+
 	data, err := json.Marshal(l)
 	if err != nil {
 		t.Fatal(err)
@@ -354,6 +386,7 @@ func BenchmarkApplyWith10000Strokes(b *testing.B) {
 	for _, s := range randomStrokes(10_000, 1) {
 		l = l.Apply(ink.StrokeAdded{Stroke: s}, "an", testTime)
 	}
+
 	s := handwrittenStroke(77, 2)
 	s.ID = "new"
 	for b.Loop() {
@@ -366,10 +399,12 @@ func BenchmarkOpenPageWith10000Strokes(b *testing.B) {
 	for _, s := range randomStrokes(10_000, 1) {
 		l = l.Apply(ink.StrokeAdded{Stroke: s}, "an", testTime)
 	}
+
 	data, err := json.Marshal(l)
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	b.SetBytes(int64(len(data)))
 	for b.Loop() {
 		var back ink.Layer
@@ -386,12 +421,14 @@ func TestOnlyMovedStrokesAreReportedAsChanged(t *testing.T) {
 	for i := range 5 {
 		l = l.Apply(ink.StrokeAdded{Stroke: ink.Stroke{ID: fmt.Sprint(i), Page: 1, Version: i%2 + 1, Tool: ink.Pen}}, "", testTime)
 	}
+
 	up := func(s ink.Stroke) (ink.Stroke, bool) {
 		s.Version, s.Page = 2, 3
 		return s, s.ID != "0"
 	}
 	was := l.MapStrokes(up)
 	now := l.Apply(ink.StrokeAdded{Stroke: ink.Stroke{ID: "new", Page: 1, Version: 1, Tool: ink.Pen}}, "", testTime).MapStrokes(up)
+
 	added, removed, top := now.ChangesSince(was, 3)
 	if len(added) != 1 || added[0].ID != "new" || len(removed) != 0 || !top || was.CountOnPage(3) != 4 || was.Len() != 4 {
 		t.Errorf("came %v, went %v, on top %t, %d strokes", added, removed, top, was.CountOnPage(3))

@@ -23,10 +23,12 @@ func (s Stroke) Paths(tolerance float64) []Path {
 	if err != nil || !s.Tool.acceptsPointCount(len(points)) {
 		return nil
 	}
+
 	r := s.Thickness() / 2
 	if s.Tool.IsCurved() {
 		return []Path{{Vertices: toVertices(splineToPolyline(points, tolerance), r, pressure)}}
 	}
+
 	a, b := points[0], points[min(1, len(points)-1)]
 	switch s.Tool {
 	case TextHighlight:
@@ -46,6 +48,7 @@ func (s Stroke) Paths(tolerance float64) []Path {
 	case Ellipse:
 		return []Path{ellipsePath(a, b, r, tolerance)}
 	}
+
 	return nil
 }
 
@@ -88,6 +91,7 @@ func toVertices(line []Point, radius float64, usePressure bool) []Vertex {
 		}
 		out = append(out, v)
 	}
+
 	return out
 }
 
@@ -106,6 +110,7 @@ func ellipsePath(a, b Point, r, tolerance float64) Path {
 		sin, cos := math.Sincos(2 * math.Pi * float64(i) / float64(n))
 		p.Vertices = append(p.Vertices, Vertex{cx + rx*cos, cy + ry*sin, r})
 	}
+
 	return p
 }
 
@@ -125,11 +130,13 @@ func arrowPaths(a, b Point, r float64) []Path {
 	if length == 0 {
 		return []Path{shaft}
 	}
+
 	side := min(6+8*r, length)
 	ux, uy := (a.X-b.X)/length, (a.Y-b.Y)/length
 	const cos, sin = 0.8660254037844387, 0.5 // 30 degrees
 	left := Vertex{b.X + side*(ux*cos-uy*sin), b.Y + side*(ux*sin+uy*cos), r}
 	right := Vertex{b.X + side*(ux*cos+uy*sin), b.Y + side*(-ux*sin+uy*cos), r}
+
 	return []Path{shaft, {Vertices: []Vertex{left, {b.X, b.Y, r}, right}}}
 }
 
@@ -159,10 +166,12 @@ func (p Path) Outline(tolerance float64) []Polygon {
 		}
 		return []Polygon{appendLeftEdge(nil, ring, tolerance), appendLeftEdge(nil, back, tolerance)}
 	}
+
 	back := make([]Vertex, len(v))
 	for i, c := range v {
 		back[len(v)-1-i] = c
 	}
+
 	out := appendLeftEdge(make(Polygon, 0, 6*len(v)+32), v, tolerance)
 	out = appendRoundCap(out, v, tolerance)
 	out = appendLeftEdge(out, back, tolerance)
@@ -178,6 +187,7 @@ func (p Path) OutlineIn(clip Box, tolerance float64) (out []Polygon) {
 	if p.Closed {
 		v = append(v[:len(v):len(v)], v[0])
 	}
+
 	for from := 0; from < len(v)-1; {
 		to := from
 		for to < len(v)-1 && mayReach(v[to], v[to+1], clip) {
@@ -188,6 +198,7 @@ func (p Path) OutlineIn(clip Box, tolerance float64) (out []Polygon) {
 		}
 		from = to + 1
 	}
+
 	return out
 }
 
@@ -220,6 +231,7 @@ func appendLeftEdge(out Polygon, v []Vertex, tolerance float64) Polygon {
 	if len(v) < 2 {
 		return out
 	}
+
 	next := directionAngle(v[0], v[1]) - math.Pi/2
 	for i := range len(v) - 1 {
 		h := next
@@ -227,9 +239,11 @@ func appendLeftEdge(out Polygon, v []Vertex, tolerance float64) Polygon {
 		b := v[i+1]
 		sin, cos := math.Sincos(h)
 		out = append(out, [2]float64{a.X + a.R*cos, a.Y + a.R*sin}, [2]float64{b.X + b.R*cos, b.Y + b.R*sin})
+
 		if i+2 >= len(v) {
 			break
 		}
+
 		next = directionAngle(b, v[i+2]) - math.Pi/2
 		turn := math.Remainder(next-h, 2*math.Pi)
 		if turn > 0 {
@@ -238,6 +252,7 @@ func appendLeftEdge(out Polygon, v []Vertex, tolerance float64) Polygon {
 			out = append(out, [2]float64{v[i+1].X, v[i+1].Y})
 		}
 	}
+
 	return out
 }
 

@@ -44,11 +44,13 @@ func Pack(points []Point, withPressure bool) (string, error) {
 	if err != nil {
 		return "", err
 	}
+
 	one := encodePoints(q, withPressure, 0)
 	two := encodePoints(q, withPressure, flagSecondDifferences)
 	if len(two) < len(one) {
 		one = two
 	}
+
 	return packEncoding.EncodeToString(one), nil
 }
 
@@ -59,6 +61,7 @@ func quantise(points []Point) ([]packedPoint, error) {
 	if len(points) == 0 || len(points) > MaxStrokePoints {
 		return nil, newOutOfBoundsError("number of points")
 	}
+
 	out := make([]packedPoint, len(points))
 	last := 0
 	for i, p := range points {
@@ -71,6 +74,7 @@ func quantise(points []Point) ([]packedPoint, error) {
 		if math.IsNaN(p.Pressure) || p.Pressure < 0 || p.Pressure > 1 {
 			return nil, newOutOfBoundsError("pressure")
 		}
+
 		last = p.Millis
 		out[i] = packedPoint{
 			int(math.Round(p.X * UnitsPerPoint)),
@@ -79,6 +83,7 @@ func quantise(points []Point) ([]packedPoint, error) {
 			int(math.Round(p.Pressure * pressureLevels)),
 		}
 	}
+
 	return out, nil
 }
 
@@ -90,6 +95,7 @@ func encodePoints(q []packedPoint, withPressure bool, order byte) []byte {
 	if withPressure {
 		w.data[0] |= flagPressure
 	}
+
 	w.writeNumber(uint(len(q)))
 	t := 0
 	for i, p := range q {
@@ -102,6 +108,7 @@ func encodePoints(q []packedPoint, withPressure bool, order byte) []byte {
 			w.writeNibble(byte(p.p))
 		}
 	}
+
 	return w.data
 }
 
@@ -133,25 +140,31 @@ func unpack(s string) (points []Point, pressure bool, err error) {
 	if len(s) > packEncoding.EncodedLen(maxPackedBytes) || strings.ContainsAny(s, "\r\n") { // the base64 decoder would skip them
 		return nil, false, bad
 	}
+
 	data, err := packEncoding.Strict().DecodeString(s)
 	if err != nil || len(data) < 2 || data[0]&^(flagPressure|flagSecondDifferences) != packVersion {
 		return nil, false, bad
 	}
+
 	pressure = data[0]&flagPressure != 0
 	r := nibbleBuffer{data: data[1:]}
+
 	n, ok := r.readNumber()
 	if !ok || n == 0 || n > MaxStrokePoints || int(n) > 2*len(data) {
 		return nil, false, bad
 	}
+
 	q := make([]packedPoint, n)
 	for i := range q {
 		if !r.readPoint(q[:i+1], data[0]) {
 			return nil, false, bad
 		}
 	}
+
 	if !r.atEnd() {
 		return nil, false, bad
 	}
+
 	return toPoints(q), pressure, nil
 }
 
@@ -162,14 +175,17 @@ func (h *nibbleBuffer) readPoint(q []packedPoint, flags byte) bool {
 	x, y := predictPosition(q, i, flags)
 	dx, okX := h.readSigned()
 	dy, okY := h.readSigned()
+
 	dt, okT := h.readNumber()
 	if !okX || !okY || !okT || dt > MaxStrokeMillis/timeUnitMillis {
 		return false
 	}
+
 	p := packedPoint{x + dx, y + dy, int(dt), pressureLevels}
 	if i > 0 {
 		p.t += q[i-1].t
 	}
+
 	if flags&flagPressure != 0 {
 		f, ok := h.readNibble()
 		if !ok {
@@ -177,6 +193,7 @@ func (h *nibbleBuffer) readPoint(q []packedPoint, flags byte) bool {
 		}
 		p.p = int(f)
 	}
+
 	q[i] = p
 	return p.inRange() && p.t <= MaxStrokeMillis/timeUnitMillis && p.p <= pressureLevels
 }
@@ -229,10 +246,12 @@ func (h *nibbleBuffer) readNibble() (byte, bool) {
 	if h.position >= 2*len(h.data) {
 		return 0, false
 	}
+
 	b := h.data[h.position/2]
 	if h.position%2 == 0 {
 		b >>= 4
 	}
+
 	h.position++
 	return b & 15, true
 }
@@ -251,6 +270,7 @@ func (h *nibbleBuffer) readNumber() (uint, bool) {
 			return n, b != 0 || shift == 0
 		}
 	}
+
 	return 0, false
 }
 

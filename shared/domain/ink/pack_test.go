@@ -23,6 +23,7 @@ func genPoints(t *rapid.T) []ink.Point {
 			Pressure: rapid.Float64Range(0, 1).Draw(t, "p"),
 		}
 	}
+
 	return out
 }
 
@@ -32,14 +33,17 @@ func TestPackRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		points := genPoints(t)
 		force := rapid.Bool().Draw(t, "pressure")
+
 		s, err := ink.Pack(points, force)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		got, err := ink.Unpack(s)
 		if err != nil || len(got) != len(points) {
 			t.Fatalf("%d of %d points, %v", len(got), len(points), err)
 		}
+
 		for i, p := range points {
 			q := got[i]
 			if math.Abs(p.X-q.X) > 0.5/ink.UnitsPerPoint ||
@@ -52,6 +56,7 @@ func TestPackRoundTrip(t *testing.T) {
 				t.Fatalf("point %d: %v became %v", i, p, q)
 			}
 		}
+
 		if again, err := ink.Pack(got, force); err != nil || again != s {
 			t.Fatalf("packed again: %q, %v, was %q", again, err, s)
 		}
@@ -89,6 +94,7 @@ func TestLongestStrokeCanBeSent(t *testing.T) {
 	for i := range points {
 		points[i] = ink.Point{X: float64(i%2) * 99_000, Y: float64((i+1)%2) * 99_000, Millis: i * 149, Pressure: 1}
 	}
+
 	s, err := ink.Pack(points, true)
 	if err != nil {
 		t.Fatal(err)
@@ -121,6 +127,7 @@ func TestHandwritingPacksCompactly(t *testing.T) {
 			points += len(p)
 			raw += len(from)
 		}
+
 		per := float64(bytes) / float64(points)
 		t.Logf("%s: %.2f bytes a point, %d of %d points, %d bytes a stroke", name, per, points, raw, bytes/200)
 		if per > 3 {
@@ -136,6 +143,7 @@ func TestUnpackRejectsLineBreaks(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, mark := range []string{"\n", "\r", "\r\n\r\n"} {
 		for _, at := range []int{0, 1, 2, len(s) / 2, len(s)} {
 			if _, err := ink.Unpack(s[:at] + mark + s[at:]); err == nil {
@@ -153,15 +161,18 @@ func FuzzUnpack(f *testing.F) {
 		}
 		f.Add(s)
 	}
+
 	f.Add("")
 	f.Add("EAA")
 	f.Add("E/////////////8")
 	f.Add("\nERAAA") // a base64 decoder skips line breaks
+
 	f.Fuzz(func(t *testing.T, s string) {
 		points, err := ink.Unpack(s)
 		if err != nil {
 			return
 		}
+
 		again, err := ink.Pack(points, ink.HasPressure(s))
 		if err != nil {
 			t.Fatalf("what was unpacked cannot be packed: %v", err)
@@ -169,15 +180,18 @@ func FuzzUnpack(f *testing.F) {
 		if len(again) > len(s) {
 			t.Errorf("%d bytes became %d", len(s), len(again))
 		}
+
 		back, err := ink.Unpack(again)
 		if err != nil || len(back) != len(points) {
 			t.Fatalf("%d points became %d, %v", len(points), len(back), err)
 		}
+
 		for i := range back {
 			if back[i] != points[i] {
 				t.Fatalf("point %d: %v became %v", i, points[i], back[i])
 			}
 		}
+
 		for _, tool := range []ink.Tool{ink.Pen, ink.TextHighlight, ink.Rect, ink.Ellipse, ink.Arrow, ink.Note} {
 			st := ink.Stroke{ID: "s", Page: 1, Version: 1, Tool: tool, Ink: s, Text: "a"}
 			for _, p := range st.Paths(1) {

@@ -48,5 +48,6 @@ func PaperFor(width, height float64, strokes []Stroke) Paper {
 			p.BlankPages = max(p.BlankPages, min(int((at.Y-min(slip+1, height/2))/height), MaxBlankPages))
 		}
 	}
+
 	return p
 }

@@ -7,6 +7,7 @@ func (l Layer) MapStrokes(move func(Stroke) (placed Stroke, there bool)) Layer {
 	if l.strokeBuckets == nil {
 		return l
 	}
+
 	out := Layer{
 		Locked:              l.Locked,
 		Hidden:              l.Hidden,
@@ -15,6 +16,7 @@ func (l Layer) MapStrokes(move func(Stroke) (placed Stroke, there bool)) Layer {
 		strokeCountByPage:   map[int]int{},
 		strokeCountByAuthor: map[string]int{},
 	}
+
 	same := true
 	for b, all := range l.strokeBuckets {
 		fresh := make([]*storedStroke, 0, len(all))
@@ -25,6 +27,7 @@ func (l Layer) MapStrokes(move func(Stroke) (placed Stroke, there bool)) Layer {
 				changed = true
 				k = &storedStroke{s, k.zOrder, estimateSize(s)}
 			}
+
 			if there {
 				fresh = append(fresh, k)
 				out.strokeCount = out.strokeCount + 1
@@ -33,14 +36,17 @@ func (l Layer) MapStrokes(move func(Stroke) (placed Stroke, there bool)) Layer {
 				out.strokeCountByAuthor[k.Author]++
 			}
 		}
+
 		out.strokeBuckets[b] = all
 		if changed {
 			out.strokeBuckets[b] = fresh
 			same = false
 		}
 	}
+
 	if same {
 		return l
 	}
+
 	return out
 }

@@ -12,9 +12,11 @@ func Simplify(points []Point, maxError float64) []Point {
 	if len(points) < 3 || !(maxError > 0) {
 		return points
 	}
+
 	keep := make([]bool, len(points))
 	keep[0], keep[len(points)-1] = true, true
 	douglasPeucker(points, keep, maxError)
+
 	// The straight segments are now within tolerance, but the smooth curve may deviate where a long segment meets a
 	// short one. Each round restores the most distant point of every deviating segment.
 	for range len(points) {
@@ -22,12 +24,14 @@ func Simplify(points []Point, maxError float64) []Point {
 			break
 		}
 	}
+
 	out := make([]Point, 0, len(points))
 	for i, k := range keep {
 		if k {
 			out = append(out, points[i])
 		}
 	}
+
 	return out
 }
 
@@ -48,6 +52,7 @@ func douglasPeucker(points []Point, keep []bool, maxError float64) {
 		from := stack[len(stack)-1][0]
 		to := stack[len(stack)-1][1]
 		stack = stack[:len(stack)-1]
+
 		worst := 0
 		far := maxError
 		for i := from + 1; i < to; i++ {
@@ -56,6 +61,7 @@ func douglasPeucker(points []Point, keep []bool, maxError float64) {
 				far = d
 			}
 		}
+
 		if worst > 0 {
 			keep[worst] = true
 			stack = append(stack, [2]int{from, worst}, [2]int{worst, to})
@@ -74,6 +80,7 @@ func restoreDeviatingPoints(points []Point, keep []bool, maxError float64) bool 
 			index = append(index, i)
 		}
 	}
+
 	changed := false
 	var pieces []Point
 	for s := range len(kept) - 1 {
@@ -87,6 +94,7 @@ func restoreDeviatingPoints(points []Point, keep []bool, maxError float64) bool 
 			changed = true
 		}
 	}
+
 	return changed
 }
 
@@ -101,15 +109,18 @@ func mostDeviatingPointIndex(original, drawn []Point, maxError float64) int {
 			far = d
 		}
 	}
+
 	if worst > 0 {
 		return worst
 	}
+
 	for _, p := range drawn {
 		if d := distanceToPolyline(p, original); d > far {
 			far = d
 			worst = nearestPointIndex(original, p)
 		}
 	}
+
 	return worst
 }
 
@@ -124,6 +135,7 @@ func nearestPointIndex(points []Point, p Point) int {
 			minDist = d
 		}
 	}
+
 	return best
 }
 

@@ -24,17 +24,20 @@ func TestSimplifyStaysWithinItsError(t *testing.T) {
 			}
 			points = append(points, ink.Point{X: last.X + 262, Y: last.Y + 4, Millis: last.Millis + 250})
 		}
+
 		err := rapid.Float64Range(0.05, 2).Draw(t, "error")
 		kept := ink.Simplify(points, err)
 		if kept[0] != points[0] || kept[len(kept)-1] != points[len(points)-1] {
 			t.Fatal("an end was moved")
 		}
+
 		drawn := ink.SmoothPolyline(kept, err/4)
 		for _, p := range points {
 			if far := polylineDistance(p, drawn); far > err*1.0001 {
 				t.Fatalf("a point lies %.3f beside the curve, stated is %.3f (%d of %d points)", far, err, len(kept), len(points))
 			}
 		}
+
 		if far := hausdorffDistance(drawn, ink.SmoothPolyline(points, err/4)); far > 2*err {
 			t.Fatalf("the curve strays by %.3f from the one through all points, stated is %.3f", far, err)
 		}
@@ -46,17 +49,21 @@ func TestSimplifyRemovesPoints(t *testing.T) {
 	if kept := ink.Simplify(points, ink.SimplifyTolerance); len(kept)*2 > len(points)*2-len(points)/4 {
 		t.Errorf("%d of %d points are left", len(kept), len(points))
 	}
+
 	line := make([]ink.Point, 500)
 	for i := range line {
 		line[i] = ink.Point{X: float64(i), Y: float64(i) / 2, Millis: i * 8}
 	}
+
 	if kept := ink.Simplify(line, ink.SimplifyTolerance); len(kept) != 2 {
 		t.Errorf("a straight line of 500 points keeps %d", len(kept))
 	}
+
 	still := make([]ink.Point, 300)
 	for i := range still {
 		still[i] = ink.Point{X: 10, Y: 10, Millis: i * 8}
 	}
+
 	if kept := ink.Simplify(still, ink.SimplifyTolerance); len(kept) != 2 {
 		t.Errorf("a pen that stood still keeps %d points", len(kept))
 	}
@@ -71,17 +78,21 @@ func TestSmallLetterKeepsItsShape(t *testing.T) {
 		u := 2 * math.Pi * float64(i) / 39
 		letter = append(letter, ink.Point{X: 100 + mm*math.Cos(u), Y: 100 - mm*math.Sin(u), Millis: i * 8})
 	}
+
 	for i := range 8 {
 		letter = append(letter, ink.Point{X: 100 + mm, Y: 100 - mm*float64(i+1)/8, Millis: 320 + i*8})
 	}
+
 	for i := range 16 {
 		letter = append(letter, ink.Point{X: 100 + mm, Y: 100 - mm + 2*mm*float64(i+1)/16, Millis: 384 + i*8})
 	}
+
 	kept := ink.Simplify(smooth(letter), ink.SimplifyTolerance)
 	drawn := ink.SmoothPolyline(kept, ink.DrawTolerance)
 	if far := hausdorffDistance(letter, drawn); far > 0.15*mm {
 		t.Errorf("the letter strays by %.2f mm", far/mm)
 	}
+
 	packed := newStroke("a", ink.Pen, kept...)
 	box := packed.Bounds()
 	r := packed.Thickness() / 2
@@ -103,14 +114,17 @@ func TestTapDrawsADot(t *testing.T) {
 		if len(paths) != 1 {
 			t.Fatalf("%s: %d paths", name, len(paths))
 		}
+
 		r := s.Thickness() / 2
 		area := 0.0
 		for _, edge := range paths[0].Outline(ink.DrawTolerance) {
 			area += areaOf(edge)
 		}
+
 		if full := math.Pi * r * r; area < full*0.9 || area > full*1.2 {
 			t.Errorf("%s: its area is %.2f, a dot's %.2f", name, area, full)
 		}
+
 		b := s.Bounds()
 		if w := b.MaxX - b.MinX; w < 2*r-1e-9 || w > 2*r+0.2 {
 			t.Errorf("%s: it is %.2f wide", name, w)
@@ -155,11 +169,13 @@ func TestOneEuroReducesJitterWithoutLag(t *testing.T) {
 			}
 			last = p
 		}
+
 		return rough
 	}
 	if before, after := shake(false), shake(true); after > before/3 {
 		t.Errorf("the tremble of %.1f became %.1f", before, after)
 	}
+
 	var f ink.OneEuroFilter
 	for i := range 60 {
 		p := ink.Point{X: 12 * float64(i), Millis: i * 8} // half a metre a second
@@ -174,6 +190,7 @@ func TestSmoothHandlesEqualTimestamps(t *testing.T) {
 	for i := range 20 {
 		points = append(points, ink.Point{X: float64(i), Y: 2, Millis: 5})
 	}
+
 	for _, p := range smooth(points) {
 		if math.IsNaN(p.X) || p.X < 0 || p.X > 19 {
 			t.Fatalf("smoothed to %v", p)
@@ -186,6 +203,7 @@ func TestNormalizeRejectsInvalidStrokes(t *testing.T) {
 	if _, err := good.Normalize(); err != nil {
 		t.Fatal(err)
 	}
+
 	for name, change := range map[string]func(*ink.Stroke){
 		"no id":           func(s *ink.Stroke) { s.ID = "" },
 		"a path as id":    func(s *ink.Stroke) { s.ID = "../x" },
@@ -213,12 +231,14 @@ func TestNormalizeRejectsInvalidStrokes(t *testing.T) {
 			t.Errorf("%s: taken", name)
 		}
 	}
+
 	s := good
 	s.Author = "somebody else"
 	s.At = 5
 	if got, err := s.Normalize(); err != nil || got.Author != "" || got.At != 0 {
 		t.Errorf("what only the server says was kept: %v, %v", got, err)
 	}
+
 	note := newStroke("n", ink.Note, pt(1, 1), pt(99, 30))
 	note.Text = "  Đề nghị\u0301  \r\nlàm rõ " // NFD, with extra spaces
 	if got, err := note.Normalize(); err != nil || got.Text != "Đề nghị\u0301\nlàm rõ" && got.Text != "Đề nghị́\nlàm rõ" {
@@ -267,6 +287,7 @@ func isInsidePolygons(edges []ink.Polygon, x, y float64) bool {
 			}
 		}
 	}
+
 	return n != 0
 }
 
@@ -275,12 +296,15 @@ func TestShapePaths(t *testing.T) {
 	if p := r.Paths(ink.DrawTolerance); len(p) != 1 || !p[0].Closed || len(p[0].Vertices) != 4 {
 		t.Errorf("rect: %v", p)
 	}
+
 	e := newStroke("", ink.Ellipse, pt(50, 30), pt(10, 10))
 	b := e.Bounds()
+
 	half := e.Thickness() / 2
 	if math.Abs(b.MinX-(10-half)) > 0.1 || math.Abs(b.MaxY-(30+half)) > 0.1 {
 		t.Errorf("ellipse: %v", b)
 	}
+
 	for name, p := range map[string][]ink.Path{
 		"arrow to itself":   newStroke("", ink.Arrow, pt(5, 5), pt(5, 5)).Paths(ink.DrawTolerance),
 		"rect of nothing":   newStroke("", ink.Rect, pt(5, 5), pt(5, 5)).Paths(ink.DrawTolerance),
@@ -298,6 +322,7 @@ func TestShapePaths(t *testing.T) {
 			}
 		}
 	}
+
 	if n := len(newStroke("", ink.Arrow, pt(5, 5), pt(80, 5)).Paths(ink.DrawTolerance)); n != 2 {
 		t.Errorf("an arrow has %d parts", n)
 	}

@@ -30,6 +30,7 @@ func (f *OneEuroFilter) Next(p Point) Point {
 		f.lastRaw = p
 		return p
 	}
+
 	dt := float64(max(p.Millis-f.lastRaw.Millis, minSampleMillis)) / 1000
 	a := smoothingFactor(speedCutoffHz, dt)
 	f.vx += a * ((p.X-f.lastRaw.X)/dt - f.vx)
@@ -39,6 +40,7 @@ func (f *OneEuroFilter) Next(p Point) Point {
 	p.X = f.lastFiltered.X + b*(p.X-f.lastFiltered.X)
 	p.Y = f.lastFiltered.Y + b*(p.Y-f.lastFiltered.Y)
 	f.lastFiltered = p
+
 	return p
 }
 
@@ -72,6 +74,7 @@ func appendCurveSegment(out, points []Point, i int, tolerance float64) []Point {
 		w1 := 3 * v * v * u
 		w2 := 3 * v * u * u
 		w3 := u * u * u
+
 		out = append(out, Point{
 			X:        w0*a.X + w1*c1.X + w2*c2.X + w3*b.X,
 			Y:        w0*a.Y + w1*c1.Y + w2*c2.Y + w3*b.Y,
@@ -79,6 +82,7 @@ func appendCurveSegment(out, points []Point, i int, tolerance float64) []Point {
 			Pressure: a.Pressure + u*(b.Pressure-a.Pressure),
 		})
 	}
+
 	return append(out, b)
 }
 
@@ -92,9 +96,11 @@ func controlPoints(points []Point, i int) (c1, c2 Point) {
 	if i+2 < len(points) {
 		after = points[i+2]
 	}
+
 	d1 := centripetalDistance(before, a)
 	d2 := centripetalDistance(a, b)
 	d3 := centripetalDistance(b, after)
+
 	c1, c2 = a, b
 	if d1 > 0 && d2 > 0 {
 		m := 3 * d1 * (d1 + d2)
@@ -102,12 +108,14 @@ func controlPoints(points []Point, i int) (c1, c2 Point) {
 		c1.X = (d1*d1*b.X - d2*d2*before.X + k*a.X) / m
 		c1.Y = (d1*d1*b.Y - d2*d2*before.Y + k*a.Y) / m
 	}
+
 	if d3 > 0 && d2 > 0 {
 		m := 3 * d3 * (d3 + d2)
 		k := 2*d3*d3 + 3*d3*d2 + d2*d2
 		c2.X = (d3*d3*a.X - d2*d2*after.X + k*b.X) / m
 		c2.Y = (d3*d3*a.Y - d2*d2*after.Y + k*b.Y) / m
 	}
+
 	return c1, c2
 }
 

@@ -50,9 +50,11 @@ func (s State) SittingOfNote(item ItemID, at time.Time) int {
 	for number > 0 && at.Before(s.Sittings[number-1].Started) {
 		number--
 	}
+
 	if number == 0 || s.Sittings[number-1].includes(at) {
 		return number
 	}
+
 	c := s.Contents[item]
 	for i, x := range slices.Backward(s.Sittings[:number]) {
 		debated := slices.ContainsFunc(c.Votes, func(v Voting) bool { return x.includes(v.Opened) })
@@ -63,6 +65,7 @@ func (s State) SittingOfNote(item ItemID, at time.Time) int {
 			return i + 1
 		}
 	}
+
 	return number
 }
 
@@ -85,6 +88,7 @@ func (s State) SpokeWhileAbsent() (out []PersonID) {
 			}
 		}
 	}
+
 	return sortedPeople(out)
 }
 
@@ -97,6 +101,7 @@ func (s State) actionsIn(number int) map[PersonID][]action {
 			out[who] = append(out[who], action{refusal: code, from: at, to: at})
 		}
 	}
+
 	turns := append([]time.Time{x.Started}, x.Handovers...)
 	for i, who := range x.Presided[:min(len(x.Presided), len(turns))] {
 		until := x.endOr(x.Started.AddDate(1, 0, 0)) // the current chair cannot have left yet
@@ -105,23 +110,27 @@ func (s State) actionsIn(number int) map[PersonID][]action {
 		}
 		out[who] = append(out[who], action{refusal: PersonPresided, from: turns[i], to: until, inRoom: true})
 	}
+
 	for _, item := range append([]ItemID{""}, s.Agenda...) {
 		f := s.Contents[item].Floor
 		add(f.Speech.Person, PersonSpoke, f.Speech.Since)
 		for _, speech := range f.History {
 			add(speech.Person, PersonSpoke, speech.From)
 		}
+
 		for _, q := range f.Questions {
 			if !q.AskedEarlier && !q.Entered && !q.Late && q.State != floor.Withdrawn {
 				add(q.Asker, PersonSpoke, q.Since)
 			}
 			add(q.To, PersonSpoke, q.AnsweredAt)
 		}
+
 		for _, v := range s.Contents[item].Votes {
 			if !v.Plan.InAdvance && x.includes(v.Opened) {
 				addVoters(out, v, s.isRollFinal(item, v), s.RollCall(number))
 			}
 		}
+
 		corrections := s.Secretariat[item].SpeakerCorrections()
 		for _, n := range s.Secretariat[item].Notes {
 			add(n.By, PersonTookNotes, n.At)
@@ -130,6 +139,7 @@ func (s State) actionsIn(number int) map[PersonID][]action {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -155,12 +165,14 @@ func addVoters(actions map[PersonID][]action, v Voting, isRollFinal bool, regist
 			})
 		}
 	}
+
 	whole := action{
 		refusal: PersonVoted,
 		from:    v.Opened,
 		to:      cmp.Or(v.Closed, v.CancelledAt, v.Opened.Add(MaxVoteDuration)),
 		inRoom:  true,
 	}
+
 	for who := range v.Voted.All() {
 		actions[who] = append(actions[who], whole.whilePresent(register[who])...)
 	}
@@ -181,9 +193,11 @@ func (a action) whilePresent(entries []attendance.PresenceChange) (out []action)
 			out = append(out, part)
 		}
 	}
+
 	if len(out) == 0 {
 		a.approximate = true
 		return []action{a}
 	}
+
 	return out
 }

@@ -177,6 +177,7 @@ func (d *decision) decideAgendaCommand(c Command) error {
 	case SetAudience:
 		return d.setAudience(c)
 	}
+
 	return newRefusal(UnknownKind, c.Kind())
 }
 
@@ -186,10 +187,12 @@ func (d *decision) checkRetriedItem(c AddItem, old AgendaItem) error {
 	if err != nil {
 		return err
 	}
+
 	open := c.Restricted && !old.Restricted // a request to restrict must not succeed while the existing item is unrestricted
 	if open || details != d.state.Contents[c.ID].Details || c.Type != old.Kind || c.Minutes != old.Minutes {
 		return newRefusal(IDAlreadyUsed, "id")
 	}
+
 	return nil
 }
 
@@ -209,14 +212,17 @@ func (d *decision) addItem(c AddItem) error {
 	if err := d.checkPlacement(c.Parent, c.ID, c.Before); err != nil {
 		return err
 	}
+
 	details, err := d.normalizeItemDetails(c.ID, c.Type, c.Details, c.Minutes)
 	if err != nil {
 		return err
 	}
+
 	audience, err := d.normalizeAudience(c.Restricted, c.Audience, details.Reporter)
 	if err != nil {
 		return err
 	}
+
 	e := ItemAdded{
 		ID:      c.ID,
 		Parent:  c.Parent,
@@ -228,17 +234,20 @@ func (d *decision) addItem(c AddItem) error {
 	if e.Restricted, e.Audience, err = d.limitAudienceToParent(c.Parent, c.Wider, c.Restricted, audience); err != nil {
 		return err
 	}
+
 	parent := d.state.Items[c.Parent]
 	e.Inherited = parent.Restricted && !e.Wider && slices.Equal(e.Audience, parent.Audience)
 	if !e.Restricted {
 		e.Details = details
 	}
+
 	if d.state.Phase != Draft {
 		e.Number = d.numberForInsertedItem(c.Parent, c.Before)
 		if e.Number == "" {
 			return newRefusal(TooMany, "items at one number")
 		}
 	}
+
 	d.emit("", e)
 	d.emit(c.ID, ItemDetailsSet{details})
 	return nil
@@ -258,12 +267,14 @@ func (d *decision) normalizeItemDetails(id ItemID, kind ItemKind, b ItemDetails,
 	if _, ok := d.state.People[b.Reporter]; b.Reporter != "" && !ok {
 		return b, newRefusal(NotFound, "reporter")
 	}
+
 	if !slices.Contains([]ItemKind{ItemReport, ItemDiscuss, ItemDecide, ItemVote, ItemQuestions, ItemOther}, kind) {
 		return b, newRefusal(Invalid, "type")
 	}
 	if minutes < 0 || minutes > MaxMinutes {
 		return b, newRefusal(Invalid, "minutes")
 	}
+
 	return b, nil
 }
 
@@ -273,6 +284,7 @@ func (d *decision) normalizeAudience(restricted bool, who []PersonID, reporter P
 	if len(who) > MaxParticipants {
 		return nil, newRefusal(TooMany, "audience")
 	}
+
 	for _, id := range who {
 		_, ok := d.state.People[id]
 		if d.state.Purpose == ForLibrary { // the shared shelf has no participants
@@ -282,6 +294,7 @@ func (d *decision) normalizeAudience(restricted bool, who []PersonID, reporter P
 			return nil, newRefusal(NotFound, "audience")
 		}
 	}
+
 	who = slices.Clone(who)
 	if restricted {
 		who = append(who, d.actor.Person)
@@ -289,6 +302,7 @@ func (d *decision) normalizeAudience(restricted bool, who []PersonID, reporter P
 	if p, ok := d.state.People[reporter]; ok && (restricted || p.HasRole(Guest)) {
 		who = append(who, reporter)
 	}
+
 	return sortedPeople(who), nil
 }
 
@@ -305,6 +319,7 @@ func (d *decision) changeItem(c ChangeItem) error {
 	if err != nil {
 		return err
 	}
+
 	details, err := d.normalizeItemDetails(c.ID, c.Type, c.Details, c.Minutes)
 	if err != nil {
 		return err
@@ -312,17 +327,21 @@ func (d *decision) changeItem(c ChangeItem) error {
 	if d.state.ItemDetails(c.ID) == details && item.Kind == c.Type && item.Minutes == c.Minutes {
 		return nil
 	}
+
 	if r := details.Reporter; r != "" && r != d.state.ItemDetails(c.ID).Reporter && item.Restricted {
 		if _, _, err := d.limitAudienceToParent(item.Parent, item.Wider, true, []PersonID{r}); err != nil {
 			return err
 		}
 	}
+
 	e := ItemChanged{ID: c.ID, Type: c.Type, Minutes: c.Minutes}
 	if !item.Restricted {
 		e.Details = details
 	}
+
 	d.emit("", e)
 	d.emit(c.ID, ItemDetailsSet{details})
+
 	// If the reporter cannot see the item, add the reporter to the item's audience.
 	if r := details.Reporter; r != "" && !slices.Contains(item.Audience, r) && (item.Restricted || d.state.People[r].HasRole(Guest)) {
 		audience := sortedPeople(append(slices.Clone(item.Audience), r))
@@ -334,6 +353,7 @@ func (d *decision) changeItem(c ChangeItem) error {
 			Details:    e.Details,
 		})
 	}
+
 	return nil
 }
 
@@ -342,11 +362,13 @@ func (d *decision) setAudience(c SetAudience) error {
 	if err != nil {
 		return err
 	}
+
 	details := d.state.ItemDetails(c.ID)
 	audience, err := d.normalizeAudience(c.Restricted, c.Audience, details.Reporter)
 	if err != nil {
 		return err
 	}
+
 	wider := c.Wider && item.Parent != ""
 	restricted, audience, err := d.limitAudienceToParent(item.Parent, wider, c.Restricted, audience)
 	if err != nil {
@@ -355,10 +377,12 @@ func (d *decision) setAudience(c SetAudience) error {
 	if item.Restricted == restricted && item.Wider == wider && slices.Equal(item.Audience, audience) {
 		return nil
 	}
+
 	e := AudienceSet{ID: c.ID, Restricted: restricted, Audience: audience, Wider: wider}
 	if !restricted {
 		e.Details = details
 	}
+
 	return d.emitAudience(e)
 }
 
@@ -368,6 +392,7 @@ func (d *decision) emitAudience(e AudienceSet) error {
 	if !e.Restricted {
 		return nil
 	}
+
 	for _, id := range d.state.SubItems(e.ID) {
 		sub := d.state.Items[id]
 		sub.Restricted = sub.Restricted && !sub.Inherited // makes narrowAudience copy the parent's new audience
@@ -375,6 +400,7 @@ func (d *decision) emitAudience(e AudienceSet) error {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -391,9 +417,11 @@ func moveBefore[T comparable](list []T, id, before T) []T {
 			out = append(out, x)
 		}
 	}
+
 	if before == none || !slices.Contains(list, before) {
 		out = append(out, id)
 	}
+
 	return out
 }
 
@@ -428,6 +456,7 @@ func (s State) applyAgenda(e Event) State {
 	case QuestionsEnabled:
 		return s.withQuestionsEnabled(b.On)
 	}
+
 	return s
 }
 
@@ -435,6 +464,7 @@ func (s State) applyItemAdded(b ItemAdded, at time.Time) State {
 	if _, ok := s.Items[b.ID]; ok {
 		return s
 	}
+
 	item := AgendaItem{
 		ID:         b.ID,
 		Number:     b.Number,
@@ -448,17 +478,21 @@ func (s State) applyItemAdded(b ItemAdded, at time.Time) State {
 	if s.Exists() && s.Phase != Draft {
 		item.AddedAt = at
 	}
+
 	if s.canBeParent(b.Parent, b.ID) {
 		item.Parent = b.Parent
 		item.Wider = b.Wider
 		item.Inherited = b.Inherited
 	}
+
 	s = s.withItem(item)
 	s.Agenda = s.agendaWithItemPlaced(b.ID, item.Parent, b.Before)
+
 	s.RemovedItems = slices.DeleteFunc(slices.Clone(s.RemovedItems), func(x AgendaItem) bool { return x.ID == b.ID })
 	if len(s.RemovedItems) == 0 {
 		s.RemovedItems = nil
 	}
+
 	return s
 }
 

@@ -19,6 +19,7 @@ func TestItemNumbersAfterPublication(t *testing.T) {
 		})
 		return w.state.ItemNumber(id)
 	}
+
 	for _, c := range []struct{ id, before, want string }{
 		{"first", "alpha", "0a"}, {"second", "beta", "1a"}, {"third", "second", "1b"}, {"last", "", "4"},
 	} {
@@ -26,6 +27,7 @@ func TestItemNumbersAfterPublication(t *testing.T) {
 			t.Errorf("%s before %q is number %s, want %s", c.id, c.before, got, c.want)
 		}
 	}
+
 	w.mustDo(t, secretary, meeting.MoveItem{ID: "gamma", Before: "first"})
 	if got := w.state.ItemNumber("gamma"); got != "3" {
 		t.Errorf("a moved item became %s", got)
@@ -53,14 +55,17 @@ func TestReporterIsAddedToAudience(t *testing.T) {
 		Type:    meeting.ItemDecide,
 		Details: meeting.ItemDetails{Title: "Beta", Reporter: delegate},
 	})
+
 	if !w.state.MaySeeItem(delegate, "beta") {
 		t.Error("the reporter of a restricted item does not see it")
 	}
+
 	w.mustDo(t, secretary, meeting.ChangeItem{
 		ID:      "gamma",
 		Type:    meeting.ItemOther,
 		Details: meeting.ItemDetails{Title: "Gamma", Reporter: guest},
 	})
+
 	if !w.state.MaySeeItem(guest, "gamma") || w.state.Items["gamma"].Details.Title != "Gamma" {
 		t.Error("a guest who reports does not see his item, or the others lost its title")
 	}
@@ -83,6 +88,7 @@ func TestTextLimits(t *testing.T) {
 			t.Errorf("%+v: %v", c, err)
 		}
 	}
+
 	w.mustDo(t, secretary, meeting.Describe{Description: meeting.Description{Title: "  Phie\u0302n   ho\u0323p\n"}})
 	if w.state.Title != "Phiên họp" {
 		t.Errorf("title %q", w.state.Title)
@@ -95,6 +101,7 @@ func TestRemovedItemsIDIsNotUsedAgain(t *testing.T) {
 	if w.state.MaySeeItem(secretary, "alpha") {
 		t.Error("a removed item is seen")
 	}
+
 	// The removed item's stream still exists, with its documents, so the ID cannot be reused.
 	_, err := w.do(secretary, meeting.AddItem{ID: "alpha", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Khác"}})
 	if refusalCode(err) != meeting.IDAlreadyUsed {
@@ -122,22 +129,26 @@ func TestChangesAfterPublication(t *testing.T) {
 	if w.state.Rescheduled != (meeting.RescheduleRecord{}) || !w.state.Items["alpha"].AddedAt.IsZero() {
 		t.Fatalf("a draft has changed: %+v", w.state.Rescheduled)
 	}
+
 	w.mustDo(t, secretary, meeting.AddItem{ID: "delta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Delta"}})
 	if got := w.state.Items["delta"].AddedAt; !got.Equal(w.now) {
 		t.Errorf("added at %v, want %v", got, w.now)
 	}
+
 	w.mustDo(t, secretary, meeting.Describe{
 		Description: meeting.Description{Title: "Tên khác", Starts: meetingStartTime, Place: "Phòng A"},
 	})
 	if w.state.Rescheduled != (meeting.RescheduleRecord{}) {
 		t.Errorf("another title is another time: %+v", w.state.Rescheduled)
 	}
+
 	w.mustDo(t, secretary, meeting.Describe{
 		Description: meeting.Description{Title: "Tên khác", Starts: meetingStartTime.Add(time.Hour), Place: "Phòng A"},
 	})
 	if got := w.state.Rescheduled; !got.At.Equal(w.now) || !got.Starts.Equal(meetingStartTime) || got.Place != "Phòng A" {
 		t.Errorf("another time: %+v", got)
 	}
+
 	w.mustDo(t, secretary, meeting.Describe{
 		Description: meeting.Description{Title: "Tên khác", Starts: meetingStartTime.Add(time.Hour), Place: "Phòng B"},
 	})
@@ -156,6 +167,7 @@ func TestReusedIDWithDifferentContentIsRefused(t *testing.T) { // [C11]
 	attach := func(content string) meeting.Command {
 		return meeting.AttachDocument{Item: "late", Document: "paper", Hash: fakeHash(content), Name: "a.pdf", Pages: 1, Bytes: 9}
 	}
+
 	create := func(title string) meeting.Command {
 		return meeting.Create{
 			Description: meeting.Description{
@@ -167,9 +179,11 @@ func TestReusedIDWithDifferentContentIsRefused(t *testing.T) { // [C11]
 			},
 		}
 	}
+
 	closed := meeting.AddItem{ID: "late", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Thêm"}, Restricted: true}
 	w.mustDo(t, secretary, add("Thêm"))
 	w.mustDo(t, secretary, attach("a"))
+
 	for what, c := range map[string]struct{ same, other meeting.Command }{
 		"item":            {add("Thêm"), add("Việc khác")},
 		"restricted item": {add("Thêm"), closed},

@@ -92,6 +92,7 @@ func (s State) agendaWithItemPlaced(id, parent, before ItemID) []ItemID {
 	if before == id || parent == "" && slices.Contains(block, before) {
 		return s.Agenda
 	}
+
 	rest := slices.DeleteFunc(slices.Clone(s.Agenda), func(x ItemID) bool { return slices.Contains(block, x) })
 	at := len(rest)
 	switch {
@@ -108,6 +109,7 @@ func (s State) agendaWithItemPlaced(id, parent, before ItemID) []ItemID {
 			at = i
 		}
 	}
+
 	return slices.Insert(rest, at, block...)
 }
 
@@ -118,18 +120,21 @@ func (s State) ItemNumber(id ItemID) string {
 	if !ok || item.Number != "" || s.Purpose.IsShelf() {
 		return item.Number
 	}
+
 	at, n := slices.Index(s.Agenda, id), 0
 	for _, earlier := range s.Agenda[:max(at, 0)] {
 		if s.Items[earlier].Parent == item.Parent {
 			n++
 		}
 	}
+
 	switch {
 	case at < 0:
 		return ""
 	case item.Parent != "":
 		return s.ItemNumber(item.Parent) + "." + itoa(n+1)
 	}
+
 	return itoa(n + 1)
 }
 
@@ -149,6 +154,7 @@ func (s State) ItemNumbers() map[ItemID]string {
 			out[id] = itoa(count[""])
 		}
 	}
+
 	return out
 }
 
@@ -173,9 +179,11 @@ func (d *decision) checkPlacement(parent, id, before ItemID) error {
 			return newRefusal(Invalid, "parent")
 		}
 	}
+
 	if before != "" && (!slices.Contains(d.state.Agenda, before) || parent != "" && d.state.Items[before].Parent != parent) {
 		return newRefusal(NotFound, "before")
 	}
+
 	return nil
 }
 
@@ -189,11 +197,13 @@ func (d *decision) numberForInsertedItem(parent, before ItemID) string {
 	} else if p := d.state.Items[before].Parent; p != "" {
 		before = p
 	}
+
 	at := slices.Index(siblings, before)
 	taken := make(map[string]bool, len(d.state.Items))
 	for _, n := range d.state.ItemNumbers() {
 		taken[n] = true
 	}
+
 	if before == "" || at < 0 {
 		last := 0
 		for _, id := range siblings {
@@ -206,15 +216,18 @@ func (d *decision) numberForInsertedItem(parent, before ItemID) string {
 			}
 		}
 	}
+
 	base := prefix + "0"
 	if at > 0 {
 		base = strings.TrimRight(d.state.ItemNumber(siblings[at-1]), "abcdefghijklmnopqrstuvwxyz")
 	}
+
 	for c := 'a'; c <= 'z'; c++ {
 		if s := base + string(c); !taken[s] {
 			return s
 		}
 	}
+
 	return ""
 }
 
@@ -225,14 +238,17 @@ func (d *decision) limitAudienceToParent(parent ItemID, allowWider, restricted b
 	if parent == "" || allowWider || !p.Restricted {
 		return restricted, audience, nil
 	}
+
 	for _, who := range audience {
 		if !slices.Contains(p.Audience, who) {
 			return false, nil, newRefusal(AudienceWiderThanParent, "audience")
 		}
 	}
+
 	if !restricted {
 		return true, slices.Clone(p.Audience), nil
 	}
+
 	return true, audience, nil
 }
 
@@ -242,22 +258,26 @@ func (d *decision) narrowAudience(item AgendaItem, audience []PersonID) error {
 	if item.Wider {
 		return nil
 	}
+
 	if !item.Restricted {
 		d.emit("", AudienceSet{ID: item.ID, Restricted: true, Audience: slices.Clone(audience), Inherited: true})
 		return nil
 	}
+
 	var left []PersonID
 	for _, who := range item.Audience {
 		if slices.Contains(audience, who) {
 			left = append(left, who)
 		}
 	}
+
 	switch {
 	case len(left) == 0:
 		return newRefusal(InUse, "children")
 	case len(left) < len(item.Audience):
 		d.emit("", AudienceSet{ID: item.ID, Restricted: true, Audience: left})
 	}
+
 	return nil
 }
 
@@ -275,14 +295,17 @@ func (d *decision) moveItem(c MoveItem) error {
 	if c.Parent == item.Parent && slices.Equal(d.state.agendaWithItemPlaced(c.ID, c.Parent, c.Before), d.state.Agenda) {
 		return nil
 	}
+
 	if c.Parent != item.Parent && d.state.Phase != Draft {
 		return newRefusal(BadState, "numbers are fixed")
 	}
+
 	if p := d.state.Items[c.Parent]; c.Parent != "" && c.Parent != item.Parent && p.Restricted {
 		if err := d.narrowAudience(item, p.Audience); err != nil {
 			return err
 		}
 	}
+
 	d.emit("", ItemMoved(c))
 	return nil
 }
@@ -298,12 +321,14 @@ func (d *decision) removeItem(c RemoveItem) error {
 	if d.state.Phase != Draft {
 		return newRefusal(BadState, "published items are withdrawn")
 	}
+
 	for _, id := range d.state.SubItems(c.ID) {
 		if _, err := d.findItemVisibleToActor(id); err != nil {
 			return newRefusal(InUse, "children")
 		}
 		d.emit("", ItemRemoved{id})
 	}
+
 	d.emit("", ItemRemoved(c))
 	return nil
 }
@@ -313,6 +338,7 @@ func (d *decision) restoreItem(c RestoreItem) error {
 	if _, ok := d.state.Items[c.ID]; ok {
 		return nil
 	}
+
 	item, ok := d.state.findRemovedItem(c.ID)
 	if !ok || item.Restricted && !slices.Contains(item.Audience, d.actor.Person) {
 		return newRefusal(NotFound, "item")
@@ -326,6 +352,7 @@ func (d *decision) restoreItem(c RestoreItem) error {
 	if err := d.checkPlacement(c.Parent, c.ID, c.Before); err != nil {
 		return err
 	}
+
 	d.emit("", ItemAdded{
 		ID:         c.ID,
 		Parent:     c.Parent,
@@ -338,9 +365,11 @@ func (d *decision) restoreItem(c RestoreItem) error {
 		Wider:      item.Wider && c.Parent != "",
 		Inherited:  item.Inherited && c.Parent == item.Parent,
 	})
+
 	if p := d.state.Items[c.Parent]; c.Parent != "" && p.Restricted {
 		return d.narrowAudience(item, p.Audience)
 	}
+
 	return nil
 }
 
@@ -349,13 +378,16 @@ func (s State) applyItemMoved(b ItemMoved) State {
 	if !ok || b.Parent != "" && !s.canBeParent(b.Parent, b.ID) {
 		return s
 	}
+
 	if parent := s.Items[b.Parent]; b.Parent != item.Parent {
 		item.Parent = b.Parent
 		item.Inherited = parent.Restricted && !item.Wider && slices.Equal(item.Audience, parent.Audience)
 	}
+
 	if b.Parent == "" {
 		item.Wider = false
 	}
+
 	agenda := s.agendaWithItemPlaced(b.ID, b.Parent, b.Before)
 	s = s.withItem(item)
 	s.Agenda = agenda
@@ -368,21 +400,26 @@ func (s State) applyItemRemoved(b ItemRemoved) State {
 	if !ok {
 		return s
 	}
+
 	for _, id := range s.SubItems(b.ID) {
 		child := s.Items[id]
 		child.Parent = ""
 		child.Wider = false
 		s = s.withItem(child)
 	}
+
 	s.Agenda = without(s.Agenda, b.ID)
 	s = s.withItem(item)
 	delete(s.Items, b.ID)
+
 	if s.Current == b.ID {
 		s.Current = ""
 	}
+
 	if s.Phase == Draft {
 		s.RemovedItems = append(slices.Clone(s.RemovedItems), item)
 		s.RemovedItems = s.RemovedItems[max(0, len(s.RemovedItems)-maxRemovedItems):]
 	}
+
 	return s
 }

@@ -77,6 +77,7 @@ func TestOneLevelOfSubItems(t *testing.T) {
 			t.Errorf("%s: accepted", name)
 		}
 	}
+
 	wantAgenda(t, w, "alpha 1, delta 1.1, beta 2, gamma 3")
 }
 
@@ -92,6 +93,7 @@ func TestNumbersOfSubItemsAreFixedByPublishing(t *testing.T) {
 			Details: meeting.ItemDetails{Title: string(id)},
 		})
 	}
+
 	add("e", "alpha", "")
 	add("f", "alpha", "e")
 	add("g", "alpha", "delta")
@@ -101,6 +103,7 @@ func TestNumbersOfSubItemsAreFixedByPublishing(t *testing.T) {
 	w.mustDo(t, secretary, meeting.MoveItem{ID: "e", Parent: "alpha", Before: "g"})
 	w.mustDo(t, secretary, meeting.MoveItem{ID: "alpha"})
 	wantAgenda(t, w, "h 1a, beta 2, i 2.1, gamma 3, alpha 1, e 1.2, g 1.0a, delta 1.1, f 1.1a")
+
 	for _, c := range []meeting.Command{meeting.MoveItem{ID: "delta"}, meeting.MoveItem{ID: "gamma", Parent: "beta"}} {
 		if _, err := w.do(secretary, c); refusalCode(err) != meeting.BadState {
 			t.Errorf("%+v after publication: %v", c, err)
@@ -115,23 +118,28 @@ func TestSubItemAudienceIsLimitedToParent(t *testing.T) {
 	if i := w.state.Items["delta"]; !i.Restricted || i.Details.Title != "" || !slices.Equal(i.Audience, w.state.Items["beta"].Audience) {
 		t.Errorf("a sub-item of a restricted item: %+v", i)
 	}
+
 	wide := meeting.SetAudience{ID: "delta", Restricted: true, Audience: []meeting.PersonID{viceChair, delegate}}
 	if _, err := w.do(secretary, wide); refusalCode(err) != meeting.AudienceWiderThanParent {
 		t.Errorf("a wider audience: %v", err)
 	}
+
 	report := meeting.ChangeItem{ID: "delta", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Delta", Reporter: delegate}}
 	if _, err := w.do(secretary, report); refusalCode(err) != meeting.AudienceWiderThanParent {
 		t.Errorf("a reporter from outside: %v", err)
 	}
+
 	wide.Wider = true
 	w.mustDo(t, secretary, wide)
 	w.mustDo(t, secretary, report)
+
 	w.mustDo(t, secretary, meeting.AddItem{
 		ID:      "omega",
 		Parent:  "beta",
 		Type:    meeting.ItemOther,
 		Details: meeting.ItemDetails{Title: "Omega"},
 	})
+
 	// People who lose access to a parent item also lose access to its sub-items, except sub-items whose Wider field is
 	// set.
 	w.mustDo(t, secretary, meeting.SetAudience{ID: "beta", Restricted: true, Audience: []meeting.PersonID{viceChair}})
@@ -176,6 +184,7 @@ func TestSubItemFollowsItsParentUnlessItIsNarrower(t *testing.T) {
 	if !slices.Contains(w.state.Items["delta"].Audience, chair) {
 		t.Error("the chair was added to the parent only")
 	}
+
 	w.mustDo(t, secretary, meeting.AddItem{
 		ID:         "later",
 		Parent:     "alpha",
@@ -184,6 +193,7 @@ func TestSubItemFollowsItsParentUnlessItIsNarrower(t *testing.T) {
 		Restricted: true,
 		Audience:   w.state.Items["alpha"].Audience,
 	}) // as the editor proposes it
+
 	w.mustDo(t, secretary, meeting.MoveItem{ID: "gamma", Parent: "alpha"})
 	restrict("alpha", chair, member)
 	for _, id := range []meeting.ItemID{"later", "gamma"} {
@@ -191,14 +201,17 @@ func TestSubItemFollowsItsParentUnlessItIsNarrower(t *testing.T) {
 			t.Errorf("%s does not follow", id)
 		}
 	}
+
 	w.mustDo(t, secretary, meeting.ChangeItem{
 		ID:      "alpha",
 		Type:    meeting.ItemReport,
 		Details: meeting.ItemDetails{Title: "Báo cáo", Reporter: viceChair},
 	})
+
 	if !slices.Contains(w.state.Items["later"].Audience, viceChair) {
 		t.Error("the new reporter was added to the parent only")
 	}
+
 	w.mustDo(t, secretary, meeting.ChangeItem{ID: "alpha", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Báo cáo"}})
 	restrict("delta")
 	restrict("alpha") // by mistake; now both lists are equal
@@ -230,10 +243,12 @@ func TestRestoreRequiresItemAccess(t *testing.T) {
 	if _, err := w.do(secondSecretary, meeting.RestoreItem{ID: "beta"}); refusalCode(err) != meeting.NotFound {
 		t.Errorf("put back by somebody else: %v", err)
 	}
+
 	w.mustDo(t, secretary, meeting.RestoreItem{ID: "beta"})
 	if i := w.state.Items["beta"]; !i.Restricted || !slices.Equal(i.Audience, was) {
 		t.Error("seen by others than before")
 	}
+
 	w.mustDo(t, secretary, meeting.RemoveItem{ID: "beta"})
 	w.mustDo(t, secretary, meeting.Publish{})
 	if _, err := w.do(secretary, meeting.RestoreItem{ID: "beta"}); refusalCode(err) != meeting.NotFound || w.state.RemovedItems != nil {
@@ -276,6 +291,7 @@ func TestParentItemFinishesAfterSubItems(t *testing.T) {
 	w.mustDo(t, secretary, meeting.AddItem{ID: "omega", Parent: "alpha", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "O"}})
 	w.mustDo(t, secretary, meeting.Publish{})
 	w.mustDo(t, chair, meeting.OpenSitting{})
+
 	want := func(states ...meeting.ItemState) {
 		t.Helper()
 		for i, id := range []meeting.ItemID{"alpha", "delta", "omega"} {
@@ -284,6 +300,7 @@ func TestParentItemFinishesAfterSubItems(t *testing.T) {
 			}
 		}
 	}
+
 	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
 	w.mustDo(t, chair, meeting.SetItemState{Item: "delta", To: meeting.Running})
 	want(meeting.Suspended, meeting.Running, meeting.Waiting)
@@ -301,6 +318,7 @@ func TestSubItemsAreWithdrawnAndReinstatedWithParent(t *testing.T) {
 	if got := w.state.Items["delta"].State; got != meeting.Postponed || w.state.Contents["delta"].Reason == "" {
 		t.Errorf("the sub-item is %s", got)
 	}
+
 	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Waiting})
 	if got := w.state.Items["delta"].State; got != meeting.Waiting {
 		t.Errorf("the sub-item stays %s", got)
@@ -320,6 +338,7 @@ func TestTheAgendaStaysATree(t *testing.T) {
 				if len(s.Agenda) != len(s.Items) {
 					rt.Fatalf("%d in order, %d items", len(s.Agenda), len(s.Items))
 				}
+
 				numbers := s.ItemNumbers()
 				for _, id := range s.Agenda {
 					i := s.Items[id]
@@ -328,9 +347,11 @@ func TestTheAgendaStaysATree(t *testing.T) {
 					} else if i.Parent != last {
 						rt.Fatalf("after %s %+v: %s of %s stands behind %s", c.Kind(), c, id, i.Parent, last)
 					}
+
 					if numbers[id] != s.ItemNumber(id) {
 						rt.Fatalf("%s is %s or %s", id, numbers[id], s.ItemNumber(id))
 					}
+
 					if p := s.Items[i.Parent]; i.Parent != "" && p.Restricted && !i.Wider {
 						for _, x := range i.Audience {
 							if !slices.Contains(p.Audience, x) {
@@ -355,6 +376,7 @@ func TestRestrictedHeadingHasNoNotice(t *testing.T) {
 		Type:    meeting.ItemDecide,
 		Details: meeting.ItemDetails{Title: "Bổ nhiệm"},
 	})
+
 	for item, want := range map[meeting.ItemID]bool{"beta": false, "sub": true} {
 		if slices.Contains(w.state.OfficialRefs(), meeting.OfficialRef{Type: official.Notice, Item: item}) != want {
 			t.Errorf("a notice for %s: want %v", item, want)
@@ -371,22 +393,26 @@ func TestBareHeadingNeedNotBeStartedAndHasNoMinutes(t *testing.T) { // [C13]
 		Restricted: true,
 		Audience:   []meeting.PersonID{chair},
 	})
+
 	w.mustDo(t, secretary, meeting.AddItem{
 		ID:      "sub",
 		Parent:  "group",
 		Type:    meeting.ItemDecide,
 		Details: meeting.ItemDetails{Title: "Bổ nhiệm"},
 	})
+
 	w.mustDo(t, secretary, meeting.Publish{})
 	w.mustDo(t, chair, meeting.OpenSitting{})
 	w.mustDo(t, chair, meeting.SetItemState{Item: "sub", To: meeting.Running})
 	w.mustDo(t, chair, meeting.SetItemState{Item: "sub", To: meeting.Done})
+
 	hasMinutes := func() bool {
 		return slices.Contains(w.state.OfficialRefs(), meeting.OfficialRef{Type: official.Minutes, Item: "group"})
 	}
 	if got := w.state.Items["group"].State; got != meeting.Done || hasMinutes() {
 		t.Errorf("the heading is %s; has minutes: %t", got, hasMinutes())
 	}
+
 	w.mustDo(t, chair, meeting.SetItemState{Item: "group", To: meeting.Running})
 	if !hasMinutes() {
 		t.Error("a heading that is discussed has no minutes")

@@ -69,6 +69,7 @@ func (s State) applyMeetingStreamEvent(e Event) State {
 		s.Consultation = s.Consultation.apply(e)
 		return s.applyAgenda(e)
 	}
+
 	return s
 }
 
@@ -99,6 +100,7 @@ func (c Content) apply(e Event) (Content, bool) {
 	default:
 		return c.applyDocument(e)
 	}
+
 	return c, true
 }
 

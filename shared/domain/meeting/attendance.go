@@ -61,6 +61,7 @@ func (s State) QuorumOf(register attendance.Register, rule poll.Rule) attendance
 			seats[p.StandInFor] = true
 		}
 	}
+
 	q.Present = len(seats)
 	q.Needed = rule.Quorum.MinimumCountOutOf(q.Members)
 	return q
@@ -107,6 +108,7 @@ func (d *decision) recordPresence(c RecordPresence) error {
 	if len(c.People) == 0 {
 		c.People = []PersonID{d.actor.Person}
 	}
+
 	isSelf := len(c.People) == 1 && c.People[0] == d.actor.Person
 	if err := d.checkRecordPresence(c, isSelf); err != nil {
 		return err
@@ -114,6 +116,7 @@ func (d *decision) recordPresence(c RecordPresence) error {
 	if err := d.checkPresenceMayBeRecorded(); err != nil {
 		return err
 	}
+
 	sheet := d.state.Attendance
 	sitting := c.Sitting
 	if sitting > 0 && sitting <= len(d.state.Sittings) && (sitting < len(d.state.Sittings) || !d.state.isSittingInProgress()) {
@@ -121,6 +124,7 @@ func (d *decision) recordPresence(c RecordPresence) error {
 	} else {
 		sitting = 0
 	}
+
 	changed, err := d.filterPresenceChanges(sheet, sortedPeople(c.People), c)
 	if err != nil || len(changed) == 0 {
 		return err
@@ -131,6 +135,7 @@ func (d *decision) recordPresence(c RecordPresence) error {
 	if c.As == attendance.Absent && (sitting > 0 || d.state.isSittingInProgress()) {
 		return d.markAbsent(changed, sitting)
 	}
+
 	d.emit("", PresenceRecorded{changed, c.As, sitting})
 	return nil
 }
@@ -153,9 +158,11 @@ func (d *decision) markAbsent(people []PersonID, sitting int) error {
 			marks[attendance.Left] = append(marks[attendance.Left], who)
 		}
 	}
+
 	for _, as := range slices.Sorted(maps.Keys(marks)) {
 		d.emit("", PresenceRecorded{marks[as], as, sitting})
 	}
+
 	return nil
 }
 
@@ -175,6 +182,7 @@ func (d *decision) checkRecordPresence(c RecordPresence, isSelf bool) error {
 	case c.Sitting < 0 || c.Sitting > len(d.state.Sittings)+1:
 		return newRefusal(Invalid, "sitting")
 	}
+
 	return nil
 }
 
@@ -197,12 +205,14 @@ func (d *decision) filterPresenceChanges(register attendance.Register, people []
 		case len(register[who]) >= attendance.MaxPresences:
 			why = newRefusal(TooMany, "people")
 		}
+
 		if why == nil {
 			out = append(out, who)
 		} else if len(people) == 1 {
 			return nil, why
 		}
 	}
+
 	return out, nil
 }
 
@@ -254,16 +264,19 @@ func (s State) applyPresence(b PresenceRecorded, e Event) State {
 		_, ok := s.People[who]
 		return !ok
 	})
+
 	m := attendance.PresenceChange{As: b.As, At: e.At, By: e.By}
 	if b.Sitting <= 0 || b.Sitting > len(s.Sittings) {
 		s.Attendance = s.Attendance.WithEntry(m, people...)
 		return s
 	}
+
 	s.Sittings = slices.Clone(s.Sittings)
 	x := &s.Sittings[b.Sitting-1]
 	if !x.Ended.IsZero() && m.At.After(x.Ended) {
 		m.At = x.Ended // recorded after the sitting ended
 	}
+
 	x.Attendance = x.Attendance.WithEntry(m, people...)
 	return s
 }

@@ -36,24 +36,29 @@ func TestSittingRecordsQuorum(t *testing.T) {
 	if got := w.state.Quorum(rule); got != (attendance.Quorum{Members: 3, Present: 1, Needed: 2}) || got.IsMet() {
 		t.Errorf("one member in the room, one on the telephone: %+v", got)
 	}
+
 	w.mustDo(t, chair, meeting.OpenSitting{Rule: rule})
 	w.now = w.now.Add(5 * time.Minute)
 	w.mustDo(t, member, checkIn())
 	if got := w.state.Quorum(rule); !got.IsMet() || got.Present != 2 {
 		t.Errorf("after the member came: %+v", got)
 	}
+
 	began := w.state.Sittings[0].Started
 	if !attendance.IsLate(w.state.Attendance.ArrivalTime(member), began) ||
 		attendance.IsLate(w.state.Attendance.ArrivalTime(chair), began) ||
 		attendance.IsLate(w.state.Attendance.ArrivalTime(viceChair), began) {
 		t.Error("the member alone came late")
 	}
+
 	w.mustDo(t, member, meeting.RecordPresence{As: attendance.Left})
 	w.mustDo(t, chair, meeting.EndSitting{})
+
 	s := w.state.Sittings[0]
 	if s.Quorum != (attendance.Quorum{Members: 3, Present: 1, Needed: 2}) || s.Rule.Set != poll.RuleSetCommittee {
 		t.Errorf("the record of the opening is %+v, %+v", s.Quorum, s.Rule)
 	}
+
 	got := s.Attendance.LatestEntry(member)
 	if got.As != attendance.Left || len(s.Attendance[member]) != 2 || len(w.state.Attendance) != 0 {
 		t.Errorf("the member's last mark is %+v, and the next sheet has %v", got, w.state.Attendance)
@@ -77,6 +82,7 @@ func TestCheckingInSeveralPeopleIsIdempotent(t *testing.T) {
 	w.mustDo(t, member, checkIn())
 	all := checkIn(viceChair, chair, member, viceChair)
 	events := w.mustDo(t, secretary, all)
+
 	want := []meeting.Body{meeting.PresenceRecorded{People: []meeting.PersonID{chair, viceChair}, As: attendance.Present}}
 	if len(events) != 1 || !cmp.Equal(want[0], events[0].Body) {
 		t.Errorf("of three, one of whom was there: %+v", events)
@@ -87,6 +93,7 @@ func TestCheckingInSeveralPeopleIsIdempotent(t *testing.T) {
 	if got := w.state.Attendance.LatestEntry(member); got.By != member {
 		t.Errorf("the member's own word became %s's", got.By)
 	}
+
 	e := w.mustDo(t, secondSecretary, meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.Absent})
 	if e[0].For != viceChair || w.state.Attendance.LatestEntry(viceChair).As != attendance.Absent {
 		t.Errorf("for somebody else: %+v", e)
@@ -121,9 +128,11 @@ func TestInvalidPresenceIsRefused(t *testing.T) {
 			t.Errorf("%s: %v, %v, want %s", name, events, err, c.want)
 		}
 	}
+
 	for n := range attendance.MaxPresences {
 		w.mustDo(t, member, meeting.RecordPresence{As: []attendance.Presence{attendance.Present, attendance.Left}[n%2]})
 	}
+
 	if _, err := w.do(member, checkIn()); refusalCode(err) != meeting.TooMany {
 		t.Errorf("in and out for ever: %v", err)
 	}
@@ -135,10 +144,12 @@ func TestCheckInBeforeWindowIsRefused(t *testing.T) {
 	if _, err := w.do(member, checkIn()); refusalCode(err) != meeting.BadState || w.state.MayCheckIn(member, w.now) {
 		t.Errorf("too early: %v", err)
 	}
+
 	w.now = meetingStartTime.Add(-meeting.CheckInWindow)
 	if !w.state.MayCheckIn(member, w.now) || w.state.MayCheckIn(meetingProjector, w.now) {
 		t.Error("people, and no screens, may say that they are there")
 	}
+
 	w.mustDo(t, member, checkIn())
 }
 
@@ -154,6 +165,7 @@ func TestDelayedPresenceAppliesToItsSitting(t *testing.T) {
 	if got := w.state.Sittings[0].Attendance.LatestEntry(member); got.As != attendance.Present || !got.At.Equal(ended) {
 		t.Errorf("the tap of the morning became %+v", got)
 	}
+
 	w.now = w.now.Add(20 * time.Hour)
 	w.mustDo(t, chair, meeting.OpenSitting{Rule: rule})
 	if got := w.state.Sittings[1].Quorum.Present; got != 1 || len(w.state.Attendance) != 1 {
@@ -170,6 +182,7 @@ func TestLateAttendanceCommandKeepsExistingRecords(t *testing.T) {
 		As:             attendance.Present,
 		OnlyUnrecorded: true,
 	}
+
 	w.mustDo(t, secondSecretary, meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.Absent})
 	w.mustDo(t, secretary, all)
 	if got := w.state.Attendance.LatestEntry(viceChair).As; got != attendance.Absent {
@@ -190,10 +203,12 @@ func TestStandInCountsForQuorumIfRuleAllows(t *testing.T) {
 	if got := w.state.Quorum(rule).Present; got != 1 {
 		t.Errorf("%d are there, with a stand-in who has no vote", got)
 	}
+
 	rule.StandIns = true
 	if got := w.state.Quorum(rule).Present; got != 2 {
 		t.Errorf("%d are there, with a stand-in who votes", got)
 	}
+
 	w.mustDo(t, secretary, checkIn(viceChair)) // both are present: they count once
 	if got := w.state.Quorum(rule).Present; got != 2 {
 		t.Errorf("%d are there, with the member and his stand-in", got)
@@ -209,6 +224,7 @@ func TestQuorumNeverExceedsMembers(t *testing.T) {
 				rt.Fatalf("%+v", q)
 			}
 		}
+
 		for who, marks := range w.state.Attendance {
 			if len(marks) == 0 || len(marks) > attendance.MaxPresences || !w.state.Exists() {
 				rt.Fatalf("%s has %d marks", who, len(marks))

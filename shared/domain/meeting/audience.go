@@ -42,10 +42,12 @@ func (s State) MaySeeItem(who PersonID, id ItemID) bool {
 	if s.isRoomProjector(who) {
 		return !item.Restricted && s.isSittingInProgress()
 	}
+
 	named := slices.Contains(item.Audience, who)
 	if s.People[who].HasRole(Guest) {
 		return named && s.guestsMayEnter() && !item.State.hasEnded()
 	}
+
 	return named || !item.Restricted
 }
 

@@ -119,6 +119,7 @@ func belongsTo(kind string, stream meeting.Stream) bool {
 	case slices.Contains(itemEventKinds, kind):
 		return in(meeting.StreamItem)
 	}
+
 	return in(meeting.StreamMeeting)
 }
 
@@ -134,6 +135,7 @@ func TestEventsApplyOnlyInTheirOwnStream(t *testing.T) {
 			meeting.ScriptStream(item),
 		)
 	}
+
 	for _, kind := range meeting.EventKinds() {
 		rapid.Check(t, func(rt *rapid.T) {
 			e := genEventOfKind(rt, kind)
@@ -230,6 +232,7 @@ func withMarkerTexts(c meeting.Command, n int) (meeting.Command, meeting.ItemID,
 		c.Title, c.Type = mark("document"), mark("type")
 		return c, c.Item, []string{c.Title, c.Type}
 	}
+
 	return c, "", nil
 }
 
@@ -242,14 +245,17 @@ func TestMeetingStreamDoesNotLeakItemContent(t *testing.T) {
 		for n := range rapid.IntRange(1, 60).Draw(rt, "commands") {
 			c, item, more := withMarkerTexts(genCommand(rt), n)
 			marks[item] = append(marks[item], more...)
+
 			events, err := w.do(genActor(rt, w.state), c)
 			if err != nil {
 				continue
 			}
+
 			public, err := w.state.Snapshot(meeting.MeetingStream())
 			if err != nil {
 				rt.Fatal(err)
 			}
+
 			for _, e := range events {
 				if !belongsTo(e.Body.Kind(), e.Stream) {
 					rt.Fatalf("%s is in the stream %v", e.Body.Kind(), e.Stream)
@@ -262,6 +268,7 @@ func TestMeetingStreamDoesNotLeakItemContent(t *testing.T) {
 					public = append(public, data...)
 				}
 			}
+
 			checkNoPrivateTextLeaks(rt, w.state, string(public), marks)
 		}
 	})
@@ -308,12 +315,14 @@ func TestItemVisibility(t *testing.T) {
 			return "-"
 		})
 	}
+
 	writeTable(&out, "the meeting", names, func(who meeting.PersonID, phase string) string {
 		if states[phase].MaySeeMeeting(who) {
 			return "sees"
 		}
 		return "-"
 	})
+
 	for _, id := range []meeting.ItemID{"", "alpha", "beta"} {
 		writeTable(&out, "notes on "+cmp.Or(string(id), "none"), names, func(who meeting.PersonID, phase string) string {
 			if states[phase].MayRead(who, meeting.SecretariatStream(id)) {
@@ -322,6 +331,7 @@ func TestItemVisibility(t *testing.T) {
 			return "-"
 		})
 	}
+
 	checkGolden(t, "audience.txt", out.String())
 }
 
@@ -330,6 +340,7 @@ func TestGuestLosesAccessWhenItemEnds(t *testing.T) {
 	if !w.state.MaySeeItem(invitedPerson, "alpha") {
 		t.Fatal("an invited guest does not see his item")
 	}
+
 	w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running})
 	if w.state.MaySeeItem(invitedPerson, "alpha") {
 		t.Error("a guest sees the item after its end")
@@ -371,6 +382,7 @@ func TestRoomProjectorIsReadOnly(t *testing.T) {
 		if _, takesPart := w.state.People[roomProjector]; takesPart {
 			return // a secretary has made it a participant
 		}
+
 		w.state.RoomProjectors = []meeting.PersonID{roomProjector}
 		sitting := w.state.Phase == meeting.Open || w.state.Phase == meeting.Paused
 		for id, i := range w.state.Items {
@@ -383,6 +395,7 @@ func TestRoomProjectorIsReadOnly(t *testing.T) {
 				}
 			}
 		}
+
 		if w.state.MaySeeMeeting(roomProjector) != (w.state.Exists() && w.state.Phase != meeting.Draft) ||
 			w.state.MayRSVP(roomProjector) ||
 			w.state.MayChair(roomProjector) {

@@ -84,6 +84,7 @@ func (s State) applyInboxEvent(e Event) State {
 	default:
 		return s
 	}
+
 	s.Inboxes = withEntry(s.Inboxes, e.Person, box)
 	return s
 }
@@ -106,6 +107,7 @@ func (e Event) applyToServiceRequests(all secretariat.ServiceRequests) secretari
 	case ServiceStateSet:
 		return all.SetState(b.Call, b.State, e.By)
 	}
+
 	return all
 }
 
@@ -119,6 +121,7 @@ func (d *decision) decideServiceCommand(c Command) error {
 	case Announce:
 		return d.announce(c)
 	}
+
 	return newRefusal(UnknownKind, c.Kind())
 }
 
@@ -132,10 +135,12 @@ func (d *decision) emitServiceEvent(owner PersonID, b Body) {
 func (d *decision) requestService(c RequestService) error {
 	who := d.actor.Person
 	mine := d.state.Inboxes[who].ServiceRequests
+
 	minLen, maxLen := 0, 0
 	if c.Type == secretariat.ServiceKindQuestion {
 		minLen, maxLen = 1, secretariat.MaxServiceTextLen
 	}
+
 	body, ok := text.CleanParagraphs(c.Text, minLen, maxLen)
 	if !d.state.MayRead(who, InboxStream(who)) {
 		return newRefusal(NotAllowed, c.Kind())
@@ -143,6 +148,7 @@ func (d *decision) requestService(c RequestService) error {
 	if err := d.checkPresenceMayBeRecorded(); err != nil {
 		return err
 	}
+
 	switch {
 	case !slices.Contains(secretariat.ServiceKinds, c.Type):
 		return newRefusal(Invalid, "type")
@@ -155,13 +161,16 @@ func (d *decision) requestService(c RequestService) error {
 	}):
 		return nil
 	}
+
 	if _, taken := d.state.Secretariat[""].ServiceRequests.Find(c.Call); taken {
 		return newRefusal(IDAlreadyUsed, "call")
 	}
+
 	if mine.CountRecent(d.now) >= secretariat.MaxRecent ||
 		d.state.Secretariat[""].ServiceRequests.CountPending() >= secretariat.MaxServiceRequests {
 		return newRefusal(TooMany, "service_requests")
 	}
+
 	d.emitServiceEvent(who, ServiceRequested{c.Call, who, c.Type, body})
 	return nil
 }
@@ -172,6 +181,7 @@ func (d *decision) setServiceState(c SetServiceState) error {
 	if !there && serves {
 		call, there = d.state.Secretariat[""].ServiceRequests.Find(c.Call)
 	}
+
 	mine := there && call.Person == d.actor.Person
 	switch {
 	case c.State != secretariat.ServiceRequestSeen &&
@@ -187,6 +197,7 @@ func (d *decision) setServiceState(c SetServiceState) error {
 	case !call.IsPending() || call.State == c.State:
 		return nil // already handled
 	}
+
 	d.emitServiceEvent(call.Person, ServiceStateSet(c))
 	return nil
 }
@@ -197,6 +208,7 @@ func (d *decision) announce(c Announce) error {
 			return err
 		}
 	}
+
 	body, ok := text.CleanParagraphs(c.Text, 1, secretariat.MaxAnnouncementTextLen)
 	switch {
 	case d.state.Phase == Draft:
@@ -212,6 +224,7 @@ func (d *decision) announce(c Announce) error {
 	case c.To != "" && (d.state.People[c.To].Person == "" || d.state.IsProjector(c.To)):
 		return newRefusal(NotFound, "to")
 	}
+
 	stream := MeetingStream()
 	all := d.state.Announcements
 	if c.Item != "" {
@@ -221,15 +234,18 @@ func (d *decision) announce(c Announce) error {
 		stream = InboxStream(c.To)
 		all = d.state.Inboxes[c.To].Announcements
 	}
+
 	if old, there := all.Find(c.Notice); there {
 		if old.By == d.actor.Person && old.Text == body {
 			return nil
 		}
 		return newRefusal(IDAlreadyUsed, "notice")
 	}
+
 	if all.CountRecent(d.actor.Person, d.now) >= secretariat.MaxRecent {
 		return newRefusal(TooMany, "announcements")
 	}
+
 	d.emitTo(stream, AnnouncementMade{c.Notice, body})
 	return nil
 }

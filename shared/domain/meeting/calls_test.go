@@ -37,6 +37,7 @@ func TestRequesterSeesServiceState(t *testing.T) { // [C31]
 	if again := w.mustDo(t, delegate, meeting.RequestService{Call: "c9", Type: secretariat.ServiceKindWater}); len(again) != 0 {
 		t.Error("who waits for water calls for it twice")
 	}
+
 	w.mustDo(t, delegate, meeting.RequestService{Call: "c2", Type: secretariat.ServiceKindQuestion, Text: "Tài liệu mục 5 ở đâu?"})
 	for _, e := range w.events {
 		_, called := e.Body.(meeting.ServiceRequested)
@@ -44,15 +45,18 @@ func TestRequesterSeesServiceState(t *testing.T) { // [C31]
 			t.Errorf("others read %+v", e)
 		}
 	}
+
 	w.mustDo(t, secondSecretary, meeting.SetServiceState{Call: "c1", State: secretariat.ServiceRequestSeen})
 	if got := serviceState(w, delegate, "c1"); got != secretariat.ServiceRequestSeen {
 		t.Errorf("seen: %q", got)
 	}
+
 	w.mustDo(t, secretary, meeting.SetServiceState{Call: "c1", State: secretariat.ServiceRequestDone})
 	late := w.mustDo(t, delegate, meeting.SetServiceState{Call: "c1", State: secretariat.ServiceRequestWithdrawn})
 	if len(late) != 0 || serviceState(w, delegate, "c1") != secretariat.ServiceRequestDone {
 		t.Error("what is done is withdrawn")
 	}
+
 	wantRefusal(t, w, member, meeting.SetServiceState{Call: "c2", State: secretariat.ServiceRequestWithdrawn}, meeting.NotAllowed)
 	w.mustDo(t, delegate, meeting.SetServiceState{Call: "c2", State: secretariat.ServiceRequestWithdrawn})
 	if w.state.Secretariat[""].ServiceRequests.CountPending() != 0 {
@@ -79,6 +83,7 @@ func TestServiceRequestAndAnnouncementLimits(t *testing.T) { // [C31] [C32]
 			t.Errorf("%s: %v", name, err)
 		}
 	}
+
 	for n := range secretariat.MaxRecent {
 		w.mustDo(t, delegate, meeting.RequestService{
 			Call: secretariat.ServiceRequestID(fmt.Sprint(n)),
@@ -87,6 +92,7 @@ func TestServiceRequestAndAnnouncementLimits(t *testing.T) { // [C31] [C32]
 		})
 		w.mustDo(t, chair, meeting.Announce{Notice: secretariat.AnnouncementID(fmt.Sprint(n)), Text: fmt.Sprint(n)})
 	}
+
 	call := meeting.RequestService{Call: "more", Type: secretariat.ServiceKindPen}
 	tell := meeting.Announce{Notice: "more", Text: "Nữa"}
 	wantRefusal(t, w, delegate, call, meeting.TooMany)
@@ -107,10 +113,12 @@ func TestAnnouncementReachesOnlyItsRecipients(t *testing.T) { // [C32]
 	if again := w.mustDo(t, secondSecretary, one); len(again) != 0 {
 		t.Error("sent twice, told twice")
 	}
+
 	wantRefusal(t, w, chair, meeting.Announce{Notice: "d", Item: "beta", Text: "Chưa mời"}, meeting.NotFound)
 	wantRefusal(t, w, chair, meeting.Announce{Notice: "d", To: meetingProjector, Text: "Màn hình"}, meeting.NotFound)
 	all := w.state.Announcements
 	item := w.state.Contents["alpha"].Announcements
+
 	mine := w.state.Inboxes[member].Announcements
 	if len(all) != 1 || len(item) != 1 || len(mine) != 1 ||
 		mine[0].By != secondSecretary || !mine[0].At.Before(w.now.Add(time.Second)) {

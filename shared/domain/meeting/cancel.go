@@ -40,10 +40,12 @@ func (d *decision) cancelMeeting(c Cancel) error {
 	if d.state.Phase != Published {
 		return newRefusal(BadState, string(d.state.Phase))
 	}
+
 	reason, err := cleanReasonForInvitees(c.Reason)
 	if err != nil {
 		return err
 	}
+
 	for _, id := range d.state.Agenda {
 		for _, v := range d.state.Contents[id].Votes {
 			if v.isUnopened() || v.isUnfinished() {
@@ -51,6 +53,7 @@ func (d *decision) cancelMeeting(c Cancel) error {
 			}
 		}
 	}
+
 	d.emit("", MeetingCancelled{reason})
 	d.emit("", MeetingClosed{})
 	return nil

@@ -23,6 +23,7 @@ func TestCancelEndsEverythingThatIsPending(t *testing.T) { // [C38]
 	wantRefusalCode(t, w, secretary, meeting.Cancel{Reason: " "}, meeting.NeedsReason)
 	wantRefusalCode(t, w, secretary, meeting.Cancel{Reason: strings.Repeat("a", meeting.MaxScheduleReason+1)}, meeting.Invalid)
 	w.mustDo(t, secondSecretary, meeting.Cancel{Reason: "Bão số 9"}) // this secretary may not see the item "beta"
+
 	s := w.state
 	if s.Phase != meeting.Closed || s.Cancelled != (meeting.CancellationRecord{Reason: "Bão số 9", By: secondSecretary, At: w.now}) {
 		t.Errorf("phase %s, %+v", s.Phase, s.Cancelled)
@@ -30,6 +31,7 @@ func TestCancelEndsEverythingThatIsPending(t *testing.T) { // [C38]
 	if s.MayRSVP(member) || s.AwaitsSubmission("gamma") || s.AcceptsOfficialSubmission(minutesRef) {
 		t.Error("a reply, a document or minutes are still expected")
 	}
+
 	for id, c := range s.Contents {
 		for _, v := range c.Votes {
 			if v.State != meeting.Cancelled {
@@ -37,6 +39,7 @@ func TestCancelEndsEverythingThatIsPending(t *testing.T) { // [C38]
 			}
 		}
 	}
+
 	for _, c := range sampleCommands() {
 		switch c.(type) {
 		case meeting.Create, meeting.TakeOver:
@@ -77,10 +80,12 @@ func TestNewStartWithdrawsReplies(t *testing.T) { // [C39]
 		if events := w.mustDo(t, secretary, c.command); len(events) > 0 {
 			t.Errorf("%s twice: %v", c.name, events)
 		}
+
 		if c.asksAgain { // the same reply, queued offline on another device
 			wantRefusalCode(t, w, member, away, meeting.ChangedSinceRead)
 		}
 	}
+
 	wantRefusalCode(t, newPublishedMeeting(t), secretary, meeting.Reschedule{Starts: nextWeek}, meeting.NeedsReason)
 }
 
@@ -94,6 +99,7 @@ func TestNewStartReleasesStandIns(t *testing.T) { // [C39]
 	if _, ok := w.state.StandIns()[member]; !ok {
 		t.Error("another venue released the stand-in")
 	}
+
 	w.mustDo(t, secretary, meeting.Reschedule{Starts: meetingStartTime.AddDate(0, 0, 7), Reason: "Bão"})
 	if p, ok := w.state.People[deputy.Person]; ok {
 		t.Errorf("the stand-in for the old date is still a participant: %+v", p)
@@ -107,6 +113,7 @@ func TestRescheduleMovesAwaitedSubmissions(t *testing.T) { // [C39]
 	w := newPublishedMeeting(t)
 	w.mustDo(t, secretary, meeting.Reschedule{Starts: meetingStartTime.AddDate(0, 0, 7), Reason: "Bão"})
 	w.mustDo(t, secretary, meeting.RequestSubmission{Item: "gamma", From: member, Due: "2026-11-27"})
+
 	for _, step := range []struct {
 		after time.Duration
 		due   string
@@ -126,10 +133,12 @@ func TestRescheduleMovesDeadlinesOfAdvanceVotes(t *testing.T) { // [C39]
 	plan.InAdvance = true
 	plan.Seconds = 0
 	plan.AutoClose = false
+
 	for id, until := range map[meeting.VoteID]time.Time{"prepared": day(8), "open": day(8), "afterwards": day(12)} {
 		plan.Until = until
 		w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: id, Plan: plan})
 	}
+
 	w.mustDo(t, secretary, meeting.OpenVote{Item: "alpha", Vote: "open"})
 	for _, step := range []struct{ start, prepared, open int }{{11, 9, 9}, {5, 3, 9}, {1, 3, 9}} {
 		w.mustDo(t, secretary, meeting.Reschedule{Starts: day(step.start), Reason: "Bão"})
@@ -139,6 +148,7 @@ func TestRescheduleMovesDeadlinesOfAdvanceVotes(t *testing.T) { // [C39]
 		}
 		prepared := vote("prepared").Plan.Until
 		open := vote("open").Deadline
+
 		afterwards := vote("afterwards").Plan.Until
 		if !prepared.Equal(day(step.prepared)) || !open.Equal(day(step.open)) || !afterwards.Equal(day(12)) {
 			t.Errorf("%+v: deadlines are %v, %v and %v", step, prepared, open, afterwards)
@@ -154,12 +164,14 @@ func TestWholeMeetingGuest(t *testing.T) { // [C40]
 	if len(w.state.Items["alpha"].Guests[guest]) > 0 || len(w.state.GuestsOf("delta")) > 0 {
 		t.Error("the guest is called in item by item")
 	}
+
 	w.mustDo(t, chair, meeting.Close{})
 	for item, want := range map[meeting.ItemID]bool{"alpha": true, "beta": false, "gamma": true, "delta": true} {
 		if got := w.state.MaySeeItem(guest, item); got != want {
 			t.Errorf("may see %s after closing = %t", item, got)
 		}
 	}
+
 	if w.state.OfficialViewer(guest, meeting.OfficialRef{Type: official.Minutes}).IsReader {
 		t.Error("the guest may read the minutes")
 	}
@@ -188,6 +200,7 @@ func TestInvitationToCancelledMeetingTakesNoFurtherStep(t *testing.T) { // [C38]
 			}
 			w.mustDoTrusted(t, who, w.officialCommandFor(who, ref, next))
 		}
+
 		w.mustDo(t, secretary, meeting.Cancel{Reason: "Bão"})
 		if got := w.state.NextOfficialStep(who, ref, w.now); got != official.StepNone {
 			t.Errorf("before %s: the next step is %s", step, got)
@@ -216,6 +229,7 @@ func TestRescheduleDropsCheckInsForTheOldTime(t *testing.T) { // [C39]
 		if c.stays || c.starts.IsZero() {
 			continue
 		}
+
 		w.now = c.starts
 		w.mustDo(t, member, meeting.RecordPresence{As: attendance.Present})
 		w.mustDo(t, chair, meeting.OpenSitting{})
@@ -237,10 +251,12 @@ func TestNewDateAfterPostponementMovesAwaitedSubmissions(t *testing.T) { // [C39
 		if c.dueMeanwhile != "" {
 			w.mustDo(t, secretary, meeting.RequestSubmission{Item: "gamma", From: member, Due: c.dueMeanwhile})
 		}
+
 		w.mustDo(t, secretary, meeting.Reschedule{Place: "Hội trường B", Reason: "Sửa hội trường"})
 		if !w.state.IsPostponed() || w.state.Rescheduled.PostponementReason != "Bão" {
 			t.Errorf("%s: a new place changed the postponement", name)
 		}
+
 		w.mustDo(t, secretary, meeting.Reschedule{Starts: meetingStartTime.AddDate(0, 0, 14), Reason: "Hết bão"})
 		if got := w.state.Secretariat["gamma"].SubmissionRequest.Due; got != c.want {
 			t.Errorf("%s: due %s, want %s", name, got, c.want)

@@ -88,6 +88,7 @@ func (s State) mayActAsChair(who PersonID) (onBehalf PersonID, ok bool) {
 	if slices.Contains(s.ActingSecretaries, who) {
 		return s.Presiding, true
 	}
+
 	return "", false
 }
 
@@ -130,20 +131,24 @@ func (d *decision) passChair(c PassChair) error {
 	if d.state.Presiding == c.To {
 		return nil
 	}
+
 	if c.ExpectedChair != "" && c.ExpectedChair != d.state.Presiding {
 		return newRefusal(BadState, "somebody else presides by now")
 	}
 	if d.actor.Person != c.To {
 		d.onBehalfOf = onBehalf
 	}
+
 	// If the previous chair was the presenter, the new chair becomes the presenter. If someone else is presenting, the
 	// presenter does not change.
 	if cur := d.state.Current; cur != "" && d.state.Contents[cur].Presenter == d.state.Presiding && d.state.MaySeeItem(c.To, cur) {
 		d.emit(cur, PresenterSet{c.To})
 	}
+
 	for _, who := range d.state.ActingWithoutConsent {
 		d.emit("", ActingEnded{who}) // the new chair can be asked for consent
 	}
+
 	d.emit("", ChairPassed{c.To})
 	return d.checkInPresiding(d.state.Attendance, c.To)
 }
@@ -167,6 +172,7 @@ func (d *decision) reassignAfterPeopleRemoved(c Reassign) error {
 			return err
 		}
 	}
+
 	d.reassignItems(secretary, c.Removed)
 	return nil
 }
@@ -181,6 +187,7 @@ func (d *decision) reassignItems(secretary PersonID, removed []PersonID) {
 		if !item.Restricted || slices.ContainsFunc(item.Audience, func(who PersonID) bool { return !left(who) }) {
 			continue
 		}
+
 		to := secretary
 		if p := d.state.Items[item.Parent]; p.Restricted && !item.Wider {
 			above := p.Audience
@@ -191,6 +198,7 @@ func (d *decision) reassignItems(secretary PersonID, removed []PersonID) {
 				to = above[slices.IndexFunc(above, func(who PersonID) bool { return !left(who) })]
 			}
 		}
+
 		given[id] = sortedPeople(append(slices.Clone(item.Audience), to))
 		d.emit("", AudienceSet{
 			ID:         id,
@@ -215,12 +223,15 @@ func (d *decision) reassignMeeting(c Reassign) error {
 	if successor.HasRole(Secretary) {
 		return nil
 	}
+
 	successor.Roles = append(slices.DeleteFunc(slices.Clone(successor.Roles), func(f Role) bool {
 		return f == Guest || f == Projector
 	}), Secretary)
+
 	if successor, err = successor.normalize(); err != nil {
 		return err
 	}
+
 	d.emit("", ParticipantSet{successor})
 	return nil
 }
@@ -237,6 +248,7 @@ func (d *decision) rightsToActForChair(c AllowActing) (mayConsent, mayActWithout
 		c.Person == d.actor.Person &&
 		(!d.state.ChairAwaySince.IsZero() || d.state.Phase == Adjourned)
 	mayRevoke = !c.On && (c.Person == d.actor.Person || chairs)
+
 	return mayConsent, mayActWithoutConsent, mayRevoke
 }
 
@@ -262,6 +274,7 @@ func (d *decision) allowActingForChair(c AllowActing) error {
 	default:
 		d.emit("", ActingEnded{c.Person})
 	}
+
 	return nil
 }
 
@@ -285,6 +298,7 @@ func (s State) applyActingForChair(e Event) State {
 	case ChairReconnected:
 		s.ChairAwaySince = time.Time{}
 	}
+
 	return s
 }
 

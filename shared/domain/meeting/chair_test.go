@@ -12,6 +12,7 @@ func TestSecretaryActsOnBehalfOfChair(t *testing.T) {
 	if len(events) != 1 || events[0].By != secondSecretary || events[0].For != chair {
 		t.Errorf("%+v", events)
 	}
+
 	w.mustDo(t, chair, meeting.AllowActing{Person: secondSecretary})
 	if _, err := w.do(secondSecretary, meeting.EndSitting{}); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("acts on after it was ended: %v", err)
@@ -27,6 +28,7 @@ func TestPassingTheChair(t *testing.T) {
 	if _, err := w.do(chair, meeting.EndSitting{}); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("the former chair ends the sitting: %v", err)
 	}
+
 	w.mustDo(t, chair, meeting.PassChair{To: chair}) // and takes it back
 	if got := w.state.Sittings[0].Presided; len(got) != 3 {
 		t.Errorf("presided: %v", got)
@@ -39,6 +41,7 @@ func TestFormerSecretaryCannotActForChair(t *testing.T) {
 	if _, err := w.do(secondSecretary, meeting.PauseSitting{}); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("a former secretary pauses the sitting: %v", err)
 	}
+
 	// Becoming a secretary again does not restore the right to act for the chair.
 	w.mustDo(t, secretary, meeting.SetParticipant{Participant: participants()[0]})
 	if _, err := w.do(secondSecretary, meeting.PauseSitting{}); refusalCode(err) != meeting.NotAllowed {
@@ -71,5 +74,6 @@ func TestSecondConcurrentChairHandoverIsRefused(t *testing.T) {
 	if events := w.mustDo(t, secretary, meeting.PassChair{To: viceChair, ExpectedChair: chair}); len(events) != 0 {
 		t.Error("handed over twice")
 	}
+
 	w.mustDo(t, delegate, meeting.PassChair{To: delegate, ExpectedChair: viceChair})
 }

@@ -52,6 +52,7 @@ func (s State) applyClockEvent(body Body) State {
 			s.ClockPeriods = nil // as after decoding
 		}
 	}
+
 	return s
 }
 
@@ -64,9 +65,11 @@ func CorrectTimes(events []Event) []Event {
 			correctionByPeriod[b.Period] = time.Duration(b.Seconds) * time.Second
 		}
 	}
+
 	if len(correctionByPeriod) == 0 {
 		return events
 	}
+
 	out := slices.Clone(events)
 	var open ClockDoubted
 	var s State
@@ -80,6 +83,7 @@ func CorrectTimes(events []Event) []Event {
 			}
 			continue // it has the time at which the error was known
 		}
+
 		if by := correctionByPeriod[open.Period]; by != 0 {
 			out[i].At = e.At.Add(by)
 			out[i].Body = s.shiftBody(e, func(t time.Time) time.Time {
@@ -89,10 +93,12 @@ func CorrectTimes(events []Event) []Event {
 				return t.Add(by)
 			})
 		}
+
 		if e.Stream.Kind == StreamItem {
 			s = Apply(s, e) // for the plans of votes
 		}
 	}
+
 	return out
 }
 
@@ -130,6 +136,7 @@ func (s State) shiftBody(e Event, shift func(time.Time) time.Time) Body {
 		}
 		return b
 	}
+
 	return e.Body
 }
 

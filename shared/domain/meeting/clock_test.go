@@ -21,6 +21,7 @@ func TestEveryTimeInAnEventIsCorrectedOrKept(t *testing.T) { // [E15]
 		"official.version_extended",
 		"vote.prepared",
 	}
+
 	const sampleTime = "2026-11-24T01:30:00"
 	var unchanged []string
 	for _, kind := range meeting.EventKinds() {
@@ -30,6 +31,7 @@ func TestEveryTimeInAnEventIsCorrectedOrKept(t *testing.T) { // [E15]
 			{Stream: meeting.ScriptStream("i"), Body: body},
 			{Stream: meeting.MeetingStream(), Body: meeting.ClockCorrected{Period: "p", Seconds: -3600}},
 		})
+
 		data, err := json.Marshal(events[1].Body)
 		if err != nil {
 			t.Fatal(err)
@@ -38,6 +40,7 @@ func TestEveryTimeInAnEventIsCorrectedOrKept(t *testing.T) { // [E15]
 			unchanged = append(unchanged, kind)
 		}
 	}
+
 	slices.Sort(unchanged)
 	if !slices.Equal(unchanged, slices.Sorted(slices.Values(kept))) {
 		t.Errorf("these kinds keep a time:\n%q\nwant\n%q", unchanged, kept)
@@ -49,6 +52,7 @@ func TestEachPeriodGetsItsOwnCorrection(t *testing.T) { // [E15]
 	event := func(hour int, body meeting.Body) meeting.Event {
 		return meeting.Event{Stream: meeting.MeetingStream(), At: at(hour), Body: body}
 	}
+
 	log := []meeting.Event{
 		event(1, meeting.SittingResumed{}),
 		event(9, meeting.ClockDoubted{Period: "first", Since: at(9)}),
@@ -59,6 +63,7 @@ func TestEachPeriodGetsItsOwnCorrection(t *testing.T) { // [E15]
 		event(5, meeting.ClockCorrected{Period: "second", Seconds: -2 * 3600}),
 		event(9, meeting.SittingResumed{}), // the same time as in the first period, but true
 	}
+
 	var got []int
 	for _, e := range meeting.CorrectTimes(log) {
 		got = append(got, e.At.Hour())
@@ -66,6 +71,7 @@ func TestEachPeriodGetsItsOwnCorrection(t *testing.T) { // [E15]
 			got = append(got, -e.Body.(meeting.NoteTaken).At.Hour())
 		}
 	}
+
 	if want := []int{1, 2, 2, -1, 3, 4, -3, 5, 5, 9}; !slices.Equal(got, want) {
 		t.Errorf("hours of the events, and negated of the notes = %v, want %v", got, want)
 	}

@@ -204,10 +204,12 @@ func DecodeBody(data []byte) (Body, error) {
 	if err := json.Unmarshal(data, &e); err != nil {
 		return nil, fmt.Errorf("event: %w", err)
 	}
+
 	t, ok := eventTypeByKind[e.Kind]
 	if !ok || e.V != 1 {
 		return UnknownBody{e}, nil
 	}
+
 	return decode[Body](t, e)
 }
 
@@ -220,14 +222,17 @@ func DecodeCommand(data []byte) (Command, error) {
 	if err := json.Unmarshal(data, &e); err != nil {
 		return nil, newRefusal(Invalid, "command is not JSON")
 	}
+
 	t, ok := commandTypeByKind[e.Kind]
 	if !ok {
 		return nil, newRefusal(UnknownKind, "command")
 	}
+
 	c, err := decode[Command](t, e)
 	if err != nil {
 		return nil, newRefusal(Invalid, e.Kind)
 	}
+
 	return c, nil
 }
 

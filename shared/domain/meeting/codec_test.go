@@ -48,6 +48,7 @@ func sampleField(typ reflect.Type, field string) reflect.Value {
 	default:
 		panic("no sample for " + typ.String())
 	}
+
 	return v
 }
 
@@ -69,6 +70,7 @@ func checkGoldenEvent(t *testing.T, kind, version string, want meeting.Body) {
 		if *update {
 			writeGolden(t, path, append(encoded, '\n'))
 		}
+
 		golden, err := os.ReadFile(path)
 		if err != nil {
 			t.Fatalf("a kind of event without a golden file (go test -update writes it): %v", err)
@@ -76,6 +78,7 @@ func checkGoldenEvent(t *testing.T, kind, version string, want meeting.Body) {
 		if string(golden) != string(encoded)+"\n" {
 			t.Errorf("this kind is written differently now: it needs a new version\nfile %snow  %s", golden, encoded)
 		}
+
 		got, err := meeting.DecodeBody(golden)
 		if err != nil {
 			t.Fatal(err)
@@ -93,11 +96,13 @@ func TestEveryGoldenFileIsStillRead(t *testing.T) {
 	if err != nil || len(files) < len(meeting.EventKinds()) {
 		t.Fatalf("%d files, %v", len(files), err)
 	}
+
 	for _, file := range files {
 		data, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		body, err := meeting.DecodeBody(data)
 		if err != nil {
 			t.Errorf("%s: %v", file, err)
@@ -125,6 +130,7 @@ func TestEventCodecRoundTrip(t *testing.T) {
 		if err != nil {
 			rt.Fatal(err)
 		}
+
 		got, err := meeting.DecodeBody(data)
 		if err != nil {
 			rt.Fatal(err)
@@ -142,6 +148,7 @@ func TestCommandCodecRoundTrip(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		got, err := meeting.DecodeCommand(data)
 		if err != nil {
 			t.Fatal(err)
@@ -150,9 +157,11 @@ func TestCommandCodecRoundTrip(t *testing.T) {
 			t.Fatal(diff)
 		}
 	}
+
 	for _, kind := range meeting.CommandKinds() {
 		check(t, newCommandOfKind(kind, sampleValue))
 	}
+
 	rapid.Check(t, func(rt *rapid.T) { check(rt, genCommand(rt)) })
 }
 
@@ -168,6 +177,7 @@ func TestUnknownEventRoundTripsUnchanged(t *testing.T) {
 		if _, ok := body.(meeting.UnknownBody); !ok {
 			t.Errorf("%s became %T", text, body)
 		}
+
 		back, err := meeting.EncodeBody(body)
 		if err != nil || string(back) != text {
 			t.Errorf("%s came back as %s, %v", text, back, err)
@@ -199,6 +209,7 @@ func FuzzDecodeBody(f *testing.F) {
 		}
 		f.Add(data)
 	}
+
 	f.Add([]byte(`{"kind":"item.added","v":1,"data":{"id":"delta","audience":[null]}}`))
 	s := newOpenMeeting(f).state
 	f.Fuzz(func(t *testing.T, data []byte) {
@@ -206,12 +217,14 @@ func FuzzDecodeBody(f *testing.F) {
 		if err != nil {
 			return
 		}
+
 		for _, item := range []meeting.ItemID{"", "alpha", "delta"} {
 			stateFingerprint(t, meeting.Apply(s, meeting.Event{
 				Stream: meeting.InkStream(meeting.LayerID{Item: item, Document: "report"}),
 				At:     meetingStartTime,
 				Body:   body,
 			}))
+
 			before := stateFingerprint(t, s)
 			next := meeting.Apply(s, meeting.Event{Stream: generalStream(item), At: meetingStartTime, Body: body})
 			stateFingerprint(t, next)
@@ -219,14 +232,17 @@ func FuzzDecodeBody(f *testing.F) {
 				t.Fatal("Apply changed what it was given")
 			}
 		}
+
 		once, err := meeting.EncodeBody(body)
 		if err != nil {
 			t.Fatalf("decoded, and not encoded again: %v", err)
 		}
+
 		again, err := meeting.DecodeBody(once)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		twice, err := meeting.EncodeBody(again)
 		if err != nil || !bytes.Equal(once, twice) {
 			t.Fatalf("%s became %s, %v", once, twice, err)
@@ -242,6 +258,7 @@ func FuzzDecodeCommand(f *testing.F) {
 		}
 		f.Add(data)
 	}
+
 	for _, c := range append(sampleCommands(), sampleInkCommands()...) {
 		data, err := meeting.EncodeCommand(c)
 		if err != nil {
@@ -249,6 +266,7 @@ func FuzzDecodeCommand(f *testing.F) {
 		}
 		f.Add(data)
 	}
+
 	states := []meeting.State{{}, newDraftMeeting(f).state, newOpenMeeting(f).state}
 	f.Fuzz(func(t *testing.T, data []byte) {
 		c, err := meeting.DecodeCommand(data)
@@ -258,19 +276,23 @@ func FuzzDecodeCommand(f *testing.F) {
 			}
 			return
 		}
+
 		for _, s := range states {
 			for _, who := range []meeting.PersonID{secretary, secondSecretary, chair, member, guest} {
 				events, err := meeting.Decide(s, actor(who), c, meetingStartTime)
 				if err != nil && refusalCode(err) == "" {
 					t.Fatalf("no refusal: %v", err)
 				}
+
 				after := s
 				for _, e := range events {
 					after = meeting.Apply(after, encodeAndDecodeEvent(t, e))
 				}
+
 				if what := firstBrokenInvariant(s, after); what != "" {
 					t.Fatal(what)
 				}
+
 				checkEventsSanitized(t, events)
 			}
 		}

@@ -89,6 +89,7 @@ func (c Content) applyConclusion(e Event) (Content, bool) {
 		it.ApprovedAt = e.At
 		it.ApprovedBy = cmp.Or(e.For, e.By)
 	}
+
 	return c, true
 }
 
@@ -113,8 +114,10 @@ func (d *decision) recordConclusion(c RecordConclusion) error {
 	if err != nil {
 		return err
 	}
+
 	body, ok := text.CleanParagraphs(c.Text, 1, MaxConclusion)
 	content := d.state.Contents[c.Item]
+
 	last, n := content.Conclusion()
 	switch {
 	case !d.state.People[d.actor.Person].HasRole(Secretary) && !d.state.MayChair(d.actor.Person):
@@ -126,11 +129,13 @@ func (d *decision) recordConclusion(c RecordConclusion) error {
 	case n > 0 && last.Text == body:
 		return nil
 	}
+
 	next := ConclusionRecorded{Text: body, Correction: n > 0 && (item.State.hasEnded() || !d.state.isSittingInProgress())}
 	after, _ := content.applyConclusion(Event{By: d.actor.Person, At: d.now, Body: next})
 	if size, err := json.Marshal(after.Conclusions); err != nil || n >= MaxConclusions || len(size) > MaxConclusionsSize {
 		return newRefusal(TooMany, "conclusions")
 	}
+
 	d.emit(c.Item, next)
 	return nil
 }
@@ -142,6 +147,7 @@ func (d *decision) approveConclusion(c ApproveConclusion) error {
 	if err := d.requireChair(c); err != nil {
 		return err
 	}
+
 	all := d.state.Contents[c.Item].Conclusions
 	switch {
 	case c.Number < 1 || c.Number > len(all):
@@ -151,6 +157,7 @@ func (d *decision) approveConclusion(c ApproveConclusion) error {
 	case c.Number != len(all):
 		return newRefusal(ChangedSinceRead, "conclusion")
 	}
+
 	d.emit(c.Item, ConclusionApproved{c.Number})
 	return nil
 }

@@ -91,6 +91,7 @@ func (c Consultation) apply(e Event) Consultation {
 	case ConsultationReported:
 		c.ReportedIn = b.Meeting
 	}
+
 	return c
 }
 
@@ -108,6 +109,7 @@ func (s State) ConsultationStage() ConsultationStage {
 	case c.ReturnReason != "":
 		return StageReturned
 	}
+
 	return StageDraft
 }
 
@@ -201,6 +203,7 @@ func ConsultationVerdict(r poll.Result) poll.Phrase {
 	case isDecidedByMajority:
 		figures = phrase("consultation.figures.of_answers", r.For, r.Base, r.Needed)
 	}
+
 	return phrase(
 		map[poll.Verdict]string{poll.Passed: "consultation.verdict.passed", poll.Failed: "consultation.verdict.failed",
 			poll.Undecided: "consultation.verdict.undecided", poll.NonBinding: "consultation.verdict.noted"}[r.Verdict],
@@ -226,9 +229,11 @@ func (d *decision) decideConsultationCommand(c Command) (handled bool, err error
 			return true, newRefusal(NotAllowed, c.Kind())
 		}
 	}
+
 	if d.state.ConsultationStage() == StageCancelled {
 		return true, newRefusal(ConsultationCancelled, c.Kind())
 	}
+
 	switch c := c.(type) {
 	case PlanConsultation:
 		return true, d.planConsultation(c)
@@ -241,6 +246,7 @@ func (d *decision) decideConsultationCommand(c Command) (handled bool, err error
 	case RemindConsulted, ExtendConsultation, CloseConsultation, ReportConsultation:
 		return true, d.manageConsultation(c)
 	}
+
 	err = d.checkConsultationEdit(c)
 	return err != nil, err
 }
@@ -266,5 +272,6 @@ func (d *decision) decideConsultationServerCommand(c Command) (handled bool, err
 			return true, d.signAnswer(c)
 		}
 	}
+
 	return false, nil
 }

@@ -48,10 +48,12 @@ func (s State) AnswerFileName(who PersonID, hash string) (name string, ok bool) 
 	if hash == "" || !s.MaySeeItem(who, ConsultationItem) {
 		return "", false
 	}
+
 	answers := s.Inboxes[who].Answers
 	if s.MayRead(who, SecretariatStream(ConsultationItem)) {
 		answers = s.Secretariat[ConsultationItem].Answers
 	}
+
 	for _, a := range answers {
 		switch hash {
 		case a.File.Hash:
@@ -60,6 +62,7 @@ func (s State) AnswerFileName(who PersonID, hash string) (name string, ok bool) 
 			return answerFormFileName, true
 		}
 	}
+
 	return "", false
 }
 
@@ -73,6 +76,7 @@ func (s State) AnswerDocument(who PersonID) official.Document {
 	if a.Form.File.Hash == "" {
 		return doc
 	}
+
 	v := official.Version{
 		Version: 1,
 		State:   official.Approved,
@@ -83,6 +87,7 @@ func (s State) AnswerDocument(who PersonID) official.Document {
 	if a.IsSigned() {
 		v.Revisions = []official.Revision{{File: a.Form.Signed, Signatures: []official.Signature{a.Form.Signature}}}
 	}
+
 	doc.Versions = []official.Version{v}
 	return doc
 }
@@ -98,10 +103,12 @@ func (d *decision) answerConsultation(c AnswerConsultation) error {
 	case !d.state.firstQuestion().Roll.MayVote(who):
 		return newRefusal(NotAllowed, "roll")
 	}
+
 	answer, err := d.normalizeAnswer(c)
 	if err != nil {
 		return err
 	}
+
 	repeats := func(late bool) bool {
 		old, ok := d.state.Inboxes[who].Answers.Find(who, late)
 		return ok && old.File == answer.File && slices.EqualFunc(old.Ballots, answer.Ballots, poll.Ballot.Equal)
@@ -112,16 +119,19 @@ func (d *decision) answerConsultation(c AnswerConsultation) error {
 	case answer.Late && !c.Late:
 		return newRefusal(AnswerTooLate, "deadline")
 	}
+
 	d.recordAnswer(answer)
 	if answer.Late {
 		return nil
 	}
+
 	for n, v := range d.state.ConsultationQuestions() {
 		if !v.Voted.Has(who) {
 			d.emit(ConsultationItem, VoterParticipated{v.ID, who})
 		}
 		d.emitTo(SealedStream(ConsultationItem), BallotSealed{v.ID, who, answer.Ballots[n]})
 	}
+
 	return nil
 }
 
@@ -129,9 +139,11 @@ func (d *decision) normalizeAnswer(c AnswerConsultation) (secretariat.Answer, er
 	out := secretariat.Answer{Person: d.actor.Person, At: d.now.UTC(), Late: !d.acceptsAnswers()}
 	questions := d.state.ConsultationQuestions()
 	textLength := 0
+
 	if len(c.Ballots) != len(questions) {
 		return out, newRefusal(Invalid, "ballots")
 	}
+
 	for n, v := range questions {
 		ballot, what := v.Plan.Poll.NormalizeBallot(c.Ballots[n])
 		if what != "" {
@@ -143,17 +155,20 @@ func (d *decision) normalizeAnswer(c AnswerConsultation) (secretariat.Answer, er
 		out.Ballots = append(out.Ballots, ballot)
 		textLength = textLength + utf8.RuneCountInString(ballot.Remark)
 	}
+
 	if textLength > MaxAnswerText {
 		return out, newRefusal(Invalid, "remark")
 	}
 	if d.actor.Roster.ErasedFiles[c.File.Hash] {
 		return out, newRefusal(NotFound, "hash")
 	}
+
 	var err error
 	if c.File.Hash != "" {
 		out.File = c.File
 		out.File.Name, err = checkFile(c.File.Hash, c.File.Name, c.File.Pages, c.File.Bytes)
 	}
+
 	return out, err
 }
 
@@ -174,6 +189,7 @@ func (d *decision) findAnswerToSign() (secretariat.Answer, error) {
 	case !d.acceptsAnswers():
 		return a, newRefusal(BadState, "deadline")
 	}
+
 	return a, nil
 }
 
@@ -187,6 +203,7 @@ func (d *decision) attachAnswerForm(c AttachAnswerForm) error {
 	case a.Form.File.Hash != "":
 		return nil
 	}
+
 	a.Form = secretariat.AnswerForm{File: c.Form.File, Anchor: c.Form.Anchor}
 	d.recordAnswer(a)
 	return cmp.Or(checkOfficialFile(a.Form.File), d.checkNotErased(a.Form.File))
@@ -204,11 +221,13 @@ func (d *decision) signAnswer(c SignOfficial) error {
 	case len(c.Signatures) != 1 || c.Signatures[0].Role != official.ChairSigner:
 		return newRefusal(Invalid, "signatures")
 	}
+
 	a.Form.Signed = c.File
 	a.Form.Signature = c.Signatures[0]
 	a.Form.Signature.Name = cleanSignerName(a.Form.Signature.Name)
 	a.Form.Signature.Issuer = cleanSignerName(a.Form.Signature.Issuer)
 	d.recordAnswer(a)
+
 	return cmp.Or(checkOfficialFile(c.File), d.checkNotErased(c.File))
 }
 
@@ -221,6 +240,7 @@ func (d *decision) publishAnswerFiles() {
 			if f.Hash == "" || a.Late {
 				return
 			}
+
 			id := DocumentID("answer-" + itoa(n+1) + "-" + f.Hash[:16])
 			d.emit(ConsultationItem, DocumentAttached{
 				Document:        id,
@@ -232,6 +252,7 @@ func (d *decision) publishAnswerFiles() {
 				AddedAfterClose: true,
 			})
 		}
+
 		attach("Phiếu ký số của ", answerFormFileName, a.Form.Signed)
 		attach("Tệp kèm ý kiến của ", a.File.Name, a.File.File)
 	}

@@ -52,12 +52,14 @@ func (d *decision) manageConsultation(c Command) error {
 		}
 		return nil
 	}
+
 	if _, closes := c.(CloseConsultation); closes && stage == StageClosed {
 		return nil
 	}
 	if _, reports := c.(ReportConsultation); reports || stage != StageOpen {
 		return newRefusal(BadState, string(stage))
 	}
+
 	awaited := d.state.AwaitedMembers(d.actor.RemovedFromRoster)
 	switch c := c.(type) {
 	case ExtendConsultation:
@@ -77,6 +79,7 @@ func (d *decision) manageConsultation(c Command) error {
 		}
 		d.closeConsultation(ClosedManually)
 	}
+
 	return nil
 }
 
@@ -88,11 +91,13 @@ func (d *decision) extendConsultation(c ExtendConsultation) error {
 	case !c.Until.After(d.state.firstQuestion().Deadline) || !c.Until.After(d.now) || c.Until.Sub(d.now) > MaxVoteDuration:
 		return newRefusal(Invalid, "until")
 	}
+
 	desc.Ends = c.Until.UTC()
 	d.emit("", Described{Description: desc})
 	for _, v := range d.state.ConsultationQuestions() {
 		d.emit(ConsultationItem, VoteExtended{v.ID, desc.Ends})
 	}
+
 	return nil
 }
 
@@ -106,6 +111,7 @@ func (d *decision) closeConsultation(cause CloseCause) {
 		d.emit(ConsultationItem, VoteTallied{v.ID})
 		d.emit(ConsultationItem, VoteAnnounced{Vote: v.ID, Result: result, Choices: ballots})
 	}
+
 	d.publishAnswerFiles()
 	d.emit("", MeetingClosed{})
 }

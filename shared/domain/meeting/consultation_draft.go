@@ -79,9 +79,11 @@ func (d *decision) checkConsultationEdit(c Command) error {
 		}
 		isAllowed = isAllowed || p.Member == wasAsked && (isSent || p.Chairman == d.state.People[p.Person].Chairman)
 	}
+
 	if !isAllowed {
 		return newRefusal(ConsultationFrozen, c.Kind())
 	}
+
 	return nil
 }
 
@@ -97,8 +99,10 @@ func (d *decision) planConsultation(c PlanConsultation) error {
 	if err := d.checkConsultationEdit(c); err != nil {
 		return err
 	}
+
 	desc := d.state.Description
 	desc.Title = c.Title
+
 	desc, err := desc.normalize()
 	note, ok := text.CleanParagraphs(c.Note, 0, MaxConsultationText)
 	switch {
@@ -111,14 +115,17 @@ func (d *decision) planConsultation(c PlanConsultation) error {
 	case len(c.Questions) > MaxConsultationQuestions:
 		return newRefusal(TooMany, "questions")
 	}
+
 	if details := (ItemDetails{Title: desc.Title}); desc.Title != d.state.Title {
 		d.emit("", Described{Description: desc})
 		d.emit("", ItemChanged{ID: ConsultationItem, Type: ItemVote, Details: details})
 		d.emit(ConsultationItem, ItemDetailsSet{details})
 	}
+
 	if old := d.state.Consultation; old.Note != note || old.Workdays != c.Workdays {
 		d.emit("", ConsultationPlanned{note, c.Workdays})
 	}
+
 	return d.planQuestions(c)
 }
 
@@ -131,24 +138,29 @@ func (d *decision) planQuestions(c PlanConsultation) error {
 		if plan.Question, ok = text.CleanParagraphs(question, 1, MaxConsultationText); !ok {
 			return newRefusal(Invalid, "questions")
 		}
+
 		plan.AllowLate = false
 		plan.Poll.AllowRemarks = true
 		if c.Rule.Set != "" {
 			plan.Poll.Rule = c.Rule
 		}
+
 		plan, err := d.normalizeVotePlan(ConsultationItem, plan)
 		if err != nil {
 			return err
 		}
+
 		plan.KeepDefaultRule = plan.KeepDefaultRule && c.Rule.Set != ""
 		v := Voting{ID: VoteID("q" + itoa(n+1)), Plan: plan, State: Prepared}.WithCurrentRule(d.actor.Roster, d.state.Body)
 		if n >= len(old) || !old[n].Plan.equal(v.Plan) {
 			d.emit(ConsultationItem, VotePrepared{Vote: v.ID, Plan: v.Plan})
 		}
 	}
+
 	for _, v := range old[min(len(old), len(c.Questions)):] {
 		d.emit(ConsultationItem, VoteRemoved{v.ID})
 	}
+
 	return nil
 }
 
@@ -164,6 +176,7 @@ func (d *decision) submitConsultation() error {
 	case d.state.DiffersFromBody(d.actor.Roster, d.now):
 		return newRefusal(BodyMembersDiffer, "members")
 	}
+
 	d.emit("", ConsultationSubmitted{})
 	return nil
 }
@@ -185,6 +198,7 @@ func (d *decision) returnConsultation(c ReturnConsultation) error {
 	case d.state.Consultation.IsSubmitted:
 		d.emit("", ConsultationReturned{reason})
 	}
+
 	return nil
 }
 
@@ -206,10 +220,12 @@ func (d *decision) sendConsultation(c SendConsultation) error {
 	}):
 		return newRefusal(NotFound, "document")
 	}
+
 	desc := s.Description
 	desc.Starts = d.now.UTC()
 	desc.Ends = ConsultationDeadline(d.actor.Roster.DaysOff, d.now, s.Consultation.Workdays)
 	d.emit("", Described{Description: desc})
+
 	// Someone who left the roster while the draft waited is no longer a member, and must not raise the majority.
 	for _, who := range s.ConsultedMembers() {
 		if d.actor.RemovedFromRoster[who] {
@@ -217,16 +233,20 @@ func (d *decision) sendConsultation(c SendConsultation) error {
 			s = s.withoutParticipant(who)
 		}
 	}
+
 	isAsked := func(who PersonID) bool { return s.Contents[ConsultationItem].RecusalReason(who) == "" }
 	if !slices.ContainsFunc(s.ConsultedMembers(), isAsked) {
 		return newRefusal(ConsultationIncomplete, "members")
 	}
+
 	d.emit("", MeetingPublished{s.ItemNumbers()})
 	d.emit("", ConsultationSent{})
 	s.Phase = Published // so that the members may see the item, which the roll requires
+
 	for _, v := range s.ConsultationQuestions() {
 		v = d.updateVoteRule(ConsultationItem, v)
 		d.emit(ConsultationItem, VoteOpened{Vote: v.ID, Roll: s.CurrentVoterRoll(ConsultationItem, v.Plan), Deadline: desc.Ends})
 	}
+
 	return nil
 }

@@ -64,17 +64,21 @@ func (c *consultation) try(who meeting.PersonID, cmd meeting.Command) meeting.Co
 		RemovedFromRoster: c.removed,
 		Roster:            c.room,
 	}
+
 	switch cmd.(type) {
 	case meeting.AttachAnswerForm, meeting.SignOfficial:
 		actor.IsServer = true
 	}
+
 	events, err := meeting.Decide(c.State, actor, cmd, c.now)
 	if refusal, ok := errors.AsType[*meeting.Refusal](err); ok {
 		return refusal.Code
 	}
+
 	for _, e := range events {
 		c.State = meeting.Apply(c.State, e)
 	}
+
 	return ""
 }
 
@@ -101,6 +105,7 @@ func draftConsultation(t *testing.T, plan meeting.PlanConsultation) *consultatio
 	leader := setMember(chair)
 	leader.Participant.Chairman = true
 	leader.Participant.Roles = []meeting.Role{meeting.Chair}
+
 	c.want(
 		"",
 		secretary,
@@ -110,6 +115,7 @@ func draftConsultation(t *testing.T, plan meeting.PlanConsultation) *consultatio
 		},
 		plan,
 	)
+
 	c.want(meeting.ConsultationIncomplete, secretary, meeting.SubmitConsultation{})
 	c.want("", secretary, leader, setMember(viceChair), setMember(member), setMember(delegate), setMember(invitedPerson))
 	return c
@@ -132,6 +138,7 @@ func TestConsultationPermissions(t *testing.T) {
 	states["open"] = *c
 	c.reachDeadline()
 	states["closed"] = *c
+
 	var out strings.Builder
 	for _, cmd := range sampleCommands() {
 		var table strings.Builder
@@ -144,10 +151,12 @@ func TestConsultationPermissions(t *testing.T) {
 			isAccepted = true
 			return "ok"
 		})
+
 		if isAccepted {
 			out.WriteString(table.String())
 		}
 	}
+
 	checkGolden(t, "consultation.txt", out.String())
 }
 
@@ -156,6 +165,7 @@ func TestMembersGetWhatTheLeaderApproved(t *testing.T) { // [Y2]
 	if c.MaySeeMeeting(chair) {
 		t.Error("the leader sees a draft that was not submitted")
 	}
+
 	c.want("", secretary, meeting.SubmitConsultation{})
 	document := meeting.AttachDocument{
 		Item:     meeting.ConsultationItem,
@@ -165,6 +175,7 @@ func TestMembersGetWhatTheLeaderApproved(t *testing.T) { // [Y2]
 		Pages:    1,
 		Bytes:    1,
 	}
+
 	c.want(
 		meeting.ConsultationFrozen,
 		secretary,
@@ -173,6 +184,7 @@ func TestMembersGetWhatTheLeaderApproved(t *testing.T) { // [Y2]
 		setMember(guest),
 		meeting.RemoveParticipant{Person: member},
 	)
+
 	c.want("", secretary, meeting.ReturnConsultation{Submission: 1}, document, meeting.SubmitConsultation{})
 	c.want(meeting.ChangedSinceRead, chair, meeting.SendConsultation{Submission: 1})
 	c.removed = map[meeting.PersonID]bool{delegate: true}
@@ -180,6 +192,7 @@ func TestMembersGetWhatTheLeaderApproved(t *testing.T) { // [Y2]
 	if want := time.Date(2026, 10, 13, 17, 0, 0, 0, workday.VietnamTimeZone); !c.Ends.Equal(want) || len(c.ConsultedMembers()) != 4 {
 		t.Errorf("deadline %v, want %v; members %v", c.Ends, want, c.ConsultedMembers())
 	}
+
 	c.want(meeting.ConsultationFrozen, secretary, document, setMember(guest))
 }
 
@@ -188,12 +201,14 @@ func TestMemberWhoLeavesStillCounts(t *testing.T) { // [Y2]
 	for _, who := range []meeting.PersonID{chair, member, viceChair} {
 		c.want("", who, answerWith(agree, map[bool]int{true: disagree}[who == chair]))
 	}
+
 	c.want("", secretary, meeting.RemoveParticipant{Person: member}, meeting.RemoveParticipant{Person: delegate})
 	c.want(meeting.NotFound, delegate, answerWith(agree, agree))
 	c.want(meeting.AnswersMissing, secretary, meeting.CloseConsultation{})
 	c.removed = map[meeting.PersonID]bool{invitedPerson: true}
 	c.want("", secretary, meeting.CloseConsultation{})
 	first := c.ConsultationQuestions()[0].Result
+
 	second := c.ConsultationQuestions()[1].Result
 	if first.Verdict != poll.Passed || first.For != 3 || first.Base != 5 || second.Verdict != poll.Failed {
 		t.Errorf("%+v\n%+v", first, second)
@@ -210,6 +225,7 @@ func TestLateAnswerIsKeptButNotCounted(t *testing.T) { // [Y3] [Y4]
 		Vote:  "q1",
 		Until: c.Ends.Add(time.Minute),
 	})
+
 	c.reachDeadline()
 	c.want("", viceChair, answerWith(agree, agree)) // within the extension after an outage
 	c.now = c.now.Add(time.Minute)
@@ -220,10 +236,12 @@ func TestLateAnswerIsKeptButNotCounted(t *testing.T) { // [Y3] [Y4]
 	c.want(meeting.AnswerTooLate, member, late)
 	late.Late = true
 	c.want("", member, late)
+
 	_, kept := c.Secretariat[meeting.ConsultationItem].Answers.Find(member, true)
 	if !kept || c.ConsultationStage() != meeting.StageClosed {
 		t.Errorf("kept: %t, stage %s", kept, c.ConsultationStage())
 	}
+
 	for _, v := range c.ConsultationQuestions() {
 		if v.Result.For != 2 || v.Result.Cast != 2 {
 			t.Errorf("%s: %+v", v.ID, v.Result)
@@ -238,6 +256,7 @@ func TestFewAnswersDecideNothing(t *testing.T) { // [Y4]
 		Need:   poll.RequiredFraction{Num: 1, Den: 2, More: true},
 		Quorum: poll.RequiredFraction{Num: 2, Den: 3},
 	}
+
 	for _, test := range []struct {
 		rule    poll.Rule
 		marks   []int // of chair, viceChair, member and delegate
@@ -254,14 +273,17 @@ func TestFewAnswersDecideNothing(t *testing.T) { // [Y4]
 	} {
 		plan := sampleConsultationPlan()
 		plan.Rule = test.rule
+
 		c := openConsultation(t, plan)
 		for n, mark := range test.marks {
 			answer := answerWith(mark, agree)
 			answer.Ballots[0].Remark = "Góp ý"
 			c.want("", []meeting.PersonID{chair, viceChair, member, delegate}[n], answer)
 		}
+
 		c.reachDeadline()
 		r := c.ConsultationQuestions()[0].Result
+
 		got := meeting.ConsultationVerdict(r).Args[0].(poll.Phrase).Key
 		if r.Verdict != test.verdict || got != "consultation.figures."+test.figures {
 			t.Errorf("%v: %s, %s", test.marks, r.Verdict, got)
@@ -275,6 +297,7 @@ func TestSignatureBelongsToOneAnswer(t *testing.T) { // [Y6]
 	form := func(letter string) meeting.Command {
 		return meeting.AttachAnswerForm{AnsweredAt: c.now, Form: secretariat.AnswerForm{File: file(letter)}}
 	}
+
 	sign := func(unsigned, signed string) meeting.Command {
 		return meeting.SignOfficial{
 			OfficialRef:  meeting.AnswerRef,
@@ -284,6 +307,7 @@ func TestSignatureBelongsToOneAnswer(t *testing.T) { // [Y6]
 			Signatures:   []official.Signature{{Role: official.ChairSigner}},
 		}
 	}
+
 	c.want(meeting.NotFound, member, form("a"))
 	c.want("", member, answerWith(agree, agree), form("a"), sign("a", "b"))
 	staleForm := form("a")
@@ -291,11 +315,13 @@ func TestSignatureBelongsToOneAnswer(t *testing.T) { // [Y6]
 	c.want("", member, answerWith(agree, disagree))
 	c.want(meeting.ChangedSinceRead, member, staleForm, sign("a", "b"))
 	c.want("", member, form("c"), sign("c", "d"))
+
 	for who, want := range map[meeting.PersonID]bool{member: true, secretary: true, chair: false} {
 		if _, got := c.AnswerFileName(who, fakeHash("d")); got != want {
 			t.Errorf("%s may read the form: %t", who, got)
 		}
 	}
+
 	c.reachDeadline()
 	documents := c.Contents[meeting.ConsultationItem].Documents
 	if len(documents) != 1 || documents[0].LatestVersion().Hash != fakeHash("d") {
@@ -310,11 +336,13 @@ func TestBindingConsultationAsksTheWholeBody(t *testing.T) { // [Y2]
 		member:   {ID: member, Name: "Bình"},
 		delegate: {ID: delegate, Name: "Chi"},
 	}
+
 	c.room.Org.Bodies = map[org.BodyID]org.Body{
 		"b": {ID: "b", Members: []org.Membership{{Person: chair, Role: org.Chairman}, {Person: "removed"},
 			{Person: member, Period: org.Period{Until: org.DateOf(c.now)}}, {Person: delegate}}},
 	}
 	plan := sampleConsultationPlan()
+
 	c.want(
 		"",
 		secretary,
@@ -324,6 +352,7 @@ func TestBindingConsultationAsksTheWholeBody(t *testing.T) { // [Y2]
 		},
 		plan,
 	)
+
 	withoutChairman := meeting.SetParticipant{Participant: c.People[chair]}
 	withoutChairman.Participant.Chairman = false
 	for _, edit := range []meeting.Command{meeting.RemoveParticipant{Person: delegate}, setMember(guest), withoutChairman} {
@@ -334,9 +363,11 @@ func TestBindingConsultationAsksTheWholeBody(t *testing.T) { // [Y2]
 		advisory.Rule, _ = poll.BuiltinRule(poll.RuleSetStrawPoll)
 		trial.want("", secretary, advisory, meeting.SubmitConsultation{})
 	}
+
 	c.want("", secretary, meeting.SubmitConsultation{})
 	c.now = c.now.AddDate(0, 0, 1) // a term ends while the draft waits
 	c.want(meeting.BodyMembersDiffer, chair, meeting.SendConsultation{Submission: 1})
+
 	c.want(
 		"",
 		secretary,
@@ -344,5 +375,6 @@ func TestBindingConsultationAsksTheWholeBody(t *testing.T) { // [Y2]
 		meeting.RemoveParticipant{Person: member},
 		meeting.SubmitConsultation{},
 	)
+
 	c.want("", chair, meeting.SendConsultation{Submission: 2})
 }

@@ -73,11 +73,13 @@ func (s State) applyAttendanceCorrection(b AttendanceCorrected, by PersonID) Sta
 	if _, known := s.Person(b.Person); !known || b.Sitting < 1 || b.Sitting > len(s.Sittings) {
 		return s
 	}
+
 	register := s.RollCall(b.Sitting).WithEntriesReplaced(b.Person, b.Stay().Entries(by))
 	if s.Sittings[b.Sitting-1].Ended.IsZero() {
 		s.Attendance = register
 		return s
 	}
+
 	s.Sittings = slices.Clone(s.Sittings)
 	s.Sittings[b.Sitting-1].Attendance = register
 	return s
@@ -102,9 +104,11 @@ func (d *decision) checkRecordIsOpen(item ItemID, statesFact func(minutesOf Item
 			return newRefusal(MinutesApproved, "minutes")
 		}
 	}
+
 	if len(d.state.Secretariat[item].Corrections) >= secretariat.MaxCorrections {
 		return newRefusal(TooMany, "corrections")
 	}
+
 	return nil
 }
 
@@ -119,26 +123,32 @@ func (d *decision) correctAttendance(c CorrectAttendance) error {
 	if p, known := d.state.Person(c.Person); !known || p.HasRole(Projector) {
 		return newRefusal(NotFound, "person")
 	}
+
 	excuse, err := cleanLine("excuse", c.Excuse, 0, MaxRSVPReasonLen)
 	if err != nil {
 		return err
 	}
+
 	stay, err := c.stay(d.state.Sittings[c.Sitting-1], d.now)
 	if err != nil {
 		return err
 	}
+
 	for _, a := range d.state.actionsIn(c.Sitting)[c.Person] {
 		if !a.isPossibleDuring(stay) {
 			return newRefusal(a.refusal, "person")
 		}
 	}
+
 	if d.state.isCorrectedTo(c.Sitting, c.Person, stay, excuse) {
 		return nil
 	}
+
 	listsPerson := func(of ItemID) bool { return of == "" || slices.Contains(d.state.Items[of].Audience, c.Person) }
 	if err := d.checkRecordIsOpen("", listsPerson); err != nil {
 		return err
 	}
+
 	d.emit("", AttendanceCorrected{c.Sitting, c.Person, stay.As, stay.Spans})
 	d.emitTo(SecretariatStream(""), AttendanceCorrectionExplained{c.Sitting, c.Person, excuse, reason})
 	return nil
@@ -169,6 +179,7 @@ func (c CorrectAttendance) stay(sitting Sitting, now time.Time) (attendance.Stay
 	case len(c.Spans) == 0:
 		c.Spans = []attendance.Span{{}}
 	}
+
 	previous := sitting.Started.Add(-CheckInWindow)
 	end := sitting.endOr(now)
 	for i, span := range c.Spans {
@@ -182,6 +193,7 @@ func (c CorrectAttendance) stay(sitting Sitting, now time.Time) (attendance.Stay
 		out.Spans = append(out.Spans, span)
 		previous = span.To
 	}
+
 	return out, nil
 }
 
@@ -190,6 +202,7 @@ func (d *decision) correctSpeaker(c CorrectSpeaker) error {
 	if err != nil {
 		return err
 	}
+
 	note, there := d.state.Secretariat[c.Item].Note(c.Note)
 	if !there {
 		return newRefusal(NotFound, "note")
@@ -197,10 +210,12 @@ func (d *decision) correctSpeaker(c CorrectSpeaker) error {
 	if note.Speaker == c.Speaker {
 		return nil
 	}
+
 	hasNote := func(of ItemID) bool { return of == c.Item || of == "" && !d.state.Items[c.Item].Restricted }
 	if err := d.checkRecordIsOpen(c.Item, hasNote); err != nil {
 		return err
 	}
+
 	note.Speaker = c.Speaker
 	if err := d.state.checkSpeaker(c.Item, note); err != nil {
 		return err
@@ -208,6 +223,7 @@ func (d *decision) correctSpeaker(c CorrectSpeaker) error {
 	if !d.state.Secretariat[c.Item].HasSpaceForNote(note) {
 		return newRefusal(TooMany, "notes")
 	}
+
 	d.emitTo(SecretariatStream(c.Item), SpeakerCorrected{c.Note, c.Speaker, reason})
 	return nil
 }
@@ -220,10 +236,12 @@ func (s State) checkSpeaker(item ItemID, note secretariat.Note) error {
 	if !s.MayBeNamedAsSpeaker(note.Speaker, item) {
 		return newRefusal(NotFound, "speaker")
 	}
+
 	number := s.SittingOfNote(item, note.At)
 	if number == 0 || !speechOfNote(s.Sittings[number-1], note).isPossibleDuring(s.AttendanceAt(number)[note.Speaker].Stay()) {
 		return newRefusal(SpeakerWasAbsent, "speaker")
 	}
+
 	return nil
 }
 

@@ -33,6 +33,7 @@ func newMeetingToCorrect(t *testing.T) *meetingFixture {
 	w.mustDo(t, chair, meeting.PassChair{To: viceChair})
 	w.now = minute(60)
 	w.mustDo(t, viceChair, meeting.Close{})
+
 	return w
 }
 
@@ -101,6 +102,7 @@ func TestOnlySecretariesCanReadReasonsForCorrections(t *testing.T) { // [C37]
 		Excuse:  "private excuse",
 		Reason:  "private reason",
 	})
+
 	events = append(events, w.mustDo(t, secretary, meeting.CorrectSpeaker{Item: "alpha", Note: "n1", Reason: "private reason"})...)
 	for _, e := range events {
 		if data, _ := meeting.EncodeBody(e.Body); bytes.Contains(data, []byte("private")) != (e.Stream.Kind == meeting.StreamSecretariat) {
@@ -143,9 +145,11 @@ func TestApprovedMinutesPreventCorrectionsUntilNewVersion(t *testing.T) { // [C3
 			w.state = meeting.Apply(w.state, e)
 		}
 	}
+
 	viaServer(secretary, submitCommand(minutes, 1))
 	w.mustDo(t, secretary, correction(guest, attendance.Present))
 	viaServer(viceChair, approveCommand(minutes, 1))
+
 	corrections := []meeting.Command{
 		correction(guest, attendance.Absent),
 		meeting.CorrectSpeaker{Item: "alpha", Note: "n1", Reason: "Ghi nhầm"},
@@ -153,6 +157,7 @@ func TestApprovedMinutesPreventCorrectionsUntilNewVersion(t *testing.T) { // [C3
 	for _, c := range corrections {
 		wantRefusal(t, w, secretary, c, meeting.MinutesApproved)
 	}
+
 	w.mustDo(t, secretary, meeting.CorrectOfficial{OfficialRef: minutes, Version: 1, Reason: "Sai thành phần"})
 	for _, c := range corrections {
 		w.mustDo(t, secretary, c)

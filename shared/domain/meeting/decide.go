@@ -32,6 +32,7 @@ func Decide(s State, a Actor, c Command, at time.Time) ([]Event, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	d.disableSharedDrawingIfItemEnds()
 	d.removeReadAheadLimit()
 	d.resetProjectorView()
@@ -39,9 +40,11 @@ func Decide(s State, a Actor, c Command, at time.Time) ([]Event, error) {
 	d.handleDepartures()
 	d.admitGuestWhoGetsFloor()
 	d.dismissGuestsNoLongerNeeded()
+
 	if err := d.updateRollOfOpenVote(c); err != nil {
 		return nil, err
 	}
+
 	return d.events, nil
 }
 
@@ -83,9 +86,11 @@ func (d *decision) decide(c Command) error {
 	if c, ok := c.(SetDocumentHandling); ok {
 		return d.setDocumentHandling(c)
 	}
+
 	if handled, err := d.checkPreconditions(c); handled {
 		return err
 	}
+
 	return d.decideByCommandType(c)
 }
 
@@ -141,15 +146,18 @@ func (d *decision) checkPreconditions(c Command) (handled bool, err error) {
 	if !d.state.Purpose.allows(c) {
 		return true, newRefusal(BadState, "purpose")
 	}
+
 	if d.state.Purpose == ForOpinions {
 		if handled, err := d.decideConsultationCommand(c); handled {
 			return true, err
 		}
 	}
+
 	if d.state.IsCancelled() {
 		_, isRetry := c.(Cancel)
 		return !isRetry, newRefusal(BadState, "cancelled")
 	}
+
 	if handled, err := d.decideIfMeetingClosed(c); handled {
 		return true, err
 	}
@@ -159,6 +167,7 @@ func (d *decision) checkPreconditions(c Command) (handled bool, err error) {
 	if d.state.isRoomProjector(d.actor.Person) {
 		return true, newRefusal(NotAllowed, c.Kind()) // projectors are read-only
 	}
+
 	return false, nil
 }
 
@@ -195,6 +204,7 @@ func (d *decision) decideIfMeetingClosed(c Command) (handled bool, err error) {
 	case Close:
 		return d.state.Phase == Closed, nil
 	}
+
 	return d.state.Phase == Closed, newRefusal(BadState, string(Closed))
 }
 
@@ -204,6 +214,7 @@ func (d *decision) decidePreparationCommand(c Command) error {
 	if !d.state.People[d.actor.Person].HasRole(Secretary) {
 		return newRefusal(NotAllowed, c.Kind())
 	}
+
 	switch c := c.(type) {
 	case Describe:
 		return d.describe(c.applyTo(d.state.Description), "")
@@ -248,6 +259,7 @@ func (d *decision) decideServerCommand(c Command) error {
 			return err
 		}
 	}
+
 	switch c := c.(type) {
 	case EndVote:
 		return d.endVote(c)
@@ -267,5 +279,6 @@ func (d *decision) decideServerCommand(c Command) error {
 	case officialCommand:
 		return d.decideOfficialCommand(c)
 	}
+
 	return newRefusal(UnknownKind, c.Kind())
 }

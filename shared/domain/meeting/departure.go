@@ -21,6 +21,7 @@ func (d *decision) departingPeople() (out []PersonID) {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -40,13 +41,16 @@ func (d *decision) handleDepartures() {
 			d.returnPresenterRoleToChair(d.state, who)
 		}
 	}
+
 	if !slices.ContainsFunc(d.events, mayAffectSpeakerQueue) {
 		return
 	}
+
 	after := d.state
 	for _, e := range d.events {
 		after = Apply(after, e)
 	}
+
 	if who := after.Contents[cur].Presenter; who != "" && after.Current == cur && !after.maySpeak(who, cur) {
 		d.returnPresenterRoleToChair(after, who) // they may no longer see the item
 	}
@@ -63,6 +67,7 @@ func (d *decision) returnPresenterRoleToChair(s State, who PersonID) {
 		}
 		d.emit(cur, PresenterSet{to})
 	}
+
 	if slices.Contains(d.state.Contents[cur].PresenterRequests, who) {
 		d.emit(cur, PresenterRequestCancelled{who})
 	}

@@ -30,10 +30,12 @@ func TestLeavingEndsSpeechAndPresenting(t *testing.T) { // [E11]
 		w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: c.who, Present: true})
 		w.mustDo(t, delegate, requestFloor("", floor.NewPoint))
 		c.goes(w)
+
 		a := w.state.Contents["alpha"]
 		if a.Floor.Speech.Person != "" || a.Presenter != chair || len(a.Floor.History) != 1 {
 			t.Errorf("%s: %q speaks and %q presents, %d speeches", name, a.Floor.Speech.Person, a.Presenter, len(a.Floor.History))
 		}
+
 		wantWaitingSpeakers(t, w, delegate)
 	}
 }
@@ -47,6 +49,7 @@ func TestLeavingCancelsFloorRequest(t *testing.T) {
 	if wishes := w.state.Contents["alpha"].PresenterRequests; len(wishes) != 0 {
 		t.Errorf("%v ask to present", wishes)
 	}
+
 	for _, as := range []attendance.Presence{attendance.AttendsByPhone, attendance.Absent} {
 		w.mustDo(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{delegate}, As: as})
 		wantWaitingSpeakers(t, w, member)
@@ -54,6 +57,7 @@ func TestLeavingCancelsFloorRequest(t *testing.T) {
 			t.Errorf("marked as %s, has the floor: %t", as, speaks)
 		}
 	}
+
 	w.mustDo(t, member, meeting.RecordPresence{As: attendance.Left})
 	wantWaitingSpeakers(t, w)
 }

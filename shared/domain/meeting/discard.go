@@ -50,14 +50,17 @@ func (d *decision) discardOrRestoreDraft(c Discard) error {
 	if c.Undo == !d.state.IsDiscarded() {
 		return nil
 	}
+
 	if c.Undo {
 		d.emit("", MeetingDiscarded{Undo: true})
 		return nil
 	}
+
 	reason, ok := text.CleanParagraphs(c.Reason, 1, MaxReason)
 	if !ok {
 		return newRefusal(Invalid, "reason")
 	}
+
 	d.emit("", MeetingDiscarded{Reason: reason})
 	return nil
 }

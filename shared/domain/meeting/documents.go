@@ -71,11 +71,13 @@ func (d Document) Version(number int) (Version, bool) {
 	if number == 0 && len(d.Versions) > 0 {
 		return d.LatestVersion(), true
 	}
+
 	for _, v := range d.Versions {
 		if v.Number == number {
 			return v, true
 		}
 	}
+
 	return Version{}, false
 }
 
@@ -211,6 +213,7 @@ func (d *decision) decideDocumentCommand(c Command) error {
 		if c.To != "" {
 			return d.moveToOtherItem(c)
 		}
+
 		content, _, err := d.findDocument(c.Item, c.Document)
 		if err != nil {
 			return err
@@ -218,14 +221,17 @@ func (d *decision) decideDocumentCommand(c Command) error {
 		if _, ok := content.Document(c.Before); c.Before != "" && !ok {
 			return newRefusal(NotFound, "before")
 		}
+
 		moved := DocumentMoved{c.Document, c.Before}
 		if next, _ := content.moveDocument(moved); !slices.EqualFunc(next.Documents, content.Documents, sameDocument) {
 			d.emit(c.Item, moved)
 		}
+
 		return nil
 	case RemoveDocument:
 		return d.removeDocument(c)
 	}
+
 	return newRefusal(UnknownKind, c.Kind())
 }
 
@@ -236,12 +242,14 @@ func (d *decision) moveToOtherItem(c MoveDocument) error {
 	if _, err := d.findItemVisibleToActor(c.Item); err != nil {
 		return err
 	}
+
 	switch {
 	case d.state.Phase != Draft:
 		return newRefusal(BadState, string(d.state.Phase))
 	case doc.Handling.IsConfidential():
 		return newRefusal(BadState, "handling")
 	}
+
 	if err := content.checkNoVoteNeeds(c.Document); err != nil && doc.ID != "" {
 		return err
 	}
@@ -251,6 +259,7 @@ func (d *decision) moveToOtherItem(c MoveDocument) error {
 	if _, ok := d.state.Contents[c.To].Document(c.Before); ok && len(d.events) > 0 {
 		d.emit(c.To, DocumentMoved{c.Document, c.Before})
 	}
+
 	return nil
 }
 
@@ -258,11 +267,13 @@ func (d *decision) findDocument(item ItemID, id DocumentID) (Content, Document, 
 	if _, err := d.findItemVisibleToActor(item); err != nil {
 		return Content{}, Document{}, err
 	}
+
 	content := d.state.Contents[item]
 	doc, ok := content.Document(id)
 	if !ok {
 		return content, doc, newRefusal(NotFound, "document")
 	}
+
 	return content, doc, nil
 }
 
@@ -275,6 +286,7 @@ func (d *decision) attachDocument(c AttachDocument) error {
 	if !text.ValidID(string(c.Document)) {
 		return newRefusal(Invalid, "document")
 	}
+
 	content := d.state.Contents[c.Item]
 	if old, ok := content.Document(c.Document); ok {
 		if !slices.ContainsFunc(old.Versions, func(v Version) bool { return v.Hash == c.Hash }) {
@@ -282,9 +294,11 @@ func (d *decision) attachDocument(c AttachDocument) error {
 		}
 		return nil // a retry: already attached
 	}
+
 	if len(content.Documents) >= MaxDocuments {
 		return newRefusal(TooMany, "documents")
 	}
+
 	name, err := checkFile(c.Hash, c.Name, c.Pages, c.Bytes)
 	if err != nil {
 		return err
@@ -298,6 +312,7 @@ func (d *decision) attachDocument(c AttachDocument) error {
 	if c.Type, err = cleanLine("type", c.Type, 0, MaxKind); err != nil {
 		return err
 	}
+
 	d.emit(c.Item, DocumentAttached{c.Document, c.Title, c.Type, c.Hash, name, c.Pages, c.Bytes, d.state.Phase == Closed})
 	d.moveSubmissionBeforeAnnex(c.Item, append(slices.Clip(content.Documents), Document{ID: c.Document, Kind: c.Type}), c.Document)
 	return d.changeHandling(c.Item, Document{ID: c.Document}, c.Handling)
@@ -312,6 +327,7 @@ func (d *decision) moveSubmissionBeforeAnnex(item ItemID, documents []Document, 
 			return strings.HasPrefix(strings.TrimPrefix(text.FoldedForm(doc.Kind), "du thao "), kind)
 		})
 	}
+
 	submission := firstOfKind("to trinh")
 	annex := firstOfKind("phu luc")
 	if d.state.Phase != Closed &&
@@ -335,6 +351,7 @@ func (d *decision) replaceDocument(c ReplaceDocument) error {
 	if err != nil {
 		return err
 	}
+
 	name, err := checkFile(c.Hash, c.Name, c.Pages, c.Bytes)
 	if err != nil {
 		return err
@@ -348,9 +365,11 @@ func (d *decision) replaceDocument(c ReplaceDocument) error {
 	if len(doc.Versions) >= MaxVersions {
 		return newRefusal(TooMany, "versions")
 	}
+
 	if doc.Handling.Grade != "" && d.actor.IsOutsideIndependentLAN {
 		return newRefusal(NeedsIndependentLAN, "grade")
 	}
+
 	d.emit(c.Item, DocumentReplaced{c.Document, c.Hash, name, c.Pages, c.Bytes, d.secretPosition(doc.Handling)})
 	return nil
 }
@@ -360,21 +379,25 @@ func (d *decision) retitleDocument(c RetitleDocument, content Content, doc Docum
 	if err != nil {
 		return err
 	}
+
 	kind, err := cleanLine("type", c.Type, 0, MaxKind)
 	if err != nil {
 		return err
 	}
+
 	if doc.Title != title || doc.Kind != kind {
 		if err := content.checkNotBeingVotedOn(doc.ID); err != nil {
 			return err
 		}
 		d.emit(c.Item, DocumentRetitled{c.Document, title, kind})
 	}
+
 	if doc.Kind != kind {
 		documents := slices.Clone(content.Documents)
 		documents[slices.IndexFunc(documents, func(x Document) bool { return x.ID == doc.ID })].Kind = kind
 		d.moveSubmissionBeforeAnnex(c.Item, documents, doc.ID)
 	}
+
 	return nil
 }
 
@@ -382,6 +405,7 @@ func (d *decision) removeDocument(c RemoveDocument) error {
 	if _, err := d.findItemVisibleToActor(c.Item); err != nil {
 		return err
 	}
+
 	content := d.state.Contents[c.Item]
 	doc, ok := content.Document(c.Document)
 	if !ok {
@@ -393,6 +417,7 @@ func (d *decision) removeDocument(c RemoveDocument) error {
 	if err := content.checkNoVoteNeeds(c.Document); err != nil {
 		return err
 	}
+
 	d.emit(c.Item, doc.removal())
 	return nil
 }
@@ -407,6 +432,7 @@ func checkFile(hash, name string, pages int, bytes int64) (string, error) {
 	if bytes < 1 || bytes > MaxBytes {
 		return "", newRefusal(Invalid, "bytes")
 	}
+
 	return cleanLine("name", name, 1, MaxFileName)
 }
 
@@ -425,6 +451,7 @@ func (c Content) applyDocument(e Event) (Content, bool) {
 		if _, ok := c.Document(b.Document); ok {
 			return c, false
 		}
+
 		v := Version{Number: 1, Hash: b.Hash, Name: b.Name, Pages: b.Pages, Bytes: b.Bytes, At: e.At, By: e.By}
 		c.Documents = append(slices.Clip(c.Documents), Document{
 			ID:              b.Document,
@@ -446,6 +473,7 @@ func (c Content) applyDocument(e Event) (Content, bool) {
 			}
 			d.Versions = append(slices.Clip(d.Versions), v)
 		})
+
 		return c.withSecretsRegistered(b.Document, b.Secret, e), ok
 	case DocumentHandlingSet:
 		c, ok := c.withDocument(b.Document, func(d *Document) { d.Handling = b.Handling })
@@ -465,6 +493,7 @@ func (c Content) applyDocument(e Event) (Content, bool) {
 	default:
 		return c.applyVote(e)
 	}
+
 	return c, true
 }
 
@@ -483,14 +512,17 @@ func (c Content) moveDocument(b DocumentMoved) (Content, bool) {
 	for i, d := range c.Documents {
 		ids[i] = d.ID
 	}
+
 	if !slices.Contains(ids, b.Document) {
 		return c, false
 	}
+
 	ids = moveBefore(ids, b.Document, b.Before)
 	docs := make([]Document, len(ids))
 	for i, id := range ids {
 		docs[i], _ = c.Document(id)
 	}
+
 	c.Documents = docs
 	return c, true
 }

@@ -52,6 +52,7 @@ func TestMoveDocumentToSamePosition(t *testing.T) {
 			t.Errorf("%+v: %d events", c, len(events))
 		}
 	}
+
 	if events := w.mustDo(t, secretary, meeting.MoveDocument{Item: "alpha", Document: "annex", Before: "report"}); len(events) != 1 {
 		t.Errorf("a real move: %d events", len(events))
 	}
@@ -65,13 +66,16 @@ func TestDocumentWithoutVersionsFromADamagedSnapshot(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	events, err := meeting.Decide(s, actor(chair), meeting.SetItemState{Item: "gamma", To: meeting.Running}, meetingStartTime)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, e := range events {
 		s = meeting.Apply(s, e)
 	}
+
 	s = meeting.Apply(s, meeting.Event{
 		Stream: meeting.ItemStream("gamma"),
 		Body:   meeting.DocumentReplaced{Document: "report", Hash: fakeHash("c"), Pages: 2},
@@ -85,20 +89,25 @@ func TestMoveDocumentToAnotherItem(t *testing.T) {
 	w := newDraftMeeting(t)
 	report, _ := w.state.Contents["alpha"].Document("report")
 	away := meeting.MoveDocument{Item: "alpha", Document: "report", To: "gamma"}
+
 	got := commandPermissionOutcome(w.state, secretary, meeting.MoveDocument{Item: "alpha", Document: "report", To: "removed"})
 	if got != "not_found" {
 		t.Errorf("to an item that is gone: %s", got)
 	}
+
 	w.mustDo(t, secretary, away)
 	moved, _ := w.state.Contents["gamma"].Document("report")
+
 	_, stays := w.state.Contents["alpha"].Document("report")
 	if stays || len(moved.Versions) != len(report.Versions) || len(w.mustDo(t, secretary, away)) > 0 {
 		t.Errorf("moved: %+v; it stays: %t, or the repetition has events", moved, stays)
 	}
+
 	w.mustDo(t, secretary, meeting.MoveDocument{Item: "gamma", Document: "report", To: "alpha", Before: "annex"})
 	if w.state.Contents["alpha"].Documents[0].ID != "report" {
 		t.Errorf("after moving back: %+v", w.state.Contents["alpha"].Documents)
 	}
+
 	w.mustDo(t, secretary, meeting.SetDocumentHandling{Item: "alpha", Document: "annex", Handling: meeting.Handling{NoDownload: true}})
 	if got := commandPermissionOutcome(w.state, secretary, meeting.MoveDocument{
 		Item:     "alpha",
@@ -107,6 +116,7 @@ func TestMoveDocumentToAnotherItem(t *testing.T) {
 	}); got != "bad_state" {
 		t.Errorf("a confidential document: %s", got)
 	}
+
 	w.mustDo(t, secretary, meeting.Publish{})
 	if got := commandPermissionOutcome(w.state, secretary, away); got != "bad_state" {
 		t.Errorf("after publication: %s", got)

@@ -22,6 +22,7 @@ func TestDecideHandlesEveryCommand(t *testing.T) {
 		case meeting.SaveReadingPosition, meeting.BookmarkPage, meeting.SetSpeakingNote, meeting.MarkMeetingSeen:
 			continue // decided on the private notes stream
 		}
+
 		for phase, s := range states {
 			for _, who := range []meeting.PersonID{secretary, chair} {
 				if commandPermissionOutcome(s, who, c) == string(meeting.UnknownKind) {
@@ -42,10 +43,12 @@ func TestApplyHandlesEveryEvent(t *testing.T) {
 			if strings.HasSuffix(path, "_test.go") {
 				continue
 			}
+
 			file, err := parser.ParseFile(token.NewFileSet(), path, nil, 0)
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			for _, decl := range file.Decls {
 				if f, ok := decl.(*ast.FuncDecl); ok && strings.HasPrefix(strings.ToLower(f.Name.Name), "apply") {
 					collectHandledTypes(f, file.Name.Name, handled)
@@ -53,6 +56,7 @@ func TestApplyHandlesEveryEvent(t *testing.T) {
 			}
 		}
 	}
+
 	for _, kind := range meeting.EventKinds() {
 		if typ := reflect.TypeOf(newEventBodyOfKind(kind, sampleValue)); !handled[typ.String()] {
 			t.Errorf("no apply function has a case for %s", typ)
@@ -73,6 +77,7 @@ func collectHandledTypes(f *ast.FuncDecl, pkg string, handled map[string]bool) {
 				types = n.List
 			}
 		}
+
 		for _, typ := range types {
 			if id, ok := typ.(*ast.Ident); ok {
 				handled[pkg+"."+id.Name] = true
@@ -80,6 +85,7 @@ func collectHandledTypes(f *ast.FuncDecl, pkg string, handled map[string]bool) {
 				handled[fmt.Sprint(qualified.X, ".", qualified.Sel)] = true
 			}
 		}
+
 		return true
 	})
 }
@@ -88,10 +94,12 @@ func onlyReturnsCall(body []ast.Stmt) bool {
 	if len(body) != 1 {
 		return false
 	}
+
 	ret, ok := body[0].(*ast.ReturnStmt)
 	if ok && len(ret.Results) == 1 {
 		_, ok = ret.Results[0].(*ast.CallExpr)
 		return ok
 	}
+
 	return false
 }

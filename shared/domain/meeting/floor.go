@@ -213,6 +213,7 @@ func (c Content) applyFloor(e Event) (Content, bool) {
 	default:
 		return c, false
 	}
+
 	return c, true
 }
 
@@ -252,6 +253,7 @@ func (d *decision) decideFloorCommand(c Command) error {
 		}
 		return nil
 	}
+
 	return newRefusal(UnknownKind, c.Kind())
 }
 
@@ -280,16 +282,20 @@ func (d *decision) requestFloor(c RequestFloor) error {
 	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
 	}
+
 	who := cmp.Or(c.Person, d.actor.Person)
 	if err := d.requireMayManageRequestToSpeak(c, who); err != nil {
 		return err
 	}
+
 	f := d.state.Contents[c.Item].Floor
 	var old floor.RequestToSpeak
+
 	turn := f.PositionOfKind(who, c.Type)
 	if turn > 0 {
 		old = f.Requests[turn-1]
 	}
+
 	topic, ok := text.CleanLine(c.Topic, 0, floor.MaxTopic)
 	topic = cmp.Or(topic, old.Topic)
 	switch {
@@ -308,6 +314,7 @@ func (d *decision) requestFloor(c RequestFloor) error {
 	case f.QueuePosition(who) == 0 && len(f.Requests) >= floor.MaxRequestsToSpeak:
 		return newRefusal(TooMany, "floor")
 	}
+
 	d.emit(c.Item, FloorRequested{Person: who, Type: c.Type, Before: d.queueSuccessor(f, who, c.Type), Topic: topic})
 	return nil
 }
@@ -328,12 +335,14 @@ func (d *decision) cancelFloorRequest(c CancelFloorRequest) error {
 	if err := d.requireMayManageRequestToSpeak(c, c.Person); err != nil {
 		return err
 	}
+
 	switch f := d.state.Contents[c.Item].Floor; {
 	case c.Type != "" && !c.Type.Valid():
 		return newRefusal(Invalid, "type")
 	case c.Type == "" && f.QueuePosition(c.Person) > 0, f.PositionOfKind(c.Person, c.Type) > 0:
 		d.emit(c.Item, FloorRequestCancelled{c.Person, c.Type})
 	}
+
 	return nil
 }
 
@@ -341,6 +350,7 @@ func (d *decision) moveFloorRequest(c MoveFloorRequest) error {
 	if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
 		return err
 	}
+
 	f := d.state.Contents[c.Item].Floor
 	switch {
 	case f.QueuePosition(c.Person) == 0:
@@ -350,6 +360,7 @@ func (d *decision) moveFloorRequest(c MoveFloorRequest) error {
 	case !slices.Equal(f.Requests, f.MoveRequest(c.Person, c.Before).Requests):
 		d.emit(c.Item, FloorRequestMoved{c.Person, c.Before})
 	}
+
 	return nil
 }
 
@@ -360,11 +371,13 @@ func (d *decision) sortFloorRequests(c SortFloorRequests) error {
 	if !c.By.Valid() {
 		return newRefusal(Invalid, "by")
 	}
+
 	f := d.state.Contents[c.Item].Floor
 	people := f.SortedWaitingPeople(d.speakerComparator(c.By))
 	if f.Sorted != c.By || !slices.Equal(f.Requests, f.SortRequests(c.By, people).Requests) {
 		d.emit(c.Item, FloorRequestsSorted{c.By, people})
 	}
+
 	return nil
 }
 
@@ -372,6 +385,7 @@ func (d *decision) giveFloor(c GiveFloor) error {
 	if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
 		return err
 	}
+
 	content := d.state.Contents[c.Item]
 	switch {
 	case d.state.Phase != Open:
@@ -383,6 +397,7 @@ func (d *decision) giveFloor(c GiveFloor) error {
 	case c.IfWaiting && content.Floor.QueuePosition(c.To) == 0 && content.Floor.Speech.Person != c.To:
 		return newRefusal(BadState, "person does not wait any more")
 	}
+
 	if content.Floor.Speech.Person != c.To {
 		kind := floor.NewPoint
 		if turn := content.Floor.QueuePosition(c.To); turn > 0 {
@@ -390,9 +405,11 @@ func (d *decision) giveFloor(c GiveFloor) error {
 		}
 		d.emit(c.Item, FloorGiven{c.To, kind, c.Seconds})
 	}
+
 	if c.Present && content.Presenter != c.To {
 		d.emit(c.Item, PresenterSet{c.To})
 	}
+
 	return nil
 }
 
@@ -400,6 +417,7 @@ func (d *decision) setSpeechTimeLimit(c LimitSpeech) error {
 	if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
 		return err
 	}
+
 	speech := d.state.Contents[c.Item].Floor.Speech
 	switch {
 	case c.Seconds < 0 || c.Seconds > floor.MaxSeconds:
@@ -409,6 +427,7 @@ func (d *decision) setSpeechTimeLimit(c LimitSpeech) error {
 	case speech.Seconds != c.Seconds:
 		d.emit(c.Item, SpeechLimited{c.Seconds})
 	}
+
 	return nil
 }
 
@@ -416,11 +435,13 @@ func (d *decision) endSpeech(c EndSpeech) error {
 	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
 	}
+
 	if c.Person != d.actor.Person {
 		if err := d.requireChair(c); err != nil {
 			return err
 		}
 	}
+
 	if f := d.state.Contents[c.Item].Floor; c.Person != "" && f.Speech.Person == c.Person {
 		d.emit(c.Item, SpeechEnded{})
 		for _, q := range f.Questions {
@@ -429,6 +450,7 @@ func (d *decision) endSpeech(c EndSpeech) error {
 			}
 		}
 	}
+
 	return nil
 }
 
@@ -450,6 +472,7 @@ func (d *decision) speakerComparator(by floor.QueueOrder) func(a, b PersonID) in
 		spoken := d.state.SpeakingStats(d.now)
 		return func(a, b PersonID) int { return cmp.Compare(spoken[a].Times, spoken[b].Times) }
 	}
+
 	return func(PersonID, PersonID) int { return 0 }
 }
 
@@ -461,22 +484,27 @@ func (d *decision) updateSpeakerQueuesAfterCommand() {
 	if !slices.ContainsFunc(d.events, mayAffectSpeakerQueue) {
 		return
 	}
+
 	after := d.state
 	for _, e := range d.events {
 		after = Apply(after, e)
 	}
+
 	for _, id := range after.Agenda {
 		f := after.Contents[id].Floor
 		if f.IsIdle() {
 			continue
 		}
+
 		if after.Phase == Closed || after.Items[id].State.hasEnded() {
 			d.emit(id, FloorCleared{})
 			continue
 		}
+
 		if who := f.Speech.Person; who != "" && (after.Phase != Open || after.Current != id || !after.maySpeak(who, id)) {
 			d.emit(id, SpeechEnded{})
 		}
+
 		for _, w := range f.Requests {
 			if !after.maySpeak(w.Person, id) {
 				d.emit(id, FloorRequestCancelled{Person: w.Person})

@@ -48,10 +48,12 @@ func TestFloorRequestsAreQueuedInOrder(t *testing.T) { // [C19]
 	if events := w.mustDo(t, member, requestFloor("", floor.NewPoint)); len(events) != 0 {
 		t.Error("a second device asked once more")
 	}
+
 	e := w.mustDo(t, secretary, requestFloor(invitedPerson, floor.NewPoint)) // a raised hand
 	if e[0].By != secretary || e[0].For != invitedPerson {
 		t.Errorf("by %s for %s", e[0].By, e[0].For)
 	}
+
 	w.mustDo(t, viceChair, requestFloor("", floor.PointOfOrder))
 	wantWaitingSpeakers(t, w, viceChair, member, delegate, invitedPerson)
 	w.mustDo(t, chair, meeting.SortFloorRequests{Item: "alpha", By: floor.ByPrecedence})
@@ -72,9 +74,11 @@ func TestQueueSortedByLeastSpeakingTime(t *testing.T) {
 		w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: who})
 		w.mustDo(t, who, meeting.EndSpeech{Item: "alpha", Person: who})
 	}
+
 	for _, who := range []meeting.PersonID{member, delegate, viceChair, invitedPerson} {
 		w.mustDo(t, who, requestFloor("", floor.NewPoint))
 	}
+
 	wantWaitingSpeakers(t, w, viceChair, invitedPerson, delegate, member)
 	if got := w.state.SpeakingStats(w.now)[member]; got.Times != 2 || got.Total != 2*time.Second {
 		t.Errorf("the member spoke %+v", got)
@@ -90,20 +94,24 @@ func TestFloorPassesToNextSpeaker(t *testing.T) {
 	if events := w.mustDo(t, secondSecretary, meeting.GiveFloor{Item: "alpha", To: delegate}); len(events) != 0 {
 		t.Error("the floor given twice is an event")
 	}
+
 	w.mustDo(t, chair, meeting.LimitSpeech{Item: "alpha", Person: delegate, Seconds: 420})
 	f := w.state.Contents["alpha"].Floor
 	if f.Speech.Person != delegate || f.Speech.Seconds != 420 || w.state.Contents["alpha"].Presenter != presenter {
 		t.Errorf("%+v speaks, %s presents", f.Speech, w.state.Contents["alpha"].Presenter)
 	}
+
 	w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: member, Present: true})
 	c := w.state.Contents["alpha"]
 	if c.Floor.Speech.Person != member || c.Presenter != member || len(c.Floor.History) != 1 || c.Floor.History[0].Person != delegate {
 		t.Errorf("%+v, presented by %s", c.Floor, c.Presenter)
 	}
+
 	wantWaitingSpeakers(t, w, invitedPerson)
 	if events := w.mustDo(t, chair, meeting.EndSpeech{Item: "alpha", Person: delegate}); len(events) != 0 {
 		t.Error("the end of one speech ended the next")
 	}
+
 	wantRefusal(t, w, chair, meeting.LimitSpeech{Item: "alpha", Person: delegate, Seconds: 600}, meeting.BadState)
 }
 
@@ -153,6 +161,7 @@ func TestSpeechEndsWhenItemOrSittingStops(t *testing.T) { // [E11]
 			wantWaitingSpeakers(t, w, c.wait...)
 		})
 	}
+
 	// Requests on a suspended item are cleared when it is postponed or withdrawn, or the meeting closes.
 	for _, does := range []meeting.Command{meeting.SetItemState{Item: "alpha", To: meeting.Postponed, Reason: "Hết giờ"}, meeting.Close{}} {
 		w := newMeetingWithSpeaker(t)
@@ -183,18 +192,22 @@ func TestFloorLimits(t *testing.T) {
 			Participant: meeting.Participant{Person: meeting.PersonID(fmt.Sprintf("p-%d", n)), Name: "Đại biểu"},
 		})
 	}
+
 	w.mustDo(t, secretary, meeting.Publish{})
 	w.mustDo(t, chair, meeting.OpenSitting{})
 	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
+
 	for n := range floor.MaxRequestsToSpeak {
 		w.mustDo(t, meeting.PersonID(fmt.Sprintf("p-%d", n)), requestFloor("", floor.NewPoint))
 	}
+
 	wantRefusal(t, w, meeting.PersonID(fmt.Sprintf("p-%d", floor.MaxRequestsToSpeak)), requestFloor("", floor.NewPoint), meeting.TooMany)
 	w.mustDo(t, "p-7", requestFloor("", floor.PointOfOrder)) // an existing request may change its type
 	for _, seconds := range []int{-1, floor.MaxSeconds + 1} {
 		wantRefusal(t, w, chair, meeting.GiveFloor{Item: "alpha", To: "p-7", Seconds: seconds}, meeting.Invalid)
 		wantRefusal(t, w, chair, meeting.LimitSpeech{Item: "alpha", Person: "p-7", Seconds: seconds}, meeting.Invalid)
 	}
+
 	wantRefusal(t, w, member, requestFloor("", "odd"), meeting.Invalid)
 	wantRefusal(t, w, chair, requestFloor(meetingProjector, floor.NewPoint), meeting.NotFound)
 	wantRefusal(t, w, chair, meeting.GiveFloor{Item: "alpha", To: outsider}, meeting.NotFound)
@@ -214,6 +227,7 @@ func TestPointOfOrderKeepsPlaceInQueue(t *testing.T) { // [C19]
 			for _, who := range []meeting.PersonID{viceChair, member, delegate} {
 				w.mustDo(t, who, requestFloor("", floor.NewPoint))
 			}
+
 			w.mustDo(t, member, requestFloor("", floor.PointOfOrder))
 			wantWaitingSpeakers(t, w, member, viceChair, member, delegate)
 			w.mustDo(t, chair, meeting.SortFloorRequests{Item: "alpha", By: floor.ByPrecedence})
@@ -234,6 +248,7 @@ func TestTopicCanChangeWithoutLosingPlace(t *testing.T) { // [C19]
 	if got := w.state.Contents["alpha"].Floor.Requests[0]; got.Topic != "Vốn đầu tư công" || got.Kind != floor.Reply {
 		t.Errorf("request %+v", got)
 	}
+
 	wantRefusal(
 		t,
 		w,
@@ -250,9 +265,11 @@ func TestStaleGiveFloorIsRefused(t *testing.T) { // [C19]
 	if again := w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: member, IfWaiting: true}); len(again) != 0 {
 		t.Errorf("given twice: %v", again)
 	}
+
 	w.mustDo(t, secondSecretary, meeting.GiveFloor{Item: "alpha", To: invitedPerson, IfWaiting: true})
 	if _, err := w.do(chair, meeting.GiveFloor{Item: "alpha", To: member, IfWaiting: true}); refusalCode(err) != meeting.BadState {
 		t.Errorf("the speaker is cut off: %v", err)
 	}
+
 	w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: member}) // deliberately
 }

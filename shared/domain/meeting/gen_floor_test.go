@@ -29,6 +29,7 @@ func genFloorField(t *rapid.T, typ reflect.Type, field string) (v any) {
 			"odd",
 		}).Draw(t, field)
 	}
+
 	return v
 }
 
@@ -62,6 +63,7 @@ func findBrokenSpeakerQueueInvariant(s meeting.State) string {
 			pointOfOrder bool
 		}
 		f := c.Floor
+
 		waits := map[turn]bool{}
 		if who := f.Speech.Person; who != "" {
 			if s.Phase != meeting.Open || s.Current != id {
@@ -69,9 +71,11 @@ func findBrokenSpeakerQueueInvariant(s meeting.State) string {
 			}
 			waits[turn{who, f.Speech.Kind == floor.PointOfOrder}] = true
 		}
+
 		for _, w := range f.Requests {
 			waits[turn{w.Person, w.Kind == floor.PointOfOrder}] = true
 		}
+
 		n := len(f.Requests)
 		if f.Speech.Person != "" {
 			n++
@@ -79,6 +83,7 @@ func findBrokenSpeakerQueueInvariant(s meeting.State) string {
 		if len(waits) != n {
 			return "somebody waits twice, or speaks and waits, for the same kind of speech"
 		}
+
 		for w := range waits {
 			who := w.who
 			i := s.Items[id]
@@ -90,9 +95,11 @@ func findBrokenSpeakerQueueInvariant(s meeting.State) string {
 				return "the floor has somebody of another audience"
 			}
 		}
+
 		if i := s.Items[id]; n > 0 && (i.State == meeting.Done || i.State == meeting.Postponed || i.State == meeting.Withdrawn) {
 			return "somebody waits on an item that is over"
 		}
 	}
+
 	return ""
 }

@@ -73,13 +73,16 @@ func (w *meetingFixture) do(who meeting.PersonID, c meeting.Command) ([]meeting.
 	if w.room != nil {
 		by.Roster = *w.room
 	}
+
 	events, err := meeting.Decide(w.state, by, c, w.now)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, e := range events {
 		w.state = meeting.Apply(w.state, e)
 	}
+
 	w.events = append(w.events, events...)
 	return events, nil
 }
@@ -108,15 +111,18 @@ func newDraftMeeting(t testing.TB) *meetingFixture {
 		Description: meeting.Description{Title: "Phiên họp thường kỳ", Starts: meetingStartTime, Ends: meetingStartTime.Add(8 * time.Hour)},
 		Creator:     meeting.Participant{Name: "Thư ký Một"},
 	})
+
 	for _, p := range participants() {
 		w.mustDo(t, secretary, meeting.SetParticipant{Participant: p})
 	}
+
 	w.mustDo(t, secretary, meeting.AddItem{
 		ID:       "alpha",
 		Type:     meeting.ItemReport,
 		Details:  meeting.ItemDetails{Title: "Alpha"},
 		Audience: []meeting.PersonID{invitedPerson},
 	})
+
 	w.mustDo(t, secretary, meeting.AddItem{
 		ID:         "beta",
 		Type:       meeting.ItemDecide,
@@ -124,6 +130,7 @@ func newDraftMeeting(t testing.TB) *meetingFixture {
 		Details:    meeting.ItemDetails{Title: "Beta", Reporter: member},
 		Audience:   []meeting.PersonID{viceChair},
 	})
+
 	w.mustDo(t, secretary, meeting.AddItem{ID: "gamma", Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: "Gamma"}})
 	for _, item := range []meeting.ItemID{"alpha", "beta"} {
 		w.mustDo(t, secretary, meeting.AttachDocument{
@@ -134,6 +141,7 @@ func newDraftMeeting(t testing.TB) *meetingFixture {
 			Pages:    5,
 			Bytes:    100,
 		})
+
 		w.mustDo(t, secretary, meeting.AttachDocument{
 			Item:     item,
 			Document: "annex",
@@ -143,6 +151,7 @@ func newDraftMeeting(t testing.TB) *meetingFixture {
 			Bytes:    100,
 		})
 	}
+
 	prepareVotes(t, w)
 	return w
 }
@@ -206,16 +215,19 @@ func genEventOfKind(t *rapid.T, kind string) meeting.Event {
 		At: meetingStartTime.Add(time.Duration(rapid.IntRange(-1000, 1000).Draw(t, "at")) * time.Second),
 	}
 	e.Body = newEventBodyOfKind(kind, func(typ reflect.Type) reflect.Value { return genValue(t, typ, "") })
+
 	var item meeting.ItemID
 	if rapid.Bool().Draw(t, "of an item") {
 		item = rapid.SampledFrom(itemIDs).Draw(t, "item")
 	}
+
 	e.Stream = generalStream(item)
 	if slices.Contains(secretariatEventKinds, kind) || slices.Contains(serviceEventKinds, kind) && item == "" {
 		e.Stream = meeting.SecretariatStream(item)
 	} else if item == "" && rapid.IntRange(0, 5).Draw(t, "to one") == 0 {
 		e.Stream = meeting.InboxStream(rapid.SampledFrom(allPeople).Draw(t, "to"))
 	}
+
 	return e
 }
 
@@ -240,6 +252,7 @@ func genValue(t *rapid.T, typ reflect.Type, field string) reflect.Value {
 	if pick := genValueOfKnownType(t, typ, field); pick.IsValid() {
 		return pick
 	}
+
 	v := reflect.New(typ).Elem()
 	switch typ.Kind() {
 	case reflect.Struct:
@@ -266,6 +279,7 @@ func genValue(t *rapid.T, typ reflect.Type, field string) reflect.Value {
 	default:
 		panic("no generator for " + typ.String())
 	}
+
 	return v
 }
 
@@ -310,6 +324,7 @@ func genValueOfKnownType(t *rapid.T, typ reflect.Type, field string) reflect.Val
 		if v := genVoteField(t, typ, field); v != nil {
 			return reflect.ValueOf(v)
 		}
+
 		switch field {
 		case "Due":
 			v = rapid.SampledFrom([]string{"2026-11-20", "2026-11-23", "20/11/2026"}).Draw(t, field)
@@ -319,5 +334,6 @@ func genValueOfKnownType(t *rapid.T, typ reflect.Type, field string) reflect.Val
 			return reflect.Value{}
 		}
 	}
+
 	return reflect.ValueOf(v)
 }

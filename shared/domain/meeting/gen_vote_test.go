@@ -36,6 +36,7 @@ func testVotePlans() map[meeting.VoteID]meeting.VotePlan {
 		secretVoteID:      newVotePlan(poll.Secret),
 		advanceVoteID:     newVotePlan(poll.NamesShownLive),
 	}
+
 	p := all[hiddenVoteID]
 	p.Poll.AllowChanges = true
 	p.AutoClose = true
@@ -47,6 +48,7 @@ func testVotePlans() map[meeting.VoteID]meeting.VotePlan {
 	p = all[liveResultsVoteID]
 	p.About = meeting.PageRef{Document: "report", Page: 2}
 	all[liveResultsVoteID] = p
+
 	return all
 }
 
@@ -103,6 +105,7 @@ func genVoteField(t *rapid.T, typ reflect.Type, field string) (v any) {
 	case reflect.TypeFor[poll.Mode]():
 		v = rapid.SampledFrom([]poll.Mode{poll.NamesShownLive, poll.NamesShownAfterResult, poll.Secret, "odd"}).Draw(t, field)
 	}
+
 	return v
 }
 
@@ -113,6 +116,7 @@ func genVotePlan(t *rapid.T) meeting.VotePlan {
 	if p.Electors == meeting.NamedElectors {
 		p.Named = []meeting.PersonID{member, delegate}
 	}
+
 	p.AllowLate = rapid.Bool().Draw(t, "late")
 	p.Kind = rapid.SampledFrom(meeting.VoteKinds()).Draw(t, "kind")
 	p.WaitForOffline = rapid.Bool().Draw(t, "hold")

@@ -62,14 +62,17 @@ func (d *decision) setGuestPresence(c SetGuestPresence) error {
 	if !ok {
 		return newRefusal(NotFound, "item")
 	}
+
 	isSelf := c.As == attendance.Present && len(c.People) == 1 && c.People[0] == d.actor.Person
 	if err := d.checkSetGuestPresence(c, isSelf); err != nil {
 		return err
 	}
+
 	runs := d.state.Current == c.Item && d.state.isSittingInProgress()
 	if isSelf && len(item.Guests[d.actor.Person]) > 0 && !runs {
 		return nil // stale: the item has ended
 	}
+
 	changed, err := d.guestsWhosePresenceChanges(item, c)
 	switch {
 	case err != nil || len(changed) == 0:
@@ -79,6 +82,7 @@ func (d *decision) setGuestPresence(c SetGuestPresence) error {
 	case isSelf && !isCalledOrPresent(item.Guests.LatestEntry(d.actor.Person).As):
 		return newRefusal(BadState, "not called")
 	}
+
 	d.emit("", GuestPresenceSet{c.Item, changed, c.As})
 	return nil
 }
@@ -90,12 +94,14 @@ func (d *decision) checkSetGuestPresence(c SetGuestPresence, isSelf bool) error 
 			return err
 		}
 	}
+
 	switch {
 	case c.As != attendance.Left && !isCalledOrPresent(c.As):
 		return newRefusal(Invalid, "as")
 	case len(c.People) > MaxParticipants:
 		return newRefusal(TooMany, "people")
 	}
+
 	return nil
 }
 
@@ -107,6 +113,7 @@ func (d *decision) guestsWhosePresenceChanges(item AgendaItem, c SetGuestPresenc
 	if len(people) == 0 {
 		people = guests
 	}
+
 	for _, who := range people {
 		last := item.Guests.LatestEntry(who).As
 		why := error(nil)
@@ -119,12 +126,14 @@ func (d *decision) guestsWhosePresenceChanges(item AgendaItem, c SetGuestPresenc
 		case c.As != attendance.Left && len(item.Guests[who]) >= attendance.MaxPresences:
 			why = newRefusal(TooMany, "people")
 		}
+
 		if why == nil {
 			out = append(out, who)
 		} else if len(people) == 1 {
 			return nil, why
 		}
 	}
+
 	return out, nil
 }
 
@@ -150,10 +159,12 @@ func (d *decision) dismissGuestsNoLongerNeeded() {
 	if len(d.state.Items[cur].Guests) == 0 || !slices.ContainsFunc(d.events, mayAffectSpeakerQueue) {
 		return
 	}
+
 	after := d.state
 	for _, e := range d.events {
 		after = Apply(after, e)
 	}
+
 	var leave []PersonID
 	stay := map[attendance.Presence][]PersonID{}
 	still := after.GuestsOf(cur)
@@ -169,9 +180,11 @@ func (d *decision) dismissGuestsNoLongerNeeded() {
 			stay[as] = append(stay[as], who)
 		}
 	}
+
 	if len(leave) > 0 {
 		d.emit("", GuestPresenceSet{cur, sortedPeople(leave), attendance.Left})
 	}
+
 	for _, as := range []attendance.Presence{attendance.CalledIntoRoom, attendance.Present} {
 		if len(stay[as]) > 0 {
 			d.emit("", GuestPresenceSet{after.Current, sortedPeople(stay[as]), as})
@@ -189,6 +202,7 @@ func (s State) applyGuestPresence(b GuestPresenceSet, e Event) State {
 	if !ok || len(people) == 0 {
 		return s
 	}
+
 	i.Guests = i.Guests.WithEntry(attendance.PresenceChange{As: b.As, At: e.At, By: e.By}, people...)
 	return s.withItem(i)
 }

@@ -37,6 +37,7 @@ func wantGuestHistory(t *testing.T, w *meetingFixture, item meeting.ItemID, who 
 func TestCalledGuestArrivesAndLeavesWhenItemEnds(t *testing.T) { // [C23]
 	w := newOpenMeeting(t)
 	events := w.mustDo(t, chair, callGuestsIn("alpha"))
+
 	want := meeting.GuestPresenceSet{ID: "alpha", People: []meeting.PersonID{invitedPerson}, As: attendance.CalledIntoRoom}
 	if len(events) != 1 || events[0].Item != "" || !cmp.Equal(events[0].Body, meeting.Body(want)) {
 		t.Errorf("called: %+v", events)
@@ -44,15 +45,18 @@ func TestCalledGuestArrivesAndLeavesWhenItemEnds(t *testing.T) { // [C23]
 	if again := w.mustDo(t, chair, callGuestsIn("alpha")); len(again) != 0 {
 		t.Errorf("called twice: %+v", again)
 	}
+
 	w.now = w.now.Add(2 * time.Minute)
 	w.mustDo(t, invitedPerson, setGuestPresence("alpha", attendance.Present, invitedPerson))
 	came := w.now
 	if again := w.mustDo(t, chair, callGuestsIn("alpha", invitedPerson)); len(again) != 0 {
 		t.Errorf("called while he is in: %+v", again)
 	}
+
 	w.now = w.now.Add(20 * time.Minute)
 	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Done})
 	wantGuestHistory(t, w, "alpha", invitedPerson, attendance.CalledIntoRoom, attendance.Present, attendance.Left)
+
 	marks := w.state.Items["alpha"].Guests[invitedPerson]
 	if !marks[1].At.Equal(came) || !marks[2].At.Equal(w.now) {
 		t.Errorf("in at %v and out at %v, want %v and %v", marks[1].At, marks[2].At, came, w.now)
@@ -85,6 +89,7 @@ func TestGuestIsDismissedWhenItemOrInvitationEnds(t *testing.T) {
 			t.Errorf("%s: %v", name, got)
 		}
 	}
+
 	w := newOpenMeeting(t)
 	w.mustDo(t, secretary, setGuestPresence("alpha", attendance.Present))
 	w.mustDo(t, chair, meeting.PauseSitting{})
@@ -97,6 +102,7 @@ func TestGuestOfConsecutiveItemsStays(t *testing.T) {
 	for _, item := range []meeting.ItemID{"alpha", "gamma"} {
 		w.mustDo(t, secretary, meeting.SetAudience{ID: item, Audience: both})
 	}
+
 	w.mustDo(t, chair, callGuestsIn("alpha"))
 	w.mustDo(t, invitedPerson, setGuestPresence("alpha", attendance.Present, invitedPerson))
 	w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running})
@@ -132,13 +138,16 @@ func TestInvalidGuestCallsAreRefused(t *testing.T) {
 			t.Errorf("%s: %v, %v, want %s", name, events, err, c.want)
 		}
 	}
+
 	w.mustDo(t, secretary, meeting.SetAudience{ID: "gamma", Audience: []meeting.PersonID{invitedPerson}})
 	if _, err := w.do(chair, callGuestsIn("gamma")); refusalCode(err) != meeting.BadState {
 		t.Errorf("to an item that does not run: %v", err)
 	}
+
 	for n := range attendance.MaxPresences {
 		w.mustDo(t, chair, setGuestPresence("alpha", []attendance.Presence{attendance.CalledIntoRoom, attendance.Left}[n%2]))
 	}
+
 	if _, err := w.do(chair, callGuestsIn("alpha")); refusalCode(err) != meeting.TooMany {
 		t.Errorf("in and out for ever: %v", err)
 	}
@@ -161,5 +170,6 @@ func findBrokenGuestInvariant(s meeting.State) string {
 			}
 		}
 	}
+
 	return ""
 }

@@ -123,10 +123,12 @@ func (d *decision) setDocumentHandling(c SetDocumentHandling) error {
 	if d.state.IsDiscarded() {
 		return newRefusal(BadState, "discarded")
 	}
+
 	_, doc, err := d.findDocument(c.Item, c.Document)
 	if err != nil {
 		return err
 	}
+
 	return d.changeHandling(c.Item, doc, c.Handling)
 }
 
@@ -151,6 +153,7 @@ func (d *decision) changeHandling(item ItemID, doc Document, h Handling) error {
 	case h.Grade != doc.Handling.Grade && d.actor.IsOutsideIndependentLAN:
 		return newRefusal(NeedsIndependentLAN, "grade")
 	}
+
 	d.emit(item, DocumentHandlingSet{doc.ID, h, d.secretPosition(h)})
 	return nil
 }
@@ -178,5 +181,6 @@ func (c Content) withSecretsRegistered(id DocumentID, position SecretPosition, e
 			})
 		}
 	}
+
 	return c
 }

@@ -17,6 +17,7 @@ func TestHandlingIsValidated(t *testing.T) { // [A20] [A26]
 		}
 		return ""
 	}
+
 	for _, c := range []struct {
 		rules      meeting.Handling
 		outsideLAN bool
@@ -53,6 +54,7 @@ func TestHandlingIsValidated(t *testing.T) { // [A20] [A26]
 		Document: "report",
 		Handling: meeting.Handling{Grade: meeting.GradeSecret},
 	})
+
 	doc, _ := w.state.Contents["alpha"].Document("report")
 	want := (meeting.Handling{
 		Watermark:  true,
@@ -64,6 +66,7 @@ func TestHandlingIsValidated(t *testing.T) { // [A20] [A26]
 	if doc.Handling != want {
 		t.Errorf("a grade gives the rules %+v, want %+v", doc.Handling, want)
 	}
+
 	replace := meeting.ReplaceDocument{Item: "alpha", Document: "report", Hash: fakeHash("d"), Name: "d.pdf", Pages: 1, Bytes: 9}
 	if got := refusal(replace, true); got != meeting.NeedsIndependentLAN {
 		t.Errorf("a new version outside the LAN: %q", got)
@@ -71,6 +74,7 @@ func TestHandlingIsValidated(t *testing.T) { // [A20] [A26]
 	if got := refusal(meeting.SetDocumentHandling{Item: "alpha", Document: "report"}, false); got != meeting.GradeIsFinal {
 		t.Errorf("removing the grade: %q", got)
 	}
+
 	got := refusal(
 		meeting.SetDocumentHandling{
 			Item:     "alpha",
@@ -82,6 +86,7 @@ func TestHandlingIsValidated(t *testing.T) { // [A20] [A26]
 	if got != "" {
 		t.Errorf("recalling a secret outside the LAN: %q", got)
 	}
+
 	w.mustDo(t, secretary, replace)
 	if got := len(w.state.Contents["alpha"].Secrets); got != len(doc.Versions)+1 {
 		t.Errorf("the register has %d entries for %d versions", got, len(doc.Versions)+1)
@@ -99,6 +104,7 @@ func TestRecallTimes(t *testing.T) { // [A24]
 			s := meeting.State{Phase: phase, Items: map[meeting.ItemID]meeting.AgendaItem{"i": {State: item}}}
 			return s.IsRecalled("i", meeting.Handling{Watermark: true, Recall: recall})
 		}
+
 		got := [3]bool{
 			isRecalled(meeting.Adjourned, meeting.Suspended),
 			isRecalled(meeting.Open, meeting.Done),

@@ -28,11 +28,13 @@ func (s State) LastReadablePage(who PersonID, item ItemID, doc DocumentID) int {
 	if !c.FollowersHeld || s.Current != item || c.Presenter == who || s.MayChair(who) || s.People[who].HasRole(Secretary) {
 		return 0
 	}
+
 	for _, p := range c.FurthestPages {
 		if p.Document == doc {
 			return p.Page
 		}
 	}
+
 	return 0
 }
 
@@ -46,6 +48,7 @@ func (d *decision) setReadAheadLimit(c HoldFollowers) error {
 	if d.state.Contents[c.Item].FollowersHeld != c.On {
 		d.emit(c.Item, FollowersHeld{c.On})
 	}
+
 	return nil
 }
 
@@ -79,6 +82,7 @@ func (c Content) trackFurthestPage() Content {
 	if !c.FollowersHeld || c.Shown.Page < 1 {
 		return c
 	}
+
 	i := slices.IndexFunc(c.FurthestPages, func(p PageRef) bool { return p.Document == c.Shown.Document })
 	switch {
 	case i < 0 && len(c.FurthestPages) < MaxDocuments:
@@ -87,5 +91,6 @@ func (c Content) trackFurthestPage() Content {
 		c.FurthestPages = slices.Clone(c.FurthestPages)
 		c.FurthestPages[i] = c.Shown
 	}
+
 	return c
 }

@@ -32,23 +32,27 @@ func TestReadAheadLimitRestrictsReadablePages(t *testing.T) {
 			t.Errorf("bounds %d and %d, want %d and %d", r, a, report, annex)
 		}
 	}
+
 	want(2, 0)
 	w.mustDo(t, member, showPageCommand("report", 4))
 	w.mustDo(t, member, showPageCommand("report", 3))
 	want(4, 0)
 	w.mustDo(t, member, showPageCommand("annex", 1))
 	want(4, 1)
+
 	for _, free := range []meeting.PersonID{member, chair, secondSecretary, secretary} {
 		if n := w.state.LastReadablePage(free, "alpha", "report"); n != 0 {
 			t.Errorf("%s is held at %d", free, n)
 		}
 	}
+
 	if n := w.state.LastReadablePage(viceChair, "alpha", "report"); n != 4 {
 		t.Errorf("who does not preside is held at %d", n)
 	}
 	if n := w.state.LastReadablePage(delegate, "gamma", "report"); n != 0 {
 		t.Errorf("another item is held at %d", n)
 	}
+
 	w.mustDo(t, secretary, meeting.ReplaceDocument{
 		Item:     "alpha",
 		Document: "report",
@@ -57,11 +61,13 @@ func TestReadAheadLimitRestrictsReadablePages(t *testing.T) {
 		Pages:    5,
 		Bytes:    9,
 	})
+
 	w.mustDo(t, member, showPageCommand("report", 1))
 	want(1, 1) // a new version resets the limit
 	if events := w.mustDo(t, chair, meeting.HoldFollowers{Item: "alpha", On: true}); len(events) != 0 {
 		t.Error("holding again is an event")
 	}
+
 	w.mustDo(t, chair, meeting.HoldFollowers{Item: "alpha"})
 	want(0, 0)
 	w.mustDo(t, secondSecretary, meeting.HoldFollowers{Item: "alpha", On: true})
@@ -80,11 +86,13 @@ func TestReadAheadLimitEndsWithItem(t *testing.T) {
 			t.Errorf("%s: %+v", name, c)
 		}
 	}
+
 	w := newMeetingWithReadAheadLimit(t)
 	w.mustDo(t, chair, meeting.PauseSitting{})
 	if w.state.LastReadablePage(delegate, "alpha", "report") != 2 {
 		t.Error("a break let everybody go")
 	}
+
 	wantRefusal(t, w, delegate, meeting.HoldFollowers{Item: "alpha"}, meeting.NotAllowed)
 	wantRefusal(t, w, member, meeting.HoldFollowers{Item: "alpha"}, meeting.NotAllowed)
 	wantRefusal(t, w, chair, meeting.HoldFollowers{Item: "gamma", On: true}, meeting.BadState)

@@ -98,10 +98,12 @@ func (s State) MayAnnotate(who PersonID, id ItemID) bool {
 	if s.Current != id || !s.isSittingInProgress() || !s.MaySeeItem(who, id) || s.IsProjector(who) {
 		return false
 	}
+
 	c := s.Contents[id]
 	if c.InkOpen || c.Presenter == who {
 		return true
 	}
+
 	onBehalf, ok := s.mayActAsChair(who)
 	return ok && onBehalf != "" && c.Presenter == onBehalf
 }
@@ -134,6 +136,7 @@ func (d *decision) decideInkCommand(c Command) error {
 			return l.Replace(on, c.IDs, c.Strokes, string(d.actor.Person))
 		})
 	}
+
 	return newRefusal(UnknownKind, c.Kind())
 }
 
@@ -154,11 +157,13 @@ func (d *decision) setSharedDrawingEnabled(c Command, item ItemID, enabled bool)
 	if d.state.Contents[item].InkOpen == enabled {
 		return nil
 	}
+
 	if enabled {
 		d.emit(item, InkOpened{})
 	} else {
 		d.emit(item, InkClosed{})
 	}
+
 	return nil
 }
 
@@ -188,11 +193,13 @@ func (d *decision) eraseStrokes(c EraseStrokes) error {
 	if _, err := d.findDocumentOfLayer(id); err != nil {
 		return err
 	}
+
 	layer := d.state.Layers[id]
 	onBehalf, chairs := d.state.mayActAsChair(d.actor.Person)
 	if !chairs && (layer.Locked || layer.Hidden) {
 		return newRefusal(BadState, "layer")
 	}
+
 	b, err := layer.Remove(c.IDs, string(d.actor.Person), chairs)
 	if erased, ok := b.(ink.StrokesErased); ok && chairs {
 		for _, id := range erased.IDs {
@@ -201,6 +208,7 @@ func (d *decision) eraseStrokes(c EraseStrokes) error {
 			}
 		}
 	}
+
 	return d.emitInkEvent(id, b, err)
 }
 
@@ -210,16 +218,19 @@ func (d *decision) decideDrawingCommand(c Command, id LayerID, decide func(ink.L
 	if err != nil {
 		return err
 	}
+
 	if !d.state.MayAnnotate(d.actor.Person, id.Item) {
 		if d.state.Current != id.Item || !d.state.isSittingInProgress() {
 			return newRefusal(BadState, "item is not running")
 		}
 		return newRefusal(NotAllowed, c.Kind())
 	}
+
 	layer := d.state.Layers[id]
 	if _, chairs := d.state.mayActAsChair(d.actor.Person); (layer.Locked || layer.Hidden) && !chairs {
 		return newRefusal(BadState, "layer")
 	}
+
 	b, err := decide(layer, ink.PageBounds{Pages: func(version int) (int, bool) {
 		if version < 1 {
 			return 0, false
@@ -227,6 +238,7 @@ func (d *decision) decideDrawingCommand(c Command, id LayerID, decide func(ink.L
 		v, ok := doc.Version(version)
 		return v.Pages, ok
 	}})
+
 	return d.emitInkEvent(id, b, err)
 }
 
@@ -242,6 +254,7 @@ func (d *decision) emitInkEvent(id LayerID, b ink.Body, err error) error {
 	case b != nil:
 		d.emitTo(InkStream(id), b)
 	}
+
 	return nil
 }
 

@@ -78,11 +78,13 @@ func TestAnnotationPermissions(t *testing.T) {
 	if countStrokes(w.state, "alpha") != 3 {
 		t.Fatalf("%d strokes", countStrokes(w.state, "alpha"))
 	}
+
 	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Suspended})
 	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
 	if w.state.Contents["alpha"].InkOpen {
 		t.Error("common work goes on when the item runs again")
 	}
+
 	wantRefusal(t, w, delegate, addStroke("alpha", "d2"), meeting.NotAllowed)
 	// People who may no longer annotate can still erase their own strokes.
 	w.mustDo(t, delegate, meeting.EraseStrokes{Item: "alpha", Document: "report", IDs: []string{"d1"}})
@@ -104,6 +106,7 @@ func TestSharedInkEndsWithItem(t *testing.T) {
 			t.Errorf("%s: common work goes on", name)
 		}
 	}
+
 	w := newOpenMeeting(t)
 	w.mustDo(t, chair, meeting.OpenInk{Item: "alpha"})
 	w.mustDo(t, chair, meeting.PauseSitting{})
@@ -130,6 +133,7 @@ func TestLockedAndHiddenLayers(t *testing.T) {
 		if countStrokes(w.state, "alpha") != 0 {
 			t.Errorf("%d strokes after clearing", countStrokes(w.state, "alpha"))
 		}
+
 		// If someone is drawing while the layer is cleared, their stroke is still added afterwards.
 		w.mustDo(t, chair, addStroke("alpha", "c2"))
 		if countStrokes(w.state, "alpha") != 1 {
@@ -147,8 +151,10 @@ func TestSecondAuthorCannotReuseStrokeID(t *testing.T) {
 	if events := w.mustDo(t, member, addStroke("alpha", "same")); len(events) != 0 {
 		t.Errorf("sent again: %v", events)
 	}
+
 	wantRefusal(t, w, delegate, addStroke("alpha", "same"), meeting.IDAlreadyUsed)
 	wantRefusal(t, w, delegate, meeting.EraseStrokes{Item: "alpha", Document: "report", IDs: []string{"same"}}, meeting.NotAllowed)
+
 	erased := w.mustDo(t, chair, meeting.EraseStrokes{Item: "alpha", Document: "report", IDs: []string{"same"}})
 	if len(erased) != 1 || erased[0].By != chair || erased[0].Document != "report" {
 		t.Errorf("%+v", erased)
@@ -168,6 +174,7 @@ func TestStrokesAreKeptWhenDocumentIsReplaced(t *testing.T) {
 		Pages:    1,
 		Bytes:    5,
 	})
+
 	next := addStroke("alpha", "new")
 	next.Stroke.Version = 2
 	wantRefusal(t, w, chair, next, meeting.Invalid) // version 2 has no page 2
@@ -178,10 +185,12 @@ func TestStrokesAreKeptWhenDocumentIsReplaced(t *testing.T) {
 	late.Stroke.ID = "odd"
 	late.Stroke.Version = 3
 	wantRefusal(t, w, chair, late, meeting.Invalid)
+
 	versions := ""
 	for _, s := range w.state.Layers[meeting.LayerID{Item: "alpha", Document: "report"}].StrokesOnPage(0) {
 		versions += s.ID + string(rune('0'+s.Version)) + s.Author + " "
 	}
+
 	if versions != "old1chair new2chair late1chair " {
 		t.Errorf("%s", versions)
 	}
@@ -190,10 +199,12 @@ func TestStrokesAreKeptWhenDocumentIsReplaced(t *testing.T) {
 func TestStrokesAppearOnlyInLayerStream(t *testing.T) {
 	w := newOpenMeeting(t)
 	note := addStroke("alpha", "note")
+
 	packed, err := ink.Pack([]ink.Point{{X: 10, Y: 10}, {X: 150, Y: 40}}, false)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	note.Stroke.Tool = ink.Note
 	note.Stroke.Ink = packed
 	note.Stroke.Text = "mark-of-a-note"
@@ -202,11 +213,13 @@ func TestStrokesAppearOnlyInLayerStream(t *testing.T) {
 	item, _ := w.state.Snapshot(meeting.ItemStream("alpha"))
 	stream := meeting.InkStream(meeting.LayerID{Item: "alpha", Document: "report"})
 	layer, _ := w.state.Snapshot(stream)
+
 	for name, data := range map[string][]byte{"meeting": public, "item": item} {
 		if strings.Contains(string(data), "mark-of-a-note") {
 			t.Errorf("the note is in the stream of the %s", name)
 		}
 	}
+
 	restored, err := w.state.Without(stream).Restore(stream, layer)
 	if err != nil || countStrokes(restored, "alpha") != 1 {
 		t.Errorf("%d strokes restored, %v", countStrokes(restored, "alpha"), err)
@@ -233,6 +246,7 @@ func TestLayerEventsApplyOnlyToLayers(t *testing.T) {
 			wantEqualStates(t, w.state, meeting.Apply(w.state, e))
 			continue
 		}
+
 		e.Stream = meeting.InkStream(meeting.LayerID{Item: "alpha", Document: "report"})
 		got := meeting.Apply(w.state, e)
 		wantEqualStates(t, w.state, got)
@@ -240,6 +254,7 @@ func TestLayerEventsApplyOnlyToLayers(t *testing.T) {
 			t.Errorf("%s changed a layer", kind)
 		}
 	}
+
 	for _, id := range []meeting.LayerID{{Document: "report"}, {Item: "a/b", Document: "report"}, {Item: "alpha", Document: ".."}} {
 		e := meeting.Event{Stream: meeting.InkStream(id), Body: ink.LayerLocked{On: true}}
 		if got := meeting.Apply(w.state, e); len(got.Layers) != len(w.state.Layers) {

@@ -76,6 +76,7 @@ func (d *decision) setItemState(c SetItemState) error {
 	if !text.ValidID(string(c.Item)) {
 		return newRefusal(Invalid, "item")
 	}
+
 	// Visibility is not checked here: the chair may change the state of any item, even one they may not read.
 	item, ok := d.state.Items[c.Item]
 	if !ok {
@@ -87,6 +88,7 @@ func (d *decision) setItemState(c SetItemState) error {
 	if d.isItemCommandStale(c, item) {
 		return newRefusal(BadState, "the meeting has moved on")
 	}
+
 	switch c.To {
 	case Running:
 		return d.startItem(c)
@@ -106,6 +108,7 @@ func (d *decision) setItemState(c SetItemState) error {
 	default:
 		return newRefusal(Invalid, "to")
 	}
+
 	d.emit("", ItemStateSet{c.Item, c.To})
 	switch c.To {
 	case Done:
@@ -117,6 +120,7 @@ func (d *decision) setItemState(c SetItemState) error {
 			}
 		}
 	}
+
 	return nil
 }
 
@@ -133,6 +137,7 @@ func (d *decision) postponeOrWithdraw(c SetItemState, item AgendaItem) error {
 	if item.State == Done {
 		return newRefusal(BadState, string(Done))
 	}
+
 	reason, ok := text.CleanParagraphs(c.Reason, 0, MaxReason)
 	if !ok {
 		return newRefusal(Invalid, "reason")
@@ -140,6 +145,7 @@ func (d *decision) postponeOrWithdraw(c SetItemState, item AgendaItem) error {
 	if reason == "" {
 		return newRefusal(NeedsReason, "reason")
 	}
+
 	return d.postponeOrWithdrawWithSubItems(c, reason)
 }
 
@@ -151,16 +157,19 @@ func (d *decision) postponeOrWithdrawWithSubItems(c SetItemState, reason string)
 			all = append(all, id)
 		}
 	}
+
 	for _, id := range all {
 		if err := cmp.Or(d.checkVotesFinished(id, false), d.checkVotesFinished(id, true)); err != nil {
 			return err
 		}
 	}
+
 	for _, id := range all {
 		d.emit("", ItemStateSet{id, c.To})
 		d.emit(id, ItemReasonSet{reason})
 		d.cancelPreparedVotes(id, reason)
 	}
+
 	return nil
 }
 
@@ -170,10 +179,12 @@ func (d *decision) startItem(c SetItemState) error {
 	if d.state.Phase != Open {
 		return newRefusal(BadState, string(d.state.Phase))
 	}
+
 	if cur := d.state.Current; cur != "" {
 		if err := d.checkVotesFinished(cur, false); err != nil {
 			return err
 		}
+
 		previous := c.Previous
 		if previous == "" && d.state.Items[c.Item].Parent == cur {
 			previous = Suspended // the parent continues through its sub-items
@@ -181,6 +192,7 @@ func (d *decision) startItem(c SetItemState) error {
 		if previous == "" && slices.ContainsFunc(d.state.Contents[cur].Votes, func(v Voting) bool { return v.State == QuestionDisplayed }) {
 			previous = Suspended // the item will be resumed, for example after the tellers have counted
 		}
+
 		switch previous {
 		case "", Done:
 			d.emit("", ItemStateSet{cur, Done})
@@ -191,9 +203,11 @@ func (d *decision) startItem(c SetItemState) error {
 			return newRefusal(Invalid, "previous")
 		}
 	}
+
 	if p := d.state.Items[c.Item].Parent; d.state.Items[p].State == Waiting && d.state.IsBareHeading(p) {
 		d.emit("", ItemStateSet{p, Suspended}) // so that it ends with its last sub-item
 	}
+
 	d.emit("", ItemStateSet{c.Item, Running})
 	content, known := d.state.Contents[c.Item]
 	if !d.state.MaySeeItem(content.Presenter, c.Item) ||
@@ -204,12 +218,14 @@ func (d *decision) startItem(c SetItemState) error {
 			d.emit(c.Item, PresenterSet{who})
 		}
 	}
+
 	if known && content.Shown.Page == 0 && len(content.Documents) > 0 {
 		first := content.Documents[0]
 		d.emit(c.Item, PageShown{PageRef{first.ID, first.LatestVersion().Number, 1}})
 	} else {
 		d.presentLatestVersion(c.Item, content.Shown.Document)
 	}
+
 	return nil
 }
 
@@ -226,11 +242,13 @@ func (d *decision) finishParentItem(current, next ItemID) {
 	if p == "" || next != "" && (next == p || d.state.Items[next].Parent == p) || d.state.Items[p].State != Suspended {
 		return
 	}
+
 	for _, id := range d.state.SubItems(p) {
 		if id != current && !d.state.Items[id].State.hasEnded() {
 			return
 		}
 	}
+
 	d.emit("", ItemStateSet{p, Done})
 }
 
@@ -245,18 +263,22 @@ func (s State) applyItemState(b ItemStateSet, at time.Time) State {
 	if !ok {
 		return s
 	}
+
 	i.State = b.State
 	if b.State == Suspended {
 		i.SuspendedAt = at
 	}
+
 	s = s.withItem(i)
 	if b.State == Running {
 		s.Current = b.ID
 		return s.setItemTimer(b.ID, at, s.Phase == Open)
 	}
+
 	if s.Current == b.ID {
 		s.Current = ""
 	}
+
 	return s.setItemTimer(b.ID, at, false)
 }
 
@@ -266,11 +288,13 @@ func (s State) setItemTimer(id ItemID, at time.Time, running bool) State {
 	if !ok || running == !i.RunningSince.IsZero() {
 		return s
 	}
+
 	if running {
 		i.RunningSince = at
 	} else {
 		i.TimeSpent = i.ElapsedTime(at)
 		i.RunningSince = time.Time{}
 	}
+
 	return s.withItem(i)
 }

@@ -19,6 +19,7 @@ func TestItemTimerStopsDuringBreaks(t *testing.T) {
 	if got := w.state.Items["alpha"].ElapsedTime(w.now.Add(time.Second)); got != 15*time.Minute {
 		t.Errorf("%v used, since %v", got, began)
 	}
+
 	w.mustDo(t, chair, meeting.EndSitting{})
 	if got := w.state.Items["alpha"]; got.ElapsedTime(w.now.Add(24*time.Hour)) != 15*time.Minute || got.State != meeting.Suspended {
 		t.Errorf("%v used, %s", got.TimeSpent, got.State)
@@ -42,6 +43,7 @@ func TestStaleItemStateCommandIsRefused(t *testing.T) { // [C13]
 	w.mustDo(t, secretary, meeting.AddItem{ID: "delta", Type: meeting.ItemDiscuss, Details: meeting.ItemDetails{Title: "Delta"}})
 	w.mustDo(t, secondSecretary, begin("beta", "alpha"))
 	w.mustDo(t, secondSecretary, begin("gamma", "beta"))
+
 	for name, late := range map[string]meeting.SetItemState{
 		"what is over begins again": begin("beta", "alpha"),
 		"what has begun ends":       {Item: "beta", To: meeting.Suspended, ExpectedState: meeting.Running},
@@ -51,9 +53,11 @@ func TestStaleItemStateCommandIsRefused(t *testing.T) { // [C13]
 			t.Errorf("%s: %v", name, err)
 		}
 	}
+
 	if events := w.mustDo(t, chair, begin("gamma", "beta")); len(events) != 0 {
 		t.Error("both tapped the same step, and it was taken twice")
 	}
+
 	w.mustDo(t, secondSecretary, meeting.SetItemState{Item: "gamma", To: meeting.Done})
 	w.mustDo(t, chair, begin("delta", "gamma")) // no item is running, so none can be ended by mistake
 }

@@ -87,30 +87,37 @@ func (d *decision) createMeeting(c Create) error {
 	if c.Purpose.IsShelf() {
 		return d.createShelf(c)
 	}
+
 	byUnit := !d.actor.IsRoomSecretary
 	if byUnit && (c.Purpose != ForMeeting || !d.actor.Roster.Org.AdministersAny(d.actor.Person)) {
 		return newRefusal(NotAllowed, "meeting.create")
 	}
+
 	desc, err := d.normalizeDescription(c.Description)
 	if err != nil {
 		return err
 	}
+
 	if d.state.Exists() {
 		if d.state.MaySeeMeeting(d.actor.Person) && d.state.Description.equal(desc) {
 			return nil // a retry: already created
 		}
 		return newRefusal(IDAlreadyUsed, "meeting")
 	}
+
 	c.Creator.Person = d.actor.Person
 	c.Creator.Roles = []Role{Secretary}
+
 	who, err := c.Creator.normalize()
 	if err != nil {
 		return err
 	}
+
 	d.emit("", Created{desc, byUnit})
 	d.emit("", ParticipantSet{who})
 	d.addConsultationItem(desc)
 	d.addBodyMembers(desc, who)
+
 	return nil
 }
 
@@ -128,6 +135,7 @@ func (d *decision) publishMeeting() error {
 	if plan, ok := d.hallSeating(); ok && d.state.Seating.Shape == seating.NoSeatingPlan {
 		d.emit("", SeatsArranged{plan})
 	}
+
 	d.emit("", MeetingPublished{d.state.ItemNumbers()})
 	return nil
 }
@@ -151,13 +159,16 @@ func (desc Description) normalize() (Description, error) {
 	if desc.Place, err = cleanLine("place", desc.Place, 0, MaxPlace); err != nil {
 		return desc, err
 	}
+
 	if !isPlausibleTime(desc.Starts) || !isPlausibleTime(desc.Ends) ||
 		(!desc.Ends.IsZero() && desc.Ends.Before(desc.Starts)) {
 		return desc, newRefusal(Invalid, "starts, ends")
 	}
+
 	if !desc.Purpose.isValid() {
 		return desc, newRefusal(Invalid, "purpose")
 	}
+
 	desc.Starts = desc.Starts.UTC()
 	desc.Ends = desc.Ends.UTC()
 	switch desc.Address {
@@ -167,6 +178,7 @@ func (desc Description) normalize() (Description, error) {
 	default:
 		return desc, newRefusal(Invalid, "address")
 	}
+
 	return desc, nil
 }
 
@@ -179,6 +191,7 @@ func (s State) applyCreatedEvent(b Created) State {
 	s.Description = b.Description
 	s.IsUnitDraft = b.ByUnit
 	s.Phase = Draft
+
 	if s.People == nil {
 		s.People = map[PersonID]Participant{}
 	}
@@ -188,5 +201,6 @@ func (s State) applyCreatedEvent(b Created) State {
 	if s.Agenda == nil {
 		s.Agenda = []ItemID{}
 	}
+
 	return s
 }

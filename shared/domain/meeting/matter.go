@@ -46,6 +46,7 @@ func (k VoteKind) Fits(p poll.Poll) bool {
 	case Confidence:
 		return p.Method == poll.Grade || isBinding && p.Method == poll.Approve
 	}
+
 	return false
 }
 
@@ -105,11 +106,13 @@ func (m Matter) ResolutionSubject() string {
 	if len(m.Winners) > 0 && m.Kind == Election || len(plan.Poll.Grades) > 0 {
 		return "Về việc xác nhận kết quả " + text.LowerFirst(question)
 	}
+
 	for _, prefix := range []string{"thông qua nghị quyết về ", "thông qua dự thảo nghị quyết về "} {
 		if len(question) > len(prefix) && strings.EqualFold(question[:len(prefix)], prefix) {
 			return "Về " + question[len(prefix):]
 		}
 	}
+
 	return question
 }
 
@@ -131,16 +134,19 @@ func (m Matter) ElectedAfter(round VoteID) poll.Phrase {
 	for _, v := range m.Deciding[:slices.IndexFunc(m.Deciding, func(v Voting) bool { return v.ID == round })+1] {
 		then = then.with(v)
 	}
+
 	var names poll.Phrase
 	for _, o := range then.Winners {
 		names.Args = append(names.Args, o.LabelPhrase())
 	}
+
 	switch {
 	case m.Kind != Election || names.Empty():
 		return poll.Phrase{}
 	case then.IsSettled():
 		return poll.Phrase{Key: "vote.matter.elected", Args: []any{names}}
 	}
+
 	return poll.Phrase{Key: "vote.matter.elected_some", Args: []any{names, then.Seats - len(then.Winners)}}
 }
 
@@ -168,6 +174,7 @@ func (c Content) MatterOf(v Voting) (m Matter) {
 			m.Amendments = append(slices.DeleteFunc(m.Amendments, func(a Voting) bool { return c.areRounds(a, other) }), other)
 		}
 	}
+
 	return m
 }
 
@@ -180,10 +187,12 @@ func (m Matter) with(v Voting) Matter {
 			m.Kind = Adoption
 		}
 	}
+
 	m.Votes = append(m.Votes, v)
 	if v.State != Announced || v.Plan.Kind == Amendment {
 		return m
 	}
+
 	m.Verdict = v.Result.Verdict
 	m.Text = PageRef{}
 	if !v.Plan.fillsSeats() {
@@ -193,18 +202,22 @@ func (m Matter) with(v Voting) Matter {
 		}
 		return m
 	}
+
 	if len(m.Deciding) == 0 {
 		m.Seats = max(1, v.Plan.Poll.Rule.Seats)
 	}
+
 	m.Deciding = append(m.Deciding, v)
 	for i, o := range v.Result.Options[:min(len(v.Result.Options), len(v.Plan.Poll.Options))] {
 		if o.Won {
 			m.Winners = append(m.Winners, v.Plan.Poll.Options[i])
 		}
 	}
+
 	if m.Verdict == poll.Passed && len(m.Winners) < m.Seats { // the round offered only some of the vacant seats
 		m.Verdict = poll.Undecided
 	}
+
 	return m
 }
 
@@ -245,6 +258,7 @@ func (c Content) openedVotes() []Voting {
 func (c Content) CheckMatter(v Voting) error {
 	m := c.MatterOf(v)
 	doc, _ := c.Document(v.Plan.draft())
+
 	isNotWorkedIn := func(amendment Voting) bool {
 		amended, _ := doc.Version(amendment.TextVersion)
 		return amendment.Result.Verdict == poll.Passed && amended.Hash == doc.LatestVersion().Hash
@@ -257,6 +271,7 @@ func (c Content) CheckMatter(v Voting) error {
 	case v.Plan.Kind == Adoption && slices.ContainsFunc(m.Amendments, isNotWorkedIn): // the adopted file becomes the resolution
 		return newRefusal(NeedsAmendedText, "document")
 	}
+
 	return nil
 }
 
@@ -293,9 +308,11 @@ func (s State) IsDecidedOn(hash string) bool {
 			}
 		}
 	}
+
 	if stage := s.ConsultationStage(); s.Purpose != ForOpinions || stage != StageOpen && stage != StageClosed {
 		return false
 	}
+
 	for _, d := range s.Contents[ConsultationItem].Documents {
 		for i, v := range d.Versions {
 			if v.Hash == hash && (i+1 == len(d.Versions) || d.Versions[i+1].At.After(s.Consultation.Sent.At)) {
@@ -303,6 +320,7 @@ func (s State) IsDecidedOn(hash string) bool {
 			}
 		}
 	}
+
 	return slices.ContainsFunc(s.Secretariat[ConsultationItem].Answers, func(a secretariat.Answer) bool {
 		return a.File.Hash == hash && !a.Late
 	})
@@ -318,6 +336,7 @@ func (d *decision) checkFileCanBeAdopted(item ItemID, v Voting) error {
 	case hash != "" && d.state.AdoptsFile(hash):
 		return newRefusal(MatterSettled, "document")
 	}
+
 	return nil
 }
 

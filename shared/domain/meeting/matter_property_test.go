@@ -64,6 +64,7 @@ func (l *matterLedger) winners(t rapid.TB) (out []poll.Option) {
 		if seats == 0 {
 			seats = l.results[id].Rule.Seats
 		}
+
 		for i, o := range l.results[id].Options {
 			if !o.Won {
 				continue
@@ -76,6 +77,7 @@ func (l *matterLedger) winners(t rapid.TB) (out []poll.Option) {
 			l.reach("winners in two rounds", earlier > 0)
 		}
 	}
+
 	return out
 }
 
@@ -99,6 +101,7 @@ func (l *matterLedger) adopted(t rapid.TB) (out []string) {
 			l.reach("replaced after the adoption", l.file != l.files[id])
 		}
 	}
+
 	return out
 }
 
@@ -114,6 +117,7 @@ func (l *matterLedger) check(t rapid.TB, c meeting.Content) {
 			adopted = append(adopted, v.Hash)
 		}
 	}
+
 	if !slices.Equal(winners, l.winners(t)) || !slices.Equal(adopted, l.adopted(t)) {
 		t.Fatalf("the matters have %v and %v, the events %v and %v", winners, adopted, l.winners(t), l.adopted(t))
 	}
@@ -127,6 +131,7 @@ func genMatterCommands(t *rapid.T, w *meetingFixture) []meeting.Command {
 	next := meeting.VoteID(fmt.Sprint("v", len(w.events)))
 	tally := threeBallots(rapid.SampledFrom([][]int{{3, 0, 0}, {1, 2, 0}}).Draw(t, "answers")...)
 	plan := draftPlan(rapid.SampledFrom([]meeting.VoteKind{meeting.Amendment, meeting.Adoption}).Draw(t, "kind"))
+
 	another := prepareOnAlpha(next, plan)
 	if v.Plan.Kind == meeting.Election {
 		counts := rapid.SampledFrom([][]int{{2, 1, 0, 0}, {2, 2, 0, 0}, {1, 1, 1, 0}}).Draw(t, "counts")
@@ -134,9 +139,11 @@ func genMatterCommands(t *rapid.T, w *meetingFixture) []meeting.Command {
 		plan = electionPlan(rapid.IntRange(1, 2).Draw(t, "seats"), rapid.SampledFrom([]string{"ABC", "CD", "AB"}).Draw(t, "list"))
 		another = repeatOnAlpha(v.ID, next)
 	}
+
 	count := meeting.EnterManualTally{Item: "alpha", Vote: v.ID, Tally: tally}
 	announce := meeting.AnnounceVote{Item: "alpha", Vote: v.ID}
 	replace := replaceAnnex(rapid.SampledFrom([]string{"c", "d", "e", "b"}).Draw(t, "file"))
+
 	return rapid.SampledFrom([][]meeting.Command{
 		{count, announce, another}, {replace}, {prepareOnAlpha(v.ID, plan), count, announce}, {repeatOnAlpha(v.ID, next)},
 		{annulOnAlpha(v.ID)}, {count, replace, announce}, {count}, {another},
@@ -150,10 +157,12 @@ func TestSeatsAndTextsAreDecidedOnce(t *testing.T) {
 	play := func(rt *rapid.T) bool {
 		w := newOpenMeeting(t)
 		l := newMatterLedger(reached)
+
 		l.plans["first"] = electionPlan(2, "ABCD")
 		if rapid.Bool().Draw(rt, "draft") {
 			l.plans["first"] = draftPlan(meeting.Amendment)
 		}
+
 		w.mustDo(t, secretary, prepareOnAlpha("first", l.plans["first"]))
 		for range 40 {
 			w.now = w.now.Add(rapid.SampledFrom([]time.Duration{0, -3 * time.Second}).Draw(rt, "clock"))
@@ -165,11 +174,14 @@ func TestSeatsAndTextsAreDecidedOnce(t *testing.T) {
 				l.check(rt, w.state.Contents["alpha"])
 			}
 		}
+
 		return true
 	}
+
 	for seed := range 30 { // fixed seeds, so that the coverage does not depend on luck
 		rapid.Custom(play).Example(seed)
 	}
+
 	for _, name := range []string{
 		"vote.annulled",
 		"vote.corrected",
@@ -181,5 +193,6 @@ func TestSeatsAndTextsAreDecidedOnce(t *testing.T) {
 			t.Errorf("the generator never reached the case %q", name)
 		}
 	}
+
 	rapid.Check(t, func(rt *rapid.T) { play(rt) })
 }

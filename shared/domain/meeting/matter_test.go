@@ -96,15 +96,18 @@ func TestKindIsRecordedAndFitsThePoll(t *testing.T) { // [Q18]
 	if m := s.hold(liveResultsVoteID, 3, 0, 0); m.Kind != meeting.Procedural || m.Verdict != poll.Passed || m.NeedsResolution() {
 		t.Errorf("a plan without a kind gives %+v", m)
 	}
+
 	straw := draftPlan(meeting.Adoption)
 	noDraft := draftPlan(meeting.Amendment)
 	choice := electionPlan(1, "AB")
 	straw.Poll.Rule = poll.Rule{Set: poll.RuleSetStrawPoll}
 	noDraft.About = meeting.PageRef{}
 	choice.Kind = meeting.Removal
+
 	for _, p := range []meeting.VotePlan{straw, noDraft, choice, draftPlan("odd")} {
 		s.refuse(meeting.Invalid, prepareOnAlpha("v", p))
 	}
+
 	s.refuse(meeting.DuplicateCandidate, prepareOnAlpha("v", electionPlan(2, "ABa")))
 }
 
@@ -121,6 +124,7 @@ func TestElectionKeepsItsWinnersOverRounds(t *testing.T) { // [Q19] [Q20]
 	s.hold("r1", 3, 1, 1)
 	s.refuse(meeting.BadState, tellers(delegate))
 	s.accept(repeatOnAlpha("r1", "r2"), correct(2, 1, 1))
+
 	protocol := s.state.OfficialRefOfVote(official.VoteProtocol, "alpha", "r2")
 	if got := s.state.OfficialSubject(protocol, official.Version{}); got != "Vòng 2 - "+s.voteByID("r1").Plan.Question {
 		t.Errorf("subject of the second round's protocol = %q", got)
@@ -128,19 +132,23 @@ func TestElectionKeepsItsWinnersOverRounds(t *testing.T) { // [Q19] [Q20]
 	if v := s.voteByID("r2"); !v.Plan.Poll.Equal(electionPlan(1, "BC").Poll) || v.EarlierRounds != 1 || len(v.Tellers) != 1 {
 		t.Fatalf("the second round is %+v", v)
 	}
+
 	s.refuse(meeting.LaterVoteExists, repeatOnAlpha("r1", "fork"), annulOnAlpha("r1"), correct(1, 3, 1))
 	reworded := electionPlan(1, "BC")
 	procedural := electionPlan(1, "BC")
 	reworded.Question = "Bầu Chủ tịch"
 	procedural.Kind = meeting.Procedural
+
 	for _, p := range []meeting.VotePlan{electionPlan(2, "BC"), electionPlan(1, "aB"), reworded, procedural} {
 		s.refuse(meeting.RoundDiffers, prepareOnAlpha("r2", p))
 	}
+
 	s.now = s.now.Add(-time.Hour) // the order does not come from the clock
 	m := s.hold("r2", 1, 2)
 	if m.ID != "r1" || m.Verdict != poll.Passed || fmt.Sprint(m.Winners) != fmt.Sprint(electionPlan(2, "AC").Poll.Options) {
 		t.Fatalf("after two rounds: %+v", m)
 	}
+
 	s.refuse(meeting.MatterSettled, repeatOnAlpha("r2", "r3"))
 	s.refuse(meeting.NeedsReason, meeting.AnnulVote{Item: "alpha", Vote: "r2", Reason: " "})
 	s.accept(annulOnAlpha("r2"), annulOnAlpha("r1"), annulOnAlpha("r1"), repeatOnAlpha("r2", "r3"))
@@ -164,6 +172,7 @@ func TestDraftIsAdoptedInTheVersionVotedOn(t *testing.T) { // [Q21]
 		prepareOnAlpha("amend", draftPlan(meeting.Amendment)),
 		prepareOnAlpha("late", draftPlan(meeting.Amendment)),
 	)
+
 	s.refuse(meeting.DocumentInVote, remove)
 	s.accept(meeting.EnterManualTally{Item: "alpha", Vote: "amend", Tally: threeBallots(3, 0, 0)})
 	s.refuse(meeting.VoteUnfinished, open, replaceAnnex("c"), meeting.RetitleDocument{Item: "alpha", Document: "annex", Title: "Khác"})
@@ -181,20 +190,25 @@ func TestDraftIsAdoptedInTheVersionVotedOn(t *testing.T) { // [Q21]
 	s.refuse(meeting.LaterVoteExists, annulOnAlpha("amend"))
 	s.accept(replaceAnnex("e"), meeting.RemoveVote{Item: "alpha", Vote: "late"})
 	s.refuse(meeting.DocumentInVote, remove)
+
 	doc, _ := s.state.Contents["alpha"].Document("annex")
 	if v, _ := s.state.Contents["alpha"].VersionOfRecord(doc); v.Hash != fakeHash("d") || m.Text.Version != 4 || m.ID != "amend" {
 		t.Errorf("the version of record is %+v, and the matter %+v", v, m)
 	}
+
 	got := s.state.OfficialSubject(s.state.OfficialRefOfVote(official.Resolution, "alpha", m.ID), official.Version{})
 	if got != adoption.Question {
 		t.Errorf("the resolution's subject = %q", got)
 	}
+
 	s.mustDo(t, chair, meeting.Close{})
 	resolution := s.state.OfficialRefOfVote(official.Resolution, "alpha", m.ID)
+
 	settings := official.Settings{Subject: "Về chủ trương đầu tư"}
 	if _, err := s.doTrusted(secretary, meeting.ConfigureOfficial{OfficialRef: minutesRef, Version: 1, Settings: settings}); err == nil {
 		t.Error("the minutes accept a subject")
 	}
+
 	s.mustDoTrusted(t, secretary, meeting.ConfigureOfficial{OfficialRef: resolution, Version: 1, Settings: settings})
 	if got := s.state.OfficialSubject(resolution, official.Version{}); got != settings.Subject {
 		t.Errorf("the subject that the secretary entered = %q", got)
@@ -208,6 +222,7 @@ func TestResolutionMayBearTheDayOfItsVote(t *testing.T) {
 	s.mustDo(t, chair, meeting.Close{})
 	voted := s.now.In(workday.VietnamTimeZone)
 	s.now = s.now.AddDate(0, 0, 3)
+
 	resolution := s.state.OfficialRefOfVote(official.Resolution, "alpha", "adopt")
 	for _, c := range []struct {
 		ref  meeting.OfficialRef
@@ -267,6 +282,7 @@ func TestInvalidPaperBallotsHaveNoMarks(t *testing.T) { // [Q12]
 	s := newMatterScript(t)
 	p := electionPlan(1, "AB")
 	p.Poll.Rule.Base = poll.OfBallotsCast
+
 	count := func(invalid int, counts ...int) meeting.Command {
 		return meeting.EnterManualTally{
 			Item:  "alpha",
@@ -274,6 +290,7 @@ func TestInvalidPaperBallotsHaveNoMarks(t *testing.T) { // [Q12]
 			Tally: poll.ManualTally{Counts: counts, Cast: 3, Invalid: invalid, Chairman: -1},
 		}
 	}
+
 	s.accept(prepareOnAlpha("v", p))
 	s.refuse(meeting.Invalid, count(1, 2, 1), count(-1, 2, 1), count(4, 0, 0))
 	s.accept(count(2, 1, 0), meeting.AnnounceVote{Item: "alpha", Vote: "v"})
@@ -291,6 +308,7 @@ func TestBallotsIssuedLieBetweenThoseCastAndThePeoplePresent(t *testing.T) { // 
 			Tally: poll.ManualTally{Counts: []int{2, 0}, Cast: 2, Issued: issued, Chairman: -1},
 		}
 	}
+
 	s.accept(prepareOnAlpha("v", electionPlan(1, "AB")))
 	s.refuse(meeting.Invalid, enter(1), enter(99), enter(-1))
 	s.accept(enter(3), meeting.AnnounceVote{Item: "alpha", Vote: "v"})

@@ -152,6 +152,7 @@ func (s State) applySecretariatEvent(e Event) State {
 	default:
 		return s
 	}
+
 	s.Secretariat = withEntry(s.Secretariat, e.Item, d)
 	return s
 }
@@ -171,6 +172,7 @@ func (d *decision) decideNoteCommand(c Command) error {
 		}
 		return nil
 	}
+
 	return newRefusal(UnknownKind, c.Kind())
 }
 
@@ -187,6 +189,7 @@ func (d *decision) requireMayTakeNotes(c Command, item ItemID) error {
 	case !d.state.MayRead(d.actor.Person, SecretariatStream(item)):
 		return newRefusal(NotFound, "item")
 	}
+
 	return nil
 }
 
@@ -194,6 +197,7 @@ func (d *decision) takeNote(c TakeNote) error {
 	if err := d.requireMayTakeNotes(c, c.Item); err != nil {
 		return err
 	}
+
 	body, ok := text.CleanParagraphs(c.Text, 1, secretariat.MaxNoteText)
 	switch {
 	case !ok:
@@ -203,16 +207,19 @@ func (d *decision) takeNote(c TakeNote) error {
 	case !isPlausibleTime(c.At):
 		return newRefusal(Invalid, "at")
 	}
+
 	at := c.At.UTC().Truncate(time.Millisecond)
 	if c.At.IsZero() || at.After(d.now) {
 		at = d.now
 	}
+
 	if old, there := d.state.Secretariat[c.Item].Note(c.Note); there {
 		if old.By == d.actor.Person && old.Text == body {
 			return nil
 		}
 		return newRefusal(IDAlreadyUsed, "note")
 	}
+
 	taken := NoteTaken{c.Note, at, d.state.speakerOfNewNote(c.Item, c.Note, at), body}
 	if d.state.countNotes() >= secretariat.MaxNotes || !d.state.Secretariat[c.Item].HasSpaceForNote(secretariat.Note{
 		ID:      c.Note,
@@ -223,6 +230,7 @@ func (d *decision) takeNote(c TakeNote) error {
 	}) {
 		return newRefusal(TooMany, "notes")
 	}
+
 	d.emitTo(SecretariatStream(c.Item), taken)
 	return nil
 }
@@ -239,6 +247,7 @@ func (d *decision) editNote(c EditNote) error {
 	if err := d.requireMayTakeNotes(c, c.Item); err != nil {
 		return err
 	}
+
 	body, ok := text.CleanParagraphs(c.Text, 1, secretariat.MaxNoteText)
 	old, there := d.state.Secretariat[c.Item].Note(c.Note)
 	switch {
@@ -249,12 +258,15 @@ func (d *decision) editNote(c EditNote) error {
 	case old.Text == body:
 		return nil
 	}
+
 	old.Text = body
 	old.EditedAt = d.now
 	old.EditedBy = d.actor.Person
+
 	if !d.state.Secretariat[c.Item].HasSpaceForNote(old) {
 		return newRefusal(TooMany, "notes")
 	}
+
 	d.emitTo(SecretariatStream(c.Item), NoteEdited{c.Note, body})
 	return nil
 }

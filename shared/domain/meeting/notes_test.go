@@ -38,14 +38,17 @@ func TestNoteRecordsSpeaker(t *testing.T) { // [C30]
 		n, _ := w.state.Secretariat["alpha"].Note(id)
 		return n
 	}
+
 	heard := w.now
 	if n := take("a", time.Time{}); n.Speaker != delegate || !n.At.Equal(w.now) || n.By != secretary || n.Text != "Ý kiến a" {
 		t.Errorf("%+v", n)
 	}
+
 	w.mustDo(t, chair, meeting.GiveFloor{Item: "alpha", To: member})
 	if n := take("b", time.Time{}); n.Speaker != member {
 		t.Errorf("of the next speaker: %+v", n)
 	}
+
 	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Done})
 	if n := take("c", heard); n.Speaker != delegate || !n.At.Equal(heard) {
 		t.Errorf("written down later: %+v", n)
@@ -56,10 +59,12 @@ func TestNoteRecordsSpeaker(t *testing.T) { // [C30]
 	if n := take("e", w.now.Add(time.Hour)); !n.At.Equal(w.now) {
 		t.Errorf("by a clock that is ahead: %+v, now %v", n, w.now)
 	}
+
 	order := ""
 	for _, n := range w.state.Secretariat["alpha"].Notes {
 		order += string(n.ID)
 	}
+
 	if order != "cabde" {
 		t.Errorf("in the order %s", order)
 	}
@@ -74,9 +79,11 @@ func TestConcurrentNotes(t *testing.T) { // [C30]
 	if again := w.mustDo(t, secondSecretary, two); len(again) != 0 {
 		t.Error("a note sent twice is there twice")
 	}
+
 	wantRefusal(t, w, secondSecretary, one, meeting.IDAlreadyUsed)
 	before, _ := w.state.Secretariat["alpha"].Note("a")
 	w.mustDo(t, secondSecretary, meeting.EditNote{Item: "alpha", Note: "a", Text: "Mốt"})
+
 	after, _ := w.state.Secretariat["alpha"].Note("a")
 	if after.Text != "Mốt" ||
 		after.By != secretary ||
@@ -85,10 +92,12 @@ func TestConcurrentNotes(t *testing.T) { // [C30]
 		after.Speaker != before.Speaker {
 		t.Errorf("corrected: %+v", after)
 	}
+
 	w.mustDo(t, secretary, meeting.RemoveNote{Item: "alpha", Note: "b"})
 	if gone := w.mustDo(t, secondSecretary, meeting.RemoveNote{Item: "alpha", Note: "b"}); len(gone) != 0 {
 		t.Error("removed twice")
 	}
+
 	wantRefusal(t, w, secondSecretary, meeting.EditNote{Item: "alpha", Note: "b", Text: "Hai"}, meeting.NotFound)
 	if all := w.state.Secretariat["alpha"].Notes; len(all) != 1 {
 		t.Errorf("%+v", all)
@@ -107,10 +116,12 @@ func TestNotesAreBounded(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
+
 	many := secretariat.State{}
 	for n := range secretariat.MaxNotes - 1 {
 		many.Notes = append(many.Notes, secretariat.Note{ID: secretariat.NoteID(fmt.Sprint(n))})
 	}
+
 	w.state.Secretariat = map[meeting.ItemID]secretariat.State{"gamma": many}
 	w.mustDo(t, secretary, meeting.TakeNote{Note: "last", Text: "Một"})
 	wantRefusal(t, w, secretary, meeting.TakeNote{Item: "alpha", Note: "more", Text: "Hai"}, meeting.TooMany)
@@ -153,5 +164,6 @@ func genSecretariatField(t *rapid.T, typ reflect.Type, field string) (v any) {
 			"odd",
 		}).Draw(t, field)
 	}
+
 	return v
 }

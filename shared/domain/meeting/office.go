@@ -28,6 +28,7 @@ func (p Participant) WithDetailsOf(r roster.Person) Participant {
 			p.Roles = nil
 		}
 	}
+
 	return p.withRosterEntry(r)
 }
 
@@ -47,12 +48,14 @@ func (d *decision) followOffice() {
 	s := d.state
 	room := d.actor.Roster
 	day := d.state.Day(d.now)
+
 	if s.Phase != Draft && (s.Phase != Published || s.Purpose == ForOpinions) || s.IsCancelled() {
 		return
 	}
 	if desc := d.withHall(s.Description); !desc.equal(s.Description) {
 		d.emit("", Described{Description: desc})
 	}
+
 	for _, who := range slices.Sorted(maps.Keys(s.People)) {
 		p := s.People[who]
 		r := room.PersonOn(who, day)
@@ -60,6 +63,7 @@ func (d *decision) followOffice() {
 			d.emit("", ParticipantSet{p.withRosterEntry(r)})
 		}
 	}
+
 	for _, id := range slices.Sorted(maps.Keys(s.InvitedUnits)) {
 		u := s.InvitedUnits[id]
 		name := room.Org.Units[id].Name
@@ -68,6 +72,7 @@ func (d *decision) followOffice() {
 			d.emit("", UnitInvited{id, u})
 		}
 	}
+
 	for _, id := range slices.Sorted(maps.Keys(s.Items)) {
 		if now, _ := d.withPreparingUnit(s.ItemDetails(id), s.ItemDetails(id)); now != s.ItemDetails(id) {
 			// An item whose reporter has left is refused, and gets the name with its next edit.
@@ -89,12 +94,14 @@ func (d *decision) movePositions(day org.Date) {
 func (d *decision) withHall(desc Description) Description {
 	old := d.state.Description
 	room := d.actor.Roster
+
 	hall := room.HallNamed(desc.Place)
 	if desc.Hall != "" && (desc.Hall != old.Hall || desc.Place == "") {
 		hall = room.Halls[desc.Hall]
 	} else if kept, ok := room.Halls[old.Hall]; ok && desc.Place == old.Place {
 		hall = kept
 	}
+
 	desc.Hall = hall.ID
 	desc.Place = cmp.Or(hall.Name, desc.Place)
 	return desc
@@ -111,6 +118,7 @@ func (d *decision) withPreparingUnit(b, old ItemDetails) (ItemDetails, error) {
 	} else if !ok || b.Unit != old.Unit {
 		unit, _ = structure.FindUnit(b.Unit)
 	}
+
 	b.UnitID = unit.ID
 	b.Unit = cmp.Or(unit.Name, b.Unit)
 	return b, nil

@@ -37,6 +37,7 @@ func (s State) OfficialViewer(who PersonID, ref OfficialRef) official.Viewer {
 	case slices.ContainsFunc(s.OfficialDocument(ref).Versions, outsider.MayRead):
 		return outsider
 	}
+
 	return official.Viewer{}
 }
 
@@ -53,6 +54,7 @@ func (s State) AcceptsOfficialSubmission(ref OfficialRef) bool {
 	case ref.Type == official.OpinionSummary:
 		return s.Purpose == ForOpinions && s.ConsultationStage() == StageClosed
 	}
+
 	return s.Phase == Closed && len(s.Sittings) > 0
 }
 
@@ -61,8 +63,10 @@ func (s State) NextOfficialStep(who PersonID, ref OfficialRef, now time.Time) of
 	if s.IsCancelled() {
 		return official.StepNone
 	}
+
 	doc := s.OfficialDocument(ref)
 	viewer := s.OfficialViewer(who, ref)
+
 	awaitsIssue := ref.Type == official.OpinionRequest && doc.Latest().State == official.Approved && doc.Latest().Number.Serial > 0
 	if !s.AcceptsOfficialSubmission(ref) && !awaitsIssue { // too early, or it asks for something that is over
 		if v, _ := doc.InForce(); viewer.Receives(v) {
@@ -70,6 +74,7 @@ func (s State) NextOfficialStep(who PersonID, ref OfficialRef, now time.Time) of
 		}
 		return official.StepNone
 	}
+
 	return doc.NextStep(viewer, now)
 }
 
@@ -97,6 +102,7 @@ func (s State) VotesStatedIn(ref OfficialRef) map[ItemID][]Voting {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -105,11 +111,13 @@ func (s State) ItemsConcludedIn(ref OfficialRef) (out []ItemID) {
 	if ref.Type != official.Minutes && ref.Type != official.Notice || ref.Key != "" {
 		return nil
 	}
+
 	for _, id := range s.Agenda {
 		if id == ref.Item || ref.Item == "" && !s.Items[id].Restricted {
 			out = append(out, id)
 		}
 	}
+
 	return out
 }
 
@@ -131,6 +139,7 @@ func (s State) OfficialRemarks(who PersonID, ref OfficialRef) (out []official.Re
 			out = append(out, r)
 		}
 	}
+
 	return out
 }
 
@@ -194,6 +203,7 @@ func (d *decision) decideOfficialCommand(c officialCommand) error {
 		viewer:   d.state.OfficialViewer(d.actor.Person, ref),
 		document: d.state.OfficialDocument(ref),
 	}
+
 	o.version, _ = o.document.Version(number)
 	switch {
 	case !d.state.MaySeeMeeting(d.actor.Person) && o.viewer.Person == "":
@@ -205,12 +215,14 @@ func (d *decision) decideOfficialCommand(c officialCommand) error {
 	case d.state.IsCancelled(): // commands from HTTP handlers do not pass checkPreconditions
 		return newRefusal(BadState, "cancelled")
 	}
+
 	switch c.(type) {
 	case SubmitOfficial, ConfigureOfficial, RemoveOfficial:
 		if number == 1 {
 			return c.decide(o)
 		}
 	}
+
 	if o.version.Version == 0 {
 		return newRefusal(NotFound, "version")
 	}
@@ -223,6 +235,7 @@ func (d *decision) decideOfficialCommand(c officialCommand) error {
 			return err
 		}
 	}
+
 	return c.decide(o)
 }
 

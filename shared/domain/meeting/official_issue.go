@@ -101,9 +101,11 @@ func (c SignOfficial) decide(o officialDecision) error {
 	case len(c.Signatures) == 0 || c.File.Bytes <= o.version.LatestFile().Bytes:
 		return newRefusal(Invalid, "signatures")
 	}
+
 	if err := cmp.Or(checkOfficialFile(c.File), o.checkNotErased(c.File)); err != nil {
 		return err
 	}
+
 	missing := o.version.MissingSignatures(c.Type)
 	signatures := slices.Clone(c.Signatures)
 	for n, s := range signatures {
@@ -115,10 +117,12 @@ func (c SignOfficial) decide(o officialDecision) error {
 		case seals && c.Number != o.version.Number:
 			return newRefusal(ChangedSinceRead, "number")
 		}
+
 		missing = slices.DeleteFunc(missing, func(r official.SignerRole) bool { return r == s.Role })
 		signatures[n].Name = cleanSignerName(s.Name)
 		signatures[n].Issuer = cleanSignerName(s.Issuer)
 	}
+
 	o.record(official.VersionSigned{Target: o.target, File: c.File, Signatures: signatures})
 	return nil
 }
@@ -141,9 +145,11 @@ func (c AttachOfficialScan) decide(o officialDecision) error {
 	case o.state.hasOfficialFile(c.File) && (o.version.Scan.Hash == "" || o.state.countUnissuedWithScan(c.File) == 0):
 		return newRefusal(Invalid, "scan") // it is not a scan, or it shows another version or document
 	}
+
 	if err := cmp.Or(checkOfficialFile(c.File), o.checkNotErased(c.File)); err != nil {
 		return err
 	}
+
 	o.record(official.VersionScanned{Target: o.target, File: c.File})
 	return nil
 }
@@ -176,10 +182,12 @@ func (s State) EarliestOfficialDate(ref OfficialRef, v official.Version) time.Ti
 	if deciding := s.Contents[item].MatterOf(vote).Deciding; ref.Type == official.Resolution && len(deciding) > 0 {
 		vote = deciding[len(deciding)-1]
 	}
+
 	replacesIssued := slices.ContainsFunc(s.OfficialDocument(ref).Versions, official.Version.WasIssued)
 	if !ok || replacesIssued || vote.Closed.IsZero() || vote.Closed.After(v.Approved.At) {
 		return v.Approved.At
 	}
+
 	return vote.Closed
 }
 
@@ -202,6 +210,7 @@ func (c NumberOfficial) decide(o officialDecision) error {
 		(c.Number.Date < dateOf(o.state.EarliestOfficialDate(o.ref, o.version)) || c.Number.Date > dateOf(o.now)):
 		return newRefusal(Invalid, "date")
 	}
+
 	o.record(official.VersionNumbered{Target: o.target, Number: c.Number})
 	return nil
 }
@@ -221,6 +230,7 @@ func (c IssueOfficial) decide(o officialDecision) error {
 	case c.TextDigest != "" && c.TextDigest != o.version.TextDigest:
 		return newRefusal(ChangedSinceRead, "approved_text")
 	}
+
 	readers := o.state.readersIfIssued(OfficialVersion{Ref: o.ref, Version: o.version}, o.actor.Roster, o.now)
 	o.record(official.VersionIssued{Target: o.target, Hash: c.Hash, Mail: c.Mail, Readers: readers})
 	return nil
@@ -237,12 +247,15 @@ func (c ExtendOfficial) decide(o officialDecision) error {
 	case c.File.Bytes <= o.version.ArchivalFile().Bytes:
 		return newRefusal(Invalid, "file")
 	}
+
 	if err := cmp.Or(checkOfficialFile(c.File), o.checkNotErased(c.File)); err != nil {
 		return err
 	}
+
 	o.record(official.VersionExtended{
 		Target:    o.target,
 		Extension: official.Extension{File: c.File, Timestamp: c.Timestamp.UTC(), Complete: c.Complete},
 	})
+
 	return nil
 }

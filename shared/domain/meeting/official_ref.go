@@ -78,6 +78,7 @@ func (s State) OfficialRefs() []OfficialRef {
 	if s.Purpose == ForOpinions {
 		out = []OfficialRef{{Type: official.OpinionRequest}, {Type: official.OpinionSummary}}
 	}
+
 	for _, id := range s.Agenda {
 		if s.Purpose == ForMeeting && s.Items[id].Restricted {
 			minutes := (OfficialRef{Type: official.Minutes, Item: id})
@@ -88,15 +89,18 @@ func (s State) OfficialRefs() []OfficialRef {
 				out = append(out, notice)
 			}
 		}
+
 		if s.Purpose == ForMeeting && s.Phase == Closed {
 			out = append(out, s.officialRefsOfVotes(id)...)
 		}
 	}
+
 	for _, ref := range s.RecordedOfficialRefs() {
 		if ref.Key != "" && !slices.Contains(out, ref) { // added, or about an item whose stream this state lacks
 			out = append(out, ref)
 		}
 	}
+
 	kinds := official.AllKinds()
 	slices.SortStableFunc(out, func(a, b OfficialRef) int { return slices.Index(kinds, a.Type) - slices.Index(kinds, b.Type) })
 	return out
@@ -123,6 +127,7 @@ func (s State) officialRefsOfVotes(item ItemID) (out []OfficialRef) {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -146,6 +151,7 @@ func (s State) AdoptedText(ref OfficialRef) (draft Document, version Version, ok
 	if !exists || ref.Type != official.Resolution {
 		return draft, version, false
 	}
+
 	adopted := s.Contents[item].MatterOf(vote).Text
 	draft, _ = s.Contents[item].Document(adopted.Document)
 	version, ok = draft.Version(adopted.Version)
@@ -159,6 +165,7 @@ func (s State) OfficialSubject(ref OfficialRef, v official.Version) string {
 	item, id, _ := ref.Vote()
 	vote, _ := s.Contents[item].FindVote(id)
 	draft, _, _ := s.AdoptedText(ref)
+
 	if ref.Type == official.Resolution { // the matter is named after its first vote, which may be an amendment
 		if m := s.Contents[item].MatterOf(vote); m.NeedsResolution() {
 			vote.Plan.Question = m.ResolutionSubject()
@@ -166,9 +173,11 @@ func (s State) OfficialSubject(ref OfficialRef, v official.Version) string {
 			vote = m.Deciding[0]
 		}
 	}
+
 	if ref.Type == official.VoteProtocol && vote.EarlierRounds > 0 { // all rounds have the same question, and lists cut its end
 		vote.Plan.Question = fmt.Sprintf("Vòng %d - %s", vote.EarlierRounds+1, vote.Plan.Question)
 	}
+
 	words := strings.Fields(cmp.Or(v.Subject, s.OfficialDocument(ref).Settings.Subject, adoptedTitle(draft.Title), vote.Plan.Question))
 	subject := []rune(strings.Join(words, " "))
 	return string(subject[:min(len(subject), official.MaxSubject)])
@@ -191,10 +200,12 @@ func adoptedTitle(draft string) string {
 	if len(words) >= 2 && strings.EqualFold(words[0]+" "+words[1], "dự thảo") {
 		words = words[2:]
 	}
+
 	title := []rune(strings.Join(words, " "))
 	if len(title) == 0 || strings.EqualFold(string(title), "nghị quyết") {
 		return ""
 	}
+
 	title[0] = unicode.ToUpper(title[0])
 	return string(title)
 }

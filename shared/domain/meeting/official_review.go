@@ -134,9 +134,11 @@ func (c SubmitOfficial) decide(o officialDecision) error {
 	case !validHash(c.TextDigest):
 		return newRefusal(Invalid, "text_digest")
 	}
+
 	if err := cmp.Or(checkOfficialFile(c.File), o.checkNotErased(c.File), o.checkNotErased(c.Source)); err != nil {
 		return err
 	}
+
 	if o.version.State != official.Submitted || !unchanged {
 		o.record(official.VersionSubmitted{
 			Target:     o.target,
@@ -148,9 +150,11 @@ func (c SubmitOfficial) decide(o officialDecision) error {
 			Signers:    c.Signers,
 		})
 	}
+
 	if c.Until.IsZero() {
 		return nil
 	}
+
 	return o.requestComments(c.Until)
 }
 
@@ -169,6 +173,7 @@ func (o officialDecision) requestComments(until time.Time) error {
 	case !until.After(o.now) || until.Sub(o.now) > official.MaxCommentPeriod:
 		return newRefusal(Invalid, "until")
 	}
+
 	o.record(official.CommentsRequested{Target: o.target, Until: until})
 	return nil
 }
@@ -190,6 +195,7 @@ func (c CommentOnOfficial) decide(o officialDecision) error {
 	case len(o.version.Commenters)-len(without(o.version.Commenters, o.actor.Person)) >= official.MaxCommentsPerPerson:
 		return newRefusal(TooMany, "comments")
 	}
+
 	o.record(official.Commented{Target: o.target})
 	// Comments must leave space for the reasons, which other steps require.
 	return o.addRemark(official.RemarkAdded{Target: o.target, ID: c.ID, Purpose: official.Comment, Text: body}, official.MaxRemarksSize/2)
@@ -200,10 +206,12 @@ func (o officialDecision) addRemark(r official.RemarkAdded, maxSize int) error {
 		RemarkAdded: r,
 		Action:      official.Action{By: o.actor.Person, At: o.now},
 	})
+
 	all = slices.DeleteFunc(all, func(r official.Remark) bool { return r.Purpose == official.ReturnMarks }) // see addMarks
 	if encoded, err := json.Marshal(all); err != nil || len(encoded) > maxSize {
 		return newRefusal(TooMany, "remarks")
 	}
+
 	o.emitTo(SecretariatStream(o.ref.Item), r)
 	return nil
 }
@@ -217,6 +225,7 @@ func (o officialDecision) recordWithReason(e official.Event, purpose official.Re
 	case body == "" && !hasMarks:
 		return newRefusal(NeedsReason, "reason")
 	}
+
 	o.record(e)
 	return o.addRemark(official.RemarkAdded{Target: o.target, Purpose: purpose, Text: body}, official.MaxRemarksSize)
 }
@@ -232,10 +241,12 @@ func (c ReturnOfficial) decide(o officialDecision) error {
 	case o.version.State != official.Submitted:
 		return o.badState()
 	}
+
 	err := o.recordWithReason(official.VersionReturned{Target: o.target}, official.ReturnReason, c.Reason, len(c.Marks) > 0)
 	if err != nil {
 		return err
 	}
+
 	return o.addMarks(c.Marks)
 }
 
@@ -254,26 +265,31 @@ func (o officialDecision) addMarks(marks []ink.Stroke) error {
 			}
 		}
 	}
+
 	var added []ink.Stroke
 	for _, s := range marks {
 		s.Author = ""
 		s.At = 0
+
 		s, err := s.Normalize()
 		if err != nil || s.Version != 1 || s.Page > o.version.File.Pages {
 			return newRefusal(Invalid, "marks")
 		}
+
 		if !isKnown[s.ID] {
 			isKnown[s.ID] = true
 			size = size + official.MarksSize(s)
 			added = append(added, s)
 		}
 	}
+
 	if size > official.MaxMarksSize || size+otherSize > official.MaxStreamMarksSize {
 		return newRefusal(TooMany, "marks")
 	}
 	if len(added) > 0 {
 		o.emitTo(SecretariatStream(o.ref.Item), official.RemarkAdded{Target: o.target, Purpose: official.ReturnMarks, Marks: added})
 	}
+
 	return nil
 }
 
@@ -288,6 +304,7 @@ func (c CorrectOfficial) decide(o officialDecision) error {
 	case c.Version >= official.MaxVersions:
 		return newRefusal(TooMany, "versions")
 	}
+
 	o.target.Version++
 	return o.recordWithReason(official.CorrectionStarted{Target: o.target}, official.CorrectionReason, c.Reason, false)
 }
@@ -303,11 +320,13 @@ func (c ApproveOfficial) decide(o officialDecision) error {
 	case c.TextDigest != o.version.TextDigest:
 		return newRefusal(ChangedSinceRead, "text")
 	}
+
 	for _, item := range o.state.ItemsConcludedIn(o.ref) {
 		if last, n := o.state.Contents[item].Conclusion(); n > 0 && last.ApprovedAt.IsZero() && slices.Contains(c.Concluded, item) {
 			o.emit(item, ConclusionApproved{n})
 		}
 	}
+
 	o.record(official.VersionApproved{Target: o.target, Hash: c.Hash})
 	return nil
 }

@@ -49,6 +49,7 @@ func (c ConfigureOfficial) decide(o officialDecision) error {
 	case isNew && c.Item != "" && (!o.state.Items[c.Item].Restricted || o.state.Phase != Closed): // the audience is final then
 		return newRefusal(BadState, "item")
 	}
+
 	o.record(official.Configured{Target: o.target, Settings: settings})
 	return nil
 }
@@ -62,17 +63,20 @@ func (o officialDecision) normalizeSettings(s official.Settings) (_ official.Set
 	if len(s.Fills) > official.MaxFills {
 		return s, newRefusal(TooMany, "fills")
 	}
+
 	s.Fills = append([]string(nil), s.Fills...)
 	for n := range s.Fills {
 		if s.Fills[n], err = cleanLine("fills", s.Fills[n], 0, official.MaxFillText); err != nil {
 			return s, err
 		}
 	}
+
 	if s.Issuing.Issuer == "" {
 		s.Issuing = org.Issuing{}
 	} else if s.Issuing, err = o.checkIssuing(s.Issuing); err != nil {
 		return s, err
 	}
+
 	return s, o.checkTextChoice(s)
 }
 
@@ -90,6 +94,7 @@ func (o officialDecision) checkTextChoice(s official.Settings) error {
 	case hasSource:
 		return checkOfficialFile(s.Source)
 	}
+
 	return nil
 }
 
@@ -112,6 +117,7 @@ func (o officialDecision) checkIssuing(i org.Issuing) (org.Issuing, error) {
 	case room.Org.CheckIssuing(i) != nil, slices.ContainsFunc(i.People(), func(who PersonID) bool { return room.People[who].ID == "" }):
 		return i, newRefusal(NotFound, "recipients")
 	}
+
 	return i, nil
 }
 
@@ -133,6 +139,7 @@ func (o officialDecision) checkIssuer(issuer org.UnitID) error {
 	case own != issuer:
 		return newRefusal(IssuerOfOtherBody, "issuer")
 	}
+
 	return nil
 }
 
@@ -150,6 +157,7 @@ func (c RemoveOfficial) decide(o officialDecision) error {
 	case slices.Contains(o.state.RecordedOfficialRefs(), o.ref):
 		o.record(official.Removed{Target: o.target})
 	}
+
 	return nil
 }
 
@@ -178,10 +186,12 @@ func (s State) OfficialIssuing(ref OfficialRef, room roster.State, day org.Date)
 			out.Capacity = nil
 		}
 	}
+
 	out.Recipients = slices.DeleteFunc(slices.Clone(out.Recipients), func(r org.Recipient) bool { return room.RemovedPersonIDs[r.Person] })
 	if ref.Item != "" {
 		out.Recipients = []org.Recipient{{Participants: true}}
 	}
+
 	return out
 }
 
@@ -197,6 +207,7 @@ func (s State) readersIfIssued(v OfficialVersion, room roster.State, now time.Ti
 			}
 		}
 	}
+
 	all = slices.DeleteFunc(all, func(who PersonID) bool {
 		return room.RemovedPersonIDs[who] || !s.isInAudience(who, v.Ref) || s.OfficialViewer(who, v.Ref).IsReader
 	})
@@ -210,6 +221,7 @@ func (s State) OfficialAddressees(v OfficialVersion, room roster.State, now time
 		added = s.readersIfIssued(v, room, now)
 		v.State = official.Issued
 	}
+
 	return slices.DeleteFunc(room.SortedPeople(), func(p roster.Person) bool {
 		_, isAdded := slices.BinarySearch(added, p.ID)
 		return !isAdded && !s.OfficialViewer(p.ID, v.Ref).Receives(v.Version)

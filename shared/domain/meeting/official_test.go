@@ -53,6 +53,7 @@ func submitCommand(ref meeting.OfficialRef, version int) meeting.SubmitOfficial 
 	if ref.Item != "" {
 		signers.Chair.Person = viceChair
 	}
+
 	return meeting.SubmitOfficial{
 		OfficialRef: ref,
 		Version:     version,
@@ -99,6 +100,7 @@ func (w *meetingFixture) officialCommandFor(who meeting.PersonID, ref meeting.Of
 	latest := v.LatestFile()
 	number := max(v.Version, 1)
 	file := official.File{Hash: fmt.Sprintf("%064x", len(w.events)), Pages: 2, Bytes: latest.Bytes + 1}
+
 	sign := func(role official.SignerRole) meeting.Command {
 		return meeting.SignOfficial{
 			OfficialRef:  ref,
@@ -109,6 +111,7 @@ func (w *meetingFixture) officialCommandFor(who meeting.PersonID, ref meeting.Of
 			Signatures:   []official.Signature{{Role: role, Name: string(who)}},
 		}
 	}
+
 	switch step {
 	case official.StepSubmit:
 		submit := submitCommand(ref, number)
@@ -141,6 +144,7 @@ func (w *meetingFixture) officialCommandFor(who meeting.PersonID, ref meeting.Of
 	case "correct":
 		return meeting.CorrectOfficial{OfficialRef: ref, Version: number, Reason: "Ghi nhầm"}
 	}
+
 	return meeting.RequestOfficialComments{OfficialRef: ref, Version: number, Until: w.now.Add(5 * time.Second)}
 }
 
@@ -153,13 +157,16 @@ func (w *meetingFixture) followNextSteps(t rapid.TB, ref meeting.OfficialRef) (s
 		if at < 0 {
 			break
 		}
+
 		who := allPeople[at]
 		step := w.state.NextOfficialStep(who, ref, w.now.Add(time.Second))
 		if events, err := w.doTrusted(who, w.officialCommandFor(who, ref, step)); err != nil || len(events) == 0 {
 			t.Fatalf("%s cannot take the next step %q: %v", who, step, err)
 		}
+
 		steps = append(steps, step)
 	}
+
 	return steps
 }
 
@@ -172,8 +179,10 @@ func TestNumberedRequestRemainsANextStepAfterItsConsultation(t *testing.T) { // 
 		for i, who := range []meeting.PersonID{secretary, chair, secretary}[:taken] {
 			w.mustDoTrusted(t, who, w.officialCommandFor(who, ref, steps[i]))
 		}
+
 		c.State = w.state
 		c.reachDeadline()
+
 		w.state = c.State
 		w.now = c.now
 		var got []official.Step
@@ -185,6 +194,7 @@ func TestNumberedRequestRemainsANextStepAfterItsConsultation(t *testing.T) { // 
 			w.mustDoTrusted(t, secretary, w.officialCommandFor(secretary, ref, step))
 			got = append(got, step)
 		}
+
 		if fmt.Sprint(got) != want {
 			t.Errorf("after %v: %v, want %s", steps[:taken], got, want)
 		}
@@ -205,6 +215,7 @@ func TestOfficialDocumentsUnderRandomSteps(t *testing.T) { // [O1] [O7] [O9] [O1
 		"request comments",
 	}
 	start := newClosedMeeting(t)
+
 	rapid.Check(t, func(rt *rapid.T) {
 		w := &meetingFixture{state: start.state, events: slices.Clone(start.events), now: start.now}
 		ref := rapid.SampledFrom([]meeting.OfficialRef{minutesRef, noticeRef, restrictedMinutesRef, {Type: official.AttendanceList}}).
@@ -213,21 +224,26 @@ func TestOfficialDocumentsUnderRandomSteps(t *testing.T) { // [O1] [O7] [O9] [O1
 		for range rapid.IntRange(0, 120).Draw(rt, "steps") {
 			who := rapid.SampledFrom(append([]meeting.PersonID{secretary, viceChair, secretary, viceChair, secretary}, allPeople...)).
 				Draw(rt, "actor")
+
 			step := w.state.NextOfficialStep(who, ref, w.now)
 			if !step.NeedsAction() || rapid.Bool().Draw(rt, "ignores the next step") {
 				step = rapid.SampledFrom(steps).Draw(rt, "step")
 			}
+
 			sent = append(sent, w.officialCommandFor(who, ref, step))
 			c := sent[len(sent)-1]
 			if rapid.IntRange(0, 4).Draw(rt, "late") == 4 {
 				c = rapid.SampledFrom(sent).Draw(rt, "old command")
 			}
+
 			before := w.state.OfficialDocument(ref)
 			events, err := w.doTrusted(who, c)
+
 			again, errAgain := meeting.Decide(w.state, meeting.Actor{Person: who, IsServer: true, Roster: issuingRoster}, c, w.now)
 			if err == nil && (errAgain != nil || len(again) > 0) {
 				rt.Fatalf("%s, repeated: %v, %v", c.Kind(), again, errAgain)
 			}
+
 			for _, e := range events {
 				_, isRemark := e.Body.(official.RemarkAdded)
 				if e.Item != ref.Item ||
@@ -236,10 +252,12 @@ func TestOfficialDocumentsUnderRandomSteps(t *testing.T) { // [O1] [O7] [O9] [O1
 					rt.Fatalf("%s by %s: wrong stream or actor: %+v", c.Kind(), who, e)
 				}
 			}
+
 			if what := brokenOfficialInvariant(w.state, ref, before); what != "" {
 				rt.Fatalf("after %s by %s: %s\n%+v", c.Kind(), who, what, w.state.OfficialDocument(ref))
 			}
 		}
+
 		w.followNextSteps(rt, ref)
 		if w.state.OfficialDocument(ref).Latest().State != official.Issued {
 			rt.Fatalf("nobody has a next step: %+v", w.state.OfficialDocument(ref))
@@ -258,9 +276,11 @@ func brokenOfficialInvariant(s meeting.State, ref meeting.OfficialRef, before of
 			return what
 		}
 	}
+
 	if _, was := before.InForce(); inForce > 1 || was && inForce == 0 {
 		return "not exactly one version is in force"
 	}
+
 	for _, who := range allPeople {
 		for _, v := range s.ReadableOfficialVersions(who) {
 			prepares := s.People[who].HasRole(meeting.Secretary) || s.People[who].HasRole(meeting.Chair)
@@ -271,6 +291,7 @@ func brokenOfficialInvariant(s meeting.State, ref meeting.OfficialRef, before of
 			}
 		}
 	}
+
 	return ""
 }
 
@@ -291,12 +312,14 @@ func brokenVersionInvariant(s meeting.State, kind official.Kind, old, v official
 	case v.WasIssued() && (len(v.MissingSignatures(kind)) > 0 || kind.IsNumbered() != (v.Number.Serial > 0)):
 		return "issued without signatures or number"
 	}
+
 	if isFinal := old.WasIssued() || old.State == official.Cancelled; isFinal {
 		old.State = v.State
 		if !reflect.DeepEqual(old, v) || v.State == official.Approved {
 			return "an issued or cancelled version changed"
 		}
 	}
+
 	return ""
 }
 
@@ -308,6 +331,7 @@ func TestOfficialStepsAreRefused(t *testing.T) { // [O2] [O3] [O5] [O6] [O7]
 			t.Errorf("%+v by %s: %v, want %s", c, who, err, code)
 		}
 	}
+
 	step := func(who meeting.PersonID, step official.Step) meeting.Command {
 		return w.officialCommandFor(who, minutesRef, step)
 	}
@@ -316,6 +340,7 @@ func TestOfficialStepsAreRefused(t *testing.T) { // [O2] [O3] [O5] [O6] [O7]
 	want(meeting.BadState, secretary, submitCommand(meeting.OfficialRef{Type: official.Invitation}, 1))
 	want(meeting.NotFound, secretary, submitCommand(meeting.OfficialRef{Type: official.Minutes, Item: "alpha"}, 1))
 	want(meeting.NotFound, secondSecretary, submitCommand(restrictedMinutesRef, 1))
+
 	wantErasedFileRefused := func(c meeting.Command, file official.File) {
 		t.Helper()
 		actor := meeting.Actor{Person: secretary, IsServer: true, Roster: issuingRoster}
@@ -324,6 +349,7 @@ func TestOfficialStepsAreRefused(t *testing.T) { // [O2] [O3] [O5] [O6] [O7]
 			t.Errorf("%s with an erased file: %v", c.Kind(), err)
 		}
 	}
+
 	ownText := submitCommand(minutesRef, 1)
 	ownText.Source = fakeFile("2", 100)
 	wantErasedFileRefused(ownText, ownText.Source)
@@ -337,6 +363,7 @@ func TestOfficialStepsAreRefused(t *testing.T) { // [O2] [O3] [O5] [O6] [O7]
 		Version:     1,
 		Number:      official.Number{Serial: 1, Date: "2026-11-25"},
 	})
+
 	want(meeting.NotAllowed, chair, step(secretary, official.StepSign))
 	stale := step(chair, official.StepSign).(meeting.SignOfficial)
 	stale.File.Hash = fakeHash("e")

@@ -88,6 +88,7 @@ func (d *decision) setParticipant(c SetParticipant) error {
 	if err != nil {
 		return err
 	}
+
 	old, exists := d.state.People[p.Person]
 	if exists && old.equal(p) {
 		return nil
@@ -101,6 +102,7 @@ func (d *decision) setParticipant(c SetParticipant) error {
 	if p.Chairman && d.state.firstByPrecedence(func(q Participant) bool { return q.Chairman && q.Person != p.Person }) != "" {
 		return newRefusal(IDAlreadyUsed, "chairman")
 	}
+
 	if old.HasRole(Secretary) && !p.HasRole(Secretary) && d.countSecretaries() == 1 {
 		return newRefusal(InUse, "last secretary")
 	}
@@ -110,6 +112,7 @@ func (d *decision) setParticipant(c SetParticipant) error {
 	if p.HasRole(Projector) {
 		d.revokePresenterRole(p.Person)
 	}
+
 	d.emit("", ParticipantSet{p})
 	return nil
 }
@@ -125,11 +128,13 @@ func (d *decision) removeParticipant(who PersonID) error {
 	if d.state.Presiding == who && d.state.isSittingInProgress() {
 		return newRefusal(InUse, "presiding")
 	}
+
 	for _, i := range d.state.Items {
 		if i.Restricted && len(i.Audience) == 1 && i.Audience[0] == who {
 			return newRefusal(InUse, "audience")
 		}
 	}
+
 	d.revokePresenterRole(who)
 	d.emit("", ParticipantRemoved{who})
 	return nil
@@ -149,6 +154,7 @@ func (p Participant) normalize() (Participant, error) {
 	if !text.ValidID(string(p.Person)) {
 		return p, newRefusal(Invalid, "person")
 	}
+
 	var err error
 	if p.Name, err = cleanLine("name", p.Name, 1, MaxName); err != nil {
 		return p, err
@@ -162,12 +168,14 @@ func (p Participant) normalize() (Participant, error) {
 	if !p.Honorific.IsValid() {
 		return p, newRefusal(Invalid, "honorific")
 	}
+
 	if p.Order < 0 || p.Order > roster.MaxOrder {
 		return p, newRefusal(Invalid, "order")
 	}
 	if p.StandInFor != "" && !text.ValidID(string(p.StandInFor)) {
 		return p, newRefusal(Invalid, "stand_in_for")
 	}
+
 	p.Roles = slices.Compact(slices.Sorted(slices.Values(p.Roles)))
 	if err := p.checkRoles(); err != nil {
 		return p, err
@@ -175,6 +183,7 @@ func (p Participant) normalize() (Participant, error) {
 	if len(p.Roles) == 0 {
 		p.Roles = nil
 	}
+
 	p.WholeMeetingGuest = p.WholeMeetingGuest && p.Roles == nil && !p.Member
 	return p, nil
 }
@@ -186,6 +195,7 @@ func (p Participant) checkRoles() error {
 			return newRefusal(Invalid, "roles")
 		}
 	}
+
 	if len(p.Roles) > 1 && (p.HasRole(Projector) || p.HasRole(Guest) && (p.HasRole(Chair) || p.HasRole(Secretary))) {
 		return newRefusal(Invalid, "roles")
 	}
@@ -195,6 +205,7 @@ func (p Participant) checkRoles() error {
 	if p.Chairman && !p.Member {
 		return newRefusal(Invalid, "chairman")
 	}
+
 	return nil
 }
 
@@ -215,6 +226,7 @@ func (s State) firstByPrecedence(match func(Participant) bool) PersonID {
 			best = p
 		}
 	}
+
 	return best.Person
 }
 
@@ -235,6 +247,7 @@ func (s State) withParticipant(p Participant) State {
 	if !p.HasRole(Secretary) {
 		s = s.withoutActingSecretary(p.Person)
 	}
+
 	return s
 }
 
@@ -244,6 +257,7 @@ func (s State) withFormerParticipant(who PersonID, participant *Participant) Sta
 	if _, known := s.FormerParticipants[who]; participant == nil && !known {
 		return s
 	}
+
 	s.FormerParticipants = maps.Clone(s.FormerParticipants)
 	switch {
 	case participant != nil && s.FormerParticipants == nil:
@@ -255,6 +269,7 @@ func (s State) withFormerParticipant(who PersonID, participant *Participant) Sta
 	default:
 		delete(s.FormerParticipants, who)
 	}
+
 	return s
 }
 
@@ -262,20 +277,24 @@ func (s State) withoutParticipant(who PersonID) State {
 	if was, ok := s.People[who]; ok && s.Phase != Draft {
 		s = s.withFormerParticipant(who, &was)
 	}
+
 	s.People = maps.Clone(s.People)
 	delete(s.People, who)
 	s = s.withoutActingSecretary(who)
 	s = s.withoutRSVP(who).withoutUnitAttendee(who)
 	s.Seating = s.Seating.Assign(who, 0)
+
 	for _, i := range s.Items {
 		if slices.Contains(i.Audience, who) {
 			i.Audience = without(i.Audience, who)
 			s = s.withItem(i)
 		}
 	}
+
 	s.RemovedItems = slices.Clone(s.RemovedItems)
 	for n := range s.RemovedItems {
 		s.RemovedItems[n].Audience = without(s.RemovedItems[n].Audience, who)
 	}
+
 	return s
 }

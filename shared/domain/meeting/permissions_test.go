@@ -22,6 +22,7 @@ func sampleCommands() []meeting.Command {
 	file := func(item meeting.ItemID) meeting.AttachDocument {
 		return meeting.AttachDocument{Item: item, Document: "draft", Hash: fakeHash("c"), Name: "c.pdf", Pages: 2, Bytes: 10}
 	}
+
 	return append([]meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: "Phiên họp"}, Creator: meeting.Participant{Name: "Thư ký"}},
 		meeting.TakeOver{By: meeting.Participant{Name: "Thư ký"}},
@@ -159,6 +160,7 @@ func statesByPhase(t *testing.T) (names []string, states map[string]meeting.Stat
 	w.mustDo(t, chair, meeting.Close{})
 	submitSampleDocuments(t, w)
 	note("closed", w.state)
+
 	return names, states
 }
 
@@ -191,11 +193,13 @@ func TestPermissionMatrix(t *testing.T) {
 			return got
 		})
 	}
+
 	slices.Sort(seen)
 	seen = slices.Compact(seen)
 	if all := meeting.CommandKinds(); !slices.Equal(seen, all) {
 		t.Errorf("a kind of command without a line in the table:\n%v\n%v", seen, all)
 	}
+
 	checkGolden(t, "permissions.txt", out.String())
 }
 
@@ -207,22 +211,26 @@ func TestRestrictedItemPermissions(t *testing.T) {
 	waiting.mustDo(t, secretary, meeting.PrepareVote{Item: "beta", Vote: secretVoteID, Plan: newVotePlan(poll.Secret)})
 	running.mustDo(t, chair, meeting.SetItemState{Item: "beta", To: meeting.Running})
 	running.mustDo(t, chair, meeting.PassChair{To: viceChair})
+
 	for _, w := range []*meetingFixture{waiting, running} {
 		w.mustDo(t, secretary, meeting.TakeNote{Item: "beta", Note: "n1", Text: "Đồng ý"})
 		w.mustDo(t, secretary, meeting.RecordConclusion{Item: "beta", Text: "Thống nhất phương án 1"})
 		w.mustDo(t, secretary, meeting.RequestSubmission{Item: "beta", From: delegate, Due: "2026-11-20"})
 		w.mustDo(t, delegate, meeting.Submit{Item: "beta", Submission: "p1", Hash: fakeHash("c"), Name: "c.pdf", Pages: 2, Bytes: 10})
 	}
+
 	states := map[string]meeting.State{"waits": waiting.state, "runs": running.state}
 	running.mustDo(t, secretary, meeting.PrepareVote{Item: "beta", Vote: liveResultsVoteID, Plan: newVotePlan(poll.NamesShownLive)})
 	running.mustDo(t, viceChair, meeting.OpenVote{Item: "beta", Vote: liveResultsVoteID})
 	states["votes"] = running.state
+
 	var out strings.Builder
 	for _, c := range sampleRestrictedItemCommands() {
 		writeTable(&out, c.Kind(), []string{"waits", "runs", "votes"}, func(who meeting.PersonID, phase string) string {
 			return commandPermissionOutcome(states[phase], who, c)
 		})
 	}
+
 	checkGolden(t, "restricted.txt", out.String())
 }
 
@@ -268,6 +276,7 @@ func generalRuleOutcome(who meeting.PersonID, phase string, c meeting.Command) (
 	case phase == "closed":
 		return string(meeting.BadState), "[C12]"
 	}
+
 	return "", ""
 }
 
@@ -276,6 +285,7 @@ func writeTable(out *strings.Builder, title string, columns []string, cell func(
 	for _, c := range columns {
 		fmt.Fprintf(out, " %-12s", c)
 	}
+
 	out.WriteByte('\n')
 	for _, who := range allPeople {
 		fmt.Fprintf(out, "  %-18s", who)
@@ -284,6 +294,7 @@ func writeTable(out *strings.Builder, title string, columns []string, cell func(
 		}
 		out.WriteByte('\n')
 	}
+
 	out.WriteByte('\n')
 }
 
@@ -293,15 +304,18 @@ func checkGolden(t *testing.T, name, got string) {
 	for i := range lines {
 		lines[i] = strings.TrimRight(lines[i], " ")
 	}
+
 	got = strings.Join(lines, "\n")
 	path := filepath.Join("testdata", name)
 	if *update {
 		writeGolden(t, path, []byte(got))
 	}
+
 	want, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if string(want) != got {
 		wants := strings.Split(string(want), "\n")
 		for i, line := range lines {

@@ -43,6 +43,7 @@ func NewPersonMap[V any](values map[PersonID]V) (m PersonMap[V]) {
 		*last = append(*last, mapEntry[V]{who, values[who]})
 		m.count++
 	}
+
 	return m
 }
 
@@ -100,8 +101,10 @@ func (m PersonMap[V]) With(who PersonID, v V) PersonMap[V] {
 	if m.count == 0 {
 		return PersonMap[V]{[][]mapEntry[V]{e}, 1}
 	}
+
 	i, at, known := m.find(who)
 	page := m.pages[i]
+
 	cut := 0
 	if known {
 		page = slices.Concat(page[:at], e, page[at+1:])
@@ -114,10 +117,12 @@ func (m PersonMap[V]) With(who PersonID, v V) PersonMap[V] {
 			cut = at
 		}
 	}
+
 	pages := [][]mapEntry[V]{page}
 	if cut > 0 {
 		pages = [][]mapEntry[V]{slices.Clip(page[:cut]), page[cut:]}
 	}
+
 	m.pages = slices.Concat(m.pages[:i], pages, m.pages[i+1:])
 	return m
 }

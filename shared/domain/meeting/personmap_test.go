@@ -24,6 +24,7 @@ func TestPersonMapIsImmutable(t *testing.T) {
 			m    meeting.PersonMap[int]
 			want map[meeting.PersonID]int
 		}
+
 		var all []version
 		for i := range rapid.IntRange(0, 300).Draw(t, "steps") {
 			all = append(all, version{m, maps.Clone(want)})
@@ -31,11 +32,13 @@ func TestPersonMapIsImmutable(t *testing.T) {
 			m = m.With(who, i)
 			want[who] = i
 		}
+
 		for _, v := range append(all, version{m, want}) {
 			if got := v.m.Map(); len(got)+len(v.want) > 0 && !maps.Equal(got, v.want) || v.m.Len() != len(v.want) {
 				t.Fatalf("got %v, want %v", got, v.want)
 			}
 		}
+
 		for who := range 201 {
 			id := meeting.PersonID(fmt.Sprint("p", who))
 			n, ok := m.Get(id)
@@ -43,10 +46,12 @@ func TestPersonMapIsImmutable(t *testing.T) {
 				t.Fatalf("%s has %d, %t, want %d, %t", id, n, ok, is, there)
 			}
 		}
+
 		var sorted []meeting.PersonID
 		for who := range m.All() {
 			sorted = append(sorted, who)
 		}
+
 		if !slices.IsSorted(sorted) {
 			t.Fatalf("in the order %v", sorted)
 		}
@@ -63,16 +68,19 @@ func TestPersonMapJSON(t *testing.T) {
 	type plain struct {
 		All map[meeting.PersonID]string `json:"all,omitempty"`
 	}
+
 	for _, all := range []map[meeting.PersonID]string{nil, {"b": "<2>", "a": "1"}} {
 		want, err := json.Marshal(plain{all})
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		in := with{meeting.NewPersonMap(all)}
 		got, err := json.Marshal(in)
 		if err != nil || string(got) != string(want) {
 			t.Errorf("%s, %v, want %s", got, err, want)
 		}
+
 		var back with
 		if err := json.Unmarshal(got, &back); err != nil || !reflect.DeepEqual(back, in) {
 			t.Errorf("back %v, %v, want %v", back, err, in)
@@ -87,16 +95,19 @@ func TestPersonMapSharesMemory(t *testing.T) {
 		for i := range n {
 			m = m.With(meeting.PersonID(fmt.Sprint("person-", i)), poll.Ballot{})
 		}
+
 		const more = 500
 		late := make([]meeting.PersonID, more)
 		for i := range late {
 			late[i] = meeting.PersonID(fmt.Sprint("late-", i))
 		}
+
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)
 		for _, who := range late {
 			_ = m.With(who, poll.Ballot{})
 		}
+
 		runtime.ReadMemStats(&after)
 		return (after.TotalAlloc - before.TotalAlloc) / more
 	}

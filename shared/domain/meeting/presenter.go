@@ -97,6 +97,7 @@ func (d *decision) decidePresentationCommand(c Command) error {
 	case ShowPage:
 		return d.showPage(c)
 	}
+
 	return newRefusal(UnknownKind, c.Kind())
 }
 
@@ -111,6 +112,7 @@ func (d *decision) requireRunningItem(id ItemID) error {
 	if !d.state.isSittingInProgress() {
 		return newRefusal(BadState, string(d.state.Phase))
 	}
+
 	return nil
 }
 
@@ -118,18 +120,21 @@ func (d *decision) assignPresenterRole(c GivePresenter) error {
 	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
 	}
+
 	presenter := d.state.Contents[c.Item].Presenter
 	if d.actor.Person != presenter {
 		if err := d.requireChair(c); err != nil {
 			return err
 		}
 	}
+
 	if !d.state.MaySeeItem(c.To, c.Item) || d.state.IsProjector(c.To) {
 		return newRefusal(NotFound, "to")
 	}
 	if presenter != c.To {
 		d.emit(c.Item, PresenterSet{c.To})
 	}
+
 	return nil
 }
 
@@ -140,10 +145,12 @@ func (d *decision) requestPresenterRole(c RequestPresenter) error {
 	if d.state.IsProjector(d.actor.Person) {
 		return newRefusal(NotAllowed, c.Kind())
 	}
+
 	content := d.state.Contents[c.Item]
 	if content.Presenter == d.actor.Person || slices.Contains(content.PresenterRequests, d.actor.Person) {
 		return nil
 	}
+
 	d.emit(c.Item, PresenterRequested{d.actor.Person})
 	return nil
 }
@@ -152,14 +159,17 @@ func (d *decision) cancelPresenterRequest(c CancelPresenterRequest) error {
 	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
 	}
+
 	if c.Person != d.actor.Person {
 		if err := d.requireChair(c); err != nil {
 			return err
 		}
 	}
+
 	if slices.Contains(d.state.Contents[c.Item].PresenterRequests, c.Person) {
 		d.emit(c.Item, PresenterRequestCancelled{c.Person})
 	}
+
 	return nil
 }
 
@@ -169,6 +179,7 @@ func (d *decision) showPage(c ShowPage) error {
 	if err := d.requireRunningItem(c.Item); err != nil {
 		return err
 	}
+
 	content := d.state.Contents[c.Item]
 	if content.Presenter != d.actor.Person {
 		onBehalf, ok := d.state.mayActAsChair(d.actor.Person)
@@ -177,10 +188,12 @@ func (d *decision) showPage(c ShowPage) error {
 		}
 		d.onBehalfOf = onBehalf
 	}
+
 	doc, ok := content.Document(c.Document)
 	if !ok {
 		return newRefusal(NotFound, "document")
 	}
+
 	v, ok := doc.Version(c.Version)
 	if !ok {
 		return newRefusal(NotFound, "version")
@@ -188,10 +201,12 @@ func (d *decision) showPage(c ShowPage) error {
 	if c.Page < 1 || c.Page > v.Pages {
 		return newRefusal(Invalid, "page")
 	}
+
 	place := PageRef{doc.ID, v.Number, c.Page}
 	if place != content.Shown {
 		d.emit(c.Item, PageShown{place})
 	}
+
 	return nil
 }
 
@@ -203,10 +218,12 @@ func (s State) initialPresenter(item ItemID) PersonID {
 	if canPresent(reporter) {
 		return reporter
 	}
+
 	standIn := s.firstByPrecedence(func(p Participant) bool { return reporter != "" && p.StandInFor == reporter && canPresent(p.Person) })
 	if standIn == "" && s.MaySeeItem(s.Presiding, item) {
 		return s.Presiding
 	}
+
 	return standIn
 }
 
@@ -252,5 +269,6 @@ func (c Content) applyPresentation(e Event) Content {
 	case FollowersHeld:
 		c = c.withReadAheadLimit(b.On)
 	}
+
 	return c
 }

@@ -32,9 +32,11 @@ func TestReporterPresentsWhenItemStarts(t *testing.T) { // [C13]
 				Type:    meeting.ItemReport,
 				Details: meeting.ItemDetails{Title: "Gamma", Reporter: c.reporter},
 			})
+
 			for _, command := range c.before {
 				w.mustDo(t, secretary, command)
 			}
+
 			w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running})
 			if got := w.state.Contents["gamma"].Presenter; got != c.want {
 				t.Errorf("%q presents, want %q", got, c.want)
@@ -49,6 +51,7 @@ func TestStartingAnItemShowsItsFirstPage(t *testing.T) {
 	if want := (meeting.PageRef{Document: "report", Version: 1, Page: 1}); c.Shown != want || c.Presenter != chair {
 		t.Errorf("shown %+v, presented by %s", c.Shown, c.Presenter)
 	}
+
 	// The presented page is kept when the item resumes.
 	w.mustDo(t, chair, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "annex", Page: 2}})
 	w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running, Previous: meeting.Suspended})
@@ -68,9 +71,11 @@ func TestReplacedDocumentStaysOnTheScreen(t *testing.T) {
 		Pages:    1,
 		Bytes:    9,
 	})
+
 	if got := w.state.Contents["alpha"].Shown; got.Version != 1 {
 		t.Errorf("version %d is shown", got.Version)
 	}
+
 	w.mustDo(t, chair, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Version: 1, Page: 5}})
 	_, err := w.do(chair, meeting.ShowPage{Item: "alpha", PageRef: meeting.PageRef{Document: "report", Page: 5}})
 	if refusalCode(err) != meeting.Invalid {

@@ -58,6 +58,7 @@ func (d *decision) setProjectorView(c SetProjectorView) error {
 	) {
 		return newRefusal(Invalid, "show")
 	}
+
 	if c.Show == ProjectorSeats && d.state.Seating.Shape == seating.NoSeatingPlan {
 		return newRefusal(NotFound, "seats")
 	}
@@ -70,6 +71,7 @@ func (d *decision) setProjectorView(c SetProjectorView) error {
 	if d.state.ProjectorView != c.Show {
 		d.emit("", ProjectorViewSet(c))
 	}
+
 	return nil
 }
 
@@ -100,5 +102,6 @@ func (d *decision) resetsProjectorView(e Event) bool {
 	case SittingPaused, SittingEnded, MeetingClosed:
 		return true
 	}
+
 	return false
 }

@@ -19,6 +19,7 @@ func TestPauseRecordsPlannedResumeTime(t *testing.T) {
 	if w.state.Phase != meeting.Paused || !w.state.ResumesAt.Equal(until) {
 		t.Fatalf("%s until %v, want %v", w.state.Phase, w.state.ResumesAt, until)
 	}
+
 	for name, c := range map[string]struct {
 		wish meeting.PauseSitting
 		ends time.Time
@@ -34,16 +35,19 @@ func TestPauseRecordsPlannedResumeTime(t *testing.T) {
 			t.Errorf("%s: %v, %v, until %v", name, events, err, w.state.ResumesAt)
 		}
 	}
+
 	spent := w.state.Items["alpha"].TimeSpent
 	longer := at(30)
 	w.mustDo(t, chair, meeting.PauseSitting{Until: longer})
 	if !w.state.ResumesAt.Equal(longer) || w.state.Items["alpha"].TimeSpent != spent {
 		t.Errorf("longer: until %v, want %v; %v spent, want %v", w.state.ResumesAt, longer, w.state.Items["alpha"].TimeSpent, spent)
 	}
+
 	w.mustDo(t, chair, meeting.ResumeSitting{})
 	if !w.state.ResumesAt.IsZero() {
 		t.Errorf("after the break: until %v", w.state.ResumesAt)
 	}
+
 	w.mustDo(t, chair, meeting.PauseSitting{Until: at(-1)})
 	if w.state.Phase != meeting.Paused || !w.state.ResumesAt.IsZero() {
 		t.Errorf("a wish that was long under way: %s until %v", w.state.Phase, w.state.ResumesAt)
@@ -71,6 +75,7 @@ func TestProjectorViewResetsAutomatically(t *testing.T) {
 			}
 		})
 	}
+
 	if _, err := newOpenMeeting(t).do(chair, meeting.SetProjectorView{Show: "fireworks"}); refusalCode(err) != meeting.Invalid {
 		t.Errorf("something else: %v", err)
 	}
@@ -86,6 +91,7 @@ func TestRemovingSeatingPlanResetsProjectorView(t *testing.T) {
 	if w.state.ProjectorView != meeting.ProjectorSeats {
 		t.Errorf("with another plan the wall shows %q", w.state.ProjectorView)
 	}
+
 	w.mustDo(t, secretary, meeting.ArrangeSeats{})
 	if w.state.ProjectorView != meeting.ProjectorAuto {
 		t.Errorf("without a plan the wall shows %q", w.state.ProjectorView)

@@ -20,22 +20,27 @@ func stateFingerprint(t rapid.TB, s meeting.State) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	contents, err := json.Marshal(s.Contents)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	sealed, err := json.Marshal(s.Sealed)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	desks, err := json.Marshal(s.Secretariat)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	boxes, err := json.Marshal(s.Inboxes)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return fmt.Sprint(s.Scripts) + string(boxes) + string(snapshot) + "\n" + string(contents) + "\n" + string(sealed) + "\n" + string(desks)
 }
 
@@ -55,6 +60,7 @@ func runRandomCommands(
 			afterEach(w, before, who, c, events, err)
 		}
 	}
+
 	return w
 }
 
@@ -79,6 +85,7 @@ func encodeAndDecodeEvent(t rapid.TB, e meeting.Event) meeting.Event {
 	if e.Body, err = meeting.DecodeBody(data); err != nil {
 		t.Fatal(err)
 	}
+
 	return e
 }
 
@@ -96,10 +103,12 @@ func TestStreamsApplyIndependently(t *testing.T) {
 		for _, e := range w.events {
 			alone[e.Stream] = meeting.Apply(alone[e.Stream], e)
 		}
+
 		streams := []meeting.Stream{meeting.MeetingStream(), meeting.AbsenceStream(), meeting.SecretariatStream("")}
 		for _, who := range allPeople {
 			streams = append(streams, meeting.InboxStream(who))
 		}
+
 		for _, id := range itemIDs {
 			streams = append(streams,
 				meeting.ItemStream(id),
@@ -108,6 +117,7 @@ func TestStreamsApplyIndependently(t *testing.T) {
 				meeting.ScriptStream(id),
 			)
 		}
+
 		for _, stream := range streams {
 			if want, got := snapshotOf(rt, w.state, stream), snapshotOf(rt, alone[stream], stream); want != got {
 				rt.Fatalf("the stream %v alone\nwant %s\ngot  %s", stream, want, got)
@@ -124,6 +134,7 @@ func TestSnapshotPlusRemainingEventsEqualsReplay(t *testing.T) {
 		for _, e := range w.events[:cut] {
 			s = meeting.Apply(s, e)
 		}
+
 		var restored meeting.State
 		snapshot, err := s.Snapshot(meeting.MeetingStream())
 		if err != nil {
@@ -132,6 +143,7 @@ func TestSnapshotPlusRemainingEventsEqualsReplay(t *testing.T) {
 		if restored, err = restored.Restore(meeting.MeetingStream(), snapshot); err != nil {
 			rt.Fatal(err)
 		}
+
 		for id := range s.Contents {
 			item, err := s.Snapshot(meeting.ItemStream(id))
 			if err != nil {
@@ -141,6 +153,7 @@ func TestSnapshotPlusRemainingEventsEqualsReplay(t *testing.T) {
 				rt.Fatal(err)
 			}
 		}
+
 		for id := range s.Secretariat {
 			sealed, err := s.Snapshot(meeting.SecretariatStream(id))
 			if err != nil {
@@ -150,6 +163,7 @@ func TestSnapshotPlusRemainingEventsEqualsReplay(t *testing.T) {
 				rt.Fatal(err)
 			}
 		}
+
 		for who := range s.Inboxes {
 			sealed, err := s.Snapshot(meeting.InboxStream(who))
 			if err != nil {
@@ -159,6 +173,7 @@ func TestSnapshotPlusRemainingEventsEqualsReplay(t *testing.T) {
 				rt.Fatal(err)
 			}
 		}
+
 		for id := range s.Sealed {
 			sealed, err := s.Snapshot(meeting.SealedStream(id))
 			if err != nil {
@@ -168,6 +183,7 @@ func TestSnapshotPlusRemainingEventsEqualsReplay(t *testing.T) {
 				rt.Fatal(err)
 			}
 		}
+
 		for id := range s.Scripts {
 			script, err := s.Snapshot(meeting.ScriptStream(id))
 			if err != nil {
@@ -177,9 +193,11 @@ func TestSnapshotPlusRemainingEventsEqualsReplay(t *testing.T) {
 				rt.Fatal(err)
 			}
 		}
+
 		for _, e := range w.events[cut:] {
 			restored = meeting.Apply(restored, e)
 		}
+
 		wantEqualStates(rt, w.state, restored)
 	})
 }
@@ -209,10 +227,12 @@ func TestRefusedCommandsChangeNothing(t *testing.T) {
 			if after := stateFingerprint(rt, w.state); before != after {
 				rt.Fatalf("Decide changed the state\nbefore %s\nafter  %s", before, after)
 			}
+
 			var refusal *meeting.Refusal
 			if err != nil && (events != nil || !errors.As(err, &refusal) || !slices.Contains(refusalCodes, refusal.Code)) {
 				rt.Fatalf("%s by %s: events %v, error %v", c.Kind(), who, events, err)
 			}
+
 			for _, e := range events {
 				w.state = meeting.Apply(w.state, e)
 			}
@@ -258,10 +278,12 @@ func TestApplyAcceptsAnyEventInAnyOrder(t *testing.T) {
 		if rapid.Bool().Draw(rt, "from an open meeting") {
 			s = newOpenMeeting(t).state
 		}
+
 		type memory struct {
 			s    meeting.State
 			text string
 		}
+
 		all := []memory{{s, stateFingerprint(rt, s)}}
 		for range rapid.IntRange(1, 60).Draw(rt, "events") {
 			// Apply events to an earlier state, as a client does when it predicts a command's result. This creates a
@@ -270,6 +292,7 @@ func TestApplyAcceptsAnyEventInAnyOrder(t *testing.T) {
 			next := meeting.Apply(from, genEvent(rt))
 			all = append(all, memory{next, stateFingerprint(rt, next)})
 		}
+
 		for i, m := range all {
 			if now := stateFingerprint(rt, m.s); now != m.text {
 				rt.Fatalf("state %d was changed afterwards\nfrom %s\nto   %s", i, m.text, now)
@@ -308,6 +331,7 @@ func firstBrokenInvariant(before, s meeting.State) string {
 	if !s.Exists() {
 		return ""
 	}
+
 	running, secretaries := 0, 0
 	numbers := map[string]bool{}
 	for id, i := range s.Items {
@@ -317,6 +341,7 @@ func firstBrokenInvariant(before, s meeting.State) string {
 				return "the running item is not the current one"
 			}
 		}
+
 		if !i.RunningSince.IsZero() && (i.State != meeting.Running || s.Phase != meeting.Open) {
 			return "a clock runs while nothing does"
 		}
@@ -326,21 +351,25 @@ func firstBrokenInvariant(before, s meeting.State) string {
 		if s.Phase != meeting.Draft && (i.Number == "" || numbers[i.Number]) {
 			return "an item without a number of its own"
 		}
+
 		numbers[i.Number] = true
 		if i.Restricted && len(i.Audience) == 0 {
 			return "a restricted item without audience"
 		}
+
 		for _, p := range i.Audience {
 			if _, ok := s.People[p]; !ok {
 				return "an audience with somebody who does not take part"
 			}
 		}
 	}
+
 	for _, p := range s.People {
 		if p.HasRole(meeting.Secretary) {
 			secretaries++
 		}
 	}
+
 	switch {
 	case running > 1 || (running == 0) != (s.Current == ""):
 		return "running items and the current one disagree"
@@ -351,6 +380,7 @@ func firstBrokenInvariant(before, s meeting.State) string {
 	case (s.Phase == meeting.Open || s.Phase == meeting.Paused) && !s.People[s.Presiding].HasRole(meeting.Chair):
 		return "presided by somebody who may not preside"
 	}
+
 	return cmp.Or(
 		findBrokenPermissionInvariant(s),
 		findBrokenSpeakerQueueInvariant(s),
@@ -365,14 +395,17 @@ func findBrokenPermissionInvariant(s meeting.State) string {
 			return "somebody acts for the chair who is no secretary"
 		}
 	}
+
 	for id, p := range s.People {
 		presides := id == s.Presiding && p.HasRole(meeting.Chair)
 		if s.MayChair(id) && !presides && !slices.Contains(s.ActingSecretaries, id) {
 			return string(id) + " has the chair's commands and no function"
 		}
 	}
+
 	if s.MayChair(outsider) && s.People[outsider].Person == "" {
 		return "an outsider has the chair's commands"
 	}
+
 	return ""
 }

@@ -25,5 +25,6 @@ func (p Purpose) allows(c Command) bool {
 		RemindConsulted, ExtendConsultation, CloseConsultation, ReportConsultation:
 		return p == ForOpinions
 	}
+
 	return p == ForMeeting
 }

@@ -20,6 +20,7 @@ func TestPurposeIsFixedAndLimitsCommands(t *testing.T) {
 		}
 		return ""
 	}
+
 	create := func(p meeting.Purpose) meeting.Command {
 		return meeting.Create{
 			Description: meeting.Description{Title: "Phiếu lấy ý kiến", Purpose: p},
@@ -29,16 +30,19 @@ func TestPurposeIsFixedAndLimitsCommands(t *testing.T) {
 	if code := send(create("party")); code != meeting.Invalid {
 		t.Errorf("unknown purpose: %q", code)
 	}
+
 	send(create(meeting.ForMeeting))
 	code := send(meeting.Describe{Description: meeting.Description{Title: "Văn bản", Purpose: meeting.ForOpinions}})
 	if code != "" || s.Title != "Văn bản" || s.Purpose != meeting.ForMeeting {
 		t.Errorf("after Describe: %q, %+v", code, s.Description)
 	}
+
 	s = meeting.State{}
 	send(create(meeting.ForOpinions))
 	if code := send(meeting.OpenSitting{}); code != meeting.BadState {
 		t.Errorf("OpenSitting: %q", code)
 	}
+
 	s.Phase = meeting.Published
 	s.RoomProjectors = []meeting.PersonID{"wall"}
 	if s.MaySeeMeeting("wall") {

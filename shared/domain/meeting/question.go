@@ -107,6 +107,7 @@ func (s State) ItemForQuestion(asker, addressee PersonID) ItemID {
 	if s.Items[s.Current].Restricted || s.IsForQuestions(s.Current) {
 		return s.Current
 	}
+
 	var first ItemID
 	for _, id := range s.Agenda {
 		if item := s.Items[id]; s.IsForQuestions(id) && !item.Restricted && !item.State.hasEnded() && !s.IsBareHeading(id) &&
@@ -117,6 +118,7 @@ func (s State) ItemForQuestion(asker, addressee PersonID) ItemID {
 			first = cmp.Or(first, id)
 		}
 	}
+
 	return cmp.Or(first, s.Current)
 }
 
@@ -145,6 +147,7 @@ func (s State) OpenQuestions(who PersonID) (out []ItemQuestion) {
 			}
 		}
 	}
+
 	slices.SortStableFunc(out, func(a, b ItemQuestion) int { return a.Since.Compare(b.Since) })
 	return out
 }
@@ -178,6 +181,7 @@ func (d *decision) decideQuestionCommand(c Command) error {
 	case MarkQuestionAnswered:
 		return d.markQuestionAnswered(c)
 	}
+
 	return newRefusal(UnknownKind, c.Kind())
 }
 
@@ -195,10 +199,12 @@ func (d *decision) askQuestion(c AskQuestion) error {
 	if err := d.requireItemOpenToQuestions(c.Item); err != nil {
 		return err
 	}
+
 	asker := cmp.Or(c.Person, d.actor.Person)
 	if err := d.requireMayManageRequestToSpeak(c, asker); err != nil {
 		return err
 	}
+
 	body, ok := text.CleanParagraphs(c.Text, 1, floor.MaxQuestionText)
 	f := d.state.Contents[c.Item].Floor
 	old, there := f.Question(c.Question)
@@ -220,6 +226,7 @@ func (d *decision) askQuestion(c AskQuestion) error {
 	case f.CountQuestionsBy(asker) >= floor.MaxQuestionsPerPerson || f.CountOpenQuestions() >= floor.MaxQuestions:
 		return newRefusal(TooMany, "questions")
 	}
+
 	d.emit(c.Item, QuestionAsked{
 		Question: c.Question,
 		Asker:    asker,
@@ -227,6 +234,7 @@ func (d *decision) askQuestion(c AskQuestion) error {
 		Text:     body,
 		Late:     d.state.isLateForQuestion(c.Item),
 	})
+
 	return nil
 }
 
@@ -245,11 +253,13 @@ func (d *decision) findQuestion(running ItemID, id floor.QuestionID) (ItemQuesti
 	if q, ok := d.state.Contents[running].Floor.Question(id); ok {
 		return ItemQuestion{q, running}, nil
 	}
+
 	for _, q := range d.state.OpenQuestions(d.actor.Person) {
 		if q.ID == id {
 			return q, nil
 		}
 	}
+
 	return ItemQuestion{}, newRefusal(NotFound, "question")
 }
 
@@ -270,12 +280,14 @@ func (d *decision) withdrawQuestion(c WithdrawQuestion) error {
 	if err != nil {
 		return err
 	}
+
 	undoesEntry := q.Entered && q.State != floor.CalledForAnswer && d.state.People[d.actor.Person].HasRole(Secretary)
 	if q.Asker != d.actor.Person && !undoesEntry {
 		if err := d.requireChair(c); err != nil {
 			return err
 		}
 	}
+
 	return d.setQuestionState(q, floor.Withdrawn)
 }
 
@@ -283,10 +295,12 @@ func (d *decision) callQuestion(c CallQuestion) error {
 	if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
 		return err
 	}
+
 	q, err := d.findQuestion(c.Item, c.Question)
 	if err != nil {
 		return err
 	}
+
 	if q.Item != c.Item {
 		if d.state.Contents[c.Item].Floor.CountOpenQuestions() >= floor.MaxQuestions {
 			return newRefusal(TooMany, "questions")
@@ -295,20 +309,24 @@ func (d *decision) callQuestion(c CallQuestion) error {
 		d.emit(c.Item, QuestionAsked{Question: q.ID, Asker: q.Asker, To: q.To, Text: q.Text, AskedEarlier: true})
 		q.Item = c.Item
 	}
+
 	if err := d.setQuestionState(q, floor.CalledForAnswer); err != nil {
 		return err
 	}
 	if err := d.giveFloor(GiveFloor{Item: c.Item, To: q.To, Seconds: c.Seconds}); err != nil {
 		return err
 	}
+
 	speech := d.state.Contents[c.Item].Floor.Speech
 	if speech.Person != q.To || q.State == floor.CalledForAnswer {
 		return nil
 	}
+
 	if limit := speech.ExtendedLimitSeconds(d.now, c.Seconds); limit != speech.Seconds {
 		// they already have the floor: this answer's time starts now
 		d.emit(c.Item, SpeechLimited{limit})
 	}
+
 	return nil
 }
 
@@ -316,6 +334,7 @@ func (d *decision) markQuestionAnswered(c MarkQuestionAnswered) error {
 	if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
 		return err
 	}
+
 	q, err := d.findQuestion(c.Item, c.Question)
 	if err != nil {
 		return err
@@ -323,9 +342,11 @@ func (d *decision) markQuestionAnswered(c MarkQuestionAnswered) error {
 	if q.Item != c.Item { // the minutes could not tell during which item it was answered
 		return newRefusal(BadState, "item is not running")
 	}
+
 	f := d.state.Contents[c.Item].Floor
 	if f.IsBeingAnswered(q.Question) && !f.IsAddresseeAnsweringAnother(q.Question) {
 		d.emit(c.Item, SpeechEnded{})
 	}
+
 	return d.setQuestionState(q, floor.Answered)
 }

@@ -47,14 +47,17 @@ func TestQuestionLifecycle(t *testing.T) {
 	w.mustDo(t, delegate, meeting.WithdrawQuestion{Item: "alpha", Question: "q2"})
 	wantRefusal(t, w, chair, meeting.CallQuestion{Item: "alpha", Question: "q2"}, meeting.BadState)
 	w.mustDo(t, chair, meeting.CallQuestion{Item: "alpha", Question: "q1", Seconds: 300})
+
 	speech := w.state.Contents["alpha"].Floor.Speech
 	if questionState(w, "q1") != floor.CalledForAnswer || speech.Person != viceChair || speech.Seconds != 300 {
 		t.Errorf("called: %q, %+v speaks", questionState(w, "q1"), speech)
 	}
+
 	w.mustDo(t, secondSecretary, meeting.MarkQuestionAnswered{Item: "alpha", Question: "q1"})
 	if speech := w.state.Contents["alpha"].Floor.Speech; questionState(w, "q1") != floor.Answered || speech.Person != "" {
 		t.Errorf("answered: %q, %+v speaks", questionState(w, "q1"), speech)
 	}
+
 	wantRefusal(t, w, member, meeting.WithdrawQuestion{Item: "alpha", Question: "q1"}, meeting.BadState)
 }
 
@@ -86,6 +89,7 @@ func TestQuestionLimitPerPerson(t *testing.T) {
 				w.mustDo(t, member, meeting.WithdrawQuestion{Item: "alpha", Question: questionIDForNumber(n)})
 			}
 		}
+
 		wantRefusal(t, w, member, askQuestion("more", viceChair, "Vì sao?"), meeting.TooMany)
 		w.mustDo(t, delegate, askQuestion("other", viceChair, "Vì sao?"))
 		if questionState(w, "other") != floor.Asked {
@@ -101,6 +105,7 @@ func TestQuestionLimitPerItem(t *testing.T) {
 	w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running})
 	w.mustDo(t, member, meeting.AskQuestion{Item: "gamma", Question: "waits", To: viceChair, Text: "Ai?"})
 	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
+
 	for n := range floor.MaxQuestions {
 		asker := meeting.PersonID("d" + strconv.Itoa(n/floor.MaxQuestionsPerPerson))
 		if _, there := w.state.People[asker]; !there {
@@ -108,6 +113,7 @@ func TestQuestionLimitPerItem(t *testing.T) {
 		}
 		w.mustDo(t, asker, askQuestion(questionIDForNumber(n), viceChair, "Vì sao?"))
 	}
+
 	wantRefusal(t, w, member, askQuestion("more", viceChair, "Vì sao?"), meeting.TooMany)
 	wantRefusal(t, w, chair, meeting.CallQuestion{Item: "alpha", Question: "waits"}, meeting.TooMany)
 	w.mustDo(t, chair, meeting.MarkQuestionAnswered{Item: "alpha", Question: questionIDForNumber(0)})
@@ -129,14 +135,17 @@ func TestEachAnswerBySamePersonHasOwnTimeLimit(t *testing.T) {
 	if left := time.Duration(speech().Seconds)*time.Second - w.now.Sub(speech().Since); left != 5*time.Minute {
 		t.Errorf("for the second answer there are %s", left)
 	}
+
 	w.now = w.now.Add(time.Minute)
 	if events := w.mustDo(t, chair, second); len(events) > 0 { // a resend
 		t.Errorf("called again: %+v", events)
 	}
+
 	w.mustDo(t, chair, meeting.MarkQuestionAnswered{Item: "alpha", Question: "q1"})
 	if speech().Person != viceChair {
 		t.Error("the end of the first question cuts off the second answer")
 	}
+
 	w.mustDo(t, chair, meeting.MarkQuestionAnswered{Item: "alpha", Question: "q2"})
 	if speech().Person != "" {
 		t.Error("all is answered, and he speaks on")
@@ -166,6 +175,7 @@ func TestQuestionWaitsForALaterItem(t *testing.T) { // [C21]
 	for _, id := range []floor.QuestionID{"waits", "withdrawn", "called"} {
 		w.mustDo(t, member, askQuestion(id, viceChair, "Vì sao?"))
 	}
+
 	w.mustDo(t, chair, meeting.CallQuestion{Item: "alpha", Question: "called"})
 	w.now = w.now.Add(time.Hour)
 	w.mustDo(t, secretary, meeting.SetAudience{
@@ -174,6 +184,7 @@ func TestQuestionWaitsForALaterItem(t *testing.T) { // [C21]
 		Audience:   []meeting.PersonID{chair, viceChair, member, secretary},
 		Wider:      true,
 	})
+
 	w.mustDo(t, chair, meeting.SetItemState{Item: "beta", To: meeting.Running})
 	w.mustDo(t, chair, meeting.AskQuestion{Item: "beta", Question: "restricted", To: viceChair, Text: "Ai?"})
 	w.mustDo(t, chair, meeting.SetItemState{Item: "gamma", To: meeting.Running})
@@ -181,11 +192,13 @@ func TestQuestionWaitsForALaterItem(t *testing.T) { // [C21]
 	if open := w.state.OpenQuestions(chair); len(open) != 2 || open[0].ID != "waits" || open[1].Item != "alpha" {
 		t.Fatalf("open questions: %+v", open)
 	}
+
 	wantRefusal(t, w, chair, meeting.CallQuestion{Item: "gamma", Question: "restricted"}, meeting.NotFound)
 	wantRefusal(t, w, chair, meeting.MarkQuestionAnswered{Item: "gamma", Question: "waits"}, meeting.BadState)
 	wantRefusal(t, w, delegate, meeting.AskQuestion{Item: "gamma", Question: "waits", To: viceChair, Text: "Khác"}, meeting.IDAlreadyUsed)
 	w.mustDo(t, member, meeting.WithdrawQuestion{Item: "gamma", Question: "withdrawn"})
 	w.mustDo(t, chair, meeting.CallQuestion{Item: "gamma", Question: "waits"})
+
 	f := w.state.Contents["gamma"].Floor
 	if len(f.Questions) != 1 ||
 		f.Questions[0].State != floor.CalledForAnswer ||
@@ -193,6 +206,7 @@ func TestQuestionWaitsForALaterItem(t *testing.T) { // [C21]
 		f.Speech.Person != viceChair {
 		t.Errorf("the running item has %+v", f)
 	}
+
 	if questionState(w, "waits") != floor.Moved || questionState(w, "withdrawn") != floor.Withdrawn {
 		t.Errorf("the earlier item has %+v", w.state.Contents["alpha"].Floor.Questions)
 	}
@@ -209,6 +223,7 @@ func TestSecretaryEntersAndWithdrawsAnotherPersonsQuestion(t *testing.T) {
 	if q, _ := w.state.Contents["alpha"].Floor.Question("q1"); q.Asker != member {
 		t.Errorf("asked by %q", q.Asker)
 	}
+
 	w.mustDo(t, secretary, meeting.WithdrawQuestion{Item: "alpha", Question: "q1"})
 	w.mustDo(t, member, askQuestion("own", viceChair, "Bao giờ xong?"))
 	wantRefusal(t, w, secretary, meeting.WithdrawQuestion{Item: "alpha", Question: "own"}, meeting.NotAllowed)
@@ -228,6 +243,7 @@ func TestQuestionThatArrivesAfterItsItemStillWaits(t *testing.T) { // [C21]
 	if got := w.state.OpenQuestions(chair); len(got) != 1 || !got[0].Late {
 		t.Errorf("waiting: %+v", got)
 	}
+
 	w.mustDo(t, member, meeting.WithdrawQuestion{Item: "alpha", Question: "q1"})
 }
 
@@ -242,6 +258,7 @@ func TestSpeechOfAnAbsentMemberIsReported(t *testing.T) {
 		w.now = w.now.Add(5 * time.Minute)
 		w.mustDo(t, secondSecretary, c)
 	}
+
 	if got := w.state.SpokeWhileAbsent(); !slices.Equal(got, []meeting.PersonID{member}) {
 		t.Errorf("got %v", got)
 	}
@@ -273,14 +290,17 @@ func TestQuestionIsSentAheadToTheItemForQuestions(t *testing.T) { // [C21]
 		w.mustDo(t, secretary, meeting.EnableQuestions{On: true})
 		w.mustDo(t, secretary, meeting.AddItem{ID: "ask", Type: meeting.ItemQuestions, Details: meeting.ItemDetails{Title: "Hỏi đáp"}})
 		w.mustDo(t, c.by, c.change)
+
 		got := w.state.ItemForQuestion(member, viceChair)
 		if got != c.want {
 			t.Errorf("%s: item %q, want %q", name, got, c.want)
 		}
+
 		w.mustDo(t, member, meeting.AskQuestion{Item: got, Question: "q", To: viceChair, Text: "Vì sao?", Sitting: 1})
 		if w.state.OpenQuestions(chair)[0].Late {
 			t.Errorf("%s: the question is late", name)
 		}
+
 		w.mustDo(t, chair, meeting.CallQuestion{Item: "alpha", Question: "q"}) // the chair need not wait
 	}
 }

@@ -51,5 +51,6 @@ func TargetLayer(c Command) LayerID {
 			return LayerID{c.Item, c.Document}
 		}
 	}
+
 	return LayerID{}
 }

@@ -77,6 +77,7 @@ func (s State) RecusalsFor(item ItemID, p VotePlan) []poll.Recusal {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -99,6 +100,7 @@ func (s State) recusalCovers(declaredIn, item ItemID, p VotePlan) bool {
 			}
 		}
 	}
+
 	return false
 }
 
@@ -122,6 +124,7 @@ func (s State) CarryRecusals(item, to ItemID, omitted []ItemID, room roster.Stat
 			out = append(out, DeclareRecusal{Item: to, Person: r.Person, Reason: cmp.Or(r.Reason, carriedRecusalReason)})
 		}
 	}
+
 	return out
 }
 
@@ -165,6 +168,7 @@ func (d *decision) declareRecusal(c DeclareRecusal) error {
 	if err := d.requireMayRecuse(c, c.Item, c.Person); err != nil {
 		return err
 	}
+
 	switch content := d.state.Contents[c.Item]; {
 	case !d.state.MayBeRecused(c.Person, c.Item) && (c.Person == d.actor.Person || d.actor.Roster.People[c.Person].ID == ""):
 		return newRefusal(NotFound, "person")
@@ -173,10 +177,12 @@ func (d *decision) declareRecusal(c DeclareRecusal) error {
 	case len(content.Recusals) >= MaxRecusals && content.RecusalReason(c.Person) == "":
 		return newRefusal(TooMany, "recusals")
 	}
+
 	reason, err := cleanLine("reason", c.Reason, 1, MaxRecusalReason)
 	if err != nil {
 		return err
 	}
+
 	return d.setRecusal(c.Item, RecusalSet{c.Person, reason, c.Person != d.actor.Person})
 }
 
@@ -191,6 +197,7 @@ func (d *decision) setRecusal(item ItemID, e RecusalSet) error {
 	if d.state.Contents[item].RecusalReason(e.Person) == e.Reason {
 		return nil
 	}
+
 	// The roll of such a vote is fixed, so its result would contradict the recusal.
 	if d.state.HasVoteCoveredBy(item, Voting.isUnfinished) {
 		return newRefusal(VoteIsOpen, "recusal")

@@ -116,6 +116,7 @@ func TestReasonOfARecusalStaysInItsRestrictedItem(t *testing.T) { // [Q2]
 		Restricted: true,
 		Audience:   []meeting.PersonID{"m5"},
 	})
+
 	s.accept(meeting.DeclareRecusal{Item: "closed", Person: "m5", Reason: "Đang bị xem xét kỷ luật"})
 
 	v := s.vote("alpha", waysOfVoting[0].plan(), 0, 0, 0)

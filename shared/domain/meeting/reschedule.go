@@ -59,15 +59,18 @@ func (d *decision) reschedule(c Reschedule) error {
 	if !d.state.AwaitsSitting() {
 		return newRefusal(BadState, string(d.state.Phase))
 	}
+
 	reason, err := cleanReasonForInvitees(c.Reason)
 	if err != nil {
 		return err
 	}
+
 	desc := d.state.Description
 	desc.Hall = ""
 	desc.Place = c.Place
 	desc.Starts = c.Starts
 	desc.Ends = c.Ends
+
 	return d.describe(desc, reason)
 }
 
@@ -78,17 +81,21 @@ func (d *decision) describe(desc Description, reason string) error {
 	if err != nil || desc.equal(d.state.Description) {
 		return err
 	}
+
 	d.emit("", Described{desc, reason})
 	if desc.Starts.Equal(d.state.Starts) || d.state.isSittingInProgress() {
 		return nil
 	}
+
 	for _, who := range slices.Sorted(maps.Keys(d.state.RSVPs)) {
 		d.emit("", RSVPGiven{Person: who})
 	}
+
 	d.movePositions(desc.Day(d.now))
 	d.releaseStandIns("") // they were arranged for the old date
 	d.moveSubmissionDeadlines(desc.Starts)
 	d.moveAdvanceVoteDeadlines(desc.Starts)
+
 	return nil
 }
 
@@ -99,6 +106,7 @@ func (d *decision) releaseStandIns(of PersonID) {
 	if d.state.Phase != Published {
 		return
 	}
+
 	for _, who := range slices.Sorted(maps.Keys(d.state.People)) {
 		p := d.state.People[who]
 		if p.StandInFor == "" || of != "" && p.StandInFor != of {
@@ -133,6 +141,7 @@ func (d *decision) moveSubmissionDeadlines(newStart time.Time) {
 	if oldStart.IsZero() || newStart.IsZero() {
 		return
 	}
+
 	shift := dateInVietnam(newStart).Sub(dateInVietnam(oldStart))
 	today := dateInVietnam(d.now)
 	for _, id := range d.state.Agenda {
@@ -140,14 +149,17 @@ func (d *decision) moveSubmissionDeadlines(newStart time.Time) {
 		if wasPostponed && request.At.After(d.state.Rescheduled.PostponedAt) {
 			continue
 		}
+
 		due, err := time.Parse(time.DateOnly, request.Due)
 		if err != nil || !d.state.AwaitsSubmission(id) || shift == 0 || shift < 0 && !due.After(today) {
 			continue
 		}
+
 		due = due.Add(shift)
 		if due.Before(today) {
 			due = today
 		}
+
 		d.emitTo(SecretariatStream(id), SubmissionRequested{request.From, due.Format(time.DateOnly)})
 	}
 }
@@ -163,6 +175,7 @@ func (d *decision) moveAdvanceVoteDeadlines(newStart time.Time) {
 	if oldStart.IsZero() || newStart.IsZero() {
 		return
 	}
+
 	shift := dateInVietnam(newStart).Sub(dateInVietnam(oldStart))
 	canMove := func(deadline time.Time) bool {
 		moved := deadline.Add(shift)
@@ -199,12 +212,14 @@ func (s State) applyNewDescription(b Described, at time.Time) State {
 	if s.Exists() && s.Phase != Draft && !s.hasSameSchedule(b.Description) {
 		s.Rescheduled = s.rescheduleRecord(b, at)
 	}
+
 	if b.Reason != "" && !b.Starts.Equal(s.Starts) { // only Reschedule drops check-ins ([C39])
 		s.Attendance = s.recentAttendance(b.Starts)
 		if b.Starts.IsZero() {
 			s.Attendance = nil
 		}
 	}
+
 	s.Description = b.Description
 	return s
 }
@@ -220,9 +235,11 @@ func (s State) rescheduleRecord(b Described, at time.Time) RescheduleRecord {
 		r.PostponedAt = at
 		r.PostponementReason = b.Reason
 	}
+
 	r.ReplacedStart = s.Rescheduled.ReplacedStart
 	if !s.Starts.IsZero() && !s.Starts.Equal(b.Starts) {
 		r.ReplacedStart = s.Starts
 	}
+
 	return r
 }

@@ -23,6 +23,7 @@ func (s sitting) submitAs(issuer org.UnitID) meeting.Code {
 	if other := s.tryTrusted(secretary, submit); other != code {
 		s.t.Errorf("issuer %s: the settings give %q, and the submission %q", issuer, code, other)
 	}
+
 	return code
 }
 
@@ -77,6 +78,7 @@ func TestBodyCanBeRemovedUntilTheFirstDecision(t *testing.T) { // [U5]
 	if s.state.Body != official.CommitteeBody {
 		t.Fatal("a description that omits the body removed it")
 	}
+
 	s.accept(meeting.Describe{Description: title, WithoutBody: true})
 	if v := s.vote("alpha", waysOfVoting[0].plan(), 0, 0, 1); !v.Result.Rule.WithoutBody {
 		t.Error("the vote is still that of the Committee")
@@ -146,6 +148,7 @@ func TestEarlierVoteWithoutABodyNeedsAllMembersOfOne(t *testing.T) { // [O20]
 	whole := s.room
 	larger := committeeOf(append(s.members, "m4", "m5")...)
 	s.now = s.now.Add(time.Hour)
+
 	for _, step := range []official.Step{
 		official.StepApprove,
 		official.StepSign,
@@ -157,6 +160,7 @@ func TestEarlierVoteWithoutABodyNeedsAllMembersOfOne(t *testing.T) { // [O20]
 		if step == official.StepApprove || step == official.StepSign {
 			who = chair
 		}
+
 		s.events = append(s.events, meeting.Event{}) // for a new file hash
 		command := s.officialCommandFor(who, resolutionRef, step)
 
@@ -164,6 +168,7 @@ func TestEarlierVoteWithoutABodyNeedsAllMembersOfOne(t *testing.T) { // [O20]
 		if code := s.tryTrusted(who, command); code != meeting.NoIssuingBody {
 			t.Fatalf("%s after three of five voted: %q", step, code)
 		}
+
 		s.room = whole
 		if code := s.tryTrusted(who, command); code != "" {
 			t.Fatalf("%s: %s", step, code)

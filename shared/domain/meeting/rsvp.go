@@ -134,6 +134,7 @@ func (d *decision) decideRSVP(c Command) error {
 		}
 		return nil
 	}
+
 	return newRefusal(UnknownKind, c.Kind())
 }
 
@@ -151,6 +152,7 @@ func (d *decision) checkMayGiveRSVP(c GiveRSVP, isSecretary bool) error {
 	case !c.ExpectedStart.IsZero() && !c.ExpectedStart.Equal(d.state.Starts):
 		return newRefusal(ChangedSinceRead, "expected_start")
 	}
+
 	return nil
 }
 
@@ -161,6 +163,7 @@ func (d *decision) giveRSVP(c GiveRSVP, isSecretary bool) error {
 	if err := d.checkMayGiveRSVP(c, isSecretary); err != nil {
 		return err
 	}
+
 	isSelf := c.Person == d.actor.Person
 	c, err := c.normalize()
 	if err != nil {
@@ -169,6 +172,7 @@ func (d *decision) giveRSVP(c GiveRSVP, isSecretary bool) error {
 	if c.Reply == Absent && c.Reason == "" && isSelf {
 		return newRefusal(NeedsReason, "reason")
 	}
+
 	old := d.state.InvitationAnswerOf(c.Person)
 	if old.Reply == c.Reply && old.Reason == c.Reason && old.Name == c.Name && old.Position == c.Position {
 		return nil
@@ -176,6 +180,7 @@ func (d *decision) giveRSVP(c GiveRSVP, isSecretary bool) error {
 	if !isSelf {
 		d.onBehalfOf = c.Person
 	}
+
 	d.emit("", RSVPGiven{Person: c.Person, Reply: c.Reply, Name: c.Name, Position: c.Position})
 	if old.Reply == SendsSubstitute && c.Reply != SendsSubstitute {
 		d.releaseStandIns(c.Person)
@@ -183,6 +188,7 @@ func (d *decision) giveRSVP(c GiveRSVP, isSecretary bool) error {
 	if c.Reason != d.state.privateAbsenceReason(c.Person) {
 		d.explainAbsence(c.Person, c.Reason)
 	}
+
 	return nil
 }
 
@@ -208,9 +214,11 @@ func (c GiveRSVP) normalize() (GiveRSVP, error) {
 	default:
 		return c, newRefusal(Invalid, "reply")
 	}
+
 	if c.Reason, ok = text.CleanLine(c.Reason, 0, MaxRSVPReasonLen); !ok {
 		return c, newRefusal(Invalid, "reason")
 	}
+
 	return c, nil
 }
 
@@ -229,6 +237,7 @@ func (s State) applyRSVP(e Event) State {
 	case InvitedReminded:
 		s.RemindedAt = e.At
 	}
+
 	return s
 }
 

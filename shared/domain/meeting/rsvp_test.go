@@ -18,17 +18,21 @@ func newPublishedMeeting(t *testing.T) *meetingFixture {
 func TestRSVPs(t *testing.T) {
 	w := newPublishedMeeting(t)
 	got := w.state.PendingRSVPs()
+
 	want := []meeting.PersonID{chair, delegate, guest, invitedPerson, member, viceChair}
 	if !slices.Equal(got, want) {
 		t.Fatalf("asked are %v, want %v", got, want)
 	}
+
 	w.mustDo(t, member, meeting.GiveRSVP{Reply: meeting.Coming, Reason: "dropped", Name: "dropped"})
 	w.mustDo(t, invitedPerson, meeting.GiveRSVP{Person: invitedPerson, Reply: meeting.Absent, Reason: "  Đi   công tác "})
 	w.mustDo(t, viceChair, meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Name: "Nguyễn Thị Ưỡn", Position: "Phó Chánh Văn phòng"})
+
 	events := w.mustDo(t, secondSecretary, meeting.GiveRSVP{Person: delegate, Reply: meeting.Absent})
 	if e := events[0]; e.By != secondSecretary || e.For != delegate || e.Item != "" {
 		t.Errorf("a secretary's note is %+v", e)
 	}
+
 	for who, want := range map[meeting.PersonID]meeting.RSVP{
 		member:        {Reply: meeting.Coming, By: member},
 		invitedPerson: {Reply: meeting.Absent, Reason: "Đi công tác", By: invitedPerson},
@@ -44,15 +48,18 @@ func TestRSVPs(t *testing.T) {
 			t.Errorf("%s: %+v, want %+v", who, got, want)
 		}
 	}
+
 	if got := w.state.PendingRSVPs(); !slices.Equal(got, []meeting.PersonID{chair, guest}) {
 		t.Errorf("still to answer: %v", got)
 	}
+
 	// An RSVP can change during the meeting, is idempotent, and is refused after closing.
 	w.mustDo(t, chair, meeting.OpenSitting{})
 	w.mustDo(t, member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Ốm"})
 	if again := w.mustDo(t, member, meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Ốm"}); len(again) != 0 {
 		t.Errorf("the same answer made %v", again)
 	}
+
 	w.mustDo(t, chair, meeting.Close{})
 	if _, err := w.do(member, meeting.GiveRSVP{Reply: meeting.Coming}); refusalCode(err) != meeting.BadState {
 		t.Errorf("after the end: %v", err)
@@ -92,6 +99,7 @@ func TestInvalidRSVPsAreRefused(t *testing.T) {
 			t.Errorf("%s: %v, want %s", name, err, c.want)
 		}
 	}
+
 	if w := newDraftMeeting(t); true {
 		if _, err := w.do(secretary, meeting.GiveRSVP{Person: member, Reply: meeting.Coming}); refusalCode(err) != meeting.BadState {
 			t.Errorf("in a draft: %v", err)
@@ -104,16 +112,20 @@ func TestRSVPRemindersAndRemovedInvitees(t *testing.T) {
 	if _, err := w.do(member, meeting.RemindInvited{}); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("a member reminded: %v", err)
 	}
+
 	w.mustDo(t, secretary, meeting.RemindInvited{})
 	if !w.state.RemindedAt.Equal(w.now) {
 		t.Errorf("reminded at %v", w.state.RemindedAt)
 	}
+
 	for _, who := range w.state.PendingRSVPs() {
 		w.mustDo(t, secretary, meeting.GiveRSVP{Person: who, Reply: meeting.Coming})
 	}
+
 	if events := w.mustDo(t, secretary, meeting.RemindInvited{}); len(events) != 0 {
 		t.Errorf("nobody is left to remind: %v", events)
 	}
+
 	w.mustDo(t, secretary, meeting.RemoveParticipant{Person: member})
 	if _, ok := w.state.RSVPs[member]; ok {
 		t.Error("who left the meeting still answers")
@@ -128,6 +140,7 @@ func TestStandInOnlyForInviteesExpectedToRSVP(t *testing.T) {
 		})
 		return err
 	}
+
 	for _, of := range []meeting.PersonID{member, delegate, invitedPerson} {
 		if err := stand(of); err != nil {
 			t.Errorf("for %s: %v", of, err)
@@ -136,6 +149,7 @@ func TestStandInOnlyForInviteesExpectedToRSVP(t *testing.T) {
 			t.Errorf("who stands in for %s: %+v", of, p)
 		}
 	}
+
 	for _, of := range []meeting.PersonID{meetingProjector, secondSecretary, "substitute", "nobody"} {
 		if err := stand(of); refusalCode(err) != meeting.Invalid {
 			t.Errorf("for %s: %v", of, err)
@@ -152,6 +166,7 @@ func TestTakingBackAStandInEndsTheSubstitution(t *testing.T) {
 				Participant: meeting.Participant{Person: "for-" + who, Name: "Người dự thay", StandInFor: who},
 			})
 		}
+
 		w.mustDo(t, member, meeting.GiveRSVP{Reply: reply, Reason: "Đổi lịch công tác"})
 		if _, stays := w.state.People["for-"+member]; stays || len(w.state.StandIns()) != 1 {
 			t.Errorf("after %q: %+v", reply, w.state.StandIns())

@@ -69,6 +69,7 @@ func (d *decision) setScript(c SetScript) error {
 	if !d.state.MayRead(d.actor.Person, ScriptStream(c.Item)) {
 		return newRefusal(NotAllowed, c.Kind())
 	}
+
 	script, ok := text.CleanParagraphs(c.Text, 0, MaxScript)
 	if !ok {
 		return newRefusal(Invalid, "text")
@@ -76,5 +77,6 @@ func (d *decision) setScript(c SetScript) error {
 	if script != d.state.Scripts[c.Item] {
 		d.emitTo(ScriptStream(c.Item), ScriptSet{script})
 	}
+
 	return nil
 }

@@ -24,6 +24,7 @@ func TestScriptReachesOnlyChairsAndSecretaries(t *testing.T) { // [C25]
 			}
 		}
 	}
+
 	wantRefusal(t, w, chair, meeting.SetScript{Item: "alpha", Text: strings.Repeat("a", meeting.MaxScript+1)}, meeting.Invalid)
 	w.mustDo(t, chair, meeting.SetScript{Item: "alpha"})
 	if _, kept := w.state.Scripts["alpha"]; kept {

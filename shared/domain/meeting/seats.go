@@ -61,12 +61,14 @@ func (s State) PeopleByPrecedence() []PersonID {
 	if !s.isSittingInProgress() || first == "" {
 		first = s.defaultChair()
 	}
+
 	people := make([]Participant, 0, len(s.People))
 	for _, p := range s.People {
 		if !p.HasRole(Projector) {
 			people = append(people, p)
 		}
 	}
+
 	text.SortPeople(people, func(p Participant) (int, string, string) { return p.Order, p.Name, string(p.Person) })
 	rank := func(p Participant) int {
 		switch {
@@ -77,11 +79,13 @@ func (s State) PeopleByPrecedence() []PersonID {
 		}
 		return 2
 	}
+
 	slices.SortStableFunc(people, func(a, b Participant) int { return rank(a) - rank(b) })
 	out := make([]PersonID, len(people))
 	for i, p := range people {
 		out[i] = p.Person
 	}
+
 	return out
 }
 
@@ -111,6 +115,7 @@ func (d *decision) hallSeating() (plan seating.Plan, ok bool) {
 			unseated = unseated[1:]
 		}
 	}
+
 	return seating.New(hall.Shape, hall.Seats, people), hall.Shape != seating.NoSeatingPlan
 }
 
@@ -125,26 +130,31 @@ func (d *decision) arrangeSeats(c ArrangeSeats) error {
 		c = ArrangeSeats{Shape: plan.Shape, Seats: plan.Seats}
 		people = plan.People
 	}
+
 	if c.Shape == seating.NoSeatingPlan {
 		c.Seats = 0
 	} else if c.Shape.MaxSeatCount() == 0 {
 		return newRefusal(Invalid, "shape")
 	}
+
 	if c.ByPrecedence {
 		people = d.state.PeopleByPrecedence()
 	}
 	if c.Seats == 0 && c.Shape != seating.NoSeatingPlan {
 		c.Seats = max(1, len(d.state.PeopleByPrecedence()), len(people))
 	}
+
 	switch {
 	case c.Seats < 0:
 		return newRefusal(Invalid, "seats")
 	case c.Seats > c.Shape.MaxSeatCount():
 		return newRefusal(TooMany, "seats")
 	}
+
 	if next := seating.New(c.Shape, c.Seats, people); !next.Equal(now) {
 		d.emit("", SeatsArranged{next})
 	}
+
 	return nil
 }
 
@@ -162,6 +172,7 @@ func (d *decision) assignSeat(c AssignSeat) error {
 	case c.Seat > 0 && d.state.Seating.Occupant(c.Seat) != c.ExpectedOccupant:
 		return newRefusal(IDAlreadyUsed, "seat")
 	}
+
 	d.emit("", SeatAssigned{c.Person, c.Seat})
 	return nil
 }
@@ -181,5 +192,6 @@ func (s State) applySeatingEvent(b Body) State {
 			s.Seating = s.Seating.Assign(b.Person, b.Seat)
 		}
 	}
+
 	return s
 }

@@ -15,15 +15,18 @@ var uShapedSeating = meeting.ArrangeSeats{Shape: seating.UShape, ByPrecedence: t
 func TestArrangeSeatsByPrecedence(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, secretary, uShapedSeating)
+
 	p := w.state.Seating
 	if p.Occupant(1) != chair || len(p.People) != p.Seats || p.SeatOf(meetingProjector) != 0 || p.SeatOf(guest) == 0 {
 		t.Fatalf("seated: %+v", p)
 	}
+
 	for i, who := range p.People[2:] {
 		if w.state.People[who].Member && !w.state.People[p.People[i+1]].Member {
 			t.Errorf("%s, a member, sits below %s", who, p.People[i+1])
 		}
 	}
+
 	w.mustDo(t, chair, meeting.PassChair{To: viceChair})
 	w.mustDo(t, secretary, uShapedSeating)
 	if w.state.Seating.Occupant(1) != viceChair {
@@ -41,10 +44,12 @@ func TestSeatNumbersSurviveLayoutChange(t *testing.T) {
 	if now := w.state.Seating; now.Shape != seating.Hall || now.Seats != 40 || !slices.Equal(now.People, was.People) {
 		t.Errorf("from %+v to %+v", was, now)
 	}
+
 	w.mustDo(t, secondSecretary, meeting.ArrangeSeats{Shape: seating.Rows, Seats: 2})
 	if now := w.state.Seating; !slices.Equal(now.People, was.People[:2]) {
 		t.Errorf("two seats have %v", now.People)
 	}
+
 	w.mustDo(t, secondSecretary, meeting.ArrangeSeats{})
 	if !w.state.Seating.Equal(seating.Plan{}) {
 		t.Errorf("no plan is %+v", w.state.Seating)
@@ -63,6 +68,7 @@ func TestRemovalFreesSeatAndNewcomerHasNone(t *testing.T) {
 	if all := w.state.PeopleInSeatOrder(); len(all) != len(w.state.PeopleByPrecedence()) || all[0] != chair || all[len(all)-1] != "late" {
 		t.Errorf("by seat: %v", all)
 	}
+
 	w.mustDo(t, secretary, meeting.AssignSeat{Person: "late", Seat: seat})
 	w.mustDo(t, secretary, meeting.SetParticipant{
 		Participant: meeting.Participant{Person: "late", Name: "Màn hình", Roles: []meeting.Role{meeting.Projector}},
@@ -81,6 +87,7 @@ func TestConcurrentSeatAssignment(t *testing.T) {
 	if _, err := w.do(secondSecretary, meeting.AssignSeat{Person: viceChair, Seat: 1}); refusalCode(err) != meeting.IDAlreadyUsed {
 		t.Errorf("a seat that was free as the typist saw it: %v", err)
 	}
+
 	w.mustDo(t, secondSecretary, meeting.AssignSeat{Person: viceChair, Seat: 2})
 	change := meeting.AssignSeat{Person: viceChair, Seat: 1, ExpectedOccupant: chair}
 	w.mustDo(t, secondSecretary, change)
@@ -125,16 +132,19 @@ func TestMaximumNumberOfParticipantsCanBeSeated(t *testing.T) {
 		id := meeting.PersonID(fmt.Sprint("p", n))
 		s.People[id] = meeting.Participant{Person: id, Name: "Đại biểu", Order: n}
 	}
+
 	events, err := meeting.Decide(s, actor(secretary), meeting.ArrangeSeats{Shape: seating.Hall, ByPrecedence: true}, meetingStartTime)
 	if err != nil || len(events) != 1 {
 		t.Fatalf("%d events, %v", len(events), err)
 	}
+
 	s = meeting.Apply(s, encodeAndDecodeEvent(t, events[0]))
 	for who := range s.People {
 		if s.Seating.SeatOf(who) == 0 {
 			t.Fatalf("%s has no seat", who)
 		}
 	}
+
 	_, err = meeting.Decide(s, actor(secretary), meeting.ArrangeSeats{Shape: seating.UShape, ByPrecedence: true}, meetingStartTime)
 	if refusalCode(err) != meeting.TooMany {
 		t.Errorf("all at one table: %v", err)
@@ -147,6 +157,7 @@ func TestProjectorShowsSeatsOnlyWithPlan(t *testing.T) {
 	if _, err := w.do(chair, seats); refusalCode(err) != meeting.NotFound {
 		t.Errorf("without a plan: %v", err)
 	}
+
 	w.mustDo(t, secretary, uShapedSeating)
 	w.mustDo(t, chair, seats)
 	if w.state.ProjectorView != meeting.ProjectorSeats {
@@ -161,8 +172,10 @@ func findBrokenSeatingInvariant(s meeting.State) string {
 			return "a seat has somebody who takes no part, or has another"
 		}
 	}
+
 	if len(s.Seating.People) > s.Seating.Seats || s.Seating.Seats > s.Seating.Shape.MaxSeatCount() {
 		return "more seats than the room has"
 	}
+
 	return ""
 }

@@ -82,6 +82,7 @@ func (s State) fileSizesByHash() map[string]int64 {
 			}
 		}
 	}
+
 	return sizes
 }
 
@@ -99,22 +100,26 @@ func (d *decision) createShelf(c Create) error {
 	if c.Purpose == ForLibrary && !d.actor.IsRoomSecretary {
 		return newRefusal(NotAllowed, c.Kind())
 	}
+
 	if d.state.Exists() {
 		if d.state.Purpose != c.Purpose || !d.state.MaySeeMeeting(d.actor.Person) {
 			return newRefusal(IDAlreadyUsed, "meeting")
 		}
 		return nil
 	}
+
 	desc, err := Description{Title: c.Title, Purpose: c.Purpose}.normalize()
 	if err != nil {
 		return err
 	}
+
 	d.emit("", Created{Description: desc})
 	if c.Purpose == ForPrivateLibrary {
 		owner, err := Participant{Person: d.actor.Person, Name: c.Creator.Name}.normalize()
 		d.emit("", ParticipantSet{owner})
 		return err
 	}
+
 	return nil
 }
 
@@ -127,12 +132,14 @@ func (d *decision) decideShelfCommand(c Command) error {
 		}
 		return nil
 	}
+
 	if !d.state.MaySeeMeeting(d.actor.Person) {
 		return newRefusal(NotFound, "meeting")
 	}
 	if d.state.Purpose == ForLibrary && !d.actor.IsRoomSecretary {
 		return newRefusal(NotAllowed, c.Kind())
 	}
+
 	switch c := c.(type) {
 	case AddItem:
 		return d.addFolder(c)
@@ -151,6 +158,7 @@ func (d *decision) decideShelfCommand(c Command) error {
 	case RetitleDocument, RemoveDocument:
 		return d.decideDocumentCommand(c)
 	}
+
 	return newRefusal(BadState, "purpose")
 }
 
@@ -160,11 +168,13 @@ func (d *decision) addFolder(c AddItem) error {
 	if d.state.Purpose == ForLibrary {
 		limit = MaxSharedFolders
 	}
+
 	if _, isRetry := d.state.Items[c.ID]; isRetry && !d.state.MaySeeItem(d.actor.Person, c.ID) {
 		return newRefusal(IDAlreadyUsed, "id") // whatever the title, so that it cannot be guessed
 	} else if !isRetry && len(d.state.Items) >= limit {
 		return newRefusal(TooMany, "items")
 	}
+
 	folder := AddItem{ID: c.ID, Parent: c.Parent, Type: ItemOther, Details: ItemDetails{Title: c.Details.Title}}
 	if c.Restricted {
 		if !d.mayHaveOwnAudience(c.Parent) {
@@ -173,6 +183,7 @@ func (d *decision) addFolder(c AddItem) error {
 		folder.Restricted = true
 		folder.Audience = c.Audience
 	}
+
 	return d.addItem(folder)
 }
 
@@ -197,15 +208,18 @@ func (d *decision) setFolderAudience(c SetAudience) error {
 	if !d.mayHaveOwnAudience(folder.Parent) {
 		return newRefusal(Invalid, "id")
 	}
+
 	var audience []PersonID
 	if c.Restricted {
 		if audience, err = d.normalizeAudience(true, c.Audience, ""); err != nil {
 			return err
 		}
 	}
+
 	if folder.Restricted == c.Restricted && slices.Equal(folder.Audience, audience) {
 		return nil
 	}
+
 	for _, id := range d.state.itemWithSubItems(c.ID) {
 		e := AudienceSet{ID: id, Restricted: c.Restricted, Audience: audience}
 		if !c.Restricted {
@@ -213,6 +227,7 @@ func (d *decision) setFolderAudience(c SetAudience) error {
 		}
 		d.emit("", e)
 	}
+
 	return nil
 }
 
@@ -224,6 +239,7 @@ func (d *decision) moveToFolder(c MoveDocument) error {
 	if _, err := d.findItemVisibleToActor(c.To); err != nil {
 		return err
 	}
+
 	_, doc, err := d.findDocument(c.Item, c.Document)
 	_, isThere := d.state.Contents[c.To].Document(c.Document)
 	switch {
@@ -236,6 +252,7 @@ func (d *decision) moveToFolder(c MoveDocument) error {
 	case len(d.state.Contents[c.To].Documents) >= MaxDocuments:
 		return newRefusal(TooMany, "documents")
 	}
+
 	for n, v := range doc.Versions {
 		if n == 0 {
 			d.emit(c.To, DocumentAttached{
@@ -251,6 +268,7 @@ func (d *decision) moveToFolder(c MoveDocument) error {
 			d.emit(c.To, DocumentReplaced{doc.ID, v.Hash, v.Name, v.Pages, v.Bytes, SecretPosition{}})
 		}
 	}
+
 	d.emit(c.Item, doc.removal())
 	return nil
 }

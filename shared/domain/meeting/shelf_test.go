@@ -30,6 +30,7 @@ func newTestShelf(t *testing.T, purpose meeting.Purpose, by meeting.Actor) *test
 	s.want("", by, folder("alpha", ""))
 	s.want("", by, shelfFile("report", "a", 10))
 	s.want("", by, shelfFile("annex", "b", 10))
+
 	return s
 }
 
@@ -68,18 +69,21 @@ func TestShelfPermissionMatrix(t *testing.T) { // [C41b] [C41c]
 		if _, ok := c.(meeting.Create); ok {
 			continue
 		}
+
 		private := newTestShelf(t, meeting.ForPrivateLibrary, shelfOwner)
 		shared := newTestShelf(t, meeting.ForLibrary, librarian)
 		shared.RoomProjectors = []meeting.PersonID{"wall"}
 		private.want(meeting.NotFound, librarian, c)
 		shared.want(meeting.NotAllowed, shelfOwner, c)
 		shared.want(meeting.NotFound, meeting.Actor{Person: "wall"}, c)
+
 		for _, got := range []meeting.Code{private.send(shelfOwner, c), shared.send(otherLibrarian, c)} {
 			if slices.Contains(accepted, c.Kind()) == (got == meeting.BadState) || got == meeting.NotAllowed || got == meeting.NotFound {
 				t.Errorf("%s by a person who may edit the shelf: %q", c.Kind(), got)
 			}
 		}
 	}
+
 	(&testShelf{t: t}).want(meeting.NotAllowed, shelfOwner, meeting.Create{
 		Description: meeting.Description{Title: "Thư viện", Purpose: meeting.ForLibrary},
 	})
@@ -90,6 +94,7 @@ func TestSubfoldersFollowTheAudienceOfTheirFolder(t *testing.T) { // [C41b]
 	s.want("", librarian, folder("older", "alpha"))
 	s.want("", librarian, meeting.SetAudience{ID: "alpha", Restricted: true})
 	s.want("", librarian, folder("newer", "alpha"))
+
 	wantReaders := func(owner, other bool) {
 		t.Helper()
 		for _, id := range s.Agenda {
@@ -100,6 +105,7 @@ func TestSubfoldersFollowTheAudienceOfTheirFolder(t *testing.T) { // [C41b]
 			}
 		}
 	}
+
 	wantReaders(false, false)
 	s.want(meeting.NotFound, otherLibrarian, meeting.SetAudience{ID: "alpha"})
 	s.want(meeting.NotFound, otherLibrarian, meeting.RemoveItem{ID: "alpha"})
@@ -133,6 +139,7 @@ func TestShelfLimits(t *testing.T) { // [C41c]
 	s := newTestShelf(t, meeting.ForPrivateLibrary, shelfOwner)
 	s.want("", shelfOwner, shelfFile("large", "c", meeting.MaxPrivateShelfBytes-20))
 	s.want(meeting.QuotaExceeded, shelfOwner, shelfFile("more", "d", 1))
+
 	s.want(meeting.QuotaExceeded, shelfOwner, meeting.ReplaceDocument{
 		Item:     "alpha",
 		Document: "annex",
@@ -141,13 +148,16 @@ func TestShelfLimits(t *testing.T) { // [C41c]
 		Pages:    1,
 		Bytes:    1,
 	})
+
 	s.want("", shelfOwner, shelfFile("same", "a", 10))
 	s.want("", shelfOwner, meeting.RemoveDocument{Item: "alpha", Document: "annex"})
 	s.want("", shelfOwner, shelfFile("more", "d", 10))
 	s.want(meeting.FolderNotEmpty, shelfOwner, meeting.RemoveItem{ID: "alpha"})
+
 	for n := range meeting.MaxPrivateFolders - 1 {
 		s.want("", shelfOwner, folder(meeting.ItemID(strconv.Itoa(n)), ""))
 	}
+
 	s.want("", shelfOwner, folder("0", "")) // a retry
 	s.want(meeting.TooMany, shelfOwner, folder("last", ""))
 	s.want("", shelfOwner, meeting.RemoveItem{ID: "0"})
@@ -160,6 +170,7 @@ func TestDocumentMovesToAnotherFolder(t *testing.T) { // [C41c]
 	hidden := folder("hidden", "")
 	hidden.Restricted = true
 	s.want("", librarian, hidden)
+
 	s.want("", librarian, meeting.ReplaceDocument{
 		Item:     "alpha",
 		Document: "report",
@@ -168,12 +179,14 @@ func TestDocumentMovesToAnotherFolder(t *testing.T) { // [C41c]
 		Pages:    1,
 		Bytes:    5,
 	})
+
 	move := meeting.MoveDocument{Item: "alpha", Document: "report", To: "hidden"}
 	s.want(meeting.NotAllowed, shelfOwner, move)
 	s.want(meeting.NotFound, otherLibrarian, move)
 	s.want("", librarian, move)
 	s.want("", librarian, move) // a retry
 	s.want(meeting.NotFound, otherLibrarian, meeting.MoveDocument{Item: "hidden", Document: "report", To: "alpha"})
+
 	moved, _ := s.Contents["hidden"].Document("report")
 	if len(moved.Versions) != 2 ||
 		moved.LatestVersion().Hash != fakeHash("c") ||

@@ -103,6 +103,7 @@ func (d *decision) decideSittingCommand(c Command) error {
 	if c, ok := c.(OpenSitting); ok {
 		return d.openSitting(c)
 	}
+
 	isChair := d.state.People[d.actor.Person].HasRole(Chair)
 	if c, ok := c.(EndSitting); ok && c.Undo && isChair && !d.state.isSittingInProgress() && d.state.Phase != Draft {
 		return nil // a retry by the chair who presided until the opening was undone
@@ -110,6 +111,7 @@ func (d *decision) decideSittingCommand(c Command) error {
 	if err := d.requireChair(c); err != nil {
 		return err
 	}
+
 	switch c := c.(type) {
 	case PauseSitting:
 		if d.isDifferentSittingNumber(c.Sitting) {
@@ -135,6 +137,7 @@ func (d *decision) decideSittingCommand(c Command) error {
 		}
 		return nil
 	}
+
 	return newRefusal(UnknownKind, c.Kind())
 }
 
@@ -162,10 +165,12 @@ func (d *decision) openSitting(c OpenSitting) error {
 	if d.state.Phase == Draft {
 		return newRefusal(BadState, string(Draft))
 	}
+
 	to := c.Presiding
 	if to == "" && me.HasRole(Chair) {
 		to = d.actor.Person
 	}
+
 	register := d.state.recentAttendance(d.now)
 	if to == "" {
 		to = d.state.nextPresiding(register)
@@ -173,14 +178,17 @@ func (d *decision) openSitting(c OpenSitting) error {
 	if to == "" || !d.state.People[to].HasRole(Chair) {
 		return newRefusal(NoChair, "presiding")
 	}
+
 	if to != d.actor.Person &&
 		(instructed != "" || acting && len(d.state.Sittings) == 0 && !slices.Contains(d.state.ActingWithoutConsent, d.actor.Person)) {
 		d.onBehalfOf = to
 	}
+
 	e := SittingStarted{Presiding: to, Rule: c.Rule}
 	if c.Rule.Set != "" {
 		e.Quorum = d.state.QuorumOf(register.WithEntry(attendance.PresenceChange{As: attendance.Present}, to), c.Rule)
 	}
+
 	d.emit("", e)
 	return d.checkInPresiding(register, to)
 }
@@ -209,12 +217,14 @@ func (d *decision) endSitting(c EndSitting) error {
 	case c.Undo && !d.state.canUndoSittingOpening(d.now):
 		return newRefusal(BadState, "the sitting has begun")
 	}
+
 	if err := d.checkVotesFinished(d.state.Current, false); err != nil {
 		return err
 	}
 	if item, _ := d.state.ItemBeingCounted(); item != "" { // the counts must be checked against this sitting's attendance
 		return newRefusal(TallyMissing, "vote")
 	}
+
 	d.suspendRunningItem()
 	d.emit("", SittingEnded{c.Undo})
 	return nil
@@ -224,15 +234,18 @@ func (d *decision) closeMeeting() error {
 	if d.state.Phase == Draft || d.state.Phase == Published {
 		return newRefusal(BadState, string(d.state.Phase))
 	}
+
 	for _, id := range d.state.Agenda {
 		if err := cmp.Or(d.checkVotesFinished(id, false), d.checkVotesFinished(id, true)); err != nil {
 			return err
 		}
 	}
+
 	if d.state.Current != "" {
 		d.emit("", ItemStateSet{d.state.Current, Done})
 		d.finishParentItem(d.state.Current, "")
 	}
+
 	d.emit("", MeetingClosed{})
 	return nil
 }
@@ -243,14 +256,17 @@ func (d *decision) pauseSitting(c PauseSitting) error {
 	if !isPlausibleTime(c.Until) || c.Until.Sub(d.now) > MaxBreakDuration {
 		return newRefusal(Invalid, "until")
 	}
+
 	paused := SittingPaused{}
 	if c.Until.After(d.now) {
 		paused.Until = c.Until.UTC()
 	}
+
 	if d.state.Phase == Paused && !paused.Until.IsZero() && !paused.Until.Equal(d.state.ResumesAt) {
 		d.emit("", paused)
 		return nil
 	}
+
 	return d.changePhase(Open, Paused, paused)
 }
 
@@ -308,6 +324,7 @@ func (s State) applyPhaseEvent(e Event) State {
 			}
 		})
 	}
+
 	return s
 }
 
@@ -340,6 +357,7 @@ func (s State) withoutLastSitting() State {
 	s.Sittings = slices.Clip(s.Sittings[:max(0, len(s.Sittings)-1)])
 	s.Phase = Published
 	s.ResumesAt = time.Time{}
+
 	s.Presiding = ""
 	if n := len(s.Sittings); n > 0 {
 		s.Phase = Adjourned
@@ -349,5 +367,6 @@ func (s State) withoutLastSitting() State {
 	} else {
 		s.Sittings = nil
 	}
+
 	return s
 }

@@ -23,14 +23,17 @@ func TestUndoOpeningOfSitting(t *testing.T) { // [C24]
 	if diff := cmp.Diff(before, w.state, cmp.Exporter(func(reflect.Type) bool { return true })); diff != "" {
 		t.Errorf("something is left of it: %s", diff)
 	}
+
 	w.mustDo(t, chair, meeting.EndSitting{Undo: true})
 	if again := w.mustDo(t, secondSecretary, meeting.EndSitting{Undo: true}); len(again) != 0 {
 		t.Errorf("taken back twice: %v", again)
 	}
+
 	w.mustDo(t, viceChair, meeting.OpenSitting{})
 	if n := len(w.state.Sittings); n != 1 || w.state.Attendance.LatestEntry(member).As != attendance.Present {
 		t.Errorf("sitting %d, and the member is %q", n, w.state.Attendance.LatestEntry(member).As)
 	}
+
 	w.mustDo(t, viceChair, meeting.EndSitting{})
 	w.mustDo(t, chair, meeting.OpenSitting{}) // the second day
 	w.mustDo(t, chair, meeting.EndSitting{Undo: true})
@@ -63,14 +66,17 @@ func TestStaleEndSittingDoesNotEndNextSitting(t *testing.T) {
 	w := newOpenMeeting(t)
 	w.mustDo(t, secondSecretary, meeting.EndSitting{})
 	w.mustDo(t, viceChair, meeting.OpenSitting{})
+
 	for _, late := range []meeting.Command{meeting.EndSitting{Sitting: 1}, meeting.PauseSitting{Sitting: 1}} {
 		if events := w.mustDo(t, viceChair, late); len(events) != 0 || w.state.Phase != meeting.Open {
 			t.Errorf("%s came late: %v", late.Kind(), events)
 		}
 	}
+
 	if _, err := w.do(viceChair, meeting.Close{Sitting: 1}); refusalCode(err) != meeting.BadState {
 		t.Errorf("closed for good by what was said in the morning: %v", err)
 	}
+
 	w.mustDo(t, viceChair, meeting.PauseSitting{Sitting: 2})
 	w.mustDo(t, viceChair, meeting.EndSitting{Sitting: 2})
 	w.mustDo(t, viceChair, meeting.Close{Sitting: 2})

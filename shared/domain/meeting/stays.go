@@ -45,6 +45,7 @@ func (a Attendance) Stay() attendance.Stay {
 	case a.MarkedAbsent:
 		out.As = attendance.Absent
 	}
+
 	return out
 }
 
@@ -69,6 +70,7 @@ func (x Sitting) AttendanceFrom(register attendance.Register) map[PersonID]Atten
 			markedTogether[e]++
 		}
 	}
+
 	out := make(map[PersonID]Attendance, len(register))
 	for who, entries := range register {
 		var a Attendance
@@ -80,6 +82,7 @@ func (x Sitting) AttendanceFrom(register attendance.Register) map[PersonID]Atten
 		}
 		out[who] = a
 	}
+
 	return out
 }
 
@@ -89,26 +92,31 @@ func (a *Attendance) add(e attendance.PresenceChange, beforeOpening, isExact boo
 	if isExact {
 		at = e.At
 	}
+
 	if e.As == attendance.Absent || beforeOpening && e.As != attendance.Present { // cancels the earlier entries
 		*a = (Attendance{MarkedAbsent: true})
 		if e.As != attendance.AttendsByPhone {
 			return
 		}
 	}
+
 	if e.As == attendance.Left {
 		a.leave(at)
 		return
 	}
+
 	if e.As == attendance.Present && !a.InRoom && a.Left.IsZero() {
 		a.Arrived = at
 		a.AtOpening = beforeOpening
 	}
+
 	if !a.Attended {
 		a.spans = []attendance.Span{{From: at}}
 	} else if !a.Left.IsZero() {
 		a.Away = append(a.Away, attendance.Span{From: a.Left, To: at})
 		a.spans = append(a.spans, attendance.Span{From: e.At})
 	}
+
 	a.Attended = true
 	a.MarkedAbsent = false
 	a.Left = time.Time{}
@@ -135,19 +143,23 @@ func (a Attendance) withVisits(visits []Visit, correctedAt time.Time) Attendance
 			a.Visits = append(a.Visits, v.within(a.spans)...)
 		}
 	}
+
 	if !a.Arrived.IsZero() || a.Attended && !correctedAt.IsZero() {
 		return a
 	}
+
 	var spans []attendance.Span
 	for _, v := range a.Visits {
 		if v.Entered.IsZero() {
 			continue
 		}
+
 		if n := len(spans); n > 0 && !v.Entered.After(spans[n-1].To) {
 			spans[n-1].To = v.Left
 		} else {
 			spans = append(spans, attendance.Span{From: v.Entered, To: v.Left})
 		}
+
 		a.Attended = true
 		a.InRoom = true
 		a.MarkedAbsent = false
@@ -155,6 +167,7 @@ func (a Attendance) withVisits(visits []Visit, correctedAt time.Time) Attendance
 		a.Left = v.Left
 		a.spans = spans
 	}
+
 	return a
 }
 
@@ -183,12 +196,14 @@ func visitsByGuestInSitting(state State, s Sitting) map[PersonID][]Visit {
 			out[who] = append(out[who], mergeVisits(visitsToAgendaItem(state.ItemNumber(id), entries, s))...)
 		}
 	}
+
 	for who, visits := range out {
 		slices.SortStableFunc(visits, func(a, b Visit) int { return a.start().Compare(b.start()) })
 		if slices.ContainsFunc(visits, func(v Visit) bool { return !v.isShort() }) {
 			out[who] = slices.DeleteFunc(visits, Visit.isShort)
 		}
 	}
+
 	return out
 }
 
@@ -200,6 +215,7 @@ func visitsToAgendaItem(number string, entries []attendance.PresenceChange, s Si
 		if !s.includes(e.At) {
 			continue
 		}
+
 		switch e.As {
 		case attendance.CalledIntoRoom:
 			visit.Called = e.At
@@ -213,9 +229,11 @@ func visitsToAgendaItem(number string, entries []attendance.PresenceChange, s Si
 			visit = Visit{ItemNumber: number}
 		}
 	}
+
 	if !visit.start().IsZero() {
 		out = append(out, visit)
 	}
+
 	return out
 }
 
@@ -231,6 +249,7 @@ func mergeVisits(visits []Visit) (out []Visit) {
 		}
 		out = append(out, v)
 	}
+
 	return out
 }
 
@@ -248,5 +267,6 @@ func (v Visit) within(spans []attendance.Span) (out []Visit) {
 			out = append(out, part)
 		}
 	}
+
 	return out
 }

@@ -150,6 +150,7 @@ func (s State) LimitedStreamsOfMeeting(who PersonID) (out []Stream) {
 			out = append(out, st)
 		}
 	}
+
 	return out
 }
 
@@ -178,6 +179,7 @@ func NewStream(kind StreamKind, ids []string) (st Stream, ok bool) {
 		st.Item = ItemID(ids[0])
 		st.Document = DocumentID(ids[1])
 	}
+
 	_, ok = st.rules()
 	return st, ok && len(ids) <= 2 && !slices.Contains(ids, "")
 }
@@ -215,10 +217,12 @@ func (s State) Restore(st Stream, snapshot []byte) (State, error) {
 	if !ok {
 		return s, fmt.Errorf("unknown stream %v", st)
 	}
+
 	restored, err := r.part.restore(s, st, snapshot)
 	if err != nil {
 		return s, err
 	}
+
 	return restored, nil
 }
 

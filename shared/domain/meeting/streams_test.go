@@ -24,6 +24,7 @@ func TestWhoMayReadEachStream(t *testing.T) { // [S1]
 		everyone     = append(people{guest, roomProjector}, ofAlpha...)
 		inSitting    = append(people{roomProjector}, ofAlpha...)
 	)
+
 	layer := func(item meeting.ItemID, document meeting.DocumentID) meeting.Stream {
 		return meeting.InkStream(meeting.LayerID{Item: item, Document: document})
 	}
@@ -76,6 +77,7 @@ func TestWhoMayReadEachStream(t *testing.T) { // [S1]
 			}
 		}
 	}
+
 	for _, kind := range declaredStreamKinds(t) {
 		if !tested[kind] {
 			t.Errorf("add a row for the stream kind %q", kind)
@@ -100,10 +102,12 @@ func TestEveryStreamCanBeDroppedAndRestored(t *testing.T) {
 	w.mustDo(t, chair, addStroke("alpha", "s"))
 	w.mustDo(t, secretary, meeting.TakeNote{Item: "alpha", Note: "n", Text: "Ghi chép"})
 	w.mustDo(t, secretary, meeting.SetScript{Item: "alpha", Text: "Lời dẫn"})
+
 	written := map[meeting.Stream]bool{}
 	for _, e := range w.events {
 		written[e.Stream] = true
 	}
+
 	for stream, body := range map[meeting.Stream]meeting.Body{
 		meeting.SealedStream("alpha"): meeting.BallotSealed{Vote: "v", Person: member},
 		meeting.AbsenceStream():       meeting.AbsenceExplained{Person: member, Reason: "Ốm"},
@@ -112,27 +116,32 @@ func TestEveryStreamCanBeDroppedAndRestored(t *testing.T) {
 		w.state = meeting.Apply(w.state, meeting.Event{Stream: stream, Body: body})
 		written[stream] = true
 	}
+
 	tested := map[meeting.StreamKind]bool{}
 	for stream := range written {
 		tested[stream.Kind] = true
 		snapshot := snapshotOf(t, w.state, stream)
 		dropped := w.state.Without(stream)
+
 		restored, err := dropped.Restore(stream, []byte(snapshot))
 		if err != nil ||
 			snapshotOf(t, dropped, stream) != snapshotOf(t, meeting.State{}, stream) ||
 			snapshot == snapshotOf(t, dropped, stream) {
 			t.Errorf("%v is not dropped, or not restored: %v", stream, err)
 		}
+
 		for other := range written {
 			want := snapshotOf(t, w.state, other)
 			if snapshotOf(t, restored, other) != want || other != stream && snapshotOf(t, dropped, other) != want {
 				t.Errorf("dropping and restoring %v changes %v", stream, other)
 			}
 		}
+
 		if same, err := w.state.Restore(stream, []byte("[1]")); err == nil || snapshotOf(t, same, stream) != snapshot {
 			t.Errorf("%v takes a damaged snapshot", stream)
 		}
 	}
+
 	if kinds := declaredStreamKinds(t); len(tested) != len(kinds) {
 		t.Errorf("tested %v of %v", tested, kinds)
 	}

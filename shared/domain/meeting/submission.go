@@ -161,6 +161,7 @@ func (e Event) applySubmission(d secretariat.State) secretariat.State {
 			Document:     string(b.Document),
 		})
 	}
+
 	return d
 }
 
@@ -205,8 +206,10 @@ func (d *decision) decideSubmission(c Command) error {
 		if body == "" {
 			return newRefusal(NeedsReason, "text")
 		}
+
 		return d.resolveSubmission(c, c.Item, SubmissionResolved{Submission: c.Submission, State: secretariat.Returned, Text: body})
 	}
+
 	return newRefusal(UnknownKind, c.Kind())
 }
 
@@ -236,6 +239,7 @@ func (d *decision) requestSubmission(c RequestSubmission) error {
 	if err := d.requireItemSecretary(c, c.Item); err != nil {
 		return err
 	}
+
 	old := d.state.Secretariat[c.Item].SubmissionRequest
 	if c.From == "" {
 		if old.From != "" {
@@ -243,6 +247,7 @@ func (d *decision) requestSubmission(c RequestSubmission) error {
 		}
 		return nil
 	}
+
 	day, err := time.Parse(time.DateOnly, c.Due)
 	switch {
 	case d.state.People[c.From].Person == "" || d.state.IsProjector(c.From):
@@ -254,6 +259,7 @@ func (d *decision) requestSubmission(c RequestSubmission) error {
 	case old.From == c.From && old.Due == c.Due:
 		return nil
 	}
+
 	d.emitTo(SecretariatStream(c.Item), SubmissionRequested{c.From, c.Due})
 	return nil
 }
@@ -262,6 +268,7 @@ func (d *decision) submit(c Submit) error {
 	if err := d.requireSubmitter(c, c.Item); err != nil {
 		return err
 	}
+
 	name, err := checkFile(c.Hash, c.Name, c.Pages, c.Bytes)
 	all := d.state.Secretariat[c.Item].Submissions
 	switch {
@@ -272,20 +279,24 @@ func (d *decision) submit(c Submit) error {
 	case err != nil:
 		return err
 	}
+
 	if old, there := all.Find(c.Submission); there {
 		if old.By == d.actor.Person && old.Hash == c.Hash {
 			return nil
 		}
 		return newRefusal(IDAlreadyUsed, "submission")
 	}
+
 	if slices.ContainsFunc(all, func(p secretariat.Submission) bool {
 		return p.State == secretariat.Submitted && p.By == d.actor.Person && p.Hash == c.Hash && p.Name == name
 	}) {
 		return nil // the same file is already pending
 	}
+
 	if all.CountPending() >= secretariat.MaxSubmissions {
 		return newRefusal(TooMany, "submissions")
 	}
+
 	d.emitTo(SecretariatStream(c.Item), Submitted{c.Submission, c.Hash, name, c.Pages, c.Bytes})
 	return nil
 }
@@ -298,6 +309,7 @@ func (d *decision) resolveSubmission(c Command, item ItemID, resolution Submissi
 			return err
 		}
 	}
+
 	submission, there := d.state.Secretariat[item].Submissions.Find(resolution.Submission)
 	switch {
 	case !there || resolution.State == secretariat.Retracted && submission.By != d.actor.Person:
@@ -307,6 +319,7 @@ func (d *decision) resolveSubmission(c Command, item ItemID, resolution Submissi
 	case submission.State != secretariat.Submitted:
 		return newRefusal(BadState, string(submission.State))
 	}
+
 	d.emitTo(SecretariatStream(item), resolution)
 	return nil
 }
@@ -315,14 +328,17 @@ func (d *decision) acceptSubmission(c AcceptSubmission) error {
 	if err := d.requireItemSecretary(c, c.Item); err != nil {
 		return err
 	}
+
 	err := d.resolveSubmission(c, c.Item, SubmissionResolved{Submission: c.Submission, State: secretariat.Accepted, Document: c.Document})
 	if err != nil || len(d.events) == 0 {
 		return err
 	}
+
 	p, _ := d.state.Secretariat[c.Item].Submissions.Find(c.Submission)
 	if d.actor.Roster.ErasedFiles[p.Hash] {
 		return newRefusal(NotFound, "document")
 	}
+
 	if _, there := d.state.Contents[c.Item].Document(c.Document); there {
 		return d.replaceDocument(ReplaceDocument{
 			Item:     c.Item,
@@ -333,6 +349,7 @@ func (d *decision) acceptSubmission(c AcceptSubmission) error {
 			Bytes:    p.Bytes,
 		})
 	}
+
 	return d.attachDocument(AttachDocument{
 		Item:     c.Item,
 		Document: c.Document,

@@ -53,25 +53,31 @@ func TestSubmissionLifecycle(t *testing.T) { // [C34]
 	if !w.state.AwaitsSubmission("alpha") || w.state.MaySeeMeeting(delegate) {
 		t.Fatal("he is not waited for, or sees the draft")
 	}
+
 	w.mustDo(t, secondSecretary, meeting.RemindSubmitter{Item: "alpha"})
 	if again := w.mustDo(t, secretary, meeting.RemindSubmitter{Item: "alpha"}); len(again) != 0 {
 		t.Error("two secretaries remind him twice")
 	}
+
 	w.mustDo(t, delegate, submit("p1", "c"))
 	for _, again := range []meeting.Command{submit("p1", "c"), submit("p1b", "c")} {
 		if events := w.mustDo(t, delegate, again); len(events) != 0 {
 			t.Errorf("sent twice: %+v", events)
 		}
 	}
+
 	if w.state.AwaitsSubmission("alpha") || len(w.mustDo(t, secretary, meeting.RemindSubmitter{Item: "alpha"})) != 0 {
 		t.Error("he is waited for after he has handed in")
 	}
+
 	wantRefusal(t, w, secretary, meeting.ReturnSubmission{Item: "alpha", Submission: "p1"}, meeting.NeedsReason)
 	w.mustDo(t, secretary, meeting.ReturnSubmission{Item: "alpha", Submission: "p1", Text: "Thiếu phụ lục 2"})
+
 	p, _ := w.state.Secretariat["alpha"].Submissions.Find("p1")
 	if p.ReturnReason != "Thiếu phụ lục 2" || p.ResolvedBy != secretary || !w.state.AwaitsSubmission("alpha") {
 		t.Errorf("returned: %+v", p)
 	}
+
 	// the other secretary was first
 	wantRefusal(t, w, secondSecretary, meeting.AcceptSubmission{Item: "alpha", Submission: "p1", Document: "new"}, meeting.BadState)
 
@@ -81,9 +87,11 @@ func TestSubmissionLifecycle(t *testing.T) { // [C34]
 	if again := w.mustDo(t, secondSecretary, accept); len(again) != 0 {
 		t.Error("approved twice")
 	}
+
 	wantRefusal(t, w, delegate, meeting.WithdrawSubmission{Item: "alpha", Submission: "p2"}, meeting.BadState)
 	w.mustDo(t, delegate, submit("p3", "e"))
 	w.mustDo(t, secondSecretary, meeting.AcceptSubmission{Item: "alpha", Submission: "p3", Document: "new"})
+
 	doc, _ := w.state.Contents["alpha"].Document("new")
 	if len(doc.Versions) != 2 ||
 		doc.Title != "Tờ trình 112" ||
@@ -102,6 +110,7 @@ func TestSubmissionVisibility(t *testing.T) { // [A8a]
 	in := submit("p1", "c")
 	in.Item = "beta"
 	w.mustDo(t, delegate, in)
+
 	readers := func() (out string) {
 		for _, who := range allPeople {
 			if _, ok := w.state.FindSubmission(who, "beta", in.Hash); ok {
@@ -110,12 +119,14 @@ func TestSubmissionVisibility(t *testing.T) { // [A8a]
 		}
 		return out
 	}
+
 	want := func(when, who string) {
 		t.Helper()
 		if got := readers(); got != who {
 			t.Errorf("%s: %s, want %s", when, got, who)
 		}
 	}
+
 	want("a draft", "secretary delegate ")
 	w.mustDo(t, secretary, meeting.Publish{})
 	want("published", "secretary delegate ")
@@ -146,6 +157,7 @@ func TestSubmissionRefusedAfterItemEnds(t *testing.T) { // [C34]
 	if w.state.AwaitsSubmission("alpha") || !w.state.AwaitsSubmission("gamma") {
 		t.Error("who is waited for")
 	}
+
 	w.mustDo(t, chair, meeting.Close{})
 	wantRefusal(
 		t,
@@ -154,6 +166,7 @@ func TestSubmissionRefusedAfterItemEnds(t *testing.T) { // [C34]
 		meeting.Submit{Item: "gamma", Submission: "p1", Hash: fakeHash("c"), Name: "c.pdf", Pages: 2, Bytes: 10},
 		meeting.BadState,
 	)
+
 	if w.state.AwaitsSubmission("gamma") {
 		t.Error("he is waited for after the close")
 	}
@@ -175,12 +188,14 @@ func TestSubmissionLimits(t *testing.T) { // [C34] [L1]
 			t.Errorf("%s: %v", name, err)
 		}
 	}
+
 	wantRefusal(t, w, secretary, meeting.RequestSubmission{Item: "alpha", From: meetingProjector, Due: "2026-11-20"}, meeting.NotFound)
 	for n := range secretariat.MaxSubmissions - 1 {
 		c := submit(secretariat.SubmissionID(fmt.Sprint("n", n)), "d")
 		c.Name = fmt.Sprint(n, ".pdf")
 		w.mustDo(t, delegate, c)
 	}
+
 	wantRefusal(t, w, delegate, submit("more", "e"), meeting.TooMany)
 	w.mustDo(t, secretary, meeting.ReturnSubmission{Item: "alpha", Submission: "p1", Text: "Thiếu"})
 	w.mustDo(t, delegate, submit("more", "e"))
@@ -193,6 +208,7 @@ func TestAttachedDocumentSatisfiesSubmissionRequest(t *testing.T) {
 	w := newDraftMeeting(t)
 	requestSubmissions(t, w)
 	w.now = w.now.Add(time.Hour)
+
 	w.mustDo(t, secretary, meeting.AttachDocument{
 		Item:     "gamma",
 		Document: "mail",
@@ -201,6 +217,7 @@ func TestAttachedDocumentSatisfiesSubmissionRequest(t *testing.T) {
 		Pages:    5,
 		Bytes:    100,
 	})
+
 	if w.state.AwaitsSubmission("gamma") {
 		t.Error("he is still waited for")
 	}

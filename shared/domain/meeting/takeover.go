@@ -39,6 +39,7 @@ func (d *decision) takeOver(c TakeOver) error {
 	if !d.actor.IsRoomSecretary {
 		return newRefusal(NotAllowed, c.Kind())
 	}
+
 	who, takesPart := d.state.People[d.actor.Person]
 	if !takesPart {
 		if len(d.state.People) >= MaxParticipants {
@@ -48,6 +49,7 @@ func (d *decision) takeOver(c TakeOver) error {
 		who.Person = d.actor.Person
 		who.Roles = nil
 	}
+
 	if !who.HasRole(Secretary) {
 		who.Roles = append(slices.DeleteFunc(slices.Clone(who.Roles), func(f Role) bool { return f == Guest || f == Projector }), Secretary)
 		who, err := who.normalize()
@@ -58,10 +60,12 @@ func (d *decision) takeOver(c TakeOver) error {
 	} else if !d.state.IsUnitDraft {
 		return nil
 	}
+
 	if d.state.IsUnitDraft {
 		d.removeUnitSecretaries()
 		d.joinRestrictedItems()
 	}
+
 	d.emit("", MeetingTakenOver{})
 	return nil
 }

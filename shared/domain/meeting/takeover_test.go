@@ -20,14 +20,17 @@ func TestAdminTakesOverMeeting(t *testing.T) { // [C35]
 				}
 				continue
 			}
+
 			if err != nil || len(events) == 0 {
 				t.Errorf("%s, %s: %v, %v", phase, who, events, err)
 				continue
 			}
+
 			after := s
 			for _, e := range events { // a former guest is removed from the guest list
 				after = meeting.Apply(after, e)
 			}
+
 			p, was := after.People[who], s.People[who]
 			if !p.HasRole(meeting.Secretary) || p.HasRole(meeting.Guest) || p.Member != was.Member || !after.MaySeeMeeting(who) {
 				t.Errorf("%s: %s is %+v", phase, who, p)
@@ -38,6 +41,7 @@ func TestAdminTakesOverMeeting(t *testing.T) { // [C35]
 			if who == outsider && (p.Name != "Văn phòng" || after.MaySeeItem(who, "beta")) {
 				t.Errorf("%s: %+v sees the restricted item: %v", phase, p, after.MaySeeItem(who, "beta"))
 			}
+
 			again, err := meeting.Decide(after, meeting.Actor{Person: who, IsRoomSecretary: true}, take, meetingStartTime)
 			if err != nil || len(again) > 0 {
 				t.Errorf("%s: once more: %v, %v", phase, again, err)

@@ -92,6 +92,7 @@ func (d *decision) normalizeDescription(desc Description) (Description, error) {
 	case !d.mayChooseOrganizers(desc):
 		return desc, newRefusal(NotAllowed, "host_unit")
 	}
+
 	return d.withHall(desc).normalize()
 }
 
@@ -120,10 +121,12 @@ func (p Participant) WithMembership(m org.Membership) Participant {
 	p.Chairman = m.Role == org.Chairman
 	p.WholeMeetingGuest = false
 	p.StandInFor = ""
+
 	p.Roles = slices.DeleteFunc(slices.Clone(p.Roles), func(r Role) bool { return r == Guest })
 	if m.Role != org.OrdinaryMember && !p.HasRole(Chair) {
 		p.Roles = append([]Role{Chair}, p.Roles...)
 	}
+
 	return p
 }
 
@@ -153,6 +156,7 @@ func (d *decision) inviteUnit(c InviteUnit) error {
 	default:
 		d.emit("", UnitInvited{c.Unit, UnitInvitation{Name: unit.Name}})
 	}
+
 	return nil
 }
 
@@ -179,12 +183,14 @@ func (d *decision) nameAttendees(c NameAttendees) error {
 	case len(next.Attendees) > MaxUnitAttendees || len(d.state.People)+len(next.Attendees)-len(old.Attendees) > MaxParticipants:
 		return newRefusal(TooMany, "participants")
 	}
+
 	day := d.state.Day(d.now)
 	for _, who := range next.Attendees {
 		p, ok := d.actor.participantOn(who, day)
 		if !slices.Contains(old.Attendees, who) && (!ok || !d.actor.Roster.Org.BelongsTo(who, c.Unit, day)) {
 			return newRefusal(NotFound, "person")
 		}
+
 		if _, takesPart := d.state.People[who]; !takesPart {
 			p.WholeMeetingGuest = true
 			d.emit("", ParticipantSet{p})
@@ -193,6 +199,7 @@ func (d *decision) nameAttendees(c NameAttendees) error {
 			next.Added = append(next.Added, who)
 		}
 	}
+
 	d.emit("", UnitInvited{c.Unit, next})
 	return d.removeReplacedAttendees(c.Unit, old.Added, next.Attendees)
 }
@@ -205,6 +212,7 @@ func (d *decision) removeReplacedAttendees(unit org.UnitID, added, named []Perso
 			named = slices.Concat(named, other.Attendees)
 		}
 	}
+
 	for _, who := range added {
 		_, checkedIn := d.state.Attendance[who]
 		if !slices.Contains(named, who) && d.state.People[who].WholeMeetingGuest && !checkedIn && len(d.state.Sittings) == 0 {
@@ -213,6 +221,7 @@ func (d *decision) removeReplacedAttendees(unit org.UnitID, added, named []Perso
 			}
 		}
 	}
+
 	return nil
 }
 
@@ -220,13 +229,16 @@ func (s State) applyUnitInvitation(b UnitInvited) State {
 	units := map[org.UnitID]UnitInvitation{}
 	maps.Copy(units, s.InvitedUnits)
 	units[b.Unit] = b.UnitInvitation
+
 	if b.Name == "" {
 		delete(units, b.Unit)
 	}
+
 	s.InvitedUnits = units
 	if len(units) == 0 {
 		s.InvitedUnits = nil // as after restoring a snapshot
 	}
+
 	return s
 }
 
@@ -240,5 +252,6 @@ func (s State) withoutUnitAttendee(who PersonID) State {
 			s = s.applyUnitInvitation(UnitInvited{id, UnitInvitation{u.Name, without(u.Attendees), without(u.Added)}})
 		}
 	}
+
 	return s
 }

@@ -21,9 +21,11 @@ var officeRoster = func() roster.State {
 			Name: "Hội trường",
 			Plan: seating.Plan{Shape: seating.Rows, Seats: 12, People: []meeting.PersonID{"absent", "", "", "", member}},
 		}}}
+
 	for _, id := range []meeting.PersonID{secretary, chair, viceChair, member, delegate, "head", "clerk", "auditor", "retired"} {
 		s.People[id] = roster.Person{ID: id, Kind: roster.KindPerson, Name: string(id)}
 	}
+
 	past := org.Period{Until: "2020-12-31"}
 	s.Org = org.Apply(org.State{}, org.Change{
 		Units: []org.Unit{
@@ -43,6 +45,7 @@ var officeRoster = func() roster.State {
 			}},
 		},
 	})
+
 	return s
 }()
 
@@ -53,6 +56,7 @@ func TestMeetingStartsWithTheMembersOfItsBody(t *testing.T) { // [U5]
 		Creator:     meeting.Participant{Name: "Thư ký"},
 	}
 	w.mustDo(t, secretary, create)
+
 	want := map[meeting.PersonID]meeting.Participant{
 		chair:     {Person: chair, Name: string(chair), Roles: []meeting.Role{meeting.Chair}, Member: true, Chairman: true},
 		secretary: {Person: secretary, Name: "Thư ký", Roles: []meeting.Role{meeting.Chair, meeting.Secretary}, Member: true},
@@ -64,10 +68,12 @@ func TestMeetingStartsWithTheMembersOfItsBody(t *testing.T) { // [U5]
 	if got := commandPermissionOutcome(w.state, secretary, create); got != "=" {
 		t.Errorf("repeated creation: %s", got)
 	}
+
 	w.mustDo(t, secretary, meeting.Describe{Description: meeting.Description{Title: "Sent without a body"}})
 	if w.state.Body != "board" || w.state.HostUnit != "health" {
 		t.Errorf("body %q, host %q", w.state.Body, w.state.HostUnit)
 	}
+
 	for _, unknown := range []meeting.Description{{Title: "x", Body: "none"}, {Title: "x", HostUnit: "none"}} {
 		if got := commandPermissionOutcome(w.state, secretary, meeting.Describe{Description: unknown}); got != "not_found" {
 			t.Errorf("%+v: %s", unknown, got)
@@ -80,12 +86,14 @@ func TestInvitedUnitNamesWhoAttends(t *testing.T) { // [U6]
 	name := func(unit org.UnitID, people ...meeting.PersonID) meeting.NameAttendees {
 		return meeting.NameAttendees{Unit: unit, People: people}
 	}
+
 	refused := func(c meeting.Command) {
 		t.Helper()
 		if got := commandPermissionOutcome(w.state, "head", c); got != "not_found" {
 			t.Errorf("%+v: %s", c, got)
 		}
 	}
+
 	w.mustDo(t, secretary, meeting.InviteUnit{Unit: "finance"})
 	w.mustDo(t, secretary, meeting.InviteUnit{Unit: "health"})
 	refused(name("finance", "clerk")) // a draft
@@ -99,14 +107,17 @@ func TestInvitedUnitNamesWhoAttends(t *testing.T) { // [U6]
 	if p := w.state.People["clerk"]; !p.WholeMeetingGuest || p.Position != "Chuyên viên" || w.state.People[delegate].WholeMeetingGuest {
 		t.Errorf("named: %+v", w.state.People)
 	}
+
 	w.now = w.state.Starts
 	w.mustDo(t, secretary, meeting.RecordPresence{People: []meeting.PersonID{"auditor"}, As: attendance.Present})
 	w.mustDo(t, "head", name("finance"))
+
 	for who, stays := range map[meeting.PersonID]bool{"clerk": false, "auditor": true, delegate: true} {
 		if _, ok := w.state.People[who]; ok != stays {
 			t.Errorf("%s takes part: %t", who, ok)
 		}
 	}
+
 	w.mustDo(t, "head", name("finance", "clerk"))
 	w.mustDo(t, secretary, meeting.RemoveParticipant{Person: "clerk"})
 	if got := w.state.InvitedUnits["finance"]; got.Name == "" || got.Attendees != nil {
@@ -119,12 +130,15 @@ func TestPublishingAppliesTheSeatMapOfTheHall(t *testing.T) { // [U7]
 	if got := commandPermissionOutcome(w.state, secretary, meeting.ArrangeSeats{FromHall: true}); got != "not_found" {
 		t.Errorf("without a seat map: %s", got)
 	}
+
 	w.mustDo(t, secretary, meeting.Describe{Description: meeting.Description{Title: "x", Place: "Hội trường"}})
 	w.mustDo(t, secretary, meeting.Publish{})
+
 	want := w.state.Seating
 	if want.Seats != 12 || want.Occupant(1) != chair || want.Occupant(5) != member || slices.Contains(want.People, "") {
 		t.Errorf("%+v", want)
 	}
+
 	w.mustDo(t, secretary, meeting.ArrangeSeats{Shape: seating.Round, ByPrecedence: true})
 	w.mustDo(t, secretary, meeting.ArrangeSeats{FromHall: true})
 	if !w.state.Seating.Equal(want) {
@@ -139,6 +153,7 @@ func TestUnitAdministratorDraftsAndTheOfficeSends(t *testing.T) { // [U14]
 			Creator:     meeting.Participant{Name: "Trưởng phòng"},
 		}
 	}
+
 	w := &meetingFixture{now: meetingStartTime}
 	expect := func(who meeting.PersonID, c meeting.Command, want string) {
 		t.Helper()
@@ -146,11 +161,13 @@ func TestUnitAdministratorDraftsAndTheOfficeSends(t *testing.T) { // [U14]
 			t.Errorf("%s, %+v: %s, want %s", who, c, got, want)
 		}
 	}
+
 	expect("clerk", create("finance", "", meeting.ForMeeting), "not_allowed")
 	for _, c := range []meeting.Create{create("", "", meeting.ForMeeting), create("health", "", meeting.ForMeeting),
 		create("finance", "board", meeting.ForMeeting), create("finance", "", meeting.ForOpinions)} {
 		expect("head", c, "not_allowed")
 	}
+
 	w.mustDo(t, "head", create("audit", "", meeting.ForMeeting))
 	w.mustDo(t, "head", meeting.SetParticipant{
 		Participant: meeting.Participant{Person: chair, Name: "Chủ tịch", Roles: []meeting.Role{meeting.Chair}},
@@ -164,16 +181,19 @@ func TestUnitAdministratorDraftsAndTheOfficeSends(t *testing.T) { // [U14]
 	expect("head", meeting.TakeOver{}, "not_allowed")
 	expect("head", meeting.Publish{}, "bad_state")
 	expect(secretary, meeting.Publish{}, "bad_state")
+
 	w.mustDo(t, "head", meeting.AddItem{
 		ID:         "staff",
 		Type:       meeting.ItemReport,
 		Details:    meeting.ItemDetails{Title: "Nhân sự"},
 		Restricted: true,
 	})
+
 	w.mustDo(t, secretary, meeting.TakeOver{})
 	if !w.state.MaySeeItem(secretary, "staff") {
 		t.Error("no secretary can change the author's restricted item")
 	}
+
 	expect(secretary, meeting.TakeOver{}, "=")
 	expect(secretary, meeting.Publish{}, "ok1")
 	if p, takesPart := w.state.People["head"]; !takesPart || p.HasRole(meeting.Secretary) {

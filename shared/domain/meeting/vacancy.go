@@ -25,25 +25,30 @@ func (s State) Vacancies(removed map[PersonID]bool) (out []Vacancy) {
 		if ref.Type != official.Minutes && ref.Type != official.OpinionSummary || !s.AcceptsOfficialSubmission(ref) {
 			continue
 		}
+
 		var readers []Participant
 		for who, p := range s.People {
 			if !removed[who] && s.OfficialViewer(who, ref).IsMember {
 				readers = append(readers, p)
 			}
 		}
+
 		slices.SortStableFunc(readers, func(a, b Participant) int {
 			return cmp.Or(text.ComparePrecedence(a.Order, b.Order), cmp.Compare(a.Person, b.Person))
 		})
+
 		candidates := slices.DeleteFunc(slices.Clone(readers), func(p Participant) bool { return p.HasRole(Secretary) })
 		if len(candidates) == 0 {
 			candidates = readers
 		}
+
 		for _, role := range []Role{Secretary, Chair} {
 			if len(candidates) > 0 && !slices.ContainsFunc(readers, func(p Participant) bool { return p.HasRole(role) }) {
 				out = append(out, Vacancy{ref, role, candidates})
 			}
 		}
 	}
+
 	return out
 }
 
@@ -58,23 +63,28 @@ func (p Participant) WithRole(role Role) Participant {
 func (d *decision) fillVacancy(c SetParticipant) error {
 	closed := newRefusal(BadState, string(Closed))
 	wanted, err := c.Participant.normalize()
+
 	old, takesPart := d.state.People[wanted.Person]
 	if err != nil || !takesPart || !d.state.People[d.actor.Person].HasRole(Secretary) {
 		return closed
 	}
+
 	wanted.Honorific = old.Honorific
 	wanted.Name = old.Name
 	wanted.Position = old.Position
 	wanted.Unit = old.Unit
 	wanted.Order = old.Order
+
 	if wanted.equal(old) && (old.HasRole(Chair) || old.HasRole(Secretary)) {
 		return nil // a retry
 	}
+
 	for _, v := range d.state.Vacancies(d.actor.RemovedFromRoster) {
 		if slices.ContainsFunc(v.Candidates, old.equal) && wanted.equal(old.WithRole(v.Role)) {
 			d.emit("", ParticipantSet{wanted})
 			return nil
 		}
 	}
+
 	return closed
 }

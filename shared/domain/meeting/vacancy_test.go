@@ -50,24 +50,29 @@ func TestVacanciesAreFilledAfterClosing(t *testing.T) { // [O2]
 			decide := func(sender meeting.PersonID, cmd meeting.Command) ([]meeting.Event, error) {
 				return meeting.Decide(w.state, meeting.Actor{Person: sender, RemovedFromRoster: removed}, cmd, w.now)
 			}
+
 			expectRefusal := func(sender meeting.PersonID, cmd meeting.SetParticipant) {
 				t.Helper()
 				if _, err := decide(sender, cmd); refusalCode(err) != meeting.BadState {
 					t.Errorf("%s sets %+v: error %v, want bad_state", sender, cmd.Participant, err)
 				}
 			}
+
 			give := func(who meeting.PersonID) meeting.SetParticipant {
 				p := w.state.People[who].WithRole(c.role)
 				p.Position = "A later position"
 				return meeting.SetParticipant{Participant: p}
 			}
+
 			expectRefusal(secondSecretary, give(c.allowed)) // there is no vacancy yet
 			for _, who := range c.removed {
 				removed[who] = true
 			}
+
 			for _, who := range c.refused {
 				expectRefusal(secondSecretary, give(who))
 			}
+
 			expectRefusal(delegate, give(c.allowed))
 			changesMembership := give(c.allowed)
 			changesMembership.Participant.Member = !changesMembership.Participant.Member
@@ -78,6 +83,7 @@ func TestVacanciesAreFilledAfterClosing(t *testing.T) { // [O2]
 			if err != nil || len(events) != 1 {
 				t.Fatal(events, err)
 			}
+
 			w.state = meeting.Apply(w.state, events[0])
 			if p := w.state.People[c.allowed]; !p.HasRole(c.role) || p.Position != before.People[c.allowed].Position {
 				t.Errorf("the participant is now %+v", p)
@@ -88,6 +94,7 @@ func TestVacanciesAreFilledAfterClosing(t *testing.T) { // [O2]
 			if events := w.mustDo(t, secondSecretary, give(c.allowed)); len(events) > 0 {
 				t.Errorf("a retry emits %v", events)
 			}
+
 			for _, who := range allPeople {
 				if w.state.MaySeeItem(who, "beta") != before.MaySeeItem(who, "beta") {
 					t.Errorf("the access of %s to the restricted item has changed", who)

@@ -55,11 +55,13 @@ func newSitting(t *testing.T, members int, body org.BodyID) sitting {
 	s := sitting{matterScript{newOpenMeeting(t), t}, []meeting.PersonID{chair, viceChair, member}}
 	s.room = &issuingRoster
 	s.state.Body = body
+
 	for n := len(s.members); n < members; n++ {
 		who := meeting.PersonID(fmt.Sprint("m", n+1))
 		s.accept(setMember(who))
 		s.members = append(s.members, who)
 	}
+
 	s.mark(t, attendance.Present, s.members...)
 	return s
 }
@@ -132,11 +134,13 @@ func TestPollOfEightMembers(t *testing.T) { // [Q16] [Y4]
 		c := draftConsultation(t, sampleConsultationPlan())
 		c.want("", secretary, setMember("m6"), setMember("m7"), setMember("m8"), meeting.SubmitConsultation{})
 		c.want("", chair, meeting.SendConsultation{Submission: 1})
+
 		for n, mark := range test.marks {
 			answer := answerWith(mark, agree)
 			answer.Ballots[0].Remark = "Góp ý"
 			c.want("", []meeting.PersonID{chair, viceChair, member, delegate, invitedPerson, "m6"}[n], answer)
 		}
+
 		c.reachDeadline()
 
 		r := c.ConsultationQuestions()[0].Result
@@ -169,6 +173,7 @@ func TestOnlyAnAnnouncedResultKeepsTheOldRule(t *testing.T) { // [Q16]
 		Stream: meeting.ItemStream("alpha"),
 		Body:   meeting.VoteAnnounced{Vote: "v", Result: old},
 	})
+
 	v, _ := replayed.Contents["alpha"].FindVote("v")
 	if !replayed.Sealed["alpha"].Votes["v"].Preview(v).Result.Equal(old) || !v.Result.PassedBelowHalf() {
 		t.Errorf("an announced result became %+v", v.Result)

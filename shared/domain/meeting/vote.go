@@ -184,6 +184,7 @@ func (v Voting) VerdictSentence(r poll.Result) poll.Phrase {
 	if noChairman || r.Reason == poll.TiedChairmanDidNotVote && v.Cause == ClosedByManualTally {
 		r.Reason = poll.Tied // the Chairman's vote is unknown, but not because they were absent or did not vote
 	}
+
 	sentence := r.WithSilenceNote(r.VerdictSentence(v.Plan.Poll))
 	switch {
 	case v.Plan.InAdvance && r.Reason == poll.NoQuorum:
@@ -195,9 +196,11 @@ func (v Voting) VerdictSentence(r poll.Result) poll.Phrase {
 		winners, _ := sentence.Args[0].(poll.Phrase)
 		sentence = poll.Phrase{Key: "vote.matter.elected_some", Args: []any{winners, r.Rule.Seats - len(winners.Args)}}
 	}
+
 	if v.State == Annulled {
 		return poll.Phrase{Key: "vote.result.annulled", Args: []any{sentence}}
 	}
+
 	return sentence
 }
 
@@ -321,6 +324,7 @@ func (d *decision) decideOpenedVoteCommand(c Command) error {
 	case AnnounceVote:
 		return d.announceVote(c)
 	}
+
 	return newRefusal(UnknownKind, c.Kind())
 }
 
@@ -330,6 +334,7 @@ func (d *decision) requireMayRunVote(c Command, item ItemID, id VoteID) (Voting,
 	if _, err := d.findItemVisibleToActor(item); err != nil {
 		return Voting{}, err
 	}
+
 	v, ok := d.state.Contents[item].FindVote(id)
 	if !ok {
 		return v, newRefusal(NotFound, "vote")
@@ -337,6 +342,7 @@ func (d *decision) requireMayRunVote(c Command, item ItemID, id VoteID) (Voting,
 	if v.Plan.InAdvance && d.state.People[d.actor.Person].HasRole(Secretary) {
 		return v, nil
 	}
+
 	return v, d.requireChair(c)
 }
 

@@ -19,6 +19,7 @@ func (d *decision) checkVoteFitsBody(item ItemID, p VotePlan) error {
 	case p.Kind != Procedural && s.contradictsMembership(s.voteBase(item, p), room, day):
 		return newRefusal(RollDiffersFromBody, "members")
 	}
+
 	return nil
 }
 
@@ -33,6 +34,7 @@ func (s State) contradictsMembership(roll poll.VoterRoll, room roster.State, day
 			return true
 		}
 	}
+
 	isOutOfTerm := func(m org.Membership) bool { return s.People[m.Person].Member && !isCurrent[m.Person] }
 	return slices.ContainsFunc(room.Org.Bodies[s.Body].Members, isOutOfTerm) ||
 		hasMemberList(current) && slices.ContainsFunc(roll.Members, func(who PersonID) bool { return !isCurrent[who] }) ||
@@ -100,6 +102,7 @@ func (s State) BodyOfResolution(ref OfficialRef, room roster.State) org.BodyID {
 
 	item, id, _ := ref.Vote()
 	vote, _ := s.Contents[item].FindVote(id)
+
 	deciding := s.Contents[item].MatterOf(vote).Deciding
 	var matches []org.BodyID
 	for _, body := range room.Org.SortedBodies() {
@@ -112,6 +115,7 @@ func (s State) BodyOfResolution(ref OfficialRef, room roster.State) org.BodyID {
 	if len(matches) != 1 {
 		return ""
 	}
+
 	return matches[0]
 }
 
@@ -138,6 +142,7 @@ func (v Voting) HadSeatsOf(body org.BodyID, room roster.State) bool {
 			members = append(members, m.Person)
 		}
 	}
+
 	return hasMemberList(recorded) && slices.Equal(sortedPeople(seats), sortedPeople(members))
 }
 

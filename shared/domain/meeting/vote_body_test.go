@@ -27,11 +27,13 @@ func twoBodies() *roster.State {
 			StandIns:         true,
 			RecusedLeaveBase: true,
 		}}}
+
 	var members []org.Membership
 	for _, who := range sevenMembers {
 		room.People[who] = roster.Person{ID: who, Name: string(who)}
 		members = append(members, org.Membership{Person: who})
 	}
+
 	members[0].Role = org.Chairman
 	room.Org.Bodies = map[org.BodyID]org.Body{"committee": {ID: "committee", Members: members, Rules: []string{"own"}},
 		"council": {ID: "council", Members: members, IsCouncil: true}}
@@ -196,12 +198,14 @@ func TestRecusedMemberIsNotConsulted(t *testing.T) { // [Y2]
 	plan.Rule, _ = poll.BuiltinRule(poll.RuleSetCommittee)
 	plan.Rule.SilenceIsConsent = true
 	c := draftConsultation(t, plan)
+
 	c.want(
 		"",
 		secretary,
 		meeting.DeclareRecusal{Item: meeting.ConsultationItem, Person: member, Reason: "Có lợi ích"},
 		meeting.SubmitConsultation{},
 	)
+
 	c.want(meeting.ConsultationFrozen, secretary, meeting.WithdrawRecusal{Item: meeting.ConsultationItem, Person: member})
 	c.want("", chair, meeting.SendConsultation{Submission: 1})
 	c.want(meeting.NotAllowed, member, answerWith(agree, agree))
@@ -248,6 +252,7 @@ func TestAnonymousWrittenAnswersNeedAQuorum(t *testing.T) { // [Q2]
 	plan.InAdvance = true
 	plan.Poll.Mode = poll.Secret
 	plan.Poll.Rule.Base = poll.OfBallotsCast
+
 	roll := newBodyOfSeven(t, 7).state.CurrentVoterRoll("alpha", plan)
 	for _, votes := range []poll.Votes{{Manual: new(threeBallots(3, 0, 0))}, {Secret: []poll.Ballot{{Marks: []int{0}}}, BallotsIssued: 5}} {
 		if r := poll.Tally(plan.Poll, roll, votes); r.Reason != poll.NoQuorum {

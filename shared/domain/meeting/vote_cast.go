@@ -75,9 +75,11 @@ func (d *decision) requireMayCastVote(item ItemID, id VoteID, who PersonID) (Vot
 	if code := d.state.WhyMayNotVote(who, item, v); code != "" {
 		return v, newRefusal(code, "roll")
 	}
+
 	if d.actor.RemovedFromRoster[who] {
 		return v, newRefusal(NotAllowed, "roll")
 	}
+
 	return v, nil
 }
 
@@ -85,6 +87,7 @@ func (d *decision) castVote(c CastVote) error {
 	if _, err := d.findItemVisibleToActor(c.Item); err != nil {
 		return err
 	}
+
 	who := d.actor.Person
 	if c.Person != "" && c.Person != who {
 		if !d.state.People[who].HasRole(Secretary) {
@@ -92,6 +95,7 @@ func (d *decision) castVote(c CastVote) error {
 		}
 		who, d.onBehalfOf = c.Person, c.Person
 	}
+
 	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
 	if !ok {
 		return newRefusal(NotFound, "vote")
@@ -99,16 +103,19 @@ func (d *decision) castVote(c CastVote) error {
 	if v.Plan.Poll.Mode == poll.Secret {
 		return newRefusal(Invalid, "mode")
 	}
+
 	ballot, what := v.Plan.Poll.NormalizeBallot(c.Ballot)
 	if what != "" {
 		return newRefusal(Invalid, what)
 	}
+
 	// A ballot that equals the voter's earlier ballot is ignored only if the actor may know that earlier ballot.
 	// Otherwise an actor could guess another person's hidden choice and learn from the response whether the guess was
 	// right.
 	knows := who == d.actor.Person || v.Plan.Poll.Mode == poll.NamesShownLive || v.State == Announced
 	old, voted := d.state.BallotOf(c.Item, c.Vote, who)
 	_, err := d.requireMayCastVote(c.Item, c.Vote, who)
+
 	confirmsEntry := err == nil && who == d.actor.Person && v.Entered.Has(who)
 	if voted && knows && old.Equal(ballot) && !confirmsEntry {
 		return nil
@@ -116,6 +123,7 @@ func (d *decision) castVote(c CastVote) error {
 	if err != nil {
 		return err
 	}
+
 	return d.recordBallot(c.Item, v, who, ballot)
 }
 
@@ -125,6 +133,7 @@ func (d *decision) recordBallot(item ItemID, v Voting, who PersonID, ballot poll
 	if v.Voted.Has(who) && !mayReplace {
 		return newRefusal(IDAlreadyUsed, "ballot")
 	}
+
 	if v.Plan.Poll.Mode == poll.NamesShownLive {
 		d.emit(item, VoteCast{v.ID, who, ballot})
 	} else {
@@ -133,9 +142,11 @@ func (d *decision) recordBallot(item ItemID, v Voting, who PersonID, ballot poll
 		}
 		d.emitTo(SealedStream(item), BallotSealed{v.ID, who, ballot})
 	}
+
 	if v.Plan.AutoClose && !v.hasOtherPendingVoter(who) {
 		d.autoCloseVote(item, v.ID)
 	}
+
 	return nil
 }
 
@@ -145,6 +156,7 @@ func (d *decision) autoCloseVote(item ItemID, id VoteID) {
 	for _, e := range d.events {
 		next = Apply(next, e)
 	}
+
 	v, _ := next.Contents[item].FindVote(id)
 	// Attribute the closing to the server, not to the last voter.
 	by, onBehalf := d.actor.Person, d.onBehalfOf
@@ -159,6 +171,7 @@ func (d *decision) recordSecretBallotIssued(c TakeBallot) error {
 	if _, err := d.findItemVisibleToActor(c.Item); err != nil {
 		return err
 	}
+
 	v, err := d.requireMayCastVote(c.Item, c.Vote, d.actor.Person)
 	if err != nil {
 		return err
@@ -169,6 +182,7 @@ func (d *decision) recordSecretBallotIssued(c TakeBallot) error {
 	if !v.Voted.Has(d.actor.Person) {
 		d.emit(c.Item, VoterParticipated{c.Vote, d.actor.Person})
 	}
+
 	return nil
 }
 
@@ -184,6 +198,7 @@ func (c Content) applyVoteCasting(e Event) (Content, bool) {
 			v.Choices = v.Choices.With(b.Person, b.Ballot)
 		})
 	}
+
 	return c, false
 }
 

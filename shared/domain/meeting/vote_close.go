@@ -96,6 +96,7 @@ func (VoteAnnounced) Kind() string { return "vote.announced" }
 func (d *decision) closeVote(s State, item ItemID, v Voting, cause CloseCause) {
 	d.emit(item, VoteClosed{v.ID, cause})
 	votes := poll.Votes{Named: v.Choices.Map(), SilentConsent: d.silentConsent(item, v)}
+
 	//exhaustive:enforce
 	switch v.Plan.Poll.Mode {
 	case poll.Secret:
@@ -104,11 +105,13 @@ func (d *decision) closeVote(s State, item ItemID, v Voting, cause CloseCause) {
 		votes.Named = s.Sealed[item].Votes[v.ID].Choices.Map()
 	case poll.NamesShownLive:
 	}
+
 	for who := range v.Voted.All() {
 		if _, ok := votes.Named[who]; !ok {
 			return // a client does not have the other ballots
 		}
 	}
+
 	result := poll.Tally(v.Plan.Poll, v.Roll, votes)
 	d.emitVoteResult(item, v, VoteCounted{Vote: v.ID, Result: result})
 	d.emit(item, VoteTallied{v.ID})
@@ -122,10 +125,12 @@ func (d *decision) cancelVote(c CancelVote) error {
 	if v.WasAnnounced() {
 		return newRefusal(BadState, string(v.State))
 	}
+
 	reason, err := cleanVoteReason(c.Reason)
 	if err == nil {
 		d.emit(c.Item, VoteCancelled{c.Vote, reason})
 	}
+
 	return err
 }
 
@@ -154,11 +159,13 @@ func (d *decision) announceVote(c AnnounceVote) error {
 	if c.Recounts != v.Recounts {
 		return newRefusal(ChangedSinceRead, "recounts")
 	}
+
 	sealed := d.state.Sealed[c.Item].Votes[c.Vote]
 	e := VoteAnnounced{Vote: c.Vote, Result: sealed.Preview(v).Result, Digest: sealed.Digest}
 	if v.Plan.Poll.Mode == poll.NamesShownAfterResult {
 		e.Choices = sealed.Choices.Map()
 	}
+
 	d.emit(c.Item, e)
 	return nil
 }
@@ -168,21 +175,25 @@ func (d *decision) endVote(c EndVote) error {
 	if !ok || v.State != AcceptingBallots {
 		return nil
 	}
+
 	if c.Full {
 		if v.Plan.AutoClose {
 			d.closeVote(d.state, c.Item, v, ClosedAllVoted)
 		}
 		return nil
 	}
+
 	if !d.isPastDeadline(v) {
 		return nil // extended in the meantime
 	}
+
 	if v.Plan.WaitForOffline && len(c.CutOff) > 0 {
 		if len(v.OfflineVoters) == 0 {
 			d.emit(c.Item, VoteHeldOpen{c.Vote, sortedPeople(c.CutOff)})
 		}
 		return nil
 	}
+
 	d.closeVote(d.state, c.Item, v, ClosedByDeadline)
 	return nil
 }
@@ -192,18 +203,22 @@ func (d *decision) countVote(c CountVote) error {
 	if !ok || v.State != PollClosed || v.Plan.Poll.Mode != poll.Secret {
 		return nil
 	}
+
 	votes := poll.Votes{BallotsIssued: v.Voted.Len()}
 	e := VoteCounted{Vote: c.Vote}
 	list := slices.Clone(c.List)
 	poll.SortBallotsByToken(list)
+
 	for _, b := range list {
 		votes.Secret = append(votes.Secret, poll.Ballot{Marks: b.Marks})
 		e.List = append(e.List, ListedBallot{hex.EncodeToString(b.Token[:]), b.Marks})
 	}
+
 	e.Result = poll.Tally(v.Plan.Poll, v.Roll, votes)
 	e.Digest = poll.BallotListDigest(c.Name, list)
 	d.emitVoteResult(c.Item, v, e)
 	d.emit(c.Item, VoteTallied{c.Vote})
+
 	return nil
 }
 
@@ -260,5 +275,6 @@ func (c Content) applyVoteEnd(e Event) (Content, bool) {
 			}
 		})
 	}
+
 	return c, false
 }

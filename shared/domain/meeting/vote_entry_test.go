@@ -31,6 +31,7 @@ func TestSecretaryCorrectsAnEntryButNoVotersOwnBallot(t *testing.T) {
 			if b, _ := w.state.BallotOf("alpha", id, member); b.Marks[0] != 0 || w.voteByID(id).Entered.Len() != 1 {
 				t.Errorf("%s: ballot %v, entered %v", mode, b, w.voteByID(id).Entered.List())
 			}
+
 			w.castVote(t, member, id, 0) // the ballot that waited on the device
 			wantRefusal(t, w, secretary, enter(member, 1), meeting.IDAlreadyUsed)
 		}
@@ -60,14 +61,17 @@ func TestPaperBallotsAreCountedInABreakAfterAVoterHasLeft(t *testing.T) {
 		w.now = w.now.Add(time.Minute)
 		w.mustDo(t, secondSecretary, c)
 	}
+
 	if v := w.voteByID(secretVoteID); !slices.Equal(v.Roll.Absent, []meeting.PersonID{viceChair}) || !v.Opened.Equal(v.Posed) {
 		t.Errorf("absent %v, posed %v, opened %v", v.Roll.Absent, v.Posed, v.Opened)
 	}
+
 	w.mustDo(t, secretary, meeting.EnterManualTally{
 		Item:  "alpha",
 		Vote:  secretVoteID,
 		Tally: poll.ManualTally{Counts: []int{1, 0, 0}, Cast: 1, Chairman: -1},
 	})
+
 	if absent := w.voteByID(secretVoteID).Roll.Absent; len(absent) != 2 {
 		t.Errorf("with one ballot, the absent are %v", absent)
 	}
@@ -94,6 +98,7 @@ func TestPaperVoteCannotBeOpenedAndIsCountedAfterItsHeadTellerHasLeft(t *testing
 		Vote:  id,
 		Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1},
 	})
+
 	if head := w.voteByID(id).HeadTeller; head != member {
 		t.Errorf("the head teller is %q", head)
 	}
@@ -109,6 +114,7 @@ func TestDelayedAnnouncementDoesNotPublishARecount(t *testing.T) {
 			Tally: poll.ManualTally{Counts: counts, Cast: 3, Chairman: -1},
 		})
 	}
+
 	wantRefusal(t, w, chair, meeting.AnnounceVote{Item: "alpha", Vote: id}, meeting.ChangedSinceRead)
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: id, Recounts: 1})
 }

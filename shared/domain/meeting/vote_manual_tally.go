@@ -49,6 +49,7 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 	if err := d.requireMayPrepareVote(c, c.Item); err != nil {
 		return err
 	}
+
 	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
 	if !ok {
 		return newRefusal(NotFound, "vote")
@@ -56,18 +57,22 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 	if err := v.Plan.checkDigest(c.PlanDigest); err != nil { // the counts are in the order of the options
 		return err
 	}
+
 	again := v.State == Tallied && v.Cause == ClosedByManualTally
 	if !again {
 		if err := d.checkFirstTally(c.Item, v); err != nil {
 			return err
 		}
 	}
+
 	v = d.updateVoteRule(c.Item, v)
 	atVote := d.state
+
 	wasHeldEarlier := d.state.wasHeldBeforeSuspension(c.Item, v)
 	if wasHeldEarlier {
 		atVote = d.state.withAttendanceAtSuspension(c.Item, v)
 	}
+
 	roll := atVote.rollOfThosePresent(c.Item, v)
 	countsLeavers := max(c.Tally.Cast, c.Tally.Issued) > roll.CountVotersPresent() // only the ballots show that they took part
 	if countsLeavers {
@@ -76,14 +81,17 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 	if len(roll.Voters) == 0 {
 		return newRefusal(NotFound, "voters")
 	}
+
 	result, err := resultOfManualTally(v.Plan.Poll, roll, c.Tally)
 	if err != nil {
 		return err
 	}
+
 	sealed := d.state.Sealed[c.Item].Votes[c.Vote]
 	if again && sealed.Counted && sealed.Result.Equal(result) && slices.Equal(v.Roll.Absent, roll.Absent) {
 		return nil
 	}
+
 	sincePosed := countsLeavers || wasHeldEarlier
 	d.emit(c.Item, VoteOpened{
 		Vote:       c.Vote,
@@ -91,10 +99,12 @@ func (d *decision) enterManualTally(c EnterManualTally) error {
 		About:      d.resolveDocumentVersion(c.Item, v.Plan.About),
 		SincePosed: sincePosed,
 	})
+
 	d.emit(c.Item, VoteClosed{c.Vote, ClosedByManualTally})
 	v.Roll = roll
 	d.emitVoteResult(c.Item, v, VoteCounted{Vote: c.Vote, Result: result})
 	d.emit(c.Item, VoteTallied{c.Vote})
+
 	return nil
 }
 
@@ -103,15 +113,18 @@ func (d *decision) checkFirstTally(item ItemID, v Voting) error {
 	if v.State != Prepared && v.State != QuestionDisplayed {
 		return newRefusal(BadState, string(v.State))
 	}
+
 	check := *d
 	manual := v
 	manual.Plan.Manual = true
+
 	if v.State == QuestionDisplayed && d.state.Phase == Paused { // tellers count during a break
 		check.state.Phase = Open
 	}
 	if v.State == QuestionDisplayed && v.Plan.Manual && d.state.Items[item].State == Suspended { // or during another item
 		check.state.Current = item
 	}
+
 	return check.checkVoteCanOpen(item, manual)
 }
 
@@ -135,10 +148,12 @@ func (d *decision) correctManualTally(c CorrectManualTally) error {
 	if len(v.Corrections) >= maxTallyCorrections {
 		return newRefusal(TooMany, "corrections")
 	}
+
 	reason, err := cleanVoteReason(c.Reason)
 	if err != nil {
 		return err
 	}
+
 	result, err := resultOfManualTally(v.Plan.Poll, v.Roll, c.Tally)
 	if err != nil {
 		return err
@@ -152,6 +167,7 @@ func (d *decision) correctManualTally(c CorrectManualTally) error {
 	if !result.Equal(v.Result) {
 		d.emit(c.Item, VoteCorrected{c.Vote, result, reason})
 	}
+
 	return nil
 }
 
@@ -165,6 +181,7 @@ func (s State) RollForManualTally(item ItemID, v Voting) poll.VoterRoll {
 			leavers = append(leavers, who)
 		}
 	}
+
 	s.Attendance = s.Attendance.WithEntry(attendance.PresenceChange{As: attendance.Present}, leavers...)
 	return s.rollOfThosePresent(item, v)
 }
@@ -191,6 +208,7 @@ func (s State) withAttendanceAtSuspension(item ItemID, v Voting) State {
 	if !s.wasSuspendedSincePosed(item, v) {
 		return s
 	}
+
 	register := attendance.Register{}
 	since := s.Items[item].SuspendedAt
 	for who, entries := range s.Attendance {
@@ -198,6 +216,7 @@ func (s State) withAttendanceAtSuspension(item ItemID, v Voting) State {
 			return e.At.After(since) && (e.As == attendance.Present || e.As == attendance.Left)
 		})
 	}
+
 	s.Attendance = register
 	return s
 }
@@ -218,12 +237,14 @@ func (s State) leftDuringPaperVote(v Voting) (out []PersonID) {
 	if v.Plan.Poll.Mode != poll.Secret || !s.wasPosedInThisSitting(v) {
 		return nil
 	}
+
 	for who, entries := range s.Attendance {
 		n := len(entries)
 		if n > 1 && entries[n-2].As == attendance.Present && entries[n-1].As == attendance.Left && entries[n-1].At.After(v.Posed) {
 			out = append(out, who)
 		}
 	}
+
 	return out
 }
 
@@ -241,6 +262,7 @@ func (s State) ItemBeingCounted() (item ItemID, isTallied bool) {
 			}
 		}
 	}
+
 	return item, false
 }
 

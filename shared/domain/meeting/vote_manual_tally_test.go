@@ -15,6 +15,7 @@ func TestShowOfHands(t *testing.T) {
 	plan := w.voteByID(liveResultsVoteID).Plan
 	plan.Poll.Rule.Base = poll.OfPresent // so that one of two is a tie
 	w.mustDo(t, secretary, prepareOnAlpha(liveResultsVoteID, plan))
+
 	enter := func(f poll.ManualTally) error {
 		_, err := w.do(secretary, meeting.EnterManualTally{Item: "alpha", Vote: liveResultsVoteID, Tally: f})
 		return err
@@ -30,6 +31,7 @@ func TestShowOfHands(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
+
 	w.mark(t, attendance.Left, member)
 	if err := enter(newShowOfHandsTally(3, 0, 0)); refusalCode(err) != meeting.Invalid {
 		t.Errorf("three hands of two who are there: %v", err)
@@ -37,18 +39,22 @@ func TestShowOfHands(t *testing.T) {
 	if err := enter(newShowOfHandsTally(1, 1, 0)); err != nil {
 		t.Fatal(err)
 	}
+
 	v := w.voteByID(liveResultsVoteID)
 	if v.State != meeting.Tallied || v.Cause != meeting.ClosedByManualTally || v.Plan.About.Version != 1 || v.Result.Verdict != "" {
 		t.Fatalf("%+v", v)
 	}
+
 	r := w.state.Sealed["alpha"].Votes[liveResultsVoteID].Result
 	if r.Reason != poll.TiedChairmanDidNotVote || r.Absent != 1 || r.NotVoted != 0 {
 		t.Errorf("%+v", r)
 	}
+
 	if err := enter(poll.ManualTally{Counts: []int{1, 1, 0}, Cast: 2, Chairman: 0}); err != nil {
 		// re-entered before the result is announced
 		t.Fatal(err)
 	}
+
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveResultsVoteID, Recounts: 1})
 	if r := w.voteByID(liveResultsVoteID).Result; r.Reason != poll.ChairmanVotedFor || !r.NeedsConfirmation {
 		t.Errorf("%+v", r)
@@ -56,10 +62,12 @@ func TestShowOfHands(t *testing.T) {
 	if err := enter(newShowOfHandsTally(2, 0, 0)); refusalCode(err) != meeting.BadState {
 		t.Errorf("entered after the announcement: %v", err)
 	}
+
 	correct := meeting.CorrectManualTally{Item: "alpha", Vote: liveResultsVoteID, Tally: newShowOfHandsTally(2, 0, 0), Reason: "Đếm lại"}
 	if _, err := w.do(secretary, correct); refusalCode(err) != meeting.NotAllowed {
 		t.Errorf("corrected by the secretary alone: %v", err)
 	}
+
 	w.mustDo(t, secondSecretary, correct) // on the chair's instruction
 	v = w.voteByID(liveResultsVoteID)
 	if v.Result.For != 2 ||
@@ -69,6 +77,7 @@ func TestShowOfHands(t *testing.T) {
 		v.Corrections[0].Reason != "Đếm lại" {
 		t.Errorf("%+v", v)
 	}
+
 	silent := correct
 	silent.Reason = " "
 	if _, err := w.do(chair, silent); refusalCode(err) != meeting.NeedsReason {
@@ -79,14 +88,17 @@ func TestShowOfHands(t *testing.T) {
 func TestManualTallyCannotOverwriteElectronicBallots(t *testing.T) {
 	w := newMeetingWithOpenVote(t, liveResultsVoteID)
 	w.castVote(t, chair, liveResultsVoteID, 0)
+
 	enter := meeting.EnterManualTally{Item: "alpha", Vote: liveResultsVoteID, Tally: newShowOfHandsTally(0, 3, 0)}
 	if _, err := w.do(secretary, enter); refusalCode(err) != meeting.BadState {
 		t.Errorf("while it is open: %v", err)
 	}
+
 	w.mustDo(t, chair, meeting.CloseVote{Item: "alpha", Vote: liveResultsVoteID})
 	if _, err := w.do(secretary, enter); refusalCode(err) != meeting.BadState {
 		t.Errorf("when it is counted: %v", err)
 	}
+
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveResultsVoteID})
 	_, err := w.do(chair, meeting.CorrectManualTally{
 		Item:   "alpha",
@@ -117,6 +129,7 @@ func TestConfidenceVoteWithPaperBallots(t *testing.T) {
 	plan.Poll.Options = []poll.Option{{Label: "A"}, {Label: "B"}}
 	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "paper", Plan: plan})
 	figures := func(rows ...[]int) poll.ManualTally { return poll.ManualTally{Grades: rows, Cast: 3, Chairman: -1} }
+
 	enter := func(f poll.ManualTally) error {
 		_, err := w.do(secretary, meeting.EnterManualTally{Item: "alpha", Vote: "paper", Tally: f})
 		return err
@@ -127,10 +140,12 @@ func TestConfidenceVoteWithPaperBallots(t *testing.T) {
 	if err := enter(figures([]int{3, 0, 0}, []int{0, 1, 2})); err != nil {
 		t.Fatal(err)
 	}
+
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: "paper"})
 	correct := meeting.CorrectManualTally{Item: "alpha", Vote: "paper", Tally: figures([]int{3, 0, 0}, []int{1, 1, 1}), Reason: "Đếm lại"}
 	w.mustDo(t, chair, correct)
 	w.mustDo(t, chair, correct) // repeating it is a no-op
+
 	v := w.voteByID("paper")
 	if len(v.Corrections) != 1 ||
 		v.Corrections[0].Result.Options[1].Mark != "removal_vote" ||
@@ -152,6 +167,7 @@ func TestDelayedCommandsDoNotActOnAChangedVote(t *testing.T) {
 			return meeting.EnterManualTally{Item: "alpha", Vote: liveResultsVoteID, Tally: newShowOfHandsTally(2, 1, 0), PlanDigest: d}
 		},
 	}
+
 	for name, c := range map[string]struct {
 		edit func(*meeting.VotePlan)
 		want meeting.Code
@@ -191,10 +207,12 @@ func TestPaperBallotsAreCountedInTheirSitting(t *testing.T) {
 	if _, err := w.do(chair, meeting.EndSitting{}); refusalCode(err) != meeting.TallyMissing {
 		t.Fatalf("ending the sitting: %v", err)
 	}
+
 	w.mustDo(t, secretary, meeting.EnterManualTally{Item: "alpha", Vote: secretVoteID, Tally: newShowOfHandsTally(2, 1, 0)})
 	if _, err := w.do(chair, meeting.EndSitting{}); refusalCode(err) != meeting.TallyMissing {
 		t.Fatalf("ending the sitting before the announcement: %v", err)
 	}
+
 	w.mustDo(t, chair, meeting.SetItemState{Item: "alpha", To: meeting.Running})
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: secretVoteID})
 	w.mustDo(t, chair, meeting.EndSitting{})
@@ -207,6 +225,7 @@ func TestCountsEnteredDuringAnotherItemKeepTheVotersOfThatTime(t *testing.T) {
 		plan.Manual = true
 		w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: id, Plan: plan})
 		w.mustDo(t, secretary, meeting.AppointTellers{Item: "alpha", Vote: id, People: []meeting.PersonID{member}})
+
 		for _, c := range []meeting.Command{
 			meeting.RecordPresence{People: []meeting.PersonID{viceChair}, As: attendance.Absent},
 			meeting.PoseVote{Item: "alpha", Vote: id},
@@ -220,15 +239,18 @@ func TestCountsEnteredDuringAnotherItemKeepTheVotersOfThatTime(t *testing.T) {
 			w.now = w.now.Add(time.Minute)
 			w.mustDo(t, secondSecretary, c)
 		}
+
 		if v := w.voteByID(id); !slices.Equal(v.Roll.Absent, []meeting.PersonID{viceChair}) || !v.Opened.Equal(v.Posed) {
 			t.Errorf("%s: absent %v, posed %v, opened %v", id, v.Roll.Absent, v.Posed, v.Opened)
 		}
+
 		// A third ballot shows that the late check-in was only forgotten.
 		w.mustDo(t, secretary, meeting.EnterManualTally{
 			Item:  "alpha",
 			Vote:  id,
 			Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1},
 		})
+
 		if absent := w.voteByID(id).Roll.Absent; len(absent) != 0 {
 			t.Errorf("%s: with three ballots, the absent are %v", id, absent)
 		}
@@ -242,6 +264,7 @@ func TestShowOfHandsAfterItsItemResumesCountsThosePresent(t *testing.T) {
 		plan := w.voteByID(id).Plan
 		plan.Manual = true
 		w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: id, Plan: plan})
+
 		for _, c := range []meeting.Command{
 			meeting.PoseVote{Item: "alpha", Vote: id},
 			meeting.SetItemState{Item: "gamma", To: meeting.Running},
@@ -252,6 +275,7 @@ func TestShowOfHandsAfterItsItemResumesCountsThosePresent(t *testing.T) {
 			w.now = w.now.Add(time.Minute)
 			w.mustDo(t, secondSecretary, c)
 		}
+
 		if absent := w.voteByID(id).Roll.Absent; len(absent) != wantAbsent {
 			t.Errorf("with %d hands, the absent are %v", cast, absent)
 		}

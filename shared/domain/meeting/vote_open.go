@@ -90,16 +90,19 @@ func (d *decision) checkVoteCanOpen(item ItemID, v Voting) error {
 			return newRefusal(BadState, "item is not running")
 		}
 	}
+
 	if _, ok := d.state.Contents[item].ActiveVote(); ok {
 		return newRefusal(InUse, "vote")
 	}
 	if !v.Plan.InAdvance && d.state.itemWithOpenRoomVote() != "" {
 		return newRefusal(InUse, "vote")
 	}
+
 	attends := func(who PersonID) bool { // a teller may leave between the count and its entry
 		return d.state.IsPresent(who) || v.Plan.Manual && slices.Contains(d.state.leftDuringPaperVote(v), who) ||
 			d.state.withAttendanceAtSuspension(item, v).IsPresent(who)
 	}
+
 	return cmp.Or(d.state.Contents[item].CheckMatter(v), d.checkFileCanBeAdopted(item, v), d.checkVoteFitsBody(item, v.Plan),
 		d.state.checkTellers(item, v.Plan, v.Tellers, attends))
 }
@@ -126,6 +129,7 @@ func (d *decision) showVoteQuestion(c PoseVote) error {
 	if err := cmp.Or(v.Plan.checkDigest(c.PlanDigest), d.checkVoteCanOpen(c.Item, v)); err != nil {
 		return err
 	}
+
 	d.updateVoteRule(c.Item, v)
 	d.presentVotedVersion(c.Item, v)
 	d.emit(c.Item, VotePosed{c.Vote})
@@ -163,11 +167,14 @@ func (d *decision) openVote(c OpenVote) error {
 	if v.Plan.Manual {
 		return newRefusal(BadState, "manual")
 	}
+
 	if len(c.Key) > maxVoteKeyLen {
 		return newRefusal(Invalid, "key")
 	}
+
 	v = d.updateVoteRule(c.Item, v)
 	d.presentVotedVersion(c.Item, v)
+
 	e := VoteOpened{
 		Vote:     c.Vote,
 		Roll:     d.state.CurrentVoterRoll(c.Item, v.Plan),
@@ -177,14 +184,17 @@ func (d *decision) openVote(c OpenVote) error {
 	if len(e.Roll.Voters) == 0 {
 		return newRefusal(NotFound, "voters")
 	}
+
 	if v.Plan.Seconds > 0 {
 		e.Deadline = d.now.Add(secondsToDuration(v.Plan.Seconds)).UTC()
 	} else if !e.Deadline.IsZero() && !d.now.Before(e.Deadline) && (!v.Plan.InAdvance || !d.actor.IsClockInDoubt) {
 		return newRefusal(BadState, "until")
 	}
+
 	if v.Plan.Poll.Mode == poll.Secret {
 		e.Key = c.Key
 	}
+
 	d.emit(c.Item, e)
 	return nil
 }
@@ -208,6 +218,7 @@ func (d *decision) extendVote(c ExtendVote) error {
 	if v.State != AcceptingBallots {
 		return newRefusal(BadState, string(v.State))
 	}
+
 	c.Until = c.Until.UTC()
 	if v.Deadline.Equal(c.Until) {
 		return nil
@@ -218,6 +229,7 @@ func (d *decision) extendVote(c ExtendVote) error {
 	if v.Plan.CountsSilenceAsConsent() && (v.Deadline.IsZero() || c.Until.Before(v.Deadline)) {
 		return newRefusal(Invalid, "until") // the voters were told how long they have to object
 	}
+
 	d.emit(c.Item, VoteExtended{c.Vote, c.Until})
 	return nil
 }
@@ -246,6 +258,7 @@ func (c Content) deferAdoption(vote VoteID) Content {
 			})
 		}
 	}
+
 	return c
 }
 
@@ -263,13 +276,16 @@ func (c Content) applyVoteOpening(e Event) (Content, bool) {
 			v.Opened = e.At
 			v.Deadline = b.Deadline
 			v.Key = b.Key
+
 			if b.SincePosed {
 				v.Opened = v.Posed
 			}
+
 			v.Plan.About = b.About
 			v.AbsentAtOpening = b.Roll.Absent
 			doc, _ := c.Document(b.About.Document)
 			v.TextVersion = doc.LatestVersion().Number
+
 			if v.Order == 0 { // a manual tally that is entered again keeps its place
 				v.Order = len(c.openedVotes()) + 1
 			} else {
@@ -284,5 +300,6 @@ func (c Content) applyVoteOpening(e Event) (Content, bool) {
 			v.OfflineVoters = nil
 		})
 	}
+
 	return c, false
 }

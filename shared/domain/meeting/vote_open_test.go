@@ -11,6 +11,7 @@ func TestExtendVoteChecksTheNewDeadline(t *testing.T) {
 	w := newMeetingWithOpenVote(t, liveResultsVoteID)
 	deadline := w.now.Add(time.Hour)
 	w.mustDo(t, chair, meeting.ExtendVote{Item: "alpha", Vote: liveResultsVoteID, Until: deadline})
+
 	for name, c := range map[string]struct {
 		at, until time.Time
 		code      meeting.Code
@@ -34,6 +35,7 @@ func TestExtendVoteChecksTheNewDeadline(t *testing.T) {
 			t.Errorf("%s: got %d events, error %v; want %d events, code %q", name, len(events), err, c.events, c.code)
 			continue
 		}
+
 		for _, e := range events {
 			if v, _ := meeting.Apply(w.state, e).Contents["alpha"].FindVote(liveResultsVoteID); !v.Deadline.Equal(c.until) {
 				t.Errorf("%s: deadline is %v, want %v", name, v.Deadline, c.until)

@@ -84,10 +84,12 @@ func (d *decision) prepareVote(c PrepareVote) error {
 	if i := d.state.Items[c.Item]; i.State == Postponed || i.State == Withdrawn {
 		return newRefusal(BadState, string(i.State))
 	}
+
 	plan, err := d.normalizeVotePlan(c.Item, c.Plan)
 	if err != nil {
 		return err
 	}
+
 	content := d.state.Contents[c.Item]
 	v, exists := content.FindVote(c.Vote)
 	switch {
@@ -102,6 +104,7 @@ func (d *decision) prepareVote(c PrepareVote) error {
 	case content.MatterOf(Voting{ID: c.Vote, Plan: plan}).IsSettled():
 		return newRefusal(MatterSettled, "about")
 	}
+
 	d.emit(c.Item, VotePrepared{Vote: c.Vote, Plan: plan})
 	return nil
 }
@@ -114,11 +117,13 @@ func (d *decision) normalizeVotePlan(item ItemID, p VotePlan) (VotePlan, error) 
 	if p.Template != "" && !text.ValidID(p.Template) {
 		return p, newRefusal(Invalid, "template")
 	}
+
 	var what string
 	p.Poll, what = p.Poll.Normalize()
 	if what != "" {
 		return p, newRefusal(Invalid, what)
 	}
+
 	p.Kind = cmp.Or(p.Kind, Procedural)
 	if err := cmp.Or(p.checkKind(), d.checkVotePageRef(item, p.About)); err != nil {
 		return p, err
@@ -126,16 +131,20 @@ func (d *decision) normalizeVotePlan(item ItemID, p VotePlan) (VotePlan, error) 
 	if err := d.checkEligibleVoters(p); err != nil {
 		return p, err
 	}
+
 	p.Named = sortedPeople(p.Named)
 	p.Poll.Rule.WithoutBody = lacksBody(p.Poll.Rule, d.actor.Roster, d.state.Body)
 	p.KeepDefaultRule = p.Poll.Rule.Set == poll.RuleSetCommittee && len(d.actor.Roster.RulesFor(d.state.Body)) > 0
+
 	if p.Seconds < 0 || p.Seconds > int(MaxVoteDuration.Seconds()) || !isPlausibleTime(p.Until) || p.Seconds > 0 && !p.Until.IsZero() {
 		return p, newRefusal(Invalid, "seconds")
 	}
+
 	p.Until = p.Until.UTC()
 	if p.InAdvance && p.Poll.Mode == poll.Secret && p.AutoClose {
 		return p, newRefusal(Invalid, "auto_close") // closing on the last ballot would reveal when it was cast
 	}
+
 	return p, nil
 }
 
@@ -148,11 +157,13 @@ func (p VotePlan) checkKind() error {
 	case p.Kind == Amendment && p.draft() == "":
 		return newRefusal(Invalid, "about")
 	}
+
 	for i, o := range p.Poll.Options {
 		if p.fillsSeats() && o.IsAmong(p.Poll.Options[:i]) {
 			return newRefusal(DuplicateCandidate, "options")
 		}
 	}
+
 	return nil
 }
 
@@ -163,11 +174,13 @@ func (d *decision) checkEligibleVoters(p VotePlan) error {
 	if (p.Electors == NamedElectors) != (len(p.Named) > 0) || len(p.Named) > MaxParticipants {
 		return newRefusal(Invalid, "named")
 	}
+
 	for _, who := range p.Named {
 		if _, ok := d.state.People[who]; !ok {
 			return newRefusal(NotFound, "named")
 		}
 	}
+
 	return nil
 }
 
@@ -175,10 +188,12 @@ func (d *decision) checkVotePageRef(item ItemID, ref PageRef) error {
 	if ref == (PageRef{}) {
 		return nil
 	}
+
 	doc, ok := d.state.Contents[item].Document(ref.Document)
 	if !ok {
 		return newRefusal(NotFound, "document")
 	}
+
 	v, ok := doc.Version(ref.Version)
 	if !ok {
 		return newRefusal(NotFound, "version")
@@ -186,6 +201,7 @@ func (d *decision) checkVotePageRef(item ItemID, ref PageRef) error {
 	if ref.Page < 0 || ref.Page > v.Pages {
 		return newRefusal(Invalid, "page")
 	}
+
 	return nil
 }
 
@@ -193,6 +209,7 @@ func (d *decision) removeVote(c RemoveVote) error {
 	if err := d.requireMayPrepareVote(c, c.Item); err != nil {
 		return err
 	}
+
 	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
 	if !ok {
 		return nil
@@ -200,6 +217,7 @@ func (d *decision) removeVote(c RemoveVote) error {
 	if v.State != Prepared && v.State != QuestionDisplayed {
 		return newRefusal(BadState, string(v.State))
 	}
+
 	d.emit(c.Item, VoteRemoved{c.Vote})
 	return nil
 }
@@ -240,6 +258,7 @@ func (d *decision) appointTellers(c AppointTellers) error {
 	if err := d.requireMayPrepareVote(c, c.Item); err != nil {
 		return err
 	}
+
 	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
 	people := sortedPeople(c.People)
 	switch {
@@ -254,10 +273,12 @@ func (d *decision) appointTellers(c AppointTellers) error {
 	case v.State.IsVoid() || v.State == Announced && len(v.Tellers) > 0:
 		return newRefusal(BadState, string(v.State))
 	}
+
 	attends := func(who PersonID) bool { return v.isUnopened() || d.state.attendedCount(who, v) } // the opening checks again
 	if err := d.state.checkTellers(c.Item, v.Plan, people, attends); err != nil {
 		return err
 	}
+
 	d.emit(c.Item, TellersAppointed{c.Vote, people, c.Head})
 	return nil
 }
@@ -300,5 +321,6 @@ func (c Content) applyVotePreparation(e Event) (Content, bool) {
 		c.Votes = slices.DeleteFunc(slices.Clone(c.Votes), func(v Voting) bool { return v.ID == b.Vote })
 		return c, true
 	}
+
 	return c, false
 }

@@ -40,6 +40,7 @@ func TestInvalidVotePlansAreRefused(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
+
 	long := newVotePlan(poll.NamesShownLive)
 	long.Question = strings.Repeat("ă", meeting.MaxQuestion)
 	w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: "long", Plan: long})
@@ -68,6 +69,7 @@ func TestVotePermissions(t *testing.T) {
 	note("tallied")
 	w.mustDo(t, chair, meeting.AnnounceVote{Item: "alpha", Vote: liveResultsVoteID})
 	note("announced")
+
 	var out strings.Builder
 	for i, c := range sampleVoteCommands(liveResultsVoteID) {
 		title := c.Kind()
@@ -79,5 +81,6 @@ func TestVotePermissions(t *testing.T) {
 			return commandPermissionOutcome(states[state], who, c)
 		})
 	}
+
 	checkGolden(t, "votes.txt", out.String())
 }

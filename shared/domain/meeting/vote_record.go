@@ -36,11 +36,13 @@ func (s State) BuildVoteRecord(item ItemID, v Voting) VoteRecord {
 	if doc, ok := s.Contents[item].Document(v.Plan.About.Document); ok {
 		r.About = doc.Title
 	}
+
 	who := append(v.Roll.People(), r.Presiding, r.Secretary)
 	who = append(who, v.Tellers...)
 	for _, o := range v.Plan.Poll.Options {
 		who = append(who, o.Person)
 	}
+
 	for _, id := range sortedPeople(who) {
 		if p, ok := s.Person(id); ok {
 			r.People = append(r.People, Participant{
@@ -53,6 +55,7 @@ func (s State) BuildVoteRecord(item ItemID, v Voting) VoteRecord {
 			})
 		}
 	}
+
 	return r
 }
 
@@ -75,9 +78,11 @@ func (s State) MinuteTaker() PersonID {
 			all = append(all, p)
 		}
 	}
+
 	if len(all) == 0 {
 		return ""
 	}
+
 	text.SortPeople(all, func(p Participant) (int, string, string) { return p.Order, p.Name, string(p.Person) })
 	return all[0].Person
 }

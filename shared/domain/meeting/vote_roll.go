@@ -34,6 +34,7 @@ func (s State) WhyMayNotVote(who PersonID, item ItemID, v Voting) Code {
 	if v.Plan.allowsStandIns() {
 		seat = cmp.Or(s.People[who].StandInFor, who)
 	}
+
 	holder := v.Roll.Holder(seat)
 	switch {
 	case !s.MaySeeItem(who, item):
@@ -49,6 +50,7 @@ func (s State) WhyMayNotVote(who PersonID, item ItemID, v Voting) Code {
 	case holder != who || !v.Plan.InAdvance && !s.IsPresent(who):
 		return NotPresent
 	}
+
 	return ""
 }
 
@@ -60,6 +62,7 @@ func (p VotePlan) isElector(person Participant) bool {
 	if person.Person == "" || person.HasRole(Projector) || person.StandInFor != "" {
 		return false
 	}
+
 	switch p.Electors {
 	case Members:
 		return person.Member
@@ -68,6 +71,7 @@ func (p VotePlan) isElector(person Participant) bool {
 	case NamedElectors:
 		return containsSorted(p.Named, person.Person)
 	}
+
 	return false
 }
 
@@ -94,6 +98,7 @@ func (s State) voteBase(item ItemID, p VotePlan) poll.VoterRoll {
 		} else if p.isElector(person) && (seesItem(id) || slices.ContainsFunc(standIns[id], seesItem)) {
 			r.Voters = append(r.Voters, id)
 		}
+
 		if person.Member {
 			r.Members = append(r.Members, id)
 		}
@@ -101,6 +106,7 @@ func (s State) voteBase(item ItemID, p VotePlan) poll.VoterRoll {
 			r.Chairman = id
 		}
 	}
+
 	return r
 }
 
@@ -109,12 +115,14 @@ func (s State) standInsBySeat(p VotePlan) map[PersonID][]PersonID {
 	if !p.allowsStandIns() {
 		return nil
 	}
+
 	out := map[PersonID][]PersonID{}
 	for id, person := range s.People {
 		if seat := person.StandInFor; s.People[seat].Member {
 			out[seat] = sortedPeople(append(out[seat], id))
 		}
 	}
+
 	return out
 }
 
@@ -136,6 +144,7 @@ func (s State) withCurrentHolders(item ItemID, v Voting) poll.VoterRoll {
 	if v.Plan.InAdvance {
 		return r
 	}
+
 	r.Absent = nil
 	for _, seat := range r.Seats() {
 		holder := v.Roll.Holder(seat)
@@ -147,6 +156,7 @@ func (s State) withCurrentHolders(item ItemID, v Voting) poll.VoterRoll {
 				}
 			}
 		}
+
 		if present := cmp.Or(holder, seat); present != r.Holder(seat) {
 			r = r.WithHolder(seat, present)
 		}
@@ -154,6 +164,7 @@ func (s State) withCurrentHolders(item ItemID, v Voting) poll.VoterRoll {
 			r.Absent = append(r.Absent, seat)
 		}
 	}
+
 	return r
 }
 
@@ -175,10 +186,12 @@ func (d *decision) updateRollOfOpenVote(c Command) error {
 	if !isOpen || v.Plan.InAdvance || !slices.ContainsFunc(d.events, mayAffectVoterRoll) {
 		return nil
 	}
+
 	after := d.state
 	for _, e := range d.events {
 		after = Apply(after, e)
 	}
+
 	switch c.(type) {
 	case TakeOver, Reassign, RecordPresence: // the last is frequent, and cannot change the base
 	default:
@@ -186,12 +199,14 @@ func (d *decision) updateRollOfOpenVote(c Command) error {
 			return newRefusal(VoteIsOpen, c.Kind())
 		}
 	}
+
 	roll := after.withCurrentHolders(item, v)
 	for _, seat := range roll.Seats() {
 		if holder := roll.Holder(seat); holder != v.Roll.Holder(seat) {
 			d.emit(item, VoteSeatChanged{v.ID, seat, holder})
 		}
 	}
+
 	return nil
 }
 

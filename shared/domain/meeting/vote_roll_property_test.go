@@ -56,6 +56,7 @@ func (o *rollOracle) currentBase() map[meeting.PersonID]bool {
 			out[who] = votes
 		}
 	}
+
 	return out
 }
 
@@ -75,6 +76,7 @@ func (o *rollOracle) changeRoll() {
 	if !o.try(secretary, c) {
 		return
 	}
+
 	switch c := c.(type) {
 	case meeting.RecordPresence:
 		o.present[c.People[0]] = as == attendance.Present
@@ -89,6 +91,7 @@ func (o *rollOracle) changeRoll() {
 	case meeting.WithdrawRecusal:
 		o.recused[who] = false
 	}
+
 	o.noteChange(who, standIn, wasPresent[who], before)
 	if o.vote != "" && !maps.Equal(o.base, o.currentBase()) {
 		o.t.Fatalf("%+v changed the base of an open vote", c)
@@ -127,6 +130,7 @@ func (o *rollOracle) prepare(id meeting.VoteID) bool {
 	p.Poll.Rule = o.rule
 	p.AllowLate = oneOf(o, true, true, false)
 	p.Poll.AllowChanges = p.Poll.Mode == poll.NamesShownLive
+
 	p.Kind = oneOf(o, meeting.Procedural, meeting.Election, meeting.Amendment, meeting.Amendment, meeting.Adoption)
 	switch p.Kind {
 	case meeting.Procedural:
@@ -143,6 +147,7 @@ func (o *rollOracle) prepare(id meeting.VoteID) bool {
 	default:
 		p.About.Document = "annex"
 	}
+
 	return o.try(secretary, prepareOnAlpha(id, p))
 }
 
@@ -150,18 +155,22 @@ func (o *rollOracle) open(id meeting.VoteID) bool {
 	if !o.prepare(id) || !o.try(chair, meeting.OpenVote{Item: "alpha", Vote: id}) {
 		return false
 	}
+
 	o.vote = id
 	o.plan = o.w.voteByID(id).Plan
 	if o.plan.Kind == meeting.Election {
 		o.round = id
 	}
+
 	o.voterBySeat = map[meeting.PersonID]meeting.PersonID{}
 	o.heldAtOpen = map[meeting.PersonID]bool{}
 	o.favourite = oneOf(o, 0, 0, 0, 1)
+
 	o.base = o.currentBase()
 	for seat := range o.base {
 		o.heldAtOpen[seat] = o.isAttended(seat)
 	}
+
 	return true
 }
 
@@ -192,11 +201,13 @@ func (o *rollOracle) cast() {
 	who := oneOf(o, chair, viceChair, member, "m7", delegate, "m4", "m5", "m6", "m8", "s1", "s2")
 	sender := oneOf(o, who, secretary)
 	seat := cmp.Or(o.people[who].StandInFor, who)
+
 	var c meeting.Command = meeting.CastVote{Item: "alpha", Vote: o.vote, Person: who, Ballot: o.ballot()}
 	if o.plan.Poll.Mode == poll.Secret {
 		sender = who
 		c = meeting.TakeBallot{Item: "alpha", Vote: o.vote}
 	}
+
 	mayUseSeat := o.present[who] && o.base[seat] && (o.plan.AllowLate || o.heldAtOpen[seat])
 	if before := len(o.w.events); !o.try(sender, c) || len(o.w.events) == before {
 		if mayUseSeat && who == seat && o.voterBySeat[seat] == "" {
@@ -204,10 +215,12 @@ func (o *rollOracle) cast() {
 		}
 		return
 	}
+
 	isOwnBallot := o.voterBySeat[seat] == who || o.voterBySeat[seat] == "" && !o.hasVoted(who)
 	if !mayUseSeat || !isOwnBallot || who != seat && !o.plan.Poll.Rule.StandIns {
 		o.t.Fatalf("%s voted for seat %s; present %v, base %v, voters %v", who, seat, o.present, o.base, o.voterBySeat)
 	}
+
 	o.voterBySeat[seat] = who
 	o.reach(c.Kind()+" by a stand-in", who != seat)
 	o.reach("late arrival", !o.heldAtOpen[seat])
@@ -225,6 +238,7 @@ func (o *rollOracle) closeAndCompare() {
 		if who == "" {
 			continue
 		}
+
 		count.List = append(count.List, poll.ListedBallot{Token: [32]byte{byte(len(count.List))}, Marks: o.ballot().Marks})
 		o.reach("voter left", !o.present[who])
 		o.reach("mandate ended after voting", who != seat && o.people[who].StandInFor != seat)
@@ -232,12 +246,15 @@ func (o *rollOracle) closeAndCompare() {
 			o.t.Fatalf("%s voted, but did not attend", who)
 		}
 	}
+
 	o.w.mustDo(o.t, chair, meeting.CloseVote{Item: "alpha", Vote: o.vote})
 	o.w.doAsServer(o.t, count)
+
 	r := o.w.castAndAnnounce(o.t, o.vote)
 	if r.Cast != len(o.voterBySeat) || r.Cast > r.Base || r.Present != present || r.Rule.Base == poll.OfMembers && r.Base != len(o.base) {
 		o.t.Fatalf("result %+v; want %d present, base %v, voters %v", r, present, o.base, o.voterBySeat)
 	}
+
 	o.vote = ""
 }
 
@@ -254,13 +271,16 @@ func playRandomMeeting(t *testing.T, body org.BodyID, seed uint64) map[string]bo
 		present: map[meeting.PersonID]bool{delegate: true},
 		recused: map[meeting.PersonID]bool{},
 	}
+
 	for _, who := range sevenMembers {
 		o.present[who] = true
 	}
+
 	o.rule, _ = poll.BuiltinRule(poll.RuleSetCouncil)
 	if body == "committee" {
 		o.rule = poll.RuleFromRoster(w.room.VotingRules["own"])
 	}
+
 	ledger := newMatterLedger(o.reached)
 	for n := range 20 {
 		id := meeting.VoteID(fmt.Sprint("v", n))
@@ -268,6 +288,7 @@ func playRandomMeeting(t *testing.T, body org.BodyID, seed uint64) map[string]bo
 		for range 5 {
 			oneOf(o, o.changeRoll, o.changeRoll, o.changeRoll, o.replaceDraft)()
 		}
+
 		o.recordMembership()
 		if o.open(id) {
 			for range 50 {
@@ -276,14 +297,18 @@ func playRandomMeeting(t *testing.T, body org.BodyID, seed uint64) map[string]bo
 			o.replaceDraft()
 			o.closeAndCompare()
 		}
+
 		if o.rnd.IntN(4) == 0 {
 			o.try(chair, annulOnAlpha(oneOf(o, id, meeting.VoteID(fmt.Sprint("v", o.rnd.IntN(n+1))))))
 		}
+
 		for _, e := range w.events[seen:] {
 			ledger.record(t, e)
 		}
+
 		ledger.check(t, w.state.Contents["alpha"])
 	}
+
 	return o.reached
 }
 
@@ -295,6 +320,7 @@ func TestRandomMeetingsOfTwoBodies(t *testing.T) { // [Q2] [Q19] [Q20] [Q21]
 		"member added", "member removed", "participant.set vote_is_open", "participant.remove vote_is_open",
 		"mandate begins", "mandate ends",
 	}
+
 	var meetings []map[string]bool
 	for _, body := range []org.BodyID{"committee", "council"} {
 		complete := 0
@@ -307,11 +333,13 @@ func TestRandomMeetingsOfTwoBodies(t *testing.T) { // [Q2] [Q19] [Q20] [Q21]
 				}
 			})
 		}
+
 		t.Logf("%d meetings of the %s reached all of %q", complete, body, together)
 		if complete < 5 {
 			t.Error("want at least 5")
 		}
 	}
+
 	for _, name := range []string{"late arrival", "voter left", "mandate ended after voting", "voter who is no member",
 		"vote.cast by a stand-in", "vote.cast not_present", "vote.cast seat_taken", "vote.cast arrived_too_late",
 		"vote.take_ballot by a stand-in", "vote.take_ballot not_present", "vote.take_ballot seat_taken",

@@ -62,12 +62,14 @@ func TestAbsentMembersMakeNoQuorum(t *testing.T) { // [Q2]
 	w.mark(t, attendance.Absent, "m5")
 	w.mark(t, attendance.AttendsByPhone, "m6")
 	w.openWithPlan(t, "v", planWithLateArrivals())
+
 	for _, who := range sevenMembers[4:] {
 		cast := voteInFavour
 		cast.Person = who
 		wantRefusal(t, w, who, cast, meeting.NotPresent)
 		wantRefusal(t, w, secretary, cast, meeting.NotPresent)
 	}
+
 	if r := w.castAndAnnounce(t, "v", 0, 0, 0, 0); r.Reason != poll.NoQuorum || r.Present != 4 || w.state.AttendanceAt(1)["m5"].Attended {
 		t.Errorf("%+v", r)
 	}
@@ -80,6 +82,7 @@ func TestChangeOfBaseWaitsForTheOpenVote(t *testing.T) { // [Q2]
 	noChairman := w.state.People[chair]
 	withdraw := meeting.WithdrawRecusal{Item: "alpha", Person: "m7"}
 	noChairman.Chairman = false
+
 	for _, c := range []meeting.Command{
 		setMember("m8"), setMember(delegate), setStandIn("m4", "m5"), meeting.RemoveParticipant{Person: "m4"}, recuse("m4"), withdraw,
 		meeting.SetParticipant{Participant: noChairman},
@@ -87,6 +90,7 @@ func TestChangeOfBaseWaitsForTheOpenVote(t *testing.T) { // [Q2]
 	} {
 		wantRefusal(t, w, secretary, c, meeting.VoteIsOpen)
 	}
+
 	w.mustDo(t, chair, meeting.CancelVote{Item: "alpha", Vote: "v", Reason: "Thiếu một thành viên"})
 	w.mustDo(t, secretary, withdraw)
 	w.mustDo(t, secretary, setMember("m8"))
@@ -130,6 +134,7 @@ func TestAttendanceCannotContradictABallot(t *testing.T) { // [C20] [C37]
 	if all := w.state.AttendanceAt(1); !all[member].Attended || all[member].Left.IsZero() || all["m7"].Attended {
 		t.Errorf("the voter has %+v, the other member %+v", all[member], all["m7"])
 	}
+
 	w.mustDo(t, chair, meeting.EndSitting{})
 	absent := meeting.RecordPresence{People: []meeting.PersonID{member}, As: attendance.Absent, Sitting: 1}
 	wantRefusal(t, w, secretary, absent, meeting.PersonVoted)
@@ -167,9 +172,11 @@ func TestSilenceIsConsentOnlyAfterTheDeadline(t *testing.T) { // [Q2]
 			if c.rule {
 				wantRefusal(t, w, secretary, meeting.ExtendVote{Item: "alpha", Vote: "v", Until: w.now.Add(time.Minute)}, meeting.Invalid)
 			}
+
 			w.castVote(t, chair, "v", 1)
 			w.castVote(t, viceChair, "v", 0)
 			w.now = w.now.Add(c.wait)
+
 			r := w.castAndAnnounce(t, "v")
 			if !slices.Equal(r.SilentConsent, c.want) || r.Base != 7 || r.Cast != 2 || (r.Verdict == poll.Passed) != (c.want != nil) {
 				t.Errorf("%+v", r)

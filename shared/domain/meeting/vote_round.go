@@ -40,6 +40,7 @@ func (d *decision) repeatVote(c RepeatVote) error {
 	if err := d.requireMayPrepareVote(c, c.Item); err != nil {
 		return err
 	}
+
 	content := d.state.Contents[c.Item]
 	v, ok := content.FindVote(c.Vote)
 	again, exists := content.FindVote(c.NewID)
@@ -53,9 +54,11 @@ func (d *decision) repeatVote(c RepeatVote) error {
 	case exists:
 		return newRefusal(IDAlreadyUsed, "new_id")
 	}
+
 	if err := content.checkRepeatable(v); err != nil {
 		return err
 	}
+
 	plan := content.planAfter(v)
 	if c.Openly && plan.Poll.Mode == poll.Secret {
 		plan.Poll.Mode = poll.NamesShownLive
@@ -63,6 +66,7 @@ func (d *decision) repeatVote(c RepeatVote) error {
 	if err := d.checkVotePageRef(c.Item, plan.About); err != nil && plan.draft() != "" {
 		return err // the draft was removed after the vote was cancelled
 	}
+
 	d.emit(c.Item, VotePrepared{Vote: c.NewID, Plan: plan, RepeatOf: c.Vote})
 	tellers := slices.DeleteFunc(slices.Clone(v.Tellers), func(who PersonID) bool { return !d.state.MayBeTeller(who, c.Item, plan) })
 	if !slices.Contains(tellers, v.HeadTeller) {
@@ -71,6 +75,7 @@ func (d *decision) repeatVote(c RepeatVote) error {
 	if len(tellers) > 0 {
 		d.emit(c.Item, TellersAppointed{c.NewID, tellers, v.HeadTeller})
 	}
+
 	return nil
 }
 
@@ -86,6 +91,7 @@ func (c Content) checkRepeatable(v Voting) error {
 	case len(c.Votes) >= MaxVotes:
 		return newRefusal(TooMany, "votes")
 	}
+
 	return nil
 }
 
@@ -119,21 +125,25 @@ func (c Content) planAfter(v Voting) VotePlan {
 	remaining := func(v Voting) []poll.Option {
 		return slices.DeleteFunc(slices.Clone(v.Plan.Poll.Options), func(o poll.Option) bool { return o.IsAmong(m.Winners) })
 	}
+
 	// A round's list is of no use if it follows from an annulled result, or if everybody on it has won.
 	for _, earlier := range slices.Backward(c.Votes) {
 		if earlier.ID == v.RepeatOf && (v.EarlierRounds > len(rounds) || len(remaining(v)) == 0) {
 			v = earlier
 		}
 	}
+
 	p := v.Plan
 	if p.About.Page == 0 {
 		p.About.Version = 0
 	}
+
 	if len(m.Winners) > 0 {
 		p.Poll.Options = remaining(v)
 		p.Poll.Rule.Seats = min(m.Seats-len(m.Winners), len(p.Poll.Options))
 		p.Poll.MaxChoices = min(p.Poll.Rule.Seats, poll.MaxMarksPerBallot)
 	}
+
 	return p
 }
 
@@ -153,6 +163,7 @@ func (d *decision) annulVote(c AnnulVote) error {
 	if err := cmp.Or(err, d.requireChair(c)); err != nil || v.State == Annulled {
 		return err
 	}
+
 	reason, err := cleanVoteReason(c.Reason)
 	switch {
 	case v.State != Announced:
@@ -162,6 +173,7 @@ func (d *decision) annulVote(c AnnulVote) error {
 	case d.state.Contents[c.Item].hasDependentVote(v):
 		return newRefusal(LaterVoteExists, "vote")
 	}
+
 	d.emit(c.Item, VoteAnnulled{c.Vote, reason})
 	return nil
 }

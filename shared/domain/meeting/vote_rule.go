@@ -28,6 +28,7 @@ func lacksBody(rule poll.Rule, room roster.State, body org.BodyID) bool {
 func (v Voting) withRuleOfBody(room roster.State, body org.BodyID) Voting {
 	p := &v.Plan.Poll
 	rules := room.RulesFor(body)
+
 	own := rules[roster.RuleID(p.Rule.Set)]
 	if p.Rule.Version == 0 {
 		own = UsualRule(rules)
@@ -44,9 +45,11 @@ func (v Voting) withRuleOfBody(room roster.State, body org.BodyID) Voting {
 			return v
 		}
 	}
+
 	if own.Version > p.Rule.Version {
 		p.Rule = poll.RuleFromRoster(own).AdaptToMethod(p.Method, p.Rule.Seats)
 	}
+
 	return v
 }
 
@@ -61,6 +64,7 @@ func UsualRule(rules map[roster.RuleID]roster.Rule) (best roster.Rule) {
 			best = r
 		}
 	}
+
 	return best
 }
 

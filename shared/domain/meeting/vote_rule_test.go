@@ -18,11 +18,13 @@ func TestVoteOpensUnderCurrentRule(t *testing.T) { // [T5]
 		Base:    roster.VoteBaseAllMembers,
 		Need:    roster.Fraction{Num: 1, Den: 2, More: true},
 	}
+
 	amended, special := general, general
 	amended.Version = 2
 	special.ID = "special"
 	special.Date = "2026-10-01"
 	special.Need = roster.Fraction{Num: 2, Den: 3}
+
 	builtin, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	present, _ := poll.BuiltinRule(poll.RuleSetMajorityOfPresent)
 	for name, c := range map[string]struct {
@@ -54,10 +56,12 @@ func TestVoteOpensUnderCurrentRule(t *testing.T) { // [T5]
 				if err != nil {
 					t.Fatal(err)
 				}
+
 				for _, e := range events {
 					s = meeting.Apply(s, e)
 				}
 			}
+
 			plan := newVotePlan(poll.NamesShownLive)
 			plan.Poll.Rule = c.chosen
 			do(c.whenPrepared, meeting.PrepareVote{Item: "alpha", Vote: "new", Plan: plan})

@@ -60,6 +60,7 @@ func (s State) applySealedStreamEvent(e Event) State {
 			v.Record = b.Record
 		})
 	}
+
 	return s
 }
 
@@ -82,10 +83,12 @@ func (s SealedVote) Preview(v Voting) Voting {
 	if v.State != Tallied {
 		return v
 	}
+
 	v.Result = s.Result.WithoutPassBelowHalf()
 	v.Digest = s.Digest
 	if v.Plan.InAdvance && v.Plan.Poll.Mode == poll.NamesShownAfterResult {
 		v.Choices = s.Choices
 	}
+
 	return v
 }

@@ -26,10 +26,12 @@ func (d *decision) silentConsent(item ItemID, v Voting) (out []PersonID) {
 	if !v.Plan.CountsSilenceAsConsent() || !d.isPastDeadline(v) {
 		return nil
 	}
+
 	for _, who := range v.PendingVoters() {
 		if d.state.MayVote(who, item, v) && !d.actor.RemovedFromRoster[who] {
 			out = append(out, who)
 		}
 	}
+
 	return out
 }

@@ -26,6 +26,7 @@ func VoteTemplates() []VotePlan {
 		r, _ := poll.BuiltinRule(set)
 		return r
 	}
+
 	approve := func(template string, mode poll.Mode, answers string, r poll.Rule) VotePlan {
 		return VotePlan{
 			Kind:           Adoption,
@@ -42,6 +43,7 @@ func VoteTemplates() []VotePlan {
 			},
 		}
 	}
+
 	handled := func(template string, kind VoteKind, method poll.Method, mode poll.Mode, r poll.Rule) VotePlan {
 		return VotePlan{
 			Kind:           kind,
@@ -52,6 +54,7 @@ func VoteTemplates() []VotePlan {
 			Poll:           poll.Poll{Method: method, Mode: mode, AllowChanges: mode != poll.Secret, Rule: r},
 		}
 	}
+
 	thirds := rule(poll.RuleSetCommittee)
 	thirds.Set = poll.RuleSetCustom
 	thirds.Need = poll.RequiredFraction{Num: 2, Den: 3}
@@ -68,6 +71,7 @@ func VoteTemplates() []VotePlan {
 	straw := approve(TemplateStrawPoll, poll.NamesShownAfterResult, poll.AnswerSetLaw, rule(poll.RuleSetStrawPoll))
 	straw.Electors = Everybody
 	straw.Kind, opinion.Kind = Procedural, Procedural
+
 	return []VotePlan{
 		approve(TemplateResolution, poll.NamesShownLive, poll.AnswerSetLaw, rule(poll.RuleSetCommittee)),
 		approve(TemplateMajorityOfPresent, poll.NamesShownLive, poll.AnswerSetLaw, rule(poll.RuleSetMajorityOfPresent)),

@@ -20,11 +20,13 @@ func TestTemplatesAreValidVotePlans(t *testing.T) {
 		if p.Template == meeting.TemplateElection {
 			p.Poll.MaxChoices, p.Poll.Rule.Seats = 2, 2
 		}
+
 		w.mustDo(t, secretary, meeting.PrepareVote{Item: "alpha", Vote: meeting.VoteID(p.Template), Plan: p})
 		if again, ok := meeting.VoteTemplate(p.Template); !ok || again.Template != p.Template {
 			t.Errorf("%s is not found by its name", p.Template)
 		}
 	}
+
 	if _, ok := meeting.VoteTemplate("none"); ok {
 		t.Error("a template of no name")
 	}
@@ -39,6 +41,7 @@ func BenchmarkVoteWith1000Members(b *testing.B) {
 		w.mustDo(b, secretary, meeting.SetParticipant{Participant: p})
 		w.mustDo(b, p.Person, meeting.RecordPresence{As: attendance.Present})
 	}
+
 	w.mustDo(b, chair, meeting.OpenVote{Item: "alpha", Vote: liveResultsVoteID})
 	for b.Loop() {
 		again := *w

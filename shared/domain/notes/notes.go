@@ -104,6 +104,7 @@ func Decide(s State, c meeting.Command, bounds ink.PageBounds, at time.Time) (*E
 	default:
 		return nil, &meeting.Refusal{Code: meeting.UnknownKind, What: c.Kind()}
 	}
+
 	var refused *ink.Refusal
 	switch {
 	case errors.As(err, &refused):
@@ -115,6 +116,7 @@ func Decide(s State, c meeting.Command, bounds ink.PageBounds, at time.Time) (*E
 	case body == nil:
 		return nil, nil //nolint:nilnil // already satisfied
 	}
+
 	return s.checkLimits(Event{Layer: id, At: at, Body: body})
 }
 
@@ -133,9 +135,11 @@ func (s State) exceededLimit() string {
 		strokes += l.Len()
 		weight += l.SizeBytes()
 	}
+
 	for _, n := range s.speakingNotes {
 		weight += len(n.Text)
 	}
+
 	switch {
 	case len(s.speakingNotes) > MaxSpeakingNotes:
 		return "speaking notes"
@@ -146,6 +150,7 @@ func (s State) exceededLimit() string {
 	case weight > MaxSizeBytes:
 		return "ink"
 	}
+
 	return ""
 }
 
@@ -158,26 +163,31 @@ func Apply(s State, e Event) State {
 		}
 		return s
 	}
+
 	if b, ok := e.Body.(SpeakingNoteSet); ok {
 		return s.withSpeakingNote(e.Layer.Item, speakingNote{b.Text, e.At})
 	}
 	if !text.ValidID(string(e.Layer.Item)) || !text.ValidID(string(e.Layer.Document)) {
 		return s
 	}
+
 	switch e.Body.(type) {
 	case PositionSaved, BookmarkSet:
 		return s.applyReadingEvent(e)
 	}
+
 	l := s.layers[e.Layer].Apply(e.Body, "", e.At)
 	s.layers = maps.Clone(s.layers)
 	if s.layers == nil {
 		s.layers = map[meeting.LayerID]ink.Layer{}
 	}
+
 	if l.Empty() {
 		delete(s.layers, e.Layer)
 	} else {
 		s.layers[e.Layer] = l
 	}
+
 	return s
 }
 
@@ -196,10 +206,12 @@ func Encode(e Event) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var out encodedEvent
 	if err := json.Unmarshal(inner, &out); err != nil {
 		return nil, fmt.Errorf("%s: %w", e.Body.Kind(), err)
 	}
+
 	out.Item = e.Layer.Item
 	out.Document = e.Layer.Document
 	return json.Marshal(out)
@@ -211,10 +223,12 @@ func Decode(data []byte, at time.Time) (Event, error) {
 	if err := json.Unmarshal(data, &in); err != nil {
 		return Event{}, fmt.Errorf("note: %w", err)
 	}
+
 	body, err := decodeBody(in, data)
 	if err != nil {
 		return Event{}, err
 	}
+
 	return Event{Layer: meeting.LayerID{Item: in.Item, Document: in.Document}, At: at, Body: body}, nil
 }
 
@@ -229,6 +243,7 @@ func decodeBody(in encodedEvent, data []byte) (ink.Body, error) {
 	case in.V == 1 && in.Kind == MeetingSeen{}.Kind():
 		return decodeBodyAs[MeetingSeen](in)
 	}
+
 	return meeting.DecodeBody(data)
 }
 
@@ -277,10 +292,12 @@ func Restore(snapshot []byte) (State, error) {
 	if err := json.Unmarshal(snapshot, &in); err != nil {
 		return State{}, fmt.Errorf("notes: %w", err)
 	}
+
 	s := State{layers: make(map[meeting.LayerID]ink.Layer, len(in.Layers)), speakingNotes: in.SpeakingNotes}
 	for _, k := range in.Layers {
 		s.layers[meeting.LayerID{Item: k.Item, Document: k.Document}] = k.Layer
 	}
+
 	s.firstSeenAt = in.FirstSeen
 	s.lastSeenAt = in.Seen
 	return s.restorePositions(in.Positions, in.Bookmarks), nil

@@ -47,6 +47,7 @@ func mustApply(t testing.TB, s notes.State, c meeting.Command) notes.State {
 	if e == nil {
 		return s
 	}
+
 	return notes.Apply(s, *e)
 }
 
@@ -77,6 +78,7 @@ func TestNotesAgainstModel(t *testing.T) {
 					model[sheet] = append(model[sheet], id)
 				}
 			}
+
 			e, err := notes.Decide(s, c, ink.PageBounds{}, testTime)
 			if err != nil {
 				rt.Fatal(err)
@@ -84,25 +86,31 @@ func TestNotesAgainstModel(t *testing.T) {
 			if e == nil {
 				continue
 			}
+
 			s = notes.Apply(s, *e)
 			data, err := notes.Encode(*e)
 			if err != nil {
 				rt.Fatal(err)
 			}
+
 			back, err := notes.Decode(data, e.At)
 			if err != nil || !reflect.DeepEqual(back, *e) {
 				rt.Fatalf("%+v became %+v, %v", *e, back, err)
 			}
+
 			wired = notes.Apply(wired, back)
 		}
+
 		snapshot, err := s.Snapshot()
 		if err != nil {
 			rt.Fatal(err)
 		}
+
 		restored, err := notes.Restore(snapshot)
 		if err != nil {
 			rt.Fatal(err)
 		}
+
 		for name, got := range map[string]notes.State{"live": s, "sent": wired, "kept": restored} {
 			n := 0
 			for sheet, want := range model {
@@ -117,6 +125,7 @@ func TestNotesAgainstModel(t *testing.T) {
 					rt.Fatalf("%s: on %v are %v, want %v", name, sheet, ids, want)
 				}
 			}
+
 			if len(got.LayerIDs()) != n {
 				rt.Fatalf("%s: %v", name, got.LayerIDs())
 			}
@@ -128,6 +137,7 @@ func TestInvalidCommandsAreRefused(t *testing.T) {
 	var s notes.State
 	far := addStrokeCommand("i", "d", "s")
 	far.Stroke.Ink = "!"
+
 	for name, c := range map[string]struct {
 		wish meeting.Command
 		code meeting.Code
@@ -142,20 +152,25 @@ func TestInvalidCommandsAreRefused(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
+
 	sheet := ink.PageBounds{Pages: func(int) (int, bool) { return 0, true }}
 	if _, err := notes.Decide(s, addStrokeCommand("i", "d", "s"), sheet, testTime); refusalCode(err) != meeting.Invalid {
 		t.Errorf("a page that is not there: %v", err)
 	}
+
 	e, err := notes.Decide(mustApply(t, s, addStrokeCommand("i", "d", "s")), addStrokeCommand("i", "d", "s"), ink.PageBounds{}, testTime)
 	if e != nil || err != nil {
 		t.Errorf("sent again: %v, %v", e, err)
 	}
+
 	for n := range notes.MaxDocuments {
 		s = mustApply(t, s, addStrokeCommand("i", fmt.Sprint("d", n), "s"))
 	}
+
 	if _, err := notes.Decide(s, addStrokeCommand("i", "one-more", "s"), ink.PageBounds{}, testTime); refusalCode(err) != meeting.TooMany {
 		t.Errorf("one document more: %v", err)
 	}
+
 	data, err := s.Snapshot()
 	if err != nil || len(data) > 8<<20 {
 		t.Errorf("%d bytes, %v", len(data), err)
@@ -181,22 +196,27 @@ func FuzzDecode(f *testing.F) {
 	if err != nil {
 		f.Fatal(err)
 	}
+
 	data, err := notes.Encode(*e)
 	if err != nil {
 		f.Fatal(err)
 	}
+
 	f.Add(data)
 	f.Add([]byte(`{"kind":"bookmark.set","v":1,"item":"i","document":"d","data":{"version":1,"page":3,"on":true}}`))
 	f.Add([]byte(`{"kind":"layer.cleared","v":1,"item":"i","document":"d","data":{"page":3}}`))
+
 	f.Fuzz(func(t *testing.T, data []byte) {
 		e, err := notes.Decode(data, testTime)
 		if err != nil {
 			return
 		}
+
 		s := notes.Apply(notes.State{}, e)
 		if _, err := s.Snapshot(); err != nil {
 			t.Fatal(err)
 		}
+
 		again, err := notes.Encode(e)
 		if err != nil {
 			t.Fatal(err)

@@ -108,10 +108,12 @@ func (s State) savePosition(c meeting.SaveReadingPosition, bounds ink.PageBounds
 	if err := checkPageRef(c.PageRef, bounds); err != nil {
 		return nil, err
 	}
+
 	was := s.readingPositionByLayer[meeting.LayerID{Item: c.Item, Document: c.Document}]
 	if was.Version == c.Version && was.Page == c.Page {
 		return nil, nil //nolint:nilnil // already satisfied
 	}
+
 	others := was.highestVersions(func(v int) bool { return v != c.Version })
 	return PositionSaved{Version: c.Version, Page: c.Page, OtherVersions: others}, nil
 }
@@ -129,6 +131,7 @@ func (s State) setBookmark(c meeting.BookmarkPage, bounds ink.PageBounds) (ink.B
 	if c.On && s.bookmarkCount() >= MaxBookmarks {
 		return nil, &meeting.Refusal{Code: meeting.TooMany, What: "bookmarks"}
 	}
+
 	return BookmarkSet{Version: c.Version, Page: c.Page, On: c.On}, nil
 }
 
@@ -143,9 +146,11 @@ func checkPageRef(p meeting.PageRef, bounds ink.PageBounds) error {
 	case bounds.Pages == nil:
 		return nil
 	}
+
 	if pages, ok := bounds.Pages(p.Version); !ok || p.Page > pages {
 		return &meeting.Refusal{Code: meeting.Invalid, What: "page"}
 	}
+
 	return nil
 }
 
@@ -165,6 +170,7 @@ func (s State) applyReadingEvent(e Event) State {
 			return s.withoutBookmark(e.Layer, pageKey{b.Version, b.Page})
 		}
 	}
+
 	return s
 }
 
@@ -179,6 +185,7 @@ func (s State) withPosition(id meeting.LayerID, p Position) State {
 		})
 		delete(s.readingPositionByLayer, oldest)
 	}
+
 	return s
 }
 
@@ -228,11 +235,13 @@ func (s State) savedPositions() (positions, bookmarks []savedPosition) {
 		p := s.readingPositionByLayer[id]
 		positions = append(positions, savedPosition{id.Item, id.Document, p.Version, p.Page, p.At, p.OtherVersions})
 	}
+
 	for _, id := range slices.SortedStableFunc(maps.Keys(s.bookmarks), compareLayerIDs) {
 		for _, p := range s.Bookmarks(id) {
 			bookmarks = append(bookmarks, savedPosition{id.Item, id.Document, p.Version, p.Page, p.At, p.OtherVersions})
 		}
 	}
+
 	return positions, bookmarks
 }
 
@@ -245,6 +254,7 @@ func (s State) restorePositions(positions, bookmarks []savedPosition) State {
 			s.readingPositionByLayer[k.layerID()] = Position{k.Version, k.Page, k.At, k.OtherVersions}
 		}
 	}
+
 	for _, k := range bookmarks[:min(len(bookmarks), MaxBookmarks)] {
 		if !isValidPageNumber(k.Page) {
 			continue
@@ -254,6 +264,7 @@ func (s State) restorePositions(positions, bookmarks []savedPosition) State {
 		}
 		s.bookmarks[k.layerID()][pageKey{k.Version, k.Page}] = Position{k.Version, k.Page, k.At, k.OtherVersions}
 	}
+
 	return s
 }
 

@@ -35,6 +35,7 @@ func TestReadingPositionsAndBookmarksMatchModel(t *testing.T) {
 		for n := range rapid.IntRange(1, 60).Draw(rt, "commands") {
 			item := rapid.SampledFrom([]string{"i1", "i2"}).Draw(rt, "item")
 			page := rapid.IntRange(1, 4).Draw(rt, "page")
+
 			var c meeting.Command
 			if rapid.Bool().Draw(rt, "keep") {
 				c = savePosition(item, page)
@@ -44,6 +45,7 @@ func TestReadingPositionsAndBookmarksMatchModel(t *testing.T) {
 				c = bookmarkCommand(item, page, bounds)
 				marks[fmt.Sprint(item, page)] = bounds
 			}
+
 			e, err := notes.Decide(s, c, ink.PageBounds{}, testTime.Add(time.Duration(n)*time.Second))
 			if err != nil {
 				rt.Fatal(err)
@@ -54,25 +56,31 @@ func TestReadingPositionsAndBookmarksMatchModel(t *testing.T) {
 			if again, err := notes.Decide(notes.Apply(s, *e), c, ink.PageBounds{}, testTime); again != nil || err != nil {
 				rt.Fatalf("the same wish again: %v, %v", again, err)
 			}
+
 			data, err := notes.Encode(*e)
 			if err != nil {
 				rt.Fatal(err)
 			}
+
 			back, err := notes.Decode(data, e.At)
 			if err != nil || !reflect.DeepEqual(back, *e) {
 				rt.Fatalf("%+v became %+v, %v", *e, back, err)
 			}
+
 			s = notes.Apply(s, *e)
 			wired = notes.Apply(wired, back)
 		}
+
 		kept, err := s.Snapshot()
 		if err != nil {
 			rt.Fatal(err)
 		}
+
 		restored, err := notes.Restore(kept)
 		if err != nil {
 			rt.Fatal(err)
 		}
+
 		for name, got := range map[string]notes.State{"live": s, "sent": wired, "kept": restored} {
 			checkPositionsAndBookmarks(rt, name, got, last, marks)
 		}
@@ -85,20 +93,24 @@ func checkPositionsAndBookmarks(t *rapid.T, name string, got notes.State, lastPa
 		if p, ok := got.ReadingPosition(sheet); p.Page != lastPages[item] || ok != (lastPages[item] > 0) {
 			t.Fatalf("%s: last at %d of %s, want %d", name, p.Page, item, lastPages[item])
 		}
+
 		var pages []int
 		for _, p := range got.Bookmarks(sheet) {
 			pages = append(pages, p.Page)
 		}
+
 		for page := 1; page <= 4; page++ {
 			want := bookmarks[fmt.Sprint(item, page)]
 			if slices.Contains(pages, page) != want || got.IsBookmarked(sheet, 1, page) != want {
 				t.Fatalf("%s: marked %v of %s, page %d %t", name, pages, item, page, want)
 			}
 		}
+
 		if !slices.IsSorted(pages) {
 			t.Fatalf("%s: marks %v", name, pages)
 		}
 	}
+
 	if got.Layer(meeting.LayerID{Item: "i1", Document: "d"}).Len() != 1 {
 		t.Fatalf("%s: the ink is gone", name)
 	}
@@ -112,6 +124,7 @@ func TestBookmarksArePerVersion(t *testing.T) {
 		c.Version = version
 		return c
 	}
+
 	s := mustApply(t, mustApply(t, notes.State{}, of(1, true)), of(2, true))
 	if len(s.Bookmarks(sheet)) != 2 || !s.IsBookmarked(sheet, 1, 4) || !s.IsBookmarked(sheet, 2, 4) || s.IsBookmarked(sheet, 3, 4) {
 		t.Fatalf("marks %+v", s.Bookmarks(sheet))
@@ -119,6 +132,7 @@ func TestBookmarksArePerVersion(t *testing.T) {
 	if e, err := notes.Decide(s, of(3, false), ink.PageBounds{}, testTime); e != nil || err != nil {
 		t.Errorf("a mark that is not there goes by %+v, %v", e, err)
 	}
+
 	s = mustApply(t, s, of(2, false))
 	if s.IsBookmarked(sheet, 2, 4) || !s.IsBookmarked(sheet, 1, 4) {
 		t.Errorf("left are %+v", s.Bookmarks(sheet))
@@ -132,9 +146,11 @@ func TestBookmarksAndReadingPositionsAreLimited(t *testing.T) {
 	for n := range notes.MaxBookmarks {
 		s = mustApply(t, s, bookmarkCommand(fmt.Sprint("i", n/100), n%100+1, true))
 	}
+
 	if _, err := notes.Decide(s, bookmarkCommand("x", 1, true), ink.PageBounds{}, testTime); refusalCode(err) != meeting.TooMany {
 		t.Errorf("one mark more: %v", err)
 	}
+
 	s = mustApply(t, s, bookmarkCommand("i0", 1, false))
 	s = mustApply(t, s, bookmarkCommand("x", 1, true))
 	for n := range notes.MaxReadingPositions + 7 {
@@ -144,21 +160,25 @@ func TestBookmarksAndReadingPositionsAreLimited(t *testing.T) {
 		}
 		s = notes.Apply(s, *e)
 	}
+
 	for n, want := range map[int]bool{0: false, 6: false, 7: true, notes.MaxReadingPositions + 6: true} {
 		if _, ok := s.ReadingPosition(meeting.LayerID{Item: meeting.ItemID(fmt.Sprint("i", n)), Document: "d"}); ok != want {
 			t.Errorf("the place of document %d is known: %t", n, ok)
 		}
 	}
+
 	data, err := s.Snapshot()
 	if err != nil || len(data) > 256<<10 {
 		t.Errorf("%d bytes, %v", len(data), err)
 	}
+
 	var many struct {
 		Marks []map[string]any `json:"bookmarks"`
 	}
 	for n := range 3 * notes.MaxBookmarks {
 		many.Marks = append(many.Marks, map[string]any{"item": "i", "document": "d", "page": n - 10})
 	}
+
 	if data, err = json.Marshal(many); err != nil {
 		t.Fatal(err)
 	}
@@ -176,6 +196,7 @@ func TestInvalidPositionEventsChangeNothing(t *testing.T) {
 	if s, err = notes.Restore(data); err != nil || s.Layer(meeting.LayerID{Item: "i", Document: "d"}).Len() != 1 {
 		t.Errorf("%v", err)
 	}
+
 	for _, body := range []string{`{"kind":"position.saved","v":1,"item":"i","document":"d","data":{"page":-3}}`,
 		`{"kind":"position.saved","v":2,"item":"i","document":"d","data":{"page":"x"}}`,
 		`{"kind":"bookmark.set","v":1,"item":"i","document":"d","data":{"page":9000,"on":true}}`} {
@@ -203,6 +224,7 @@ func TestVersionsThatWereReadSurviveLaterPositions(t *testing.T) { // [W9]
 			t.Fatal(err)
 		}
 	}
+
 	p, _ := s.ReadingPosition(meeting.LayerID{Item: "i", Document: "d"})
 	for version, want := range map[int]int{1: 0, 2: 1, 4: 2, 5: 4} {
 		if got := p.VersionReadBefore(version); got != want {

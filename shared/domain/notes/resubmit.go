@@ -20,6 +20,7 @@ func (s State) CommandsToRestoreLostNotes(earlier State) (out []meeting.Command)
 			}
 		}
 	}
+
 	for _, item := range earlier.itemsWithSpeakingNotes() {
 		was := earlier.speakingNotes[item]
 		now := s.speakingNotes[item]
@@ -27,6 +28,7 @@ func (s State) CommandsToRestoreLostNotes(earlier State) (out []meeting.Command)
 			out = append(out, meeting.SetSpeakingNote{Item: item, Text: was.Text})
 		}
 	}
+
 	places, marks := earlier.savedPositions()
 	for _, k := range marks {
 		if !s.IsBookmarked(k.layerID(), k.Version, k.Page) {
@@ -37,6 +39,7 @@ func (s State) CommandsToRestoreLostNotes(earlier State) (out []meeting.Command)
 			})
 		}
 	}
+
 	for _, k := range places {
 		if _, there := s.ReadingPosition(k.layerID()); !there {
 			out = append(out, meeting.SaveReadingPosition{
@@ -45,5 +48,6 @@ func (s State) CommandsToRestoreLostNotes(earlier State) (out []meeting.Command)
 			})
 		}
 	}
+
 	return out
 }

@@ -17,6 +17,7 @@ func TestMarkMeetingSeen(t *testing.T) {
 	if !s.LastSeenAt().IsZero() {
 		t.Fatal("seen before it was looked at")
 	}
+
 	look := func(s notes.State, through, at time.Time) (notes.State, bool) {
 		t.Helper()
 		e, err := notes.Decide(s, meeting.MarkMeetingSeen{Through: through}, ink.PageBounds{}, at)
@@ -26,20 +27,25 @@ func TestMarkMeetingSeen(t *testing.T) {
 		if e == nil {
 			return s, false
 		}
+
 		data, err := notes.Encode(*e)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		back, err := notes.Decode(data, e.At)
 		if err != nil || !reflect.DeepEqual(back, *e) {
 			t.Fatalf("%+v became %+v, %v", *e, back, err)
 		}
+
 		return notes.Apply(s, back), true
 	}
+
 	s, told := look(s, time.Time{}, testTime)
 	if !told || !s.LastSeenAt().Equal(testTime) {
 		t.Fatalf("seen at %v", s.LastSeenAt())
 	}
+
 	later := testTime.Add(time.Millisecond)
 	for _, at := range []time.Time{testTime.Add(-time.Hour), later, later.Add(time.Hour)} {
 		_, told = look(s, testTime, at)
@@ -50,11 +56,13 @@ func TestMarkMeetingSeen(t *testing.T) {
 			t.Errorf("at %v: seen through %v, want %v", at, after.LastSeenAt(), later)
 		}
 	}
+
 	s, _ = look(s, later, later)
 	kept, err := s.Snapshot()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	back, err := notes.Restore(kept)
 	if !back.FirstSeenAt().Equal(testTime) {
 		t.Errorf("first seen at %v, want %v", back.FirstSeenAt(), testTime)

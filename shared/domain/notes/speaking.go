@@ -47,6 +47,7 @@ func (s State) decideSetSpeakingNote(c meeting.SetSpeakingNote, at time.Time) (*
 	case cleaned == s.SpeakingNote(c.Item):
 		return nil, nil //nolint:nilnil // already satisfied
 	}
+
 	return s.checkLimits(Event{Layer: meeting.LayerID{Item: c.Item}, At: at, Body: SpeakingNoteSet{cleaned}})
 }
 

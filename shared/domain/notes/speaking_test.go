@@ -18,12 +18,15 @@ func withSpeakingNote(t *testing.T, s notes.State, text string, second int64) no
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	data, _ := notes.Encode(*e)
 	decoded, _ := notes.Decode(data, e.At)
+
 	data, _ = notes.Apply(s, decoded).Snapshot()
 	if s, err = notes.Restore(data); err != nil || s.SpeakingNote("i") != text || s.HasWriting() != (text != "") {
 		t.Fatalf("after setting %q: %s, %v", text, data, err)
 	}
+
 	return s
 }
 
@@ -36,6 +39,7 @@ func TestSpeakingNoteIsRestoredUnlessChangedLater(t *testing.T) {
 			t.Errorf("commands = %v", got)
 		}
 	}
+
 	for _, later := range []string{"third", ""} {
 		if got := withSpeakingNote(t, backup, later, 3).CommandsToRestoreLostNotes(device); got != nil {
 			t.Errorf("%q is overwritten: %v", later, got)

@@ -14,6 +14,7 @@ func (s State) TypedNotes() (out []TypedNote) {
 	for _, item := range s.itemsWithSpeakingNotes() {
 		out = append(out, TypedNote{Layer: meeting.LayerID{Item: item}, Text: s.SpeakingNote(item)})
 	}
+
 	for _, id := range s.LayerIDs() {
 		for _, stroke := range s.layers[id].StrokesOnPage(0) {
 			if stroke.Text != "" {
@@ -21,5 +22,6 @@ func (s State) TypedNotes() (out []TypedNote) {
 			}
 		}
 	}
+
 	return out
 }

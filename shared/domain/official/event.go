@@ -168,22 +168,27 @@ func (all Documents) Apply(e Event, action Action) Documents {
 	case VersionExtended:
 		return all.withExtension(d, e)
 	}
+
 	d.Versions = slices.Clone(d.Versions)
 	_, submits := e.(VersionSubmitted)
+
 	_, corrects := e.(CorrectionStarted)
 	if t.Version == len(d.Versions)+1 && (submits && t.Version == 1 || corrects && t.Version > 1) {
 		d.changeStates(Approved, Cancelled)
 		d.Versions = append(d.Versions, Version{Version: t.Version, State: Draft})
 	}
+
 	if t.Version != len(d.Versions) || t.Version == 0 {
 		return all
 	}
+
 	switch e.(type) {
 	case VersionApproved:
 		d.Versions[t.Version-1].Subject = d.Settings.Subject
 	case VersionIssued:
 		d.changeStates(Issued, Replaced)
 	}
+
 	d.Versions[t.Version-1] = d.Latest().apply(e, action)
 	return all.with(d)
 }
@@ -192,11 +197,13 @@ func (all Documents) withExtension(d Document, e VersionExtended) Documents {
 	if v, _ := d.Version(e.Version); !v.WasIssued() {
 		return all
 	}
+
 	d.Versions = slices.Clone(d.Versions)
 	v := &d.Versions[e.Version-1]
 	if old := v.Extension.File.Hash; old != "" {
 		v.EarlierExtensions = append(slices.Clip(v.EarlierExtensions), old)
 	}
+
 	v.Extension = e.Extension
 	return all.with(d)
 }
@@ -256,5 +263,6 @@ func (v Version) apply(e Event, action Action) Version {
 		v.Mail = e.Mail
 		v.Readers = e.Readers
 	}
+
 	return v
 }

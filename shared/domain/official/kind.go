@@ -73,5 +73,6 @@ func (k Kind) SignerRoles() []SignerRole {
 	case Answer:
 		return []SignerRole{ChairSigner}
 	}
+
 	return []SignerRole{ChairSigner, Seal}
 }

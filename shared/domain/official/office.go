@@ -53,6 +53,7 @@ func (o Office) Propose(s org.State) org.Change {
 	var c org.Change
 	noun := o.Level.Noun()
 	area := o.Level.Noun() + " " + o.Place
+
 	addUnit := func(id, parent org.UnitID, name string, superior []string, lines ...string) org.UnitID {
 		u := s.Units[id]
 		for _, known := range append([]string{name}, o.shortNames(id)...) {
@@ -61,17 +62,22 @@ func (o Office) Propose(s org.State) org.Change {
 				u = s.Units[found[0]]
 			}
 		}
+
 		if u.ID == "" {
 			u = org.Unit{ID: id, Parent: parent}
 		}
+
 		u.Name = name
 		u.Dissolved = false
 		u.Letterhead = org.Letterhead{Superior: superior, Name: lines, Place: o.Place}
 		c.Units = append(c.Units, u)
+
 		return u.ID
 	}
+
 	committee := addUnit(CommitteeUnit, "", "UBND "+area, nil, "Ủy ban nhân dân", area)
 	council := addUnit(CouncilUnit, "", "HĐND "+area, nil, "Hội đồng nhân dân", area)
+
 	var office, councilOffice org.UnitID
 	if o.Level == Province || o.Level == City {
 		office = addUnit(OfficeUnit, committee, "Văn phòng UBND "+noun, []string{"UBND " + area}, "Văn phòng")
@@ -80,14 +86,17 @@ func (o Office) Propose(s org.State) org.Change {
 		office = addUnit(OfficeUnit, committee, "Văn phòng HĐND và UBND "+noun, []string{"UBND " + area}, "Văn phòng HĐND và UBND")
 		councilOffice = office
 	}
+
 	committeeBody := proposeBody(s, CommitteeBody, "Ủy ban nhân dân "+area, committee, o.Chairman)
 	councilBody := proposeBody(s, CouncilBody, "Hội đồng nhân dân "+area, council, o.CouncilChairman)
 	councilBody.IsCouncil = true
 	committeeBody.Documents = o.committeeDefaults(committeeBody, office, council)
 	councilBody.Documents = o.councilDefaults(councilBody, councilOffice, committee)
+
 	if s.IssuingBody("").ID == "" {
 		committeeBody.IssuesForOtherMeetings = true
 	}
+
 	c.Bodies = []org.Body{committeeBody, councilBody}
 	return c
 }
@@ -102,9 +111,11 @@ func (o Office) shortNames(id org.UnitID) (out []string) {
 			"Văn phòng Đoàn ĐBQH-HĐND",
 			"Văn phòng HĐND",
 		}}
+
 	for _, name := range names[id] {
 		out = append(out, name+" "+o.Level.Noun()+" "+o.Place, name+" "+o.Level.Noun(), name)
 	}
+
 	return out
 }
 
@@ -116,13 +127,16 @@ func proposeBody(s org.State, id org.BodyID, name string, unit org.UnitID, chair
 			b = other
 		}
 	}
+
 	b.ID = cmp.Or(b.ID, id)
 	b.Name = name
 	b.Unit = unit
 	b.Dissolved = false
+
 	if chairman != "" && len(b.Members) == 0 {
 		b.Members = []org.Membership{{Person: chairman, Role: org.Chairman}}
 	}
+
 	return b
 }
 
@@ -133,6 +147,7 @@ func (o Office) committeeDefaults(b org.Body, office, council org.UnitID) map[or
 	forCommittee := []org.CapacityLine{{Authority: org.OnBehalfOf, Title: "Ủy ban nhân dân"}, chairman}
 	members := org.Recipient{Body: b.ID}
 	invited := org.Recipient{Participants: true}
+
 	return defaults(map[Kind]org.Issuing{
 		Minutes: issuing(b.Unit, "BB-UBND", "", nil, members, invited),
 		Notice:  issuing(b.Unit, "TB-UBND", o.HeadOfOffice, byOrder, members, invited, org.Recipient{Unit: office}),
@@ -163,6 +178,7 @@ func (o Office) councilDefaults(b org.Body, office, committee org.UnitID) map[or
 	forStanding := []org.CapacityLine{{Authority: org.OnBehalfOf, Title: "Thường trực HĐND"}, chairman}
 	members := org.Recipient{Body: b.ID}
 	invited := org.Recipient{Participants: true}
+
 	return defaults(map[Kind]org.Issuing{
 		Minutes: issuing(b.Unit, "BB-HĐND", "", nil, members, invited),
 		Notice:  issuing(b.Unit, "TB-HĐND", o.CouncilChairman, forStanding, members, invited, org.Recipient{Unit: office}),

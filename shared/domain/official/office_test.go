@@ -65,6 +65,7 @@ func TestProposalReusesExistingUnitsAndBodies(t *testing.T) {
 	}
 	o := Office{Commune, "Tân Minh", "a", "b", "c"}
 	s = confirm(t, confirm(t, s, o), o)
+
 	b := s.Bodies["b"]
 	if len(s.Units) != 3 || len(s.Bodies) != 2 || !s.Units["u"].IsIssuer() || b.Unit != "u" || b.Members[0] != members[0] {
 		t.Errorf("got %+v", s)
@@ -103,6 +104,7 @@ func TestProposalReusesBothOfficesOfACity(t *testing.T) {
 				"w": {ID: "w", Name: name},
 			},
 		}
+
 		s = confirm(t, s, Office{Level: City, Place: "Hải Lam"})
 		if len(s.Units) != 4 || !s.Units["v"].IsIssuer() || !s.Units["w"].IsIssuer() {
 			t.Errorf("%s: got %+v", name, s.Units)

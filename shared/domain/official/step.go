@@ -68,6 +68,7 @@ func (d Document) ReadableBy(w Viewer) Document {
 		}
 		out.Versions = append(out.Versions, v)
 	}
+
 	return out
 }
 
@@ -93,6 +94,7 @@ func (d Document) NextStep(w Viewer, now time.Time) Step {
 	case w.Receives(inForce):
 		return StepRead
 	}
+
 	return StepNone
 }
 
@@ -125,5 +127,6 @@ func (v Version) nextStepOfSecretary(kind Kind, signsAsChair bool) Step {
 	case v.Number.Serial == 0:
 		return StepNumber
 	}
+
 	return StepSeal
 }

@@ -76,10 +76,12 @@ func Decide(s State, by Scope, c Change) (Change, error) {
 	if by.Everything {
 		c.RemovedPositions = append(c.RemovedPositions, s.titlesGivenAUnit(c)...)
 	}
+
 	next := Apply(s, c)
 	if !s.permits(by, c, next) {
 		return Change{}, &Refusal{"not_allowed", "unit"}
 	}
+
 	return c, cmp.Or(next.checkUnits(c), next.checkPositions(c), next.checkBodies(c), next.checkDefaults())
 }
 
@@ -96,6 +98,7 @@ func (s State) normalize(c Change) (out Change, err error) {
 			out.Units = append(out.Units, u)
 		}
 	}
+
 	for _, p := range c.Positions {
 		if p.Title, err = cleanLine("position.title", p.Title, 0); err != nil {
 			return out, err
@@ -104,12 +107,14 @@ func (s State) normalize(c Change) (out Change, err error) {
 			out.Positions = append(out.Positions, p)
 		}
 	}
+
 	for _, b := range c.Bodies {
 		old := s.Bodies[b.ID]
 		given := b.Version
 		b.Version = old.Version
 		b.Rules = sortedSet(b.Rules)
 		b.Members = append([]Membership(nil), b.Members...)
+
 		if b.Name, err = cleanLine("body.name", b.Name, 1); err != nil {
 			return out, err
 		}
@@ -122,9 +127,11 @@ func (s State) normalize(c Change) (out Change, err error) {
 		if given != old.Version {
 			return out, &Refusal{"changed_since_read", "body.version"}
 		}
+
 		b.Version++
 		out.Bodies = append(out.Bodies, b)
 	}
+
 	out.RemovedPositions = filter(c.RemovedPositions, s.has)
 	out.RemovedUnits = filter(c.RemovedUnits, func(id UnitID) bool { return s.Units[id].ID != "" })
 	out.RemovedBodies = filter(c.RemovedBodies, func(id BodyID) bool { return s.Bodies[id].ID != "" })
@@ -142,6 +149,7 @@ func (s State) titlesGivenAUnit(c Change) (out []Position) {
 				!slices.Contains(c.RemovedPositions, old)
 		})...)
 	}
+
 	return out
 }
 
@@ -153,6 +161,7 @@ func (s State) permits(by Scope, c Change, next State) bool {
 	if by.Everything {
 		return true
 	}
+
 	ok := len(c.Bodies)+len(c.RemovedBodies) == 0 && s.AdministersAny(by.Person)
 	// manages accepts a unit that this change adds, if its closest existing ancestor is in the scope.
 	manages := func(unit UnitID) bool {
@@ -163,19 +172,24 @@ func (s State) permits(by Scope, c Change, next State) bool {
 		}
 		return false
 	}
+
 	for _, u := range c.Units {
 		old, exists := s.Units[u.ID]
 		ok = ok && manages(u.Parent) && (!exists || s.MayManage(by, old.Parent)) && reflect.DeepEqual(u.Letterhead, old.Letterhead)
 	}
+
 	for _, id := range c.RemovedUnits {
 		ok = ok && s.MayManage(by, s.Units[id].Parent)
 	}
+
 	for _, p := range c.Positions {
 		ok = ok && manages(p.Unit) && s.MayPlace(by, p.Person)
 	}
+
 	for _, p := range c.RemovedPositions {
 		ok = ok && s.MayManage(by, p.Unit)
 	}
+
 	return ok
 }
 
@@ -187,11 +201,13 @@ func (s State) checkUnits(c Change) error {
 	if len(s.Units) > MaxUnits {
 		return &Refusal{"too_many", "units"}
 	}
+
 	for _, id := range c.RemovedUnits {
 		if s.refersTo(id) {
 			return &Refusal{"in_use", "unit"}
 		}
 	}
+
 	for _, u := range c.Units {
 		switch {
 		case !text.ValidID(string(u.ID)):
@@ -204,6 +220,7 @@ func (s State) checkUnits(c Change) error {
 			return &Refusal{"delegation_cycle", "unit.parent"}
 		}
 	}
+
 	names := map[[2]string]bool{}
 	for _, id := range slices.Sorted(maps.Keys(s.Units)) {
 		u := s.Units[id]
@@ -218,6 +235,7 @@ func (s State) checkUnits(c Change) error {
 			names[name] = true
 		}
 	}
+
 	return nil
 }
 
@@ -228,11 +246,13 @@ func (s State) refersTo(unit UnitID) bool {
 			return true
 		}
 	}
+
 	for _, b := range s.Bodies {
 		if b.Unit == unit {
 			return true
 		}
 	}
+
 	return slices.ContainsFunc(s.Positions, func(p Position) bool { return p.Unit == unit })
 }
 
@@ -241,6 +261,7 @@ func (s State) checkPositions(c Change) error {
 	if len(s.Positions) > MaxPositions {
 		return &Refusal{"too_many", "positions"}
 	}
+
 	for _, p := range c.Positions {
 		switch {
 		case s.Units[p.Unit].ID == "" && (p.Unit != "" || p.Title == ""):
@@ -253,6 +274,7 @@ func (s State) checkPositions(c Change) error {
 			return &Refusal{"id_already_used", "position"}
 		}
 	}
+
 	return nil
 }
 
@@ -261,6 +283,7 @@ func (s State) checkBodies(c Change) error {
 	if len(s.Bodies) > MaxBodies {
 		return &Refusal{"too_many", "bodies"}
 	}
+
 	for _, b := range c.Bodies {
 		switch {
 		case !text.ValidID(string(b.ID)):
@@ -270,12 +293,14 @@ func (s State) checkBodies(c Change) error {
 		case len(b.Members) > MaxMemberships:
 			return &Refusal{"too_many", "body.members"}
 		}
+
 		for i, m := range b.Members {
 			if err := m.check(b.Members[:i]); err != nil {
 				return err
 			}
 		}
 	}
+
 	return nil
 }
 
@@ -286,6 +311,7 @@ func (m Membership) check(others []Membership) error {
 	case m.Role != OrdinaryMember && m.Role != Chairman && m.Role != ViceChairman:
 		return &Refusal{"invalid", "member.role"}
 	}
+
 	for _, other := range others {
 		switch {
 		case !m.Overlaps(other.Period):
@@ -295,6 +321,7 @@ func (m Membership) check(others []Membership) error {
 			return &Refusal{"id_already_used", "member.chairman"}
 		}
 	}
+
 	return nil
 }
 
@@ -308,6 +335,7 @@ func Apply(s State, c Change) State {
 			return cmp.Or(cmp.Compare(a.Person, b.Person), cmp.Compare(a.From, b.From))
 		})
 	}
+
 	return s
 }
 
@@ -316,17 +344,21 @@ func edited[K comparable, V any](m map[K]V, set []V, removed []K, key func(V) K)
 	if len(set)+len(removed) == 0 {
 		return m
 	}
+
 	out := map[K]V{}
 	maps.Copy(out, m)
 	for _, v := range set {
 		out[key(v)] = v
 	}
+
 	for _, k := range removed {
 		delete(out, k)
 	}
+
 	if len(out) == 0 {
 		return nil
 	}
+
 	return out
 }
 

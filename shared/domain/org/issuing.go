@@ -147,6 +147,7 @@ func (s State) IssuerOfBody(id BodyID, kind DocumentKind) UnitID {
 			return ""
 		}
 	}
+
 	return issuer
 }
 
@@ -166,6 +167,7 @@ func (s State) HasLeftOffice(i Issuing, body BodyID, day Date) bool {
 			leads = leads || m.Role != OrdinaryMember && m.Contains(day)
 		}
 	}
+
 	positions := s.PositionsOf(signer)
 	hasRetired := len(positions) > 0 && !slices.ContainsFunc(positions, func(p Position) bool { return !p.EndedBefore(day) })
 	return !leads && (wasChairman || hasRetired) || len(i.Capacity) > 0 && hasLostTitle(positions, i.Capacity[len(i.Capacity)-1].Title, day)
@@ -188,11 +190,13 @@ func (s State) AccountsOf(r Recipient, day Date) []PersonID {
 	for _, m := range s.MembersOn(r.Body, day) {
 		out = append(out, m.Person)
 	}
+
 	for _, p := range s.Positions {
 		if r.Unit != "" && p.Unit == r.Unit && p.Contains(day) {
 			out = append(out, p.Person)
 		}
 	}
+
 	return filter(append(out, s.chairmenOfUnit(r.Unit, day)...), func(id PersonID) bool { return id != "" })
 }
 
@@ -207,6 +211,7 @@ func (s State) chairmenOfUnit(unit UnitID, day Date) (out []PersonID) {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -228,6 +233,7 @@ func (i Issuing) Normalize() (Issuing, error) {
 	if len(i.Recipients) > MaxRecipients {
 		return i, &Refusal{"too_many", "issuing.recipients"}
 	}
+
 	i.Capacity = append([]CapacityLine(nil), i.Capacity...)
 	i.Recipients = append([]Recipient(nil), i.Recipients...)
 	for n, line := range i.Capacity {
@@ -237,12 +243,14 @@ func (i Issuing) Normalize() (Issuing, error) {
 			return i, &Refusal{"invalid", "issuing.capacity"}
 		}
 	}
+
 	for n, r := range i.Recipients {
 		targets := filter([]bool{r.Person != "", r.Unit != "", r.Body != "", r.Participants}, func(isSet bool) bool { return isSet })
 		if i.Recipients[n].Note, ok = text.CleanLine(r.Note, 0, MaxText); !ok || len(targets) != 1 {
 			return i, &Refusal{"invalid", "issuing.recipients"}
 		}
 	}
+
 	return i, nil
 }
 
@@ -274,9 +282,11 @@ func (s State) checkDefaults() error {
 			forOthers++
 		}
 	}
+
 	if forOthers > 1 {
 		return &Refusal{"id_already_used", "body.issues_for_other_meetings"}
 	}
+
 	for _, b := range s.SortedBodies() {
 		for _, kind := range slices.Sorted(maps.Keys(b.Documents)) {
 			if err := s.CheckIssuing(b.Documents[kind]); err != nil {
@@ -284,6 +294,7 @@ func (s State) checkDefaults() error {
 			}
 		}
 	}
+
 	return nil
 }
 
@@ -294,6 +305,7 @@ func normalizeDefaults(all map[DocumentKind]Issuing) (out map[DocumentKind]Issui
 	if len(all) > 0 {
 		out = map[DocumentKind]Issuing{}
 	}
+
 	for _, kind := range slices.Sorted(maps.Keys(all)) {
 		if !text.ValidID(string(kind)) {
 			return nil, &Refusal{"invalid", "body.documents"}
@@ -302,6 +314,7 @@ func normalizeDefaults(all map[DocumentKind]Issuing) (out map[DocumentKind]Issui
 			return nil, err
 		}
 	}
+
 	return out, nil
 }
 
@@ -312,6 +325,7 @@ func (l Letterhead) normalize() (out Letterhead, err error) {
 	if len(l.Name) == 0 || max(len(l.Name), len(l.Superior)) > MaxLetterheadLines {
 		return out, &Refusal{"invalid", "unit.letterhead"}
 	}
+
 	out.Superior = append(out.Superior, l.Superior...)
 	out.Name = append(out.Name, l.Name...)
 	for _, lines := range [][]string{out.Superior, out.Name} {
@@ -321,6 +335,7 @@ func (l Letterhead) normalize() (out Letterhead, err error) {
 			}
 		}
 	}
+
 	out.Place, err = cleanLine("unit.letterhead", l.Place, 1)
 	return out, err
 }

@@ -31,6 +31,7 @@ func issuingOffice(t *testing.T) State {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return Apply(State{}, change)
 }
 
@@ -41,6 +42,7 @@ func TestDefaultIssuing(t *testing.T) {
 			t.Errorf("body %q: %+v, %t", body, got, ok)
 		}
 	}
+
 	if got := s.Units["top"].Letterhead.Name; !slices.Equal(got, []string{"ỦY BAN NHÂN DÂN"}) {
 		t.Errorf("the letterhead is stored as %q", got)
 	}
@@ -91,6 +93,7 @@ func TestChangesCannotBreakDefaults(t *testing.T) {
 			t.Errorf("%+v: got %v, want %s", c.change, err, c.want)
 		}
 	}
+
 	change := Change{Units: []Unit{{ID: "office", Parent: "top", Name: "Văn phòng", Letterhead: letterhead}}}
 	if _, err := Decide(s, Scope{Person: "head"}, change); fmt.Sprint(err) != "not_allowed: unit" {
 		t.Errorf("a unit's administrator sets a letterhead: %v", err)

@@ -65,6 +65,7 @@ func (s State) UnitLabels() (out []string) {
 	for _, id := range units {
 		count[UnitKey(s.Units[id].Name)]++
 	}
+
 	for _, id := range units {
 		label := s.Units[id].Name
 		if count[UnitKey(label)] > 1 {
@@ -72,6 +73,7 @@ func (s State) UnitLabels() (out []string) {
 		}
 		out = append(out, label)
 	}
+
 	return out
 }
 
@@ -109,6 +111,7 @@ func (s State) ResolveUnit(path []string) (unit Unit, added []Unit, err error) {
 			return Unit{}, nil, &Refusal{"ambiguous_unit", "unit"}
 		}
 	}
+
 	return unit, added, nil
 }
 

@@ -216,6 +216,7 @@ func (s State) Descendants(unit UnitID) (out []UnitID) {
 		children[u.Parent] = append(children[u.Parent], id)
 		sortKeys[id] = text.SortKey(u.Name) + string(id)
 	}
+
 	var visit func(UnitID)
 	visit = func(id UnitID) {
 		if _, ok := s.Units[id]; ok {
@@ -226,6 +227,7 @@ func (s State) Descendants(unit UnitID) (out []UnitID) {
 			visit(child)
 		}
 	}
+
 	visit(unit)
 	return out
 }

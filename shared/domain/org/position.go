@@ -28,6 +28,7 @@ func (s State) PositionsOn(person PersonID, day Date) []Position {
 		}
 		return 1
 	}
+
 	slices.SortStableFunc(held, func(a, b Position) int { return rank(a) - rank(b) })
 	return held
 }
@@ -39,6 +40,7 @@ func (s State) PostOn(person PersonID, day Date) (out Post) {
 		if out.Unit.ID == "" {
 			out.Unit = s.Units[p.Unit]
 		}
+
 		switch {
 		case i == 0 && (len(held) == 1 || held[1].Title == ""):
 			out.Title = p.Title
@@ -50,6 +52,7 @@ func (s State) PostOn(person PersonID, day Date) (out Post) {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -69,8 +72,10 @@ func TitleWithUnit(title, unit string) string {
 	if title == "" || unit == "" {
 		return title + unit
 	}
+
 	key := " " + UnitKey(title) + " "
 	has := func(words ...string) bool { return strings.Contains(key, " "+strings.Join(words, " ")+" ") }
+
 	unitKey := strings.Fields(UnitKey(unit))
 	if has(unitKey...) {
 		return title
@@ -81,21 +86,25 @@ func TitleWithUnit(title, unit string) string {
 	if abbreviatesUnit(title, withoutLocality(unitKey)) {
 		return title
 	}
+
 	const sharedWords = 4 // as in "ủy ban nhân dân": the title names the unit in other words
 	for i := 0; i+sharedWords <= len(unitKey); i++ {
 		if has(unitKey[i : i+sharedWords]...) {
 			return title
 		}
 	}
+
 	namesDepartment := has("phòng") || has("sở") || has("ban") && !has("uỷ", "ban")
 	if name := withoutLocality(unitKey); !namesDepartment && len(name) > 2 && has(name[len(name)-2:]...) {
 		return title // as in "Chỉ huy trưởng Quân sự" of "Ban Chỉ huy Quân sự xã"
 	}
+
 	// "Đại biểu HĐND" may continue with "xã Tân Lập"
 	namesCouncil := has("hội", "đồng", "nhân", "dân") && !isLocality(unitKey)
 	if namesDepartment || namesCouncil || slices.ContainsFunc(unitNouns, func(noun string) bool { return has(noun) }) { // another unit
 		return title + ", " + unit
 	}
+
 	return title + " " + unit
 }
 
@@ -112,6 +121,7 @@ func abbreviatesUnit(title string, unitKey []string) bool {
 	}
 	isConjunction := func(word string) bool { return word == "và" }
 	name := slices.DeleteFunc(strings.FieldsFunc(strings.Join(unitKey, " "), isSeparator), isConjunction)
+
 	var parts []string // words, and single letters for initials
 	for _, word := range strings.FieldsFunc(title, isSeparator) {
 		if word == strings.ToUpper(word) && word != strings.ToLower(word) {
@@ -120,11 +130,13 @@ func abbreviatesUnit(title string, unitKey []string) bool {
 			parts = append(parts, NameKey(word))
 		}
 	}
+
 	for from := 0; len(name) > 1 && from+len(name) <= len(parts); from++ {
 		if slices.EqualFunc(parts[from:from+len(name)], name, standsFor) {
 			return true
 		}
 	}
+
 	return false
 }
 
@@ -143,6 +155,7 @@ func completeWithUnit(titles, unit string) (completed string, ok bool) {
 			}
 		}
 	}
+
 	return "", false
 }
 
@@ -168,6 +181,7 @@ func (s State) Appoint(person PersonID, title, unitLabel string, today Date) (Ch
 	now := s.PostOn(person, today)
 	held := s.PositionsOn(person, today)
 	unit := now.Unit
+
 	added := []Unit(nil)
 	if UnitKey(unitLabel) != UnitKey(unit.Name) {
 		var err error
@@ -175,13 +189,16 @@ func (s State) Appoint(person PersonID, title, unitLabel string, today Date) (Ch
 			return Change{}, err
 		}
 	}
+
 	if title == now.Title && unit.ID == now.Unit.ID {
 		return Change{}, nil
 	}
+
 	next := Position{Person: person, Unit: unit.ID, Title: title}
 	if len(held) > 1 {
 		next, held = s.withoutKept(next, held, now.Unit.ID)
 	}
+
 	c := s.succeed(held, next, today)
 	c.Units = added
 	return c, nil
@@ -207,9 +224,11 @@ func (s State) withoutKept(next Position, held []Position, shownUnit UnitID) (Po
 			}
 		}
 	}
+
 	if next.Unit == "" && len(ended) == 1 && ended[0].Unit != shownUnit && rest != ", " {
 		next.Unit = ended[0].Unit // a further position was retitled
 	}
+
 	next.Title = strings.Trim(rest, ", ")
 	next.Main = len(ended) < len(held) && strings.HasPrefix(asked.Title, next.Title)
 	return next, ended
@@ -240,12 +259,15 @@ func (s State) succeed(ended []Position, next Position, today Date) Change {
 		}
 		next.Until = old.Until
 	}
+
 	for _, p := range ended {
 		c.Positions = append(c.Positions, p.Before(today)...)
 	}
+
 	if next.Title == "" && next.Unit == "" {
 		return c
 	}
+
 	for _, p := range s.PositionsOf(next.Person) {
 		next.From = today
 		if p.Until == today.AddDays(-1) && p.Unit == next.Unit && p.Title == next.Title {
@@ -254,6 +276,7 @@ func (s State) succeed(ended []Position, next Position, today Date) Change {
 			break
 		}
 	}
+
 	c.Positions = append(c.Positions, next)
 	return c
 }

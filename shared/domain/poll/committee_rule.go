@@ -30,9 +30,11 @@ func SittingQuorumRule(customRules []roster.Rule) Rule {
 			best = r
 		}
 	}
+
 	if best.ID != "" {
 		return RuleFromRoster(best)
 	}
+
 	r, _ := BuiltinRule(RuleSetCommittee)
 	return r
 }

@@ -35,5 +35,6 @@ func (r Result) LegacySecretResult(p Poll) Result {
 	case r.Reason == TooFewVotes:
 		r.setVerdict(Failed, Tied)
 	}
+
 	return r
 }

@@ -42,6 +42,7 @@ func BallotListDigest(voteName string, list []ListedBallot) string {
 		}
 		line = append(line, '\n')
 	}
+
 	h.Write(line)
 	return hex.EncodeToString(h.Sum(nil))
 }

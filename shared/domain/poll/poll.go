@@ -127,6 +127,7 @@ func (p Poll) Normalize() (out Poll, invalidField string) {
 	p.Options = slices.Clone(p.Options)
 	p.Grades = slices.Clone(p.Grades)
 	minCount, limit := 1, MaxOptions
+
 	//exhaustive:enforce
 	switch p.Method {
 	case Approve:
@@ -137,6 +138,7 @@ func (p Poll) Normalize() (out Poll, invalidField string) {
 	default:
 		return p, "method"
 	}
+
 	if n := len(p.Options); n < minCount || n > limit {
 		return p, "options"
 	}
@@ -146,6 +148,7 @@ func (p Poll) Normalize() (out Poll, invalidField string) {
 	if p.Mode == Secret && (p.AllowRemarks || p.AllowChanges) {
 		return p, "mode"
 	}
+
 	for _, list := range [][]Option{p.Options, p.Grades} {
 		for i := range list {
 			if !list[i].normalize(p) {
@@ -153,9 +156,11 @@ func (p Poll) Normalize() (out Poll, invalidField string) {
 			}
 		}
 	}
+
 	if field := p.checkMethod(); field != "" {
 		return p, field
 	}
+
 	return p.normalizeRule()
 }
 
@@ -173,15 +178,18 @@ func (o *Option) normalize(p Poll) bool {
 	if o.Key == "" && o.Label == "" {
 		return false
 	}
+
 	if o.Remark && p.Mode == Secret {
 		return false
 	}
+
 	switch o.Side {
 	case "":
 		return true
 	case For, Against, Neutral:
 		return p.Method == Approve
 	}
+
 	return false
 }
 
@@ -198,6 +206,7 @@ func (p Poll) checkMethod() string {
 	if p.Method == Approve && !slices.ContainsFunc(p.Options, func(o Option) bool { return o.Side == For }) {
 		return "options"
 	}
+
 	return ""
 }
 
@@ -211,6 +220,7 @@ func (p Poll) NormalizeBallot(b Ballot) (out Ballot, invalidField string) {
 	if !p.areMarksValid(b.Marks) {
 		return b, "marks"
 	}
+
 	var ok bool
 	if b.Remark, ok = text.CleanParagraphs(b.Remark, 0, MaxRemarkLen); !ok {
 		return b, "remark"
@@ -218,6 +228,7 @@ func (p Poll) NormalizeBallot(b Ballot) (out Ballot, invalidField string) {
 	if b.Remark != "" && !p.acceptsRemark(b.Marks) {
 		return b, "remark"
 	}
+
 	return b, ""
 }
 
@@ -255,5 +266,6 @@ func (p Poll) areMarksValid(marks []int) bool {
 	default:
 		return false
 	}
+
 	return !slices.ContainsFunc(marks, func(m int) bool { return m < 0 || m >= below })
 }

@@ -24,18 +24,22 @@ func genPoll(t *rapid.T, modes ...poll.Mode) poll.Poll {
 		den := rapid.IntRange(2, 7).Draw(t, name)
 		return poll.RequiredFraction{Num: rapid.IntRange(1, den-1).Draw(t, name), Den: den, More: rapid.Bool().Draw(t, name)}
 	}
+
 	p.Rule = poll.Rule{Set: poll.RuleSetCustom, Plurality: rapid.Bool().Draw(t, "most")}
 	if rapid.Bool().Draw(t, "need") {
 		p.Rule.Need = share("need")
 		p.Rule.Base = rapid.SampledFrom([]poll.MajorityBase{poll.OfMembers, poll.OfPresent, poll.OfBallotsCast}).Draw(t, "base")
 	}
+
 	if rapid.Bool().Draw(t, "quorum") {
 		p.Rule.Quorum = share("quorum")
 	}
+
 	n := rapid.IntRange(2, 6).Draw(t, "options")
 	for i := range n {
 		p.Options = append(p.Options, poll.Option{Label: fmt.Sprint("Phương án ", i)})
 	}
+
 	switch p.Method {
 	case poll.Approve:
 		p.Options = poll.StandardAnswers(poll.AnswerSetLaw, false)
@@ -46,10 +50,12 @@ func genPoll(t *rapid.T, modes ...poll.Mode) poll.Poll {
 	case poll.Grade:
 		p.Grades = poll.ConfidenceGrades()
 	}
+
 	p, field := p.Normalize()
 	if field != "" {
 		t.Fatalf("%s of %+v", field, p)
 	}
+
 	return p
 }
 
@@ -67,6 +73,7 @@ func genBallot(t *rapid.T, p poll.Poll) poll.Ballot {
 	default:
 		b.Marks = append(b.Marks, rapid.IntRange(0, len(p.Options)-1).Draw(t, "mark"))
 	}
+
 	return b
 }
 
@@ -85,6 +92,7 @@ func genVotes(t *rapid.T, p poll.Poll, roll poll.VoterRoll) poll.Votes {
 		if !rapid.Bool().Draw(t, "votes") {
 			continue
 		}
+
 		b := genBallot(t, p)
 		if p.Mode == poll.Secret {
 			if who != "stranger" {
@@ -93,8 +101,10 @@ func genVotes(t *rapid.T, p poll.Poll, roll poll.VoterRoll) poll.Votes {
 			}
 			continue
 		}
+
 		v.Named[who] = b
 	}
+
 	return v
 }
 
@@ -111,18 +121,21 @@ func TestEveryBallotCountsOnce(t *testing.T) {
 		roll := genVoterRoll(rt)
 		votes := genVotes(rt, p, roll)
 		r := poll.Tally(p, roll, votes)
+
 		legal := slices.Clone(votes.Secret)
 		for who, b := range votes.Named {
 			if roll.MayVote(who) {
 				legal = append(legal, b)
 			}
 		}
+
 		if r.Cast != len(legal) || r.Cast+r.InvalidBallots != len(votes.Secret)+len(votes.Named) {
 			rt.Fatalf("%d ballots, counted %d, refused %d", len(legal), r.Cast, r.InvalidBallots)
 		}
 		if r.Cast+r.NotVoted+r.Absent != r.Voters {
 			rt.Fatalf("%d cast, %d silent, %d absent of %d", r.Cast, r.NotVoted, r.Absent, r.Voters)
 		}
+
 		for i, o := range r.Options {
 			want := 0
 			grades := make([]int, len(p.Grades))
@@ -133,6 +146,7 @@ func TestEveryBallotCountsOnce(t *testing.T) {
 					want++
 				}
 			}
+
 			if o.Count != want || p.Method == poll.Grade && !slices.Equal(o.Grades, grades) {
 				rt.Fatalf("option %d: %+v, want %d %v", i, o, want, grades)
 			}
@@ -162,12 +176,14 @@ func TestChangingOneBallotAffectsOnlyItsMarks(t *testing.T) {
 		if roll.CountVotersPresent() == 0 {
 			return
 		}
+
 		who := rapid.SampledFrom(roll.Present()).Draw(rt, "who")
 		before := poll.Tally(p, roll, votes)
 		old, had := votes.Named[who]
 		next := genBallot(rt, p)
 		votes.Named = maps.Clone(votes.Named)
 		votes.Named[who] = next
+
 		after := poll.Tally(p, roll, votes)
 		for i := range p.Options {
 			diff := after.Options[i].Count - before.Options[i].Count
@@ -179,6 +195,7 @@ func TestChangingOneBallotAffectsOnlyItsMarks(t *testing.T) {
 				rt.Fatalf("option %d moved by %d, want %d", i, diff, want)
 			}
 		}
+
 		if after.Cast-before.Cast != boolToInt(!had) {
 			rt.Fatalf("%d ballots, then %d", before.Cast, after.Cast)
 		}
@@ -214,10 +231,12 @@ func TestResultSurvivesJSON(t *testing.T) {
 		p := genPoll(rt, disclosureModes...)
 		roll := genVoterRoll(rt)
 		r := poll.Tally(p, roll, genVotes(rt, p, roll))
+
 		data, err := json.Marshal(r)
 		if err != nil {
 			rt.Fatal(err)
 		}
+
 		var back poll.Result
 		if err := json.Unmarshal(data, &back); err != nil || fmt.Sprintf("%+v", back) != fmt.Sprintf("%+v", r) {
 			rt.Fatalf("%v\n%+v\n%+v", err, r, back)
@@ -232,6 +251,7 @@ func TestInvalidBallotsAreRefused(t *testing.T) {
 		}
 		return out
 	}
+
 	own := poll.Rule{Set: poll.RuleSetCustom, Plurality: true}
 	approve := poll.Poll{
 		Method:  poll.Approve,
@@ -239,6 +259,7 @@ func TestInvalidBallotsAreRefused(t *testing.T) {
 		Options: poll.StandardAnswers(poll.AnswerSetOpinion, true),
 		Rule:    own,
 	}
+
 	some := poll.Poll{Method: poll.ChooseMany, Mode: poll.NamesShownLive, Options: option(5), MaxChoices: 2, Rule: own}
 	grade := poll.Poll{
 		Method:  poll.Grade,
@@ -247,6 +268,7 @@ func TestInvalidBallotsAreRefused(t *testing.T) {
 		Grades:  poll.ConfidenceGrades(),
 		Rule:    poll.Rule{Set: poll.RuleSetCustom},
 	}
+
 	for _, c := range []struct {
 		p     poll.Poll
 		b     poll.Ballot
@@ -328,6 +350,7 @@ func TestInvalidPollsAreRefused(t *testing.T) {
 			t.Errorf("%s: accepted %+v", name, p)
 		}
 	}
+
 	for _, r := range poll.BuiltinRules() {
 		if r.Confirmed {
 			t.Errorf("%s is confirmed by nobody", r.Set)
@@ -341,12 +364,14 @@ func FuzzTally(f *testing.F) {
 		[]byte(`{"method":"grade","options":[{},{}],"grades":[{}]}`),
 		[]byte(`{"Named":{"a":{"marks":[9,-4]}},"Secret":[{"marks":null}]}`),
 	)
+
 	f.Fuzz(func(t *testing.T, of, with []byte) {
 		var p poll.Poll
 		var v poll.Votes
 		if json.Unmarshal(of, &p) != nil || json.Unmarshal(with, &v) != nil {
 			return
 		}
+
 		clean, field := p.Normalize()
 		if field != "" {
 			return
@@ -354,6 +379,7 @@ func FuzzTally(f *testing.F) {
 		if v.Manual != nil && v.Manual.Check(clean, newVoterRoll(4, 1)) != "" {
 			return
 		}
+
 		r := poll.Tally(clean, newVoterRoll(4, 1), v)
 		if v.Manual != nil {
 			return

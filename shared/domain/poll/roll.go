@@ -58,16 +58,20 @@ func (r VoterRoll) WithHolder(seat, who PersonID) VoterRoll {
 	case who != "" && wasAbsent:
 		r.Absent = slices.Concat(r.Absent[:at], r.Absent[at+1:])
 	}
+
 	standIns := map[PersonID]PersonID{}
 	maps.Copy(standIns, r.StandIns)
 	standIns[seat] = who
+
 	if who == "" || who == seat {
 		delete(standIns, seat)
 	}
+
 	r.StandIns = nil
 	if len(standIns) > 0 {
 		r.StandIns = standIns
 	}
+
 	return r
 }
 
@@ -147,6 +151,7 @@ func (r VoterRoll) total(base MajorityBase, ballots int) int {
 	case OfBallotsCast:
 		return ballots
 	}
+
 	return 0
 }
 

@@ -133,6 +133,7 @@ func (p Poll) normalizeRule() (Poll, string) {
 	if r.Version < 0 {
 		return p, "rule.version"
 	}
+
 	needsBase := !r.Need.isZero() || len(r.Thresholds) > 0
 	if needsBase != (r.Base != "") || !slices.Contains([]MajorityBase{"", OfMembers, OfPresent, OfBallotsCast}, r.Base) {
 		return p, "rule.base"
@@ -146,6 +147,7 @@ func (p Poll) normalizeRule() (Poll, string) {
 	if r.Seats < 0 || r.Seats > len(p.Options) || (r.Seats > 1 && p.Method != ChooseMany) {
 		return p, "rule.seats"
 	}
+
 	return p, p.checkThresholds()
 }
 
@@ -153,12 +155,14 @@ func (p Poll) checkThresholds() string {
 	if len(p.Rule.Thresholds) > MaxGrades {
 		return "rule.thresholds"
 	}
+
 	for _, m := range p.Rule.Thresholds {
 		if p.Method != Grade || m.Grade < 0 || m.Grade >= len(p.Grades) || m.Share.isZero() || !m.Share.valid() ||
 			!text.ValidID(m.Key) || len(m.Key) > MaxOptionKeyLen {
 			return "rule.thresholds"
 		}
 	}
+
 	return ""
 }
 
@@ -167,11 +171,13 @@ func validDate(s string) bool {
 	if len(s) != 10 || s[4] != '-' || s[7] != '-' {
 		return false
 	}
+
 	for i := range len(s) {
 		if i != 4 && i != 7 && (s[i] < '0' || s[i] > '9') {
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -193,6 +199,7 @@ func BuiltinRules() []Rule {
 	const law, council = "Luật Tổ chức chính quyền địa phương số 72/2025/QH15", "Nghị quyết số 96/2023/QH15"
 	half := RequiredFraction{Num: 1, Den: 2, More: true}
 	thirds := RequiredFraction{Num: 2, Den: 3}
+
 	return []Rule{
 		{
 			Set:    RuleSetCommittee,
@@ -243,6 +250,7 @@ func StandardAnswers(set string, allowRemarks bool) []Option {
 	case AnswerSetCouncil:
 		return []Option{{Key: "agree", Side: For}, {Key: "disagree", Side: Against}, {Key: blankAnswerKey, Side: Neutral}}
 	}
+
 	return nil
 }
 

@@ -59,15 +59,18 @@ func (f ManualTally) Check(p Poll, roll VoterRoll) (invalidField string) {
 	if len(f.Grades) > 0 {
 		return "grades"
 	}
+
 	sum, ok := sumCounts(f.Counts, f.Cast)
 	// In a show of hands every voter picks an answer; paper ballots may be blank or spoilt.
 	if limit := max(1, p.MaxChoices) * f.Cast; !ok || sum > limit || p.Method == Approve && p.Mode != Secret && sum != f.Cast {
 		return "counts"
 	}
+
 	isChairmanKnown := p.Mode != Secret && roll.MayVote(roll.Chairman)
 	if f.Chairman < -1 || f.Chairman >= len(p.Options) || f.Chairman >= 0 && (!isChairmanKnown || f.Counts[f.Chairman] == 0) {
 		return "chairman"
 	}
+
 	return ""
 }
 
@@ -91,6 +94,7 @@ func (f ManualTally) checkBallots(present int) (invalidField string) {
 	case f.Invalid < 0 || f.Invalid > f.Cast:
 		return "invalid"
 	}
+
 	return ""
 }
 
@@ -103,14 +107,17 @@ func (f ManualTally) checkGrades(p Poll) (invalidField string) {
 	if len(f.Grades) != len(p.Options) {
 		return "grades"
 	}
+
 	for _, counts := range f.Grades {
 		if sum, ok := sumCounts(counts, f.Cast); !ok || len(counts) != len(p.Grades) || sum > f.Cast {
 			return "grades"
 		}
 	}
+
 	if f.Chairman != -1 {
 		return "chairman"
 	}
+
 	return ""
 }
 
@@ -219,11 +226,13 @@ func (r Result) Equal(q Result) bool {
 			a.Tied == b.Tied &&
 			a.Mark == b.Mark
 	})
+
 	same = same && slices.Equal(r.SilentConsent, q.SilentConsent)
 	numbers := func(r Result) [17]int {
 		return [17]int{r.Members, r.Present, r.Voters, r.NonMembers, r.Cast, r.NotVoted, r.Absent, r.InvalidBallots, r.IssuedBallots,
 			r.BlankBallots, r.For, r.Against, r.Neutral, r.Base, r.Needed, r.Quorum, len(r.Options)}
 	}
+
 	return same &&
 		r.Rule.Equal(q.Rule) &&
 		numbers(r) == numbers(q) &&
@@ -266,6 +275,7 @@ func Tally(p Poll, roll VoterRoll, votes Votes) Result {
 			r.Options[i].Grades = make([]int, len(p.Grades))
 		}
 	}
+
 	switch {
 	case votes.Manual != nil:
 		r.addManualTally(p, *votes.Manual)
@@ -284,18 +294,22 @@ func Tally(p Poll, roll VoterRoll, votes Votes) Result {
 		r.SilentConsent = votes.SilentConsent
 		r.For += len(r.SilentConsent)
 	}
+
 	r.Absent = r.Voters - roll.CountVotersPresent()
 	r.NotVoted = max(0, r.Voters-r.Cast-r.Absent)
 	r.computeThresholds(roll)
+
 	if f := votes.Manual; f != nil { // spoilt papers count in the base of ballots cast
 		r.Cast = r.Cast - f.Invalid
 		r.InvalidBallots = f.Invalid
 		r.IssuedBallots = f.Issued
 	}
+
 	r.decide(p, roll, votes)
 	if roll.InWriting {
 		r.requireQuorumOfAnswers(p, roll, votes)
 	}
+
 	return r
 }
 
@@ -309,11 +323,13 @@ func (r *Result) requireQuorumOfAnswers(p Poll, roll VoterRoll, votes Votes) {
 	if answers >= r.Quorum || r.Rule.Base == OfMembers || r.Reason == TooManyBallots {
 		return
 	}
+
 	r.Present = answers
 	r.NeedsConfirmation = false
 	for i, o := range r.Options {
 		r.Options[i] = OptionResult{Count: o.Count, Grades: o.Grades}
 	}
+
 	r.setVerdict(Undecided, NoQuorum)
 }
 
@@ -323,10 +339,12 @@ func (r *Result) addBallot(p Poll, b Ballot) {
 		r.InvalidBallots++
 		return
 	}
+
 	r.Cast++
 	if len(b.Marks) == 0 {
 		r.BlankBallots++
 	}
+
 	for i, m := range b.Marks {
 		if p.Method == Grade {
 			r.Options[i].Grades[m]++
@@ -343,9 +361,11 @@ func (r *Result) addManualTally(p Poll, tally ManualTally) {
 		r.Options[i].Count = tally.Counts[i]
 		r.addToSide(p.Options[i].Side, tally.Counts[i])
 	}
+
 	for i := range min(len(tally.Grades), len(r.Options)) {
 		copy(r.Options[i].Grades, tally.Grades[i])
 	}
+
 	if p.Mode != Secret { // a show of hands has no ballots
 		return
 	}
@@ -356,6 +376,7 @@ func (r *Result) addManualTally(p Poll, tally ManualTally) {
 		r.BlankBallots = blank
 		return
 	}
+
 	// One of the answers is called "blank", and documents must not state two different figures under that name.
 	r.Options[at].Count += blank
 	r.addToSide(p.Options[at].Side, blank)
@@ -385,19 +406,23 @@ func (r *Result) decide(p Poll, roll VoterRoll, votes Votes) {
 		r.setVerdict(Undecided, TooManyBallots)
 		return
 	}
+
 	if r.Present < r.Quorum {
 		r.setVerdict(Undecided, NoQuorum)
 		return
 	}
+
 	if r.Rule.Base != "" && r.Base == 0 {
 		r.setVerdict(Undecided, MajorityBaseIsZero)
 		return
 	}
+
 	r.applyGradeThresholds(p)
 	if !r.Rule.IsBinding() {
 		r.setVerdict(NonBinding, "")
 		return
 	}
+
 	//exhaustive:enforce
 	switch p.Method {
 	case Approve:
@@ -419,6 +444,7 @@ func (r *Result) applyGradeThresholds(p Poll) {
 	if p.Method != Grade {
 		return
 	}
+
 	for i := range r.Options {
 		for _, m := range r.Rule.Thresholds {
 			if r.Options[i].Grades[m.Grade] >= max(1, m.Share.MinimumCountOutOf(r.Base)) {
@@ -460,6 +486,7 @@ func (r *Result) breakTieByChairman(p Poll, roll VoterRoll, votes Votes) {
 		b = Ballot{Marks: []int{f.Chairman}}
 		voted = true
 	}
+
 	voted = voted && roll.MayVote(roll.Chairman) && p.areMarksValid(b.Marks)
 	switch {
 	case p.Mode == Secret:
@@ -491,9 +518,11 @@ func (r *Result) decideElection() {
 			in = append(in, i)
 		}
 	}
+
 	slices.SortStableFunc(in, func(a, b int) int {
 		return cmp.Or(cmp.Compare(r.Options[b].Count, r.Options[a].Count), cmp.Compare(a, b))
 	})
+
 	tied := false
 	if len(in) > seats {
 		if last := r.Options[in[seats]].Count; r.Options[in[seats-1]].Count == last {
@@ -503,6 +532,7 @@ func (r *Result) decideElection() {
 			}
 		}
 	}
+
 	won := 0
 	for _, i := range in[:min(seats, len(in))] {
 		if !r.Options[i].Tied {
@@ -510,6 +540,7 @@ func (r *Result) decideElection() {
 			won++
 		}
 	}
+
 	switch {
 	case won == seats:
 		r.setVerdict(Passed, Majority)
@@ -527,9 +558,11 @@ func (p Poll) WhyCannotPass(roll VoterRoll) Phrase {
 	if quorum := r.Quorum.MinimumCountOutOf(len(roll.Members)); roll.CountMembersPresent() < quorum {
 		return phrase("vote.result.no_quorum", roll.CountMembersPresent(), len(roll.Members), quorum)
 	}
+
 	needed := r.Need.MinimumCountOutOf(roll.total(OfMembers, 0))
 	if r.IsBinding() && r.Base == OfMembers && roll.CountVotersPresent() < needed {
 		return phrase("vote.lacks_voters", roll.CountVotersPresent(), needed)
 	}
+
 	return Phrase{}
 }

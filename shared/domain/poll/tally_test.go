@@ -19,10 +19,12 @@ func newVoterRoll(members, absent int) poll.VoterRoll {
 			r.Absent = append(r.Absent, id)
 		}
 	}
+
 	r.Voters = slices.Clone(r.Members)
 	if members > 0 {
 		r.Chairman = personIDForIndex(0)
 	}
+
 	return r
 }
 
@@ -54,6 +56,7 @@ func approvalPoll(t testingT, set string, mode poll.Mode) poll.Poll {
 	if field != "" {
 		t.Fatal("poll: " + field)
 	}
+
 	return p
 }
 
@@ -70,6 +73,7 @@ func parseVotes(s string) poll.Votes {
 			v.Named[personIDForIndex(i)] = poll.Ballot{Marks: []int{2}}
 		}
 	}
+
 	return v
 }
 
@@ -145,6 +149,7 @@ func TestTieWithChairmanAbsent(t *testing.T) {
 	none.Chairman = ""
 	elsewhere := newVoterRoll(4, 0)
 	elsewhere.Voters = elsewhere.Voters[1:] // the Chairman may not see this item
+
 	for name, roll := range map[string]poll.VoterRoll{"away": away, "no Chairman": none, "no voter": elsewhere} {
 		if r := poll.Tally(p, roll, parseVotes(".++-")); r.Verdict != poll.Undecided || r.Reason != poll.TiedChairmanAbsent {
 			t.Errorf("%s: %s, %s", name, r.Verdict, r.Reason)
@@ -155,10 +160,12 @@ func TestTieWithChairmanAbsent(t *testing.T) {
 func TestSecretTieAsksForAnOpenVote(t *testing.T) {
 	p := approvalPoll(t, poll.RuleSetCommittee, poll.Secret)
 	list := []poll.Ballot{{Marks: []int{0}}, {Marks: []int{1}}, {Marks: []int{0}}, {Marks: []int{1}}}
+
 	r := poll.Tally(p, newVoterRoll(4, 0), poll.Votes{Secret: list, BallotsIssued: 4})
 	if r.Verdict != poll.Undecided || r.Reason != poll.TiedSecret {
 		t.Errorf("%s, %s", r.Verdict, r.Reason)
 	}
+
 	r = poll.Tally(p, newVoterRoll(4, 0), poll.Votes{Secret: list, BallotsIssued: 3})
 	if r.Verdict != poll.Undecided || r.Reason != poll.TooManyBallots {
 		t.Errorf("4 ballots of 3 people: %s, %s", r.Verdict, r.Reason)
@@ -219,6 +226,7 @@ func TestMajorityBases(t *testing.T) {
 			t.Errorf("%s: %+v", c.base, r)
 		}
 	}
+
 	p := approvalPoll(t, poll.RuleSetMajorityOfPresent, poll.NamesShownLive)
 	p.Rule.Base = poll.OfBallotsCast
 	if r := poll.Tally(p, newVoterRoll(3, 0), poll.Votes{}); r.Reason != poll.MajorityBaseIsZero {
@@ -231,12 +239,14 @@ func TestPluralityAndStrawPolls(t *testing.T) {
 	if r := poll.Tally(p, newVoterRoll(3, 0), parseVotes("++-")); r.Verdict != poll.NonBinding || r.For != 2 {
 		t.Errorf("straw poll: %+v", r)
 	}
+
 	p.Rule.Plurality = true
 	for votes, want := range map[string]poll.Verdict{"+00": poll.Passed, "--+": poll.Failed, "+-0": poll.Undecided, "000": poll.Failed} {
 		if r := poll.Tally(p, newVoterRoll(3, 0), parseVotes(votes)); r.Verdict != want {
 			t.Errorf("plurality of %s: %s", votes, r.Verdict)
 		}
 	}
+
 	p.Rule.Tie = poll.TieFails
 	if r := poll.Tally(p, newVoterRoll(3, 0), parseVotes("+-0")); r.Verdict != poll.Failed {
 		t.Errorf("lost at equal votes: %s", r.Verdict)
@@ -273,6 +283,7 @@ func runElection(t *testing.T, seats int, need poll.RequiredFraction, counts ...
 	if need != (poll.RequiredFraction{}) {
 		p.Rule.Base = poll.OfMembers
 	}
+
 	voters := 0
 	var list []poll.Ballot
 	for i, n := range counts {
@@ -282,10 +293,12 @@ func runElection(t *testing.T, seats int, need poll.RequiredFraction, counts ...
 		}
 		voters += n
 	}
+
 	p, field := p.Normalize()
 	if field != "" {
 		t.Fatal(field)
 	}
+
 	return poll.Tally(p, newVoterRoll(voters, 0), poll.Votes{Secret: list, BallotsIssued: voters})
 }
 
@@ -317,6 +330,7 @@ func TestElections(t *testing.T) {
 				t.Errorf("%v: option %d has %d", c.counts, i, o.Count)
 			}
 		}
+
 		if !slices.Equal(won, c.won) || r.Verdict != c.verdict || r.Reason != c.reason {
 			t.Errorf("%d seats, %v: %v won, %s, %s", c.seats, c.counts, won, r.Verdict, r.Reason)
 		}
@@ -334,18 +348,22 @@ func TestVoteOfConfidence(t *testing.T) {
 	if field != "" {
 		t.Fatal(field)
 	}
+
 	// Of 6 ballots, A gets "low confidence" on 3, B on 4, C on all and D on none.
 	list := []poll.Ballot{{Marks: []int{2, 2, 2, 0}}, {Marks: []int{2, 2, 2, 0}}, {Marks: []int{2, 2, 2, 1}},
 		{Marks: []int{1, 2, 2, 1}}, {Marks: []int{0, 1, 2, 1}}, {Marks: []int{0, 0, 2, 0}}}
+
 	r := poll.Tally(p, newVoterRoll(7, 1), poll.Votes{Secret: list, BallotsIssued: 6})
 	for i, want := range []string{"", "removal_vote", "removal_vote", ""} {
 		if r.Options[i].Mark != want {
 			t.Errorf("option %d of %d ballots: %+v", i, r.Base, r.Options[i])
 		}
 	}
+
 	if !slices.Equal(r.Options[0].Grades, []int{2, 1, 3}) || r.Verdict != poll.NonBinding || r.Cast != 6 || r.Absent != 1 {
 		t.Errorf("%+v", r)
 	}
+
 	r = poll.Tally(p, newVoterRoll(7, 0), poll.Votes{Secret: append(list, poll.Ballot{Marks: []int{2, 0, 0, 0}}), BallotsIssued: 7})
 	if r.Options[0].Mark != "may_resign" { // 4 of 7: more than half, not two thirds
 		t.Errorf("%+v", r.Options[0])
@@ -369,10 +387,12 @@ func TestBallotListDigest(t *testing.T) {
 	if list[0].Token[0] != 1 || list[2].Token[0] != 3 {
 		t.Fatal("not sorted")
 	}
+
 	// printf 'phonghop ballots 1 m/i/v\n01000… \n0200… 1,2\n0300… 0\n' | sha256sum
 	if got := poll.BallotListDigest("m/i/v", list); got != "59a945779e5053dcf43c816aafbd41cf5610bd9af83f76a605e05d8d062fd602" {
 		t.Error(got)
 	}
+
 	other := poll.BallotListDigest("m/i/w", list)
 	list[2].Marks = []int{1}
 	if a := poll.BallotListDigest("m/i/v", list); a == other || a == poll.BallotListDigest("m/i/v", list[:2]) {
@@ -389,6 +409,7 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 		}
 		return p
 	}
+
 	own := poll.Rule{Set: poll.RuleSetCustom, Plurality: true}
 	graded := clean(poll.Poll{
 		Method:  poll.Grade,
@@ -397,6 +418,7 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 		Grades:  poll.ConfidenceGrades(),
 		Rule:    builtinRule(t, poll.RuleSetConfidence),
 	})
+
 	one := clean(poll.Poll{Method: poll.ChooseOne, Mode: poll.NamesShownLive, Options: people, Rule: own})
 	some := clean(poll.Poll{Method: poll.ChooseMany, Mode: poll.Secret, Options: people, MaxChoices: 2, Rule: own})
 	paper := approvalPoll(t, poll.RuleSetCommittee, poll.Secret)
@@ -413,6 +435,7 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 	told.Chairman = 0
 	mixed := counts(9, 9, 9)
 	mixed.Grades = [][]int{{9}}
+
 	for name, c := range map[string]struct {
 		p     poll.Poll
 		f     poll.ManualTally
@@ -448,6 +471,7 @@ func TestManualTallyForEveryMethod(t *testing.T) {
 			t.Errorf("%s: %+v", name, r)
 		}
 	}
+
 	f := grades(9, []int{9, 0, 0}, []int{0, 3, 6})
 	r := poll.Tally(graded, newVoterRoll(20, 2), poll.Votes{Manual: &f})
 	if !slices.Equal(r.Options[1].Grades, []int{0, 3, 6}) ||
@@ -484,6 +508,7 @@ func TestManualTally(t *testing.T) {
 		if c.wrong != "" {
 			continue
 		}
+
 		r := poll.Tally(p, roll, poll.Votes{Manual: &c.f})
 		if r.Verdict != c.verdict || r.Reason != c.reason || r.Cast+r.NotVoted+r.Absent != r.Voters || !r.Equal(r) {
 			t.Errorf("%+v: %+v", c.f, r)
@@ -499,6 +524,7 @@ func TestWhyCannotPassReportsMissingQuorum(t *testing.T) {
 			t.Errorf("%d of 7 are there: %+v", there, got)
 		}
 	}
+
 	p.Rule.Quorum = poll.RequiredFraction{}
 	if got := p.WhyCannotPass(newVoterRoll(7, 4)); got.Key != "vote.lacks_voters" || got.Args[0] != 3 || got.Args[1] != 4 {
 		t.Errorf("3 of 7, 4 in favour needed: %+v", got)
@@ -516,6 +542,7 @@ func TestBallotsDoNotMakeAQuorum(t *testing.T) {
 	agree := poll.Ballot{Marks: []int{0}}
 	roll := newVoterRoll(5, 0)
 	roll.Absent = roll.Members[2:]
+
 	for mode, votes := range map[poll.Mode]poll.Votes{
 		poll.Secret: {Secret: []poll.Ballot{agree, agree, agree, agree}, BallotsIssued: 4},
 		poll.NamesShownLive: {

@@ -58,6 +58,7 @@ func (w way) tally(rule poll.Rule, roll poll.VoterRoll, answers []int) poll.Resu
 	if w.isManual {
 		votes = poll.Votes{Manual: &manual}
 	}
+
 	return poll.Tally(p, roll, votes)
 }
 
@@ -95,6 +96,7 @@ func stepsTowardsAgainst(answers []int, rule poll.Rule) (out [][]int) {
 		changed[i] = moved
 		out = append(out, changed)
 	}
+
 	return out
 }
 
@@ -125,6 +127,7 @@ func checkEveryCount(t *testing.T, w way, rule poll.Rule, roll poll.VoterRoll) {
 		if r.IsTie() && 2*r.For != r.Base {
 			t.Fatalf("%v is called a tie (%s) with %d of %d", answers, r.Reason, r.For, r.Base)
 		}
+
 		if r.Verdict == poll.Passed {
 			if alone := w.tally(rule, withoutChairman, answers); alone.Verdict == poll.Passed && 2*r.For == r.Base {
 				t.Fatalf("%v passes with half, and without a Chairman", answers)
@@ -200,6 +203,7 @@ func TestBlankBallotsAreCounted(t *testing.T) {
 	councilMotion := motion
 	councilMotion.Options = poll.StandardAnswers(poll.AnswerSetCouncil, false)
 	choice := poll.Poll{Method: poll.ChooseOne, Mode: poll.Secret, Options: candidates, Rule: committee.AdaptToMethod(poll.ChooseOne, 1)}
+
 	election := poll.Poll{
 		Method:     poll.ChooseMany,
 		Mode:       poll.Secret,
@@ -207,6 +211,7 @@ func TestBlankBallotsAreCounted(t *testing.T) {
 		MaxChoices: 2,
 		Rule:       committee.AdaptToMethod(poll.ChooseMany, 2),
 	}
+
 	choiceByHand := choice
 	choiceByHand.Mode = poll.NamesShownLive
 	confidence := poll.Poll{
@@ -216,11 +221,13 @@ func TestBlankBallotsAreCounted(t *testing.T) {
 		Grades:  poll.ConfidenceGrades(),
 		Rule:    builtinRule(t, poll.RuleSetConfidence),
 	}
+
 	paper := func(tally poll.ManualTally) poll.Votes {
 		tally.Cast = 5
 		tally.Chairman = -1
 		return poll.Votes{Manual: &tally}
 	}
+
 	onDevices := poll.Votes{BallotsIssued: 5, Secret: []poll.Ballot{{Marks: []int{0, 1}}, {}, {Marks: []int{0}}, {}, {Marks: []int{0, 2}}}}
 
 	for _, c := range []struct {
@@ -243,6 +250,7 @@ func TestBlankBallotsAreCounted(t *testing.T) {
 		if tally := c.votes.Manual; tally != nil && tally.Check(c.poll, roll) != "" {
 			t.Fatalf("%s: %s is refused", c.name, tally.Check(c.poll, roll))
 		}
+
 		r := poll.Tally(c.poll, roll, c.votes)
 		if r.BlankBallots != c.blank || r.ValidBallots() != c.valid || r.NotVoted != 0 {
 			t.Errorf("%s: %d blank and %d valid, want %d and %d: %+v", c.name, r.BlankBallots, r.ValidBallots(), c.blank, c.valid, r)

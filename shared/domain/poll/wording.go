@@ -29,15 +29,18 @@ func (p Phrase) Render(translate func(key string, values ...any) string) string 
 			args[i] = inner.Render(translate)
 		}
 	}
+
 	if p.Key != "" {
 		return translate(p.Key, args...)
 	}
+
 	parts := make([]string, 0, len(args))
 	for _, a := range args {
 		if s, ok := a.(string); ok {
 			parts = append(parts, s)
 		}
 	}
+
 	return text.JoinList(parts)
 }
 
@@ -60,6 +63,7 @@ func (p Poll) inFavourLabelInSentence() Phrase {
 		}
 		return phrase("vote.within." + o.Key)
 	}
+
 	return phrase("vote.within.approve")
 }
 
@@ -89,6 +93,7 @@ func (s RequiredFraction) Phrase(b MajorityBase) Phrase {
 	if s.More {
 		kind = "more"
 	}
+
 	switch {
 	case s.isZero():
 		return Phrase{}
@@ -97,6 +102,7 @@ func (s RequiredFraction) Phrase(b MajorityBase) Phrase {
 	case s.Num == 2 && s.Den == 3:
 		return phrase("vote.share."+kind+"_thirds", b.phrase())
 	}
+
 	return phrase("vote.share."+kind, s.Num, s.Den, b.phrase())
 }
 
@@ -116,10 +122,12 @@ func (p Poll) DescribeRequiredVotes(roll VoterRoll) Phrase {
 	case p.Method != Approve:
 		return phrase("vote.needs.elect", r.Need.Phrase(r.Base))
 	}
+
 	base := roll.total(p.Rule.Base, 0)
 	if base == 0 {
 		return phrase("vote.needs.share", p.inFavourLabelInSentence(), r.Need.Phrase(r.Base))
 	}
+
 	return phrase(
 		"vote.needs.count",
 		minimumOutOf(r.Need.MinimumCountOutOf(base), base),
@@ -158,6 +166,7 @@ func (r Result) VerdictSentence(p Poll) Phrase {
 	if r.Verdict == Undecided && r.Reason != Tied {
 		return r.undecidedSentence(p)
 	}
+
 	//exhaustive:enforce
 	switch p.Method {
 	case Approve:
@@ -166,6 +175,7 @@ func (r Result) VerdictSentence(p Poll) Phrase {
 		return r.electionSentence(p)
 	case Grade:
 	}
+
 	return phrase("vote.result.grades", len(p.Options), r.ValidBallots())
 }
 
@@ -182,6 +192,7 @@ func (r Result) undecidedSentence(p Poll) Phrase {
 		}
 		return phrase("vote.result.tied_for_last_seat", tied)
 	}
+
 	return phrase("vote.result."+string(r.Reason), r.tieFigures(p))
 }
 
@@ -212,6 +223,7 @@ func (r Result) approvalSentence(p Poll) Phrase {
 	case r.Verdict == Passed:
 		return phrase("vote.result.passed", r.For, r.Base, r.Rule.Base.unitPhrase(), p.inFavourLabelInSentence(), share)
 	}
+
 	return phrase(
 		"vote.result.failed",
 		r.For,
@@ -235,6 +247,7 @@ func (r Result) electionSentence(p Poll) Phrase {
 	case r.Rule.Need.isZero():
 		return phrase("vote.result.elected_none")
 	}
+
 	return phrase("vote.result.elected_short", r.Needed, r.Rule.Need.Phrase(r.Rule.Base))
 }
 
@@ -279,6 +292,7 @@ func (r Rule) SourcePhrase() Phrase {
 	if r.Confirmed && r.Version > 0 && r.Date != "" {
 		return phrase("vote.source.dated", where, datefmt.Day(r.Date))
 	}
+
 	return phrase("vote.source.named", where)
 }
 
@@ -287,6 +301,7 @@ func (p Poll) DescribeBallot(b Ballot) []Phrase {
 	if !p.areMarksValid(b.Marks) {
 		return nil
 	}
+
 	out := make([]Phrase, 0, len(b.Marks))
 	for i, m := range b.Marks {
 		if p.Method == Grade {
@@ -295,8 +310,10 @@ func (p Poll) DescribeBallot(b Ballot) []Phrase {
 		}
 		out = append(out, p.Options[m].LabelPhrase())
 	}
+
 	if len(out) == 0 {
 		out = append(out, phrase("vote.option.blank"))
 	}
+
 	return out
 }

@@ -28,6 +28,7 @@ func wantPhrase(t *testing.T, p poll.Phrase, want string) {
 func TestApprovalWording(t *testing.T) {
 	const share = "share.more_half[base.members]"
 	const half = "[tie.half[7 19 unit.members within.agree]]"
+
 	majority := poll.Rule{Base: poll.OfMembers, Need: moreThanHalf}
 	plurality := poll.Rule{Plurality: true}
 	p := poll.Poll{Method: poll.Approve, Options: poll.StandardAnswers(poll.AnswerSetOpinion, false)}
@@ -65,6 +66,7 @@ func TestApprovalWording(t *testing.T) {
 			Needed:         10,
 			Quorum:         13,
 		}
+
 		wantPhrase(t, r.VerdictSentence(p), "result."+c.want)
 		wantPhrase(t, r.VerdictHeadline(p), "head."+string(c.verdict))
 	}
@@ -135,6 +137,7 @@ func TestRequirementWording(t *testing.T) {
 		}
 		wantPhrase(t, p.DescribeRequiredVotes(newVoterRoll(19, 4)), "needs."+c.want)
 	}
+
 	small := poll.Poll{Method: poll.Approve, Rule: of(poll.OfMembers), Options: []poll.Option{{Label: "Yes", Side: poll.For}}}
 	wantPhrase(
 		t,
@@ -167,12 +170,14 @@ func TestGradeAndBallotWording(t *testing.T) {
 	graded := poll.Poll{Method: poll.Grade, Options: options, Grades: poll.ConfidenceGrades()}
 	many := poll.Poll{Method: poll.ChooseMany, Options: options, MaxChoices: 2}
 	wantPhrase(t, poll.Result{Verdict: poll.NonBinding, Cast: 15}.VerdictSentence(graded), "result.grades[2 15]")
+
 	describe := func(p poll.Poll, marks ...int) (list poll.Phrase) {
 		for _, choice := range p.DescribeBallot(poll.Ballot{Marks: marks}) {
 			list.Args = append(list.Args, choice)
 		}
 		return list
 	}
+
 	wantPhrase(t, describe(graded, 2, 0), "graded[An option.low_confidence], graded[Bình option.high_confidence]")
 	wantPhrase(t, describe(many, 1), "Bình")
 	wantPhrase(t, describe(many), "option.blank")

@@ -40,16 +40,19 @@ func MapBetweenVersions(oldPages, newPages []Page) Map {
 	b := newDocument(newPages, hasScannedText)
 	to := matchLines(a, b)
 	dropWeakMatches(a, b, to)
+
 	out := Map{
 		Pages:       make([]int, len(oldPages)),
 		Areas:       []Area{},
 		Sizes:       sizesOf(oldPages),
 		TargetSizes: sizesOf(newPages),
 	}
+
 	for p := range oldPages {
 		out.Pages[p] = pageWithMostMatchedText(a, b, to, p)
 		out.Areas = append(out.Areas, matchedAreas(a, b, to, p)...)
 	}
+
 	return out
 }
 
@@ -60,12 +63,14 @@ func withoutTextOfEqualScans(pages, other []Page) []Page {
 	for _, p := range other {
 		inOther[p.ImageHash] = true
 	}
+
 	pages = slices.Clone(pages)
 	for i, p := range pages {
 		if p.IsScan && p.ImageHash != "" && inOther[p.ImageHash] {
 			pages[i].Lines = nil
 		}
 	}
+
 	return pages
 }
 
@@ -101,6 +106,7 @@ func newDocument(pages []Page, foldKeys bool) document {
 			}
 			r.lines = append(r.lines, l)
 		}
+
 		for _, of := range p.Lines {
 			l := line{Line: of, page: n, matchKey: of.Text, isScanned: p.IsScan}
 			if foldKeys {
@@ -109,8 +115,10 @@ func newDocument(pages []Page, foldKeys bool) document {
 			_, l.letterCount = maskNumbers(of.Text)
 			r.lines = append(r.lines, l)
 		}
+
 		r.rowsByPage = append(r.rowsByPage, groupRows(r.lines[r.firstLineByPage[n]:], r.firstLineByPage[n]))
 	}
+
 	r.firstLineByPage = append(r.firstLineByPage, len(r.lines))
 	titles := r.headersAndFooters()
 	for i := range r.lines {
@@ -122,6 +130,7 @@ func newDocument(pages []Page, foldKeys bool) document {
 			r.bodyLineIndexes = append(r.bodyLineIndexes, i)
 		}
 	}
+
 	return r
 }
 
@@ -132,6 +141,7 @@ func (r document) headersAndFooters() map[int]bool {
 		row int // from the top or, if negative, from the bottom
 		key string
 	}
+
 	at := map[place][]int{}
 	out := map[int]bool{}
 	for page, rows := range r.rowsByPage {
@@ -142,6 +152,7 @@ func (r document) headersAndFooters() map[int]bool {
 			if i < -headerFooterRowCount || len(r.pages[page].Lines) == 0 {
 				continue
 			}
+
 			for _, l := range row.lines {
 				key, letters := maskNumbers(r.lines[l].Text)
 				at[place{i, key}] = append(at[place{i, key}], l)
@@ -149,6 +160,7 @@ func (r document) headersAndFooters() map[int]bool {
 			}
 		}
 	}
+
 	for _, lines := range at {
 		for n, l := range lines {
 			if n > 0 && isRepeatedHeader(r.lines[lines[n-1]], r.lines[l]) {
@@ -156,6 +168,7 @@ func (r document) headersAndFooters() map[int]bool {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -187,6 +200,7 @@ func maskNumbers(s string) (key string, letters int) {
 		if unicode.IsLetter(r) {
 			letters++
 		}
+
 		if was := figure; !unicode.IsDigit(r) {
 			figure = false
 			out.WriteRune(r)
@@ -197,6 +211,7 @@ func maskNumbers(s string) (key string, letters int) {
 			}
 		}
 	}
+
 	return out.String(), letters
 }
 
@@ -207,6 +222,7 @@ func matchLines(oldDoc, newDoc document) []int {
 	for i := range to {
 		to[i] = -1
 	}
+
 	pair := func(i, j int) {
 		if i >= 0 &&
 			j >= 0 &&
@@ -219,11 +235,13 @@ func matchLines(oldDoc, newDoc document) []int {
 			taken[j] = true
 		}
 	}
+
 	matchByUniqueKey(len(oldDoc.pages), len(newDoc.pages), oldDoc.pageText, newDoc.pageText, func(p, q int) {
 		for i := range oldDoc.firstLineByPage[p+1] - oldDoc.firstLineByPage[p] {
 			pair(oldDoc.firstLineByPage[p]+i, newDoc.firstLineByPage[q]+i)
 		}
 	})
+
 	matchByUniqueKey(len(oldDoc.lines), len(newDoc.lines), oldDoc.matchKey, newDoc.matchKey, pair)
 	pair(oldDoc.bodyLineAt(-1, 1), newDoc.bodyLineAt(-1, 1))
 	pair(oldDoc.bodyLineAt(len(oldDoc.bodyLineIndexes), -1), newDoc.bodyLineAt(len(newDoc.bodyLineIndexes), -1))
@@ -232,12 +250,15 @@ func matchLines(oldDoc, newDoc document) []int {
 			pair(oldDoc.bodyLineAt(oldDoc.lines[i].indexAmongBodyLines, by), newDoc.bodyLineAt(newDoc.lines[to[i]].indexAmongBodyLines, by))
 		}
 	}
+
 	for _, i := range oldDoc.bodyLineIndexes {
 		follow(i, 1)
 	}
+
 	for _, i := range slices.Backward(oldDoc.bodyLineIndexes) {
 		follow(i, -1)
 	}
+
 	return to
 }
 
@@ -278,11 +299,13 @@ func matchByUniqueKey(countA, countB int, keyA, keyB func(int) string, onMatch f
 		t.a++
 		seen[keyA(i)] = t
 	}
+
 	for j := range countB {
 		t := seen[keyB(j)]
 		t.b, t.at = t.b+1, j
 		seen[keyB(j)] = t
 	}
+
 	for i := range countA {
 		if t := seen[keyA(i)]; t.a == 1 && t.b == 1 && keyA(i) != "" {
 			onMatch(i, t.at)
@@ -313,6 +336,7 @@ func dropWeakMatches(oldDoc, newDoc document, matches []int) {
 			f++
 			continue
 		}
+
 		end, letters := f+1, oldDoc.lines[i].letterCount
 		for end < len(oldDoc.bodyLineIndexes) &&
 			matches[oldDoc.bodyLineIndexes[end]] >= 0 &&
@@ -323,6 +347,7 @@ func dropWeakMatches(oldDoc, newDoc document, matches []int) {
 			letters += oldDoc.lines[oldDoc.bodyLineIndexes[end]].letterCount
 			end++
 		}
+
 		if letters < minLettersInMatchedRun {
 			weak = append(weak, oldDoc.bodyLineIndexes[f:end])
 		} else {
@@ -330,8 +355,10 @@ func dropWeakMatches(oldDoc, newDoc document, matches []int) {
 				sure[way{oldDoc.lines[k].page, newDoc.lines[matches[k]].page}] = true
 			}
 		}
+
 		f = end
 	}
+
 	for _, run := range weak {
 		for _, k := range run {
 			if !sure[way{oldDoc.lines[k].page, newDoc.lines[matches[k]].page}] {
@@ -353,11 +380,13 @@ func pageWithMostMatchedText(oldDoc, newDoc document, matches []int, page int) i
 			went[newDoc.lines[matches[i]].page] += n
 		}
 	}
+
 	for p, n := range went {
 		if 2*n > all {
 			return p + 1
 		}
 	}
+
 	return 0
 }
 
@@ -373,6 +402,7 @@ func groupRows(lines []line, firstLine int) []row {
 	for i := range order {
 		order[i] = i
 	}
+
 	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(lines[a].Box.MinY, lines[b].Box.MinY) })
 	var out []row
 	for _, i := range order {
@@ -386,9 +416,11 @@ func groupRows(lines []line, firstLine int) []row {
 				continue
 			}
 		}
+
 		lines[i].rowIndex = len(out)
 		out = append(out, row{[]int{firstLine + i}, box.MinY, box.MaxY})
 	}
+
 	return out
 }
 
@@ -422,6 +454,7 @@ func matchedAreas(oldDoc, newDoc document, matches []int, page int) (out []Area)
 			r++
 			continue
 		}
+
 		end := r + 1
 		for end < len(all) {
 			next, there, ok := rowMovedIntact(oldDoc, newDoc, matches, all[end])
@@ -430,9 +463,11 @@ func matchedAreas(oldDoc, newDoc document, matches []int, page int) (out []Area)
 			}
 			end++
 		}
+
 		out = append(out, areaOfConsecutiveRows(oldDoc, newDoc, page, [2]int{r, end}, m, at))
 		r = end
 	}
+
 	return out
 }
 
@@ -450,6 +485,7 @@ func rowMovedIntact(oldDoc, newDoc document, matches []int, r row) (shift displa
 			return shift, 0, false
 		}
 	}
+
 	return shift, targetRow, len(newDoc.rowsByPage[shift.page][targetRow].lines) == len(r.lines)
 }
 
@@ -474,6 +510,7 @@ func areaOfConsecutiveRows(oldDoc, newDoc document, page int, rowRange [2]int, s
 	top := first.top - min(gapAbove(old, rowRange[0]), gapAbove(now, targetRow))
 	bottom := last.bottom +
 		min(gapBelow(old, rowRange[1]-1, oldDoc.pages[page]), gapBelow(now, targetRow+rowRange[1]-rowRange[0]-1, newDoc.pages[shift.page]))
+
 	return newArea(page, ink.Box{
 		MinX: -ink.AllowedPointsBeyondPageEdge,
 		MinY: top,
@@ -504,6 +541,7 @@ func newArea(page int, box ink.Box, shift displacement) Area {
 		}
 		return roundToHundredths(v)
 	}
+
 	return Area{
 		Page: page + 1,
 		Box: [4]float64{

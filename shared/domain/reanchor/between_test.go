@@ -30,6 +30,7 @@ func paginate(lines []string) (pages []reanchor.Page) {
 		}
 		pages = append(pages, p)
 	}
+
 	return pages
 }
 
@@ -95,6 +96,7 @@ func randomlyEdit(t *rapid.T, lines []string) []string {
 			out = append(slices.Delete(out, at, to), part...)
 		}
 	}
+
 	return append(out, "Ký tên")
 }
 
@@ -135,6 +137,7 @@ func TestUniqueLinesAreAlwaysMatched(t *testing.T) {
 		at := rapid.IntRange(0, len(lines)).Draw(t, "at")
 		old := paginate(lines)
 		now := paginate(slices.Insert(slices.Clone(lines), at, rapid.SliceOfN(rapid.Custom(genLine), 0, 70).Draw(t, "new")...))
+
 		m := reanchor.MapBetweenVersions(old, now)
 		for p, page := range old {
 			for _, l := range page.Lines[1:] {
@@ -158,10 +161,12 @@ func penStroke(t *testing.T, page int, points ...ink.Point) ink.Stroke {
 func TestInsertedCoverPage(t *testing.T) {
 	old := paginate(uniqueLines(70))
 	now := append([]reanchor.Page{{Width: width, Height: height, Lines: []reanchor.Line{lineAt("TÀI LIỆU KỲ HỌP", 10)}}}, old...)
+
 	m := reanchor.MapBetweenVersions(old, now)
 	if fmt.Sprint(m.Pages) != "[2 3 4]" || len(m.Areas) != 3 {
 		t.Errorf("pages %v in %d areas", m.Pages, len(m.Areas))
 	}
+
 	for _, s := range []ink.Stroke{
 		penStroke(t, 2, ink.Point{X: 5, Y: 5}, ink.Point{X: 580, Y: 830}),
 		penStroke(t, 1, ink.Point{X: -20, Y: 860}),
@@ -171,6 +176,7 @@ func TestInsertedCoverPage(t *testing.T) {
 			t.Errorf("%v is on page %d (%v)", s, got.Page, ok)
 		}
 	}
+
 	if m.NearestPage(3) != 4 ||
 		m.NearestPage(99) != 4 ||
 		m.NearestPage(0) != 1 ||
@@ -185,6 +191,7 @@ func TestAnnotationsOnChangedLineAreNotMapped(t *testing.T) {
 	lines := uniqueLines(20)
 	old := paginate(lines)
 	lines[7] = "Nội dung mới"
+
 	m := reanchor.MapBetweenVersions(old, paginate(lines))
 	middle := func(n int) float64 { return 60 + float64(n+1)*20 + 7 }
 	for what, c := range map[string]struct {
@@ -200,6 +207,7 @@ func TestAnnotationsOnChangedLineAreNotMapped(t *testing.T) {
 			t.Errorf("%s: carried over: %v", what, ok)
 		}
 	}
+
 	if m.MapPage(1) != 1 {
 		t.Error("the page is another one for a line")
 	}
@@ -212,6 +220,7 @@ func TestChangedTableCellIsNotMapped(t *testing.T) {
 		p[0].Lines = append(p[0].Lines, reanchor.Line{Text: figure, Box: ink.Box{MinX: 420, MinY: 160, MaxX: 460, MaxY: 174}})
 		return p
 	}
+
 	m := reanchor.MapBetweenVersions(table("107,2"), table("108,4"))
 	row := penStroke(t, 1, ink.Point{X: 80, Y: 167}, ink.Point{X: 110, Y: 167})
 	figure := penStroke(t, 1, ink.Point{X: 422, Y: 167}, ink.Point{X: 458, Y: 167})
@@ -228,10 +237,12 @@ func TestChangedTableCellIsNotMapped(t *testing.T) {
 func TestSharedHeaderAndShortLineDoNotMatchPages(t *testing.T) {
 	lines := uniqueLines(3 * linesPerPage)
 	lines[linesPerPage] = "Nơi nhận như trên"
+
 	moved := append(uniqueLines(3*linesPerPage + 5)[3*linesPerPage:], make([]string, linesPerPage-5)...)
 	for i := 5; i < linesPerPage; i++ {
 		moved[i] = fmt.Sprintf("Phần %d", i)
 	}
+
 	moved[7] = lines[linesPerPage]
 	lines[linesPerPage] = "Nơi nhận như trên"
 	lines[linesPerPage+1] = "Câu này có trong bản cũ mà thôi"
@@ -239,10 +250,12 @@ func TestSharedHeaderAndShortLineDoNotMatchPages(t *testing.T) {
 	later := slices.Clone(lines)
 	later[linesPerPage] = "Câu này chỉ có trong bản mới"
 	later[linesPerPage+1] = "Và câu này cũng vậy, không đâu khác"
+
 	m := reanchor.MapBetweenVersions(old, paginate(append(moved, later...)))
 	if fmt.Sprint(m.Pages) != "[2 3 4]" {
 		t.Errorf("pages %v", m.Pages)
 	}
+
 	for _, l := range old[1].Lines[:2] {
 		if s, ok := m.MapStroke(highlightStroke(t, 2, l), 2); ok {
 			t.Errorf("what was written on %q of page 2 is on page %d", l.Text, s.Page)
@@ -256,9 +269,11 @@ func TestPagesDifferingOnlyInNumbersAreMatchedCorrectly(t *testing.T) {
 	for i := range 4 * linesPerPage {
 		lines = append(lines, fmt.Sprintf("Thu ngân sách của đơn vị số %d", i))
 	}
+
 	later := slices.Clone(lines)
 	later[linesPerPage+3] = "Thu ngân sách của đơn vị số 999"
 	old, now := paginate(lines), paginate(later)
+
 	m := reanchor.MapBetweenVersions(old, append([]reanchor.Page{{Width: width, Height: height, ImageHash: "cover"}}, now...))
 	if fmt.Sprint(m.Pages) != "[2 3 4 5]" || len(m.Areas) != 5 {
 		t.Errorf("pages %v, %d areas", m.Pages, len(m.Areas))
@@ -271,6 +286,7 @@ func TestRowsDifferingOnlyInNumbersAreMatchedCorrectly(t *testing.T) {
 	for i := range 4 * linesPerPage {
 		lines = append(lines, fmt.Sprintf("Thu ngân sách của đơn vị số %d", i))
 	}
+
 	old := paginate(lines)
 	m := reanchor.MapBetweenVersions(old, paginate(append([]string{"Mở đầu", "Căn cứ", "Phạm vi"}, lines...)))
 	lost := 0
@@ -281,6 +297,7 @@ func TestRowsDifferingOnlyInNumbersAreMatchedCorrectly(t *testing.T) {
 			}
 		}
 	}
+
 	if lost > 0 {
 		t.Errorf("%d of %d are lost", lost, len(lines))
 	}
@@ -292,6 +309,7 @@ func TestNoteInFilledGapIsNotMapped(t *testing.T) {
 	old := paginate(uniqueLines(9))
 	now := paginate(uniqueLines(9))
 	old[0].Lines = slices.Delete(old[0].Lines, 4, 6)
+
 	note := penStroke(t, 1, ink.Point{X: 80, Y: 150}, ink.Point{X: 110, Y: 168})
 	if _, ok := reanchor.MapBetweenVersions(old, old).MapStroke(note, 2); !ok {
 		t.Error("it is the same room")
@@ -309,6 +327,7 @@ func TestScannedPagesMatchByImageHash(t *testing.T) {
 		}
 		return out
 	}
+
 	m := reanchor.MapBetweenVersions(scan("a", "b", "", "c", "d"), scan("cover", "a", "b", "", "x", "d"))
 	if fmt.Sprint(m.Pages) != "[2 3 4 0 6]" {
 		t.Errorf("pages %v", m.Pages)
@@ -336,16 +355,19 @@ func TestHighlightFollowsTextToAScan(t *testing.T) {
 	scanned := paginate(uniqueLines(10))
 	scanned[0].IsScan = true
 	scanned[0].ImageHash = "scan"
+
 	for i := range scanned[0].Lines {
 		l := &scanned[0].Lines[i]
 		jitter := float64(i % 2)
 		l.Text = strings.ReplaceAll(l.Text, "phố", "phô")
 		l.Box = ink.Box{MinX: l.Box.MinX + 9 + jitter, MinY: l.Box.MinY + 30 + jitter, MaxX: l.Box.MaxX + 13, MaxY: l.Box.MaxY + 32}
 	}
+
 	s, ok := reanchor.MapBetweenVersions(typed, scanned).MapStroke(highlightStroke(t, 1, typed[0].Lines[4]), 2)
 	if !ok || textUnderHighlight(scanned, s) != scanned[0].Lines[4].Text {
 		t.Errorf("the highlight was not moved to its line: %v", ok)
 	}
+
 	pending := []reanchor.Page{{Width: width, Height: height, IsScan: true, ImageHash: "scan"}}
 	if m := reanchor.MapBetweenVersions(scanned, pending); m.MapPage(1) != 1 {
 		t.Error("a recognised scan does not match the same image that is not recognised yet")

@@ -29,11 +29,13 @@ func (p *placer) placeBlankPages(marks []mark, from ink.Paper) {
 	if len(marks) == 0 {
 		return
 	}
+
 	page := p.m.MapPage(marks[0].Page)
 	to, ok := paperOf(p.m.TargetSizes, page)
 	if !ok || p.hasConflict[page] { // after a conflict it is unknown on whose blank page later strokes were written
 		return
 	}
+
 	moved := make([]ink.Stroke, len(marks))
 	for i, k := range marks {
 		use := p.sheets[sheetKey{page, k.sheet(from)}]
@@ -42,6 +44,7 @@ func (p *placer) placeBlankPages(marks []mark, from ink.Paper) {
 			return
 		}
 	}
+
 	for i, k := range marks {
 		key := sheetKey{page, k.sheet(from)}
 		p.placed[k.ID] = moved[i]
@@ -53,6 +56,7 @@ func (p *placer) placeBlankPages(marks []mark, from ink.Paper) {
 func (p *placer) moveToSheet(k mark, page int, from, to ink.Paper) (ink.Stroke, bool) {
 	n := k.sheet(from)
 	scale := min(1, to.Width/from.Width, to.Height/from.Height)
+
 	dx := 0.0
 	dy := float64(n) * (to.Height - scale*from.Height)
 	ok := true
@@ -69,6 +73,7 @@ func (p *placer) moveToSheet(k mark, page int, from, to ink.Paper) (ink.Stroke, 
 		dx, dy, ok = offsetInside(k.box, (scale-1)*k.box.MinX, (scale-1)*k.box.MinY+dy, to.Sheet(n))
 		scale = 1
 	}
+
 	s, isPacked := p.transform(k.Stroke, page, scale, dx, dy)
 	return s, ok && isPacked
 }

@@ -26,6 +26,7 @@ func Place(strokes []ink.Stroke, version int, maps map[int]Map) map[string]ink.S
 		sheets:      map[sheetKey]sheetUse{},
 		hasConflict: map[int]bool{},
 	}
+
 	var old []mark
 	for _, s := range strokes {
 		if s.Version == version && s.Tool == ink.BlankPage {
@@ -39,9 +40,11 @@ func Place(strokes []ink.Stroke, version int, maps map[int]Map) map[string]ink.S
 			old = append(old, p.sources[s.ID])
 		}
 	}
+
 	slices.SortStableFunc(old, func(a, b mark) int {
 		return cmp.Or(a.Version-b.Version, a.Page-b.Page, cmp.Compare(a.box.MinY, b.box.MinY), cmp.Compare(a.ID, b.ID))
 	})
+
 	for start, end := 0, 0; start < len(old); start = end {
 		for end < len(old) && old[end].Version == old[start].Version && old[end].Page == old[start].Page {
 			end++
@@ -52,6 +55,7 @@ func Place(strokes []ink.Stroke, version int, maps map[int]Map) map[string]ink.S
 		}
 		p.placePage(old[start:end])
 	}
+
 	return p.placed
 }
 
@@ -104,6 +108,7 @@ func (p *placer) placePage(marks []mark) {
 	if !ok {
 		return
 	}
+
 	var onBlankPages, notes, beside []mark
 	for _, k := range marks {
 		switch {
@@ -117,10 +122,12 @@ func (p *placer) placePage(marks []mark) {
 			p.placeOnText(k, paper)
 		}
 	}
+
 	p.placeHandwriting(beside, paper)
 	for _, note := range notes {
 		p.placeNote(note, paper)
 	}
+
 	p.placeBlankPages(onBlankPages, paper)
 }
 
@@ -141,6 +148,7 @@ func (p *placer) placeHandwriting(marks []mark, paper ink.Paper) {
 		for ; n < len(marks) && marks[n].box.MinY <= box.MaxY+remarkGap; n++ {
 			box = box.Union(marks[n].box)
 		}
+
 		if box.MaxX <= paper.Width {
 			for _, k := range marks[:n] {
 				p.placeOnText(k, paper)
@@ -148,6 +156,7 @@ func (p *placer) placeHandwriting(marks []mark, paper ink.Paper) {
 		} else if a, ok := p.m.areaBeside(marks[0].Page, box); ok {
 			p.moveRemark(marks[:n], box, a, paper)
 		}
+
 		marks = marks[n:]
 	}
 }
@@ -163,6 +172,7 @@ func (p *placer) placeNote(note mark, paper ink.Paper) {
 	if note.box.MaxX > paper.Width+1 {
 		a, ok = p.m.areaBeside(note.Page, note.box)
 	}
+
 	if highlight, isAttached := p.sources[note.AttachedTo]; isAttached {
 		moved, hasMoved := p.placed[highlight.ID]
 		switch top := moved.Bounds().MinY; {
@@ -174,6 +184,7 @@ func (p *placer) placeNote(note mark, paper ink.Paper) {
 			ok = true
 		}
 	}
+
 	if ok {
 		p.moveRemark([]mark{note}, note.box, a, paper)
 	}
@@ -186,14 +197,17 @@ func (p *placer) moveRemark(marks []mark, box ink.Box, a Area, from ink.Paper) {
 	if to.HasMargin {
 		a.OffsetX = to.Width - from.Width
 	}
+
 	sheet := to.Sheet(0)
 	if to.Width == from.Width && to.Height == from.Height && a.OffsetY == 0 {
 		sheet = sheet.Union(box) // a slip over the edge is no reason to move
 	}
+
 	dx, dy, fits := offsetInside(box, a.OffsetX, a.OffsetY, sheet)
 	if !isKnown || !fits {
 		return
 	}
+
 	others := p.remarks[a.TargetPage]
 	covered := func(dy float64) int {
 		return slices.IndexFunc(others, func(o placedRemark) bool {
@@ -212,6 +226,7 @@ func (p *placer) moveRemark(marks []mark, box ink.Box, a Area, from ink.Paper) {
 			return
 		}
 	}
+
 	p.remarks[a.TargetPage] = append(others, placedRemark{shifted(box, dx, dy), marks[0].Page, dy})
 	for _, k := range marks {
 		if s, ok := p.transform(k.Stroke, a.TargetPage, 1, dx, dy); ok {
@@ -237,14 +252,17 @@ func (p *placer) transform(s ink.Stroke, page int, scale, dx, dy float64) (ink.S
 	if scale == 1 && dx == 0 && dy == 0 {
 		return s, true
 	}
+
 	points, err := ink.Unpack(s.Ink)
 	if err != nil {
 		return s, false
 	}
+
 	for i, at := range points {
 		points[i].X = at.X*scale + dx
 		points[i].Y = at.Y*scale + dy
 	}
+
 	s.Ink, err = ink.Pack(points, ink.HasPressure(s.Ink))
 	return s, err == nil
 }

@@ -25,6 +25,7 @@ func describePlaces(m reanchor.Map, strokes ...ink.Stroke) string {
 	for i := range strokes {
 		strokes[i].ID = fmt.Sprint(i)
 	}
+
 	placed := reanchor.Place(strokes, 3, map[int]reanchor.Map{1: m, 2: m})
 	out := slices.Repeat([]string{"-"}, len(strokes))
 	for i, s := range strokes {
@@ -32,6 +33,7 @@ func describePlaces(m reanchor.Map, strokes ...ink.Stroke) string {
 			out[i] = fmt.Sprintf("%d:%.0f,%.0f", placed[s.ID].Page, points[0].X, points[0].Y)
 		}
 	}
+
 	return strings.Join(out, " ")
 }
 
@@ -46,6 +48,7 @@ func TestMarginFollowsTheLineBesideIt(t *testing.T) { // [W10a]
 	highlight := func(y float64) ink.Stroke { return boxStroke(ink.TextHighlight, 1, 72, y, 100, 14) }
 	attached := note(1, 500, 30)
 	attached.AttachedTo = "0"
+
 	for name, c := range map[string][2]string{
 		"two remarks":               {describePlaces(m, pen(700, 200), pen(700, 300)), "1:700,200 1:700,400"},
 		"remark at a page break":    {describePlaces(m, pen(700, 560), pen(560, 580), pen(610, 600)), "1:700,660 1:560,680 1:610,700"},
@@ -71,6 +74,7 @@ func TestBlankPagesFollowTheirPage(t *testing.T) { // [W10a]
 		Sizes:       slices.Repeat([][2]float64{{600, 800}}, 4),
 		TargetSizes: [][2]float64{{800, 400}, {600, 800}},
 	}
+
 	blank := func(page int) ink.Stroke { return boxStroke(ink.BlankPage, page, 0, 800, 600, 800) }
 	pen := func(page int) ink.Stroke { return boxStroke(ink.Pen, page, 100, 1500, 20, 14) }
 	for name, c := range map[string][2]string{

@@ -85,6 +85,7 @@ func (m Map) MapStroke(s ink.Stroke, version int) (moved ink.Stroke, ok bool) {
 	if err != nil || len(points) == 0 {
 		return s, false
 	}
+
 	page := 0
 	still := true
 	place := func(box ink.Box, points []ink.Point) bool {
@@ -92,14 +93,17 @@ func (m Map) MapStroke(s ink.Stroke, version int) (moved ink.Stroke, ok bool) {
 		if !found || page != 0 && a.TargetPage != page {
 			return false
 		}
+
 		page = a.TargetPage
 		still = still && a.OffsetX == 0 && a.OffsetY == 0
 		for i := range points {
 			points[i].X += a.OffsetX
 			points[i].Y += a.OffsetY
 		}
+
 		return true
 	}
+
 	switch s.Tool {
 	case ink.TextHighlight: // each highlighted line moves with its text
 		for i := 0; i+1 < len(points); i += 2 {
@@ -110,13 +114,16 @@ func (m Map) MapStroke(s ink.Stroke, version int) (moved ink.Stroke, ok bool) {
 	default:
 		ok = place(boundingBox(points), points)
 	}
+
 	if !ok && s.Tool != ink.TextHighlight {
 		return s, false
 	}
+
 	s.Page, s.Version = page, version
 	if !still {
 		s.Ink, err = ink.Pack(points, ink.HasPressure(s.Ink))
 	}
+
 	return s, err == nil
 }
 
@@ -132,11 +139,13 @@ func boundingBox(points []ink.Point) ink.Box {
 func (m Map) areaContaining(page int, b ink.Box) (Area, bool) {
 	x := min(MaxPointsOutsideArea, (b.MaxX-b.MinX)/2)
 	y := min(MaxPointsOutsideArea, (b.MaxY-b.MinY)/2)
+
 	b = ink.Box{MinX: b.MinX + x, MinY: b.MinY + y, MaxX: b.MaxX - x, MaxY: b.MaxY - y}
 	if paper, ok := paperOf(m.Sizes, page); ok { // the margin belongs to the rows beside it
 		b.MinX = min(b.MinX, paper.Width)
 		b.MaxX = min(b.MaxX, paper.Width)
 	}
+
 	first, _ := slices.BinarySearchFunc(m.Areas, page, func(a Area, page int) int { return cmp.Compare(a.Page, page) })
 	for _, a := range m.Areas[first:] {
 		if a.Page != page {
@@ -146,6 +155,7 @@ func (m Map) areaContaining(page int, b ink.Box) (Area, bool) {
 			return a, true
 		}
 	}
+
 	return Area{}, false
 }
 
@@ -157,6 +167,7 @@ func IdentityMap(pages []Page) Map {
 		Sizes:       sizesOf(pages),
 		TargetSizes: sizesOf(pages),
 	}
+
 	for i, p := range pages {
 		out.Pages[i] = i + 1
 		out.Areas[i] = Area{
@@ -170,6 +181,7 @@ func IdentityMap(pages []Page) Map {
 			TargetPage: i + 1,
 		}
 	}
+
 	return out
 }
 

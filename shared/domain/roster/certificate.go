@@ -90,6 +90,7 @@ func decideSetCertificate(s State, a Actor, c Certificate) ([]Event, error) {
 	case !exists && s.hasNoSpaceFor(c, isAdmin):
 		return nil, &Refusal{"too_many", "certificates"}
 	}
+
 	c.Subject = subject
 	c.By = a.Person
 	c.Day = a.Today

@@ -13,6 +13,7 @@ func TestCertificateHasOneConfirmedHolder(t *testing.T) { // [U13]
 		Name:       "Y tế",
 		Letterhead: org.Letterhead{Name: []string{"Y tế"}, Place: "A"},
 	}))
+
 	key := FingerprintOf([]byte("key"))
 	seal := FingerprintOf([]byte("seal"))
 	for i, step := range []struct {

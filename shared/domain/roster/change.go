@@ -93,6 +93,7 @@ func Decide(s State, a Actor, c Command) ([]Event, error) {
 	if !a.IsOwner && !s.People[a.Person].Has(requiredRole(c)) && !s.mayActForUnit(a, c) {
 		return nil, &Refusal{"not_allowed", "needs the role " + string(requiredRole(c))}
 	}
+
 	switch c := c.(type) {
 	case SetRoomName:
 		return decideSetRoomName(s, c)
@@ -119,6 +120,7 @@ func Decide(s State, a Actor, c Command) ([]Event, error) {
 	case RemovePerson:
 		return decideRemovePerson(s, c)
 	}
+
 	return decideMeetingSetting(s, c)
 }
 
@@ -158,26 +160,31 @@ func decideSetPerson(s State, a Actor, c SetPerson) ([]Event, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	old, exists := s.People[p.ID]
 	if c.Person.Roles == "" && p.Admin == old.Admin && p.Kind == KindPerson {
 		p.Roles = old.Roles // the command names no roles
 	}
+
 	if !exists {
 		if err := s.checkNewPersonID(p.ID, c.Returning); err != nil {
 			return nil, err
 		}
 	}
+
 	if err := cmp.Or(checkOutsider(old, p, a.Today), s.checkNamesake(a, p)); err != nil {
 		return nil, err
 	}
 	if !p.Admin && s.isLastAdmin(old) {
 		return nil, &Refusal{"last_secretary", "a room keeps at least one secretary"}
 	}
+
 	c.Person = p
 	placed, err := decidePositions(s, a, c)
 	if err != nil || old.WithoutPosition() == p.WithoutPosition() {
 		return placed, err
 	}
+
 	return append([]Event{PersonSet{p.WithoutPosition()}}, placed...), nil
 }
 
@@ -186,6 +193,7 @@ func (p Person) Normalize() (Person, error) {
 	if !text.ValidID(string(p.ID)) {
 		return p, &Refusal{"invalid", "person.id"}
 	}
+
 	var err error
 	if p.Name, err = cleanLine("person.name", p.Name, 1, MaxName); err != nil {
 		return p, err
@@ -199,9 +207,11 @@ func (p Person) Normalize() (Person, error) {
 	if !p.Honorific.IsValid() {
 		return p, &Refusal{"invalid", "person.honorific"}
 	}
+
 	if p.Order < 0 || p.Order > MaxOrder {
 		return p, &Refusal{"invalid", "person.order"}
 	}
+
 	p.Kind = cmp.Or(p.Kind, KindPerson)
 	switch p.Kind {
 	case KindPerson, KindProjector:
@@ -213,6 +223,7 @@ func (p Person) Normalize() (Person, error) {
 	default:
 		return p, &Refusal{"invalid", "person.kind"}
 	}
+
 	return p.normalizeRoles()
 }
 
@@ -288,6 +299,7 @@ func Apply(s State, e Event) State {
 	default:
 		return s.withCatalogChange(e)
 	}
+
 	return s
 }
 
@@ -311,5 +323,6 @@ func (s State) withCatalogChange(e Event) State {
 	case DaysOffRemoved:
 		return s.withoutDaysOff(e.Year)
 	}
+
 	return s
 }

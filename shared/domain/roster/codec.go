@@ -83,6 +83,7 @@ func decodeByKind(e envelope) (Event, error) {
 	case DaysOffRemoved{}.Kind():
 		return decode[DaysOffRemoved](e)
 	}
+
 	return UnknownEvent{e}, nil
 }
 

@@ -23,10 +23,12 @@ func (c Contact) Normalize() (Contact, error) {
 	if c.Mail != "" && !isValidEmail(c.Mail) {
 		return Contact{}, &Refusal{"invalid", "contact.mail"}
 	}
+
 	phone, ok := normalizePhone(c.Phone)
 	if !ok {
 		return Contact{}, &Refusal{"invalid", "contact.phone"}
 	}
+
 	c.Phone = phone
 	return c, nil
 }
@@ -38,11 +40,13 @@ func isValidEmail(s string) bool {
 	if !ok || len(s) > MaxMail || len(name) > 64 || !isDotAtom(name, "!#$%&'*+-/=?^_`{|}~") || !isDotAtom(domain, "-") {
 		return false
 	}
+
 	for label := range strings.SplitSeq(domain, ".") {
 		if len(label) > 63 || label[0] == '-' || label[len(label)-1] == '-' {
 			return false
 		}
 	}
+
 	return strings.Contains(domain, ".")
 }
 
@@ -58,6 +62,7 @@ func isDotAtom(s, allowedSymbols string) bool {
 			}
 		}
 	}
+
 	return true
 }
 
@@ -78,9 +83,11 @@ func normalizePhone(s string) (string, bool) {
 			return "", false
 		}
 	}
+
 	out := b.String()
 	if len(out) == 9 && strings.IndexByte("35789", out[0]) >= 0 {
 		out = "0" + out // a mobile number whose leading 0 a spreadsheet dropped
 	}
+
 	return out, out == "" || len(out) >= 3 && out != "+" // the shortest numbers have three digits, such as 113
 }

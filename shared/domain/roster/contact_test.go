@@ -42,6 +42,7 @@ func TestInvalidContactIsRefused(t *testing.T) {
 	} {
 		wantRefusedField(t, Contact{Mail: mail}, "contact.mail")
 	}
+
 	for _, phone := range []string{"12", "+", "không có", "0912345678 (nhà)", "09+12345678", strings.Repeat("9", MaxPhone+1)} {
 		wantRefusedField(t, Contact{Phone: phone}, "contact.phone")
 	}

@@ -54,6 +54,7 @@ func decideSetDaysOff(s State, c SetDaysOff) ([]Event, error) {
 	if c.Year < minHolidayYear || c.Year > maxHolidayYear {
 		return nil, &Refusal{"invalid", "year"}
 	}
+
 	n := c.Notice
 	var err error
 	if n.OfficialNotice, err = cleanLine("notice.official_notice", n.OfficialNotice, 1, MaxRuleSource); err != nil {
@@ -68,6 +69,7 @@ func decideSetDaysOff(s State, c SetDaysOff) ([]Event, error) {
 	if slices.ContainsFunc(n.ExtraWorkingDates, func(day string) bool { return slices.Contains(n.DatesOff, day) }) {
 		return nil, &Refusal{"invalid", "notice.extra_working_dates"}
 	}
+
 	old, exists := s.DaysOff[c.Year]
 	switch {
 	case exists &&
@@ -78,6 +80,7 @@ func decideSetDaysOff(s State, c SetDaysOff) ([]Event, error) {
 	case !exists && len(s.DaysOff) >= MaxYears:
 		return nil, &Refusal{"too_many", "years"}
 	}
+
 	return []Event{DaysOffSet{c.Year, n}}, nil
 }
 
@@ -87,11 +90,13 @@ func normalizeDays(year int, field string, days []string) ([]string, error) {
 	if len(days) > MaxDaysOff {
 		return nil, &Refusal{"too_many", field}
 	}
+
 	for _, day := range days {
 		if t, err := time.Parse(time.DateOnly, day); err != nil || t.Year() != year {
 			return nil, &Refusal{"invalid", field + " " + strconv.Quote(day)}
 		}
 	}
+
 	return slices.Compact(slices.Sorted(slices.Values(days))), nil
 }
 

@@ -16,6 +16,7 @@ func newSchedule(off, worked []string) workday.HolidaySchedule {
 func TestSetDaysOffPerYear(t *testing.T) {
 	first := SetDaysOff{2028, newSchedule([]string{"2028-01-26", "2028-01-25", "2028-01-26"}, []string{"2028-02-05"})}
 	s := mustApply(t, stateWithAdmin(), first)
+
 	got := s.DaysOff[2028]
 	if !slices.Equal(got.DatesOff, []string{"2028-01-25", "2028-01-26"}) || got.OfficialNotice != first.Notice.OfficialNotice {
 		t.Errorf("%+v", got)
@@ -26,6 +27,7 @@ func TestSetDaysOffPerYear(t *testing.T) {
 	if events, err := Decide(s, Actor{Person: "s"}, first); err != nil || len(events) > 0 {
 		t.Errorf("the second time: %v, %v", events, err)
 	}
+
 	raw, err := s.Snapshot()
 	if err != nil {
 		t.Fatal(err)
@@ -33,6 +35,7 @@ func TestSetDaysOffPerYear(t *testing.T) {
 	if again, err := Restore(raw); err != nil || !reflect.DeepEqual(again, s) {
 		t.Errorf("restored %+v, %v", again, err)
 	}
+
 	gone := mustApply(t, s, RemoveDaysOff{2028})
 	if len(gone.DaysOff) > 0 || len(s.DaysOff) != 1 {
 		t.Error("it is still there, or the state of before is changed")
@@ -56,15 +59,18 @@ func TestDaysOffLimits(t *testing.T) {
 			t.Errorf("%v, want %s", err, want)
 		}
 	}
+
 	for _, c := range []Command{SetDaysOff{2028, newSchedule(nil, nil)}, RemoveDaysOff{2028}} {
 		if _, err := Decide(stateWithAdmin(), Actor{Person: "p"}, c); refusalCodeOf(err) == "" {
 			t.Errorf("%T by anybody", c)
 		}
 	}
+
 	s := stateWithAdmin()
 	for i := range MaxYears {
 		s = mustApply(t, s, SetDaysOff{2030 + i, newSchedule(nil, nil)})
 	}
+
 	if _, err := Decide(s, Actor{Person: "s"}, SetDaysOff{2029, newSchedule(nil, nil)}); refusalCodeOf(err) != "too_many years" {
 		t.Errorf("one too many: %v", err)
 	}

@@ -17,6 +17,7 @@ func TestEmblemMustBeSmallPNG(t *testing.T) { // [T7]
 		}
 		return out.Bytes()
 	}
+
 	var s roster.State
 	for _, c := range []struct {
 		name string

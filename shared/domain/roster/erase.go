@@ -31,6 +31,7 @@ func decideEraseFile(s State, a Actor, c EraseFile) ([]Event, error) {
 	case len(s.ErasedFiles) >= MaxErasedFiles:
 		return nil, &Refusal{"too_many", "erased files"}
 	}
+
 	return []Event{FileErased(c)}, nil
 }
 

@@ -87,15 +87,18 @@ func decideSetGroup(s State, g Group) (events []Event, err error) {
 	case !s.areValidGroupMembers(g.Members):
 		return nil, &Refusal{"invalid", "group.members"}
 	}
+
 	if g.Name, err = cleanLine("group.name", g.Name, 1, MaxName); err != nil {
 		return nil, err
 	}
+
 	if g.Name == old.Name &&
 		slices.EqualFunc(g.Members, old.Members, func(a, b GroupMember) bool {
 			return a.Person == b.Person && slices.Equal(a.Roles, b.Roles)
 		}) {
 		return nil, nil
 	}
+
 	return []Event{GroupSet{g}}, nil
 }
 
@@ -114,6 +117,7 @@ func (s State) areValidGroupMembers(members []GroupMember) bool {
 			}
 		}
 	}
+
 	return len(members) > 0
 }
 

@@ -26,6 +26,7 @@ func TestSetAndRemoveGroup(t *testing.T) {
 	if _, n := decideAndApply(t, s, roster.SetGroup{Group: committee()}); n != 0 {
 		t.Error("saving the same group again produced an event")
 	}
+
 	snapshot, err := s.Snapshot()
 	if err != nil {
 		t.Fatal(err)
@@ -33,6 +34,7 @@ func TestSetAndRemoveGroup(t *testing.T) {
 	if again, err := roster.Restore(snapshot); err != nil || !reflect.DeepEqual(again, s) {
 		t.Errorf("restored %+v, %v", again, err)
 	}
+
 	after, _ := decideAndApply(t, s, roster.RemoveGroup{Group: "g1"})
 	if _, n := decideAndApply(t, after, roster.RemoveGroup{Group: "g1"}); n != 0 || after.Groups != nil || len(s.Groups) != 1 {
 		t.Errorf("%d events, groups %+v, before %+v", n, after.Groups, s.Groups)
@@ -69,6 +71,7 @@ func TestNumberOfGroupsIsLimited(t *testing.T) {
 		g.ID = roster.GroupID(fmt.Sprint(i))
 		s, _ = decideAndApply(t, s, roster.SetGroup{Group: g})
 	}
+
 	g.Name = "Ủy ban mở rộng"
 	s, _ = decideAndApply(t, s, roster.SetGroup{Group: g}) // replacing is still allowed
 	if _, err := roster.Decide(s, roster.Actor{Person: "clerk"}, roster.SetGroup{Group: committee()}); refusalCode(err) != "too_many" {

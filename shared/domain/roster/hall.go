@@ -84,6 +84,7 @@ func decideSetHall(s State, c SetHall) ([]Event, error) {
 	case !exists && len(s.Halls) >= MaxHalls:
 		return nil, &Refusal{"too_many", "halls"}
 	}
+
 	return []Event{HallSet{c.ID, name, plan}}, nil
 }
 
@@ -91,12 +92,15 @@ func (s State) withHall(e HallSet) State {
 	halls := map[HallID]Hall{}
 	maps.Copy(halls, s.Halls)
 	halls[e.ID] = Hall(e)
+
 	if e.Name == "" {
 		delete(halls, e.ID)
 	}
+
 	s.Halls = halls
 	if len(halls) == 0 {
 		s.Halls = nil // as after Restore
 	}
+
 	return s
 }

@@ -47,5 +47,6 @@ func ParseName(nameCell, honorificCell string) (string, Honorific) {
 			return strings.Join(words[n:], " "), cmp.Or(given, h)
 		}
 	}
+
 	return nameCell, given
 }

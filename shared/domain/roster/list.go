@@ -53,6 +53,7 @@ func decideSetList(s State, c SetList) ([]Event, error) {
 	if !slices.Contains(ListNames(), c.List) {
 		return nil, &Refusal{"invalid", "list"}
 	}
+
 	old, own := s.AutocompleteLists[c.List]
 	if c.Defaults {
 		if !own {
@@ -60,9 +61,11 @@ func decideSetList(s State, c SetList) ([]Event, error) {
 		}
 		return []Event{ListSet{List: c.List, Defaults: true}}, nil
 	}
+
 	if len(c.Entries) > 10*MaxEntries {
 		return nil, &Refusal{"too_many", "entries"} // too large to be worth normalizing
 	}
+
 	entries := []string{}
 	seen := map[string]bool{}
 	for _, e := range c.Entries {
@@ -75,12 +78,14 @@ func decideSetList(s State, c SetList) ([]Event, error) {
 			entries = append(entries, out)
 		}
 	}
+
 	switch {
 	case len(entries) > MaxEntries:
 		return nil, &Refusal{"too_many", "entries"}
 	case own && slices.Equal(entries, old):
 		return nil, nil
 	}
+
 	return []Event{ListSet{List: c.List, Entries: entries}}, nil
 }
 
@@ -97,5 +102,6 @@ func (s State) withList(e ListSet) State {
 	default:
 		s.AutocompleteLists[e.List] = slices.Clone(e.Entries)
 	}
+
 	return s
 }

@@ -33,6 +33,7 @@ func decideAndApply(t rapid.TB, s roster.State, c roster.Command) (roster.State,
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, e := range events {
 		data, err := roster.EncodeEvent(e)
 		if err != nil {
@@ -44,6 +45,7 @@ func decideAndApply(t rapid.TB, s roster.State, c roster.Command) (roster.State,
 		}
 		s = roster.Apply(s, back)
 	}
+
 	return s, len(events)
 }
 
@@ -53,20 +55,24 @@ func TestSetList(t *testing.T) {
 		List:    roster.ListOfMeetingKinds,
 		Entries: []string{" Phòng   họp số 1 ", "", "Hội trường Thống Nhất", "Phòng họp số 1"},
 	})
+
 	want := []string{"Phòng họp số 1", "Hội trường Thống Nhất"}
 	if n != 1 || !slices.Equal(s.AutocompleteLists[roster.ListOfMeetingKinds], want) {
 		t.Fatalf("%d events, %q", n, s.AutocompleteLists)
 	}
+
 	if _, n := decideAndApply(t, s, roster.SetList{
 		List:    roster.ListOfMeetingKinds,
 		Entries: s.AutocompleteLists[roster.ListOfMeetingKinds],
 	}); n != 0 {
 		t.Error("the same list again is an event")
 	}
+
 	s, _ = decideAndApply(t, s, roster.SetList{List: roster.ListOfPositions})
 	if l, ok := s.AutocompleteLists[roster.ListOfPositions]; !ok || len(l) > 0 {
 		t.Errorf("a list without words: %q", s.AutocompleteLists)
 	}
+
 	snapshot, err := s.Snapshot()
 	if err != nil {
 		t.Fatal(err)
@@ -74,6 +80,7 @@ func TestSetList(t *testing.T) {
 	if again, err := roster.Restore(snapshot); err != nil || !reflect.DeepEqual(again, s) {
 		t.Errorf("%+v came back as %+v, %v", s, again, err)
 	}
+
 	s, _ = decideAndApply(t, s, roster.SetList{List: roster.ListOfPositions, Defaults: true})
 	s, _ = decideAndApply(t, s, roster.SetList{List: roster.ListOfMeetingKinds, Defaults: true})
 	if s.AutocompleteLists != nil {
@@ -89,6 +96,7 @@ func TestInvalidListsAreRefused(t *testing.T) {
 	for i := range many {
 		many[i] = fmt.Sprint("Sở ", i)
 	}
+
 	for name, c := range map[string]struct {
 		who  roster.PersonID
 		set  roster.SetList
@@ -114,6 +122,7 @@ func TestInvalidListsAreRefused(t *testing.T) {
 			t.Errorf("%s: %v, want %s", name, err, c.want)
 		}
 	}
+
 	full := roster.SetList{List: roster.ListOfPositions, Entries: append(many[:roster.MaxEntries:roster.MaxEntries], many[:3]...)}
 	if s, _ := decideAndApply(t, stateWithClerk(), full); len(s.AutocompleteLists[roster.ListOfPositions]) != roster.MaxEntries {
 		t.Errorf("%d entries of the most there may be", len(s.AutocompleteLists[roster.ListOfPositions]))
@@ -128,17 +137,21 @@ func TestListsAreNormalized(t *testing.T) {
 			List:    rapid.SampledFrom(roster.ListNames()).Draw(rt, "list"),
 			Entries: rapid.SliceOfN(rapid.String(), 0, 300).Draw(rt, "entries"),
 		}
+
 		events, err := roster.Decide(s, roster.Actor{Person: "clerk"}, c)
 		if err != nil {
 			return
 		}
+
 		next := s
 		for _, e := range events {
 			next = roster.Apply(next, e)
 		}
+
 		if s.AutocompleteLists != nil || len(next.People) != len(s.People) {
 			rt.Fatal("Apply changed what it was given")
 		}
+
 		again := roster.SetList{List: c.List, Entries: next.AutocompleteLists[c.List]}
 		if events, err := roster.Decide(next, roster.Actor{Person: "clerk"}, again); err != nil || len(events) > 0 {
 			rt.Fatalf("what is kept is not clean: %q, %v", again.Entries, err)

@@ -30,6 +30,7 @@ func NewMatcher(structure org.State, people []Person) *Matcher {
 		if p.Kind == KindProjector || p.IsOutsider() {
 			continue
 		}
+
 		shown := org.Post{Title: p.Position, Unit: org.Unit{Name: p.Unit}}
 		for _, x := range structure.PositionsOf(p.ID) {
 			unit := structure.Units[x.Unit]
@@ -38,8 +39,10 @@ func NewMatcher(structure org.State, people []Person) *Matcher {
 				shown.Unit = unit
 			}
 		}
+
 		m.Add(p, shown)
 	}
+
 	return m
 }
 
@@ -75,11 +78,13 @@ func (m *Matcher) Match(name string, post org.Post) (out Match) {
 			inUnit = append(inUnit, p)
 		}
 	}
+
 	if len(inPost) == 1 {
 		out.Person = inPost[0]
 	} else if len(inUnit) == 1 {
 		out.Person = inUnit[0]
 	}
+
 	return out
 }
 

@@ -22,15 +22,18 @@ func (s State) checkNamesake(a Actor, p Person) error {
 func (s State) IsNameReserved(p Person) bool {
 	letters := nameLetters(p.Name)
 	isTaken := strings.ContainsFunc(letters, func(r rune) bool { return r > unicode.MaxASCII }) // it may look like another letter
+
 	parts := strings.FieldsFunc(p.Name, func(r rune) bool { return unicode.IsPunct(r) || unicode.IsSymbol(r) })
 	for i, part := range parts {
 		parts[i] = nameLetters(part)
 	}
+
 	for id, other := range s.People {
 		taken := nameLetters(other.Name)
 		isTaken = isTaken || id != p.ID && taken != "" &&
 			(taken == letters || slices.Contains(parts, taken) || strings.Contains(letters, taken) && s.isInAnyBody(id))
 	}
+
 	return isTaken
 }
 

@@ -60,16 +60,20 @@ func (s State) MayManageAccount(a Actor, person PersonID) bool {
 	if by.Everything {
 		return true
 	}
+
 	ok := !s.People[person].HasAnyRole() && s.Org.MayPlace(by, person)
 	for _, p := range s.Org.PositionsOf(person) {
 		ok = ok && (p.EndedBefore(a.Today) || s.Org.MayManage(by, p.Unit))
 	}
+
 	for _, u := range s.Org.Units {
 		ok = ok && (!slices.Contains(u.Admins, person) || s.Org.MayManage(by, u.Parent))
 	}
+
 	for _, b := range s.Org.Bodies {
 		ok = ok && !slices.ContainsFunc(b.Members, func(m org.Membership) bool { return m.Person == person && !m.EndedBefore(a.Today) })
 	}
+
 	return ok
 }
 
@@ -88,12 +92,15 @@ func (s State) mayActForUnit(a Actor, c Command) bool {
 		if _, exists := s.People[c.Person.ID]; exists {
 			return s.MayManageAccount(a, c.Person.ID)
 		}
+
 		if len(c.Positions) == 0 {
 			unit, _ := s.Org.FindUnit(c.Person.Unit)
 			return s.Org.MayManage(by, unit.ID)
 		}
+
 		return !slices.ContainsFunc(c.Positions, func(p org.Position) bool { return !s.Org.MayManage(by, p.Unit) })
 	}
+
 	return false
 }
 
@@ -109,9 +116,11 @@ func decideChangeOrg(s State, a Actor, c ChangeOrg) ([]Event, error) {
 	case s.joinsMeetings(a.Person, change):
 		return nil, &Refusal{"own_access", "person"}
 	}
+
 	if err := s.checkReferences(change); err != nil {
 		return nil, err
 	}
+
 	return append(s.advanceDay(a.Today, change.Positions), OrgChanged{change}), nil
 }
 
@@ -121,6 +130,7 @@ func (s State) joinsMeetings(sender PersonID, c org.Change) bool {
 	if p := s.People[sender]; !p.IsAdmin() || p.IsSecretary() {
 		return false
 	}
+
 	next := org.Apply(s.Org, c)
 	return slices.ContainsFunc(c.Units, func(u org.Unit) bool {
 		_, existed := s.Org.Units[u.ID]
@@ -146,9 +156,11 @@ func (s State) checkReferences(c org.Change) error {
 	for _, u := range c.Units {
 		people = append(people, u.Admins...)
 	}
+
 	for _, p := range c.Positions {
 		people = append(people, p.Person)
 	}
+
 	for _, b := range c.Bodies {
 		for _, m := range b.Members {
 			people = append(people, m.Person)
@@ -160,19 +172,23 @@ func (s State) checkReferences(c org.Change) error {
 			return &Refusal{"not_found", "body.rules"}
 		}
 	}
+
 	if slices.ContainsFunc(people, func(id PersonID) bool { return s.People[id].Kind != KindPerson && !s.RemovedPersonIDs[id] }) {
 		return &Refusal{"not_found", "person"}
 	}
+
 	return nil
 }
 
 func decideLockPerson(s State, a Actor, c LockPerson) ([]Event, error) {
 	p, ok := s.People[c.Person]
 	by := s.ScopeOf(a)
+
 	event := PersonLocked{Person: c.Person, On: c.On}
 	if c.On && !by.Everything {
 		event.Unit = s.Org.HighestManagedUnit(by, c.Person)
 	}
+
 	isLocked := s.Locked[c.Person]
 	mayUndo := s.Org.MayManage(by, s.LockedByUnit[c.Person])
 	switch {
@@ -187,6 +203,7 @@ func decideLockPerson(s State, a Actor, c LockPerson) ([]Event, error) {
 	case c.Person == a.Person:
 		return nil, &Refusal{"not_allowed", "own account"}
 	}
+
 	return []Event{event}, nil
 }
 
@@ -201,12 +218,14 @@ func withEntry[K, V comparable](m map[K]V, key K, value V) map[K]V {
 	out := map[K]V{}
 	maps.Copy(out, m)
 	out[key] = value
+
 	if value == *new(V) {
 		delete(out, key)
 	}
 	if len(out) == 0 {
 		return nil
 	}
+
 	return out
 }
 
@@ -217,6 +236,7 @@ func (s State) RulesFor(body org.BodyID) map[RuleID]Rule {
 	if len(s.Org.Bodies) == 0 {
 		return s.VotingRules
 	}
+
 	own := s.Org.Bodies[body].Rules
 	out := map[RuleID]Rule{}
 	for id, r := range s.VotingRules {
@@ -224,12 +244,14 @@ func (s State) RulesFor(body org.BodyID) map[RuleID]Rule {
 			out[id] = r
 		}
 	}
+
 	if body != "" || len(out) > 0 {
 		return out
 	}
 	if b := s.Org.IssuingBody(""); b.ID != "" {
 		return s.RulesFor(b.ID)
 	}
+
 	return s.VotingRules
 }
 

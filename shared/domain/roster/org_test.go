@@ -19,6 +19,7 @@ func office(t *testing.T) State {
 	for _, id := range []PersonID{"admin", "head", "clerk", "member", "shared", "left", "nurse", "unplaced"} {
 		s = Apply(s, PersonSet{Person{ID: id, Kind: KindPerson, Name: string(id), Admin: id == "admin"}})
 	}
+
 	return applyAs(t, s, "admin", change(org.Change{
 		Units: []org.Unit{
 			{ID: "finance", Name: "Tài chính", Admins: []PersonID{"head"}},
@@ -52,6 +53,7 @@ func applyAs(t *testing.T, s State, by PersonID, c Command) State {
 	if err != nil || len(events) == 0 {
 		t.Fatalf("%+v: %v, %v", c, events, err)
 	}
+
 	for _, e := range events {
 		data, _ := EncodeEvent(e)
 		if e, err = DecodeEvent(data); err != nil {
@@ -59,6 +61,7 @@ func applyAs(t *testing.T, s State, by PersonID, c Command) State {
 		}
 		s = Apply(s, e)
 	}
+
 	data, _ := s.Snapshot()
 	if restored, err := Restore(data); err != nil || !reflect.DeepEqual(restored, s) {
 		t.Fatalf("restored %+v, %v", restored, err)
@@ -66,6 +69,7 @@ func applyAs(t *testing.T, s State, by PersonID, c Command) State {
 	if again, err := Decide(s, Actor{Person: by, Today: testDay}, c); err != nil || len(again) > 0 {
 		t.Fatalf("retry of %+v: %v, %v", c, again, err)
 	}
+
 	return s
 }
 
@@ -86,6 +90,7 @@ func TestUnitAdministratorIsLimitedToTheSubtree(t *testing.T) { // [U3]
 		}
 		return c
 	}
+
 	allowed := map[string]Command{
 		"add a unit": setUnit(org.Unit{ID: "new", Parent: "audit", Name: "Tổ 1", Admins: []PersonID{"clerk"}}),
 		"add two levels": change(org.Change{
@@ -99,12 +104,14 @@ func TestUnitAdministratorIsLimitedToTheSubtree(t *testing.T) { // [U3]
 		"lock own staff":   LockPerson{"clerk", true},
 		"end own position": change(org.Change{RemovedPositions: []org.Position{{Person: "shared", Unit: "finance"}}}),
 	}
+
 	for name, c := range allowed {
 		if got := refusalOf(s, "nurse", c); got.Code != "not_allowed" {
 			t.Errorf("%s, by somebody else: %v", name, got)
 		}
 		applyAs(t, s, "head", c)
 	}
+
 	refused := map[string]Command{
 		"add a top-level unit":    setUnit(org.Unit{ID: "new", Name: "Mới"}),
 		"edit the own unit":       setUnit(org.Unit{ID: "finance", Name: "Tài chính", Admins: []PersonID{"clerk"}}),
@@ -125,9 +132,11 @@ func TestUnitAdministratorIsLimitedToTheSubtree(t *testing.T) { // [U3]
 		"remove a person":         RemovePerson{"clerk"},
 		"save a seat map":         SetHall{ID: "a", Name: "A", Plan: &seating.Plan{Shape: seating.Round, Seats: 4}},
 	}
+
 	for _, who := range []PersonID{"admin", "head", "member", "shared", "left", "nurse", "unplaced"} {
 		refused["lock "+string(who)] = LockPerson{who, true}
 	}
+
 	for name, c := range refused {
 		if got := refusalOf(s, "head", c); got.Code != "not_allowed" {
 			t.Errorf("%s: %v", name, got)
@@ -140,15 +149,18 @@ func TestInvalidOrgChangesAreRefused(t *testing.T) { // [U1]
 	board := func(version int, members ...org.Membership) Command {
 		return change(org.Change{Bodies: []org.Body{{ID: "board", Version: version, Name: "Thường trực", Members: members}}})
 	}
+
 	var chain org.Change
 	for i, parent := 0, org.UnitID(""); i <= org.MaxUnitDepth; i++ {
 		chain.Units = append(chain.Units, org.Unit{ID: org.UnitID(strconv.Itoa(i)), Parent: parent, Name: "x"})
 		parent = chain.Units[i].ID
 	}
+
 	empty := applyAs(t, s, "admin", setUnit(org.Unit{ID: "empty", Name: "Trống"}))
 	removeEmpty := ChangeOrg{Change: org.Change{RemovedUnits: []org.UnitID{"empty"}}}
 	applyAs(t, empty, "admin", removeEmpty)
 	removeEmpty.UsedUnits = map[org.UnitID]bool{"empty": true}
+
 	for _, test := range []struct {
 		c    Command
 		want Refusal
@@ -200,6 +212,7 @@ func TestInvalidOrgChangesAreRefused(t *testing.T) { // [U1]
 func TestShownPositionFollowsATransfer(t *testing.T) { // [U2]
 	s := office(t)
 	old := s.Org.PositionsOf("clerk")[0]
+
 	transfer := func(last, first org.Date) State {
 		ended := old
 		ended.Until = last
@@ -214,6 +227,7 @@ func TestShownPositionFollowsATransfer(t *testing.T) { // [U2]
 	if p := transfer("2026-06-30", testDay).People["clerk"]; p.Position != "Trưởng phòng" || p.Unit != "Y tế" {
 		t.Errorf("%+v", p)
 	}
+
 	later := transfer("2026-07-31", "2026-08-01")
 	if now, then := later.People["clerk"], later.PersonOn("clerk", "2026-08-01"); now.Unit != "Thanh tra" || then.Unit != "Y tế" {
 		t.Errorf("%+v, %+v", now, then)
@@ -221,6 +235,7 @@ func TestShownPositionFollowsATransfer(t *testing.T) { // [U2]
 	if got := later.Org.UnitsOf("clerk", "2026-07-31"); !slices.Equal(got, []org.UnitID{"audit"}) {
 		t.Errorf("units on the last day: %v", got)
 	}
+
 	events, _ := Decide(later, Actor{IsOwner: true, Today: "2026-08-01"}, BeginDay{})
 	if len(events) != 1 || Apply(later, events[0]).People["clerk"].Unit != "Y tế" {
 		t.Errorf("on the first day: %+v", events)
@@ -232,12 +247,14 @@ func TestRoomKeepsAnAdministratorWhoCanSignIn(t *testing.T) { // [U4]
 	if got := refusalOf(s, "admin", LockPerson{"admin", true}); got.Code != "not_allowed" {
 		t.Errorf("locking oneself: %v", got)
 	}
+
 	s = applyAs(t, s, "admin", LockPerson{"nurse", true})
 	for _, c := range []Command{RemovePerson{"admin"}, LockPerson{"admin", true}, SetPerson{Person: Person{ID: "admin", Name: "admin"}}} {
 		if got := refusalOf(s, "admin", c); got.Code != "last_secretary" {
 			t.Errorf("%+v: %v", c, got)
 		}
 	}
+
 	applyAs(t, s, "admin", RemovePerson{"nurse"})
 }
 
@@ -248,6 +265,7 @@ func TestBodyHasItsOwnRules(t *testing.T) { // [U5]
 			t.Errorf("%q: %v", body, got)
 		}
 	}
+
 	s = applyAs(t, s, "admin", RemoveRule{"general"})
 	if len(s.RulesFor("")) != 1 || len(s.RulesFor("other")) != 0 {
 		t.Errorf("%v, %v", s.RulesFor(""), s.RulesFor("other"))
@@ -257,6 +275,7 @@ func TestBodyHasItsOwnRules(t *testing.T) { // [U5]
 func TestHallKeepsItsSeatMap(t *testing.T) { // [U7]
 	want := seating.Plan{Shape: seating.Round, Seats: 4, People: []PersonID{"", "head"}}
 	s := applyAs(t, office(t), "admin", SetHall{ID: "a", Name: "Hội trường", Plan: &want})
+
 	s = applyAs(t, s, "admin", SetHall{ID: "a", Name: "Hội trường  A"})
 	if got := refusalOf(s, "admin", SetHall{ID: "b", Name: "hội trường a"}); got.Code != "id_already_used" {
 		t.Errorf("a second hall of that name: %v", got)
@@ -264,6 +283,7 @@ func TestHallKeepsItsSeatMap(t *testing.T) { // [U7]
 	if got := s.HallNamed("HỘI TRƯỜNG A"); !got.Plan.Equal(want) {
 		t.Errorf("%+v", got)
 	}
+
 	s = applyAs(t, s, "admin", SetHall{ID: "a", Remove: true})
 	if s.Halls != nil {
 		t.Errorf("%+v", s.Halls)

@@ -54,6 +54,7 @@ func EventForOutsider(e Event, person PersonID) Event {
 			return e
 		}
 	}
+
 	return nil
 }
 

@@ -52,16 +52,19 @@ func (s State) withOrgChange(c org.Change) State {
 	if len(c.Units) > 0 {
 		return s.withDerivedPositions()
 	}
+
 	s.People = maps.Clone(s.People)
 	named := map[PersonID]bool{}
 	for _, x := range slices.Concat(c.Positions, c.RemovedPositions) {
 		named[x.Person] = true
 	}
+
 	for id := range named {
 		if p := s.PersonOn(id, s.Day); p.ID != "" {
 			s.People[p.ID] = p
 		}
 	}
+
 	return s
 }
 
@@ -78,6 +81,7 @@ func (s State) advanceDay(today org.Date, added []org.Position) []Event {
 func decidePositions(s State, a Actor, c SetPerson) (events []Event, err error) {
 	p := c.Person
 	by := s.ScopeOf(a)
+
 	old, exists := s.People[p.ID]
 	var change org.Change
 	switch {
@@ -95,9 +99,11 @@ func decidePositions(s State, a Actor, c SetPerson) (events []Event, err error) 
 			return nil, asRefusal(err)
 		}
 	}
+
 	by.Everything = by.Everything || !exists // mayActForUnit has checked the units of a new person
 	if change, err = org.Decide(s.Org, by, change); err != nil || change.IsEmpty() {
 		return nil, asRefusal(err)
 	}
+
 	return append(s.advanceDay(a.Today, change.Positions), OrgChanged{change}), nil
 }

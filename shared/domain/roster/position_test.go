@@ -17,6 +17,7 @@ func TestTextBecomesADatedPosition(t *testing.T) { // [U2]
 			t.Fatalf("%s, %s: %q from %+v", title, unit, got, held)
 		}
 	}
+
 	set("Chủ tịch", "", "Chủ tịch", 1)
 	set("Chủ tịch", "UBND xã", "Chủ tịch UBND xã", 1)
 	set("Giám", "y tế", "Giám Y tế", 2)
@@ -24,16 +25,19 @@ func TestTextBecomesADatedPosition(t *testing.T) { // [U2]
 	if got := s.PersonOn("an", testDay.AddDays(-1)).FullPosition(); got != "Chủ tịch UBND xã" {
 		t.Errorf("yesterday: %q", got)
 	}
+
 	set("Chủ tịch", "Ủy ban nhân dân xã", "Chủ tịch UBND xã", 1)
 	s = applyAs(t, s, "admin", place(org.Position{Person: "an", Title: "Phó Bí thư", Main: true}))
 	set("Bí thư, Chủ tịch UBND xã", "UBND xã", "Bí thư, Chủ tịch UBND xã", 3)
 	if data, _ := s.Snapshot(); bytes.Count(data, []byte("UBND xã")) != 1 || bytes.Count(data, []byte("Chủ tịch")) != 1 {
 		t.Errorf("a title or unit is not stored exactly once: %s", data)
 	}
+
 	s = applyAs(t, s, "admin", setUnit(org.Unit{ID: "second", Parent: "health", Name: "Thanh tra"}))
 	if got := refusalOf(s, "admin", SetPerson{Person: Person{ID: "an", Name: "An", Unit: "Thanh tra"}}); got.Code != "ambiguous_unit" {
 		t.Error(got)
 	}
+
 	s = applyAs(t, s, "admin", SetPerson{Person: Person{ID: "far", Name: "Xa", Position: "Giám đốc", Unit: "Y tế"}, FromOtherRoom: true})
 	if p := s.People["far"]; p.Position != "Giám đốc Y tế" || p.Unit != "" {
 		t.Errorf("from another room: %+v", p)
@@ -103,11 +107,13 @@ func TestMatcher(t *testing.T) { // [U9]
 			t.Errorf("%q: %+v", row, got)
 		}
 	}
+
 	for h := range honorificWords { // as in an exported staff list
 		if _, got := ParseName("Vũ Hà", h.Word()); got != h {
 			t.Errorf("%s is read as %q", h.Word(), got)
 		}
 	}
+
 	if name, h := ParseName("Ông Thị Lan", "Nữ"); name != "Ông Thị Lan" || h != Madam {
 		t.Errorf("the family name Ông: %s, %s", name, h)
 	}

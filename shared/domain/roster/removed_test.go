@@ -10,6 +10,7 @@ func TestRemovedPersonIDIsRefusedInCommandsButAllowedInReplay(t *testing.T) {
 	owner := roster.Actor{IsOwner: true}
 	p := roster.Person{ID: "an", Kind: roster.KindPerson, Name: "An"}
 	before := roster.Apply(roster.State{}, roster.PersonSet{Person: p})
+
 	removed := roster.Apply(before, roster.PersonRemoved{Person: p.ID})
 	if _, err := roster.Decide(removed, owner, roster.SetPerson{Person: p}); err == nil {
 		t.Error("the id is given again")
@@ -17,6 +18,7 @@ func TestRemovedPersonIDIsRefusedInCommandsButAllowedInReplay(t *testing.T) {
 	if _, err := roster.Decide(removed, owner, roster.SetPerson{Person: p, Returning: true}); err != nil {
 		t.Errorf("the same person cannot return: %v", err)
 	}
+
 	reused := roster.Apply(removed, roster.PersonSet{Person: p}) // the person has returned
 	p.Name = "Bình"
 	if events, err := roster.Decide(reused, owner, roster.SetPerson{Person: p}); err != nil || len(events) != 1 {

@@ -46,11 +46,13 @@ func TestSetPersonSetsRoles(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
+
 		got := Apply(s, events[0]).People[c.person]
 		if !slices.Equal(got.HeldRoles(), c.want) || got.Admin != slices.Contains(c.want, Administrator) {
 			t.Errorf("%s: got %+v, want %v", name, got, c.want)
 		}
 	}
+
 	for _, bad := range []RoleList{"owner", "auditor owner", "auditor auditor", "none auditor", " "} {
 		if _, err := (Person{ID: "x", Name: "X", Roles: bad}).Normalize(); err == nil {
 			t.Errorf("roles %q are accepted", bad)
@@ -100,6 +102,7 @@ func TestUnitAdministratorCannotGrantRolesOrManageTheirHolders(t *testing.T) {
 		Units:     []org.Unit{{ID: "u", Name: "U", Admins: []PersonID{"head"}}},
 		Positions: []org.Position{{Person: "staff", Unit: "u"}, {Person: "secretary", Unit: "u"}},
 	})
+
 	head := Actor{Person: "head"}
 	if !s.MayManageAccount(head, "staff") || s.MayManageAccount(head, "secretary") {
 		t.Error("a unit's administrator must manage staff, and only staff")

@@ -120,10 +120,12 @@ func (s State) isLastAdmin(p Person) bool {
 	if !p.Admin {
 		return false
 	}
+
 	for id, other := range s.People {
 		if other.Admin && id != p.ID && !s.Locked[id] {
 			return false
 		}
 	}
+
 	return true
 }

@@ -103,20 +103,24 @@ func (s State) SortedVotingRules() []Rule {
 func decideSetRule(s State, r Rule) ([]Event, error) {
 	old, exists := s.VotingRules[r.ID]
 	given := r.Version
+
 	r, err := r.normalize()
 	if err != nil {
 		return nil, err
 	}
+
 	r.Version = old.Version
 	if exists && r == old {
 		return nil, nil
 	}
+
 	switch {
 	case given != old.Version:
 		return nil, &Refusal{"id_already_used", "rule.version"} // concurrent change
 	case !exists && len(s.VotingRules) >= MaxRules:
 		return nil, &Refusal{"too_many", "rules"}
 	}
+
 	r.Version++
 	return []Event{RuleSet{r}}, nil
 }
@@ -135,6 +139,7 @@ func (r Rule) normalize() (Rule, error) {
 	if !text.ValidID(string(r.ID)) || len(r.ID) > maxRuleIDLen {
 		return r, &Refusal{"invalid", "rule.id"}
 	}
+
 	var err error
 	if r.Name, err = cleanLine("rule.name", r.Name, 1, MaxRuleName); err != nil {
 		return r, err
@@ -142,6 +147,7 @@ func (r Rule) normalize() (Rule, error) {
 	if r.Source, err = cleanLine("rule.source", r.Source, 1, MaxRuleSource); err != nil {
 		return r, err
 	}
+
 	switch {
 	case r.Date != "" && !isValidDate(r.Date):
 		return r, &Refusal{"invalid", "rule.date"}
@@ -154,6 +160,7 @@ func (r Rule) normalize() (Rule, error) {
 	case !slices.Contains([]string{TieUndecided, TieChairmanDecides, TieFails}, r.Tie):
 		return r, &Refusal{"invalid", "rule.tie"}
 	}
+
 	return r, nil
 }
 
@@ -167,11 +174,13 @@ func isValidDate(s string) bool {
 	if len(s) != 10 || s[4] != '-' || s[7] != '-' {
 		return false
 	}
+
 	for i := range len(s) {
 		if i != 4 && i != 7 && (s[i] < '0' || s[i] > '9') {
 			return false
 		}
 	}
+
 	return s[5:7] >= "01" && s[5:7] <= "12" && s[8:] >= "01" && s[8:] <= "31" && s[:4] > "0000"
 }
 

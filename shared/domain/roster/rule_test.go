@@ -31,6 +31,7 @@ func mustApply(t *testing.T, s State, c Command) State {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, e := range events {
 		raw, err := EncodeEvent(e)
 		if err != nil {
@@ -41,6 +42,7 @@ func mustApply(t *testing.T, s State, c Command) State {
 		}
 		s = Apply(s, e)
 	}
+
 	return s
 }
 
@@ -60,18 +62,22 @@ func TestRulesAreVersionedAndIdempotent(t *testing.T) {
 	if events, err := Decide(s, Actor{Person: "s"}, SetRule{sampleCustomRule()}); err != nil || len(events) > 0 {
 		t.Errorf("the second time: %v, %v", events, err)
 	}
+
 	next := s.VotingRules["r-1"]
 	next.Name = "Quy chế làm việc (sửa đổi)"
+
 	later := mustApply(t, s, SetRule{next})
 	if later.VotingRules["r-1"].Version != 2 || s.VotingRules["r-1"].Version != 1 {
 		t.Errorf("%+v, %+v", later.VotingRules, s.VotingRules)
 	}
+
 	old := sampleCustomRule()
 	old.Name = "Khác"
 	old.Version = 1
 	if _, err := Decide(later, Actor{Person: "s"}, SetRule{old}); refusalCodeOf(err) != "id_already_used rule.version" {
 		t.Errorf("a change of what was changed meanwhile: %v", err)
 	}
+
 	gone := mustApply(t, later, RemoveRule{"r-1"})
 	if len(gone.VotingRules) > 0 || len(later.VotingRules) != 1 {
 		t.Error("it is still there, or the state of before is changed")
@@ -79,6 +85,7 @@ func TestRulesAreVersionedAndIdempotent(t *testing.T) {
 	if events, err := Decide(gone, Actor{Person: "s"}, RemoveRule{"r-1"}); err != nil || len(events) > 0 {
 		t.Errorf("removed twice: %v, %v", events, err)
 	}
+
 	raw, err := later.Snapshot()
 	if err != nil {
 		t.Fatal(err)
@@ -113,6 +120,7 @@ func TestRuleLimits(t *testing.T) {
 			t.Errorf("%s: %v", what, err)
 		}
 	}
+
 	for _, share := range []Fraction{{}, {Num: 1}, {Num: 1, Den: 1, More: true}, {Num: 1, Den: 1001}} {
 		r := sampleCustomRule()
 		r.Need = share
@@ -120,12 +128,14 @@ func TestRuleLimits(t *testing.T) {
 			t.Errorf("%+v: %v", share, err)
 		}
 	}
+
 	s := stateWithAdmin()
 	for i := range MaxRules {
 		r := sampleCustomRule()
 		r.ID = RuleID(fmt.Sprint("r", i))
 		s = mustApply(t, s, SetRule{r})
 	}
+
 	if _, err := Decide(s, Actor{Person: "s"}, SetRule{sampleCustomRule()}); refusalCodeOf(err) != "too_many rules" {
 		t.Errorf("one too many: %v", err)
 	}

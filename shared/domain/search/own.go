@@ -37,6 +37,7 @@ func (i Index) FindOwn(s meeting.State, author Author, q text.Query, limit int) 
 			}
 			entries = append(entries, newEntry(hit, n.Text))
 		}
+
 		d, ok := s.Contents[n.Layer.Item].Document(n.Layer.Document)
 		if ok && (author.Hash == "" || slices.ContainsFunc(d.Versions, func(v meeting.Version) bool { return v.Hash == author.Hash })) {
 			entries = append(entries, newEntry(protocol.MeetingHit{
@@ -50,9 +51,11 @@ func (i Index) FindOwn(s meeting.State, author Author, q text.Query, limit int) 
 			}, n.Text))
 		}
 	}
+
 	if author.Hash == "" {
 		entries = append(entries, i.textsByAuthor[author.Person]...)
 	}
+
 	entries = slices.DeleteFunc(entries, func(e entry) bool { return author.Item != "" && e.location.Item != string(author.Item) })
 	return i.find(entries, s, author.Person, q, limit)
 }
@@ -73,14 +76,17 @@ func textsByAuthor(s meeting.State) map[meeting.PersonID][]entry {
 			e.isSecretariatNote = in == protocol.HitInNote
 			out[author] = append(out[author], e)
 		}
+
 		for _, n := range s.Secretariat[id].Notes {
 			add(n.By, protocol.HitInNote, n.Text)
 		}
+
 		for _, question := range s.Contents[id].Floor.Questions {
 			if question.State != floor.Moved {
 				add(question.Asker, protocol.HitInQuestion, question.Text)
 			}
 		}
+
 		for _, v := range s.Contents[id].Votes {
 			for _, voter := range v.Roll.Electors() {
 				if b, _ := s.BallotOf(id, v.ID, voter); b.Remark != "" {
@@ -89,5 +95,6 @@ func textsByAuthor(s meeting.State) map[meeting.PersonID][]entry {
 			}
 		}
 	}
+
 	return out
 }

@@ -17,6 +17,7 @@ func TestFindOwnReturnsOnlyTheAuthorsTexts(t *testing.T) { // [H24a]
 		return meeting.NewPersonMap(map[meeting.PersonID]poll.Ballot{who: {Remark: s}})
 	}
 	roll := poll.VoterRoll{Voters: []meeting.PersonID{"a", "c"}, StandIns: map[meeting.PersonID]meeting.PersonID{"c": "b"}}
+
 	s := meeting.State{
 		Phase:  meeting.Published,
 		Agenda: []meeting.ItemID{"i1", "i2"},
@@ -41,6 +42,7 @@ func TestFindOwnReturnsOnlyTheAuthorsTexts(t *testing.T) { // [H24a]
 			"": {Notes: []secretariat.Note{{By: "s", Text: "vốn"}, {By: "c", Text: "vốn, by a former secretary"}}},
 		},
 	}
+
 	typed := []notes.TypedNote{
 		{Layer: meeting.LayerID{Item: "i1", Document: "d"}, Text: "hoi ve von"},
 		{Layer: meeting.LayerID{Item: "i1", Document: "removed"}, Text: "vốn"},

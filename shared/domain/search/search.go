@@ -42,21 +42,25 @@ func New(s meeting.State) (out Index) {
 			*to = append(*to, newEntry(at, content))
 		}
 	}
+
 	for _, content := range []string{s.Title, s.Description.Kind, s.Place} {
 		if !s.Purpose.IsShelf() {
 			add(&out.texts, protocol.MeetingHit{In: protocol.HitInMeeting}, content)
 		}
 	}
+
 	for _, ref := range s.RecordedOfficialRefs() {
 		if v, ok := s.OfficialDocument(ref).InForce(); ok {
 			at := OfficialLocation(s, meeting.OfficialVersion{Ref: ref, Version: v})
 			add(&out.texts, at, at.Title+" "+s.OfficialSubject(ref, v))
 		}
 	}
+
 	numbers := s.ItemNumbers()
 	for _, id := range s.Agenda {
 		brief := s.ItemDetails(id)
 		c := s.Contents[id]
+
 		at := protocol.MeetingHit{In: protocol.HitInItem, Item: string(id), Number: numbers[id], Title: brief.Title}
 		if s.Purpose == meeting.ForOpinions { // its only item repeats the title
 			at.In = protocol.HitInPoll
@@ -67,11 +71,13 @@ func New(s meeting.State) (out Index) {
 		} else {
 			add(&out.texts, at, brief.Title)
 		}
+
 		add(&out.organizationUnits, at, brief.Unit)
 		at.In = protocol.HitInConclusion
 		stands, _ := c.Conclusion()
 		add(&out.texts, at, stands.Text)
 		at.In = protocol.HitInDocument
+
 		for _, d := range c.Documents {
 			at.Document = string(d.ID)
 			at.Version = d.LatestVersion().Number
@@ -79,6 +85,7 @@ func New(s meeting.State) (out Index) {
 			add(&out.texts, at, d.Title)
 		}
 	}
+
 	out.textsByAuthor = textsByAuthor(s)
 	return out
 }
@@ -123,6 +130,7 @@ func (e entry) matches(s meeting.State, who meeting.PersonID, q text.Query) bool
 	case item != "":
 		return s.MaySeeItem(who, item)
 	}
+
 	return !s.Exists() || s.MaySeeMeeting(who) // a device may have only the description from its meeting list
 }
 
@@ -141,6 +149,7 @@ func (i Index) find(entries []entry, s meeting.State, who meeting.PersonID, q te
 		if !e.matches(s, who, q) || IsWithdrawn(s, i.erased, e.location) {
 			continue
 		}
+
 		if hit, ok := e.location.WithSnippet(e.text, q); ok {
 			out = append(out, hit)
 			if !hit.Near {
@@ -148,6 +157,7 @@ func (i Index) find(entries []entry, s meeting.State, who meeting.PersonID, q te
 			}
 		}
 	}
+
 	return protocol.ExactHitsFirst(out, limit)
 }
 

@@ -33,12 +33,14 @@ func TestFindRespectsVisibility(t *testing.T) { // [H24a]
 			Conclusions: []meeting.Conclusion{{Text: "Chưa thống nhất."}, {Text: "Thống nhất phương án nhân sự."}},
 		}},
 	}
+
 	index := search.New(s)
 	count := func(who meeting.PersonID, typed string, limit int) int {
 		return len(index.Find(s, who, mustParseQuery(t, typed), limit))
 	}
 	a := count("a", "nhan su", 9)
 	b := count("b", "nhan su", 9)
+
 	few := count("a", "nhan su", 2)
 	if a != 3 || b != 0 || few != 2 {
 		t.Errorf("found %d, %d and %d places", a, b, few)
@@ -49,6 +51,7 @@ func TestFindRespectsVisibility(t *testing.T) { // [H24a]
 	if q := mustParseQuery(t, "noi vu"); !index.MatchesUnit(s, "a", q) || index.MatchesUnit(s, "b", q) {
 		t.Error("the unit of an item is known to others than its audience")
 	}
+
 	got := index.Find(s, "a", mustParseQuery(t, "to trinh"), 9)
 	if len(got) != 1 ||
 		got[0] != (protocol.MeetingHit{

@@ -23,6 +23,7 @@ func NewLayout(shape Shape, seats int) Layout {
 	if seats == 0 {
 		return Layout{}
 	}
+
 	var at []Point
 	switch shape {
 	case UShape:
@@ -34,6 +35,7 @@ func NewLayout(shape Shape, seats int) Layout {
 	default:
 		at = rowSeatPositions(seats, 9, 1)
 	}
+
 	return layoutFromPositions(at)
 }
 
@@ -43,6 +45,7 @@ func offsetFromCentre(n, rowLength int) float64 {
 	if rowLength%2 == 0 {
 		n++
 	}
+
 	out := float64((n + 1) / 2)
 	if rowLength%2 == 0 {
 		out -= 0.5
@@ -50,6 +53,7 @@ func offsetFromCentre(n, rowLength int) float64 {
 	if n%2 == 1 {
 		return -out
 	}
+
 	return out
 }
 
@@ -58,24 +62,29 @@ func uShapeSeatPositions(seats int) (positions []Point) {
 	if seats > 3 {
 		head = max(3, seats/4|1)
 	}
+
 	for n := range head {
 		positions = append(positions, Point{offsetFromCentre(n, head), 0})
 	}
+
 	side := float64(head+1) / 2
 	for n := range seats - head {
 		positions = append(positions, Point{side * float64(n%2*2-1), float64(n/2 + 1)})
 	}
+
 	return positions
 }
 
 func circleSeatPositions(seats int) (positions []Point) {
 	step := 2 * math.Pi / float64(seats)
+
 	// Neighbouring seats are √2 apart. At any angle, they are therefore at least one unit apart horizontally or
 	// vertically.
 	radius := max(1, math.Sqrt2/2/math.Sin(step/2))
 	if seats == 1 {
 		radius = 1
 	}
+
 	for n := range seats {
 		turn := float64((n+1)/2) * step
 		if n%2 == 1 {
@@ -83,6 +92,7 @@ func circleSeatPositions(seats int) (positions []Point) {
 		}
 		positions = append(positions, Point{radius * math.Sin(turn), -radius * math.Cos(turn)})
 	}
+
 	return positions
 }
 
@@ -92,12 +102,14 @@ func rowSeatPositions(seats, headSeats int, aisleWidth float64) (positions []Poi
 	for n := range headSeats {
 		positions = append(positions, Point{offsetFromCentre(n, headSeats), 0})
 	}
+
 	rest := seats - headSeats
 	row := max(6, int(math.Ceil(math.Sqrt(float64(rest))/2))*2)
 	for n := range rest {
 		x := offsetFromCentre(n%row, row)
 		positions = append(positions, Point{x + math.Copysign(aisleWidth/2, x), 1.5 + float64(n/row)})
 	}
+
 	return positions
 }
 
@@ -112,9 +124,11 @@ func layoutFromPositions(positions []Point) Layout {
 		left, right = min(left, p.X), max(right, p.X)
 		top, bottom = min(top, p.Y), max(bottom, p.Y)
 	}
+
 	for i := range positions {
 		positions[i].X += 0.5 - left
 		positions[i].Y += 0.5 - top
 	}
+
 	return Layout{right - left + 1, bottom - top + 1, positions}
 }

@@ -45,6 +45,7 @@ func New(shape Shape, seats int, people []org.PersonID) Plan {
 	if p.Seats == 0 {
 		return Plan{}
 	}
+
 	sits := make(map[org.PersonID]bool, len(people))
 	for _, who := range people[:min(len(people), p.Seats)] {
 		if sits[who] {
@@ -53,6 +54,7 @@ func New(shape Shape, seats int, people []org.PersonID) Plan {
 		sits[who] = who != ""
 		p.People = append(p.People, who)
 	}
+
 	return p.withoutTrailingFreeSeats()
 }
 
@@ -78,9 +80,11 @@ func (p Plan) Assign(who org.PersonID, seat int) Plan {
 	if who == "" || seat < 0 || seat > p.Seats || p.SeatOf(who) == seat {
 		return p
 	}
+
 	people := make([]org.PersonID, p.Seats)
 	copy(people, p.People)
 	before := p.SeatOf(who)
+
 	other := p.Occupant(seat)
 	if before > 0 {
 		people[before-1] = other
@@ -88,6 +92,7 @@ func (p Plan) Assign(who org.PersonID, seat int) Plan {
 	if seat > 0 {
 		people[seat-1] = who
 	}
+
 	p.People = people
 	return p.withoutTrailingFreeSeats()
 }
@@ -104,9 +109,11 @@ func (p Plan) withoutTrailingFreeSeats() Plan {
 	for n > 0 && p.People[n-1] == "" {
 		n--
 	}
+
 	p.People = slices.Clip(p.People[:n])
 	if n == 0 {
 		p.People = nil
 	}
+
 	return p
 }

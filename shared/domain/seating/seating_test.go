@@ -21,6 +21,7 @@ func TestSeatsDoNotOverlap(t *testing.T) {
 			if len(r.Seats) != seats {
 				t.Fatalf("%s with %d seats has %d", shape, seats, len(r.Seats))
 			}
+
 			for i, a := range r.Seats {
 				if a.X < 0.5-1e-9 || a.Y < 0.5-1e-9 || a.X > r.Width-0.5+1e-9 || a.Y > r.Height-0.5+1e-9 || a.Y < r.Seats[0].Y-1e-9 {
 					t.Fatalf("%s with %d seats: seat %d is at %v in %v x %v", shape, seats, i+1, a, r.Width, r.Height)
@@ -33,6 +34,7 @@ func TestSeatsDoNotOverlap(t *testing.T) {
 			}
 		}
 	}
+
 	if r := seating.NewLayout("star", 5); len(r.Seats) != 0 {
 		t.Errorf("a room that is not known has %v", r)
 	}
@@ -62,20 +64,24 @@ func TestPlanInvariants(t *testing.T) {
 			before := fmt.Sprint(p)
 			who := rapid.SampledFrom(testPeople).Draw(rt, "who")
 			seat := rapid.IntRange(0, seats).Draw(rt, "seat")
+
 			p = p.Assign(who, seat)
 			if p.SeatOf(who) != seat ||
 				was.SeatOf(who) > 0 && seat > 0 && p.Occupant(was.SeatOf(who)) != was.Occupant(seat) && was.SeatOf(who) != seat {
 				rt.Fatalf("%s to %d: %v became %v", who, seat, was, p)
 			}
+
 			if !p.Assign(who, seat).Equal(p) || fmt.Sprint(was) != before {
 				rt.Fatalf("given again, or the old plan was changed: %v", p)
 			}
 		}
+
 		for i, who := range p.People {
 			if who != "" && p.SeatOf(who) != i+1 || len(p.People) > seats || p.Occupant(len(p.People)) == "" {
 				rt.Fatalf("%s sits twice, or the plan is too long: %v", who, p)
 			}
 		}
+
 		data, err := json.Marshal(p)
 		var again seating.Plan
 		if err != nil || json.Unmarshal(data, &again) != nil || !reflect.DeepEqual(p, again) {

@@ -98,10 +98,12 @@ func (s State) AddNote(n Note) State {
 	if s.noteIndex(n.ID) >= 0 {
 		return s
 	}
+
 	at := len(s.Notes)
 	for at > 0 && n.At.Before(s.Notes[at-1].At) {
 		at--
 	}
+
 	s.Notes = slices.Insert(slices.Clip(s.Notes), at, n)
 	s.NotesBytes += n.size()
 	return s
@@ -113,6 +115,7 @@ func (s State) EditNote(id NoteID, text string, by PersonID, now time.Time) Stat
 	if at < 0 {
 		return s
 	}
+
 	s.Notes = slices.Clone(s.Notes)
 	n := &s.Notes[at]
 	s.NotesBytes -= n.size()
@@ -120,6 +123,7 @@ func (s State) EditNote(id NoteID, text string, by PersonID, now time.Time) Stat
 	n.EditedAt = now
 	n.EditedBy = by
 	s.NotesBytes += n.size()
+
 	return s
 }
 
@@ -129,10 +133,12 @@ func (s State) RemoveNote(id NoteID) State {
 	if at < 0 {
 		return s
 	}
+
 	s.NotesBytes -= s.Notes[at].size()
 	s.Notes = slices.Delete(slices.Clone(s.Notes), at, at+1)
 	if len(s.Notes) == 0 {
 		s.Notes = nil
 	}
+
 	return s
 }

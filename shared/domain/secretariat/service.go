@@ -114,6 +114,7 @@ func (requests ServiceRequests) Add(c ServiceRequest) ServiceRequests {
 	if requests.index(c.ID) >= 0 {
 		return requests
 	}
+
 	requests = append(slices.Clip(requests), c)
 	excess := len(requests) - requests.CountPending()
 	return slices.DeleteFunc(requests, func(c ServiceRequest) bool {

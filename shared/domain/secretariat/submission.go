@@ -89,6 +89,7 @@ func (submissions Submissions) Add(p Submission) Submissions {
 	if submissions.index(p.ID) >= 0 {
 		return submissions
 	}
+
 	submissions = append(slices.Clip(submissions), p)
 	excess := len(submissions) - submissions.CountPending()
 	return slices.DeleteFunc(submissions, func(p Submission) bool {
@@ -107,6 +108,7 @@ func (submissions Submissions) Resolve(id SubmissionID, resolution Submission) S
 	if at < 0 || submissions[at].State != Submitted {
 		return submissions
 	}
+
 	submissions = slices.Clone(submissions)
 	p := &submissions[at]
 	p.State = resolution.State
@@ -114,6 +116,7 @@ func (submissions Submissions) Resolve(id SubmissionID, resolution Submission) S
 	p.ResolvedBy = resolution.ResolvedBy
 	p.ReturnReason = resolution.ReturnReason
 	p.Document = resolution.Document
+
 	return submissions
 }
 

@@ -14,6 +14,7 @@ func IsDate(pin string) bool {
 	if len(pin) < 6 || len(pin) > 8 || strings.Trim(pin, "0123456789") != "" {
 		return false
 	}
+
 	// Day and month may lack their leading zeros: 291975 is 2 September 1975.
 	head, year := pin[:len(pin)-4], pin[len(pin)-4:]
 	for at := 1; at < len(head); at++ {
@@ -21,11 +22,13 @@ func IsDate(pin string) bool {
 			return true
 		}
 	}
+
 	for _, layout := range dateLayouts {
 		if matchesDateLayout(layout, pin) {
 			return true
 		}
 	}
+
 	return false
 }
 

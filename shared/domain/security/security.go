@@ -60,6 +60,7 @@ func (p Profile) Policy() Policy {
 	if p == Standard {
 		return policy
 	}
+
 	policy.AdminSecondFactor = true
 	policy.AdminPasswordLifetime = 60 * day
 	policy.ChangeAtFirstSignIn = true
@@ -70,12 +71,15 @@ func (p Profile) Policy() Policy {
 	policy.PersonalDataRetention = 365 * day
 	policy.SecondPersonForExporting = true
 	policy.HideNames = true
+
 	if p == Level2 {
 		return policy
 	}
+
 	policy.AuditRetention = 730 * day
 	policy.PersonalDataRetention = 90 * day
 	policy.DeviceApproval = true
 	policy.OfficeAccountOnly = true
+
 	return policy
 }

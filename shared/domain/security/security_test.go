@@ -27,6 +27,7 @@ func TestMostPINsAreNotDates(t *testing.T) {
 			dates += 101
 		}
 	}
+
 	if dates < 80_000 || dates > 120_000 {
 		t.Errorf("about %d of a million PINs are dates, want about one in ten", dates)
 	}

@@ -29,6 +29,7 @@ func newTask(e Event, b Assigned) Task {
 		Since:             e.At,
 		UpdatedAt:         e.At,
 	}
+
 	return t.autoAccept(e.At).appendHistoryStep(historyStepOf(e))
 }
 
@@ -44,6 +45,7 @@ func (t Task) autoAccept(at time.Time) Task {
 func (t Task) apply(e Event) Task {
 	t.UpdatedAt = e.At
 	t.Revision = t.Revision + 1
+
 	step := historyStepOf(e)
 	switch b := e.Body.(type) {
 	case TaskAccepted:
@@ -83,6 +85,7 @@ func (t Task) apply(e Event) Task {
 	default:
 		t = t.applyRequestEvent(e)
 	}
+
 	return t.appendHistoryStep(step)
 }
 
@@ -110,6 +113,7 @@ func (t Task) applyRequestEvent(e Event) Task {
 			t.Reassignment = RequestToAssigner{}
 		}
 	}
+
 	return t
 }
 
@@ -149,6 +153,7 @@ func (t Task) markPersonRemoved(who PersonID, at time.Time) Task {
 	if t.Clerk == who {
 		t.Clerk = ""
 	}
+
 	t.Helpers = withoutPerson(t.Helpers, who)
 	return t
 }
@@ -175,6 +180,7 @@ func (t Task) appendHistoryStep(step HistoryStep) Task {
 		}
 		from--
 	}
+
 	t.Steps = t.Steps[min(from, len(t.Steps)-1):]
 	return t
 }
@@ -194,6 +200,7 @@ func historyStepOf(e Event) HistoryStep {
 	s.ID = w.Step
 	s.Text = w.Text
 	s.Files = w.Files
+
 	switch b := e.Body.(type) {
 	case Assigned:
 		s.Due = b.Due
@@ -227,5 +234,6 @@ func historyStepOf(e Event) HistoryStep {
 	case PersonRemoved:
 		s.To = Party{Person: b.Person}
 	}
+
 	return s
 }

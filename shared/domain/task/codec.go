@@ -74,10 +74,12 @@ func DecodeBody(data []byte) (Body, error) {
 	if err := json.Unmarshal(data, &e); err != nil {
 		return nil, fmt.Errorf("event: %w", err)
 	}
+
 	t, ok := eventTypeByKind[e.Kind]
 	if !ok || e.V != 1 {
 		return UnknownBody{e}, nil
 	}
+
 	return decode[Body](t, e)
 }
 
@@ -90,14 +92,17 @@ func DecodeCommand(data []byte) (Command, error) {
 	if err := json.Unmarshal(data, &e); err != nil {
 		return nil, newRefusal(meeting.Invalid, "command is not JSON")
 	}
+
 	t, ok := commandTypeByKind[e.Kind]
 	if !ok {
 		return nil, newRefusal(meeting.UnknownKind, "command")
 	}
+
 	c, err := decode[Command](t, e)
 	if err != nil {
 		return nil, newRefusal(meeting.Invalid, e.Kind)
 	}
+
 	return c, nil
 }
 

@@ -39,6 +39,7 @@ func sampleValue(typ reflect.Type, field string) reflect.Value {
 	default:
 		panic("no sample for " + typ.String())
 	}
+
 	return v
 }
 
@@ -47,10 +48,12 @@ func TestEveryEventKindHasGoldenFile(t *testing.T) {
 	for _, kind := range task.EventKinds() {
 		want := sampleValue(reflect.TypeOf(task.SampleEventBody(kind)), "value").Interface().(task.Body)
 		path := filepath.Join("testdata", "events", kind+".v1.json")
+
 		encoded, err := task.EncodeBody(want)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		if *update {
 			if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 				t.Fatal(err)
@@ -59,6 +62,7 @@ func TestEveryEventKindHasGoldenFile(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
+
 		golden, err := os.ReadFile(path)
 		if err != nil {
 			t.Fatalf("a kind of event without a golden file (go test -update writes it): %v", err)
@@ -66,6 +70,7 @@ func TestEveryEventKindHasGoldenFile(t *testing.T) {
 		if string(golden) != string(encoded)+"\n" {
 			t.Errorf("%s is written differently now: it needs a new version\nfile %snow  %s", kind, golden, encoded)
 		}
+
 		got, err := task.DecodeBody(golden)
 		if err != nil {
 			t.Fatal(err)
@@ -74,6 +79,7 @@ func TestEveryEventKindHasGoldenFile(t *testing.T) {
 			t.Error(diff)
 		}
 	}
+
 	files, err := filepath.Glob(filepath.Join("testdata", "events", "*.json"))
 	if err != nil || len(files) != len(task.EventKinds()) {
 		t.Errorf("%d files for %d kinds, %v", len(files), len(task.EventKinds()), err)
@@ -86,6 +92,7 @@ func TestCommandCodecRoundTrip(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		got, err := task.DecodeCommand(data)
 		if err != nil {
 			t.Fatal(err)
@@ -94,6 +101,7 @@ func TestCommandCodecRoundTrip(t *testing.T) {
 			t.Error(diff)
 		}
 	}
+
 	// Server-only commands cannot be sent over a connection.
 	for _, bad := range []string{
 		`{"kind":"task.remove_person","data":{"task":"t1","person":"chair"}}`,
@@ -116,10 +124,12 @@ func TestUnknownEventRoundTripsUnchanged(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		again, err := task.EncodeBody(body)
 		if err != nil || string(again) != text {
 			t.Errorf("%s became %s, %v", text, again, err)
 		}
+
 		w := newFixtureWithTask(t)
 		if b := task.Apply(w.allTasks, task.Event{At: noon, Body: body}); b.Len() != 1 {
 			t.Error("it was not passed over")

@@ -41,6 +41,7 @@ func (d *decision) decide(c Command) error {
 	if c, ok := c.(Assign); ok {
 		return d.assign(c)
 	}
+
 	t, there := d.list.Task(c.TaskID())
 	d.task = t
 	if c, ok := c.(RemovePerson); ok && d.actor.IsServer {
@@ -52,6 +53,7 @@ func (d *decision) decide(c Command) error {
 	if !there || !t.Involves(d.actor.Person) {
 		return newRefusal(meeting.NotFound, "task")
 	}
+
 	switch c := c.(type) {
 	case Accept, Report, Ask, Submit:
 		return d.decideAssigneeCommand(c)
@@ -71,6 +73,7 @@ func (d *decision) decide(c Command) error {
 		}
 		return newRefusal(meeting.NotAllowed, c.Kind())
 	}
+
 	return newRefusal(meeting.UnknownKind, c.Kind())
 }
 
@@ -115,6 +118,7 @@ func (d *decision) decideAssigneeCommand(c Command) error {
 		}
 		return d.emitMessage(Asked(c))
 	}
+
 	return newRefusal(meeting.UnknownKind, c.Kind())
 }
 
@@ -130,6 +134,7 @@ func (d *decision) emitMessage(b Body) error {
 	if said, err := d.isDuplicate(*w, b.Kind()); said || err != nil {
 		return err
 	}
+
 	switch b := b.(type) {
 	case Reported:
 		d.emit(Reported{b.Ref, *w})
@@ -138,6 +143,7 @@ func (d *decision) emitMessage(b Body) error {
 	case Answered:
 		d.emit(Answered{b.Ref, *w})
 	}
+
 	return nil
 }
 
@@ -161,6 +167,7 @@ func (d *decision) submit(c Submit) error {
 	if err := c.normalize(); err != nil {
 		return err
 	}
+
 	last := d.task.Result
 	switch {
 	case d.task.State == Submitted && c.matches(last):
@@ -171,9 +178,11 @@ func (d *decision) submit(c Submit) error {
 		}
 		return d.emitMessage(Reported{c.Ref, c.Message})
 	}
+
 	if said, err := d.isDuplicate(c.Message, TaskSubmitted{}.Kind()); said || err != nil {
 		return err
 	}
+
 	d.emit(TaskSubmitted{c.Ref, c.Message})
 	return nil
 }
@@ -202,6 +211,7 @@ func (d *decision) decideAssignerCommand(c Command) error {
 		d.emit(RemindersSet(c))
 		return nil
 	}
+
 	return newRefusal(meeting.UnknownKind, c.Kind())
 }
 
@@ -210,12 +220,14 @@ func (d *decision) decline(c Decline) error {
 	if err != nil {
 		return err
 	}
+
 	if c.Request == "" || c.Request != d.task.Extension.ID && c.Request != d.task.Reassignment.ID {
 		if slices.ContainsFunc(d.task.Steps, func(s HistoryStep) bool { return s.Kind == (Declined{}).Kind() && s.ID == c.Request }) {
 			return nil
 		}
 		return newRefusal(meeting.ChangedSinceRead, "request")
 	}
+
 	d.emit(Declined{c.Ref, c.Request, text})
 	return nil
 }
@@ -233,6 +245,7 @@ func (d *decision) confirm(c Confirm) error {
 	case !read:
 		return newRefusal(meeting.ChangedSinceRead, "result")
 	}
+
 	d.emit(TaskConfirmed{Ref: c.Ref, Text: text})
 	d.finishSubtasks(d.task.ID, func(on Ref, with ID) Body { return TaskConfirmed{Ref: on, With: with} })
 	return nil
@@ -269,6 +282,7 @@ func (d *decision) returnTask(c Return) error {
 	case d.task.State == Submitted, d.task.State == Confirmed:
 		d.emit(Returned{c.Ref, text})
 	}
+
 	return nil
 }
 
@@ -284,6 +298,7 @@ func (d *decision) withdraw(c Withdraw) error {
 	case text == "":
 		return newRefusal(meeting.NeedsReason, "text")
 	}
+
 	d.emit(TaskWithdrawn{Ref: c.Ref, Text: text})
 	d.finishSubtasks(d.task.ID, func(on Ref, with ID) Body { return TaskWithdrawn{Ref: on, With: with} })
 	return nil
@@ -294,6 +309,7 @@ func (d *decision) amend(c Amend) error {
 	if err != nil {
 		return err
 	}
+
 	helpers, err := normalizeHelpers(c.Helpers, d.task.Assignee.Person)
 	switch {
 	case err != nil:
@@ -307,6 +323,7 @@ func (d *decision) amend(c Amend) error {
 	case d.task.IsFinished() && c.Conclusion <= d.task.Source.Conclusion:
 		return newRefusal(meeting.BadState, string(d.task.State))
 	}
+
 	d.emit(Amended{c.Ref, what, helpers, c.Conclusion})
 	return nil
 }
@@ -322,6 +339,7 @@ func (d *decision) takeOver(c TakeOver) error {
 	if by.Person == d.task.Assignee.Person {
 		return newRefusal(meeting.NotAllowed, c.Kind()) // nobody may take over reviewing their own work
 	}
+
 	d.emit(TakenOver{c.Ref, by})
 	return nil
 }

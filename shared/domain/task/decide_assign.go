@@ -17,15 +17,18 @@ func (d *decision) assign(c Assign) error {
 	if err != nil {
 		return err
 	}
+
 	if old, there := d.list.Task(c.Task); there {
 		if old.Assigner.Person == given.Assigner.Person && old.Parent == given.Parent && old.Description == given.Description {
 			return nil
 		}
 		return newRefusal(meeting.IDAlreadyUsed, "task")
 	}
+
 	if err := d.checkAssign(c, given); err != nil {
 		return err
 	}
+
 	if c.Parent != "" {
 		parent, _ := d.list.Task(c.Parent)
 		given.Root = parent.rootID()
@@ -36,10 +39,12 @@ func (d *decision) assign(c Assign) error {
 		d.emit(SubtaskAssigned{Ref{c.Parent}, c.Task, given.Assignee})
 		return nil
 	}
+
 	if given.Assigner.Person != d.actor.Person {
 		given.Clerk = d.actor.Person
 		d.onBehalfOf = given.Assigner.Person
 	}
+
 	d.emit(given)
 	return nil
 }
@@ -59,6 +64,7 @@ func (d *decision) normalizeAssign(c Assign) (assigned Assigned, err error) {
 	if assigned.Assigner, err = assigned.Assigner.normalize("assigner"); err != nil {
 		return assigned, err
 	}
+
 	if assigned.Assignee, err = c.Assignee.normalize("assignee"); err != nil {
 		return assigned, err
 	}
@@ -68,6 +74,7 @@ func (d *decision) normalizeAssign(c Assign) (assigned Assigned, err error) {
 	if assigned.Source, err = c.Source.normalize(); err != nil {
 		return assigned, err
 	}
+
 	assigned.Due, err = d.checkDueDate(c.Due, c.IssuedAt)
 	return assigned, err
 }
@@ -82,9 +89,11 @@ func (d *decision) checkAssign(c Assign, assigned Assigned) error {
 	} else if err := d.checkSubtask(c, assigned); err != nil {
 		return err
 	}
+
 	if d.actor.OpenTasks >= MaxOpen {
 		return newRefusal(meeting.TooMany, "tasks")
 	}
+
 	return nil
 }
 
@@ -102,6 +111,7 @@ func (d *decision) checkSubtask(c Assign, assigned Assigned) error {
 	case len(parent.AncestorAssigners)+1 >= MaxDepth || d.list.countTasksInTree(parent.rootID()) >= MaxTasksInTree:
 		return newRefusal(meeting.TooMany, "parts")
 	}
+
 	return nil
 }
 
@@ -116,6 +126,7 @@ func (d *decision) setDue(c SetDue) error {
 	if err != nil {
 		return err
 	}
+
 	decides := d.task.MayActAsAssigner(d.actor.Person)
 	same := c.Due == d.task.Due
 	pending := d.task.Extension
@@ -127,6 +138,7 @@ func (d *decision) setDue(c SetDue) error {
 	case same && (pending.IsZero() || !decides):
 		return nil
 	}
+
 	due, err := d.checkDueDate(c.Due, c.IssuedAt)
 	switch {
 	case err != nil:
@@ -144,6 +156,7 @@ func (d *decision) setDue(c SetDue) error {
 	case !pending.IsZero() && pending.Due == due && pending.Text == text:
 		return nil
 	}
+
 	d.emit(ExtensionRequested{c.Ref, c.Step, due, text})
 	return nil
 }
@@ -154,10 +167,12 @@ func (d *decision) reassign(c Reassign) error {
 	if err != nil {
 		return err
 	}
+
 	to, err := c.To.normalize("to")
 	if err != nil {
 		return err
 	}
+
 	decides := d.task.MayActAsAssigner(d.actor.Person)
 	switch {
 	case !decides && d.task.Assignee.Person != d.actor.Person:
@@ -186,6 +201,7 @@ func (d *decision) reassign(c Reassign) error {
 	case d.task.Reassignment.To.Person == to.Person && d.task.Reassignment.Text == text:
 		return nil
 	}
+
 	d.emit(ReassignRequested{c.Ref, c.Step, to, text})
 	return nil
 }
@@ -205,6 +221,7 @@ func (d *decision) checkDueDate(due string, issuedAt time.Time) (string, error) 
 	if due == "" {
 		return "", nil
 	}
+
 	day, err := time.Parse(time.DateOnly, due)
 	if err != nil || day.Year() < 2000 || day.Year() > 2199 {
 		return "", newRefusal(meeting.Invalid, "due")
@@ -215,5 +232,6 @@ func (d *decision) checkDueDate(due string, issuedAt time.Time) (string, error) 
 	if due < issuedAt.In(workday.VietnamTimeZone).Format(time.DateOnly) && !d.actor.IsClockInDoubt {
 		return "", newRefusal(meeting.Invalid, "due")
 	}
+
 	return due, nil
 }

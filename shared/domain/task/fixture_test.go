@@ -71,6 +71,7 @@ func (w *fixture) do(who task.PersonID, c task.Command) ([]task.Event, error) {
 			w.listsByPerson[c.To] = task.Apply(w.listsByPerson[c.To], w.listsByPerson[c.To].EventOrFullTaskToSend(c.Event, after))
 		}
 	}
+
 	w.events = append(w.events, events...)
 	w.now = w.now.Add(time.Minute)
 	return events, err
@@ -133,5 +134,6 @@ func newFixtureWithTask(t rapid.TB) *fixture {
 		Assigner:    newParty(chair),
 		Source:      task.Source{Meeting: "m-0041", Item: "i-03", Conclusion: 1, Title: "Thông báo kết luận số 45/TB-VP"},
 	})
+
 	return w
 }

@@ -16,6 +16,7 @@ func TestTaskLifecycle(t *testing.T) {
 	if got.Clerk != clerk || got.Assigner.Person != chair || w.events[0].For != chair || w.events[0].By != clerk {
 		t.Errorf("given by %+v for %+v", got.Clerk, got.Assigner)
 	}
+
 	file := task.File{Hash: strings.Repeat("a", 64), Name: "tien-do.pdf", Pages: 2, Bytes: 100}
 	w.mustDo(t, leadAssignee, task.Accept{Ref: taskRef}, task.Report{
 		Ref:     taskRef,
@@ -25,21 +26,25 @@ func TestTaskLifecycle(t *testing.T) {
 	if got := w.task(t, "t1"); got.Due != "2026-12-15" || got.Extension.Due != "2026-12-31" {
 		t.Errorf("a wish: due %s, %+v", got.Due, got.Extension)
 	}
+
 	w.mustDo(t, chair, task.SetDue{Ref: taskRef, Due: "2026-12-25"})
 	if got := w.task(t, "t1"); got.Due != "2026-12-25" || !got.Extension.IsZero() {
 		t.Errorf("granted: due %s, %+v", got.Due, got.Extension)
 	}
+
 	w.mustDo(t, leadAssignee, task.Submit{Ref: taskRef, Message: newMessage("h1", "Đã trình")})
 	w.mustDo(t, clerk, task.Return{Ref: taskRef, Result: "h1", Text: "Thiếu phụ lục"})
 	w.wantRefusal(t, meeting.ChangedSinceRead, chair, task.Confirm{Ref: taskRef, Result: "h1"}) // the assignee has since read the return
 	w.mustDo(t, leadAssignee, task.Submit{Ref: taskRef, Message: newMessage("h2", "Đã bổ sung"), Last: "h1"})
 	w.wantRefusal(t, meeting.ChangedSinceRead, chair, task.Confirm{Ref: taskRef, Result: "h1"})
 	w.mustDo(t, chair, task.Confirm{Ref: taskRef, Result: "h2"})
+
 	got = w.task(t, "t1")
 	var steps []string
 	for _, s := range got.Steps {
 		steps = append(steps, strings.TrimPrefix(s.Kind, "task."))
 	}
+
 	if s := strings.Join(steps, " "); s != "assigned accepted reported extension_requested due_set submitted returned submitted confirmed" {
 		t.Errorf("steps %s", s)
 	}
@@ -63,6 +68,7 @@ func TestSubmitFromTwoDevices(t *testing.T) {
 	if got := w.task(t, "t1"); got.State != task.Accepted || got.Steps[len(got.Steps)-1].Kind != "task.reported" {
 		t.Errorf("%s, %+v", got.State, got.Steps)
 	}
+
 	w.mustDo(t, leadAssignee, task.Submit{Ref: taskRef, Message: newMessage("h4", "Đã trình"), Last: "h1"})
 	w.mustDo(t, chair, task.Confirm{Ref: taskRef, Result: "h4"})
 	w.mustDo(t, leadAssignee, task.Submit{Ref: taskRef, Message: newMessage("h5", "Bản cuối"), Last: "h4"})
@@ -80,6 +86,7 @@ func TestReassignNeedsAssignerConsent(t *testing.T) {
 		To:   newParty(chair),
 		Text: "Vượt thẩm quyền",
 	})
+
 	w.mustDo(t, leadAssignee, task.Reassign{Ref: taskRef, Step: "p1", To: newParty(staff), Text: "Đi công tác"})
 	if got := w.task(t, "t1"); got.Assignee.Person != leadAssignee || got.Reassignment.To.Person != staff {
 		t.Errorf("passed on without a word: %+v", got.Assignee)
@@ -87,6 +94,7 @@ func TestReassignNeedsAssignerConsent(t *testing.T) {
 	if _, there := w.listsByPerson[staff].Task("t1"); there {
 		t.Error("he knows of a task that is not his yet")
 	}
+
 	w.mustDo(t, chair, task.Reassign{Ref: taskRef, To: newParty(staff)})
 	w.wantRefusal(t, meeting.NotFound, leadAssignee, task.Accept{Ref: taskRef})
 	if _, there := w.listsByPerson[leadAssignee].Task("t1"); there {
@@ -95,6 +103,7 @@ func TestReassignNeedsAssignerConsent(t *testing.T) {
 	if got, _ := w.listsByPerson[staff].Task("t1"); got.State != task.Open || len(got.Steps) != 3 {
 		t.Errorf("he who has it now knows %+v", got)
 	}
+
 	// A task cannot be reassigned to a person who delegated it, because that would form a cycle.
 	w.wantRefusal(t, meeting.DelegationCycle, staff, task.Reassign{
 		Ref:  taskRef,
@@ -102,6 +111,7 @@ func TestReassignNeedsAssignerConsent(t *testing.T) {
 		To:   newParty(leadAssignee),
 		Text: "Không đúng việc",
 	})
+
 	w.mustDo(t, staff, task.Reassign{Ref: taskRef, Step: "p3", To: newParty(junior), Text: "Không đúng việc"})
 	decline := task.Decline{Ref: taskRef, Request: "p3", Text: "Đồng chí làm"}
 	w.mustDo(t, chair, decline)
@@ -123,24 +133,29 @@ func TestSubtasks(t *testing.T) {
 	if got := w.task(t, "t1"); got.State != task.Accepted {
 		t.Errorf("who gives parts has accepted: %s", got.State)
 	}
+
 	got := w.task(t, "a")
 	if got.Assigner.Person != leadAssignee || got.Root != "t1" || got.AncestorAssigners[0] != chair || got.Source.Title == "" {
 		t.Errorf("a part is %+v", got)
 	}
+
 	w.wantRefusal(t, meeting.DelegationCycle, leadAssignee, part("c", "t1", chair), part("c", "t1", leadAssignee))
 	w.wantRefusal(t, meeting.DelegationCycle, staff, part("c", "a", leadAssignee), part("c", "a", chair))
 	w.wantRefusal(t, meeting.NotFound, staff, part("c", "t1", junior))
+
 	// not even by its assigner
 	w.wantRefusal(t, meeting.DelegationCycle, leadAssignee, task.Reassign{Ref: task.Ref{Task: "a"}, To: newParty(chair)})
 	w.mustDo(t, staff, part("aa", "a", junior))
 	w.mustDo(t, leadAssignee, task.Confirm{Ref: task.Ref{Task: "b"}})
 	w.mustDo(t, leadAssignee, task.Submit{Ref: taskRef, Message: newMessage("h1")})
 	w.mustDo(t, chair, task.Confirm{Ref: taskRef, Result: "h1"})
+
 	for _, id := range []task.ID{"a", "b", "aa"} {
 		if got := w.task(t, id); got.State != task.Confirmed {
 			t.Errorf("the whole is done, part %s is %q", id, got.State)
 		}
 	}
+
 	w.wantRefusal(t, meeting.BadState, leadAssignee, task.Return{Ref: task.Ref{Task: "a"}, Text: "Làm lại"})
 	if got := w.task(t, "b"); len(got.Steps) != 2 {
 		t.Errorf("what was over ended once more: %+v", got.Steps)
@@ -158,12 +173,14 @@ func TestSubtaskLimits(t *testing.T) {
 		parent = c.Task
 		who = next
 	}
+
 	w.wantRefusal(t, meeting.TooMany, who, task.Assign{
 		Ref:         task.Ref{Task: "x"},
 		Description: "Phần",
 		Assignee:    newParty("y"),
 		Parent:      parent,
 	})
+
 	for n := range task.MaxTasksInTree - task.MaxDepth {
 		w.mustDo(t, leadAssignee, task.Assign{
 			Ref:         task.Ref{Task: task.ID(fmt.Sprint("w", n))},
@@ -172,6 +189,7 @@ func TestSubtaskLimits(t *testing.T) {
 			Parent:      "t1",
 		})
 	}
+
 	w.wantRefusal(t, meeting.TooMany, leadAssignee, task.Assign{
 		Ref:         task.Ref{Task: "x"},
 		Description: "Phần",
@@ -189,6 +207,7 @@ func TestPersonRemovedFromRoster(t *testing.T) {
 	if got := w.task(t, "t1"); got.Assignee.RemovedAt.IsZero() || got.Assignee.Name == "" || len(got.Helpers) != 0 {
 		t.Errorf("after they left: %+v, %+v", got.Assignee, got.Helpers)
 	}
+
 	w.mustDo(t, chair, task.Reassign{Ref: taskRef, To: newParty(staff)})
 	w.wantRefusal(t, meeting.NotFound, admin, task.TakeOver{Ref: taskRef, By: newParty(admin)})
 	w.mustDo(t, "", task.RemovePerson{Ref: taskRef, Person: chair})
@@ -209,10 +228,12 @@ func TestInvalidCommandsAreRefused(t *testing.T) {
 		change(&c)
 		return c
 	}
+
 	many := make([]task.Party, 10_000)
 	for n := range many {
 		many[n] = newParty(task.PersonID(fmt.Sprint("p", n)))
 	}
+
 	long := strings.Repeat("ắ", task.MaxText+1)
 	w.wantRefusal(t, meeting.Invalid, chair,
 		give(func(c *task.Assign) { c.Due = "2026-11-23" }), // yesterday
@@ -227,12 +248,14 @@ func TestInvalidCommandsAreRefused(t *testing.T) {
 		give(func(c *task.Assign) { c.Source.Title = long }),
 		task.SetReminders{Ref: taskRef, Rules: &task.ReminderRules{Late: -1}},
 	)
+
 	w.wantRefusal(t, meeting.TooMany, chair, give(func(c *task.Assign) { c.Helpers = many }))
 	w.wantRefusal(t, meeting.NotAllowed, chair, give(func(c *task.Assign) { c.Assigner = newParty(staff) }))
 	w.wantRefusal(t, meeting.IDAlreadyUsed, chair, give(func(c *task.Assign) { c.Task = "t1" }))
 	huge := task.File{Hash: strings.Repeat("a", 64), Name: "phim.mp4", Bytes: 1 << 30}
 	w.wantRefusal(t, meeting.Invalid, leadAssignee, task.Report{Ref: taskRef, Message: task.Message{Step: "s", Files: []task.File{huge}}},
 		task.Report{Ref: taskRef, Message: task.Message{Step: "s", Files: []task.File{{Hash: "../x", Name: "a"}}}})
+
 	w.wantRefusal(
 		t,
 		meeting.NeedsReason,
@@ -240,10 +263,12 @@ func TestInvalidCommandsAreRefused(t *testing.T) {
 		task.Report{Ref: taskRef, Message: newMessage("s")},
 		task.SetDue{Ref: taskRef, Step: "s", Due: "2026-12-31"},
 	)
+
 	w.wantRefusal(t, meeting.TooMany, leadAssignee, task.Report{
 		Ref:     taskRef,
 		Message: task.Message{Step: "s", Files: make([]task.File, task.MaxFiles+1)},
 	})
+
 	chatty := newFixtureWithTask(t)
 	novel := task.Report{Ref: taskRef, Message: newMessage("r", "Đang làm")}
 	for n := range task.MaxRecentSteps {
@@ -251,6 +276,7 @@ func TestInvalidCommandsAreRefused(t *testing.T) {
 		chatty.now = noon
 		chatty.mustDo(t, leadAssignee, novel)
 	}
+
 	chatty.now = noon
 	chatty.wantNoOp(t, leadAssignee, novel)
 	chatty.now = noon
@@ -277,6 +303,7 @@ func TestDueDateIsCheckedAgainstIssueTime(t *testing.T) {
 	w.wantRefusal(t, meeting.Invalid, chair, c)
 	c.IssuedAt = noon.Add(-365 * 24 * time.Hour) // beyond the maximum offline delay
 	w.wantRefusal(t, meeting.Invalid, chair, c)
+
 	// At 06:00 in Vietnam, the UTC date is still the previous day.
 	w.now = parseTime("2026-11-24 06:00")
 	c.Due = "2026-11-23"
@@ -295,10 +322,12 @@ func TestClerkCannotReviewOwnTask(t *testing.T) {
 		task.Withdraw{Ref: taskRef, Text: "Không cần"},
 		task.Amend{Ref: taskRef, Description: "Việc khác"},
 	)
+
 	w.mustDo(t, clerk, task.SetDue{Ref: taskRef, Step: "w", Due: "2026-12-31", Text: "Chờ số liệu"})
 	if got := w.task(t, "t1"); got.Due != "" || got.Extension.IsZero() {
 		t.Errorf("he gives himself time: %+v", got)
 	}
+
 	w.mustDo(t, chair, task.Reassign{Ref: taskRef, To: newParty(staff)})
 	w.mustDo(t, clerk, task.Confirm{Ref: taskRef})
 }
@@ -311,6 +340,7 @@ func TestSelfAssignedTaskIsAccepted(t *testing.T) {
 		Description: "Đọc",
 		Assignee:    newParty(leadAssignee),
 	})
+
 	w.mustDo(t, chair, task.Reassign{Ref: task.Ref{Task: "t2"}, To: newParty(chair)})
 	for _, id := range []task.ID{"t1", "t2"} {
 		if got := w.task(t, id); got.State != task.Accepted {
@@ -335,6 +365,7 @@ func TestSubtasksAreTransferredWhenTaskIsReassigned(t *testing.T) {
 	if got := w.task(t, "c"); got.Assigner.Person != leadAssignee {
 		t.Errorf("what was over has another giver: %+v", got.Assigner)
 	}
+
 	if n := w.listsByPerson[leadAssignee].Len(); n != 1 {
 		t.Errorf("who passed it on still has %d tasks", n)
 	}

@@ -98,8 +98,10 @@ func Apply(list List, events ...Event) List {
 				list.put(t.apply(e))
 			}
 		}
+
 		list.evictFinishedTasks()
 	}
+
 	return list
 }
 
@@ -117,10 +119,12 @@ func (list *List) put(t Task) {
 	if t.ID == "" {
 		return
 	}
+
 	data, err := json.Marshal(t)
 	if err != nil {
 		return // only for a year above 9999, which no server writes
 	}
+
 	list.remove(t.ID)
 	list.tasks[t.ID] = t
 	list.bytesByTask[t.ID] = len(data) + 1
@@ -140,16 +144,20 @@ func (list *List) evictFinishedTasks() {
 	if list.evictionDisabled {
 		return
 	}
+
 	var over []Task
 	if len(list.tasks) > maxFinishedTasks {
 		over = slices.DeleteFunc(list.sortedByLastChange(), func(t Task) bool { return !t.IsFinished() })
 	}
+
 	for _, t := range over[:max(0, len(over)-maxFinishedTasks)] {
 		list.remove(t.ID)
 	}
+
 	if list.totalBytes <= MaxListSize {
 		return
 	}
+
 	all := list.sortedByLastChange()
 	for _, t := range all {
 		if list.totalBytes <= MaxListSize {
@@ -160,6 +168,7 @@ func (list *List) evictFinishedTasks() {
 			list.put(t)
 		}
 	}
+
 	for _, t := range all {
 		if list.totalBytes <= MaxListSize {
 			return
@@ -227,9 +236,11 @@ func DeliveriesForEvent(before, after Task, e Event) []EventDelivery {
 			out = append(out, EventDelivery{who, e})
 		}
 	}
+
 	if before.ID == "" {
 		return out
 	}
+
 	for _, who := range before.InvolvedPeople() {
 		if !after.Involves(who) {
 			hidden := e
@@ -237,5 +248,6 @@ func DeliveriesForEvent(before, after Task, e Event) []EventDelivery {
 			out = append(out, EventDelivery{who, hidden})
 		}
 	}
+
 	return out
 }

@@ -22,6 +22,7 @@ func (p Party) normalize(field string) (Party, error) {
 	if !validID(string(p.Person)) || p.UnitID != "" && !validID(string(p.UnitID)) {
 		return p, newRefusal(meeting.Invalid, field)
 	}
+
 	out := Party{Person: p.Person, UnitID: p.UnitID}
 	for _, f := range []struct {
 		to   *string
@@ -33,6 +34,7 @@ func (p Party) normalize(field string) (Party, error) {
 			return p, newRefusal(meeting.Invalid, field)
 		}
 	}
+
 	return out, nil
 }
 
@@ -43,6 +45,7 @@ func normalizeHelpers(parties []Party, assignee PersonID) ([]Party, error) {
 	if len(parties) > MaxHelpers {
 		return nil, newRefusal(meeting.TooMany, "helpers")
 	}
+
 	var out []Party
 	for _, p := range parties {
 		p, err := p.normalize("helpers")
@@ -53,6 +56,7 @@ func normalizeHelpers(parties []Party, assignee PersonID) ([]Party, error) {
 			out = append(out, p)
 		}
 	}
+
 	return out, nil
 }
 
@@ -62,16 +66,19 @@ func (s Source) normalize() (Source, error) {
 			return s, newRefusal(meeting.Invalid, "source")
 		}
 	}
+
 	ofItem := s.Document != "" || s.Vote != "" || s.Conclusion != 0
 	if s.Meeting == "" && s.Item != "" || s.Item == "" && ofItem || s.Document == "" && (s.Version != 0 || s.Page != 0) ||
 		s.Version < 0 || s.Version > meeting.MaxVersions || s.Page < 0 || s.Page > meeting.MaxPages ||
 		s.Conclusion < 0 || s.Conclusion > meeting.MaxConclusions {
 		return s, newRefusal(meeting.Invalid, "source")
 	}
+
 	var ok bool
 	if s.Title, ok = text.CleanLine(s.Title, 0, MaxSourceTitleLen); !ok {
 		return s, newRefusal(meeting.Invalid, "source.title")
 	}
+
 	return s, nil
 }
 
@@ -80,6 +87,7 @@ func (msg *Message) normalize() error {
 	if !validID(string(msg.Step)) {
 		return newRefusal(meeting.Invalid, "step")
 	}
+
 	var err error
 	if msg.Text, err = cleanText("text", msg.Text, 0); err != nil {
 		return err
@@ -87,15 +95,18 @@ func (msg *Message) normalize() error {
 	if len(msg.Files) > MaxFiles {
 		return newRefusal(meeting.TooMany, "files")
 	}
+
 	msg.Files = slices.Clone(msg.Files)
 	for i := range msg.Files {
 		if err := msg.Files[i].normalize(); err != nil {
 			return err
 		}
 	}
+
 	if len(msg.Files) == 0 {
 		msg.Files = nil
 	}
+
 	return nil
 }
 
@@ -106,10 +117,12 @@ func (f *File) normalize() error {
 	if f.Pages < 0 || f.Pages > meeting.MaxPages || f.Bytes < 0 || f.Bytes > meeting.MaxBytes {
 		return newRefusal(meeting.Invalid, "files")
 	}
+
 	var ok bool
 	if f.Name, ok = text.CleanLine(f.Name, 1, meeting.MaxFileName); !ok {
 		return newRefusal(meeting.Invalid, "name")
 	}
+
 	return nil
 }
 
@@ -130,5 +143,6 @@ func messageOf(b Body) *Message {
 	case TaskSubmitted:
 		return &b.Message
 	}
+
 	return &Message{}
 }

@@ -14,11 +14,13 @@ func (t Task) IsOutdated(revisions []meeting.Conclusion) bool {
 	if n := t.Source.Conclusion; n < 1 || n >= len(revisions) || t.State == Withdrawn || t.Parent != "" {
 		return false
 	}
+
 	basis := revisions[t.Source.Conclusion-1].Text
 	latest := revisions[len(revisions)-1].Text
 	if !t.IsStatedIn(basis) {
 		return !slices.Equal(Sentences(basis), Sentences(latest))
 	}
+
 	return !slices.Equal(t.quotedPassage(basis), t.quotedPassage(latest))
 }
 
@@ -37,6 +39,7 @@ func (t Task) quotedPassage(conclusion string) (out []string) {
 			}
 		}
 	}
+
 	return out
 }
 

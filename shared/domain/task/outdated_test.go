@@ -25,10 +25,12 @@ func TestTaskIsOutdatedUntilItIsConfirmed(t *testing.T) {
 			Assignee:    task.Party{Person: "nam"},
 			Source:      task.Source{Meeting: "m", Item: "i", Conclusion: 1},
 		}}
+
 		list := task.Apply(task.List{}, assigned)
 		if x, _ := list.Task("t"); x.IsOutdated(revisions) != want {
 			t.Errorf("%q: want outdated = %t", description, want)
 		}
+
 		for _, c := range []task.Command{
 			task.Amend{Ref: ref, Description: description, Conclusion: 2},
 			task.Withdraw{Ref: ref, Text: "Bỏ"},

@@ -50,6 +50,7 @@ func TestPermissionMatrix(t *testing.T) {
 		for _, who := range allPeople {
 			fmt.Fprintf(&out, "%-14s", who)
 		}
+
 		out.WriteString("\n")
 		w := newFixtureInState(t, state)
 		for _, c := range sampleCommands() {
@@ -64,16 +65,19 @@ func TestPermissionMatrix(t *testing.T) {
 			out.WriteString("\n")
 		}
 	}
+
 	table := strings.ReplaceAll(out.String(), " \n", "\n")
 	for strings.Contains(table, " \n") {
 		table = strings.ReplaceAll(table, " \n", "\n")
 	}
+
 	const path = "testdata/rights.txt"
 	if *update {
 		if err := os.WriteFile(path, []byte(table), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	want, err := os.ReadFile(path)
 	if err != nil || string(want) != table {
 		t.Errorf("rights have changed (go test -update writes them): %v\n%s", err, table)
@@ -89,6 +93,7 @@ func commandOutcome(w *fixture, who task.PersonID, c task.Command) string {
 	case len(events) == 0:
 		return "-"
 	}
+
 	return "yes"
 }
 
@@ -97,6 +102,7 @@ func newFixtureInState(t *testing.T, state string) *fixture {
 	if state != "given" {
 		w.mustDo(t, leadAssignee, task.Accept{Ref: taskRef})
 	}
+
 	switch state {
 	case "asked for more time":
 		w.mustDo(t, leadAssignee, task.SetDue{Ref: taskRef, Step: "wish", Due: "2026-12-20", Text: "Chờ ý kiến"})
@@ -110,6 +116,7 @@ func newFixtureInState(t *testing.T, state string) *fixture {
 	case "the giver has left":
 		w.mustDo(t, "", task.RemovePerson{Ref: taskRef, Person: chair})
 	}
+
 	return w
 }
 

@@ -24,6 +24,7 @@ func genCommand(t *rapid.T) task.Command {
 	id := func(all ...string) string { return rapid.SampledFrom(all).Draw(t, "id") }
 	on := task.Ref{Task: task.ID(id("t1", "t1", "t2", "t3", "t4", "t9"))}
 	who := func() task.Party { return newParty(rapid.SampledFrom(allPeople).Draw(t, "who")) }
+
 	text := id("", "Một", "Hai")
 	day := id("", "2026-11-23", "2026-12-01", "2026-12-31")
 	said := newMessage(id("s1", "s2", "s3", "s4"), text)
@@ -62,6 +63,7 @@ func genCommand(t *rapid.T) task.Command {
 	case 15:
 		return task.Amend{Ref: on, Description: "Việc " + text, Helpers: []task.Party{who()}}
 	}
+
 	return task.RemovePerson{Ref: on, Person: who().Person}
 }
 
@@ -80,6 +82,7 @@ func runRandomCommands(
 			afterEach(w, before, who, c, events, err)
 		}
 	}
+
 	return w
 }
 
@@ -116,10 +119,12 @@ func TestReplayOfTheLogEqualsTheLiveState(t *testing.T) {
 			}
 			again = append(again, e)
 		}
+
 		want := snapshot(rt, w.allTasks)
 		if got := snapshot(rt, task.Apply(task.List{}, again...)); want != got {
 			rt.Fatalf("replayed\nwant %s\ngot  %s", want, got)
 		}
+
 		restored, err := task.Restore([]byte(want))
 		if err != nil || snapshot(rt, restored) != want {
 			rt.Fatalf("restored %s, %v", snapshot(rt, restored), err)
@@ -137,6 +142,7 @@ func TestCommandsAreIdempotent(t *testing.T) {
 				}
 				return
 			}
+
 			again, err := task.Decide(w.allTasks, actor(who), c, w.now)
 			if t, there := w.allTasks.Task(c.TaskID()); len(events) > 0 && there && who != "" && !t.Involves(who) {
 				return // the actor gave up the right
@@ -179,10 +185,12 @@ func TestListSizeIsBounded(t *testing.T) {
 	for i := range novel {
 		novel[i] = '<' // six bytes each, as JSON
 	}
+
 	long := task.Task{Description: string(novel), Assigner: newParty(chair), Assignee: newParty(leadAssignee)}
 	for n := range task.MaxSteps {
 		long.Steps = append(long.Steps, task.HistoryStep{Kind: "task.reported", At: noon.Add(time.Duration(n)), Text: string(novel[:300])})
 	}
+
 	var all []task.Task
 	for n := range 60 {
 		long.ID = task.ID(fmt.Sprint("n", n))
@@ -190,6 +198,7 @@ func TestListSizeIsBounded(t *testing.T) {
 		long.UpdatedAt = noon.Add(time.Duration(n) * time.Minute)
 		all = append(all, long)
 	}
+
 	b := task.Apply(task.NewList(all...), task.Event{
 		By:   chair,
 		At:   noon.Add(time.Hour * 9),
@@ -220,9 +229,11 @@ func TestListEvictsOldestFinishedTasks(t *testing.T) {
 			all = append(all, task.Event{By: chair, At: at, Body: task.TaskConfirmed{Ref: on}})
 		}
 	}
+
 	b := task.Apply(task.List{}, all...)
 	_, open := b.Task("t000")
 	_, old := b.Task("t099")
+
 	_, kept := b.Task("t100")
 	if b.Len() != 201 || !open || old || !kept {
 		t.Errorf("%d stay: what is open %t, what ended long ago %t, lately %t", b.Len(), open, old, kept)
@@ -235,9 +246,11 @@ func TestReturningEvictedTaskPutsItBackInList(t *testing.T) {
 		on := task.Ref{Task: task.ID(fmt.Sprint("t", n))}
 		w.mustDo(t, chair, task.Assign{Ref: on, Description: "Việc", Assignee: newParty(leadAssignee)}, task.Confirm{Ref: on})
 	}
+
 	if _, there := w.listsByPerson[leadAssignee].Task("t0"); there || w.allTasks.Len() != 210 {
 		t.Fatalf("of %d tasks the first is still in his book: %t", w.allTasks.Len(), there)
 	}
+
 	w.mustDo(t, chair, task.Return{Ref: task.Ref{Task: "t0"}, Text: "Bổ sung số liệu"})
 	if got, _ := w.listsByPerson[leadAssignee].Task("t0"); got.State != task.Accepted || len(got.Steps) != 3 {
 		t.Errorf("he knows %+v", got)

@@ -37,19 +37,23 @@ func ProposeFromConclusion(conclusion string, people []roster.Person, today stri
 		if long := []rune(s); len(long) > MaxText {
 			s = string(long[:MaxText])
 		}
+
 		p := Proposal{Description: listNumber.ReplaceAllString(s, ""), Assignee: lead, Due: parseDueDate(s, today)}
 		if p.Due == "" && i+1 < len(sentences) && deadlineClause.MatchString(sentences[i+1]) {
 			if other, _ := names.findAssignee(tokenize(sentences[i+1]), true); other == "" {
 				p.Due = parseDueDate(sentences[i+1], today)
 			}
 		}
+
 		for _, who := range append(names.peopleNamedFrom(words, after), names.findHelpers(words)...) {
 			if who != lead && !slices.Contains(p.Helpers, who) && len(p.Helpers) < MaxHelpers {
 				p.Helpers = append(p.Helpers, who)
 			}
 		}
+
 		out = append(out, p)
 	}
+
 	return out
 }
 
@@ -77,9 +81,11 @@ func withFullNames(sentence string, people []roster.Person) string {
 				names = append(names, p.Name)
 			}
 		}
+
 		if len(names) != 1 || slices.Contains(titleWords, text.LowerWithAccents(parts[2])) {
 			return match
 		}
+
 		return parts[1] + names[0]
 	})
 }
@@ -101,9 +107,11 @@ func withFullOfficeName(sentence string, people []roster.Person) string {
 			office = p.Unit
 		}
 	}
+
 	if office == "" || otherOffice.MatchString(sentence) {
 		return sentence
 	}
+
 	return bareOffice.ReplaceAllStringFunc(sentence, func(match string) string { return office + strings.TrimPrefix(match, "Văn phòng") })
 }
 
@@ -117,6 +125,7 @@ func tokenize(s string) []string {
 			out = append(out, w)
 		}
 	}
+
 	return out
 }
 
@@ -143,6 +152,7 @@ func indexNamesByFirstWord(people []roster.Person) namesByFirstWord {
 	text.SortPeople(people, func(p roster.Person) (int, string, string) { return p.Order, p.Name, string(p.ID) })
 	seen := map[string]bool{}
 	out := namesByFirstWord{}
+
 	add := func(name string, who PersonID) {
 		words := tokenize(name)
 		if key := strings.Join(words, " "); len(words) > 1 && !seen[key] { // a single word is too ambiguous
@@ -150,20 +160,24 @@ func indexNamesByFirstWord(people []roster.Person) namesByFirstWord {
 			out[words[0]] = append(out[words[0]], tokenizedPersonName{words, who})
 		}
 	}
+
 	for _, p := range people {
 		if p.Kind != roster.KindProjector && !p.IsOutsider() {
 			add(p.Name, p.ID)
 		}
 	}
+
 	for _, p := range people {
 		if p.Kind != roster.KindProjector && !p.IsOutsider() {
 			add(p.Unit, p.ID)
 			add(officeLevel.ReplaceAllString(p.Unit, "$1"), p.ID)
 		}
 	}
+
 	for _, same := range out {
 		slices.SortStableFunc(same, func(a, b tokenizedPersonName) int { return len(b.words) - len(a.words) })
 	}
+
 	return out
 }
 
@@ -203,6 +217,7 @@ func (index namesByFirstWord) findAssignee(words []string, hasDue bool) (who Per
 		if start > 0 && !slices.Contains(assignmentVerbs, words[start-1]) {
 			continue
 		}
+
 		for i := start; i < len(words); i++ {
 			who, n := index.matchNameAt(words, i)
 			if who != "" && i == 0 && !hasDue && startsWithAgreement(words[n:]) {
@@ -216,6 +231,7 @@ func (index namesByFirstWord) findAssignee(words []string, hasDue bool) (who Per
 			}
 		}
 	}
+
 	return "", 0
 }
 
@@ -237,6 +253,7 @@ func (index namesByFirstWord) peopleNamedFrom(words []string, i int) (out []Pers
 			return out
 		}
 	}
+
 	return out
 }
 
@@ -263,6 +280,7 @@ func splitSentences(conclusion string) (out []string) {
 		}
 		from = to + 1
 	}
+
 	for i, r := range runes {
 		switch {
 		case r == '\n', r == ';':
@@ -271,6 +289,7 @@ func splitSentences(conclusion string) (out []string) {
 			cut(i)
 		}
 	}
+
 	cut(len(runes))
 	return out
 }
@@ -281,10 +300,12 @@ func endsSentence(runes []rune, i int) bool {
 	if i+2 >= len(runes) || !unicode.IsSpace(runes[i+1]) || !unicode.IsUpper(runes[i+2]) {
 		return false
 	}
+
 	from := i
 	for from > 0 && !unicode.IsSpace(runes[from-1]) {
 		from--
 	}
+
 	word := string(runes[from:i])
 	length := len([]rune(word))
 	isYearOrAcronym := length > 3 && !strings.Contains(word, ".")

@@ -49,6 +49,7 @@ func parseDueDate(sentence, today string) string {
 	if err != nil {
 		return ""
 	}
+
 	s := subjectDate.ReplaceAllString(text.LowerWithAccents(sentence), "$1")
 	for _, m := range datePattern.FindAllStringSubmatchIndex(s, -1) {
 		if !introducesDeadline(s[:m[0]]) || m[6] < 0 && quantityUnit.MatchString(s[m[1]:]) {
@@ -61,6 +62,7 @@ func parseDueDate(sentence, today string) string {
 			return due
 		}
 	}
+
 	for _, m := range monthPattern.FindAllStringSubmatchIndex(s, -1) {
 		if month := regexpGroupAsInt(s, m, 1); introducesDeadline(s[:m[0]]) && month >= 1 && month <= 12 {
 			if due, ok := nextOccurrence(now, regexpGroupAsInt(s, m, 2), func(year int) time.Time { return endOfMonth(year, month) }); ok {
@@ -68,6 +70,7 @@ func parseDueDate(sentence, today string) string {
 			}
 		}
 	}
+
 	for _, m := range quarterPattern.FindAllStringSubmatchIndex(s, -1) {
 		quarter := slices.Index([]string{"i", "ii", "iii", "iv", "1", "2", "3", "4"}, s[m[2]:m[3]])%4 + 1
 		due, ok := nextOccurrence(now, regexpGroupAsInt(s, m, 2), func(year int) time.Time { return endOfMonth(year, 3*quarter) })
@@ -75,9 +78,11 @@ func parseDueDate(sentence, today string) string {
 			return due
 		}
 	}
+
 	if strings.Contains(s, thisWeekPhrase) && now.Weekday() >= time.Monday && now.Weekday() <= time.Friday {
 		return now.AddDate(0, 0, int(time.Friday-now.Weekday())).Format(time.DateOnly)
 	}
+
 	return ""
 }
 
@@ -112,11 +117,13 @@ func nextOccurrence(now time.Time, year int, dateInYear func(year int) time.Time
 		}
 		years = []int{now.Year(), now.Year() + 1}
 	}
+
 	for _, y := range years {
 		if day := dateInYear(y); !day.IsZero() && !day.Before(now) {
 			return day.Format(time.DateOnly), true
 		}
 	}
+
 	return "", false
 }
 

@@ -70,6 +70,7 @@ func TestPropose(t *testing.T) {
 			t.Errorf("%s\n got %s\nwant %s", conclusion, got, want)
 		}
 	}
+
 	got := task.ProposeFromConclusion("a) Thống nhất.\n- Giao Sở Nội vụ tham mưu văn bản.", testPeople, "2026-11-24")
 	if len(got) != 1 || got[0].Description != "Giao Sở Nội vụ tham mưu văn bản." {
 		t.Errorf("%+v", got)
@@ -81,16 +82,19 @@ func FuzzPropose(f *testing.F) {
 	f.Add("Giao Sở Tài chính chủ trì, phối hợp với Sở Xây dựng trước ngày 15/12/2026")
 	f.Add("Giao Sở Tài chính " + strings.Repeat("và ", 3000))
 	f.Add("Sở Nội vụ. trong quý IV năm 2026; tháng 13, 99/99")
+
 	f.Fuzz(func(t *testing.T, conclusion string) {
 		for _, p := range task.ProposeFromConclusion(conclusion, testPeople, "2026-11-24") {
 			if p.Assignee == "" { // the user chooses one
 				p.Assignee = "tc"
 				p.Helpers = nil
 			}
+
 			give := task.Assign{Ref: taskRef, Description: p.Description, Due: p.Due, Assignee: task.Party{Person: p.Assignee}}
 			for _, who := range p.Helpers {
 				give.Helpers = append(give.Helpers, task.Party{Person: who})
 			}
+
 			if _, err := task.Decide(task.List{}, actor(chair), give, noon); err != nil {
 				t.Errorf("%+v: %v", p, err)
 			}

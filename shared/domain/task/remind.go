@@ -41,11 +41,13 @@ func (r *ReminderRules) check() error {
 	if len(r.Before) > MaxAdvanceReminders {
 		return newRefusal(meeting.TooMany, "rules.before")
 	}
+
 	for _, n := range slices.Concat(r.Before, []int{r.Late, r.Escalate, r.Wait, r.Again}) {
 		if n < 0 || n > MaxReminderDays {
 			return newRefusal(meeting.Invalid, "rules")
 		}
 	}
+
 	return nil
 }
 
@@ -122,14 +124,17 @@ func Reminders(t Task, roomRules ReminderRules, schedule ReminderSchedule, after
 	if t.IsFinished() || span.from > span.to {
 		return nil
 	}
+
 	rules := roomRules
 	if t.Rules != nil {
 		rules = *t.Rules
 	}
+
 	r := reminderBuilder{task: t, rules: rules, schedule: schedule, mornings: span}
 	if last, ok := schedule.morningIndexOfDueDate(t.Due); ok && t.State != Submitted {
 		r.addDueReminders(last)
 	}
+
 	r.addPendingReminders()
 	return r.reminders
 }
@@ -159,6 +164,7 @@ func (r *reminderBuilder) add(who Party, reason ReminderReason, days int) {
 	if who.IsZero() || !who.RemovedAt.IsZero() {
 		return
 	}
+
 	next := Reminder{who.Person, r.task.ID, reason, days}
 	at := slices.IndexFunc(r.reminders, func(o Reminder) bool { return o.To == who.Person })
 	switch {
@@ -177,16 +183,20 @@ func (r *reminderBuilder) addDueReminders(dueMorning int) {
 		if !slices.ContainsFunc(r.rules.Before, func(n int) bool { return r.mornings.contains(dueMorning-n, 0) }) {
 			return
 		}
+
 		why := DueSoon
 		if left == 0 {
 			why = DueToday
 		}
+
 		r.add(r.task.Assignee, why, left)
 		for _, p := range r.task.Helpers {
 			r.add(p, why, left)
 		}
+
 		return
 	}
+
 	if r.rules.Late > 0 && r.mornings.contains(dueMorning+r.rules.Late, r.rules.Again) {
 		r.add(r.task.Assignee, PastDue, -left)
 	}
@@ -203,6 +213,7 @@ func (r *reminderBuilder) addPendingReminders() {
 			r.add(who, why, r.mornings.to-from)
 		}
 	}
+
 	t := r.task
 	wait(t.Assigner, AssigneeRemoved, t.Assignee.RemovedAt, 1)
 	switch t.State {
@@ -211,6 +222,7 @@ func (r *reminderBuilder) addPendingReminders() {
 	case Open:
 		wait(t.Assignee, NotAccepted, t.Since, r.rules.Wait)
 	}
+
 	for _, w := range []RequestToAssigner{t.Question, t.Extension, t.Reassignment} {
 		wait(t.Assigner, AwaitingReply, w.At, r.rules.Wait)
 	}
@@ -231,6 +243,7 @@ func GroupRemindersByPerson(reminders []Reminder) []ReminderDigest {
 		}
 		return cmp.Or(cmp.Compare(a.To, b.To), cmp.Compare(a.Reason, b.Reason), days, cmp.Compare(a.Task, b.Task))
 	})
+
 	var out []ReminderDigest
 	for _, r := range reminders {
 		if len(out) == 0 || out[len(out)-1].To != r.To {
@@ -239,6 +252,7 @@ func GroupRemindersByPerson(reminders []Reminder) []ReminderDigest {
 		d := &out[len(out)-1]
 		d.Reminders = append(d.Reminders, r)
 	}
+
 	return out
 }
 
@@ -280,5 +294,6 @@ func (q QuietHours) NextAllowedTime(t time.Time) time.Time {
 	case q.From > q.To && at >= q.From:
 		return midnight.AddDate(0, 0, 1).Add(q.To)
 	}
+
 	return t
 }

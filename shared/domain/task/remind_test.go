@@ -28,6 +28,7 @@ func formatRemindersOfRuns(x task.Task, runs ...string) string {
 		}
 		out = append(out, strings.Join(run, ", "))
 	}
+
 	return strings.Join(out, "; ")
 }
 
@@ -72,10 +73,12 @@ func TestRemindersBeforeTheNewYear(t *testing.T) {
 			t.Errorf("%s: %q, want %q", run, got, want)
 		}
 	}
+
 	// A task assigned on its due date gets no reminder that morning.
 	if got := formatRemindersOfRuns(acceptedTask("2027-01-04"), "2027-01-01 12:00", "2027-01-04 12:00"); got != "" {
 		t.Errorf("given at ten, reminded at half past seven: %s", got)
 	}
+
 	// A due date on a day off counts as the next working day.
 	x = acceptedTask("2027-02-07")
 	if got := formatRemindersOfRuns(x, "2027-02-10 12:00", "2027-02-11 08:00", "2027-02-12 08:00"); got != "lead today 0; lead late 1" {
@@ -165,6 +168,7 @@ func TestRemindersAreSentExactlyOnce(t *testing.T) {
 				due = append(due, day)
 			}
 		}
+
 		for from := start; from.Before(start.AddDate(0, 0, 60)); {
 			to := from.AddDate(0, 0, rapid.IntRange(1, 20).Draw(rt, "asleep"))
 			missed := slices.ContainsFunc(due, func(d time.Time) bool { return !d.Before(from) && d.Before(to) })
@@ -192,6 +196,7 @@ func TestDigestsHaveTheMostUrgentFirst(t *testing.T) {
 		{leadAssignee, "e", task.PastDue, 9},
 		{leadAssignee, "f", task.DueToday, 0},
 	})
+
 	order := ""
 	for _, d := range got {
 		order += string(d.To) + ":"
@@ -200,6 +205,7 @@ func TestDigestsHaveTheMostUrgentFirst(t *testing.T) {
 		}
 		order += " "
 	}
+
 	if order != "chair:b lead:ecfda " {
 		t.Errorf("%s", order)
 	}
@@ -247,6 +253,7 @@ func BenchmarkReminders(b *testing.B) {
 		all[n] = acceptedTask(parseTime("2027-01-04 12:00").AddDate(0, 0, n%60).Format(time.DateOnly))
 		all[n].ID = task.ID(fmt.Sprint(n))
 	}
+
 	for b.Loop() {
 		m := task.NewReminderSchedule(nil, reminderTimeOfDay, parseTime("2027-01-15 12:00"))
 		var out []task.Reminder
@@ -259,6 +266,7 @@ func BenchmarkReminders(b *testing.B) {
 				parseTime("2027-01-15 12:00"),
 			)...)
 		}
+
 		if len(task.GroupRemindersByPerson(out)) != 2 {
 			b.Fatal("nobody is told")
 		}

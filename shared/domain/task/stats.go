@@ -60,13 +60,16 @@ func ComputeStats(tasks []Task, calendar workday.Calendar, now time.Time) []Stat
 		if t.State == Withdrawn {
 			continue
 		}
+
 		key := [2]string{t.Assignee.Unit, t.AssignedAt.In(workday.VietnamTimeZone).Format("2006-01")}
 		f := by[key]
 		f.Unit, f.Month = key[0], key[1]
+
 		at := now
 		if done := t.CompletedAt(); !done.IsZero() {
 			at = done
 		}
+
 		left, due := WorkdaysLeft(t, count, at)
 		switch late := due && left < 0; {
 		case t.State == Confirmed && !due:
@@ -80,8 +83,10 @@ func ComputeStats(tasks []Task, calendar workday.Calendar, now time.Time) []Stat
 		default:
 			f.OpenCount++
 		}
+
 		by[key] = f
 	}
+
 	return slices.SortedStableFunc(maps.Values(by), func(a, b Stats) int {
 		return cmp.Or(cmp.Compare(a.Unit, b.Unit), cmp.Compare(a.Month, b.Month))
 	})
@@ -117,5 +122,6 @@ func (t Task) LastReturn() (HistoryStep, bool) {
 			return HistoryStep{}, false
 		}
 	}
+
 	return HistoryStep{}, false
 }

@@ -14,6 +14,7 @@ func TestComputeStats(t *testing.T) {
 	at := func(month time.Month, day int) time.Time {
 		return time.Date(2027, month, day, 9, 0, 0, 0, workday.VietnamTimeZone)
 	}
+
 	x := func(unit, due string, given time.Time, state task.State, handed time.Time) task.Task {
 		return task.Task{
 			Due:        due,
@@ -24,6 +25,7 @@ func TestComputeStats(t *testing.T) {
 			Result:     task.HistoryStep{At: handed},
 		}
 	}
+
 	none := time.Time{}
 	all := []task.Task{
 		// submitted on the due date, confirmed later
@@ -38,6 +40,7 @@ func TestComputeStats(t *testing.T) {
 		x("Sở Nội vụ", "2020-01-15", at(1, 1).AddDate(-7, 0, 0), "", none),                      // long ago
 		x("Sở Nội vụ", "", time.Date(2027, 1, 31, 18, 0, 0, 0, time.UTC), task.Confirmed, none), // already February in Vietnam
 	}
+
 	want := "[{Sở Nội vụ 2020-01 0 0 0 0 1} {Sở Nội vụ 2027-02 0 0 1 0 0} {Sở Tài chính 2027-02 2 1 0 2 1} {Sở Tài chính 2027-03 0 0 0 1 0}]"
 	if got := fmt.Sprint(task.ComputeStats(all, nil, now)); got != want {
 		t.Errorf("\n got %s\nwant %s", got, want)
@@ -52,6 +55,7 @@ func TestReturnedReportDoesNotDateTheCompletion(t *testing.T) {
 	if step, ok := w.task(t, "t1").LastReturn(); !ok || step.Text != "Làm lại" {
 		t.Errorf("the last return is %+v, %v", step, ok)
 	}
+
 	w.now = parseTime("2026-12-28 09:00")
 	w.mustDo(t, chair, task.Confirm{Ref: taskRef})
 	if got := task.ComputeStats([]task.Task{w.task(t, "t1")}, nil, w.now); got[0].CompletedLateCount != 1 {

@@ -211,9 +211,11 @@ func (t Task) InvolvedPeople() []PersonID {
 	if t.Clerk != "" {
 		out = append(out, t.Clerk)
 	}
+
 	for _, p := range t.Helpers {
 		out = append(out, p.Person)
 	}
+
 	slices.Sort(out)
 	return slices.Compact(out)
 }

@@ -13,6 +13,7 @@ func TestIndexAgreesWithCalendar(t *testing.T) {
 			ExtraWorkingDates: []string{"2028-02-05"},
 		},
 	}
+
 	for _, c := range []Calendar{defaultCalendar, entered} {
 		from := parseDay("2026-01-01")
 		to := parseDay("2028-12-31")
@@ -26,10 +27,12 @@ func TestIndexAgreesWithCalendar(t *testing.T) {
 				t.Fatalf("%s has the number %d, want %d", d.Format(time.DateOnly), got, n)
 			}
 		}
+
 		if count.WorkdayNumberAt(from.AddDate(0, 0, -9)) != 0 || count.WorkdayNumberAt(to.AddDate(0, 0, 9)) != n {
 			t.Error("beside the span")
 		}
 	}
+
 	if (Index{}).WorkdayNumberAt(parseDay("2026-01-02")) != 0 {
 		t.Error("nothing was counted")
 	}

@@ -26,6 +26,7 @@ func (c Calendar) Index(from, to time.Time) Index {
 		}
 		out.cumulativeWorkdays = append(out.cumulativeWorkdays, n)
 	}
+
 	return out
 }
 
@@ -36,9 +37,11 @@ func (c Calendar) workdayOverridesByDate(year int) map[string]bool {
 	for _, day := range notice.DatesOff {
 		out[day] = true
 	}
+
 	for _, day := range notice.ExtraWorkingDates {
 		out[day] = false
 	}
+
 	return out
 }
 
@@ -48,6 +51,7 @@ func (c Index) WorkdayNumberAt(t time.Time) int {
 	if len(c.cumulativeWorkdays) == 0 {
 		return 0
 	}
+
 	day := int(startOfDay(t).Sub(c.firstDay) / (24 * time.Hour))
 	switch {
 	case day < 0:
@@ -55,5 +59,6 @@ func (c Index) WorkdayNumberAt(t time.Time) int {
 	case day >= len(c.cumulativeWorkdays):
 		return c.cumulativeWorkdays[len(c.cumulativeWorkdays)-1]
 	}
+
 	return c.cumulativeWorkdays[day]
 }

@@ -40,6 +40,7 @@ func (c Calendar) Is(t time.Time) bool {
 	case slices.Contains(n.DatesOff, on):
 		return false
 	}
+
 	return !isWeekend(day)
 }
 
@@ -100,14 +101,17 @@ func builtinSchedule(year int) HolidaySchedule {
 			out.ExtraWorkingDates = append(out.ExtraWorkingDates, day.Format(time.DateOnly))
 		}
 	}
+
 	for _, d := range differs.extraDaysOff {
 		out.DatesOff = append(out.DatesOff, d.dateInYear(year).Format(time.DateOnly))
 	}
+
 	for _, day := range holidays(year) {
 		if !slices.Contains(differs.extraWorkingDays, monthDay{day.Month(), day.Day()}) {
 			out.DatesOff = append(out.DatesOff, day.Format(time.DateOnly))
 		}
 	}
+
 	slices.Sort(out.DatesOff)
 	out.DatesOff = slices.Compact(out.DatesOff)
 	return out
@@ -187,15 +191,18 @@ func holidays(year int) []time.Time {
 	for _, d := range fixedHolidays {
 		out = append(out, d.dateInYear(year))
 	}
+
 	if year >= cultureDayFirstYear {
 		out = append(out, cultureDayHoliday.dateInYear(year))
 	}
+
 	if l, ok := lunarHolidaysByYear[year]; ok {
 		for n := newYearFirstDayOffset; n <= newYearLastDayOffset; n++ {
 			out = append(out, l.newYear.dateInYear(year).AddDate(0, 0, n))
 		}
 		out = append(out, l.hungKingsDay.dateInYear(year))
 	}
+
 	slices.SortStableFunc(out, time.Time.Compare)
 	for _, day := range slices.Clone(out) {
 		if !isWeekend(day) {
@@ -207,5 +214,6 @@ func holidays(year int) []time.Time {
 		}
 		out = append(out, instead)
 	}
+
 	return out
 }

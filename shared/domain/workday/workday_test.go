@@ -72,6 +72,7 @@ func TestWorkingDays(t *testing.T) {
 			t.Errorf("%s is a working day: %t", date, got)
 		}
 	}
+
 	if defaultCalendar.HasHolidaySchedule(parseDay("2028-01-01")) ||
 		!defaultCalendar.HasHolidaySchedule(parseDay("2026-01-01")) ||
 		!defaultCalendar.HasHolidaySchedule(parseDay("2027-12-31")) {
@@ -97,6 +98,7 @@ func TestCountingWorkingDays(t *testing.T) {
 			}
 		}
 	}
+
 	if got := defaultCalendar.NextWorkday(parseDay("2026-11-28")); !got.Equal(parseDay("2026-11-30")) {
 		t.Errorf("after a Saturday: %s", got)
 	}
@@ -123,6 +125,7 @@ func TestCustomScheduleReplacesBuiltinHolidays(t *testing.T) {
 			ExtraWorkingDates: []string{"2028-02-05"},
 		},
 	}
+
 	for date, want := range map[string]bool{
 		"2028-01-25": false,
 		"2028-01-27": true,
@@ -136,6 +139,7 @@ func TestCustomScheduleReplacesBuiltinHolidays(t *testing.T) {
 			t.Errorf("%s is a working day: %t", date, got)
 		}
 	}
+
 	if !c.HasHolidaySchedule(parseDay("2028-06-01")) || c.HasHolidaySchedule(parseDay("2029-06-01")) {
 		t.Error("years that are known")
 	}

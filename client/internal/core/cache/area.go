@@ -126,6 +126,7 @@ func (a *Area) RecordNames(prefix string) []string {
 		}
 	}
 	a.store.mu.Unlock()
+
 	var out []string
 	for _, f := range files {
 		raw, ok := a.store.get(f)
@@ -134,6 +135,7 @@ func (a *Area) RecordNames(prefix string) []string {
 			out = append(out, name)
 		}
 	}
+
 	slices.Sort(out)
 	return out
 }
@@ -153,6 +155,7 @@ func (a *Area) PutDocumentPart(doc, name string, data []byte) error {
 	if !a.mayCacheDocument(doc) { // Retain excluded it during the write
 		return errors.Join(ErrNotRetained, a.store.remove(a.pagePath(doc, name)))
 	}
+
 	return nil
 }
 
@@ -186,6 +189,7 @@ func (a *Area) DeleteDocumentPart(doc, name string) error {
 func (a *Area) DeleteDocuments(docs ...string) error {
 	unwanted := setOfHashedNames(docs)
 	a.store.mu.Lock()
+
 	var victims []string
 	for _, name := range slices.AppendSeq(slices.Collect(maps.Keys(a.store.undeletedPages)), maps.Keys(a.store.indexByFileName)) {
 		if area, doc := splitPageFileName(name); area == a.dir && unwanted[doc] {
@@ -193,12 +197,14 @@ func (a *Area) DeleteDocuments(docs ...string) error {
 		}
 	}
 	a.store.mu.Unlock()
+
 	err := a.removeAll(victims)
 	if shared, ok := a.store.backend.(sharedBackend); ok {
 		for _, doc := range docs {
 			err = errors.Join(err, shared.removePrefix(a.pagePath(doc, ""), nil))
 		}
 	}
+
 	return err
 }
 
@@ -206,11 +212,13 @@ func (a *Area) DeleteDocuments(docs ...string) error {
 func (a *Area) RetainOnlyDocuments(docs []string) error {
 	wanted := setOfHashedNames(docs)
 	a.store.mu.Lock()
+
 	before, limited := a.store.retainedDocsByNamespace[a.dir]
 	if limited && maps.Equal(before, wanted) {
 		a.store.mu.Unlock()
 		return nil
 	}
+
 	a.store.retainedDocsByNamespace[a.dir] = wanted
 	var victims []string
 	for name := range a.store.indexByFileName {
@@ -219,6 +227,7 @@ func (a *Area) RetainOnlyDocuments(docs []string) error {
 		}
 	}
 	a.store.mu.Unlock()
+
 	return a.removeAll(victims)
 }
 
@@ -237,9 +246,11 @@ func (a *Area) DeleteAllExcept(except ...string) error {
 	for _, name := range except {
 		kept[a.recordPath(name)] = true
 	}
+
 	a.store.mu.Lock()
 	a.store.retainedDocsByNamespace[a.dir] = map[string]bool{}
 	delete(a.store.protectedDocsByNamespace, a.dir)
+
 	var victims []string
 	for name := range a.store.indexByFileName {
 		if strings.HasPrefix(name, a.dir+"/") && !kept[name] {
@@ -247,10 +258,12 @@ func (a *Area) DeleteAllExcept(except ...string) error {
 		}
 	}
 	a.store.mu.Unlock()
+
 	err := errors.Join(a.destroyEncryptionKey(except), a.removeAll(victims))
 	if shared, ok := a.store.backend.(sharedBackend); ok {
 		err = errors.Join(err, shared.removePrefix(a.dir+"/", kept))
 	}
+
 	return err
 }
 
@@ -261,15 +274,18 @@ func (a *Area) destroyEncryptionKey(except []string) error {
 	if !ok {
 		return nil
 	}
+
 	stay := map[string][]byte{}
 	for _, name := range except {
 		if data, ok := a.LoadRecord(name); ok {
 			stay[name] = data
 		}
 	}
+
 	if len(stay) == 0 {
 		return m.rotateKey(a.dir, nil)
 	}
+
 	return m.rotateKey(a.dir, func() error {
 		for name, data := range stay {
 			if err := a.SaveRecord(name, data); err != nil {

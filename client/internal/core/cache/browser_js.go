@@ -34,9 +34,11 @@ func openBrowser(name string, maxBytes int64) *Store {
 		s.memoryOnly = true
 		return s
 	}
+
 	if maxBytes == 0 {
 		maxBytes = defaultPageLimitBytes()
 	}
+
 	s := newStore(d, maxBytes, time.Now)
 	d.onWriteFailed = s.removeFromIndex
 	go d.run()
@@ -55,15 +57,18 @@ func defaultPageLimitBytes() int64 {
 	if !ok || !m.Get("estimate").Truthy() {
 		return DefaultMemoryBytes
 	}
+
 	var estimate js.Value
 	var err error
 	if thrown := catchJS(func() { estimate, err = awaitPromise(m.Call("estimate"), openTimeout) }); thrown != nil || err != nil {
 		return DefaultMemoryBytes
 	}
+
 	quota := estimate.Get("quota")
 	if quota.Type() != js.TypeNumber {
 		return DefaultMemoryBytes
 	}
+
 	return min(int64(quota.Float())/browserQuotaDivisor, MaxBrowserBytes)
 }
 

@@ -115,10 +115,12 @@ func newStore(b storageBackend, maxBytes int64, now func() time.Time) *Store {
 		protectedDocsByNamespace: map[string]map[string]bool{},
 		retainedDocsByNamespace:  map[string]map[string]bool{},
 	}
+
 	all, err := b.list()
 	if err != nil {
 		return s
 	}
+
 	for _, e := range all {
 		f := &fileIndexEntry{
 			size:            e.size,
@@ -131,6 +133,7 @@ func newStore(b storageBackend, maxBytes int64, now func() time.Time) *Store {
 			s.totalPageBytes += f.size
 		}
 	}
+
 	s.evictDownTo(s.maxBytes)
 	return s
 }
@@ -144,10 +147,12 @@ func (s *Store) seal(name string, data []byte) ([]byte, error) {
 	if !ok {
 		return addChecksum(data), nil
 	}
+
 	raw, err := m.seal(namespaceDirOfFile(name), name, data)
 	if errors.Is(err, errNoKey) && s.evictBytes(minBytesPerEviction) {
 		raw, err = m.seal(namespaceDirOfFile(name), name, data)
 	}
+
 	return raw, err
 }
 
@@ -184,12 +189,15 @@ func (s *Store) get(name string) (data []byte, ok bool) {
 	s.mu.Lock()
 	f, known := s.indexByFileName[name]
 	s.mu.Unlock()
+
 	if !known {
 		return nil, false
 	}
+
 	l := s.mutexForName(name)
 	l.Lock()
 	raw, err := s.backend.read(name)
+
 	read := err == nil
 	if read {
 		data, err = s.unseal(name, raw)
@@ -198,9 +206,11 @@ func (s *Store) get(name string) (data []byte, ok bool) {
 		_ = s.removeWithoutNameLock(name) // already removed from the index
 	}
 	l.Unlock()
+
 	if err != nil {
 		return nil, false
 	}
+
 	s.markUsed(name, f)
 	return data, true
 }
@@ -210,11 +220,13 @@ func (s *Store) markUsed(name string, f *fileIndexEntry) {
 	now := s.now()
 	s.mu.Lock()
 	f.lastUsed = now
+
 	tell := now.Sub(f.lastUsedSavedAt) > time.Hour
 	if tell {
 		f.lastUsedSavedAt = now
 	}
 	s.mu.Unlock()
+
 	if tell {
 		s.backend.touch(name, now)
 	}
@@ -230,19 +242,23 @@ func (s *Store) ReloadRecords() {
 	if !ok {
 		return
 	}
+
 	all, err := shared.refresh()
 	if err != nil {
 		return // keep the current index
 	}
+
 	exists := map[string]bool{}
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	for _, e := range all {
 		exists[e.name] = true
 		if s.indexByFileName[e.name] == nil && !isPageFileName(e.name) {
 			s.indexByFileName[e.name] = &fileIndexEntry{size: e.size, lastUsed: e.lastUsed, lastUsedSavedAt: e.lastUsed}
 		}
 	}
+
 	for name, f := range s.indexByFileName {
 		if !f.evictable && !exists[name] && f.lastUsed.Before(s.now().Add(-time.Minute)) {
 			delete(s.indexByFileName, name)
@@ -256,13 +272,16 @@ func (s *Store) put(name string, data []byte, durable bool) error {
 	if err != nil {
 		return err
 	}
+
 	page := isPageFileName(name)
 	if page {
 		s.evictDownTo(s.maxBytes - int64(len(raw)))
 	}
+
 	l := s.mutexForName(name)
 	l.Lock()
 	defer l.Unlock()
+
 	err = s.backend.write(name, raw, durable)
 	if err != nil && s.evictBytes(max(int64(len(raw))*4, minBytesPerEviction)) {
 		err = s.backend.write(name, raw, durable)
@@ -270,6 +289,7 @@ func (s *Store) put(name string, data []byte, durable bool) error {
 	if err != nil {
 		return err
 	}
+
 	s.addToIndex(name, int64(len(raw)), page)
 	return nil
 }
@@ -280,9 +300,11 @@ func (s *Store) create(name string, data []byte) error {
 	if err != nil {
 		return err
 	}
+
 	l := s.mutexForName(name)
 	l.Lock()
 	defer l.Unlock()
+
 	err = s.backend.create(name, raw)
 	if err != nil && !errors.Is(err, fs.ErrExist) && s.evictBytes(max(int64(len(raw))*4, minBytesPerEviction)) {
 		err = s.backend.create(name, raw)
@@ -290,16 +312,19 @@ func (s *Store) create(name string, data []byte) error {
 	if err == nil || errors.Is(err, fs.ErrExist) {
 		s.addToIndex(name, int64(len(raw)), false)
 	}
+
 	return err
 }
 
 func (s *Store) addToIndex(name string, size int64, isPageFile bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	s.removeFromIndexLocked(name)
 	delete(s.undeletedPages, name)
 	now := s.now()
 	s.indexByFileName[name] = &fileIndexEntry{size: size, lastUsed: now, lastUsedSavedAt: now, evictable: isPageFile}
+
 	if isPageFile {
 		s.totalPageBytes += size
 	}
@@ -331,12 +356,14 @@ func (s *Store) removeFromBackend(name string) error {
 	err := s.backend.remove(name)
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if err == nil {
 		delete(s.undeletedPages, name)
 	} else if s.undeletedPages[name] && !s.isRemovalRetryScheduled {
 		s.isRemovalRetryScheduled = true
 		time.AfterFunc(removalRetryDelay, s.retryRemovals)
 	}
+
 	return err
 }
 
@@ -345,6 +372,7 @@ func (s *Store) retryRemovals() {
 	s.isRemovalRetryScheduled = false
 	names := slices.Collect(maps.Keys(s.undeletedPages))
 	s.mu.Unlock()
+
 	for _, name := range names {
 		l := s.mutexForName(name)
 		l.Lock()
@@ -390,6 +418,7 @@ func (s *Store) evictDownTo(maxBytes int64) {
 		s.mu.Unlock()
 		return
 	}
+
 	target := max(maxBytes-s.maxBytes/20, 0)
 	need := s.totalPageBytes - target
 	victims := s.evictionCandidates(need, true)
@@ -402,11 +431,13 @@ func (s *Store) evictBytes(neededBytes int64) bool {
 	s.mu.Lock()
 	victims := s.evictionCandidates(neededBytes, false)
 	s.mu.Unlock()
+
 	for _, name := range victims {
 		// The caller may already hold the per-file mutex of the file that it is writing, so do not lock the mutex of
 		// the evicted file here.
 		_ = s.removeWithoutNameLock(name)
 	}
+
 	return len(victims) > 0
 }
 
@@ -431,6 +462,7 @@ func (s *Store) evictionCandidates(neededBytes int64, includeProtected bool) []s
 		*fileIndexEntry
 		safe bool
 	}
+
 	var all []candidate
 	for name, f := range s.indexByFileName {
 		if !f.evictable {
@@ -441,6 +473,7 @@ func (s *Store) evictionCandidates(neededBytes int64, includeProtected bool) []s
 			all = append(all, candidate{name, f, safe})
 		}
 	}
+
 	slices.SortStableFunc(all, func(a, b candidate) int {
 		if a.safe != b.safe {
 			if b.safe {
@@ -450,6 +483,7 @@ func (s *Store) evictionCandidates(neededBytes int64, includeProtected bool) []s
 		}
 		return a.lastUsed.Compare(b.lastUsed)
 	})
+
 	var out []string
 	for _, c := range all {
 		if neededBytes <= 0 {
@@ -459,6 +493,7 @@ func (s *Store) evictionCandidates(neededBytes int64, includeProtected bool) []s
 		s.evictionCount++
 		out = append(out, c.name)
 	}
+
 	return out
 }
 

@@ -32,6 +32,7 @@ func TestSaveAndLoad(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
+
 		if got, ok := a.LoadRecord("outbox"); !ok || string(got) != "of outbox" {
 			t.Errorf("outbox: %q %v", got, ok)
 		}
@@ -47,6 +48,7 @@ func TestSaveAndLoad(t *testing.T) {
 		if _, ok := a.LoadRecord("outbox"); ok {
 			t.Error("dropped, and there")
 		}
+
 		if err := errors.Join(a.DeleteRecord("outbox"), a.DeleteRecord("never")); err != nil {
 			t.Errorf("deleting a missing record: %v", err)
 		}
@@ -67,33 +69,41 @@ func TestEvictsLeastRecentlyUsedFirstAndProtectedLast(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	for n := range 20 {
 		put("open", n)
 	}
+
 	for n := range 20 {
 		put("other", n)
 	}
+
 	a.GetDocumentPart("other", "0")
 	for n := range 20 {
 		put("later", n)
 	}
+
 	if s.CachedPageBytes() > 50_000 {
 		t.Errorf("%d bytes", s.CachedPageBytes())
 	}
+
 	for n := range 20 {
 		if !a.HasDocumentPart("open", fmt.Sprint(n)) {
 			t.Errorf("page %d of the protected document was evicted first", n)
 		}
 	}
+
 	if !a.HasDocumentPart("other", "0") || a.HasDocumentPart("other", "1") {
 		t.Error("the evicted page is not the least recently used")
 	}
 	if s.EvictedPageCount() == 0 {
 		t.Error("no notice was posted")
 	}
+
 	for n := range 60 {
 		put("open", 100+n)
 	}
+
 	if s.CachedPageBytes() > 50_000 {
 		t.Errorf("%d bytes with protected documents only", s.CachedPageBytes())
 	}
@@ -111,10 +121,12 @@ func TestEvictsTilesOfProtectedDocument(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	put("open", "p1-800")
 	for n := range 200 {
 		put("open", fmt.Sprintf("%s1-25600-%d-0", TileNamePrefix, n))
 	}
+
 	if s.CachedPageBytes() > 50_000 ||
 		!a.HasDocumentPart("open", "p1-800") ||
 		!a.HasDocumentPart("open", TileNamePrefix+"1-25600-199-0") ||
@@ -122,9 +134,11 @@ func TestEvictsTilesOfProtectedDocument(t *testing.T) {
 		t.Errorf("%d bytes; the page %v, the newest tile %v, the oldest %v", s.CachedPageBytes(), a.HasDocumentPart("open", "p1-800"),
 			a.HasDocumentPart("open", TileNamePrefix+"1-25600-199-0"), a.HasDocumentPart("open", TileNamePrefix+"1-25600-0-0"))
 	}
+
 	for n := range 20 {
 		put("later", fmt.Sprint("p", n))
 	}
+
 	for n := range 20 {
 		if !a.HasDocumentPart("later", fmt.Sprint("p", n)) {
 			t.Errorf("page %d of a more recent document was evicted before tiles", n)
@@ -141,6 +155,7 @@ func TestDocumentsNotRetainedAreDeletedAndRejected(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
+
 		if err := a.RetainOnlyDocuments([]string{"kept"}); err != nil {
 			t.Fatal(err)
 		}
@@ -156,6 +171,7 @@ func TestDocumentsNotRetainedAreDeletedAndRejected(t *testing.T) {
 		if err := a.DeleteAllExcept(); err != nil {
 			t.Fatal(err)
 		}
+
 		if a.HasDocumentPart("kept", "p1") {
 			t.Error("wiped, and there")
 		}
@@ -178,6 +194,7 @@ func (f *sizeLimitedBackend) write(name string, data []byte, durable bool) error
 	if used > f.maxBytes {
 		return errors.New("no space left on device")
 	}
+
 	return f.memoryBackend.write(name, data, durable)
 }
 
@@ -192,9 +209,11 @@ func TestPagesAreEvictedToSaveRecordsOnFullDisk(t *testing.T) {
 			break
 		}
 	}
+
 	if err := a.SaveRecord("outbox", make([]byte, 5000)); err != nil {
 		t.Errorf("cannot save a record in a cache full of pages: %v", err)
 	}
+
 	a.ProtectFromEviction([]string{"doc"})
 	if err := a.SaveRecord("outbox", make([]byte, 20_000)); err == nil {
 		t.Error("the size limit is exceeded")
@@ -216,6 +235,7 @@ func checkAgainstMap(t *rapid.T, open storeOpener) {
 	want := map[string]string{}
 	docs := rapid.SampledFrom([]string{"d", "D", "e"})
 	names := rapid.SampledFrom([]string{"p1", "p2", "info"})
+
 	t.Repeat(map[string]func(*rapid.T){
 		"put": func(t *rapid.T) {
 			d := docs.Draw(t, "doc")
@@ -268,6 +288,7 @@ func TestConcurrentAccess(t *testing.T) {
 					if got, ok := a.GetDocumentPart(fmt.Sprint(i%3), name); ok && string(got) != text {
 						t.Errorf("another's text: %q", got[:1])
 					}
+
 					if i%20 == 19 {
 						if err := a.RetainOnlyDocuments([]string{"0", fmt.Sprint(g % 3)}); err != nil {
 							t.Error(err)
@@ -276,6 +297,7 @@ func TestConcurrentAccess(t *testing.T) {
 				}
 			})
 		}
+
 		all.Wait()
 		if s.CachedPageBytes() < 0 || s.CachedPageBytes() > 20_000 {
 			t.Errorf("%d bytes", s.CachedPageBytes())
@@ -291,6 +313,7 @@ func TestDataSurvivesReopen(t *testing.T) {
 		if !s.IsPersistent() {
 			t.Error("the store is not persistent")
 		}
+
 		err := errors.Join(
 			a.PutDocumentPart("doc", "p1", []byte("page")),
 			a.PutDocumentPart("doc", "info", []byte("about")),
@@ -300,6 +323,7 @@ func TestDataSurvivesReopen(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		s2 := open(1 << 20)
 		b := s2.Area("x")
 		for name, want := range map[string]string{"r": "record", "s": "soon"} {
@@ -307,17 +331,20 @@ func TestDataSurvivesReopen(t *testing.T) {
 				t.Errorf("record %s: %q %v", name, got, ok)
 			}
 		}
+
 		for name, want := range map[string]string{"p1": "page", "info": "about"} {
 			if got, ok := b.GetDocumentPart("doc", name); !ok || string(got) != want || !b.HasDocumentPart("doc", name) {
 				t.Errorf("page %s: %q %v", name, got, ok)
 			}
 		}
+
 		if s.CachedPageBytes() != s2.CachedPageBytes() || s.CachedPageBytes() == 0 {
 			t.Errorf("%d bytes, then %d", s.CachedPageBytes(), s2.CachedPageBytes())
 		}
 		if err := errors.Join(b.DeleteAllExcept("r")); err != nil {
 			t.Fatal(err)
 		}
+
 		c := open(1 << 20).Area("x")
 		_, ok := c.LoadRecord("r")
 		if !ok || c.HasDocumentPart("doc", "p1") || c.HasDocumentPart("doc", "info") || len(c.RecordNames("")) != 1 {
@@ -337,6 +364,7 @@ func TestCreateDoesNotOverwrite(t *testing.T) {
 		if err := two.CreateRecord("ballot", []byte("two")); !errors.Is(err, fs.ErrExist) {
 			t.Errorf("the second one: %v", err)
 		}
+
 		two.ReloadRecords()
 		if got, ok := two.LoadRecord("ballot"); !ok || string(got) != "one" {
 			t.Errorf("the second one reads %q %v", got, ok)
@@ -345,6 +373,7 @@ func TestCreateDoesNotOverwrite(t *testing.T) {
 			t.Errorf("its owner writes it again: %v", err)
 		}
 	})
+
 	m := NewMemory(1 << 20).Area("x")
 	if err := errors.Join(m.CreateRecord("ballot", nil)); err != nil {
 		t.Fatal(err)

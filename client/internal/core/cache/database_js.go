@@ -79,6 +79,7 @@ func openDatabase(name string) (d *database, err error) {
 	if err := catchJS(func() { request = js.Global().Get("indexedDB").Call("open", name, 1) }); err != nil {
 		return nil, err
 	}
+
 	upgrade := js.FuncOf(func(js.Value, []js.Value) any {
 		for _, part := range []string{smallFileObjectStore, pageObjectStore, lastUseTimeObjectStore} {
 			request.Get("result").Call("createObjectStore", part)
@@ -86,11 +87,13 @@ func openDatabase(name string) (d *database, err error) {
 		return nil
 	})
 	defer upgrade.Release()
+
 	request.Call("addEventListener", "upgradeneeded", upgrade)
 	db, err := awaitEvent(request, openTimeout, []string{"success"}, []string{"error", "blocked"})
 	if err != nil {
 		return nil, err
 	}
+
 	d = &database{
 		db:                  db,
 		pageCache:           newLRUCache(memoryCacheBytes),
@@ -101,6 +104,7 @@ func openDatabase(name string) (d *database, err error) {
 		unwrittenPages:      map[string][]byte{},
 		changeSeqByFileName: map[string]uint64{},
 	}
+
 	d.queueShrunk.L = &d.mu
 	return d, nil
 }
@@ -111,6 +115,7 @@ func (d *database) list() ([]fileInfo, error) {
 	d.mu.Lock()
 	before := d.committedSeq
 	d.mu.Unlock()
+
 	err := d.runTransaction("readonly", false, func(part func(string) js.Value) {
 		names = part(lastUseTimeObjectStore).Call("getAllKeys")
 		used = part(lastUseTimeObjectStore).Call("getAll")
@@ -120,19 +125,23 @@ func (d *database) list() ([]fileInfo, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	names = names.Get("result")
 	used = used.Get("result")
 	smallNames = smallNames.Get("result")
 	smalls = smalls.Get("result")
 	newer := func(name string) bool { return d.changeSeqByFileName[name] > before } // changed locally since the read began
 	maps.DeleteFunc(d.smallFiles, func(name string, _ []byte) bool { return !newer(name) })
+
 	for i := range smallNames.Length() {
 		if name := smallNames.Index(i).String(); !newer(name) {
 			d.smallFiles[name] = bytesFromJS(smalls.Index(i))
 		}
 	}
+
 	var all []fileInfo
 	for i := range names.Length() {
 		name := names.Index(i).String()
@@ -144,6 +153,7 @@ func (d *database) list() ([]fileInfo, error) {
 		d.sizeByFileName[name] = e.size
 		all = append(all, e)
 	}
+
 	return all, nil
 }
 
@@ -164,6 +174,7 @@ func (d *database) runTransaction(mode string, strict bool, run func(objectStore
 		}
 		return err
 	}
+
 	_, err = awaitEvent(tx, 0, []string{"complete"}, []string{"abort"})
 	return err
 }
@@ -198,15 +209,18 @@ func (d *database) read(name string) ([]byte, error) {
 		data, ok = d.unwrittenPages[name]
 	}
 	d.mu.Unlock()
+
 	if !ok {
 		data, ok = d.pageCache.get(name)
 	}
+
 	switch {
 	case ok:
 		return data, nil
 	case isHeldInMemory(name):
 		return nil, fs.ErrNotExist
 	}
+
 	var request js.Value
 	err := d.runTransaction("readonly", false, func(part func(string) js.Value) { request = part(pageObjectStore).Call("get", name) })
 	if err != nil {
@@ -215,6 +229,7 @@ func (d *database) read(name string) ([]byte, error) {
 	if !request.Get("result").Truthy() {
 		return nil, fs.ErrNotExist
 	}
+
 	data = bytesFromJS(request.Get("result"))
 	d.pageCache.put(name, data)
 	return data, nil
@@ -228,11 +243,13 @@ func (d *database) write(name string, data []byte, durable bool) error {
 	for !durable && d.queuedBytes > maxQueuedBytes {
 		d.queueShrunk.Wait()
 	}
+
 	if durable || d.lastWriteFailed {
 		d.mu.Unlock()
 		return d.enqueueAndWait(s)
 	}
 	defer d.mu.Unlock()
+
 	d.enqueue(s)
 	return nil
 }
@@ -287,6 +304,7 @@ func (d *database) enqueue(op *queuedOperation) {
 	if isHeldInMemory(op.name) {
 		d.changeSeqByFileName[op.name] = d.lastSeq
 	}
+
 	switch {
 	case op.kind == opWrite && !isHeldInMemory(op.name):
 		d.unwrittenPages[op.name] = op.data
@@ -298,6 +316,7 @@ func (d *database) enqueue(op *queuedOperation) {
 		delete(d.smallFiles, op.name)
 		d.pageCache.remove(op.name)
 	}
+
 	select {
 	case d.writeQueued <- struct{}{}:
 	default:
@@ -321,17 +340,21 @@ func (d *database) flush() (more bool) {
 		urgent = urgent || s.result != nil
 	}
 	d.mu.Unlock()
+
 	if !urgent {
 		time.Sleep(batchDelay)
 	}
+
 	d.mu.Lock()
 	batch := d.queue
 	last := d.lastSeq
 	d.queue = nil
 	d.mu.Unlock()
+
 	if len(batch) == 0 {
 		return false
 	}
+
 	if err := d.commit(batch); err == nil {
 		d.finishBatch(batch, nil)
 	} else {
@@ -341,6 +364,7 @@ func (d *database) flush() (more bool) {
 			d.finishBatch([]*queuedOperation{s}, d.commit([]*queuedOperation{s}))
 		}
 	}
+
 	d.mu.Lock()
 	d.committedSeq = last
 	d.mu.Unlock()
@@ -353,6 +377,7 @@ func (d *database) commit(batch []*queuedOperation) error {
 	for _, s := range batch {
 		strict = strict || s.result != nil
 	}
+
 	return d.runTransaction("readwrite", strict, func(part func(string) js.Value) {
 		for _, s := range batch {
 			d.apply(s, part)
@@ -417,6 +442,7 @@ func (d *database) finishBatch(batch []*queuedOperation, err error) {
 				}
 			}
 		}
+
 		switch {
 		case err == nil:
 			d.recordCommitted(s)
@@ -424,11 +450,13 @@ func (d *database) finishBatch(batch []*queuedOperation, err error) {
 			lost = append(lost, s.name)
 		}
 	}
+
 	d.queueShrunk.Broadcast()
 	d.mu.Unlock()
 	for _, name := range lost {
 		d.onWriteFailed(name)
 	}
+
 	for _, s := range batch {
 		if s.result != nil {
 			s.result <- err

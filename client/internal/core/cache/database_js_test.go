@@ -29,6 +29,7 @@ func TestTabsShareTheDatabase(t *testing.T) {
 	one, two := open(1<<20), open(1<<20)
 	a, b := one.Area("x"), two.Area("x")
 	other := two.Area("y")
+
 	err := errors.Join(
 		a.SaveRecord("outbox/1", []byte("1")),
 		b.PutDocumentPart("doc", "p1", []byte("page")),
@@ -39,6 +40,7 @@ func TestTabsShareTheDatabase(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	a.ReloadRecords()
 	if got := a.RecordNames("outbox/"); len(got) != 2 {
 		t.Errorf("one tab knows %v", got)
@@ -49,6 +51,7 @@ func TestTabsShareTheDatabase(t *testing.T) {
 	if err := a.DeleteAllExcept("outbox/2"); err != nil {
 		t.Fatal(err)
 	}
+
 	late := open(1 << 20)
 	if got := late.Area("x").RecordNames(""); len(got) != 1 || got[0] != "outbox/2" || late.Area("x").HasDocumentPart("doc", "p1") {
 		t.Errorf("left behind: %v, the page %v", got, late.Area("x").HasDocumentPart("doc", "p1"))
@@ -65,10 +68,12 @@ func TestStoreFallsBackToMemoryWithoutDatabase(t *testing.T) {
 	t.Cleanup(func() { factory.Set("open", was) })
 	refuse := js.Global().Get("Function").New("throw new DOMException('no', 'SecurityError')")
 	factory.Set("open", refuse)
+
 	s := Open("", 0)
 	if s.IsPersistent() {
 		t.Error("the store claims to be persistent")
 	}
+
 	a := s.Area("x")
 	if err := errors.Join(a.SaveRecord("r", []byte("record")), a.PutDocumentPart("doc", "p1", []byte("page"))); err != nil {
 		t.Fatal(err)
@@ -76,6 +81,7 @@ func TestStoreFallsBackToMemoryWithoutDatabase(t *testing.T) {
 	if _, ok := a.LoadRecord("r"); !ok || !a.HasDocumentPart("doc", "p1") {
 		t.Error("it is not even in memory")
 	}
+
 	s.RequestPersistence()
 }
 
@@ -89,6 +95,7 @@ func TestFullDatabase(t *testing.T) {
 		if (value.length > 100000) throw new DOMException("full", "QuotaExceededError");
 		return was.call(this, value, key);
 	}`).Invoke(was))
+
 	a := s.Area("x")
 	if err := a.PutDocumentPart("doc", "p1", make([]byte, 200_000)); err != nil {
 		t.Fatalf("the call blocked: %v", err)
@@ -96,11 +103,13 @@ func TestFullDatabase(t *testing.T) {
 	if err := a.SaveRecord("r", []byte("record")); err != nil {
 		t.Errorf("a record: %v", err)
 	}
+
 	for deadline := time.Now().Add(time.Minute); a.HasDocumentPart("doc", "p1"); time.Sleep(time.Millisecond) {
 		if time.Now().After(deadline) {
 			t.Fatal("it is reported as cached")
 		}
 	}
+
 	if err := a.PutDocumentPart("doc", "p2", make([]byte, 200_000)); err == nil {
 		t.Error("the next one is reported as cached")
 	}
@@ -117,16 +126,19 @@ func TestCacheLimitIsFractionOfBrowserQuota(t *testing.T) {
 	if !ok {
 		t.Skip("there is no storage manager")
 	}
+
 	estimate := func(quota any) {
 		m.Set("estimate", js.Global().Get("Function").New("quota", "return () => Promise.resolve({quota})").Invoke(quota))
 	}
 	t.Cleanup(func() { m.Delete("estimate") })
+
 	for quota, want := range map[any]int64{4e9: 500 << 20, 4e6: 1e6, 0: 0, "much": DefaultMemoryBytes} {
 		estimate(quota)
 		if got := defaultPageLimitBytes(); got != want {
 			t.Errorf("of %v: %d, want %d", quota, got, want)
 		}
 	}
+
 	m.Set("estimate", js.Global().Get("Function").New("return Promise.reject(new TypeError('no'))"))
 	if got := defaultPageLimitBytes(); got != DefaultMemoryBytes {
 		t.Errorf("refused: %d", got)
@@ -139,14 +151,17 @@ func TestLRUKeepsRecentFiles(t *testing.T) {
 		r.put(fmt.Sprint(n), make([]byte, 100))
 		r.get("0")
 	}
+
 	r.put("huge", make([]byte, 301))
 	r.remove("3")
 	r.remove("never")
+
 	for name, want := range map[string]bool{"0": true, "1": false, "2": false, "3": false, "4": true, "huge": false} {
 		if _, ok := r.get(name); ok != want {
 			t.Errorf("%s: %v", name, ok)
 		}
 	}
+
 	if r.totalBytes != 200 || r.entriesByRecency.Len() != 2 {
 		t.Errorf("%d bytes, %d files", r.totalBytes, r.entriesByRecency.Len())
 	}

@@ -27,9 +27,11 @@ func Open(dir string, maxBytes int64) *Store {
 		}
 		return NewMemory(maxBytes)
 	}
+
 	if maxBytes == 0 {
 		maxBytes = DefaultDiskBytes
 	}
+
 	dir = filepath.Join(dir, storeName)
 	return newStore(disk{dir, newKeyStore(dir)}, maxBytes, time.Now)
 }
@@ -57,16 +59,20 @@ func (d disk) list() ([]fileInfo, error) {
 			}
 			return nil //nolint:nilerr // treat unreadable entries as missing
 		}
+
 		if strings.HasSuffix(path, tempSuffix) {
 			return ignoreError(os.Remove(path))
 		}
+
 		info, err := e.Info()
 		rel, relErr := filepath.Rel(d.dir, path)
 		if err == nil && relErr == nil && info.Mode().IsRegular() {
 			out = append(out, fileInfo{filepath.ToSlash(rel), info.Size(), info.ModTime()})
 		}
+
 		return nil
 	})
+
 	return out, err
 }
 
@@ -107,6 +113,7 @@ func (d disk) writeAtomic(name string, data []byte, durable bool, moveFile func(
 			_ = os.Remove(f.Name())
 		}
 	}()
+
 	_, err = f.Write(data)
 	if err == nil && durable {
 		err = f.Sync()
@@ -120,6 +127,7 @@ func (d disk) writeAtomic(name string, data []byte, durable bool, moveFile func(
 	if durable {
 		_ = atomicfile.SyncDir(filepath.Dir(path)) // not every system can
 	}
+
 	return nil
 }
 

@@ -31,6 +31,7 @@ func TestTempFilesAreCleanedUp(t *testing.T) {
 	if err := errors.Join(os.Mkdir(filepath.Dir(leftover), 0o700), os.WriteFile(leftover, []byte("half"), 0o600)); err != nil {
 		t.Fatal(err)
 	}
+
 	Open(dir, 1<<20)
 	if _, err := os.Stat(leftover); !errors.Is(err, fs.ErrNotExist) {
 		t.Error("an incomplete file was not deleted")
@@ -53,6 +54,7 @@ func TestCorruptFilesAreDeleted(t *testing.T) {
 			if err := errors.Join(a.SaveRecord("r", []byte("record")), a.PutDocumentPart("doc", "p1", []byte("page"))); err != nil {
 				t.Fatal(err)
 			}
+
 			err := filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
 				if err != nil || e.IsDir() {
 					return err
@@ -66,6 +68,7 @@ func TestCorruptFilesAreDeleted(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			if _, ok := a.LoadRecord("r"); ok {
 				t.Error("a corrupt record was returned")
 			}
@@ -85,10 +88,12 @@ func TestCorruptFilesAreDeleted(t *testing.T) {
 func TestRenamedRecordIsRejected(t *testing.T) {
 	dir := t.TempDir()
 	s := Open(dir, 1<<20)
+
 	a := s.Area("x")
 	if err := errors.Join(a.SaveRecord("one", []byte("1")), a.SaveRecord("two", []byte("2"))); err != nil {
 		t.Fatal(err)
 	}
+
 	data, err := os.ReadFile(filepath.Join(dir, storeName, filepath.FromSlash(a.recordPath("one"))))
 	if err != nil {
 		t.Fatal(err)
@@ -110,6 +115,7 @@ func TestNothingRemainsInTheDirectoryAfterAWipe(t *testing.T) {
 	if err := Open(dir, 1<<20).Area("x").DeleteAllExcept(); err != nil {
 		t.Fatal(err)
 	}
+
 	_ = filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
 		if err == nil && !e.IsDir() {
 			t.Errorf("left behind: %s", path)
@@ -123,6 +129,7 @@ func TestUnusableDirectoryFailsOnlyWrites(t *testing.T) {
 	if err := os.WriteFile(file, nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	a := Open(filepath.Join(file, "below"), 0).Area("x")
 	if err := a.SaveRecord("r", nil); err == nil {
 		t.Error("kept nowhere")

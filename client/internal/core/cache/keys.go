@@ -54,10 +54,12 @@ func newEncryptionKey(secret []byte) (*key, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	k := &key{}
 	sum := sha256.Sum256(secret)
 	copy(k.id[:], sum[:])
 	k.aead, err = cipher.NewGCMWithRandomNonce(block)
+
 	return k, err
 }
 
@@ -69,6 +71,7 @@ func (s *keyStore) loadKeyFromFile(file string) (*key, error) {
 	if k := s.keyByFile[file]; k != nil {
 		return k, nil
 	}
+
 	secret, err := s.disk.read(file)
 	if err != nil {
 		return nil, err
@@ -76,6 +79,7 @@ func (s *keyStore) loadKeyFromFile(file string) (*key, error) {
 	if len(secret) != keySizeBytes {
 		return nil, fs.ErrNotExist
 	}
+
 	k, err := newEncryptionKey(secret)
 	if err != nil {
 		return nil, err
@@ -83,6 +87,7 @@ func (s *keyStore) loadKeyFromFile(file string) (*key, error) {
 	if hex.EncodeToString(k.id[:]) != filepath.Base(file) {
 		return nil, fs.ErrNotExist
 	}
+
 	s.keyByFile[file] = k
 	return k, nil
 }
@@ -91,16 +96,19 @@ func (s *keyStore) loadKeyFromFile(file string) (*key, error) {
 func (s *keyStore) currentKey(area string) (*key, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if k := s.keyByNamespace[area]; k != nil {
 		_, err := os.Lstat(s.disk.path(keyFileName(area, k.id[:])))
 		if !errors.Is(err, fs.ErrNotExist) { // another instance may have destroyed it
 			return k, nil
 		}
 	}
+
 	files, err := s.keyFiles(area)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, file := range files {
 		k, err := s.loadKeyFromFile(file)
 		if err == nil {
@@ -111,6 +119,7 @@ func (s *keyStore) currentKey(area string) (*key, error) {
 			return nil, err
 		}
 	}
+
 	return s.generateKey(area)
 }
 
@@ -120,14 +129,17 @@ func (s *keyStore) generateKey(area string) (*key, error) {
 	if _, err := rand.Read(secret); err != nil {
 		return nil, err
 	}
+
 	k, err := newEncryptionKey(secret)
 	if err != nil {
 		return nil, err
 	}
+
 	file := keyFileName(area, k.id[:])
 	if err := s.disk.create(file, secret); err != nil {
 		return nil, errors.Join(errNoKey, err)
 	}
+
 	s.keyByNamespace[area], s.keyByFile[file] = k, k
 	return k, nil
 }
@@ -149,6 +161,7 @@ func (s *keyStore) keyFiles(area string) (out []string, err error) {
 func (s *keyStore) destroy(files []string) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	var errs []error
 	for _, file := range files {
 		if k := s.keyByFile[file]; k != nil {
@@ -159,6 +172,7 @@ func (s *keyStore) destroy(files []string) error {
 		}
 		errs = append(errs, overwriteFile(s.disk.path(file)), s.disk.remove(file))
 	}
+
 	return errors.Join(errs...)
 }
 
@@ -170,6 +184,7 @@ func overwriteFile(path string) error {
 	if err != nil {
 		return fmt.Errorf("cannot destroy key: %w", err)
 	}
+
 	_, err = f.Write(make([]byte, keySizeBytes))
 	return errors.Join(err, f.Sync(), f.Close())
 }
@@ -190,20 +205,24 @@ func (d disk) unseal(area, name string, raw []byte) ([]byte, error) {
 	if len(raw) < encryptedHeaderLen || string(raw[:len(encryptedFileMagic)]) != encryptedFileMagic {
 		return nil, errCorrupt
 	}
+
 	d.keys.mu.Lock()
 	k, err := d.keys.loadKeyFromFile(keyFileName(area, raw[len(encryptedFileMagic):encryptedHeaderLen]))
 	d.keys.mu.Unlock()
+
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, errCorrupt
 	}
 	if err != nil {
 		return nil, err
 	}
+
 	box := raw[encryptedHeaderLen:]
 	data, err := k.aead.Open(box[:0], nil, box, []byte(name))
 	if err != nil {
 		return nil, errCorrupt
 	}
+
 	return data, nil
 }
 
@@ -215,11 +234,13 @@ func (d disk) rotateKey(area string, reencrypt func() error) error {
 		_, err = d.keys.generateKey(area)
 	}
 	d.keys.mu.Unlock()
+
 	if err == nil && reencrypt != nil {
 		err = reencrypt()
 	}
 	if err != nil {
 		return err
 	}
+
 	return d.keys.destroy(old)
 }

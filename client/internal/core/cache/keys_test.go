@@ -20,6 +20,7 @@ const secretText = "tối mật"
 func readTree(t *testing.T, dir string) map[string][]byte {
 	t.Helper()
 	out := map[string][]byte{}
+
 	err := filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
 		if err != nil || e.IsDir() {
 			return err
@@ -33,6 +34,7 @@ func readTree(t *testing.T, dir string) map[string][]byte {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return out
 }
 
@@ -64,21 +66,25 @@ func assertReadable(t *testing.T, a *Area, wantRecord, wantPage bool) {
 func TestFilesAreUnreadableWithoutKey(t *testing.T) {
 	dir := t.TempDir()
 	s := Open(dir, 1<<20)
+
 	a, other := s.Area("x"), s.Area("y")
 	for _, a := range []*Area{a, other} {
 		if err := errors.Join(a.SaveRecord("r", []byte(secretText)), a.PutDocumentPart("doc", "p1", []byte(secretText))); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	files := readTree(t, filepath.Join(dir, storeName))
 	if len(files) != 6 {
 		t.Errorf("%d files", len(files))
 	}
+
 	for name, data := range files {
 		if bytes.Contains(data, []byte(secretText)) {
 			t.Errorf("%s is not encrypted", name)
 		}
 	}
+
 	copied := t.TempDir()
 	restoreFiles(t, filepath.Join(copied, storeName), files, "")
 	assertReadable(t, Open(copied, 1<<20).Area("x"), true, true)
@@ -89,6 +95,7 @@ func TestFilesAreUnreadableWithoutKey(t *testing.T) {
 	if err := a.DeleteAllExcept(); err != nil {
 		t.Fatal(err)
 	}
+
 	restoreFiles(t, filepath.Join(dir, storeName), files, keysDir) // simulate recovering deleted files
 	s = Open(dir, 1<<20)
 	assertReadable(t, s.Area("x"), false, false)
@@ -106,19 +113,23 @@ func TestWipeRotatesKeyOfSurvivingRecords(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	files := readTree(t, filepath.Join(dir, storeName))
 	if err := a.DeleteAllExcept("r", "never there"); err != nil {
 		t.Fatal(err)
 	}
+
 	assertReadable(t, a, true, false)
 	if err := window.SaveRecord("late", []byte("wish")); err != nil {
 		t.Fatal(err)
 	}
+
 	a = Open(dir, 1<<20).Area("x")
 	assertReadable(t, a, true, false)
 	if got, ok := a.LoadRecord("late"); !ok || string(got) != "wish" {
 		t.Errorf("data that another instance saved after the wipe: %q %v", got, ok)
 	}
+
 	restoreFiles(t, filepath.Join(dir, storeName), files, keysDir)
 	assertReadable(t, Open(dir, 1<<20).Area("x"), false, false)
 }
@@ -129,17 +140,20 @@ func TestTemporaryKeyErrorKeepsFiles(t *testing.T) {
 	if err := errors.Join(a.SaveRecord("r", []byte(secretText)), a.PutDocumentPart("doc", "p1", []byte(secretText))); err != nil {
 		t.Fatal(err)
 	}
+
 	place := filepath.Join(dir, storeName, keysDir, a.dir)
 	found, err := os.ReadDir(place)
 	if err != nil || len(found) != 1 {
 		t.Fatal(found, err)
 	}
+
 	file := filepath.Join(place, found[0].Name())
 	aside := filepath.Join(t.TempDir(), "key")
 	if err := errors.Join(os.Rename(file, aside), os.Mkdir(file, 0o700)); err != nil {
 		// the read fails with an error other than fs.ErrNotExist
 		t.Fatal(err)
 	}
+
 	b := Open(dir, 1<<20).Area("x")
 	assertReadable(t, b, false, false)
 	if err := b.SaveRecord("more", nil); err == nil {
@@ -148,6 +162,7 @@ func TestTemporaryKeyErrorKeepsFiles(t *testing.T) {
 	if err := errors.Join(os.Remove(file), os.Rename(aside, file)); err != nil {
 		t.Fatal(err)
 	}
+
 	assertReadable(t, b, true, true)
 }
 
@@ -155,15 +170,18 @@ func TestTemporaryKeyErrorKeepsFiles(t *testing.T) {
 func TestPreReleaseStoreIsIgnoredAndUnchanged(t *testing.T) {
 	dir := t.TempDir()
 	earlier := newStore(disk{dir, newKeyStore(dir)}, 1<<20, time.Now).Area("x")
+
 	err := errors.Join(earlier.SaveRecord("r", []byte(secretText)), earlier.PutDocumentPart("doc", "p1", []byte(secretText)))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	area := Open(dir, 1).Area("x")
 	assertReadable(t, area, false, false)
 	if err := errors.Join(area.SaveRecord("r", []byte("new")), area.DeleteAllExcept()); err != nil {
 		t.Fatal(err)
 	}
+
 	assertReadable(t, newStore(disk{dir, newKeyStore(dir)}, 1<<20, time.Now).Area("x"), true, true)
 }
 
@@ -171,6 +189,7 @@ func TestUnencryptedFileOnDiskIsRejected(t *testing.T) {
 	dir := t.TempDir()
 	s := newStore(disk{dir, newKeyStore(dir)}, 1<<20, time.Now)
 	area := s.Area("x")
+
 	err := errors.Join(area.SaveRecord("r", nil), s.backend.write(area.recordPath("r"), addChecksum([]byte("r\nforged")), true))
 	if err != nil {
 		t.Fatal(err)
@@ -190,6 +209,7 @@ func BenchmarkEncryption(b *testing.B) {
 			d.keys = newKeyStore(d.dir)
 			m = d
 		}
+
 		a := newStore(m, 1<<30, time.Now).Area("x")
 		b.Run(fmt.Sprint("put/sealed=", sealed), func(b *testing.B) {
 			b.SetBytes(int64(len(page)))
@@ -199,6 +219,7 @@ func BenchmarkEncryption(b *testing.B) {
 				}
 			}
 		})
+
 		b.Run(fmt.Sprint("get/sealed=", sealed), func(b *testing.B) {
 			b.SetBytes(int64(len(page)))
 			for b.Loop() {

@@ -28,10 +28,12 @@ func newLRUCache(maxBytes int) *lruCache {
 func (r *lruCache) get(name string) ([]byte, bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
 	e, ok := r.files[name]
 	if !ok {
 		return nil, false
 	}
+
 	r.entriesByRecency.MoveToFront(e)
 	f, _ := e.Value.(*lruEntry)
 	return f.data, true
@@ -41,10 +43,12 @@ func (r *lruCache) get(name string) ([]byte, bool) {
 func (r *lruCache) put(name string, data []byte) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
 	r.removeLocked(name)
 	if len(data) > r.maxBytes {
 		return
 	}
+
 	r.files[name] = r.entriesByRecency.PushFront(&lruEntry{name, data})
 	r.totalBytes += len(data)
 	for r.totalBytes > r.maxBytes {
@@ -68,6 +72,7 @@ func (r *lruCache) removeLocked(name string) {
 	if f, ok := e.Value.(*lruEntry); ok {
 		r.totalBytes -= len(f.data)
 	}
+
 	r.entriesByRecency.Remove(e)
 	delete(r.files, name)
 }

@@ -44,9 +44,11 @@ func awaitEvent(target js.Value, timeout time.Duration, successEvents, failureEv
 		handlers[name] = f
 		target.Call("addEventListener", name, f)
 	}
+
 	for _, name := range successEvents {
 		hear(name, false)
 	}
+
 	for _, name := range failureEvents {
 		hear(name, true)
 	}
@@ -56,10 +58,12 @@ func awaitEvent(target js.Value, timeout time.Duration, successEvents, failureEv
 			f.Release()
 		}
 	}()
+
 	o := <-withTimeout(done, timeout)
 	if o.err != nil {
 		return js.Undefined(), o.err
 	}
+
 	return target.Get("result"), nil
 }
 
@@ -68,6 +72,7 @@ func withTimeout(done <-chan jsResult, timeout time.Duration) <-chan jsResult {
 	if timeout == 0 {
 		return done
 	}
+
 	out := make(chan jsResult, 1)
 	go func() {
 		select {
@@ -77,6 +82,7 @@ func withTimeout(done <-chan jsResult, timeout time.Duration) <-chan jsResult {
 			out <- jsResult{err: errTimeout}
 		}
 	}()
+
 	return out
 }
 
@@ -98,11 +104,13 @@ func awaitPromise(promise js.Value, timeout time.Duration) (js.Value, error) {
 		default:
 		}
 	}
+
 	var kept, broken js.Func
 	release := func() {
 		kept.Release()
 		broken.Release()
 	}
+
 	kept = js.FuncOf(func(_ js.Value, args []js.Value) any {
 		v := js.Undefined()
 		if len(args) > 0 {
@@ -112,11 +120,13 @@ func awaitPromise(promise js.Value, timeout time.Duration) (js.Value, error) {
 		release()
 		return nil
 	})
+
 	broken = js.FuncOf(func(js.Value, []js.Value) any {
 		say(jsResult{err: errors.New("browser rejected the request")})
 		release()
 		return nil
 	})
+
 	promise.Call("then", kept, broken)
 	o := <-withTimeout(done, timeout)
 	return o.value, o.err

@@ -26,14 +26,17 @@ func TestFailedRemovalIsRetriedUnlessThePartIsWrittenAgain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		b := &lockableBackend{memoryBackend: memoryBackend{files: map[string][]byte{}}}
 		a := newStore(b, 1<<20, time.Now).Area("a")
+
 		put := func(doc string) error { return a.PutDocumentPart(doc, "p1", []byte("page")) }
 		if err := errors.Join(put("gone"), put("back")); err != nil {
 			t.Fatal(err)
 		}
+
 		b.isLocked.Store(true)
 		if a.DeleteDocumentPart("gone", "p1") == nil || a.DeleteDocuments("gone") == nil || a.DeleteDocuments("back") == nil {
 			t.Error("a deletion succeeded although the part remains")
 		}
+
 		time.Sleep(time.Minute)
 		if _, ok := a.GetDocumentPart("gone", "p1"); ok {
 			t.Error("the deleted part can be read")
@@ -41,6 +44,7 @@ func TestFailedRemovalIsRetriedUnlessThePartIsWrittenAgain(t *testing.T) {
 		if err := put("back"); err != nil {
 			t.Fatal(err)
 		}
+
 		b.isLocked.Store(false)
 		time.Sleep(time.Minute)
 		if _, err := b.read(a.pagePath("gone", "p1")); err == nil {

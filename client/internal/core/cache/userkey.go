@@ -44,11 +44,13 @@ func (k *userKey) encrypt(path string, data []byte) []byte {
 	if k == nil {
 		return data
 	}
+
 	nonce := make([]byte, nonceSize)
 	_, _ = rand.Read(nonce) // never fails
 	if box, ok := cryptInBrowser("encrypt", k.secret, nonce, path, data); ok {
 		return slices.Concat(nonce, box)
 	}
+
 	return k.aead.Seal(nonce, nonce, data, []byte(path)) //nolint:gosec // the nonce is random
 }
 
@@ -63,6 +65,7 @@ func (k *userKey) decrypt(path string, raw []byte) (data []byte, ok bool) {
 	if data, ok := cryptInBrowser("decrypt", k.secret, raw[:nonceSize], path, raw[nonceSize:]); ok {
 		return data, true
 	}
+
 	data, err := k.aead.Open(nil, raw[:nonceSize], raw[nonceSize:], []byte(path))
 	return data, err == nil
 }

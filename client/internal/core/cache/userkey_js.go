@@ -14,6 +14,7 @@ func cryptInBrowser(operation string, secret, nonce []byte, path string, data []
 	if len(data) < minWebCryptoBytes || isHeldInMemory(path) {
 		return nil, false
 	}
+
 	_ = catchJS(func() {
 		subtle := js.Global().Get("crypto").Get("subtle")
 		key, err := awaitPromise(subtle.Call("importKey", "raw", bytesToJS(secret), "AES-GCM", false, []any{operation}), 0)
@@ -26,5 +27,6 @@ func cryptInBrowser(operation string, secret, nonce []byte, path string, data []
 			ok = true
 		}
 	})
+
 	return out, ok
 }

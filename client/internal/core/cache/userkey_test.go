@@ -11,10 +11,12 @@ func TestUserKeyEncryptsAllButThePlainRecords(t *testing.T) {
 	mine := plain.WithUserKey([UserKeySize]byte{1}, "outbox")
 	other := plain.WithUserKey([UserKeySize]byte{2}, "outbox")
 	secret := bytes.Repeat([]byte("secret"), 10_000) // large enough for Web Crypto
+
 	err := errors.Join(mine.SaveRecord("notes", secret), mine.SaveRecord("outbox/1", secret), mine.PutDocumentPart("d", "p", secret))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for name, c := range map[string]struct {
 		area                *Area
 		notes, outbox, page bool
@@ -28,10 +30,12 @@ func TestUserKeyEncryptsAllButThePlainRecords(t *testing.T) {
 			t.Errorf("%s: the wrong values are readable", name)
 		}
 	}
+
 	raw, _ := plain.GetDocumentPart("d", "p")
 	if _, err := mine.key.aead.Open(nil, raw[:nonceSize], raw[nonceSize:], []byte(mine.pagePath("d", "p"))); err != nil {
 		t.Errorf("Go cannot decrypt the page: %v", err)
 	}
+
 	_, hasNotes := other.LoadRecord("notes")
 	if _, hasPage := other.GetDocumentPart("d", "p"); hasNotes || hasPage || other.HasDocumentPart("d", "p") {
 		t.Error("values with another key are not treated as missing")

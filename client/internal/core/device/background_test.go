@@ -25,14 +25,17 @@ func TestBackgroundMeetings(t *testing.T) {
 		{ID: "new minutes", Phase: "closed", OfficialAt: agendatest.CommandTime.Add(-time.Hour)},
 		{ID: "old minutes", Phase: "closed", OfficialAt: agendatest.CommandTime.Add(-15 * 24 * time.Hour)},
 	}}
+
 	held := map[string]meeting.Phase{"was closed": meeting.Open, "is closed": meeting.Closed}
 	got := selectBackgroundMeetingIDs(v, held, agendatest.CommandTime)
 	if !slices.Equal(got, []string{"runs", "was closed", "tomorrow", "new minutes"}) {
 		t.Errorf("followed: %v", got)
 	}
+
 	for range 50 {
 		v.MeetingList = append(v.MeetingList, protocol.MeetingSummary{ID: "x", Phase: "open"})
 	}
+
 	if got := selectBackgroundMeetingIDs(v, held, agendatest.CommandTime); len(got) != maxBackgroundMeetings {
 		t.Errorf("%d meetings are subscribed", len(got))
 	}

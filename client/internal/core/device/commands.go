@@ -52,11 +52,13 @@ func (d *Device) SubmitTask(cmd task.Command) error {
 func (d *Device) RunRequest(request func(context.Context, *session.Server), onError func(error)) {
 	d.mu.Lock()
 	login := d.login
+
 	can := login != nil && !d.closed
 	if can {
 		d.wg.Go(func() { request(login.Context, login.Session.Server()) })
 	}
 	d.mu.Unlock()
+
 	if !can {
 		onError(ErrSignedOut)
 	}

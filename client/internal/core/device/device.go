@@ -166,6 +166,7 @@ func New(opt Options) *Device {
 	if opt.Now == nil {
 		opt.Now = time.Now
 	}
+
 	ctx, cancel := context.WithCancel(context.Background())
 	d := &Device{
 		opt:            opt,
@@ -177,17 +178,21 @@ func New(opt Options) *Device {
 		subscribers:    map[int]func(){},
 		noticeHandlers: map[int]func(UserNotice){},
 	}
+
 	d.store = cache.Open(opt.CacheDir, opt.CacheBytes)
 	d.deviceCache = d.store.Area()
+
 	d.id, d.secretKey = opt.ID, opt.Key
 	if !text.ValidID(d.id) || !text.ValidID(d.secretKey) {
 		d.id = loadOrCreateDeviceID(d.deviceCache, deviceIDRecordName)
 		d.secretKey = loadOrCreateDeviceID(d.deviceCache, deviceKeyRecordName)
 	}
+
 	d.pageSignIn = opt.PageSignIn
 	d.opt.PageSignIn = PageSignIn{}
 	d.outboxName = instanceOutboxName()
 	d.knownRooms = loadKnownRooms(d.deviceCache)
+
 	return d
 }
 
@@ -199,6 +204,7 @@ func (d *Device) Start() {
 	d.cleanSharedDeviceData()
 	d.wg.Go(d.dispatchLoop)
 	d.startDiscovery()
+
 	switch {
 	case d.opt.HomeURL != "":
 		d.enterHomeRoomOrStartSignIn()
@@ -214,15 +220,18 @@ func (d *Device) Close() {
 		d.mu.Unlock()
 		return
 	}
+
 	d.closed = true
 	login := d.login
 	d.mu.Unlock()
 	d.cancel()
 	d.endLogin(login)
 	d.cleanSharedDeviceData()
+
 	if d.roomFinder != nil {
 		d.roomFinder.Stop()
 	}
+
 	d.wg.Wait()
 }
 
@@ -231,6 +240,7 @@ func (d *Device) Close() {
 func (d *Device) Subscribe(f func()) (cancel func()) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	n := d.nextSubscriberID
 	d.nextSubscriberID++
 	d.subscribers[n] = f
@@ -245,10 +255,12 @@ func (d *Device) Subscribe(f func()) (cancel func()) {
 func (d *Device) OnNotice(f func(UserNotice)) (cancel func()) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	n := d.nextSubscriberID
 	d.nextSubscriberID++
 	d.noticeHandlers[n] = f
 	d.signalNotices()
+
 	return func() {
 		d.mu.Lock()
 		defer d.mu.Unlock()
@@ -260,6 +272,7 @@ func (d *Device) OnNotice(f func(UserNotice)) (cancel func()) {
 func (d *Device) Stage() SignInStage {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	switch {
 	case d.login != nil && d.login.idle.Locked:
 		return StageLocked
@@ -268,6 +281,7 @@ func (d *Device) Stage() SignInStage {
 	case d.signIn.roomInfoReceived || d.opt.HomeURL != "":
 		return StageSignIn
 	}
+
 	return StageRoomList
 }
 
@@ -340,6 +354,7 @@ func (d *Device) dispatchLoop() {
 				all, d.notices = d.notices, nil
 			}
 			d.mu.Unlock()
+
 			for _, n := range all {
 				for _, f := range copyMapValues(&d.mu, d.noticeHandlers) {
 					f(n)

@@ -33,19 +33,23 @@ func (d *Device) enterHomeRoomOrStartSignIn() {
 	i := slices.IndexFunc(d.knownRooms, func(r knownRoom) bool {
 		return r.Address == d.opt.HomeURL && r.UsesCookie && !r.SignOutPending && r.LastUser.ID != ""
 	})
+
 	var room knownRoom
 	if i >= 0 {
 		room = d.knownRooms[i]
 	}
+
 	ok := i >= 0 && d.pageSignIn.Person == ""
 	d.mu.Unlock()
 	if ok && room.SharedDevice {
 		room.cacheKey, ok = d.cacheKeyOfTab(room)
 	}
+
 	if !ok {
 		d.beginHomeSignIn()
 		return
 	}
+
 	d.startLogin(room, nil)
 }
 
@@ -62,6 +66,7 @@ func (d *Device) resumeCookieLogin(
 	room, _ := d.findKnownRoom(info.Room, server.Fingerprint())
 	page := d.pageSignIn
 	d.mu.Unlock()
+
 	if room.SignOutPending && page.Person == "" {
 		if err := server.Send(ctx, protocol.SignOut.At().Call, nil); err != nil && session.CodeOf(err) != protocol.CodeSignInRequired {
 			return false, nil // the next sign-in will replace the old one
@@ -70,6 +75,7 @@ func (d *Device) resumeCookieLogin(
 		d.clearSignIn(room)
 		return false, nil
 	}
+
 	me, err := session.Fetch(ctx, server, protocol.GetMe.At())
 	switch code := session.CodeOf(err); {
 	case code == session.CodeNetwork && !session.IsLocked(err) || code == protocol.CodeUnavailable:
@@ -77,21 +83,26 @@ func (d *Device) resumeCookieLogin(
 	case code != "", room.SignOutPending && me.ID != page.Person:
 		return false, nil
 	}
+
 	if me.ID != room.LastUser.ID {
 		room = knownRoom{SharedDevice: d.opt.SharedDevice}
 	}
+
 	room.ID = info.Room
 	room.Name = info.Name
 	room.Address = target.baseURL
 	room.LastUser = me.Person
 	room.SharedDevice = me.SharedDevice || room.SharedDevice && me.ID != page.Person
+
 	if me.ID == page.Person {
 		d.rememberUsage(room)
 		d.continuePageSignIn(page, info.Profile.Policy().IdleLock > 0)
 	}
+
 	if room.SharedDevice {
 		room.cacheKey = d.fetchCacheKey(ctx, server)
 	}
+
 	d.startLogin(room, server)
 	return true, nil
 }
@@ -112,6 +123,7 @@ func (d *Device) continuePageSignIn(page PageSignIn, hasIdleLock bool) {
 func (d *Device) MayStorePicture(hash string) (until time.Time, ok bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	if d.login == nil ||
 		d.login.Session == nil ||
 		d.login.room.SharedDevice ||
@@ -119,9 +131,11 @@ func (d *Device) MayStorePicture(hash string) (until time.Time, ok bool) {
 		d.login.Session.IsConfidential(hash) {
 		return until, false
 	}
+
 	if limit := d.view.Roster.Profile.Policy().ShortIdleLock; limit > 0 {
 		until = d.login.idle.LastInput.Add(limit)
 	}
+
 	return until, true
 }
 
@@ -142,12 +156,15 @@ func (d *Device) signedOutInOtherTab(room knownRoom) (signedOut, reportedLost bo
 	if d.opt.HomeURL == "" {
 		return false, false
 	}
+
 	d.store.ReloadRecords()
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	if now := loadKnownRooms(d.deviceCache); now != nil {
 		d.knownRooms = now
 	}
+
 	r, ok := d.findKnownRoom(room.ID, room.ServerKeyFingerprint)
 	signedOut = ok && (!r.UsesCookie || r.LastUser.ID != room.LastUser.ID)
 	return signedOut, signedOut && r.ReportedLost && r.LastUser.ID == room.LastUser.ID
@@ -168,6 +185,7 @@ func (d *Device) markSignOutReceivedByServer(room knownRoom) {
 func (d *Device) unsentRecordNames(r knownRoom) []string {
 	area := d.userCacheNamespace(r, r.LastUser.ID)
 	area.ReloadRecords()
+
 	names := slices.DeleteFunc(area.RecordNames(session.OutboxRecordName), func(name string) bool {
 		outbox, ok := area.LoadRecord(name)
 		return ok && !replica.HasUnacknowledgedCommands(outbox)
@@ -178,5 +196,6 @@ func (d *Device) unsentRecordNames(r knownRoom) []string {
 			names = append(names, hooks.UnsentRecords(area)...)
 		}
 	}
+
 	return names
 }

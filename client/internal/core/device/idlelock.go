@@ -96,17 +96,21 @@ func (login *Login) saveIdleLock() {
 func (d *Device) CheckIdle(hadInput, isPhoneOrTablet bool) (locked bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	if d.login == nil || d.login.idle.Locked {
 		return false
 	}
+
 	lock := &d.login.idle
 	now := d.Now().Round(0) // the wall clock, because the monotonic one stops while a device sleeps
 	policy := d.view.Roster.Profile.Policy()
 	me := d.view.Roster.People[d.login.room.LastUser.ID]
+
 	limit := policy.IdleLock
 	if me.IsAdmin() || isPhoneOrTablet {
 		limit = policy.ShortIdleLock
 	}
+
 	switch {
 	case lock.isRefused || limit == 0 && d.login.Session.IsLocked(): // the cached profile may be out of date
 		lock.Locked = true
@@ -122,15 +126,18 @@ func (d *Device) CheckIdle(hadInput, isPhoneOrTablet bool) (locked bool) {
 	case hadInput:
 		lock.LastInput = now
 	}
+
 	lock.expireKey(now, limit, hadInput)
 	if lock.Locked || lock.LastInput.Sub(lock.savedInput).Abs() >= idleLockSaveInterval {
 		d.login.saveIdleLock()
 	}
+
 	if lock.Locked {
 		d.MarkChanged()
 	} else {
 		d.login.reportDeadline(now, limit)
 	}
+
 	return lock.Locked
 }
 
@@ -152,23 +159,29 @@ func (login *Login) reportDeadline(now time.Time, limit time.Duration) {
 	step := limit / idleReportsPerLimit
 	deadline := lock.LastInput.Add(limit)
 	gain := deadline.Sub(lock.reportedDeadline).Abs()
+
 	isDue := d.view.ConnState == session.ConnLive && (gain >= step || gain > 0 && lock.reportedDeadline.Sub(now) < step)
 	if d.closed || lock.isReporting || now.Sub(lock.reportedAt).Abs() < idleReportRetryDelay || !isDue && !login.Session.IsLocked() {
 		return
 	}
+
 	lock.isReporting = true
 	lock.reportedAt = now
 	request := protocol.IdleLockRequest{Seconds: int(deadline.Sub(now)/time.Second) + 1, Key: lock.key}
+
 	d.wg.Go(func() {
 		err := login.Send(protocol.PostponeIdleLock.With(request).Call)
 		if err == nil {
 			login.Session.NoteUnlocked()
 		}
+
 		d.mu.Lock()
 		defer d.mu.Unlock()
+
 		if !lock.isReporting { // the user unlocked the app again during the request
 			return
 		}
+
 		lock.isReporting = false
 		lock.isRefused = session.IsLocked(err)
 		if err == nil {
@@ -194,9 +207,11 @@ type LockView struct {
 func (d *Device) IdleLock() LockView {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	if d.login == nil {
 		return LockView{}
 	}
+
 	user := d.login.room.LastUser
 	lock := d.login.idle
 	return LockView{
@@ -212,14 +227,17 @@ func (d *Device) IdleLock() LockView {
 func (d *Device) Unlock(pin string) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	login := d.login
 	if login == nil || d.closed || !login.idle.Locked || login.idle.busy {
 		return
 	}
+
 	login.idle.busy = true
 	login.idle.errorCode = ""
 	lock := login.idle
 	online := d.view.ConnState == session.ConnLive || login.Session.IsLocked()
+
 	d.wg.Go(func() {
 		lock = login.checkPIN(lock, pin, online)
 		d.mu.Lock()
@@ -231,6 +249,7 @@ func (d *Device) Unlock(pin string) {
 		d.mu.Unlock()
 		d.MarkChanged()
 	})
+
 	d.MarkChanged()
 }
 
@@ -241,18 +260,22 @@ func (login *Login) checkPIN(lock idleLock, pin string, online bool) idleLock {
 	if online || !mayCheckHere {
 		code = ErrorCode(login.Send(protocol.Unlock.With(protocol.UnlockRequest{PIN: pin, External: lock.Method.External}).Call))
 	}
+
 	if code == "" {
 		login.Session.NoteUnlocked()
 	} else if !mayCheckHere || code != session.CodeNetwork && code != protocol.CodeUnavailable && code != protocol.CodeProviderUnavailable {
 		lock.errorCode = code
 		return lock
 	}
+
 	unlocked := idleLock{PIN: lock.PIN, Method: lock.Method}
 	unlocked.setPIN(pin, login.device.Now())
 	unlocked.LastInput = login.device.Now()
+
 	if code == "" || bytes.Equal(unlocked.PIN.Hash, lock.PIN.Hash) {
 		return unlocked
 	}
+
 	lock.errorCode = protocol.CodeWrongPIN
 	lock.OfflineFailures++
 	return lock
@@ -264,10 +287,12 @@ func (login *Login) NotePINChanged(person meeting.PersonID, pin string) {
 	if person != login.room.LastUser.ID || d.SessionView().Roster.Profile.Policy().IdleLock == 0 {
 		return
 	}
+
 	var changed idleLock
 	changed.setPIN(pin, d.Now())
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	if lock := &login.idle; d.login == login && !lock.Method.External {
 		lock.PIN = changed.PIN
 		if !lock.Locked {

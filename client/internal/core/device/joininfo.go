@@ -21,9 +21,11 @@ func (d *Device) JoinInfo() (out RoomJoinDetails) {
 	login := d.login
 	elsewhere := d.view.Address
 	d.mu.Unlock()
+
 	if login == nil {
 		return out
 	}
+
 	out.RoomName = login.room.Name
 	a := parseBaseURL(login.Session.Server().BaseURL())
 	if others, err := discovery.ParseAddress(elsewhere); err == nil {
@@ -36,12 +38,15 @@ func (d *Device) JoinInfo() (out RoomJoinDetails) {
 			}
 		}
 	}
+
 	a.Fingerprint = login.room.ServerKeyFingerprint
 	a.Room = login.room.ID
 	out.URL, out.QRLink = a.URL(), a.JoinURL()
+
 	if !a.Fingerprint.IsZero() {
 		out.KeyCode = a.Fingerprint.ShortCode()
 	}
+
 	return out
 }
 

@@ -84,6 +84,7 @@ func (d *Device) rememberRoom(r knownRoom) {
 			}
 		}
 	}
+
 	d.knownRooms = slices.DeleteFunc(d.knownRooms, func(o knownRoom) bool { return isSameRoom(o, r.ID, r.ServerKeyFingerprint) })
 	d.knownRooms = slices.Insert(d.knownRooms, 0, r)
 	d.knownRooms = d.knownRooms[:min(len(d.knownRooms), maxKnownRooms)]

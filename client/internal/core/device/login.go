@@ -21,22 +21,27 @@ func (d *Device) startLogin(room knownRoom, server *session.Server) {
 		server = session.NewServer(room.Address, keypin.New(room.ServerKeyFingerprint))
 		server.SetToken(room.Token)
 	}
+
 	server.SetExpectedPerson(string(room.LastUser.ID))
 	room.UsesCookie = d.opt.HomeURL != ""
 	room.SignOutPending = false
 	room.ReportedLost = false
+
 	if !slices.Contains(room.CachedUsers, room.LastUser.ID) {
 		room.CachedUsers = append(slices.Clone(room.CachedUsers), room.LastUser.ID)
 	}
+
 	login := &Login{device: d, room: room, displayedMeetings: map[string]bool{}, subscribedMeetings: map[string]bool{}}
 	login.Context, login.cancel = context.WithCancel(d.ctx)
 	d.loginStartMu.Lock()
 	defer d.loginStartMu.Unlock()
 	defer d.MarkChanged()
+
 	if !d.canStartLogin() {
 		login.cancel()
 		return
 	}
+
 	login.UserCache = d.openUserCache(room)
 	login.loadIdleLock()
 	for _, hooks := range d.hooks {
@@ -44,21 +49,26 @@ func (d *Device) startLogin(room knownRoom, server *session.Server) {
 			hooks.OnLoginStart(login)
 		}
 	}
+
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	if d.closed {
 		login.cancel()
 		return
 	}
+
 	if fresh := d.signIn.idleLock; fresh != nil && server == d.signIn.server {
 		login.idle = *fresh
 		login.saveIdleLock()
 	}
+
 	d.signIn.cancelPendingRequest()
 	d.signIn = signInState{}
 	d.pageSignIn = PageSignIn{}
 	d.rememberRoom(room)
 	d.login = login
+
 	// The new session may call its callbacks right away. These callbacks block until this function releases d.mu.
 	login.Session = session.Start(session.Options{
 		Server:            server,
@@ -75,6 +85,7 @@ func (d *Device) startLogin(room knownRoom, server *session.Server) {
 		OnCommandRefused:  d.onCommandRefused,
 		OnCommandDeferred: d.onCommandDeferred,
 	})
+
 	d.view = login.Session.View()
 	d.wg.Go(func() { d.requestPersistentStorage(room.SharedDevice) })
 }
@@ -92,10 +103,12 @@ func (d *Device) requestPersistentStorage(sharedDevice bool) {
 	if !sharedDevice {
 		d.store.RequestPersistence()
 	}
+
 	d.mu.Lock()
 	changed := d.opt.HomeURL != "" && !d.store.IsPersistent() && !d.warnedNoStorage
 	d.warnedNoStorage = d.warnedNoStorage || changed
 	d.mu.Unlock()
+
 	if changed {
 		d.PostNotice(UserNotice{ErrorCode: "not_kept_here"})
 	}
@@ -106,11 +119,13 @@ func (d *Device) endLogin(login *Login) {
 	if login == nil {
 		return
 	}
+
 	for _, hooks := range d.hooks {
 		if hooks.OnLoginEnd != nil {
 			hooks.OnLoginEnd(login)
 		}
 	}
+
 	d.mu.Lock()
 	if d.login == login {
 		d.login = nil
@@ -128,14 +143,17 @@ func (d *Device) onSessionChange(login *Login) {
 		d.mu.Unlock()
 		return
 	}
+
 	d.view = login.Session.View()
 	d.saveRoomAddresses(login)
 	d.mu.Unlock()
+
 	for _, hooks := range d.hooks {
 		if hooks.OnChange != nil {
 			hooks.OnChange(login)
 		}
 	}
+
 	d.MarkChanged()
 }
 
@@ -152,10 +170,12 @@ func (d *Device) onCommandRefused(r replica.RefusedCommand) {
 			return
 		}
 	}
+
 	n := UserNotice{ErrorCode: TranslatableErrorCode(r.Code)}
 	if name, ok := protocol.ParseStream(r.Stream); ok {
 		n.Meeting = name.Meeting
 	}
+
 	d.PostNotice(n)
 }
 
@@ -178,13 +198,16 @@ func (d *Device) updateSubscriptionsAndRunHooks() {
 	login := d.login
 	v := d.view
 	d.mu.Unlock()
+
 	if login == nil {
 		return
 	}
+
 	if v.ConnState == session.ConnEnded && v.EndErr != nil && v.EndErr.Code == protocol.CodeSignInRequired {
 		d.handleSignedOut(login, v.EndErr.WipeScope, v.EndErr.Detail == protocol.RemovedFromRoom)
 		return
 	}
+
 	d.updateSubscriptions(login, v)
 	for _, hooks := range d.hooks {
 		if hooks.Reconcile != nil {
@@ -199,6 +222,7 @@ func (d *Device) updateSubscriptionsAndRunHooks() {
 func (d *Device) handleSignedOut(login *Login, wipeScope string, thisRoomOnly bool) {
 	d.endLogin(login)
 	d.saveTabKey(nil)
+
 	room := login.room
 	elsewhere, lost := d.signedOutInOtherTab(room)
 	switch {
@@ -210,14 +234,17 @@ func (d *Device) handleSignedOut(login *Login, wipeScope string, thisRoomOnly bo
 	case elsewhere || wipeScope != "": // wipe again, because this tab may have saved data since the other one did
 		_ = errors.Join(d.wipeAllButUnsentData(room), d.signOutOfSiblingRooms(login))
 	}
+
 	if !elsewhere {
 		d.clearSignIn(room)
 	}
+
 	if wipeScope == "" {
 		d.mu.Lock()
 		d.keyOfEndedSignIn = room.cacheKey
 		d.mu.Unlock()
 	}
+
 	code := ErrorCode(ErrSignedOut)
 	if room.ReportedLost {
 		code = "reported_lost"
@@ -225,10 +252,12 @@ func (d *Device) handleSignedOut(login *Login, wipeScope string, thisRoomOnly bo
 	if wipeScope != "" {
 		d.sendSignOut(login, room)
 	}
+
 	if d.opt.HomeURL != "" { // the home address may now serve another room or user
 		d.beginSignIn(connectionTarget{rowKey: d.opt.HomeURL, baseURL: d.opt.HomeURL, keyTrusted: true}, code)
 		return
 	}
+
 	room.Token = ""
 	d.beginSignIn(connectionTarget{
 		rowKey:         roomRowKey(room.ID, room.ServerKeyFingerprint),
@@ -254,26 +283,31 @@ const (
 func (d *Device) updateSubscriptions(login *Login, v session.View) {
 	held := login.Session.CachedMeetingPhases()
 	d.mu.Lock()
+
 	want := maps.Clone(login.displayedMeetings)
 	for _, id := range selectBackgroundMeetingIDs(v, held, v.Now(d.Now())) {
 		want[id] = true
 	}
+
 	var open, end []string
 	for id := range want {
 		if !login.subscribedMeetings[id] {
 			open = append(open, id)
 		}
 	}
+
 	for id := range login.subscribedMeetings {
 		if !want[id] {
 			end = append(end, id)
 		}
 	}
+
 	login.subscribedMeetings = want
 	d.mu.Unlock()
 	if len(open) > 0 {
 		login.Session.SubscribeMeetings(open...)
 	}
+
 	for _, id := range end {
 		login.Session.UnsubscribeMeeting(id)
 	}
@@ -288,6 +322,7 @@ func selectBackgroundMeetingIDs(v session.View, cachedPhases map[string]meeting.
 	consider := func(m *protocol.MeetingSummary) {
 		phase := meeting.Phase(m.Phase)
 		begins := m.Starts.Sub(now)
+
 		near := begins < subscribeWindowBeforeMeeting && begins > -subscribeWindowAfterMeetingStart
 		have, here := cachedPhases[m.ID]
 		switch {
@@ -302,15 +337,18 @@ func selectBackgroundMeetingIDs(v session.View, cachedPhases map[string]meeting.
 			official = slices.Insert(official, 0, m.ID) // latest first
 		}
 	}
+
 	// The lists are sorted by start time, latest first. Meetings that start earlier are selected first.
 	for i := len(v.MeetingList) - 1; i >= 0; i-- {
 		consider(&v.MeetingList[i])
 	}
+
 	for i := len(v.NonMeetings) - 1; i >= 0; i-- {
 		if m := &v.NonMeetings[i]; m.Purpose == string(meeting.ForOpinions) {
 			consider(m)
 		}
 	}
+
 	out := slices.Concat(run, old, next, official) // out-of-date meetings need only a short subscription
 	return out[:min(len(out), maxBackgroundMeetings)]
 }
@@ -323,6 +361,7 @@ func (d *Device) OpenMeeting(meetingID string) {
 		d.mu.Unlock()
 		return
 	}
+
 	login.displayedMeetings[meetingID] = true
 	login.subscribedMeetings[meetingID] = true
 	d.mu.Unlock()

@@ -98,10 +98,12 @@ func (p PersonRow) Person() roster.Person {
 		out.Admin = false
 		out.Roles = ""
 	}
+
 	if p.IsOutsider {
 		out.Kind = roster.KindOutsider
 		out.Until = p.Until
 	}
+
 	return out
 }
 

@@ -32,10 +32,12 @@ func (d *Device) switchRoom(login *Login, target protocol.OtherRoom, meetingID s
 	if target.Host != "" {
 		base = "https://" + net.JoinHostPort(target.Host, strconv.Itoa(int(target.HostPort)))
 	}
+
 	key, bad := keypin.Parse(target.Fingerprint)
 	if err := errors.Join(err, bad); err != nil {
 		return &session.Error{Code: session.CodeBadResponse, Err: err}
 	}
+
 	if d.opt.OpenRoomPage != nil {
 		if d.SessionView().ConnState.IsDisconnected() { // the browser would replace the list with its own error page
 			return &session.Error{Code: session.CodeNetwork}
@@ -43,6 +45,7 @@ func (d *Device) switchRoom(login *Login, target protocol.OtherRoom, meetingID s
 		d.opt.OpenRoomPage(base, meetingID, login.room.SharedDevice)
 		return nil
 	}
+
 	server := session.NewServer(base, keypin.New(key))
 	server.SetToken(from.Token())
 	d.mu.Lock()
@@ -55,6 +58,7 @@ func (d *Device) switchRoom(login *Login, target protocol.OtherRoom, meetingID s
 	room.Token = from.Token()
 	room.SharedDevice = login.room.SharedDevice
 	room.cacheKey = login.room.cacheKey
+
 	// A meeting that is already cached can be opened even if the target room is unreachable.
 	if me := login.room.LastUser.ID; room.LastUser.ID != me || !session.IsMeetingCached(d.userCacheNamespace(room, me), meetingID) {
 		ctx, cancel := context.WithTimeout(login.Context, probeTimeout)
@@ -67,6 +71,7 @@ func (d *Device) switchRoom(login *Login, target protocol.OtherRoom, meetingID s
 			return err
 		}
 	}
+
 	return d.replaceLogin(login, room, server)
 }
 
@@ -77,6 +82,7 @@ func (d *Device) replaceLogin(login *Login, room knownRoom, server *session.Serv
 		d.mu.Unlock()
 		return context.Canceled
 	}
+
 	d.switchingRooms = true
 	d.mu.Unlock()
 	d.endLogin(login)
@@ -85,6 +91,7 @@ func (d *Device) replaceLogin(login *Login, room knownRoom, server *session.Serv
 	d.switchingRooms = false
 	d.mu.Unlock()
 	d.MarkChanged()
+
 	return nil
 }
 
@@ -102,6 +109,7 @@ func withPort(baseURL string, port uint16) (string, error) {
 func (d *Device) signOutOfSiblingRooms(login *Login) (err error) {
 	token := login.Session.Server().Token()
 	d.mu.Lock()
+
 	var others []knownRoom
 	for i, r := range d.knownRooms {
 		if token != "" && r.Token == token && !isSameRoom(r, login.room.ID, login.room.ServerKeyFingerprint) {
@@ -109,13 +117,16 @@ func (d *Device) signOutOfSiblingRooms(login *Login) (err error) {
 			d.knownRooms[i].Token = ""
 		}
 	}
+
 	if len(others) > 0 {
 		d.saveRooms()
 	}
 	d.mu.Unlock()
+
 	for _, r := range others {
 		err = errors.Join(err, d.wipeAllButUnsentData(r))
 	}
+
 	return err
 }
 
@@ -135,13 +146,16 @@ func (d *Device) wipeSiblingRooms(room knownRoom, token string) (err error) {
 			d.knownRooms[i].Token = ""
 		}
 	}
+
 	if len(others) > 0 {
 		d.saveRooms()
 	}
 	d.mu.Unlock()
+
 	for _, r := range others {
 		err = errors.Join(err, d.userCacheNamespace(r, room.LastUser.ID).DeleteAllExcept())
 	}
+
 	return err
 }
 

@@ -26,10 +26,12 @@ func (d *Device) startDiscovery() {
 	if d.opt.HomeURL != "" {
 		return
 	}
+
 	find := d.opt.FindRooms
 	if find == nil {
 		find = d.startMDNSBrowser
 	}
+
 	d.roomFinder = find(probeRoomAddress)
 	if d.roomFinder != nil {
 		d.wg.Go(d.discoveryLoop)
@@ -65,9 +67,11 @@ func (d *Device) switchToNewRoomAddress() {
 	login := d.login
 	connState := d.view.ConnState
 	d.mu.Unlock()
+
 	if login == nil || login.Session == nil || connState == session.ConnLive || d.roomFinder == nil {
 		return
 	}
+
 	for _, r := range d.roomFinder.Rooms() {
 		server := login.Session.Server()
 		if isSameRoom(login.room, r.ID, r.Fingerprint) && r.Status == discovery.Reachable && roomURL(r) != server.BaseURL() {
@@ -83,17 +87,21 @@ func (d *Device) tryStandbyServer() {
 	d.mu.Lock()
 	login := d.login
 	connState := d.view.ConnState
+
 	var at string
 	if login != nil {
 		r, _ := d.findKnownRoom(login.room.ID, login.room.ServerKeyFingerprint)
 		at = r.StandbyAddress
 	}
 	d.mu.Unlock()
+
 	if login == nil || login.Session == nil || connState == session.ConnLive || at == "" || d.opt.HomeURL != "" {
 		return
 	}
+
 	ctx, cancel := context.WithTimeout(d.ctx, probeTimeout)
 	defer cancel()
+
 	server := login.Session.Server()
 	other := "https://" + at
 	if server.BaseURL() != other && session.VerifyServerIdentity(ctx, other, login.room.ServerKeyFingerprint, login.room.ID) == nil {
@@ -108,6 +116,7 @@ func (d *Device) tryStandbyServer() {
 func (d *Device) probeLoop() {
 	t := time.NewTicker(probeInterval)
 	defer t.Stop()
+
 	for {
 		d.mu.Lock()
 		lost := d.opt.HomeURL != "" &&
@@ -115,10 +124,12 @@ func (d *Device) probeLoop() {
 			!d.signIn.roomInfoReceived &&
 			d.signIn.joiningRowKey == "" &&
 			d.signIn.server != nil
+
 		d.mu.Unlock()
 		if lost {
 			d.beginHomeSignIn()
 		}
+
 		d.switchToNewRoomAddress() // also restarts discovery, which is idle while the session is connected
 		d.tryStandbyServer()
 		if d.Stage() == StageRoomList {
@@ -129,6 +140,7 @@ func (d *Device) probeLoop() {
 				d.wg.Go(func() { d.probeKnownRoom(r) })
 			}
 		}
+
 		select {
 		case <-d.ctx.Done():
 			return
@@ -140,6 +152,7 @@ func (d *Device) probeLoop() {
 func (d *Device) probeKnownRoom(r knownRoom) {
 	ctx, cancel := context.WithTimeout(d.ctx, probeTimeout)
 	defer cancel()
+
 	answer := RoomReachable
 	if err := session.VerifyServerIdentity(ctx, r.Address, r.ServerKeyFingerprint, r.ID); err != nil {
 		answer = RoomUnreachable
@@ -147,10 +160,12 @@ func (d *Device) probeKnownRoom(r knownRoom) {
 			answer = RoomKeyChanged
 		}
 	}
+
 	d.mu.Lock()
 	changed := d.roomStatus[r.Address] != answer
 	d.roomStatus[r.Address] = answer
 	d.mu.Unlock()
+
 	if changed {
 		d.MarkChanged()
 	}
@@ -162,8 +177,10 @@ func (d *Device) Rooms() RoomsView {
 	if d.roomFinder != nil {
 		found = d.roomFinder.Rooms()
 	}
+
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	out := RoomsView{
 		Searching:      d.roomFinder != nil,
 		JoiningRowKey:  d.signIn.joiningRowKey,
@@ -173,10 +190,12 @@ func (d *Device) Rooms() RoomsView {
 	if d.signIn.server != nil && session.NeedsClientUpdate(out.ErrorCode) {
 		out.UpdateURL = d.signIn.server.UpdateURL()
 	}
+
 	listed := map[string]bool{}
 	for _, r := range found {
 		key := roomRowKey(r.ID, r.Fingerprint)
 		listed[key] = true
+
 		row := RoomRow{
 			Key:            key,
 			Name:           r.Name,
@@ -190,13 +209,16 @@ func (d *Device) Rooms() RoomsView {
 		} else {
 			row.KeyMismatch = slices.ContainsFunc(d.knownRooms, func(k knownRoom) bool { return k.ID == r.ID || k.Address == roomURL(r) })
 		}
+
 		out.Rooms = append(out.Rooms, row)
 	}
+
 	for _, r := range d.knownRooms {
 		key := roomRowKey(r.ID, r.ServerKeyFingerprint)
 		if listed[key] {
 			continue
 		}
+
 		host := strings.TrimPrefix(r.Address, "https://")
 		out.Rooms = append(out.Rooms, RoomRow{
 			Key:          key,
@@ -208,6 +230,7 @@ func (d *Device) Rooms() RoomsView {
 			KeyMismatch:  d.roomStatus[r.Address] == RoomKeyChanged,
 		})
 	}
+
 	slices.SortStableFunc(out.Rooms, func(a, b RoomRow) int {
 		if a.FoundOnNetwork != b.FoundOnNetwork {
 			if a.FoundOnNetwork {
@@ -217,6 +240,7 @@ func (d *Device) Rooms() RoomsView {
 		}
 		return cmp.Or(cmp.Compare(text.SortKey(a.Name), text.SortKey(b.Name)), cmp.Compare(a.Key, b.Key))
 	})
+
 	return out
 }
 
@@ -247,12 +271,14 @@ func (d *Device) ChooseRoom(rowKey string) {
 			}
 		}
 	}
+
 	d.mu.Lock()
 	for _, r := range d.knownRooms {
 		if roomRowKey(r.ID, r.ServerKeyFingerprint) == rowKey {
 			if t.baseURL != "" {
 				r.Address = t.baseURL
 			}
+
 			t = connectionTarget{
 				rowKey:         rowKey,
 				baseURL:        r.Address,
@@ -264,6 +290,7 @@ func (d *Device) ChooseRoom(rowKey string) {
 		}
 	}
 	d.mu.Unlock()
+
 	if t.baseURL != "" {
 		d.enterRoom(t)
 	}
@@ -276,10 +303,12 @@ func (d *Device) JoinRoomAtAddress(text string) error {
 	if err != nil {
 		return &session.Error{Code: codeInvalidAddress, Err: err}
 	}
+
 	// Ignore spaces inside an IP address, because they are typing errors. Reject any other text with several words.
 	if _, err := netip.ParseAddr(a.Host); err != nil && len(strings.Fields(text)) > 1 {
 		return NewError(codeInvalidAddress)
 	}
+
 	t := connectionTarget{
 		rowKey:         a.URL(),
 		baseURL:        a.URL(),
@@ -287,6 +316,7 @@ func (d *Device) JoinRoomAtAddress(text string) error {
 		keyFingerprint: a.Fingerprint,
 		keyTrusted:     !a.Fingerprint.IsZero(),
 	}
+
 	d.mu.Lock()
 	for _, r := range d.knownRooms {
 		// If the device has saved a server key for this address, require that key. The user is then warned if a
@@ -303,6 +333,7 @@ func (d *Device) JoinRoomAtAddress(text string) error {
 	}
 	d.mu.Unlock()
 	d.enterRoom(t)
+
 	return nil
 }
 
@@ -319,6 +350,7 @@ func (d *Device) ForgetRoom(rowKey string) {
 		}
 		return false
 	})
+
 	d.saveRooms()
 	d.mu.Unlock()
 	for _, r := range removed {
@@ -328,6 +360,7 @@ func (d *Device) ForgetRoom(rowKey string) {
 			}
 		}
 	}
+
 	d.MarkChanged()
 }
 
@@ -337,6 +370,7 @@ func (d *Device) LeaveRoom() {
 	d.mu.Lock()
 	login := d.login
 	d.signIn.cancelPendingRequest()
+
 	d.signIn = signInState{}
 	if login != nil && d.view.ConnState == session.ConnEnded && d.view.EndErr != nil && d.view.EndErr.Code == session.CodeKeyChanged {
 		d.signIn = signInState{
@@ -355,10 +389,12 @@ func parseBaseURL(baseURL string) discovery.Address {
 	if err != nil {
 		return discovery.Address{}
 	}
+
 	a, err := discovery.ParseAddress(u.Host)
 	if err != nil {
 		return discovery.Address{}
 	}
+
 	return a
 }
 

@@ -35,12 +35,14 @@ func startSecuredDevice(t *testing.T, dir string, clockOffset *atomic.Int64) *se
 		FindRooms: func(discovery.RoomProbeFunc) RoomFinder { return nil },
 		Now:       func() time.Time { return time.Now().Add(time.Duration(clockOffset.Load())) },
 	})
+
 	d.Subscribe(func() {
 		select {
 		case d.changed <- struct{}{}:
 		default:
 		}
 	})
+
 	d.Start()
 	t.Cleanup(d.Close)
 	return d
@@ -112,6 +114,7 @@ func TestProfileChangesAfterAdministratorSetsUpTOTP(t *testing.T) { // [G30] [G3
 	if d.locksAfter(0, true, true) || d.locksAfter(600, false, true) {
 		t.Error("the default profile has an idle lock")
 	}
+
 	d.CurrentLogin().SignInAgainToSetProfile(security.Level3)
 	d.waitForStage(StageSignIn)
 	d.SignInAs(servertest.Secretary, servertest.PIN, false)
@@ -119,26 +122,32 @@ func TestProfileChangesAfterAdministratorSetsUpTOTP(t *testing.T) { // [G30] [G3
 	d.ContinueSignIn("49381720")
 	d.waitForStep(protocol.CodeNewPasswordRequired, protocol.CodeWeakPassword)
 	d.ContinueSignIn("mùa xuân 4938")
+
 	uri, err := url.Parse(d.waitForStep(protocol.CodeTOTPSetup, ""))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	d.ContinueSignIn("none")
 	d.waitForStep(protocol.CodeTOTPSetup, protocol.CodeWrongTOTP)
+
 	code, err := totp.GenerateCode(uri.Query().Get("secret"), r.Now())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	d.ContinueSignIn(code)
 	codes := strings.Fields(d.waitForStep(StepRecoveryCodes, ""))
 	if len(codes) != 10 || r.Services().Registry.Roster().State().Profile != security.Standard {
 		t.Errorf("recovery codes %q, or the profile changed before they were saved", codes)
 	}
+
 	d.ContinueSignIn("")
 	d.waitForProfile(security.Level3)
 	if !d.locksAfter(5, false, false) {
 		t.Error("an administrator's computer is not locked after 5 minutes")
 	}
+
 	d.unlock("mùa xuân 4938", "")
 }
 
@@ -148,24 +157,29 @@ func signInAtLevel2(t *testing.T, r *servertest.Room, dir string) *securedDevice
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	d := joinSecuredRoom(t, r, dir)
 	if v := d.SignIn(); !v.NamesHidden || len(v.People) > 0 {
 		t.Fatalf("a new device sees %+v", v)
 	}
+
 	d.SignInWithName("do khac tuong", servertest.PIN, false)
 	d.waitForStep(protocol.CodeNewPINRequired, "")
 	d.ContinueSignIn("493817")
 	d.waitForProfile(security.Level2)
+
 	return d
 }
 
 func TestIdleLockSurvivesRestartAndOpensOffline(t *testing.T) { // [G33] [G35]
 	r := servertest.New(t)
 	dir := t.TempDir()
+
 	d := signInAtLevel2(t, r, dir)
 	if d.locksAfter(14, true, false) || d.locksAfter(14, false, false) || !d.locksAfter(1, true, false) {
 		t.Fatal("a computer must lock 15 minutes after the last input")
 	}
+
 	d.unlock(servertest.PIN, protocol.CodeWrongPIN)
 	d.Close()
 	r.Stop()
@@ -176,9 +190,11 @@ func TestIdleLockSurvivesRestartAndOpensOffline(t *testing.T) { // [G33] [G35]
 	if !d.locksAfter(5, false, true) {
 		t.Fatal("a tablet must lock after 5 minutes")
 	}
+
 	for range maxOfflineUnlocks {
 		d.unlock(servertest.PIN, protocol.CodeWrongPIN)
 	}
+
 	d.unlock("493817", session.CodeNetwork)
 	r.Start()
 	d.unlock("493817", "")
@@ -194,12 +210,14 @@ func TestNoIdleLockDuringSitting(t *testing.T) { // [G35]
 		defer d.mu.Unlock()
 		d.view.MeetingList = []protocol.MeetingSummary{{Phase: string(phase)}}
 	}
+
 	for _, phase := range []meeting.Phase{meeting.Open, meeting.Paused} {
 		setPhase(phase)
 		if d.locksAfter(90, false, true) {
 			t.Fatalf("locked in phase %s", phase)
 		}
 	}
+
 	setPhase(meeting.Closed)
 	if d.locksAfter(4, false, true) || !d.locksAfter(1, false, true) {
 		t.Error("a tablet must lock 5 minutes after the sitting")
@@ -209,10 +227,12 @@ func TestNoIdleLockDuringSitting(t *testing.T) { // [G35]
 func TestPictureExpiresWithTheIdleLock(t *testing.T) { // [G35]
 	d := signInAtLevel2(t, servertest.New(t), "")
 	d.locksAfter(1, true, true)
+
 	until, ok := d.MayStorePicture("file")
 	if left := until.Sub(d.opt.Now()); !ok || left > 5*time.Minute || left <= 0 {
 		t.Errorf("a picture is allowed: %t, for %v; want at most 5 minutes", ok, left)
 	}
+
 	d.locksAfter(5, false, true)
 	if _, ok := d.MayStorePicture("file"); ok {
 		t.Error("a locked device may store a picture")
@@ -230,13 +250,16 @@ func TestLockedAppLosesItsSessionUntilItIsUnlockedOffline(t *testing.T) { // [G3
 		_, err := Fetch(d.CurrentLogin(), protocol.GetMe.At())
 		return err == nil
 	}
+
 	for range 4 { // input keeps the session open for longer than one limit
 		wait(2, true)
 		d.waitForReport()
 	}
+
 	if !isServed() || !wait(6, false) || isServed() {
 		t.Fatal("the server must serve the app until it locks, and no longer")
 	}
+
 	r.Stop()
 	d.waitFor("being offline", func() bool { return d.SessionView().ConnState == session.ConnOffline })
 	d.unlock("493817", "")
@@ -245,6 +268,7 @@ func TestLockedAppLosesItsSessionUntilItIsUnlockedOffline(t *testing.T) { // [G3
 	if wait(1, true) {
 		t.Fatal("the app asks for the PIN a second time")
 	}
+
 	d.waitForProfile(security.Level2)
 }
 
@@ -263,6 +287,7 @@ func TestAppWithoutKeyAsksForThePINWhenTheServerHasLocked(t *testing.T) { // [G3
 	if !d.CheckIdle(true, true) {
 		t.Fatal("the app stays open, but cannot connect")
 	}
+
 	d.unlock("493817", "")
 	d.waitForProfile(security.Level2)
 }
@@ -274,10 +299,12 @@ func TestAppAsksForThePINIfTheProfileChangedWhileItWasOff(t *testing.T) { // [G3
 	d.SignInAs(servertest.Chair, servertest.PIN, false)
 	d.waitForProfile(security.Standard)
 	d.Close()
+
 	err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.SetProfile{Profile: security.Level2})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	r.AdvanceClock(time.Hour)
 	d = startSecuredDevice(t, dir, d.clockOffset)
 	d.waitFor("the lock", func() bool { return d.CheckIdle(true, true) })

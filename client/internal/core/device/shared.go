@@ -97,11 +97,13 @@ func (d *Device) cacheKeyOfTab(room knownRoom) (key cacheKey, ok bool) {
 	if !d.opt.IsResumedTab || d.opt.TabKeyStore == nil {
 		return key, false
 	}
+
 	secret := d.opt.TabKeyStore.Load()
 	record, ok := loadCacheKeyRecord(d.userCacheNamespace(room, room.LastUser.ID))
 	if !ok || !record.matches(secret) {
 		return key, false
 	}
+
 	return cacheKey{[cache.UserKeySize]byte(secret), record.Expires}, true
 }
 
@@ -127,6 +129,7 @@ func (d *Device) openUserCache(room knownRoom) *cache.Area {
 	area := d.userCacheNamespace(room, room.LastUser.ID)
 	area.ReloadRecords()
 	record, encrypted := loadCacheKeyRecord(area)
+
 	secret := room.cacheKey.secret
 	if encrypted != room.SharedDevice || encrypted && !record.matches(secret[:]) {
 		_ = d.wipeAllButUnsentData(room) // what remains is treated as missing or corrupt
@@ -134,10 +137,12 @@ func (d *Device) openUserCache(room knownRoom) *cache.Area {
 	if !room.SharedDevice {
 		return area
 	}
+
 	sum := sha256.Sum256(secret[:])
 	if data, err := json.Marshal(cacheKeyRecord{sum[:], room.cacheKey.expires}); err == nil {
 		_ = area.SaveRecord(cacheKeyRecordName, data) // on failure the cache is deleted at the next start
 	}
+
 	d.saveTabKey(secret[:])
 	return area.WithUserKey(secret, d.unsentRecordPrefixes()...)
 }
@@ -148,12 +153,14 @@ func (d *Device) cleanSharedDeviceData() {
 	d.mu.Lock()
 	rooms := slices.Clone(d.knownRooms)
 	d.mu.Unlock()
+
 	for _, room := range rooms {
 		last := room.LastUser.ID
 		for _, person := range append(slices.Clone(room.CachedUsers), last) {
 			room.LastUser = roster.Person{ID: person}
 			area := d.userCacheNamespace(room, person)
 			record, encrypted := loadCacheKeyRecord(area)
+
 			// Failed deletions are retried at the next start.
 			switch {
 			case person == last && room.UsesCookie && d.opt.IsResumedTab:

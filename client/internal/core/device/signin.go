@@ -59,10 +59,12 @@ func (d *Device) enterRoom(t connectionTarget) {
 	login := d.login
 	d.mu.Unlock()
 	d.endLogin(login)
+
 	if t.room.Token != "" {
 		d.startLogin(t.room, nil)
 		return
 	}
+
 	d.beginSignIn(t, "")
 }
 
@@ -78,12 +80,14 @@ func (d *Device) beginSignIn(target connectionTarget, errorCode string) {
 	if target.room.ID != "" || d.opt.HomeURL != "" { // an unknown server must not learn the key
 		server.DeviceKey = d.secretKey
 	}
+
 	d.mu.Lock()
 	if d.closed {
 		d.mu.Unlock()
 		cancel()
 		return
 	}
+
 	d.signIn.cancelPendingRequest()
 	d.signIn = signInState{joiningRowKey: target.rowKey, cancel: cancel, server: server, errorCode: errorCode}
 	d.wg.Go(func() {
@@ -96,6 +100,7 @@ func (d *Device) beginSignIn(target connectionTarget, errorCode string) {
 			}
 		}
 	})
+
 	d.mu.Unlock()
 	d.MarkChanged()
 }
@@ -105,6 +110,7 @@ func (d *Device) loadRoomInfo(ctx context.Context, t connectionTarget, server *s
 	if err == nil && t.id != "" && info.Room != t.id {
 		err = &session.Error{Code: session.CodeKeyChanged, Detail: "another room"}
 	}
+
 	if err == nil && d.opt.HomeURL != "" {
 		var resumed bool
 		resumed, err = d.resumeCookieLogin(ctx, t, server, info)
@@ -112,13 +118,16 @@ func (d *Device) loadRoomInfo(ctx context.Context, t connectionTarget, server *s
 			return
 		}
 	}
+
 	d.mu.Lock()
 	defer d.MarkChanged()
 	defer d.mu.Unlock()
+
 	e := &d.signIn
 	if ctx.Err() != nil || e.server != server {
 		return
 	}
+
 	e.joiningRowKey = ""
 	if err != nil {
 		e.errorCode = ErrorCode(err)
@@ -127,15 +136,18 @@ func (d *Device) loadRoomInfo(ctx context.Context, t connectionTarget, server *s
 		}
 		return
 	}
+
 	key := server.Fingerprint()
 	room, known := d.findKnownRoom(info.Room, key)
 	if !known {
 		room = knownRoom{ID: info.Room, ServerKeyFingerprint: key}
 	}
+
 	room.Name, room.Address = info.Name, t.baseURL
 	e.roomInfoReceived = true
 	e.info = info
 	e.room = room
+
 	e.needsServerKeyConfirmation = !known && !t.keyTrusted
 	if !e.needsServerKeyConfirmation {
 		d.rememberRoom(room)
@@ -151,14 +163,17 @@ func (d *Device) refreshPeople(ctx context.Context, server *session.Server) bool
 	d.mu.Lock()
 	e := &d.signIn
 	shown := ctx.Err() == nil && d.login == nil && e.server == server && e.roomInfoReceived
+
 	renewed := shown && err == nil && info.Room == e.info.Room && !reflect.DeepEqual(info, e.info)
 	if renewed {
 		e.info = info
 	}
 	d.mu.Unlock()
+
 	if renewed {
 		d.MarkChanged()
 	}
+
 	return shown
 }
 
@@ -166,6 +181,7 @@ func (d *Device) refreshPeople(ctx context.Context, server *session.Server) bool
 func (d *Device) SignIn() SignInView {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	e := d.signIn
 	out := SignInView{
 		RoomName:       e.info.Name,
@@ -175,22 +191,27 @@ func (d *Device) SignIn() SignInView {
 		RetryAllowedAt: e.retryAllowedAt,
 		Usage:          d.usage(),
 	}
+
 	out.Identity = e.info.Identity
 	out.NamesHidden = e.info.NamesHidden
 	out.Step = e.step
 	out.SetsProfile = e.profileChange.by != ""
+
 	if !e.room.ServerKeyFingerprint.IsZero() {
 		out.KeyCode = e.room.ServerKeyFingerprint.ShortCode()
 	}
+
 	for _, p := range e.info.People {
 		out.People = append(out.People, NewPersonRow(p))
 	}
+
 	if e.server != nil && session.IsOlderRelease(d.opt.ClientVersion, e.info.Program) {
 		out.UpdateURL = e.server.UpdateURL()
 	}
 	if !e.room.SharedDevice {
 		out.LastSignedInPerson = e.room.LastUser.ID
 	}
+
 	return out
 }
 
@@ -231,10 +252,12 @@ func (d *Device) SignInWithOfficeAccount(person meeting.PersonID, secret string,
 func (d *Device) startSignIn(login protocol.SignInRequest, sharedDevice bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	e := &d.signIn
 	if d.closed || !e.roomInfoReceived || e.needsServerKeyConfirmation || e.busy {
 		return
 	}
+
 	e.busy = true
 	e.errorCode = ""
 	e.retryAllowedAt = time.Time{}
@@ -258,35 +281,42 @@ func (d *Device) performSignIn(ctx context.Context, server *session.Server, logi
 	if err == nil && login.Device.Shared {
 		key = d.fetchCacheKey(ctx, server)
 	}
+
 	d.mu.Lock()
 	e := &d.signIn
 	if ctx.Err() != nil || e.server != server {
 		d.mu.Unlock()
 		return
 	}
+
 	if err != nil {
 		e.recordRefusal(err, d.Now())
 		d.mu.Unlock()
 		d.MarkChanged()
 		return
 	}
+
 	room := e.room
 	room.LastUser = got.Person
 	room.Token = got.Token
 	room.SharedDevice = login.Device.Shared
 	room.cacheKey = key
 	d.pinResets = got.PINResets
+
 	// A server that was restored from a backup has lost the key, and needs the notes in the cache.
 	record, ok := loadCacheKeyRecord(d.userCacheNamespace(room, got.Person.ID))
 	if ok && !record.matches(key.secret[:]) && record.matches(d.keyOfEndedSignIn.secret[:]) {
 		room.cacheKey = d.keyOfEndedSignIn
 	}
+
 	change := e.profileChange
 	hasIdleLock := e.info.Profile.Policy().IdleLock > 0 || login.SecondFactor
+
 	lock := &idleLock{Method: unlockMethod{External: login.External}}
 	if login.External {
 		lock.Method.ProviderURL = e.info.Identity.URL
 	}
+
 	finish := func() {
 		d.applyProfileChange(server, change, got.Person.ID)
 		lock.LastInput = d.Now()
@@ -338,19 +368,23 @@ func (d *Device) SignOut() {
 	d.mu.Lock()
 	login := d.login
 	d.mu.Unlock()
+
 	if login == nil {
 		return
 	}
+
 	d.endLogin(login)
 	d.saveTabKey(nil)
 	if err := errors.Join(d.wipeAllButUnsentData(login.room), d.signOutOfSiblingRooms(login)); err != nil {
 		d.PostNotice(UserNotice{ErrorCode: session.CodeOther})
 	}
+
 	room := login.room
 	room.Token = ""
 	room.SignOutPending = d.opt.HomeURL != ""
 	d.clearSignIn(room)
 	d.sendSignOut(login, room)
+
 	d.beginSignIn(connectionTarget{
 		rowKey:         roomRowKey(room.ID, room.ServerKeyFingerprint),
 		baseURL:        room.Address,

@@ -16,6 +16,7 @@ import (
 func TestSignInListShowsNewPeople(t *testing.T) {
 	r := servertest.New(t)
 	desk := session.NewServer(r.URL, keypin.New(r.Fingerprint))
+
 	login, err := desk.SignIn(t.Context(), protocol.SignInRequest{
 		Person: servertest.Secretary,
 		PIN:    servertest.PIN,
@@ -24,23 +25,28 @@ func TestSignInListShowsNewPeople(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	desk.SetToken(login.Token)
 	d := New(Options{FindRooms: func(discovery.RoomProbeFunc) RoomFinder { return nil }})
 	d.Start()
 	t.Cleanup(d.Close)
 	changed := make(chan struct{}, 1)
+
 	d.Subscribe(func() {
 		select {
 		case changed <- struct{}{}:
 		default:
 		}
 	})
+
 	if err := d.JoinRoomAtAddress(r.URL); err != nil {
 		t.Fatal(err)
 	}
+
 	for d.Stage() != StageSignIn {
 		<-changed
 	}
+
 	before := len(d.SignIn().People)
 	err = desk.Send(
 		t.Context(),
@@ -53,12 +59,14 @@ func TestSignInListShowsNewPeople(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	d.mu.Lock()
 	server := d.signIn.server
 	d.mu.Unlock()
 	if !d.refreshPeople(d.ctx, server) || len(d.SignIn().People) != before+1 {
 		t.Errorf("%d names, before there were %d", len(d.SignIn().People), before)
 	}
+
 	d.LeaveRoom()
 	if d.refreshPeople(d.ctx, server) {
 		t.Error("the list is still polled after it was closed")
@@ -73,30 +81,37 @@ func TestOfficeSignInIsNotAPINSignIn(t *testing.T) { // [G20]
 	settings := protocol.IdentitySettings{
 		LDAP: protocol.LDAPSettings{URL: "ldaps://127.0.0.1:1", User: "reader", Password: "secret", BaseDN: "DC=test"},
 	}
+
 	state, err := session.Fetch(t.Context(), desk, protocol.SaveIdentitySettings.With(settings))
 	if err != nil || state.LDAPCheck.Problem != protocol.IdentityUnreachable {
 		t.Fatalf("%+v, %v", state, err)
 	}
+
 	d := New(Options{FindRooms: func(discovery.RoomProbeFunc) RoomFinder { return nil }})
 	d.Start()
 	t.Cleanup(d.Close)
 	changed := make(chan struct{}, 1)
+
 	d.Subscribe(func() {
 		select {
 		case changed <- struct{}{}:
 		default:
 		}
 	})
+
 	if err := d.JoinRoomAtAddress(r.URL); err != nil {
 		t.Fatal(err)
 	}
+
 	for d.SignIn().Identity.Kind != protocol.IdentityLDAP {
 		<-changed
 	}
+
 	d.ConfirmKeyCode()
 	for d.SignInWithOfficeAccount(servertest.Chair, servertest.PIN, false); d.SignIn().Busy; {
 		<-changed
 	}
+
 	if got := d.SignIn().ErrorCode; got != protocol.CodeWrongPIN {
 		t.Errorf("error code %q", got)
 	}

@@ -27,10 +27,12 @@ const StepRecoveryCodes = "recovery_codes"
 func (e *signInState) recordRefusal(err error, now time.Time) {
 	e.busy = false
 	e.errorCode = ErrorCode(err)
+
 	var p *session.Error
 	if !errors.As(err, &p) {
 		return
 	}
+
 	switch p.Code {
 	case protocol.CodeDevicePending, protocol.CodeNewPINRequired, protocol.CodeNewPasswordRequired,
 		protocol.CodeTOTPSetup, protocol.CodeTOTPRequired:
@@ -39,11 +41,13 @@ func (e *signInState) recordRefusal(err error, now time.Time) {
 	case protocol.CodeWrongPIN, protocol.CodeAccountLocked:
 		e.step = SignInStep{}
 	}
+
 	if p.Code == protocol.CodeTooManyAttempts && p.Detail == protocol.SignInBlocked {
 		e.errorCode = protocol.SignInBlocked // no wait: the keypad is needed for an admission code
 	} else if p.RetryAfter > 0 {
 		e.retryAllowedAt = now.Add(p.RetryAfter)
 	}
+
 	if e.step.Kind == "" {
 		e.request = protocol.SignInRequest{}
 	}
@@ -56,11 +60,13 @@ func (d *Device) ContinueSignIn(value string) {
 	e := &d.signIn
 	kind := e.step.Kind
 	request := e.request
+
 	if kind == StepRecoveryCodes && !e.busy && !d.closed {
 		e.busy = true
 		d.wg.Go(e.finish)
 	}
 	d.mu.Unlock()
+
 	switch kind {
 	case "", StepRecoveryCodes:
 		return
@@ -69,6 +75,7 @@ func (d *Device) ContinueSignIn(value string) {
 	case protocol.CodeTOTPSetup, protocol.CodeTOTPRequired:
 		request.Code = value
 	}
+
 	d.startSignIn(request, request.Device.Shared)
 }
 

@@ -38,6 +38,7 @@ func claimOutbox(ctx context.Context, name string, wait bool) (acquired bool) {
 	if !locks.Truthy() {
 		return true
 	}
+
 	acquiredWebLocks.Lock()
 	mine, asked := acquiredWebLocks.locks[name]
 	if !asked {
@@ -45,6 +46,7 @@ func claimOutbox(ctx context.Context, name string, wait bool) (acquired bool) {
 		acquiredWebLocks.locks[name] = mine
 	}
 	acquiredWebLocks.Unlock()
+
 	select {
 	case <-mine:
 		return true
@@ -55,6 +57,7 @@ func claimOutbox(ctx context.Context, name string, wait bool) (acquired bool) {
 			acquired = true
 		}
 	}()
+
 	options := map[string]any{"ifAvailable": true}
 	late := time.After(outboxLockTimeout)
 	if wait {
@@ -63,6 +66,7 @@ func claimOutbox(ctx context.Context, name string, wait bool) (acquired bool) {
 		options = map[string]any{"signal": abort.Get("signal")}
 		late = nil
 	}
+
 	refused := requestLock(locks, name, options, mine)
 	select {
 	case <-mine:
@@ -71,6 +75,7 @@ func claimOutbox(ctx context.Context, name string, wait bool) (acquired bool) {
 	case <-late:
 	case <-ctx.Done():
 	}
+
 	return false
 }
 
@@ -82,6 +87,7 @@ func requestLock(locks js.Value, name string, options map[string]any, granted ch
 		held.Release()
 		broken.Release()
 	}
+
 	held = js.FuncOf(func(_ js.Value, args []js.Value) any {
 		defer release()
 		if len(args) == 0 || !args[0].Truthy() {
@@ -91,11 +97,13 @@ func requestLock(locks js.Value, name string, options map[string]any, granted ch
 		close(granted)
 		return js.Global().Get("Promise").New(neverResolve) // hold the lock for the page's lifetime
 	})
+
 	broken = js.FuncOf(func(js.Value, []js.Value) any { // usually an aborted request
 		release()
 		close(refused)
 		return nil
 	})
+
 	locks.Call("request", "phonghop "+name, options, held).Call("catch", broken)
 	return refused
 }

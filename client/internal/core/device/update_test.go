@@ -28,12 +28,14 @@ func TestOutdatedClientIsToldWhereTheUpdateIs(t *testing.T) { // [J6]
 				_ = json.NewEncoder(w).Encode(c.info)
 			}))
 			defer server.Close()
+
 			d := New(Options{
 				ClientVersion: "phonghop v1.0.0 (android)",
 				FindRooms:     func(discovery.RoomProbeFunc) RoomFinder { return nil },
 			})
 			d.Start()
 			defer d.Close()
+
 			changed := make(chan struct{}, 1)
 			d.Subscribe(func() {
 				select {
@@ -41,12 +43,15 @@ func TestOutdatedClientIsToldWhereTheUpdateIs(t *testing.T) { // [J6]
 				default:
 				}
 			})
+
 			if err := d.JoinRoomAtAddress(server.URL); err != nil {
 				t.Fatal(err)
 			}
+
 			for d.Rooms().JoiningRowKey != "" {
 				<-changed
 			}
+
 			want := map[bool]string{true: server.URL + "/join"}
 			if rooms, signIn := d.Rooms(), d.SignIn(); rooms.UpdateURL != want[c.inRoomList] || signIn.UpdateURL != want[c.inSignIn] {
 				t.Errorf("room list: %+v; sign-in: %+v", rooms, signIn)

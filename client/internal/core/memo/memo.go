@@ -60,18 +60,22 @@ func (f Func[In, Out]) Get(t *Table, key string, in In) Out {
 	if t == nil {
 		return f.build(in)
 	}
+
 	at := slot{f.name, key}
 	t.mu.Lock()
 	e, isKnown := t.entries[at]
 	clears := t.clears
 	t.mu.Unlock()
 	next := entry{in, e.out} // an equal input replaces the old one, so that the next comparison is shallow
+
 	isCurrent := isKnown && reflect.DeepEqual(next.in, e.in)
 	if !isCurrent {
 		next.out = f.build(in) // without the lock, because it may call other Funcs
 	}
+
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	if t.entries == nil {
 		t.entries = map[slot]entry{}
 	}
@@ -84,5 +88,6 @@ func (f Func[In, Out]) Get(t *Table, key string, in In) Out {
 	if !isCurrent {
 		t.builds[f.name]++
 	}
+
 	return next.out.(Out) //nolint:forcetypeassert // a name belongs to one Func
 }

@@ -14,6 +14,7 @@ func TestBuildsOncePerInputAndKey(t *testing.T) {
 	if got := length.Get(&table, "a", map[string]int{"x": 1, "y": 2}); *got != 2 {
 		t.Errorf("a new input gives %d", *got)
 	}
+
 	table.Clear()
 	length.Get(&table, "b", nil)
 	if table.Builds()["length"] != 4 || len(table.entries) != 1 {

@@ -56,6 +56,7 @@ func (s *Session) saveActivity(a protocol.DocumentActivity) {
 	record := ActivityRecordPrefix + a.ID
 	withoutName := a
 	withoutName.Name = ""
+
 	data, err := json.Marshal(withoutName)
 	if err == nil && a.Name != "" {
 		err = s.opt.UserCache.SaveRecord(fileNameRecordPrefix+record, []byte(a.Name))
@@ -63,11 +64,13 @@ func (s *Session) saveActivity(a protocol.DocumentActivity) {
 	if err == nil {
 		err = s.opt.UserCache.SaveRecord(record, data)
 	}
+
 	if err != nil { // the disk is full, which the session reports elsewhere
 		s.mu.Lock()
 		s.unsavedActivities = append(s.unsavedActivities, a)
 		s.mu.Unlock()
 	}
+
 	trySignal(s.wakeActivityLoop)
 }
 
@@ -97,6 +100,7 @@ func (s *Session) sendActivities() time.Duration {
 		isLive := s.replica.IsReady()
 		s.mu.Unlock()
 		unsavedCount := len(batch)
+
 		names = names[:min(len(names), protocol.MaxDocumentActivities-unsavedCount)]
 		if len(names)+unsavedCount == 0 {
 			return 0
@@ -104,6 +108,7 @@ func (s *Session) sendActivities() time.Duration {
 		if !isLive {
 			return activityOfflineDelay
 		}
+
 		for _, name := range names {
 			var a protocol.DocumentActivity
 			if data, ok := s.opt.UserCache.LoadRecord(name); ok && json.Unmarshal(data, &a) == nil {
@@ -113,14 +118,17 @@ func (s *Session) sendActivities() time.Duration {
 				batch = append(batch, a)
 			}
 		}
+
 		err := s.opt.Server.Send(s.ctx, protocol.ReportActivities.With(protocol.DocumentActivities{Activities: batch}).Call, nil)
 		// Sending an invalid batch again would only block the later ones.
 		if err != nil && CodeOf(err) != protocol.CodeInvalid {
 			return activityRetryDelay
 		}
+
 		s.mu.Lock()
 		s.unsavedActivities = s.unsavedActivities[unsavedCount:]
 		s.mu.Unlock()
+
 		for _, name := range names {
 			if errors.Join(s.opt.UserCache.DeleteRecord(fileNameRecordPrefix+name), s.opt.UserCache.DeleteRecord(name)) != nil {
 				return activityRetryDelay // the server ignores a repeated activity

@@ -45,6 +45,7 @@ func (s *Session) rebuildView() {
 		DownloadProgressByHash:   s.documentDownloads.progressByHash,
 		Memo:                     &s.memo,
 	}
+
 	for _, p := range v.Outbox {
 		if p.Settled {
 			continue
@@ -55,16 +56,20 @@ func (s *Session) rebuildView() {
 			v.PendingCommandCount++
 		}
 	}
+
 	if v.EndErr != nil && NeedsClientUpdate(v.EndErr.Code) {
 		v.UpdateURL = s.opt.Server.UpdateURL()
 	}
+
 	v.ConfirmedVoters = s.confirmedVoters(v.Outbox)
 	v.Tasks, v.TasksLoaded = s.replica.Tasks()
 	v.ClockOffset, _ = s.replica.ClockOffset()
 	v.IsClockInDoubt = s.isClockInDoubt
+
 	if p, ok := v.Roster.People[s.opt.Me.ID]; ok {
 		v.Me = p
 	}
+
 	for id := range s.subscribedMeetingIDs {
 		if m, ok := s.replica.Meeting(id); ok {
 			v.Meetings[id] = m
@@ -74,6 +79,7 @@ func (s *Session) rebuildView() {
 			v.ErrorCodeByDeniedMeeting[id] = code
 		}
 	}
+
 	if s.connState == ConnConnecting || s.connState == ConnOffline {
 		if s.replica.IsReady() && s.allSubscriptionsAnswered() {
 			s.connState = ConnLive
@@ -81,6 +87,7 @@ func (s *Session) rebuildView() {
 		}
 		v.ConnState = s.connState
 	}
+
 	s.view = v
 }
 
@@ -94,6 +101,7 @@ func (s *Session) confirmedVoters(outbox []replica.OutboxCommand) map[VoteKey]me
 			voters[VoteKey{stream.Meeting, cast.Item, cast.Vote}] = vote.Voted
 		}
 	}
+
 	return voters
 }
 
@@ -102,6 +110,7 @@ func (s *Session) allSubscriptionsAnswered() bool {
 	if st, _ := s.replica.Status(protocol.RoomStream); st == replica.Subscribing {
 		return false
 	}
+
 	for id := range s.subscribedMeetingIDs {
 		if st, _ := s.replica.Status(protocol.MeetingStream(id)); st == replica.Subscribing {
 			return false
@@ -113,5 +122,6 @@ func (s *Session) allSubscriptionsAnswered() bool {
 			}
 		}
 	}
+
 	return true
 }

@@ -68,16 +68,19 @@ func (s *Session) updateFileRules() {
 			}
 		}
 	}
+
 	old := s.rulesByHash.Swap(&all)
 	if old == nil || maps.Equal(*old, all) {
 		return
 	}
+
 	for _, hash := range slices.AppendSeq(slices.Collect(maps.Keys(all)), maps.Keys(*old)) {
 		if all[hash] != (*old)[hash] {
 			s.documentDownloads.removeDocument(hash)
 			delete(s.documentDownloads.failedPDFs, hash)
 		}
 	}
+
 	s.cacheSaveState.saveImmediately = true // so that the rules hold after a restart without a connection
 	s.closePDFs()
 }
@@ -102,9 +105,11 @@ func (s *Session) deleteRecalledFiles(ctx context.Context, hashes []string) (err
 			deleted = append(deleted, hash)
 		}
 	}
+
 	if len(deleted) == 0 {
 		return errs
 	}
+
 	return errors.Join(errs, s.opt.Server.Send(ctx, protocol.ConfirmRecall.With(protocol.RecallConfirmation{Hashes: deleted}).Call, nil))
 }
 
@@ -136,6 +141,7 @@ func (s *Session) CheckRules(ctx context.Context, r DocumentRef) {
 func (s *Session) checkRulesOnce(ctx context.Context, r DocumentRef) error {
 	part := documentInfoPart(r) // not downloaded as a part, which may share the request of another place
 	part.rules = s.rulesOf(r.Hash)
+
 	_, err := s.opt.Server.fetchRange(ctx, part.callFor(s.rendererVersions.current.Load()), "")
 	switch {
 	case isTemporary(err):
@@ -145,6 +151,7 @@ func (s *Session) checkRulesOnce(ctx context.Context, r DocumentRef) error {
 	case s.View().WithheldDocuments[r]:
 		s.setWithheld(r, false)
 	}
+
 	return nil
 }
 
@@ -154,6 +161,7 @@ func (s *Session) withholdDocument(r DocumentRef) {
 	if v.WithheldDocuments[r] {
 		return
 	}
+
 	hasOwnRules := slices.ContainsFunc(v.Meetings[r.Meeting].Contents[r.Item].Documents, func(d meeting.Document) bool {
 		return d.Handling.IsConfidential() && slices.ContainsFunc(d.Versions, func(v meeting.Version) bool { return v.Hash == r.Hash })
 	})

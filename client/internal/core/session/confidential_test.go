@@ -29,10 +29,12 @@ func startWithStoredDocument(t *testing.T, f *fakeServer, dir string) (*Session,
 func preventDeletion(t *testing.T, dir string) (part string, allow func()) {
 	t.Helper()
 	part = must(filepath.Glob(filepath.Join(dir, "*/*/page/*/*")))[0]
+
 	inner := filepath.Join(part, "inner") // os.Remove refuses a directory that is not empty
 	if err := errors.Join(os.Remove(part), os.MkdirAll(inner, 0o700)); err != nil {
 		t.Fatal(err)
 	}
+
 	return part, func() {
 		if err := os.Remove(inner); err != nil {
 			t.Fatal(err)
@@ -46,13 +48,16 @@ func TestUnansweredCheckOfRulesIsDueAgainAfterADelay(t *testing.T) { // [A23]
 		s, ref := startWithStoredDocument(t, f, t.TempDir())
 		f.configure(func() { f.infoErrorCode = protocol.CodeUnavailable })
 		before := s.MeetingListFetchCount()
+
 		for range 3 {
 			s.CheckRules(t.Context(), ref)
 		}
+
 		synctest.Wait()
 		if s.MeetingListFetchCount() != before {
 			t.Error("the check is due again without a delay")
 		}
+
 		time.Sleep(time.Minute)
 		if n := s.MeetingListFetchCount() - before; n != 1 {
 			t.Errorf("the check became due %d times, want 1", n)
@@ -73,6 +78,7 @@ func TestBlockEndsAfterAnUnansweredCheck(t *testing.T) { // [A23]
 		if !s.View().WithheldDocuments[ref] {
 			t.Fatal("the block ended without an answer")
 		}
+
 		f.configure(func() { f.infoErrorCode = "" })
 		time.Sleep(time.Minute)
 		if s.View().WithheldDocuments[ref] {
@@ -93,6 +99,7 @@ func TestFailedDeletionOfBlockedFileIsRetried(t *testing.T) { // [A23]
 		if !s.View().WithheldDocuments[ref] {
 			t.Error("the document is not blocked")
 		}
+
 		lists := s.MeetingListFetchCount()
 		allow()
 		time.Sleep(time.Minute)
@@ -113,6 +120,7 @@ func TestRecallIsNotConfirmedWhileAPartRemains(t *testing.T) {
 				dir := t.TempDir()
 				s, ref := startWithStoredDocument(t, f, dir)
 				_, allow := preventDeletion(t, dir)
+
 				if isPrunedFirst {
 					f.executeAsSecretary(meeting.SetDocumentHandling{
 						Item:     ref.Item,
@@ -121,6 +129,7 @@ func TestRecallIsNotConfirmedWhileAPartRemains(t *testing.T) {
 					})
 					time.Sleep(time.Minute)
 				}
+
 				f.configure(func() { f.recalledHashes = []string{ref.Hash, fakeHash(2)} })
 				s.RefreshMeetingList()
 				wantUnconfirmed := func(want ...string) {
@@ -132,6 +141,7 @@ func TestRecallIsNotConfirmedWhileAPartRemains(t *testing.T) {
 						}
 					})
 				}
+
 				wantUnconfirmed(ref.Hash)
 				allow()
 				wantUnconfirmed()

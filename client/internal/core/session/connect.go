@@ -36,6 +36,7 @@ func (b *backoff) nextDelay(retry protocol.ReconnectPolicy) time.Duration {
 	} else if b.attempts == 1 {
 		return 0
 	}
+
 	wait := min(minBackoff<<min(max(b.attempts-2, 0), 10), limit)
 	return wait/2 + rand.N(wait/2+1) //nolint:gosec // jitter, not security-sensitive
 }
@@ -70,6 +71,7 @@ func (s *Session) connectLoop() {
 		if s.ctx.Err() != nil {
 			return
 		}
+
 		wait.recordConnection(welcome, time.Since(start), err)
 		if errors.Is(err, replica.ErrProtocol) {
 			// The connection has failed repeatedly, and invalid cached state may be the cause. Discard all state except
@@ -82,10 +84,12 @@ func (s *Session) connectLoop() {
 		} else if welcome {
 			broken = 0
 		}
+
 		retry, problem := classifyDisconnect(err)
 		if hasCode(problem, protocol.CodeSignInRequired) && errors.As(err, new(*CloseError)) {
 			problem = s.fetchSignOutReason()
 		}
+
 		if problem != nil {
 			s.stopReconnecting(problem)
 			if !s.waitToRetry(-1) {
@@ -94,10 +98,12 @@ func (s *Session) connectLoop() {
 			s.allowReconnecting()
 			continue
 		}
+
 		delay := wait.nextDelay(retry)
 		if IsLocked(err) && !welcome {
 			delay = lockedRetryDelay
 		}
+
 		s.setOffline(IsLocked(err))
 		if !s.waitToRetry(delay) {
 			return
@@ -144,6 +150,7 @@ func classifyDisconnect(err error) (protocol.ReconnectPolicy, *Error) {
 			return retryWhenServerBusy, nil
 		}
 	}
+
 	return protocol.RetryLater, nil
 }
 
@@ -153,18 +160,21 @@ func (s *Session) waitToRetry(wait time.Duration) bool {
 	if wait == 0 {
 		return s.ctx.Err() == nil
 	}
+
 	var timer <-chan time.Time
 	if wait > 0 {
 		t := time.NewTimer(wait)
 		defer t.Stop()
 		timer = t.C
 	}
+
 	select {
 	case <-s.ctx.Done():
 		return false
 	case <-timer:
 	case <-s.wakeConnectLoop:
 	}
+
 	return true
 }
 
@@ -174,6 +184,7 @@ func (s *Session) setOffline(isLocked bool) {
 	if s.connState != ConnEnded {
 		s.connState = ConnOffline
 	}
+
 	s.rebuildView()
 	s.mu.Unlock()
 	s.opt.Server.closeIdleConnections()
@@ -234,10 +245,12 @@ func (s *Session) connectAndServe() (accepted bool, err error) {
 		s.claimOrphanedOutboxes()
 		s.adoptOrphanedOutboxes()
 	}
+
 	socket, err := s.dial()
 	if err != nil {
 		return false, err
 	}
+
 	c := newServerConnection(socket)
 	s.mu.Lock()
 	if s.ctx.Err() != nil { // closed while dialing, so nothing else will close this socket
@@ -245,11 +258,13 @@ func (s *Session) connectAndServe() (accepted bool, err error) {
 		socket.Close()
 		return false, s.ctx.Err()
 	}
+
 	if len(s.cacheSaveState.outboxNamesInState(outboxClaimed)) > 0 { // claimed while dialing, when Redial had no socket to close
 		s.mu.Unlock()
 		socket.Close()
 		return false, errOrphanedOutboxPending
 	}
+
 	s.conn = c
 	s.isLocked = false
 	for _, m := range s.replica.HandleConnected(s.opt.Now()) {
@@ -257,9 +272,11 @@ func (s *Session) connectAndServe() (accepted bool, err error) {
 	}
 	s.mu.Unlock()
 	s.wg.Go(func() { s.writeLoop(c) })
+
 	for err == nil {
 		err = s.readOneMessage(c)
 	}
+
 	s.mu.Lock()
 	accepted = s.replica.IsReady()
 	s.conn = nil
@@ -269,6 +286,7 @@ func (s *Session) connectAndServe() (accepted bool, err error) {
 	close(c.done)
 	s.mu.Unlock()
 	socket.Close()
+
 	return accepted, err
 }
 
@@ -276,6 +294,7 @@ func (s *Session) connectAndServe() (accepted bool, err error) {
 func (s *Session) dial() (Socket, error) {
 	ctx, cancel := context.WithCancel(s.ctx)
 	defer cancel()
+
 	s.mu.Lock()
 	s.cancelDial = cancel
 	s.mu.Unlock()
@@ -283,6 +302,7 @@ func (s *Session) dial() (Socket, error) {
 	s.mu.Lock()
 	s.cancelDial = nil
 	s.mu.Unlock()
+
 	return socket, err
 }
 
@@ -291,15 +311,18 @@ func (s *Session) readOneMessage(c *serverConnection) error {
 	if err != nil {
 		return err
 	}
+
 	c.receivedCount.Add(1)
 	var m protocol.Message
 	if err := json.Unmarshal(data, &m); err != nil {
 		return fmt.Errorf("%w: %w", replica.ErrProtocol, err)
 	}
+
 	s.update(func(e *followUpActions) {
 		var got replica.Effects
 		got, err = s.replica.Receive(s.opt.Now(), m)
 		e.add(got)
+
 		if err == nil && m.Type == protocol.TypeWelcome {
 			s.address = m.Address
 			s.standbyAddress = m.StandbyAddress
@@ -309,8 +332,10 @@ func (s *Session) readOneMessage(c *serverConnection) error {
 			trySignal(s.wakePrefetchLoop)
 		}
 	})
+
 	if err == nil {
 		s.updateRendererVersion(m)
 	}
+
 	return err
 }

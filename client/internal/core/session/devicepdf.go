@@ -62,10 +62,12 @@ func (s *Session) renderableVersion(r DocumentRef) (meeting.Version, bool) {
 	if s.opt.PDFEngine == nil || s.opt.PDFEngine.State() == pdfrender.Unsupported {
 		return meeting.Version{}, false
 	}
+
 	m, ok := s.replica.ConfirmedMeeting(r.Meeting)
 	if !ok || m.Items[r.Item].Restricted || s.rulesOf(r.Hash).isConfidential {
 		return meeting.Version{}, false
 	}
+
 	for _, d := range m.Contents[r.Item].Documents {
 		for _, v := range d.Versions {
 			if v.Hash == r.Hash {
@@ -73,6 +75,7 @@ func (s *Session) renderableVersion(r DocumentRef) (meeting.Version, bool) {
 			}
 		}
 	}
+
 	return meeting.Version{}, false
 }
 
@@ -99,6 +102,7 @@ func (s *Session) RenderPage(ctx context.Context, r DocumentRef, request pdfrend
 	failed := s.documentDownloads.failedPDFs[r.Hash]
 	online := s.connState == ConnLive
 	s.mu.Unlock()
+
 	switch {
 	case !ok:
 	case online:
@@ -106,12 +110,15 @@ func (s *Session) RenderPage(ctx context.Context, r DocumentRef, request pdfrend
 	default: // without the server, waiting for the engine or trying again is better than no page
 		ok = s.missingChunkCount(r, v) == 0 && (!failed || s.CachedImageWidth(r, request.Page) == 0)
 	}
+
 	if !ok || s.ctx.Err() != nil {
 		return nil, pdfrender.ErrUnavailable
 	}
+
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	defer context.AfterFunc(s.ctx, cancel)()
+
 	bitmap, err := s.opt.PDFEngine.Render(ctx, s.pdfDocument(ctx, r, v), request)
 	s.recordPDFError(r, err)
 	return bitmap, err
@@ -123,14 +130,17 @@ func (s *Session) ShouldRenderCover(ctx context.Context, r DocumentRef) bool {
 	s.mu.Lock()
 	v, ok := s.prefetchedPDF(r)
 	s.mu.Unlock()
+
 	if !ok || pdfChunkCount(v.Bytes) > maxForegroundChunks || s.CachedImageWidth(r, 1) > 0 {
 		return false
 	}
+
 	select {
 	case <-s.opt.PDFEngine.Load():
 	case <-ctx.Done():
 	case <-s.ctx.Done():
 	}
+
 	return s.opt.PDFEngine.State() == pdfrender.Ready
 }
 
@@ -171,6 +181,7 @@ func (c *chunkReader) Read(p []byte) (n int, err error) {
 		}
 		c.loaded++
 	}
+
 	n = copy(p, c.unread)
 	c.unread = c.unread[n:]
 	return n, nil
@@ -185,6 +196,7 @@ func (s *Session) yieldPDF(r DocumentRef, v meeting.Version, yield func(prefetch
 	if !yieldDocumentPages(r, s.documentDownloads.firstUntriedPage(r, pdfChunks), pdfChunkCount(v.Bytes), pdfChunks, withVersion) {
 		return false
 	}
+
 	return s.opt.PDFEngine.State() != pdfrender.Ready ||
 		yieldDocumentPages(r, s.documentDownloads.firstUntriedPage(r, pdfCheck), 1, pdfCheck, withVersion)
 }
@@ -195,6 +207,7 @@ func (s *Session) checkPDF(r DocumentRef, v meeting.Version) error {
 	if s.missingChunkCount(r, v) > 0 { // the cache is full or failing
 		return nil
 	}
+
 	err := s.opt.PDFEngine.Check(s.ctx, s.pdfDocument(s.ctx, r, v), v.Pages)
 	if errors.Is(err, pdfrender.ErrUnavailable) {
 		return &Error{Code: protocol.CodeUnavailable, Err: err}
@@ -202,6 +215,7 @@ func (s *Session) checkPDF(r DocumentRef, v meeting.Version) error {
 	if err == nil {
 		s.onDocumentPartStored(pdfCheckPart(r), s.cacheDocumentPart(pdfCheckPart(r), s.rendererVersions.current.Load(), nil))
 	}
+
 	return err
 }
 
@@ -215,11 +229,13 @@ func (s *Session) pdfProgress(r DocumentRef, wasComplete bool) int {
 	if wasComplete {
 		return v.Pages
 	}
+
 	count := pdfChunkCount(v.Bytes)
 	missing := s.missingChunkCount(r, v)
 	if missing == 0 && s.opt.PDFEngine.State() == pdfrender.Ready && s.isDocumentPartCached(pdfCheckPart(r)) {
 		return v.Pages
 	}
+
 	return min(v.Pages*(count-missing)/count, v.Pages-1)
 }
 
@@ -229,9 +245,11 @@ func (s *Session) deleteRestrictedPDFs() {
 	if s.opt.PDFEngine == nil {
 		return
 	}
+
 	sizeByHash := map[string]int64{}
 	unrestricted := map[string]bool{}
 	s.mu.Lock()
+
 	for id := range s.knownMeetingIDs {
 		m, _ := s.replica.ConfirmedMeeting(id)
 		for item, content := range m.Contents {
@@ -244,6 +262,7 @@ func (s *Session) deleteRestrictedPDFs() {
 		}
 	}
 	s.mu.Unlock()
+
 	for hash, size := range sizeByHash {
 		for number := 1; !unrestricted[hash] && number <= pdfChunkCount(size); number++ {
 			if part := pdfChunkPart(DocumentRef{Hash: hash}, size, number); s.isDocumentPartCached(part) {

@@ -63,10 +63,12 @@ func (e *fakeEngine) open(doc pdfrender.Document, result *error) error {
 	if !bytes.Equal(data, fakePDF(doc.SizeBytes)) {
 		return pdfrender.ErrFailed
 	}
+
 	e.configure(func() {
 		e.hasOpenDocument = true
 		err = *result
 	})
+
 	return err
 }
 
@@ -106,6 +108,7 @@ func newServerWithPDF(size int64) *fakeServer {
 		Pages:    2,
 		Bytes:    size,
 	})
+
 	f.pdfSize = size
 	return f
 }
@@ -134,20 +137,24 @@ func TestPDFIsDownloadedOnceAndRenderedOffline(t *testing.T) {
 		f := newServerWithPDF(testPDFBytes)
 		area := cache.NewMemory(8 << 20).Area("a")
 		engine := newFakeEngine(pdfrender.Ready)
+
 		s := startWithEngine(t, f, area, engine)
 		if err := renderFirstPage(s); err != nil || !isComplete(s) {
 			t.Fatalf("render: %v; progress %v", err, s.View().DownloadProgressByHash)
 		}
+
 		f.configure(func() { f.rendererVersion = 2 }) // does not change the file
 		f.dropConnections(0)
 		time.Sleep(time.Minute)
 		if images, sent := f.requestedImages(), f.sentPDFBytes(); len(images) != 0 || sent != testPDFBytes || !isComplete(s) {
 			t.Errorf("fetched the images %v and %d bytes of a PDF of %d", images, sent, testPDFBytes)
 		}
+
 		s.Close()
 		if engine.hasOpenDocument {
 			t.Error("the engine keeps the document after the session")
 		}
+
 		f.configure(func() { f.unreachable = true })
 		s = startWithEngine(t, f, area, newFakeEngine(pdfrender.Ready))
 		if err := renderFirstPage(s); err != nil || !isComplete(s) {
@@ -173,10 +180,12 @@ func TestPageImagesReplacePDF(t *testing.T) {
 			f := newServerWithPDF(c.size)
 			engine := newFakeEngine(pdfrender.Ready)
 			c.prepare(f, engine)
+
 			s := startWithEngine(t, f, cache.NewMemory(8<<20).Area("a"), engine)
 			if err := renderFirstPage(s); !errors.Is(err, pdfrender.ErrUnavailable) {
 				t.Errorf("%s: render: %v", name, err)
 			}
+
 			images := f.requestedImages()
 			sent := f.sentPDFBytes()
 			if !slices.Equal(images, bothPageImages) || sent != c.wantBytes || !isComplete(s) {
@@ -201,10 +210,12 @@ func TestPageImagesAreFetchedAfterRenderingFails(t *testing.T) {
 		f := newServerWithPDF(100)
 		engine := newFakeEngine(pdfrender.Ready)
 		engine.renderErr = pdfrender.ErrFailed
+
 		s := startWithEngine(t, f, cache.NewMemory(8<<20).Area("a"), engine)
 		if err := renderFirstPage(s); !errors.Is(err, pdfrender.ErrFailed) {
 			t.Fatal(err)
 		}
+
 		time.Sleep(time.Minute)
 		if err := renderFirstPage(s); !errors.Is(err, pdfrender.ErrUnavailable) || !slices.Equal(f.requestedImages(), bothPageImages) {
 			t.Errorf("second attempt: %v; fetched %v", err, f.requestedImages())
@@ -221,9 +232,11 @@ func TestPDFIsDeletedWhenItemBecomesRestricted(t *testing.T) {
 		if !area.HasDocumentPart(pdfRef.Hash, "f4") {
 			t.Fatal("the PDF is not cached")
 		}
+
 		f.restrictPDF()
 		time.Sleep(time.Minute)
 		s.Close()
+
 		if area.HasDocumentPart(pdfRef.Hash, "f1") ||
 			area.HasDocumentPart(pdfRef.Hash, "f4") ||
 			!slices.Equal(f.requestedImages(), bothPageImages) {
@@ -237,10 +250,12 @@ func TestDocumentIsIncompleteUntilEngineHasLoaded(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			f := newServerWithPDF(100)
 			engine := newFakeEngine(pdfrender.Loading)
+
 			s := startWithEngine(t, f, cache.NewMemory(8<<20).Area("a"), engine)
 			if err := renderFirstPage(s); !errors.Is(err, pdfrender.ErrUnavailable) || isComplete(s) {
 				t.Errorf("while loading: %v; complete: %t", err, isComplete(s))
 			}
+
 			engine.finishLoading(state)
 			time.Sleep(time.Minute)
 			if !isComplete(s) || !slices.Equal(f.requestedImages(), wantImages) {
@@ -256,10 +271,12 @@ func TestMissingFontDelaysPDFWithoutFailingIt(t *testing.T) {
 		engine := newFakeEngine(pdfrender.Ready)
 		engine.checkErr = pdfrender.ErrUnavailable
 		engine.renderErr = pdfrender.ErrUnavailable
+
 		s := startWithEngine(t, f, cache.NewMemory(8<<20).Area("a"), engine)
 		if err := renderFirstPage(s); !errors.Is(err, pdfrender.ErrUnavailable) || isComplete(s) {
 			t.Errorf("without the font: %v; complete: %t", err, isComplete(s))
 		}
+
 		engine.configure(func() { engine.checkErr, engine.renderErr = nil, nil })
 		time.Sleep(time.Minute)
 		if err := renderFirstPage(s); err != nil || !isComplete(s) || len(f.requestedImages()) > 0 {
@@ -280,15 +297,18 @@ func TestPresentedPageIsFetchedBeforeLargePDF(t *testing.T) {
 		} {
 			f.execute(chair, c)
 		}
+
 		s := startWithEngine(t, f, cache.NewMemory(8<<20).Area("a"), newFakeEngine(pdfrender.Ready))
 		err := s.Submit(testMeetingID, meeting.ShowPage{Item: pdfRef.Item, PageRef: meeting.PageRef{Document: "doc", Page: 1}})
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		time.Sleep(time.Minute)
 		file := "item-1/documents/" + pdfRef.Hash
 		chunk := file + "?prefetch=1"
 		got := f.requestedDocumentPaths()
+
 		want := []string{file + "/info", file + "/pages/2?width=800", chunk, chunk, chunk, chunk}
 		if !slices.Equal(got, want) {
 			t.Errorf("fetched\n%v\nwant\n%v", got, want)

@@ -53,6 +53,7 @@ func SaveError(err error) error {
 		runtime.GOOS == "windows" && (errors.Is(err, errorDiskFull) || errors.Is(err, errorHandleDiskFull)):
 		return &Error{Code: "device_disk_full", Err: err}
 	}
+
 	return &Error{Code: "save_failed", Err: err}
 }
 
@@ -70,14 +71,17 @@ func (s *Server) Download(ctx context.Context, request protocol.Request[protocol
 	if err != nil {
 		return err
 	}
+
 	resp, err := s.transferClient.Do(req)
 	if err != nil {
 		return wrapTransportError(ctx, err)
 	}
 	defer func() { _ = resp.Body.Close() }() // read-only
+
 	if resp.StatusCode != httpmsg.StatusOK {
 		return errorFromResponse(resp)
 	}
+
 	n, err := io.Copy(fileWriter{w}, resp.Body)
 	if err == nil && resp.ContentLength >= 0 && n != resp.ContentLength {
 		err = io.ErrUnexpectedEOF
@@ -85,5 +89,6 @@ func (s *Server) Download(ctx context.Context, request protocol.Request[protocol
 	if err != nil {
 		return wrapTransportError(ctx, err)
 	}
+
 	return nil
 }

@@ -86,6 +86,7 @@ func CodeOf(err error) string {
 	case errors.Is(err, context.Canceled):
 		return "canceled"
 	}
+
 	return CodeOther
 }
 
@@ -103,6 +104,7 @@ func wrapTransportError(ctx context.Context, err error) error {
 	case ctx.Err() != nil && errors.Is(ctx.Err(), context.Canceled):
 		return ctx.Err()
 	}
+
 	return &Error{Code: CodeNetwork, Err: err}
 }
 
@@ -116,5 +118,6 @@ func closeCodeError(code int) *Error {
 	case protocol.CloseInvalidMessage:
 		return &Error{Code: CodeBadResponse, Detail: "the server did not understand this device"}
 	}
+
 	return &Error{Code: CodeOther, Detail: fmt.Sprintf("closed with code %d", code)}
 }

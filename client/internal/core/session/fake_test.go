@@ -66,6 +66,7 @@ func newFakeServer(pageCounts ...int) *fakeServer {
 		testUser: {ID: testUser, Kind: roster.KindPerson, Name: "Lưu Thị Hoài Ngân"},
 		"van":    {ID: "van", Kind: roster.KindPerson, Name: "Trần Thu Vân", Admin: true},
 	}
+
 	f := &fakeServer{
 		epoch:           "e1",
 		roomID:          testRoomID,
@@ -73,6 +74,7 @@ func newFakeServer(pageCounts ...int) *fakeServer {
 		roster:          roster.State{Name: "Phòng 1", People: people},
 		bodyOverrides:   map[string][]byte{},
 	}
+
 	van := meeting.Actor{Person: "van", IsRoomSecretary: true}
 	f.execute(van, meeting.Create{
 		Description: meeting.Description{Title: "Họp"},
@@ -81,6 +83,7 @@ func newFakeServer(pageCounts ...int) *fakeServer {
 	f.execute(van, meeting.SetParticipant{
 		Participant: meeting.Participant{Person: testUser, Name: "Lưu Thị Hoài Ngân", Roles: []meeting.Role{meeting.Chair}},
 	})
+
 	for i, pages := range pageCounts {
 		item := meeting.ItemID(fmt.Sprint("item-", i+1))
 		f.execute(van, meeting.AddItem{ID: item, Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Mục"}})
@@ -94,6 +97,7 @@ func newFakeServer(pageCounts ...int) *fakeServer {
 			Bytes:    1,
 		})
 	}
+
 	f.execute(van, meeting.Publish{})
 	return f
 }
@@ -112,10 +116,12 @@ func (f *fakeServer) executeLocked(a meeting.Actor, c meeting.Command) []meeting
 	if err != nil {
 		panic(fmt.Sprintf("%s: %v", c.Kind(), err))
 	}
+
 	for _, e := range events {
 		f.state = meeting.Apply(f.state, e)
 		f.lastSeqByStream[streamNameOfItem(e.Item)]++
 	}
+
 	return events
 }
 
@@ -130,6 +136,7 @@ func streamNameOfItem(item meeting.ItemID) string {
 func (f *fakeServer) dial(context.Context) (Socket, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
+
 	f.dialTimes = append(f.dialTimes, time.Now())
 	if f.dialErr != nil {
 		return nil, f.dialErr
@@ -137,6 +144,7 @@ func (f *fakeServer) dial(context.Context) (Socket, error) {
 	if f.unreachable {
 		return nil, &Error{Code: CodeNetwork, Err: errors.New("no route")}
 	}
+
 	s := &fakeSocket{server: f, toClient: make(chan []byte, 4*replica.MaxPendingCommands), done: make(chan struct{})}
 	f.sockets = append(f.sockets, s)
 	return s, nil
@@ -231,12 +239,15 @@ func (s *fakeSocket) Write(data []byte) error {
 		return s.err
 	default:
 	}
+
 	var m protocol.Message
 	if err := json.Unmarshal(data, &m); err != nil {
 		return err
 	}
+
 	s.server.mu.Lock()
 	defer s.server.mu.Unlock()
+
 	s.server.receive(s, m)
 	return nil
 }
@@ -291,9 +302,11 @@ func (f *fakeServer) answerSubscriptions(s *fakeSocket, subscriptions []protocol
 		default:
 			out.Snapshot, err = f.state.Snapshot(meeting.ItemStream(name.Item))
 		}
+
 		if err != nil {
 			panic(err)
 		}
+
 		s.sendToClient(out)
 	}
 }
@@ -306,10 +319,12 @@ func (f *fakeServer) handleCommand(m protocol.Message) {
 		f.broadcast(protocol.Message{Type: protocol.TypeCommandRefused, Command: m.Command, Code: f.errorCodeForAllCommands})
 		return
 	}
+
 	c, err := meeting.DecodeCommand(m.Body)
 	if err != nil {
 		panic(err)
 	}
+
 	at := f.broadcastEvents(f.executeLocked(meeting.Actor{Person: testUser}, c), string(testUser), m.Command)
 	f.broadcast(protocol.Message{Type: protocol.TypeCommandDone, Command: m.Command, PositionsAfterCommand: at})
 }
@@ -326,16 +341,20 @@ func (f *fakeServer) broadcastEvents(events []meeting.Event, actor, commandID st
 		name := streamNameOfItem(e.Item)
 		first[name]++
 	}
+
 	for name, n := range first {
 		first[name] = f.lastSeqByStream[name] - n
 	}
+
 	for _, e := range events {
 		name := streamNameOfItem(e.Item)
 		first[name]++
+
 		body, err := meeting.EncodeBody(e.Body)
 		if err != nil {
 			panic(err)
 		}
+
 		f.broadcast(protocol.Message{
 			Type:    protocol.TypeEvent,
 			Stream:  name,
@@ -346,8 +365,10 @@ func (f *fakeServer) broadcastEvents(events []meeting.Event, actor, commandID st
 			Command: commandID,
 			Body:    body,
 		})
+
 		positions = append(positions, protocol.Position{Stream: name, Epoch: f.epoch, Seq: first[name]})
 	}
+
 	return positions
 }
 
@@ -367,11 +388,14 @@ func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
 			return nil, r.Context().Err()
 		}
 	}
+
 	f.mu.Lock()
 	defer f.mu.Unlock()
+
 	if f.unreachable {
 		return nil, errors.New("no route")
 	}
+
 	path := strings.TrimPrefix(r.URL.RequestURI(), "/v1/meetings/"+testMeetingID+"/items/")
 	var body []byte
 	status := http.StatusOK
@@ -423,6 +447,7 @@ func (f *fakeServer) RoundTrip(r *http.Request) (*http.Response, error) {
 	default:
 		status = http.StatusNotFound
 	}
+
 	return &http.Response{StatusCode: status, Header: http.Header{}, Body: io.NopCloser(bytes.NewReader(body)), Request: r}, nil
 }
 
@@ -438,6 +463,7 @@ func (f *fakeServer) documentInfo(path string) []byte {
 			}
 		}
 	}
+
 	return []byte("{}")
 }
 
@@ -474,5 +500,6 @@ func startSessionWith(t *testing.T, f *fakeServer, o Options) *Session {
 	o.Dial = f.dial
 	s := Start(o)
 	t.Cleanup(s.Close)
+
 	return s
 }

@@ -80,11 +80,13 @@ func documentInfoPart(r DocumentRef) documentPart {
 		if info.Pages < 1 || len(info.Sizes) != info.Pages {
 			return fmt.Errorf("%d pages with %d sizes", info.Pages, len(info.Sizes))
 		}
+
 		for _, size := range info.Sizes {
 			if !(size[0] > 0 && size[1] > 0) {
 				return fmt.Errorf("invalid page size %v (points)", size)
 			}
 		}
+
 		return nil
 	}}
 }
@@ -153,12 +155,14 @@ func (s *Session) CachedDocumentInfo(r DocumentRef) (info protocol.DocumentInfo,
 	if !ok {
 		return info, false
 	}
+
 	ok = documentInfoPart(r).validate(data) == nil && json.Unmarshal(data, &info) == nil
 	if info.Provisional {
 		s.mu.Lock()
 		defer s.mu.Unlock()
 		s.trackProvisionalPart(documentInfoPart(r))
 	}
+
 	return info, ok
 }
 
@@ -255,12 +259,14 @@ func (s *Session) loadDocumentPart(ctx context.Context, p documentPart) ([]byte,
 	if data, ok := s.readDocumentPartOfCurrentRenderer(p); ok {
 		return data, nil
 	}
+
 	data, err := s.downloadAndPausePrefetching(ctx, p)
 	if err != nil && ctx.Err() == nil {
 		if old, ok := s.readCachedDocumentPart(p); ok {
 			return old, nil
 		}
 	}
+
 	return data, err
 }
 
@@ -271,6 +277,7 @@ func (s *Session) downloadAndPausePrefetching(ctx context.Context, p documentPar
 		s.mu.Unlock()
 		return nil, &Error{Code: CodeNotCached, Detail: p.cacheBaseName}
 	}
+
 	s.documentDownloads.foregroundFetchCount++
 	s.mu.Unlock()
 	defer func() {
@@ -279,6 +286,7 @@ func (s *Session) downloadAndPausePrefetching(ctx context.Context, p documentPar
 		s.mu.Unlock()
 		trySignal(s.wakePrefetchLoop)
 	}()
+
 	return s.downloadDocumentPart(ctx, p)
 }
 
@@ -287,14 +295,17 @@ func (s *Session) downloadDocumentPart(ctx context.Context, p documentPart) ([]b
 	p.rules = s.rulesOf(p.ref.Hash)
 	key := p.rules.cacheKey(p.key()) // a download under earlier rules is not shared
 	s.mu.Lock()
+
 	if s.ctx.Err() != nil {
 		s.mu.Unlock()
 		return nil, s.ctx.Err()
 	}
+
 	if s.isErased(p.ref.Hash) {
 		s.mu.Unlock()
 		return nil, &Error{Code: CodeErased}
 	}
+
 	f, ok := s.documentDownloads.runningFetchByKey[key]
 	if !ok {
 		f = &inflightFetch{done: make(chan struct{})}
@@ -303,6 +314,7 @@ func (s *Session) downloadDocumentPart(ctx context.Context, p documentPart) ([]b
 		s.documentDownloads.runningFetchByKey[key] = f
 		s.wg.Go(func() { s.runFetch(fetchCtx, key, f, p) })
 	}
+
 	f.waiterCount++
 	s.mu.Unlock()
 	select {
@@ -310,6 +322,7 @@ func (s *Session) downloadDocumentPart(ctx context.Context, p documentPart) ([]b
 		return f.data, f.err
 	case <-ctx.Done():
 	}
+
 	s.mu.Lock()
 	f.waiterCount--
 	if f.waiterCount == 0 {
@@ -319,22 +332,26 @@ func (s *Session) downloadDocumentPart(ctx context.Context, p documentPart) ([]b
 		}
 	}
 	s.mu.Unlock()
+
 	return nil, ctx.Err()
 }
 
 func (s *Session) runFetch(ctx context.Context, key string, f *inflightFetch, p documentPart) {
 	defer f.cancel()
+
 	renderVersion := s.rendererVersions.current.Load()
 	data, err := s.opt.Server.fetchRange(ctx, p.callFor(renderVersion), p.byteRange)
 	if CodeOf(err) == CodeNetwork && ctx.Err() == nil && s.isConnected() {
 		data, err = s.opt.Server.fetchRange(ctx, p.callFor(renderVersion), p.byteRange) // the connection was stale
 	}
+
 	if err == nil {
 		if bad := p.validate(data); bad != nil {
 			data = nil
 			err = &Error{Code: CodeBadResponse, Detail: p.cacheBaseName, Err: bad}
 		}
 	}
+
 	if err == nil && !p.rules.mustNotStore {
 		s.storeDocumentPart(p, renderVersion, data)
 	} else if CodeOf(err) == protocol.CodeSignInRequired {
@@ -342,9 +359,11 @@ func (s *Session) runFetch(ctx context.Context, key string, f *inflightFetch, p 
 	} else if CodeOf(err) == string(meeting.ConfidentialElsewhere) && p.key() == documentInfoPart(p.ref).key() {
 		s.withholdDocument(p.ref) // not for other parts: an anchor map is also refused because of the earlier version
 	}
+
 	s.mu.Lock()
 	f.data = data
 	f.err = err
+
 	if s.documentDownloads.runningFetchByKey[key] == f {
 		delete(s.documentDownloads.runningFetchByKey, key)
 	}

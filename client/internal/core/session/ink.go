@@ -79,11 +79,13 @@ func (s *Session) SubscribeLayer(meetingID string, layerID meeting.LayerID) {
 		if was == layerID && ok {
 			return
 		}
+
 		if ok {
 			delete(s.ink.subscribedLayerByMeeting, meetingID)
 			delete(s.ink.liveStrokesByStream, inkStreamName(meetingID, was))
 			e.add(s.replica.CloseLayer(meetingID, was))
 		}
+
 		if layerID != (meeting.LayerID{}) {
 			s.ink.subscribedLayerByMeeting[meetingID] = layerID
 			e.add(s.replica.OpenLayer(meetingID, layerID))
@@ -109,6 +111,7 @@ func (s *Session) SubmitInk(meetingID string, layerID meeting.LayerID, private b
 	if private {
 		stream = protocol.PrivateStream(meetingID)
 	}
+
 	var failure error
 	s.update(func(e *followUpActions) {
 		now := s.opt.Now()
@@ -121,6 +124,7 @@ func (s *Session) SubmitInk(meetingID string, layerID meeting.LayerID, private b
 			failure = s.enqueueCommand(e, meetingID, stream, c)
 		}
 	})
+
 	return failure
 }
 
@@ -142,6 +146,7 @@ func (s *Session) handleEnqueueResult(e *followUpActions, result replica.Effects
 	case err != nil:
 		return &Error{Code: protocol.CodeInvalid, Err: err}
 	}
+
 	s.cacheSaveState.markOutboxDirty()
 	e.add(result)
 	trySignal(s.wakePersistLoop)
@@ -153,13 +158,16 @@ func (s *Session) handleEnqueueResult(e *followUpActions, result replica.Effects
 func (s *Session) SendStrokeSegment(meetingID string, layerID meeting.LayerID, segment StrokeSegment) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if s.conn == nil || !s.replica.IsReady() || len(segment.Points) == 0 {
 		return
 	}
+
 	stream := inkStreamName(meetingID, layerID)
 	if !slices.Contains(s.ink.ownStrokeIDs, segment.Stroke.ID) {
 		s.ink.ownStrokeIDs = append(s.ink.ownStrokeIDs[max(0, len(s.ink.ownStrokeIDs)-maxRememberedOwnStrokeIDs+1):], segment.Stroke.ID)
 	}
+
 	out := s.ink.unsentSegmentByStream[stream]
 	if out != nil &&
 		out.Stroke.ID == segment.Stroke.ID &&
@@ -170,6 +178,7 @@ func (s *Session) SendStrokeSegment(meetingID string, layerID meeting.LayerID, s
 		segment.Points = slices.Clone(segment.Points)
 		s.ink.unsentSegmentByStream[stream] = &segment
 	}
+
 	trySignal(s.conn.messageQueued)
 }
 
@@ -179,6 +188,7 @@ func (s *Session) nextStrokeSegment() (stream string, p protocol.Presence, ok bo
 		n := min(len(out.Points), protocol.MaxLivePoints)
 		packed, err := ink.Pack(out.Points[:n], slices.ContainsFunc(out.Points[:n], func(p ink.Point) bool { return p.Pressure > 0 }))
 		o := out.Stroke
+
 		part := protocol.LiveStroke{
 			ID:              o.ID,
 			Page:            o.Page,
@@ -189,6 +199,7 @@ func (s *Session) nextStrokeSegment() (stream string, p protocol.Presence, ok bo
 			FirstPointIndex: out.FirstIndex,
 			PackedPoints:    packed,
 		}
+
 		out.FirstIndex = out.FirstIndex + n
 		out.Points = out.Points[n:]
 		if len(out.Points) == 0 {
@@ -197,8 +208,10 @@ func (s *Session) nextStrokeSegment() (stream string, p protocol.Presence, ok bo
 		if err != nil {
 			continue // off the page; others see the stroke once it is finished
 		}
+
 		return stream, protocol.Presence{Kind: protocol.PresenceKindLiveStrokes, Strokes: []protocol.LiveStroke{part}}, true
 	}
+
 	return "", p, false
 }
 
@@ -206,6 +219,7 @@ func (s *Session) nextStrokeSegment() (stream string, p protocol.Presence, ok bo
 func (s *Session) SendLaser(meetingID string, item meeting.ItemID, laser LaserPointer) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	s.sendPresence(protocol.ItemStream(meetingID, string(item)), protocol.Presence{
 		Kind:            protocol.PresenceKindLaserPointer,
 		Document:        string(laser.Page.Document),
@@ -225,6 +239,7 @@ func (s *Session) receiveStrokeSegments(stream string, segments []protocol.LiveS
 		if err != nil || slices.Contains(s.ink.ownStrokeIDs, p.ID) || p.FirstPointIndex < 0 {
 			continue
 		}
+
 		i := slices.IndexFunc(all, func(l LiveStroke) bool { return l.Stroke.ID == p.ID })
 		if i < 0 {
 			all = append(all, LiveStroke{Stroke: ink.Stroke{
@@ -238,6 +253,7 @@ func (s *Session) receiveStrokeSegments(stream string, segments []protocol.LiveS
 			}})
 			i = len(all) - 1
 		}
+
 		l := &all[i]
 		from := min(p.FirstPointIndex, len(l.Points)) // a segment may have been lost
 		if from < len(l.Points) {
@@ -246,8 +262,10 @@ func (s *Session) receiveStrokeSegments(stream string, segments []protocol.LiveS
 		if len(l.Points)+len(points) <= ink.MaxStrokePoints {
 			l.Points = append(l.Points, points...)
 		}
+
 		l.UpdatedAt = s.opt.Now()
 	}
+
 	s.ink.liveStrokesByStream[stream] = all[max(0, len(all)-maxLiveStrokes):]
 }
 
@@ -261,6 +279,7 @@ func (s *Session) pruneLiveStrokes() map[string][]LiveStroke {
 	for stream, all := range s.ink.liveStrokesByStream {
 		name, _ := protocol.ParseStream(stream)
 		layer, _ := s.replica.Layer(name.Meeting, name.Layer())
+
 		over := func(l LiveStroke) bool {
 			_, exists := layer.Stroke(l.Stroke.ID)
 			return exists || now.Sub(l.UpdatedAt) >= liveStrokeTimeout
@@ -268,12 +287,14 @@ func (s *Session) pruneLiveStrokes() map[string][]LiveStroke {
 		if slices.ContainsFunc(all, over) {
 			all = slices.DeleteFunc(slices.Clone(all), over)
 		}
+
 		if len(all) == 0 {
 			delete(s.ink.liveStrokesByStream, stream)
 		} else {
 			s.ink.liveStrokesByStream[stream] = all
 		}
 	}
+
 	out := make(map[string][]LiveStroke, len(s.ink.liveStrokesByStream))
 	for stream, all := range s.ink.liveStrokesByStream {
 		out[stream] = all
@@ -281,6 +302,7 @@ func (s *Session) pruneLiveStrokes() map[string][]LiveStroke {
 			s.schedulePruning(l.UpdatedAt.Add(liveStrokeTimeout).Sub(now))
 		}
 	}
+
 	return out
 }
 
@@ -290,6 +312,7 @@ func (s *Session) schedulePruning(delay time.Duration) {
 	if s.ink.isPruningScheduled {
 		return
 	}
+
 	s.ink.isPruningScheduled = true
 	time.AfterFunc(min(delay, liveStrokeTimeout), func() {
 		if s.ctx.Err() == nil {

@@ -14,10 +14,12 @@ func TestAbandonedStrokeDisappearsInAQuietMeeting(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		s := startSession(t, newFakeServer(1), cache.NewMemory(1<<20).Area("a"), nil)
 		synctest.Wait()
+
 		points, err := ink.Pack([]ink.Point{{X: 10, Y: 10}}, false)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		stream := protocol.InkStream(testMeetingID, "item-1", "doc")
 		for range 2 { // the second segment extends the stroke's life
 			s.update(func(*followUpActions) {
@@ -25,9 +27,11 @@ func TestAbandonedStrokeDisappearsInAQuietMeeting(t *testing.T) {
 			})
 			time.Sleep(liveStrokeTimeout - time.Second)
 		}
+
 		if len(s.View().LiveStrokes[stream]) != 1 {
 			t.Fatal("the stroke has disappeared too early")
 		}
+
 		time.Sleep(time.Second)
 		synctest.Wait()
 		if len(s.View().LiveStrokes) != 0 {

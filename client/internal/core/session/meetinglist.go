@@ -27,6 +27,7 @@ func (s *Session) meetingListLoop() {
 			}
 			continue
 		}
+
 		again = nil
 		if err := s.fetchMeetingList(s.ctx); err != nil && s.isConnected() {
 			again = time.After(meetingListRetryDelay)
@@ -51,10 +52,12 @@ func (s *Session) fetchMeetingList(ctx context.Context) error {
 		}
 		return err
 	}
+
 	exists := map[string]bool{}
 	for _, m := range slices.Concat(list.Meetings, list.NonMeetings) {
 		exists[m.ID] = true
 	}
+
 	s.meetingListFetchCount.Add(1)
 	s.update(func(e *followUpActions) {
 		s.recordLostMeetings(list)
@@ -73,6 +76,7 @@ func (s *Session) fetchMeetingList(ctx context.Context) error {
 		s.exportRequests = list.ExportRequests
 		s.roomRequests = list.RoomRequests
 		trySignal(s.wakePersistLoop)
+
 		for id := range s.knownMeetingIDs {
 			// Skip subscribed meetings here, because the server sends their changes through the subscription.
 			if !exists[id] && !s.subscribedMeetingIDs[id] {
@@ -82,9 +86,11 @@ func (s *Session) fetchMeetingList(ctx context.Context) error {
 			}
 		}
 	})
+
 	err = s.deleteRecalledFiles(ctx, list.Recalled) // first, because the checks take one request each
 	for r := range s.View().WithheldDocuments {
 		err = errors.Join(err, s.checkRulesOnce(ctx, r))
 	}
+
 	return err
 }

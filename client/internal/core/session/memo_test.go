@@ -22,10 +22,12 @@ func TestMemoisedResultsGoWithAccess(t *testing.T) {
 			constant.Get(s.View().Memo, "", 0)
 			return s.View().Memo.Builds()["constant"]
 		}
+
 		builds()
 		if err := s.Submit(testMeetingID, meeting.OpenSitting{}); err != nil || builds() != 1 {
 			t.Errorf("an ordinary command dropped the results, or failed: %v", err)
 		}
+
 		f.configure(func() {
 			f.broadcast(protocol.Message{
 				Type:   protocol.TypeStreamAccessLost,
@@ -33,6 +35,7 @@ func TestMemoisedResultsGoWithAccess(t *testing.T) {
 				Code:   protocol.CodeNotAllowed,
 			})
 		})
+
 		if builds() != 2 {
 			t.Error("the results are kept after the loss of access")
 		}

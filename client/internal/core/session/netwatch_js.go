@@ -25,19 +25,23 @@ func (s *Session) watchNetwork() {
 			}
 			return nil
 		})
+
 		target.Call("addEventListener", event, f)
 		return func() {
 			target.Call("removeEventListener", event, f)
 			f.Release()
 		}
 	}
+
 	for _, event := range []string{"online", "offline", "pageshow", "focus"} {
 		defer listen(js.Global(), event, event == "online")()
 	}
 	defer listen(js.Global().Get("document"), "visibilitychange", false)()
 	defer listen(js.Global().Get("document"), "resume", true)()
+
 	t := time.NewTicker(heartbeatInterval)
 	defer t.Stop()
+
 	now := func() time.Time { return time.Now().Round(0) } // wall clock, which advances during sleep
 	last := now()
 	for {
@@ -53,11 +57,13 @@ func (s *Session) watchNetwork() {
 			}
 			frozen = true
 		}
+
 		if frozen || now().Sub(last) >= suspendedPageThreshold {
 			s.Redial()
 		} else {
 			s.CheckConnection()
 		}
+
 		last = now()
 	}
 }

@@ -17,6 +17,7 @@ const addressPollInterval = time.Second
 func (s *Session) watchNetwork() {
 	t := time.NewTicker(addressPollInterval)
 	defer t.Stop()
+
 	before := localAddresses()
 	for {
 		select {

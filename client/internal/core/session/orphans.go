@@ -44,26 +44,32 @@ func (s *Session) orphanedOutboxLoop() {
 func (s *Session) claimOrphanedOutboxes() (found bool) {
 	s.claimMu.Lock()
 	defer s.claimMu.Unlock()
+
 	s.opt.UserCache.ReloadRecords()
 	for _, name := range s.opt.UserCache.RecordNames(OutboxRecordName) {
 		s.mu.Lock()
 		known := name == s.opt.OutboxName || s.cacheSaveState.adoptionStateByOutbox[name] != 0
 		s.mu.Unlock()
+
 		if known {
 			continue
 		}
+
 		now := outboxOwnerRunning
 		if s.opt.ClaimOutbox(s.ctx, name, false) {
 			now = outboxClaimed
 			found = true
 		}
+
 		s.mu.Lock()
 		s.cacheSaveState.adoptionStateByOutbox[name] = now
 		s.mu.Unlock()
+
 		if now == outboxOwnerRunning {
 			s.wg.Go(func() { s.awaitOutboxOwnerExit(name) })
 		}
 	}
+
 	return found
 }
 
@@ -73,14 +79,17 @@ func (s *Session) awaitOutboxOwnerExit(name string) {
 	if !s.opt.ClaimOutbox(s.ctx, name, true) {
 		return
 	}
+
 	s.opt.UserCache.ReloadRecords()
 	_, exists := s.opt.UserCache.LoadRecord(name)
 	s.mu.Lock()
+
 	s.cacheSaveState.adoptionStateByOutbox[name] = outboxAdoptionDone
 	if exists {
 		s.cacheSaveState.adoptionStateByOutbox[name] = outboxClaimed
 	}
 	s.mu.Unlock()
+
 	if exists {
 		s.Redial()
 	}
@@ -96,6 +105,7 @@ func (s *Session) importOutbox(name string) error {
 	if !ok {
 		return errNoOutbox
 	}
+
 	s.mu.Lock()
 	_, err := s.replica.ImportOutbox(data)
 	if err == nil {
@@ -106,9 +116,11 @@ func (s *Session) importOutbox(name string) error {
 		}
 	}
 	s.mu.Unlock()
+
 	if errors.Is(err, replica.ErrOtherRoom) {
 		_ = s.opt.UserCache.DeleteRecord(name)
 	}
+
 	return err
 }
 
@@ -125,13 +137,16 @@ func (s *Session) adoptOrphanedOutboxes() {
 		case errors.Is(err, replica.ErrOutboxFull):
 			now = outboxAdoptionDeferred
 		}
+
 		s.mu.Lock()
 		s.cacheSaveState.adoptionStateByOutbox[name] = now
 		s.mu.Unlock()
 	}
+
 	if !changed {
 		return
 	}
+
 	s.mu.Lock()
 	s.cacheSaveState.markOutboxDirty()
 	trySignal(s.wakePersistLoop)

@@ -35,6 +35,7 @@ func (l *fakeLocks) claim(ctx context.Context, name string, wait bool) bool {
 		if !held || !wait {
 			return !held
 		}
+
 		select {
 		case <-free:
 		case <-ctx.Done():
@@ -56,6 +57,7 @@ func (l *fakeLocks) openTab(t *testing.T, f *fakeServer, area *cache.Area, dial 
 	l.claim(t.Context(), "outbox/"+name, false)
 	server := NewServer("https://192.0.2.1:8443", keypin.New(keypin.Fingerprint{}))
 	server.client = &http.Client{Transport: f}
+
 	s := Start(Options{
 		Server:        server,
 		Me:            f.roster.People[testUser],
@@ -66,6 +68,7 @@ func (l *fakeLocks) openTab(t *testing.T, f *fakeServer, area *cache.Area, dial 
 		OutboxName:    "outbox/" + name,
 		ClaimOutbox:   l.claim,
 	})
+
 	t.Cleanup(s.Close)
 	s.SubscribeMeetings(testMeetingID)
 	synctest.Wait()
@@ -85,10 +88,12 @@ func outboxWith(t *testing.T, ids ...string) []byte {
 			t.Fatal(err)
 		}
 	}
+
 	data, err := left.ExportOutbox()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return data
 }
 
@@ -104,12 +109,14 @@ func TestCommandsOfClosedTabAreSentOnce(t *testing.T) {
 		f.configure(func() { f.unreachable = true })
 		f.dropConnections(0)
 		synctest.Wait()
+
 		for _, s := range []*Session{dead, alive} {
 			if err := s.Submit(testMeetingID, meeting.OpenSitting{}); err != nil {
 				t.Fatal(err)
 			}
 			synctest.Wait()
 		}
+
 		dead.Close()
 		l.release("outbox/dead") // as the browser does
 		one, two := open("one"), open("two")
@@ -117,10 +124,12 @@ func TestCommandsOfClosedTabAreSentOnce(t *testing.T) {
 		if n := one.View().PendingCommandCount + two.View().PendingCommandCount; n != 1 {
 			t.Errorf("%d commands were adopted while offline", n)
 		}
+
 		got := area.RecordNames(OutboxRecordName)
 		if len(got) != 2 || slices.Contains(got, "outbox/dead") || !slices.Contains(got, "outbox/alive") {
 			t.Errorf("saved after that: %v", got)
 		}
+
 		alive.Close() // closing must not send the other tab's commands
 		f.configure(func() { f.unreachable = false })
 		one.CheckConnection()
@@ -134,6 +143,7 @@ func TestCommandsOfClosedTabAreSentOnce(t *testing.T) {
 		if got := f.receivedCommands(); len(got) != 1 {
 			t.Errorf("%d commands were sent", len(got))
 		}
+
 		if got := area.RecordNames(OutboxRecordName); !slices.Equal(got, []string{"outbox/alive"}) {
 			t.Errorf("saved at the end: %v", got)
 		}
@@ -160,15 +170,18 @@ func TestCommandsOfClosedTabWaitWhileOutboxIsFull(t *testing.T) {
 		f := newFakeServer(2)
 		area := cache.NewMemory(8 << 20).Area("a")
 		l := fakeLocks{releaseSignalByName: map[string]chan struct{}{}}
+
 		var ids []string
 		for i := range replica.MaxPendingCommands {
 			ids = append(ids, fmt.Sprint("mine-", i))
 		}
+
 		for name, data := range map[string][]byte{"outbox/mine": outboxWith(t, ids...), "outbox/other": singleCommandOutbox(t)} {
 			if err := area.SaveRecord(name, data); err != nil {
 				t.Fatal(err)
 			}
 		}
+
 		s := l.openTab(t, f, area, f.dial, "mine")
 		time.Sleep(2 * stateSaveDelay)
 		synctest.Wait()
@@ -178,6 +191,7 @@ func TestCommandsOfClosedTabWaitWhileOutboxIsFull(t *testing.T) {
 		if got := area.RecordNames(OutboxRecordName); !slices.Contains(got, "outbox/other") {
 			t.Errorf("the outbox that did not fit was deleted; remaining: %v", got)
 		}
+
 		s.Redial()
 		time.Sleep(maxBackoff)
 		synctest.Wait()
@@ -212,25 +226,30 @@ func TestCommandsOfClosedTabAreSentWhenLockIsReleasedLate(t *testing.T) {
 		s := l.openTab(t, f, area, f.dial, "mine")
 		l.claim(t.Context(), "outbox/other", false)
 		l.claim(t.Context(), "outbox/idle", false)
+
 		for name, data := range map[string][]byte{"outbox/other": singleCommandOutbox(t), "outbox/idle": singleCommandOutbox(t)} {
 			if err := area.SaveRecord(name, data); err != nil {
 				t.Fatal(err)
 			}
 		}
+
 		s.CheckConnection()
 		synctest.Wait()
 		if n := len(f.receivedCommands()); n != 0 {
 			t.Errorf("%d commands of running tabs were sent", n)
 		}
+
 		before := f.dialCount()
 		if err := area.DeleteRecord("outbox/idle"); err != nil { // that tab has sent its commands
 			t.Fatal(err)
 		}
+
 		l.release("outbox/idle")
 		synctest.Wait()
 		if n := f.dialCount() - before; n != 0 {
 			t.Errorf("reconnected %d times needlessly", n)
 		}
+
 		l.release("outbox/other")
 		synctest.Wait()
 		assertSentOnce(t, f, area)
@@ -246,6 +265,7 @@ func TestCommandsOfTabClosedWhileConnectingAreSent(t *testing.T) {
 		if err := area.SaveRecord("outbox/other", singleCommandOutbox(t)); err != nil {
 			t.Fatal(err)
 		}
+
 		ended := false
 		l.openTab(t, f, area, func(context.Context) (Socket, error) {
 			socket, err := f.dial(context.Background()) // this dial can no longer be cancelled
@@ -256,6 +276,7 @@ func TestCommandsOfTabClosedWhileConnectingAreSent(t *testing.T) {
 			}
 			return socket, err
 		}, "mine")
+
 		time.Sleep(maxBackoff)
 		synctest.Wait()
 		assertSentOnce(t, f, area)
@@ -295,11 +316,13 @@ func submitAckedAndUnacked(t *testing.T, f *fakeServer, s *Session) {
 	if err := s.Submit(testMeetingID, meeting.OpenSitting{}); err != nil {
 		t.Fatal(err)
 	}
+
 	synctest.Wait()
 	f.configure(func() { f.ignoreCommands = true })
 	if err := s.Submit(testMeetingID, meeting.SetItemState{Item: "item-1", To: meeting.Running}); err != nil {
 		t.Fatal(err)
 	}
+
 	synctest.Wait()
 }
 
@@ -310,10 +333,12 @@ func TestAckedCommandSurvivesOfflineRestart(t *testing.T) {
 			if err := s.Submit(testMeetingID, meeting.OpenSitting{}); err != nil {
 				t.Fatal(err)
 			}
+
 			synctest.Wait()
 			if n := s.View().PendingCommandCount; n != 0 {
 				t.Fatalf("%d commands are pending", n)
 			}
+
 			time.Sleep(after)
 			f.configure(func() { f.unreachable = true })
 			next := l.openTab(t, f, area, f.dial, "next")
@@ -334,12 +359,14 @@ func TestAckedCommandSurvivesRestartWithPendingCommand(t *testing.T) {
 		if n := s.View().PendingCommandCount; n != 1 {
 			t.Fatalf("%d commands are pending", n)
 		}
+
 		f.configure(func() { f.unreachable = true })
 		before, _ := area.LoadRecord("outbox/mine")
 		next := l.openTab(t, f, area, f.dial, "next")
 		l.release("outbox/mine")
 		next.Redial()
 		synctest.Wait()
+
 		v := next.View()
 		if m := v.Meetings[testMeetingID]; m.Phase != meeting.Open {
 			t.Errorf("the acknowledged command is not shown: %q", m.Phase)
@@ -347,6 +374,7 @@ func TestAckedCommandSurvivesRestartWithPendingCommand(t *testing.T) {
 		if v.PendingCommandCount != 1 {
 			t.Errorf("%d commands are pending, want only the unanswered one", v.PendingCommandCount)
 		}
+
 		f.configure(func() { f.unreachable, f.ignoreCommands = false, false })
 		next.Redial()
 		time.Sleep(2 * stateSaveDelay)
@@ -393,6 +421,7 @@ func TestRefusedCommandIsRemovedImmediately(t *testing.T) {
 		if err := s.Submit(testMeetingID, meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)
 		}
+
 		synctest.Wait()
 		f.configure(func() { f.errorCodeForAllCommands = "" })
 		next := l.openTab(t, f, area, f.dial, "next")

@@ -46,6 +46,7 @@ func (s *Session) send(messages ...protocol.Message) {
 	if s.conn == nil || len(messages) == 0 {
 		return
 	}
+
 	for _, m := range messages {
 		out := queuedMessage{message: m}
 		if m.Type == protocol.TypeCommand {
@@ -53,6 +54,7 @@ func (s *Session) send(messages ...protocol.Message) {
 		}
 		s.conn.queue = append(s.conn.queue, out)
 	}
+
 	trySignal(s.conn.messageQueued)
 }
 
@@ -62,10 +64,12 @@ func (s *Session) sendPresence(stream string, p protocol.Presence) {
 	if s.conn == nil || !s.replica.IsReady() {
 		return
 	}
+
 	body, err := json.Marshal(p)
 	if err != nil {
 		return // NaN coordinates; nothing to show
 	}
+
 	m := protocol.Message{Type: protocol.TypePresence, Stream: stream, Body: body}
 	kind := func(o protocol.Message) bool {
 		var other protocol.Presence
@@ -90,14 +94,17 @@ func (s *Session) writeLoop(c *serverConnection) {
 			}
 			continue
 		}
+
 		data, err := json.Marshal(m)
 		if err == nil {
 			err = c.socket.Write(data)
 		}
+
 		if err != nil {
 			c.socket.Close() // the read loop handles the failure
 			return
 		}
+
 		if presence {
 			rest = time.After(presenceInterval)
 		}
@@ -121,11 +128,13 @@ func (c *serverConnection) startReplyTimer() {
 func (s *Session) nextOutgoingMessage(c *serverConnection, includePresence bool) (m protocol.Message, isPresence, ok bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if len(c.queue) > 0 && c.queue[0].outboxSeqToSaveBeforeSending <= s.cacheSaveState.savedOutboxSeq {
 		m = c.queue[0].message
 		c.queue = c.queue[1:]
 		return m, false, true
 	}
+
 	if includePresence {
 		if stream, p, ok := s.nextStrokeSegment(); ok {
 			if body, err := json.Marshal(p); err == nil {
@@ -133,6 +142,7 @@ func (s *Session) nextOutgoingMessage(c *serverConnection, includePresence bool)
 			}
 		}
 	}
+
 	// Send viewport and pointer updates only after all queued commands. Such an update refers to the page that an
 	// earlier command selected, and the server drops an update that arrives before that command.
 	if includePresence && len(c.presenceQueue) > 0 && len(c.queue) == 0 {
@@ -140,5 +150,6 @@ func (s *Session) nextOutgoingMessage(c *serverConnection, includePresence bool)
 		c.presenceQueue = c.presenceQueue[1:]
 		return m, true, true
 	}
+
 	return m, false, false
 }

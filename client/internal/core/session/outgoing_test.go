@@ -15,6 +15,7 @@ func TestPresenceIsSentAfterEarlierCommands(t *testing.T) {
 	if m, _, ok := s.nextOutgoingMessage(c, true); ok {
 		t.Fatalf("%s was sent before the command was saved", m.Type)
 	}
+
 	s.cacheSaveState.savedOutboxSeq = 1
 	for _, want := range []string{protocol.TypeCommand, protocol.TypePresence} {
 		if m, _, ok := s.nextOutgoingMessage(c, true); !ok || m.Type != want {

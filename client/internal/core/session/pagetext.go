@@ -58,6 +58,7 @@ func (s *Session) PageText(ctx context.Context, r DocumentRef, page int) (t prot
 	if data, isFinal := s.textInCachedRun(r, page, s.rendererVersions.current.Load()); isFinal && json.Unmarshal(data, &t) == nil {
 		return t, nil
 	}
+
 	data, err := s.loadDocumentPart(ctx, pageTextPart(r, page))
 	if err != nil {
 		var ok bool
@@ -65,6 +66,7 @@ func (s *Session) PageText(ctx context.Context, r DocumentRef, page int) (t prot
 			return t, err
 		}
 	}
+
 	err = s.decodeDocumentPart(pageTextPart(r, page), data, &t)
 	return t, err
 }
@@ -81,6 +83,7 @@ func (s *Session) CachedPageText(r DocumentRef, page int) ([]byte, bool) {
 	if data == nil {
 		data, _ = s.textInCachedRun(r, page, s.rendererVersions.previous.Load())
 	}
+
 	return data, data != nil
 }
 
@@ -88,14 +91,17 @@ func (s *Session) CachedPageText(r DocumentRef, page int) ([]byte, bool) {
 func (s *Session) textInCachedRun(r DocumentRef, page int, renderVersion int64) (data []byte, isFinal bool) {
 	part := textRunPart(r, textRunNumber(page))
 	run := s.cachedTextRun(part, renderVersion)
+
 	at := page - part.page
 	if at < 0 || at >= len(run) {
 		return nil, false
 	}
+
 	data, err := run[at].JSON()
 	if err != nil {
 		return nil, false
 	}
+
 	return data, !run[at].Pending
 }
 
@@ -116,12 +122,14 @@ func (s *Session) cachedTextRun(p documentPart, renderVersion int64) textrun.Run
 		if last := s.documentDownloads.lastTextRun.Load(); last != nil && last.document == document && last.name == name {
 			return last.pages
 		}
+
 		data, _ := s.opt.UserCache.GetDocumentPart(document, name)
 		if pages, err := textrun.Parse(data); err == nil {
 			s.documentDownloads.lastTextRun.Store(&openTextRun{document, name, pages})
 			return pages
 		}
 	}
+
 	return nil
 }
 

@@ -104,15 +104,18 @@ func (s *Session) loadFromCache() {
 		if !ok {
 			continue
 		}
+
 		if _, err := s.replica.Import(data); err != nil {
 			_ = s.opt.UserCache.DeleteRecord(name)
 			s.cacheSaveState.deferDocumentDeletion = true
 			continue
 		}
+
 		if id, ok := strings.CutPrefix(name, meetingRecordPrefix); ok {
 			s.knownMeetingIDs[id] = true
 		}
 	}
+
 	// other instances' outboxes are adopted before the first connection
 	s.cacheSaveState.hasFinishedCommands = s.importOutbox(s.opt.OutboxName) == nil
 	// The server sends these lists again, so an unreadable record does no harm.
@@ -120,11 +123,13 @@ func (s *Session) loadFromCache() {
 	s.opt.UserCache.LoadJSON(submissionsDueRecordName, &s.submissionsDue)
 	s.opt.UserCache.LoadJSON(nonMeetingsRecordName, &s.nonMeetings)
 	s.opt.UserCache.LoadJSON(otherRoomsRecordName, &s.otherRoomMeetings)
+
 	var saved savedRestoreReport
 	if s.opt.UserCache.LoadJSON(restoreReportRecordName, &saved) {
 		s.meetingListEpoch = saved.Epoch
 		s.restoreReport = saved.RestoreReport
 	}
+
 	s.opt.UserCache.LoadJSON(offlineFoldersRecordName, &s.offlineFolders) // if it is unreadable, the user can choose again
 	if data, ok := s.opt.UserCache.LoadRecord(rendererVersionRecordName); ok {
 		s.rendererVersions.restore(data)
@@ -151,6 +156,7 @@ func (s *Session) persistLoop() {
 			s.saveOutbox(true)
 			continue
 		}
+
 		s.saveOutbox(false)
 		s.mu.Lock()
 		urgent := s.cacheSaveState.saveImmediately
@@ -159,9 +165,11 @@ func (s *Session) persistLoop() {
 		s.cacheSaveState.deferDocumentDeletion = s.cacheSaveState.deferDocumentDeletion && s.connState != ConnLive
 		hold := s.cacheSaveState.deferDocumentDeletion
 		s.mu.Unlock()
+
 		if !hold {
 			s.pruneDocuments()
 		}
+
 		if urgent {
 			s.saveStates()
 			s.saveOutbox(true)
@@ -177,22 +185,27 @@ func (s *Session) saveOutbox(includeRemovals bool) {
 	s.mu.Lock()
 	n := s.cacheSaveState.outboxSeq
 	count := s.replica.PendingCount() + s.replica.CompletedCommandCount()
+
 	if n == s.cacheSaveState.savedOutboxSeq && !(includeRemovals && s.cacheSaveState.hasFinishedCommands) {
 		s.mu.Unlock()
 		return
 	}
+
 	s.cacheSaveState.hasFinishedCommands = s.replica.CompletedCommandCount() > 0 // removed once the states are saved
 	data, err := s.replica.ExportOutbox()
 	adopted := s.cacheSaveState.outboxNamesInState(outboxAdopted)
 	s.mu.Unlock()
+
 	if count == 0 {
 		err = s.opt.UserCache.DeleteRecord(s.opt.OutboxName)
 	} else if err == nil {
 		err = s.opt.UserCache.SaveRecord(s.opt.OutboxName, data)
 	}
+
 	if err == nil {
 		err = s.deleteAdoptedOutboxes(adopted)
 	}
+
 	s.mu.Lock()
 	if err == nil {
 		for _, name := range adopted {
@@ -201,11 +214,13 @@ func (s *Session) saveOutbox(includeRemovals bool) {
 	} else {
 		s.cacheSaveState.hasFinishedCommands = true // the saved outbox may be stale; retry on the next change
 	}
+
 	s.cacheSaveState.savedOutboxSeq = n
 	s.recordSaveResult(dataKindOutbox, err)
 	if s.conn != nil {
 		trySignal(s.conn.messageQueued)
 	}
+
 	again := s.cacheSaveState.outboxSeq != n
 	s.mu.Unlock()
 	if again {
@@ -226,11 +241,13 @@ func (s *Session) recordSaveResult(dataKind string, err error) {
 	if failure == s.cacheSaveState.saveFailedByDataKind[dataKind] {
 		return
 	}
+
 	if failure {
 		s.cacheSaveState.saveFailedByDataKind[dataKind] = true
 	} else {
 		delete(s.cacheSaveState.saveFailedByDataKind, dataKind)
 	}
+
 	s.rebuildView()
 	s.wg.Go(s.notifyChanged) // asynchronous, because the caller may hold other locks
 }
@@ -243,34 +260,42 @@ func (s *Session) saveStates() {
 	dirty := s.cacheSaveState.dirtyMeetings
 	listed := s.cacheSaveState.meetingListDirty
 	of := s.replica
+
 	for id := range dirty {
 		name, data, err := s.encodeStateRecord(id)
 		records[name] = data
 		errs = append(errs, err)
 	}
+
 	if s.cacheSaveState.meetingListDirty {
 		data, err := json.Marshal(s.meetingList)
 		records[meetingListRecordName] = data
+
 		records[submissionsDueRecordName] = nil
 		if len(s.submissionsDue) > 0 {
 			records[submissionsDueRecordName], _ = json.Marshal(s.submissionsDue) // only strings and times, so it cannot fail
 		}
+
 		records[nonMeetingsRecordName] = nil
 		if len(s.nonMeetings) > 0 {
 			records[nonMeetingsRecordName], _ = json.Marshal(s.nonMeetings)
 		}
+
 		records[otherRoomsRecordName] = nil
 		if len(s.otherRoomMeetings) > 0 {
 			records[otherRoomsRecordName], _ = json.Marshal(s.otherRoomMeetings)
 		}
+
 		before, bad := json.Marshal(savedRestoreReport{s.meetingListEpoch, s.restoreReport})
 		records[restoreReportRecordName] = before
 		errs = append(errs, err, bad)
 	}
+
 	s.cacheSaveState.dirtyMeetings = map[string]bool{}
 	s.cacheSaveState.meetingListDirty = false
 	settled := s.replica.CompletedCommandCount()
 	s.mu.Unlock()
+
 	for name, data := range records {
 		if data == nil {
 			errs = append(errs, s.opt.UserCache.DeleteRecord(name))
@@ -278,8 +303,10 @@ func (s *Session) saveStates() {
 			errs = append(errs, s.opt.UserCache.SaveRecord(name, data))
 		}
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if err := errors.Join(errs...); err == nil || errors.Is(err, cache.ErrNotRetained) {
 		if s.replica == of {
 			of.DiscardCompletedCommands(settled)
@@ -288,6 +315,7 @@ func (s *Session) saveStates() {
 		maps.Copy(s.cacheSaveState.dirtyMeetings, dirty)
 		s.cacheSaveState.meetingListDirty = s.cacheSaveState.meetingListDirty || listed
 	}
+
 	if len(records) > 0 {
 		s.recordSaveResult(dataKindMeetingStates, errors.Join(errs...))
 	}
@@ -311,8 +339,10 @@ func (s *Session) encodeStateRecord(meetingID string) (name string, data []byte,
 func (s *Session) resetReplica() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	s.replica.DiscardCompletedCommands(s.replica.CompletedCommandCount())
 	outbox, err := s.replica.ExportOutbox()
+
 	fresh := replica.New(replica.Options{Person: s.opt.Me.ID, Client: s.opt.DeviceID, Program: s.opt.ClientVersion})
 	if err == nil {
 		_, err = fresh.ImportOutbox(outbox)
@@ -320,17 +350,21 @@ func (s *Session) resetReplica() {
 	if err != nil {
 		return
 	}
+
 	s.replica = fresh
 	for id := range s.subscribedMeetingIDs {
 		fresh.OpenMeeting(id)
 		fresh.OpenNotes(id)
 	}
+
 	for id, layerID := range s.ink.subscribedLayerByMeeting {
 		fresh.OpenLayer(id, layerID)
 	}
+
 	if s.tasksSubscribed {
 		fresh.OpenTasks()
 	}
+
 	s.rebuildView()
 }
 
@@ -347,10 +381,12 @@ func (s *Session) documentsToRetain() (docs documentHashes) {
 				docs.open = append(docs.open, hashes...)
 			}
 		}
+
 		if meeting.IsShelfID(id) {
 			docs.open = append(docs.open, fileHashes(s.prefetchedPartOfShelf(id), s.opt.Me.ID)...)
 		}
 	}
+
 	return docs
 }
 
@@ -363,11 +399,13 @@ func fileHashes(m meeting.State, who meeting.PersonID) (out []string) {
 			}
 		}
 	}
+
 	for _, v := range m.ReadableOfficialVersions(who) {
 		for _, f := range v.Files() {
 			out = append(out, f.Hash)
 		}
 	}
+
 	return out
 }
 
@@ -378,6 +416,7 @@ type documentHashes struct{ all, open []string }
 func (s *Session) pruneDocuments() {
 	s.pruneMu.Lock()
 	defer s.pruneMu.Unlock()
+
 	s.mu.Lock()
 	docs := s.documentsToRetain()
 	docs.all = slices.DeleteFunc(docs.all, s.isErased)
@@ -397,9 +436,11 @@ func (s *Session) cacheDocumentPart(p documentPart, renderVersion int64, data []
 		s.pruneDocuments()
 		err = s.opt.UserCache.PutDocumentPart(p.rules.cacheKey(p.ref.Hash), p.cacheName(renderVersion), data)
 	}
+
 	if before := s.rendererVersions.previous.Load(); err == nil && p.cacheName(before) != p.cacheName(renderVersion) {
 		// the part from the new renderer version replaces this one
 		_ = s.opt.UserCache.DeleteDocumentPart(p.rules.cacheKey(p.ref.Hash), p.cacheName(before))
 	}
+
 	return err
 }

@@ -34,6 +34,7 @@ func TestCompletedCommandStaysUntilStateIsSaved(t *testing.T) {
 		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(2 * stateSaveDelay)
 		synctest.Wait()
+
 		state := stateFile(t, dir)
 		if err := os.Remove(state); err != nil {
 			t.Fatal(err)
@@ -44,8 +45,10 @@ func TestCompletedCommandStaysUntilStateIsSaved(t *testing.T) {
 		if err := s.Submit(testMeetingID, meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)
 		}
+
 		time.Sleep(2 * stateSaveDelay)
 		synctest.Wait()
+
 		data, _ := area.LoadRecord(OutboxRecordName)
 		if !strings.Contains(string(data), "sitting.open") || s.View().PendingCommandCount != 0 || !s.View().CacheFailing {
 			t.Errorf("%d wait, unkept %v: %s", s.View().PendingCommandCount, s.View().CacheFailing, data)
@@ -56,11 +59,13 @@ func TestCompletedCommandStaysUntilStateIsSaved(t *testing.T) {
 		if err := s.Submit(testMeetingID, meeting.SetItemState{Item: "item-1", To: meeting.Running}); err != nil {
 			t.Fatal(err)
 		}
+
 		time.Sleep(2 * stateSaveDelay)
 		synctest.Wait()
 		if data, ok := area.LoadRecord(OutboxRecordName); ok || s.View().CacheFailing {
 			t.Errorf("unkept %v: %s", s.View().CacheFailing, data)
 		}
+
 		stateFile(t, dir)
 	})
 }

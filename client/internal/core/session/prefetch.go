@@ -63,10 +63,12 @@ func (f *documentDownloadState) markPrefetchAttempted(item prefetchItem) bool {
 	if at := (documentAndImageWidth{item.ref.Hash, item.width}); item.page > 0 && item.page == f.firstUntriedPage(item.ref, item.width) {
 		f.nextPageToPrefetch[at] = item.page + 1
 	}
+
 	key := item.key()
 	if f.prefetchAttemptedParts[key] {
 		return false
 	}
+
 	f.prefetchAttemptedParts[key] = true
 	return true
 }
@@ -119,6 +121,7 @@ func (w prefetchItem) toDocumentPart() documentPart {
 	if w.page == 0 {
 		return documentInfoPart(w.ref)
 	}
+
 	switch w.width {
 	case textRuns:
 		return textRunPart(w.ref, w.page)
@@ -127,6 +130,7 @@ func (w prefetchItem) toDocumentPart() documentPart {
 	case pdfCheck:
 		return pdfCheckPart(w.ref)
 	}
+
 	return pageImagePart(w.ref, w.page, w.width)
 }
 
@@ -144,6 +148,7 @@ func (s *Session) prefetchLoop() {
 			}
 		})
 	}
+
 	for {
 		select {
 		case <-s.ctx.Done():
@@ -151,9 +156,11 @@ func (s *Session) prefetchLoop() {
 		case <-s.wakePrefetchLoop:
 		case <-again:
 		}
+
 		again = nil
 		s.deleteRestrictedPDFs()
 		s.updateDownloadProgress()
+
 		if !s.prefetchUntilChange() {
 			again = time.After(prefetchRetryDelay)
 		}
@@ -175,11 +182,13 @@ func (s *Session) prefetchUntilChange() bool {
 			s.updateDownloadProgress()
 		}
 	}()
+
 	for batch := s.nextPrefetchBatch(); len(batch) > 0; batch = s.nextPrefetchBatch() {
 		for _, item := range batch {
 			if !s.claimPrefetch(item) {
 				continue
 			}
+
 			isProgressStale = true
 			if item.width == pdfCheck {
 				if len(postponed) > 0 || isTemporary(s.prefetch(item)) {
@@ -188,6 +197,7 @@ func (s *Session) prefetchUntilChange() bool {
 			} else if err := s.prefetch(item); err != nil && !s.shouldSkipFailedPrefetch(item, err) {
 				return false
 			}
+
 			if time.Since(shownAt) >= progressInterval {
 				s.updateDownloadProgress()
 				isProgressStale = false
@@ -195,6 +205,7 @@ func (s *Session) prefetchUntilChange() bool {
 			}
 		}
 	}
+
 	return len(postponed) == 0
 }
 
@@ -205,9 +216,11 @@ func (s *Session) prefetch(item prefetchItem) (err error) {
 	} else {
 		_, err = s.downloadDocumentPart(s.ctx, item.toDocumentPart())
 	}
+
 	if item.width == pdfChunks || item.width == pdfCheck {
 		s.recordPDFError(item.ref, err)
 	}
+
 	return err
 }
 
@@ -251,9 +264,11 @@ func (s *Session) mayPrefetch() bool {
 func (s *Session) nextPrefetchBatch() (batch []prefetchItem) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if !s.mayPrefetch() {
 		return nil
 	}
+
 	for w := range s.prefetchPlan() {
 		if s.documentDownloads.prefetchAttemptedParts[w.key()] {
 			s.documentDownloads.markPrefetchAttempted(w) // so that the next iteration starts after it
@@ -264,6 +279,7 @@ func (s *Session) nextPrefetchBatch() (batch []prefetchItem) {
 			}
 		}
 	}
+
 	return batch
 }
 
@@ -284,11 +300,13 @@ func (s *Session) hasPrefetchItem(w prefetchItem) bool {
 	if w.width > 0 {
 		return s.CachedImageWidth(w.ref, w.page) >= w.width
 	}
+
 	p := w.toDocumentPart()
 	if p.mayBeProvisional && s.isDocumentPartCached(p.provisionalCopy()) {
 		s.trackProvisionalPart(p)
 		return true
 	}
+
 	return s.isDocumentPartCached(p)
 }
 
@@ -301,9 +319,11 @@ func (s *Session) prefetchImageWidth() int {
 		w, h := s.opt.WindowSize()
 		f.needsWidthXL = f.needsWidthXL || min(max(w, h), min(w, h)*7/5) > protocol.WidthLarge*21/20
 	}
+
 	if f.needsWidthXL {
 		return protocol.WidthXL
 	}
+
 	return protocol.WidthLarge
 }
 
@@ -311,17 +331,20 @@ func (s *Session) prefetchImageWidth() int {
 func (s *Session) updateDownloadProgress() {
 	s.mu.Lock()
 	fresh := map[string]DownloadProgress{}
+
 	evictions := s.opt.UserCache.EvictedPageCount()
 	if evictions != s.documentDownloads.lastEvictionCount {
 		clear(s.documentDownloads.cachedPagesByHash)
 		s.documentDownloads.lastEvictionCount = evictions
 	}
+
 	for w := range documentsByPriority(s.prefetchLookup(), s.opt.Me.ID, s.subscribedMeetingIDs) {
 		hash := w.ref.Hash
 		pages := w.page
 		if s.isErased(hash) || s.rulesOf(hash).mustNotStore || s.withheldDocuments[w.ref] {
 			continue
 		}
+
 		have, counted := s.documentDownloads.cachedPagesByHash[hash]
 		if !counted {
 			have = map[int]bool{}
@@ -332,21 +355,25 @@ func (s *Session) updateDownloadProgress() {
 			}
 			s.documentDownloads.cachedPagesByHash[hash] = have
 		}
+
 		wasComplete := counted && s.documentDownloads.progressByHash[hash].IsComplete()
 		fresh[hash] = DownloadProgress{CachedPages: max(min(len(have), pages), s.pdfProgress(w.ref, wasComplete)), TotalPages: pages}
 	}
+
 	for hash := range s.documentDownloads.cachedPagesByHash {
 		if _, ok := fresh[hash]; !ok {
 			s.documentDownloads.removeDocument(hash)
 			s.closePDFs()
 		}
 	}
+
 	changed := !maps.Equal(fresh, s.documentDownloads.progressByHash)
 	if changed {
 		s.documentDownloads.progressByHash = fresh
 		s.rebuildView()
 	}
 	s.mu.Unlock()
+
 	if changed {
 		s.notifyChanged()
 	}

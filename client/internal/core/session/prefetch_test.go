@@ -32,6 +32,7 @@ func TestPrefetchStartsWithPresentedPage(t *testing.T) {
 		time.Sleep(time.Minute)
 		paths := f.requestedDocumentPaths()
 		at := "item-2/documents/" + fakeHash(2)
+
 		first := []string{
 			at + "/info",
 			at + "/pages/3?width=800",
@@ -43,6 +44,7 @@ func TestPrefetchStartsWithPresentedPage(t *testing.T) {
 		if len(paths) < len(first) || !slices.Equal(paths[:len(first)], first) {
 			t.Errorf("fetched first:\n%v\nwant\n%v", paths[:min(len(paths), 8)], first)
 		}
+
 		other := slices.IndexFunc(paths, func(p string) bool { return p == "item-1/documents/"+fakeHash(1)+"/pages/1?width=1600" })
 		last := slices.Index(paths, at+"/pages/1?width=1600")
 		if other < last || last < 0 {
@@ -51,6 +53,7 @@ func TestPrefetchStartsWithPresentedPage(t *testing.T) {
 		if want := 2 + 1 + (2 + 4); len(paths) != want {
 			t.Errorf("%d fetches, want %d: each page in one width, and a preview of the presented page", len(paths), want)
 		}
+
 		v := s.View()
 		if v.DownloadProgressByHash[fakeHash(1)] != (DownloadProgress{2, 2}) ||
 			v.DownloadProgressByHash[fakeHash(2)] != (DownloadProgress{4, 4}) {
@@ -102,19 +105,23 @@ func TestPrefetchResumesAfterReconnect(t *testing.T) {
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(time.Minute)
+
 		_, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}, 1, 800)
 		if CodeOf(err) != CodeNotCached {
 			t.Errorf("without a network: %v", err)
 		}
+
 		f.configure(func() { f.unreachable = false })
 		time.Sleep(time.Minute)
 		if got := s.View().DownloadProgressByHash[fakeHash(1)]; got != (DownloadProgress{2, 3}) {
 			t.Errorf("with one corrupt page: %v", got)
 		}
+
 		data, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}, 2, 800)
 		if err != nil || len(data) == 0 {
 			t.Errorf("requested again: %v", err)
 		}
+
 		synctest.Wait()
 		if got := s.View().DownloadProgressByHash[fakeHash(1)]; !got.IsComplete() {
 			t.Errorf("then: %v", got)
@@ -134,6 +141,7 @@ func TestOfflineStartCountsCachedPages(t *testing.T) {
 		s = startSession(t, f, area, nil)
 		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(time.Minute)
+
 		got := s.View().DownloadProgressByHash
 		if got[fakeHash(1)] != (DownloadProgress{2, 2}) || got[fakeHash(2)] != (DownloadProgress{3, 3}) {
 			t.Errorf("on the device: %v", got)
@@ -151,6 +159,7 @@ func TestRevokedDocumentsAreDeleted(t *testing.T) {
 		if !area.HasDocumentPart(fakeHash(1), pageImageCacheName(1, 1600)) {
 			t.Fatal("not prefetched")
 		}
+
 		f.executeAsSecretary(meeting.SetAudience{ID: "item-1", Restricted: true})
 		synctest.Wait()
 		if area.HasDocumentPart(fakeHash(1), pageImageCacheName(1, 1600)) || area.HasDocumentPart(fakeHash(1), "info") {
@@ -159,10 +168,12 @@ func TestRevokedDocumentsAreDeleted(t *testing.T) {
 		if !area.HasDocumentPart(fakeHash(2), pageImageCacheName(1, 1600)) {
 			t.Error("the other one is gone too")
 		}
+
 		saved, _ := area.LoadRecord(meetingRecordPrefix + testMeetingID)
 		if len(saved) == 0 || strings.Contains(string(saved), fakeHash(1)) {
 			t.Errorf("the cached meeting of %d bytes still names the document", len(saved))
 		}
+
 		s.Close()
 
 		// Restrict the other item while the device is offline.
@@ -199,6 +210,7 @@ func TestSharedDownloadIsCancelledWhenLastCallerLeaves(t *testing.T) {
 		if err := <-impatient; CodeOf(err) != "canceled" {
 			t.Errorf("the cancelled caller got %v", err)
 		}
+
 		close(f.unblockPageResponses)
 		if err := <-slow; err != nil {
 			t.Errorf("who waited: %v", err)
@@ -226,10 +238,12 @@ func TestPrefetchPausesForForegroundFetch(t *testing.T) {
 		if got := f.requestedDocumentPaths(); len(got) != 0 {
 			t.Errorf("prefetched meanwhile: %v", got)
 		}
+
 		close(f.unblockPageResponses)
 		if err := <-done; err != nil {
 			t.Fatal(err)
 		}
+
 		time.Sleep(time.Second)
 		if got := s.View().DownloadProgressByHash[fakeHash(1)]; !got.IsComplete() {
 			t.Errorf("afterwards: %v", got)
@@ -245,6 +259,7 @@ func TestPrefetchVisitsEachPageOnce(t *testing.T) {
 	ref := DocumentRef{Meeting: "m", Item: "i", Hash: fakeHash(1)}
 	looked := 0
 	got := []int{}
+
 	next := func() (prefetchItem, bool) {
 		var found prefetchItem
 		ok := false
@@ -256,16 +271,19 @@ func TestPrefetchVisitsEachPageOnce(t *testing.T) {
 		})
 		return found, ok
 	}
+
 	f.markPrefetchAttempted(prefetchItem{ref: ref, page: 7, width: 800}) // near the presented page
 	for w, ok := next(); ok; w, ok = next() {
 		got = append(got, w.page)
 	}
+
 	if len(got) != pages || slices.Contains(got, 7) || !slices.IsSorted(got) { // with the document's info
 		t.Errorf("%d parts were tried, page 7 twice: %t", len(got), slices.Contains(got, 7))
 	}
 	if looked > 3*pages {
 		t.Errorf("visited %d parts for %d", looked, pages)
 	}
+
 	f.unmarkPrefetchAttempted(prefetchItem{ref: ref, page: 9, width: 800})
 	f.unmarkPrefetchAttempted(prefetchItem{ref: ref, page: 4, width: 800})
 	if w, ok := next(); !ok || w.page != 4 {
@@ -277,6 +295,7 @@ func TestPrefetchVisitsEachPageOnce(t *testing.T) {
 	if w, ok := next(); ok {
 		t.Errorf("and page %d", w.page)
 	}
+
 	f.resetPrefetchAttempts()
 	if w, ok := next(); !ok || w.page != 0 {
 		t.Errorf("afresh: page %d, %t", w.page, ok)
@@ -291,6 +310,7 @@ func TestPageDownloadedRightAfterRendererVersionChange(t *testing.T) {
 	if f.cachedPagesByHash["a"] != nil {
 		t.Error("the recount is skipped")
 	}
+
 	f.cachedPagesByHash["a"] = map[int]bool{}
 	f.recordCachedPage("a", pageImageCacheName(1, protocol.WidthSmall))
 	if !f.cachedPagesByHash["a"][1] {
@@ -311,16 +331,20 @@ func TestPrefetchWorkDoesNotGrowWithThePages(t *testing.T) {
 					return 800, 600
 				},
 			})
+
 			s.SubscribeMeetings(testMeetingID)
 			time.Sleep(time.Minute)
 			if got := s.View().DownloadProgressByHash[fakeHash(2)]; !got.IsComplete() {
 				t.Errorf("progress: %v", got)
 			}
+
 			notifications = changes.Load()
 			walks = plans.Load()
 		})
+
 		return notifications, walks
 	}
+
 	fewNotifications, fewWalks := count(2)
 	if notifications, walks := count(200); notifications > fewNotifications+20 || walks > fewWalks+20 {
 		t.Errorf("400 pages: %d notifications and %d walks; 4 pages: %d and %d", notifications, walks, fewNotifications, fewWalks)

@@ -27,15 +27,18 @@ func meetingsByPriority(lookup meetingLookup, subscribed map[string]bool) []stri
 		}
 		return 1
 	}
+
 	ids := make([]string, 0, len(subscribed))
 	for id := range subscribed {
 		ids = append(ids, id)
 	}
+
 	slices.SortStableFunc(ids, func(a, b string) int {
 		x, _ := lookup(a)
 		y, _ := lookup(b)
 		return cmp.Or(cmp.Compare(rank(a), rank(b)), x.Starts.Compare(y.Starts), cmp.Compare(a, b))
 	})
+
 	return ids
 }
 
@@ -59,6 +62,7 @@ func documentsByPriority(lookup meetingLookup, me meeting.PersonID, subscribed m
 			if ref, _, pages, ok := presentedPage(id, m); ok && !yield(prefetchItem{ref: ref, page: pages}) {
 				return
 			}
+
 			for _, item := range itemsByPriority(m) {
 				for _, d := range m.Contents[item].Documents {
 					v := d.LatestVersion()
@@ -67,6 +71,7 @@ func documentsByPriority(lookup meetingLookup, me meeting.PersonID, subscribed m
 					}
 				}
 			}
+
 			if !yieldOfficialDocuments(id, m, me, yield) {
 				return
 			}
@@ -109,6 +114,7 @@ func (s *Session) prefetchPlan() iter.Seq[prefetchItem] {
 	lookup := s.prefetchLookup()
 	subscribed := s.subscribedMeetingIDs
 	imageWidth := s.prefetchImageWidth()
+
 	return func(yield func(prefetchItem) bool) {
 		for _, id := range meetingsByPriority(lookup, subscribed) {
 			m, _ := lookup(id)
@@ -116,6 +122,7 @@ func (s *Session) prefetchPlan() iter.Seq[prefetchItem] {
 				return
 			}
 		}
+
 		documents := documentsByPriority(lookup, s.opt.Me.ID, subscribed)
 		yieldSeries := func(ref DocumentRef, count, width int) bool {
 			return yieldDocumentPages(ref, s.documentDownloads.firstUntriedPage(ref, width), count, width, yield)
@@ -126,9 +133,11 @@ func (s *Session) prefetchPlan() iter.Seq[prefetchItem] {
 				return
 			}
 		}
+
 		if !yieldAnchorMaps(lookup, subscribed, yield) {
 			return
 		}
+
 		for d := range documents {
 			if !yieldSeries(d.ref, textRunNumber(d.page), textRuns) {
 				return
@@ -158,6 +167,7 @@ func yieldAnchorMaps(lookup meetingLookup, subscribed map[string]bool, yield fun
 			}
 		}
 	}
+
 	return true
 }
 
@@ -166,6 +176,7 @@ func (s *Session) yieldPresentedPages(meetingID string, m meeting.State, width i
 	if !ok {
 		return true
 	}
+
 	v, asPDF := s.prefetchedPDF(ref)
 	needsImage := !asPDF ||
 		s.opt.PDFEngine.State() != pdfrender.Ready ||
@@ -176,11 +187,13 @@ func (s *Session) yieldPresentedPages(meetingID string, m meeting.State, width i
 	if asPDF {
 		return s.yieldPDF(ref, v, yield)
 	}
+
 	for _, near := range []int{page, page + 1, page - 1, page + 2} {
 		if near >= 1 && near <= pages && !yield(prefetchItem{ref: ref, page: near, width: width}) {
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -191,10 +204,12 @@ func yieldDocumentPages(ref DocumentRef, firstPage, pages, width int, yield func
 	if !yield(prefetchItem{ref: ref}) {
 		return false
 	}
+
 	for page := firstPage; page <= pages; page++ {
 		if !yield(prefetchItem{ref: ref, page: page, width: width}) {
 			return false
 		}
 	}
+
 	return true
 }

@@ -44,6 +44,7 @@ func (s *Session) trackProvisionalPart(p documentPart) {
 	if all[p.ref] == nil {
 		all[p.ref] = &provisionalDocument{partsByName: map[string]documentPart{}}
 	}
+
 	if d := all[p.ref]; !d.partsByName[p.cacheBaseName].mayBeProvisional {
 		d.partsByName[p.cacheBaseName] = p
 		d.isPaused = false
@@ -69,24 +70,29 @@ func (s *Session) storeDocumentPart(p documentPart, renderVersion int64, data []
 		s.trackProvisionalPart(p)
 		return
 	}
+
 	err := s.cacheDocumentPart(p, renderVersion, data)
 	s.onDocumentPartStored(p, err)
 	if !p.mayBeProvisional {
 		return
 	}
+
 	replaced := s.isDocumentPartCached(p.provisionalCopy())
 	if replaced && err == nil {
 		s.evictDocumentPart(p.provisionalCopy())
 	}
+
 	s.mu.Lock()
 	if d := s.documentDownloads.provisionalDocuments[p.ref]; d != nil && d.partsByName[p.cacheBaseName].mayBeProvisional {
 		delete(d.partsByName, p.cacheBaseName)
 		replaced = true
 	}
+
 	if replaced {
 		s.documentDownloads.replacedParts[p.key()] = true
 	}
 	s.mu.Unlock()
+
 	if replaced {
 		s.notifyChanged()
 	}
@@ -125,6 +131,7 @@ func (s *Session) recognitionLoop() {
 			return
 		case <-s.wakeRecognitionLoop:
 		}
+
 		for len(s.documentsToPoll()) > 0 {
 			select {
 			case <-s.ctx.Done():
@@ -143,6 +150,7 @@ func (s *Session) recognitionLoop() {
 func (s *Session) documentsToPoll() map[DocumentRef][]documentPart {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	out := map[DocumentRef][]documentPart{}
 	for ref, d := range s.documentDownloads.provisionalDocuments {
 		if len(d.partsByName) == 0 {
@@ -151,6 +159,7 @@ func (s *Session) documentsToPoll() map[DocumentRef][]documentPart {
 			out[ref] = slices.Collect(maps.Values(d.partsByName))
 		}
 	}
+
 	return out
 }
 
@@ -168,6 +177,7 @@ func (s *Session) replaceProvisionalParts(ref DocumentRef, parts []documentPart)
 			pollAgain = pollAgain || p.isProvisional(data) // an anchor map also waits for the earlier version
 		}
 	}
+
 	if pollAgain && err == nil || isTemporary(err) {
 		s.setRecognitionPaused(ref, false)
 	}

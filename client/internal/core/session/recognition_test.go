@@ -25,13 +25,16 @@ func (f *fakeServer) scanResponse(path string) []byte {
 	if strings.HasSuffix(path, "/recognition") {
 		return must(json.Marshal(f.recognition))
 	}
+
 	pagePath, kind := pathpkg.Split(path)
 	if kind != "text" && kind != "texts" {
 		return nil
 	}
+
 	first := must(strconv.Atoi(pathpkg.Base(pagePath)))
 	var info protocol.DocumentInfo
 	_ = json.Unmarshal(f.documentInfo(path), &info)
+
 	var run []byte
 	for page := first; page <= min(info.Pages, first+protocol.TextRunPages-1); page++ {
 		pending := slices.Contains(f.recognition.Pending, page)
@@ -45,6 +48,7 @@ func (f *fakeServer) scanResponse(path string) []byte {
 		_ = w.Close()
 		run = textrun.Page{Pending: pending, Gzip: packed.Bytes()}.AppendTo(run)
 	}
+
 	return run
 }
 
@@ -57,6 +61,7 @@ func TestTextIsPrefetchedInRunsAndReadOffline(t *testing.T) {
 		s := startSession(t, f, area, nil)
 		ref := DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}
 		s.SubscribeMeetings(testMeetingID)
+
 		readAll := func(when string) {
 			time.Sleep(time.Minute)
 			for page := 1; page <= pages; page++ {
@@ -65,10 +70,12 @@ func TestTextIsPrefetchedInRunsAndReadOffline(t *testing.T) {
 				}
 			}
 		}
+
 		readAll("online")
 		if n := strings.Count(strings.Join(f.requestedDocumentPaths(), " "), "/text"); n != 3+1 {
 			t.Errorf("%d requests for texts, want one per run", n)
 		}
+
 		f.configure(func() {
 			f.recognition = nil
 			f.rendererVersion = 2
@@ -82,6 +89,7 @@ func TestTextIsPrefetchedInRunsAndReadOffline(t *testing.T) {
 		if err := area.DeleteDocuments(ref.Hash); err != nil {
 			t.Fatal(err)
 		}
+
 		if _, ok := s.CachedPageText(ref, pages); ok {
 			t.Error("the run that was read last outlives its document")
 		}
@@ -94,6 +102,7 @@ func TestPendingTextIsReplacedInTheCache(t *testing.T) {
 		area := cache.NewMemory(1 << 20).Area("a")
 		ref := DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}
 		var s *Session
+
 		// step waits a minute, and checks which cached pages are recognised and how many texts were downloaded.
 		step := func(when string, progress protocol.Recognition, want string, wantDownloads int) (requests int) {
 			t.Helper()
@@ -101,10 +110,12 @@ func TestPendingTextIsReplacedInTheCache(t *testing.T) {
 				f.recognition = &progress
 				f.requestedPaths = nil
 			})
+
 			if s == nil {
 				s = startSession(t, f, area, nil)
 				s.SubscribeMeetings(testMeetingID)
 			}
+
 			time.Sleep(time.Minute + time.Second)
 			got := ""
 			for page := 1; page <= 3; page++ {
@@ -112,27 +123,33 @@ func TestPendingTextIsReplacedInTheCache(t *testing.T) {
 				got += map[bool]string{true: "r", false: "p"}[ok && strings.Contains(string(data), "recognized")] +
 					map[bool]string{false: "?"}[ok]
 			}
+
 			paths := f.requestedDocumentPaths()
 			if downloads := strings.Count(strings.Join(paths, " "), "/text"); got != want || downloads != wantDownloads {
 				t.Errorf("%s: pages %s after %d downloads, want %s after %d", when, got, downloads, want, wantDownloads)
 			}
+
 			return len(paths)
 		}
+
 		step("without Tesseract", protocol.Recognition{Pending: []int{1, 2, 3}}, "ppp", 1)
 		if n := step("later", protocol.Recognition{Pending: []int{1, 2, 3}}, "ppp", 0); n > 0 {
 			t.Errorf("%d requests to a server that recognises nothing", n)
 		}
+
 		f.dropConnections(0)
 		step("after the server restarted", protocol.Recognition{Pending: []int{1, 3}, Running: true}, "prp", 1)
 		step("while it runs", protocol.Recognition{Pending: []int{3}, Running: true}, "rrp", 1)
 		if !s.WasPageTextReplaced(ref, 1) || s.WasPageTextReplaced(ref, 3) {
 			t.Error("want the text of page 1 reported as replaced, and not that of page 3")
 		}
+
 		f.configure(func() { f.unreachable = true })
 		f.dropConnections(0)
 		if got, err := s.PageText(t.Context(), ref, 3); err != nil || !got.Pending {
 			t.Errorf("offline: %+v, %v", got, err)
 		}
+
 		s.Close()
 		s = nil
 		f.configure(func() { f.unreachable = false })
@@ -150,6 +167,7 @@ func TestProvisionalOutlineIsReplacedInTheCache(t *testing.T) {
 		f.recognition = &protocol.Recognition{Running: true}
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		s.SubscribeMeetings(testMeetingID)
+
 		for _, isRunning := range []bool{true, false} {
 			f.configure(func() { f.recognition.Running = isRunning })
 			time.Sleep(time.Minute + time.Second)

@@ -41,6 +41,7 @@ func (s *Session) updateRendererVersion(m protocol.Message) {
 	if m.Type != protocol.TypeWelcome || !s.rendererVersions.update(m.RenderVersion) {
 		return
 	}
+
 	err := s.opt.UserCache.SaveRecord(
 		rendererVersionRecordName,
 		fmt.Appendln(nil, s.rendererVersions.current.Load(), s.rendererVersions.previous.Load()),
@@ -48,6 +49,7 @@ func (s *Session) updateRendererVersion(m protocol.Message) {
 	s.mu.Lock()
 	s.recordSaveResult(rendererVersionRecordName, err)
 	clear(s.documentDownloads.cachedPagesByHash) // forces a recount
+
 	// Since the welcome message, prefetching may have found the parts of the previous version and skipped them.
 	s.documentDownloads.resetPrefetchAttempts()
 	s.mu.Unlock()
@@ -91,11 +93,13 @@ func (s *Session) readCachedDocumentPart(p documentPart) ([]byte, bool) {
 	if data, ok := s.readDocumentPartOfCurrentRenderer(p); ok {
 		return data, true
 	}
+
 	if p.mayBeProvisional {
 		if data, ok := s.readDocumentPartOfCurrentRenderer(p.provisionalCopy()); ok {
 			return data, true
 		}
 	}
+
 	return s.opt.UserCache.GetDocumentPart(s.cacheKey(p.ref.Hash), p.cacheName(s.rendererVersions.previous.Load()))
 }
 

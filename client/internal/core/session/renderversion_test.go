@@ -21,6 +21,7 @@ func TestPagesAreRefetchedForNewRendererVersion(t *testing.T) {
 		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(time.Minute)
 		ref := DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}
+
 		width := func(s *Session, when string, want int) {
 			t.Helper()
 			data, err := s.PageImage(t.Context(), ref, 1, 1600)
@@ -31,6 +32,7 @@ func TestPagesAreRefetchedForNewRendererVersion(t *testing.T) {
 				t.Errorf("%s: an image of %d pixels (%v), want %d", when, c.Width, err, want)
 			}
 		}
+
 		width(s, "at first", 40)
 		f.configure(func() {
 			f.unreachable = true
@@ -42,15 +44,18 @@ func TestPagesAreRefetchedForNewRendererVersion(t *testing.T) {
 		before := len(f.requestedDocumentPaths())
 		f.configure(func() { f.unreachable = false })
 		time.Sleep(time.Minute)
+
 		fetched := f.requestedDocumentPaths()[before:]
 		for _, path := range fetched {
 			if !strings.HasSuffix(path, "render_version=2") {
 				t.Errorf("asked for %s", path)
 			}
 		}
+
 		if len(fetched) != 1+2 {
 			t.Errorf("fetched anew: %v", fetched)
 		}
+
 		width(s, "then", 42)
 		if !s.View().DownloadProgressByHash[fakeHash(1)].IsComplete() {
 			t.Errorf("loading: %v", s.View().DownloadProgressByHash)

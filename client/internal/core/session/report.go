@@ -14,6 +14,7 @@ const minDeviceReportInterval = 10 * time.Second
 func (s *Session) deviceReportLoop() {
 	tick := time.NewTicker(minDeviceReportInterval)
 	defer tick.Stop()
+
 	var reported *protocol.DeviceReport // last report sent on this connection
 	var estimator downloadEstimator
 	for {
@@ -22,12 +23,14 @@ func (s *Session) deviceReportLoop() {
 			return
 		case <-tick.C:
 		}
+
 		r, pages, live := s.buildDeviceReport()
 		if !live {
 			reported = nil
 			estimator = downloadEstimator{}
 			continue
 		}
+
 		r.SecondsLeft = estimator.secondsLeft(pages)
 		if reported != nil && r == *reported {
 			continue
@@ -43,6 +46,7 @@ func (s *Session) deviceReportLoop() {
 func (s *Session) buildDeviceReport() (r protocol.DeviceReport, pages DownloadProgress, live bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	for _, l := range s.documentDownloads.progressByHash {
 		r.Documents++
 		pages.CachedPages = pages.CachedPages + l.CachedPages
@@ -51,6 +55,7 @@ func (s *Session) buildDeviceReport() (r protocol.DeviceReport, pages DownloadPr
 			r.Ready++
 		}
 	}
+
 	r.Full = len(s.cacheSaveState.saveFailedByDataKind) > 0
 	return r, pages, s.replica.IsReady()
 }
@@ -67,11 +72,13 @@ func (e *downloadEstimator) secondsLeft(now DownloadProgress) int {
 	if left <= 0 {
 		e.cachedPages = nil // idle time says nothing about the speed
 	}
+
 	e.cachedPages = append(e.cachedPages[max(len(e.cachedPages)+1-estimatorSamples, 0):], now.CachedPages)
 	gained := now.CachedPages - e.cachedPages[0]
 	if gained <= 0 {
 		return 0
 	}
+
 	seconds := (len(e.cachedPages) - 1) * int(minDeviceReportInterval/time.Second)
 	return (left*seconds + gained - 1) / gained
 }

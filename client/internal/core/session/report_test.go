@@ -19,6 +19,7 @@ func TestReportsDownloadProgress(t *testing.T) {
 		if got := f.deviceReports(); len(got) != 1 || got[0] != (protocol.DeviceReport{Documents: 2, Ready: 2}) {
 			t.Errorf("told %+v", got)
 		}
+
 		f.configure(func() { f.unreachable = true })
 		f.dropConnections(protocol.CloseServerRestart)
 		time.Sleep(time.Minute)

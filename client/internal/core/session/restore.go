@@ -43,11 +43,13 @@ func (s *Session) recordLostMeetings(current protocol.Meetings) {
 		for _, m := range slices.Concat(current.Meetings, current.NonMeetings) {
 			exists[m.ID] = true
 		}
+
 		for _, m := range slices.Concat(s.meetingList, s.nonMeetings) {
 			if !exists[m.ID] && slices.Contains(m.Roles, string(meeting.Secretary)) {
 				s.recordLostTitles(m.Title)
 			}
 		}
+
 		for id := range s.knownMeetingIDs {
 			// The meeting's state may already be gone, if the server denied its stream before the list arrived.
 			if written, _ := s.replica.Notes(id); !exists[id] && written.HasWriting() {
@@ -55,9 +57,11 @@ func (s *Session) recordLostMeetings(current protocol.Meetings) {
 			}
 		}
 	}
+
 	if s.meetingListEpoch != current.Epoch && !current.RestoredTo.IsZero() {
 		s.restoreReport.BackupAt = current.RestoredTo
 	}
+
 	s.meetingListEpoch = current.Epoch
 }
 
@@ -81,6 +85,7 @@ func (s *Session) resendLostNotes(e *followUpActions) {
 		if len(all) == 0 {
 			continue
 		}
+
 		stream := protocol.PrivateStream(id)
 		for _, c := range all {
 			to := stream
@@ -90,11 +95,13 @@ func (s *Session) resendLostNotes(e *followUpActions) {
 			if err := s.enqueueCommand(e, id, to, c); err != nil {
 				continue // it was valid before, so only another client version can reject it
 			}
+
 			if _, place := c.(meeting.SaveReadingPosition); !place {
 				s.restoreReport.ResentNoteCount++
 				s.cacheSaveState.meetingListDirty = true
 			}
 		}
+
 		if !slices.Contains(e.ChangedStreams, stream) {
 			e.ChangedStreams = append(e.ChangedStreams, stream) // save the remaining notes again
 		}

@@ -24,10 +24,12 @@ func (s *Session) scheduleRetry(code string) (changed bool) {
 	if code == "" || s.retry.scheduled {
 		return false
 	}
+
 	wait := min(minRetryDelay<<min(s.retry.attempts, 10), maxRetryDelay)
 	wait = wait/2 + rand.N(wait/2+1) //nolint:gosec // jitter, not security-sensitive
 	s.retry.scheduled = true
 	s.retry.attempts++
+
 	s.wg.Go(func() {
 		select {
 		case <-s.ctx.Done():
@@ -39,5 +41,6 @@ func (s *Session) scheduleRetry(code string) (changed bool) {
 			e.add(s.replica.Retry())
 		})
 	})
+
 	return s.retry.attempts == 1
 }

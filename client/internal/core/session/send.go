@@ -66,6 +66,7 @@ func CommandWithID(meetingID, id string, c meeting.Command) protocol.Call {
 func (s *Server) Send(ctx context.Context, call protocol.Call, reply any) error {
 	client := s.client
 	timeout := callTimeout
+
 	_, sendsFile := call.Body.(protocol.File)
 	if slices.Contains(slowCalls, call.Template) {
 		client = s.transferClient
@@ -73,17 +74,21 @@ func (s *Server) Send(ctx context.Context, call protocol.Call, reply any) error 
 	} else if _, getsFile := reply.(*protocol.File); sendsFile || getsFile {
 		timeout *= 2
 	}
+
 	reqCtx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
+
 	for tries := 0; ; tries++ {
 		r, err := s.newRequestWithBody(reqCtx, call)
 		if err != nil {
 			return err
 		}
+
 		resp, err := client.Do(r) //nolint:bodyclose // decodeResponse closes it
 		if err != nil {
 			return wrapTransportError(ctx, err)
 		}
+
 		err = decodeResponse(ctx, resp, reply)
 		e, _ := errors.AsType[*Error](err)
 		if tries >= maxCallRetries ||
@@ -93,6 +98,7 @@ func (s *Server) Send(ctx context.Context, call protocol.Call, reply any) error 
 			e.RetryAfter > maxCallRetryDelay {
 			return err
 		}
+
 		select {
 		case <-reqCtx.Done():
 			return err
@@ -105,6 +111,7 @@ func (s *Server) newRequestWithBody(ctx context.Context, call protocol.Call) (*h
 	if call.Body == nil {
 		return s.newRequest(ctx, call, nil)
 	}
+
 	contentType := "application/octet-stream"
 	file, isFile := call.Body.(protocol.File)
 	if !isFile {
@@ -115,10 +122,12 @@ func (s *Server) newRequestWithBody(ctx context.Context, call protocol.Call) (*h
 		contentType = "application/json"
 		file.Data = data
 	}
+
 	r, err := s.newRequest(ctx, call, bytes.NewReader(file.Data))
 	if err == nil {
 		r.Header.Set("Content-Type", contentType)
 	}
+
 	return r, err
 }
 
@@ -127,6 +136,7 @@ func (s *Server) newRequest(ctx context.Context, call protocol.Call, body io.Rea
 	if call.IsInvalid {
 		return nil, &Error{Code: protocol.CodeInvalid, Detail: call.Template.Pattern()}
 	}
+
 	r, err := httpmsg.NewRequestWithContext(ctx, call.Template.Method(), s.BaseURL()+call.Path, body)
 	if err != nil {
 		return nil, &Error{Code: CodeOther, Err: err}
@@ -134,6 +144,7 @@ func (s *Server) newRequest(ctx context.Context, call protocol.Call, body io.Rea
 	if token := s.Token(); token != "" {
 		r.Header.Set("Authorization", "Bearer "+token)
 	}
+
 	setPersonHeader(r, s.expectedPerson())
 	switch {
 	case call.Template == protocol.Template(protocol.SignIn):
@@ -141,17 +152,20 @@ func (s *Server) newRequest(ctx context.Context, call protocol.Call, body io.Rea
 	case call.Template == protocol.Template(protocol.GetRoom) && s.DeviceKey != "":
 		r.Header.Set(protocol.DeviceKeyHeader, s.DeviceKey)
 	}
+
 	return r, nil
 }
 
 // decodeResponse stores a response in reply, as Send describes, and closes its body.
 func decodeResponse(ctx context.Context, resp *httpmsg.Response, reply any) error {
 	defer resp.Body.Close()
+
 	if file, ok := reply.(*protocol.File); ok {
 		data, err := readResponseBody(ctx, resp, maxFileBytes)
 		*file = protocol.File{Name: attachmentName(resp.Header.Get("Content-Disposition")), Data: data}
 		return err
 	}
+
 	data, err := readResponseBody(ctx, resp, maxResponseBytes)
 	if _, none := reply.(*protocol.None); err != nil || none || reply == nil {
 		return err
@@ -159,6 +173,7 @@ func decodeResponse(ctx context.Context, resp *httpmsg.Response, reply any) erro
 	if err := json.Unmarshal(data, reply); err != nil {
 		return &Error{Code: CodeBadResponse, Detail: resp.Request.URL.Path, Err: err}
 	}
+
 	return nil
 }
 
@@ -175,6 +190,7 @@ func attachmentName(header string) string {
 func (s *Server) fetchRange(ctx context.Context, call protocol.Call, byteRange string) ([]byte, error) {
 	reqCtx, cancel := context.WithTimeout(ctx, 2*callTimeout)
 	defer cancel()
+
 	r, err := s.newRequest(reqCtx, call, nil)
 	if err != nil {
 		return nil, err
@@ -182,11 +198,13 @@ func (s *Server) fetchRange(ctx context.Context, call protocol.Call, byteRange s
 	if byteRange != "" {
 		r.Header.Set("Range", byteRange)
 	}
+
 	resp, err := s.client.Do(r)
 	if err != nil {
 		return nil, wrapTransportError(ctx, err)
 	}
 	defer resp.Body.Close()
+
 	return readResponseBody(ctx, resp, maxImageBytes)
 }
 
@@ -195,6 +213,7 @@ func readResponseBody(ctx context.Context, resp *httpmsg.Response, maxBytes int6
 	if resp.StatusCode < 200 || resp.StatusCode > 299 {
 		return nil, errorFromResponse(resp)
 	}
+
 	// In a browser, each read is a call to JavaScript, and a buffer that grows in steps needs many.
 	body := bytes.NewBuffer(make([]byte, 0, min(max(resp.ContentLength, 0), maxBytes)+bytes.MinRead))
 	if _, err := body.ReadFrom(io.LimitReader(resp.Body, maxBytes+1)); err != nil {
@@ -203,6 +222,7 @@ func readResponseBody(ctx context.Context, resp *httpmsg.Response, maxBytes int6
 	if int64(body.Len()) > maxBytes {
 		return nil, &Error{Code: CodeBadResponse, Detail: "too long"}
 	}
+
 	return body.Bytes(), nil
 }
 
@@ -226,17 +246,21 @@ func errorFromResponse(resp *httpmsg.Response) error {
 			body.Code = CodeOther
 		}
 	}
+
 	if body.Code == protocol.CodeSessionLocked {
 		return errLocked
 	}
+
 	seconds := body.RetryAfter
 	if header, err := strconv.Atoi(resp.Header.Get("Retry-After")); err == nil && seconds <= 0 {
 		seconds = header
 	}
+
 	wait := min(time.Duration(max(seconds, 0))*time.Second, maxRetryAfter)
 	e := &Error{Code: body.Code, Detail: body.What, RetryAfter: wait, WipeScope: body.Wipe}
 	if body.Message != "" {
 		e.Err = errors.New(body.Message)
 	}
+
 	return e
 }

@@ -127,6 +127,7 @@ func (s *Server) RoomInfo(ctx context.Context) (protocol.RoomInfo, error) {
 	case info.Protocol < protocol.Version:
 		err = &Error{Code: CodeServerTooOld, Detail: what}
 	}
+
 	return info, err
 }
 

@@ -57,6 +57,7 @@ func TestServerErrorCodesArePreserved(t *testing.T) {
 				w.WriteHeader(c.status)
 				_, _ = io.WriteString(w, c.body)
 			})
+
 			_, err := Fetch(context.Background(), s, protocol.ListMeetings.At())
 			var p *Error
 			if !errors.As(err, &p) || p.Code != c.want.Code || p.RetryAfter != c.want.RetryAfter || p.Detail != c.want.Detail {
@@ -98,8 +99,10 @@ func TestNothingIsSentOnKeyMismatch(t *testing.T) {
 	ts.Config.ErrorLog = log.New(io.Discard, "", 0)
 	ts.StartTLS()
 	defer ts.Close()
+
 	s := NewServer(ts.URL, keypin.New(keypin.Fingerprint{1}))
 	s.SetToken("secret")
+
 	_, err := s.SignIn(context.Background(), protocol.SignInRequest{Person: "a", PIN: "1"})
 	_, dialled := s.Dial(context.Background())
 	_, sent := s.Upload(context.Background(), UploadFile{Name: "a.pdf", Size: 1, Open: openerFor(strings.NewReader("x"))})
@@ -108,6 +111,7 @@ func TestNothingIsSentOnKeyMismatch(t *testing.T) {
 			t.Errorf("got %v", err)
 		}
 	}
+
 	if heard {
 		t.Error("a request arrived")
 	}
@@ -118,6 +122,7 @@ func TestUnreachableServerIsNetworkError(t *testing.T) {
 	if _, err := s.RoomInfo(context.Background()); CodeOf(err) != CodeNetwork {
 		t.Errorf("got %v", err)
 	}
+
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
 	if _, err := s.RoomInfo(ctx); CodeOf(err) != "canceled" {
@@ -137,6 +142,7 @@ func TestMalformedResponses(t *testing.T) {
 			_, _ = w.Write(append(bytes.Repeat([]byte(" "), maxResponseBytes), "{}"...))
 		}
 	})
+
 	for v, want := range map[int]string{protocol.Version: "", 99: CodeClientTooOld, protocol.Version - 1: CodeServerTooOld} {
 		spoken = v
 		_, err := s.RoomInfo(context.Background())
@@ -144,6 +150,7 @@ func TestMalformedResponses(t *testing.T) {
 			t.Errorf("protocol %d: %v, want %q", v, err, want)
 		}
 	}
+
 	if _, err := Fetch(context.Background(), s, protocol.ListMeetings.At()); CodeOf(err) != CodeBadResponse {
 		t.Errorf("no JSON: %v", err)
 	}
@@ -160,6 +167,7 @@ func TestUploadReportsProgress(t *testing.T) {
 		}
 		_, _ = io.WriteString(w, `{"hash":"h","name":"Tờ trình 1.pdf","pages":3,"bytes":100000}`)
 	})
+
 	var reported []int64
 	got, err := s.Upload(context.Background(), UploadFile{
 		Name:       "Tờ trình 1.pdf",
@@ -173,6 +181,7 @@ func TestUploadReportsProgress(t *testing.T) {
 	if len(reported) < 2 || reported[len(reported)-1] != 100_000 {
 		t.Errorf("told %v", reported)
 	}
+
 	for i := 1; i < len(reported); i++ {
 		if reported[i] <= reported[i-1] {
 			t.Errorf("goes back: %v", reported)

@@ -124,6 +124,7 @@ func Start(o Options) *Session {
 	if o.Dial == nil {
 		o.Dial = o.Server.Dial
 	}
+
 	ctx, cancel := context.WithCancel(context.Background())
 	signal := func() chan struct{} { return make(chan struct{}, 1) }
 	s := &Session{
@@ -149,6 +150,7 @@ func Start(o Options) *Session {
 		documentDownloads:      newDocumentDownloadState(),
 		ink:                    newLiveAnnotationState(),
 	}
+
 	s.loadFromCache()
 	s.mu.Lock()
 	s.updateFileRules()
@@ -162,9 +164,11 @@ func Start(o Options) *Session {
 	s.wg.Go(s.watchNetwork)
 	s.wg.Go(s.deviceReportLoop)
 	s.wg.Go(s.activityLoop)
+
 	if o.ClaimOutbox != nil {
 		s.wg.Go(s.orphanedOutboxLoop)
 	}
+
 	return s
 }
 
@@ -248,12 +252,14 @@ func (s *Session) UnsubscribeMeeting(meetingID string) {
 func (s *Session) CachedMeetingPhases() map[string]meeting.Phase {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	out := map[string]meeting.Phase{}
 	for id := range s.knownMeetingIDs {
 		if m, ok := s.replica.ConfirmedMeeting(id); ok {
 			out[id] = m.Phase
 		}
 	}
+
 	return out
 }
 
@@ -283,6 +289,7 @@ func (s *Session) Submit(meetingID string, c meeting.Command) error {
 		if failure != nil {
 			return
 		}
+
 		failure = s.enqueueCommand(e, meetingID, protocol.MeetingStream(meetingID), c)
 		// The replica drops the prediction of a confirmed command unless it is waiting for the stream. Without a
 		// subscription from this moment on, a quick confirmation would make the new meeting vanish from the device.
@@ -290,6 +297,7 @@ func (s *Session) Submit(meetingID string, c meeting.Command) error {
 			s.subscribeMeeting(e, meetingID)
 		}
 	})
+
 	return failure
 }
 
@@ -299,9 +307,11 @@ func (s *Session) SetFollowing(meetingID string, item meeting.ItemID, following 
 	stream := protocol.ItemStream(meetingID, string(item))
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if was, reported := s.isFollowingByStream[stream]; reported && was == following {
 		return
 	}
+
 	clear(s.isFollowingByStream) // a user reads only one item at a time
 	s.isFollowingByStream[stream] = following
 	s.sendFollowStatus()
@@ -318,6 +328,7 @@ func (s *Session) sendFollowStatus() {
 func (s *Session) SendViewport(meetingID string, item meeting.ItemID, viewport Viewport) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	s.sendPresence(protocol.ItemStream(meetingID, string(item)), protocol.Presence{
 		Kind:           protocol.PresenceKindPresenterViewport,
 		Document:       string(viewport.Page.Document),
@@ -338,9 +349,11 @@ func (e *followUpActions) add(o replica.Effects) {
 	e.ChangedStreams = append(e.ChangedStreams, o.ChangedStreams...)
 	e.RefusedCommands = append(e.RefusedCommands, o.RefusedCommands...)
 	e.SaveOutbox = e.SaveOutbox || o.SaveOutbox
+
 	if o.TransientRefusalCode != "" {
 		e.TransientRefusalCode = o.TransientRefusalCode
 	}
+
 	e.DoneCommandIDs = append(e.DoneCommandIDs, o.DoneCommandIDs...)
 	e.LostStreams = append(e.LostStreams, o.LostStreams...)
 	e.LostByServerRestore = append(e.LostByServerRestore, o.LostByServerRestore...)
@@ -359,14 +372,17 @@ func (s *Session) update(change func(e *followUpActions)) {
 	putOff := s.scheduleRetry(e.TransientRefusalCode)
 	s.rebuildView()
 	s.mu.Unlock()
+
 	if putOff && s.opt.OnCommandDeferred != nil {
 		s.opt.OnCommandDeferred(e.TransientRefusalCode)
 	}
+
 	if s.opt.OnCommandRefused != nil {
 		for _, r := range e.RefusedCommands {
 			s.opt.OnCommandRefused(r)
 		}
 	}
+
 	s.notifyChanged()
 }
 
@@ -389,13 +405,16 @@ func (s *Session) applyEffects(e replica.Effects) {
 			}
 		}
 	}
+
 	for _, l := range e.LostStreams {
 		s.cacheSaveState.markDirty(l.Stream)
 		s.cacheSaveState.saveImmediately = true
 	}
+
 	for _, p := range e.Presence {
 		s.receivePresence(p)
 	}
+
 	if len(e.DoneCommandIDs) > 0 {
 		s.retry.attempts = 0
 	}
@@ -405,6 +424,7 @@ func (s *Session) applyEffects(e replica.Effects) {
 	if e.SaveOutbox {
 		s.cacheSaveState.markOutboxDirty()
 	}
+
 	if len(e.ChangedStreams)+len(e.LostStreams)+len(e.DoneCommandIDs)+len(e.RefusedCommands) > 0 {
 		s.updateFileRules()
 		trySignal(s.wakePersistLoop)

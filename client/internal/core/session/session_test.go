@@ -21,15 +21,18 @@ func TestResumesStreamsAfterDisconnect(t *testing.T) {
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		s.SubscribeMeetings(testMeetingID)
 		synctest.Wait()
+
 		v := s.View()
 		if v.ConnState != ConnLive || v.Meetings[testMeetingID].Title != "Họp" || v.ClockOffset.Round(time.Minute) != time.Hour {
 			t.Fatalf("%s, offset %s", v.ConnState, v.ClockOffset)
 		}
+
 		f.dropConnections(0)
 		synctest.Wait()
 		if v := s.View(); v.ConnState != ConnLive {
 			t.Fatalf("after a brief disconnection: %s", v.ConnState)
 		}
+
 		var query []protocol.Position
 		f.configure(func() { query = f.helloPositions })
 		for _, p := range query {
@@ -37,6 +40,7 @@ func TestResumesStreamsAfterDisconnect(t *testing.T) {
 				t.Errorf("%s was requested from the beginning", p.Stream)
 			}
 		}
+
 		// The device keeps retrying during an outage and reconnects soon after it.
 		f.configure(func() { f.unreachable = true })
 		f.dropConnections(0)
@@ -44,17 +48,20 @@ func TestResumesStreamsAfterDisconnect(t *testing.T) {
 		if v := s.View(); v.ConnState != ConnOffline || len(v.Meetings[testMeetingID].Agenda) != 1 {
 			t.Fatalf("without a network: %s", v.ConnState)
 		}
+
 		f.execute(meeting.Actor{Person: "van", IsRoomSecretary: true}, meeting.AddItem{
 			ID:      "item-9",
 			Type:    meeting.ItemOther,
 			Details: meeting.ItemDetails{Title: "Khác"},
 		})
+
 		f.configure(func() { f.unreachable = false })
 		time.Sleep(maxBackoff)
 		synctest.Wait()
 		if v := s.View(); v.ConnState != ConnLive || len(v.Meetings[testMeetingID].Agenda) != 2 {
 			t.Errorf("%s after reconnecting: %s, %d items", maxBackoff, v.ConnState, len(v.Meetings[testMeetingID].Agenda))
 		}
+
 		tries := f.dialCount()
 		if tries < 200 || tries > 700 {
 			t.Errorf("%d attempts in ten minutes", tries)
@@ -73,11 +80,13 @@ func TestCommandDetectsSilentNetworkFailure(t *testing.T) {
 		if err := s.Submit(testMeetingID, meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)
 		}
+
 		time.Sleep(replyTimeout + 3*time.Second + time.Millisecond)
 		synctest.Wait()
 		if v := s.View(); v.ConnState != ConnOffline || v.PendingCommandCount != 1 {
 			t.Errorf("%s, %d commands are pending", v.ConnState, v.PendingCommandCount)
 		}
+
 		f.configure(func() { f.ignoreCommands, f.unreachable = false, false })
 		time.Sleep(maxBackoff)
 		synctest.Wait()
@@ -118,11 +127,13 @@ func TestSignOutFetchesWipeInstruction(t *testing.T) {
 		if v := s.View(); v.ConnState != ConnOffline {
 			t.Errorf("while the server does not respond: %s %v", v.ConnState, v.EndErr)
 		}
+
 		f.configure(func() {
 			f.unreachable = false
 			f.dialErr = &CloseError{protocol.CloseSignInRequired}
 		})
 		time.Sleep(time.Minute)
+
 		v := s.View()
 		if v.ConnState != ConnEnded || v.EndErr.Code != protocol.CodeSignInRequired || v.EndErr.WipeScope != protocol.WipeModeAll {
 			t.Errorf("%s %+v", v.ConnState, v.EndErr)
@@ -151,6 +162,7 @@ func TestCloseCodeDeterminesRetry(t *testing.T) {
 				time.Sleep(time.Minute)
 				f.dropConnections(c.code)
 				synctest.Wait()
+
 				v := s.View()
 				if v.ConnState != c.link || v.EndErr == nil != (c.why == "") || v.EndErr != nil && v.EndErr.Code != c.why {
 					t.Fatalf("%s %v, want %s %q", v.ConnState, v.EndErr, c.link, c.why)
@@ -158,6 +170,7 @@ func TestCloseCodeDeterminesRetry(t *testing.T) {
 				if strings.HasSuffix(v.UpdateURL, "/join") != (c.why == protocol.CodeVersionMismatch) {
 					t.Errorf("update URL %q", v.UpdateURL)
 				}
+
 				before := f.dialCount()
 				time.Sleep(time.Hour)
 				if after := f.dialCount(); c.link == ConnEnded && after != before || c.link != ConnEnded && s.View().ConnState != ConnLive {
@@ -210,6 +223,7 @@ func TestCommandsAreSavedBeforeSending(t *testing.T) {
 		if v := s.View(); v.PendingCommandCount != 1 || v.Meetings[testMeetingID].Phase != meeting.Open {
 			t.Errorf("not shown at once: %d pending, %s", v.PendingCommandCount, v.Meetings[testMeetingID].Phase)
 		}
+
 		synctest.Wait()
 		if len(f.receivedCommands()) != 1 {
 			t.Fatalf("the server received %d commands", len(f.receivedCommands()))
@@ -217,6 +231,7 @@ func TestCommandsAreSavedBeforeSending(t *testing.T) {
 		if data, ok := area.LoadRecord(OutboxRecordName); !ok || !strings.Contains(string(data), f.receivedCommands()[0].Command) {
 			t.Error("the command was sent without being saved")
 		}
+
 		s.Close()
 
 		f.configure(func() { f.ignoreCommands = false })
@@ -229,6 +244,7 @@ func TestCommandsAreSavedBeforeSending(t *testing.T) {
 		if len(f.receivedCommands()) != 2 || f.receivedCommands()[0].Command != f.receivedCommands()[1].Command {
 			t.Errorf("sent again under another id: %v", f.receivedCommands())
 		}
+
 		time.Sleep(time.Second)
 		time.Sleep(2 * stateSaveDelay) // removed on the next save
 		synctest.Wait()
@@ -255,6 +271,7 @@ func TestRefusalIsReportedAndRolledBack(t *testing.T) {
 		if v := s.View(); v.PendingCommandCount != 0 || v.Meetings[testMeetingID].Phase != meeting.Published {
 			t.Errorf("still shown: %s", v.Meetings[testMeetingID].Phase)
 		}
+
 		var refused *meeting.Refusal
 		if err := s.Submit(testMeetingID, meeting.PauseSitting{}); !errors.As(err, &refused) {
 			t.Errorf("an invalid command was sent: %v", err)
@@ -272,15 +289,18 @@ func TestDeferredCommandsAreRetried(t *testing.T) { // [C6]
 		s := startSession(t, f, area, refused)
 		s.SubscribeMeetings(testMeetingID)
 		synctest.Wait()
+
 		for _, c := range []meeting.Command{meeting.OpenSitting{}, meeting.PauseSitting{}} {
 			if err := s.Submit(testMeetingID, c); err != nil {
 				t.Fatal(err)
 			}
 		}
+
 		time.Sleep(time.Minute)
 		if n := len(f.receivedCommands()); n < 10 || n > 40 {
 			t.Errorf("given %d times in a minute", n)
 		}
+
 		s.Close()
 		s = startSession(t, f, area, refused)
 		s.SubscribeMeetings(testMeetingID)
@@ -288,6 +308,7 @@ func TestDeferredCommandsAreRetried(t *testing.T) { // [C6]
 		if v := s.View(); v.PendingCommandCount != 2 || v.Meetings[testMeetingID].Phase != meeting.Paused {
 			t.Fatalf("%d pending, %s is shown", v.PendingCommandCount, v.Meetings[testMeetingID].Phase)
 		}
+
 		f.configure(func() { f.errorCodeForAllCommands = "" })
 		time.Sleep(maxRetryDelay + time.Second)
 		if v := s.View(); v.PendingCommandCount != 0 || v.Meetings[testMeetingID].Phase != meeting.Paused {
@@ -306,10 +327,12 @@ func TestCacheFailureIsReportedAndNotFatal(t *testing.T) {
 		if err := s.Submit(testMeetingID, meeting.OpenSitting{}); err != nil {
 			t.Fatal(err)
 		}
+
 		synctest.Wait()
 		if v := s.View(); !v.CacheFailing || v.PendingCommandCount != 0 || v.Meetings[testMeetingID].Phase != meeting.Open {
 			t.Errorf("unkept %v, %d pending, %s", v.CacheFailing, v.PendingCommandCount, v.Meetings[testMeetingID].Phase)
 		}
+
 		data, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}, 1, 800)
 		if err != nil || len(data) == 0 {
 			t.Errorf("a page: %v", err)
@@ -341,12 +364,14 @@ func TestPresenceUpdatesView(t *testing.T) {
 		s := startSession(t, f, cache.NewMemory(1<<20).Area("a"), nil)
 		s.SubscribeMeetings(testMeetingID)
 		synctest.Wait()
+
 		f.configure(func() {
 			f.broadcast(protocol.Message{
 				Type:   protocol.TypePresence,
 				Stream: streamNameOfItem("item-1"),
 				Body:   []byte(`{"kind":"follower_count","follower_count":3,"independent_reader_count":-4}`),
 			})
+
 			f.broadcast(protocol.Message{
 				Type:   protocol.TypePresence,
 				Stream: streamNameOfItem("item-1"),
@@ -355,11 +380,13 @@ func TestPresenceUpdatesView(t *testing.T) {
 				),
 			})
 		})
+
 		synctest.Wait()
 		v := s.View()
 		if got := v.Followers[streamNameOfItem("item-1")]; got != (FollowerCounts{3, 0}) {
 			t.Errorf("followers %+v", got)
 		}
+
 		want := Viewport{meeting.PageRef{Document: "doc", Version: 1, Page: 2}, 0.5, 0.5}
 		if got := v.Viewports[streamNameOfItem("item-1")]; got != want {
 			t.Errorf("part %+v", got)

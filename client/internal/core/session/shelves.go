@@ -27,12 +27,15 @@ func (s *Session) KeepFolderOffline(shelfID string, folder meeting.ItemID, keep 
 		maps.DeleteFunc(folders, func(_ string, kept bool) bool { return !kept })
 		s.offlineFolders = folders
 	})
+
 	trySignal(s.wakePrefetchLoop)
 	trySignal(s.wakePersistLoop) // protects the documents from eviction
+
 	data, err := json.Marshal(folders)
 	if err != nil {
 		return err
 	}
+
 	return s.opt.UserCache.SaveRecord(offlineFoldersRecordName, data)
 }
 
@@ -44,6 +47,7 @@ func (s *Session) prefetchLookup() meetingLookup {
 			shelves[id] = s.prefetchedPartOfShelf(id)
 		}
 	}
+
 	return func(id string) (meeting.State, bool) {
 		if shelf, ok := shelves[id]; ok {
 			return shelf, shelf.Exists()
@@ -62,6 +66,7 @@ func (s *Session) prefetchedPartOfShelf(id string) meeting.State {
 		document meeting.Document
 		at       time.Time
 	}
+
 	var read []readDocument
 	for _, folder := range shelf.Agenda {
 		if s.offlineFolders[protocol.ItemStream(id, string(folder))] ||
@@ -75,10 +80,12 @@ func (s *Session) prefetchedPartOfShelf(id string) meeting.State {
 			}
 		}
 	}
+
 	slices.SortStableFunc(read, func(a, b readDocument) int { return b.at.Compare(a.at) })
 	for _, r := range read[:min(len(read), recentShelfDocuments)] {
 		contents[r.folder] = meeting.Content{Documents: append(contents[r.folder].Documents, r.document)}
 	}
+
 	shelf.Contents = contents
 	return shelf
 }

@@ -11,9 +11,11 @@ func (s *Session) SubscribeTasks() {
 	s.mu.Lock()
 	follows := s.tasksSubscribed
 	s.mu.Unlock()
+
 	if follows {
 		return
 	}
+
 	s.update(func(e *followUpActions) {
 		s.tasksSubscribed = true
 		e.add(s.replica.OpenTasks())
@@ -32,5 +34,6 @@ func (s *Session) SubmitTask(c task.Command) error {
 			failure = s.handleEnqueueResult(e, got, err)
 		}
 	})
+
 	return failure
 }

@@ -24,20 +24,24 @@ const (
 func (s *Server) Dial(ctx context.Context) (Socket, error) {
 	ctx, cancel := context.WithTimeout(ctx, handshakeTimeout)
 	defer cancel()
+
 	ticket, err := Fetch(ctx, s, protocol.IssueSocketTicket.At()) // a browser cannot add headers to a WebSocket
 	if err != nil {
 		return nil, err
 	}
+
 	b := &browserSocket{
 		server:       s,
 		messageReady: make(chan struct{}, 1),
 		opened:       make(chan struct{}),
 		done:         make(chan struct{}),
 	}
+
 	url := "ws" + strings.TrimPrefix(s.BaseURL(), "http") + protocol.OpenSocket.At().Query("ticket", ticket.Ticket).Path
 	if err := b.open(url); err != nil {
 		return nil, wrapTransportError(ctx, err)
 	}
+
 	select {
 	case <-b.opened:
 		go b.pingLoop()
@@ -47,6 +51,7 @@ func (s *Server) Dial(ctx context.Context) (Socket, error) {
 	case <-ctx.Done():
 		err = ctx.Err()
 	}
+
 	b.Close()
 	return nil, wrapTransportError(ctx, err)
 }
@@ -72,6 +77,7 @@ func (b *browserSocket) open(url string) (err error) {
 			err = errors.New("browser cannot create WebSocket")
 		}
 	}()
+
 	b.jsSocket = js.Global().Get("WebSocket").New(url)
 	b.addEventListener("open", func(js.Value) { close(b.opened) })
 	b.addEventListener("message", func(e js.Value) {
@@ -85,6 +91,7 @@ func (b *browserSocket) open(url string) (err error) {
 		b.mu.Unlock()
 		b.signalReady()
 	})
+
 	b.addEventListener("close", func(e js.Value) { b.end(&CloseError{e.Get("code").Int()}) })
 	return nil
 }
@@ -121,6 +128,7 @@ func (b *browserSocket) end(err error) {
 func (b *browserSocket) pingLoop() {
 	t := time.NewTicker(pingInterval)
 	defer t.Stop()
+
 	for {
 		select {
 		case <-b.done:
@@ -150,11 +158,13 @@ func (b *browserSocket) Read() ([]byte, error) {
 			b.mu.Unlock()
 			return m, nil
 		}
+
 		err := b.err
 		b.mu.Unlock()
 		if err != nil {
 			return nil, err
 		}
+
 		select {
 		case <-b.messageReady:
 		case <-b.done:

@@ -60,10 +60,12 @@ func (s *Server) Dial(ctx context.Context) (Socket, error) {
 		HandshakeTimeout:  handshakeTimeout,
 		EnableCompression: true, // for long messages from the server
 	}
+
 	header := http.Header{}
 	if token := s.Token(); token != "" {
 		header.Set("Authorization", "Bearer "+token)
 	}
+
 	url := "wss" + strings.TrimPrefix(s.BaseURL(), "https") + protocol.OpenSocket.At().Path
 	conn, resp, err := d.DialContext(ctx, url, header)
 	if err != nil {
@@ -72,6 +74,7 @@ func (s *Server) Dial(ctx context.Context) (Socket, error) {
 		}
 		return nil, wrapTransportError(ctx, err)
 	}
+
 	_ = resp.Body.Close() // the handshake response has no body
 	return newWebSocket(conn), nil
 }
@@ -98,6 +101,7 @@ func newWebSocket(conn *websocket.Conn) *webSocket {
 		_ = conn.WriteControl(websocket.PongMessage, []byte(data), time.Now().Add(writeTimeout))
 		return nil // a broken connection is caught by the read deadline
 	})
+
 	go w.pingLoop()
 	return w
 }
@@ -111,6 +115,7 @@ func (w *webSocket) extendReadDeadline() {
 func (w *webSocket) pingLoop() {
 	t := time.NewTicker(pingInterval)
 	defer t.Stop()
+
 	for {
 		select {
 		case <-w.done:
@@ -133,6 +138,7 @@ func (w *webSocket) Read() ([]byte, error) {
 	case kind != websocket.TextMessage:
 		return nil, errors.New("unexpected binary message")
 	}
+
 	w.extendReadDeadline()
 	return data, nil
 }

@@ -42,6 +42,7 @@ func dialPipe(t *testing.T, serve func(*websocket.Conn)) *webSocket {
 	near, far := net.Pipe()
 	l := &singleConnListener{conn: make(chan net.Conn, 1), done: make(chan struct{})}
 	l.conn <- far
+
 	server := &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		c, err := (&websocket.Upgrader{}).Upgrade(w, r, nil)
 		if err != nil {
@@ -51,12 +52,15 @@ func dialPipe(t *testing.T, serve func(*websocket.Conn)) *webSocket {
 		defer c.Close()
 		serve(c)
 	})}
+
 	go func() { _ = server.Serve(l) }()
 	t.Cleanup(func() { _ = server.Close() })
+
 	conn, _, err := websocket.NewClient(near, &url.URL{Scheme: "ws", Host: "room"}, nil, 0, 0) //nolint:bodyclose,staticcheck // the handshake response has no body to close
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	s := newWebSocket(conn)
 	t.Cleanup(s.Close)
 	return s
@@ -110,6 +114,7 @@ func TestHealthyConnectionSurvivesProbesAndIdling(t *testing.T) {
 				}
 			}
 		})
+
 		go func() {
 			for range 10 {
 				time.Sleep(5 * time.Minute)
@@ -117,6 +122,7 @@ func TestHealthyConnectionSurvivesProbesAndIdling(t *testing.T) {
 				s.Probe()
 			}
 		}()
+
 		data, err := s.Read()
 		if err != nil || string(data) != "hello" {
 			t.Errorf("after an hour: %q %v", data, err)

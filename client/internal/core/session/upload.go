@@ -39,6 +39,7 @@ func (s *Server) Upload(ctx context.Context, f UploadFile) (protocol.UploadRespo
 		return out, err
 	}
 	defer body.Close()
+
 	request := protocol.Upload.At().Query("name", f.Name)
 	if f.ID != "" {
 		request = request.Query("upload", f.ID).Query("from", strconv.FormatInt(from, 10))
@@ -46,6 +47,7 @@ func (s *Server) Upload(ctx context.Context, f UploadFile) (protocol.UploadRespo
 			request = request.Query("size", strconv.FormatInt(f.Size, 10))
 		}
 	}
+
 	err = s.postFile(ctx, request.Call, f, body, from, &out)
 	return out, err
 }
@@ -64,17 +66,21 @@ func (s *Server) SendFile(ctx context.Context, call protocol.Call, f UploadFile)
 func (s *Server) postFile(ctx context.Context, call protocol.Call, f UploadFile, body io.Reader, from int64, result any) error {
 	reqCtx, cancel := context.WithCancel(ctx)
 	defer cancel()
+
 	counted := &progressReader{source: body, size: f.Size, sentBytes: from, onProgress: f.OnProgress}
 	counted.startStallTimer(uploadStallTimeout, cancel)
 	defer counted.stop()
+
 	r, err := s.newRequest(reqCtx, call, counted)
 	if err != nil {
 		return err
 	}
+
 	r.Header.Set("Content-Type", "application/octet-stream")
 	if f.Size >= 0 {
 		r.ContentLength = f.Size - from
 	}
+
 	resp, err := s.transferClient.Do(r)
 	if err != nil {
 		if bad := counted.failure(); bad != nil {
@@ -82,6 +88,7 @@ func (s *Server) postFile(ctx context.Context, call protocol.Call, f UploadFile,
 		}
 		return wrapTransportError(ctx, err)
 	}
+
 	return decodeResponse(ctx, resp, result)
 }
 
@@ -95,6 +102,7 @@ func (s *Server) openForResume(ctx context.Context, f UploadFile) (body io.ReadC
 			return nil, 0, err
 		}
 	}
+
 	body, err = f.Open()
 	if err != nil {
 		return nil, 0, &Error{Code: CodeFileUnreadable, Err: err}
@@ -102,15 +110,18 @@ func (s *Server) openForResume(ctx context.Context, f UploadFile) (body io.ReadC
 	if part.Bytes <= 0 || f.Size >= 0 && part.Bytes >= f.Size {
 		return body, 0, nil
 	}
+
 	sum := sha256.New()
 	n, err := io.CopyN(sum, body, part.Bytes)
 	if err == nil && hex.EncodeToString(sum.Sum(nil)) == part.Hash {
 		return body, n, nil
 	}
+
 	_ = body.Close() // read-only
 	if body, err = f.Open(); err != nil {
 		return nil, 0, &Error{Code: CodeFileUnreadable, Err: err}
 	}
+
 	return body, 0, nil
 }
 
@@ -144,27 +155,33 @@ func (c *progressReader) Read(p []byte) (int, error) {
 	c.sentBytes += int64(n)
 	sent := c.sentBytes
 	c.mu.Unlock()
+
 	extra := 0
 	if n > 0 && err == nil && sent == c.size { // with these bytes, the server would accept the start of a file that has grown
 		extra, err = io.ReadFull(c.source, make([]byte, 1))
 	}
+
 	c.mu.Lock()
 	if c.size >= 0 && (sent > c.size || extra > 0 || errors.Is(err, io.EOF) && sent < c.size) {
 		n = 0
 		err = errSizeChanged
 	}
+
 	if err != nil && !errors.Is(err, io.EOF) {
 		c.err = err
 	}
 	c.mu.Unlock()
+
 	if err == nil && sent != c.size {
 		c.timer.Reset(c.stallTimeout)
 	} else {
 		c.timer.Stop() // all sent; the server may need time to process the file
 	}
+
 	if n > 0 && c.onProgress != nil {
 		c.onProgress(sent)
 	}
+
 	return n, err
 }
 
@@ -181,6 +198,7 @@ func (f UploadFile) ReadAll(maxBytes int, tooLargeCode string) ([]byte, error) {
 		return nil, &Error{Code: CodeFileUnreadable, Err: err}
 	}
 	defer func() { _ = in.Close() }() // read-only
+
 	data, err := io.ReadAll(io.LimitReader(in, int64(maxBytes)+1))
 	switch {
 	case err != nil:
@@ -188,5 +206,6 @@ func (f UploadFile) ReadAll(maxBytes int, tooLargeCode string) ([]byte, error) {
 	case len(data) > maxBytes:
 		return nil, &Error{Code: tooLargeCode}
 	}
+
 	return data, nil
 }

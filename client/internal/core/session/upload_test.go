@@ -43,6 +43,7 @@ func TestUploadResumes(t *testing.T) {
 				got, _ = io.ReadAll(r.Body)
 				_, _ = io.WriteString(w, `{"hash":"h","name":"a.pdf","pages":1,"bytes":10000}`)
 			})
+
 			var last int64
 			_, err := s.Upload(context.Background(), UploadFile{
 				ID:         "u-1",
@@ -55,6 +56,7 @@ func TestUploadResumes(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			if !bytes.Equal(got, whole[c.from:]) ||
 				!strings.Contains(query, fmt.Sprintf("name=a.pdf&upload=u-1&from=%d&size=10000", c.from)) ||
 				last != 10_000 {
@@ -70,6 +72,7 @@ func TestUploadOfAChangedFileIsNoNetworkFault(t *testing.T) {
 			_, _ = io.WriteString(w, `{"hash":"h"}`)
 		}
 	})
+
 	for _, size := range []int{0, 99, 101} {
 		_, err := s.Upload(t.Context(), UploadFile{
 			Name: "a.pdf",

@@ -31,8 +31,10 @@ func (s *Server) CastSecretBallot(ctx context.Context, b protocol.SecretBallot) 
 	if err != nil {
 		return false, &Error{Code: CodeOther, Err: err}
 	}
+
 	reqCtx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
+
 	r, err := httpmsg.NewRequestWithContext(
 		reqCtx,
 		httpmsg.MethodPost,
@@ -42,14 +44,17 @@ func (s *Server) CastSecretBallot(ctx context.Context, b protocol.SecretBallot) 
 	if err != nil {
 		return false, &Error{Code: CodeOther, Err: err}
 	}
+
 	r.Header.Set("Content-Type", "application/json")
 	makeAnonymous(r)
 	client := newHTTPClient(s.keyPin, callTimeout)
 	defer client.CloseIdleConnections()
+
 	resp, err := client.Do(r)
 	if err != nil {
 		return false, wrapTransportError(ctx, err)
 	}
+
 	var out protocol.BallotResponse
 	err = decodeResponse(ctx, resp, &out)
 	return out.Duplicate, err

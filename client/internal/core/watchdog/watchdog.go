@@ -42,8 +42,10 @@ func Watch(ctx context.Context, probes []ResponsivenessProbe, report func(compon
 	for i, q := range probes {
 		all[i] = &probeState{ResponsivenessProbe: q, answers: make(chan struct{}, 1)}
 	}
+
 	tick := time.NewTicker(probeInterval)
 	defer tick.Stop()
+
 	for {
 		for _, a := range all {
 			a.tick(report)
@@ -66,9 +68,11 @@ func (a *probeState) tick(report func(component string, hung bool)) {
 		a.hangReported = false
 	default:
 	}
+
 	if a.roundsSincePing == 0 {
 		a.Ping(func() { a.answers <- struct{}{} })
 	}
+
 	a.roundsSincePing++
 	if a.roundsSincePing > maxUnansweredProbeRounds && !a.hangReported {
 		a.hangReported = true
@@ -85,6 +89,7 @@ func NewHangReporter(dir string, now func() time.Time, log io.Writer) func(compo
 			_, _ = fmt.Fprintf(log, "phonghop: %s: %s answers again\n", at, part)
 			return
 		}
+
 		text := append(fmt.Appendf(nil, "%s: %s does not answer. Goroutine dump:\n\n", at, part), goroutineDump()...)
 		if dir != "" {
 			name := filepath.Join(dir, "stuck-"+at+".txt")
@@ -94,6 +99,7 @@ func NewHangReporter(dir string, now func() time.Time, log io.Writer) func(compo
 				return
 			}
 		}
+
 		_, _ = log.Write(text)
 	}
 }

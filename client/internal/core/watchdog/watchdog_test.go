@@ -19,6 +19,7 @@ func TestHangIsReportedOnce(t *testing.T) {
 		var late func()
 		stuck := false
 		ctx, end := context.WithCancel(t.Context())
+
 		go Watch(ctx, []ResponsivenessProbe{{"well", func(answered func()) { go answered() }}, {"screen", func(answered func()) {
 			mu.Lock()
 			defer mu.Unlock()
@@ -31,6 +32,7 @@ func TestHangIsReportedOnce(t *testing.T) {
 			defer mu.Unlock()
 			said = append(said, map[bool]string{true: "stopped ", false: "again "}[stopped]+part)
 		})
+
 		after := func(d time.Duration, want string) {
 			t.Helper()
 			time.Sleep(d)
@@ -41,11 +43,13 @@ func TestHangIsReportedOnce(t *testing.T) {
 				t.Fatalf("after another %s: reported %q, want %q", d, got, want)
 			}
 		}
+
 		sticks := func(on bool) {
 			mu.Lock()
 			defer mu.Unlock()
 			stuck = on
 		}
+
 		after(time.Minute, "")
 		sticks(true)
 		after(10*time.Second, "") // a short delay is not a hang
@@ -70,10 +74,12 @@ func TestReportContainsBlockedGoroutine(t *testing.T) {
 	begun := make(chan struct{})
 	stop := make(chan struct{})
 	defer close(stop)
+
 	go blockUntilStopped(begun, stop)
 	<-begun
 	at := time.Date(2026, 11, 23, 9, 0, 0, 0, time.UTC)
 	var log bytes.Buffer
+
 	report := NewHangReporter(dir, func() time.Time {
 		at = at.Add(time.Minute)
 		return at
@@ -81,10 +87,12 @@ func TestReportContainsBlockedGoroutine(t *testing.T) {
 	for range maxDumpFiles + 3 {
 		report("screen", true)
 	}
+
 	names, _ := filepath.Glob(filepath.Join(dir, "*"))
 	if len(names) != maxDumpFiles || !strings.HasSuffix(names[maxDumpFiles-1], "stuck-2026-11-23T09-08-00.txt") {
 		t.Fatalf("kept: %q", names)
 	}
+
 	text, err := os.ReadFile(names[0])
 	if err != nil || !bytes.Contains(text, []byte("screen does not answer")) || !bytes.Contains(text, []byte("blockUntilStopped")) {
 		t.Errorf("the report is %v\n%.300s", err, text)
@@ -92,6 +100,7 @@ func TestReportContainsBlockedGoroutine(t *testing.T) {
 	if !strings.Contains(log.String(), names[0]) {
 		t.Errorf("log = %q, want the name of the dump", log.String())
 	}
+
 	log.Reset()
 	NewHangReporter("", time.Now, &log)("room", true)
 	if !strings.Contains(log.String(), "blockUntilStopped") {

@@ -53,14 +53,17 @@ func readEmblemFile(file *desk.File) (image.Image, error) {
 		return nil, err
 	}
 	defer r.Close()
+
 	data, err := io.ReadAll(io.LimitReader(r, maxEmblemFileBytes))
 	if err != nil {
 		return nil, err
 	}
+
 	size, _, err := image.DecodeConfig(bytes.NewReader(data))
 	if err != nil || int64(size.Width)*int64(size.Height) > maxEmblemFilePixels {
 		return nil, image.ErrFormat
 	}
+
 	img, _, err := image.Decode(bytes.NewReader(data))
 	return img, err
 }
@@ -76,9 +79,11 @@ func shrinkEmblem(source image.Image) []byte {
 			// later attempts need not read the large original
 			source = &image.NRGBA{Pix: bytes.Clone(img.Pix), Stride: img.Stride, Rect: img.Rect}
 		}
+
 		for i, v := range img.Pix {
 			img.Pix[i] = uint8((int(v) + 8) / 17 * 17) //nolint:gosec // at most 255; 16 levels per channel compress far better
 		}
+
 		var out bytes.Buffer
 		_ = (&png.Encoder{CompressionLevel: png.BestCompression}).Encode(&out, img) // cannot fail for a buffer and a non-empty image
 		if out.Len() <= roster.MaxEmblemBytes {

@@ -25,6 +25,7 @@ func TestAnyImageIsShrunkToAValidEmblem(t *testing.T) {
 			t.Errorf("%s: %dx%d, %v", name, size.Width, size.Height, err)
 		}
 	}
+
 	_, err := readEmblemFile(&desk.File{Open: func() (io.ReadCloser, error) { return io.NopCloser(strings.NewReader("%PDF-1.7")), nil }})
 	if err == nil {
 		t.Error("a PDF file is read as an image")

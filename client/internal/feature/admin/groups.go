@@ -42,6 +42,7 @@ func (svc *RoomService) Groups() []Group {
 		}
 		groups = append(groups, g)
 	}
+
 	slices.SortStableFunc(groups, func(a, b Group) int {
 		return cmp.Or(cmp.Compare(text.SortKey(a.Name), text.SortKey(b.Name)), cmp.Compare(a.ID, b.ID))
 	})
@@ -57,6 +58,7 @@ func participantOf(m roster.GroupMember) meeting.Participant {
 			p.Roles = append(p.Roles, meeting.Role(role))
 		}
 	}
+
 	return p
 }
 
@@ -65,11 +67,13 @@ func groupMemberOf(p meeting.Participant) roster.GroupMember {
 	for _, role := range p.Roles {
 		m.Roles = append(m.Roles, roster.GroupRole(role))
 	}
+
 	for role, flag := range groupFlags(&p) {
 		if *flag {
 			m.Roles = append(m.Roles, role)
 		}
 	}
+
 	slices.Sort(m.Roles)
 	return m
 }
@@ -83,11 +87,13 @@ func (svc *RoomService) SaveGroup(name string, participants []meeting.Participan
 			g.ID = old.ID
 		}
 	}
+
 	people := svc.device.SessionView().Roster.People
 	for _, p := range participants {
 		if _, ok := people[p.Person]; ok && p.StandInFor == "" {
 			g.Members = append(g.Members, groupMemberOf(p))
 		}
 	}
+
 	svc.device.Send(protocol.SaveGroup.With(g, string(g.ID)).Call, nil, done)
 }

@@ -43,6 +43,7 @@ func (svc *RoomService) People() PeopleView {
 		CanEditLists:    v.Me.IsSecretary(),
 		Locked:          v.Roster.Locked,
 	}
+
 	out.Org = v.Roster.Org
 	out.Halls = v.Roster.SortedHalls()
 	out.People = rosterRows.Get(v.Memo, "", agenda.RosterPeople(v))
@@ -114,11 +115,13 @@ func (v PeopleView) SuggestionEntries(list roster.ListName) []string {
 	if own, ok := v.SuggestionLists[list]; ok {
 		return own
 	}
+
 	switch list {
 	case roster.ListOfMeetingKinds:
 		return lists.Meetings()
 	case roster.ListOfPositions:
 		return lists.Positions()
 	}
+
 	return lists.Documents()
 }

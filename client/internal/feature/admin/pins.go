@@ -50,11 +50,14 @@ func (svc *RoomService) SetPINs(people []meeting.PersonID, newPIN func() string,
 				p.DoneCount++
 				p.Handouts = append(p.Handouts, protocol.PINHandout{Person: string(who), PIN: pin})
 			}
+
 			if ctx.Err() != nil {
 				return
 			}
+
 			onProgress(p)
 		}
+
 		svc.generateHandouts(ctx, s, p, onProgress)
 	}, func(err error) {
 		onProgress(BulkPINChangeProgress{
@@ -109,5 +112,6 @@ func (svc *RoomService) generateHandouts(
 			batch.HandoutPDF = pdf.Data
 		}
 	}
+
 	onProgress(batch)
 }

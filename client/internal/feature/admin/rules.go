@@ -51,6 +51,7 @@ func yearRows(calendar workday.Calendar, now time.Time) (out []YearDaysOffRow) {
 			years = append(years, year)
 		}
 	}
+
 	slices.Sort(years)
 	for _, year := range years {
 		_, entered := calendar[year]
@@ -62,6 +63,7 @@ func yearRows(calendar workday.Calendar, now time.Time) (out []YearDaysOffRow) {
 			DaysOffKnown:    calendar.HasHolidaySchedule(day),
 		})
 	}
+
 	return out
 }
 
@@ -74,9 +76,11 @@ func (svc *RoomService) Rules() RulesView {
 	v := svc.device.SessionView()
 	out := RulesView{Status: agenda.SyncStatusOf(v), CanEdit: v.Me.IsSecretary()}
 	out.DaysOffByYear = yearRows(v.Roster.DaysOff, v.Now(svc.device.Now()))
+
 	for _, r := range v.Roster.SortedVotingRules() {
 		out.CustomRules = append(out.CustomRules, RuleRowOf(r))
 	}
+
 	for _, r := range poll.BuiltinRules() {
 		if r.Need != (poll.RequiredFraction{}) {
 			out.BuiltInRules = append(out.BuiltInRules, RuleRow{
@@ -87,6 +91,7 @@ func (svc *RoomService) Rules() RulesView {
 			})
 		}
 	}
+
 	return out
 }
 

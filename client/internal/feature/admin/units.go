@@ -81,6 +81,7 @@ func explainOrgError(err error) error {
 			return &session.Error{Code: code, Err: err}
 		}
 	}
+
 	return err
 }
 
@@ -115,10 +116,12 @@ func (svc *RoomService) ApplyImport(preview protocol.ImportPreview, done func(er
 	for units := range slices.Chunk(preview.Units, importBatchSize) {
 		changes = append(changes, org.Change{Units: units})
 	}
+
 	isNew := map[roster.PersonID]bool{}
 	for _, p := range NewPeopleOf(preview) {
 		isNew[p.Person.ID] = true
 	}
+
 	rows := slices.DeleteFunc(slices.Clone(preview.Rows), func(r protocol.ImportRow) bool { return isNew[r.Person.ID] })
 	placed := slices.DeleteFunc(slices.Clone(rows), func(r protocol.ImportRow) bool { return r.Position.Person == "" })
 	for batch := range slices.Chunk(placed, importBatchSize) {
@@ -133,15 +136,18 @@ func (svc *RoomService) ApplyImport(preview protocol.ImportPreview, done func(er
 		}
 		changes = append(changes, c)
 	}
+
 	svc.runRequest(done, func(ctx context.Context, s *session.Server) error {
 		if err := svc.importHonorifics(ctx, s, rows); err != nil {
 			return err
 		}
+
 		for _, c := range changes {
 			if err := s.Send(ctx, protocol.ChangeOrg.With(c).Call, nil); err != nil {
 				return explainOrgError(err)
 			}
 		}
+
 		for _, r := range rows {
 			if r.Contact == (roster.Contact{}) {
 				continue
@@ -150,6 +156,7 @@ func (svc *RoomService) ApplyImport(preview protocol.ImportPreview, done func(er
 				return err
 			}
 		}
+
 		return nil
 	})
 }
@@ -165,6 +172,7 @@ func (svc *RoomService) importHonorifics(ctx context.Context, s *session.Server,
 			}
 		}
 	}
+
 	return nil
 }
 
@@ -180,6 +188,7 @@ func NewPeopleOf(preview protocol.ImportPreview) (out []protocol.CreatePersonReq
 			out[i].Positions = append(out[i].Positions, r.Position)
 		}
 	}
+
 	return out
 }
 

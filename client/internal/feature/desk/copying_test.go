@@ -29,10 +29,12 @@ func TestCopyMeetingSkipsWithdrawnItems(t *testing.T) {
 	if _, err := c.CopyMeeting("m", MeetingForm{Title: "Phiên sau"}, CopyOptions{OtherItems: true, OtherDocuments: true}); err != nil {
 		t.Fatalf("refused: %q", err)
 	}
+
 	count := map[string]int{}
 	for _, w := range d.TakeCommands() {
 		count[w.Kind()]++
 	}
+
 	for _, want := range []struct {
 		of meeting.Command
 		n  int

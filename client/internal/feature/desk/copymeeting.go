@@ -61,6 +61,7 @@ func (svc *MeetingService) PreviewCopy(sourceID string) (summary CopySummary, ok
 	if !s.Exists() {
 		return summary, false
 	}
+
 	summary.HasSeatPlan = s.Seating.Shape != seating.NoSeatingPlan
 	for id, p := range s.People {
 		if _, known := v.Roster.People[id]; !known {
@@ -69,6 +70,7 @@ func (svc *MeetingService) PreviewCopy(sourceID string) (summary CopySummary, ok
 			summary.PersonCount++
 		}
 	}
+
 	for _, id := range s.Agenda {
 		switch details, readable := itemDetails(s, id); {
 		case isNeverCopied(s, id):
@@ -81,6 +83,7 @@ func (svc *MeetingService) PreviewCopy(sourceID string) (summary CopySummary, ok
 			summary.DocumentCount += len(s.Contents[id].Documents)
 		}
 	}
+
 	return summary, true
 }
 
@@ -97,16 +100,19 @@ func (svc *MeetingService) CopyMeeting(sourceID string, f MeetingForm, options C
 	if id, err = svc.CreateMeeting(f); err != nil {
 		return "", err
 	}
+
 	items := slices.DeleteFunc(slices.Clone(s.Agenda), func(item meeting.ItemID) bool {
 		_, readable := itemDetails(s, item)
 		chosen := slices.Contains(options.Unfinished, item) || options.OtherItems && !isUnfinished(s, item)
 		return !chosen || !readable || isNeverCopied(s, item)
 	})
+
 	s.People = withCurrentMembers(s.People, v.Roster, f.Description(), v.Now(svc.device.Now()))
 	included, err := svc.copyParticipants(id, v, s, items, options.ItemsOnly)
 	if err != nil {
 		return id, err
 	}
+
 	copies := map[meeting.ItemID]meeting.ItemID{}
 	for _, old := range items {
 		details, _ := itemDetails(s, old)
@@ -123,6 +129,7 @@ func (svc *MeetingService) CopyMeeting(sourceID string, f MeetingForm, options C
 			return id, err
 		}
 	}
+
 	if err := svc.copyRecusals(id, s, copies); err != nil {
 		return id, err
 	}
@@ -132,6 +139,7 @@ func (svc *MeetingService) CopyMeeting(sourceID string, f MeetingForm, options C
 	if options.ItemsOnly {
 		return id, nil
 	}
+
 	return id, svc.copySeats(id, s.Seating, included)
 }
 
@@ -148,6 +156,7 @@ func (svc *MeetingService) copyParticipants(
 		invited := func(item meeting.ItemID) bool { return slices.Contains(s.Items[item].Audience, p.Person) }
 		isGuestOfOmittedItems := p.HasRole(meeting.Guest) && slices.ContainsFunc(s.Agenda, invited) && !slices.ContainsFunc(items, invited)
 		takesPart := func(item meeting.ItemID) bool { return invited(item) || s.ItemDetails(item).Reporter == p.Person }
+
 		isUnneeded := itemsOnly && !slices.ContainsFunc(items, takesPart)
 		if _, known := v.Roster.People[p.Person]; !known || p.StandInFor != "" || isGuestOfOmittedItems || isUnneeded {
 			continue
@@ -158,8 +167,10 @@ func (svc *MeetingService) copyParticipants(
 		if err := svc.device.Submit(meetingID, meeting.SetParticipant{Participant: p}); err != nil {
 			return nil, err
 		}
+
 		included[p.Person] = true
 	}
+
 	return included, nil
 }
 
@@ -167,12 +178,14 @@ func (svc *MeetingService) copySeats(meetingID string, plan seating.Plan, includ
 	if plan.Shape == seating.NoSeatingPlan {
 		return nil
 	}
+
 	err := svc.device.Submit(meetingID, meeting.ArrangeSeats{Shape: plan.Shape, Seats: plan.Seats})
 	for i, who := range plan.People {
 		if err == nil && included[who] {
 			err = svc.device.Submit(meetingID, meeting.AssignSeat{Person: who, Seat: i + 1})
 		}
 	}
+
 	return err
 }
 
@@ -199,12 +212,14 @@ func (svc *MeetingService) copyItem(
 	if !included[details.Reporter] {
 		details.Reporter = ""
 	}
+
 	var audience []meeting.PersonID
 	for _, p := range i.Audience {
 		if included[p] {
 			audience = append(audience, p)
 		}
 	}
+
 	item := meeting.ItemID(uuid.NewString())
 	err := svc.device.Submit(meetingID, meeting.AddItem{
 		ID:         item,
@@ -219,15 +234,18 @@ func (svc *MeetingService) copyItem(
 	if script := s.Scripts[original]; err == nil && script != "" && isUnfinished(s, original) {
 		err = svc.device.Submit(meetingID, meeting.SetScript{Item: item, Text: script})
 	}
+
 	if err != nil || !withDocuments {
 		return item, err
 	}
+
 	for _, d := range s.Contents[original].Documents {
 		err := svc.device.Submit(meetingID, d.AttachCopy(item, meeting.DocumentID(uuid.NewString())))
 		if err != nil {
 			return item, err
 		}
 	}
+
 	return item, nil
 }
 
@@ -243,6 +261,7 @@ func (svc *MeetingService) copyRecusals(meetingID string, source meeting.State, 
 		if parent := source.Items[item].Parent; isCarried(parent) {
 			omitted = append(omitted, parent)
 		}
+
 		// In the parent, the recusal from one sub-item would cover the others.
 		if subItems := source.SubItems(item); slices.ContainsFunc(subItems, func(sub meeting.ItemID) bool { return copies[sub] != "" }) {
 			omitted = append(omitted, subItems...)
@@ -254,6 +273,7 @@ func (svc *MeetingService) copyRecusals(meetingID string, source meeting.State, 
 			}
 		}
 	}
+
 	return nil
 }
 

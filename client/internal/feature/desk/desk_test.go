@@ -19,15 +19,18 @@ func TestDraftPublishChecks(t *testing.T) {
 		}
 		return all
 	}
+
 	got := keys()
 	want := []string{"desk.lacking_chair", "desk.lacking_items", "desk.lacking_chairman", "desk.lacking_rules", "desk.lacking_issuing"}
 	if !slices.Equal(got, want) {
 		t.Errorf("empty: %v, want %v", got, want)
 	}
+
 	m.MustExecute("van", meeting.SetParticipant{
 		Participant: meeting.Participant{Person: "tuong", Name: "Tường", Roles: []meeting.Role{meeting.Chair}},
 	})
 	m.AddItem("1", 0)
+
 	if got, want := keys(), []string{
 		"desk.lacking",
 		"desk.lacking_reporter",
@@ -37,9 +40,11 @@ func TestDraftPublishChecks(t *testing.T) {
 	}; !slices.Equal(got, want) {
 		t.Errorf("an item without documents: %v, want %v", got, want)
 	}
+
 	if v := buildEditorView(m.View("van"), "m", nil, agendatest.CommandTime); !v.CanPublish {
 		t.Error("missing documents alone block publishing")
 	}
+
 	busy := Upload{ID: "u", Item: "1", Stage: UploadSending}
 	v := buildEditorView(m.View("van"), "m", []Upload{busy}, agendatest.CommandTime)
 	if v.CanPublish || v.PublishProblems[0].MessageKey != "desk.lacking_uploads" {
@@ -57,8 +62,10 @@ func TestCheckWarnsOfGuestsWithoutItems(t *testing.T) {
 			Participant: meeting.Participant{Person: id, Name: string(id), Roles: []meeting.Role{meeting.Guest}},
 		})
 	}
+
 	m.AddItem("1", 3)
 	m.AddItem("2", 3)
+
 	invited := func() int {
 		for _, c := range buildEditorView(m.View("van"), "m", nil, agendatest.CommandTime).PublishProblems {
 			if c.MessageKey == "desk.lacking_invitation" && !c.BlocksPublishing {
@@ -70,10 +77,12 @@ func TestCheckWarnsOfGuestsWithoutItems(t *testing.T) {
 	if n := invited(); n != 2 {
 		t.Errorf("no guest is invited: %d reported", n)
 	}
+
 	m.MustExecute("van", meeting.SetAudience{ID: "2", Audience: []meeting.PersonID{"moi"}})
 	if n := invited(); n != 1 {
 		t.Errorf("one guest is invited to an item: %d reported", n)
 	}
+
 	m.MustExecute("van", meeting.SetAudience{ID: "1", Restricted: true, Audience: []meeting.PersonID{"khach", "tuong"}})
 	if n := invited(); n != 0 {
 		t.Errorf("both guests see an item: %d reported", n)
@@ -86,6 +95,7 @@ func TestSecretaryIsNotCountedAsDelegate(t *testing.T) {
 	if v.MemberCount != 1 || v.DelegateCount != 1 || v.GuestCount != 0 {
 		t.Errorf("with a member and a non-member chair: %d members, %d delegates, %d guests", v.MemberCount, v.DelegateCount, v.GuestCount)
 	}
+
 	m.MustExecute("van", meeting.RemoveParticipant{Person: "ngan"})
 	lacks := func() bool {
 		return slices.ContainsFunc(
@@ -96,6 +106,7 @@ func TestSecretaryIsNotCountedAsDelegate(t *testing.T) {
 	if !lacks() {
 		t.Error("no warning for a meeting with only a chair and a secretary")
 	}
+
 	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "tam", Name: "Tám"}})
 	if lacks() {
 		t.Error("a delegate is not counted")
@@ -138,6 +149,7 @@ func TestSecretaryIsToldThatARestrictedItemLeavesTheChairOut(t *testing.T) {
 	})
 	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "mai", Name: "Mai", Member: true}})
 	m.AddItem("1", 0)
+
 	for who, want := range map[meeting.PersonID]bool{"mai": true, "tuong": false} {
 		m.MustExecute("van", meeting.SetAudience{ID: "1", Restricted: true, Audience: []meeting.PersonID{"van", who}})
 		problems := buildEditorView(m.View("van"), "m", nil, agendatest.CommandTime).PublishProblems

@@ -40,6 +40,7 @@ func (svc *MeetingService) AddItem(meetingID string, f ItemForm, before meeting.
 	if err != nil {
 		return "", err
 	}
+
 	return item, nil
 }
 
@@ -79,13 +80,16 @@ func (svc *MeetingService) RestoreDocument(meetingID string, item meeting.ItemID
 				Bytes:    v.Bytes,
 			}
 		}
+
 		if err := svc.device.Submit(meetingID, cmd); err != nil {
 			return err
 		}
 	}
+
 	if before == "" {
 		return nil
 	}
+
 	return svc.device.Submit(meetingID, meeting.MoveDocument{Item: item, Document: doc.ID, Before: before})
 }
 
@@ -105,6 +109,7 @@ func (svc *MeetingService) RotatePages(
 			done(device.NewError(protocol.CodeNotFound))
 			return
 		}
+
 		rotation := protocol.RotatePagesRequest{Degrees: degrees, Pages: pages}
 		got, err := session.Fetch(ctx, s, protocol.RotatePages.With(rotation, meetingID, string(item), d.LatestVersion().Hash))
 		if err == nil {
@@ -115,6 +120,7 @@ func (svc *MeetingService) RotatePages(
 				Bytes: got.Bytes,
 			}))
 		}
+
 		done(err)
 	}, done)
 }

@@ -15,6 +15,7 @@ func documentDeadline(calendar workday.Calendar, kind string, starts time.Time) 
 	if starts.IsZero() {
 		return day, 0
 	}
+
 	days = meeting.DocumentLeadDays(kind)
 	y, m, d := starts.Date()
 	for n := days; n > 0; {
@@ -23,6 +24,7 @@ func documentDeadline(calendar workday.Calendar, kind string, starts time.Time) 
 			n--
 		}
 	}
+
 	return time.Date(y, m, d, 0, 0, 0, 0, starts.Location()), days
 }
 
@@ -32,6 +34,7 @@ func proposeSubmissionDeadline(calendar workday.Calendar, deadline, starts, now 
 	if !isAfterDay(now, deadline) {
 		return deadline
 	}
+
 	y, m, d := now.Date()
 	for n := 1; ; n++ {
 		day := time.Date(y, m, d+n, 0, 0, 0, 0, now.Location())
@@ -64,6 +67,7 @@ func (c meetingContext) checkLateDocuments(v MeetingEditorView) PublishProblem {
 			out.Items = append(out.Items, i.ID)
 		}
 	}
+
 	return out
 }
 
@@ -91,5 +95,6 @@ func (c meetingContext) checkItemsWithoutChair(v MeetingEditorView) PublishProbl
 			out.Items = append(out.Items, i.ID)
 		}
 	}
+
 	return out
 }

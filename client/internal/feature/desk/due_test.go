@@ -30,6 +30,7 @@ func TestDocumentDeadline(t *testing.T) {
 			t.Errorf("%s %v: due %v, want %v", c.kind, c.starts, got, c.want)
 		}
 	}
+
 	if day, _ := documentDeadline(nil, "", time.Time{}); !day.IsZero() || isAfterDay(time.Now(), day) {
 		t.Error("an unscheduled meeting has a document deadline")
 	}
@@ -48,6 +49,7 @@ func TestPublishChecksForDeadlineAndReporters(t *testing.T) {
 		}
 		return d
 	}
+
 	intime := starts.AddDate(0, 0, -3)
 	late := starts.AddDate(0, 0, -2)
 	s := meeting.State{
@@ -68,12 +70,15 @@ func TestPublishChecksForDeadlineAndReporters(t *testing.T) {
 			"3": {Documents: []meeting.Document{doc("d", intime)}},
 		},
 	}
+
 	v := session.View{Meetings: map[string]meeting.State{"m": s}}
 	v.Me.ID = "me"
+
 	got := buildEditorView(v, "m", nil, starts)
 	if !got.DocumentDeadlinePassed || got.WorkingDaysFromDeadlineToMeeting != 3 || !got.CanPublish {
 		t.Errorf("overdue %t, %d days, can be sent %t", got.DocumentDeadlinePassed, got.WorkingDaysFromDeadlineToMeeting, got.CanPublish)
 	}
+
 	want := []PublishProblem{
 		{MessageKey: "desk.lacking_reporter", Count: 1, Items: []meeting.ItemID{"2"}},
 		{MessageKey: "desk.late_documents", Count: 2, Items: []meeting.ItemID{"1", "2"}},

@@ -33,9 +33,11 @@ func invitedUnitRows(invited map[org.UnitID]meeting.UnitInvitation, room roster.
 		}
 		return names
 	}
+
 	for id, invitation := range invited {
 		out = append(out, InvitedUnitRow{id, invitation.Name, names(room.UnitRecipients(id)), names(invitation.Attendees)})
 	}
+
 	slices.SortStableFunc(out, func(a, b InvitedUnitRow) int {
 		return cmp.Or(cmp.Compare(text.SortKey(a.Name), text.SortKey(b.Name)), cmp.Compare(a.ID, b.ID))
 	})

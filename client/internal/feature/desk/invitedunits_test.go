@@ -20,8 +20,10 @@ func TestUnitWithoutAnActiveAdministratorIsUnreachable(t *testing.T) {
 			{ID: "named", Name: "Trạm"},
 		}}),
 	}
+
 	rows := invitedUnitRows(map[org.UnitID]meeting.UnitInvitation{"office": {Name: "Phòng"}, "locked": {Name: "Đội"},
 		"named": {Name: "Trạm", Attendees: []meeting.PersonID{"an"}}}, room)
+
 	want := []InvitedUnitRow{{ID: "locked", Name: "Đội"}, {ID: "office", Name: "Phòng", AdminNames: []string{"An"}},
 		{ID: "named", Name: "Trạm", AttendeeNames: []string{"An"}}}
 	if !reflect.DeepEqual(rows, want) || checkInvitedUnits(rows).Count != 1 {

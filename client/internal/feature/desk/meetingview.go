@@ -19,6 +19,7 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 	if !out.Exists {
 		return out
 	}
+
 	s := c.State
 	out.Form = MeetingFormOf(s.Description)
 	out.CanAttachDocuments = out.IsSecretary && !s.IsDiscarded() && !s.IsCancelled()
@@ -36,13 +37,16 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 	out.UnitRows = invitedUnitRows(s.InvitedUnits, v.Roster)
 	out.CanDiscard = out.CanEdit && s.Phase == meeting.Draft
 	out.addScheduleActionsAndConflicts(v, s)
+
 	if d := s.Discarded; s.IsDiscarded() {
 		out.DraftDeletion = DraftDeletion{d.Reason, c.PersonName(d.By), d.At}
 	}
+
 	for _, i := range out.Items {
 		out.DocumentCount += len(i.Documents)
 		out.PlannedMinutes += int(i.PlannedTime / time.Minute)
 	}
+
 	if !s.Starts.IsZero() {
 		out.DocumentDeadline, out.WorkingDaysFromDeadlineToMeeting = documentDeadline(
 			v.Roster.DaysOff,
@@ -53,13 +57,16 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 		out.ProposedSubmissionDeadline = proposeSubmissionDeadline(v.Roster.DaysOff, out.DocumentDeadline, s.Starts, c.Now.Local())
 		out.DeadlineUncertain = !v.Roster.DaysOff.HasHolidaySchedule(out.DocumentDeadline) || !v.Roster.DaysOff.HasHolidaySchedule(s.Starts)
 	}
+
 	out.Submissions = c.submissions(out.Items)
 	out.PublishProblems = c.findPublishProblems(out)
 	out.IsUnitDraft = s.IsUnitDraft
+
 	out.CanPublish = s.Phase == meeting.Draft && c.WouldAcceptCommand(meeting.Publish{})
 	for _, k := range out.PublishProblems {
 		out.CanPublish = out.CanPublish && !k.BlocksPublishing
 	}
+
 	return out
 }
 
@@ -80,11 +87,13 @@ var editorPeople = memo.New("editor's people", func(c peopleInput) (out MeetingE
 		})
 		out.countParticipant(p)
 	}
+
 	for _, p := range agenda.RosterPeople(c.View) {
 		if _, in := c.State.People[p.ID]; !in {
 			out.NonParticipants = append(out.NonParticipants, device.NewPersonRow(p))
 		}
 	}
+
 	out.MemberUpdates = memberUpdates(c.State, c.View.Roster, c.Day)
 	out.InvitationResponses = meetingContext{c.MeetingContext}.invitationResponses()
 	return out
@@ -108,6 +117,7 @@ func roleMessageKey(p meeting.Participant) string {
 	case p.Member:
 		return "role.member"
 	}
+
 	return "role.delegate"
 }
 
@@ -116,6 +126,7 @@ func (c meetingContext) findPublishProblems(v MeetingEditorView) []PublishProble
 	if v.Phase != meeting.Draft || c.State.IsDiscarded() {
 		return nil
 	}
+
 	var out []PublishProblem
 	chairs := 0
 	for _, p := range c.State.People {
@@ -123,12 +134,14 @@ func (c meetingContext) findPublishProblems(v MeetingEditorView) []PublishProble
 			chairs++
 		}
 	}
+
 	if chairs == 0 {
 		out = append(out, PublishProblem{MessageKey: "desk.lacking_chair", BlocksPublishing: true})
 	}
 	if len(v.Items) == 0 {
 		out = append(out, PublishProblem{MessageKey: "desk.lacking_items", BlocksPublishing: true})
 	}
+
 	busy, failed, doubtful := checkUploads(v.Uploads)
 	noDocuments, tinyAudience := checkItemDocumentsAndAudiences(v.Items)
 	for _, k := range []PublishProblem{
@@ -150,12 +163,14 @@ func (c meetingContext) findPublishProblems(v MeetingEditorView) []PublishProble
 			out = append(out, k)
 		}
 	}
+
 	if v.Starts.IsZero() {
 		out = append(out, PublishProblem{MessageKey: "desk.lacking_time"})
 	}
 	if v.MemberCount > 0 && !slices.ContainsFunc(v.People, func(p ParticipantRow) bool { return p.Chairman }) {
 		out = append(out, PublishProblem{MessageKey: "desk.lacking_chairman"})
 	}
+
 	if v.MemberCount > 0 && len(c.View.Roster.RulesFor(c.State.Body)) == 0 && c.View.Me.IsSecretary() {
 		problem := PublishProblem{MessageKey: "desk.lacking_rules"}
 		if len(c.View.Roster.VotingRules) > 0 { // none is the body's
@@ -163,12 +178,14 @@ func (c meetingContext) findPublishProblems(v MeetingEditorView) []PublishProble
 		}
 		out = append(out, problem)
 	}
+
 	if len(c.View.Roster.Org.IssuingBody(c.State.Body).Documents) == 0 {
 		out = append(out, PublishProblem{MessageKey: "desk.lacking_issuing"})
 	}
 	if !c.hasDelegates() {
 		out = append(out, PublishProblem{MessageKey: "desk.lacking_people"})
 	}
+
 	return out
 }
 
@@ -192,6 +209,7 @@ func checkUploads(uploads []Upload) (running, failed, doubtful PublishProblem) {
 			running.Items = append(running.Items, u.Item)
 		}
 	}
+
 	return running, failed, doubtful
 }
 
@@ -210,6 +228,7 @@ func checkItemDocumentsAndAudiences(items []agenda.ItemRow) (noDocuments, tinyAu
 			tinyAudience.Items = append(tinyAudience.Items, i.ID)
 		}
 	}
+
 	return noDocuments, tinyAudience
 }
 
@@ -223,6 +242,7 @@ func (c meetingContext) checkAdoptionsWithoutDraft(v MeetingEditorView) PublishP
 			out.Items = append(out.Items, i.ID)
 		}
 	}
+
 	return out
 }
 
@@ -233,12 +253,14 @@ func (c meetingContext) checkGuestsWithoutItems(v MeetingEditorView) PublishProb
 	if len(v.Items) == 0 {
 		return out
 	}
+
 	for _, p := range c.State.People {
 		if p.HasRole(meeting.Guest) &&
 			!slices.ContainsFunc(v.Items, func(i agenda.ItemRow) bool { return slices.Contains(i.Audience, p.Person) }) {
 			out.Count++
 		}
 	}
+
 	return out
 }
 

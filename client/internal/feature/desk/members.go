@@ -17,6 +17,7 @@ func memberUpdates(s meeting.State, room roster.State, day org.Date) (out []meet
 	if s.Body == "" || s.Phase == meeting.Closed || len(s.Sittings) > 0 {
 		return nil
 	}
+
 	isMember := map[meeting.PersonID]bool{}
 	for _, m := range room.Org.MembersOn(s.Body, day) {
 		old := s.People[m.Person]
@@ -27,14 +28,17 @@ func memberUpdates(s meeting.State, room roster.State, day org.Date) (out []meet
 		}
 		isMember[m.Person] = name != ""
 	}
+
 	for _, p := range agenda.ParticipantsByPrecedence(s) {
 		if p.Member && !isMember[p.Person] {
 			out = append(out, withoutMembership(p))
 		}
 	}
+
 	if i := slices.IndexFunc(out, func(p meeting.Participant) bool { return p.Chairman }); i >= 0 {
 		out[i], out[len(out)-1] = out[len(out)-1], out[i]
 	}
+
 	return out
 }
 
@@ -60,10 +64,12 @@ func withCurrentMembers(
 			out[id] = withoutMembership(p)
 		}
 	}
+
 	for _, m := range room.Org.MembersOn(desc.Body, desc.Day(now)) {
 		if p, ok := people[m.Person]; ok {
 			out[m.Person] = p.WithMembership(m)
 		}
 	}
+
 	return out
 }

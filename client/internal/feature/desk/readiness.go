@@ -18,10 +18,12 @@ func CountReadyDevices(devices []protocol.DeviceState, people []ParticipantRow) 
 	for _, p := range people {
 		takesPart[string(p.Person)] = true
 	}
+
 	for _, d := range devices {
 		if !d.Online || !takesPart[d.Person] {
 			continue
 		}
+
 		c.Connected++
 		switch {
 		case d.Documents > 0 && d.Ready == d.Documents:
@@ -32,5 +34,6 @@ func CountReadyDevices(devices []protocol.DeviceState, people []ParticipantRow) 
 			c.MinutesLeft = max(c.MinutesLeft, (d.SecondsLeft+59)/60)
 		}
 	}
+
 	return c
 }

@@ -27,6 +27,7 @@ func (svc *MeetingService) AddTaskReviewItem(meetingID string, done func(item me
 			done("", err)
 			return
 		}
+
 		done(svc.attachTaskReview(meetingID, File{
 			Name:  task.TaskReviewItemTitle + ".pdf",
 			Title: task.TaskReviewItemTitle,
@@ -47,20 +48,24 @@ func (svc *MeetingService) attachTaskReview(meetingID string, taskList File) (it
 			svc.CancelUpload(u.ID)
 		}
 	}
+
 	state := svc.device.SessionView().Meetings[meetingID]
 	for _, at := range state.Agenda {
 		if state.Contents[at].Details.Title != task.TaskReviewItemTitle {
 			continue
 		}
+
 		for _, doc := range state.Contents[at].Documents {
 			if doc.Title == task.TaskReviewItemTitle {
 				svc.ReplaceFile(meetingID, at, doc.ID, taskList)
 				return at, nil
 			}
 		}
+
 		svc.AttachFile(meetingID, at, taskList)
 		return at, nil
 	}
+
 	first := meeting.ItemID("")
 	if len(state.Agenda) > 0 && (state.Phase == meeting.Draft || state.Phase == meeting.Published) {
 		first = state.Agenda[0]
@@ -68,5 +73,6 @@ func (svc *MeetingService) attachTaskReview(meetingID string, taskList File) (it
 	if item, err = svc.AddItem(meetingID, ItemForm{Title: task.TaskReviewItemTitle, Kind: meeting.ItemReport}, first); err == nil {
 		svc.AttachFile(meetingID, item, taskList)
 	}
+
 	return item, err
 }

@@ -14,6 +14,7 @@ import (
 func TestTaskReviewIsUploadedOnce(t *testing.T) {
 	m := agendatest.New(t)
 	m.MustExecute("van", meeting.AddItem{ID: "1", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: task.TaskReviewItemTitle}})
+
 	c := NewMeetingService(devicetest.New(t, m.View("van"), agendatest.CommandTime))
 	list := File{Name: task.TaskReviewItemTitle + ".pdf", Title: task.TaskReviewItemTitle}
 	last := ""
@@ -27,10 +28,12 @@ func TestTaskReviewIsUploadedOnce(t *testing.T) {
 		if item, err := c.attachTaskReview("m", list); item != "1" || err != nil {
 			t.Fatalf("%s: on item %q, %s", x.before, item, err)
 		}
+
 		all := c.uploadsOf("m", false)
 		if len(all) != 1 || (all[0].ID != last) != x.again {
 			t.Fatalf("after one that is %s: %+v", x.before, all)
 		}
+
 		last = all[0].ID
 	}
 }

@@ -48,15 +48,18 @@ func (c meetingContext) invitationResponses() InvitationResponsesView {
 			c.State.Phase != meeting.Closed &&
 			!c.State.IsPostponed(),
 	}
+
 	standIns := c.State.StandIns()
 	for _, p := range c.Participants() {
 		if !p.ExpectsRSVP() {
 			continue
 		}
+
 		row := InviteeResponseRow{PersonRow: agenda.PersonRowOf(p), IsMember: p.Member, Answer: c.State.InvitationAnswerOf(p.Person)}
 		if by := row.Answer.By; by != "" && by != p.Person {
 			row.RecordedByName = c.PersonName(by)
 		}
+
 		row.StandInName = standIns[p.Person].Name
 		row.MustAttendInPerson = !c.State.MayBeRepresented(p.Person, c.View.Roster)
 		switch row.Answer.Reply {
@@ -69,8 +72,10 @@ func (c meetingContext) invitationResponses() InvitationResponsesView {
 		default:
 			out.UnansweredCount++
 		}
+
 		out.Rows = append(out.Rows, row)
 	}
+
 	return out
 }
 
@@ -80,6 +85,7 @@ func (v InvitationResponsesView) withCheckIns(s meeting.State) InvitationRespons
 	if n := len(s.Sittings); n > 0 && s.Phase == meeting.Closed {
 		register = s.RollCall(n)
 	}
+
 	v.Rows = slices.Clone(v.Rows)
 	for i := range v.Rows {
 		if row := &v.Rows[i]; row.Answer.Reply == "" && !register.ArrivalTime(row.ID).IsZero() {
@@ -89,6 +95,7 @@ func (v InvitationResponsesView) withCheckIns(s meeting.State) InvitationRespons
 			v.UnansweredCount--
 		}
 	}
+
 	return v
 }
 
@@ -110,14 +117,17 @@ func (svc *MeetingService) AddStandIn(meetingID string, absentee meeting.PersonI
 	if s.People[absentee].HasRole(meeting.Guest) {
 		p.Roles = []meeting.Role{meeting.Guest}
 	}
+
 	if err = svc.device.Submit(meetingID, meeting.SetParticipant{Participant: p}); err != nil {
 		return err
 	}
+
 	for _, item := range s.Agenda {
 		i := s.Items[item]
 		if i.Restricted || !slices.Contains(i.Audience, absentee) {
 			continue
 		}
+
 		err = svc.device.Submit(meetingID, meeting.SetAudience{
 			ID:       item,
 			Audience: append(slices.Clone(i.Audience), account.ID),
@@ -127,5 +137,6 @@ func (svc *MeetingService) AddStandIn(meetingID string, absentee meeting.PersonI
 			return err
 		}
 	}
+
 	return nil
 }

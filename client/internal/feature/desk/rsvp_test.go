@@ -18,6 +18,7 @@ func TestCheckInCountsAsAttending(t *testing.T) {
 	before := buildEditorView(m.View("van"), "m", nil, agendatest.CommandTime).InvitationResponses
 	m.MustExecute("ngan", meeting.RecordPresence{As: attendance.Present})
 	m.MustExecute("ngan", meeting.RecordPresence{As: attendance.Left})
+
 	after := buildEditorView(m.View("van"), "m", nil, agendatest.CommandTime).InvitationResponses
 	if after.UnansweredCount != before.UnansweredCount-1 || after.AttendingCount != before.AttendingCount+1 {
 		t.Errorf("%+v became %+v", before, after)

@@ -29,6 +29,7 @@ func lateAdvanceVotes(s meeting.State) (out []LateAdvanceVote) {
 	if s.Starts.IsZero() || s.Rescheduled.At.IsZero() {
 		return nil
 	}
+
 	for _, id := range s.Agenda {
 		for _, v := range s.Contents[id].Votes {
 			deadline := v.Deadline
@@ -40,6 +41,7 @@ func lateAdvanceVotes(s meeting.State) (out []LateAdvanceVote) {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -64,6 +66,7 @@ func scheduleConflicts(v session.View, meetingID string, s meeting.State, f Meet
 			wanted.Chairs = append(wanted.Chairs, id)
 		}
 	}
+
 	for _, other := range v.Bookings {
 		samePlace, chairs := other.ConflictWith(wanted)
 		if !samePlace && len(chairs) == 0 {
@@ -75,5 +78,6 @@ func scheduleConflicts(v session.View, meetingID string, s meeting.State, f Meet
 		}
 		out = append(out, conflict)
 	}
+
 	return out
 }

@@ -39,6 +39,7 @@ func (svc *MeetingService) SubmissionsDue() []SubmissionDueRow {
 		}
 		out = append(out, row)
 	}
+
 	return out
 }
 
@@ -102,6 +103,7 @@ func (c meetingContext) submissions(items []agenda.ItemRow) []ItemSubmissionsRow
 		if !known || !i.CanReadDocuments {
 			continue
 		}
+
 		asked, _ := s.Person(d.SubmissionRequest.From)
 		row := ItemSubmissionsRow{
 			Item:               i.ID,
@@ -116,6 +118,7 @@ func (c meetingContext) submissions(items []agenda.ItemRow) []ItemSubmissionsRow
 		if agenda.HasUnsent(c.MeetingContext, func(r meeting.RemindSubmitter) bool { return r.Item == i.ID }) {
 			row.RemindedAt = time.Time{}
 		}
+
 		row.Overdue = row.SubmissionExpected && row.DueDate < today
 		for _, p := range d.Submissions {
 			if p.State == secretariat.Submitted && s.AcceptsSubmissions(i.ID) {
@@ -130,10 +133,12 @@ func (c meetingContext) submissions(items []agenda.ItemRow) []ItemSubmissionsRow
 				})
 			}
 		}
+
 		if row.Submitter != "" || len(row.AwaitingReview) > 0 {
 			out = append(out, row)
 		}
 	}
+
 	slices.SortStableFunc(out, func(a, b ItemSubmissionsRow) int { return overdueSortKey(b) - overdueSortKey(a) })
 	return out
 }
@@ -167,10 +172,12 @@ func (svc *MeetingService) AcceptSubmission(
 ) error {
 	s := svc.device.SessionView().Meetings[meetingID]
 	p, _ := s.Secretariat[item].Submissions.Find(submission)
+
 	doc := meeting.DocumentID(submission)
 	if next := documentByFileName(s.Contents[item], p.Name); next.ID != "" {
 		doc = next.ID
 	}
+
 	return svc.device.Submit(meetingID, meeting.AcceptSubmission{
 		Item:       item,
 		Submission: submission,

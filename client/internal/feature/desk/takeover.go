@@ -37,12 +37,15 @@ func (svc *MeetingService) TakeoverCandidates() (out []MeetingToTakeOver) {
 			row.IsConsultation = true
 			row.PhaseTranslationKey = "consultation.title"
 		}
+
 		for _, id := range m.Secretaries {
 			if p, ok := v.Roster.People[roster.PersonID(id)]; ok {
 				row.SecretaryNames = append(row.SecretaryNames, p.Name)
 			}
 		}
+
 		out = append(out, row)
 	}
+
 	return out
 }

@@ -132,12 +132,14 @@ func (svc *MeetingService) enqueue(u *uploadJob) {
 func (svc *MeetingService) uploadsOf(meetingID string, wantSubmissions bool) []Upload {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	var out []Upload
 	for _, u := range svc.uploads {
 		if u.meetingID == meetingID && u.isSubmission == wantSubmissions {
 			out = append(out, u.Upload)
 		}
 	}
+
 	return out
 }
 
@@ -157,6 +159,7 @@ func (svc *MeetingService) CancelUpload(uploadID string) {
 			break
 		}
 	}
+
 	svc.startNextUpload()
 	svc.mu.Unlock()
 	svc.device.MarkChanged()
@@ -172,6 +175,7 @@ func (svc *MeetingService) RetryUpload(uploadID string) {
 			u.failedAttempts = 0
 		}
 	}
+
 	svc.startNextUpload()
 	svc.mu.Unlock()
 	svc.device.MarkChanged()
@@ -184,6 +188,7 @@ func (svc *MeetingService) startNextUpload() {
 	if login == nil || svc.device.SessionView().ConnState != session.ConnLive {
 		return
 	}
+
 	var next *uploadJob
 	for _, u := range svc.uploads {
 		if u.cancel != nil {
@@ -193,9 +198,11 @@ func (svc *MeetingService) startNextUpload() {
 			next = u
 		}
 	}
+
 	if next == nil {
 		return
 	}
+
 	ctx, cancel := context.WithCancel(login.Context)
 	next.Stage = UploadSending
 	next.cancel = cancel
@@ -231,6 +238,7 @@ func (svc *MeetingService) runUpload(ctx context.Context, login *device.Login, u
 func (svc *MeetingService) finishUpload(login *device.Login, u *uploadJob, response protocol.UploadResponse, err error) {
 	svc.mu.Lock()
 	u.cancel = nil
+
 	i := slices.Index(svc.uploads, u)
 	if i < 0 || svc.device.CurrentLogin() != login { // the upload was cancelled
 		svc.startNextUpload()
@@ -239,9 +247,11 @@ func (svc *MeetingService) finishUpload(login *device.Login, u *uploadJob, respo
 		return
 	}
 	svc.mu.Unlock()
+
 	if err == nil {
 		err = svc.attachUploadedFile(login, u, response)
 	}
+
 	svc.mu.Lock()
 	switch code := device.ErrorCode(err); {
 	case err == nil:
@@ -267,6 +277,7 @@ func (svc *MeetingService) finishUpload(login *device.Login, u *uploadJob, respo
 		u.Stage = UploadFailed
 		u.ErrorCode = code
 	}
+
 	svc.startNextUpload()
 	svc.mu.Unlock()
 	svc.device.MarkChanged()
@@ -282,6 +293,7 @@ func (svc *MeetingService) warnOfStampOnScan(login *device.Login, u *uploadJob, 
 			return
 		case <-time.After(delay):
 		}
+
 		progress, err := device.Fetch(login, ref.Recognition())
 		if stamp := meeting.Grade(progress.SecrecyStamp); stamp != "" && stamp != u.file.Handling.Grade {
 			svc.mu.Lock()
@@ -293,6 +305,7 @@ func (svc *MeetingService) warnOfStampOnScan(login *device.Login, u *uploadJob, 
 			svc.device.MarkChanged()
 			return
 		}
+
 		// An error is no reason to stop: the device may be offline, or the document not attached yet.
 		if err == nil && (!progress.Running || len(progress.Pending) == 0 || progress.Pending[0] > protocol.StampPages) {
 			return
@@ -309,6 +322,7 @@ func (svc *MeetingService) retryAfterDelay(login *device.Login, u *uploadJob) {
 		case <-time.After(uploadRetryDelay):
 		}
 	}
+
 	svc.mu.Lock()
 	u.waitingToRetry = false
 	svc.startNextUpload()
@@ -322,6 +336,7 @@ func (svc *MeetingService) attachUploadedFile(login *device.Login, u *uploadJob,
 	if u.isSubmission {
 		return registerSubmission(login, u, response)
 	}
+
 	if u.isNewVersion {
 		return svc.device.Submit(u.meetingID, meeting.ReplaceDocument{
 			Item:     u.Item,
@@ -332,6 +347,7 @@ func (svc *MeetingService) attachUploadedFile(login *device.Login, u *uploadJob,
 			Bytes:    response.Bytes,
 		})
 	}
+
 	title, kind := u.file.titleAndKind(response)
 	return svc.device.Submit(u.meetingID, meeting.AttachDocument{
 		Item:     u.Item,
@@ -355,16 +371,19 @@ func (f File) titleAndKind(uploaded protocol.UploadResponse) (title, kind string
 		strings.ContainsFunc(title, func(r rune) bool { return r > unicode.MaxASCII }) {
 		return title, f.Kind
 	}
+
 	const draft = "Dự thảo " // many drafts are marked only in their file names
 	name := text.FoldedForm(title)
 	if strings.Contains(name, "phu luc") && uploaded.Kind != "Phụ lục" { // an annex may repeat its main document's letterhead
 		return title, f.Kind
 	}
+
 	isDraft := strings.HasPrefix(name, "du thao") || strings.HasSuffix(name, "du thao") || strings.HasPrefix(name, "dt ")
 	if isDraft && !strings.HasPrefix(uploaded.Kind, draft) {
 		runes := []rune(draft + uploaded.Title)
 		return string(runes[:min(len(runes), meeting.MaxTitle)]), draft + uploaded.Kind
 	}
+
 	return uploaded.Title, uploaded.Kind
 }
 

@@ -37,14 +37,17 @@ func ListZip(archive File) (files []File, err error) {
 		return nil, &session.Error{Code: "pdf_broken", Err: err}
 	}
 	defer end()
+
 	total, packed := uint64(0), uint64(0)
 	for _, f := range z.File {
 		total = total + f.UncompressedSize64
 		packed = packed + f.CompressedSize64
 	}
+
 	if len(z.File) > maxZipEntries || total > maxUnzippedBytes || total > minBytesForRatioCheck && total/maxCompressionRatio > packed {
 		return nil, device.NewError("pdf_too_large")
 	}
+
 	for n, f := range z.File {
 		name := decodeZipEntryName(f)
 		if strings.HasSuffix(name, "/") || f.Mode().IsDir() || isJunkFile(name) {
@@ -53,6 +56,7 @@ func ListZip(archive File) (files []File, err error) {
 		if f.Flags&1 != 0 {
 			return nil, device.NewError("pdf_encrypted")
 		}
+
 		folder, base := path.Split(name)
 		files = append(files, File{
 			Name:            base,
@@ -61,6 +65,7 @@ func ListZip(archive File) (files []File, err error) {
 			Open:            func() (io.ReadCloser, error) { return openZipEntry(archive, n) },
 		})
 	}
+
 	return files, nil
 }
 
@@ -82,8 +87,10 @@ func openZip(f File) (z *zip.Reader, closeArchive func(), err error) {
 	if err != nil {
 		return nil, nil, err
 	}
+
 	closeArchive = func() { _ = r.Close() } // nothing was written, so the error does not matter
 	at, random := r.(io.ReaderAt)
+
 	size := f.Size
 	if !random || size < 0 { // some platforms offer only sequential reads
 		data, err := io.ReadAll(io.LimitReader(r, maxBufferedZipBytes+1))
@@ -94,10 +101,12 @@ func openZip(f File) (z *zip.Reader, closeArchive func(), err error) {
 		at = bytes.NewReader(data)
 		size = int64(len(data))
 	}
+
 	if z, err = zip.NewReader(at, size); err != nil {
 		closeArchive()
 		return nil, nil, err
 	}
+
 	return z, closeArchive, nil
 }
 
@@ -118,15 +127,18 @@ func openZipEntry(archive File, index int) (io.ReadCloser, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	if index >= len(z.File) {
 		end()
 		return nil, errBadArchive
 	}
+
 	r, err := z.File[index].Open()
 	if err != nil {
 		end()
 		return nil, err
 	}
+
 	return zipEntryReader{r, end}, nil
 }
 
@@ -147,9 +159,11 @@ func decodeLegacyName(name string) string {
 	if slices.ContainsFunc([]byte(name), func(c byte) bool { return c >= 0x80 && c <= 0xa5 }) {
 		from = charmap.CodePage437
 	}
+
 	out, err := from.NewDecoder().String(name)
 	if err != nil {
 		return name
 	}
+
 	return out
 }

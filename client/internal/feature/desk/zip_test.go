@@ -17,12 +17,14 @@ import (
 func buildZipArchive(t *testing.T, modifyHeader func(*zip.FileHeader), names ...string) File {
 	t.Helper()
 	var out bytes.Buffer
+
 	z := zip.NewWriter(&out)
 	for _, name := range names {
 		h := &zip.FileHeader{Name: name, Method: zip.Deflate}
 		if modifyHeader != nil {
 			modifyHeader(h)
 		}
+
 		w, err := z.CreateHeader(h)
 		if err == nil && !strings.HasSuffix(name, "/") {
 			_, err = io.WriteString(w, "in "+name)
@@ -31,9 +33,11 @@ func buildZipArchive(t *testing.T, modifyHeader func(*zip.FileHeader), names ...
 			t.Fatal(err)
 		}
 	}
+
 	if err := z.Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	data := out.Bytes()
 	return File{
 		Name: "x.zip",
@@ -50,10 +54,12 @@ func TestListZip(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	abroad, err := charmap.CodePage437.NewEncoder().String("Bé é.pdf")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, from := range []File{
 		buildZipArchive(t, nil, "3. Dự toán/", norm.NFD.String(name), "__MACOSX/._x.docx", "~$x.docx", "Thumbs.db", "Bé é.pdf"),
 		buildZipArchive(t, func(h *zip.FileHeader) { h.NonUTF8 = true }, home, abroad),
@@ -62,10 +68,12 @@ func TestListZip(t *testing.T) {
 		if err != nil || len(files) != 2 {
 			t.Fatalf("%q, %+v", err, files)
 		}
+
 		f := files[0]
 		if f.Name != "Tờ trình về ngân sách Đắk Ước.docx" || f.FolderInArchive != "3. Dự toán" || files[1].Name != "Bé é.pdf" {
 			t.Errorf("%q in %q, %q", f.Name, f.FolderInArchive, files[1].Name)
 		}
+
 		for range 2 { // each Open starts from the beginning
 			r, err := files[0].Open()
 			if err != nil {
@@ -85,6 +93,7 @@ func TestListZipRejectsBadArchives(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for want, from := range map[string]File{
 		"pdf_encrypted": buildZipArchive(t, func(h *zip.FileHeader) { h.Flags |= 1 }, "a.pdf"),
 		"pdf_too_large": buildZipArchive(t, nil, strings.Split(strings.Repeat("a/,", maxZipEntries)+"b/", ",")...),

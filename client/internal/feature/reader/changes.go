@@ -34,6 +34,7 @@ func (l *changesLoad) refusal(v session.View) error {
 			return device.NewError(protocol.CodeConfidential)
 		}
 	}
+
 	return nil
 }
 
@@ -43,8 +44,10 @@ func (l *changesLoad) refusal(v session.View) error {
 func (svc *Service) Changes(meetingID string, item meeting.ItemID, oldHash, newHash string) (*protocol.Changes, error) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	login := svc.device.CurrentLogin()
 	load := svc.changes
+
 	ref := (session.DocumentRef{Meeting: meetingID, Item: item, Hash: newHash})
 	if load == nil || load.ref != ref || load.oldHash != oldHash {
 		load = &changesLoad{ref: ref, oldHash: oldHash, isDue: true}
@@ -52,11 +55,13 @@ func (svc *Service) Changes(meetingID string, item meeting.ItemID, oldHash, newH
 	if err := load.refusal(svc.device.SessionView()); err != nil || login == nil {
 		return nil, err
 	}
+
 	svc.changes = load
 	if load.isDue {
 		load.isDue = false
 		svc.device.Go(func() { svc.fetchChanges(login, load) })
 	}
+
 	return load.result, load.err
 }
 
@@ -65,6 +70,7 @@ func (svc *Service) fetchChanges(login *device.Login, load *changesLoad) {
 		login,
 		protocol.GetChanges.At(load.ref.Meeting, string(load.ref.Item), load.ref.Hash).Query("from", load.oldHash),
 	)
+
 	svc.update(func() {
 		if err == nil {
 			load.result = &got
@@ -74,6 +80,7 @@ func (svc *Service) fetchChanges(login *device.Login, load *changesLoad) {
 			load.err = err
 		}
 	})
+
 	if err != nil || got.Provisional {
 		time.AfterFunc(changesRetryDelay, func() { svc.update(func() { load.isDue = true }) })
 	}

@@ -29,6 +29,7 @@ func (svc *Service) Cover(ctx context.Context, meetingID string, item meeting.It
 	if login == nil || !svc.HasCover(meetingID, item, hash) {
 		return nil, device.NewError(protocol.CodeNotFound)
 	}
+
 	if login.Session.ShouldRenderCover(ctx, ref) {
 		if info, err := login.Session.DocumentInfo(ctx, ref); err == nil {
 			if img, err := svc.newDocument(login, ref, info).renderImage(ctx, 1, protocol.WidthSmall); err == nil {
@@ -36,6 +37,7 @@ func (svc *Service) Cover(ctx context.Context, meetingID string, item meeting.It
 			}
 		}
 	}
+
 	data, err := login.Session.CoverImage(ctx, ref)
 	if err != nil {
 		if info, ok := login.Session.CachedDocumentInfo(ref); ok && ctx.Err() == nil {
@@ -43,9 +45,11 @@ func (svc *Service) Cover(ctx context.Context, meetingID string, item meeting.It
 		}
 		return nil, err
 	}
+
 	img, err := decodeImage(data)
 	if err != nil {
 		return nil, err
 	}
+
 	return shrinkToWidth(img, protocol.WidthSmall), nil
 }

@@ -54,14 +54,17 @@ func (svc *Service) ViewAt(meetingID string, at agenda.Position) View {
 		Phase:           c.State.Phase,
 		LastAllowedPage: maxAllowedPage(c.View, meetingID, at),
 	}
+
 	out.ReadingAheadForbidden = out.LastAllowedPage > 0
 	if out.ReadingAheadForbidden {
 		at.Place.Page = min(at.Place.Page, out.LastAllowedPage)
 	}
+
 	out.Position = agenda.ResolvePosition(c.State, at)
 	if !out.Position.IsZero() {
 		c.fillDocument(&out)
 	}
+
 	return svc.withBookmarks(meetingID, out)
 }
 
@@ -79,6 +82,7 @@ func (f File) View(page int) View {
 	if f.PageCount > 0 {
 		page = min(page, f.PageCount)
 	}
+
 	at := agenda.Position{Item: f.Item, Place: meeting.PageRef{Document: meeting.DocumentID(f.Hash), Version: 1, Page: page}}
 	return View{
 		Position:        at,
@@ -99,11 +103,13 @@ func (svc *Service) FileView(f File, page int) View {
 	if c.View.Roster.ErasedFiles[f.Hash] {
 		out = View{IsErased: true}
 	}
+
 	_, takesPart := c.State.People[c.Me]
 	out.Status = agenda.SyncStatusOf(c.View)
 	out.Phase = c.State.Phase
 	out.IsReadOnly = !takesPart
 	out.Document.Handling = handlingOf(c.State, f.Item, f.Hash)
 	out.OtherSitting = c.OtherSitting()
+
 	return svc.withBookmarks(f.Meeting, out)
 }

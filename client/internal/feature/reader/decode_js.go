@@ -28,24 +28,29 @@ func decodeInBrowser(data []byte) (img *image.RGBA, err error) {
 			err = fmt.Errorf("cannot decode image in browser: %v", r)
 		}
 	}()
+
 	global := js.Global()
 	bytes := global.Get("Uint8Array").New(len(data))
 	js.CopyBytesToJS(bytes, data)
 	blob := global.Get("Blob").New([]any{bytes})
+
 	bitmap, err := jspromise.Await(global.Call("createImageBitmap", blob))
 	if err != nil {
 		return nil, err
 	}
 	defer bitmap.Call("close")
+
 	w := bitmap.Get("width").Int()
 	h := bitmap.Get("height").Int()
 	if w < 1 || h < 1 || w*h > maxDecodedImagePixels {
 		return nil, fmt.Errorf("invalid image size %d x %d", w, h)
 	}
+
 	canvas := newCanvas(w, h)
 	context := canvas.Call("getContext", "2d", map[string]any{"willReadFrequently": true, "alpha": false})
 	context.Call("drawImage", bitmap, 0, 0)
 	img = image.NewRGBA(image.Rect(0, 0, w, h))
+
 	return img, copyPixels(img, context)
 }
 
@@ -64,6 +69,7 @@ func copyPixels(img *image.RGBA, context js.Value) error {
 			return fmt.Errorf("got %d bytes for %d rows of %d pixels", got, n, w)
 		}
 	}
+
 	return nil
 }
 

@@ -50,6 +50,7 @@ func (svc *Service) Document(meetingID string, item meeting.ItemID, hash string)
 	if code := view.WithheldCode(meetingID, item, rules); code != "" {
 		return nil, device.NewError(code)
 	}
+
 	_, isAnswer := view.Meetings[meetingID].AnswerFileName(view.Me.ID, hash)
 	_, isSubmission := view.Meetings[meetingID].FindSubmission(view.Me.ID, item, hash)
 	allowed := isAnswer || isSubmission ||
@@ -58,6 +59,7 @@ func (svc *Service) Document(meetingID string, item meeting.ItemID, hash string)
 		slices.ContainsFunc(view.Meetings[meetingID].ReadableOfficialVersions(view.Me.ID), func(v meeting.OfficialVersion) bool {
 			return v.Ref.RouteItem() == item && v.LatestFile().Hash == hash
 		})
+
 	return svc.getOrLoadDocument(session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}, rules, allowed)
 }
 
@@ -75,6 +77,7 @@ func (svc *Service) getOrLoadDocument(ref session.DocumentRef, rules meeting.Han
 	view := svc.device.SessionView()
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	login := svc.device.CurrentLogin()
 	key := string(ref.Item) + "/" + string(ref.Task) + "/" + ref.Hash
 	switch {
@@ -88,6 +91,7 @@ func (svc *Service) getOrLoadDocument(ref session.DocumentRef, rules meeting.Han
 		delete(svc.documentLoads, key)
 		return nil, device.NewError(string(meeting.ConfidentialElsewhere))
 	}
+
 	o, ok := svc.documentLoads[key]
 	switch ok = ok && o.rules == rules; {
 	case ok && o.doc != nil:
@@ -99,12 +103,14 @@ func (svc *Service) getOrLoadDocument(ref session.DocumentRef, rules meeting.Han
 	case ok:
 		return nil, nil
 	}
+
 	o = &documentLoadResult{rules: rules}
 	svc.documentLoads[key] = o
 	if info, cached := login.Session.CachedDocumentInfo(ref); cached {
 		o.doc = svc.newDocument(login, ref, info)
 		return o.doc, nil
 	}
+
 	svc.device.Go(func() { svc.loadDocumentInfo(login, ref, o) })
 	return nil, nil
 }
@@ -185,12 +191,14 @@ func (d *Document) PageSize(page int) (width, height float32) {
 func (d *Document) Outline() []protocol.OutlineEntry {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	if d.info.Provisional && d.session.HasFinalDocumentInfo(d.ref) {
 		if info, ok := d.session.CachedDocumentInfo(d.ref); ok {
 			d.info.Outline = info.Outline
 			d.info.Provisional = info.Provisional
 		}
 	}
+
 	return d.info.Outline
 }
 
@@ -211,14 +219,17 @@ const signatureRefreshInterval = time.Minute
 func (d *Document) Signatures() []protocol.Signature {
 	d.mu.Lock()
 	all := d.info.Signatures
+
 	isDue := len(all) > 0 && d.device.Now().Sub(d.signaturesAskedAt).Abs() >= signatureRefreshInterval
 	if isDue {
 		d.signaturesAskedAt = d.device.Now()
 	}
 	d.mu.Unlock()
+
 	if isDue {
 		d.device.Go(d.refreshSignatures)
 	}
+
 	return all
 }
 
@@ -294,11 +305,13 @@ func (d *Document) renderImage(ctx context.Context, page, width int) (*image.RGB
 	w, h := d.PageSize(page)
 	scale := float32(width) / max(w, h/maxImageHeightRatio)
 	size := image.Pt(max(int(w*scale+0.5), 1), max(int(h*scale+0.5), 1))
+
 	bitmap, err := d.session.RenderPage(ctx, d.ref, pdfrender.Request{Page: page, Size: size, Region: image.Rectangle{Max: size}})
 	if err != nil {
 		return nil, err
 	}
 	defer bitmap.Release()
+
 	return bitmap.Read(bitmap.Bounds()), nil
 }
 
@@ -310,6 +323,7 @@ func (d *Document) PageImage(ctx context.Context, page, width int) (*image.RGBA,
 	if img, err := d.renderImage(ctx, page, width); err == nil {
 		return img, nil
 	}
+
 	sourceWidth := max(width, d.CachedImageWidth(page))
 	data, err := d.session.PageImage(ctx, d.ref, page, sourceWidth)
 	if err == nil {
@@ -320,11 +334,13 @@ func (d *Document) PageImage(ctx context.Context, page, width int) (*image.RGBA,
 		d.session.EvictPageImage(d.ref, page, sourceWidth)
 		err = &session.Error{Code: session.CodeBadResponse, Detail: "picture", Err: bad}
 	}
+
 	if ctx.Err() == nil {
 		if img, ok := d.bestCachedImage(page, sourceWidth); ok {
 			return shrinkToWidth(img, width), nil
 		}
 	}
+
 	return nil, err
 }
 
@@ -332,10 +348,12 @@ func (d *Document) PageImage(ctx context.Context, page, width int) (*image.RGBA,
 func (d *Document) PalettedImage(page, width int) *image.Paletted {
 	d.noteShown()
 	data, _ := d.session.CachedPageImage(d.ref, page, width)
+
 	config, err := png.DecodeConfig(bytes.NewReader(data))
 	if _, hasPalette := config.ColorModel.(color.Palette); err != nil || !hasPalette {
 		return nil
 	}
+
 	img, _ := png.Decode(bytes.NewReader(data)) // PageImage reports and evicts a damaged image
 	paletted, _ := img.(*image.Paletted)
 	return paletted
@@ -353,5 +371,6 @@ func (d *Document) bestCachedImage(page, width int) (*image.RGBA, bool) {
 			}
 		}
 	}
+
 	return nil, false
 }

@@ -52,15 +52,18 @@ func (f PresenterFollowState) Update(s meeting.State) PresenterFollowState {
 			f.returnToPresenterCountByItem[s.Current] = c.RecallCount
 		}
 	}
+
 	if f.IsFollowing() && !f.presentedPosition.IsZero() {
 		f.position = f.presentedPosition
 	}
+
 	f.position = agenda.ResolvePosition(s, f.position)
 	if f.position.IsZero() && !f.presentedPosition.IsZero() {
 		// The document being read is gone, so follow the presenter again.
 		f.stoppedFollowing = false
 		f.position = f.presentedPosition
 	}
+
 	return f
 }
 
@@ -81,6 +84,7 @@ func (f PresenterFollowState) TurnToPage(page int) PresenterFollowState {
 	if to == f.position {
 		return f
 	}
+
 	f.position = to
 	f.isPaused = f.isPaused && f.stoppedFollowing
 	f.stoppedFollowing = true

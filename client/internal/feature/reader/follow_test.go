@@ -25,11 +25,13 @@ func TestFollowStateInvariants(t *testing.T) {
 		var f PresenterFollowState
 		see := func() { f = f.Update(m.State) }
 		see()
+
 		rt.Repeat(map[string]func(*rapid.T){
 			"present": func(t *rapid.T) {
 				if m.State.Contents[m.State.Current].Presenter != "tuong" {
 					m.MustExecute("tuong", meeting.GivePresenter{Item: m.State.Current, To: "tuong"})
 				}
+
 				pages := map[meeting.ItemID]int{"1": 9, "2": 5}[m.State.Current]
 				m.MustExecute("tuong", meeting.ShowPage{
 					Item:    m.State.Current,

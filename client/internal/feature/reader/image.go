@@ -20,12 +20,14 @@ func decodeInGo(data []byte) (*image.RGBA, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	switch img := img.(type) {
 	case *image.RGBA:
 		return img, nil
 	case *image.Paletted:
 		return palettedToRGBA(img), nil
 	}
+
 	out := image.NewRGBA(image.Rect(0, 0, img.Bounds().Dx(), img.Bounds().Dy()))
 	stddraw.Draw(out, out.Bounds(), img, img.Bounds().Min, stddraw.Src)
 	return out, nil
@@ -39,6 +41,7 @@ func palettedToRGBA(img *image.Paletted) *image.RGBA {
 		p := color.RGBAModel.Convert(c).(color.RGBA)
 		table[i] = [4]uint8{p.R, p.G, p.B, p.A}
 	}
+
 	b := img.Bounds()
 	out := image.NewRGBA(image.Rect(0, 0, b.Dx(), b.Dy()))
 	for y := range b.Dy() {
@@ -48,6 +51,7 @@ func palettedToRGBA(img *image.Paletted) *image.RGBA {
 			copy(to[4*x:4*x+4], table[p][:])
 		}
 	}
+
 	return out
 }
 
@@ -60,6 +64,7 @@ func shrinkToWidth(img *image.RGBA, width int) *image.RGBA {
 	if b.Dx()%width == 0 {
 		return resample.ShrinkByFactor(img, b.Dx()/width)
 	}
+
 	out := image.NewRGBA(image.Rect(0, 0, width, max(b.Dy()*width/b.Dx(), 1)))
 	draw.ApproxBiLinear.Scale(out, out.Bounds(), img, b, draw.Src, nil)
 	return out
@@ -70,15 +75,18 @@ func tileFromPageImage(img *image.RGBA, width, column, row int) (*image.RGBA, bo
 	b := img.Bounds()
 	height := b.Dy() * width / b.Dx()
 	r := image.Rect(0, 0, protocol.TileSize, protocol.TileSize).Add(image.Pt(column, row).Mul(protocol.TileSize))
+
 	r = r.Intersect(image.Rect(0, 0, width, height))
 	if r.Empty() {
 		return nil, false
 	}
+
 	scale := func(v int) int { return v * b.Dx() / width }
 	from := image.Rect(scale(r.Min.X), scale(r.Min.Y), max(scale(r.Max.X), scale(r.Min.X)+1), max(scale(r.Max.Y), scale(r.Min.Y)+1)).
 		Add(b.Min)
 	out := image.NewRGBA(image.Rect(0, 0, r.Dx(), r.Dy()))
 	draw.ApproxBiLinear.Scale(out, out.Bounds(), img, from.Intersect(b), draw.Src, nil)
+
 	return out, true
 }
 
@@ -89,6 +97,7 @@ func tileFromCoarserTile(img *image.RGBA, levels, column, row int, bounds image.
 	if bounds.Empty() {
 		return nil, false
 	}
+
 	b := img.Bounds()
 	corner := image.Pt(column>>levels, row>>levels).Mul(protocol.TileSize)
 	from := image.Rect(
@@ -97,10 +106,12 @@ func tileFromCoarserTile(img *image.RGBA, levels, column, row int, bounds image.
 		max(bounds.Max.X>>levels, bounds.Min.X>>levels+1),
 		max(bounds.Max.Y>>levels, bounds.Min.Y>>levels+1),
 	)
+
 	from = from.Sub(corner).Add(b.Min).Intersect(b)
 	if from.Empty() {
 		return nil, false
 	}
+
 	out := image.NewRGBA(image.Rect(0, 0, bounds.Dx(), bounds.Dy()))
 	draw.ApproxBiLinear.Scale(out, out.Bounds(), img, from, draw.Src, nil)
 	return out, true

@@ -18,6 +18,7 @@ func textPageImage(w, h int) *image.Paletted {
 	for i := range grays {
 		grays[i] = color.Gray{Y: uint8(i * 17)} //nolint:gosec // below 256
 	}
+
 	img := image.NewPaletted(image.Rect(0, 0, w, h), grays)
 	for y := range h {
 		for x := range w {
@@ -27,6 +28,7 @@ func textPageImage(w, h int) *image.Paletted {
 			}
 		}
 	}
+
 	return img
 }
 
@@ -37,9 +39,11 @@ func encodeImage(t testing.TB, img image.Image, asJPEG bool) []byte {
 		b.Reset()
 		err = jpeg.Encode(&b, img, &jpeg.Options{Quality: 80})
 	}
+
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return b.Bytes()
 }
 
@@ -53,14 +57,17 @@ func TestDecodePreservesColours(t *testing.T) {
 			gray.Set(x, y, base.At(x, y))
 		}
 	}
+
 	for name, img := range map[string]image.Image{"palette": base, "rgba": rgba, "gray": gray} {
 		got, err := decodeImage(encodeImage(t, img, false))
 		if err != nil || got.Bounds() != base.Bounds() || !bytes.Equal(got.Pix, rgba.Pix) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
+
 	flat := image.NewRGBA(base.Bounds())
 	draw.Draw(flat, flat.Bounds(), image.NewUniform(color.RGBA{200, 100, 50, 255}), image.Point{}, draw.Src)
+
 	got, err := decodeImage(encodeImage(t, flat, true))
 	if err != nil {
 		t.Fatal(err)
@@ -88,10 +95,12 @@ func TestFallbackTilesCoverPage(t *testing.T) {
 			any = true
 			covered += tile.Bounds().Dx() * tile.Bounds().Dy()
 		}
+
 		if !any {
 			break
 		}
 	}
+
 	if want := 3200 * 4520; covered != want {
 		t.Errorf("%d pixels, want %d", covered, want)
 	}

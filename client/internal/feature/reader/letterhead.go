@@ -25,12 +25,15 @@ func (svc *Service) Letterhead(meetingID string, item meeting.ItemID, hash strin
 	if login == nil || !allowed {
 		return letterhead.Letterhead{}
 	}
+
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	known := svc.letterheadsByHash[hash]
 	if known != nil && (known.failedAt.IsZero() || svc.device.Now().Sub(known.failedAt).Abs() < letterheadRetryDelay) {
 		return known.result
 	}
+
 	load := &letterheadLoad{}
 	svc.letterheadsByHash[hash] = load
 	svc.device.Go(func() {
@@ -39,13 +42,16 @@ func (svc *Service) Letterhead(meetingID string, item meeting.ItemID, hash strin
 		if err == nil {
 			loaded = letterheadLoad{result: letterhead.Read(page)}
 		}
+
 		svc.mu.Lock()
 		*load = loaded
 		svc.mu.Unlock()
 		svc.device.MarkChanged()
+
 		if err != nil { // for example, it was just attached, and the server does not have the command yet
 			time.AfterFunc(letterheadRetryDelay, svc.device.MarkChanged)
 		}
 	})
+
 	return letterhead.Letterhead{}
 }

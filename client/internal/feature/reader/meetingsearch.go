@@ -87,21 +87,25 @@ func (svc *Service) FindMeetings(filter MeetingFilter, phrase string) error {
 	svc.mu.Lock()
 	defer svc.device.MarkChanged()
 	defer svc.mu.Unlock()
+
 	if svc.meetingSearch != nil {
 		svc.meetingSearch.cancel()
 		svc.meetingSearch = nil
 	}
+
 	if !ok && (phrase != "" || filter.Unit == "") || svc.device.CurrentLogin() == nil {
 		if phrase == "" {
 			return nil
 		}
 		return device.NewError(protocol.CodeInvalid)
 	}
+
 	svc.meetingSearch = &meetingSearch{
 		query:                 q.WithNearMisses(),
 		view:                  MeetingSearchView{Phrase: phrase, Filter: filter},
 		meetingStatesAtSearch: map[string]meeting.State{},
 	}
+
 	svc.fetchMeetingResults(svc.meetingSearch)
 	return nil
 }
@@ -120,32 +124,40 @@ func (svc *Service) FindMoreMeetings() {
 func (svc *Service) MeetingSearchResults() MeetingSearchView {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	if svc.meetingSearch == nil {
 		return MeetingSearchView{}
 	}
+
 	v := svc.meetingSearch.view
 	view := svc.device.SessionView()
 	var left []protocol.MeetingMatch
+
 	listed := make(map[string]bool, len(view.MeetingList))
 	for _, m := range slices.Concat(view.NonMeetings, view.MeetingList) {
 		listed[m.ID] = true
 	}
+
 	for _, m := range v.Meetings {
 		id := m.Meeting.ID
 		_, gone := view.ErrorCodeByDeniedMeeting[id]
+
 		isReceived := m.External && slices.ContainsFunc(view.Received, func(r protocol.MeetingSummary) bool { return r.ID == id })
 		if (gone || !listed[id]) && !isReceived {
 			continue
 		}
+
 		s, here := view.Meetings[id]
 		if here {
 			m = removeHiddenHits(svc.meetingSearch.meetingStatesAtSearch[id], s, view.Me.ID, m)
 		}
+
 		m = removeWithdrawnHits(s, view, m)
 		if len(m.Hits) > 0 || v.Phrase == "" && (!here || matchesUnit(s, view.Me.ID, v.Filter)) {
 			left = append(left, m)
 		}
 	}
+
 	v.Meetings = left
 	return v
 }
@@ -167,17 +179,21 @@ func removeHiddenHits(atSearch, current meeting.State, person meeting.PersonID, 
 			left = append(left, p)
 		}
 	}
+
 	closed := len(left) < len(m.Hits)
 	if !atSearch.Exists() {
 		atSearch.Agenda = current.Agenda // unknown which items were already hidden
 	}
+
 	for _, i := range atSearch.Agenda {
 		closed = closed || !current.MaySeeItem(person, i) && (!atSearch.Exists() || atSearch.MaySeeItem(person, i))
 	}
+
 	m.Hits = left
 	if closed {
 		m.Pages = countPageHits(left)
 	}
+
 	return m
 }
 
@@ -193,6 +209,7 @@ func removeWithdrawnHits(s meeting.State, view session.View, m protocol.MeetingM
 		m.Hits = left
 		m.Pages = countPageHits(left)
 	}
+
 	return m
 }
 
@@ -215,22 +232,27 @@ func (svc *Service) fetchMeetingResults(search *meetingSearch) {
 	filter := search.view.Filter
 	phrase := search.view.Phrase
 	from := search.nextOffset
+
 	svc.device.Go(func() {
 		defer cancel()
+
 		err := device.NewError(session.CodeNetwork)
 		var found protocol.MeetingSearchResponse
 		if connState := svc.device.SessionView().ConnState; connState != session.ConnOffline && connState != session.ConnEnded {
 			found, err = session.Fetch(ctx, login.Session.Server(), filter.request(phrase).Number("from", int64(from)))
 		}
+
 		if session.CodeOf(err) == session.CodeNetwork && ctx.Err() == nil {
 			svc.findMeetingsOffline(ctx, login.Session, search)
 			found = protocol.MeetingSearchResponse{}
 			err = nil
 		}
+
 		then := map[string]meeting.State{}
 		for _, m := range found.Meetings {
 			then[m.Meeting.ID], _ = login.Session.CachedMeeting(m.Meeting.ID)
 		}
+
 		svc.updateMeetingSearch(ctx, search, func() {
 			search.view.IsSearching = false
 			search.view.HasMore = found.Next > from
@@ -262,6 +284,7 @@ func (svc *Service) findMeetingsOffline(ctx context.Context, s *session.Session,
 		search.view.SearchedCacheOnly = true
 		search.view.Meetings = nil
 	})
+
 	view := svc.device.SessionView()
 	for _, line := range searchOrder(view) {
 		if ctx.Err() != nil {
@@ -270,6 +293,7 @@ func (svc *Service) findMeetingsOffline(ctx context.Context, s *session.Session,
 		if !search.view.Filter.Matches(line.Kind, line.Starts) {
 			continue
 		}
+
 		m, here := s.CachedMeeting(line.ID)
 		if !here {
 			m = meeting.State{Description: meeting.Description{Title: line.Title, Kind: line.Kind, Place: line.Place}}
@@ -277,6 +301,7 @@ func (svc *Service) findMeetingsOffline(ctx context.Context, s *session.Session,
 		if !matchesUnit(m, view.Me.ID, search.view.Filter) {
 			continue
 		}
+
 		texts := index.New(m).WithErased(view.Roster.ErasedFiles)
 		one := protocol.MeetingMatch{Meeting: line, Hits: texts.Find(m, view.Me.ID, search.query, protocol.MaxMeetingHits)}
 		if search.view.Phrase != "" {
@@ -284,6 +309,7 @@ func (svc *Service) findMeetingsOffline(ctx context.Context, s *session.Session,
 			one.Hits = append(one.Hits, texts.FindOwn(m, author, search.query, protocol.MaxMeetingHits)...)
 			addCachedPageHits(ctx, s, searchableFiles(m, view, line.ID), search.query, &one)
 		}
+
 		if len(one.Hits) > 0 || search.view.Phrase == "" {
 			svc.updateMeetingSearch(ctx, search, func() {
 				at := slices.IndexFunc(search.view.Meetings, protocol.MeetingMatch.IsNear)
@@ -324,6 +350,7 @@ func searchableFiles(m meeting.State, view session.View, meetingID string) (out 
 		}
 		seen[hash] = true
 	}
+
 	for _, item := range m.Agenda {
 		for _, d := range m.Contents[item].Documents {
 			if v := d.LatestVersion(); m.MaySeeItem(view.Me.ID, item) {
@@ -337,9 +364,11 @@ func searchableFiles(m meeting.State, view session.View, meetingID string) (out 
 			}
 		}
 	}
+
 	for _, v := range issuedVersions(m, view.Me.ID) {
 		add(v.Ref.RouteItem(), v.SearchableFile().Hash, v.SearchableFile().Pages, index.OfficialLocation(m, v))
 	}
+
 	return out
 }
 
@@ -352,6 +381,7 @@ func addCachedPageHits(ctx context.Context, s *session.Session, files []searchab
 			if !ok {
 				continue
 			}
+
 			if places, _ := searchPageText(data, q); len(places) > 0 {
 				hit := file.location
 				at := places[0]
@@ -365,6 +395,7 @@ func addCachedPageHits(ctx context.Context, s *session.Session, files []searchab
 			}
 		}
 	}
+
 	hits = slices.Concat(match.Hits, hits)
 	match.Hits = protocol.ExactHitsFirst(hits, len(hits))
 }

@@ -18,9 +18,11 @@ func TestPageCountExcludesHiddenItems(t *testing.T) { // [H24a]
 			Items:  map[meeting.ItemID]meeting.AgendaItem{"i1": {}, "i2": {Restricted: restricted}},
 		}
 	}
+
 	page := func(n int) protocol.MeetingHit {
 		return protocol.MeetingHit{In: protocol.HitInPage, Item: "i1", Page: n}
 	}
+
 	found := protocol.MeetingMatch{Hits: []protocol.MeetingHit{page(1), page(2), page(3)}, Pages: 7}
 	for _, c := range []struct {
 		name      string

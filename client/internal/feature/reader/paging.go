@@ -19,6 +19,7 @@ func (svc *Service) View(meetingID string) View {
 	out.CanGoBack = len(history.backStack) > 0
 	out.CanGoForward = len(history.forwardStack) > 0
 	out.UserPresentedInCurrentItem = svc.agenda.WasLastPresentedByUser(meetingID, v.Meetings[meetingID].Current)
+
 	return svc.withBookmarks(meetingID, out)
 }
 
@@ -50,6 +51,7 @@ func (svc *Service) goToPage(meetingID string, v View, page int) error {
 	if err := v.CheckReadingAhead(page); err != nil {
 		return err
 	}
+
 	if v.CanTurnPageForAll {
 		to := v.Position
 		to.Place.Page = page
@@ -61,6 +63,7 @@ func (svc *Service) goToPage(meetingID string, v View, page int) error {
 		}
 		return err
 	}
+
 	svc.navigate(meetingID, func(f PresenterFollowState) PresenterFollowState { return f.TurnToPage(page) })
 	return nil
 }
@@ -76,6 +79,7 @@ func (svc *Service) OpenDocument(meetingID string, item meeting.ItemID, doc meet
 	if to.IsZero() {
 		return device.NewError(meeting.NotFound)
 	}
+
 	svc.navigate(meetingID, func(f PresenterFollowState) PresenterFollowState { return f.OpenPosition(to) })
 	return nil
 }
@@ -110,6 +114,7 @@ func (svc *Service) PresentCurrentPage(meetingID string) error {
 	if err := svc.device.Submit(meetingID, pos.ShowCommand()); err != nil {
 		return err
 	}
+
 	svc.navigate(meetingID, PresenterFollowState.ResumeFollowing)
 	return nil
 }

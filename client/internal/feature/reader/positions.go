@@ -56,6 +56,7 @@ func (svc *Service) schedulePositionSync(meetingID string, to agenda.Position) {
 	if to.IsZero() {
 		return
 	}
+
 	p := svc.navigationOf(meetingID)
 	wait := max(timeOnPageBeforeSync, minPositionSyncInterval-svc.device.Now().Sub(p.syncedAt))
 	for layerID := range p.unsyncedPositions {
@@ -63,10 +64,12 @@ func (svc *Service) schedulePositionSync(meetingID string, to agenda.Position) {
 			wait = 0
 		}
 	}
+
 	p.unsyncedPositions[agenda.LayerAt(to)] = to.Place
 	if p.syncTimer != nil {
 		p.syncTimer.Stop()
 	}
+
 	p.syncTimer = time.AfterFunc(wait, func() { svc.syncPositions(meetingID) })
 }
 
@@ -90,6 +93,7 @@ func (svc *Service) takeUnsyncedPositions(meetingID string) map[meeting.LayerID]
 	if p.syncTimer != nil {
 		p.syncTimer.Stop()
 	}
+
 	out := p.unsyncedPositions
 	p.unsyncedPositions = map[meeting.LayerID]meeting.PageRef{}
 	p.syncedAt = svc.device.Now()
@@ -109,16 +113,19 @@ func (svc *Service) submitPositions(meetingID string, unsynced map[meeting.Layer
 func (svc *Service) syncAllPositions(login *device.Login) {
 	svc.syncMu.Lock()
 	defer svc.syncMu.Unlock()
+
 	svc.mu.Lock()
 	if svc.login != login { // another user has signed in
 		svc.mu.Unlock()
 		return
 	}
+
 	all := map[string]map[meeting.LayerID]meeting.PageRef{}
 	for id := range svc.navigationByMeeting {
 		all[id] = svc.takeUnsyncedPositions(id)
 	}
 	svc.mu.Unlock()
+
 	for id, unsynced := range all {
 		svc.submitPositions(id, unsynced)
 	}
@@ -133,10 +140,12 @@ func (svc *Service) recordNavigation(meetingID string, from, to agenda.Position)
 	if to.IsZero() || from == to {
 		return
 	}
+
 	svc.schedulePositionSync(meetingID, to)
 	if from.IsZero() || areAdjacentPages(from, to) {
 		return
 	}
+
 	p := svc.navigationOf(meetingID)
 	p.backStack = append(p.backStack, from)
 	p.backStack = p.backStack[max(len(p.backStack)-maxNavigationHistory, 0):]
@@ -156,15 +165,18 @@ func areAdjacentPages(a, b agenda.Position) bool {
 func (svc *Service) LastReadPage(meetingID string, item meeting.ItemID, doc meeting.DocumentID) int {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	layerID := meeting.LayerID{Item: item, Document: doc}
 	at, ok := svc.navigationOf(meetingID).unsyncedPositions[layerID]
 	if !ok {
 		last, _ := svc.device.SessionView().Notes[meetingID].ReadingPosition(layerID)
 		at.Version, at.Page = last.Version, last.Page
 	}
+
 	if at.Page == 0 {
 		return 1
 	}
+
 	d, _ := svc.device.SessionView().Meetings[meetingID].Contents[item].Document(doc)
 	_, near := svc.agenda.MapPageToVersion(meetingID, layerID, at.Version, at.Page, d.LatestVersion().Number)
 	return max(near, 1)
@@ -202,6 +214,7 @@ func (svc *Service) GoForward(meetingID string) error {
 func (svc *Service) navigateHistory(meetingID string, selectStacks func(*navigationState) (from, to *[]agenda.Position)) error {
 	v := svc.View(meetingID)
 	svc.mu.Lock()
+
 	from, to := selectStacks(svc.navigationOf(meetingID))
 	var pos agenda.Position
 	for pos.IsZero() && len(*from) > 0 { // skip positions that no longer exist
@@ -209,9 +222,11 @@ func (svc *Service) navigateHistory(meetingID string, selectStacks func(*navigat
 		pos = agenda.ResolvePosition(svc.device.SessionView().Meetings[meetingID], (*from)[last])
 		*from = (*from)[:last]
 	}
+
 	if !pos.IsZero() && !v.Position.IsZero() {
 		*to = append(*to, v.Position)
 	}
+
 	svc.schedulePositionSync(meetingID, pos)
 	svc.mu.Unlock()
 	switch {
@@ -220,6 +235,7 @@ func (svc *Service) navigateHistory(meetingID string, selectStacks func(*navigat
 	case v.CanTurnPageForAll && pos.Item == v.Position.Item:
 		return svc.device.Submit(meetingID, pos.ShowCommand())
 	}
+
 	svc.navigateWithoutHistory(meetingID, func(f PresenterFollowState) PresenterFollowState { return f.OpenPosition(pos) })
 	return nil
 }
@@ -230,17 +246,21 @@ func (svc *Service) ToggleBookmark(meetingID string, pos agenda.Position) (err e
 	if pos.IsZero() {
 		return device.NewError(meeting.NotFound)
 	}
+
 	svc.mu.Lock()
 	there := svc.bookmarksByPage(meetingID, agenda.LayerAt(pos), pos.Place.Version)[pos.Place.Page]
 	svc.mu.Unlock()
+
 	if len(there) == 0 {
 		return svc.SetBookmark(meetingID, pos, true)
 	}
+
 	for _, mark := range there { // remove each bookmark from the version it was set on
 		pos.Place.Version = mark.Version
 		pos.Place.Page = mark.Page
 		err = cmp.Or(err, svc.SetBookmark(meetingID, pos, false))
 	}
+
 	return err
 }
 
@@ -273,6 +293,7 @@ func (svc *Service) bookmarksByPage(meetingID string, layerID meeting.LayerID, v
 func (svc *Service) Bookmarks(meetingID string) []Bookmark {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	m := svc.device.SessionView().Meetings[meetingID]
 	var out []Bookmark
 	for _, item := range m.Agenda {
@@ -289,16 +310,19 @@ func (svc *Service) Bookmarks(meetingID string) []Bookmark {
 					})
 				}
 			}
+
 			for _, page := range slices.Sorted(maps.Keys(marks)) {
 				if page > 0 {
 					add(meeting.PageRef{Version: d.LatestVersion().Number, Page: page}, false)
 				}
 			}
+
 			for _, mark := range marks[0] {
 				add(meeting.PageRef{Version: mark.Version, Page: mark.Page}, true)
 			}
 		}
 	}
+
 	return out
 }
 
@@ -306,9 +330,11 @@ func (svc *Service) Bookmarks(meetingID string) []Bookmark {
 func (svc *Service) withBookmarks(meetingID string, v View) View {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	if v.Position.IsZero() {
 		return v
 	}
+
 	marks := svc.bookmarksByPage(meetingID, agenda.LayerAt(v.Position), v.Position.Place.Version)
 	v.Bookmarked = len(marks[v.Position.Place.Page]) > 0
 	for _, page := range slices.Sorted(maps.Keys(marks)) {
@@ -316,5 +342,6 @@ func (svc *Service) withBookmarks(meetingID string, v View) View {
 			v.BookmarkedPages = append(v.BookmarkedPages, page)
 		}
 	}
+
 	return v
 }

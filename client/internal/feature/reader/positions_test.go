@@ -28,11 +28,13 @@ func TestPositionSyncIsDebounced(t *testing.T) {
 			defer c.mu.Unlock()
 			return len(c.navigationOf("m").unsyncedPositions)
 		}
+
 		turn := func(to agenda.Position) {
 			c.mu.Lock()
 			c.recordNavigation("m", agenda.Position{}, to)
 			c.mu.Unlock()
 		}
+
 		for page := range 30 {
 			turn(at("a", page+1))
 			time.Sleep(timeOnPageBeforeSync - time.Millisecond)
@@ -41,22 +43,26 @@ func TestPositionSyncIsDebounced(t *testing.T) {
 				t.Fatal("saved while pages were being turned")
 			}
 		}
+
 		time.Sleep(time.Millisecond)
 		synctest.Wait()
 		if waits() != 0 {
 			t.Fatal("not saved after the reader paused")
 		}
+
 		turn(at("a", 40))
 		time.Sleep(minPositionSyncInterval - time.Millisecond)
 		synctest.Wait()
 		if waits() != 1 {
 			t.Error("saved again too soon")
 		}
+
 		time.Sleep(time.Millisecond)
 		synctest.Wait()
 		if waits() != 0 {
 			t.Error("not saved in the end")
 		}
+
 		turn(at("a", 41))
 		turn(at("b", 1))
 		synctest.Wait()
@@ -90,12 +96,14 @@ func TestPositionsAreSentInOrder(t *testing.T) {
 	d := &lockCheckingDevice{Device: devicetest.New(t, m.View("ngan"), agendatest.CommandTime), t: t}
 	d.service = New(d, agenda.New(d))
 	d.SimulateSignIn()
+
 	for page := 2; page < 5; page++ {
 		if err := d.service.OpenDocument("m", "1", "doc", 0, page); err != nil {
 			t.Fatalf("page %d: %q", page, err)
 		}
 		d.service.LeaveReader("m")
 	}
+
 	d.service.syncAllPositions(d.CurrentLogin())
 	if d.submitCount != 3 {
 		t.Errorf("%d positions were sent, want 3", d.submitCount)

@@ -22,6 +22,7 @@ func (c meetingContext) placeView(f PresenterFollowState) View {
 		c.fillDocument(&out)
 		out.CanTurnPageForAll = out.Presenting.UserIsPresenter && out.IsFollowingPresenter
 	}
+
 	return out
 }
 
@@ -35,23 +36,29 @@ func readerView(v session.View, meetingID string, f PresenterFollowState, device
 	c.fillReadAheadLimit(&out)
 	out.Followers = v.Followers[protocol.ItemStream(meetingID, string(c.State.Current))]
 	out.HasFollowerCounts = c.hasFollowerCounts()
+
 	if f.Position().IsZero() {
 		return out
 	}
+
 	pos := f.Position()
 	out.ItemRow = c.BuildItemRow(pos.Item)
+
 	s := c.State
 	if s.Phase == meeting.Open && s.Current != "" && s.Items[pos.Item].State == meeting.Done && f.PresentedPosition().IsZero() {
 		out.ItemMovedOnTo = s.ItemNumber(s.Current)
 	}
+
 	out.IsInPresentedDocument = pos.Item == f.PresentedPosition().Item &&
 		pos.Place.Document == f.PresentedPosition().Place.Document &&
 		pos.Place.Version == f.PresentedPosition().Place.Version
 	out.CanPresentCurrentPage = pos.Item == c.State.Current &&
 		c.WouldCommandChangeState(meeting.ShowPage{Item: pos.Item, PageRef: pos.Place})
+
 	if part, ok := v.Viewports[protocol.ItemStream(meetingID, string(pos.Item))]; ok && out.IsFollowingPresenter && part.Page == pos.Place {
 		out.Viewport = &part
 	}
+
 	return out
 }
 
@@ -60,6 +67,7 @@ func (c meetingContext) fillPresenterActions(out *View) {
 	if cur == "" {
 		return
 	}
+
 	out.CurrentItem = cur
 	out.CanWithdrawPresenterRequest = c.WouldCommandChangeState(meeting.CancelPresenterRequest{Item: cur, Person: c.Me})
 	out.IsPresenterRequestUnsent = agenda.HasDelayed(c.MeetingContext, func(r meeting.RequestPresenter) bool { return r.Item == cur })
@@ -84,10 +92,12 @@ func (c meetingContext) fillDocument(out *View) {
 	out.DocumentHash = shown.Hash
 	out.Page = pos.Place.Page
 	out.PageCount = shown.Pages
+
 	out.IsErased = c.View.Roster.ErasedFiles[shown.Hash]
 	if out.IsErased || out.Document.WithheldCode != "" {
 		out.DocumentHash = ""
 	}
+
 	out.HasNewerVersion = d.LatestVersion().Number > shown.Number
 	out.HasPreviousPage = out.Page > 1
 	out.HasNextPage = out.Page < out.PageCount
@@ -105,5 +115,6 @@ func (v View) BackToPresenterLabelKeys() (long, short string, args []any) {
 	case v.IsInPresentedDocument:
 		return "reader.back_to_presenter", "reader.back_short", []any{at.Place.Page}
 	}
+
 	return "reader.back_to_other", "reader.back_to_other_short", nil
 }

@@ -15,6 +15,7 @@ func TestReaderViewCountsPresenterRequests(t *testing.T) {
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
+
 	r := readerView(m.View("tuong"), "m", PresenterFollowState{}, agendatest.CommandTime)
 	if r.Phase != meeting.Open || r.Waiting.PresenterRequests != 0 {
 		t.Errorf("%+v", r)
@@ -22,6 +23,7 @@ func TestReaderViewCountsPresenterRequests(t *testing.T) {
 	if readerView(m.View("tuong"), "m", PresenterFollowState{}, agendatest.CommandTime).CanRequestPresenterRole {
 		t.Error("the chair is offered to ask for what they can take")
 	}
+
 	if !readerView(
 		m.OfflineView("ngan", meeting.RequestPresenter{Item: "1"}),
 		"m",
@@ -30,9 +32,11 @@ func TestReaderViewCountsPresenterRequests(t *testing.T) {
 	).IsPresenterRequestUnsent {
 		t.Error("a queued request looks sent")
 	}
+
 	if r := readerView(m.View("tuong"), "m", PresenterFollowState{}, agendatest.CommandTime); r.Waiting.PresenterRequests != 1 {
 		t.Error("the chair's reader does not show the request")
 	}
+
 	if r := readerView(
 		m.View("ngan"),
 		"m",
@@ -49,6 +53,7 @@ func TestReaderTellsOfARunningItemWithoutDocuments(t *testing.T) {
 	m.AddItem("2", 0)
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("tuong", meeting.OpenSitting{})
+
 	var follow PresenterFollowState
 	for _, step := range []struct {
 		item meeting.ItemID

@@ -29,13 +29,16 @@ func (svc *Service) Recognition(meetingID string, item meeting.ItemID, hash stri
 	if login == nil || !allowed {
 		return protocol.Recognition{}
 	}
+
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	load := svc.recognitionsByHash[hash]
 	if load == nil {
 		load = &recognitionLoad{isDue: true}
 		svc.recognitionsByHash[hash] = load
 	}
+
 	if load.isDue {
 		load.isDue = false
 		svc.device.Go(func() {
@@ -43,6 +46,7 @@ func (svc *Service) Recognition(meetingID string, item meeting.ItemID, hash stri
 			svc.onRecognitionLoaded(load, progress, err)
 		})
 	}
+
 	return load.progress
 }
 
@@ -50,6 +54,7 @@ func (svc *Service) onRecognitionLoaded(load *recognitionLoad, progress protocol
 	if err == nil {
 		svc.update(func() { load.progress = progress })
 	}
+
 	delay := recognitionStoppedDelay
 	// A document that was just attached is not found until the server has the command.
 	if progress.Running || session.CodeOf(err) == protocol.CodeNotFound {
@@ -57,5 +62,6 @@ func (svc *Service) onRecognitionLoaded(load *recognitionLoad, progress protocol
 	} else if err == nil && len(progress.Pending) == 0 {
 		return
 	}
+
 	time.AfterFunc(delay, func() { svc.update(func() { load.isDue = true }) })
 }

@@ -15,12 +15,14 @@ const maxSavedRotations = 500
 func (svc *Service) DocumentRotation(hash string) int {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	if svc.quarterTurnsByHash == nil {
 		isLoaded := svc.device.DeviceCache().LoadJSON(rotationsRecordName, &svc.quarterTurnsByHash)
 		if !isLoaded || len(svc.quarterTurnsByHash) > maxSavedRotations || svc.quarterTurnsByHash == nil {
 			svc.quarterTurnsByHash = map[string]int{}
 		}
 	}
+
 	return (svc.quarterTurnsByHash[hash]%4 + 4) % 4
 }
 
@@ -30,14 +32,17 @@ func (svc *Service) RotateDocument(hash string) {
 	if hash == "" {
 		return
 	}
+
 	svc.mu.Lock()
 	if len(svc.quarterTurnsByHash) >= maxSavedRotations {
 		clear(svc.quarterTurnsByHash)
 	}
+
 	svc.quarterTurnsByHash[hash] = next
 	if next == 0 {
 		delete(svc.quarterTurnsByHash, hash)
 	}
+
 	rotations := maps.Clone(svc.quarterTurnsByHash)
 	svc.mu.Unlock()
 	svc.device.DeviceCache().SaveJSON(rotationsRecordName, rotations)

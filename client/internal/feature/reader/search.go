@@ -122,10 +122,12 @@ func (svc *Service) Search(meetingID string, scope SearchScope, phrase string) e
 	svc.mu.Lock()
 	defer svc.device.MarkChanged()
 	defer svc.mu.Unlock()
+
 	if old := svc.searchByMeeting[meetingID]; old != nil {
 		old.cancel()
 		delete(svc.searchByMeeting, meetingID)
 	}
+
 	login := svc.device.CurrentLogin()
 	if !ok || login == nil {
 		if phrase == "" {
@@ -133,6 +135,7 @@ func (svc *Service) Search(meetingID string, scope SearchScope, phrase string) e
 		}
 		return device.NewError(protocol.CodeInvalid)
 	}
+
 	search := &documentSearch{query: q.WithNearMisses(), view: SearchView{Phrase: phrase, Scope: scope, IsSearching: true}}
 	ctx, cancel := context.WithCancel(login.Context)
 	search.cancel = cancel
@@ -142,6 +145,7 @@ func (svc *Service) Search(meetingID string, scope SearchScope, phrase string) e
 		defer cancel()
 		svc.runSearch(ctx, s, meetingID, search)
 	})
+
 	return nil
 }
 
@@ -149,10 +153,12 @@ func (svc *Service) Search(meetingID string, scope SearchScope, phrase string) e
 func (svc *Service) SearchResults(meetingID string) SearchView {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	search := svc.searchByMeeting[meetingID]
 	if search == nil {
 		return SearchView{}
 	}
+
 	view := svc.device.SessionView()
 	v := search.view
 	m := view.Meetings[meetingID]
@@ -161,6 +167,7 @@ func (svc *Service) SearchResults(meetingID string) SearchView {
 		if view.Roster.ErasedFiles[h.Hash] || view.IsFileWithheld(h.Hash) || handlingOf(m, h.Position.Item, h.Hash).IsConfidential() {
 			continue
 		}
+
 		group := DocumentSearchHits{Hash: h.Hash}
 		d, ok := m.Contents[h.Position.Item].Document(h.Position.Place.Document)
 		if ok && agenda.ResolvePosition(m, h.Position) == h.Position {
@@ -176,23 +183,28 @@ func (svc *Service) SearchResults(meetingID string) SearchView {
 		} else {
 			continue
 		}
+
 		if n := len(v.Groups); n == 0 || v.Groups[n-1].Document != group.Document || v.Groups[n-1].Hash != h.Hash {
 			v.Groups = append(v.Groups, group)
 		}
+
 		g := &v.Groups[len(v.Groups)-1]
 		g.Hits = append(g.Hits, h)
 		v.HitCount++
 	}
+
 	v.Groups = splitAtFirstNearMiss(v.Groups)
 	v.Own = slices.DeleteFunc(slices.Clone(v.Own), func(h protocol.MeetingHit) bool {
 		return h.Item != "" && !m.MaySeeItem(view.Me.ID, meeting.ItemID(h.Item))
 	})
+
 	for _, s := range search.unsearchable {
 		if d, ok := m.Contents[s.Item].Document(s.Document); ok {
 			s.Title = d.Title
 			v.UnsearchableDocuments = append(v.UnsearchableDocuments, s)
 		}
 	}
+
 	return v
 }
 
@@ -210,6 +222,7 @@ func (svc *Service) runSearch(ctx context.Context, s *session.Session, meetingID
 		svc.searchCache(ctx, s, meetingID, search)
 		err = nil
 	}
+
 	svc.updateSearch(ctx, meetingID, search, func() {
 		for _, h := range search.cachedNearMisses {
 			search.addHit(h)
@@ -236,12 +249,14 @@ func (svc *Service) searchServer(ctx context.Context, s *session.Session, meetin
 	if connState := svc.device.SessionView().ConnState; connState == session.ConnOffline || connState == session.ConnEnded {
 		return &session.Error{Code: session.CodeNetwork}
 	}
+
 	for from, total := 0, 0; ; {
 		found, err := session.Fetch(ctx, s.Server(), protocol.SearchMeeting.At(meetingID).Query("q", search.view.Phrase).
 			Query("item", string(search.view.Scope.Item)).Query("hash", search.view.Scope.Hash).Number("from", int64(from)))
 		if err != nil {
 			return err
 		}
+
 		total += len(found.Hits)
 		svc.updateSearch(ctx, meetingID, search, func() {
 			search.view.Own = append(search.view.Own, found.Own...)
@@ -260,6 +275,7 @@ func (svc *Service) searchServer(ctx context.Context, s *session.Session, meetin
 					IsMachineRead:  h.Recognized,
 				})
 			}
+
 			for _, u := range found.Unsearched {
 				search.view.UnindexedPageCount += u.Unread
 				if u.Scanned > 0 || u.Confidential {
@@ -272,11 +288,14 @@ func (svc *Service) searchServer(ctx context.Context, s *session.Session, meetin
 					})
 				}
 			}
+
 			search.view.HasMore = search.view.HasMore || found.Next > 0 && total >= MaxSearchHits
 		})
+
 		if found.Next <= from || total >= MaxSearchHits {
 			return nil
 		}
+
 		from = found.Next
 	}
 }
@@ -301,6 +320,7 @@ func (svc *Service) searchCache(ctx context.Context, s *session.Session, meeting
 	search.view.HasMore = false
 	search.view.UnindexedPageCount = 0
 	svc.mu.Unlock()
+
 	seen := map[string]bool{}
 	for _, item := range m.Agenda {
 		for _, d := range m.Contents[item].Documents {
@@ -310,6 +330,7 @@ func (svc *Service) searchCache(ctx context.Context, s *session.Session, meeting
 				if wanted := v.Hash == scope.Hash || scope.Hash == "" && newest; !wanted || seen[v.Hash] {
 					continue
 				}
+
 				seen[v.Hash] = true
 				pos := agenda.Position{Item: item, Place: meeting.PageRef{Document: d.ID, Version: v.Number}}
 				if d.Handling.IsConfidential() {
@@ -326,6 +347,7 @@ func (svc *Service) searchCache(ctx context.Context, s *session.Session, meeting
 			}
 		}
 	}
+
 	for _, v := range issuedVersions(m, view.Me.ID) {
 		file := v.SearchableFile()
 		scope := search.view.Scope
@@ -353,15 +375,18 @@ func (svc *Service) searchCachedDocument(
 		if ctx.Err() != nil {
 			return false
 		}
+
 		data, ok := s.CachedPageText(ref, page)
 		if !ok {
 			missing++
 			continue
 		}
+
 		places, blank := searchPageText(data, search.query)
 		if blank {
 			scanned++
 		}
+
 		pos.Place.Page = page
 		for _, p := range places {
 			h := SearchHit{
@@ -381,11 +406,13 @@ func (svc *Service) searchCachedDocument(
 			}
 		}
 	}
+
 	full := false
 	svc.updateSearch(ctx, meetingID, search, func() {
 		for _, h := range hits {
 			search.addHit(h)
 		}
+
 		search.view.UncachedPageCount += missing
 		if scanned > 0 {
 			search.unsearchable = append(search.unsearchable, UnsearchableDocument{
@@ -395,8 +422,10 @@ func (svc *Service) searchCachedDocument(
 				ScannedPageCount: scanned,
 			})
 		}
+
 		full = search.view.HasMore
 	})
+
 	return !full
 }
 
@@ -405,12 +434,14 @@ func (svc *Service) searchOwnCachedTexts(ctx context.Context, meetingID string, 
 	view := svc.device.SessionView()
 	scope := search.view.Scope
 	m := view.Meetings[meetingID]
+
 	author := index.Author{
 		Person: view.Me.ID,
 		Notes:  view.Notes[meetingID].TypedNotes(),
 		Item:   scope.Item,
 		Hash:   scope.Hash,
 	}
+
 	own := index.New(m).FindOwn(m, author, search.query, protocol.MaxHits)
 	svc.updateSearch(ctx, meetingID, search, func() { search.view.Own = own })
 }
@@ -444,9 +475,11 @@ func searchPageText(data []byte, q text.Query) (matches []protocol.PageMatch, bl
 	if strings.Contains(raw, `"words":[{`) && !needsDecoding(raw) && !q.MayOccurIn(raw) {
 		return nil, false
 	}
+
 	var page protocol.PageText
 	if json.Unmarshal(data, &page) != nil {
 		return nil, false
 	}
+
 	return page.Find(q, protocol.MaxHits), page.Pending || page.Unreadable || !page.HasLegibleText()
 }

@@ -17,6 +17,7 @@ func TestPageWithUnreadableTextCountsAsScanned(t *testing.T) {
 	if !ok {
 		t.Fatal("no query")
 	}
+
 	page := func(words ...string) []byte {
 		p := protocol.PageText{Page: 1, Lines: []protocol.TextLine{{}}}
 		for _, w := range words {
@@ -28,6 +29,7 @@ func TestPageWithUnreadableTextCountsAsScanned(t *testing.T) {
 		}
 		return data
 	}
+
 	for _, c := range []struct {
 		kept  []byte
 		found int

@@ -41,6 +41,7 @@ func New(d device.Host, agendaService *agenda.Service) *Service {
 func (svc *Service) onLoginStart(login *device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	svc.login = login
 	svc.followStateByMeeting = map[string]PresenterFollowState{}
 	svc.subscribedLayerByMeeting = map[string]meeting.LayerID{}
@@ -61,17 +62,21 @@ func (svc *Service) onChange(login *device.Login) {
 		item      meeting.ItemID
 		following bool
 	}
+
 	var reports []place
 	layers := map[string]meeting.LayerID{}
 	svc.mu.Lock()
+
 	if svc.login != login {
 		svc.mu.Unlock()
 		return
 	}
+
 	v := svc.device.SessionView()
 	if svc.changes != nil && svc.changes.refusal(v) != nil {
 		svc.changes = nil
 	}
+
 	for id, m := range v.Meetings {
 		f := svc.updateFollowState(id)
 		if at := agenda.LayerAt(f.Position()); svc.subscribedLayerByMeeting[id] != at {
@@ -83,9 +88,11 @@ func (svc *Service) onChange(login *device.Login) {
 		}
 	}
 	svc.mu.Unlock()
+
 	for id, layerID := range layers {
 		login.Session.SubscribeLayer(id, layerID)
 	}
+
 	for _, p := range reports {
 		login.Session.SetFollowing(p.id, p.item, p.following)
 	}
@@ -98,10 +105,12 @@ func (svc *Service) updateFollowState(meetingID string) PresenterFollowState {
 	if !ok {
 		return svc.followStateByMeeting[meetingID]
 	}
+
 	f := svc.followStateByMeeting[meetingID].Update(m)
 	if f.isPaused && !f.isHeld && f.position == f.presentedPosition && m.Contents[m.Current].Presenter == v.Me.ID {
 		f = f.ResumeFollowing() // the user has become the presenter after writing
 	}
+
 	f = f.ClampToPage(maxAllowedPage(v, meetingID, f.Position()))
 	svc.followStateByMeeting[meetingID] = f
 	return f
@@ -119,10 +128,12 @@ func (svc *Service) CurrentPosition(meetingID string) agenda.Position {
 func (svc *Service) navigate(meetingID string, step func(PresenterFollowState) PresenterFollowState) {
 	svc.mu.Lock()
 	f := svc.followStateByMeeting[meetingID]
+
 	from := f.Position()
 	if f.IsFollowing() {
 		from = agenda.Position{}
 	}
+
 	svc.recordNavigation(meetingID, from, step(f).Position())
 	svc.mu.Unlock()
 	svc.navigateWithoutHistory(meetingID, step)

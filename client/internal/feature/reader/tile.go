@@ -24,13 +24,16 @@ func (d *Document) Tile(ctx context.Context, page, width, x, y int) (*image.RGBA
 		d.session.EvictTile(d.ref, page, width, x, y)
 		err = &session.Error{Code: session.CodeBadResponse, Detail: "tile", Err: bad}
 	}
+
 	if ctx.Err() != nil {
 		return nil, err
 	}
+
 	if isResolutionError(err) && width > protocol.TileWidthXL {
 		d.reduceMaxTileWidth(page, width)
 		return nil, err
 	}
+
 	img, _ := d.fallbackTile(page, width, x, y)
 	return img, err
 }
@@ -59,9 +62,11 @@ func (d *Document) MaxTileWidth(page int) int {
 func (d *Document) reduceMaxTileWidth(page, width int) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	if d.maxTileWidthByPage == nil {
 		d.maxTileWidthByPage = map[int]int{}
 	}
+
 	coarser := protocol.TileWidths[max(slices.Index(protocol.TileWidths, width)-1, 0)]
 	if known, ok := d.maxTileWidthByPage[page]; !ok || coarser < known {
 		d.maxTileWidthByPage[page] = coarser
@@ -76,19 +81,23 @@ func (d *Document) fallbackTile(page, width, x, y int) (*image.RGBA, bool) {
 		if !ok {
 			continue
 		}
+
 		img, err := decodeImage(data)
 		if err != nil {
 			d.session.EvictTile(d.ref, page, width>>n, x>>n, y>>n)
 			continue
 		}
+
 		if tile, ok := tileFromCoarserTile(img, n, x, y, d.tileBounds(page, width, x, y)); ok {
 			return tile, true
 		}
 	}
+
 	img, ok := d.bestCachedImage(page, 0)
 	if !ok {
 		return nil, false
 	}
+
 	return tileFromPageImage(img, width, x, y)
 }
 

@@ -21,11 +21,13 @@ func (svc *Service) Versions(meetingID string, item meeting.ItemID, doc meeting.
 	if !ok {
 		return "", nil
 	}
+
 	for _, v := range d.Versions {
 		if v.Pages > 0 {
 			out = append(out, VersionRow{v.Number, v.Hash, v.Pages, v.At})
 		}
 	}
+
 	return d.Title, out
 }
 

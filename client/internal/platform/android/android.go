@@ -39,6 +39,7 @@ func (s *Screen) SetInBackground(inBackground bool) { s.set(&s.inBackground, inB
 func (s *Screen) set(field *bool, value bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	*field = value
 	switch want := s.needed && !s.inBackground; {
 	case want && s.release == nil:

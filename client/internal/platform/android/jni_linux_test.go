@@ -25,16 +25,19 @@ func TestLocksOnOpenJDK(t *testing.T) {
 		}
 		return string(out)
 	}
+
 	javac, _ := exec.LookPath("javac")
 	javac, err := filepath.EvalSymlinks(javac)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	dir := t.TempDir()
 	include := filepath.Join(javac, "../../include")
 	library := filepath.Join(dir, "liblocks.so")
 	run("gcc", "-Wall", "-Werror", "-shared", "-fPIC", "-I"+include, "-I"+include+"/linux", "-o", library, "testdata/bridge.c")
 	run("javac", "-d", dir, "testdata/Context.java", "testdata/WifiManager.java", "testdata/PowerManager.java", "testdata/LockTest.java")
+
 	got := run(
 		"java",
 		"-Xcheck:jni",
@@ -46,6 +49,7 @@ func TestLocksOnOpenJDK(t *testing.T) {
 		strconv.Itoa(int(multicastLock)),
 		strconv.Itoa(int(screenLock)),
 	)
+
 	const want = `without Wi-Fi: 0
 multicast acquired
 wake lock 0x2000000a phonghop:sitting

@@ -21,10 +21,12 @@ func acquire(kind lockKind) (release func()) {
 	withJNI(func(c *driver.AndroidContext) {
 		lock = C.phonghop_acquire_lock(C.uintptr_t(c.Env), C.uintptr_t(c.Ctx), C.int(kind))
 	})
+
 	if lock == 0 {
 		log.Printf("android: cannot acquire lock %d", kind)
 		return func() {}
 	}
+
 	return func() {
 		withJNI(func(c *driver.AndroidContext) { C.phonghop_release_lock(C.uintptr_t(c.Env), lock) })
 	}

@@ -71,19 +71,23 @@ func (t *Tracker) Show(depth int, address string) {
 	t.leaving = t.leaving && depth == t.depth
 	t.depth = depth
 	want := Entry{Index: depth, Address: cmp.Or(t.request, address), IsRequest: t.request != ""}
+
 	if t.moving || t.leaving || t.loadPage != nil {
 		return
 	}
+
 	if target := min(depth, t.lastIndex); target != t.current.Index {
 		t.moving = true
 		t.browser.Go(target - t.current.Index)
 		return
 	}
+
 	for t.lastIndex < depth {
 		t.lastIndex++
 		t.current = Entry{t.lastIndex, want.Address, want.IsRequest}
 		t.browser.Push(t.current)
 	}
+
 	if t.current != want {
 		t.replace(want)
 	}
@@ -107,10 +111,12 @@ func (t *Tracker) Moved(to Entry, goBack func() bool) {
 	t.moving = false
 	t.leaving = false
 	t.lastIndex = max(t.lastIndex, to.Index)
+
 	if wasOwnMove && t.loadPage != nil {
 		t.loadPage()
 		return
 	}
+
 	t.loadPage = nil
 	switch {
 	case to.Index < 0: // a bookmark or an edited address; the browser has dropped the later entries

@@ -44,6 +44,7 @@ func (b *fakeTab) goBack() bool {
 	default:
 		return false
 	}
+
 	return true
 }
 
@@ -77,15 +78,18 @@ func TestBackGoesBackOneStepAtATime(t *testing.T) {
 	b.open("/agenda", "/reader")
 	b.dialog = true
 	pushes := b.pushes
+
 	for _, want := range []string{"/reader", "/agenda", ""} {
 		b.press(-1)
 		if b.at < 0 || b.entries[b.at].Address != want {
 			t.Fatalf("at entry %d of %v, want the address %q", b.at, b.entries, want)
 		}
 	}
+
 	if b.pushes != pushes {
 		t.Error("an entry was added without a user gesture")
 	}
+
 	b.press(-1)
 	if b.at >= 0 {
 		t.Error("Back on the first screen does not leave the page")
@@ -100,6 +104,7 @@ func TestClosingAScreenInTheClientIsNotTakenForBack(t *testing.T) {
 	if len(b.screens) != 2 || b.entries[b.at].Address != "/agenda" {
 		t.Errorf("screens %q at %v", b.screens, b.entries[b.at])
 	}
+
 	b.press(1)
 	if b.tracker.TakeRequest() != "/reader" {
 		t.Error("Forward does not ask for the closed screen")
@@ -112,11 +117,13 @@ func TestOnlyTheUsersAddressesAreRequests(t *testing.T) {
 	if first, second := b.tracker.TakeRequest(), b.tracker.TakeRequest(); first != "/bookmark" || second != "" {
 		t.Errorf("requests %q and %q", first, second)
 	}
+
 	b.open("/agenda")
 	b.load()
 	if b.tracker.TakeRequest() != "" {
 		t.Error("after a reload, the client's own address is a request")
 	}
+
 	b.Push(Entry{Index: -1, Address: "/typed"})
 	b.tracker.Moved(b.entries[b.at], b.goBack)
 	b.settle()
@@ -133,6 +140,7 @@ func TestNoMoveCancelsTheLoadingOfAnotherPage(t *testing.T) {
 		if isMoving {
 			b.tracker.Show(1, "")
 		}
+
 		loads, at := 0, 0
 		b.tracker.LoadPage(func() { loads, at = loads+1, b.at+len(b.moves) })
 		b.settle()

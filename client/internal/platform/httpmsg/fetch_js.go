@@ -28,21 +28,26 @@ func (BrowserFetch) Do(r *Request) (resp *Response, err error) {
 			err = fmt.Errorf("fetch: %v", e)
 		}
 	}()
+
 	body, err := readRequestBody(r)
 	if err != nil {
 		return nil, err
 	}
+
 	ctx := r.Context()
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
+
 	abort := js.Global().Get("AbortController").New()
 	stop := context.AfterFunc(ctx, func() { abort.Call("abort") })
+
 	answer, err := jspromise.Await(js.Global().Call("fetch", r.URL.String(), fetchOptions(r, body, abort)))
 	if err != nil {
 		stop()
 		return nil, preferContextErr(ctx, err)
 	}
+
 	resp = &Response{
 		StatusCode:    answer.Get("status").Int(),
 		Header:        responseHeader(answer),
@@ -55,6 +60,7 @@ func (BrowserFetch) Do(r *Request) (resp *Response, err error) {
 		resp.Header.Get("Content-Encoding") == "" {
 		resp.ContentLength = n
 	}
+
 	if stream := answer.Get("body"); stream.Truthy() {
 		resp.Body = &streamBody{
 			ctx:               ctx,
@@ -65,6 +71,7 @@ func (BrowserFetch) Do(r *Request) (resp *Response, err error) {
 	} else {
 		stop()
 	}
+
 	return resp, nil
 }
 
@@ -82,9 +89,11 @@ func fetchOptions(r *Request, body []byte, abort js.Value) js.Value {
 	if r.OmitCredentials {
 		credentials = "omit"
 	}
+
 	for key, values := range r.Header {
 		headers.Call("append", key, strings.Join(values, ", "))
 	}
+
 	out := js.ValueOf(map[string]any{
 		"method": r.Method, "headers": headers, "credentials": credentials, "signal": abort.Get("signal"), "redirect": "error",
 	})
@@ -93,6 +102,7 @@ func fetchOptions(r *Request, body []byte, abort js.Value) js.Value {
 		js.CopyBytesToJS(data, body)
 		out.Set("body", data)
 	}
+
 	return out
 }
 
@@ -134,6 +144,7 @@ func (c *streamBody) Read(p []byte) (int, error) {
 		}
 		c.readChunk()
 	}
+
 	return 0, c.err
 }
 

@@ -24,6 +24,7 @@ func doFetch(t *testing.T, ctx context.Context, method, path string, body io.Rea
 	if modifyRequest != nil {
 		modifyRequest(r)
 	}
+
 	return BrowserFetch{}.Do(r)
 }
 
@@ -37,15 +38,18 @@ func postEcho(t *testing.T, body string, modifyRequest func(*Request)) (out echo
 		t.Fatal(err)
 	}
 	defer resp.Body.Close()
+
 	if err := json.NewDecoder(resp.Body).Decode(&out); err != nil {
 		t.Fatal(err)
 	}
+
 	return out
 }
 
 func TestBrowserFetchSendsRequest(t *testing.T) {
 	js.Global().Get("document").Set("cookie", "who=me")
 	with := func(r *Request) { r.Header.Set("X-Header", "quận 1") }
+
 	want := echoedRequest{http.MethodPost, "", "me", strings.Repeat("Phượng", 50_000)}
 	if got := postEcho(t, want.Body, nil); got != want {
 		t.Errorf("the server received %.200v", got)
@@ -53,6 +57,7 @@ func TestBrowserFetchSendsRequest(t *testing.T) {
 	if got := postEcho(t, "", func(r *Request) { r.OmitCredentials = true }); got.Cookie != "" {
 		t.Errorf("an anonymous request carried the cookie of %q", got.Cookie)
 	}
+
 	r, err := doFetch(t, t.Context(), http.MethodPost, "/heard", nil, with)
 	if err == nil {
 		t.Errorf("an invalid header was accepted: %v", r.StatusCode)
@@ -64,6 +69,7 @@ func TestBrowserFetchReadsWholeBody(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	data, err := io.ReadAll(resp.Body)
 	if err != nil || !bytes.Equal(data, bytes.Repeat([]byte("0123456789"), 500_000)) || resp.ContentLength != int64(len(data)) {
 		t.Errorf("received %d of %d bytes, %v", len(data), resp.ContentLength, err)
@@ -71,10 +77,12 @@ func TestBrowserFetchReadsWholeBody(t *testing.T) {
 	if n, err := resp.Body.Read(make([]byte, 10)); n != 0 || err != io.EOF {
 		t.Errorf("after the end: %d, %v", n, err)
 	}
+
 	resp, err = doFetch(t, t.Context(), http.MethodGet, "/missing", nil, nil)
 	if err != nil || resp.StatusCode != http.StatusNotFound || resp.Header.Get("Retry-After") != "7" {
 		t.Errorf("error response: %+v, %v", resp, err)
 	}
+
 	resp, err = doFetch(t, t.Context(), http.MethodDelete, "/nothing", nil, nil)
 	if err != nil || resp.StatusCode != http.StatusNoContent {
 		t.Fatal(resp, err)
@@ -89,14 +97,17 @@ func TestBrowserFetchReadsWholeBody(t *testing.T) {
 func TestBrowserFetchEndsWithItsContext(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 300*time.Millisecond)
 	defer cancel()
+
 	resp, err := doFetch(t, ctx, http.MethodGet, "/stalls", nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	data, err := io.ReadAll(resp.Body)
 	if string(data) != "the beginning" || !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("%q, %v", data, err)
 	}
+
 	ctx, cancel = context.WithCancel(t.Context())
 	cancel()
 	if _, err := doFetch(t, ctx, http.MethodGet, "/stalls", nil, nil); !errors.Is(err, context.Canceled) {

@@ -39,9 +39,11 @@ func NewRequestWithContext(ctx context.Context, method, address string, body io.
 	if err != nil {
 		return nil, err
 	}
+
 	closer, ok := body.(io.ReadCloser)
 	if !ok && body != nil {
 		closer = io.NopCloser(body)
 	}
+
 	return &Request{Method: method, URL: parsed, Header: Header{}, Body: closer, ctx: ctx}, nil
 }

@@ -18,11 +18,13 @@ func Await(promise js.Value) (js.Value, error) {
 		return nil
 	})
 	defer onFulfilled.Release()
+
 	onRejected := js.FuncOf(func(_ js.Value, args []js.Value) any {
 		done <- outcome{err: errors.New(js.Global().Call("String", args[0]).String())}
 		return nil
 	})
 	defer onRejected.Release()
+
 	promise.Call("then", onFulfilled, onRejected)
 	o := <-done
 	return o.value, o.err

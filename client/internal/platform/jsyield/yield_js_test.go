@@ -13,6 +13,7 @@ import (
 func TestYieldRunsEventLoop(t *testing.T) {
 	global := js.Global()
 	global.Set("came", 0)
+
 	// A microtask runs as soon as Go returns to the browser.
 	hear := global.Get("Function").New("queueMicrotask(() => { came++ })")
 	busy := func(d time.Duration) {
@@ -20,6 +21,7 @@ func TestYieldRunsEventLoop(t *testing.T) {
 			runtime.Gosched()
 		}
 	}
+
 	var wg sync.WaitGroup
 	for i := range 3 {
 		wg.Go(func() {
@@ -34,5 +36,6 @@ func TestYieldRunsEventLoop(t *testing.T) {
 			}
 		})
 	}
+
 	wg.Wait()
 }

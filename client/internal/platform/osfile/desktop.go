@@ -38,8 +38,10 @@ func Print(name string, pdf []byte) (printed bool, err error) {
 	if err != nil {
 		return false, err
 	}
+
 	printFolders.Store(folder, true)
 	time.AfterFunc(printFileLifetime, func() { removePrintFolder(folder) })
+
 	path := filepath.Join(folder, filepath.Base(name))
 	if err := os.WriteFile(path, pdf, 0o600); err != nil {
 		return false, err
@@ -47,6 +49,7 @@ func Print(name string, pdf []byte) (printed bool, err error) {
 	if printFile(path) == nil {
 		return true, nil
 	}
+
 	return false, Open(path)
 }
 

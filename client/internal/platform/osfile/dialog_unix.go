@@ -31,10 +31,12 @@ func (d Dialog) show() ([]string, error) {
 	if runtime.GOOS == "darwin" {
 		arguments = d.osascriptArguments()
 	}
+
 	out, err := exec.CommandContext(context.Background(), dialogProgram(), arguments...).Output() //nolint:gosec // no shell is involved
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == 1 && runtime.GOOS != "darwin" {
 		return nil, nil
 	}
+
 	return strings.FieldsFunc(string(out), func(r rune) bool { return r == '\n' }), err
 }
 
@@ -43,6 +45,7 @@ func (d Dialog) zenityArguments() []string {
 	if d.Folder != "" { // without a name, the trailing separator marks a folder
 		start = filepath.Clean(d.Folder) + "/" + d.Name
 	}
+
 	out := append([]string{"--file-selection", "--title", d.Title, "--filename", start}, map[Kind][]string{
 		OpenMany: {"--multiple", "--separator=\n"}, Save: {"--save", "--confirm-overwrite"}, Folder: {"--directory"},
 	}[d.Kind]...)
@@ -57,9 +60,11 @@ func (d Dialog) zenityArguments() []string {
 		}
 		out = append(out, "--file-filter="+d.FilterName+"|"+patterns.String())
 	}
+
 	if d.Parent != 0 {
 		out = append(out, "--modal", fmt.Sprint("--attach=", d.Parent))
 	}
+
 	return out
 }
 

@@ -77,13 +77,16 @@ func (d Dialog) show() ([]string, error) {
 	// The dialogs need COM on the calling thread.
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
+
 	if windows.CoInitializeEx(0, windows.COINIT_APARTMENTTHREADED|windows.COINIT_DISABLE_OLE1DDE) == nil {
 		defer windows.CoUninitialize()
 	}
+
 	buffer := make([]uint16, selectionLength)
 	if d.Kind == Folder {
 		return d.chooseFolder(buffer)
 	}
+
 	return d.chooseFiles(buffer)
 }
 
@@ -97,10 +100,12 @@ func (d Dialog) chooseFiles(buffer []uint16) ([]string, error) {
 		title:      wide(d.Title),
 		flags:      ofnExplorer | ofnHideReadOnly | ofnNoChangeDir | ofnPathMustExist,
 	}
+
 	request.size = uint32(unsafe.Sizeof(request))
 	if len(d.Extensions) > 0 {
 		request.filter = wide(d.FilterName + "\x00*" + strings.Join(d.Extensions, ";*") + "\x00")
 	}
+
 	function := "GetOpenFileNameW"
 	switch d.Kind {
 	case Save:
@@ -112,23 +117,28 @@ func (d Dialog) chooseFiles(buffer []uint16) ([]string, error) {
 	default:
 		request.flags |= ofnFileMustExist
 	}
+
 	if ok, _, _ := comdlg32.NewProc(function).Call(uintptr(unsafe.Pointer(&request))); int32(ok) == 0 {
 		if code, _, _ := comdlg32.NewProc("CommDlgExtendedError").Call(); uint32(code) != 0 {
 			return nil, fmt.Errorf("%s failed with code %#x", function, uint32(code))
 		}
 		return nil, nil
 	}
+
 	first := windows.UTF16ToString(buffer)
 	// Several files come as the folder and their names, each followed by a NUL. An empty name ends the list.
 	rest := buffer[slices.Index(buffer, 0)+1:]
+
 	if d.Kind != OpenMany || request.fileOffset == 0 || buffer[request.fileOffset-1] != 0 {
 		return []string{first}, nil
 	}
+
 	var paths []string
 	for end := slices.Index(rest, 0); end > 0; end = slices.Index(rest, 0) {
 		paths = append(paths, filepath.Join(first, windows.UTF16ToString(rest)))
 		rest = rest[end+1:]
 	}
+
 	return paths, nil
 }
 
@@ -139,13 +149,16 @@ func (d Dialog) chooseFolder(buffer []uint16) ([]string, error) {
 		title:       wide(d.Title),
 		flags:       bifReturnOnlyFSDirs | bifNewDialogStyle,
 	}
+
 	item, _, _ := shell32.NewProc("SHBrowseForFolderW").Call(uintptr(unsafe.Pointer(&request)))
 	if item == 0 {
 		return nil, nil
 	}
 	defer func() { _, _, _ = shell32.NewProc("ILFree").Call(item) }()
+
 	if ok, _, _ := shell32.NewProc("SHGetPathFromIDListW").Call(item, uintptr(unsafe.Pointer(&buffer[0]))); int32(ok) == 0 {
 		return nil, ErrUnavailable
 	}
+
 	return []string{windows.UTF16ToString(buffer)}, nil
 }

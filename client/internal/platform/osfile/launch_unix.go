@@ -21,10 +21,12 @@ func Open(path string) error {
 	if runtime.GOOS == "darwin" {
 		program = "open"
 	}
+
 	cmd := exec.CommandContext(context.Background(), program, path) //nolint:gosec // an absolute path cannot be an option
 	if err := cmd.Start(); err != nil {
 		return err
 	}
+
 	exited := make(chan error, 1)
 	go func() { exited <- cmd.Wait() }()
 	select {

@@ -21,11 +21,14 @@ func shellExecute(verb, path string) error {
 	if err := errors.Join(verbErr, pathErr); err != nil {
 		return err
 	}
+
 	// ShellExecute may call shell extensions, which need COM on the calling thread.
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
+
 	if windows.CoInitializeEx(0, windows.COINIT_APARTMENTTHREADED|windows.COINIT_DISABLE_OLE1DDE) == nil {
 		defer windows.CoUninitialize()
 	}
+
 	return windows.ShellExecute(0, verbText, pathText, nil, nil, windows.SW_SHOWNORMAL)
 }

@@ -49,11 +49,13 @@ func (b *bitmap) Upload() {
 	if !b.array.Truthy() {
 		return
 	}
+
 	gl := webGL()
 	target := gl.Get("TEXTURE_2D")
 	rgba := gl.Get("RGBA")
 	b.texture = gl.Call("createTexture")
 	gl.Call("bindTexture", target, b.texture)
+
 	for _, p := range [][2]string{
 		{"TEXTURE_MIN_FILTER", "LINEAR"},
 		{"TEXTURE_WRAP_S", "CLAMP_TO_EDGE"},
@@ -61,6 +63,7 @@ func (b *bitmap) Upload() {
 	} {
 		gl.Call("texParameteri", target, gl.Get(p[0]), gl.Get(p[1]))
 	}
+
 	gl.Call("texImage2D", target, 0, rgba, b.size.X, b.size.Y, 0, rgba, gl.Get("UNSIGNED_BYTE"), b.array)
 	freeArray(b.array)
 	b.array = js.Undefined()
@@ -73,10 +76,12 @@ func (b *bitmap) Read(area image.Rectangle) *image.RGBA {
 		js.CopyBytesToGo(out.Pix, b.array)
 		return out
 	}
+
 	b.Upload()
 	if !b.texture.Truthy() {
 		return nil
 	}
+
 	gl := webGL()
 	array := js.Global().Get("Uint8Array").New(len(out.Pix))
 	target := gl.Get("FRAMEBUFFER")
@@ -88,6 +93,7 @@ func (b *bitmap) Read(area image.Rectangle) *image.RGBA {
 	gl.Call("deleteFramebuffer", framebuffer)
 	js.CopyBytesToGo(out.Pix, array)
 	freeArray(array)
+
 	return out
 }
 

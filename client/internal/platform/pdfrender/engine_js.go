@@ -72,11 +72,13 @@ func (e *workerEngine) startWorker() (w *worker) {
 			onStarted(Unsupported)
 		}
 	}()
+
 	w.handle = js.Global().Get("Worker").New(e.config.Get("pdfWorker"))
 	w.handle.Set("onerror", js.FuncOf(func(js.Value, []js.Value) any {
 		onStarted(Unsupported)
 		return nil
 	}))
+
 	// boot.js defines this function.
 	js.Global().Call("phonghopReceivePages", w.handle, js.FuncOf(func(_ js.Value, args []js.Value) any {
 		switch message := args[0]; {
@@ -89,6 +91,7 @@ func (e *workerEngine) startWorker() (w *worker) {
 		}
 		return nil
 	}))
+
 	w.post(map[string]any{"op": "start", "pdfium": e.config.Get("pdfium"), "fonts": e.config.Get("pdfFonts")})
 	return w
 }
@@ -141,10 +144,12 @@ func (e *workerEngine) Render(ctx context.Context, doc Document, r Request) (Bit
 			"white":  channels(r.Colors.White),
 		}
 	}
+
 	reply, err := e.callWithFonts(ctx, doc, message, renderFontWait)
 	if err != nil {
 		return nil, err
 	}
+
 	return newBitmap(reply, r.Region.Size()), nil
 }
 
@@ -173,6 +178,7 @@ func (e *workerEngine) callWithFonts(ctx context.Context, doc Document, message 
 		case wait <= 0:
 			return reply, ErrUnavailable
 		}
+
 		select {
 		case <-time.After(fontPollInterval):
 		case <-ctx.Done():
@@ -185,12 +191,14 @@ func (e *workerEngine) callWithFonts(ctx context.Context, doc Document, message 
 func (e *workerEngine) callWithDocument(ctx context.Context, doc Document, message map[string]any) (js.Value, error) {
 	e.Load()
 	message["id"] = doc.ID
+
 	reply, err := e.call(ctx, message)
 	if err == nil && reply.Get("needsFile").Truthy() {
 		if message["file"], err = readIntoArray(doc); err == nil {
 			reply, err = e.call(ctx, message)
 		}
 	}
+
 	return reply, err
 }
 
@@ -206,6 +214,7 @@ func readIntoArray(doc Document) (js.Value, error) {
 		}
 		at += int64(js.CopyBytesToJS(array.Call("subarray", at), buffer[:n]))
 	}
+
 	return array, nil
 }
 
@@ -216,11 +225,13 @@ func (e *workerEngine) call(ctx context.Context, message map[string]any) (js.Val
 	case <-ctx.Done():
 		return js.Undefined(), ctx.Err()
 	}
+
 	type result struct {
 		reply js.Value
 		err   error
 	}
 	done := make(chan result)
+
 	go func() {
 		reply, err := e.exchange(ctx, message)
 		<-e.busy
@@ -232,6 +243,7 @@ func (e *workerEngine) call(ctx context.Context, message map[string]any) (js.Val
 			}
 		}
 	}()
+
 	select {
 	case r := <-done:
 		return r.reply, r.err
@@ -248,14 +260,17 @@ func (e *workerEngine) exchange(ctx context.Context, message map[string]any) (js
 	if err := ctx.Err(); err != nil { // after a sign-out, the file must not reach the worker
 		return js.Undefined(), err
 	}
+
 	w := e.current.Load()
 	w.post(message)
+
 	reply, ok := receiveInTime(w.replies)
 	if !ok {
 		e.usable = make(chan struct{})
 		go e.replaceWorker(w, e.usable)
 		return js.Undefined(), errors.Join(ErrFailed, context.DeadlineExceeded)
 	}
+
 	return reply, nil
 }
 
@@ -263,6 +278,7 @@ func (e *workerEngine) exchange(ctx context.Context, message map[string]any) (js
 // arrives first, because a new worker cannot load its script while the device is offline and has no service worker.
 func (e *workerEngine) replaceWorker(late *worker, done chan<- struct{}) {
 	defer close(done)
+
 	next := e.startWorker()
 	started := next.started
 	retry := (<-chan time.Time)(nil)
@@ -300,5 +316,6 @@ func receiveInTime[T any](from <-chan T) (value T, ok bool) {
 		case <-timer.C:
 		}
 	}
+
 	return value, false
 }

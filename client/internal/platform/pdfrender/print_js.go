@@ -27,10 +27,12 @@ func Print(ctx context.Context, engine Engine, pdf []byte) error {
 		return ErrUnavailable
 	}
 	defer engine.CloseDocuments() // the PDF may be confidential
+
 	window := js.Global()
 	document := window.Get("document")
 	pages := document.Call("createElement", "div")
 	pages.Set("id", "print-pages") // see boot.css
+
 	doc := Document{ID: rand.Text(), SizeBytes: int64(len(pdf)), Open: func() io.Reader { return bytes.NewReader(pdf) }}
 	for page := 1; page <= pageCount; page++ {
 		img, err := renderToImageElement(ctx, engine, doc, page)
@@ -39,9 +41,11 @@ func Print(ctx context.Context, engine Engine, pdf []byte) error {
 		}
 		pages.Call("append", img)
 	}
+
 	if previous := document.Call("getElementById", "print-pages"); previous.Truthy() {
 		previous.Call("remove")
 	}
+
 	document.Get("body").Call("append", pages)
 	window.Call("setTimeout", window.Get("print").Call("bind", window), 0) // print blocks, and Go must not be on the stack
 	window.Call("setTimeout", pages.Get("remove").Call("bind", pages), printPagesLifetimeMillis)
@@ -54,10 +58,12 @@ func renderToImageElement(ctx context.Context, engine Engine, doc Document, page
 		return js.Undefined(), err
 	}
 	defer rendered.Release()
+
 	b, ok := rendered.(*bitmap)
 	if !ok {
 		return js.Undefined(), ErrUnavailable
 	}
+
 	window := js.Global()
 	canvas := window.Get("document").Call("createElement", "canvas")
 	img := window.Get("Image").New()
@@ -68,5 +74,6 @@ func renderToImageElement(ctx context.Context, engine Engine, doc Document, page
 	img.Set("src", canvas.Call("toDataURL"))
 	canvas.Set("width", 0) // frees its 15 MB at once
 	_, err = jspromise.Await(img.Call("decode"))
+
 	return img, err
 }

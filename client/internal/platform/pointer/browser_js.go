@@ -65,10 +65,12 @@ func (c *pointerContact) liftVelocity() (v [2]float32) {
 	if end.Phase != Up {
 		return v
 	}
+
 	var trail []positionSample
 	for _, e := range c.bufferedEvents[:len(c.bufferedEvents)-1] {
 		trail = append(trail, positionSample{e.X, e.Y, e.Time})
 	}
+
 	v[0], v[1] = endVelocity(trail, positionSample{end.X, end.Y, end.Time})
 	return v
 }
@@ -107,6 +109,7 @@ func ListenToBrowser(stopFling func(x, y float32) bool) *Browser {
 	b.listen("pointermove", b.pointerMove)
 	b.listen("pointerup", b.pointerUp)
 	b.listen("pointercancel", b.pointerUp)
+
 	// Prevent the default action of touchstart, so that the browser does not emulate mouse events for a touch. Doing
 	// this on pointerdown instead would make Firefox ignore a second finger.
 	b.listen("touchstart", func(event js.Value) {
@@ -114,10 +117,12 @@ func ListenToBrowser(stopFling func(x, y float32) bool) *Browser {
 			event.Call("preventDefault")
 		}
 	})
+
 	b.onLeaveTimeout = js.FuncOf(func(js.Value, []js.Value) any {
 		b.clearHover()
 		return nil
 	})
+
 	return b
 }
 
@@ -180,16 +185,20 @@ func (b *Browser) FlingVelocity() (vx, vy float32) {
 func (b *Browser) AttachReceiver(x, y float32, emit func(Event)) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
+
 	at := slices.IndexFunc(b.contactsWithoutReceiver, func(c *pointerContact) bool { return c.wasNear(x, y) })
 	if at < 0 {
 		return false
 	}
+
 	c := b.contactsWithoutReceiver[at]
 	b.contactsWithoutReceiver = b.contactsWithoutReceiver[at+1:] // earlier pointers belonged to other widgets
 	c.sendToReceiver = emit
+
 	for _, e := range c.bufferedEvents {
 		emit(e)
 	}
+
 	c.bufferedEvents = nil
 	return true
 }
@@ -210,19 +219,23 @@ func (b *Browser) pointerDown(event js.Value) {
 	if b.palms.isPalm(e) {
 		return
 	}
+
 	b.lastKind = e.Kind
 	if onInput && e.Kind == KindMouse {
 		return
 	}
+
 	c, claimed := b.addContact(e, onInput)
 	if onInput {
 		return
 	}
+
 	b.capturePointer(event, e.ID)
 	if e.Kind != KindFinger && (claimed || e.Kind != KindMouse) {
 		// Without preventDefault, the browser would send its own mouse events after the pen lifts.
 		event.Call("preventDefault")
 	}
+
 	switch {
 	case claimed:
 		event.Call("stopPropagation")
@@ -239,15 +252,18 @@ func (b *Browser) pointerDown(event js.Value) {
 func (b *Browser) addContact(e Event, onInput bool) (c *pointerContact, claimed bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
+
 	c = &pointerContact{kind: e.Kind, dragsOnly: onInput, start: e}
 	if e.Kind != KindPen && !onInput {
 		c.sendToReceiver = b.activeReceiver()
 	}
+
 	b.activeContacts[e.ID] = c
 	if c.sendToReceiver != nil {
 		c.sendToReceiver(e)
 		return c, true
 	}
+
 	c.bufferEvent(e)
 	b.contactsWithoutReceiver = slices.DeleteFunc(b.contactsWithoutReceiver, func(old *pointerContact) bool {
 		at, up := old.liftTime()
@@ -255,6 +271,7 @@ func (b *Browser) addContact(e Event, onInput bool) (c *pointerContact, claimed 
 	})
 	b.contactsWithoutReceiver = append(b.contactsWithoutReceiver, c)
 	b.contactsWithoutReceiver = b.contactsWithoutReceiver[max(0, len(b.contactsWithoutReceiver)-maxContactsWithoutReceiver):]
+
 	return c, false
 }
 
@@ -266,6 +283,7 @@ func (b *Browser) pressMouse(c *pointerContact, event js.Value) {
 		}
 		b.cancelPress(event)
 	}
+
 	b.mouseOwner = c
 	b.moveMouse(event, c.start.X, c.start.Y)
 	b.dispatchMouse("mousedown", event)
@@ -281,6 +299,7 @@ func (b *Browser) capturePointer(event js.Value, id int) {
 func (b *Browser) pointerMove(event js.Value) {
 	id := event.Get("pointerId").Int()
 	b.mu.Lock()
+
 	c := b.activeContacts[id]
 	if c == nil {
 		b.mu.Unlock()
@@ -289,6 +308,7 @@ func (b *Browser) pointerMove(event js.Value) {
 		}
 		return
 	}
+
 	for _, e := range coalescedEvents(event) {
 		c.isPalm = b.palms.isPalm(e)
 		if c.sendToReceiver != nil {
@@ -297,6 +317,7 @@ func (b *Browser) pointerMove(event js.Value) {
 			c.bufferEvent(e)
 		}
 	}
+
 	claimed := c.sendToReceiver != nil
 	b.mu.Unlock()
 	if claimed {
@@ -304,6 +325,7 @@ func (b *Browser) pointerMove(event js.Value) {
 		event.Call("stopPropagation")
 		return
 	}
+
 	if c.isPalm { // a hand touches with a small part first
 		if b.mouseOwner == c {
 			b.cancelPress(event)
@@ -311,11 +333,13 @@ func (b *Browser) pointerMove(event js.Value) {
 		}
 		return
 	}
+
 	e := toEvent(event, Move)
 	if c.dragsOnly && !isDrift(0, e.Y-c.start.Y) {
 		c.dragsOnly = false
 		b.pressMouse(c, event)
 	}
+
 	if b.mouseOwner == c {
 		b.moveMouse(event, e.X, e.Y)
 	}
@@ -326,11 +350,13 @@ func (b *Browser) pointerUp(event js.Value) {
 	if event.Get("type").String() == "pointercancel" {
 		phase = Cancel
 	}
+
 	e := toEvent(event, phase)
 	b.palms.isPalm(e)
 	b.mu.Lock()
 	c := b.activeContacts[e.ID]
 	delete(b.activeContacts, e.ID)
+
 	switch {
 	case c == nil:
 	case c.sendToReceiver != nil:
@@ -340,14 +366,17 @@ func (b *Browser) pointerUp(event js.Value) {
 		b.lastVelocity = c.liftVelocity()
 	}
 	b.mu.Unlock()
+
 	if c == nil || c != b.mouseOwner {
 		return
 	}
+
 	if phase == Cancel {
 		b.cancelPress(event)
 	} else { // also if a widget receives this pointer directly, because Fyne saw the mouse-down event
 		b.dispatchMouse("mouseup", event)
 	}
+
 	b.mouseOwner = nil
 	js.Global().Call("setTimeout", b.onLeaveTimeout, hoverClearDelayMillis)
 }
@@ -370,6 +399,7 @@ func (b *Browser) clearHover() {
 	b.mu.Lock()
 	quiet := len(b.activeContacts) == 0
 	b.mu.Unlock()
+
 	if quiet {
 		b.target.Call("dispatchEvent", js.Global().Get("MouseEvent").New("mousemove", map[string]any{
 			"bubbles": true,
@@ -406,6 +436,7 @@ func coalescedEvents(event js.Value) []Event {
 			return events
 		}
 	}
+
 	return []Event{toEvent(event, Move)}
 }
 
@@ -418,6 +449,7 @@ func toEvent(event js.Value, phase EventPhase) Event {
 		Y:        float32(event.Get("clientY").Float()),
 		Time:     time.Duration(event.Get("timeStamp").Float() * float64(time.Millisecond)),
 	}
+
 	switch event.Get("pointerType").String() {
 	case "touch":
 		e.Kind = KindFinger
@@ -426,5 +458,6 @@ func toEvent(event js.Value, phase EventPhase) Event {
 		e.Kind = KindPen
 		e.Pressure = float32(event.Get("pressure").Float())
 	}
+
 	return e
 }

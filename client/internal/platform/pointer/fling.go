@@ -49,13 +49,16 @@ func endVelocity(trail []positionSample, end positionSample) (vx, vy float32) {
 	if len(trail) == 0 || end.at-trail[len(trail)-1].at > velocitySampleWindow {
 		return 0, 0
 	}
+
 	first := trail[len(trail)-1]
 	for i := len(trail) - 1; i >= 0 && end.at-trail[i].at <= velocitySampleWindow; i-- {
 		first = trail[i]
 	}
+
 	d := float32((end.at - first.at).Seconds())
 	if d <= 0.001 {
 		return 0, 0
 	}
+
 	return (end.x - first.x) / d, (end.y - first.y) / d
 }

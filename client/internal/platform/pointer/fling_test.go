@@ -21,6 +21,7 @@ func TestFlingSlowsDownAndStops(t *testing.T) {
 		if g.Duration() > 3*time.Second {
 			t.Fatalf("it takes %v to rest", g.Duration())
 		}
+
 		const frame = 16 * time.Millisecond
 		last := float32(math.Inf(1))
 		for at := frame; at <= g.Duration(); at += frame {
@@ -30,10 +31,12 @@ func TestFlingSlowsDownAndStops(t *testing.T) {
 			}
 			last = abs(step)
 		}
+
 		if ok && abs(g.Distance(g.Duration())-g.Distance(time.Hour)) > 0.01 {
 			t.Fatal("it goes on after it rests")
 		}
 	})
+
 	if g, ok := NewFling(float32(math.NaN())); ok || g.Distance(time.Second) != 0 {
 		t.Error("no number is a throw")
 	}
@@ -46,6 +49,7 @@ func TestEndVelocityUsesLastSamples(t *testing.T) {
 		}
 		return all
 	}
+
 	ms := time.Millisecond
 	for name, c := range map[string]struct {
 		trail []positionSample

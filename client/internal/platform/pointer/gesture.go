@@ -124,10 +124,12 @@ func (r *GestureRecognizer) Tick(now time.Duration) []Gesture {
 		r.mode = stateConsumed
 		return append(r.flushPendingTap(), Gesture{Kind: LongPress, PointerKind: t.kind, X: t.startX, Y: t.startY})
 	}
+
 	if r.pendingTap != nil && len(r.touches) == 0 && now >= r.tapDeadline {
 		r.expiredTap = r.pendingTap
 		return r.flushPendingTap()
 	}
+
 	return nil
 }
 
@@ -169,6 +171,7 @@ func (r *GestureRecognizer) handleDown(e Event) []Gesture {
 	if r.touchIndexByID(e.ID) >= 0 || r.ignoredIDs[e.ID] {
 		return nil
 	}
+
 	if len(r.touches) == 2 || len(r.touches) == 1 && (r.touches[0].kind == KindPen || e.Kind == KindPen) {
 		if r.ignoredIDs == nil {
 			r.ignoredIDs = map[int]bool{}
@@ -176,6 +179,7 @@ func (r *GestureRecognizer) handleDown(e Event) []Gesture {
 		r.ignoredIDs[e.ID] = true
 		return nil
 	}
+
 	t := touch{id: e.ID, kind: e.Kind, x: e.X, y: e.Y, startX: e.X, startY: e.Y, start: e.Time}
 	r.touches = append(r.touches, t)
 	if len(r.touches) == 1 {
@@ -183,6 +187,7 @@ func (r *GestureRecognizer) handleDown(e Event) []Gesture {
 		r.panSamples = r.panSamples[:0]
 		return r.handleSecondTap(t)
 	}
+
 	gestures := r.flushPendingTap()
 	if r.mode == panning {
 		gestures = append(gestures, Gesture{
@@ -192,6 +197,7 @@ func (r *GestureRecognizer) handleDown(e Event) []Gesture {
 			Y:           r.touches[0].y,
 		})
 	}
+
 	r.mode = pinching
 	r.midpoint, r.fingerDistance = r.fingerMidpointAndDistance(e.Time)
 	return append(gestures, Gesture{Kind: PinchStart, PointerKind: e.Kind, X: r.midpoint.x, Y: r.midpoint.y, Scale: 1})
@@ -208,6 +214,7 @@ func (r *GestureRecognizer) handleSecondTap(t touch) []Gesture {
 	if distanceSquared(first.X-t.x, first.Y-t.y) > doubleTapDistance*doubleTapDistance {
 		return r.flushPendingTap()
 	}
+
 	r.pendingTap = nil
 	r.mode = stateConsumed
 	return []Gesture{{Kind: DoubleTap, PointerKind: t.kind, X: first.X, Y: first.Y}}
@@ -224,6 +231,7 @@ func (r *GestureRecognizer) handleMove(e Event) []Gesture {
 	if i < 0 {
 		return nil
 	}
+
 	t := &r.touches[i]
 	dx, dy := e.X-t.x, e.Y-t.y
 	t.x, t.y = e.X, e.Y
@@ -247,6 +255,7 @@ func (r *GestureRecognizer) handleMove(e Event) []Gesture {
 			DY:          middle.y - r.midpoint.y,
 			Scale:       spread / r.fingerDistance,
 		}
+
 		r.midpoint = middle
 		r.fingerDistance = spread
 		return []Gesture{g}
@@ -274,14 +283,17 @@ func (r *GestureRecognizer) handleUp(e Event) []Gesture {
 		delete(r.ignoredIDs, e.ID)
 		return nil
 	}
+
 	i := r.touchIndexByID(e.ID)
 	if i < 0 {
 		return nil
 	}
+
 	t := r.touches[i]
 	r.touches = append(r.touches[:i], r.touches[i+1:]...)
 	was := r.mode
 	r.mode = stateIdle
+
 	switch was {
 	case statePressed:
 		if e.Phase == Cancel {
@@ -318,12 +330,14 @@ func (r *GestureRecognizer) endPan(t touch, e Event) Gesture {
 	if e.Phase == Cancel {
 		return g
 	}
+
 	g.IsLifted = true
 	g.VX, g.VY = endVelocity(r.panSamples, positionSample{t.x, t.y, e.Time})
 	dx, dy := t.x-t.startX, t.y-t.startY
 	isFast := abs(g.VX) >= minSwipeSpeed
 	isOnward := (g.VX > 0) == (dx > 0)
 	isFlick := abs(dx) >= minSwipeDistance && isFast && isOnward
+
 	isLong := abs(dx) >= minSlowSwipeDistance && (isOnward || !isFast)
 	if (isFlick || isLong) && abs(dx) > 2*abs(dy) {
 		g.SwipeDirection = Left
@@ -331,6 +345,7 @@ func (r *GestureRecognizer) endPan(t touch, e Event) Gesture {
 			g.SwipeDirection = Right
 		}
 	}
+
 	return g
 }
 

@@ -56,6 +56,7 @@ func (r *InkRouter) StartsStroke(e Event) bool {
 	case e.Kind == KindPen:
 		return writer == nil || writer.first.Kind != KindPen
 	}
+
 	isFree := writer == nil ||
 		writer.first.Kind == KindFinger && e.Time-writer.first.Time > strokeCancelWindow && writer.reach <= maxRestingReach
 	return r.FingerWrites && isFree && r.find(rolePage) == nil && !r.isPalm(e)
@@ -78,13 +79,16 @@ func (r *InkRouter) RouteEvent(e Event) (inkEvents, pageEvents []Event) {
 	case e.Phase == Move:
 		return r.move(&r.contacts[i], e)
 	}
+
 	role := r.contacts[i].role
 	r.contacts = slices.Delete(r.contacts, i, i+1)
+
 	inkEvents, pageEvents = role.route(e)
 	if role == rolePage && r.FingerWrites { // the other finger must neither write nor move the page
 		_, rest := r.cancel(e.Time, rolePage)
 		pageEvents = append(pageEvents, rest...)
 	}
+
 	return inkEvents, pageEvents
 }
 
@@ -121,6 +125,7 @@ func (r *InkRouter) down(e Event) (inkEvents, pageEvents []Event) {
 	case e.Time-other.first.Time <= maxTwoFingerDelay:
 		c.role = roleWaiting
 	}
+
 	r.contacts = append(r.contacts, c)
 	return inkEvents, pageEvents
 }
@@ -132,6 +137,7 @@ func (r *InkRouter) move(c *contact, e Event) (inkEvents, pageEvents []Event) {
 		c.role = roleIgnored
 		return role.route(c.event(Cancel, e.Time))
 	}
+
 	if second := r.find(roleWaiting); second != nil && (c == second || c.role == rolePage) && distance(c.first, e) > TapSlop {
 		second.role = rolePage
 		if second == c {
@@ -139,6 +145,7 @@ func (r *InkRouter) move(c *contact, e Event) (inkEvents, pageEvents []Event) {
 		}
 		return nil, []Event{second.event(Down, e.Time), e}
 	}
+
 	return c.role.route(e)
 }
 
@@ -152,6 +159,7 @@ func (r *InkRouter) cancel(at time.Duration, roles ...contactRole) (inkEvents, p
 			r.contacts[i].role = roleIgnored
 		}
 	}
+
 	return inkEvents, pageEvents
 }
 

@@ -20,6 +20,7 @@ func TestInkRouterWithRecordedStreams(t *testing.T) {
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no streams: %v", err)
 	}
+
 	for _, name := range files {
 		t.Run(strings.TrimSuffix(filepath.Base(name), ".stream"), func(t *testing.T) {
 			file, err := os.Open(name)
@@ -27,6 +28,7 @@ func TestInkRouterWithRecordedStreams(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer func() { _ = file.Close() }()
+
 			w := &InkRouter{FingerWrites: true}
 			for lines := bufio.NewScanner(file); lines.Scan(); {
 				line, want, _ := strings.Cut(lines.Text(), ">")
@@ -45,10 +47,12 @@ func parseEvent(t *testing.T, line string) Event {
 	t.Helper()
 	var ms, id int
 	var phase, kind string
+
 	var x, y float32
 	if _, err := fmt.Sscanf(line, "%d %s %s %d %f %f", &ms, &phase, &kind, &id, &x, &y); err != nil {
 		t.Fatalf("%q: %v", line, err)
 	}
+
 	return Event{
 		ID:       id,
 		Kind:     kindByName[kind],
@@ -63,20 +67,24 @@ func parseEvent(t *testing.T, line string) Event {
 func describeRoutedEvents(inkEvents, pageEvents []Event) string {
 	names := map[EventPhase]string{Down: "down", Move: "move", Up: "up", Cancel: "cancel", Hover: "hover"}
 	var out []string
+
 	// List a stroke's Cancel event before the page events, and all other ink events after them.
 	for _, e := range inkEvents {
 		if e.Phase == Cancel {
 			out = append(out, fmt.Sprintf("ink %s %g %g", names[e.Phase], e.X, e.Y))
 		}
 	}
+
 	for _, e := range pageEvents {
 		out = append(out, fmt.Sprintf("page %s %g %g", names[e.Phase], e.X, e.Y))
 	}
+
 	for _, e := range inkEvents {
 		if e.Phase != Cancel {
 			out = append(out, fmt.Sprintf("ink %s %g %g", names[e.Phase], e.X, e.Y))
 		}
 	}
+
 	return strings.Join(out, "; ")
 }
 
@@ -113,6 +121,7 @@ func TestInkRouterInvariants(t *testing.T) {
 			now += time.Duration(rapid.IntRange(0, 300).Draw(t, "ms")) * time.Millisecond
 			seen := !w.FingerWrites
 			kind := Kind(rapid.IntRange(0, 2).Draw(t, "kind"))
+
 			e := Event{
 				ID:    int(kind)*10 + rapid.IntRange(0, 3).Draw(t, "id"),
 				Kind:  kind,
@@ -124,11 +133,13 @@ func TestInkRouterInvariants(t *testing.T) {
 			if kind == KindFinger {
 				e.ContactSize = float32(rapid.IntRange(0, 100).Draw(t, "size"))
 			}
+
 			begins := w.StartsStroke(e)
 			ink, page := w.RouteEvent(e)
 			if e.Phase == Down && begins != slices.ContainsFunc(ink, func(i Event) bool { return i.Phase == Down }) {
 				t.Fatalf("StartsStroke(%v) = %t, but Feed returned %v", e, begins, ink)
 			}
+
 			for _, i := range ink {
 				switch {
 				case i.Phase == Hover:
@@ -143,6 +154,7 @@ func TestInkRouterInvariants(t *testing.T) {
 					open = nil
 				}
 			}
+
 			for _, p := range page {
 				switch p.Phase {
 				case Hover:

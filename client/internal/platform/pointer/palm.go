@@ -56,6 +56,7 @@ func (f *palmFilter) isPalm(e Event) bool {
 		f.lastEventByPalm[e.ID] = e
 		return true
 	}
+
 	delete(f.lastEventByPalm, e.ID) // its ID was reused after a lost event
 	return false
 }

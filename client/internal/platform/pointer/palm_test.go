@@ -9,6 +9,7 @@ func TestPalmFilter(t *testing.T) {
 	touch := func(id int, phase EventPhase, x, size float32, at time.Duration) Event {
 		return Event{ID: id, Kind: KindFinger, Phase: phase, X: x, Y: 500, ContactSize: size, Time: at}
 	}
+
 	const ms = time.Millisecond
 	pen := Event{ID: 9, Kind: KindPen, Phase: Hover}
 	palm := touch(1, Down, 600, 100, 10*ms)

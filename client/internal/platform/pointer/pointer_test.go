@@ -19,6 +19,7 @@ func TestRecognizerWithRecordedStreams(t *testing.T) {
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no streams: %v", err)
 	}
+
 	for _, name := range files {
 		t.Run(strings.TrimSuffix(filepath.Base(name), ".stream"), func(t *testing.T) {
 			file, err := os.Open(name)
@@ -26,6 +27,7 @@ func TestRecognizerWithRecordedStreams(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer func() { _ = file.Close() }()
+
 			r := &GestureRecognizer{DetectDoubleTap: true}
 			var got, want []string
 			lines := bufio.NewScanner(file)
@@ -41,6 +43,7 @@ func TestRecognizerWithRecordedStreams(t *testing.T) {
 					got = append(got, describeGesture(g))
 				}
 			}
+
 			if g, w := strings.Join(got, "\n"), strings.Join(want, "\n"); g != w {
 				t.Errorf("got\n%s\nwant\n%s", g, w)
 			}
@@ -56,15 +59,18 @@ func feedLine(t *testing.T, r *GestureRecognizer, line string) []Gesture {
 	if line == "" || line[0] == '#' {
 		return nil
 	}
+
 	var ms, id int
 	if _, err := fmt.Sscanf(line, "tick %d", &ms); err == nil {
 		return r.Tick(time.Duration(ms) * time.Millisecond)
 	}
+
 	var phase, kind string
 	var x, y float32
 	if _, err := fmt.Sscanf(line, "%d %s %s %d %f %f", &ms, &phase, &kind, &id, &x, &y); err != nil {
 		t.Fatalf("%q: %v", line, err)
 	}
+
 	return r.ProcessEvent(Event{
 		ID:       id,
 		Kind:     kindByName[kind],
@@ -106,6 +112,7 @@ func TestRecognizerInvariants(t *testing.T) {
 		r := &GestureRecognizer{DetectDoubleTap: rapid.Bool().Draw(t, "double")}
 		now := time.Duration(0)
 		open := GestureKind(255)
+
 		check := func(list []Gesture) {
 			for _, g := range list {
 				switch g.Kind {
@@ -127,6 +134,7 @@ func TestRecognizerInvariants(t *testing.T) {
 						t.Fatalf("%v while %v is open", g.Kind, open)
 					}
 				}
+
 				if g.Kind == PanEnd || g.Kind == PinchEnd {
 					open = 255
 				}
@@ -135,6 +143,7 @@ func TestRecognizerInvariants(t *testing.T) {
 				}
 			}
 		}
+
 		n := rapid.IntRange(1, 80).Draw(t, "n")
 		for range n {
 			now += time.Duration(rapid.IntRange(0, 400).Draw(t, "ms")) * time.Millisecond
@@ -142,6 +151,7 @@ func TestRecognizerInvariants(t *testing.T) {
 				check(r.Tick(now))
 				continue
 			}
+
 			check(r.ProcessEvent(Event{
 				ID:    rapid.IntRange(0, 3).Draw(t, "id"),
 				Kind:  Kind(rapid.IntRange(0, 2).Draw(t, "kind")),
@@ -151,12 +161,15 @@ func TestRecognizerInvariants(t *testing.T) {
 				Time:  now,
 			}))
 		}
+
 		for id := range 4 {
 			check(r.ProcessEvent(Event{ID: id, Phase: Up, Time: now}))
 		}
+
 		if open != 255 {
 			t.Fatalf("%v stays open after all pointers lifted", open)
 		}
+
 		if at, ok := r.NextDeadline(); ok {
 			check(r.Tick(at))
 			if _, again := r.NextDeadline(); again {
@@ -182,6 +195,7 @@ func TestMouse(t *testing.T) {
 			got = append(got, fmt.Sprintf("%d:%g", e.Phase, e.X))
 		}
 	}
+
 	if s := strings.Join(got, " "); s != "4:1 0:2 1:4 2:4 4:6" {
 		t.Error(s)
 	}

@@ -31,18 +31,22 @@ func OpenFile(path, password string) (Key, error) {
 		return nil, fmt.Errorf("%w: %w", ErrBadFile, err)
 	}
 	defer func() { _ = f.Close() }() // read-only
+
 	data, err := io.ReadAll(io.LimitReader(f, maxFileBytes))
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrBadFile, err)
 	}
+
 	key, first, others, err := pkcs12.DecodeChain(data, password)
 	if errors.Is(err, pkcs12.ErrIncorrectPassword) {
 		return nil, ErrWrongPassword
 	} else if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrBadFile, err)
 	}
+
 	signer, ok := key.(crypto.Signer)
 	all := append(others, first) // the format does not prescribe an order
+
 	own := slices.IndexFunc(all, func(c *x509.Certificate) bool {
 		public, hasEqual := c.PublicKey.(interface{ Equal(crypto.PublicKey) bool })
 		return ok && hasEqual && public.Equal(signer.Public())
@@ -50,6 +54,7 @@ func OpenFile(path, password string) (Key, error) {
 	if own < 0 {
 		return nil, ErrBadFile
 	}
+
 	return fileKey{signer, buildChain(all[own], all)}, nil
 }
 
@@ -76,5 +81,6 @@ func buildChain(c *x509.Certificate, candidates []*x509.Certificate) [][]byte {
 		c = candidates[i]
 		chain = append(chain, c.Raw)
 	}
+
 	return chain
 }

@@ -24,6 +24,7 @@ func driverPatterns() (patterns []string) {
 			patterns = append(patterns, dir+"/"+name+".so", dir+"/"+name+".dylib")
 		}
 	}
+
 	return patterns
 }
 

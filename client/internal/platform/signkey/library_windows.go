@@ -20,6 +20,7 @@ func driverPatterns() []string {
 	if err != nil {
 		return patterns
 	}
+
 	// SafeNet, Bit4id, Feitian, and the builds that Vietnamese certificate authorities distribute.
 	for _, name := range []string{
 		"eTPKCS11.dll", "IDPrimePKCS11*.dll", "bit4?pki.dll", "*csp11*.dll", "vnptca_p11*.dll", "viettel-ca*.dll",
@@ -27,6 +28,7 @@ func driverPatterns() []string {
 	} {
 		patterns = append(patterns, filepath.Join(system, name))
 	}
+
 	return patterns
 }
 

@@ -92,19 +92,23 @@ func openDriver(library string) (*driver, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	d := &driver{}
 	list := new(unsafe.Pointer)
 	result := callFunction(getFunctionList, pin(d, list))
 	d.pinned.Unpin()
+
 	d.functions = *list
 	if result != 0 || d.functions == nil {
 		return nil, fmt.Errorf("signkey: %s has no function list", library)
 	}
+
 	driverMu.Lock()
 	if err := d.call(cInitialize, 0); err != nil {
 		driverMu.Unlock()
 		return nil, err
 	}
+
 	return d, nil
 }
 
@@ -189,6 +193,7 @@ func (s tokenSession) find(attributes ...[]byte) ([]ulong, error) {
 		return nil, err
 	}
 	defer func() { _ = s.call(cFindObjectsFinal, s.handle) }() // the next call reports a broken session
+
 	objects := make([]ulong, maxObjects)
 	count := new(ulong)
 	err := s.call(cFindObjects, s.handle, pin(s.driver, &objects[0]), maxObjects, pin(s.driver, count))

@@ -17,9 +17,11 @@ import (
 func checkKey(t *testing.T, key Key, id signtest.Identity) {
 	t.Helper()
 	defer key.Close()
+
 	if !reflect.DeepEqual(key.Chain(), id.Chain()) {
 		t.Errorf("the chain has %d certificates, want the signer's and the issuer's", len(key.Chain()))
 	}
+
 	algorithm := map[x509.PublicKeyAlgorithm]x509.SignatureAlgorithm{
 		x509.RSA:   x509.SHA256WithRSA,
 		x509.ECDSA: x509.ECDSAWithSHA256,
@@ -52,6 +54,7 @@ func TestTokenAndFileSign(t *testing.T) {
 			}
 			checkKey(t, key, id)
 		})
+
 		t.Run(name+" token", func(t *testing.T) {
 			signtest.NewToken(t, id)
 			key, err := OpenToken(onlyCertificate(t), signtest.PIN)
@@ -66,16 +69,19 @@ func TestTokenAndFileSign(t *testing.T) {
 func TestTokenFailures(t *testing.T) {
 	id := signtest.New("Nguyễn Văn Hùng", signtest.ECDSA())
 	token := signtest.NewToken(t, id)
+
 	certificate := onlyCertificate(t)
 	for _, pin := range []string{"000000", ""} {
 		if _, err := OpenToken(certificate, pin); !errors.Is(err, ErrWrongPIN) {
 			t.Errorf("PIN %q: %v", pin, err)
 		}
 	}
+
 	_, err := OpenToken(TokenCertificate{Library: certificate.Library, Fingerprint: "another person's"}, "000000")
 	if !errors.Is(err, ErrNoToken) {
 		t.Errorf("the PIN must not reach another person's token: %v", err)
 	}
+
 	key, err := OpenToken(certificate, signtest.PIN)
 	if err = errors.Join(err, token.Unplug()); err != nil {
 		t.Fatal(err)
@@ -83,6 +89,7 @@ func TestTokenFailures(t *testing.T) {
 	if _, err := key.Sign(make([]byte, sha256.Size)); !errors.Is(err, ErrTokenRemoved) {
 		t.Errorf("removed after the PIN: %v", err)
 	}
+
 	key.Close()
 	if _, err := OpenToken(certificate, signtest.PIN); !errors.Is(err, ErrNoToken) {
 		t.Errorf("removed before the PIN: %v", err)
@@ -93,6 +100,7 @@ func TestTokenFailures(t *testing.T) {
 	if key, err = OpenToken(certificate, signtest.PIN); err != nil {
 		t.Fatalf("plugged in again: %v", err)
 	}
+
 	checkKey(t, key, id)
 }
 
@@ -108,6 +116,7 @@ func TestFileFailures(t *testing.T) {
 	if _, err := OpenFile(path, "wrong"); !errors.Is(err, ErrWrongPassword) {
 		t.Errorf("wrong password: %v", err)
 	}
+
 	for _, bad := range []string{path + ".missing", signtest.WriteFile(t, "a.p12", []byte("%PDF-1.7"))} {
 		if _, err := OpenFile(bad, signtest.Password); !errors.Is(err, ErrBadFile) {
 			t.Errorf("%s: %v", bad, err)

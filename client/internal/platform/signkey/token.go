@@ -23,10 +23,12 @@ func findDrivers() []string {
 	if len(paths) > 0 {
 		return paths
 	}
+
 	for _, pattern := range driverPatterns() {
 		found, _ := filepath.Glob(pattern) // the patterns are valid
 		paths = append(paths, found...)
 	}
+
 	return paths
 }
 
@@ -38,6 +40,7 @@ func ListTokenCertificates() (out []TokenCertificate) {
 		if err != nil {
 			continue
 		}
+
 		for _, slot := range d.slots() {
 			_, stored := d.readToken(slot)
 			for _, c := range stored {
@@ -54,8 +57,10 @@ func ListTokenCertificates() (out []TokenCertificate) {
 				}
 			}
 		}
+
 		d.close()
 	}
+
 	slices.SortStableFunc(out, func(a, b TokenCertificate) int { return b.NotAfter.Compare(a.NotAfter) })
 	return out
 }
@@ -78,15 +83,18 @@ func (d *driver) readToken(slot ulong) (s tokenSession, out []storedCertificate)
 	if err != nil {
 		return s, nil
 	}
+
 	objects, err := s.find(d.attribute(ckaClass, bytesOf(ckoCertificate)))
 	if err != nil {
 		return s, nil
 	}
+
 	for _, object := range objects {
 		if c, err := x509.ParseCertificate(s.read(object, ckaValue)); err == nil {
 			out = append(out, storedCertificate{c, s.read(object, ckaID)})
 		}
 	}
+
 	return s, out
 }
 
@@ -98,6 +106,7 @@ func OpenToken(want TokenCertificate, pin string) (Key, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrNoToken, err)
 	}
+
 	err = ErrNoToken
 	for _, slot := range d.slots() {
 		s, stored := d.readToken(slot)
@@ -109,6 +118,7 @@ func OpenToken(want TokenCertificate, pin string) (Key, error) {
 			break
 		}
 	}
+
 	d.close()
 	return nil, err
 }
@@ -125,6 +135,7 @@ func (k *tokenKey) unlock() error {
 	if err := k.login(ckuUser); err != nil {
 		return err
 	}
+
 	keys, err := k.find(k.attribute(ckaClass, bytesOf(ckoPrivateKey)), k.attribute(ckaID, k.certificate.id))
 	if err != nil {
 		return err
@@ -132,6 +143,7 @@ func (k *tokenKey) unlock() error {
 	if len(keys) == 0 {
 		return errors.New("signkey: the token has no private key for the certificate")
 	}
+
 	k.object = keys[0]
 	return nil
 }
@@ -140,16 +152,19 @@ func (k *tokenKey) login(user ulong) error {
 	if len(k.pin) == 0 {
 		return ErrWrongPIN // without using up one of the token's attempts
 	}
+
 	err := k.call(cLogin, k.handle, uintptr(user), pin(k.driver, &k.pin[0]), uintptr(len(k.pin))) //nolint:unconvert // ulong is uint32 on Windows
 	if !errors.Is(err, ErrWrongPIN) {
 		return err
 	}
+
 	switch flags, _ := k.tokenFlags(); {
 	case flags&ckfUserPINLocked != 0:
 		return ErrPINLocked
 	case flags&ckfUserPINFinalTry != 0:
 		return ErrLastPINTry
 	}
+
 	return err
 }
 
@@ -168,10 +183,12 @@ func (k *tokenKey) Sign(digest []byte) ([]byte, error) {
 	if k.certificate.PublicKeyAlgorithm != x509.ECDSA {
 		return k.signWith(ckmRSAPKCS, append([]byte(sha256DigestInfo), digest...))
 	}
+
 	raw, err := k.signWith(ckmECDSA, digest)
 	if err != nil {
 		return nil, err
 	}
+
 	half := len(raw) / 2 // the token returns r and s side by side
 	return asn1.Marshal([]*big.Int{new(big.Int).SetBytes(raw[:half]), new(big.Int).SetBytes(raw[half:])})
 }
@@ -180,6 +197,7 @@ func (k *tokenKey) signWith(mechanism ulong, data []byte) ([]byte, error) {
 	if len(data) < sha256.Size {
 		return nil, errors.New("signkey: the digest is too short")
 	}
+
 	needsPINEachTime := slices.Equal(k.read(k.object, ckaAlwaysAuthenticate), []byte{1})
 	if err := k.call(
 		cSignInit,
@@ -189,17 +207,21 @@ func (k *tokenKey) signWith(mechanism ulong, data []byte) ([]byte, error) {
 	); err != nil { //nolint:unconvert // ulong is uint32 on Windows
 		return nil, err
 	}
+
 	if needsPINEachTime {
 		if err := k.login(ckuContextSpecific); err != nil {
 			return nil, err
 		}
 	}
+
 	signature := make([]byte, maxSignatureBytes)
 	size := new(ulong(maxSignatureBytes))
+
 	err := k.call(cSign, k.handle, pin(k.driver, &data[0]), uintptr(len(data)), pin(k.driver, &signature[0]), pin(k.driver, size))
 	if err != nil {
 		return nil, err
 	}
+
 	return signature[:min(*size, maxSignatureBytes)], nil
 }
 

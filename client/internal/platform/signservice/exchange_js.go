@@ -16,6 +16,7 @@ func (Client) exchange(ctx context.Context, url string, request []byte) (reply [
 			err = ErrNotRunning
 		}
 	}()
+
 	socket := js.Global().Get("WebSocket").New(url)
 	events := make(chan js.Value, 3) // room for one of each kind
 	listener := js.FuncOf(func(_ js.Value, args []js.Value) any {
@@ -25,17 +26,20 @@ func (Client) exchange(ctx context.Context, url string, request []byte) (reply [
 		}
 		return nil
 	})
+
 	setListener := func(f any) {
 		for _, name := range []string{"onopen", "onmessage", "onclose"} {
 			socket.Set(name, f)
 		}
 	}
+
 	setListener(listener)
 	defer func() {
 		setListener(nil)
 		listener.Release()
 		socket.Call("close")
 	}()
+
 	for err = ErrNotRunning; ; {
 		select {
 		case <-ctx.Done():

@@ -51,10 +51,12 @@ func (c Client) Sign(ctx context.Context, r Request) error {
 	if r.Seal {
 		function = "/SignIssued"
 	}
+
 	request, err := json.Marshal(r)
 	if err != nil {
 		return fmt.Errorf("signservice: %w", err)
 	}
+
 	data, err := c.exchange(ctx, cmp.Or(c.Origin, protocol.SignServiceOrigin)+function, request)
 	switch {
 	case ctx.Err() != nil:
@@ -62,6 +64,7 @@ func (c Client) Sign(ctx context.Context, r Request) error {
 	case err != nil:
 		return err
 	}
+
 	var reply struct {
 		Status              int
 		Message, FileServer string
@@ -69,5 +72,6 @@ func (c Client) Sign(ctx context.Context, r Request) error {
 	if json.Unmarshal(data, &reply) != nil || reply.Status != 0 || reply.FileServer == "" {
 		return &Error{Message: reply.Message}
 	}
+
 	return nil
 }

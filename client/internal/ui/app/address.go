@@ -49,6 +49,7 @@ func (a *App) Address() (address string) {
 	if place := a.Shell.CurrentPlace(); place != shell.PlaceHome {
 		address = "/" + string(place)
 	}
+
 	for _, v := range a.Shell.Views() {
 		switch v := v.(type) {
 		case pollView:
@@ -70,6 +71,7 @@ func (a *App) Address() (address string) {
 			}
 		}
 	}
+
 	return address
 }
 
@@ -79,10 +81,12 @@ func formatAddress(meetingID string, v reader.View) string {
 	if at.IsZero() {
 		return address
 	}
+
 	address += "/item/" + string(at.Item) + "/document/" + string(at.Place.Document)
 	if v.HasNewerVersion {
 		address += "/version/" + strconv.Itoa(at.Place.Version)
 	}
+
 	return address + "/page/" + strconv.Itoa(at.Place.Page)
 }
 
@@ -95,6 +99,7 @@ func parseAddress(address string) (console, meetingID string, at protocol.Meetin
 		}
 		values[pair[0]] = pair[1]
 	}
+
 	version, _ := strconv.Atoi(values["version"]) // 0 if it is absent
 	page, _ := strconv.Atoi(values["page"])
 	return values["console"], values["meeting"], protocol.MeetingHit{
@@ -114,10 +119,12 @@ func parsePlace(address, meetingID string) (place shell.PlaceID, id string) {
 	if meetingID != "" {
 		return shell.PlaceHome, meetingID
 	}
+
 	name, id, _ := strings.Cut(strings.Trim(address, "/"), "/")
 	if !text.ValidID(id) {
 		id = ""
 	}
+
 	return shell.PlaceID(name), id
 }
 
@@ -140,15 +147,18 @@ func (a *App) openAddress(address string) {
 	a.requestedSection = id
 	isOpen := (!isLoading || place != shell.PlaceMeetings || id == "") && a.Shell.OpenPlace(place)
 	a.requestedSection = ""
+
 	if !isOpen {
 		if isLoading {
 			a.pendingAddress = address
 		}
 		return
 	}
+
 	a.routeLoaded = true
 	a.routeToRestore = nil
 	a.skipAutoOpen = true
+
 	switch {
 	case id == "":
 	case place == shell.PlaceMeetings && a.Shell.Options.Consoles.NewMeeting != nil && a.agenda.Meetings().CanDraft():
@@ -161,6 +171,7 @@ func (a *App) openAddress(address string) {
 		a.openMeetingOrShelf(meetingID)
 		a.showTabOf(address)
 	}
+
 	switch {
 	case console == "poll" && a.Shell.Options.Consoles.Poll != nil:
 		a.Consultations.Edit(id)

@@ -45,10 +45,12 @@ func TestBookmarkOpensItsPageAfterSignIn(t *testing.T) {
 	f.CurrentSignInStage = device.StageSignIn
 	f.MeetingsView.AutoOpenID = "m"
 	s := screentest.New(t, f, o, screentest.TabletSize)
+
 	want := h.request
 	if want == "" {
 		t.Fatal("the address was taken before sign-in")
 	}
+
 	f.CurrentSignInStage = device.StageSignedIn
 	f.CommandErr = device.NewError("not_found") // not loaded yet
 	s.Update()
@@ -57,6 +59,7 @@ func TestBookmarkOpensItsPageAfterSignIn(t *testing.T) {
 	if !s.HasRecordedCommand("document i2 d1 0 6") || h.depth != 3 || h.address != want {
 		t.Fatalf("history %+v after the commands %q", h, f.RecordedCommands)
 	}
+
 	for _, want := range []fakeHistory{{depth: 2, address: "/meeting/past"}, {depth: 1}} {
 		went := s.TryGoBack()
 		s.Update()
@@ -64,6 +67,7 @@ func TestBookmarkOpensItsPageAfterSignIn(t *testing.T) {
 			t.Errorf("after going back: %+v, want %+v", h, want)
 		}
 	}
+
 	if s.TryGoBack() {
 		t.Error("there is a step before the meeting list")
 	}
@@ -102,6 +106,7 @@ func TestBackClosesADialogFirst(t *testing.T) {
 			if dialog.IsShown() || len(s.Views()) != 2 {
 				t.Errorf("dialog shown: %t, %d screens", dialog.IsShown(), len(s.Views()))
 			}
+
 			back(s)
 			if len(s.Views()) != 1 {
 				t.Errorf("%d screens after going back again", len(s.Views()))
@@ -118,11 +123,13 @@ func TestProgramWithoutDeskLoadsItUnlessOffline(t *testing.T) {
 	f.MeetingsView.CanCreate = true
 	s := screentest.New(t, f, o, screentest.TabletSize)
 	s.OpenPlace(shell.PlaceMeetings)
+
 	for _, state := range []session.ConnState{session.ConnOffline, session.ConnConnecting, session.ConnLive} {
 		f.MeetingsView.Status.ConnState = state
 		s.Update()
 		s.Tap(i18n.T("desk.new_meeting"))
 	}
+
 	if len(loaded) != 2 || loaded[0] != "/meetings/new" {
 		t.Errorf("loaded %q", loaded)
 	}
@@ -136,6 +143,7 @@ func TestLoadingTheDeskReturnsToTheDocuments(t *testing.T) {
 	o.Consoles.LoadDesk = func(address string) { h.request = address }
 	f.Consultation = consultationtest.Submitted(consultationtest.Secretary)
 	f.Consultation.List = []protocol.MeetingSummary{{ID: f.Consultation.ID, Purpose: string(meeting.ForOpinions)}}
+
 	s := screentest.New(t, f, o, screentest.TabletSize)
 	for id, want := range map[string]string{"m": "/meeting/m/tab/documents", f.Consultation.ID: "/opinions/" + f.Consultation.ID} {
 		screentest.ScreensOf[*officialscreen.Area](s).LoadDesk(id)
@@ -150,10 +158,12 @@ func TestTabOfAMeetingHasAnAddress(t *testing.T) {
 	h := &fakeHistory{request: "/meeting/m/tab/notes"}
 	o := screentest.VietnameseOptions(1)
 	o.History = h
+
 	s := screentest.New(t, screentest.SignedInFake(), o, screentest.TabletSize)
 	if !s.ShowsText(i18n.T("library.no_notes")) {
 		t.Error("the tab is not shown")
 	}
+
 	s.Tap(i18n.T("agenda.people"))
 	s.RunQueuedWork()
 	if h.address != "/meeting/m/tab/people" {

@@ -95,6 +95,7 @@ func New(services Services, window fyne.Window, options shell.Options) *App {
 		agenda: services.Meetings,
 		reader: services.Documents,
 	}
+
 	a.isResuming = options.Tab != nil
 	a.Covers = cover.NewCache(services.Covers, window.Canvas())
 	a.connectScreenCallbacks(services)
@@ -107,10 +108,12 @@ func New(services Services, window fyne.Window, options shell.Options) *App {
 	a.Attendance.AddGuestCallPrompt()
 	a.Home.AddClockPrompt()
 	a.Home.AddRestorePrompt()
+
 	var ballot shell.BallotOverlay
 	if !options.ShowProjectorView && options.Consoles.Ballot != nil {
 		ballot = options.Consoles.Ballot(window, a.openDocumentPageOfVote)
 	}
+
 	a.Shell.Start(a, ballot)
 	return a
 }
@@ -120,6 +123,7 @@ func (a *App) connectScreenCallbacks(services Services) {
 	s := a.Shell
 	a.SignIn = signinscreen.Area{Shell: s, Services: services.SignIn, SettingsButton: a.Settings.SettingsButton}
 	a.Settings = settingsscreen.Area{Shell: s, Services: services.Settings, OpenBindings: a.Signing.OpenBindings}
+
 	a.Home = homescreen.Area{
 		Shell:               s,
 		Services:            services.Home,
@@ -135,6 +139,7 @@ func (a *App) connectScreenCallbacks(services Services) {
 		TaskCard:            a.Tasks.TaskCard,
 		NewCover:            a.Covers.New,
 	}
+
 	a.Agenda = agendascreen.Area{
 		Shell:               s,
 		Services:            services.Agenda,
@@ -156,10 +161,12 @@ func (a *App) connectScreenCallbacks(services Services) {
 		DebateSection:       a.SpeakingScreens.DebateSection,
 		PeopleSection:       a.SpeakingScreens.PeopleSection,
 	}
+
 	a.Attendance = attendancescreen.Area{Shell: s, Services: services.Attendance, ServiceCallSection: a.Requests.PendingCallsSection}
 	a.SpeakingScreens = speakscreen.Area{Shell: s, Services: services.SpeakingScreens, OpenItem: a.Agenda.OpenItem}
 	a.Requests = requestscreen.Area{Shell: s, Services: services.Requests}
 	a.Minutes = minutesscreen.Area{Shell: s, Services: services.Minutes, TaskSection: a.Tasks.ConclusionSection}
+
 	a.Official = officialscreen.Area{
 		Shell:              s,
 		Services:           services.Official,
@@ -174,6 +181,7 @@ func (a *App) connectScreenCallbacks(services Services) {
 		HasOutdatedTasks:   a.Tasks.HasOutdatedTasks,
 		UnsavedConclusions: a.Minutes.UnsavedConclusions,
 	}
+
 	a.Reader = readerscreen.Area{
 		Shell:                 s,
 		Services:              services.Reader,
@@ -188,29 +196,34 @@ func (a *App) connectScreenCallbacks(services Services) {
 		AnnouncementBanner:    a.Requests.AnnouncementBanner,
 		NewFloorControls:      a.SpeakingScreens.NewFloorControls,
 	}
+
 	a.Library = libraryscreen.Area{
 		Shell:        s,
 		Services:     services.Library,
 		OpenDocument: a.Reader.OpenDocument,
 		OpenSearch:   a.Reader.OpenSearch,
 	}
+
 	a.Notes = notescreen.Area{
 		Shell:        s,
 		Services:     services.Notes,
 		ShowInReader: a.showInReader,
 		OpenReader:   a.Reader.OpenWith,
 	}
+
 	a.VersionComparison = comparescreen.Area{Shell: s, Services: services.VersionComparison, EmbedReader: a.Reader.Embed}
 	a.Exports = exportscreen.Area{Shell: s, Services: services.Exports}
 	if s.Options.SaveStream != nil {
 		a.Agenda.OpenExports = a.Exports.Open
 		a.Settings.OpenExports = func() { a.Exports.Open("") }
 	}
+
 	a.Projector = projectorscreen.Area{Shell: s, Services: services.Projector}
 	a.Signing = signscreen.Area{Shell: s, Services: services.Signing, PickKeyFile: filepicker.FileDialogs{Window: s.Window}.PickKeyFile}
 	if a.Signing.CanSign() {
 		a.Official.OpenSignDialog = a.openSignDialog
 	}
+
 	a.Tasks = taskscreen.Area{
 		Shell:          s,
 		Services:       services.Tasks,
@@ -224,14 +237,17 @@ func (a *App) FirstView(stage device.SignInStage) shell.View {
 	a.autoOpenedMeetingID = ""
 	a.consoleCheckedFor = ""
 	a.Covers.Clear()
+
 	if stage == device.StageLocked {
 		a.routeLoaded, a.isAgendaRestored = false, false // unlocking reopens the meeting and the page
 		return a.SignIn.NewLockPage()
 	}
+
 	if stage != device.StageSignedIn {
 		a.checkInMeetingID = ""
 		a.Reader.ForgetUser() // the next user has other documents
 	}
+
 	switch {
 	case stage == device.StageSignIn:
 		return a.SignIn.NewSignInPage()
@@ -240,6 +256,7 @@ func (a *App) FirstView(stage device.SignInStage) shell.View {
 	case a.Shell.Options.ShowProjectorView || a.agenda.CurrentUser().IsProjector:
 		return a.Projector.NewPage()
 	}
+
 	return a.Home.NewPage()
 }
 
@@ -268,10 +285,12 @@ func (a *App) AfterDraw() {
 	if !a.agenda.IsInOtherSitting("") { // the alerts are kept until the sitting ends
 		a.Tasks.NotifyUpdates()
 	}
+
 	a.Covers.Update()
 	if r, ok := a.Shell.TopView().(*readerscreen.Page); ok && a.Shell.IsBallotOpen() {
 		mainthread.Do(r.PageView().InterruptOverlay) // a browser would draw the stroke over the ballot
 	}
+
 	a.finishResuming()
 	a.saveRoute()
 	a.deleteOutdatedPicture()

@@ -34,6 +34,7 @@ func fakeWithHugeData() *screentest.Fake {
 			StateTranslationKey: "agenda.planned",
 			CanReadDocuments:    true,
 		}
+
 		for d := range 5 {
 			row.Documents = append(row.Documents, agenda.DocumentRow{
 				ID:        meeting.DocumentID(fmt.Sprint("d", i, d)),
@@ -42,8 +43,10 @@ func fakeWithHugeData() *screentest.Fake {
 				PageCount: 10,
 			})
 		}
+
 		f.MeetingView.Items = append(f.MeetingView.Items, row)
 	}
+
 	for i := range 300 {
 		f.MeetingsView.Past = append(f.MeetingsView.Past, agenda.MeetingRow{
 			ID:       fmt.Sprint("p", i),
@@ -55,6 +58,7 @@ func fakeWithHugeData() *screentest.Fake {
 			Starts:   time.Date(2026, 1, 1+i, 8, 0, 0, 0, time.Local),
 		})
 	}
+
 	return f
 }
 
@@ -68,6 +72,7 @@ func BenchmarkScreensWithHugeData(b *testing.B) {
 	f := fakeWithHugeData()
 	s := screentest.StartAppInWindow(f, w, screentest.VietnameseOptions(1))
 	b.Cleanup(s.Close)
+
 	measure := func(name string, step func(n int)) {
 		b.Run(name, func(b *testing.B) {
 			var all []time.Duration
@@ -82,6 +87,7 @@ func BenchmarkScreensWithHugeData(b *testing.B) {
 			b.ReportMetric(middle/float64(noticeableDelay), "of-limit")
 		})
 	}
+
 	measure("my meetings", func(int) {
 		s.Push(appUnderTest(s).Home.NewPage())
 		s.Pop()
@@ -96,5 +102,6 @@ func BenchmarkScreensWithHugeData(b *testing.B) {
 		f.MeetingView.Items[3].Title = fmt.Sprint("Tờ trình ", n)
 		s.Update()
 	})
+
 	measure("nothing new", func(int) { s.Update() })
 }

@@ -13,12 +13,14 @@ func (a *App) connectChairConsole(services *chairscreen.Services) {
 	if services == nil {
 		return
 	}
+
 	links := chairscreen.Links{
 		OpenAttendance:  a.Attendance.Open,
 		OpenConclusion:  a.Minutes.OpenConclusion,
 		OpenDocument:    a.Reader.OpenDocument,
 		OpenOfficialTab: a.Official.Open,
 	}
+
 	a.Reader.NewConsole = func(id string) readerscreen.Console { return chairscreen.New(a.Shell, *services, links, id) }
 }
 
@@ -28,9 +30,11 @@ func (a *App) OpenChairConsole(meetingID string) {
 		a.Reader.OpenConsole(meetingID)
 		return
 	}
+
 	for !isConsoleOf(a.Shell.TopView(), meetingID) {
 		a.Shell.Pop()
 	}
+
 	a.Shell.Host.Stack.Clear()
 	a.Shell.Refresh()
 }
@@ -42,6 +46,7 @@ func (a *App) autoOpenChairConsole() {
 	if id == "" || id == a.consoleCheckedFor || a.routeToRestore != nil {
 		return
 	}
+
 	if meetingOrShelfOf(a.Shell.TopView()) == id {
 		if a.agenda.WaitingForChair().Meeting == id {
 			a.OpenChairConsole(id)
@@ -49,6 +54,7 @@ func (a *App) autoOpenChairConsole() {
 			return
 		}
 	}
+
 	a.consoleCheckedFor = id
 }
 

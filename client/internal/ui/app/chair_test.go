@@ -66,6 +66,7 @@ func (s *liveSitting) signIn(who meeting.PersonID) *controller.Controller {
 		ClientVersion: "test",
 		FindRooms:     func(discovery.RoomProbeFunc) device.RoomFinder { return nil },
 	})
+
 	s.Cleanup(c.Device.Close)
 	s.must(c.Device.JoinRoomAtAddress(s.room.URL))
 	s.waitFor("the room", func() bool { return c.Device.Stage() == device.StageSignIn })
@@ -75,6 +76,7 @@ func (s *liveSitting) signIn(who meeting.PersonID) *controller.Controller {
 		v := c.Agenda.Meetings()
 		return v.Loaded && v.Status.ConnState == session.ConnLive
 	})
+
 	return c
 }
 
@@ -91,6 +93,7 @@ func startSitting(t *testing.T, members int) *liveSitting {
 		Size: int64(len(pdf)),
 		Open: func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(pdf)), nil },
 	})
+
 	s.waitFor("the document", func() bool { return len(c.Device.SessionView().Meetings[id].Contents[item].Documents) == 1 })
 	for _, cmd := range []meeting.Command{
 		meeting.SetParticipant{
@@ -104,11 +107,13 @@ func startSitting(t *testing.T, members int) *liveSitting {
 	} {
 		s.must(c.Device.Submit(id, cmd))
 	}
+
 	s.must(c.Votes.PrepareVote(id, item, "v1", votes.VoteForm{
 		Question: "Thông qua?",
 		Template: meeting.TemplateResolution,
 		Mode:     poll.NamesShownLive,
 	}))
+
 	s.waitFor("the server", func() bool { return c.Agenda.Meeting(id).Status.PendingCommands == 0 })
 	s.secretary = c
 	s.id = id
@@ -125,6 +130,7 @@ func runSitting(t *testing.T, members int, lastTapKey string) {
 	queue := make(chan func(), 4096)
 	uitest.App(theme.Options{})
 	defer mainthread.ReplaceRunner(func(f func()) { queue <- f })()
+
 	c := s.signIn(servertest.Chair)
 	w := test.NewTempWindow(t, nil)
 	o := screentest.VietnameseOptions(1)
@@ -133,6 +139,7 @@ func runSitting(t *testing.T, members int, lastTapKey string) {
 	w.Resize(uitest.ReferenceSizes[0])
 	a := app.New(app.ServicesFromController(c), w, o)
 	defer a.Shell.Close()
+
 	see := func(text string) {
 		s.waitFor(text, func() bool {
 			for a.Shell.Update(); len(queue) > 0; {
@@ -141,6 +148,7 @@ func runSitting(t *testing.T, members int, lastTapKey string) {
 			return slices.ContainsFunc(uitest.VisibleElements(w.Canvas()), func(e uitest.Element) bool { return e.Text == text })
 		})
 	}
+
 	tap := func(label string, isOnBallot bool) {
 		see(label)
 		time.Sleep(widget.DoubleTapGuardDelay)

@@ -32,6 +32,7 @@ func (a *App) connectConsoleCallbacks() {
 			a.Shell.ShowCommandResult(err)
 		},
 	}
+
 	a.connectDesk(links)
 	if consoles.Statistics != nil {
 		links.Header = a.Shell.Header
@@ -39,6 +40,7 @@ func (a *App) connectConsoleCallbacks() {
 		if a.Shell.Options.SaveStream != nil {
 			links.OpenOfficeExport = func() { a.Exports.OpenOffice() }
 		}
+
 		a.openStatistics = func(section string) {
 			a.Shell.PushConsole("stats.title", func() shell.Console { return consoles.Statistics(links) })
 			if c, ok := a.Shell.TopView().(*shell.ConsoleView).Console.(interface{ OpenOfficeExport() }); ok && section == "export" {
@@ -46,11 +48,13 @@ func (a *App) connectConsoleCallbacks() {
 			}
 		}
 	}
+
 	if consoles.Administration != nil {
 		a.openAdministration = func(section string) {
 			a.Shell.PushConsole("admin.title", func() shell.Console { return consoles.Administration(section, window, links) })
 		}
 	}
+
 	if consoles.LoadDesk != nil {
 		a.connectDeskLoader(consoles.LoadDesk)
 	}
@@ -68,11 +72,13 @@ func (a *App) connectDesk(links shell.NavigationCallbacks) {
 	if consoles.NewMeeting != nil {
 		a.Home.OpenNewMeeting = func(isCopy bool) { consoles.NewMeeting(a.Shell.ScreenHost(), isCopy, links) }
 	}
+
 	if consoles.MeetingDesk != nil {
 		a.Agenda.NewDesk = func(id string, show func(pane.Tab)) shell.MeetingDesk {
 			return consoles.MeetingDesk(id, a.Shell.Window, links, show, func() bool { return meetingOrShelfOf(a.Shell.TopView()) == id })
 		}
 	}
+
 	if consoles.Poll != nil {
 		links.ShowPoll = func(id string) {
 			if _, isEditor := a.Shell.TopView().(*shell.ConsoleView); isEditor { // else the user has opened a document since
@@ -99,11 +105,13 @@ func (a *App) connectDeskLoader(load func(address string)) {
 			load(address)
 		}
 	}
+
 	a.Home.OpenNewMeeting = func(isCopy bool) { open(newMeetingAddresses[isCopy]) }
 	a.Agenda.LoadDesk = func(id string) { open("/meeting/" + id) }
 	a.openPollEditor = func(id string) { open("/console/poll/meeting/" + consultations.ConsolePrefix + id) }
 	a.openAdministration = func(section string) { open(strings.TrimSuffix("/admin/"+section, "/")) }
 	a.openStatistics = func(section string) { open(strings.TrimSuffix("/statistics/"+section, "/")) }
+
 	a.Official.LoadDesk = func(id string) {
 		if a.Consultations.IsConsultation(id) { // its page lists its documents
 			open("/meeting/" + consultations.ConsolePrefix + id)
@@ -111,6 +119,7 @@ func (a *App) connectDeskLoader(load func(address string)) {
 			open("/console/reports/meeting/" + id)
 		}
 	}
+
 	a.Agenda.OpenMinutes = func(id string) { open("/meeting/" + id + "/tab/" + string(agendascreen.TabProceedings)) }
 }
 
@@ -121,9 +130,11 @@ func (a *App) openDocumentPageOfVote(v votes.BallotView) {
 		a.Shell.ShowCommandResult(err)
 		return
 	}
+
 	if r, ok := a.Shell.TopView().(*readerscreen.Page); !ok || r.MeetingID() != v.Meeting {
 		a.Reader.Open(v.Meeting)
 	}
+
 	a.Shell.Update()
 }
 

@@ -18,6 +18,7 @@ func (a *App) connectConsultations(services consultationscreen.Services) {
 		OfficialSection: a.Official.ConsultationSection,
 		OpenEditor:      a.openPollEditor,
 	}
+
 	if a.Signing.CanSign() {
 		c.OpenSignDialog = func(id string, target protocol.SigningTarget, title string) {
 			a.Signing.Open(signing.Document{MeetingID: id, Ref: meeting.AnswerRef, SigningTarget: target}, title, nil)

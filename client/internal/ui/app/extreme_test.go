@@ -19,6 +19,7 @@ func TestExtremeDataIsNotClipped(t *testing.T) {
 			return f
 		}
 	}
+
 	o := screentest.VietnameseOptions(1)
 	size := screentest.TabletSize
 	screentest.AssertNotClipped(t, []screentest.Case{

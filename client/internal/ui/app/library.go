@@ -18,10 +18,12 @@ func (a *App) openMeetingOrShelf(id string) {
 		a.Library.Open(id)
 		return
 	}
+
 	if a.Consultations.IsConsultation(id) {
 		a.Consultations.Open(id)
 		return
 	}
+
 	a.Agenda.Open(id)
 }
 
@@ -30,10 +32,12 @@ func (a *App) openItemOrFolder(id string, item meeting.ItemID) {
 		a.Library.OpenFolder(id, item)
 		return
 	}
+
 	if a.Consultations.IsConsultation(id) {
 		a.Consultations.Open(id)
 		return
 	}
+
 	a.Agenda.OpenItem(id, item)
 }
 
@@ -47,6 +51,7 @@ func meetingOrShelfOf(v shell.View) string {
 	case pollView:
 		return v.ConsultationID()
 	}
+
 	return ""
 }
 

@@ -33,10 +33,12 @@ func (a *App) autoOpenMeeting() {
 		}
 		return
 	}
+
 	if a.skipAutoOpen {
 		a.skipAutoOpen = false
 		a.autoOpenedMeetingID = a.meetingIDToAutoOpen()
 	}
+
 	if id := a.meetingIDToAutoOpen(); id != "" && id != a.autoOpenedMeetingID {
 		a.autoOpenedMeetingID = id
 		a.Agenda.Open(id)
@@ -53,10 +55,12 @@ func (a *App) openOfficialTabAfterClosing() {
 			page = p
 		}
 	}
+
 	if page == nil {
 		a.servedMeetingID = ""
 		return
 	}
+
 	m := a.agenda.ListedMeeting(page.MeetingID)
 	switch top := a.Shell.TopView(); {
 	case !slices.Contains(m.Roles, meeting.Secretary):
@@ -85,10 +89,12 @@ func (a *App) openDocumentsTab(meetingID string) {
 	if a.meetingPage(meetingID) == nil {
 		a.Agenda.Open(meetingID)
 	}
+
 	page := a.meetingPage(meetingID)
 	for a.Shell.TopView() != shell.View(page) {
 		a.Shell.Pop()
 	}
+
 	a.Shell.Host.Stack.Clear()
 	page.ShowTab(agendascreen.TabDocuments)
 }
@@ -182,6 +188,7 @@ func (a *App) showInReader(meetingID string, at agenda.Position, box ink.Box) {
 		}
 		a.Reader.Open(meetingID)
 	}
+
 	if r, ok := a.Shell.TopView().(*readerscreen.Page); ok {
 		r.ShowArea(at, box)
 	}
@@ -194,6 +201,7 @@ func (a *App) openPendingSearchHit() {
 	if t == nil {
 		return
 	}
+
 	item := meeting.ItemID(t.hit.Item)
 	doc := meeting.DocumentID(t.hit.Document)
 	switch {
@@ -226,6 +234,7 @@ func (a *App) meetingIDToAutoOpen() string {
 	if to.MeetingID == "" {
 		return v.AutoOpenID
 	}
+
 	among := slices.Concat(v.Running, v.Upcoming)
 	if to.OpenEvenIfEnded {
 		among = append(among, v.Past...)
@@ -233,5 +242,6 @@ func (a *App) meetingIDToAutoOpen() string {
 	if slices.ContainsFunc(among, func(m agenda.MeetingRow) bool { return m.ID == to.MeetingID && m.IsInCurrentRoom() }) {
 		return to.MeetingID
 	}
+
 	return v.AutoOpenID
 }

@@ -22,14 +22,17 @@ func TestConsoleCanOpenEveryDocument(t *testing.T) {
 	f := screentest.SignedInFake()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	at := f.MeetingView.Presenting.Position.Item
+
 	i := slices.IndexFunc(f.MeetingView.Items, func(r agenda.ItemRow) bool { return r.ID == at })
 	if i < 0 || len(f.MeetingView.Items[i].Documents) < 2 {
 		t.Fatal("the sample has no item with several documents that is presented")
 	}
+
 	appUnderTest(s).openDocumentFromConsole("m", at, "")
 	if page, ok := s.TopView().(*agendascreen.Page); !ok || page.SelectedItem().ID != "i2" {
 		t.Errorf("top view = %T", s.TopView())
 	}
+
 	s.Pop()
 	f.MeetingView.Items = slices.Clone(f.MeetingView.Items)
 	f.MeetingView.Items[i].Documents = f.MeetingView.Items[i].Documents[:1]
@@ -45,15 +48,18 @@ func TestSearchHitOpensPage(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenPlace(shell.PlaceSearch)
 	f.CommandErr = device.NewError("not_found") // the meeting has not loaded yet
+
 	rows := screentest.FindAll[*widget.ExcerptRow](s)
 	if len(rows) != 4 {
 		t.Fatalf("%d hits are shown", len(rows))
 	}
+
 	rows[1].Tapped(nil)
 	_, ok := s.TopView().(*agendascreen.Page)
 	if !ok || !s.HasRecordedCommand("open o0") || !s.HasRecordedCommand(`search "đầu tư" in ""`) {
 		t.Fatalf("top view = %T, commands: %v", s.TopView(), f.RecordedCommands)
 	}
+
 	f.CommandErr = nil
 	s.Update()
 	if _, ok := s.TopView().(*readerscreen.Page); !ok ||
@@ -61,12 +67,14 @@ func TestSearchHitOpensPage(t *testing.T) {
 		appUnderTest(s).pendingSearchHit != nil {
 		t.Fatalf("top view = %T, commands: %v", s.TopView(), f.RecordedCommands)
 	}
+
 	s.Pop()
 	s.Pop()
 	screentest.FindAll[*widget.ExcerptRow](s)[0].Tapped(nil)
 	if page, ok := s.TopView().(*agendascreen.Page); !ok || page.SelectedItem().Number != "2" {
 		t.Fatalf("a hit in a conclusion opens %T", s.TopView())
 	}
+
 	s.Pop()
 	// If the user navigates elsewhere while the selected search result is still loading, the app must not open that
 	// result later.
@@ -78,10 +86,12 @@ func TestSearchHitOpensPage(t *testing.T) {
 	if s.TopViewTypeName() != "*homescreen.searchPage" || appUnderTest(s).pendingSearchHit != nil {
 		t.Errorf("top view = %T", s.TopView())
 	}
+
 	s.Tap(i18n.N("search_meetings.pages", 14))
 	if s.TopViewTypeName() != "*docsearch.Screen" || f.SearchedMeetingID != "o0" {
 		t.Errorf("the button for all hits opens %T", s.TopView())
 	}
+
 	s.Pop()
 	s.Pop()
 	s.Tap(i18n.T("search_meetings.more"))
@@ -96,6 +106,7 @@ func TestEachSignInStageShowsItsScreen(t *testing.T) {
 		RoomsView:          screentest.SampleRooms(),
 		SignInView:         screentest.SampleSignIn(),
 	}
+
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Tap("Hội trường Thống Nhất")
 	s.ExpectCommands("choose b")
@@ -104,6 +115,7 @@ func TestEachSignInStageShowsItsScreen(t *testing.T) {
 	if !s.ShowsText(i18n.T("signin.choose_name")) {
 		t.Error("the name list is not shown after entering a room")
 	}
+
 	f.CurrentSignInStage = device.StageSignedIn
 	f.MeetingsView = screentest.SampleMeetings()
 	f.MeetingView = screentest.SampleMeeting()
@@ -113,12 +125,14 @@ func TestEachSignInStageShowsItsScreen(t *testing.T) {
 	if !s.ShowsText("Dự toán ngân sách nhà nước năm 2027") {
 		t.Error("the running meeting was not opened automatically")
 	}
+
 	s.PressKey(fyne.KeyEscape)
 	s.ExpectCommands("saw m", "leave m")
 	s.Update()
 	if len(s.Views()) != 1 {
 		t.Error("the meeting reopened after the user left it")
 	}
+
 	f.CurrentSignInStage = device.StageRoomList
 	s.Update()
 	if !s.ShowsText(i18n.T("join.title")) {

@@ -10,6 +10,7 @@ func TestPlacesTasksAndPollsHaveAddresses(t *testing.T) {
 	o := screentest.VietnameseOptions(1)
 	h := &fakeHistory{}
 	o.History = h
+
 	s := screentest.New(t, fakeWithoutAutoOpen(), o, screentest.TabletSize)
 	for address, depth := range map[string]int{
 		"/meetings":    2,

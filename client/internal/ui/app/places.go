@@ -33,6 +33,7 @@ func (a *App) Places() []shell.Place {
 			return slices.Contains([]shell.PlaceID{shell.PlaceOpinions, shell.PlaceDocuments, shell.PlaceTasks, shell.PlaceLibrary}, p.ID)
 		})
 	}
+
 	return append(places, a.placesOfRoles(v)...)
 }
 
@@ -49,6 +50,7 @@ func (a *App) placesOfRoles(v agenda.MeetingsView) (out []shell.Place) {
 			Open:     func() { a.openStatistics(a.requestedSection) },
 		})
 	}
+
 	if a.openAdministration != nil && (v.CanCreate || v.CanAdminister || v.AdministersUnit || v.Me.Has(roster.Auditor)) {
 		out = append(out, shell.Place{
 			ID:       shell.PlaceAdministration,
@@ -58,6 +60,7 @@ func (a *App) placesOfRoles(v agenda.MeetingsView) (out []shell.Place) {
 			Open:     func() { a.openAdministration(a.requestedSection) },
 		})
 	}
+
 	return out
 }
 

@@ -37,6 +37,7 @@ var placesWithRecords = []shell.PlaceID{
 func fakeWithRecords(n int) *screentest.Fake {
 	f := fakeWithoutAutoOpen()
 	f.Library = librarytest.Sample()
+
 	f.TaskBoard = tasks.Board{Loaded: true}
 	f.Consultation = consultationtest.Submitted(consultationtest.Secretary)
 	shelf := &f.Library.Shared.Folders[0]
@@ -44,6 +45,7 @@ func fakeWithRecords(n int) *screentest.Fake {
 		id := fmt.Sprint("r", i)
 		title := fmt.Sprint("Về việc số ", i)
 		at := screentest.SampleMeetingTime.AddDate(0, 0, -i)
+
 		f.MeetingsView.Past = append(f.MeetingsView.Past, agenda.MeetingRow{
 			ID:       id,
 			Title:    title,
@@ -51,6 +53,7 @@ func fakeWithRecords(n int) *screentest.Fake {
 			Phase:    meeting.Closed,
 			PhaseKey: "meetings.closed",
 		})
+
 		f.TaskBoard.AssignedToUser = append(f.TaskBoard.AssignedToUser, tasks.TaskRow{Overdue: i%3 == 0, Task: task.Task{
 			ID:          task.ID(id),
 			Description: title,
@@ -58,6 +61,7 @@ func fakeWithRecords(n int) *screentest.Fake {
 			Assignee:    task.Party{Name: "Nguyễn Hữu Trạch", Unit: "Sở Tài chính"},
 			Assigner:    task.Party{Name: "Đỗ Khắc Tường"},
 		}})
+
 		f.Consultation.List = append(f.Consultation.List, protocol.MeetingSummary{
 			ID:           id,
 			Title:        title,
@@ -66,12 +70,14 @@ func fakeWithRecords(n int) *screentest.Fake {
 			Ends:         at,
 			Consultation: protocol.ConsultationStatus{Stage: string(meeting.StageClosed), Asked: 19, Answered: 17, Questions: 2, Passed: 2},
 		})
+
 		shelf.Documents = append(shelf.Documents, agenda.DocumentRow{
 			ID:         meeting.DocumentID(id),
 			Title:      title,
 			PageCount:  i + 1,
 			UploadedAt: at,
 		})
+
 		f.Official.Entries = append(f.Official.Entries,
 			officialdocs.InboxEntry{MeetingTitle: title, IsExternal: true, Row: officialdocs.Row{
 				State:  official.Issued,
@@ -81,6 +87,7 @@ func fakeWithRecords(n int) *screentest.Fake {
 			}},
 		)
 	}
+
 	return f
 }
 
@@ -93,6 +100,7 @@ func TestEveryPlaceScrollsToTheLastOf5000Rows(t *testing.T) {
 		list := screentest.FindAll[*table.Table](s)[0]
 		list.TypedKey(&fyne.KeyEvent{Name: fyne.KeyEnd})
 		cells := list.Rows()[len(list.Rows())-1].Cells
+
 		last := slices.MaxFunc(cells, func(a, b table.Cell) int {
 			return strings.Count(a.Text, "Về việc") - strings.Count(b.Text, "Về việc")
 		}).Text
@@ -111,6 +119,7 @@ func TestPlacesAreTablesWithAMouse(t *testing.T) {
 	o.SaveFile = func(_ fyne.Window, _ string, data []byte, _ func(error)) {
 		saved = bytes.Count(data, []byte("\r\x00\n\x00"))
 	}
+
 	for _, place := range placesWithRecords {
 		t.Run(string(place), func(t *testing.T) {
 			s := screentest.New(t, f, o, fyne.NewSize(1366, 768))
@@ -120,11 +129,13 @@ func TestPlacesAreTablesWithAMouse(t *testing.T) {
 			if rows := uitest.CountWholeTableRows(s.Window.Canvas()); rows < 16 {
 				t.Errorf("%d rows are shown", rows)
 			}
+
 			uitest.TapRowCheckbox(s.Window.Canvas(), "Về việc số 2")
 			s.Tap(i18n.T("table.export_selected", "1"))
 			if saved != 2 {
 				t.Errorf("the file has %d lines, want the titles and one row", saved)
 			}
+
 			s.Tap("Về việc số 2")
 			if len(s.Views()) != 3 {
 				t.Errorf("a row opens %s", s.TopViewTypeName())

@@ -23,6 +23,7 @@ func (a *App) finishResuming() {
 	if !a.isResuming || a.Shell.IsClosed() || a.Shell.Stage() != device.StageSignedIn {
 		return
 	}
+
 	isOpening := a.routeToRestore != nil || a.pendingAddress != "" || a.pendingSearchHit != nil || !a.agenda.Meetings().Loaded
 	if r, ok := a.Shell.TopView().(*readerscreen.Page); ok && !isOpening {
 		view := r.PageView()
@@ -32,6 +33,7 @@ func (a *App) finishResuming() {
 		}
 		isOpening = tab.IsCovered() && (view.IsLoading() || view.Pages() == 0 && a.reader.View(r.MeetingID()).DocumentHash != "")
 	}
+
 	switch {
 	case !isOpening || a.Shell.IsBallotShown():
 		a.isResuming = false
@@ -65,6 +67,7 @@ func (a *App) SaveScreen() {
 	if a.Shell.Stage() != device.StageSignedIn || a.isResuming {
 		return
 	}
+
 	a.saveRoute()
 	view, hash := a.storablePage()
 	if until, ok := a.device.MayStorePicture(hash); ok && hash != "" && !view.IsLoading() {

@@ -36,9 +36,11 @@ func (a *App) currentRoute() (route shell.SavedScreenLocation) {
 			}
 		}
 	}
+
 	if route.Meeting == "" {
 		route.Address = a.Address()
 	}
+
 	return route
 }
 
@@ -47,13 +49,16 @@ func (a *App) loadRoute() {
 	if a.Shell.Options.Tab == nil || a.routeLoaded {
 		return
 	}
+
 	a.routeLoaded = true
 	_, isHome := a.Shell.Views()[0].(*homescreen.Page)
 	at, ok := a.Shell.Options.Tab.Load()
+
 	a.checkInMeetingID = ""
 	if ok && at.Person == a.agenda.CurrentUser().ID {
 		a.checkInMeetingID = at.CheckIn
 	}
+
 	switch {
 	case !ok || !isHome || at.Person != a.agenda.CurrentUser().ID || a.pendingAddress != "":
 	case at.Address != "":
@@ -72,6 +77,7 @@ func (a *App) restoreRoute() {
 	if at == nil {
 		return
 	}
+
 	if len(a.Shell.Views()) == 1 {
 		if a.isAgendaRestored {
 			a.routeToRestore = nil // the user went back home
@@ -80,10 +86,12 @@ func (a *App) restoreRoute() {
 		a.isAgendaRestored = true
 		a.openMeetingOrShelf(at.Meeting)
 	}
+
 	if meetingOrShelfOf(a.Shell.TopView()) != at.Meeting {
 		a.routeToRestore = nil
 		return
 	}
+
 	var exists bool
 	isConnecting := a.agenda.Meeting(at.Meeting).Status.ConnState == session.ConnConnecting
 	if at.IsReadingIndependently {
@@ -98,6 +106,7 @@ func (a *App) restoreRoute() {
 		v := a.reader.View(at.Meeting)
 		exists = !v.Position.IsZero() || !isConnecting && agenda.IsSittingInProgress(v.Phase) // the reader waits for the next page
 	}
+
 	// Keep trying while the client is still connecting: the data may yet arrive.
 	if exists || !isConnecting {
 		a.routeToRestore = nil

@@ -65,11 +65,13 @@ func TestReopenedWindowRestoresRoute(t *testing.T) {
 	if want := (shell.SavedScreenLocation{Person: f.MeetingsView.Me.ID, Meeting: "m1", Viewport: at.route.Viewport}); at.route != want {
 		t.Errorf("saved route = %+v, want %+v", at.route, want)
 	}
+
 	f.ReaderView.IsFollowingPresenter = false
 	s.Update()
 	if !at.route.IsReadingIndependently || at.route.Position != f.ReaderView.Position {
 		t.Errorf("saved route while reading alone = %+v", at.route)
 	}
+
 	saved := at.saveCount
 	s.Update()
 	if at.saveCount != saved {
@@ -121,10 +123,12 @@ func TestNavigationCancelsRouteRestore(t *testing.T) {
 	f.MeetingView.Status.ConnState = session.ConnConnecting
 	f.ReaderView.Position = agenda.Position{}
 	at := &fakeRouteStore{route: shell.SavedScreenLocation{Person: f.MeetingsView.Me.ID, Meeting: "m1"}, saveCount: 1}
+
 	s := screentest.New(t, f, withRouteStore(at), fyne.NewSize(800, 1200))
 	if len(s.Views()) != 2 || appUnderTest(s).routeToRestore == nil {
 		t.Fatalf("%d views while connecting", len(s.Views()))
 	}
+
 	s.Pop()
 	s.Update()
 	f.ReaderView.Position = agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}}
@@ -164,17 +168,21 @@ func TestPictureIsStoredOnlyOfAnOrdinaryPage(t *testing.T) {
 			tab := &fakeRouteStore{}
 			s := screentest.New(t, f, withRouteStore(tab), fyne.NewSize(800, 1200))
 			s.OpenReader("m1")
+
 			for view := s.TopView().(*readerscreen.Page).PageView(); view.IsLoading() && s.RunOneQueuedFunc(time.Minute); {
 			}
+
 			appUnderTest(s).SaveScreen()
 			if !tab.hasPicture {
 				t.Fatal("no picture is stored")
 			}
+
 			change(f, s)
 			s.Update()
 			if tab.hasPicture {
 				t.Error("the picture is kept")
 			}
+
 			appUnderTest(s).SaveScreen()
 			if tab.hasPicture {
 				t.Error("a new picture is stored")

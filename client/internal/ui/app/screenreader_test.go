@@ -21,6 +21,7 @@ func TestDelegateScreensNameEveryControl(t *testing.T) {
 			s.TypeText(keys)
 		}
 	}
+
 	for name, open := range map[string]func(*screentest.Harness){
 		"meetings": func(*screentest.Harness) {}, "agenda": func(s *screentest.Harness) { s.OpenAgenda("m") },
 		"item":     func(s *screentest.Harness) { appUnderTest(s).Agenda.OpenItem("m", "i2") },
@@ -31,10 +32,12 @@ func TestDelegateScreensNameEveryControl(t *testing.T) {
 			t.Run(name, func(t *testing.T) {
 				s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), size)
 				open(s)
+
 				r := uitest.NewScreenReader(t, s.Window.Canvas(), s.AccessibleScreen)
 				if len(r.Lines()) < 4 || r.Focused() == "" {
 					t.Errorf("the focus is on %q in %q", r.Focused(), r.Lines())
 				}
+
 				for n := range r.Tree.All() {
 					// A button with an unknown icon gets the icon's identifier, such as "chevron-up".
 					if n.Name == "" ||
@@ -55,10 +58,12 @@ func TestPageTurnsAndSpeakersAreAnnouncedOnce(t *testing.T) {
 	r.Announced = nil
 	f.ReaderView.Page++
 	f.FloorView.Speaker.PersonRow = device.PersonRow{ID: "ngan", Name: "Ngân"}
+
 	for range 2 {
 		s.Update()
 		r.Update()
 	}
+
 	if want := []string{i18n.T("a11y.speaker", "Ngân"), r.Find("page").Name}; !slices.Equal(r.Announced, want) {
 		t.Errorf("got %q, want %q", r.Announced, want)
 	}

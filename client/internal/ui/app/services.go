@@ -96,6 +96,7 @@ func ServicesFromController(c *controller.Controller) Services {
 	loadTaskDocument := func(id task.ID, hash string) (display.Document, error) {
 		return toDisplayDocument(c.Reader.TaskDocument(id, hash))
 	}
+
 	return Services{
 		Shell:  shell.Services{Device: c.Device, Agenda: c.Agenda, Chair: c.Chair, Drafts: c.Drafts},
 		SignIn: signinscreen.Services{Device: c.Device},

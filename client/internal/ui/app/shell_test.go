@@ -17,6 +17,7 @@ func TestEveryPlaceHasAnAddressAndLeadsBackHome(t *testing.T) {
 		o := screentest.VietnameseOptions(1)
 		h := &fakeHistory{}
 		o.History = h
+
 		s := screentest.New(t, fakeWithoutAutoOpen(), o, size)
 		for _, place := range appUnderTest(s).Places()[1:] {
 			s.OpenSettings()
@@ -26,6 +27,7 @@ func TestEveryPlaceHasAnAddressAndLeadsBackHome(t *testing.T) {
 			if *h != want {
 				t.Errorf("history %+v, want %+v", h, want)
 			}
+
 			s.GoBack()
 			s.Update()
 			if *h != (fakeHistory{depth: 1}) || s.TryGoBack() || s.Stage() != device.StageSignedIn {
@@ -47,6 +49,7 @@ func TestNavigationAsksBeforeDiscardingAForm(t *testing.T) {
 	if f.IsClosed || !s.DialogShowsText(i18n.T("desk.leave_ask")) {
 		t.Fatal("the form closed without a question")
 	}
+
 	s.TapDialogButton(i18n.T("desk.leave"))
 	s.Tap(i18n.T("library.title"))
 	if s.CurrentPlace() != shell.PlaceLibrary || !host.Lifecycle.HasEnded() {

@@ -10,10 +10,12 @@ import (
 func (a *App) Footer() (model any, build func() fyne.CanvasObject) {
 	var entries []chairscreen.WaitingEntry
 	w := a.agenda.WaitingForChair()
+
 	page, ok := a.Shell.TopView().(interface{ ShowsDraftConclusion(meetingID string) bool })
 	if ok && page.ShowsDraftConclusion(w.Meeting) {
 		w.DraftConclusions = max(0, w.DraftConclusions-1)
 	}
+
 	shownByView := isConsoleOf(a.Shell.TopView(), w.Meeting) && a.Shell.Host.Stack.Depth() == 0
 	if w.Meeting != "" && !shownByView && !a.Shell.Options.ShowProjectorView {
 		entries = chairscreen.WaitingEntries(w, len(a.Requests.Requests.Announcements(w.Meeting)))
@@ -21,6 +23,7 @@ func (a *App) Footer() (model any, build func() fyne.CanvasObject) {
 	if len(entries) == 0 {
 		return nil, func() fyne.CanvasObject { return nil }
 	}
+
 	return []any{w.Meeting, entries}, func() fyne.CanvasObject {
 		return chairscreen.NewWaitingBar(entries, func() {
 			a.OpenChairConsole(w.Meeting)

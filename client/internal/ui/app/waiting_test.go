@@ -18,6 +18,7 @@ func TestChairSeesWhatWaitsOnEveryScreen(t *testing.T) {
 	f := screentest.FakeWithAttendance(false)
 	f.ReaderView.Waiting = screentest.SampleWaiting()
 	f.AnnouncementRows = []requests.Announcement{{ID: "n", SenderName: "Lan", Text: "Còn 5 phút"}}
+
 	s := screentest.New(t, f, o, screentest.PhoneSize)
 	a := screentest.ScreensOf[*app.App](s)
 	isOther := func(e uitest.Element) bool {
@@ -30,6 +31,7 @@ func TestChairSeesWhatWaitsOnEveryScreen(t *testing.T) {
 			t.Errorf("%s has %d bars", s.TopViewTypeName(), n)
 		}
 	}
+
 	s.AssertScreenshot("waiting-item-phone")
 	screentest.FindAll[*chairscreen.WaitingBar](s)[0].Tapped(nil)
 	if s.TopViewTypeName() != "*readerscreen.Page" {

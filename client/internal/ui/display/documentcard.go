@@ -21,17 +21,20 @@ func DocumentCard(d agenda.DocumentRow, shouldBeOnDevice bool, onTap func()) fyn
 		Subtitle:    JoinWithDots(d.Kind, i18n.N("agenda.pages", d.PageCount), readingProgressText(d)),
 		ShowChevron: true,
 	}
+
 	data.Chips = ReadingStatusChips(d, false)
 	if d.PresentedPage > 0 {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("reader.presenter_on", d.PresentedPage), widget.ChipAccent))
 		data.Selected = true
 	}
+
 	if label := ConfidentialLabel(d); label != "" {
 		data.Chips = append(data.Chips, widget.NewChip(label, widget.ChipNeutral).WithIcon(icons.Lock))
 	}
 	if d.AddedAfterClose {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.afterwards"), widget.ChipNeutral))
 	}
+
 	switch {
 	case d.IsErased:
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("erase.chip"), widget.ChipNeutral)}
@@ -46,6 +49,7 @@ func DocumentCard(d agenda.DocumentRow, shouldBeOnDevice bool, onTap func()) fyn
 	case shouldBeOnDevice && ConfidentialLabel(d) == "":
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("agenda.not_on_device"), widget.ChipNeutral).WithIcon(icons.Download))
 	}
+
 	return widget.NewCard(data, onTap)
 }
 
@@ -61,6 +65,7 @@ func ConfidentialLabel(d agenda.DocumentRow) string {
 	case d.Handling.IsConfidential():
 		return i18n.T("handling.title")
 	}
+
 	return ""
 }
 

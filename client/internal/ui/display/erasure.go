@@ -18,6 +18,7 @@ func ErasureState(e protocol.Erasure) (string, widget.ChipKind) {
 	case e.State == protocol.ErasureErasing:
 		return i18n.T("erase.running"), widget.ChipNeutral
 	}
+
 	return i18n.T("erase.done"), widget.ChipNeutral
 }
 

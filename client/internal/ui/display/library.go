@@ -42,6 +42,7 @@ func ConfirmExposure(e library.Exposure, confirm func(widget.Confirmation, func(
 		copyFile()
 		return
 	}
+
 	help := i18n.T("library.widens_help")
 	if n := len(e.Names); n > 0 {
 		names := strings.Join(e.Names[:min(n, maxNamedReaders)], ", ")
@@ -50,6 +51,7 @@ func ConfirmExposure(e library.Exposure, confirm func(widget.Confirmation, func(
 		}
 		help = i18n.N("library.widens_names", n, names)
 	}
+
 	confirm(widget.Confirmation{
 		Title:    i18n.T("library.widens"),
 		HelpText: help,

@@ -23,10 +23,12 @@ func (l *LoadRetry) Load(hash string, load func(hash string) (Document, error)) 
 	if hash != l.hash {
 		*l = LoadRetry{hash: hash}
 	}
+
 	if wait := l.retryAt.Sub(clock.Now()); wait > 0 && wait <= LoadRetryDelay { // longer only if the clock was set back
 		clock.UpdateAfter(wait)
 		return nil
 	}
+
 	doc, err := load(hash)
 	switch {
 	case doc != nil:
@@ -36,5 +38,6 @@ func (l *LoadRetry) Load(hash string, load func(hash string) (Document, error)) 
 		l.retryAt = clock.Now().Add(LoadRetryDelay)
 		clock.UpdateAfter(LoadRetryDelay)
 	}
+
 	return doc
 }

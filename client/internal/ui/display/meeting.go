@@ -72,6 +72,7 @@ func InvitationReplyLabel(r meeting.RSVPReply) (label string, icon icons.Name) {
 	case meeting.SendsSubstitute:
 		return i18n.T("rsvp.stand_in"), icons.Users
 	}
+
 	return i18n.T("rsvp.none"), icons.Clock
 }
 
@@ -87,6 +88,7 @@ func SeatState(s rollcall.SeatRow) chart.SeatState {
 	case s.Presence == "":
 		return chart.SeatAwaitingOccupant
 	}
+
 	return chart.SeatAbsent
 }
 
@@ -121,6 +123,7 @@ func SpeakerTime(s agenda.SpeechClock, now time.Time) (string, widget.ChipKind) 
 	case s.InLastMinute(now):
 		return i18n.T("floor.left", i18n.FormatDuration(left)), widget.ChipWaiting
 	}
+
 	return i18n.T("floor.left", i18n.FormatDuration(left)), widget.ChipNeutral
 }
 

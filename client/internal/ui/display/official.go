@@ -24,6 +24,7 @@ func OfficialName(r officialdocs.Row) string {
 	case r.Ref.Item != "":
 		return i18n.T("issuing.of_restricted_item", kind)
 	}
+
 	return kind
 }
 
@@ -51,5 +52,6 @@ func OfficialState(r officialdocs.Row) (string, widget.ChipKind) {
 	case r.State == official.Cancelled:
 		return i18n.T("issuing.state_cancelled"), widget.ChipNeutral
 	}
+
 	return i18n.T("issuing.state_draft"), widget.ChipNeutral
 }

@@ -49,6 +49,7 @@ func DescribePageText(t protocol.PageText, width, height float32) (out []a11y.De
 		add(i18n.T("a11y.text_none"))
 		return out
 	}
+
 	for _, b := range reflow.Page(t, float64(width), float64(height), nil) {
 		switch b.Kind {
 		case reflow.Heading:
@@ -65,6 +66,7 @@ func DescribePageText(t protocol.PageText, width, height float32) (out []a11y.De
 			add(strings.TrimSpace(b.ListMarker + " " + b.Text))
 		}
 	}
+
 	return out
 }
 
@@ -99,10 +101,12 @@ func FindTapped(t protocol.PageText, x, y float32) (link *protocol.PageLink, com
 			link = &t.Links[i]
 		}
 	}
+
 	for i := range t.Comments {
 		if comment == nil && isTapped(t.Comments[i].Box) {
 			comment = &t.Comments[i]
 		}
 	}
+
 	return link, comment
 }

@@ -28,8 +28,10 @@ func TestFetchPageTextRetries(t *testing.T) {
 		if text, err := FetchPageText(t.Context(), &failingDocument{failures: 2}, 3); err != nil || text.Page != 3 {
 			t.Errorf("after two failures: %+v, %v", text, err)
 		}
+
 		ctx, cancel := context.WithCancel(t.Context())
 		defer cancel()
+
 		for _, wantCalls := range []int{6, 1} {
 			doc := &failingDocument{failures: 100}
 			if _, err := FetchPageText(ctx, doc, 3); err == nil || doc.calls != wantCalls {

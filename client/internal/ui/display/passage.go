@@ -18,5 +18,6 @@ func PassageText(p protocol.Passage) string {
 	case p.Style == "recipients":
 		return "Nơi nhận:\n- " + strings.ReplaceAll(p.Text, "\n", "\n- ")
 	}
+
 	return p.Text
 }

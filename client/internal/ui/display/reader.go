@@ -73,6 +73,7 @@ func PresenterStatusText(v reader.View, maxTitleRunes int) string {
 	case v.CanTurnPageForAll:
 		return i18n.T("presenter.you")
 	}
+
 	return i18n.T("presenter.you_apart", PresentedTitle(at, maxTitleRunes), at.Position.Place.Page)
 }
 

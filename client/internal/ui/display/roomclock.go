@@ -63,9 +63,11 @@ func ClockButtons(a agenda.ClockAlert, confirm func(widget.Confirmation, func())
 			}, submit)
 		})
 	}
+
 	out := []fyne.CanvasObject{answer("clock.confirm", a.Offset, func() time.Time { return time.Time{} })}
 	if a.Offset != 0 {
 		out = append(out, answer("clock.use_device", 0, func() time.Time { return clock.Now().UTC() }))
 	}
+
 	return out
 }

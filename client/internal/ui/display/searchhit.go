@@ -12,6 +12,7 @@ func SearchHitLabel(h protocol.MeetingHit) string {
 	if h.Item != "" && h.Official == "" && h.Item != string(meeting.ConsultationItem) {
 		item = ItemLabel(h.Number)
 	}
+
 	switch h.In {
 	case protocol.HitInPage:
 		place = h.Title
@@ -28,8 +29,10 @@ func SearchHitLabel(h protocol.MeetingHit) string {
 	case protocol.HitInOpinion:
 		place = i18n.T("search.my_opinion")
 	}
+
 	if h.Near {
 		near = i18n.T("search.near")
 	}
+
 	return JoinWithDots(near, item, place)
 }

@@ -54,10 +54,12 @@ func Truncate(text string, limit int) string {
 	if len(letters) <= limit {
 		return text
 	}
+
 	cut := string(letters[:limit-1])
 	if i := strings.LastIndexByte(cut, ' '); i > len(cut)/2 {
 		cut = cut[:i]
 	}
+
 	return cut + "…"
 }
 

@@ -43,6 +43,7 @@ func UploadRow(s *shell.Shell, u desk.Upload, cancel, retry func(uploadID string
 		cancel(u.ID)
 		s.Update()
 	}
+
 	part := float32(completedUploadSteps(u)) / uploadProgressSteps
 	switch u.Stage {
 	case desk.UploadFailed:
@@ -60,9 +61,11 @@ func UploadRow(s *shell.Shell, u desk.Upload, cancel, retry func(uploadID string
 	default:
 		row.Set(widget.Running, part, i18n.T("submission.sending"))
 	}
+
 	if u.Stage != desk.UploadFailed && u.Stage != desk.UploadDone {
 		return row
 	}
+
 	return widget.Column(4, row, widget.NewWrappingRow(
 		8,
 		widget.NewButton(i18n.T("common.close"), widget.ButtonTinted, row.OnCancel).WithIcon(icons.X),

@@ -17,6 +17,7 @@ func UploadWarnings(upload desk.Upload) string {
 	} else if upload.SecrecyStamp != "" {
 		lines = append(lines, i18n.T("handling.stamp_too_high"))
 	}
+
 	if len(upload.MissingText) > 0 {
 		lines = append(lines, i18n.T("desk.missing_text"))
 		for _, missing := range upload.MissingText {
@@ -26,12 +27,15 @@ func UploadWarnings(upload desk.Upload) string {
 			lines = append(lines, "• "+i18n.T("desk.missing_text_more", i18n.FormatNumber(more)))
 		}
 	}
+
 	if len(upload.Omissions) > 0 {
 		lines = append(lines, i18n.T("desk.omissions"))
 	}
+
 	for _, o := range upload.Omissions {
 		lines = append(lines, "• "+describeOmission(o))
 	}
+
 	if upload.CommentsUnread {
 		lines = append(lines, i18n.T("desk.comments_unread"))
 	}
@@ -44,6 +48,7 @@ func UploadWarnings(upload desk.Upload) string {
 	if len(upload.SubstitutedFonts) > 0 {
 		lines = append(lines, i18n.T("desk.fonts_replaced", i18n.FormatNumber(upload.Pages), strings.Join(upload.SubstitutedFonts, ", ")))
 	}
+
 	return strings.Join(lines, "\n")
 }
 
@@ -60,6 +65,7 @@ func describeMissingText(m protocol.MissingText) string {
 	case "footnote":
 		return i18n.T("desk.missing_text_in_footnote", m.Start, m.Words)
 	}
+
 	return i18n.T("desk.missing_text_in_paragraph", m.Start, m.Words)
 }
 
@@ -76,6 +82,7 @@ func describeOmission(o protocol.Omission) string {
 	if o.Count > len(o.Places) {
 		places += ", …"
 	}
+
 	switch {
 	case o.Kind == protocol.OmittedComments:
 		return i18n.N("desk.omitted_comments", o.Count)
@@ -84,5 +91,6 @@ func describeOmission(o protocol.Omission) string {
 	case o.Kind == protocol.OmittedMedia && len(o.Places) == 0:
 		return i18n.T("desk.omitted_media")
 	}
+
 	return i18n.T(omissionKeys[o.Kind], places)
 }

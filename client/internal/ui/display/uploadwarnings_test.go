@@ -12,6 +12,7 @@ func TestUploadListsWhatTheConversionOmitted(t *testing.T) { // [H17c]
 		desk.Upload{Omissions: []protocol.Omission{{Kind: protocol.OmittedComments, Count: 1}, {Kind: protocol.OmittedChanges, Count: 4},
 			{Kind: protocol.OmittedSlides, Count: 3, Places: []string{"2", "5"}}, {Kind: protocol.OmittedMedia, Count: 1}}},
 	)
+
 	const want = `Những phần sau của tệp gốc không có trong bản PDF:
 • 1 nhận xét (comment)
 • Dấu vết sửa đổi chưa được chấp nhận; bản PDF hiện như đã chấp nhận tất cả

@@ -79,15 +79,18 @@ func (fp *Picker) openFileBrowser(x *fileBrowserPage) {
 	x.list.OnDoubleClick = func(string) {} // a double click counts once
 	x.addButton = widget.NewButton(i18n.T("desk.add_documents"), widget.ButtonFilled, x.confirmSelection).WithIcon(icons.Check)
 	x.selectAllButton = widget.NewButton(i18n.T("files.all"), widget.ButtonTinted, x.toggleSelectAll)
+
 	folder := fp.LastFolder
 	if places := x.browser.Roots(); folder == "" && len(places) > 0 {
 		folder = places[0].Path
 	}
+
 	x.loading = true
 	push := fp.host.PushPanel
 	if x.onCancel != nil { // it fills a dialog
 		push = fp.host.Push
 	}
+
 	push(func() (any, bool) {
 		return []any{x.latestFolderRequestNumber, x.loading, x.loadFailed, pane.CurrentDisplaySettings()}, true
 	}, x.build)
@@ -109,12 +112,14 @@ func (x *fileBrowserPage) openFolder(folder string) {
 	x.loading, x.loadFailed = true, false
 	x.latestFolderRequestNumber++
 	seq := x.latestFolderRequestNumber
+
 	go func() {
 		l, err := x.browser.List(folder)
 		x.picker.host.Lifecycle.RunOnMainThread(func() {
 			if x.latestFolderRequestNumber != seq {
 				return // another folder was opened meanwhile
 			}
+
 			x.loading, x.loadFailed = false, err != nil
 			if err == nil {
 				x.listing = l
@@ -124,6 +129,7 @@ func (x *fileBrowserPage) openFolder(folder string) {
 					x.selectedFileIndexes[n] = x.selectAllOnFolderOpen
 				}
 			}
+
 			x.refresh()
 			x.picker.host.Stack.Refresh()
 			if x.selectAllOnFolderOpen && x.addButton.Enabled() { // everything is selected, so the user only has to confirm
@@ -138,6 +144,7 @@ func (x *fileBrowserPage) build() fyne.CanvasObject {
 	for _, p := range x.browser.Roots() {
 		places = append(places, widget.NewButton(p.Name, widget.ButtonTinted, func() { x.openFolder(p.Path) }).WithIcon(icons.FolderOpen))
 	}
+
 	objects := []fyne.CanvasObject{widget.NewWrappingRow(8, places...)}
 	switch {
 	case x.loading:
@@ -157,20 +164,24 @@ func (x *fileBrowserPage) build() fyne.CanvasObject {
 			objects = append(objects, widget.NewText(i18n.T("files.more"), widget.StyleSecondary))
 		}
 	}
+
 	cancel := x.onCancel
 	if cancel == nil {
 		cancel = x.picker.host.Back
 	}
+
 	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, cancel)}
 	if x.multiSelect {
 		buttons = append(buttons, x.selectAllButton, x.addButton)
 	} else if x.confirmButton != nil {
 		buttons = append(buttons, x.confirmButton)
 	}
+
 	var footer fyne.CanvasObject = widget.DialogButtons(buttons...)
 	if x.nameField != nil {
 		footer = widget.Column(8, x.nameField, footer)
 	}
+
 	return pane.FormLayout(cmp.Or(x.title, i18n.T("files.choose")), cancel, footer, objects...)
 }
 
@@ -186,14 +197,17 @@ func displayPath(roots []Folder, path string, maxLevels int) string {
 			names = append(names, roots[at].Name)
 			break
 		}
+
 		parent := filepath.Dir(path)
 		if parent == path {
 			names = append(names, path)
 			break
 		}
+
 		names = append(names, filepath.Base(path))
 		path = parent
 	}
+
 	slices.Reverse(names)
 	return strings.Join(names, " › ")
 }
@@ -207,12 +221,14 @@ func (x *fileBrowserPage) refresh() {
 			Cells: []table.Cell{{Text: i18n.T("files.up"), Icon: icons.ArrowUp, Color: theme.AccentColor}},
 		})
 	}
+
 	for n, p := range x.listing.Folders {
 		rows = append(rows, table.Row{
 			ID:    "d" + strconv.Itoa(n),
 			Cells: []table.Cell{{Text: p.Name, Icon: icons.FolderOpen, Color: theme.AccentColor}},
 		})
 	}
+
 	for n, f := range x.listing.Files {
 		name := table.Cell{
 			Text:     f.File.Name,
@@ -220,18 +236,22 @@ func (x *fileBrowserPage) refresh() {
 			Checkbox: x.multiSelect,
 			Checked:  x.selectedFileIndexes[n],
 		}
+
 		rows = append(rows, table.Row{
 			ID:          "f" + strconv.Itoa(n),
 			Highlighted: name.Checked,
 			Cells:       []table.Cell{name, {Text: i18n.FormatFileSize(f.File.Size)}, {Text: datefmt.Date(f.ModifiedAt)}},
 		})
 	}
+
 	x.list.SetRows(rows)
 	count := min(len(x.selectedFiles()), MaxFiles)
 	x.addButton.SetLabel(i18n.T("files.choose_file"))
+
 	if count > 0 {
 		x.addButton.SetLabel(i18n.N("desk.files_send", count))
 	}
+
 	x.addButton.SetEnabled(count > 0)
 	x.selectAllButton.SetLabel(i18n.T("files.all"))
 	if count > 0 && len(x.selectedFiles()) == len(x.listing.Files) {

@@ -31,6 +31,7 @@ func (d FileDialogs) showBuiltinDialog(request osfile.Dialog, onChosen func(path
 		popup.Hide()
 		onChosen(paths)
 	}
+
 	cancel := func() { finish() }
 	popup.OnDismissed = cancel
 	page := &fileBrowserPage{
@@ -39,6 +40,7 @@ func (d FileDialogs) showBuiltinDialog(request osfile.Dialog, onChosen func(path
 		multiSelect: request.Kind == osfile.OpenMany,
 		onCancel:    cancel,
 	}
+
 	page.onChosen = func(files []FileEntry) {
 		var paths []string
 		for _, f := range files {
@@ -46,6 +48,7 @@ func (d FileDialogs) showBuiltinDialog(request osfile.Dialog, onChosen func(path
 		}
 		finish(paths...)
 	}
+
 	switch request.Kind {
 	case osfile.Folder:
 		page.onChosen = func([]FileEntry) {}
@@ -59,6 +62,7 @@ func (d FileDialogs) showBuiltinDialog(request osfile.Dialog, onChosen func(path
 		popup.WithFocus(page.nameField)
 	default:
 	}
+
 	(&Picker{host: host, LastFolder: request.Folder}).openFileBrowser(page)
 	popup.ShowOn(d.Window.Canvas())
 }
@@ -73,11 +77,13 @@ func addSaveControls(page *fileBrowserPage, name string, onChosen func(path stri
 			field.SetError(i18n.T("files.bad_name"))
 			return
 		}
+
 		path := filepath.Join(folder, typed)
 		if _, err := os.Stat(path); err != nil {
 			onChosen(path)
 			return
 		}
+
 		page.picker.host.Confirm(widget.Confirmation{
 			Title:       i18n.T("files.replace_ask", typed),
 			YesLabel:    i18n.T("files.replace"),
@@ -86,6 +92,7 @@ func addSaveControls(page *fileBrowserPage, name string, onChosen func(path stri
 		},
 			func() { onChosen(path) })
 	})
+
 	field.OnSubmitted = func(string) { save() }
 	field.OnCancelled = page.onCancel
 	page.onChosen = func(files []FileEntry) { field.SetTextAndMoveToEnd(files[0].File.Name) }

@@ -23,10 +23,12 @@ func (d FileDialogs) Pick(multiple bool, onChosen func([]desk.File)) {
 	input := js.Global().Get("document").Call("createElement", "input")
 	input.Set("type", "file")
 	input.Set("multiple", multiple)
+
 	accepted := d.Extensions
 	if accepted == nil {
 		accepted = acceptedFileTypes()
 	}
+
 	input.Set("accept", strings.Join(accepted, ","))
 	var change, cancel js.Func
 	end := func(files []desk.File) {
@@ -34,6 +36,7 @@ func (d FileDialogs) Pick(multiple bool, onChosen func([]desk.File)) {
 		cancel.Release()
 		mainthread.Do(func() { onChosen(files) })
 	}
+
 	change = js.FuncOf(func(js.Value, []js.Value) any {
 		list := input.Get("files")
 		var files []desk.File
@@ -43,6 +46,7 @@ func (d FileDialogs) Pick(multiple bool, onChosen func([]desk.File)) {
 		end(files)
 		return nil
 	})
+
 	cancel = js.FuncOf(func(js.Value, []js.Value) any {
 		end(nil)
 		return nil
@@ -100,8 +104,10 @@ func (r *blobReader) ReadAt(p []byte, offset int64) (n int, err error) {
 				return n, err
 			}
 		}
+
 		n += copy(p[n:], r.chunk[offset+int64(n)-r.offset+int64(len(r.chunk)):])
 	}
+
 	return n, nil
 }
 
@@ -111,6 +117,7 @@ func (r *blobReader) Read(p []byte) (int, error) {
 	if r.closed {
 		return 0, io.ErrClosedPipe
 	}
+
 	if len(r.chunk) == 0 {
 		if r.offset >= r.size {
 			return 0, io.EOF
@@ -119,6 +126,7 @@ func (r *blobReader) Read(p []byte) (int, error) {
 			return 0, err
 		}
 	}
+
 	n := copy(p, r.chunk)
 	r.chunk = r.chunk[n:]
 	return n, nil
@@ -135,16 +143,19 @@ func (r *blobReader) readChunk() error {
 		return nil
 	})
 	defer done.Release()
+
 	failed := js.FuncOf(func(js.Value, []js.Value) any {
 		got <- nil
 		return nil
 	})
 	defer failed.Release()
+
 	r.blob.Call("slice", r.offset, to).Call("arrayBuffer").Call("then", done, failed)
 	b := <-got
 	if len(b) == 0 {
 		return errBlobRead
 	}
+
 	r.chunk = b
 	r.offset = r.offset + int64(len(b))
 	return nil

@@ -31,11 +31,13 @@ func (d FileDialogs) Pick(multiple bool, onChosen func([]desk.File)) {
 		d.pickOnMobile(onChosen)
 		return
 	}
+
 	request := osfile.Dialog{Kind: osfile.OpenMany, Title: i18n.T("files.choose"), Extensions: d.extensions()}
 	if !multiple {
 		request.Kind = osfile.OpenOne
 		request.Title = i18n.T("files.choose_file")
 	}
+
 	d.choose(request, func(paths []string) {
 		var files []desk.File
 		for _, path := range paths {
@@ -56,6 +58,7 @@ func (d FileDialogs) pickOnMobile(onChosen func([]desk.File)) {
 		_ = r.Close() // the file is reopened for each upload attempt
 		onChosen([]desk.File{FileFromURI(uri)})
 	}, d.Window)
+
 	open.SetFilter(extensionFilter(d.extensions()))
 	open.Show()
 }
@@ -67,6 +70,7 @@ func (d FileDialogs) PickFolder(onChosen func([]desk.File)) {
 			onChosen(nil)
 			return
 		}
+
 		browser := newDiskBrowser(d.extensions())
 		go func() { // the folder may be on a slow drive
 			listing, _ := browser.List(paths[0]) // an unreadable folder has no files
@@ -107,6 +111,7 @@ func (d FileDialogs) choose(request osfile.Dialog, onChosen func(paths []string)
 		}
 		onChosen(paths)
 	}
+
 	showBuiltin := layer.KeepLevel(func() { d.showBuiltinDialog(request, remember) })
 	switch {
 	case !osfile.HasDialogs():
@@ -152,6 +157,7 @@ func windowHandle(w fyne.Window) (handle uintptr) {
 			}
 		})
 	}
+
 	return handle
 }
 

@@ -63,12 +63,14 @@ func (d diskBrowser) userFolders() (out []Folder) {
 	if d.homeDir == "" {
 		return nil
 	}
+
 	for _, names := range [][]string{{"files.downloads", "Downloads", "Tải về", "Tải xuống"}, {"files.documents", "Documents", "Tài liệu"},
 		{"files.desktop", "Desktop", "Màn hình nền"}} {
 		for _, name := range names[1:] {
 			out = appendIfFolder(out, i18n.T(names[0]), filepath.Join(d.homeDir, name))
 		}
 	}
+
 	return appendIfFolder(out, i18n.T("files.home"), d.homeDir)
 }
 
@@ -81,6 +83,7 @@ func (d diskBrowser) Roots() []Folder {
 		}
 		out = appendIfFolder(out, name, path)
 	}
+
 	return out
 }
 
@@ -93,12 +96,14 @@ func driveMountPoints(user string) []string {
 		}
 		return out
 	}
+
 	for _, folder := range []string{filepath.Join("/media", user), filepath.Join("/run/media", user), "/Volumes", "/mnt"} {
 		entries, _ := os.ReadDir(folder) // a missing folder has no entries
 		for _, e := range entries {
 			out = append(out, filepath.Join(folder, e.Name()))
 		}
 	}
+
 	return out
 }
 
@@ -107,15 +112,18 @@ func (d diskBrowser) List(folder string) (FolderListing, error) {
 	if parent := filepath.Dir(folder); parent != folder {
 		l.ParentPath = parent
 	}
+
 	entries, err := os.ReadDir(folder)
 	if err != nil {
 		return l, err
 	}
+
 	for _, e := range entries {
 		if len(l.Folders)+len(l.Files) >= maxFolderEntries {
 			l.Truncated = true
 			break
 		}
+
 		path := filepath.Join(folder, e.Name())
 		info, err := os.Stat(path) // follows symbolic links
 		switch {
@@ -130,11 +138,13 @@ func (d diskBrowser) List(folder string) (FolderListing, error) {
 			})
 		}
 	}
+
 	slices.SortStableFunc(l.Folders, func(a, b Folder) int {
 		return cmp.Compare(text.LowerWithoutAccents(a.Name), text.LowerWithoutAccents(b.Name))
 	})
 	slices.SortStableFunc(l.Files, func(a, b FileEntry) int {
 		return cmp.Compare(text.LowerWithoutAccents(a.File.Name), text.LowerWithoutAccents(b.File.Name))
 	})
+
 	return l, nil
 }

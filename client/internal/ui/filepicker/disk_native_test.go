@@ -15,9 +15,11 @@ func TestDiskBrowserList(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	if err := os.Mkdir(filepath.Join(dir, "Downloads"), 0o700); err != nil {
 		t.Fatal(err)
 	}
+
 	browser := diskBrowser{dir, FileDialogs{}.extensions()}
 	l, err := browser.List(dir)
 	if err != nil ||
@@ -28,6 +30,7 @@ func TestDiskBrowserList(t *testing.T) {
 		l.ParentPath != filepath.Dir(dir) {
 		t.Errorf("%+v %v", l, err)
 	}
+
 	if p := browser.Roots(); len(p) < 2 || p[0].Path != filepath.Join(dir, "Downloads") {
 		t.Errorf("%+v", p)
 	}

@@ -49,6 +49,7 @@ func (fp *Picker) PickFolder(onChosen func([]desk.File)) {
 		})
 		return
 	}
+
 	fp.Chooser.PickFolder(onChosen)
 }
 
@@ -80,6 +81,7 @@ func (fp *Picker) UnpackArchives(files []desk.File, rejected []string, done func
 		done(files, rejected, "")
 		return
 	}
+
 	go func() {
 		var out []desk.File
 		problem := ""
@@ -88,10 +90,12 @@ func (fp *Picker) UnpackArchives(files []desk.File, rejected []string, done func
 				out = append(out, f)
 				continue
 			}
+
 			inside, err := desk.ListZip(f)
 			if err != nil {
 				problem = f.Name + ": " + i18n.ErrorMessage(err)
 			}
+
 			for _, one := range inside {
 				if IsSupportedFileType(one.Name) && !desk.IsZip(one.Name) {
 					out = append(out, one)
@@ -100,6 +104,7 @@ func (fp *Picker) UnpackArchives(files []desk.File, rejected []string, done func
 				}
 			}
 		}
+
 		fp.host.Lifecycle.RunOnMainThread(func() { done(out, rejected, problem) })
 	}()
 }

@@ -39,10 +39,12 @@ func (d FileDialogs) SaveStream(name string, write func(w io.WriteCloser, writte
 		d.saveOnMobile(name, write, done)
 		return
 	}
+
 	request := osfile.Dialog{Kind: osfile.Save, Title: i18n.T("files.save_title"), Name: filepath.Base(name)}
 	if extension := filepath.Ext(name); extension != "" {
 		request.Extensions = []string{extension}
 	}
+
 	d.chooseOne(request, func(path string) {
 		path = withExtension(path, filepath.Ext(name))
 		partial, err := os.Create(filepath.Clean(filepath.Join(filepath.Dir(path), rand.Text()+".part")))
@@ -50,6 +52,7 @@ func (d FileDialogs) SaveStream(name string, write func(w io.WriteCloser, writte
 			done(session.SaveError(err))
 			return
 		}
+
 		write(partial, func(err error) {
 			if err == nil {
 				err = session.SaveError(os.Rename(partial.Name(), path))
@@ -90,6 +93,7 @@ func (d FileDialogs) saveOnMobile(name string, write func(io.WriteCloser, func(e
 			})
 		}
 	}, d.Window)
+
 	save.SetFileName(name)
 	save.Show()
 }
@@ -128,6 +132,7 @@ func (d FileDialogs) Print(name string, pdf []byte, done func(error)) {
 			default:
 				d.Messages.ShowToast(i18n.T("files.print_in_viewer"))
 			}
+
 			done(nil)
 		})
 	}()

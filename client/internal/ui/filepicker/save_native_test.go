@@ -46,12 +46,15 @@ func runOnDesktopWithoutDialogs(t *testing.T, run func(*desktopWithoutDialogs)) 
 	if err := os.Mkdir(filepath.Join(home, "Downloads"), 0o700); err != nil {
 		t.Fatal(err)
 	}
+
 	lastFolder = ""
 	window := uitest.App(theme.Options{}).NewWindow("")
 	defer window.Close()
+
 	window.SetPadded(false)
 	window.SetContent(widget.Column(0))
 	window.Resize(fyne.NewSize(1024, 768))
+
 	synctest.Test(t, func(t *testing.T) {
 		d := &desktopWithoutDialogs{t: t, downloads: filepath.Join(home, "Downloads"), queue: make(chan func(), 16)}
 		d.FileDialogs = FileDialogs{Window: window, Messages: d}
@@ -98,6 +101,7 @@ func TestSaveAndPickWithBuiltinDialog(t *testing.T) {
 		if d.message != i18n.T("files.saved_in", "Tải xuống") || d.action != i18n.T("files.open") {
 			t.Errorf("message %q with action %q", d.message, d.action)
 		}
+
 		d.Save(longName, []byte("cancelled"), done)
 		d.tap(i18n.T("common.cancel"))
 		broken := errors.New("the connection was lost")
@@ -112,6 +116,7 @@ func TestSaveAndPickWithBuiltinDialog(t *testing.T) {
 		if len(results) != 2 || results[0] != nil || !errors.Is(results[1], broken) || d.message != "" {
 			t.Errorf("results %v, message %q", results, d.message)
 		}
+
 		var picked []desk.File
 		d.Pick(true, func(files []desk.File) { picked = files })
 		d.tap(longName)
@@ -127,6 +132,7 @@ func TestWithExtension(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "taken.pdf"), nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	for name, want := range map[string]string{"1. Báo cáo": "1. Báo cáo.pdf", "a.PDF": "a.PDF", "taken": "taken"} {
 		if got := withExtension(filepath.Join(dir, name), ".pdf"); got != filepath.Join(dir, want) {
 			t.Errorf("%s: got %s, want %s", name, got, want)

@@ -43,9 +43,11 @@ func (s *Shell) StatusBanners(status agenda.Status) []fyne.CanvasObject {
 		out = append(out, s.buildSessionEndedBanner(status.EndErrorCode))
 		out = append(out, UpdateBanners(status.UpdateURL)...)
 	}
+
 	if status.CacheFailing {
 		out = append(out, widget.NewBanner(widget.BannerError, i18n.T("state.unkept"), "", nil))
 	}
+
 	return out
 }
 
@@ -75,9 +77,11 @@ func (s *Shell) buildSessionEndedBanner(reason string) fyne.CanvasObject {
 	if reason != session.CodeKeyChanged {
 		return widget.NewBanner(widget.BannerError, i18n.Refusal(reason), i18n.T("signin.title"), s.services.Device.SignOut)
 	}
+
 	leave := s.LeaveRoomAction()
 	if leave == nil {
 		return widget.NewBanner(widget.BannerError, i18n.Refusal(reason), "", nil)
 	}
+
 	return widget.NewBanner(widget.BannerError, i18n.Refusal(reason), i18n.T("join.other_room"), leave)
 }

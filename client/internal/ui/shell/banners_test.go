@@ -18,23 +18,28 @@ func TestUnencryptedWarningOnEveryScreen(t *testing.T) {
 	asked := 0
 	o.Unencrypted = true
 	o.ToggleFullScreen = func() { asked++ }
+
 	s := screentest.New(t, screentest.SignedInFake(), o, screentest.PhoneSize)
 	if !s.ShowsText("Kết nối không mã hóa") {
 		t.Error("the first screen has no warning")
 	}
+
 	s.OpenSettings()
 	if !s.ShowsText("Kết nối không mã hóa") {
 		t.Error("the settings have no warning")
 	}
+
 	s.AssertScreenshot("settings-in-clear-phone")
 	s.Tap("Bật hoặc tắt toàn màn hình")
 	if asked != 1 {
 		t.Errorf("full screen was toggled %d times, want 1", asked)
 	}
+
 	i18n.SetLanguage(i18n.English)
 	if !s.ShowsText("Connection not encrypted") {
 		t.Error("the warning is not translated to English")
 	}
+
 	plain := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.PhoneSize)
 	if plain.ShowsText("Kết nối không mã hóa") {
 		t.Error("an encrypted connection shows the warning")
@@ -46,10 +51,12 @@ func TestUnencryptedWarningOnEveryScreen(t *testing.T) {
 func TestChangedServerKeyOffersNoSignIn(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.MeetingsView.Status = agenda.Status{ConnState: session.ConnEnded, EndErrorCode: session.CodeKeyChanged}
+
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	if s.ShowsText(i18n.T("signin.title")) {
 		t.Fatal("a sign-in is offered")
 	}
+
 	s.Tap(i18n.T("join.other_room"))
 	s.ExpectCommands("leave room")
 	f.CurrentSignInStage = device.StageRoomList

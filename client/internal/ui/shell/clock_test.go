@@ -38,6 +38,7 @@ func withClocks(t *testing.T, do func(s *screentest.Harness, v *timedView, wait 
 		frozen := clock.Now
 		clock.Now = time.Now
 		defer func() { clock.Now = frozen }()
+
 		f := screentest.SignedInFake()
 		f.MeetingsView.Running = nil
 		f.MeetingsView.Upcoming = nil // their covers would load in the background
@@ -45,12 +46,14 @@ func withClocks(t *testing.T, do func(s *screentest.Harness, v *timedView, wait 
 		v := &timedView{label: widget.NewText("", widget.StyleBody)}
 		s.StartClocks()
 		s.Push(v)
+
 		wait := func(d time.Duration) int {
 			v.updates = 0
 			for end := time.Now().Add(d); s.RunOneQueuedFunc(time.Until(end)); {
 			}
 			return v.updates
 		}
+
 		wait(time.Millisecond)
 		do(s, v, wait)
 	})
@@ -69,6 +72,7 @@ func TestTimerRedrawsOnlyItsLabel(t *testing.T) {
 		if n := wait(time.Minute); n != 1 || v.label.Text() != "10:31" {
 			t.Errorf("%d updates until %s, want one for the wider label", n, v.label.Text())
 		}
+
 		s.Pop()
 		wait(time.Minute)
 		if v.label.Text() != "10:31" {
@@ -87,6 +91,7 @@ func TestPollUpdatesTheScreenWhenItIsDue(t *testing.T) {
 				polls++
 			}
 		}
+
 		s.Update()
 		wait(4 * time.Second)
 		s.Update()

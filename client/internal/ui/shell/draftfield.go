@@ -37,8 +37,10 @@ func (c *TextFieldWithDraft) SubmitText(maxRunes int, submit func(text string) e
 	} else if err := submit(text); err != nil {
 		why = i18n.ErrorMessage(err)
 	}
+
 	if why != "" {
 		c.Field.SetError(why)
 	}
+
 	return why == ""
 }

@@ -27,6 +27,7 @@ func (s *Shell) ShowForm(f FormDialog) {
 	scroll := widget.NewScroll(widget.WithPadding(4, 4, column))
 	dialog := widget.NewDialog(scroll, 600)
 	dialog.OnTappedOutside = func() {} // such a tap is meant to close the keyboard
+
 	submit := func() {
 		if f.Submit() {
 			dialog.Hide()
@@ -34,6 +35,7 @@ func (s *Shell) ShowForm(f FormDialog) {
 			dialog.Refresh() // an error text changes the layout
 		}
 	}
+
 	for _, o := range slices.Backward(f.Objects) {
 		if field, ok := o.(*input.TextField); ok {
 			field.OnSubmitted = func(string) { submit() }
@@ -44,6 +46,7 @@ func (s *Shell) ShowForm(f FormDialog) {
 			}
 		}
 	}
+
 	column.Objects = append(column.Objects, f.Objects...)
 	dialog.WithFooter(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, dialog.Hide),
 		widget.NewButton(f.SubmitLabel, widget.ButtonFilled, submit))

@@ -46,6 +46,7 @@ func (s *Shell) bindKeyboardHandlers() {
 			s.TopView().TypedKey(e)
 		}
 	})
+
 	c.SetOnTypedRune(func(r rune) {
 		switch {
 		case !s.acceptsKeyboardInput():
@@ -55,23 +56,27 @@ func (s *Shell) bindKeyboardHandlers() {
 			s.TopView().TypedRune(r)
 		}
 	})
+
 	const control = fyne.KeyModifierShortcutDefault
 	bindShortcut(s, &fyne.ShortcutUndo{}, UndoRedoHandler.Undo)
 	bindShortcut(s, &fyne.ShortcutRedo{}, UndoRedoHandler.Redo)
 	bindShortcut(s, &desktop.CustomShortcut{KeyName: fyne.KeyZ, Modifier: control | fyne.KeyModifierShift}, UndoRedoHandler.Redo)
 	bindShortcut(s, &fyne.ShortcutCopy{}, CopyShortcutHandler.CopySelection)
 	bindShortcut(s, &desktop.CustomShortcut{KeyName: fyne.KeyF, Modifier: control}, SearchShortcutHandler.StartSearch)
+
 	c.AddShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyK, Modifier: control}, func(fyne.Shortcut) {
 		if s.acceptsKeyboardInput() && s.signInStage == device.StageSignedIn && !s.Options.ShowProjectorView &&
 			!s.services.Agenda.CurrentUser().IsProjector {
 			s.OpenPlace(PlaceSearch)
 		}
 	})
+
 	bindShortcut(
 		s,
 		&desktop.CustomShortcut{KeyName: fyne.KeyRight, Modifier: fyne.KeyModifierAlt},
 		func(v HistoryNavigator) { v.GoBackOrForward(true) },
 	)
+
 	c.AddShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyLeft, Modifier: fyne.KeyModifierAlt}, func(fyne.Shortcut) {
 		if v, ok := s.keyReceiver().(HistoryNavigator); ok && s.acceptsKeyboardInput() && v.GoBackOrForward(false) {
 			return

@@ -37,6 +37,7 @@ func (s *Shell) NewRegister(title string, open func(id string)) *table.Register 
 	if s.Options.SaveFile == nil {
 		return r
 	}
+
 	save := func() { s.Host.Save(title+".csv", r.CSV(), s.Host.Lifecycle.MainThreadCallback(s.ShowCommandResult)) }
 	export := widget.NewButton(i18n.T("table.export"), widget.ButtonTinted, save).WithIcon(icons.Download)
 	r.Table.Menu = func(ids []string) (items []widget.MenuItem) {
@@ -46,6 +47,7 @@ func (s *Shell) NewRegister(title string, open func(id string)) *table.Register 
 		return append(items, widget.MenuItem{Icon: icons.Copy, Label: i18n.T("table.copy"), Run: func() { input.CopyText(r.Text(ids)) }},
 			widget.MenuItem{Icon: icons.Download, Label: export.Label(), Run: save})
 	}
+
 	r.Table.OnSelectionChanged = func() {
 		if n := len(r.Table.Selection()); n > 0 {
 			export.SetLabel(i18n.T("table.export_selected", i18n.FormatNumber(n)))
@@ -54,6 +56,7 @@ func (s *Shell) NewRegister(title string, open func(id string)) *table.Register 
 		}
 		r.SetActions(export)
 	}
+
 	r.SetActions(export)
 	return r
 }
@@ -114,6 +117,7 @@ func (s *Shell) refreshCoveredView() {
 		s.coveredModel = nil
 		return
 	}
+
 	if m := v.Model(); s.NeedsFullRedraw() || !reflect.DeepEqual(m, s.coveredModel) {
 		s.coveredModel = m
 		all := s.viewStack
@@ -133,11 +137,13 @@ func (s *Shell) ActionPage(h widget.PageHeader, body fyne.CanvasObject) fyne.Can
 			free -= b.NaturalWidth()
 		}
 	}
+
 	var footer fyne.CanvasObject
 	if panelUseOf(s.TopView()) == pane.BaseInPanel || s.IsCompact() || free < 0 {
 		footer = pane.ButtonFooter(h.Actions...)
 		h.Actions = nil
 	}
+
 	return widget.NewTopMiddleBottomLayout(s.Header(h), body, footer)
 }
 

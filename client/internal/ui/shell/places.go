@@ -67,8 +67,10 @@ func (s *Shell) OpenPlace(id PlaceID) bool {
 	if at < 0 {
 		return false
 	}
+
 	s.Window.Canvas().Unfocus() // not afterwards: a place may focus its field
 	defer s.Redraw()
+
 	for stack := s.Host.Stack; stack.Len() > 1; {
 		before := stack.Len()
 		if !stack.HandleEscape() {
@@ -78,11 +80,13 @@ func (s *Shell) OpenPlace(id PlaceID) bool {
 			return false
 		}
 	}
+
 	s.openedPlace = id
 	render.CallIfSet(places[at].Open)
 	if len(s.viewStack) == 1 {
 		s.openedPlace = ""
 	}
+
 	return true
 }
 
@@ -99,11 +103,13 @@ func (s *Shell) FindSections(user agenda.MeetingsView, phrase string) (out []Sec
 	if s.Options.Consoles.AdministrationSections == nil {
 		return nil
 	}
+
 	for _, found := range s.Options.Consoles.AdministrationSections(user) {
 		if isNamed(found.LabelKey, phrase) && !slices.ContainsFunc(out, func(other Section) bool { return other.ID == found.ID }) {
 			out = append(out, found)
 		}
 	}
+
 	return out
 }
 
@@ -156,12 +162,15 @@ func (s *Shell) navigationModel() *pane.NavigationModel {
 	if !s.showsNavigation() {
 		return nil
 	}
+
 	m := &pane.NavigationModel{Form: s.frame.form, Size: s.frame.box.Size()}
 	name := s.services.Agenda.CurrentUser().Name
 	m.Office, m.Emblem = s.services.Chair.Office()
+
 	if m.Form == pane.NavigationRail {
 		name = name[strings.LastIndexByte(name, ' ')+1:] // the given name, by which people are addressed
 	}
+
 	m.Account = pane.NavigationEntry{Icon: icons.CircleUser, Label: cmp.Or(name, i18n.T("common.settings"))}
 	m.Help = pane.NavigationEntry{ID: helpEntryID, Icon: icons.Info, Label: i18n.T("help.title")}
 	for _, p := range s.router.Places() {
@@ -184,6 +193,7 @@ func (s *Shell) navigationModel() *pane.NavigationModel {
 			m.Entries = append([]pane.NavigationEntry{e}, m.Entries...)
 		}
 	}
+
 	return m
 }
 
@@ -193,16 +203,19 @@ func (s *Shell) refreshNavigation() {
 		f.form = form
 		s.lastDrawnModel = nil
 	}
+
 	_, fillsWindow := s.TopView().(interface{ fillsWindow() })
 	if f.size.Width != f.drawnWidth && !fillsWindow { // otherwise the next update would rearrange the page
 		f.drawnWidth = f.size.Width
 		s.lastDrawnModel = nil
 	}
+
 	m := s.navigationModel()
 	changed := f.navigation.RebuildIfChanged([]any{m, s.appliedTheme}, func() fyne.CanvasObject {
 		if m == nil {
 			return nil
 		}
+
 		return pane.NewNavigation(*m, s.Window.Canvas(), func(id string) {
 			switch id {
 			case "":
@@ -251,6 +264,7 @@ func (f *frame) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 		render.Place(pages, t, 0, size.Width-t, size.Height)
 		render.Place(bar, 0, 0, t, size.Height)
 	}
+
 	if size != f.size {
 		f.size = size
 		f.onResized()

@@ -43,6 +43,7 @@ func (s *Shell) ApplyTheme(scale float32) {
 	if s.IsClosed() {
 		return // Fyne has already released the window at shutdown
 	}
+
 	o := theme.Options{
 		Mode:         s.prefs.Mode,
 		Scale:        s.prefs.Scale,
@@ -50,14 +51,17 @@ func (s *Shell) ApplyTheme(scale float32) {
 		ReduceMotion: s.prefs.Still,
 		HighContrast: s.prefs.Contrast,
 	}
+
 	o.Mouse = s.prefs.Mouse && scale == 0
 	if scale > 0 {
 		o.Scale = scale
 		o.ForProjector = true
 	}
+
 	if s.appliedTheme == o {
 		return
 	}
+
 	s.appliedTheme = o
 	theme.Apply(fyne.CurrentApp(), o)
 	s.lastDrawnModel = nil

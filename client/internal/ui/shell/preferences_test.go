@@ -22,10 +22,12 @@ func TestLeftHandedModeMirrorsLayout(t *testing.T) {
 		shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, SavePreferences: func(p shell.Preferences) { saved = p }},
 		screentest.TabletSize,
 	)
+
 	main := canvas.NewRectangle(nil)
 	side := canvas.NewRectangle(nil)
 	pair := pane.WithSidebar(main, side, 300)
 	row := pane.ToolbarRowForDominantHand(main, side)
+
 	place := func() (columns, turns float32) {
 		pair.Resize(fyne.NewSize(1000, 500))
 		pair.Refresh()
@@ -37,6 +39,7 @@ func TestLeftHandedModeMirrorsLayout(t *testing.T) {
 	if c, turn := place(); c <= 0 || turn <= 0 {
 		t.Fatalf("right hand: column %v, buttons %v", c, turn)
 	}
+
 	p := s.Preferences()
 	p.LeftHand, p.Still = true, true
 	s.SetPreferences(p)
@@ -46,6 +49,7 @@ func TestLeftHandedModeMirrorsLayout(t *testing.T) {
 	if !theme.ReduceMotion() || !saved.LeftHand || !saved.Still {
 		t.Errorf("reduce motion = %t, saved preferences %+v", theme.ReduceMotion(), saved)
 	}
+
 	p.LeftHand = false
 	s.SetPreferences(p)
 	if c, turn := place(); c <= 0 || turn <= 0 {

@@ -15,6 +15,7 @@ func AddPrompt[T comparable](s *Shell, current func() T, panel func(value T, pos
 	part := pane.NewComponent()
 	part.Object().Hide() // or its gap would take room at the end of the first screen
 	s.promptColumn.Add(part.Object())
+
 	s.prompts = append(s.prompts, func() {
 		now := zero
 		if s.CanShowPrompts() {
@@ -22,9 +23,11 @@ func AddPrompt[T comparable](s *Shell, current func() T, panel func(value T, pos
 		} else if s.signInStage != device.StageSignedIn && s.signInStage != device.StageLocked {
 			postponed = zero // the next person on a shared device has not seen it
 		}
+
 		if now == postponed {
 			now = zero
 		}
+
 		changed := part.RebuildIfChanged(now, func() fyne.CanvasObject {
 			if now == zero {
 				return nil

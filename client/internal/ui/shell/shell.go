@@ -98,6 +98,7 @@ func New(services Services, window fyne.Window, options Options) *Shell {
 		prefs:       options.Preferences,
 		screenHosts: map[int]*pane.Host{},
 	}
+
 	s.Host = pane.NewHost(services.Device, services.Drafts, s.Update)
 	s.Host.Save = func(name string, data []byte, done func(error)) { s.Options.SaveFile(window, name, data, done) }
 	s.Host.Stack = pane.NewStack(widget.Column(0))
@@ -114,6 +115,7 @@ func New(services Services, window fyne.Window, options Options) *Shell {
 	i18n.SetLanguage(s.prefs.Language)
 	s.ApplyTheme(0)
 	s.translateFyneStrings()
+
 	return s
 }
 
@@ -122,9 +124,11 @@ func (s *Shell) Start(router Router, ballot BallotOverlay) {
 	s.router = router
 	s.ballotOverlay = ballot
 	s.Window.SetPadded(false)
+
 	if ballot != nil {
 		s.layers.Add(ballot.Object())
 	}
+
 	s.Window.SetContent(s.withUnencryptedWarning(s.toast.Object()))
 	s.unsubscribeLanguage = i18n.OnLanguageChange(func() {
 		s.translateFyneStrings()
@@ -132,6 +136,7 @@ func (s *Shell) Start(router Router, ballot BallotOverlay) {
 		s.updatePrompts()
 		s.Redraw()
 	})
+
 	s.bindKeyboardHandlers()
 	s.Update()
 }
@@ -142,12 +147,15 @@ func (s *Shell) Close() {
 	render.CallIfSet(s.stopClock)
 	s.Host.Close()
 	s.unsubscribeLanguage()
+
 	if s.toastTimer != nil {
 		s.toastTimer.Stop()
 	}
+
 	for _, v := range s.viewStack { // without drawing, because the window may be gone
 		v.Close()
 	}
+
 	s.viewStack = nil
 }
 
@@ -169,12 +177,14 @@ func (s *Shell) Update() {
 	if s.IsClosed() {
 		return
 	}
+
 	clock.Reset()
 	if stage := s.services.Device.Stage(); stage != s.signInStage || len(s.viewStack) == 0 {
 		s.signInStage = stage
 		s.awaitedConfirmation = nil
 		s.resetStack()
 	}
+
 	s.confirmIfAnswered() // first, so that the toast of a refusal replaces it
 	if s.signInStage == device.StageSignedIn {
 		if s.router.LockIfIdle() {
@@ -182,9 +192,11 @@ func (s *Shell) Update() {
 		}
 		s.router.BeforeDraw()
 	}
+
 	s.Refresh()
 	s.refreshBallot()
 	s.updatePrompts()
+
 	if s.signInStage == device.StageSignedIn {
 		s.router.AfterDraw()
 	}

@@ -31,16 +31,20 @@ func TestScheduledUpdatesAreMergedIntoOne(t *testing.T) {
 	f.MeetingsView.Upcoming = nil // their covers would load in the background
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.RunQueuedWork()
+
 	for range 100 {
 		s.ScheduleUpdate()
 	}
+
 	n := 0
 	for s.RunOneQueuedFunc(0) {
 		n++
 	}
+
 	if n != 1 {
 		t.Errorf("100 changes at once updated the screens %d times", n)
 	}
+
 	s.ScheduleUpdate()
 	if !s.RunOneQueuedFunc(0) {
 		t.Error("a later change is not shown")
@@ -59,12 +63,14 @@ func TestUpdatesAndRepliesWaitForEndOfPress(t *testing.T) {
 			v.onModel = func() { order = append(order, "update") }
 			s.ScheduleUpdate()
 			s.Host.Lifecycle.RunOnMainThread(func() { order = append(order, "reply") })
+
 			for range 3 {
 				s.RunOneQueuedFunc(time.Minute)
 				if len(order) > 0 {
 					t.Fatalf("%s during the press", order)
 				}
 			}
+
 			for press.Start = later; !slices.Equal(slices.Compact(slices.Clone(order)), []string{"update", "reply"}); {
 				if !s.RunOneQueuedFunc(time.Minute) {
 					t.Fatalf("after the press: %s", order)

@@ -54,10 +54,12 @@ func (s *Shell) ShowSent(status agenda.Status, translationKey string, args ...an
 		showUnsent()
 		return
 	}
+
 	text := i18n.T(translationKey, args...)
 	s.HideToast()
 	s.awaitedConfirmation = &text
 	s.confirmIfAnswered()
+
 	if s.awaitedConfirmation != nil {
 		time.AfterFunc(answerTimeout, func() {
 			mainthread.Do(func() {
@@ -81,15 +83,18 @@ func (s *Shell) showToast(kind widget.BannerKind, text, actionLabel string, acti
 	if (kind == widget.BannerSuccess || action != nil) && s.signInStage == device.StageLocked {
 		return // a download that ends after the lock must not offer its file
 	}
+
 	banner := widget.NewBanner(kind, text, actionLabel, action)
 	s.HideToast()
 	s.toast.Show(banner)
 	s.toastText = text
 	duration := toastDuration
+
 	s.toastHasAction = action != nil
 	if s.toastHasAction {
 		duration = toastWithActionDuration
 	}
+
 	s.toastTimer = time.AfterFunc(duration, func() {
 		mainthread.Do(func() {
 			switch {

@@ -26,12 +26,14 @@ func TestToastActionRunsInAnyWindow(t *testing.T) {
 		if now := s.LastDrawnObject().Size(); now != before {
 			t.Errorf("the screen changed from %v to %v", before, now)
 		}
+
 		if short := screentest.FindAll[*widget.ShortMessage](s); len(short) > 0 {
 			short[0].Tapped(nil)
 			s.TapDialogButton("Mở tệp")
 		} else {
 			s.Tap("Mở tệp")
 		}
+
 		if !opened || s.ShowsText("Đã lưu.") {
 			t.Errorf("%v: the action must run and close the toast", size)
 		}
@@ -49,6 +51,7 @@ func TestLockAndSignOutRemoveToastAndMenu(t *testing.T) {
 		if s.ShowsText("nhan-su.pdf") || s.Window.Canvas().Overlays().Top() != nil {
 			t.Errorf("%s: the toast or the menu stays", stage)
 		}
+
 		s.ShowSuccess("nhan-su.pdf")
 		if stage == device.StageLocked && s.ShowsText("nhan-su.pdf") {
 			t.Error("the lock screen shows a late result")
@@ -66,15 +69,19 @@ func TestCommandIsConfirmedOnlyAfterTheServersAnswer(t *testing.T) {
 			if s.ShowsText(i18n.T("question.thanks")) {
 				t.Error("confirmed before the answer")
 			}
+
 			if isAnswered {
 				f.MeetingsView.Status.PendingCommands = 0
 				s.Update()
 			}
+
 			for end := time.Now().Add(3 * time.Second); s.RunOneQueuedFunc(time.Until(end)); {
 			}
+
 			if s.ShowsText(i18n.T("question.thanks")) != isAnswered || s.ShowsText(i18n.T("state.will_send")) == isAnswered {
 				t.Errorf("wrong message; answered: %v", isAnswered)
 			}
+
 			f.MeetingsView.Status.PendingCommands = 0
 			s.Update()
 			if !s.ShowsText(i18n.T("question.thanks")) {

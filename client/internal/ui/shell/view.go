@@ -82,9 +82,11 @@ func (s *Shell) resetStack() {
 	s.HideToast() // it may name a task, or open a saved file
 	s.closeAllViews()
 	s.lastDrawnModel = nil
+
 	if s.ballotOverlay != nil {
 		s.ballotOverlay.Close()
 	}
+
 	s.openScreen(s.router.FirstView(s.signInStage))
 	s.Window.Canvas().Unfocus()
 }
@@ -102,6 +104,7 @@ func (s *Shell) title() string {
 	if s.signInStage != device.StageRoomList {
 		parts = append(parts, s.RoomName())
 	}
+
 	parts = append(parts, i18n.T("app.title"))
 	return strings.Join(slices.DeleteFunc(parts, func(p string) bool { return p == "" }), " - ")
 }
@@ -130,13 +133,16 @@ func (s *Shell) closeScreen() View {
 	gone := s.TopView()
 	last := len(s.viewStack) - 1
 	s.viewStack = s.viewStack[:last]
+
 	if last < 2 {
 		s.openedPlace = ""
 	}
+
 	if host := s.screenHosts[last]; host != nil {
 		delete(s.screenHosts, last)
 		host.Close()
 	}
+
 	s.Host.Stack.CloseScreen()
 	return gone
 }
@@ -189,13 +195,16 @@ func (s *Shell) Refresh() {
 	if len(s.viewStack) == 0 {
 		return
 	}
+
 	s.refreshNavigation()
 	s.refreshFooter()
 	s.refreshCoveredView()
 	s.refreshView()
+
 	if _, isConsole := s.TopView().(*ConsoleView); !isConsole {
 		s.Host.Stack.Refresh()
 	}
+
 	s.placeMessages()
 }
 
@@ -204,11 +213,13 @@ func (s *Shell) refreshView() {
 	if s.lastDrawnModel != nil && reflect.DeepEqual(m, s.lastDrawnModel) {
 		return
 	}
+
 	isOnScreen := s.lastDrawnModel != nil
 	s.lastDrawnModel = m
 	if u, ok := s.TopView().(InPlaceUpdater); ok && isOnScreen && u.UpdateInPlace() {
 		return
 	}
+
 	s.Host.Stack.SetBase(s.TopView().Draw)
 	s.Window.SetTitle(s.title())
 }

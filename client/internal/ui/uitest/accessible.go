@@ -39,6 +39,7 @@ func AssertAccessible(t *testing.T, c fyne.Canvas) {
 			t.Errorf("a %s is named %q in %q", n.Role, n.Name, r.Lines())
 		}
 	}
+
 	for _, w := range unmirroredControls(root, mirrored) {
 		t.Errorf("a screen reader cannot reach %s", describeControl(w))
 	}
@@ -49,6 +50,7 @@ func unmirroredControls(o fyne.CanvasObject, mirrored map[fyne.CanvasObject]bool
 	if !a11y.IsReachable(o) {
 		return nil
 	}
+
 	var children []fyne.CanvasObject
 	switch o := o.(type) {
 	case *fyne.Container:
@@ -61,9 +63,11 @@ func unmirroredControls(o fyne.CanvasObject, mirrored map[fyne.CanvasObject]bool
 			children = test.WidgetRenderer(o).Objects()
 		}
 	}
+
 	for _, child := range children {
 		out = append(out, unmirroredControls(child, mirrored)...)
 	}
+
 	return out
 }
 

@@ -37,15 +37,18 @@ func LayoutProblems(c fyne.Canvas) []string {
 	if top := c.Overlays().Top(); top != nil {
 		root = top
 	}
+
 	l := &layoutChecker{window: rect{bottomRight: fyne.NewPos(c.Size().Width, c.Size().Height)}}
 	if m := root.MinSize(); m.Width > c.Size().Width+0.5 {
 		l.report("the screen asks for a width of %.0f", m.Width)
 	}
+
 	l.walk(root, fyne.Position{}, ancestorLayoutContext{clip: l.window})
 	l.checkOverlaps()
 	if len(l.filledButtons) > 1 {
 		l.report("more than one filled button: %q", l.filledButtons)
 	}
+
 	return l.problems
 }
 
@@ -106,9 +109,11 @@ func (l *layoutChecker) walk(o fyne.CanvasObject, pos fyne.Position, parent ance
 	if !a11y.IsReachable(o) {
 		return
 	}
+
 	pos = pos.Add(o.Position())
 	box := rectOf(pos, o.Size())
 	l.paintOrder++
+
 	switch o := o.(type) {
 	case *canvas.Text:
 		l.checkText(o, box, parent)
@@ -138,6 +143,7 @@ func (l *layoutChecker) checkWidget(o fyne.Widget, pos fyne.Position, box rect, 
 		l.messages = append(l.messages, box)
 		return
 	}
+
 	switch o := o.(type) {
 	case *pageview.PageView: // a page can be panned, and covers what is below it
 		l.opaqueBackgrounds = append(l.opaqueBackgrounds, paintedItem{bounds: box.intersect(parent.clip), paintOrder: l.paintOrder})
@@ -163,14 +169,17 @@ func (l *layoutChecker) checkWidget(o fyne.Widget, pos fyne.Position, box rect, 
 			parent.isInsideTextEntry = true
 		}
 	}
+
 	var pressed *paintedItem
 	if _, ok := o.(fyne.Tappable); ok && !l.isExemptFromChecks(o) && !parent.isInsideTextEntry {
 		pressed = l.checkControl(o, box, parent)
 		parent.button = pressed
 	}
+
 	for _, child := range test.WidgetRenderer(o).Objects() {
 		l.walk(child, pos, parent)
 	}
+
 	if pressed != nil && !pressed.bounds.intersect(parent.clip).empty() {
 		seen := *pressed
 		seen.bounds = seen.bounds.intersect(parent.clip)
@@ -194,6 +203,7 @@ func (l *layoutChecker) checkScroll(s *container.Scroll, box rect, parent *ances
 	if s.Content == nil {
 		return
 	}
+
 	hidden := s.Content.MinSize().Height > box.bottomRight.Y-box.topLeft.Y+0.5
 	seen := box.intersect(l.window)
 	if !parent.scrollsY &&
@@ -202,9 +212,11 @@ func (l *layoutChecker) checkScroll(s *container.Scroll, box rect, parent *ances
 		seen.bottomRight.Y-seen.topLeft.Y < minViewportHeight {
 		l.report("a scrolled column of %.0f has %.0f to be seen in", s.Content.MinSize().Height, seen.bottomRight.Y-seen.topLeft.Y)
 	}
+
 	if !parent.scrollsY && box.bottomRight.Y > l.window.bottomRight.Y+0.5 && hidden {
 		l.report("a scrolled column ends at %.0f, below the window's %.0f", box.bottomRight.Y, l.window.bottomRight.Y)
 	}
+
 	parent.clip = parent.clip.intersect(box)
 	parent.scrollsX = parent.scrollsX || s.Direction == container.ScrollHorizontalOnly || s.Direction == container.ScrollBoth
 	parent.scrollsY = parent.scrollsY || s.Direction != container.ScrollHorizontalOnly
@@ -214,8 +226,10 @@ func (l *layoutChecker) checkText(t *canvas.Text, box rect, parent ancestorLayou
 	if strings.TrimSpace(t.Text) == "" || parent.isInsideTextEntry {
 		return
 	}
+
 	wide := t.MinSize().Width
 	what := fmt.Sprintf("%q", t.Text)
+
 	ink := box
 	switch spare := box.bottomRight.X - box.topLeft.X - wide; t.Alignment {
 	case fyne.TextAlignCenter:
@@ -226,9 +240,11 @@ func (l *layoutChecker) checkText(t *canvas.Text, box rect, parent ancestorLayou
 	default:
 		ink.bottomRight.X = box.bottomRight.X - spare
 	}
+
 	if box.bottomRight.X-box.topLeft.X+1 < wide {
 		l.report("%s needs %.0f and has %.0f", what, wide, box.bottomRight.X-box.topLeft.X)
 	}
+
 	// A line's box has empty space above and below the glyphs.
 	rim := (box.bottomRight.Y - box.topLeft.Y) * 0.2
 	letters := rect{topLeft: ink.topLeft.AddXY(0, rim), bottomRight: ink.bottomRight.AddXY(0, -rim)}
@@ -240,6 +256,7 @@ func (l *layoutChecker) checkText(t *canvas.Text, box rect, parent ancestorLayou
 	case !parent.scrollsY && (letters.topLeft.Y < -0.5 || letters.bottomRight.Y > l.window.bottomRight.Y+0.5):
 		l.report("%s at %v is out of the window's height %.0f", what, letters, l.window.bottomRight.Y)
 	}
+
 	if seen := letters.intersect(parent.clip); !seen.empty() {
 		l.texts = append(l.texts, paintedItem{name: what, bounds: seen, paintOrder: l.paintOrder})
 	}
@@ -258,6 +275,7 @@ func (l *layoutChecker) checkControl(o fyne.Widget, box rect, parent ancestorLay
 	case !parent.scrollsY && (box.topLeft.Y < -0.5 || box.bottomRight.Y > l.window.bottomRight.Y+0.5):
 		l.report("%s at %v is out of the window's height %.0f", p.name, box, l.window.bottomRight.Y)
 	}
+
 	return p
 }
 
@@ -279,11 +297,13 @@ func describeControl(o fyne.Widget) string {
 			}
 		}
 	}
+
 	collect(o)
 	text := []rune(strings.Join(all, " "))
 	if len(text) > 60 {
 		text = append(text[:60], '…')
 	}
+
 	return fmt.Sprintf("%s %q", strings.TrimPrefix(fmt.Sprintf("%T", o), "*"), string(text))
 }
 
@@ -294,6 +314,7 @@ func (l *layoutChecker) checkOverlaps() {
 			l.report("%s lies over %s at %v", b.name, a.name, both)
 		}
 	})
+
 	forEachOverlap(l.controls, 4, func(a, b paintedItem, both rect) {
 		if strings.HasPrefix(a.name, "table.rowView") && strings.HasPrefix(b.name, "table.rowView") {
 			return // rows scroll under their table's header

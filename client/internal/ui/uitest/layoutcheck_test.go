@@ -31,6 +31,7 @@ func TestLayoutProblems(t *testing.T) {
 		r.SetMinSize(fyne.NewSize(100, 900))
 		return container.NewVScroll(container.NewVBox(r, words("Kết luận")))
 	}
+
 	for _, c := range []struct {
 		what    string
 		objects []fyne.CanvasObject
@@ -81,6 +82,7 @@ func TestLayoutProblems(t *testing.T) {
 			w := test.NewTempWindow(t, container.NewWithoutLayout(c.objects...))
 			w.SetPadded(false)
 			w.Resize(fyne.NewSize(300, 400))
+
 			found := uitest.LayoutProblems(w.Canvas())
 			if c.want == "" {
 				if len(found) > 0 {
@@ -88,6 +90,7 @@ func TestLayoutProblems(t *testing.T) {
 				}
 				return
 			}
+
 			if !slices.ContainsFunc(found, func(s string) bool { return strings.HasPrefix(s, c.want) }) {
 				t.Errorf("found %q, want %q", found, c.want)
 			}

@@ -37,12 +37,14 @@ func MessageProblems(c fyne.Canvas, show func()) (problems []string) {
 	before := inspectContent(c, true)
 	withNotices := inspectContent(c, false)
 	show()
+
 	after := inspectContent(c, true)
 	for _, control := range before.controls {
 		if !slices.ContainsFunc(after.controls, func(now paintedItem) bool { return now.bounds == control.bounds }) {
 			problems = append(problems, fmt.Sprintf("the message moves %s at %v", control.name, control.bounds))
 		}
 	}
+
 	for _, control := range withNotices.controls {
 		if slices.ContainsFunc(before.messages, func(m rect) bool {
 			return m.contains(control.bounds, 0.5) && slices.Contains(after.messages, m)
@@ -50,6 +52,7 @@ func MessageProblems(c fyne.Canvas, show func()) (problems []string) {
 			after.controls = append(after.controls, control) // a button of a notice that is still shown
 		}
 	}
+
 	for _, message := range after.messages {
 		if slices.Contains(before.messages, message) {
 			continue
@@ -57,6 +60,7 @@ func MessageProblems(c fyne.Canvas, show func()) (problems []string) {
 		if !after.window.contains(message, 0.5) {
 			problems = append(problems, fmt.Sprintf("the message at %v is not on the screen", message))
 		}
+
 		for _, control := range after.controls {
 			// A clamped title only shows itself whole, and a layer over a document is as large as the document.
 			isTitle := strings.HasPrefix(control.name, "widget.titleButton") || strings.HasPrefix(control.name, "widget.BarTitle")
@@ -66,5 +70,6 @@ func MessageProblems(c fyne.Canvas, show func()) (problems []string) {
 			}
 		}
 	}
+
 	return problems
 }

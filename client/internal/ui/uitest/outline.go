@@ -30,12 +30,14 @@ func outline(c fyne.Canvas, positions bool) string {
 		fmt.Fprintf(&w.Builder, "window %.0fx%.0f %s\n",
 			c.Size().Width, c.Size().Height, hexColor(theme.Color(fynetheme.ColorNameBackground)))
 	}
+
 	top := snapshotAncestorContext{clip: rectOf(fyne.Position{}, c.Size())}
 	w.walk(c.Content(), top)
 	for _, o := range c.Overlays().List() {
 		w.WriteString("overlay\n")
 		w.walk(o, snapshotAncestorContext{clip: top.clip, depth: 1})
 	}
+
 	return w.String()
 }
 
@@ -57,6 +59,7 @@ func (w *textSnapshotWriter) walk(o fyne.CanvasObject, parent snapshotAncestorCo
 	if !a11y.IsReachable(o) {
 		return
 	}
+
 	parent.origin = parent.origin.Add(o.Position())
 	seen := parent.clip.clipTo(parent.origin, o.Size())
 	var label, style string
@@ -85,16 +88,19 @@ func (w *textSnapshotWriter) walk(o fyne.CanvasObject, parent snapshotAncestorCo
 			label, style = describeShape(o)
 		}
 	}
+
 	if line := w.format(o, parent.origin, label, style); line != "" && !seen.empty() {
 		w.WriteString(strings.Repeat("  ", parent.depth) + strings.TrimSpace(line) + "\n")
 		parent.depth++
 	}
+
 	switch o.(type) {
 	case *container.Scroll, *widget.Scroll, *container.Clip:
 		parent.clip = seen
 	case *pageview.PageView:
 		parent.inPage = true
 	}
+
 	for _, child := range children {
 		w.walk(child, parent)
 	}
@@ -108,12 +114,14 @@ func (w *textSnapshotWriter) format(o fyne.CanvasObject, at fyne.Position, label
 	if w.positions {
 		return fmt.Sprintf("%s %d,%d %dx%d %s", label, round(at.X), round(at.Y), round(o.Size().Width), round(o.Size().Height), style)
 	}
+
 	switch o.(type) {
 	case fyne.Widget:
 		return label + " " + style
 	case *canvas.Text, *canvas.Image, *canvas.Raster:
 		return label
 	}
+
 	return ""
 }
 
@@ -131,6 +139,7 @@ func (w *textSnapshotWriter) describeWidget(o fyne.Widget) (kind, state string) 
 	case fyne.Tappable:
 		kind = "control"
 	}
+
 	if d, ok := o.(interface{ Disabled() bool }); ok && d.Disabled() {
 		state += "disabled "
 	}
@@ -140,6 +149,7 @@ func (w *textSnapshotWriter) describeWidget(o fyne.Widget) (kind, state string) 
 	if f, ok := o.(fyne.Focusable); ok && f == w.focused {
 		state += "focused"
 	}
+
 	return kind, state
 }
 
@@ -173,9 +183,11 @@ func describeShape(o fyne.CanvasObject) (label, style string) {
 	default:
 		return "shape", ""
 	}
+
 	if style == "" {
 		return "", ""
 	}
+
 	return label, style
 }
 
@@ -220,6 +232,7 @@ func alphaMaskAndMostOpaqueColor(img image.Image) (mask string, c color.NRGBA) {
 			c = color.NRGBA{R: pix[i], G: pix[i+1], B: pix[i+2], A: pix[i+3]}
 		}
 	}
+
 	return string(alpha), c
 }
 
@@ -228,14 +241,17 @@ func hexColor(c color.Color) string {
 	if c == nil {
 		return ""
 	}
+
 	n, _ := color.NRGBAModel.Convert(c).(color.NRGBA)
 	if n.A == 0 {
 		return ""
 	}
+
 	out := fmt.Sprintf("#%02x%02x%02x", n.R, n.G, n.B)
 	if n.A != 0xff {
 		out += fmt.Sprintf("%02x", n.A)
 	}
+
 	return out
 }
 

@@ -23,21 +23,25 @@ func HorizontalOverflows(c fyne.Canvas) []string {
 	if top := c.Overlays().Top(); top != nil {
 		root = top
 	}
+
 	width := c.Size().Width
 	if m := root.MinSize().Width; m > width {
 		out = append(out, fmt.Sprintf("the screen asks for %.0f of %.0f", m, width))
 	}
+
 	var walk func(o fyne.CanvasObject, x float32)
 	walk = func(o fyne.CanvasObject, x float32) {
 		if !a11y.IsReachable(o) {
 			return
 		}
+
 		x += o.Position().X
 		if w := o.Size().Width; w > 0 && o.Size().Height > 0 && (x < -0.5 || x+w > width+0.5) {
 			if what, ok := describe(o); ok {
 				out = append(out, fmt.Sprintf("%s from %.0f to %.0f of %.0f", what, x, x+w, width))
 			}
 		}
+
 		switch o := o.(type) {
 		case *pageview.PageView: // a page may be panned beyond the edges
 		case *fyne.Container:
@@ -50,6 +54,7 @@ func HorizontalOverflows(c fyne.Canvas) []string {
 			}
 		}
 	}
+
 	walk(root, 0)
 	return out
 }
@@ -66,5 +71,6 @@ func describe(o fyne.CanvasObject) (string, bool) {
 	case *widget.IconButton, *input.TextField, *input.Choice, *widget.Chip, *widget.Card, *widget.Banner, *input.PINPad:
 		return fmt.Sprintf("%T", o), true
 	}
+
 	return "", false
 }

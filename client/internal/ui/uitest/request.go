@@ -65,6 +65,7 @@ func describeValue(v reflect.Value) string {
 	if t, ok := v.Interface().(time.Time); ok {
 		return t.Format("2006-01-02T15:04")
 	}
+
 	var parts []string
 	switch v.Kind() {
 	case reflect.Struct:
@@ -80,5 +81,6 @@ func describeValue(v reflect.Value) string {
 		}
 		return "[" + strings.Join(parts, ", ") + "]"
 	}
+
 	return fmt.Sprint(v.Interface())
 }

@@ -21,11 +21,13 @@ func DropRenderers(t *testing.T, c fyne.Canvas) {
 			all = append(all, w)
 		}
 	})
+
 	t.Run("forget", func(t *testing.T) { // temporary renderers are destroyed when the subtest ends
 		for _, w := range all {
 			test.TempWidgetRenderer(t, w)
 		}
 	})
+
 	walkVisible(c, func(o fyne.CanvasObject, _ fyne.Position, _ bool) {
 		if w, ok := o.(fyne.Widget); ok {
 			if r := test.WidgetRenderer(w); !isProjectRenderer(r) {
@@ -52,6 +54,7 @@ func AssertSurvivesRendererDrop(t *testing.T, c fyne.Canvas) {
 	t.Helper()
 	before := describeDrawnObjects(c)
 	DropRenderers(t, c)
+
 	after := describeDrawnObjects(c)
 	for i, s := range before {
 		if i >= len(after) || after[i] != s {
@@ -63,6 +66,7 @@ func AssertSurvivesRendererDrop(t *testing.T, c fyne.Canvas) {
 			return
 		}
 	}
+
 	if len(after) > len(before) {
 		t.Errorf("drawn once more, there is also %s", after[len(before)])
 	}
@@ -74,6 +78,7 @@ func describeDrawnObjects(c fyne.Canvas) (out []string) {
 		if !own {
 			return
 		}
+
 		look := ""
 		switch o := o.(type) {
 		case *canvas.Text:
@@ -87,8 +92,10 @@ func describeDrawnObjects(c fyne.Canvas) (out []string) {
 		case *fyne.Container, fyne.Widget:
 			return // draws nothing itself
 		}
+
 		out = append(out, fmt.Sprintf("%T at %.1f, %.1f of %.1f x %.1f %s", o, at.X, at.Y, o.Size().Width, o.Size().Height, look))
 	})
+
 	return out
 }
 
@@ -99,6 +106,7 @@ func walkVisible(c fyne.Canvas, visit func(o fyne.CanvasObject, pos fyne.Positio
 		if o == nil || !o.Visible() {
 			return
 		}
+
 		at = at.Add(o.Position())
 		visit(o, at, own)
 		switch o := o.(type) {
@@ -113,6 +121,7 @@ func walkVisible(c fyne.Canvas, visit func(o fyne.CanvasObject, pos fyne.Positio
 			}
 		}
 	}
+
 	walk(c.Content(), fyne.Position{}, true)
 	for _, o := range c.Overlays().List() {
 		walk(o, fyne.Position{}, true)

@@ -27,6 +27,7 @@ func NewScreenReader(t *testing.T, c fyne.Canvas, screen func() a11y.Screen) *Sc
 	if screen == nil {
 		screen = func() a11y.Screen { return a11y.Screen{Title: "Title"} }
 	}
+
 	r := &ScreenReader{t: t}
 	r.Mirror = a11y.NewMirror(a11y.Options{
 		Canvas:     c,
@@ -34,6 +35,7 @@ func NewScreenReader(t *testing.T, c fyne.Canvas, screen func() a11y.Screen) *Sc
 		Show:       r.show,
 		ChildrenOf: func(w fyne.Widget) []fyne.CanvasObject { return test.WidgetRenderer(w).Objects() },
 	})
+
 	t.Cleanup(r.Close)
 	r.Update()
 	return r

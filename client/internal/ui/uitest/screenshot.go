@@ -29,6 +29,7 @@ func AssertScreenshot(
 		AssertSnapshot(t, name, c, nil)
 		AssertSurvivesRendererDrop(t, c)
 	})
+
 	for _, d := range Devices {
 		t.Run(name+" "+d.String(), func(t *testing.T) {
 			RequireScreenshots(t)

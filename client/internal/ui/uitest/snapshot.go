@@ -54,17 +54,21 @@ func AssertSnapshot(t testing.TB, name string, c fyne.Canvas, pump RunQueuedFunc
 		}
 		return
 	}
+
 	g := readGolden(name)
 	update := os.Getenv(updateSnapshotsEnvVar) != ""
+
 	renderDir := os.Getenv(screenshotDirEnvVar)
 	if update || renderDir != "" {
 		waitUntilIdle(pump)
 	}
+
 	var err error
 	if renderDir != "" {
 		dir, _ := os.Getwd()
 		err = writePNG(renderDir, filepath.Join(filepath.Base(dir), name+".png"), c.Capture())
 	}
+
 	if update {
 		err = errors.Join(err, g.update(c))
 	} else if diff := g.waitForMatch(c, pump); diff != "" {
@@ -73,6 +77,7 @@ func AssertSnapshot(t testing.TB, name string, c fyne.Canvas, pump RunQueuedFunc
 		actual, _ := filepath.Abs(failed)
 		t.Errorf("%s\nThe actual screen is in %s. If the change is intended, run `make snapshots`.", diff, actual)
 	}
+
 	if err != nil {
 		t.Error(err)
 	}
@@ -91,16 +96,19 @@ func readGolden(name string) goldenSnapshot {
 	g := goldenSnapshot{path: filepath.Join("testdata", name+".snap")}
 	data, _ := os.ReadFile(g.path)
 	g.text = string(data)
+
 	sibling := filepath.Join("testdata", name+".png")
 	if _, err := os.Stat(sibling); err == nil {
 		g.imagePath = sibling
 	} else if rest, ok := strings.CutPrefix(g.text, positionsHeader); ok {
 		g.header, g.text = positionsHeader, rest
 	}
+
 	data, _ = os.ReadFile(g.imagePath)
 	if img, err := png.Decode(bytes.NewReader(data)); err == nil {
 		g.image = toNRGBA(img)
 	}
+
 	return g
 }
 
@@ -126,14 +134,17 @@ func (g goldenSnapshot) waitForMatch(c fyne.Canvas, pump RunQueuedFunc) string {
 	if pump == nil {
 		return g.diff(c)
 	}
+
 	var idle time.Duration
 	for deadline := time.Now().Add(maxWaitForIdleScreen); ; {
 		for pump(0) {
 		}
+
 		diff := g.diff(c)
 		if diff == "" || idle >= idleTimeBeforeMismatch || time.Now().After(deadline) {
 			return diff
 		}
+
 		for idle < idleTimeBeforeMismatch && time.Now().Before(deadline) && !pump(pollInterval) {
 			if !otherGoroutinesRunning() {
 				idle += pollInterval
@@ -182,6 +193,7 @@ func diffLines(want, got string) string {
 		for line := range strings.Lines(other) {
 			remaining[line]++
 		}
+
 		number, listed := 0, 0
 		for line := range strings.Lines(text) {
 			number++
@@ -194,15 +206,18 @@ func diffLines(want, got string) string {
 				fmt.Fprintf(&out, "%s%4d %s", sign, number, line)
 			}
 		}
+
 		if listed > maxLines {
 			fmt.Fprintf(&out, "%s and %d more lines\n", sign, listed-maxLines)
 		}
 	}
+
 	list("-", want, got)
 	list("+", got, want)
 	if out.Len() == 0 {
 		return "the same objects are painted in another order"
 	}
+
 	return strings.TrimSuffix(out.String(), "\n")
 }
 
@@ -215,12 +230,14 @@ func samePixels(want, got *image.NRGBA) bool {
 	if runtime.GOARCH == "amd64" {
 		return bytes.Equal(want.Pix, got.Pix)
 	}
+
 	different := 0
 	for i, v := range want.Pix {
 		if v != got.Pix[i] {
 			different++
 		}
 	}
+
 	return different <= len(want.Pix)/100
 }
 
@@ -248,8 +265,10 @@ func writeFile(dir, path string, data []byte) error {
 		return err
 	}
 	defer func() { _ = root.Close() }()
+
 	if err := root.MkdirAll(filepath.Dir(path), 0o750); err != nil {
 		return err
 	}
+
 	return root.WriteFile(path, data, 0o600)
 }

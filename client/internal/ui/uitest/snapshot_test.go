@@ -45,11 +45,13 @@ func newSampleScreen(t *testing.T, files map[string]string) *sampleScreen {
 	t.Chdir(t.TempDir())
 	t.Setenv(screenshotDirEnvVar, "")
 	files["go.mod"] = ""
+
 	for path, content := range files {
 		if err := writeFile(".", path, []byte(content)); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	App(theme.Options{Mode: theme.Light})
 	s := &sampleScreen{
 		text:   canvas.NewText("Agenda", color.Black),
@@ -57,6 +59,7 @@ func newSampleScreen(t *testing.T, files map[string]string) *sampleScreen {
 		button: widget.NewButton("Save", widget.ButtonTinted, func() {}),
 		pixels: image.NewNRGBA(image.Rect(0, 0, 1, 1)),
 	}
+
 	picture := canvas.NewImageFromImage(s.pixels)
 	picture.SetMinSize(fyne.NewSquareSize(40))
 	w := test.NewTempWindow(t, container.NewVBox(s.text, s.icon, s.button, picture))
@@ -66,6 +69,7 @@ func newSampleScreen(t *testing.T, files map[string]string) *sampleScreen {
 	AssertSnapshot(t, "sample", s.canvas, nil)
 	t.Setenv(updateSnapshotsEnvVar, "")
 	AssertSnapshot(t, "sample", s.canvas, nil)
+
 	return s
 }
 
@@ -101,6 +105,7 @@ func TestSnapshotReportsChanges(t *testing.T) {
 			if name == "pixels" {
 				RequirePatchedFyne(t)
 			}
+
 			s := newSampleScreen(t, c.files)
 			c.change(s)
 			r := &failureRecorder{TB: t}

@@ -28,10 +28,12 @@ func tapControlWithText(c fyne.Canvas, text string, adjust func(fyne.Position) f
 	if top := c.Overlays().Top(); top != nil {
 		root = top
 	}
+
 	control, at := findControlWithText(root, text, nil, fyne.Position{})
 	if control != nil {
 		control.Tapped(&fyne.PointEvent{Position: adjust(at)})
 	}
+
 	return control != nil
 }
 
@@ -41,6 +43,7 @@ func findControlWithText(o fyne.CanvasObject, text string, control fyne.Tappable
 	if !a11y.IsReachable(o) {
 		return nil, offset
 	}
+
 	offset = offset.Add(o.Position())
 	if _, isBackdrop := o.(*widget.Dialog); !isBackdrop {
 		if t, ok := o.(fyne.Tappable); ok {
@@ -48,6 +51,7 @@ func findControlWithText(o fyne.CanvasObject, text string, control fyne.Tappable
 			offset = fyne.Position{}
 		}
 	}
+
 	var children []fyne.CanvasObject
 	switch o := o.(type) {
 	case *widget.Text:
@@ -59,11 +63,13 @@ func findControlWithText(o fyne.CanvasObject, text string, control fyne.Tappable
 	case fyne.Widget:
 		children = test.WidgetRenderer(o).Objects()
 	}
+
 	for _, child := range children {
 		if found, at := findControlWithText(child, text, control, offset); found != nil {
 			return found, at
 		}
 	}
+
 	return nil, offset
 }
 
@@ -79,6 +85,7 @@ func CountWholeTableRows(c fyne.Canvas) int {
 			n++
 		}
 	}
+
 	return n
 }
 

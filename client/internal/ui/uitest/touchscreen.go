@@ -41,6 +41,7 @@ func (s *Touchscreen) Handle(at fyne.Position, made time.Time) {
 	contains := func(corner fyne.Position, size fyne.Size) bool {
 		return at.X >= corner.X && at.Y >= corner.Y && at.X < corner.X+size.Width && at.Y < corner.Y+size.Height
 	}
+
 	s.WalkReachable(func(o fyne.CanvasObject, corner, clipAt fyne.Position, clip fyne.Size) {
 		_, isTappable := o.(fyne.Tappable)
 		if isTappable && contains(corner, o.Size()) && contains(clipAt, clip) {
@@ -74,6 +75,7 @@ func (s *Touchscreen) WalkReachable(
 		if o == nil || !o.Visible() {
 			return
 		}
+
 		at = at.Add(o.Position())
 		if _, isClip := o.(fyne.Scrollable); isClip {
 			clipAt = at
@@ -87,10 +89,12 @@ func (s *Touchscreen) WalkReachable(
 		case fyne.Widget:
 			children = test.WidgetRenderer(o).Objects()
 		}
+
 		enter(o, at, clipAt, clip)
 		for _, child := range children {
 			walk(child, at, clipAt, clip)
 		}
+
 		leave(o)
 	}
 
@@ -98,5 +102,6 @@ func (s *Touchscreen) WalkReachable(
 	if root == nil {
 		root = s.canvas.Content()
 	}
+
 	walk(root, fyne.Position{}, fyne.Position{}, fyne.NewSquareSize(math.MaxInt32))
 }

@@ -64,6 +64,7 @@ func (s *elementCollector) walk(o fyne.CanvasObject, pos fyne.Position, clip rec
 	if !a11y.IsReachable(o) {
 		return ""
 	}
+
 	pos = pos.Add(o.Position())
 	seen := clip.clipTo(pos, o.Size())
 	switch o := o.(type) {
@@ -80,6 +81,7 @@ func (s *elementCollector) walk(o fyne.CanvasObject, pos fyne.Position, clip rec
 		case *container.Scroll, *widget.Scroll:
 			clip = seen
 		}
+
 		i := len(s.elements)
 		s.elements = append(s.elements, Element{})
 		before := s.focusFound
@@ -88,17 +90,21 @@ func (s *elementCollector) walk(o fyne.CanvasObject, pos fyne.Position, clip rec
 		words := s.walkAll(test.WidgetRenderer(o).Objects(), pos, clip)
 		held := s.focusFound && !seen.empty() // focus on an invisible object does not count
 		s.focusFound = before || held
+
 		if seen.empty() {
 			s.elements = append(s.elements[:i], s.elements[i+1:]...)
 			return words
 		}
+
 		s.elements[i] = s.newElement(strings.TrimPrefix(fmt.Sprintf("%T", o), "*"), words, seen)
 		s.elements[i].Focused = held
 		if b, ok := o.(*widget.IconButton); ok {
 			s.elements[i].Name = b.Name()
 		}
+
 		return words
 	}
+
 	return ""
 }
 

@@ -18,10 +18,12 @@ func TestVisibleElements(t *testing.T) {
 	test.NewTempApp(t)
 	hidden := canvas.NewText("hidden", nil)
 	hidden.Hide()
+
 	rows := container.NewVBox()
 	for _, name := range []string{"first", "second", "third", "fourth", "fifth", "sixth", "last"} {
 		rows.Add(widget.NewButton(name+"  row", nil))
 	}
+
 	scroll := container.NewVScroll(rows)
 	below := canvas.NewRectangle(nil) // rows hidden by the scroll have coordinates inside it
 	below.SetMinSize(fyne.NewSize(300, 400))
@@ -35,16 +37,19 @@ func TestVisibleElements(t *testing.T) {
 	if !has("widget.Button", "first row") || !has("line", "first row") {
 		t.Errorf("the first row is not seen: %+v", seen)
 	}
+
 	for _, text := range []string{"hidden", "last row", ""} {
 		if has("line", text) {
 			t.Errorf("%q is seen", text)
 		}
 	}
+
 	for _, s := range seen {
 		if s.X < 0 || s.Y < 0 || s.X+s.W > 300 || s.Y+s.H > 520 {
 			t.Errorf("%+v is outside of the window", s)
 		}
 	}
+
 	button := rows.Objects[1].(*widget.Button)
 	w.Canvas().Focus(button)
 	for _, s := range uitest.VisibleElements(w.Canvas()) {
@@ -52,13 +57,16 @@ func TestVisibleElements(t *testing.T) {
 			t.Errorf("the keyboard is said to be elsewhere: %+v", s)
 		}
 	}
+
 	scroll.ScrollToBottom()
 	seen = uitest.VisibleElements(w.Canvas())
 	if !has("line", "last row") || has("line", "first row") {
 		t.Errorf("after the scroll: %+v", seen)
 	}
+
 	over := widget.NewModalPopUp(widget.NewLabel("over"), w.Canvas())
 	over.Show()
+
 	seen = uitest.VisibleElements(w.Canvas())
 	if !has("line", "over") || has("line", "last row") {
 		t.Errorf("below an overlay: %+v", seen)

@@ -32,8 +32,10 @@ func (l *Ledger) CheckBallotCounts(acceptedByOption []int, resultJSON []byte) er
 	if err := json.Unmarshal(resultJSON, &is); err != nil {
 		return err
 	}
+
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	for i, n := range acceptedByOption {
 		kind := ViolationLost
 		if i < len(is.Options) && is.Options[i].Count == n {
@@ -46,6 +48,7 @@ func (l *Ledger) CheckBallotCounts(acceptedByOption []int, resultJSON []byte) er
 			Description: fmt.Sprintf("the acknowledged secret ballots %v do not match the result %s", acceptedByOption, resultJSON),
 		})
 	}
+
 	return nil
 }
 
@@ -73,6 +76,7 @@ func (l *Ledger) checkEvents() {
 			}
 		}
 	}
+
 	for _, all := range l.commandsByClient {
 		latest := map[string]*command{} // by stream: the command with the latest event so far
 		reached := map[string]uint64{}
@@ -82,6 +86,7 @@ func (l *Ledger) checkEvents() {
 				return cmp.Or(strings.Compare(a.stream, b.stream), cmp.Compare(a.seq, b.seq))
 			})
 			l.checkExactlyOnce(w, at)
+
 			for _, p := range at {
 				if before := latest[p.stream]; before != nil && before != w && p.seq < reached[p.stream] {
 					l.violations = append(l.violations, Violation{
@@ -91,6 +96,7 @@ func (l *Ledger) checkEvents() {
 						before.indexInSendOrder,
 					})
 				}
+
 				if p.seq > reached[p.stream] {
 					latest[p.stream] = w
 					reached[p.stream] = p.seq
@@ -105,15 +111,18 @@ func (l *Ledger) checkExactlyOnce(cmd *command, positions []eventPosition) {
 	add := func(kind Kind, format string, a ...any) {
 		l.violations = append(l.violations, Violation{kind, fmt.Sprintf(format, a...), cmd, cmd.indexInSendOrder})
 	}
+
 	if !cmd.answered {
 		return
 	}
+
 	if len(cmd.streamPositions) == 0 {
 		if len(positions) > 0 {
 			add(ViolationReordered, "acknowledged as a no-op, but executed later at %s %d", positions[0].stream, positions[0].seq)
 		}
 		return
 	}
+
 	for i, p := range positions {
 		told := slices.IndexFunc(cmd.streamPositions, func(o Position) bool {
 			return streamNameForPerson(o.Stream, cmd.person) == p.stream
@@ -126,6 +135,7 @@ func (l *Ledger) checkExactlyOnce(cmd *command, positions []eventPosition) {
 			return
 		}
 	}
+
 	for _, p := range cmd.streamPositions {
 		if e, known := l.eventsByStreamAndSeq[streamNameForPerson(p.Stream, cmd.person)][p.Seq]; known && e.Command != cmd.id {
 			add(ViolationLost, "acknowledged at %s %d, but another event is there: %s", p.Stream, p.Seq, e.Body)
@@ -138,10 +148,12 @@ func (l *Ledger) checkExactlyOnce(cmd *command, positions []eventPosition) {
 func (l *Ledger) checkCommandEffects(current *State) {
 	want := map[string]string{}
 	by := map[string]*command{}
+
 	all := make([]*command, 0, len(l.commandsByID))
 	for _, w := range l.commandsByID {
 		all = append(all, w)
 	}
+
 	slices.SortFunc(all, func(a, b *command) int { return cmp.Compare(a.indexInSendOrder, b.indexInSendOrder) })
 	for _, w := range all {
 		if w.answered && w.answerCode == "" {
@@ -151,17 +163,20 @@ func (l *Ledger) checkCommandEffects(current *State) {
 			}
 		}
 	}
+
 	for key, value := range want {
 		is := current.valueByStreamAndProperty[key]
 		if is == value || l.hasViolationFromSameClient(by[key]) || !current.hasStreamOfKey(key) {
 			continue
 		}
+
 		f := Violation{
 			ViolationLost,
 			fmt.Sprintf("%s is %q, but the last command set it to %q", key, is, value),
 			by[key],
 			by[key].indexInSendOrder,
 		}
+
 		for _, w := range all {
 			if w.client == f.command.client &&
 				w.indexInSendOrder < f.command.indexInSendOrder &&
@@ -170,6 +185,7 @@ func (l *Ledger) checkCommandEffects(current *State) {
 				f.historyStartIndex = w.indexInSendOrder
 			}
 		}
+
 		l.violations = append(l.violations, f)
 	}
 }
@@ -196,38 +212,47 @@ func (l *Ledger) FormatViolation(v Violation) string {
 	const around = 3 // later commands to include
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	out := fmt.Sprintf("%s: %s", v.Kind, v.Description)
 	if v.command == nil {
 		return out
 	}
+
 	all := l.commandsByClient[v.command.client]
 	i := slices.Index(all, v.command)
+
 	from := i
 	for from > 0 && all[from-1].indexInSendOrder >= v.historyStartIndex {
 		from--
 	}
+
 	var lines []timelineEntry
 	for _, w := range all[from:min(len(all), i+1+around)] {
 		for _, m := range w.timeline {
 			lines = append(lines, timelineEntry{m.elapsed, fmt.Sprintf("%s %s %s: %s", w.client, w.id, w.body, m.text)})
 		}
 	}
+
 	first, last := lines[0].elapsed, lines[0].elapsed
 	for _, m := range lines {
 		first = min(first, m.elapsed)
 		last = max(last, m.elapsed)
 	}
+
 	for _, m := range l.timeline {
 		if m.elapsed >= first-time.Second && m.elapsed <= last {
 			lines = append(lines, timelineEntry{m.elapsed, "* " + m.text})
 		}
 	}
+
 	slices.SortStableFunc(lines, func(a, b timelineEntry) int { return cmp.Compare(a.elapsed, b.elapsed) })
 	if limit := 40; len(lines) > limit {
 		lines = append(lines[:limit/2], lines[len(lines)-limit/2:]...)
 	}
+
 	for _, m := range lines {
 		out += fmt.Sprintf("\n    %9.3fs  %s", m.elapsed.Seconds(), m.text)
 	}
+
 	return out
 }

@@ -107,8 +107,10 @@ func (l *Ledger) RecordSent(client, person string, data []byte) {
 	if json.Unmarshal(data, &m) != nil || m.Type != "command" {
 		return
 	}
+
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	w := l.commandsByID[m.Command]
 	if w == nil {
 		var body commandBody
@@ -121,11 +123,13 @@ func (l *Ledger) RecordSent(client, person string, data []byte) {
 			kind:   body.Kind,
 			body:   m.Body,
 		}
+
 		l.commandsByID[m.Command] = w
 		l.lastSendIndex++
 		w.indexInSendOrder = l.lastSendIndex
 		l.commandsByClient[client] = append(l.commandsByClient[client], w)
 	}
+
 	w.timeline = append(w.timeline, l.newTimelineEntry("sent"))
 }
 
@@ -134,12 +138,15 @@ func (l *Ledger) RecordReceived(person string, data []byte) {
 	if bytes.Contains(data[:min(len(data), 40)], []byte(`"presence"`)) {
 		return
 	}
+
 	var m message
 	if json.Unmarshal(data, &m) != nil {
 		return
 	}
+
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	switch m.Type {
 	case "done", "refused":
 		l.recordAnswer(m)
@@ -158,12 +165,14 @@ func (l *Ledger) recordAnswer(m message) {
 	if w == nil {
 		return
 	}
+
 	summary := "done (no-op)"
 	if m.Type == "refused" {
 		summary = "refused: " + m.Code
 	} else if len(m.PositionsAfterCommand) > 0 {
 		summary = fmt.Sprintf("done at %s %d", m.PositionsAfterCommand[0].Stream, m.PositionsAfterCommand[0].Seq)
 	}
+
 	w.timeline = append(w.timeline, l.newTimelineEntry("%s", summary))
 	if w.answered && isFinalAnswerCode(w.answerCode) && l.isAnswerDurable(w, maxDuration) {
 		if isFinalAnswerCode(m.Code) && (w.answerCode != m.Code || !slices.Equal(w.streamPositions, m.PositionsAfterCommand)) {
@@ -178,8 +187,10 @@ func (l *Ledger) recordAnswer(m message) {
 				historyStartIndex: w.indexInSendOrder,
 			})
 		}
+
 		return
 	}
+
 	w.answered = true
 	w.answeredAt = time.Since(l.startedAt)
 	w.answerCode = m.Code
@@ -194,11 +205,13 @@ func (l *Ledger) recordEvent(stream string, e event) {
 		all = map[uint64]event{}
 		l.eventsByStreamAndSeq[stream] = all
 	}
+
 	was, known := all[e.Seq]
 	if !known {
 		all[e.Seq] = event{e.Seq, e.Command, bytes.Clone(e.Body)}
 		return
 	}
+
 	if was.Command != e.Command || !bytes.Equal(was.Body, e.Body) {
 		l.violations = append(l.violations, Violation{
 			Kind:        ViolationDiverged,
@@ -224,6 +237,7 @@ func (l *Ledger) NewestSeqs() map[string]uint64 {
 func (l *Ledger) CheckReadIsNotStale(server string, known map[string]uint64, returned []Position) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	for _, p := range returned {
 		l.updateNewestSeq(p.Stream, p.Seq)
 		if p.Seq < known[p.Stream] {
@@ -234,6 +248,7 @@ func (l *Ledger) CheckReadIsNotStale(server string, known map[string]uint64, ret
 				p.Seq,
 				known[p.Stream],
 			))
+
 			l.violations = append(l.violations, Violation{
 				Kind: ViolationReordered,
 				Description: fmt.Sprintf("stale read: %s returned %s at %d after a client had received %d",
@@ -251,15 +266,18 @@ const maxDuration = time.Duration(math.MaxInt64)
 func (l *Ledger) CommandIDsWithFinalAnswer(client string, backupTime time.Time) (commandIDs []string) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	until := maxDuration
 	if !backupTime.IsZero() {
 		until = backupTime.Sub(l.startedAt)
 	}
+
 	for _, w := range l.commandsByClient[client] {
 		if w.answered && isFinalAnswerCode(w.answerCode) && w.answeredAt < until && l.isAnswerDurable(w, until) {
 			commandIDs = append(commandIDs, w.id)
 		}
 	}
+
 	return commandIDs
 }
 
@@ -270,14 +288,17 @@ func (l *Ledger) isAnswerDurable(cmd *command, cutoff time.Duration) bool {
 	if l.restartsExpected {
 		return len(cmd.streamPositions) > 0
 	}
+
 	for _, kill := range l.killTimes {
 		if kill > cmd.answeredAt {
 			cutoff = min(cutoff, kill)
 		}
 	}
+
 	if len(cmd.streamPositions) > 0 || cutoff == maxDuration {
 		return true
 	}
+
 	private := strings.HasPrefix(cmd.stream, "private_notes/")
 	return slices.ContainsFunc(l.commandsByClient[cmd.client], func(o *command) bool {
 		return len(o.streamPositions) > 0 &&
@@ -291,12 +312,15 @@ func (l *Ledger) isAnswerDurable(cmd *command, cutoff time.Duration) bool {
 func (l *Ledger) EncodedCommandMessage(commandID string) []byte {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	w := l.commandsByID[commandID]
 	stream, _, _ := strings.Cut(w.stream, " of ")
+
 	data, err := json.Marshal(map[string]any{"type": "command", "command": commandID, "stream": stream, "body": w.body})
 	if err != nil {
 		panic(err) // the body was parsed as JSON: cannot fail
 	}
+
 	return data
 }
 
@@ -311,6 +335,7 @@ func (l *Ledger) ViolationsSinceAudit() []Violation {
 func (l *Ledger) CommandCounts() (succeeded, changed, refused int) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	for _, w := range l.commandsByID {
 		switch {
 		case !w.answered:
@@ -323,5 +348,6 @@ func (l *Ledger) CommandCounts() (succeeded, changed, refused int) {
 			}
 		}
 	}
+
 	return succeeded, changed, refused
 }

@@ -16,11 +16,13 @@ func sampleLedger(t *testing.T) *Ledger {
 	for i, mark := range []int{0, 0, 1} {
 		l.RecordSent("c", "p", fmt.Appendf(nil, voteCommand, fmt.Sprint("k", i), mark))
 	}
+
 	l.RecordReceived("p", []byte(`{"type":"event","stream":"item/m/i","seq":1,"command":"k0","body":{"n":1}}`))
 	l.RecordReceived("p", []byte(`{"type":"done","command":"k0","positions_after_command":[{"stream":"item/m/i","seq":1}]}`))
 	l.RecordReceived("p", []byte(`{"type":"done","command":"k1"}`))
 	l.RecordReceived("p", []byte(`{"type":"event","stream":"item/m/i","seq":2,"command":"k2","body":{"n":2}}`))
 	l.RecordReceived("p", []byte(`{"type":"done","command":"k2","positions_after_command":[{"stream":"item/m/i","seq":2}]}`))
+
 	return l
 }
 
@@ -28,6 +30,7 @@ func sampleLedger(t *testing.T) *Ledger {
 func stateWithBallot(t *testing.T, option int) *State {
 	t.Helper()
 	s := NewMeetingState()
+
 	err := s.AddSnapshot("p", fmt.Appendf(
 		nil,
 		`{"type":"stream","stream":"item/m/i","seq":2,"snapshot":{"votes":[{"id":"v","choices":{"p":{"marks":[%d]}}}]}}`,
@@ -36,6 +39,7 @@ func stateWithBallot(t *testing.T, option int) *State {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return s
 }
 
@@ -72,6 +76,7 @@ func TestAuditFindsEveryViolationKind(t *testing.T) {
 	} {
 		l := sampleLedger(t)
 		l.RecordReceived("p", []byte(c.then))
+
 		var got []Kind
 		for _, f := range l.Audit(stateWithBallot(t, c.mark)) {
 			if l.FormatViolation(f) == "" {
@@ -81,6 +86,7 @@ func TestAuditFindsEveryViolationKind(t *testing.T) {
 				got = append(got, f.Kind)
 			}
 		}
+
 		if !slices.Equal(got, c.want) {
 			t.Errorf("%s: %v, want %v", name, got, c.want)
 		}
@@ -96,10 +102,12 @@ func TestNoOpCommandMayGetNewAnswerAfterServerKill(t *testing.T) {
 	if got := l.CommandIDsWithFinalAnswer("c", time.Time{}); len(got) != 1 {
 		t.Errorf("settled before the kill: %v, want the one command", got)
 	}
+
 	l.RecordServerKill()
 	if got := l.CommandIDsWithFinalAnswer("c", time.Time{}); len(got) != 0 {
 		t.Errorf("settled after the kill: %v, want none", got)
 	}
+
 	l.RecordReceived("p", []byte(`{"type":"event","stream":"item/m/i","seq":1,"command":"k0","body":{"n":1}}`))
 	l.RecordReceived("p", []byte(`{"type":"done","command":"k0","positions_after_command":[{"stream":"item/m/i","seq":1}]}`))
 	if got := l.Audit(stateWithBallot(t, 1)); len(got) != 0 {
@@ -118,10 +126,12 @@ func TestCheckBallotCounts(t *testing.T) {
 		if err := l.CheckBallotCounts([]int{3, 1}, []byte(counts)); err != nil {
 			t.Fatal(err)
 		}
+
 		var got []Kind
 		for _, f := range l.Audit(NewMeetingState()) {
 			got = append(got, f.Kind)
 		}
+
 		if !slices.Equal(got, want) {
 			t.Errorf("%s: %v, want %v", counts, got, want)
 		}
@@ -148,6 +158,7 @@ func TestAnswerMayOmitAbsenceStream(t *testing.T) {
 	if got := l.Audit(stateWithBallot(t, 1)); len(got) != 0 {
 		t.Errorf("reason recorded once: violations %v, want none", got)
 	}
+
 	l.RecordReceived("secretary", fmt.Appendf(nil, event, 3))
 	if got := l.Audit(stateWithBallot(t, 1)); len(got) != 1 || got[0].Kind != ViolationDuplicated {
 		t.Errorf("reason recorded twice: violations %v, want one duplicate", got)

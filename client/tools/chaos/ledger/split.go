@@ -19,22 +19,27 @@ type AcknowledgedCommand struct {
 func (l *Ledger) Acks() []AcknowledgedCommand {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	var acks []AcknowledgedCommand
 	for _, w := range l.commandsByID {
 		if !w.answered || w.answerCode != "" || len(w.streamPositions) == 0 {
 			continue
 		}
+
 		a := AcknowledgedCommand{
 			Client:     w.client,
 			Command:    w.id,
 			SentAt:     l.startedAt.Add(w.timeline[0].elapsed),
 			ReceivedAt: l.startedAt.Add(w.answeredAt),
 		}
+
 		for _, p := range w.streamPositions {
 			a.Positions = append(a.Positions, Position{streamNameForPerson(p.Stream, w.person), p.Seq})
 		}
+
 		acks = append(acks, a)
 	}
+
 	slices.SortFunc(acks, func(a, b AcknowledgedCommand) int {
 		return cmp.Compare(a.ReceivedAt.Sub(l.startedAt), b.ReceivedAt.Sub(l.startedAt))
 	})
@@ -54,6 +59,7 @@ func FindSplitBrain(acks []AcknowledgedCommand) (descriptions []string) {
 			}
 		}
 	}
+
 	return descriptions
 }
 

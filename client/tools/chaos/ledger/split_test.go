@@ -27,6 +27,7 @@ func TestSplitBrain(t *testing.T) {
 			if c.concurrent {
 				l.RecordSent("c2", "p2", fmt.Appendf(nil, voteCommand, "b", 0))
 			}
+
 			time.Sleep(time.Second)
 			l.RecordReceived("p1", fmt.Appendf(nil, done, "a", "item/m/i", 5))
 			time.Sleep(time.Second)

@@ -65,42 +65,52 @@ func (s *State) AddSnapshot(person string, data []byte) error {
 	if err := json.Unmarshal(data, &m); err != nil {
 		return err
 	}
+
 	var is snapshot
 	if err := json.Unmarshal(m.Snapshot, &is); err != nil {
 		return fmt.Errorf("snapshot of %s: %w", m.Stream, err)
 	}
+
 	stream := streamNameForPerson(m.Stream, person)
 	s.loadedStreamNames[stream] = true
 	s.seqByStream[stream] = m.Seq
+
 	set := func(value, format string, a ...any) {
 		s.valueByStreamAndProperty[stream+"|"+fmt.Sprintf(format, a...)] = value
 	}
 	for who, a := range is.RSVPs {
 		set(a.Reply, "answer of %s", who)
 	}
+
 	for who, reason := range is.Reasons {
 		set(reason, "reason of %s", who)
 	}
+
 	for id, i := range is.Items {
 		set(fmt.Sprint(i.Restricted), "%s is restricted", id)
 	}
+
 	set(fmt.Sprintf("%s %d", is.Shown.Document, is.Shown.Page), "page shown")
 	for _, v := range is.Votes {
 		for who, b := range v.Choices {
 			set(fmt.Sprint(b.Marks), "vote %s of %s", v.ID, who)
 		}
 	}
+
 	for _, o := range is.Strokes {
 		set(fmt.Sprint("page ", o.Page), "stroke %s", o.ID)
 	}
+
 	for _, sheet := range is.Layers {
 		for _, o := range sheet.Layer.Strokes {
 			set(fmt.Sprint("page ", o.Page), "stroke %s", o.ID)
 		}
 	}
+
 	for _, p := range is.Bookmarks {
 		set("true", "mark %s %d", p.Document, p.Page)
 	}
+
 	return nil
 }
 
@@ -111,14 +121,17 @@ func (w *command) expectedValuesAfterCommand(before map[string]string) map[strin
 	if json.Unmarshal(w.body, &b) != nil {
 		return nil
 	}
+
 	_, rest, _ := strings.Cut(w.stream, "/")
 	meeting, _, _ := strings.Cut(rest, "/")
 	at := func(stream, format string, a ...any) string { return stream + "|" + fmt.Sprintf(format, a...) }
 	item := "item/" + meeting + "/" + b.Data.Item
+
 	layer := "ink/" + meeting + "/" + b.Data.Item + "/" + b.Data.Document
 	if strings.HasPrefix(w.stream, "private_notes/") {
 		layer = w.stream
 	}
+
 	switch b.Kind {
 	case "vote.cast":
 		return map[string]string{at(item, "vote %s of %s", b.Data.Vote, w.person): fmt.Sprint(b.Data.Ballot.Marks)}
@@ -150,5 +163,6 @@ func (w *command) expectedValuesAfterCommand(before map[string]string) map[strin
 		}
 		return removed
 	}
+
 	return nil
 }

@@ -47,11 +47,14 @@ func AddTranslationsForLocale(data []byte, _ fyne.Locale) error {
 	if err := json.Unmarshal(data, &more); err != nil {
 		return err
 	}
+
 	mu.Lock()
 	defer mu.Unlock()
+
 	for key, text := range more {
 		translationByKey[key] = text
 	}
+
 	return nil
 }
 
@@ -71,6 +74,7 @@ func localeFromTag(tag string) fyne.Locale {
 	if len(parts) == 0 {
 		return "en"
 	}
+
 	out, script := strings.ToLower(parts[0]), ""
 	for _, p := range parts[1:] {
 		switch {
@@ -82,8 +86,10 @@ func localeFromTag(tag string) fyne.Locale {
 			out += "-" + strings.ToUpper(p)
 		}
 	}
+
 	if out == strings.ToLower(parts[0]) { // Fyne omits the script if there is no region
 		script = ""
 	}
+
 	return fyne.Locale(out + script)
 }

@@ -16,6 +16,7 @@ func TestTextsAreLookedUp(t *testing.T) {
 	if err := AddTranslationsForLocale([]byte(`{"OK": "Đồng ý"}`), "en-US"); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, c := range []struct{ got, want string }{
 		{L("Cancel"), "Hủy"}, {L("OK", 1), "Đồng ý"}, {X("file.name", "Name"), "Tên"}, {X("file.parent", "Parent", nil), "Parent"},
 	} {
@@ -23,6 +24,7 @@ func TestTextsAreLookedUp(t *testing.T) {
 			t.Errorf("%q, want %q", c.got, c.want)
 		}
 	}
+
 	if err := AddTranslationsForLocale([]byte(`{"Cancel": {}}`), "vi"); err == nil || L("Cancel") != "Hủy" {
 		t.Errorf("a value that is not a string was accepted: %v, %q", err, L("Cancel"))
 	}
@@ -37,6 +39,7 @@ func TestLocaleFromTag(t *testing.T) {
 			t.Errorf("%q is %q, want %q", tag, got, want)
 		}
 	}
+
 	if SystemLocale() == "" {
 		t.Error("the system has no language")
 	}

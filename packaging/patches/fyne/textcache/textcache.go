@@ -65,9 +65,11 @@ func Split(in shaping.Input, faces shaping.Fontmap) []shaping.Input {
 			script = language.LookupScript(r)
 		}
 	}
+
 	if in.Direction != di.DirectionLTR || in.RunStart >= in.RunEnd {
 		return new(shaping.Segmenter).Split(in, faces)
 	}
+
 	in.Script = script
 	return shaping.SplitByFace(in, faces)
 }
@@ -94,12 +96,14 @@ func (s *Renderer) Shape(in shaping.Input) shaping.Output {
 	if len(in.FontFeatures) > 0 || len(in.Text) > maxCachedTextLen {
 		return s.shaper.Shape(in)
 	}
+
 	key := shapedRunKey{string(in.Text), in.RunStart, in.RunEnd, in.Face, in.Size, in.Script, in.Language, in.Direction}
 	out, ok := s.shapedRunCache.get(key, func(o shaping.Output) int { return 1 + len(o.Glyphs) })
 	if !ok {
 		out = s.shaper.Shape(in)
 		s.shapedRunCache.put(key, out, 1+len(out.Glyphs))
 	}
+
 	return out
 }
 
@@ -143,11 +147,13 @@ func (s *Renderer) glyphMask(glyph glyphMaskCacheKey) *image.Alpha {
 	if ok {
 		return out
 	}
+
 	out = &image.Alpha{}
 	data := glyph.face.GlyphData(glyph.id)
 	if emoji, ok := data.(font.GlyphSVG); ok {
 		data = emoji.Outline
 	}
+
 	if outline, ok := data.(font.GlyphOutline); ok {
 		out = s.rasterize(
 			outline.Segments,
@@ -156,6 +162,7 @@ func (s *Renderer) glyphMask(glyph glyphMaskCacheKey) *image.Alpha {
 			float32(glyph.y)/glyphPositionsPerPixel,
 		)
 	}
+
 	s.glyphMaskCache.put(glyph, out, estimatedMaskBytes(out))
 	return out
 }
@@ -168,10 +175,12 @@ func (s *Renderer) rasterize(outline []opentype.Segment, scale, x, y float32) *i
 	if box.Empty() {
 		return &image.Alpha{}
 	}
+
 	left := x - float32(box.Min.X)
 	top := y - float32(box.Min.Y)
 	s.rasterizer.Reset(box.Dx(), box.Dy())
 	s.rasterizer.DrawOp = draw.Src
+
 	for i := range outline {
 		p := outline[i].ArgsSlice()
 		at := func(i int) (float32, float32) { return p[i].X*scale + left, top - p[i].Y*scale }
@@ -191,6 +200,7 @@ func (s *Renderer) rasterize(outline []opentype.Segment, scale, x, y float32) *i
 			s.rasterizer.CubeTo(ax, ay, bx, by, cx, cy)
 		}
 	}
+
 	s.rasterizer.ClosePath()
 	out := image.NewAlpha(box)
 	s.rasterizer.Draw(out, box, image.Opaque, image.Point{})
@@ -203,6 +213,7 @@ func outlineBounds(outline []opentype.Segment, scale, x, y float32) image.Rectan
 	if len(outline) == 0 {
 		return image.Rectangle{}
 	}
+
 	lo := [2]float32{math.MaxFloat32, math.MaxFloat32}
 	hi := [2]float32{-math.MaxFloat32, -math.MaxFloat32}
 	for i := range outline {
@@ -212,6 +223,7 @@ func outlineBounds(outline []opentype.Segment, scale, x, y float32) image.Rectan
 			hi = [2]float32{max(hi[0], px), max(hi[1], py)}
 		}
 	}
+
 	down := func(v float32) int { return int(math.Floor(float64(v))) }
 	up := func(v float32) int { return int(math.Ceil(float64(v))) }
 	return image.Rect(down(lo[0]), down(lo[1]), up(hi[0]), up(hi[1]))

@@ -57,8 +57,10 @@ func TestCachedShapesMatchFreshShaper(t *testing.T) {
 			}
 		}
 	}
+
 	part := newShapingInput(f, "Nguyễn Thị Phượng", 15)
 	part.RunStart, part.RunEnd = 7, 10
+
 	var fresh shaping.HarfbuzzShaper
 	if got, want := s.Shape(part), fresh.Shape(part); !reflect.DeepEqual(got, want) {
 		t.Errorf("part of a text: %+v, want %+v", got, want)
@@ -83,6 +85,7 @@ func TestSplitMatchesSegmenter(t *testing.T) {
 			texts = append(texts, string(r), "1"+string(r)+" 2", "Ả"+string(r)+"b")
 		}
 	}
+
 	for _, text := range texts {
 		in := newShapingInput(faces[1], text, 15)
 		in.Script = 0 // as Fyne calls it
@@ -113,6 +116,7 @@ func TestDrawMatchesFyne(t *testing.T) {
 			ink := color.NRGBA{R: 20, G: 40, B: 160, A: 255}
 			r := render.Renderer{FontSize: 20, PixScale: scale, Color: ink}
 			r.DrawShapedRunAt(s.Shape(newShapingInput(f, name, 20)), theirs, 3, 60)
+
 			for range 2 { // the second call uses the cache
 				s.Draw(ours, s.Shape(newShapingInput(f, name, 20)), ink, 3, 60, scale)
 				covered, apart := 0, 0
@@ -121,12 +125,14 @@ func TestDrawMatchesFyne(t *testing.T) {
 					covered += b
 					apart += max(a-b, b-a)
 				}
+
 				if apart*100 > covered*12 {
 					t.Errorf("%q at %v: the coverage differs by %d of %d", name, scale, apart, covered)
 				}
 				if covered == 0 != (name == "" || name == " ") {
 					t.Errorf("%q: Fyne's coverage is %d", name, covered)
 				}
+
 				clear(ours.Pix)
 			}
 		}
@@ -139,10 +145,12 @@ func TestDrawClipsAndKeepsAlpha(t *testing.T) {
 	small := image.NewRGBA(image.Rect(0, 0, 10, 10))
 	ink := color.NRGBA{R: 255, A: 128}
 	s.Draw(small, s.Shape(newShapingInput(f, "WWW", 60)), ink, -15, 12, 1)
+
 	most := byte(0)
 	for i := 0; i < len(small.Pix); i += 4 {
 		most = max(most, small.Pix[i+3])
 	}
+
 	if most != 128 {
 		t.Errorf("maximum alpha %d, want 128", most)
 	}
@@ -160,13 +168,16 @@ func TestCacheIsBounded(t *testing.T) {
 			t.Fatalf("the generations hold %d and %d entries, weight %d", len(k.young), len(k.old), k.weight)
 		}
 	}
+
 	if _, ok := k.get(50, size); ok {
 		t.Error("an unused entry was not evicted")
 	}
+
 	k.put(1000, "heavy", 50)
 	if v, ok := k.get(1000, size); !ok || v != "heavy" {
 		t.Error("an entry over the weight limit was evicted before the next put")
 	}
+
 	k.put(1001, "next", 2)
 	k.put(1002, "next", 9)
 	if len(k.young)+len(k.old) > 3 {
@@ -183,6 +194,7 @@ func BenchmarkDraw(b *testing.B) {
 			s.Draw(dst, s.Shape(newShapingInput(f, sampleTexts[0], 20)), color.Black, 3, 60, 1)
 		}
 	})
+
 	b.Run("uncached", func(b *testing.B) {
 		for b.Loop() {
 			var fresh shaping.HarfbuzzShaper

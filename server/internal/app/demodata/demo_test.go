@@ -27,6 +27,7 @@ func person(t *testing.T, key string) demodata.Person {
 func TestPeople(t *testing.T) {
 	counts := map[demodata.Role]int{}
 	members, vice := 0, 0
+
 	keys := map[string]bool{}
 	names := map[string]bool{}
 	pins := map[string]bool{}
@@ -44,6 +45,7 @@ func TestPeople(t *testing.T) {
 		if keys[p.Key] || names[p.Name] || pins[p.PIN] {
 			t.Errorf("%s: key, name or PIN is used twice", p.Name)
 		}
+
 		keys[p.Key] = true
 		names[p.Name] = true
 		pins[p.PIN] = true
@@ -54,6 +56,7 @@ func TestPeople(t *testing.T) {
 			t.Errorf("%s lacks position or unit", p.Name)
 		}
 	}
+
 	want := map[demodata.Role]int{
 		demodata.RoleChair:     1,
 		demodata.RoleDelegate:  18,
@@ -83,6 +86,7 @@ func TestMeetings(t *testing.T) {
 	for _, d := range demodata.Documents() {
 		documents[d.Key] = d
 	}
+
 	used := map[string]int{}
 	for _, m := range demodata.Meetings(demodata.MeetingDay) {
 		participants := map[string]bool{}
@@ -94,24 +98,29 @@ func TestMeetings(t *testing.T) {
 				chairs++
 			}
 		}
+
 		if chairs != 1 {
 			t.Errorf("%s: %d chairs, want 1", m.Title, chairs)
 		}
+
 		for _, item := range m.Items {
 			if !participants[item.ReporterKey] {
 				t.Errorf("%s, item %s: the reporter %q does not take part", m.Title, item.Number, item.ReporterKey)
 			}
+
 			for _, g := range item.GuestKeys {
 				if !participants[g] || person(t, g).IsCommitteeMember {
 					t.Errorf("%s, item %s: %q is not a guest of the meeting", m.Title, item.Number, g)
 				}
 			}
+
 			if p := person(t, item.ReporterKey); !p.IsCommitteeMember && !contains(item.GuestKeys, p.Key) {
 				t.Errorf("item %s is reported by %s, who is not invited to it", item.Number, p.Name)
 			}
 			if item.Restricted != (item.TitleForOutsiders != "") || (item.PreparedVote != nil) != (item.Kind == demodata.KindVote) {
 				t.Errorf("item %s: its neutral title or ballot does not match its kind", item.Number)
 			}
+
 			for _, key := range item.DocumentKeys {
 				used[key]++
 				if d, ok := documents[key]; !ok || d.Restricted != item.Restricted {
@@ -120,6 +129,7 @@ func TestMeetings(t *testing.T) {
 			}
 		}
 	}
+
 	for key := range documents {
 		if used[key] != 1 {
 			t.Errorf("document %q is used %d times", key, used[key])
@@ -151,9 +161,11 @@ func TestRegularMeeting(t *testing.T) {
 	if len(m.Items[4].GuestKeys) > 0 {
 		t.Error("the restricted item has guests")
 	}
+
 	if all[1].Status != demodata.StatusDraft || !all[1].Start.After(m.Start) {
 		t.Error("the second meeting must be a later draft")
 	}
+
 	other := demodata.Meetings(time.Date(2027, 3, 1, 23, 30, 0, 0, time.UTC))[0].Start
 	if want := time.Date(2027, 3, 1, 1, 0, 0, 0, time.UTC); !other.Equal(want) {
 		t.Errorf("for another day it starts at %v, want %v", other, want)
@@ -190,10 +202,12 @@ func TestDocumentSizes(t *testing.T) {
 		demodata.ConclusionsDocumentID:       {2, 3},
 		demodata.WorkProgrammeDocumentID:     {2, 4},
 	}
+
 	files, err := documentFiles()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	total := 0
 	for key, data := range files {
 		total += len(data)
@@ -205,6 +219,7 @@ func TestDocumentSizes(t *testing.T) {
 			t.Errorf("%s takes %d bytes", key, len(data))
 		}
 	}
+
 	if total > 4<<20 {
 		t.Errorf("all documents take %d bytes", total)
 	}
@@ -215,6 +230,7 @@ func TestLongDocumentsHaveOutlines(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for key, least := range map[string]int{
 		demodata.MonthlyReportDocumentID: 80,
 		demodata.ProjectListDocumentID:   70,

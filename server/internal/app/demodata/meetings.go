@@ -20,6 +20,7 @@ func regularMeeting(start time.Time) Meeting {
 	for _, p := range People() {
 		participants = append(participants, Participant{p.Key, p.Role})
 	}
+
 	return Meeting{
 		Key:          "thuong-ky-11-2026",
 		Title:        "Phiên họp thường kỳ tháng 11 năm 2026",
@@ -139,6 +140,7 @@ func lunarNewYearMeeting(start time.Time) Meeting {
 			participants = append(participants, Participant{p.Key, role})
 		}
 	}
+
 	return Meeting{
 		Key:          "tet-dinh-mui-2027",
 		Title:        "Họp về công tác chuẩn bị Tết Nguyên đán Đinh Mùi năm 2027",

@@ -306,14 +306,17 @@ func People() []Person {
 		}
 		all = append(all, p)
 	}
+
 	all = append(all, staff...)
 	for _, p := range guests {
 		p.Role = RoleGuest
 		all = append(all, p)
 	}
+
 	all = append(all, projector)
 	for i := range all {
 		all[i].ListOrder = i + 1
 	}
+
 	return all
 }

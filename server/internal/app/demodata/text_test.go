@@ -18,6 +18,7 @@ func TestTextIsExtractable(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for key, words := range map[string][]string{
 		demodata.BudgetProposalDocumentID: {
 			"Số: 12/TTr-STC",
@@ -42,10 +43,12 @@ func TestTextIsExtractable(t *testing.T) {
 		if err := os.WriteFile(path, files[key], 0o600); err != nil {
 			t.Fatal(err)
 		}
+
 		out, err := exec.Command("pdftotext", "-enc", "UTF-8", path, "-").Output()
 		if err != nil {
 			t.Fatalf("%s: %v", key, err)
 		}
+
 		text := strings.Join(strings.Fields(strings.ReplaceAll(string(out), "\u00a0", " ")), " ")
 		for _, w := range words {
 			if !strings.Contains(text, w) {

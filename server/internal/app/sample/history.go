@@ -68,11 +68,13 @@ func pastStart(day time.Time, daysAgo int) time.Time {
 // record holds the meetings before day, and leaves the clock at the present.
 func (h *history) record(ctx context.Context, day time.Time) error {
 	defer h.Clock.offset.Store(0)
+
 	documents := &issuer{history: h, tokens: map[roster.PersonID]string{}, keys: map[string]signingKey{}}
 	h.steps = []step{{pastStart(day, 5), h.fillLibrary}, {pastStart(day, 2), h.openConsultation}}
 	for n, m := range demodata.PastMeetings() {
 		h.plan(n, m, pastStart(day, m.DaysAgo), documents)
 	}
+
 	slices.SortStableFunc(h.steps, func(a, b step) int { return a.at.Compare(b.at) })
 	for _, s := range h.steps {
 		h.Clock.set(s.at)
@@ -80,6 +82,7 @@ func (h *history) record(ctx context.Context, day time.Time) error {
 			return fmt.Errorf("sample history on %s: %w", s.at.Format(time.DateOnly), err)
 		}
 	}
+
 	return nil
 }
 
@@ -89,12 +92,14 @@ func (h *history) plan(n int, past demodata.PastMeeting, start time.Time, docume
 	m, members := newPastMeeting(n, past, start)
 	secretary := h.submitter(m.Key, secretaryID)
 	chair := h.submitter(m.Key, chairID)
+
 	at := func(minute int, by *commandSubmitter, commands ...meeting.Command) {
 		h.steps = append(h.steps, step{
 			start.Add(time.Duration(minute) * time.Minute),
 			func(ctx context.Context) error { return by.submit(ctx, commands...) },
 		})
 	}
+
 	h.steps = append(h.steps, step{
 		start.AddDate(0, 0, -7),
 		func(ctx context.Context) error { return createMeeting(ctx, h.services, m, h.files) },
@@ -108,9 +113,11 @@ func (h *history) plan(n int, past demodata.PastMeeting, start time.Time, docume
 	)
 	present := slices.DeleteFunc(slices.Clone(members), func(p meeting.PersonID) bool { return slices.Contains(absent, p) })
 	at(-10, secretary, meeting.RecordPresence{People: append(present, secretaryID), As: attendance.Present})
+
 	for _, p := range absent {
 		at(-10, secretary, meeting.RecordPresence{People: []meeting.PersonID{p}, As: attendance.Absent})
 	}
+
 	due := start.AddDate(0, 0, past.DueInDays)
 	order := fmt.Sprintf("Giao %s %s, hoàn thành trước ngày %s.", m.Items[0].Unit, past.Task, datefmt.Date(due))
 	at(0, chair, meeting.OpenSitting{}, meeting.SetItemState{Item: item, To: meeting.Running}, meeting.GiveFloor{Item: item, To: reporter})
@@ -122,6 +129,7 @@ func (h *history) plan(n int, past demodata.PastMeeting, start time.Time, docume
 	letters := []rune(past.Task)
 	description := strings.ToUpper(string(letters[:1])) + string(letters[1:])
 	ref := task.Ref{Task: task.ID(m.Key)}
+
 	h.planTask(start.Add(2*time.Hour), members[0], task.Assign{
 		Ref:         ref,
 		Description: description,
@@ -129,9 +137,11 @@ func (h *history) plan(n int, past demodata.PastMeeting, start time.Time, docume
 		Assignee:    task.Party{Person: reporter},
 		Source:      task.Source{Meeting: m.Key, Item: item, Conclusion: 1},
 	})
+
 	if past.DaysAgo <= issuedWithinDays {
 		h.steps = append(h.steps, step{start.Add(7 * time.Hour), func(ctx context.Context) error { return documents.issue(ctx, m.Key) }})
 	}
+
 	h.planTask(start.Add(6*time.Hour), reporter, task.Accept{Ref: ref})
 	if past.DoneInDays > 0 {
 		h.planTask(start.AddDate(0, 0, past.DoneInDays), members[0], task.Confirm{Ref: ref})
@@ -153,6 +163,7 @@ func newPastMeeting(n int, past demodata.PastMeeting, start time.Time) (m demoda
 	if past.DocumentKey != "" {
 		item.DocumentKeys = []string{past.DocumentKey}
 	}
+
 	m = demodata.Meeting{
 		Key:    fmt.Sprintf("chuyen-de-%d", n+1),
 		Title:  "Phiên họp chuyên đề về " + past.Subject,
@@ -161,6 +172,7 @@ func newPastMeeting(n int, past demodata.PastMeeting, start time.Time) (m demoda
 		Status: demodata.StatusPublished,
 		Body:   official.CommitteeBody,
 	}
+
 	for _, p := range demodata.People() {
 		if p.IsCommitteeMember {
 			members = append(members, meeting.PersonID(p.Key))
@@ -172,6 +184,7 @@ func newPastMeeting(n int, past demodata.PastMeeting, start time.Time) (m demoda
 			item.Unit = p.Unit
 		}
 	}
+
 	m.Items = []demodata.Item{item}
 	return m, members
 }

@@ -44,18 +44,22 @@ func (i *issuer) issue(ctx context.Context, meetingID string) error {
 		}
 		call(ctx, i, secretaryID, protocol.SubmitForApproval.With(protocol.SubmitOfficial{Version: 1}, path...))
 		call(ctx, i, chairID, protocol.ApproveDocument.With(protocol.OfficialFile{Version: 1, Hash: latest().File.Hash}, path...))
+
 		for _, role := range kind.SignerRoles() {
 			if role == official.Seal {
 				call(ctx, i, secretaryID, protocol.NumberDocument.With(protocol.NumberOfficial{Version: 1}, path...))
 			}
 			i.sign(ctx, latest(), role, path)
 		}
+
 		issue := protocol.IssueOfficial{Version: 1, Hash: latest().LatestFile().Hash, NoMail: true}
 		call(ctx, i, secretaryID, protocol.IssueDocument.With(issue, path...))
 	}
+
 	for _, token := range i.tokens {
 		i.err = errors.Join(i.err, i.services.Accounts.SignOut(ctx, token))
 	}
+
 	clear(i.tokens)
 	return i.err
 }
@@ -69,6 +73,7 @@ func (i *issuer) sign(ctx context.Context, v official.Version, role official.Sig
 	if i.keys[holder.Subject].private == nil && i.err == nil {
 		i.keys[holder.Subject], i.err = i.bindNewKey(ctx, holder)
 	}
+
 	key := i.keys[holder.Subject]
 	signer := cmp.Or(holder.Person, secretaryID)
 	progress := call(ctx, i, signer, protocol.StartSigning.With(protocol.BeginSigning{
@@ -86,6 +91,7 @@ func (i *issuer) bindNewKey(ctx context.Context, holder roster.SetCertificate) (
 	if key.private, err = ecdsa.GenerateKey(elliptic.P256(), rand.Reader); err != nil {
 		return key, err
 	}
+
 	c := &x509.Certificate{
 		Subject:   pkix.Name{CommonName: holder.Subject},
 		KeyUsage:  x509.KeyUsageDigitalSignature | x509.KeyUsageContentCommitment,
@@ -95,6 +101,7 @@ func (i *issuer) bindNewKey(ctx context.Context, holder roster.SetCertificate) (
 	if key.certificate, err = x509.CreateCertificate(rand.Reader, c, c, key.private.Public(), key.private); err != nil {
 		return key, err
 	}
+
 	holder.Fingerprint = roster.FingerprintOf(key.certificate)
 	return key, i.services.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, holder)
 }
@@ -112,19 +119,23 @@ func call[Reply any](ctx context.Context, i *issuer, person roster.PersonID, req
 			)
 		}
 	}
+
 	body, err := json.Marshal(request.Body)
 	i.err = cmp.Or(i.err, err)
 	if i.err != nil {
 		return reply
 	}
+
 	r := httptest.NewRequestWithContext(ctx, request.Template.Method(), "https://localhost"+request.Path, bytes.NewReader(body))
 	w := httptest.NewRecorder()
 	r.Header = http.Header{"Authorization": {"Bearer " + i.tokens[person]}, "Content-Type": {"application/json"}}
 	i.API.ServeHTTP(w, r)
+
 	if w.Code >= http.StatusBadRequest {
 		i.err = fmt.Errorf("%s: %s", request.Path, w.Body)
 	} else {
 		i.err = json.Unmarshal(w.Body.Bytes(), &reply)
 	}
+
 	return reply
 }

@@ -27,6 +27,7 @@ func (h *history) openConsultation(ctx context.Context) error {
 	const id, title, leaders = "lay-y-kien-chuong-trinh", "Dự thảo Chương trình công tác tháng 12 năm 2026", 4
 	_, members := newPastMeeting(0, demodata.PastMeeting{}, h.Clock.Now())
 	file := h.files[demodata.WorkProgrammeDocumentID]
+
 	commands := []meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: title, Purpose: meeting.ForOpinions, Body: official.CommitteeBody}},
 		meeting.PlanConsultation{Title: title, Questions: []string{"Thống nhất các nội dung và thời hạn trình trong dự thảo"}, Workdays: 5},
@@ -45,12 +46,15 @@ func (h *history) openConsultation(ctx context.Context) error {
 			Roles:    []meeting.Role{meeting.Chair},
 		}},
 	}
+
 	for _, p := range members[1:] {
 		commands = append(commands, meeting.SetParticipant{Participant: meeting.Participant{Person: p, Member: true}})
 	}
+
 	if err := h.submitter(id, secretaryID).submit(ctx, append(commands, meeting.SubmitConsultation{})...); err != nil {
 		return err
 	}
+
 	err := h.submitter(id, chairID).submit(ctx, meeting.SendConsultation{Submission: 1})
 	for _, p := range members[leaders : leaders+9] {
 		ballot := poll.Ballot{Marks: []int{0}}
@@ -61,5 +65,6 @@ func (h *history) openConsultation(ctx context.Context) error {
 			err = h.submitter(id, p).submit(ctx, meeting.AnswerConsultation{Ballots: []poll.Ballot{ballot}})
 		}
 	}
+
 	return err
 }

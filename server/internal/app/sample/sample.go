@@ -35,6 +35,7 @@ func Seed(ctx context.Context, s *app.Services, day time.Time, past *Past) ([]Pe
 	if past != nil {
 		past.Clock.set(day.AddDate(-1, 0, 0))
 	}
+
 	people, err := addPeople(ctx, s)
 	if err != nil {
 		return nil, err
@@ -42,26 +43,31 @@ func Seed(ctx context.Context, s *app.Services, day time.Time, past *Past) ([]Pe
 	if err := addOffice(ctx, s); err != nil {
 		return nil, fmt.Errorf("sample office: %w", err)
 	}
+
 	files, err := uploadDocuments(ctx, s)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, m := range demodata.Meetings(day) {
 		hall := roster.SetHall{ID: cmp.Or(s.Registry.Roster().State().HallNamed(m.Place).ID, roster.HallID("hall-"+m.Key)), Name: m.Place}
 		if err := s.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, hall); err != nil {
 			return nil, fmt.Errorf("sample hall: %w", err)
 		}
 	}
+
 	if past != nil {
 		if err := (&history{services: s, Past: past, files: files}).record(ctx, day); err != nil {
 			return nil, err
 		}
 	}
+
 	for _, m := range demodata.Meetings(day) {
 		if err := createMeeting(ctx, s, m, files); err != nil {
 			return nil, fmt.Errorf("sample meeting %s: %w", m.Key, err)
 		}
 	}
+
 	return people, nil
 }
 
@@ -69,16 +75,19 @@ func addPeople(ctx context.Context, s *app.Services) ([]Person, error) {
 	if err := s.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, roster.SetRoomName{Name: demodata.RoomName}); err != nil {
 		return nil, fmt.Errorf("sample room: %w", err)
 	}
+
 	units := org.Change{Units: demodata.Office.Propose(org.State{}).Units}
 	if err := s.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, roster.ChangeOrg{Change: units}); err != nil {
 		return nil, fmt.Errorf("sample units: %w", err)
 	}
+
 	var out []Person
 	for _, p := range demodata.People() {
 		kind := roster.KindPerson
 		if p.Role == demodata.RoleProjector {
 			kind = roster.KindProjector
 		}
+
 		err := s.AddPerson(ctx, roster.Person{
 			ID:        roster.PersonID(p.Key),
 			Kind:      kind,
@@ -92,9 +101,11 @@ func addPeople(ctx context.Context, s *app.Services) ([]Person, error) {
 		if err != nil {
 			return nil, fmt.Errorf("sample person %s: %w", p.Key, err)
 		}
+
 		position := strings.TrimPrefix(p.PartyTitle+", "+org.TitleWithUnit(p.Position, p.Unit), ", ")
 		out = append(out, Person{p.Key, p.Name, position, string(p.Role), p.PIN})
 	}
+
 	return out, nil
 }
 
@@ -105,10 +116,12 @@ func addOffice(ctx context.Context, s *app.Services) error {
 	if err := room.Do(ctx, owner, roster.SetRule{Rule: demodata.CouncilRule}); err != nil {
 		return err
 	}
+
 	change := demodata.Office.Propose(org.State{})
 	committee := &change.Bodies[0]
 	council := &change.Bodies[1]
 	council.Rules = []string{string(demodata.CouncilRule.ID)}
+
 	for _, p := range demodata.People() {
 		member := org.Membership{Person: roster.PersonID(p.Key)}
 		if p.PartyTitle != "" {
@@ -121,6 +134,7 @@ func addOffice(ctx context.Context, s *app.Services) error {
 			council.Members = append(council.Members, member)
 		}
 	}
+
 	return room.Do(ctx, owner, roster.ChangeOrg{Change: change})
 }
 
@@ -143,6 +157,7 @@ func uploadDocuments(ctx context.Context, s *app.Services) (map[string]uploadedF
 		}
 		out[d.Key] = uploadedFile{d, stored.Hash}
 	}
+
 	return out, nil
 }
 
@@ -159,6 +174,7 @@ func (w *commandSubmitter) submit(ctx context.Context, commands ...meeting.Comma
 	for _, c := range commands {
 		w.commandCount++
 		answered := make(chan engine.CommandResult, 1)
+
 		err := w.services.Registry.Submit(ctx, w.meetingID, engine.Command{
 			Key: engine.CommandKey{
 				PersonID:  w.personID,
@@ -172,6 +188,7 @@ func (w *commandSubmitter) submit(ctx context.Context, commands ...meeting.Comma
 		if err != nil {
 			return err
 		}
+
 		select {
 		case r := <-answered:
 			if r.Code != "" {
@@ -181,6 +198,7 @@ func (w *commandSubmitter) submit(ctx context.Context, commands ...meeting.Comma
 			return ctx.Err()
 		}
 	}
+
 	return nil
 }
 
@@ -189,11 +207,13 @@ func createMeeting(ctx context.Context, s *app.Services, m demodata.Meeting, fil
 	if at < 0 {
 		return fmt.Errorf("has no secretary")
 	}
+
 	w := &commandSubmitter{services: s, meetingID: m.Key, personID: m.Participants[at].PersonKey, clientID: "sample"}
 	minutes := 0
 	for _, i := range m.Items {
 		minutes += i.DurationMinutes
 	}
+
 	err := w.submit(ctx, meeting.Create{Description: meeting.Description{
 		Title:   m.Title,
 		Body:    m.Body,
@@ -208,14 +228,17 @@ func createMeeting(ctx context.Context, s *app.Services, m demodata.Meeting, fil
 	if err := addParticipants(ctx, w, m); err != nil {
 		return err
 	}
+
 	for i, item := range m.Items {
 		if err := addItem(ctx, w, fmt.Sprintf("item-%d", i+1), m, item, files); err != nil {
 			return err
 		}
 	}
+
 	if m.Status == demodata.StatusPublished {
 		return w.submit(ctx, meeting.Publish{})
 	}
+
 	return nil
 }
 
@@ -224,6 +247,7 @@ func addParticipants(ctx context.Context, w *commandSubmitter, m demodata.Meetin
 	for _, p := range demodata.People() {
 		members[p.Key] = p.IsCommitteeMember
 	}
+
 	chairman := demodata.People()[0].Key
 	for _, p := range m.Participants {
 		part := meeting.Participant{
@@ -238,6 +262,7 @@ func addParticipants(ctx context.Context, w *commandSubmitter, m demodata.Meetin
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -256,20 +281,24 @@ func addItem(
 		Restricted: i.Restricted,
 		Details:    meeting.ItemDetails{Title: i.Title, Unit: i.Unit, Reporter: meeting.PersonID(i.ReporterKey)},
 	}
+
 	for _, guest := range i.GuestKeys {
 		add.Audience = append(add.Audience, meeting.PersonID(guest))
 	}
+
 	if i.Restricted {
 		add.Audience = append(add.Audience, peopleAllowedToSeeRestrictedItems(m)...)
 	}
 	if err := w.submit(ctx, add); err != nil {
 		return err
 	}
+
 	for n, key := range i.DocumentKeys {
 		f := files[key]
 		if err := w.services.Documents.RecordUploader(ctx, f.hash, w.personID); err != nil {
 			return err
 		}
+
 		err := w.submit(ctx, meeting.AttachDocument{
 			Item:     add.ID,
 			Document: meeting.DocumentID(fmt.Sprintf("%s-%d", id, n+1)),
@@ -282,13 +311,16 @@ func addItem(
 			return err
 		}
 	}
+
 	if i.PreparedVote == nil {
 		return nil
 	}
+
 	plan, err := newVotePlan(*i.PreparedVote)
 	if err != nil {
 		return err
 	}
+
 	return w.submit(ctx, meeting.PrepareVote{Item: add.ID, Vote: meeting.VoteID(id + "-vote"), Plan: plan})
 }
 
@@ -299,10 +331,12 @@ func newVotePlan(b demodata.PreparedVote) (meeting.VotePlan, error) {
 	if b.IsSecret {
 		name = meeting.TemplatePersonnel
 	}
+
 	plan, ok := meeting.VoteTemplate(name)
 	if !ok {
 		return plan, fmt.Errorf("unknown vote template %s", name)
 	}
+
 	plan.Question = b.Question
 	return plan, nil
 }
@@ -313,11 +347,13 @@ func peopleAllowedToSeeRestrictedItems(m demodata.Meeting) []meeting.PersonID {
 	for _, p := range demodata.People() {
 		members[p.Key] = p.IsCommitteeMember
 	}
+
 	var out []meeting.PersonID
 	for _, p := range m.Participants {
 		if members[p.PersonKey] || p.Role == demodata.RoleSecretary {
 			out = append(out, meeting.PersonID(p.PersonKey))
 		}
 	}
+
 	return out
 }

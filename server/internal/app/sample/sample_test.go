@@ -19,6 +19,7 @@ func TestSampleOffice(t *testing.T) {
 	if err := addOffice(t.Context(), s); err != nil {
 		t.Fatal(err)
 	}
+
 	room := s.Registry.Roster().State()
 	for body, want := range map[org.BodyID]string{
 		official.CommitteeBody: "Phó Bí thư Thành ủy, Chủ tịch UBND thành phố Hải Lam",

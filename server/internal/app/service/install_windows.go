@@ -27,11 +27,13 @@ func Install(ctx context.Context, out io.Writer) error {
 	if err := prepareServiceDir(serviceRootDir()); err != nil {
 		return fmt.Errorf("prepare directory %s: %w", serviceRootDir(), err)
 	}
+
 	m, err := mgr.Connect()
 	if err != nil {
 		return fmt.Errorf("managing services requires a terminal run as administrator: %w", err)
 	}
 	defer func() { _ = m.Disconnect() }()
+
 	s, err := m.OpenService(Name)
 	if err != nil {
 		// Use a virtual service account: it has no password and can access only its own directory.
@@ -43,10 +45,12 @@ func Install(ctx context.Context, out io.Writer) error {
 			Description:      "phonghop: tài liệu, trình bày và biểu quyết của phòng họp. Dữ liệu: " + serviceRootDir(),
 		}, "service", "run")
 	}
+
 	if err != nil {
 		return fmt.Errorf("create service: %w", err)
 	}
 	defer func() { _ = s.Close() }()
+
 	if err := stopService(ctx, s); err != nil {
 		return err
 	}
@@ -59,6 +63,7 @@ func Install(ctx context.Context, out io.Writer) error {
 	if err := s.Start(); err != nil {
 		return fmt.Errorf("start service: %w", err)
 	}
+
 	_, err = fmt.Fprintf(out, "The service %s is running. Its data, settings and log are in %s\n", Name, serviceRootDir())
 	return err
 }
@@ -79,14 +84,17 @@ func Remove(ctx context.Context, out io.Writer) error {
 		return fmt.Errorf("managing services requires a terminal run as administrator: %w", err)
 	}
 	defer func() { _ = m.Disconnect() }()
+
 	s, err := m.OpenService(Name)
 	if err != nil {
 		return fmt.Errorf("open service %s: %w", Name, err)
 	}
 	defer func() { _ = s.Close() }()
+
 	if err := errors.Join(stopService(ctx, s), s.Delete()); err != nil {
 		return err
 	}
+
 	_ = netsh(ctx, "delete", "rule", "name="+firewallRuleName)
 	_, err = fmt.Fprintf(out, "The service is removed. The room's data remains in %s\n", serviceRootDir())
 	return err
@@ -95,16 +103,19 @@ func Remove(ctx context.Context, out io.Writer) error {
 func stopService(ctx context.Context, s *mgr.Service) error {
 	ctx, cancel := context.WithTimeout(ctx, 2*stopTimeout)
 	defer cancel()
+
 	for {
 		now, err := s.Query()
 		if err != nil || now.State == svc.Stopped {
 			return err
 		}
+
 		if now.State == svc.Running {
 			if _, err := s.Control(svc.Stop); err != nil && !errors.Is(err, windows.ERROR_SERVICE_NOT_ACTIVE) {
 				return fmt.Errorf("stop service: %w", err)
 			}
 		}
+
 		select {
 		case <-time.After(200 * time.Millisecond):
 		case <-ctx.Done():
@@ -136,6 +147,7 @@ func openFirewall(ctx context.Context, program string) error {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -144,11 +156,13 @@ func netsh(ctx context.Context, args ...string) error {
 	if err != nil {
 		return err
 	}
+
 	output, err := exec.CommandContext(ctx, filepath.Join(system, "netsh.exe"), append([]string{"advfirewall", "firewall"}, args...)...).
 		CombinedOutput() //nolint:gosec // system program
 	if err != nil {
 		return fmt.Errorf("%w: %s", err, output)
 	}
+
 	return nil
 }
 
@@ -161,10 +175,12 @@ func prepareServiceDir(path string) error {
 	if err != nil {
 		return err
 	}
+
 	name, err := windows.UTF16PtrFromString(path)
 	if err != nil {
 		return err
 	}
+
 	err = windows.CreateDirectory(name, &windows.SecurityAttributes{Length: 24, SecurityDescriptor: rights})
 	if errors.Is(err, windows.ERROR_ALREADY_EXISTS) {
 		err = resetDirPermissions(path, rights)
@@ -175,10 +191,12 @@ func prepareServiceDir(path string) error {
 	if err := os.MkdirAll(filepath.Join(path, "log"), 0o700); err != nil {
 		return err
 	}
+
 	settings, err := json.MarshalIndent(map[string]any{"data": DefaultDataDir(), "listen": ":8443", "first-page": true}, "", "  ")
 	if err != nil {
 		return err
 	}
+
 	f, err := os.OpenFile(DefaultSettingsPath(), os.O_CREATE|os.O_EXCL|os.O_WRONLY, 0o600)
 	if errors.Is(err, fs.ErrExist) {
 		return nil // keep the existing settings
@@ -186,6 +204,7 @@ func prepareServiceDir(path string) error {
 	if err != nil {
 		return err
 	}
+
 	_, err = f.Write(append(settings, '\n'))
 	return errors.Join(err, f.Close())
 }
@@ -198,23 +217,28 @@ func resetDirPermissions(path string, rights *windows.SECURITY_DESCRIPTOR) error
 	if err != nil {
 		return err
 	}
+
 	owner, _, err := now.Owner()
 	if err != nil {
 		return err
 	}
+
 	self, err := windows.GetCurrentProcessToken().GetTokenUser()
 	if err != nil {
 		return err
 	}
+
 	if !owner.IsWellKnown(windows.WinBuiltinAdministratorsSid) &&
 		!owner.IsWellKnown(windows.WinLocalSystemSid) &&
 		!owner.Equals(self.User.Sid) {
 		return errors.New("it is owned by a non-administrator: inspect it, move it away and try again")
 	}
+
 	dacl, _, err := rights.DACL()
 	if err != nil {
 		return err
 	}
+
 	return windows.SetNamedSecurityInfo(
 		path,
 		windows.SE_FILE_OBJECT,

@@ -40,9 +40,11 @@ func Run(program func(ctx context.Context, out io.Writer) (code int)) error {
 		defer func() { _ = l.Close() }()
 		out = l
 	}
+
 	if err := svc.Run(Name, windowsServiceHandler{program, out}); err != nil {
 		return fmt.Errorf("this command must be started by the Windows service manager: %w", err)
 	}
+
 	return nil
 }
 
@@ -63,10 +65,12 @@ func (h windowsServiceHandler) Execute(
 ) (serviceSpecific bool, code uint32) {
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
+
 	ended := make(chan int, 1)
 	go func() { ended <- h.program(ctx, h.out) }()
 	now := svc.Status{State: svc.Running, Accepts: svc.AcceptStop | svc.AcceptShutdown}
 	status <- now
+
 	for {
 		select {
 		case code := <-ended:

@@ -20,11 +20,13 @@ func serviceSID(name string) string {
 	for _, u := range utf16.Encode([]rune(strings.ToUpper(name))) {
 		wide = binary.LittleEndian.AppendUint16(wide, u)
 	}
+
 	sum := sha1.Sum(wide) //nolint:gosec // as above
 	out := "S-1-5-80"
 	for i := 0; i < len(sum); i += 4 {
 		out += fmt.Sprintf("-%d", binary.LittleEndian.Uint32(sum[i:]))
 	}
+
 	return out
 }
 
@@ -47,10 +49,12 @@ func (l *rotatingLog) open() (err error) {
 	if l.file, err = os.OpenFile(l.path, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600); err != nil {
 		return err
 	}
+
 	info, err := l.file.Stat()
 	if err != nil {
 		return errors.Join(err, l.file.Close())
 	}
+
 	l.writtenBytes = info.Size()
 	return nil
 }
@@ -59,13 +63,16 @@ func (l *rotatingLog) open() (err error) {
 func (l *rotatingLog) Write(p []byte) (int, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	if l.writtenBytes > 0 && l.writtenBytes+int64(len(p)) > l.maxBytes {
 		l.rotate()
 	}
+
 	if l.file != nil {
 		n, _ := l.file.Write(p)
 		l.writtenBytes += int64(n)
 	}
+
 	return len(p), nil
 }
 
@@ -75,6 +82,7 @@ func (l *rotatingLog) rotate() {
 	if l.file != nil {
 		_ = l.file.Close()
 	}
+
 	old := l.path + ".old"
 	if err := os.Remove(old); err == nil || errors.Is(err, fs.ErrNotExist) {
 		_ = os.Rename(l.path, old)

@@ -22,15 +22,18 @@ func TestLogRotation(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		for range 17 {
 			if n, err := l.Write([]byte(line)); n != len(line) || err != nil {
 				t.Fatal(n, err)
 			}
 		}
+
 		if err := l.Close(); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	for name, want := range map[string]int{path: 40, path + ".old": 100} {
 		if data, err := os.ReadFile(name); err != nil || len(data) != want { //nolint:gosec // test file
 			t.Errorf("%s: %v, %d bytes, not %d", name, err, len(data), want)

@@ -58,8 +58,10 @@ func (s *Service) IssueAdmissionCode(ctx context.Context, person roster.PersonID
 	if err != nil {
 		return protocol.SignInUnblockCode{}, fmt.Errorf("get random bytes: %w", err)
 	}
+
 	now := s.now().UTC().Truncate(time.Millisecond)
 	out := protocol.SignInUnblockCode{Code: fmt.Sprintf("%0*d", admissionCodeDigits, n), Expires: now.Add(admissionCodeTTL)}
+
 	err = s.updateState(ctx, person, func(st *accountSignInState) error {
 		if !st.AdmissionBucket.takeToken(admissionCodeIssueRate, now) {
 			return newRateLimitError(st.AdmissionBucket.timeUntilNextToken(admissionCodeIssueRate, now), false)
@@ -74,6 +76,7 @@ func (s *Service) IssueAdmissionCode(ctx context.Context, person roster.PersonID
 	if err != nil {
 		return protocol.SignInUnblockCode{}, err
 	}
+
 	return out, nil
 }
 
@@ -85,6 +88,7 @@ func (s *Service) redeemAdmissionCode(ctx context.Context, attempt signInAttempt
 	if len(input) != admissionCodeDigits {
 		return nil
 	}
+
 	err := s.updateState(ctx, attempt.person, func(st *accountSignInState) error {
 		pending := &st.Admission
 		if pending.CodeDigest != sha256Hex(input) ||
@@ -95,11 +99,13 @@ func (s *Service) redeemAdmissionCode(ctx context.Context, attempt signInAttempt
 		pending.Device = attempt.device
 		return nil
 	})
+
 	switch {
 	case err == nil:
 		return ErrAdmissionCodeAccepted
 	case errors.Is(err, ErrInvalidCredentials), errors.Is(err, ErrNoPINOrPassword):
 		return nil
 	}
+
 	return err
 }

@@ -27,23 +27,28 @@ func (s *Service) CacheKey(ctx context.Context, session Session) (key []byte, er
 	if _, err := io.ReadFull(s.rand, fresh); err != nil {
 		return nil, fmt.Errorf("get random bytes: %w", err)
 	}
+
 	err = s.updateState(ctx, session.Person, func(st *accountSignInState) error {
 		now := s.now()
 		st.CacheKeys = slices.DeleteFunc(st.CacheKeys, func(k cacheKey) bool {
 			return !s.earliestFor(k.ExpiresAt.Add(-protocol.CacheKeyTTL)).Before(k.ExpiresAt)
 		})
+
 		key = fresh
 		if i := slices.IndexFunc(st.CacheKeys, func(k cacheKey) bool { return k.DeviceID == session.Device.ID }); i >= 0 {
 			key = st.CacheKeys[i].Key
 		}
+
 		st.deleteCacheKey(session.Device.ID)
 		st.CacheKeys = append(st.CacheKeys[max(len(st.CacheKeys)+1-maxKnownDevices, 0):], cacheKey{
 			session.Device.ID,
 			key,
 			now.Add(protocol.CacheKeyTTL),
 		})
+
 		return nil
 	})
+
 	return key, err
 }
 

@@ -35,10 +35,12 @@ func TestCacheKeyLastsUntilItIsRevoked(t *testing.T) {
 			}
 			return string(key)
 		}
+
 		_, mine := fx.signIn("p1")
 		_, theirs := fx.signIn("p2")
 		elsewhere := mine
 		elsewhere.Device.ID = "another-device"
+
 		first := keyOf(mine)
 		if first == keyOf(theirs) || first == keyOf(elsewhere) {
 			t.Errorf("%s: another person or device gets the same key", name)

@@ -43,6 +43,7 @@ func (s *Service) EnsureAccount(ctx context.Context, person roster.PersonID) err
 	if err != nil {
 		return fmt.Errorf("create an account: %w", err)
 	}
+
 	return nil
 }
 
@@ -59,10 +60,12 @@ func (s *Service) verifyExternally(ctx context.Context, attempt signInAttempt, b
 	if stored == "" || s.provider == nil {
 		return "", ErrInvalidCredentials
 	}
+
 	err = s.askProvider(ctx, attempt.person, secret)
 	if !errors.Is(err, ErrInvalidCredentials) {
 		s.signInRateLimiter.undoFailedGuess(attempt, budget)
 	}
+
 	return stored, err
 }
 

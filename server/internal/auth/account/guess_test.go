@@ -24,15 +24,18 @@ func TestWrongPINsAreSlowedDown(t *testing.T) {
 				t.Fatalf("%s: wait %v before guess %d", person, w, i+1)
 			}
 		}
+
 		for _, want := range []time.Duration{1, 2, 4, 8, 16, 32, 60, 60, 60} {
 			want *= time.Second
 			if w := fx.guessWrongPIN(person, unknownDevice, clientAddr); w != want {
 				t.Fatalf("%s: wait %v, want %v", person, w, want)
 			}
+
 			fx.advanceClock(want - time.Millisecond)
 			if w := fx.guessWrongPIN(person, unknownDevice, clientAddr); w != time.Millisecond {
 				t.Fatalf("%s: wait another %v", person, w)
 			}
+
 			fx.advanceClock(time.Millisecond)
 			if w := fx.guessWrongPIN(person, unknownDevice, clientAddr); w != 0 {
 				t.Fatalf("%s: wait %v after the wait", person, w)
@@ -51,13 +54,16 @@ func TestCorrectPINResetsBackoff(t *testing.T) {
 		}
 		fx.signIn("p1")
 	}
+
 	for range 8 {
 		fx.guessWrongPIN("p1", tablet, clientAddr)
 	}
+
 	var rateLimited *account.RateLimitError
 	if _, _, err := fx.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); !errors.As(err, &rateLimited) {
 		t.Fatalf("the right PIN within the wait: %v", err)
 	}
+
 	fx.advanceClock(rateLimited.RetryAfter)
 	fx.signIn("p1")
 	if w := fx.guessWrongPIN("p1", tablet, clientAddr); w != 0 {
@@ -91,14 +97,18 @@ func TestKnownDeviceIsNotBlockedByOthers(t *testing.T) {
 		fx.guessWrongPIN("p1", unknownDevice, clientAddr)
 		fx.advanceClock(time.Minute)
 	}
+
 	for fx.guessWrongPIN("p1", unknownDevice, clientAddr) == 0 {
 	}
+
 	if fx.guessWrongPIN("p1", tablet, clientAddr) != 0 {
 		t.Error("known device is blocked by a stranger's guesses")
 	}
+
 	for range 4 {
 		fx.guessWrongPIN("p1", tablet, clientAddr)
 	}
+
 	if fx.guessWrongPIN("p1", tablet, clientAddr) == 0 {
 		t.Error("known device is never rate limited")
 	}
@@ -109,6 +119,7 @@ func TestNewPINClearsBackoff(t *testing.T) {
 	for range 9 {
 		fx.guessWrongPIN("p1", unknownDevice, clientAddr)
 	}
+
 	if err := fx.SetSecret(t.Context(), "p1", "865214"); err != nil {
 		t.Fatal(err)
 	}
@@ -134,6 +145,7 @@ func TestConcurrentGuessesGetNoExtraAttempts(t *testing.T) {
 			}
 		})
 	}
+
 	wg.Wait()
 	if n := tried.Load(); n != 5 {
 		t.Errorf("%d of 100 concurrent guesses were checked, want 5", n)
@@ -150,11 +162,13 @@ func TestClockSetBackLocksNobodyOut(t *testing.T) {
 		fx.guessWrongPIN("p1", unknownDevice, clientAddr)
 		fx.advanceClock(time.Minute)
 	}
+
 	fx.guessWrongPIN("p1", unknownDevice, clientAddr)
 	fx.advanceClock(-24 * 365 * time.Hour)
 	if w := fx.guessWrongPIN("p1", unknownDevice, clientAddr); w > time.Minute {
 		t.Errorf("wait %v", w)
 	}
+
 	fx.advanceClock(time.Minute)
 	fx.signIn("p1")
 }
@@ -164,16 +178,19 @@ func TestCancelledAttemptsAreNotCountedAsFailures(t *testing.T) {
 	ctx, cancel := context.WithCancelCause(t.Context())
 	gone := errors.New("the device has gone")
 	cancel(gone)
+
 	for range 50 {
 		if _, _, err := fx.SignIn(ctx, "p1", wrongPIN, unknownDevice, clientAddr); !errors.Is(err, gone) {
 			t.Fatalf("SignIn: %v", err)
 		}
 	}
+
 	for range 4 {
 		if w := fx.guessWrongPIN("p1", unknownDevice, clientAddr); w != 0 {
 			t.Fatalf("wait %v", w)
 		}
 	}
+
 	fx.signIn("p1")
 }
 
@@ -192,6 +209,7 @@ func (s *blockingStore) Secret(ctx context.Context, p roster.PersonID) (string, 
 func TestConcurrentHashesAreBounded(t *testing.T) {
 	fx := newFixture(t, "p1", "p2", "p3")
 	held := &blockingStore{fx.store, make(chan struct{}, 8), make(chan struct{})}
+
 	two := newFixtureWithStore(t, held, account.HashParams{MemoryKiB: 64, Iterations: 1, Threads: 1, MaxConcurrent: 2})
 	var wg sync.WaitGroup
 	for _, p := range []roster.PersonID{"p1", "p2"} {
@@ -201,6 +219,7 @@ func TestConcurrentHashesAreBounded(t *testing.T) {
 			}
 		})
 	}
+
 	<-held.entered
 	<-held.entered
 	ctx, cancel := context.WithCancel(t.Context())
@@ -213,6 +232,7 @@ func TestConcurrentHashesAreBounded(t *testing.T) {
 	if err := <-third; !errors.Is(err, context.Canceled) {
 		t.Errorf("third concurrent SignIn error = %v, want context.Canceled", err)
 	}
+
 	close(held.proceed)
 	wg.Wait()
 }
@@ -230,18 +250,22 @@ func TestHashesOfAllRoomsAreBounded(t *testing.T) {
 			Iterations: 1,
 			Threads:    1,
 		})
+
 		wg.Go(func() {
 			if _, _, err := room.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); err != nil {
 				t.Errorf("SignIn: %v", err)
 			}
 		})
 	}
+
 	for range limit {
 		<-entered
 	}
+
 	if now, _ := account.HashSlotsInUse(); now != limit {
 		t.Errorf("%d rooms are hashing, but %d slots are in use", limit, now)
 	}
+
 	close(proceed)
 	wg.Wait()
 }
@@ -278,10 +302,12 @@ func TestSecretThatChangesDuringSignIn(t *testing.T) {
 	if err := fx.SetSecret(t.Context(), "p3", "865214"); err != nil {
 		t.Fatal(err)
 	}
+
 	other, err := fx.store.Secret(t.Context(), "p3")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	store := &secretChangingStore{fx.store, []string{same}}
 	c := newFixtureWithStore(t, store, fastHashParams)
 	token, s := c.signIn("p1")
@@ -304,19 +330,23 @@ func TestConcurrentSignIns(t *testing.T) {
 					fx.advanceClock(rateLimited.RetryAfter)
 					continue
 				}
+
 				if err != nil {
 					t.Errorf("SignIn: %v", err)
 					return
 				}
+
 				if got, err := fx.Authenticate(t.Context(), token); err != nil || got != s {
 					t.Errorf("Authenticate() = %v, %v, want the new session", got, err)
 				}
 				if err := fx.SignOut(t.Context(), token); err != nil {
 					t.Errorf("SignOut: %v", err)
 				}
+
 				fx.wantSignedOut(token)
 			}
 		})
 	}
+
 	wg.Wait()
 }

@@ -32,6 +32,7 @@ func (s *Service) RequireHomeRoom(ctx context.Context, person roster.PersonID) e
 	if !isShared {
 		return nil
 	}
+
 	home, isOtherRoom, err := store.HomeRoom(ctx, person)
 	if err != nil {
 		return err
@@ -39,5 +40,6 @@ func (s *Service) RequireHomeRoom(ctx context.Context, person roster.PersonID) e
 	if isOtherRoom {
 		return &OtherRoomError{HomeRoom: home}
 	}
+
 	return nil
 }

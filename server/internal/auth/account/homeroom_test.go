@@ -23,6 +23,7 @@ func TestEveryAccountMethodIsClassified(t *testing.T) { // [H40b]
 	s := newFixtureWithStore(t, &guestOnlyStore{}, fastHashParams).Service
 	ctx := t.Context()
 	errorOf := func(_ any, err error) error { return err }
+
 	homeRoomOnly := map[string]error{
 		"RequireHomeRoom":                s.RequireHomeRoom(ctx, "p1"),
 		"SetSecret":                      s.SetSecret(ctx, "p1", "730591"),
@@ -34,6 +35,7 @@ func TestEveryAccountMethodIsClassified(t *testing.T) { // [H40b]
 		"EndSession":                     errorOf(s.EndSession(ctx, "p1", "id")),
 		"EndSessionAndRequestDeviceWipe": errorOf(s.EndSessionAndRequestDeviceWipe(ctx, "p1", "id")),
 	}
+
 	byThePerson := []string{ // they need the person's secret or session
 		"SignIn", "SignInWithKey", "SignInWithRules", "SignOut", "Authenticate", "CheckSecret", "ChangeSecret", "ReplaceRecoveryCodes",
 		"CacheKey", "SaveIdleLock", "RecordUse", "SecretGenerationForSession",

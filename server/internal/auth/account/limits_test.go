@@ -50,6 +50,7 @@ func isBlockedError(err error) bool {
 func TestAccountGuessLimitCannotBeBypassed(t *testing.T) {
 	first := newFixture(t, "victim", "attacker")
 	first.signIn("victim")
+
 	var checked, n atomic.Int32
 	for minute := range 60 {
 		var wg sync.WaitGroup
@@ -57,6 +58,7 @@ func TestAccountGuessLimitCannotBeBypassed(t *testing.T) {
 			room := newFixtureWithStore(t, first.store, fastHashParams)
 			room.advanceClock(time.Duration(minute) * time.Minute)
 			room.signIn("victim")
+
 			for range 8 {
 				i := int(n.Add(1))
 				room.wantSignInResult("attacker", goodPIN, numberedDevice(i), "", nil)
@@ -68,8 +70,10 @@ func TestAccountGuessLimitCannotBeBypassed(t *testing.T) {
 				})
 			}
 		}
+
 		wg.Wait()
 	}
+
 	if got := checked.Load(); got != 15+59 {
 		t.Errorf("%d guesses were checked in an hour, want 15 and one a minute", got)
 	}
@@ -92,6 +96,7 @@ func TestAddressGuessLimitAppliesAcrossAccounts(t *testing.T) {
 				checked++
 			}
 		}
+
 		if checked != want {
 			t.Errorf("%s: %d guesses were checked, want %d", format, checked, want)
 		}
@@ -109,6 +114,7 @@ func TestManyUsersBehindOneAddress(t *testing.T) {
 		if err := fx.SetSecret(t.Context(), person, goodPIN); err != nil {
 			t.Fatal(err)
 		}
+
 		wg.Go(func() {
 			if i < 40 {
 				_ = fx.trySignIn(person, wrongPIN, numberedDevice(i), "")
@@ -119,6 +125,7 @@ func TestManyUsersBehindOneAddress(t *testing.T) {
 			}
 		})
 	}
+
 	wg.Wait()
 	if got := fx.AccountsUnderAttack(); len(got) > 0 {
 		t.Errorf("false alerts: %q", got)
@@ -131,6 +138,7 @@ func TestKnownDeviceCanSignInDuringAttack(t *testing.T) {
 	for i := range 9 { // shared devices do not evict it
 		fx.wantSignInResult("p1", goodPIN, protocol.Device{ID: fmt.Sprint("shared-", i), Shared: true}, "key", nil)
 	}
+
 	fx = newFixtureWithStore(t, fx.store, fastHashParams) // a restart
 	fx.exhaustGuessLimits("p1")
 	for i := range 50 { // the attacker has seen the tablet's id
@@ -140,6 +148,7 @@ func TestKnownDeviceCanSignInDuringAttack(t *testing.T) {
 			}
 		}
 	}
+
 	fx.wantSignInResult("p1", wrongPIN, tablet, tabletDeviceKey, account.ErrInvalidCredentials)
 	fx.wantSignInResult("p1", goodPIN, tablet, tabletDeviceKey, nil)
 
@@ -151,6 +160,7 @@ func TestKnownDeviceCanSignInDuringAttack(t *testing.T) {
 		}
 		fx.advanceClock(time.Minute)
 	}
+
 	if checked > 10+4 {
 		t.Errorf("%d guesses in an hour on the known device", checked)
 	}
@@ -162,6 +172,7 @@ func TestLostDeviceIsNoLongerKnown(t *testing.T) {
 	if _, err := fx.EndSessionAndRequestDeviceWipe(t.Context(), "p1", session.ID); err != nil {
 		t.Fatal(err)
 	}
+
 	fx.exhaustGuessLimits("p1")
 	if err := fx.trySignIn("p1", goodPIN, tablet, ""); !isBlockedError(err) {
 		t.Errorf("the lost device: %v", err)
@@ -191,6 +202,7 @@ func TestAdmissionLetsOneDeviceTryThePIN(t *testing.T) {
 		}
 		return a.Code
 	}
+
 	wantBlocked := func(what string, person roster.PersonID, pin, key string) {
 		t.Helper()
 		var rateLimited *account.RateLimitError
@@ -198,18 +210,22 @@ func TestAdmissionLetsOneDeviceTryThePIN(t *testing.T) {
 			t.Fatalf("%s: %v", what, err)
 		}
 	}
+
 	fx.exhaustGuessLimits("p1")
 	code := admit()
 	wantBlocked("before the code", "p1", goodPIN, "k")
 	wantBlocked("another person", "p2", code, "k")
+
 	for range 2 { // the first answer may be lost
 		fx.wantSignInResult("p1", code, borrowed, "k", account.ErrAdmissionCodeAccepted)
 	}
+
 	wantBlocked("the code on a second device", "p1", code, "other")
 	wantBlocked("the PIN on a second device", "p1", goodPIN, "other")
 	for range 5 {
 		fx.wantSignInResult("p1", wrongPIN, borrowed, "k", account.ErrInvalidCredentials)
 	}
+
 	fx.wantSignInResult("p1", code, borrowed, "k", account.ErrAdmissionCodeAccepted)
 	wantBlocked("a sixth attempt", "p1", goodPIN, "k")
 
@@ -229,15 +245,18 @@ func TestSlowGuessingRaisesAnAlert(t *testing.T) {
 	fx := newFixture(t, "p1")
 	calls := 0
 	fx.OnPINGuessing(func(roster.PersonID) { calls++ })
+
 	for i := range 24 { // always within the budget
 		if fx.guessWrongPIN("p1", numberedDevice(i), clientAddr) != 0 {
 			t.Fatal("blocked")
 		}
 		fx.advanceClock(2 * time.Minute)
 	}
+
 	if got := fx.AccountsUnderAttack(); len(got) != 1 || got[0] != "p1" || calls != 1 {
 		t.Errorf("alerts %q, reported %d times", got, calls)
 	}
+
 	fx.advanceClock(time.Hour)
 	if len(fx.AccountsUnderAttack()) > 0 {
 		t.Error("the alert never ends")
@@ -252,6 +271,7 @@ func TestPINResetNoticeSurvivesSignInsAndMoreResets(t *testing.T) {
 		}
 		fx.signIn("p1")
 	}
+
 	for _, step := range []struct {
 		days, want int
 	}{{0, 10}, {89, 10}, {300, 10}, {0, 0}} {

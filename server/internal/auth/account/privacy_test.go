@@ -40,9 +40,11 @@ func TestErrorsContainNoPersonID(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	ctx := context.Background()
 	who := roster.PersonID("nguyen-thi-van")
 	pin := "402917"
+
 	_, _, signIn := s.SignIn(ctx, who, pin, protocol.Device{ID: "tablet-of-the-room"}, "10.0.0.1")
 	_, lost := s.EndSessionAndRequestDeviceWipe(ctx, who, "s1")
 	_, list := s.Sessions(ctx, who)

@@ -54,14 +54,17 @@ func (s *Service) ResetSecret(ctx context.Context, person roster.PersonID, pin s
 	if err := ValidateSecret(pin); err != nil {
 		return err
 	}
+
 	// Ignore cancellation of the request. A reset needs several writes and must not stop halfway.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), pinResetTimeout)
 	defer cancel()
+
 	notice := protocol.PINReset{At: s.now().UTC().Truncate(time.Millisecond), SecretaryID: string(by.ID), Name: by.Name}
 	record := func(st *accountSignInState) error {
 		st.addPINResetNotice(notice)
 		return nil
 	}
+
 	// Write the notice first, so that a crash cannot leave a PIN reset without a notice.
 	err := s.updateState(ctx, person, record)
 	hadNone := errors.Is(err, ErrNoPINOrPassword)
@@ -71,6 +74,7 @@ func (s *Service) ResetSecret(ctx context.Context, person roster.PersonID, pin s
 	if err := s.SetSecret(ctx, person, pin); err != nil || !hadNone {
 		return err
 	}
+
 	return s.updateState(ctx, person, record)
 }
 

@@ -76,11 +76,13 @@ func (s *Service) completeSignIn(
 			return result, err
 		}
 	}
+
 	now = s.earliestFor(st.SecretSetAt)
 	newSecret, err := rules.replacementSecret(req, st, now)
 	if err != nil {
 		return result, err
 	}
+
 	idPrefix := ""
 	ttl := OwnDeviceSessionTTL
 	if rules.SecondFactor {
@@ -93,6 +95,7 @@ func (s *Service) completeSignIn(
 			ttl = min(ttl, max(st.SecretSetAt.Add(rules.PasswordLifetime).Sub(now), SharedDeviceSessionTTL))
 		}
 	}
+
 	result.SecretReplaced = newSecret != ""
 	if result.SecretReplaced {
 		if storedHash, err = s.replaceSecret(ctx, person, storedHash, newSecret, TokenHash{}); err != nil {
@@ -102,9 +105,11 @@ func (s *Service) completeSignIn(
 			return result, err
 		}
 	}
+
 	if req.External {
 		idPrefix += externalMark
 	}
+
 	result.Token, result.Session, err = s.startSession(ctx, person, req.Device, storedHash, idPrefix, ttl)
 	return result, err
 }
@@ -120,6 +125,7 @@ func (r SignInRules) replacementSecret(req protocol.SignInRequest, st accountSig
 	case req.NewPIN == "":
 		return "", &StepError{Code: protocol.CodeNewPINRequired}
 	}
+
 	secret, err := normaliseAndValidate(req.NewPIN)
 	if err == nil && isSameSecret(req.PIN, secret) {
 		err = &WeakSecretError{TooCommon}
@@ -127,6 +133,7 @@ func (r SignInRules) replacementSecret(req protocol.SignInRequest, st accountSig
 	if r.SecondFactor && (err != nil || !IsPassword(secret)) {
 		return "", &StepError{Code: protocol.CodeWeakPassword}
 	}
+
 	return secret, err
 }
 
@@ -178,6 +185,7 @@ func (s *Service) RecordUse(ctx context.Context, person roster.PersonID) error {
 	if last, ok := s.useRecordedAt.Load(person); ok && now.Sub(last.(time.Time)).Abs() < useRecordInterval { //nolint:errcheck // the map holds only times
 		return nil
 	}
+
 	s.useRecordedAt.Store(person, now)
 	return s.updateState(context.WithoutCancel(ctx), person, func(st *accountSignInState) error {
 		st.LastUsedAt = now
@@ -200,10 +208,12 @@ func (s *Service) Details(ctx context.Context, person roster.PersonID) (Details,
 	if errors.Is(err, ErrNoPINOrPassword) {
 		return Details{}, nil
 	}
+
 	d := Details{st.CreatedAt, st.LastUsedAt, st.SecretSetAt, st.TOTP.Secret != nil, len(st.TOTP.RecoveryDigests), map[string]string{}}
 	for _, device := range st.Devices {
 		d.KeyDigestByDeviceID[device.ID] = device.Key
 	}
+
 	return d, err
 }
 

@@ -54,6 +54,7 @@ func (p HashParams) withDefaults() HashParams {
 	if p.Threads == 0 {
 		p.Threads = defaultThreads
 	}
+
 	return p
 }
 
@@ -93,6 +94,7 @@ func parseHash(s string) (h argon2Hash, err error) {
 	if (HashParams{MemoryKiB: h.memoryKiB, Iterations: h.iterations, Threads: h.threads}).validate() != nil {
 		return argon2Hash{}, errInvalidHash
 	}
+
 	h.salt, err = base64.RawStdEncoding.Strict().DecodeString(parts[4])
 	if err != nil || len(h.salt) < 8 || len(h.salt) > maxSaltOrKeyBytes {
 		return argon2Hash{}, errInvalidHash
@@ -103,6 +105,7 @@ func parseHash(s string) (h argon2Hash, err error) {
 	if h.String() != s {
 		return argon2Hash{}, errInvalidHash
 	}
+
 	return h, nil
 }
 
@@ -119,10 +122,12 @@ func newHasher(p HashParams, rand io.Reader) (*hasher, error) {
 	if err := p.validate(); err != nil {
 		return nil, err
 	}
+
 	h := &hasher{params: p, rand: rand, slots: globalPINHashSemaphore}
 	if p.MaxConcurrent > 0 {
 		h.slots = make(chan struct{}, p.MaxConcurrent)
 	}
+
 	h.dummyHash = argon2Hash{
 		memoryKiB:  p.MemoryKiB,
 		iterations: p.Iterations,
@@ -130,11 +135,13 @@ func newHasher(p HashParams, rand io.Reader) (*hasher, error) {
 		salt:       make([]byte, saltBytes),
 		key:        make([]byte, argon2KeyBytes),
 	}
+
 	for _, b := range [][]byte{h.dummyHash.salt, h.dummyHash.key} {
 		if _, err := io.ReadFull(rand, b); err != nil {
 			return nil, fmt.Errorf("get random bytes: %w", err)
 		}
 	}
+
 	return h, nil
 }
 
@@ -143,6 +150,7 @@ func (h *hasher) acquireSlot(ctx context.Context) error {
 	if err := ctx.Err(); err != nil {
 		return context.Cause(ctx)
 	}
+
 	select {
 	case h.slots <- struct{}{}:
 		return nil
@@ -169,6 +177,7 @@ func (h *hasher) hashSecret(ctx context.Context, secret string) (string, error) 
 		return "", err
 	}
 	defer h.releaseSlot()
+
 	out.key = argon2.IDKey([]byte(secret), out.salt, out.iterations, out.memoryKiB, out.threads, argon2KeyBytes)
 	return out.String(), nil
 }

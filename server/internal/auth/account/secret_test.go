@@ -62,14 +62,17 @@ func TestSecretHashing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	one, err := h.hashSecret(t.Context(), "493817")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	two, err := h.hashSecret(t.Context(), "493817")
 	if err != nil || one == two {
 		t.Errorf("two hashes of one PIN are equal, want different salts (error %v)", err)
 	}
+
 	read, err := parseHash(one)
 	if err != nil || read.String() != one || !read.matches("493817") || read.matches("493818") || read.matches("") {
 		t.Errorf("%s: %v", one, err)
@@ -77,6 +80,7 @@ func TestSecretHashing(t *testing.T) {
 	if h.needsRehash(read) {
 		t.Error("a new hash is outdated")
 	}
+
 	for _, p := range []HashParams{
 		{MemoryKiB: 65, Iterations: 1},
 		{MemoryKiB: 64, Iterations: 2},
@@ -90,6 +94,7 @@ func TestSecretHashing(t *testing.T) {
 			t.Errorf("with %+v it is not outdated", p)
 		}
 	}
+
 	if h.dummyHash.String() == (argon2Hash{}).String() || h.needsRehash(h.dummyHash) {
 		t.Error("dummy hash has other parameters than a real one, so timing reveals unknown accounts")
 	}
@@ -109,6 +114,7 @@ func TestParseHashRejectsInvalidInput(t *testing.T) {
 	if _, err := parseHash(good); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, change := range [][2]string{
 		{"argon2id", "argon2i"}, {"v=19", "v=16"}, {"m=64", "m=4294967295"}, {"m=64", "m=4294967296"}, {"m=64", "m=0"},
 		{"t=1", "t=0"}, {"t=1", "t=9999999"}, {"p=1", "p=0"}, {"p=1", "p=255"}, {"p=1", "p=1,x"}, {"m=64", "m=064"},
@@ -149,13 +155,16 @@ func TestBlockedAddressStaysBlockedWhenTableIsFull(t *testing.T) {
 			testTime,
 		)
 	}
+
 	for i := 0; from(i, "192.168.1.20") == nil; i++ {
 	}
+
 	for i := range maxRateLimiterEntries + 300 {
 		if err := from(i, fmt.Sprintf("10.0.%d.%d", i/250, i%250)); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	if n := max(len(th.backoffs), len(th.bucketByDevice), len(th.bucketByNetwork)); n > maxRateLimiterEntries {
 		t.Errorf("a table has %d entries", n)
 	}
@@ -181,10 +190,12 @@ func TestEvictedSessionIsNotCachedAgainByStaleRead(t *testing.T) {
 	if _, ok, _ := c.get(r.TokenHash); ok {
 		t.Error("a session that has ended is remembered")
 	}
+
 	for i := range maxCachedSessions + 100 {
 		_, _, evictions := c.get(r.TokenHash)
 		c.put(StoredSession{TokenHash: TokenHash{byte(i), byte(i >> 8), byte(i >> 16)}}, evictions)
 	}
+
 	if len(c.sessions) != maxCachedSessions {
 		t.Errorf("%d sessions are remembered", len(c.sessions))
 	}

@@ -78,6 +78,7 @@ func New(c Config) (*Service, error) {
 		signInRateLimiter: newSignInRateLimiter(),
 		cache:             newSessionCache(),
 	}
+
 	s.alerts.alertByPerson = map[roster.PersonID]guessingAlertTimes{}
 	if s.now == nil {
 		s.now = time.Now
@@ -88,10 +89,12 @@ func New(c Config) (*Service, error) {
 	if s.rand == nil {
 		s.rand = rand.Reader
 	}
+
 	var err error
 	if s.hasher, err = newHasher(c.Params, s.rand); err != nil {
 		return nil, fmt.Errorf("set up sign-in: %w", err)
 	}
+
 	return s, nil
 }
 
@@ -127,8 +130,10 @@ func (s *Service) SetSecret(ctx context.Context, person roster.PersonID, pin str
 	if err != nil {
 		return err
 	}
+
 	_, err = s.store.Account(ctx, person)
 	isNew := errors.Is(err, ErrNoPINOrPassword)
+
 	same, err := s.isCurrentSecret(ctx, person, secret)
 	if err != nil {
 		return err
@@ -136,14 +141,17 @@ func (s *Service) SetSecret(ctx context.Context, person roster.PersonID, pin str
 	if same {
 		return s.resetState(ctx, person, isNew)
 	}
+
 	hashed, err := s.hasher.hashSecret(ctx, secret)
 	if err != nil {
 		return err
 	}
+
 	ended, err := s.store.SetSecret(ctx, person, hashed)
 	if err != nil {
 		return fmt.Errorf("set a PIN: %w", err)
 	}
+
 	s.evictSessionsAndNotifyRevoked(ended...)
 	return s.resetState(ctx, person, isNew)
 }
@@ -176,6 +184,7 @@ func (s *Service) isCurrentSecret(ctx context.Context, person roster.PersonID, s
 	if err != nil {
 		return false, fmt.Errorf("read a PIN: %w", err)
 	}
+
 	want, err := parseHash(stored)
 	if err != nil {
 		return false, nil // a corrupt hash is simply replaced
@@ -184,6 +193,7 @@ func (s *Service) isCurrentSecret(ctx context.Context, person roster.PersonID, s
 		return false, err
 	}
 	defer s.hasher.releaseSlot()
+
 	return want.matches(secret), nil
 }
 
@@ -198,6 +208,7 @@ func (s *Service) RemoveSecret(ctx context.Context, person roster.PersonID) erro
 	if err != nil {
 		return fmt.Errorf("remove a PIN: %w", err)
 	}
+
 	s.evictSessionsAndNotifyRevoked(ended...)
 	return nil
 }
@@ -210,6 +221,7 @@ func (s *Service) ChangeSecret(ctx context.Context, person roster.PersonID, oldS
 	if err != nil {
 		return err
 	}
+
 	stored, err := s.verifyPIN(
 		ctx,
 		signInAttempt{person: personIDOrEmptyIfInvalid(person), device: s.deviceOfSession(ctx, person, keepToken)},
@@ -219,14 +231,17 @@ func (s *Service) ChangeSecret(ctx context.Context, person roster.PersonID, oldS
 	if err != nil {
 		return err
 	}
+
 	var keep TokenHash
 	if keepToken != "" {
 		keep = sha256.Sum256([]byte(keepToken))
 	}
+
 	_, err = s.replaceSecret(ctx, person, stored, secret, keep)
 	if err != nil || isSameSecret(oldSecret, secret) {
 		return err
 	}
+
 	return s.markOwnSecret(ctx, person)
 }
 
@@ -237,6 +252,7 @@ func (s *Service) replaceSecret(ctx context.Context, person roster.PersonID, sto
 	if err != nil {
 		return "", err
 	}
+
 	ended, err := s.store.ChangeSecret(ctx, person, stored, hashed, keep)
 	if errors.Is(err, ErrConcurrentChange) {
 		return "", ErrInvalidCredentials // the old secret is no longer the current one
@@ -244,6 +260,7 @@ func (s *Service) replaceSecret(ctx context.Context, person roster.PersonID, sto
 	if err != nil {
 		return "", fmt.Errorf("change a PIN: %w", err)
 	}
+
 	s.evictSessionsAndNotifyRevoked(ended...)
 	return hashed, nil
 }
@@ -256,6 +273,7 @@ func (s *Service) deviceOfSession(ctx context.Context, person roster.PersonID, t
 	if err != nil || session.Person != person {
 		return deviceIdentity{}
 	}
+
 	if st, _, err := s.loadState(ctx, person); err == nil {
 		for _, k := range st.Devices {
 			if k.ID == session.Device.ID {
@@ -263,6 +281,7 @@ func (s *Service) deviceOfSession(ctx context.Context, person roster.PersonID, t
 			}
 		}
 	}
+
 	return deviceIdentity{ID: session.Device.ID}
 }
 
@@ -296,6 +315,7 @@ func (s *Service) SignInWithRules(
 	if err != nil || len(req.DeviceKey) > protocol.MaxPINBytes {
 		return SignInResult{}, ErrInvalidDevice
 	}
+
 	req.Device = device
 	a := signInAttempt{
 		personIDOrEmptyIfInvalid(roster.PersonID(req.Person)),
@@ -306,6 +326,7 @@ func (s *Service) SignInWithRules(
 	if err := s.redeemAdmissionCode(ctx, a, req.PIN); err != nil {
 		return SignInResult{}, err
 	}
+
 	for range maxSignInTries {
 		var state accountSignInState
 		stored, err := s.verifyPIN(ctx, a, req.PIN, func(st *accountSignInState) {
@@ -320,11 +341,13 @@ func (s *Service) SignInWithRules(
 		if !a.external { // an external secret must never become the PIN
 			stored = s.rehashIfNeeded(ctx, a.person, req.PIN, stored)
 		}
+
 		result, err := s.completeSignIn(ctx, req, rules, state, stored)
 		if !errors.Is(err, ErrConcurrentChange) {
 			return result, err
 		}
 	}
+
 	return SignInResult{}, fmt.Errorf("sign in: %w", ErrConcurrentChange)
 }
 
@@ -351,10 +374,12 @@ func (s *Service) loadSecret(ctx context.Context, person roster.PersonID) (strin
 	if person == "" {
 		return "", s.hasher.dummyHash, nil
 	}
+
 	stored, err := s.store.Secret(ctx, person)
 	if errors.Is(err, ErrNoPINOrPassword) {
 		return "", s.hasher.dummyHash, nil
 	}
+
 	var want argon2Hash
 	if err == nil {
 		want, err = parseHash(stored)
@@ -362,6 +387,7 @@ func (s *Service) loadSecret(ctx context.Context, person roster.PersonID) (strin
 	if err != nil {
 		return "", argon2Hash{}, fmt.Errorf("read a PIN: %w", err)
 	}
+
 	return stored, want, nil
 }
 
@@ -372,11 +398,13 @@ func (s *Service) rehashIfNeeded(ctx context.Context, person roster.PersonID, pi
 	if err != nil || !s.hasher.needsRehash(current) {
 		return storedHash
 	}
+
 	secret, _ := normaliseSecret(pin)
 	hashed, err := s.hasher.hashSecret(ctx, secret)
 	if err != nil || s.store.RehashSecret(ctx, person, storedHash, hashed) != nil {
 		return storedHash
 	}
+
 	return hashed
 }
 
@@ -393,11 +421,13 @@ func (s *Service) startSession(
 	if _, err := io.ReadFull(s.rand, random[:]); err != nil {
 		return "", Session{}, fmt.Errorf("get random bytes: %w", err)
 	}
+
 	token := base64.RawURLEncoding.EncodeToString(random[:tokenBytes])
 	now := s.now().UTC().Truncate(time.Millisecond)
 	if device.Shared {
 		ttl = SharedDeviceSessionTTL
 	}
+
 	r := StoredSession{TokenHash: sha256.Sum256([]byte(token)), Session: Session{
 		ID:        idPrefix + base64.RawURLEncoding.EncodeToString(random[tokenBytes:]),
 		Person:    person,
@@ -405,11 +435,13 @@ func (s *Service) startSession(
 		StartedAt: now,
 		ExpiresAt: now.Add(ttl),
 	}}
+
 	_, _, evictions := s.cache.get(r.TokenHash)
 	ended, err := s.store.AddSession(ctx, r, storedHash, MaxSessionsPerPerson, s.earliestFor(time.Time{}))
 	if err != nil {
 		return "", Session{}, fmt.Errorf("start a session: %w", err)
 	}
+
 	s.cache.put(r, evictions) // saves a lookup on the device's next request
 	s.evictSessionsAndNotifyRevoked(ended...)
 	return token, r.Session, nil

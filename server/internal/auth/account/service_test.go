@@ -47,20 +47,24 @@ func newFixtureWithStore(t *testing.T, store account.Store, params account.HashP
 	t.Helper()
 	fx := &fixture{t: t, store: store, now: time.Date(2026, 9, 14, 8, 0, 0, 123_456_789, time.UTC)}
 	var err error
+
 	fx.Service, err = account.New(account.Config{Store: store, Now: fx.currentTime, Params: params})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	fx.OnRevoked(func(id string) {
 		fx.mu.Lock()
 		defer fx.mu.Unlock()
 		fx.revokedSessionIDs = append(fx.revokedSessionIDs, id)
 	})
+
 	for _, p := range people {
 		if err := fx.SetSecret(t.Context(), p, goodPIN); err != nil {
 			t.Fatalf("SetSecret: %v", err)
 		}
 	}
+
 	return fx
 }
 
@@ -109,6 +113,7 @@ func (fx *fixture) guessWrongPIN(person roster.PersonID, device protocol.Device,
 	case !errors.Is(err, account.ErrInvalidCredentials):
 		fx.t.Fatalf("SignIn with a wrong PIN: %v", err)
 	}
+
 	return 0
 }
 
@@ -140,11 +145,13 @@ func TestSignIn(t *testing.T) {
 	if s.ExpiresAt.Sub(s.StartedAt) != account.OwnDeviceSessionTTL || s.StartedAt != fx.currentTime().Truncate(time.Millisecond) {
 		t.Errorf("from %s to %s", s.StartedAt, s.ExpiresAt)
 	}
+
 	fx.wantSignedIn(token, s)
 	other, s2 := fx.signIn("p1")
 	if other == token || s2.ID == s.ID {
 		t.Error("two sessions have the same token or ID")
 	}
+
 	for _, none := range []string{"", "x", token[1:], token + "A", strings.Repeat("A", 43), strings.Repeat("x", 1<<20)} {
 		fx.wantSignedOut(none)
 	}
@@ -162,10 +169,12 @@ func TestSessionsExpire(t *testing.T) {
 		ttl := map[bool]time.Duration{false: account.OwnDeviceSessionTTL, true: account.SharedDeviceSessionTTL}[shared]
 		device := tablet
 		device.Shared = shared
+
 		token, s, err := fx.SignIn(t.Context(), "p1", goodPIN, device, clientAddr)
 		if err != nil || s.ExpiresAt.Sub(s.StartedAt) != ttl {
 			t.Fatalf("shared %v: %v, %v", shared, s, err)
 		}
+
 		fx.advanceClock(ttl - time.Millisecond)
 		fx.wantSignedIn(token, s)
 		fx.advanceClock(time.Millisecond)
@@ -182,6 +191,7 @@ func TestSignOut(t *testing.T) {
 	if err := fx.SignOut(t.Context(), token); err != nil {
 		t.Fatal(err)
 	}
+
 	fx.wantSignedOut(token)
 	fx.wantSignedIn(other, s2)
 	if got := fx.takeRevokedSessionIDs(); !slices.Equal(got, []string{s.ID}) {
@@ -213,17 +223,20 @@ func TestLostDevice(t *testing.T) {
 	if _, err := fx.EndSessionAndRequestDeviceWipe(t.Context(), "p2", s1.ID); !errors.Is(err, account.ErrNoSession) {
 		t.Errorf("a device of somebody else: %v", err)
 	}
+
 	for _, before := range []string{"", protocol.WipeModeAll} {
 		if previous, err := fx.EndSessionAndRequestDeviceWipe(t.Context(), "p1", s1.ID); err != nil || previous.PendingWipe != before {
 			t.Errorf("EndSessionAndRequestDeviceWipe() = %+v, %v, want previous Wipe %q", previous, err, before)
 		}
 		fx.checkPendingWipe(t1, protocol.WipeModeAll)
 	}
+
 	fx.wantSignedIn(t2, s2)
 	fx.wantSignedIn(t3, s3)
 	if got := fx.takeRevokedSessionIDs(); !slices.Equal(got, []string{s1.ID, s1.ID}) {
 		t.Errorf("OnRevoked got %v, want the ended sessions", got)
 	}
+
 	records, err := fx.Sessions(t.Context(), "p1")
 	if err != nil || len(records) != 2 || records[0] != s2 || records[1].PendingWipe != protocol.WipeModeAll {
 		t.Errorf("%+v, %v", records, err)
@@ -234,16 +247,20 @@ func TestLostDevice(t *testing.T) {
 	if err := fx.SetSecret(t.Context(), "p1", "904417"); err != nil {
 		t.Fatal(err)
 	}
+
 	fx.checkPendingWipe(t1, protocol.WipeModeAll)
 	fx.checkPendingWipe(t2, protocol.WipeModeKeepUnsentCommands)
+
 	previous, err := fx.EndSessionAndRequestDeviceWipe(t.Context(), "p1", s2.ID)
 	if err != nil || previous.PendingWipe != protocol.WipeModeKeepUnsentCommands {
 		t.Errorf("signed out by the PIN, then lost: %+v, %v", previous, err)
 	}
+
 	fx.checkPendingWipe(t2, protocol.WipeModeAll)
 	if err := fx.SignOut(t.Context(), t2); err != nil { // confirms the wipe
 		t.Error(err)
 	}
+
 	fx.checkPendingWipe(t2, "")
 }
 
@@ -251,11 +268,13 @@ func TestSessionLimit(t *testing.T) {
 	fx := newFixture(t, "p1", "p2")
 	other, s2 := fx.signIn("p2")
 	first, s := fx.signIn("p1")
+
 	var last string
 	for range account.MaxSessionsPerPerson {
 		fx.advanceClock(time.Second)
 		last, _ = fx.signIn("p1")
 	}
+
 	fx.wantSignedOut(first)
 	fx.wantSignedIn(other, s2)
 	if _, err := fx.Authenticate(t.Context(), last); err != nil {
@@ -272,10 +291,12 @@ func TestSetSecretEndsSessions(t *testing.T) {
 	if err := fx.SetSecret(t.Context(), "p1", goodPIN); err != nil {
 		t.Fatal(err)
 	}
+
 	fx.wantSignedIn(token, s) // a repeat changes nothing
 	if err := fx.SetSecret(t.Context(), "p1", "865214"); err != nil {
 		t.Fatal(err)
 	}
+
 	fx.wantSignedOut(token)
 	if got := fx.takeRevokedSessionIDs(); !slices.Equal(got, []string{s.ID}) {
 		t.Errorf("OnRevoked got %v, want the ended sessions", got)
@@ -299,6 +320,7 @@ func TestRemoveSecret(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	fx.wantSignedOut(token)
 	if got := fx.takeRevokedSessionIDs(); !slices.Equal(got, []string{s.ID}) {
 		t.Errorf("OnRevoked got %v, want the ended sessions", got)
@@ -311,18 +333,22 @@ func TestRemoveSecret(t *testing.T) {
 func TestChangeSecret(t *testing.T) {
 	fx := newFixture(t, "p1")
 	t1, s1 := fx.signIn("p1")
+
 	t2, s2 := fx.signIn("p1")
 	if err := fx.ChangeSecret(t.Context(), "p1", wrongPIN, "865214", t2); !errors.Is(err, account.ErrInvalidCredentials) {
 		t.Errorf("from a wrong PIN: %v", err)
 	}
+
 	var weak *account.WeakSecretError
 	if err := fx.ChangeSecret(t.Context(), "p1", goodPIN, "111111", t2); !errors.As(err, &weak) {
 		t.Errorf("to a weak PIN: %v", err)
 	}
+
 	fx.wantSignedIn(t1, s1)
 	if err := fx.ChangeSecret(t.Context(), "p1", goodPIN, "865214", t2); err != nil {
 		t.Fatal(err)
 	}
+
 	fx.wantSignedOut(t1)
 	fx.wantSignedIn(t2, s2)
 	if _, _, err := fx.SignIn(t.Context(), "p1", "865214", tablet, clientAddr); err != nil {
@@ -331,9 +357,11 @@ func TestChangeSecret(t *testing.T) {
 	if err := fx.ChangeSecret(t.Context(), "nobody", goodPIN, "865214", ""); !errors.Is(err, account.ErrInvalidCredentials) {
 		t.Errorf("of nobody: %v", err)
 	}
+
 	for range 5 {
 		_ = fx.ChangeSecret(t.Context(), "p1", wrongPIN, "975325", t2)
 	}
+
 	var rateLimited *account.RateLimitError
 	if err := fx.ChangeSecret(t.Context(), "p1", "865214", "975325", t2); !errors.As(err, &rateLimited) {
 		t.Errorf("error after wrong PINs = %v, want a RateLimitError", err)
@@ -346,6 +374,7 @@ func TestPasswordsAreComparedInNFC(t *testing.T) {
 	if err := fx.SetSecret(t.Context(), "p1", decomposed); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, pin := range []string{composed, decomposed} {
 		if _, _, err := fx.SignIn(t.Context(), "p1", pin, tablet, clientAddr); err != nil {
 			t.Errorf("%+q: %v", pin, err)
@@ -362,6 +391,7 @@ func TestDeviceAndPersonIDsAreValidated(t *testing.T) {
 			t.Errorf("%+.50v: %v, want ErrInvalidDevice", d, err)
 		}
 	}
+
 	token, s, err := fx.SignIn(
 		t.Context(),
 		"p1",
@@ -372,6 +402,7 @@ func TestDeviceAndPersonIDsAreValidated(t *testing.T) {
 	if err != nil || s.Device.Name != "ế "+strings.Repeat("ế", 78) {
 		t.Errorf("%+v, %v", s, err)
 	}
+
 	fx.wantSignedIn(token, s)
 	for _, p := range []roster.PersonID{"", "a b", roster.PersonID(strings.Repeat("a", 1<<20))} {
 		if err := fx.SetSecret(t.Context(), p, goodPIN); !errors.Is(err, account.ErrInvalidPersonID) {
@@ -381,6 +412,7 @@ func TestDeviceAndPersonIDsAreValidated(t *testing.T) {
 			t.Errorf("SignIn: %v, want ErrInvalidCredentials", err)
 		}
 	}
+
 	for _, pin := range []string{"", "\xff", strings.Repeat("1", 1<<20)} {
 		_, _, err := fx.SignIn(t.Context(), "p1", pin, protocol.Device{ID: "other"}, clientAddr)
 		if !errors.Is(err, account.ErrInvalidCredentials) {
@@ -395,17 +427,20 @@ func TestHashCostCanBeRaised(t *testing.T) {
 	if err != nil || !strings.HasPrefix(old, "$argon2id$v=19$m=64,t=1,p=1$") {
 		t.Fatalf("%q, %v", old, err)
 	}
+
 	token, s := fx.signIn("p1")
 	raised := newFixtureWithStore(t, fx.store, account.HashParams{MemoryKiB: 128, Iterations: 2, Threads: 1})
 	raised.guessWrongPIN("p1", tablet, clientAddr)
 	if stored, _ := fx.store.Secret(t.Context(), "p1"); stored != old {
 		t.Error("secret was rehashed after a wrong PIN")
 	}
+
 	raised.signIn("p1")
 	now, err := fx.store.Secret(t.Context(), "p1")
 	if err != nil || !strings.HasPrefix(now, "$argon2id$v=19$m=128,t=2,p=1$") {
 		t.Errorf("%q, %v", now, err)
 	}
+
 	raised.wantSignedIn(token, s)
 	raised.signIn("p1")
 	if again, _ := fx.store.Secret(t.Context(), "p1"); again != now {
@@ -419,6 +454,7 @@ func TestOutOfRangeHashParamsAreRejected(t *testing.T) {
 			t.Errorf("%+v was accepted", p)
 		}
 	}
+
 	_, err := account.New(account.Config{Store: sqlitetest.New(t).Accounts(), Rand: io.LimitReader(strings.NewReader("x"), 1)})
 	if err == nil {
 		t.Error("started without randomness")
@@ -431,15 +467,18 @@ func TestDamagedSecret(t *testing.T) {
 		if _, err := fx.store.SetSecret(t.Context(), "p1", s); err != nil {
 			t.Fatal(err)
 		}
+
 		for range 20 { // these are not guesses
 			_, _, err := fx.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr)
 			if err == nil || errors.Is(err, account.ErrInvalidCredentials) || errors.As(err, new(*account.RateLimitError)) {
 				t.Fatalf("%q: %v", s, err)
 			}
 		}
+
 		if err := fx.SetSecret(t.Context(), "p1", goodPIN); err != nil {
 			t.Errorf("SetSecret over a damaged one: %v", err)
 		}
+
 		fx.signIn("p1")
 	}
 }
@@ -452,10 +491,12 @@ func BenchmarkAuthenticate(b *testing.B) {
 	if err := s.SetSecret(b.Context(), "p1", "493817"); err != nil {
 		b.Fatal(err)
 	}
+
 	token, _, err := s.SignIn(b.Context(), "p1", "493817", protocol.Device{ID: "d1"}, "10.0.0.1")
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	for b.Loop() {
 		if _, err := s.Authenticate(b.Context(), token); err != nil {
 			b.Fatal(err)

@@ -20,6 +20,7 @@ func (s *Service) Authenticate(ctx context.Context, token string) (Session, erro
 	if len(token) != base64.RawURLEncoding.EncodedLen(tokenBytes) {
 		return Session{}, ErrNoSession
 	}
+
 	h := TokenHash(sha256.Sum256([]byte(token)))
 	session, ok, evictions := s.cache.get(h)
 	if !ok {
@@ -33,13 +34,16 @@ func (s *Service) Authenticate(ctx context.Context, token string) (Session, erro
 		if r.PendingWipe != "" {
 			return Session{}, &SessionRevokedError{r.Session}
 		}
+
 		session = r.Session
 		s.cache.put(r, evictions)
 	}
+
 	if s.IsExpired(session) {
 		s.cache.evict(h)
 		return Session{}, ErrNoSession
 	}
+
 	return session, nil
 }
 
@@ -66,6 +70,7 @@ func (s *Service) SignOut(ctx context.Context, token string) error {
 	if err != nil {
 		return fmt.Errorf("sign out: %w", err)
 	}
+
 	s.evictSessionsAndNotifyRevoked(r)
 	return nil
 }
@@ -94,10 +99,12 @@ func (s *Service) EndSession(ctx context.Context, person roster.PersonID, id str
 	if err != nil {
 		return Session{}, fmt.Errorf("look up session: %w", err)
 	}
+
 	i := slices.IndexFunc(records, func(r StoredSession) bool { return r.ID == id && r.PendingWipe == "" })
 	if i < 0 {
 		return Session{}, ErrNoSession
 	}
+
 	r, err := s.store.EndSession(ctx, records[i].TokenHash)
 	if errors.Is(err, ErrNoSession) {
 		return Session{}, ErrNoSession
@@ -105,6 +112,7 @@ func (s *Service) EndSession(ctx context.Context, person roster.PersonID, id str
 	if err != nil {
 		return Session{}, fmt.Errorf("end a session: %w", err)
 	}
+
 	s.evictSessionsAndNotifyRevoked(r)
 	return r.Session, nil
 }
@@ -123,6 +131,7 @@ func (s *Service) EndSessionAndRequestDeviceWipe(ctx context.Context, person ros
 	if err != nil {
 		return Session{}, fmt.Errorf("end a session: %w", err)
 	}
+
 	s.evictSessionsAndNotifyRevoked(r)
 	err = s.updateState(ctx, person, func(st *accountSignInState) error {
 		st.forgetDevice(r.Device.ID)
@@ -132,6 +141,7 @@ func (s *Service) EndSessionAndRequestDeviceWipe(ctx context.Context, person ros
 	if errors.Is(err, ErrNoPINOrPassword) {
 		err = nil
 	}
+
 	return r.Session, err
 }
 
@@ -143,6 +153,7 @@ func (s *Service) RevokeSessionsEndedElsewhere(ctx context.Context, openIDs []st
 	if !ok || len(ids) == 0 {
 		return nil
 	}
+
 	slices.Sort(ids)
 	ended, err := store.EndedSessions(ctx, slices.Compact(ids))
 	if err != nil {
@@ -151,6 +162,7 @@ func (s *Service) RevokeSessionsEndedElsewhere(ctx context.Context, openIDs []st
 	if len(ended) == 0 {
 		return nil
 	}
+
 	s.cache.evictIDs(ended)
 	s.notifyRevoked(ended)
 	return nil
@@ -205,15 +217,18 @@ func (c *sessionCache) get(h TokenHash) (s Session, ok bool, evictions uint64) {
 func (c *sessionCache) put(r StoredSession, evictions uint64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	if c.evictionCount != evictions {
 		return
 	}
+
 	if len(c.sessions) >= maxCachedSessions {
 		for h := range c.sessions { // evict an arbitrary entry
 			delete(c.sessions, h)
 			break
 		}
 	}
+
 	c.sessions[r.TokenHash] = r.Session
 }
 

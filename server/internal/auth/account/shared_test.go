@@ -28,6 +28,7 @@ func (*fakeSharedStore) HomeRoom(context.Context, roster.PersonID) (string, bool
 func TestRevokeSessionsEndedElsewhere(t *testing.T) {
 	fx := newFixture(t, "p1", "p2")
 	store := &fakeSharedStore{Store: fx.store}
+
 	room := newFixtureWithStore(t, store, fastHashParams)
 	token, gone := room.signIn("p1")
 	other, _ := room.signIn("p2")
@@ -36,11 +37,14 @@ func TestRevokeSessionsEndedElsewhere(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	if _, err := fx.store.EndSession(t.Context(), sha256.Sum256([]byte(token))); err != nil {
 		t.Fatal(err)
 	}
+
 	var callbacks []string
 	room.OnRevoked(func(id string) { callbacks = append(callbacks, id) })
+
 	store.endedIDs = []string{gone.ID}
 	if err := room.RevokeSessionsEndedElsewhere(t.Context(), []string{"open"}); err != nil || !slices.Equal(callbacks, store.endedIDs) {
 		t.Errorf("OnRevoked got %v (error %v), want the ended session", callbacks, err)

@@ -97,15 +97,18 @@ func (st *accountSignInState) rememberDevice(ref deviceIdentity, shared bool) {
 	if ref.Key == "" && len(ref.ID) < minDeviceIDLength {
 		return
 	}
+
 	entry := knownDevice{deviceIdentity: ref, IsSharedDevice: shared}
 	if old := st.findKnownDevice(ref); old != nil {
 		entry.GuessBucket = old.GuessBucket
 	}
+
 	st.forgetDevice(ref.ID)
 	if len(st.Devices) >= maxKnownDevices {
 		i := max(0, slices.IndexFunc(st.Devices, func(k knownDevice) bool { return k.IsSharedDevice }))
 		st.Devices = slices.Delete(st.Devices, i, i+1)
 	}
+
 	st.Devices = append(st.Devices, entry)
 }
 
@@ -132,6 +135,7 @@ func (st *accountSignInState) countFailedGuess(ref deviceIdentity, now time.Time
 		c.raisesAlert = st.FailureBucket.timeUntilNextToken(accountFailureRateForAlert, now) > 0
 		return c, newRateLimitError(st.GuessBucket.timeUntilNextToken(accountGuessRate, now), true)
 	}
+
 	c.raisesAlert = !st.FailureBucket.takeToken(accountFailureRateForAlert, now)
 	return c, nil
 }
@@ -145,6 +149,7 @@ func (st *accountSignInState) undoFailedGuess(ref deviceIdentity, charged tokens
 	case charged.limitKind == knownDeviceBudget && known != nil:
 		known.GuessBucket.returnToken(knownDeviceGuessRate)
 	}
+
 	if !charged.raisesAlert {
 		st.FailureBucket.returnToken(accountFailureRateForAlert)
 	}
@@ -167,14 +172,17 @@ func (s *Service) loadState(ctx context.Context, person roster.PersonID) (st acc
 	if person == "" {
 		return st, "", ErrNoPINOrPassword
 	}
+
 	account, err := s.store.Account(ctx, person)
 	if err != nil {
 		return st, "", err
 	}
+
 	if account.State != "" {
 		err := json.Unmarshal([]byte(account.State), &st)
 		return st, account.State, err
 	}
+
 	return st, "", nil
 }
 
@@ -190,6 +198,7 @@ func (s *Service) updateState(ctx context.Context, person roster.PersonID, chang
 		if err := change(&st); err != nil {
 			return err
 		}
+
 		next, err := json.Marshal(st)
 		if err != nil || string(next) == old {
 			return err
@@ -198,5 +207,6 @@ func (s *Service) updateState(ctx context.Context, person roster.PersonID, chang
 			return err
 		}
 	}
+
 	return context.Cause(ctx)
 }

@@ -31,12 +31,14 @@ func TestStoreErrors(t *testing.T) {
 	fx := newFixture(t, "p1")
 	token, s := fx.signIn("p1")
 	fx.wantSignedIn(token, s)
+
 	bad := newFixtureWithStore(t, failingStore{fx.store}, fastHashParams)
 	for range 20 {
 		if _, _, err := bad.SignIn(t.Context(), "p1", goodPIN, tablet, clientAddr); !errors.Is(err, errDisk) {
 			t.Fatalf("SignIn: %v", err)
 		}
 	}
+
 	if _, err := bad.Authenticate(t.Context(), token); !errors.Is(err, errDisk) {
 		t.Errorf("Authenticate() error = %v, want errDisk", err)
 	}

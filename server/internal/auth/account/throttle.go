@@ -126,13 +126,16 @@ func (t *signInRateLimiter) checkRateLimits(attempt signInAttempt, budget guessL
 func (t *signInRateLimiter) countGuessAtUnknownAccount(attempt signInAttempt, now time.Time) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	if wait := t.bucketByUnknownAccount[attempt.person].timeUntilNextToken(accountGuessRate, now); wait > 0 {
 		return newRateLimitError(wait, true)
 	}
+
 	err := t.checkRateLimitsLocked(attempt, accountGuessLimit, now)
 	if err == nil && attempt.person != "" { // an invalid ID is known not to exist
 		takeTokenFor(t.bucketByUnknownAccount, attempt.person, accountGuessRate, now)
 	}
+
 	return err
 }
 
@@ -146,14 +149,17 @@ func (t *signInRateLimiter) checkRateLimitsLocked(attempt signInAttempt, budget 
 	if !attempt.isLimitedByDeviceAndAddress(budget) {
 		return nil
 	}
+
 	for network, r := range networkRateLimitsForAddress(attempt.address) {
 		if wait := t.bucketByNetwork[network].timeUntilNextToken(r, now); wait > 0 {
 			return newRateLimitError(wait, true)
 		}
 	}
+
 	if wait := t.bucketByDevice[attempt.device].timeUntilNextToken(deviceGuessRate, now); wait > 0 {
 		return newRateLimitError(wait, true)
 	}
+
 	return nil
 }
 
@@ -169,23 +175,28 @@ func (a signInAttempt) isLimitedByDeviceAndAddress(budget guessLimitKind) bool {
 func (t *signInRateLimiter) countFailedGuess(attempt signInAttempt, budget guessLimitKind, now time.Time) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	if err := t.checkRateLimitsLocked(attempt, budget, now); err != nil {
 		return err
 	}
+
 	key := personAndDevice{attempt.person, attempt.device}
 	b := t.backoffs[key]
 	if now.Sub(b.lastFailureAt) > backoffExpiry {
 		b.failures = 0
 	}
+
 	putInBoundedMap(t.backoffs, key, signInFailureHistory{b.failures + 1, now}, func(b signInFailureHistory) int64 {
 		return b.lastFailureAt.UnixMilli()
 	})
+
 	if attempt.isLimitedByDeviceAndAddress(budget) {
 		takeTokenFor(t.bucketByDevice, attempt.device, deviceGuessRate, now)
 		for network, r := range networkRateLimitsForAddress(attempt.address) {
 			takeTokenFor(t.bucketByNetwork, network, r, now)
 		}
 	}
+
 	return nil
 }
 
@@ -194,6 +205,7 @@ func (t *signInRateLimiter) countFailedGuess(attempt signInAttempt, budget guess
 func (t *signInRateLimiter) undoFailedGuess(attempt signInAttempt, budget guessLimitKind) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	delete(t.backoffs, personAndDevice{attempt.person, attempt.device})
 	if attempt.isLimitedByDeviceAndAddress(budget) {
 		refundTokenFor(t.bucketByDevice, attempt.device, deviceGuessRate)
@@ -255,6 +267,7 @@ func putInBoundedMap[K comparable, V any](table map[K]V, key K, value V, weight 
 		}
 		delete(table, lightest)
 	}
+
 	table[key] = value
 }
 
@@ -264,14 +277,17 @@ func networkRateLimitsForAddress(address string) map[netip.Prefix]tokenBucketRat
 	if host, _, err := net.SplitHostPort(address); err == nil {
 		address = host
 	}
+
 	ip, err := netip.ParseAddr(address)
 	if err != nil {
 		return map[netip.Prefix]tokenBucketRate{{}: addressGuessRate}
 	}
+
 	ip = ip.Unmap().WithZone("")
 	if ip.Is4() {
 		return map[netip.Prefix]tokenBucketRate{netip.PrefixFrom(ip, 32): addressGuessRate}
 	}
+
 	return map[netip.Prefix]tokenBucketRate{
 		netip.PrefixFrom(ip, 64).Masked(): addressGuessRate,
 		netip.PrefixFrom(ip, 48).Masked(): guessRatePerIPv6Prefix48,

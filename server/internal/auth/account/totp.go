@@ -55,12 +55,15 @@ func (s *Service) checkSecondFactor(
 	if err != nil {
 		return nil, fmt.Errorf("create a TOTP secret: %w", err)
 	}
+
 	codes, digests, err := s.newRecoveryCodes()
 	if err != nil {
 		return nil, err
 	}
+
 	code = normaliseCode(code)
 	var refusal error // not returned from the callback, because a wrong guess must be stored
+
 	err = s.updateState(ctx, person, func(st *accountSignInState) error {
 		t := &st.TOTP
 		recoveryCodes = nil
@@ -81,11 +84,13 @@ func (s *Service) checkSecondFactor(
 				recoveryCodes = codes
 			}
 		}
+
 		return nil
 	})
 	if err != nil {
 		return nil, err
 	}
+
 	return recoveryCodes, refusal
 }
 
@@ -96,9 +101,11 @@ func (t *totpState) consumeCode(key secretkey.Key, encryptedSecret []byte, code 
 		t.RecoveryDigests = slices.Delete(t.RecoveryDigests, i, i+1)
 		return nil
 	}
+
 	if !t.GuessBucket.takeToken(totpGuessRate, now) {
 		return newRateLimitError(t.GuessBucket.timeUntilNextToken(totpGuessRate, now), false)
 	}
+
 	secret, isReadable := key.Decrypt(encryptedSecret)
 	current := uint64(max(now.Unix()/totpStepSeconds, 1)) //nolint:gosec // positive
 	for step := current - 1; step <= current+1; step++ {
@@ -109,6 +116,7 @@ func (t *totpState) consumeCode(key secretkey.Key, encryptedSecret []byte, code 
 			return nil
 		}
 	}
+
 	return &StepError{Code: protocol.CodeWrongTOTP}
 }
 
@@ -123,6 +131,7 @@ func (s *Service) ReencryptTOTP(ctx context.Context, person roster.PersonID, old
 	if errors.Is(err, ErrNoPINOrPassword) {
 		return nil
 	}
+
 	return err
 }
 
@@ -133,6 +142,7 @@ func (s *Service) ReplaceRecoveryCodes(ctx context.Context, person roster.Person
 	if err != nil {
 		return nil, err
 	}
+
 	return codes, s.updateState(ctx, person, func(st *accountSignInState) error {
 		if st.TOTP.Secret == nil {
 			return &StepError{Code: protocol.CodeSecondFactorRequired}
@@ -148,11 +158,13 @@ func (s *Service) newRecoveryCodes() (codes, digests []string, err error) {
 	if _, err := io.ReadFull(s.rand, random[:]); err != nil {
 		return nil, nil, fmt.Errorf("get random bytes: %w", err)
 	}
+
 	for chunk := range slices.Chunk(random[:], recoveryCodeBytes) {
 		c := base32.StdEncoding.EncodeToString(chunk)
 		codes = append(codes, c[:4]+"-"+c[4:8]+"-"+c[8:12]+"-"+c[12:])
 		digests = append(digests, sha256Hex(c))
 	}
+
 	return codes, digests, nil
 }
 

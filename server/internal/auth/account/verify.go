@@ -36,19 +36,23 @@ func (s *Service) verifyPIN(
 	if errors.Is(err, ErrNoPINOrPassword) {
 		err = s.signInRateLimiter.countGuessAtUnknownAccount(attempt, s.now())
 	}
+
 	if err != nil {
 		if c.raisesAlert { // alerts are in memory, and the attack may have begun before a restart
 			s.alerts.raiseAlert(attempt.person, s.now())
 		}
 		return "", err
 	}
+
 	storedHash, err = s.comparePIN(ctx, attempt, c.limitKind, pin)
 	if errors.Is(err, ErrInvalidCredentials) {
 		s.alerts.recordFailure(attempt.person, c.raisesAlert, s.now())
 		return "", err
 	}
+
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), undoFailedGuessTimeout)
 	defer cancel()
+
 	refundErr := s.updateState(ctx, attempt.person, func(st *accountSignInState) error {
 		st.undoFailedGuess(attempt.device, c)
 		if err == nil {
@@ -62,6 +66,7 @@ func (s *Service) verifyPIN(
 	if err == nil {
 		err = refundErr
 	}
+
 	return storedHash, err
 }
 
@@ -76,6 +81,7 @@ func (s *Service) comparePIN(ctx context.Context, attempt signInAttempt, budget 
 		return "", err
 	}
 	defer s.hasher.releaseSlot()
+
 	stored, want, err := s.loadSecret(ctx, attempt.person)
 	if err != nil {
 		return "", err
@@ -83,11 +89,13 @@ func (s *Service) comparePIN(ctx context.Context, attempt signInAttempt, budget 
 	if err := s.signInRateLimiter.countFailedGuess(attempt, budget, s.now()); err != nil {
 		return "", err
 	}
+
 	// If the person has no secret, the PIN is compared with a dummy hash. That comparison never matches, but takes as
 	// long as a real comparison.
 	if secret, ok := normaliseSecret(pin); !ok || !want.matches(secret) || stored == "" {
 		return "", ErrInvalidCredentials
 	}
+
 	s.signInRateLimiter.undoFailedGuess(attempt, budget)
 	return stored, nil
 }
@@ -115,6 +123,7 @@ func (a *guessingAlerts) recordFailure(person roster.PersonID, targeted bool, no
 	a.mu.Lock()
 	manyAccounts := !a.failureBucket.takeToken(roomFailureRateForAlert, now)
 	a.mu.Unlock()
+
 	if targeted {
 		a.raiseAlert(person, now)
 	}
@@ -129,9 +138,11 @@ func (a *guessingAlerts) raiseAlert(person roster.PersonID, now time.Time) {
 	notify := a.notify
 	due := now.Sub(entry.notifiedAt).Abs() >= guessingAlertDuration
 	entry.lastRaisedAt = now
+
 	if due {
 		entry.notifiedAt = now
 	}
+
 	a.alertByPerson[person] = entry
 	a.mu.Unlock()
 	if due && notify != nil {

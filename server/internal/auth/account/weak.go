@@ -52,6 +52,7 @@ func normaliseAndValidate(secret string) (string, error) {
 	if !utf8.ValidString(secret) || strings.ContainsFunc(secret, func(r rune) bool { return !unicode.IsGraphic(r) }) {
 		return "", &WeakSecretError{InvalidText}
 	}
+
 	out, ok := normaliseSecret(secret)
 	n := utf8.RuneCountInString(out)
 	switch {
@@ -67,6 +68,7 @@ func normaliseAndValidate(secret string) (string, error) {
 	case security.IsDate(out):
 		return "", &WeakSecretError{IsDate}
 	}
+
 	return out, nil
 }
 
@@ -81,10 +83,12 @@ func hasConstantStep(s []rune, step rune) bool {
 		case last == '0' && step < 0:
 			next = '9'
 		}
+
 		if r != next {
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -99,6 +103,7 @@ func isRepeatedPattern(s []rune) bool {
 			return true
 		}
 	}
+
 	return false
 }
 

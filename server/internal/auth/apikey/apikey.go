@@ -84,10 +84,12 @@ func Open(ctx context.Context, kv kvstore.Store, now func() time.Time) (*Service
 func (s *Service) Accounts() []protocol.ServiceAccount {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	out := []protocol.ServiceAccount{}
 	for _, a := range s.accountByID {
 		out = append(out, a.ServiceAccount)
 	}
+
 	slices.SortFunc(out, func(a, b protocol.ServiceAccount) int {
 		return cmp.Or(cmp.Compare(text.FoldedForm(a.Name), text.FoldedForm(b.Name)), cmp.Compare(a.ID, b.ID))
 	})
@@ -100,6 +102,7 @@ func (s *Service) Save(ctx context.Context, id string, settings protocol.Service
 	scopes := slices.DeleteFunc(protocol.Scopes(), func(scope protocol.Scope) bool { return !slices.Contains(settings.Scopes, scope) })
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	a, exists := s.accountByID[id]
 	switch {
 	case !text.ValidID(id):
@@ -111,10 +114,12 @@ func (s *Service) Save(ctx context.Context, id string, settings protocol.Service
 	case !exists && len(s.accountByID) >= protocol.MaxServiceAccounts:
 		return &roster.Refusal{Code: protocol.CodeTooMany, What: "accounts"}
 	}
+
 	a.ID = id
 	a.Name = name
 	a.Scopes = scopes
 	a.Owner = string(owner)
+
 	return s.store(ctx, a)
 }
 
@@ -122,12 +127,14 @@ func (s *Service) Save(ctx context.Context, id string, settings protocol.Service
 func (s *Service) Delete(ctx context.Context, id string) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if _, exists := s.accountByID[id]; !exists {
 		return nil
 	}
 	if err := s.kv.Delete(context.WithoutCancel(ctx), storagePrefix+id); err != nil {
 		return err
 	}
+
 	delete(s.accountByID, id)
 	delete(s.limiterByAccount, id)
 	return nil
@@ -137,16 +144,19 @@ func (s *Service) Delete(ctx context.Context, id string) error {
 func (s *Service) IssueKey(ctx context.Context, accountID string) (keyID, key string, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	a, exists := s.accountByID[accountID]
 	if !exists {
 		return "", "", &roster.Refusal{Code: protocol.CodeNotFound, What: "account"}
 	}
+
 	keyID = strings.ToLower(rand.Text()[:keyIDLength])
 	key = protocol.APIKeyPrefix + keyID + "_" + rand.Text()
 	hash := sha256.Sum256([]byte(key))
 	hashes := map[string][]byte{keyID: hash[:]}
 	maps.Copy(hashes, a.HashByKeyID)
 	a.HashByKeyID = hashes
+
 	a.Keys = append(slices.Clone(a.Keys), protocol.APIKey{ID: keyID, Created: s.timestamp()})
 	if len(a.Keys) > protocol.MaxAPIKeys {
 		i := slices.IndexFunc(a.Keys, func(k protocol.APIKey) bool { return !k.Revoked.IsZero() })
@@ -156,6 +166,7 @@ func (s *Service) IssueKey(ctx context.Context, accountID string) (keyID, key st
 		delete(hashes, a.Keys[i].ID)
 		a.Keys = slices.Delete(a.Keys, i, i+1)
 	}
+
 	return keyID, key, s.store(ctx, a)
 }
 
@@ -163,6 +174,7 @@ func (s *Service) IssueKey(ctx context.Context, accountID string) (keyID, key st
 func (s *Service) RevokeKey(ctx context.Context, accountID, keyID string) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	a, key := s.accountByID[accountID].withEditableKey(keyID)
 	if key == nil {
 		return &roster.Refusal{Code: protocol.CodeNotFound, What: "key"}
@@ -170,6 +182,7 @@ func (s *Service) RevokeKey(ctx context.Context, accountID, keyID string) error 
 	if key.Revoked.IsZero() {
 		key.Revoked = s.timestamp()
 	}
+
 	return s.store(ctx, a)
 }
 
@@ -179,6 +192,7 @@ func RevokeAll(ctx context.Context, kv kvstore.Store, now func() time.Time) erro
 	if err != nil {
 		return err
 	}
+
 	for _, a := range s.Accounts() {
 		for _, key := range a.Keys {
 			if err := s.RevokeKey(ctx, a.ID, key.ID); err != nil {
@@ -186,6 +200,7 @@ func RevokeAll(ctx context.Context, kv kvstore.Store, now func() time.Time) erro
 			}
 		}
 	}
+
 	return nil
 }
 
@@ -196,6 +211,7 @@ func (s *Service) Authenticate(ctx context.Context, keyText string) (Caller, err
 	hash := sha256.Sum256([]byte(keyText))
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	for _, a := range s.accountByID {
 		if subtle.ConstantTimeCompare(a.HashByKeyID[keyID], hash[:]) == 1 {
 			return Caller{
@@ -207,6 +223,7 @@ func (s *Service) Authenticate(ctx context.Context, keyText string) (Caller, err
 			}, s.useKey(ctx, a, keyID)
 		}
 	}
+
 	return Caller{}, ErrUnknownKey
 }
 
@@ -222,14 +239,17 @@ func (s *Service) useKey(ctx context.Context, a storedAccount, keyID string) err
 	if !s.limiterByAccount[a.ID].AllowN(s.now(), 1) {
 		return ErrRateLimited
 	}
+
 	previous := key.LastUsed
 	key.LastUsed = s.timestamp()
 	s.accountByID[a.ID] = a
+
 	if !previous.Truncate(lastUsedSaveInterval).Equal(key.LastUsed.Truncate(lastUsedSaveInterval)) {
 		if err := s.store(ctx, a); err != nil {
 			slog.Warn("cannot save when an API key was last used", "err", err)
 		}
 	}
+
 	return nil
 }
 
@@ -255,9 +275,11 @@ func (s *Service) store(ctx context.Context, a storedAccount) error {
 			Data: data,
 		})
 	}
+
 	if err == nil {
 		s.accountByID[a.ID] = a
 	}
+
 	return err
 }
 

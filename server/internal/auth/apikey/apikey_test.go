@@ -45,6 +45,7 @@ func newFixture(t *testing.T) *fixture {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return f
 }
 
@@ -60,6 +61,7 @@ func TestSaveChecksSettingsAndLimit(t *testing.T) {
 	ctx := t.Context()
 	wantRefusal(t, s.Save(ctx, "a/b", settings, "owner"), protocol.CodeInvalid, "account")
 	wantRefusal(t, s.Save(ctx, "b", protocol.ServiceAccountSettings{Scopes: settings.Scopes}, "owner"), protocol.CodeInvalid, "name")
+
 	for _, scopes := range [][]protocol.Scope{nil, {"admin"}, {protocol.ScopeTasksRead, "admin"}} {
 		wantRefusal(
 			t,
@@ -68,10 +70,12 @@ func TestSaveChecksSettingsAndLimit(t *testing.T) {
 			"scopes",
 		)
 	}
+
 	var err error
 	for i := range protocol.MaxServiceAccounts {
 		err = s.Save(ctx, fmt.Sprint(i), settings, "owner")
 	}
+
 	wantRefusal(t, err, protocol.CodeTooMany, "accounts")
 	if s.Save(ctx, "a", settings, "other") != nil {
 		t.Error("an account cannot be changed at the limit")
@@ -85,6 +89,7 @@ func TestNewKeyDisplacesOnlyARevokedOne(t *testing.T) {
 	for range protocol.MaxAPIKeys {
 		_, _, err = f.keys.IssueKey(ctx, "a")
 	}
+
 	wantRefusal(t, err, protocol.CodeTooMany, "keys")
 	if err := f.keys.RevokeKey(ctx, "a", f.keyID); err != nil {
 		t.Fatal(err)
@@ -117,9 +122,11 @@ func TestRateLimit(t *testing.T) { // [I3]
 				t.Fatal(err)
 			}
 		}
+
 		if allowed != want {
 			t.Errorf("%d requests were allowed, want %d", allowed, want)
 		}
+
 		f.now = f.now.Add(time.Second)
 	}
 }

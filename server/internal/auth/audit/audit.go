@@ -107,11 +107,13 @@ func (l *Log) Enqueue(ctx context.Context, entries ...Entry) {
 		record := l.newRecord(ctx, e)
 		l.mu.Lock()
 		l.addToQueue(record)
+
 		alert, isBulk := l.bulk.observe(record)
 		if isBulk {
 			l.addToQueue(alert)
 		}
 		l.mu.Unlock()
+
 		if isBulk {
 			l.Logger.Warn("one account took many documents in a short time; see the audit log", "account", alert.Person)
 		}
@@ -136,14 +138,18 @@ func (l *Log) scheduleWrite() {
 	if l.queueTimer != nil || l.closed {
 		return
 	}
+
 	l.queueTimer = time.AfterFunc(queueDelay, func() {
 		ctx, cancel := context.WithTimeout(context.Background(), writeTimeout)
 		defer cancel()
+
 		if err := l.WriteQueue(ctx); err != nil {
 			l.Logger.Error("cannot write the audit log; trying again", "err", err)
 		}
+
 		l.mu.Lock()
 		defer l.mu.Unlock()
+
 		l.queueTimer = nil
 		if len(l.queue) > 0 {
 			l.scheduleWrite()
@@ -159,17 +165,21 @@ func (l *Log) WriteQueue(ctx context.Context) error {
 	case <-ctx.Done():
 		return ctx.Err()
 	}
+
 	l.mu.Lock()
 	records := l.queue // other goroutines only append
 	l.mu.Unlock()
+
 	for len(records) > 0 {
 		n := min(len(records), maxRecordsPerWrite)
 		if err := l.store.Add(ctx, records[:n]...); err != nil {
 			return err
 		}
+
 		records = records[n:]
 		l.mu.Lock()
 		l.queue = l.queue[n:]
+
 		if l.lostCount > 0 {
 			lost := protocol.AuditRecord{
 				At:       l.timestamp(),
@@ -182,6 +192,7 @@ func (l *Log) WriteQueue(ctx context.Context) error {
 		}
 		l.mu.Unlock()
 	}
+
 	return nil
 }
 
@@ -200,6 +211,7 @@ func (l *Log) Close() error {
 	l.mu.Unlock()
 	ctx, cancel := context.WithTimeout(context.Background(), writeTimeout)
 	defer cancel()
+
 	return l.Flush(ctx)
 }
 
@@ -248,6 +260,7 @@ func (l *Log) RunRetention(ctx context.Context, retention func() time.Duration, 
 		} else if err := l.Prune(ctx, retention()); err != nil && ctx.Err() == nil {
 			l.Logger.Error("cannot delete expired audit records", "err", err)
 		}
+
 		select {
 		case <-ctx.Done():
 			return

@@ -35,17 +35,21 @@ func TestQueuedRecordsAreWrittenAfterAnOutage(t *testing.T) {
 		if err := log.Record(t.Context(), audit.Entry{Action: protocol.AuditUploaded}); err == nil {
 			t.Error("Record reported no error")
 		}
+
 		const queueLimit, excess = 100_000, 7
 		for range queueLimit - 1 + excess {
 			log.Enqueue(t.Context(), audit.Entry{Action: protocol.AuditOpened})
 		}
+
 		time.Sleep(time.Minute)
 		store.isDown.Store(false)
 		time.Sleep(time.Minute)
+
 		got, err := log.Stored(t.Context(), 0, 2*queueLimit)
 		if err != nil || len(got) != queueLimit+1 {
 			t.Fatalf("%d records are stored, want %d; error: %v", len(got), queueLimit+1, err)
 		}
+
 		first, last := got[0], got[queueLimit]
 		if first.What != protocol.AuditUploaded || last.What != protocol.AuditRecordsLost || last.Times != excess {
 			t.Errorf("first record = %+v, last = %+v", first, last)
@@ -62,6 +66,7 @@ func TestRetentionDeletesOnlyExpiredRecordsAndSaysSo(t *testing.T) {
 		time.Sleep(20 * day)
 		log.Enqueue(t.Context(), audit.Entry{Action: protocol.AuditOpened})
 		time.Sleep(12 * day)
+
 		got, err := log.Stored(t.Context(), 0, 9)
 		if err != nil || len(got) != 2 || got[0].What != protocol.AuditOpened || got[1].What != protocol.AuditLogPruned {
 			t.Errorf("records = %+v, %v", got, err)

@@ -47,22 +47,27 @@ func (d bulkDetector) observe(r protocol.AuditRecord) (alert protocol.AuditRecor
 	default:
 		return alert, false
 	}
+
 	c := d[key]
 	if c == nil {
 		c = &bulkCounter{timeByFile: map[string]time.Time{}}
 		d[key] = c
 	}
+
 	if r.At.Sub(c.lastAlert).Abs() < bulkWindow {
 		return alert, false
 	}
+
 	c.timeByFile[cmp.Or(r.Object, r.Title)] = r.At
 	if len(c.timeByFile) < key.limit {
 		return alert, false
 	}
+
 	maps.DeleteFunc(c.timeByFile, func(_ string, at time.Time) bool { return r.At.Sub(at).Abs() >= bulkWindow })
 	if len(c.timeByFile) < key.limit {
 		return alert, false
 	}
+
 	c.lastAlert = r.At
 	clear(c.timeByFile)
 	return protocol.AuditRecord{

@@ -104,6 +104,7 @@ func (s *Source) WasRecorded() bool { return s.recorded.Load() }
 func (l *Log) newRecord(ctx context.Context, e Entry) protocol.AuditRecord {
 	source := SourceOf(ctx)
 	source.recorded.Store(true)
+
 	r := protocol.AuditRecord{
 		At:          l.timestamp(),
 		What:        e.Action,
@@ -121,9 +122,11 @@ func (l *Log) newRecord(ctx context.Context, e Entry) protocol.AuditRecord {
 		r.Name = source.Name
 		r.Device = source.Device
 	}
+
 	if r.Name == "" && r.Person != "" { // the server may act before NameOf is set
 		r.Name = l.NameOf(r.Person)
 	}
+
 	setAddress(&r, parseAddress(cmp.Or(e.Address, source.Address)))
 	return r
 }
@@ -159,15 +162,18 @@ func (l *Log) IsRepeat(key RepeatKey, window time.Duration) bool {
 	now := l.now()
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	if left := l.repeatUntil[key].Sub(now); left > 0 && left <= window { // more: the clock was set back
 		return true
 	}
+
 	if len(l.repeatUntil) >= maxRepeatKeys {
 		maps.DeleteFunc(l.repeatUntil, func(_ RepeatKey, until time.Time) bool { return !now.Before(until) })
 		if len(l.repeatUntil) > maxRepeatKeys/2 {
 			clear(l.repeatUntil)
 		}
 	}
+
 	l.repeatUntil[key] = now.Add(window)
 	return false
 }

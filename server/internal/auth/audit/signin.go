@@ -37,12 +37,14 @@ func (l *Log) RecordSignIn(ctx context.Context, entry protocol.SignInRecord, rem
 	SourceOf(ctx).recorded.Store(true)
 	entry.At = l.timestamp()
 	setAddress(&entry, parseAddress(remoteAddr))
+
 	if entry.What == protocol.PINGuessingDetected {
 		entry.Category = protocol.AuditGuessing
 	}
 	if entry.By != "" {
 		return l.store.Add(ctx, entry)
 	}
+
 	return l.writeOrAggregate(ctx, similarEntryKey{kind: entry.What, person: entry.Person}, entry, maxIndividualEntriesPerTimeWindow)
 }
 
@@ -66,11 +68,13 @@ func (l *Log) writeOrAggregate(ctx context.Context, key similarEntryKey, entry p
 	if l.groups[key] == nil && len(l.groups) >= maxAggregationGroups {
 		key.network = netip.Prefix{}
 	}
+
 	g := l.groups[key]
 	if g == nil {
 		g = &similarEntryCounter{windowEnd: entry.At.Add(aggregationWindow)}
 		l.groups[key] = g
 	}
+
 	g.entryCount++
 	if g.entryCount <= maxIndividual {
 		toWrite = append(toWrite, entry)
@@ -79,9 +83,11 @@ func (l *Log) writeOrAggregate(ctx context.Context, key similarEntryKey, entry p
 		g.unwrittenEntry = entry
 	}
 	l.mu.Unlock()
+
 	if len(toWrite) == 0 {
 		return nil
 	}
+
 	return l.store.Add(ctx, toWrite...)
 }
 
@@ -96,9 +102,11 @@ func (l *Log) writeAggregatedCounts(ctx context.Context) error {
 		}
 	}
 	l.mu.Unlock()
+
 	if len(counted) == 0 {
 		return nil
 	}
+
 	return l.store.Add(ctx, counted...)
 }
 
@@ -113,6 +121,7 @@ func (l *Log) removeExpiredGroups(now time.Time) (entries []protocol.SignInRecor
 			delete(l.groups, key)
 		}
 	}
+
 	return entries
 }
 

@@ -49,13 +49,16 @@ func TestGuessingDoesNotFillTheLog(t *testing.T) {
 		fx.recordRefusals("p1", "192.168.1.20:50000", 10)
 		fx.now = fx.now.Add(time.Minute)
 	}
+
 	fx.recordRefusals("p2", "192.168.1.20:50000", 1)
 	fx.recordRefusals("p2", "192.168.1.21:50000", 1)
+
 	found := fx.entries()
 	count := 0
 	for _, l := range found {
 		count += l.Times
 	}
+
 	if len(found) > 51 || count != 24*60*10+2 {
 		t.Errorf("got %d entries for %d attempts, want at most 51 that count all attempts", len(found), count)
 	}
@@ -98,14 +101,17 @@ func TestFloodsAreAggregated(t *testing.T) {
 			}
 		}
 	}
+
 	if err := fx.log.RecordSignIn(t.Context(), protocol.SignInRecord{What: protocol.SignedIn, Person: "honest"}, ""); err != nil {
 		t.Fatal(err)
 	}
+
 	found := fx.entries()
 	count := 0
 	for _, l := range found {
 		count += max(l.Times, 1)
 	}
+
 	if len(found) > 270 || count != 3*n+1 {
 		t.Errorf("got %d entries for %d events, want at most 270 that count all events", len(found), count)
 	}

@@ -93,6 +93,7 @@ func Open(ctx context.Context, store kvstore.Store, now func() time.Time) (*List
 	if err != nil {
 		return nil, fmt.Errorf("load the approved devices: %w", err)
 	}
+
 	l := &List{store: store, now: now}
 	l.current.Store(newSnapshot(entries))
 	return l, nil
@@ -123,6 +124,7 @@ func (l *List) All() []protocol.DeviceApproval {
 			pending = append(pending, a)
 		}
 	}
+
 	return append(pending, approved...)
 }
 
@@ -134,17 +136,21 @@ func (l *List) Request(ctx context.Context, d Device) (approved bool, err error)
 			approved = entries[i].Approved
 			return entries, nil
 		}
+
 		pending := 0
 		for _, e := range entries {
 			if !e.Approved && e.Person == d.Person {
 				pending++
 			}
 		}
+
 		if pending >= maxPendingPerPerson || len(entries) >= maxDevices {
 			return nil, ErrFull
 		}
+
 		return append(entries, l.newEntry(d)), nil
 	})
+
 	return approved, err
 }
 
@@ -161,6 +167,7 @@ func (l *List) Add(ctx context.Context, devices ...Device) error {
 				entries[i].Approved = true
 			}
 		}
+
 		return entries, nil
 	})
 }
@@ -180,6 +187,7 @@ func (l *List) Decide(ctx context.Context, approvalID string, approve bool) (d D
 		}
 		return entries, nil
 	})
+
 	return d, err
 }
 
@@ -202,11 +210,13 @@ func indexOf(entries []entry, d Device) int {
 func (l *List) update(ctx context.Context, change func([]entry) ([]entry, error)) error {
 	l.writeMu.Lock()
 	defer l.writeMu.Unlock()
+
 	old := l.current.Load().entries
 	entries, err := change(slices.Clone(old))
 	if err != nil || slices.Equal(entries, old) {
 		return err
 	}
+
 	data, err := json.Marshal(entries)
 	if err == nil {
 		err = l.store.Put(ctx, kvstore.File{Name: storeKey, At: l.now().UTC().Truncate(time.Second), Data: data})
@@ -214,6 +224,7 @@ func (l *List) update(ctx context.Context, change func([]entry) ([]entry, error)
 	if err != nil {
 		return fmt.Errorf("save the approved devices: %w", err)
 	}
+
 	l.current.Store(newSnapshot(entries))
 	return nil
 }

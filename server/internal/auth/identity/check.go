@@ -54,9 +54,11 @@ func (s *Service) Check(ctx context.Context) {
 	var requests sync.WaitGroup
 	limited, cancel := context.WithTimeout(ctx, checkTimeout)
 	defer cancel()
+
 	if dir != nil {
 		requests.Go(func() { entries, ldapErr = dir.list(limited, s.config.Now()) })
 	}
+
 	if client != nil {
 		requests.Go(func() {
 			if _, oidcErr = client.discover(limited); oidcErr == nil {
@@ -64,20 +66,25 @@ func (s *Service) Check(ctx context.Context) {
 			}
 		})
 	}
+
 	requests.Wait()
 
 	s.changeMu.Lock()
 	defer s.changeMu.Unlock()
+
 	if number <= s.lastCheckApplied || ctx.Err() != nil {
 		return
 	}
+
 	listed := dir != nil && ldapErr == nil
 	if listed {
 		ldapErr = s.applyLocks(ctx, entries)
 	}
+
 	s.deleteLinksOfRemovedPeople(ctx)
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	s.lastCheckApplied = number
 	if listed {
 		s.entries = entries
@@ -98,6 +105,7 @@ func (s *Service) recordCheck(check *protocol.IdentityCheck, kind string, err er
 		next.Problem = protocol.IdentityUnreachable
 		next.Detail = string(detail[:min(len(detail), maxDetailRunes)])
 	}
+
 	untrusted, isUntrusted := errors.AsType[*untrustedError](err)
 	switch {
 	case isUntrusted:
@@ -112,9 +120,11 @@ func (s *Service) recordCheck(check *protocol.IdentityCheck, kind string, err er
 	case errors.Is(err, errNotLocked):
 		next.Problem = protocol.IdentityNotLocked
 	}
+
 	if err != nil && next.Problem != check.Problem {
 		s.config.Log.Warn("the check of the identity provider failed; signed-in devices keep working", "provider", kind, "err", next.Detail)
 	}
+
 	*check = next
 }
 
@@ -143,11 +153,13 @@ func (s *Service) applyLocks(ctx context.Context, entries []entry) (err error) {
 	for _, e := range entries {
 		disabledByID[e.ID] = e.Disabled
 	}
+
 	state := s.config.Roster.State()
 	links := s.copyLinks()
 	active := 0
 	missing := 0
 	maps.DeleteFunc(links, func(person roster.PersonID, l link) bool { return l.Account == "" || state.People[person].ID == "" })
+
 	for person, l := range links {
 		if _, found := disabledByID[l.Account]; !state.Locked[person] {
 			active++
@@ -156,10 +168,12 @@ func (s *Service) applyLocks(ctx context.Context, entries []entry) (err error) {
 			}
 		}
 	}
+
 	ignoreMissing := missing > 0 && len(entries) == 0 || missing >= minMissingForAlarm && 2*missing > active
 	if ignoreMissing {
 		err = fmt.Errorf("%w: %d of %d", errManyMissing, missing, active)
 	}
+
 	for person, l := range links {
 		if disabled, found := disabledByID[l.Account]; found || !ignoreMissing {
 			if cause := s.applyLock(ctx, person, l, disabled || !found); cause != nil {
@@ -167,6 +181,7 @@ func (s *Service) applyLocks(ctx context.Context, entries []entry) (err error) {
 			}
 		}
 	}
+
 	return err
 }
 
@@ -186,6 +201,7 @@ func (s *Service) applyLock(ctx context.Context, person roster.PersonID, l link,
 		l.Locked = false
 		return s.saveLink(ctx, person, l)
 	}
+
 	if !s.config.Roster.State().Locked[person] {
 		if !l.Locked {
 			l.Locked = true
@@ -193,16 +209,20 @@ func (s *Service) applyLock(ctx context.Context, person roster.PersonID, l link,
 				return err
 			}
 		}
+
 		if err := setLock(); err != nil {
 			return err
 		}
+
 		s.mu.Lock()
 		onLocked := s.onLocked
 		s.mu.Unlock()
 		onLocked(person)
 	}
+
 	if s.config.Cluster != nil { // a lock applies to one room, but the PIN and the sessions are valid in all
 		return unlessGuest(s.config.Accounts.RemoveSecret(ctx, person))
 	}
+
 	return nil
 }

@@ -33,6 +33,7 @@ func TestChecksDoNotQuoteOtherServices(t *testing.T) { // [G22]
 		}
 		_, _ = fmt.Fprint(w, "secret")
 	}))
+
 	other.StartTLS()
 	r := newRoom(t)
 	for path, want := range map[string]string{"/closed": "HTTP 403", "/open": "no valid response"} {
@@ -41,12 +42,14 @@ func TestChecksDoNotQuoteOtherServices(t *testing.T) { // [G22]
 			t.Errorf("%s: %+v", path, got)
 		}
 	}
+
 	ldap := protocol.LDAPSettings{
 		URL:      strings.Replace(other.URL, "https://127.0.0.1", "ldaps://localhost", 1),
 		User:     "u",
 		Password: "p",
 		BaseDN:   "dc=vn",
 	}
+
 	got := r.provider("PUT", "", protocol.IdentitySettings{LDAP: ldap}).LDAPCheck
 	if got.Problem != protocol.IdentityUntrusted || strings.Contains(got.Detail, "example.com") {
 		t.Errorf("a certificate for example.com: %+v", got)

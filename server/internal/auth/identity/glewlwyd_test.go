@@ -80,6 +80,7 @@ func startGlewlwyd(t *testing.T) *client {
 	public, _ := x509.MarshalPKIXPublicKey(key.Public())
 	admin := newClient(t, proxy.URL+"/api")
 	admin.call("POST", "/auth/", object{"username": "admin", "password": "password"}, nil)
+
 	admin.call("POST", "/mod/plugin/", object{"module": "oidc", "name": "oidc", "parameters": object{
 		"iss":                       admin.base + "/oidc",
 		"jwt-type":                  "ecdsa",
@@ -98,6 +99,7 @@ func startGlewlwyd(t *testing.T) *client {
 		"email-claim":               "mandatory",
 		"allowed-scope":             []string{"openid", "email"},
 	}}, nil)
+
 	admin.call("POST", "/scope/", object{"name": "email", "password_required": true}, nil)
 	return admin
 }
@@ -120,6 +122,7 @@ func TestSignInWithGlewlwyd(t *testing.T) { // [G21]
 		},
 		nil,
 	)
+
 	admin.call(
 		"POST",
 		"/user/",
@@ -132,6 +135,7 @@ func TestSignInWithGlewlwyd(t *testing.T) { // [G21]
 		},
 		nil,
 	)
+
 	r.call("PUT", "/v1/people/chair/contact", roster.Contact{Mail: chairMail}, nil)
 	state := r.configure(protocol.IdentitySettings{
 		OIDC: protocol.OIDCSettings{Issuer: admin.base + "/oidc", ClientID: "room", ClientSecret: "secret", RoomURL: r.URL},
@@ -143,6 +147,7 @@ func TestSignInWithGlewlwyd(t *testing.T) { // [G21]
 		r.call("GET", "/v1/room", nil, &info)
 		browser := newClient(t, admin.base)
 		next := ""
+
 		browser.http.CheckRedirect = func(req *http.Request, _ []*http.Request) error {
 			if strings.HasSuffix(req.URL.Path, "login.html") {
 				next = req.URL.Query().Get("callback_url")
@@ -150,25 +155,31 @@ func TestSignInWithGlewlwyd(t *testing.T) { // [G21]
 			}
 			return nil
 		}
+
 		browser.do("GET", info.Identity.URL, nil)
 		browser.call("POST", "/auth/", object{"username": "tuong", "password": "Thu-nghiem-1"}, nil)
 		browser.call("PUT", "/auth/grant/room", object{"scope": "openid email"}, nil)
 		_, page = browser.do("GET", next+"&g_continue", nil)
+
 		return page
 	}
 	if codeOnPage(visit()) != "" {
 		t.Error("an address that the provider has not verified is accepted")
 	}
+
 	state.Settings.OIDC.TrustEmail = true
 	r.provider("PUT", "", state.Settings)
+
 	page := visit()
 	if !strings.Contains(page, "Đỗ Khắc Tường") {
 		t.Fatalf("the page does not name the person: %s", page)
 	}
+
 	device := r.signIn(servertest.Chair, codeOnPage(page), "")
 	if !r.isSignedInAfter(13*time.Hour, device) {
 		t.Fatal("the refresh token does not confirm the session")
 	}
+
 	admin.call("DELETE", "/user/tuong", nil, nil)
 	if r.isSignedInAfter(5*time.Minute, device) {
 		t.Error("the session of a deleted account goes on")

@@ -47,15 +47,18 @@ func (s *Service) checkGrants(ctx context.Context) {
 		return
 	}
 	defer s.grantCheckMu.Unlock()
+
 	f, err := s.newOIDCFlow(ctx)
 	s.mu.Lock()
 	grants := maps.Clone(s.grants)
 	s.mu.Unlock()
+
 	for person, g := range grants {
 		if err == nil && ctx.Err() == nil {
 			err = s.checkGrant(context.WithoutCancel(ctx), f, person, g) // cancelling could lose a new token
 		}
 	}
+
 	if err != nil && !isNetworkError(err) && !errors.Is(err, ErrNoOIDC) {
 		s.config.Log.Error("cannot check the sessions of OpenID accounts", "err", err)
 	}
@@ -67,17 +70,21 @@ func (s *Service) checkGrant(ctx context.Context, f oidcFlow, person roster.Pers
 	if now.Sub(g.triedAt).Abs() < grantRefreshInterval && !g.Refused {
 		return nil
 	}
+
 	sessions, err := s.config.Accounts.Sessions(ctx, person)
 	if err != nil {
 		return err
 	}
+
 	sessions = slices.DeleteFunc(sessions, func(o account.Session) bool {
 		return !o.IsExternal() || o.PendingWipe != "" || s.config.Accounts.IsExpired(o)
 	})
 	g.triedAt = now
+
 	if g.Client != f.name() {
 		g.RefreshToken = ""
 	}
+
 	if len(sessions) > 0 && g.RefreshToken != "" {
 		switch token, err := f.refresh(ctx, g.RefreshToken); {
 		case err == nil:
@@ -90,19 +97,23 @@ func (s *Service) checkGrant(ctx context.Context, f oidcFlow, person roster.Pers
 			g.Refused = true
 		}
 	}
+
 	s.changeMu.Lock()
 	defer s.changeMu.Unlock()
+
 	if s.grantOf(person) != old { // the person has signed in again
 		return nil
 	}
 	if len(sessions) > 0 && !s.hasLapsed(person, g) {
 		return s.saveGrant(ctx, person, g)
 	}
+
 	for _, session := range sessions {
 		if err := s.endSession(ctx, session); err != nil {
 			return err
 		}
 	}
+
 	return s.saveGrant(ctx, person, grant{})
 }
 
@@ -117,6 +128,7 @@ func (s *Service) hasLapsed(person roster.PersonID, g grant) bool {
 	default:
 		lifetime = lifetimeWithoutToken
 	}
+
 	return s.config.EarliestFor(g.ConfirmedAt).Sub(g.ConfirmedAt) >= lifetime
 }
 
@@ -126,6 +138,7 @@ func (s *Service) endSession(ctx context.Context, session account.Session) error
 	} else if err != nil {
 		return unlessGuest(err)
 	}
+
 	return s.config.AuditLog.RecordSignIn(ctx, protocol.SignInRecord{
 		What:   protocol.SignedOut,
 		Person: string(session.Person),
@@ -150,6 +163,7 @@ func (f oidcFlow) refresh(ctx context.Context, refreshToken string) (next string
 			err = failure
 		}
 	}
+
 	return "", err
 }
 
@@ -177,16 +191,19 @@ func (s *Service) saveGrant(ctx context.Context, person roster.PersonID, g grant
 	old := s.grantOf(person)
 	s.mu.Lock()
 	s.grants[person] = g
+
 	if g == (grant{}) { // also if the disk is full: the old token may be used up
 		delete(s.grants, person)
 	}
 	s.mu.Unlock()
 	old.triedAt = g.triedAt
+
 	switch g {
 	case grant{}:
 		return s.config.KV.Delete(ctx, GrantKeyPrefix+string(person))
 	case old:
 		return nil
 	}
+
 	return s.put(ctx, GrantKeyPrefix+string(person), g)
 }

@@ -37,6 +37,7 @@ func TestSessionsEndWhenTheProviderRefusesTheToken(t *testing.T) { // [G26]
 	device := r.signIn(servertest.Chair, p.visit(r, nil), "")
 	withPIN := newClient(t, r.URL)
 	withPIN.token = r.SignIn(servertest.Chair)
+
 	for range 2 { // the provider accepts each token once
 		if !r.isSignedInAfter(8*24*time.Hour, device) {
 			t.Fatal("the session ends although the provider confirms it")
@@ -44,12 +45,14 @@ func TestSessionsEndWhenTheProviderRefusesTheToken(t *testing.T) { // [G26]
 		r.Stop()
 		r.Start()
 	}
+
 	for status, code := range map[int]string{http.StatusUnauthorized: "invalid_client", http.StatusBadGateway: ""} {
 		p.answerRefreshesWith(status, code)
 		if !r.isSignedInAfter(24*time.Hour, device) {
 			t.Fatalf("status %d ends the session", status)
 		}
 	}
+
 	p.answerRefreshesWith(http.StatusBadRequest, "invalid_grant")
 	if r.isSignedInAfter(5*time.Minute, device) || !r.isSignedInAfter(0, withPIN) {
 		t.Error("a refusal must end the session from the provider, and no other")
@@ -62,6 +65,7 @@ func TestSessionWithoutRefreshTokenEndsUnlessTheProviderIsDown(t *testing.T) { /
 	if !r.isSignedInAfter(11*time.Hour, device) || r.isSignedInAfter(time.Hour, device) {
 		t.Error("the session must last 12 hours")
 	}
+
 	device = r.signIn(servertest.Chair, p.visit(r, nil), "")
 	p.Close()
 	if !r.isSignedInAfter(10*24*time.Hour, device) {
@@ -84,6 +88,7 @@ func TestRefreshTokenIsEncryptedAndGoesOnlyToItsClient(t *testing.T) { // [G26]
 	p.lastToken = firstToken
 	p.answerRefreshesWith(http.StatusOK, "")
 	device := r.signIn(servertest.Chair, p.visit(r, nil), "")
+
 	files, _ := filepath.Glob(filepath.Join(r.Dir(), "phonghop.db*"))
 	if len(files) == 0 || slices.ContainsFunc(files, func(file string) bool {
 		data, _ := os.ReadFile(file)
@@ -91,6 +96,7 @@ func TestRefreshTokenIsEncryptedAndGoesOnlyToItsClient(t *testing.T) { // [G26]
 	}) {
 		t.Errorf("the token is readable in one of %q", files)
 	}
+
 	settings := r.provider("GET", "", nil).Settings
 	settings.OIDC.ClientID = "another"
 	settings.OIDC.ClientSecret = "secret"
@@ -98,6 +104,7 @@ func TestRefreshTokenIsEncryptedAndGoesOnlyToItsClient(t *testing.T) { // [G26]
 	r.isSignedInAfter(time.Hour, device)
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	if p.lastToken != firstToken {
 		t.Error("the token was used for another client")
 	}
@@ -107,6 +114,7 @@ func TestRefusedTokenInterruptsNoSitting(t *testing.T) { // [G26]
 	r, p := newRoomWithFakeProvider(t)
 	p.answerRefreshesWith(http.StatusBadRequest, "invalid_grant")
 	device := r.signIn(servertest.Chair, p.visit(r, nil), "")
+
 	run := func(c *client, command meeting.Command) {
 		body, err := meeting.EncodeCommand(command)
 		must(t, err)
@@ -117,6 +125,7 @@ func TestRefusedTokenInterruptsNoSitting(t *testing.T) { // [G26]
 			nil,
 		)
 	}
+
 	run(r.client, meeting.Create{Description: meeting.Description{Title: "Họp", Starts: r.Now()}})
 	run(r.client, meeting.SetParticipant{
 		Participant: meeting.Participant{Person: servertest.Chair, Member: true, Roles: []meeting.Role{meeting.Chair}},
@@ -127,10 +136,12 @@ func TestRefusedTokenInterruptsNoSitting(t *testing.T) { // [G26]
 	if !r.isSignedInAfter(23*time.Hour, device) || r.isSignedInAfter(time.Hour, device) {
 		t.Fatal("in a sitting, the session must last 24 hours")
 	}
+
 	device = r.signIn(servertest.Chair, p.visit(r, nil), "")
 	if !r.isSignedInAfter(time.Hour, device) {
 		t.Fatal("the session ends during the sitting")
 	}
+
 	run(device, meeting.Close{})
 	if r.isSignedInAfter(0, device) {
 		t.Error("the session outlasts the sitting")

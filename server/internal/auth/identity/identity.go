@@ -106,24 +106,30 @@ func Open(ctx context.Context, c Config) (*Service, error) {
 		grants:        map[roster.PersonID]grant{},
 		onLocked:      func(roster.PersonID) {},
 	}
+
 	links, err := kvstore.LoadJSON[link](ctx, c.KV, linkKeyPrefix)
 	if err != nil {
 		return nil, fmt.Errorf("load the links to the identity provider: %w", err)
 	}
+
 	for person, l := range links {
 		s.links[roster.PersonID(person)] = l
 	}
+
 	grants, err := kvstore.LoadJSON[grant](ctx, c.KV, GrantKeyPrefix)
 	if err != nil {
 		return nil, fmt.Errorf("load the OpenID provider's tokens: %w", err)
 	}
+
 	for person, g := range grants {
 		s.grants[roster.PersonID(person)] = g
 	}
+
 	settings, err := kvstore.LoadJSON[protocol.IdentitySettings](ctx, c.KV, settingsKey)
 	if err != nil {
 		return nil, fmt.Errorf("load the identity provider's settings: %w", err)
 	}
+
 	s.useSettings(settings[""])
 	c.Accounts.SetIdentityProvider(s)
 	return s, nil
@@ -139,6 +145,7 @@ func (s *Service) OnLocked(f func(roster.PersonID)) {
 func (s *Service) useSettings(settings protocol.IdentitySettings) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	s.settings = settings
 	s.directory = nil
 	s.oidc = nil
@@ -147,6 +154,7 @@ func (s *Service) useSettings(settings protocol.IdentitySettings) {
 	s.ldapCheck = protocol.IdentityCheck{}
 	s.oidcCheck = protocol.IdentityCheck{}
 	s.lastCheckApplied = s.checksStarted
+
 	if settings.LDAP.URL != "" {
 		s.directory = s.openDirectory(settings.LDAP)
 	}
@@ -160,10 +168,12 @@ func (s *Service) useSettings(settings protocol.IdentitySettings) {
 func (s *Service) SaveSettings(ctx context.Context, in protocol.IdentitySettings, by roster.PersonID) error {
 	s.changeMu.Lock()
 	defer s.changeMu.Unlock()
+
 	in, err := normalizeSettings(in, s.currentSettings())
 	if err != nil {
 		return err
 	}
+
 	detail := fmt.Sprintf("ldap=%s base=%s group=%s oidc=%s", in.LDAP.URL, in.LDAP.BaseDN, in.LDAP.Group, in.OIDC.Issuer)
 	err = s.config.AuditLog.Record(ctx, audit.Entry{
 		Action:  protocol.AuditSettingChanged,
@@ -177,6 +187,7 @@ func (s *Service) SaveSettings(ctx context.Context, in protocol.IdentitySettings
 	if err := s.put(ctx, settingsKey, in); err != nil {
 		return err
 	}
+
 	s.useSettings(in)
 	return nil
 }
@@ -211,15 +222,19 @@ func (s *Service) saveLink(ctx context.Context, person roster.PersonID, l link) 
 	} else {
 		err = s.put(ctx, key, l)
 	}
+
 	if err != nil {
 		return err
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	s.links[person] = l
 	if l == (link{}) {
 		delete(s.links, person)
 	}
+
 	return nil
 }
 
@@ -238,10 +253,12 @@ func (s *Service) Method() protocol.IdentityMethod {
 func (s *Service) CanVerify(person roster.PersonID) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	l := s.links[person]
 	if s.oidc == nil {
 		return s.directory != nil && l.Account != "" && (s.ldapCheck.Problem == "" || s.ldapCheck.Problem == protocol.IdentityNotLocked)
 	}
+
 	// A person from the directory gets a subject at the first sign-in. The subject of a former issuer is useless.
 	isLinked := strings.HasPrefix(l.Subject, s.settings.OIDC.Issuer+" ") || l.Subject == "" && l.Account != ""
 	return isLinked && s.oidcCheck.Problem == ""
@@ -256,6 +273,7 @@ func (s *Service) Verify(ctx context.Context, person roster.PersonID, secret str
 	usesOIDC := s.oidc != nil
 	code := s.codes[person]
 	s.mu.Unlock()
+
 	switch {
 	case usesOIDC && code.matches(secret, s.config.Now()):
 		return nil
@@ -263,9 +281,11 @@ func (s *Service) Verify(ctx context.Context, person roster.PersonID, secret str
 	case usesOIDC, dir == nil, id == "", secret == "", len(secret) > protocol.MaxPINBytes:
 		return account.ErrInvalidCredentials
 	}
+
 	err := dir.checkPassword(ctx, id, secret, s.config.Now())
 	if err == nil || errors.Is(err, account.ErrInvalidCredentials) || errors.Is(err, account.ErrExternalPasswordExpired) {
 		return err
 	}
+
 	return fmt.Errorf("%w: %w", account.ErrProviderUnavailable, err) // the next check reports the cause
 }

@@ -82,28 +82,33 @@ func (d *ldapDirectory) withSession(ctx context.Context, use func(*ldapSession) 
 	if err != nil {
 		return err
 	}
+
 	implicitTLS := u.Scheme == "ldaps"
 	port := ldap.DefaultLdapPort
 	if implicitTLS {
 		port = ldap.DefaultLdapsPort
 	}
+
 	raw, err := new(net.Dialer).DialContext(ctx, "tcp", net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), port)))
 	if err != nil {
 		return err
 	}
 	defer context.AfterFunc(ctx, func() { _ = raw.Close() })()
+
 	conn, err := startTLS(ctx, raw, implicitTLS, newTLSConfig(u.Hostname(), d.settings.Certificate))
 	if err != nil {
 		_ = raw.Close()
 		return redactLDAPError(err)
 	}
 	defer func() { _ = conn.Close() }() // nothing was written to the directory
+
 	err = conn.Bind(d.settings.User, d.settings.Password)
 	if ldap.IsErrorAnyOf(err, ldap.LDAPResultInvalidCredentials, ldap.LDAPResultInvalidDNSyntax) {
 		return fmt.Errorf("%w: %w", errServiceAccountRejected, err)
 	} else if err != nil {
 		return redactLDAPError(err)
 	}
+
 	root, err := conn.Search(&ldap.SearchRequest{
 		Scope:      ldap.ScopeBaseObject,
 		Filter:     "(objectClass=*)",
@@ -112,6 +117,7 @@ func (d *ldapDirectory) withSession(ctx context.Context, use func(*ldapSession) 
 	if err != nil {
 		return err
 	}
+
 	isAD := len(root.Entries) == 1 && slices.Contains(root.Entries[0].GetAttributeValues("supportedCapabilities"), activeDirectoryOID)
 	return use(&ldapSession{conn, d.settings, isAD})
 }
@@ -135,6 +141,7 @@ func startTLS(ctx context.Context, raw net.Conn, implicit bool, config *tls.Conf
 		conn.Start()
 		return conn, nil
 	}
+
 	var verifyErr error // go-ldap keeps only the text of a handshake error
 	verify := config.VerifyConnection
 	config.VerifyConnection = func(state tls.ConnectionState) error {
@@ -143,10 +150,12 @@ func startTLS(ctx context.Context, raw net.Conn, implicit bool, config *tls.Conf
 	}
 	conn := ldap.NewConn(raw, false)
 	conn.Start()
+
 	if err := conn.StartTLS(config); err != nil {
 		_ = conn.Close()
 		return nil, cmp.Or(verifyErr, err)
 	}
+
 	return conn, nil
 }
 
@@ -158,9 +167,11 @@ func (s *ldapSession) search(filter string) (found []*ldap.Entry, err error) {
 		class = "(objectCategory=person)(objectClass=user)(!(isCriticalSystemObject=TRUE))"
 		memberOf = "memberOf:" + nestedMembershipOID + ":"
 	}
+
 	if s.settings.Group != "" {
 		filter += "(" + memberOf + "=" + ldap.EscapeFilter(s.settings.Group) + ")"
 	}
+
 	paging := ldap.NewControlPaging(searchPageSize)
 	request := &ldap.SearchRequest{
 		BaseDN:     s.settings.BaseDN,
@@ -169,6 +180,7 @@ func (s *ldapSession) search(filter string) (found []*ldap.Entry, err error) {
 		Attributes: entryAttributes,
 		Controls:   []ldap.Control{paging},
 	}
+
 	for {
 		page, err := s.Search(request)
 		if refusal, ok := errors.AsType[*ldap.Error](err); ok && refusal.ResultCode != ldap.ErrorNetwork {
@@ -176,14 +188,17 @@ func (s *ldapSession) search(filter string) (found []*ldap.Entry, err error) {
 		} else if err != nil {
 			return nil, err
 		}
+
 		found = append(found, page.Entries...)
 		if len(found) > maxEntries {
 			return nil, fmt.Errorf("%w: more than %d accounts; set a group or a narrower base DN", errBadResponse, maxEntries)
 		}
+
 		next, _ := ldap.FindControl(page.Controls, ldap.ControlTypePaging).(*ldap.ControlPaging)
 		if next == nil || len(next.Cookie) == 0 {
 			return found, nil
 		}
+
 		paging.SetCookie(next.Cookie)
 	}
 }
@@ -198,6 +213,7 @@ func (d *ldapDirectory) list(ctx context.Context, now time.Time) (entries []entr
 		}
 		return err
 	})
+
 	return entries, err
 }
 
@@ -205,17 +221,20 @@ func (d *ldapDirectory) list(ctx context.Context, now time.Time) (entries []entr
 func (d *ldapDirectory) checkPassword(ctx context.Context, id, password string, now time.Time) error {
 	ctx, cancel := context.WithTimeout(ctx, passwordCheckTimeout)
 	defer cancel()
+
 	select {
 	case d.slots <- struct{}{}:
 		defer func() { <-d.slots }()
 	case <-ctx.Done():
 		return ctx.Err()
 	}
+
 	return d.withSession(ctx, func(s *ldapSession) error {
 		filter := "(entryUUID=" + ldap.EscapeFilter(id) + ")"
 		if guid, err := hex.DecodeString(id); err == nil && s.isActiveDirectory {
 			filter = "(objectGUID=" + ldap.EscapeFilter(string(guid)) + ")"
 		}
+
 		found, err := s.search(filter)
 		if err != nil {
 			return err
@@ -223,6 +242,7 @@ func (d *ldapDirectory) checkPassword(ctx context.Context, id, password string, 
 		if len(found) != 1 || isDisabled(found[0], now) {
 			return account.ErrInvalidCredentials
 		}
+
 		switch err := s.Bind(found[0].DN, password); {
 		case err == nil, !isVerdict(err):
 			return err
@@ -230,6 +250,7 @@ func (d *ldapDirectory) checkPassword(ctx context.Context, id, password string, 
 		case strings.Contains(err.Error(), "data 532"), strings.Contains(err.Error(), "data 773"):
 			return account.ErrExternalPasswordExpired
 		}
+
 		return account.ErrInvalidCredentials
 	})
 }
@@ -255,6 +276,7 @@ func parseEntry(e *ldap.Entry, baseDN string, now time.Time) entry {
 		}
 		return ""
 	}
+
 	out := entry{DirectoryAccount: protocol.DirectoryAccount{
 		ID:       cmp.Or(hex.EncodeToString(e.GetEqualFoldRawAttributeValue("objectGUID")), line(text.MaxID, "entryUUID")),
 		Login:    line(roster.MaxName, "sAMAccountName", "uid"),
@@ -267,6 +289,7 @@ func parseEntry(e *ldap.Entry, baseDN string, now time.Time) entry {
 	} else {
 		out.UnitPath = organizationalUnits(e.DN, baseDN)
 	}
+
 	mail, _ := roster.Contact{Mail: line(roster.MaxMail, "mail")}.Normalize()
 	phone, _ := roster.Contact{Phone: line(roster.MaxName, "mobile")}.Normalize()
 	out.contact = roster.Contact{Mail: mail.Mail, Phone: phone.Phone}
@@ -280,6 +303,7 @@ func organizationalUnits(entryDN, baseDN string) (names []string) {
 	if errEntry != nil || errBase != nil {
 		return nil
 	}
+
 	for _, rdn := range slices.Backward(dn.RDNs[:max(0, len(dn.RDNs)-len(base.RDNs))]) {
 		for _, part := range rdn.Attributes {
 			name, ok := text.CleanLine(part.Value, 1, org.MaxText)
@@ -288,6 +312,7 @@ func organizationalUnits(entryDN, baseDN string) (names []string) {
 			}
 		}
 	}
+
 	return names
 }
 

@@ -28,6 +28,7 @@ func (s *Service) Status(ctx context.Context) (protocol.IdentityProvider, error)
 	if err != nil {
 		return protocol.IdentityProvider{}, err
 	}
+
 	s.mu.Lock()
 	out := protocol.IdentityProvider{Settings: s.settings, LDAPCheck: s.ldapCheck, OIDCCheck: s.oidcCheck}
 	entries := s.entries
@@ -35,6 +36,7 @@ func (s *Service) Status(ctx context.Context) (protocol.IdentityProvider, error)
 	out.Settings.LDAP.Password = ""
 	out.Settings.OIDC.ClientSecret = ""
 	out.Accounts = listAccounts(entries, s.copyLinks(), s.config.Roster.State(), contacts)
+
 	return out, nil
 }
 
@@ -48,6 +50,7 @@ func listAccounts(
 	personByAccount := map[string]roster.PersonID{}
 	unlinkedByMail := map[string][]roster.Person{}
 	matcher := roster.NewMatcher(state.Org, state.SortedPeople())
+
 	isUnlinked := map[roster.PersonID]bool{}
 	for _, p := range state.SortedPeople() {
 		if id := links[p.ID].Account; id != "" {
@@ -59,6 +62,7 @@ func listAccounts(
 			}
 		}
 	}
+
 	for _, e := range entries {
 		row := e.DirectoryAccount
 		row.Person = personByAccount[e.ID]
@@ -71,8 +75,10 @@ func listAccounts(
 				matcher.Add(roster.Person{ID: roster.PersonID("account " + e.ID), Name: e.Name}, org.Post{})
 			}
 		}
+
 		out = append(out, row)
 	}
+
 	for person, l := range links {
 		if p, ok := state.People[person]; ok {
 			out = append(out, protocol.DirectoryAccount{
@@ -84,6 +90,7 @@ func listAccounts(
 			})
 		}
 	}
+
 	text.SortPeople(out, func(a protocol.DirectoryAccount) (int, string, string) { return 0, a.Name, a.ID })
 	return out
 }
@@ -106,8 +113,10 @@ func (s *Service) ChangeLinks(ctx context.Context, changes []protocol.IdentityLi
 	if len(changes) > protocol.MaxIdentityLinks {
 		return &roster.Refusal{Code: protocol.CodeTooMany, What: "links"}
 	}
+
 	s.changeMu.Lock()
 	defer s.changeMu.Unlock()
+
 	ctx = context.WithoutCancel(ctx) // an import has several writes
 	for _, c := range changes {
 		change := s.link
@@ -118,6 +127,7 @@ func (s *Service) ChangeLinks(ctx context.Context, changes []protocol.IdentityLi
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -130,6 +140,7 @@ func (s *Service) unlink(ctx context.Context, c protocol.IdentityLink, by roster
 	if err := s.recordLink(ctx, protocol.AuditAccountUnlinked, c.Person, l, by); err != nil {
 		return err
 	}
+
 	s.ForgetCode(c.Person)
 	return s.saveLink(ctx, c.Person, link{})
 }
@@ -149,6 +160,7 @@ func (s *Service) link(ctx context.Context, c protocol.IdentityLink, by roster.P
 	case c.Person == "" && !c.Namesake && s.config.Roster.State().HasNamesake(e.Name):
 		return &roster.Refusal{Code: "id_already_used", What: "name"}
 	}
+
 	person := cmp.Or(c.Person, roster.PersonID(uuid.NewString()))
 	var err error
 	if c.Person != "" {
@@ -156,20 +168,24 @@ func (s *Service) link(ctx context.Context, c protocol.IdentityLink, by roster.P
 	} else if s.config.Cluster != nil {
 		_, err = s.config.Cluster.Claim(ctx, person) // a random ID is free
 	}
+
 	if err != nil {
 		return err
 	}
+
 	// The link is stored before a new person, so that no imported person escapes being disabled. A link without a person
 	// has no effect, and the next check deletes it.
 	l.Account, l.Login = e.ID, e.Login
 	if err := s.storeNewLink(ctx, person, l, by); err != nil {
 		return err
 	}
+
 	if c.Person == "" {
 		if err := s.addPerson(ctx, person, e, by); err != nil {
 			return errors.Join(err, s.config.Accounts.RemoveSecret(ctx, person))
 		}
 	}
+
 	return s.completeContact(ctx, person, e.contact)
 }
 
@@ -178,14 +194,17 @@ func (s *Service) findEntry(id string) (e entry, linked roster.PersonID) {
 	people := s.config.Roster.State().People
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if i := slices.IndexFunc(s.entries, func(e entry) bool { return e.ID == id }); i >= 0 {
 		e = s.entries[i]
 	}
+
 	for person, l := range s.links {
 		if l.Account == id && people[person].ID != "" {
 			return e, person
 		}
 	}
+
 	return e, ""
 }
 
@@ -195,11 +214,13 @@ func (s *Service) checkLinkable(ctx context.Context, person roster.PersonID) err
 	if s.config.Roster.State().People[person].Kind != roster.KindPerson {
 		return &roster.Refusal{Code: protocol.CodeNotFound, What: "person"}
 	}
+
 	err := s.config.Accounts.RequireHomeRoom(ctx, person)
 	var other *account.OtherRoomError
 	if errors.As(err, &other) {
 		return &roster.Refusal{Code: protocol.CodeOtherRoom, What: other.HomeRoom}
 	}
+
 	return err
 }
 
@@ -240,18 +261,22 @@ func (s *Service) addPerson(ctx context.Context, id roster.PersonID, e entry, by
 	actor := roster.Actor{Person: by}
 	add := roster.SetPerson{Person: roster.Person{ID: id, Kind: roster.KindPerson, Position: e.Position}}
 	add.Person.Name, add.Person.Honorific = roster.ParseName(e.Name, "")
+
 	for _, p := range state.People {
 		add.Person.Order = min(max(add.Person.Order, p.Order+orderStep), roster.MaxOrder)
 	}
+
 	unit, newUnits, _ := state.Org.ResolveUnit(e.UnitPath) // an ambiguous name gives no unit
 	if len(newUnits) > 0 {
 		if err := s.config.Roster.Do(ctx, actor, roster.ChangeOrg{Change: org.Change{Units: newUnits}}); err != nil {
 			return err
 		}
 	}
+
 	if unit.ID != "" {
 		add.Positions = []org.Position{{Unit: unit.ID, Title: e.Position}}
 	}
+
 	return s.config.Roster.Do(ctx, actor, add)
 }
 

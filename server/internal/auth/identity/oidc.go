@@ -77,6 +77,7 @@ func newOIDCClient(settings protocol.OIDCSettings) *oidcClient {
 		return nil, errPlainHTTP
 	}
 	transport := &http.Transport{DialTLSContext: dial, DialContext: refusePlainHTTP, DisableKeepAlives: true}
+
 	return &oidcClient{
 		settings:   settings,
 		http:       &http.Client{Transport: transport, Timeout: oidcRequestTimeout},
@@ -115,6 +116,7 @@ func redactOIDCError(err error) error {
 	if mismatch, ok := errors.AsType[*oidc.IssuerMismatchError](err); ok && parseURL(mismatch.Discovered, "https", "http") != nil {
 		return err // from a real provider, and the administrator must enter that issuer
 	}
+
 	if refusal, ok := errors.AsType[*oauth2.RetrieveError](err); ok {
 		text := fmt.Sprintf("HTTP %d from the token endpoint", refusal.Response.StatusCode)
 		if slices.Contains(tokenErrorCodes, refusal.ErrorCode) {
@@ -122,12 +124,14 @@ func redactOIDCError(err error) error {
 		}
 		return neterror.WithText(err, text)
 	}
+
 	if status := leadingHTTPStatus.FindString(err.Error()); status != "" {
 		return neterror.WithText(err, "HTTP "+strings.TrimSpace(status))
 	}
 	if errors.Is(err, errPlainHTTP) {
 		return neterror.WithText(err, errPlainHTTP.Error())
 	}
+
 	return neterror.Redact(err)
 }
 
@@ -147,15 +151,18 @@ func (s *Service) newOIDCFlow(ctx context.Context) (f oidcFlow, err error) {
 	s.mu.Lock()
 	f.oidcClient = s.oidc
 	s.mu.Unlock()
+
 	if f.oidcClient == nil {
 		return f, ErrNoOIDC
 	}
+
 	f.provider = f.oidcClient.provider.Load()
 	if f.provider == nil {
 		if f.provider, err = f.discover(ctx); err != nil {
 			return f, fmt.Errorf("%w: %w", account.ErrProviderUnavailable, err)
 		}
 	}
+
 	f.oauth = oauth2.Config{
 		ClientID:     f.settings.ClientID,
 		ClientSecret: f.settings.ClientSecret,
@@ -166,6 +173,7 @@ func (s *Service) newOIDCFlow(ctx context.Context) (f oidcFlow, err error) {
 	if f.settings.OfflineAccess {
 		f.oauth.Scopes = append(f.oauth.Scopes, oidc.ScopeOfflineAccess)
 	}
+
 	return f, nil
 }
 
@@ -184,10 +192,12 @@ func (s *Service) BeginOIDC(ctx context.Context) (page, browserSecret string, er
 	if err != nil {
 		return "", "", err
 	}
+
 	secret, prompt := rand.Text(), "login"
 	if f.settings.OfflineAccess {
 		prompt += " consent" // OpenID Connect Core 1.0, section 11
 	}
+
 	return f.oauth.AuthCodeURL(
 		derive(secret, "state"),
 		oidc.Nonce(derive(secret, "nonce")),
@@ -207,6 +217,7 @@ func (s *Service) FinishOIDC(ctx context.Context, browserSecret string, response
 	if browserSecret == "" || response.Get("state") != derive(browserSecret, "state") || response.Get("code") == "" {
 		return roster.Person{}, "", ErrOIDCRefused
 	}
+
 	var subject, mail string
 	token, err := f.oauth.Exchange(
 		oidc.ClientContext(ctx, f.http),
@@ -218,6 +229,7 @@ func (s *Service) FinishOIDC(ctx context.Context, browserSecret string, response
 	} else {
 		subject, mail, err = f.identify(oidc.ClientContext(ctx, f.http), token, browserSecret)
 	}
+
 	if isNetworkError(err) {
 		return roster.Person{}, "", fmt.Errorf("%w: %w", account.ErrProviderUnavailable, err)
 	} else if err != nil {
@@ -228,15 +240,19 @@ func (s *Service) FinishOIDC(ctx context.Context, browserSecret string, response
 		})
 		return roster.Person{}, "", fmt.Errorf("%w: %w", ErrOIDCRefused, err)
 	}
+
 	n, err := rand.Int(rand.Reader, big.NewInt(int64(math.Pow10(protocol.IdentityCodeDigits))))
 	if err != nil {
 		return roster.Person{}, "", err
 	}
+
 	s.changeMu.Lock()
 	defer s.changeMu.Unlock()
+
 	if s.currentSettings().OIDC != f.settings {
 		return roster.Person{}, "", ErrOIDCRefused
 	}
+
 	person, err := s.personOfSubject(ctx, subject, mail)
 	if now := s.config.Now(); err == nil {
 		err = s.saveGrant(ctx, person, grant{
@@ -246,12 +262,15 @@ func (s *Service) FinishOIDC(ctx context.Context, browserSecret string, response
 			triedAt:      now,
 		})
 	}
+
 	if err != nil {
 		return roster.Person{}, "", err
 	}
+
 	code = fmt.Sprintf("%0*d", protocol.IdentityCodeDigits, n)
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	s.codes[person] = signInCode{code, s.config.Now().Add(codeTTL)}
 	return s.config.Roster.State().People[person], code, nil
 }
@@ -272,9 +291,11 @@ func (f oidcFlow) identify(ctx context.Context, token *oauth2.Token, browserSecr
 	} else if err != nil {
 		return "", "", err
 	}
+
 	if id.Nonce != derive(browserSecret, "nonce") || id.Subject == "" || len(id.Subject) > maxSubjectBytes {
 		return "", "", errors.New("the ID token has a wrong nonce or subject")
 	}
+
 	var claims struct {
 		Email         string `json:"email"`
 		EmailVerified any    `json:"email_verified"` // some providers send a string
@@ -282,6 +303,7 @@ func (f oidcFlow) identify(ctx context.Context, token *oauth2.Token, browserSecr
 	if err := id.Claims(&claims); err != nil {
 		return "", "", err
 	}
+
 	if claims.Email == "" && f.provider.UserInfoEndpoint() != "" { // an ID token may hold only the subject
 		info, err := f.provider.UserInfo(ctx, oauth2.StaticTokenSource(token))
 		if err != nil {
@@ -292,9 +314,11 @@ func (f oidcFlow) identify(ctx context.Context, token *oauth2.Token, browserSecr
 			claims.EmailVerified = info.EmailVerified
 		}
 	}
+
 	if f.settings.TrustEmail || fmt.Sprint(claims.EmailVerified) == "true" {
 		mail = claims.Email
 	}
+
 	return id.Issuer + " " + id.Subject, mail, nil
 }
 
@@ -308,10 +332,12 @@ func (s *Service) personOfSubject(ctx context.Context, subject, mail string) (ro
 			return person, nil
 		}
 	}
+
 	contacts, err := s.config.Contacts.Contacts(ctx)
 	if err != nil {
 		return "", err
 	}
+
 	var matches []roster.PersonID
 	for person, c := range contacts {
 		// Equal lengths keep out the Unicode letters that fold to ASCII ones, such as the Kelvin sign.
@@ -319,17 +345,21 @@ func (s *Service) personOfSubject(ctx context.Context, subject, mail string) (ro
 			matches = append(matches, person)
 		}
 	}
+
 	if len(matches) != 1 || links[matches[0]].Subject != "" {
 		return "", ErrUnknownAccount
 	}
+
 	person := matches[0]
 	l := links[matches[0]]
 	if err := s.checkLinkable(ctx, person); err != nil {
 		return "", fmt.Errorf("%w: %w", ErrUnknownAccount, err)
 	}
+
 	l.Subject = subject
 	if l.Login == "" {
 		l.Login = mail
 	}
+
 	return person, s.storeNewLink(ctx, person, l, "")
 }

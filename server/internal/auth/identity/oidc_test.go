@@ -72,6 +72,7 @@ func newRoomWithFakeProvider(t *testing.T) (room, *fakeProvider) {
 	r.configure(protocol.IdentitySettings{
 		OIDC: protocol.OIDCSettings{Issuer: p.URL, ClientID: "room", ClientSecret: "secret", RoomURL: r.URL},
 	})
+
 	return r, p
 }
 
@@ -85,6 +86,7 @@ func (p *fakeProvider) authorize(w http.ResponseWriter, r *http.Request) {
 func (p *fakeProvider) issueToken(w http.ResponseWriter, r *http.Request) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	w.Header().Set("Content-Type", "application/json")
 	if _, _, isInHeader := r.BasicAuth(); r.FormValue("grant_type") == "refresh_token" {
 		status := p.refreshStatus
@@ -96,17 +98,21 @@ func (p *fakeProvider) issueToken(w http.ResponseWriter, r *http.Request) {
 			status = http.StatusBadRequest
 			code = "invalid_grant"
 		}
+
 		w.WriteHeader(status)
 		if status == http.StatusOK {
 			p.lastToken++
 		}
+
 		_ = json.NewEncoder(w).Encode(map[string]string{"error": code, "access_token": "a", "refresh_token": strconv.Itoa(p.lastToken)})
 		return
 	}
+
 	if oauth2.S256ChallengeFromVerifier(r.FormValue("code_verifier")) != p.request.Get("code_challenge") {
 		http.Error(w, "wrong verifier", http.StatusBadRequest)
 		return
 	}
+
 	claims := map[string]any{
 		"iss":            p.URL,
 		"aud":            "room",
@@ -116,12 +122,15 @@ func (p *fakeProvider) issueToken(w http.ResponseWriter, r *http.Request) {
 		"email":          chairMail,
 		"email_verified": true,
 	}
+
 	maps.Copy(claims, p.claims)
 	payload, _ := json.Marshal(claims)
+
 	tokens := map[string]string{"access_token": "a", "id_token": oidctest.SignIDToken(p.key, "k", oidc.ES256, string(payload))}
 	if p.refreshStatus != 0 {
 		tokens["refresh_token"] = strconv.Itoa(p.lastToken)
 	}
+
 	_ = json.NewEncoder(w).Encode(tokens)
 }
 
@@ -157,6 +166,7 @@ func TestCodeIsForOnePersonOneSessionAndThreeMinutes(t *testing.T) { // [G21]
 	if got := r.provider("POST", "/check", nil); got.OIDCCheck.Problem != protocol.IdentityUnreachable {
 		t.Errorf("check during an outage: %+v", got.OIDCCheck)
 	}
+
 	device.call("GET", "/v1/meetings", nil, nil)
 }
 
@@ -168,15 +178,18 @@ func TestInvalidIDTokensGiveNoCode(t *testing.T) { // [G21]
 			t.Errorf("a token with %v is accepted", claims)
 		}
 	}
+
 	if p.visit(r, nil) == "" {
 		t.Fatal("a valid token is refused")
 	}
+
 	p.mu.Lock()
 	callback := protocol.OIDCCallbackPath + "?code=c&state=" + p.request.Get("state")
 	p.mu.Unlock()
 	if _, page := newClient(t, r.URL).do("GET", callback, nil); codeOnPage(page) != "" {
 		t.Error("another browser can use the callback")
 	}
+
 	p.mu.Lock()
 	p.key = newKey()
 	p.mu.Unlock()
@@ -189,15 +202,18 @@ func TestAddressLinksOnlyTheFirstSubject(t *testing.T) { // [G21]
 	r, p := newRoomWithFakeProvider(t)
 	p.visit(r, nil)
 	r.signIn(servertest.Chair, p.visit(r, map[string]any{"email": "new@ubnd.test"}), "")
+
 	successor := map[string]any{"sub": "2"}
 	if p.visit(r, successor) != "" {
 		t.Error("a second account with the same address is accepted")
 	}
+
 	r.provider("POST", "/links", protocol.IdentityLinks{Links: []protocol.IdentityLink{{Person: servertest.Chair}}})
 	r.call("PUT", "/v1/people/guest/contact", roster.Contact{Mail: chairMail}, nil)
 	if p.visit(r, successor) != "" {
 		t.Error("an address that two people share is accepted")
 	}
+
 	r.call("PUT", "/v1/people/guest/contact", roster.Contact{}, nil)
 	r.signIn(servertest.Chair, p.visit(r, successor), "")
 }
@@ -215,6 +231,7 @@ func TestLevel3RefusesPINOfLinkedPersonUnlessProviderIsDown(t *testing.T) { // [
 	r.call("PUT", "/v1/people/secretary/contact", roster.Contact{Mail: "van@ubnd.test"}, nil)
 	p.visit(r, nil)
 	p.visit(r, map[string]any{"sub": "2", "email": "van@ubnd.test"})
+
 	expect := func(profile security.Profile, person, pin, wantCode string) {
 		t.Helper()
 		must(t, r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, roster.SetProfile{Profile: profile}))
@@ -223,12 +240,14 @@ func TestLevel3RefusesPINOfLinkedPersonUnlessProviderIsDown(t *testing.T) { // [
 			PIN:    pin,
 			Device: protocol.Device{ID: "tablet"},
 		})
+
 		var got protocol.Problem
 		must(t, json.Unmarshal([]byte(reply), &got))
 		if got.Code != wantCode {
 			t.Errorf("%s in the profile %q: %s, want the code %q", person, profile, reply, wantCode)
 		}
 	}
+
 	expect(security.Standard, servertest.Chair, servertest.PIN, "")
 	expect(security.Level2, servertest.Chair, servertest.PIN, protocol.CodeNewPINRequired)
 	expect(security.Level3, servertest.Chair, servertest.PIN, "office_account_required")

@@ -42,24 +42,28 @@ func startOpenLDAP(t *testing.T) (_ ldapServer, url string) {
 	certificates.StartTLS()
 	key, err := x509.MarshalPKCS8PrivateKey(certificates.TLS.Certificates[0].PrivateKey)
 	must(t, err)
+
 	for name, data := range map[string][]byte{
 		"conf": fmt.Appendf(nil, slapdConfig, dir), "key.pem": pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key}),
 		"cert.pem": pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: certificates.Certificate().Raw}),
 	} {
 		must(t, os.WriteFile(filepath.Join(dir, name), data, 0o600))
 	}
+
 	url = "ldap://" + address
 	stop := startProgram(t, acceptsConnections(address), "/usr/sbin/slapd", "-d", "none", "-f", filepath.Join(dir, "conf"), "-h", url)
 	conn, err := ldap.DialURL(url)
 	must(t, err)
 	t.Cleanup(func() { _ = conn.Close() })
 	must(t, conn.Bind("cn=admin,dc=test", "secret"))
+
 	return ldapServer{t, conn, stop}, url
 }
 
 func TestSignInWithOpenLDAP(t *testing.T) { // [G20] [G23] [G24]
 	server, url := startOpenLDAP(t)
 	server.add("dc=test", "domain", nil)
+
 	unit := server.add("ou=Văn phòng,dc=test", "organizationalUnit", nil)
 	const accounts = 600
 	for i := range accounts {
@@ -69,6 +73,7 @@ func TestSignInWithOpenLDAP(t *testing.T) { // [G20] [G23] [G24]
 			"userPassword": officePassword,
 		})
 	}
+
 	r := newRoom(t)
 	state := r.configure(protocol.IdentitySettings{
 		LDAP: protocol.LDAPSettings{URL: url, User: "uid=u0," + unit, Password: officePassword, BaseDN: "dc=test"},
@@ -76,13 +81,16 @@ func TestSignInWithOpenLDAP(t *testing.T) { // [G20] [G23] [G24]
 	if len(state.Accounts) != accounts {
 		t.Fatalf("%d accounts were found", len(state.Accounts))
 	}
+
 	state = r.provider("POST", "/links", protocol.IdentityLinks{
 		Links: []protocol.IdentityLink{{Account: accountWithLogin(t, state, "u599").ID}},
 	})
+
 	person := r.Services().Registry.Roster().State().People[accountWithLogin(t, state, "u599").Person]
 	if person.Name != "Cán bộ 599" || person.Unit != "Văn phòng" {
 		t.Errorf("imported %+v", person)
 	}
+
 	r.signIn(string(person.ID), "wrong", protocol.CodeWrongPIN)
 	device := r.signIn(string(person.ID), officePassword, "")
 	server.set("uid=u599,"+unit, "pwdAccountLockedTime", "20260101000000Z")

@@ -48,6 +48,7 @@ func (c *client) do(method, target string, body any) (status int, reply string) 
 	if strings.HasPrefix(target, "/") {
 		target = c.base + target
 	}
+
 	req, err := http.NewRequestWithContext(c.t.Context(), method, target, bytes.NewReader(data))
 	must(c.t, err)
 	if body != nil {
@@ -56,9 +57,11 @@ func (c *client) do(method, target string, body any) (status int, reply string) 
 	if c.token != "" {
 		req.Header.Set("Authorization", "Bearer "+c.token)
 	}
+
 	resp, err := c.http.Do(req)
 	must(c.t, err)
 	defer resp.Body.Close()
+
 	data, err = io.ReadAll(resp.Body)
 	must(c.t, err)
 	return resp.StatusCode, string(data)
@@ -110,12 +113,15 @@ func (r room) configure(settings protocol.IdentitySettings) protocol.IdentityPro
 	if cmp.Or(state.LDAPCheck.Problem, state.OIDCCheck.Problem) != protocol.IdentityUntrusted {
 		r.t.Fatalf("a self-signed certificate gives %+v", state)
 	}
+
 	state.Settings.LDAP.Certificate = state.LDAPCheck.Certificate
 	state.Settings.OIDC.Certificate = state.OIDCCheck.Certificate
+
 	state = r.provider("PUT", "", state.Settings)
 	if state.LDAPCheck.Problem+state.OIDCCheck.Problem != "" {
 		r.t.Fatalf("a pinned certificate gives %+v", state)
 	}
+
 	return state
 }
 
@@ -129,11 +135,13 @@ func (r room) signIn(person, secret, wantCode string) *client {
 		External: true,
 		Device:   protocol.Device{ID: rand.Text()},
 	})
+
 	var got struct{ Token, Code string }
 	must(r.t, json.Unmarshal([]byte(reply), &got))
 	if got.Code != wantCode {
 		r.t.Fatalf("sign-in of %s: %s, want the code %q", person, reply, wantCode)
 	}
+
 	device.token = got.Token
 	return device
 }
@@ -152,11 +160,13 @@ func startProgram(t *testing.T, isReady func() bool, name string, args ...string
 		_ = log.Close()
 		close(exited)
 	}()
+
 	stop = func() {
 		_ = cmd.Process.Kill()
 		<-exited
 	}
 	t.Cleanup(stop)
+
 	for !isReady() {
 		select {
 		case <-exited:
@@ -165,6 +175,7 @@ func startProgram(t *testing.T, isReady func() bool, name string, args ...string
 		case <-time.After(100 * time.Millisecond):
 		}
 	}
+
 	return stop
 }
 
@@ -174,14 +185,17 @@ func TestSpecExamplesAreAccepted(t *testing.T) { // [G22] [G23]
 		return bytes.ReplaceAll(body, []byte("dc1.hailam.gov.vn"), []byte("127.0.0.1:1"))
 	}
 	r := newRoom(t)
+
 	got := r.provider("PUT", "", example("IdentitySettings"))
 	if got.LDAPCheck.Problem != protocol.IdentityUnreachable || got.Settings.LDAP.Password != "" {
 		t.Errorf("response %+v", got)
 	}
+
 	status, reply := r.do("POST", providerPath+"/links", example("IdentityLinks"))
 	if status != http.StatusNotFound || !strings.Contains(reply, `"account"`) {
 		t.Errorf("linking an unknown account: %d %s", status, reply)
 	}
+
 	r.Stop()
 	r.Start()
 	var info protocol.RoomInfo

@@ -68,10 +68,12 @@ func startSamba(t *testing.T) (_ ldapServer, host string) {
 	if os.Geteuid() != 0 {
 		prereq.SkipOrFailIfMissing(t, errors.New("a domain controller needs root"))
 	}
+
 	dir := t.TempDir()
 	host = fmt.Sprintf("127.89.%d.%d", rand.N(256), 1+rand.N(254)) //nolint:gosec // not a secret
 	empty := filepath.Join(dir, "empty.conf")
 	must(t, os.WriteFile(empty, nil, 0o600))
+
 	args := []string{
 		"domain",
 		"provision",
@@ -86,6 +88,7 @@ func startSamba(t *testing.T) (_ ldapServer, host string) {
 		"--host-name=dc1",
 		"--host-ip=" + host,
 	}
+
 	for _, option := range []string{
 		"interfaces=" + host + "/8",
 		"bind interfaces only=yes",
@@ -98,6 +101,7 @@ func startSamba(t *testing.T) (_ ldapServer, host string) {
 	} {
 		args = append(args, "--option="+option)
 	}
+
 	runProgram(t, "samba-tool", args...)
 	stop := startProgram(
 		t,
@@ -109,10 +113,12 @@ func startSamba(t *testing.T) (_ ldapServer, host string) {
 		"-s",
 		dir+"/etc/smb.conf",
 	)
+
 	conn, err := ldap.DialURL("ldaps://"+host, ldap.DialWithTLSConfig(&tls.Config{InsecureSkipVerify: true})) //nolint:gosec // a test server on loopback
 	must(t, err)
 	t.Cleanup(func() { _ = conn.Close() })
 	must(t, conn.Bind("Administrator@ubnd.test", "Thu-nghiem-1"))
+
 	return ldapServer{t, conn, stop}, host
 }
 
@@ -144,6 +150,7 @@ func TestSignInWithSamba(t *testing.T) { // [G20] [G22] [G23] [G24]
 		"title":       "Trưởng phòng",
 		"mail":        "duc@ubnd.test",
 	})
+
 	tuong := dc.addADUser("tuong", officeDN, map[string]string{"displayName": "Do Khac Tuong"})
 	inner := dc.add("CN=Lãnh đạo,"+officeDN, "group", map[string]string{"member": tuong})
 	group := dc.add("CN=Họp (UBND),"+officeDN, "group", nil)
@@ -156,22 +163,27 @@ func TestSignInWithSamba(t *testing.T) { // [G20] [G22] [G23] [G24]
 	if state := r.configure(settings); len(state.Accounts) != 3 {
 		t.Errorf("with StartTLS and no group: %+v", state.Accounts)
 	}
+
 	settings.LDAP.URL = "ldaps://" + host
 	settings.LDAP.Group = group
 	state := r.configure(settings)
+
 	chair := accountWithLogin(t, state, "tuong")
 	if len(state.Accounts) != 2 || len(chair.Candidates) != 1 || chair.Candidates[0].ID != servertest.Chair {
 		t.Fatalf("accounts %+v", state.Accounts)
 	}
+
 	state = r.provider("POST", "/links", protocol.IdentityLinks{
 		Links: []protocol.IdentityLink{{Account: chair.ID, Person: servertest.Chair}, {Account: accountWithLogin(t, state, "duc").ID}},
 	})
 	people := r.Services().Registry.Roster().State()
 	id := accountWithLogin(t, state, "duc").Person
+
 	p := people.People[id]
 	if p.Name != "Nguyễn Văn Đức" || p.Position != "Trưởng phòng" || len(people.Org.Path(people.Org.PositionsOf(id)[0].Unit)) != 2 {
 		t.Errorf("imported %+v into %+v", p, people.Org)
 	}
+
 	r.signIn(string(id), "", protocol.CodeWrongPIN)
 	r.signIn(string(id), "Thu-nghiem-1", protocol.CodeWrongPIN)
 	r.signIn(servertest.Delegate, officePassword, protocol.CodeWrongPIN)
@@ -191,6 +203,7 @@ func TestSignInWithSamba(t *testing.T) { // [G20] [G22] [G23] [G24]
 		dc.set(c.dn, c.attribute, c.enabled...)
 		r.wantAccess(device, true, "restoring "+c.attribute)
 	}
+
 	must(t, dc.conn.ModifyDN(ldap.NewModifyDNRequest(duc, "CN=Đức", true, officeDN)))
 	r.signIn(string(id), officePassword, "")
 	dc.set("CN=Đức,"+officeDN, "pwdLastSet", "0")
@@ -208,6 +221,7 @@ func checkWrongSettings(r room, correct protocol.IdentitySettings, device *clien
 	wrongPassword.LDAP.Password = "wrong"
 	wrongBase.LDAP.BaseDN = "OU=None," + officeDN
 	wrongGroup.LDAP.Group = "CN=None," + officeDN
+
 	for want, settings := range map[string]protocol.IdentitySettings{
 		protocol.IdentityRejected:    wrongPassword,
 		protocol.IdentityBadResponse: wrongBase,
@@ -220,6 +234,7 @@ func checkWrongSettings(r room, correct protocol.IdentitySettings, device *clien
 		}
 		r.wantAccess(device, true, "the problem "+want)
 	}
+
 	correct.LDAP.Password = officePassword
 	r.provider("PUT", "", correct)
 }
@@ -244,6 +259,7 @@ func (c *client) runCommand(command meeting.Command) {
 	c.t.Helper()
 	body, err := meeting.EncodeCommand(command)
 	must(c.t, err)
+
 	c.call(
 		"POST",
 		"/v1/meetings/m/commands",

@@ -92,6 +92,7 @@ func newFixture(t *testing.T) fixture {
 	accounts, err := account.New(account.Config{Store: store, Params: account.HashParams{MemoryKiB: 64, Iterations: 1}})
 	f := fixture{t: t, dir: &fakeDirectory{}}
 	f.must(err)
+
 	f.Service, err = Open(t.Context(), Config{
 		Roster:   &memoryRoster{},
 		Accounts: accounts,
@@ -101,15 +102,18 @@ func newFixture(t *testing.T) fixture {
 		Now:      time.Now,
 		Log:      slog.New(slog.DiscardHandler),
 	})
+
 	f.must(err)
 	f.openDirectory = func(protocol.LDAPSettings) directory { return f.dir }
 	f.must(f.SaveSettings(t.Context(), protocol.IdentitySettings{LDAP: ldapSettings}, "admin"))
+
 	for _, id := range []roster.PersonID{"admin", "an", "binh", "chi"} {
 		f.do(roster.SetPerson{Person: roster.Person{ID: id, Name: string(id), Admin: id == "admin"}})
 		f.must(accounts.SetSecret(t.Context(), id, pin))
 		f.addAccount(protocol.DirectoryAccount{ID: string(id), Name: string(id)})
 		f.must(f.linkAccount(string(id), id))
 	}
+
 	return f
 }
 
@@ -147,10 +151,12 @@ func (f fixture) signIn(person, secret string, external bool) (token string, err
 func (f fixture) check(wantProblem string, wantLocked ...roster.PersonID) {
 	f.t.Helper()
 	f.Check(f.t.Context())
+
 	var locked []roster.PersonID
 	for id := range f.config.Roster.State().Locked {
 		locked = append(locked, id)
 	}
+
 	slices.Sort(locked)
 	if !slices.Equal(locked, wantLocked) || f.ldapCheck.Problem != wantProblem {
 		f.t.Errorf("locked %v with %+v, want %v with the problem %q", locked, f.ldapCheck, wantLocked, wantProblem)
@@ -190,11 +196,13 @@ func TestOutageLocksNobodyAndCostsNoAttempts(t *testing.T) { // [G20] [G24]
 	f.dir.err = errors.New("connection refused")
 	f.dir.entries = nil
 	f.check(protocol.IdentityUnreachable)
+
 	for range 30 {
 		if _, err := f.signIn("an", password, true); !errors.Is(err, account.ErrProviderUnavailable) {
 			t.Fatal(err)
 		}
 	}
+
 	_, err = f.config.Accounts.Authenticate(t.Context(), token)
 	f.must(err)
 	_, err = f.signIn("an", pin, false)
@@ -215,6 +223,7 @@ func TestLocksFollowTheDirectory(t *testing.T) { // [G24]
 	if !slices.Equal(notified, []roster.PersonID{"an", "chi"}) {
 		t.Errorf("notified %v", notified)
 	}
+
 	f.do(roster.LockPerson{Person: "an"})
 	f.check("", "an", "binh", "chi")
 
@@ -258,6 +267,7 @@ func TestDisablingInAClusterEndsSessionsInAllRooms(t *testing.T) { // [G23] [G24
 	if _, err := f.config.Accounts.Authenticate(t.Context(), token); !errors.Is(err, account.ErrNoSession) {
 		t.Errorf("the session of a disabled person: %v", err)
 	}
+
 	f.dir.entries[1].Disabled = false
 	f.check("")
 	_, err = f.signIn("an", password, true)
@@ -274,9 +284,11 @@ func TestImportIsIdempotentAndReusesUnits(t *testing.T) { // [G23]
 	f := newFixture(t)
 	f.addAccount(protocol.DirectoryAccount{ID: "1", Name: "Đức", Position: "Trưởng phòng", UnitPath: []string{"UBND", "Phòng Kinh tế"}})
 	f.addAccount(protocol.DirectoryAccount{ID: "2", Name: "Hà", UnitPath: []string{"phòng kinh tế"}})
+
 	for _, id := range []string{"1", "2", "1"} {
 		f.must(f.linkAccount(id, ""))
 	}
+
 	state := f.config.Roster.State()
 	added := state.SortedPeople()[:2] // the fixture's people have no rank
 	if len(added) != 2 ||
@@ -286,10 +298,12 @@ func TestImportIsIdempotentAndReusesUnits(t *testing.T) { // [G23]
 		added[0].HasAnyRole() {
 		t.Fatalf("added %+v to %+v", added, state.Org)
 	}
+
 	_, err := f.signIn(string(added[0].ID), password, true)
 	f.must(err)
 	f.addAccount(protocol.DirectoryAccount{ID: "off", Name: "Toàn", Disabled: true})
 	f.addAccount(protocol.DirectoryAccount{ID: "free", Name: "Lan"})
+
 	for l, want := range map[protocol.IdentityLink]string{
 		{Account: "1", Person: "an"}:        "id_already_used",
 		{Account: "free", Person: "an"}:     "id_already_used",
@@ -301,6 +315,7 @@ func TestImportIsIdempotentAndReusesUnits(t *testing.T) { // [G23]
 			t.Errorf("%+v: %v, want %s", l, err, want)
 		}
 	}
+
 	f.do(roster.RemovePerson{Person: "an"})
 	f.check("")
 	if f.linkOf("an") != (link{}) {
@@ -340,14 +355,17 @@ func TestStoredSecretsStayWithTheirServer(t *testing.T) { // [G22]
 func TestCertificateWithNegativeSerialCanBePinned(t *testing.T) {
 	public, private, _ := ed25519.GenerateKey(nil)
 	template := &x509.Certificate{SerialNumber: new(big.Int).SetBytes([]byte("serial"))}
+
 	der, err := x509.CreateCertificate(rand.Reader, template, template, public, private)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	cert, err := x509.ParseCertificate(bytes.Replace(der, []byte("serial"), []byte("\x80erial"), 1))
 	if err != nil || cert.SerialNumber.Sign() >= 0 {
 		t.Fatalf("parsing a negative serial number: %v", err)
 	}
+
 	config := newTLSConfig("dc1.test", fmt.Sprintf("%x", sha256.Sum256(cert.Raw)))
 	if err := config.VerifyConnection(tls.ConnectionState{PeerCertificates: []*x509.Certificate{cert}}); err != nil {
 		t.Error(err)
@@ -360,6 +378,7 @@ func TestCanVerifyOnlyLinkedPeopleWhileTheDirectoryWorks(t *testing.T) { // [G25
 	if !f.CanVerify("an") || f.CanVerify("binh") {
 		t.Errorf("linked: %t, unlinked: %t", f.CanVerify("an"), f.CanVerify("binh"))
 	}
+
 	f.dir.err = errors.New("no route to host")
 	f.check(protocol.IdentityUnreachable)
 	if f.CanVerify("an") {

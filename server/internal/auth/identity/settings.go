@@ -26,9 +26,11 @@ func normalizeSettings(in, old protocol.IdentitySettings) (out protocol.Identity
 			return out, err
 		}
 	}
+
 	if in.OIDC.Issuer != "" {
 		out.OIDC, err = normalizeOIDC(in.OIDC, old.OIDC)
 	}
+
 	return out, err
 }
 
@@ -39,6 +41,7 @@ func normalizeLDAP(in, old protocol.LDAPSettings) (protocol.LDAPSettings, error)
 	if in.Password == "" && in.URL == old.URL && in.User == old.User {
 		in.Password = old.Password
 	}
+
 	switch u := parseURL(in.URL, "ldaps", "ldap"); {
 	case u == nil || u.Path != "":
 		return in, invalid("ldap.url")
@@ -53,6 +56,7 @@ func normalizeLDAP(in, old protocol.LDAPSettings) (protocol.LDAPSettings, error)
 	case !isPin(in.Certificate):
 		return in, invalid("ldap.certificate")
 	}
+
 	return in, nil
 }
 
@@ -60,6 +64,7 @@ func normalizeOIDC(in, old protocol.OIDCSettings) (protocol.OIDCSettings, error)
 	if in.ClientSecret == "" && in.Issuer == old.Issuer && in.ClientID == old.ClientID {
 		in.ClientSecret = old.ClientSecret
 	}
+
 	in.RoomURL = strings.TrimSuffix(in.RoomURL, "/")
 	switch room := parseURL(in.RoomURL, "https"); {
 	case parseURL(in.Issuer, "https") == nil:
@@ -73,6 +78,7 @@ func normalizeOIDC(in, old protocol.OIDCSettings) (protocol.OIDCSettings, error)
 	case !isPin(in.Certificate):
 		return in, invalid("oidc.certificate")
 	}
+
 	return in, nil
 }
 
@@ -99,6 +105,7 @@ func parseURL(s string, schemes ...string) *url.URL {
 		strings.ContainsAny(s, "?#") {
 		return nil
 	}
+
 	return u
 }
 
@@ -120,21 +127,27 @@ func newTLSConfig(host, pin string) *tls.Config {
 		if len(state.PeerCertificates) == 0 {
 			return errors.New("the server sent no certificate")
 		}
+
 		leaf := state.PeerCertificates[0]
 		options := x509.VerifyOptions{DNSName: host, Intermediates: x509.NewCertPool()}
 		sum := sha256.Sum256(leaf.Raw)
+
 		fingerprint := hex.EncodeToString(sum[:])
 		if fingerprint == pin {
 			return nil
 		}
+
 		for _, c := range state.PeerCertificates[1:] {
 			options.Intermediates.AddCert(c)
 		}
+
 		if _, err := leaf.Verify(options); err != nil {
 			return &untrustedError{fingerprint, err}
 		}
+
 		return nil
 	}
+
 	return &tls.Config{
 		ServerName:         host,
 		MinVersion:         tls.VersionTLS12,

@@ -48,6 +48,7 @@ func (a *Authority) EnableACME(config ACMEConfig, log *slog.Logger) (*ACMERenewe
 	if !isValidHostName(config.HostName) || !strings.Contains(config.HostName, ".") || net.ParseIP(config.HostName) != nil {
 		return nil, fmt.Errorf("%w: %q", ErrInvalidACMEHostName, config.HostName)
 	}
+
 	client := &acme.Client{DirectoryURL: config.DirectoryURL, UserAgent: "phonghop"}
 	if config.RootsPEM != nil {
 		roots := x509.NewCertPool()
@@ -59,6 +60,7 @@ func (a *Authority) EnableACME(config ACMEConfig, log *slog.Logger) (*ACMERenewe
 			TLSClientConfig: &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12},
 		}}
 	}
+
 	m := &autocert.Manager{
 		Prompt:     autocert.AcceptTOS,
 		Cache:      acmeCache(a.dir),
@@ -68,6 +70,7 @@ func (a *Authority) EnableACME(config ACMEConfig, log *slog.Logger) (*ACMERenewe
 	if config.KeyID != "" {
 		m.ExternalAccountBinding = &acme.ExternalAccountBinding{KID: config.KeyID, Key: config.HMACKey}
 	}
+
 	a.acmeRenewer = &ACMERenewer{authority: a, hostName: config.HostName, manager: m, log: log}
 	return a.acmeRenewer, nil
 }
@@ -94,6 +97,7 @@ func (r *ACMERenewer) Run(ctx context.Context) {
 				"err", err,
 			)
 		}
+
 		select {
 		case <-ctx.Done():
 		case <-time.After(wait):
@@ -114,6 +118,7 @@ func (r *ACMERenewer) refreshCertificate(ctx context.Context) error {
 		}
 		done <- err
 	}()
+
 	select {
 	case <-ctx.Done():
 		return ctx.Err()

@@ -36,12 +36,14 @@ func (a *Authority) loadInstitutionCert(now time.Time) error {
 	if err != nil {
 		return fmt.Errorf("read the institution's certificate: %w", err)
 	}
+
 	var p parsedFiles
 	if p.add(data, "") == nil {
 		if bundle, err := p.buildBundle(now); err == nil {
 			a.institutionCert.Store(bundle.tlsCertificate())
 		}
 	}
+
 	return nil
 }
 
@@ -55,6 +57,7 @@ func (a *Authority) InstallInstitutionCert(bundle *CertificateBundle) error {
 	if err := writeFile(filepath.Join(a.dir, InstitutionCertFile), data); err != nil {
 		return fmt.Errorf("save the institution's certificate: %w", err)
 	}
+
 	a.institutionCert.Store(bundle.tlsCertificate())
 	return nil
 }
@@ -92,9 +95,11 @@ func HostName(cert *x509.Certificate) string {
 			return name
 		}
 	}
+
 	if len(cert.DNSNames) > 0 {
 		return "phonghop" + cert.DNSNames[0][1:]
 	}
+
 	return cert.IPAddresses[0].String()
 }
 
@@ -105,6 +110,7 @@ func (a *Authority) institutionCertFor(hello *tls.ClientHelloInfo, now time.Time
 	if c == nil || now.After(c.Leaf.NotAfter) || hello == nil || slices.Contains(hello.SupportedProtos, keypin.ALPNProtocol) {
 		return nil
 	}
+
 	name := hello.ServerName
 	if name == "" { // a client that connects by IP address sends no server name (SNI)
 		name = localAddrOf(hello).String()
@@ -112,5 +118,6 @@ func (a *Authority) institutionCertFor(hello *tls.ClientHelloInfo, now time.Time
 	if c.Leaf.VerifyHostname(name) != nil || hello.SupportsCertificate(c) != nil {
 		return nil
 	}
+
 	return c
 }

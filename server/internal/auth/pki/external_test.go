@@ -20,10 +20,12 @@ func bundleOf(t *testing.T, issuer testCA) *CertificateBundle {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	bundle, err := ParseBundle([][]byte{issuer.leaf.Raw, issuer.intermediate.cert.Raw, key}, "", today)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return bundle
 }
 
@@ -35,17 +37,20 @@ func TestInstitutionCertIsServedOnlyToBrowsers(t *testing.T) {
 	server := a.TLSConfig(fixedClock(today))
 	app := keypin.ClientConfig(newKeyPinFor(t, a))
 	app.ServerName = "phonghop.hailam.gov.vn"
+
 	browserTrusts := func(issuer testCA, name string) bool {
 		c := browserConfig(t, pemOf(pemTypeCert, issuer.root.cert.Raw), name, today)
 		c.NextProtos = []string{"h2", "http/1.1"}
 		_, err := handshake(t, server, c)
 		return err == nil
 	}
+
 	first := newTestCA(t, nil)
 	second := newTestCA(t, nil)
 	if browserTrusts(first, "phonghop.hailam.gov.vn") {
 		t.Fatal("certificate is trusted before it is installed")
 	}
+
 	for _, issuer := range []testCA{first, second} {
 		if err := a.InstallInstitutionCert(bundleOf(t, issuer)); err != nil {
 			t.Fatal(err)
@@ -56,15 +61,18 @@ func TestInstitutionCertIsServedOnlyToBrowsers(t *testing.T) {
 		if browserTrusts(issuer, "192.168.1.10") || !a.InstitutionCert().Equal(issuer.leaf) {
 			t.Error("wrong certificate is served for the name")
 		}
+
 		cs, err := handshake(t, server, app)
 		if err != nil || cs.NegotiatedProtocol != "http/1.1" {
 			t.Errorf("an app: %v, speaks %q", err, cs.NegotiatedProtocol)
 		}
 	}
+
 	path := filepath.Join(dir, InstitutionCertFile)
 	if info, err := os.Stat(path); err != nil || info.Mode().Perm() != 0o600 {
 		t.Errorf("the key's file: %v %v", info, err)
 	}
+
 	a = openTestAuthority(t, dir, today, "192.168.1.10")
 	server = a.TLSConfig(fixedClock(today))
 	if !browserTrusts(second, "phonghop.hailam.gov.vn") {
@@ -79,6 +87,7 @@ func TestInstitutionCertIsServedOnlyToBrowsers(t *testing.T) {
 	if err := os.WriteFile(path, []byte("cut o"), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	a = openTestAuthority(t, dir, today)
 	if a.InstitutionCert() != nil {
 		t.Error("corrupt certificate file was loaded")
@@ -90,10 +99,12 @@ func TestInstitutionCertForIPAddress(t *testing.T) {
 		c.DNSNames = nil
 		c.IPAddresses = []net.IP{net.IPv4(127, 0, 0, 1)}
 	})
+
 	a := openTestAuthority(t, t.TempDir(), today)
 	if err := a.InstallInstitutionCert(bundleOf(t, issuer)); err != nil {
 		t.Fatal(err)
 	}
+
 	c := browserConfig(t, pemOf(pemTypeCert, issuer.root.cert.Raw), "127.0.0.1", today)
 	c.NextProtos = []string{"http/1.1"}
 	if _, err := handshake(t, a.TLSConfig(fixedClock(today)), c); err != nil {
@@ -130,10 +141,12 @@ func TestExpiresSoon(t *testing.T) {
 func TestRoomCertIsServedIfKeyTypeIsUnsupported(t *testing.T) {
 	a := openTestAuthority(t, t.TempDir(), today, "192.168.1.10")
 	issuer := newTestCA(t, nil)
+
 	public, key, err := ed25519.GenerateKey(rand.Reader)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	der := must[[]byte](t)(x509.CreateCertificate(rand.Reader, issuer.leaf, issuer.intermediate.cert, public, issuer.intermediate.key))
 	bundle, err := ParseBundle([][]byte{der, issuer.intermediate.cert.Raw, must[[]byte](t)(x509.MarshalPKCS8PrivateKey(key))}, "", today)
 	if err != nil {
@@ -142,6 +155,7 @@ func TestRoomCertIsServedIfKeyTypeIsUnsupported(t *testing.T) {
 	if err := a.InstallInstitutionCert(bundle); err != nil {
 		t.Fatal(err)
 	}
+
 	hello := &tls.ClientHelloInfo{
 		ServerName:        issuer.leaf.DNSNames[0],
 		SupportedProtos:   []string{"h2", "http/1.1"},
@@ -152,6 +166,7 @@ func TestRoomCertIsServedIfKeyTypeIsUnsupported(t *testing.T) {
 	if a.institutionCertFor(hello, today) != nil {
 		t.Error("Ed25519 certificate is served to a client that does not support it")
 	}
+
 	hello.SignatureSchemes = append(hello.SignatureSchemes, tls.Ed25519)
 	if a.institutionCertFor(hello, today) == nil {
 		t.Error("Ed25519 certificate is not served to a client that supports it")
@@ -165,6 +180,7 @@ func TestRoomCertIsServedAfterInstitutionCertExpires(t *testing.T) {
 	if err := a.InstallInstitutionCert(bundleOf(t, issuer)); err != nil {
 		t.Fatal(err)
 	}
+
 	for days, root := range map[int][]byte{-1: pemOf(pemTypeCert, issuer.root.cert.Raw), 1: a.CertificatePEM()} {
 		at := issuer.leaf.NotAfter.AddDate(0, 0, days)
 		c := browserConfig(t, root, issuer.leaf.DNSNames[0], at)

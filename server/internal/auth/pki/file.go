@@ -31,15 +31,18 @@ func readKeyPair(path string) (keyPair, error) {
 	if err != nil {
 		return keyPair{}, err
 	}
+
 	key, rest := pem.Decode(b)
 	cert, _ := pem.Decode(rest)
 	if key == nil || key.Type != pemTypeKey || cert == nil || cert.Type != pemTypeCert {
 		return keyPair{}, errInvalidKeyPair
 	}
+
 	parsed, err := x509.ParsePKCS8PrivateKey(key.Bytes)
 	if err != nil {
 		return keyPair{}, fmt.Errorf("%w: %w", errInvalidKeyPair, err)
 	}
+
 	var p keyPair
 	var ok bool
 	if p.key, ok = parsed.(*ecdsa.PrivateKey); !ok || p.key.Curve != elliptic.P256() {
@@ -51,6 +54,7 @@ func readKeyPair(path string) (keyPair, error) {
 	if !p.key.PublicKey.Equal(p.cert.PublicKey) {
 		return keyPair{}, fmt.Errorf("%w: the certificate does not match the key", errInvalidKeyPair)
 	}
+
 	return p, nil
 }
 
@@ -60,6 +64,7 @@ func readFile(path string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	b, err := io.ReadAll(io.LimitReader(f, maxFileBytes+1))
 	if e := f.Close(); err == nil {
 		err = e
@@ -67,6 +72,7 @@ func readFile(path string) ([]byte, error) {
 	if err == nil && len(b) > maxFileBytes {
 		err = fmt.Errorf("%s: %w: it is larger than %d bytes", path, errInvalidKeyPair, maxFileBytes)
 	}
+
 	return b, err
 }
 
@@ -101,6 +107,7 @@ func removeTempFiles(dir string) error {
 	if err != nil {
 		return err
 	}
+
 	for _, e := range entries {
 		if !strings.HasSuffix(e.Name(), tempSuffix) {
 			continue
@@ -109,6 +116,7 @@ func removeTempFiles(dir string) error {
 			return err
 		}
 	}
+
 	return nil
 }
 

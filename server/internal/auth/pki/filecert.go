@@ -46,6 +46,7 @@ func LoadFileCertificate(certFile, keyFile string) (*FileCertificate, error) {
 	if c.chain, c.fingerprint, err = c.load(); err != nil {
 		return nil, err
 	}
+
 	return c, nil
 }
 
@@ -58,6 +59,7 @@ func (c *FileCertificate) statFiles() (s fileSizesAndModTimes, err error) {
 		s[i].size = info.Size()
 		s[i].modTime = info.ModTime()
 	}
+
 	return s, nil
 }
 
@@ -65,18 +67,22 @@ func (c *FileCertificate) load() (*tls.Certificate, keypin.Fingerprint, error) {
 	fail := func(err error) (*tls.Certificate, keypin.Fingerprint, error) {
 		return nil, keypin.Fingerprint{}, fmt.Errorf("the institution's certificate (%s, %s): %w", c.certFile, c.keyFile, err)
 	}
+
 	cert, err := readFile(c.certFile)
 	if err != nil {
 		return fail(err)
 	}
+
 	key, err := readFile(c.keyFile)
 	if err != nil {
 		return fail(err)
 	}
+
 	chain, err := tls.X509KeyPair(cert, key)
 	if err != nil {
 		return fail(err)
 	}
+
 	var certs []*x509.Certificate
 	for _, der := range chain.Certificate {
 		parsed, err := x509.ParseCertificate(der)
@@ -85,10 +91,12 @@ func (c *FileCertificate) load() (*tls.Certificate, keypin.Fingerprint, error) {
 		}
 		certs = append(certs, parsed)
 	}
+
 	f, err := keypin.FingerprintOfChain(certs)
 	if err != nil {
 		return fail(err)
 	}
+
 	return &chain, f, nil
 }
 
@@ -102,8 +110,10 @@ func (c *FileCertificate) reload() error {
 	if !f.Equal(c.fingerprint) {
 		return errKeyChanged
 	}
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	c.chain = chain
 	return nil
 }
@@ -126,14 +136,17 @@ func (c *FileCertificate) TLSConfig(now func() time.Time) *tls.Config {
 func (c *FileCertificate) haveFilesChanged(now time.Time) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	if since := now.Sub(c.lastCheck); since >= 0 && since < reloadInterval {
 		return false
 	}
+
 	c.lastCheck = now
 	s, err := c.statFiles()
 	if err != nil || s == c.fileVersions {
 		return false
 	}
+
 	c.fileVersions = s
 	return true
 }

@@ -39,14 +39,17 @@ func writeInstitutionFiles(t *testing.T, certFile, keyFile string, ca keyPair, k
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var chain []byte
 	for _, c := range []*x509.Certificate{leaf.cert, ca.cert} {
 		chain = append(chain, pem.EncodeToMemory(&pem.Block{Type: pemTypeCert, Bytes: c.Raw})...)
 	}
+
 	der, err := x509.MarshalPKCS8PrivateKey(key)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for path, b := range map[string][]byte{certFile: chain, keyFile: pem.EncodeToMemory(&pem.Block{Type: pemTypeKey, Bytes: der})} {
 		if err := os.WriteFile(path, b, 0o600); err != nil {
 			t.Fatal(err)
@@ -68,10 +71,12 @@ func newPublicCA(t *testing.T) keyPair {
 		BasicConstraintsValid: true,
 		KeyUsage:              x509.KeyUsageCertSign,
 	}
+
 	ca, err := signCertificate(tpl, tpl, key, key)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return ca
 }
 
@@ -81,10 +86,12 @@ func TestFileCertificate(t *testing.T) {
 	ca := newPublicCA(t)
 	key := newKey(t)
 	writeInstitutionFiles(t, certFile, keyFile, ca, key, today)
+
 	c, err := LoadFileCertificate(certFile, keyFile)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	now := today
 	config := c.TLSConfig(func() time.Time { return now })
 	seen := func() *x509.Certificate {
@@ -95,6 +102,7 @@ func TestFileCertificate(t *testing.T) {
 		}
 		return cs.PeerCertificates[0]
 	}
+
 	first := seen()
 	f := keypin.FingerprintOf(first)
 	if f.String() != c.Fingerprint() || f.ShortCode() != c.ShortFingerprint() || c.CertificatePEM() != nil {
@@ -107,6 +115,7 @@ func TestFileCertificate(t *testing.T) {
 	if !seen().Equal(first) {
 		t.Error("files were reloaded before reloadInterval")
 	}
+
 	now = now.Add(reloadInterval)
 	renewed := seen()
 	if renewed.Equal(first) {
@@ -125,6 +134,7 @@ func TestFileCertificate(t *testing.T) {
 	if err := os.WriteFile(certFile, []byte("half"), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	now = now.Add(2 * reloadInterval)
 	if !seen().Equal(renewed) {
 		t.Error("a broken file took the certificate away")
@@ -132,6 +142,7 @@ func TestFileCertificate(t *testing.T) {
 	if err := os.Remove(keyFile); err != nil {
 		t.Fatal(err)
 	}
+
 	now = now.Add(2 * reloadInterval)
 	if !seen().Equal(renewed) {
 		t.Error("a missing file took the certificate away")
@@ -148,6 +159,7 @@ func TestFileCertificateRejectsInvalidFiles(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "noise.pem"), []byte("noise"), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, f := range [][2]string{
 		{"missing.pem", "k.pem"}, {"c.pem", "missing.pem"}, {"c.pem", "k2.pem"}, {"noise.pem", "k.pem"},
 		{"c.pem", "noise.pem"}, {"k.pem", "c.pem"}, {".", "k.pem"},
@@ -164,6 +176,7 @@ func TestFileCertificateIssuedByRoomCA(t *testing.T) {
 	certFile := filepath.Join(dir, "c.pem")
 	keyFile := filepath.Join(dir, "k.pem")
 	writeInstitutionFiles(t, certFile, keyFile, room.ca, newKey(t), today)
+
 	c, err := LoadFileCertificate(certFile, keyFile)
 	if err != nil {
 		t.Fatal(err)

@@ -62,10 +62,12 @@ func ParseBundle(files [][]byte, password string, now time.Time) (*CertificateBu
 			return nil, err
 		}
 	}
+
 	bundle, err := p.buildBundle(now)
 	if err != nil {
 		return nil, err
 	}
+
 	return bundle, bundle.validate(now)
 }
 
@@ -80,6 +82,7 @@ func (p *parsedFiles) add(data []byte, password string) error {
 	if block, _ := pem.Decode(data); block == nil {
 		return p.addDER(data, password)
 	}
+
 	for block, rest := pem.Decode(data); block != nil; block, rest = pem.Decode(rest) {
 		if block.Type == "ENCRYPTED PRIVATE KEY" || strings.Contains(block.Headers["Proc-Type"], "ENCRYPTED") {
 			return &BundleError{Problem: EncryptedKey}
@@ -88,6 +91,7 @@ func (p *parsedFiles) add(data []byte, password string) error {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -97,22 +101,27 @@ func (p *parsedFiles) addDER(der []byte, password string) error {
 		p.certs = append(p.certs, certs...)
 		return nil
 	}
+
 	if key := parsePrivateKey(der); key != nil {
 		p.keys = append(p.keys, key)
 		return nil
 	}
+
 	if certs := parsePKCS7Certs(der); certs != nil {
 		p.certs = append(p.certs, certs...)
 		return nil
 	}
+
 	key, cert, others, err := pkcs12.DecodeChain(der, password)
 	if errors.Is(err, pkcs12.ErrIncorrectPassword) {
 		return &BundleError{Problem: WrongPassword}
 	}
+
 	if signer, ok := key.(crypto.Signer); err == nil && ok {
 		p.keys = append(p.keys, signer)
 		p.certs = append(append(p.certs, cert), others...)
 	}
+
 	return nil
 }
 
@@ -121,12 +130,14 @@ func parsePrivateKey(der []byte) crypto.Signer {
 		signer, _ := key.(crypto.Signer)
 		return signer
 	}
+
 	if key, err := x509.ParseECPrivateKey(der); err == nil {
 		return key
 	}
 	if key, err := x509.ParsePKCS1PrivateKey(der); err == nil {
 		return key
 	}
+
 	return nil
 }
 
@@ -146,10 +157,12 @@ func parsePKCS7Certs(der []byte) []*x509.Certificate {
 	if _, err := asn1.Unmarshal(der, &outer); err != nil || !outer.Type.Equal(asn1.ObjectIdentifier{1, 2, 840, 113549, 1, 7, 2}) {
 		return nil
 	}
+
 	certs, err := x509.ParseCertificates(outer.Content.Certs.Bytes)
 	if err != nil {
 		return nil
 	}
+
 	return certs
 }
 
@@ -161,6 +174,7 @@ func (p *parsedFiles) buildBundle(now time.Time) (*CertificateBundle, error) {
 	case len(p.keys) == 0:
 		return nil, &BundleError{Problem: NoKey}
 	}
+
 	var bundle *CertificateBundle
 	for _, key := range p.keys {
 		for _, c := range p.certs {
@@ -170,12 +184,14 @@ func (p *parsedFiles) buildBundle(now time.Time) (*CertificateBundle, error) {
 			}
 		}
 	}
+
 	if bundle == nil {
 		return nil, &BundleError{Problem: KeyMismatch}
 	}
 	if isRoot(bundle.Chain[0]) {
 		return nil, &BundleError{Problem: SelfSigned}
 	}
+
 	for len(bundle.Chain) <= len(p.certs) {
 		last := bundle.Chain[len(bundle.Chain)-1]
 		i := slices.IndexFunc(p.certs, func(c *x509.Certificate) bool {
@@ -187,11 +203,14 @@ func (p *parsedFiles) buildBundle(now time.Time) (*CertificateBundle, error) {
 			}
 			return bundle, nil
 		}
+
 		if isRoot(p.certs[i]) {
 			return bundle, nil
 		}
+
 		bundle.Chain = append(bundle.Chain, p.certs[i])
 	}
+
 	return bundle, nil
 }
 
@@ -240,6 +259,7 @@ func (bundle *CertificateBundle) validate(now time.Time) error {
 	case len(leaf.DNSNames)+len(leaf.IPAddresses) == 0:
 		return &BundleError{Problem: NoHostNames}
 	}
+
 	return nil
 }
 
@@ -257,9 +277,11 @@ func (bundle *CertificateBundle) encodePEM() ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("write the institution's key: %w", err)
 	}
+
 	out := pem.EncodeToMemory(&pem.Block{Type: pemTypeKey, Bytes: key})
 	for _, c := range bundle.Chain {
 		out = append(out, pem.EncodeToMemory(&pem.Block{Type: pemTypeCert, Bytes: c.Raw})...)
 	}
+
 	return out, nil
 }

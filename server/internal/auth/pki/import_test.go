@@ -28,6 +28,7 @@ func newTestCA(t *testing.T, change func(*x509.Certificate)) testCA {
 	t.Helper()
 	issuer := testCA{root: newPublicCA(t), key: newKey(t)}
 	intermediate := newKey(t)
+
 	var err error
 	if issuer.intermediate, err = signCertificate(&x509.Certificate{
 		Subject:               pkix.Name{CommonName: "CA cấp tỉnh"},
@@ -39,6 +40,7 @@ func newTestCA(t *testing.T, change func(*x509.Certificate)) testCA {
 	}, issuer.root.cert, intermediate, issuer.root.key); err != nil {
 		t.Fatal(err)
 	}
+
 	leaf := &x509.Certificate{
 		Subject:     pkix.Name{CommonName: "phonghop"},
 		NotBefore:   today.AddDate(0, 0, -1),
@@ -50,10 +52,12 @@ func newTestCA(t *testing.T, change func(*x509.Certificate)) testCA {
 	if change != nil {
 		change(leaf)
 	}
+
 	p, err := signCertificate(leaf, issuer.intermediate.cert, issuer.key, intermediate)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	issuer.leaf = p.cert
 	return issuer
 }
@@ -82,6 +86,7 @@ func pkcs7Chain(t *testing.T, certs ...*x509.Certificate) []byte {
 	for _, c := range certs {
 		all = append(all, c.Raw...)
 	}
+
 	data := func(arc int) asn1.ObjectIdentifier { return asn1.ObjectIdentifier{1, 2, 840, 113549, 1, 7, arc} }
 	empty := asn1.RawValue{Class: asn1.ClassUniversal, Tag: asn1.TagSet, IsCompound: true}
 	signed := must[[]byte](t)(asn1.Marshal(struct {
@@ -97,6 +102,7 @@ func pkcs7Chain(t *testing.T, certs ...*x509.Certificate) []byte {
 		asn1.RawValue{Class: asn1.ClassContextSpecific, IsCompound: true, Bytes: all},
 		empty,
 	}))
+
 	return must[[]byte](t)(asn1.Marshal(struct {
 		Type    asn1.ObjectIdentifier
 		Content asn1.RawValue
@@ -111,6 +117,7 @@ func TestParseBundleIgnoresCAKeys(t *testing.T) {
 	for _, key := range []*ecdsa.PrivateKey{issuer.root.key, issuer.key, issuer.intermediate.key} {
 		files = append(files, must[[]byte](t)(x509.MarshalPKCS8PrivateKey(key)))
 	}
+
 	for range 2 {
 		bundle, err := ParseBundle(files, "", today)
 		if err != nil || !bundle.Chain[0].Equal(issuer.leaf) || !bundle.Key.(*ecdsa.PrivateKey).Equal(issuer.key) {
@@ -128,6 +135,7 @@ func TestParseBundleFormats(t *testing.T) {
 	leaf := issuer.leaf.Raw
 	intermediate := issuer.intermediate.cert.Raw
 	root := issuer.root.cert.Raw
+
 	pfx := func(e *pkcs12.Encoder) []byte {
 		return must[[]byte](t)(e.Encode(
 			issuer.key,
@@ -136,6 +144,7 @@ func TestParseBundleFormats(t *testing.T) {
 			"mật khẩu",
 		))
 	}
+
 	for name, c := range map[string]struct {
 		files         [][]byte
 		unknownIssuer string
@@ -166,10 +175,12 @@ func TestParseBundleFormats(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 			continue
 		}
+
 		want := []*x509.Certificate{issuer.leaf, issuer.intermediate.cert}
 		if c.unknownIssuer == "CA cấp tỉnh" {
 			want = want[:1]
 		}
+
 		if !slices.EqualFunc(bundle.Chain, want, (*x509.Certificate).Equal) ||
 			!issuer.key.Equal(bundle.Key) ||
 			bundle.UnknownIssuer != c.unknownIssuer {

@@ -21,12 +21,14 @@ func isVirtualInterface(ifi net.Interface) bool {
 	if ifi.Flags&net.FlagPointToPoint != 0 {
 		return true
 	}
+
 	if runtime.GOOS == "linux" {
 		sys := os.DirFS("/sys/class/net")
 		if _, err := fs.Stat(sys, ifi.Name); err == nil {
 			return !isBackedByNetworkCard(sys, ifi.Name, 4)
 		}
 	}
+
 	return virtualInterfaceNamePattern.MatchString(ifi.Name)
 }
 
@@ -50,8 +52,10 @@ func defaultRouteAddr() netip.Addr {
 		return netip.Addr{}
 	}
 	defer func() { _ = c.Close() }()
+
 	if a, ok := c.LocalAddr().(*net.UDPAddr); ok {
 		return a.AddrPort().Addr().Unmap()
 	}
+
 	return netip.Addr{}
 }

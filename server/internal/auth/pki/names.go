@@ -32,6 +32,7 @@ func parseNames(list []string) (subjectNames, error) {
 	if len(list) > maxCertificateNames {
 		return subjectNames{}, fmt.Errorf("%w: %d names exceed the limit of %d", ErrInvalidName, len(list), maxCertificateNames)
 	}
+
 	n := subjectNames{
 		hosts: []string{"localhost"},
 		addrs: []netip.Addr{netip.AddrFrom4([4]byte{127, 0, 0, 1}), netip.IPv6Loopback()},
@@ -47,6 +48,7 @@ func parseNames(list []string) (subjectNames, error) {
 		}
 		n.hosts = append(n.hosts, host)
 	}
+
 	return n.normalize(), nil
 }
 
@@ -78,6 +80,7 @@ func isValidHostName(s string) bool {
 	if len(s) > maxHostNameLength {
 		return false
 	}
+
 	for label := range strings.SplitSeq(s, ".") {
 		if len(label) == 0 || len(label) > 63 || label[0] == '-' || label[len(label)-1] == '-' {
 			return false
@@ -86,6 +89,7 @@ func isValidHostName(s string) bool {
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -102,16 +106,19 @@ func LocalNames(extra ...string) ([]string, error) {
 			}
 		}
 	}
+
 	addrs, err := Addresses()
 	if err != nil {
 		return nil, err
 	}
+
 	for _, a := range addrs {
 		ip := a.Addr
 		if !slices.Contains(out, ip.String()) && len(out) < maxCertificateNames {
 			out = append(out, ip.String())
 		}
 	}
+
 	return out, nil
 }
 
@@ -130,16 +137,19 @@ func Addresses() ([]LocalAddr, error) {
 	if err != nil {
 		return nil, fmt.Errorf("list the network interfaces: %w", err)
 	}
+
 	var out []LocalAddr
 	gateway := defaultRouteAddr()
 	for _, ifi := range ifaces {
 		if ifi.Flags&net.FlagUp == 0 || ifi.Flags&net.FlagLoopback != 0 {
 			continue
 		}
+
 		list, err := ifi.Addrs()
 		if err != nil {
 			continue // the interface was just removed
 		}
+
 		virtual := isVirtualInterface(ifi)
 		for _, a := range list {
 			if p, err := netip.ParsePrefix(a.String()); err == nil && isReachableByOtherDevices(p.Addr().Unmap()) {
@@ -148,6 +158,7 @@ func Addresses() ([]LocalAddr, error) {
 			}
 		}
 	}
+
 	return sortAddrs(out), nil
 }
 
@@ -158,6 +169,7 @@ func sortAddrs(addrs []LocalAddr) []LocalAddr {
 			addrs[i].IsVirtual = false
 		}
 	}
+
 	slices.SortFunc(addrs, func(a, b LocalAddr) int {
 		return cmp.Or(
 			compareFalseBeforeTrue(a.IsVirtual, b.IsVirtual),
@@ -166,6 +178,7 @@ func sortAddrs(addrs []LocalAddr) []LocalAddr {
 			a.Compare(b.Addr),
 		)
 	})
+
 	return slices.CompactFunc(addrs, func(a, b LocalAddr) bool { return a.Addr == b.Addr })
 }
 
@@ -193,9 +206,11 @@ func addressDisplayOrder(ip netip.Addr) int {
 	case ip.IsLinkLocalUnicast():
 		r = 2
 	}
+
 	if ip.Is6() {
 		r += 3
 	}
+
 	return r
 }
 

@@ -18,13 +18,16 @@ func TestParseNames(t *testing.T) {
 	if want := []string{"b.local", "localhost", "phong_hop"}; !slices.Equal(n.hosts, want) {
 		t.Errorf("hosts %v, want %v", n.hosts, want)
 	}
+
 	var addrs []string
 	for _, ip := range n.addrs {
 		addrs = append(addrs, ip.String())
 	}
+
 	if want := []string{"10.0.0.1", "10.0.0.2", "127.0.0.1", "::1", "fe80::1"}; !slices.Equal(addrs, want) {
 		t.Errorf("addresses %v, want %v", addrs, want)
 	}
+
 	for _, bad := range []string{
 		"", ".", "a..b", "phòng-họp", "a b", "-a", "a-", "*.local", "a:1", "https://a", "10.0.0.0/8", "a\x00",
 		strings.Repeat("a", 64), strings.Repeat("a.", 127) + "a", strings.Repeat("é", 1_000_000),
@@ -35,10 +38,12 @@ func TestParseNames(t *testing.T) {
 			t.Errorf("%.40q: the error is %d bytes long", bad, len(err.Error()))
 		}
 	}
+
 	many := make([]string, maxCertificateNames+1)
 	for i := range many {
 		many[i] = "h" + strconv.Itoa(i)
 	}
+
 	if _, err := parseNames(many); !errors.Is(err, ErrInvalidName) {
 		t.Errorf("%d names: %v", len(many), err)
 	}
@@ -52,6 +57,7 @@ func FuzzParseNames(f *testing.F) {
 	f.Add("192.168.1.10")
 	f.Add("fe80::1%eth0")
 	dir := f.TempDir()
+
 	f.Fuzz(func(t *testing.T, s string) {
 		if _, err := parseNames([]string{s}); err != nil {
 			return
@@ -75,10 +81,12 @@ func TestNamesOfThisMachine(t *testing.T) {
 	if _, err := parseNames(list); err != nil {
 		t.Errorf("Open refuses %v: %v", list, err)
 	}
+
 	addrs, err := Addresses()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, ip := range addrs {
 		if ip.IsLoopback() || ip.Zone() != "" || !slices.Contains(list, ip.String()) {
 			t.Errorf("address %v of %v", ip, list)
@@ -93,6 +101,7 @@ func TestOrderOfAddresses(t *testing.T) {
 			t.Errorf("%s is not shown before %s", list[i], a)
 		}
 	}
+
 	for s, want := range map[string]bool{
 		"192.168.1.2": true, "169.254.1.1": true, "2001:db8::1": true,
 		"127.0.0.1": false, "::1": false, "fe80::1": false, "0.0.0.0": false, "224.0.0.1": false, "ff02::1": false,
@@ -131,6 +140,7 @@ func TestIsBackedByNetworkCard(t *testing.T) {
 		"vmbr0/lower_eth0": file, "vmbr0/lower_veth1": file, "bond0.5/lower_bond0": file, "bond0/lower_eth0": file,
 		"loop/lower_loop": file,
 	}
+
 	for name, want := range map[string]bool{
 		"eth0": true, "vmbr0": true, "bond0.5": true, "docker0": false, "veth1": false, "wg0": false, "loop": false, "none": false,
 	} {
@@ -138,6 +148,7 @@ func TestIsBackedByNetworkCard(t *testing.T) {
 			t.Errorf("isBackedByNetworkCard(%s) != %v", name, want)
 		}
 	}
+
 	for name, want := range map[string]bool{
 		"Ethernet": false, "Wi-Fi": false, "en0": false, "vEthernet (WSL)": true, "VMware Network Adapter VMnet8": true,
 		"utun3": true, "Tailscale": true, "bridge100": true, "bridge0": false,

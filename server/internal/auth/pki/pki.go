@@ -86,10 +86,12 @@ func Open(dir string, now time.Time, names []string) (*Authority, error) {
 	if err := removeTempFiles(dir); err != nil {
 		return nil, fmt.Errorf("clean key directory: %w", err)
 	}
+
 	a := &Authority{dir: dir, names: wanted}
 	if err := a.openAuthority(now); err != nil {
 		return nil, err
 	}
+
 	a.fingerprint = keypin.FingerprintOf(a.ca.cert)
 	// If the server certificate cannot be read, create a new one. This is safe, because devices pin the CA's key and
 	// not the server certificate's key.
@@ -99,6 +101,7 @@ func Open(dir string, now time.Time, names []string) (*Authority, error) {
 	if err := a.ensureServerCert(now); err != nil {
 		return nil, err
 	}
+
 	return a, a.loadInstitutionCert(now)
 }
 
@@ -109,6 +112,7 @@ func (a *Authority) openAuthority(now time.Time) error {
 	if err == nil {
 		err = restrictPermissions(path, 0o600)
 	}
+
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		if ca.key, err = ecdsa.GenerateKey(elliptic.P256(), rand.Reader); err != nil {
@@ -121,6 +125,7 @@ func (a *Authority) openAuthority(now time.Time) error {
 	case !keypin.IsRoomCA(ca.cert):
 		return fmt.Errorf("%s: %w (not a room CA certificate)", path, ErrDamagedCAFile)
 	}
+
 	a.ca = ca
 	return a.ensureCACert(now)
 }
@@ -131,6 +136,7 @@ func (a *Authority) ensureCACert(now time.Time) error {
 	if a.ca.cert != nil && !needsRenewal(a.ca.cert, now, serverCertLifetime) {
 		return nil
 	}
+
 	ca, err := issueCACert(a.ca.key, now)
 	if err != nil {
 		return fmt.Errorf("create the room's authority: %w", err)
@@ -138,6 +144,7 @@ func (a *Authority) ensureCACert(now time.Time) error {
 	if err := writeKeyPair(filepath.Join(a.dir, CAFile), ca); err != nil {
 		return fmt.Errorf("save the room's authority: %w", err)
 	}
+
 	a.ca = ca
 	return nil
 }
@@ -152,9 +159,11 @@ func (a *Authority) ensureServerCert(now time.Time) error {
 		a.setChain(a.serverKeyPair)
 		return nil
 	}
+
 	if err := a.ensureCACert(now); err != nil {
 		return err
 	}
+
 	key := a.serverKeyPair.key
 	if key == nil {
 		var err error
@@ -162,15 +171,18 @@ func (a *Authority) ensureServerCert(now time.Time) error {
 			return fmt.Errorf("generate server key: %w", err)
 		}
 	}
+
 	server, err := issueServerCert(a.ca, key, names, now)
 	if err != nil {
 		return fmt.Errorf("create server certificate: %w", err)
 	}
+
 	a.serverKeyPair = server
 	a.setChain(server)
 	if err := writeKeyPair(filepath.Join(a.dir, ServerCertFile), server); err != nil {
 		return fmt.Errorf("save server certificate: %w", err)
 	}
+
 	return nil
 }
 
@@ -205,6 +217,7 @@ func issueCACert(key *ecdsa.PrivateKey, now time.Time) (keyPair, error) {
 	if err != nil {
 		return keyPair{}, err
 	}
+
 	t := &x509.Certificate{
 		// The subject is derived only from the CA's key, so it stays the same when the CA certificate is reissued. A
 		// browser that trusts an older CA certificate therefore still accepts the server.
@@ -220,6 +233,7 @@ func issueCACert(key *ecdsa.PrivateKey, now time.Time) (keyPair, error) {
 		IsCA:                  true,
 		MaxPathLenZero:        true,
 	}
+
 	return signCertificate(t, t, key, key)
 }
 
@@ -234,9 +248,11 @@ func issueServerCert(ca keyPair, key *ecdsa.PrivateKey, n subjectNames, now time
 		BasicConstraintsValid: true,
 		DNSNames:              n.hosts,
 	}
+
 	for _, ip := range n.addrs {
 		t.IPAddresses = append(t.IPAddresses, ip.AsSlice())
 	}
+
 	return signCertificate(t, ca.cert, key, ca.key)
 }
 
@@ -245,11 +261,13 @@ func signCertificate(template, parent *x509.Certificate, key, issuerKey *ecdsa.P
 	if err != nil {
 		return keyPair{}, err
 	}
+
 	template.SerialNumber = serial.Add(serial, big.NewInt(1))
 	der, err := x509.CreateCertificate(rand.Reader, template, parent, key.Public(), issuerKey)
 	if err != nil {
 		return keyPair{}, err
 	}
+
 	cert, err := x509.ParseCertificate(der)
 	return keyPair{key, cert}, err
 }
@@ -300,6 +318,7 @@ func (a *Authority) TLSConfig(now func() time.Time) *tls.Config {
 	if a.acmeRenewer != nil {
 		c.NextProtos = append(c.NextProtos, acme.ALPNProto)
 	}
+
 	return c
 }
 
@@ -316,16 +335,19 @@ const maxLocalAddrsFromConnections = 16
 func (a *Authority) certificateForConnection(now time.Time, localIP netip.Addr) (*tls.Certificate, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
+
 	if isReachableByOtherDevices(localIP) && !a.names.hasAddr(localIP) && !slices.Contains(a.localAddrsFromConnections, localIP) {
 		if len(a.localAddrsFromConnections) == maxLocalAddrsFromConnections {
 			a.localAddrsFromConnections = a.localAddrsFromConnections[1:]
 		}
 		a.localAddrsFromConnections = append(slices.Clone(a.localAddrsFromConnections), localIP)
 	}
+
 	// Serve a certificate even if saving or renewing it failed. Devices accept expired certificates, so an old one is
 	// better than none.
 	if err := a.ensureServerCert(now); err != nil && a.chain == nil {
 		return nil, err
 	}
+
 	return a.chain, nil
 }

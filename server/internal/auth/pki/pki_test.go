@@ -42,6 +42,7 @@ func handshake(t *testing.T, server, client *tls.Config) (tls.ConnectionState, e
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var wg sync.WaitGroup
 	wg.Go(func() {
 		conn, err := ln.Accept()
@@ -53,11 +54,13 @@ func handshake(t *testing.T, server, client *tls.Config) (tls.ConnectionState, e
 	})
 	defer wg.Wait()
 	defer ln.Close()
+
 	conn, err := tls.Dial("tcp", ln.Addr().String(), client)
 	if err != nil {
 		return tls.ConnectionState{}, err
 	}
 	defer conn.Close()
+
 	return conn.ConnectionState(), nil
 }
 
@@ -93,6 +96,7 @@ func browserConfig(t *testing.T, ca []byte, name string, now time.Time) *tls.Con
 func TestClientsPinRoomKey(t *testing.T) {
 	room := openTestAuthority(t, t.TempDir(), today)
 	other := openTestAuthority(t, t.TempDir(), today)
+
 	cs, err := handshake(t, room.TLSConfig(fixedClock(today)), keypin.ClientConfig(newKeyPinFor(t, room)))
 	if err != nil {
 		t.Fatalf("the room was refused: %v", err)
@@ -100,6 +104,7 @@ func TestClientsPinRoomKey(t *testing.T) {
 	if len(cs.PeerCertificates) != 2 || !keypin.IsRoomCA(cs.PeerCertificates[1]) {
 		t.Error("the authority was not sent with the certificate")
 	}
+
 	learnedPin := keypin.New(keypin.Fingerprint{})
 	if _, err := handshake(t, room.TLSConfig(fixedClock(today)), keypin.ClientConfig(learnedPin)); err != nil {
 		t.Fatal(err)
@@ -107,6 +112,7 @@ func TestClientsPinRoomKey(t *testing.T) {
 	if f := learnedPin.Fingerprint(); f.String() != room.Fingerprint() || f.ShortCode() != room.ShortFingerprint() {
 		t.Errorf("pinned fingerprint = %s, want %s (%s)", f, room.Fingerprint(), room.ShortFingerprint())
 	}
+
 	var changed *keypin.KeyChangedError
 	if _, err := handshake(t, other.TLSConfig(fixedClock(today)), keypin.ClientConfig(learnedPin)); !errors.As(err, &changed) {
 		t.Errorf("another room: %v, want a KeyChangedError", err)
@@ -117,10 +123,12 @@ func TestTLSVersionAndProtocols(t *testing.T) {
 	room := openTestAuthority(t, t.TempDir(), today)
 	client := keypin.ClientConfig(newKeyPinFor(t, room))
 	client.NextProtos = []string{"h2", "http/1.1"}
+
 	cs, err := handshake(t, room.TLSConfig(fixedClock(today)), client)
 	if err != nil || cs.NegotiatedProtocol != "http/1.1" || cs.Version != tls.VersionTLS13 {
 		t.Errorf("protocol %q over %x, %v", cs.NegotiatedProtocol, cs.Version, err)
 	}
+
 	old := keypin.ClientConfig(newKeyPinFor(t, room))
 	old.MinVersion = tls.VersionTLS10
 	old.MaxVersion = tls.VersionTLS11
@@ -140,6 +148,7 @@ func TestBrowsersThatTrustTheAuthority(t *testing.T) {
 			}
 		}
 	}
+
 	for _, name := range []string{"192.168.1.11", "bank.example"} {
 		if _, err := handshake(t, room.TLSConfig(fixedClock(today)), browserConfig(t, room.CertificatePEM(), name, today)); err == nil {
 			t.Errorf("the certificate is good for %s", name)
@@ -163,6 +172,7 @@ func TestCertificateLifetimes(t *testing.T) {
 func TestRestartKeepsKeysAndCertificates(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "data", "tls")
 	first := openTestAuthority(t, dir, today, "room", "10.0.0.1")
+
 	again := openTestAuthority(t, dir, today.Add(day), "10.0.0.1", "room")
 	if again.Fingerprint() != first.Fingerprint() {
 		t.Error("the fingerprint has changed")
@@ -179,6 +189,7 @@ func TestKeyFilesHaveOwnerOnlyPermissions(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("Windows uses access control lists")
 	}
+
 	dir := filepath.Join(t.TempDir(), "tls")
 	openTestAuthority(t, dir, today)
 	check := func() {
@@ -190,16 +201,19 @@ func TestKeyFilesHaveOwnerOnlyPermissions(t *testing.T) {
 			}
 		}
 	}
+
 	check()
 	for name, mode := range map[string]os.FileMode{"": 0o755, CAFile: 0o644} {
 		if err := os.Chmod(filepath.Join(dir, name), mode); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	left := filepath.Join(dir, CAFile+".123.part")
 	if err := os.WriteFile(left, []byte("half a key"), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	openTestAuthority(t, dir, today)
 	check()
 	if _, err := os.Stat(left); !errors.Is(err, os.ErrNotExist) {
@@ -210,10 +224,12 @@ func TestKeyFilesHaveOwnerOnlyPermissions(t *testing.T) {
 func TestRenewal(t *testing.T) {
 	dir := t.TempDir()
 	room := openTestAuthority(t, dir, today)
+
 	first := servedChain(t, room, today)
 	if !servedChain(t, room, today.Add(serverCertLifetime-renewalMarginBeforeExpiry-day))[0].Equal(first[0]) {
 		t.Error("renewed too early")
 	}
+
 	then := today.Add(serverCertLifetime - renewalMarginBeforeExpiry + day)
 	next := servedChain(t, room, then)
 	if next[0].Equal(first[0]) || !next[0].NotAfter.After(then.Add(300*day)) {
@@ -232,12 +248,15 @@ func TestCAKeySurvivesCertificateRenewal(t *testing.T) {
 	room := openTestAuthority(t, dir, today)
 	fingerprint := room.Fingerprint()
 	old := room.CertificatePEM()
+
 	for at := today; at.Before(today.AddDate(11, 0, 0)); at = at.AddDate(0, 5, 0) {
 		servedChain(t, room, at) // devices that pin the key accept each one
 	}
+
 	if bytes.Equal(room.CertificatePEM(), old) {
 		t.Error("the authority's certificate has expired")
 	}
+
 	// A browser that trusts the old CA certificate can connect until that certificate expires.
 	late := today.Add(caCertLifetime - 30*day)
 	_, err := handshake(t, openTestAuthority(t, dir, late).TLSConfig(fixedClock(late)), browserConfig(t, old, "localhost", late))
@@ -268,13 +287,16 @@ func TestWrongClocks(t *testing.T) {
 			}
 			servedChain(t, room, now)
 		}
+
 		last := clocks[len(clocks)-1]
 		room := openTestAuthority(t, dir, last)
+
 		_, err := handshake(t, room.TLSConfig(fixedClock(last)), browserConfig(t, room.CertificatePEM(), "localhost", last))
 		if err != nil {
 			t.Errorf("%s: a browser, once the clock is right: %v", name, err)
 		}
 	}
+
 	// The certificates are not renewed when the clock is obviously wrong.
 	dir := t.TempDir()
 	before := servedChain(t, openTestAuthority(t, dir, today), today)
@@ -287,6 +309,7 @@ func TestHostNameChanges(t *testing.T) {
 	dir := t.TempDir()
 	first := servedChain(t, openTestAuthority(t, dir, today, "10.0.0.1"), today)[0]
 	room := openTestAuthority(t, dir, today, "10.0.0.2", "room.local")
+
 	next := servedChain(t, room, today)[0]
 	if next.VerifyHostname("10.0.0.2") != nil || next.VerifyHostname("room.local") != nil || next.VerifyHostname("10.0.0.1") == nil {
 		t.Errorf("the certificate is for %v %v", next.DNSNames, next.IPAddresses)
@@ -312,6 +335,7 @@ func TestConnectionAddressIsAddedToCertificate(t *testing.T) {
 		}
 		return chain.Leaf
 	}
+
 	first := get("10.0.0.1")
 	if get("127.0.0.5") != first || get("fe80::1") != first {
 		t.Error("certificate was reissued for a loopback or link-local address")
@@ -319,9 +343,11 @@ func TestConnectionAddressIsAddedToCertificate(t *testing.T) {
 	if next := get("192.168.7.7"); next.VerifyHostname("192.168.7.7") != nil || next.VerifyHostname("10.0.0.1") != nil {
 		t.Errorf("the certificate is for %v", next.IPAddresses)
 	}
+
 	for i := range 100 {
 		get(netip.AddrFrom4([4]byte{10, 1, 0, byte(i)}).String())
 	}
+
 	if last := get("10.1.0.99"); len(last.IPAddresses) != 3+maxLocalAddrsFromConnections || last.VerifyHostname("192.168.7.7") == nil {
 		t.Errorf("%d addresses after many", len(last.IPAddresses))
 	}
@@ -342,6 +368,7 @@ func TestConnectionsWhileAddressesChange(t *testing.T) {
 			}
 		})
 	}
+
 	wg.Wait()
 }
 
@@ -349,15 +376,18 @@ func TestOpenWithDamagedCAFile(t *testing.T) {
 	dir := t.TempDir()
 	openTestAuthority(t, dir, today)
 	path := filepath.Join(dir, CAFile)
+
 	good, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	key, cert := pem.Decode(good)
 	server, err := os.ReadFile(filepath.Join(dir, ServerCertFile))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for name, b := range map[string][]byte{
 		"empty":               {},
 		"noise":               bytes.Repeat([]byte{0, 0xff, '-'}, 100),
@@ -386,10 +416,12 @@ func TestCorruptServerCertificateIsRecreated(t *testing.T) {
 	dir, elsewhere := t.TempDir(), t.TempDir()
 	room := openTestAuthority(t, dir, today)
 	openTestAuthority(t, elsewhere, today)
+
 	foreign, err := os.ReadFile(filepath.Join(elsewhere, ServerCertFile))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for name, b := range map[string][]byte{"empty": {}, "noise": []byte("noise"), "another room's": foreign} {
 		if err := os.WriteFile(filepath.Join(dir, ServerCertFile), b, 0o600); err != nil {
 			t.Fatal(err)
@@ -418,10 +450,12 @@ func TestCertificateRenewalWhenDirectoryIsMissing(t *testing.T) {
 	if err := os.RemoveAll(dir); err != nil {
 		t.Fatal(err)
 	}
+
 	then := today.AddDate(1, 0, 0)
 	if leaf := servedChain(t, room, then)[0]; !leaf.NotAfter.After(then) {
 		t.Errorf("serves a certificate that ended on %s", leaf.NotAfter)
 	}
+
 	chain, err := room.certificateForConnection(then, netip.MustParseAddr("10.0.0.9"))
 	if err != nil || chain.Leaf.VerifyHostname("10.0.0.9") != nil {
 		t.Errorf("an address that is new is not served: %v", err)
@@ -432,9 +466,11 @@ func TestLocalAddress(t *testing.T) {
 	if ip := localAddrOf(nil); ip.IsValid() {
 		t.Errorf("of no connection: %v", ip)
 	}
+
 	a, b := net.Pipe()
 	defer a.Close()
 	defer b.Close()
+
 	if ip := localAddrOf(&tls.ClientHelloInfo{Conn: a}); ip.IsValid() {
 		t.Errorf("of a connection without addresses: %v", ip)
 	}

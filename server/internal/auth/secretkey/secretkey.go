@@ -52,13 +52,16 @@ func Load(dataDir string) (Key, error) {
 		})
 		err = errors.Join(err, atomicfile.SyncDir(dataDir))
 	}
+
 	if err != nil {
 		return Key{}, fmt.Errorf("load the secret key: %w", err)
 	}
+
 	key, err := Parse(string(text))
 	if err != nil {
 		return key, fmt.Errorf("%s is damaged; restore it from a backup, or delete it and enter the passwords again", path)
 	}
+
 	return key, nil
 }
 

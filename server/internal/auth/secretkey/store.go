@@ -22,6 +22,7 @@ func (s Store) Open(ctx context.Context, name string) (kvstore.File, bool, error
 	if err != nil || !ok || !strings.HasPrefix(name, kvstore.SecretKeyPrefix) {
 		return f, ok, err
 	}
+
 	if f.Data, ok = s.Key.Decrypt(f.Data); !ok {
 		s.Log.Error(
 			"a setting was encrypted with another secret key; restore "+FileName+" and restart, or enter the setting again",
@@ -29,6 +30,7 @@ func (s Store) Open(ctx context.Context, name string) (kvstore.File, bool, error
 			name,
 		)
 	}
+
 	return f, ok, nil
 }
 
@@ -46,6 +48,7 @@ func (s Store) Reencrypt(ctx context.Context, old Key) error {
 	if err != nil {
 		return err
 	}
+
 	for _, listed := range files {
 		f, _, err := s.Store.Open(ctx, listed.Name)
 		if plaintext, ok := old.Decrypt(f.Data); ok {
@@ -56,5 +59,6 @@ func (s Store) Reencrypt(ctx context.Context, old Key) error {
 			return err
 		}
 	}
+
 	return nil
 }

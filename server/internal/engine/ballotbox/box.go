@@ -130,6 +130,7 @@ func Open(store Store) *Service {
 		verifierByVote:   map[string]*ballotVerifier{},
 		privateKeyByVote: map[string]*rsa.PrivateKey{},
 	}
+
 	s.wg.Go(s.generateKeys)
 	s.wg.Go(s.writeLoop)
 	return s
@@ -147,16 +148,19 @@ func (s *Service) generateKeys() {
 		return
 	case <-time.After(keyGenerationStartDelay):
 	}
+
 	for {
 		select {
 		case <-s.quit:
 			return
 		default:
 		}
+
 		k, err := newKey()
 		if err != nil {
 			return // Key generates its own and reports the error
 		}
+
 		select {
 		case s.pregeneratedKeys <- k:
 		case <-s.quit:
@@ -178,6 +182,7 @@ func (s *Service) PublicKey(ctx context.Context, vote string) ([]byte, error) {
 	if !errors.Is(err, ErrNoVote) {
 		return nil, err
 	}
+
 	var k *rsa.PrivateKey
 	select {
 	case k = <-s.pregeneratedKeys:
@@ -186,6 +191,7 @@ func (s *Service) PublicKey(ctx context.Context, vote string) ([]byte, error) {
 			return nil, fmt.Errorf("generate vote key: %w", err)
 		}
 	}
+
 	b = Box{Vote: vote}
 	if b.PrivateKey, err = x509.MarshalPKCS8PrivateKey(k); err != nil {
 		return nil, err
@@ -196,6 +202,7 @@ func (s *Service) PublicKey(ctx context.Context, vote string) ([]byte, error) {
 	if b, err = s.store.Create(ctx, b); err != nil {
 		return nil, fmt.Errorf("save vote key: %w", err)
 	}
+
 	return b.PublicKey, nil
 }
 
@@ -210,11 +217,13 @@ func (s *Service) Claim(ctx context.Context, vote string, p poll.Poll, voters in
 	if b.Sealed {
 		return ErrVoteEnded
 	}
+
 	if k, err := s.privateKey(b); err != nil {
 		return err
 	} else if err := checkBlindedTokenSize(k, blinded); err != nil {
 		return err
 	}
+
 	if len(b.PollJSON) == 0 {
 		data, err := json.Marshal(p)
 		if err != nil {
@@ -224,6 +233,7 @@ func (s *Service) Claim(ctx context.Context, vote string, p poll.Poll, voters in
 			return err
 		}
 	}
+
 	stored, err := s.store.Claim(ctx, vote, person, blinded)
 	if err != nil {
 		return err
@@ -231,6 +241,7 @@ func (s *Service) Claim(ctx context.Context, vote string, p poll.Poll, voters in
 	if string(stored) != string(blinded) {
 		return ErrTokenAlreadyIssued
 	}
+
 	return nil
 }
 
@@ -244,24 +255,29 @@ func (s *Service) Sign(ctx context.Context, vote, person string, blinded []byte)
 	if string(stored) != string(blinded) {
 		return nil, ErrTokenAlreadyIssued
 	}
+
 	b, err := s.store.Find(ctx, vote)
 	if err != nil {
 		return nil, err
 	}
+
 	k, err := s.privateKey(b)
 	if err != nil {
 		return nil, err
 	}
+
 	select {
 	case s.signingSemaphore <- struct{}{}:
 		defer func() { <-s.signingSemaphore }()
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
+
 	signature, err := blindrsa.NewSigner(k).BlindSign(blinded)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrInvalidBallot, err)
 	}
+
 	return signature, nil
 }
 
@@ -270,15 +286,19 @@ func (s *Service) privateKey(b Box) (*rsa.PrivateKey, error) {
 	if len(b.PrivateKey) == 0 {
 		return nil, ErrVoteEnded
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if k, ok := s.privateKeyByVote[b.Vote]; ok {
 		return k, nil
 	}
+
 	parsed, err := x509.ParsePKCS8PrivateKey(b.PrivateKey)
 	if err != nil {
 		return nil, fmt.Errorf("parse key of %s: %w", b.Vote, err)
 	}
+
 	k, ok := parsed.(*rsa.PrivateKey)
 	if !ok {
 		return nil, fmt.Errorf("key of %s is not an RSA key", b.Vote)
@@ -286,6 +306,7 @@ func (s *Service) privateKey(b Box) (*rsa.PrivateKey, error) {
 	if len(s.privateKeyByVote) >= maxCachedVotes {
 		clear(s.privateKeyByVote)
 	}
+
 	s.privateKeyByVote[b.Vote] = k
 	return k, nil
 }
@@ -325,11 +346,13 @@ func (s *Service) Seal(ctx context.Context, vote string) ([]poll.ListedBallot, e
 	if err != nil {
 		return nil, err
 	}
+
 	s.evictCachedVote(vote)
 	list := make([]poll.ListedBallot, len(ballots))
 	for i, b := range ballots {
 		list[i] = poll.ListedBallot{Token: b.Token, Marks: b.Marks}
 	}
+
 	poll.SortBallotsByToken(list)
 	return list, nil
 }

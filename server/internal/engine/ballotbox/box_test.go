@@ -74,14 +74,17 @@ func obtainSignedBallot(t testing.TB, fx *fixture, name, person string, seed byt
 	if err := fx.Claim(context.Background(), name, secretPoll(), 20, person, r.BlindedToken()); err != nil {
 		t.Fatal(err)
 	}
+
 	blindSignature, err := fx.Sign(context.Background(), name, person, r.BlindedToken())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	signature, err := r.UnblindSignature(blindSignature)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return ballotbox.Ballot{Vote: name, Token: r.Token(), Signature: signature}
 }
 
@@ -125,10 +128,12 @@ func TestSecretBallots(t *testing.T) {
 	fx.close(t)
 	fx = openFixtureInDir(t, dir)
 	defer fx.close(t)
+
 	duplicate := obtainSignedBallot(t, fx, testVoteName, "binh", 2)
 	if duplicate.Token != binh.Token || string(duplicate.Signature) != string(binh.Signature) {
 		t.Error("the same request was signed differently")
 	}
+
 	r, err := ballot.NewBlindSignatureRequest(testVoteName, voteKey(t, fx, testVoteName), make([]byte, ballot.SeedSize))
 	if err != nil {
 		t.Fatal(err)
@@ -139,12 +144,14 @@ func TestSecretBallots(t *testing.T) {
 	if _, err := fx.Sign(ctx, testVoteName, "binh", r.BlindedToken()); !errors.Is(err, ballotbox.ErrTokenAlreadyIssued) {
 		t.Errorf("a second signature of one person: %v", err)
 	}
+
 	castAndCheck(t, fx, withMarks(binh, 2), false, nil)
 
 	list, err := fx.Seal(ctx, testVoteName)
 	if err != nil || len(list) != 2 {
 		t.Fatal(list, err)
 	}
+
 	castAndCheck(t, fx, withMarks(binh, 2), true, nil)
 	late := withMarks(obtainSignedBallot(t, fx, "m/i/w", "chi", 9), 0)
 	late.Vote = testVoteName
@@ -155,12 +162,14 @@ func TestSecretBallots(t *testing.T) {
 	if err := fx.Discard(ctx, testVoteName); err != nil {
 		t.Error(err)
 	}
+
 	castAndCheck(t, fx, withMarks(binh, 2), false, ballotbox.ErrNoVote)
 }
 
 func TestInvalidTokenRequestsAreRefused(t *testing.T) {
 	fx := openFixtureInDir(t, t.TempDir())
 	defer fx.close(t)
+
 	ctx := context.Background()
 	voteKey(t, fx, testVoteName)
 	for name, blinded := range map[string][]byte{
@@ -173,6 +182,7 @@ func TestInvalidTokenRequestsAreRefused(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
+
 	if err := fx.Claim(ctx, "none", secretPoll(), 20, "an", make([]byte, 256)); !errors.Is(err, ballotbox.ErrNoVote) {
 		t.Errorf("no vote: %v", err)
 	}
@@ -183,18 +193,22 @@ func TestInvalidTokenRequestsAreRefused(t *testing.T) {
 func newSignedBallots(t testing.TB, fx *fixture, n int) []ballotbox.Ballot {
 	t.Helper()
 	voteKey(t, fx, testVoteName)
+
 	b, err := fx.store.Find(context.Background(), testVoteName)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	k, err := x509.ParsePKCS8PrivateKey(b.PrivateKey)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	private := k.(*rsa.PrivateKey)
 	if err := fx.Claim(context.Background(), testVoteName, secretPoll(), n, "first", make([]byte, private.Size())); err != nil {
 		t.Fatal(err)
 	}
+
 	out := make([]ballotbox.Ballot, n)
 	var wg sync.WaitGroup
 	for w := range runtime.GOMAXPROCS(0) {
@@ -213,6 +227,7 @@ func newSignedBallots(t testing.TB, fx *fixture, n int) []ballotbox.Ballot {
 			}
 		})
 	}
+
 	wg.Wait()
 	return out
 }
@@ -224,8 +239,10 @@ func TestBurstOfBallots(t *testing.T) {
 	if testing.Short() {
 		n = 500
 	}
+
 	fx := openFixtureInDir(t, t.TempDir())
 	defer fx.close(t)
+
 	all := newSignedBallots(t, fx, n)
 	var fresh, duplicate atomic.Int64
 	var wg sync.WaitGroup
@@ -242,18 +259,22 @@ func TestBurstOfBallots(t *testing.T) {
 			}
 		})
 	}
+
 	wg.Wait()
 	if fresh.Load() != int64(n) || duplicate.Load() != int64(n) {
 		t.Errorf("%d new and %d known of %d", fresh.Load(), duplicate.Load(), n)
 	}
+
 	list, err := fx.Seal(context.Background(), testVoteName)
 	if err != nil || len(list) != n {
 		t.Fatalf("%d in the list, %v", len(list), err)
 	}
+
 	marks := map[[32]byte]int{}
 	for _, b := range all {
 		marks[b.Token] = b.Marks[0]
 	}
+
 	for _, b := range list {
 		if want, ok := marks[b.Token]; !ok || len(b.Marks) != 1 || b.Marks[0] != want {
 			t.Fatalf("%x has %v, want %d", b.Token, b.Marks, want)
@@ -270,6 +291,7 @@ func TestCastInChildProcess(t *testing.T) {
 	if dir == "" {
 		t.Skip("only as a child")
 	}
+
 	fx := openFixtureInDir(t, dir)
 	for _, b := range newSignedBallots(t, fx, 2000) {
 		go func() {
@@ -278,6 +300,7 @@ func TestCastInChildProcess(t *testing.T) {
 			}
 		}()
 	}
+
 	select {}
 }
 
@@ -286,9 +309,11 @@ func TestKilledWhileCasting(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts a process")
 	}
+
 	dir := t.TempDir()
 	child := exec.Command(os.Args[0], "-test.run", "^TestCastInChildProcess$") //nolint:gosec // the test binary
 	child.Env = append(os.Environ(), childProcessDirEnvVar+"="+dir)
+
 	out, err := child.StdoutPipe()
 	if err != nil {
 		t.Fatal(err)
@@ -296,6 +321,7 @@ func TestKilledWhileCasting(t *testing.T) {
 	if err := child.Start(); err != nil {
 		t.Fatal(err)
 	}
+
 	var counted []string
 	for lines := bufio.NewScanner(out); lines.Scan(); {
 		if token, ok := strings.CutPrefix(lines.Text(), "counted "); ok && len(token) == 64 {
@@ -305,27 +331,34 @@ func TestKilledWhileCasting(t *testing.T) {
 			_ = child.Process.Kill() // its earlier output still arrives
 		}
 	}
+
 	_ = child.Wait()
 	if len(counted) < 300 {
 		t.Fatalf("only %d were counted before the end", len(counted))
 	}
+
 	fx := openFixtureInDir(t, dir)
 	defer fx.close(t)
+
 	more := obtainSignedBallot(t, fx, testVoteName, "an", 1)
 	castAndCheck(t, fx, withMarks(more, 1), false, nil)
+
 	list, err := fx.Seal(context.Background(), testVoteName)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	stored := map[string]bool{}
 	for _, b := range list {
 		stored[hex.EncodeToString(b.Token[:])] = true
 	}
+
 	for _, token := range counted {
 		if !stored[token] {
 			t.Errorf("%s was acknowledged and is lost", token)
 		}
 	}
+
 	t.Logf("%d acknowledged, %d kept", len(counted), len(list))
 }
 
@@ -334,6 +367,7 @@ func TestKilledWhileCasting(t *testing.T) {
 func BenchmarkIssueBallotSignature(b *testing.B) {
 	fx := openFixtureInDir(b, b.TempDir())
 	defer fx.close(b)
+
 	pub := voteKey(b, fx, testVoteName)
 	var requests []*ballot.BlindSignatureRequest
 	for i := range 64 {
@@ -343,6 +377,7 @@ func BenchmarkIssueBallotSignature(b *testing.B) {
 		}
 		requests = append(requests, r)
 	}
+
 	ctx := context.Background()
 	n := 0
 	for b.Loop() {

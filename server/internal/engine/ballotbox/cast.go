@@ -37,6 +37,7 @@ func (s *Service) Cast(ctx context.Context, b Ballot) (duplicate bool, err error
 	if err := verifier.signatureVerifier.Verify(b.Token, b.Signature); err != nil {
 		return false, err
 	}
+
 	c := pendingBallot{b, make(chan error, 1)}
 	select {
 	case s.pendingBallots <- c:
@@ -45,14 +46,17 @@ func (s *Service) Cast(ctx context.Context, b Ballot) (duplicate bool, err error
 	case <-s.quit:
 		return false, ErrClosed
 	}
+
 	select {
 	case err = <-c.result:
 	case <-ctx.Done():
 		return false, ctx.Err()
 	}
+
 	if errors.Is(err, ErrDuplicate) {
 		return true, nil
 	}
+
 	return false, err
 }
 
@@ -61,9 +65,11 @@ func (s *Service) verifierFor(ctx context.Context, vote string) (*ballotVerifier
 	s.mu.Lock()
 	verifier := s.verifierByVote[vote]
 	s.mu.Unlock()
+
 	if verifier != nil {
 		return verifier, nil
 	}
+
 	b, err := s.store.Find(ctx, vote)
 	if err != nil {
 		return nil, err
@@ -71,6 +77,7 @@ func (s *Service) verifierFor(ctx context.Context, vote string) (*ballotVerifier
 	if len(b.PollJSON) == 0 {
 		return nil, ErrNoVote // no token has been claimed yet
 	}
+
 	verifier = &ballotVerifier{}
 	if err := json.Unmarshal(b.PollJSON, &verifier.poll); err != nil {
 		return nil, fmt.Errorf("parse poll of %s: %w", vote, err)
@@ -81,11 +88,14 @@ func (s *Service) verifierFor(ctx context.Context, vote string) (*ballotVerifier
 	if b.Sealed {
 		return verifier, nil // the store rejects new ballots and recognizes duplicates
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if len(s.verifierByVote) >= maxCachedVotes {
 		clear(s.verifierByVote)
 	}
+
 	s.verifierByVote[vote] = verifier
 	return verifier, nil
 }
@@ -113,6 +123,7 @@ func (s *Service) collectBatch(first pendingBallot) []pendingBallot {
 		}
 		break
 	}
+
 	return batch
 }
 
@@ -121,8 +132,10 @@ func (s *Service) writeBatch(batch []pendingBallot) {
 	for i, c := range batch {
 		ballots[i] = c.ballot
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), writeTimeout)
 	defer cancel()
+
 	results, err := s.store.Add(ctx, ballots)
 	for i, c := range batch {
 		if err != nil {

@@ -20,14 +20,17 @@ func (fullDiskStore) Add(context.Context, []ballotbox.Ballot) ([]error, error) {
 func TestDiskIsFull(t *testing.T) {
 	fx := openFixtureInDir(t, t.TempDir())
 	b := withMarks(obtainSignedBallot(t, fx, testVoteName, "an", 1), 0)
+
 	s := ballotbox.Open(fullDiskStore{fx.store})
 	if _, err := s.Cast(context.Background(), b); !errors.Is(err, errDiskFull) {
 		t.Errorf("%v", err)
 	}
+
 	s.Close()
 	if _, err := s.Cast(context.Background(), b); !errors.Is(err, ballotbox.ErrClosed) {
 		t.Errorf("Cast() after Close: error = %v, want ErrClosed", err)
 	}
+
 	castAndCheck(t, fx, b, false, nil) // a retry succeeds
 	fx.close(t)
 }
@@ -35,6 +38,7 @@ func TestDiskIsFull(t *testing.T) {
 func TestCancelledContext(t *testing.T) {
 	fx := openFixtureInDir(t, t.TempDir())
 	defer fx.close(t)
+
 	b := withMarks(obtainSignedBallot(t, fx, testVoteName, "an", 1), 0)
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()

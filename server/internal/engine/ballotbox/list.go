@@ -24,8 +24,10 @@ func PublicList(name string, v meeting.Voting, ballots []Ballot) (protocol.Ballo
 		Digest:   v.Digest,
 		Result:   v.Result,
 	}
+
 	for i, b := range ballots {
 		list.Ballots[i] = protocol.SecretBallot{Token: hex.EncodeToString(b.Token[:]), Signature: b.Signature, Marks: b.Marks}
 	}
+
 	return list, err
 }

@@ -31,10 +31,12 @@ func (f keyDir) load() (map[string]Key, error) {
 	if err := os.MkdirAll(string(f), 0o700); err != nil {
 		return nil, err
 	}
+
 	found, err := os.ReadDir(string(f))
 	if err != nil {
 		return nil, err
 	}
+
 	out := map[string]Key{}
 	for _, e := range found {
 		data, err := os.ReadFile(filepath.Join(string(f), e.Name()))
@@ -46,6 +48,7 @@ func (f keyDir) load() (map[string]Key, error) {
 			out[e.Name()] = k
 		}
 	}
+
 	return out, nil
 }
 
@@ -63,6 +66,7 @@ func (f keyDir) destroy(name string) error {
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
+
 	removeErr := os.Remove(filepath.Join(string(f), name))
 	if errors.Is(removeErr, fs.ErrNotExist) { // removed concurrently
 		removeErr = nil
@@ -70,6 +74,7 @@ func (f keyDir) destroy(name string) error {
 	if err = errors.Join(err, removeErr); err != nil {
 		return fmt.Errorf("destroy the key of a secret vote: %w", err)
 	}
+
 	return atomicfile.SyncDir(string(f))
 }
 

@@ -24,10 +24,12 @@ func (k Key) cipherFor(purpose string) (cipher.AEAD, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	block, err := aes.NewCipher(sub)
 	if err != nil {
 		return nil, err
 	}
+
 	return cipher.NewGCMWithRandomNonce(block)
 }
 
@@ -47,10 +49,12 @@ func (k Key) Decrypt(purpose string, ciphertext []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	content, err := c.Open(nil, nil, ciphertext, nil)
 	if err != nil {
 		return nil, ErrDecrypt
 	}
+
 	return content, nil
 }
 

@@ -115,6 +115,7 @@ func Open(path string, exchange KeyExchange, log *slog.Logger) (*Ring, error) {
 		keys:          map[string]*locallyHeldKey{},
 		keyAdded:      make(chan struct{}),
 	}
+
 	found, err := r.dir.load()
 	if err == nil {
 		err = r.rotateKeyPair()
@@ -122,6 +123,7 @@ func Open(path string, exchange KeyExchange, log *slog.Logger) (*Ring, error) {
 	if err != nil {
 		return nil, fmt.Errorf("load the keys of secret votes: %w", err)
 	}
+
 	for name, k := range found {
 		r.keys[name] = &locallyHeldKey{
 			key:              k,
@@ -130,6 +132,7 @@ func Open(path string, exchange KeyExchange, log *slog.Logger) (*Ring, error) {
 			replicationDone:  make(chan struct{}),
 		}
 	}
+
 	return r, nil
 }
 
@@ -142,13 +145,16 @@ func (r *Ring) NewKey(ctx context.Context, room string) (name string, k Key, err
 	if roomOfKeyName(name) == "" {
 		return "", k, fmt.Errorf("%w: %q", errInvalidName, room)
 	}
+
 	_, _ = rand.Read(k[:]) // never fails
 	if err := r.dir.save(name, k); err != nil {
 		return "", Key{}, errors.Join(err, r.dir.destroy(name))
 	}
+
 	entry := r.add(name, k, true)
 	ctx, cancel := context.WithTimeout(ctx, keyReplicationTimeout)
 	defer cancel()
+
 	select {
 	case <-entry.replicationDone:
 		return name, k, nil
@@ -160,6 +166,7 @@ func (r *Ring) NewKey(ctx context.Context, room string) (name string, k Key, err
 func (r *Ring) add(name string, k Key, createdHere bool) *locallyHeldKey {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
 	entry := r.keys[name]
 	if entry == nil {
 		entry = &locallyHeldKey{
@@ -172,6 +179,7 @@ func (r *Ring) add(name string, k Key, createdHere bool) *locallyHeldKey {
 		close(r.keyAdded)
 		r.keyAdded = make(chan struct{})
 	}
+
 	r.requestSync()
 	return entry
 }
@@ -202,9 +210,11 @@ func (r *Ring) WaitForKey(ctx context.Context, name string) {
 		_, ok := r.keys[name]
 		keyAdded := r.keyAdded
 		r.mu.Unlock()
+
 		if ok {
 			return
 		}
+
 		select {
 		case <-keyAdded:
 		case <-ctx.Done():

@@ -132,6 +132,7 @@ func startTestNode(t *testing.T, exchange keyring.KeyExchange, dir string) *test
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	ctx, cancel := context.WithCancel(t.Context())
 	ended := make(chan struct{})
 	go func() {
@@ -139,6 +140,7 @@ func startTestNode(t *testing.T, exchange keyring.KeyExchange, dir string) *test
 		close(ended)
 	}()
 	synctest.Wait() // NewKey waits only for the nodes that have announced themselves
+
 	return &testNode{r, dir, func() {
 		cancel()
 		<-ended
@@ -201,6 +203,7 @@ func TestNodesShareKeys(t *testing.T) {
 		for _, s := range []*testNode{second, third, fourth} { // all nodes lose power
 			s.stop()
 		}
+
 		again := startTestNode(t, exchange, third.dir)
 		newNode := startTestNode(t, exchange, t.TempDir())
 		time.Sleep(keySyncWaitTime)
@@ -211,13 +214,16 @@ func TestNodesShareKeys(t *testing.T) {
 		if err := newNode.Destroy(name); err != nil {
 			t.Error(err)
 		}
+
 		newNode.wantNoKey(t, name)
 		late := startTestNode(t, exchange, first.dir) // it was offline and still has the key
 		time.Sleep(keySyncWaitTime)
+
 		for _, s := range []*testNode{again, newNode, late} {
 			s.wantNoKey(t, name)
 			s.stop()
 		}
+
 		if len(exchange.copies) > 0 || bytes.Contains(exchange.writtenBytes, k[:]) {
 			t.Errorf("%d copies are left, or a plaintext key was in the exchange", len(exchange.copies))
 		}
@@ -242,6 +248,7 @@ func TestKeyOfEndedVoteIsNotRedistributed(t *testing.T) {
 		time.Sleep(keySyncWaitTime)
 		first.wantNoKey(t, name)
 		time.Sleep(10 * time.Minute)
+
 		for _, s := range []*testNode{first, late} {
 			s.wantNoKey(t, name)
 			s.stop()
@@ -309,6 +316,7 @@ func TestUnusedKeyIsDestroyedAfterTTL(t *testing.T) {
 		first.wantKey(t, name, k)
 		second.wantKey(t, name, k)
 		time.Sleep(10 * time.Minute)
+
 		for _, s := range []*testNode{first, second} {
 			s.wantNoKey(t, name)
 			s.stop()
@@ -330,6 +338,7 @@ func TestExchangeUnavailable(t *testing.T) {
 		if _, _, err := s.NewKey(t.Context(), room); !errors.Is(err, keyring.ErrNotReplicated) {
 			t.Errorf("NewKey() error = %v, want ErrNotReplicated", err)
 		}
+
 		time.Sleep(time.Hour)
 		s.wantKey(t, name, k)
 		exchange.mu.Lock()
@@ -347,6 +356,7 @@ func TestEncryptDecrypt(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	again, _ := k.Encrypt("ballots", []byte("content"))
 	if bytes.Equal(first, again) || len(first) != len(again) || bytes.Contains(first, []byte("content")) {
 		t.Errorf("%x and %x", first, again)
@@ -354,6 +364,7 @@ func TestEncryptDecrypt(t *testing.T) {
 	if got, err := k.Decrypt("ballots", first); err != nil || string(got) != "content" {
 		t.Errorf("%s, %v", got, err)
 	}
+
 	changed := bytes.Clone(first)
 	changed[len(changed)/2] ^= 1
 	for name, f := range map[string]func() ([]byte, error){
@@ -366,6 +377,7 @@ func TestEncryptDecrypt(t *testing.T) {
 			t.Errorf("%s: %s, %v", name, got, err)
 		}
 	}
+
 	one, _ := k.KeyedHash("p1")
 	for _, x := range []func() ([]byte, error){
 		func() ([]byte, error) { return k.KeyedHash("p2") },

@@ -21,8 +21,10 @@ func (r *Ring) Run(ctx context.Context) {
 		}
 		r.waitForWork(ctx, err != nil)
 	}
+
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), exchangeTimeout)
 	defer cancel()
+
 	if err := r.exchange.Leave(ctx, r.id); err != nil {
 		r.log.Debug("cannot leave the key exchange; the other nodes will time this one out", "err", err)
 	}
@@ -43,13 +45,16 @@ func (r *Ring) hasEnoughNodes(ctx context.Context, nodeCount int) (bool, error) 
 		r.noPeersSince = time.Time{}
 		return true, nil
 	}
+
 	if r.noPeersSince.IsZero() {
 		r.noPeersSince = time.Now()
 	}
+
 	r.sawOtherNodesRecently = r.sawOtherNodesRecently && time.Since(r.noPeersSince) < nodeRejoinTimeout
 	if r.sawOtherNodesRecently || len(r.copyKeyEntries()) == 0 {
 		return false, nil
 	}
+
 	replicated, err := r.exchange.Replicated(ctx)
 	return !replicated, err
 }
@@ -58,10 +63,12 @@ func (r *Ring) hasEnoughNodes(ctx context.Context, nodeCount int) (bool, error) 
 func (r *Ring) waitForWork(ctx context.Context, unavailable bool) {
 	ctx, cancel := context.WithTimeout(ctx, syncInterval)
 	defer cancel()
+
 	if unavailable {
 		<-ctx.Done()
 		return
 	}
+
 	watcherDone := make(chan struct{})
 	go func() {
 		defer close(watcherDone)
@@ -71,6 +78,7 @@ func (r *Ring) waitForWork(ctx context.Context, unavailable bool) {
 		case <-ctx.Done():
 		}
 	}()
+
 	r.exchange.Wait(ctx)
 	cancel()
 	<-watcherDone // a consumed wake-up is handled by the next round
@@ -81,36 +89,44 @@ func (r *Ring) waitForWork(ctx context.Context, unavailable bool) {
 func (r *Ring) syncOnce(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, exchangeTimeout)
 	defer cancel()
+
 	nodes, copies, err := r.exchange.Announce(ctx, Node{r.id, r.privateKey.PublicKey().Bytes()})
 	if err != nil {
 		return err
 	}
+
 	toStore, toDelete, err := r.receiveKeys(copies)
 	if err != nil {
 		return err
 	}
+
 	// Destroy unused keys after calling Announce. Otherwise this node could store the deleted key copies of an ended
 	// vote again.
 	if err := r.destroyUnusedKeys(ctx); err != nil {
 		return err
 	}
+
 	enough, err := r.hasEnoughNodes(ctx, len(nodes))
 	if err != nil {
 		return err
 	}
+
 	more, err := r.distributeKeys(nodes, copies, enough)
 	if err != nil {
 		return err
 	}
+
 	if len(toDelete) > 0 {
 		if err := r.exchange.Delete(ctx, toDelete); err != nil {
 			return err
 		}
 	}
+
 	toStore = append(toStore, more...)
 	if len(toStore) > 0 {
 		return r.exchange.Put(ctx, toStore)
 	}
+
 	return nil
 }
 
@@ -122,6 +138,7 @@ func (r *Ring) receiveKeys(copies []EncryptedKeyCopy) (toStore, toDelete []Encry
 		if c.NodeID != r.id {
 			continue
 		}
+
 		_, lookupErr := r.Key(c.KeyName)
 		if len(c.Ciphertext) == 0 {
 			if lookupErr != nil { // destroyed since
@@ -129,12 +146,14 @@ func (r *Ring) receiveKeys(copies []EncryptedKeyCopy) (toStore, toDelete []Encry
 			}
 			continue
 		}
+
 		content, err := hpke.Open(r.privateKey, hpke.HKDFSHA256(), hpke.AES256GCM(), []byte(c.KeyName), c.Ciphertext)
 		var k Key
 		if err != nil || copy(k[:], content) != len(k) || roomOfKeyName(c.KeyName) == "" {
 			toDelete = append(toDelete, c) // encrypted to an old key pair; it will be sent again
 			continue
 		}
+
 		received = true
 		if lookupErr != nil {
 			if err := r.dir.save(c.KeyName, k); err != nil {
@@ -144,11 +163,14 @@ func (r *Ring) receiveKeys(copies []EncryptedKeyCopy) (toStore, toDelete []Encry
 			}
 			r.add(c.KeyName, k, false)
 		}
+
 		toStore = append(toStore, EncryptedKeyCopy{KeyName: c.KeyName, NodeID: r.id})
 	}
+
 	if received {
 		err = r.rotateKeyPair()
 	}
+
 	return toStore, toDelete, err
 }
 
@@ -159,15 +181,18 @@ func (r *Ring) destroyUnusedKeys(ctx context.Context) error {
 	for name := range entries {
 		rooms[roomOfKeyName(name)] = append(rooms[roomOfKeyName(name)], name)
 	}
+
 	for room, held := range rooms {
 		found, err := r.exchange.KeysInUse(ctx, room, held)
 		if err != nil {
 			return fmt.Errorf("list the open secret votes of %s: %w", room, err)
 		}
+
 		inUse := map[string]bool{}
 		for _, name := range found {
 			inUse[name] = true
 		}
+
 		for _, name := range held {
 			entry := entries[name]
 			switch {
@@ -180,6 +205,7 @@ func (r *Ring) destroyUnusedKeys(ctx context.Context) error {
 			}
 		}
 	}
+
 	return nil
 }
 
@@ -191,6 +217,7 @@ func (r *Ring) distributeKeys(nodes []Node, copies []EncryptedKeyCopy, hasEnough
 	for _, c := range copies {
 		existing[copyID{c.KeyName, c.NodeID}] = c
 	}
+
 	for name, entry := range r.copyKeyEntries() {
 		allHaveIt := true
 		for _, node := range nodes {
@@ -208,17 +235,21 @@ func (r *Ring) distributeKeys(nodes []Node, copies []EncryptedKeyCopy, hasEnough
 				// the vote may have ended, and the other nodes may have destroyed the key
 				continue
 			}
+
 			allHaveIt = false
 			ciphertext, err := encryptKeyForNode(node, name, entry.key)
 			if err != nil {
 				return nil, err
 			}
+
 			toStore = append(toStore, EncryptedKeyCopy{name, node.ID, ciphertext})
 		}
+
 		if allHaveIt && hasEnoughNodes {
 			entry.once.Do(func() { close(entry.replicationDone) })
 		}
 	}
+
 	return toStore, nil
 }
 

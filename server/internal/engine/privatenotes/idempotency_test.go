@@ -16,6 +16,7 @@ func TestRepeatedClearOfEmptyPageKeepsLaterStroke(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			store := sqlitetest.New(t).Notes()
 			s := newService(store)
+
 			clearing := privatenotes.Command{
 				NotebookID: privatenotes.NotebookID{Person: "an", Meeting: "m1"},
 				Client:     "c",
@@ -31,12 +32,14 @@ func TestRepeatedClearOfEmptyPageKeepsLaterStroke(t *testing.T) {
 			if restart {
 				s = newService(store) // the first service was killed
 			}
+
 			if _, err := s.Submit(t.Context(), clearing); err != nil {
 				t.Fatal(err)
 			}
 			if err := addStroke(t, s, "an", "s1"); err != nil {
 				t.Fatal(err)
 			}
+
 			state, err := s.Notes(t.Context(), "an", "m1")
 			if err != nil {
 				t.Fatal(err)
@@ -80,6 +83,7 @@ func TestNotesKeepTheirOrder(t *testing.T) { // [C6]
 	if err := savePage("k2", "k1", 9); !errors.Is(err, privatenotes.ErrOutOfOrder) {
 		t.Fatalf("Submit error = %v, want ErrOutOfOrder", err)
 	}
+
 	if err := errors.Join(savePage("k1", "", 5), savePage("k2", "k1", 9)); err != nil || lastPage(t, s, "d") != 9 {
 		t.Errorf("%v, last read at %d", err, lastPage(t, s, "d"))
 	}

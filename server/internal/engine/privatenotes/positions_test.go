@@ -52,11 +52,13 @@ func TestReadingPositionsAreCompacted(t *testing.T) {
 			}
 		}
 	}
+
 	s.Close()
 	saved, err := store.Load(t.Context(), privatenotes.NotebookID{Person: "an", Meeting: "m1"}, notes.ReducerVersion+1)
 	if err != nil || len(saved.Entries) > 26+3 {
 		t.Fatalf("%d entries are left, %v", len(saved.Entries), err)
 	}
+
 	for name, s := range map[string]*privatenotes.Service{
 		"started again":        newService(store),
 		"without its snapshot": newService(noSnapshotStore{store}),
@@ -66,6 +68,7 @@ func TestReadingPositionsAreCompacted(t *testing.T) {
 				t.Errorf("%s: last at %d, want %d", name, got, n%500+1)
 			}
 		}
+
 		last := turns + uint64(26)
 		for _, back := range []uint64{100, 10} { // the last strokes are hundreds of entries back, the last positions three
 			m := subscribe(t, s, &fakeSubscriber{person: "an"}, protocol.Position{Epoch: "e1", Seq: last - back})
@@ -74,6 +77,7 @@ func TestReadingPositionsAreCompacted(t *testing.T) {
 			}
 		}
 	}
+
 	s = newService(store)
 	r := &fakeSubscriber{person: "an"}
 	subscribe(t, s, r, protocol.Position{})

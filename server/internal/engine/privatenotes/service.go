@@ -109,6 +109,7 @@ func (s *Service) withNotebook(ctx context.Context, id NotebookID, f func(*noteb
 		s.notebooks[id] = b
 		delete(s.evictedTypedNotes, id)
 	}
+
 	b.refCount++
 	s.mu.Unlock()
 	defer func() {
@@ -116,13 +117,16 @@ func (s *Service) withNotebook(ctx context.Context, id NotebookID, f func(*noteb
 		b.refCount--
 		s.mu.Unlock()
 	}()
+
 	b.mu.Lock()
 	defer b.mu.Unlock()
+
 	if !b.loaded {
 		if err := s.load(ctx, b); err != nil {
 			return err
 		}
 	}
+
 	return f(b)
 }
 
@@ -132,6 +136,7 @@ func (s *Service) evictUnusedNotebooks() {
 	if len(s.notebooks) < maxCachedNotebooks {
 		return
 	}
+
 	remaining := evictionSampleSize
 	for id, b := range s.notebooks {
 		remaining--
@@ -141,12 +146,14 @@ func (s *Service) evictUnusedNotebooks() {
 		if b.refCount > 0 || !b.mu.TryLock() {
 			continue
 		}
+
 		if len(b.subscribers) == 0 {
 			s.saveSnapshot(b)
 			s.keepTypedNotes(b)
 			delete(s.notebooks, id)
 		}
 		b.mu.Unlock()
+
 		if len(s.notebooks) < maxCachedNotebooks {
 			return
 		}
@@ -158,6 +165,7 @@ func (s *Service) load(ctx context.Context, book *notebook) error {
 	if err != nil {
 		return fmt.Errorf("load notes: %w", err)
 	}
+
 	state := notes.State{}
 	seq := uint64(0)
 	if saved.Snapshot != nil {
@@ -166,9 +174,11 @@ func (s *Service) load(ctx context.Context, book *notebook) error {
 		}
 		seq = saved.Snapshot.Seq
 	}
+
 	book.recentEvents = nil
 	book.lastReadingPositionSeq = map[meeting.LayerID]uint64{}
 	book.obsoleteSeqs = nil
+
 	for _, e := range saved.Entries {
 		event, err := notes.Decode(e.Body, e.At)
 		if err != nil {
@@ -180,15 +190,18 @@ func (s *Service) load(ctx context.Context, book *notebook) error {
 		if e.Seq != seq+1 {
 			book.recentEvents = nil // compacted gap: clients cannot resume across it
 		}
+
 		seq = e.Seq
 		state = notes.Apply(state, event)
 		book.addRecentEvent(e)
 		book.trackReadingPosition(event, e.Seq)
 	}
+
 	book.state = state
 	book.seq = seq
 	book.eventsSinceSnapshot = len(saved.Entries)
 	book.loaded = true
+
 	return nil
 }
 
@@ -226,22 +239,27 @@ func (s *Service) Subscribe(ctx context.Context, sub Subscriber, position protoc
 		refuse(protocol.CodeNotFound)
 		return nil
 	}
+
 	_, isParticipant, err := s.config.Meetings.PageBounds(ctx, sub.Person(), name.Meeting, "", "")
 	if err != nil {
 		return err
 	}
+
 	err = s.withNotebook(ctx, NotebookID{sub.Person(), name.Meeting}, func(b *notebook) error {
 		if position.Seq > b.seq {
 			s.config.Epoch.HandleClientAheadOfLog(b.id.Person, position, b.seq)
 		}
+
 		if !isParticipant && b.seq == 0 {
 			refuse(protocol.CodeNotFound) // people removed from a meeting keep their notes
 			return nil
 		}
+
 		m, err := s.catchUpMessage(b, position)
 		if err != nil {
 			return err
 		}
+
 		b.subscribers[sub] = struct{}{}
 		sub.Send(m)
 		return nil
@@ -251,6 +269,7 @@ func (s *Service) Subscribe(ctx context.Context, sub Subscriber, position protoc
 		refuse(protocol.CodeUnavailable)
 		return nil
 	}
+
 	return err
 }
 
@@ -261,6 +280,7 @@ func (s *Service) catchUpMessage(book *notebook, position protocol.Position) (pr
 		Epoch:  s.config.Epoch.Name(),
 		Seq:    book.seq,
 	}
+
 	n := book.seq - position.Seq
 	if position.Epoch == m.Epoch &&
 		position.Seq > 0 &&
@@ -271,6 +291,7 @@ func (s *Service) catchUpMessage(book *notebook, position protocol.Position) (pr
 			return m, nil
 		}
 	}
+
 	var err error
 	m.Snapshot, err = book.state.Snapshot()
 	m.PreviousEpochEnd = s.config.Epoch.LastPositionSharedWithPreviousEpoch(book.id.Person, position)
@@ -299,6 +320,7 @@ func (s *Service) UnsubscribeAll(sub Subscriber) {
 		}
 	}
 	s.mu.Unlock()
+
 	for _, b := range own {
 		b.mu.Lock()
 		delete(b.subscribers, sub)
@@ -328,11 +350,13 @@ func (s *Service) Submit(ctx context.Context, c Command) ([]protocol.Position, e
 	if err != nil {
 		return nil, err
 	}
+
 	var out []protocol.Position
 	err = s.withNotebook(ctx, c.NotebookID, func(b *notebook) error {
 		if !isParticipant && b.seq == 0 {
 			return &meeting.Refusal{Code: meeting.NotFound, What: "meeting"}
 		}
+
 		result, err := s.executeOnce(ctx, b, c, bounds)
 		if err != nil {
 			return err
@@ -343,8 +367,10 @@ func (s *Service) Submit(ctx context.Context, c Command) ([]protocol.Position, e
 		if result.Seq > 0 {
 			out = []protocol.Position{{Stream: protocol.PrivateStream(b.id.Meeting), Epoch: s.config.Epoch.Name(), Seq: result.Seq}}
 		}
+
 		return nil
 	})
+
 	return out, err
 }
 
@@ -355,9 +381,11 @@ func (s *Service) findResult(ctx context.Context, book *notebook, client, comman
 			return result, true, nil
 		}
 	}
+
 	if result, done, err = s.config.Store.Find(ctx, book.id, client, command); err != nil {
 		return result, false, fmt.Errorf("look up command result: %w", err)
 	}
+
 	return result, done, nil
 }
 
@@ -367,25 +395,30 @@ func (s *Service) executeOnce(ctx context.Context, book *notebook, c Command, bo
 	if err != nil || done {
 		return result, err
 	}
+
 	if c.AfterCommandID != "" {
 		if _, done, err := s.findResult(ctx, book, c.Client, c.AfterCommandID); err != nil || !done {
 			return result, errors.Join(ErrOutOfOrder, err)
 		}
 	}
+
 	result = CommandResult{Client: c.Client, Command: c.Command}
 	result.Seq, err = s.execute(ctx, book, c, bounds)
+
 	var refusal *meeting.Refusal
 	if errors.As(err, &refusal) {
 		result.Code = string(refusal.Code)
 		result.What = refusal.What
 		err = nil
 	}
+
 	if err == nil && result.Seq == 0 {
 		book.unsavedCommandResults = append(book.unsavedCommandResults, result)
 		if len(book.unsavedCommandResults) > maxUnsavedResults {
 			s.saveUnsavedCommandResults(book)
 		}
 	}
+
 	return result, err
 }
 
@@ -394,11 +427,14 @@ func (s *Service) saveUnsavedCommandResults(book *notebook) {
 	if len(book.unsavedCommandResults) == 0 {
 		return
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), writeTimeout)
 	defer cancel()
+
 	if err := s.config.Store.SaveResults(ctx, book.id, book.unsavedCommandResults...); err != nil {
 		s.config.Log.Warn("cannot save command results", "err", err) // those commands changed nothing
 	}
+
 	book.unsavedCommandResults = nil
 }
 
@@ -409,24 +445,29 @@ func (s *Service) execute(ctx context.Context, book *notebook, c Command, bounds
 	if err != nil || event == nil {
 		return 0, err
 	}
+
 	body, err := notes.Encode(*event)
 	if err != nil {
 		return 0, err
 	}
+
 	e := StoredEvent{Seq: book.seq + 1, Client: c.Client, Command: c.Command, At: at, Body: body}
 	writeCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), writeTimeout)
 	defer cancel()
+
 	if err := s.config.Store.Append(writeCtx, book.id, e, book.unsavedCommandResults...); err != nil {
 		// ErrConflict means that another server wrote to this notebook. The cached state is then outdated and must be
 		// reloaded on next use.
 		book.loaded = !errors.Is(err, ErrConflict)
 		return 0, fmt.Errorf("save note: %w", err)
 	}
+
 	book.unsavedCommandResults = nil
 	book.state = notes.Apply(book.state, *event)
 	book.seq = e.Seq
 	recent := book.addRecentEvent(e)
 	book.trackReadingPosition(*event, e.Seq)
+
 	for sub := range book.subscribers {
 		sub.Send(protocol.Message{
 			Type:    protocol.TypeEvent,
@@ -438,10 +479,12 @@ func (s *Service) execute(ctx context.Context, book *notebook, c Command, bounds
 			Body:    recent.Body,
 		})
 	}
+
 	book.eventsSinceSnapshot++
 	if book.eventsSinceSnapshot >= eventsPerSnapshot {
 		s.saveSnapshot(book)
 	}
+
 	return e.Seq, nil
 }
 
@@ -450,6 +493,7 @@ func (s *Service) saveSnapshot(book *notebook) {
 	if book.eventsSinceSnapshot == 0 || !book.loaded {
 		return
 	}
+
 	state, err := book.state.Snapshot()
 	if err == nil {
 		ctx, cancel := context.WithTimeout(context.Background(), writeTimeout)
@@ -460,9 +504,11 @@ func (s *Service) saveSnapshot(book *notebook) {
 			book.obsoleteSeqs = nil // on failure they stay in the log, which is harmless
 		}
 	}
+
 	if err != nil {
 		s.config.Log.Warn("cannot save notes snapshot", "err", err) // the log is still complete
 	}
+
 	book.eventsSinceSnapshot = 0
 }
 

@@ -62,6 +62,7 @@ func addStroke(t testing.TB, s *privatenotes.Service, person, id string) error {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	_, err = s.Submit(t.Context(), privatenotes.Command{
 		NotebookID: privatenotes.NotebookID{Person: person, Meeting: "m1"},
 		Client:     "c",
@@ -72,6 +73,7 @@ func addStroke(t testing.TB, s *privatenotes.Service, person, id string) error {
 			Stroke:   ink.Stroke{ID: id, Page: 1, Version: 1, Tool: ink.Pen, Ink: packed},
 		},
 	})
+
 	return err
 }
 
@@ -81,10 +83,12 @@ func subscribe(t testing.TB, s *privatenotes.Service, r *fakeSubscriber, positio
 	if err := s.Subscribe(t.Context(), r, position); err != nil {
 		t.Fatal(err)
 	}
+
 	all := r.takeMessages()
 	if len(all) != 1 {
 		t.Fatalf("%d messages", len(all))
 	}
+
 	return all[0]
 }
 
@@ -101,6 +105,7 @@ func TestFailedWriteIsNotBroadcast(t *testing.T) {
 	if got := r.takeMessages(); len(got) != 0 {
 		t.Errorf("unexpected messages %+v", got)
 	}
+
 	store.FailNext(privatenotes.ErrConflict)
 	if err := addStroke(t, s, "an", "s1"); !errors.Is(err, privatenotes.ErrConflict) {
 		t.Fatal(err)
@@ -122,6 +127,7 @@ func TestSubscriptionResumesFromPosition(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	for name, s := range map[string]*privatenotes.Service{"live": s, "started again": newService(store)} {
 		for _, c := range []struct {
 			at     protocol.Position
@@ -140,6 +146,7 @@ func TestSubscriptionResumesFromPosition(t *testing.T) {
 				t.Errorf("%s, from %+v: %d events to %d, snapshot of %d bytes", name, c.at, len(m.Events), m.Seq, len(m.Snapshot))
 			}
 		}
+
 		got, err := s.Notes(t.Context(), "an", "m1")
 		if err != nil || got.Layer(meeting.LayerID{Item: "i", Document: "d"}).Len() != all {
 			t.Errorf("%s: %v, %v", name, got.LayerIDs(), err)
@@ -155,10 +162,12 @@ func TestMissedNotesFitIntoAMessage(t *testing.T) {
 	for i := range ink.MaxStrokePoints {
 		points = append(points, ink.Point{X: float64(i * 7919 % 397), Y: float64(i * 7907 % 397), Millis: i * 100})
 	}
+
 	long, err := ink.Pack(points, false)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	last := 0
 	submit := func(c meeting.Command) {
 		last++
@@ -172,11 +181,13 @@ func TestMissedNotesFitIntoAMessage(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	for size := 0; size < protocol.MaxResumeSize; size += len(long) {
 		id := fmt.Sprint("s", size)
 		submit(meeting.AddStroke{Item: "i", Document: "d", Stroke: ink.Stroke{ID: id, Page: 1, Version: 1, Tool: ink.Pen, Ink: long}})
 		submit(meeting.EraseStrokes{Item: "i", Document: "d", IDs: []string{id}})
 	}
+
 	for from, wantSnapshot := range map[int]bool{1: true, last - 10: false} {
 		m := subscribe(t, s, &fakeSubscriber{person: "an"}, protocol.Position{Epoch: "e1", Seq: uint64(from)}) //nolint:gosec // small test value
 		if (len(m.Snapshot) > 0) != wantSnapshot || int(m.Seq) != last {                                       //nolint:gosec // small test value
@@ -195,13 +206,16 @@ func TestCommandsAreIdempotent(t *testing.T) {
 		Command:    "erase",
 		Payload:    meeting.EraseStrokes{Item: "i", Document: "d", IDs: []string{"s1"}},
 	}
+
 	if err := addStroke(t, s, "an", "s1"); err != nil {
 		t.Fatal(err)
 	}
+
 	first, err := s.Submit(t.Context(), erase)
 	if err != nil || len(first) != 1 || first[0] != (protocol.Position{Stream: "private_notes/m1", Epoch: "e1", Seq: 2}) {
 		t.Fatalf("%+v, %v", first, err)
 	}
+
 	for name, s := range map[string]*privatenotes.Service{"live": s, "started again": newService(store)} {
 		if err := addStroke(t, s, "an", "s1"); err != nil {
 			t.Errorf("%s: %v", name, err)
@@ -223,6 +237,7 @@ func TestUnsubscribe(t *testing.T) {
 	for _, r := range []*fakeSubscriber{disconnected, unsubscribed, stays} {
 		subscribe(t, s, r, protocol.Position{})
 	}
+
 	s.UnsubscribeAll(disconnected)
 	s.Unsubscribe(unsubscribed, "m1")
 	s.Unsubscribe(unsubscribed, "never")
@@ -232,6 +247,7 @@ func TestUnsubscribe(t *testing.T) {
 	if len(disconnected.takeMessages())+len(unsubscribed.takeMessages()) != 0 || len(stays.takeMessages()) != 1 {
 		t.Error("event went to the wrong subscribers")
 	}
+
 	for _, stream := range []string{"private_notes/none", "meeting/m1", "nonsense"} {
 		r := &fakeSubscriber{person: "an"}
 		if err := s.Subscribe(t.Context(), r, protocol.Position{Stream: stream}); err != nil {
@@ -262,6 +278,7 @@ func TestNotebooksWithoutSubscribersAreEvicted(t *testing.T) {
 	const people = 1000
 	loads := 0
 	s := newService(loadCountingStore{sqlitetest.New(t).Notes(), &loads})
+
 	subscribeAll := func(name string) (all []*fakeSubscriber) {
 		for i := range people {
 			all = append(all, &fakeSubscriber{person: fmt.Sprint(name, i)})
@@ -269,13 +286,16 @@ func TestNotebooksWithoutSubscribersAreEvicted(t *testing.T) {
 		}
 		return all
 	}
+
 	all := append(subscribeAll("a"), subscribeAll("a")...)
 	if loads != people {
 		t.Fatalf("got %d loads for %d subscribed people, want one each", loads, people)
 	}
+
 	for _, r := range all {
 		s.UnsubscribeAll(r)
 	}
+
 	subscribeAll("b")
 	loads = 0
 	subscribeAll("a")
@@ -298,6 +318,7 @@ func TestConcurrentNotebooks(t *testing.T) {
 			}
 		})
 	}
+
 	wait.Wait()
 	s.Close()
 	for n := range 960 {

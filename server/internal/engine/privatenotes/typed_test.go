@@ -33,6 +33,7 @@ func TestTypedNotesSurviveEviction(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
+
 		loads = 0
 		for i := range people {
 			typed, err := s.TypedNotes(t.Context(), fmt.Sprint("p", i), "m1")
@@ -40,6 +41,7 @@ func TestTypedNotesSurviveEviction(t *testing.T) {
 				t.Fatalf("round %d, person %d: %+v, %v", round, i, typed, err)
 			}
 		}
+
 		if loads > 0 {
 			t.Errorf("round %d loaded %d notebooks again", round, loads)
 		}

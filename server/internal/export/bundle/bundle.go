@@ -138,13 +138,16 @@ func (w *Writer) AddLog(folder string, entries []engine.LogEntry, withheld int) 
 			if err != nil {
 				return err
 			}
+
 			log.Head = chainHash(log.Head, event)
 			if _, err := fmt.Fprintf(out, "{\"hash\":%q,\"event\":%s}\n", log.Head, event); err != nil {
 				return err
 			}
 		}
+
 		return nil
 	})
+
 	w.Manifest.Logs = append(w.Manifest.Logs, log)
 	return err
 }
@@ -157,12 +160,15 @@ func (w *Writer) Close() error {
 	if err := w.AddJSON(manifestName, w.Manifest); err != nil {
 		return err
 	}
+
 	var sums []byte
 	for _, f := range w.zip.Files {
 		sums = fmt.Appendf(sums, "%s  %s\n", f.SHA256, f.Path)
 	}
+
 	if _, err := w.zip.AddBytes(checksumsName, sums); err != nil {
 		return err
 	}
+
 	return w.zip.Close()
 }

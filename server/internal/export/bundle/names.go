@@ -43,6 +43,7 @@ func shortenPath(file string) string {
 			names[level] = shorten(name, maxFolder)
 		}
 	}
+
 	return strings.Join(names, "/")
 }
 
@@ -63,11 +64,13 @@ func shorten(name string, limit int) string {
 	if utf16Length(name) <= limit {
 		return name
 	}
+
 	sum := sha256.Sum256([]byte(name))
 	end := fmt.Sprintf("~%x", sum[:4])
 	if at := strings.LastIndexByte(name, '_'); at >= 0 && len(name)-at <= maxLastPart {
 		end += name[at:]
 	}
+
 	left := limit - utf16Length(end)
 	for at, r := range name {
 		left -= utf16.RuneLen(r)
@@ -76,6 +79,7 @@ func shorten(name string, limit int) string {
 			break
 		}
 	}
+
 	return strings.TrimRight(name, "-_") + end
 }
 

@@ -23,12 +23,14 @@ func (log RoomLog) Replay(id string, at time.Time) (s meeting.State, all []engin
 	if all, err = log(protocol.MeetingStream(id)); err != nil || len(all) == 0 {
 		return s, nil, errors.Join(err, fmt.Errorf("the room's log has no meeting %q", id))
 	}
+
 	replay := &engine.MeetingReplayer{ID: id}
 	for _, e := range entriesUntil(all, at) {
 		if err := replay.Apply(e); err != nil {
 			return s, nil, err
 		}
 	}
+
 	return replay.State, all, nil
 }
 
@@ -70,6 +72,7 @@ func IssuedFiles(entries []engine.LogEntry) (files []IssuedFile) {
 			}
 		}
 	}
+
 	return files
 }
 
@@ -85,6 +88,7 @@ func (v *verifier) checkIssuedFiles(folder string, s meeting.State, entries []en
 		if present[f.Hashes[0]] && !present[f.Hashes[len(f.Hashes)-1]] {
 			v.AddUnchecked("%q: %s: the file with its latest timestamp and validation data is missing", folder, f)
 		}
+
 		switch {
 		case present[f.Hashes[0]] && (!version.WasIssued() || present[version.SearchableFile().Hash]):
 		case takesPart && isKnown && version.WasIssued() && !s.OfficialViewer(who, f.Ref).MayRead(version):
@@ -93,6 +97,7 @@ func (v *verifier) checkIssuedFiles(folder string, s meeting.State, entries []en
 			missing = append(missing, f.String())
 		}
 	}
+
 	if len(missing) > omitted {
 		v.AddProblem("%q lacks the issued documents %s", folder, strings.Join(missing, "; "))
 	} else if len(missing) > 0 {
@@ -108,18 +113,22 @@ func (v *verifier) compareWithRoom(folder, id string, entries []engine.LogEntry,
 		v.AddProblem("%q: %v", folder, err)
 		return
 	}
+
 	key := func(e engine.LogEntry) string { return fmt.Sprintln(e.Stream, e.Seq, e.At.UnixMilli(), e.By, e.For) }
 	bodies := map[string][]byte{}
 	for _, e := range all {
 		bodies[key(e)], _ = json.Marshal(json.RawMessage(e.Body)) // as AddLog writes it
 	}
+
 	if at := slices.IndexFunc(entries, func(e engine.LogEntry) bool {
 		return !bytes.Equal(bodies[key(e)], e.Body)
 	}); at >= 0 {
 		v.AddProblem("%q: line %d is not in the room's log", folder+"/"+eventsName, at+1)
 	}
+
 	who := meeting.PersonID(v.manifest.ExportedBy)
 	_, takesPart := s.People[who]
+
 	isExpected := func(item meeting.ItemID) bool {
 		_, isExported := exported[item]
 		return item == "" || isExported || !s.Items[item].Restricted && (!takesPart || s.MaySeeItem(who, item))
@@ -128,12 +137,14 @@ func (v *verifier) compareWithRoom(folder, id string, entries []engine.LogEntry,
 	for _, item := range slices.DeleteFunc(slices.Clone(s.Agenda), func(item meeting.ItemID) bool { return !isExpected(item) }) {
 		contents[item] = s.Contents[item]
 	}
+
 	v.checkNoDocumentIsMissing(folder, contents)
 	before := entriesUntil(all, v.manifest.ExportedAt)
 	v.checkIssuedFiles(folder, s, slices.DeleteFunc(slices.Clone(before), func(e engine.LogEntry) bool {
 		stream, _ := protocol.ParseStoredStream(e.Stream)
 		return !isExpected(stream.Item)
 	}))
+
 	present, _ := v.filesAndOmissions(folder + "/" + OfficialFolder)
 	for _, f := range IssuedFiles(all[len(before):]) {
 		if !present[f.Hashes[0]] {

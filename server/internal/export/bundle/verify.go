@@ -32,25 +32,31 @@ func Verify(a *hashzip.Archive, room RoomLog) bool {
 	if _, ok := a.Entries[manifestName]; !ok {
 		return false
 	}
+
 	a.Format = "data export (" + Format + ")"
 	v := &verifier{Archive: a, room: room, paths: slices.Sorted(maps.Keys(a.Entries))}
+
 	list, _ := a.Read(checksumsName)
 	sums := map[string]string{}
 	for line := range strings.Lines(string(list)) {
 		sum, name, _ := strings.Cut(strings.TrimSuffix(line, "\n"), "  ")
 		sums[name] = sum
 	}
+
 	a.Compare(checksumsName, sums)
 	if !v.readJSON(manifestName, &v.manifest) {
 		return true
 	}
+
 	if v.manifest.Format != Format {
 		a.AddProblem("the format is %q; use a newer phonghop-server", v.manifest.Format)
 		return true
 	}
+
 	for _, name := range v.manifest.Omitted {
 		a.AddUnchecked("%q: the server could not read it", name)
 	}
+
 	v.checkLogs()
 	return true
 }
@@ -74,6 +80,7 @@ func (v *verifier) checkLogs() {
 			partial++
 		}
 	}
+
 	if partial > 0 {
 		v.Unchecked = append(v.Unchecked, fmt.Sprintf(
 			"%s against the events, in %d of %d logs: events were withheld, or another program version wrote it",
@@ -82,6 +89,7 @@ func (v *verifier) checkLogs() {
 			len(listed),
 		))
 	}
+
 	for _, name := range v.paths {
 		if base := path.Base(name); (base == StateName || base == eventsName) && strings.Count(name, "/") <= 2 && !listed[path.Dir(name)] {
 			v.AddProblem("%q belongs to no log in the manifest", name)
@@ -102,10 +110,12 @@ func (v *verifier) readLog(log Log) (entries []engine.LogEntry, ok bool) {
 			v.AddProblem("%q: line %d was modified, or the line before it is missing", name, len(entries)+1)
 			return nil, false
 		}
+
 		if e.Seq <= lastSeq[e.Stream] || log.Withheld == 0 && e.Seq != lastSeq[e.Stream]+1 {
 			v.AddProblem("%q: line %d does not continue its stream", name, len(entries)+1)
 			return nil, false
 		}
+
 		head = line.Hash
 		lastSeq[e.Stream] = e.Seq
 		entries = append(entries, engine.LogEntry{
@@ -117,10 +127,12 @@ func (v *verifier) readLog(log Log) (entries []engine.LogEntry, ok bool) {
 			Body:   e.Body,
 		})
 	}
+
 	if ok && (head != log.Head || len(entries) != log.Events) {
 		v.AddProblem("%q does not end where the manifest says", name)
 		return nil, false
 	}
+
 	v.Logs, v.Events = v.Logs+1, v.Events+len(entries)
 	return entries, ok
 }
@@ -132,21 +144,26 @@ func (v *verifier) checkMeeting(log Log, entries []engine.LogEntry) (stateChecke
 			v.AddProblem("%q: the events cannot be replayed", log.Folder)
 		}
 	}()
+
 	var state State
 	if !v.readJSON(log.Folder+"/"+StateName, &state) {
 		return true
 	}
+
 	contents := v.readContents(log.Folder, state)
 	v.checkDocuments(log, state, entries)
 	v.checkNoDocumentIsMissing(log.Folder, contents)
 	v.checkIssuedFiles(log.Folder, restore(state), entries)
+
 	if v.room != nil {
 		v.compareWithRoom(log.Folder, state.ID, entries, contents)
 	}
+
 	v.checkBallots(log.Folder, state.ID, secretVotes(log, contents, entries))
 	if log.Withheld > 0 || state.Reducer != meeting.ReducerVersion {
 		return false
 	}
+
 	replay := &engine.MeetingReplayer{ID: state.ID}
 	for _, e := range entries {
 		if err := replay.Apply(e); err != nil {
@@ -156,11 +173,13 @@ func (v *verifier) checkMeeting(log Log, entries []engine.LogEntry) (stateChecke
 			state.Streams[e.Stream] = json.RawMessage("null")
 		}
 	}
+
 	for _, stream := range slices.Sorted(maps.Keys(state.Streams)) {
 		if replay.Check(engine.Snapshot{Stream: stream, State: state.Streams[stream]}) != nil {
 			v.AddProblem("%q: the state of %q differs from its events", log.Folder, stream)
 		}
 	}
+
 	return true
 }
 
@@ -179,6 +198,7 @@ func (v *verifier) readContents(folder string, state State) map[meeting.ItemID]m
 		}
 		out[item] = s.Contents[item]
 	}
+
 	return out
 }
 
@@ -197,11 +217,13 @@ func (v *verifier) filesAndOmissions(folder string) (present map[string]bool, om
 	for _, name := range v.filesIn(folder) {
 		present[v.Entries[name].SHA256] = true
 	}
+
 	for _, name := range v.manifest.Omitted {
 		if strings.HasPrefix(name, folder+"/") {
 			omitted++
 		}
 	}
+
 	return present, omitted
 }
 
@@ -222,14 +244,17 @@ func (v *verifier) checkDocuments(log Log, state State, entries []engine.LogEntr
 			known[string(quoted[1:len(quoted)-1])] = true
 		}
 	}
+
 	for _, e := range entries {
 		collect(e.Body)
 	}
+
 	for _, snapshot := range state.Streams {
 		if log.Withheld > 0 {
 			collect(snapshot)
 		}
 	}
+
 	for _, name := range v.filesIn(log.Folder) {
 		if path.Ext(name) == ".pdf" && !strings.HasPrefix(name, log.Folder+"/"+OriginalsFolder+"/") && !known[v.Entries[name].SHA256] {
 			v.AddProblem("%q is not a file of this meeting", name)
@@ -251,6 +276,7 @@ func (v *verifier) checkNoDocumentIsMissing(folder string, contents map[meeting.
 			}
 		}
 	}
+
 	if len(missing) > omitted {
 		v.AddProblem("%q lacks the documents %q", folder, missing)
 	}
@@ -278,6 +304,7 @@ func secretVotes(log Log, contents map[meeting.ItemID]meeting.Content, entries [
 			}
 		}
 	}
+
 	for _, e := range entries {
 		stream, _ := protocol.ParseStream(e.Stream)
 		item := stream.Item
@@ -296,6 +323,7 @@ func secretVotes(log Log, contents map[meeting.ItemID]meeting.Content, entries [
 			}}
 		}
 	}
+
 	maps.DeleteFunc(out, func(_ string, vote secretVote) bool { return vote.Digest == "" })
 	return out
 }
@@ -307,6 +335,7 @@ func (v *verifier) checkBallots(folder, meetingID string, votes map[string]secre
 		if slices.Contains(v.manifest.Omitted, name) && v.Entries[name].Path == "" || !v.readJSON(name, &list) {
 			continue
 		}
+
 		v.BallotLists++
 		vote := votes[name]
 		if list.Vote != engine.VoteNameInBallotBox(meetingID, vote.item, vote.ID) ||
@@ -314,11 +343,13 @@ func (v *verifier) checkBallots(folder, meetingID string, votes map[string]secre
 			base64.StdEncoding.EncodeToString(list.Key) != vote.Key {
 			v.AddProblem("%q: these are not the ballots that the events name", name)
 		}
+
 		list.Result = vote.Result
 		if _, err := ballot.Recount(list); err != nil {
 			v.AddProblem("%q: %q", name, err)
 		}
 	}
+
 	for _, name := range v.filesIn(folder + "/" + BallotsFolder) {
 		if _, announced := votes[name]; !announced {
 			v.AddProblem("%q: no event announces this vote", name)

@@ -49,11 +49,13 @@ func (w *Writer) Add(path string, write func(io.Writer) error) (File, error) {
 	if err != nil {
 		return File{}, err
 	}
+
 	sum := sha256.New()
 	size := byteCounter(0)
 	if err := write(io.MultiWriter(entry, sum, &size)); err != nil {
 		return File{}, err
 	}
+
 	file := File{path, hex.EncodeToString(sum.Sum(nil)), int64(size)}
 	w.Files = append(w.Files, file)
 	return file, nil
@@ -124,6 +126,7 @@ func Open(r io.ReaderAt, size int64) (*Archive, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	a := &Archive{Entries: map[string]File{}, zip: z}
 	budget := size * maxExpansion
 	for _, f := range z.File {
@@ -131,9 +134,11 @@ func Open(r io.ReaderAt, size int64) (*Archive, error) {
 			a.AddProblem("%q: the name is repeated or unsafe", f.Name)
 			continue
 		}
+
 		if strings.HasSuffix(f.Name, "/") { // programs that pack the files again add folders
 			continue
 		}
+
 		file, err := hashEntry(f, budget)
 		budget -= file.Bytes
 		if budget <= 0 {
@@ -142,8 +147,10 @@ func Open(r io.ReaderAt, size int64) (*Archive, error) {
 		if err != nil {
 			a.AddProblem("%q cannot be read: %v", f.Name, err)
 		}
+
 		a.Entries[f.Name] = file
 	}
+
 	return a, nil
 }
 
@@ -164,10 +171,12 @@ func (a *Archive) Read(path string) ([]byte, bool) {
 		a.AddProblem("%q is missing or too large", path)
 		return nil, false
 	}
+
 	data, err := fs.ReadFile(a.zip, path)
 	if err != nil {
 		a.AddProblem("%q cannot be read", path)
 	}
+
 	return data, err == nil
 }
 
@@ -182,6 +191,7 @@ func (a *Archive) Compare(list string, sums map[string]string) {
 			a.AddProblem("%q does not have its listed SHA-256", path)
 		}
 	}
+
 	for _, path := range slices.Sorted(maps.Keys(a.Entries)) {
 		if _, listed := sums[path]; !listed && path != list {
 			a.AddProblem("%q is not listed", path)

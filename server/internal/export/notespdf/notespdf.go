@@ -72,29 +72,35 @@ func (s Summary) Write(ctx context.Context, to io.Writer, files Files) error {
 		BodySize: bodySize,
 		Sans:     true,
 	}
+
 	w := writer{Doc: typeset.New(options), files: files}
 	w.text("GHI CHÚ CÁ NHÂN\n"+s.Title, typeset.ParagraphStyle{Style: "B", Size: 14, Align: "C"})
 	w.text(fmt.Sprintf("Người ghi: %s. Lưu lúc %s.", s.Author, datefmt.TimeAndDate(s.At.In(workday.VietnamTimeZone))),
 		typeset.ParagraphStyle{Size: smallSize, Align: "C"})
+
 	for _, item := range s.Items {
 		if item.IsEmpty() {
 			continue
 		}
+
 		w.AddVerticalSpace(4)
 		w.heading(strings.TrimPrefix(item.Number+". "+cmp.Or(item.Title, "Văn bản của phiên họp"), ". "), 13)
 		if item.SpeakingNote != "" {
 			w.heading("Ý kiến dự định phát biểu", smallSize)
 			w.noteText(item.SpeakingNote, 0, nil)
 		}
+
 		for _, d := range item.Documents {
 			if err := w.document(ctx, item.ID, d); err != nil {
 				return err
 			}
 		}
 	}
+
 	if err := ctx.Err(); err != nil { // the last picture may be incomplete
 		return err
 	}
+
 	return w.Write(to)
 }
 
@@ -125,6 +131,7 @@ func (w *writer) document(ctx context.Context, item meeting.ItemID, d notesummar
 		w.remark(fmt.Sprintf("Có %d trang ghi chú trên một bản đã được thay. Đề nghị xem trong ứng dụng.", len(d.Pages)), 0)
 		return nil
 	}
+
 	w.heading(d.Title, smallSize)
 	var forbidden, overLimit int
 	for _, p := range d.Pages {
@@ -136,14 +143,17 @@ func (w *writer) document(ctx context.Context, item meeting.ItemID, d notesummar
 			return err
 		}
 	}
+
 	if forbidden > 0 {
 		w.remark(fmt.Sprintf("Tài liệu không được phép lưu. Đề nghị xem %d trang có ghi chú trong ứng dụng.", forbidden), 0)
 	} else if d.IsConfidential {
 		w.remark("Tài liệu bảo mật: không trích nội dung.", 0)
 	}
+
 	if overLimit > 0 {
 		w.remark(fmt.Sprintf("Bản tổng hợp quá dài. Đề nghị xem %d trang có ghi chú còn lại trong ứng dụng.", overLimit), 0)
 	}
+
 	return nil
 }
 
@@ -151,11 +161,13 @@ func (w *writer) page(ctx context.Context, p notesummary.Page, access Access) (e
 	w.pages++
 	var content notesummary.Content
 	var background image.Image
+
 	if access == NotesAndPages {
 		if content, err = w.files.Content(ctx, p); err != nil {
 			return err
 		}
 	}
+
 	for _, e := range notesummary.Entries(p, content) {
 		if e.HasPicture() && access == NotesAndPages && background == nil {
 			background, err = w.files.Image(ctx, p)
@@ -163,13 +175,16 @@ func (w *writer) page(ctx context.Context, p notesummary.Page, access Access) (e
 		if err = cmp.Or(err, ctx.Err()); err != nil {
 			return err
 		}
+
 		if !e.HasPicture() {
 			w.startEntry(p, 2*typeset.LineHeight(bodySize))
 		} else if err := w.picture(p, e, e.Draw(ctx, p, content, background)); err != nil {
 			return err
 		}
+
 		w.entryText(p, e)
 	}
+
 	return nil
 }
 
@@ -188,6 +203,7 @@ func (w *writer) picture(p notesummary.Page, e notesummary.Entry, img image.Imag
 	if err := png.Encode(&encoded, img); err != nil {
 		return err
 	}
+
 	w.graphicsBytes += encoded.Len()
 	width, height := e.Size()
 	name := strconv.Itoa(w.graphicsBytes)
@@ -196,6 +212,7 @@ func (w *writer) picture(p notesummary.Page, e notesummary.Entry, img image.Imag
 	w.RegisterImage(name, encoded.Bytes())
 	w.DrawImage(name, w.LeftMargin()+labelWidth, w.Y(), width*scale, height*scale)
 	w.AddVerticalSpace(max(height*scale, typeset.LineHeight(bodySize)) + 2)
+
 	return nil
 }
 
@@ -209,9 +226,11 @@ func (w *writer) entryText(p notesummary.Page, e notesummary.Entry) {
 	case e.Kind == notesummary.Highlight && !e.HasPicture():
 		w.text("(Đoạn đã tô sáng)", plain)
 	}
+
 	if e.IsMachineRead {
 		w.remark("Chữ do máy nhận dạng, có thể sai; hãy đối chiếu trang gốc.", labelWidth)
 	}
+
 	w.noteText(e.Note, labelWidth, nil)
 	if e.IsOnBlankPage {
 		w.remark("Trên trang trắng thêm vào.", labelWidth)

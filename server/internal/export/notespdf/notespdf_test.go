@@ -34,6 +34,7 @@ func TestLongSummaryLabelsEntriesAndCountsWhatItOmits(t *testing.T) {
 	mark := ink.Stroke{ID: "a", Tool: ink.TextHighlight}
 	d := notesummary.Document{Title: strings.Repeat("W", 200)}
 	mark.Ink, _ = ink.Box{MaxX: 90, MaxY: 12}.Pack()
+
 	for n := range maxPages + 7 {
 		d.Pages = append(d.Pages, notesummary.Page{
 			PageRef:        meeting.PageRef{Version: 1, Page: n + 1},
@@ -41,13 +42,16 @@ func TestLongSummaryLabelsEntriesAndCountsWhatItOmits(t *testing.T) {
 			IsOnOldVersion: true,
 		})
 	}
+
 	item := notesummary.Item{Title: d.Title, SpeakingNote: strings.Repeat("speech 😀 漢\n\n", 200), Documents: []notesummary.Document{d}}
 	var pdf bytes.Buffer
 	if err := (Summary{Title: d.Title, Items: []notesummary.Item{item}}).Write(t.Context(), &pdf, scannedFiles{}); err != nil {
 		t.Fatal(err)
 	}
+
 	cmd := exec.CommandContext(t.Context(), "pdftotext", "-", "-")
 	cmd.Stdin = &pdf
+
 	text, err := cmd.Output()
 	for phrase, want := range map[string]int{
 		"speech":        200,

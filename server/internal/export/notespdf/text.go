@@ -15,8 +15,10 @@ func (w *writer) noteText(text string, indent float64, highlight *ink.RGB) {
 	if text == "" {
 		return
 	}
+
 	note := ink.Stroke{Tool: ink.Note, Width: 1, Text: text}                              // this width means bodySize
 	note.Ink, _ = ink.Box{MaxX: (w.ContentWidth() - indent) / millimetresPerPoint}.Pack() // the box is within bounds
+
 	x := w.LeftMargin() + indent
 	height := typeset.LineHeight(bodySize)
 	glyphs := notetext.Glyphs(note)
@@ -28,14 +30,17 @@ func (w *writer) noteText(text string, indent float64, highlight *ink.RGB) {
 			w.Canvas().Rect(x, w.Y(), min(w.TextWidth(line, "", bodySize), w.ContentWidth()-indent), height, "F")
 			w.Canvas().SetFillColor(0, 0, 0)
 		}
+
 		if w.graphicsBytes < maxGraphicsBytes && strings.ContainsFunc(line, func(r rune) bool { return unicode.Is(unicode.Khmer, r) }) {
 			top := ink.NotePadding + float64(i)*bodySize*ink.NoteLineHeightFactor
 			w.drawOutlines(glyphs[i], x-ink.NotePadding*millimetresPerPoint, w.Y()-top*millimetresPerPoint)
 		} else {
 			w.DrawTextAt(x, w.Y(), line, "", bodySize)
 		}
+
 		w.AddVerticalSpace(height)
 	}
+
 	w.AddVerticalSpace(2)
 }
 
@@ -61,5 +66,6 @@ func (w *writer) drawOutlines(glyphs []notetext.Glyph, x, y float64) {
 			pdf.ClosePath()
 		}
 	}
+
 	pdf.DrawPath("F")
 }

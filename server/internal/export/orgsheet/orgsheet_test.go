@@ -24,6 +24,7 @@ func testOffice() Office {
 		"guest": {ID: "guest", Kind: roster.KindOutsider, Name: "Trần Văn Khách"},
 		"wall":  {ID: "wall", Kind: roster.KindProjector, Name: "Màn chiếu"},
 	}}
+
 	s.Org = org.Apply(s.Org, org.Change{
 		Units: []org.Unit{{ID: "top", Name: "UBND xã"}, {ID: "economy", Parent: "top", Name: "Phòng Kinh tế", Admins: []org.PersonID{"an"}},
 			{ID: "old", Parent: "top", Name: "Phòng Kinh tế", Dissolved: true}, {ID: "odd", Parent: "top", Name: "Tổ > 5"},
@@ -32,6 +33,7 @@ func testOffice() Office {
 			{Person: "an", Unit: "old", Title: "Phó phòng", Period: org.Period{Until: "2025-06-30"}}, {Person: "binh", Unit: "top"},
 			{Person: "guest", Unit: "top", Title: "Chuyên gia"}},
 	})
+
 	return Office{
 		Roster:   s,
 		Scope:    org.Scope{Everything: true, Today: "2026-12-01"},
@@ -52,10 +54,12 @@ func workbook(t testing.TB, rows ...[]any) []byte {
 			t.Fatal(err)
 		}
 	}
+
 	out, err := f.WriteToBuffer()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return out.Bytes()
 }
 
@@ -76,6 +80,7 @@ func describe(r protocol.ImportRow) string {
 			out += " " + effect.text
 		}
 	}
+
 	return strings.TrimSpace(out)
 }
 
@@ -87,15 +92,18 @@ func checkRows(t *testing.T, o Office, rows ...[]any) protocol.ImportPreview {
 		{},
 		{"Ghi chú", "HỌ VÀ TÊN", "Chức vụ", "Don vi", "Từ ngày", "Đến ngày", "Mã", "Điện thoại", "Thứ tự"},
 	}
+
 	got, err := o.previewFile(workbook(t, append(head, rows...)...))
 	if err != nil || len(got.Rows) != len(rows) {
 		t.Fatalf("%+v, %v", got, err)
 	}
+
 	for i, r := range got.Rows {
 		if describe(r) != rows[i][0] || r.Number != i+len(head)+1 {
 			t.Errorf("row %d, %v: %q", r.Number, rows[i], describe(r))
 		}
 	}
+
 	return got
 }
 
@@ -139,6 +147,7 @@ func TestPreviewReportsEachRow(t *testing.T) { // [U9]
 	if got.Rows[0].Person.ID != got.Rows[1].Position.Person || got.Rows[0].Person.Unit != "Văn thư" {
 		t.Errorf("%+v", got.Rows[:2])
 	}
+
 	change := org.Change{Units: got.Units}
 	for _, r := range got.Rows {
 		if r.Position.Unit != "" {
@@ -146,6 +155,7 @@ func TestPreviewReportsEachRow(t *testing.T) { // [U9]
 			change.RemovedPositions = append(change.RemovedPositions, r.Replaces)
 		}
 	}
+
 	if _, err := org.Decide(testOffice().Roster.Org, testOffice().Scope, change); err != nil || len(got.Units) != 3 {
 		t.Errorf("applying %+v: %v", got.Units, err)
 	}
@@ -156,6 +166,7 @@ func TestUnitAdministratorImportsOnlyOwnUnits(t *testing.T) { // [U3] [U9]
 	o.Scope.Everything = false
 	o.Scope.Person = "an"
 	o.Contacts = nil
+
 	checkRows(t, o,
 		[]any{"+unit +person +position ..", "Vũ Thị Chi", "", "Phòng Kinh tế > Tổ 2"},
 		[]any{"name_reserved", "Lê Văn An (Chủ tịch)", "", "Phòng Kinh tế"},
@@ -164,6 +175,7 @@ func TestUnitAdministratorImportsOnlyOwnUnits(t *testing.T) { // [U3] [U9]
 		[]any{"not_allowed", "", "", "Trạm y tế"},
 		[]any{"not_allowed", "=Bình", "", "Phòng Kinh tế", "", "", "binh"},
 	)
+
 	if rows := o.exportRows(); len(rows) != 2 || rows[0][phoneColumn] != "" {
 		t.Errorf("export: %v", rows)
 	}
@@ -174,15 +186,18 @@ func TestImportingAnExportChangesNothing(t *testing.T) { // [U8]
 	if err := testOffice().Export(&file); err != nil {
 		t.Fatal(err)
 	}
+
 	same, err := testOffice().previewFile(file.Bytes())
 	if err != nil || len(same.Rows) != 6 {
 		t.Fatalf("%+v, %v", same, err)
 	}
+
 	for _, r := range same.Rows {
 		if describe(r) != "" {
 			t.Errorf("%+v", r)
 		}
 	}
+
 	empty, _ := Office{Scope: org.Scope{Everything: true}}.previewFile(file.Bytes())
 	if r := empty.Rows[0]; r.Person.Name != "=Bình" || r.Person.Order != 2 || r.Person.Honorific != roster.Madam || !r.NewPerson {
 		t.Errorf("into an empty office: %+v", r)
@@ -193,6 +208,7 @@ func TestUnusableWorkbooks(t *testing.T) {
 	long := make([][]any, protocol.MaxImportRows+1)
 	long[0] = []any{"Họ và tên"}
 	long[protocol.MaxImportRows] = []any{"An"}
+
 	for want, data := range map[error][]byte{
 		ErrUnreadable:  []byte("a,b"),
 		ErrNoHeader:    workbook(t, []any{"An"}),
@@ -225,6 +241,7 @@ func BenchmarkExportAndPreview(b *testing.B) {
 			Position: "Chuyên viên",
 			Unit:     "Phòng Kinh tế",
 		}
+
 		change.Units = append(change.Units, org.Unit{ID: unit, Name: "Phòng " + strconv.Itoa(i/25)})
 		change.Positions = append(change.Positions, org.Position{
 			Person: id,
@@ -233,9 +250,11 @@ func BenchmarkExportAndPreview(b *testing.B) {
 			Period: org.Period{From: "2025-07-01"},
 		})
 	}
+
 	before, _ := o.Roster.Snapshot()
 	o.Roster.Org = org.Apply(org.State{}, change)
 	after, _ := o.Roster.Snapshot()
+
 	for b.Loop() {
 		var file bytes.Buffer
 		err := o.Export(&file)
@@ -243,6 +262,7 @@ func BenchmarkExportAndPreview(b *testing.B) {
 			b.Fatal(err, errPreview)
 		}
 	}
+
 	b.ReportMetric(float64(len(before)), "roster-bytes")
 	b.ReportMetric(float64(len(after)-len(before)), "org-bytes")
 }
@@ -255,6 +275,7 @@ func TestImportGivesNobodyASecondAccount(t *testing.T) { // [U9]
 		[]any{"", "Lê Văn An", "Trưởng phòng", "Ủy ban nhân dân xã > Phòng Kinh tế", "", "", "mới"},
 		[]any{"+person +position ..", "Lê Văn Ân", "Trưởng phòng", "Phòng Kinh tế"},
 	)
+
 	row := checkRows(t, testOffice(), []any{"+position 2026-12-01..", "Ông Lê Văn An", "Chuyên viên", "Phòng Kinh tế"}).Rows[0]
 	if row.Succeeds.Title != "Trưởng phòng" || row.Honorific != roster.Sir {
 		t.Errorf("a new title: %+v", row)

@@ -40,20 +40,24 @@ type planner struct {
 func (o Office) Preview(sheet Sheet) protocol.ImportPreview {
 	p := newPlanner(o)
 	p.uses1904 = sheet.Uses1904
+
 	p.preview.Rows = make([]protocol.ImportRow, len(sheet.Rows))
 	for i, row := range sheet.Rows {
 		planned, problem := p.planRow(row.Cells)
 		if problem != "" {
 			planned = protocol.ImportRow{Error: string(problem)}
 		}
+
 		planned.Number = row.Number
 		if !planned.NewPerson {
 			planned.Person.Name = shorten(row.Cells[nameColumn])
 			planned.Person.Position = shorten(row.Cells[titleColumn])
 			planned.Person.Unit = shorten(row.Cells[unitColumn])
 		}
+
 		p.preview.Rows[i] = planned
 	}
+
 	p.planSuccessions()
 	return p.preview
 }
@@ -77,6 +81,7 @@ func newPlanner(o Office) *planner {
 		personCount:   len(o.Roster.People),
 		positionCount: len(structure.Positions),
 	}
+
 	for _, id := range append(structure.Descendants(""), "") {
 		if structure.MayManage(o.Scope, id) {
 			p.depthByUnit[id] = len(structure.Path(id))
@@ -85,12 +90,14 @@ func newPlanner(o Office) *planner {
 			p.unitsByName[org.UnitKey(u.Name)] = append(p.unitsByName[org.UnitKey(u.Name)], u)
 		}
 	}
+
 	for id, person := range o.Roster.People {
 		if person.Kind == roster.KindPerson {
 			p.positions[id] = slices.Clone(structure.PositionsOf(id))
 			p.lastOrder = max(p.lastOrder, person.Order)
 		}
 	}
+
 	return p
 }
 
@@ -100,36 +107,44 @@ func (p *planner) planRow(cells [columnCount]string) (row protocol.ImportRow, pr
 	if problem != "" {
 		return row, problem
 	}
+
 	if cells[nameColumn] != "" {
 		row, problem = p.planPerson(cells, unit)
 	} else if unit.ID == "" || cells[titleColumn] != "" {
 		problem = "name"
 	}
+
 	if problem != "" {
 		return row, problem
 	}
+
 	for _, u := range newUnits {
 		p.unitsByName[org.UnitKey(u.Name)] = append(p.unitsByName[org.UnitKey(u.Name)], u)
 		p.depthByUnit[u.ID] = p.depthByUnit[u.Parent] + 1
 	}
+
 	p.preview.Units = append(p.preview.Units, newUnits...)
 	row.NewUnit = len(newUnits) > 0
+
 	who := row.Person
 	if who.ID != "" {
 		p.matcher.Add(who, org.Post{Title: cells[titleColumn], Unit: unit})
 		p.peopleByCode[cells[idColumn]] = who
 		p.hasCode[who.ID] = p.hasCode[who.ID] || cells[idColumn] != ""
 	}
+
 	if row.NewPerson {
 		p.lastOrder = max(p.lastOrder, who.Order)
 		p.personCount++
 	}
+
 	if row.Position.Person != "" {
 		p.positions[who.ID] = append(slices.DeleteFunc(p.positions[who.ID], func(x org.Position) bool {
 			return x == row.Replaces
 		}), row.Position)
 		p.positionCount++
 	}
+
 	return row, ""
 }
 
@@ -142,6 +157,7 @@ func (p *planner) resolveUnit(path string) (unit org.Unit, added []org.Unit, pro
 		if !ok {
 			return unit, nil, "unit"
 		}
+
 		found := p.findUnits(name, unit.ID, level == 0)
 		switch {
 		case len(found) > 1:
@@ -157,9 +173,11 @@ func (p *planner) resolveUnit(path string) (unit org.Unit, added []org.Unit, pro
 			depth = depth + 1
 		}
 	}
+
 	if !inScope {
 		return unit, nil, "not_allowed"
 	}
+
 	return unit, added, ""
 }
 
@@ -168,6 +186,7 @@ func (p *planner) splitPath(path string) (names []string) {
 	if path == "" {
 		return nil
 	}
+
 	parts := strings.SplitN(path, pathSeparator, 2*org.MaxUnitDepth)
 	for len(parts) > 0 {
 		n := len(parts)
@@ -177,6 +196,7 @@ func (p *planner) splitPath(path string) (names []string) {
 		names = append(names, strings.Join(parts[:n], pathSeparator))
 		parts = parts[n:]
 	}
+
 	return names
 }
 
@@ -198,6 +218,7 @@ func (p *planner) findUnits(name string, parent org.UnitID, anywhere bool) []org
 	if slices.ContainsFunc(found, func(u org.Unit) bool { return !u.Dissolved }) {
 		return slices.DeleteFunc(found, func(u org.Unit) bool { return u.Dissolved })
 	}
+
 	return found
 }
 
@@ -206,14 +227,17 @@ func (p *planner) planPerson(cells [columnCount]string, unit org.Unit) (row prot
 	if problem != "" {
 		return row, problem
 	}
+
 	contact, err := roster.Contact{Mail: cells[mailColumn], Phone: cells[phoneColumn]}.Normalize()
 	if err != nil {
 		return row, "contact"
 	}
+
 	row.Person, problem = p.findPerson(written, cells[idColumn], unit)
 	if problem != "" {
 		return row, problem
 	}
+
 	_, onRoster := p.Roster.People[row.Person.ID]
 	old := p.Contacts[row.Person.ID]
 	switch merged := (roster.Contact{Mail: cmp.Or(contact.Mail, old.Mail), Phone: cmp.Or(contact.Phone, old.Phone)}); {
@@ -226,8 +250,10 @@ func (p *planner) planPerson(cells [columnCount]string, unit org.Unit) (row prot
 	case onRoster && p.Scope.Everything && merged != old:
 		row.Contact = merged
 	}
+
 	from, okFrom := parseDate(cells[fromColumn], p.uses1904)
 	until, okUntil := parseDate(cells[untilColumn], p.uses1904)
+
 	position := org.Position{
 		Person: row.Person.ID,
 		Unit:   unit.ID,
@@ -243,6 +269,7 @@ func (p *planner) planPerson(cells [columnCount]string, unit org.Unit) (row prot
 	if unit.ID != "" || position.Title != "" {
 		row.Position, row.Replaces, problem = p.planPosition(position, onRoster)
 	}
+
 	return row, problem
 }
 
@@ -254,6 +281,7 @@ func (p *planner) parsePerson(cells [columnCount]string, unit org.Unit) (person 
 		Unit:  unit.Name,
 		Order: min(p.lastOrder+10, roster.MaxOrder),
 	}
+
 	var ok bool
 	person.Name, person.Honorific = roster.ParseName(cells[nameColumn], cells[honorificColumn])
 	if person.Name, ok = text.CleanLine(person.Name, 1, roster.MaxName); !ok {
@@ -262,12 +290,14 @@ func (p *planner) parsePerson(cells [columnCount]string, unit org.Unit) (person 
 	if person.Position, ok = text.CleanLine(cells[titleColumn], 0, roster.MaxPosition); !ok {
 		return person, "title"
 	}
+
 	if cells[orderColumn] != "" {
 		var err error
 		if person.Order, err = strconv.Atoi(cells[orderColumn]); err != nil || person.Order < 0 || person.Order > roster.MaxOrder {
 			return person, "order"
 		}
 	}
+
 	return person, ""
 }
 
@@ -283,11 +313,13 @@ func (p *planner) findPerson(written roster.Person, id string, unit org.Unit) (r
 		}
 		return known, ""
 	}
+
 	isFree := func(who roster.Person) bool { return who.ID != "" && (id == "" || !p.hasCode[who.ID]) }
 	isNamesake := strings.HasPrefix(text.FoldedForm(id), "moi") || strings.HasPrefix(text.FoldedForm(id), "new")
 	if isNamesake { // they may have been added by an earlier import of the same workbook
 		match.Candidates = slices.DeleteFunc(match.Candidates, func(who roster.Person) bool { return !p.matcher.HasHeld(who.ID, post) })
 	}
+
 	switch {
 	case isFree(match.Person) && slices.Contains(match.Candidates, match.Person):
 		return match.Person, ""
@@ -296,6 +328,7 @@ func (p *planner) findPerson(written roster.Person, id string, unit org.Unit) (r
 	case !p.Scope.Everything && p.Roster.IsNameReserved(written):
 		return roster.Person{}, protocol.CodeNameReserved
 	}
+
 	return roster.Person{}, ""
 }
 
@@ -306,6 +339,7 @@ func (p *planner) planSuccessions() {
 		if row.Position.Person == "" || row.Position.Period != (org.Period{}) {
 			continue
 		}
+
 		for _, x := range p.Roster.Org.PositionsOn(row.Person.ID, p.Scope.Today) {
 			if x.Unit == row.Position.Unit && !p.isListed[x] {
 				p.preview.Rows[i].Succeeds = x
@@ -330,6 +364,7 @@ func (p *planner) planPosition(want org.Position, onRoster bool) (add, replaced 
 			return add, replaced, ""
 		}
 	}
+
 	for _, x := range held {
 		switch {
 		case !x.ConflictsWith(want):
@@ -340,11 +375,13 @@ func (p *planner) planPosition(want org.Position, onRoster bool) (add, replaced 
 			return add, replaced, "overlap"
 		}
 	}
+
 	switch {
 	case onRoster && !p.Roster.Org.MayPlace(p.Scope, want.Person):
 		problem = "not_allowed"
 	case p.positionCount >= org.MaxPositions:
 		problem = "too_many"
 	}
+
 	return want, replaced, problem
 }

@@ -96,6 +96,7 @@ func (o Office) exportRows() (rows [][]any) {
 			rowsByUnit[""] = append(rowsByUnit[""], row(p, "", "", org.Period{}))
 		}
 	}
+
 	for _, unit := range o.Roster.Org.Descendants("") {
 		switch {
 		case !o.Roster.Org.MayManage(o.Scope, unit):
@@ -105,9 +106,11 @@ func (o Office) exportRows() (rows [][]any) {
 			rows = append(rows, rowsByUnit[unit]...)
 		}
 	}
+
 	if o.Scope.Everything {
 		rows = append(rows, rowsByUnit[""]...)
 	}
+
 	return rows
 }
 
@@ -116,25 +119,30 @@ func (o Office) Export(w io.Writer) error {
 	const sheet = "Nhân sự"
 	f := excelize.NewFile()
 	defer func() { _ = f.Close() }() // it removes temporary files only
+
 	dateFormat := "dd/mm/yyyy"
 	bold, errBold := f.NewStyle(&excelize.Style{Font: &excelize.Font{Bold: true}})
 	date, errDate := f.NewStyle(&excelize.Style{CustomNumFmt: &dateFormat})
 	errName := f.SetSheetName("Sheet1", sheet)
+
 	out, err := f.NewStreamWriter(sheet)
 	if err := errors.Join(errBold, errDate, errName, err); err != nil {
 		return err
 	}
+
 	var header []any
 	for i, c := range columns {
 		header = append(header, excelize.Cell{StyleID: bold, Value: c.headings[0]})
 		err = errors.Join(err, out.SetColWidth(i+1, i+1, c.width))
 	}
+
 	err = errors.Join(err, out.SetPanes(&excelize.Panes{
 		Freeze:      true,
 		YSplit:      1,
 		TopLeftCell: "A2",
 		ActivePane:  "bottomLeft",
 	}))
+
 	for n, row := range append([][]any{header}, o.exportRows()...) {
 		for i, value := range row {
 			if day, ok := value.(org.Date); ok {
@@ -147,9 +155,11 @@ func (o Office) Export(w io.Writer) error {
 		}
 		err = errors.Join(err, out.SetRow("A"+strconv.Itoa(n+1), row))
 	}
+
 	if err := errors.Join(err, out.Flush()); err != nil {
 		return err
 	}
+
 	return f.Write(w)
 }
 
@@ -173,6 +183,7 @@ func Read(data []byte) (out Sheet, err error) {
 			err = fmt.Errorf("%w: %v", ErrUnreadable, cause)
 		}
 	}()
+
 	f, err := excelize.OpenReader(bytes.NewReader(data), excelize.Options{
 		UnzipSizeLimit:    maxUnpackedBytes,
 		UnzipXMLSizeLimit: maxUnpackedBytes,
@@ -181,14 +192,17 @@ func Read(data []byte) (out Sheet, err error) {
 		return out, fmt.Errorf("%w: %w", ErrUnreadable, err)
 	}
 	defer func() { _ = f.Close() }() // read-only
+
 	if props, err := f.GetWorkbookProps(); err == nil && props.Date1904 != nil {
 		out.Uses1904 = *props.Date1904
 	}
+
 	for _, sheet := range f.GetSheetList() {
 		if out.Rows, err = readSheet(f, sheet); !errors.Is(err, ErrNoHeader) {
 			return out, err
 		}
 	}
+
 	return out, ErrNoHeader
 }
 
@@ -198,6 +212,7 @@ func readSheet(f *excelize.File, sheet string) (out []Row, err error) {
 		return nil, fmt.Errorf("%w: %w", ErrUnreadable, err)
 	}
 	defer func() { _ = rows.Close() }() // read-only
+
 	var indexByColumn map[int]int
 	textBytes := 0
 	for number := 1; rows.Next() && number <= excelize.TotalRows && (indexByColumn != nil || number <= maxHeaderRow); number++ {
@@ -211,6 +226,7 @@ func readSheet(f *excelize.File, sheet string) (out []Row, err error) {
 			indexByColumn = parseHeader(cells)
 			continue
 		}
+
 		row := Row{Number: number}
 		for column, i := range indexByColumn {
 			if i < len(cells) {
@@ -218,6 +234,7 @@ func readSheet(f *excelize.File, sheet string) (out []Row, err error) {
 				textBytes = textBytes + len(cells[i])
 			}
 		}
+
 		if textBytes > maxTextBytes {
 			return nil, ErrTooManyRows
 		}
@@ -225,9 +242,11 @@ func readSheet(f *excelize.File, sheet string) (out []Row, err error) {
 			out = append(out, row)
 		}
 	}
+
 	if indexByColumn == nil {
 		return nil, ErrNoHeader
 	}
+
 	return out, nil
 }
 
@@ -243,10 +262,12 @@ func parseHeader(cells []string) map[int]int {
 			}
 		}
 	}
+
 	_, hasNames := out[nameColumn]
 	if _, hasUnits := out[unitColumn]; !hasNames && !hasUnits {
 		return nil
 	}
+
 	return out
 }
 
@@ -257,10 +278,12 @@ func parseDate(cell string, uses1904 bool) (day org.Date, ok bool) {
 		t, err := excelize.ExcelDateToTime(serial, uses1904)
 		return org.Date(t.Format(time.DateOnly)), err == nil && serial >= minSerial && serial <= maxSerial
 	}
+
 	for _, layout := range []string{"2/1/2006", "2-1-2006", "2.1.2006", time.DateOnly, "2006-01-02T15:04:05"} {
 		if t, err := time.Parse(layout, cell); err == nil {
 			return org.Date(t.Format(time.DateOnly)), true
 		}
 	}
+
 	return "", cell == ""
 }

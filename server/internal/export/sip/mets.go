@@ -50,6 +50,7 @@ func (w *Writer) fileAttributes(f hashzip.File) []string {
 	if path.Ext(f.Path) == ".pdf" {
 		mediaType = "application/pdf"
 	}
+
 	return []string{
 		"MIMETYPE",
 		mediaType,
@@ -85,10 +86,12 @@ func (w *Writer) rootMETS(description hashzip.File, schemas []hashzip.File, repr
 	descriptionID := newID()
 	schemasID := newID()
 	representationID := newID()
+
 	schemaGroup := element("fileGrp", "ID", schemasID, "USE", "Schemas")
 	for _, f := range schemas {
 		schemaGroup.add(w.fileElement(f, folder))
 	}
+
 	return w.newMETS(w.id).add(w.descriptionSection(descriptionID, description, folder),
 		element("fileSec", "ID", newID()).add(schemaGroup,
 			element("fileGrp", "ID", representationID, "USE", use, "csip:CONTENTINFORMATIONTYPE", "MIXED").
@@ -104,6 +107,7 @@ func (w *Writer) rootMETS(description hashzip.File, schemas []hashzip.File, repr
 func (w *Writer) representationMETS() []byte {
 	folder := w.id + "/" + representationPath
 	groupID := newID()
+
 	mets := w.newMETS("rep1")
 	group := element("fileGrp", "ID", groupID, "USE", "Data")
 	var descriptionIDs []string
@@ -113,6 +117,7 @@ func (w *Writer) representationMETS() []byte {
 		mets.add(w.descriptionSection(id, d.metadata, folder))
 		group.add(w.fileElement(d.data, folder, "DMDID", id))
 	}
+
 	return mets.add(element("fileSec", "ID", newID()).add(group),
 		structMap("rep1", element("div", "ID", newID(), "LABEL", "Metadata", "DMDID", strings.Join(descriptionIDs, " ")),
 			element("div", "ID", newID(), "LABEL", "Data").add(element("fptr", "FILEID", groupID)))).document()
@@ -133,9 +138,11 @@ func Verify(a *hashzip.Archive) (h Header, ok bool) {
 			root = max(root, name)
 		}
 	}
+
 	if root == "" {
 		return h, false
 	}
+
 	a.Format = "archive package (SIP_hoso)"
 	sums := map[string]string{}
 	for _, name := range []string{root, path.Join(path.Dir(root), representationPath, metsName)} {
@@ -145,6 +152,7 @@ func Verify(a *hashzip.Archive) (h Header, ok bool) {
 		}
 		mets.collectChecksums(path.Dir(name), "", sums)
 	}
+
 	a.Compare(root, sums)
 	return readHeader(a, root), true
 }
@@ -155,6 +163,7 @@ func readHeader(a *hashzip.Archive, root string) (h Header) {
 			Code string `xml:"altRecordID"`
 		} `xml:"metsHdr"`
 	}
+
 	var description struct {
 		Documents int `xml:"totalDoc"`
 	}
@@ -162,14 +171,17 @@ func readHeader(a *hashzip.Archive, root string) (h Header) {
 		data, _ := a.Read(name)
 		_ = xml.Unmarshal(data, into) // zero values fail the checks
 	}
+
 	for name, f := range a.Entries {
 		if path.Dir(name) == path.Join(path.Dir(root), representationPath, "data") {
 			h.Files = append(h.Files, f.SHA256)
 		}
 	}
+
 	if len(h.Files) != description.Documents {
 		a.AddProblem("the package has %d documents, and its description says %d", len(h.Files), description.Documents)
 	}
+
 	h.Meeting = strings.TrimPrefix(mets.Header.Code, meetingPrefix)
 	return h
 }
@@ -185,9 +197,11 @@ func (n *node) collectChecksums(folder, sum string, sums map[string]string) {
 			href = a.Value
 		}
 	}
+
 	if sum != "" && href != "" {
 		sums[path.Join(folder, href)] = sum
 	}
+
 	for _, child := range n.Children {
 		child.collectChecksums(folder, sum, sums)
 	}

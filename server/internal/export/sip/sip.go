@@ -75,13 +75,16 @@ func newID() string { return "uuid-" + strings.ToUpper(uuid.NewString()) }
 func (w *Writer) Add(d Document, write func(io.Writer) error) (isPDFA bool, err error) {
 	id := strings.TrimPrefix(newID(), "uuid-")
 	folder := w.id + "/" + representationPath
+
 	// ISO 19005 prescribes this prefix. The namespace alone is no sign: TCPDF describes it in every file.
 	stored := storedDocument{Document: d}
 	pdfa := &textFinder{text: []byte("pdfaid:part")}
+
 	stored.data, err = w.zip.Add(folder+"data/"+id+".pdf", func(out io.Writer) error { return write(io.MultiWriter(out, pdfa)) })
 	if err != nil {
 		return false, err
 	}
+
 	fields := w.documentFields(d, id, map[bool]string{true: "PDF/A", false: "PDF"}[pdfa.found])
 	stored.metadata, err = w.zip.AddBytes(folder+"metadata/descriptive/EAD_DOC_"+id+".xml", fields.xml())
 	w.documents = append(w.documents, stored)
@@ -96,6 +99,7 @@ func (w *Writer) Close() (err error) {
 		}
 		return file
 	}
+
 	fields := w.dossierFields()
 	description := add(descriptionPath, fields.xml())
 	schemas := []hashzip.File{
@@ -104,9 +108,11 @@ func (w *Writer) Close() (err error) {
 	}
 	representation := add(representationPath+metsName, w.representationMETS())
 	add(metsName, w.rootMETS(description, schemas, representation))
+
 	if err != nil {
 		return err
 	}
+
 	return w.zip.Close()
 }
 
@@ -178,6 +184,7 @@ func (w *Writer) dossierFields() fieldList {
 			confidence = mixed
 		}
 	}
+
 	return fieldList{
 		{"fileCode", d.FileCode},
 		{"title", d.Title},

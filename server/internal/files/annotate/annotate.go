@@ -54,8 +54,10 @@ const strokeDictKey = "PhonghopStroke"
 // parsePDF parses a file with relaxed validation, so that every file that a PDF viewer can show can also be exported.
 func parsePDF(src io.ReadSeeker) (ctx *model.Context, err error) {
 	defer recoverAsError(&err)
+
 	conf := model.NewStatelessConfiguration() // other configurations write to the home directory
 	conf.ValidationMode = model.ValidationRelaxed
+
 	ctx, err = api.ReadContext(noDeadline, src, conf)
 	if err == nil {
 		err = ctx.EnsurePageCount()
@@ -63,6 +65,7 @@ func parsePDF(src io.ReadSeeker) (ctx *model.Context, err error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrCannotAnnotate, err)
 	}
+
 	return ctx, nil
 }
 
@@ -71,38 +74,46 @@ func parsePDF(src io.ReadSeeker) (ctx *model.Context, err error) {
 // If the input file causes the failure, the error wraps ErrCannotAnnotate.
 func Write(src io.ReadSeeker, out io.Writer, strokes []Stroke) (err error) {
 	defer recoverAsError(&err)
+
 	if len(strokes) > MaxStrokes {
 		return fmt.Errorf("annotate: too many strokes: %d", len(strokes))
 	}
+
 	ctx, err := parsePDF(src)
 	if err != nil {
 		return err
 	}
+
 	signed, err := IsSigned(src)
 	if err != nil {
 		return err
 	}
+
 	w := newAnnotationWriter(ctx, signed)
 	byPage := map[int][]Stroke{}
 	if w.font, err = newNoteFont(strokes); err != nil {
 		return err
 	}
+
 	for _, s := range strokes {
 		if s.Page >= 1 && s.Page <= ctx.PageCount {
 			byPage[s.Page] = append(byPage[s.Page], s)
 		}
 	}
+
 	for _, page := range slices.Backward(slices.Sorted(maps.Keys(byPage))) { // blank pages renumber the pages after them
 		if err := w.annotatePage(page, byPage[page]); err != nil {
 			return fmt.Errorf("%w: page %d: %w", ErrCannotAnnotate, page, err)
 		}
 	}
+
 	if signed {
 		return w.writeIncremental(src, out)
 	}
 	if err := api.WriteContext(noDeadline, ctx, out); err != nil {
 		return fmt.Errorf("%w: %w", ErrCannotAnnotate, err)
 	}
+
 	return nil
 }
 
@@ -118,6 +129,7 @@ func newNoteFont(strokes []Stroke) (*pdffont.Subset, error) {
 			}
 		}
 	}
+
 	return pdffont.New(fonts.NotoSansRegular, text.String(), slices.Collect(maps.Keys(shaped))...)
 }
 
@@ -150,14 +162,17 @@ func (w *annotationWriter) addAnnotations(on *sheet, strokes []Stroke) error {
 		if a == nil {
 			continue
 		}
+
 		at, err := w.ctx.IndRefForNewObject(a)
 		if err != nil {
 			return err
 		}
+
 		on.annots = append(on.annots, *at)
 		dicts[s.ID] = a
 		refs[s.ID] = *at
 	}
+
 	for _, s := range strokes {
 		// A reply is not shown on the page, so the note joins a group. A group has the text of its primary annotation
 		// (ISO 32000-1, 12.5.6.2), so a highlight takes only one note.
@@ -169,6 +184,7 @@ func (w *annotationWriter) addAnnotations(on *sheet, strokes []Stroke) error {
 			note["RT"] = types.Name("Group")
 		}
 	}
+
 	on.dict["Annots"] = on.annots
 	return nil
 }
@@ -179,14 +195,17 @@ func (w *annotationWriter) buildAnnotation(s Stroke, view pageTransform, page ty
 	if err != nil {
 		return nil, nil //nolint:nilerr // invalid strokes are skipped
 	}
+
 	form, box, err := w.buildAppearanceStream(s, points, view)
 	if err != nil || form == nil {
 		return nil, err
 	}
+
 	strokeJSON, err := json.Marshal(s.Stroke)
 	if err != nil {
 		return nil, err
 	}
+
 	at := types.StringLiteral(types.DateString(s.Time()))
 	d := types.Dict{
 		"Type": types.Name("Annot"), "P": page, "Rect": view.toPDFRect(box), "NM": pdfString(s.ID), "T": pdfString(s.AuthorName),
@@ -200,6 +219,7 @@ func (w *annotationWriter) buildAnnotation(s Stroke, view pageTransform, page ty
 	if s.Subject != "" {
 		d["Subj"] = pdfString(s.Subject)
 	}
+
 	w.setSubtype(d, s, points, view)
 	return d, nil
 }

@@ -67,6 +67,7 @@ func TestDamagedFilesAreRefused(t *testing.T) {
 			t.Errorf("annotate %s: %v", name, err)
 		}
 	}
+
 	if err := Write(strings.NewReader(""), io.Discard, make([]Stroke, MaxStrokes+1)); err == nil || errors.Is(err, ErrCannotAnnotate) {
 		t.Errorf("too many strokes: %v", err)
 	}

@@ -20,6 +20,7 @@ func (w *annotationWriter) buildAppearanceStream(
 	var b bytes.Buffer
 	resources := types.Dict{}
 	fmt.Fprintf(&b, "q %s cm %s RG %s rg\n", v.formatMatrix(), formatRGB(s.RGB()), formatRGB(s.RGB()))
+
 	if s.Tool.UsesMultiplyBlend() || s.Tool == ink.Note {
 		ref, err := w.multiplyBlendStateRef()
 		if err != nil {
@@ -27,9 +28,11 @@ func (w *annotationWriter) buildAppearanceStream(
 		}
 		resources["ExtGState"] = types.Dict{"M": *ref}
 	}
+
 	if s.Tool.UsesMultiplyBlend() {
 		b.WriteString("/M gs\n")
 	}
+
 	switch {
 	case s.IsIcon:
 		box = drawIcon(&b, s.Stroke)
@@ -51,6 +54,7 @@ func (w *annotationWriter) buildAppearanceStream(
 		drawPaths(&b, s, paths)
 		box = s.Bounds().Grow(1) // room for anti-aliasing
 	}
+
 	b.WriteString("Q\n")
 	form, err = w.newFormXObject(b.Bytes(), v.toPDFRect(box), resources, s.Tool.UsesMultiplyBlend())
 	return form, box, err
@@ -67,6 +71,7 @@ func drawPaths(b *bytes.Buffer, s Stroke, paths []ink.Path) {
 		b.WriteString("f\n")
 		return
 	}
+
 	if paths[0].Filled {
 		for _, p := range paths {
 			for _, edge := range p.Outline(ink.DrawTolerance) {
@@ -76,6 +81,7 @@ func drawPaths(b *bytes.Buffer, s Stroke, paths []ink.Path) {
 		b.WriteString("f\n")
 		return
 	}
+
 	fmt.Fprintf(b, "%s w 1 J 1 j\n", formatNumber(s.Thickness()))
 	for _, p := range paths {
 		for i, v := range p.Vertices {
@@ -85,6 +91,7 @@ func drawPaths(b *bytes.Buffer, s Stroke, paths []ink.Path) {
 			}
 			fmt.Fprintf(b, "%s %s %s\n", formatNumber(v.X), formatNumber(v.Y), op)
 		}
+
 		switch {
 		case len(p.Vertices) == 1: // a dot is a zero-length line
 			fmt.Fprintf(b, "%s %s l\n", formatNumber(p.Vertices[0].X), formatNumber(p.Vertices[0].Y))
@@ -92,6 +99,7 @@ func drawPaths(b *bytes.Buffer, s Stroke, paths []ink.Path) {
 			b.WriteString("h\n")
 		}
 	}
+
 	b.WriteString("S\n")
 }
 
@@ -150,17 +158,20 @@ func (w *annotationWriter) newFormXObject(content []byte, box types.Array, resou
 	if err != nil {
 		return nil, err
 	}
+
 	sd.Dict["Type"] = types.Name("XObject")
 	sd.Dict["Subtype"] = types.Name("Form")
 	sd.Dict["FormType"] = types.Integer(1)
 	sd.Dict["BBox"] = box
 	sd.Dict["Resources"] = resources
+
 	if group {
 		sd.Dict["Group"] = types.Dict{"S": types.Name("Transparency")}
 	}
 	if err := sd.Encode(); err != nil {
 		return nil, err
 	}
+
 	return w.ctx.IndRefForNewObject(*sd)
 }
 

@@ -31,6 +31,7 @@ type drawing struct {
 // no such annotation. Call it at most once.
 func (f *File) AddAppearances(out io.Writer) (written bool, err error) {
 	defer recoverAsError(&err)
+
 	var drawings []*drawing
 	var notes []Stroke
 	for _, a := range f.annotations {
@@ -40,18 +41,22 @@ func (f *File) AddAppearances(out io.Writer) (written bool, err error) {
 			notes = append(notes, Stroke{Stroke: d.words})
 		}
 	}
+
 	if len(drawings) == 0 {
 		return false, nil
 	}
+
 	w := newAnnotationWriter(f.ctx, true)
 	if w.font, err = newNoteFont(notes); err != nil {
 		return false, err
 	}
+
 	for _, d := range drawings {
 		if err := w.replaceAnnotation(d); err != nil {
 			return false, fmt.Errorf("%w: %w", ErrCannotAnnotate, err)
 		}
 	}
+
 	return true, w.writeIncremental(f.src, out)
 }
 
@@ -61,6 +66,7 @@ func (w *annotationWriter) replaceAnnotation(d *drawing) error {
 	if d.multiplies {
 		state["BM"] = types.Name("Multiply")
 	}
+
 	resources := types.Dict{"ExtGState": types.Dict{"S": state}}
 	if d.words.Text != "" {
 		font, err := w.font.Embed(w.ctx)
@@ -69,20 +75,25 @@ func (w *annotationWriter) replaceAnnotation(d *drawing) error {
 		}
 		resources["Font"] = types.Dict{"F": *font}
 	}
+
 	page := d.page
 	rect := d.page.view.toPDFRect(d.bounds)
+
 	form, err := w.newFormXObject(fmt.Appendf(nil, "/S gs %s cm\n%s", page.view.formatMatrix(), &d.content), rect, resources, false)
 	if err != nil {
 		return err
 	}
+
 	dict := maps.Clone(d.dict)
 	dict["Rect"] = rect
 	dict["AP"] = types.Dict{"N": *form}
 	delete(dict, GeneratedKey)
+
 	ref, err := w.ctx.IndRefForNewObject(dict)
 	if err != nil {
 		return err
 	}
+
 	page.dict["Annots"] = page.annots
 	page.annots[d.index] = *ref
 	w.changedPages = append(w.changedPages, page.ref.ObjectNumber.Value())
@@ -95,6 +106,7 @@ func (f *File) draw(a *annotation) *drawing {
 	d := &drawing{annotation: a, bounds: a.box}
 	line := linePath{width: a.width, filled: a.fill != nil}
 	d.printf("%s RG %s rg ", formatRGB(*cmp.Or(a.colour, &black)), formatRGB(*cmp.Or(a.fill, &black)))
+
 	switch a.subtype {
 	case "Text", "FileAttachment", "Sound":
 		d.drawIcon()
@@ -123,6 +135,7 @@ func (f *File) draw(a *annotation) *drawing {
 	default:
 		d.drawTextMarkup()
 	}
+
 	return d
 }
 
@@ -143,10 +156,12 @@ func shapeOutline(a *annotation) []vec {
 	if a.subtype == "Square" {
 		return cornersOf(b)
 	}
+
 	outline := regularPolygon(vec{}, vec{1, 0}, 1, 72)
 	for i, p := range outline {
 		outline[i] = vec{(b.MinX + b.MaxX + p.x*(b.MaxX-b.MinX)) / 2, (b.MinY + b.MaxY + p.y*(b.MaxY-b.MinY)) / 2}
 	}
+
 	return outline
 }
 
@@ -187,6 +202,7 @@ func (d *drawing) drawFreeText(size float64, colour ink.RGB) {
 	const inset = 2
 	b := d.box.Grow(-inset)
 	b.MaxX = max(b.MaxX, b.MinX+2*size)
+
 	// Our font is wider than most. If smaller text does not help, the box grows, so that no word is cut off.
 	var height float64
 	for _, scale := range []float64{1, 0.9, 0.8} {
@@ -196,6 +212,7 @@ func (d *drawing) drawFreeText(size float64, colour ink.RGB) {
 			break
 		}
 	}
+
 	b.MaxY = max(b.MaxY, b.MinY+height)
 	d.bounds = b.Grow(inset)
 	if d.colour != nil && *d.colour != colour { // some programs give the colour of the text here, not of the background
@@ -204,6 +221,7 @@ func (d *drawing) drawFreeText(size float64, colour ink.RGB) {
 	if d.width > 0 {
 		d.printf("%s RG %s w %s S ", formatRGB(colour), formatNumber(d.width), formatRectangle(d.bounds.Grow(-d.width/2)))
 	}
+
 	d.drawWords(vec{b.MinX, b.MinY}, size, colour)
 }
 

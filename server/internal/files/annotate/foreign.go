@@ -75,15 +75,18 @@ type annotation struct {
 // Open reads the annotations of a file. It skips damaged ones. If the file cannot be parsed, the error wraps ErrCannotAnnotate.
 func Open(src io.ReadSeeker) (f *File, err error) {
 	defer recoverAsError(&err)
+
 	f = &File{src: src}
 	if f.ctx, err = parsePDF(src); err != nil {
 		return nil, err
 	}
+
 	for number := 1; number <= f.ctx.PageCount; number++ {
 		dict, ref, inherited, err := f.ctx.PageDict(noDeadline, number, false)
 		if err != nil {
 			return nil, fmt.Errorf("%w: page %d: %w", ErrCannotAnnotate, number, err)
 		}
+
 		page := &filePage{
 			number: number,
 			dict:   dict,
@@ -91,11 +94,13 @@ func Open(src io.ReadSeeker) (f *File, err error) {
 			view:   newPageTransform(inherited),
 			annots: f.array(dict["Annots"]),
 		}
+
 		_, page.width, page.height = PageMatrix(inherited)
 		b := &page.mediaBox
 		b.MinX, b.MinY, b.MaxX, b.MaxY = visibleBox(&model.InheritedPageAttrs{MediaBox: inherited.MediaBox})
 		f.pages = append(f.pages, page)
 	}
+
 	f.readAnnotations()
 	return f, nil
 }
@@ -134,25 +139,31 @@ func (f *File) readAnnotation(page *filePage, index int) *annotation {
 	const hidden, noView = 2, 32
 	d := f.dict(page.annots[index])
 	a := &annotation{page: page, index: index, dict: d, subtype: f.name(d["Subtype"])}
+
 	corners := f.points(page, d["Rect"])
 	if !slices.Contains(markupSubtypes, a.subtype) || len(corners) != 2 || int(f.number(d["F"], 0))&(hidden|noView) != 0 {
 		return nil
 	}
+
 	a.box = boundsOf(corners)
 	a.author = document.CleanTitle(f.text(d["T"]))
+
 	a.text = f.text(d["Contents"])
 	if a.text == "" {
 		a.text = cleanText(html.UnescapeString(tagPattern.ReplaceAllString(strings.ReplaceAll(f.text(d["RC"]), "</p>", "\n"), "")))
 	}
+
 	a.colour = f.colour(d["C"])
 	a.fill = f.colour(d["IC"])
 	a.opacity = min(max(f.number(d["CA"], 1), 0), 1)
+
 	a.width = 1
 	if d["BS"] != nil {
 		a.width = f.number(f.dict(d["BS"])["W"], 1)
 	} else if border := f.array(d["Border"]); len(border) > 2 {
 		a.width = f.number(border[2], 1)
 	}
+
 	a.width = min(max(a.width, 0), maxLineWidth)
 	a.paths = f.readPaths(a)
 	return a
@@ -179,10 +190,12 @@ func (f *File) readPaths(a *annotation) (paths [][]vec) {
 				paths = append(paths, []vec{q[0], q[1], q[3], q[2]})
 			}
 		}
+
 		if paths == nil {
 			paths = [][]vec{cornersOf(a.box)}
 		}
 	}
+
 	return slices.DeleteFunc(paths, func(p []vec) bool { return len(p) == 0 })
 }
 
@@ -226,9 +239,11 @@ func (f *File) textStyle(a *annotation) (size float64, colour ink.RGB) {
 		}
 		operands = nil
 	}
+
 	if size <= 0 {
 		size = defaultSize
 	}
+
 	return min(max(size, minSize), maxSize), colour
 }
 
@@ -275,6 +290,7 @@ func (f *File) Comments() (out []document.Comment) {
 			})
 		}
 	}
+
 	return out
 }
 
@@ -335,6 +351,7 @@ func toRGB(c []float64) *ink.RGB {
 	default:
 		return nil
 	}
+
 	level := func(v float64) uint8 { return uint8(math.Round(255 * min(max(v, 0), 1))) }
 	return &ink.RGB{R: level(c[0]), G: level(c[1]), B: level(c[2])}
 }
@@ -357,6 +374,7 @@ func cleanText(s string) string {
 		}
 		return r
 	}, strings.ReplaceAll(s[:min(len(s), 4*maxTextRunes)], "\r\n", "\n"))
+
 	runes := []rune(norm.NFC.String(s))
 	return strings.TrimSpace(string(runes[:min(len(runes), maxTextRunes)]))
 }

@@ -38,26 +38,31 @@ func FuzzAnnotation(f *testing.F) {
 				"/Rect[5 5 5 5]/Contents 7/RC(<p>a&amp;b</p>)/C[1 2]/Border[0 0 -3]/InkList[[1]2]/L[1 2]/Vertices[]/QuadPoints[1 2 3]",
 		)
 	}
+
 	original, err := Open(bytes.NewReader(withAnnotation("")))
 	if err != nil {
 		f.Fatal(err)
 	}
+
 	f.Fuzz(func(t *testing.T, entries string) {
 		file, err := Open(bytes.NewReader(withAnnotation(entries)))
 		if err != nil || len(file.pages) != 1 {
 			return // not PDF syntax
 		}
+
 		for _, c := range file.Comments() {
 			if !utf8.ValidString(c.Text+c.Author) || c.Text == "" {
 				t.Errorf("got the comment %+v", c)
 			}
 		}
+
 		marks, _, err := file.MarksOn(original)
 		for _, s := range marks.Strokes {
 			if _, invalid := s.Normalize(); invalid != nil {
 				t.Errorf("got the stroke %+v: %v", s, invalid)
 			}
 		}
+
 		if _, drawErr := file.AddAppearances(io.Discard); err != nil || drawErr != nil {
 			t.Errorf("import: %v; drawing: %v", err, drawErr)
 		}

@@ -20,9 +20,11 @@ func TestSignedFileWithFreeObjectsKeepsAllAnnotations(t *testing.T) {
 		table += fmt.Sprintf("%010d 00000 n \n", len(file))
 		file = fmt.Appendf(file, "%d 0 obj\n%s\nendobj\n", i+1, object)
 	}
+
 	table += "0000000005 00001 f \n0000000000 00001 f \n"
 	file = fmt.Appendf(file, "xref\n0 6\n%strailer\n<</Size 6/Root 1 0 R>>\nstartxref\n%d\n%%%%EOF\n", table, len(file))
 	stroke := Stroke{Stroke: ink.Stroke{ID: "s-1", Page: 1, Version: 1, Tool: ink.Pen, Colour: 1, Width: 1, Ink: "ECiMSIhgiIgYTjA"}}
+
 	var out bytes.Buffer
 	if err := Write(bytes.NewReader(file), &out, []Stroke{stroke}); err != nil {
 		t.Fatal(err)

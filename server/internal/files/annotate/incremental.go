@@ -21,6 +21,7 @@ func containsText(src io.ReadSeeker, text string) (bool, error) {
 	if _, err := src.Seek(0, io.SeekStart); err != nil {
 		return false, fmt.Errorf("reread file: %w", err)
 	}
+
 	window := make([]byte, 0, 1<<16)
 	for {
 		n, err := io.ReadFull(src, window[len(window):cap(window)])
@@ -34,6 +35,7 @@ func containsText(src io.ReadSeeker, text string) (bool, error) {
 		if err != nil {
 			return false, fmt.Errorf("reread file: %w", err)
 		}
+
 		kept := copy(window, window[len(window)-len(text)+1:])
 		window = window[:kept]
 	}
@@ -45,6 +47,7 @@ func (w *annotationWriter) writeIncremental(src io.ReadSeeker, out io.Writer) er
 	if _, err := src.Seek(0, io.SeekStart); err != nil {
 		return fmt.Errorf("reread file: %w", err)
 	}
+
 	size, err := io.Copy(out, src)
 	if err != nil {
 		return fmt.Errorf("copy the file: %w", err)
@@ -52,23 +55,29 @@ func (w *annotationWriter) writeIncremental(src io.ReadSeeker, out io.Writer) er
 	if len(w.changedPages) == 0 {
 		return nil
 	}
+
 	n, err := io.WriteString(out, "\n") // the file may not end with a newline
 	if err != nil {
 		return fmt.Errorf("copy the file: %w", err)
 	}
+
 	writeCtx := w.ctx.Write
 	writeCtx.Increment = true
 	writeCtx.Offset = size + int64(n)
 	w.ctx.WriteObjectStream = false
 	w.ctx.WriteXRefStream = w.ctx.Read.UsingXRefStreams // mixing xref tables and streams confuses viewers
+
 	for _, objectNumber := range w.changedPages {
 		writeCtx.IncrementWithObjNr(objectNumber)
 	}
+
 	for objectNumber := w.firstNewObjectNumber; objectNumber < *w.ctx.Size; objectNumber++ {
 		writeCtx.IncrementWithObjNr(objectNumber)
 	}
+
 	if err := api.WriteIncrement(noDeadline, w.ctx, out); err != nil {
 		return fmt.Errorf("%w: %w", ErrCannotAnnotate, err)
 	}
+
 	return nil
 }

@@ -27,16 +27,19 @@ func (l linePath) padding() float64 { return l.arrowSize() + 2*l.width }
 func (l linePath) drawingOperators() string {
 	var out strings.Builder
 	fmt.Fprintf(&out, "%.2f w 1 j 1 J ", l.width)
+
 	path := slices.Clone(l.points)
 	if l.closed {
 		out.WriteString(l.closedPathOperators(path))
 		return out.String()
 	}
+
 	last := len(path) - 1
 	first, firstBack := l.lineEndingOperators(l.endings[0], path[0], path[1])
 	final, finalBack := l.lineEndingOperators(l.endings[1], path[last], path[last-1])
 	path[0], path[last] = firstBack, finalBack
 	out.WriteString(pathOperators(path) + "S " + first + final)
+
 	return out.String()
 }
 
@@ -57,8 +60,10 @@ func (l linePath) lineEndingOperators(endingName string, at, from vec) (drawn st
 	if long == 0 {
 		return "", at
 	}
+
 	out := vec{(at.x - from.x) / long, (at.y - from.y) / long}
 	size := l.arrowSize()
+
 	arms := func(tip, towards vec) []vec {
 		return []vec{tip.addScaled(size, towards.rotated(30)), tip, tip.addScaled(size, towards.rotated(-30))}
 	}
@@ -84,6 +89,7 @@ func (l linePath) lineEndingOperators(endingName string, at, from vec) (drawn st
 	case "Circle":
 		return l.closedPathOperators(regularPolygon(at, out, half, 24)), at.addScaled(min(half, long), inwards)
 	}
+
 	return "", at
 }
 
@@ -106,6 +112,7 @@ func (l linePath) closedPathOperators(corners []vec) string {
 	case l.filled:
 		return pathOperators(corners) + "b "
 	}
+
 	return pathOperators(corners) + "s "
 }
 

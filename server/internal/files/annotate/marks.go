@@ -59,28 +59,34 @@ type importer struct {
 // f must not be used afterwards.
 func (f *File) MarksOn(original *File) (marks protocol.ImportedNotes, pages []CopyPage, err error) {
 	defer recoverAsError(&err)
+
 	places, pages := f.placeOn(original)
 	if len(pages) != len(original.pages) {
 		return marks, nil, ErrOtherDocument
 	}
+
 	f.readAnnotations() // placeOn may have changed the views
 	inOriginal := map[string]bool{}
 	for _, a := range original.annotations {
 		inOriginal[a.identity(a.page.number)] = true
 	}
+
 	im := &importer{File: f, seen: map[string]bool{}, margins: map[place][]ink.Box{}}
 	f.annotations = slices.DeleteFunc(f.annotations, func(a *annotation) bool {
 		return inOriginal[a.identity(places[a.page.number-1].original.number)]
 	})
 	f.removeRepeatedTexts()
+
 	for _, a := range f.annotations {
 		if at := places[a.page.number-1]; a.box.MinX > at.original.width && a.subtype != "Text" {
 			im.margins[at] = append(im.margins[at], ink.Box{MinY: a.box.MinY + at.top(), MaxY: a.box.MaxY + at.top()})
 		}
 	}
+
 	for _, a := range f.annotations {
 		im.importAnnotation(a, places[a.page.number-1])
 	}
+
 	return im.out, pages, nil
 }
 
@@ -92,6 +98,7 @@ func (f *File) removeRepeatedTexts() {
 			byReference[ref] = a
 		}
 	}
+
 	for _, a := range f.annotations {
 		ref, _ := a.dict["IRT"].(types.IndirectRef)
 		switch first := byReference[ref]; {
@@ -113,11 +120,14 @@ func (f *File) placeOn(original *File) (places []place, pages []CopyPage) {
 			places = append(places, place{places[n-1].original, min(places[n-1].sheet+1, ink.MaxBlankPages)})
 			continue
 		}
+
 		if len(pages) == len(original.pages) {
 			return nil, nil
 		}
+
 		want := original.pages[len(pages)]
 		widened := want.view.transformBox(ink.Paper{Width: want.width, Height: want.height, HasMargin: true}.Sheet(0))
+
 		sharesUserSpace := min(boxDistance(page.mediaBox, want.mediaBox), boxDistance(page.mediaBox, widened)) <= tolerance
 		if sharesUserSpace {
 			page.view = want.view
@@ -125,9 +135,11 @@ func (f *File) placeOn(original *File) (places []place, pages []CopyPage) {
 			min(math.Abs(page.width-want.width), math.Abs(page.width-want.width*(1+ink.MarginRatio))) > tolerance {
 			return nil, nil
 		}
+
 		places = append(places, place{want, 0})
 		pages = append(pages, CopyPage{page.number, sharesUserSpace})
 	}
+
 	return places, pages
 }
 
@@ -149,21 +161,25 @@ func (im *importer) importAnnotation(a *annotation, at place) {
 		im.out.SpeakingNote = a.text
 		return
 	}
+
 	shapes, isOwn := im.uneditedStroke(a, at)
 	if !isOwn {
 		shapes = im.shapesOf(a, at)
 	}
+
 	if len(shapes) == 0 && a.text == "" && a.subtype != "Text" && a.subtype != "FreeText" ||
 		a.subtype == "FileAttachment" ||
 		a.subtype == "Sound" {
 		im.out.Skipped++
 	}
+
 	highlightID := ""
 	for _, s := range shapes {
 		if id := im.add(s, at); s.Tool.UsesMultiplyBlend() {
 			highlightID = id
 		}
 	}
+
 	if !isOwn || shapes[0].Tool != ink.Note {
 		im.addNotes(a, at, highlightID)
 	}
@@ -191,6 +207,7 @@ func (im *importer) add(s ink.Stroke, at place) string {
 	if s.ID == "" {
 		s.ID = hashID(s.Page, s.Tool, s.Ink, s.Text)
 	}
+
 	s, err := s.Normalize()
 	switch {
 	case err != nil || len(im.out.Strokes) == protocol.MaxImportedStrokes:
@@ -199,6 +216,7 @@ func (im *importer) add(s ink.Stroke, at place) string {
 		im.seen[s.ID] = true
 		im.out.Strokes = append(im.out.Strokes, s)
 	}
+
 	return s.ID
 }
 
@@ -213,6 +231,7 @@ func (im *importer) shapesOf(a *annotation, at place) (shapes []ink.Stroke) {
 		s.Ink, _ = ink.Pack(points, false) // add skips a stroke without points
 		shapes = append(shapes, s)
 	}
+
 	b := a.box.Grow(-a.width / 2)
 	switch a.subtype {
 	case "Square", "Circle":
@@ -233,6 +252,7 @@ func (im *importer) shapesOf(a *annotation, at place) (shapes []ink.Stroke) {
 			im.splitPath(a, path, add)
 		}
 	}
+
 	return shapes
 }
 
@@ -248,6 +268,7 @@ func (im *importer) splitPath(a *annotation, path []vec, add func(ink.Tool, ...v
 		if a.subtype == "Polygon" {
 			path = append(slices.Clip(path), path[0])
 		}
+
 		for i := 1; i < min(len(path), ink.MaxStrokesPerCommand); i++ {
 			switch {
 			case i == len(path)-1 && strings.HasSuffix(endings[1], "Arrow"):
@@ -269,11 +290,13 @@ func nearestStyle(tool ink.Tool, colour ink.RGB, thickness float64) (best ink.St
 		return colourDistance(s.RGB(), colour) + math.Abs(s.Thickness()-thickness)
 	}
 	best.Tool = tool
+
 	for i := range ink.ColourCount * ink.WidthCount {
 		if s := (ink.Stroke{Tool: tool, Colour: i / ink.WidthCount, Width: i % ink.WidthCount}); distance(s) < distance(best) {
 			best = s
 		}
 	}
+
 	return best
 }
 
@@ -298,6 +321,7 @@ func (p place) bounds() ink.Box {
 func (im *importer) addNotes(a *annotation, at place, highlightID string) {
 	note := ink.Stroke{Tool: ink.Note, AttachedTo: highlightID}
 	y := a.box.MinY + at.top()
+
 	fit := func() (ink.Stroke, error) { return im.fitInMargin(note, at, y) }
 	if a.subtype == "FreeText" {
 		size, colour := im.textStyle(a)
@@ -307,6 +331,7 @@ func (im *importer) addNotes(a *annotation, at place, highlightID string) {
 			return notetext.Fit(note, a.box.MinX, y, level.MaxX-level.MinX+2*ink.NotePadding, at.bounds())
 		}
 	}
+
 	for i, part := range splitNoteText(a.text) {
 		note.Text = part
 		note.ID = hashID(a.identity(at.original.number), a.author, at.sheet, i) // its place in the margin depends on other notes
@@ -333,6 +358,7 @@ func (im *importer) fitInMargin(note ink.Stroke, at place, y float64) (ink.Strok
 			return note, err
 		}
 	}
+
 	return note, notetext.ErrTooLong
 }
 
@@ -349,6 +375,7 @@ func nearestFreeTop(used []ink.Box, sheet ink.Box, y, height float64) (top float
 		}
 		first = max(first, b.MaxY+noteGap)
 	}
+
 	return top, ok
 }
 
@@ -366,13 +393,16 @@ func splitNoteText(text string) (parts []string) {
 				lastSpace = end + 1
 			}
 		}
+
 		if end < len(runes) && lastSpace > 0 {
 			end = lastSpace
 		}
 		if part := strings.TrimSpace(string(runes[:end])); part != "" {
 			parts = append(parts, part)
 		}
+
 		runes = runes[end:]
 	}
+
 	return parts
 }

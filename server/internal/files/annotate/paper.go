@@ -36,13 +36,16 @@ func (w *annotationWriter) annotatePage(number int, strokes []Stroke) error {
 	if err != nil {
 		return err
 	}
+
 	annots, err := w.ctx.DereferenceArray(dict["Annots"])
 	if err != nil {
 		return err
 	}
+
 	on := &sheet{dict, *ref, newPageTransform(inherited), slices.Clone(annots)}
 	w.changedPages = append(w.changedPages, ref.ObjectNumber.Value())
 	_, width, height := PageMatrix(inherited)
+
 	paper := ink.Paper{Width: width, Height: height, BlankPages: BlankPagesAfter(number, width, height, strokes)}
 	bySheet := make([][]Stroke, paper.BlankPages+1)
 	usesMargin := map[int]bool{}
@@ -53,6 +56,7 @@ func (w *annotationWriter) annotatePage(number int, strokes []Stroke) error {
 			usesMargin[n] = usesMargin[n] || b.MaxX > width+2 && !s.StaysOnPage
 		}
 	}
+
 	for n, all := range bySheet {
 		paper.HasMargin = usesMargin[n]
 		if n > 0 {
@@ -60,6 +64,7 @@ func (w *annotationWriter) annotatePage(number int, strokes []Stroke) error {
 		} else if paper.HasMargin {
 			err = w.widen(on, paper)
 		}
+
 		if err != nil {
 			return err
 		}
@@ -67,6 +72,7 @@ func (w *annotationWriter) annotatePage(number int, strokes []Stroke) error {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -74,25 +80,31 @@ func (w *annotationWriter) annotatePage(number int, strokes []Stroke) error {
 func (w *annotationWriter) widen(page *sheet, paper ink.Paper) error {
 	visible := page.view.transformBox(ink.Box{MaxX: paper.Width, MaxY: paper.Height})
 	whole := paper.Sheet(0)
+
 	// The clip is set outside any q, so that a surplus Q in the document cannot remove it.
 	clip, err := pdffont.AddStream(w.ctx, []byte(formatRectangle(visible)+" W n\n"), nil)
 	if err != nil {
 		return err
 	}
+
 	contents, err := w.ctx.Dereference(page.dict["Contents"])
 	if err != nil {
 		return err
 	}
+
 	streams, isArray := contents.(types.Array)
 	if !isArray && contents != nil {
 		streams = types.Array{page.dict["Contents"]}
 	}
+
 	page.dict["Contents"] = append(types.Array{*clip}, streams...)
 	page.dict["MediaBox"] = page.view.toPDFRect(whole)
 	page.dict["CropBox"] = page.view.toPDFRect(whole)
+
 	for _, key := range []string{"BleedBox", "TrimBox", "ArtBox", "Thumb"} {
 		delete(page.dict, key)
 	}
+
 	whole.MinX = paper.Width
 	return w.hideCroppedAnnotations(page, visible, page.view.transformBox(whole))
 }
@@ -107,30 +119,38 @@ func (w *annotationWriter) hideCroppedAnnotations(page *sheet, visible, margin i
 		if len(corners) != 4 || a["Subtype"] == types.Name("Popup") {
 			return false
 		}
+
 		rect, err := w.ctx.RectForArray(corners)
 		if err != nil {
 			return false
 		}
+
 		var b ink.Box
 		b.MinX, b.MinY, b.MaxX, b.MaxY = normalizeRect(rect)
 		isInMargin := b.Overlaps(margin.Grow(-1))
 		needsCover = needsCover || isInMargin && b.Overlaps(visible)
+
 		return isInMargin && !b.Overlaps(visible)
 	})
+
 	if !needsCover {
 		return nil
 	}
+
 	const printedAndLocked = 4 | 64 | 128
 	rect := types.NewNumberArray(margin.MinX, margin.MinY, margin.MaxX, margin.MaxY)
+
 	form, err := w.newFormXObject([]byte("1 g "+formatRectangle(margin)+" f"), rect, types.Dict{}, false)
 	if err != nil {
 		return err
 	}
+
 	cover, err := w.ctx.IndRefForNewObject(types.Dict{"Type": types.Name("Annot"), "Subtype": types.Name("Stamp"), "Rect": rect,
 		"NM": pdfString(marginCoverID), "F": types.Integer(printedAndLocked), "AP": types.Dict{"N": *form}})
 	if err == nil {
 		page.annots = append(page.annots, *cover)
 	}
+
 	return err
 }
 
@@ -149,16 +169,20 @@ func (w *annotationWriter) insertBlankPage(after *sheet, area ink.Box) (*sheet, 
 	if unit, ok := after.dict["UserUnit"]; ok {
 		dict["UserUnit"] = unit
 	}
+
 	ref, err := w.ctx.IndRefForNewObject(dict)
 	if err != nil {
 		return nil, err
 	}
+
 	parent, _ := w.ctx.DereferenceDict(dict["Parent"]) // after an error, the page is not found
 	kids, _ := w.ctx.DereferenceArray(parent["Kids"])
+
 	at := slices.Index(kids, types.Object(after.ref))
 	if at < 0 {
 		return nil, errPageTree
 	}
+
 	parent["Kids"] = slices.Insert(slices.Clone(kids), at+1, types.Object(*ref))
 	return &sheet{dict: dict, ref: *ref, view: view}, w.countNewPage(dict)
 }
@@ -172,13 +196,16 @@ func (w *annotationWriter) countNewPage(node types.Dict) error {
 		if parent == nil {
 			return nil
 		}
+
 		node, _ = w.ctx.DereferenceDict(*parent) // after an error, there is no count
 		count, err := w.ctx.DereferenceInteger(node["Count"])
 		if err != nil || count == nil {
 			break
 		}
+
 		node["Count"] = *count + 1
 		w.changedPages = append(w.changedPages, parent.ObjectNumber.Value())
 	}
+
 	return errPageTree
 }

@@ -15,11 +15,13 @@ func MayHaveMarkup(file []byte) bool {
 	if namesMarkup(file) {
 		return true
 	}
+
 	for {
 		_, rest, found := bytes.Cut(file, []byte("/ObjStm"))
 		if !found {
 			return false
 		}
+
 		_, file, _ = bytes.Cut(rest, []byte("stream"))
 		r, err := zlib.NewReader(bytes.NewReader(bytes.TrimLeft(file, "\r\n")))
 		if err != nil { // encrypted, or in another encoding

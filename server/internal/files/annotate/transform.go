@@ -21,15 +21,18 @@ func visibleBox(p *model.InheritedPageAttrs) (x0, y0, x1, y1 float64) {
 	x0 = 0.0
 	y0 = 0.0
 	x1 = 612.0
+
 	y1 = 792.0 // US Letter, the viewers' default
 	if m := p.MediaBox; m != nil {
 		x0, y0, x1, y1 = normalizeRect(m)
 	}
+
 	if c := p.CropBox; c != nil {
 		cx0, cy0, cx1, cy1 := normalizeRect(c)
 		cx0 = max(cx0, x0)
 		cy0 = max(cy0, y0)
 		cx1 = min(cx1, x1)
+
 		cy1 = min(cy1, y1)
 		if cx0 < cx1 && cy0 < cy1 {
 			x0 = cx0
@@ -38,6 +41,7 @@ func visibleBox(p *model.InheritedPageAttrs) (x0, y0, x1, y1 float64) {
 			y1 = cy1
 		}
 	}
+
 	return x0, y0, x1, y1
 }
 
@@ -52,6 +56,7 @@ func newPageTransform(p *model.InheritedPageAttrs) pageTransform {
 	case 3:
 		return pageTransform{0, -1, -1, 0, x1, y1}
 	}
+
 	return pageTransform{1, 0, 0, -1, x0, y1}
 }
 
@@ -119,6 +124,7 @@ func quadPoints(points []ink.Point, v pageTransform) types.Array {
 		y1 := max(points[i].Y, points[i+1].Y)
 		out = append(out, v.applyAll(ink.Point{X: x0, Y: y0}, ink.Point{X: x1, Y: y0}, ink.Point{X: x0, Y: y1}, ink.Point{X: x1, Y: y1})...)
 	}
+
 	return out
 }
 
@@ -127,12 +133,14 @@ func formatNumber(x float64) string {
 	for s[len(s)-1] == '0' {
 		s = s[:len(s)-1]
 	}
+
 	if s[len(s)-1] == '.' {
 		s = s[:len(s)-1]
 	}
 	if s == "-0" {
 		return "0"
 	}
+
 	return s
 }
 

@@ -79,6 +79,7 @@ func (s *Service) Check(r Request) (rules meeting.Handling, err error) {
 	} else if len(uses) == 0 {
 		return rules, nil
 	}
+
 	var own engine.ConfidentialFile
 	for _, f := range uses {
 		rules = rules.Merge(f.Handling)
@@ -86,6 +87,7 @@ func (s *Service) Check(r Request) (rules meeting.Handling, err error) {
 			own = f
 		}
 	}
+
 	var code meeting.Code
 	switch {
 	case own.Hash == "" || rules.NoOffline != own.Handling.NoOffline || rules.Grade != own.Handling.Grade:
@@ -102,6 +104,7 @@ func (s *Service) Check(r Request) (rules meeting.Handling, err error) {
 	default:
 		code = protocol.CodeConfidential
 	}
+
 	return rules, &meeting.Refusal{Code: code, What: "document"}
 }
 

@@ -33,6 +33,7 @@ func TestStampInLine(t *testing.T) { // [A28]
 			t.Errorf("%q: got %q, want %q", line, got, want)
 		}
 	}
+
 	for word, want := range map[string]meeting.Grade{"Mật": meeting.GradeSecret, "mật.": ""} {
 		if got := stampInLine([]document.Word{{Text: word}}, true); got != want {
 			t.Errorf("recognised %q: got %q, want %q", word, got, want)
@@ -54,6 +55,7 @@ func TestCheckInterfaces(t *testing.T) {
 			}
 			networks = append(networks, addresses)
 		}
+
 		if got := checkInterfaces(networks); !slices.Equal(got, want) {
 			t.Errorf("%s: got %v, want %v", interfaces, got, want)
 		}
@@ -74,6 +76,7 @@ func TestLANIsCheckedWhileDeclared(t *testing.T) { // [A26]
 			t.Cleanup(l.Close)
 			return l
 		}
+
 		l := open()
 		if l.IsActive() {
 			t.Error("active without a declaration")
@@ -81,6 +84,7 @@ func TestLANIsCheckedWhileDeclared(t *testing.T) { // [A26]
 		if _, err := l.Declare(t.Context(), true, "Vân"); err != nil {
 			t.Fatal(err)
 		}
+
 		for _, connected := range []bool{false, true, false} {
 			hasGateway.Store(connected)
 			time.Sleep(lanCheckInterval + time.Second)

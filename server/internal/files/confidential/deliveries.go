@@ -86,13 +86,16 @@ func (l *deliveryLog) update(ctx context.Context, h holder, at place, change fun
 	if old := l.get(h, at); change(old) == old { // every page after the first
 		return nil
 	}
+
 	l.writeMu.Lock()
 	defer l.writeMu.Unlock()
+
 	d := change(l.get(h, at))
 	data, err := json.Marshal(d)
 	if err != nil {
 		return err
 	}
+
 	key := sha256.Sum256(fmt.Appendf(nil, "%q %q", at, h))
 	err = l.kv.Put(ctx, kvstore.File{
 		Name: fmt.Sprintf("%s%x", deliveryKeyPrefix, key[:16]),
@@ -103,6 +106,7 @@ func (l *deliveryLog) update(ctx context.Context, h holder, at place, change fun
 	if err != nil {
 		return fmt.Errorf("record the delivery of a confidential document: %w", err)
 	}
+
 	l.remember(d)
 	return nil
 }
@@ -119,6 +123,7 @@ func (s *Service) RecordDelivery(ctx context.Context, r Request, to roster.Perso
 				At:     s.now().UTC().Truncate(time.Second),
 			}}
 		}
+
 		d.Deleted = time.Time{}
 		d.Downloaded = d.Downloaded || r.Form == FormCopy
 		return d
@@ -156,6 +161,7 @@ func (s *Service) ConfirmRecall(ctx context.Context, person, deviceID string, ha
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -165,6 +171,7 @@ func (s *Service) Deliveries(meetingID string, item meeting.ItemID, hashes ...st
 	out := []protocol.Delivery{}
 	s.deliveries.mu.Lock()
 	defer s.deliveries.mu.Unlock()
+
 	for _, held := range s.deliveries.byHolder {
 		var all protocol.Delivery
 		for _, hash := range hashes {
@@ -177,10 +184,12 @@ func (s *Service) Deliveries(meetingID string, item meeting.ItemID, hashes ...st
 				all.Deleted = time.Time{}
 			}
 		}
+
 		if !all.At.IsZero() {
 			out = append(out, all)
 		}
 	}
+
 	slices.SortFunc(out, func(a, b protocol.Delivery) int {
 		return cmp.Or(
 			a.Deleted.Compare(b.Deleted),
@@ -189,6 +198,7 @@ func (s *Service) Deliveries(meetingID string, item meeting.ItemID, hashes ...st
 			cmp.Compare(a.Device.ID, b.Device.ID),
 		)
 	})
+
 	return out
 }
 
@@ -226,6 +236,7 @@ func (s *Service) Register(ctx context.Context, person string) (protocol.SecretR
 		if err != nil {
 			return out, err
 		}
+
 		by, _ := state.Person(f.Secret.By)
 		entry := protocol.SecretRegisterEntry{
 			Number:   numberAt(i, f),
@@ -243,7 +254,9 @@ func (s *Service) Register(ctx context.Context, person string) (protocol.SecretR
 				}
 			}
 		}
+
 		out.Entries = append(out.Entries, entry)
 	}
+
 	return out, nil
 }

@@ -52,11 +52,13 @@ func OpenLAN(ctx context.Context, kv kvstore.Store, check NetworkCheck, now func
 	if check == nil {
 		check = CheckHostNetwork
 	}
+
 	l := &LAN{kv: kv, check: check, now: now, log: log}
 	l.status.Store(&declaration)
 	if declaration.Declared {
 		l.Refresh(ctx)
 	}
+
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	var loop sync.WaitGroup
 	loop.Go(func() { l.checkPeriodically(ctx) })
@@ -64,6 +66,7 @@ func OpenLAN(ctx context.Context, kv kvstore.Store, check NetworkCheck, now func
 		cancel()
 		loop.Wait()
 	}
+
 	return l, nil
 }
 
@@ -73,6 +76,7 @@ func (l *LAN) Close() { l.stop() }
 func (l *LAN) checkPeriodically(ctx context.Context) {
 	tick := time.NewTicker(lanCheckInterval)
 	defer tick.Stop()
+
 	for {
 		select {
 		case <-ctx.Done():
@@ -99,6 +103,7 @@ func (l *LAN) Refresh(ctx context.Context) protocol.IndependentLAN {
 func (l *LAN) Declare(ctx context.Context, declared bool, by string) (protocol.IndependentLAN, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	status := protocol.IndependentLAN{Declared: declared, By: by, At: l.now().UTC().Truncate(time.Second)}
 	data, err := json.Marshal(status)
 	if err == nil {
@@ -107,6 +112,7 @@ func (l *LAN) Declare(ctx context.Context, declared bool, by string) (protocol.I
 	if err != nil {
 		return status, fmt.Errorf("save the independent LAN declaration: %w", err)
 	}
+
 	return l.checkAndPublish(ctx, status), nil
 }
 
@@ -115,9 +121,11 @@ func (l *LAN) checkAndPublish(ctx context.Context, status protocol.IndependentLA
 	// A cancelled check would find nothing, and so pass.
 	status.Problems = l.check(context.WithoutCancel(ctx))
 	status.Checked = l.now().UTC().Truncate(time.Second)
+
 	if status.Declared && len(status.Problems) > 0 && !slices.Equal(before, status.Problems) {
 		l.log.Warn("the network is not an independent LAN, so state secrets are refused", "problems", status.Problems)
 	}
+
 	l.status.Store(&status)
 	return status
 }
@@ -127,16 +135,19 @@ func (l *LAN) checkAndPublish(ctx context.Context, status protocol.IndependentLA
 func CheckHostNetwork(ctx context.Context) (problems []string) {
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
 	defer cancel()
+
 	if hasRoute(ctx, "198.51.100.1:9") || hasRoute(ctx, "[2001:db8::1]:9") { // addresses for documentation, which no LAN has
 		problems = append(problems, protocol.LANDefaultRoute)
 	}
 	if found, _ := net.DefaultResolver.LookupNetIP(ctx, "ip", "a.root-servers.net."); slices.ContainsFunc(found, isPublic) {
 		problems = append(problems, protocol.LANNameServer)
 	}
+
 	networks, err := connectedNetworks()
 	if err != nil {
 		return append(problems, protocol.LANInterfaces)
 	}
+
 	return append(problems, checkInterfaces(networks)...)
 }
 
@@ -157,22 +168,27 @@ func connectedNetworks() (networks [][]netip.Addr, err error) {
 	if err != nil {
 		return nil, err
 	}
+
 	for _, i := range interfaces {
 		if i.Flags&net.FlagRunning == 0 {
 			continue
 		}
+
 		assigned, err := i.Addrs()
 		if err != nil {
 			return nil, err
 		}
+
 		var addresses []netip.Addr
 		for _, a := range assigned {
 			if prefix, err := netip.ParsePrefix(a.String()); err == nil {
 				addresses = append(addresses, prefix.Addr())
 			}
 		}
+
 		networks = append(networks, addresses)
 	}
+
 	return networks, nil
 }
 

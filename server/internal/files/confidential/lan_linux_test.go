@@ -23,6 +23,7 @@ func TestCheckHostNetwork(t *testing.T) { // [A26]
 		rerunInNamespace(t)
 		return
 	}
+
 	ip := func(commands string) {
 		t.Helper()
 		cmd := exec.CommandContext(t.Context(), "ip", "-batch", "-")
@@ -31,18 +32,21 @@ func TestCheckHostNetwork(t *testing.T) { // [A26]
 			t.Fatalf("ip %s: %v\n%s", commands, err, out)
 		}
 	}
+
 	check := func(name string, want ...string) {
 		t.Helper()
 		if got := CheckHostNetwork(t.Context()); !slices.Equal(got, want) {
 			t.Errorf("%s: got %v, want %v", name, got, want)
 		}
 	}
+
 	ip("link set lo up; link add lan type veth peer name other; link set lan up; link set other up; address add 192.168.7.2/24 dev lan; address add fd00::2/64 dev lan nodad")
 	for _, name := range []string{"lan", "other"} { // the kernel reports the link a moment later
 		for i, err := net.InterfaceByName(name); err == nil && i.Flags&net.FlagRunning == 0; i, err = net.InterfaceByName(name) {
 			runtime.Gosched()
 		}
 	}
+
 	check("one private network")
 	for change, want := range map[string]string{
 		"route add default via 192.168.7.1":          protocol.LANDefaultRoute,
@@ -56,6 +60,7 @@ func TestCheckHostNetwork(t *testing.T) { // [A26]
 		check(change, want)
 		ip(strings.Replace(change, " add ", " del ", 1))
 	}
+
 	var answer atomic.Value
 	answer.Store([]byte{192, 168, 7, 1})
 	serveDNS(t, &answer)
@@ -67,10 +72,12 @@ func TestCheckHostNetwork(t *testing.T) { // [A26]
 func rerunInNamespace(t *testing.T) {
 	t.Helper()
 	prereq.RequirePrograms(t, "unshare", "ip", "mount")
+
 	conf := filepath.Join(t.TempDir(), "resolv.conf")
 	if err := os.WriteFile(conf, []byte("nameserver 127.0.0.1\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	inNamespace := func(args ...string) *exec.Cmd {
 		return exec.CommandContext(
 			t.Context(),
@@ -81,6 +88,7 @@ func rerunInNamespace(t *testing.T) {
 			}, args...)...,
 		)
 	}
+
 	prereq.SkipOrFailIfMissing(t, inNamespace("ip", "link", "add", "type", "veth").Run())
 	cmd := inNamespace(os.Args[0], "-test.run=^"+t.Name()+"$", "-test.timeout=2m")
 	cmd.Env = append(os.Environ(), inNamespaceVariable+"=1", "GODEBUG=netdns=go") // the C library may ask a service of the host
@@ -96,6 +104,7 @@ func serveDNS(t *testing.T, address *atomic.Value) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() { _ = conn.Close() })
 	go func() {
 		const headerBytes = 12
@@ -104,12 +113,14 @@ func serveDNS(t *testing.T, address *atomic.Value) {
 			if err != nil {
 				return
 			}
+
 			question := query[headerBytes : headerBytes+slices.Index(query[headerBytes:], 0)+5] // name, type and class
 			reply := slices.Concat(query[:2], []byte{0x81, 0x80, 0, 1, 0, 0, 0, 0, 0, 0}, question)
 			if isTypeA := question[len(question)-3] == 1; isTypeA {
 				reply[7] = 1 // the number of answers
 				reply = slices.Concat(reply, []byte{0xC0, headerBytes, 0, 1, 0, 1, 0, 0, 0, 0, 0, 4}, address.Load().([]byte))
 			}
+
 			_, _ = conn.WriteTo(reply, from)
 		}
 	}()

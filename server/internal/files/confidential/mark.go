@@ -29,6 +29,7 @@ func (s *Service) MarkImage(
 	case <-ctx.Done():
 		return out, ctx.Err()
 	}
+
 	mark := watermark.Mark{Viewer: viewer, At: s.now(), SecretNumber: s.registerNumber(place{r.Meeting, r.Item, r.Hash})}
 	out.Data, out.ContentType, err = mark.Apply(img.Data, tile.PageSize, tile.Origin)
 	return out, err
@@ -41,15 +42,18 @@ func (s *Service) WriteMarkedCopy(ctx context.Context, path, hash, viewer string
 	if err != nil {
 		return err
 	}
+
 	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600) //nolint:gosec // in the caller's temporary directory
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
+
 	w := bufio.NewWriter(f)
 	err = watermark.Mark{Viewer: viewer, At: s.now()}.WritePDF(w, record.Info.PageSizes, func(page int) ([]byte, error) {
 		img, err := s.documents.Page(ctx, hash, page, document.WidthLarge)
 		return img.Data, errors.Join(err, ctx.Err())
 	})
+
 	return errors.Join(err, w.Flush())
 }

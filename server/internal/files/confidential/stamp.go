@@ -30,6 +30,7 @@ func (s *Service) FindStamp(ctx context.Context, hash string) (grade meeting.Gra
 			}
 		}
 	}
+
 	return "", isPending
 }
 
@@ -42,6 +43,7 @@ func stampInLine(words []document.Word, isRecognized bool) meeting.Grade {
 		if i+1 < len(words) && words[i+1].Box.X-(w.Box.X+w.Box.W) < 2*w.Box.H { // a wider gap starts another column
 			continue
 		}
+
 		stamp := strings.Join(phrase, " ")
 		if grade, ok := strings.CutPrefix(strings.ToUpper(stamp), "ĐỘ MẬT:"); ok || isRecognized && stamp != strings.ToLower(stamp) {
 			stamp = grade
@@ -49,7 +51,9 @@ func stampInLine(words []document.Word, isRecognized bool) meeting.Grade {
 		if grade := gradeByStamp[strings.Trim(stamp, " .()[]")]; grade != "" {
 			return grade
 		}
+
 		phrase = nil
 	}
+
 	return ""
 }

@@ -53,6 +53,7 @@ func openImageCache(dir string, limit int64) (*imageCache, error) {
 		entries:  map[string]*list.Element{},
 		lru:      list.New(),
 	}
+
 	c.hasFreeSpace = func() bool { return blob.HasFreeSpace(c.dir) }
 	if err := os.MkdirAll(c.dir, 0o700); err != nil {
 		return nil, fmt.Errorf("image cache: %w", err)
@@ -60,15 +61,18 @@ func openImageCache(dir string, limit int64) (*imageCache, error) {
 	if err := c.removeOldVersions(); err != nil {
 		return nil, fmt.Errorf("image cache: %w", err)
 	}
+
 	found, err := c.scanCacheDir()
 	if err != nil {
 		return nil, fmt.Errorf("image cache: %w", err)
 	}
+
 	slices.SortFunc(found, func(a, b *cacheEntry) int { return cmp.Or(a.lastUsed.Compare(b.lastUsed), cmp.Compare(a.key, b.key)) })
 	for _, e := range found {
 		c.entries[e.key] = c.lru.PushFront(e)
 		c.usedBytes += e.sizeBytes
 	}
+
 	c.deleteFiles(c.evictOverLimit())
 	return c, nil
 }
@@ -95,14 +99,17 @@ func (c *imageCache) scanCacheDir() ([]*cacheEntry, error) {
 		if strings.HasSuffix(path, tempSuffix) {
 			return os.Remove(path)
 		}
+
 		info, err := d.Info()
 		if err != nil {
 			return err
 		}
+
 		key := filepath.Base(filepath.Dir(path)) + "/" + d.Name()
 		found = append(found, &cacheEntry{key: key, sizeBytes: info.Size(), lastUsed: info.ModTime()})
 		return nil
 	})
+
 	return found, err
 }
 
@@ -118,6 +125,7 @@ func (c *imageCache) get(key string) (Image, bool) {
 	c.mu.Lock()
 	element, ok := c.entries[key]
 	var touch bool
+
 	now := time.Now()
 	if ok {
 		c.lru.MoveToFront(element)
@@ -128,9 +136,11 @@ func (c *imageCache) get(key string) (Image, bool) {
 		}
 	}
 	c.mu.Unlock()
+
 	if !ok {
 		return Image{}, false
 	}
+
 	data, err := os.ReadFile(c.path(key))
 	if err == nil {
 		var img Image
@@ -141,6 +151,7 @@ func (c *imageCache) get(key string) (Image, bool) {
 			return img, true
 		}
 	}
+
 	c.remove(key)
 	return Image{}, false
 }
@@ -166,6 +177,7 @@ func (c *imageCache) put(key string, img Image) error {
 		c.deleteFiles(keys)
 		return nil
 	}
+
 	data := encodeCacheFile(key, img)
 	path := c.path(key)
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
@@ -174,15 +186,18 @@ func (c *imageCache) put(key string, img Image) error {
 	if err := writeFileAtomic(path, data); err != nil {
 		return err
 	}
+
 	c.mu.Lock()
 	if element, ok := c.entries[key]; ok {
 		c.removeFromIndex(element)
 	}
+
 	c.entries[key] = c.lru.PushFront(&cacheEntry{key: key, sizeBytes: int64(len(data)), lastUsed: time.Now()})
 	c.usedBytes += int64(len(data))
 	evicted := c.evictOverLimit()
 	c.mu.Unlock()
 	c.deleteFiles(evicted)
+
 	return nil
 }
 
@@ -272,6 +287,7 @@ func encodeCacheFile(key string, img Image) []byte {
 	if img.ContentType == "image/jpeg" {
 		kind = 2
 	}
+
 	out := make([]byte, cacheHeaderSize, cacheHeaderSize+len(img.Data))
 	copy(out, "php1")
 	binary.BigEndian.PutUint32(out[8:], kind)
@@ -279,6 +295,7 @@ func encodeCacheFile(key string, img Image) []byte {
 	binary.BigEndian.PutUint32(out[16:], uint32(img.Height))
 	out = append(out, img.Data...)
 	binary.BigEndian.PutUint32(out[4:], checksum(key, out[8:]))
+
 	return out
 }
 
@@ -287,6 +304,7 @@ func decodeCacheFile(key string, data []byte) (Image, error) {
 		binary.BigEndian.Uint32(data[4:]) != checksum(key, data[8:]) {
 		return Image{}, errors.New("corrupt image cache file")
 	}
+
 	img := Image{
 		ContentType: "image/png",
 		Data:        data[cacheHeaderSize:],
@@ -296,5 +314,6 @@ func decodeCacheFile(key string, data []byte) (Image, error) {
 	if binary.BigEndian.Uint32(data[8:]) == 2 {
 		img.ContentType = "image/jpeg"
 	}
+
 	return img, nil
 }

@@ -33,21 +33,25 @@ func diskBytes(t testing.TB, dir string) (bytes int64, files int) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return bytes, files
 }
 
 func TestCacheShrinksWhenDiskIsLow(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
+
 	c, err := openImageCache(dir, 1<<20)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for i := range 10 {
 		if err := c.put(testKey(i), testImage(1000)); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	c.hasFreeSpace = func() bool { return false }
 	for i := range 4 {
 		if err := c.put(testKey(100+i), testImage(1000)); err != nil {
@@ -58,6 +62,7 @@ func TestCacheShrinksWhenDiskIsLow(t *testing.T) {
 			t.Errorf("%d files, %d bytes, want %d files; counted %d", files, bytes, want, c.usedBytes)
 		}
 	}
+
 	c.hasFreeSpace = func() bool { return true }
 	if err := c.put(testKey(1), testImage(1000)); err != nil {
 		t.Fatal(err)
@@ -70,10 +75,12 @@ func TestCacheShrinksWhenDiskIsLow(t *testing.T) {
 func TestCacheEvictsLeastRecentlyUsed(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
+
 	c, err := openImageCache(dir, 10*(1000+cacheHeaderSize))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for i := range 15 {
 		if err := c.put(testKey(i), testImage(1000)); err != nil {
 			t.Fatal(err)
@@ -82,11 +89,13 @@ func TestCacheEvictsLeastRecentlyUsed(t *testing.T) {
 			t.Fatalf("the most used image was evicted after %d puts", i)
 		}
 	}
+
 	for i := range 15 {
 		if _, ok := c.get(testKey(i)); ok != (i == 0 || i >= 6) {
 			t.Errorf("image %d cached = %v", i, ok)
 		}
 	}
+
 	if bytes, files := diskBytes(t, dir); files != 10 || bytes != c.usedBytes {
 		t.Errorf("%d files, %d bytes; counted %d", files, bytes, c.usedBytes)
 	}
@@ -95,10 +104,12 @@ func TestCacheEvictsLeastRecentlyUsed(t *testing.T) {
 func TestCacheSurvivesARestart(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
+
 	c, err := openImageCache(dir, 1<<20)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	old := time.Now().Add(-48 * time.Hour)
 	for i := range 10 {
 		if err := c.put(testKey(i), testImage(1000)); err != nil {
@@ -109,6 +120,7 @@ func TestCacheSurvivesARestart(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	if c, err = openImageCache(dir, 1<<20); err != nil {
 		t.Fatal(err)
 	}
@@ -121,11 +133,13 @@ func TestCacheSurvivesARestart(t *testing.T) {
 	if c, err = openImageCache(dir, 3*(1000+cacheHeaderSize)); err != nil { // lower limit
 		t.Fatal(err)
 	}
+
 	for i := range 10 {
 		if ok := c.has(testKey(i)); ok != (i == 0 || i >= 8) {
 			t.Errorf("image %d cached = %v", i, ok)
 		}
 	}
+
 	if _, files := diskBytes(t, dir); files != 3 {
 		t.Errorf("%d files", files)
 	}
@@ -154,6 +168,7 @@ func TestCacheDetectsCorruption(t *testing.T) {
 			if _, ok := c.get(testKey(1)); ok {
 				t.Error("get returned a corrupt image")
 			}
+
 			if c.has(testKey(1)) || c.usedBytes != 0 {
 				t.Error("the corrupt image is still in the index")
 			}
@@ -168,10 +183,12 @@ func TestCacheSizeMatchesDiskAndLimit(t *testing.T) {
 		if err != nil {
 			rt.Fatal(err)
 		}
+
 		c, err := openImageCache(dir, 5000)
 		if err != nil {
 			rt.Fatal(err)
 		}
+
 		for range rapid.IntRange(1, 40).Draw(rt, "steps") {
 			key := testKey(rapid.IntRange(0, 8).Draw(rt, "key"))
 			switch rapid.IntRange(0, 3).Draw(rt, "step") {
@@ -184,6 +201,7 @@ func TestCacheSizeMatchesDiskAndLimit(t *testing.T) {
 			case 3:
 				c.removeDocument(key[:64])
 			}
+
 			if bytes, files := diskBytes(t, dir); bytes != c.usedBytes || files != len(c.entries) || bytes > 5000 {
 				rt.Fatalf("%d bytes in %d files, counted %d in %d", bytes, files, c.usedBytes, len(c.entries))
 			}
@@ -194,6 +212,7 @@ func TestCacheSizeMatchesDiskAndLimit(t *testing.T) {
 func TestCacheRemovesOldRendererVersions(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
+
 	old := filepath.Join(dir, "v1", "00")
 	if err := os.MkdirAll(old, 0o700); err != nil {
 		t.Fatal(err)
@@ -215,11 +234,13 @@ func TestCacheRejectsImageOfAnotherPage(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for i := range 2 {
 		if err := c.put(testKey(i), testImage(100+i)); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	if err := os.Rename(c.path(testKey(0)), c.path(testKey(1))); err != nil {
 		t.Fatal(err)
 	}

@@ -18,6 +18,7 @@ func CleanTitle(s string) string {
 		}
 		return r
 	}, s)
+
 	s = norm.NFC.String(strings.Join(strings.Fields(s), " "))
 	runes := 0
 	for i := range s {
@@ -26,6 +27,7 @@ func CleanTitle(s string) string {
 		}
 		runes++
 	}
+
 	return s
 }
 

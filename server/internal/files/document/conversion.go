@@ -50,6 +50,7 @@ func (s *Service) checkConversion(ctx context.Context, hash string, c Conversion
 	if len(c.SourceText) == 0 {
 		return warnings
 	}
+
 	pages, err := s.readAllText(ctx, hash)
 	if err != nil {
 		s.config.Log.Warn("converted document was not compared with its source", "document", hash, "error", err)
@@ -60,6 +61,7 @@ func (s *Service) checkConversion(ctx context.Context, hash string, c Conversion
 	differences = append(differences, textcheck.Compare(c.SourceText, strings.Join(pages, ""))...)
 	warnings.MissingText = append(warnings.MissingText, differences[:min(len(differences), MaxMissingText)]...)
 	warnings.MissingTextCount = len(differences)
+
 	return warnings
 }
 
@@ -70,6 +72,7 @@ func (s *Service) readAllText(ctx context.Context, hash string) ([]string, error
 	if err != nil {
 		return nil, err
 	}
+
 	info, err := runJob(ctx, s.jobs, hash+"/compare", false, func(ctx context.Context) (Info, error) {
 		return s.config.Renderer.Inspect(ctx, path)
 	})
@@ -79,6 +82,7 @@ func (s *Service) readAllText(ctx context.Context, hash string) ([]string, error
 	if info.PageCount() > maxComparedPages {
 		return nil, fmt.Errorf("it has more than %d pages", maxComparedPages)
 	}
+
 	var pages []string
 	for page := 1; page <= info.PageCount(); page++ {
 		text, err := runJob(ctx, s.jobs, fmt.Sprintf("%s/compare/%d", hash, page), false, func(ctx context.Context) (Text, error) {
@@ -92,5 +96,6 @@ func (s *Service) readAllText(ctx context.Context, hash string) ([]string, error
 		}
 		pages = append(pages, text.String())
 	}
+
 	return pages, nil
 }

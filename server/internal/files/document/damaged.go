@@ -28,12 +28,15 @@ func (s *Service) updateDamagedMark(hash string, err error) error {
 	if err := s.CheckNotErased(hash); err != nil {
 		return err
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if _, known := s.damagedHashes[hash]; !known {
 		s.config.Log.Error("document file is corrupt or missing; upload the same file again", "document", hash, "error", err)
 		s.damagedHashes[hash] = struct{}{}
 	}
+
 	return Refuse(CodeDamaged, "%s", hash)
 }
 

@@ -45,6 +45,7 @@ func (c *derivedCache[V]) load(ctx context.Context, a, b string, compute func() 
 		}
 		v, ok = c.get(a, b) // it may have been computed while this call waited
 	}
+
 	if !ok {
 		computed, isProvisional, err := compute()
 		if err != nil {
@@ -53,12 +54,14 @@ func (c *derivedCache[V]) load(ctx context.Context, a, b string, compute func() 
 		v = computed
 		c.put(a, b, derivedEntry[V]{v, isProvisional})
 	}
+
 	for _, hash := range []string{a, b} {
 		if err := c.service.CheckNotErased(hash); err != nil {
 			c.removeDocument(hash)
 			return zero, err
 		}
 	}
+
 	return v, nil
 }
 
@@ -72,12 +75,14 @@ func (c *derivedCache[V]) get(a, b string) (V, bool) {
 func (c *derivedCache[V]) put(a, b string, e derivedEntry[V]) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	for other := range c.entries {
 		if len(c.entries) < c.limit {
 			break
 		}
 		delete(c.entries, other)
 	}
+
 	c.entries[[2]string{a, b}] = e
 }
 

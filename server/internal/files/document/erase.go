@@ -124,6 +124,7 @@ func (s *Service) DeleteIfUnused(ctx context.Context, hash string) (deleted bool
 		s.mu.Unlock()
 		return false, nil
 	}
+
 	done := make(chan struct{})
 	s.fileDeletionDoneByHash[hash] = done
 	s.unusedHashesBeingDeleted[hash] = true
@@ -135,6 +136,7 @@ func (s *Service) DeleteIfUnused(ctx context.Context, hash string) (deleted bool
 		delete(s.unusedHashesBeingDeleted, hash)
 		close(done)
 	}()
+
 	return true, s.Delete(ctx, hash)
 }
 
@@ -142,12 +144,14 @@ func (s *Service) DeleteIfUnused(ctx context.Context, hash string) (deleted bool
 func (s *Service) recordUse(hash string) (r Record, cached bool, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	switch {
 	case s.erasedHashes[hash]:
 		return r, false, Refuse(CodeErased, "%s", hash)
 	case s.unusedHashesBeingDeleted[hash]:
 		return r, false, Refuse(CodeNotFound, "%s", hash)
 	}
+
 	s.usedHashes[hash] = true
 	r, cached = s.cachedRecordsByHash[hash]
 	return r, cached, nil
@@ -169,13 +173,16 @@ func (s *Service) Delete(ctx context.Context, hash string) error {
 	if !blob.ValidHash(hash) {
 		return nil
 	}
+
 	s.prefetcher.remove(hash)
 	s.replaceMu.Lock()
 	defer s.replaceMu.Unlock()
+
 	original, _ := s.config.Store.Original(ctx, hash)
 	if err := s.config.Store.DeleteDocument(ctx, hash); err != nil {
 		return fmt.Errorf("cannot delete document: %w", err)
 	}
+
 	_ = s.deleteOriginalIfUnused(ctx, original.Hash) // an erasure calls Purge for the original too, which reports errors
 	s.mu.Lock()
 	delete(s.cachedRecordsByHash, hash)
@@ -183,9 +190,11 @@ func (s *Service) Delete(ctx context.Context, hash string) error {
 	s.pageMaps.removeDocument(hash)
 	s.outlines.removeDocument(hash)
 	s.comparisons.removeDocument(hash)
+
 	if err := errors.Join(s.imageCache.removeDocument(hash), s.config.Blobs.Delete(hash)); err != nil {
 		return fmt.Errorf("cannot delete document: %w", err)
 	}
+
 	s.clearDamaged(hash)
 	return nil
 }

@@ -20,12 +20,14 @@ func TestPurgeRemovesDocumentAndOriginalInEitherOrder(t *testing.T) {
 		if _, err := s.Page(t.Context(), pdf, 1, WidthSmall); err != nil {
 			t.Fatal(err)
 		}
+
 		s.MarkErased(order...)
 		for _, hash := range order {
 			if err := s.Purge(t.Context(), hash); err != nil {
 				t.Fatal(err)
 			}
 		}
+
 		_, _, err := s.OpenOriginal(t.Context(), pdf)
 		wantCode(t, err, CodeErased)
 		for _, content := range []string{original, "3 pages"} {
@@ -35,6 +37,7 @@ func TestPurgeRemovesDocumentAndOriginalInEitherOrder(t *testing.T) {
 				t.Errorf("the file %q is left: %v", content, err)
 			}
 		}
+
 		if _, files := diskBytes(t, s.config.CacheDir); files > 0 || len(s.DamagedHashes()) > 0 {
 			t.Errorf("%d images are left; damaged: %q", files, s.DamagedHashes())
 		}
@@ -48,10 +51,12 @@ func TestLookupPreventsDeletionOfUnusedDocument(t *testing.T) {
 	if err := s.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
+
 	s.TakeRecentlyUsed()
 	if _, err := s.Document(t.Context(), hash); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, want := range []bool{false, true} {
 		if deleted, err := s.DeleteIfUnused(t.Context(), hash); err != nil || deleted != want {
 			t.Errorf("DeleteIfUnused() = %t, %v; want %t", deleted, err, want)
@@ -91,10 +96,12 @@ func TestFilesWithTheSamePDFKeepTheirOwnOriginals(t *testing.T) {
 func TestStartRemovesTemporaryCopies(t *testing.T) {
 	t.Parallel()
 	s := newService(t, nil)
+
 	dir, err := s.MkdirTemp()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	newService(t, func(c *Config) { c.CacheDir = s.config.CacheDir })
 	if _, err := os.Stat(dir); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("the directory is left: %v", err)

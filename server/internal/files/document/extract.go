@@ -19,10 +19,12 @@ func (s *Service) getOrExtractText(ctx context.Context, hash string, page int, b
 	if err != nil {
 		return Text{}, err
 	}
+
 	if err = found.save(); err != nil && !background { // the caller still gets the text
 		s.config.Log.Warn("cannot save page text", "error", err)
 		err = nil
 	}
+
 	return found.text, err
 }
 
@@ -37,12 +39,14 @@ func (s *Service) extractTexts(ctx context.Context, hash string, first, last int
 			saveErr = cmp.Or(saveErr, found.save())
 		}
 	})
+
 	for page := first; page <= last && extractErr == nil; page++ {
 		var found foundText
 		if found, extractErr = s.findText(ctx, hash, page, true); extractErr == nil {
 			unsaved <- found
 		}
 	}
+
 	close(unsaved)
 	saving.Wait()
 	return cmp.Or(saveErr, extractErr)
@@ -66,11 +70,13 @@ func (s *Service) findText(ctx context.Context, hash string, page int, backgroun
 	if page < 1 || page > record.Info.PageCount() {
 		return foundText{}, Refuse(CodeNoSuchPage, "page %d of %d", page, record.Info.PageCount())
 	}
+
 	previous, err := s.config.Store.Text(ctx, hash, page)
 	stored := err == nil
 	if stored && previous.RendererVersion >= RendererVersion || !stored && !errors.Is(err, ErrNotFound) {
 		return storedText(previous), err
 	}
+
 	found, err := runJob(ctx, s.jobs, fmt.Sprintf("%s/p%d-text", hash, page), background, func(ctx context.Context) (foundText, error) {
 		return s.extractText(ctx, hash, page, record.Info.PageSizes[page-1], previous)
 	})
@@ -78,6 +84,7 @@ func (s *Service) findText(ctx context.Context, hash string, page int, backgroun
 		s.config.Log.Warn("cannot extract page text again", "page", page, "error", err)
 		return storedText(previous), nil
 	}
+
 	return found, err
 }
 
@@ -90,6 +97,7 @@ func (s *Service) extractText(ctx context.Context, hash string, page int, size S
 	if err != nil {
 		return foundText{}, err
 	}
+
 	text, err := s.config.Renderer.Text(ctx, path, page)
 	var refusal *Refusal
 	if errors.As(err, &refusal) {
@@ -107,6 +115,7 @@ func (s *Service) extractText(ctx context.Context, hash string, page int, size S
 			text.Scan = previous.Scan // a new renderer is no reason to recognise it again
 		}
 	}
+
 	text.RendererVersion = RendererVersion
 	return foundText{text, sync.OnceValue(func() error {
 		if err := s.config.Store.PutText(ctx, hash, page, text); err != nil {

@@ -42,6 +42,7 @@ func (f *fakeRenderer) recordCallAndWait(ctx context.Context, call string) error
 		f.runningCalls--
 		f.mu.Unlock()
 	}()
+
 	if gate != nil {
 		select {
 		case <-gate:
@@ -49,6 +50,7 @@ func (f *fakeRenderer) recordCallAndWait(ctx context.Context, call string) error
 			return ctx.Err()
 		}
 	}
+
 	return err
 }
 
@@ -56,18 +58,22 @@ func (f *fakeRenderer) Inspect(ctx context.Context, file string) (Info, error) {
 	if err := f.recordCallAndWait(ctx, "inspect"); err != nil {
 		return Info{}, err
 	}
+
 	data, err := os.ReadFile(file)
 	if err != nil {
 		return Info{}, err
 	}
+
 	var pages int
 	if _, err := fmt.Sscanf(string(data), "%d pages", &pages); err != nil {
 		return Info{}, Refuse(CodeNotPDF, "%v", err)
 	}
+
 	info := Info{Title: "title"}
 	for range pages {
 		info.PageSizes = append(info.PageSizes, Size{W: 595, H: 842})
 	}
+
 	return info, nil
 }
 
@@ -76,10 +82,12 @@ func (f *fakeRenderer) Draw(ctx context.Context, _ string, page, width int, tile
 	if err := f.recordCallAndWait(ctx, call); err != nil {
 		return Image{}, err
 	}
+
 	kind := "image/png"
 	if page%2 == 0 {
 		kind = "image/jpeg"
 	}
+
 	return Image{ContentType: kind, Width: width, Height: 2 * width, Data: []byte(strings.Repeat(call, 50))}, nil
 }
 
@@ -120,24 +128,30 @@ func newService(t testing.TB, change func(*Config)) fixture {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	fake := newFakeRenderer()
 	store := NewTestStore(t)
+
 	config := Config{Store: store, Blobs: blobs, Renderer: fake, CacheDir: t.TempDir(), PrerenderPages: -1}
 	if change != nil {
 		change(&config)
 	}
+
 	s, err := New(config)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() {
 		if err := s.Close(); err != nil {
 			t.Error(err)
 		}
 	})
+
 	if given, ok := config.Renderer.(*fakeRenderer); ok {
 		fake = given
 	}
+
 	return fixture{Service: s, fake: fake, store: config.Store, blobs: blobs}
 }
 

@@ -57,24 +57,29 @@ func runJob[T any](ctx context.Context, q *jobQueue, key string, background bool
 	if err != nil {
 		return zero, err
 	}
+
 	select {
 	case <-j.done:
 	case <-ctx.Done():
 		q.removeWaiter(j)
 		return zero, context.Cause(ctx)
 	}
+
 	if j.err != nil {
 		return zero, j.err
 	}
+
 	return j.result.(T), nil
 }
 
 func (q *jobQueue) joinOrEnqueue(key string, background bool, run func(context.Context) (any, error)) (*job, error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
+
 	if q.closed {
 		return nil, ErrClosed
 	}
+
 	j := q.jobsByKey[key]
 	switch {
 	case j == nil:
@@ -86,6 +91,7 @@ func (q *jobQueue) joinOrEnqueue(key string, background bool, run func(context.C
 		j.isBackground = false
 		q.push(j)
 	}
+
 	j.waiterCount++
 	return j, nil
 }
@@ -135,6 +141,7 @@ func (q *jobQueue) runWorker() {
 func (q *jobQueue) waitForNextJob() *job {
 	q.mu.Lock()
 	defer q.mu.Unlock()
+
 	for {
 		var j *job
 		switch {
@@ -149,6 +156,7 @@ func (q *jobQueue) waitForNextJob() *job {
 			q.changed.Wait()
 			continue
 		}
+
 		q.remove(j)
 		j.isRunning = true
 		return j
@@ -158,10 +166,12 @@ func (q *jobQueue) waitForNextJob() *job {
 func (q *jobQueue) finish(j *job, value any, err error) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
+
 	if j.isBackground {
 		q.runningBackgroundJobs--
 		q.changed.Broadcast()
 	}
+
 	delete(q.jobsByKey, j.key)
 	if err != nil && q.closed && q.ctx.Err() != nil {
 		var refusal *Refusal
@@ -169,6 +179,7 @@ func (q *jobQueue) finish(j *job, value any, err error) {
 			err = ErrClosed
 		}
 	}
+
 	j.result = value
 	j.err = err
 	close(j.done)
@@ -179,6 +190,7 @@ func (q *jobQueue) close() {
 	q.mu.Lock()
 	q.closed = true
 	q.cancel()
+
 	for class, waiting := range q.queuesByPriority {
 		for _, j := range waiting {
 			j.err = ErrClosed
@@ -187,6 +199,7 @@ func (q *jobQueue) close() {
 		}
 		q.queuesByPriority[class] = nil
 	}
+
 	q.changed.Broadcast()
 	q.mu.Unlock()
 	q.wg.Wait()

@@ -25,6 +25,7 @@ func CleanName(name string) string {
 	if len(name) > maxBytes {
 		name = name[:maxBytes/2] + name[len(name)-maxBytes/2:]
 	}
+
 	name = norm.NFC.String(strings.ToValidUTF8(name, ""))
 	name = strings.Map(func(r rune) rune {
 		switch {
@@ -37,10 +38,12 @@ func CleanName(name string) string {
 		}
 		return r
 	}, name)
+
 	name = strings.TrimLeft(strings.Join(strings.Fields(name), " "), ".- ")
 	if name == "" || strings.EqualFold(name, "pdf") {
 		return defaultName
 	}
+
 	return norm.NFC.String(truncateName(name))
 }
 
@@ -49,10 +52,12 @@ func truncateName(name string) string {
 	if len(runes) <= maxNameRunes {
 		return name
 	}
+
 	extension := []rune(path.Ext(name))
 	if len(extension) > maxExtensionRunes {
 		extension = nil
 	}
+
 	stem := strings.TrimRight(string(runes[:maxNameRunes-len(extension)]), " ")
 	return stem + string(extension)
 }

@@ -44,11 +44,13 @@ func FuzzCleanName(f *testing.F) {
 			strings.ContainsAny(got, `/\`) || !norm.NFC.IsNormalString(got) || strings.HasPrefix(got, ".") {
 			t.Fatalf("%q becomes %q", in, got)
 		}
+
 		for _, r := range got {
 			if unicode.IsControl(r) || unicode.Is(unicode.Bidi_Control, r) {
 				t.Fatalf("%q becomes %q", in, got)
 			}
 		}
+
 		if again := CleanName(got); again != got {
 			t.Fatalf("%q becomes %q, then %q", in, got, again)
 		}

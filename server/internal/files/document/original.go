@@ -23,10 +23,12 @@ func (s *Service) convertUpload(ctx context.Context, name string, file blob.Hash
 		if err != nil {
 			return Record{}, err
 		}
+
 		replaced, err := s.OriginalHash(ctx, record.Hash) // only if two conversions to the same PDF ran at once
 		if err != nil {
 			return Record{}, err
 		}
+
 		// Record the original file before the conversion job ends. A concurrent upload of identical content then either
 		// waits for this job or finds the record, and does not convert the file again.
 		err = s.config.Store.PutOriginal(ctx, record.Hash, OriginalFile{Hash: file.Hash, Name: CleanName(name), SizeBytes: file.SizeBytes})
@@ -36,6 +38,7 @@ func (s *Service) convertUpload(ctx context.Context, name string, file blob.Hash
 		if err := s.deleteOriginalIfUnused(ctx, replaced); err != nil {
 			s.config.Log.Warn("cannot delete a replaced original file", "file", replaced, "error", err)
 		}
+
 		return record, nil
 	})
 }
@@ -58,20 +61,24 @@ func (s *Service) findOrConvert(ctx context.Context, hash, name string) (Record,
 	if err != nil {
 		return Record{}, err
 	}
+
 	converted, err := s.ConvertedFrom(ctx, hash)
 	if err != nil {
 		return Record{}, err
 	}
+
 	for _, pdfHash := range converted {
 		if _, err := s.blobPath(pdfHash); err == nil {
 			return s.loadRecord(ctx, pdfHash)
 		}
 	}
+
 	var record Record
 	err = s.config.Converter.Convert(ctx, path, name, func(c Conversion) (err error) {
 		record, err = s.storeConverted(ctx, hash, c)
 		return err
 	})
+
 	return record, err
 }
 
@@ -83,20 +90,24 @@ func (s *Service) putFile(ctx context.Context, path, comment string) (blob.HashA
 		return blob.HashAndSize{}, err
 	}
 	defer func() { _ = f.Close() }() // read-only
+
 	stat, err := f.Stat()
 	if err != nil {
 		return blob.HashAndSize{}, err
 	}
+
 	tail := make([]byte, min(stat.Size(), 1024))
 	head := io.NewSectionReader(f, 0, stat.Size()-int64(len(tail)))
 	if _, err := f.ReadAt(tail, head.Size()); err != nil {
 		return blob.HashAndSize{}, err
 	}
+
 	if at := bytes.LastIndex(tail, []byte("startxref")); comment != "" && at >= 0 {
 		tail = slices.Insert(tail, at, []byte("%"+comment+"\n")...)
 	} else if comment != "" {
 		tail = slices.Concat(tail, []byte("\n%"+comment+"\n"))
 	}
+
 	info, err := s.config.Blobs.Put(ctx, io.MultiReader(head, bytes.NewReader(tail)), s.config.MaxUploadBytes)
 	return info, s.mapBlobError(err)
 }
@@ -108,6 +119,7 @@ func (s *Service) storeConverted(ctx context.Context, original string, c Convers
 	if err != nil {
 		return Record{}, err
 	}
+
 	other, err := s.OriginalHash(ctx, info.Hash)
 	if other != "" && other != original {
 		info, err = s.putFile(ctx, c.PDF, original)
@@ -115,6 +127,7 @@ func (s *Service) storeConverted(ctx context.Context, original string, c Convers
 	if err != nil {
 		return Record{}, err
 	}
+
 	return s.inspectAndDeleteIfInvalid(ctx, info, func() (Record, error) {
 		return s.inspectOnce(ctx, info, s.checkConversion(ctx, info.Hash, c))
 	})
@@ -126,6 +139,7 @@ func (s *Service) OpenOriginal(ctx context.Context, hash string) (f *File, name 
 	if err := s.CheckNotErased(hash); err != nil {
 		return nil, "", err
 	}
+
 	o, err := s.config.Store.Original(ctx, hash)
 	if errors.Is(err, ErrNotFound) {
 		return nil, "", Refuse(CodeNotFound, "%s came as a PDF", hash)
@@ -133,10 +147,12 @@ func (s *Service) OpenOriginal(ctx context.Context, hash string) (f *File, name 
 	if err != nil {
 		return nil, "", err
 	}
+
 	file, err := s.config.Blobs.Open(o.Hash)
 	if err != nil {
 		return nil, "", s.updateDamagedMark(o.Hash, err)
 	}
+
 	return &File{File: file, SizeBytes: o.SizeBytes, ETag: `"` + o.Hash + `"`}, o.Name, nil
 }
 

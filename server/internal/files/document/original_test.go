@@ -31,14 +31,17 @@ func (converter *fakeConverter) Convert(_ context.Context, file, name string, us
 	if err != nil {
 		return err
 	}
+
 	pages, ok := bytes.CutPrefix(data, []byte("office "))
 	if !ok {
 		return Refuse(CodeNotPDF, "neither")
 	}
+
 	pdf := filepath.Join(converter.dir, "made.pdf")
 	if err := os.WriteFile(pdf, pages, 0o600); err != nil {
 		return err
 	}
+
 	return use(Conversion{
 		PDF:                 pdf,
 		ReplacedFonts:       []string{"Tahoma"},
@@ -50,6 +53,7 @@ func (converter *fakeConverter) Convert(_ context.Context, file, name string, us
 func TestOriginalIsStoredWithConvertedPDF(t *testing.T) {
 	t.Parallel()
 	converter := &fakeConverter{dir: t.TempDir()}
+
 	s := newService(t, func(c *Config) { c.Converter = converter })
 	const original = "office 3 pages"
 	var wg sync.WaitGroup
@@ -66,15 +70,18 @@ func TestOriginalIsStoredWithConvertedPDF(t *testing.T) {
 			}
 		})
 	}
+
 	wg.Wait()
 	if n := converter.runCount.Load(); n != 1 {
 		t.Errorf("converted %d times", n)
 	}
+
 	f, name, err := s.OpenOriginal(t.Context(), hashOf("3 pages"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer f.Close()
+
 	if data, err := io.ReadAll(f); err != nil || string(data) != original || name != "Tờ trình.docx" {
 		t.Errorf("the original %q is %q, %v", name, data, err)
 	}
@@ -89,6 +96,7 @@ func TestOriginalIsStoredWithConvertedPDF(t *testing.T) {
 			}
 		}
 	}
+
 	if _, _, err := s.OpenOriginal(t.Context(), hashOf("none")); !errors.Is(err, &Refusal{Code: CodeNotFound}) {
 		t.Errorf("OpenOriginal of an unknown document: %v", err)
 	}
@@ -106,6 +114,7 @@ func TestUploadReportsTextLostInConversion(t *testing.T) {
 	for _, text := range strings.Fields("page-1 page-2 page-3 41 42 43 44 45 46") { // the pages have the texts page-1 to page-3
 		converter.sourceText = append(converter.sourceText, textcheck.Passage{Place: textcheck.Slide, Ref: "2", Text: text})
 	}
+
 	s := newService(t, func(c *Config) { c.Converter = converter })
 	for range 2 { // the second upload gets the stored warnings
 		d, err := s.Upload(t.Context(), "tcvn3.doc", strings.NewReader("office 3 pages"))
@@ -146,6 +155,7 @@ func TestUploadWhileOriginalIsBeingRecordedIsNotConvertedAgain(t *testing.T) {
 			t.Error(err)
 		}
 	}
+
 	var first sync.WaitGroup
 	first.Go(upload)
 	<-saving

@@ -33,6 +33,7 @@ func TestEachImageIsRenderedOnce(t *testing.T) {
 			}
 		})
 	}
+
 	wg.Wait()
 	for page := 1; page <= 5; page++ {
 		if n := s.fake.callCount(fmt.Sprintf("draw %d 800 {0 0 0 0}", page)); n != 1 {
@@ -45,6 +46,7 @@ func TestPageETagsAndContentTypes(t *testing.T) {
 	t.Parallel()
 	s := newService(t, nil)
 	doc := s.upload(t, "2 pages")
+
 	render := func(page int) RenderedImage {
 		d, err := s.Page(t.Context(), doc.Hash, page, 200)
 		if err != nil {
@@ -52,8 +54,10 @@ func TestPageETagsAndContentTypes(t *testing.T) {
 		}
 		return d
 	}
+
 	a := render(1)
 	again := render(1)
+
 	b := render(2)
 	if a.ETag != again.ETag || a.ETag == b.ETag || !strings.HasPrefix(a.ETag, `"`) {
 		t.Errorf("etags %s %s %s", a.ETag, again.ETag, b.ETag)
@@ -73,16 +77,19 @@ func TestInvalidImageRequestsAreRefused(t *testing.T) {
 		_, err = s.Tile(t.Context(), doc.Hash, 1, width, 0, 0)
 		wantCode(t, err, CodeBadRequest)
 	}
+
 	for _, page := range []int{0, -1, 3, 1 << 40} {
 		_, err := s.Page(t.Context(), doc.Hash, page, 800)
 		wantCode(t, err, CodeNoSuchPage)
 		_, err = s.Text(t.Context(), doc.Hash, page)
 		wantCode(t, err, CodeNoSuchPage)
 	}
+
 	for _, at := range [][2]int{{-1, 0}, {0, -1}, {7, 0}, {0, 9}, {1 << 60, 1 << 60}} {
 		_, err := s.Tile(t.Context(), doc.Hash, 1, 3200, at[0], at[1])
 		wantCode(t, err, CodeBadRequest)
 	}
+
 	for _, hash := range []string{"", "../../x", strings.Repeat("0", 64)} {
 		_, err := s.Page(t.Context(), hash, 1, 800)
 		wantCode(t, err, CodeNotFound)
@@ -96,6 +103,7 @@ func TestTilesCoverThePage(t *testing.T) {
 			W: rapid.Float32Range(MinSidePoints, MaxSidePoints).Draw(t, "w"),
 			H: rapid.Float32Range(MinSidePoints, MaxSidePoints).Draw(t, "h"),
 		}
+
 		req := imageRequest{width: rapid.SampledFrom(TileWidths).Draw(t, "width"), isTile: true}
 		if maxWidth := protocol.MaxTileWidth(float64(size.W), float64(size.H)); req.width > maxWidth {
 			if _, err := req.tileRect(size); !errors.Is(err, &Refusal{Code: CodeBadRequest}) {
@@ -103,6 +111,7 @@ func TestTilesCoverThePage(t *testing.T) {
 			}
 			req.width = maxWidth
 		}
+
 		w, h := PixelSize(size, req.width)
 		last := Rect{}
 		for req.x = 0; ; req.x++ {
@@ -115,9 +124,11 @@ func TestTilesCoverThePage(t *testing.T) {
 			}
 			last = rect
 		}
+
 		if last.X+last.W != w {
 			t.Fatalf("the last column ends at %d of %d", last.X+last.W, w)
 		}
+
 		req.x, req.y = 0, (h-1)/TileSize
 		if rect, err := req.tileRect(size); err != nil || rect.Y+rect.H != h {
 			t.Fatalf("the last row is %+v of %d, %v", rect, h, err)
@@ -133,6 +144,7 @@ func TestForegroundJobsRunFirst(t *testing.T) {
 		q := newJobQueue(1)
 		var order []string
 		var wg sync.WaitGroup
+
 		submit := func(key string, background bool) {
 			wg.Go(func() {
 				_, err := runJob(t.Context(), q, key, background, func(context.Context) (string, error) {
@@ -144,8 +156,10 @@ func TestForegroundJobsRunFirst(t *testing.T) {
 					t.Error(err)
 				}
 			})
+
 			synctest.Wait()
 		}
+
 		submit("running", true)
 		submit("background", true)
 		submit("promoted", true)
@@ -156,6 +170,7 @@ func TestForegroundJobsRunFirst(t *testing.T) {
 		if got := strings.Join(order, " "); got != "running urgent promoted background" {
 			t.Errorf("order: %s", got)
 		}
+
 		q.close()
 	})
 }
@@ -165,6 +180,7 @@ func TestBackgroundJobsLeaveOneWorkerFree(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		q := newJobQueue(3)
 		running := map[bool]int{}
+
 		maxRunning := map[bool]int{}
 		var mu sync.Mutex
 		var wg sync.WaitGroup
@@ -187,10 +203,12 @@ func TestBackgroundJobsLeaveOneWorkerFree(t *testing.T) {
 				}
 			})
 		}
+
 		wg.Wait()
 		if maxRunning[true] > 2 || maxRunning[false] > 3 || maxRunning[false] < 2 {
 			t.Errorf("maximum concurrent jobs, by background flag = %v", maxRunning)
 		}
+
 		q.close()
 	})
 }
@@ -212,9 +230,11 @@ func TestJobWithoutWaitersIsDropped(t *testing.T) {
 				})
 				done <- err
 			}()
+
 			synctest.Wait()
 			return done
 		}
+
 		ctx, cancel := context.WithCancel(t.Context())
 		first := submit(ctx, "first")
 		second := submit(t.Context(), "first")
@@ -229,6 +249,7 @@ func TestJobWithoutWaitersIsDropped(t *testing.T) {
 		if err := <-second; err != nil {
 			t.Errorf("second: %v", err)
 		}
+
 		q.close()
 		if got := strings.Join(ran, " "); got != "first" {
 			t.Errorf("ran: %s", got)
@@ -256,10 +277,12 @@ func (fullDiskStore) PutText(context.Context, string, int, Text) error {
 func TestTextIsReturnedWhenSaveFails(t *testing.T) {
 	t.Parallel()
 	s := newService(t, func(c *Config) { c.Store = fullDiskStore{c.Store} })
+
 	d, err := s.Upload(t.Context(), "a.pdf", strings.NewReader("2 pages"))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	text, err := s.Text(t.Context(), d.Hash, 2)
 	if err != nil || text.String() != "page-2\n" {
 		t.Errorf("text.String() = %q, err = %v", text.String(), err)
@@ -289,6 +312,7 @@ func TestExtractionContinuesWhileTextIsSaved(t *testing.T) {
 		if got := len(s.fake.callOrder()) - 1; got != textPagesPerStep { // after "inspect"
 			t.Errorf("%d pages were extracted before the first was saved", got)
 		}
+
 		close(unblock)
 		if err := s.WaitIdle(t.Context()); err != nil {
 			t.Fatal(err)

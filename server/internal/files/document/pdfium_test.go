@@ -40,19 +40,23 @@ func newPdfiumService(t testing.TB, options ...func(*document.Config)) *document
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	// compilation is slow under the race detector
 	pool, err := pdf.NewPool(pdf.Config{CacheDir: pdftest.CacheDir(), StartTimeout: 15 * time.Minute})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	config := document.Config{Store: sqlitetest.New(t).Documents(), Blobs: blobs, Renderer: pool, CacheDir: t.TempDir()}
 	for _, apply := range options {
 		apply(&config)
 	}
+
 	s, err := document.New(config)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() {
 		if err := s.Close(); err != nil {
 			t.Error(err)
@@ -61,6 +65,7 @@ func newPdfiumService(t testing.TB, options ...func(*document.Config)) *document
 			t.Error(err)
 		}
 	})
+
 	return s
 }
 
@@ -69,6 +74,7 @@ func textPDF(t testing.TB, pages int) []byte {
 	t.Helper()
 	doc := fpdf.New("P", "mm", "A4", "")
 	doc.SetFont("Times", "", 13)
+
 	for n := 1; n <= pages; n++ {
 		doc.AddPage()
 		for line := range 40 {
@@ -85,16 +91,19 @@ func textPDF(t testing.TB, pages int) []byte {
 			)
 		}
 	}
+
 	var out bytes.Buffer
 	if err := doc.Output(&out); err != nil {
 		t.Fatal(err)
 	}
+
 	return out.Bytes()
 }
 
 func TestUploadAndRenderWithPdfium(t *testing.T) {
 	t.Parallel()
 	s := newPdfiumService(t)
+
 	doc, err := s.Upload(t.Context(), "report.pdf", bytes.NewReader(textPDF(t, 12)))
 	if err != nil {
 		t.Fatal(err)
@@ -102,6 +111,7 @@ func TestUploadAndRenderWithPdfium(t *testing.T) {
 	if doc.Info.PageCount() != 12 {
 		t.Fatalf("%d pages", doc.Info.PageCount())
 	}
+
 	for _, width := range document.Widths {
 		page, err := s.Page(t.Context(), doc.Hash, 12, width)
 		if err != nil {
@@ -111,6 +121,7 @@ func TestUploadAndRenderWithPdfium(t *testing.T) {
 			t.Errorf("%d px wide, %s", page.Width, page.ContentType)
 		}
 	}
+
 	for _, width := range document.TileWidths {
 		w, h := document.PixelSize(doc.Info.PageSizes[0], width)
 		for _, at := range [][2]int{{0, 0}, {(w - 1) / document.TileSize, (h - 1) / document.TileSize}} {
@@ -119,9 +130,11 @@ func TestUploadAndRenderWithPdfium(t *testing.T) {
 			}
 		}
 	}
+
 	if err := s.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
+
 	text, err := s.Text(t.Context(), doc.Hash, 7)
 	if err != nil || !strings.HasPrefix(text.String(), "Page 7 line 0: revenue and expenditure") {
 		t.Errorf("text %.80q, %v", text.String(), err)
@@ -148,26 +161,32 @@ func BenchmarkUploadToFirstImage(b *testing.B) {
 	if err := s.WaitIdle(b.Context()); err != nil {
 		b.Fatal(err)
 	}
+
 	var put time.Duration
 	i := 0
 	for b.Loop() {
 		i++
 		fresh := append(bytes.Clone(file), fmt.Sprintf("%%%d\n", i)...)
 		started := time.Now()
+
 		doc, err := s.Upload(b.Context(), "report.pdf", bytes.NewReader(fresh))
 		if err != nil {
 			b.Fatal(err)
 		}
+
 		put += time.Since(started)
 		if _, err := s.Page(b.Context(), doc.Hash, 1, document.WidthSmall); err != nil {
 			b.Fatal(err)
 		}
+
 		b.StopTimer()
 		if err := s.Delete(b.Context(), doc.Hash); err != nil {
 			b.Fatal(err)
 		}
+
 		b.StartTimer()
 	}
+
 	b.ReportMetric(float64(put.Milliseconds())/float64(b.N), "ms-upload")
 }
 
@@ -194,6 +213,7 @@ func BenchmarkCachedPage(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	for b.Loop() {
 		if _, err := s.Page(b.Context(), doc.Hash, 1, document.WidthLarge); err != nil {
 			b.Fatal(err)
@@ -207,6 +227,7 @@ func scannedPDF(t testing.TB, pages string) []byte {
 	t.Helper()
 	doc := fpdf.New("P", "mm", "A4", "")
 	doc.SetFont("Times", "", 13)
+
 	for _, p := range pages {
 		doc.AddPage()
 		switch p {
@@ -219,18 +240,22 @@ func scannedPDF(t testing.TB, pages string) []byte {
 			for i := range img.Pix {
 				img.Pix[i] = uint8(random.Uint64()) //nolint:gosec // low 8 bits
 			}
+
 			var data bytes.Buffer
 			if err := png.Encode(&data, img); err != nil {
 				t.Fatal(err)
 			}
+
 			doc.RegisterImageOptionsReader(string(p), fpdf.ImageOptions{ImageType: "PNG"}, &data)
 			doc.ImageOptions(string(p), 10, 10, 190, 0, false, fpdf.ImageOptions{}, 0, "")
 		}
 	}
+
 	var out bytes.Buffer
 	if err := doc.Output(&out); err != nil {
 		t.Fatal(err)
 	}
+
 	return out.Bytes()
 }
 
@@ -245,6 +270,7 @@ func TestScannedPagesAreMatchedByAppearance(t *testing.T) {
 		}
 		hashes = append(hashes, doc.Hash)
 	}
+
 	m, err := s.ReanchorMap(t.Context(), hashes[0], hashes[1])
 	if err != nil || fmt.Sprint(m.Pages) != "[2 3 4 0 6]" {
 		t.Errorf("pages %v, %v", m.Pages, err)
@@ -252,6 +278,7 @@ func TestScannedPagesAreMatchedByAppearance(t *testing.T) {
 	if m, err = s.ReanchorMap(t.Context(), hashes[0], hashes[0]); err != nil || fmt.Sprint(m.Pages) != "[1 2 3 4 5]" {
 		t.Errorf("map to the same document: pages = %v, %v", m.Pages, err)
 	}
+
 	_, err = s.ReanchorMap(t.Context(), hashes[0], strings.Repeat("0", 64))
 	if !errors.Is(err, &document.Refusal{Code: document.CodeNotFound}) {
 		t.Errorf("map to an unknown document: %v", err)
@@ -261,6 +288,7 @@ func TestScannedPagesAreMatchedByAppearance(t *testing.T) {
 func TestPreviewRendersAPageAndKeepsNothing(t *testing.T) {
 	cacheDir := t.TempDir()
 	s := newPdfiumService(t, func(c *document.Config) { c.CacheDir = cacheDir })
+
 	img, pages, err := s.Preview(t.Context(), textPDF(t, 3), 2, 457)
 	if err != nil || pages != 3 || img.Width != 457 {
 		t.Fatalf("%d pages, width %d, error %v", pages, img.Width, err)

@@ -65,15 +65,18 @@ func (p *prefetcher) add(hash string) { p.push(&prefetchTask{hash: hash, nextPag
 func (p *prefetcher) push(t *prefetchTask) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	if slices.ContainsFunc(p.tasks, func(o *prefetchTask) bool { return o.hash == t.hash }) {
 		return
 	}
+
 	p.tasks = append(p.tasks, t)
 	select {
 	case <-p.idle:
 		p.idle = make(chan struct{})
 	default:
 	}
+
 	select {
 	case p.taskAdded <- struct{}{}:
 	default:
@@ -99,12 +102,14 @@ func (p *prefetcher) isExtracting(hash string) bool {
 func (p *prefetcher) nextTask() *prefetchTask {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	var best *prefetchTask
 	for _, t := range p.tasks {
 		if best == nil || t.stage < best.stage {
 			best = t
 		}
 	}
+
 	if best == nil {
 		select {
 		case <-p.idle:
@@ -112,6 +117,7 @@ func (p *prefetcher) nextTask() *prefetchTask {
 			close(p.idle)
 		}
 	}
+
 	return best
 }
 
@@ -121,6 +127,7 @@ func (s *Service) WaitIdle(ctx context.Context) error {
 	s.prefetcher.mu.Lock()
 	idle := s.prefetcher.idle
 	s.prefetcher.mu.Unlock()
+
 	select {
 	case <-idle:
 		return nil
@@ -153,13 +160,16 @@ func (p *prefetcher) queueUnfinishedDocuments() {
 	if err != nil && p.ctx.Err() == nil {
 		p.service.config.Log.Error("cannot list documents with pending text extraction", "error", err)
 	}
+
 	for _, u := range pending {
 		p.push(&prefetchTask{hash: u.Hash, stage: stageExtractText, nextPage: u.NextPage})
 	}
+
 	outdated, err := p.service.config.Store.ListOutdatedText(p.ctx, RendererVersion)
 	if err != nil && p.ctx.Err() == nil {
 		p.service.config.Log.Error("cannot list documents with outdated text", "error", err)
 	}
+
 	for _, u := range outdated {
 		p.push(&prefetchTask{hash: u.Hash, stage: stageRefreshOutdatedText, nextPage: u.NextPage})
 	}
@@ -186,10 +196,12 @@ func (p *prefetcher) runTaskStep(t *prefetchTask) {
 			"try", t.failures,
 			"error", err,
 		)
+
 		if t.failures == maxAttempts {
 			p.remove(t.hash)
 			return
 		}
+
 		p.sleep(retryDelay)
 	}
 }
@@ -208,6 +220,7 @@ func (p *prefetcher) processNextPage(t *prefetchTask) error {
 	if err != nil {
 		return err
 	}
+
 	pages := record.Info.PageCount()
 	prerendered := min(pages, s.config.PrerenderPages)
 	switch {
@@ -227,9 +240,11 @@ func (p *prefetcher) processNextPage(t *prefetchTask) error {
 		p.advanceStage(t)
 		return nil
 	}
+
 	if err == nil {
 		t.nextPage++
 	}
+
 	return err
 }
 

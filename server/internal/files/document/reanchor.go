@@ -30,6 +30,7 @@ func (s *Service) computeReanchorMap(ctx context.Context, oldHash, newHash strin
 	if err != nil {
 		return reanchor.Map{}, err
 	}
+
 	m := reanchor.IdentityMap(from.pages)
 	if oldHash != newHash {
 		to, err := s.loadPageLayouts(ctx, newHash)
@@ -39,6 +40,7 @@ func (s *Service) computeReanchorMap(ctx context.Context, oldHash, newHash strin
 		m = reanchor.MapBetweenVersions(from.pages, to.pages)
 		m.Provisional = from.hasPendingScans || to.hasPendingScans
 	}
+
 	return m, nil
 }
 
@@ -53,12 +55,14 @@ func (s *Service) loadPageLayouts(ctx context.Context, hash string) (out pageLay
 	if err != nil {
 		return out, err
 	}
+
 	wasRecognizing := s.IsRecognizing(hash)
 	for i, size := range record.Info.PageSizes {
 		pageText, err := s.getOrExtractText(ctx, hash, i+1, true)
 		if err != nil {
 			return out, err
 		}
+
 		out.hasPendingScans = out.hasPendingScans || pageText.Scan == ScanPending && (wasRecognizing || s.IsRecognizing(hash))
 		page := reanchor.Page{
 			Width:  float64(size.W),
@@ -71,8 +75,10 @@ func (s *Service) loadPageLayouts(ctx context.Context, hash string) (out pageLay
 				return out, err
 			}
 		}
+
 		out.pages = append(out.pages, page)
 	}
+
 	return out, nil
 }
 
@@ -87,17 +93,20 @@ func linesForPageMatching(t Text) []reanchor.Line {
 	if len(content) < minPageTextBytes || !text.IsLegible(content) || t.Scan == ScanPending && !isMostlyLegacyEncoded(t.Lines) {
 		return nil
 	}
+
 	out := make([]reanchor.Line, 0, len(t.Lines))
 	for _, l := range t.Lines {
 		words := make([]string, len(l.Words))
 		for i, w := range l.Words {
 			words[i] = w.Text
 		}
+
 		b := l.Box()
 		if t.Scan == ScanRecognized && len(l.Words) > 0 && b.W > b.H { // the box of a skewed line overlaps its neighbours
 			b.Y = b.Y + (b.H-l.Words[0].Box.H)/2
 			b.H = l.Words[0].Box.H
 		}
+
 		out = append(out, reanchor.Line{Text: strings.Join(words, " "), Box: ink.Box{
 			MinX: float64(b.X),
 			MinY: float64(b.Y),
@@ -105,6 +114,7 @@ func linesForPageMatching(t Text) []reanchor.Line {
 			MaxY: float64(b.Y + b.H),
 		}})
 	}
+
 	return out
 }
 

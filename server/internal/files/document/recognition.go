@@ -33,9 +33,11 @@ type recognitionQueue struct {
 func (q *recognitionQueue) add(hash string) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
+
 	if q.indexOf(hash) < 0 {
 		q.tasks = slices.Insert(q.tasks, 0, &recognitionTask{hash: hash, attempts: map[int]int{}})
 	}
+
 	q.tasks[q.indexOf(hash)].hasNews = true
 	select {
 	case q.taskAdded <- struct{}{}:
@@ -54,19 +56,24 @@ func (q *recognitionQueue) next(urgent func() []string) *recognitionTask {
 	q.mu.Lock()
 	hasChoice := len(q.tasks) > 1
 	q.mu.Unlock()
+
 	var hashes []string
 	if hasChoice {
 		hashes = urgent()
 	}
+
 	q.mu.Lock()
 	defer q.mu.Unlock()
+
 	if len(q.tasks) == 0 {
 		return nil
 	}
+
 	task := q.tasks[0]
 	if i := slices.IndexFunc(hashes, func(hash string) bool { return q.indexOf(hash) >= 0 }); i >= 0 {
 		task = q.tasks[q.indexOf(hashes[i])]
 	}
+
 	task.hasNews = false
 	return task
 }
@@ -85,6 +92,7 @@ func (s *Service) RunRecognition(ctx context.Context, urgent func(context.Contex
 	if s.config.Recognizer == nil {
 		return
 	}
+
 	s.queueStoredScans(ctx)
 	for ctx.Err() == nil {
 		task := s.recognitions.next(func() []string { return urgent(ctx) })
@@ -110,11 +118,14 @@ func (s *Service) queueStoredScans(ctx context.Context) {
 	for ; err != nil && ctx.Err() == nil; hashes, err = s.config.Store.ListPendingScans(ctx) {
 		s.pauseRecognitionAfter(ctx, err)
 	}
+
 	for _, hash := range hashes {
 		s.recognitions.add(hash)
 	}
+
 	s.recognitions.mu.Lock()
 	defer s.recognitions.mu.Unlock()
+
 	s.recognitions.isLoaded = true
 }
 
@@ -134,12 +145,14 @@ func (s *Service) recognizeNextPage(ctx context.Context, task *recognitionTask) 
 	if err != nil {
 		return err
 	}
+
 	pending := scans.PendingPages
 	at := slices.IndexFunc(pending, func(page int) bool { return task.attempts[page] < recognitionAttempts })
 	if at < 0 {
 		s.recognitions.finish(task)
 		return nil
 	}
+
 	task.attempts[pending[at]]++ // also if it succeeds, in case the store still lists the page
 	err = s.recognizePage(ctx, task.hash, pending[at])
 	if errors.Is(err, &Refusal{Code: CodeDamaged}) { // no other page can be read either
@@ -148,6 +161,7 @@ func (s *Service) recognizeNextPage(ctx context.Context, task *recognitionTask) 
 	if err != nil {
 		return fmt.Errorf("page %d of document %s: %w", pending[at], task.hash, err)
 	}
+
 	return nil
 }
 
@@ -158,18 +172,22 @@ func (s *Service) recognizePage(ctx context.Context, hash string, page int) (err
 			err = fmt.Errorf("panic: %v\n%s", v, debug.Stack())
 		}
 	}()
+
 	record, err := s.loadRecord(ctx, hash)
 	if err != nil {
 		return err
 	}
+
 	path, err := s.blobPath(hash)
 	if err != nil {
 		return err
 	}
+
 	text, err := s.getOrExtractText(ctx, hash, page, true)
 	if err != nil || text.Scan != ScanPending {
 		return err
 	}
+
 	lines, err := s.config.Recognizer.Recognize(ctx, record.Info.PageSizes[page-1], func(width int) (Image, error) {
 		return runJob(ctx, s.jobs, fmt.Sprintf("%s/p%d-scan", hash, page), true, func(ctx context.Context) (Image, error) {
 			return s.config.Renderer.Draw(ctx, path, page, width, Rect{})
@@ -180,12 +198,14 @@ func (s *Service) recognizePage(ctx context.Context, hash string, page int) (err
 		text.Scan = ScanUnreadable
 		return s.config.Store.PutText(ctx, hash, page, text)
 	}
+
 	var refusal *Refusal
 	if errors.As(err, &refusal) && refusal.Code != CodeTimeout { // the machine may only be busy
 		s.config.Log.Info("cannot render a page for text recognition", "document", hash, "page", page, "code", refusal.Code)
 	} else if err != nil {
 		return err
 	}
+
 	return s.config.Store.PutText(ctx, hash, page, withRecognizedLines(text, lines))
 }
 

@@ -34,11 +34,13 @@ func (r *fakeRecognizer) Recognize(ctx context.Context, _ Size, render func(int)
 	if err != nil {
 		return nil, err
 	}
+
 	select {
 	case <-time.After(time.Minute):
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
+
 	r.images = append(r.images, string(img.Data))
 	if string(img.Data) == "bad1" {
 		return nil, errors.New("crashed")
@@ -49,6 +51,7 @@ func (r *fakeRecognizer) Recognize(ctx context.Context, _ Size, render func(int)
 	if string(img.Data) == "panic1" {
 		panic("index out of range")
 	}
+
 	return textOf(
 		100,
 		"Điều 1. Dự toán ngân sách nhà nước của thành phố năm sau",
@@ -105,6 +108,7 @@ func TestRecognitionTakesUrgentDocumentsFirstAndResumes(t *testing.T) {
 		if got := slices.Concat(first.images, second.images); fmt.Sprint(got) != "[current1 current2 current3 new1 old1]" {
 			t.Errorf("order = %v", got)
 		}
+
 		restarted.assertProgress(t, current, "{[] 3 false}")
 		q, _ := text.ParseQuery("nhà nước")
 		if found, err := restarted.SearchAll(t.Context(), q); err != nil || found[old] != 1 || found[current] != 3 || found[newest] != 1 {
@@ -174,6 +178,7 @@ func TestPageThatStaysListedAsPendingIsSkipped(t *testing.T) {
 			c.Renderer = scanRenderer{newFakeRenderer()}
 			c.Recognizer = &fakeRecognizer{}
 		})
+
 		f.uploadScan(t, "1 pages stale")
 		f.recognizeFor(t, 60)
 		if store.listings > recognitionAttempts+1 {
@@ -191,13 +196,16 @@ func TestStoredScansAreRecognizedOnce(t *testing.T) {
 		garbage.RendererVersion = RendererVersion - 1
 		recognized.RendererVersion = RendererVersion - 1
 		recognized.Scan = ScanRecognized
+
 		err := errors.Join(f.store.PutText(t.Context(), hash, 1, garbage), f.store.PutText(t.Context(), hash, 2, recognized))
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		upgraded, recognizer := newScanService(t, &f)
 		upgraded.recognizeFor(t, 10)
 		upgraded.assertProgress(t, hash, "{[] 2 false}")
+
 		got, err := upgraded.Text(t.Context(), hash, 2)
 		if err != nil || got.String() != "Điều 2\n" || fmt.Sprint(recognizer.images) != "[stored1]" {
 			t.Errorf("page 2 = %q, %v; recognised %v", got.String(), err, recognizer.images)
@@ -234,6 +242,7 @@ func TestOutlineAndChangesAreProvisionalUntilScansAreRecognized(t *testing.T) {
 			}
 			f.recognizeFor(t, 10)
 		}
+
 		f.MarkErased(first)
 		if _, err := f.Changes(t.Context(), first, second); !errors.Is(err, &Refusal{Code: CodeErased}) {
 			t.Errorf("after erasure: %v", err)

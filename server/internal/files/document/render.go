@@ -79,20 +79,24 @@ func (s *Service) getOrRender(ctx context.Context, req imageRequest, background 
 	if req.page < 1 || req.page > record.Info.PageCount() {
 		return RenderedImage{}, Refuse(CodeNoSuchPage, "page %d of %d", req.page, record.Info.PageCount())
 	}
+
 	tileRect, err := req.tileRect(record.Info.PageSizes[req.page-1])
 	if err != nil {
 		return RenderedImage{}, err
 	}
+
 	key := req.key()
 	if img, ok := s.imageCache.get(key); ok {
 		return withETag(img), nil
 	}
+
 	img, err := runJob(ctx, s.jobs, key, background, func(ctx context.Context) (Image, error) {
 		return s.renderAndCache(ctx, req, tileRect)
 	})
 	if err != nil {
 		return RenderedImage{}, err
 	}
+
 	return withETag(img), nil
 }
 
@@ -104,10 +108,12 @@ func (req imageRequest) tileRect(size Size) (Rect, error) {
 	if maxWidth := protocol.MaxTileWidth(float64(size.W), float64(size.H)); req.width > maxWidth {
 		return Rect{}, Refuse(CodeBadRequest, "width %d: this page is drawn up to %d", req.width, maxWidth)
 	}
+
 	w, h := PixelSize(size, req.width)
 	if req.x < 0 || req.y < 0 || req.x > (w-1)/TileSize || req.y > (h-1)/TileSize {
 		return Rect{}, Refuse(CodeBadRequest, "tile %d,%d of a page of %dx%d pixels", req.x, req.y, w, h)
 	}
+
 	x, y := req.x*TileSize, req.y*TileSize
 	return Rect{X: x, Y: y, W: min(TileSize, w-x), H: min(TileSize, h-y)}, nil
 }
@@ -118,10 +124,12 @@ func (s *Service) renderAndCache(ctx context.Context, req imageRequest, tileRect
 	if img, ok := s.imageCache.get(key); ok { // rendered while this job waited
 		return img, nil
 	}
+
 	path, err := s.blobPath(req.hash)
 	if err != nil {
 		return Image{}, err
 	}
+
 	img, err := s.config.Renderer.Draw(ctx, path, req.page, req.width, tileRect)
 	if err != nil {
 		return Image{}, err
@@ -132,6 +140,7 @@ func (s *Service) renderAndCache(ctx context.Context, req imageRequest, tileRect
 	if err := s.CheckNotErased(req.hash); err != nil { // erased during the rendering
 		return Image{}, errors.Join(err, s.imageCache.removeDocument(req.hash))
 	}
+
 	return img, nil
 }
 

@@ -42,6 +42,7 @@ func classifyPage(t Text, size Size) Text {
 	content := t.Content
 	words := t.WordTexts()
 	t.Content = PageContent{}
+
 	t.Lines = withUnicodeLinesUnmarked(t.Lines)
 	switch {
 	case len(words) == 0 && !t.Truncated, isMostlyLegacyEncoded(t.Lines):
@@ -55,6 +56,7 @@ func classifyPage(t Text, size Size) Text {
 	case len(words) <= maxStampWords && !isSlide(t.Lines, size):
 		t.Scan = ScanPending
 	}
+
 	return t
 }
 
@@ -79,6 +81,7 @@ func isMostlyLegacyEncoded(lines []Line) bool {
 			balance -= len(l.Words)
 		}
 	}
+
 	return balance > 0
 }
 
@@ -106,6 +109,7 @@ func isGarbage(words []string, invisible bool) bool {
 		if !strings.ContainsFunc(w, func(r rune) bool { return unicode.Is(unicode.Latin, r) }) {
 			continue
 		}
+
 		total++
 		switch {
 		case strings.ContainsFunc(w, isVietnameseLetter):
@@ -116,9 +120,11 @@ func isGarbage(words []string, invisible bool) bool {
 			malformed++
 		}
 	}
+
 	if 100*vietnamese >= 14*total || 100*english >= 8*total {
 		return false
 	}
+
 	const minMalformed = 4 // a stamp may have an address or a file name
 	return invisible || malformed >= minMalformed && 100*malformed >= 10*total
 }
@@ -135,12 +141,14 @@ func isMalformed(word string) bool {
 	if len(runes) > maxSyllableRunes || len(runes) < 2 {
 		return false
 	}
+
 	for i, r := range runes[1:] {
 		besideSmall := unicode.IsLower(runes[i]) || i+2 < len(runes) && unicode.IsLower(runes[i+2])
 		if besideSmall && (unicode.IsDigit(r) || unicode.IsUpper(r) || unicode.IsSymbol(r) || strings.ContainsRune("@§!{}", r)) {
 			return true
 		}
 	}
+
 	return utf8.RuneCountInString(word) > 2 && strings.Trim(word, "bcdfghjklmnpqrstvwxz") == ""
 }
 
@@ -150,6 +158,7 @@ func withRecognizedLines(t Text, recognized []Line) Text {
 	const maxOverlap = 0.5
 	own := slices.DeleteFunc(slices.Clone(t.Lines), func(l Line) bool { return l.LegacyEncoded })
 	own = own[:min(len(own), maxStampWords)]
+
 	recognized = slices.DeleteFunc(recognized, func(l Line) bool {
 		box := l.Box()
 		covered := float32(0)
@@ -161,10 +170,12 @@ func withRecognizedLines(t Text, recognized []Line) Text {
 		}
 		return covered > maxOverlap*box.W*box.H
 	})
+
 	t.Scan = NotScanned
 	if len(recognized) == 0 {
 		return t
 	}
+
 	// Stamps above the text come first, and the others last, so that they interrupt no sentence.
 	var before, after []Line
 	for _, l := range own {
@@ -174,6 +185,7 @@ func withRecognizedLines(t Text, recognized []Line) Text {
 			after = append(after, l)
 		}
 	}
+
 	t.Lines = slices.Concat(before, recognized, after)
 	t.Scan = ScanRecognized
 	return t

@@ -25,8 +25,10 @@ func TestClassifyPage(t *testing.T) {
 		english    = "The budget of the city shall be approved by the council in 2027. "
 		stamp      = "Người ký: Cổng Thông tin điện tử Email: vanthu@example.gov.vn Thời gian ký: 10.02.2022 "
 	)
+
 	typed := PageContent{ImageCoverage: 0.1}
 	picture := PageContent{ImageCoverage: 1}
+
 	textLayer := PageContent{ImageCoverage: 1, HasInvisibleText: true}
 	portrait := Size{W: 595, H: 842}
 	landscape := Size{W: 720, H: 405}
@@ -74,8 +76,10 @@ func TestRecognizedLinesAreMergedWithThePagesOwn(t *testing.T) {
 	if got := withRecognizedLines(page, textOf(11, "Van ban dên").Lines); got.String() != page.String() || got.Scan != NotScanned {
 		t.Errorf("a page with nothing but its own text became %q in state %d", got.String(), got.Scan)
 	}
+
 	legacy := textOf(100, "QuyÕt ®Þnh")
 	legacy.Lines[0].LegacyEncoded = true
+
 	legacy = classifyPage(legacy, Size{W: 595, H: 842})
 	if legacy.Scan != ScanPending {
 		t.Error("a page in a legacy encoding is not recognised")

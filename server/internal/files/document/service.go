@@ -54,9 +54,11 @@ func (c Config) withDefaults() Config {
 	if c.PrerenderPages == 0 {
 		c.PrerenderPages = 400
 	}
+
 	if c.Log == nil {
 		c.Log = slog.New(slog.DiscardHandler)
 	}
+
 	return c
 }
 
@@ -102,6 +104,7 @@ func New(config Config) (*Service, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	tempDir, err := filepath.Abs(filepath.Join(config.CacheDir, TempDirName))
 	if err != nil {
 		return nil, err
@@ -109,6 +112,7 @@ func New(config Config) (*Service, error) {
 	if err := os.RemoveAll(tempDir); err != nil {
 		config.Log.Warn("cannot remove temporary copies of documents", "error", err)
 	}
+
 	s := &Service{
 		config:                 config,
 		tempDir:                tempDir,
@@ -120,6 +124,7 @@ func New(config Config) (*Service, error) {
 		fileDeletionDoneByHash: map[string]chan struct{}{},
 		damagedHashes:          map[string]struct{}{},
 	}
+
 	s.erasedHashes = map[string]bool{}
 	s.usedHashes = map[string]bool{}
 	s.unusedHashesBeingDeleted = map[string]bool{}
@@ -128,6 +133,7 @@ func New(config Config) (*Service, error) {
 	s.outlines = newDerivedCache[Outline](s, maxCachedOutlines)
 	s.comparisons = newDerivedCache[protocol.Changes](s, maxCachedComparisons)
 	s.prefetcher = newPrefetcher(s)
+
 	return s, nil
 }
 
@@ -152,6 +158,7 @@ func (s *Service) finishUpload(ctx context.Context, name string, info blob.HashA
 	if err != nil {
 		return Document{}, s.mapBlobError(err)
 	}
+
 	// The whole file has arrived, so processing continues even if the client disconnects.
 	ctx = context.WithoutCancel(ctx)
 	record, err := s.inspectAndDeleteIfInvalid(ctx, info, func() (Record, error) {
@@ -164,6 +171,7 @@ func (s *Service) finishUpload(ctx context.Context, name string, info blob.HashA
 	if err != nil {
 		return Document{}, err
 	}
+
 	return Document{Hash: record.Hash, Name: CleanName(name), SizeBytes: record.SizeBytes, Info: record.Info}, nil
 }
 
@@ -210,13 +218,16 @@ func (s *Service) inspectAndSave(ctx context.Context, file blob.HashAndSize, war
 	} else if !errors.Is(err, &Refusal{Code: CodeNotFound}) {
 		return Record{}, err
 	}
+
 	if file.SizeBytes == 0 {
 		return Record{}, Refuse(CodeEmpty, "the file has no bytes")
 	}
+
 	path, err := s.config.Blobs.Path(file.Hash)
 	if err != nil {
 		return Record{}, err
 	}
+
 	info, err := s.config.Renderer.Inspect(ctx, path)
 	if err != nil {
 		return Record{}, err
@@ -224,12 +235,15 @@ func (s *Service) inspectAndSave(ctx context.Context, file blob.HashAndSize, war
 	if info.PageCount() > s.config.MaxPages {
 		return Record{}, Refuse(CodeTooManyPages, "%d pages; at most %d are allowed", info.PageCount(), s.config.MaxPages)
 	}
+
 	info.ConversionWarnings = warnings
 	info.SignatureVersion = signatureVersion
+
 	record := Record{Hash: file.Hash, SizeBytes: file.SizeBytes, Info: info}
 	if err := s.config.Store.PutDocument(ctx, record); err != nil {
 		return Record{}, fmt.Errorf("cannot save document: %w", err)
 	}
+
 	s.prefetcher.add(file.Hash)
 	return record, nil
 }
@@ -239,12 +253,14 @@ func (s *Service) inspectAndSave(ctx context.Context, file blob.HashAndSize, war
 func (s *Service) beginUpload(hash string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	for s.fileDeletionDoneByHash[hash] != nil {
 		cleanup := s.fileDeletionDoneByHash[hash]
 		s.mu.Unlock()
 		<-cleanup
 		s.mu.Lock()
 	}
+
 	s.uploadCountByHash[hash]++
 }
 
@@ -257,17 +273,20 @@ func (s *Service) endUpload(ctx context.Context, hash string, refused bool) erro
 		s.mu.Unlock()
 		return nil
 	}
+
 	delete(s.uploadCountByHash, hash)
 	if !refused {
 		s.mu.Unlock()
 		return nil
 	}
+
 	cleanup := make(chan struct{})
 	s.fileDeletionDoneByHash[hash] = cleanup
 	s.mu.Unlock()
 	err := s.deleteRefusedFile(ctx, hash)
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	delete(s.fileDeletionDoneByHash, hash)
 	close(cleanup)
 	return err
@@ -278,11 +297,13 @@ func (s *Service) deleteRefusedFile(ctx context.Context, hash string) error {
 	if _, err := s.config.Store.Document(ctx, hash); !errors.Is(err, ErrNotFound) {
 		return err
 	}
+
 	// Another server may have taken over the tenant and may be receiving an upload of this file. In that case
 	// DeleteDocument fails, and the file is kept for the other server.
 	if err := s.config.Store.DeleteDocument(ctx, hash); err != nil {
 		return err
 	}
+
 	return s.config.Blobs.Delete(hash)
 }
 
@@ -294,10 +315,12 @@ func (s *Service) loadRecord(ctx context.Context, hash string) (Record, error) {
 	if !blob.ValidHash(hash) {
 		return Record{}, Refuse(CodeNotFound, "not a hash")
 	}
+
 	r, cached, err := s.recordUse(hash)
 	if err != nil || cached {
 		return r, err
 	}
+
 	r, err = s.config.Store.Document(ctx, hash)
 	if errors.Is(err, ErrNotFound) {
 		return Record{}, Refuse(CodeNotFound, "%s", hash)
@@ -305,14 +328,17 @@ func (s *Service) loadRecord(ctx context.Context, hash string) (Record, error) {
 	if err != nil {
 		return Record{}, err
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	for other := range s.cachedRecordsByHash {
 		if len(s.cachedRecordsByHash) < maxCachedRecords {
 			break
 		}
 		delete(s.cachedRecordsByHash, other)
 	}
+
 	s.cachedRecordsByHash[hash] = r
 	return r, nil
 }
@@ -345,9 +371,11 @@ func (s *Service) Open(ctx context.Context, hash string) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	f, err := s.config.Blobs.Open(hash)
 	if err != nil {
 		return nil, s.updateDamagedMark(hash, err)
 	}
+
 	return &File{File: f, SizeBytes: record.SizeBytes, ETag: `"` + hash + `"`}, nil
 }

@@ -26,21 +26,25 @@ func TestUpload(t *testing.T) {
 	t.Parallel()
 	s := newService(t, nil)
 	const content = "3 pages of something"
+
 	doc, err := s.Upload(t.Context(), "Tờ trình 12/TTr.pdf", strings.NewReader(content))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if doc.Hash != hashOf(content) ||
 		doc.SizeBytes != int64(len(content)) ||
 		doc.Info.PageCount() != 3 ||
 		doc.Name != "Tờ trình 12-TTr.pdf" {
 		t.Errorf("doc = %+v", doc)
 	}
+
 	f, err := s.Open(t.Context(), doc.Hash)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer f.Close()
+
 	if _, err := f.Seek(8, io.SeekStart); err != nil {
 		t.Fatal(err)
 	}
@@ -60,6 +64,7 @@ func TestUploadTwiceInspectsOnce(t *testing.T) {
 			}
 		})
 	}
+
 	wg.Wait()
 	if n := s.fake.callCount("inspect"); n != 1 {
 		t.Errorf("inspected %d times", n)
@@ -87,6 +92,7 @@ func TestUploadRefusals(t *testing.T) {
 				c.MaxUploadBytes = 100
 				c.MaxPages = 10
 			})
+
 			_, err := s.Upload(t.Context(), "a.pdf", c.content)
 			if c.err != nil {
 				if !errors.Is(err, c.err) {
@@ -95,6 +101,7 @@ func TestUploadRefusals(t *testing.T) {
 			} else {
 				wantCode(t, err, c.code)
 			}
+
 			for _, content := range []string{"nothing", "", "11 pages", "3 pages"} {
 				if _, err := s.blobs.Stat(hashOf(content)); err == nil {
 					t.Errorf("%q was not deleted", content)
@@ -114,6 +121,7 @@ func TestUploadCanBeRetriedAfterTransientFailure(t *testing.T) {
 	if _, err := s.blobs.Stat(hashOf("2 pages")); err == nil {
 		t.Error("the file was not deleted")
 	}
+
 	s.fake.mu.Lock()
 	delete(s.fake.errByCall, "inspect")
 	s.fake.mu.Unlock()
@@ -123,15 +131,18 @@ func TestUploadCanBeRetriedAfterTransientFailure(t *testing.T) {
 func TestDelete(t *testing.T) {
 	t.Parallel()
 	s := newService(t, nil)
+
 	doc := s.upload(t, "2 pages")
 	if _, err := s.Page(t.Context(), doc.Hash, 1, 800); err != nil {
 		t.Fatal(err)
 	}
+
 	for range 2 {
 		if err := s.Delete(t.Context(), doc.Hash); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	_, err := s.Page(t.Context(), doc.Hash, 1, 800)
 	wantCode(t, err, CodeNotFound)
 	_, err = s.Open(t.Context(), doc.Hash)
@@ -141,6 +152,7 @@ func TestDelete(t *testing.T) {
 	if s.imageCache.usedBytes != 0 {
 		t.Errorf("%d bytes of pictures are left", s.imageCache.usedBytes)
 	}
+
 	s.upload(t, "2 pages")
 }
 
@@ -154,6 +166,7 @@ func TestTextIsExtractedInBackground(t *testing.T) {
 	if pending, err := s.store.ListPendingText(t.Context()); err != nil || len(pending) != 0 {
 		t.Errorf("unread: %v, %v", pending, err)
 	}
+
 	for page := 1; page <= 12; page++ {
 		if _, err := s.Text(t.Context(), doc.Hash, page); err != nil {
 			t.Fatal(err)
@@ -162,6 +175,7 @@ func TestTextIsExtractedInBackground(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	order := s.fake.callOrder()
 	if order[12] != "text 12" ||
 		order[13] != "draw 1 800 {0 0 0 0}" ||
@@ -180,6 +194,7 @@ func TestBackgroundSkipsBadPages(t *testing.T) {
 	if err := s.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
+
 	text, err := s.Text(t.Context(), doc.Hash, 2)
 	if err != nil || !text.Truncated || len(text.Lines) != 0 {
 		t.Errorf("Text() = %+v, %v", text, err)
@@ -200,6 +215,7 @@ func TestTextExtractionResumesAfterRestart(t *testing.T) {
 	if err := s.Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	// Keep the text of pages 1 and 2 only, as if the server had stopped during extraction.
 	ctx := t.Context()
 	record, err := store.Document(ctx, doc.Hash)
@@ -207,9 +223,11 @@ func TestTextExtractionResumesAfterRestart(t *testing.T) {
 	for page := 1; page <= 2; page++ {
 		err = errors.Join(err, store.PutText(ctx, doc.Hash, page, Text{RendererVersion: RendererVersion}))
 	}
+
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	restarted := newService(t, func(c *Config) {
 		c.Store = store
 		c.Blobs = s.blobs
@@ -232,6 +250,7 @@ func TestOutdatedTextIsExtractedAgain(t *testing.T) {
 	if err := errors.Join(s.WaitIdle(t.Context()), s.Close()); err != nil {
 		t.Fatal(err)
 	}
+
 	previous := Text{Lines: []Line{{Words: []Word{{Text: "th"}, {Text: "nh"}}}}, RendererVersion: 1}
 	makeOutdated := func(pages ...int) {
 		for _, page := range pages {
@@ -240,6 +259,7 @@ func TestOutdatedTextIsExtractedAgain(t *testing.T) {
 			}
 		}
 	}
+
 	makeOutdated(2, 3)
 	restarted := newService(t, func(c *Config) {
 		c.Store = store
@@ -252,6 +272,7 @@ func TestOutdatedTextIsExtractedAgain(t *testing.T) {
 	if got := strings.Join(restarted.fake.callOrder(), ","); got != "text 2,text 3" {
 		t.Errorf("calls: %s", got)
 	}
+
 	makeOutdated(4)
 	for page, want := range map[int]bool{2: false, 3: true, 4: false} {
 		text, err := restarted.Text(t.Context(), doc.Hash, page)
@@ -268,9 +289,11 @@ func TestClose(t *testing.T) {
 	if err := s.WaitIdle(t.Context()); err != nil {
 		t.Fatal(err)
 	}
+
 	s.fake.mu.Lock()
 	s.fake.unblockCalls = make(chan struct{})
 	s.fake.mu.Unlock()
+
 	errs := make(chan error, 6)
 	for page := range cap(errs) {
 		go func() {
@@ -278,14 +301,17 @@ func TestClose(t *testing.T) {
 			errs <- err
 		}()
 	}
+
 	if err := s.Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	for range cap(errs) {
 		if err := <-errs; !errors.Is(err, ErrClosed) {
 			t.Errorf("err = %v, want ErrClosed", err)
 		}
 	}
+
 	if _, err := s.Upload(t.Context(), "a.pdf", strings.NewReader("2 pages")); !errors.Is(err, ErrClosed) {
 		t.Errorf("upload: %v", err)
 	}
@@ -317,6 +343,7 @@ func TestCleanupOfFailedUploadKeepsFileOfSuccessfulUpload(t *testing.T) {
 		s := newService(t, func(c *Config) { store.Store, c.Store = c.Store, store })
 		s.fake.errByCall["inspect"] = errors.New("the worker has died")
 		second := make(chan error, 1)
+
 		store.hook = func() { // the first upload is about to delete the file
 			s.fake.mu.Lock()
 			delete(s.fake.errByCall, "inspect")
@@ -327,9 +354,11 @@ func TestCleanupOfFailedUploadKeepsFileOfSuccessfulUpload(t *testing.T) {
 			}()
 			synctest.Wait() // let the second upload run until it blocks
 		}
+
 		if _, err := s.Upload(t.Context(), "a.pdf", strings.NewReader("2 pages")); err == nil {
 			t.Fatal("the first upload succeeded, want an error")
 		}
+
 		hash := hashOf("2 pages")
 		if err := <-second; err == nil {
 			f, err := s.Open(t.Context(), hash)
@@ -338,6 +367,7 @@ func TestCleanupOfFailedUploadKeepsFileOfSuccessfulUpload(t *testing.T) {
 			}
 			_ = f.Close()
 		}
+
 		restarted, err := s.Upload(t.Context(), "c.pdf", strings.NewReader("2 pages"))
 		if err != nil || restarted.Hash != hash {
 			t.Errorf("third upload: %v", err)
@@ -351,6 +381,7 @@ func TestDamagedDocument(t *testing.T) {
 	t.Parallel()
 	s := newService(t, nil)
 	const content = "3 pages of something"
+
 	doc, err := s.Upload(t.Context(), "a.pdf", strings.NewReader(content))
 	if err != nil {
 		t.Fatal(err)
@@ -364,6 +395,7 @@ func TestDamagedDocument(t *testing.T) {
 	if _, err := s.Page(t.Context(), doc.Hash, 1, WidthSmall); err != nil {
 		t.Errorf("Page from the cache: %v", err)
 	}
+
 	_, err = s.Page(t.Context(), doc.Hash, 1, WidthLarge)
 	wantCode(t, err, CodeDamaged)
 	_, err = s.Open(t.Context(), doc.Hash)

@@ -75,6 +75,7 @@ func (s *Signature) CheckTrust(set *trust.Set) {
 			return
 		}
 	}
+
 	s.Certified = Timestamp{}
 	s.Result = set.Check(s.Certificates, s.SignedAt)
 }
@@ -124,13 +125,16 @@ func (s *Service) Signatures(ctx context.Context, hash string) ([]Signature, err
 			return s.withCurrentSignatures(ctx, latest), nil
 		})
 	}
+
 	if err != nil {
 		return nil, err
 	}
+
 	all := slices.Clone(record.Info.Signatures)
 	for i := range all {
 		s.CheckTrust(ctx, &all[i])
 	}
+
 	return all, nil
 }
 
@@ -142,11 +146,13 @@ func (s *Service) CheckTrust(ctx context.Context, signature *Signature) {
 	if s.config.Trust == nil {
 		return
 	}
+
 	set, err := s.config.Trust.Current(ctx)
 	if err != nil {
 		s.config.Log.Warn("cannot read the trusted certificates for signatures", "error", err)
 		return
 	}
+
 	signature.CheckTrust(set)
 }
 
@@ -156,19 +162,23 @@ func (s *Service) withCurrentSignatures(ctx context.Context, record Record) Reco
 	if record.Info.SignatureVersion >= signatureVersion {
 		return record
 	}
+
 	var info Info
 	path, err := s.config.Blobs.Path(record.Hash)
 	if err == nil {
 		info, err = s.config.Renderer.Inspect(ctx, path)
 	}
+
 	if err == nil {
 		record.Info.Signatures = info.Signatures
 		record.Info.SignatureVersion = signatureVersion
 		err = s.replaceRecord(ctx, record)
 	}
+
 	if err != nil && !errors.Is(err, ErrNotFound) && ctx.Err() == nil {
 		s.config.Log.Warn("cannot update the signatures of a document", "hash", record.Hash, "error", err)
 	}
+
 	return record
 }
 
@@ -176,14 +186,17 @@ func (s *Service) withCurrentSignatures(ctx context.Context, record Record) Reco
 func (s *Service) replaceRecord(ctx context.Context, record Record) error {
 	s.replaceMu.Lock()
 	defer s.replaceMu.Unlock()
+
 	if _, err := s.config.Store.Document(ctx, record.Hash); err != nil {
 		return err
 	}
 	if err := s.config.Store.PutDocument(ctx, record); err != nil {
 		return err
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	delete(s.cachedRecordsByHash, record.Hash)
 	return nil
 }

@@ -24,6 +24,7 @@ func TestScansHaveNoTextBeforeRecognition(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		doc, err := s.Upload(t.Context(), name, strings.NewReader(string(data)))
 		if err != nil {
 			t.Fatal(err)
@@ -40,11 +41,13 @@ func TestTesseractReadsScanInEveryOrientation(t *testing.T) {
 	if err == nil && !engine.IsAvailable() {
 		prereq.SkipOrFailIfMissing(t, errors.New("tesseract-ocr-vie"))
 	}
+
 	pool, poolErr := pdf.NewPool(pdf.Config{CacheDir: pdftest.CacheDir(), StartTimeout: 15 * time.Minute})
 	if err := errors.Join(err, poolErr); err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = pool.Close() }()
+
 	engine.UseNormalPriority()
 	file := filepath.Join("testdata", "scan-read-as-english.pdf")
 	size := document.Size{W: 595, H: 842}
@@ -53,10 +56,12 @@ func TestTesseractReadsScanInEveryOrientation(t *testing.T) {
 		lines, err := engine.Recognize(t.Context(), size, func(width int) (document.Image, error) {
 			return pool.Draw(t.Context(), file, 1, width, document.Rect{})
 		})
+
 		got := document.Text{Lines: lines}.String()
 		if err != nil || len(lines) != 6 || !strings.HasPrefix(got, "QUYẾT ĐỊNH\n") || !strings.Contains(got, "ngân sách nhà nước") {
 			t.Fatalf("%d quarter turns: %q, %v", turns, got, err)
 		}
+
 		box := lines[0].Words[0].Box
 		if turns == 0 {
 			typed, err := pool.Text(t.Context(), file, 1)
@@ -65,13 +70,16 @@ func TestTesseractReadsScanInEveryOrientation(t *testing.T) {
 			}
 			want = typed.Lines[0].Words[0].Box
 		}
+
 		if union := box.Union(want); union.W > min(box.W, want.W)+10 || union.H > min(box.H, want.H)+10 {
 			t.Errorf("%d quarter turns: the first word is at %v, want about %v", turns, box, want)
 		}
+
 		turned := filepath.Join(t.TempDir(), "turned.pdf")
 		if err := pool.Rotate(t.Context(), file, turned, nil, 90); err != nil {
 			t.Fatal(err)
 		}
+
 		file = turned
 		want = document.Box{X: size.H - box.Y - box.H, Y: box.X, W: box.H, H: box.W}
 		size = document.Size{W: size.H, H: size.W}

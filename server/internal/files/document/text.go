@@ -35,13 +35,16 @@ func (s *Service) Outline(ctx context.Context, record Record) (out Outline) {
 	for _, e := range record.Info.Outline {
 		out.Entries = append(out.Entries, protocol.OutlineEntry(e))
 	}
+
 	if len(out.Entries) >= minDeliberateEntries {
 		return out
 	}
+
 	found := s.outlineFromText(ctx, record.Hash)
 	if len(found.Entries) <= 3*len(out.Entries) {
 		found.Entries = out.Entries
 	}
+
 	return found
 }
 
@@ -49,8 +52,10 @@ func (s *Service) outlineFromText(ctx context.Context, hash string) Outline {
 	if s.prefetcher.isExtracting(hash) {
 		return Outline{IsProvisional: true}
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, outlineTimeout)
 	defer cancel()
+
 	out, err := s.outlines.load(ctx, hash, hash, func() (Outline, bool, error) {
 		pages, isProvisional, err := s.loadPageTexts(ctx, hash)
 		found := Outline{IsProvisional: isProvisional}
@@ -64,6 +69,7 @@ func (s *Service) outlineFromText(ctx context.Context, hash string) Outline {
 	if err != nil { // the document can be read without an outline, and the client asks again
 		return Outline{IsProvisional: true}
 	}
+
 	return out
 }
 
@@ -75,10 +81,12 @@ func (s *Service) Changes(ctx context.Context, oldHash, newHash string) (protoco
 		if err != nil {
 			return out, false, err
 		}
+
 		newer, isNewProvisional, err := s.loadPageTexts(ctx, newHash)
 		if err != nil {
 			return out, false, err
 		}
+
 		out = versiondiff.Compare(older, newer)
 		out.Provisional = isOldProvisional || isNewProvisional
 		return out, out.Provisional, nil
@@ -91,6 +99,7 @@ func (s *Service) loadPageTexts(ctx context.Context, hash string) (pages []outli
 	if err != nil {
 		return nil, false, err
 	}
+
 	wasRecognizing := s.IsRecognizing(hash)
 	used := 0
 	for i, size := range record.Info.PageSizes {
@@ -100,12 +109,15 @@ func (s *Service) loadPageTexts(ctx context.Context, hash string) (pages []outli
 				return nil, false, err
 			}
 		}
+
 		for _, w := range t.WordTexts() {
 			used += len(w) + wordOverheadBytes
 		}
+
 		t.Links = nil
 		t.Comments = nil
 		isProvisional = isProvisional || t.Scan == ScanPending && (wasRecognizing || s.IsRecognizing(hash))
+
 		pages = append(pages, outline.Page{
 			PageText:     t.PageText(i + 1),
 			Width:        float64(size.W),
@@ -113,6 +125,7 @@ func (s *Service) loadPageTexts(ctx context.Context, hash string) (pages []outli
 			IsIncomplete: t.Truncated,
 		})
 	}
+
 	return pages, isProvisional, nil
 }
 
@@ -126,6 +139,7 @@ func (t Text) PageText(page int) protocol.PageText {
 		Unreadable: t.Scan == ScanUnreadable,
 		Comments:   ToProtocolComments(t.Comments),
 	}
+
 	for _, line := range t.Lines {
 		words := make([]protocol.TextWord, 0, len(line.Words))
 		for _, word := range line.Words {
@@ -136,9 +150,11 @@ func (t Text) PageText(page int) protocol.PageText {
 		}
 		out.Lines = append(out.Lines, protocol.TextLine{Words: words, Bold: line.Bold, CustomEncoding: line.LegacyEncoded})
 	}
+
 	for _, l := range t.Links {
 		out.Links = append(out.Links, protocol.PageLink{Page: l.Page, URI: l.URI, Box: l.Box.edges()})
 	}
+
 	return out
 }
 

@@ -18,16 +18,19 @@ func draftPDF(b *testing.B, seed uint64, amendment string) *bytes.Buffer {
 	random := rand.New(rand.NewPCG(seed, 0))
 	doc.SetFont("Times", "", 13)
 	doc.AddPage()
+
 	for n := 0; doc.PageNo() < 100; n++ {
 		doc.Write(8, fmt.Sprintf("%c%cong ", 'a'+random.IntN(26), 'a'+random.IntN(26)))
 		if n%250 == 0 {
 			doc.Write(8, amendment)
 		}
 	}
+
 	var out bytes.Buffer
 	if err := doc.Output(&out); err != nil {
 		b.Fatal(err)
 	}
+
 	return &out
 }
 
@@ -45,6 +48,7 @@ func BenchmarkChanges(b *testing.B) {
 		extraction += time.Since(start)
 		return doc.Hash
 	}
+
 	for seed := uint64(0); b.Loop(); seed++ {
 		older := extract(draftPDF(b, seed, "920 "))
 		newer := extract(draftPDF(b, seed, "at most 720 "))
@@ -54,6 +58,7 @@ func BenchmarkChanges(b *testing.B) {
 		}
 		comparison += time.Since(start)
 	}
+
 	b.ReportMetric(comparison.Seconds()/extraction.Seconds(), "x-extraction")
 	b.ReportMetric(comparison.Seconds()/float64(b.N), "s/comparison")
 }

@@ -133,6 +133,7 @@ func (t Text) String() string {
 		}
 		out = append(out, '\n')
 	}
+
 	return string(out)
 }
 

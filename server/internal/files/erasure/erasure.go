@@ -115,11 +115,14 @@ func (s *Service) Request(ctx context.Context, by roster.Person, hash string, bo
 	if isUploader, err := s.config.Documents.UploadedBy(ctx, hash, string(by.ID)); err != nil || !isUploader && !by.IsSecretary() {
 		return cmp.Or(err, refuse(protocol.CodeNotFound, "hash")) // before the costly checks
 	}
+
 	s.requestMu.Lock()
 	defer s.requestMu.Unlock()
+
 	if s.room().ErasedFiles[hash] {
 		return s.answerRepeat(ctx, by, hash)
 	}
+
 	r, err := s.newRequest(ctx, by, hash, max(body.Places, 1))
 	if err == nil {
 		err = s.checkLimits(ctx, r)
@@ -127,6 +130,7 @@ func (s *Service) Request(ctx context.Context, by roster.Person, hash string, bo
 	if err != nil {
 		return err
 	}
+
 	r.Reason = reason
 	if !s.room().Profile.Policy().SecondPersonForErasing {
 		return s.erase(ctx, by, r)
@@ -134,6 +138,7 @@ func (s *Service) Request(ctx context.Context, by roster.Person, hash string, bo
 	if err := s.save(ctx, r); err != nil {
 		return err
 	}
+
 	return s.record(ctx, actionRequested, by, r)
 }
 
@@ -164,6 +169,7 @@ func (s *Service) checkLimits(ctx context.Context, r request) error {
 			}
 		}
 	}
+
 	isFullForUploaders := waiting >= maxWaitingRequests/2 || len(s.room().ErasedFiles) >= roster.MaxErasedFiles/2
 	switch {
 	case r.IsOwnFile && own >= maxOwnErasures:
@@ -171,6 +177,7 @@ func (s *Service) checkLimits(ctx context.Context, r request) error {
 	case r.IsOwnFile && isFullForUploaders, waiting >= maxWaitingRequests && s.room().Profile.Policy().SecondPersonForErasing:
 		return refuse(protocol.CodeTooMany, "erasures")
 	}
+
 	return err
 }
 
@@ -180,6 +187,7 @@ func (s *Service) newRequest(ctx context.Context, by roster.Person, hash string,
 	if err != nil {
 		return r, err
 	}
+
 	uses := usesByHash[hash]
 	file, ok, err := s.describe(ctx, by, uses)
 	if err != nil || !ok {
@@ -191,6 +199,7 @@ func (s *Service) newRequest(ctx context.Context, by roster.Person, hash string,
 	if file.Places > confirmedPlaces {
 		return r, refuse(protocol.CodeUsedElsewhere, "places")
 	}
+
 	r = request{
 		Erasure: protocol.Erasure{
 			Hash:        hash,
@@ -201,6 +210,7 @@ func (s *Service) newRequest(ctx context.Context, by roster.Person, hash string,
 		},
 		FirstUsedAt: uses[0].At,
 	}
+
 	r.IsOwnFile = !by.IsSecretary()
 	for _, p := range s.room().People {
 		if !p.IsSecretary() {
@@ -212,6 +222,7 @@ func (s *Service) newRequest(ctx context.Context, by roster.Person, hash string,
 			r.Viewers = append(r.Viewers, p.ID)
 		}
 	}
+
 	r.Original, err = s.erasableOriginal(ctx, hash, usesByHash)
 	return r, err
 }
@@ -223,6 +234,7 @@ func mayReview(p roster.Person) bool { return p.IsSecretary() || p.IsAdmin() }
 func (s *Service) Approve(ctx context.Context, by roster.Person, hash string) error {
 	s.requestMu.Lock()
 	defer s.requestMu.Unlock()
+
 	r, err := s.requestOf(ctx, by, hash)
 	switch {
 	case !mayReview(by):
@@ -234,10 +246,12 @@ func (s *Service) Approve(ctx context.Context, by roster.Person, hash string) er
 	case r.RequestedBy == string(by.ID):
 		return refuse(protocol.CodeSecondPerson, "")
 	}
+
 	current, err := s.newRequest(ctx, s.room().People[roster.PersonID(r.RequestedBy)], hash, r.Places)
 	if err != nil {
 		return err
 	}
+
 	r.ApprovedBy = string(by.ID)
 	r.Original = current.Original
 	return s.erase(ctx, by, r)
@@ -247,6 +261,7 @@ func (s *Service) Approve(ctx context.Context, by roster.Person, hash string) er
 func (s *Service) Withdraw(ctx context.Context, by roster.Person, hash string) error {
 	s.requestMu.Lock()
 	defer s.requestMu.Unlock()
+
 	r, err := s.requestOf(ctx, by, hash)
 	switch {
 	case err != nil:
@@ -254,9 +269,11 @@ func (s *Service) Withdraw(ctx context.Context, by roster.Person, hash string) e
 	case r.State != protocol.ErasureWaiting:
 		return refuse(string(meeting.BadState), "erasure")
 	}
+
 	if err := s.config.KV.Delete(ctx, requestKeyPrefix+hash); err != nil {
 		return err
 	}
+
 	return s.record(ctx, actionWithdrawn, by, r)
 }
 
@@ -286,15 +303,18 @@ func (s *Service) erase(ctx context.Context, by roster.Person, r request) error 
 func (s *Service) commit(ctx context.Context, by roster.Person, r request) error {
 	s.workMu.Lock()
 	defer s.workMu.Unlock()
+
 	r.ErasedAt = s.config.Now().UTC()
 	r.NeedsSecondCheck = true
 	if err := s.save(ctx, r); err != nil {
 		return err
 	}
+
 	event := roster.EraseFile{Hash: r.Hash, Original: r.Original, RequestedBy: roster.PersonID(r.RequestedBy)}
 	if err := s.config.Registry.Roster().Do(ctx, roster.Actor{Person: by.ID, IsOwner: true}, event); err != nil {
 		return err
 	}
+
 	s.config.Documents.MarkErased(r.Hash, cmp.Or(r.Original, r.Hash))
 	return s.checkAgain(ctx, r)
 }
@@ -305,16 +325,19 @@ func (s *Service) checkAgain(ctx context.Context, r request) error {
 	if err := s.config.Registry.WaitForCommits(ctx); err != nil {
 		return err
 	}
+
 	current, err := s.newRequest(ctx, s.room().People[roster.PersonID(r.RequestedBy)], r.Hash, r.Places)
 	if err == nil && r.Original != "" && (current.Original == "" || !s.room().ErasedFiles[r.Original]) {
 		err = refuse(protocol.CodeUsedElsewhere, "places") // another conversion has come into use, or takeBack was interrupted
 	}
+
 	by := roster.Person{ID: roster.PersonID(cmp.Or(r.ApprovedBy, r.RequestedBy))}
 	if _, isRefused := errors.AsType[*roster.Refusal](err); isRefused {
 		return cmp.Or(s.takeBack(ctx, by, r), err)
 	} else if err != nil {
 		return err
 	}
+
 	r.NeedsSecondCheck = false
 	return errors.Join(s.record(ctx, actionErased, by, r), s.save(ctx, r))
 }
@@ -350,33 +373,41 @@ func (s *Service) List(ctx context.Context, viewer roster.Person) (out protocol.
 	if err != nil {
 		return out, err
 	}
+
 	all = slices.DeleteFunc(all, func(r request) bool { return !r.isVisibleTo(viewer) })
 	slices.SortFunc(all, func(a, b request) int {
 		return cmp.Or(rankByState[a.State]-rankByState[b.State], b.RequestedAt.Compare(a.RequestedAt))
 	})
+
 	if firstDone := slices.IndexFunc(all, func(r request) bool { return rankByState[r.State] > 0 }); firstDone >= 0 {
 		all = all[:min(len(all), firstDone+protocol.ErasureListLength)]
 	}
+
 	var backups []backup.Contents
 	if mayReview(viewer) {
 		backups, out.BackupsListed = s.backupsOf(all)
 	}
+
 	out.Erasures = []protocol.Erasure{}
 	for _, r := range all {
 		if !slices.Contains(r.Viewers, viewer.ID) && r.RequestedBy != string(viewer.ID) {
 			r.Name = ""
 		}
+
 		if s.isErased(r) {
 			r.UploadAllowed = r.isUploadAllowed(s.config.Now())
 			r.MayAllowUpload = !r.UploadAllowed && r.mayAllowUpload(viewer)
 		}
+
 		for _, b := range backups {
 			if r.isIn(b) {
 				r.Backups = append(r.Backups, protocol.Backup{Name: b.Name, Created: b.Created})
 			}
 		}
+
 		out.Erasures = append(out.Erasures, r.Erasure)
 	}
+
 	return out, nil
 }
 
@@ -392,14 +423,17 @@ func (s *Service) backupsOf(requests []request) (backups []backup.Contents, ok b
 	if s.ListBackups == nil || len(requests) == 0 {
 		return nil, s.ListBackups != nil
 	}
+
 	var hashes []string
 	for _, r := range requests {
 		hashes = append(hashes, r.Hash, cmp.Or(r.Original, r.Hash))
 	}
+
 	backups, err := s.ListBackups(hashes)
 	if err != nil {
 		s.config.Log.Warn("cannot list the backups that hold erased files", "err", err)
 	}
+
 	return backups, err == nil
 }
 
@@ -408,6 +442,7 @@ func (s *Service) save(ctx context.Context, r request) error {
 	if err != nil {
 		return err
 	}
+
 	return s.config.KV.Put(ctx, kvstore.File{
 		Name: requestKeyPrefix + r.Hash,
 		By:   r.RequestedBy,
@@ -424,6 +459,7 @@ func (s *Service) load(ctx context.Context, key string) (r request, ok bool, err
 	if err := json.Unmarshal(f.Data, &r); err != nil {
 		return r, false, err
 	}
+
 	switch erased := s.room().ErasedFiles; {
 	case !r.UploadAllowedAt.IsZero() && (!erased[r.Hash] || r.Original != "" && !erased[r.Original]):
 		r.State = protocol.ErasureRestored
@@ -434,6 +470,7 @@ func (s *Service) load(ctx context.Context, key string) (r request, ok bool, err
 	default:
 		r.State = protocol.ErasureErased
 	}
+
 	return r, true, nil
 }
 
@@ -448,5 +485,6 @@ func (s *Service) loadRequests(ctx context.Context) (all []request, err error) {
 			all = append(all, r)
 		}
 	}
+
 	return all, err
 }

@@ -35,6 +35,7 @@ func (s *Service) describe(ctx context.Context, p roster.Person, uses []engine.F
 	if err != nil || !isOwn && !p.IsSecretary() {
 		return file, false, err
 	}
+
 	described := 0
 	for _, use := range slices.Backward(uses) {
 		title, manages, err := s.config.Registry.ManagesFileUse(ctx, p, use)
@@ -43,17 +44,21 @@ func (s *Service) describe(ctx context.Context, p roster.Person, uses []engine.F
 		} else if !manages && !isOwn {
 			continue
 		}
+
 		file.Hash = use.Hash
 		file.Name = cmp.Or(file.Name, use.Name)
 		file.At = cmp.Or(file.At, use.At)
+
 		if manages && title != "" && !slices.Contains(file.Meetings, title) {
 			file.Meetings = slices.Insert(file.Meetings, 0, title)
 		}
+
 		described++
 		if described >= maxDescribedUses && file.Name != "" {
 			break
 		}
 	}
+
 	file.Places = max(countPlaces(uses, ""), 1)
 	return file, described > 0, nil
 }
@@ -68,6 +73,7 @@ func countPlaces(uses []engine.FileUse, except string) int {
 			places[[2]string{use.Stream.Meeting, string(use.Stream.Item)}] = true
 		}
 	}
+
 	return len(places)
 }
 
@@ -78,6 +84,7 @@ func (s *Service) isOwnFile(ctx context.Context, p roster.Person, uses []engine.
 		countPlaces(uses, meeting.PrivateShelfID(p.ID)) > 1 {
 		return false, nil
 	}
+
 	for _, use := range uses {
 		if !use.IsDocument {
 			continue
@@ -89,6 +96,7 @@ func (s *Service) isOwnFile(ctx context.Context, p roster.Person, uses []engine.
 			return false, err
 		}
 	}
+
 	return s.config.Documents.UploadedBy(ctx, uses[0].Hash, string(p.ID))
 }
 
@@ -99,10 +107,12 @@ func (s *Service) erasableOriginal(ctx context.Context, hash string, usesByHash 
 	if err != nil || original == "" {
 		return "", err
 	}
+
 	converted, err := s.config.Documents.ConvertedFrom(ctx, original)
 	if slices.ContainsFunc(converted, func(h string) bool { return h != hash && len(usesByHash[h]) > 0 && !s.room().ErasedFiles[h] }) {
 		return "", nil
 	}
+
 	return original, err
 }
 
@@ -111,10 +121,12 @@ func (s *Service) erasableOriginal(ctx context.Context, hash string, usesByHash 
 func (s *Service) FindFiles(ctx context.Context, viewer roster.Person, query string) (protocol.ErasableFiles, error) {
 	room := s.room()
 	out := protocol.ErasableFiles{Files: []protocol.ErasableFile{}, SecondPerson: room.Profile.Policy().SecondPersonForErasing}
+
 	usesByHash, err := s.usesByHash(ctx)
 	if err != nil {
 		return out, err
 	}
+
 	words := strings.Fields(text.LowerWithoutAccents(query))
 	matches := func(name string) bool {
 		name = text.LowerWithoutAccents(name)
@@ -129,6 +141,7 @@ func (s *Service) FindFiles(ctx context.Context, viewer roster.Person, query str
 			!slices.ContainsFunc(uses, func(u engine.FileUse) bool { return matches(u.Name) }) {
 			continue
 		}
+
 		file, ok, err := s.describe(ctx, viewer, uses)
 		if err != nil {
 			return out, err
@@ -136,14 +149,17 @@ func (s *Service) FindFiles(ctx context.Context, viewer roster.Person, query str
 		if !ok || !matches(file.Name) {
 			continue
 		}
+
 		if isProtected, err := s.config.Registry.IsProtected(ctx, uses[max(0, len(uses)-maxCheckedUses):]); err != nil {
 			return out, err
 		} else if !isProtected {
 			out.Files = append(out.Files, file)
 		}
+
 		if len(out.Files) == protocol.ErasureListLength {
 			break
 		}
 	}
+
 	return out, nil
 }

@@ -19,8 +19,10 @@ const reuploadWindow = 24 * time.Hour
 func (s *Service) AllowUpload(ctx context.Context, by roster.Person, hash string) error {
 	s.requestMu.Lock()
 	defer s.requestMu.Unlock()
+
 	s.workMu.Lock()
 	defer s.workMu.Unlock()
+
 	r, err := s.requestOf(ctx, by, hash)
 	switch {
 	case err != nil:
@@ -30,12 +32,14 @@ func (s *Service) AllowUpload(ctx context.Context, by roster.Person, hash string
 	case !s.isErased(r) || r.NeedsSecondCheck:
 		return refuse(string(meeting.BadState), "erasure")
 	}
+
 	if err := s.purge(ctx); err != nil { // or the old data would be served again
 		return err
 	}
 	if err := s.record(ctx, actionUploadAllowed, by, r); err != nil {
 		return err
 	}
+
 	r.UploadAllowedAt = s.config.Now().UTC()
 	return s.save(ctx, r)
 }
@@ -58,6 +62,7 @@ func (r request) isUploadAllowed(now time.Time) bool {
 func (s *Service) admitUpload(ctx context.Context, hash string) error {
 	s.requestMu.Lock()
 	defer s.requestMu.Unlock()
+
 	all, err := s.loadRequests(ctx)
 	var latest request // one original can have been erased with several conversions
 	for _, r := range all {
@@ -65,14 +70,18 @@ func (s *Service) admitUpload(ctx context.Context, hash string) error {
 			latest = r
 		}
 	}
+
 	if !latest.isUploadAllowed(s.config.Now()) {
 		return err
 	}
+
 	s.workMu.Lock()
 	defer s.workMu.Unlock()
+
 	if err := s.config.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, roster.RestoreFile{Hash: hash}); err != nil {
 		return err
 	}
+
 	delete(s.purgedHashes, hash)
 	s.config.Documents.UnmarkErased(hash)
 	return nil

@@ -48,11 +48,13 @@ func (s *Service) Run(ctx context.Context) {
 			err = errors.Join(err, s.Collect(ctx))
 			nextCollection = time.Now().Add(collectInterval)
 		}
+
 		wait := finishInterval
 		if err != nil && ctx.Err() == nil {
 			s.config.Log.Error("cannot delete erased or expired data; the server will try again", "err", err)
 			wait = retryInterval
 		}
+
 		select {
 		case done = <-s.wake:
 		case <-time.After(wait):
@@ -66,11 +68,13 @@ func (s *Service) Run(ctx context.Context) {
 func (s *Service) waitBrieflyForRun(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, maxRequestWait)
 	defer cancel()
+
 	done := make(chan struct{})
 	select {
 	case s.wake <- done:
 	case <-ctx.Done():
 	}
+
 	select {
 	case <-done:
 	case <-ctx.Done():
@@ -82,12 +86,14 @@ func (s *Service) waitBrieflyForRun(ctx context.Context) {
 func (s *Service) Finish(ctx context.Context) error {
 	s.workMu.Lock()
 	defer s.workMu.Unlock()
+
 	purgeErr := s.purge(ctx)
 	all, err := s.loadRequests(ctx)
 	purged := slices.DeleteFunc(all, func(r request) bool {
 		isPurged := r.State == protocol.ErasureErasing && s.purgedHashes[r.Hash] && (r.Original == "" || s.purgedHashes[r.Original])
 		return !isPurged
 	})
+
 	return errors.Join(purgeErr, err, s.scrub(ctx, purged))
 }
 
@@ -97,6 +103,7 @@ func (s *Service) purge(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	var errs []error
 	mustWait := map[string]bool{}
 	for _, r := range all {
@@ -110,6 +117,7 @@ func (s *Service) purge(ctx context.Context) error {
 			errs = append(errs, err)
 		}
 	}
+
 	for hash := range s.room().ErasedFiles {
 		if !s.purgedHashes[hash] && !mustWait[hash] {
 			s.config.Documents.MarkErased(hash)
@@ -118,6 +126,7 @@ func (s *Service) purge(ctx context.Context) error {
 			errs = append(errs, err)
 		}
 	}
+
 	return errors.Join(errs...)
 }
 
@@ -130,6 +139,7 @@ func (s *Service) scrub(ctx context.Context, purged []request) error {
 	}) {
 		return nil
 	}
+
 	s.lastScrubAt = now
 	err := s.config.Documents.Scrub(ctx)
 	for _, r := range purged {
@@ -138,6 +148,7 @@ func (s *Service) scrub(ctx context.Context, purged []request) error {
 			err = s.save(ctx, r)
 		}
 	}
+
 	return err
 }
 
@@ -148,14 +159,17 @@ func (s *Service) Collect(ctx context.Context) error {
 	if !s.config.Registry.Clock().AllowsDeletion() {
 		return nil
 	}
+
 	s.workMu.Lock()
 	defer s.workMu.Unlock()
+
 	// In this order, a command that is not in the log yet has either marked its file as used, or will do so.
 	recentlyUsed := s.config.Documents.TakeRecentlyUsed()
 	usesByHash, err := s.usesByHash(ctx)
 	if err != nil {
 		return err
 	}
+
 	return errors.Join(s.collectUploads(ctx, usesByHash, recentlyUsed), s.expirePersonalData(ctx, usesByHash, recentlyUsed))
 }
 
@@ -164,10 +178,12 @@ func (s *Service) collectUploads(ctx context.Context, usesByHash map[string][]en
 	if err != nil {
 		return err
 	}
+
 	unusedSince, err := s.timesByKey(ctx, unusedKeyPrefix)
 	if err != nil {
 		return err
 	}
+
 	var errs []error
 	for _, hash := range hashes {
 		since, marked := unusedSince[hash]
@@ -181,9 +197,11 @@ func (s *Service) collectUploads(ctx context.Context, usesByHash map[string][]en
 			errs = append(errs, s.deleteUpload(ctx, hash))
 		}
 	}
+
 	for hash := range unusedSince { // now referred to, or deleted
 		errs = append(errs, s.config.KV.Delete(ctx, unusedKeyPrefix+hash))
 	}
+
 	return errors.Join(errs...)
 }
 
@@ -211,14 +229,17 @@ func (s *Service) expirePersonalData(ctx context.Context, usesByHash map[string]
 	if retention == 0 {
 		return nil
 	}
+
 	removedAt, err := s.config.Registry.RemovalTimes(ctx)
 	if err != nil {
 		return err
 	}
+
 	deletedAt, err := s.timesByKey(ctx, personalDataKeyPrefix)
 	if err != nil {
 		return err
 	}
+
 	var cleared []roster.PersonID
 	for person, at := range removedAt {
 		if s.config.Now().Sub(at) < retention || deletedAt[string(person)].After(at) {
@@ -230,9 +251,11 @@ func (s *Service) expirePersonalData(ctx context.Context, usesByHash map[string]
 			cleared = append(cleared, person)
 		}
 	}
+
 	if len(cleared) > 0 {
 		err = s.config.Documents.Scrub(ctx)
 	}
+
 	for _, person := range cleared {
 		if err == nil {
 			err = errors.Join(
@@ -245,6 +268,7 @@ func (s *Service) expirePersonalData(ctx context.Context, usesByHash map[string]
 			)
 		}
 	}
+
 	return err
 }
 
@@ -269,5 +293,6 @@ func (s *Service) deletePersonalData(
 		}
 		complete = complete && deleted
 	}
+
 	return complete, errors.Join(s.config.Notes.DeletePerson(ctx, string(person)), s.config.Mail.ForgetAddresses(ctx, person))
 }

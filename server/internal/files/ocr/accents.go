@@ -31,6 +31,7 @@ func (t tesseract) rereadAccents(ctx context.Context, l *layout) error {
 	for _, r := range doubtful {
 		images = append(images, l.cropWithNeighbours(r))
 	}
+
 	all, err := t.read(ctx, images, accentOptions)
 	for i, words := range all {
 		first := doubtful[i].word()
@@ -38,6 +39,7 @@ func (t tesseract) rereadAccents(ctx context.Context, l *layout) error {
 			first.text = words[at].text
 		}
 	}
+
 	return err
 }
 
@@ -56,6 +58,7 @@ func (l *layout) doubtfulWords() (out []wordRef) {
 			}
 		}
 	}
+
 	slices.SortStableFunc(out, func(a, b wordRef) int { return cmp.Compare(a.word().confidence, b.word().confidence) })
 	return out[:min(len(out), total/wordsPerDoubtfulWord)]
 }
@@ -64,6 +67,7 @@ func (l *layout) doubtfulWords() (out []wordRef) {
 func (l *layout) cropWithNeighbours(r wordRef) *image.Gray {
 	whole := l.crop(r.line)
 	words := r.line.words
+
 	left, right := 0, whole.Rect.Dx()
 	if i := r.index - 1; i > 0 {
 		left = min(max((words[i-1].right+words[i].left)/2, left), right)
@@ -71,6 +75,7 @@ func (l *layout) cropWithNeighbours(r wordRef) *image.Gray {
 	if i := r.index + 1; i+1 < len(words) {
 		right = min(max((words[i].right+words[i+1].left)/2, left), right)
 	}
+
 	margin := r.line.capHeight / 4
 	out := newWhiteImage(right-left+2*margin, whole.Rect.Dy())
 	draw.Draw(out, image.Rect(margin, 0, margin+right-left, out.Rect.Dy()), whole, image.Pt(left, 0), draw.Src)
@@ -127,6 +132,7 @@ func (l *layout) hasOnlyADotAbove(line *textLine, w word) bool {
 			marks = append(marks, c)
 		}
 	}
+
 	maxDotSize := max(0.18*float64(line.capHeight), 1.15*line.strokeWidth)
 	return len(marks) == 1 && float64(max(marks[0].Dx(), marks[0].Dy())) <= maxDotSize
 }

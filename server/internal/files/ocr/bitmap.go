@@ -39,6 +39,7 @@ type rotation struct {
 func newRotation(source image.Point, angle float64) rotation {
 	sin, cos := math.Sincos(angle)
 	w, h := float64(source.X), float64(source.Y)
+
 	// Both sides grow by an even number, so that a rotation by a right angle needs no interpolation.
 	side := func(along, across float64) int {
 		long := along
@@ -48,6 +49,7 @@ func newRotation(source image.Point, angle float64) rotation {
 		}
 		return int(long + 2*math.Round((grown-long)/2))
 	}
+
 	return rotation{sin: sin, cos: cos, source: source, target: image.Pt(side(w, h), side(h, w))}
 }
 
@@ -82,6 +84,7 @@ func (r rotation) apply(g *image.Gray) *image.Gray {
 			fx, fy = fx+stepX, fy+stepY
 		}
 	}
+
 	return out
 }
 
@@ -110,6 +113,7 @@ func findRuns(g *image.Gray, threshold uint8) (runs []run) {
 			runs = append(runs, run{int32(y), int32(start), int32(x)}) //nolint:gosec // at most maxSidePixels
 		}
 	}
+
 	return runs
 }
 
@@ -133,6 +137,7 @@ func findComponents(g *image.Gray, threshold uint8) (out []*component) {
 		}
 		return i
 	}
+
 	above := 0 // the first run that may touch the current run
 	for i, r := range runs {
 		parent[i] = i
@@ -144,6 +149,7 @@ func findComponents(g *image.Gray, threshold uint8) (out []*component) {
 			parent[max(a, b)] = min(a, b)
 		}
 	}
+
 	byRoot := make([]*component, len(runs))
 	for i, r := range runs {
 		c := byRoot[root(i)]
@@ -155,5 +161,6 @@ func findComponents(g *image.Gray, threshold uint8) (out []*component) {
 		c.Rectangle = c.Union(r.rect())
 		c.runs = append(c.runs, r)
 	}
+
 	return out
 }

@@ -19,10 +19,12 @@ func toGray(img image.Image) *image.Gray {
 	if g, ok := img.(*image.Gray); ok {
 		return g
 	}
+
 	const cell, minRedness = 8, 40
 	w, h := img.Bounds().Dx(), img.Bounds().Dy()
 	gray := image.NewGray(image.Rect(0, 0, w, h))
 	red := image.NewGray(image.Rect(0, 0, w, h))
+
 	redCells := newWhiteImage(w/cell+1, h/cell+1)
 	readRow := rowReader(img)
 	pixels := make([]uint8, 4*w)
@@ -42,6 +44,7 @@ func toGray(img image.Image) *image.Gray {
 			}
 		}
 	}
+
 	minSealSide := max(w, h) / cell / 16 // 19 mm on A4
 	for _, c := range findComponents(redCells, inkThreshold) {
 		short := min(c.Dx(), c.Dy())
@@ -53,6 +56,7 @@ func toGray(img image.Image) *image.Gray {
 			}
 		}
 	}
+
 	return gray
 }
 
@@ -65,11 +69,13 @@ func rowReader(img image.Image) func(y int, pixels []uint8) {
 			draw.Draw(row, row.Rect, img, img.Bounds().Min.Add(image.Pt(0, y)), draw.Src)
 		}
 	}
+
 	var colors [256][4]uint8 // package draw is slow for paletted images
 	for i, c := range paletted.Palette {
 		rgba := color.RGBAModel.Convert(c).(color.RGBA)
 		colors[i] = [4]uint8{rgba.R, rgba.G, rgba.B, rgba.A}
 	}
+
 	return func(y int, pixels []uint8) {
 		for x, index := range paletted.Pix[y*paletted.Stride:][:len(pixels)/4] {
 			*(*[4]uint8)(pixels[4*x:]) = colors[index]
@@ -99,6 +105,7 @@ func (h *histogram) quantile(fraction float64, limit int) int {
 	for _, n := range h[:limit] {
 		total += n
 	}
+
 	left := int(fraction * float64(total))
 	for level, n := range h[:limit] {
 		left -= n
@@ -106,6 +113,7 @@ func (h *histogram) quantile(fraction float64, limit int) int {
 			return level
 		}
 	}
+
 	return 0
 }
 
@@ -121,6 +129,7 @@ func whiten(g *image.Gray) {
 			}
 		}
 	}
+
 	h := histogramOf(g, g.Rect)
 	stretch(g, g.Rect, min(h.quantile(0.1, paperLevel-20), lightestInk), paperLevel)
 }
@@ -131,6 +140,7 @@ func stretch(g *image.Gray, r image.Rectangle, dark, light int) {
 	for v := range levels {
 		levels[v] = uint8(min(max((v-dark)*white/(light-dark), 0), white)) //nolint:gosec // clamped
 	}
+
 	for y := r.Min.Y; y < r.Max.Y; y++ {
 		row := rowOf(g, y)[r.Min.X:r.Max.X]
 		for x, v := range row {
@@ -152,6 +162,7 @@ func findSkew(g *image.Gray, sideways bool) float64 {
 			}
 		}
 	}
+
 	points := all[:0]
 	for i := 0; i < len(all); i += len(all)/maxPoints + 1 {
 		p := all[i]
@@ -160,6 +171,7 @@ func findSkew(g *image.Gray, sideways bool) float64 {
 		}
 		points = append(points, p)
 	}
+
 	side := max(g.Rect.Dx(), g.Rect.Dy())
 	coarse := sharpestAngle(points, side, 0, 0.25*degree, 24, 4)
 	return sharpestAngle(points, side, coarse, 0.04*degree, 6, 2)
@@ -181,18 +193,22 @@ func sharpestAngle(points []image.Point, side int, center, step float64, steps, 
 		angle := center + step*float64((i+1)/2*(1-i%2*2)) // the nearest first, so that it wins a tie
 		slope := math.Tan(angle)
 		clear(bins)
+
 		for _, p := range points {
 			bins[int(float64(p.Y+side/2)-float64(p.X)*slope)/binPixels]++
 		}
+
 		score := 0
 		for k := range bins[1:] {
 			score += (bins[k+1] - bins[k]) * (bins[k+1] - bins[k])
 		}
+
 		if score > bestScore {
 			best = angle
 			bestScore = score
 		}
 	}
+
 	return best
 }
 
@@ -205,6 +221,7 @@ func eraseRules(g *image.Gray, minLength int) (rules *image.Gray) {
 			found = append(found, r.rect())
 		}
 	}
+
 	lengths := make([]int, g.Rect.Dx())
 	for y := range g.Rect.Dy() {
 		for x, v := range rowOf(g, y) {
@@ -218,11 +235,13 @@ func eraseRules(g *image.Gray, minLength int) (rules *image.Gray) {
 			}
 		}
 	}
+
 	rules = newWhiteImage(g.Rect.Dx(), g.Rect.Dy())
 	for _, r := range found {
 		fill(rules, r, 0)
 		fill(g, r.Inset(-2), white)
 	}
+
 	return rules
 }
 
@@ -253,5 +272,6 @@ func hasInk(g *image.Gray, r image.Rectangle) bool {
 			}
 		}
 	}
+
 	return false
 }

@@ -59,6 +59,7 @@ func Open(dir string, policy sandbox.Policy, log *slog.Logger) (*Engine, error) 
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, err
 	}
+
 	e := &Engine{
 		tesseract:     findTesseract(dir, policy, log),
 		workerCommand: []string{self, workerArg},
@@ -68,6 +69,7 @@ func Open(dir string, policy sandbox.Policy, log *slog.Logger) (*Engine, error) 
 	if !e.IsAvailable() && !e.tesseract.LacksSandbox {
 		log.Warn("Tesseract with Vietnamese is not installed: scanned pages cannot be searched. On Debian: " + InstallCommand)
 	}
+
 	return e, nil
 }
 
@@ -97,10 +99,12 @@ func (e *Engine) Recognize(
 	case <-ctx.Done():
 		return nil, context.Cause(ctx)
 	}
+
 	rendered, err := render(ImageWidth(size))
 	if err != nil {
 		return nil, err
 	}
+
 	config, _, err := image.DecodeConfig(bytes.NewReader(rendered.Data))
 	if err != nil {
 		return nil, fmt.Errorf("decode page image: %w", err)
@@ -108,25 +112,31 @@ func (e *Engine) Recognize(
 	if max(config.Width, config.Height) > maxSidePixels*5/4 { // the width was rounded
 		return nil, document.Refuse(document.CodeBadRequest, "an image of %dx%d pixels", config.Width, config.Height)
 	}
+
 	request := workerRequest{Tesseract: e.tesseract, ImageFile: filepath.Join(e.tesseract.Dir, "page"), PageSize: size}
 	defer func() { _ = os.Remove(request.ImageFile) }() // the next startup removes a leftover
+
 	if err := os.WriteFile(request.ImageFile, rendered.Data, 0o600); err != nil {
 		return nil, err
 	}
+
 	return e.callWorker(ctx, request)
 }
 
 func (e *Engine) callWorker(ctx context.Context, request workerRequest) (lines []document.Line, err error) {
 	ctx, cancel := context.WithTimeout(ctx, pageTimeout)
 	defer cancel()
+
 	argument, err := json.Marshal(request)
 	if err != nil {
 		return nil, err
 	}
+
 	cmd, err := sandbox.Command(ctx, e.tesseract.Dir, slices.Concat(e.workerCommand, []string{string(argument)}), "GOMAXPROCS=1")
 	if err != nil {
 		return nil, err
 	}
+
 	var stdout, stderr bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &stdout, &stderr
 	if err := e.runWorker(cmd); cmd.ProcessState.ExitCode() == exitIllegible {
@@ -135,6 +145,7 @@ func (e *Engine) callWorker(ctx context.Context, request workerRequest) (lines [
 	} else if err != nil {
 		return nil, fmt.Errorf("run the recognition worker: %w: %.1000s", err, stderr.Bytes())
 	}
+
 	err = json.Unmarshal(stdout.Bytes(), &lines)
 	return lines, err
 }
@@ -158,14 +169,17 @@ func serveRequest(argument string) error {
 	if err := json.Unmarshal([]byte(argument), &request); err != nil {
 		return err
 	}
+
 	data, err := os.ReadFile(request.ImageFile)
 	if err != nil {
 		return err
 	}
+
 	img, _, err := image.Decode(bytes.NewReader(data))
 	if err != nil {
 		return fmt.Errorf("decode page image: %w", err)
 	}
+
 	lines, err := request.Tesseract.readPage(context.Background(), toGray(img), request.PageSize)
 	return cmp.Or(json.NewEncoder(os.Stdout).Encode(lines), err)
 }

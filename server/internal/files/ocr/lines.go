@@ -42,17 +42,21 @@ func newLayout(page *image.Gray, angle float64) *layout {
 	l := &layout{rotation: newRotation(page.Rect.Size(), angle)}
 	l.image = l.rotation.apply(page)
 	components := findComponents(l.image, inkThreshold)
+
 	l.letterHeight = medianLetterHeight(components)
 	if l.letterHeight == 0 {
 		return l
 	}
+
 	eraseStampFrames(l.image, components, l.letterHeight)
 	l.rules = eraseRules(l.image, 4*l.letterHeight)
 	l.components = findComponents(l.image, inkThreshold)
+
 	l.lines = l.withoutNestedLines(l.groupLetters())
 	for _, line := range l.lines {
 		l.includePunctuation(line)
 	}
+
 	return l
 }
 
@@ -75,6 +79,7 @@ func (l *layout) groupLetters() (lines []*textLine) {
 	})
 	letters = letters[:min(len(letters), maxLetters)]
 	slices.SortStableFunc(letters, func(a, b *component) int { return a.Min.X - b.Min.X })
+
 	var open []*textLine
 	for _, c := range letters {
 		open = slices.DeleteFunc(open, func(line *textLine) bool { return c.Min.X-line.right > l.maxGapAfter(line) })
@@ -88,6 +93,7 @@ func (l *layout) groupLetters() (lines []*textLine) {
 		line.right = max(line.right, c.Max.X)
 		line.middle += (float64(c.center().Y) - line.middle) / float64(min(len(line.letters), 6))
 	}
+
 	return lines
 }
 
@@ -109,6 +115,7 @@ func (l *layout) lineContinuedBy(c *component, open []*textLine) (best *textLine
 			best = line
 		}
 	}
+
 	return best
 }
 
@@ -122,22 +129,27 @@ func (l *layout) withoutNestedLines(lines []*textLine) (kept []*textLine) {
 			line.letters[0] = l.withBrokenOffParts(line.letters[0])
 			line.right = line.letters[0].Max.X
 		}
+
 		nested := 0
 		for _, c := range line.letters {
 			if covered.GrayAt(c.center().X, c.center().Y).Y == 0 {
 				nested++
 			}
 		}
+
 		if l.isSpeck(line) || 2*nested > len(line.letters) || len(kept) == maxLines {
 			continue
 		}
+
 		kept = append(kept, line)
 		line.measure(l.letterHeight)
 		fill(covered, line.box, 0)
+
 		for _, c := range line.letters {
 			c.line = line
 		}
 	}
+
 	return kept
 }
 
@@ -157,6 +169,7 @@ func (l *layout) withBrokenOffParts(c *component) *component {
 			whole.runs = append(whole.runs, part.runs...)
 		}
 	}
+
 	return whole
 }
 
@@ -179,6 +192,7 @@ func (t *textLine) measure(pageLetterHeight int) {
 			runs = runs + 1
 		}
 	}
+
 	slices.Sort(bottoms)
 	slices.Sort(tops)
 	t.baseline = bottoms[(len(bottoms)-1)/2]
@@ -196,10 +210,12 @@ func (l *layout) includePunctuation(line *textLine) {
 		if c.line != nil || !c.center().In(near) || max(c.Dx(), c.Dy()) < l.letterHeight/6 || c.Dy() > line.capHeight || c.Dx() > reach {
 			continue
 		}
+
 		if c.Min.Y >= line.baseline { // a dot below, which the next line must not take for an accent
 			c.line = line
 			continue
 		}
+
 		wider := image.Rect(min(line.box.Min.X, c.Min.X), letters.Min.Y, max(line.box.Max.X, c.Max.X), letters.Max.Y)
 		if y := line.baseline - line.capHeight/2; !hasInk(l.rules, image.Rect(wider.Min.X-3, y, wider.Max.X+3, y+1)) {
 			line.box = wider
@@ -231,6 +247,7 @@ func (l *layout) crop(line *textLine) *image.Gray {
 	for y := r.Min.Y; y < r.Max.Y; y++ {
 		copy(rowOf(out, y-origin.Y)[r.Min.X-origin.X:], rowOf(l.image, y)[r.Min.X:r.Max.X])
 	}
+
 	for _, c := range l.componentsNear(r) {
 		touchesLetters := c.Max.Y > line.baseline-line.capHeight/2 && c.Min.Y < line.baseline-line.capHeight/4
 		if y := c.center().Y; c.Overlaps(r) && c.line != line && !touchesLetters && (c.line != nil || y < r.Min.Y || y >= r.Max.Y) {
@@ -239,6 +256,7 @@ func (l *layout) crop(line *textLine) *image.Gray {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -251,6 +269,7 @@ func (l *layout) inReadingOrder(lines []*textLine) (out []*textLine) {
 			start = i
 		}
 	}
+
 	below := map[*textLine][]*textLine{}
 	above := map[*textLine]int{}
 	for i, a := range lines {
@@ -261,6 +280,7 @@ func (l *layout) inReadingOrder(lines []*textLine) (out []*textLine) {
 			}
 		}
 	}
+
 	done := map[*textLine]bool{}
 	for _, line := range lines {
 		for !done[line] {
@@ -271,6 +291,7 @@ func (l *layout) inReadingOrder(lines []*textLine) (out []*textLine) {
 			}
 		}
 	}
+
 	return out
 }
 

@@ -70,10 +70,12 @@ func (t tesseract) rereadNumbers(ctx context.Context, l *layout) error {
 			images[i] = spreadCharacters(img, lines[i].capHeight/7)
 		}
 	}
+
 	all, err := t.read(ctx, images, numberOptions)
 	for i, words := range all {
 		l.takeSecondReading(lines[i], words)
 	}
+
 	return err
 }
 
@@ -84,6 +86,7 @@ func (l *layout) takeSecondReading(line *textLine, words []word) {
 	if digits == 0 || after < before && !isDoubtfulNumber(line, minLikelyNumberConfidence) && !l.lacksSeparator(line) {
 		return
 	}
+
 	if len(line.words) == 1 {
 		words = []word{{
 			text:       joinWords(words, ""),
@@ -92,9 +95,11 @@ func (l *layout) takeSecondReading(line *textLine, words []word) {
 			confidence: after,
 		}}
 	}
+
 	for k := range words {
 		words[k].confidence = max(words[k].confidence, before) // it is often 0 when characters are excluded
 	}
+
 	line.words = words
 }
 
@@ -111,6 +116,7 @@ func spreadCharacters(g *image.Gray, extra int) *image.Gray {
 			inkEnd = x + 1
 		}
 	}
+
 	out := newWhiteImage(w+extra*(len(cuts)-1), h)
 	cuts = append(cuts, w)
 	for y := range h {
@@ -118,5 +124,6 @@ func spreadCharacters(g *image.Gray, extra int) *image.Gray {
 			copy(rowOf(out, y)[left+i*extra:], rowOf(g, y)[left:cuts[i+1]])
 		}
 	}
+
 	return out
 }

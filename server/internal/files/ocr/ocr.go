@@ -61,6 +61,7 @@ func (t tesseract) readPage(ctx context.Context, page *image.Gray, size document
 	if err := t.readLines(ctx, l, l.lines[l.linesRead:]); err != nil {
 		return nil, err
 	}
+
 	illegible := l.dropHandwriting()
 	if err := t.rereadNumbers(ctx, l); err != nil {
 		return nil, err
@@ -68,6 +69,7 @@ func (t tesseract) readPage(ctx context.Context, page *image.Gray, size document
 	if err := t.rereadAccents(ctx, l); err != nil {
 		return nil, err
 	}
+
 	l.restoreDots()
 	return l.result(size), illegible
 }
@@ -88,12 +90,15 @@ func (l *layout) dropHandwriting() error {
 			doubtful = append(doubtful, line)
 		}
 	}
+
 	if total < minRunes || 3*legible >= 2*total {
 		return nil
 	}
+
 	for _, line := range doubtful {
 		line.words = nil
 	}
+
 	return document.ErrIllegible
 }
 
@@ -110,20 +115,24 @@ func (t tesseract) findUprightLayout(ctx context.Context, page *image.Gray) (bes
 		if err := t.readLines(ctx, l, first); err != nil {
 			return nil, err
 		}
+
 		var words []word
 		for _, line := range l.sample() {
 			words = append(words, line.words...)
 		}
+
 		confidence, runes := meanConfidence(words)
 		score := confidence * min(float64(runes)/minRunes, 1)
 		if score > bestScore {
 			best = l
 			bestScore = score
 		}
+
 		if score >= minUprightConfidence || l.letterHeight == 0 {
 			break
 		}
 	}
+
 	return best, nil
 }
 
@@ -142,6 +151,7 @@ func (l *layout) hasHorizontalText() bool {
 			}
 		}
 	}
+
 	return gaps >= minGaps && 2*narrowGaps > gaps && len(l.lines) < maxLines/4
 }
 
@@ -166,6 +176,7 @@ func (l *layout) cropAll(lines []*textLine) (images []*image.Gray) {
 		}
 		images = append(images, l.crop(line))
 	}
+
 	return images
 }
 
@@ -179,6 +190,7 @@ func meanConfidence(words []word) (mean float64, runes int) {
 			}
 		}
 	}
+
 	return mean / float64(max(runes, 1)), runes
 }
 
@@ -190,6 +202,7 @@ func (l *layout) result(size document.Size) (out []document.Line) {
 		confidence, _ := meanConfidence(line.words)
 		return confidence < minLineConfidence
 	})
+
 	usualStroke := medianStrokeWidth(lines)
 	words := 0
 	runes := 0
@@ -205,6 +218,7 @@ func (l *layout) result(size document.Size) (out []document.Line) {
 		}
 		out = append(out, converted)
 	}
+
 	return out
 }
 
@@ -213,9 +227,11 @@ func medianStrokeWidth(lines []*textLine) float64 {
 	for _, line := range lines {
 		widths = append(widths, slices.Repeat([]float64{line.strokeWidth}, len(line.words))...)
 	}
+
 	if len(widths) == 0 {
 		return 0
 	}
+
 	slices.Sort(widths)
 	return widths[len(widths)/2]
 }
@@ -238,5 +254,6 @@ func (l *layout) boxOnPage(line *textLine, w word, size document.Size) document.
 			bottom = max(bottom, pageY)
 		}
 	}
+
 	return document.Box{X: float32(left), Y: float32(top), W: float32(right - left), H: float32(bottom - top)}
 }

@@ -42,10 +42,12 @@ func drawText(t *testing.T, img draw.Image, ink color.Color, x, baseline int, s 
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	face, err := opentype.NewFace(parsed, &opentype.FaceOptions{Size: 12, DPI: dotsPerInch})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	(&font.Drawer{Dst: img, Src: image.NewUniform(ink), Face: face, Dot: fixed.P(x, baseline)}).DrawString(s)
 }
 
@@ -58,6 +60,7 @@ func skewedTable(t *testing.T, degrees float64) (page *image.Gray, cells []strin
 		x, y := 150+i%columns*width, 150+i/columns*height
 		cells = append(cells, fmt.Sprintf("%d.%03d.%03d", 35+i*4, 417+i*31, 986-i*53))
 		drawText(t, page, color.Black, x+10, y+48, cells[i])
+
 		for _, rule := range []image.Rectangle{
 			image.Rect(0, 0, width, 2),
 			image.Rect(0, 0, 2, height),
@@ -67,10 +70,12 @@ func skewedTable(t *testing.T, degrees float64) (page *image.Gray, cells []strin
 			fill(page, rule.Add(image.Pt(x, y)), 0)
 		}
 	}
+
 	page = newRotation(page.Rect.Size(), -degrees*math.Pi/180).apply(page)
 	for i, v := range page.Pix {
 		page.Pix[i] = 60 + v/2
 	}
+
 	return page, cells
 }
 
@@ -99,11 +104,13 @@ func TestSealIsRemovedButRedTextIsKept(t *testing.T) {
 			}
 		}
 	}
+
 	drawText(t, page, red, 100, 100, "Red heading")
 	drawText(t, page, color.Black, 450, 900, "Name")
 	gray := toGray(page)
 	heading := hasInk(gray, image.Rect(0, 0, 1000, 200))
 	name := hasInk(gray, image.Rect(450, 860, 550, 900))
+
 	ring := hasInk(gray, image.Rect(0, 920, 1000, 1100))
 	if !heading || !name || ring {
 		t.Errorf("ink of the heading: %v, of the name: %v, of the seal: %v", heading, name, ring)
@@ -115,15 +122,18 @@ func TestColumnsAreReadOneAfterTheOther(t *testing.T) {
 	for i, x := range []int{100, 800, 100, 800} {
 		drawText(t, page, color.Black, x, 100+50*(i/2), "letterhead column")
 	}
+
 	drawText(t, page, color.Black, 100, 200, "the body of the letter runs across both of the columns")
 	l := newLayout(page, 0)
 	for _, line := range l.lines {
 		line.words = make([]word, 2)
 	}
+
 	got := ""
 	for _, line := range l.inReadingOrder(l.lines) {
 		got += fmt.Sprintf("%d,%d ", line.box.Min.X/100, (line.baseline+10)/50)
 	}
+
 	if want := "1,2 1,3 8,2 8,3 1,4 "; got != want {
 		t.Errorf("order = %s, want %s", got, want)
 	}
@@ -137,6 +147,7 @@ func TestWorkOnNoiseIsBounded(t *testing.T) {
 			fill(page, image.Rect(x, y, x+3, y+9+random.IntN(3)), 0)
 		}
 	}
+
 	if got := len(newLayout(page, 0).lines); got != maxLines {
 		t.Errorf("%d lines, want the limit of %d", got, maxLines)
 	}
@@ -146,6 +157,7 @@ func TestParseTSVSkipsMalformedRows(t *testing.T) {
 	row := func(page int, text string) string {
 		return fmt.Sprintf("5\t%d\t1\t1\t1\t1\t10\t0\t30\t9\t91.5\t%s\r\n", page, text)
 	}
+
 	got := parseTSV(
 		"level\tpage_num\n"+row(2, "\u00d0ie\u0302\u0300u")+row(3, "x")+row(0, "x")+row(1, " ")+row(1, strings.Repeat("x", 200)),
 		2,
@@ -179,6 +191,7 @@ func recognize(t *testing.T, e *Engine, page *image.Gray) (document.Text, error)
 	if err := png.Encode(&encoded, page); err != nil {
 		t.Fatal(err)
 	}
+
 	lines, err := e.Recognize(t.Context(), document.Size{W: 360, H: 180}, func(int) (document.Image, error) {
 		return document.Image{Data: encoded.Bytes()}, nil
 	})
@@ -199,6 +212,7 @@ func TestNumbersOfSkewedTableAreRead(t *testing.T) {
 	if !e.IsAvailable() {
 		prereq.SkipOrFailIfMissing(t, errors.New("tesseract-ocr-vie"))
 	}
+
 	e.UseNormalPriority()
 	page, cells := skewedTable(t, 2)
 	if got, err := recognize(t, e, page); err != nil || fmt.Sprint(got.WordTexts()) != fmt.Sprint(cells) {
@@ -212,25 +226,30 @@ func TestHandwritingIsNotReadAsWords(t *testing.T) { // [H22a]
 	if !e.IsAvailable() {
 		prereq.SkipOrFailIfMissing(t, errors.New("tesseract-ocr-vie"))
 	}
+
 	e.UseNormalPriority()
 	rendered, err := exec.CommandContext(t.Context(), "pdftoppm", "-png", "-r", "150", "-H", "600", "../document/testdata/handwriting.pdf").
 		Output()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	img, err := png.Decode(bytes.NewReader(rendered))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	page := newWhiteImage(1240, 900)
 	draw.Draw(page, img.Bounds().Add(image.Pt(0, 300)), img, image.Point{}, draw.Src)
 	if got, err := recognize(t, e, page); !errors.Is(err, document.ErrIllegible) || len(got.Lines) > 0 {
 		t.Errorf("got %q, %v", got.String(), err)
 	}
+
 	const printed = "BIEN BAN hop ban chi dao so 12 trong nam 2026 tai phong 3"
 	for row := range 4 {
 		drawText(t, page, color.Black, 60, 80+60*row, printed)
 	}
+
 	if got, err := recognize(t, e, page); !errors.Is(err, document.ErrIllegible) || len(got.Lines) != 4 {
 		t.Errorf("under four printed lines: %q, %v", got.String(), err)
 	}
@@ -275,12 +294,15 @@ func TestProgramIsConfined(t *testing.T) {
 	if !e.Capabilities().HasSandbox {
 		prereq.SkipOrFailIfMissing(t, errors.New("tesseract-ocr and a working bubblewrap"))
 	}
+
 	secret := filepath.Join(t.TempDir(), "secret")
 	if err := os.WriteFile(secret, []byte("file"), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	t.Setenv("PHONGHOP_SECRET", "variable")
 	e.tesseract.Path = "/bin/sh"
+
 	got, err := e.tesseract.run(t.Context(), "-c", "cat "+secret+"; echo $PHONGHOP_SECRET $OMP_THREAD_LIMIT $(ulimit -t)")
 	if want := "1 120\n"; err != nil || got != want {
 		t.Errorf("got %q, %v, want %q", got, err, want)
@@ -331,9 +353,11 @@ func TestOnlyAFewDoubtfulWordsAreReadAgain(t *testing.T) {
 			{text: "khấu", confidence: 90},
 		},
 	}
+
 	for len(line.words) < 50 {
 		line.words = append(line.words, word{text: "được", confidence: 96})
 	}
+
 	got := (&layout{lines: []*textLine{line}}).doubtfulWords()
 	if len(got) != 2 || got[0].word().text != "thấm" || got[1].word().text != "đế" {
 		t.Errorf("doubtful words = %v, want those at 4 and 3", got)
@@ -358,6 +382,7 @@ func TestBrokenDigitAloneInItsCellIsKept(t *testing.T) {
 	drawText(t, page, color.Black, 400, 100, "879.762.422")
 	fill(page, image.Rect(90, 81, 130, 83), white)
 	fill(page, image.Rect(250, 80, 256, 97), 0) // a speck
+
 	l := newLayout(page, 0)
 	if len(l.lines) != 2 || l.lines[1].box.Min.X > 110 || l.lines[1].baseline < 99 {
 		t.Errorf("%d lines, want the long number and the whole digit", len(l.lines))
@@ -393,10 +418,12 @@ func TestSecondReadingOfANumber(t *testing.T) {
 func TestHorizontalTextIsToldFromSidewaysText(t *testing.T) {
 	table, _ := skewedTable(t, 0)
 	whiten(table)
+
 	prose := newWhiteImage(1000, 1000)
 	for y := 60; y < 1000; y += 48 {
 		drawText(t, prose, color.Black, 50+y%7, y, "the body of the letter runs across both of the columns")
 	}
+
 	for name, page := range map[string]*image.Gray{"table": table, "prose": prose} {
 		upright := newLayout(page, 0).hasHorizontalText()
 		sideways := newLayout(page, math.Pi/2).hasHorizontalText()

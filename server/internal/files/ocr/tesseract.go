@@ -54,6 +54,7 @@ func findTesseract(dir string, policy sandbox.Policy, log *slog.Logger) tesserac
 	case "darwin":
 		candidates = append(candidates, "/opt/homebrew/bin/tesseract", "/usr/local/bin/tesseract")
 	}
+
 	for _, name := range candidates {
 		if path, err := exec.LookPath(name); err == nil {
 			bwrap, err := sandbox.Confine(dir, "text recognition", policy, log)
@@ -70,25 +71,30 @@ func findTesseract(dir string, policy sandbox.Policy, log *slog.Logger) tesserac
 				HasVietnamese: slices.Contains(strings.Fields(languages), "vie"),
 				HasSandbox:    bwrap != nil,
 			}
+
 			return t
 		}
 	}
+
 	return tesseract{Dir: dir}
 }
 
 // run runs Tesseract and returns its standard output.
 func (t tesseract) run(ctx context.Context, args ...string) (string, error) {
 	command := slices.Concat(t.Prefix, []string{t.Path}, args)
+
 	// Tesseract's threads wait actively for each other, which is very slow on a busy machine.
 	cmd, err := sandbox.Command(ctx, t.Dir, command, "OMP_THREAD_LIMIT=1")
 	if err != nil {
 		return "", err
 	}
+
 	var stdout, stderr bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &stdout, &stderr
 	if err := cmd.Run(); err != nil {
 		return "", fmt.Errorf("run Tesseract: %w: %s", err, stderr.Bytes()[max(stderr.Len()-300, 0):])
 	}
+
 	return stdout.String(), nil
 }
 
@@ -107,12 +113,15 @@ func (t tesseract) read(ctx context.Context, lines []*image.Gray, options []stri
 	if len(lines) == 0 {
 		return nil, nil
 	}
+
 	const input = "lines.tif"
 	path := filepath.Join(t.Dir, input)
-	defer func() { _ = os.Remove(path) }()                               // the next startup removes a leftover
+	defer func() { _ = os.Remove(path) }() // the next startup removes a leftover
+
 	if err := os.WriteFile(path, encodeTIFF(lines), 0o600); err != nil { //nolint:gosec // the server creates the directory
 		return nil, err
 	}
+
 	args := []string{
 		input,
 		"stdout",
@@ -125,6 +134,7 @@ func (t tesseract) read(ctx context.Context, lines []*image.Gray, options []stri
 		"-c",
 		"tessedit_do_invert=0",
 	}
+
 	output, err := t.run(ctx, append(args, options...)...)
 	return parseTSV(output, len(lines)), err
 }
@@ -138,10 +148,12 @@ func parseTSV(output string, pages int) [][]word {
 		if len(fields) != textColumn+1 {
 			continue
 		}
+
 		number := func(column int) float64 {
 			v, _ := strconv.ParseFloat(fields[column], 64) // 0 is harmless in every column
 			return v
 		}
+
 		content, ok := text.CleanLine(text.RepairLetters(norm.NFC.String(fields[textColumn])), 1, maxWordRunes)
 		if page := int(number(pageColumn)); ok && page >= 1 && page <= pages {
 			if content == "~" { // a dash at the start of a line
@@ -151,6 +163,7 @@ func parseTSV(output string, pages int) [][]word {
 			out[page-1] = append(out[page-1], word{content, left, left + int(number(widthColumn)), number(confidenceColumn)})
 		}
 	}
+
 	return out
 }
 
@@ -173,9 +186,11 @@ func encodeTIFF(pages []*image.Gray) []byte {
 			out = order.AppendUint16(order.AppendUint16(out, uint16(tag[0])), typeLong)
 			out = order.AppendUint32(order.AppendUint32(out, 1), uint32(tag[1]))
 		}
+
 		out = append(out, 0, 0, 0, 0)
 		out = append(out, g.Pix...)
 		out = append(out, make([]byte, len(out)%2)...) // a directory starts at an even offset
 	}
+
 	return out
 }

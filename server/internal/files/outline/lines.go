@@ -45,6 +45,7 @@ func linesOf(pages []Page) (out []line) {
 			l.page = n + 1
 			l.index = i
 			l.isBold = source.Bold
+
 			last := len(lines) - 1
 			switch {
 			case l.text == "", strings.Trim(l.text, "0123456789") == "" && (l.box[3] < 0.08*p.Height || l.box[1] > 0.92*p.Height):
@@ -55,18 +56,22 @@ func linesOf(pages []Page) (out []line) {
 			default:
 				lines = append(lines, l)
 			}
+
 			right = max(right, l.box[2])
 			if leaderPattern.MatchString(l.text[max(len(l.text)-20, 0):]) {
 				lastLeader, leaders = len(lines)-1, leaders+1
 				lines[lastLeader].isInContents = true
 			}
 		}
+
 		for i := range lines {
 			lines[i].isFull = lines[i].box[2] > min(right, 0.92*p.Width)-0.07*p.Width
 			lines[i].isInContents = lines[i].isInContents || leaders >= 3 && i < lastLeader
 		}
+
 		out = append(out, lines...)
 	}
+
 	return out
 }
 
@@ -74,15 +79,19 @@ func newLine(words []protocol.TextWord, isRecognized bool) line {
 	for isRecognized && len(words) > 0 && strings.Trim(words[0].Text, ".,:;'`_|¬~‹›·") == "" { // specks in the margin
 		words = words[1:]
 	}
+
 	if len(words) == 0 {
 		return line{}
 	}
+
 	l := line{box: words[0].Box, isRecognized: isRecognized}
 	last := words[len(words)-1]
+
 	texts := make([]string, len(words))
 	for i, w := range words {
 		texts[i] = w.Text
 	}
+
 	l.text = strings.Join(texts, " ")
 	l.box[2] = last.Box[2]
 	l.hasCells = len(words) > 2 && last.Box[0]-words[len(words)-2].Box[2] > l.height() && !strings.ContainsFunc(last.Text, unicode.IsLetter)
@@ -106,6 +115,7 @@ func continuesSentence(lines []line, i int) bool {
 	if i == 0 {
 		return false
 	}
+
 	last, l := lines[i-1], lines[i]
 	if endsSentence(last.text) || l.isBold && !last.isBold || isCapitals(last.text) || last.isInContents {
 		return false
@@ -113,6 +123,7 @@ func continuesSentence(lines []line, i int) bool {
 	if slices.Contains(referenceWords, last.text[strings.LastIndex(last.text, " ")+1:]) {
 		return true
 	}
+
 	return last.isFull && !l.isBold && l.box[0] < last.box[0]+l.height()/2 && l.box[1]-last.box[3] < l.height()/3
 }
 
@@ -122,6 +133,7 @@ func endOfQuotation(lines []line, i int) int {
 	if !strings.HasPrefix(lines[i].text, "“") || lines[i].isRecognized { // recognition loses quotation marks
 		return -1
 	}
+
 	depth := 0
 	for n := i; n < min(i+maxLines, len(lines)); n++ {
 		depth += strings.Count(lines[n].text, "“") - strings.Count(lines[n].text, "”")
@@ -129,6 +141,7 @@ func endOfQuotation(lines []line, i int) int {
 			return n
 		}
 	}
+
 	return -1
 }
 
@@ -152,5 +165,6 @@ func isCapitals(s string) bool {
 			lower++
 		}
 	}
+
 	return upper > 2+5*lower
 }

@@ -74,6 +74,7 @@ func Find(pages []Page) []Heading {
 		if i <= quotedUntil {
 			continue
 		}
+
 		h, ok := keywordHeading(lines, i)
 		if !ok {
 			h, ok = numberedHeading(lines, i, parents)
@@ -81,15 +82,18 @@ func Find(pages []Page) []Heading {
 		if !ok || l.isInContents || isInTable(lines, i) {
 			continue
 		}
+
 		parents = slices.DeleteFunc(parents, func(p Heading) bool { return p.rank >= h.rank })
 		if at := slices.IndexFunc(parents, func(p Heading) bool { return p.rank == roman }); at >= 0 && h.rank >= numbered {
 			h.Label = parents[at].Label + "." + h.Label
 		}
+
 		h.Page = l.page
 		h.Line = l.index
 		h.Level = len(parents)
 		parents, out = append(parents, h), append(out, h)
 	}
+
 	return out
 }
 
@@ -98,15 +102,18 @@ func splitKeyword(l line) (h Heading, separator, rest string, ok bool) {
 	if !startsUpper(l.text) {
 		return h, "", "", false
 	}
+
 	m := keywordPattern.FindStringSubmatch(text.LowerWithoutAccents(l.text))
 	runes := []rune(l.text)
 	if m == nil || len([]rune(m[0])) > len(runes) {
 		return h, "", "", false
 	}
+
 	m[1] = strings.Replace(m[1], "dien", "dieu", 1)
 	h.rank = rank(slices.IndexFunc(keywords, func(k string) bool { return text.LowerWithoutAccents(k) == m[1] }))
 	keyword := string(runes[:len(m[1])])
 	end := len([]rune(m[0]))
+
 	number := strings.TrimSpace(string(runes[len(m[1]) : end-len([]rune(m[3]))]))
 	switch {
 	case strings.Contains(number, " "): // "THỨ NHẤT", "SỐ II"
@@ -120,6 +127,7 @@ func splitKeyword(l line) (h Heading, separator, rest string, ok bool) {
 	case l.isRecognized && strings.ContainsAny(number, "IVXHl|"):
 		number = romanRepairer.Replace(number)
 	}
+
 	h.Label = strings.TrimSpace(keywords[h.rank] + " " + number)
 	isKeyword := strings.EqualFold(keyword, keywords[h.rank]) || l.isRecognized && !strings.EqualFold(keyword, "mức")
 	return h, strings.TrimSpace(m[3]), string(runes[end:]), isKeyword && (number != "" || h.rank == appendix)
@@ -131,11 +139,13 @@ func keywordHeading(lines []line, i int) (Heading, bool) {
 	if !ok || rest != "" && !startsUpper(rest) {
 		return h, false
 	}
+
 	_, _, _, isList := splitKeyword(line{text: rest}) // "Điều 5, Điều 6"
 	isReference := rest != "" && !isCapitals(rest) && (separator == "" && !l.isBold || separator == "," && !l.isRecognized)
 	if isList || isReference || continuesSentence(lines, i) {
 		return h, false
 	}
+
 	h.Title = strings.TrimSuffix(h.Label+". "+titleFrom(lines, i, rest), ". ")
 	return h, true
 }
@@ -146,11 +156,13 @@ func numberedHeading(lines []line, i int, parents []Heading) (h Heading, ok bool
 	if m == nil || continuesSentence(lines, i) {
 		return h, false
 	}
+
 	isBelow := func(r rank) bool { return slices.ContainsFunc(parents, func(p Heading) bool { return p.rank == r }) }
 	h.Label = m[1] + m[2]
 	if l.isRecognized && m[1] == "" && isCapitals(m[3]) {
 		h.Label = romanRepairer.Replace(h.Label)
 	}
+
 	switch {
 	case strings.Trim(h.Label, "IVX") == "":
 		h.rank = roman
@@ -166,6 +178,7 @@ func numberedHeading(lines []line, i int, parents []Heading) (h Heading, ok bool
 		ok = l.isBold || isBelow(roman) && standsAlone(lines, i)
 		h.rank = numbered
 	}
+
 	h.Title = h.Label + ". " + titleFrom(lines, i, m[3])
 	return h, ok
 }
@@ -211,5 +224,6 @@ func continuesTitle(title string, last, next line) bool {
 	case last.isBold:
 		return next.isBold && (last.isFull || !startsUpper(next.text) && !itemPattern.MatchString(next.text))
 	}
+
 	return last.isFull && (next.box[0] < last.box[0]-last.height() || !startsUpper(next.text) && !itemPattern.MatchString(next.text))
 }

@@ -19,12 +19,15 @@ func pageOf(content string) Page {
 				l.Words = append(l.Words, protocol.TextWord{Text: w, Box: [4]float64{x, y, x + 20, y + 15}})
 				x = x + 23
 			}
+
 			if strings.HasSuffix(row, ">") {
 				l.Words[len(l.Words)-1].Box[2] = 550
 			}
+
 			p.Lines = append(p.Lines, l)
 		}
 	}
+
 	return p
 }
 

@@ -33,20 +33,25 @@ func (p *Pool) Annotate(ctx context.Context, file, outFile string, strokes []ann
 func (e *engine) annotateFile(req request) error {
 	e.close() // free pdfium's memory first
 	defer debug.FreeOSMemory()
+
 	err := writeAnnotations(req.File, req.OutputFile, req.Strokes)
 	if !errors.Is(err, annotate.ErrCannotAnnotate) {
 		return err
 	}
+
 	rebuilt := req.OutputFile + ".pages"
 	defer func() { _ = os.Remove(rebuilt) }() // the directory is removed later anyway
+
 	if flags, readErr := chooseSaveFlags(req.File); readErr == nil && flags != requests.SaveFlagIncremental {
 		if _, saveErr := e.saveCopy(req.File, rebuilt, (*openFile).savePages); saveErr == nil {
 			err = writeAnnotations(rebuilt, req.OutputFile, req.Strokes)
 		}
 	}
+
 	if errors.Is(err, annotate.ErrCannotAnnotate) {
 		return document.Refuse(document.CodeCannotExportAnnotations, "%v", document.FirstLine(err))
 	}
+
 	return err
 }
 
@@ -65,6 +70,7 @@ func writeFile(path string, fill func(io.Writer) error) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
+
 	w := bufio.NewWriter(f)
 	if err := fill(w); err != nil {
 		return err
@@ -72,5 +78,6 @@ func writeFile(path string, fill func(io.Writer) error) (err error) {
 	if err := w.Flush(); err != nil {
 		return fmt.Errorf("write the annotated file: %w", err)
 	}
+
 	return nil
 }

@@ -33,10 +33,12 @@ func TestExportAddsMarginAndBlankPages(t *testing.T) { // [W8]
 		t.Run(name, func(t *testing.T) {
 			out := exportStrokes(t, p, emptyPagePDF(t, page.entries), strokes)
 			checkPageSizes(t, p, out, "[{400 220} {300 220} {400 220} {300 220}]")
+
 			drawn, err := p.Draw(testContext(t), out, 2, 300*pixelsPerPoint, document.Rect{})
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			second, _, err := image.Decode(bytes.NewReader(drawn.Data))
 			if err != nil || mismatchRatio(renderLikeClient(300, 220, []annotate.Stroke{rectangleAt(t, 50, -10)}), second) > 0.005 {
 				t.Errorf("the stroke does not continue on the blank page: %v", err)
@@ -46,6 +48,7 @@ func TestExportAddsMarginAndBlankPages(t *testing.T) { // [W8]
 			}
 		})
 	}
+
 	slip := rectangleAt(t, 320, 250)
 	slip.StaysOnPage = true
 	checkPageSizes(t, p, exportStrokes(t, p, emptyPagePDF(t, "/MediaBox [0 0 300 220]"), []annotate.Stroke{slip}), "[{300 220}]")
@@ -61,6 +64,7 @@ func TestBlankPagesComeAfterTheirPage(t *testing.T) {
 func TestMarginDoesNotRevealCroppedContent(t *testing.T) {
 	p := newPool(t, nil)
 	const content = "Q 0 0 900 900 re f"
+
 	stream := fmt.Sprintf("/Length %d >>\nstream\n%s\nendstream", len(content), content)
 	stamp := func(rect string) string {
 		return "/Annots [<< /Subtype /Stamp /AP << /N 5 0 R >> /Rect [" + rect + "] >>]"
@@ -94,6 +98,7 @@ func TestExportOfASignedFileWithNotes(t *testing.T) {
 	checkPageSizes(t, p, out, "[{400 220} {300 220} {300 220}]")
 	original, _ := os.ReadFile(file)
 	data, _ := os.ReadFile(out)
+
 	update, isAppended := bytes.CutPrefix(data, original)
 	for _, want := range []string{"/IRT ", "/RT/Group", "/Subtype/FreeText", "/Subtype/Text"} {
 		if !isAppended || bytes.Count(update, []byte(want)) != 1 {

@@ -39,14 +39,17 @@ func emptyPagePDF(t testing.TB, entries string, objects ...string) string {
 	object("<< /Type /Catalog /Pages 2 0 R >>")
 	object("<< /Type /Pages /Kids [3 0 R] /Count 1 >>")
 	object("<< /Type /Page /Parent 2 0 R " + entries + " >>")
+
 	for _, o := range objects {
 		object(o)
 	}
+
 	start := b.Len()
 	fmt.Fprintf(&b, "xref\n0 %d\n0000000000 65535 f \n", len(at)+1)
 	for _, o := range at {
 		fmt.Fprintf(&b, "%010d 00000 n \n", o)
 	}
+
 	fmt.Fprintf(&b, "trailer\n<< /Size %d /Root 1 0 R >>\nstartxref\n%d\n%%%%EOF\n", len(at)+1, start)
 	return writeTempFile(t, "bare.pdf", b.Bytes())
 }
@@ -59,6 +62,7 @@ func newStroke(t testing.TB, id string, tool ink.Tool, pressure bool, points ...
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return annotate.Stroke{AuthorName: "Lưu Thị Hoài Ngân", Stroke: ink.Stroke{
 		ID:      id,
 		Page:    1,
@@ -81,6 +85,7 @@ func strokesForEveryTool(t testing.TB) []annotate.Stroke {
 		pressed = append(pressed, ink.Point{X: 160 + 100*u, Y: 30 + 10*math.Cos(u*9), Millis: i * 8, Pressure: u})
 		high = append(high, ink.Point{X: 20 + 120*u, Y: 60 + 2*math.Sin(u*5), Millis: i * 8})
 	}
+
 	at := func(x, y float64) ink.Point { return ink.Point{X: x, Y: y} }
 	all := []annotate.Stroke{
 		newStroke(t, "pen", ink.Pen, false, wave...),
@@ -93,9 +98,11 @@ func strokesForEveryTool(t testing.TB) []annotate.Stroke {
 		newStroke(t, "rect", ink.Rect, false, at(20, 120), at(90, 160)),
 		newStroke(t, "ellipse", ink.Ellipse, false, at(110, 120), at(180, 165)),
 	}
+
 	for i := range all {
 		all[i].Colour = i % ink.ColourCount
 	}
+
 	return all
 }
 
@@ -123,10 +130,12 @@ func readStrokes(t testing.TB, path string) []annotate.Stroke {
 		t.Fatal(err)
 	}
 	defer func() { _ = f.Close() }()
+
 	got, err := annotate.Open(f)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return got.Strokes()
 }
 
@@ -153,6 +162,7 @@ func TestExportedStrokesCanBeReadBack(t *testing.T) {
 	p := newPool(t, nil)
 	want := append(strokesForEveryTool(t), textNote(t))
 	want[0].Subject = "phiên bản 1"
+
 	for name, page := range pageGeometries {
 		t.Run(name, func(t *testing.T) {
 			out := exportStrokes(t, p, emptyPagePDF(t, page.entries), want)
@@ -200,10 +210,12 @@ func renderLikeClient(w, h float64, strokes []annotate.Stroke) *image.RGBA {
 				}
 				r.ClosePath()
 			}
+
 			c := s.RGB()
 			r.Draw(out, out.Rect, image.NewUniform(color.RGBA{c.R, c.G, c.B, 255}), image.Point{})
 		}
 	}
+
 	return out
 }
 
@@ -213,10 +225,12 @@ func renderWithPdfium(t testing.TB, p *Pool, path string, w float64) image.Image
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	img, _, err := image.Decode(bytes.NewReader(got.Data))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return img
 }
 
@@ -224,6 +238,7 @@ func renderWithPoppler(t testing.TB, path string) image.Image {
 	t.Helper()
 	prereq.RequirePrograms(t, "pdftoppm")
 	to := filepath.Join(t.TempDir(), "page")
+
 	out, err := exec.CommandContext(
 		t.Context(),
 		"pdftoppm",
@@ -238,15 +253,18 @@ func renderWithPoppler(t testing.TB, path string) image.Image {
 	if err != nil {
 		t.Fatalf("pdftoppm: %v\n%s", err, out)
 	}
+
 	f, err := os.Open(to + ".png")
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = f.Close() }()
+
 	img, err := png.Decode(f)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return img
 }
 
@@ -268,9 +286,11 @@ func mismatchRatio(a, b image.Image) float64 {
 			}
 		}
 	}
+
 	if inked == 0 {
 		return 1
 	}
+
 	return float64(bad) / float64(inked)
 }
 
@@ -294,11 +314,13 @@ func matchesNeighbour(m image.Image, bounds image.Rectangle, x, y int, c [3]int)
 			}
 		}
 	}
+
 	for i := range c {
 		if c[i] < low[i]-64 || c[i] > high[i]+64 {
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -311,15 +333,18 @@ func TestExportLooksTheSameInAllRenderers(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			strokes := strokesForEveryTool(t)
 			out := exportStrokes(t, p, emptyPagePDF(t, page.entries), strokes)
+
 			info, err := p.Inspect(testContext(t), out)
 			if err != nil || math.Abs(float64(info.PageSizes[0].W)-page.w) > 0.01 || math.Abs(float64(info.PageSizes[0].H)-page.h) > 0.01 {
 				t.Fatalf("the page is %v, %v", info.PageSizes, err)
 			}
+
 			pictures := map[string]image.Image{
 				"canvas":  renderLikeClient(page.w, page.h, strokes),
 				"pdfium":  renderWithPdfium(t, p, out, page.w),
 				"poppler": renderWithPoppler(t, out),
 			}
+
 			for a, one := range pictures {
 				for b, other := range pictures {
 					if a == b || name == "user units" && (a == "poppler" || b == "poppler") {
@@ -330,6 +355,7 @@ func TestExportLooksTheSameInAllRenderers(t *testing.T) {
 					}
 				}
 			}
+
 			// Viewers differ more in how they draw text than in how they draw lines.
 			words := exportStrokes(t, p, emptyPagePDF(t, page.entries), []annotate.Stroke{textNote(t)})
 			if name != "user units" {
@@ -345,10 +371,12 @@ func TestExportLooksTheSameInAllRenderers(t *testing.T) {
 func TestExportedNoteIsText(t *testing.T) {
 	p := newPool(t, nil)
 	out := exportStrokes(t, p, emptyPagePDF(t, pageGeometries["rotated 90"].entries), []annotate.Stroke{textNote(t)})
+
 	info, err := os.Stat(out)
 	if err != nil || info.Size() > 40_000 {
 		t.Errorf("%d bytes, %v: the font is not cut down", info.Size(), err)
 	}
+
 	prereq.RequirePrograms(t, "pdftotext")
 	got, err := exec.CommandContext(t.Context(), "pdftotext", out, "-").Output()
 	if err != nil || !strings.Contains(string(got), "Đề nghị làm rõ số liệu") {
@@ -360,19 +388,23 @@ func TestExportedNoteIsText(t *testing.T) {
 func TestExportOfADocument(t *testing.T) {
 	p := newPool(t, nil)
 	file := textPDF(t, 3)
+
 	strokes := strokesForEveryTool(t)
 	for i := range strokes {
 		strokes[i].Page = 1 + i%4 // page 4 does not exist
 	}
+
 	out := exportStrokes(t, p, file, strokes)
 	before, err := p.Inspect(testContext(t), file)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	after, err := p.Inspect(testContext(t), out)
 	if err != nil || !reflect.DeepEqual(before, after) {
 		t.Errorf("%+v became %+v, %v", before, after, err)
 	}
+
 	was, err := p.Text(testContext(t), file, 2)
 	if err != nil {
 		t.Fatal(err)
@@ -383,6 +415,7 @@ func TestExportOfADocument(t *testing.T) {
 	if got := readStrokes(t, out); len(got) != len(strokes)-2 {
 		t.Errorf("%d strokes", len(got))
 	}
+
 	checkWithQPDF(t, out)
 }
 
@@ -393,15 +426,18 @@ func TestExportOfADamagedFile(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	file := writeTempFile(t, "damaged.pdf", bytes.Replace(data, []byte("/Count 1"), []byte("        "), 1))
 	if _, err := p.Inspect(testContext(t), file); err != nil {
 		t.Skip("pdfium does not read it either")
 	}
+
 	strokes := strokesForEveryTool(t)
 	out := exportStrokes(t, p, file, strokes)
 	if got := readStrokes(t, out); !reflect.DeepEqual(got, strokes) {
 		t.Errorf("read back: %+v", got)
 	}
+
 	checkWithQPDF(t, out)
 	if share := mismatchRatio(renderLikeClient(300, 220, strokes), renderWithPdfium(t, p, out, 300)); share > 0.005 {
 		t.Errorf("%.2f %% of the ink differs", share*100)
@@ -424,9 +460,11 @@ func TestExportRefusesInvalidInput(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
+
 	odd := strokesForEveryTool(t)
 	odd[0].Ink = "!"
 	odd[1].Tool = "spray"
+
 	out := exportStrokes(t, p, emptyPagePDF(t, "/MediaBox [0 0 300 220]"), odd)
 	if got := readStrokes(t, out); len(got) != len(odd)-2 {
 		t.Errorf("%d strokes", len(got))

@@ -19,6 +19,7 @@ func BenchmarkTextPage1600(b *testing.B) {
 	if _, err := p.Draw(b.Context(), file, benchPages, 1600, document.Rect{}); err != nil {
 		b.Fatal(err)
 	}
+
 	page := 0
 	size := 0
 	for b.Loop() {
@@ -29,13 +30,16 @@ func BenchmarkTextPage1600(b *testing.B) {
 		}
 		size = len(picture.Data)
 	}
+
 	ours := b.Elapsed() / time.Duration(b.N)
 	b.ReportMetric(float64(size)/1e3, "kB/page")
+
 	tool, err := exec.LookPath("pdftoppm")
 	if err != nil {
 		b.Log("pdftoppm is not installed: no comparison")
 		return
 	}
+
 	for unit, args := range map[string][]string{"x-pdftoppm": nil, "x-pdftoppm-png": {"-png"}} {
 		theirs, err := pdftoppm(b, tool, file, args...)
 		if err != nil {
@@ -72,6 +76,7 @@ func BenchmarkWorkerStart(b *testing.B) {
 	if _, err := newPool(b, nil).Inspect(b.Context(), file); err != nil { // fills the cache
 		b.Fatal(err)
 	}
+
 	for b.Loop() {
 		p := newPool(b, nil)
 		if _, err := p.Inspect(b.Context(), file); err != nil {

@@ -38,9 +38,11 @@ func (b *blockReader) Seek(offset int64, whence int) (int64, error) {
 	case io.SeekEnd:
 		offset += b.size
 	}
+
 	if offset < 0 {
 		return 0, errors.New("seek before the start of the file")
 	}
+
 	b.pos = offset
 	return offset, nil
 }
@@ -53,15 +55,18 @@ func (b *blockReader) Read(p []byte) (int, error) {
 	if b.pos >= b.size {
 		return 0, io.EOF
 	}
+
 	index := b.pos / blockSize
 	data, err := b.loadBlock(index)
 	if err != nil {
 		return 0, err
 	}
+
 	at := b.pos - index*blockSize
 	if at >= int64(len(data)) {
 		return 0, io.EOF
 	}
+
 	n := copy(p, data[at:])
 	b.pos += int64(n)
 	return n, nil
@@ -73,12 +78,15 @@ func (b *blockReader) loadBlock(index int64) ([]byte, error) {
 		got.lastUsed = b.accessCounter
 		return got.data, nil
 	}
+
 	data := b.evictOrAllocate()
 	start := index * blockSize
+
 	n, err := b.src.ReadAt(data[:min(blockSize, b.size-start)], start)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, err
 	}
+
 	b.blocks[index] = &cachedFileBlock{data: data[:n], lastUsed: b.accessCounter}
 	return data[:n], nil
 }
@@ -88,12 +96,14 @@ func (b *blockReader) evictOrAllocate() []byte {
 	if len(b.blocks) < maxCachedBlocks {
 		return make([]byte, blockSize)
 	}
+
 	oldest := int64(-1)
 	for i, got := range b.blocks {
 		if oldest < 0 || got.lastUsed < b.blocks[oldest].lastUsed {
 			oldest = i
 		}
 	}
+
 	data := b.blocks[oldest].data
 	delete(b.blocks, oldest)
 	return data[:blockSize]

@@ -49,6 +49,7 @@ func (e *engine) draw(path string, page, width int, tile document.Rect) (documen
 		picture, err = o.render(view)
 		return err
 	})
+
 	return picture, err
 }
 
@@ -69,24 +70,29 @@ func (o *openFile) newRenderRegion(number, width int, tile document.Rect) (rende
 	if width < MinWidth || width > MaxWidth {
 		return renderRegion{}, document.Refuse(document.CodeBadRequest, "width %d is not within %d..%d", width, MinWidth, MaxWidth)
 	}
+
 	size, err := o.pageSize(number)
 	if err != nil {
 		return renderRegion{}, err
 	}
+
 	if tile == (document.Rect{}) {
 		w, h := fitPixelLimit(size, width)
 		return renderRegion{page: page, pageW: w, pageH: h, rect: document.Rect{W: w, H: h}}, nil
 	}
+
 	if limit, err := o.maxUsefulWidth(number, size); err != nil {
 		return renderRegion{}, err
 	} else if width > limit {
 		return renderRegion{}, document.Refuse(document.CodeBadRequest, "width %d: the pictures of this page are worth %d", width, limit)
 	}
+
 	w, h := document.PixelSize(size, width)
 	if tile.Empty() || tile.X < 0 || tile.Y < 0 || tile.W > MaxTileSide || tile.H > MaxTileSide ||
 		tile.X > w-tile.W || tile.Y > h-tile.H {
 		return renderRegion{}, document.Refuse(document.CodeBadRequest, "tile %+v is not within a page of %dx%d px", tile, w, h)
 	}
+
 	return renderRegion{page: page, pageW: w, pageH: h, rect: tile}, nil
 }
 
@@ -106,6 +112,7 @@ func (o *openFile) withPixels(v renderRegion, left, top int, use func(rgbxBitmap
 	if err != nil {
 		return err
 	}
+
 	pix, err := o.renderToBitmap(v, created.Bitmap, left, top)
 	if err == nil && len(pix) < 4*w*h {
 		err = fmt.Errorf("%d bytes of pixels for %dx%d", len(pix), w, h)
@@ -116,6 +123,7 @@ func (o *openFile) withPixels(v renderRegion, left, top int, use func(rgbxBitmap
 	if _, closeErr := o.pdfium.FPDFBitmap_Destroy(&requests.FPDFBitmap_Destroy{Bitmap: created.Bitmap}); err == nil {
 		err = closeErr
 	}
+
 	return err
 }
 
@@ -130,16 +138,19 @@ func (o *openFile) renderToBitmap(v renderRegion, bitmap references.FPDF_BITMAP,
 	if err != nil {
 		return nil, err
 	}
+
 	form, err := o.initForm(v.page)
 	if err != nil {
 		return nil, err
 	}
+
 	x, y := left-v.rect.X, top-v.rect.Y
 	flags := enums.FPDF_RENDER_FLAG_ANNOT | enums.FPDF_RENDER_FLAG_REVERSE_BYTE_ORDER
 	if v.withoutAnnotations {
 		flags = flags &^ enums.FPDF_RENDER_FLAG_ANNOT
 		form = ""
 	}
+
 	_, err = o.pdfium.FPDF_RenderPageBitmap(&requests.FPDF_RenderPageBitmap{
 		Bitmap: bitmap,
 		Page:   v.page,
@@ -161,12 +172,15 @@ func (o *openFile) renderToBitmap(v renderRegion, bitmap references.FPDF_BITMAP,
 			Flags:      flags,
 		})
 	}
+
 	if err != nil {
 		return nil, err
 	}
+
 	buffer, err := o.pdfium.FPDFBitmap_GetBuffer(&requests.FPDFBitmap_GetBuffer{Bitmap: bitmap})
 	if err != nil {
 		return nil, err
 	}
+
 	return buffer.Buffer, nil
 }

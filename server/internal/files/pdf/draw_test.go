@@ -29,6 +29,7 @@ func decode(t testing.TB, p document.Image) image.Image {
 	if b := img.Bounds(); b.Dx() != p.Width || b.Dy() != p.Height {
 		t.Errorf("image bounds = %v, want %dx%d", b, p.Width, p.Height)
 	}
+
 	return img
 }
 
@@ -56,6 +57,7 @@ func TestDrawTextPage(t *testing.T) {
 		if len(picture.Data) > c.most {
 			t.Errorf("%d bytes at %d px", len(picture.Data), c.width)
 		}
+
 		t.Logf("%d px: %d bytes", c.width, len(picture.Data))
 	}
 }
@@ -89,6 +91,7 @@ func firstDifference(part, whole image.Image, tile document.Rect) (image.Point, 
 			}
 		}
 	}
+
 	return image.Point{}, false
 }
 
@@ -96,6 +99,7 @@ func TestDrawColours(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
 	stamp := onePageFile(t, "/MediaBox[0 0 595 842]", "BT /F 20 Tf 50 700 Td (decided) Tj ET 0.8 0 0 RG 4 w 300 100 80 80 re S")
+
 	picture, img := drawPage(t, p, stamp, 1, 800)
 	if picture.ContentType != "image/png" {
 		t.Errorf("writing with a stamp is %s", picture.ContentType)
@@ -103,6 +107,7 @@ func TestDrawColours(t *testing.T) {
 	if !hasPixel(img, func(r, g, b uint32) bool { return r > 0xb000 && g < 0x3000 && b < 0x3000 }) {
 		t.Error("the stamp is no longer red")
 	}
+
 	photo, _ := drawPage(t, p, photoPDF(t), 1, 800)
 	if photo.ContentType != "image/jpeg" {
 		t.Errorf("a photograph is %s", photo.ContentType)
@@ -118,6 +123,7 @@ func hasPixel(img image.Image, want func(r, g, b uint32) bool) bool {
 			}
 		}
 	}
+
 	return false
 }
 
@@ -132,18 +138,22 @@ func photoPDF(t testing.TB) string {
 			img.Pix[i] = 255
 		}
 	}
+
 	var data bytes.Buffer
 	if err := png.Encode(&data, img); err != nil {
 		t.Fatal(err)
 	}
+
 	doc := fpdf.New("P", "mm", "A4", "")
 	doc.AddPage()
 	doc.RegisterImageOptionsReader("photo", fpdf.ImageOptions{ImageType: "PNG"}, &data)
 	doc.ImageOptions("photo", 0, 0, 210, 297, false, fpdf.ImageOptions{}, 0, "")
+
 	path := filepath.Join(t.TempDir(), "photo.pdf")
 	if err := doc.OutputFileAndClose(path); err != nil {
 		t.Fatal(err)
 	}
+
 	return path
 }
 
@@ -174,12 +184,14 @@ func TestDrawSizes(t *testing.T) {
 			if s := info.PageSizes[0]; s.W < document.MinSidePoints || s.H > document.MaxSidePoints {
 				t.Errorf("size %+v", s)
 			}
+
 			for _, width := range []int{200, 800, 1600} {
 				picture, _ := drawPage(t, p, file, 1, width)
 				if picture.Width > width || picture.Width*picture.Height > maxPixels {
 					t.Errorf("%dx%d px", picture.Width, picture.Height)
 				}
 			}
+
 			w, h := document.PixelSize(info.PageSizes[0], 6400)
 			tile := document.Rect{X: max(0, w-512), Y: max(0, h-512), W: min(512, w), H: min(512, h)}
 			if _, err := p.Draw(testContext(t), file, 1, 6400, tile); err != nil {

@@ -55,14 +55,17 @@ func encode(p rgbxBitmap) (document.Image, error) {
 			return picture, nil
 		}
 	}
+
 	data, err := encodeJPEG(p, q.hasColor)
 	if err != nil {
 		return picture, err
 	}
+
 	if picture.Data == nil || len(data) < len(picture.Data) {
 		picture.ContentType = "image/jpeg"
 		picture.Data = data
 	}
+
 	return picture, nil
 }
 
@@ -94,6 +97,7 @@ func (p *palette) index(r, g, b uint8) uint8 {
 	if max(r, g, b)-min(r, g, b) <= grayTolerance {
 		return uint8(quantizedChannelValues[luma(r, g, b)])
 	}
+
 	p.hasColor = true
 	key := quantizedChannelValues[r]<<8 | quantizedChannelValues[g]<<4 | quantizedChannelValues[b]
 	if p.indexByColor[key] == 0 {
@@ -101,6 +105,7 @@ func (p *palette) index(r, g, b uint8) uint8 {
 			p.isFull = true
 			return 0
 		}
+
 		p.indexByColor[key] = uint8(len(p.colors))
 		p.colors = append(p.colors, color.RGBA{
 			R: uint8(key>>8) * 17,
@@ -109,6 +114,7 @@ func (p *palette) index(r, g, b uint8) uint8 {
 			A: 255,
 		})
 	}
+
 	return p.indexByColor[key]
 }
 
@@ -130,15 +136,18 @@ func quantise(p rgbxBitmap) quantisedBitmap {
 					return quantisedBitmap{hasColor: true}
 				}
 			}
+
 			out[x] = index
 			if index >= 3 && index <= 12 {
 				mid++
 			}
 		}
 	}
+
 	if float64(mid) > maxMidToneRatio*float64(p.w)*float64(p.h) {
 		return quantisedBitmap{hasColor: colors.hasColor}
 	}
+
 	img.Palette = colors.colors
 	return quantisedBitmap{page: img, hasColor: colors.hasColor}
 }
@@ -167,9 +176,11 @@ func encodeJPEG(p rgbxBitmap, colours bool) ([]byte, error) {
 		}
 		img = gray
 	}
+
 	var out bytes.Buffer
 	if err := jpeg.Encode(&out, img, &jpeg.Options{Quality: jpegQuality}); err != nil {
 		return nil, fmt.Errorf("jpeg: %w", err)
 	}
+
 	return out.Bytes(), nil
 }

@@ -53,6 +53,7 @@ func newEngine(ctx context.Context, set workerSettings) (*engine, error) {
 	e := &engine{settings: set, memoryBudget: memoryBudget{limitBytes: uint64(set.MemoryLimitBytes)}}
 	config := wazero.NewRuntimeConfig().
 		WithCoreFeatures(api.CoreFeaturesV2 | experimental.CoreFeaturesExceptionHandling)
+
 	// memoryBudget enforces the memory limit, so wazero's WithMemoryLimitPages option is not set. With that option, an
 	// allocation would fail before memoryBudget could record that the limit was reached.
 	if set.CacheDir != "" {
@@ -62,6 +63,7 @@ func newEngine(ctx context.Context, set workerSettings) (*engine, error) {
 		}
 		config = config.WithCompilationCache(cache)
 	}
+
 	pool, err := webassembly.Init(webassembly.Config{
 		Context:       e.memoryBudget.withAllocator(ctx),
 		MaxTotal:      1,
@@ -73,6 +75,7 @@ func newEngine(ctx context.Context, set workerSettings) (*engine, error) {
 	if err != nil {
 		return nil, fmt.Errorf("pdfium: %w", err)
 	}
+
 	e.pdfium = pool
 	return e, nil
 }
@@ -83,23 +86,28 @@ func (e *engine) ensureOpen(path string) (*openFile, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	if o := e.currentFile; o != nil {
 		if o.path == path && isSameFile(o.stat, stat) {
 			return o, nil
 		}
 		e.close()
 	}
+
 	if e.markup != nil && e.markup.path != path {
 		e.markup = nil
 	}
+
 	o, err := e.load(path, stat)
 	if err != nil {
 		return nil, e.classifyError(err)
 	}
+
 	e.currentFile = o
 	if o.pageCount, err = o.countPages(); err != nil {
 		return nil, e.classifyError(err)
 	}
+
 	switch {
 	case o.pageCount == 0:
 		e.close()
@@ -108,6 +116,7 @@ func (e *engine) ensureOpen(path string) (*openFile, error) {
 		e.close()
 		return nil, document.Refuse(document.CodeTooManyPages, "%d pages; at most %d are allowed", o.pageCount, e.settings.MaxPages)
 	}
+
 	return o, nil
 }
 
@@ -117,24 +126,29 @@ func (e *engine) load(path string, stat os.FileInfo) (_ *openFile, err error) {
 	if !stat.Mode().IsRegular() {
 		return nil, fmt.Errorf("%w: not a regular file", fs.ErrInvalid)
 	}
+
 	f, err := os.Open(path)
 	if err != nil {
 		return nil, err
 	}
+
 	o := &openFile{path: path, stat: stat, file: f}
 	defer func() {
 		if err != nil {
 			o.close()
 		}
 	}()
+
 	bytes, size, err := normalizeHeader(f, stat.Size())
 	if err != nil {
 		return nil, err
 	}
+
 	e.memoryBudget.limitHit = false
 	if o.pdfium, err = e.pdfium.GetInstance(30 * time.Second); err != nil {
 		return nil, fmt.Errorf("pdfium instance: %w", err)
 	}
+
 	doc, err := o.pdfium.FPDF_LoadCustomDocument(&requests.FPDF_LoadCustomDocument{
 		Reader: newBlockReader(bytes, size),
 		Size:   size,
@@ -142,6 +156,7 @@ func (e *engine) load(path string, stat os.FileInfo) (_ *openFile, err error) {
 	if err != nil {
 		return nil, err
 	}
+
 	o.doc = doc.Document
 	return o, nil
 }
@@ -178,11 +193,13 @@ func (e *engine) withOpenFile(path string, do func(*openFile) error) error {
 	if err != nil {
 		return err
 	}
+
 	e.memoryBudget.limitHit = false
 	err = do(o)
 	if err == nil && !e.memoryBudget.limitHit {
 		return nil
 	}
+
 	return e.classifyError(err)
 }
 
@@ -194,6 +211,7 @@ func (e *engine) classifyError(err error) error {
 		e.close()
 		e.markup = nil // it may be the cause; see Pool.runWithMarkup
 	}
+
 	var refusal *document.Refusal
 	switch {
 	case refused:

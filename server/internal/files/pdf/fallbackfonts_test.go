@@ -32,20 +32,24 @@ func unembeddedFontPDF(t testing.TB, typeface, line string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var codes, widths, names strings.Builder
 	for i, r := range []rune(line) {
 		glyph, err := metrics.GlyphIndex(nil, r)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		width, err := metrics.GlyphAdvance(nil, glyph, fixed.I(1000), font.HintingNone)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		fmt.Fprintf(&codes, "%02X", 33+i)
 		fmt.Fprintf(&widths, "%d ", width.Round())
 		fmt.Fprintf(&names, "/uni%04X ", r)
 	}
+
 	return writeTempFile(t, "named.pdf", buildPDF(
 		"<</Type/Catalog/Pages 2 0 R>>",
 		"<</Type/Pages/Kids[3 0 R]/Count 1>>",
@@ -74,10 +78,12 @@ func TestUnembeddedFontsShowAllLetters(t *testing.T) {
 		t.Run(typeface, func(t *testing.T) {
 			file := unembeddedFontPDF(t, typeface, line)
 			_, img := drawPage(t, p, file, 1, 1600)
+
 			text := readText(t, p, file, 1)
 			if got := strings.TrimSpace(text.String()); got != line {
 				t.Errorf("read %q", got)
 			}
+
 			for _, w := range text.Lines[0].Words {
 				for i, r := range []rune(w.Text) { // equal width per letter
 					b := w.Box

@@ -19,12 +19,15 @@ func reorderFields(runs []*textRun) []*textRun {
 			out = append(out, p)
 		}
 	}
+
 	if len(fields) == 0 || len(fields) > maxReorderedFields {
 		return runs
 	}
+
 	for _, p := range fields {
 		out = slices.Insert(out, p.readingOrderIndex(out), p)
 	}
+
 	return out
 }
 
@@ -46,11 +49,13 @@ func (p *textRun) readingOrderIndex(others []*textRun) int {
 			lowest = o.v1
 		}
 	}
+
 	switch {
 	case left >= 0:
 		return left + 1
 	case above >= 0:
 		return above + 1
 	}
+
 	return len(others)
 }

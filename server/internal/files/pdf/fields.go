@@ -16,6 +16,7 @@ func (o *openFile) initForm(page requests.Page) (references.FPDF_FORMHANDLE, err
 	if err != nil || annots.Count == 0 {
 		return "", ignoreUnlessWasmTrap(err)
 	}
+
 	if o.form == "" {
 		created, err := o.pdfium.FPDFDOC_InitFormFillEnvironment(&requests.FPDFDOC_InitFormFillEnvironment{
 			Document:     o.doc,
@@ -26,6 +27,7 @@ func (o *openFile) initForm(page requests.Page) (references.FPDF_FORMHANDLE, err
 		}
 		o.form = created.FormHandle
 	}
+
 	_, err = o.pdfium.FORM_OnAfterLoadPage(&requests.FORM_OnAfterLoadPage{Page: page, FormHandle: o.form})
 	return o.form, err
 }
@@ -63,10 +65,12 @@ func (o *openFile) flattenAnnotationText(ref *requests.Page) (contentChars int, 
 	if _, err := o.initForm(page); err != nil { // generates missing appearances
 		return contentChars, false, err
 	}
+
 	annots, err := o.pdfium.FPDFPage_GetAnnotCount(&requests.FPDFPage_GetAnnotCount{Page: page})
 	if err != nil || annots.Count == 0 || annots.Count > maxAnnotationsReadPerPage {
 		return contentChars, false, ignoreUnlessWasmTrap(err)
 	}
+
 	var other []int
 	for i := range annots.Count {
 		written, err := o.hasVisibleText(page, i)
@@ -77,22 +81,26 @@ func (o *openFile) flattenAnnotationText(ref *requests.Page) (contentChars int, 
 			other = append(other, i)
 		}
 	}
+
 	if len(other) == annots.Count {
 		return contentChars, false, nil
 	}
 	if page, err = o.copyPage(page); err != nil {
 		return contentChars, true, ignoreUnlessWasmTrap(err)
 	}
+
 	*ref = page
 	if contentChars, err = o.countChars(page); err != nil {
 		return contentChars, true, err
 	}
+
 	for i := len(other) - 1; i >= 0; i-- {
 		_, err := o.pdfium.FPDFPage_RemoveAnnot(&requests.FPDFPage_RemoveAnnot{Page: page, Index: other[i]})
 		if isWasmTrap(err) {
 			return contentChars, true, err
 		}
 	}
+
 	_, err = o.pdfium.FPDFPage_Flatten(&requests.FPDFPage_Flatten{Page: page, Usage: requests.FPDFPage_FlattenUsageNormalDisplay})
 	return contentChars, true, ignoreUnlessWasmTrap(err)
 }
@@ -104,11 +112,13 @@ func (o *openFile) copyPage(page requests.Page) (requests.Page, error) {
 	if err != nil {
 		return page, err
 	}
+
 	_, err = o.pdfium.FPDF_ImportPagesByIndex(&requests.FPDF_ImportPagesByIndex{
 		Source:      o.doc,
 		Destination: created.Document,
 		PageIndices: []int{page.ByIndex.Index},
 	})
+
 	return requests.Page{ByIndex: &requests.PageByIndex{Document: created.Document}}, err
 }
 
@@ -118,6 +128,7 @@ func (o *openFile) countChars(page requests.Page) (int, error) {
 	if err != nil {
 		return 0, err
 	}
+
 	count, err := o.pdfium.FPDFText_CountChars(&requests.FPDFText_CountChars{TextPage: loaded.TextPage})
 	if _, closeErr := o.pdfium.FPDFText_ClosePage(&requests.FPDFText_ClosePage{TextPage: loaded.TextPage}); err == nil {
 		err = closeErr
@@ -125,6 +136,7 @@ func (o *openFile) countChars(page requests.Page) (int, error) {
 	if err != nil {
 		return 0, err
 	}
+
 	return count.Count, nil
 }
 
@@ -138,15 +150,18 @@ func (o *openFile) hasVisibleText(page requests.Page, at int) (bool, error) {
 		// freed with the document at the latest
 		_, _ = o.pdfium.FPDFPage_CloseAnnot(&requests.FPDFPage_CloseAnnot{Annotation: got.Annotation})
 	}()
+
 	kind, err := o.pdfium.FPDFAnnot_GetSubtype(&requests.FPDFAnnot_GetSubtype{Annotation: got.Annotation})
 	if err != nil {
 		return false, ignoreUnlessWasmTrap(err)
 	}
+
 	switch kind.Subtype {
 	case enums.FPDF_ANNOT_SUBTYPE_WIDGET, enums.FPDF_ANNOT_SUBTYPE_FREETEXT, enums.FPDF_ANNOT_SUBTYPE_STAMP:
 	default:
 		return false, nil
 	}
+
 	flags, err := o.pdfium.FPDFAnnot_GetFlags(&requests.FPDFAnnot_GetFlags{Annotation: got.Annotation})
 	return err == nil && flags.Flags&hiddenAnnotationFlags == 0, ignoreUnlessWasmTrap(err)
 }

@@ -19,6 +19,7 @@ func signedPDF(t testing.TB, page, catalog string) string {
 	field := func(name, box, more string, look int) string {
 		return fmt.Sprintf("<</Type/Annot/Subtype/Widget/FT/Sig/T(%s)/Rect[%s]%s/AP<</N %d 0 R>>>>", name, box, more, look)
 	}
+
 	return writeTempFile(t, "signed.pdf", buildPDF(
 		"<</Type/Catalog/Pages 2 0 R"+catalog+">>",
 		"<</Type/Pages/Kids[3 0 R]/Count 1>>",
@@ -51,6 +52,7 @@ func TestFormFieldsAreRenderedAndExtracted(t *testing.T) {
 			if got := slices.Sorted(slices.Values(text.WordTexts())); !slices.Equal(got, []string{"/UBND", "482", "No"}) {
 				t.Errorf("read %q", got)
 			}
+
 			picture, img := drawPage(t, p, file, 1, 800)
 			reds := 0
 			for y := range picture.Height {
@@ -60,10 +62,12 @@ func TestFormFieldsAreRenderedAndExtracted(t *testing.T) {
 					}
 				}
 			}
+
 			info, err := p.Inspect(testContext(t), file)
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			scale := 800 / float64(info.PageSizes[0].W)
 			if want := 80 * 20 * scale * scale; float64(reds) < 0.9*want || float64(reds) > 1.1*want {
 				t.Errorf("%d red pixels, of one seal %.0f", reds, want)
@@ -89,10 +93,12 @@ func TestFieldsInTiles(t *testing.T) {
 	file := signedPDF(t, a4MediaBox, "")
 	_, whole := drawPage(t, p, file, 1, 1600)
 	tile := document.Rect{X: 512, Y: 512, W: 512, H: 512}
+
 	part, err := p.Draw(testContext(t), file, 1, 1600, tile)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	img := decode(t, part)
 	if !hasPixel(img, isRed) {
 		t.Error("no seal")

@@ -21,18 +21,22 @@ func (o *openFile) detectLineFonts(page references.FPDF_TEXTPAGE, lines []docume
 			if isWasmTrap(err) {
 				return err
 			}
+
 			if err != nil { // a font without a name
 				bold, italic = false, false
 				continue
 			}
+
 			bold = bold && isBoldFont(info.FontName, info.Flags)
 			italic = italic && isItalicFont(info.FontName, info.Flags)
 			legacy = legacy || isLegacyEncodedFont(info.FontName)
 		}
+
 		lines[i].Bold = bold
 		lines[i].Italic = italic
 		lines[i].LegacyEncoded = legacy
 	}
+
 	return nil
 }
 
@@ -46,12 +50,14 @@ func isBoldFont(name string, flags int) bool {
 	if flags&forceBoldFlag != 0 {
 		return true
 	}
+
 	name = strings.ToLower(stripFontSubsetTag(name))
 	for _, sign := range []string{"bold", "black", "heavy"} {
 		if strings.Contains(name, sign) {
 			return true
 		}
 	}
+
 	return false
 }
 

@@ -21,6 +21,7 @@ func (p *Pool) WriteFragment(ctx context.Context, file, outFile string, part pdf
 	if err != nil {
 		return pdfjoin.Fragment{}, err
 	}
+
 	res, _, err := p.call(ctx, request{Op: opFragment, File: file, OutputFile: outFile, Part: &part})
 	if err != nil {
 		return pdfjoin.Fragment{}, err
@@ -28,6 +29,7 @@ func (p *Pool) WriteFragment(ctx context.Context, file, outFile string, part pdf
 	if res.Fragment == nil {
 		return pdfjoin.Fragment{}, errors.New("invalid response from PDF worker")
 	}
+
 	return *res.Fragment, nil
 }
 
@@ -35,8 +37,10 @@ func (p *Pool) WriteFragment(ctx context.Context, file, outFile string, part pdf
 // even if the file is damaged or encrypted.
 func (e *engine) writeFragment(req request) (*pdfjoin.Fragment, error) {
 	defer debug.FreeOSMemory()
+
 	saved := req.OutputFile + ".saved"
 	defer func() { _ = os.Remove(saved) }() // the directory is removed later anyway
+
 	var fragment pdfjoin.Fragment
 	var err error
 	for _, save := range []func(*openFile, io.Writer) error{e.saveWithAppearances, (*openFile).savePages} {
@@ -44,6 +48,7 @@ func (e *engine) writeFragment(req request) (*pdfjoin.Fragment, error) {
 		if pages, err = e.saveCopy(req.File, saved, save); err != nil {
 			return nil, err
 		}
+
 		err = writeFile(req.OutputFile, func(w io.Writer) error {
 			in, err := os.Open(saved)
 			if err != nil {
@@ -57,6 +62,7 @@ func (e *engine) writeFragment(req request) (*pdfjoin.Fragment, error) {
 			return &fragment, err
 		}
 	}
+
 	return nil, document.Refuse(document.CodeBroken, "%v", document.FirstLine(err))
 }
 
@@ -64,6 +70,7 @@ func (e *engine) writeFragment(req request) (*pdfjoin.Fragment, error) {
 // is returned as it is, because pdfium would report it as a fault of the document.
 func (e *engine) saveCopy(file, outFile string, save func(*openFile, io.Writer) error) (pages int, err error) {
 	defer e.close()
+
 	err = writeFile(outFile, func(w io.Writer) error {
 		saveErr := e.withOpenFile(file, func(o *openFile) error {
 			pages = o.pageCount
@@ -74,6 +81,7 @@ func (e *engine) saveCopy(file, outFile string, save func(*openFile, io.Writer) 
 		}
 		return saveErr
 	})
+
 	return pages, err
 }
 
@@ -85,6 +93,7 @@ func (e *engine) saveWithAppearances(o *openFile, w io.Writer) error {
 			return err
 		}
 	}
+
 	for number := 1; number <= o.pageCount; number++ {
 		page, err := o.pageRef(number)
 		if err == nil {
@@ -94,6 +103,7 @@ func (e *engine) saveWithAppearances(o *openFile, w io.Writer) error {
 			return err
 		}
 	}
+
 	return o.saveUnencrypted(w)
 }
 
@@ -106,6 +116,7 @@ func (o *openFile) savePages(w io.Writer) error {
 	if _, err = o.pdfium.FPDF_ImportPages(&requests.FPDF_ImportPages{Source: o.doc, Destination: created.Document}); err != nil {
 		return err
 	}
+
 	_, err = o.pdfium.FPDF_SaveAsCopy(&requests.FPDF_SaveAsCopy{Document: created.Document, FileWriter: w})
 	return err
 }

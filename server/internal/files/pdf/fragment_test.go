@@ -21,6 +21,7 @@ func joinFiles(t *testing.T, p *Pool, footer string, files ...string) (path stri
 	t.Helper()
 	var out bytes.Buffer
 	var sections []pdfjoin.Section
+
 	var bookmarks []pdfjoin.Bookmark
 	joined := pdfjoin.NewWriter(&out)
 	temporary := filepath.Join(t.TempDir(), "fragment")
@@ -29,27 +30,33 @@ func joinFiles(t *testing.T, p *Pool, footer string, files ...string) (path stri
 		if err != nil {
 			return "", err
 		}
+
 		objects, err := os.ReadFile(temporary)
 		section, addErr := joined.Add(fragment, bytes.NewReader(objects))
 		if err := errors.Join(err, addErr); err != nil {
 			t.Fatal(err)
 		}
+
 		sections = append(sections, section)
 		bookmarks = append(bookmarks, pdfjoin.Bookmark{Title: "Tệp " + filepath.Base(file), Level: n % 2, Page: section.FirstPage})
 	}
+
 	if err := joined.Finish("Tập tài liệu", sections, bookmarks); err != nil {
 		t.Fatal(err)
 	}
+
 	return writeTempFile(t, "joined.pdf", out.Bytes()), nil
 }
 
 func TestJoinedFileHasPagesBookmarksAndFooters(t *testing.T) {
 	p := newPool(t, nil)
 	rotated := emptyPagePDF(t, "/MediaBox [0 0 400 600] /CropBox [50 100 350 500] /Rotate 90 /AA << /O << /S /JavaScript /JS (alert) >> >>")
+
 	joined, err := joinFiles(t, p, "Tài liệu", textPDF(t, 3), rotated, textPDF(t, 2))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	info, err := p.Inspect(testContext(t), joined)
 	want := []document.OutlineEntry{
 		{Title: "Tệp text.pdf", Page: 1},
@@ -63,6 +70,7 @@ func TestJoinedFileHasPagesBookmarksAndFooters(t *testing.T) {
 		info.PageSizes[3] != (document.Size{W: 400, H: 300}) {
 		t.Fatalf("got %+v, %v", info, err)
 	}
+
 	for page, want := range map[int][]string{
 		3: {"Page 3 line 0", "trang 3/3"},
 		4: {"Tài liệu · trang 1/1"},
@@ -76,9 +84,11 @@ func TestJoinedFileHasPagesBookmarksAndFooters(t *testing.T) {
 			t.Errorf("the footer of the rotated page is at %+v", box)
 		}
 	}
+
 	if data, _ := os.ReadFile(joined); bytes.Contains(data, []byte("JavaScript")) {
 		t.Error("a script was copied")
 	}
+
 	prereq.RequirePrograms(t, "qpdf")
 	if out, err := exec.CommandContext(t.Context(), "qpdf", "--check", joined).CombinedOutput(); err != nil {
 		t.Errorf("qpdf: %v\n%s", err, out)
@@ -89,17 +99,20 @@ func TestFullDiskIsNotBlamedOnTheDocument(t *testing.T) {
 	if _, err := os.Stat("/dev/full"); err != nil {
 		t.Skip("needs /dev/full")
 	}
+
 	for _, full := range []string{"fragment", "fragment.saved"} {
 		folder := t.TempDir()
 		if err := os.Symlink("/dev/full", filepath.Join(folder, full)); err != nil {
 			t.Fatal(err)
 		}
+
 		_, err := newPool(t, nil).WriteFragment(
 			testContext(t),
 			textPDF(t, 20),
 			filepath.Join(folder, "fragment"),
 			pdfjoin.Part{FirstObject: 4},
 		)
+
 		wantCode(t, err, document.CodeNoSpace)
 	}
 }
@@ -120,10 +133,12 @@ func wantSameLook(t *testing.T, p *Pool, file string) (ink int) {
 		}
 		return ink, err
 	}
+
 	want, err := measure(file)
 	if err != nil {
 		return 0 // devices cannot show it either
 	}
+
 	joined, err := joinFiles(t, p, "", file)
 	if err == nil {
 		ink, err = measure(joined)
@@ -131,6 +146,7 @@ func wantSameLook(t *testing.T, p *Pool, file string) (ink int) {
 	if err != nil || max(ink-want, want-ink) > want/20 {
 		t.Errorf("%s has %d units of ink, want %d: %v", filepath.Base(file), ink, want, err)
 	}
+
 	return ink
 }
 

@@ -104,15 +104,18 @@ func writeFrame(w io.Writer, header any, body []byte) error {
 	if len(h) > maxHeaderBytes || len(body) > maxBodyBytes {
 		return fmt.Errorf("frame too large: header %d, body %d bytes", len(h), len(body))
 	}
+
 	pending := make([]byte, 8, 8+len(h))
 	binary.BigEndian.PutUint32(pending, uint32(len(h)))
 	binary.BigEndian.PutUint32(pending[4:], uint32(len(body)))
+
 	if _, err := w.Write(append(pending, h...)); err != nil {
 		return err
 	}
 	if len(body) == 0 {
 		return nil
 	}
+
 	_, err = w.Write(body)
 	return err
 }
@@ -124,11 +127,13 @@ func readFrame(r io.Reader, header any) (body []byte, err error) {
 	if _, err := io.ReadFull(r, pending[:]); err != nil {
 		return nil, err
 	}
+
 	hn := binary.BigEndian.Uint32(pending[:])
 	bn := binary.BigEndian.Uint32(pending[4:])
 	if hn > maxHeaderBytes || bn > maxBodyBytes {
 		return nil, fmt.Errorf("frame too large: header %d, body %d bytes", hn, bn)
 	}
+
 	h := make([]byte, hn)
 	if _, err := io.ReadFull(r, h); err != nil {
 		return nil, toUnexpectedEOF(err)
@@ -136,10 +141,12 @@ func readFrame(r io.Reader, header any) (body []byte, err error) {
 	if err := json.Unmarshal(h, header); err != nil {
 		return nil, fmt.Errorf("frame header: %w", err)
 	}
+
 	body = make([]byte, bn)
 	if _, err := io.ReadFull(r, body); err != nil {
 		return nil, toUnexpectedEOF(err)
 	}
+
 	return body, nil
 }
 

@@ -22,47 +22,58 @@ func (e *engine) extractText(path string, number int) (*document.Text, error) {
 		if err != nil {
 			return err
 		}
+
 		page, err := o.pageRef(number)
 		if err != nil {
 			return err
 		}
+
 		frame, err := o.readPageTransform(page)
 		if err != nil {
 			return err
 		}
+
 		links, err := o.readLinks(page, frame)
 		if err != nil {
 			return err
 		}
+
 		content, err := o.surveyContent(page, frame)
 		if err != nil {
 			return err
 		}
+
 		var contentChars int
 		if contentChars, merged, err = o.flattenAnnotationText(&page); err != nil {
 			return err
 		}
+
 		loaded, err := o.pdfium.FPDFText_LoadPage(&requests.FPDFText_LoadPage{Page: page})
 		if err != nil {
 			return err
 		}
+
 		var truncated bool
 		text, truncated, err = o.extractLines(loaded.TextPage, frame, contentChars)
 		text.Truncated = text.Truncated || truncated
+
 		if _, closeErr := o.pdfium.FPDFText_ClosePage(&requests.FPDFText_ClosePage{TextPage: loaded.TextPage}); err == nil {
 			err = closeErr
 		}
+
 		text.Links = links
 		text.Content = content
 		text.AddComments(comments)
 		return err
 	})
+
 	if merged {
 		e.close() // frees the flattened copy of the page
 	}
 	if err != nil {
 		return nil, err
 	}
+
 	return &text, nil
 }
 
@@ -73,13 +84,16 @@ func (o *openFile) extractLines(page references.FPDF_TEXTPAGE, transform pageTra
 	if err != nil {
 		return document.Text{}, false, err
 	}
+
 	for i := range glyphs {
 		glyphs[i].fromAnnotation = glyphs[i].pdfiumCharIndex >= contentChars
 	}
+
 	text, samples := groupGlyphsIntoLines(glyphs)
 	if !forms.IsLegible(text.String()) {
 		return document.Text{}, truncated, nil
 	}
+
 	return text, truncated, o.detectLineFonts(page, text.Lines, samples)
 }
 
@@ -94,10 +108,12 @@ func (o *openFile) readPageTransform(page requests.Page) (pageTransform, error) 
 	if err != nil {
 		return pageTransform{}, err
 	}
+
 	rotation, err := o.pdfium.FPDFPage_GetRotation(&requests.FPDFPage_GetRotation{Page: page})
 	if err != nil {
 		return pageTransform{}, err
 	}
+
 	r := box.Rect
 	return pageTransform{
 		left:         float64(r.Left),
@@ -120,6 +136,7 @@ func (f pageTransform) transformPoint(x, y float64) (float64, float64) {
 	case 3:
 		return f.top - y, f.right - x
 	}
+
 	return x - f.left, f.top - y
 }
 
@@ -168,6 +185,7 @@ func (o *openFile) readGlyphs(page references.FPDF_TEXTPAGE, transform pageTrans
 	if err != nil {
 		return nil, false, err
 	}
+
 	n := min(max(count.Count, 0), maxCharsReadPerPage)
 	glyphs = make([]glyph, 0, n)
 	var pending glyph // the spacing before the next glyph
@@ -177,6 +195,7 @@ func (o *openFile) readGlyphs(page references.FPDF_TEXTPAGE, transform pageTrans
 		if err != nil {
 			return nil, false, err
 		}
+
 		switch kind, char := classifyCodeUnit(rune(code.Unicode), &high); kind {
 		case classIgnored:
 		case classSpace:
@@ -191,6 +210,7 @@ func (o *openFile) readGlyphs(page references.FPDF_TEXTPAGE, transform pageTrans
 			if !transform.contains(g.box) {
 				break // outside the visible page
 			}
+
 			g.pdfiumCharIndex = i
 			g.char = char
 			g.spaceBefore = pending.spaceBefore
@@ -201,6 +221,7 @@ func (o *openFile) readGlyphs(page references.FPDF_TEXTPAGE, transform pageTrans
 			pending = glyph{}
 		}
 	}
+
 	return glyphs, count.Count > n, nil
 }
 
@@ -210,14 +231,17 @@ func (o *openFile) readSpace(page references.FPDF_TEXTPAGE, i int, transform pag
 	if err != nil {
 		return err
 	}
+
 	if generated.IsGenerated {
 		next.inferredSpace = true
 		return nil
 	}
+
 	blank, err := o.readCharBox(page, i, transform)
 	next.spaceBefore = true
 	next.spaceX = (blank.x0 + blank.x1) / 2
 	next.spaceY = (blank.y0 + blank.y1) / 2
+
 	return err
 }
 
@@ -226,6 +250,7 @@ func (o *openFile) readGlyph(page references.FPDF_TEXTPAGE, i int, transform pag
 	if isWasmTrap(err) {
 		return glyph{}, err
 	}
+
 	if err == nil {
 		g.direction = transform.readingDirection(float64(angle.CharAngle))
 		if isDiagonal(float64(angle.CharAngle)) {
@@ -234,6 +259,7 @@ func (o *openFile) readGlyph(page references.FPDF_TEXTPAGE, i int, transform pag
 			}
 		}
 	}
+
 	g.box, err = o.readCharBox(page, i, transform)
 	return g, err
 }
@@ -244,6 +270,7 @@ func (o *openFile) readCharBox(page references.FPDF_TEXTPAGE, i int, transform p
 	if isWasmTrap(err) {
 		return rect{}, err
 	}
+
 	if err == nil {
 		r := loose.Rect
 		box = transform.transformRect(float64(r.Left), float64(r.Bottom), float64(r.Right), float64(r.Top))
@@ -251,6 +278,7 @@ func (o *openFile) readCharBox(page references.FPDF_TEXTPAGE, i int, transform p
 			return box, nil
 		}
 	}
+
 	// The font has no metrics, so use the bounding box of the glyph's outline.
 	ink, err := o.pdfium.FPDFText_GetCharBox(&requests.FPDFText_GetCharBox{TextPage: page, Index: i})
 	if isWasmTrap(err) {
@@ -259,5 +287,6 @@ func (o *openFile) readCharBox(page references.FPDF_TEXTPAGE, i int, transform p
 	if err == nil {
 		box = transform.transformRect(ink.Left, ink.Bottom, ink.Right, ink.Top)
 	}
+
 	return box, nil
 }

@@ -27,6 +27,7 @@ func normalizeHeader(f io.ReaderAt, size int64) (io.ReaderAt, int64, error) {
 	if size == 0 {
 		return nil, 0, document.Refuse(document.CodeEmpty, "the file has no bytes")
 	}
+
 	head, err := io.ReadAll(io.NewSectionReader(f, 0, maxHeaderOffset+int64(len(pdfHeaderPrefix))))
 	if err != nil {
 		return nil, 0, err
@@ -40,10 +41,12 @@ func normalizeHeader(f io.ReaderAt, size int64) (io.ReaderAt, int64, error) {
 	if head, err = io.ReadAll(io.NewSectionReader(f, 0, maxLeadingSpace)); err != nil {
 		return nil, 0, err
 	}
+
 	blanks := int64(len(head) - len(bytes.TrimLeft(head, "\x00\t\n\f\r ")))
 	if bytes.HasPrefix(head[blanks:], []byte(pdfHeaderPrefix+"-")) {
 		return io.NewSectionReader(f, blanks, size-blanks), size - blanks, nil
 	}
+
 	return nil, 0, document.Refuse(document.CodeNotPDF, "no PDF header in the first %d bytes, nor behind blanks", maxHeaderOffset)
 }
 

@@ -29,6 +29,7 @@ func (r widgetRenderer) FindHiddenWords(widgets []signature.Widget, first int) (
 				byPage[w.Page] = append(byPage[w.Page], w)
 			}
 		}
+
 		for _, w := range widgets {
 			found, err := o.findHiddenWordsOnPage(byPage[w.Page])
 			if err != nil {
@@ -37,11 +38,13 @@ func (r widgetRenderer) FindHiddenWords(widgets []signature.Widget, first int) (
 			hiding = append(hiding, found...)
 			delete(byPage, w.Page)
 		}
+
 		return nil
 	})
 	if err != nil {
 		r.engine.close() // widgets may still be hidden
 	}
+
 	return hiding, err
 }
 
@@ -53,6 +56,7 @@ func (o *openFile) findHiddenWordsOnPage(widgets []signature.Widget) (hiding []s
 			return nil, err
 		}
 	}
+
 	// One widget could change the shapes of letters so that the next may erase them, so each is also compared with the bare page.
 	bare := make([]*image.Gray, len(widgets))
 	for i := 1; i < len(widgets); i++ {
@@ -60,6 +64,7 @@ func (o *openFile) findHiddenWordsOnPage(widgets []signature.Widget) (hiding []s
 			return nil, err
 		}
 	}
+
 	for i, w := range widgets {
 		hides, err := o.hidesWords(w, bare[i], flags[i]&enums.FPDF_ANNOT_FLAG_HIDDEN) // one that is only printed counts too
 		if err != nil {
@@ -68,11 +73,13 @@ func (o *openFile) findHiddenWordsOnPage(widgets []signature.Widget) (hiding []s
 		if _, err := o.swapFlags(w, flags[i]); err != nil {
 			return nil, err
 		}
+
 		if hides {
 			hiding = append(hiding, w)
 			clear(bare) // later widgets are not to blame for this one
 		}
 	}
+
 	return hiding, nil
 }
 
@@ -93,6 +100,7 @@ func (o *openFile) hidesWords(w signature.Widget, bare *image.Gray, flags enums.
 	if _, err := o.swapFlags(w, flags); err != nil {
 		return false, err
 	}
+
 	after, err := o.renderGray(region)
 	if err != nil {
 		return false, err
@@ -100,6 +108,7 @@ func (o *openFile) hidesWords(w signature.Widget, bare *image.Gray, flags enums.
 	if w.IsFilled {
 		legibility.Fill(after, inner)
 	}
+
 	return legibility.HidesLetters(before, after) || bare != nil && legibility.HidesLetters(bare, after), nil
 }
 
@@ -108,22 +117,26 @@ func (o *openFile) hidesWords(w signature.Widget, bare *image.Gray, flags enums.
 func (o *openFile) surroundings(w signature.Widget) (region renderRegion, inner image.Rectangle, err error) {
 	const scale, margin = legibility.PixelsPerPoint, 12 * legibility.PixelsPerPoint
 	var box rect
+
 	err = o.withAnnotation(w.Page, w.Index, func(page requests.Page, a references.FPDF_ANNOTATION) error {
 		transform, err := o.readPageTransform(page)
 		if err != nil {
 			return err
 		}
+
 		got, err := o.pdfium.FPDFAnnot_GetRect(&requests.FPDFAnnot_GetRect{Annotation: a})
 		if err == nil {
 			r := got.Rect
 			region.page = page
 			box = transform.transformRect(float64(r.Left), float64(r.Bottom), float64(r.Right), float64(r.Top))
 		}
+
 		return err
 	})
 	if err != nil {
 		return region, inner, err
 	}
+
 	size, err := o.pageSize(w.Page)
 	region.pageW, region.pageH = document.PixelSize(size, int(size.W*scale))
 	whole := image.Rect(0, 0, region.pageW, region.pageH)
@@ -131,6 +144,7 @@ func (o *openFile) surroundings(w signature.Widget) (region renderRegion, inner 
 	inner = image.Rect(pixel(box.x0), pixel(box.y0), pixel(box.x1), pixel(box.y1)).Intersect(whole)
 	outer := inner.Inset(-margin).Intersect(whole)
 	region.rect = document.Rect{X: outer.Min.X, Y: outer.Min.Y, W: outer.Dx(), H: outer.Dy()}
+
 	return region, inner.Sub(outer.Min), err
 }
 
@@ -156,6 +170,7 @@ func (o *openFile) swapFlags(w signature.Widget, flags enums.FPDF_ANNOT_FLAG) (p
 		}
 		return err
 	})
+
 	return previous, err
 }
 
@@ -165,6 +180,7 @@ func (o *openFile) withAnnotation(number, index int, use func(requests.Page, ref
 	if err != nil {
 		return err
 	}
+
 	got, err := o.pdfium.FPDFPage_GetAnnot(&requests.FPDFPage_GetAnnot{Page: page, Index: index})
 	if err != nil {
 		return err
@@ -173,5 +189,6 @@ func (o *openFile) withAnnotation(number, index int, use func(requests.Page, ref
 		// freed with the document at the latest
 		_, _ = o.pdfium.FPDFPage_CloseAnnot(&requests.FPDFPage_CloseAnnot{Annotation: got.Annotation})
 	}()
+
 	return use(page, got.Annotation)
 }

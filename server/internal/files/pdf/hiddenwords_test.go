@@ -23,10 +23,12 @@ func TestAppearanceThatHidesWordsIsAChange(t *testing.T) { // [H19c]
 	signer := signaturetest.NewCA(t, "CA").Issue(t, "An", "", 2024, 2029)
 	text := func(x, y int, s string) string { return fmt.Sprintf(" BT /F 24 Tf %d %d Td (%s) Tj ET ", x, y, s) }
 	const white, number, line = "1 g 114 695 29 28 re f ", "[60 560 300 620]", "[60 680 330 740]"
+
 	var hatching strings.Builder
 	for x := 60; x < 330; x += 2 {
 		fmt.Fprintf(&hatching, "%d 690 m %[1]d 730 l ", x)
 	}
+
 	for name, c := range map[string]struct {
 		rect, content, entries string
 		hides                  bool
@@ -53,10 +55,12 @@ func TestAppearanceThatHidesWordsIsAChange(t *testing.T) { // [H19c]
 		paper.Appearance = signaturetest.Appearance{Rect: c.rect, Content: c.content, Entries: c.entries}
 		paper.Sign(signer, at)
 		file := writeTempFile(t, "signed.pdf", paper.Bytes())
+
 		info, err := p.Inspect(testContext(t), file)
 		if err != nil || len(info.Signatures) != 2 {
 			t.Fatalf("%s: %+v, %v", name, info.Signatures, err)
 		}
+
 		first := info.Signatures[0]
 		last := info.Signatures[1]
 		if (first.State == document.SignatureChanged) != c.hides ||
@@ -65,10 +69,12 @@ func TestAppearanceThatHidesWordsIsAChange(t *testing.T) { // [H19c]
 			last.State != document.SignatureIntact {
 			t.Errorf("%s: %s on page %d, then %s", name, first.State, first.HiddenOnPage, last.State)
 		}
+
 		afterCheck, _ := drawPage(t, p, file, 1, 400)
 		if fresh, _ := drawPage(t, p, writeTempFile(t, "fresh.pdf", paper.Bytes()), 1, 400); !bytes.Equal(afterCheck.Data, fresh.Data) {
 			t.Errorf("%s: the check has changed how the page is drawn", name)
 		}
+
 		_, err = p.VerifyAdded(testContext(t), paper.Bytes(), len(signed))
 		if errors.Is(err, &document.Refusal{Code: protocol.CodeSignatureHidesWords}) != c.hides {
 			t.Errorf("%s: as a signature on our own document: %v", name, err)
@@ -81,10 +87,12 @@ func TestWordsCannotBeHiddenInTwoSteps(t *testing.T) {
 	at := time.Date(2026, 11, 20, 2, 30, 0, 0, time.UTC)
 	signer := signaturetest.NewCA(t, "CA").Issue(t, "An", "", 2024, 2029)
 	paper.Sign(signer, at)
+
 	for _, content := range []string{"0 G 1 w 123 690 m 123 730 l 135 690 m 135 730 l S", "1 g 114 688 29 44 re f"} {
 		paper.Appearance = signaturetest.Appearance{Rect: "[0 400 595 800]", Content: content} // its size alone is a change
 		paper.Sign(signer, at)
 	}
+
 	info, err := newPool(t, nil).Inspect(testContext(t), writeTempFile(t, "signed.pdf", paper.Bytes()))
 	if err != nil || info.Signatures[0].HiddenOnPage != 1 {
 		t.Errorf("got %+v, %v", info.Signatures, err)
@@ -97,10 +105,12 @@ func TestFirstSignatureMayNotHideApprovedWords(t *testing.T) {
 	paper.Appearance = signaturetest.Appearance{Rect: "[60 680 330 740]", Content: "1 g 114 695 29 28 re f"}
 	paper.Sign(signaturetest.NewCA(t, "CA").Issue(t, "An", "", 2024, 2029), time.Date(2026, 11, 20, 2, 30, 0, 0, time.UTC))
 	p := newPool(t, nil)
+
 	_, err := p.VerifyAdded(testContext(t), paper.Bytes(), len(approved))
 	if !errors.Is(err, &document.Refusal{Code: protocol.CodeSignatureHidesWords}) {
 		t.Errorf("got %v", err)
 	}
+
 	// In an incoming file, the signer has signed what the page shows.
 	info, err := p.Inspect(testContext(t), writeTempFile(t, "signed.pdf", paper.Bytes()))
 	if err != nil || info.Signatures[0].State != document.SignatureIntact {
@@ -129,6 +139,7 @@ func TestInvalidSignatureDoesNotCountAsTheEarlierOne(t *testing.T) { // [H19c]
 	paper.SignWith(func([]byte) []byte { return nil })
 	file := paper.Bytes()
 	copy(file[bytes.LastIndex(file, []byte("/ByteRange[0")):], "/ByteRange[1")
+
 	info, err := newPool(t, nil).Inspect(testContext(t), writeTempFile(t, "signed.pdf", file))
 	if err != nil || len(info.Signatures) != 2 || info.Signatures[1].HiddenOnPage != 1 {
 		t.Errorf("got %+v, %v", info.Signatures, err)

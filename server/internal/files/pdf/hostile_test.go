@@ -21,6 +21,7 @@ import (
 func TestInspect(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
+
 	info, err := p.Inspect(testContext(t), textPDF(t, 3))
 	if err != nil {
 		t.Fatal(err)
@@ -39,14 +40,17 @@ func TestInspect(t *testing.T) {
 func TestInspectRefusals(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
+
 	whole, err := os.ReadFile(textPDF(t, 3))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var picture bytes.Buffer
 	if err := png.Encode(&picture, image.NewGray(image.Rect(0, 0, 9, 9))); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, c := range []struct {
 		name string
 		data []byte
@@ -69,6 +73,7 @@ func TestInspectRefusals(t *testing.T) {
 			wantCode(t, err, c.code)
 		})
 	}
+
 	info, err := p.Inspect(testContext(t), writeTempFile(t, "file.pdf", pdfWithPageCount(5000)))
 	if err != nil || info.PageCount() != 5000 {
 		t.Errorf("5,000 pages: %d, %v", info.PageCount(), err)
@@ -80,10 +85,12 @@ func TestInspectRefusals(t *testing.T) {
 func TestMissingOrIndentedHeaderIsAccepted(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
+
 	whole, err := os.ReadFile(textPDF(t, 2))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	_, body, _ := bytes.Cut(whole, []byte("\n"))
 	for name, data := range map[string][]byte{
 		"behind blanks":       slices.Concat(bytes.Repeat([]byte("\r\n \x00"), 5000), whole),
@@ -103,10 +110,12 @@ func protectedPDF(t testing.TB) []byte {
 	doc := fpdf.New("P", "mm", "A4", "")
 	doc.SetProtection(fpdf.CnProtectPrint, "user", "owner")
 	doc.AddPage()
+
 	var out bytes.Buffer
 	if err := doc.Output(&out); err != nil {
 		t.Fatal(err)
 	}
+
 	return out.Bytes()
 }
 
@@ -126,6 +135,7 @@ func TestWrongPageCountIsIgnored(t *testing.T) {
 	p := newPool(t, nil)
 	file := writeTempFile(t, "file.pdf", buildPDF("<</Type/Catalog/Pages 2 0 R>>",
 		"<</Type/Pages/Kids[3 0 R]/Count 4000>>", "<</Type/Page/Parent 2 0 R/MediaBox[0 0 100 100]>>"))
+
 	info, err := p.Inspect(testContext(t), file)
 	if err != nil {
 		t.Fatal(err)
@@ -143,6 +153,7 @@ func TestCyclicOutlineTerminates(t *testing.T) {
 		"<</Type/Outlines/First 5 0 R/Last 6 0 R/Count 2>>",
 		"<</Title(a)/Parent 4 0 R/Next 6 0 R/First 5 0 R/Dest[3 0 R/Fit]>>",
 		"<</Title(b)/Parent 4 0 R/Next 5 0 R/Dest[3 0 R/Fit]>>"))
+
 	info, err := p.Inspect(testContext(t), file)
 	if err != nil {
 		t.Fatal(err)
@@ -156,10 +167,12 @@ func TestCyclicOutlineTerminates(t *testing.T) {
 func TestTruncatedFileDoesNotKillWorker(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
+
 	whole, err := os.ReadFile(textPDF(t, 3))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for i := 1; i < 12; i++ {
 		file := writeTempFile(t, "cut.pdf", whole[:len(whole)*i/12])
 		if _, err := p.Inspect(testContext(t), file); err != nil {
@@ -202,6 +215,7 @@ func TestCorpusFilesAreRenderedOrRefused(t *testing.T) {
 	files := corpusFiles(t)
 	p := newPool(t, func(c *Config) { c.Timeout = 60 * time.Second })
 	var mu sync.Mutex
+
 	count := map[string]int{}
 	var wg sync.WaitGroup
 	work := make(chan string)
@@ -215,9 +229,11 @@ func TestCorpusFilesAreRenderedOrRefused(t *testing.T) {
 			}
 		})
 	}
+
 	for _, file := range files {
 		work <- file
 	}
+
 	close(work)
 	wg.Wait()
 	t.Log(count)
@@ -235,16 +251,19 @@ func renderOrRefuse(t *testing.T, p *Pool, file string) string {
 			t.Logf("%s took %v", filepath.Base(file), took)
 		}
 	}()
+
 	verdict := func(err error) string {
 		wantRefusal(t, file, err)
 		t.Logf("%s: %v", filepath.Base(file), err)
 		code, _, _ := strings.Cut(err.Error(), ":")
 		return code
 	}
+
 	info, err := p.Inspect(testContext(t), file)
 	if err != nil {
 		return verdict(err)
 	}
+
 	for _, page := range []int{1, info.PageCount()} {
 		picture, err := p.Draw(testContext(t), file, page, 800, document.Rect{})
 		if err != nil {
@@ -257,5 +276,6 @@ func renderOrRefuse(t *testing.T, p *Pool, file string) string {
 			return verdict(err)
 		}
 	}
+
 	return "drawn"
 }

@@ -28,10 +28,12 @@ func (p *Pool) callWithData(ctx context.Context, req request, file []byte) (resp
 		return response{}, nil, err
 	}
 	defer os.Remove(f.Name())
+
 	_, err = f.Write(file)
 	if err := errors.Join(err, f.Close()); err != nil {
 		return response{}, nil, err
 	}
+
 	req.File = f.Name()
 	return p.call(ctx, req)
 }
@@ -42,9 +44,11 @@ func runJob(jobs []document.Job, req request) ([]byte, error) {
 	if i < 0 {
 		return nil, fmt.Errorf("unknown job %q", req.Job)
 	}
+
 	file, err := os.ReadFile(req.File)
 	if err != nil {
 		return nil, err
 	}
+
 	return jobs[i].Do(file, req.Args)
 }

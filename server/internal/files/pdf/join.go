@@ -35,6 +35,7 @@ func joinRunsOnce(runs []*textRun) []*textRun {
 		}
 		out = append(out, p)
 	}
+
 	return out
 }
 
@@ -50,6 +51,7 @@ func findJoinTarget(earlier []*textRun, p *textRun) *textRun {
 		if e.fitsInGaps(p) {
 			return e
 		}
+
 		height := max(e.v1-e.v0, p.v1-p.v0)
 		for _, gap := range []float64{p.u0 - e.u1, e.u0 - p.u1} { // after it, before it
 			if gap >= -minWordGap*height && gap <= maxGapForJoin*height && math.Abs(gap) < bestGap {
@@ -58,6 +60,7 @@ func findJoinTarget(earlier []*textRun, p *textRun) *textRun {
 			}
 		}
 	}
+
 	return best
 }
 
@@ -67,6 +70,7 @@ func (p *textRun) fitsInGaps(other *textRun) bool {
 	if other.u0 > p.u1 || other.u1 < p.u0 || len(p.glyphs) > maxInterleavedGlyphs || !p.isSorted() || !other.isSorted() {
 		return false
 	}
+
 	slack := minWordGap * min(p.v1-p.v0, other.v1-other.v0)
 	for _, g := range other.glyphs {
 		next, _ := slices.BinarySearchFunc(p.glyphs, g.centerAlongLine(), func(e lineGlyph, at float64) int {
@@ -76,6 +80,7 @@ func (p *textRun) fitsInGaps(other *textRun) bool {
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -95,9 +100,11 @@ func (p *textRun) merge(other *textRun) {
 	for _, g := range other.glyphs {
 		p.add(g)
 	}
+
 	if behind || !sorted {
 		return
 	}
+
 	slices.SortStableFunc(p.glyphs, compareByCenterAlongLine)
 	p.reassignSpaces()
 }
@@ -110,14 +117,17 @@ func (p *textRun) reassignSpaces() {
 		g := &p.glyphs[i]
 		g.inferredSpace = g.inferredSpace && i > 0 &&
 			(gapBetweenGlyphs(p.glyphs[i-1], *g) > minGapAfterMerge*(g.v1-g.v0) || hasGapAfterHorn(p.glyphs[i-1], *g))
+
 		if !g.spaceBefore {
 			continue
 		}
+
 		at, _ := g.spacePosition()
 		to := i
 		for to > 0 && p.glyphs[to-1].centerAlongLine() > at {
 			to--
 		}
+
 		if to != i {
 			first := &p.glyphs[to]
 			first.spaceBefore = true

@@ -54,6 +54,7 @@ func classifyCodeUnit(r rune, high *rune) (charClass, rune) {
 	case !utf8.ValidRune(r), unicode.IsControl(r), unicode.Is(unicode.Cf, r), r&0xFFFE == 0xFFFE, r == unicode.ReplacementChar:
 		return classIgnored, 0
 	}
+
 	return classGlyph, r
 }
 
@@ -68,6 +69,7 @@ func (g glyph) toLineCoordinates() lineGlyph {
 	if s := g.slantedBounds; s != nil {
 		return lineGlyph{g, s.u0, s.v0, s.u1, s.v1}
 	}
+
 	switch g.direction {
 	case 1:
 		return lineGlyph{g, b.y0, -b.x1, b.y1, -b.x0}
@@ -76,6 +78,7 @@ func (g glyph) toLineCoordinates() lineGlyph {
 	case 3:
 		return lineGlyph{g, -b.y1, b.x0, -b.y0, b.x1}
 	}
+
 	return lineGlyph{g, b.x0, b.y0, b.x1, b.y1}
 }
 
@@ -97,6 +100,7 @@ func (p *textRun) add(g lineGlyph) {
 		p.u1 = max(p.u1, g.u1)
 		p.v1 = max(p.v1, g.v1)
 	}
+
 	p.glyphs = append(p.glyphs, g)
 }
 
@@ -118,14 +122,17 @@ func groupGlyphsIntoLines(glyphs []glyph) (text document.Text, samples [][]int) 
 				break
 			}
 		}
+
 		if len(line.Words) > 0 {
 			text.Lines = append(text.Lines, line)
 			samples = append(samples, p.firstMiddleLastGlyphIndexes())
 		}
+
 		if text.Truncated {
 			break
 		}
 	}
+
 	return text, samples
 }
 
@@ -148,6 +155,7 @@ func splitGlyphsIntoRuns(glyphs []glyph) []*textRun {
 		}
 		current.add(p)
 	}
+
 	return runs
 }
 
@@ -161,6 +169,7 @@ func continuesRun(last, next lineGlyph) bool {
 	if !sameBaseline(last.v0, last.v1, next.v0, next.v1) {
 		return false
 	}
+
 	gap := gapBetweenGlyphs(last, next)
 	height := max(last.v1-last.v0, next.v1-next.v0)
 	return gap >= -maxKerningOverlap*height && gap <= maxGapWithinLine*height
@@ -198,6 +207,7 @@ func (p *textRun) toLine() document.Line {
 		}
 		word = append(word, g)
 	}
+
 	line.Words = appendWord(line.Words, word)
 	return line
 }
@@ -206,11 +216,13 @@ func startsNewWord(last, next lineGlyph, height, tracking float64) bool {
 	if unicode.Is(unicode.Mn, next.char) || isLigature(last, next) {
 		return false
 	}
+
 	height = min(height, max(last.v1-last.v0, next.v1-next.v0))
 	gap := gapBetweenGlyphs(last, next)
 	if tracking != 0 && !next.spaceBefore && !next.inferredSpace {
 		return gap-tracking > minCondensedWordGap*height
 	}
+
 	return next.spaceBefore ||
 		gap > minWordGap*height ||
 		next.inferredSpace && (gap > minGapWithInferredSpace*height || hasGapAfterHorn(last, next))
@@ -236,13 +248,16 @@ func (p *textRun) condensedLetterSpacing() float64 {
 			gaps = append(gaps, gapBetweenGlyphs(last, g))
 		}
 	}
+
 	if len(gaps) < minGaps {
 		return 0
 	}
+
 	slices.Sort(gaps)
 	if usual := gaps[len(gaps)/2]; usual < -condensedTextOverlapThreshold*(p.v1-p.v0) {
 		return usual
 	}
+
 	return 0
 }
 
@@ -250,6 +265,7 @@ func appendWord(words []document.Word, glyphs []lineGlyph) []document.Word {
 	if len(glyphs) == 0 {
 		return words
 	}
+
 	var text strings.Builder
 	box := glyphs[0].box
 	for _, g := range glyphs {
@@ -260,6 +276,7 @@ func appendWord(words []document.Word, glyphs []lineGlyph) []document.Word {
 		}
 		box = rect{min(box.x0, g.box.x0), min(box.y0, g.box.y0), max(box.x1, g.box.x1), max(box.y1, g.box.y1)}
 	}
+
 	return append(words, document.Word{Text: norm.NFC.String(text.String()), Box: box.toDocumentBox()})
 }
 

@@ -26,6 +26,7 @@ func (o *openFile) readLinks(page requests.Page, transform pageTransform) (out [
 		if next.Link == nil || next.NextStartPos == nil || *next.NextStartPos <= at {
 			return out, nil
 		}
+
 		at = *next.NextStartPos
 		link, ok, err := o.readLink(*next.Link, transform)
 		if err != nil {
@@ -35,6 +36,7 @@ func (o *openFile) readLinks(page requests.Page, transform pageTransform) (out [
 			out = append(out, link)
 		}
 	}
+
 	return out, nil
 }
 
@@ -44,23 +46,28 @@ func (o *openFile) readLink(ref references.FPDF_LINK, transform pageTransform) (
 	if err != nil || area.Rect == nil {
 		return out, false, ignoreUnlessWasmTrap(err)
 	}
+
 	r := area.Rect
 	out.Box = transform.transformRect(float64(r.Left), float64(r.Bottom), float64(r.Right), float64(r.Top)).toDocumentBox()
 	if out.Box.W <= 0 || out.Box.H <= 0 {
 		return out, false, nil
 	}
+
 	direct, err := o.pdfium.FPDFLink_GetDest(&requests.FPDFLink_GetDest{Document: o.doc, Link: ref})
 	if isWasmTrap(err) {
 		return out, false, err
 	}
+
 	if err == nil && direct.Dest != nil {
 		out.Page, err = o.destinationPage(*direct.Dest)
 		return out, out.Page > 0, err
 	}
+
 	action, err := o.pdfium.FPDFLink_GetAction(&requests.FPDFLink_GetAction{Link: ref})
 	if err != nil || action.Action == nil {
 		return out, false, ignoreUnlessWasmTrap(err)
 	}
+
 	return o.resolveAction(out, *action.Action)
 }
 
@@ -70,6 +77,7 @@ func (o *openFile) resolveAction(out document.Link, action references.FPDF_ACTIO
 	if err != nil {
 		return out, false, ignoreUnlessWasmTrap(err)
 	}
+
 	switch kind.Type {
 	case enums.FPDF_ACTION_ACTION_GOTO:
 		to, err := o.pdfium.FPDFAction_GetDest(&requests.FPDFAction_GetDest{Document: o.doc, Action: action})
@@ -86,6 +94,7 @@ func (o *openFile) resolveAction(out document.Link, action references.FPDF_ACTIO
 		out.URI = cleanURI(*to.URIPath)
 		return out, out.URI != "", nil
 	}
+
 	return out, false, nil
 }
 
@@ -113,15 +122,18 @@ func cleanURI(s string) string {
 	if len(s) > 4*document.MaxURIRunes || !utf8.ValidString(s) || utf8.RuneCountInString(s) > document.MaxURIRunes {
 		return ""
 	}
+
 	for _, r := range s {
 		if !unicode.IsGraphic(r) || unicode.IsSpace(r) || r == unicode.ReplacementChar {
 			return ""
 		}
 	}
+
 	u, err := url.Parse(s)
 	if err != nil {
 		return ""
 	}
+
 	switch strings.ToLower(u.Scheme) {
 	case "http", "https":
 		if u.Host == "" {
@@ -134,5 +146,6 @@ func cleanURI(s string) string {
 	default:
 		return ""
 	}
+
 	return s
 }

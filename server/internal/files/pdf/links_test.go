@@ -34,12 +34,14 @@ func TestLinks(t *testing.T) {
 		linkAnnotationObject("200 300 100 320", uriAction("https://rotated.round")),
 		"<</Type/Annot/Subtype/Text/Rect[1 1 9 9]>>",
 	}
+
 	text := readText(
 		t,
 		newPool(t, nil),
 		onePageFile(t, a4MediaBox+"/Annots["+strings.Join(annots, "")+"]", "BT /F 12 Tf 50 700 Td (x) Tj ET"),
 		1,
 	)
+
 	box := func(y float32) document.Box { return document.Box{X: 100, Y: y, W: 100, H: 20} }
 	want := []document.Link{
 		{Box: box(122), Page: 1}, {Box: box(222), Page: 1}, {Box: box(322), URI: "https://example.gov.vn/a?b=1"},
@@ -95,25 +97,30 @@ func TestFonts(t *testing.T) {
 			t.Errorf("%s: bold, coded %v, want %v", name, got, want)
 		}
 	}
+
 	doc := fpdf.New("P", "mm", "A4", "")
 	doc.AddPage()
 	for _, style := range []string{"", "B", "I"} {
 		doc.SetFont("Times", style, 13)
 		doc.CellFormat(0, 8, "A line of words.", "", 1, "L", false, 0, "")
 	}
+
 	doc.SetFont("Times", "B", 13)
 	doc.Write(8, "Bold at its begin")
 	doc.SetFont("Times", "", 13)
 	doc.Write(8, " and not at its end")
+
 	path := filepath.Join(t.TempDir(), "fonts.pdf")
 	if err := doc.OutputFileAndClose(path); err != nil {
 		t.Fatal(err)
 	}
+
 	var bold, italic []bool
 	for _, l := range readText(t, newPool(t, nil), path, 1).Lines {
 		bold = append(bold, l.Bold)
 		italic = append(italic, l.Italic)
 	}
+
 	if want := []bool{false, false, true, false}; !reflect.DeepEqual(italic, want) {
 		t.Errorf("italic lines %v, want %v", italic, want)
 	}
@@ -126,10 +133,12 @@ func TestFonts(t *testing.T) {
 func TestPrivateUseCharactersAreNotText(t *testing.T) {
 	t.Parallel()
 	p := newPool(t, nil)
+
 	file := onePageFile(t, a4MediaBox, "BT /F 12 Tf 50 700 Td (ABC) Tj 0 -20 Td (CBA) Tj ET", 0xE001, 0xE002, 0xF0B7)
 	if text := readText(t, p, file, 1); len(text.Lines) != 0 {
 		t.Errorf("readText() = %q", text)
 	}
+
 	file = onePageFile(t, a4MediaBox, "BT /F 12 Tf 50 700 Td (A) Tj 20 0 Td (words) Tj ET", 0xF0B7)
 	if text := readText(t, p, file, 1); len(text.Lines) == 0 {
 		t.Error("a symbol font bullet hides the text of its line")
@@ -146,10 +155,12 @@ func TestCopyPermission(t *testing.T) {
 		doc := fpdf.New("P", "mm", "A4", "")
 		doc.SetProtection(c.rights, "", "owner")
 		doc.AddPage()
+
 		path := filepath.Join(t.TempDir(), "rights.pdf")
 		if err := doc.OutputFileAndClose(path); err != nil {
 			t.Fatal(err)
 		}
+
 		info, err := p.Inspect(testContext(t), path)
 		if err != nil {
 			t.Fatal(err)
@@ -158,6 +169,7 @@ func TestCopyPermission(t *testing.T) {
 			t.Errorf("%s: no copy is %t", name, info.NoCopy)
 		}
 	}
+
 	info, err := p.Inspect(testContext(t), textPDF(t, 1))
 	if err != nil || info.NoCopy {
 		t.Errorf("a document without a lock: %t, %v", info.NoCopy, err)

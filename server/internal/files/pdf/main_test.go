@@ -29,10 +29,12 @@ func TestMain(m *testing.M) {
 	if len(os.Args) == 2 && os.Args[1] == stubArg {
 		os.Exit(stubWorker())
 	}
+
 	folder, err := os.MkdirTemp("", "worker-")
 	if err != nil {
 		panic(err)
 	}
+
 	stubFileDir = folder
 	workerCommand = sync.OnceValues(func() ([]string, error) { return buildWorkerWithoutRace(folder) })
 	code := m.Run()
@@ -51,12 +53,14 @@ func buildWorkerWithoutRace(folder string) ([]string, error) {
 	if info == nil || !slices.Contains(info.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
 		return nil, nil
 	}
+
 	program := filepath.Join(folder, "worker.exe")
 	build := exec.Command("go", "build", "-trimpath", "-race=false", "-ldflags=-w", "-o", program, "./pdftest/worker") //nolint:gosec // a fixed program
 	build.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := build.CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("build a worker: %w\n%s", err, out)
 	}
+
 	return []string{program}, nil
 }
 
@@ -67,19 +71,23 @@ func newPool(t testing.TB, change func(*Config)) *Pool {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	config := Config{WorkerCommand: command, CacheDir: cacheDir, Timeout: time.Minute, StartTimeout: 15 * time.Minute}
 	if change != nil {
 		change(&config)
 	}
+
 	p, err := NewPool(config)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() {
 		if err := p.Close(); err != nil {
 			t.Error(err)
 		}
 	})
+
 	return p
 }
 
@@ -98,10 +106,12 @@ func textPDF(t testing.TB, pages int) string {
 	doc := fpdf.New("P", "mm", "A4", "")
 	doc.SetTitle("Bao cao kinh te", true)
 	doc.SetFont("Times", "", 13)
+
 	for n := 1; n <= pages; n++ {
 		doc.AddPage()
 		doc.Bookmark(fmt.Sprintf("Chapter %d", n), 0, -1)
 		doc.Bookmark(fmt.Sprintf("Section %d.1", n), 1, -1)
+
 		for line := range 45 {
 			doc.CellFormat(
 				0,
@@ -116,10 +126,12 @@ func textPDF(t testing.TB, pages int) string {
 			)
 		}
 	}
+
 	path := filepath.Join(t.TempDir(), "text.pdf")
 	if err := doc.OutputFileAndClose(path); err != nil {
 		t.Fatal(err)
 	}
+
 	return path
 }
 
@@ -131,6 +143,7 @@ func corpusFiles(t testing.TB) []string {
 	if dir == "" {
 		dir = "../../../../../shared/corpus/pdfjs"
 	}
+
 	files, err := filepath.Glob(filepath.Join(dir, "*.pdf"))
 	if err != nil {
 		t.Fatal(err)
@@ -138,6 +151,7 @@ func corpusFiles(t testing.TB) []string {
 	if len(files) == 0 {
 		t.Skip("set PHONGHOP_CORPUS to a directory of PDF files")
 	}
+
 	return files
 }
 

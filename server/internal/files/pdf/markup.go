@@ -53,20 +53,25 @@ func (p *Pool) runWithMarkup(s *workerSlot, req request) (response, []byte, erro
 	if _, isUnreadable := p.unreadableMarkup.Load(req.File); isUnreadable {
 		req.Markup = skipMarkup
 	}
+
 	res, body, err := p.run(s, req)
 	if !errors.Is(err, errNeedsMarkup) {
 		return res, body, err
 	}
+
 	req.Markup = parseMarkup
 	res, body, err = p.run(s, req)
+
 	limits := []document.Code{document.CodeTimeout, document.CodeNeedsTooMuchMemory, document.CodeBroken}
 	if refusal, ok := errors.AsType[*document.Refusal](err); !ok || !slices.Contains(limits, refusal.Code) {
 		return res, body, err
 	}
+
 	req.Markup = skipMarkup
 	if res, body, err = p.run(s, req); err == nil {
 		p.unreadableMarkup.Store(req.File, true)
 	}
+
 	return res, body, err
 }
 
@@ -80,10 +85,12 @@ func (e *engine) readMarkup(o *openFile) (*markup, error) {
 	case e.markupMode == reportMarkup:
 		return nil, errNeedsMarkup
 	}
+
 	file, err := o.parseAnnotations()
 	if isWasmTrap(err) {
 		return nil, err
 	}
+
 	m := &markup{path: o.path, stat: o.stat, isUnread: err != nil}
 	e.markup = m
 	if err == nil {
@@ -93,6 +100,7 @@ func (e *engine) readMarkup(o *openFile) (*markup, error) {
 			m.completed = completed.Bytes()
 		}
 	}
+
 	return m, nil
 }
 
@@ -120,12 +128,14 @@ func (e *engine) addComments(o *openFile, info *document.Info) error {
 	if _, err := o.file.ReadAt(data, o.stat.Size()-int64(len(data))); err != nil || !annotate.MayHaveMarkup(data) {
 		return err
 	}
+
 	m, err := e.readMarkup(o)
 	if err == nil {
 		info.Comments = document.LimitComments(m.comments)
 		info.CommentCount = len(m.comments)
 		info.CommentsUnread = m.isUnread
 	}
+
 	return err
 }
 
@@ -136,10 +146,12 @@ func (e *engine) prepareMarkup(o *openFile, number int, wantsComments bool) ([]d
 	if err != nil || !lacksAppearance && (!hasMarkup || !wantsComments) {
 		return nil, err
 	}
+
 	m, err := e.readMarkup(o)
 	if err != nil {
 		return nil, err
 	}
+
 	if lacksAppearance && m.completed != nil && !o.isCompleted {
 		doc, err := o.pdfium.FPDF_LoadMemDocument(&requests.FPDF_LoadMemDocument{Data: &m.completed})
 		if isWasmTrap(err) {
@@ -150,6 +162,7 @@ func (e *engine) prepareMarkup(o *openFile, number int, wantsComments bool) ([]d
 			o.isCompleted = true
 		}
 	}
+
 	return slices.DeleteFunc(slices.Clone(m.comments), func(c document.Comment) bool { return c.Page != number }), nil
 }
 
@@ -159,10 +172,12 @@ func (o *openFile) surveyMarkup(number int) (hasMarkup, lacksAppearance bool, er
 	if err != nil {
 		return false, false, err
 	}
+
 	annots, err := o.pdfium.FPDFPage_GetAnnotCount(&requests.FPDFPage_GetAnnotCount{Page: page})
 	if err != nil {
 		return false, false, ignoreUnlessWasmTrap(err)
 	}
+
 	for i := 0; i < min(annots.Count, maxAnnotationsReadPerPage) && !lacksAppearance; i++ {
 		err := o.withAnnotation(number, i, func(_ requests.Page, a references.FPDF_ANNOTATION) error {
 			kind, err := o.pdfium.FPDFAnnot_GetSubtype(&requests.FPDFAnnot_GetSubtype{Annotation: a})
@@ -170,18 +185,21 @@ func (o *openFile) surveyMarkup(number int) (hasMarkup, lacksAppearance bool, er
 				kind.Subtype == enums.FPDF_ANNOT_SUBTYPE_LINK || kind.Subtype == enums.FPDF_ANNOT_SUBTYPE_POPUP {
 				return err
 			}
+
 			has := func(key string) bool {
 				got, err := o.pdfium.FPDFAnnot_HasKey(&requests.FPDFAnnot_HasKey{Annotation: a, Key: key})
 				return err == nil && got.HasKey
 			}
 			hasMarkup = true
 			lacksAppearance = !has("AP") || has(annotate.GeneratedKey)
+
 			return nil
 		})
 		if isWasmTrap(err) {
 			return false, false, err
 		}
 	}
+
 	return hasMarkup, lacksAppearance, nil
 }
 
@@ -199,6 +217,7 @@ func (p *Pool) ReadMarks(ctx context.Context, file, annotated string) (protocol.
 // readMarks handles opMarks.
 func (e *engine) readMarks(req request) (marks protocol.ImportedNotes, err error) {
 	defer e.close() // the copy is deleted
+
 	var files [2]*annotate.File
 	for i, path := range []string{req.File, req.AnnotatedFile} {
 		e.close() // rendering may have changed the annotations
@@ -209,21 +228,25 @@ func (e *engine) readMarks(req request) (marks protocol.ImportedNotes, err error
 			return marks, err
 		}
 	}
+
 	marks, pages, err := files[1].MarksOn(files[0])
 	if errors.Is(err, annotate.ErrOtherDocument) {
 		return marks, document.Refuse(protocol.CodeNotACopy, "its pages differ")
 	} else if err != nil {
 		return marks, document.Refuse(document.CodeBroken, "%v", document.FirstLine(err))
 	}
+
 	sample := []int{1}
 	if n := len(marks.Strokes); n > 0 {
 		sample = slices.Compact([]int{1, marks.Strokes[0].Page, marks.Strokes[n-1].Page})
 	}
+
 	for _, page := range sample {
 		if err := e.comparePages(req, page, pages[page-1]); err != nil {
 			return protocol.ImportedNotes{}, err
 		}
 	}
+
 	return marks, nil
 }
 
@@ -231,6 +254,7 @@ func (e *engine) readMarks(req request) (marks protocol.ImportedNotes, err error
 func (e *engine) comparePages(req request, number int, ofCopy annotate.CopyPage) error {
 	const longSidePixels = 1200
 	var images [2]*image.Gray
+
 	var visible *structs.FPDF_FS_RECTF
 	region := renderRegion{withoutAnnotations: true}
 	scale := 0.0
@@ -240,15 +264,18 @@ func (e *engine) comparePages(req request, number int, ofCopy annotate.CopyPage)
 			if region.page, err = o.pageRef(n); err == nil && ofCopy.SharesUserSpace {
 				visible, err = o.cropUnrotated(region.page, visible)
 			}
+
 			size, sizeErr := o.pageSize(n)
 			if err := errors.Join(err, sizeErr); err != nil {
 				return err
 			}
+
 			pixels := func(points float32) int { return max(1, int(math.Round(float64(points)*scale))) }
 			if i == 0 { // the copy may be wider, by our margin
 				scale = longSidePixels / float64(max(size.W, size.H))
 				region.rect = document.Rect{W: pixels(size.W), H: pixels(size.H)}
 			}
+
 			region.pageW = pixels(size.W)
 			region.pageH = pixels(size.H)
 			images[i], err = o.renderGray(region)
@@ -258,9 +285,11 @@ func (e *engine) comparePages(req request, number int, ofCopy annotate.CopyPage)
 			return err
 		}
 	}
+
 	if !legibility.KeepsInk(images[0], images[1]) {
 		return document.Refuse(protocol.CodeNotACopy, "page %d has other content", number)
 	}
+
 	return nil
 }
 
@@ -273,6 +302,7 @@ func (o *openFile) cropUnrotated(page requests.Page, box *structs.FPDF_FS_RECTF)
 		}
 		box = &got.Rect
 	}
+
 	_, err := o.pdfium.FPDFPage_SetCropBox(&requests.FPDFPage_SetCropBox{
 		Page:   page,
 		Left:   box.Left,
@@ -283,5 +313,6 @@ func (o *openFile) cropUnrotated(page requests.Page, box *structs.FPDF_FS_RECTF)
 	if err == nil {
 		_, err = o.pdfium.FPDFPage_SetRotation(&requests.FPDFPage_SetRotation{Page: page})
 	}
+
 	return box, err
 }

@@ -31,15 +31,18 @@ func pageTextOf(t *testing.T, p *Pool, file string) document.Text {
 func TestNoteTypedInFirefoxHasItsLetters(t *testing.T) { // [H22e]
 	p := newPool(t, nil)
 	const file, want = "testdata/note-typed-in-pdfjs.pdf", "Đồng ý, cần sửa Điều 3"
+
 	pack, err := joinFiles(t, p, "", file)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, file := range []string{file, pack} {
 		_, img := drawPage(t, p, file, 1, 400)
 		if got := pageTextOf(t, p, file); !strings.Contains(got.String(), want) || len(got.Comments) > 0 {
 			t.Errorf("%s has %q and %+v", file, got.String(), got.Comments)
 		}
+
 		query, _ := text.ParseQuery(want)
 		hits := pageTextOf(t, p, file).PageText(1).Find(query, 1)
 		if len(hits) != 1 || math.Hypot(hits[0].Boxes[0][0]-42, hits[0].Boxes[0][1]-182) > 4 {
@@ -54,25 +57,30 @@ func TestNoteTypedInFirefoxHasItsLetters(t *testing.T) { // [H22e]
 func TestCommentsAreListedAndFound(t *testing.T) { // [H22e]
 	p := newPool(t, nil)
 	const file = "testdata/sticky-notes.pdf"
+
 	info, err := p.Inspect(testContext(t), file)
 	var got []string
 	for _, c := range info.Comments {
 		got = append(got, c.Author+": "+c.Text)
 	}
+
 	want := []string{"Sở Tài chính: Không thống nhất mức 20 tỷ", ": Đề nghị bỏ điều này", ": thêm: kể từ ngày ký"}
 	if err != nil || !slices.Equal(got, want) {
 		t.Errorf("got %q, %v", got, err)
 	}
+
 	page := pageTextOf(t, p, file)
 	query, _ := text.ParseQuery("thong nhat")
 	if hits := page.PageText(1).Find(query, 10); len(hits) != 1 || hits[0].Boxes[0] != [4]float64{300, 36, 324, 60} {
 		t.Errorf("got the hits %+v", hits)
 	}
+
 	if !strings.Contains(page.String(), "DRAFT") ||
 		strings.Contains(page.String(), "Không") ||
 		!strings.Contains(page.SearchableText(), "kể từ ngày ký") {
 		t.Errorf("got the text %q", page.SearchableText())
 	}
+
 	if _, img := drawPage(t, p, file, 1, 400); colourAt(img, 106, 162) != "blue" || colourAt(img, 251, 245) != "red" {
 		t.Error("the caret or the frame of the stamp is not drawn")
 	}
@@ -85,6 +93,7 @@ func markedPage(t testing.TB, page string, annotations ...string) string {
 	for _, a := range annotations {
 		list += "<</Type/Annot/Subtype" + a + ">>"
 	}
+
 	return onePageFile(
 		t,
 		"/MediaBox[0 0 400 400]"+page+"/Annots["+list+"]",
@@ -101,6 +110,7 @@ func TestMarksWithoutAnAppearanceAreDrawn(t *testing.T) {
 		"/Square/Rect[300 20 380 60]/C[1 0 0]/IC[0 0 1]",
 		"/Square/Rect[300 100 380 160]/IC[0 0 1]/F 2",
 	}
+
 	_, img := drawPage(t, p, markedPage(t, "", annotations...), 1, 400)
 	for at, want := range map[[2]int]string{{25, 290}: "red", {70, 283}: "red", {211, 220}: "red", {211, 280}: "red", {204, 250}: "white",
 		{50, 100}: "red", {340, 40}: "blue", {340, 130}: "white"} {
@@ -108,9 +118,11 @@ func TestMarksWithoutAnAppearanceAreDrawn(t *testing.T) {
 			t.Errorf("%v is %s, want %s", at, got, want)
 		}
 	}
+
 	if _, img := drawPage(t, p, markedPage(t, "/Rotate 90", annotations...), 1, 400); colourAt(img, 40, 340) != "blue" {
 		t.Error("on a rotated page, the rectangle is elsewhere")
 	}
+
 	long := strings.Repeat("mot hai ba bon ", 12) + "het"
 	got := pageTextOf(t, p, markedPage(t, "", "/FreeText/Rect[20 200 150 215]/Contents("+long+")"))
 	if !strings.Contains(got.String(), "het") {
@@ -133,6 +145,7 @@ func TestOwnExportSurvivesTheRoundTrip(t *testing.T) { // [H22d]
 	note, label := textNote(t), textNote(t)
 	note.AttachedTo = "mark"
 	label.ID = annotate.CopyLabelID
+
 	strokes := append(strokesForEveryTool(t), note, newStroke(t, "margin", ink.Line, false, at(310, 20), at(390, 40)),
 		newStroke(t, "across", ink.Line, false, at(20, 200), at(40, 300)), newStroke(t, "blank", ink.Rect, false, at(20, 460), at(90, 500)))
 	var want []ink.Stroke
@@ -141,6 +154,7 @@ func TestOwnExportSurvivesTheRoundTrip(t *testing.T) { // [H22d]
 		s.At = 0
 		want = append(want, s.Stroke)
 	}
+
 	for name, page := range pageGeometries {
 		original := emptyPagePDF(t, page.entries)
 		got := importMarks(t, p, original, exportStrokes(t, p, original, append(strokes, label)))
@@ -169,9 +183,11 @@ func TestMarksOfOtherProgramsBecomeStrokes(t *testing.T) { // [H22d]
 		"/Line/Rect[0 0 400 400]/C[0 0 0]/L[100 50 200 50]",
 		"/FreeText/Rect[200 100 320 120]/DA(/Helv 10 Tf 0 0.6 0 rg)/Contents(Dong y)",
 		"/Stamp/Rect[300 20 380 60]")
+
 	got := importMarks(t, p, markedPage(t, "", own), annotated)
 	want := []string{"text_highlight 0 (28,35)", "note 0 (406,35) Qua cao", "note 0 (406,66) Xem lai", "highlighter 3 (44,193)",
 		"pen 1 (50,300)", "pen 1 (60,300)", "line 2 (100,350)", "note 3 (200,280) Dong y"}
+
 	diff := cmp.Diff(want, describeStrokes(got.Strokes))
 	if diff != "" || got.Skipped != 1 || got.Strokes[1].AttachedTo != got.Strokes[0].ID {
 		t.Errorf("%d skipped: %s", got.Skipped, diff)
@@ -179,6 +195,7 @@ func TestMarksOfOtherProgramsBecomeStrokes(t *testing.T) { // [H22d]
 	if again := importMarks(t, p, markedPage(t, "", own), annotated); !cmp.Equal(got, again) {
 		t.Error("the same copy gives other strokes")
 	}
+
 	for name, other := range map[string]string{
 		"other words":  onePageFile(t, "/MediaBox[0 0 400 400]", "BT /F 14 Tf 30 350 Td (Bao cao tinh hinh sau thang dau nam) Tj ET"),
 		"another size": onePageFile(t, "/MediaBox[0 0 595 842]", ""), "more pages": textPDF(t, 2),
@@ -194,10 +211,12 @@ func TestOwnNoteThatAnotherProgramHasEditedKeepsTheEdit(t *testing.T) {
 	original := "../signature/testdata/signed-at-1830.pdf"
 	note := textNote(t) // signed, so the copy is not compressed
 	note.Text = "AAAA"
+
 	exported, err := os.ReadFile(exportStrokes(t, p, original, []annotate.Stroke{note}))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	edited := bytes.Replace(exported, []byte("<feff0041004100410041>"), []byte("<feff0042004200420042>"), 1)
 	if got := importMarks(t, p, original, writeTempFile(t, "edited.pdf", edited)); len(got.Strokes) != 1 || got.Strokes[0].Text != "BBBB" {
 		t.Errorf("got %q", describeStrokes(got.Strokes))
@@ -217,10 +236,12 @@ func TestPackKeepsLinksByName(t *testing.T) { // [X3]
 			"<</Type/Page/Parent 2 0 R/MediaBox[0 0 400 300]>>",
 		),
 	)
+
 	pack, err := joinFiles(t, p, "", textPDF(t, 1), "testdata/contents-by-name.pdf", older)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for page, want := range map[int]int{2: 4, 6: 7} {
 		if got, err := p.Text(testContext(t), pack, page); err != nil || len(got.Links) != 1 || got.Links[0].Page != want {
 			t.Errorf("page %d has the links %+v, want one to page %d: %v", page, got.Links, want, err)
@@ -271,10 +292,12 @@ func TestImportedCommentsNeverCoverEachOther(t *testing.T) { // [H22d]
 	for i := range 20 {
 		annotations = append(annotations, fmt.Sprintf("/Text/Rect[10 100 30 120]/Contents(y kien %d)", i))
 	}
+
 	got := importMarks(t, newPool(t, nil), markedPage(t, ""), markedPage(t, "", annotations...))
 	if len(got.Strokes) != len(annotations) || got.Skipped != 1 || describeStrokes(got.Strokes)[1] != "note 0 (406,20) dau" {
 		t.Fatalf("%d skipped: %q", got.Skipped, describeStrokes(got.Strokes))
 	}
+
 	for i, s := range got.Strokes {
 		if slices.ContainsFunc(got.Strokes[:i], func(o ink.Stroke) bool { return o.Bounds().Grow(-1).Overlaps(s.Bounds()) }) {
 			t.Errorf("%q covers another note", s.Text)
@@ -300,6 +323,7 @@ func TestTypedNoteTurnsWithItsPage(t *testing.T) { // [H22e]
 		"/FreeText/Rect[20 200 250 220]/Rotate 0/Contents(Nghiem thu truoc thang muoi)",
 		"/Text/Rect[5 5 25 25]/Contents(Kinh phi)",
 	)
+
 	got := pageTextOf(t, newPool(t, nil), file)
 	if !strings.Contains(got.String(), "Nghiem thu truoc thang muoi") || len(got.Comments) != 1 { // the sticky note quotes the page
 		t.Errorf("got %q and %+v", got.String(), got.Comments)

@@ -19,6 +19,7 @@ func (f memFS) Open(name string) (fs.File, error) {
 	if data, ok := f[name]; ok {
 		return &memFile{bytes.NewReader(data), memFileInfo{path.Base(name), int64(len(data))}}, nil
 	}
+
 	entries := map[string]fs.DirEntry{}
 	for at, data := range f {
 		rest, below := strings.CutPrefix(at, name+"/")
@@ -26,22 +27,27 @@ func (f memFS) Open(name string) (fs.File, error) {
 			rest = at
 			below = true
 		}
+
 		if !below {
 			continue
 		}
+
 		if first, _, deeper := strings.Cut(rest, "/"); deeper {
 			entries[first] = fs.FileInfoToDirEntry(memFileInfo{first, -1})
 		} else {
 			entries[first] = fs.FileInfoToDirEntry(memFileInfo{first, int64(len(data))})
 		}
 	}
+
 	if len(entries) == 0 || !fs.ValidPath(name) {
 		return nil, &fs.PathError{Op: "open", Path: name, Err: fs.ErrNotExist}
 	}
+
 	list := make([]fs.DirEntry, 0, len(entries))
 	for _, n := range slices.Sorted(maps.Keys(entries)) {
 		list = append(list, entries[n])
 	}
+
 	return &memDir{memFileInfo{path.Base(name), -1}, list}, nil
 }
 
@@ -90,6 +96,7 @@ func (o *memDir) ReadDir(n int) ([]fs.DirEntry, error) {
 	if n <= 0 || n > len(o.unreadEntries) {
 		n = len(o.unreadEntries)
 	}
+
 	out := o.unreadEntries[:n]
 	o.unreadEntries = o.unreadEntries[n:]
 	return out, nil

@@ -17,11 +17,13 @@ func (l *linearMemory) Reallocate(size uint64) []byte {
 	if !l.budget.allowsGrowthTo(size) {
 		return nil
 	}
+
 	if size > uint64(cap(l.mem)) {
 		grown := make([]byte, size, max(size, min(2*uint64(cap(l.mem)), l.budget.limitBytes)))
 		copy(grown, l.mem)
 		l.mem = grown
 	}
+
 	l.mem = l.mem[:size]
 	return l.mem
 }

@@ -40,6 +40,7 @@ func (o *openFile) hasMissingGlyphs() (bool, error) {
 		if err != nil {
 			return false, err
 		}
+
 		m.names = map[string]bool{}
 		if err := o.collectPageFonts(page, &m); err != nil || m.legacyEncoded {
 			return m.legacyEncoded, err
@@ -51,6 +52,7 @@ func (o *openFile) hasMissingGlyphs() (bool, error) {
 			return missing, err
 		}
 	}
+
 	return false, nil
 }
 
@@ -60,6 +62,7 @@ func (o *openFile) collectPageFonts(page requests.Page, m *unembeddedFonts) erro
 	if err != nil {
 		return ignoreUnlessWasmTrap(err)
 	}
+
 	return o.collectObjectFonts(objects.Count, 0, m, func(i int) (references.FPDF_PAGEOBJECT, error) {
 		got, err := o.pdfium.FPDFPage_GetObject(&requests.FPDFPage_GetObject{Page: page, Index: i})
 		if err != nil {
@@ -76,6 +79,7 @@ func (o *openFile) collectObjectFonts(count, depth int, m *unembeddedFonts, get 
 		if err != nil {
 			return ignoreUnlessWasmTrap(err)
 		}
+
 		kind, err := o.pdfium.FPDFPageObj_GetType(&requests.FPDFPageObj_GetType{PageObject: object})
 		switch {
 		case err != nil:
@@ -84,10 +88,12 @@ func (o *openFile) collectObjectFonts(count, depth int, m *unembeddedFonts, get 
 		case kind.Type == enums.FPDF_PAGEOBJ_FORM && depth < maxFormXObjectDepth:
 			err = o.collectFormFonts(object, depth+1, m)
 		}
+
 		if isWasmTrap(err) {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -97,6 +103,7 @@ func (o *openFile) collectFormFonts(form references.FPDF_PAGEOBJECT, depth int, 
 	if err != nil {
 		return err
 	}
+
 	return o.collectObjectFonts(objects.Count, depth, m, func(i int) (references.FPDF_PAGEOBJECT, error) {
 		got, err := o.pdfium.FPDFFormObj_GetObject(&requests.FPDFFormObj_GetObject{PageObject: form, Index: uint64(i)}) //nolint:gosec // i is not negative
 		if err != nil {
@@ -121,14 +128,17 @@ func (o *openFile) unembeddedFontName(text references.FPDF_PAGEOBJECT) (string, 
 	if err != nil {
 		return "", ignoreUnlessWasmTrap(err)
 	}
+
 	own, err := o.pdfium.FPDFFont_GetIsEmbedded(&requests.FPDFFont_GetIsEmbedded{Font: font.Font})
 	if err != nil || own.IsEmbedded {
 		return "", ignoreUnlessWasmTrap(err)
 	}
+
 	name, err := o.pdfium.FPDFFont_GetBaseFontName(&requests.FPDFFont_GetBaseFontName{Font: font.Font})
 	if err != nil {
 		return "", ignoreUnlessWasmTrap(err)
 	}
+
 	return name.BaseFontName, nil
 }
 
@@ -142,15 +152,18 @@ func (o *openFile) pageHasMissingGlyphs(page requests.Page, named map[string]boo
 	defer func() {
 		_, _ = o.pdfium.FPDFText_ClosePage(&requests.FPDFText_ClosePage{TextPage: loaded.TextPage}) // freed with the document at the latest
 	}()
+
 	count, err := o.pdfium.FPDFText_CountChars(&requests.FPDFText_CountChars{TextPage: loaded.TextPage})
 	if err != nil {
 		return false, ignoreUnlessWasmTrap(err)
 	}
+
 	chars := min(count.Count, maxCharsReadPerPage)
 	all, err := o.pdfium.FPDFText_GetText(&requests.FPDFText_GetText{TextPage: loaded.TextPage, Count: chars})
 	if err != nil || !strings.ContainsFunc(all.Text, lacksFallbackGlyph) {
 		return false, ignoreUnlessWasmTrap(err)
 	}
+
 	for i := range chars {
 		code, err := o.pdfium.FPDFText_GetUnicode(&requests.FPDFText_GetUnicode{TextPage: loaded.TextPage, Index: i})
 		if err != nil {
@@ -159,6 +172,7 @@ func (o *openFile) pageHasMissingGlyphs(page requests.Page, named map[string]boo
 		if !lacksFallbackGlyph(rune(code.Unicode)) {
 			continue
 		}
+
 		info, err := o.pdfium.FPDFText_GetFontInfo(&requests.FPDFText_GetFontInfo{TextPage: loaded.TextPage, Index: i})
 		if isWasmTrap(err) {
 			return false, err
@@ -167,6 +181,7 @@ func (o *openFile) pageHasMissingGlyphs(page requests.Page, named map[string]boo
 			return true, nil
 		}
 	}
+
 	return false, nil
 }
 
@@ -177,10 +192,12 @@ func lacksFallbackGlyph(r rune) bool {
 	if r < unicode.MaxLatin1 || !unicode.IsLetter(r) {
 		return false
 	}
+
 	font, err := fallbackFont()
 	if err != nil {
 		return false
 	}
+
 	glyph, err := font.GlyphIndex(nil, r)
 	return err != nil || glyph == 0
 }

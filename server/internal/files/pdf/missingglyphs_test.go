@@ -40,6 +40,7 @@ func nestedFormPDF(t *testing.T, pages int, typeface string) string {
 		stream("/Type/XObject/Subtype/Form/BBox[0 0 300 60]/Resources<</Font<</F 5 0 R>>>>", "BT /F 20 Tf 20 20 Td (SAO Y) Tj ET"),
 		"<</Type/Font/Subtype/TrueType/Encoding/WinAnsiEncoding/BaseFont/" + typeface + ">>",
 		stream("", "/X Do")}
+
 	var kids strings.Builder
 	for n := 1; n <= pages; n++ {
 		show := ""
@@ -49,6 +50,7 @@ func nestedFormPDF(t *testing.T, pages int, typeface string) string {
 		objects = append(objects, "<</Type/Page/Parent 2 0 R/MediaBox[0 0 300 60]"+show+">>")
 		fmt.Fprintf(&kids, "%d 0 R ", len(objects))
 	}
+
 	objects[1] = fmt.Sprintf("<</Type/Pages/Kids[%s]/Count %d>>", kids.String(), pages)
 	return writeTempFile(t, "stamped.pdf", buildPDF(objects...))
 }

@@ -25,14 +25,17 @@ func (p *Pool) FromImage(ctx context.Context, file, outFile string) error {
 func (e *engine) convertImageToPDF(req request) error {
 	e.close() // free pdfium's memory first
 	defer debug.FreeOSMemory()
+
 	in, err := os.Open(req.File)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = in.Close() }() // read-only
+
 	info, err := in.Stat()
 	if err != nil {
 		return err
 	}
+
 	return writeFile(req.OutputFile, func(w io.Writer) error { return imagepdf.Write(in, info.Size(), e.settings.MaxPages, w) })
 }

@@ -26,6 +26,7 @@ func orientedImage(orientation, w, h int) *image.RGBA {
 	if orientation >= 5 {
 		size = image.Rect(0, 0, h, w)
 	}
+
 	out := image.NewRGBA(size)
 	for y := range h {
 		for x := range w {
@@ -36,6 +37,7 @@ func orientedImage(orientation, w, h int) *image.RGBA {
 			out.SetRGBA(at.X, at.Y, cornerColors[2*y/h*2+2*x/w])
 		}
 	}
+
 	return out
 }
 
@@ -66,19 +68,23 @@ func (p *Pool) convertAndRender(t *testing.T, data []byte) []image.Image {
 	if err := p.FromImage(testContext(t), writeTempFile(t, "in", data), out); err != nil {
 		t.Fatal(err)
 	}
+
 	checkWithQPDF(t, out)
 	if created, err := os.ReadFile(out); err != nil || bytes.Contains(created, []byte("Exif\x00")) { //nolint:gosec // of this test
 		t.Errorf("the output keeps the photo's location or is empty: %v", err)
 	}
+
 	info, err := p.Inspect(testContext(t), out)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var all []image.Image
 	for n := range info.PageCount() {
 		_, i := drawPage(t, p, out, n+1, document.Widths[0])
 		all = append(all, i)
 	}
+
 	return all
 }
 
@@ -93,6 +99,7 @@ func isUpright(page image.Image, part image.Rectangle) bool {
 			}
 		}
 	}
+
 	return true
 }
 
@@ -104,6 +111,7 @@ func TestPhotosFollowEXIFOrientation(t *testing.T) {
 			if len(all) != 1 {
 				t.Fatalf("%d pages", len(all))
 			}
+
 			b := all[0].Bounds()
 			if (b.Dx() > b.Dy()) != (size.X > size.Y) {
 				t.Errorf("orientation %d, %v: page size = %v", orientation, size, b)
@@ -132,12 +140,14 @@ func asTIFF(pages ...tiffPage) []byte {
 		out = append(out, data...)
 		return uint32(at) //nolint:gosec // short
 	}
+
 	for _, p := range pages {
 		var places, lengths []byte
 		for _, s := range p.strips {
 			places = o.AppendUint32(places, put(s))
 			lengths = o.AppendUint32(lengths, uint32(len(s))) //nolint:gosec // short
 		}
+
 		n := uint32(len(p.strips)) //nolint:gosec // few
 		value := func(list []byte) uint32 {
 			if n == 1 {
@@ -145,6 +155,7 @@ func asTIFF(pages ...tiffPage) []byte {
 			}
 			return put(list)
 		}
+
 		entries := [][4]uint32{
 			{258, 3, 3, put([]byte("\x08\x00\x08\x00\x08\x00"))},
 			{273, 4, n, value(places)},
@@ -153,9 +164,11 @@ func asTIFF(pages ...tiffPage) []byte {
 		if p.tables != nil {
 			entries = append(entries, [4]uint32{347, 7, uint32(len(p.tables)), put(p.tables)}) //nolint:gosec // short
 		}
+
 		for _, tag := range p.tags {
 			entries = append(entries, [4]uint32{tag[0], tag[1], 1, tag[2]})
 		}
+
 		o.PutUint32(out[link:], uint32(len(out)))       //nolint:gosec // short
 		out = o.AppendUint16(out, uint16(len(entries))) //nolint:gosec // few
 		for tag := uint32(0); tag < 400; tag++ {        // in their order
@@ -166,9 +179,11 @@ func asTIFF(pages ...tiffPage) []byte {
 				}
 			}
 		}
+
 		link = len(out)
 		out = o.AppendUint32(out, 0)
 	}
+
 	return out
 }
 
@@ -181,8 +196,10 @@ func TestMultiPageTIFF(t *testing.T) {
 	for at := 0; at < len(whole.Pix); at += 4 {
 		plain = append(plain, whole.Pix[at:at+3]...)
 	}
+
 	size := [][3]uint32{{256, 4, w}, {257, 4, h}, {277, 3, 3}, {262, 3, 2}}
 	first := tiffPage{tags: append([][3]uint32{{259, 3, 1}, {278, 4, h}}, size...), strips: [][]byte{plain}}
+
 	var strips [][]byte
 	var tables []byte
 	for y := 0; y < h; y += h / 2 {
@@ -194,13 +211,16 @@ func TestMultiPageTIFF(t *testing.T) {
 		tables = append(append([]byte("\xff\xd8"), data[from:to]...), 0xff, 0xd9)
 		strips = append(strips, append([]byte("\xff\xd8"), data[to:]...))
 	}
+
 	third := tiffPage{tags: append([][3]uint32{{259, 3, 7}, {278, 4, h / 2}}, size...), strips: strips, tables: tables}
 	third.tags[5] = [3]uint32{262, 3, 6}
 	small := tiffPage{tags: append([][3]uint32{{254, 4, 1}, {259, 3, 1}, {278, 4, h}}, size...), strips: [][]byte{plain}}
+
 	all := newPool(t, nil).convertAndRender(t, asTIFF(first, small, first, third))
 	if len(all) != 3 {
 		t.Fatalf("%d pages", len(all))
 	}
+
 	for n, page := range all {
 		if !isUpright(page, page.Bounds()) {
 			t.Errorf("page %d differs", n+1)
@@ -211,10 +231,12 @@ func TestMultiPageTIFF(t *testing.T) {
 func TestInvalidImagesAreRefused(t *testing.T) {
 	p := newPool(t, nil)
 	whole := jpegWithOrientation(t, 1, 400, 300)
+
 	var small bytes.Buffer
 	if err := png.Encode(&small, image.NewGray(image.Rect(0, 0, 10, 10))); err != nil {
 		t.Fatal(err)
 	}
+
 	large := bytes.Clone(small.Bytes())
 	copy(large[16:], "\x00\x01\x00\x00\x00\x01\x00\x00") // 65,536 x 65,536, with a wrong checksum
 	for name, c := range map[string]struct {

@@ -47,16 +47,19 @@ func (c Config) withDefaults() (Config, error) {
 		}
 		c.WorkerCommand = []string{self, WorkerArg}
 	}
+
 	if c.Workers <= 0 {
 		c.Workers = 2
 	}
 	if c.MemoryLimitBytes <= 0 {
 		c.MemoryLimitBytes = 512 << 20
 	}
+
 	c.MemoryLimitBytes = min(c.MemoryLimitBytes, 3<<30) / wasmPageSize * wasmPageSize
 	if c.MaxPages <= 0 {
 		c.MaxPages = 5_000
 	}
+
 	for _, d := range []struct {
 		field *time.Duration
 		value time.Duration
@@ -65,6 +68,7 @@ func (c Config) withDefaults() (Config, error) {
 			*d.field = d.value
 		}
 	}
+
 	return c, nil
 }
 
@@ -114,15 +118,18 @@ func NewPool(config Config) (*Pool, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	if config.CacheDir != "" {
 		if err := os.MkdirAll(config.CacheDir, 0o700); err != nil {
 			return nil, fmt.Errorf("PDF cache: %w", err)
 		}
 	}
+
 	p := &Pool{config: config, stopped: make(chan struct{})}
 	for range config.Workers {
 		p.slots = append(p.slots, &workerSlot{})
 	}
+
 	p.activeCalls.Go(p.stopIdleWorkers)
 	return p, nil
 }
@@ -136,6 +143,7 @@ func (p *Pool) Inspect(ctx context.Context, file string) (document.Info, error) 
 	if res.Info == nil || len(res.Info.PageSizes) == 0 || len(res.Info.PageSizes) > p.config.MaxPages {
 		return document.Info{}, errors.New("invalid response from PDF worker")
 	}
+
 	res.Info.Signatures, err = p.verifySignatures(ctx, file)
 	return *res.Info, err
 }
@@ -150,6 +158,7 @@ func (p *Pool) Draw(ctx context.Context, file string, page, width int, tile docu
 	if res.Picture == nil || len(body) == 0 {
 		return document.Image{}, errors.New("invalid response from PDF worker")
 	}
+
 	h := res.Picture
 	return document.Image{ContentType: h.ContentType, Width: h.Width, Height: h.Height, Data: body}, nil
 }
@@ -173,6 +182,7 @@ func (p *Pool) Close() error {
 		p.mu.Unlock()
 		return nil
 	}
+
 	p.closed = true
 	close(p.stopped)
 	for _, s := range p.slots {
@@ -182,11 +192,13 @@ func (p *Pool) Close() error {
 	}
 	p.mu.Unlock()
 	p.activeCalls.Wait()
+
 	for _, s := range p.slots {
 		if s.process != nil {
 			s.process.stop()
 		}
 	}
+
 	return nil
 }
 
@@ -202,11 +214,13 @@ func (p *Pool) call(ctx context.Context, req request) (response, []byte, error) 
 	if err != nil {
 		return response{}, nil, err
 	}
+
 	req.File = path
 	s, err := p.acquire(ctx, req.File)
 	if err != nil {
 		return response{}, nil, err
 	}
+
 	done := make(chan callResult, 1)
 	go func() {
 		defer p.activeCalls.Done() // matches the Add in acquire
@@ -215,6 +229,7 @@ func (p *Pool) call(ctx context.Context, req request) (response, []byte, error) 
 		p.release(s) // release before replying, so that the caller's next call can reuse this worker
 		done <- r
 	}()
+
 	select {
 	case r := <-done:
 		return r.res, r.body, r.err
@@ -235,6 +250,7 @@ func (p *Pool) run(s *workerSlot, req request) (response, []byte, error) {
 			break
 		}
 	}
+
 	switch {
 	case err != nil && p.isClosed():
 		return response{}, nil, ErrClosed
@@ -252,6 +268,7 @@ func (p *Pool) run(s *workerSlot, req request) (response, []byte, error) {
 	case res.Failure != "":
 		return response{}, nil, p.workerError(req, res.Failure)
 	}
+
 	return res, body, nil
 }
 
@@ -270,6 +287,7 @@ func (p *Pool) runOnce(s *workerSlot, req request) (response, []byte, error) {
 			return response{}, nil, err
 		}
 	}
+
 	var res response
 	body, err := s.process.sendAndReceive(req, &res, p.limitsWithTimeout(p.timeoutFor(req)))
 	if err != nil {
@@ -279,6 +297,7 @@ func (p *Pool) runOnce(s *workerSlot, req request) (response, []byte, error) {
 		p.setProcess(s, nil)
 		return response{}, nil, err
 	}
+
 	s.file = req.File
 	return res, body, nil
 }
@@ -302,13 +321,16 @@ func (p *Pool) limitsWithTimeout(t time.Duration) processLimits {
 func (p *Pool) startWorker(s *workerSlot) error {
 	p.startMu.Lock()
 	defer p.startMu.Unlock()
+
 	if p.isClosed() {
 		return ErrClosed
 	}
+
 	started, err := startWorkerProcess(p.config.WorkerCommand)
 	if err != nil {
 		return err
 	}
+
 	p.setProcess(s, started)
 	set := workerSettings{CacheDir: p.config.CacheDir, MemoryLimitBytes: p.config.MemoryLimitBytes, MaxPages: p.config.MaxPages}
 	if err := started.sendSettings(set, p.limitsWithTimeout(p.config.StartTimeout)); err != nil {
@@ -317,6 +339,7 @@ func (p *Pool) startWorker(s *workerSlot) error {
 		// document for this startup failure.
 		return errors.New("start a PDF worker: " + err.Error() + ": " + started.stderr.String())
 	}
+
 	return nil
 }
 
@@ -328,6 +351,7 @@ func (p *Pool) setProcess(s *workerSlot, process *workerProcess) {
 	s.processToKillOnClose = process
 	kill := p.closed && process != nil
 	p.mu.Unlock()
+
 	if kill {
 		_ = process.cmd.Process.Kill()
 	}

@@ -44,10 +44,12 @@ func workerPID(t testing.TB, p *Pool, file string) int {
 	if err != nil {
 		t.Fatalf("%s: %v", file, err)
 	}
+
 	pid, err := strconv.Atoi(info.Title)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return pid
 }
 
@@ -76,6 +78,7 @@ func TestPoolHandlesFaultyWorkers(t *testing.T) {
 			if c.code == document.CodeTimeout {
 				p.config.Timeout = time.Millisecond // only for the call that never returns, so that speed does not matter
 			}
+
 			_, err := p.Inspect(testContext(t), "/"+c.file)
 			p.config.Timeout = timeout
 			wantCode(t, err, c.code)
@@ -90,12 +93,14 @@ func TestPoolEnforcesMemoryLimit(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("the memory of another process is read on Linux only")
 	}
+
 	t.Parallel()
 	p := stubPool(t, func(c *Config) {
 		c.Workers = 1
 		c.MemoryLimitBytes = 16 << 20
 		c.Timeout = 2 * time.Minute
 	})
+
 	_, err := p.Inspect(testContext(t), "/eat")
 	wantCode(t, err, document.CodeNeedsTooMuchMemory)
 	workerPID(t, p, stubFile(t, "good"))
@@ -116,9 +121,11 @@ func TestPoolWorkerKilledDuringCall(t *testing.T) {
 	var after int
 	var wg sync.WaitGroup
 	wg.Go(func() { after = workerPID(t, p, stubFile(t, "slow")) })
+
 	for !hasBusySlot(p) {
 		runtime.Gosched()
 	}
+
 	victim, err := os.FindProcess(before)
 	if err != nil {
 		t.Fatal(err)
@@ -126,6 +133,7 @@ func TestPoolWorkerKilledDuringCall(t *testing.T) {
 	if err := victim.Kill(); err != nil {
 		t.Fatal(err)
 	}
+
 	wg.Wait()
 	if after == before || after == 0 {
 		t.Errorf("answered by %d, killed %d", after, before)
@@ -147,10 +155,12 @@ func TestPoolReusesWorkerForSameFile(t *testing.T) {
 	t.Parallel()
 	p := stubPool(t, nil)
 	a := workerPID(t, p, stubFile(t, "a"))
+
 	b := workerPID(t, p, stubFile(t, "b"))
 	if a == b {
 		t.Error("two files share a worker while another is free")
 	}
+
 	for range 5 {
 		if workerPID(t, p, stubFile(t, "a")) != a || workerPID(t, p, stubFile(t, "b")) != b {
 			t.Fatal("a file moved to another worker")
@@ -164,6 +174,7 @@ func TestPoolContextStopsTheWait(t *testing.T) {
 	pid := workerPID(t, p, stubFile(t, "good"))
 	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Millisecond)
 	defer cancel()
+
 	if _, err := p.Inspect(ctx, "/slow"); !errors.Is(err, context.DeadlineExceeded) {
 		t.Errorf("Inspect() error = %v, want context.DeadlineExceeded", err)
 	}
@@ -182,9 +193,11 @@ func TestPoolManyCallers(t *testing.T) {
 	for i := range 60 {
 		wg.Go(func() { workerPID(t, p, stubFile(t, string(rune('a'+i%5)))) })
 	}
+
 	wg.Wait()
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	if len(p.waiters) != 0 {
 		t.Errorf("%d callers are still waiting, want 0", len(p.waiters))
 	}
@@ -194,6 +207,7 @@ func TestPoolClose(t *testing.T) {
 	t.Parallel()
 	p := stubPool(t, func(c *Config) { c.Workers = 1 })
 	workerPID(t, p, stubFile(t, "good"))
+
 	errs := make(chan error, 3)
 	for range cap(errs) { // one in a worker, two in the queue
 		go func() {
@@ -201,17 +215,21 @@ func TestPoolClose(t *testing.T) {
 			errs <- err
 		}()
 	}
+
 	for !hasBusySlot(p) {
 		runtime.Gosched()
 	}
+
 	if err := p.Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	for range cap(errs) {
 		if err := <-errs; !errors.Is(err, ErrClosed) {
 			t.Errorf("err = %v, want ErrClosed", err)
 		}
 	}
+
 	if _, err := p.Inspect(testContext(t), "/good"); !errors.Is(err, ErrClosed) {
 		t.Errorf("after Close: %v", err)
 	}
@@ -221,10 +239,12 @@ func TestPoolStopsIdleWorkers(t *testing.T) {
 	t.Parallel()
 	p := stubPool(t, func(c *Config) { c.IdleTimeout = 50 * time.Millisecond })
 	first := workerPID(t, p, stubFile(t, "good"))
+
 	deadline := time.Now().Add(10 * time.Second)
 	for hasRunningWorker(p) && time.Now().Before(deadline) {
 		time.Sleep(10 * time.Millisecond)
 	}
+
 	if hasRunningWorker(p) {
 		t.Fatal("the worker is still running")
 	}

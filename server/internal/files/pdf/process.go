@@ -41,19 +41,23 @@ func startWorkerProcess(command []string) (*workerProcess, error) {
 	p.cmd.Env = workerEnvironment()
 	p.cmd.Stderr = &p.stderr
 	dieWithParent(p.cmd)
+
 	in, err := p.cmd.StdinPipe()
 	if err != nil {
 		return nil, err
 	}
+
 	out, err := p.cmd.StdoutPipe()
 	if err != nil {
 		return nil, err
 	}
+
 	p.stdin = in
 	p.stdout = bufio.NewReaderSize(out, 64<<10)
 	if err := p.cmd.Start(); err != nil {
 		return nil, fmt.Errorf("start a PDF worker: %w", err)
 	}
+
 	return p, nil
 }
 
@@ -63,10 +67,12 @@ func (p *workerProcess) sendSettings(set workerSettings, limit processLimits) er
 	if _, err := p.sendAndReceive(set, &ready, limit); err != nil {
 		return err
 	}
+
 	if !ready.Ready {
 		p.stop()
 		return errors.New("worker did not report ready")
 	}
+
 	p.baselineRSS = residentBytes(p.cmd.Process.Pid)
 	return nil
 }
@@ -90,15 +96,18 @@ func (p *workerProcess) sendAndReceive(message any, reply *response, limit proce
 	if err == nil {
 		body, err = readFrame(p.stdout, reply)
 	}
+
 	if killed := watch.stop(); killed != nil {
 		err = killed
 	} else if err != nil {
 		err = fmt.Errorf("%w: %w", errWorkerDied, err)
 	}
+
 	if err != nil {
 		p.stop()
 		return nil, err
 	}
+
 	return body, nil
 }
 
@@ -115,8 +124,10 @@ func (p *workerProcess) startWatchdog(limit processLimits) *watchdog {
 	g.wg.Go(func() {
 		deadline := time.NewTimer(limit.timeout)
 		defer deadline.Stop()
+
 		ticker := time.NewTicker(limit.pollInterval)
 		defer ticker.Stop()
+
 		for {
 			select {
 			case <-g.done:
@@ -130,10 +141,12 @@ func (p *workerProcess) startWatchdog(limit processLimits) *watchdog {
 				}
 				g.killReason = errMemoryLimitExceeded
 			}
+
 			_ = p.cmd.Process.Kill()
 			return
 		}
 	})
+
 	return g
 }
 

@@ -24,13 +24,16 @@ func residentBytes(pid int) int64 {
 	if err != nil {
 		return 0
 	}
+
 	fields := bytes.Fields(data)
 	if len(fields) < 2 {
 		return 0
 	}
+
 	pages, err := strconv.ParseInt(string(fields[1]), 10, 64)
 	if err != nil {
 		return 0
 	}
+
 	return pages * int64(os.Getpagesize())
 }

@@ -25,10 +25,12 @@ func (o *openFile) maxUsefulWidth(number int, size document.Size) (int, error) {
 	if w, ok := o.maxWidthByPage[number]; ok {
 		return w, nil
 	}
+
 	maxDensity, err := o.maxImageDensity(number)
 	if err != nil {
 		return 0, err
 	}
+
 	w := MaxWidth
 	if maxDensity > 0 {
 		w = int(min(max(math.Ceil(maxUpscaleFactor*maxDensity*float64(size.W)), protocol.TileWidthXL), MaxWidth))
@@ -36,6 +38,7 @@ func (o *openFile) maxUsefulWidth(number int, size document.Size) (int, error) {
 	if o.maxWidthByPage == nil {
 		o.maxWidthByPage = map[int]int{}
 	}
+
 	o.maxWidthByPage[number] = w
 	return w, nil
 }
@@ -47,14 +50,17 @@ func (o *openFile) maxImageDensity(number int) (float64, error) {
 	if err != nil {
 		return 0, err
 	}
+
 	annots, err := o.pdfium.FPDFPage_GetAnnotCount(&requests.FPDFPage_GetAnnotCount{Page: page})
 	if err != nil || annots.Count > 0 {
 		return 0, err
 	}
+
 	objects, err := o.pdfium.FPDFPage_CountObjects(&requests.FPDFPage_CountObjects{Page: page})
 	if err != nil || objects.Count > maxExaminedObjectsPerPage {
 		return 0, err
 	}
+
 	maxDensity := 0.0
 	for i := range objects.Count {
 		got, err := o.pdfium.FPDFPage_GetObject(&requests.FPDFPage_GetObject{Page: page, Index: i})
@@ -67,6 +73,7 @@ func (o *openFile) maxImageDensity(number int) (float64, error) {
 		}
 		maxDensity = max(maxDensity, density)
 	}
+
 	return maxDensity, nil
 }
 
@@ -77,6 +84,7 @@ func (o *openFile) imageDensity(object references.FPDF_PAGEOBJECT) (density floa
 	if err != nil {
 		return 0, false, err
 	}
+
 	switch kind.Type {
 	case enums.FPDF_PAGEOBJ_TEXT:
 		mode, err := o.pdfium.FPDFTextObj_GetTextRenderMode(&requests.FPDFTextObj_GetTextRenderMode{PageObject: object})
@@ -85,19 +93,24 @@ func (o *openFile) imageDensity(object references.FPDF_PAGEOBJECT) (density floa
 	default:
 		return 0, true, nil
 	}
+
 	pixels, err := o.pdfium.FPDFImageObj_GetImagePixelSize(&requests.FPDFImageObj_GetImagePixelSize{ImageObject: object})
 	if err != nil {
 		return 0, true, nil //nolint:nilerr // an unreadable image sets no limit
 	}
+
 	got, err := o.pdfium.FPDFPageObj_GetMatrix(&requests.FPDFPageObj_GetMatrix{PageObject: object})
 	if err != nil {
 		return 0, true, nil //nolint:nilerr // an unreadable image sets no limit
 	}
+
 	m := got.Matrix
 	width := math.Hypot(float64(m.A), float64(m.B))
+
 	height := math.Hypot(float64(m.C), float64(m.D))
 	if !(width > 0 && height > 0) {
 		return 0, true, nil
 	}
+
 	return max(float64(pixels.Width)/width, float64(pixels.Height)/height), false, nil
 }

@@ -21,6 +21,7 @@ func surveyDrawingPDF(t testing.TB, width, height float64, parcels int) string {
 	random := rand.New(rand.NewPCG(7, 7))
 	var out strings.Builder
 	out.WriteString("0.37 w 0 0 0 RG\n")
+
 	for n := range parcels {
 		x := random.Float64() * (width - 30)
 		y := random.Float64() * (height - 20)
@@ -31,6 +32,7 @@ func surveyDrawingPDF(t testing.TB, width, height float64, parcels int) string {
 		out.WriteString("s\n")
 		fmt.Fprintf(&out, "BT /F 5 Tf %.2f %.2f Td (%d/%d) Tj ET\n", x+4, y+6, n, random.IntN(900))
 	}
+
 	return onePageFile(t, fmt.Sprintf("/MediaBox[0 0 %g %g]", width, height), out.String())
 }
 
@@ -45,6 +47,7 @@ func TestHighResolutionTilesMatchWholePage(t *testing.T) {
 		if picture.Width != width {
 			t.Fatalf("full page width = %d", picture.Width)
 		}
+
 		last := (width - 1) / document.TileSize * document.TileSize
 		for _, x := range []int{0, 2 * document.TileSize, width / 2 / document.TileSize * document.TileSize, last} {
 			tile := document.Rect{X: x, W: min(document.TileSize, width-x), H: min(document.TileSize, picture.Height)}
@@ -74,6 +77,7 @@ func compareTileWithPage(part, whole image.Image, tile document.Rect) (maxDiff i
 			}
 		}
 	}
+
 	return maxDiff, float64(other) / float64(tile.W*tile.H)
 }
 
@@ -84,6 +88,7 @@ func scannedPagePDF(t testing.TB, width, height float64, pixels int, extra strin
 	picture := stream(fmt.Sprintf("/Type/XObject/Subtype/Image/Width %d/Height %d/ColorSpace/DeviceGray/BitsPerComponent 1", pixels, rows),
 		strings.Repeat("\xaa", (pixels+7)/8*rows))
 	content := fmt.Sprintf("q %g 0 0 %g 0 0 cm /I Do Q %s", width, height, extra)
+
 	return writeTempFile(t, "scan.pdf", buildPDF(
 		"<</Type/Catalog/Pages 2 0 R>>",
 		"<</Type/Pages/Kids[3 0 R]/Count 1>>",
@@ -145,6 +150,7 @@ func BenchmarkDrawingTile(b *testing.B) {
 		}
 		return time.Since(began) / time.Duration(tiles)
 	}
+
 	per(3_200, 1) // loads the page
 	for b.Loop() {
 		coarse := per(3_200, 5)

@@ -34,6 +34,7 @@ func (e *engine) rotate(req request) error {
 	e.close() // rendering may have added field appearances
 	defer debug.FreeOSMemory()
 	defer e.close() // the in-memory pages are rotated too
+
 	err := e.withOpenFile(req.File, func(o *openFile) error {
 		pages := req.Pages
 		if len(pages) == 0 {
@@ -41,24 +42,29 @@ func (e *engine) rotate(req request) error {
 				pages = append(pages, n+1)
 			}
 		}
+
 		for _, n := range pages {
 			if err := o.rotatePage(n, req.Degrees); err != nil {
 				return err
 			}
 		}
+
 		flags, err := chooseSaveFlags(req.File)
 		if err != nil {
 			return err
 		}
+
 		return writeFile(req.OutputFile, func(w io.Writer) error {
 			_, err := o.pdfium.FPDF_SaveAsCopy(&requests.FPDF_SaveAsCopy{Document: o.doc, Flags: flags, FileWriter: w})
 			return err
 		})
 	})
+
 	var refusal *document.Refusal
 	if err != nil && !errors.As(err, &refusal) {
 		return fmt.Errorf("rotate pages: %w", err)
 	}
+
 	return err
 }
 
@@ -69,10 +75,12 @@ func chooseSaveFlags(file string) (requests.SaveFlags, error) {
 		return 0, err
 	}
 	defer func() { _ = in.Close() }() // read-only
+
 	signed, err := annotate.IsSigned(in)
 	if signed {
 		return requests.SaveFlagIncremental, err
 	}
+
 	return 0, err
 }
 
@@ -81,10 +89,12 @@ func (o *openFile) rotatePage(number, degrees int) error {
 	if err != nil {
 		return err
 	}
+
 	got, err := o.pdfium.FPDFPage_GetRotation(&requests.FPDFPage_GetRotation{Page: page})
 	if err != nil {
 		return err
 	}
+
 	quarters := ((int(got.PageRotation)+degrees/90)%4 + 4) % 4
 	_, err = o.pdfium.FPDFPage_SetRotation(&requests.FPDFPage_SetRotation{Page: page, Rotate: enums.FPDF_PAGE_ROTATION(quarters)})
 	return err

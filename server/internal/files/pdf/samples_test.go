@@ -32,6 +32,7 @@ func TestTextOfRealWorldSamples(t *testing.T) {
 		if !ok {
 			t.Fatal(c.phrase)
 		}
+
 		times := 0
 		all := ""
 		for page := 1; page <= c.pages; page++ {
@@ -39,6 +40,7 @@ func TestTextOfRealWorldSamples(t *testing.T) {
 			times += len(q.Find(read.WordTexts(), 100))
 			all += read.String()
 		}
+
 		if times != c.times {
 			t.Errorf("%s: %q is there %d times, want %d:\n%s", c.file, c.phrase, times, c.times, strings.TrimSpace(all))
 		}

@@ -29,6 +29,7 @@ func (o *openFile) surveyContent(page requests.Page, frame pageTransform) (docum
 	if err != nil {
 		return document.PageContent{}, ignoreUnlessWasmTrap(err)
 	}
+
 	s := contentSurvey{file: o}
 	for i := 0; i < count.Count && s.objects < maxSurveyedObjects; i++ {
 		s.objects++
@@ -40,10 +41,12 @@ func (o *openFile) surveyContent(page requests.Page, frame pageTransform) (docum
 			return document.PageContent{}, err
 		}
 	}
+
 	content := document.PageContent{HasInvisibleText: 2*s.invisibleTexts > s.texts}
 	if coverage := s.imageArea / math.Abs((frame.right-frame.left)*(frame.top-frame.bottom)); coverage > 0 { // not NaN
 		content.ImageCoverage = min(coverage, 1)
 	}
+
 	return content, nil
 }
 
@@ -54,6 +57,7 @@ func (s *contentSurvey) add(object references.FPDF_PAGEOBJECT, scale float64, de
 	if err != nil {
 		return err
 	}
+
 	switch kind.Type {
 	case enums.FPDF_PAGEOBJ_TEXT:
 		mode, err := pdfium.FPDFTextObj_GetTextRenderMode(&requests.FPDFTextObj_GetTextRenderMode{PageObject: object})
@@ -66,15 +70,18 @@ func (s *contentSurvey) add(object references.FPDF_PAGEOBJECT, scale float64, de
 	default:
 		return nil
 	}
+
 	got, err := pdfium.FPDFPageObj_GetMatrix(&requests.FPDFPageObj_GetMatrix{PageObject: object})
 	if err != nil {
 		return err
 	}
+
 	scale *= math.Abs(float64(got.Matrix.A*got.Matrix.D - got.Matrix.B*got.Matrix.C))
 	if kind.Type == enums.FPDF_PAGEOBJ_IMAGE {
 		s.imageArea += scale // an image fills the unit square
 		return nil
 	}
+
 	return s.addFormObjects(object, scale, depth+1)
 }
 
@@ -83,6 +90,7 @@ func (s *contentSurvey) addFormObjects(form references.FPDF_PAGEOBJECT, scale fl
 	if err != nil || depth > maxSurveyedFormDepth {
 		return err
 	}
+
 	for i := 0; i < count.Count && s.objects < maxSurveyedObjects; i++ {
 		s.objects++
 		got, err := s.file.pdfium.FPDFFormObj_GetObject(&requests.FPDFFormObj_GetObject{PageObject: form, Index: uint64(i)})
@@ -93,5 +101,6 @@ func (s *contentSurvey) addFormObjects(form references.FPDF_PAGEOBJECT, scale fl
 			return err
 		}
 	}
+
 	return nil
 }

@@ -17,12 +17,14 @@ func (p *Pool) acquire(ctx context.Context, file string) (*workerSlot, error) {
 		p.mu.Unlock()
 		return nil, ErrClosed
 	}
+
 	if s := p.bestIdleSlot(file); s != nil {
 		s.busy = true
 		p.activeCalls.Add(1)
 		p.mu.Unlock()
 		return s, nil
 	}
+
 	w := &slotWaiter{file: file, grantedSlot: make(chan *workerSlot, 1)}
 	p.waiters = append(p.waiters, w)
 	p.mu.Unlock()
@@ -36,15 +38,18 @@ func (p *Pool) acquire(ctx context.Context, file string) (*workerSlot, error) {
 	case <-p.stopped:
 		err = ErrClosed
 	}
+
 	p.mu.Lock()
 	p.waiters = slices.DeleteFunc(p.waiters, func(o *slotWaiter) bool { return o == w })
 	p.mu.Unlock()
+
 	select {
 	case s := <-w.grantedSlot: // granted concurrently with the cancellation
 		p.release(s)
 		p.activeCalls.Done()
 	default:
 	}
+
 	return nil, err
 }
 
@@ -63,6 +68,7 @@ func (p *Pool) bestIdleSlot(file string) *workerSlot {
 		}
 		return 0
 	}
+
 	for _, s := range p.slots {
 		if s.busy {
 			continue
@@ -71,6 +77,7 @@ func (p *Pool) bestIdleSlot(file string) *workerSlot {
 			best = s
 		}
 	}
+
 	return best
 }
 
@@ -79,11 +86,13 @@ func (p *Pool) bestIdleSlot(file string) *workerSlot {
 func (p *Pool) release(s *workerSlot) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	s.lastUsed = time.Now()
 	if len(p.waiters) == 0 || p.closed {
 		s.busy = false
 		return
 	}
+
 	next := 0
 	if p.waiters[0].timesSkipped < maxWaiterSkips {
 		if same := slices.IndexFunc(p.waiters, func(w *slotWaiter) bool { return w.file == s.file }); same > 0 {
@@ -93,6 +102,7 @@ func (p *Pool) release(s *workerSlot) {
 			}
 		}
 	}
+
 	w := p.waiters[next]
 	p.waiters = slices.Delete(p.waiters, next, next+1)
 	p.activeCalls.Add(1)
@@ -104,6 +114,7 @@ func (p *Pool) release(s *workerSlot) {
 func (p *Pool) stopIdleWorkers() {
 	tick := time.NewTicker(max(p.config.IdleTimeout/2, time.Millisecond))
 	defer tick.Stop()
+
 	for {
 		select {
 		case <-p.stopped:
@@ -122,6 +133,7 @@ func (p *Pool) stopIdleWorkers() {
 func (p *Pool) acquireExpiredSlots(now time.Time) []*workerSlot {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	var out []*workerSlot
 	for _, s := range p.slots {
 		if !s.busy && s.process != nil && now.Sub(s.lastUsed) >= p.config.IdleTimeout {
@@ -129,5 +141,6 @@ func (p *Pool) acquireExpiredSlots(now time.Time) []*workerSlot {
 			out = append(out, s)
 		}
 	}
+
 	return out
 }

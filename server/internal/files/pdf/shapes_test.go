@@ -19,6 +19,7 @@ func TestShapeAnnotationsAreRendered(t *testing.T) {
 		"<</Type/Annot/Subtype/Line/Rect[300 0 400 100]/L[300 50 400 50]/C[1 0 0]/F 4/AP<</N 8 0 R>>>>",
 		stream("/Type/XObject/Subtype/Form/BBox[0 0 100 100]", "0 0 1 rg 0 0 100 100 re f"),
 	))
+
 	_, img := drawPage(t, p, file, 1, 400)
 	for _, c := range []struct {
 		what string
@@ -51,6 +52,7 @@ func TestLineEndingsAndOpacity(t *testing.T) {
 		"/Line/L[60 300 100 300]/LE[/None/ClosedArrow]/Border[0 0 4]",
 		"/Polygon/Vertices[50 20 350 20 350 100 50 100]/IC[0 0 1]/CA 0.3",
 	}
+
 	objects := []string{
 		"<</Type/Catalog/Pages 2 0 R>>", "<</Type/Pages/Kids[3 0 R]/Count 1>>",
 		"<</Type/Page/Parent 2 0 R/MediaBox[0 0 400 400]/Annots[4 0 R 5 0 R 6 0 R 7 0 R 8 0 R]>>",
@@ -58,6 +60,7 @@ func TestLineEndingsAndOpacity(t *testing.T) {
 	for _, n := range annots {
 		objects = append(objects, "<</Type/Annot/Rect[0 0 400 400]/C[1 0 0]/F 4/Subtype"+n+">>")
 	}
+
 	_, img := drawPage(t, p, writeTempFile(t, "ends.pdf", buildPDF(objects...)), 1, 400)
 	for _, c := range []struct {
 		what string
@@ -90,5 +93,6 @@ func colourAt(img image.Image, x, y int) string {
 	case min(r, g, b) > 0xf000:
 		return "white"
 	}
+
 	return "another colour"
 }

@@ -18,15 +18,18 @@ func (p *Pool) verifySignatures(ctx context.Context, file string) ([]document.Si
 		return nil, err
 	}
 	defer func() { _ = in.Close() }() // read-only
+
 	signed, err := annotate.IsSigned(in)
 	if err != nil {
 		return nil, err
 	}
+
 	if !signed {
 		if compressed, err := annotate.HasObjectStreams(in); err != nil || !compressed {
 			return nil, err
 		}
 	}
+
 	res, _, err := p.call(ctx, request{Op: opSignatures, File: file})
 	if _, refused := err.(*document.Refusal); !refused { //nolint:errorlint // call never wraps it
 		return res.Signatures, err
@@ -34,6 +37,7 @@ func (p *Pool) verifySignatures(ctx context.Context, file string) ([]document.Si
 	if signed {
 		return []document.Signature{{State: document.SignatureUnchecked}}, nil
 	}
+
 	return nil, nil
 }
 
@@ -51,22 +55,27 @@ func (e *engine) verifySignatures(req request) (all []document.Signature, err er
 		}
 		return nil
 	})
+
 	for i := range all {
 		all[i].CleanNames()
 	}
+
 	return all, err
 }
 
 // verifyAdded handles opAddedSignatures.
 func (e *engine) verifyAdded(req request) (added []signature.Added, err error) {
 	defer e.close() // the file is deleted
+
 	err = e.parseFile(req.File, func(in *os.File, size int64) error {
 		added, err = signature.VerifyAdded(in, req.KnownBytes, size, widgetRenderer{e, req.File})
 		return signature.Refusal(err)
 	})
+
 	for i := range added {
 		added[i].CleanNames()
 	}
+
 	return added, err
 }
 
@@ -78,13 +87,16 @@ func (e *engine) parseFile(path string, parse func(in *os.File, size int64) erro
 		return err
 	}
 	defer func() { _ = in.Close() }() // read-only
+
 	stat, err := in.Stat()
 	if err != nil {
 		return err
 	}
+
 	if stat.Size() > largeFileBytes {
 		e.close()
 		defer debug.FreeOSMemory()
 	}
+
 	return parse(in, stat.Size())
 }

@@ -23,10 +23,12 @@ func TestSignatures(t *testing.T) {
 	paper.SetText("Quyet dinh")
 	paper.Sign(clerk, at.Add(time.Hour))
 	p := newPool(t, func(*Config) {})
+
 	info, err := p.Inspect(testContext(t), writeTempFile(t, "signed.pdf", paper.Bytes()))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	want := []document.Signature{
 		{
 			State:        document.SignatureChanged,
@@ -44,6 +46,7 @@ func TestSignatures(t *testing.T) {
 			Certificates: [][]byte{clerk.Certificate.Raw},
 		},
 	}
+
 	diff := cmp.Diff(want, info.Signatures, cmpopts.IgnoreFields(document.Signature{}, "ValidFrom", "ValidUntil", "SignedBytes"))
 	if diff != "" {
 		t.Error(diff)

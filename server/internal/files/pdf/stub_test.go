@@ -24,11 +24,13 @@ func stubWorker() int {
 	if err := writeFrame(os.Stdout, response{Ready: true}, nil); err != nil {
 		return 1
 	}
+
 	for {
 		var req request
 		if _, err := readFrame(in, &req); err != nil {
 			return 0
 		}
+
 		detail := fmt.Sprint(os.Getpid())
 		if strings.Contains(filepath.Base(req.File), "markup") { // it fails only while it parses the markup
 			if req.Markup == reportMarkup && writeFrame(os.Stdout, response{Code: errNeedsMarkup.Code}, nil) == nil {
@@ -37,6 +39,7 @@ func stubWorker() int {
 				req.File = ""
 			}
 		}
+
 		switch {
 		case strings.HasSuffix(req.File, "hang"):
 			time.Sleep(time.Hour)
@@ -55,6 +58,7 @@ func stubWorker() int {
 		case strings.HasSuffix(req.File, "eat"):
 			exhaustMemory()
 		}
+
 		info := document.Info{Title: detail, PageSizes: []document.Size{{W: 1, H: 1}}}
 		if err := writeFrame(os.Stdout, response{Info: &info}, nil); err != nil {
 			return 1
@@ -73,5 +77,6 @@ func exhaustMemory() {
 		held = append(held, piece)
 		time.Sleep(5 * time.Millisecond)
 	}
+
 	time.Sleep(time.Duration(len(held)) * time.Minute)
 }

@@ -26,6 +26,7 @@ func TestTextLines(t *testing.T) {
 	if len(text.Lines) != 45 {
 		t.Fatalf("%d lines:\n%s", len(text.Lines), text)
 	}
+
 	want := "Page 2 line 7: the committee considered the budget estimate for the year."
 	if got := strings.Split(text.String(), "\n")[7]; got != want {
 		t.Errorf("got %q", got)
@@ -178,10 +179,12 @@ func TestWordBoxesMatchRendering(t *testing.T) {
 					if len(text.Lines) != 1 || len(text.Lines[0].Words) != 1 || text.Lines[0].Words[0].Text != "Hgwxpq" {
 						t.Fatalf("readText() = %+v", text)
 					}
+
 					info, err := p.Inspect(testContext(t), file)
 					if err != nil {
 						t.Fatal(err)
 					}
+
 					width := int(math.Round(float64(info.PageSizes[0].W)))
 					_, img := drawPage(t, p, file, 1, width)
 					checkBoxMatchesPixels(t, text.Lines[0].Words[0].Box, drawnPixelBounds(img))
@@ -201,6 +204,7 @@ func drawnPixelBounds(img image.Image) image.Rectangle {
 			}
 		}
 	}
+
 	return ink
 }
 
@@ -209,6 +213,7 @@ func checkBoxMatchesPixels(t *testing.T, box document.Box, ink image.Rectangle) 
 	t.Helper()
 	const slack = 8 // a loose bounding box has the full height of the font
 	left := float64(ink.Min.X) - float64(box.X)
+
 	top := float64(ink.Min.Y) - float64(box.Y)
 	right := float64(box.X+box.W) - float64(ink.Max.X)
 	bottom := float64(box.Y+box.H) - float64(ink.Max.Y)
@@ -228,6 +233,7 @@ func TestClassify(t *testing.T) {
 			got = append(got, c)
 		}
 	}
+
 	if string(got) != "😀a-" {
 		t.Errorf("got %q", string(got))
 	}
@@ -241,6 +247,7 @@ func FuzzLayOut(f *testing.F) {
 		for i := 0; i+4 < len(data); i += 5 {
 			x := float64(data[i]) * float64(step)
 			y := float64(data[i+1])
+
 			glyphs = append(glyphs, glyph{
 				char:            rune(data[i+2]) + 'a',
 				direction:       int(data[i+3] & 3),
@@ -256,10 +263,12 @@ func FuzzLayOut(f *testing.F) {
 				glyphs[i/5].slantedBounds = &slantedBox{angle: float64(data[i+3] >> 5), u0: x, v0: y, u1: x + 5, v1: y + 10}
 			}
 		}
+
 		text, samples := groupGlyphsIntoLines(glyphs)
 		if len(samples) != len(text.Lines) {
 			t.Fatalf("%d samples of %d lines", len(samples), len(text.Lines))
 		}
+
 		letters := 0
 		for _, line := range text.Lines {
 			for _, w := range line.Words {
@@ -269,6 +278,7 @@ func FuzzLayOut(f *testing.F) {
 				}
 			}
 		}
+
 		if letters > len(glyphs) || len(glyphs) > 0 && letters == 0 {
 			t.Fatalf("%d letters of %d glyphs", letters, len(glyphs))
 		}

@@ -32,6 +32,7 @@ func serve(ctx context.Context, r io.Reader, w io.Writer, jobs []document.Job) e
 	if _, err := readFrame(r, &config); err != nil {
 		return fmt.Errorf("settings: %w", err)
 	}
+
 	// The Go heap holds only images; pdfium's memory is outside it.
 	debug.SetMemoryLimit(config.MemoryLimitBytes)
 	e, err := newEngine(ctx, config)
@@ -39,10 +40,12 @@ func serve(ctx context.Context, r io.Reader, w io.Writer, jobs []document.Job) e
 		return err
 	}
 	defer e.close()
+
 	debug.FreeOSMemory() // compiling took 300 MB
 	if err := writeFrame(w, response{Ready: true}, nil); err != nil {
 		return err
 	}
+
 	for {
 		var req request
 		if _, err := readFrame(r, &req); errors.Is(err, io.EOF) {
@@ -62,6 +65,7 @@ func (e *engine) handle(req request, jobs []document.Job) (response, []byte) {
 	var body []byte
 	var err error
 	e.markupMode = req.Markup
+
 	switch req.Op {
 	case opInspect:
 		res.Info, err = e.inspect(req.File)
@@ -92,6 +96,7 @@ func (e *engine) handle(req request, jobs []document.Job) (response, []byte) {
 	default:
 		err = fmt.Errorf("unknown operation %q", req.Op)
 	}
+
 	var refusal *document.Refusal
 	switch {
 	case errors.As(err, &refusal):
@@ -101,5 +106,6 @@ func (e *engine) handle(req request, jobs []document.Job) (response, []byte) {
 	case err != nil:
 		return response{Failure: err.Error()}, nil
 	}
+
 	return res, body
 }

@@ -40,6 +40,7 @@ func New(file []byte, text string, shaped ...uint16) (*Subset, error) {
 	if err != nil {
 		return nil, fmt.Errorf("pdffont: %w", err)
 	}
+
 	var buf sfnt.Buffer
 	used := map[uint16]bool{0: true}
 	for _, r := range text {
@@ -52,6 +53,7 @@ func New(file []byte, text string, shaped ...uint16) (*Subset, error) {
 		}
 		f.glyphIDByRune[r] = uint16(g)
 	}
+
 	for _, g := range slices.AppendSeq(slices.Clone(shaped), maps.Values(f.glyphIDByRune)) {
 		width, err := fullFont.GlyphAdvance(&buf, sfnt.GlyphIndex(g), fixed.I(unitsPerEm), font.HintingNone)
 		if err != nil {
@@ -60,12 +62,14 @@ func New(file []byte, text string, shaped ...uint16) (*Subset, error) {
 		f.widthByGlyphID[g] = float64(width) / 64 / unitsPerEm
 		used[g] = true
 	}
+
 	if len(f.glyphIDByRune) == 0 {
 		return f, nil
 	}
 	if f.descriptor, err = describe(fullFont); err != nil {
 		return nil, fmt.Errorf("pdffont: %w", err)
 	}
+
 	f.data, err = subsetFont(file, used)
 	return f, err
 }
@@ -75,6 +79,7 @@ func describe(f *sfnt.Font) (types.Dict, error) {
 	name, nameErr := f.Name(nil, sfnt.NameIDPostScript)
 	box, boxErr := f.Bounds(nil, fixed.I(unitsPerEm), font.HintingNone)
 	m, metricsErr := f.Metrics(nil, fixed.I(unitsPerEm), font.HintingNone)
+
 	return types.Dict{
 		"Type":        types.Name("FontDescriptor"),
 		"FontName":    types.Name("PHGHOP+" + name),
@@ -119,6 +124,7 @@ func (f *Subset) WriteObjects(add func(body string) (number int, err error)) (la
 		last, err = add(body)
 		return types.NewIndirectRef(last, 0), err
 	})
+
 	return last, err
 }
 
@@ -126,23 +132,28 @@ func (f *Subset) embedWith(add func(types.Object) (*types.IndirectRef, error)) (
 	if f.ref != nil {
 		return f.ref, nil
 	}
+
 	file, err := addStream(add, f.data, types.Dict{"Length1": types.Integer(len(f.data))})
 	if err != nil {
 		return nil, err
 	}
+
 	unicode, err := addStream(add, f.buildToUnicodeCMap(), nil)
 	if err != nil {
 		return nil, err
 	}
+
 	f.descriptor["FontFile2"] = *file
 	descriptor, err := add(f.descriptor)
 	if err != nil {
 		return nil, err
 	}
+
 	var widths types.Array
 	for _, g := range slices.Sorted(maps.Keys(f.widthByGlyphID)) {
 		widths = append(widths, types.Integer(g), types.Array{types.Float(math.Round(f.widthByGlyphID[g]*unitsPerEm*100) / 100)})
 	}
+
 	name := f.descriptor["FontName"]
 	cid, err := add(types.Dict{
 		"Type": types.Name("Font"), "Subtype": types.Name("CIDFontType2"), "BaseFont": name, "CIDToGIDMap": types.Name("Identity"),
@@ -156,10 +167,12 @@ func (f *Subset) embedWith(add func(types.Object) (*types.IndirectRef, error)) (
 	if err != nil {
 		return nil, err
 	}
+
 	f.ref, err = add(types.Dict{
 		"Type": types.Name("Font"), "Subtype": types.Name("Type0"), "BaseFont": name, "Encoding": types.Name("Identity-H"),
 		"DescendantFonts": types.Array{*cid}, "ToUnicode": *unicode,
 	})
+
 	return f.ref, err
 }
 
@@ -173,10 +186,12 @@ func addStream(add func(types.Object) (*types.IndirectRef, error), data []byte, 
 	if err != nil {
 		return nil, err
 	}
+
 	maps.Copy(sd.Dict, entries)
 	if err := sd.Encode(); err != nil {
 		return nil, err
 	}
+
 	return add(*sd)
 }
 
@@ -188,11 +203,13 @@ func (f *Subset) buildToUnicodeCMap() []byte {
 			runes = append(runes, r)
 		}
 	}
+
 	slices.Sort(runes)
 	var b bytes.Buffer
 	b.WriteString("/CIDInit /ProcSet findresource begin\n12 dict begin\nbegincmap\n" +
 		"/CIDSystemInfo << /Registry (Adobe) /Ordering (UCS) /Supplement 0 >> def\n/CMapName /Adobe-Identity-UCS def\n/CMapType 2 def\n" +
 		"1 begincodespacerange\n<0000> <ffff>\nendcodespacerange\n")
+
 	for chunk := range slices.Chunk(runes, 100) {
 		fmt.Fprintf(&b, "%d beginbfchar\n", len(chunk))
 		for _, r := range chunk {
@@ -200,6 +217,7 @@ func (f *Subset) buildToUnicodeCMap() []byte {
 		}
 		b.WriteString("endbfchar\n")
 	}
+
 	b.WriteString("endcmap\nCMapName currentdict /CMap defineresource pop\nend\nend\n")
 	return b.Bytes()
 }
@@ -213,12 +231,15 @@ func subsetFont(data []byte, used map[uint16]bool) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	head := tables["head"]
 	loca := tables["loca"]
 	glyf := tables["glyf"]
+
 	if len(head) < 54 || len(loca) < 4 || binary.BigEndian.Uint16(head[50:]) != 1 {
 		return nil, errUnsupportedFont // the bundled fonts use long offsets
 	}
+
 	count := len(loca)/4 - 1
 	outline := func(g int) []byte {
 		from := binary.BigEndian.Uint32(loca[4*g:])
@@ -228,16 +249,19 @@ func subsetFont(data []byte, used map[uint16]bool) ([]byte, error) {
 		}
 		return glyf[from:to]
 	}
+
 	pending := make([]uint16, 0, len(used))
 	for g := range used {
 		pending = append(pending, g)
 	}
+
 	for len(pending) > 0 {
 		g := pending[len(pending)-1]
 		pending = pending[:len(pending)-1]
 		if int(g) >= count {
 			continue
 		}
+
 		for _, component := range glyphComponents(outline(int(g))) {
 			if !used[component] {
 				used[component] = true
@@ -245,6 +269,7 @@ func subsetFont(data []byte, used map[uint16]bool) ([]byte, error) {
 			}
 		}
 	}
+
 	var outlines []byte
 	offsets := make([]byte, 0, len(loca))
 	for g := range count {
@@ -256,6 +281,7 @@ func subsetFont(data []byte, used map[uint16]bool) ([]byte, error) {
 			}
 		}
 	}
+
 	tables["glyf"] = outlines
 	tables["loca"] = binary.BigEndian.AppendUint32(offsets, uint32(len(outlines))) //nolint:gosec // as above
 	return assembleFont(tables), nil
@@ -265,6 +291,7 @@ func parseTables(data []byte) (map[string][]byte, error) {
 	if len(data) < 12 {
 		return nil, errUnsupportedFont
 	}
+
 	out := map[string][]byte{}
 	for i := range int(binary.BigEndian.Uint16(data[4:])) {
 		offset := 12 + 16*i
@@ -278,6 +305,7 @@ func parseTables(data []byte) (map[string][]byte, error) {
 		}
 		out[string(data[offset:offset+4])] = data[from : from+size]
 	}
+
 	return out, nil
 }
 
@@ -286,13 +314,16 @@ func glyphComponents(outline []byte) (out []uint16) {
 	if len(outline) < 10 || int16(binary.BigEndian.Uint16(outline)) >= 0 { //nolint:gosec // negative means composite
 		return nil
 	}
+
 	for offset := 10; offset+4 <= len(outline); {
 		flags := binary.BigEndian.Uint16(outline[offset:])
 		out = append(out, binary.BigEndian.Uint16(outline[offset+2:]))
+
 		offset += 6
 		if flags&1 != 0 {
 			offset += 2 // arguments are words, not bytes
 		}
+
 		switch {
 		case flags&8 != 0:
 			offset += 2
@@ -301,10 +332,12 @@ func glyphComponents(outline []byte) (out []uint16) {
 		case flags&0x80 != 0:
 			offset += 8
 		}
+
 		if flags&0x20 == 0 {
 			break
 		}
 	}
+
 	return out
 }
 
@@ -313,14 +346,17 @@ func assembleFont(tables map[string][]byte) []byte {
 	names := []string{"cvt ", "fpgm", "glyf", "head", "hhea", "hmtx", "loca", "maxp", "prep"}
 	names = slices.DeleteFunc(names, func(n string) bool { return len(tables[n]) == 0 })
 	out := []byte{0, 1, 0, 0}
+
 	n := uint16(len(names)) //nolint:gosec // at most nine
 	search, log := uint16(1), uint16(0)
 	for search*2 <= n {
 		search, log = search*2, log+1
 	}
+
 	for _, v := range []uint16{n, search * 16, log, n*16 - search*16} {
 		out = binary.BigEndian.AppendUint16(out, v)
 	}
+
 	offset := 12 + 16*len(names)
 	for _, name := range names {
 		t := tables[name]
@@ -330,12 +366,14 @@ func assembleFont(tables map[string][]byte) []byte {
 		}
 		offset += (len(t) + 3) &^ 3
 	}
+
 	for _, name := range names {
 		out = append(out, tables[name]...)
 		for len(out)%4 != 0 {
 			out = append(out, 0)
 		}
 	}
+
 	return out
 }
 

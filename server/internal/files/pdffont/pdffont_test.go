@@ -20,24 +20,29 @@ func TestSubsetHasUsedGlyphs(t *testing.T) {
 	if len(f.data) > 200_000 {
 		t.Errorf("%d bytes", len(f.data))
 	}
+
 	fullFont, err := sfnt.Parse(fonts.NotoSansRegular)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	tables, err := parseTables(f.data)
 	if err != nil || len(tables["glyf"]) == 0 {
 		t.Fatalf("%d tables, %v", len(tables), err)
 	}
+
 	old, err := parseTables(fonts.NotoSansRegular)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	glyphRange := func(loca []byte, g int) (from, to uint32) {
 		n := func(i int) uint32 {
 			return uint32(loca[i])<<24 | uint32(loca[i+1])<<16 | uint32(loca[i+2])<<8 | uint32(loca[i+3])
 		}
 		return n(4 * g), n(4*g + 4)
 	}
+
 	var buf sfnt.Buffer
 	for _, r := range words {
 		g, err := fullFont.GlyphIndex(&buf, r)
@@ -50,9 +55,11 @@ func TestSubsetHasUsedGlyphs(t *testing.T) {
 			t.Errorf("the outline of %c has changed", r)
 		}
 	}
+
 	if a, b := glyphRange(tables["loca"], int(f.glyphIDByRune['Đ'])+40); b > a && b-a > 4000 {
 		t.Errorf("another glyph has an outline of %d bytes", b-a)
 	}
+
 	for _, bad := range [][]byte{nil, []byte("OTTO"), fonts.NotoSansRegular[:400]} {
 		if _, err := subsetFont(bad, map[uint16]bool{1: true}); err == nil {
 			t.Error("a corrupt font was accepted")

@@ -20,12 +20,14 @@ func (c *copier) annotations(number int, page types.Dict, attrs *model.Inherited
 			all = append(all, a)
 		}
 	}
+
 	for _, l := range c.part.Links {
 		if l.Page == number {
 			all = append(all, types.Dict{"Subtype": types.Name("Link"), "Rect": types.NewNumberArray(l.Rect[:]...),
 				"Border": types.NewIntegerArray(0, 0, 0), "Dest": types.Array{referTo(l.Target), types.Name("Fit")}})
 		}
 	}
+
 	if c.part.Footer != "" {
 		footer, err := c.footer(number, attrs)
 		if err != nil {
@@ -33,6 +35,7 @@ func (c *copier) annotations(number int, page types.Dict, attrs *model.Inherited
 		}
 		all = append(all, footer)
 	}
+
 	var out types.Array
 	for _, a := range all {
 		a["Type"] = types.Name("Annot")
@@ -42,6 +45,7 @@ func (c *copier) annotations(number int, page types.Dict, attrs *model.Inherited
 		}
 		out = append(out, *types.NewIndirectRef(ref, 0))
 	}
+
 	return out, nil
 }
 
@@ -61,10 +65,12 @@ func (c *copier) withoutActions(a types.Dict) types.Dict {
 		stamp["Subtype"] = types.Name("Stamp")
 		return stamp
 	}
+
 	out := maps.Clone(a)
 	for _, key := range []string{"A", "AA", "P", "Parent", "Popup", "IRT", "StructParent"} {
 		delete(out, key)
 	}
+
 	return out
 }
 
@@ -79,9 +85,11 @@ func (c *copier) link(a types.Dict) types.Dict {
 	case types.Name("GoTo"):
 		target = action["D"]
 	}
+
 	if page := c.destination(target); len(page) > 0 && out["A"] == nil {
 		out["Dest"] = page
 	}
+
 	return out
 }
 
@@ -99,6 +107,7 @@ func (c *copier) destination(target types.Object) types.Array {
 			target = c.dict(target)["D"]
 		}
 	}
+
 	page, _ := c.ctx.DereferenceArray(target) // anything else leads nowhere
 	return page
 }
@@ -115,6 +124,7 @@ func (c *copier) destinationName(o types.Object) (string, bool) {
 		name, err := o.Bytes()
 		return string(name), err == nil
 	}
+
 	return "", false
 }
 
@@ -125,12 +135,14 @@ func (c *copier) addNameTree(node types.Object, seen map[types.IndirectRef]bool)
 		}
 		seen[ref] = true
 	}
+
 	pairs, _ := c.ctx.DereferenceArray(c.dict(node)["Names"]) // anything else has no elements
 	for i := 0; i+1 < len(pairs); i += 2 {
 		if name, ok := c.destinationName(pairs[i]); ok {
 			c.namedDestinations[name] = pairs[i+1]
 		}
 	}
+
 	kids, _ := c.ctx.DereferenceArray(c.dict(node)["Kids"])
 	for _, kid := range kids {
 		c.addNameTree(kid, seen)
@@ -145,10 +157,12 @@ const footerPageFormat = " · trang %d/%d"
 func (c *copier) footer(number int, attrs *model.InheritedPageAttrs) (types.Dict, error) {
 	const fontSize, baseline, margin = 8, 16, 18 // in points on A4; printers leave about 12 points blank
 	const heightOfA4, printedAndLocked = 842, 4 | 64 | 128
+
 	font, err := c.font.Embed(c.ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	m, pageWidth, pageHeight := annotate.PageMatrix(attrs)
 	glyphs, ems := c.font.Encode(c.part.Footer + fmt.Sprintf(footerPageFormat, number, c.ctx.PageCount))
 	scale := max(1, max(pageWidth, pageHeight)/heightOfA4) // a larger page is shrunk when it is printed
@@ -159,15 +173,18 @@ func (c *copier) footer(number int, attrs *model.InheritedPageAttrs) (types.Dict
 	x0, y0 := toUserSpace(x-1, y-1.2*size)
 	x1, y1 := toUserSpace(x+ems*size+1, y+0.4*size)
 	rect := types.NewNumberArray(min(x0, x1), min(y0, y1), max(x0, x1), max(y0, y1))
+
 	// A white outline keeps the text readable on a dark slide, and hides nothing else.
 	text := fmt.Sprintf("%.2f %.2f %.2f %.2f %.2f %.2f cm 1 G 1.2 w 1 j 0.2 g BT /F %.2f Tf", m[0], m[1], m[2], m[3], m[4], m[5], size)
 	for _, mode := range []int{1, 0} {
 		text += fmt.Sprintf(" %d Tr 1 0 0 -1 %.2f %.2f Tm <%s> Tj", mode, x, y, glyphs)
 	}
+
 	form, err := pdffont.AddStream(c.ctx, []byte(text+" ET"), types.Dict{"Type": types.Name("XObject"), "Subtype": types.Name("Form"),
 		"BBox": rect, "Resources": types.Dict{"Font": types.Dict{"F": *font}}})
 	if err != nil {
 		return nil, err
 	}
+
 	return types.Dict{"Subtype": types.Name("Stamp"), "Rect": rect, "F": types.Integer(printedAndLocked), "AP": types.Dict{"N": *form}}, nil
 }

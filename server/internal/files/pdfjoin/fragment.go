@@ -53,10 +53,12 @@ func WriteFragment(src io.ReadSeeker, out io.Writer, pages int, part Part) (f Fr
 			err = fmt.Errorf("%w: %v", ErrUnreadable, v)
 		}
 	}()
+
 	c := &copier{part: part, newNumbers: map[int]int{}}
 	if f, err = c.read(src, pages); err != nil {
 		return f, fmt.Errorf("%w: %w", ErrUnreadable, err)
 	}
+
 	var size int64
 	for i := 0; i < len(c.queue); i++ { // writing an object queues the objects that it refers to
 		f.Offsets = append(f.Offsets, size)
@@ -66,6 +68,7 @@ func WriteFragment(src io.ReadSeeker, out io.Writer, pages int, part Part) (f Fr
 		}
 		size += int64(n)
 	}
+
 	return f, nil
 }
 
@@ -98,20 +101,24 @@ func (c *copier) read(src io.ReadSeeker, pages int) (f Fragment, err error) {
 	if c.font, err = pdffont.New(fonts.NotoSansRegular, c.part.Footer+footerPageFormat+"0123456789"); err != nil {
 		return f, err
 	}
+
 	for number := 1; number <= c.ctx.PageCount; number++ {
 		if err := c.queuePage(number); err != nil {
 			return f, fmt.Errorf("page %d: %w", number, err)
 		}
 	}
+
 	f.Pages = c.ctx.PageCount
 	catalog, err := c.ctx.Catalog()
 	layers := c.dict(catalog["OCProperties"])
 	f.Layers = c.queueAll(layers["OCGs"])
+
 	f.HiddenLayers = c.queueAll(c.dict(layers["D"])["OFF"])
 	if c.dict(layers["D"])["BaseState"] == types.Name("OFF") {
 		shown := c.queueAll(c.dict(layers["D"])["ON"])
 		f.HiddenLayers = slices.DeleteFunc(slices.Clone(f.Layers), func(n int) bool { return slices.Contains(shown, n) })
 	}
+
 	return f, err
 }
 
@@ -120,6 +127,7 @@ func (c *copier) queuePage(number int) error {
 	if err != nil {
 		return err
 	}
+
 	page := types.Dict{"Type": types.Name("Page"), "Parent": referTo(pageTreeObject), "Rotate": types.Integer(inherited.Rotate / 90 * 90),
 		"Resources": inherited.Resources, "MediaBox": types.NewNumberArray(0, 0, 612, 792)} // US Letter, the viewers' default
 	for key, box := range map[string]*types.Rectangle{"MediaBox": inherited.MediaBox, "CropBox": inherited.CropBox} {
@@ -127,10 +135,12 @@ func (c *copier) queuePage(number int) error {
 			page[key] = box.Array()
 		}
 	}
+
 	maps.Copy(page, pick(source, "Resources", "Contents", "Group", "UserUnit"))
 	if page["Annots"], err = c.annotations(number, source, inherited); err != nil {
 		return err
 	}
+
 	c.newNumbers[ref.ObjectNumber.Value()] = c.part.FirstObject + len(c.queue)
 	c.queue = append(c.queue, page)
 	return nil
@@ -167,6 +177,7 @@ func (c *copier) renumber(o types.Object) types.Object {
 		}
 		return out
 	}
+
 	return o
 }
 
@@ -184,6 +195,7 @@ func (c *copier) renumberReference(ref types.IndirectRef) types.Object {
 		c.newNumbers[ref.ObjectNumber.Value()] = number
 		c.queue = append(c.queue, target)
 	}
+
 	return *types.NewIndirectRef(number, 0)
 }
 
@@ -197,6 +209,7 @@ func (c *copier) writeObject(out io.Writer, index int) (int, error) {
 		}
 		return fmt.Fprintf(out, "%d 0 obj\n%s\nendobj\n", number, text)
 	}
+
 	stream.Dict["Length"] = types.Integer(len(stream.Raw))
 	return fmt.Fprintf(out, "%d 0 obj\n%s\nstream\n%s\nendstream\nendobj\n", number, c.renumber(stream.Dict).PDFString(), stream.Raw)
 }

@@ -59,14 +59,17 @@ func (j *Writer) Add(f Fragment, objects io.Reader) (Section, error) {
 	if f.Pages < 1 || f.Pages > len(f.Offsets) {
 		return Section{}, errors.New("pdfjoin: invalid fragment")
 	}
+
 	section := Section{FirstPage: j.NextObject(), Pages: f.Pages}
 	for _, offset := range f.Offsets {
 		j.offsets = append(j.offsets, j.size+offset)
 	}
+
 	j.layers = append(j.layers, f.Layers...)
 	j.hiddenLayers = append(j.hiddenLayers, f.HiddenLayers...)
 	n, err := io.Copy(j.out, objects)
 	j.size += n
+
 	return section, err
 }
 
@@ -80,10 +83,12 @@ func (j *Writer) Finish(title string, sections []Section, bookmarks []Bookmark) 
 			pages = append(pages, s.FirstPage+n)
 		}
 	}
+
 	layers := ""
 	if len(j.layers) > 0 {
 		layers = fmt.Sprintf("/OCProperties<</OCGs%s/D<</OFF%s>>>>", references(j.layers), references(j.hiddenLayers))
 	}
+
 	outline := j.writeOutline(bookmarks)
 	j.writeObject(
 		catalogObject,
@@ -93,13 +98,16 @@ func (j *Writer) Finish(title string, sections []Section, bookmarks []Bookmark) 
 		&labels,
 		layers,
 	)
+
 	j.writeObject(pageTreeObject, "<</Type/Pages/Count %d/Kids%s>>", len(pages), references(pages))
 	j.writeObject(infoObject, "<</Producer(phonghop)/Title%s>>", textString(title))
 	start := j.size
 	j.printf("xref\n0 %d\n0000000000 65535 f \n", len(j.offsets))
+
 	for _, offset := range j.offsets[1:] {
 		j.printf("%010d 00000 n \n", offset)
 	}
+
 	j.printf("trailer\n<</Size %d/Root %d 0 R/Info %d 0 R>>\nstartxref\n%d\n%%%%EOF\n", len(j.offsets), catalogObject, infoObject, start)
 	return j.out.Flush()
 }
@@ -111,6 +119,7 @@ func (j *Writer) writeOutline(bookmarks []Bookmark) (root int) {
 	entries := make([]string, len(bookmarks)+1)
 	children := make([][]int, len(bookmarks)+1)
 	entries[0] = "/Type/Outlines"
+
 	path := []int{0}
 	for i, b := range bookmarks {
 		path = path[:min(len(path), max(b.Level, 0)+1)]
@@ -124,6 +133,7 @@ func (j *Writer) writeOutline(bookmarks []Bookmark) (root int) {
 		children[parent] = append(children[parent], node)
 		path = append(path, node)
 	}
+
 	j.offsets = append(j.offsets, make([]int64, len(entries))...)
 	for node, entry := range entries {
 		if count := len(children[node]); count > 0 {
@@ -135,6 +145,7 @@ func (j *Writer) writeOutline(bookmarks []Bookmark) (root int) {
 		}
 		j.writeObject(root+node, "<<%s>>", entry)
 	}
+
 	return root
 }
 

@@ -82,12 +82,14 @@ func BubblewrapWith(dir string, isolation []string) ([]string, error) {
 			bwrap = append(bwrap, "--tmpfs", filepath.Join(visible, rest))
 		}
 	}
+
 	bwrap = append(bwrap, "--bind", dir, dir, "--chdir", dir)
 
 	output, err := exec.Command(bwrap[0], append(bwrap[1:], "true")...).CombinedOutput() //nolint:gosec,noctx // exits immediately
 	if err != nil {
 		return nil, fmt.Errorf("%w: %.300s", err, bytes.TrimSpace(output))
 	}
+
 	return bwrap, nil
 }
 
@@ -103,6 +105,7 @@ func dropAmbientCapabilities() []string {
 	if err != nil {
 		return nil
 	}
+
 	return []string{path, "--ambient-caps=-all"}
 }
 

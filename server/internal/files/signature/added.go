@@ -33,6 +33,7 @@ func Refusal(err error) error {
 	case errors.Is(err, ErrHidesWords):
 		return &document.Refusal{Code: protocol.CodeSignatureHidesWords}
 	}
+
 	return document.Refuse(protocol.CodeSignatureInvalid, "%v", document.FirstLine(err))
 }
 
@@ -53,23 +54,28 @@ func VerifyAdded(file io.ReaderAt, knownSize, size int64, renderer Renderer) (ou
 			err = fmt.Errorf("signatures: %v", v)
 		}
 	}()
+
 	current, all, err := verifyContent(file, size)
 	if err != nil {
 		return nil, err
 	}
+
 	known, err := openRevision(file, knownSize)
 	if err != nil {
 		return nil, err
 	}
+
 	signedBefore := known.signedFields()
 	// Verify does not notice what was changed before the first signature.
 	if same, err := isUnchanged(known, current); err != nil || !same {
 		return nil, errors.Join(ErrContentChanged, err)
 	}
+
 	if len(all) >= document.MaxSignatures ||
 		slices.ContainsFunc(all, func(s *foundSignature) bool { return s.State != document.SignatureIntact }) {
 		return nil, ErrNotIntact
 	}
+
 	for _, s := range all {
 		if signedBefore[s.fieldObjectNumber] {
 			continue
@@ -77,12 +83,14 @@ func VerifyAdded(file io.ReaderAt, knownSize, size int64, renderer Renderer) (ou
 		value := current.fieldsByObjectNumber[s.fieldObjectNumber].value
 		out = append(out, Added{Signature: s.Signature, Certificate: parseSignerCert(value).Raw, Final: current.forbidsChanges(value)})
 	}
+
 	if len(out) == 0 {
 		return nil, ErrNoneAdded
 	}
 	if hiding, err := current.findHiddenWords(renderer, all, len(all)-len(out)); err != nil || len(hiding) > 0 {
 		return nil, cmp.Or(err, ErrHidesWords)
 	}
+
 	return out, nil
 }
 

@@ -31,11 +31,13 @@ func parseSignerCert(value types.Dict) *signerCert {
 	if err != nil || len(message.Signers) != 1 {
 		return nil
 	}
+
 	signer := message.Signers[0]
 	own, err := pkcs7.GetCertFromCertsByIssuerAndSerial(message.Certificates, signer.IssuerAndSerialNumber)
 	if err != nil || own == nil {
 		return nil
 	}
+
 	c := &signerCert{Certificate: own, otherCerts: message.Certificates, info: signer}
 	for _, a := range signer.AuthenticatedAttributes {
 		if a.Type.Equal(oidSigningTime) {
@@ -44,6 +46,7 @@ func parseSignerCert(value types.Dict) *signerCert {
 			}
 		}
 	}
+
 	return c
 }
 
@@ -51,10 +54,12 @@ func parseSignerCert(value types.Dict) *signerCert {
 func (s *foundSignature) setSigner(c *signerCert, at time.Time) {
 	s.SignedAt = at
 	s.SignerName = firstNonEmptyName(c.Subject.CommonName, c.Subject.Organization, c.Subject.OrganizationalUnit)
+
 	s.SignerUnit = strings.Join(slices.Concat(c.Subject.OrganizationalUnit, c.Subject.Organization), ", ")
 	if s.SignerUnit == s.SignerName {
 		s.SignerUnit = ""
 	}
+
 	s.Issuer = firstNonEmptyName(c.Issuer.CommonName, c.Issuer.Organization, c.Issuer.OrganizationalUnit)
 	s.ValidFrom = c.NotBefore
 	s.ValidUntil = c.NotAfter
@@ -74,6 +79,7 @@ func (c *signerCert) chain() (out [][]byte) {
 		}
 		out = append(out, one.Raw)
 	}
+
 	return out
 }
 

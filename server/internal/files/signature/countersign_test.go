@@ -39,12 +39,14 @@ func newCertifiedForm(t *testing.T, by *signaturetest.Signer) *signaturetest.PDF
 		formFont:   helvetica,
 		picture:    emptyForm,
 	})
+
 	p.OtherFields = "6 0 R 7 0 R"
 	p.FormEntries = "/DR<</Font<</Body 8 0 R>>>>"
 	p.SignatureEntries = certification
 	p.Sign(by, signedAt)
 	p.FormEntries = strings.Replace(iTextDefaults, "/Font<<", "/Font<</Body 8 0 R", 1)
 	p.SignatureEntries = ""
+
 	return p
 }
 
@@ -107,6 +109,7 @@ func TestChangesAreFoundInACountersignedForm(t *testing.T) {
 	if got := formatStates(verifyFile(t, control.Bytes())); got != "intact intact" {
 		t.Fatalf("without a change: %s", got)
 	}
+
 	for name, c := range map[string]struct {
 		object   int
 		from, to string

@@ -41,6 +41,7 @@ func TestSigningTime(t *testing.T) {
 	if got := verifyFile(t, readTestFile(t, "signed-at-1830.pdf"))[0].SignedAt; !got.Equal(want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
+
 	an := signaturetest.NewCA(t, "CA").Issue(t, "An", "", 2024, 2029)
 	const entry = "/M(D:20261201183000+07'00')"
 	for name, c := range map[string]struct {
@@ -67,6 +68,7 @@ func TestCopiedSignatureIsNeverValid(t *testing.T) {
 	root := signaturetest.NewCA(t, "CA")
 	original := signaturetest.New(t, "To trinh")
 	original.Sign(root.Issue(t, "An", "", 2024, 2029), signedAt)
+
 	for name, objects := range map[string]map[int]string{
 		"with its field":    {6: original.Object(6)},
 		"without its field": {},

@@ -38,14 +38,17 @@ func (r *revision) hashObjects(signedBefore map[int]bool, excluded map[int]float
 		usedFonts:            map[string]bool{},
 		pendingObjectNumbers: slices.Sorted(maps.Keys(signedBefore)),
 	}
+
 	root, form := maps.Clone(r.root), r.acroForm()
 	for _, name := range []string{"DSS", "Extensions", "MarkInfo", "Metadata", "Perms", "StructTreeRoot", "Version"} {
 		delete(root, name)
 	}
+
 	root["AcroForm"] = types.Dict{"Fields": form["Fields"], "XFA": form["XFA"]}
 	if err := w.addWithReferences(catalogKey, root); err != nil {
 		return nil, err
 	}
+
 	return w.hashes, w.addWithReferences(formDefaultsKey, w.usedFormDefaults(form))
 }
 
@@ -69,6 +72,7 @@ func (w *objectHasher) recordFormUsage(d types.Dict) {
 	if d["FT"] == types.Name("Sig") {
 		return
 	}
+
 	w.hasDataFields = w.hasDataFields || d["FT"] != nil
 	if d["DA"] != nil {
 		w.recordFonts(d["DA"])
@@ -100,15 +104,18 @@ func (w *objectHasher) usedFormDefaults(form types.Dict) types.Dict {
 			delete(out, name)
 		}
 	}
+
 	if w.usesDefaultAppearance {
 		out["DA"] = form["DA"]
 		w.recordFonts(form["DA"])
 	}
+
 	all := w.resolveDict(w.resolveDict(form["DR"])["Font"])
 	used := types.Dict{}
 	for name := range w.usedFonts {
 		used[name] = all[name]
 	}
+
 	out["DR"] = used
 	return out
 }
@@ -118,12 +125,14 @@ func (w *objectHasher) addWithReferences(key int, o types.Object) error {
 	if err := w.add(key, o); err != nil {
 		return err
 	}
+
 	for len(w.pendingObjectNumbers) > 0 {
 		number := w.pendingObjectNumbers[len(w.pendingObjectNumbers)-1]
 		w.pendingObjectNumbers = w.pendingObjectNumbers[:len(w.pendingObjectNumbers)-1]
 		if _, known := w.hashes[number]; known {
 			continue
 		}
+
 		o, err := w.ctx.Dereference(*types.NewIndirectRef(number, 0))
 		if err != nil {
 			return fmt.Errorf("signatures: object %d: %w", number, err)
@@ -132,6 +141,7 @@ func (w *objectHasher) addWithReferences(key int, o types.Object) error {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -155,6 +165,7 @@ func (w *objectHasher) write(o types.Object, depth int) error {
 	if depth > maxObjectDepth {
 		return errTooDeep
 	}
+
 	switch o := o.(type) {
 	case nil:
 		w.printf("null")
@@ -185,6 +196,7 @@ func (w *objectHasher) write(o types.Object, depth int) error {
 			w.printf("%T %q", o, o.PDFString())
 		}
 	}
+
 	return nil
 }
 
@@ -204,12 +216,14 @@ func roundedRectangle(value types.Object) types.Object {
 	if !ok {
 		return value
 	}
+
 	sides = slices.Clone(sides)
 	for i, side := range sides {
 		if n, ok := side.(types.Float); ok {
 			sides[i] = types.Float(math.Round(withSinglePrecision(float64(n))*100) / 100)
 		}
 	}
+
 	return sides
 }
 
@@ -226,6 +240,7 @@ func (w *objectHasher) writeDict(d types.Dict, depth int) error {
 			return err
 		}
 	}
+
 	w.printf(">>")
 	return nil
 }
@@ -254,6 +269,7 @@ func (w *objectHasher) contentOfEntry(d types.Dict, name string) types.Object {
 			return nil
 		}
 	}
+
 	return value
 }
 
@@ -266,6 +282,7 @@ func (w *objectHasher) withoutExcluded(value types.Object, isPage bool) types.Ob
 	if !ok {
 		return value
 	}
+
 	area := 0.0
 	rest := slices.DeleteFunc(slices.Clone(list), func(o types.Object) bool {
 		ref, ok := o.(types.IndirectRef)
@@ -276,6 +293,7 @@ func (w *objectHasher) withoutExcluded(value types.Object, isPage bool) types.Ob
 		area += drawn
 		return excluded
 	})
+
 	switch {
 	case isPage && !(area <= maxSignatureStampArea): // also true for NaN
 		// The marker differs between revisions, so that oversized stamps never compare as equal.
@@ -283,6 +301,7 @@ func (w *objectHasher) withoutExcluded(value types.Object, isPage bool) types.Ob
 	case len(rest) == 0:
 		return nil
 	}
+
 	return rest
 }
 

@@ -49,24 +49,29 @@ func (f signatureField) keepsEarlierSignaturesValid() bool {
 func openRevision(file io.ReaderAt, size int64) (*revision, error) {
 	conf := model.NewStatelessConfiguration() // other configurations write to the home directory
 	conf.Offline = true                       // otherwise pdfcpu contacts URLs named in certificates
+
 	ctx, err := api.ReadContext(noDeadline, io.NewSectionReader(file, 0, size), conf)
 	if err != nil {
 		return nil, fmt.Errorf("signatures: %w", err)
 	}
+
 	r := &revision{ctx: ctx, fieldsByObjectNumber: map[int]signatureField{}}
 	if r.root, err = ctx.Catalog(); err != nil {
 		return nil, fmt.Errorf("signatures: %w", err)
 	}
+
 	seen := map[int]bool{}
 	if form := r.acroForm(); form != nil {
 		r.collectFields(form["Fields"], nil, seen)
 	}
+
 	for number := range ctx.Table { // some programs omit fields from the form, or corrupt it
 		ref := *types.NewIndirectRef(number, 0)
 		if !seen[number] && r.resolveDict(ref)["FT"] == types.Name("Sig") {
 			r.collectFields(types.Array{ref}, nil, seen)
 		}
 	}
+
 	return r, nil
 }
 
@@ -101,28 +106,35 @@ func (r *revision) collectFields(list types.Object, kind types.Object, seen map[
 		if !ok || seen[ref.ObjectNumber.Value()] {
 			continue
 		}
+
 		number := ref.ObjectNumber.Value()
 		seen[number] = true
+
 		d, err := r.ctx.DereferenceDict(ref)
 		if err != nil || !isFieldOrWidget(d) {
 			continue
 		}
+
 		own := kind
 		if declared, ok := d.Find("FT"); ok {
 			own = declared
 		}
+
 		widgets, more := r.splitWidgetsAndFields(d)
 		if len(more) > 0 {
 			r.collectFields(more, own, seen)
 			continue
 		}
+
 		if own != types.Name("Sig") {
 			continue
 		}
+
 		f := signatureField{value: r.resolveDict(d["V"]), drawnAreas: map[int]float64{number: r.drawnArea(d)}}
 		for _, widget := range widgets {
 			f.drawnAreas[widget] = r.drawnArea(r.resolveDict(*types.NewIndirectRef(widget, 0)))
 		}
+
 		r.fieldsByObjectNumber[number] = f
 	}
 }
@@ -140,12 +152,14 @@ func (r *revision) drawnArea(d types.Dict) float64 {
 	if d["AP"] == nil && style["BG"] == nil && style["CA"] == nil {
 		return 0
 	}
+
 	var at [4]float64
 	sides := r.resolveArray(d["Rect"])
 	for i := range at {
 		if len(sides) != len(at) {
 			return math.Inf(1)
 		}
+
 		switch n := sides[i].(type) {
 		case types.Integer:
 			at[i] = float64(n)
@@ -155,6 +169,7 @@ func (r *revision) drawnArea(d types.Dict) float64 {
 			return math.Inf(1)
 		}
 	}
+
 	return math.Abs(at[2]-at[0]) * math.Abs(at[3]-at[1])
 }
 
@@ -165,16 +180,19 @@ func (r *revision) splitWidgetsAndFields(d types.Dict) (widgets []int, fields ty
 		if !ok {
 			continue
 		}
+
 		kid, err := r.ctx.DereferenceDict(ref)
 		if err != nil || !isFieldOrWidget(kid) {
 			continue
 		}
+
 		if kid["T"] != nil || kid["FT"] != nil && kid["FT"] != types.Name("Sig") {
 			fields = append(fields, ref)
 		} else {
 			widgets = append(widgets, ref.ObjectNumber.Value())
 		}
 	}
+
 	return widgets, fields
 }
 
@@ -203,9 +221,11 @@ func compareRevisions(
 			ends = append(ends, s.signedRangeEnd)
 		}
 	}
+
 	if len(ends) == 0 {
 		return nil, nil // no intact signature
 	}
+
 	changed := int64(-1) // end of the last revision after which content changed
 	signedFieldsAt := map[int64]map[int]bool{}
 	var previous *revision
@@ -213,6 +233,7 @@ func compareRevisions(
 		if i > 0 && i == len(ends) && ends[i-1] == size {
 			break
 		}
+
 		current := last
 		err := error(nil)
 		if end != size {
@@ -221,6 +242,7 @@ func compareRevisions(
 		if err != nil {
 			return nil, err
 		}
+
 		if i > 0 {
 			same, err := isUnchanged(previous, current)
 			if err != nil {
@@ -230,9 +252,11 @@ func compareRevisions(
 				changed = ends[i-1]
 			}
 		}
+
 		previous = current
 		signedFieldsAt[end] = current.signedFields()
 	}
+
 	return func(s *foundSignature) document.SignatureState {
 		s.coveredFields = signedFieldsAt[s.signedRangeEnd]
 		switch {
@@ -251,10 +275,12 @@ func compareRevisions(
 func isUnchanged(previous, current *revision) (bool, error) {
 	signedBefore := previous.signedFields()
 	added := current.unsignedOrNewFields(signedBefore, func(_ int, f signatureField) bool { return f.keepsEarlierSignaturesValid() })
+
 	after, err := current.hashObjects(signedBefore, added)
 	if err != nil {
 		return false, err
 	}
+
 	// Each revision excludes only its own signature fields. Otherwise a new field could take the object number of an
 	// annotation, and so remove that annotation unnoticed.
 	placeholders := previous.unsignedOrNewFields(signedBefore, func(number int, f signatureField) bool {
@@ -262,6 +288,7 @@ func isUnchanged(previous, current *revision) (bool, error) {
 		return !f.isVisible() || now.value != nil && now.isVisible() && now.keepsEarlierSignaturesValid()
 	})
 	before, err := previous.hashObjects(signedBefore, placeholders)
+
 	return maps.Equal(before, after), err
 }
 

@@ -38,6 +38,7 @@ func TestVariantsOfRSASignatures(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	key, err := rsa.GenerateKey(rand.Reader, 2048)
 	check(err)
 	template := &x509.Certificate{
@@ -46,10 +47,12 @@ func TestVariantsOfRSASignatures(t *testing.T) {
 		NotBefore:    signedAt,
 		NotAfter:     signedAt.AddDate(1, 0, 0),
 	}
+
 	der, err := x509.CreateCertificate(rand.Reader, template, template, key.Public(), key)
 	check(err)
 	certificate, err := x509.ParseCertificate(der)
 	check(err)
+
 	for name, c := range map[string]struct {
 		digestInfo    string
 		hasAttributes bool
@@ -72,6 +75,7 @@ func TestVariantsOfRSASignatures(t *testing.T) {
 			var parsed cmsMessage
 			_, err = asn1.Unmarshal(usual, &parsed)
 			check(err)
+
 			signer := &parsed.Data.Signers[0]
 			if c.hasAttributes {
 				attributes, err := asn1.MarshalWithParams(signer.AuthenticatedAttributes, "set")
@@ -80,18 +84,22 @@ func TestVariantsOfRSASignatures(t *testing.T) {
 			} else {
 				signer.AuthenticatedAttributes = nil
 			}
+
 			signer.EncryptedDigest, err = rsa.SignPKCS1v15(nil, key, 0, append([]byte(c.digestInfo), sum[:]...))
 			check(err)
 			out, err := asn1.Marshal(parsed)
 			check(err)
+
 			return out
 		})
+
 		if got := formatStates(verifyFile(t, p.Bytes())); (got == "intact") != c.valid {
 			t.Errorf("%s: %s", name, got)
 		}
 		if got := formatStates(verifyFile(t, bytes.Replace(p.Bytes(), []byte("To trinh"), []byte("Ta trinh"), 1))); got == "intact" {
 			t.Errorf("%s, with other signed bytes: %s", name, got)
 		}
+
 		p.SetText("Ta trinh")
 		if c.valid && formatStates(verifyFile(t, p.Bytes())) != "changed" {
 			t.Errorf("%s: an appended change was not found", name)

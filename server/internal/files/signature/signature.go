@@ -40,6 +40,7 @@ func Verify(file io.ReaderAt, size int64, renderer Renderer) (out []document.Sig
 			err = fmt.Errorf("signatures: %v", v)
 		}
 	}()
+
 	current, all, err := verifyContent(file, size)
 	if err == nil {
 		err = current.markHiddenWords(renderer, all)
@@ -47,9 +48,11 @@ func Verify(file io.ReaderAt, size int64, renderer Renderer) (out []document.Sig
 	if err != nil {
 		return nil, err
 	}
+
 	for _, s := range all {
 		out = append(out, s.Signature)
 	}
+
 	return out, nil
 }
 
@@ -58,16 +61,20 @@ func verifyContent(file io.ReaderAt, size int64) (*revision, []*foundSignature, 
 	if size > MaxBytes {
 		return nil, nil, fmt.Errorf("signatures: the file has more than %d bytes", MaxBytes)
 	}
+
 	current, err := openRevision(file, size)
 	if err != nil {
 		return nil, nil, err
 	}
+
 	all := current.findSignatures(file, size)
 	current.addDocumentTimestamps(file, size, all)
+
 	finalState, err := compareRevisions(file, size, current, all)
 	if err != nil {
 		return nil, nil, err
 	}
+
 	for _, s := range all {
 		if s.State == document.SignatureIntact {
 			s.State = finalState(s)
@@ -76,6 +83,7 @@ func verifyContent(file io.ReaderAt, size int64) (*revision, []*foundSignature, 
 			s.SignedBytes = 0
 		}
 	}
+
 	return current, all, nil
 }
 
@@ -102,9 +110,11 @@ func (r *revision) findSignatures(file io.ReaderAt, size int64) []*foundSignatur
 		s.verify(file, r.ctx, value)
 		out = append(out, s)
 	}
+
 	for number, f := range r.fieldsByObjectNumber {
 		add(number, f.value)
 	}
+
 	if len(out) == 0 { // a program that stamps a file may drop the form and keep the signature objects
 		for number := range r.ctx.Table {
 			d := r.resolveDict(*types.NewIndirectRef(number, 0))
@@ -113,6 +123,7 @@ func (r *revision) findSignatures(file io.ReaderAt, size int64) []*foundSignatur
 			}
 		}
 	}
+
 	slices.SortFunc(out, func(a, b *foundSignature) int {
 		return cmp.Or(cmp.Compare(a.signedRangeEnd, b.signedRangeEnd), cmp.Compare(a.fieldObjectNumber, b.fieldObjectNumber))
 	})
@@ -148,20 +159,24 @@ func checkByteRange(file io.ReaderAt, size int64, value types.Dict) (end int64, 
 	if end > size {
 		return end, document.SignatureRewritten
 	}
+
 	gap, err := readRange(file, gapStart, gapEnd)
 	if err != nil {
 		return end, document.SignatureUnchecked
 	}
+
 	if !hexStringPattern.Match(gap) {
 		if bytes.Contains(bytes.ToLower(gap), fmt.Appendf(nil, "<%x>", stringBytes(value["Contents"]))) {
 			return end, document.SignatureInvalid // the value is in place, but other bytes are left unsigned too
 		}
 		return end, document.SignatureRewritten // the value has moved, which an incremental update cannot cause
 	}
+
 	tail, err := readRange(file, max(gapEnd, end-1024), end)
 	if err != nil || !trailerPattern.Match(tail) {
 		return end, document.SignatureInvalid
 	}
+
 	return end, ""
 }
 
@@ -173,6 +188,7 @@ func parseByteRange(value types.Dict) (gapStart, gapEnd, end int64, ok bool) {
 	if len(list) != len(numbers) {
 		return 0, 0, 0, false
 	}
+
 	for i, o := range list {
 		n, ok := o.(types.Integer)
 		if !ok || n < 0 || n > math.MaxInt32 {
@@ -180,6 +196,7 @@ func parseByteRange(value types.Dict) (gapStart, gapEnd, end int64, ok bool) {
 		}
 		numbers[i] = int64(n)
 	}
+
 	return numbers[1], numbers[2], numbers[2] + numbers[3], numbers[0] == 0 && numbers[1] > 0 && numbers[2] > numbers[1]
 }
 
@@ -193,9 +210,11 @@ func stringBytes(o types.Object) []byte {
 	case types.StringLiteral:
 		data, err = types.Unescape(o.Value())
 	}
+
 	if err != nil {
 		return nil
 	}
+
 	return data
 }
 
@@ -215,15 +234,18 @@ func readRange(file io.ReaderAt, from, to int64) ([]byte, error) {
 func (s *foundSignature) verify(file io.ReaderAt, ctx *model.Context, value types.Dict) {
 	presetState := s.State
 	s.State = document.SignatureUnchecked
+
 	c := parseSignerCert(value)
 	if c != nil {
 		s.setSigner(c, claimedSigningTime(c, value).UTC())
 	}
+
 	authentic := false
 	var found model.SignatureValidationResult
 	if kind := value.NameEntry("SubFilter"); kind != nil {
 		found.Details.SubFilter = *kind
 	}
+
 	switch found.Details.SubFilter {
 	case "adbe.pkcs7.detached", "ETSI.CAdES.detached", "adbe.pkcs7.sha1":
 		err := sign.ValidatePKCS7Signatures(noDeadline, file, value, false, false, true, 0, x509.NewCertPool(), &found, ctx)
@@ -237,14 +259,17 @@ func (s *foundSignature) verify(file io.ReaderAt, ctx *model.Context, value type
 			authentic = true
 		}
 	}
+
 	if presetState != "" {
 		s.State = presetState
 	}
+
 	// Anyone can embed someone else's certificate, or copy a whole signature from another file.
 	if c != nil && authentic && s.State != document.SignatureRewritten {
 		s.Certificates = c.chain()
 		s.addOwnTimestamp(c)
 	}
+
 	if s.State == document.SignatureIntact {
 		s.SignedBytes = s.signedRangeEnd
 	}
@@ -260,6 +285,7 @@ func signatureStateFromValidation(e model.SignerValidationEvidence) document.Sig
 	case e.DigestVerified == model.True && e.SignatureAuthenticated == model.True && e.ProfileValidated == model.True:
 		return document.SignatureIntact
 	}
+
 	return document.SignatureUnchecked
 }
 
@@ -275,14 +301,17 @@ func claimedSigningTime(c *signerCert, value types.Dict) time.Time {
 	if err != nil {
 		return c.signedAt
 	}
+
 	entry, ok := types.DateTime(text, true)
 	if !ok {
 		return c.signedAt
 	}
+
 	_, offset := entry.Zone()
 	localAsUTC := entry.Add(time.Duration(offset) * time.Second)
 	if c.signedAt.IsZero() || offset != 0 && c.signedAt.Sub(localAsUTC).Abs() < maxSigningDelay {
 		return entry
 	}
+
 	return c.signedAt
 }

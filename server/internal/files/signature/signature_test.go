@@ -43,17 +43,21 @@ func verifyWithTrust(t *testing.T, file []byte, trusted ...[]byte) []document.Si
 			t.Fatal(err)
 		}
 	}
+
 	set, err := store.Current(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	got, err := signature.Verify(bytes.NewReader(file), int64(len(file)), noRenderer{})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for i := range got {
 		got[i].CheckTrust(set)
 	}
+
 	return got
 }
 
@@ -68,10 +72,12 @@ func formatStates(all []document.Signature) string {
 func TestSignerAndTime(t *testing.T) {
 	root := signaturetest.NewCA(t, "CA của phòng")
 	person := root.Issue(t, "Nguyễn Thị Ánh Tuyết", "UBND tỉnh Thừa Thiên Huế", 2024, 2029)
+
 	pdf := signaturetest.New(t, "To trinh")
 	if got := verifyFile(t, pdf.Bytes()); len(got) != 0 {
 		t.Errorf("unsigned file: got %v, want no signatures", got)
 	}
+
 	pdf.Sign(person, signedAt)
 	want := document.Signature{
 		State:        document.SignatureIntact,
@@ -88,14 +94,17 @@ func TestSignerAndTime(t *testing.T) {
 	if diff := cmp.Diff([]document.Signature{want}, verifyFile(t, pdf.Bytes(), root)); diff != "" {
 		t.Error(diff)
 	}
+
 	want.Trusted = false
 	for _, trusted := range [][]*signaturetest.Signer{nil, {signaturetest.NewCA(t, "CA của phòng")}} {
 		if diff := cmp.Diff([]document.Signature{want}, verifyFile(t, pdf.Bytes(), trusted...)); diff != "" {
 			t.Errorf("untrusted authority: %s", diff)
 		}
 	}
+
 	late := signaturetest.New(t, "To trinh")
 	late.Sign(root.Issue(t, "Trần Văn Bình", "", 2021, 2023), signedAt)
+
 	got := verifyFile(t, late.Bytes(), root)
 	if len(got) != 1 || !got[0].IsExpired() || !got[0].Trusted || got[0].State != document.SignatureIntact {
 		t.Errorf("with a certificate that had expired: %+v", got)
@@ -160,6 +169,7 @@ func TestByteRangeMustCoverRevision(t *testing.T) {
 	p := signaturetest.New(t, "To trinh")
 	p.Sign(signaturetest.NewCA(t, "CA").Issue(t, "An", "", 2024, 2029), signedAt)
 	whole := p.Bytes()
+
 	ranged := func(from, to, end int) string { // offsets from the real range
 		var at [3]int
 		begin := bytes.Index(whole, []byte("/ByteRange"))
@@ -169,6 +179,7 @@ func TestByteRangeMustCoverRevision(t *testing.T) {
 		declared := fmt.Sprintf("/ByteRange[0 %010d %010d %010d]", at[0]+from, at[1]+to, at[2]-to+end)
 		return string(whole[:begin]) + declared + string(whole[begin+len(declared):])
 	}
+
 	for name, c := range map[string]struct{ file, want string }{
 		"unchanged":                        {string(whole), "intact"},
 		"empty line appended":              {string(whole) + "\r\n", "intact"},
@@ -185,6 +196,7 @@ func TestByteRangeMustCoverRevision(t *testing.T) {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 	}
+
 	if got, err := signature.Verify(strings.NewReader("no paper"), 8, noRenderer{}); err == nil {
 		t.Errorf("invalid file: got %v", got)
 	}

@@ -31,11 +31,13 @@ func (r *revision) addDocumentTimestamps(file io.ReaderAt, size int64, all []*fo
 		document.Timestamp
 		start, end int64 // of the token, and of the bytes that it covers
 	}
+
 	var timestamps []found
 	for _, f := range r.fieldsByObjectNumber {
 		if f.value == nil || !isTimestamp(f.value) || len(timestamps) == document.MaxSignatures {
 			continue
 		}
+
 		start, gapEnd, end, _ := parseByteRange(f.value)
 		t := document.Timestamp{OfDocument: true, Invalid: true}
 		if _, state := checkByteRange(file, size, f.value); state == "" {
@@ -43,8 +45,10 @@ func (r *revision) addDocumentTimestamps(file io.ReaderAt, size int64, all []*fo
 			t.Token = token
 			t.Invalid = err != nil
 		}
+
 		timestamps = append(timestamps, found{t, start, end})
 	}
+
 	slices.SortFunc(timestamps, func(a, b found) int { return cmp.Compare(a.end, b.end) })
 	for _, s := range all {
 		later := slices.DeleteFunc(slices.Clone(timestamps), func(t found) bool { return t.start < s.SignedBytes })

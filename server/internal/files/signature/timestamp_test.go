@@ -29,14 +29,17 @@ func signWithToken(t *testing.T, id signtest.Identity, claimed time.Time, token 
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	pending, err := pades.NewPending(prepared, []*x509.Certificate{id.Certificate})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	file, err := pending.Attach(id.Sign(pending.Digest()), token)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return file
 }
 
@@ -49,6 +52,7 @@ func withDocumentTimestamp(t *testing.T, file []byte, token func(data []byte) []
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return file
 }
 
@@ -68,6 +72,7 @@ func TestExpiryAndRevocationAreJudgedAtTheCertifiedTime(t *testing.T) { // [H19b
 		RevocationTime: year(2024),
 		ReasonCode:     keyCompromise,
 	})
+
 	for name, c := range map[string]struct {
 		claimed       int
 		own, document func([]byte) []byte
@@ -92,10 +97,12 @@ func TestExpiryAndRevocationAreJudgedAtTheCertifiedTime(t *testing.T) { // [H19b
 		if c.document != nil {
 			file = withDocumentTimestamp(t, file, c.document)
 		}
+
 		trusted := [][]byte{signer.Issuer.Raw, authority.Issuer.Raw}
 		if c.list != nil {
 			trusted = append(trusted, c.list)
 		}
+
 		all := verifyWithTrust(t, file, trusted...)
 		s := all[1]
 		got := bytes.NewBufferString(fmt.Sprint(all[1].Time().Year()))
@@ -104,6 +111,7 @@ func TestExpiryAndRevocationAreJudgedAtTheCertifiedTime(t *testing.T) { // [H19b
 				got.WriteString(" " + []string{"certified", "expired", "trusted", "invalid"}[i])
 			}
 		}
+
 		if got.String() != c.want || formatStates(all) != "intact intact" {
 			t.Errorf("%s: got %q and %q, want %q", name, got, formatStates(all), c.want)
 		}
@@ -115,12 +123,15 @@ func TestDocumentTimestampDoesNotCertifyALaterSignature(t *testing.T) {
 	stamped := withDocumentTimestamp(t, readTestFile(t, "signed-at-1830.pdf"), func(data []byte) []byte {
 		return authority.Timestamp(data, signedAt)
 	})
+
 	prepared, err := pades.Prepare(stamped, pades.Field{Time: signedAt, Page: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	signer := signtest.New("An", signtest.ECDSA())
 	pending, _ := pades.NewPending(prepared, []*x509.Certificate{signer.Certificate})
+
 	file, err := pending.Attach(signer.Sign(pending.Digest()), func([]byte) []byte { return nil })
 	if all := verifyWithTrust(t, file, authority.Issuer.Raw); err != nil || len(all[0].Timestamps) != 1 || len(all[1].Timestamps) != 0 {
 		t.Errorf("got %+v, %v", all, err)

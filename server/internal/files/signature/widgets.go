@@ -30,6 +30,7 @@ func (r *revision) markHiddenWords(renderer Renderer, all []*foundSignature) err
 	if first == 0 {
 		return nil
 	}
+
 	hiding, err := r.findHiddenWords(renderer, all, first)
 	for _, w := range hiding {
 		for _, s := range all[:w.Signature] {
@@ -39,6 +40,7 @@ func (r *revision) markHiddenWords(renderer Renderer, all []*foundSignature) err
 			}
 		}
 	}
+
 	return err
 }
 
@@ -57,6 +59,7 @@ func (r *revision) findHiddenWords(renderer Renderer, all []*foundSignature, fir
 			}
 		}
 	}
+
 	var widgets []Widget
 	for n, page := range r.appendPages(nil, r.root["Pages"], map[int]bool{}) {
 		for index, o := range r.resolveArray(page["Annots"]) {
@@ -67,10 +70,12 @@ func (r *revision) findHiddenWords(renderer Renderer, all []*foundSignature, fir
 			}
 		}
 	}
+
 	slices.SortStableFunc(widgets, func(a, b Widget) int { return a.Signature - b.Signature })
 	if len(widgets) == 0 || widgets[len(widgets)-1].Signature < first {
 		return nil, nil
 	}
+
 	return renderer.FindHiddenWords(widgets, first)
 }
 
@@ -80,14 +85,17 @@ func (r *revision) appendPages(pages []types.Dict, node types.Object, seen map[i
 	if d["Kids"] == nil {
 		return append(pages, d)
 	}
+
 	if ref, ok := node.(types.IndirectRef); ok {
 		if seen[ref.ObjectNumber.Value()] {
 			return pages
 		}
 		seen[ref.ObjectNumber.Value()] = true
 	}
+
 	for _, kid := range r.resolveArray(d["Kids"]) {
 		pages = r.appendPages(pages, kid, seen)
 	}
+
 	return pages
 }

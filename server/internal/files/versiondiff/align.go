@@ -30,6 +30,7 @@ func diffWords(older, newer []word) []hunk {
 		}
 		return out
 	}
+
 	return align(nil, encode(older), encode(newer), hunk{a1: len(older), b1: len(newer)}, maxAnchorWords)
 }
 
@@ -43,21 +44,26 @@ func align(out []hunk, a, b []rune, h hunk, n int) []hunk {
 		}
 		return out
 	}
+
 	rest := h
 	for _, anchor := range longestAscending(anchors(a[h.a0:h.a1], b[h.b0:h.b1], n)) {
 		i, j := h.a0+anchor[0], h.b0+anchor[1]
 		if i < rest.a0 || j < rest.b0 {
 			continue
 		}
+
 		for i > rest.a0 && j > rest.b0 && a[i-1] == b[j-1] {
 			i, j = i-1, j-1
 		}
+
 		out = align(out, a, b, hunk{a0: rest.a0, a1: i, b0: rest.b0, b1: j}, n/2)
 		for i < h.a1 && j < h.b1 && a[i] == b[j] {
 			i, j = i+1, j+1
 		}
+
 		rest.a0, rest.b0 = i, j
 	}
+
 	return align(out, a, b, rest, n/2)
 }
 
@@ -75,14 +81,17 @@ func anchors(a, b []rune, n int) (out [][2]int) {
 				positions[p] = i
 			}
 		}
+
 		return positions
 	}
+
 	inB := index(b)
 	for p, i := range index(a) {
 		if j, ok := inB[p]; ok && i >= 0 && j >= 0 {
 			out = append(out, [2]int{i, j})
 		}
 	}
+
 	slices.SortFunc(out, func(x, y [2]int) int { return x[0] - y[0] })
 	return out
 }
@@ -99,10 +108,12 @@ func longestAscending(pairs [][2]int) [][2]int {
 		}
 		ends[n+1] = i
 	}
+
 	out := make([][2]int, len(ends)-1)
 	for n, i := len(out)-1, ends[len(out)]; n >= 0; n, i = n-1, previous[i] {
 		out[n] = pairs[i]
 	}
+
 	return out
 }
 
@@ -121,8 +132,10 @@ func joinNearby(hunks []hunk, newer []word) (out []hunk) {
 			h.b0 = last.b0
 			out = out[:len(out)-1]
 		}
+
 		out = append(out, h)
 	}
+
 	return out
 }
 
@@ -133,12 +146,14 @@ func slideToParagraphs(hunks []hunk, older, newer []word) {
 	for i, h := range hunks {
 		words := newer
 		from := h.b0
+
 		to := h.b1
 		if from == to {
 			words = older
 			from = h.a0
 			to = h.a1
 		}
+
 		for n := 0; h.a0 == h.a1 || h.b0 == h.b1; n++ {
 			if words[from-n].startsParagraph {
 				hunks[i] = hunk{a0: h.a0 - n, a1: h.a1 - n, b0: h.b0 - n, b1: h.b1 - n}
@@ -148,6 +163,7 @@ func slideToParagraphs(hunks []hunk, older, newer []word) {
 				break
 			}
 		}
+
 		limit = hunks[i].b1
 	}
 }

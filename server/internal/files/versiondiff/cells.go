@@ -27,6 +27,7 @@ func movedValues(hunks []hunk, older, newer []word) (out []hunk) {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -48,8 +49,10 @@ func unchangedCells(hunks []hunk, older, newer []word) (tables [][]cellPair) {
 				table = append(table, cellPair{a, b, hunk{i, i + n, j, j + n, true}, isLabel})
 			}
 		}
+
 		i, j = h.a1, h.b1
 	}
+
 	return append(tables, table)
 }
 
@@ -75,9 +78,11 @@ func (p cellPair) hasMoved(head, around []cellPair) bool {
 			votes++
 		}
 	}
+
 	if isResized {
 		return passesText || leavesText && joinsText || votes > 0
 	}
+
 	return p.older.box.offset(p.newer.box) > p.newer.box.height()/2
 }
 
@@ -117,6 +122,7 @@ func splitRowLength(hunks []hunk, older, newer []word) int {
 			return n + 1
 		}
 	}
+
 	return 0
 }
 
@@ -130,10 +136,12 @@ func columnTexts(words []word) []string {
 			rightEdges = append(rightEdges, w.span.box[2])
 		}
 	}
+
 	out := make([]string, len(rightEdges)+1)
 	for _, w := range words {
 		column, _ := slices.BinarySearch(rightEdges, w.span.box[2])
 		out[column] += w.Text + " "
 	}
+
 	return out
 }

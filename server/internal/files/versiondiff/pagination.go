@@ -29,15 +29,18 @@ func pageNumberOf(s *span, all []*span, p outline.Page) int {
 	if !isTop && s.box[1] < 0.88*p.Height {
 		return 0
 	}
+
 	m := pageNumberPattern.FindStringSubmatch(s.text)
 	if m == nil {
 		return 0
 	}
+
 	if !hasLetter(s.text) && (s.isCell || slices.ContainsFunc(all, func(o *span) bool {
 		return !isInMargin(o, p) && (isTop && o.box[1] < s.box[1] || !isTop && o.box[3] > s.box[3])
 	})) {
 		return 0
 	}
+
 	n, _ := strconv.Atoi(m[1]) // at most four digits
 	return n
 }
@@ -49,6 +52,7 @@ func removePageNumbers(spans [][]*span, pages []outline.Page) {
 		skippedPages int
 		isTop        bool
 	}
+
 	found := map[series][]*span{}
 	for i, p := range pages {
 		for _, s := range spans[i] {
@@ -58,6 +62,7 @@ func removePageNumbers(spans [][]*span, pages []outline.Page) {
 			}
 		}
 	}
+
 	isPageNumber := map[*span]bool{}
 	for key, all := range found {
 		countsPages := key.skippedPages == 0 || key.skippedPages > 0 && all[0].page-key.skippedPages <= 2
@@ -68,6 +73,7 @@ func removePageNumbers(spans [][]*span, pages []outline.Page) {
 				countsPages && (isCertain || key.skippedPages == 0 && isInMargin(s, p))
 		}
 	}
+
 	for i := range spans {
 		spans[i] = slices.DeleteFunc(spans[i], func(s *span) bool { return isPageNumber[s] })
 	}
@@ -85,11 +91,13 @@ func takeRunningText(spans [][]*span, pages []outline.Page) (out []*span) {
 	isCandidate := func(s *span) bool { return isInMargin(s, pages[s.page-1]) && !s.isValue && hasLetter(s.text) }
 	counts := map[string]int{}
 	taken := map[string]bool{}
+
 	for _, s := range slices.Concat(spans...) {
 		if isCandidate(s) {
 			counts[s.text]++
 		}
 	}
+
 	for i := range spans {
 		spans[i] = slices.DeleteFunc(spans[i], func(s *span) bool {
 			isRunning := isCandidate(s) && counts[s.text] > max(len(pages)/2, 1)
@@ -101,6 +109,7 @@ func takeRunningText(spans [][]*span, pages []outline.Page) (out []*span) {
 			return isRunning
 		})
 	}
+
 	return out
 }
 
@@ -129,16 +138,19 @@ func repeatedHeadLength(earlier, page []*span) (length int) {
 		if s.text != earlier[i].text || !s.box.isAlignedWith(earlier[i].box) {
 			break
 		}
+
 		if number, _, _ := strings.Cut(s.text, "="); number == strconv.Itoa(column) && (column > 1 || next.text == "2") {
 			column++
 		} else if s.isValue && !headValuePattern.MatchString(s.text) {
 			break
 		}
+
 		bottom = max(bottom, s.box[3])
 		hasTitles = hasTitles || s.isCell && hasLetter(s.text)
 		if hasTitles && i+1 >= minSpans && next.box[1] > bottom-1 && next.box[2] < s.box[0] {
 			length = i + 1
 		}
 	}
+
 	return length
 }

@@ -40,6 +40,7 @@ func budget() table {
 			"",
 		})
 	}
+
 	return t
 }
 
@@ -51,17 +52,21 @@ func (t table) xml() string {
 		}
 		return "<table:table-row>" + s + "</table:table-row>"
 	}
+
 	var namespaces, header, rows string
 	for _, n := range []string{"office", "style", "text", "table"} {
 		namespaces += fmt.Sprintf(` xmlns:%s="urn:oasis:names:tc:opendocument:xmlns:%[1]s:1.0"`, n)
 	}
+
 	if !t.isPlain {
 		header = `<style:header><text:p text:style-name="centre"><text:page-number text:select-page="current"/></text:p></style:header>`
 		rows = "<table:table-header-rows>" + row("centre", []string{"Dự án", "Tổng", "2026", "2027"}) + "</table:table-header-rows>"
 	}
+
 	for _, r := range t.rows {
 		rows += row("right", r)
 	}
+
 	return fmt.Sprintf(`<?xml version="1.0" encoding="UTF-8"?><office:document%s office:version="1.2"
 xmlns:fo="urn:oasis:names:tc:opendocument:xmlns:xsl-fo-compatible:1.0" office:mimetype="application/vnd.oasis.opendocument.text">
 <office:styles>
@@ -90,16 +95,19 @@ func check(t *testing.T, err error) {
 func typeset(t *testing.T, tables []table) [][]outline.Page {
 	prereq.SkipInQuickTier(t, "LibreOffice")
 	prereq.RequirePrograms(t, "soffice")
+
 	dir := t.TempDir()
 	args := []string{"-env:UserInstallation=file://" + dir + "/profile", "--headless", "--convert-to", "pdf", "--outdir", dir}
 	for i, source := range tables {
 		args = append(args, filepath.Join(dir, fmt.Sprint(i, ".fodt")))
 		check(t, os.WriteFile(args[len(args)-1], []byte(source.xml()), 0o600))
 	}
+
 	check(t, exec.CommandContext(t.Context(), "soffice", args...).Run())
 	pool, err := pdf.NewPool(pdf.Config{CacheDir: pdftest.CacheDir(), StartTimeout: 15 * time.Minute})
 	check(t, err)
 	defer func() { check(t, pool.Close()) }()
+
 	out := make([][]outline.Page, len(tables))
 	for i := range tables {
 		file := filepath.Join(dir, fmt.Sprint(i, ".pdf"))
@@ -111,6 +119,7 @@ func typeset(t *testing.T, tables []table) [][]outline.Page {
 			out[i] = append(out[i], outline.Page{PageText: text.PageText(n + 1), Width: float64(size.W), Height: float64(size.H)})
 		}
 	}
+
 	return out
 }
 
@@ -139,29 +148,35 @@ func TestChangesInRealTables(t *testing.T) {
 			t.labelWidth = 40
 		}},
 	}
+
 	var tables []table
 	for i, c := range cases {
 		tables = append(tables, budget())
 		c.edit(&tables[i])
 	}
+
 	shifted := budget()
 	shifted.labelWidth = 100
 	for _, row := range shifted.rows {
 		move(row)
 	}
+
 	lone := table{labelWidth: 70, margin: 20, isPlain: true} // every page starts and ends with a lone 2
 	for range 100 {
 		lone.rows = append(lone.rows, []string{"", "2", "", ""})
 	}
+
 	all := typeset(t, append(tables, budget(), lone, lone, shifted))
 	for i, c := range cases {
 		if got := versiondiff.Summary(versiondiff.Compare(all[len(cases)], all[i])); got != c.want {
 			t.Errorf("%s: %q, want %q", c.name, got, c.want)
 		}
 	}
+
 	if n := len(versiondiff.Compare(all[0], all[len(all)-1]).Changes); n < len(shifted.rows) {
 		t.Errorf("a whole column moved: %d changes, want %d", n, len(shifted.rows))
 	}
+
 	changeEachNumber(t, all[len(cases)], all[0])
 	changeEachNumber(t, all[len(cases)+1], all[len(cases)+2])
 }
@@ -171,6 +186,7 @@ func changeEachNumber(t *testing.T, older, newer []outline.Page) {
 	if len(newer) < 3 {
 		t.Fatalf("only %d pages", len(newer))
 	}
+
 	for _, p := range newer {
 		for _, l := range p.Lines {
 			for i, w := range l.Words {

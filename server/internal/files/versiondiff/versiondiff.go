@@ -27,17 +27,20 @@ func Compare(oldPages, newPages []outline.Page) protocol.Changes {
 		NewUnread:  unreadPages(newPages),
 		Recognized: slices.ContainsFunc(slices.Concat(oldPages, newPages), func(p outline.Page) bool { return p.Recognized }),
 	}
+
 	older := wordsOf(oldPages)
 	newer := wordsOf(newPages)
 	if len(out.OldUnread) == len(oldPages) || len(out.NewUnread) == len(newPages) || len(older) == 0 || len(newer) == 0 {
 		return out
 	}
+
 	hunks := diffWords(older, newer)
 	slideToParagraphs(hunks, older, newer)
 	moved := movedValues(hunks, older, newer)
 	hunks = slices.DeleteFunc(hunks, func(h hunk) bool { return readsTheSame(older[h.a0:h.a1], newer[h.b0:h.b1]) })
 	hunks = append(withoutSplitRows(hunks, older, newer), moved...)
 	slices.SortFunc(hunks, func(x, y hunk) int { return cmp.Or(x.b0-y.b0, x.a0-y.a0) })
+
 	for _, h := range splitAtPages(joinNearby(hunks, newer), newer) {
 		if len(out.Changes) == maxChanges {
 			out.Omitted++
@@ -45,6 +48,7 @@ func Compare(oldPages, newPages []outline.Page) protocol.Changes {
 			out.Changes = append(out.Changes, describe(h, older, newer))
 		}
 	}
+
 	slices.SortStableFunc(out.Changes, func(x, y protocol.Change) int { return x.Page - y.Page })
 	return out
 }
@@ -79,15 +83,19 @@ func readsTheSame(older, newer []word) bool {
 					s = strings.TrimFunc(s, func(r rune) bool { return !unicode.IsLetter(r) && r != '%' })
 				}
 			}
+
 			isBroken := len(last) > 1 && strings.TrimRight(last, "-–/") != last && last != "–"
 			if last != "" && hasDigit(s) && !isBroken {
 				b.WriteByte(' ')
 			}
+
 			b.WriteString(s)
 			last = cmp.Or(s, last)
 		}
+
 		return leaderPattern.ReplaceAllString(b.String(), "…")
 	}
+
 	return join(older) == join(newer)
 }
 
@@ -107,6 +115,7 @@ func splitAtPages(hunks []hunk, newer []word) (out []hunk) {
 		}
 		out = append(out, h)
 	}
+
 	return out
 }
 
@@ -114,6 +123,7 @@ func describe(h hunk, older, newer []word) protocol.Change {
 	removed := older[h.a0:h.a1]
 	added := newer[h.b0:h.b1]
 	at := newer[min(h.b0, len(newer)-1)]
+
 	c := protocol.Change{
 		Old:        quote(removed, maxQuotedWords),
 		New:        quote(added, maxQuotedWords),
@@ -127,17 +137,21 @@ func describe(h hunk, older, newer []word) protocol.Change {
 			at = newer[h.b0-1]
 			x = at.Box[2] + 1
 		}
+
 		c.Article = removed[0].span.article
 		c.Page = at.span.page
 		c.Boxes = [][4]float64{{x, at.Box[1], x + 1, at.Box[3]}}
 		c.Before = textBefore(older, h.a0)
 		c.After = textAfter(older, h.a1)
+
 		return c
 	}
+
 	c.Article = at.span.article
 	c.Page = at.span.page
 	c.Before = textBefore(newer, h.b0)
 	c.After = textAfter(newer, h.b1)
+
 	for _, w := range added {
 		if last := len(c.Boxes) - 1; last >= 0 && box(w.Box).isLevelWith(c.Boxes[last]) {
 			c.Boxes[last] = box(w.Box).union(c.Boxes[last])
@@ -145,6 +159,7 @@ func describe(h hunk, older, newer []word) protocol.Change {
 			c.Boxes = append(c.Boxes, w.Box)
 		}
 	}
+
 	return c
 }
 
@@ -155,9 +170,11 @@ func textBefore(words []word, i int) string {
 	for !words[start].startsParagraph && i-start < maxRowWords {
 		start--
 	}
+
 	if i-start > maxContextWords+2 && !words[i].span.isValue {
 		return "… " + quote(words[i-maxContextWords:i], maxContextWords)
 	}
+
 	return strings.TrimSpace(quote(words[start:i], 2*maxContextWords) + separator(words, i))
 }
 
@@ -194,5 +211,6 @@ func quote(words []word, limit int) string {
 		}
 		b.WriteString(separator(words, i) + w.Text)
 	}
+
 	return leaderPattern.ReplaceAllString(b.String(), "...")
 }

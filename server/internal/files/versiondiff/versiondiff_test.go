@@ -22,6 +22,7 @@ func pagesOf(content string) (out []outline.Page) {
 			if strings.HasPrefix(row, "^") {
 				y = 30
 			}
+
 			for column, cell := range strings.Split(strings.TrimPrefix(row, "^"), "\t") {
 				l := protocol.TextLine{}
 				x := float64(85 + 100*column)
@@ -32,8 +33,10 @@ func pagesOf(content string) (out []outline.Page) {
 				p.Lines = append(p.Lines, l)
 			}
 		}
+
 		out = append(out, p)
 	}
+
 	return out
 }
 
@@ -84,6 +87,7 @@ func TestScans(t *testing.T) {
 	typed := pagesOf("Chi đầu tư phát triển là 920 tỷ")
 	scan := pagesOf("Chỉ đâu tư, phát triển là 720 tỷ\f")
 	scan[0].Recognized = true
+
 	r := Compare(typed, scan)
 	if Summary(r) != "920>720" || !r.Recognized || !r.Changes[0].Recognized || !slices.Equal(r.NewUnread, []int{2}) {
 		t.Errorf("%+v", r)
@@ -99,6 +103,7 @@ func TestHunksTurnTheOldTextIntoTheNew(t *testing.T) {
 		60,
 		400,
 	)
+
 	rapid.Check(t, func(t *rapid.T) {
 		a := pagesOf(strings.Join(pieces.Draw(t, "old"), ""))
 		b := pagesOf(strings.Join(pieces.Draw(t, "new"), ""))
@@ -106,9 +111,11 @@ func TestHunksTurnTheOldTextIntoTheNew(t *testing.T) {
 		older, newer := wordsOf(a), wordsOf(b)
 		hunks := diffWords(older, newer)
 		slideToParagraphs(hunks, older, newer)
+
 		for _, h := range slices.Backward(joinNearby(hunks, newer)) {
 			older = slices.Replace(older, h.a0, h.a1, newer[h.b0:h.b1]...)
 		}
+
 		if !slices.EqualFunc(older, newer, func(x, y word) bool { return x.Text == y.Text }) {
 			t.Fatal("the texts differ")
 		}
@@ -128,6 +135,7 @@ func randomText(seed uint64, pages, vocabulary int) string {
 		}
 		b.WriteString("end\f")
 	}
+
 	return b.String()
 }
 

@@ -59,6 +59,7 @@ func wordsOf(pages []outline.Page) (out []word) {
 	removePageNumbers(spans, pages)
 	running := takeRunningText(spans, pages)
 	removeRepeatedTableHeads(spans)
+
 	var last *span
 	for _, s := range append(slices.Concat(spans...), running...) {
 		starts := last == nil || startsParagraph(last, s, pages[last.page-1].Width)
@@ -67,6 +68,7 @@ func wordsOf(pages []outline.Page) (out []word) {
 		}
 		last = s
 	}
+
 	return out
 }
 
@@ -97,6 +99,7 @@ func spansOf(pages []outline.Page) [][]*span {
 				article = headings[0].Label
 				headings = headings[1:]
 			}
+
 			for _, words := range splitCells(l.Words) {
 				s := &span{words: words, article: article, box: words[0].Box, page: n + 1, isRecognized: p.Recognized}
 				texts := make([]string, len(words))
@@ -104,6 +107,7 @@ func spansOf(pages []outline.Page) [][]*span {
 					texts[k] = w.Text
 					s.box = s.box.union(w.Box)
 				}
+
 				s.text = strings.Join(texts, " ")
 				s.isValue = valuePattern.MatchString(s.text)
 				for _, o := range spans[max(len(spans)-reach, 0):] {
@@ -111,11 +115,14 @@ func spansOf(pages []outline.Page) [][]*span {
 						o.isCell, s.isCell = true, true
 					}
 				}
+
 				spans = append(spans, s)
 			}
 		}
+
 		out[n] = spans
 	}
+
 	return out
 }
 
@@ -124,14 +131,17 @@ func splitCells(words []protocol.TextWord) (out [][]protocol.TextWord) {
 	if len(words) == 0 {
 		return nil
 	}
+
 	height := box(words[0].Box).height()
 	start := 0
+
 	spaces := []float64{0} // wider than usual in a justified line
 	for i := 1; i < len(words); i++ {
 		if gap := words[i].Box[0] - words[i-1].Box[2]; gap < 0.6*height && hasLetter(words[i-1].Text) && hasLetter(words[i].Text) {
 			spaces = append(spaces, gap)
 		}
 	}
+
 	slices.Sort(spaces)
 	space := spaces[len(spaces)/2]
 	for i := 1; i < len(words); i++ {
@@ -142,6 +152,7 @@ func splitCells(words []protocol.TextWord) (out [][]protocol.TextWord) {
 			start = i
 		}
 	}
+
 	return append(out, words[start:])
 }
 

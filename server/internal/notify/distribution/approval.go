@@ -22,9 +22,11 @@ func (s Service) officialRequests(state meeting.State, room roster.State, now ti
 		if room.ErasedFiles[v.LatestFile().Hash] {
 			continue
 		}
+
 		step := official.StepApprove
 		previous := v.Submitted
 		verb := "duyệt"
+
 		people := slices.Collect(maps.Keys(state.People))
 		if v.State == official.Approved {
 			step = official.StepSign
@@ -35,13 +37,16 @@ func (s Service) officialRequests(state meeting.State, room roster.State, now ti
 				people = append(people, v.Signers.Of(role).Person)
 			}
 		}
+
 		people = slices.DeleteFunc(slices.Compact(people), func(who roster.PersonID) bool {
 			return who == previous.By || state.NextOfficialStep(who, ref, now) != step
 		})
+
 		where := " văn bản trong ứng dụng Phòng họp không giấy."
 		if step == official.StepSign {
 			where = " số văn bản trong ứng dụng Phòng họp không giấy, hoặc ký bản giấy do thư ký trình."
 		}
+
 		name := state.OfficialTitle(v)
 		subject, about := s.describeDraft("Trình "+verb, state, v)
 		out = append(out, request{
@@ -53,6 +58,7 @@ func (s Service) officialRequests(state meeting.State, room roster.State, now ti
 				"\nKính đề nghị " + formOfAddress(state) + "xem xét, " + verb + where,
 		}, s.commentRequest(state, v, now))
 	}
+
 	return out
 }
 

@@ -21,11 +21,13 @@ func (s Service) consultationRequests(state meeting.State, room roster.State, no
 		r.Topic = "approve"
 		r.Occasion = int64(state.Consultation.Submissions)
 		r.expires = now.Add(deliveryPeriod)
+
 		for who, p := range state.People {
 			if p.HasRole(meeting.Chair) {
 				r.people = append(r.people, who)
 			}
 		}
+
 		r.subject = s.subject("Trình duyệt phiếu lấy ý kiến", state)
 		r.text = "Dự thảo phiếu lấy ý kiến đang chờ " + formOfAddress(state) + "duyệt để gửi các thành viên.\n" + s.titleLine(state) +
 			"\nKính đề nghị " + formOfAddress(state) + "xem xét, duyệt trong ứng dụng Phòng họp không giấy."
@@ -35,19 +37,23 @@ func (s Service) consultationRequests(state meeting.State, room roster.State, no
 		r.Occasion = occasion.UnixMilli()
 		r.expires = state.Ends
 		r.people = state.AwaitedMembers(room.RemovedPersonIDs)
+
 		r.subject = s.subject("Lấy ý kiến bằng văn bản", state)
 		if occasion.After(state.Consultation.Sent.At) {
 			r.subject = s.subject("Nhắc trả lời phiếu lấy ý kiến", state)
 		}
+
 		deadline := datefmt.LongTimeAndDate(state.Ends.In(workday.VietnamTimeZone))
 		if slices.ContainsFunc(state.ConsultationQuestions(), func(v meeting.Voting) bool { return v.Plan.CountsSilenceAsConsent() }) {
 			deadline += ". Theo quy chế, quá thời hạn mà không trả lời thì được coi là đồng ý"
 		}
+
 		r.text = "Phiếu lấy ý kiến đang chờ " + formOfAddress(state) + "trả lời.\n" + s.titleLine(state) + "\nHạn trả lời: " + deadline +
 			".\nKính đề nghị " + formOfAddress(state) + "nghiên cứu tài liệu và cho ý kiến trong ứng dụng Phòng họp không giấy."
 	default:
 		return nil
 	}
+
 	return []request{r}
 }
 
@@ -84,6 +90,7 @@ func (s Service) titleLine(state meeting.State) string {
 	if state.Purpose == meeting.ForOpinions {
 		return "Nội dung lấy ý kiến: " + cmp.Or(s.title(state), "xem trong ứng dụng") + "."
 	}
+
 	line := "Cuộc họp: " + s.title(state)
 	day := state.Starts
 	if len(state.Sittings) > 0 {
@@ -92,5 +99,6 @@ func (s Service) titleLine(state meeting.State) string {
 	if !day.IsZero() { // regular meetings often have the same title
 		line += ", " + datefmt.LongDate(day.In(workday.VietnamTimeZone))
 	}
+
 	return line + "."
 }

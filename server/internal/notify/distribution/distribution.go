@@ -66,6 +66,7 @@ func (s Service) QueueIssued(ctx context.Context) {
 	if !s.Mail.Enabled() {
 		return
 	}
+
 	for _, issued := range s.Registry.IssuedForMail(s.Registry.Now().Add(-deliveryPeriod)) {
 		if err := s.queue(ctx, issued); err != nil && ctx.Err() == nil && !errors.Is(err, engine.ErrClosed) {
 			slog.Error("cannot queue e-mails for an issued document; will retry",
@@ -98,6 +99,7 @@ func (s Service) emailStates(ctx context.Context, meetingID string, v meeting.Of
 	if v.Ref.Type == official.Invitation {
 		mailings = append(mailings, mailqueue.Mailing{MeetingID: meetingID, ID: InviteesMailingID(meetingID, v.Version.Version)})
 	}
+
 	for _, m := range mailings {
 		deliveries, err := s.Mail.Store.Deliveries(ctx, m.MeetingID)
 		if err != nil {
@@ -109,6 +111,7 @@ func (s Service) emailStates(ctx context.Context, meetingID string, v meeting.Of
 			}
 		}
 	}
+
 	return out, nil
 }
 
@@ -123,13 +126,16 @@ func (s Service) Addressees(
 	if err != nil {
 		return nil, fmt.Errorf("read contacts: %w", err)
 	}
+
 	emails, err := s.emailStates(ctx, meetingID, v)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, p := range state.OfficialAddressees(v, s.Registry.Roster().State(), s.Registry.Now()) {
 		out = append(out, protocol.Addressee{Name: p.Name, HasAddress: contacts[p.ID].Mail != "", Email: emails[p.ID]})
 	}
+
 	return out, nil
 }
 
@@ -137,14 +143,17 @@ func (s Service) queue(ctx context.Context, issued engine.IssuedVersion) error {
 	out := newMailing(issued.Meeting, issued.OfficialRef, issued.Version)
 	queued, err := s.Mail.Store.Deliveries(ctx, out.MeetingID)
 	wasQueued := slices.ContainsFunc(queued, func(d mailqueue.Delivery) bool { return d.MailingID == out.ID })
+
 	unsent := slices.DeleteFunc(queued, func(d mailqueue.Delivery) bool { return d.MailingID != out.ID || d.State != mailqueue.Waiting })
 	if err != nil || wasQueued && len(unsent) == 0 {
 		return err
 	}
+
 	state, err := s.Registry.UnfilteredState(ctx, issued.Meeting)
 	if err != nil {
 		return err
 	}
+
 	version, _ := state.OfficialDocument(issued.OfficialRef).Version(issued.Version)
 	v := meeting.OfficialVersion{Ref: issued.OfficialRef, Version: version}
 	if v.Ref.Type == official.Invitation && (state.IsCancelled() || state.Rescheduled.At.After(v.Issued.At)) {
@@ -153,11 +162,13 @@ func (s Service) queue(ctx context.Context, issued engine.IssuedVersion) error {
 	if wasQueued {
 		return nil
 	}
+
 	out.QueuedAt = s.Mail.Now()
 	out.Expires = v.Issued.At.Add(deliveryPeriod)
 	if out.Emails, err = s.emails(ctx, issued.Meeting, state, v); err != nil {
 		return err
 	}
+
 	if len(out.Emails) > 0 {
 		file, err := s.Attachment(ctx, state, v)
 		if err != nil {
@@ -167,6 +178,7 @@ func (s Service) queue(ctx context.Context, issued engine.IssuedVersion) error {
 			out.Attachments = []mailqueue.Attachment{*file}
 		}
 	}
+
 	return s.Mail.Send(ctx, out)
 }
 
@@ -193,11 +205,13 @@ func (s Service) Attachment(ctx context.Context, state meeting.State, v meeting.
 	if !s.isAttached(v) {
 		return nil, nil
 	}
+
 	f, err := s.Documents.Open(ctx, v.LatestFile().Hash)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = f.Close() }() // read-only
+
 	data, err := io.ReadAll(f)
 	return &mailqueue.Attachment{Name: protocol.OfficialFileName(state, v), MediaType: "application/pdf", Data: data}, err
 }
@@ -213,10 +227,12 @@ func (s Service) emails(
 	if err != nil {
 		return nil, fmt.Errorf("read contacts: %w", err)
 	}
+
 	queued, err := s.emailStates(ctx, meetingID, v)
 	if err != nil {
 		return nil, err
 	}
+
 	room := s.Registry.Roster().State()
 	for _, p := range state.OfficialAddressees(v, room, s.Registry.Now()) {
 		if address := contacts[p.ID].Mail; address != "" && queued[p.ID] == "" && !s.hasExpired(room.People[p.ID]) {
@@ -230,6 +246,7 @@ func (s Service) emails(
 			})
 		}
 	}
+
 	return out, nil
 }
 
@@ -276,6 +293,7 @@ func (s Service) announcement(state meeting.State, v meeting.OfficialVersion) st
 		}
 		return title
 	}
+
 	lines := []string{describe(v.Version) + " đã được ban hành.", s.titleLine(state)}
 	earlier := official.Document{Versions: state.OfficialDocument(v.Ref).Versions[:v.Version.Version]}
 	if old, ok := earlier.Predecessor(); ok && old.WasIssued() {
@@ -284,5 +302,6 @@ func (s Service) announcement(state meeting.State, v meeting.OfficialVersion) st
 	if s.isAttached(v) {
 		return strings.Join(append(lines, "Văn bản được gửi kèm thư này và có trong ứng dụng Phòng họp không giấy."), "\n")
 	}
+
 	return strings.Join(append(lines, "Đề nghị đọc văn bản trong ứng dụng Phòng họp không giấy."), "\n")
 }

@@ -62,6 +62,7 @@ func (s Service) QueueRequests(ctx context.Context) {
 	if !s.Mail.Enabled() {
 		return
 	}
+
 	s.queueUnitInvitations(ctx)
 	for _, id := range s.Registry.AwaitingAction(s.Registry.Now().Add(-deliveryPeriod)) {
 		requests, err := s.requestsOf(ctx, id)
@@ -80,13 +81,16 @@ func (s Service) requestsOf(ctx context.Context, id string) ([]request, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	room := s.Registry.Roster().State()
 	now := s.Registry.Clock().Earliest() // so that a wrong clock sends no reminder
+
 	all := append(s.consultationRequests(state, room, now), s.officialRequests(state, room, now)...)
 	for i := range all {
 		all[i].RequestOf = id
 		all[i].body = state.Body
 	}
+
 	return slices.DeleteFunc(all, func(r request) bool { return len(r.people) == 0 || !now.Before(r.expires) }), nil
 }
 
@@ -97,11 +101,13 @@ func (s Service) IsCurrent(ctx context.Context, queued mailqueue.Email) (bool, e
 	if id.RequestOf == "" {
 		return true, nil
 	}
+
 	requests, err := s.requestsOf(ctx, id.RequestOf)
 	at := slices.IndexFunc(requests, func(r request) bool { return r.requestID == id })
 	if at < 0 {
 		return false, err
 	}
+
 	emails, err := s.requestEmails(ctx, requests[at])
 	return slices.ContainsFunc(emails, func(e mailqueue.Email) bool {
 		return e.Person == queued.Person && e.To == queued.To && e.Text == queued.Text
@@ -117,19 +123,23 @@ func parseRequestID(metadata []byte) (id requestID) {
 func (s Service) sendOnce(ctx context.Context, r request) error {
 	sum := sha256.Sum256([]byte(r.RequestOf + "/" + r.Topic))
 	out := mailqueue.Mailing{MeetingID: fmt.Sprintf("request-%x", sum[:16]), QueuedAt: s.Mail.Now(), Expires: r.expires}
+
 	earlier, err := s.Mail.Store.Deliveries(ctx, out.MeetingID)
 	if err != nil {
 		return err
 	}
+
 	out.ID = fmt.Sprint(out.MeetingID, "-", r.Occasion, "-", len(earlier))
 	for _, d := range earlier {
 		if d.State != mailqueue.Replaced && parseRequestID(d.Metadata) == r.requestID {
 			r.people = slices.DeleteFunc(r.people, func(who roster.PersonID) bool { return who == d.Person })
 		}
 	}
+
 	if out.Emails, err = s.requestEmails(ctx, r); err != nil || len(out.Emails) == 0 {
 		return err
 	}
+
 	return s.Mail.Send(ctx, out)
 }
 
@@ -139,10 +149,12 @@ func (s Service) requestEmails(ctx context.Context, r request) (out []mailqueue.
 	if err != nil {
 		return nil, fmt.Errorf("read contacts: %w", err)
 	}
+
 	metadata, err := json.Marshal(r.requestID)
 	if err != nil {
 		return nil, err
 	}
+
 	room := s.Registry.Roster().State()
 	for _, who := range r.people {
 		p := room.People[who]
@@ -158,5 +170,6 @@ func (s Service) requestEmails(ctx context.Context, r request) (out []mailqueue.
 			})
 		}
 	}
+
 	return out, nil
 }

@@ -30,8 +30,10 @@ func (s Service) queueUnitInvitation(ctx context.Context, invitation engine.Open
 		subject: "Đề nghị cử người dự họp: " + m.Title,
 		expires: s.Mail.Now().Add(unitInvitationDeliveryPeriod),
 	}
+
 	r.Topic = m.ID + "/" + string(invitation.Unit)
 	r.Occasion = m.Starts.Unix()
+
 	r.text = room.Org.Units[invitation.Unit].Name + " được mời dự: " + m.Title + ".\n"
 	if !m.Starts.IsZero() {
 		r.text += "Thời gian: " + datefmt.LongTimeAndDate(m.Starts.In(workday.VietnamTimeZone)) + ".\n"
@@ -39,6 +41,7 @@ func (s Service) queueUnitInvitation(ctx context.Context, invitation engine.Open
 	if m.Place != "" {
 		r.text += "Địa điểm: " + m.Place + ".\n"
 	}
+
 	r.text += "Đề nghị cử người dự trong ứng dụng Phòng họp không giấy."
 	return s.sendOnce(ctx, r)
 }

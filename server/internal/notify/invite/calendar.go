@@ -36,6 +36,7 @@ func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision,
 	if revision.Starts.IsZero() {
 		return nil, nil
 	}
+
 	calendar := ics.NewCalendar()
 	calendar.SetProductId("-//phonghop//phonghop//VI")
 	calendar.SetCalscale("GREGORIAN")
@@ -46,15 +47,18 @@ func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision,
 	event.SetStartAt(revision.Starts)
 	event.SetEndAt(protocol.Booking{Starts: revision.Starts, Ends: revision.Ends}.EndOrDefault())
 	event.SetSummary(sanitizeText(inv.Data.Meeting.Title))
+
 	if revision.Place != "" {
 		event.SetLocation(sanitizeText(revision.Place))
 	}
+
 	event.SetStatus(ics.ObjectStatusConfirmed)
 	if withdrawn {
 		event.SetStatus(ics.ObjectStatusCancelled)
 	} else {
 		event.SetDescription(sanitizeText(strings.Join(append(append(inv.detailLines(), inv.agendaLines()...), inv.Data.Issuer()), "\n")))
 	}
+
 	event.SetOrganizer(from.Address, ics.WithCN(sanitizeParam(from.Name)))
 	if to.Address != "" {
 		event.AddAttendee(
@@ -65,10 +69,12 @@ func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision,
 			ics.WithRSVP(!withdrawn),
 		)
 	}
+
 	var b bytes.Buffer
 	if err := calendar.SerializeTo(&b, ics.WithNewLineWindows); err != nil {
 		return nil, fmt.Errorf("calendar: %w", err)
 	}
+
 	return b.Bytes(), nil
 }
 

@@ -45,15 +45,18 @@ func (inv Invitation) BuildPDFAttachment() (mailqueue.Attachment, error) {
 	if inv.IssuedFile != nil {
 		return *inv.IssuedFile, nil
 	}
+
 	p, err := inv.Data.Invitation()
 	if err != nil {
 		return mailqueue.Attachment{}, err
 	}
+
 	var b bytes.Buffer
 	p = p.WithEdits(inv.Edits)
 	if err := p.PDF(&b); err != nil {
 		return mailqueue.Attachment{}, fmt.Errorf("invitation: %w", err)
 	}
+
 	file := protocol.FileNameParts{Kind: protocol.DraftInvitation, Number: p.Head.Number, Date: p.Created}
 	return mailqueue.Attachment{Name: file.Name("pdf"), MediaType: "application/pdf", Data: b.Bytes()}, nil
 }
@@ -98,12 +101,14 @@ func (inv Invitation) subjectAndBody(recipient Recipient, withdrawn bool) (subje
 	title := inv.Data.Meeting.Title
 	issuer := inv.Data.Issuer()
 	held := recipient.LastSent
+
 	letter := func(lines ...string) string {
 		return strings.Join(
 			slices.Concat([]string{"Kính gửi: " + nameWithPosition(recipient.Participant), ""}, lines, []string{"", issuer}),
 			"\n",
 		)
 	}
+
 	switch {
 	case inv.State.IsCancelled():
 		return "Hủy cuộc họp: " + title, letter(inv.withdrawalText(held))
@@ -112,24 +117,29 @@ func (inv Invitation) subjectAndBody(recipient Recipient, withdrawn bool) (subje
 	case inv.isPostponedFor(held):
 		return "Hoãn cuộc họp: " + title, letter(inv.postponementText(held.Starts))
 	}
+
 	subject = "Giấy mời: " + title
 	lines := []string{issuer + " trân trọng kính mời đại biểu dự " + title + "."}
 	current := inv.Revision
 	current.Items = itemsDigest(inv.State, recipient.Participant)
+
 	if changes := current.ChangesSince(held); len(changes) > 0 && !held.Cancelled {
 		subject, lines = inv.announceChanges(held, changes)
 	} else if held.Sequence == 0 && inv.State.Rescheduled.Reason != "" { // they may have seen the old time in the app
 		lines = append(lines, "Cuộc họp đã đổi lịch."+sentence(" Lý do: ", inv.State.Rescheduled.Reason))
 	}
+
 	lines = append(append(lines, ""), inv.detailLines()...)
 	if items := guestItemLines(inv.State, recipient.Participant); len(items) > 0 {
 		lines = append(append(lines, "", "Nội dung mời đại biểu dự:"), items...)
 	}
+
 	request := "Đề nghị đọc tài liệu và xác nhận dự họp trong ứng dụng Phòng họp không giấy. Nếu chưa dùng ứng dụng, đề nghị trả lời thư này."
 	if absentee, ok := inv.State.Person(recipient.StandInFor); ok {
 		lines = append(lines, "Dự thay cho: "+nameWithPosition(absentee))
 		request = "Đề nghị đọc tài liệu trong ứng dụng Phòng họp không giấy."
 	}
+
 	return subject, letter(append(lines, "", "Giấy mời và chương trình ở tệp PDF kèm theo.", request)...)
 }
 
@@ -139,12 +149,15 @@ func (inv Invitation) announceChanges(held Revision, changes []string) (subject 
 	for i, c := range changes {
 		names[i] = changeNames[c]
 	}
+
 	title := inv.Data.Meeting.Title
 	what := strings.Join(names, ", ")
+
 	lines = []string{title + " có thay đổi về " + what + ". Giấy mời này thay giấy mời đã gửi."}
 	if reason := inv.State.Rescheduled.Reason; reason != "" && (changes[0] == protocol.ChangedTime || changes[0] == protocol.ChangedPlace) {
 		lines = append(lines, sentence("Lý do: ", reason))
 	}
+
 	if !held.Starts.IsZero() && !held.Starts.Equal(inv.Revision.Starts) {
 		lines = append(lines,
 			formatDateTime("Cuộc họp không diễn ra lúc ", inv.Data, held.Starts)+
@@ -153,6 +166,7 @@ func (inv Invitation) announceChanges(held Revision, changes []string) (subject 
 	} else if held.Starts.Equal(inv.Revision.Starts) && !held.Ends.Equal(inv.Revision.Ends) && !inv.Revision.Ends.IsZero() {
 		lines = append(lines, formatDateTime("Cuộc họp dự kiến kết thúc lúc ", inv.Data, inv.Revision.Ends)+".")
 	}
+
 	return "Thay đổi " + what + ": " + title, lines
 }
 
@@ -203,12 +217,14 @@ func (inv Invitation) detailLines() (out []string) {
 		}
 		out = append(out, "Thời gian: "+at)
 	}
+
 	if s.Meeting.Place != "" {
 		out = append(out, "Địa điểm: "+s.Meeting.Place)
 	}
 	if chair := s.Meeting.Invitation.Chair; chair.Name != "" {
 		out = append(out, "Chủ trì: "+nameWithPosition(chair))
 	}
+
 	return out
 }
 
@@ -219,9 +235,11 @@ func (inv Invitation) agendaLines() (out []string) {
 			out = append(out, item.Number+". "+item.Title)
 		}
 	}
+
 	if len(out) > 0 {
 		out = append([]string{"Chương trình:"}, out...)
 	}
+
 	return out
 }
 
@@ -231,6 +249,7 @@ func guestItemLines(m meeting.State, recipient meeting.Participant) (out []strin
 	if !recipient.HasRole(meeting.Guest) {
 		return nil
 	}
+
 	for _, id := range m.Agenda {
 		i := m.Items[id]
 		for _, p := range i.Audience {
@@ -243,6 +262,7 @@ func guestItemLines(m meeting.State, recipient meeting.Participant) (out []strin
 			}
 		}
 	}
+
 	return out
 }
 
@@ -272,6 +292,7 @@ func (inv Invitation) TextForSMSOrChat() string {
 	case revision.Corrects:
 		return title + " có thay đổi." + details + " " + issuer + " trân trọng kính mời."
 	}
+
 	return issuer + " trân trọng kính mời đại biểu dự " + title + "." + details
 }
 
@@ -286,5 +307,6 @@ func (inv Invitation) personalText(s Status) string {
 	case len(items) == 0:
 		return ""
 	}
+
 	return inv.TextForSMSOrChat() + sentence(" Mời đại biểu dự: ", strings.Join(items, "; "))
 }

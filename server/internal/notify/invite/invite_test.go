@@ -76,6 +76,7 @@ func parseEvent(t *testing.T, data []byte) (*ics.Calendar, func(ics.ComponentPro
 	if err != nil || len(c.Events()) != 1 {
 		t.Fatalf("%v in %s", err, data)
 	}
+
 	return c, func(p ics.ComponentProperty) string {
 		if got := c.Events()[0].GetProperty(p); got != nil {
 			return got.Value
@@ -90,6 +91,7 @@ func TestCalendarEntry(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	c, value := parseEvent(t, email.Calendar)
 	for p, want := range map[ics.ComponentProperty]string{
 		ics.ComponentPropertyUniqueId: "m@phonghop", ics.ComponentPropertySequence: "1", ics.ComponentPropertyStatus: "CONFIRMED",
@@ -101,9 +103,11 @@ func TestCalendarEntry(t *testing.T) {
 			t.Errorf("%s = %q, want %q", p, got, want)
 		}
 	}
+
 	if email.CalendarMethod != "REQUEST" || !strings.Contains(string(email.Calendar), "\r\nMETHOD:REQUEST\r\n") {
 		t.Errorf("the method is %s", email.CalendarMethod)
 	}
+
 	cn := c.Events()[0].GetProperty(ics.ComponentPropertyOrganizer).ICalParameters["CN"]
 	if len(cn) != 1 || cn[0] != "Văn phòng UBND thành phố Hải Lam" {
 		t.Errorf("the organizer is %q", cn)
@@ -116,15 +120,18 @@ func TestCalendarLineFolding(t *testing.T) {
 	for range 60 { // moves a three-byte character through every position
 		m.Place = strings.Repeat("ở", len(m.Title)%80)
 		m.Title = "a" + m.Title
+
 		data, err := newInvitation(m, Revision{}).BuildCalendarFile(sender)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		for line := range strings.SplitSeq(strings.TrimSuffix(string(data), "\r\n"), "\r\n") {
 			if len(line) > 75 || strings.ContainsAny(line, "\r\n") || strings.ToValidUTF8(line, "") != line {
 				t.Fatalf("%d bytes: %q", len(line), line)
 			}
 		}
+
 		_, value := parseEvent(t, data)
 		if value(ics.ComponentPropertySummary) != m.Title || value(ics.ComponentPropertyLocation) != m.Place {
 			t.Fatal("title or place changed after folding and parsing")
@@ -138,11 +145,13 @@ func TestRevisionsUpdateOneCalendarEntry(t *testing.T) {
 	if again := first.Next(m, false); again != first {
 		t.Errorf("Next without a change = %+v, want the same revision", again)
 	}
+
 	renamed := m
 	renamed.Title = "Phiên họp"
 	if again := first.Next(renamed, false); again.Sequence != first.Sequence+1 {
 		t.Error("a title change did not increase the sequence number")
 	}
+
 	last := first
 	for name, change := range map[string]func(*meeting.Description){
 		"start": func(d *meeting.Description) { d.Starts = d.Starts.Add(time.Hour) },
@@ -156,6 +165,7 @@ func TestRevisionsUpdateOneCalendarEntry(t *testing.T) {
 		}
 		last = next
 	}
+
 	cancelled := last.Next(m, true)
 	if cancelled.Sequence != last.Sequence+1 || cancelled.Next(m, false).Sequence != cancelled.Sequence+1 {
 		t.Errorf("withdrawn: %+v", cancelled)
@@ -168,19 +178,23 @@ func TestEmailAnnouncesChanges(t *testing.T) {
 	m.Starts = m.Starts.Add(24 * time.Hour)
 	m.Place = "Hội trường"
 	inv := newInvitation(m, first)
+
 	moved, err := inv.BuildEmail(sender, recipient(m, "an", first))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if !strings.HasPrefix(moved.Subject, "Thay đổi") ||
 		!strings.Contains(moved.Text, "08 giờ 00, thứ Tư, ngày 25 tháng 11 năm 2026") ||
 		!strings.Contains(moved.Text, "Hội trường") {
 		t.Errorf("%s\n%s", moved.Subject, moved.Text)
 	}
+
 	_, value := parseEvent(t, moved.Calendar)
 	if value(ics.ComponentPropertySequence) != "2" || value(ics.ComponentPropertyUniqueId) != "m@phonghop" {
 		t.Errorf("moved.Calendar = %s", moved.Calendar)
 	}
+
 	// A person who was not invited before gets a normal invitation, not a notice that the meeting has changed.
 	newcomer, err := inv.BuildEmail(sender, recipient(m, "moi", Revision{}))
 	if err != nil || !strings.HasPrefix(newcomer.Subject, "Giấy mời: ") || strings.Contains(newcomer.Text, "thay đổi") {
@@ -197,12 +211,14 @@ func TestWithdrawalCancelsCalendarEntry(t *testing.T) {
 	delete(m.People, "moi")
 	m.Starts = m.Starts.Add(time.Hour)
 	inv := newInvitation(m, first)
+
 	check := func(inv Invitation, who Recipient) {
 		t.Helper()
 		email, err := inv.BuildEmail(sender, who)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		_, value := parseEvent(t, email.Calendar)
 		if email.CalendarMethod != "CANCEL" ||
 			!email.NoAttachments ||
@@ -214,6 +230,7 @@ func TestWithdrawalCancelsCalendarEntry(t *testing.T) {
 			t.Errorf("%s\n%s\n%s", email.Subject, email.Text, email.Calendar)
 		}
 	}
+
 	check(inv, removed)
 	m = sampleMeeting()
 	inv = newInvitation(m, first)
@@ -228,19 +245,23 @@ func TestWithdrawingOnePersonDoesNotCancelMeeting(t *testing.T) {
 	m := sampleMeeting()
 	last := Revision{}
 	var deliveries []mailqueue.Delivery
+
 	send := func(withdraw bool) {
 		t.Helper()
 		people, previous, err := RecipientStatuses(m, map[roster.PersonID]roster.Contact{"an": {Mail: "an@hailam.gov.vn"}}, deliveries)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		inv := newInvitation(m, previous)
 		inv.Revision = previous.Next(m, withdraw)
 		people = slices.DeleteFunc(people, func(p Status) bool { return !p.NeedsEmail(inv.Revision) })
+
 		sent, err := inv.BuildMailing("", sender, people)
 		if err != nil || len(sent.Emails) != 1 {
 			t.Fatalf("Mailing: %v, %d e-mails", err, len(sent.Emails))
 		}
+
 		email := sent.Emails[0]
 		deliveries = append(deliveries, mailqueue.Delivery{
 			Person:   email.Person,
@@ -252,6 +273,7 @@ func TestWithdrawingOnePersonDoesNotCancelMeeting(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	send(false)
 	an := m.People["an"]
 	m.Starts = m.Starts.Add(time.Hour)
@@ -260,6 +282,7 @@ func TestWithdrawingOnePersonDoesNotCancelMeeting(t *testing.T) {
 	if last.Cancelled || last.Sequence != 2 || !last.Starts.Equal(m.Starts) {
 		t.Errorf("with one withdrawn: %+v", last)
 	}
+
 	m.People["an"] = an
 	send(false)
 	send(true)
@@ -274,6 +297,7 @@ func TestEmailBody(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	const want = `Kính gửi: Vũ Thị Mời
 
 Ủy ban nhân dân thành phố Hải Lam trân trọng kính mời đại biểu dự Phiên họp.
@@ -293,9 +317,11 @@ Giấy mời và chương trình ở tệp PDF kèm theo.
 	if got := strings.ReplaceAll(email.Text, m.Title, "Phiên họp"); got != want {
 		t.Errorf("text = %q, want %q", got, want)
 	}
+
 	if strings.Contains(email.Text+string(email.Calendar), "nhân sự") {
 		t.Error("the e-mail reveals the title of a restricted item")
 	}
+
 	p, err := newInvitation(m, Revision{}).BuildPDFAttachment()
 	if err != nil || !bytes.HasPrefix(p.Data, []byte("%PDF-")) {
 		t.Errorf("p.Name = %s, err = %v", p.Name, err)
@@ -307,10 +333,12 @@ func TestNoCalendarEntryWithoutStartTime(t *testing.T) {
 	m.Starts = time.Time{}
 	m.Ends = time.Time{}
 	m.Place = ""
+
 	email, err := newInvitation(m, Revision{}).BuildEmail(sender, recipient(m, "an", Revision{}))
 	if err != nil || email.Calendar != nil || strings.Contains(email.Text, "tệp lịch") || strings.Contains(email.Text, "Thời gian") {
 		t.Errorf("%v\n%s", err, email.Text)
 	}
+
 	const want = "Ủy ban nhân dân thành phố Hải Lam trân trọng kính mời đại biểu dự Phiên họp. Chủ trì: Nguyễn Văn Minh, Chủ tịch."
 	if got := strings.ReplaceAll(newInvitation(m, Revision{}).TextForSMSOrChat(), m.Title, "Phiên họp"); got != want {
 		t.Error(got)

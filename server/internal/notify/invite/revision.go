@@ -59,16 +59,19 @@ func (e Revision) Next(m meeting.State, withdrawn bool) Revision {
 		}
 		out.Agenda = digest(items)
 	}
+
 	var invitees []string
 	for _, id := range slices.Sorted(maps.Keys(m.People)) {
 		if p := m.People[id]; p.GetsInvitation() {
 			invitees = append(append(invitees, string(id)), guestItemLines(m, p)...)
 		}
 	}
+
 	out.Invitees = digest(invitees)
 	if out.Invitees != e.Invitees || len(out.ChangesSince(e)) > 0 {
 		out.Sequence++
 	}
+
 	out.Corrects = e.Corrects || len(out.inForm(protocol.InvitationAsText).ChangesSince(e)) > 0
 	return out
 }
@@ -105,6 +108,7 @@ func (e Revision) inForm(form string) Revision {
 	default:
 		e.Items = ""
 	}
+
 	return e
 }
 
@@ -117,11 +121,13 @@ func (e Revision) ChangesSince(held Revision) (changes []string) {
 	case e.Cancelled || held.Cancelled:
 		return []string{protocol.ChangedCancelled}
 	}
+
 	add := func(change string, differs bool) {
 		if differs {
 			changes = append(changes, change)
 		}
 	}
+
 	differ := func(a, b string) bool { return a != "" && b != "" && a != b }
 	add(protocol.ChangedTime, !e.Starts.Equal(held.Starts) || !e.Ends.Equal(held.Ends))
 	add(protocol.ChangedPlace, e.Place != held.Place)
@@ -130,5 +136,6 @@ func (e Revision) ChangesSince(held Revision) (changes []string) {
 	add(protocol.ChangedAgenda, differ(e.Agenda, held.Agenda))
 	add(protocol.ChangedItems, differ(e.Items, held.Items))
 	add(protocol.ChangedWording, changes == nil && differ(e.Wording, held.Wording)) // other changes also drop edits
+
 	return changes
 }

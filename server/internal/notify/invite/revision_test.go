@@ -34,6 +34,7 @@ func (f *sendingFixture) load() (Invitation, []Status) {
 	if err != nil {
 		f.t.Fatal(err)
 	}
+
 	inv := newInvitation(f.state, previous)
 	inv.Revision = inv.Revision.WithEdits(f.edits)
 	inv.IssuedFile = &mailqueue.Attachment{} // saves rendering the PDF
@@ -44,10 +45,12 @@ func (f *sendingFixture) load() (Invitation, []Status) {
 func (f *sendingFixture) sendDue() map[roster.PersonID]mailqueue.Email {
 	f.t.Helper()
 	inv, people := f.load()
+
 	mailing, err := inv.BuildMailing("", sender, slices.DeleteFunc(people, func(p Status) bool { return !p.NeedsEmail(inv.Revision) }))
 	if err != nil {
 		f.t.Fatal(err)
 	}
+
 	out := map[roster.PersonID]mailqueue.Email{}
 	for _, e := range mailing.Emails {
 		out[e.Person] = e
@@ -58,6 +61,7 @@ func (f *sendingFixture) sendDue() map[roster.PersonID]mailqueue.Email {
 			Metadata: e.Metadata,
 		})
 	}
+
 	return out
 }
 
@@ -69,6 +73,7 @@ func (f *sendingFixture) outdated() string {
 			out = append(out, string(p.Person)+":"+strings.Join(got.Changes, ","))
 		}
 	}
+
 	slices.Sort(out)
 	return strings.Join(out, " ")
 }
@@ -137,6 +142,7 @@ func emailsOfEventfulMeeting(t *testing.T) (emails []mailqueue.Email, f *sending
 		change()
 		emails = append(emails, f.sendDue()["moi"])
 	}
+
 	return emails, f
 }
 
@@ -148,6 +154,7 @@ func TestStandInGetsTheInvitationUntilReleased(t *testing.T) { // [H34]
 	if got := f.sendDue(); len(got) != 1 || !strings.Contains(got["moi"].Text, "Dự thay cho: "+f.state.People["an"].Name) {
 		t.Errorf("after adding a stand-in: %+v", got)
 	}
+
 	delete(f.state.People, "moi")
 	if got := f.sendDue(); len(got) != 1 || !strings.HasPrefix(got["moi"].Subject, "Thu hồi giấy mời") {
 		t.Errorf("after releasing the stand-in: %+v", got)
@@ -187,19 +194,23 @@ for c in icalendar.Calendar.from_ical(sys.stdin.buffer.read(), multiple=True):
 func TestCalendarsWithPythonICalendar(t *testing.T) {
 	const python = "/usr/bin/python3"
 	prereq.SkipOrFailIfMissing(t, exec.CommandContext(t.Context(), python, "-c", "import icalendar").Run())
+
 	emails, f := emailsOfEventfulMeeting(t)
 	var all []byte
 	for _, e := range emails {
 		all = append(all, e.Calendar...)
 	}
+
 	inv, _ := f.load()
 	file, err := inv.BuildCalendarFile(mail.Address{})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	cmd := exec.CommandContext(t.Context(), python, "-c", printCalendars)
 	cmd.Stdin = bytes.NewReader(append(all, file...))
 	out, err := cmd.CombinedOutput()
+
 	const want = `REQUEST m@phonghop 1 CONFIRMED 2026-11-24
 REQUEST m@phonghop 2 CONFIRMED 2026-11-24
 CANCEL m@phonghop 3 CANCELLED 2026-11-24
@@ -221,6 +232,7 @@ func TestSequenceGrowsWithAgendaAfterTextCopy(t *testing.T) {
 	for _, form := range []string{protocol.InvitationAsText, protocol.InvitationAsCalendar} {
 		copies = copies.With(newInvitation(f.state, copies.Latest(Revision{})), form, "")
 	}
+
 	f.changeItem("a", func(i *meeting.AgendaItem) { i.Details.Title = "Khác" })
 	if held, got := copies[1].Revision, copies.Latest(Revision{}).Next(f.state, false); got.Sequence <= held.Sequence {
 		t.Errorf("sequence %d after %d", got.Sequence, held.Sequence)

@@ -45,8 +45,10 @@ func RecipientStatuses(
 		if err := json.Unmarshal(delivery.Metadata, &metadata); err != nil {
 			return nil, last, fmt.Errorf("e-mail to %s: %w", delivery.Person, err)
 		}
+
 		revision := metadata.Revision
 		meetingRevision := metadata.Revision
+
 		meetingRevision.Cancelled = revision.Cancelled && !metadata.OnlyThisPerson
 		if meetingRevision.Sequence > last.Sequence || meetingRevision.Sequence == last.Sequence && !meetingRevision.Cancelled {
 			last = meetingRevision
@@ -54,11 +56,13 @@ func RecipientStatuses(
 		if delivery.State == mailqueue.Replaced {
 			continue
 		}
+
 		s := byPerson[delivery.Person]
 		if s == nil {
 			s = &Status{}
 			byPerson[delivery.Person] = s
 		}
+
 		s.LastDelivery = delivery
 		s.LastRevision = revision
 		if delivery.State == mailqueue.Sent {
@@ -66,11 +70,13 @@ func RecipientStatuses(
 			s.deliveredToAddress = delivery.Address
 		}
 	}
+
 	for _, id := range m.PeopleByPrecedence() {
 		p := m.People[id]
 		if !p.GetsInvitation() {
 			continue
 		}
+
 		s := Status{OnGuestList: true, items: itemsDigest(m, p), meetingCancelled: m.IsCancelled()}
 		if old := byPerson[id]; old != nil {
 			s.Recipient = old.Recipient
@@ -79,10 +85,12 @@ func RecipientStatuses(
 			s.deliveredToAddress = old.deliveredToAddress
 			delete(byPerson, id)
 		}
+
 		s.Participant = p
 		s.Address = contacts[id].Mail
 		all = append(all, s)
 	}
+
 	for _, id := range slices.Sorted(maps.Keys(byPerson)) {
 		s := byPerson[id]
 		s.Participant, _ = m.Person(id)
@@ -90,6 +98,7 @@ func RecipientStatuses(
 		s.Address = s.LastDelivery.Address
 		all = append(all, *s)
 	}
+
 	return all, last, nil
 }
 
@@ -123,6 +132,7 @@ func (s Status) NeedsEmail(revision Revision) bool {
 	case s.Address == "":
 		return false
 	}
+
 	return s.LastDelivery.State == "" || len(revision.ChangesSince(s.LastRevision)) > 0 || s.LastDelivery.Address != s.Address ||
 		s.LastDelivery.Code == protocol.MailDiscarded
 }
@@ -144,22 +154,27 @@ func (inv Invitation) DescribeInvitee(s Status, copies Copies) protocol.Invitee 
 	if last.State == mailqueue.Sent && s.LastRevision.Cancelled {
 		out.State = protocol.EmailWithdrawn
 	}
+
 	held := s.LastSent
 	if last.State == mailqueue.Waiting {
 		held = s.LastRevision
 	}
+
 	if c := copies.heldBy(s.Person); held.Sequence == 0 && (s.OnGuestList || c.Person != "") {
 		held = c.Revision
 		if c.Form != protocol.InvitationAsIssued { // issuing alone notifies nobody outside the app
 			out.Copy = c.Form
 		}
 	}
+
 	current := inv.RevisionToPassOn()
 	current.Items = s.items
 	current.Cancelled = current.Cancelled || !s.OnGuestList
+
 	if !held.Cancelled { // a person whose invitation was withdrawn holds no invitation
 		out.Changes = current.ChangesSince(held)
 	}
+
 	out.Outdated = len(out.Changes) > 0
 	return out
 }
@@ -173,6 +188,7 @@ func (inv Invitation) BuildMailing(id string, from mail.Address, to []Status) (m
 	if !out.Expires.After(inv.At) {
 		out.Expires = inv.At.Add(defaultEmailExpiry)
 	}
+
 	needsAttachment := false
 	for _, s := range to {
 		s.Address = s.AddressFor(inv.Revision)
@@ -180,16 +196,20 @@ func (inv Invitation) BuildMailing(id string, from mail.Address, to []Status) (m
 		if err != nil {
 			return out, err
 		}
+
 		withdrawn := inv.isWithdrawnFor(s.Person)
 		meta := emailMetadata{Revision: inv.Revision, OnlyThisPerson: withdrawn && !inv.Revision.Cancelled}
 		meta.Cancelled = withdrawn
 		meta.Items = s.items
+
 		if email.Metadata, err = json.Marshal(meta); err != nil {
 			return out, err
 		}
+
 		needsAttachment = needsAttachment || !email.NoAttachments
 		out.Emails = append(out.Emails, email)
 	}
+
 	if needsAttachment {
 		f, err := inv.BuildPDFAttachment()
 		if err != nil {
@@ -197,5 +217,6 @@ func (inv Invitation) BuildMailing(id string, from mail.Address, to []Status) (m
 		}
 		out.Attachments = []mailqueue.Attachment{f}
 	}
+
 	return out, nil
 }

@@ -21,11 +21,13 @@ func DeadlineCalendar(room string, person task.PersonID, tasks []task.Task, minS
 	calendar.SetCalscale("GREGORIAN")
 	calendar.SetMethod(ics.MethodPublish)
 	calendar.SetXWRCalName(sanitizeText("Hạn việc, " + room))
+
 	for _, t := range tasks {
 		day, err := time.Parse(time.DateOnly, t.Due)
 		if err != nil || t.IsFinished() || t.State == task.Submitted || t.Assignee.Person != person && !t.IsHelper(person) {
 			continue
 		}
+
 		event := calendar.AddEvent(string(t.ID) + "@phonghop")
 		event.SetDtStampTime(t.UpdatedAt)
 		event.SetSequence(minSequence + t.Revision)
@@ -35,10 +37,12 @@ func DeadlineCalendar(room string, person task.PersonID, tasks []task.Task, minS
 		event.SetSummary(sanitizeText("Hạn việc: " + describeTaskSource(t)))
 		event.SetDescription("Nội dung có trong ứng dụng Phòng họp không giấy.")
 	}
+
 	var b bytes.Buffer
 	if err := calendar.SerializeTo(&b, ics.WithNewLineWindows); err != nil {
 		return nil, fmt.Errorf("task calendar: %w", err)
 	}
+
 	return b.Bytes(), nil
 }
 

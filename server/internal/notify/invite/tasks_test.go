@@ -19,14 +19,17 @@ func TestDeadlineCalendar(t *testing.T) {
 		Assigner:    task.Party{Person: "an", Name: "Trần Thị An"},
 		Assignee:    task.Party{Person: "binh"},
 	}
+
 	others := []task.Task{sample, sample, sample, sample}
 	for i := range others {
 		others[i].ID = task.ID("other-" + string(rune('a'+i)))
 	}
+
 	others[0].Assignee.Person = "chi"
 	others[1].Due = ""
 	others[2].State = task.Submitted
 	others[3].State = task.Withdrawn
+
 	feedFor := func(sample task.Task) string {
 		t.Helper()
 		data, err := DeadlineCalendar("Phòng họp số 1", "binh", append(others, sample), 0)
@@ -38,6 +41,7 @@ func TestDeadlineCalendar(t *testing.T) {
 		}
 		return string(data)
 	}
+
 	first := feedFor(sample)
 	for _, want := range []string{
 		"UID:t1@phonghop\r\n",
@@ -50,9 +54,11 @@ func TestDeadlineCalendar(t *testing.T) {
 			t.Errorf("calendar lacks %q:\n%s", want, first)
 		}
 	}
+
 	sample.Due = "2027-01-20"
 	sample.UpdatedAt = assignedAt.Add(time.Hour)
 	sample.Revision++
+
 	next := feedFor(sample)
 	if !strings.Contains(next, "UID:t1@phonghop\r\n") ||
 		!strings.Contains(next, "SEQUENCE:1\r\n") ||

@@ -29,6 +29,7 @@ func newServerFailure(code string, err error) *SendFailure {
 		f.Certificate = fingerprint(untrusted.UnverifiedCertificates[0])
 		return f
 	}
+
 	reply, ok := errors.AsType[*textproto.Error](err)
 	switch {
 	case !ok:
@@ -38,6 +39,7 @@ func newServerFailure(code string, err error) *SendFailure {
 	case reply.Code < 500:
 		f.Code = protocol.MailTryAgainLater
 	}
+
 	return f
 }
 
@@ -54,6 +56,7 @@ func newGreetingFailure(code string, err error) *SendFailure {
 	case statusDetail(reply) == "":
 		f.ServerReply = strconv.Itoa(reply.Code)
 	}
+
 	return f
 }
 
@@ -64,6 +67,7 @@ func newMessageFailure(err error, defaultCode, to string) *SendFailure {
 	if !ok {
 		return newServerFailure(protocol.MailNoServer, err)
 	}
+
 	f := &SendFailure{Code: defaultCode, ServerReply: replyText(err), Temporary: reply.Code < 500}
 	detail := statusDetail(reply)
 	fault := ownFault(reply)
@@ -92,6 +96,7 @@ func newMessageFailure(err error, defaultCode, to string) *SendFailure {
 	case !strings.HasPrefix(detail, "1.") && (detail != "" || reply.Code > 553 || reply.Code < 550):
 		f.Code = protocol.MailRefused
 	}
+
 	return f
 }
 
@@ -113,6 +118,7 @@ func statusDetail(reply *textproto.Error) string {
 func ownFault(reply *textproto.Error) string {
 	detail := statusDetail(reply)
 	words := strings.ToLower(quotedAddress.ReplaceAllString(reply.Msg, ""))
+
 	has := func(word string) bool { return strings.Contains(words, word) }
 	switch {
 	case detail == "1.1", strings.HasPrefix(detail, "2."):
@@ -126,6 +132,7 @@ func ownFault(reply *textproto.Error) string {
 	case reply.Code == 530, has("authenticat"):
 		return protocol.MailSignInFailed
 	}
+
 	return ""
 }
 
@@ -137,6 +144,7 @@ func replyText(err error) string {
 	} else if errors.As(err, new(textproto.ProtocolError)) { // do not reveal what another kind of service sends
 		message = notSMTP
 	}
+
 	s := []rune(strings.ToValidUTF8(strings.ReplaceAll(message, "\n", " "), "?"))
 	out, _ := text.CleanLine(string(s[:min(len(s), maxReplyRunes)]), 0, maxReplyRunes)
 	return out

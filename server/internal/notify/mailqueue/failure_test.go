@@ -21,6 +21,7 @@ func scriptedPeer(banner, reply string) net.Conn {
 			_, _ = io.WriteString(server, reply+"\r\n")
 		}
 	}()
+
 	return client
 }
 

@@ -35,10 +35,12 @@ func ownName(ctx context.Context, dns resolver, local net.Addr) string {
 	if err != nil { // not a TCP connection
 		return "[127.0.0.1]"
 	}
+
 	ip := endpoint.Addr().Unmap().WithZone("")
 	if !ip.IsLoopback() {
 		ctx, cancel := context.WithTimeout(ctx, nameLookupTimeout)
 		defer cancel()
+
 		hostName, _ := os.Hostname()
 		names, _ := dns.LookupAddr(ctx, ip.String())
 		for _, name := range append(names, hostName) {
@@ -52,8 +54,10 @@ func ownName(ctx context.Context, dns resolver, local net.Addr) string {
 			}
 		}
 	}
+
 	if ip.Is6() {
 		return "[IPv6:" + ip.String() + "]"
 	}
+
 	return "[" + ip.String() + "]"
 }

@@ -19,6 +19,7 @@ func TestOwnName(t *testing.T) {
 		"10.0.0.3": {"hop.local."}, "hop.local": {"10.0.0.3"},
 		"127.0.0.1": {"localhost.localdomain"}, "localhost.localdomain": {"127.0.0.1"},
 	}
+
 	for ip, want := range map[string]string{
 		"10.0.0.1":  "hop.hailam.gov.vn",
 		"10.0.0.2":  "[10.0.0.2]",

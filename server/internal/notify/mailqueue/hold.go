@@ -30,15 +30,18 @@ func (s *Service) HeldCount(ctx context.Context) (n int, err error) {
 func (s *Service) Release(ctx context.Context, send bool) error {
 	s.saveMu.Lock()
 	defer s.saveMu.Unlock()
+
 	if !s.isHeld() {
 		return nil
 	}
+
 	if !send {
 		if err := s.discardPending(ctx); err != nil {
 			return err
 		}
 	}
 	defer s.wakeUp()
+
 	return s.Hold.ReleaseMail(ctx)
 }
 
@@ -58,5 +61,6 @@ func (s *Service) discardPending(ctx context.Context) error {
 			}
 		}
 	}
+
 	return err
 }

@@ -47,6 +47,7 @@ func (m Message) Write(w io.Writer) error {
 	out.SetDateWithValue(m.Date)
 	out.SetMessageIDWithValue(sanitizeHeader(m.ID))
 	out.SetBodyString(gomail.TypeTextPlain, strings.ToValidUTF8(m.Text, "?"))
+
 	if len(m.Calendar) > 0 { // Outlook and Gmail expect the calendar as an alternative to the text
 		out.AddAlternativeString(
 			gomail.ContentType("text/calendar; method="+m.CalendarMethod),
@@ -54,11 +55,13 @@ func (m Message) Write(w io.Writer) error {
 			gomail.WithPartEncoding(gomail.EncodingB64),
 		)
 	}
+
 	for _, f := range m.Attachments {
 		if err := out.AttachReader("", bytes.NewReader(f.Data), attachmentHeaders(f)); err != nil {
 			return fmt.Errorf("attach %s: %w", f.Name, err)
 		}
 	}
+
 	_, err := out.WriteTo(w)
 	return err
 }

@@ -53,23 +53,28 @@ func TestMessageRoundTrip(t *testing.T) {
 	if s, err := new(mime.WordDecoder).DecodeHeader(got.Header.Get("Subject")); err != nil || s != m.Subject {
 		t.Errorf("the subject is %q, %v", s, err)
 	}
+
 	for name, want := range map[string]mail.Address{"From": m.From, "To": m.To} {
 		if list, err := got.Header.AddressList(name); err != nil || len(list) != 1 || *list[0] != want {
 			t.Errorf("%s is %v, %v", name, list, err)
 		}
 	}
+
 	if at, err := got.Header.Date(); err != nil || !at.Equal(m.Date) {
 		t.Errorf("the date is %v, %v", at, err)
 	}
+
 	mixed := multipartReader(t, got.Header.Get("Content-Type"), got.Body, "multipart/mixed")
 	first := nextPart(t, mixed)
 	alternatives := multipartReader(t, first.Header.Get("Content-Type"), first, "multipart/alternative")
 	text := nextPart(t, alternatives)
+
 	// NextRawPart returns the body still in quoted-printable encoding, so decode it here.
 	decoded, err := io.ReadAll(quotedprintable.NewReader(text))
 	if err != nil || strings.ReplaceAll(string(decoded), "\r\n", "\n") != m.Text {
 		t.Errorf("the text is %q, %v", decoded, err)
 	}
+
 	calendarPart := nextPart(t, alternatives)
 	mediaType, params, err := mime.ParseMediaType(calendarPart.Header.Get("Content-Type"))
 	if err != nil ||
@@ -79,12 +84,14 @@ func TestMessageRoundTrip(t *testing.T) {
 		!bytes.Equal(decodeBase64(t, calendarPart), m.Calendar) {
 		t.Errorf("the calendar's entry is %s with %v, %v", mediaType, params, err)
 	}
+
 	for _, want := range m.Attachments {
 		f := nextPart(t, mixed)
 		if f.FileName() != want.Name || f.Header.Get("Content-Type") != want.MediaType || !bytes.Equal(decodeBase64(t, f), want.Data) {
 			t.Errorf("attachment %s arrived as %s, or with other content", want.Name, f.FileName())
 		}
 	}
+
 	if _, err := mixed.NextRawPart(); err != io.EOF { //nolint:errorlint // returned unwrapped
 		t.Errorf("NextRawPart after the last attachment: %v, want EOF", err)
 	}
@@ -138,6 +145,7 @@ func TestNoHeaderInjection(t *testing.T) {
 	m.To.Name = "An\r\n\r\nthân"
 	m.ID = "1\r\nBcc: c@d.vn"
 	m.Attachments[0].Name = "a\r\nX-Y: z.pdf"
+
 	got, err := mail.ReadMessage(bytes.NewReader(encodeMessage(t, m)))
 	if err != nil {
 		t.Fatal(err)
@@ -151,13 +159,16 @@ func FuzzHeaders(f *testing.F) {
 	for _, s := range []string{"", "An", `"An" <x>`, "=?utf-8?q?=41?=", strings.Repeat("ở", 60), strings.Repeat("a", 200), "a, b; c"} {
 		f.Add(s)
 	}
+
 	f.Fuzz(func(t *testing.T, s string) {
 		m := sampleMessage()
 		m.Subject, m.To.Name = s, s
+
 		got, err := mail.ReadMessage(bytes.NewReader(encodeMessage(t, m)))
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		want := sanitizeHeader(s)
 		name := sanitizeAddress(m.To).Name
 		if decoded, err := new(mime.WordDecoder).DecodeHeader(got.Header.Get("Subject")); err != nil || decoded != want {

@@ -74,19 +74,23 @@ func startPostfix(t *testing.T) (dir, certificate string) {
 	if os.Geteuid() != 0 {
 		prereq.SkipOrFailIfMissing(t, errors.New("root"))
 	}
+
 	dir, err := os.MkdirTemp("", "postfix") //nolint:usetesting // the postfix user must be able to enter it
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	conf, _ := testTLS(t)
 	key, err := x509.MarshalPKCS8PrivateKey(conf.Certificates[0].PrivateKey)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	master := postfixMasterCF
 	for name, options := range postfixServices {
 		master += fmt.Sprintf("%s unix n - n - - smtpd %s\n", name, options)
 	}
+
 	for name, content := range map[string]string{
 		"main.cf": strings.ReplaceAll(postfixMainCF, "DIR", dir), "master.cf": master,
 		"smtpd.conf": "pwcheck_method: auxprop\nauxprop_plugin: sasldb\nmech_list: PLAIN LOGIN\nsasldb_path: " + dir + "/sasl/db\n",
@@ -97,6 +101,7 @@ func startPostfix(t *testing.T) (dir, certificate string) {
 			t.Fatal(err)
 		}
 	}
+
 	shell := func(script string) {
 		out, err := exec.CommandContext(context.WithoutCancel(t.Context()), "sh", "-ec", "PATH=$PATH:/usr/sbin; cd $0; "+script, dir).
 			CombinedOutput()
@@ -105,10 +110,12 @@ func startPostfix(t *testing.T) (dir, certificate string) {
 			t.Fatalf("%s: %v\n%s%s", script, err, out, log)
 		}
 	}
+
 	t.Cleanup(func() { shell(`postfix -c $0 stop || true; rm -r $0`) })
 	// Postfix waits for configuration files that have just been changed.
 	shell(`mkdir queue sasl; mv smtpd.conf sasl; echo secret | saslpasswd2 -p -c -f sasl/db -u hailam.gov.vn vanphong
 		chmod -R a+rX .; touch -d '-1 minute' *.cf; postfix -c $0 start`)
+
 	return dir, fingerprintOf(conf)
 }
 
@@ -170,9 +177,11 @@ func TestPostfix(t *testing.T) {
 			if c.service == "smtps" {
 				c.client.Port = "465"
 			}
+
 			c.client.Dial = func(ctx context.Context, _, _ string) (net.Conn, error) {
 				return new(net.Dialer).DialContext(ctx, "unix", dir+"/queue/public/"+c.service)
 			}
+
 			conn, err := c.client.Open(t.Context())
 			if err == nil {
 				defer conn.Close()
@@ -185,6 +194,7 @@ func TestPostfix(t *testing.T) {
 					Text:    "Kính mời" + strings.Repeat(" họp", c.size/4),
 				})
 			}
+
 			got := ""
 			if f, failed := errors.AsType[*mailqueue.SendFailure](err); failed {
 				got = f.Code + map[bool]string{true: " queued"}[f.Temporary]

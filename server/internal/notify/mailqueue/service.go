@@ -156,6 +156,7 @@ func (s *Service) Deliveries(ctx context.Context, meeting string) ([]Delivery, e
 	all, err := s.Store.Deliveries(ctx, meeting)
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	for i, delivery := range all {
 		if delivery.State != Waiting {
 			continue
@@ -165,6 +166,7 @@ func (s *Service) Deliveries(ctx context.Context, meeting string) ([]Delivery, e
 			all[i].ServerReply = f.ServerReply
 		}
 	}
+
 	return all, err
 }
 
@@ -179,6 +181,7 @@ func (s *Service) lastFailure(k emailKey) *SendFailure {
 	if retry := s.retryByEmail[k]; retry != nil {
 		return retry.lastFailure
 	}
+
 	return nil
 }
 
@@ -190,10 +193,12 @@ func (s *Service) Run(ctx context.Context) {
 		case <-s.wakeUpSignal: // the round below sees that mailing
 		default:
 		}
+
 		next := s.sendDueEmails(ctx)
 		if !updated {
 			next = min(next, minRetryDelay)
 		}
+
 		timer := time.NewTimer(next)
 		select {
 		case <-ctx.Done():
@@ -223,15 +228,18 @@ func (s *Service) sendDueEmails(ctx context.Context) time.Duration {
 	if !s.Enabled() || s.isHeld() {
 		return idlePollInterval
 	}
+
 	all, err := s.Store.ListPending(ctx)
 	if err != nil {
 		s.Log.Error("cannot read mail queue", "err", err)
 		return minRetryDelay
 	}
+
 	now := s.Now()
 	next := idlePollInterval
 	var due []dueEmail
 	s.mu.Lock()
+
 	for i := range all {
 		for _, email := range all[i].Emails {
 			d := dueEmail{emailKey: emailKey{all[i].ID, email.Person}, mailing: &all[i], email: email}
@@ -247,6 +255,7 @@ func (s *Service) sendDueEmails(ctx context.Context) time.Duration {
 		}
 	}
 	s.mu.Unlock()
+
 	// E-mails that failed before are sent last, so that an e-mail that breaks the connection does not block the others.
 	slices.SortStableFunc(due, func(a, b dueEmail) int { return cmp.Compare(a.attempts, b.attempts) })
 	return min(next, s.sendBatch(ctx, due))
@@ -264,19 +273,23 @@ func (s *Service) sendBatch(ctx context.Context, due []dueEmail) time.Duration {
 			conn.Close()
 		}
 	}()
+
 	next := idlePollInterval
 	for _, d := range due {
 		if ctx.Err() != nil {
 			return next
 		}
+
 		var err error
 		if s.isExpired(d.mailing) {
 			s.saveOutcome(ctx, d, s.failureForExpiredEmail(d.emailKey))
 			continue
 		}
+
 		if conn == nil {
 			conn, err = s.connect(ctx)
 		}
+
 		if err == nil {
 			send, checkErr := s.shouldSend(ctx, d)
 			if checkErr != nil {
@@ -288,6 +301,7 @@ func (s *Service) sendBatch(ctx context.Context, due []dueEmail) time.Duration {
 			}
 			err = conn.Send(ctx, s.buildMessage(d))
 		}
+
 		f := toFailure(err)
 		switch {
 		case f == nil, !f.Temporary:
@@ -295,11 +309,14 @@ func (s *Service) sendBatch(ctx context.Context, due []dueEmail) time.Duration {
 		default:
 			next = min(next, s.scheduleRetry(d.emailKey, f))
 		}
+
 		if f != nil && f.AffectsAllEmails {
 			return s.recordServerFailure(ctx, f)
 		}
+
 		s.clearServerFailure()
 	}
+
 	return next
 }
 
@@ -312,9 +329,11 @@ func (s *Service) shouldSend(ctx context.Context, d dueEmail) (bool, error) {
 	if current, err := s.isCurrent(ctx, d.email); err != nil || current {
 		return err == nil, err
 	}
+
 	s.mu.Lock()
 	delete(s.retryByEmail, d.emailKey)
 	s.mu.Unlock()
+
 	return false, s.Store.SaveOutcome(ctx, Delivery{
 		MailingID: d.mailingID,
 		Person:    d.person,
@@ -338,15 +357,18 @@ func toFailure(err error) *SendFailure {
 func (s *Service) scheduleRetry(k emailKey, f *SendFailure) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	retry := s.retryByEmail[k]
 	if retry == nil {
 		retry = &retryState{}
 		s.retryByEmail[k] = retry
 	}
+
 	delay := retryDelayAfter(retry.attempts)
 	if f.AffectsAllEmails {
 		delay = 0 // the server backoff applies instead
 	}
+
 	retry.attempts = retry.attempts + 1
 	retry.nextAttempt = s.Now().Add(delay)
 	retry.lastFailure = f
@@ -357,12 +379,14 @@ func (s *Service) scheduleRetry(k emailKey, f *SendFailure) time.Duration {
 func (s *Service) recordServerFailure(ctx context.Context, f *SendFailure) time.Duration {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	delay := retryDelayAfter(s.serverFailureCount)
 	if ctx.Err() == nil {
 		s.serverFailure = f
 		s.serverFailureCount++
 		s.Log.Warn("mail server is not accepting e-mail; will retry", "err", f, "again_in", delay)
 	}
+
 	return delay
 }
 
@@ -392,6 +416,7 @@ func (s *Service) saveOutcome(ctx context.Context, d dueEmail, f *SendFailure) {
 		delivery.Code = f.Code
 		delivery.ServerReply = f.ServerReply
 	}
+
 	for n := 0; ; n++ {
 		err := s.Store.SaveOutcome(context.WithoutCancel(ctx), delivery)
 		if err == nil {
@@ -404,8 +429,10 @@ func (s *Service) saveOutcome(ctx context.Context, d dueEmail, f *SendFailure) {
 		case <-time.After(min(time.Second<<min(n, 10), minRetryDelay)):
 		}
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	delete(s.retryByEmail, d.emailKey)
 }
 
@@ -424,9 +451,11 @@ func (s *Service) buildMessage(d dueEmail) Message {
 	if s.RoomURL != nil && s.RoomURL() != "" { // not stored with the e-mail, because the address may change meanwhile
 		m.Text += "\n\nĐịa chỉ ứng dụng (mở trong mạng của cơ quan): " + s.RoomURL()
 	}
+
 	if !d.email.NoAttachments {
 		m.Attachments = d.mailing.Attachments
 	}
+
 	return m
 }
 

@@ -47,6 +47,7 @@ func (fx *fixture) start() {
 		Now:   time.Now,
 		Log:   slog.New(slog.NewTextHandler(&fx.log, nil)),
 	})
+
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan struct{})
 	go func() {
@@ -57,6 +58,7 @@ func (fx *fixture) start() {
 		cancel()
 		<-ended
 	}
+
 	// Wait until the service is idle. A busy service could pick up a new mailing before it receives that mailing's
 	// wake-up signal. The late signal would then cause a second attempt to send the mailing.
 	synctest.Wait()
@@ -74,6 +76,7 @@ func (fx *fixture) enqueue(id string, n int) {
 		Expires:     time.Now().Add(48 * time.Hour),
 		Attachments: []mailqueue.Attachment{{Name: "Giấy mời.pdf", MediaType: "application/pdf", Data: []byte("%PDF-")}},
 	}
+
 	for i := range n {
 		m.Emails = append(m.Emails, mailqueue.Email{
 			Person:  roster.PersonID("p" + strconv.Itoa(i)),
@@ -82,6 +85,7 @@ func (fx *fixture) enqueue(id string, n int) {
 			Text:    "Kính mời",
 		})
 	}
+
 	if err := fx.Send(fx.t.Context(), m); err != nil {
 		fx.t.Fatal(err)
 	}
@@ -94,9 +98,11 @@ func (fx *fixture) deliveryStates() (out []string) {
 	if err != nil {
 		fx.t.Fatal(err)
 	}
+
 	for _, r := range all {
 		out = append(out, string(r.State)+" "+r.Code)
 	}
+
 	return out
 }
 
@@ -114,6 +120,7 @@ func (fx *fixture) wantRecipients(want ...string) {
 	for _, message := range fx.mail.Messages() {
 		got = append(got, message.To)
 	}
+
 	slices.Sort(got)
 	if !slices.Equal(got, want) {
 		fx.t.Errorf("recipients = %q, want %q", got, want)
@@ -130,9 +137,11 @@ func TestSomeRecipientsAreRefused(t *testing.T) {
 			address(2): "552 5.2.2 mailbox full",
 			address(4): "554 5.7.1 blocked by the recipient",
 		}
+
 		fx.enqueue("one", 6)
 		fx.enqueue("one", 6) // the client retries after a lost reply
 		synctest.Wait()
+
 		want := []string{
 			"refused " + protocol.MailNoMailbox,
 			"sent ",
@@ -141,11 +150,13 @@ func TestSomeRecipientsAreRefused(t *testing.T) {
 			"refused " + protocol.MailRefused,
 			"sent ",
 		}
+
 		fx.wantStates(want...)
 		fx.wantRecipients(address(1), address(3), address(5))
 		if all, _ := fx.Deliveries(t.Context(), "m"); all[0].ServerReply != "550 5.1.1 <p0>: no such user here" {
 			t.Errorf("ServerReply = %q", all[0].ServerReply)
 		}
+
 		fx.stop()
 		fx.start()
 		time.Sleep(72 * time.Hour)
@@ -287,6 +298,7 @@ func TestBrokenConnection(t *testing.T) {
 		fx.mail.Set(func(s *smtptest.Server) { s.OnMessage = nil })
 		time.Sleep(time.Hour)
 		fx.wantStates("sent ", "sent ", "sent ")
+
 		ids := map[string]string{}
 		for _, message := range fx.mail.Messages() {
 			if known := ids[message.To]; known != "" && known != message.ID {
@@ -294,6 +306,7 @@ func TestBrokenConnection(t *testing.T) {
 			}
 			ids[message.To] = message.ID
 		}
+
 		if len(ids) != 3 || ids[address(0)] == ids[address(1)] {
 			t.Errorf("ids = %v", ids)
 		}
@@ -310,6 +323,7 @@ func TestRestartDuringSending(t *testing.T) {
 			}
 			return true
 		}
+
 		fx.enqueue("one", 5)
 		time.Sleep(500 * time.Millisecond)
 		fx.stop()
@@ -362,6 +376,7 @@ func TestCrashBeforeSavingOutcome(t *testing.T) {
 		fx.start()
 		synctest.Wait()
 		fx.wantStates("sent ")
+
 		got := fx.mail.Messages()
 		if len(got) != 2 || got[0].ID != got[1].ID || got[0].ID == "" {
 			t.Errorf("got %d e-mails, want 2 with the same Message-ID", len(got))

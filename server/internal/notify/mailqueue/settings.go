@@ -36,11 +36,14 @@ func (s *Service) LoadSettings(ctx context.Context) error {
 	if err != nil || !ok {
 		return err
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if err := json.Unmarshal(file.Data, &s.saved); err != nil {
 		s.Log.Error("cannot read the mail settings; enter them again", "err", err) // meetings work without e-mail
 	}
+
 	return nil
 }
 
@@ -57,6 +60,7 @@ func (s *Service) Settings() protocol.MailSettings {
 			Fixed:    true,
 		}
 	}
+
 	out := s.savedSettings()
 	out.Password = ""
 	return out
@@ -84,12 +88,15 @@ func (s *Service) SaveSettings(ctx context.Context, in protocol.MailSettings, by
 	if s.Fixed != nil {
 		return ErrFixedSettings
 	}
+
 	s.saveMu.Lock()
 	defer s.saveMu.Unlock()
+
 	in, err := normalizeSettings(in, s.savedSettings())
 	if err != nil {
 		return err
 	}
+
 	data, err := json.Marshal(in) //nolint:gosec // the password is needed to sign in
 	if err != nil {
 		return err
@@ -97,6 +104,7 @@ func (s *Service) SaveSettings(ctx context.Context, in protocol.MailSettings, by
 	if err := s.KV.Put(ctx, kvstore.File{Name: settingsKey, By: string(by), At: s.Now(), Data: data}); err != nil {
 		return fmt.Errorf("save mail settings: %w", err)
 	}
+
 	s.Log.Info("mail settings changed", "by", by, "host", in.Host)
 	s.mu.Lock()
 	s.saved = in
@@ -105,6 +113,7 @@ func (s *Service) SaveSettings(ctx context.Context, in protocol.MailSettings, by
 	clear(s.retryByEmail)
 	s.mu.Unlock()
 	s.wakeUp()
+
 	return nil
 }
 
@@ -114,17 +123,20 @@ func normalizeSettings(in, old protocol.MailSettings) (protocol.MailSettings, er
 	if in.Host == "" {
 		return protocol.MailSettings{}, nil
 	}
+
 	switch {
 	case in.User == "":
 		in.Password = ""
 	case in.Password == "" && in.Host == old.Host && in.Port == old.Port && in.User == old.User:
 		in.Password = old.Password // never sent to another server, which could then read it
 	}
+
 	in.From = strings.TrimSpace(in.From)
 	in.Certificate = strings.ToLower(in.Certificate)
 	if field := invalidField(in); field != "" {
 		return in, InvalidSettingError(field)
 	}
+
 	return in, nil
 }
 
@@ -146,6 +158,7 @@ func invalidField(in protocol.MailSettings) string {
 	case digestErr != nil, len(digest) != 0 && len(digest) != 32:
 		return "certificate"
 	}
+
 	return ""
 }
 
@@ -165,6 +178,7 @@ func (s *Service) mailServer() *SMTP {
 	if s.Fixed != nil || c.Host == "" {
 		return s.Fixed
 	}
+
 	return &SMTP{
 		Host:        c.Host,
 		Port:        strconv.Itoa(c.Port),
@@ -214,6 +228,7 @@ func (s *Service) SendTest(ctx context.Context, to string) *SendFailure {
 		return toFailure(err)
 	}
 	defer conn.Close()
+
 	from := s.Sender()
 	f := toFailure(conn.Send(ctx, Message{
 		ID:      messageID(uuid.NewString(), from),
@@ -226,5 +241,6 @@ func (s *Service) SendTest(ctx context.Context, to string) *SendFailure {
 	if f == nil {
 		s.wakeUp() // the mail server works, so queued e-mails need not wait for their next retry
 	}
+
 	return f
 }

@@ -48,22 +48,27 @@ func (s *SMTP) Open(ctx context.Context) (*Conn, error) {
 	if dial == nil {
 		dial = new(net.Dialer).DialContext
 	}
+
 	dialCtx, cancel := context.WithTimeout(ctx, connectTimeout)
 	defer cancel()
+
 	conn, err := dial(dialCtx, "tcp", net.JoinHostPort(s.Host, s.Port))
 	if err != nil {
 		return nil, newServerFailure(protocol.MailNoServer, err)
 	}
+
 	c := &Conn{conn: conn}
 	c.stopContextWatch = context.AfterFunc(ctx, func() { _ = conn.SetDeadline(time.Now().Add(shutdownGracePeriod)) })
 	if err := c.setDeadline(ctx, connectTimeout); err != nil {
 		c.Close()
 		return nil, err
 	}
+
 	if err := s.handshake(ctx, c); err != nil {
 		c.Close()
 		return nil, err
 	}
+
 	return c, nil
 }
 
@@ -75,6 +80,7 @@ func (s *SMTP) handshake(ctx context.Context, c *Conn) (err error) {
 		InsecureSkipVerify: true,
 		VerifyConnection:   s.verifyCertificate,
 	} //nolint:gosec // verifyCertificate checks it
+
 	conn := c.conn
 	if s.Port == implicitTLSPort {
 		conn = tls.Client(conn, conf)
@@ -82,6 +88,7 @@ func (s *SMTP) handshake(ctx context.Context, c *Conn) (err error) {
 	if c.client, err = smtp.NewClient(conn, s.Host); err != nil {
 		return newGreetingFailure(protocol.MailNoServer, err)
 	}
+
 	greeting := s.Greeting
 	if greeting == "" {
 		greeting = ownName(ctx, net.DefaultResolver, conn.LocalAddr())
@@ -89,11 +96,13 @@ func (s *SMTP) handshake(ctx context.Context, c *Conn) (err error) {
 	if err := c.client.Hello(greeting); err != nil {
 		return newGreetingFailure(protocol.MailGreetingRejected, err)
 	}
+
 	if ok, _ := c.client.Extension("STARTTLS"); ok && s.Port != implicitTLSPort {
 		if err := c.client.StartTLS(conf); err != nil {
 			return newServerFailure(protocol.MailNoServer, err)
 		}
 	}
+
 	if s.User == "" {
 		return nil
 	}
@@ -103,6 +112,7 @@ func (s *SMTP) handshake(ctx context.Context, c *Conn) (err error) {
 	if err := c.client.Auth(smtpAuth{s.User, s.Password}); err != nil {
 		return newServerFailure(protocol.MailSignInFailed, err)
 	}
+
 	return nil
 }
 
@@ -113,13 +123,16 @@ func (s *SMTP) verifyCertificate(state tls.ConnectionState) error {
 	if s.User == "" && s.Port != implicitTLSPort || fingerprint(chain[0]) == s.Certificate {
 		return nil
 	}
+
 	options := x509.VerifyOptions{DNSName: s.Host, Roots: s.Roots, Intermediates: x509.NewCertPool()}
 	for _, c := range chain[1:] {
 		options.Intermediates.AddCert(c)
 	}
+
 	if _, err := chain[0].Verify(options); err != nil {
 		return &tls.CertificateVerificationError{UnverifiedCertificates: chain, Err: err}
 	}
+
 	return nil
 }
 
@@ -148,6 +161,7 @@ func (a smtpAuth) Next(challenge []byte, more bool) ([]byte, error) {
 	case strings.HasPrefix(strings.ToLower(string(challenge)), "pass"):
 		return []byte(a.password), nil
 	}
+
 	return nil, fmt.Errorf("unexpected SMTP auth challenge %q", challenge)
 }
 
@@ -178,9 +192,11 @@ func (c *Conn) Send(ctx context.Context, m Message) error {
 			err = newMessageFailure(err, protocol.MailRefused, m.To.Address)
 		}
 	}
+
 	if f := toFailure(err); f != nil && !f.AffectsAllEmails {
 		_ = c.client.Reset() // the next e-mail detects a broken connection
 	}
+
 	return err
 }
 
@@ -195,6 +211,7 @@ func (c *Conn) address(ctx context.Context, from, to string) error {
 	if err := c.client.Rcpt(to); err != nil {
 		return newMessageFailure(err, protocol.MailNoMailbox, to)
 	}
+
 	return nil
 }
 
@@ -209,6 +226,7 @@ func (c *Conn) sendData(ctx context.Context, m Message) error {
 	if err := c.setDeadline(ctx, messageAcceptTimeout); err != nil {
 		return err
 	}
+
 	return w.Close() // reads the server's reply
 }
 

@@ -40,6 +40,7 @@ func sendVia(t *testing.T, c *mailqueue.SMTP, server *smtptest.Server) string {
 	if c.Host, c.Port, err = net.SplitHostPort(server.Listen(t)); err != nil {
 		t.Fatal(err)
 	}
+
 	if server.ImplicitTLS { // implicit TLS is selected by the port number
 		address := net.JoinHostPort(c.Host, c.Port)
 		c.Port = "465"
@@ -47,6 +48,7 @@ func sendVia(t *testing.T, c *mailqueue.SMTP, server *smtptest.Server) string {
 			return new(net.Dialer).DialContext(ctx, network, address)
 		}
 	}
+
 	conn, err := c.Open(t.Context())
 	if err == nil {
 		defer conn.Close()
@@ -58,6 +60,7 @@ func sendVia(t *testing.T, c *mailqueue.SMTP, server *smtptest.Server) string {
 			Text: "Kính mời",
 		})
 	}
+
 	var f *mailqueue.SendFailure
 	if errors.As(err, &f) {
 		return f.Code
@@ -65,6 +68,7 @@ func sendVia(t *testing.T, c *mailqueue.SMTP, server *smtptest.Server) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return ""
 }
 

@@ -40,6 +40,7 @@ func (n EmailNotifier) Remind(ctx context.Context, batch MorningBatch) error {
 	if err != nil {
 		return fmt.Errorf("read contacts: %w", err)
 	}
+
 	room := n.Roster()
 	out := mailqueue.Mailing{
 		ID:        batch.ID,
@@ -47,6 +48,7 @@ func (n EmailNotifier) Remind(ctx context.Context, batch MorningBatch) error {
 		QueuedAt:  batch.At,
 		Expires:   batch.At.Add(reminderDeliveryTimeout),
 	}
+
 	for _, digest := range batch.Digests {
 		person, inRoster := room.People[digest.To]
 		if address := contacts[digest.To].Mail; inRoster && address != "" {
@@ -58,9 +60,11 @@ func (n EmailNotifier) Remind(ctx context.Context, batch MorningBatch) error {
 			})
 		}
 	}
+
 	if len(out.Emails) == 0 {
 		return nil
 	}
+
 	return n.Queue.Send(ctx, out)
 }
 
@@ -71,10 +75,12 @@ func formatSubject(batch MorningBatch, digest task.ReminderDigest) string {
 			overdue++
 		}
 	}
+
 	out := fmt.Sprintf("Nhắc việc ngày %s: %d việc", datefmt.Date(batch.At.In(workday.VietnamTimeZone)), len(digest.Reminders))
 	if overdue > 0 {
 		out += fmt.Sprintf(", %d việc quá hạn", overdue)
 	}
+
 	return out
 }
 
@@ -83,10 +89,12 @@ func formatBody(room string, to roster.Person, batch MorningBatch, digest task.R
 	if to.Position != "" {
 		name += ", " + org.TitleWithUnit(to.Position, to.Unit)
 	}
+
 	out := []string{"Kính gửi: " + name, ""}
 	for _, r := range digest.Reminders {
 		out = append(out, "- "+formatReminder(batch.Tasks[r.Task], r))
 	}
+
 	return strings.Join(append(out, "", "Nội dung từng việc có trong ứng dụng Phòng họp không giấy.", "", room), "\n")
 }
 
@@ -99,6 +107,7 @@ func formatReminder(t task.Task, r task.Reminder) string {
 	if t.Source.Title != "" {
 		due += " theo " + t.Source.Title
 	}
+
 	return due + ": " + map[task.ReminderReason]string{
 		task.PastDue:         fmt.Sprintf("đã quá hạn %d ngày làm việc", r.Days),
 		task.Escalated:       fmt.Sprintf("%s chưa hoàn thành, đã quá hạn %d ngày làm việc", t.Assignee.Name, r.Days),

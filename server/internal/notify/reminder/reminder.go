@@ -87,15 +87,18 @@ func (s *Service) SendDue(ctx context.Context) error {
 	if s.IsPaused != nil && s.IsPaused() {
 		return nil
 	}
+
 	saved, _, err := s.Settings.Setting(ctx, progressSettingPrefix+s.Name)
 	if err != nil {
 		return err
 	}
+
 	now := s.Now().UTC().Truncate(time.Second)
 	from, to := parseProgress(saved)
 	if from.IsZero() { // first run, or an unreadable setting
 		return s.saveProgress(ctx, now)
 	}
+
 	resuming := !to.IsZero() && dateOfLastMorning(to) <= dateOfLastMorning(now) && !s.hasWorkdayMorning(to, now)
 	if !resuming {
 		from = task.SentRemindersCutoffTime(from, now, DailySendTime)
@@ -107,9 +110,11 @@ func (s *Service) SendDue(ctx context.Context) error {
 			return err
 		}
 	}
+
 	if err := s.sendReminders(ctx, from, to); err != nil {
 		return err
 	}
+
 	return s.saveProgress(ctx, to)
 }
 
@@ -146,6 +151,7 @@ func (s *Service) sendReminders(ctx context.Context, from, to time.Time) error {
 	if err != nil {
 		return fmt.Errorf("read tasks: %w", err)
 	}
+
 	schedule := task.NewReminderSchedule(s.Tasks.DaysOff(), DailySendTime, to)
 	batch := MorningBatch{ID: "tasks/" + to.UTC().Format(time.RFC3339), At: to, Tasks: map[task.ID]task.Task{}}
 	var all []task.Reminder
@@ -155,9 +161,11 @@ func (s *Service) sendReminders(ctx context.Context, from, to time.Time) error {
 			batch.Tasks[t.ID] = t
 		}
 	}
+
 	batch.Digests = task.GroupRemindersByPerson(all)
 	if len(batch.Digests) == 0 {
 		return nil
 	}
+
 	return s.Notifier.Remind(ctx, batch)
 }

@@ -81,6 +81,7 @@ func withFixture(t *testing.T, f func(t *testing.T, fx *fixture)) {
 		start := time.Date(2027, 1, 4, 12, 0, 0, 0, workday.VietnamTimeZone)
 		time.Sleep(time.Until(start))
 		fx := &fixture{settings: map[string]string{}, seenBatches: map[string]bool{}}
+
 		fx.openTasks = []task.Task{
 			{
 				ID:         "t1",
@@ -92,6 +93,7 @@ func withFixture(t *testing.T, f func(t *testing.T, fx *fixture)) {
 				Assigner:   task.Party{Person: "an"},
 			},
 		}
+
 		f(t, fx)
 	})
 }
@@ -218,6 +220,7 @@ func TestEmailOmitsTaskContent(t *testing.T) {
 		Name:   "Phòng họp số 1",
 		People: map[roster.PersonID]roster.Person{"binh": {ID: "binh", Name: "Lê Văn Bình", Position: "Giám đốc"}, "an": {ID: "an"}},
 	}
+
 	m := MorningBatch{ID: "tasks/1", At: time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC), Tasks: map[task.ID]task.Task{
 		"t1": {Description: "BÍ MẬT", Due: "2027-01-13", Source: task.Source{Title: "Thông báo kết luận số 45/TB-VP"}},
 		"t2": {Description: "BÍ MẬT"},
@@ -231,10 +234,12 @@ func TestEmailOmitsTaskContent(t *testing.T) {
 			},
 		})
 	}
+
 	err := (EmailNotifier{queue, func() roster.State { return room }}).Remind(t.Context(), m)
 	if err != nil || len(queue.sent) != 1 || len(queue.sent[0].Emails) != 1 {
 		t.Fatalf("err = %v, queue.sent = %+v", err, queue.sent)
 	}
+
 	const want = `Kính gửi: Lê Văn Bình, Giám đốc
 
 - Việc có hạn ngày 13/01/2027 theo Thông báo kết luận số 45/TB-VP: đã quá hạn 3 ngày làm việc.

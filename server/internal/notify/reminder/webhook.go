@@ -43,11 +43,13 @@ func NewWebhook(address, secret string) (*Webhook, error) {
 		return nil, fmt.Errorf("%q is not a URL such as https://tin-nhan.example.vn/nhac-viec; plain HTTP is allowed only for localhost",
 			address)
 	}
+
 	key, err := base64.StdEncoding.DecodeString(strings.TrimPrefix(secret, webhook.SecretPrefix))
 	if err != nil || len(key) < minSecretBytes || len(key) > maxSecretBytes {
 		return nil, fmt.Errorf("the secret must be whsec_ and %d to %d random bytes as base64: echo whsec_$(openssl rand -base64 32)",
 			minSecretBytes, maxSecretBytes)
 	}
+
 	return &Webhook{URL: address, Secret: key, Now: time.Now, Client: webhook.NewClient()}, nil
 }
 
@@ -73,10 +75,12 @@ func (w *Webhook) Remind(ctx context.Context, m MorningBatch) error {
 	if err != nil {
 		return fmt.Errorf("read contacts: %w", err)
 	}
+
 	if w.batchID != m.ID {
 		w.batchID = m.ID
 		w.deliveredTo = map[task.PersonID]bool{}
 	}
+
 	room := w.Roster()
 	var refused, failed error
 	for _, digest := range m.Digests {
@@ -84,6 +88,7 @@ func (w *Webhook) Remind(ctx context.Context, m MorningBatch) error {
 		if !inRoster || w.deliveredTo[digest.To] {
 			continue
 		}
+
 		out := webhookPayload{Type: "tasks.reminded", Timestamp: m.At}
 		out.Data.Person = digest.To
 		out.Data.Name = person.Name
@@ -91,17 +96,21 @@ func (w *Webhook) Remind(ctx context.Context, m MorningBatch) error {
 		out.Data.Mail = contacts[digest.To].Mail
 		out.Data.Subject = formatSubject(m, digest)
 		out.Data.Text = formatBody(room.Name, person, m, digest)
+
 		result, err := w.post(ctx, m.ID+"/"+string(digest.To), out)
 		if result == outcomeServiceDown {
 			return err
 		}
+
 		if result == outcomeMessageFailed && (len(w.deliveredTo) == 0 || w.Now().Sub(m.At) < reminderDeliveryTimeout) {
 			failed = err // only the last is reported
 			continue
 		}
+
 		w.deliveredTo[digest.To] = true
 		refused = errors.Join(refused, err)
 	}
+
 	return errors.Join(refused, failed)
 }
 
@@ -120,6 +129,7 @@ func (w *Webhook) post(ctx context.Context, id string, m webhookPayload) (postOu
 	if err != nil {
 		return outcomeNoRetryNeeded, err
 	}
+
 	code, err := webhook.Post(ctx, w.Client, webhook.Message{
 		URL:    w.URL,
 		Secret: w.Secret,
@@ -130,6 +140,7 @@ func (w *Webhook) post(ctx context.Context, id string, m webhookPayload) (postOu
 	if err == nil {
 		return outcomeNoRetryNeeded, nil
 	}
+
 	err = fmt.Errorf("messaging service: %w", err)
 	switch code {
 	case http.StatusBadRequest, http.StatusUnprocessableEntity:
@@ -137,5 +148,6 @@ func (w *Webhook) post(ctx context.Context, id string, m webhookPayload) (postOu
 	case http.StatusInternalServerError:
 		return outcomeMessageFailed, err
 	}
+
 	return outcomeServiceDown, err
 }

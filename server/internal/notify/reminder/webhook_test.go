@@ -57,17 +57,20 @@ type fakeMessagingService struct {
 func (s *fakeMessagingService) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body, _ := io.ReadAll(r.Body)
 	key, _ := NewWebhook("https://a.vn", webhookSecret)
+
 	h := r.Header
 	if h.Get("Webhook-Signature") != webhook.Sign(key.Secret, h.Get("Webhook-Id"), h.Get("Webhook-Timestamp"), body) ||
 		strings.Contains(string(body), "BÍ MẬT") {
 		s.invalid = append(s.invalid, string(body))
 	}
+
 	s.webhookIDs = append(s.webhookIDs, h.Get("Webhook-Id"))
 	status := http.StatusNoContent
 	if len(s.responseStatuses) > 0 {
 		status = s.responseStatuses[0]
 		s.responseStatuses = s.responseStatuses[1:]
 	}
+
 	var payload webhookPayload
 	if err := json.Unmarshal(body, &payload); err != nil {
 		s.invalid = append(s.invalid, err.Error())
@@ -75,6 +78,7 @@ func (s *fakeMessagingService) ServeHTTP(w http.ResponseWriter, r *http.Request)
 	if status < 300 {
 		s.accepted = append(s.accepted, payload.Data.Name+" "+payload.Data.Phone+" "+payload.Data.Subject)
 	}
+
 	w.Header().Set("Location", "/elsewhere")
 	w.WriteHeader(status)
 }
@@ -85,30 +89,36 @@ func setupWebhook(t *testing.T, service *fakeMessagingService) (newWebhook func(
 	t.Helper()
 	server := httptest.NewServer(service)
 	t.Cleanup(server.Close)
+
 	newWebhook = func() *Webhook {
 		w, err := NewWebhook(server.URL, webhookSecret)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		w.Roster = func() roster.State {
 			return roster.State{People: map[roster.PersonID]roster.Person{"an": {Name: "An"}, "binh": {Name: "Bình"}, "chi": {Name: "Chi"}}}
 		}
 		w.Contacts = func(context.Context) (map[roster.PersonID]roster.Contact, error) {
 			return map[roster.PersonID]roster.Contact{"an": {Phone: "0912345678"}}, nil
 		}
+
 		return w
 	}
+
 	batch = MorningBatch{
 		ID:    "tasks/1",
 		At:    time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC),
 		Tasks: map[task.ID]task.Task{"t1": {Description: "BÍ MẬT", Due: "2027-01-13"}},
 	}
+
 	for _, person := range []task.PersonID{"an", "binh", "chi", "gone"} {
 		batch.Digests = append(batch.Digests, task.ReminderDigest{
 			To:        person,
 			Reminders: []task.Reminder{{To: person, Task: "t1", Reason: task.PastDue, Days: 3}},
 		})
 	}
+
 	return newWebhook, batch
 }
 
@@ -123,6 +133,7 @@ func TestFailingMessageDoesNotBlockOthers(t *testing.T) {
 			t.Errorf("attempt %d: Remind = nil, want an error", i)
 		}
 	}
+
 	if err := w.Remind(t.Context(), batch); err != nil || len(service.accepted) != 2 || len(service.webhookIDs) != 5 {
 		t.Errorf("Remind = %v; accepted %q of %q", err, service.accepted, service.webhookIDs)
 	}
@@ -150,6 +161,7 @@ func TestWebhookNotifiesEachPersonOnce(t *testing.T) {
 			t.Errorf("try %d: %v", i, err)
 		}
 	}
+
 	want := []string{"tasks/1/an", "tasks/1/binh", "tasks/1/binh", "tasks/1/binh", "tasks/1/chi"}
 	if !slices.Equal(service.webhookIDs, want) {
 		t.Errorf("webhook IDs = %q", service.webhookIDs)

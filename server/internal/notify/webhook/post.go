@@ -60,20 +60,24 @@ func Post(ctx context.Context, client *http.Client, m Message) (status int, err 
 	if err != nil {
 		return 0, errors.New("invalid URL")
 	}
+
 	timestamp := strconv.FormatInt(m.SentAt.Unix(), 10)
 	r.Header.Set("Content-Type", "application/json")
 	r.Header.Set("Webhook-Id", m.ID)
 	r.Header.Set("Webhook-Timestamp", timestamp)
 	r.Header.Set("Webhook-Signature", Sign(m.Secret, m.ID, timestamp, m.Body))
+
 	resp, err := client.Do(r)
 	if err != nil {
 		return 0, neterror.Redact(err)
 	}
+
 	_, _ = io.CopyN(io.Discard, resp.Body, 64<<10) // allows connection reuse
 	_ = resp.Body.Close()
 	if resp.StatusCode/100 != 2 {
 		err = fmt.Errorf("HTTP %d %s", resp.StatusCode, http.StatusText(resp.StatusCode))
 	}
+
 	return resp.StatusCode, err
 }
 

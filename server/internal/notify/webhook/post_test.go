@@ -23,10 +23,12 @@ func TestErrorsDoNotQuoteTheReceiver(t *testing.T) { // [I10]
 				_ = conn.Close()
 			}
 		}))
+
 		_, err := Post(t.Context(), NewClient(), Message{URL: server.URL})
 		if err == nil || strings.Contains(err.Error(), "secret") || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q gives %v, want %q", response, err, want)
 		}
+
 		server.Close()
 	}
 }

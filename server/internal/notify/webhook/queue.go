@@ -65,6 +65,7 @@ func (s *Service) Run(ctx context.Context) {
 			}
 			delay = min(delay, s.sendDue(ctx))
 		}
+
 		select {
 		case <-ctx.Done():
 			return
@@ -80,11 +81,13 @@ func (s *Service) updateQueue(ctx context.Context) error {
 	if len(s.endpointIDs()) == 0 {
 		return nil
 	}
+
 	now := s.timestamp()
 	since := now.Add(-deliveryPeriod)
 	events, sourceErr := s.config.Source.EventsSince(ctx, since)
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	for _, event := range events {
 		for id, e := range s.endpointByID {
 			d := delivery{
@@ -95,6 +98,7 @@ func (s *Service) updateQueue(ctx context.Context) error {
 				State:      statePending,
 				Body:       event.Body,
 			}
+
 			start, subscribed := e.SubscribedAt[event.Type]
 			if start.After(now) { // the clock was ahead
 				start = since
@@ -105,9 +109,11 @@ func (s *Service) updateQueue(ctx context.Context) error {
 			if err := s.storeDelivery(ctx, d); err != nil {
 				return err
 			}
+
 			s.backoffByEndpoint[id] = backoff{failures: s.backoffByEndpoint[id].failures} // a new message is tried at once
 		}
 	}
+
 	return errors.Join(sourceErr, s.pruneDeliveries(ctx))
 }
 
@@ -131,6 +137,7 @@ func (s *Service) pruneDeliveries(ctx context.Context) error {
 			}
 		}
 	}
+
 	return nil
 }
 
@@ -140,15 +147,18 @@ func (s *Service) sendDue(ctx context.Context) time.Duration {
 	for _, id := range s.endpointIDs() {
 		wg.Go(func() { s.sendPending(ctx, id) })
 	}
+
 	wg.Wait()
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	delay := maxRetryDelay
 	for id := range s.endpointByID {
 		if len(s.deliveries(id, statePending)) > 0 {
 			delay = min(delay, s.backoffByEndpoint[id].nextAttempt.Sub(s.config.Now()))
 		}
 	}
+
 	return delay
 }
 
@@ -159,10 +169,12 @@ func (s *Service) sendPending(ctx context.Context, id string) {
 	pending := s.deliveries(id, statePending)
 	before := s.backoffByEndpoint[id]
 	s.mu.Unlock()
+
 	wait := before.nextAttempt.Sub(s.config.Now())
 	if len(pending) == 0 || wait > 0 && wait <= maxRetryDelay { // a longer wait means that the clock was set back
 		return
 	}
+
 	var result protocol.WebhookAttempt // the first failure, or else the last success
 	for _, d := range pending {
 		status, attempt, exists := s.post(ctx, id, d.EventID, d.Body)
@@ -179,6 +191,7 @@ func (s *Service) sendPending(ctx context.Context, id string) {
 			break // unreachable: each further message would wait for the timeout too
 		}
 	}
+
 	s.finishRound(ctx, id, before, result)
 }
 
@@ -186,13 +199,16 @@ func (s *Service) sendPending(ctx context.Context, id string) {
 func (s *Service) finishRound(ctx context.Context, id string, before backoff, result protocol.WebhookAttempt) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if err := s.storeAttempt(ctx, id, result); err != nil {
 		s.config.Log.Error("cannot save webhook status", "err", err)
 	}
+
 	if result.Error == "" {
 		delete(s.backoffByEndpoint, id)
 		return
 	}
+
 	delay := min(minRetryDelay<<min(before.failures, 20), maxRetryDelay)
 	s.config.Log.Warn("webhook delivery failed; will retry", "webhook", id, "err", result.Error, "again_in", delay)
 	if s.backoffByEndpoint[id] == before { // otherwise an administrator has asked for a retry meanwhile
@@ -205,9 +221,11 @@ func (s *Service) post(ctx context.Context, id, eventID string, body []byte) (st
 	s.mu.Lock()
 	e, exists := s.endpointByID[id]
 	s.mu.Unlock()
+
 	if !exists {
 		return 0, attempt, false
 	}
+
 	attempt.At = s.timestamp()
 	status, err := Post(ctx, s.config.Client, Message{
 		URL:    e.URL,
@@ -219,6 +237,7 @@ func (s *Service) post(ctx context.Context, id, eventID string, body []byte) (st
 	if err != nil {
 		attempt.Error = err.Error()
 	}
+
 	return status, attempt, true
 }
 
@@ -227,12 +246,14 @@ func (s *Service) post(ctx context.Context, id, eventID string, body []byte) (st
 func (s *Service) markSent(ctx context.Context, d delivery) (failure string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	d.State = stateSent
 	d.Body = nil
 	if err := s.storeDelivery(ctx, d); err != nil {
 		s.config.Log.Error("cannot save webhook delivery status", "err", err)
 		return "cannot save the delivery status"
 	}
+
 	return ""
 }
 
@@ -252,6 +273,7 @@ func (s *Service) deliveries(endpointID string, state deliveryState) (out []deli
 			out = append(out, d)
 		}
 	}
+
 	slices.SortFunc(out, func(a, b delivery) int {
 		return cmp.Or(a.EventAt.Compare(b.EventAt), cmp.Compare(a.EventID, b.EventID))
 	})

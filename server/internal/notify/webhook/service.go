@@ -87,6 +87,7 @@ func Open(ctx context.Context, c Config) (*Service, error) {
 	if s.deliveryByName, err = kvstore.LoadJSON[delivery](ctx, c.KV, deliveryPrefix); err != nil {
 		return nil, fmt.Errorf("load webhook queue: %w", err)
 	}
+
 	return s, nil
 }
 
@@ -94,6 +95,7 @@ func Open(ctx context.Context, c Config) (*Service, error) {
 func (s *Service) Webhooks() []protocol.Webhook {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	out := []protocol.Webhook{}
 	for id, e := range s.endpointByID {
 		events := slices.DeleteFunc(protocol.WebhookEventTypes(), func(t protocol.WebhookEventType) bool {
@@ -107,6 +109,7 @@ func (s *Service) Webhooks() []protocol.Webhook {
 			Expired:         len(s.deliveries(id, stateExpired)),
 		})
 	}
+
 	slices.SortFunc(out, func(a, b protocol.Webhook) int { return cmp.Or(cmp.Compare(a.URL, b.URL), cmp.Compare(a.ID, b.ID)) })
 	return out
 }
@@ -116,6 +119,7 @@ func (s *Service) Webhooks() []protocol.Webhook {
 func (s *Service) Save(ctx context.Context, id string, settings protocol.WebhookSettings) (secret string, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	e, exists := s.endpointByID[id]
 	subscribedAt := map[protocol.WebhookEventType]time.Time{}
 	for _, t := range protocol.WebhookEventTypes() {
@@ -123,6 +127,7 @@ func (s *Service) Save(ctx context.Context, id string, settings protocol.Webhook
 			subscribedAt[t] = cmp.Or(e.SubscribedAt[t], s.timestamp())
 		}
 	}
+
 	switch {
 	case !text.ValidID(id):
 		return "", &roster.Refusal{Code: protocol.CodeInvalid, What: "webhook"}
@@ -135,9 +140,11 @@ func (s *Service) Save(ctx context.Context, id string, settings protocol.Webhook
 	case !exists:
 		e.Secret, secret = newSecret()
 	}
+
 	if e.URL != settings.URL {
 		e.LastAttempt = protocol.WebhookAttempt{}
 	}
+
 	e.URL = settings.URL
 	e.SubscribedAt = subscribedAt
 	s.retryNow(id)
@@ -168,13 +175,16 @@ func newSecret() (key []byte, encoded string) {
 func (s *Service) Delete(ctx context.Context, id string) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if _, exists := s.endpointByID[id]; !exists {
 		return nil
 	}
+
 	ctx = context.WithoutCancel(ctx)
 	if err := s.config.KV.Delete(ctx, endpointPrefix+id); err != nil {
 		return err
 	}
+
 	delete(s.endpointByID, id)
 	delete(s.backoffByEndpoint, id)
 	return s.pruneDeliveries(ctx)
@@ -188,11 +198,14 @@ func (s *Service) SendTest(ctx context.Context, id string) error {
 	if !exists {
 		return errNoWebhook
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if attempt.Error == "" {
 		s.retryNow(id)
 	}
+
 	return s.storeAttempt(ctx, id, attempt)
 }
 

@@ -60,17 +60,21 @@ func (f *fixture) Put(ctx context.Context, file kvstore.File) (err error) {
 func (f *fixture) RoundTrip(r *http.Request) (*http.Response, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
+
 	id := r.Header.Get("Webhook-Id")
 	status := http.StatusNoContent
 	f.attempts = append(f.attempts, r.URL.Host+" "+id)
+
 	for _, key := range []string{id, r.URL.Host} {
 		if s, ok := f.statusByID[key]; ok {
 			status = s
 		}
 	}
+
 	if status == 0 {
 		return nil, &net.OpError{Op: "dial", Err: errors.New("connection refused")}
 	}
+
 	return &http.Response{StatusCode: status, Header: http.Header{"Location": {"https://elsewhere"}}, Body: http.NoBody}, nil
 }
 
@@ -78,10 +82,12 @@ func (f *fixture) start() {
 	client := NewClient()
 	client.Transport = f
 	var err error
+
 	f.service, err = Open(f.t.Context(), Config{KV: f, Source: f, Client: client, Now: time.Now, Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
 		f.t.Fatal(err)
 	}
+
 	ctx, cancel := context.WithCancel(f.t.Context())
 	var wg sync.WaitGroup
 	wg.Go(func() { f.service.Run(ctx) })
@@ -167,6 +173,7 @@ func TestRetriesWithBackoffAcrossRestarts(t *testing.T) { // [I11]
 		if w := f.service.Webhooks()[0]; w.Pending != 2 || w.LastAttempt.Error != "dial: connection refused" {
 			t.Errorf("status: %+v", w)
 		}
+
 		f.stop()
 		f.locked(func() { f.events = nil }) // only the queue has them now
 		f.start()
@@ -197,10 +204,12 @@ func TestSuccessfulTestRetriesAtOnceAndDeleteStops(t *testing.T) { // [I10]
 		if err := f.service.SendTest(f.t.Context(), "w"); err != nil {
 			t.Fatal(err)
 		}
+
 		f.wantAttempts(0, "a 1, a test, a 1")
 		if err := f.service.Delete(f.t.Context(), "w"); err != nil {
 			t.Fatal(err)
 		}
+
 		f.wantAttempts(time.Hour, "")
 		if left, err := f.List(f.t.Context(), "api/"); len(left) > 0 || err != nil {
 			t.Errorf("left in the store: %v, %v", left, err)
@@ -227,6 +236,7 @@ func TestSaveChecksSettings(t *testing.T) { // [I10]
 			}
 			return fmt.Sprint(err)
 		}
+
 		for _, url := range []string{
 			"",
 			"example.vn",
@@ -241,15 +251,18 @@ func TestSaveChecksSettings(t *testing.T) { // [I10]
 				t.Errorf("%.40q: %s", url, got)
 			}
 		}
+
 		got := []string{
 			refusal("x", "https://a"),
 			refusal("x", "https://a", protocol.EventWebhookTest),
 			refusal("x/y", "https://a", protocol.EventMeetingClosed),
 			"",
 		}
+
 		for i := range protocol.MaxWebhooks {
 			got[3] = refusal(fmt.Sprint(i), "http://localhost:8080", protocol.EventMeetingClosed)
 		}
+
 		if strings.Join(got, " ") != "events events webhook webhooks" {
 			t.Errorf("refusals: %q", got)
 		}

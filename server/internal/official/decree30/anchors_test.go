@@ -22,10 +22,12 @@ func textIn(t *testing.T, file []byte, a typeset.Anchor) string {
 	cmd := exec.CommandContext(t.Context(), "pdftotext", "-f", strconv.Itoa(a.Page), "-l", strconv.Itoa(a.Page),
 		"-x", n(a.X), "-y", n(pageHeight-a.Y-a.Height), "-W", n(a.Width), "-H", n(a.Height), "-", "-")
 	cmd.Stdin = bytes.NewReader(file)
+
 	out, err := cmd.Output()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return strings.Join(strings.Fields(string(out)), " ")
 }
 
@@ -37,10 +39,12 @@ func TestAnchorsAreEmptyAndNextToTheirLabels(t *testing.T) {
 	p.Head.PlaceAndDate = "Hải Lam, ngày …… tháng …… năm 20……"
 	p.Head.Draft = true
 	var file bytes.Buffer
+
 	a, err := p.PDFForSigning(&file)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for label, blank := range map[string]typeset.Anchor{"Số:": a.Number, "ngày": a.Day, "tháng": a.Month, "năm": a.Year} {
 		before := blank
 		before.X, before.Width = blank.X-40, 40
@@ -49,6 +53,7 @@ func TestAnchorsAreEmptyAndNextToTheirLabels(t *testing.T) {
 			t.Errorf("the blank after %q contains %q and follows %q", label, in, left)
 		}
 	}
+
 	for name, space := range map[string]typeset.Anchor{"Trần Thu Vân": a.Secretary, "Phan Văn Định": a.Chair} {
 		below := space
 		below.Y, below.Height = space.Y-20, 20
@@ -56,9 +61,11 @@ func TestAnchorsAreEmptyAndNextToTheirLabels(t *testing.T) {
 			t.Errorf("the space for %s contains %q and is above %q", name, in, under)
 		}
 	}
+
 	if overlap := a.Seal.X + a.Seal.Width - a.Chair.X; a.Seal.Page != a.Chair.Page || math.Abs(overlap-a.Chair.Width/3) > 0.1 {
 		t.Errorf("the seal %+v does not cover the left third of %+v", a.Seal, a.Chair)
 	}
+
 	text := textIn(t, file.Bytes(), typeset.Anchor{Page: 1, Y: 600, Width: 595, Height: 241})
 	if regexp.MustCompile(`…|DỰ THẢO`).MatchString(text) {
 		t.Errorf("the letterhead still has dots or the draft label: %s", text)

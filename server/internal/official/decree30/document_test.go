@@ -37,6 +37,7 @@ func sampleDocument() Document {
 		Right:      Signature{Lines: []string{"TL. CHỦ TỊCH", "CHÁNH VĂN PHÒNG"}, Name: "Phan Văn Định"},
 		Recipients: []string{"Như trên", "Lưu: VT"},
 	}
+
 	p.Body = []Block{
 		Heading{Text: "1. Về dự toán", Level: 1},
 		LabeledParagraph("Địa điểm", "Phòng họp <số 1> & \"2\""),
@@ -46,11 +47,13 @@ func sampleDocument() Document {
 		},
 		BlankLines(2),
 	}
+
 	for range 16 {
 		p.Body = append(p.Body, Paragraph(
 			"Các cơ quan, đơn vị tập trung hoàn thành các chỉ tiêu của năm, báo cáo Ủy ban nhân dân thành phố trước ngày 15 hằng tháng.",
 		))
 	}
+
 	p.Body = append(p.Body, Paragraph("Hết./."))
 	return p
 }
@@ -62,14 +65,17 @@ func readXMLPart(t *testing.T, file []byte, name string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	f, err := z.Open(name)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	data, err := io.ReadAll(f)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for d := xml.NewDecoder(bytes.NewReader(data)); ; {
 		if _, err := d.Token(); errors.Is(err, io.EOF) {
 			return string(data)
@@ -88,6 +94,7 @@ func docx(t *testing.T, p Document) []byte {
 	if !bytes.Equal(out.Bytes(), again.Bytes()) {
 		t.Error("the same paper gives other bytes")
 	}
+
 	return out.Bytes()
 }
 
@@ -114,10 +121,12 @@ func TestFormatFollowsDecree30(t *testing.T) {
 	file := docx(t, sampleDocument())
 	text := readXMLPart(t, file, "word/document.xml")
 	styles := readXMLPart(t, file, "word/styles.xml")
+
 	const mm = 25.4 / 1440
 	for side, allowed := range map[string][2]float64{"top": {20, 25}, "bottom": {20, 25}, "left": {30, 35}, "right": {15, 20}} {
 		assertInRange(t, side+" margin", numericAttr(t, text, "pgMar", side)*mm, allowed[0], allowed[1])
 	}
+
 	assertInRange(t, "width", numericAttr(t, text, "pgSz", "w")*mm, 210, 210)
 	assertInRange(t, "height", numericAttr(t, text, "pgSz", "h")*mm, 297, 297)
 	body := styles[strings.Index(styles, `w:styleId="BodyText"`):]
@@ -128,23 +137,28 @@ func TestFormatFollowsDecree30(t *testing.T) {
 	if !strings.Contains(body[:strings.Index(body, "</w:style>")], `<w:jc w:val="both"/>`) {
 		t.Error("running text is not justified")
 	}
+
 	for _, kind := range []string{"ascii", "hAnsi", "eastAsia", "cs"} {
 		if !strings.Contains(styles, `w:`+kind+`="Times New Roman"`) {
 			t.Errorf("the font of %s is another one", kind)
 		}
 	}
+
 	first := readXMLPart(t, file, "word/header2.xml")
 	next := readXMLPart(t, file, "word/header1.xml")
 	if !strings.Contains(text, "<w:titlePg/>") || strings.Contains(first, "PAGE") ||
 		!strings.Contains(next, " PAGE ") || !strings.Contains(next, `<w:jc w:val="center"/>`) {
 		t.Error("pages are not numbered from the second on, in the middle")
 	}
+
 	if !strings.Contains(readXMLPart(t, file, "word/settings.xml"), "<w:doNotExpandShiftReturn/>") {
 		t.Error("a line that ends by hand is stretched")
 	}
+
 	for _, name := range []string{"[Content_Types].xml", "_rels/.rels", "docProps/core.xml", "word/_rels/document.xml.rels"} {
 		readXMLPart(t, file, name)
 	}
+
 	for _, c := range []struct {
 		words        string
 		least, most  float64
@@ -168,11 +182,13 @@ func TestFormatFollowsDecree30(t *testing.T) {
 			t.Errorf("%q is not there, or not alone", c.words)
 			continue
 		}
+
 		run := text[strings.LastIndex(text[:end], "<w:r>"):end]
 		size := sampleDocument().fontSize()
 		if strings.Contains(run, "<w:sz ") {
 			size = numericAttr(t, run, "sz", "val") / 2
 		}
+
 		assertInRange(t, c.words, size, c.least, c.most)
 		if strings.Contains(run, "<w:b/>") != c.bold || strings.Contains(run, "<w:i/>") != c.italic {
 			t.Errorf("%q: %s", c.words, run)
@@ -188,18 +204,22 @@ func TestMottoUnderlineMatchesTextWidth(t *testing.T) {
 func TestPrintedPages(t *testing.T) {
 	prereq.RequirePrograms(t, "pdftotext")
 	file := filepath.Join(t.TempDir(), "a.pdf")
+
 	var out bytes.Buffer
 	if err := errors.Join(sampleDocument().PDF(&out), os.WriteFile(file, out.Bytes(), 0o600)); err != nil {
 		t.Fatal(err)
 	}
+
 	data, err := exec.CommandContext(t.Context(), "pdftotext", "-bbox", file, "-").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	pages := strings.Split(string(data), "<page ")[1:]
 	if len(pages) != 2 {
 		t.Fatalf("%d pages", len(pages))
 	}
+
 	word := regexp.MustCompile(`xMin="([\d.]+)" yMin="([\d.]+)" xMax="([\d.]+)" yMax="([\d.]+)">([^<]*)<`)
 	for i, p := range pages {
 		var above []string
@@ -209,15 +229,18 @@ func TestPrintedPages(t *testing.T) {
 				n, _ := strconv.ParseFloat(w[k+1], 64)
 				at[k] = n * 25.4 / 72
 			}
+
 			if at[1] < marginTop-2 {
 				above = append(above, w[5])
 				assertInRange(t, "the page's number", (at[0]+at[2])/2, marginLeft+textWidth/2-1, marginLeft+textWidth/2+1)
 				continue
 			}
+
 			assertInRange(t, w[5]+" from the left", at[0], marginLeft, 210)
 			assertInRange(t, w[5]+" to the right", at[2], 0, 210-marginRight+0.5)
 			assertInRange(t, w[5]+" to the foot", at[3], 0, 297-marginBottom+1)
 		}
+
 		if want := [][]string{nil, {"2"}}[i]; !slices.Equal(above, want) {
 			t.Errorf("page %d has %q above it", i+1, above)
 		}

@@ -66,6 +66,7 @@ func (p Document) DOCX(w io.Writer) error {
 			return fmt.Errorf("write %s of %q: %w", part.name, p.Title, err)
 		}
 	}
+
 	return z.Close()
 }
 
@@ -111,6 +112,7 @@ func (p Document) stylesXML() string {
 	heading := func(id, name string, level int) string {
 		return style(id, name, `<w:keepNext/>`+body+fmt.Sprintf(`<w:outlineLvl w:val="%d"/>`, level), `<w:b/><w:bCs/>`)
 	}
+
 	return xmlDeclaration + `<w:styles ` + wordNamespaces + `><w:docDefaults><w:rPrDefault><w:rPr>` + fontsXML +
 		fontSizeXML(p.fontSize()) + `<w:lang w:val="vi-VN" w:eastAsia="vi-VN" w:bidi="ar-SA"/></w:rPr></w:rPrDefault>` +
 		`<w:pPrDefault><w:pPr><w:spacing w:after="0" w:line="240" w:lineRule="auto"/></w:pPr></w:pPrDefault></w:docDefaults>` +
@@ -129,6 +131,7 @@ func (p Document) documentXML() string {
 	var b strings.Builder
 	b.WriteString(xmlDeclaration + `<w:document ` + wordNamespaces + `><w:body>`)
 	p.writeHead(&b)
+
 	if p.Kind != "" {
 		b.WriteString(paragraphFormat{align: "center", before: 240, keepWithNext: true}.render(Run{Text: p.Kind, Bold: true}))
 		for _, line := range p.Subject {
@@ -136,11 +139,13 @@ func (p Document) documentXML() string {
 		}
 		b.WriteString(horizontalLineXML(textWidth, textWidth*0.36))
 	}
+
 	b.WriteString(paragraphFormat{fontSize: 6, keepWithNext: true}.render(Run{}))
 	body := p.blocks()
 	for i, block := range body {
 		p.writeBlock(&b, block, i == len(body)-1 && !p.isUnsigned())
 	}
+
 	p.writeSignatures(&b)
 	fmt.Fprintf(
 		&b,
@@ -153,6 +158,7 @@ func (p Document) documentXML() string {
 		millimetresToTwips(10),
 		millimetresToTwips(10),
 	)
+
 	return b.String()
 }
 

@@ -29,6 +29,7 @@ func (p paragraphFormat) render(runs ...Run) string {
 		}
 		b.WriteString(`<w:t xml:space="preserve">` + escapeXML(r.Text) + `</w:t></w:r>`)
 	}
+
 	return p.paragraphXML(b.String())
 }
 
@@ -49,6 +50,7 @@ func (p paragraphFormat) paragraphXML(runs string) string {
 	if p.style != "" {
 		b.WriteString(`<w:pStyle w:val="` + p.style + `"/>`)
 	}
+
 	b.WriteString(keepNextXML(p.keepWithNext))
 	if p.boxed {
 		b.WriteString(`<w:pBdr>`)
@@ -57,19 +59,23 @@ func (p paragraphFormat) paragraphXML(runs string) string {
 		}
 		b.WriteString(`</w:pBdr>`)
 	}
+
 	if p.before+p.after > 0 {
 		fmt.Fprintf(&b, `<w:spacing w:before="%d" w:after="%d"/>`, p.before, p.after)
 	}
+
 	if p.boxed {
 		side := millimetresToTwips(textWidth * issuerWidthFraction * 0.32)
 		fmt.Fprintf(&b, `<w:ind w:left="%d" w:right="%d"/>`, side, side)
 	}
+
 	if p.align != "" {
 		b.WriteString(`<w:jc w:val="` + p.align + `"/>`)
 	}
 	if b.Len() == 0 {
 		return `<w:p>` + runs + `</w:p>`
 	}
+
 	return `<w:p><w:pPr>` + b.String() + `</w:pPr>` + runs + `</w:p>`
 }
 
@@ -117,13 +123,16 @@ const mottoWidth = 56.2
 func (p Document) writeHead(b *strings.Builder) {
 	widths := []float64{textWidth * issuerWidthFraction, textWidth * (1 - issuerWidthFraction)}
 	beginLayoutTable(b, widths...)
+
 	var left strings.Builder
 	for _, line := range p.Head.Superior {
 		left.WriteString(paragraphFormat{align: "center", fontSize: countryNameFontSize}.render(Run{Text: line}))
 	}
+
 	for _, line := range p.Head.Issuer {
 		left.WriteString(paragraphFormat{align: "center", fontSize: countryNameFontSize}.render(Run{Text: line, Bold: true}))
 	}
+
 	left.WriteString(horizontalLineXML(widths[0], widths[0]*0.32))
 	writeLayoutRow(
 		b,
@@ -133,6 +142,7 @@ func (p Document) writeHead(b *strings.Builder) {
 			paragraphFormat{align: "center", fontSize: letterheadFontSize}.render(Run{Text: motto, Bold: true})+
 			horizontalLineXML(widths[1], mottoWidth),
 	)
+
 	if p.Head.Number != "" || p.Head.PlaceAndDate != "" {
 		number := paragraphFormat{align: "center", fontSize: letterheadFontSize}.render(Run{Text: "Số: " + p.Head.Number})
 		if p.Head.Number == "" {
@@ -144,6 +154,7 @@ func (p Document) writeHead(b *strings.Builder) {
 		if p.Head.Draft {
 			number += paragraphFormat{align: "center", fontSize: 12, before: 60, boxed: true}.render(Run{Text: "DỰ THẢO", Bold: true})
 		}
+
 		writeLayoutRow(
 			b,
 			widths,
@@ -151,6 +162,7 @@ func (p Document) writeHead(b *strings.Builder) {
 			paragraphFormat{align: "center", fontSize: letterheadFontSize}.render(Run{Text: p.Head.PlaceAndDate, Italic: true}),
 		)
 	}
+
 	b.WriteString(`</w:tbl>`)
 }
 
@@ -193,12 +205,15 @@ func (t Table) write(b *strings.Builder, keepLastRow bool) {
 	for _, c := range t.Columns {
 		total += c.Width
 	}
+
 	widths := make([]float64, len(t.Columns))
 	// the full width, also in a template with other margins
 	b.WriteString(`<w:tbl><w:tblPr><w:tblW w:w="5000" w:type="pct"/><w:tblBorders>`)
+
 	for _, side := range []string{"top", "left", "bottom", "right", "insideH", "insideV"} {
 		b.WriteString(`<w:` + side + ` w:val="single" w:sz="4" w:space="0" w:color="auto"/>`)
 	}
+
 	b.WriteString(`</w:tblBorders><w:tblLayout w:type="fixed"/><w:tblCellMar><w:top w:w="40" w:type="dxa"/><w:left w:w="62" w:type="dxa"/><w:bottom w:w="40" w:type="dxa"/><w:right w:w="62" w:type="dxa"/></w:tblCellMar></w:tblPr><w:tblGrid>`)
 	titles := make([]string, len(t.Columns))
 	for i, c := range t.Columns {
@@ -206,6 +221,7 @@ func (t Table) write(b *strings.Builder, keepLastRow bool) {
 		titles[i] = c.Title
 		fmt.Fprintf(b, `<w:gridCol w:w="%d"/>`, millimetresToTwips(widths[i]))
 	}
+
 	b.WriteString(`</w:tblGrid>`)
 	t.row(b, widths, titles, true, true)
 	for i, cells := range t.Rows {
@@ -213,6 +229,7 @@ func (t Table) write(b *strings.Builder, keepLastRow bool) {
 		isLast := i == len(t.Rows)-1
 		t.row(b, widths, cells, false, isLast && keepLastRow || !isLast && t.IsForSigning && len(t.Rows) <= maxUnbrokenRows)
 	}
+
 	b.WriteString(`</w:tbl><w:p><w:pPr>` + keepNextXML(keepLastRow) + `<w:spacing w:line="200" w:lineRule="exact"/></w:pPr></w:p>`)
 }
 
@@ -223,6 +240,7 @@ func (t Table) row(b *strings.Builder, widths []float64, cells []string, head, k
 	} else if t.IsForSigning {
 		fmt.Fprintf(b, `<w:trHeight w:val="%d" w:hRule="atLeast"/>`, millimetresToTwips(signingRowHeight))
 	}
+
 	b.WriteString(`</w:trPr>`)
 	for i, c := range cells {
 		align := "left"
@@ -236,6 +254,7 @@ func (t Table) row(b *strings.Builder, widths []float64, cells []string, head, k
 			paragraphFormat{align: align, fontSize: tableFontSize, keepWithNext: keepWithNext}.render(Run{Text: c, Bold: head}),
 		)
 	}
+
 	b.WriteString(`</w:tr>`)
 }
 
@@ -246,18 +265,22 @@ func (p Document) writeSignatures(b *strings.Builder) {
 		b.WriteString(end)
 		return
 	}
+
 	b.WriteString(paragraphFormat{keepWithNext: true}.render())
 	widths := []float64{textWidth / 2, textWidth / 2}
+
 	left := p.Left.toXML()
 	if len(p.Left.Lines) == 0 {
 		left = p.recipientsXML()
 	}
+
 	beginLayoutTable(b, widths...)
 	writeLayoutRow(b, widths, left, p.Right.toXML())
 	if len(p.Left.Lines) > 0 && len(p.Recipients) > 0 { // a row, because LibreOffice does not keep this table with a paragraph after it
 		empty := paragraphFormat{keepWithNext: true}.render()
 		writeLayoutRow(b, widths, empty+p.recipientsXML(), empty)
 	}
+
 	b.WriteString(`</w:tbl>` + end)
 }
 
@@ -268,6 +291,7 @@ func (s Signature) toXML() string {
 			paragraphFormat{align: "center", fontSize: letterheadFontSize, keepWithNext: true}.render(Run{Text: line, Bold: true}),
 		)
 	}
+
 	return b.String() + paragraphFormat{
 		align:        "center",
 		fontSize:     letterheadFontSize + 0.5,

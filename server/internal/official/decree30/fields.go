@@ -32,11 +32,13 @@ func (p Document) Fields() map[string][]Line {
 			out[name] = append(out[name], plainLine(line))
 		}
 	}
+
 	add("cơ quan", slices.Concat(p.Head.Superior, p.Head.Issuer)...)
 	add("cơ quan chủ quản", p.Head.Superior...)
 	if len(p.Head.Superior) == 0 { // there is nothing to fill in by hand
 		add("cơ quan chủ quản", "")
 	}
+
 	add("cơ quan ban hành", p.Head.Issuer...)
 	add("số", p.Head.Number)
 	add("địa danh, ngày", p.Head.PlaceAndDate)
@@ -46,6 +48,7 @@ func (p Document) Fields() map[string][]Line {
 	add("quyền hạn, chức vụ", p.Right.Lines...)
 	add("người ký bên trái", p.Left.Name)
 	add("nơi nhận", p.recipientLines()...)
+
 	return out
 }
 
@@ -66,12 +69,14 @@ func (p Document) bodyFields() map[string][]Line {
 			}
 			continue
 		}
+
 		if section != "" {
 			add(section, lines...)
 		}
 		if _, isTable := b.(Table); isTable {
 			add("danh sách", lines...)
 		}
+
 		switch label, value := splitLabel(b); {
 		case strings.HasPrefix(label, "Buổi "): // minutes of several sittings give the time of each
 			lastLabel = "thời gian bắt đầu"
@@ -83,9 +88,11 @@ func (p Document) bodyFields() map[string][]Line {
 			add(lastLabel, lines...)
 		}
 	}
+
 	if len(out["noi dung"]) == 0 {
 		out["noi dung"] = out["toan van"]
 	}
+
 	return out
 }
 
@@ -111,9 +118,11 @@ func styledLines(b Block) (out []Line) {
 	case Table:
 		return []Line{{table: &b}}
 	}
+
 	for _, line := range plainLines(b) {
 		out = append(out, plainLine(line))
 	}
+
 	return out
 }
 
@@ -124,15 +133,18 @@ func withoutTables(lines []Line) (out []Line) {
 			out = append(out, line)
 			continue
 		}
+
 		var titles []string
 		for _, c := range line.table.Columns {
 			titles = append(titles, c.Title)
 		}
+
 		out = append(out, boldLine(strings.Join(titles, "\u2003")))
 		for _, row := range plainLines(*line.table) {
 			out = append(out, plainLine(row))
 		}
 	}
+
 	return out
 }
 
@@ -161,5 +173,6 @@ func plainLines(b Block) (out []string) {
 			out = append(out, strings.TrimRight(strings.Join(cells, "\u2003"), "\u2003"))
 		}
 	}
+
 	return out
 }

@@ -48,6 +48,7 @@ func UnknownFields(template []byte, known []string) (unknown []string, err error
 			unknown = append(unknown, written)
 		}
 	}
+
 	err = fill(io.Discard, template, func(name, written string) []Line {
 		if !slices.ContainsFunc(known, func(k string) bool { return fieldName(k) == name }) {
 			report(written)
@@ -57,6 +58,7 @@ func UnknownFields(template []byte, known []string) (unknown []string, err error
 	if err == nil {
 		err = findFieldsInGraphics(template, report)
 	}
+
 	return unknown, err
 }
 
@@ -69,20 +71,24 @@ func findFieldsInGraphics(template []byte, found func(field string)) error {
 	if err != nil {
 		return ErrTemplate
 	}
+
 	left := maxTemplateTextBytes
 	for _, part := range in.File {
 		if !strings.HasPrefix(part.Name, "word/") || !strings.HasSuffix(part.Name, ".xml") {
 			continue
 		}
+
 		data, err := readPart(part, left)
 		if err != nil {
 			return ErrTemplate
 		}
+
 		left -= len(data)
 		for _, match := range graphicFieldPattern.FindAllSubmatch(data, -1) {
 			found(string(match[1]))
 		}
 	}
+
 	return nil
 }
 
@@ -98,6 +104,7 @@ func SampleTemplate(kind string) Document {
 		Recipients: []string{"{{nơi nhận}}"},
 		Created:    time.Unix(0, 0),
 	}
+
 	switch kind {
 	case protocol.DraftAttendance:
 		out.Head.Number = ""
@@ -110,6 +117,7 @@ func SampleTemplate(kind string) Document {
 		out.Head.Superior = []string{"{{cơ quan chủ quản}}"}
 		out.Head.Issuer = []string{"{{cơ quan ban hành}}"}
 	}
+
 	return out
 }
 
@@ -118,6 +126,7 @@ func fill(w io.Writer, template []byte, lookup fieldLookup) error {
 	if err != nil || len(in.File) > maxTemplateParts {
 		return ErrTemplate
 	}
+
 	out := zip.NewWriter(w)
 	filled := 0
 	left := maxTemplateTextBytes
@@ -128,10 +137,12 @@ func fill(w io.Writer, template []byte, lookup fieldLookup) error {
 			}
 			continue
 		}
+
 		data, err := readPart(part, left)
 		if err != nil {
 			return ErrTemplate
 		}
+
 		left -= len(data)
 		f := templateFiller{templateXML: data, lookup: lookup}
 		if part.Name == propertiesPart {
@@ -139,9 +150,11 @@ func fill(w io.Writer, template []byte, lookup fieldLookup) error {
 		} else {
 			err = scanParagraphs(data, f.fillParagraph)
 		}
+
 		if err != nil || f.writtenBytes > maxFilledPartBytes {
 			return ErrTemplate
 		}
+
 		filled += f.filledFieldCount
 		to, err := out.CreateHeader(&zip.FileHeader{Name: part.Name, Method: zip.Deflate, Modified: part.Modified})
 		if err == nil {
@@ -151,9 +164,11 @@ func fill(w io.Writer, template []byte, lookup fieldLookup) error {
 			return fmt.Errorf("fill in %s: %w", part.Name, err)
 		}
 	}
+
 	if filled == 0 {
 		return ErrTemplate
 	}
+
 	return out.Close()
 }
 
@@ -164,9 +179,11 @@ func readPart(part *zip.File, limit int) ([]byte, error) {
 		return nil, err
 	}
 	defer func() { _ = r.Close() }() // read-only
+
 	data, err := io.ReadAll(io.LimitReader(r, int64(limit)+1))
 	if len(data) > limit {
 		return nil, ErrTemplate
 	}
+
 	return data, err
 }

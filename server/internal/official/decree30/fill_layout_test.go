@@ -66,6 +66,7 @@ func TestFillKeepsHeadingsBoldAndMarkupValid(t *testing.T) {
 			`<w:p>`+runXML("{{")+`<w:r><w:txbxContent><w:p>`+runXML("{{số}}")+`</w:p></w:txbxContent></w:r>`+runXML("số}}")+`</w:p>`),
 		"word/document.xml",
 	)
+
 	for want, count := range map[string]int{
 		`<w:bookmarkStart`:                   1,
 		`<w:bookmarkEnd`:                     1,
@@ -90,14 +91,17 @@ func TestFillTemplateFromAnotherProgram(t *testing.T) {
 	if err := errors.Join(err, Fill(&out, template, sampleMinutes().Fields())); err != nil {
 		t.Fatal(err)
 	}
+
 	text := decree30test.DOCXText(t, out.Bytes())
 	for _, want := range []string{"dự: \n- Ông An;\n- Bà Bình.\n", "\n- Như trên;\n- Lưu: VT."} {
 		if !strings.Contains(text, want) {
 			t.Errorf("%q is missing from %q", want, text)
 		}
 	}
+
 	body := readXMLPart(t, out.Bytes(), "word/document.xml")
 	before, _, _ := strings.Cut(body, ">Nội dung 1<")
+
 	heading := before[strings.LastIndex(before, "<w:r>"):]
 	if !strings.Contains(heading, "<w:b/>") || strings.Count(body, "<w:bookmarkStart") != 1 {
 		t.Errorf("want a bold heading and one bookmark in\n%s", body)
@@ -116,6 +120,7 @@ func TestEveryDocumentHasBodyField(t *testing.T) {
 func TestUnknownFieldsInAllParts(t *testing.T) {
 	parts := []string{"document", "header1", "footer2", "footnotes"}
 	var template, filled bytes.Buffer
+
 	z := zip.NewWriter(&template)
 	for _, name := range parts {
 		f, err := z.Create("word/" + name + ".xml")
@@ -126,14 +131,17 @@ func TestUnknownFieldsInAllParts(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	if err := errors.Join(z.Close(), Fill(&filled, template.Bytes(), sampleMinutes().Fields())); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, name := range parts {
 		if got := readXMLPart(t, filled.Bytes(), "word/"+name+".xml"); strings.ContainsAny(got, "{}") {
 			t.Errorf("a field remains in %s", got)
 		}
 	}
+
 	unknown, err := UnknownFields(template.Bytes(), protocol.TemplateFields(protocol.DraftMinutes))
 	want := []string{"{{lạ}}", "{{document}}", "{{header1}}", "{{footer2}}", "{{footnotes}}"}
 	if err != nil || !slices.Equal(unknown, want) {
@@ -148,11 +156,13 @@ func TestFieldNamesMatchSpec(t *testing.T) { // [H32]
 	for _, field := range fieldPattern.FindAllStringSubmatch(rule, -1) {
 		listed = append(listed, field[1])
 	}
+
 	slices.Sort(listed)
 	var all []string
 	for _, kind := range protocol.TemplateKinds() {
 		all = append(all, protocol.TemplateFields(kind)...)
 	}
+
 	if want := slices.Compact(slices.Sorted(slices.Values(all))); !slices.Equal(slices.Compact(listed), want) {
 		t.Errorf("the specification lists %q, want %q", listed, want)
 	}

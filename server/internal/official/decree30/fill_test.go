@@ -12,6 +12,7 @@ import (
 func customTemplate(t *testing.T, body string) []byte {
 	t.Helper()
 	var out bytes.Buffer
+
 	z := zip.NewWriter(&out)
 	for name, text := range map[string]string{
 		"word/document.xml":     `<w:document ` + wordNamespaces + `><w:body>` + body + `</w:body></w:document>`,
@@ -25,9 +26,11 @@ func customTemplate(t *testing.T, body string) []byte {
 			t.Fatal(err)
 		}
 	}
+
 	if err := z.Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	return out.Bytes()
 }
 
@@ -56,6 +59,7 @@ func TestFill(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 			continue
 		}
+
 		z, err := zip.NewReader(bytes.NewReader(out.Bytes()), int64(out.Len()))
 		if err != nil || len(z.File) != 2 {
 			t.Fatalf("%s: %v", name, err)
@@ -86,6 +90,7 @@ func FuzzFill(f *testing.F) {
 	f.Add(`<w:p><w:r><w:t>{{số}}</w:t></w:r></w:p>`)
 	f.Add(`<w:p/><w:p a="1"><w:t>{</w:t><w:t xml:space="preserve">{nơi nhận}</w:t></w:p><w:t>}</w:t></w:p>`)
 	fields := sampleDocument().Fields()
+
 	f.Fuzz(func(t *testing.T, body string) {
 		var out bytes.Buffer
 		if err := Fill(&out, customTemplate(t, body), fields); err != nil && !errors.Is(err, ErrTemplate) {

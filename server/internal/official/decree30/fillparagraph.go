@@ -71,6 +71,7 @@ func (f *templateFiller) result() (out []byte) {
 			at = r.to
 		}
 	}
+
 	return append(out, f.templateXML[at:]...)
 }
 
@@ -81,12 +82,15 @@ func (f *templateFiller) fillParagraph(p templateParagraph) {
 	for _, t := range p.texts {
 		joined.WriteString(t.text)
 	}
+
 	content := joined.String()
 	properties := f.templateXMLInRange(p.properties)
+
 	fields := fieldPattern.FindAllStringIndex(content, -1)
 	if len(fields) == 0 {
 		return
 	}
+
 	at := 0
 	end := 0
 	first := true // at and end are offsets in content
@@ -100,15 +104,18 @@ func (f *templateFiller) fillParagraph(p templateParagraph) {
 			} else if first {
 				f.replacements = append(f.replacements, replacement{p.properties, lineProperties(properties, lines, 0)})
 			}
+
 			out.WriteString(escapeXML(content[at:from]))
 			f.writeLines(&out, lines, t, properties)
 			at = to
 			first = false
 		}
+
 		if at < end {
 			out.WriteString(escapeXML(content[at:end]))
 			at = end
 		}
+
 		f.replacements = append(f.replacements, replacement{t.span, textOpeningTag + out.String() + `</w:t>`})
 	}
 }
@@ -138,12 +145,15 @@ func (f *templateFiller) fieldValueLines(field, before, after string, bulleted b
 	if len(lines) == 0 {
 		return []Line{plainLine(missingValuePlaceholder)}
 	}
+
 	f.filledFieldCount++
 	label := strings.TrimSpace(before)
+
 	after = strings.TrimSpace(after)
 	if last := &lines[len(lines)-1]; len(last.Runs) == 1 && (after == "." || after == ";") {
 		last.Runs = []Run{{strings.TrimRight(last.plain(), ".;"), last.Runs[0].Bold, last.Runs[0].Italic}}
 	}
+
 	switch {
 	case isMultilinePhraseField(name) && label+after != "":
 		return []Line{plainLine(joinLines(lines))}
@@ -154,6 +164,7 @@ func (f *templateFiller) fieldValueLines(field, before, after string, bulleted b
 	case strings.HasSuffix(label, ":") && (len(lines) > 1 || strings.HasPrefix(lines[0].plain(), "- ")):
 		return append([]Line{{}}, lines...) // the label keeps its own line
 	}
+
 	return lines
 }
 
@@ -171,6 +182,7 @@ func withBullet(lines []Line, bullet string) []Line {
 		}
 		lines[i].Runs = runs
 	}
+
 	return lines
 }
 
@@ -195,12 +207,14 @@ func lineProperties(properties string, lines []Line, i int) string {
 	if lines[i].Center {
 		properties = withCentering(properties)
 	}
+
 	switch {
 	case i == len(lines)-1:
 		return properties
 	case keepsWithNext(lines[i]):
 		return withKeepNext(properties)
 	}
+
 	return keepNextPattern.ReplaceAllString(properties, "")
 }
 
@@ -242,6 +256,7 @@ func (f *templateFiller) writeLines(out *strings.Builder, lines []Line, t templa
 		default:
 			f.write(out, `</w:t><w:br/>`+textOpeningTag)
 		}
+
 		for _, r := range line.Runs {
 			xml := escapeXML(r.Text)
 			if r.Bold || r.Italic {

@@ -49,6 +49,7 @@ func scanParagraphs(part []byte, visit func(templateParagraph)) error {
 		} else if err != nil {
 			return ErrTemplate
 		}
+
 		to := int(d.InputOffset())
 		top := &stack[len(stack)-1]
 		switch token := token.(type) {
@@ -67,6 +68,7 @@ func scanParagraphs(part []byte, visit func(templateParagraph)) error {
 			attachToAncestor(stack, *top, to)
 		}
 	}
+
 	return ErrTemplate
 }
 

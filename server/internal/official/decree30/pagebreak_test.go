@@ -36,12 +36,15 @@ func pageTexts(t *testing.T, p Document) []string {
 	if err := p.PDF(&file); err != nil {
 		t.Fatal(err)
 	}
+
 	cmd := exec.CommandContext(t.Context(), "pdftotext", "-layout", "-", "-")
 	cmd.Stdin = &file
+
 	out, err := cmd.Output()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return strings.Split(strings.TrimSuffix(string(out), "\f"), "\f")
 }
 
@@ -75,6 +78,7 @@ func TestPDFIsCompactedIfThatSavesTheSignaturePage(t *testing.T) {
 			t.Errorf("after %d lines, the layout changed without saving a page", n)
 		}
 	}
+
 	if saved < 2 {
 		t.Errorf("a page was saved for %d lengths, want at least 2", saved)
 	}
@@ -100,10 +104,12 @@ func TestDOCXKeepsLabelsAndSignaturesWithText(t *testing.T) {
 			readXMLPart(t, docx(t, documentWithBlocksAfterLines(1, Paragraph("Như sau:"), ending, BlankLines(1))), "word/document.xml"),
 			-1,
 		)
+
 		at := slices.IndexFunc(all, func(p string) bool { return strings.Contains(p, "Như sau:") })
 		if !strings.Contains(all[at], "<w:keepNext/>") {
 			t.Errorf("%s: the label may end a page", name)
 		}
+
 		all = paragraph.FindAllString(readXMLPart(t, docx(t, documentWithBlocksAfterLines(1, ending)), "word/document.xml"), -1)
 		for _, p := range all[slices.IndexFunc(all, func(p string) bool { return strings.Contains(p, "Hết") }) : len(all)-1] {
 			if !strings.Contains(p, "<w:keepNext/>") {

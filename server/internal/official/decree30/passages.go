@@ -78,15 +78,18 @@ func flattenBlockGroups(in string, all []Block) (out []blockWithPassageID) {
 			out = append(out, flattenBlockGroups(in+p.ID+"/", p.Blocks)...)
 			continue
 		}
+
 		name := string(kindOf(b))
 		if t, ok := b.(Text); ok && len(t.Runs) > 1 && t.Runs[0].Bold {
 			if fact, is := strings.CutSuffix(t.Runs[0].Text, ": "); is {
 				name = text.LowerWithoutAccents(fact) // the label is the most stable name
 			}
 		}
+
 		out = append(out, blockWithPassageID{fmt.Sprintf("%s%s.%d", in, name, count[name]), b})
 		count[name]++
 	}
+
 	return out
 }
 
@@ -113,6 +116,7 @@ func kindOf(b Block) PassageKind {
 			return KindCentered
 		}
 	}
+
 	return KindText
 }
 
@@ -137,6 +141,7 @@ func (s textFieldRef) set(content string) {
 		*s.line = strings.Join(strings.Fields(content), " ")
 		return
 	}
+
 	*s.lines = nil
 	for line := range strings.Lines(content) {
 		line = strings.TrimSpace(line)
@@ -151,6 +156,7 @@ func (p *Document) textFieldsOutsideBody() (before, after []textFieldRef) {
 	if len(p.Head.Superior) > 0 {
 		before = append(before, textFieldRef{id: "superior", kind: KindIssuer, lines: &p.Head.Superior})
 	}
+
 	before = append(before, textFieldRef{id: "issuer", kind: KindIssuer, lines: &p.Head.Issuer})
 	if p.Head.Number != "" {
 		before = append(before, textFieldRef{id: "number", kind: KindNumber, line: &p.Head.Number})
@@ -161,6 +167,7 @@ func (p *Document) textFieldsOutsideBody() (before, after []textFieldRef) {
 	if p.Kind != "" { // an official letter has none
 		before = append(before, textFieldRef{id: "kind", kind: KindTitle, line: &p.Kind})
 	}
+
 	before = append(before, textFieldRef{id: "about", kind: KindTitle, lines: &p.Subject})
 	if len(p.Left.Lines) > 0 {
 		after = append(after, textFieldRef{id: "left", kind: KindSignature, lines: &p.Left.Lines}, textFieldRef{
@@ -169,6 +176,7 @@ func (p *Document) textFieldsOutsideBody() (before, after []textFieldRef) {
 			line: &p.Left.Name,
 		})
 	}
+
 	after = append(after, textFieldRef{id: "right", kind: KindSignature, lines: &p.Right.Lines}, textFieldRef{
 		id:   "right name",
 		kind: KindSignature,
@@ -177,6 +185,7 @@ func (p *Document) textFieldsOutsideBody() (before, after []textFieldRef) {
 	if len(p.Recipients) > 0 {
 		after = append(after, textFieldRef{id: "recipients", kind: KindRecipients, lines: &p.Recipients})
 	}
+
 	return before, after
 }
 
@@ -187,6 +196,7 @@ func (p Document) Passages() []Passage {
 	for _, s := range before {
 		out = append(out, Passage{s.id, s.kind, s.text()})
 	}
+
 	for _, b := range flattenBlockGroups("", p.Body) {
 		content := ""
 		if kind := kindOf(b.Block); kind != KindBlank {
@@ -194,9 +204,11 @@ func (p Document) Passages() []Passage {
 		}
 		out = append(out, Passage{b.id, kindOf(b.Block), content})
 	}
+
 	for _, s := range after {
 		out = append(out, Passage{s.id, s.kind, s.text()})
 	}
+
 	return out
 }
 
@@ -210,6 +222,7 @@ func (p Document) WithEdits(words map[string]string) Document {
 			s.set(content)
 		}
 	}
+
 	var body []Block
 	for _, b := range flattenBlockGroups("", p.Body) {
 		if content, changed := words[b.id]; changed {
@@ -219,6 +232,7 @@ func (p Document) WithEdits(words map[string]string) Document {
 		}
 		body = append(body, Paragraphs(words[protocol.AppendedPassageID(b.id)])...)
 	}
+
 	p.Body = body
 	return p
 }
@@ -237,6 +251,7 @@ func replaceText(b Block, content string) (out []Block) {
 			out = append(out, Paragraph(content))
 		}
 	}
+
 	return out
 }
 

@@ -36,6 +36,7 @@ func TestPassageIDsAreStable(t *testing.T) {
 			BlankLines(2),
 		},
 	}
+
 	want := []string{
 		"issuer", "kind", "about", "dia diem.0", "item a/subheading.0", "item a/vote v/text.0", "item a/vote v/text.1",
 		"blank.0", "right", "right name",
@@ -43,12 +44,14 @@ func TestPassageIDsAreStable(t *testing.T) {
 	if got := passageIDs(p); !slices.Equal(got, want) {
 		t.Errorf("%q, want %q", got, want)
 	}
+
 	p.Body[1] = BlockGroup{ID: "item a", Blocks: []Block{Heading{"Nội dung 1", 2}, BlockGroup{ID: "vote u", Blocks: vote.Blocks}, vote}}
 	for _, id := range want {
 		if !slices.Contains(passageIDs(p), id) {
 			t.Errorf("%s has another name behind another vote", id)
 		}
 	}
+
 	p.Kind = ""
 	if slices.Contains(passageIDs(p), "kind") {
 		t.Error("a letter, which names no kind, has a blank for one")
@@ -58,10 +61,12 @@ func TestPassageIDsAreStable(t *testing.T) {
 func TestWithEdits(t *testing.T) {
 	p := sampleDocument()
 	p.Body = append(p.Body, BlankLines(2))
+
 	from := p.Passages()
 	if got := p.WithEdits(nil).Passages(); !slices.Equal(got, from) {
 		t.Errorf("without changes it is another paper: %q", got)
 	}
+
 	now := p.WithEdits(map[string]string{
 		"number":     "08/TB-VP",
 		"right name": "Đỗ Thị Lan",
@@ -73,6 +78,7 @@ func TestWithEdits(t *testing.T) {
 		"text.2+":    "Thêm vào",
 		"nowhere":    "Không có",
 	})
+
 	// The signer and the recipients are recorded data, and ignore edits.
 	for id, want := range map[string]string{
 		"number":     "08/TB-VP",
@@ -87,12 +93,14 @@ func TestWithEdits(t *testing.T) {
 			t.Errorf("%s has the text %q, want %q", id, got, want)
 		}
 	}
+
 	if got := now.Body[1].(Text).Runs; len(got) != 2 || !got[0].Bold || got[1].Bold {
 		t.Errorf("the fact is in the type %+v", got)
 	}
 	if got := p.Passages(); !slices.Equal(got, from) {
 		t.Error("the paper of before has changed")
 	}
+
 	text := readXMLPart(t, docx(t, now), "word/document.xml")
 	if !strings.Contains(text, "Thêm vào") || strings.Contains(text, "Không có") {
 		t.Error("the file has other words than the paper")
@@ -113,6 +121,7 @@ func TestAnyEditCanBeTypeset(t *testing.T) {
 			words[x.ID] = text
 			words[protocol.AppendedPassageID(x.ID)] = text
 		}
+
 		now := p.WithEdits(words)
 		docx(t, now)
 		if err := now.PDF(&bytes.Buffer{}); err != nil {

@@ -36,6 +36,7 @@ func (p Document) layOut(leaveBlanks bool) *typeset.Doc {
 		BodySize: p.fontSize(),
 		Margins:  [4]float64{marginTop, marginRight, marginBottom, marginLeft},
 	}
+
 	d := p.draw(options, leaveBlanks)
 	if d.SignatureMoved() {
 		options.BodySize = minBodyFontSize
@@ -44,6 +45,7 @@ func (p Document) layOut(leaveBlanks bool) *typeset.Doc {
 			return compact
 		}
 	}
+
 	return d
 }
 
@@ -61,13 +63,16 @@ func (p Document) draw(options typeset.Options, leaveBlanks bool) *typeset.Doc {
 	if p.Kind == "" {
 		head.Subject = sanitizeAll(p.Subject)
 	}
+
 	d.DrawLetterhead(head)
 	if p.Kind != "" {
 		d.Title(typeset.Sanitize(p.Kind), sanitizeAll(p.Subject)...)
 	}
+
 	for _, b := range p.blocks() {
 		drawBlock(d, b)
 	}
+
 	p.drawSignatures(d)
 	return d
 }
@@ -101,6 +106,7 @@ func drawBlock(d *typeset.Doc, b Block) {
 			t.MinRowHeight = signingRowHeight
 			t.KeepTogether = true
 		}
+
 		for _, c := range b.Columns {
 			t.Columns = append(t.Columns, typeset.Column{
 				Title: typeset.Sanitize(c.Title),
@@ -108,12 +114,14 @@ func drawBlock(d *typeset.Doc, b Block) {
 				Align: map[bool]string{true: "C"}[c.Center],
 			})
 		}
+
 		rows := make([]typeset.Row, len(b.Rows))
 		for i, cells := range b.Rows {
 			for _, c := range cells {
 				rows[i].Cells = append(rows[i].Cells, typeset.Sanitize(c))
 			}
 		}
+
 		d.DrawTable(t, rows)
 	}
 }
@@ -129,14 +137,17 @@ func toMarkup(runs []Run) string {
 		case r.Italic:
 			mark = "__"
 		}
+
 		if strings.HasPrefix(r.Text, " ") {
 			b.WriteByte(' ')
 		}
+
 		b.WriteString(mark + typeset.Sanitize(r.Text) + mark)
 		if strings.HasSuffix(r.Text, " ") {
 			b.WriteByte(' ')
 		}
 	}
+
 	return b.String()
 }
 
@@ -144,6 +155,7 @@ func (p Document) drawSignatures(d *typeset.Doc) {
 	if p.isUnsigned() {
 		return
 	}
+
 	right := typeset.Signature{
 		Lines:      sanitizeAll(p.Right.Lines),
 		Name:       typeset.Sanitize(p.Right.Name),
@@ -153,5 +165,6 @@ func (p Document) drawSignatures(d *typeset.Doc) {
 		d.DrawSignatureBlock(right)
 		return
 	}
+
 	d.DrawTwoSignatures(typeset.Signature{Lines: sanitizeAll(p.Left.Lines), Name: typeset.Sanitize(p.Left.Name)}, right)
 }

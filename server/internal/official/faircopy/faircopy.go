@@ -77,18 +77,22 @@ func Read(pages []Page, form Form) *Text {
 	for n, p := range pages {
 		t.rows = append(t.rows, rowsOf(p, n+1)...)
 	}
+
 	t.findHead()
 	t.findBlocks()
 	t.findRepeatedLabels()
+
 	for _, row := range t.rows {
 		if strings.Trim(row.String(), "_ ") != "" { // a rule, typed with underscores
 			t.body = append(t.body, slices.DeleteFunc(slices.Clone(row), func(w *word) bool { return w.isForm })...)
 		}
 	}
+
 	for i, w := range t.body {
 		if !dots.MatchString(w.text) || t.isAfterSignatures(w) {
 			continue
 		}
+
 		before := t.body[max(0, i-3):i].String() + " "
 		after := " " + t.body[i+1:min(len(t.body), i+4)].String()
 		for _, at := range blanksIn(before, w.text, after) {
@@ -102,6 +106,7 @@ func Read(pages []Page, form Form) *Text {
 			})
 		}
 	}
+
 	return t
 }
 
@@ -128,6 +133,7 @@ func (t *Text) CheckSameWords(adopted *Text) error {
 	blanks := adopted.blanks
 	slack := 0
 	var open blank // the blank before the next piece
+
 	// match consumes a piece of the adopted text.
 	match := func(piece string) bool {
 		filled, after, ok := strings.Cut(rest, piece)
@@ -139,6 +145,7 @@ func (t *Text) CheckSameWords(adopted *Text) error {
 		}
 		return ok
 	}
+
 	piece := ""
 	for i, w := range adopted.body {
 		from := 0
@@ -150,19 +157,23 @@ func (t *Text) CheckSameWords(adopted *Text) error {
 			slack = slack + official.MaxFillText
 			open = blanks[0]
 		}
+
 		const enoughToFindAfterBlank = 30 // bytes
 		piece += w.text[from:]
 		if slack == 0 || len(piece) > enoughToFindAfterBlank || i == len(adopted.body)-1 {
 			ok = ok && match(piece)
 			piece = ""
 		}
+
 		if !ok {
 			return &Refusal{protocol.CodeTextNotAdopted, excerpt(adopted.body[:i].String(), adopted.body[i:].String())}
 		}
 	}
+
 	if len(adopted.body) == 0 || utf8.RuneCountInString(rest) > slack { // a scan cannot be compared
 		return &Refusal{protocol.CodeTextNotAdopted, excerpt(t.body.String(), "")}
 	}
+
 	return nil
 }
 
@@ -173,16 +184,19 @@ func (t *Text) Complete(fills []string) ([]pades.Overlay, official.Anchors, erro
 	if err := cmp.Or(t.checkHead(), l.placeSignatures(), l.fillBlanks(fills)); err != nil {
 		return nil, official.Anchors{}, err
 	}
+
 	l.hideDraftLabels()
 	if t.form.Symbol != "" {
 		l.placeNumberAndDate()
 	}
+
 	if size := t.pages[0].Size; t.form.Note != "" {
 		l.write(
 			area{1, margin, float64(size.H) - 2*lineHeight, float64(size.W) - 2*margin, lineHeight},
 			pades.Text{Text: t.form.Note, Italic: true},
 		)
 	}
+
 	return slices.SortedFunc(maps.Values(l.overlays), func(a, b pades.Overlay) int { return a.Page - b.Page }), l.anchors, nil
 }
 
@@ -193,10 +207,12 @@ func (t *Text) checkHead() error {
 	if t.number == nil || t.form.Symbol == "" {
 		return nil
 	}
+
 	symbol := numberLine.FindStringSubmatch(t.number.String())[1] + t.symbolEnd.String()
 	isUnfinished := symbol == "" || dots.MatchString(symbol) || strings.HasSuffix(symbol, "-") && strings.HasPrefix(t.form.Symbol, symbol)
 	if !isUnfinished && org.NameKey(symbol) != org.NameKey(t.form.Symbol) {
 		return &Refusal{protocol.CodeTextIssuer, excerpt("", t.number.String())}
 	}
+
 	return nil
 }

@@ -29,6 +29,7 @@ func twoColumnPage(rows ...string) Page {
 			p.Text.Lines = append(p.Text.Lines, line)
 		}
 	}
+
 	return p
 }
 
@@ -39,6 +40,7 @@ func TestFormIsFoundAcrossBreaks(t *testing.T) { // [O16]
 		Symbol:     "UBND-VP",
 		Right:      decree30.Signature{Lines: []string{"CHỦ TỊCH"}, Name: "Lê Minh"},
 	}
+
 	for _, c := range []struct{ symbolEnd, name, want string }{
 		{"VP", "Lê Minh", "<nil>"}, {"KT", "Lê Minh", protocol.CodeTextIssuer}, {"VP", "Trần Sơn", protocol.CodeTextSigner},
 	} {
@@ -56,6 +58,7 @@ func TestFormIsFoundAcrossBreaks(t *testing.T) { // [O16]
 		if !strings.HasPrefix(fmt.Sprint(err), c.want) {
 			t.Errorf("%v: %v", c, err)
 		}
+
 		if err == nil && (len(overlays) != 2 || len(overlays[0].Covers) != 3 || anchors.Chair.Page != 1) {
 			t.Errorf("the symbol's end or the name is printed twice: %+v", overlays)
 		}
@@ -70,6 +73,7 @@ func TestLineStaysInOneRowBesideAnOffsetColumn(t *testing.T) { // [O16]
 		}
 		return l
 	}
+
 	for _, step := range []float32{-1.2, 1.2} {
 		for offset := float32(-12); offset <= 12; offset += 0.25 {
 			text := Read([]Page{{Size: document.Size{W: 595, H: 842}, Text: document.Text{Lines: []document.Line{
@@ -130,6 +134,7 @@ func TestBlockWithoutSpaceToSignIsNotPrintedTwice(t *testing.T) { // [O16]
 	if err != nil || len(overlays[0].Covers) != 1 || len(overlays[0].Texts) != 1 || anchors.Chair.Height < signatureSpace {
 		t.Errorf("want only the name moved down: %+v, %+v, %v", overlays, anchors.Chair, err)
 	}
+
 	_, _, err = Read([]Page{twoColumnPage("Đồng ý./.", "Nơi nhận:|CHỦ TỊCH", "- Lưu: VT.|Lê Minh", "", "|Phụ lục kèm theo")}, form).
 		Complete(nil)
 	if !strings.HasPrefix(fmt.Sprint(err), protocol.CodeTextSignatureSpace) {

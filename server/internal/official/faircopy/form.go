@@ -33,6 +33,7 @@ func (t *Text) findHead() {
 			cells = append(cells, row.cells()...)
 		}
 	}
+
 	end := 0
 	for i, c := range cells {
 		switch {
@@ -52,6 +53,7 @@ func (t *Text) findHead() {
 			c.markAsForm()
 		}
 	}
+
 	t.findIssuer(cells[:end])
 	t.findSymbolEnd(cells)
 }
@@ -128,6 +130,7 @@ func blockAt(cells []span) (b block, ok bool) {
 			return b, gap > minSignatureSpace
 		}
 	}
+
 	return b, true
 }
 
@@ -142,6 +145,7 @@ func distantName(title span, cells []span) span {
 		}
 		break
 	}
+
 	return nil
 }
 
@@ -174,14 +178,17 @@ func (t *Text) findBlocks() {
 			recipientsTop[row[0].page] = row[0].top
 		}
 	}
+
 	for i, c := range cells {
 		offCenter := c.center()/float64(t.pages[c[0].page-1].Size.W) - 0.5
 		if c[0].isForm || !c.isUpperCase() || math.Abs(offCenter) < 0.08 || len(t.blocks) > 0 && c[0].page != t.blocks[0].lines[0][0].page {
 			continue
 		}
+
 		b, ok := blockAt(cells[i:])
 		top, hasRecipients := recipientsTop[c[0].page]
 		isBesideRecipients := hasRecipients && offCenter > 0 && math.Abs(c[0].top-top) < signatureSpace/2
+
 		isExpected, isExact := b.matches(t.form.Right, t.form.Left) // an exact block counts even if it has no space to sign
 		if isExact ||
 			ok &&

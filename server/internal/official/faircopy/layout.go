@@ -102,8 +102,10 @@ func (l *layout) hideDraftLabels() {
 				}
 			}
 		}
+
 		l.cover(a)
 	}
+
 	if title := l.draftTitle; title != nil {
 		l.cover(title.area().padded(1, 1))
 		l.write(title.area(), pades.Text{Text: title[2:].String(), Bold: true})
@@ -117,6 +119,7 @@ func (l *layout) placeNumberAndDate() {
 	if l.symbolEnd != nil {
 		l.cover(l.symbolEnd.area().padded(1, 0))
 	}
+
 	l.placeLine(l.number, leftColumn, "", []string{"Số:", "0000", "/" + l.form.Symbol}, &a.Number)
 	l.placeLine(
 		l.date,
@@ -127,6 +130,7 @@ func (l *layout) placeNumberAndDate() {
 		&a.Month,
 		&a.Year,
 	)
+
 	if l.issuer == "" && l.number == nil {
 		width, _ := l.size(1)
 		l.write(area{1, leftColumn*width - blockWidth/2, margin - 2.2*lineHeight, blockWidth, lineHeight},
@@ -138,11 +142,13 @@ func (l *layout) placeNumberAndDate() {
 func (l *layout) placeLine(old span, column float64, style string, parts []string, anchors ...*official.Anchor) {
 	pageWidth, _ := l.size(1)
 	center := column * pageWidth
+
 	middle := margin - 0.8*lineHeight
 	if old != nil {
 		l.cover(old.area().padded(2, 1))
 		center, middle = old.center(), old.middle()
 	}
+
 	widthOf := func(s string) float64 { return l.metrics.TextWidth(s, style, fontSize) * pointsPerMillimetre }
 	a := area{
 		page:   1,
@@ -150,6 +156,7 @@ func (l *layout) placeLine(old span, column float64, style string, parts []strin
 		top:    middle - lineHeight/2,
 		height: lineHeight,
 	}
+
 	for i, part := range parts {
 		a.left, a.width = a.left+a.width, widthOf(part)
 		if i%2 == 1 {
@@ -169,18 +176,21 @@ func (l *layout) fillBlanks(fills []string) error {
 			return &Refusal{protocol.CodeTextNotAdopted, l.around(b)}
 		}
 	}
+
 	filled := map[int]string{}
 	for i, b := range slices.Backward(l.blanks) {
 		if old := cmp.Or(filled[b.word], l.body[b.word].text); fills[i] != official.KeepDots {
 			filled[b.word] = old[:b.from] + fills[i] + old[b.to:]
 		}
 	}
+
 	for _, i := range slices.Sorted(maps.Keys(filled)) {
 		a := l.body[i:i+1].area().padded(1, 0)
 		const smallestLegible = 8 // points
 		if l.metrics.TextWidth(filled[i], "", smallestLegible)*pointsPerMillimetre > a.width {
 			return &Refusal{protocol.CodeTextNoSpace, excerpt("", filled[i])}
 		}
+
 		l.cover(a)
 		l.write(a, pades.Text{
 			Text:   filled[i],
@@ -189,6 +199,7 @@ func (l *layout) fillBlanks(fills []string) error {
 			Italic: l.body[i].isItalic,
 		})
 	}
+
 	return nil
 }
 
@@ -204,6 +215,7 @@ func (l *layout) placeSignatures() error {
 	if err != nil {
 		return err
 	}
+
 	seal := area{
 		right.page,
 		right.left + right.width/3 - sealDiameter,
@@ -211,15 +223,18 @@ func (l *layout) placeSignatures() error {
 		sealDiameter,
 		sealDiameter,
 	}
+
 	l.anchors.Chair = l.anchor(right)
 	l.anchors.Seal = l.anchor(seal)
 	if l.form.Left.Name == "" {
 		return nil
 	}
+
 	left, err := l.placeSignature(l.form.Left, leftColumn)
 	if err == nil {
 		l.anchors.Secretary = l.anchor(left)
 	}
+
 	return err
 }
 
@@ -228,31 +243,38 @@ func (l *layout) placeSignature(s decree30.Signature, column float64) (area, err
 	if len(l.blocks) == 0 {
 		return l.addBlock(s, column), nil
 	}
+
 	// Minutes state no signing authority, so an office may call the two roles as it likes.
 	at := slices.IndexFunc(l.blocks, func(b block) bool { return b.states(s) && (b.name == nil || b.names(s)) })
 	if at < 0 && l.form.Left.Name != "" {
 		at = slices.IndexFunc(l.blocks, func(b block) bool { return b.names(s) })
 	}
+
 	if at < 0 {
 		b := l.blocks[len(l.blocks)-1]
 		return area{}, &Refusal{protocol.CodeTextSigner, excerpt(slices.Concat(b.lines...).String(), b.name.String())}
 	}
+
 	b := l.blocks[at]
 	for _, hint := range b.hints {
 		l.cover(hint.area().padded(1, 0))
 	}
+
 	title := b.lines[len(b.lines)-1]
 	isCramped := b.name != nil && b.name[0].page == title[0].page && b.name[0].top-title[0].bottom <= minSignatureSpace
 	if isCramped && !l.isEmptyBelow(b.name) {
 		return area{}, &Refusal{protocol.CodeTextSignatureSpace, excerpt(title.String(), b.name.String())}
 	}
+
 	if isCramped || b.name != nil && b.name[0].page != title[0].page {
 		l.cover(b.name.area().padded(1, 1))
 		b.name = nil
 	}
+
 	if b.name == nil {
 		return l.addName(s.Name, title[0].page, title.center(), title[0].bottom), nil
 	}
+
 	return area{title[0].page, title.center() - signatureWidth/2, title[0].bottom, signatureWidth, b.name[0].top - title[0].bottom}, nil
 }
 
@@ -272,11 +294,13 @@ func (l *layout) addBlock(s decree30.Signature, column float64) area {
 			top = end
 		}
 	}
+
 	width, _ := l.size(page)
 	for _, line := range s.Lines {
 		l.write(area{page, column*width - blockWidth/2, top, blockWidth, lineHeight}, pades.Text{Text: line, Bold: true})
 		top += lineHeight
 	}
+
 	return l.addName(s.Name, page, column*width, top)
 }
 

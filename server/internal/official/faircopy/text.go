@@ -92,16 +92,19 @@ func rowsOf(p Page, number int) (rows []span) {
 				isItalic: l.Italic,
 			})
 		}
+
 		if len(line) > 0 {
 			lines = append(lines, line)
 		}
 	}
+
 	slices.SortStableFunc(lines, func(a, b span) int { return cmp.Compare(a.middle(), b.middle()) })
 	for len(lines) > 0 {
 		n := linesInFirstRow(lines)
 		rows = append(rows, slices.Concat(lines[:n]...))
 		lines = lines[n:]
 	}
+
 	for i, row := range rows {
 		slices.SortStableFunc(row, func(a, b *word) int { return cmp.Compare(a.left, b.left) })
 		rows[i] = withGapsAsDots(row)
@@ -109,6 +112,7 @@ func rowsOf(p Page, number int) (rows []span) {
 			row.markAsForm()
 		}
 	}
+
 	return rows
 }
 
@@ -126,6 +130,7 @@ func linesInFirstRow(lines []span) int {
 			return count
 		}
 	}
+
 	return len(lines)
 }
 
@@ -143,6 +148,7 @@ func withGapsAsDots(row span) (out span) {
 		}
 		out = append(out, w)
 	}
+
 	return out
 }
 
@@ -197,7 +203,9 @@ func CheckFinished(doc decree30.Document) error {
 		case len(blanks) > 0 && (p.Kind.InBody() || p.Kind == decree30.KindTitle):
 			return &Refusal{protocol.CodeTextUnfinished, excerpt(p.Text[:blanks[0][0]], p.Text[blanks[0][0]:])}
 		}
+
 		previous = p.Text
 	}
+
 	return nil
 }

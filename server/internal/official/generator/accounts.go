@@ -16,6 +16,7 @@ func WriteAccountList(w io.Writer, list protocol.AccountList, translate func(key
 	if _, err := io.WriteString(w, "\ufeff"); err != nil {
 		return err
 	}
+
 	date := func(t time.Time) string { return datefmt.Date(t.In(workday.VietnamTimeZone)) }
 	var header []string
 	for _, column := range []string{
@@ -23,6 +24,7 @@ func WriteAccountList(w io.Writer, list protocol.AccountList, translate func(key
 	} {
 		header = append(header, translate("account_list.column."+column))
 	}
+
 	rows := [][]string{header}
 	for _, a := range list.Accounts {
 		state := translate("account_list.active")
@@ -36,6 +38,7 @@ func WriteAccountList(w io.Writer, list protocol.AccountList, translate func(key
 		rows = append(rows, []string{translate("account_list.kind." + a.Kind), escapeFormula(a.ID), escapeFormula(a.Name), state,
 			escapeFormula(a.Department), secondFactor, date(a.Created), date(a.LastUsed), date(a.SecretChanged)})
 	}
+
 	out := csv.NewWriter(w)
 	out.UseCRLF = true
 	return out.WriteAll(rows)

@@ -32,18 +32,22 @@ func (s MeetingData) AttendanceList() (decree30.Document, error) {
 	if n == 0 {
 		return decree30.Document{}, ErrNotHeld
 	}
+
 	out := s.Attendance(s.Meeting.Sittings[n-1]).Document()
 	if n == 1 {
 		return out, nil
 	}
+
 	out.Title = "Danh sách điểm danh " + s.Meeting.Title
 	out.Subject = []string{s.Meeting.Title}
+
 	out.Body = nil
 	for _, sitting := range s.Meeting.Sittings {
 		heading := decree30.Heading{Text: fmt.Sprint("Buổi ", sitting.Number), Level: 2}
 		blocks := append([]decree30.Block{heading}, s.Attendance(sitting).Document().Body...)
 		out.Body = append(out.Body, decree30.BlockGroup{ID: fmt.Sprint("sitting ", sitting.Number), Blocks: blocks})
 	}
+
 	return out, nil
 }
 
@@ -67,6 +71,7 @@ func (a Attendance) notes(p record.Attendee) (notes []string) {
 			notes = append(notes, text)
 		}
 	}
+
 	isOutsideTheCount := a.sitting.MemberCount > 0 && !p.Member && p.StandInFor == ""
 	add(isOutsideTheCount && p.HasRole(meeting.Secretary), "thư ký")
 	add(isOutsideTheCount && !p.HasRole(meeting.Secretary) && !p.HasRole(meeting.Chair), a.data.terms("đại biểu mời"))
@@ -76,16 +81,19 @@ func (a Attendance) notes(p record.Attendee) (notes []string) {
 	add(p.Attended && p.Arrived.IsZero() && !p.ByPhone, "có mặt")
 	add(p.Late, "đến muộn")
 	add(p.ByPhone, phoneNote(p))
+
 	for _, away := range p.Away {
 		add(away.To.IsZero(), "ra "+a.formatTime(away.From)+", sau đó vào lại")
 		add(!away.To.IsZero(), "ra "+a.formatTime(away.From)+", vào "+a.formatTime(away.To))
 	}
+
 	for _, v := range p.Visits {
 		item := "nội dung " + v.ItemNumber + ": "
 		add(v.Entered.IsZero(), item+"được mời lúc "+a.formatTime(v.Called))
 		add(!v.Entered.IsZero() && v.Left.IsZero(), item+"vào "+a.formatTime(v.Entered))
 		add(!v.Entered.IsZero() && !v.Left.IsZero(), item+"vào "+a.formatTime(v.Entered)+", ra "+a.formatTime(v.Left))
 	}
+
 	return notes
 }
 
@@ -100,6 +108,7 @@ func (a Attendance) absenceNote(p record.Attendee) string {
 	case a.sitting.Ended.IsZero():
 		return "chưa điểm danh"
 	}
+
 	return "vắng mặt (không điểm danh)"
 }
 
@@ -121,10 +130,12 @@ func (a Attendance) introLines() []string {
 	if !s.Ended.IsZero() {
 		when += "; kết thúc lúc " + a.data.formatEnd(s.Started, s.Ended)
 	}
+
 	out := []string{when + "."}
 	if s.Place != "" {
 		out = append(out, "Địa điểm: "+s.Place+".")
 	}
+
 	if s.MemberCount > 0 {
 		out = append(out, strings.TrimSpace(fmt.Sprintf(
 			a.data.terms("%s Thành viên dự họp: %d/%d."),
@@ -133,6 +144,7 @@ func (a Attendance) introLines() []string {
 			s.MemberCount,
 		)))
 	}
+
 	return out
 }
 
@@ -158,20 +170,25 @@ func (a Attendance) Document() decree30.Document {
 		Kind:     attendanceTitle,
 		Subject:  []string{a.subject()},
 	}
+
 	for _, f := range a.introLines() {
 		out.Body = append(out.Body, decree30.Paragraph(f))
 	}
+
 	list := decree30.Table{Columns: make([]decree30.Column, len(attendanceColumns)), IsForSigning: !a.data.IsForApproval}
 	for i, width := range []float64{12, 38, 36, 14, 14, 32, 24} {
 		list.Columns[i] = decree30.Column{Title: attendanceColumns[i], Width: width, Center: i == 0 || i == 3 || i == 4}
 	}
+
 	if a.data.IsForApproval {
 		list.Columns[2].Width += list.Columns[6].Width
 		list.Columns = list.Columns[:6]
 	}
+
 	for i, l := range a.rows() {
 		list.Rows = append(list.Rows, []string{strconv.Itoa(i + 1), l.name, l.position, l.arrived, l.left, l.note, ""}[:len(list.Columns)])
 	}
+
 	out.Body = append(out.Body, list)
 	out.Left, out.Right = a.data.minutesSignatures(a.sitting.Secretary, a.sitting.LastChair())
 	return a.data.issue(official.AttendanceList, out, day)
@@ -185,9 +202,11 @@ func (a Attendance) XLSX(w io.Writer) error {
 	out := newWorkbook("Điểm danh", 6, 28, 40, 8, 8, 40, 20)
 	out.addTitles(attendanceTitle, append([]string{a.subject()}, a.introLines()...)...)
 	out.addHeader(attendanceColumns)
+
 	for i, l := range a.rows() {
 		out.addRow(i+1, l.name, l.position, timeOfDay(l.arrived), timeOfDay(l.left), l.note)
 	}
+
 	out.recordErr(out.f.SetDocProps(&excelize.DocProperties{
 		Title:          attendanceTitle,
 		Creator:        a.data.Room,
@@ -195,8 +214,10 @@ func (a Attendance) XLSX(w io.Writer) error {
 		Created:        a.sitting.Started.UTC().Format(time.RFC3339),
 		Modified:       a.sitting.Started.UTC().Format(time.RFC3339),
 	}))
+
 	if err := out.write(w); err != nil {
 		return fmt.Errorf("attendance list: %w", err)
 	}
+
 	return nil
 }

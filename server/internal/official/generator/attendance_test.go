@@ -19,18 +19,22 @@ func TestAttendanceListAsAWorkbook(t *testing.T) {
 	if err := sampleAttendance(t).XLSX(&out); err != nil {
 		t.Fatal(err)
 	}
+
 	f, err := excelize.OpenReader(&out)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	rows, err := f.GetRows("Điểm danh")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var all []string
 	for _, r := range rows {
 		all = append(all, strings.Join(r, "|"))
 	}
+
 	got := strings.Join(all, "\n")
 	for _, want := range []string{
 		"Khi khai mạc có 1/4 thành viên có mặt; cần ít nhất 3. Thành viên dự họp: 3/4.",
@@ -46,6 +50,7 @@ func TestAttendanceListAsAWorkbook(t *testing.T) {
 			t.Errorf("the workbook lacks %q:\n%s", want, got)
 		}
 	}
+
 	if strings.Contains(got, "Màn hình") {
 		t.Error("the room's screen is a person")
 	}
@@ -62,6 +67,7 @@ func TestAttendanceListPDF(t *testing.T) {
 	if err := sampleAttendance(t).PDF(&again); err != nil || !bytes.Equal(out.Bytes(), again.Bytes()) {
 		t.Errorf("the same list gives other bytes: %v", err)
 	}
+
 	if dir := os.Getenv("PHONGHOP_PAPERS"); dir != "" {
 		if err := os.WriteFile(dir+"/attendance.pdf", out.Bytes(), 0o600); err != nil {
 			t.Fatal(err)

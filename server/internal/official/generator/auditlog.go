@@ -25,6 +25,7 @@ func (l AuditLog) writeCSV(w io.Writer, title string, writeRows func(row func(ce
 	if _, err := io.WriteString(w, "\ufeff"); err != nil {
 		return err
 	}
+
 	out := csv.NewWriter(w)
 	out.UseCRLF = true
 	row := func(cells ...string) {
@@ -33,12 +34,14 @@ func (l AuditLog) writeCSV(w io.Writer, title string, writeRows func(row func(ce
 		}
 		_ = out.Write(cells) // reported by Error
 	}
+
 	row(title, l.Room)
 	row(l.Translate("sign_ins.made"), l.time(l.Made))
 	row(l.Translate("sign_ins.head"), l.Head)
 	row("")
 	writeRows(row)
 	out.Flush()
+
 	return out.Error()
 }
 
@@ -65,12 +68,14 @@ func (l AuditLog) CSV(w io.Writer) error {
 			t("sign_ins.head"),
 			t("sign_ins.from"),
 		)
+
 		for _, r := range l.Lines {
 			action, object, detail := r.Describe(t)
 			deviceTime := ""
 			if !r.DeviceTime.IsZero() {
 				deviceTime = l.time(r.DeviceTime)
 			}
+
 			row(
 				strconv.FormatInt(r.ID, 10),
 				l.time(r.At),

@@ -22,6 +22,7 @@ func (s MeetingData) OpinionSummary() (decree30.Document, error) {
 	if len(c.Questions) == 0 || !c.Questions[0].HasResult() {
 		return decree30.Document{}, ErrNotHeld
 	}
+
 	out := decree30.Document{
 		Title:    "Báo cáo tổng hợp ý kiến: " + s.Meeting.Title,
 		Author:   s.Room,
@@ -30,11 +31,13 @@ func (s MeetingData) OpinionSummary() (decree30.Document, error) {
 		Kind:     "BÁO CÁO",
 		Subject:  []string{"Tổng hợp kết quả lấy ý kiến bằng văn bản", s.Meeting.Title},
 	}
+
 	out.Body = slices.Concat([]decree30.Block{decree30.Heading{Text: "I. VIỆC LẤY Ý KIẾN", Level: 1}}, s.consultationCourse(),
 		[]decree30.Block{decree30.Heading{Text: "II. KẾT QUẢ", Level: 1}, paragraphPart("rule", s.consultationRule())})
 	for n, v := range c.Questions {
 		out.Body = append(out.Body, decree30.BlockGroup{ID: "question " + string(v.ID), Blocks: s.questionResult(n, v)})
 	}
+
 	out.Body = append(out.Body, decree30.Heading{Text: s.terms("III. DANH SÁCH THÀNH VIÊN ĐƯỢC LẤY Ý KIẾN"), Level: 1},
 		decree30.BlockGroup{ID: "members", Blocks: []decree30.Block{s.consultedMembersTable()}},
 		decree30.Paragraph("Trên đây là kết quả lấy ý kiến bằng văn bản./."))
@@ -45,6 +48,7 @@ func (s MeetingData) OpinionSummary() (decree30.Document, error) {
 func (s MeetingData) consultationCourse() []decree30.Block {
 	c := s.Meeting.Consultation
 	vote := c.Questions[0]
+
 	deadline := "Hạn trả lời: " + s.formatDateTime(c.FirstDeadline)
 	if c.Deadline.After(c.FirstDeadline) {
 		deadline += "; đã gia hạn đến " + s.formatDateTime(c.Deadline)
@@ -52,20 +56,24 @@ func (s MeetingData) consultationCourse() []decree30.Block {
 	if vote.Deadline.After(c.Deadline) {
 		deadline += ". Do máy chủ gián đoạn hoặc bị chỉnh giờ, hạn nhận phiếu được kéo dài đến " + s.formatDateTime(vote.Deadline)
 	}
+
 	if vote.Cause == meeting.ClosedManually {
 		deadline += ". Việc lấy ý kiến kết thúc lúc " + s.formatDateTime(vote.Closed) +
 			s.terms(", khi không còn thành viên nào phải trả lời")
 	}
+
 	signed := 0
 	for _, m := range c.Members {
 		if m.Answer.IsSigned() {
 			signed++
 		}
 	}
+
 	counts := fmt.Sprintf("Số phiếu gửi đi: %d. Số phiếu nhận được và được tính: %d", len(c.Members), vote.Result.Cast)
 	if signed > 0 {
 		counts += fmt.Sprintf(", trong đó %d phiếu có chữ ký số", signed)
 	}
+
 	out := []decree30.Block{
 		paragraphPart("sent", fmt.Sprintf("Phiếu lấy ý kiến được gửi qua hệ thống phòng họp không giấy lúc %s. Người duyệt gửi: %s.",
 			s.formatDateTime(c.Sent), s.nameWithHonorific(c.Approver))),
@@ -76,6 +84,7 @@ func (s MeetingData) consultationCourse() []decree30.Block {
 	if recusals := s.rollRemarks(vote.Roll, poll.Result{}, c.People); len(recusals) > 0 {
 		out = append(out, paragraphPart("recusals", strings.Join(recusals, " ")))
 	}
+
 	return append(append(out, s.consultationDocuments()...), paragraphPart("deadline", deadline+"."), paragraphPart("counts", counts+"."))
 }
 
@@ -107,21 +116,25 @@ func (s MeetingData) consultationRule() string {
 	default:
 		text = "Nội dung được thông qua khi " + r.Need.Phrase(poll.OfBallotsCast).Render(s.translate) + " nhận được là đồng ý."
 	}
+
 	if r.ChairmanBreaksTie() {
 		text += castingVoteText(s.Meeting.Consultation.Questions)
 	}
+
 	for _, v := range s.Meeting.Consultation.Questions {
 		if v.Result.Reason == poll.NoQuorum && r.Base == poll.OfMembers {
 			text += fmt.Sprintf(s.terms(" Việc quyết định theo ý kiến của Chủ tịch cần có ít nhất %d thành viên trả lời."), v.Result.Quorum)
 			break
 		}
 	}
+
 	if r.SilenceIsConsent {
 		text += " " + s.translate("vote.silence.warning") + "."
 	}
 	if r.Source != "" || r.WithoutBody {
 		text += " " + r.SourcePhrase().Render(s.translate) + "."
 	}
+
 	return text
 }
 
@@ -137,6 +150,7 @@ func castingVoteText(questions []meeting.Voting) string {
 			return " Khi số phiếu đồng ý và không đồng ý ngang nhau thì quyết định theo ý kiến của Chủ tịch."
 		}
 	}
+
 	return text
 }
 
@@ -150,6 +164,7 @@ func questionBlocks(n int, v meeting.Voting) []decree30.Block {
 func (s MeetingData) questionResult(n int, v meeting.Voting) []decree30.Block {
 	r := v.Result
 	members := s.Meeting.Consultation.Members
+
 	out := append(questionBlocks(n, v),
 		paragraphPart("counts", fmt.Sprintf("Đồng ý: %d; không đồng ý: %d; ý kiến khác: %d; không có phiếu được tính: %d.",
 			r.For-len(r.SilentConsent), r.Against, r.Neutral, len(members)-r.Cast)),
@@ -174,6 +189,7 @@ func (s MeetingData) questionResult(n int, v meeting.Voting) []decree30.Block {
 		}
 		out = append(out, decree30.BlockGroup{ID: "opinion " + string(m.Person), Blocks: decree30.Paragraphs(text)})
 	}
+
 	return out
 }
 
@@ -191,6 +207,7 @@ func (s MeetingData) consultedMembersTable() decree30.Table {
 		}
 		table.Rows = append(table.Rows, []string{strconv.Itoa(n + 1), m.Name, m.FullPosition(), received, s.consultedMemberNotes(m)})
 	}
+
 	return table
 }
 
@@ -202,6 +219,7 @@ func (s MeetingData) consultedMemberNotes(m record.ConsultedMember) string {
 	case m.Answer.IsSigned():
 		notes = append(notes, "ký số, chứng thư chưa được xác minh")
 	}
+
 	if slices.Contains(s.Meeting.Consultation.Questions[0].Result.SilentConsent, m.Person) {
 		notes = append(notes, "không trả lời trong thời hạn, được coi là đồng ý")
 	}
@@ -214,6 +232,7 @@ func (s MeetingData) consultedMemberNotes(m record.ConsultedMember) string {
 	if len(notes) == 0 {
 		return ""
 	}
+
 	return capitalize(strings.Join(notes, "; "))
 }
 
@@ -225,6 +244,7 @@ func (s MeetingData) AnswerForm(who meeting.PersonID) (decree30.Document, time.T
 	if at < 0 {
 		return decree30.Document{}, time.Time{}, ErrNoResult
 	}
+
 	m := c.Members[at]
 	out := decree30.Document{
 		Title:      "Phiếu ghi ý kiến: " + s.Meeting.Title,
@@ -236,6 +256,7 @@ func (s MeetingData) AnswerForm(who meeting.PersonID) (decree30.Document, time.T
 		Recipients: []string{"Thư ký tổng hợp ý kiến"},
 		Right:      decree30.Signature{Lines: []string{"NGƯỜI CHO Ý KIẾN"}, Name: m.Name},
 	}
+
 	out.Body = append([]decree30.Block{decree30.LabeledParagraph("Người cho ý kiến", withPosition(m.Name, m.FullPosition())+"."),
 		decree30.Paragraph("Trả lời phiếu lấy ý kiến gửi lúc " + s.formatDateTime(c.Sent) + ".")}, s.consultationDocuments()...)
 	for n, v := range c.Questions {
@@ -245,12 +266,14 @@ func (s MeetingData) AnswerForm(who meeting.PersonID) (decree30.Document, time.T
 			out.Body = append(out.Body, decree30.Paragraphs(remarkTitle(v.Plan.Poll.Options[b.Marks[0]])+": "+b.Remark)...)
 		}
 	}
+
 	if f := m.Answer.File; f.Hash != "" { // the hash makes the signature cover the file
 		out.Body = append(out.Body,
 			decree30.Paragraph(fmt.Sprintf("Tệp kèm theo: %s (%d trang). Mã SHA-256 của bản PDF lưu trong hệ thống: %s %s %s %s.",
 				f.Name, f.Pages, f.Hash[:16], f.Hash[16:32], f.Hash[32:48], f.Hash[48:])),
 		)
 	}
+
 	out.Body = append(out.Body, decree30.Paragraph("Hệ thống nhận ý kiến này lúc "+s.formatDateTime(m.Answer.At)+"./."))
 	return out, m.Answer.At, nil
 }

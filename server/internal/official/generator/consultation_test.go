@@ -38,6 +38,7 @@ func sampleConsultation(t *testing.T, edits ...meeting.Command) MeetingData {
 			Bytes:    1,
 		},
 	)
+
 	s.add(meeting.Participant{
 		Person:   chairman,
 		Name:     "Nguyễn Văn Hùng",
@@ -47,6 +48,7 @@ func sampleConsultation(t *testing.T, edits ...meeting.Command) MeetingData {
 		Chairman: true,
 		Roles:    []meeting.Role{meeting.Chair},
 	})
+
 	s.add(meeting.Participant{
 		Person:   deputy,
 		Name:     "Trần Thị An",
@@ -55,9 +57,11 @@ func sampleConsultation(t *testing.T, edits ...meeting.Command) MeetingData {
 		Member:   true,
 		Roles:    []meeting.Role{meeting.Chair},
 	})
+
 	for n := 3; n <= 7; n++ {
 		s.add(numberedMember(n))
 	}
+
 	s.mustExecute(secretary, append(edits, meeting.SubmitConsultation{})...)
 	s.mustExecute(deputy, meeting.SendConsultation{Submission: 1})
 	answer := func(second int, remark string) meeting.AnswerConsultation {
@@ -69,16 +73,19 @@ func sampleConsultation(t *testing.T, edits ...meeting.Command) MeetingData {
 	s.mustExecute(deputy, answer(0, "Cần giải ngân trước tháng 6."))
 	s.mustExecute("m3", withFile)
 	s.mustExecute("m4", answer(1, ""))
+
 	s.at(23, 9, 0).mustExecute(
 		secretary,
 		meeting.RemoveParticipant{Person: "m4"},
 		meeting.RemoveParticipant{Person: "m5"},
 		meeting.ExtendConsultation{Until: s.state.Ends.AddDate(0, 0, 2)},
 	)
+
 	s.mustExecute("m6", answer(0, ""))
 	s.at(25, 17, 5).mustExecute("", meeting.ExtendVote{Item: meeting.ConsultationItem, Vote: "q1", Until: s.now.Add(10 * time.Minute)})
 	s.at(25, 17, 15).mustExecute("", meeting.EndVote{Item: meeting.ConsultationItem, Vote: "q1"})
 	s.mustExecute("m7", answer(0, "Đến muộn"))
+
 	return s.data()
 }
 
@@ -100,6 +107,7 @@ func TestSummaryNamesTheBodyAndExplainsAnUndecidedTie(t *testing.T) {
 		result.Against = 2
 		*tied = result
 		data.Meeting.Consultation.Body = official.CouncilBody
+
 		doc, err := data.OpinionSummary()
 		for _, part := range []string{want, "Hội đồng nhân dân thành phố Hải Lam", "ngang nhau thì quyết định theo ý kiến của Chủ tịch"} {
 			if err != nil || !strings.Contains(plainText(doc), part) {
@@ -112,11 +120,13 @@ func TestSummaryNamesTheBodyAndExplainsAnUndecidedTie(t *testing.T) {
 func TestSummaryStatesRecusalsAndSilentConsent(t *testing.T) {
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	rule.SilenceIsConsent = true
+
 	doc, err := sampleConsultation(t, meeting.PlanConsultation{Title: "Kế hoạch", Questions: []string{"A", "B"}, Workdays: 1, Rule: rule},
 		meeting.DeclareRecusal{Item: meeting.ConsultationItem, Person: "m5", Reason: "Vợ là nhà thầu"}).OpinionSummary()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	wantInDocument(t, plainText(doc), true, "Lê Văn F., Ủy viên. Lý do: Vợ là nhà thầu. Người này vẫn được tính", "Số phiếu gửi đi: 6.",
 		"Đồng ý: 5;", "6/7", "đã tính 1 người không trả lời", "Không trả lời trong thời hạn, được coi là đồng ý")
 	wantInDocument(t, plainText(doc), false, "là số người được gửi phiếu")

@@ -28,6 +28,7 @@ func TestDocumentsFollowCorrectedAttendance(t *testing.T) {
 	s.at(24, 9, 0).mustExecute(chairman, setItem("road", meeting.Running))
 	s.at(24, 11, 0).mustExecute(chairman, meeting.Close{})
 	arrival := s.at(24, 9, 15).now
+
 	s.at(25, 8, 0).mustExecute(secretary,
 		meeting.CorrectAttendance{Sitting: 1, Person: "m6", As: attendance.Absent, Excuse: "Đi viện", Reason: "private-reason"},
 		meeting.CorrectAttendance{
@@ -38,6 +39,7 @@ func TestDocumentsFollowCorrectedAttendance(t *testing.T) {
 			Reason:  "private-reason",
 		},
 		meeting.CorrectAttendance{Sitting: 1, Person: "m7", As: attendance.Present, Reason: "private-reason"})
+
 	documents := s.documentTextsByKind()
 	wantInDocument(
 		t,
@@ -51,6 +53,7 @@ func TestDocumentsFollowCorrectedAttendance(t *testing.T) {
 		"là vắng mặt: đồng chí Lê Văn D., Ủy viên; đồng chí Lê Văn G.",
 		"là có mặt: đồng chí Lê Văn H.",
 	)
+
 	wantInDocument(t, documents["minutes"], false, "Đi viện", "private-reason", "Trình bày: Đồng chí Lê Văn D.")
 	wantInDocument(t, documents["notice"], true, "6/7")
 	wantInDocument(t, documents["list"], true, "5/7", "6/7", "Đến muộn")
@@ -66,6 +69,7 @@ func TestMinutesFollowCorrectedSpeaker(t *testing.T) {
 	s.mustExecute(secretary, meeting.CorrectSpeaker{Item: "fee", Note: notes[1].ID, Speaker: "m3", Reason: "Gõ chậm"},
 		meeting.CorrectSpeaker{Item: "fee", Note: notes[2].ID, Speaker: "m7", Reason: "Mời nhầm người"})
 	minutes := s.documentTextsByKind()["minutes"]
+
 	wantInDocument(
 		t,
 		minutes,
@@ -74,6 +78,7 @@ func TestMinutesFollowCorrectedSpeaker(t *testing.T) {
 		"Lê Văn E., Ủy viên phát biểu.",
 		"Lê Văn H., Ủy viên phát biểu: Ý ba.",
 	)
+
 	wantInDocument(t, minutes, false, "Lê Văn F., Ủy viên phát biểu")
 }
 
@@ -84,16 +89,19 @@ func (m *randomMeeting) correctAtRandom() {
 		m.correctRandomSpeaker()
 		return
 	}
+
 	number := 1 + pick(m, 0, 1, 2, 3, 4, 5)%len(m.state.Sittings)
 	at := func(minutes ...time.Duration) time.Time {
 		return m.state.Sittings[number-1].Started.Add(pick(m, minutes...) * time.Minute)
 	}
+
 	c := meeting.CorrectAttendance{
 		Sitting: number,
 		Person:  m.anyMember().Person,
 		As:      pick(m, attendance.Present, attendance.Absent, attendance.AttendsByPhone),
 		Reason:  "private-reason",
 	}
+
 	// A chair who is still presiding may be recorded as having left, but items that they started later show a return.
 	stillPresides := c.Person == m.state.Presiding && m.state.Sittings[number-1].Ended.IsZero()
 	if c.As == attendance.Present && !stillPresides {
@@ -105,19 +113,23 @@ func (m *randomMeeting) correctAtRandom() {
 			[]attendance.Span{{To: at(1, 6)}, {From: at(7, 20)}},
 		)
 	}
+
 	before := m.data().Meeting
 	if m.tryCommand(secretary, c) != nil {
 		return
 	}
+
 	after := m.data().Meeting
 	if !reflect.DeepEqual(voteResults(before), voteResults(after)) {
 		m.t.Fatalf("%+v changed the result of a vote", c)
 	}
+
 	a := after.Sittings[number-1].Attendee(c.Person)
 	if a.Attended != (c.As != attendance.Absent) || a.InRoom != (c.As == attendance.Present) || len(a.Away) != max(len(c.Spans)-1, 0) ||
 		len(c.Spans) > 0 && (!a.Arrived.Equal(c.Spans[0].From) || !a.Left.Equal(c.Spans[len(c.Spans)-1].To)) {
 		m.t.Fatalf("after %+v, the record has %+v", c, a)
 	}
+
 	m.acceptChangedSitting(number)
 }
 
@@ -127,17 +139,20 @@ func (m *randomMeeting) correctRandomSpeaker() {
 	if len(notes) == 0 {
 		return
 	}
+
 	note := pick(m, notes...)
 	who := m.anyMember()
 	if m.tryCommand(secretary, meeting.CorrectSpeaker{Item: item, Note: note.ID, Speaker: who.Person, Reason: "private-reason"}) != nil {
 		return
 	}
+
 	recorded, _ := m.data().Meeting.Item(item)
 	if !slices.ContainsFunc(recorded.Entries, func(e record.Entry) bool {
 		return e.Speech != nil && e.Speech.Speaker.Person == who.Person && slices.Contains(e.Speech.Notes, note.Text)
 	}) {
 		m.t.Fatalf("%s is not attributed to %s", note.Text, who.Person)
 	}
+
 	m.acceptChangedSitting(m.state.SittingOfNote(item, note.At))
 }
 
@@ -194,6 +209,7 @@ func TestCorrectedSpeakerIsListedAlthoughRemovedBeforeTheSitting(t *testing.T) {
 		meeting.RecordPresence{People: []meeting.PersonID{"m7"}, As: attendance.AttendsByPhone},
 		meeting.RemoveParticipant{Person: "m7"},
 	)
+
 	s.open(sevenMembers[:6]...)
 	s.speak("m3", "Ý một")
 	s.mustExecute(secretary, meeting.CorrectSpeaker{
@@ -202,6 +218,7 @@ func TestCorrectedSpeakerIsListedAlthoughRemovedBeforeTheSitting(t *testing.T) {
 		Speaker: "m7",
 		Reason:  "Nhầm",
 	})
+
 	if a := s.data().Meeting.Sittings[0].Attendee("m7"); !a.Attended || a.Member || a.InRoom {
 		t.Errorf("got %+v, want a non-member who attended by telephone", a)
 	}
@@ -212,6 +229,7 @@ func TestCorrectedGuestKeepsTheItem(t *testing.T) {
 	s.at(24, 9, 0).mustExecute(chairman, setItem("road", meeting.Running), meeting.SetGuestPresence{Item: "road", As: attendance.Present})
 	s.at(24, 9, 40).mustExecute(chairman, setItem("road", meeting.Done), meeting.Close{})
 	from := s.at(24, 9, 10).now
+
 	s.at(25, 8, 0).mustExecute(secretary, meeting.CorrectAttendance{
 		Sitting: 1,
 		Person:  guest,
@@ -219,5 +237,6 @@ func TestCorrectedGuestKeepsTheItem(t *testing.T) {
 		Spans:   []attendance.Span{{From: from, To: from.Add(10 * time.Minute)}},
 		Reason:  "Nhầm giờ",
 	})
+
 	wantInDocument(t, s.documentTextsByKind()["minutes"], true, "(dự nội dung 2 từ 09 giờ 10 đến 09 giờ 20)")
 }

@@ -22,6 +22,7 @@ func (s MeetingData) Invitation() (decree30.Document, error) {
 		Kind:    "GIẤY MỜI",
 		Subject: []string{"Dự " + titleAsNoun(plan.Title)},
 	}
+
 	var invitees, agenda []decree30.Block
 	// A unit stands for the people whom it adds, so that its answer does not change an invitation that has been issued.
 	people := slices.DeleteFunc(slices.Clone(plan.Invitees), func(p record.Person) bool {
@@ -33,16 +34,20 @@ func (s MeetingData) Invitation() (decree30.Document, error) {
 			"- "+s.capitalizedNameWithHonorific(p)+listPunctuation(n, len(people)+len(plan.Units)),
 		))
 	}
+
 	for n, u := range plan.Units {
 		invitees = append(invitees, paragraphPart("unit "+string(u.ID), "- Đại diện "+u.Name+listPunctuation(n, len(plan.Units))))
 	}
+
 	for _, item := range plan.Agenda {
 		agenda = append(agenda, agendaLine(item))
 	}
+
 	when := s.plannedTime()
 	if !plan.ReplacedStart.IsZero() {
 		when += " (thay cho lịch đã thông báo: " + s.formatDateTime(plan.ReplacedStart) + ")"
 	}
+
 	out.Body = slices.Concat([]decree30.Block{
 		decree30.Paragraph(greeting),
 		decree30.LabeledParagraph("Tới dự", plan.Title+"."),
@@ -54,6 +59,7 @@ func (s MeetingData) Invitation() (decree30.Document, error) {
 		decree30.Heading{Text: "Chương trình:", Level: 1}, decree30.BlockGroup{ID: "programme", Blocks: orBlankLines(agenda)},
 		decree30.Paragraph("Đề nghị đại biểu nghiên cứu tài liệu và dự họp đúng thành phần, thời gian./."),
 	})
+
 	return s.issue(official.Invitation, out, time.Time{}), nil
 }
 
@@ -63,6 +69,7 @@ func (s MeetingData) plannedTime() string {
 	if m.Starts.IsZero() {
 		return blank + " giờ " + blank + ", ngày " + blank + " tháng " + blank + " năm 20" + blank
 	}
+
 	day := func(t time.Time) string { return ", " + datefmt.LongWeekdayAndDate(t.In(s.Zone)) }
 	switch {
 	case m.Ends.IsZero():
@@ -70,5 +77,6 @@ func (s MeetingData) plannedTime() string {
 	case sameDay(m.Starts.In(s.Zone), m.Ends.In(s.Zone)):
 		return "từ " + s.formatTime(m.Starts) + " đến " + s.formatTime(m.Ends) + day(m.Starts)
 	}
+
 	return "từ " + s.formatTime(m.Starts) + day(m.Starts) + " đến " + s.formatTime(m.Ends) + day(m.Ends)
 }

@@ -27,8 +27,10 @@ func runFactCases(t *testing.T, cases map[string]documentContentTestCase) {
 			if s.state.Phase != meeting.Closed {
 				s.at(26, 11, 0).mustExecute(s.state.Presiding, meeting.Close{})
 			}
+
 			documents := s.documentTextsByKind()
 			position := map[string]int{}
+
 			data := s.data()
 			for _, item := range data.Meeting.Items {
 				data.Item = item.ID
@@ -38,6 +40,7 @@ func runFactCases(t *testing.T, cases map[string]documentContentTestCase) {
 				}
 				documents[string(item.ID)] = plainText(doc)
 			}
+
 			for _, e := range c.expect {
 				split := strings.IndexAny(e, ":!")
 				kind, text := e[:split], e[split+2:]
@@ -242,6 +245,7 @@ func TestDocumentsReportEverythingThatHappenedToAnItem(t *testing.T) {
 				meeting.AskQuestion{Item: "fee", Question: "q", To: "m3", Text: "Khi nào thu?"},
 				meeting.AskQuestion{Item: "fee", Question: "r", To: "m5", Text: "Ai thu?"},
 			)
+
 			s.mustExecute(
 				chairman,
 				meeting.CallQuestion{Item: "fee", Question: "q"},
@@ -371,6 +375,7 @@ func TestDocumentsKeepRestrictedItemsApart(t *testing.T) {
 	restrictFee := func(audience ...meeting.PersonID) meeting.SetAudience {
 		return meeting.SetAudience{ID: "fee", Restricted: true, Audience: audience}
 	}
+
 	runFactCases(t, map[string]documentContentTestCase{
 		"restricted after it was treated": {func(s *meetingScript) {
 			s.open(sevenMembers...).speak("m4", "Mức phí quá cao")
@@ -526,6 +531,7 @@ func TestDocumentsStateSecretAndRepeatedVotes(t *testing.T) {
 			meeting.AnnounceVote{Item: "fee", Vote: id},
 		)
 	}
+
 	runFactCases(t, map[string]documentContentTestCase{
 		"a second round for the remaining seat": {
 			func(s *meetingScript) {
@@ -544,6 +550,7 @@ func TestDocumentsStateSecretAndRepeatedVotes(t *testing.T) {
 					meeting.RepeatVote{Item: "fee", Vote: "v", NewID: "again"},
 					meeting.PrepareVote{Item: "fee", Vote: "again", Plan: plan},
 				)
+
 				countByHand(s, "again", poll.ManualTally{Counts: []int{4, 2}})
 			},
 			[]string{

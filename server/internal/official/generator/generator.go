@@ -60,12 +60,14 @@ func (s MeetingData) VoteDocuments(itemID meeting.ItemID, voting meeting.Voting,
 	s.Item = itemID
 	item, _ := s.Meeting.Item(itemID)
 	setting := item.VoteSettings[voting.ID]
+
 	signer := func(p record.Person) Person {
 		if !s.nameablePersonFilter()(p) {
 			return Person{}
 		}
 		return Person{p.Name, p.FullPosition()}
 	}
+
 	out := Vote{
 		Issuer:     s.issuerName(official.VoteProtocol),
 		Letterhead: s.letterhead(official.VoteProtocol),
@@ -83,6 +85,7 @@ func (s MeetingData) VoteDocuments(itemID meeting.ItemID, voting meeting.Voting,
 		Translate:  s.translate,
 		isCouncil:  s.isCouncil(),
 	}
+
 	out.text = votedText(setting)
 	out.tellers = s.tellersText(setting)
 	for _, v := range item.Votes() {
@@ -91,6 +94,7 @@ func (s MeetingData) VoteDocuments(itemID meeting.ItemID, voting meeting.Voting,
 			out.remarks = s.voteRemarks(v)
 		}
 	}
+
 	out.remarks = append(s.rollRemarks(voting.Roll, result, setting.People), out.remarks...)
 	return WrittenOpinionReport{Vote: out, Document: setting.Document}
 }
@@ -125,6 +129,7 @@ func (v Vote) votingMethodText() string {
 	case v.Voting.Cause == meeting.ClosedByManualTally:
 		return "công khai, kiểm đếm trực tiếp"
 	}
+
 	return lowerFirst(v.Translate("vote.mode." + string(mode)))
 }
 
@@ -201,6 +206,7 @@ func (v Vote) resultRows() []resultRow {
 			got := v.Result.Options[i]
 			l.count = got.Count
 			l.grades = got.Grades
+
 			switch {
 			case v.Voting.State == meeting.Annulled:
 			case got.Won && v.Voting.Plan.Kind == meeting.Election:
@@ -211,8 +217,10 @@ func (v Vote) resultRows() []resultRow {
 				l.note = v.Translate("vote.mark." + got.Mark)
 			}
 		}
+
 		out = append(out, l)
 	}
+
 	return out
 }
 
@@ -225,6 +233,7 @@ func (v Vote) CSV(w io.Writer) error {
 	if _, err := io.WriteString(w, "\ufeff"); err != nil {
 		return err
 	}
+
 	out := csv.NewWriter(w)
 	out.UseCRLF = true
 	row := func(cells ...string) {
@@ -233,22 +242,28 @@ func (v Vote) CSV(w io.Writer) error {
 		}
 		_ = out.Write(cells) // reported by Error
 	}
+
 	r := v.Result
 	row(v.Translate("vote.title"), v.Voting.Plan.Question)
 	row(v.Translate("vote.record.result"), v.resultSentence(r))
 	row(v.Translate("vote.record.members"), strconv.Itoa(r.Members))
+
 	if !v.Voting.Plan.InAdvance { // nobody is present or absent in a written poll
 		row(v.Translate("vote.record.present"), strconv.Itoa(r.Present))
 	}
+
 	row(v.Translate("vote.record.voters"), strconv.Itoa(r.Voters))
 	row(v.Translate("vote.record.cast"), strconv.Itoa(r.Cast+r.InvalidBallots))
 	row(v.Translate("vote.record.invalid"), strconv.Itoa(r.InvalidBallots))
+
 	if r.BlankBallots > 0 {
 		row(v.Translate("vote.record.blank"), strconv.Itoa(r.BlankBallots))
 	}
+
 	for _, l := range v.nonVoterRows() {
 		row(l.label, strconv.Itoa(l.count))
 	}
+
 	row("")
 	head := []string{v.Translate("vote.record.choice"), v.Translate("vote.record.count")}
 	if len(v.Voting.Plan.Poll.Grades) > 0 {
@@ -257,6 +272,7 @@ func (v Vote) CSV(w io.Writer) error {
 			head = append(head, v.translatePhrase(g.LabelPhrase()))
 		}
 	}
+
 	row(append(head, v.Translate("vote.record.note"))...)
 	for _, l := range v.resultRows() {
 		cells := []string{l.label}
@@ -268,6 +284,7 @@ func (v Vote) CSV(w io.Writer) error {
 		}
 		row(append(cells, l.note)...)
 	}
+
 	if all := v.votersWithPublicBallots(); len(all) > 0 {
 		row("")
 		row(
@@ -280,10 +297,12 @@ func (v Vote) CSV(w io.Writer) error {
 			row(v.name(who), v.People[who].FullPosition(), v.choiceText(who), v.ballot(who).Remark)
 		}
 	}
+
 	if v.Digest != "" {
 		row("")
 		row(v.Translate("vote.check_code"), v.Digest)
 	}
+
 	out.Flush()
 	return out.Error()
 }
@@ -321,6 +340,7 @@ func (v Vote) JSON(w io.Writer) error {
 	if v.Result.Verdict == "" {
 		return ErrNoResult
 	}
+
 	x := v.Voting
 	out := VoteExport{
 		Meeting:   v.Meeting,
@@ -339,13 +359,16 @@ func (v Vote) JSON(w io.Writer) error {
 		Digest:    v.Digest,
 		Corrected: x.Corrections,
 	}
+
 	for _, who := range x.Roll.People() {
 		out.Names[who] = v.name(who)
 	}
+
 	e := json.NewEncoder(w)
 	e.SetIndent("", "  ")
 	if err := e.Encode(out); err != nil {
 		return fmt.Errorf("vote export: %w", err)
 	}
+
 	return nil
 }

@@ -22,6 +22,7 @@ func TestInvitationListsAUnitInsteadOfItsAttendees(t *testing.T) {
 		},
 		InvitedUnits: map[org.UnitID]meeting.UnitInvitation{"u": {Name: "Phòng Kinh tế", Attendees: named, Added: named}},
 	}
+
 	doc, err := MeetingData{Meeting: record.BuildPlannedMeeting(s), Zone: time.UTC}.Invitation()
 	got := fmt.Sprint(doc.Body)
 	if err != nil ||

@@ -45,10 +45,12 @@ func (s MeetingData) head(kind official.Kind, day time.Time) decree30.Head {
 	if !day.IsZero() {
 		date = datefmt.LongDate(day.In(s.Zone))
 	}
+
 	out := decree30.Head{Superior: l.Superior, Issuer: l.Name, PlaceAndDate: cmp.Or(l.Place, blank) + ", " + date}
 	if kind.IsNumbered() {
 		out.Number = strings.TrimSuffix(blank+"/"+s.issuing(kind).Symbol, "/")
 	}
+
 	return out
 }
 
@@ -72,12 +74,14 @@ func (s MeetingData) issue(kind official.Kind, doc decree30.Document, day time.T
 	doc.Head = s.head(kind, day)
 	doc.Recipients = nil
 	doc.Head.Draft = isDraft
+
 	if signer, ok := s.Office.People[i.Signer]; ok {
 		doc.Right = decree30.Signature{Name: signer.Name, Person: string(signer.ID)}
 		for _, line := range i.Capacity {
 			doc.Right.Lines = append(doc.Right.Lines, line.String())
 		}
 	}
+
 	for _, r := range i.Recipients {
 		name := s.recipientName(kind, r)
 		if r.Note != "" {
@@ -85,9 +89,11 @@ func (s MeetingData) issue(kind official.Kind, doc decree30.Document, day time.T
 		}
 		doc.Recipients = append(doc.Recipients, name)
 	}
+
 	if kind.IsNumbered() {
 		doc.Recipients = append(doc.Recipients, "Lưu: VT")
 	}
+
 	return doc
 }
 
@@ -113,6 +119,7 @@ func (s MeetingData) recipientName(kind official.Kind, r org.Recipient) string {
 	case slices.ContainsFunc(s.Meeting.People, func(p record.Person) bool { return p.HasRole(meeting.Guest) }):
 		return s.terms("Đại biểu được mời dự cả phiên họp")
 	}
+
 	return "Đại biểu dự họp"
 }
 
@@ -127,6 +134,7 @@ func (s MeetingData) minutesSignatures(secretary, chair record.Person) (left, ri
 		}
 		return decree30.Signature{Lines: []string{title}}
 	}
+
 	others := slices.DeleteFunc(slices.Clone(s.Meeting.People), func(p record.Person) bool { return !p.HasRole(meeting.Secretary) })
 	return block("THƯ KÝ", append([]record.Person{secretary}, others...)...), block("CHỦ TỌA", chair)
 }

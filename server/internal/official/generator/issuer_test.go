@@ -22,6 +22,7 @@ func sampleOffice(level official.Level, place string) roster.State {
 			}
 		}
 	}
+
 	return roster.State{Org: org.Apply(org.State{}, change), People: map[roster.PersonID]roster.Person{
 		chairman: {ID: chairman, Name: "Nguyễn Văn Hùng"},
 		"huan":   {ID: "huan", Name: "Trần Đình Huấn"},
@@ -51,6 +52,7 @@ func TestHeadingComesFromTheBodyAndNotFromTheRoom(t *testing.T) {
 	data := s.data()
 	data.Room = "Phòng họp UBND phường Hòa An"
 	data.Meeting.Body = official.CouncilBody
+
 	want := "HỘI ĐỒNG NHÂN DÂN\nTHÀNH PHỐ HẢI LAM\n……/BB-HĐND\nHải Lam, ngày"
 	if got := s.protocolText(data, "fee", &data.Meeting.Items[0].Votes()[0]); !strings.HasPrefix(got, want) {
 		t.Errorf("the protocol does not start with %q:\n%s", want, got)

@@ -28,11 +28,13 @@ func (m *randomMeeting) countRound(id meeting.VoteID, counts []int) poll.Result 
 	if m.tryCommand(chair, meeting.AnnounceVote{Item: item, Vote: id}) != nil {
 		return poll.Result{}
 	}
+
 	if pick(m, false, false, false, true) {
 		m.mustExecute(chair, meeting.AnnulVote{Item: item, Vote: id, Reason: "Sai thủ tục"})
 		m.reached["annulled"] = true
 		return poll.Result{}
 	}
+
 	v, _ := m.state.Contents[item].FindVote(id)
 	return v.Result
 }
@@ -41,10 +43,12 @@ func (m *randomMeeting) holdElection() {
 	played := playedMatter{item: m.state.Current, name: m.uniqueText(matterPrefix)}
 	id := meeting.VoteID(played.name)
 	var winners []string
+
 	err := m.tryCommand(secretary, meeting.PrepareVote{Item: played.item, Vote: id, Plan: planOfKind(meeting.Election, played.name, "")})
 	if err != nil {
 		return
 	}
+
 	for round := 0; round < 3 && err == nil; round++ {
 		v, _ := m.state.Contents[played.item].FindVote(id)
 		options := v.Plan.Poll.Options
@@ -59,9 +63,11 @@ func (m *randomMeeting) holdElection() {
 			played.outcome = "”. Trúng cử: " + strings.Join(winners, ", ") + []string{"; còn thiếu 1", "."}[len(winners)-1]
 			m.reached[fmt.Sprint("winner ", len(winners))] = true
 		}
+
 		id += "r"
 		err = m.tryCommand(secretary, meeting.RepeatVote{Item: played.item, Vote: v.ID, NewID: id})
 	}
+
 	m.matters = append(m.matters, played)
 }
 
@@ -73,6 +79,7 @@ func (m *randomMeeting) debateDraft() {
 	if m.uploadDraft(draft, played.name) != nil {
 		return
 	}
+
 	for _, kind := range []meeting.VoteKind{meeting.Amendment, meeting.Adoption, pick(m, meeting.Adoption, meeting.Amendment)} {
 		id := meeting.VoteID(m.uniqueText(matterPrefix))
 		_ = m.tryCommand(secretary, meeting.PrepareVote{Item: played.item, Vote: id, Plan: planOfKind(kind, string(id), draft)})
@@ -86,10 +93,12 @@ func (m *randomMeeting) debateDraft() {
 			played.outcome = fmt.Sprintf("”, bản %d. Thông qua", version)
 			m.reached[fmt.Sprint("adopted, amended in version ", amended)] = true
 		}
+
 		if pick(m, true, true, false) && m.uploadDraft(draft, "") == nil {
 			version++
 		}
 	}
+
 	m.matters = append(m.matters, played)
 }
 
@@ -98,6 +107,7 @@ func (m *randomMeeting) checkMatters() {
 	data := m.data()
 	public := plainText(decree30.Document{Body: data.noticeBody()})
 	data.Item = "staff"
+
 	restricted := plainText(decree30.Document{Body: data.noticeBody()})
 	for _, played := range m.matters {
 		notice, other := public, restricted

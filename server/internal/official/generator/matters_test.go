@@ -22,6 +22,7 @@ func planOfKind(kind meeting.VoteKind, question string, draft meeting.DocumentID
 		p.Poll.MaxChoices, p.Poll.Rule.Seats = 2, 2
 		p.Poll.Options = []poll.Option{{Label: "Ông Giáp"}, {Label: "Bà Ất"}, {Label: "Ông Bính"}}
 	}
+
 	p.Kind = kind
 	p.Question = question
 	p.About.Document = draft
@@ -35,6 +36,7 @@ func (s *meetingScript) uploadDraft(id meeting.DocumentID, title string) error {
 	if _, exists := s.state.Contents[item].Document(id); exists {
 		return s.tryCommand(secretary, meeting.ReplaceDocument{Item: item, Document: id, Hash: hash, Name: "a.pdf", Pages: 1, Bytes: 1})
 	}
+
 	return s.tryCommand(secretary, meeting.AttachDocument{
 		Item:     item,
 		Document: id,
@@ -56,6 +58,7 @@ func TestDocumentsStateTheOutcomeOfAMatter(t *testing.T) {
 	prepare := func(id meeting.VoteID, p meeting.VotePlan) meeting.Command {
 		return meeting.PrepareVote{Item: "fee", Vote: id, Plan: p}
 	}
+
 	runFactCases(t, map[string]documentContentTestCase{
 		"only the second round elects": {func(s *meetingScript) {
 			s.open(sevenMembers...).mustExecute(secretary, prepare("v", planOfKind(meeting.Election, "Bầu tổ thẩm định", "")))
@@ -146,6 +149,7 @@ func TestNoticeAssignsTasksToTheAudienceOfTheirItem(t *testing.T) {
 	s := newCommune(t).open(sevenMembers...)
 	s.conclude("fee", "Kết luận kín.", true)
 	s.mustExecute(secretary, meeting.SetAudience{ID: "fee", Restricted: true, Audience: sevenMembers})
+
 	data := s.data()
 	for item, text := range map[meeting.ItemID]string{"fee": "Việc kín", "road": "Lập dự toán.", "": "Việc chung"} {
 		data.Tasks = append(data.Tasks, task.Task{
@@ -157,6 +161,7 @@ func TestNoticeAssignsTasksToTheAudienceOfTheirItem(t *testing.T) {
 			Helpers:     []task.Party{{Name: "Trần Thị An"}},
 		})
 	}
+
 	itemByText := map[string]meeting.ItemID{
 		"(nội dung 1 của chương trình)": "fee",
 		"Kết luận kín":                  "fee",
@@ -165,6 +170,7 @@ func TestNoticeAssignsTasksToTheAudienceOfTheirItem(t *testing.T) {
 		"1. Đường liên thôn (nội dung 2 của chương trình)":                                                     "",
 		"- Lập dự toán. Chủ trì: Phòng Kinh tế (Lê Văn D.). Phối hợp: Trần Thị An. Thời hạn: ngày 15/12/2026.": "",
 	}
+
 	for _, data.Item = range []meeting.ItemID{"", "fee"} {
 		doc, err := data.ConclusionNotice()
 		if err != nil {
@@ -206,17 +212,21 @@ func TestNoticeMarksWhatChangedAfterTheConclusion(t *testing.T) {
 	if got := taskDetails(changed); got != " Chủ trì: Vũ Hà. Thời hạn: ngày 20/12/2026." {
 		t.Errorf("as assigned: %q", got)
 	}
+
 	changed.DueChanged = true
 	changed.FormerAssignees = []task.PersonID{"an"}
+
 	got := plainText(decree30.Document{Body: MeetingData{Tasks: []task.Task{changed}}.taskBlocks("", "Lập dự toán.")})
 	if !strings.Contains(got, "“Lập dự toán”, sau khi giao, đã được chuyển cho đồng chí Vũ Hà chủ trì. Thời hạn (đã điều chỉnh") {
 		t.Errorf("extended and reassigned: %q", got)
 	}
+
 	guest := record.Person{Person: "ha", Name: "Vũ Hà", WholeMeetingGuest: true}
 	withGuest := MeetingData{Meeting: record.Meeting{People: []record.Person{guest}}}
 	if got := withGuest.assigneeName(task.Party{Person: "ha", Name: "Vũ Hà"}); got != "Vũ Hà" {
 		t.Errorf("a guest is named %q", got)
 	}
+
 	guest.Honorific = roster.Comrade
 	if withGuest.nameWithHonorific(guest) != "đồng chí Vũ Hà" {
 		t.Errorf("a guest who is recorded as a comrade is named %q", withGuest.nameWithHonorific(guest))
@@ -248,6 +258,7 @@ func TestNoticeHasNoSectionForAParentWithNothingOfItsOwn(t *testing.T) {
 			Details: meeting.ItemDetails{Title: "Báo cáo"},
 		})
 	}
+
 	s.open(sevenMembers...).mustExecute(chairman, setItem("first", meeting.Running))
 	s.conclude("first", "Thống nhất báo cáo.", true)
 	s.mustExecute(chairman, meeting.Close{})

@@ -23,6 +23,7 @@ func (s MeetingData) Minutes() (decree30.Document, error) {
 	if len(sittings) == 0 {
 		return decree30.Document{}, ErrNotHeld
 	}
+
 	last := sittings[len(sittings)-1]
 	out := decree30.Document{
 		Title:    "Biên bản " + m.Title,
@@ -32,12 +33,15 @@ func (s MeetingData) Minutes() (decree30.Document, error) {
 		Kind:     "BIÊN BẢN",
 		Subject:  []string{m.Title},
 	}
+
 	out.Head.Draft = s.hasUnapprovedConclusion()
 	out.Left, out.Right = s.minutesSignatures(last.Secretary, s.signingChair(last))
+
 	out.Body = append(s.headerBlocks(sittings), decree30.Heading{Text: "I. THÀNH PHẦN THAM DỰ", Level: 1})
 	for _, sitting := range sittings {
 		out.Body = append(out.Body, s.attendancePart(sitting))
 	}
+
 	if item, ok := m.Item(s.Item); ok {
 		title := item.Number + ". " + item.Title
 		out.Created = last.Started.In(s.Zone)
@@ -47,14 +51,17 @@ func (s MeetingData) Minutes() (decree30.Document, error) {
 	} else {
 		out.Body = append(out.Body, s.proceedingsBlocks()...)
 	}
+
 	end := blank + " giờ " + blank + ", ngày " + blank + " tháng " + blank + " năm 20" + blank
 	if !last.Ended.IsZero() {
 		end = s.formatDateTime(last.Ended)
 	}
+
 	what := s.terms("Phiên họp")
 	if last.Number < len(m.Sittings) || !m.IsClosed && !last.Ended.IsZero() {
 		what = fmt.Sprint("Buổi ", last.Number)
 	}
+
 	out.Body = append(out.Body, decree30.Paragraph(what+" kết thúc lúc "+end+"./."))
 	return s.issue(official.Minutes, out, last.Started), nil
 }
@@ -108,6 +115,7 @@ func (s MeetingData) headerBlocks(sittings []record.Sitting) (out []decree30.Blo
 			))
 		}
 	}
+
 	out = append(out,
 		labeledValuePerSittingBlock("Địa điểm", sittings, func(x record.Sitting) string { return x.Place }),
 		labeledValuePerSittingBlock("Chủ tọa", sittings, func(x record.Sitting) string {
@@ -116,6 +124,7 @@ func (s MeetingData) headerBlocks(sittings []record.Sitting) (out []decree30.Blo
 	if !slices.ContainsFunc(sittings, func(x record.Sitting) bool { return s.secretaryOf(x).Person != "" }) {
 		return out
 	}
+
 	return append(out,
 		labeledValuePerSittingBlock("Thư ký", sittings, func(x record.Sitting) string {
 			return cmp.Or(s.capitalizedNameWithHonorific(s.secretaryOf(x)), "không ghi nhận")
@@ -131,9 +140,11 @@ func labeledValuePerSittingBlock(label string, sittings []record.Sitting, valueO
 		numbered = append(numbered, fmt.Sprintf("Buổi %d: %s.", x.Number, textOrFillInBlank(valueOf(x))))
 		differ = differ || valueOf(x) != valueOf(sittings[0])
 	}
+
 	if differ {
 		return decree30.LabeledParagraph(label, strings.Join(numbered, " "))
 	}
+
 	return decree30.LabeledParagraph(label, textOrFillInBlank(valueOf(sittings[0]))+".")
 }
 
@@ -158,6 +169,7 @@ func (s MeetingData) proceedingsBlocks() []decree30.Block {
 		}))
 		items = append(items, s.itemPart(item))
 	}
+
 	if len(s.Meeting.Notes) > 0 { // without a heading they would read as part of the last item
 		items = append(items, decree30.BlockGroup{
 			ID:     "other notes",
@@ -165,6 +177,7 @@ func (s MeetingData) proceedingsBlocks() []decree30.Block {
 		})
 		items = append(items, s.entryBlocks(s.Meeting.Notes)...)
 	}
+
 	return append(
 		[]decree30.Block{
 			decree30.Heading{Text: "II. CHƯƠNG TRÌNH", Level: 1},

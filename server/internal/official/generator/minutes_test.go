@@ -32,10 +32,12 @@ func TestDocumentsMatchGoldenFiles(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			var docx bytes.Buffer
 			if err := paper.DOCX(&docx); err != nil {
 				t.Fatal(err)
 			}
+
 			if dir := os.Getenv("PHONGHOP_PAPERS"); dir != "" {
 				var pdf bytes.Buffer
 				err := errors.Join(
@@ -47,6 +49,7 @@ func TestDocumentsMatchGoldenFiles(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
+
 			got := decree30test.DOCXText(t, docx.Bytes())
 			file := filepath.Join("testdata", name+".txt")
 			if *update {
@@ -54,6 +57,7 @@ func TestDocumentsMatchGoldenFiles(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
+
 			want, err := os.ReadFile(file)
 			if err != nil {
 				t.Fatal(err)
@@ -81,6 +85,7 @@ func TestARestrictedItemHasItsOwnMinutes(t *testing.T) {
 	if all := words(); strings.Contains(all, "nhân sự") {
 		t.Errorf("the public minutes name the restricted item:\n%s", all)
 	}
+
 	s.Item = "c"
 	own := words()
 	if !strings.Contains(own, "3. Công tác nhân sự") ||

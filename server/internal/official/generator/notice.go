@@ -24,11 +24,13 @@ func (s MeetingData) ConclusionNotice() (decree30.Document, error) {
 	if len(m.Sittings) == 0 {
 		return decree30.Document{}, ErrNotHeld
 	}
+
 	chairs := chairsOf(m.Sittings...)
 	subject := "Kết luận của chủ tọa"
 	if len(chairs) == 1 {
 		subject = "Kết luận của " + s.nameWithHonorific(m.Sittings[len(m.Sittings)-1].LastChair())
 	}
+
 	out := decree30.Document{
 		Title:   "Thông báo kết luận " + m.Title,
 		Author:  s.Room,
@@ -37,6 +39,7 @@ func (s MeetingData) ConclusionNotice() (decree30.Document, error) {
 		Subject: []string{subject, "tại " + titleAsNoun(m.Title)},
 		Body:    s.noticeBody(),
 	}
+
 	out.Head.Draft = s.hasUnapprovedConclusion()
 	return s.issue(official.Notice, out, time.Time{}), nil
 }
@@ -67,12 +70,14 @@ func (s MeetingData) noticeBody() []decree30.Block {
 		}
 		out = append(out, paragraphPart(fmt.Sprint("sitting ", sitting.Number), text))
 	}
+
 	number := strconv.Itoa
 	if slices.ContainsFunc(s.Meeting.Items, func(i record.Item) bool {
 		return !i.Restricted && numberedLine.MatchString(i.Conclusion.Text)
 	}) {
 		number = romanNumeral
 	}
+
 	var parts []decree30.Block
 	add := func(id, heading string, blocks []decree30.Block) {
 		if len(blocks) > 0 {
@@ -85,6 +90,7 @@ func (s MeetingData) noticeBody() []decree30.Block {
 			})
 		}
 	}
+
 	for _, item := range s.Meeting.Items {
 		if s.Item == item.ID || s.Item == "" && !item.Restricted {
 			heading := item.Title
@@ -94,12 +100,14 @@ func (s MeetingData) noticeBody() []decree30.Block {
 			add("item "+string(item.ID), heading, s.noticeBlocks(item, len(chairsOf(s.Meeting.Sittings...)) > 1))
 		}
 	}
+
 	if s.Item == "" {
 		add("other tasks", "Nội dung khác", s.taskBlocks("", ""))
 	}
 	if len(parts) > 0 {
 		out = append(out, paragraphPart("lead-in", "Kết luận và kết quả xem xét các nội dung như sau:"))
 	}
+
 	return append(append(out, parts...), decree30.Paragraph("Thông báo để các cơ quan, đơn vị liên quan biết, thực hiện./."))
 }
 
@@ -109,10 +117,12 @@ func (s MeetingData) noticeIntroText(sitting record.Sitting) string {
 	if sitting.Place != "" {
 		text += "tại " + sitting.Place + ", "
 	}
+
 	text += s.joinPeople(chairsOf(sitting), " và ") + " chủ trì " + titleAsNoun(s.Meeting.Title)
 	if len(s.Meeting.Sittings) > 1 {
 		text += fmt.Sprintf(" (buổi %d)", sitting.Number)
 	}
+
 	return text + s.noticeAttendanceText(sitting) + "."
 }
 
@@ -132,16 +142,19 @@ func (s MeetingData) noticeBlocks(item record.Item, nameChair bool) (out []decre
 	} else {
 		out = s.conclusionBlocks(c)
 	}
+
 	for _, v := range item.Votes() {
 		if m := v.Matter; m.Kind != meeting.Procedural && len(m.Deciding) > 0 && m.Deciding[len(m.Deciding)-1].ID == v.ID {
 			out = append(out, s.matterPart(v))
 		}
 	}
+
 	out = append(out, s.taskBlocks(item.ID, item.Conclusion.Text)...)
 	// A parent's outcome follows from those of its sub-items, which have their own sections.
 	if text := s.outcomeText(item); text != "" && (len(out) > 0 || item.Outcome != record.NotOpened && !s.hasSubItems(item)) {
 		out = append(out, paragraphPart("outcome", text))
 	}
+
 	return out
 }
 
@@ -158,13 +171,16 @@ func (s MeetingData) matterPart(v record.Vote) decree30.Block {
 		}
 		outcome = strings.Join(rounds, ". ")
 	}
+
 	if rule := v.Result.Rule; rule.WithoutBody {
 		outcome += ". " + rule.SourcePhrase().Render(s.translate)
 	}
+
 	part := paragraphPart("vote "+string(v.ID), voteIntro(v)+" "+outcome+".")
 	if len(v.Plan.Poll.Grades) > 0 { // the sentence has no figures
 		part.Blocks = append(part.Blocks, gradesTable(s.voteOutcomeFor(v), true))
 	}
+
 	return part
 }
 
@@ -176,6 +192,7 @@ func (s MeetingData) taskBlocks(item meeting.ItemID, conclusion string) (out []d
 		if t.Source.Item != item {
 			continue
 		}
+
 		work := strings.TrimRight(strings.Join(strings.Fields(t.Description), " "), ".;")
 		details := taskDetails(t)
 		if t.IsStatedIn(conclusion) {
@@ -184,14 +201,18 @@ func (s MeetingData) taskBlocks(item meeting.ItemID, conclusion string) (out []d
 				continue
 			}
 		}
+
 		if isReassignedWithOldWording(t) { // quoted, so that it does not read as another order
 			work = "Nhiệm vụ “" + work + "”, sau khi giao, đã được chuyển cho " + s.assigneeName(t.Assignee) + " chủ trì"
 		}
+
 		out = append(out, paragraphPart("task "+string(t.ID), "- "+work+"."+details))
 	}
+
 	if len(out) == 0 {
 		return nil
 	}
+
 	return append([]decree30.Block{paragraphPart("tasks", label)}, out...)
 }
 
@@ -227,10 +248,12 @@ func taskDetails(t task.Task) (out string) {
 			out += " Phối hợp: " + text.JoinList(helpers) + "."
 		}
 	}
+
 	if t.Due != "" && !t.DescriptionStatesDue() {
 		out += " Thời hạn" + adjusted[t.DueChanged] + ": ngày " + datefmt.Day(t.Due) + "."
 	} else if t.Due == "" && t.DueChanged {
 		out += " Thời hạn đã được bỏ sau khi giao."
 	}
+
 	return out
 }

@@ -15,10 +15,12 @@ func numberInWords(n int) string {
 	case n < 1000:
 		return hundredsInWords(n, false)
 	}
+
 	out := hundredsInWords(n/1000, false) + " nghìn"
 	if rest := n % 1000; rest > 0 {
 		out += " " + hundredsInWords(rest, true)
 	}
+
 	return out
 }
 
@@ -29,9 +31,11 @@ func hundredsInWords(n int, afterThousands bool) string {
 	hundred := n / 100
 	ten := n / 10 % 10
 	one := n % 10
+
 	if hundred > 0 || afterThousands {
 		parts = append(parts, digits[hundred], "trăm")
 	}
+
 	switch {
 	case ten > 1:
 		parts = append(parts, digits[ten], "mươi")
@@ -40,6 +44,7 @@ func hundredsInWords(n int, afterThousands bool) string {
 	case one > 0 && len(parts) > 0:
 		parts = append(parts, "linh")
 	}
+
 	switch {
 	case one == 1 && ten > 1:
 		parts = append(parts, "mốt")
@@ -48,6 +53,7 @@ func hundredsInWords(n int, afterThousands bool) string {
 	case one > 0:
 		parts = append(parts, digits[one])
 	}
+
 	return strings.Join(parts, " ")
 }
 

@@ -44,11 +44,13 @@ func pdfWords(t *testing.T, file string) (out []placedWord) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	page := 0
 	for line := range strings.Lines(string(output)) {
 		if strings.Contains(line, "<page ") {
 			page++
 		}
+
 		if m := wordPattern.FindStringSubmatch(line); m != nil {
 			x, errX := strconv.ParseFloat(m[1], 64)
 			y, errY := strconv.ParseFloat(m[2], 64)
@@ -58,6 +60,7 @@ func pdfWords(t *testing.T, file string) (out []placedWord) {
 			out = append(out, placedWord{m[3], page, x, y})
 		}
 	}
+
 	return out
 }
 
@@ -78,19 +81,23 @@ func assertSameLayout(t *testing.T, one, other []placedWord) {
 func TestDOCXAndPDFHaveSameLayout(t *testing.T) {
 	prereq.SkipInQuickTier(t, "LibreOffice")
 	prereq.RequirePrograms(t, "soffice", "pdftotext")
+
 	dir := t.TempDir()
 	if looks := os.Getenv("PHONGHOP_PAPERS"); looks != "" {
 		dir = looks
 	}
+
 	c, err := office.Open(t.TempDir(), nil, sandbox.Optional, slog.New(slog.NewTextHandler(t.Output(), nil)))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(c.Close)
 	paper, err := sampleMeeting(t).Minutes()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	printed := filepath.Join(dir, "printed.pdf")
 	worked := filepath.Join(dir, "worked.docx")
 	for file, write := range map[string]func(*bytes.Buffer) error{
@@ -104,6 +111,7 @@ func TestDOCXAndPDFHaveSameLayout(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	want, got := sortedWords(pdfText(t, printed)), ""
 	if err := c.Convert(t.Context(), worked, "Tờ trình 5.doc", func(result document.Conversion) error {
 		pdf := result.PDF
@@ -112,14 +120,17 @@ func TestDOCXAndPDFHaveSameLayout(t *testing.T) {
 		if os.Getenv("PHONGHOP_PAPERS") == "" {
 			return nil
 		}
+
 		data, err := os.ReadFile(pdf)
 		if err != nil {
 			return err
 		}
+
 		return os.WriteFile(filepath.Join(dir, "worked.pdf"), data, 0o600)
 	}); err != nil {
 		t.Fatal(err)
 	}
+
 	if got != want {
 		t.Errorf("LibreOffice has on its pages\n%s\nand the PDF\n%s", got, want)
 	}

@@ -34,5 +34,6 @@ func (s MeetingData) ReplacementNote(history official.Document) string {
 	case old.Number.Serial == 0:
 		return "(Thay thế " + title + " ban hành " + datefmt.LongDate(old.Issued.At.In(s.Zone)) + ")"
 	}
+
 	return "(Thay thế " + title + " số " + old.NumberText() + " " + datefmt.LongDate(old.Number.Day()) + ")"
 }

@@ -58,6 +58,7 @@ func (o WrittenOpinionReport) writeForms(w io.Writer, all []meeting.PersonID) er
 	if !o.isWrittenOpinion() {
 		return ErrNoOpinion
 	}
+
 	const kind = "PHIẾU LẤY Ý KIẾN"
 	d := typeset.New(typeset.Options{
 		Title:      kind,
@@ -67,6 +68,7 @@ func (o WrittenOpinionReport) writeForms(w io.Writer, all []meeting.PersonID) er
 		BodySize:   13,
 		Unnumbered: true,
 	})
+
 	for i, who := range all {
 		if i > 0 {
 			d.NewPage()
@@ -74,6 +76,7 @@ func (o WrittenOpinionReport) writeForms(w io.Writer, all []meeting.PersonID) er
 		if len(all) > 1 {
 			d.AddBookmark(typeset.Sanitize(o.name(who)), 0)
 		}
+
 		d.DrawLetterhead(typeset.Letterhead{Superior: o.Letterhead.Superior, Issuer: o.Letterhead.Name, Unnumbered: true})
 		d.Title(kind, typeset.Sanitize(o.Voting.Plan.Question))
 		o.drawPerson(d, who)
@@ -81,9 +84,11 @@ func (o WrittenOpinionReport) writeForms(w io.Writer, all []meeting.PersonID) er
 		o.drawAnswer(d, who)
 		o.drawSignature(d, who)
 	}
+
 	if err := d.Write(w); err != nil {
 		return fmt.Errorf("opinion form: %w", err)
 	}
+
 	return nil
 }
 
@@ -104,6 +109,7 @@ func (o WrittenOpinionReport) drawSubject(d *typeset.Doc) {
 	if o.Document != "" {
 		d.Text(fmt.Sprintf("Tài liệu lấy ý kiến: %s, bản %d.", typeset.Sanitize(o.Document), o.Voting.TextVersion))
 	}
+
 	if until := o.Voting.Deadline; !until.IsZero() {
 		d.Text("Thời hạn trả lời: " + datefmt.LongTimeAndDate(until.In(o.Zone)) + ".")
 		if o.Voting.Plan.CountsSilenceAsConsent() {
@@ -117,10 +123,12 @@ func (o WrittenOpinionReport) drawAnswer(d *typeset.Doc, who meeting.PersonID) {
 	p := o.Voting.Plan.Poll
 	b, given := o.Voting.Choices.Get(who)
 	d.Section("Ý KIẾN", -1)
+
 	if p.Method != poll.Approve && p.Method != poll.ChooseOne {
 		o.drawComplexAnswer(d, who, given)
 		return
 	}
+
 	remarkDrawn := false
 	for i, option := range p.Options {
 		ticked := given && len(b.Marks) == 1 && b.Marks[0] == i
@@ -135,6 +143,7 @@ func (o WrittenOpinionReport) drawAnswer(d *typeset.Doc, who meeting.PersonID) {
 			d.DrawDottedLines(3)
 		}
 	}
+
 	if !remarkDrawn && given && b.Remark != "" {
 		o.drawRemark(d, "Ý kiến", b.Remark)
 	}
@@ -148,6 +157,7 @@ func (o WrittenOpinionReport) drawComplexAnswer(d *typeset.Doc, who meeting.Pers
 		}
 		return
 	}
+
 	d.Text(typeset.Sanitize(o.choiceText(who)) + ".")
 	if remark := o.ballot(who).Remark; remark != "" {
 		o.drawRemark(d, "Ý kiến", remark)
@@ -187,6 +197,7 @@ func (o WrittenOpinionReport) drawSignature(d *typeset.Doc, who meeting.PersonID
 		)
 		at = at.In(o.Zone)
 	}
+
 	d.AddVerticalSpace(2)
 	d.DrawPlaceAndDate(o.Letterhead.Place, at)
 	d.DrawSignatureOnRight(typeset.Signature{
@@ -204,6 +215,7 @@ func (o WrittenOpinionReport) Summary(w io.Writer) error {
 	if o.Result.Verdict == "" {
 		return ErrNoResult
 	}
+
 	const kind = "BẢNG TỔNG HỢP Ý KIẾN"
 	day := o.Voting.Closed.In(o.Zone)
 	d := typeset.New(typeset.Options{
@@ -215,6 +227,7 @@ func (o WrittenOpinionReport) Summary(w io.Writer) error {
 		Landscape: true,
 		Margins:   [4]float64{20, 18, 18, 25},
 	})
+
 	d.DrawLetterhead(typeset.Letterhead{
 		Superior: o.Letterhead.Superior,
 		Issuer:   o.Letterhead.Name,
@@ -222,6 +235,7 @@ func (o WrittenOpinionReport) Summary(w io.Writer) error {
 		Place:    o.Letterhead.Place,
 		Date:     day,
 	})
+
 	d.Title(kind, typeset.Sanitize(o.Voting.Plan.Question))
 	o.drawSubject(d)
 	d.Text(
@@ -231,19 +245,24 @@ func (o WrittenOpinionReport) Summary(w io.Writer) error {
 	d.Text(o.countsSentence())
 	d.Paragraph(typeset.Sanitize(o.resultSentence(o.Result))+".", typeset.ParagraphStyle{Style: "B", Indent: 12.7})
 	d.Text(typeset.Sanitize(o.translatePhrase(o.Result.Rule.SourcePhrase())) + ".")
+
 	for _, text := range append(o.correctionTexts(), o.remarks...) {
 		d.Text(typeset.Sanitize(text))
 	}
+
 	if o.Voting.Choices.Len() > 0 {
 		o.drawTable(d)
 	}
+
 	d.DrawTwoSignatures(
 		typeset.Signature{Lines: []string{"NGƯỜI TỔNG HỢP"}, Name: typeset.Sanitize(o.Secretary.Name)},
 		typeset.Signature{Lines: []string{"CHỦ TỌA"}, Name: typeset.Sanitize(o.Presiding.Name)},
 	)
+
 	if err := d.Write(w); err != nil {
 		return fmt.Errorf("opinion summary: %w", err)
 	}
+
 	return nil
 }
 
@@ -258,6 +277,7 @@ func (o WrittenOpinionReport) countsSentence() string {
 		}
 		parts = append(parts, fmt.Sprintf("%s%s: %d", end, typeset.Sanitize(l.label), l.count))
 	}
+
 	return strings.Join(parts, "") + fmt.Sprintf(". Chưa có ý kiến: %d.", max(0, r.Voters-r.Cast))
 }
 
@@ -270,12 +290,14 @@ func (o WrittenOpinionReport) drawTable(d *typeset.Doc) {
 		choice := "Chưa có ý kiến"
 		remark := ""
 		when := ""
+
 		if b, given := o.Voting.Choices.Get(who); given {
 			choice, remark = o.choiceText(who), b.Remark
 		}
 		if at, known := o.Times[who]; known {
 			when = datefmt.Stamp(at.In(o.Zone))
 		}
+
 		p := o.People[who]
 		rows[i] = typeset.Row{
 			Cells: []string{
@@ -289,6 +311,7 @@ func (o WrittenOpinionReport) drawTable(d *typeset.Doc) {
 			},
 		}
 	}
+
 	d.DrawTable(typeset.Table{Size: 12, Columns: []typeset.Column{
 		{Title: "STT", Width: 12, Align: "C"},
 		{Title: "Họ và tên", Width: 40},

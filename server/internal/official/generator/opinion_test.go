@@ -21,6 +21,7 @@ func sampleOpinion(t *testing.T) WrittenOpinionReport {
 	v.Voting.Plan = plan
 	v.Voting.Roll.Absent = nil
 	v.Voting.Deadline = v.Voting.Opened.Add(72 * time.Hour)
+
 	o := WrittenOpinionReport{Vote: v, Document: "Dự thảo Quyết định", Times: map[meeting.PersonID]time.Time{}}
 	for i, id := range o.votersWithPublicBallots() {
 		b := o.ballot(id)
@@ -33,6 +34,7 @@ func sampleOpinion(t *testing.T) WrittenOpinionReport {
 		o.Voting.Choices = o.Voting.Choices.With(id, b)
 		o.Times[id] = o.Voting.Opened.Add(time.Duration(i) * time.Hour)
 	}
+
 	o.Result = poll.Tally(plan.Poll, o.Voting.Roll, poll.Votes{Named: o.Voting.Choices.Map()})
 	return o
 }
@@ -46,6 +48,7 @@ func renderPDF(t *testing.T, write func(*bytes.Buffer) error) []byte {
 	if !bytes.HasPrefix(b.Bytes(), []byte("%PDF-")) {
 		t.Fatal("no PDF")
 	}
+
 	return b.Bytes()
 }
 
@@ -54,6 +57,7 @@ func TestWriteOpinionSamplesForReview(t *testing.T) {
 	if folder == "" {
 		t.Skip("PHONGHOP_PAPERS is not set")
 	}
+
 	o := sampleOpinion(t)
 	for name, write := range map[string]func(*bytes.Buffer) error{
 		"form":    func(b *bytes.Buffer) error { return o.Form(b, "p13") },
@@ -75,16 +79,19 @@ func TestEachRespondentHasAForm(t *testing.T) {
 	if n := countPages(all); n != 17 {
 		t.Errorf("%d pages of 17 forms", n)
 	}
+
 	one := func(who meeting.PersonID) []byte {
 		return renderPDF(t, func(b *bytes.Buffer) error { return o.Form(b, who) })
 	}
 	if bytes.Equal(one("p00"), one("p13")) || bytes.Equal(one("p13"), one("p18")) {
 		t.Error("two people have the same form")
 	}
+
 	before := one("p13")
 	if !bytes.Equal(before, one("p13")) {
 		t.Error("other bytes the second time")
 	}
+
 	b := o.ballot("p13")
 	b.Remark = "Khác"
 	o.Voting.Choices = o.Voting.Choices.With("p13", b)
@@ -96,6 +103,7 @@ func TestEachRespondentHasAForm(t *testing.T) {
 func TestTheSummaryNamesWhoHasNotAnswered(t *testing.T) {
 	o := sampleOpinion(t)
 	full := renderPDF(t, func(b *bytes.Buffer) error { return o.Summary(b) })
+
 	got := o.countsSentence()
 	if got != "Số phiếu gửi đi: 19. Số phiếu nhận về: 17, trong đó Đồng ý: 12; Không đồng ý: 3; Ý kiến khác: 2. Chưa có ý kiến: 2." {
 		t.Errorf("counts: %s", got)
@@ -103,6 +111,7 @@ func TestTheSummaryNamesWhoHasNotAnswered(t *testing.T) {
 	if all := o.respondents(); len(all) != 19 {
 		t.Errorf("%d were asked", len(all))
 	}
+
 	p := o.People["p18"]
 	p.Name = "Người chưa trả lời"
 	o.People["p18"] = p
@@ -123,9 +132,11 @@ func TestOpinionDocumentsRefuseOtherVotes(t *testing.T) {
 			t.Errorf("%s of a vote: %v", name, err)
 		}
 	}
+
 	o = sampleOpinion(t)
 	o.Voting.Choices = meeting.PersonMap[poll.Ballot]{}
 	o.Result = poll.Result{}
+
 	for name, err := range map[string]error{"forms": o.Forms(&bytes.Buffer{}), "summary": o.Summary(&bytes.Buffer{})} {
 		if !errors.Is(err, ErrNoResult) {
 			t.Errorf("%s before the count: %v", name, err)

@@ -32,21 +32,25 @@ func (s MeetingData) PackCover(w io.Writer, entries []PackEntry, madeBy string, 
 	d.AddVerticalSpace(50)
 	d.Paragraph("TÀI LIỆU HỌP", typeset.ParagraphStyle{Size: 24, Style: "B", Align: "C", After: 8})
 	d.Paragraph(typeset.Sanitize(s.Meeting.Title), typeset.ParagraphStyle{Size: 18, Style: "B", Align: "C", After: 12})
+
 	for _, line := range s.scheduleLines() {
 		d.Paragraph(typeset.Sanitize(line), typeset.ParagraphStyle{Align: "C"})
 	}
+
 	d.AddVerticalSpace(max(10, d.RemainingHeight()-30))
 	d.Paragraph(
 		typeset.Sanitize(fmt.Sprintf("%s xuất tập tài liệu này lúc %s. Tài liệu có thể được thay sau thời điểm đó. "+
 			"Đây là bản sao để đọc, không mang chữ ký số của bản gốc.", madeBy, s.formatDateTime(at))),
 		typeset.ParagraphStyle{Size: 11, Style: "I", Align: "C"},
 	)
+
 	d.NewPage()
 	d.Title("CHƯƠNG TRÌNH VÀ TÀI LIỆU")
 	d.Paragraph(
 		"Chân mỗi trang ghi số hiệu tài liệu và số trang, đúng như số trang trên màn hình.",
 		typeset.ParagraphStyle{Size: 12, Style: "I", Align: "C", After: 5},
 	)
+
 	places := make([]typeset.Anchor, len(entries))
 	for i, e := range entries {
 		text := typeset.Sanitize(e.Title)
@@ -60,6 +64,7 @@ func (s MeetingData) PackCover(w io.Writer, entries []PackEntry, madeBy string, 
 		}
 		places[i] = d.LocatedParagraph(text, style)
 	}
+
 	return places, d.Write(w)
 }
 
@@ -90,6 +95,7 @@ func (s MeetingData) PaperForms(w io.Writer, votes []PaperVote, at time.Time) er
 		d.DrawLetterhead(s.unnumberedLetterhead())
 		d.Title(title, typeset.Sanitize(s.Meeting.Title))
 	}
+
 	start(attendanceTitle)
 	s.drawAttendanceSheet(d)
 	var unplanned meeting.VotePlan
@@ -99,6 +105,7 @@ func (s MeetingData) PaperForms(w io.Writer, votes []PaperVote, at time.Time) er
 	d.NewPage()
 	start("BẢNG GHI KẾT QUẢ BIỂU QUYẾT")
 	s.drawCountSheet(d, votes)
+
 	for i, v := range votes {
 		d.NewPage()
 		title := "PHIẾU BIỂU QUYẾT SỐ "
@@ -108,6 +115,7 @@ func (s MeetingData) PaperForms(w io.Writer, votes []PaperVote, at time.Time) er
 		start(title + strconv.Itoa(i+1))
 		s.drawBallot(d, v)
 	}
+
 	return d.Write(w)
 }
 
@@ -116,6 +124,7 @@ func (s MeetingData) drawAttendanceSheet(d *typeset.Doc) {
 	for _, line := range s.scheduleLines() {
 		d.Text(typeset.Sanitize(line) + ".")
 	}
+
 	var rows []typeset.Row
 	for _, isMember := range []bool{true, false} {
 		for _, p := range s.Meeting.People {
@@ -133,9 +142,11 @@ func (s MeetingData) drawAttendanceSheet(d *typeset.Doc) {
 			}
 		}
 	}
+
 	for range spareRows {
 		rows = append(rows, typeset.Row{Cells: []string{strconv.Itoa(len(rows) + 1), "", "", "", "", ""}})
 	}
+
 	d.DrawTable(
 		typeset.Table{
 			PlainHeader:  true,
@@ -151,6 +162,7 @@ func (s MeetingData) drawAttendanceSheet(d *typeset.Doc) {
 		},
 		rows,
 	)
+
 	drawBlankSignatures(d)
 }
 
@@ -173,6 +185,7 @@ func (s MeetingData) drawCountSheet(d *typeset.Doc, votes []PaperVote) {
 		d.Text("Có mặt: " + blank + "   Phiếu phát ra: " + blank + "   Thu về: " + blank + "   Không hợp lệ: " + blank)
 		s.drawOptionTable(d, v.Plan, "Số phiếu")
 	}
+
 	drawBlankSignatures(d)
 }
 
@@ -186,14 +199,17 @@ func (s MeetingData) drawBallot(d *typeset.Doc, v PaperVote) {
 	}[p.Method]
 	d.Text("__" + cmp.Or(instruction, "Đánh dấu X vào một ô.") + "__")
 	s.drawOptionTable(d, v.Plan, "Đánh dấu")
+
 	if p.Mode == poll.Secret {
 		d.Text("**Phiếu kín: không ghi tên, không ký tên.**")
 		return
 	}
+
 	if p.AllowRemarks || slices.ContainsFunc(p.Options, func(o poll.Option) bool { return o.Remark }) {
 		d.Text("Ý kiến:")
 		d.DrawDottedLines(3)
 	}
+
 	d.DrawSignatureOnRight(typeset.Signature{Lines: []string{"NGƯỜI BIỂU QUYẾT"}, Note: "(Ký, ghi rõ họ tên)"})
 }
 
@@ -214,14 +230,17 @@ func (s MeetingData) drawOptionTable(d *typeset.Doc, plan meeting.VotePlan, empt
 	for _, grade := range p.Grades {
 		columns = append(columns, typeset.Column{Title: typeset.Sanitize(grade.LabelPhrase().Render(s.Translate)), Width: 1.2})
 	}
+
 	if len(columns) == 1 {
 		columns = append(columns, typeset.Column{Title: emptyColumn, Width: 1})
 	}
+
 	rows := make([]typeset.Row, len(p.Options))
 	for i, option := range p.Options {
 		rows[i].Cells = make([]string, len(columns))
 		rows[i].Cells[0] = typeset.Sanitize(option.LabelPhrase().Render(s.Translate))
 	}
+
 	d.DrawTable(typeset.Table{Columns: columns, Size: 13, PlainHeader: true, MinRowHeight: handwritingRowHeight}, rows)
 }
 
@@ -234,10 +253,12 @@ func (s MeetingData) DossierIndex(fileCode string, rows [][]string, at time.Time
 	for i, row := range rows {
 		table.Rows = append(table.Rows, append([]string{strconv.Itoa(i + 1)}, row...))
 	}
+
 	head := s.unissuedHead(at)
 	if len(head.Issuer) == 0 { // the package names the same creator
 		head.Issuer = []string{strings.ToUpper(s.Issuer())}
 	}
+
 	return decree30.Document{
 		Title:    "Mục lục văn bản " + fileCode,
 		Author:   s.Room,

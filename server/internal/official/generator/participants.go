@@ -19,12 +19,14 @@ func (s MeetingData) attendancePart(sitting record.Sitting) decree30.BlockGroup 
 	if sitting.Number > 1 {
 		out.ID = fmt.Sprint("present ", sitting.Number)
 	}
+
 	if len(s.Meeting.Sittings) > 1 {
 		out.Blocks = append(out.Blocks, decree30.BlockGroup{
 			ID:     "sitting",
 			Blocks: []decree30.Block{decree30.Heading{Text: fmt.Sprint("Buổi ", sitting.Number), Level: 2}},
 		})
 	}
+
 	members, absent, standIns, others := s.attendeeLists(sitting)
 	count := fmt.Sprintf("%d/%d", sitting.MembersAttending, sitting.MemberCount)
 	if item, _ := s.Meeting.Item(s.Item); item.Restricted {
@@ -39,6 +41,7 @@ func (s MeetingData) attendancePart(sitting record.Sitting) decree30.BlockGroup 
 			absent = nil
 		}
 	}
+
 	for _, list := range []struct {
 		title   string
 		entries []listEntry
@@ -56,6 +59,7 @@ func (s MeetingData) attendancePart(sitting record.Sitting) decree30.BlockGroup 
 				n+1, line.text, listPunctuation(n, len(list.entries)))))
 		}
 	}
+
 	return out
 }
 
@@ -74,14 +78,17 @@ func (s MeetingData) attendanceAsCount(sitting record.Sitting) []decree30.Block 
 			partial = append(partial, text)
 		}
 	}
+
 	text := fmt.Sprintf(s.terms("Thành viên dự họp: %d/%d"), sitting.MembersAttending, sitting.MemberCount)
 	if len(absent) > 0 {
 		text += " (vắng: " + strings.Join(absent, "; ") + ")"
 	}
+
 	out := []decree30.Block{decree30.Paragraph(text + ".")}
 	if len(partial) > 0 {
 		out = append(out, decree30.Paragraph(s.terms("Trong số thành viên dự họp: ")+strings.Join(partial, "; ")+"."))
 	}
+
 	return out
 }
 
@@ -95,6 +102,7 @@ func (s MeetingData) attendeeLists(sitting record.Sitting) (members, absent, sta
 		if notes := s.attendanceNotes(a); len(notes) > 0 {
 			line.text += " (" + strings.Join(notes, "; ") + ")"
 		}
+
 		switch {
 		case !inAudience(a.Participant), !a.Member && !a.Attended:
 		case !a.Attended:
@@ -107,6 +115,7 @@ func (s MeetingData) attendeeLists(sitting record.Sitting) (members, absent, sta
 			others = append(others, line)
 		}
 	}
+
 	return members, absent, standIns, others
 }
 
@@ -118,16 +127,19 @@ func (s MeetingData) attendanceNotes(a record.Attendee) (notes []string) {
 			notes = append(notes, text)
 		}
 	}
+
 	add(a.AbsenceReason != "", "vắng có lý do")
 	add(a.Unrecorded && !a.SpokeWithoutCheckIn, "không điểm danh")
 	add(a.SpokeWithoutCheckIn, "có phát biểu nhưng không được điểm danh có mặt")
 	add(a.NamedStandIn.Name != "", "cử người dự thay: "+withPosition(a.NamedStandIn.Name, a.NamedStandIn.Position))
 	add(a.Late || a.MissedFirstItem || s.arrivedAfterAVote(a), "đến lúc "+s.formatTime(a.Arrived))
 	add(a.ByPhone, phoneNote(a))
+
 	for _, away := range a.Away {
 		add(away.To.IsZero(), "vắng một lúc từ "+s.formatTime(away.From))
 		add(!away.To.IsZero(), "vắng từ "+s.formatTime(away.From)+" đến "+s.formatTime(away.To))
 	}
+
 	leftWithItem := false
 	for _, v := range a.Visits {
 		text := "dự nội dung " + v.ItemNumber + " từ " + s.formatTime(v.Entered)
@@ -137,6 +149,7 @@ func (s MeetingData) attendanceNotes(a record.Attendee) (notes []string) {
 		add(!v.Entered.IsZero(), text)
 		leftWithItem = leftWithItem || v.Left.Equal(a.Left)
 	}
+
 	add(!a.Left.IsZero() && !leftWithItem, "về lúc "+s.formatTime(a.Left))
 	return append(notes, s.membershipNotes(a)...)
 }
@@ -169,14 +182,17 @@ func (s MeetingData) attendanceAtOpeningText(sitting record.Sitting) string {
 	if sitting.OpeningIsLowerBound {
 		verb = "đã ghi nhận"
 	}
+
 	when := "khai mạc"
 	if sitting.Number > 1 { // only the first sitting opens the meeting
 		when = "bắt đầu buổi họp"
 	}
+
 	text := fmt.Sprintf(s.terms("Khi %s %s %d/%d thành viên có mặt"), when, verb, q.Present, q.Members)
 	if sitting.OpeningStandIns > 0 {
 		text += fmt.Sprintf(" (kể cả %d người dự thay)", sitting.OpeningStandIns)
 	}
+
 	switch {
 	case q.Needed == 0:
 		return text + "."
@@ -185,6 +201,7 @@ func (s MeetingData) attendanceAtOpeningText(sitting record.Sitting) string {
 	case q.IsMet():
 		return text + fmt.Sprintf(s.terms(", đủ điều kiện tiến hành phiên họp (tối thiểu %d/%d thành viên)."), q.Needed, q.Members)
 	}
+
 	return text + fmt.Sprintf("; cần ít nhất %d.", q.Needed)
 }
 

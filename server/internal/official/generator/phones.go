@@ -22,23 +22,29 @@ func (p ContactList) XLSX(w io.Writer) error {
 	out := newWorkbook("Danh bạ", 6, 28, 36, 28, 16, 32, 30)
 	out.addTitles(p.Meeting.Title)
 	out.addHeader(phonesColumns)
+
 	n := 0
 	for _, id := range p.Meeting.PeopleByPrecedence() {
 		who := p.Meeting.People[id]
 		if !who.GetsInvitation() {
 			continue
 		}
+
 		n++
 		c := p.Contacts[id]
+
 		reply := replyText(p.Meeting.RSVPs[id])
 		if absentee, ok := p.Meeting.Person(who.StandInFor); ok {
 			reply = "Dự thay " + absentee.Name
 		}
+
 		out.addRow(n, who.Name, who.Position, who.Unit, c.Phone, c.Mail, reply)
 	}
+
 	if err := out.write(w); err != nil {
 		return fmt.Errorf("telephone list: %w", err)
 	}
+
 	return nil
 }
 
@@ -51,5 +57,6 @@ func replyText(a meeting.RSVP) string {
 	case meeting.SendsSubstitute:
 		return "Cử người dự thay: " + withPosition(a.Name, a.Position)
 	}
+
 	return ""
 }

@@ -16,6 +16,7 @@ func TestContactList(t *testing.T) {
 	m := sampleScript(t).state
 	m.RSVPs["chi"] = meeting.RSVP{Reply: meeting.SendsSubstitute, Name: "Hoàng Thay", Position: "Phó Giám đốc"}
 	var file bytes.Buffer
+
 	err := ContactList{
 		Meeting: m,
 		Contacts: map[meeting.PersonID]roster.Contact{
@@ -26,18 +27,22 @@ func TestContactList(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	f, err := excelize.OpenReader(&file)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	rows, err := f.GetRows("Danh bạ")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var got []string
 	for _, r := range rows[3:] {
 		got = append(got, strings.Join(r, "|"))
 	}
+
 	// The projector is not listed.
 	want := []string{"1|Nguyễn Văn Minh|Chủ tịch", "2|Trần Thị An|Phó Chủ tịch||0912345678", "3|Lê Quốc Bình|Giám đốc Sở Tài chính",
 		"4|Phạm Thị Chi|Giám đốc Sở Nội vụ||+84912345678|chi@hailam.gov.vn|Cử người dự thay: Hoàng Thay, Phó Giám đốc",

@@ -40,6 +40,7 @@ func (s PINSlips) PDF(w io.Writer) error {
 	if err != nil {
 		return fmt.Errorf("slips: %w", err)
 	}
+
 	d := typeset.New(typeset.Options{
 		Title:      "Phiếu mã PIN",
 		Author:     typeset.Sanitize(s.Room),
@@ -48,6 +49,7 @@ func (s PINSlips) PDF(w io.Writer) error {
 		Unnumbered: true,
 		Margins:    [4]float64{10, 10, 10, 10},
 	})
+
 	d.RegisterImage("join", code)
 	for n, p := range s.People {
 		at := n % (slipColumns * slipRows)
@@ -56,9 +58,11 @@ func (s PINSlips) PDF(w io.Writer) error {
 		}
 		s.draw(d, p, slipLeft+float64(at%slipColumns)*slipWidth, slipTop+float64(at/slipColumns)*slipHeight)
 	}
+
 	if err := d.Write(w); err != nil {
 		return fmt.Errorf("slips: %w", err)
 	}
+
 	return nil
 }
 
@@ -67,12 +71,14 @@ func (s PINSlips) draw(d *typeset.Doc, p PINSlip, x, y float64) {
 	left := x + slipPadding
 	wide := slipWidth - 2*slipPadding
 	top := y + 4
+
 	line := func(text, style string, size, width float64, limit int) {
 		for _, l := range wrapToWidth(d, text, style, size, width, limit) {
 			d.DrawTextAt(left, top, l, style, size)
 			top += typeset.LineHeight(size)
 		}
 	}
+
 	line(typeset.Sanitize(s.Room), "", 8, wide, 1)
 	line(typeset.Sanitize(p.Name), "B", 13, wide, 2)
 	line(typeset.Sanitize(org.TitleWithUnit(p.Position, p.Unit)), "", 9, wide, 2)
@@ -82,6 +88,7 @@ func (s PINSlips) draw(d *typeset.Doc, p PINSlip, x, y float64) {
 	narrow := wide - slipQRSize - 3
 	line("Mã PIN", "", 9, narrow, 1)
 	line(groupDigits(p.PIN), "B", 21, narrow, 2)
+
 	for _, text := range s.steps() {
 		line(typeset.Sanitize(text), "", 7.5, narrow, 3)
 	}
@@ -101,6 +108,7 @@ func groupDigits(pin string) string {
 	if strings.Trim(pin, "0123456789") != "" {
 		return typeset.Sanitize(pin)
 	}
+
 	var b strings.Builder
 	for i, r := range pin {
 		if i > 0 && i%3 == 0 {
@@ -108,6 +116,7 @@ func groupDigits(pin string) string {
 		}
 		b.WriteRune(r)
 	}
+
 	return b.String()
 }
 
@@ -117,6 +126,7 @@ func (s PINSlips) InstructionsPDF(w io.Writer) error {
 	if err != nil {
 		return fmt.Errorf("instructions: %w", err)
 	}
+
 	const title, codeSide = "Hướng dẫn kết nối", 100.0
 	d := typeset.New(typeset.Options{
 		Title:    title,
@@ -125,11 +135,13 @@ func (s PINSlips) InstructionsPDF(w io.Writer) error {
 		Sans:     true,
 		BodySize: 16,
 	})
+
 	d.Paragraph(title, typeset.ParagraphStyle{Size: 26, Style: "B", Align: "C"})
 	d.Paragraph(typeset.Sanitize(s.Room), typeset.ParagraphStyle{Align: "C", After: 10})
 	for _, step := range s.steps() {
 		d.Paragraph(typeset.Sanitize(step), typeset.ParagraphStyle{Align: "L"})
 	}
+
 	d.RegisterImage("join", code)
 	d.DrawImage("join", d.LeftMargin()+(d.ContentWidth()-codeSide)/2, d.Y()+5, codeSide, codeSide)
 	return d.Write(w)

@@ -33,12 +33,14 @@ func TestPINSlips(t *testing.T) {
 			PIN:      fmt.Sprintf("48021%d", n),
 		})
 	}
+
 	all[3] = generator.PINSlip{
 		Name:     strings.Repeat("Công Tằng Tôn Nữ ", 7),
 		Position: strings.Repeat("Phó Trưởng ban ", 12),
 		Unit:     strings.Repeat("Ủy", 90),
 		PIN:      "mật khẩu dài 12345",
 	}
+
 	all[4] = generator.PINSlip{Name: "😀 \u202eđảo", PIN: ""}
 	var out bytes.Buffer
 	if err := slips(all...).PDF(&out); err != nil {
@@ -47,14 +49,17 @@ func TestPINSlips(t *testing.T) {
 	if n := bytes.Count(out.Bytes(), []byte("/Type /Page\n")); n != 2 {
 		t.Errorf("%d pages", n)
 	}
+
 	if file := os.Getenv("SLIPS_PDF"); file != "" { // for manual review
 		if err := os.WriteFile(file, out.Bytes(), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	if err := slips().PDF(&out); err != nil {
 		t.Errorf("of nobody: %v", err)
 	}
+
 	long := slips(all...)
 	long.Link = strings.Repeat("x", 5000)
 	if err := long.PDF(&out); err == nil {

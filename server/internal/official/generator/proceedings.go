@@ -26,16 +26,20 @@ func (s MeetingData) itemPart(item record.Item) decree30.BlockGroup {
 		out.Blocks = []decree30.Block{decree30.Heading{Text: "Nội dung " + item.Number, Level: 2}, decree30.Paragraph(text)}
 		return out
 	}
+
 	out.Blocks = []decree30.Block{decree30.Heading{Text: itemHeading(item), Level: 2}}
 	if item.Reporter.Name != "" {
 		out.Blocks = append(out.Blocks, decree30.Paragraph("Trình bày: "+s.capitalizedNameWithHonorific(item.Reporter)+"."))
 	}
+
 	entries := item.Entries
 	if last := indexOfPostponementOrWithdrawal(item); last >= 0 { // it follows the conclusion
 		entries = slices.Delete(slices.Clone(entries), last, last+1)
 	}
+
 	out.Blocks = append(append(out.Blocks, s.entriesIntro(item)...), s.entryBlocks(entries)...)
 	out.Blocks = append(out.Blocks, decree30.BlockGroup{ID: "concluded", Blocks: s.conclusionBlocks(item.Conclusion)})
+
 	last := indexOfPostponementOrWithdrawal(item)
 	if last > 0 && len(s.Meeting.Sittings) > 1 && item.Entries[last].Sitting != item.Entries[last-1].Sitting {
 		out.Blocks = append(out.Blocks, decree30.BlockGroup{
@@ -43,9 +47,11 @@ func (s MeetingData) itemPart(item record.Item) decree30.BlockGroup {
 			Blocks: []decree30.Block{sittingLine(item.Entries[last].Sitting)},
 		})
 	}
+
 	if text := s.outcomeText(item); text != "" {
 		out.Blocks = append(out.Blocks, paragraphPart("outcome", text))
 	}
+
 	return out
 }
 
@@ -59,12 +65,14 @@ func (s MeetingData) entriesIntro(item record.Item) []decree30.Block {
 		}
 		return nil
 	}
+
 	// A group of items may have one record, and a vote that is not announced has no entry.
 	isGrouped := item.Parent != "" || s.hasSubItems(item)
 	hasRecord := item.Reporter.Name != "" || item.Conclusion.Text != "" || len(item.VoteSettings) > 0
 	if item.Outcome != record.Finished || item.Kind == meeting.ItemOther || hasRecord || isGrouped {
 		return nil
 	}
+
 	return []decree30.Block{paragraphPart("nothing", "Không có ý kiến hay kết luận nào được ghi lại.")}
 }
 
@@ -100,9 +108,11 @@ func (s MeetingData) outcomeText(item record.Item) string {
 		change.To = meeting.Withdrawn
 	case record.Postponed:
 	}
+
 	if last := indexOfPostponementOrWithdrawal(item); last >= 0 {
 		change = *item.Entries[last].Change
 	}
+
 	return changeText(change)
 }
 
@@ -137,12 +147,14 @@ func (s MeetingData) entryBlocks(entries []record.Entry) (out []decree30.Block) 
 		used[id] = true
 		out = append(out, decree30.BlockGroup{ID: id, Blocks: blocks})
 	}
+
 	for _, e := range entries {
 		isLateNote := e.Sitting == 0 && e.Speech != nil // written up after the sitting that it is about
 		if e.Sitting != sitting && !isLateNote && len(s.Meeting.Sittings) > 1 {
 			sitting = e.Sitting
 			add(fmt.Sprint("sitting ", sitting), sittingLine(sitting))
 		}
+
 		switch at := e.At.UTC().Format(time.RFC3339Nano); {
 		case e.Speech != nil:
 			add("said "+at, s.speechBlocks(*e.Speech)...)
@@ -154,6 +166,7 @@ func (s MeetingData) entryBlocks(entries []record.Entry) (out []decree30.Block) 
 			add("change "+at, decree30.Paragraph(changeText(*e.Change)))
 		}
 	}
+
 	return out
 }
 
@@ -173,6 +186,7 @@ func (s MeetingData) speechBlocks(speech record.Speech) []decree30.Block {
 	if speech.IsAnswer {
 		verb = " trả lời"
 	}
+
 	text := decree30.Paragraphs(punctuate(strings.Join(speech.Notes, "\n")))
 	if len(text) == 0 {
 		return []decree30.Block{decree30.Paragraph(intro + verb + ".")}
@@ -180,6 +194,7 @@ func (s MeetingData) speechBlocks(speech record.Speech) []decree30.Block {
 	if speech.Speaker.Name != "" {
 		intro += verb + ": "
 	}
+
 	first := text[0].(decree30.Text) // Paragraphs returns only Text
 	first.Runs = append([]decree30.Run{{Text: intro}}, first.Runs...)
 	text[0] = first
@@ -205,16 +220,19 @@ func (s MeetingData) questionText(q record.Question) string {
 		text = fmt.Sprintf("- %s gửi trước chất vấn đối với %s: “%s”.",
 			s.capitalizedNameWithHonorific(q.Asker), s.nameWithHonorific(q.Addressee), q.Text)
 	}
+
 	if q.AskedEarlier {
 		text = fmt.Sprintf("- Chất vấn đã nêu trước buổi này của %s đối với %s: “%s”.",
 			s.nameWithHonorific(q.Asker), s.nameWithHonorific(q.Addressee), q.Text)
 	}
+
 	if q.ArrivedLate {
 		text += " Câu hỏi được ghi nhận sau phần thảo luận nội dung này."
 	}
 	if q.Answered {
 		return text + " Câu hỏi được trả lời tại buổi họp."
 	}
+
 	return text + " Câu hỏi chưa được trả lời tại buổi họp."
 }
 
@@ -223,10 +241,12 @@ func (s MeetingData) conclusionBlocks(c record.Conclusion) []decree30.Block {
 	if c.Text == "" {
 		return nil
 	}
+
 	label := "Kết luận:"
 	if c.Chair.Name != "" {
 		label = "Kết luận của " + s.nameWithHonorific(c.Chair) + ":"
 	}
+
 	heading := decree30.Text{Runs: []decree30.Run{{Text: label, Bold: true}}}
 	return append([]decree30.Block{decree30.BlockGroup{ID: "label", Blocks: []decree30.Block{heading}}}, decree30.Paragraphs(c.Text)...)
 }
@@ -252,12 +272,14 @@ func voteLabel(v meeting.Voting) string {
 	case v.Plan.Kind == meeting.Confidence && v.Plan.Poll.Method == poll.Grade:
 		label = "Lấy phiếu tín nhiệm"
 	}
+
 	if v.Plan.Kind == meeting.Amendment {
 		label += " về việc sửa đổi dự thảo"
 	}
 	if v.EarlierRounds > 0 {
 		label += fmt.Sprintf(" (vòng %d)", v.EarlierRounds+1)
 	}
+
 	return label
 }
 
@@ -291,24 +313,30 @@ func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
 	if v.State == meeting.Cancelled {
 		return []decree30.Block{decree30.Paragraph(voteIntro(v) + " Đã hủy, không có kết quả." + reasonText(v.Reason))}
 	}
+
 	w := s.voteOutcomeFor(v)
 	how := "Hình thức: " + w.votingMethodText()
 	if v.Plan.InAdvance {
 		how = "Thời gian: từ " + s.formatDateTime(v.Opened) + " đến " + s.formatEnd(v.Opened, v.Closed)
 	}
+
 	out := []decree30.Block{decree30.Paragraph(voteIntro(v) + " " + how + ". " + w.translatePhrase(v.Result.Rule.SourcePhrase()) + ".")}
 	out = append(out, decree30.Paragraphs(s.tellersText(v.Setting))...)
+
 	out = append(out, decree30.Paragraph("Kết quả: "+strings.Join(s.voteCounts(v), "; ")+"."))
 	if len(v.Plan.Poll.Grades) > 0 {
 		out = append(out, gradesTable(w, true))
 	}
+
 	out = append(out, decree30.Text{Runs: []decree30.Run{{Text: w.resultSentence(v.Result) + ".", Bold: true}}})
 	for _, text := range slices.Concat(w.correctionTexts(), s.rollRemarks(v.Roll, v.Result, v.Setting.People), s.voteRemarks(v)) {
 		out = append(out, decree30.Paragraph(text))
 	}
+
 	if v.State == meeting.Announced && !v.Matter.Counts(v.ID) { // not in the protocol, which may have been signed by then
 		out = append(out, decree30.Paragraph("Vấn đề này sau đó được biểu quyết lại."))
 	}
+
 	return out
 }
 
@@ -326,14 +354,17 @@ func (s MeetingData) voteRemarks(v record.Vote) (out []string) {
 	if len(v.FoundPresent) > 0 {
 		out = append(out, "Được tính là vắng mặt khi biểu quyết, sau đó được ghi nhận là có mặt: "+s.joinPeople(v.FoundPresent, "; ")+".")
 	}
+
 	if elected := v.Matter.ElectedAfter(v.ID); !elected.Empty() && wasAnyoneElectedEarlier(v) {
 		out = append(out, fmt.Sprintf("Kết quả sau %d vòng bầu. %s.", v.EarlierRounds+1, elected.Render(s.translate)))
 	} else if !elected.Empty() && v.Result.Reason == poll.TiedForLastSeat {
 		out = append(out, elected.Render(s.translate)+".")
 	}
+
 	if v.State == meeting.Annulled {
 		out = append(out, "Chủ tọa hủy bỏ kết quả này lúc "+s.formatDateTime(v.AnnulledAt)+"."+reasonText(v.Reason))
 	}
+
 	return out
 }
 
@@ -352,12 +383,14 @@ func (s MeetingData) presentLabel(v record.Vote) string {
 func (s MeetingData) voteCounts(v record.Vote) []string {
 	w := s.voteOutcomeFor(v)
 	r := v.Result
+
 	counts := []string{s.terms("tổng số thành viên ") + formatCount(r.Members)}
 	if v.Plan.InAdvance {
 		counts = append(counts, "số phiếu gửi đi "+formatCount(r.Voters), "số phiếu nhận về "+formatCount(r.Cast+r.InvalidBallots))
 	} else {
 		counts = append(counts, s.presentLabel(v)+" "+formatCount(r.Present))
 	}
+
 	if r.Voters != r.Members && !v.Plan.InAdvance {
 		counts = append(counts, w.votersLabel()+" "+formatCount(r.Voters))
 	}
@@ -373,6 +406,7 @@ func (s MeetingData) voteCounts(v record.Vote) []string {
 	if r.BlankBallots > 0 {
 		counts = append(counts, "số phiếu trắng "+formatCount(r.BlankBallots))
 	}
+
 	if len(v.Plan.Poll.Grades) == 0 {
 		for i, row := range w.resultRows() {
 			if v.Plan.Poll.Options[i].Label == "" { // an entered label may be a name
@@ -383,9 +417,11 @@ func (s MeetingData) voteCounts(v record.Vote) []string {
 			counts = append(counts, row.label+" "+formatCount(row.count))
 		}
 	}
+
 	if silent := w.nonVoterRows()[0]; silent.count > 0 {
 		counts = append(counts, lowerFirst(silent.label)+" "+formatCount(silent.count))
 	}
+
 	return counts
 }
 
@@ -397,10 +433,12 @@ func gradesTable(v Vote, withNotes bool) decree30.Table {
 	for _, g := range v.Voting.Plan.Poll.Grades {
 		out.Columns = append(out.Columns, decree30.Column{Title: v.translatePhrase(g.LabelPhrase()), Width: 28, Center: true})
 	}
+
 	for i, l := range v.resultRows() {
 		if l.note != "" && withNotes {
 			l.label += " (" + l.note + ")"
 		}
+
 		cells := []string{fmt.Sprint(i + 1), l.label}
 		for g := range v.Voting.Plan.Poll.Grades {
 			n := 0
@@ -409,8 +447,10 @@ func gradesTable(v Vote, withNotes bool) decree30.Table {
 			}
 			cells = append(cells, fmt.Sprint(n))
 		}
+
 		out.Rows = append(out.Rows, cells)
 	}
+
 	return out
 }
 

@@ -126,6 +126,7 @@ func (m *randomMeeting) openOrEndSitting() {
 		m.now = m.now.Add(20 * time.Hour)
 		return
 	}
+
 	m.mustExecute(pick(m, chairman, deputy), openSitting())
 	m.activePeopleBySitting = append(m.activePeopleBySitting, map[string]bool{})
 	m.recordActivePerson(m.state.Presiding)
@@ -136,14 +137,17 @@ func (m *randomMeeting) openOrEndSitting() {
 func (m *randomMeeting) holdVote(item meeting.ItemID) {
 	plan := pick(m, meeting.VoteTemplates()...)
 	id := meeting.VoteID(m.uniqueText("vote"))
+
 	var options []string
 	if plan.Poll.Method != poll.Approve {
 		options = []string{"Phương án một", "Phương án hai"}
 	}
+
 	chair := m.state.Presiding
 	if m.prepare(item, id, plan.Template, string(id), options...) != nil {
 		return
 	}
+
 	m.useRuleOfBody(item, id)
 	m.changeRoll(item)
 	if plan.Poll.Mode == poll.Secret {
@@ -165,14 +169,17 @@ func (m *randomMeeting) holdVote(item meeting.ItemID) {
 				m.recordActivePerson(who)
 			}
 		}
+
 		m.mustExecute(chair, meeting.CloseVote{Item: item, Vote: id})
 	}
+
 	_ = m.tryCommand(chair, pick[meeting.Command](
 		m,
 		meeting.AnnounceVote{Item: item, Vote: id},
 		meeting.AnnounceVote{Item: item, Vote: id},
 		meeting.RemindInvited{},
 	))
+
 	_ = m.tryCommand(chair, meeting.CancelVote{Item: item, Vote: id, Reason: "Nhầm"})
 }
 
@@ -182,6 +189,7 @@ func (m *randomMeeting) documentTextAboutSitting(number int) string {
 	data := m.data()
 	sitting := data.Meeting.Sittings[number-1]
 	data.Meeting.Sittings = data.Meeting.Sittings[:1]
+
 	text := fmt.Sprintln(data.attendancePart(sitting), data.noticeIntroText(sitting), plainText(data.Attendance(sitting).Document()))
 	for _, item := range data.Meeting.Items {
 		for _, e := range item.Entries {
@@ -190,6 +198,7 @@ func (m *randomMeeting) documentTextAboutSitting(number int) string {
 			}
 		}
 	}
+
 	return text
 }
 
@@ -200,6 +209,7 @@ func TestRandomMeetingsHaveTrueDocuments(t *testing.T) {
 		m := &randomMeeting{meetingScript: newCommune(rt), rt: rt, reached: reached}
 		m.hasLenientRule = pick(m, false, true)
 		m.translate = func() func(string, ...any) string { return translate }
+
 		m.mustExecute(secretary, meeting.EnableQuestions{On: true}, meeting.AddItem{
 			ID:         "staff",
 			Type:       meeting.ItemDecide,
@@ -207,18 +217,22 @@ func TestRandomMeetingsHaveTrueDocuments(t *testing.T) {
 			Restricted: true,
 			Audience:   []meeting.PersonID{secretary, chairman, deputy, "m3"},
 		})
+
 		m.mustExecute(secretary, meeting.ChangeItem{ID: "road", Type: meeting.ItemQuestions, Details: m.state.ItemDetails("road")})
 		// outranks the secretary who takes the notes
 		m.add(meeting.Participant{Person: "office", Name: "Phan Văn Định", Order: 19, Roles: []meeting.Role{meeting.Secretary}})
 		m.at(24, 7, 50).checkIn(sevenMembers[pick(m, 0, 1, 4):]...)
 		m.openOrEndSitting()
+
 		for range pick(m, 60, 20, 100) {
 			m.step()
 			m.checkScreensAgreeWithRecord()
 		}
+
 		for range pick(m, 0, 8) {
 			m.correctAtRandom()
 		}
+
 		m.checkSpeakersAttended()
 		documents := m.documentTextsByKind()
 		m.checkAttendance(documents)
@@ -226,13 +240,16 @@ func TestRandomMeetingsHaveTrueDocuments(t *testing.T) {
 		m.checkVoteDocuments()
 		m.checkMatters()
 		m.checkRolls(documents)
+
 		for i, before := range m.endedSittingTexts {
 			if now := m.documentTextAboutSitting(i + 1); now != before {
 				rt.Fatalf("sitting %d changed from\n%s\nto\n%s", i+1, before, now)
 			}
 		}
+
 		return true
 	}
+
 	seed := 0 // fixed seeds, so that the coverage does not depend on luck
 	for _, name := range []string{
 		"recusal, lenient true",
@@ -248,6 +265,7 @@ func TestRandomMeetingsHaveTrueDocuments(t *testing.T) {
 			}
 		}
 	}
+
 	rapid.Check(t, func(rt *rapid.T) { play(rt) })
 }
 
@@ -264,6 +282,7 @@ var (
 func (m *randomMeeting) checkAttendance(documents map[string]string) {
 	minutes, _, _ := strings.Cut(documents["minutes"], "II. CHƯƠNG TRÌNH")
 	sections := sittingHeading.Split(minutes, -1)
+
 	sections = sections[len(sections)-len(m.activePeopleBySitting):]
 	data := m.data()
 	inNotice := attendingRatio.FindAllStringSubmatch(documents["notice"], -1)
@@ -272,8 +291,10 @@ func (m *randomMeeting) checkAttendance(documents map[string]string) {
 		for _, match := range listHeading.FindAllStringSubmatch(section, -1) {
 			lists[match[1]] = match[2]
 		}
+
 		present := strings.Count(lists["Thành viên dự họp"], "\n")
 		absent := strings.Count(lists["Thành viên vắng mặt"], "\n")
+
 		want := []string{fmt.Sprint(present), fmt.Sprint(present + absent)}
 		list := plainText(data.Attendance(data.Meeting.Sittings[i]).Document())
 		for _, got := range [][]string{attendingRatio.FindStringSubmatch(section), attendingRatio.FindStringSubmatch(list), inNotice[i]} {
@@ -281,6 +302,7 @@ func (m *randomMeeting) checkAttendance(documents map[string]string) {
 				m.t.Fatalf("sitting %d: a document has %q, but the lists give %v:\n%s", i+1, got[0], want, section)
 			}
 		}
+
 		for name := range m.activePeopleBySitting[i] {
 			if strings.Contains(lists["Thành viên vắng mặt"], name) || !strings.Contains(section, name) {
 				m.t.Fatalf("sitting %d: %s acted but is not listed as attending:\n%s", i+1, name, section)
@@ -294,10 +316,12 @@ func (m *randomMeeting) checkAttendance(documents map[string]string) {
 func (m *randomMeeting) checkItems(documents map[string]string) {
 	data := m.data()
 	data.Item = "staff"
+
 	own, err := data.Minutes()
 	if err != nil {
 		m.t.Fatal(err)
 	}
+
 	documents["restricted minutes"] = plainText(own)
 	wantOnceIn := func(text string, kinds ...string) {
 		for _, kind := range []string{"minutes", "notice", "resolution", "restricted minutes", "invitation"} {
@@ -306,6 +330,7 @@ func (m *randomMeeting) checkItems(documents map[string]string) {
 			}
 		}
 	}
+
 	wantOnceIn("private-reason")
 	for id, content := range m.state.Contents {
 		expect := func(text string, kinds ...string) {
@@ -314,9 +339,11 @@ func (m *randomMeeting) checkItems(documents map[string]string) {
 			}
 			wantOnceIn(text, kinds...)
 		}
+
 		for _, n := range m.state.Secretariat[id].Notes {
 			expect(n.Text, "minutes")
 		}
+
 		for _, v := range content.Votes {
 			switch {
 			case v.State != meeting.Announced || strings.HasPrefix(v.Plan.Question, matterPrefix): // see checkMatters
@@ -328,10 +355,12 @@ func (m *randomMeeting) checkItems(documents map[string]string) {
 				expect(v.Plan.Question, "minutes", "notice")
 			}
 		}
+
 		if c, revision := content.Conclusion(); revision > 0 {
 			expect(c.Text, "minutes", "notice")
 		}
 	}
+
 	if strings.Contains(documents["minutes"]+documents["notice"]+documents["resolution"]+documents["invitation"], "restricted-title") {
 		m.t.Fatal("the title of the restricted item is in a public document")
 	}
@@ -349,6 +378,7 @@ func BenchmarkMinutesOfLargeMeeting(b *testing.B) {
 			Type:    meeting.ItemDecide,
 			Details: meeting.ItemDetails{Title: "Báo cáo chuyên đề"},
 		})
+
 		s.mustExecute(chairman, setItem(item, meeting.Running))
 		for i := range 50 {
 			who := sevenMembers[i%7]
@@ -360,8 +390,10 @@ func BenchmarkMinutesOfLargeMeeting(b *testing.B) {
 				Text: "Đề nghị làm rõ nguồn vốn",
 			})
 		}
+
 		s.vote(item, "v", meeting.TemplateResolution, "Thông qua báo cáo chuyên đề", "0000011")
 	}
+
 	var full, baseline time.Duration
 	for b.Loop() {
 		start := time.Now()
@@ -369,16 +401,20 @@ func BenchmarkMinutesOfLargeMeeting(b *testing.B) {
 		if err != nil || doc.PDF(io.Discard) != nil {
 			b.Fatal("cannot make the minutes: ", err)
 		}
+
 		middle := time.Now()
 		state := meeting.State{}
 		for _, e := range s.events {
 			state = meeting.Apply(state, e)
 		}
+
 		if err := doc.PDF(io.Discard); err != nil {
 			b.Fatal(err)
 		}
+
 		full = full + middle.Sub(start)
 		baseline = baseline + time.Since(middle)
 	}
+
 	b.ReportMetric(float64(full)/float64(baseline), "x-baseline")
 }

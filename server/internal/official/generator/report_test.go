@@ -27,6 +27,7 @@ func vietnameseTranslator(t testingT) func(string, ...any) string {
 	if err := json.Unmarshal(translations.Vietnamese, &table); err != nil {
 		t.Fatal(err)
 	}
+
 	return func(key string, values ...any) string {
 		text, ok := table[key]
 		if !ok {
@@ -57,6 +58,7 @@ func sampleVote(t *testing.T, mode poll.Mode, counts ...int) Vote {
 		Translate:  vietnameseTranslator(t),
 		People:     map[meeting.PersonID]meeting.Participant{},
 	}
+
 	opened := time.Date(2026, 11, 25, 2, 38, 0, 0, time.UTC)
 	v.Voting = meeting.Voting{
 		ID:     "v1",
@@ -65,12 +67,14 @@ func sampleVote(t *testing.T, mode poll.Mode, counts ...int) Vote {
 		Closed: opened.Add(3 * time.Minute),
 		Plan:   meeting.VotePlan{Question: "Thông qua dự toán ngân sách năm 2027", Poll: p},
 	}
+
 	var all []int
 	for mark, n := range counts {
 		for range n {
 			all = append(all, mark)
 		}
 	}
+
 	var secret []poll.Ballot
 	for i := range 19 {
 		id := meeting.PersonID(fmt.Sprintf("p%02d", i))
@@ -80,6 +84,7 @@ func sampleVote(t *testing.T, mode poll.Mode, counts ...int) Vote {
 		if i >= 17 {
 			v.Voting.Roll.Absent = append(v.Voting.Roll.Absent, id)
 		}
+
 		if i < len(all) {
 			b := poll.Ballot{Marks: []int{all[i]}}
 			v.Voting.Choices = v.Voting.Choices.With(id, b)
@@ -87,11 +92,13 @@ func sampleVote(t *testing.T, mode poll.Mode, counts ...int) Vote {
 			v.Voting.Voted = v.Voting.Voted.With(id)
 		}
 	}
+
 	v.Result = poll.Tally(p, v.Voting.Roll, poll.Votes{Named: v.Voting.Choices.Map(), Secret: secret, BallotsIssued: len(secret)})
 	if mode == poll.Secret {
 		v.Voting.Choices = meeting.PersonMap[poll.Ballot]{}
 		v.Digest = strings.Repeat("7f3a90c2", 8)
 	}
+
 	return v
 }
 
@@ -101,6 +108,7 @@ func TestWriteSamplesForReview(t *testing.T) {
 	if folder == "" {
 		t.Skip("PHONGHOP_PAPERS is not set")
 	}
+
 	for _, mode := range []poll.Mode{poll.NamesShownLive, poll.Secret} {
 		if err := os.WriteFile(filepath.Join(folder, string(mode)+".pdf"), pdf(t, sampleVote(t, mode, 12, 3, 2)), 0o600); err != nil {
 			t.Fatal(err)
@@ -129,14 +137,17 @@ func TestVoteRecordDOCXIsComplete(t *testing.T) {
 		if !bytes.Equal(file, docx(t, v)) {
 			t.Errorf("%s: other bytes the second time", mode)
 		}
+
 		z, err := zip.NewReader(bytes.NewReader(file), int64(len(file)))
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		text, err := fs.ReadFile(z, "word/document.xml")
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		for _, want := range []string{
 			"KẾT QUẢ",
 			v.Voting.Plan.Question,
@@ -148,6 +159,7 @@ func TestVoteRecordDOCXIsComplete(t *testing.T) {
 				t.Errorf("%s: %q is not in it", mode, want)
 			}
 		}
+
 		if named := bytes.Contains(text, []byte("Thành viên 13")); named != (mode == poll.NamesShownLive) {
 			t.Errorf("%s: names are in it: %t", mode, named)
 		}
@@ -163,6 +175,7 @@ func pdf(t *testing.T, v Vote) []byte {
 	if !bytes.HasPrefix(b.Bytes(), []byte("%PDF-")) {
 		t.Fatal("no PDF")
 	}
+
 	return b.Bytes()
 }
 
@@ -189,6 +202,7 @@ func TestHostileTextsAreTypeset(t *testing.T) {
 		v.Issuer = text
 		v.Place = text
 		v.Presiding.Name = text
+
 		for id, p := range v.People {
 			p.Name = text[:min(len(text), 300)]
 			p.Position = text[:min(len(text), 300)]
@@ -196,6 +210,7 @@ func TestHostileTextsAreTypeset(t *testing.T) {
 			p.Position = strings.ToValidUTF8(p.Position, "")
 			v.People[id] = p
 		}
+
 		t.Run(name, func(t *testing.T) { pdf(t, v) })
 	}
 }
@@ -206,9 +221,11 @@ func TestManyOptionsAndGrades(t *testing.T) {
 	v.Voting.Plan.Poll.MaxChoices = 3
 	v.Voting.Plan.Poll.Options = nil
 	v.Voting.Plan.Poll.Rule = poll.Rule{Set: poll.RuleSetCustom, Plurality: true, Seats: 3}
+
 	for i := range 500 {
 		v.Voting.Plan.Poll.Options = append(v.Voting.Plan.Poll.Options, poll.Option{Label: fmt.Sprint("Phương án ", i)})
 	}
+
 	v.Result = poll.Tally(v.Voting.Plan.Poll, v.Voting.Roll, poll.Votes{Secret: []poll.Ballot{{Marks: []int{1, 2, 3}}}, BallotsIssued: 1})
 	pdf(t, v)
 	v.Voting.Plan.Poll.Method = poll.Grade
@@ -226,16 +243,20 @@ func TestVoteCSV(t *testing.T) {
 	p := v.People[id]
 	p.Name = "=HYPERLINK(\"x\")"
 	v.People[id] = p
+
 	var b bytes.Buffer
 	if err := v.CSV(&b); err != nil {
 		t.Fatal(err)
 	}
+
 	r := csv.NewReader(strings.NewReader(strings.TrimPrefix(b.String(), "\ufeff")))
 	r.FieldsPerRecord = -1
+
 	rows, err := r.ReadAll()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	has := func(want ...string) {
 		t.Helper()
 		for _, row := range rows {
@@ -245,6 +266,7 @@ func TestVoteCSV(t *testing.T) {
 		}
 		t.Errorf("no row %q in %q", want, rows)
 	}
+
 	has("Kết quả", "Thông qua: 12/19 thành viên tán thành (quá nửa tổng số thành viên)")
 	has("Không tán thành", "3", "")
 	has("Thành viên có mặt", "17")
@@ -259,10 +281,12 @@ func TestJSONAllowsRecount(t *testing.T) {
 	if err := v.JSON(&b); err != nil {
 		t.Fatal(err)
 	}
+
 	var out VoteExport
 	if err := json.Unmarshal(b.Bytes(), &out); err != nil {
 		t.Fatal(err)
 	}
+
 	again := poll.Tally(out.Poll, out.Roll, poll.Votes{Named: out.Choices})
 	if !again.Equal(out.Result) || out.Result.Verdict != poll.Failed || len(out.Names) != 19 {
 		t.Errorf("counted again: %+v, want %+v", again, out.Result)

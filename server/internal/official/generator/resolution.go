@@ -22,6 +22,7 @@ func (s MeetingData) Resolution(matter meeting.Matter) decree30.Document {
 	last := matter.Deciding[len(matter.Deciding)-1]
 	question := trimQuestion(matter.Deciding[0].Plan.Question)
 	body := cmp.Or(s.Office.Org.Bodies[s.Meeting.Body].Name, s.issuerName(official.Resolution))
+
 	out := decree30.Document{
 		Title:   "Nghị quyết: " + question,
 		Author:  s.Room,
@@ -30,25 +31,31 @@ func (s MeetingData) Resolution(matter meeting.Matter) decree30.Document {
 		Kind:    "NGHỊ QUYẾT",
 		Subject: []string{matter.ResolutionSubject()},
 	}
+
 	add := func(id string, isCentered bool, runs ...decree30.Run) {
 		out.Body = append(out.Body, decree30.BlockGroup{ID: id, Blocks: []decree30.Block{decree30.Text{Center: isCentered, Runs: runs}}})
 	}
 	add("body", true, decree30.Run{Text: strings.ToUpper(body), Bold: true})
+
 	closing := ""
 	if term, session := sessionOf(s.Meeting.Title); s.isCouncil() && session != "" && !last.Plan.InAdvance {
 		add("session", true, decree30.Run{Text: strings.ToUpper(strings.TrimPrefix(term+", "+session, ", ")), Bold: true})
 		closing = adoptionSentence(matter, strings.TrimSpace(body+" "+term)+", "+session, last.Closed.In(s.Zone))
 	}
+
 	add("law", false, decree30.Run{Text: "Căn cứ Luật Tổ chức chính quyền địa phương số 72/2025/QH15;", Italic: true})
 	if r := last.Result.Rule; (r.Confirmed || r.Set == poll.RuleSetConfidence) && r.Source != "" {
 		add("source", false, decree30.Run{Text: "Căn cứ " + r.Source + ";", Italic: true})
 	}
+
 	add("result", false, decree30.Run{Text: s.resolutionGround(matter), Italic: true})
 	add("resolves", true, decree30.Run{Text: "QUYẾT NGHỊ:", Bold: true})
 	add("first", false, decree30.Run{Text: "Điều 1. ", Bold: true}, decree30.Run{Text: articleText(matter, question)})
+
 	if len(last.Plan.Poll.Grades) > 0 {
 		out.Body = append(out.Body, gradesTable(s.voteOutcomeFor(record.Vote{Voting: last}), false))
 	}
+
 	const duty = "Các cơ quan, đơn vị và cá nhân liên quan chịu trách nhiệm thi hành Nghị quyết này."
 	if article := (decree30.Run{Text: "Điều 2. ", Bold: true}); closing == "" {
 		add("last", false, article, decree30.Run{Text: duty + "/."})
@@ -56,6 +63,7 @@ func (s MeetingData) Resolution(matter meeting.Matter) decree30.Document {
 		add("last", false, article, decree30.Run{Text: duty})
 		add("adopted", false, decree30.Run{Text: closing})
 	}
+
 	return s.issue(official.Resolution, out, time.Time{})
 }
 
@@ -92,6 +100,7 @@ func (s MeetingData) resolutionGround(matter meeting.Matter) string {
 	for _, v := range matter.Deciding {
 		days = append(days, datefmt.LongDate(v.Closed.In(s.Zone)))
 	}
+
 	when := strings.Join(slices.Compact(days), " và ")
 	title := titleAsNoun(s.Meeting.Title)
 	switch plan := matter.Deciding[len(matter.Deciding)-1].Plan; {
@@ -100,6 +109,7 @@ func (s MeetingData) resolutionGround(matter meeting.Matter) string {
 	case plan.Poll.Mode == poll.Secret:
 		return "Căn cứ kết quả bỏ phiếu kín " + when + " tại " + title + "."
 	}
+
 	return "Căn cứ kết quả biểu quyết " + when + " tại " + title + "."
 }
 
@@ -110,6 +120,7 @@ func articleText(matter meeting.Matter, question string) string {
 	for _, o := range matter.Winners {
 		winners = append(winners, o.Label)
 	}
+
 	switch plan := matter.Deciding[0].Plan; {
 	case len(plan.Poll.Grades) > 0:
 		return "Xác nhận kết quả “" + question + "” như sau:"
@@ -127,6 +138,7 @@ func articleText(matter meeting.Matter, question string) string {
 	case decisionWording.MatchString(question) && !openQuestionWording.MatchString(question) && !strings.Contains(plan.Question, "?"):
 		return question + "."
 	}
+
 	return "Tán thành vấn đề đã biểu quyết: “" + question + "”."
 }
 

@@ -33,6 +33,7 @@ func TestOnlyACouncilsResolutionNamesTheSession(t *testing.T) {
 		data := s.data()
 		data.Meeting.Title = "Kỳ họp thứ năm"
 		data.Meeting.Body = body
+
 		got := plainText(publicResolutions(data)[0])
 		for _, line := range []string{
 			"\nKỲ HỌP THỨ NĂM\n",

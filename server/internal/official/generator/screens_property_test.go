@@ -12,6 +12,7 @@ func (m *randomMeeting) checkScreensAgreeWithRecord() {
 	if m.state.Phase != meeting.Open || len(m.events)%4 != 0 { // building the record after every step is slow
 		return
 	}
+
 	sittings := record.Build(m.events).Sittings
 	register := m.state.RollCall(0)
 	for who, p := range m.state.People {

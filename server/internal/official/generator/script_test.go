@@ -70,6 +70,7 @@ func newCommune(t testingT) *meetingScript {
 		Chairman: true,
 		Roles:    []meeting.Role{meeting.Chair},
 	})
+
 	s.add(meeting.Participant{
 		Person:   deputy,
 		Name:     "Trần Thị An",
@@ -78,9 +79,11 @@ func newCommune(t testingT) *meetingScript {
 		Member:   true,
 		Roles:    []meeting.Role{meeting.Chair},
 	})
+
 	for n := 3; n <= 7; n++ {
 		s.add(numberedMember(n))
 	}
+
 	s.add(meeting.Participant{
 		Person:    guest,
 		Name:      "Vũ Thị Mời",
@@ -90,17 +93,20 @@ func newCommune(t testingT) *meetingScript {
 		Order:     30,
 		Roles:     []meeting.Role{meeting.Guest},
 	})
+
 	s.mustExecute(secretary, meeting.AddItem{
 		ID:      "fee",
 		Type:    meeting.ItemDecide,
 		Details: meeting.ItemDetails{Title: "Đề án thu phí đỗ xe", Reporter: "m3"},
 	})
+
 	s.mustExecute(secretary, meeting.AddItem{
 		ID:       "road",
 		Type:     meeting.ItemDiscuss,
 		Details:  meeting.ItemDetails{Title: "Đường liên thôn", Reporter: "m4"},
 		Audience: []meeting.PersonID{guest},
 	})
+
 	s.mustExecute(secretary, meeting.Publish{})
 	return s
 }
@@ -124,9 +130,11 @@ func (s *meetingScript) tryCommand(who meeting.PersonID, c meeting.Command) erro
 		c,
 		s.now,
 	)
+
 	for _, e := range events {
 		s.state = meeting.Apply(s.state, e)
 	}
+
 	s.events = append(s.events, events...)
 	return err
 }
@@ -190,9 +198,11 @@ func (s *meetingScript) prepare(item meeting.ItemID, id meeting.VoteID, template
 	for _, label := range options {
 		plan.Poll.Options = append(plan.Poll.Options, poll.Option{Label: label})
 	}
+
 	if plan.Poll.Method == poll.ChooseMany {
 		plan.Poll.MaxChoices, plan.Poll.Rule.Seats = 1, 1
 	}
+
 	return s.tryCommand(secretary, meeting.PrepareVote{Item: item, Vote: id, Plan: plan})
 }
 
@@ -214,11 +224,13 @@ func (s *meetingScript) cast(item meeting.ItemID, id meeting.VoteID, ballots str
 	if runner == "" {
 		runner = secretary
 	}
+
 	for i, b := range ballots {
 		if who := numberedMember(i + 1).Person; b == '-' && s.state.IsPresent(who) {
 			s.recordPresence(attendance.Left, who)
 		}
 	}
+
 	s.mustExecute(runner, open)
 	for i, b := range ballots {
 		if b >= '0' {
@@ -229,6 +241,7 @@ func (s *meetingScript) cast(item meeting.ItemID, id meeting.VoteID, ballots str
 			})
 		}
 	}
+
 	s.mustExecute(runner, meeting.CloseVote{Item: item, Vote: id}, meeting.AnnounceVote{Item: item, Vote: id})
 }
 
@@ -271,11 +284,13 @@ func (s *meetingScript) documentTextsByKind() map[string]string {
 		}
 		out[kind] = plainText(doc)
 	}
+
 	out["resolution"] = "\n" // a meeting may have none
 	for _, doc := range publicResolutions(data) {
 		doc.Subject = nil // it repeats the question
 		out["resolution"] += plainText(doc) + "\n"
 	}
+
 	for _, item := range data.Meeting.Items {
 		for _, v := range item.Votes() {
 			doc, err := data.VoteProtocol(item.ID, v.ID)
@@ -285,6 +300,7 @@ func (s *meetingScript) documentTextsByKind() map[string]string {
 			out["protocols"] += plainText(doc) + "\n"
 		}
 	}
+
 	return out
 }
 
@@ -307,6 +323,7 @@ func sampleScript(t *testing.T) *meetingScript {
 		p.Order = i + 1
 		s.add(p)
 	}
+
 	item := func(id meeting.ItemID, title string, audience ...meeting.PersonID) meeting.AddItem {
 		return meeting.AddItem{
 			ID:         id,
@@ -316,9 +333,11 @@ func sampleScript(t *testing.T) *meetingScript {
 			Restricted: id == "c",
 		}
 	}
+
 	budget := item("a", "Dự toán ngân sách năm 2027", "cho", "moi")
 	budget.Details.Unit = "Sở Tài chính"
 	budget.Details.Reporter = "binh"
+
 	s.mustExecute(
 		secretary,
 		budget,
@@ -327,18 +346,21 @@ func sampleScript(t *testing.T) *meetingScript {
 		item("d", "Bảng giá đất"),
 		meeting.Publish{},
 	)
+
 	s.mustExecute("chi", meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Reason: "Đi công tác", Name: "Hoàng Thay"})
 	s.at(24, 7, 52).checkIn("minh")
 	s.at(24, 7, 55).checkIn("thay")
 	s.recordPresence(attendance.AttendsByPhone, "an")
 	s.at(24, 8, 0).mustExecute("minh", openSitting())
 	s.at(24, 8, 17).checkIn("binh")
+
 	s.at(24, 8, 40).mustExecute(
 		"minh",
 		setItem("a", meeting.Running),
 		meeting.SetGuestPresence{Item: "a", As: attendance.CalledIntoRoom},
 		meeting.EnableQuestions{On: true},
 	)
+
 	s.at(24, 8, 42).speak("an", "Đề nghị bổ sung số liệu thu tiền sử dụng đất.\nGiao các phường rà soát")
 	s.at(24, 8, 43).mustExecute("moi", meeting.SetGuestPresence{Item: "a", People: []meeting.PersonID{"moi"}, As: attendance.Present})
 	s.mustExecute("minh", meeting.GiveFloor{Item: "a", To: "moi"}, meeting.EndSpeech{Item: "a", Person: "moi"})
@@ -350,12 +372,14 @@ func sampleScript(t *testing.T) *meetingScript {
 	if err := s.prepare("a", "v1", meeting.TemplateResolution, "Thông qua dự toán ngân sách năm 2027"); err != nil {
 		t.Fatal(err)
 	}
+
 	s.recordPresence(attendance.Present, "an") // nobody votes by telephone
 	s.mustExecute(
 		"minh",
 		meeting.EnterManualTally{Item: "a", Vote: "v1", Tally: poll.ManualTally{Counts: []int{3, 0, 0}, Cast: 3, Chairman: -1}},
 		meeting.AnnounceVote{Item: "a", Vote: "v1"},
 	)
+
 	s.at(24, 9, 0).recordPresence(attendance.Left, "binh")
 	s.at(24, 9, 5).mustExecute("minh", setItem("b", meeting.Running), meeting.SetGuestPresence{Item: "b", As: attendance.Left})
 	s.at(24, 9, 30).checkIn("binh")
@@ -365,6 +389,7 @@ func sampleScript(t *testing.T) *meetingScript {
 	s.at(24, 10, 30).mustExecute("minh", setItem("c", meeting.Running), setItem("d", meeting.Postponed))
 	s.at(24, 11, 0).recordPresence(attendance.Left, "binh")
 	s.at(24, 11, 30).mustExecute("minh", meeting.Close{})
+
 	return s
 }
 

@@ -43,6 +43,7 @@ func (s SeatCards) PDF(w io.Writer) error {
 	if err := s.drawPoster(d); err != nil {
 		return err
 	}
+
 	for n, p := range s.People {
 		at := n % (slipColumns * slipRows)
 		if at == 0 {
@@ -54,9 +55,11 @@ func (s SeatCards) PDF(w io.Writer) error {
 		}
 		s.drawCard(d, p, name, slipLeft+float64(at%slipColumns)*slipWidth, slipTop+float64(at/slipColumns)*slipHeight)
 	}
+
 	if err := d.Write(w); err != nil {
 		return fmt.Errorf("seat cards: %w", err)
 	}
+
 	return nil
 }
 
@@ -75,6 +78,7 @@ func (s SeatCards) drawPoster(d *typeset.Doc) error {
 	if err := registerQRCode(d, "door", s.Link, 8); err != nil {
 		return err
 	}
+
 	const left, wide, side = 20.0, 170.0, 140.0
 	top := 18.0
 	line := func(text, style string, size float64, limit int) {
@@ -83,18 +87,22 @@ func (s SeatCards) drawPoster(d *typeset.Doc) error {
 			top += typeset.LineHeight(size)
 		}
 	}
+
 	line(s.Room, "", 14, 2)
 	top += 3
 	line(s.Title, "B", 22, 4)
+
 	if !s.Starts.IsZero() {
 		line(datefmt.LongTime(s.Starts)+", "+datefmt.LongDate(s.Starts), "", 14, 1)
 	}
+
 	line(s.Place, "", 14, 2)
 	top += 6
 	d.DrawImage("door", left+(wide-side)/2, top, side, side)
 	top += side + 6
 	line("Quét mã để báo có mặt", "B", 26, 1)
 	top += 3
+
 	for _, text := range []string{
 		"Nối vào mạng của phòng họp, quét mã, rồi chạm “Tôi có mặt”.",
 		"Không quét được: mở https://" + s.Address,
@@ -102,6 +110,7 @@ func (s SeatCards) drawPoster(d *typeset.Doc) error {
 	} {
 		line(text, "", 13, 2)
 	}
+
 	return nil
 }
 
@@ -110,20 +119,24 @@ func (s SeatCards) drawCard(d *typeset.Doc, p SeatCard, code string, x, y float6
 	left := x + slipPadding
 	wide := slipWidth - 2*slipPadding
 	top := y + 4
+
 	line := func(text, style string, size, width float64, limit int) {
 		for _, l := range wrapToWidth(d, typeset.Sanitize(text), style, size, width, limit) {
 			d.DrawTextAt(left, top, l, style, size)
 			top += typeset.LineHeight(size)
 		}
 	}
+
 	line(p.Name, "B", 17, wide, 2)
 	line(p.Position, "", 10, wide, 2)
 	d.DrawImage(code, x+slipWidth-slipPadding-slipQRSize, y+slipPINTop, slipQRSize, slipQRSize)
 	top = y + slipPINTop
+
 	narrow := wide - slipQRSize - 3
 	if p.Seat > 0 {
 		line("Chỗ số "+fmt.Sprint(p.Seat), "B", 17, narrow, 1)
 	}
+
 	for _, text := range []string{
 		"Quét mã để vào họp và báo có mặt.",
 		"Không quét được: mở https://" + s.Address,

@@ -24,6 +24,7 @@ func seatCards(people int) generator.SeatCards {
 		Date:    time.Date(2026, 11, 23, 8, 0, 0, 0, time.UTC),
 		Starts:  time.Date(2026, 11, 24, 8, 0, 0, 0, time.UTC),
 	}
+
 	for n := range people {
 		s.People = append(s.People, generator.SeatCard{
 			Seat:     n + 1,
@@ -32,6 +33,7 @@ func seatCards(people int) generator.SeatCards {
 			Link:     checkInLink + fmt.Sprint(n),
 		})
 	}
+
 	return s
 }
 
@@ -43,6 +45,7 @@ func TestSeatCards(t *testing.T) {
 		Position: strings.Repeat("Phó Trưởng ban ", 12),
 		Link:     checkInLink,
 	}
+
 	var out bytes.Buffer
 	if err := s.PDF(&out); err != nil {
 		t.Fatal(err)
@@ -50,11 +53,13 @@ func TestSeatCards(t *testing.T) {
 	if n := bytes.Count(out.Bytes(), []byte("/Type /Page\n")); n != 3 {
 		t.Errorf("%d pages", n)
 	}
+
 	if file := os.Getenv("SEATS_PDF"); file != "" { // for manual review
 		if err := os.WriteFile(file, out.Bytes(), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	s.People[0].Link = strings.Repeat("x", 5000)
 	if err := s.PDF(&out); err == nil {
 		t.Error("a link that no QR code can hold makes a card")
@@ -70,5 +75,6 @@ func TestSeatCardsFor2000People(t *testing.T) {
 	if n := bytes.Count(out.Bytes(), []byte("/Type /Page\n")); n != 251 || out.Len() > 16<<20 {
 		t.Errorf("%d pages of %d bytes", n, out.Len())
 	}
+
 	t.Logf("%d bytes in %v", out.Len(), time.Since(began))
 }

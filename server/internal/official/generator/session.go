@@ -64,6 +64,7 @@ func (s MeetingData) nameWithHonorific(p record.Person) string {
 			return name
 		}
 	}
+
 	return withPosition(name, p.FullPosition())
 }
 

@@ -116,20 +116,24 @@ func (s Statistics) scope() []string {
 	if s.UnitName != "" {
 		text += " do " + s.UnitName + " hoặc đơn vị trực thuộc chủ trì,"
 	}
+
 	whose := " mà " + s.Requester + " được phân công làm thư ký hoặc chủ tọa."
 	if s.WholeOffice {
 		whose = ", trong phạm vi toàn cơ quan."
 	}
+
 	out := []string{text + " kết thúc " + s.periodText() + whose}
 	if s.Unfinished > 0 {
 		out = append(out, sentence("Không tính %s phiên họp đã khai mạc nhưng chưa bế mạc trên hệ thống.", s.Unfinished))
 	}
+
 	if s.RestrictedItems > 0 {
 		out = append(out, sentence(
 			"Không tính tài liệu, phát biểu, biểu quyết và nhiệm vụ của %s nội dung có thành phần hạn chế.",
 			s.RestrictedItems,
 		))
 	}
+
 	return out
 }
 
@@ -149,6 +153,7 @@ func (s Statistics) Document() decree30.Document {
 		Kind:     "BÁO CÁO",
 		Subject:  []string{"Thống kê hoạt động họp", s.periodText()},
 	}
+
 	out.Body = decree30.Paragraphs(strings.Join(s.scope(), "\n"))
 	for i, section := range s.sections() {
 		out.Body = append(out.Body, decree30.Heading{Text: fmt.Sprintf("%d. %s", i+1, section.title), Level: 1})
@@ -160,6 +165,7 @@ func (s Statistics) Document() decree30.Document {
 			)
 		}
 	}
+
 	out.Body = append(out.Body, decree30.Paragraph("Trên đây là số liệu thống kê hoạt động họp "+s.periodText()+"./."))
 	return office.issue(official.Report, out, time.Time{})
 }
@@ -176,6 +182,7 @@ func (s statisticsSection) table() decree30.Table {
 		}
 		out.Rows = append(out.Rows, cells)
 	}
+
 	return out
 }
 
@@ -214,17 +221,21 @@ func (s Statistics) meetingSection() statisticsSection {
 				formatMinutes((t.Minutes+n/2)/n),
 			)
 		}
+
 		if untimed := t.Meetings - t.TimedMeetings; untimed > 0 {
 			out.summary[0] += sentence(" Không tính thời gian của %s phiên họp không ghi được thời gian.", untimed)
 		}
 	}
+
 	if s.Cancelled > 0 {
 		out.summary = append(out.summary, sentence("Có %s phiên họp dự kiến trong kỳ đã bị hủy.", s.Cancelled))
 	}
+
 	for _, m := range s.Meetings {
 		out.rows = append(out.rows, []any{cmp.Or(m.Title, "Phiên họp có thành phần hạn chế"), m.Ended.In(s.Office.Zone), m.Sittings,
 			ifKnown(m.TimedMeetings > 0, m.Minutes)})
 	}
+
 	return out
 }
 
@@ -243,6 +254,7 @@ func (s Statistics) attendanceSection() statisticsSection {
 			"Tỷ lệ có mặt",
 		),
 	}
+
 	out.columns[len(out.columns)-1].Width = 16
 	late, excused := 0, 0
 	for _, p := range s.People {
@@ -254,6 +266,7 @@ func (s Statistics) attendanceSection() statisticsSection {
 			)
 		}
 	}
+
 	switch t := s.Total; {
 	case t.Attendance().IsKnown():
 		out.summary[0] = sentence("Thành viên có mặt %s/%s lượt (%s)", t.Attended, t.Expected, percentOf(t.Attended, t.Expected)) +
@@ -271,6 +284,7 @@ func (s Statistics) attendanceSection() statisticsSection {
 			t.Unrecorded+t.Expected,
 		)
 	}
+
 	return out
 }
 
@@ -290,6 +304,7 @@ func (s Statistics) speechSection() statisticsSection {
 		method:  "chỉ tính các lượt được mời phát biểu trên hệ thống, từ lúc được mời đến lúc lượt đó được kết thúc trên hệ thống. Thời gian làm tròn đến phút.",
 		columns: statisticsColumns(personColumnTitles, 24, "Số lượt", "Thời gian (phút)"),
 	}
+
 	speeches, seconds := 0, 0
 	for _, p := range s.People {
 		if p.Speeches > 0 {
@@ -298,6 +313,7 @@ func (s Statistics) speechSection() statisticsSection {
 			out.rows = append(out.rows, []any{p.Name, p.Position, p.Speeches, (p.SpeakingSeconds + 30) / 60})
 		}
 	}
+
 	if speeches > 0 {
 		total := formatMinutes((seconds + 30) / 60)
 		if seconds < 30 {
@@ -308,6 +324,7 @@ func (s Statistics) speechSection() statisticsSection {
 			out.summary[0] += sentence(" Có %s phiên họp không ghi nhận phát biểu trên hệ thống.", silent)
 		}
 	}
+
 	return out
 }
 
@@ -323,9 +340,11 @@ func voteSummary(c protocol.VoteCounts, what, remark string) (out []string) {
 			))
 		}
 	}
+
 	if len(parts) > 0 {
 		out = append(out, sentence("Có %s %s công khai đã công bố kết quả, trong đó %s.", c.Open(), what, strings.Join(parts, "; ")))
 	}
+
 	if c.Secret > 0 {
 		out = append(out, sentence(
 			"Có %s %s bằng phiếu kín đã công bố kết quả; báo cáo này không thống kê kết quả và người bỏ phiếu.",
@@ -333,9 +352,11 @@ func voteSummary(c protocol.VoteCounts, what, remark string) (out []string) {
 			what,
 		))
 	}
+
 	if len(out) == 0 {
 		return []string{noFigures(what + " nào đã công bố kết quả")}
 	}
+
 	out[len(out)-1] += remark
 	return out
 }
@@ -382,6 +403,7 @@ func (s Statistics) pollSection() statisticsSection {
 		method:  "chỉ tính các phiếu trả lời trước khi kết thúc đợt lấy ý kiến.",
 		columns: statisticsColumns([]string{"Nội dung"}, 24, "Ngày kết thúc", "Số phiếu gửi", "Số phiếu trả lời"),
 	}
+
 	for _, p := range s.Polls {
 		out.summary[0] = sentence("Có %s đợt lấy ý kiến đã kết thúc.", len(s.Polls))
 		out.rows = append(out.rows, []any{
@@ -391,6 +413,7 @@ func (s Statistics) pollSection() statisticsSection {
 			ifKnown(p.Asked > 0, p.Answered),
 		})
 	}
+
 	return out
 }
 
@@ -434,11 +457,13 @@ func (s Statistics) documentSection() statisticsSection {
 			out.summary[1] = "Không ước tính được số trang không phải in, vì các phiên họp có tài liệu chưa điểm danh đủ."
 		}
 	}
+
 	for _, u := range s.Units {
 		if u.Documents > 0 {
 			out.rows = append(out.rows, []any{unitLabel(u), u.Documents, u.LateDocuments, percentOf(u.LateDocuments, u.Documents)})
 		}
 	}
+
 	return out
 }
 
@@ -458,6 +483,7 @@ func (s Statistics) taskSection() statisticsSection {
 		out.summary[0] = sentence("Có %s nhiệm vụ được giao: %s đã hoàn thành%s; %s chưa được xác nhận hoàn thành%s.",
 			u.Tasks(), u.TasksOnTime+u.TasksLate+u.TasksUndated, includingCount(u.TasksLate, "hoàn thành muộn"),
 			u.TasksOverdue+u.TasksOpen, includingCount(u.TasksOverdue, "quá hạn"))
+
 		rate := "Chưa tính tỷ lệ đúng hạn, vì chưa có nhiệm vụ có hạn nào đã hoàn thành hoặc quá hạn."
 		if due := u.OnTime(); due.IsKnown() {
 			rate = sentence(
@@ -467,8 +493,10 @@ func (s Statistics) taskSection() statisticsSection {
 				shareCell(due),
 			)
 		}
+
 		out.summary = append(out.summary, rate)
 	}
+
 	for _, u := range s.Units {
 		if u.Tasks() > 0 {
 			out.rows = append(out.rows,
@@ -477,5 +505,6 @@ func (s Statistics) taskSection() statisticsSection {
 			)
 		}
 	}
+
 	return out
 }

@@ -25,6 +25,7 @@ func emptyStatistics() Statistics {
 			Zone:   workday.VietnamTimeZone,
 		},
 	}
+
 	s.Period = org.Period{From: "2027-01-01", Until: "2027-02-28"}
 	s.At = time.Date(2027, 3, 2, 2, 5, 0, 0, time.UTC)
 	return s
@@ -37,6 +38,7 @@ func sampleStatistics() Statistics {
 	s.Cancelled = 1
 	s.Unfinished = 1
 	s.RestrictedItems = 2
+
 	january := protocol.MeetingFigures{
 		Meetings:        1,
 		Sittings:        2,
@@ -47,6 +49,7 @@ func sampleStatistics() Statistics {
 		Pages:           310,
 		PagesNotPrinted: 1240,
 	}
+
 	february := protocol.MeetingFigures{
 		Meetings:        1,
 		Sittings:        1,
@@ -57,6 +60,7 @@ func sampleStatistics() Statistics {
 		Pages:           20,
 		PagesNotPrinted: 60,
 	}
+
 	s.Total = protocol.MeetingFigures{
 		Meetings:             2,
 		Sittings:             3,
@@ -68,6 +72,7 @@ func sampleStatistics() Statistics {
 		Pages:                330,
 		PagesNotPrinted:      1300,
 	}
+
 	s.Months = []protocol.MonthFigures{{Month: "2027-01", MeetingFigures: january}, {Month: "2027-02", MeetingFigures: february}}
 	s.Meetings = []protocol.MeetingStatistics{
 		{Title: "Phiên họp thường kỳ tháng 1", Ended: time.Date(2027, 1, 20, 9, 0, 0, 0, time.UTC), MeetingFigures: january},
@@ -78,6 +83,7 @@ func sampleStatistics() Statistics {
 	s.Polls = []protocol.PollStatistics{
 		{Title: "Kế hoạch cải cách hành chính", Ended: s.Meetings[0].Ended, Replies: protocol.Replies{Asked: 3, Answered: 2}},
 	}
+
 	s.People = []protocol.PersonFigures{
 		{
 			Name:            "Nguyễn Văn Hùng",
@@ -109,12 +115,14 @@ func sampleStatistics() Statistics {
 		},
 		{Name: "Vũ Thị Mời", Position: "Trưởng thôn", Speeches: 1, SpeakingSeconds: 290},
 	}
+
 	s.Units = []protocol.UnitFigures{
 		{Unit: "Phòng Kinh tế", Documents: 9, LateDocuments: 2, TasksOnTime: 4, TasksLate: 1, TasksOverdue: 1, TasksOpen: 2},
 		{Documents: 3},
 	}
 	s.UnitTotal = s.Units[0]
 	s.UnitTotal.Documents = 12
+
 	return s
 }
 
@@ -123,10 +131,12 @@ func sampleStatisticsReport() (decree30.Document, error) { return sampleStatisti
 func TestStatisticsWithoutFiguresClaimNothing(t *testing.T) {
 	s := emptyStatistics()
 	s.Office.Room = "Phòng họp số 1"
+
 	text := plainText(s.Document())
 	if strings.ContainsAny(text, "%") || strings.Contains(text, "Cách tính") || strings.Contains(text, "CHỦ TỌA") {
 		t.Errorf("the empty report has shares, methods or a chair:\n%s", text)
 	}
+
 	var out bytes.Buffer
 	if err := s.XLSX(&out); err != nil {
 		t.Error(err)
@@ -141,10 +151,12 @@ func TestStatisticsComputeNothingFromWhatWasNotRecorded(t *testing.T) { // [H42]
 	s.People = []protocol.PersonFigures{{Name: "Trần Thị An", Unrecorded: 1}}
 	s.UnitTotal = protocol.UnitFigures{TasksOpen: 4, TasksUndated: 1}
 	s.Units = []protocol.UnitFigures{s.UnitTotal}
+
 	text := plainText(s.Document())
 	if strings.Contains(text, "%") || strings.Contains(text, "0 phút") || strings.Contains(text, s.Requester) {
 		t.Errorf("the report has a share, a length or the requester:\n%s", text)
 	}
+
 	for _, reason := range []string{
 		"8/9 lượt thành viên chưa được điểm danh",
 		"Chưa tính tỷ lệ đúng hạn",
@@ -155,6 +167,7 @@ func TestStatisticsComputeNothingFromWhatWasNotRecorded(t *testing.T) { // [H42]
 			t.Errorf("the report lacks %q", reason)
 		}
 	}
+
 	if got := fmt.Sprint(totalsRow("Cộng", s.Total)); got != "[Cộng 1 1 – – – 0 –]" {
 		t.Errorf("the workbook's total is %s", got)
 	}
@@ -180,10 +193,12 @@ func TestStatisticsAsAWorkbook(t *testing.T) { // [H42]
 	if err := sampleStatistics().XLSX(&out); err != nil {
 		t.Fatal(err)
 	}
+
 	f, err := excelize.OpenReader(&out)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for sheet, want := range map[string]string{
 		"Tổng hợp":       "Cộng|2|3|485|9|7|330|1300",
 		"Phiên họp":      "2|=Phiên họp tháng 2|24/02/2027|1|120",

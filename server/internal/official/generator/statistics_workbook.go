@@ -20,26 +20,32 @@ func (s Statistics) XLSX(w io.Writer) error {
 		"Tháng", "Số phiên họp", "Số buổi", "Thời gian (phút)", "Lượt thành viên đã điểm danh",
 		"Lượt thành viên có mặt", "Số trang tài liệu", "Số trang không phải in (ước tính)",
 	})
+
 	for _, m := range s.Months {
 		year, month, _ := strings.Cut(m.Month, "-")
 		out.addRow(totalsRow(month+"/"+year, m.MeetingFigures)...)
 	}
+
 	out.addRow(totalsRow("Cộng", s.Total)...)
 	out.addTitles(
 		"Ghi chú",
 		"Dấu “–”: không có phiên họp, hoặc phiên họp không ghi được thời gian, chưa điểm danh đủ hay không có tài liệu.",
 	)
+
 	for _, section := range sections {
 		out.addTitles(section.title, section.summary...)
 	}
+
 	for _, section := range sections {
 		if len(section.rows) > 0 {
 			section.addSheet(out, s.periodText())
 		}
 	}
+
 	if err := out.write(w); err != nil {
 		return fmt.Errorf("statistics: %w", err)
 	}
+
 	return nil
 }
 
@@ -60,9 +66,11 @@ func (s statisticsSection) addSheet(out *workbook, period string) {
 		titles = append(titles, c.Title)
 		widths = append(widths, width)
 	}
+
 	out.addSheet(s.sheet, widths...)
 	out.addTitles(s.title+" "+period, append(slices.Clip(s.summary), "Cách tính: "+s.method)...)
 	out.addHeader(titles)
+
 	for i, row := range s.rows {
 		out.addRow(append([]any{i + 1}, row...)...)
 	}

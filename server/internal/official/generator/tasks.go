@@ -50,6 +50,7 @@ func (t TaskList) rows() []taskRow {
 		e.state = e.statusText()
 		out[i] = e
 	}
+
 	slices.SortStableFunc(out, func(a, b taskRow) int {
 		last := func(e taskRow) string { return cmp.Or(e.Due, "9999") }
 		rank := func(e taskRow) int {
@@ -61,8 +62,10 @@ func (t TaskList) rows() []taskRow {
 			}
 			return 1
 		}
+
 		return cmp.Or(rank(a)-rank(b), cmp.Compare(last(a), last(b)), a.AssignedAt.Compare(b.AssignedAt))
 	})
+
 	return out
 }
 
@@ -83,9 +86,11 @@ func (e taskRow) statusText() string {
 	default:
 		out = append(out, "Đang thực hiện")
 	}
+
 	if !e.Extension.IsZero() {
 		out = append(out, "xin gia hạn đến "+datefmt.Day(e.Extension.Due))
 	}
+
 	return strings.Join(out, "; ")
 }
 
@@ -113,10 +118,12 @@ func (t TaskList) summary(all []taskRow) string {
 		}
 		open++
 	}
+
 	today := datefmt.LongDate(t.Now.In(workday.VietnamTimeZone))
 	if open == 0 && len(all) > 0 {
 		return fmt.Sprintf("Đến %s, các việc đều đã kết thúc (%d việc).", today, len(all))
 	}
+
 	out := fmt.Sprintf("Đến %s, có %d việc chưa kết thúc", today, open)
 	var subsets []string
 	if late > 0 {
@@ -131,6 +138,7 @@ func (t TaskList) summary(all []taskRow) string {
 	if finished := len(all) - open; finished > 0 {
 		out += fmt.Sprintf(". Ngoài ra, %d việc đã kết thúc", finished)
 	}
+
 	return out + "."
 }
 
@@ -148,6 +156,7 @@ func (t TaskList) Document() decree30.Document {
 		Subject:  []string{task.TaskReviewItemTitle},
 		Body:     []decree30.Block{decree30.Paragraph(t.summary(all))},
 	}
+
 	list := decree30.Table{Columns: []decree30.Column{
 		{Title: "STT", Width: 11, Center: true},
 		{Title: "Nội dung", Width: 66},
@@ -160,6 +169,7 @@ func (t TaskList) Document() decree30.Document {
 		list.Columns[2].Width = 30
 		list.Columns[4] = decree30.Column{Title: "Tình trạng và báo cáo gần nhất", Width: 56}
 	}
+
 	for i, e := range all {
 		list.Rows = append(list.Rows, []string{
 			strconv.Itoa(i + 1),
@@ -169,13 +179,16 @@ func (t TaskList) Document() decree30.Document {
 			e.state + t.reportText(e.ID),
 		})
 	}
+
 	if len(all) > 0 {
 		out.Body = append(out.Body, list)
 	}
+
 	if t.RestrictedCount > 0 {
 		out.Body = append(out.Body, decree30.Paragraph(fmt.Sprintf("Danh mục không gồm %d việc thuộc nội dung có thành phần hạn chế.",
 			t.RestrictedCount)))
 	}
+
 	return out
 }
 
@@ -188,10 +201,12 @@ func (t TaskList) reportText(id task.ID) string {
 	case !reported:
 		return ". Chưa có nội dung báo cáo."
 	}
+
 	words := strings.Fields(cmp.Or(step.Text, "gửi bằng tệp đính kèm."))
 	if len(words) > maxReportWords {
 		words = append(words[:maxReportWords], "… (xem tiếp trong ứng dụng)")
 	}
+
 	return ". Báo cáo ngày " + datefmt.Date(step.At.In(workday.VietnamTimeZone)) + ": " + strings.Join(words, " ")
 }
 
@@ -208,11 +223,13 @@ func (t TaskList) XLSX(w io.Writer) error {
 	all := t.rows()
 	out.addTitles("DANH MỤC NHIỆM VỤ", t.summary(all))
 	out.addHeader(tasksColumns)
+
 	for i, e := range all {
 		var helpers []string
 		for _, p := range e.Helpers {
 			helpers = append(helpers, partyName(p))
 		}
+
 		due, _ := time.Parse(time.DateOnly, e.Due) // zero if the task has no deadline
 		out.addRow(
 			i+1,
@@ -227,8 +244,10 @@ func (t TaskList) XLSX(w io.Writer) error {
 			e.Source.Title,
 		)
 	}
+
 	if err := out.write(w); err != nil {
 		return fmt.Errorf("task list: %w", err)
 	}
+
 	return nil
 }

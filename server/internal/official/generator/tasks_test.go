@@ -30,11 +30,13 @@ func sampleTasks() TaskList {
 			Source:      task.Source{Title: "Thông báo kết luận số 45/TB-VP"},
 		}
 	}
+
 	wished := x(
 		"Xây dựng kế hoạch đầu tư công trung hạn giai đoạn 2026-2030, trình Ủy ban nhân dân thành phố xem xét",
 		"2027-03-12",
 		task.Accepted,
 	)
+
 	wished.Extension = task.RequestToAssigner{ID: "w", Due: "2027-03-26"}
 	wished.Helpers = []task.Party{{Name: "Sở Nội vụ", Unit: "Sở Nội vụ"}}
 	return TaskList{
@@ -56,18 +58,22 @@ func TestTasksAsAWorkbook(t *testing.T) {
 	if err := sampleTasks().XLSX(&out); err != nil {
 		t.Fatal(err)
 	}
+
 	f, err := excelize.OpenReader(&out)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	rows, err := f.GetRows("Nhiệm vụ")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var all []string
 	for _, r := range rows {
 		all = append(all, strings.Join(r, "|"))
 	}
+
 	got := strings.Join(all, "\n")
 	last := -1
 	for _, want := range []string{
@@ -84,6 +90,7 @@ func TestTasksAsAWorkbook(t *testing.T) {
 		}
 		last = at
 	}
+
 	if formula, err := f.GetCellFormula("Nhiệm vụ", "B8"); err != nil || formula != "" {
 		t.Errorf("what is to be done is the formula %q, %v", formula, err)
 	}
@@ -92,6 +99,7 @@ func TestTasksAsAWorkbook(t *testing.T) {
 func TestTaskListPDF(t *testing.T) {
 	list := sampleTasks()
 	list.Reports = map[task.ID]task.HistoryStep{list.All[3].ID: {At: list.Now, Text: strings.Repeat("Đã khảo sát 12 trụ sở. ", 30)}}
+
 	var out, again bytes.Buffer
 	if err := list.Document().PDF(&out); err != nil {
 		t.Fatal(err)
@@ -99,6 +107,7 @@ func TestTaskListPDF(t *testing.T) {
 	if err := list.Document().PDF(&again); err != nil || !bytes.Equal(out.Bytes(), again.Bytes()) {
 		t.Errorf("the same list gives other bytes: %v", err)
 	}
+
 	if dir := os.Getenv("PHONGHOP_PAPERS"); dir != "" {
 		if err := os.WriteFile(dir+"/tasks.pdf", out.Bytes(), 0o600); err != nil {
 			t.Fatal(err)

@@ -39,6 +39,7 @@ func documentsByKind(t *testing.T, data MeetingData) map[string]decree30.Documen
 		doc.Head.Draft = false // a template has no field for the label
 		out[kind] = doc
 	}
+
 	return out
 }
 
@@ -59,16 +60,19 @@ func assertFillsCompletely(t *testing.T, kind string, template []byte, doc decre
 	if unknown, err := decree30.UnknownFields(template, protocol.TemplateFields(kind)); err != nil || len(unknown) > 0 {
 		t.Fatalf("%s: UnknownFields = %q, %v", kind, unknown, err)
 	}
+
 	var filled, standard bytes.Buffer
 	if err := errors.Join(decree30.Fill(&filled, template, doc.Fields()), doc.DOCX(&standard)); err != nil {
 		t.Fatal(err)
 	}
+
 	words := func(file *bytes.Buffer) string { // a template has characters instead of dotted lines
 		return strings.Join(strings.Fields(strings.ReplaceAll(decree30test.DOCXText(t, file.Bytes()), "…", "")), " ")
 	}
 	if got, want := words(&filled), words(&standard); got != want {
 		t.Errorf("%s: the filled template has\n%s\nwant\n%s", kind, got, want)
 	}
+
 	got := strings.Count(docxPart(t, filled.Bytes(), "word/document.xml"), "<w:tbl>")
 	want := strings.Count(docxPart(t, standard.Bytes(), "word/document.xml"), "<w:tbl>")
 	if got != want {
@@ -85,10 +89,12 @@ func docxPart(t *testing.T, file []byte, name string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	data, err := fs.ReadFile(z, name)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return string(data)
 }
 
@@ -110,10 +116,12 @@ func TestSampleTemplatesGiveCompleteDocuments(t *testing.T) { // [H32]
 func TestTemplateSavedAsDOC(t *testing.T) { // [H32]
 	prereq.SkipInQuickTier(t, "LibreOffice")
 	prereq.RequirePrograms(t, "soffice")
+
 	dir, kind := t.TempDir(), protocol.DraftAttendance
 	if err := os.WriteFile(filepath.Join(dir, "template.docx"), sampleTemplate(t, kind), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	save := exec.CommandContext(
 		t.Context(),
 		"soffice",
@@ -123,20 +131,25 @@ func TestTemplateSavedAsDOC(t *testing.T) { // [H32]
 		"doc",
 		"template.docx",
 	)
+
 	save.Dir = dir
 	output, runErr := save.CombinedOutput()
+
 	legacy, err := os.ReadFile(filepath.Join(dir, "template.doc"))
 	if err != nil {
 		t.Fatalf("LibreOffice wrote no .doc file: %v, %s", runErr, output)
 	}
+
 	converter, err := office.Open(t.TempDir(), nil, sandbox.Optional, slog.New(slog.NewTextHandler(t.Output(), nil)))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(converter.Close)
 	template, err := converter.ToDOCX(t.Context(), legacy)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	assertFillsCompletely(t, kind, template, documentsByKind(t, sampleMeeting(t))[kind])
 }

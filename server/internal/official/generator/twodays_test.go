@@ -36,10 +36,12 @@ func twoDayScript(t *testing.T) *meetingScript {
 		}
 		s.mustExecute(secretary, add)
 	}
+
 	s.mustExecute(secretary, meeting.RemoveParticipant{Person: "m8"}, meeting.EnableQuestions{On: true})
 	s.at(23, 9, 0).vote("school", "poll", meeting.TemplateWrittenOpinions, "Thông qua dự toán sửa trường", "000.000")
 	runFirstDay(s)
 	runSecondDay(s)
+
 	return s
 }
 
@@ -56,12 +58,14 @@ func runFirstDay(s *meetingScript) {
 	s.mustExecute(chairman, meeting.MarkQuestionAnswered{Item: "fee", Question: "q"})
 	s.at(24, 8, 40).vote("fee", "delay", meeting.TemplateResolution, "Hoãn Đề án thu phí đỗ xe sang năm sau?", "0000000")
 	s.conclude("fee", "Giao Phòng Kinh tế hoàn thiện đề án.", true)
+
 	s.at(24, 9, 0).mustExecute(
 		chairman,
 		setItem("fee", meeting.Postponed),
 		setItem("road", meeting.Running),
 		meeting.SetGuestPresence{Item: "road", As: attendance.CalledIntoRoom},
 	)
+
 	s.at(24, 9, 2).mustExecute(guest, meeting.SetGuestPresence{Item: "road", People: []meeting.PersonID{guest}, As: attendance.Present})
 	s.speak(guest, "Nhân dân đồng thuận hiến đất")
 	s.mustExecute("m7", meeting.RequestFloor{Item: "road", Type: floor.NewPoint})
@@ -83,6 +87,7 @@ func runSecondDay(s *meetingScript) {
 	if err := s.prepare("staff", "secret", meeting.TemplatePersonnel, "Giới thiệu ông Giáp làm trưởng phòng"); err != nil {
 		s.t.Fatal(err)
 	}
+
 	counts := make([]int, len(s.state.Contents["staff"].Votes[0].Plan.Poll.Options))
 	counts[0], counts[1] = 4, 1
 	s.mustExecute(
@@ -90,6 +95,7 @@ func runSecondDay(s *meetingScript) {
 		meeting.EnterManualTally{Item: "staff", Vote: "secret", Tally: poll.ManualTally{Counts: counts, Cast: 5, Chairman: -1}},
 		meeting.AnnounceVote{Item: "staff", Vote: "secret"},
 	)
+
 	s.at(25, 10, 0).mustExecute(chairman, setItem("staff", meeting.Done), meeting.PassChair{To: deputy})
 	s.recordPresence(attendance.Left, chairman)
 	s.mustExecute(deputy, setItem("school", meeting.Running))
@@ -103,21 +109,25 @@ func TestDocumentsOfTwoDayMeeting(t *testing.T) {
 	texts := s.documentTextsByKind()
 	data := s.data()
 	data.Item = "staff"
+
 	restricted, err := data.Minutes()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	texts["restricted minutes"] = plainText(restricted)
 	var got strings.Builder
 	for _, kind := range slices.Sorted(maps.Keys(texts)) {
 		got.WriteString("==== " + kind + "\n" + texts[kind] + "\n")
 	}
+
 	file := filepath.Join("testdata", "twodays.txt")
 	if *update {
 		if err := os.WriteFile(file, []byte(got.String()), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	if want, err := os.ReadFile(file); err != nil || got.String() != string(want) {
 		t.Errorf("%s differs from the generated text (%v):\n%s", file, err, got.String())
 	}

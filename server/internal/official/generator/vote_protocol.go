@@ -26,13 +26,16 @@ func (s MeetingData) VoteProtocol(item meeting.ItemID, vote meeting.VoteID) (dec
 	if !voting.HasResult() {
 		return decree30.Document{}, ErrNoResult
 	}
+
 	documents := s.VoteDocuments(item, voting, voting.Result, voting.Digest)
 	out := documents.protocol()
 	out.Author = s.Room
 	s.Item = item
+
 	if voting.Cause == meeting.ClosedByManualTally {
 		out.Body = append(out.Body, documents.tellerSignatures(recorded.VoteSettings[vote].Tellers)...)
 	}
+
 	out.Left, out.Right = s.minutesSignatures(recorded.VoteSettings[vote].Secretary, recorded.VoteSettings[vote].Chair)
 	return s.issue(official.VoteProtocol, out, voting.Closed), nil
 }
@@ -43,6 +46,7 @@ func (v Vote) tellerSignatures(tellers []record.Person) []decree30.Block {
 	if len(tellers) == 0 {
 		return nil
 	}
+
 	table := decree30.Table{
 		IsForSigning: true,
 		Columns: []decree30.Column{
@@ -51,12 +55,14 @@ func (v Vote) tellerSignatures(tellers []record.Person) []decree30.Block {
 			{Title: "Ký tên", Width: 70},
 		},
 	}
+
 	for n, p := range tellers {
 		if p.Person == v.Voting.HeadTeller {
 			p.Name += " (Trưởng ban)"
 		}
 		table.Rows = append(table.Rows, []string{strconv.Itoa(n + 1), p.Name, ""})
 	}
+
 	return []decree30.Block{
 		decree30.Heading{Text: "Xác nhận của Ban kiểm phiếu", Level: 2},
 		decree30.Paragraph(
@@ -73,6 +79,7 @@ func (v Vote) protocol() decree30.Document {
 	if v.Voting.Plan.Poll.Mode == poll.Secret {
 		evidence = v.verificationBlocks()
 	}
+
 	subject := []string{v.Voting.Plan.Question}
 	if n := v.Voting.EarlierRounds; n > 0 {
 		subject = append(subject, fmt.Sprintf("(vòng %d)", n+1))
@@ -80,6 +87,7 @@ func (v Vote) protocol() decree30.Document {
 	if v.Voting.State == meeting.Annulled {
 		subject = append(subject, "(kết quả đã bị hủy bỏ)")
 	}
+
 	heading := func(text string) []decree30.Block { return []decree30.Block{decree30.Heading{Text: text, Level: 1}} }
 	return decree30.Document{
 		Title:    title,
@@ -99,13 +107,16 @@ func (v Vote) verdictBlocks() []decree30.Block {
 	if v.Voting.IsManual() && v.tellers == "" { // this paragraph may be alone on the page of the signatures
 		runs = slices.Insert(runs, 0, decree30.Run{Text: "Về nội dung “" + trimQuestion(v.Voting.Plan.Question) + "”. "})
 	}
+
 	out := []decree30.Block{decree30.Text{Runs: runs}}
 	if v.Result.NeedsConfirmation && v.Voting.State == meeting.Tallied {
 		out = append(out, decree30.Paragraph("Kết quả trên là đề nghị, có hiệu lực khi chủ tọa xác nhận."))
 	}
+
 	for _, text := range append(v.correctionTexts(), v.remarks...) {
 		out = append(out, decree30.Paragraph(text))
 	}
+
 	return out
 }
 
@@ -115,6 +126,7 @@ func (v Vote) contextBlocks() []decree30.Block {
 	x := v.Voting
 	from := x.Opened.In(v.Zone)
 	to := x.Closed.In(v.Zone)
+
 	when := fmt.Sprintf("từ %s đến %s, %s", datefmt.LongTime(from), datefmt.LongTime(to), datefmt.LongDate(to))
 	if from.Truncate(time.Minute).Equal(to.Truncate(time.Minute)) {
 		when = datefmt.LongTime(to) + ", " + datefmt.LongDate(to)
@@ -122,13 +134,16 @@ func (v Vote) contextBlocks() []decree30.Block {
 		when = fmt.Sprintf("từ %s, %s đến %s, %s",
 			datefmt.LongTime(from), datefmt.LongDate(from), datefmt.LongTime(to), datefmt.LongDate(to))
 	}
+
 	if v.Place != "" && !x.Plan.InAdvance {
 		when += ". Địa điểm: " + v.Place
 	}
+
 	title := v.Meeting
 	if label := v.terms("Phiên họp"); !strings.HasPrefix(title, label) {
 		title = label + ": " + title
 	}
+
 	return []decree30.Block{
 		decree30.Paragraph("Thời gian: " + when + "."),
 		decree30.Paragraph(title + ". Nội dung " + v.Number + ": " + v.Item + "."),
@@ -148,6 +163,7 @@ func (v Vote) attendanceBlocks() []decree30.Block {
 			decree30.Paragraph(fmt.Sprintf(v.terms("Tổng số thành viên: %d. Số người được lấy ý kiến: %d."), r.Members, r.Voters)),
 		}
 	}
+
 	out := fmt.Sprintf(
 		v.terms("Tổng số thành viên: %d. %s: %d."),
 		r.Members,
@@ -157,6 +173,7 @@ func (v Vote) attendanceBlocks() []decree30.Block {
 	if r.Quorum > 0 {
 		out += fmt.Sprintf(v.terms(" Số thành viên tối thiểu phải có mặt: %d."), r.Quorum)
 	}
+
 	out += fmt.Sprintf(" %s: %d.", capitalize(v.votersLabel()), r.Voters)
 	if list := v.joinNames(v.Voting.Roll.Absent); list != "" {
 		out += " Không có mặt khi biểu quyết: " + list + "."
@@ -164,6 +181,7 @@ func (v Vote) attendanceBlocks() []decree30.Block {
 	if list := v.joinNames(v.Voting.LateVoters()); list != "" {
 		out += " Được biểu quyết sau khi bắt đầu: " + list + "."
 	}
+
 	return []decree30.Block{decree30.Paragraph(out)}
 }
 
@@ -178,6 +196,7 @@ func (v Vote) joinNames(who []meeting.PersonID) string {
 		}
 		names = append(names, name)
 	}
+
 	return strings.Join(names, ", ")
 }
 
@@ -207,9 +226,11 @@ func (v Vote) resultBlocks() []decree30.Block {
 		table.Columns = append(table.Columns, decree30.Column{Title: count, Width: 22, Center: true},
 			decree30.Column{Title: fmt.Sprint("Tỷ lệ trên ", cmp.Or(v.Result.Base, v.Result.Cast)), Width: 30, Center: true})
 	}
+
 	for _, g := range grades {
 		table.Columns = append(table.Columns, decree30.Column{Title: v.translatePhrase(g.LabelPhrase()), Width: 24, Center: true})
 	}
+
 	table.Columns = append(table.Columns, decree30.Column{Title: "Ghi chú", Width: 32})
 	add := func(word, note string, numbers ...int) {
 		cells := []string{strconv.Itoa(len(table.Rows) + 1), word}
@@ -221,6 +242,7 @@ func (v Vote) resultBlocks() []decree30.Block {
 		}
 		table.Rows = append(table.Rows, append(cells, note))
 	}
+
 	for _, l := range v.resultRows() {
 		if len(grades) > 0 {
 			add(l.label, l.note, l.grades...)
@@ -228,6 +250,7 @@ func (v Vote) resultBlocks() []decree30.Block {
 			add(l.label, l.note, l.count)
 		}
 	}
+
 	return append(v.ballotCountBlocks(), table)
 }
 
@@ -239,6 +262,7 @@ func (v Vote) isShowOfHands() bool {
 func (v Vote) ballotCountBlocks() []decree30.Block {
 	r := v.Result
 	plan := v.Voting.Plan
+
 	var lines []string
 	if plan.Kind == meeting.Election && plan.Poll.Method != poll.Approve {
 		lines = append(lines, fmt.Sprintf("Số người cần bầu: %d.", max(1, r.Rule.Seats)))
@@ -246,22 +270,26 @@ func (v Vote) ballotCountBlocks() []decree30.Block {
 	if r.IssuedBallots > 0 {
 		lines = append(lines, fmt.Sprintf("Số phiếu phát ra: %d.", r.IssuedBallots))
 	}
+
 	if v.isShowOfHands() {
 		lines = append(lines, fmt.Sprintf("Số người được kiểm đếm: %d.", r.Cast+r.InvalidBallots))
 	} else {
 		lines = append(lines, fmt.Sprintf("Số phiếu thu được: %d.", r.Cast+r.InvalidBallots))
 	}
+
 	if r.InvalidBallots > 0 || r.BlankBallots > 0 || plan.Poll.Mode == poll.Secret {
 		lines = append(lines, fmt.Sprintf("Số phiếu hợp lệ: %d. Số phiếu không hợp lệ: %d.", r.ValidBallots(), r.InvalidBallots))
 	}
 	if r.BlankBallots > 0 {
 		lines = append(lines, fmt.Sprintf("Số phiếu trắng: %d.", r.BlankBallots))
 	}
+
 	for _, l := range v.nonVoterRows() {
 		if l.count > 0 {
 			lines = append(lines, fmt.Sprintf("%s: %d.", l.label, l.count))
 		}
 	}
+
 	return decree30.Paragraphs(strings.Join(lines, " "))
 }
 
@@ -297,11 +325,13 @@ func (v Vote) earlierResultText(earlier poll.Result) string {
 	if out != v.resultSentence(v.Result) && len(grades) == 0 {
 		return out
 	}
+
 	rows := v.resultRows()
 	for i, was := range earlier.Options[:min(len(earlier.Options), len(rows))] {
 		if was.Count == rows[i].count && slices.Equal(was.Grades, rows[i].grades) {
 			continue
 		}
+
 		counts := []string{strconv.Itoa(was.Count)}
 		if len(grades) > 0 {
 			counts = nil
@@ -309,8 +339,10 @@ func (v Vote) earlierResultText(earlier poll.Result) string {
 				counts = append(counts, fmt.Sprintf("%s %d", lowerFirst(v.translatePhrase(grades[g].LabelPhrase())), n))
 			}
 		}
+
 		out += fmt.Sprintf("; “%s”: %s", rows[i].label, strings.Join(counts, ", "))
 	}
+
 	return out
 }
 
@@ -320,10 +352,12 @@ func (v Vote) verificationBlocks() []decree30.Block {
 	if v.Digest == "" {
 		return nil
 	}
+
 	var parts []string
 	for i := 0; i < len(v.Digest); i += 8 {
 		parts = append(parts, v.Digest[i:min(i+8, len(v.Digest))])
 	}
+
 	return []decree30.Block{decree30.Heading{Text: "III. ĐỐI CHIẾU", Level: 1},
 		decree30.Paragraph(fmt.Sprintf(
 			"Số phiếu phát ra: %d (phiếu điện tử được phát khi đại biểu bỏ phiếu). Phiếu không ghi tên; hệ thống không lưu lựa chọn gắn với tên đại biểu.",
@@ -339,6 +373,7 @@ func (v Vote) namedBallotBlocks() []decree30.Block {
 	if len(all) == 0 {
 		return nil
 	}
+
 	table := decree30.Table{Columns: []decree30.Column{{Title: "STT", Width: 13, Center: true}, {Title: "Họ và tên", Width: 46},
 		{Title: "Chức vụ", Width: 52}, {Title: "Lựa chọn", Width: 56}}}
 	for i, who := range all {
@@ -348,6 +383,7 @@ func (v Vote) namedBallotBlocks() []decree30.Block {
 		}
 		table.Rows = append(table.Rows, []string{strconv.Itoa(i + 1), v.name(who), v.People[who].FullPosition(), choice})
 	}
+
 	if !v.Voting.Plan.InAdvance {
 		for _, who := range v.byPrecedence(v.Voting.PendingVoters()) {
 			table.Rows = append(table.Rows, []string{
@@ -358,5 +394,6 @@ func (v Vote) namedBallotBlocks() []decree30.Block {
 			})
 		}
 	}
+
 	return []decree30.Block{decree30.Heading{Text: "III. KẾT QUẢ THEO TÊN", Level: 1}, table}
 }

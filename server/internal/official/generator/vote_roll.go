@@ -20,6 +20,7 @@ func (s MeetingData) rollRemarks(roll poll.VoterRoll, r poll.Result, people map[
 		out = append(out, "Không tham gia biểu quyết: "+s.nameWithHonorific(people[x.Person])+"."+reasonText(x.Reason)+
 			" Người này "+effect+s.terms(" vào tổng số thành viên khi xác định kết quả."))
 	}
+
 	for _, seat := range roll.Voters {
 		if standIn, ok := roll.StandIns[seat]; ok {
 			out = append(out,
@@ -27,13 +28,16 @@ func (s MeetingData) rollRemarks(roll poll.VoterRoll, r poll.Result, people map[
 			)
 		}
 	}
+
 	var silent []record.Person
 	for _, who := range r.SilentConsent {
 		silent = append(silent, people[who])
 	}
+
 	if len(silent) > 0 {
 		slices.SortStableFunc(silent, func(a, b record.Person) int { return text.ComparePrecedence(a.Order, b.Order) })
 		out = append(out, "Không trả lời trong thời hạn, được coi là đồng ý theo quy chế: "+s.joinPeople(silent, "; ")+".")
 	}
+
 	return out
 }

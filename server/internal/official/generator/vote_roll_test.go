@@ -33,9 +33,11 @@ func TestDocumentsNameWhoConsentedBySilence(t *testing.T) {
 	plan.Until = s.now.Add(time.Hour)
 	plan.Poll.Rule.SilenceIsConsent = true
 	s.mustExecute(secretary, meeting.PrepareVote{Item: "fee", Vote: "v", Plan: plan}, meeting.OpenVote{Item: "fee", Vote: "v"})
+
 	for i, who := range sevenMembers[:6] {
 		s.mustExecute(who, meeting.CastVote{Item: "fee", Vote: "v", Ballot: poll.Ballot{Marks: []int{i % 2}}})
 	}
+
 	s.open(sevenMembers...).mustExecute("", meeting.EndVote{Item: "fee", Vote: "v"})
 	s.mustExecute(secretary, meeting.AnnounceVote{Item: "fee", Vote: "v"})
 	for _, kind := range []string{"minutes", "protocols"} {
@@ -48,6 +50,7 @@ func TestMinutesOfALargeBodyNameOnlyTheAbsent(t *testing.T) {
 	for n := 8; n <= 11; n++ {
 		s.add(numberedMember(n))
 	}
+
 	s.mustExecute("m10", meeting.GiveRSVP{Reply: meeting.Absent, Reason: "Nằm viện"})
 	s.open(append(sevenMembers[:7:7], "m8")...).at(24, 8, 30).checkIn("m9")
 	minutes := s.documentTextsByKind()["minutes"]
@@ -64,6 +67,7 @@ func (m *randomMeeting) changeRoll(item meeting.ItemID) {
 		People: []meeting.PersonID{pick(m, standIn.Person, p.Person)},
 		As:     pick(m, attendance.Present, attendance.Present, attendance.Left, attendance.Absent),
 	}
+
 	_ = m.tryCommand(
 		secretary,
 		pick[meeting.Command](m, meeting.DeclareRecusal{Item: item, Person: p.Person, Reason: m.uniqueText("recusal")},
@@ -91,6 +95,7 @@ func (m *randomMeeting) checkRolls(documents map[string]string) {
 			if r := v.Result; r.Rule.Base != "" && r.Cast > r.Base || r.Cast < v.Voted.Len() {
 				m.t.Fatalf("%d people voted, and the result is %+v", v.Voted.Len(), r)
 			}
+
 			for _, x := range v.Roll.Recused {
 				m.reached[fmt.Sprint("recusal, lenient ", m.hasLenientRule)] = true
 				if !strings.Contains(documents["protocols"], x.Reason) ||

@@ -42,32 +42,39 @@ func (m *randomMeeting) checkVoteDocuments() {
 	data := m.data()
 	data.Room = "Phòng họp số 1"
 	data.Office = sampleOffice(official.Commune, "Tân Minh")
+
 	for _, item := range data.Meeting.Items {
 		data.Item = item.ID
 		minutes, err := data.Minutes()
 		if err != nil {
 			m.t.Fatal(err)
 		}
+
 		for _, e := range item.Entries {
 			protocol := m.protocolText(data, item.ID, e.Vote)
 			if protocol == "" {
 				continue
 			}
+
 			v := *e.Vote
 			vote := data.VoteDocuments(item.ID, v.Voting, v.Result, v.Digest)
 			inMinutes := plainText(decree30.Document{Body: data.voteBlocks(v)})
+
 			verdict := vote.resultSentence(v.Result)
 			if !strings.HasPrefix(protocol, strings.Join(append(slices.Clone(minutes.Head.Issuer), minutes.Head.Number), "\n")) ||
 				!strings.Contains(protocol, verdict) || !strings.Contains(inMinutes, verdict) {
 				m.t.Fatalf("the issuer or the verdict differs between\n%s\nand\n%s", protocol, plainText(minutes))
 			}
+
 			if e.Sitting > 0 && !strings.Contains(protocol, "THƯ KÝ\n"+signingSecretary(data, e.Sitting)+"\nCHỦ TỌA") {
 				m.t.Fatalf("the secretary differs between\n%s\nand\n%s", protocol, plainText(minutes))
 			}
+
 			m.compareFigures(
 				inMinutes, protocol, "tổng số thành viên", "khi biểu quyết",
 				"số phiếu gửi đi|số người được lấy ý kiến", "không tán thành", "không đồng ý",
 			)
+
 			if vote.isWrittenOpinion() {
 				m.compareFigures(
 					inMinutes,
@@ -96,10 +103,12 @@ func TestProtocolOfCountedVoteIsFinal(t *testing.T) {
 	s := newCommune(t)
 	s.vote("fee", "poll", meeting.TemplateWrittenOpinions, "Thông qua mức phí mới", "0000000")
 	s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua đề án thu phí", "0000000")
+
 	before := s.documentTextsByKind()["protocols"]
 	if strings.Count(before, "THƯ KÝ\nĐỗ Thị Lan\nCHỦ TỌA\nNguyễn Văn Hùng") != 2 || strings.Count(before, "Lê Văn H.") != 2 {
 		t.Fatalf("a signer or a voter is missing:\n%s", before)
 	}
+
 	s.mustExecute(chairman, meeting.PassChair{To: deputy})
 	s.mustExecute(deputy, meeting.EndSitting{})
 	renamed := numberedMember(6)

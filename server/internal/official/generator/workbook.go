@@ -35,16 +35,19 @@ func (b *workbook) addSheet(sheet string, widths ...float64) {
 	b.rows = 0
 	_, err := b.f.NewSheet(sheet) // does nothing if the sheet exists
 	b.recordErr(err)
+
 	for i, width := range widths {
 		column, _ := excelize.ColumnNumberToName(i + 1) // cannot fail for a positive number
 		b.recordErr(b.f.SetColWidth(sheet, column, column, width))
 	}
+
 	size := a4
 	orientation := "landscape"
 	pagesWide := 1
 	pagesTall := 0
 	fit := true // 0 means as many as needed
 	b.recordErr(b.f.SetSheetProps(sheet, &excelize.SheetPropsOptions{FitToPage: &fit}))
+
 	b.recordErr(b.f.SetPageLayout(sheet, &excelize.PageLayoutOptions{
 		Size:        &size,
 		Orientation: &orientation,
@@ -107,6 +110,7 @@ func (b *workbook) addTitles(title string, lines ...string) {
 	for _, w := range b.widths {
 		width += w
 	}
+
 	for i, line := range append([]string{title}, lines...) {
 		b.rows++
 		b.recordErr(b.f.SetCellStr(b.sheetName, b.cell(1), line))
@@ -114,6 +118,7 @@ func (b *workbook) addTitles(title string, lines ...string) {
 		b.setStyle(1, 1, excelize.Style{Font: sheetFont(i == 0), Alignment: &excelize.Alignment{Horizontal: "center", WrapText: true}})
 		b.setHeight(wrappedLines(line, width))
 	}
+
 	b.rows++
 }
 
@@ -133,10 +138,12 @@ func (b *workbook) addHeader(titles []string) {
 	style := tableStyle()
 	style.Font = sheetFont(true)
 	b.setStyle(1, len(b.widths), style)
+
 	lines := 1
 	for i, title := range titles {
 		lines = max(lines, wrappedLines(title, b.widths[i]))
 	}
+
 	b.setHeight(lines)
 }
 
@@ -148,6 +155,7 @@ type timeOfDay string
 func (b *workbook) addRow(cells ...any) {
 	b.rows++
 	b.setStyle(1, len(b.widths), tableStyle())
+
 	lines := 1
 	for i, value := range cells {
 		switch value := value.(type) {
@@ -168,6 +176,7 @@ func (b *workbook) addRow(cells ...any) {
 			b.recordErr(b.f.SetCellValue(b.sheetName, b.cell(i+1), value))
 		}
 	}
+
 	b.setHeight(lines)
 }
 

@@ -44,30 +44,36 @@ func (u *update) addAppearance(f Field) (form *types.IndirectRef, box Rect, err 
 		if err != nil {
 			return nil, box, err
 		}
+
 		ref, err := u.addImage(picture)
 		if err != nil {
 			return nil, box, err
 		}
+
 		box = fit(picture.Rect.Size(), f.ImageRect)
 		resources["XObject"] = types.Dict{"I": *ref}
 		fmt.Fprintf(&content, "q %.2f 0 0 %.2f %.2f %.2f cm /I Do Q\n", box.Width, box.Height, box.X, box.Y)
 	}
+
 	fontRefs := types.Dict{}
 	for _, name := range slices.Sorted(maps.Keys(fontFiles)) {
 		if err := u.drawTexts(&content, fontRefs, name, f.Texts); err != nil {
 			return nil, box, err
 		}
 	}
+
 	for _, t := range f.Texts {
 		box = box.union(t.Rect)
 		resources["Font"] = fontRefs
 	}
+
 	form, err = pdffont.AddStream(u.ctx, content.Bytes(), types.Dict{
 		"Type":      types.Name("XObject"),
 		"Subtype":   types.Name("Form"),
 		"BBox":      box.array(),
 		"Resources": resources,
 	})
+
 	return form, box, err
 }
 
@@ -88,6 +94,7 @@ func (u *update) drawTexts(content *bytes.Buffer, fontRefs types.Dict, name stri
 	var selected []Text
 	all := " ?"
 	file := fontFiles[name]
+
 	for _, t := range texts {
 		if t.fontName() == name {
 			t.Text = norm.NFC.String(t.Text)
@@ -95,21 +102,26 @@ func (u *update) drawTexts(content *bytes.Buffer, fontRefs types.Dict, name stri
 			all = all + t.Text
 		}
 	}
+
 	if selected == nil {
 		return nil
 	}
+
 	font, err := pdffont.New(file, all)
 	if err != nil {
 		return err
 	}
+
 	ref, err := font.Embed(u.ctx)
 	if err != nil {
 		return err
 	}
+
 	fontRefs[name] = *ref
 	for _, t := range selected {
 		t.draw(content, font, name)
 	}
+
 	return nil
 }
 
@@ -127,12 +139,14 @@ func (t Text) draw(content *bytes.Buffer, font *pdffont.Subset, fontName string)
 		}
 		return '?'
 	}, t.Text)
+
 	size := t.Size
 	lines, widest := wrap(font, text, t.Rect.Width/size)
 	for size > minSize && (widest*size > t.Rect.Width+tolerance || float64(len(lines))*lineHeight*size > t.Rect.Height+tolerance) {
 		size -= 0.25
 		lines, widest = wrap(font, text, t.Rect.Width/size)
 	}
+
 	y := t.Rect.Y + t.Rect.Height/2 + (float64(len(lines)-1)*lineHeight/2-baselineBelowMiddle)*size
 	for _, line := range lines {
 		glyphs, width := font.Encode(line)
@@ -159,8 +173,10 @@ func wrap(font *pdffont.Subset, text string, width float64) (lines []string, wid
 			_, w := font.Encode(line)
 			widest = max(widest, w)
 		}
+
 		lines = append(lines, line)
 	}
+
 	return lines, widest
 }
 
@@ -179,10 +195,12 @@ func decodeInk(file []byte) (*image.NRGBA, error) {
 	if err != nil || max(config.Width, config.Height) > maxImageSide {
 		return nil, ErrBadImage
 	}
+
 	source, _, err := image.Decode(bytes.NewReader(file))
 	if err != nil {
 		return nil, ErrBadImage
 	}
+
 	opaque, ok := source.(interface{ Opaque() bool })
 	isScan := ok && opaque.Opaque()
 	out := image.NewNRGBA(source.Bounds())
@@ -199,9 +217,11 @@ func decodeInk(file []byte) (*image.NRGBA, error) {
 			}
 		}
 	}
+
 	if ink.Empty() {
 		return nil, ErrBadImage
 	}
+
 	cropped, _ := out.SubImage(ink).(*image.NRGBA)
 	return cropped, nil
 }
@@ -221,6 +241,7 @@ func (u *update) addImage(picture *image.NRGBA) (*types.IndirectRef, error) {
 			alpha = append(alpha, c.A)
 		}
 	}
+
 	entries := func(colorSpace string) types.Dict {
 		return types.Dict{
 			"Type":             types.Name("XObject"),
@@ -231,10 +252,12 @@ func (u *update) addImage(picture *image.NRGBA) (*types.IndirectRef, error) {
 			"ColorSpace":       types.Name(colorSpace),
 		}
 	}
+
 	mask, err := pdffont.AddStream(u.ctx, alpha, entries("DeviceGray"))
 	if err != nil {
 		return nil, err
 	}
+
 	colors := entries("DeviceRGB")
 	colors["SMask"] = *mask
 	return pdffont.AddStream(u.ctx, rgb, colors)

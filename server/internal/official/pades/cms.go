@@ -54,6 +54,7 @@ func CheckCertificate(c *x509.Certificate, at time.Time) error {
 	case *ecdsa.PublicKey:
 		strong = key.Params().BitSize >= 256
 	}
+
 	const signingUsages = x509.KeyUsageDigitalSignature | x509.KeyUsageContentCommitment
 	switch {
 	case at.Before(c.NotBefore), at.After(c.NotAfter):
@@ -61,6 +62,7 @@ func CheckCertificate(c *x509.Certificate, at time.Time) error {
 	case !strong, c.KeyUsage != 0 && c.KeyUsage&signingUsages == 0:
 		return ErrUnsuitableKey
 	}
+
 	return nil
 }
 
@@ -78,9 +80,11 @@ func NewPending(prepared []byte, chain []*x509.Certificate) (*Pending, error) {
 	if at < 0 || len(chain) == 0 {
 		return nil, errors.New("pades: no empty signature or no certificate")
 	}
+
 	content := sha256.New()
 	content.Write(prepared[:at])
 	content.Write(prepared[at+len(emptyValue):])
+
 	return &Pending{
 		file:        prepared,
 		valueOffset: at,
@@ -107,6 +111,7 @@ func (p *Pending) Attach(signature []byte, timestamp func(signature []byte) []by
 	if signer.CheckSignature(algorithm, p.attributes, signature) != nil {
 		return nil, ErrWrongSignature
 	}
+
 	return withValue(p.file, p.valueOffset, p.signedData(signature, timestamp(signature)))
 }
 
@@ -139,19 +144,23 @@ func (p *Pending) signedData(signature, token []byte) []byte {
 	signer := p.chain[0]
 	explicit := tag.Tag(0).ContextSpecific().Constructed()
 	digestAlgorithm := sequence(encode(oidSHA256))
+
 	signatureAlgorithm := sequence(encode(oidRSA), asn1.NullBytes)
 	if signer.PublicKeyAlgorithm == x509.ECDSA {
 		signatureAlgorithm = sequence(encode(oidECDSAWithSHA256))
 	}
+
 	var certificates [][]byte
 	for _, c := range p.chain {
 		certificates = append(certificates, c.Raw)
 	}
+
 	attributes := slices.Concat([]byte{byte(explicit)}, p.attributes[1:]) // the set, retagged as [0]
 	var unsigned []byte
 	if token != nil {
 		unsigned = constructed(explicit+1, sequence(encode(oidSignatureTimestamp), set(token)))
 	}
+
 	signerInfo := sequence(
 		encode(1),
 		sequence(signer.RawIssuer, encode(signer.SerialNumber)),
@@ -161,6 +170,7 @@ func (p *Pending) signedData(signature, token []byte) []byte {
 		encode(signature),
 		unsigned,
 	)
+
 	return sequence(encode(oidSignedData), constructed(explicit,
 		sequence(encode(1), set(digestAlgorithm), sequence(encode(oidData)), constructed(explicit, certificates...), set(signerInfo))))
 }

@@ -62,6 +62,7 @@ func eraseText(content string, areas []Rect, widths func(fontName string) fontWi
 			start = at
 		}
 	}
+
 	return out.String() + content[start:]
 }
 
@@ -86,6 +87,7 @@ func nextToken(s string) string {
 				}
 			}
 		}
+
 		return s
 	case strings.HasPrefix(s, "<<"):
 		return s[:2]
@@ -96,6 +98,7 @@ func nextToken(s string) string {
 	case s[0] != '/' && strings.Contains(whiteSpace+delimiters, s[:1]):
 		return s[:1]
 	}
+
 	return s[:until(whiteSpace+delimiters)]
 }
 
@@ -105,6 +108,7 @@ func (e *eraser) run(operator string, operands []string) string {
 	for i := range min(len(n), len(operands)) {
 		n[i], _ = strconv.ParseFloat(operands[i], 64)
 	}
+
 	switch m := (matrix.Matrix{{n[0], n[1]}, {n[2], n[3]}, {n[4], n[5], 1}}); operator {
 	case "Tj", "TJ":
 		return e.show(operands)
@@ -137,6 +141,7 @@ func (e *eraser) run(operator string, operands []string) string {
 	default:
 		e.setState(operator, n[0])
 	}
+
 	return ""
 }
 
@@ -175,11 +180,13 @@ func (e *eraser) show(operands []string) string {
 			out = fmt.Appendf(out, " %s ", operand)
 			continue
 		}
+
 		codes, err := stringBytes(operand)
 		if err != nil || e.font.codeBytes == 0 || len(codes)%e.font.codeBytes != 0 || e.size == 0 {
 			e.x = math.NaN()
 			return ""
 		}
+
 		for code := range slices.Chunk(codes, e.font.codeBytes) {
 			if advance, isInside := e.advance(code); isInside {
 				out = fmt.Appendf(out, " %.3f ", -advance/e.size*1000)
@@ -189,9 +196,11 @@ func (e *eraser) show(operands []string) string {
 			}
 		}
 	}
+
 	if !isChanged {
 		return ""
 	}
+
 	return strings.ReplaceAll(string(out), "><", "") + "] TJ"
 }
 
@@ -201,16 +210,20 @@ func (e *eraser) advance(code []byte) (distance float64, isInside bool) {
 	for _, b := range code {
 		value = value<<8 | int(b)
 	}
+
 	width, ok := e.font.byCode[value]
 	if !ok {
 		width = e.font.missing
 	}
+
 	width *= e.size / 1000
 	p := e.line.Multiply(e.ctm).Transform(types.Point{X: e.x + width*e.scale/2, Y: e.size / 10})
+
 	distance = width + e.charSpace
 	if string(code) == " " {
 		distance += e.wordSpace
 	}
+
 	e.x += distance * e.scale
 	return distance, slices.ContainsFunc(e.areas, func(r Rect) bool {
 		return p.X > r.X && p.X < r.X+r.Width && p.Y > r.Y && p.Y < r.Y+r.Height
@@ -245,21 +258,26 @@ func (u *update) widthsOf(ref types.Object) fontWidths {
 			out.byCode[int(number(first))+i] = number(width)
 		}
 	}
+
 	font, _ := u.ctx.DereferenceDict(ref)
 	if widths := array(font["Widths"]); len(widths) > 0 && font["Subtype"] != types.Name("Type3") {
 		addRun(font["FirstChar"], widths)
 		out.codeBytes = 1
 	}
+
 	descendants := array(font["DescendantFonts"])
 	if len(descendants) != 1 || font["Encoding"] != types.Name("Identity-H") {
 		return out
 	}
+
 	font, _ = u.ctx.DereferenceDict(descendants[0])
 	out.codeBytes = 2
+
 	out.missing = 1000
 	if font["DW"] != nil {
 		out.missing = number(font["DW"])
 	}
+
 	for w := array(font["W"]); len(w) >= 2; w = w[2:] {
 		if run := array(w[1]); run != nil || len(w) == 2 {
 			addRun(w[0], run)
@@ -270,5 +288,6 @@ func (u *update) widthsOf(ref types.Object) fontWidths {
 		}
 		w = w[1:]
 	}
+
 	return out
 }

@@ -39,6 +39,7 @@ func FuzzEraseText(f *testing.F) {
 	for content := range erasures {
 		f.Add(beginText + content)
 	}
+
 	f.Fuzz(func(t *testing.T, content string) {
 		eraseSecondGlyph(content)
 		if got := eraseText(content, nil, func(string) fontWidths { return fontWidths{codeBytes: 1} }); got != content {

@@ -23,25 +23,30 @@ func AddValidationData(file []byte, certificates, revocationLists [][]byte) ([]b
 		if err != nil {
 			return err
 		}
+
 		old, _ := u.ctx.DereferenceDict(root["DSS"]) // a damaged store is replaced
 		store := types.Dict{}
 		maps.Copy(store, old)
+
 		if err := errors.Join(u.addToStore(store, "Certs", certificates), u.addToStore(store, "CRLs", revocationLists)); err != nil {
 			return err
 		}
 		if *u.ctx.Size == u.firstNewObject {
 			return errNothingNew
 		}
+
 		ref, err := u.ctx.IndRefForNewObject(store)
 		if err == nil {
 			root["DSS"] = *ref
 			u.changedObjects = append(u.changedObjects, u.ctx.Root.ObjectNumber.Value())
 		}
+
 		return err
 	})
 	if errors.Is(err, errNothingNew) {
 		return file, nil
 	}
+
 	return out, err
 }
 
@@ -54,6 +59,7 @@ func (u *update) addToStore(store types.Dict, key string, items [][]byte) error 
 			known[sha256.Sum256(stream.Content)] = true
 		}
 	}
+
 	for _, der := range items {
 		if known[sha256.Sum256(der)] {
 			continue
@@ -65,6 +71,7 @@ func (u *update) addToStore(store types.Dict, key string, items [][]byte) error 
 		list = append(slices.Clip(list), *ref)
 		store[key] = list
 	}
+
 	return nil
 }
 
@@ -84,10 +91,12 @@ func AttachTimestamp(prepared []byte, request func(data []byte) ([]byte, error))
 	if at < 0 {
 		return nil, errors.New("pades: no empty timestamp")
 	}
+
 	token, err := request(slices.Concat(prepared[:at], prepared[at+len(emptyValue):]))
 	if err != nil {
 		return nil, err
 	}
+
 	return withValue(prepared, at, token)
 }
 

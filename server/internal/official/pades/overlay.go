@@ -50,16 +50,19 @@ func (u *update) addPage() error {
 	if err != nil {
 		return err
 	}
+
 	tree, err := u.ctx.DereferenceDict(*treeRef)
 	if err != nil {
 		return err
 	}
+
 	box := Rect{Width: A4Width, Height: A4Height}.array()
 	page, err := u.ctx.IndRefForNewObject(types.Dict{"Type": types.Name("Page"), "Parent": *treeRef, "MediaBox": box, "CropBox": box,
 		"Rotate": types.Integer(0), "Resources": types.Dict{}})
 	if err != nil {
 		return err
 	}
+
 	u.ctx.PageCount++
 	tree["Count"] = types.Integer(u.ctx.PageCount)
 	u.changedObjects = append(u.changedObjects, treeRef.ObjectNumber.Value())
@@ -74,14 +77,17 @@ func (u *update) addOverlay(o Overlay) error {
 	if box := cmp.Or(inherited.CropBox, inherited.MediaBox); inherited.Rotate%360 != 0 || math.Hypot(box.LL.X, box.LL.Y) > 1 {
 		return fmt.Errorf("page %d is rotated or cropped", o.Page)
 	}
+
 	form, _, err := u.addAppearance(Field{Texts: o.Texts})
 	if err != nil {
 		return err
 	}
+
 	earlier, err := u.ctx.DereferenceDict(inherited.Resources["XObject"])
 	if err != nil {
 		return err
 	}
+
 	// Other pages may share the resources, so this page gets a copy.
 	name := fmt.Sprint("Overlay", form.ObjectNumber)
 	resources := types.Dict{}
@@ -91,19 +97,23 @@ func (u *update) addOverlay(o Overlay) error {
 	page["Resources"] = resources
 	resources["XObject"] = forms
 	forms[name] = *form
+
 	old, err := u.contentWithout(o.Covers, page, resources)
 	if err != nil {
 		return err
 	}
+
 	content := []byte("q\n" + old + "Q q 1 1 1 rg\n")
 	for _, r := range o.Covers {
 		content = fmt.Appendf(content, "%.2f %.2f %.2f %.2f re f\n", r.X, r.Y, r.Width, r.Height)
 	}
+
 	u.changedObjects = append(u.changedObjects, pageRef.ObjectNumber.Value())
 	stream, err := pdffont.AddStream(u.ctx, fmt.Appendf(content, "/%s Do Q\n", name), types.Dict{})
 	if err == nil {
 		page["Contents"] = *stream
 	}
+
 	return err
 }
 
@@ -116,6 +126,7 @@ func (u *update) contentWithout(areas []Rect, page, resources types.Dict) (strin
 	if err != nil {
 		streams = types.Array{page["Contents"]}
 	}
+
 	var content []byte
 	for _, ref := range streams {
 		stream, _, err := u.ctx.DereferenceStreamDict(ref)
@@ -127,10 +138,12 @@ func (u *update) contentWithout(areas []Rect, page, resources types.Dict) (strin
 			return "", err
 		}
 	}
+
 	fonts, err := u.ctx.DereferenceDict(resources["Font"])
 	widths := map[string]fontWidths{}
 	for name, font := range fonts {
 		widths[name] = u.widthsOf(font)
 	}
+
 	return eraseText(string(content), areas, func(name string) fontWidths { return widths[name] }), err
 }

@@ -66,12 +66,15 @@ func prepare(file []byte, change func(*update) error) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	placeholder := byteRangePlaceholder.PDFString()
 	from := bytes.LastIndex(b, emptyValue)
+
 	rangeAt := bytes.LastIndex(b, []byte(placeholder))
 	if min(from, rangeAt) < len(file) {
 		return nil, errors.New("pades: the signature dictionary was not written")
 	}
+
 	to := from + len(emptyValue)
 	copy(b[rangeAt:], fmt.Sprintf("%-*s", len(placeholder), fmt.Sprintf("[0 %d %d %d]", from, to, len(b)-to)))
 	return b, nil
@@ -85,6 +88,7 @@ func appendUpdate(file []byte, change func(*update) error) (out []byte, err erro
 			err = fmt.Errorf("pades: %v", v)
 		}
 	}()
+
 	// The file is not validated, because pdfcpu then drops page entries that it does not know, which is a change.
 	ctx, err := api.ReadContext(noDeadline, bytes.NewReader(file), model.NewStatelessConfiguration())
 	if err == nil {
@@ -96,10 +100,12 @@ func appendUpdate(file []byte, change func(*update) error) (out []byte, err erro
 	if head, ok := ctx.FindTableEntryLight(0); ok {
 		head.Offset = new(int64) // empty the free list: pdfcpu would reuse its numbers with the wrong generation
 	}
+
 	u := &update{ctx: ctx, firstNewObject: *ctx.Size}
 	if err := change(u); err != nil {
 		return nil, fmt.Errorf("pades: %w", err)
 	}
+
 	return u.appendTo(file)
 }
 
@@ -121,10 +127,12 @@ func (u *update) addField(f Field) error {
 	if earlier, ok := u.findWidgetIn(page, f.Overlap); ok {
 		f.ImageRect.X = earlier.X + earlier.Width/3 - f.ImageRect.Width
 	}
+
 	appearance, rect, err := u.addAppearance(f)
 	if err != nil {
 		return err
 	}
+
 	return u.addWidget(f.Page, "Chữ ký", types.Dict{"Rect": rect.array(), "AP": types.Dict{"N": *appearance}},
 		types.Dict{"Type": types.Name("Sig"), "SubFilter": types.Name("ETSI.CAdES.detached"),
 			"Name": textString(f.SignerName), "M": types.StringLiteral(types.DateString(f.Time))})
@@ -136,20 +144,25 @@ func (u *update) addWidget(pageNumber int, name string, widget, value types.Dict
 	if err != nil {
 		return err
 	}
+
 	const printAndLocked = 4 | 128
 	maps.Copy(widget, types.Dict{"Type": types.Name("Annot"), "Subtype": types.Name("Widget"), "FT": types.Name("Sig"),
 		"F": types.Integer(printAndLocked), "T": textString(fmt.Sprint(name, " ", u.firstNewObject)), "P": *pageRef})
+
 	widgetRef, err := u.ctx.IndRefForNewObject(widget)
 	if err != nil {
 		return err
 	}
+
 	maps.Copy(value, types.Dict{"Filter": types.Name("Adobe.PPKLite"), "ByteRange": byteRangePlaceholder,
 		"Contents": types.HexLiteral(emptyValue[1 : len(emptyValue)-1])})
+
 	// The value is the last object, so that no image data comes after its placeholders.
 	valueRef, err := u.ctx.IndRefForNewObject(value)
 	if err != nil {
 		return err
 	}
+
 	widget["V"] = *valueRef
 	return errors.Join(u.appendToArray(page, pageRef.ObjectNumber.Value(), "Annots", *widgetRef), u.addToForm(*widgetRef))
 }
@@ -162,15 +175,18 @@ func (u *update) findWidgetIn(page types.Dict, area Rect) (found Rect, ok bool) 
 		if err != nil || d["Subtype"] != types.Name("Widget") || len(d.ArrayEntry("Rect")) != 4 {
 			continue
 		}
+
 		box, err := u.ctx.RectForArray(d.ArrayEntry("Rect"))
 		if err != nil {
 			continue
 		}
+
 		if r := (Rect{box.LL.X, box.LL.Y, box.Width(), box.Height()}); r.Width > 0 && area.containsCenterOf(r) {
 			found = r
 			ok = true
 		}
 	}
+
 	return found, ok
 }
 
@@ -180,6 +196,7 @@ func (u *update) addToForm(field types.IndirectRef) error {
 	if err != nil {
 		return err
 	}
+
 	owner := u.ctx.Root.ObjectNumber.Value()
 	switch form := root["AcroForm"].(type) {
 	case nil:
@@ -187,15 +204,18 @@ func (u *update) addToForm(field types.IndirectRef) error {
 	case types.IndirectRef:
 		owner = form.ObjectNumber.Value()
 	}
+
 	form, err := u.ctx.DereferenceDict(root["AcroForm"])
 	if err != nil {
 		return err
 	}
+
 	const signaturesExistAndAppendOnly = types.Integer(3)
 	if form["SigFlags"] != signaturesExistAndAppendOnly {
 		form["SigFlags"] = signaturesExistAndAppendOnly
 		u.changedObjects = append(u.changedObjects, owner)
 	}
+
 	return u.appendToArray(form, owner, "Fields", field)
 }
 
@@ -205,6 +225,7 @@ func (u *update) appendToArray(d types.Dict, owner int, key string, ref types.In
 	if err != nil {
 		return err
 	}
+
 	list = append(slices.Clone(list), ref)
 	if own, ok := d[key].(types.IndirectRef); ok { // the array is an object of its own
 		entry, _ := u.ctx.FindTableEntryForIndRef(&own)
@@ -213,6 +234,7 @@ func (u *update) appendToArray(d types.Dict, owner int, key string, ref types.In
 	} else {
 		d[key] = list
 	}
+
 	u.changedObjects = append(u.changedObjects, owner)
 	return nil
 }
@@ -224,15 +246,19 @@ func (u *update) appendTo(file []byte) ([]byte, error) {
 	u.ctx.Write.Offset = int64(out.Len())
 	u.ctx.WriteObjectStream = false
 	u.ctx.WriteXRefStream = u.ctx.Read.UsingXRefStreams // mixing xref tables and streams confuses viewers
+
 	for _, n := range u.changedObjects {
 		u.ctx.Write.IncrementWithObjNr(n)
 	}
+
 	for n := u.firstNewObject; n < *u.ctx.Size; n++ {
 		u.ctx.Write.IncrementWithObjNr(n)
 	}
+
 	if err := api.WriteIncrement(noDeadline, u.ctx, out); err != nil {
 		return nil, fmt.Errorf("pades: %w", err)
 	}
+
 	return out.Bytes(), nil
 }
 

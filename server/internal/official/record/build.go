@@ -36,6 +36,7 @@ func Build(events []meeting.Event) Meeting {
 		b.trackCorrection(e)
 		b.trackConsultation(e)
 	}
+
 	return b.finish()
 }
 
@@ -62,6 +63,7 @@ func (b *meetingRecordBuilder) trackSitting(e meeting.Event) {
 		b.sittings = append(b.sittings, newSittingHistory(b.state))
 		return
 	}
+
 	if n := len(b.state.Sittings); n < len(b.sittings) { // the opening was undone
 		b.sittings = b.sittings[:n]
 		for _, item := range b.items {
@@ -69,10 +71,12 @@ func (b *meetingRecordBuilder) trackSitting(e meeting.Event) {
 		}
 		return
 	}
+
 	sitting := b.currentSitting()
 	if sitting == nil {
 		return
 	}
+
 	switch body := e.Body.(type) {
 	case meeting.SittingEnded, meeting.MeetingClosed:
 		b.endSitting(e.At)
@@ -105,24 +109,29 @@ func (b *meetingRecordBuilder) finish() Meeting {
 	out.Consultation = b.finishConsultation()
 	minutes, isIssued := s.OfficialDocument(meeting.OfficialRef{Type: official.Minutes}).InForce()
 	out.HasIssuedMinutes = isIssued && minutes.Source.Hash == ""
+
 	if sitting := b.currentSitting(); sitting != nil {
 		sitting.atEnd = s
 	}
+
 	if n := len(b.sittings); n > 0 && s.Phase == meeting.Closed {
 		planned := b.sittings[n-1].atStart.Starts
 		first := slices.IndexFunc(b.sittings, func(h *sittingHistory) bool { return h.atStart.Starts.Equal(planned) })
 		out.Invitation = invitationOf(b.sittings[first].atStart, s)
 		b.sittings[n-1].stateWithLatestReplies = s // a reason entered before the closing can only be about the last sitting
 	}
+
 	b.addVoteRolls()
 	b.addCorrectedSpeakers()
 	for i, sitting := range b.sittings {
 		out.Sittings = append(out.Sittings, sitting.finish(i+1, s.AttendanceAt(i+1)))
 	}
+
 	numbers := s.ItemNumbers()
 	for _, id := range s.Agenda {
 		out.Items = append(out.Items, b.finishItem(id, numbers[id], out.Sittings))
 	}
+
 	out.Notes = b.buildEntriesWithNotes(nil, "", out.Sittings)
 	out.markAbsentSpeakers()
 	return out
@@ -178,6 +187,7 @@ func sortPeopleByPrecedence(people map[meeting.PersonID]Person) []Person {
 			out = append(out, p)
 		}
 	}
+
 	text.SortPeople(out, func(p Person) (int, string, string) { return p.Order, p.Name, string(p.Person) })
 	slices.SortStableFunc(out, func(a, b Person) int { return cmp.Compare(rank(a), rank(b)) })
 	return out

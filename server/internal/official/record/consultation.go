@@ -64,10 +64,12 @@ func (b *meetingRecordBuilder) trackConsultation(e meeting.Event) {
 func (b *meetingRecordBuilder) finishConsultation() Consultation {
 	s := b.state
 	h := b.consultation
+
 	sent := s.Consultation.Sent
 	if sent.At.IsZero() {
 		return Consultation{}
 	}
+
 	out := Consultation{
 		Note:          s.Consultation.Note,
 		Body:          s.Body,
@@ -78,14 +80,17 @@ func (b *meetingRecordBuilder) finishConsultation() Consultation {
 		Questions:     s.ConsultationQuestions(),
 		People:        h.people,
 	}
+
 	out.Documents = slices.DeleteFunc(
 		slices.Clone(s.Contents[meeting.ConsultationItem].Documents),
 		func(d meeting.Document) bool { return d.AddedAfterClose },
 	)
+
 	for _, who := range s.ConsultedMembers() {
 		answer, _ := s.Secretariat[meeting.ConsultationItem].Answers.Find(who, false)
 		out.Members = append(out.Members, ConsultedMember{h.people[who], answer, h.left[who]})
 	}
+
 	text.SortPeople(out.Members, func(m ConsultedMember) (int, string, string) { return m.Order, m.Name, string(m.Person) })
 	return out
 }

@@ -70,12 +70,14 @@ func (b *meetingRecordBuilder) withCorrectedSpeakers(history []itemEvent, item m
 	if len(corrected) == 0 {
 		return history
 	}
+
 	speakers := map[int][]meeting.PersonID{} // by speech, the speakers of its notes
 	for _, n := range data.Notes {
 		if i := speechIndexAt(history, n.At); i >= 0 && b.state.Contents[item].Floor.SpeakerAt(n.At) == history[i].speaker {
 			speakers[i] = append(speakers[i], n.Speaker)
 		}
 	}
+
 	out := slices.Clone(history)
 	for i, all := range speakers {
 		who := all[0]
@@ -85,6 +87,7 @@ func (b *meetingRecordBuilder) withCorrectedSpeakers(history []itemEvent, item m
 			out[i].isAnswer = false
 		}
 	}
+
 	return out
 }
 

@@ -22,16 +22,19 @@ func (b *meetingRecordBuilder) buildEntriesWithNotes(history []itemEvent, item m
 		if _, is := corrected[n.ID]; is {
 			i = nearbySpeechOf(history, i, n.Speaker, sitting)
 		}
+
 		if i >= 0 && history[i].speaker == n.Speaker {
 			notes[i] = append(notes[i], n.Text)
 			continue
 		}
+
 		loose = append(loose, Entry{
 			At:      n.At,
 			Sitting: sitting,
 			Speech:  &Speech{Speaker: b.personAt(sitting, n.Speaker), Notes: []string{n.Text}},
 		})
 	}
+
 	var out []Entry
 	for i, e := range history {
 		entry := Entry{At: e.at, Sitting: e.sitting, Change: e.change}
@@ -48,10 +51,12 @@ func (b *meetingRecordBuilder) buildEntriesWithNotes(history []itemEvent, item m
 		case e.vote != "":
 			entry.Vote = b.vote(item, e, sittings)
 		}
+
 		if entry.Speech != nil || entry.Question != nil || entry.Vote != nil || entry.Change != nil {
 			out = append(out, entry)
 		}
 	}
+
 	out = append(out, loose...)
 	slices.SortStableFunc(out, func(a, b Entry) int { return a.position().Compare(b.position()) })
 	return withUnansweredLast(out)
@@ -65,6 +70,7 @@ func withUnansweredLast(entries []Entry) (out []Entry) {
 			lastAnswer[e.Sitting] = i
 		}
 	}
+
 	var unanswered []Entry
 	for i, e := range entries {
 		if e.Question != nil && !e.Question.Answered && i < lastAnswer[e.Sitting] {
@@ -76,6 +82,7 @@ func withUnansweredLast(entries []Entry) (out []Entry) {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -95,10 +102,12 @@ func (b *meetingRecordBuilder) question(item meeting.ItemID, e itemEvent) *Quest
 	if e.sitting > 0 {
 		state = b.sittings[e.sitting-1].atEnd
 	}
+
 	q, ok := state.Contents[item].Floor.Question(e.question)
 	if !ok || !q.Stands() {
 		return nil
 	}
+
 	return &Question{
 		ID:           string(q.ID),
 		Asker:        b.personAt(e.sitting, q.Asker),
@@ -118,15 +127,18 @@ func (b *meetingRecordBuilder) vote(item meeting.ItemID, e itemEvent, sittings [
 	if !v.WasAnnounced() && v.State != meeting.Cancelled {
 		return nil
 	}
+
 	out := &Vote{Voting: v, Matter: content.MatterOf(v)}
 	if !v.WasAnnounced() || v.Plan.InAdvance || e.sitting == 0 {
 		return out
 	}
+
 	people := b.sittings[e.sitting-1].people
 	attended := map[meeting.PersonID]bool{}
 	for _, a := range sittings[e.sitting-1].Attendees {
 		attended[a.Person] = a.Attended
 	}
+
 	corrections := b.sittings[e.sitting-1].corrections
 	out.CountsStandIns = len(v.Roll.StandIns) > 0
 	for _, who := range v.Roll.Present() {
@@ -136,11 +148,13 @@ func (b *meetingRecordBuilder) vote(item meeting.ItemID, e itemEvent, sittings [
 			out.FoundAbsent = append(out.FoundAbsent, people[who])
 		}
 	}
+
 	for _, who := range v.Roll.Absent {
 		if c := corrections[who]; attended[who] && c.at.After(v.Closed) && c.couldVoteIn(v) && slices.Contains(v.Roll.Voters, who) {
 			out.FoundPresent = append(out.FoundPresent, people[who])
 		}
 	}
+
 	return out
 }
 

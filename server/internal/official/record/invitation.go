@@ -57,6 +57,7 @@ func invitationOf(s, latest meeting.State) Invitation {
 	if r := s.Rescheduled; !r.ReplacedStart.Equal(s.Starts) && s.WasRescheduledBeforeOpening() {
 		out.ReplacedStart = r.ReplacedStart
 	}
+
 	for _, p := range sortPeopleByPrecedence(s.People) {
 		switch {
 		case out.Chair.Person == "" && p.HasRole(meeting.Chair):
@@ -65,12 +66,15 @@ func invitationOf(s, latest meeting.State) Invitation {
 			out.Invitees = append(out.Invitees, p)
 		}
 	}
+
 	for id, u := range s.InvitedUnits {
 		out.Units = append(out.Units, InvitedUnit{id, u})
 	}
+
 	slices.SortFunc(out.Units, func(a, b InvitedUnit) int {
 		return cmp.Or(cmp.Compare(text.SortKey(a.Name), text.SortKey(b.Name)), cmp.Compare(a.ID, b.ID))
 	})
+
 	numbers := s.ItemNumbers()
 	for _, id := range s.Agenda {
 		item := s.Items[id]
@@ -84,5 +88,6 @@ func invitationOf(s, latest meeting.State) Invitation {
 		}
 		out.Agenda = append(out.Agenda, planned)
 	}
+
 	return out
 }

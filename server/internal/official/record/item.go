@@ -112,6 +112,7 @@ func (b *meetingRecordBuilder) trackItem(e meeting.Event) {
 	default:
 		return
 	}
+
 	b.trackRunningItem(e)
 }
 
@@ -139,11 +140,13 @@ func (b *meetingRecordBuilder) trackItemEnd(e meeting.Event) {
 	if !e.At.Equal(b.doneAt) {
 		b.doneItems = nil
 	}
+
 	if isClosing || set.State == meeting.Running {
 		for _, h := range b.doneItems {
 			h.wasEndedAutomatically = true
 		}
 	}
+
 	if set.State == meeting.Done {
 		b.item(set.ID).wasEndedAutomatically = false
 		b.doneItems = append(b.doneItems, b.item(set.ID))
@@ -158,19 +161,23 @@ func (b *meetingRecordBuilder) trackRunningItem(e meeting.Event) {
 	if id == "" || sitting == 0 {
 		return
 	}
+
 	h := b.item(id)
 	if !slices.Contains(h.sittingNumbers, sitting) {
 		h.sittingNumbers = append(h.sittingNumbers, sitting)
 		h.openedAtBySitting[sitting] = e.At
 	}
+
 	if s := b.sittings[sitting-1]; s.firstItemAt.IsZero() {
 		s.firstItemAt = e.At
 	}
+
 	h.reporter = b.state.ItemDetails(id).Reporter
 	// A conclusion stays with its chair after a hand-over, unless the new chair continues the item.
 	if set, _ := e.Body.(meeting.ItemStateSet); len(b.state.Contents[id].Conclusions) == 0 || e.Item == id || set.ID == id {
 		h.chair = b.state.Presiding
 	}
+
 	switch e.Body.(type) {
 	case meeting.ItemStateSet, meeting.ChairPassed, meeting.AudienceSet, meeting.ParticipantSet:
 		for who := range b.state.People {
@@ -239,6 +246,7 @@ func (h *itemHistory) setState(to meeting.ItemState, next itemEvent) {
 			isOffAgenda = e.change.To != meeting.Waiting
 		}
 	}
+
 	switch {
 	case to == meeting.Postponed || to == meeting.Withdrawn:
 		next.change = &AgendaChange{To: to}
@@ -253,6 +261,7 @@ func (h *itemHistory) setState(to meeting.ItemState, next itemEvent) {
 	default:
 		next.change = &AgendaChange{To: meeting.Waiting}
 	}
+
 	h.entries = append(h.entries, next)
 }
 
@@ -266,15 +275,18 @@ func (b *meetingRecordBuilder) placeQuestion(item meeting.ItemID, id floor.Quest
 	question := next
 	question.question = id
 	question.wasCalled = q.State == floor.CalledForAnswer
+
 	if q.State == floor.Asked && item != b.state.Current {
 		question.arrivedEarly = !q.Late
 		question.arrivedLate = q.Late
 	}
+
 	for _, other := range b.items { // the question may have moved
 		if slices.ContainsFunc(other.entries, func(x itemEvent) bool { return x.question == id && x.sitting != next.sitting }) {
 			question.askedEarlier = true
 		}
 	}
+
 	h.entries = append(slices.DeleteFunc(h.entries, func(x itemEvent) bool {
 		return x.question == id && x.sitting == next.sitting
 	}), question)
@@ -305,24 +317,29 @@ func (b *meetingRecordBuilder) finishItem(id meeting.ItemID, number string, sitt
 		Chair:      b.lastChairOf(h),
 		Conclusion: b.conclusion(id),
 	}
+
 	out.Parent = b.state.Items[id].Parent
 	out.Kind = b.state.Items[id].Kind
 	if len(h.sittingNumbers) == 0 {
 		out.Audience = b.state.Items[id].Audience
 	}
+
 	out.Entries = b.buildEntriesWithNotes(h.entries, id, sittings)
 	out.Outcome = b.outcome(id)
 	out.Documents = b.state.Contents[id].Documents
+
 	out.VoteSettings = b.voteSettings(id, sittings)
 	for _, e := range out.Entries {
 		if e.Vote != nil {
 			e.Vote.Setting = out.VoteSettings[e.Vote.ID]
 		}
 	}
+
 	if out.Outcome == NotOpened || (out.Outcome == Postponed || out.Outcome == Withdrawn) && !b.wasTreated(id) {
 		out.Sittings = nil
 		out.Chair = Person{}
 	}
+
 	out.Reporter = b.reporterOf(h, out.Sittings, sittings)
 	return out
 }
@@ -338,6 +355,7 @@ func (b *meetingRecordBuilder) reporterOf(h *itemHistory, numbers []int, sitting
 			}
 		}
 	}
+
 	return Person{}
 }
 
@@ -357,15 +375,18 @@ func (b *meetingRecordBuilder) outcome(id meeting.ItemID) Outcome {
 		return Unfinished
 	case meeting.Waiting, meeting.Suspended:
 	}
+
 	out := b.outcomeOfParent(b.state.SubItems(id))
 	if out == NotOpened && b.wasTreated(id) {
 		out = Unfinished
 	}
+
 	// A chair may forget to open an agenda item, or may close the meeting without finishing the item. If the item has
 	// a conclusion, treat it as finished anyway. Approval does not matter, because approving the minutes approves it too.
 	if b.conclusion(id).Text != "" && (out == NotOpened || b.state.Phase == meeting.Closed) {
 		return Finished
 	}
+
 	return out
 }
 
@@ -380,6 +401,7 @@ func (b *meetingRecordBuilder) wasTreated(id meeting.ItemID) bool {
 		}
 		return e.change == nil && e.sitting > 0
 	})
+
 	return len(h.sittingNumbers) > 0 && (hasContent || b.state.Items[id].TimeSpent >= meeting.TimeToCorrectWrongAgendaItem)
 }
 
@@ -392,12 +414,14 @@ func (b *meetingRecordBuilder) outcomeOfParent(children []meeting.ItemID) Outcom
 		opened = opened || outcome == Finished || outcome == Unfinished || b.wasTreated(id)
 		pending = pending || outcome == NotOpened || outcome == Unfinished
 	}
+
 	switch {
 	case !opened:
 		return NotOpened
 	case pending:
 		return Unfinished
 	}
+
 	return Finished
 }
 

@@ -38,12 +38,14 @@ func newSittingHistory(s meeting.State) *sittingHistory {
 		noteCountByAuthor: map[meeting.PersonID]int{},
 		corrections:       map[meeting.PersonID]attendanceCorrection{},
 	}
+
 	for id, p := range s.People {
 		h.people[id] = p
 		if p.Member {
 			h.memberships[id] = attendance.Span{}
 		}
 	}
+
 	return h
 }
 
@@ -84,14 +86,17 @@ func (h *sittingHistory) finish(number int, attended map[meeting.PersonID]meetin
 	if h.atEnd.Starts.After(h.atStart.ArrivalDeadline()) { // it was rescheduled meanwhile, so a new place is for the next sitting
 		out.Place = h.atStart.Place
 	}
+
 	for _, who := range stored.Presided {
 		out.Chairs = append(out.Chairs, h.people[who])
 	}
+
 	people := maps.Clone(h.people)
 	for id, p := range people {
 		_, p.Member = h.memberships[id]
 		people[id] = p
 	}
+
 	var atOpening []meeting.PersonID
 	for _, p := range sortPeopleByPrecedence(people) {
 		a := h.attendee(p, attended[p.Person])
@@ -104,6 +109,7 @@ func (h *sittingHistory) finish(number int, attended map[meeting.PersonID]meetin
 		}
 		out.add(a)
 	}
+
 	h.countMembersPresentAtOpening(&out, stored, atOpening)
 	out.Secretary = h.minuteTaker(out)
 	return out
@@ -114,6 +120,7 @@ func (s *Sitting) add(a Attendee) {
 	if !a.Member {
 		return
 	}
+
 	s.MemberCount++
 	if a.Attended {
 		s.MembersAttending++
@@ -125,12 +132,15 @@ func (s *Sitting) add(a Attendee) {
 func (h *sittingHistory) attendee(p Person, attended meeting.Attendance) Attendee {
 	a := Attendee{Attendance: attended}
 	a.Participant = p
+
 	a.Represents = h.people[p.StandInFor]
 	if p.StandInFor != "" && a.Represents.Person == "" {
 		a.Represents, _ = h.atEnd.Person(p.StandInFor)
 	}
+
 	membership := h.memberships[p.Person]
 	a.MemberFrom = membership.From
+
 	a.MemberUntil = membership.To
 	if !a.MemberUntil.IsZero() && !a.Attended && !h.onVoteRoll[p.Person] {
 		// The person's membership was removed, and they neither attended nor were counted in a vote. Treat the removal
@@ -139,25 +149,31 @@ func (h *sittingHistory) attendee(p Person, attended meeting.Attendance) Attende
 		a.MemberFrom = time.Time{}
 		a.MemberUntil = time.Time{}
 	}
+
 	_, wasInvited := h.atStart.People[p.Person]
 	a.Late = wasInvited && !p.IsGuest() && attendance.IsLate(a.Arrived, h.atStart.ArrivalDeadline())
 	a.MissedFirstItem = wasInvited && a.Member && attendance.IsLate(a.Arrived, h.firstItemAt)
+
 	if a.Attended {
 		return a
 	}
+
 	reply := h.atEnd.InvitationAnswerOf(p.Person)
 	later := h.stateWithLatestReplies.InvitationAnswerOf(p.Person)
 	if later.Reply == meeting.Absent || later.Reply == meeting.SendsSubstitute {
 		reply = later
 	}
+
 	a.AbsenceReason = reply.Reason
 	if c, corrected := h.corrections[p.Person]; corrected && c.stay.As == attendance.Absent {
 		a.AbsenceReason = c.excuse
 	}
+
 	a.Unrecorded = !a.MarkedAbsent && reply.Reply != meeting.Absent && reply.Reply != meeting.SendsSubstitute
 	if reply.Reply == meeting.SendsSubstitute && h.atEnd.StandIns()[p.Person].Person == "" {
 		a.NamedStandIn = Person{Name: reply.Name, Position: reply.Position}
 	}
+
 	return a
 }
 
@@ -170,6 +186,7 @@ func (h *sittingHistory) countMembersPresentAtOpening(out *Sitting, stored meeti
 		p.Member = a.Member && a.MemberFrom.IsZero()
 		opening.People[a.Person] = p
 	}
+
 	register := attendance.Register(nil).WithEntry(attendance.PresenceChange{As: attendance.Present}, present...)
 	out.Opening = opening.QuorumOf(register, stored.Rule)
 	stored.Rule.StandIns = false
@@ -186,16 +203,19 @@ func (h *sittingHistory) minuteTaker(s Sitting) (best Person) {
 		if !p.HasRole(meeting.Secretary) || p.Person == s.LastChair().Person {
 			continue
 		}
+
 		score := 0
 		if _, stillListed := h.atEnd.People[p.Person]; a.Attended || h.noteCountByAuthor[p.Person] > 0 {
 			score = 2 + h.noteCountByAuthor[p.Person]
 		} else if a.Person == "" && stillListed {
 			score = 1
 		}
+
 		if score > bestScore {
 			best = p
 			bestScore = score
 		}
 	}
+
 	return best
 }

@@ -34,11 +34,13 @@ func (b *meetingRecordBuilder) voteSettings(item meeting.ItemID, sittings []Sitt
 		if v.Opened.IsZero() {
 			continue
 		}
+
 		sealed := b.state.Sealed[item].Votes[v.ID]
 		stored := sealed.Record
 		if stored.Title == "" || !v.HasResult() {
 			stored = b.state.BuildVoteRecord(item, v)
 		}
+
 		setting := VoteSetting{Voting: sealed.Preview(v), Document: stored.About}
 		n := sittingAt(sittings, v.Closed)
 		if n > 0 && !v.Plan.InAdvance {
@@ -46,11 +48,13 @@ func (b *meetingRecordBuilder) voteSettings(item meeting.ItemID, sittings []Sitt
 		} else {
 			setting.People = b.peopleWith(stored.People)
 		}
+
 		setting.Secretary = setting.People[stored.Secretary]
 		if n > 0 {
 			setting.Place = sittings[n-1].Place
 			setting.Secretary = sittings[n-1].Secretary
 		}
+
 		setting.Chair = setting.People[stored.Presiding]
 		if stored.Presiding == "" {
 			planned := b.state
@@ -59,15 +63,19 @@ func (b *meetingRecordBuilder) voteSettings(item meeting.ItemID, sittings []Sitt
 			}
 			setting.Chair = invitationOf(planned, planned).Chair
 		}
+
 		for _, who := range v.Tellers {
 			setting.Tellers = append(setting.Tellers, b.personAt(n, who))
 		}
+
 		text.SortPeople(setting.Tellers, func(p Person) (int, string, string) { return p.Order, p.Name, string(p.Person) })
 		if at := slices.IndexFunc(setting.Tellers, func(p Person) bool { return p.Person == v.HeadTeller }); at > 0 {
 			setting.Tellers = slices.Concat(setting.Tellers[at:at+1], setting.Tellers[:at], setting.Tellers[at+1:])
 		}
+
 		out[v.ID] = setting
 	}
+
 	return out
 }
 

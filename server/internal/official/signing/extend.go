@@ -50,9 +50,11 @@ func (x *Extender) Extend(ctx context.Context, old Extension, signatures []docum
 	if err != nil {
 		return old, err
 	}
+
 	data := ValidationDataOf(set, signatures, x.Now, old.Complete)
 	out := old
 	isCertified := !slices.ContainsFunc(signatures, func(s document.Signature) bool { return !s.IsCertified() })
+
 	// The second round adds the certificates of the first round's timestamp. B-LTA also needs it if that one stands in for a
 	// signature's own timestamp.
 	needsBothRounds := !isCertified && old.Timestamp.IsZero()
@@ -60,10 +62,12 @@ func (x *Extender) Extend(ctx context.Context, old Extension, signatures []docum
 	for round := range 2 {
 		out.LacksValidationData = data.Incomplete
 		file, err := x.Worker.RunJob(ctx, ValidationDataJob, out.File, data)
+
 		isDue := x.Now.Sub(out.Timestamp) >= renewalAge || needsBothRounds || wasInterrupted && round == 0
 		if err != nil || len(file) == len(out.File) && !isDue {
 			return out, err
 		}
+
 		stamped, token, err := x.addTimestamp(ctx, file)
 		out.TimestampErr = x.timestampErr
 		if x.timestampErr != nil {
@@ -77,14 +81,17 @@ func (x *Extender) Extend(ctx context.Context, old Extension, signatures []docum
 		} else if err != nil {
 			return out, err
 		}
+
 		if round == 0 { // the room's clock may be behind
 			data = ValidationDataOf(set, signatures, token.Time, old.Complete)
 		}
+
 		set.AddValidationData(&data, token.Certificates, token.Time)
 		out.File = stamped
 		out.Timestamp = token.Time
 		out.Complete = !data.Incomplete
 	}
+
 	return out, nil
 }
 
@@ -110,6 +117,7 @@ func ValidationDataOf(set *trust.Set, signatures []document.Signature, now time.
 			set.AddValidationData(&data, t.Certificates, t.Time)
 		}
 	}
+
 	data.Incomplete = isInvalid || data.Incomplete && !isComplete
 	return data
 }
@@ -121,13 +129,16 @@ func (x *Extender) addTimestamp(ctx context.Context, file []byte) (stamped []byt
 	if x.timestampErr != nil {
 		return nil, token, x.timestampErr
 	}
+
 	prepared, err := x.Worker.RunJob(ctx, TimestampJob, file, nil)
 	if err != nil {
 		return nil, token, err
 	}
+
 	stamped, err = pades.AttachTimestamp(prepared, func(data []byte) (der []byte, _ error) {
 		err := x.Yield(ctx, func() { token, der, x.timestampErr = x.Trust.Timestamp(ctx, data) })
 		return der, cmp.Or(x.timestampErr, err)
 	})
+
 	return stamped, token, err
 }

@@ -42,11 +42,13 @@ func draftResolution(t *testing.T, change func(*decree30.Document)) []byte {
 		),
 		Right: decree30.Signature{Lines: []string{"CHỦ TỊCH"}},
 	}
+
 	change(&doc)
 	var out bytes.Buffer
 	if err := doc.PDF(&out); err != nil {
 		t.Fatal(err)
 	}
+
 	return out.Bytes()
 }
 
@@ -55,21 +57,25 @@ func extractPages(t *testing.T, content []byte) (pages []faircopy.Page) {
 	if err := os.WriteFile(file, content, 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	info, err := pool.Inspect(t.Context(), file)
 	for n, size := range info.PageSizes {
 		words, textErr := pool.Text(t.Context(), file, n+1)
 		pages = append(pages, faircopy.Page{Size: size, Text: words})
 		err = errors.Join(err, textErr)
 	}
+
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return pages
 }
 
 func TestDraftBecomesAFileToSign(t *testing.T) { // [O16]
 	file := draftResolution(t, func(*decree30.Document) {})
 	draft := faircopy.Read(extractPages(t, file), councilForm)
+
 	overlays, anchors, err := draft.Complete([]string{"28"})
 	if err != nil || len(draft.Blanks()) != 1 || anchors.Number.Page*anchors.Year.Page*anchors.Chair.Page != 1 {
 		t.Fatalf("blanks %q, anchors %+v: %v", draft.Blanks(), anchors, err)
@@ -77,15 +83,18 @@ func TestDraftBecomesAFileToSign(t *testing.T) { // [O16]
 	if got := len(overlays[0].Covers); got != 4 {
 		t.Errorf("%d covers, want the label, the number, the date and the blank", got)
 	}
+
 	addedPage := pades.Overlay{Page: 2, Texts: overlays[0].Texts}
 	out, err := pool.RunJob(t.Context(), OverlayJob, file, append(overlays, addedPage))
 	if err != nil || !bytes.HasPrefix(out, file) {
 		t.Fatalf("the adopted bytes are not kept: %v", err)
 	}
+
 	pages := extractPages(t, out)
 	if got := pages[0].Text.String(); strings.Contains(got, "DỰ THẢO") || strings.Contains(got, "…") || strings.Contains(got, "tháng 11") {
 		t.Errorf("covered words can still be found:\n%s", got)
 	}
+
 	for _, p := range pages {
 		if len(pages) != 2 || !strings.Contains(p.Text.String(), "Nguyễn Văn Hùng") {
 			t.Errorf("one of %d pages lacks the signer:\n%s", len(pages), p.Text)
@@ -134,10 +143,12 @@ func TestFilledBlankHasTheStyleAndSizeOfItsLine(t *testing.T) { // [O16]
 				d.FontSize = 14
 			}
 		})
+
 		overlays, _, err := faircopy.Read(extractPages(t, file), councilForm).Complete([]string{"28"})
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		if !slices.ContainsFunc(overlays[0].Texts, func(x pades.Text) bool {
 			return x.Text == "28" && x.Italic == isItalic && (x.Size == 14) == isItalic
 		}) {

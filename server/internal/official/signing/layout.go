@@ -28,6 +28,7 @@ func layOut(r Request, signerName string) (fields []pades.Field) {
 		official.ChairSigner:     anchors.Chair,
 		official.Seal:            anchors.Seal,
 	}[r.Role]
+
 	f := pades.Field{SignerName: signerName, Time: at, Page: max(place.Page, 1)}
 	caption := pades.Text{
 		Rect:  rectOf(place),
@@ -45,6 +46,7 @@ func layOut(r Request, signerName string) (fields []pades.Field) {
 		caption.Rect.Width = anchors.Chair.X - place.X
 		caption.Size = sealCaptionFontSize
 	}
+
 	switch {
 	case place.Page == 0: // the document has no signature block, so the signature is invisible
 	case len(r.Image) > 0:
@@ -53,6 +55,7 @@ func layOut(r Request, signerName string) (fields []pades.Field) {
 	default:
 		f.Texts = []pades.Text{caption}
 	}
+
 	return append(fields, f)
 }
 
@@ -76,5 +79,6 @@ func numberAndDate(a official.Anchors, n official.Number) (page int, texts []pad
 			})
 		}
 	}
+
 	return page, texts
 }

@@ -36,6 +36,7 @@ func AssignRoles(bindings map[string]roster.Certificate, kind official.Kind, v o
 		if len(missing) == 0 || counted[bound.Fingerprint] {
 			continue
 		}
+
 		role := chooseRole(missing, preferred, func(r official.SignerRole) bool { return bound.IsHeldBy(holderOf(v, r)) })
 		switch proposal := propose(v, missing, preferred, s); {
 		case bound.Revoked && proposal.IsHeldBy(bound.Person, bound.Unit):
@@ -45,6 +46,7 @@ func AssignRoles(bindings map[string]roster.Certificate, kind official.Kind, v o
 		case role == "":
 			return nil, refuse(protocol.CodeCertificateReused)
 		}
+
 		counted[bound.Fingerprint] = true
 		out = append(out, official.Signature{
 			Role:        role,
@@ -53,13 +55,16 @@ func AssignRoles(bindings map[string]roster.Certificate, kind official.Kind, v o
 			Trusted:     s.Trusted,
 			Timestamped: areTimestamped,
 		})
+
 		missing = slices.DeleteFunc(missing, func(r official.SignerRole) bool { return r == role })
 	}
+
 	for i, s := range added {
 		if s.Final && (len(missing) > 0 || i < len(added)-1) {
 			return nil, refuse(protocol.CodeSignatureFinal)
 		}
 	}
+
 	return out, nil
 }
 
@@ -92,8 +97,10 @@ func propose(v official.Version, missing []official.SignerRole, preferred offici
 	})
 	c := roster.Certificate{Fingerprint: roster.FingerprintOf(s.Certificate)}
 	c.Person, c.Unit = holderOf(v, cmp.Or(byName, chooseRole(missing, preferred, func(official.SignerRole) bool { return true })))
+
 	if subject, ok := text.CleanLine(s.SignerName, 0, org.MaxText); ok {
 		c.Subject = subject
 	}
+
 	return c
 }

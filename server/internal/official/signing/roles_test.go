@@ -18,6 +18,7 @@ func TestAssignRoles(t *testing.T) {
 		c.Fingerprint = roster.FingerprintOf([]byte(name))
 		bindings[c.Fingerprint] = c
 	}
+
 	for name, c := range map[string]struct {
 		chair   roster.PersonID
 		signers string // "!" marks a signature that forbids later ones
@@ -42,17 +43,20 @@ func TestAssignRoles(t *testing.T) {
 			s.Certificate = []byte(signer)
 			added = append(added, s)
 		}
+
 		var v official.Version
 		v.Issuing.Issuer = "committee"
 		v.Signers = official.Signers{
 			Secretary: official.Signer{Person: "van", Name: "Vân"},
 			Chair:     official.Signer{Person: c.chair, Name: "Hùng"},
 		}
+
 		signatures, err := AssignRoles(bindings, official.Minutes, v, official.ChairSigner, added)
 		var got []string
 		for _, s := range signatures {
 			got = append(got, fmt.Sprint(s.Name, ":", s.Role))
 		}
+
 		if err != nil {
 			got = append(got, err.Error())
 		}

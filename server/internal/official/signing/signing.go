@@ -63,6 +63,7 @@ func Begin(ctx context.Context, worker document.JobRunner, r Request) (*Session,
 	if len(r.Image) > protocol.MaxSignatureImage {
 		return nil, refuse(protocol.CodeSignatureImage)
 	}
+
 	s := &Session{worker: worker, chain: chain, timestamp: r.Timestamp, fields: layOut(r, chain[0].Subject.CommonName)}
 	return s, s.advance(ctx, r.File)
 }
@@ -84,15 +85,18 @@ func (s *Session) advance(ctx context.Context, file []byte) error {
 		s.signed = file
 		return nil
 	}
+
 	prepared, err := s.worker.RunJob(ctx, PrepareJob, file, s.fields[0])
 	if err != nil {
 		return err
 	}
+
 	pending, err := pades.NewPending(prepared, s.chain)
 	if err == nil {
 		s.pending = pending
 		s.fields = s.fields[1:]
 	}
+
 	return err
 }
 
@@ -110,9 +114,11 @@ func (s *Session) Progress() (digest, signed []byte) {
 func (s *Session) Attach(ctx context.Context, d protocol.SignedDigest) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if s.pending == nil || !bytes.Equal(d.Digest, s.pending.Digest()) {
 		return nil
 	}
+
 	file, err := s.pending.Attach(d.Signature, func(signature []byte) []byte {
 		if s.timestamp == nil {
 			return nil
@@ -126,6 +132,7 @@ func (s *Session) Attach(ctx context.Context, d protocol.SignedDigest) error {
 	if err != nil {
 		return document.Refuse(protocol.CodeSignatureInvalid, "%v", err)
 	}
+
 	return s.advance(ctx, file)
 }
 
@@ -139,10 +146,12 @@ func Verify(ctx context.Context, worker Worker, current, signed []byte, now time
 	case len(signed) == len(current):
 		return nil, refuse(protocol.CodeSignatureMissing)
 	}
+
 	added, err := worker.VerifyAdded(ctx, signed, len(current))
 	if err != nil {
 		return nil, err
 	}
+
 	for _, s := range added {
 		c, err := x509.ParseCertificate(s.Certificate)
 		if err != nil {
@@ -152,5 +161,6 @@ func Verify(ctx context.Context, worker Worker, current, signed []byte, now time
 			return nil, err
 		}
 	}
+
 	return added, nil
 }

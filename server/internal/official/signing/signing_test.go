@@ -30,10 +30,12 @@ func TestMain(m *testing.M) {
 	if pdf.IsWorker(os.Args) {
 		os.Exit(pdf.WorkerMain(Jobs...))
 	}
+
 	var err error
 	if pool, err = pdf.NewPool(pdf.Config{CacheDir: pdftest.CacheDir(), Workers: 1}); err != nil {
 		panic(err)
 	}
+
 	code := m.Run()
 	_ = pool.Close()
 	os.Exit(code)
@@ -64,11 +66,13 @@ func approvedMinutes(t *testing.T) ([]byte, official.Version) {
 		Left:  decree30.Signature{Lines: []string{"THƯ KÝ"}, Name: "Trần Thu Vân"},
 		Right: decree30.Signature{Lines: []string{"CHỦ TỌA"}, Name: "Nguyễn Văn Hùng"},
 	}
+
 	var file bytes.Buffer
 	a, err := doc.PDFForSigning(&file)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	type anchor = official.Anchor
 	return file.Bytes(), official.Version{Number: official.Number{Serial: 7, Date: "2027-02-05"}, Anchors: official.Anchors{
 		Secretary: anchor(a.Secretary),
@@ -88,6 +92,7 @@ func sign(t *testing.T, file []byte, v official.Version, role official.SignerRol
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	digest, signed := s.Progress()
 	for ; signed == nil; digest, signed = s.Progress() {
 		answer := protocol.SignedDigest{Digest: digest, Signature: id.Sign(digest)}
@@ -95,6 +100,7 @@ func sign(t *testing.T, file []byte, v official.Version, role official.SignerRol
 			t.Fatal(err)
 		}
 	}
+
 	return accept(t, file, signed, id)
 }
 
@@ -138,6 +144,7 @@ func TestSignaturesAndSealAreValidAndDrawNumberAndDate(t *testing.T) {
 func TestSealCoversLeftThirdOfTheDrawnSignature(t *testing.T) {
 	file := fullySigned(t, signtest.SignatureImage(), signtest.SealImage())
 	signtest.CheckWithPdfsig(t, file, 4)
+
 	var rects [][4]float64 // secretary, chair, number and date, seal
 	for _, m := range regexp.MustCompile(`/Rect ?\[([^]]+)\]`).FindAllSubmatch(file, -1) {
 		var r [4]float64
@@ -146,6 +153,7 @@ func TestSealCoversLeftThirdOfTheDrawnSignature(t *testing.T) {
 		}
 		rects = append(rects, r)
 	}
+
 	signature, seal := rects[1], rects[3]
 	if covered := (seal[2] - signature[0]) / (signature[2] - signature[0]); covered < 0.32 || covered > 0.34 {
 		t.Errorf("the seal covers %.2f of the signature", covered)
@@ -167,6 +175,7 @@ func requireCondaProgram(t *testing.T, name string) {
 func TestSignedFilesArePDFA2b(t *testing.T) {
 	requireCondaProgram(t, "verapdf")
 	file, v := approvedMinutes(t)
+
 	out := runProgram(t, "verapdf", "--flavour", "2b", "--format", "text", "--verbose",
 		signtest.WriteFile(t, "images.pdf", fullySigned(t, signtest.SignatureImage(), signtest.SealImage())),
 		signtest.WriteFile(t, "captions.pdf", fullySigned(t, nil, nil)),
@@ -188,6 +197,7 @@ func signWithPyHanko(t *testing.T, id signtest.Identity, file []byte, options ..
 	t.Helper()
 	requireCondaProgram(t, "pyhanko")
 	out := filepath.Join(t.TempDir(), "out.pdf")
+
 	runProgram(
 		t,
 		"pyhanko",
@@ -201,10 +211,12 @@ func signWithPyHanko(t *testing.T, id signtest.Identity, file []byte, options ..
 				id.WritePKCS12(t),
 			})...,
 	)
+
 	signed, err := os.ReadFile(out)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return signed
 }
 
@@ -269,6 +281,7 @@ func TestSignatureOfAnotherKeyIsRefused(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	digest, _ := s.Progress()
 	wantRefusal(
 		t,
@@ -313,6 +326,7 @@ func TestVerifyRefusals(t *testing.T) {
 		_, err := Verify(t.Context(), pool, c.current, c.uploaded, now)
 		wantRefusal(t, name, err, c.want)
 	}
+
 	_, err := Verify(t.Context(), pool, file, signed, now.AddDate(40, 0, 0))
 	wantRefusal(t, "expired at the time of the upload", err, protocol.CodeCertificateExpired)
 }
@@ -323,6 +337,7 @@ func TestSignatureThatForbidsChangesIsFinal(t *testing.T) {
 	if added, err := Verify(t.Context(), pool, file, signed, now); err != nil || added[0].Final {
 		t.Errorf("an ordinary signature: %+v, %v", added, err)
 	}
+
 	s, err := Begin(t.Context(), certifyingWorker{pool}, Request{
 		File:         file,
 		Version:      v,
@@ -333,10 +348,12 @@ func TestSignatureThatForbidsChangesIsFinal(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	digest, _ := s.Progress()
 	if err := s.Attach(t.Context(), protocol.SignedDigest{Digest: digest, Signature: chair.Sign(digest)}); err != nil {
 		t.Fatal(err)
 	}
+
 	_, signed = s.Progress()
 	if added, err := Verify(t.Context(), pool, file, signed, now); err != nil || !added[0].Final {
 		t.Errorf("a certifying signature: %+v, %v", added, err)

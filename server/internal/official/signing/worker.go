@@ -43,10 +43,12 @@ func addOverlays(file, args []byte) ([]byte, error) {
 	if err := json.Unmarshal(args, &overlays); err != nil {
 		return nil, err
 	}
+
 	out, err := pades.AddOverlays(file, overlays)
 	if err != nil {
 		return nil, document.Refuse(protocol.CodeTextUnusable, "%v", document.FirstLine(err))
 	}
+
 	return out, nil
 }
 
@@ -55,10 +57,12 @@ func prepare(file, args []byte) ([]byte, error) {
 	if err := json.Unmarshal(args, &field); err != nil {
 		return nil, err
 	}
+
 	prepared, err := pades.Prepare(file, field)
 	if errors.Is(err, pades.ErrBadImage) {
 		return nil, refuse(protocol.CodeSignatureImage)
 	}
+
 	return refuseAsBroken(prepared, err)
 }
 

@@ -27,6 +27,7 @@ func BenchmarkIncremental(b *testing.B) {
 					noErr(b, r.db.Documents().PutText(b.Context(), hash, page+1, pageOfText()))
 				}
 			}
+
 			r.appendEvents(10_000)
 			var first, next time.Duration
 			for b.Loop() {
@@ -35,6 +36,7 @@ func BenchmarkIncremental(b *testing.B) {
 				r.appendEvents(100)
 				next += measureDuration(func() { s.backUpOnce(b, false) })
 			}
+
 			b.ReportMetric(first.Seconds()/float64(b.N), "s/first")
 			b.ReportMetric(next.Seconds()/float64(b.N), "s/next")
 			b.ReportMetric(float64(next)/float64(first), "ratio")

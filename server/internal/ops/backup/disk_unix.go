@@ -14,10 +14,12 @@ func deviceOf(path string) (uint64, bool) {
 	if err != nil {
 		return 0, false
 	}
+
 	s, ok := info.Sys().(*syscall.Stat_t)
 	if !ok {
 		return 0, false
 	}
+
 	return uint64(s.Dev), true //nolint:gosec,unconvert // only compared; its type depends on the system
 }
 

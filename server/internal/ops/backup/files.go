@@ -111,8 +111,10 @@ func (f *encryptedFile) encrypt(key serverKey, plain contentWriter) contentWrite
 		if err != nil {
 			return err
 		}
+
 		recorder := &fileKeyRecorder{Recipient: recipient}
 		sum := newHashingWriter()
+
 		w, err := age.Encrypt(io.MultiWriter(out, sum), recorder)
 		if err != nil {
 			return err
@@ -123,6 +125,7 @@ func (f *encryptedFile) encrypt(key serverKey, plain contentWriter) contentWrite
 		if err := w.Close(); err != nil {
 			return err
 		}
+
 		f.Size = sum.size
 		f.SHA256 = sum.sum()
 		f.fileKey = recorder.fileKey
@@ -148,11 +151,13 @@ func readVerified(ctx context.Context, fsys fs.FS, want encryptedFileInfo, use f
 	if _, err := statAndCheckSize(fsys, want); err != nil {
 		return err
 	}
+
 	f, err := fsys.Open(want.Name)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = f.Close() }()
+
 	sum := newHashingWriter()
 	r := io.TeeReader(contextReader{ctx, f}, sum)
 	if use != nil {
@@ -164,6 +169,7 @@ func readVerified(ctx context.Context, fsys fs.FS, want encryptedFileInfo, use f
 	if sum.sum() != want.SHA256 {
 		return fmt.Errorf("%w: %s has changed", ErrDamaged, want.Name)
 	}
+
 	return err
 }
 
@@ -177,6 +183,7 @@ func statAndCheckSize(fsys fs.FS, want encryptedFileInfo) (fs.FileInfo, error) {
 	case !info.Mode().IsRegular() || info.Size() != want.Size:
 		return nil, fmt.Errorf("%w: %s has the wrong size", ErrDamaged, want.Name)
 	}
+
 	return info, nil
 }
 
@@ -187,12 +194,14 @@ func (f *encryptedFileInfo) verifyAgain(ctx context.Context, fsys fs.FS, full bo
 	if err != nil {
 		return err
 	}
+
 	modified := info.ModTime().UnixNano()
 	if full || modified != f.ModTimeNanos {
 		if err := readVerified(ctx, fsys, *f, nil); err != nil {
 			return err
 		}
 	}
+
 	f.ModTimeNanos = modified
 	return nil
 }

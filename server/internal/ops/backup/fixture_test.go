@@ -57,6 +57,7 @@ func openRoom(t testing.TB, data string) *testRoom {
 		_ = r.db.Close()
 		_ = r.ballotStore.Close()
 	})
+
 	return r
 }
 
@@ -73,6 +74,7 @@ func newRoom(t testing.TB) *testRoom {
 	secret := must(LoadUnconfirmedKey(r.dataDir)).identity.String()
 	noErr(t, ConfirmKeyStored(r.dataDir, secret))
 	r.key = must(ParseKey(secret))
+
 	return r
 }
 
@@ -111,6 +113,7 @@ func (r *testRoom) appendEvents(n int) {
 			Body:   []byte(eventText),
 		})
 	}
+
 	noErr(r.t, r.db.Log().Append(r.t.Context(), batch))
 }
 
@@ -129,6 +132,7 @@ func (r *testRoom) restore(path string) *testRoom {
 	b, err := Open(path, r.key)
 	noErr(r.t, err)
 	defer func() { _ = b.Close() }()
+
 	data := filepath.Join(r.t.TempDir(), "restored")
 	noErr(r.t, b.Verify(r.t.Context()))
 	noErr(r.t, b.Restore(r.t.Context(), data))
@@ -136,6 +140,7 @@ func (r *testRoom) restore(path string) *testRoom {
 	restoredRoom.key = r.key
 	restoredRoom.documentHash = r.documentHash
 	restoredRoom.seq = uint64(restoredRoom.countEvents()) //nolint:gosec // not negative
+
 	return restoredRoom
 }
 
@@ -156,6 +161,7 @@ func readTree(t testing.TB, root string) map[string][]byte {
 		}
 		return err
 	}))
+
 	return files
 }
 
@@ -170,5 +176,6 @@ func flipByte(t testing.TB, path string, silent bool) {
 	if !silent {
 		modified = modified.Add(time.Minute)
 	}
+
 	noErr(t, os.Chtimes(path, modified, modified))
 }

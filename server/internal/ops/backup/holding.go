@@ -26,28 +26,34 @@ func (s *Scheduler) ListContents(hashes []string) (out []Contents, err error) {
 	} else if err != nil {
 		return nil, err
 	}
+
 	hashByFileName := map[string]string{}
 	for _, hash := range hashes {
 		hashByFileName[key.documentFileName(hash)] = hash
 	}
+
 	folder := os.DirFS(s.BackupDir)
 	if _, err := fs.ReadDir(folder, "."); err != nil {
 		return nil, err
 	}
+
 	names, err := fs.Glob(folder, path.Join("*", "*"+manifestSuffix))
 	for _, name := range names {
 		m, err := readManifest(folder, name)
 		if err != nil || m.RoomID != s.RoomID {
 			continue // just expired, not restorable, or of another room
 		}
+
 		c := Contents{Name: name, Created: m.Created, Has: map[string]bool{}}
 		for _, f := range m.Documents {
 			if hash, ok := hashByFileName[f.Name]; ok {
 				c.Has[hash] = true
 			}
 		}
+
 		out = append(out, c)
 	}
+
 	slices.SortFunc(out, func(a, b Contents) int { return b.Created.Compare(a.Created) })
 	return out, err
 }

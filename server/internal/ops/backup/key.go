@@ -59,10 +59,12 @@ func ParseKey(text string) (*RecoveryKey, error) {
 			key.WriteString(normalizeKeyText(line))
 		}
 	}
+
 	identity, err := age.ParseX25519Identity(key.String())
 	if err != nil {
 		return nil, ErrMalformedKey
 	}
+
 	return &RecoveryKey{identity: identity}, nil
 }
 
@@ -72,10 +74,12 @@ func ReadKey(path string) (*RecoveryKey, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	key, err := ParseKey(string(text))
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
+
 	key.isUnconfirmed = filepath.Base(filepath.Dir(path)) == StateDir
 	return key, nil
 }
@@ -161,15 +165,18 @@ func loadKey(dataDir string) (key serverKey, err error) {
 	} else if !errors.Is(err, ErrKeyNotOnServer) {
 		return key, err
 	}
+
 	path := filepath.Join(dataDir, StateDir, serverKeyFileName)
 	text, err := os.ReadFile(path) //nolint:gosec // in the data folder
 	if err != nil {
 		return key, err
 	}
+
 	var saved serverKeyWithChecksum
 	if json.Unmarshal(text, &saved) != nil || saved.Checksum != saved.checksum() {
 		return key, fmt.Errorf("%s is damaged: run phonghop-server backup-key replace", path)
 	}
+
 	return saved.serverKey, nil
 }
 
@@ -237,6 +244,7 @@ func createKey(dataDir string) (*RecoveryKey, error) {
 	if err != nil {
 		return nil, fmt.Errorf("create the backup key: %w", err)
 	}
+
 	return key, nil
 }
 
@@ -246,10 +254,12 @@ func createKey(dataDir string) (*RecoveryKey, error) {
 func ConfirmKeyStored(dataDir, code string) error {
 	keyMu.Lock()
 	defer keyMu.Unlock()
+
 	key, err := LoadUnconfirmedKey(dataDir)
 	if err != nil {
 		return err
 	}
+
 	code = normalizeKeyText(code)
 	if len(code) < sheet.ConfirmationCodeLength || !strings.HasSuffix(key.identity.String(), code) {
 		return ErrWrongConfirmationCode
@@ -260,6 +270,7 @@ func ConfirmKeyStored(dataDir, code string) error {
 	if err := overwriteAndRemove(filepath.Join(dataDir, StateDir, unconfirmedKeyFileName)); err != nil {
 		return fmt.Errorf("delete the recovery key: %w", err)
 	}
+
 	return nil
 }
 
@@ -273,11 +284,13 @@ func overwriteAndRemove(path string) error {
 	if err := atomicfile.SyncDir(filepath.Dir(path)); err != nil {
 		return errors.Join(err, os.Rename(renamed, path))
 	}
+
 	f, err := fileowner.OpenFile(renamed, os.O_WRONLY)
 	if err == nil {
 		_, err = f.Write(make([]byte, 512))
 		err = errors.Join(err, f.Sync(), f.Close())
 	}
+
 	return errors.Join(err, os.Remove(renamed), atomicfile.SyncDir(filepath.Dir(path)))
 }
 
@@ -291,15 +304,18 @@ func writeStateFile(dataDir, name string, content []byte) error {
 	} else if !errors.Is(err, fs.ErrExist) {
 		return err
 	}
+
 	path := filepath.Join(dir, name)
 	part, err := writeTempFile(path, writeBytes(content))
 	if err != nil {
 		return err
 	}
+
 	// The command may be running as root. Change the owner now, so that a running server never finds a file that only
 	// root can read.
 	if err := fileowner.Inherit(dataDir, dir); err != nil {
 		return errors.Join(err, os.Remove(part))
 	}
+
 	return commitTempFile(part, path)
 }

@@ -78,14 +78,17 @@ func readManifest(fsys fs.FS, name string) (*manifest, error) {
 	if !info.Mode().IsRegular() || info.Size() > maxManifestBytes {
 		return nil, fmt.Errorf("%w: %s is not a manifest", ErrDamaged, name)
 	}
+
 	text, err := fs.ReadFile(fsys, name)
 	if err != nil {
 		return nil, err
 	}
+
 	var signed struct {
 		Signature string          `json:"signature"`
 		Manifest  json.RawMessage `json:"manifest"`
 	}
+
 	m := &manifest{}
 	if json.Unmarshal(text, &signed) != nil || json.Unmarshal(signed.Manifest, m) != nil {
 		return nil, fmt.Errorf("%w: %s is not a manifest", ErrDamaged, name)
@@ -93,11 +96,13 @@ func readManifest(fsys fs.FS, name string) (*manifest, error) {
 	if m.FormatVersion < formatVersion { // before the signature, because such a manifest names its signer differently
 		return nil, ErrPreReleaseFormat
 	}
+
 	signer, _ := hex.DecodeString(m.SignerPublicKey) // bad hex fails the checks below
 	signature, _ := hex.DecodeString(signed.Signature)
 	if len(signer) != ed25519.PublicKeySize || !ed25519.Verify(signer, append([]byte(signatureContext), signed.Manifest...), signature) {
 		return nil, fmt.Errorf("%w: the signature of %s is invalid", ErrDamaged, name)
 	}
+
 	return m, m.validate()
 }
 
@@ -108,10 +113,12 @@ func (m *manifest) validate() error {
 	if !snapshotNamePattern.MatchString(m.Snapshot.Name) {
 		return fmt.Errorf("%w: unexpected file %q", ErrDamaged, m.Snapshot.Name)
 	}
+
 	for _, f := range m.Documents {
 		if !documentFilePattern.MatchString(f.Name) {
 			return fmt.Errorf("%w: unexpected file %q", ErrDamaged, f.Name)
 		}
 	}
+
 	return nil
 }

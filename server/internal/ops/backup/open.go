@@ -43,15 +43,18 @@ func Open(path string, key *RecoveryKey) (*Backup, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	if info.IsDir() {
 		if path, err = findNewestManifestPath(path, key); err != nil {
 			return nil, err
 		}
 	}
+
 	b := &Backup{Path: path, key: key}
 	if err := b.load(); err != nil {
 		return nil, errors.Join(fmt.Errorf("%s: %w", path, err), b.Close())
 	}
+
 	return b, nil
 }
 
@@ -61,6 +64,7 @@ func (b *Backup) load() (err error) {
 	if stem, ok := strings.CutSuffix(name, snapshotSuffix); ok {
 		name = stem + manifestSuffix
 	}
+
 	if !strings.HasSuffix(name, manifestSuffix) {
 		if b.zip, err = zip.OpenReader(b.Path); errors.Is(err, fs.ErrPermission) {
 			return err
@@ -73,18 +77,22 @@ func (b *Backup) load() (err error) {
 			return ErrPreReleaseFormat
 		}
 	}
+
 	if b.manifest, err = readManifest(b.fsys, name); errors.Is(err, fs.ErrNotExist) || isCorruptZIP(err) {
 		return fmt.Errorf("%w: it has no readable manifest", ErrDamaged)
 	} else if err != nil {
 		return err
 	}
+
 	b.RoomID = b.manifest.RoomID
 	b.Created = b.manifest.Created
+
 	b.KeyID = keyID(b.manifest.SignerPublicKey)
 	if b.key != nil && b.key.serverKey().signerPublicKeyHex() != b.manifest.SignerPublicKey {
 		return fmt.Errorf("%w: it names the key %s, and this key is %s",
 			ErrWrongKey, b.KeyID, keyID(b.key.serverKey().signerPublicKeyHex()))
 	}
+
 	return nil
 }
 
@@ -106,10 +114,12 @@ func findNewestManifestPath(dir string, key *RecoveryKey) (string, error) {
 	if m := newestManifest(os.DirFS(dir), signer); m != nil {
 		return filepath.Join(dir, m.Name+manifestSuffix), nil
 	}
+
 	entries, err := os.ReadDir(dir)
 	if err != nil {
 		return "", err
 	}
+
 	var path string
 	var choices []string
 	for _, e := range entries {
@@ -120,6 +130,7 @@ func findNewestManifestPath(dir string, key *RecoveryKey) (string, error) {
 				series, keyID(m.SignerPublicKey), m.Created.Format(time.RFC3339)))
 		}
 	}
+
 	switch {
 	case len(choices) > 1:
 		return "", fmt.Errorf("%s %w; name one of:\n  %s", dir, ErrSeveralServers, strings.Join(choices, "\n  "))
@@ -130,6 +141,7 @@ func findNewestManifestPath(dir string, key *RecoveryKey) (string, error) {
 	case len(choices) == 0:
 		return "", fmt.Errorf("%s %w", dir, ErrNoBackup)
 	}
+
 	return path, nil
 }
 

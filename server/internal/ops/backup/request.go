@@ -25,8 +25,10 @@ func (s *Scheduler) State() protocol.Backups {
 	if err != nil || !filepath.IsLocal(within) {
 		within = ""
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	return protocol.Backups{
 		Folder:     s.BackupDir,
 		WithinData: within,
@@ -44,13 +46,16 @@ func (s *Scheduler) serveRequests(ctx context.Context) bool {
 	count := s.requestCount
 	served := s.servedRequestCount
 	s.mu.Unlock()
+
 	if count == served {
 		return false
 	}
+
 	s.backupDue = true // a failed attempt is repeated
 	s.runAndRecordResult(ctx, func(ctx context.Context) error { return s.backUp(ctx, false) })
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	s.servedRequestCount = count
 	return true
 }
@@ -61,9 +66,11 @@ func (s *Scheduler) publishList() {
 	for _, h := range s.series.backups {
 		listed = append(listed, protocol.Backup{Name: path.Join(h.Series, h.Name+manifestSuffix), Created: h.Created})
 	}
+
 	isOnDataDisk := len(listed) > 0 && AreOnSameDisk(s.DataDir, s.BackupDir)
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	s.listed = listed
 	s.isOnDataDisk = isOnDataDisk
 }

@@ -23,12 +23,15 @@ func TestRequestedBackupRunsOnceAndIsListed(t *testing.T) {
 		if !s.State().Running {
 			t.Error("a waiting request is not reported")
 		}
+
 		advanceFakeClock(threePollIntervals) // far less than retryInterval
 		s.wantStatus(t, "after two more requests", 2, OK)
+
 		state := s.State()
 		if state.Running || len(state.Backups) != 2 || !state.Last.Equal(state.Backups[0].Created) || !state.SameDisk {
 			t.Fatalf("state = %+v", state)
 		}
+
 		noErr(t, must(Open(filepath.Join(state.Folder, state.Backups[0].Name), nil)).Close())
 	})
 }

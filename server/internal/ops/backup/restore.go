@@ -69,9 +69,11 @@ func (b *Backup) withExtracted(ctx context.Context, databaseOnly bool, use func(
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
+
 	if err := b.extract(ctx, extractTarget{dir: temp, databaseOnly: databaseOnly}); err != nil {
 		return err
 	}
+
 	return use(temp)
 }
 
@@ -85,27 +87,33 @@ func (b *Backup) Restore(ctx context.Context, dataDir string) (err error) {
 	if err := os.MkdirAll(dataDir, 0o700); err != nil {
 		return fmt.Errorf("create the data folder: %w", err)
 	}
+
 	temp, err := os.MkdirTemp(dataDir, "restoring-")
 	if err != nil {
 		return fmt.Errorf("restore: %w", err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
+
 	if err := b.extract(ctx, extractTarget{dir: temp}); err != nil {
 		return err
 	}
+
 	// Opening the database checks and migrates it. It also starts a new epoch (history ID), which tells clients that
 	// the history has changed.
 	db, err := sqlite.Open(ctx, temp)
 	if err != nil {
 		return err
 	}
+
 	if err := errors.Join(db.RevokeAllSessions(ctx), apikey.RevokeAll(ctx, db.KVStore(), time.Now),
 		restorestate.Begin(ctx, db.KVStore(), b.Created, time.Now()), db.Close(), b.saveKey(temp)); err != nil {
 		return err
 	}
+
 	if err := fileowner.Inherit(dataDir, temp); err != nil {
 		return fmt.Errorf("give the files to the owner of the data folder: %w", err)
 	}
+
 	return moveRestoredFilesToDataDir(temp, dataDir)
 }
 
@@ -125,11 +133,13 @@ func moveRestoredFilesToDataDir(temp, dataDir string) error {
 			return err
 		}
 	}
+
 	for _, name := range restoredFiles {
 		if err := os.Rename(filepath.Join(temp, name), filepath.Join(dataDir, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
 	}
+
 	return atomicfile.SyncDir(dataDir)
 }
 
@@ -145,10 +155,12 @@ func (o extractTarget) copy(name string, r io.Reader) error {
 		_, err := io.Copy(io.Discard, r)
 		return err
 	}
+
 	path := filepath.Join(o.dir, filepath.FromSlash(name))
 	if err := mkdirAllBelowRoot(o.dir, filepath.Dir(path)); err != nil {
 		return err
 	}
+
 	return writeAtomic(path, func(w io.Writer) error {
 		_, err := io.Copy(w, r)
 		return err
@@ -159,15 +171,18 @@ func (b *Backup) extract(ctx context.Context, out extractTarget) error {
 	if b.key == nil {
 		return ErrKeyRequired
 	}
+
 	// Anyone with the public key can create an encrypted file, so the signed hash is checked before anything is
 	// unpacked. It is checked again during unpacking, in case the file changes in between.
 	if err := readVerified(ctx, b.fsys, b.manifest.Snapshot, nil); err != nil {
 		return err
 	}
+
 	err := readVerified(ctx, b.fsys, b.manifest.Snapshot, func(r io.Reader) error { return b.extractSnapshot(r, out) })
 	if err != nil {
 		return err
 	}
+
 	b.SkippedDocuments = nil
 	for _, f := range b.manifest.Documents {
 		if err := b.extractDocument(ctx, f.Name, out); errors.Is(err, ErrDocumentDamaged) && b.SkipDamagedDocuments && ctx.Err() == nil {
@@ -176,6 +191,7 @@ func (b *Backup) extract(ctx context.Context, out extractTarget) error {
 			return cmp.Or(ctx.Err(), err)
 		}
 	}
+
 	return nil
 }
 
@@ -184,10 +200,12 @@ func (b *Backup) extractSnapshot(r io.Reader, out extractTarget) error {
 	if err != nil {
 		return err
 	}
+
 	unzipped, err := gzip.NewReader(plain)
 	if err != nil {
 		return err
 	}
+
 	for archive := tar.NewReader(unzipped); ; {
 		h, err := archive.Next()
 		if errors.Is(err, io.EOF) {
@@ -196,6 +214,7 @@ func (b *Backup) extractSnapshot(r io.Reader, out extractTarget) error {
 		} else if err != nil {
 			return err
 		}
+
 		if h.Typeflag != tar.TypeReg || !belongsInSnapshot(h.Name) {
 			return fmt.Errorf("%w: unexpected file %q", ErrDamaged, h.Name)
 		}
@@ -215,10 +234,12 @@ func (b *Backup) extractDocument(ctx context.Context, name string, out extractTa
 		return damaged(err)
 	}
 	defer func() { _ = f.Close() }()
+
 	plain, err := age.Decrypt(contextReader{ctx, f}, b.key.identity)
 	if err != nil {
 		return damaged(err)
 	}
+
 	const staged = "document"
 	sum := newHashingWriter()
 	if err := out.copy(staged, io.TeeReader(damageReportingReader{plain}, sum)); errors.Is(err, errSourceDamaged) {
@@ -226,16 +247,19 @@ func (b *Backup) extractDocument(ctx context.Context, name string, out extractTa
 	} else if err != nil {
 		return err
 	}
+
 	if b.key.serverKey().documentFileName(sum.sum()) != name {
 		return damaged(errors.New("it has other content"))
 	}
 	if out.databaseOnly {
 		return nil
 	}
+
 	path := pathOfDocument(out.dir, sum.sum())
 	if err := mkdirAllBelowRoot(out.dir, filepath.Dir(path)); err != nil {
 		return err
 	}
+
 	return commitTempFile(filepath.Join(out.dir, staged), path)
 }
 
@@ -243,6 +267,7 @@ func (b *Backup) verifyHashes(ctx context.Context) error {
 	if err := readVerified(ctx, b.fsys, b.manifest.Snapshot, nil); err != nil {
 		return err
 	}
+
 	// A later backup may have rewritten a damaged document.
 	current := map[string]encryptedFileInfo{}
 	if newest := newestManifest(b.fsys, b.manifest.SignerPublicKey); newest != nil {
@@ -250,6 +275,7 @@ func (b *Backup) verifyHashes(ctx context.Context) error {
 			current[f.Name] = f
 		}
 	}
+
 	for _, f := range b.manifest.Documents {
 		if latest, ok := current[f.Name]; ok {
 			f = latest
@@ -258,6 +284,7 @@ func (b *Backup) verifyHashes(ctx context.Context) error {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -277,6 +304,7 @@ func newestManifest(fsys fs.FS, signer string) (newest *manifest) {
 			newest = m
 		}
 	}
+
 	return newest
 }
 

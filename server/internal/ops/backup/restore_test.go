@@ -29,19 +29,23 @@ func TestRestoreRoundTrip(t *testing.T) {
 	if report.DocumentCount != 1 || report.SecretVoteWasOpen || len(report.DamagedHashes) > 0 {
 		t.Errorf("report: %+v", report)
 	}
+
 	r.appendEvents(1)
 	if _, err := WriteFile(t.Context(), r.dataDir, file); !errors.Is(err, ErrTargetExists) {
 		t.Errorf("writing over a backup: %v", err)
 	}
+
 	b := must(Open(file, r.key))
 	if err := errors.Join(b.Restore(t.Context(), r.dataDir), b.Close()); !errors.Is(err, ErrTargetExists) {
 		t.Errorf("restoring over a room: %v", err)
 	}
+
 	restoredRoom := r.restore(file)
 	restoredRoom.wantDocument()
 	if restoredRoom.countEvents() != 1 || must(restoredRoom.db.Log().Epoch(t.Context())) == must(r.db.Log().Epoch(t.Context())) {
 		t.Errorf("%d events, or the epoch did not change", restoredRoom.countEvents())
 	}
+
 	files := readTree(t, restoredRoom.dataDir)
 	if string(files["tls/authority.pem"]) != tlsKey || string(files["authorities/Ban Cơ yếu.cer"]) != "a trusted root" {
 		t.Error("the room's key or its trusted roots are missing")
@@ -49,6 +53,7 @@ func TestRestoreRoundTrip(t *testing.T) {
 	if IsKeyUnconfirmed(restoredRoom.dataDir) {
 		t.Error("the restored server holds the recovery key")
 	}
+
 	again, _ := restoredRoom.writeBackupFile()
 	r.restore(again).wantDocument() // the same sheet opens later backups
 }
@@ -86,6 +91,7 @@ func TestRestoreKeepsOrdersToWipeALostDevice(t *testing.T) {
 		`INSERT INTO session (token_hash, public_id, person, device, device_name, shared, started_at, expires_at, pending_wipe)
 		VALUES (randomblob(32), 'a', 'p', 'in use', '', 0, 1, 1e15, ''), (randomblob(32), 'b', 'p', 'lost', '', 0, 1, 1e15, 'all')`,
 	)
+
 	file, _ := r.writeBackupFile()
 	if left := must(r.restore(file).db.Accounts().Sessions(t.Context(), "p")); len(left) != 1 || left[0].PendingWipe != "all" {
 		t.Errorf("sessions after the restore: %+v", left)
@@ -100,6 +106,7 @@ func TestBackupsContainNoPlaintext(t *testing.T) {
 	file, _ := r.writeBackupFile()
 	stored := readTree(t, s.BackupDir)
 	stored["manual"] = must(os.ReadFile(file))
+
 	for name, content := range stored {
 		for _, secret := range []string{
 			documentText,
@@ -116,6 +123,7 @@ func TestBackupsContainNoPlaintext(t *testing.T) {
 			}
 		}
 	}
+
 	secret := r.key.identity.String()
 	r.key = must(ParseKey(secret))
 	for name, content := range readTree(t, r.restore(s.BackupDir).dataDir) {
@@ -129,10 +137,12 @@ func TestBackupsContainNoPlaintext(t *testing.T) {
 func TestManualRecoveryWithAge(t *testing.T) {
 	prereq.RequirePrograms(t, "age", "tar", "sha256sum", "sh")
 	manual := must(os.ReadFile("../../../../docs/admin/backup.md"))
+
 	script := regexp.MustCompile("(?s)```sh\n(mkdir -m 700 .*?)```").FindSubmatch(manual)
 	if script == nil {
 		t.Fatal("the manual has no script for manual recovery")
 	}
+
 	r := newRoom(t)
 	r.upload(randomBytes(200<<10), 1)
 	s := r.scheduler(t.TempDir())
@@ -143,6 +153,7 @@ func TestManualRecoveryWithAge(t *testing.T) {
 	noErr(t, errors.Join(os.CopyFS(unzipped, z), z.Close()))
 	key := filepath.Join(t.TempDir(), "key.txt")
 	writeTestFile(t, key, r.key.identity.String()+"\n")
+
 	for dir, name := range map[string]string{s.series.dir(): s.series.state.LastBackupName, unzipped: backupNameInsideZip} {
 		out := filepath.Join(t.TempDir(), "data")
 		cmd := exec.CommandContext(t.Context(), "sh", "-ec", string(script[1])) //nolint:gosec // from our own manual
@@ -151,6 +162,7 @@ func TestManualRecoveryWithAge(t *testing.T) {
 		if text, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("%v: %s", err, text)
 		}
+
 		restoredRoom := openRoom(t, out)
 		restoredRoom.documentHash = r.documentHash
 		restoredRoom.wantDocument()
@@ -170,13 +182,16 @@ func TestOpenVoteIsLeftOut(t *testing.T) {
 		}))
 		noErr(t, r.ballotStore.Allocate(t.Context(), vote, []byte("{}"), 1, 5))
 	}
+
 	must(r.ballotStore.Seal(t.Context(), "m/i/closed"))
 	s := r.scheduler(t.TempDir())
 	s.backUpOnce(t, false)
+
 	file, report := r.writeBackupFile()
 	if !report.SecretVoteWasOpen {
 		t.Error("the report does not mention the vote")
 	}
+
 	for _, path := range []string{file, s.BackupDir} {
 		restoredRoom := r.restore(path)
 		if bytes.Contains(readTree(t, restoredRoom.dataDir)[ballots.FileName], []byte("m/i/open")) {
@@ -194,10 +209,12 @@ func TestDamagedSourceFilesDoNotPreventABackup(t *testing.T) {
 	flipByte(t, pathOfDocument(r.dataDir, bad), false)
 	noErr(t, r.ballotStore.Close())
 	writeTestFile(t, filepath.Join(r.dataDir, ballots.FileName), strings.Repeat("not a database ", 1000))
+
 	file, report := r.writeBackupFile()
 	if !slices.Equal(report.DamagedHashes, []string{bad}) || !report.BallotsDamaged {
 		t.Errorf("report: %+v", report)
 	}
+
 	r.restore(file).wantDocument()
 }
 
@@ -212,9 +229,11 @@ func wantRefused(t *testing.T, path string, key *RecoveryKey, want error) {
 		return
 	}
 	defer func() { _ = b.Close() }()
+
 	if err := b.Verify(t.Context()); !errors.Is(err, want) {
 		t.Errorf("Verify: %v, want %v", err, want)
 	}
+
 	data := filepath.Join(t.TempDir(), "data")
 	if err := b.Restore(t.Context(), data); err == nil || key != nil && !errors.Is(err, want) {
 		t.Errorf("Restore: %v, want %v", err, want)
@@ -234,6 +253,7 @@ func TestDamagedOrForgedBackupsAreRefused(t *testing.T) {
 	doc := key.documentFileName(large)
 	manifestFile := name + manifestSuffix
 	foreignKey := must(createKey(t.TempDir())).serverKey()
+
 	resign := func(signingKey serverKey, change func(*manifest)) func() {
 		return func() {
 			m := must(readManifest(os.DirFS("."), manifestFile))
@@ -241,6 +261,7 @@ func TestDamagedOrForgedBackupsAreRefused(t *testing.T) {
 			writeTestFile(t, manifestFile, string(must(m.sign(signingKey))))
 		}
 	}
+
 	reencrypt := func(name string) func() { // anyone who knows the public key can do this
 		return func() { noErr(t, writeAtomic(name, (&encryptedFile{}).encrypt(key, writeBytes([]byte("forged"))))) }
 	}
@@ -275,6 +296,7 @@ func TestDamagedOrForgedBackupsAreRefused(t *testing.T) {
 func TestDamagedArchivesAreRefused(t *testing.T) {
 	r := newRoom(t)
 	file, _ := r.writeBackupFile()
+
 	archive := string(must(os.ReadFile(file)))
 	for caseName, content := range map[string]string{
 		"truncated": archive[:len(archive)/2], "empty": "", "not an archive": "a letter",
@@ -312,6 +334,7 @@ func TestPreReleaseBackupsAreRefused(t *testing.T) {
 	series := filepath.Join(folder, "series")
 	noErr(t, os.Mkdir(series, 0o700))
 	writeTestFile(t, filepath.Join(series, "b.json"), signed)
+
 	archive := func(name, content string) string {
 		var out bytes.Buffer
 		z := zip.NewWriter(&out)
@@ -321,6 +344,7 @@ func TestPreReleaseBackupsAreRefused(t *testing.T) {
 		writeTestFile(t, path, out.String())
 		return path
 	}
+
 	for _, path := range []string{
 		folder, series, filepath.Join(series, "b.json"), archive(backupNameInsideZip+manifestSuffix, signed), archive(sqlite.FileName, ""),
 	} {
@@ -345,32 +369,38 @@ func TestKeyLifecycle(t *testing.T) {
 	if !must(EnsureKey(data)) || must(EnsureKey(data)) || !IsKeyUnconfirmed(data) {
 		t.Fatal("want exactly one new, unconfirmed key")
 	}
+
 	key := must(LoadUnconfirmedKey(data))
 	secret := key.identity.String()
 	if _, err := ReplaceKey(data); err == nil {
 		t.Error("the only copy of the key was replaced")
 	}
+
 	for _, code := range []string{"", secret[len(secret)-5:], "BBBBBB"} {
 		if err := ConfirmKeyStored(data, code); !errors.Is(err, ErrWrongConfirmationCode) {
 			t.Errorf("Confirm(%q) = %v", code, err)
 		}
 	}
+
 	noErr(t, ConfirmKeyStored(data, " "+strings.ToLower(secret[len(secret)-6:])))
 	for name, content := range readTree(t, data) {
 		if bytes.Contains(content, []byte(secret[16:40])) {
 			t.Errorf("%s still has the key", name)
 		}
 	}
+
 	_, err := LoadUnconfirmedKey(data)
 	if !errors.Is(err, ErrKeyNotOnServer) ||
 		must(EnsureKey(data)) ||
 		must(loadKey(data)).signerPublicKeyHex() != key.serverKey().signerPublicKeyHex() {
 		t.Errorf("after Confirm: %v, or the key has changed", err)
 	}
+
 	printed := regexp.MustCompile(`(?s)<pre>(.*?)</pre>`).FindStringSubmatch(string(must(key.Sheet("R", "").HTML())))[1]
 	if typed, err := ParseKey(strings.ReplaceAll(strings.ToLower(printed), "0", "o")); err != nil || typed.identity.String() != secret {
 		t.Errorf("the key as printed does not parse: %v", err)
 	}
+
 	path := filepath.Join(data, StateDir, serverKeyFileName)
 	writeTestFile(t, path, strings.Replace(string(must(os.ReadFile(path))), `"age1`, `"age2`, 1))
 	if _, err := EnsureKey(data); err == nil {

@@ -101,12 +101,14 @@ func (s *Scheduler) now() time.Time {
 func (s *Scheduler) Status() (last time.Time, problem Problem) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	switch {
 	case !s.lastProgressAt.IsZero() && time.Since(s.lastProgressAt) > stallTimeout:
 		return s.lastBackup, ProblemStalled
 	case s.lastErr == nil && !s.backupLateAfter.IsZero() && !time.Now().Before(s.backupLateAfter) && IsOverdue(s.lastBackup, s.now()):
 		return s.lastBackup, ProblemLate
 	}
+
 	return s.lastBackup, classifyProblem(s.lastErr)
 }
 
@@ -115,10 +117,12 @@ func (s *Scheduler) Status() (last time.Time, problem Problem) {
 func (s *Scheduler) Run(ctx context.Context) {
 	var worker sync.WaitGroup
 	defer worker.Wait()
+
 	worker.Go(func() {
 		s.runAndRecordResult(ctx, s.start)
 		runPeriodically(ctx, func() { s.runDueWork(ctx) })
 	})
+
 	// Problems are reported from this goroutine, because the worker may hang.
 	reported := OK
 	unconfirmed := IsKeyUnconfirmed(s.DataDir)
@@ -132,6 +136,7 @@ func (s *Scheduler) Run(ctx context.Context) {
 				"err", err,
 			)
 		}
+
 		if now := IsKeyUnconfirmed(s.DataDir); problem != reported || now != unconfirmed {
 			reported = problem
 			unconfirmed = now
@@ -145,6 +150,7 @@ func (s *Scheduler) Run(ctx context.Context) {
 func runPeriodically(ctx context.Context, do func()) {
 	ticker := time.NewTicker(pollInterval)
 	defer ticker.Stop()
+
 	for {
 		select {
 		case <-ctx.Done():
@@ -164,6 +170,7 @@ func (s *Scheduler) updateOverdueStatus() (Problem, error) {
 	} else if s.backupLateAfter.IsZero() {
 		s.backupLateAfter = time.Now().Add(lateBackupGracePeriod)
 	}
+
 	err := s.lastErr
 	s.mu.Unlock()
 	_, problem := s.Status()
@@ -189,17 +196,21 @@ func (s *Scheduler) runAndRecordResult(ctx context.Context, do func(context.Cont
 		if v := recover(); v != nil {
 			err = fmt.Errorf("panic: %v\n%s", v, debug.Stack())
 		}
+
 		if err != nil {
 			s.nextAttemptAt = time.Now().Add(retryInterval)
 			s.nextIntegrityCheckAt = time.Time{}
 		}
+
 		s.mu.Lock()
 		defer s.mu.Unlock()
+
 		s.lastProgressAt = (time.Time{})
 		if ctx.Err() == nil {
 			s.lastErr = err
 		}
 	}()
+
 	s.recordProgress()
 	err = do(ctx)
 	s.publishList()
@@ -212,6 +223,7 @@ func (s *Scheduler) start(ctx context.Context) error {
 	s.backupDue = true // the last run may have ended before its backup, and commands may have changed the folder since
 	shortRuns := saved.ServerStartsSinceLastCheck
 	saved.ServerStartsSinceLastCheck++
+
 	if shortRuns < maxRunsWithoutCheck {
 		s.nextAttemptAt = time.Now().Add(startDelay)
 	}
@@ -221,11 +233,13 @@ func (s *Scheduler) start(ctx context.Context) error {
 	if err := s.verifyNewestBackup(ctx); err != nil {
 		return err
 	}
+
 	if shortRuns > maxRunsWithoutCheck { // the server never runs long enough for the grace period to end
 		s.mu.Lock()
 		s.backupLateAfter = time.Now()
 		s.mu.Unlock()
 	}
+
 	return nil
 }
 
@@ -239,6 +253,7 @@ func (s *Scheduler) runDueWork(ctx context.Context) {
 	if !s.changesDueAt.IsZero() && !now.Before(s.changesDueAt) {
 		s.backupDue = true
 	}
+
 	switch {
 	case s.backupDue:
 		s.runAndRecordResult(ctx, func(ctx context.Context) error { return s.backUp(ctx, false) })
@@ -280,10 +295,12 @@ func (s *Scheduler) pollActivity() {
 	if now.Changes != s.seen.Changes && s.changesDueAt.IsZero() {
 		s.changesDueAt = time.Now().Add(changeDelay)
 	}
+
 	if now.UrgentChanges != s.seen.UrgentChanges {
 		s.backupDue = true
 		s.nextAttemptAt = time.Time{}
 	}
+
 	s.seen = now
 }
 
@@ -306,26 +323,32 @@ func (s *Scheduler) openSeries() (err error) {
 	if err := s.prepareFolder(); err != nil {
 		return err
 	}
+
 	saved := s.series.state
 	if saved.Signer != s.series.key.signerPublicKeyHex() {
 		s.series.switchToNewDirectory(s.RoomID)
 	}
+
 	rejected, err := s.series.scanManifests()
 	if len(rejected) > 0 && !slices.Equal(rejected, s.rejectedManifests) {
 		s.Log.Warn("ignoring backup manifests that are damaged or not signed by this room", "folder", s.series.dir(), "files", rejected)
 	}
+
 	s.rejectedManifests = rejected
 	if slices.ContainsFunc(s.series.backups, func(h manifestHeader) bool { return !saved.wasWrittenByThisServer(h) }) {
 		s.Log.Warn("a copy of this data folder also writes to the backup directory; continuing in a new one", "folder", s.series.dir())
 		s.series.switchToNewDirectory(s.RoomID)
 	}
+
 	if all := s.series.backups; len(all) > 0 && all[0].Name == saved.RunningBackupName { // the server stopped right after the commit
 		saved.LastBackupSeq = all[0].Seq
 		saved.LastBackupName = all[0].Name
 	}
+
 	if len(s.series.backups) == 0 {
 		s.setLastBackupTime(time.Time{})
 	}
+
 	return err
 }
 
@@ -334,18 +357,21 @@ func (s *Scheduler) verifyNewestBackup(ctx context.Context) error {
 	if err := s.openSeries(); err != nil {
 		return err
 	}
+
 	i := s.series.indexOfNewestIntactBackup(ctx)
 	if i < 0 {
 		s.setLastBackupTime(time.Time{})
 	} else {
 		s.setLastBackupTime(s.series.backups[i].Created)
 	}
+
 	if i != 0 || s.series.backups[0].Name != s.series.state.LastBackupName {
 		s.backupDue = true
 		if s.series.state.LastBackupName != "" && ctx.Err() == nil {
 			s.Log.Warn("the newest backup is missing or damaged; a new one will be made", "folder", s.series.dir())
 		}
 	}
+
 	return ctx.Err()
 }
 
@@ -360,9 +386,11 @@ func (s *Scheduler) backUp(ctx context.Context, full bool) error {
 	if err := s.openSeries(); err != nil {
 		return err
 	}
+
 	full = full || len(s.series.backups) == 0
 	now := s.now()
 	r, err := s.write(ctx, now, full)
+
 	evictable := len(s.series.backups) - minBackupsKeptOnFullDisk
 	if classifyProblem(err) == ProblemDiskFull && !s.hasEvictedBackups && evictable > 0 {
 		s.hasEvictedBackups = true
@@ -372,21 +400,26 @@ func (s *Scheduler) backUp(ctx context.Context, full bool) error {
 			r, err = s.write(ctx, now, full)
 		}
 	}
+
 	if err != nil {
 		return err
 	}
+
 	s.setLastBackupTime(s.series.backups[0].Created)
 	s.backupDue = false
 	s.hasEvictedBackups = false
 	s.changesDueAt = time.Time{} // the next poll sees the changes made meanwhile
+
 	if full {
 		s.series.state.VerifiedAt = now
 	}
+
 	s.logReport(r)
 	// A failure to delete old backups does not make the new backup invalid.
 	if err := s.deleteOldBackups(ctx, full); err != nil {
 		s.Log.Warn("cannot delete old backups", "folder", s.series.dir(), "err", err)
 	}
+
 	return s.recordNewestBackupVerified()
 }
 
@@ -405,6 +438,7 @@ func (s *Scheduler) logReport(r Report) {
 		"documents", r.DocumentCount,
 		"bytes", r.WrittenBytes,
 	)
+
 	if r.MissingDocuments > 0 {
 		s.Log.Warn(
 			"documents are neither in the data folder nor in the backup; unless they are in an S3 store, run verify-log to list them",
@@ -412,9 +446,11 @@ func (s *Scheduler) logReport(r Report) {
 			r.MissingDocuments,
 		)
 	}
+
 	if r.BallotsDamaged {
 		s.Log.Error("ballots.db is damaged and was left out of the backup; restart the server to set it aside")
 	}
+
 	for _, hash := range r.DamagedHashes {
 		if s.OnDamaged != nil {
 			s.OnDamaged(hash)
@@ -437,9 +473,11 @@ func (s *Scheduler) deleteOldBackups(ctx context.Context, full bool) error {
 			return err
 		}
 	}
+
 	if err := s.series.remove(expiredBackups(s.series.backups, workday.VietnamTimeZone)); err != nil || !full {
 		return err
 	}
+
 	return errors.Join(s.series.collectGarbage(), s.removeStaleTemp())
 }
 
@@ -454,5 +492,6 @@ func (s *Scheduler) removeStaleTemp() error {
 			err = errors.Join(err, os.RemoveAll(filepath.Join(s.DataDir, e.Name())))
 		}
 	}
+
 	return err
 }

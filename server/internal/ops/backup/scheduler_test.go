@@ -47,6 +47,7 @@ func (r *testRoom) scheduler(folder string) *testScheduler {
 			return nil
 		},
 	}
+
 	return s
 }
 
@@ -69,6 +70,7 @@ func (s *testScheduler) run(t *testing.T) (stop func()) {
 		running.Wait()
 	}
 	t.Cleanup(stop)
+
 	return stop
 }
 
@@ -114,10 +116,12 @@ func TestScheduleFollowsTheWork(t *testing.T) {
 		advanceFakeClock(2 * time.Hour)
 		s.wantStatus(t, "nothing has changed", 1, OK)
 		s.simulatedSitting.Store(false)
+
 		for range 20 { // steady work must neither postpone the backups nor cause one each
 			r.appendEvents(1)
 			advanceFakeClock(time.Minute)
 		}
+
 		s.wantStatus(t, "20 minutes of work", 5, OK)
 		r.upload([]byte("a change outside the event log"), 1)
 		advanceFakeClock(changeDelay + threePollIntervals)
@@ -131,6 +135,7 @@ func TestScheduleFollowsTheWork(t *testing.T) {
 		if n := r.restore(s.BackupDir).countEvents(); n != 22 {
 			t.Errorf("the newest backup has %d events", n)
 		}
+
 		s.clockSkew.Add(int64(20 * time.Hour))
 		advanceFakeClock(threePollIntervals)
 		s.wantStatus(t, "a day after the first", 8, OK)
@@ -195,6 +200,7 @@ func TestScheduleSurvivesFrequentRestarts(t *testing.T) {
 			advanceFakeClock(d)
 			return s
 		}
+
 		runFor(threePollIntervals)
 		runFor(threePollIntervals)
 		runFor(threePollIntervals).wantStatus(t, "after three short runs", 1, OK)
@@ -252,10 +258,12 @@ func TestUnresponsiveNetworkShareIsReported(t *testing.T) {
 		})
 		s.urgentChanges.Add(1)
 		advanceFakeClock(stallTimeout + 2*threePollIntervals)
+
 		_, problem := s.Status()
 		if problem != ProblemStalled || s.onChangeCalls.Load() != 1 {
 			t.Errorf("problem %q, %d notifications", problem, s.onChangeCalls.Load())
 		}
+
 		close(release)
 		advanceFakeClock(threePollIntervals)
 		s.wantStatus(t, "the share responds", 2, OK)
@@ -267,12 +275,14 @@ func TestUnmountedDiskIsReported(t *testing.T) {
 		parent := filepath.Join(t.TempDir(), "usb")
 		s := newRoom(t).scheduler(filepath.Join(parent, "backups"))
 		var unmounted atomic.Bool
+
 		s.deviceOf = func(path string) (uint64, bool) {
 			if !unmounted.Load() && strings.HasPrefix(path, parent) {
 				return 2, true
 			}
 			return 1, true
 		}
+
 		s.run(t)
 		advanceFakeClock(threePollIntervals)
 		s.wantStatus(t, "no parent folder", 0, ProblemFolderMissing)
@@ -365,15 +375,18 @@ func TestRoomsOnOneShareUseSeparateSeries(t *testing.T) {
 			if last := must(LatestBackupTime(t.Context(), b.dataDir, share)); !last.IsZero() && caseName != "copied folder" {
 				t.Errorf("the second room counts the first one's backup of %v", last)
 			}
+
 			b.appendEvents(2)
 			other := b.scheduler(share)
 			noErr(t, other.start(t.Context()))
 			if last, _ := other.Status(); !last.IsZero() {
 				t.Errorf("the second room reports a backup of %v", last)
 			}
+
 			for range latestBackupsKept + 1 {
 				other.backUpOnce(t, true)
 			}
+
 			if !maps.EqualFunc(before, readTree(t, first.series.dir()), slices.Equal) {
 				t.Error("the second room changed the first one's files")
 			}
@@ -403,6 +416,7 @@ func TestForgedManifestsAreIgnored(t *testing.T) {
 	if last := must(LatestBackupTime(t.Context(), r.dataDir, s.BackupDir)); !last.Equal(genuine.Created) {
 		t.Errorf("Latest = %v, want %v", last, genuine.Created)
 	}
+
 	r.appendEvents(1)
 	s.backUpOnce(t, true)
 	if s.series.dir() != dir || len(s.series.backups) != 2 || r.restore(s.BackupDir).countEvents() != 2 {
@@ -415,6 +429,7 @@ func TestDocumentsAreWrittenOnce(t *testing.T) {
 	for range 8 {
 		r.upload(randomBytes(256<<10), 1)
 	}
+
 	s := r.scheduler(t.TempDir())
 	noErr(t, s.start(t.Context()))
 	first := must(s.series.write(t.Context(), time.Now(), true))
@@ -429,23 +444,28 @@ func TestInterruptedBackupResumes(t *testing.T) {
 	for range 8 {
 		r.upload(randomBytes(256<<10), 1)
 	}
+
 	s := r.scheduler(t.TempDir())
 	noErr(t, s.start(t.Context()))
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
+
 	s.series.onProgress = func() {
 		if len(s.series.state.StoredDocuments) == 7 {
 			cancel()
 		}
 	}
+
 	if _, err := s.series.write(ctx, time.Now(), true); !errors.Is(err, context.Canceled) || len(glob(s.BackupDir, "*.json")) > 0 {
 		t.Fatalf("not interrupted: %v", err)
 	}
+
 	s = r.scheduler(s.BackupDir)
 	noErr(t, s.start(t.Context()))
 	if resumed := must(s.series.write(t.Context(), time.Now(), true)); resumed.WrittenBytes > 3*256<<10 {
 		t.Errorf("wrote %d bytes again", resumed.WrittenBytes)
 	}
+
 	r.restore(s.BackupDir).wantDocument()
 }
 
@@ -457,10 +477,12 @@ func TestRetentionKeepsDailyBackups(t *testing.T) {
 		drop := expiredBackups(all, time.UTC)
 		all = slices.DeleteFunc(all, func(h manifestHeader) bool { return slices.Contains(drop, h) })
 	}
+
 	perDay := map[int]int{}
 	for _, h := range all {
 		perDay[h.Created.YearDay()]++
 	}
+
 	if len(perDay) != dailyBackupsKept || perDay[31] != 1 || perDay[57] != 1 || perDay[58] != 8 || perDay[60] != 14 {
 		t.Errorf("backups by day: %v", perDay)
 	}
@@ -473,21 +495,26 @@ func TestGarbageCollectionKeepsWhatIsReferenced(t *testing.T) {
 	s.Now = func() time.Time { return time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC) }
 	s.backUpOnce(t, true)
 	noErr(t, errors.Join(r.db.Documents().DeleteDocument(t.Context(), deleted), r.blobs.Delete(deleted)))
+
 	for _, name := range []string{"letter.txt", "x.tar.gz.age.1.part", "000009-orphan.tar.gz.age"} {
 		writeTestFile(t, filepath.Join(s.series.dir(), name), "")
 	}
+
 	manual := make(chan string)
 	go func() {
 		file, _ := r.writeBackupFile()
 		manual <- file
 	}()
+
 	for range latestBackupsKept - 1 {
 		s.backUpOnce(t, true)
 	}
+
 	r.restore(<-manual).wantDocument()
 	if n := len(glob(s.BackupDir, "documents/*/*")); n != 2 {
 		t.Errorf("%d documents while the first backup is kept, want 2", n)
 	}
+
 	s.backUpOnce(t, true)
 	if files := readTree(t, s.series.dir()); len(files) != 2*latestBackupsKept+2 || files["letter.txt"] == nil {
 		t.Errorf("remaining files = %q", slices.Sorted(maps.Keys(files)))
@@ -499,6 +526,7 @@ func TestFullDiskEvictsFewBackups(t *testing.T) {
 	for range 7 {
 		s.backUpOnce(t, false)
 	}
+
 	limit := 7
 	s.failWith(func() error {
 		if len(glob(s.BackupDir, "*.json")) >= limit {
@@ -506,6 +534,7 @@ func TestFullDiskEvictsFewBackups(t *testing.T) {
 		}
 		return nil
 	})
+
 	s.backUpOnce(t, false)
 	limit = 0 // something else has filled the disk
 	for range 5 {
@@ -513,6 +542,7 @@ func TestFullDiskEvictsFewBackups(t *testing.T) {
 			t.Errorf("on a full disk: %v", err)
 		}
 	}
+
 	if left := glob(s.BackupDir, "*.json"); len(left) != 4 {
 		t.Errorf("remaining files = %q", left)
 	}

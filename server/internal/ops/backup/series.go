@@ -116,6 +116,7 @@ func (s *backupSeries) scanManifests() (rejected []string, err error) {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("list the backups: %w", err)
 	}
+
 	cache := map[string]cachedHeader{}
 	s.backups = nil
 	for _, e := range entries {
@@ -130,6 +131,7 @@ func (s *backupSeries) scanManifests() (rejected []string, err error) {
 		cache[e.Name()] = h
 		s.backups = append(s.backups, h.manifestHeader)
 	}
+
 	s.headerByFileName = cache
 	slices.SortFunc(s.backups, func(a, b manifestHeader) int { return cmp.Compare(b.Seq, a.Seq) })
 	return rejected, nil
@@ -143,10 +145,12 @@ func (s *backupSeries) readHeader(e fs.DirEntry) (cachedHeader, error) {
 	if h, ok := s.headerByFileName[e.Name()]; ok && h.size == info.Size() && h.modified.Equal(info.ModTime()) {
 		return h, nil
 	}
+
 	m, err := s.readOwnManifest(strings.TrimSuffix(e.Name(), manifestSuffix))
 	if err != nil {
 		return cachedHeader{}, err
 	}
+
 	return cachedHeader{m.manifestHeader, info.Size(), info.ModTime()}, nil
 }
 
@@ -161,6 +165,7 @@ func (s *backupSeries) readOwnManifest(name string) (*manifest, error) {
 	if m.SignerPublicKey != s.key.signerPublicKeyHex() || m.Series != s.state.SeriesDirName || m.Name != name {
 		return nil, fmt.Errorf("%w: %s belongs elsewhere", ErrDamaged, name)
 	}
+
 	return m, nil
 }
 
@@ -187,18 +192,22 @@ func (s *backupSeries) write(ctx context.Context, now time.Time, full bool) (r R
 	m.Created = now.UTC().Truncate(time.Second)
 	m.Name = fmt.Sprintf("%06d-%sz-%s", m.Seq, m.Created.Format("2006-01-02-1504"), randomName(4))
 	s.state.RunningBackupName = m.Name
+
 	if err := s.state.save(s.dataDir); err != nil {
 		return r, err
 	}
 	defer func() { err = errors.Join(err, s.state.save(s.dataDir)) }()
+
 	temp := filepath.Join(s.dataDir, tempDirPrefix+"scheduled")
 	if err := errors.Join(os.RemoveAll(temp), os.Mkdir(temp, 0o700)); err != nil {
 		return r, err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
+
 	if err := j.run(ctx, temp); err != nil {
 		return r, err
 	}
+
 	return j.report, s.writeManifest(m)
 }
 
@@ -215,11 +224,13 @@ func (s *backupSeries) writeManifest(m *manifest) error {
 	if _, err := s.readOwnManifest(m.Name); err != nil {
 		return err
 	}
+
 	s.backups = slices.Insert(s.backups, 0, m.manifestHeader)
 	s.state.LastBackupSeq = m.Seq
 	s.state.LastBackupName = m.Name
 	s.state.RunningBackupName = ""
 	s.state.StoredDocuments = nil
+
 	return nil
 }
 
@@ -233,6 +244,7 @@ func (s *backupSeries) loadStoredDocuments() {
 			break
 		}
 	}
+
 	for _, f := range s.state.StoredDocuments {
 		s.storedDocuments[f.Name] = f
 	}
@@ -255,6 +267,7 @@ func (s *backupSeries) put(ctx context.Context, f *encryptedFile, write contentW
 	if err := mkdirAllBelowRoot(s.folder, filepath.Dir(path)); err != nil {
 		return err
 	}
+
 	// The backups may be on the same disk as the database, so they must not fill it.
 	err := writeAtomic(path, func(w io.Writer) error { return write(io.MultiWriter(blob.NewFreeSpaceCheckingWriter(s.folder), w)) })
 	if err == nil {
@@ -263,16 +276,20 @@ func (s *backupSeries) put(ctx context.Context, f *encryptedFile, write contentW
 	if err != nil || !documentFilePattern.MatchString(f.Name) {
 		return err
 	}
+
 	info, err := os.Stat(path)
 	if err != nil {
 		return err
 	}
+
 	f.ModTimeNanos = info.ModTime().UnixNano()
 	s.state.StoredDocuments = append(s.state.StoredDocuments, f.encryptedFileInfo)
+
 	s.unsavedBytes += f.Size
 	if s.unsavedBytes < checkpointBytes {
 		return nil
 	}
+
 	s.unsavedBytes = 0
 	return s.state.save(s.dataDir)
 }
@@ -289,6 +306,7 @@ func mkdirAllBelowRoot(root, dir string) error {
 	if err := os.Mkdir(dir, 0o700); err != nil {
 		return err
 	}
+
 	return atomicfile.SyncDir(filepath.Dir(dir))
 }
 
@@ -312,6 +330,7 @@ func expiredBackups(all []manifestHeader, zone *time.Location) (drop []manifestH
 		seen[period] = true
 		return true
 	}
+
 	for i, h := range all {
 		hourly := newestOf(hours, h.Created.In(zone).Format("2006-01-02 15"), hourlyBackupsKept)
 		daily := newestOf(days, h.Created.In(zone).Format(time.DateOnly), dailyBackupsKept)
@@ -319,6 +338,7 @@ func expiredBackups(all []manifestHeader, zone *time.Location) (drop []manifestH
 			drop = append(drop, h)
 		}
 	}
+
 	return drop
 }
 
@@ -344,6 +364,7 @@ func (s *backupSeries) remove(drop []manifestHeader) error {
 		}
 		s.backups = slices.DeleteFunc(s.backups, func(b manifestHeader) bool { return b.Name == h.Name })
 	}
+
 	return nil
 }
 
@@ -354,6 +375,7 @@ func (s *backupSeries) collectGarbage() error {
 	if err != nil {
 		return fmt.Errorf("find unused backup files: %w", err)
 	}
+
 	return fs.WalkDir(s.fs(), ".", func(name string, d fs.DirEntry, err error) error {
 		s.onProgress()
 		isBackupFile := documentFilePattern.MatchString(name) ||
@@ -371,12 +393,14 @@ func (s *backupSeries) usedFiles() (map[string]bool, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	used := map[string]bool{}
 	add := func(files []encryptedFileInfo) {
 		for _, f := range files {
 			used[f.Name] = true
 		}
 	}
+
 	add(s.state.StoredDocuments)
 	for _, e := range entries {
 		name, ok := strings.CutSuffix(e.Name(), manifestSuffix)
@@ -390,5 +414,6 @@ func (s *backupSeries) usedFiles() (map[string]bool, error) {
 			return nil, err
 		}
 	}
+
 	return used, nil
 }

@@ -49,6 +49,7 @@ func classifyProblem(err error) Problem {
 	case errors.Is(err, fs.ErrPermission), isReadOnlyFS(err):
 		return ProblemAccessDenied
 	}
+
 	return ProblemFailed
 }
 
@@ -68,20 +69,24 @@ func LatestBackupTime(ctx context.Context, data, folder string) (time.Time, erro
 	} else if err != nil {
 		return time.Time{}, err
 	}
+
 	s := &backupSeries{dataDir: data, folder: folder, key: key, state: loadScheduleState(data), onProgress: func() {}}
 	if _, err := s.scanManifests(); err != nil {
 		return time.Time{}, err
 	}
+
 	own := s.backups[:0]
 	for _, h := range s.backups {
 		if s.state.wasWrittenByThisServer(h) {
 			own = append(own, h)
 		}
 	}
+
 	s.backups = own
 	if i := s.indexOfNewestIntactBackup(ctx); i >= 0 {
 		return s.backups[i].Created, nil
 	}
+
 	return time.Time{}, ctx.Err()
 }
 
@@ -108,20 +113,25 @@ func (s *Scheduler) prepareFolder() error {
 	if info, err := os.Stat(s.BackupDir); err == nil && !info.IsDir() {
 		return fmt.Errorf("%w: %s is a file", errNoFolder, s.BackupDir)
 	}
+
 	marker := filepath.Join(s.DataDir, separateDiskMarkerFile)
 	markedFolder, _ := os.ReadFile(marker) //nolint:gosec // in the data folder; usually absent
+
 	separate := s.isOnSeparateDisk()
 	if string(markedFolder) == s.BackupDir && !separate {
 		return fmt.Errorf("%w: the disk of %s is not mounted. To use the data disk instead, remove %s", errNoFolder, s.BackupDir, marker)
 	}
+
 	if err := os.Mkdir(s.BackupDir, 0o700); errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("%w: %w", errNoFolder, err)
 	} else if err != nil && !errors.Is(err, fs.ErrExist) {
 		return fmt.Errorf("create the backup folder: %w", err)
 	}
+
 	if separate && string(markedFolder) != s.BackupDir {
 		return writeAtomic(marker, writeBytes([]byte(s.BackupDir)))
 	}
+
 	return nil
 }
 
@@ -131,10 +141,12 @@ func (s *Scheduler) isOnSeparateDisk() bool {
 	if disk == nil {
 		disk = deviceOf
 	}
+
 	folder := s.BackupDir
 	if _, err := os.Stat(folder); err != nil {
 		folder = filepath.Dir(folder)
 	}
+
 	backups, ok1 := disk(folder)
 	data, ok2 := disk(s.DataDir)
 	system, ok3 := disk(filepath.VolumeName(s.DataDir) + string(filepath.Separator))

@@ -72,11 +72,13 @@ func (j *backupJob) run(ctx context.Context, temp string) error {
 	if err != nil {
 		return err
 	}
+
 	j.manifest.RoomID = contents.RoomID
 	hashes, err := listDocuments(j.dataDir)
 	if err != nil {
 		return err
 	}
+
 	// If a document has disappeared from the data folder, the new backup still includes the copy that an earlier backup
 	// stored.
 	hashes = append(hashes, contents.DocumentHashes...)
@@ -86,10 +88,12 @@ func (j *backupJob) run(ctx context.Context, temp string) error {
 			return err
 		}
 	}
+
 	j.report.DocumentCount = len(j.manifest.Documents)
 	j.manifest.Snapshot, err = j.encryptAndStore(ctx, j.manifest.Name+snapshotSuffix, func(w io.Writer) error {
 		return j.writeSnapshot(ctx, temp, w)
 	})
+
 	return err
 }
 
@@ -100,15 +104,18 @@ func (j *backupJob) copyDatabases(ctx context.Context, temp string) (c sqlite.Co
 			return c, fmt.Errorf("copy the database within %s: %w", j.dataDir, blob.ErrNoSpace)
 		}
 	}
+
 	db := filepath.Join(temp, sqlite.FileName)
 	if err := sqlite.Copy(ctx, j.dataDir, db); err != nil {
 		return c, err
 	}
+
 	if j.fullCheck {
 		if err := sqlite.CheckFileIntegrity(ctx, db); err != nil {
 			return c, err
 		}
 	}
+
 	j.report.SecretVoteWasOpen, err = ballots.CopyClosedVotes(ctx, j.dataDir, temp)
 	j.report.BallotsDamaged = errors.Is(err, ballots.ErrDamaged)
 	if j.report.BallotsDamaged {
@@ -117,6 +124,7 @@ func (j *backupJob) copyDatabases(ctx context.Context, temp string) (c sqlite.Co
 	if err != nil {
 		return c, err
 	}
+
 	return sqlite.ReadDatabaseSummary(ctx, db)
 }
 
@@ -156,6 +164,7 @@ func listDocuments(dataDir string) (hashes []string, err error) {
 		}
 		return err
 	})
+
 	return hashes, err
 }
 
@@ -178,13 +187,16 @@ func (j *backupJob) addDocument(ctx context.Context, hash string) (err error) {
 	case j.fullCheck:
 		err = source(io.Discard)
 	}
+
 	if stored {
 		j.manifest.Documents = append(j.manifest.Documents, f)
 	}
+
 	if errors.Is(err, errSourceDamaged) {
 		j.report.DamagedHashes = append(j.report.DamagedHashes, hash)
 		err = nil
 	}
+
 	return errors.Join(err, ctx.Err())
 }
 
@@ -205,6 +217,7 @@ func copyDocument(ctx context.Context, dataDir, hash string, w io.Writer) error 
 		return fmt.Errorf("%w: %w", errSourceDamaged, err)
 	}
 	defer func() { _ = f.Close() }()
+
 	sum := newHashingWriter()
 	if _, err := io.Copy(io.MultiWriter(w, sum), contextReader{ctx, damageReportingReader{f}}); err != nil {
 		return err
@@ -212,6 +225,7 @@ func copyDocument(ctx context.Context, dataDir, hash string, w io.Writer) error 
 	if sum.sum() != hash {
 		return errSourceDamaged
 	}
+
 	return nil
 }
 
@@ -220,15 +234,18 @@ func (j *backupJob) writeSnapshot(ctx context.Context, temp string, w io.Writer)
 	if err != nil {
 		return err
 	}
+
 	archive := tar.NewWriter(compressed)
 	for _, name := range []string{sqlite.FileName, ballots.FileName} {
 		if err := addToTar(ctx, archive, temp, name); err != nil {
 			return err
 		}
 	}
+
 	if err := addToTar(ctx, archive, j.dataDir, secretkey.FileName); err != nil {
 		return err
 	}
+
 	for _, dir := range []string{"tls", "authorities"} {
 		entries, err := os.ReadDir(filepath.Join(j.dataDir, dir))
 		if err != nil && !errors.Is(err, fs.ErrNotExist) && dir == "tls" {
@@ -240,6 +257,7 @@ func (j *backupJob) writeSnapshot(ctx context.Context, temp string, w io.Writer)
 			}
 		}
 	}
+
 	return errors.Join(archive.Close(), compressed.Close())
 }
 
@@ -253,6 +271,7 @@ func addToTar(ctx context.Context, archive *tar.Writer, root, name string) error
 		return err
 	}
 	defer func() { _ = f.Close() }()
+
 	info, err := f.Stat()
 	if err != nil || !info.Mode().IsRegular() || !belongsInSnapshot(name) {
 		return err
@@ -260,6 +279,7 @@ func addToTar(ctx context.Context, archive *tar.Writer, root, name string) error
 	if err := archive.WriteHeader(&tar.Header{Name: name, Mode: 0o600, Size: info.Size(), ModTime: info.ModTime()}); err != nil {
 		return err
 	}
+
 	_, err = io.Copy(archive, contextReader{ctx, f})
 	return err
 }
@@ -278,19 +298,23 @@ func WriteFile(ctx context.Context, dataDir, file string) (r Report, err error) 
 	if _, err := os.Stat(filepath.Join(dataDir, sqlite.FileName)); err != nil {
 		return r, fmt.Errorf("no room in %s: %w", dataDir, err)
 	}
+
 	key, err := currentKey(dataDir)
 	if err != nil {
 		return r, err
 	}
+
 	temp, err := os.MkdirTemp(dataDir, tempDirPrefix)
 	if err != nil {
 		return r, fmt.Errorf("write the backup: %w", err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(temp)) }()
+
 	to := &zipDestination{}
 	j := &backupJob{dataDir: dataDir, key: key, dest: to, fullCheck: true}
 	j.manifest.Name = backupNameInsideZip
 	j.manifest.Created = time.Now().UTC().Truncate(time.Second)
+
 	part, err := writeTempFile(file, func(w io.Writer) error {
 		to.zip = zip.NewWriter(io.MultiWriter(blob.NewFreeSpaceCheckingWriter(filepath.Dir(file)), w))
 		if err := j.run(ctx, temp); err != nil {
@@ -304,6 +328,7 @@ func WriteFile(ctx context.Context, dataDir, file string) (r Report, err error) 
 	if err := to.verifyWrittenZip(ctx, part); err != nil {
 		return r, errors.Join(fmt.Errorf("read the backup back: %w", err), os.Remove(part))
 	}
+
 	return j.report, commitTempFile(part, file)
 }
 
@@ -347,11 +372,13 @@ func (d *zipDestination) verifyWrittenZip(ctx context.Context, path string) erro
 		return err
 	}
 	defer func() { _ = z.Close() }()
+
 	for _, f := range d.files {
 		if err := f.verifyAfterWrite(ctx, z); err != nil {
 			return err
 		}
 	}
+
 	_, err = readManifest(z, backupNameInsideZip+manifestSuffix)
 	return err
 }

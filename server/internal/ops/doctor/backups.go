@@ -46,6 +46,7 @@ func checkBackups(s backupState) Finding {
 	case !s.onSeparateDisk:
 		return warningFinding(id, "same_disk", s.lastBackup, s.folder)
 	}
+
 	return okFinding(id, "apart", s.lastBackup, s.folder)
 }
 
@@ -62,15 +63,18 @@ func (c Config) readBackupState(ctx context.Context) (s backupState) {
 			s.problem = backup.ProblemLate
 		}
 	}
+
 	if s.folder == "" || s.usesPostgres {
 		return s
 	}
+
 	s.onSeparateDisk = !backup.AreOnSameDisk(c.DataDir, s.folder)
 	if c.Live != nil && c.Live.BackupStatus != nil {
 		s.lastBackup, s.problem = c.Live.BackupStatus()
 		s.serverRunning = true
 		return s
 	}
+
 	var err error
 	s.lastBackup, err = backup.LatestBackupTime(ctx, c.DataDir, s.folder)
 	switch {
@@ -81,6 +85,7 @@ func (c Config) readBackupState(ctx context.Context) (s backupState) {
 	case !s.lastBackup.IsZero() && backup.IsOverdue(s.lastBackup, c.Now()):
 		s.problem = backup.ProblemLate
 	}
+
 	return s
 }
 

@@ -28,6 +28,7 @@ func checkCertificate(chain []*x509.Certificate, own bool, err error, names []st
 	case len(chain) == 0:
 		return unknownFinding(id, "none")
 	}
+
 	leaf := chain[0]
 	daysLeft := int(leaf.NotAfter.Sub(now) / (24 * time.Hour))
 	switch {
@@ -40,11 +41,13 @@ func checkCertificate(chain []*x509.Certificate, own bool, err error, names []st
 	case pki.ExpiresSoon(leaf, now):
 		return warningFinding(id, "ends", issuerName(leaf), daysLeft, dateOnly(leaf.NotAfter))
 	}
+
 	for _, name := range names {
 		if leaf.VerifyHostname(name) != nil {
 			return warningFinding(id, "other_name", subjectNames(leaf), name)
 		}
 	}
+
 	return okFinding(id, "institution", issuerName(leaf), subjectNames(leaf), dateOnly(leaf.NotAfter))
 }
 
@@ -66,10 +69,12 @@ func subjectNames(c *x509.Certificate) string {
 			out = append(out, a.Unmap().String())
 		}
 	}
+
 	const maxNames = 4
 	if len(out) > maxNames {
 		out = append(out[:maxNames], "…")
 	}
+
 	return strings.Join(out, ", ")
 }
 
@@ -86,6 +91,7 @@ func readChain(file string) ([]*x509.Certificate, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var chain []*x509.Certificate
 	for {
 		var b *pem.Block
@@ -96,10 +102,12 @@ func readChain(file string) ([]*x509.Certificate, error) {
 		if b.Type != "CERTIFICATE" {
 			continue
 		}
+
 		cert, err := x509.ParseCertificate(b.Bytes)
 		if err != nil {
 			return nil, err
 		}
+
 		chain = append(chain, cert)
 	}
 }

@@ -81,9 +81,11 @@ func (c Config) checkCertificate(probe portProbeResult) Finding {
 		f.messageVariant = source
 		return f
 	}
+
 	if n := len(probe.certChain); n > 0 && probe.isRoomServer() {
 		return checkCertificate(probe.certChain, keypin.IsRoomCA(probe.certChain[n-1]), nil, c.HostNames, c.Now())
 	}
+
 	chain, err := c.configuredCertChain()
 	return checkCertificate(chain, c.CertFile == "", err, c.HostNames, c.Now())
 }
@@ -95,10 +97,12 @@ func (c Config) institutionCertChain() (chain []*x509.Certificate, source string
 	if c.CertFile != "" {
 		return nil, ""
 	}
+
 	if c.Live == nil || c.Live.InstitutionCert == nil {
 		chain, _ = readChain(filepath.Join(c.DataDir, "tls", pki.InstitutionCertFile)) // a corrupt file is not served either
 		return chain, "uploaded"
 	}
+
 	cert, renews := c.Live.InstitutionCert()
 	switch {
 	case cert == nil:
@@ -108,6 +112,7 @@ func (c Config) institutionCertChain() (chain []*x509.Certificate, source string
 	default:
 		source = "uploaded"
 	}
+
 	return []*x509.Certificate{cert}, source
 }
 

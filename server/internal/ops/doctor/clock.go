@@ -23,5 +23,6 @@ func checkClock(now, lastWrite time.Time, synced, known bool) Finding {
 	case !synced:
 		return warningFinding(id, "alone", now)
 	}
+
 	return okFinding(id, "set", now)
 }

@@ -26,6 +26,7 @@ func checkDiskSpace(free, total uint64, known, hasReserve bool) Finding {
 	case free < min(lowSpaceBytes, total/10):
 		return warningFinding(id, "low", byteSize(free))
 	}
+
 	return okFinding(id, "roomy", byteSize(free))
 }
 
@@ -59,6 +60,7 @@ func checkWriteLatency(latency time.Duration, err error, inServer bool) Finding 
 	case latency > slowWriteThreshold:
 		return warningFinding(id, "slow", latency.Milliseconds())
 	}
+
 	return okFinding(id, "fast", max(1, latency.Milliseconds()))
 }
 
@@ -69,6 +71,7 @@ func measureWriteLatency(folder string) (latency time.Duration, err error) {
 		return 0, err
 	}
 	defer func() { err = errors.Join(err, f.Close(), os.Remove(f.Name())) }()
+
 	samples := make([]time.Duration, 0, writeLatencySampleCount)
 	for range writeLatencySampleCount {
 		began := time.Now()
@@ -80,6 +83,7 @@ func measureWriteLatency(folder string) (latency time.Duration, err error) {
 		}
 		samples = append(samples, time.Since(began))
 	}
+
 	slices.Sort(samples)
 	return samples[writeLatencySampleCount/2], nil
 }
@@ -108,6 +112,7 @@ func checkDatabase(state dbState, damaged int) Finding {
 	case state.usesPostgres:
 		return okFinding(id, "served")
 	}
+
 	return okFinding(id, "sound")
 }
 
@@ -127,6 +132,7 @@ func (c Config) readDBState(ctx context.Context) (state dbState) {
 	if !c.usesPostgres() {
 		return inspectSQLite(c.DataDir)
 	}
+
 	state.usesPostgres = true
 	if c.Live != nil {
 		ctx, cancel := context.WithTimeout(ctx, probeTimeout)
@@ -134,6 +140,7 @@ func (c Config) readDBState(ctx context.Context) (state dbState) {
 		state.wasPinged = true
 		state.err = c.Live.PingDB(ctx)
 	}
+
 	return state
 }
 
@@ -154,6 +161,7 @@ func inspectSQLite(folder string) (state dbState) {
 		state.err = err
 		return state
 	}
+
 	state.sizeBytes = uint64(info.Size())
 	state.corrupt, state.err = sqlite.NeedsFullCheck(folder)
 	return state

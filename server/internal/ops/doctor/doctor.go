@@ -112,10 +112,12 @@ func (d *Doctor) RunChecks(ctx context.Context) (Result, error) {
 		defer d.mu.Unlock()
 		return d.lastResult, nil
 	}
+
 	if d.currentRunDone == nil {
 		d.currentRunDone = make(chan struct{})
 		go d.run(context.WithoutCancel(ctx), d.currentRunDone)
 	}
+
 	running := d.currentRunDone
 	d.mu.Unlock()
 	select {
@@ -123,14 +125,17 @@ func (d *Doctor) RunChecks(ctx context.Context) (Result, error) {
 	case <-ctx.Done():
 		return Result{}, ctx.Err()
 	}
+
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	return d.lastResult, nil
 }
 
 func (d *Doctor) run(ctx context.Context, done chan struct{}) {
 	ctx, cancel := context.WithTimeout(ctx, runTimeout)
 	defer cancel()
+
 	all := d.checks()
 	found := make(chan Finding, len(all))
 	results := map[string]Finding{}
@@ -140,6 +145,7 @@ func (d *Doctor) run(ctx context.Context, done chan struct{}) {
 		if !d.markCheckRunning(c.id) {
 			continue
 		}
+
 		pending++
 		go func() {
 			f := c.runSafely(ctx)
@@ -148,6 +154,7 @@ func (d *Doctor) run(ctx context.Context, done chan struct{}) {
 			found <- f
 		}()
 	}
+
 	for ; pending > 0 && ctx.Err() == nil; pending-- {
 		select {
 		case f := <-found:
@@ -155,14 +162,17 @@ func (d *Doctor) run(ctx context.Context, done chan struct{}) {
 		case <-ctx.Done():
 		}
 	}
+
 	out := Result{At: d.now()}
 	for _, c := range all {
 		if f := results[c.id]; f.State != "" {
 			out.Findings = append(out.Findings, f)
 		}
 	}
+
 	d.mu.Lock()
 	defer d.mu.Unlock()
+
 	d.lastResult = out
 	d.currentRunDone = nil
 	close(done)

@@ -41,6 +41,7 @@ func TestHungCheckTimesOut(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		runs := 0
 		disk := make(chan struct{})
+
 		d := newTestDoctor(&runs, disk)
 		for i, wait := range []time.Duration{runTimeout, 0} {
 			began := time.Now()
@@ -53,6 +54,7 @@ func TestHungCheckTimesOut(t *testing.T) {
 			}
 			time.Sleep(resultCacheTTL)
 		}
+
 		close(disk)
 		synctest.Wait()
 		if found, err := d.RunChecks(t.Context()); err != nil || found.Findings[1].State != stateGood {
@@ -72,6 +74,7 @@ func TestConcurrentCallersShareOneRun(t *testing.T) {
 		if _, err := d.RunChecks(cancelledCtx); err == nil {
 			t.Error("RunChecks with a cancelled context succeeded")
 		}
+
 		for range 5 {
 			go func() {
 				if found, err := d.RunChecks(t.Context()); err != nil || found.Findings[1].State != stateGood {
@@ -79,6 +82,7 @@ func TestConcurrentCallersShareOneRun(t *testing.T) {
 				}
 			}()
 		}
+
 		synctest.Wait()
 		close(disk)
 		synctest.Wait()
@@ -93,17 +97,22 @@ func TestProbePort(t *testing.T) {
 		_ = json.NewEncoder(w).Encode(protocol.Health{Room: "room-4tq", Name: "Phòng họp số 1"})
 	}))
 	defer room.Close()
+
 	a := probePort(t.Context(), room.Listener.Addr().String())
 	if !a.isRoomServer() || a.server.Name != "Phòng họp số 1" || len(a.certChain) != 1 {
 		t.Errorf("a room's server: %+v", a)
 	}
+
 	other := httptest.NewTLSServer(http.NotFoundHandler())
 	defer other.Close()
+
 	if a := probePort(t.Context(), other.Listener.Addr().String()); a.isRoomServer() || a.awaitingSetup || a.isFree {
 		t.Errorf("another server: %+v", a)
 	}
+
 	first := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
 	defer first.Close()
+
 	if a := probePort(t.Context(), first.Listener.Addr().String()); !a.awaitingSetup {
 		t.Errorf("probe of a server awaiting setup = %+v", a)
 	}
@@ -126,6 +135,7 @@ func TestDiagnosePrefersServerResults(t *testing.T) {
 		}})
 	}))
 	defer room.Close()
+
 	dir := t.TempDir()
 	got, err := Diagnose(
 		t.Context(),
@@ -135,10 +145,12 @@ func TestDiagnosePrefersServerResults(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	all := map[string]protocol.HealthCheck{}
 	for _, c := range got.Checks {
 		all[c.ID] = c
 	}
+
 	const omitted = 2 // recovery_sheet and mail have nothing to report
 	if len(all) != len(got.Checks) || len(all) != len(Config{}.checks())-omitted {
 		t.Errorf("%d checks, %d different ones", len(got.Checks), len(all))
@@ -156,6 +168,7 @@ func TestReadDBState(t *testing.T) {
 	if f := inspectSQLite(dir); f != (dbState{}) {
 		t.Errorf("an empty folder: %+v", f)
 	}
+
 	db, err := sqlite.Open(t.Context(), dir)
 	if err != nil {
 		t.Fatal(err)
@@ -169,9 +182,11 @@ func TestReadDBState(t *testing.T) {
 	if err := os.MkdirAll(filepath.Join(dir, "documents", "ab"), 0o700); err != nil {
 		t.Fatal(err)
 	}
+
 	if err := os.Remove(filepath.Join(dir, sqlite.FileName)); err != nil {
 		t.Fatal(err)
 	}
+
 	c := Config{DataDir: dir}
 	if f := c.readDBState(t.Context()); !f.missing {
 		t.Errorf("documents without a room: %+v", f)
@@ -182,6 +197,7 @@ func TestReadDBState(t *testing.T) {
 	if f := c.readDBState(t.Context()); f.missing || !f.usesPostgres || f.wasPinged {
 		t.Errorf("a room in PostgreSQL: %+v", f)
 	}
+
 	c.Live = &RunningServerState{PingDB: func(context.Context) error { return postgres.ErrUnavailable }}
 	if f := c.readDBState(t.Context()); !f.wasPinged || !errors.Is(f.err, postgres.ErrUnavailable) {
 		t.Errorf("state of an unreachable PostgreSQL = %+v", f)
@@ -205,11 +221,13 @@ func TestBackupCheckCreatesNoFolder(t *testing.T) {
 	if err := os.Mkdir(c.BackupDir, 0o700); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, name := range []string{"phonghop-2026-11-20-0100.backup", "phonghop-2026-11-21-0100.backup", "other"} {
 		if err := os.WriteFile(filepath.Join(c.BackupDir, name), nil, 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	if k := c.readBackupState(t.Context()); !k.lastBackup.IsZero() || k.onSeparateDisk {
 		t.Errorf("a file name counts as a backup: %+v", k)
 	}
@@ -228,6 +246,7 @@ func TestFormatTable(t *testing.T) {
 		{ID: "backup", State: stateUnknown, Summary: "The backups are hidden.", Advice: "Use sudo."},
 		{ID: "port", State: stateBad, Summary: "Port 8443 is in use."},
 	}}
+
 	want := `phonghop-server 1.0, 08:30 24 November 2026
 
   ERROR    Port 8443 is in use.
@@ -244,6 +263,7 @@ func TestFormatTable(t *testing.T) {
 	if got := English.FormatTable(r, 40); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
+
 	for line := range strings.Lines(Vietnamese.FormatTable(r, 40)) {
 		if len([]rune(strings.TrimSuffix(line, "\n"))) > 45 {
 			t.Errorf("too long: %s", line)

@@ -38,6 +38,7 @@ func detectEncryption(ctx context.Context, folder string) diskEncryption {
 	if err == nil {
 		resolved, err = filepath.EvalSymlinks(resolved)
 	}
+
 	switch {
 	case folder == "" || err != nil:
 		return encryptionUnknown
@@ -49,6 +50,7 @@ func detectEncryption(ctx context.Context, folder string) diskEncryption {
 		output, _ := cmd.Output() // no output means unknown
 		return parseBitLockerStatus(string(output))
 	}
+
 	return detectLUKS(os.DirFS("/"), resolved)
 }
 
@@ -77,6 +79,7 @@ func detectLUKS(root fs.FS, folder string) diskEncryption {
 			}
 		}
 	}
+
 	for _, device := range candidates {
 		if _, err := fs.Stat(root, device+"/dev"); err != nil {
 			continue
@@ -86,6 +89,7 @@ func detectLUKS(root fs.FS, folder string) diskEncryption {
 		}
 		return encryptionOff
 	}
+
 	return encryptionUnknown
 }
 
@@ -97,10 +101,12 @@ func findMount(root fs.FS, folder string) (number, source string) {
 	for line := range strings.Lines(string(table)) {
 		before, after, _ := strings.Cut(line, " - ")
 		mount := strings.Fields(before)
+
 		system := strings.Fields(after)
 		if len(mount) < 5 || len(system) < 2 {
 			continue
 		}
+
 		// Of two mounts at the same place, the later one hides the earlier one.
 		point := strings.TrimSuffix(unescape.Replace(mount[4]), "/") + "/"
 		if strings.HasPrefix(folder+"/", point) && len(point) >= longest {
@@ -109,6 +115,7 @@ func findMount(root fs.FS, folder string) (number, source string) {
 			longest = len(point)
 		}
 	}
+
 	return number, source
 }
 
@@ -121,6 +128,7 @@ func isEncryptedDevice(root fs.FS, device string) bool {
 	}) {
 		return true
 	}
+
 	lower, _ := fs.ReadDir(root, device+"/slaves")
 	return len(lower) > 0 &&
 		!slices.ContainsFunc(lower, func(e fs.DirEntry) bool { return !isEncryptedDevice(root, path.Join("sys/class/block", e.Name())) })

@@ -27,6 +27,7 @@ func TestDetectLUKS(t *testing.T) {
 	} {
 		root[name] = &fstest.MapFile{Data: []byte(data)}
 	}
+
 	for folder, want := range map[string]diskEncryption{
 		"/var/lib/phonghop": encryptionOff,
 		"/luks":             encryptionOn,
@@ -43,6 +44,7 @@ func TestDetectLUKS(t *testing.T) {
 			t.Errorf("%s: %s, want %s", folder, got, want)
 		}
 	}
+
 	if got := detectLUKS(fstest.MapFS{}, "/"); got != encryptionUnknown {
 		t.Errorf("without /proc: %s", got)
 	}

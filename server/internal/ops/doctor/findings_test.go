@@ -73,6 +73,7 @@ func findingCases() []struct {
 		return func(room string) bool { return heard && room == roomProbe.server.Room }
 	}
 	const day = 24 * time.Hour
+
 	return []struct {
 		got   Finding
 		state string
@@ -225,13 +226,16 @@ func TestEveryFindingIsTranslated(t *testing.T) {
 	for _, v := range findingCases() {
 		all = append(all, v.got)
 	}
+
 	for _, id := range []string{"disk", "writing", "database", "backup"} {
 		all = append(all, Finding{CheckID: id, State: stateBad, messageKey: messageKeyCheckStuck})
 	}
+
 	for _, f := range all {
 		if f.CheckID == "" {
 			continue
 		}
+
 		usedKeys[f.CheckID+"."+f.messageKey] = true
 		for _, lang := range []Language{Vietnamese, English} {
 			summary := lang.translate(f, "")
@@ -241,6 +245,7 @@ func TestEveryFindingIsTranslated(t *testing.T) {
 			}
 		}
 	}
+
 	for key := range Vietnamese.messages {
 		if English.messages[key] == "" {
 			t.Errorf("no English message for %s", key)
@@ -251,6 +256,7 @@ func TestEveryFindingIsTranslated(t *testing.T) {
 			t.Errorf("no finding uses the message %s", key)
 		}
 	}
+
 	if len(English.messages) != len(Vietnamese.messages) {
 		t.Error("some English messages have no Vietnamese version")
 	}
@@ -265,21 +271,25 @@ func TestCertificateAdviceDependsOnSource(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	for _, ends := range []time.Time{today.Add(9 * 24 * time.Hour), today.Add(-time.Hour)} {
 		key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		cert := &x509.Certificate{
 			SerialNumber: big.NewInt(1),
 			NotBefore:    today.AddDate(-1, 0, 0),
 			NotAfter:     ends,
 			DNSNames:     []string{"hop.example.vn"},
 		}
+
 		der, err := x509.CreateCertificate(rand.Reader, cert, cert, key.Public(), key)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		write(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der}))
 		for _, lang := range []Language{Vietnamese, English} {
 			if advice := lang.translate(c.checkCertificate(portProbeResult{}), ".do"); !strings.Contains(advice, "/certificate") {
@@ -287,6 +297,7 @@ func TestCertificateAdviceDependsOnSource(t *testing.T) {
 			}
 		}
 	}
+
 	// The running server's certificate takes precedence over the uploaded file.
 	expired := institutionCert(today.AddDate(-1, 0, 0), today.AddDate(0, 0, -1))[0]
 	c.Live = &RunningServerState{InstitutionCert: func() (*x509.Certificate, bool) { return expired, true }}
@@ -295,11 +306,13 @@ func TestCertificateAdviceDependsOnSource(t *testing.T) {
 			t.Errorf("advice for an automatically renewed certificate = %s", advice)
 		}
 	}
+
 	c.Live.InstitutionCert = func() (*x509.Certificate, bool) { return nil, true }
 	f := c.checkCertificate(portProbeResult{server: roomProbe.server, certChain: institutionCert(today, today.AddDate(1, 0, 0))})
 	if f.messageKey != "institution" {
 		t.Errorf("finding when the uploaded certificate is not served = %s", f.messageKey)
 	}
+
 	c.Live = nil
 	write([]byte("no certificate"))
 	if f := c.checkCertificate(portProbeResult{

@@ -30,5 +30,6 @@ func detectFirewallTool(root fs.FS) string {
 	if _, err := fs.Stat(root, "etc/nftables.conf"); err == nil {
 		return "nft"
 	}
+
 	return ""
 }

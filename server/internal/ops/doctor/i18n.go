@@ -69,6 +69,7 @@ func (r Result) Report(program string, lang Language) protocol.HealthReport {
 			Advice:  lang.translate(f, ".do"),
 		})
 	}
+
 	return out
 }
 
@@ -79,10 +80,12 @@ func (l Language) translate(f Finding, suffix string) string {
 	if f.messageKey == messageKeyCheckStuck && text == "" {
 		text = strings.ReplaceAll(l.messages[messageKeyCheckStuck+suffix], "{0}", l.messages["check."+f.CheckID])
 	}
+
 	pairs := make([]string, 0, 2*len(f.args))
 	for i, v := range f.args {
 		pairs = append(pairs, "{"+strconv.Itoa(i)+"}", l.formatValue(v))
 	}
+
 	return strings.NewReplacer(pairs...).Replace(text)
 }
 
@@ -106,6 +109,7 @@ func (l Language) formatValue(v any) string {
 	case []string:
 		return strings.Join(v, ", ")
 	}
+
 	return fmt.Sprint(v)
 }
 

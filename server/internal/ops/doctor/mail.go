@@ -43,5 +43,6 @@ func mailFinding(host string, f *mailqueue.SendFailure) Finding {
 	case slices.Contains(explainedMailCodes, f.Code):
 		return warningFinding(id, f.Code, host, f.ServerReply)
 	}
+
 	return warningFinding(id, "refused", host, f.ServerReply)
 }

@@ -21,6 +21,7 @@ func checkNetwork(addrs []pki.LocalAddr, isDHCP func(netip.Addr) bool) Finding {
 		out = append(out, p.String())
 		routable = routable || !p.IsLinkLocalUnicast()
 	}
+
 	switch {
 	case len(out) == 0:
 		return failedFinding(id, "none")
@@ -29,6 +30,7 @@ func checkNetwork(addrs []pki.LocalAddr, isDHCP func(netip.Addr) bool) Finding {
 	case isDHCP != nil && isDHCP(addrs[0].Addr):
 		return okFinding(id, "lent", out[0])
 	}
+
 	return okFinding(id, "fixed", out[0])
 }
 
@@ -40,6 +42,7 @@ func checkWiFi() Finding { return unknownFinding("wifi", "unknown") }
 func canDiscoverRoom(ctx context.Context, room string) bool {
 	b := discovery.Browse(ctx, discovery.Options{Probe: func(context.Context, discovery.Room, netip.AddrPort) error { return nil }})
 	defer b.Stop()
+
 	for {
 		for _, r := range b.Rooms() {
 			if r.ID == room {
@@ -64,5 +67,6 @@ func checkMulticast(announce bool, probe portProbeResult, isDiscovered func(room
 	case isDiscovered(probe.server.Room):
 		return okFinding(id, "heard")
 	}
+
 	return warningFinding(id, "silent")
 }

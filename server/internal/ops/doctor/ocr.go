@@ -15,6 +15,7 @@ func checkOCR(tools ocr.Capabilities) Finding {
 	case !tools.HasSandbox:
 		return warningFinding(id, "no_sandbox")
 	}
+
 	return okFinding(id, "ready")
 }
 

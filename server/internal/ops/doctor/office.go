@@ -14,6 +14,7 @@ func checkConverters(tools office.Capabilities) Finding {
 			missing = append(missing, part.name)
 		}
 	}
+
 	switch {
 	case tools.LacksSandbox:
 		return failedFinding(id, "blocked")
@@ -24,5 +25,6 @@ func checkConverters(tools office.Capabilities) Finding {
 	case len(missing) > 0:
 		return warningFinding(id, "lacks", office.InstallCommand, missing)
 	}
+
 	return okFinding(id, "whole")
 }

@@ -51,13 +51,16 @@ func probePort(ctx context.Context, listen string) portProbeResult {
 	if err != nil {
 		return probe
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
+
 	status, body, chain := httpGet(ctx, "https://"+addr+"/healthz")
 	probe.certChain = chain
 	if status == http.StatusOK && json.Unmarshal(body, &probe.server) == nil && probe.isRoomServer() {
 		return probe
 	}
+
 	probe.server = protocol.Health{}
 	if chain == nil { // before setup, the server answers plain HTTP with an empty body
 		status, body, _ = httpGet(ctx, "http://"+addr+"/")
@@ -66,14 +69,17 @@ func probePort(ctx context.Context, listen string) portProbeResult {
 			return probe
 		}
 	}
+
 	if c, err := (&net.Dialer{}).DialContext(ctx, "tcp", addr); err == nil {
 		_ = c.Close()
 		return probe
 	}
+
 	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", addr)
 	if err == nil {
 		_ = l.Close()
 	}
+
 	probe.isFree = err == nil
 	probe.bindDenied = errors.Is(err, os.ErrPermission)
 	return probe
@@ -87,24 +93,29 @@ func httpGet(ctx context.Context, url string) (status int, body []byte, chain []
 	if err != nil {
 		return 0, nil, nil
 	}
+
 	req.Header.Set("Accept", "text/plain")
 	client := http.Client{
 		Transport:     &http.Transport{TLSClientConfig: keypin.ClientConfig(keypin.New(keypin.Fingerprint{}))},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
 	defer client.CloseIdleConnections()
+
 	resp, err := client.Do(req)
 	if err != nil {
 		return 0, nil, nil
 	}
 	defer func() { _ = resp.Body.Close() }()
+
 	if resp.TLS != nil {
 		chain = resp.TLS.PeerCertificates
 	}
+
 	body, err = io.ReadAll(io.LimitReader(resp.Body, maxResponseBytes))
 	if err != nil {
 		return 0, nil, chain
 	}
+
 	return resp.StatusCode, body, chain
 }
 
@@ -123,6 +134,7 @@ func checkPort(probe portProbeResult) Finding {
 	case probe.bindDenied:
 		return failedFinding(id, "denied", port)
 	}
+
 	return failedFinding(id, "taken", port)
 }
 

@@ -19,21 +19,25 @@ func Diagnose(ctx context.Context, c Config, lang Language) (protocol.HealthRepo
 	remote := fetchServerChecks(ctx, c.ListenAddr, lang)
 	all := c.checks()
 	d := New(c)
+
 	d.checks = func() []check {
 		return slices.DeleteFunc(slices.Clone(all), func(one check) bool {
 			reported, ok := remote[one.id]
 			return ok && reported.State != protocol.HealthCheckUnknown && !slices.Contains(checkIDsAlwaysRunLocally, one.id)
 		})
 	}
+
 	found, err := d.RunChecks(ctx)
 	if err != nil {
 		return protocol.HealthReport{}, err
 	}
+
 	out := found.Report(c.ProgramVersion, lang)
 	local := map[string]protocol.HealthCheck{}
 	for _, one := range out.Checks {
 		local[one.ID] = one
 	}
+
 	out.Checks = nil
 	for _, one := range all {
 		check, ranLocally := local[one.id]
@@ -45,6 +49,7 @@ func Diagnose(ctx context.Context, c Config, lang Language) (protocol.HealthRepo
 			out.Checks = append(out.Checks, check)
 		}
 	}
+
 	return out, nil
 }
 
@@ -55,16 +60,20 @@ func fetchServerChecks(ctx context.Context, listen string, lang Language) map[st
 	if err != nil {
 		return nil
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, runTimeout+probeTimeout)
 	defer cancel()
+
 	var r protocol.HealthReport
 	status, body, _ := httpGet(ctx, "https://"+addr+"/v1/health-report?lang="+lang.name)
 	if status != http.StatusOK || json.Unmarshal(body, &r) != nil {
 		return nil
 	}
+
 	remote := map[string]protocol.HealthCheck{}
 	for _, one := range r.Checks {
 		remote[one.ID] = one
 	}
+
 	return remote
 }

@@ -14,15 +14,18 @@ func isDHCPAddress(a netip.Addr) bool {
 	if err != nil {
 		return false
 	}
+
 	messages, err := syscall.ParseNetlinkMessage(table)
 	if err != nil {
 		return false
 	}
+
 	for _, m := range messages {
 		attributes, err := syscall.ParseNetlinkRouteAttr(&m)
 		if m.Header.Type != syscall.RTM_NEWADDR || err != nil {
 			continue
 		}
+
 		var flags uint32
 		found := false
 		for _, attr := range attributes {
@@ -36,9 +39,11 @@ func isDHCPAddress(a netip.Addr) bool {
 				found = found || ok && ip == a
 			}
 		}
+
 		if found {
 			return flags&unix.IFA_F_PERMANENT == 0
 		}
 	}
+
 	return false
 }

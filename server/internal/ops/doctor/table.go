@@ -21,14 +21,17 @@ var statesByImportance = []string{
 func (l Language) FormatTable(r protocol.HealthReport, width int) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s, %s\n\n", r.Version, l.formatValue(r.Checked))
+
 	stateWidth := 0
 	for _, s := range statesByImportance {
 		stateWidth = max(stateWidth, utf8.RuneCountInString(l.messages["state."+s]))
 	}
+
 	checks := slices.Clone(r.Checks)
 	slices.SortStableFunc(checks, func(a, b protocol.HealthCheck) int {
 		return slices.Index(statesByImportance, a.State) - slices.Index(statesByImportance, b.State)
 	})
+
 	margin := strings.Repeat(" ", stateWidth+4)
 	for i, c := range checks {
 		state := l.messages["state."+c.State]
@@ -38,6 +41,7 @@ func (l Language) FormatTable(r protocol.HealthReport, width int) string {
 			fmt.Fprintf(&b, "%s> %s\n", margin, wrapText(c.Advice, margin+"  ", width))
 		}
 	}
+
 	return b.String()
 }
 
@@ -56,8 +60,10 @@ func wrapText(text, margin string, width int) string {
 			b.WriteByte(' ')
 			column++
 		}
+
 		b.WriteString(word)
 		column += n
 	}
+
 	return b.String()
 }

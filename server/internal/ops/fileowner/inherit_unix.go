@@ -19,10 +19,12 @@ func Inherit(dataDir, dir string) error {
 	if os.Geteuid() != 0 {
 		return nil
 	}
+
 	start, err := filepath.Rel(dataDir, dir)
 	if err != nil {
 		return err
 	}
+
 	root, err := os.OpenRoot(dataDir)
 	if err != nil {
 		return err
@@ -58,10 +60,12 @@ func ownerOf(root *os.Root, name string) (uid, gid int, err error) {
 	if err != nil {
 		return 0, 0, err
 	}
+
 	stat, ok := info.Sys().(*syscall.Stat_t)
 	if !ok {
 		return 0, 0, errors.ErrUnsupported
 	}
+
 	return int(stat.Uid), int(stat.Gid), nil
 }
 

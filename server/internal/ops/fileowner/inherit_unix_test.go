@@ -16,9 +16,11 @@ func TestOnlyRootsFilesInTheFolderChangeTheirOwner(t *testing.T) {
 	if os.Geteuid() != 0 {
 		prereq.SkipOrFailIfMissing(t, errors.New("needs root"))
 	}
+
 	const service, other = 4711, 4712
 	top := t.TempDir()
 	data := filepath.Join(top, "data")
+
 	err := errors.Join(
 		os.MkdirAll(filepath.Join(data, "documents"), 0o700),
 		os.WriteFile(filepath.Join(data, "documents", "new"), nil, 0o600),
@@ -41,6 +43,7 @@ func TestOnlyRootsFilesInTheFolderChangeTheirOwner(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = root.Close() }()
+
 	owners := map[string]int{".": 0, "outside": 0, "data/documents": service, "data/documents/new": service, "data/foreign": other}
 	for name, want := range owners {
 		uid, _, err := ownerOf(root, name)

@@ -44,8 +44,10 @@ func Entries(log *slog.Logger) []protocol.LogEntry {
 	if !ok {
 		return nil
 	}
+
 	h.buffer.mu.Lock()
 	defer h.buffer.mu.Unlock()
+
 	out := slices.Clone(h.buffer.entries)
 	slices.Reverse(out)
 	return out
@@ -92,6 +94,7 @@ func (h *Handler) newEntry(r slog.Record) protocol.LogEntry {
 		details = append(details, h.formatAttr(a))
 		return true
 	})
+
 	return protocol.LogEntry{
 		At:      r.Time.UTC().Truncate(time.Second),
 		Error:   r.Level >= slog.LevelError,
@@ -114,10 +117,12 @@ func sanitize(s string, limit int) string {
 			words[i] = "…@…"
 		}
 	}
+
 	runes := []rune(strings.Join(words, " "))
 	if len(runes) > limit {
 		runes = append(runes[:limit-1], '…')
 	}
+
 	out, _ := text.CleanLine(string(runes), 0, limit)
 	return out
 }
@@ -126,16 +131,19 @@ func sanitize(s string, limit int) string {
 func (b *buffer) add(entry protocol.LogEntry) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
+
 	if index := slices.IndexFunc(b.entries, func(l protocol.LogEntry) bool {
 		return l.Message == entry.Message && l.Details == entry.Details && l.Error == entry.Error
 	}); index >= 0 {
 		entry.Count += b.entries[index].Count
 		b.entries = slices.Delete(b.entries, index, index+1)
 	}
+
 	b.dropExcessSimilarEntries(entry)
 	if len(b.entries) >= maxEntries {
 		b.entries = slices.Delete(b.entries, 0, 1)
 	}
+
 	b.entries = append(b.entries, entry)
 }
 
@@ -148,6 +156,7 @@ func (b *buffer) dropExcessSimilarEntries(entry protocol.LogEntry) {
 			oldest, n = i, n+1
 		}
 	}
+
 	if n >= maxSimilarEntries {
 		b.entries = slices.Delete(b.entries, oldest, oldest+1)
 	}

@@ -18,6 +18,7 @@ func TestRecentWarningsAndErrorsAreBuffered(t *testing.T) {
 	log.Info("backup made")
 	log.Warn("no backup is made", "err", errors.New("disk\nfull"))
 	log.With("part", "mail").WithGroup("server").Error("a letter was refused", "err", "550 <ha.le@hailam.gov.vn> is unknown")
+
 	got := logbuffer.Entries(log)
 	if len(got) != 2 || !got[0].Error || got[1].Error || got[0].At.IsZero() {
 		t.Fatalf("Entries() = %+v", got)
@@ -25,11 +26,13 @@ func TestRecentWarningsAndErrorsAreBuffered(t *testing.T) {
 	if got[0].Details != "part: mail · server.err: 550 …@… is unknown" || got[1].Details != "err: disk full" {
 		t.Errorf("%+v", got)
 	}
+
 	for _, want := range []string{"backup made", "disk\\nfull", "ha.le@hailam.gov.vn"} {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("the wrapped handler's output lacks %q: %s", want, out.String())
 		}
 	}
+
 	if logbuffer.Entries(slog.New(slog.DiscardHandler)) != nil {
 		t.Error("Entries of a logger without a buffer is not nil")
 	}
@@ -42,20 +45,25 @@ func TestRepeatedErrorDoesNotEvictOthers(t *testing.T) {
 	for range 5 * protocol.MaxLogEntries {
 		log.Error("storage is full")
 	}
+
 	got := logbuffer.Entries(log)
 	if len(got) != 2 || got[0].Count != 5*protocol.MaxLogEntries || got[1].Message != "the first" {
 		t.Fatalf("Entries() = %+v", got)
 	}
+
 	for i := range 5 * protocol.MaxLogEntries { // one message with different details
 		log.Error("a document is damaged", "document", i)
 	}
+
 	got = logbuffer.Entries(log)
 	if n := len(got); n > 30 || got[0].Details != fmt.Sprint("document: ", 5*protocol.MaxLogEntries-1) || got[n-1].Message != "the first" {
 		t.Errorf("%d entries, the oldest %+v", n, got[n-1])
 	}
+
 	for i := range 5 * protocol.MaxLogEntries {
 		log.Error(fmt.Sprint("trouble ", i), "err", strings.Repeat("ạ", 2_000))
 	}
+
 	got = logbuffer.Entries(log)
 	if len(got) != protocol.MaxLogEntries ||
 		got[0].Message != fmt.Sprint("trouble ", 5*protocol.MaxLogEntries-1) ||

@@ -60,6 +60,7 @@ func Open(ctx context.Context, kv kvstore.Store) (*State, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the record of the last restore: %w", err)
 	}
+
 	return s, nil
 }
 
@@ -73,6 +74,7 @@ func (s *State) get() record {
 func (s *State) update(ctx context.Context, change func(*record) bool) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	next := s.record
 	if !change(&next) {
 		return nil
@@ -80,6 +82,7 @@ func (s *State) update(ctx context.Context, change func(*record) bool) error {
 	if err := next.save(ctx, s.kv); err != nil {
 		return err
 	}
+
 	s.record = next
 	return nil
 }

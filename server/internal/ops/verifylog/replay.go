@@ -34,6 +34,7 @@ func ReadSummaries(query codec.Query) (map[string]engine.StoredMeetingSummary, e
 		out[s.MeetingID] = s
 		return err
 	})
+
 	return out, err
 }
 
@@ -44,30 +45,37 @@ func (a *verifier) checkAllStreamOwners() error {
 	if err != nil {
 		return err
 	}
+
 	rows, err := a.Tasks()
 	if err != nil {
 		return err
 	}
+
 	unchecked := uncheckedMeetingAndTaskRows{summaries, map[string]engine.TaskRow{}}
 	for _, row := range rows {
 		unchecked.tasks[row.TaskID] = row
 	}
+
 	a.ListRows = len(summaries) + len(rows)
 	owners, err := queryColumn(a.Query, allOwnersSQL)
 	if err != nil {
 		return err
 	}
+
 	for _, owner := range owners {
 		if err := a.checkStreamOwner(owner, unchecked); err != nil {
 			return fmt.Errorf("replay %q: %w", owner, err)
 		}
 	}
+
 	for _, id := range slices.Sorted(maps.Keys(unchecked.meetings)) {
 		a.addProblem("meeting list: %q is not in the log", id)
 	}
+
 	for _, id := range slices.Sorted(maps.Keys(unchecked.tasks)) {
 		a.addProblem("task list: %q is not in the log", id)
 	}
+
 	return nil
 }
 
@@ -76,10 +84,12 @@ func (a *verifier) checkStreamOwner(owner string, unchecked uncheckedMeetingAndT
 	if replay == nil {
 		return nil
 	}
+
 	times, err := a.checkSnapshots(owner, replay)
 	if err != nil || len(times) == 0 {
 		return err
 	}
+
 	switch r := replay.(type) {
 	case *engine.MeetingReplayer:
 		a.checkMeetingSummary(r, times, unchecked)
@@ -87,6 +97,7 @@ func (a *verifier) checkStreamOwner(owner string, unchecked uncheckedMeetingAndT
 	case *engine.TasksReplayer:
 		return a.checkTasks(r, unchecked)
 	}
+
 	return nil
 }
 
@@ -98,27 +109,33 @@ func (a *verifier) checkSnapshots(owner string, replay engine.EventReplayer) (ti
 	if err != nil {
 		return nil, err
 	}
+
 	a.Snapshots += len(all)
 	pending := map[string]engine.Snapshot{}
 	for _, s := range all {
 		pending[s.Stream] = s
 	}
+
 	err = forEachEntry(a.Query, owner, func(e engine.LogEntry) error {
 		times = append(times, e.At.UnixMilli())
 		if err := replay.Apply(e); err != nil {
 			return err
 		}
+
 		if s, ok := pending[e.Stream]; ok && s.Seq == e.Seq {
 			delete(pending, e.Stream)
 			if err := replay.Check(s); err != nil {
 				a.addProblem("snapshot of %q: %v", s.Stream, err)
 			}
 		}
+
 		return nil
 	})
+
 	for _, stream := range slices.Sorted(maps.Keys(pending)) {
 		a.addProblem("snapshot of %q: the log has no event %d", stream, pending[stream].Seq)
 	}
+
 	return times, err
 }
 
@@ -145,6 +162,7 @@ func (a *verifier) checkTasks(r *engine.TasksReplayer, unchecked uncheckedMeetin
 			a.addProblem("task list: %q: %v", want.TaskID, err)
 		}
 	}
+
 	return err
 }
 
@@ -156,6 +174,7 @@ func (a *verifier) checkBallots(r *engine.MeetingReplayer) {
 			if v.Plan.Poll.Mode != poll.Secret || !v.WasAnnounced() {
 				continue
 			}
+
 			name := engine.VoteNameInBallotBox(r.ID, item, v.ID)
 			stored, err := a.Ballots(name)
 			if errors.Is(err, ballotbox.ErrNoVote) {
@@ -164,6 +183,7 @@ func (a *verifier) checkBallots(r *engine.MeetingReplayer) {
 				a.Unchecked = append(a.Unchecked, fmt.Sprintf("the ballots of secret vote %q: they are not stored here", name))
 				continue
 			}
+
 			a.BallotLists++
 			if err == nil {
 				err = recountBallots(name, v, stored)
@@ -193,6 +213,7 @@ func (a *verifier) checkNotes() error {
 	}
 	var all []snapshot
 	const sql = `SELECT b.id, s.seq, b.person, b.meeting FROM note_snapshot s JOIN notebook b ON b.id = s.notebook WHERE s.reducer_version = $1 ORDER BY b.id`
+
 	err := a.Query(sql, []any{notes.ReducerVersion}, func(scan codec.ScanFunc) error {
 		var s snapshot
 		err := scan(&s.book, &s.seq, &s.person, &s.meeting)
@@ -202,18 +223,21 @@ func (a *verifier) checkNotes() error {
 	if err != nil {
 		return err
 	}
+
 	a.Snapshots += len(all)
 	for _, s := range all {
 		if err := checkNotebook(a.Query, s.book, s.seq); err != nil {
 			a.addProblem("snapshot of the private notes of %q in %q: %v", s.person, s.meeting, err)
 		}
 	}
+
 	return nil
 }
 
 func checkNotebook(query codec.Query, book, seq int64) error {
 	var state notes.State
 	var last int64
+
 	err := query(
 		`SELECT seq, at, body FROM note_entry WHERE notebook = $1 AND seq <= $2 ORDER BY seq`,
 		[]any{book, seq},
@@ -233,9 +257,11 @@ func checkNotebook(query codec.Query, book, seq int64) error {
 	if err != nil {
 		return err
 	}
+
 	if last != seq {
 		return fmt.Errorf("there is no entry %d", seq)
 	}
+
 	return query(`SELECT state FROM note_snapshot WHERE notebook = $1`, []any{book}, func(scan codec.ScanFunc) error {
 		var stored []byte
 		if err := scan(&stored); err != nil {

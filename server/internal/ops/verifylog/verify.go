@@ -53,6 +53,7 @@ func Verify(view codec.View) (Report, error) {
 			return a.Report, err
 		}
 	}
+
 	return a.Report, nil
 }
 
@@ -98,10 +99,12 @@ func (a *verifier) checkRecordDigests() error {
 	if err != nil {
 		return err
 	}
+
 	stored, err := codec.ReadDigests(a.Query, codec.AllRecords())
 	if err != nil {
 		return err
 	}
+
 	a.Records = len(stored)
 	for _, c := range codec.DiffRecordDigests(logged, stored) {
 		switch {
@@ -113,6 +116,7 @@ func (a *verifier) checkRecordDigests() error {
 			a.addProblem("record %q differs from the log", c.Key)
 		}
 	}
+
 	return nil
 }
 
@@ -138,6 +142,7 @@ func (r *Report) CheckFiles(check func(hash string) error) error {
 		r.Unchecked = append(r.Unchecked, fmt.Sprintf("%d document files: give --data or --files as for serve", len(r.fileHashes)))
 		return nil
 	}
+
 	for _, hash := range r.fileHashes {
 		r.Files++
 		switch err := check(hash); {
@@ -149,6 +154,7 @@ func (r *Report) CheckFiles(check func(hash string) error) error {
 			return fmt.Errorf("read file %s: %w", hash, err)
 		}
 	}
+
 	return nil
 }
 

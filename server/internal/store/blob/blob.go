@@ -57,6 +57,7 @@ func Open(root string) (*Store, error) {
 	if err := os.MkdirAll(s.partialUploadDir, 0o700); err != nil {
 		return nil, fmt.Errorf("create blob store: %w", err)
 	}
+
 	s.removeStalePartialUploads("")
 	return s, nil
 }
@@ -75,6 +76,7 @@ func (s *Store) Put(ctx context.Context, r io.Reader, limit int64) (info HashAnd
 			_ = os.Remove(f.Name())
 		}
 	}()
+
 	sum := sha256.New()
 	n, err := io.Copy(
 		writerOnly{io.MultiWriter(&freeSpaceCheckingWriter{hasFreeSpace: s.hasFreeSpace}, f, sum)},
@@ -89,9 +91,11 @@ func (s *Store) Put(ctx context.Context, r io.Reader, limit int64) (info HashAnd
 	if err := f.Sync(); err != nil {
 		return HashAndSize{}, wrapIOError("write file", err)
 	}
+
 	if err := f.Close(); err != nil {
 		return HashAndSize{}, wrapIOError("write file", err)
 	}
+
 	info = HashAndSize{Hash: hex.EncodeToString(sum.Sum(nil)), SizeBytes: n}
 	return info, s.commitFile(f.Name(), info)
 }
@@ -102,6 +106,7 @@ func (s *Store) commitFile(temp string, info HashAndSize) error {
 	if s.verify(info.Hash) == nil {
 		return os.Remove(temp)
 	}
+
 	dir := filepath.Dir(path)
 	if err := os.Mkdir(dir, 0o700); err == nil {
 		if err := atomicfile.SyncDir(s.root); err != nil {
@@ -110,12 +115,14 @@ func (s *Store) commitFile(temp string, info HashAndSize) error {
 	} else if !errors.Is(err, fs.ErrExist) {
 		return wrapIOError("create folder", err)
 	}
+
 	if err := os.Rename(temp, path); err != nil {
 		return wrapIOError("move file into the store", err)
 	}
 	if err := atomicfile.SyncDir(dir); err != nil {
 		return wrapIOError("move file into the store", err)
 	}
+
 	return nil
 }
 
@@ -201,10 +208,12 @@ func ValidHash(s string) bool {
 	if len(s) != 2*sha256.Size {
 		return false
 	}
+
 	for i := range len(s) {
 		if c := s[i]; (c < '0' || c > '9') && (c < 'a' || c > 'f') {
 			return false
 		}
 	}
+
 	return true
 }

@@ -32,6 +32,7 @@ func open(t testing.TB) *Store {
 func listFiles(t testing.TB, s *Store) []string {
 	t.Helper()
 	var names []string
+
 	err := filepath.WalkDir(s.root, func(path string, d fs.DirEntry, err error) error {
 		if err == nil && !d.IsDir() {
 			names = append(names, filepath.Base(path))
@@ -41,6 +42,7 @@ func listFiles(t testing.TB, s *Store) []string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return names
 }
 
@@ -53,6 +55,7 @@ func TestPutAndRead(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		sum := sha256.Sum256(data)
 		if want := (HashAndSize{Hash: hex.EncodeToString(sum[:]), SizeBytes: int64(len(data))}); info != want {
 			t.Fatalf("got %+v, want %+v", info, want)
@@ -60,11 +63,13 @@ func TestPutAndRead(t *testing.T) {
 		if again, err := s.Stat(info.Hash); err != nil || again != info {
 			t.Fatalf("stat: %+v, %v", again, err)
 		}
+
 		f, err := s.Open(info.Hash)
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer f.Close()
+
 		from := rapid.IntRange(0, len(data)).Draw(t, "from")
 		if _, err := f.Seek(int64(from), io.SeekStart); err != nil {
 			t.Fatal(err)
@@ -86,6 +91,7 @@ func TestContentIsDeduplicated(t *testing.T) {
 			}
 		})
 	}
+
 	wg.Wait()
 	if got := listFiles(t, s); len(got) != 1 {
 		t.Errorf("stored files = %v, want exactly one", got)
@@ -97,6 +103,7 @@ func TestPutFailures(t *testing.T) {
 	errBroken := errors.New("connection lost")
 	cancelled, cancel := context.WithCancelCause(t.Context())
 	cancel(errBroken)
+
 	for _, c := range []struct {
 		name string
 		ctx  context.Context
@@ -133,6 +140,7 @@ func (endlessReader) Read(p []byte) (int, error) { return len(p), nil }
 func TestOpenRemovesTemporaryFiles(t *testing.T) {
 	t.Parallel()
 	s := open(t)
+
 	info, err := s.Put(t.Context(), strings.NewReader("kept"), 100)
 	if err != nil {
 		t.Fatal(err)
@@ -140,6 +148,7 @@ func TestOpenRemovesTemporaryFiles(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(s.tempDir, "1.part"), []byte("half"), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	s, err = Open(s.root)
 	if err != nil {
 		t.Fatal(err)
@@ -178,11 +187,13 @@ func TestDamagedFiles(t *testing.T) {
 		}
 		return info
 	}
+
 	info := put()
 	path, err := s.Path(info.Hash)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for name, content := range map[string]string{"a byte flipped": "tờ trìnH", "cut off": "tờ", "empty": ""} {
 		if err := os.Chmod(path, 0o600); err != nil {
 			t.Fatal(err)
@@ -190,6 +201,7 @@ func TestDamagedFiles(t *testing.T) {
 		if err := os.WriteFile(path, []byte(content), 0o600); err != nil {
 			t.Fatal(err)
 		}
+
 		later := time.Now().Add(time.Hour) // works with any timestamp resolution
 		if err := os.Chtimes(path, later, later); err != nil {
 			t.Fatal(err)
@@ -200,6 +212,7 @@ func TestDamagedFiles(t *testing.T) {
 		if _, err := s.Path(info.Hash); !errors.Is(err, ErrDamaged) {
 			t.Errorf("%s: Path: %v", name, err)
 		}
+
 		put()
 		f, err := s.Open(info.Hash)
 		if err != nil {
@@ -208,6 +221,7 @@ func TestDamagedFiles(t *testing.T) {
 		if data, err := io.ReadAll(f); string(data) != "tờ trình" || err != nil {
 			t.Errorf("%s: content after repair = %q, %v", name, data, err)
 		}
+
 		_ = f.Close()
 	}
 }

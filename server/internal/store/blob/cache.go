@@ -63,6 +63,7 @@ func OpenCache(dir string, remote RemoteStore) (*Cache, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	c := &Cache{
 		local:           local,
 		remote:          remote,
@@ -70,10 +71,12 @@ func OpenCache(dir string, remote RemoteStore) (*Cache, error) {
 		entries:         map[string]*cacheEntry{},
 		downloadsByHash: map[string]*activeDownload{},
 	}
+
 	found, err := filepath.Glob(filepath.Join(dir, "[0-9a-f][0-9a-f]", "*"))
 	if err != nil {
 		return nil, fmt.Errorf("list cached documents: %w", err)
 	}
+
 	for _, path := range found {
 		info, err := os.Stat(path)
 		if err != nil {
@@ -81,6 +84,7 @@ func OpenCache(dir string, remote RemoteStore) (*Cache, error) {
 		}
 		c.entries[filepath.Base(path)] = &cacheEntry{info.Size(), info.ModTime()}
 	}
+
 	return c, nil
 }
 
@@ -119,6 +123,7 @@ func (c *Cache) upload(ctx context.Context, info HashAndSize) (HashAndSize, erro
 		return HashAndSize{}, err
 	}
 	defer func() { _ = f.Close() }() // nothing was written
+
 	if err := c.remote.Put(ctx, f, info); err != nil {
 		err = fmt.Errorf("store a document: %w", err)
 		if !c.markUsed(info.Hash) {
@@ -126,6 +131,7 @@ func (c *Cache) upload(ctx context.Context, info HashAndSize) (HashAndSize, erro
 		}
 		return HashAndSize{}, err
 	}
+
 	c.add(info)
 	return info, nil
 }
@@ -178,9 +184,11 @@ func (c *Cache) Path(hash string) (string, error) {
 		}
 		return c.local.Path(hash)
 	}
+
 	if err == nil {
 		c.markUsed(hash)
 	}
+
 	return path, err
 }
 
@@ -224,29 +232,35 @@ func (c *Cache) downloadOrWaitForRunningDownload(hash string) (joined bool, err 
 		c.downloadsByHash[hash] = f
 	}
 	c.mu.Unlock()
+
 	if running {
 		<-f.done
 		return true, f.err
 	}
+
 	f.err = c.download(hash)
 	if f.err != nil {
 		f.err = fmt.Errorf("fetch a document from the store: %w", f.err)
 	}
+
 	c.mu.Lock()
 	delete(c.downloadsByHash, hash)
 	c.mu.Unlock()
 	close(f.done)
+
 	return false, f.err
 }
 
 func (c *Cache) download(hash string) error {
 	ctx, cancel := context.WithTimeout(context.Background(), fetchTimeout)
 	defer cancel()
+
 	body, err := c.remote.Get(ctx, hash)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = body.Close() }() // nothing was written
+
 	c.evict(time.Now())
 	info, err := c.local.Put(ctx, body, math.MaxInt64-1)
 	if err != nil {
@@ -255,6 +269,7 @@ func (c *Cache) download(hash string) error {
 	if info.Hash != hash {
 		return errors.Join(ErrDamaged, c.RemoveLocalCopy(info.Hash))
 	}
+
 	c.add(info)
 	return nil
 }
@@ -264,11 +279,14 @@ func (c *Cache) Delete(hash string) error {
 	if !ValidHash(hash) {
 		return ErrBadHash
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), deleteTimeout)
 	defer cancel()
+
 	if err := c.remote.Delete(ctx, hash); err != nil {
 		return fmt.Errorf("remove a document from the store: %w", err)
 	}
+
 	return c.RemoveLocalCopy(hash)
 }
 
@@ -277,15 +295,18 @@ func (c *Cache) Delete(hash string) error {
 func (c *Cache) evict(now time.Time) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	total := int64(0)
 	oldest := make([]string, 0, len(c.entries))
 	for hash, e := range c.entries {
 		total += e.sizeBytes
 		oldest = append(oldest, hash)
 	}
+
 	slices.SortFunc(oldest, func(a, b string) int {
 		return cmp.Or(c.entries[a].lastUsed.Compare(c.entries[b].lastUsed), cmp.Compare(a, b))
 	})
+
 	for _, hash := range oldest {
 		if e := c.entries[hash]; total <= c.maxBytes && c.local.hasFreeSpace() || now.Sub(e.lastUsed) < minAgeBeforeEviction {
 			return

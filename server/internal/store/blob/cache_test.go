@@ -38,11 +38,13 @@ func TestCacheIsBounded(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	remote := &folderBackedRemoteStore{store: store}
 	c, err := OpenCache(t.TempDir(), remote)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	c.maxBytes = 25
 	var all []string
 	for i := range 5 {
@@ -52,6 +54,7 @@ func TestCacheIsBounded(t *testing.T) {
 		}
 		all = append(all, info.Hash)
 	}
+
 	for _, step := range []struct {
 		after time.Duration
 		want  int
@@ -67,11 +70,13 @@ func TestCacheIsBounded(t *testing.T) {
 			t.Errorf("after %v, %d files are cached, want %d", step.after, cached, step.want)
 		}
 	}
+
 	for _, hash := range append(all, all...) {
 		if _, err := c.Path(hash); err != nil {
 			t.Error(err)
 		}
 	}
+
 	if remote.downloads != 3 {
 		t.Errorf("%d downloads, want 3", remote.downloads)
 	}
@@ -98,15 +103,18 @@ func TestReadersDoNotInheritAnEarlierFailedDownload(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		info, err := store.Put(t.Context(), strings.NewReader("report"), 10)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		remote := &failOnceRemote{folderBackedRemoteStore{store: store}, make(chan struct{})}
 		c, err := OpenCache(t.TempDir(), remote)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		for i := range 4 {
 			go func() {
 				if _, err := c.Path(info.Hash); (err != nil) != (i == 0) {
@@ -115,6 +123,7 @@ func TestReadersDoNotInheritAnEarlierFailedDownload(t *testing.T) {
 			}()
 			synctest.Wait()
 		}
+
 		close(remote.failFirstDownload)
 		synctest.Wait()
 	})

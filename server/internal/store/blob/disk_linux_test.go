@@ -18,6 +18,7 @@ func TestDiskFull(t *testing.T) {
 			t.Error(err)
 		}
 	})
+
 	s, err := Open(dir)
 	if err != nil {
 		t.Fatal(err)
@@ -40,6 +41,7 @@ func TestDiskFullErrors(t *testing.T) {
 			t.Errorf("wrapIOError(%v) = %v, want ErrNoSpace", err, got)
 		}
 	}
+
 	if errors.Is(wrapIOError("write", syscall.EIO), ErrNoSpace) {
 		t.Error("EIO is reported as ErrNoSpace")
 	}

@@ -64,15 +64,18 @@ func (s *Store) UploadProgress(ctx context.Context, key string) (HashAndSize, er
 		return HashAndSize{}, err
 	}
 	defer unlock()
+
 	f, err := os.Open(s.partialUploadPath(key))
 	if errors.Is(err, fs.ErrNotExist) {
 		sum := sha256.Sum256(nil)
 		return HashAndSize{Hash: hex.EncodeToString(sum[:])}, nil
 	}
+
 	if err != nil {
 		return HashAndSize{}, fmt.Errorf("read partial upload: %w", err)
 	}
 	defer func() { _ = f.Close() }() // nothing was written
+
 	return hashFile(ctx, f)
 }
 
@@ -99,8 +102,10 @@ func (s *Store) ResumeUpload(
 	if size > limit || from > limit {
 		return HashAndSize{}, fmt.Errorf("%w: more than %d bytes", ErrTooLarge, limit)
 	}
+
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
+
 	unlock, err := s.lockUpload(ctx, key, func() {
 		stop(errSuperseded)
 		if interrupt != nil {
@@ -111,15 +116,18 @@ func (s *Store) ResumeUpload(
 		return HashAndSize{}, err
 	}
 	defer unlock()
+
 	s.removeStalePartialUploads(s.partialUploadPath(key))
 	f, err := fileowner.OpenFile(s.partialUploadPath(key), os.O_RDWR|os.O_CREATE)
 	if err != nil {
 		return HashAndSize{}, wrapIOError("create partial upload", err)
 	}
 	defer func() { _ = f.Close() }() // committed or kept for a retry by then
+
 	if from == 0 {
 		err = f.Truncate(0) // restart from the beginning
 	}
+
 	received, seekErr := f.Seek(0, io.SeekEnd)
 	if err = errors.Join(err, seekErr); err != nil {
 		return HashAndSize{}, wrapIOError("write partial upload", err)
@@ -127,6 +135,7 @@ func (s *Store) ResumeUpload(
 	if received != from {
 		return HashAndSize{}, fmt.Errorf("%w: %d bytes received so far", ErrWrongResumeOffset, received)
 	}
+
 	n, err := io.Copy(
 		writerOnly{io.MultiWriter(&freeSpaceCheckingWriter{hasFreeSpace: s.hasFreeSpace}, f)},
 		&contextReader{ctx: ctx, r: io.LimitReader(r, limit+1-from)},
@@ -137,6 +146,7 @@ func (s *Store) ResumeUpload(
 		}
 		return HashAndSize{}, err
 	}
+
 	return s.finishUpload(ctx, key, f, from+n, size, limit)
 }
 
@@ -149,12 +159,14 @@ func (s *Store) finishUpload(ctx context.Context, key string, f *os.File, receiv
 	case received < size:
 		return HashAndSize{}, fmt.Errorf("%w: %d of %d bytes", ErrIncomplete, received, size)
 	}
+
 	if err := f.Sync(); err != nil {
 		return HashAndSize{}, wrapIOError("write file", err)
 	}
 	if _, err := f.Seek(0, io.SeekStart); err != nil {
 		return HashAndSize{}, wrapIOError("read partial upload", err)
 	}
+
 	info, err := hashFile(ctx, f)
 	if err != nil {
 		return HashAndSize{}, err
@@ -162,6 +174,7 @@ func (s *Store) finishUpload(ctx context.Context, key string, f *os.File, receiv
 	if err := f.Close(); err != nil {
 		return HashAndSize{}, wrapIOError("write file", err)
 	}
+
 	return info, s.commitFile(s.partialUploadPath(key), info)
 }
 
@@ -178,9 +191,11 @@ func (s *Store) AbortUpload(ctx context.Context, key string) error {
 		return err
 	}
 	defer unlock()
+
 	if err := os.Remove(s.partialUploadPath(key)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
+
 	return nil
 }
 
@@ -190,6 +205,7 @@ func (s *Store) lockUpload(ctx context.Context, key string, stop func()) (unlock
 	if stop == nil {
 		stop = func() {}
 	}
+
 	upload := &activeUpload{stop: stop, done: make(chan struct{})}
 	for {
 		s.partialUploadLocks.mu.Lock()
@@ -198,6 +214,7 @@ func (s *Store) lockUpload(ctx context.Context, key string, stop func()) (unlock
 			if s.partialUploadLocks.active == nil {
 				s.partialUploadLocks.active = map[string]*activeUpload{}
 			}
+
 			s.partialUploadLocks.active[key] = upload
 			s.partialUploadLocks.mu.Unlock()
 			return func() {
@@ -207,6 +224,7 @@ func (s *Store) lockUpload(ctx context.Context, key string, stop func()) (unlock
 				close(upload.done)
 			}, nil
 		}
+
 		holder.stop() // under the lock: later, its connection may be serving another request
 		s.partialUploadLocks.mu.Unlock()
 		select {
@@ -222,18 +240,22 @@ func (s *Store) lockUpload(ctx context.Context, key string, stop func()) (unlock
 func (s *Store) removeStalePartialUploads(keep string) {
 	s.partialUploadLocks.mu.Lock()
 	defer s.partialUploadLocks.mu.Unlock()
+
 	entries, err := os.ReadDir(s.partialUploadDir)
 	if err != nil {
 		return // the next upload reports the error
 	}
+
 	busy := map[string]bool{keep: true}
 	for key := range s.partialUploadLocks.active {
 		busy[s.partialUploadPath(key)] = true
 	}
+
 	type part struct {
 		path, sender string
 		modTime      time.Time
 	}
+
 	var remaining []part
 	countBySender := map[string]int{}
 	for _, e := range entries {
@@ -242,14 +264,17 @@ func (s *Store) removeStalePartialUploads(keep string) {
 		if err != nil || busy[file] {
 			continue
 		}
+
 		if time.Since(info.ModTime()) > partialUploadTTL {
 			_ = os.Remove(file) // on failure, the next sweep retries
 			continue
 		}
+
 		sender, _, _ := strings.Cut(e.Name(), "-")
 		remaining = append(remaining, part{file, sender, info.ModTime()})
 		countBySender[sender]++
 	}
+
 	for len(remaining) >= maxPartialUploads { // active uploads do not count, or stalled ones would displace all others
 		next := slices.MinFunc(remaining, func(a, b part) int {
 			return cmp.Or(countBySender[b.sender]-countBySender[a.sender], a.modTime.Compare(b.modTime))

@@ -48,19 +48,23 @@ func TestUploadResumesAfterInterruptions(t *testing.T) {
 		if err != nil {
 			rt.Fatal(err)
 		}
+
 		content := bytes.Repeat([]byte("phòng họp "), rapid.IntRange(1, 500).Draw(rt, "length"))
 		s := openAt(t, dir)
 		ctx := context.Background()
 		sizeKnown := rapid.Bool().Draw(rt, "length known")
+
 		size := int64(-1)
 		if sizeKnown {
 			size = int64(len(content))
 		}
+
 		for range rapid.IntRange(0, 5).Draw(rt, "cuts") {
 			progress, err := s.UploadProgress(ctx, "a")
 			if err != nil || progress.Hash != hashOf(content[:progress.SizeBytes]) {
 				rt.Fatalf("%+v %v", progress, err)
 			}
+
 			more := rapid.IntRange(0, len(content)-int(progress.SizeBytes)).Draw(rt, "more")
 			_, err = s.ResumeUpload(
 				ctx,
@@ -74,10 +78,12 @@ func TestUploadResumesAfterInterruptions(t *testing.T) {
 			if !errors.Is(err, errConnectionLost) {
 				rt.Fatal(err)
 			}
+
 			if rapid.Bool().Draw(rt, "restart") {
 				s = openAt(t, dir)
 			}
 		}
+
 		progress, _ := s.UploadProgress(ctx, "a")
 		got, err := s.ResumeUpload(ctx, "a", progress.SizeBytes, size, bytes.NewReader(content[progress.SizeBytes:]), 1<<20, nil)
 		if err != nil || got.Hash != hashOf(content) || got.SizeBytes != int64(len(content)) {
@@ -93,6 +99,7 @@ func TestResumeUploadRejectsWrongOffsetOrSize(t *testing.T) {
 	s := openAt(t, t.TempDir())
 	ctx := context.Background()
 	_, _ = s.ResumeUpload(ctx, "a", 0, 10, readerFailingAfter([]byte("01234")), 100, nil)
+
 	for name, c := range map[string]struct {
 		from, size int64
 		body       string
@@ -111,6 +118,7 @@ func TestResumeUploadRejectsWrongOffsetOrSize(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
+
 	if _, err := s.ResumeUpload(ctx, "b", 0, 10, bytes.NewReader([]byte("01234")), 100, nil); !errors.Is(err, ErrIncomplete) {
 		t.Errorf("incomplete upload: %v", err)
 	}
@@ -135,9 +143,11 @@ func TestNewAttemptCancelsStalledUpload(t *testing.T) {
 		_, err := s.ResumeUpload(ctx, "a", 0, 10, r, 100, func() { _ = w.CloseWithError(errConnectionLost) })
 		first <- err
 	}()
+
 	if _, err := w.Write([]byte("012")); err != nil {
 		t.Fatal(err)
 	}
+
 	progress, err := s.UploadProgress(ctx, "a") // takes the upload's lock, which interrupts the first request
 	if err != nil || progress.SizeBytes != 3 {
 		t.Fatalf("%+v %v", progress, err)
@@ -157,14 +167,17 @@ func TestStalePartialUploadsAreRemoved(t *testing.T) {
 	for i := range maxPartialUploads + 10 {
 		_, _ = s.ResumeUpload(ctx, fmt.Sprint(i), 0, 10, readerFailingAfter([]byte("012")), 100, nil)
 	}
+
 	files, _ := os.ReadDir(filepath.Join(dir, "partial"))
 	if len(files) > maxPartialUploads {
 		t.Errorf("%d partial files remain, want at most maxPartialUploads", len(files))
 	}
+
 	old := time.Now().Add(-2 * partialUploadTTL)
 	if err := os.Chtimes(s.partialUploadPath("70"), old, old); err != nil {
 		t.Fatal(err)
 	}
+
 	s = openAt(t, dir)
 	if progress, _ := s.UploadProgress(ctx, "70"); progress.SizeBytes != 0 {
 		t.Error("an expired partial upload was not removed")
@@ -188,10 +201,12 @@ func TestSenderCannotDisplaceThePartialUploadsOfOthers(t *testing.T) {
 func TestRejectedUploadLeavesNoPartialFile(t *testing.T) {
 	dir := t.TempDir()
 	s := openAt(t, dir)
+
 	ctx := context.Background()
 	if _, err := s.ResumeUpload(ctx, "large", 0, -1, bytes.NewReader(make([]byte, 101)), 100, nil); !errors.Is(err, ErrTooLarge) {
 		t.Errorf("too large: %v", err)
 	}
+
 	_, _ = s.ResumeUpload(ctx, "kept", 0, 10, readerFailingAfter([]byte("012")), 100, nil)
 	s.hasFreeSpace = func() bool { return false }
 	if _, err := s.ResumeUpload(ctx, "kept", 3, 10, bytes.NewReader([]byte("3456789")), 100, nil); !errors.Is(err, ErrNoSpace) {
@@ -214,16 +229,20 @@ func TestActiveUploadIsNotRemovedAsStale(t *testing.T) {
 	if _, err := w.Write([]byte("012")); err != nil {
 		t.Fatal(err)
 	}
+
 	old := time.Now().Add(-2 * partialUploadTTL)
 	if err := os.Chtimes(s.partialUploadPath("slow"), old, old); err != nil {
 		t.Fatal(err)
 	}
+
 	for i := range maxPartialUploads + 1 {
 		_, _ = s.ResumeUpload(ctx, fmt.Sprint(i), 0, 10, readerFailingAfter([]byte("012")), 100, nil)
 	}
+
 	if _, err := w.Write([]byte("345")); err != nil {
 		t.Fatal(err)
 	}
+
 	_ = w.Close()
 	if err := <-done; err != nil {
 		t.Errorf("the active upload failed: %v", err)

@@ -13,11 +13,13 @@ func TestDiskReserveIsPreserved(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	checks := 0
 	s.hasFreeSpace = func() bool {
 		checks++
 		return checks <= 2
 	}
+
 	large := bytes.NewReader(make([]byte, 4*bytesBetweenSpaceChecks))
 	if _, err := s.Put(t.Context(), large, 1<<30); !errors.Is(err, ErrNoSpace) {
 		t.Fatalf("Put() error = %v, want ErrNoSpace", err)
@@ -31,6 +33,7 @@ func TestDiskReserveIsPreserved(t *testing.T) {
 	if _, err := s.Put(t.Context(), strings.NewReader("small"), 1<<30); !errors.Is(err, ErrNoSpace) {
 		t.Errorf("small Put: %v", err)
 	}
+
 	s.hasFreeSpace = func() bool { return true }
 	if _, err := s.Put(t.Context(), strings.NewReader("small"), 1<<30); err != nil {
 		t.Errorf("Put after space was freed: %v", err)

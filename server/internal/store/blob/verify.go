@@ -34,6 +34,7 @@ type fileVerificationRecord struct {
 func (s *verifiedFileCache) entry(hash string) *fileVerificationRecord {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	v, ok := s.byHash[hash]
 	if !ok {
 		if s.byHash == nil {
@@ -42,6 +43,7 @@ func (s *verifiedFileCache) entry(hash string) *fileVerificationRecord {
 		v = &fileVerificationRecord{}
 		s.byHash[hash] = v
 	}
+
 	return v
 }
 
@@ -69,9 +71,11 @@ func (s *Store) verify(hash string) error {
 		return err
 	}
 	defer func() { _ = f.Close() }() // nothing was written
+
 	last := s.verifiedFiles.entry(hash)
 	last.Lock()
 	defer last.Unlock()
+
 	info, err := f.Stat()
 	if err != nil {
 		return err
@@ -79,6 +83,7 @@ func (s *Store) verify(hash string) error {
 	if last.sizeBytes == info.Size() && last.modTime.Equal(info.ModTime()) && time.Since(last.verifiedAt) < verifyInterval {
 		return nil
 	}
+
 	sum := sha256.New()
 	if _, err := io.Copy(sum, f); err != nil {
 		return fmt.Errorf("%w: %w", ErrDamaged, err) // disk read error
@@ -86,6 +91,7 @@ func (s *Store) verify(hash string) error {
 	if hex.EncodeToString(sum.Sum(nil)) != hash {
 		return ErrDamaged
 	}
+
 	last.verifiedAt = time.Now()
 	last.modTime = info.ModTime()
 	last.sizeBytes = info.Size()

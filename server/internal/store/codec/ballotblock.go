@@ -53,6 +53,7 @@ func (block BallotBlockLayout) CheckDuplicate(data []byte, b ballotbox.Ballot) (
 	if !found {
 		return nil, nil
 	}
+
 	old, err := block.unpack(block.recordAt(data, n))
 	if err != nil {
 		return nil, err
@@ -60,6 +61,7 @@ func (block BallotBlockLayout) CheckDuplicate(data []byte, b ballotbox.Ballot) (
 	if !slices.Equal(old.Marks, b.Marks) {
 		return ballotbox.ErrTokenUsed, nil
 	}
+
 	return ballotbox.ErrDuplicate, nil
 }
 
@@ -81,6 +83,7 @@ func (block BallotBlockLayout) Pack(b ballotbox.Ballot) ([]byte, error) {
 	if len(b.Signature) != signatureSize || BallotBlockLayoutFor(len(b.Marks)) > block {
 		return nil, errors.New("ballot does not fit the record layout")
 	}
+
 	out := make([]byte, 0, block)
 	out = binary.BigEndian.AppendUint16(out, uint16(len(b.Marks)+1)) //nolint:gosec // bounded by size
 	out = append(out, b.Token[:]...)
@@ -91,6 +94,7 @@ func (block BallotBlockLayout) Pack(b ballotbox.Ballot) ([]byte, error) {
 		}
 		out = binary.BigEndian.AppendUint16(out, uint16(m)) //nolint:gosec // checked above
 	}
+
 	return out[:block], nil
 }
 
@@ -100,12 +104,15 @@ func (block BallotBlockLayout) unpack(record []byte) (b ballotbox.Ballot, err er
 	if n < 0 || 2*n > len(rest) {
 		return b, fmt.Errorf("the ballot %x is damaged", block.token(record))
 	}
+
 	copy(b.Token[:], block.token(record))
 	b.Signature = bytes.Clone(record[ballotRecordHeaderSize+poll.TokenSize : ballotRecordHeaderSize+poll.TokenSize+signatureSize])
+
 	b.Marks = make([]int, n)
 	for i := range b.Marks {
 		b.Marks[i] = int(binary.BigEndian.Uint16(rest[2*i:]))
 	}
+
 	return b, nil
 }
 
@@ -120,5 +127,6 @@ func (block BallotBlockLayout) Ballots(vote string, data []byte) ([]ballotbox.Ba
 		b.Vote = vote
 		out[n] = b
 	}
+
 	return out, nil
 }

@@ -62,6 +62,7 @@ func (e *EventRow) ComputeHash(previous ChainHash, c *ChainHasher) ChainHash {
 	c.writeInt(e.At)
 	c.writeString(e.By)
 	c.writeString(e.For)
+
 	return c.sum(e.Body)
 }
 
@@ -90,6 +91,7 @@ func (row *AuditRow) ComputeHash(previous ChainHash, c *ChainHasher) ChainHash {
 	c.writeString(row.Category)
 	c.writeString(row.Search)
 	c.writeString(row.ReportID)
+
 	return c.sum(row.Body)
 }
 
@@ -102,12 +104,14 @@ func NewAuditRow(r protocol.AuditRecord) (AuditRow, error) {
 		Category: string(r.Category),
 		ReportID: r.ReportID,
 	}
+
 	r.ID = 0
 	r.At = time.Time{}
 	r.Person = ""
 	r.Hash = ""
 	var err error
 	row.Body, err = json.Marshal(r)
+
 	return row, err
 }
 

@@ -39,6 +39,7 @@ func EncodePageText(text document.Text) ([]byte, error) {
 	if text.Truncated {
 		raw[1] |= flagTruncated
 	}
+
 	raw = binary.AppendUvarint(raw, uint64(len(text.Lines)))
 	for _, line := range text.Lines {
 		raw = binary.AppendUvarint(raw, uint64(len(line.Words)))
@@ -47,18 +48,22 @@ func EncodePageText(text document.Text) ([]byte, error) {
 		}
 		raw = append(raw, lineFlags(line))
 	}
+
 	raw = binary.AppendUvarint(raw, uint64(len(text.Links)))
 	for _, l := range text.Links {
 		raw = binary.AppendUvarint(raw, uint64(max(l.Page, 0)))
 		raw = appendBox(appendString(raw, l.URI), l.Box)
 	}
+
 	raw = binary.AppendUvarint(raw, uint64(len(text.Comments)))
 	for _, c := range text.Comments {
 		raw = appendBox(appendString(appendString(binary.AppendUvarint(raw, uint64(max(c.Page, 0))), c.Author), c.Text), c.Box)
 	}
+
 	var out bytes.Buffer
 	z := compressors.Get().(*flate.Writer)
 	defer compressors.Put(z)
+
 	z.Reset(&out)
 	_, err := z.Write(raw)
 	err = errors.Join(err, z.Close())
@@ -92,6 +97,7 @@ func lineFlags(l document.Line) (out byte) {
 	if l.LegacyEncoded {
 		out |= flagLegacyEncoded
 	}
+
 	return out
 }
 
@@ -104,9 +110,11 @@ func DecodePageText(packed []byte) (text document.Text, err error) {
 	if len(raw) < 2 || raw[0] != textFormat {
 		return document.Text{}, errCorruptText
 	}
+
 	r := textDecoder{unread: raw[2:]}
 	text.Truncated = raw[1]&flagTruncated != 0
 	text.Scan = document.ScanState(raw[1] >> scanStateShift)
+
 	for range r.readCount() {
 		line := document.Line{Words: r.readWords()}
 		flags := r.readFlags()
@@ -115,6 +123,7 @@ func DecodePageText(packed []byte) (text document.Text, err error) {
 		line.LegacyEncoded = flags&flagLegacyEncoded != 0
 		text.Lines = append(text.Lines, line)
 	}
+
 	text.Links = r.readLinks()
 	for range r.readCount() {
 		text.Comments = append(text.Comments, document.Comment{
@@ -124,9 +133,11 @@ func DecodePageText(packed []byte) (text document.Text, err error) {
 			Box:    r.readBox(),
 		})
 	}
+
 	if r.failed || len(r.unread) > 0 || text.Scan > document.ScanUnreadable {
 		return document.Text{}, errCorruptText
 	}
+
 	return text, nil
 }
 
@@ -153,6 +164,7 @@ func (r *textDecoder) readWords() []document.Word {
 	if n == 0 {
 		return nil
 	}
+
 	out := make([]document.Word, 0, n)
 	for range n {
 		w := document.Word{Text: r.readString()}
@@ -162,6 +174,7 @@ func (r *textDecoder) readWords() []document.Word {
 		}
 		out = append(out, w)
 	}
+
 	return out
 }
 
@@ -174,6 +187,7 @@ func (r *textDecoder) readLinks() (out []document.Link) {
 		}
 		out = append(out, l)
 	}
+
 	return out
 }
 
@@ -215,8 +229,10 @@ func (r *textDecoder) readBox() (out document.Box) {
 	if raw == nil {
 		return out
 	}
+
 	for i, v := range []*float32{&out.X, &out.Y, &out.W, &out.H} {
 		*v = math.Float32frombits(binary.LittleEndian.Uint32(raw[4*i:]))
 	}
+
 	return out
 }

@@ -13,6 +13,7 @@ func samplePageText() document.Text {
 	word := func(text string, v float32) document.Word {
 		return document.Word{Text: text, Box: document.Box{X: v, Y: 1.0 / 3, W: 1e-7, H: 12.5}}
 	}
+
 	return document.Text{
 		Truncated: true,
 		Lines: []document.Line{
@@ -27,6 +28,7 @@ func samplePageText() document.Text {
 func deflated(t testing.TB, raw []byte) []byte {
 	t.Helper()
 	var out bytes.Buffer
+
 	z, err := flate.NewWriter(&out, flate.BestSpeed)
 	if err != nil {
 		t.Fatal(err)
@@ -37,6 +39,7 @@ func deflated(t testing.TB, raw []byte) []byte {
 	if err := z.Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	return out.Bytes()
 }
 
@@ -58,15 +61,18 @@ func FuzzDecodePageText(f *testing.F) {
 	if err != nil {
 		f.Fatal(err)
 	}
+
 	f.Add(packed)
 	f.Add([]byte{})
 	f.Add(deflated(f, []byte{textFormat, 0, 0xff, 0xff, 0xff, 0xff, 0x0f}))
 	f.Add(deflated(f, []byte{9, 0, 0}))
+
 	f.Fuzz(func(t *testing.T, data []byte) {
 		text, err := DecodePageText(data)
 		if err != nil {
 			return
 		}
+
 		again, err := EncodePageText(text)
 		if err != nil {
 			t.Fatal(err)

@@ -118,6 +118,7 @@ func ReadDigests(query Query, scopes []RecordSelector) (RecordDigests, error) {
 		for i := range values {
 			dest = append(dest, &values[i])
 		}
+
 		err := query(s.sql, s.args, func(scan ScanFunc) error {
 			err := scan(dest...)
 			out[s.kind+"/"+key] += digest(values) // two rows with one key must match nothing
@@ -127,6 +128,7 @@ func ReadDigests(query Query, scopes []RecordSelector) (RecordDigests, error) {
 			return nil, fmt.Errorf("read %s records: %w", s.kind, err)
 		}
 	}
+
 	return out, nil
 }
 
@@ -145,9 +147,11 @@ func digest(values []any) string {
 		default:
 			data = fmt.Append(nil, v)
 		}
+
 		sum.Write(fmt.Appendf(nil, "%d:", len(data)))
 		sum.Write(data)
 	}
+
 	return hex.EncodeToString(sum.Sum(nil))
 }
 
@@ -182,6 +186,7 @@ func TrackRecordChanges(query Query, scopes []RecordSelector, write func() error
 	if err := write(); err != nil {
 		return nil, err
 	}
+
 	after, err := ReadDigests(query, scopes)
 	return DiffRecordDigests(before, after), err
 }

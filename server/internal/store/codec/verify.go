@@ -71,12 +71,14 @@ func (v *HashChainVerifier) addEntry(want ChainHash, stored []byte, at int64, de
 		c.FirstBreak = &HashChainBreak{Index: c.EntryCount, Description: description, At: time.UnixMilli(at).UTC()}
 		return errChainBroken
 	}
+
 	v.lastHash = want
 	if len(v.knownHeadHashes) > 0 {
 		if head := hex.EncodeToString(want[:]); slices.Contains(v.knownHeadHashes, head) {
 			v.recordHeadIfKnown(head)
 		}
 	}
+
 	return nil
 }
 

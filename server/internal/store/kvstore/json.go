@@ -13,6 +13,7 @@ func LoadJSON[T any](ctx context.Context, s Store, prefix string) (map[string]T,
 	if err != nil {
 		return nil, err
 	}
+
 	out := make(map[string]T, len(files))
 	for _, listed := range files {
 		f, ok, err := s.Open(ctx, listed.Name)
@@ -22,11 +23,14 @@ func LoadJSON[T any](ctx context.Context, s Store, prefix string) (map[string]T,
 		if !ok {
 			continue // deleted since it was listed
 		}
+
 		var value T
 		if err := json.Unmarshal(f.Data, &value); err != nil {
 			return nil, fmt.Errorf("decode %s: %w", f.Name, err)
 		}
+
 		out[strings.TrimPrefix(f.Name, prefix)] = value
 	}
+
 	return out, nil
 }

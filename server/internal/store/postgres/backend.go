@@ -97,13 +97,16 @@ func (c *txn) LogChanges(changes []codec.RecordChange) error {
 	if err != nil {
 		return err
 	}
+
 	entry, err := codec.NewChangesEntry(stream.seq+1, changes)
 	if err != nil {
 		return err
 	}
+
 	var batch pgx.Batch
 	if err := c.queueEntry(&batch, codec.RecordDigestStreamOwner, entry); err != nil {
 		return err
 	}
+
 	return c.sendBatch(&batch)
 }

@@ -96,6 +96,7 @@ func findBox(ctx context.Context, q rowQuerier, vote string, ballots bool) (b ba
 	if err != nil {
 		return b, err
 	}
+
 	b.Sealed = b.keyName == ""
 	return b, nil
 }
@@ -119,6 +120,7 @@ func (s *BallotStore) findAndDecrypt(
 	if err != nil {
 		err = fmt.Errorf("%s: %w", vote, err)
 	}
+
 	return b, key, err
 }
 
@@ -128,10 +130,12 @@ func (s *BallotStore) Create(ctx context.Context, b ballotbox.Box) (ballotbox.Bo
 	if err != nil {
 		return b, err
 	}
+
 	private, err := key.Encrypt(encryptionPurposePrivateKey, b.PrivateKey)
 	if err != nil {
 		return b, errors.Join(err, s.keys.Destroy(name))
 	}
+
 	var out ballotBoxRow
 	err = s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) (err error) {
 		_, err = tx.Exec(
@@ -146,13 +150,16 @@ func (s *BallotStore) Create(ctx context.Context, b ballotbox.Box) (ballotbox.Bo
 		if err == nil {
 			out, _, err = s.findAndDecrypt(ctx, tx, b.Vote, false)
 		}
+
 		return err
 	})
+
 	// After an error, the ballot box may still have been stored, so its key is kept. The keyring later destroys keys
 	// that no ballot box uses.
 	if err == nil && out.keyName != name {
 		err = s.keys.Destroy(name)
 	}
+
 	return out.Box, err
 }
 
@@ -169,15 +176,18 @@ func (s *BallotStore) Allocate(ctx context.Context, vote string, poll []byte, ma
 		if err != nil || len(b.PollJSON) > 0 || b.Sealed {
 			return err
 		}
+
 		layout := codec.BallotBlockLayoutFor(marks)
 		empty, err := key.Encrypt(encryptionPurposeBallots, make([]byte, int(layout)*voters))
 		if err != nil {
 			return err
 		}
+
 		_, err = tx.Exec(
 			ctx, `UPDATE ballot_box SET poll = $2, ballot_size = $3, capacity = $4, ballots = $5 WHERE vote = $1`,
 			vote, poll, int(layout), voters, empty,
 		)
+
 		return err
 	})
 }
@@ -191,16 +201,20 @@ func (s *BallotStore) Claim(ctx context.Context, vote, person string, blinded []
 	if b.Sealed {
 		return nil, fmt.Errorf("%s: %w", vote, ballotbox.ErrVoteEnded)
 	}
+
 	pseudonym, err := key.KeyedHash(person)
 	if err != nil {
 		return nil, err
 	}
+
 	ciphertext, err := key.Encrypt(encryptionPurposeClaim, blinded)
 	if err != nil {
 		return nil, err
 	}
+
 	const selectClaimSQL = `SELECT blinded FROM ballot_claim WHERE vote = $1 AND person = $2`
 	var found []byte
+
 	err = s.db.reader.QueryRow(ctx, selectClaimSQL, vote, pseudonym).Scan(&found)
 	if errors.Is(err, pgx.ErrNoRows) {
 		err = s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
@@ -217,16 +231,20 @@ func (s *BallotStore) Claim(ctx context.Context, vote, person string, blinded []
 			if err != nil {
 				return err
 			}
+
 			err = tx.QueryRow(ctx, selectClaimSQL, vote, pseudonym).Scan(&found)
 			if tag.RowsAffected() == 0 && errors.Is(err, pgx.ErrNoRows) {
 				return fmt.Errorf("%s: %w", vote, ballotbox.ErrVoteEnded)
 			}
+
 			return err
 		})
 	}
+
 	if err != nil {
 		return nil, s.db.mapError(err)
 	}
+
 	return key.Decrypt(encryptionPurposeClaim, found)
 }
 
@@ -234,11 +252,13 @@ func (s *BallotStore) Claim(ctx context.Context, vote, person string, blinded []
 func (s *BallotStore) Add(ctx context.Context, batch []ballotbox.Ballot) ([]error, error) {
 	s.addMu.Lock()
 	defer s.addMu.Unlock()
+
 	select {
 	case <-time.After(time.Until(s.nextWriteAllowedAt)):
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
+
 	results := make([]error, len(batch))
 	written := 0
 	err := s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
@@ -253,6 +273,7 @@ func (s *BallotStore) Add(ctx context.Context, batch []ballotbox.Ballot) ([]erro
 		written, err = w.flush(ctx)
 		return err
 	})
+
 	s.nextWriteAllowedAt = time.Now().Add(time.Duration(written) * time.Second / maxBallotBoxBytesPerSecond)
 	return results, err
 }
@@ -275,15 +296,18 @@ func (w *ballotBatchWriter) loadBallotBox(ctx context.Context, vote string) (*lo
 	if b, ok := w.boxes[vote]; ok {
 		return b, nil
 	}
+
 	found, key, err := w.store.findAndDecrypt(ctx, w.tx, vote, true)
 	if err != nil && !errors.Is(err, ballotbox.ErrNoVote) {
 		return nil, err
 	}
+
 	if err != nil || len(found.PollJSON) == 0 {
 		w.boxes[vote] = nil
 	} else {
 		w.boxes[vote] = &loadedBallotBox{ballotBoxRow: found, key: key}
 	}
+
 	return w.boxes[vote], nil
 }
 
@@ -295,6 +319,7 @@ func (w *ballotBatchWriter) add(ctx context.Context, ballot ballotbox.Ballot) (r
 	if b == nil {
 		return ballotbox.ErrNoVote, nil
 	}
+
 	record, err := b.layout.Pack(ballot)
 	if err != nil {
 		return ballotbox.ErrInvalidBallot, nil //nolint:nilerr // rejects only this ballot
@@ -305,6 +330,7 @@ func (w *ballotBatchWriter) add(ctx context.Context, ballot ballotbox.Ballot) (r
 	if b.Sealed {
 		return ballotbox.ErrVoteEnded, nil
 	}
+
 	b.ballots = b.layout.Insert(b.ballots, record, b.ballotCapacity)
 	b.changed = true
 	return nil, nil
@@ -315,6 +341,7 @@ func (w *ballotBatchWriter) flush(ctx context.Context) (written int, err error) 
 		if b == nil || !b.changed {
 			continue
 		}
+
 		ciphertext, err := b.key.Encrypt(encryptionPurposeBallots, b.ballots)
 		if err == nil {
 			_, err = w.tx.Exec(ctx, `UPDATE ballot_box SET ballots = $2 WHERE vote = $1`, vote, ciphertext)
@@ -322,8 +349,10 @@ func (w *ballotBatchWriter) flush(ctx context.Context) (written int, err error) 
 		if err != nil {
 			return written, err
 		}
+
 		written += len(ciphertext)
 	}
+
 	return written, nil
 }
 
@@ -346,6 +375,7 @@ func (s *BallotStore) Seal(ctx context.Context, vote string) (out []ballotbox.Ba
 		if len(b.PollJSON) > 0 {
 			b.ballots = b.ballots[:b.layout.Len(b.ballots)*int(b.layout)]
 		}
+
 		_, err = tx.Exec(
 			ctx,
 			`UPDATE ballot_box SET key_name = '', private_key = '', ballots = $2 WHERE vote = $1`,
@@ -355,15 +385,18 @@ func (s *BallotStore) Seal(ctx context.Context, vote string) (out []ballotbox.Ba
 		if err != nil {
 			return err
 		}
+
 		_, err = tx.Exec(ctx, `DELETE FROM ballot_claim WHERE vote = $1`, vote)
 		return err
 	})
 	if err == nil && !b.Sealed {
 		err = s.keys.Destroy(b.keyName)
 	}
+
 	if err != nil {
 		return nil, err
 	}
+
 	return b.decodeBallots()
 }
 
@@ -404,6 +437,7 @@ func (s *BallotStore) Discard(ctx context.Context, vote string) error {
 	if err != nil || name == "" {
 		return err
 	}
+
 	return s.keys.Destroy(name)
 }
 
@@ -413,6 +447,7 @@ func (s *BallotStore) ImportClosed(ctx context.Context, b ballotbox.Box, batch [
 	for _, ballot := range batch {
 		marks = max(marks, len(ballot.Marks))
 	}
+
 	layout := codec.BallotBlockLayoutFor(marks)
 	list := []byte{}
 	for _, ballot := range batch {
@@ -422,6 +457,7 @@ func (s *BallotStore) ImportClosed(ctx context.Context, b ballotbox.Box, batch [
 		}
 		list = layout.Insert(list, record, 1)
 	}
+
 	return s.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		_, err := tx.Exec(
 			ctx,
@@ -434,6 +470,7 @@ func (s *BallotStore) ImportClosed(ctx context.Context, b ballotbox.Box, batch [
 			len(batch),
 			list,
 		)
+
 		return err
 	})
 }

@@ -34,6 +34,7 @@ func startKeyring(t *testing.T, url, dir string) (r *keyring.Ring, stop func()) 
 	if r, err = keyring.Open(dir, registry.KeyExchange(), slog.New(slog.DiscardHandler)); err != nil {
 		t.Fatal(err)
 	}
+
 	ctx, cancel := context.WithCancel(context.Background())
 	stopped := make(chan struct{})
 	go func() {
@@ -41,11 +42,13 @@ func startKeyring(t *testing.T, url, dir string) (r *keyring.Ring, stop func()) 
 		registry.Close()
 		close(stopped)
 	}()
+
 	stop = func() {
 		cancel()
 		<-stopped
 	}
 	t.Cleanup(stop)
+
 	return r, stop
 }
 
@@ -87,11 +90,13 @@ func TestBallotsSurviveNodeFailure(t *testing.T) {
 	if _, err := first.Claim(t.Context(), testVoteID, "anh", []byte("blinded")); err != nil {
 		t.Fatal(err)
 	}
+
 	ballots := []ballotbox.Ballot{
 		storetest.NewBallot(testVoteID, 0, 0),
 		storetest.NewBallot(testVoteID, 1, 1),
 		storetest.NewBallot(testVoteID, 2, 2),
 	}
+
 	storetest.AddBallots(t, first, ballots[:2]...)
 
 	second := openInCluster(t, url, "a").BallotStore(secondKeys)
@@ -104,6 +109,7 @@ func TestBallotsSurviveNodeFailure(t *testing.T) {
 	if got, err := second.Claim(t.Context(), testVoteID, "anh", []byte("other")); string(got) != "blinded" || err != nil {
 		t.Errorf("repeated Claim = %s, %v, want the first claim", got, err)
 	}
+
 	for i, err := range storetest.AddBallots(t, second, ballots...) {
 		if want := []error{ballotbox.ErrDuplicate, ballotbox.ErrDuplicate, nil}[i]; !errors.Is(err, want) {
 			t.Errorf("ballot %d again: %v", i, err)
@@ -117,19 +123,23 @@ func TestBallotsSurviveNodeFailure(t *testing.T) {
 	if err := server.Run(); err != nil {
 		t.Fatal(err)
 	}
+
 	secondKeys, stopSecond = startKeyring(t, url, secondDir)
 	third := openInCluster(t, url, "a").BallotStore(secondKeys)
 	if n, err := third.Count(t.Context(), testVoteID); n != len(ballots) || err != nil {
 		t.Errorf("%d ballots, %v", n, err)
 	}
+
 	newNodeKeys, _ := startKeyring(t, url, t.TempDir())
 	if _, _, err := newNodeKeys.NewKey(t.Context(), "room_b"); err != nil { // by then the new node has the existing keys too
 		t.Fatal(err)
 	}
+
 	list, err := third.Seal(t.Context(), testVoteID)
 	if err != nil || len(list) != len(ballots) {
 		t.Fatalf("%d ballots, %v", len(list), err)
 	}
+
 	stopSecond()
 	left, err := os.ReadDir(secondDir)
 	if err != nil || slices.ContainsFunc(left, func(e os.DirEntry) bool { return e.Name()[:6] == "room_a" }) {
@@ -145,9 +155,11 @@ func readBoxRow(t *testing.T, url, room string) (key string, ballots []byte) {
 		t.Fatal(err)
 	}
 	defer func() { _ = conn.Close(context.Background()) }()
+
 	if err := conn.QueryRow(t.Context(), `SELECT key_name, ballots FROM room_`+room+`.ballot_box`).Scan(&key, &ballots); err != nil {
 		t.Fatal(err)
 	}
+
 	return key, ballots
 }
 
@@ -156,15 +168,18 @@ func readBoxRow(t *testing.T, url, room string) (key string, ballots []byte) {
 func TestDatabaseHidesCastingOrder(t *testing.T) {
 	url := pgtest.Database(t)
 	keys, _ := startKeyring(t, url, t.TempDir())
+
 	order := make([]int, 20)
 	for i := range order {
 		order[i] = i
 	}
+
 	var plaintext, sealed []byte
 	for run := range 4 {
 		name := fmt.Sprint("order", run)
 		s := openInCluster(t, url, name).BallotStore(keys)
 		storetest.CreateBox(t, s, testVoteID, 1, len(order))
+
 		key, before := readBoxRow(t, url, name)
 		for _, n := range order {
 			storetest.AddBallots(t, s, storetest.NewBallot(testVoteID, n, n%3))
@@ -175,10 +190,12 @@ func TestDatabaseHidesCastingOrder(t *testing.T) {
 			}
 			before = now
 		}
+
 		k, err := keys.Key(key)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		content, err := k.Decrypt("ballots", before)
 		if err != nil {
 			t.Fatal(err)
@@ -186,10 +203,12 @@ func TestDatabaseHidesCastingOrder(t *testing.T) {
 		if _, err := s.Seal(t.Context(), testVoteID); err != nil {
 			t.Fatal(err)
 		}
+
 		_, list := readBoxRow(t, url, name)
 		if run > 0 && (!bytes.Equal(content, plaintext) || !bytes.Equal(list, sealed)) {
 			t.Fatalf("the box differs for casting order %v", order)
 		}
+
 		plaintext, sealed = content, list
 		rand.Shuffle(len(order), func(i, j int) { order[i], order[j] = order[j], order[i] })
 	}
@@ -217,17 +236,21 @@ func TestOpenVoteIsEncryptedAtRest(t *testing.T) {
 	if _, err := s.Claim(t.Context(), testVoteID, "person-anh", []byte("blinded-by-anh")); err != nil {
 		t.Fatal(err)
 	}
+
 	b := storetest.NewBallot(testVoteID, 1, 1)
 	storetest.AddBallots(t, s, b)
 	name, _ := readBoxRow(t, url, "a")
+
 	key, err := keys.Key(name)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	secrets := map[string][]byte{
 		"token": b.Token[:16], "signature": b.Signature[:16], "private key": []byte("private-key-"),
 		"person": []byte("person-anh"), "claim": []byte("blinded-by"), "vote's key": key[:16],
 	}
+
 	findSecrets := func() map[string]string {
 		found := map[string]string{}
 		server.WalkDataFiles(t, func(file string, content []byte) {
@@ -240,11 +263,13 @@ func TestOpenVoteIsEncryptedAtRest(t *testing.T) {
 				found["name"] = file
 			}
 		})
+
 		return found
 	}
 	if found := findSecrets(); len(found) != 1 || found["name"] == "" {
 		t.Errorf("data files of an open vote contain %v, want only the key name", found)
 	}
+
 	if _, err := s.Seal(t.Context(), testVoteID); err != nil {
 		t.Fatal(err)
 	}

@@ -24,6 +24,7 @@ func BenchmarkAppend(b *testing.B) {
 				b.Fatal(err)
 			}
 			defer func() { _ = sqliteDB.Close() }()
+
 			logs := []engine.Log{openAt(b, pgtest.Start(b, "fsync=on").Database(b)).Log(), sqliteDB.Log()}
 			var elapsed [2]time.Duration
 			const eventsPerRound = 50
@@ -36,6 +37,7 @@ func BenchmarkAppend(b *testing.B) {
 				}
 				next += eventsPerRound
 			}
+
 			events := float64(next-1) * float64(meetings)
 			b.ReportMetric(events/elapsed[0].Seconds(), "events/s")
 			b.ReportMetric(events/elapsed[1].Seconds(), "sqlite-events/s")
@@ -57,6 +59,7 @@ func appendAll(b *testing.B, l engine.Log, meetings int, from, count uint64) {
 			}
 		})
 	}
+
 	wg.Wait()
 	if err := failed.Load(); err != nil {
 		b.Fatal(*err)

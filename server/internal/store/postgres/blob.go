@@ -65,6 +65,7 @@ func (b *Blobs) Put(ctx context.Context, f *os.File, info blob.HashAndSize) erro
 	i := slices.Index(b.uploadingHashes, info.Hash)
 	b.uploadingHashes = slices.Delete(b.uploadingHashes, i, i+1)
 	b.mu.Unlock()
+
 	if err != nil && !errors.Is(err, ErrUnavailable) {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), outageTimeout)
 		defer cancel()
@@ -72,9 +73,11 @@ func (b *Blobs) Put(ctx context.Context, f *os.File, info blob.HashAndSize) erro
 			slog.Warn("cannot remove an unfinished upload yet", "err", err)
 		}
 	}
+
 	if errors.Is(err, engine.ErrStorageFull) {
 		return fmt.Errorf("%w: %w", blob.ErrNoSpace, err)
 	}
+
 	return err
 }
 
@@ -88,6 +91,7 @@ func (b *Blobs) write(ctx context.Context, r io.Reader, info blob.HashAndSize) e
 		_, err := tx.Exec(ctx, `INSERT INTO blob (hash, size_bytes) VALUES ($1, $2) ON CONFLICT DO NOTHING`, info.Hash, info.SizeBytes)
 		return err
 	})
+
 	buffer := make([]byte, min(chunkBytes, info.SizeBytes))
 	for start := int64(0); err == nil && start < info.SizeBytes; start += chunkBytes {
 		chunk := buffer[:min(chunkBytes, info.SizeBytes-start)]
@@ -100,9 +104,11 @@ func (b *Blobs) write(ctx context.Context, r io.Reader, info blob.HashAndSize) e
 			return err
 		})
 	}
+
 	if err != nil {
 		return err
 	}
+
 	return b.db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		tag, err := tx.Exec(
 			ctx,
@@ -114,6 +120,7 @@ func (b *Blobs) write(ctx context.Context, r io.Reader, info blob.HashAndSize) e
 		if err == nil && tag.RowsAffected() == 0 {
 			return errDeletedConcurrently
 		}
+
 		return err
 	})
 }
@@ -129,6 +136,7 @@ func (b *Blobs) Get(ctx context.Context, hash string) (io.ReadCloser, error) {
 	if err != nil {
 		return nil, b.db.mapError(err)
 	}
+
 	return io.NopCloser(r), nil
 }
 
@@ -156,9 +164,11 @@ func (r *chunkReader) Read(p []byte) (int, error) {
 		if err != nil {
 			return 0, r.db.mapError(err)
 		}
+
 		r.chunk.Reset(data)
 		r.nextOffset += int64(len(data))
 	}
+
 	return r.chunk.Read(p)
 }
 

@@ -105,6 +105,7 @@ func TestUploadSurvivesFailover(t *testing.T) {
 	if err := awaitResult(t, done); !errors.Is(err, postgres.ErrUnavailable) {
 		t.Errorf("an upload without the standby: %v, want ErrUnavailable", err)
 	}
+
 	wantContent(t, cachedBlobs(t, db, t.TempDir()), hash, data)
 }
 
@@ -135,6 +136,7 @@ func TestDumpContainsDocuments(t *testing.T) {
 func TestDamagedChunksAreDetectedAndRepaired(t *testing.T) {
 	server := pgtest.Start(t)
 	address := server.Database(t)
+
 	db := openAt(t, address)
 	data := randomBytes(600 << 10)
 	hash := upload(t, cachedBlobs(t, db, t.TempDir()), data)
@@ -160,9 +162,11 @@ func countChunks(t *testing.T, url string) (n int) {
 		t.Fatal(err)
 	}
 	defer func() { _ = conn.Close(context.Background()) }()
+
 	if err := conn.QueryRow(t.Context(), `SELECT count(*) FROM blob_chunk`).Scan(&n); err != nil {
 		t.Fatal(err)
 	}
+
 	return n
 }
 
@@ -173,15 +177,18 @@ func startStalledUpload(t *testing.T, url string, remote *postgres.Blobs) (hash 
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	hash = strings.Repeat("a", 64)
 	before := countChunks(t, url)
 	done := runAsync(func() error { return remote.Put(t.Context(), r, blob.HashAndSize{Hash: hash, SizeBytes: 1 << 20}) })
 	if _, err := w.Write(make([]byte, 300<<10)); err != nil {
 		t.Fatal(err)
 	}
+
 	for countChunks(t, url) == before && len(done) == 0 {
 		time.Sleep(10 * time.Millisecond)
 	}
+
 	return hash, func() {
 		_ = w.Close()
 		if awaitResult(t, done) == nil {
@@ -195,26 +202,32 @@ func TestInterruptedUploadLeavesNoChunks(t *testing.T) {
 	url := pgtest.Database(t)
 	db := openAt(t, url)
 	remote := remoteBlobs(t, db)
+
 	cache, err := blob.OpenCache(t.TempDir(), remote)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	hash, abort := startStalledUpload(t, url, remote)
 	if _, err := remote.Get(t.Context(), hash); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("an incomplete upload is readable: %v", err)
 	}
+
 	upload(t, cache, []byte("other"))
 	if n := countChunks(t, url); n != 2 {
 		t.Errorf("%d chunks during two uploads, want 2", n)
 	}
+
 	abort()
 	if n := countChunks(t, url); n != 1 {
 		t.Errorf("%d chunks after a failed upload, want 1", n)
 	}
+
 	_, abort = startStalledUpload(t, url, remote)
 	if err := db.Close(); err != nil { // as after a crash, it cannot clean up
 		t.Fatal(err)
 	}
+
 	abort()
 	remoteBlobs(t, openAt(t, url))
 	if n := countChunks(t, url); n != 1 {

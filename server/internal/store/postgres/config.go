@@ -59,6 +59,7 @@ func parseConfig(url string) (*pgxpool.Config, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open the database: %w", err) // pgx redacts the password
 	}
+
 	c := &config.ConnConfig.Config
 	if c.ConnectTimeout == 0 || c.ConnectTimeout > connectTimeout {
 		c.ConnectTimeout = connectTimeout
@@ -66,6 +67,7 @@ func parseConfig(url string) (*pgxpool.Config, error) {
 	if _, named := c.RuntimeParams["application_name"]; !named {
 		c.RuntimeParams["application_name"] = "phonghop"
 	}
+
 	c.DialFunc = dialer.DialContext
 	c.OnNotice = closeConnIfCommitNotReplicated
 	c.AfterConnect = func(ctx context.Context, conn *pgconn.PgConn) error {
@@ -73,9 +75,11 @@ func parseConfig(url string) (*pgxpool.Config, error) {
 		defer cancel()
 		return conn.Exec(ctx, sessionSettingsSQL).Close()
 	}
+
 	if isMultiHost(c) {
 		c.DialFunc = primaryTrackerFor(url, c).dial
 	}
+
 	return config, nil
 }
 

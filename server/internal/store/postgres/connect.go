@@ -58,22 +58,26 @@ func (w *writer) connect(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	_, err = conn.Exec(ctx, `SET lock_timeout = '3s'`)
 	if err == nil && w.pid != 0 {
 		err = w.verifyOwnershipAfterReconnect(ctx, conn)
 	} else if err == nil && w.db.room.Claim != nil {
 		err = w.blockWritesOfPreviousOwner(ctx, conn)
 	}
+
 	if err == nil {
 		w.pid = conn.PgConn().PID() // it may get the lock even if the answer is lost
 		_, err = conn.Exec(ctx, `SELECT pg_advisory_lock($1)`, w.db.room.lockID())
 	}
+
 	if sqlState(err) == sqlStateLockNotAvailable {
 		err = ErrLocked
 	}
 	if err != nil {
 		return errors.Join(err, conn.Close(ctx))
 	}
+
 	w.conn = conn
 	return nil
 }
@@ -88,6 +92,7 @@ func (w *writer) verifyOwnershipAfterReconnect(ctx context.Context, conn *pgx.Co
 	if holder != w.db.fencingToken {
 		return w.stop(errRoomTaken)
 	}
+
 	// After a database restart, the pid may belong to another room's connection, so the query also checks which lock
 	// the process holds.
 	_, err := conn.Exec(ctx, terminateLockHolderSQL+` AND pid = $2`, w.db.room.lockID(), int64(w.pid))
@@ -111,6 +116,7 @@ func (w *writer) blockWritesOfPreviousOwner(ctx context.Context, conn *pgx.Conn)
 		var claimValid, hasTables bool
 		claim := w.db.room.Claim
 		lock := w.db.room.lockID()
+
 		err := tx.QueryRow(ctx, lockRoomRegistryRowSQL, claim.Name, claim.OwnerID, claim.OwnershipTerm).Scan(&claimValid)
 		if errors.Is(err, pgx.ErrNoRows) {
 			return errRoomTaken
@@ -124,9 +130,11 @@ func (w *writer) blockWritesOfPreviousOwner(ctx context.Context, conn *pgx.Conn)
 		if _, err = tx.Exec(ctx, terminateLockHolderSQL, lock); err == nil {
 			_, err = tx.Exec(ctx, `UPDATE write_fence SET fencing_token = $1`, w.db.fencingToken)
 		}
+
 		if err == nil { // it may have reconnected meanwhile
 			_, err = tx.Exec(ctx, terminateLockHolderSQL, lock)
 		}
+
 		return err
 	})
 }
@@ -137,13 +145,16 @@ func (w *writer) reconnect() (writes int64, err error) {
 	_ = w.close() // already broken
 	ctx, cancel := context.WithTimeout(context.Background(), 2*connectTimeout)
 	defer cancel()
+
 	if err := w.connect(ctx); err != nil {
 		return 0, err
 	}
+
 	if err := w.conn.QueryRow(ctx, `SELECT last_write_number FROM write_fence WHERE fencing_token = $1`, w.db.fencingToken).
 		Scan(&writes); err != nil {
 		return 0, errors.Join(err, w.close())
 	}
+
 	w.clearCache()
 	w.db.reader.pool.Reset() // its connections may lead to the previous primary
 	slog.Info("reconnected to the database")

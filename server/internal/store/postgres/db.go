@@ -82,11 +82,13 @@ func (r Room) Open(ctx context.Context, url string) (*DB, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	if r.Schema != "" {
 		configureClusterNode(config, r.Schema)
 		config.MaxConns = maxClusterReaders
 		config.MaxConnIdleTime = time.Minute
 	}
+
 	db := &DB{
 		room:                   r,
 		fencingToken:           rand.Text(),
@@ -97,30 +99,37 @@ func (r Room) Open(ctx context.Context, url string) (*DB, error) {
 		writerDone:             make(chan struct{}),
 		writerErr:              make(chan error, 1),
 	}
+
 	db.Stores = sqlcommon.NewStores(backend{db})
 	db.shutdownCtx, db.beginShutdown = context.WithCancel(context.Background())
 	if err := db.waitUntilReachable(ctx, config.ConnConfig); err != nil {
 		return nil, fmt.Errorf("open the database: %w", db.mapError(err))
 	}
+
 	w, err := newWriter(ctx, db, config.ConnConfig.Copy())
 	if err != nil {
 		return nil, fmt.Errorf("open the database: %w", db.mapError(err))
 	}
+
 	config.BeforeConnect = db.waitUntilReachable
 	config.AfterConnect = setReadOnly
+
 	db.reader = &reader{db: db, state: replicationState{lastReplicatedWrite: w.lastWriteNumber, changed: make(chan struct{})}}
 	if db.reader.pool, err = pgxpool.NewWithConfig(ctx, config); err != nil {
 		return nil, errors.Join(fmt.Errorf("open the database: %w", err), w.close())
 	}
+
 	go w.run()
 	if err := db.initSettings(ctx, w.instanceFingerprint); err != nil {
 		return nil, errors.Join(fmt.Errorf("open the database: %w", err), db.Close())
 	}
+
 	if r.SharedDirectory != nil {
 		if err := db.rebuildMeetingIndex(ctx); err != nil {
 			return nil, errors.Join(fmt.Errorf("open the database: %w", err), db.Close())
 		}
 	}
+
 	return db, nil
 }
 
@@ -135,6 +144,7 @@ func (db *DB) initSettings(ctx context.Context, instance string) error {
 		if err := sqlcommon.InitSettings(c); err != nil {
 			return err
 		}
+
 		_, err := c.Exec(
 			`INSERT INTO setting (name, value) VALUES ($1, $2) ON CONFLICT (name) DO NOTHING`,
 			settingInstanceFingerprint,
@@ -143,19 +153,23 @@ func (db *DB) initSettings(ctx context.Context, instance string) error {
 		if err != nil {
 			return err
 		}
+
 		return c.tx.QueryRow(c.ctx, `SELECT value FROM setting WHERE name = $1`, settingInstanceFingerprint).Scan(&previous)
 	})
 	if err != nil || previous == instance {
 		return err
 	}
+
 	if _, err := db.Log().RenewEpoch(ctx); err != nil {
 		return err
 	}
+
 	if withoutTimeline(previous) != withoutTimeline(instance) {
 		if err := db.RecordRestore(ctx); err != nil {
 			return err
 		}
 	}
+
 	return db.SetSetting(ctx, settingInstanceFingerprint, instance)
 }
 
@@ -198,8 +212,10 @@ func (db *DB) isClosed() bool {
 // is closed. After Monitor returns, writes no longer wait for an unreachable database.
 func (db *DB) Monitor(ctx context.Context) error {
 	defer db.beginShutdown()
+
 	ticker := time.NewTicker(db.ownershipCheckInterval)
 	defer ticker.Stop()
+
 	for {
 		select {
 		case <-ctx.Done():
@@ -233,6 +249,7 @@ func (db *DB) submitWrite(ctx context.Context, f func(*txn) error) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
+
 	j := &writeJob{run: f, done: make(chan error, 1)}
 	select {
 	case db.jobs <- j:

@@ -29,6 +29,7 @@ func (d *Documents) PutText(ctx context.Context, hash string, page int, text doc
 	if err != nil {
 		return fmt.Errorf("save page %d of %s: %w", page, hash, err)
 	}
+
 	plain := text.SearchableText()
 	err = d.db.submitWrite(ctx, func(c *txn) error {
 		return sqlcommon.TrackRecords(c, codec.SelectPageText(hash, page), func() error {
@@ -45,11 +46,13 @@ func (d *Documents) PutText(ctx context.Context, hash string, page int, text doc
 			if err != nil || saved == 0 {
 				return cmp.Or(err, document.ErrNotFound)
 			}
+
 			return indexPage(c.ctx, c.tx, hash, page, plain)
 		})
 	})
 	if err != nil {
 		return fmt.Errorf("save page %d of %s: %w", page, hash, err)
 	}
+
 	return nil
 }

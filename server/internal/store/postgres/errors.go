@@ -90,6 +90,7 @@ func mapPgError(err error) error {
 		strings.HasPrefix(c, sqlStateClassShutdown), c == "" && isConnectionError(err):
 		return fmt.Errorf("%w: %w", ErrUnavailable, err)
 	}
+
 	return err
 }
 

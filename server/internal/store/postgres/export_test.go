@@ -79,17 +79,21 @@ func (db *DB) RunDuringWrite(ctx context.Context, f func()) error {
 func MigrateWithLaterScript(ctx context.Context, url, script string) error {
 	set := roomMigrations
 	files := fstest.MapFS{set.dir + "/9999_later.sql": {Data: []byte(script)}}
+
 	applied, err := fs.Glob(set.files, set.dir+"/*.sql")
 	if err != nil {
 		return err
 	}
+
 	for _, name := range applied {
 		files[name] = &fstest.MapFile{Data: []byte("fails if it is applied again")}
 	}
+
 	set.files = files
 	conn, err := pgx.Connect(ctx, url)
 	if err != nil {
 		return err
 	}
+
 	return errors.Join(set.migrate(ctx, conn), conn.Close(ctx))
 }

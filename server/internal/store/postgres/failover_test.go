@@ -104,6 +104,7 @@ func TestLocalCommitIsNotAcknowledged(t *testing.T) {
 			p.standby.StopReplication(t)
 			done := runAsync(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 2)) })
 			endWait(t, p)
+
 			_, found, _ := l.Receipt(shortTimeoutContext(t), "meeting/m", singleEntryBatch("meeting/m", 2).Receipts[0].CommandKey)
 			if found {
 				t.Error("a repeated command would be answered from the local commit")
@@ -111,10 +112,12 @@ func TestLocalCommitIsNotAcknowledged(t *testing.T) {
 			if saved, _ := l.Load(shortTimeoutContext(t), "meeting/m", 1); len(saved.Entries) > 1 {
 				t.Error("the local commit was loaded")
 			}
+
 			p.failover(t)
 			if err := awaitResult(t, done); !errors.Is(err, postgres.ErrUnavailable) {
 				t.Fatalf("a write that the standby never had: %v, want ErrUnavailable", err)
 			}
+
 			mustAppend(t, l, 2)
 			if n := countEntries(t, l, "meeting/m"); n != 2 {
 				t.Errorf("%d entries, want 2", n)
@@ -130,6 +133,7 @@ func TestTimedOutCommitWaitsForStandby(t *testing.T) {
 	l := openAt(t, p.primaryURL).Log()
 	p.standby.StopReplication(t)
 	done := runAsync(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 1)) })
+
 	// the commit timed out, and the writer is checking its outcome
 	p.primary.WaitUntilTrue(t, `EXISTS (SELECT`+waitingCommitsSQL+` AND query <> 'commit')`)
 	select {
@@ -137,10 +141,12 @@ func TestTimedOutCommitWaitsForStandby(t *testing.T) {
 		t.Fatalf("answered without the standby: %v", err)
 	default:
 	}
+
 	p.standby.ReplicateFrom(t, p.primary)
 	if err := awaitResult(t, done); err != nil {
 		t.Fatal(err)
 	}
+
 	p.failover(t)
 	if n := countEntries(t, openAt(t, p.multiHostURL).Log(), "meeting/m"); n != 1 {
 		t.Errorf("%d entries, want 1", n)
@@ -158,6 +164,7 @@ func TestReadsContinueWithoutStandby(t *testing.T) {
 	if n := countEntries(t, l, "meeting/m"); n != 1 {
 		t.Errorf("%d entries, want 1", n)
 	}
+
 	p.standby.ReplicateFrom(t, p.primary)
 	if err := awaitResult(t, done); err != nil {
 		t.Fatal(err)
@@ -171,6 +178,7 @@ func TestOpenWaitsForStandby(t *testing.T) {
 	if err := openAt(t, p.primaryURL).Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	p.standby.StopReplication(t)
 	done := runAsync(func() error {
 		db, err := postgres.Open(t.Context(), p.primaryURL)
@@ -179,9 +187,11 @@ func TestOpenWaitsForStandby(t *testing.T) {
 		}
 		return err
 	})
+
 	for len(done) == 0 {
 		p.primary.Exec(t, "postgres", `SELECT pg_cancel_backend(pid)`+waitingCommitsSQL)
 	}
+
 	if err := <-done; !errors.Is(err, postgres.ErrUnavailable) {
 		t.Errorf("Open: %v, want ErrUnavailable", err)
 	}
@@ -197,6 +207,7 @@ func TestSharedDirectoryWritesWaitForStandby(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer registry.Close()
+
 	ctx := t.Context()
 	directory := registry.SharedDirectory("a")
 	added := cluster.Room{Name: "b", Port: 2}
@@ -205,6 +216,7 @@ func TestSharedDirectoryWritesWaitForStandby(t *testing.T) {
 	if _, err := accounts.SetSecret(ctx, "p1", "old"); err != nil {
 		t.Fatal(err)
 	}
+
 	session := account.StoredSession{TokenHash: token}
 	session.ID = "s"
 	session.Person = "p1"
@@ -213,6 +225,7 @@ func TestSharedDirectoryWritesWaitForStandby(t *testing.T) {
 	if _, err := accounts.AddSession(ctx, session, "old", 5, session.StartedAt); err != nil {
 		t.Fatal(err)
 	}
+
 	p.standby.StopReplication(t)
 	for _, c := range []struct {
 		name string
@@ -261,9 +274,11 @@ func TestSynchronousCommitCannotBeWeakened(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer registry.Close()
+
 	l := openAt(t, p.primaryURL).Log()
 	p.primary.SetConfig(t, "synchronous_commit", "local") // after the writer has connected
 	p.standby.StopReplication(t)
+
 	writes := []<-chan error{
 		runAsync(func() error { return l.Append(t.Context(), singleEntryBatch("meeting/m", 1)) }),
 		runAsync(func() error { return registry.PrepareRoom(t.Context(), cluster.Room{Name: "a", Port: 1}) }),
@@ -273,6 +288,7 @@ func TestSynchronousCommitCannotBeWeakened(t *testing.T) {
 			t.Fatal("a write returned without the standby")
 		}
 	}
+
 	p.standby.ReplicateFrom(t, p.primary)
 	for _, done := range writes {
 		if err := awaitResult(t, done); err != nil {
@@ -296,6 +312,7 @@ func TestWritesSwitchFromOldPrimaryToNewPrimary(t *testing.T) {
 	if err := awaitResult(t, done); !errors.Is(err, postgres.ErrUnavailable) {
 		t.Fatalf("the hanging write: %v, want ErrUnavailable", err)
 	}
+
 	mustAppend(t, l, 2)
 	t.Logf("writes resumed %v after the promotion", time.Since(promoted))
 	mustAppend(t, l, 3)
@@ -305,6 +322,7 @@ func TestWritesSwitchFromOldPrimaryToNewPrimary(t *testing.T) {
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	mustAppend(t, openAt(t, p.multiHostURL+"&application_name=restarted").Log(), 4)
 }
 
@@ -315,14 +333,17 @@ func TestUnresponsiveFirstHostDoesNotDelayConnection(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	dir, err := os.MkdirTemp("", "silent") // a socket path must be short
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	silent, err := net.Listen("unix", filepath.Join(dir, ".s.PGSQL.5432"))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() { _ = errors.Join(silent.Close(), os.RemoveAll(dir)) })
 	attempts := make(chan net.Conn, 1000)
 	go func() {
@@ -330,6 +351,7 @@ func TestUnresponsiveFirstHostDoesNotDelayConnection(t *testing.T) {
 			attempts <- c
 		}
 	}()
+
 	q := u.Query()
 	q.Set("host", dir+","+q.Get("host"))
 	u.RawQuery = q.Encode()
@@ -338,6 +360,7 @@ func TestUnresponsiveFirstHostDoesNotDelayConnection(t *testing.T) {
 	mustAppend(t, l, 1)
 	countEntries(t, l, "meeting/m")
 	t.Logf("opened, written and read in %v", time.Since(began))
+
 	for len(attempts) > 0 {
 		c := <-attempts
 		startup := make([]byte, 1024)

@@ -146,16 +146,19 @@ func (db *DB) Import(ctx context.Context, from ImportSource) error {
 	if err := db.update(ctx, prepareImport); err != nil {
 		return fmt.Errorf("import room: %w", err)
 	}
+
 	for _, table := range importTables {
 		if err := db.importTable(ctx, from, table); err != nil {
 			return fmt.Errorf("import room: %s: %w", table.targetTable(), err)
 		}
 	}
+
 	err := db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		for _, table := range importTables {
 			if !table.hasSequence {
 				continue
 			}
+
 			_, err := tx.Exec(
 				ctx,
 				`SELECT setval(pg_get_serial_sequence($1, 'id'), (SELECT coalesce(max(id), 0) + 1 FROM `+table.source+`), false)`,
@@ -165,11 +168,13 @@ func (db *DB) Import(ctx context.Context, from ImportSource) error {
 				return err
 			}
 		}
+
 		return nil
 	})
 	if err != nil {
 		return fmt.Errorf("import room: %w", err)
 	}
+
 	return nil
 }
 
@@ -203,23 +208,28 @@ func prepareImport(ctx context.Context, tx pgx.Tx) error {
 	if err != nil {
 		return err
 	}
+
 	names := map[string]bool{"snapshot": true, "note_snapshot": true}
 	for _, table := range importTables {
 		names[table.targetTable()] = table.source != "setting"
 	}
+
 	var tables []string
 	for name, truncate := range names {
 		if truncate {
 			tables = append(tables, name)
 		}
 	}
+
 	if _, err := tx.Exec(ctx, `TRUNCATE `+strings.Join(tables, ", ")); err != nil {
 		return err
 	}
+
 	_, err = tx.Exec(ctx, `DELETE FROM setting WHERE name <> $1`, settingInstanceFingerprint)
 	if err == nil {
 		_, err = tx.Exec(ctx, `INSERT INTO setting (name, value) VALUES ($1, '')`, settingImportInProgress)
 	}
+
 	return err
 }
 
@@ -239,6 +249,7 @@ func (db *DB) importTable(ctx context.Context, from ImportSource, table tableImp
 		size = 0
 		return err
 	}
+
 	err := from.ExportRows(ctx, table.source, table.columns, func(row []any) error {
 		if table.convert != nil {
 			row = table.convert(row)
@@ -246,6 +257,7 @@ func (db *DB) importTable(ctx context.Context, from ImportSource, table tableImp
 		if row == nil {
 			return nil
 		}
+
 		for i, v := range row {
 			switch v := v.(type) {
 			case string:
@@ -255,14 +267,17 @@ func (db *DB) importTable(ctx context.Context, from ImportSource, table tableImp
 				size += len(v)
 			}
 		}
+
 		rows = append(rows, row)
 		if len(rows) >= importBatchRows || size >= importBatchBytes {
 			return write()
 		}
+
 		return nil
 	})
 	if err != nil {
 		return err
 	}
+
 	return write()
 }

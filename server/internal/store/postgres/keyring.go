@@ -31,6 +31,7 @@ func (e *KeyExchange) ensureConnected(ctx context.Context) error {
 	if e.conn != nil && !e.conn.IsClosed() {
 		return nil
 	}
+
 	conn, err := pgx.ConnectConfig(ctx, e.config)
 	if err != nil {
 		return err
@@ -38,6 +39,7 @@ func (e *KeyExchange) ensureConnected(ctx context.Context) error {
 	if _, err := conn.Exec(ctx, `LISTEN `+keyringChannel); err != nil {
 		return errors.Join(err, conn.Close(ctx))
 	}
+
 	e.conn = conn
 	return nil
 }
@@ -51,6 +53,7 @@ func (e *KeyExchange) Announce(
 	if err := e.ensureConnected(ctx); err != nil {
 		return nil, nil, err
 	}
+
 	var batch pgx.Batch
 	batch.Queue(`DELETE FROM keyring_node WHERE at < now() - interval '1 minute'`)
 	batch.Queue(
@@ -58,16 +61,19 @@ func (e *KeyExchange) Announce(
 		self.ID,
 		self.PublicKey,
 	)
+
 	batch.Queue(`SELECT id, public_key FROM keyring_node WHERE at > now() - interval '3 seconds'`).Query(func(rows pgx.Rows) (err error) {
 		nodes, err = sqlcommon.Collect(rows, func(s *keyring.Node) []any { return []any{&s.ID, &s.PublicKey} })
 		return err
 	})
+
 	batch.Queue(`SELECT key_name, node, ciphertext FROM keyring_copy`).Query(func(rows pgx.Rows) (err error) {
 		copies, err = sqlcommon.Collect(rows, func(c *keyring.EncryptedKeyCopy) []any {
 			return []any{&c.KeyName, &c.NodeID, &c.Ciphertext}
 		})
 		return err
 	})
+
 	return nodes, copies, e.conn.SendBatch(ctx, &batch).Close()
 }
 
@@ -99,10 +105,12 @@ func (e *KeyExchange) applyAndNotify(
 	if err := e.ensureConnected(ctx); err != nil {
 		return err
 	}
+
 	var batch pgx.Batch
 	for _, c := range copies {
 		queue(&batch, c)
 	}
+
 	batch.Queue(`NOTIFY ` + keyringChannel)
 	return e.conn.SendBatch(ctx, &batch).Close()
 }
@@ -113,6 +121,7 @@ func (e *KeyExchange) KeysInUse(ctx context.Context, room string, held []string)
 	if err := e.ensureConnected(ctx); err != nil {
 		return nil, err
 	}
+
 	// a query error is reported through rows
 	rows, _ := e.conn.Query(ctx, `SELECT key_name FROM `+pgx.Identifier{room, "ballot_box"}.Sanitize()+` WHERE key_name <> ''`)
 	found, err := pgx.CollectRows(rows, pgx.RowTo[string])
@@ -120,9 +129,11 @@ func (e *KeyExchange) KeysInUse(ctx context.Context, room string, held []string)
 		found = nil
 		err = nil
 	}
+
 	if err == nil && slices.ContainsFunc(held, func(key string) bool { return !slices.Contains(found, key) }) {
 		_, err = e.conn.Exec(ctx, waitForReplicationSQL)
 	}
+
 	return found, err
 }
 

@@ -29,8 +29,10 @@ func TestSecretVoteSurvivesLossOfPrimaryAndOwner(t *testing.T) {
 		storetest.NewBallot(testVoteID, 1, 1),
 		storetest.NewBallot(testVoteID, 2, 2),
 	}
+
 	storetest.AddBallots(t, first, ballots[:2]...)
 	name, _ := readBoxRow(t, p.primaryURL, "a")
+
 	key, err := keys.Key(name)
 	if err != nil {
 		t.Fatal(err)
@@ -41,12 +43,14 @@ func TestSecretVoteSurvivesLossOfPrimaryAndOwner(t *testing.T) {
 	_ = db.Close() // always nil
 	p.standby.Promote(t)
 	replicated := false
+
 	p.standby.WalkDataFiles(t, func(file string, content []byte) {
 		replicated = replicated || bytes.Contains(content, []byte(name))
 		if bytes.Contains(content, key[:16]) {
 			t.Errorf("the key is in the standby's %s", file)
 		}
 	})
+
 	if !replicated {
 		t.Error("the standby's files do not contain the vote")
 	}
@@ -58,9 +62,11 @@ func TestSecretVoteSurvivesLossOfPrimaryAndOwner(t *testing.T) {
 			t.Errorf("ballot %d: %v, want %v", i, err, want)
 		}
 	}
+
 	newcomer, _ := startKeyring(t, url, t.TempDir())
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
+
 	newcomer.WaitForKey(ctx, name)
 	if got, err := newcomer.Key(name); got != key || err != nil {
 		t.Errorf("a node that joins after the failover has no key: %v", err)
@@ -92,6 +98,7 @@ func TestVoteKeyIsKeptUntilCloseIsReplicated(t *testing.T) {
 	if err := awaitResult(t, done); !errors.Is(err, postgres.ErrUnavailable) {
 		t.Fatalf("Seal without the standby: %v, want ErrUnavailable", err)
 	}
+
 	if list, err := boxes.Seal(t.Context(), testVoteID); len(list) != 1 || err != nil {
 		t.Errorf("Seal after the failover: %d ballots, %v", len(list), err)
 	}
@@ -104,9 +111,11 @@ func TestNoSecretVoteOnOneNodeOfReplicatedCluster(t *testing.T) {
 	keys, _ := startKeyring(t, p.multiHostURL, t.TempDir())
 	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Second)
 	defer cancel()
+
 	if _, _, err := keys.NewKey(ctx, "room_a"); !errors.Is(err, keyring.ErrNotReplicated) {
 		t.Errorf("NewKey: %v, want ErrNotReplicated", err)
 	}
+
 	p.primary.SetConfig(t, "synchronous_standby_names", "") // the operator accepts running on one host
 	if _, _, err := keys.NewKey(t.Context(), "room_a"); err != nil {
 		t.Errorf("NewKey without replication: %v", err)

@@ -18,19 +18,23 @@ func RecordBackup(ctx context.Context, url string) (err error) {
 	if err != nil {
 		return err
 	}
+
 	conn, err := pgx.ConnectConfig(ctx, config.ConnConfig)
 	if err != nil {
 		return fmt.Errorf("%w: %w", ErrUnavailable, err)
 	}
 	defer func() { err = errors.Join(err, conn.Close(ctx)) }()
+
 	var table *string
 	if err := conn.QueryRow(ctx, `SELECT coalesce(to_regclass('`+registrySchema+`.setting'), to_regclass('setting'))::text`).
 		Scan(&table); err != nil {
 		return err
 	}
+
 	if table == nil {
 		return errors.New("the database has no room")
 	}
+
 	_, err = conn.Exec(ctx, `INSERT INTO `+*table+` (name, value) VALUES ('last_backup', extract(epoch FROM now())::bigint::text)
 		ON CONFLICT (name) DO UPDATE SET value = excluded.value`)
 	return err
@@ -42,9 +46,11 @@ func (db *DB) LastBackup(ctx context.Context) (at time.Time, err error) {
 	if db.room.Schema != "" {
 		table = registrySchema + ".setting"
 	}
+
 	err = db.reader.QueryRow(ctx, `SELECT to_timestamp(value::bigint) FROM `+table+` WHERE name = 'last_backup'`).Scan(&at)
 	if errors.Is(err, pgx.ErrNoRows) {
 		return time.Time{}, nil
 	}
+
 	return at.UTC(), db.mapError(err)
 }

@@ -44,6 +44,7 @@ func (l *Log) Append(ctx context.Context, b engine.LogWriteBatch) error {
 	if err != nil {
 		return fmt.Errorf("append to %s: %w", b.Owner, err)
 	}
+
 	return nil
 }
 
@@ -56,15 +57,18 @@ func (c *txn) queueBatch(batch *pgx.Batch, b engine.LogWriteBatch) error {
 			return err
 		}
 	}
+
 	if err := c.queueDirectoryEntries(batch, b.People); err != nil {
 		return err
 	}
 	if err := c.queueReceipts(batch, b.Owner, b.Receipts); err != nil {
 		return err
 	}
+
 	for _, t := range b.Tasks {
 		queueTask(batch, t)
 	}
+
 	if s := b.Summary; s != nil {
 		batch.Queue(
 			`INSERT INTO meeting_summary (meeting, changed_at, body) VALUES ($1, $2, $3)
@@ -77,6 +81,7 @@ func (c *txn) queueBatch(batch *pgx.Batch, b engine.LogWriteBatch) error {
 			return shared.queueIndexUpdate(batch, *s)
 		}
 	}
+
 	return nil
 }
 
@@ -97,15 +102,18 @@ func (c *txn) queueReceipts(batch *pgx.Batch, owner string, items []engine.Recei
 	if len(items) == 0 {
 		return nil
 	}
+
 	id, err := c.ownerID(owner)
 	if err != nil {
 		return err
 	}
+
 	for _, r := range items {
 		encoded, err := codec.EncodeReceipt(r)
 		if err != nil {
 			return err
 		}
+
 		batch.Queue(
 			`INSERT INTO receipt (owner, person, client, command, result) VALUES ($1, $2, $3, $4, $5)`,
 			id,
@@ -115,6 +123,7 @@ func (c *txn) queueReceipts(batch *pgx.Batch, owner string, items []engine.Recei
 			encoded,
 		)
 	}
+
 	return nil
 }
 
@@ -126,6 +135,7 @@ func (c *txn) queueEntry(batch *pgx.Batch, owner string, e engine.LogEntry) erro
 	if e.Seq != s.seq+1 {
 		return fmt.Errorf("%w: %s is at sequence %d, got %d", engine.ErrConflict, e.Stream, s.seq, e.Seq)
 	}
+
 	tail := &c.writer.lastEntry
 	row := codec.EventRow{
 		Owner:   owner,
@@ -137,10 +147,12 @@ func (c *txn) queueEntry(batch *pgx.Batch, owner string, e engine.LogEntry) erro
 		For:     e.For,
 		Body:    sqlcommon.EmptyIfNil(e.Body),
 	}
+
 	tail.hash = row.ComputeHash(tail.hash, &tail.hasher)
 	tail.id++
 	s.seq++
 	hash := tail.hash // copy, because the batch is sent later
+
 	batch.Queue(
 		`INSERT INTO entry (id, stream, seq, command, at, by, "for", body, hash, file) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)`,
 		tail.id,
@@ -154,6 +166,7 @@ func (c *txn) queueEntry(batch *pgx.Batch, owner string, e engine.LogEntry) erro
 		hash[:],
 		attachedDocumentHash(row.Body),
 	)
+
 	return nil
 }
 
@@ -165,6 +178,7 @@ func attachedDocumentHash(body []byte) *string {
 	if !bytes.HasPrefix(body, documentEventPrefix) {
 		return nil
 	}
+
 	var event struct {
 		Data struct {
 			Hash *string `json:"hash"`
@@ -173,6 +187,7 @@ func attachedDocumentHash(body []byte) *string {
 	if json.Unmarshal(body, &event) != nil {
 		return nil // malformed, so nothing to index
 	}
+
 	return event.Data.Hash
 }
 
@@ -181,6 +196,7 @@ func (c *txn) ownerID(name string) (id int64, err error) {
 	if id, ok := c.writer.ownerIDByName[name]; ok {
 		return id, nil
 	}
+
 	err = c.tx.QueryRow(c.ctx, `SELECT id FROM owner WHERE name = $1`, name).Scan(&id)
 	if errors.Is(err, pgx.ErrNoRows) {
 		err = c.tx.QueryRow(c.ctx, `INSERT INTO owner (name) VALUES ($1) RETURNING id`, name).Scan(&id)
@@ -188,6 +204,7 @@ func (c *txn) ownerID(name string) (id int64, err error) {
 	if err == nil {
 		c.writer.ownerIDByName[name] = id
 	}
+
 	return id, err
 }
 
@@ -197,10 +214,12 @@ func (c *txn) streamHead(owner, name string) (*streamHead, error) {
 	if s, ok := c.writer.headByStream[key]; ok {
 		return s, nil
 	}
+
 	o, err := c.ownerID(owner)
 	if err != nil {
 		return nil, err
 	}
+
 	s := &streamHead{}
 	err = c.tx.QueryRow(
 		c.ctx,
@@ -214,6 +233,7 @@ func (c *txn) streamHead(owner, name string) (*streamHead, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	c.writer.headByStream[key] = s
 	return s, nil
 }
@@ -225,6 +245,7 @@ func (l *Log) Load(ctx context.Context, owner string, reducerVersion int) (engin
 	batch.Queue(loadSnapshotsSQL, owner, reducerVersion)
 	batch.Queue(loadEntriesSQL, owner, reducerVersion)
 	batch.Queue(lastEntryTimeSQL, owner)
+
 	err := l.db.reader.withConn(ctx, func(conn *pgxpool.Conn) (err error) {
 		saved, err = readLoadResults(conn.SendBatch(ctx, &batch))
 		return err
@@ -232,6 +253,7 @@ func (l *Log) Load(ctx context.Context, owner string, reducerVersion int) (engin
 	if err != nil {
 		return engine.LoadResult{}, fmt.Errorf("load %s: %w", owner, l.db.mapError(err))
 	}
+
 	return saved, nil
 }
 
@@ -245,6 +267,7 @@ func readLoadResults(results pgx.BatchResults) (saved engine.LoadResult, err err
 			return []any{&e.Stream, &e.Seq, &e.CommandID, (*sqlcommon.UnixMillisTime)(&e.At), &e.By, &e.For, &e.Body}
 		})
 	}
+
 	if err == nil {
 		var tail *int64
 		err = results.QueryRow().Scan(&tail)
@@ -252,6 +275,7 @@ func readLoadResults(results pgx.BatchResults) (saved engine.LoadResult, err err
 			saved.LastEntryAt = time.UnixMilli(*tail).UTC()
 		}
 	}
+
 	return saved, errors.Join(err, results.Close())
 }
 
@@ -301,6 +325,7 @@ func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducerVersion in
 	if len(items) == 0 {
 		return ctx.Err()
 	}
+
 	err := l.db.submitWrite(ctx, func(c *txn) error {
 		var batch pgx.Batch
 		for _, s := range items {
@@ -315,10 +340,12 @@ func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducerVersion in
 				ON CONFLICT (stream) DO UPDATE SET seq = excluded.seq, reducer_version = excluded.reducer_version, state = excluded.state`,
 				head.id, int64(s.Seq), reducerVersion, sqlcommon.EmptyIfNil(s.State))
 		}
+
 		return c.tx.SendBatch(c.ctx, &batch).Close()
 	})
 	if err != nil {
 		return fmt.Errorf("save snapshots of %s: %w", owner, err)
 	}
+
 	return nil
 }

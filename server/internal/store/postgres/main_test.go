@@ -18,11 +18,13 @@ func openAt(t testing.TB, url string) *postgres.DB {
 	if err != nil {
 		t.Fatalf("Open: %v", err)
 	}
+
 	t.Cleanup(func() {
 		if err := db.Close(); err != nil {
 			t.Errorf("Close: %v", err)
 		}
 	})
+
 	return db
 }
 

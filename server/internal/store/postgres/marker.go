@@ -45,8 +45,10 @@ func WriteRoomMarkerFile(dir, id string) error {
 	case previous != "":
 		return fmt.Errorf("%w: the folder belongs to the room %s, the database to %s", ErrDataDirOfOtherDatabase, previous, id)
 	}
+
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return fmt.Errorf("create data directory: %w", err)
 	}
+
 	return fileowner.WriteFile(filepath.Join(dir, markerFileName), []byte(id+"\n"))
 }

@@ -18,10 +18,12 @@ func (c *SharedDirectory) queueIndexUpdate(out *pgx.Batch, s engine.StoredMeetin
 	if err != nil {
 		return err
 	}
+
 	if listing.IsFinished() {
 		out.Queue(`DELETE FROM phonghop.meeting_index WHERE room = $1 AND meeting = $2`, c.room, s.MeetingID)
 		return nil
 	}
+
 	out.Queue(`INSERT INTO phonghop.meeting_index (room, meeting, changed_at, people, body) VALUES ($1, $2, $3, $4, $5)
 		ON CONFLICT (room, meeting) DO UPDATE SET changed_at = excluded.changed_at, people = excluded.people, body = excluded.body`,
 		c.room, s.MeetingID, s.ChangedAt.UnixMilli(), append([]string{}, listing.ParticipantIDs()...), s.Body)
@@ -35,6 +37,7 @@ func (db *DB) rebuildMeetingIndex(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	err = db.update(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		var out pgx.Batch
 		out.Queue(`DELETE FROM phonghop.meeting_index WHERE room = $1`, db.room.SharedDirectory.room)
@@ -48,6 +51,7 @@ func (db *DB) rebuildMeetingIndex(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("rebuild the cross-room meeting index: %w", err)
 	}
+
 	return nil
 }
 
@@ -65,12 +69,14 @@ func (c *SharedDirectory) RemoteMeetings(ctx context.Context) ([]RemoteMeeting, 
 		RemoteMeeting
 		engine.StoredMeetingSummary
 	}
+
 	rows, _ := c.pool.Query(ctx, `
 		WITH met AS (SELECT there.room, there.person FROM member here JOIN member there ON there.person = here.person WHERE here.room = $1 AND there.room <> $1)
 		SELECT r.id, r.title, coalesce(r.port, 0), coalesce(r.host, ''), r.fingerprint, l.meeting, l.changed_at, l.body, ARRAY(SELECT person FROM met WHERE room = l.room AND person = ANY(l.people) ORDER BY person)
 		FROM meeting_index l JOIN room r ON r.name = l.room
 		WHERE r.id <> '' AND l.people && ARRAY(SELECT person FROM met) AND EXISTS (SELECT FROM met WHERE room = l.room AND person = ANY(l.people))
 		ORDER BY l.room, l.meeting`, c.room)
+
 	var out []RemoteMeeting
 	err := sqlcommon.ForEach(rows, func(r *row) []any {
 		room := &r.Room
@@ -93,5 +99,6 @@ func (c *SharedDirectory) RemoteMeetings(ctx context.Context) ([]RemoteMeeting, 
 	if err != nil {
 		return nil, fmt.Errorf("read the meetings of other rooms: %w", mapPgError(err))
 	}
+
 	return out, nil
 }

@@ -21,17 +21,20 @@ func TestCrossRoomMeetingIndex(t *testing.T) {
 	tc.must(err)
 	tc.must(tc.appendRosterEvent(dbB, "b", roster.PersonSet{Person: personLam}))
 	tc.must(b.PublishRoom(t.Context(), "room-b", "Phòng b", "key"))
+
 	for phase, want := range map[string]int{"published": 1, "closed": 0} {
 		body := `{"id":"m","title":"Họp","phase":"` + phase + `","roles_by_person":{"lam":[],"dung":["chair"]}}`
 		tc.must(dbB.Log().Append(t.Context(), engine.LogWriteBatch{
 			Owner:   "meeting/m",
 			Summary: &engine.StoredMeetingSummary{MeetingID: "m", Body: []byte(body)},
 		}))
+
 		found, err := a.RemoteMeetings(t.Context())
 		if err != nil || len(found) != want {
 			t.Errorf("%s: %+v, %v", phase, found, err)
 			continue
 		}
+
 		if want > 0 &&
 			(found[0].Room != protocol.OtherRoom{ID: "room-b", Name: "Phòng b", Port: 9102, Fingerprint: "key"} ||
 				len(found[0].People) != 1 ||

@@ -35,20 +35,24 @@ func (m migrationSet) migrate(ctx context.Context, conn *pgx.Conn) error {
 	if err != nil {
 		return err
 	}
+
 	applied, err := m.appliedMigrations(ctx, conn)
 	if err != nil {
 		return err
 	}
+
 	for _, name := range applied {
 		if !slices.Contains(files, m.dir+"/"+name) {
 			return fmt.Errorf("%w (unknown migration %s)", ErrNewerSchema, name)
 		}
 	}
+
 	for _, file := range files {
 		name := path.Base(file)
 		if slices.Contains(applied, name) {
 			continue
 		}
+
 		script, err := fs.ReadFile(m.files, file)
 		if err == nil {
 			err = applyMigration(ctx, conn, name, string(script))
@@ -57,6 +61,7 @@ func (m migrationSet) migrate(ctx context.Context, conn *pgx.Conn) error {
 			return fmt.Errorf("apply migration %s: %w", name, err)
 		}
 	}
+
 	return nil
 }
 
@@ -91,12 +96,14 @@ func (m migrationSet) appliedMigrations(ctx context.Context, conn *pgx.Conn) (ap
 	var encoding string
 	var hasOurTables bool
 	var tables int
+
 	err = conn.QueryRow(
 		ctx,
 		`SELECT current_setting('server_encoding'), to_regclass('schema_migration') IS NOT NULL AND to_regclass($1) IS NOT NULL,
 		(SELECT count(*) FROM pg_class WHERE relnamespace = current_schema()::regnamespace AND relkind = 'r')`,
 		m.identifyingTableName,
 	).Scan(&encoding, &hasOurTables, &tables)
+
 	switch {
 	case err != nil:
 		return nil, err
@@ -108,6 +115,7 @@ func (m migrationSet) appliedMigrations(ctx context.Context, conn *pgx.Conn) (ap
 	case tables > 0:
 		return nil, fmt.Errorf("%w: use an empty database", ErrForeignDatabase)
 	}
+
 	return nil, nil
 }
 

@@ -16,6 +16,7 @@ import (
 func TestRoomIDAndSettingsPersist(t *testing.T) {
 	open := newDatabaseReopenFunc(t)
 	db := open()
+
 	id, err := db.RoomID(t.Context())
 	if len(id) != 36 || err != nil {
 		t.Fatalf("RoomID: %q, %v", id, err)
@@ -26,6 +27,7 @@ func TestRoomIDAndSettingsPersist(t *testing.T) {
 	if _, ok, err := db.Setting(t.Context(), "name"); ok || err != nil {
 		t.Errorf("Setting before it is set: %t, %v", ok, err)
 	}
+
 	for _, want := range []string{"Phòng họp", "Phòng họp số 1", ""} {
 		if err := db.SetSetting(t.Context(), "name", want); err != nil {
 			t.Fatal(err)
@@ -35,11 +37,13 @@ func TestRoomIDAndSettingsPersist(t *testing.T) {
 			t.Errorf("Setting: %q, %t, %v, want %q", got, ok, err, want)
 		}
 	}
+
 	for _, name := range []string{"room_id", "epoch"} {
 		if err := db.SetSetting(t.Context(), name, "x"); err == nil {
 			t.Errorf("SetSetting changed the read-only setting %s", name)
 		}
 	}
+
 	if again, err := db.RoomID(t.Context()); again != id || err != nil {
 		t.Errorf("RoomID: %q, %v, want %q", again, err, id)
 	}
@@ -50,10 +54,12 @@ func TestMultiHostURL(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	q := u.Query()
 	q.Set("host", "/nobody/there,"+q.Get("host"))
 	q.Set("target_session_attrs", "read-write")
 	u.RawQuery = q.Encode()
+
 	db := openAt(t, u.String())
 	if err := db.Log().Append(t.Context(), singleEntryBatch("meeting/m", 1)); err != nil {
 		t.Fatal(err)
@@ -68,24 +74,29 @@ func TestMultiHostURL(t *testing.T) {
 func TestRestoreStartsNewEpoch(t *testing.T) {
 	server := pgtest.Start(t)
 	address := server.Database(t)
+
 	db := openAt(t, address)
 	for seq := range uint64(3) {
 		if err := db.Log().Append(t.Context(), singleEntryBatch("meeting/m", seq+1)); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	id, err := db.RoomID(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	epoch, err := db.Log().Epoch(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	copied := server.DumpAndRestore(t, address) // while the room is in use
 	if err := db.Log().Append(t.Context(), singleEntryBatch("meeting/m", 4)); err != nil {
 		t.Fatal(err)
 	}
+
 	db = openAt(t, copied)
 	if again, err := db.RoomID(t.Context()); again != id || err != nil {
 		t.Errorf("room ID changed from %s to %s (error %v)", id, again, err)
@@ -99,10 +110,12 @@ func TestRestoreStartsNewEpoch(t *testing.T) {
 	if at, err := db.LastBackup(t.Context()); at.IsZero() || err != nil {
 		t.Errorf("LastBackup = %v, %v", at, err)
 	}
+
 	newEpoch, err := db.Log().Epoch(t.Context())
 	if newEpoch == epoch || err != nil {
 		t.Errorf("Epoch after a restore = %s, %v, want a new epoch", newEpoch, err)
 	}
+
 	before, err := db.Log().PreviousEpoch(t.Context(), "", "meeting/m")
 	if before != (protocol.Position{Stream: "meeting/m", Epoch: epoch, Seq: 3}) || err != nil {
 		t.Errorf("PreviousEpoch = %+v, %v", before, err)
@@ -133,6 +146,7 @@ func TestOpenRejectsUnusableDatabases(t *testing.T) {
 		if err := openAt(t, address).Close(); err != nil {
 			t.Fatal(err)
 		}
+
 		server.ExecInDatabaseAtURL(t, address, c.statement)
 		for range 2 {
 			db, err := postgres.Open(t.Context(), address)
@@ -155,6 +169,7 @@ func TestPreReleaseDatabaseIsRefusedAndUnchanged(t *testing.T) {
 			address,
 			tables+`; CREATE TABLE before AS SELECT oid FROM pg_class UNION SELECT oid FROM pg_namespace`,
 		)
+
 		_, roomErr := postgres.Open(t.Context(), address)
 		_, registryErr := postgres.OpenRegistry(t.Context(), address)
 		_, verifyErr := postgres.VerifyChains(t.Context(), address, "a", nil)
@@ -163,6 +178,7 @@ func TestPreReleaseDatabaseIsRefusedAndUnchanged(t *testing.T) {
 				t.Errorf("%s: %v, want ErrPreReleaseFormat", name, err)
 			}
 		}
+
 		server.ExecInDatabaseAtURL(t, address, `DO $$ BEGIN ASSERT NOT EXISTS (SELECT oid FROM pg_class WHERE relname <> 'before'
 			UNION SELECT oid FROM pg_namespace EXCEPT SELECT oid FROM before), 'a table or schema was created'; END $$`)
 	}
@@ -174,11 +190,13 @@ func TestLaterMigrationIsAppliedOnce(t *testing.T) {
 	if err := openAt(t, address).Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	for range 2 {
 		if err := postgres.MigrateWithLaterScript(t.Context(), address, `CREATE TABLE later AS SELECT * FROM setting`); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	server.ExecInDatabaseAtURL(t, address, `SELECT value FROM later`)
 	if _, err := postgres.Open(t.Context(), address); !errors.Is(err, postgres.ErrNewerSchema) {
 		t.Errorf("Open without the later migration: %v, want ErrNewerSchema", err)
@@ -204,6 +222,7 @@ func TestChainReportsTamperedEntry(t *testing.T) {
 					t.Fatal(err)
 				}
 			}
+
 			if err := db.Log().Append(t.Context(), singleEntryBatch("meeting/m", 99)); err == nil {
 				t.Fatal("Append accepted a gap in the sequence numbers")
 			}
@@ -211,11 +230,13 @@ func TestChainReportsTamperedEntry(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
+
 		server.ExecInDatabaseAtURL(t, address, statement)
 		found, err := postgres.VerifyChains(t.Context(), address, "", nil)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		b := found.Events.FirstBreak
 		if wantIndex == 0 && (b != nil || found.Events.EntryCount != 6) || wantIndex != 0 && (b == nil || b.Index != wantIndex) {
 			t.Errorf("%s: %+v, want line %d", statement, found.Events, wantIndex)

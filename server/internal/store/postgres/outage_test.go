@@ -39,11 +39,13 @@ func countEntries(t *testing.T, l engine.Log, owner string) uint64 {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for i, e := range saved.Entries {
 		if e.Seq != uint64(i+1) {
 			t.Fatalf("%s: sequence number = %d, want %d", owner, e.Seq, i+1)
 		}
 	}
+
 	return uint64(len(saved.Entries))
 }
 
@@ -57,6 +59,7 @@ func TestAcknowledgedWritesSurviveDatabaseKill(t *testing.T) {
 	const meetings, rounds, writesPerRound = 6, 5, 200
 	var done atomic.Bool
 	var refused atomic.Int64
+
 	var written [meetings]uint64
 	var wg sync.WaitGroup
 	acknowledged := make(chan struct{}, 1<<20)
@@ -77,6 +80,7 @@ func TestAcknowledgedWritesSurviveDatabaseKill(t *testing.T) {
 			}
 		})
 	}
+
 	for range rounds {
 		for range writesPerRound {
 			<-acknowledged
@@ -86,8 +90,10 @@ func TestAcknowledgedWritesSurviveDatabaseKill(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	done.Store(true)
 	wg.Wait()
+
 	total := uint64(0)
 	for i := range meetings {
 		owner := fmt.Sprintf("meeting/%d", i)
@@ -96,10 +102,12 @@ func TestAcknowledgedWritesSurviveDatabaseKill(t *testing.T) {
 		}
 		total += written[i]
 	}
+
 	found, err := postgres.VerifyChains(t.Context(), address, "", nil)
 	if err != nil || found.Events.FirstBreak != nil || found.Events.EntryCount != int(total) {
 		t.Errorf("VerifyChains = %+v, %v, want %d entries", found.Events, err, total)
 	}
+
 	t.Logf("%d kills, %d acknowledged and kept, %d refused", rounds, total, refused.Load())
 }
 
@@ -120,20 +128,25 @@ func newFaultProxy(t *testing.T, address string) *faultProxy {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	q := u.Query()
 	to := filepath.Join(q.Get("host"), ".s.PGSQL.5432")
+
 	dir, err := os.MkdirTemp("", "cut") // a Unix socket path must be short
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	listener, err := net.Listen("unix", filepath.Join(dir, ".s.PGSQL.5432"))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	q.Set("host", dir)
 	u.RawQuery = q.Encode()
 	c := &faultProxy{url: u.String()}
 	t.Cleanup(func() { _ = errors.Join(listener.Close(), os.RemoveAll(dir)) })
+
 	go func() {
 		for {
 			in, err := listener.Accept()
@@ -143,6 +156,7 @@ func newFaultProxy(t *testing.T, address string) *faultProxy {
 			go c.forward(in, to)
 		}
 	}()
+
 	return c
 }
 
@@ -153,9 +167,11 @@ func (c *faultProxy) forward(in net.Conn, to string) {
 		return
 	}
 	defer func() { _ = errors.Join(in.Close(), out.Close()) }()
+
 	var dropResponse atomic.Bool
 	go func() {
 		defer func() { _ = errors.Join(in.Close(), out.Close()) }()
+
 		b := make([]byte, 64<<10)
 		for {
 			n, err := out.Read(b)
@@ -167,12 +183,14 @@ func (c *faultProxy) forward(in net.Conn, to string) {
 			}
 		}
 	}()
+
 	b := make([]byte, 64<<10)
 	for {
 		n, err := in.Read(b)
 		if err != nil {
 			return
 		}
+
 		if bytes.Contains(b[:n], []byte("commit\x00")) {
 			switch c.fault.Swap(0) {
 			case dropCommit:
@@ -181,6 +199,7 @@ func (c *faultProxy) forward(in net.Conn, to string) {
 				dropResponse.Store(true)
 			}
 		}
+
 		if _, err := io.Copy(out, bytes.NewReader(b[:n])); err != nil {
 			return
 		}
@@ -197,6 +216,7 @@ func TestLostCommitResponse(t *testing.T) {
 		if err := l.Append(t.Context(), singleEntryBatch("meeting/m", next)); err != nil {
 			t.Fatalf("Append with a lost commit response: %v", err)
 		}
+
 		next++
 		proxy.fault.Store(dropCommit)
 		if err := l.Append(t.Context(), singleEntryBatch("meeting/m", next)); !errors.Is(err, postgres.ErrUnavailable) {
@@ -208,6 +228,7 @@ func TestLostCommitResponse(t *testing.T) {
 		if err := l.Append(t.Context(), singleEntryBatch("meeting/m", next)); err != nil { // retry
 			t.Fatal(err)
 		}
+
 		next++
 	}
 }
@@ -217,10 +238,12 @@ func TestWritesFailDuringOutage(t *testing.T) {
 	server := pgtest.Start(t)
 	db := openAt(t, server.Database(t))
 	db.SetOutageTimeout(0)
+
 	l := db.Log()
 	if err := l.Append(t.Context(), singleEntryBatch("meeting/m", 1)); err != nil {
 		t.Fatal(err)
 	}
+
 	server.Kill()
 	if err := l.Append(t.Context(), singleEntryBatch("meeting/m", 2)); !errors.Is(err, postgres.ErrUnavailable) {
 		t.Errorf("Append: %v", err)
@@ -234,6 +257,7 @@ func TestWritesFailDuringOutage(t *testing.T) {
 	if err := l.Append(t.Context(), singleEntryBatch("meeting/m", 2)); err != nil {
 		t.Errorf("Append after the outage: %v", err)
 	}
+
 	if n := countEntries(t, l, "meeting/m"); n != 2 {
 		t.Errorf("stored entries = %d", n)
 	}
@@ -242,6 +266,7 @@ func TestWritesFailDuringOutage(t *testing.T) {
 func TestServerCannotWriteAfterLosingRoom(t *testing.T) {
 	server := pgtest.Start(t)
 	address := server.Database(t)
+
 	first := openAt(t, address)
 	if err := first.Log().Append(t.Context(), singleEntryBatch("meeting/m", 1)); err != nil {
 		t.Fatal(err)
@@ -249,20 +274,25 @@ func TestServerCannotWriteAfterLosingRoom(t *testing.T) {
 	if second, err := postgres.Open(t.Context(), address); !errors.Is(err, postgres.ErrLocked) {
 		t.Fatalf("a second server: %v, %v", second, err)
 	}
+
 	const cutOff = `SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'advisory'`
 	server.Exec(t, "postgres", cutOff)
+
 	second := openAt(t, address)
 	if err := second.Log().Append(t.Context(), singleEntryBatch("meeting/m", 2)); err != nil {
 		t.Fatal(err)
 	}
+
 	for range 2 {
 		if err := first.Log().Append(t.Context(), singleEntryBatch("meeting/m", 2)); !errors.Is(err, postgres.ErrOwnershipLost) {
 			t.Errorf("write by the previous owner: %v", err)
 		}
 	}
+
 	if err := second.Log().Append(t.Context(), singleEntryBatch("meeting/m", 3)); err != nil {
 		t.Fatal(err)
 	}
+
 	// A server that is not writing must also detect that another server has taken over its room.
 	server.Exec(t, "postgres", cutOff)
 	openAt(t, address)

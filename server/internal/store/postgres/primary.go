@@ -80,6 +80,7 @@ func primaryTrackerFor(url string, c *pgconn.Config) *primaryTracker {
 			host.Fallbacks = append(host.Fallbacks, f)
 			continue
 		}
+
 		host = c.Copy()
 		host.Host = f.Host
 		host.Port = f.Port
@@ -89,6 +90,7 @@ func primaryTrackerFor(url string, c *pgconn.Config) *primaryTracker {
 		host.RuntimeParams["application_name"] = "phonghop probe"
 		t.hosts = append(t.hosts, host)
 	}
+
 	shared, _ := primaryTrackerByURL.LoadOrStore(url, t)
 	return shared.(*primaryTracker) //nolint:errcheck // the map holds nothing else
 }
@@ -102,24 +104,29 @@ func (t *primaryTracker) dial(ctx context.Context, network, address string) (_ n
 			release()
 		}
 	}()
+
 	select {
 	case <-round.firstResultsReady.Done():
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
+
 	p, err := t.primaryAt(round, address)
 	if err != nil {
 		return nil, err
 	}
+
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	defer context.AfterFunc(p.ctx, cancel)()
+
 	conn, err := dialer.DialContext(ctx, network, address)
 	if err != nil && p.ctx.Err() != nil {
 		return nil, errNotPrimary // the caller did not cancel
 	} else if err != nil {
 		return nil, err
 	}
+
 	stop := context.AfterFunc(p.ctx, func() { _ = conn.Close() }) // the connection's owner sees the error
 	return &trackedConn{conn, func() {
 		stop()
@@ -141,6 +148,7 @@ func (c *trackedConn) Close() error {
 func (t *primaryTracker) primaryAt(round *hostProbingPeriod, address string) (*primaryHost, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	if t.currentPrimary == nil {
 		err := errNoPrimary
 		for i := range t.hosts {
@@ -148,9 +156,11 @@ func (t *primaryTracker) primaryAt(round *hostProbingPeriod, address string) (*p
 		}
 		return nil, err
 	}
+
 	if !sameAddress(t.currentPrimary.address, address) {
 		return nil, errNotPrimary
 	}
+
 	return t.currentPrimary, nil
 }
 
@@ -166,6 +176,7 @@ func sameAddress(a, b string) bool {
 func (t *primaryTracker) keepProbing(ctx context.Context) (round *hostProbingPeriod, release func()) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	t.activeConns++
 	if t.round == nil {
 		round := &hostProbingPeriod{errByHostIndex: map[int]error{}}
@@ -177,6 +188,7 @@ func (t *primaryTracker) keepProbing(ctx context.Context) (round *hostProbingPer
 			go t.probeHostRepeatedly(ctx, round, i)
 		}
 	}
+
 	return t.round, sync.OnceFunc(func() {
 		t.mu.Lock()
 		defer t.mu.Unlock()
@@ -189,6 +201,7 @@ func (t *primaryTracker) keepProbing(ctx context.Context) (round *hostProbingPer
 func (t *primaryTracker) probeHostRepeatedly(ctx context.Context, round *hostProbingPeriod, host int) {
 	p := hostProber{config: t.hosts[host]}
 	defer p.close(ctx)
+
 	for ctx.Err() == nil {
 		timeline, err := p.probe(ctx)
 		t.recordProbeResult(round, host, p.address, timeline, err)
@@ -204,15 +217,18 @@ func (t *primaryTracker) probeHostRepeatedly(ctx context.Context, round *hostPro
 func (t *primaryTracker) recordProbeResult(round *hostProbingPeriod, host int, address string, timeline uint64, err error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	if t.round != round {
 		return
 	}
+
 	if t.activeConns == 0 && time.Since(t.lastUse) > probeIdleTimeout {
 		round.stop()
 		t.round = nil
 		t.setPrimary(-1, "")
 		return
 	}
+
 	isCurrent := t.currentPrimary != nil && t.currentPrimary.hostIndex == host
 	switch {
 	case err != nil:
@@ -229,6 +245,7 @@ func (t *primaryTracker) recordProbeResult(round *hostProbingPeriod, host int, a
 			time.AfterFunc(slowHostGracePeriod, round.markFirstResultsReady)
 		}
 	}
+
 	round.errByHostIndex[host] = err
 	if len(round.errByHostIndex) == len(t.hosts) {
 		round.markFirstResultsReady()
@@ -267,13 +284,16 @@ func (p *hostProber) probe(ctx context.Context) (timeline uint64, err error) {
 			p.address = p.conn.Conn().RemoteAddr().String()
 		}
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, unresponsivePeerTimeout)
 	defer cancel()
+
 	const query = `SELECT CASE WHEN pg_is_in_recovery() THEN '0' ELSE substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) END`
 	result := p.conn.ExecParams(ctx, query, nil, nil, nil, nil).Read()
 	if result.Err != nil {
 		return 0, result.Err
 	}
+
 	return strconv.ParseUint(string(result.Rows[0][0]), 16, 32)
 }
 

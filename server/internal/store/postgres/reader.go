@@ -61,10 +61,12 @@ func (r *reader) acquire(ctx context.Context) (*pgxpool.Conn, func(error) error,
 			conn.Release()
 			return outcome
 		}
+
 		var holder string
 		var visible int64
 		err := conn.QueryRow(ctx, `SELECT fencing_token, last_write_number FROM write_fence`).Scan(&holder, &visible)
 		conn.Release()
+
 		if err == nil && holder != r.db.fencingToken {
 			err = errRoomTaken
 		}
@@ -74,6 +76,7 @@ func (r *reader) acquire(ctx context.Context) (*pgxpool.Conn, func(error) error,
 		if err != nil {
 			return err
 		}
+
 		return outcome
 	}, err
 }
@@ -88,6 +91,7 @@ func (r *reader) waitUntilReplicated(ctx context.Context, atStart replicationSta
 		if visible <= now.lastReplicatedWrite {
 			return nil
 		}
+
 		select {
 		case <-now.changed:
 		case <-timeout:
@@ -128,11 +132,13 @@ func (r *reader) Query(ctx context.Context, query string, args ...any) (pgx.Rows
 	if err != nil {
 		return &replicationCheckedRows{err: err}, err
 	}
+
 	rows, err := conn.Query(ctx, query, args...)
 	confirmed := &replicationCheckedRows{Rows: rows, finish: finish}
 	if err != nil {
 		confirmed.Close()
 	}
+
 	return confirmed, err
 }
 

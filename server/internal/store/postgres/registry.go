@@ -50,11 +50,13 @@ func OpenRegistry(ctx context.Context, url string) (*Registry, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	configureClusterNode(config, registrySchema)
 	conn, err := pgx.ConnectConfig(ctx, config.ConnConfig)
 	if err != nil {
 		return nil, fmt.Errorf("open the cluster registry: %w: %w", ErrUnavailable, err)
 	}
+
 	_, err = conn.Exec(ctx, `SELECT pg_advisory_lock($1)`, Room{Schema: registrySchema}.lockID()) // only one node migrates at a time
 	if err == nil {
 		err = checkNotPreRelease(ctx, conn)
@@ -68,17 +70,21 @@ func OpenRegistry(ctx context.Context, url string) (*Registry, error) {
 	if err == nil {
 		_, err = conn.Exec(ctx, `INSERT INTO setting (name, value) VALUES ('peer_secret', $1) ON CONFLICT DO NOTHING`, rand.Text())
 	}
+
 	if err = errors.Join(err, conn.Close(ctx)); err != nil {
 		return nil, fmt.Errorf("open the cluster registry: %w", err)
 	}
+
 	r := &Registry{}
 	if r.pool, err = pgxpool.NewWithConfig(ctx, registryConfig(config)); err != nil {
 		return nil, err
 	}
+
 	if r.sharedPool, err = openSharedPool(ctx, config); err != nil {
 		r.pool.Close()
 		return nil, err
 	}
+
 	return r, nil
 }
 
@@ -128,12 +134,14 @@ func (r *Registry) Heartbeat(ctx context.Context, m cluster.Member) (v cluster.R
 	var batch pgx.Batch
 	var stored bool
 	batch.Queue(lockMemberSQL, m.Address)
+
 	batch.Queue(
 		upsertMemberSQL, m.Address, m.RunID, m.HeartbeatCount, m.IsShuttingDown, m.LeaseDuration, m.IsJoining,
 	).Exec(func(tag pgconn.CommandTag) error {
 		stored = tag.RowsAffected() == 1
 		return nil
 	})
+
 	batch.Queue(
 		`SELECT address, run_id, heartbeat_count, shutting_down, lease FROM node ORDER BY address`,
 	).Query(func(rows pgx.Rows) (err error) {
@@ -142,6 +150,7 @@ func (r *Registry) Heartbeat(ctx context.Context, m cluster.Member) (v cluster.R
 		})
 		return err
 	})
+
 	batch.Queue(
 		`SELECT name, coalesce(port, 0), coalesce(host, ''), owner, term, lease FROM room ORDER BY name`,
 	).Query(func(rows pgx.Rows) (err error) {
@@ -150,6 +159,7 @@ func (r *Registry) Heartbeat(ctx context.Context, m cluster.Member) (v cluster.R
 		})
 		return err
 	})
+
 	batch.Queue(`SELECT value FROM setting WHERE name = 'peer_secret'`).QueryRow(func(row pgx.Row) error { return row.Scan(&v.PeerSecret) })
 	if err := r.pool.SendBatch(ctx, &batch).Close(); err != nil {
 		return cluster.RegistrySnapshot{}, err
@@ -157,6 +167,7 @@ func (r *Registry) Heartbeat(ctx context.Context, m cluster.Member) (v cluster.R
 	if !stored {
 		return cluster.RegistrySnapshot{}, cluster.ErrNodeReplaced
 	}
+
 	return v, nil
 }
 
@@ -174,6 +185,7 @@ func (r *Registry) Acquire(ctx context.Context, room cluster.Room, lastSeen, own
 		acquired = tag.RowsAffected() == 1
 		return nil
 	})
+
 	err = r.pool.SendBatch(ctx, &batch).Close()
 	return acquired && err == nil, err
 }
@@ -205,6 +217,7 @@ func (r *Registry) PrepareRoom(ctx context.Context, room cluster.Room) error {
 	if room.Port == 0 && room.Host == "" || !validHost(room.Host) {
 		return fmt.Errorf("%w: %.100q", ErrInvalidRoomAddress, room.Host)
 	}
+
 	var other string
 	err := r.pool.QueryRow(ctx, `SELECT name FROM room WHERE name = $1 OR port = $2 OR host = $3`, room.Name, room.Port, room.Host).
 		Scan(&other)
@@ -214,6 +227,7 @@ func (r *Registry) PrepareRoom(ctx context.Context, room cluster.Room) error {
 	if errors.Is(err, pgx.ErrNoRows) {
 		_, err = r.pool.Exec(ctx, `CREATE SCHEMA IF NOT EXISTS `+RoomSchemaName(room.Name)) // validated above
 	}
+
 	return err
 }
 
@@ -230,6 +244,7 @@ func (r *Registry) AddRoom(ctx context.Context, room cluster.Room) error {
 	if isDuplicateKey(err) {
 		return r.roomExistsError(ctx, room.Name)
 	}
+
 	return mapPgError(err)
 }
 
@@ -249,6 +264,7 @@ func (r *Registry) SetHost(ctx context.Context, room, host string) error {
 	if !validHost(host) {
 		return fmt.Errorf("%w: %.100q", ErrInvalidRoomAddress, host)
 	}
+
 	tag, err := r.pool.Exec(ctx, `UPDATE room SET host = nullif($2, '') WHERE name = $1`, room, host)
 	switch {
 	case isDuplicateKey(err):
@@ -258,6 +274,7 @@ func (r *Registry) SetHost(ctx context.Context, room, host string) error {
 	case err == nil && tag.RowsAffected() == 0:
 		return fmt.Errorf("%w: %q", ErrNoSuchRoom, room)
 	}
+
 	return err
 }
 

@@ -22,6 +22,7 @@ func openRegistry(t *testing.T, url string) *postgres.Registry {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(r.Close)
 	err = errors.Join(
 		r.PrepareRoom(t.Context(), cluster.Room{Name: "xa_1", Port: 9101}),
@@ -30,6 +31,7 @@ func openRegistry(t *testing.T, url string) *postgres.Registry {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return r
 }
 
@@ -47,6 +49,7 @@ func heartbeat(t *testing.T, r *postgres.Registry, m *cluster.Member) (v cluster
 			return v
 		}
 	}
+
 	t.Fatal(err)
 	return v
 }
@@ -63,6 +66,7 @@ func acquire(t *testing.T, r *postgres.Registry, lastSeen cluster.Member, owner 
 func TestOneNodeAcquiresARoom(t *testing.T) {
 	r := openRegistry(t, pgtest.Database(t))
 	a := newClusterMember(1)
+
 	room := heartbeat(t, r, &a).Rooms[0]
 	for term := range int64(5) {
 		room.OwnershipTerm = term
@@ -79,6 +83,7 @@ func TestOneNodeAcquiresARoom(t *testing.T) {
 				}
 			})
 		}
+
 		wg.Wait()
 		if n := winners.Load(); n != 1 {
 			t.Errorf("term %d has %d owners", term, n)
@@ -96,11 +101,13 @@ func TestNewHeartbeatPreventsRoomTakeover(t *testing.T) {
 	if acquire(t, r, seen, &b) || !acquire(t, r, a, &b) {
 		t.Fatal("a room must be acquired only if its owner's last heartbeat was seen")
 	}
+
 	a.IsShuttingDown = true
 	v := heartbeat(t, r, &a)
 	if v.Rooms[0].OwnerID != b.ID() || v.Rooms[0].LeaseDuration != b.LeaseDuration || !slices.Equal(v.Members, []cluster.Member{a, b}) {
 		t.Errorf("heartbeat() = %+v", v)
 	}
+
 	next := cluster.Member{Address: a.Address, RunID: "next", HeartbeatCount: 7, IsJoining: true}
 	heartbeat(t, r, &next)
 	if _, err := r.Heartbeat(t.Context(), a); !errors.Is(err, cluster.ErrNodeReplaced) {
@@ -121,15 +128,19 @@ func TestRoomTakeoverWaitsForRunningHeartbeat(t *testing.T) {
 	a := newClusterMember(1)
 	seen := a
 	a.HeartbeatCount++
+
 	commit, err := r.BeginHeartbeat(t.Context(), a)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	ctx, cancel := context.WithTimeout(t.Context(), 500*time.Millisecond)
 	defer cancel()
+
 	if ok, _ := r.Acquire(ctx, cluster.Room{Name: "xa_1"}, seen, newClusterMember(2)); ok {
 		t.Error("acquired during the owner's heartbeat")
 	}
+
 	_ = commit() // the database may have timed the transaction out
 }
 
@@ -161,6 +172,7 @@ func TestHeartbeatFailsWithoutSynchronousStandby(t *testing.T) {
 	if err := server.Run(); err != nil {
 		t.Fatal(err)
 	}
+
 	for timeouts := 0; timeouts < 2; {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		a.HeartbeatCount++
@@ -190,6 +202,7 @@ func TestHeartbeatsSurviveACrash(t *testing.T) {
 	if err := server.Run(); err != nil {
 		t.Fatal(err)
 	}
+
 	if acquire(t, r, seen, &b) {
 		t.Error("the owner's last heartbeat was forgotten")
 	}
@@ -204,6 +217,7 @@ func TestRoomHostNames(t *testing.T) {
 		}
 		return r.AddRoom(t.Context(), room)
 	}
+
 	for i, c := range []struct{ got, want error }{
 		{add(cluster.Room{Name: "xa_2", Host: "b.example"}), nil},
 		{add(cluster.Room{Name: "xa_3", Host: "c.example"}), nil},
@@ -221,6 +235,7 @@ func TestRoomHostNames(t *testing.T) {
 			t.Errorf("case %d: %v, want %v", i, c.got, c.want)
 		}
 	}
+
 	if rooms := heartbeat(t, r, &a).Rooms; len(rooms) != 3 || rooms[0].Host != "a.example" || rooms[0].Port != 9101 || rooms[1].Port != 0 {
 		t.Errorf("rooms = %+v", rooms)
 	}
@@ -239,24 +254,29 @@ func TestPausedNodeCannotWriteAfterRoomTakeover(t *testing.T) {
 		t.Cleanup(func() { _ = db.Close() })
 		return db
 	}
+
 	first := open()
 	if err := first.Log().Append(t.Context(), singleEntryBatch("meeting/m", 1)); err != nil {
 		t.Fatal(err)
 	}
+
 	paused := make(chan struct{})
 	resume := make(chan struct{})
 	writeErr := make(chan error)
+
 	go func() {
 		writeErr <- first.RunDuringWrite(t.Context(), func() {
 			close(paused)
 			<-resume
 		})
 	}()
+
 	<-paused
 	second := open()
 	if err := second.Log().Append(t.Context(), singleEntryBatch("meeting/m", 2)); err != nil {
 		t.Fatal(err)
 	}
+
 	close(resume)
 	if err := <-writeErr; !errors.Is(err, postgres.ErrOwnershipLost) {
 		t.Errorf("the paused write: %v", err)

@@ -39,6 +39,7 @@ func indexPage(ctx context.Context, tx pgx.Tx, hash string, page int, plain stri
 		)
 		return err
 	}
+
 	forms := text.SearchableForms(plain)
 	_, err := tx.Exec(
 		ctx,
@@ -51,6 +52,7 @@ func indexPage(ctx context.Context, tx pgx.Tx, hash string, page int, plain stri
 		forms.Loose,
 		pageIndexTokens(forms),
 	)
+
 	return err
 }
 
@@ -66,10 +68,12 @@ func searchPhraseSQLCondition(q text.Query) (condition string, args []any) {
 	if q.IsAccentSensitive() {
 		column = "exact"
 	}
+
 	var looseTokens []string // nil is sent as NULL, which matches no page
 	if loose := q.LoosePhrase(); loose != "" {
 		looseTokens = searchIndexTokens(loose)
 	}
+
 	return `(f.words @> $2 AND strpos(' ' || f.` + column +
 			` || ' ', ' ' || $1 || ' ') > 0 OR f.words @> $4 AND strpos(' ' || f.loose || ' ', ' ' || $3 || ' ') > 0)`,
 		[]any{q.Phrase(), searchIndexTokens(text.LowerWithoutAccents(q.Phrase())), q.LoosePhrase(), looseTokens}
@@ -92,14 +96,17 @@ func (d *Documents) Search(
 		number   int
 	}
 	condition, args := searchPhraseSQLCondition(q)
+
 	err := d.db.view(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		rows, _ := tx.Query(ctx, `SELECT f.document, f.number
 			FROM unnest($5::text[]) WITH ORDINALITY wanted (hash, place) JOIN document d ON d.hash = wanted.hash JOIN search_index f ON f.document = d.id
 			WHERE `+condition+` ORDER BY wanted.place, f.number OFFSET $6`, append(args, hashes, skip)...)
+
 		matches, err := sqlcommon.Collect(rows, func(p *pageRef) []any { return []any{&p.document, &p.number} })
 		if err != nil {
 			return err
 		}
+
 		for chunk := range slices.Chunk(matches, searchBatchSize) {
 			documents := make([]int64, len(chunk))
 			numbers := make([]int, len(chunk))
@@ -107,20 +114,24 @@ func (d *Documents) Search(
 				documents[i] = p.document
 				numbers[i] = p.number
 			}
+
 			rows, _ := tx.Query(ctx, `SELECT d.hash, p.number, p.encoded_text
 				FROM unnest($1::bigint[], $2::integer[]) WITH ORDINALITY wanted (document, number, place)
 				JOIN page p ON p.document = wanted.document AND p.number = wanted.number JOIN document d ON d.id = p.document
 				ORDER BY wanted.place`, documents, numbers)
+
 			more, err := sqlcommon.ForEachMatchingPage(rows, found)
 			if err != nil || !more {
 				return err
 			}
 		}
+
 		return nil
 	})
 	if err != nil {
 		return fmt.Errorf("search: %w", err)
 	}
+
 	return nil
 }
 
@@ -136,6 +147,7 @@ func (d *Documents) SearchAll(ctx context.Context, q text.Query) (map[string]int
 		`SELECT d.hash, count(*) FROM search_index f JOIN document d ON d.id = f.document WHERE `+condition+` GROUP BY d.hash`,
 		args...,
 	)
+
 	out := map[string]int{}
 	err := sqlcommon.ForEach(rows, func(r *row) []any { return []any{&r.hash, &r.pages} }, func(r row) error {
 		out[r.hash] = r.pages
@@ -144,6 +156,7 @@ func (d *Documents) SearchAll(ctx context.Context, q text.Query) (map[string]int
 	if err != nil {
 		return nil, fmt.Errorf("search: %w", d.db.mapError(err))
 	}
+
 	return out, nil
 }
 
@@ -153,6 +166,7 @@ func (d *Documents) Coverage(ctx context.Context, hashes []string) (map[string]d
 		hash string
 		document.TextCoverage
 	}
+
 	rows, _ := d.db.reader.Query(
 		ctx,
 		`SELECT d.hash, d.pages, count(p.number), count(p.number) FILTER (WHERE p.blank AND p.scan_state <> 1 OR p.scan_state = 3),
@@ -160,6 +174,7 @@ func (d *Documents) Coverage(ctx context.Context, hashes []string) (map[string]d
 		FROM document d LEFT JOIN page p ON p.document = d.id WHERE d.hash = ANY ($1) GROUP BY d.id`,
 		hashes,
 	)
+
 	out := make(map[string]document.TextCoverage, len(hashes))
 	err := sqlcommon.ForEach(rows, func(r *row) []any {
 		return []any{&r.hash, &r.TotalPages, &r.ExtractedPages, &r.BlankPages, &r.PendingScans}
@@ -170,5 +185,6 @@ func (d *Documents) Coverage(ctx context.Context, hashes []string) (map[string]d
 	if err != nil {
 		return nil, fmt.Errorf("count pages: %w", d.db.mapError(err))
 	}
+
 	return out, nil
 }

@@ -49,6 +49,7 @@ func (a SharedAccounts) Secret(ctx context.Context, person roster.PersonID) (str
 	if err != nil {
 		return "", fmt.Errorf("secret: %w", mapPgError(err))
 	}
+
 	return secret, nil
 }
 
@@ -154,6 +155,7 @@ func (a SharedAccounts) AddSession(
 		if err != nil {
 			return nil, err
 		}
+
 		err = requireAffectedRow(tx.Exec(
 			ctx,
 			`INSERT INTO session (`+codec.SessionColumns+`, rooms)
@@ -172,6 +174,7 @@ func (a SharedAccounts) AddSession(
 		if err != nil {
 			return nil, err
 		}
+
 		return modifySessions(ctx, tx, `DELETE FROM session WHERE id IN
 			(SELECT id FROM session WHERE person = $1 AND pending_wipe = '' ORDER BY id DESC OFFSET $2)`, r.Person, limit)
 	})
@@ -184,6 +187,7 @@ func (a SharedAccounts) Session(ctx context.Context, token account.TokenHash) (a
 	var s codec.SessionRow
 	var usedHere bool
 	const find = `SELECT ` + codec.SessionColumns + `, $2 = ANY(rooms) FROM session WHERE token_hash = $1`
+
 	err := a.pool.QueryRow(ctx, find, token[:], a.room).Scan(append(s.ScanDestinations(), &usedHere)...)
 	if errors.Is(err, pgx.ErrNoRows) || err == nil && (!usedHere || s.Record().PendingWipe != "") {
 		err = a.withPersonLock(ctx, s.Record().Person, func(ctx context.Context, tx pgx.Tx) error {
@@ -197,15 +201,18 @@ func (a SharedAccounts) Session(ctx context.Context, token account.TokenHash) (a
 			if err != nil {
 				return err
 			}
+
 			return tx.QueryRow(ctx, find+` AND $2 = ANY(rooms)`, token[:], a.room).Scan(append(s.ScanDestinations(), &usedHere)...)
 		})
 	}
+
 	if errors.Is(err, pgx.ErrNoRows) {
 		return account.StoredSession{}, account.ErrNoSession
 	}
 	if err != nil {
 		return account.StoredSession{}, fmt.Errorf("session: %w", mapPgError(err))
 	}
+
 	return s.Record(), nil
 }
 
@@ -217,10 +224,12 @@ func (a SharedAccounts) Sessions(ctx context.Context, person roster.PersonID) ([
 		person,
 		a.room,
 	)
+
 	sessions, err := sqlcommon.CollectSessions(rows)
 	if err != nil {
 		return nil, fmt.Errorf("list the sessions: %w", mapPgError(err))
 	}
+
 	return sessions, nil
 }
 
@@ -239,6 +248,7 @@ func (a SharedAccounts) EndSession(ctx context.Context, token account.TokenHash)
 			if err == nil {
 				_, err = tx.Exec(ctx, `DELETE FROM session WHERE token_hash = $1 AND (pending_wipe = '' OR rooms = '{}')`, token[:])
 			}
+
 			return ended, err
 		}),
 	)
@@ -267,10 +277,12 @@ func (a SharedAccounts) EndedSessions(ctx context.Context, ids []string) ([]stri
 		`SELECT asked FROM unnest($1::text[]) asked WHERE NOT EXISTS (SELECT FROM session WHERE public_id = asked AND pending_wipe = '')`,
 		ids,
 	)
+
 	ended, err := pgx.CollectRows(rows, pgx.RowTo[string])
 	if err != nil {
 		return nil, fmt.Errorf("find ended sessions: %w", mapPgError(err))
 	}
+
 	return ended, nil
 }
 

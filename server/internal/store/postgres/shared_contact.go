@@ -29,6 +29,7 @@ func (q sharedMailQueue) SetContact(ctx context.Context, person roster.PersonID,
 			_, err := tx.Exec(ctx, `DELETE FROM contact WHERE person = $1 AND NOT `+inOtherRoomSQL, person, q.directory.room)
 			return err
 		}
+
 		_, err := tx.Exec(
 			ctx,
 			`INSERT INTO contact (person, mail, phone) SELECT $1, $3, $4 WHERE NOT `+inOtherRoomSQL+`
@@ -38,11 +39,13 @@ func (q sharedMailQueue) SetContact(ctx context.Context, person roster.PersonID,
 			contact.Mail,
 			contact.Phone,
 		)
+
 		return err
 	})
 	if err != nil {
 		return fmt.Errorf("save contact details: %w", err)
 	}
+
 	return nil
 }
 

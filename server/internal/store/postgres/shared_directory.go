@@ -66,11 +66,14 @@ func (c *SharedDirectory) withPersonLock(ctx context.Context, person roster.Pers
 		return mapPgError(err)
 	}
 	defer conn.Release()
+
 	if err := ctx.Err(); err != nil {
 		return err
 	}
+
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), sharedWriteTimeout)
 	defer cancel()
+
 	err = pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error {
 		if _, err := tx.Exec(ctx, waitForReplicationSQL+`, pg_advisory_xact_lock(1, hashtext($1))`, person); err != nil {
 			return err
@@ -82,9 +85,11 @@ func (c *SharedDirectory) withPersonLock(ctx context.Context, person roster.Pers
 			err = barrierErr
 		}
 	}
+
 	if errors.Is(err, context.DeadlineExceeded) {
 		return fmt.Errorf("%w: %w", ErrUnavailable, err)
 	}
+
 	return mapPgError(err)
 }
 
@@ -104,6 +109,7 @@ func (c *SharedDirectory) Claim(ctx context.Context, person roster.PersonID) (cl
 	if err != nil {
 		return false, fmt.Errorf("claim a person's id: %w", err)
 	}
+
 	return claimed, nil
 }
 
@@ -115,11 +121,13 @@ func (c *SharedDirectory) claimPersonIDLocked(ctx context.Context, tx pgx.Tx, pe
 	if !errors.Is(err, pgx.ErrNoRows) {
 		return owner == c.room, err
 	}
+
 	var batch pgx.Batch
 	batch.Queue(`SELECT upsert_person($1, $2, '', '')`, c.room, person)
 	batch.Queue(`DELETE FROM secret WHERE person = $1`, person)
 	batch.Queue(`DELETE FROM contact WHERE person = $1`, person)
 	batch.Queue(`UPDATE session SET pending_wipe = 'sent' WHERE person = $1 AND pending_wipe = ''`, person)
+
 	return true, tx.SendBatch(ctx, &batch).Close()
 }
 
@@ -134,10 +142,12 @@ func (c *SharedDirectory) SyncRoster(ctx context.Context, state roster.State) (c
 		ids,
 		c.room,
 	)
+
 	missing, err := pgx.CollectRows(rows, pgx.RowTo[roster.PersonID])
 	if err != nil {
 		return nil, fmt.Errorf("compare the room's people with the directory: %w", mapPgError(err))
 	}
+
 	for _, id := range missing {
 		claimed, err := c.importPerson(ctx, state.People[id])
 		if err != nil {
@@ -147,6 +157,7 @@ func (c *SharedDirectory) SyncRoster(ctx context.Context, state roster.State) (c
 			conflicts = append(conflicts, id)
 		}
 	}
+
 	// Reserve the IDs of people who were removed before the room joined the cluster. Otherwise a new person could be
 	// given one of these IDs and see the removed person's data.
 	removed := slices.AppendSeq([]roster.PersonID{}, maps.Keys(state.RemovedPersonIDs))
@@ -154,10 +165,12 @@ func (c *SharedDirectory) SyncRoster(ctx context.Context, state roster.State) (c
 	if err != nil {
 		return nil, fmt.Errorf("record the ids of removed people: %w", mapPgError(err))
 	}
+
 	_, err = c.pool.Exec(ctx, `SELECT remove_member(room, person) FROM member WHERE room = $1 AND person <> ALL($2)`, c.room, ids)
 	if err != nil {
 		return nil, fmt.Errorf("remove former members from the directory: %w", mapPgError(err))
 	}
+
 	return conflicts, nil
 }
 
@@ -168,27 +181,33 @@ func (c *SharedDirectory) importPerson(ctx context.Context, p roster.Person) (cl
 	if err != nil {
 		return false, err
 	}
+
 	schema := RoomSchemaName(c.room)
 	err = c.withPersonLock(ctx, p.ID, func(ctx context.Context, tx pgx.Tx) (err error) {
 		if claimed, err = c.claimPersonIDLocked(ctx, tx, p.ID); err != nil {
 			return err
 		}
+
 		if !claimed {
 			_, err = tx.Exec(ctx, `INSERT INTO id_binding VALUES ($1, $2, 0) ON CONFLICT DO NOTHING`, c.room, p.ID)
 			return err
 		}
+
 		var batch pgx.Batch
 		batch.Queue(`SELECT upsert_person($1, $2, $3, $4)`, c.room, p.ID, entryJSON, searchWords)
 		batch.Queue(`INSERT INTO secret SELECT * FROM `+schema+`.secret WHERE person = $1 ON CONFLICT DO NOTHING`, p.ID)
 		batch.Queue(`INSERT INTO contact SELECT * FROM `+schema+`.contact WHERE person = $1 ON CONFLICT DO NOTHING`, p.ID)
+
 		batch.Queue(
 			`INSERT INTO session (`+codec.SessionColumns+`, rooms) SELECT `+codec.SessionColumns+`, ARRAY[$2] FROM `+
 				schema+`.session WHERE person = $1 ORDER BY id ON CONFLICT DO NOTHING`,
 			p.ID,
 			c.room,
 		)
+
 		return tx.SendBatch(ctx, &batch).Close()
 	})
+
 	return claimed, err
 }
 
@@ -205,11 +224,13 @@ func (c *txn) queueDirectoryUpdate(batch *pgx.Batch, e engine.LogEntry) error {
 	if shared == nil || e.Stream != protocol.RoomStream {
 		return nil
 	}
+
 	roomName := shared.room
 	event, err := roster.DecodeEvent(e.Body)
 	if err != nil {
 		return err
 	}
+
 	switch e := event.(type) {
 	case roster.PersonSet:
 		entryJSON, searchWords, err := directoryEntry(e.Person)
@@ -222,6 +243,7 @@ func (c *txn) queueDirectoryUpdate(batch *pgx.Batch, e engine.LogEntry) error {
 	case roster.RoomNamed:
 		batch.Queue(`UPDATE phonghop.room SET title = $2 WHERE name = $1`, roomName, e.Name)
 	}
+
 	return nil
 }
 
@@ -231,11 +253,13 @@ func (c *txn) queueDirectoryEntries(batch *pgx.Batch, people []roster.Person) er
 	if shared == nil {
 		return nil
 	}
+
 	for _, p := range people {
 		entryJSON, searchWords, err := directoryEntry(p)
 		if err != nil {
 			return err
 		}
+
 		batch.Queue(
 			`UPDATE phonghop.person SET body = $3, search_words = $4 WHERE room = $1 AND id = $2`,
 			shared.room,
@@ -244,5 +268,6 @@ func (c *txn) queueDirectoryEntries(batch *pgx.Batch, people []roster.Person) er
 			searchWords,
 		)
 	}
+
 	return nil
 }

@@ -29,6 +29,7 @@ func (c *SharedDirectory) HomeRoom(ctx context.Context, person roster.PersonID) 
 	if err != nil {
 		return "", false, fmt.Errorf("look up home room: %w", mapPgError(err))
 	}
+
 	return title, isOtherRoom, nil
 }
 
@@ -38,6 +39,7 @@ func (c *SharedDirectory) HomeRoomsOfGuests(ctx context.Context) (map[roster.Per
 		FROM member m JOIN person p ON p.id = m.person LEFT JOIN room r ON r.name = p.room WHERE m.room = $1 AND p.room <> $1`, c.room)
 	homeRooms := map[roster.PersonID]string{}
 	var person, title string
+
 	_, err := pgx.ForEachRow(rows, []any{&person, &title}, func() error {
 		homeRooms[roster.PersonID(person)] = title
 		return nil
@@ -45,6 +47,7 @@ func (c *SharedDirectory) HomeRoomsOfGuests(ctx context.Context) (map[roster.Per
 	if err != nil {
 		return nil, fmt.Errorf("list the home rooms of guests: %w", mapPgError(err))
 	}
+
 	return homeRooms, nil
 }
 
@@ -68,9 +71,11 @@ func (c *SharedDirectory) AdmitGuest(ctx context.Context, person roster.PersonID
 		if err == nil {
 			err = json.Unmarshal([]byte(entryJSON), &p)
 		}
+
 		if err != nil || p.Kind != roster.KindPerson {
 			return err
 		}
+
 		ok = true
 		_, err = tx.Exec(ctx, `INSERT INTO member (person, room) VALUES ($1, $2) ON CONFLICT DO NOTHING`, person, c.room)
 		return err
@@ -78,6 +83,7 @@ func (c *SharedDirectory) AdmitGuest(ctx context.Context, person roster.PersonID
 	if err != nil {
 		return roster.Person{}, false, fmt.Errorf("admit guest: %w", err)
 	}
+
 	return p, ok, nil
 }
 
@@ -88,6 +94,7 @@ func (c *SharedDirectory) Find(ctx context.Context, words []string) ([]protocol.
 		entryJSON, room string
 		requested       bool
 	}
+
 	rows, _ := c.pool.Query(
 		ctx,
 		`SELECT p.body, coalesce(r.title, ''),
@@ -99,6 +106,7 @@ func (c *SharedDirectory) Find(ctx context.Context, words []string) ([]protocol.
 		roster.KindPerson,
 		protocol.MaxDirectory,
 	)
+
 	var out []protocol.DirectoryPerson
 	err := sqlcommon.ForEach(rows, func(r *row) []any { return []any{&r.entryJSON, &r.room, &r.requested} }, func(r row) error {
 		found := protocol.DirectoryPerson{Room: r.room, Requested: r.requested}
@@ -110,6 +118,7 @@ func (c *SharedDirectory) Find(ctx context.Context, words []string) ([]protocol.
 	if err != nil {
 		return nil, fmt.Errorf("search the directory: %w", mapPgError(err))
 	}
+
 	text.SortPeople(out, func(p protocol.DirectoryPerson) (int, string, string) { return 0, p.Person.Name, string(p.Person.ID) })
 	return out, nil
 }
@@ -121,6 +130,7 @@ func (c *SharedDirectory) Guests(ctx context.Context) ([]roster.Person, error) {
 		`SELECT p.body FROM member m JOIN person p ON p.id = m.person WHERE m.room = $1 AND p.room <> $1 AND p.body <> ''`,
 		c.room,
 	)
+
 	var out []roster.Person
 	err := sqlcommon.ForEach(rows, func(s *string) []any { return []any{s} }, func(s string) error {
 		var p roster.Person
@@ -131,6 +141,7 @@ func (c *SharedDirectory) Guests(ctx context.Context) ([]roster.Person, error) {
 	if err != nil {
 		return nil, fmt.Errorf("list guests: %w", mapPgError(err))
 	}
+
 	return out, nil
 }
 
@@ -147,5 +158,6 @@ func (c *SharedDirectory) PublishRoom(ctx context.Context, id, title, fingerprin
 	if err != nil {
 		return fmt.Errorf("publish the room's ID and title: %w", mapPgError(err))
 	}
+
 	return nil
 }

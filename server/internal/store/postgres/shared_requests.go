@@ -29,6 +29,7 @@ func (c *SharedDirectory) RequestPerson(ctx context.Context, p roster.Person, by
 	if err != nil {
 		return false, err
 	}
+
 	err = c.withPersonLock(ctx, p.ID, func(ctx context.Context, tx pgx.Tx) error {
 		tag, err := tx.Exec(ctx, `INSERT INTO room_request (person, room, body, requested_by) SELECT id, $2, $3, $4 FROM person p
 			WHERE id = $1 AND p.room <> $2 AND nullif(p.body, '')::jsonb->>'kind' = $5 AND `+noIDConflictSQL+`
@@ -37,6 +38,7 @@ func (c *SharedDirectory) RequestPerson(ctx context.Context, p roster.Person, by
 		ok = tag.RowsAffected() > 0
 		return err
 	})
+
 	return ok, err
 }
 
@@ -63,6 +65,7 @@ func (c *SharedDirectory) RoomRequests(ctx context.Context) (out []RoomRequest, 
 		RoomRequest
 		body string
 	}
+
 	rows, _ := c.pool.Query(
 		ctx,
 		`SELECT q.room, r.title, q.body, q.requested_by, q.accepted FROM room_request q JOIN room r ON r.name = q.room
@@ -70,6 +73,7 @@ func (c *SharedDirectory) RoomRequests(ctx context.Context) (out []RoomRequest, 
 		ELSE `+unexpiredRequestSQL+` AND EXISTS (SELECT FROM member m WHERE m.person = q.person AND m.room = $1) END ORDER BY q.at`,
 		c.room,
 	)
+
 	err = sqlcommon.ForEach(
 		rows,
 		func(r *row) []any { return []any{&r.Room, &r.RoomTitle, &r.body, &r.By, &r.Accepted} },
@@ -82,5 +86,6 @@ func (c *SharedDirectory) RoomRequests(ctx context.Context) (out []RoomRequest, 
 	if err != nil {
 		return nil, fmt.Errorf("list the requests of rooms: %w", mapPgError(err))
 	}
+
 	return out, nil
 }

@@ -32,6 +32,7 @@ func newTestCluster(t *testing.T, rooms ...string) *testCluster {
 	t.Helper()
 	tc := &testCluster{t: t, url: pgtest.Database(t), lastSeqByRoom: map[string]uint64{}}
 	tc.open()
+
 	for n, name := range rooms {
 		if err := tc.registry.PrepareRoom(t.Context(), cluster.Room{Name: name, Port: 9101 + n}); err != nil {
 			t.Fatal(err)
@@ -40,6 +41,7 @@ func newTestCluster(t *testing.T, rooms ...string) *testCluster {
 			t.Fatal(err)
 		}
 	}
+
 	return tc
 }
 
@@ -62,6 +64,7 @@ func (tc *testCluster) openRoom(name string) *postgres.DB {
 	if err != nil {
 		tc.t.Fatal(err)
 	}
+
 	tc.t.Cleanup(func() { _ = db.Close() })
 	return db
 }
@@ -73,12 +76,14 @@ func (tc *testCluster) appendRosterEvent(db *postgres.DB, room string, e roster.
 	if err != nil {
 		tc.t.Fatal(err)
 	}
+
 	err = db.Log().Append(tc.t.Context(), engine.LogWriteBatch{Owner: protocol.RoomStream, Entries: []engine.LogEntry{
 		{Stream: protocol.RoomStream, Seq: tc.lastSeqByRoom[room] + 1, At: time.UnixMilli(1), Body: body},
 	}})
 	if err == nil {
 		tc.lastSeqByRoom[room]++
 	}
+
 	return err
 }
 
@@ -145,10 +150,12 @@ func TestPersonIDIsUniqueAcrossRooms(t *testing.T) {
 			}
 		})
 	}
+
 	wg.Wait()
 	if winners.Load() != 1 {
 		t.Fatalf("%d rooms have the id", winners.Load())
 	}
+
 	for _, name := range []string{"a", "b"} {
 		db := tc.openRoom(name)
 		if err := tc.appendRosterEvent(db, name, roster.PersonSet{Person: personLam}); (err == nil) != (owner.Load() == name) {
@@ -164,6 +171,7 @@ func TestPersonIDIsUniqueAcrossRooms(t *testing.T) {
 func signIn(t *testing.T, c *postgres.SharedDirectory, person roster.PersonID, number byte) account.StoredSession {
 	t.Helper()
 	at := time.UnixMilli(1_790_000_000_000).UTC()
+
 	r := account.StoredSession{
 		TokenHash: account.TokenHash{number},
 		Session: account.Session{
@@ -177,6 +185,7 @@ func signIn(t *testing.T, c *postgres.SharedDirectory, person roster.PersonID, n
 	if _, err := c.Accounts().AddSession(t.Context(), r, "$pin", 9, r.StartedAt); err != nil {
 		t.Fatal(err)
 	}
+
 	return r
 }
 
@@ -198,16 +207,19 @@ func TestOneSignInForAllRooms(t *testing.T) {
 	if p, ok, err := b.AdmitGuest(t.Context(), personLam.ID); p != personLam || !ok || err != nil {
 		t.Fatalf("AdmitGuest() = %+v, %v, %v", p, ok, err)
 	}
+
 	tc.must(tc.appendRosterEvent(dbB, "b", roster.PersonSet{Person: personLam}))
 	if _, err := b.Accounts().SetSecret(t.Context(), personLam.ID, "$theirs"); !errors.Is(err, postgres.ErrOtherRoom) {
 		t.Errorf("SetSecret outside the home room: %v", err)
 	}
+
 	r := signIn(t, b, personLam.ID, 1)
 	for _, directory := range []*postgres.SharedDirectory{a, b} {
 		if got, err := directory.Accounts().Session(t.Context(), r.TokenHash); err != nil || !reflect.DeepEqual(got, r) {
 			t.Errorf("%+v, %v", got, err)
 		}
 	}
+
 	if ended, err := a.Accounts().EndedSessions(t.Context(), []string{r.ID, "old"}); err != nil || !slices.Equal(ended, []string{"old"}) {
 		t.Errorf("EndedSessions = %v, %v", ended, err)
 	}
@@ -217,6 +229,7 @@ func TestOneSignInForAllRooms(t *testing.T) {
 	if ended, err := b.Accounts().EndedSessions(t.Context(), []string{r.ID}); err != nil || len(ended) != 1 {
 		t.Errorf("EndedSessions = %v, %v", ended, err)
 	}
+
 	for _, directory := range []*postgres.SharedDirectory{a, b} { // the device confirms the wipe in each room
 		got, err := directory.Accounts().EndSession(t.Context(), r.TokenHash)
 		if err != nil || got.PendingWipe != protocol.WipeModeKeepUnsentCommands {
@@ -226,6 +239,7 @@ func TestOneSignInForAllRooms(t *testing.T) {
 			t.Errorf("Session after the wipe was confirmed: %v", err)
 		}
 	}
+
 	if _, err := c.Accounts().Session(t.Context(), r.TokenHash); !errors.Is(err, account.ErrNoSession) {
 		t.Errorf("Session in a room that the device never used: %v", err)
 	}
@@ -242,6 +256,7 @@ func TestPINIsDeletedWithLastMembership(t *testing.T) {
 	if _, err := a.Accounts().SetSecret(t.Context(), personLam.ID, "$pin"); err != nil {
 		t.Fatal(err)
 	}
+
 	_, _, err := b.AdmitGuest(t.Context(), personLam.ID)
 	tc.must(err)
 	tc.must(tc.appendRosterEvent(dbB, "b", roster.PersonSet{Person: personLam}))
@@ -256,6 +271,7 @@ func TestPINIsDeletedWithLastMembership(t *testing.T) {
 	if _, err := b.Accounts().Session(t.Context(), r.TokenHash); err != nil {
 		t.Errorf("Session in the remaining room: %v", err)
 	}
+
 	tc.must(tc.appendRosterEvent(dbB, "b", roster.PersonRemoved{Person: personLam.ID}))
 	if ended, err := b.Accounts().RemoveSecret(t.Context(), personLam.ID); err != nil || len(ended) != 1 {
 		t.Errorf("ended = %v, err = %v", ended, err)
@@ -272,26 +288,31 @@ func TestImportedRoomAddsPeopleToDirectory(t *testing.T) {
 	a := tc.registry.SharedDirectory("a")
 	b := tc.registry.SharedDirectory("b")
 	tc.must(tc.appendRosterEvent(tc.openRoom("a"), "a", roster.PersonSet{Person: personLam}))
+
 	roomAccounts := tc.openRoom("b").Accounts()
 	for _, id := range []roster.PersonID{personLam.ID, personDung.ID} {
 		if _, err := roomAccounts.SetSecret(t.Context(), id, "$own"); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	state := roster.State{People: map[roster.PersonID]roster.Person{personLam.ID: personLam, personDung.ID: personDung}}
 	for range 2 { // each time it is opened
 		if conflicts, err := b.SyncRoster(t.Context(), state); err != nil || !slices.Equal(conflicts, []roster.PersonID{personLam.ID}) {
 			t.Fatalf("SyncRoster conflicts = %v, %v", conflicts, err)
 		}
 	}
+
 	if got, err := b.Accounts().Secret(t.Context(), personDung.ID); got != "$own" || err != nil {
 		t.Errorf("%q, %v", got, err)
 	}
+
 	for _, directory := range []*postgres.SharedDirectory{a, b} {
 		if got, err := directory.Accounts().Secret(t.Context(), personLam.ID); !errors.Is(err, account.ErrNoPINOrPassword) {
 			t.Errorf("%q, %v", got, err)
 		}
 	}
+
 	if _, err := b.SyncRoster(t.Context(), roster.State{}); err != nil {
 		t.Fatal(err)
 	}
@@ -313,6 +334,7 @@ func TestPeopleAreFoundInAllRooms(t *testing.T) {
 			tc.must(tc.appendRosterEvent(db, name, roster.PersonSet{Person: p}))
 		}
 	}
+
 	wantLam := personLam
 	wantLam.Admin = false
 	for _, c := range []struct {
@@ -338,6 +360,7 @@ func TestRemovedPersonIDsAreNotReusedInCluster(t *testing.T) {
 	dbA, dbB := tc.openRoom("a"), tc.openRoom("b")
 	removed := roster.Person{ID: "left", Kind: roster.KindPerson, Name: "An"}
 	namesake := roster.Person{ID: "old", Kind: roster.KindPerson, Name: "Bình"}
+
 	err := errors.Join(
 		tc.appendRosterEvent(dbA, "a", roster.PersonSet{Person: removed}),
 		tc.appendRosterEvent(dbA, "a", roster.PersonRemoved{Person: removed.ID}),
@@ -349,6 +372,7 @@ func TestRemovedPersonIDsAreNotReusedInCluster(t *testing.T) {
 	if ours, err := b.Claim(t.Context(), removed.ID); ours || err != nil {
 		t.Errorf("another room gets the id of a removed person: %v, %v", ours, err)
 	}
+
 	// The first room removed the person with ID "old" before it joined the cluster, and still has that person's notes.
 	if _, err := a.SyncRoster(t.Context(), roster.State{RemovedPersonIDs: map[roster.PersonID]bool{"old": true}}); err != nil {
 		t.Fatal(err)
@@ -364,6 +388,7 @@ func TestRoomsShareAnAccountsGuessBudget(t *testing.T) {
 	if _, ok, err := tc.registry.SharedDirectory("b").AdmitGuest(t.Context(), personLam.ID); !ok || err != nil {
 		t.Fatal(ok, err)
 	}
+
 	var rooms []*account.Service
 	for _, name := range []string{"a", "b"} {
 		s, err := account.New(account.Config{
@@ -374,6 +399,7 @@ func TestRoomsShareAnAccountsGuessBudget(t *testing.T) {
 		tc.must(err)
 		rooms = append(rooms, s)
 	}
+
 	tc.must(rooms[0].SetSecret(t.Context(), personLam.ID, "493817"))
 	var checked atomic.Int32
 	var wg sync.WaitGroup
@@ -385,6 +411,7 @@ func TestRoomsShareAnAccountsGuessBudget(t *testing.T) {
 			}
 		})
 	}
+
 	wg.Wait()
 	if n := checked.Load(); n != 15 {
 		t.Errorf("%d guesses were checked, want 15", n)

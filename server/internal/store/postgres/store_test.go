@@ -65,6 +65,7 @@ func TestDocuments(t *testing.T) {
 func TestAuditLogChain(t *testing.T) {
 	server := pgtest.Start(t)
 	address := server.Database(t)
+
 	db := openAt(t, address)
 	noon := time.Date(2026, 3, 5, 12, 0, 0, 0, time.UTC)
 	for i := range 6 {
@@ -73,18 +74,22 @@ func TestAuditLogChain(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	if n, err := db.AuditLog().Prune(t.Context(), noon.AddDate(0, 1, 0)); n != 1 || err != nil {
 		t.Fatal(n, err)
 	}
+
 	head, err := db.AuditLog().Head(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	found, err := postgres.VerifyChains(t.Context(), address, "", []string{head})
 	got := found.AuditLog
 	if err != nil || got.FirstBreak != nil || got.EntryCount != 5 || got.HeadHash != head || got.EntryCountByFoundHead[head] != 5 {
 		t.Errorf("%+v, %v", got, err)
 	}
+
 	server.ExecInDatabaseAtURL(t, address, `UPDATE audit_log SET person = 'p2' WHERE id = 4`)
 	found, err = postgres.VerifyChains(t.Context(), address, "", nil)
 	if got := found.AuditLog.FirstBreak; err != nil || got == nil || got.Index != 3 {

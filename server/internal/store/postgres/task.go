@@ -72,9 +72,11 @@ func tasksQuery(filter engine.TaskFilter) (query string, args []any) {
 			fmt.Fprintf(&b, f.text, len(args))
 		}
 	}
+
 	if filter.OnlyOpen {
 		b.WriteString(` AND NOT finished`)
 	}
+
 	b.WriteString(` ORDER BY id`)
 	return b.String(), args
 }

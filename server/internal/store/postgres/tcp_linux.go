@@ -14,12 +14,15 @@ func setTCPUserTimeout(network, _ string, c syscall.RawConn) error {
 	if !strings.HasPrefix(network, "tcp") {
 		return nil
 	}
+
 	var err error
 	controlErr := c.Control(func(fd uintptr) {
 		err = unix.SetsockoptInt(int(fd), unix.IPPROTO_TCP, unix.TCP_USER_TIMEOUT, int(unresponsivePeerTimeout.Milliseconds()))
 	})
+
 	if errors.Is(err, unix.ENOPROTOOPT) { // some sandboxes lack the option
 		return nil
 	}
+
 	return errors.Join(controlErr, err)
 }

@@ -21,6 +21,7 @@ func dropAllPackets(t *testing.T, conn net.Conn) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	dropAll := unix.SockFprog{Len: 1, Filter: &unix.SockFilter{Code: unix.BPF_RET | unix.BPF_K}}
 	controlErr := raw.Control(func(fd uintptr) {
 		err = unix.SetsockoptSockFprog(int(fd), unix.SOL_SOCKET, unix.SO_ATTACH_FILTER, &dropAll)
@@ -41,18 +42,22 @@ func TestConnectionFailsWhenHostStopsResponding(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer func() { _ = listener.Close() }()
+
 			conn, err := postgres.Dial(t.Context(), "postgres://127.0.0.1/room?connect_timeout=1", listener.Addr().String())
 			if err != nil {
 				t.Fatal(err)
 			}
 			defer func() { _ = conn.Close() }()
+
 			host, err := listener.Accept()
 			if err != nil {
 				t.Fatal(err)
 			}
 			defer func() { _ = host.Close() }()
+
 			dropAllPackets(t, host)
 			began := time.Now()
+
 			_, err = conn.Write([]byte(sent))
 			if err = errors.Join(err, conn.SetReadDeadline(began.Add(30*time.Second))); err != nil {
 				t.Fatal(err)
@@ -60,6 +65,7 @@ func TestConnectionFailsWhenHostStopsResponding(t *testing.T) {
 			if _, err := conn.Read(make([]byte, 1)); !errors.Is(err, unix.ETIMEDOUT) {
 				t.Errorf("read: %v, want ETIMEDOUT", err)
 			}
+
 			t.Logf("failed after %v", time.Since(began))
 		})
 	}
@@ -72,12 +78,15 @@ func TestServerSideTimeouts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	port := strconv.Itoa(listener.Addr().(*net.TCPAddr).Port)
 	_ = listener.Close()
+
 	u, err := url.Parse(pgtest.Start(t, "listen_addresses=127.0.0.1", "port="+port).Database(t))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	db := openAt(t, "postgres://phonghop@127.0.0.1:1,localhost:"+port+u.Path)
 	for name, want := range map[string]string{"tcp_user_timeout": "10000", "tcp_keepalives_idle": "4"} {
 		if got, err := db.ShowSetting(t.Context(), name); got != want || err != nil {

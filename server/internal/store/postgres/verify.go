@@ -30,6 +30,7 @@ func VerifyChains(
 		return out, err
 	}
 	defer func() { err = errors.Join(err, conn.Close(context.WithoutCancel(ctx))) }()
+
 	// Use one snapshot for both logs.
 	err = pgx.BeginTxFunc(ctx, conn, pgx.TxOptions{IsoLevel: pgx.RepeatableRead, AccessMode: pgx.ReadOnly}, func(tx pgx.Tx) (err error) {
 		if out.Events, err = verifyEvents(ctx, tx, knownHeads); err != nil {
@@ -38,13 +39,16 @@ func VerifyChains(
 		if out.AuditLog, err = sqlcommon.VerifyAuditLog(querier{ctx, tx}, knownHeads); err != nil {
 			return fmt.Errorf("read audit log: %w", err)
 		}
+
 		for _, f := range inspect {
 			if err := f(newSnapshotForVerification(ctx, tx, room, out)); err != nil {
 				return err
 			}
 		}
+
 		return nil
 	})
+
 	return out, err
 }
 
@@ -55,6 +59,7 @@ func connectToRoom(ctx context.Context, url, room string) (*pgx.Conn, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	// Verification replays the events of a large meeting without querying the database for a while. PostgreSQL must not
 	// end the idle transaction during that time.
 	config.ConnConfig.RuntimeParams["idle_in_transaction_session_timeout"] = "0"
@@ -65,6 +70,7 @@ func connectToRoom(ctx context.Context, url, room string) (*pgx.Conn, error) {
 	if err := setSearchPathToRoom(ctx, conn, room); err != nil {
 		return nil, errors.Join(err, conn.Close(context.WithoutCancel(ctx)))
 	}
+
 	return conn, nil
 }
 
@@ -89,6 +95,7 @@ func verifyBlob(ctx context.Context, conn *pgx.Conn, hash string) error {
 		`SELECT b.size_bytes, c.start, c.data FROM blob b JOIN blob_chunk c USING (hash) WHERE hash = $1 AND b.complete ORDER BY c.start`,
 		hash,
 	)
+
 	_, err := pgx.ForEachRow(rows, []any{&size, &start, &data}, func() error {
 		if start != read {
 			return blob.ErrDamaged
@@ -97,6 +104,7 @@ func verifyBlob(ctx context.Context, conn *pgx.Conn, hash string) error {
 		_, err := sum.Write(data)
 		return err
 	})
+
 	switch {
 	case err != nil:
 		return err
@@ -105,6 +113,7 @@ func verifyBlob(ctx context.Context, conn *pgx.Conn, hash string) error {
 	case read != size || hex.EncodeToString(sum.Sum(nil)) != hash:
 		return blob.ErrDamaged
 	}
+
 	return nil
 }
 
@@ -113,6 +122,7 @@ func setSearchPathToRoom(ctx context.Context, conn *pgx.Conn, room string) error
 	if err := checkNotPreRelease(ctx, conn); err != nil {
 		return err
 	}
+
 	var isCluster bool
 	err := conn.QueryRow(ctx, `SELECT to_regclass($1) IS NOT NULL`, registrySchema+".room").Scan(&isCluster)
 	if err == nil && room != "" {
@@ -120,13 +130,16 @@ func setSearchPathToRoom(ctx context.Context, conn *pgx.Conn, room string) error
 	} else if isCluster {
 		err = errors.New("this database has several rooms; choose one with --room and the name given to add-room")
 	}
+
 	if err != nil {
 		return err
 	}
+
 	applied, err := roomMigrations.appliedMigrations(ctx, conn)
 	if err == nil && len(applied) == 0 {
 		err = errors.New("there is no such room in this database")
 	}
+
 	return err
 }
 

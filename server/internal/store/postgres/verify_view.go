@@ -42,18 +42,21 @@ func findEntriesWithWrongFileHash(ctx context.Context, tx pgx.Tx) (bad []string,
 	var id int64
 	var body []byte
 	var file *string
+
 	rows, _ := tx.Query(
 		ctx,
 		`SELECT id, body, file FROM entry WHERE file IS NOT NULL OR substr(body, 1, $1) = $2 ORDER BY id`,
 		len(documentEventPrefix),
 		documentEventPrefix,
 	)
+
 	_, err = pgx.ForEachRow(rows, []any{&id, &body, &file}, func() error {
 		if want := attachedDocumentHash(body); (want == nil) != (file == nil) || want != nil && *want != *file {
 			bad = append(bad, fmt.Sprintf("entry %d is indexed under the wrong file", id))
 		}
 		return nil
 	})
+
 	return bad, err
 }
 
@@ -66,11 +69,13 @@ func findWrongMeetingIndexRows(ctx context.Context, tx pgx.Tx, name string) (bad
 	var same bool
 	rows, _ := tx.Query(ctx, `SELECT l.meeting, l.body, l.people, coalesce(s.body = l.body AND s.changed_at = l.changed_at, false)
 		FROM phonghop.meeting_index l LEFT JOIN meeting_summary s ON s.meeting = l.meeting WHERE l.room = $1 ORDER BY l.meeting`, name)
+
 	_, err = pgx.ForEachRow(rows, []any{&s.MeetingID, &s.Body, &people, &same}, func() error {
 		if l, err := engine.ParseMeetingListEntry(s); err != nil || !same || !slices.Equal(people, l.ParticipantIDs()) {
 			bad = append(bad, fmt.Sprintf("meeting list of the cluster: %q differs from the room's own list", s.MeetingID))
 		}
 		return nil
 	})
+
 	return bad, err
 }

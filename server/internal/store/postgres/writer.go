@@ -73,6 +73,7 @@ type txn struct {
 // newWriter takes the room's lock, which makes this server the room's only writer, and migrates the room's tables.
 func newWriter(ctx context.Context, db *DB, config *pgx.ConnConfig) (*writer, error) {
 	defer startSlowCommitWarningTimer().Stop()
+
 	w := &writer{db: db, config: config}
 	w.clearCache()
 	if err := w.connect(ctx); err != nil {
@@ -81,6 +82,7 @@ func newWriter(ctx context.Context, db *DB, config *pgx.ConnConfig) (*writer, er
 	if err := w.takeRoomOwnership(ctx); err != nil {
 		return nil, errors.Join(err, w.close())
 	}
+
 	return w, nil
 }
 
@@ -91,6 +93,7 @@ func (w *writer) takeRoomOwnership(ctx context.Context) error {
 	if err := roomMigrations.migrate(ctx, w.conn); err != nil {
 		return err
 	}
+
 	// This commit waits for the standby. Commits are replicated in order, so afterwards the standby also has all
 	// commits of the server that served the room before.
 	err := w.conn.QueryRow(ctx, `UPDATE write_fence SET fencing_token = $1 RETURNING last_write_number`, w.db.fencingToken).
@@ -101,6 +104,7 @@ func (w *writer) takeRoomOwnership(ctx context.Context) error {
 	if w.instanceFingerprint, err = instanceFingerprint(ctx, w.conn); err != nil {
 		return err
 	}
+
 	return w.readLastLogEntry(ctx)
 }
 
@@ -122,6 +126,7 @@ func (w *writer) clearCache() {
 // run processes jobs until the database is closed.
 func (w *writer) run() {
 	defer close(w.db.writerDone)
+
 	for {
 		select {
 		case first := <-w.db.jobs:
@@ -147,6 +152,7 @@ func (w *writer) collectWaitingJobs(first *writeJob) []*writeJob {
 			return jobs
 		}
 	}
+
 	return jobs
 }
 
@@ -155,13 +161,16 @@ func (w *writer) write(jobs []*writeJob) {
 	if len(w.headByStream) > maxCachedStreams {
 		w.clearCache()
 	}
+
 	before := w.lastEntry
 	errs := make([]error, len(jobs))
+
 	err := w.runJobsInTransaction(jobs, errs)
 	if err != nil {
 		w.lastEntry = before
 		w.clearCache()
 	}
+
 	for i, j := range jobs {
 		if err != nil { // a job's own error may depend on another job that was rolled back
 			errs[i] = err
@@ -175,8 +184,10 @@ func (w *writer) runJobsInTransaction(jobs []*writeJob, errs []error) error {
 	if err != nil {
 		return err
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), writeTimeout)
 	defer cancel()
+
 	succeeded := 0
 	for i, j := range jobs {
 		errs[i] = w.runJob(ctx, tx, j, len(jobs) > 1)
@@ -186,27 +197,33 @@ func (w *writer) runJobsInTransaction(jobs []*writeJob, errs []error) error {
 			return fmt.Errorf("%w: %w", ErrUnavailable, errs[i]) // the other jobs are rolled back too
 		}
 	}
+
 	if succeeded > 0 {
 		return w.commit(tx)
 	}
 	if err := tx.Rollback(ctx); err != nil {
 		slog.Warn("rollback failed; the database connection is closed instead", "err", err)
 	}
+
 	return nil
 }
 
 func (w *writer) commit(tx pgx.Tx) error {
 	defer startSlowCommitWarningTimer().Stop()
+
 	ctx, cancel := w.commitContext()
 	defer cancel()
+
 	err := tx.Commit(ctx)
 	if err != nil && w.conn.IsClosed() {
 		return w.determineCommitOutcome(err)
 	}
+
 	if err == nil {
 		w.lastWriteNumber++
 		w.db.reader.recordReplicatedWrite(w.lastWriteNumber, false)
 	}
+
 	return err
 }
 
@@ -218,6 +235,7 @@ func (w *writer) commitContext() (context.Context, context.CancelFunc) {
 	if !isMultiHost(&w.config.Config) {
 		return context.WithTimeout(context.Background(), commitTimeout)
 	}
+
 	ctx, cancel := context.WithCancel(context.Background())
 	stop := context.AfterFunc(w.db.shutdownCtx, func() { time.AfterFunc(commitTimeout, cancel) })
 	return ctx, func() {
@@ -237,19 +255,23 @@ func (w *writer) beginTx() (pgx.Tx, error) {
 	if w.stopErr != nil {
 		return nil, w.stopErr
 	}
+
 	for {
 		tx, err := w.tryBeginTx()
 		if err == nil {
 			w.unreachableSince = time.Time{}
 			return tx, nil
 		}
+
 		if w.stopErr != nil || sqlState(err) == sqlStateDiskFull {
 			return nil, err
 		}
+
 		if w.unreachableSince.IsZero() {
 			w.unreachableSince = time.Now()
 			slog.Warn("the database is unreachable; writes are waiting", "err", err)
 		}
+
 		if time.Since(w.unreachableSince) > w.db.outageTimeout || !w.db.sleepBeforeRetry() {
 			return nil, fmt.Errorf("%w: %w", ErrUnavailable, err)
 		}
@@ -267,14 +289,17 @@ func (w *writer) tryBeginTx() (pgx.Tx, error) {
 			return nil, w.stopOnWriteCountMismatch(writes)
 		}
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), unresponsivePeerTimeout)
 	defer cancel()
+
 	tx, err := w.conn.BeginTx(ctx, pgx.TxOptions{
 		BeginQuery: fmt.Sprintf(`BEGIN; SELECT begin_write(%d, '%s')`, w.lastWriteNumber+1, w.db.fencingToken),
 	})
 	if err != nil {
 		_ = w.close() // it may be inside a failed transaction, or on a standby
 	}
+
 	return tx, err
 }
 
@@ -288,19 +313,23 @@ func (w *writer) runJob(ctx context.Context, tx pgx.Tx, j *writeJob, useSavepoin
 			w.clearCache()
 		}
 	}()
+
 	if !useSavepoint {
 		return j.run(&txn{ctx, tx, w})
 	}
+
 	savepoint, err := tx.Begin(ctx)
 	if err != nil {
 		return err
 	}
+
 	if err := j.run(&txn{ctx, savepoint, w}); err != nil {
 		if rollbackErr := savepoint.Rollback(ctx); rollbackErr != nil && !w.conn.IsClosed() {
 			err = errors.Join(err, rollbackErr, w.close()) // its changes cannot be separated from the others
 		}
 		return err
 	}
+
 	return savepoint.Commit(ctx)
 }
 

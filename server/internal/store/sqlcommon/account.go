@@ -26,6 +26,7 @@ func (a *Accounts) Secret(ctx context.Context, person roster.PersonID) (string, 
 	if !found {
 		return "", account.ErrNoPINOrPassword
 	}
+
 	return secret, nil
 }
 
@@ -39,6 +40,7 @@ func (a *Accounts) Account(ctx context.Context, person roster.PersonID) (out acc
 	if err == nil && !found {
 		return out, account.ErrNoPINOrPassword
 	}
+
 	return out, wrapError("read account", err)
 }
 
@@ -87,6 +89,7 @@ func (a *Accounts) ChangeSecret(
 		if err != nil {
 			return nil, err
 		}
+
 		return endSessions(tx, person, keepToken)
 	})
 }
@@ -129,6 +132,7 @@ func (a *Accounts) AddSession(
 		if err != nil {
 			return nil, err
 		}
+
 		err = execRequiringChangedRow(
 			tx,
 			account.ErrConcurrentChange,
@@ -147,6 +151,7 @@ func (a *Accounts) AddSession(
 		if err != nil {
 			return nil, err
 		}
+
 		const active = `person = $1 AND pending_wipe = ''`
 		return modifySessions(
 			tx,

@@ -32,10 +32,12 @@ func (l *AuditLog) Add(ctx context.Context, records ...protocol.AuditRecord) err
 		if err != nil || len(records) == 0 {
 			return err
 		}
+
 		lastID, lastHash, err := scanLastAuditRow(tx.Query(lastAuditRowSQL))
 		if err != nil {
 			return err
 		}
+
 		var hasher codec.ChainHasher
 		var inserts []Statement
 		for _, record := range records {
@@ -43,6 +45,7 @@ func (l *AuditLog) Add(ctx context.Context, records ...protocol.AuditRecord) err
 			if err != nil {
 				return err
 			}
+
 			row.ID = lastID + 1
 			row.Search = l.db.SanitizeText(audit.SearchText(record))
 			hash := row.ComputeHash(lastHash, &hasher)
@@ -51,6 +54,7 @@ func (l *AuditLog) Add(ctx context.Context, records ...protocol.AuditRecord) err
 			lastID = row.ID
 			lastHash = hash
 		}
+
 		return tx.ExecBatch(inserts)
 	}))
 }
@@ -72,10 +76,13 @@ func withoutStoredReports(tx Tx, records []protocol.AuditRecord) ([]protocol.Aud
 			if stored || seen[key] {
 				continue
 			}
+
 			seen[key] = true
 		}
+
 		out = append(out, r)
 	}
+
 	return out, nil
 }
 
@@ -97,9 +104,11 @@ func (l *AuditLog) Prune(ctx context.Context, before time.Time) (expired int, er
 		for expired = 0; expired < len(oldest)-1 && oldest[expired].At < before.UnixMilli(); {
 			expired++
 		}
+
 		if err != nil || expired == 0 {
 			return err
 		}
+
 		last := oldest[expired-1]
 		return tx.ExecBatch([]Statement{
 			statement(`DELETE FROM audit_log WHERE id <= $1`, last.ID),
@@ -109,6 +118,7 @@ func (l *AuditLog) Prune(ctx context.Context, before time.Time) (expired int, er
 	if err != nil {
 		return 0, wrapError("prune audit log", err)
 	}
+
 	return expired, nil
 }
 
@@ -118,6 +128,7 @@ var likeEscaper = strings.NewReplacer("!", "!!", "%", "!%", "_", "!_")
 func (l *AuditLog) Find(ctx context.Context, q audit.Query) ([]protocol.AuditRecord, error) {
 	conditions := []string{"true"}
 	args := []any{q.Limit}
+
 	add := func(comparison string, arg any) {
 		args = append(args, arg)
 		conditions = append(conditions, fmt.Sprintf("%s $%d", comparison, len(args)))
@@ -131,6 +142,7 @@ func (l *AuditLog) Find(ctx context.Context, q audit.Query) ([]protocol.AuditRec
 	if !q.From.IsZero() {
 		add("at >=", q.From.UnixMilli())
 	}
+
 	if !q.Until.IsZero() {
 		add("at <", q.Until.UnixMilli())
 	}
@@ -140,10 +152,12 @@ func (l *AuditLog) Find(ctx context.Context, q audit.Query) ([]protocol.AuditRec
 	if q.AfterID > 0 {
 		add("id >", q.AfterID)
 	}
+
 	for _, word := range q.SearchWords() {
 		add("search LIKE", "%"+likeEscaper.Replace(l.db.SanitizeText(word))+"%")
 		conditions[len(conditions)-1] += " ESCAPE '!'"
 	}
+
 	if len(q.Categories) > 0 {
 		var placeholders []string
 		for _, category := range q.Categories {
@@ -152,15 +166,18 @@ func (l *AuditLog) Find(ctx context.Context, q audit.Query) ([]protocol.AuditRec
 		}
 		conditions = append(conditions, "category IN ("+strings.Join(placeholders, ", ")+")")
 	}
+
 	order := "id DESC"
 	if q.OldestFirst {
 		order = "id"
 	}
+
 	rows := l.db.Query(
 		ctx,
 		`SELECT `+auditColumns+` FROM audit_log WHERE `+strings.Join(conditions, " AND ")+` ORDER BY `+order+` LIMIT $1`,
 		args...,
 	)
+
 	var out []protocol.AuditRecord
 	err := ForEach(rows, (*codec.AuditRow).ScanDestinations, func(row codec.AuditRow) error {
 		record, err := row.Record()
@@ -170,6 +187,7 @@ func (l *AuditLog) Find(ctx context.Context, q audit.Query) ([]protocol.AuditRec
 	if err != nil {
 		return nil, wrapError("read audit log", err)
 	}
+
 	return out, nil
 }
 
@@ -189,10 +207,12 @@ func VerifyAuditLog(tx Querier, knownHeads []string) (codec.HashChainReport, err
 	if _, err := scanOptional(tx.Query(getSettingSQL, settingLastPrunedAuditHash), &startHex); err != nil {
 		return codec.HashChainReport{}, err
 	}
+
 	start, err := hex.DecodeString(startHex)
 	if err != nil {
 		return codec.HashChainReport{}, err
 	}
+
 	v := codec.NewHashChainVerifier(knownHeads)
 	v.StartAfterPrunedEntry(start)
 	return v.Finish(ForEach(

@@ -31,6 +31,7 @@ func (d Documents) PutDocument(ctx context.Context, r document.Record) error {
 func (d Documents) Document(ctx context.Context, hash string) (document.Record, error) {
 	r := document.Record{Hash: hash}
 	var info []byte
+
 	err := scanRequiredRow(
 		d.db.Query(ctx, `SELECT size_bytes, info FROM document WHERE hash = $1`, hash),
 		document.ErrNotFound,
@@ -43,6 +44,7 @@ func (d Documents) Document(ctx context.Context, hash string) (document.Record, 
 	if err != nil {
 		return document.Record{}, wrapError("document "+hash, err)
 	}
+
 	return r, nil
 }
 
@@ -90,6 +92,7 @@ func (d Documents) Original(ctx context.Context, hash string) (o document.Origin
 	if err := scanRequiredRow(rows, document.ErrNotFound, &o.Hash, &o.Name, &o.SizeBytes); err != nil {
 		return document.OriginalFile{}, wrapError("look up original file of "+hash, err)
 	}
+
 	return o, nil
 }
 
@@ -125,6 +128,7 @@ func (d Documents) ListHashes(ctx context.Context) ([]string, error) {
 func (d Documents) Text(ctx context.Context, hash string, page int) (text document.Text, err error) {
 	var encoded []byte
 	var rendererVersion int
+
 	rows := d.db.Query(
 		ctx,
 		`SELECT p.encoded_text, p.renderer_version FROM document d JOIN page p ON p.document = d.id WHERE d.hash = $1 AND p.number = $2`,
@@ -137,6 +141,7 @@ func (d Documents) Text(ctx context.Context, hash string, page int) (text docume
 	if err != nil {
 		return document.Text{}, fmt.Errorf("text of page %d of %s: %w", page, hash, err)
 	}
+
 	text.RendererVersion = rendererVersion
 	return text, nil
 }
@@ -152,6 +157,7 @@ func (d Documents) ListPendingText(ctx context.Context) ([]document.PendingText,
 		FROM document d
 		WHERE (SELECT count(*) FROM page WHERE document = d.id AND number <= d.pages) < d.pages
 		ORDER BY d.hash`), pendingTextScanFields)
+
 	return pending, wrapError("list documents with missing text", err)
 }
 
@@ -174,6 +180,7 @@ func (d Documents) ListPendingScans(ctx context.Context) ([]string, error) {
 		),
 		func(hash *string) []any { return []any{hash} },
 	)
+
 	return hashes, wrapError("list documents with pending scans", err)
 }
 
@@ -194,6 +201,7 @@ func (d Documents) ScannedPages(ctx context.Context, hash string) (scans documen
 			scans.RecognizedCount++
 		}
 	}
+
 	return scans, wrapError("list scanned pages of "+hash, err)
 }
 
@@ -204,13 +212,16 @@ func pendingTextScanFields(p *document.PendingText) []any { return []any{&p.Hash
 // callback asked to stop.
 func ForEachMatchingPage(rows Rows, found func(hash string, page int, text document.Text) bool) (more bool, err error) {
 	defer rows.Close()
+
 	for rows.Next() {
 		var hash string
 		var page int
+
 		var encoded []byte
 		if err := rows.Scan(&hash, &page, &encoded); err != nil {
 			return false, err
 		}
+
 		text, err := codec.DecodePageText(encoded)
 		if err != nil {
 			return false, err
@@ -219,5 +230,6 @@ func ForEachMatchingPage(rows Rows, found func(hash string, page int, text docum
 			return false, nil
 		}
 	}
+
 	return true, rows.Err()
 }

@@ -37,6 +37,7 @@ func (s *KVStore) Open(ctx context.Context, name string) (kvstore.File, bool, er
 	if !found {
 		return kvstore.File{}, false, wrapError("read "+name+" from key-value store", err)
 	}
+
 	return f, true, nil
 }
 

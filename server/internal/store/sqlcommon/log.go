@@ -24,6 +24,7 @@ func (l Log) Receipt(ctx context.Context, owner string, key engine.CommandKey) (
 	found, err := scanOptional(l.db.Query(ctx, `SELECT result FROM receipt
 		WHERE owner = (SELECT id FROM owner WHERE name = $1) AND person = $2 AND client = $3 AND command = $4`,
 		owner, key.PersonID, key.ClientID, key.CommandID), &encoded)
+
 	receipt := engine.Receipt{CommandKey: key}
 	if found {
 		err = codec.DecodeReceipt(encoded, &receipt)
@@ -31,6 +32,7 @@ func (l Log) Receipt(ctx context.Context, owner string, key engine.CommandKey) (
 	if err != nil || !found {
 		return engine.Receipt{}, false, wrapError("receipt of "+owner, err)
 	}
+
 	return receipt, true, nil
 }
 
@@ -75,6 +77,7 @@ func (l Log) RenewEpoch(ctx context.Context) (string, error) {
 		if err != nil {
 			return err
 		}
+
 		var batch []Statement
 		if hasWrites {
 			batch = []Statement{
@@ -84,11 +87,13 @@ func (l Log) RenewEpoch(ctx context.Context) (string, error) {
 					ON CONFLICT (name) DO UPDATE SET value = excluded.value`, settingPreviousEpoch, settingEpoch),
 			}
 		}
+
 		return tx.ExecBatch(append(batch, statement(`UPDATE setting SET value = $1 WHERE name = $2`, epoch, settingEpoch)))
 	})
 	if err != nil {
 		return "", wrapError("begin a new epoch", err)
 	}
+
 	return epoch, nil
 }
 

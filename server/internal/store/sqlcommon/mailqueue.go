@@ -23,6 +23,7 @@ func (q *MailQueue) Add(ctx context.Context, m mailqueue.Mailing) error {
 	if err != nil {
 		return err
 	}
+
 	return wrapError("queue e-mails", q.db.Update(ctx, func(tx Tx) error {
 		var rowID int64
 		inserted, err := scanOptional(
@@ -33,12 +34,14 @@ func (q *MailQueue) Add(ctx context.Context, m mailqueue.Mailing) error {
 		if !inserted {
 			return err // nil if the mailing is already queued
 		}
+
 		var batch []Statement
 		for _, email := range m.Emails {
 			body, err := json.Marshal(email)
 			if err != nil {
 				return err
 			}
+
 			batch = append(batch,
 				statement(`UPDATE email SET state = 'replaced', at = $1, body = '' WHERE state = 'waiting' AND person = $2
 					AND mailing IN (SELECT id FROM mailing WHERE meeting = $3)`, m.QueuedAt.UnixMilli(), email.Person, m.MeetingID),
@@ -52,6 +55,7 @@ func (q *MailQueue) Add(ctx context.Context, m mailqueue.Mailing) error {
 					string(body),
 				))
 		}
+
 		return tx.ExecBatch(append(batch, statement(clearAttachmentsSQL)))
 	}))
 }
@@ -65,6 +69,7 @@ func (q *MailQueue) ListPending(ctx context.Context) ([]mailqueue.Mailing, error
 	rows := q.db.Query(ctx, `SELECT m.name, m.meeting, m.queued_at, m.expires_at, m.attachments, l.metadata, l.body
 		FROM email l JOIN mailing m ON m.id = l.mailing WHERE l.state = 'waiting' ORDER BY m.id, l.person`)
 	var out []mailqueue.Mailing
+
 	err := ForEach(rows, func(r *row) []any {
 		return []any{&r.ID, &r.MeetingID, (*UnixMillisTime)(&r.QueuedAt), (*UnixMillisTime)(&r.Expires), &r.files, &r.metadata, &r.body}
 	}, func(r row) error {
@@ -74,16 +79,19 @@ func (q *MailQueue) ListPending(ctx context.Context) ([]mailqueue.Mailing, error
 			}
 			out = append(out, r.Mailing)
 		}
+
 		var email mailqueue.Email
 		err := json.Unmarshal([]byte(r.body), &email)
 		email.Metadata = json.RawMessage(r.metadata)
 		mailing := &out[len(out)-1]
 		mailing.Emails = append(mailing.Emails, email)
+
 		return err
 	})
 	if err != nil {
 		return nil, wrapError("read pending e-mails", err)
 	}
+
 	return out, nil
 }
 
@@ -122,6 +130,7 @@ func (q *MailQueue) Deliveries(ctx context.Context, meeting string) ([]mailqueue
 			(*[]byte)(&d.Metadata),
 		}
 	})
+
 	return deliveries, wrapError("read e-mail delivery status", err)
 }
 
@@ -158,6 +167,7 @@ func CollectContacts(rows Rows) (map[roster.PersonID]roster.Contact, error) {
 		roster.Contact
 	}
 	out := map[roster.PersonID]roster.Contact{}
+
 	err := ForEach(rows, func(r *row) []any { return []any{&r.person, &r.Mail, &r.Phone} }, func(r row) error {
 		out[r.person] = r.Contact
 		return nil
@@ -165,5 +175,6 @@ func CollectContacts(rows Rows) (map[roster.PersonID]roster.Contact, error) {
 	if err != nil {
 		return nil, wrapError("read contact details", err)
 	}
+
 	return out, nil
 }

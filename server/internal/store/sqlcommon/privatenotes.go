@@ -40,6 +40,7 @@ func (n *Notes) Load(
 			notebook.Meeting,
 			reducerVersion,
 		)
+
 		found, err := scanOptional(rows, &snapshot.Seq, &snapshot.State)
 		if err != nil {
 			return err
@@ -47,12 +48,14 @@ func (n *Notes) Load(
 		if found {
 			saved.Snapshot = &snapshot
 		}
+
 		rows = tx.Query(
 			`SELECT seq, client, command, at, body FROM note_entry WHERE notebook = `+notebookIDSQL+` AND seq > $3 ORDER BY seq`,
 			notebook.Person,
 			notebook.Meeting,
 			int64(snapshot.Seq),
 		)
+
 		saved.Entries, err = Collect(rows, func(e *privatenotes.StoredEvent) []any {
 			return []any{&e.Seq, &e.Client, &e.Command, (*UnixMillisTime)(&e.At), &e.Body}
 		})
@@ -61,6 +64,7 @@ func (n *Notes) Load(
 	if err != nil {
 		return privatenotes.StoredNotebook{}, wrapError("load notes", err)
 	}
+
 	return saved, nil
 }
 
@@ -80,8 +84,10 @@ func (n *Notes) Append(
 		if err != nil {
 			return err
 		}
+
 		var bookID int64
 		var lastSeq uint64
+
 		_, err = scanOptional(tx.Query(`SELECT `+notebookIDSQL+`, `+lastNoteSeqSQL, notebook.Person, notebook.Meeting), &bookID, &lastSeq)
 		if err != nil {
 			return err
@@ -89,6 +95,7 @@ func (n *Notes) Append(
 		if e.Seq != lastSeq+1 {
 			return fmt.Errorf("%w: at sequence %d, got %d", privatenotes.ErrConflict, lastSeq, e.Seq)
 		}
+
 		inserted, err := tx.Exec(
 			`INSERT INTO note_entry (notebook, seq, client, command, at, body) VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT DO NOTHING`,
 			bookID,
@@ -104,6 +111,7 @@ func (n *Notes) Append(
 		if inserted == 0 {
 			return fmt.Errorf("%w: duplicate command", privatenotes.ErrConflict)
 		}
+
 		return saveNoteResults(tx, notebook, results)
 	}))
 }
@@ -129,10 +137,12 @@ func saveNoteResults(tx Tx, notebook privatenotes.NotebookID, results []privaten
 			receipts[i].Positions = []protocol.Position{{Seq: r.Seq}} // the notebook implies the stream
 		}
 	}
+
 	err := tx.AddReceipts(noteReceiptOwner(notebook), receipts)
 	if errors.Is(err, engine.ErrConflict) {
 		return fmt.Errorf("%w: %w", privatenotes.ErrConflict, err)
 	}
+
 	return err
 }
 
@@ -151,6 +161,7 @@ func (n *Notes) Find(
 		client,
 		command,
 	)
+
 	found, err := scanOptional(rows, &result.Seq)
 	if err != nil {
 		return privatenotes.CommandResult{}, false, wrapError("find note", err)
@@ -158,6 +169,7 @@ func (n *Notes) Find(
 	if found {
 		return result, true, nil
 	}
+
 	receipt, found, err := NewLog(n.db).Receipt(ctx, noteReceiptOwner(notebook), engine.CommandKey{
 		PersonID:  notebook.Person,
 		ClientID:  client,
@@ -166,11 +178,13 @@ func (n *Notes) Find(
 	if err != nil || !found {
 		return privatenotes.CommandResult{}, false, err
 	}
+
 	result.Code = receipt.Code
 	result.What = receipt.RefusalSubject
 	if len(receipt.Positions) > 0 {
 		result.Seq = receipt.Positions[0].Seq
 	}
+
 	return result, true, nil
 }
 
@@ -190,6 +204,7 @@ func (n *Notes) Compact(ctx context.Context, notebook privatenotes.NotebookID, s
 	if len(seqs) == 0 {
 		return ctx.Err()
 	}
+
 	return wrapError("delete notes", n.db.Update(ctx, func(tx Tx) error {
 		rows := tx.Query(
 			`SELECT seq, client, command FROM note_entry WHERE notebook = `+notebookIDSQL+
@@ -199,10 +214,12 @@ func (n *Notes) Compact(ctx context.Context, notebook privatenotes.NotebookID, s
 			int64(slices.Min(seqs)),
 			int64(slices.Max(seqs)),
 		)
+
 		results, err := Collect(rows, func(r *privatenotes.CommandResult) []any { return []any{&r.Seq, &r.Client, &r.Command} })
 		if err != nil {
 			return err
 		}
+
 		results = slices.DeleteFunc(results, func(r privatenotes.CommandResult) bool { return !slices.Contains(seqs, r.Seq) })
 		var deletes []Statement
 		for _, r := range results {
@@ -213,9 +230,11 @@ func (n *Notes) Compact(ctx context.Context, notebook privatenotes.NotebookID, s
 				int64(r.Seq),
 			))
 		}
+
 		if err := tx.ExecBatch(deletes); err != nil {
 			return err
 		}
+
 		return saveNoteResults(tx, notebook, results)
 	}))
 }

@@ -40,10 +40,12 @@ func (db *DB) view(ctx context.Context, f func(*sql.Tx) error) error {
 	if err != nil {
 		return mapError(err)
 	}
+
 	if err := f(tx); err != nil {
 		_ = tx.Rollback() // there are no changes to lose
 		return wrapCorruptionError(err)
 	}
+
 	return tx.Commit()
 }
 
@@ -137,13 +139,16 @@ func (c *txn) LogChanges(changes []codec.RecordChange) error {
 	if err != nil {
 		return err
 	}
+
 	last, err := c.lastSeq(stream)
 	if err != nil {
 		return err
 	}
+
 	entry, err := codec.NewChangesEntry(last+1, changes)
 	if err != nil {
 		return err
 	}
+
 	return c.appendEntry(codec.RecordDigestStreamOwner, entry)
 }

@@ -31,6 +31,7 @@ func commandBatch(seq uint64, size int) engine.LogWriteBatch {
 			By:        "0198f0b2-0000-7cc1-9d5e-1f2a3b4c5d6e",
 			Body:      benchBody,
 		})
+
 		b.Receipts = append(b.Receipts, engine.Receipt{
 			CommandKey: engine.CommandKey{
 				PersonID:  "0198f0b2-0000-7cc1-9d5e-1f2a3b4c5d6e",
@@ -40,6 +41,7 @@ func commandBatch(seq uint64, size int) engine.LogWriteBatch {
 			Positions: []protocol.Position{{Stream: meeting, Seq: seq + i}},
 		})
 	}
+
 	return b
 }
 
@@ -51,26 +53,31 @@ func newUnindexedTableInserter(b *testing.B, size int) func() {
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	db.SetMaxOpenConns(1)
 	b.Cleanup(func() { _ = db.Close() })
 	if _, err := db.Exec("CREATE TABLE entry (id INTEGER PRIMARY KEY, body BLOB)"); err != nil {
 		b.Fatal(err)
 	}
+
 	insert, err := db.Prepare("INSERT INTO entry (body) VALUES (?)")
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	row := bytes.Repeat([]byte("x"), len(benchBody)+250)
 	return func() {
 		tx, err := db.Begin()
 		if err != nil {
 			b.Fatal(err)
 		}
+
 		for range size {
 			if _, err := tx.Stmt(insert).Exec(row); err != nil {
 				b.Fatal(err)
 			}
 		}
+
 		if err := tx.Commit(); err != nil {
 			b.Fatal(err)
 		}
@@ -98,6 +105,7 @@ func BenchmarkAppend(b *testing.B) {
 				raw()
 				rawTime += time.Since(start)
 			}
+
 			b.ReportMetric(float64(seq-1)/storeTime.Seconds(), "commands/s")
 			b.ReportMetric(float64(seq-1)/rawTime.Seconds(), "raw-rows/s")
 			b.ReportMetric(float64(storeTime)/float64(rawTime), "x-raw")
@@ -116,6 +124,7 @@ func BenchmarkLoad(b *testing.B) {
 			b.Fatal(err)
 		}
 	}
+
 	for b.Loop() {
 		if saved, err := l.Load(b.Context(), owner, 1); err != nil || len(saved.Entries) != 10_000 {
 			b.Fatal(len(saved.Entries), err)
@@ -133,18 +142,22 @@ func BenchmarkOpen(b *testing.B) {
 			b.Fatal(err)
 		}
 	}
+
 	record := document.Record{Hash: "a", Info: document.Info{PageSizes: make([]document.Size, 3_000)}}
 	if err := db.Documents().PutDocument(b.Context(), record); err != nil {
 		b.Fatal(err)
 	}
+
 	for page := range 3_000 {
 		if err := db.Documents().PutText(b.Context(), "a", page+1, benchPage(page)); err != nil {
 			b.Fatal(err)
 		}
 	}
+
 	if err := db.Close(); err != nil {
 		b.Fatal(err)
 	}
+
 	for b.Loop() {
 		db, err := sqlite.Open(b.Context(), dir)
 		if err != nil {
@@ -154,6 +167,7 @@ func BenchmarkOpen(b *testing.B) {
 			b.Fatal(err)
 		}
 	}
+
 	b.ReportMetric(float64(fileSize(b, filepath.Join(dir, sqlite.FileName)))/1e6, "MB")
 }
 
@@ -170,5 +184,6 @@ func benchPage(page int) (text document.Text) {
 		}
 		text.Lines = append(text.Lines, line)
 	}
+
 	return text
 }

@@ -17,6 +17,7 @@ func BenchmarkChainHash(b *testing.B) {
 		b.Fatal(err)
 	}
 	defer func() { _ = db.Close() }()
+
 	e := engine.LogEntry{
 		Stream:    "meeting/m",
 		CommandID: strings.Repeat("c", 36),
@@ -24,6 +25,7 @@ func BenchmarkChainHash(b *testing.B) {
 		By:        strings.Repeat("p", 36),
 		Body:      []byte(strings.Repeat("x", 130)),
 	}
+
 	var appendTime, hashTime time.Duration
 	var hasher codec.ChainHasher
 	var last codec.ChainHash
@@ -33,6 +35,7 @@ func BenchmarkChainHash(b *testing.B) {
 		if err := db.Log().Append(b.Context(), engine.LogWriteBatch{Owner: "meeting/m", Entries: []engine.LogEntry{e}}); err != nil {
 			b.Fatal(err)
 		}
+
 		appendTime += time.Since(start)
 		start = time.Now()
 		row := codec.EventRow{
@@ -44,8 +47,10 @@ func BenchmarkChainHash(b *testing.B) {
 			By:      e.By,
 			Body:    e.Body,
 		}
+
 		last = row.ComputeHash(last, &hasher)
 		hashTime += time.Since(start)
 	}
+
 	b.ReportMetric(100*float64(hashTime)/float64(appendTime), "%share")
 }

@@ -42,6 +42,7 @@ func createLogWithHashChain(t *testing.T) (dir string, heads []string) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		for i := range 2 {
 			if err := db.Log().Append(t.Context(), commandBatch(uint64(part*6+i*3+1), 3)); err != nil {
 				t.Fatal(err)
@@ -49,6 +50,7 @@ func createLogWithHashChain(t *testing.T) (dir string, heads []string) {
 			// Verification works while the server has the database open.
 			heads = append(heads, verifyChains(t, dir).Events.HeadHash)
 		}
+
 		if err := db.Log().Append(t.Context(), commandBatch(99, 1)); err == nil {
 			t.Fatal("Append accepted a gap in the sequence numbers")
 		}
@@ -56,6 +58,7 @@ func createLogWithHashChain(t *testing.T) (dir string, heads []string) {
 			t.Fatal(err)
 		}
 	}
+
 	return dir, heads
 }
 
@@ -65,6 +68,7 @@ func TestEventLogChain(t *testing.T) {
 	if got.FirstBreak != nil || got.EntryCount != 12 || got.HeadHash != heads[3] {
 		t.Errorf("%+v", got)
 	}
+
 	for i, head := range heads {
 		if got.EntryCountByFoundHead[head] != 3*i+3 {
 			t.Errorf("the head after %d entries was found after %d", 3*i+3, got.EntryCountByFoundHead[head])

@@ -36,14 +36,17 @@ func (db *DB) startCheckpointer() {
 	db.checkpointer.cancel = cancel
 	db.checkpointer.done = make(chan struct{})
 	db.checkpointer.wake <- struct{}{}
+
 	db.checkpointer.waitForMoreCommits = func(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 		case <-time.After(checkpointIdleWait):
 		}
 	}
+
 	go func() {
 		defer close(db.checkpointer.done)
+
 		failed := false
 		for {
 			select {
@@ -85,6 +88,7 @@ func (db *DB) checkpointIfNeeded(ctx context.Context) error {
 		if err != nil || ctx.Err() != nil {
 			return err
 		}
+
 		db.preallocateWAL(ctx, frames)
 		if frames-checkpointed < minWALPagesForCheckpoint {
 			return nil
@@ -92,13 +96,16 @@ func (db *DB) checkpointIfNeeded(ctx context.Context) error {
 		if commits == previousCommits || frames-checkpointed >= walPagesForUrgentCheckpoint {
 			break
 		}
+
 		previousCommits = commits
 		db.checkpointer.waitForMoreCommits(ctx)
 	}
+
 	frames, _, err := checkpoint(ctx, db.readDB, "PASSIVE")
 	if err != nil || frames < walPagesForBlockingCheckpoint {
 		return err
 	}
+
 	select {
 	case w, open := <-db.writer:
 		if !open {

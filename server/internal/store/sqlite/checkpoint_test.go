@@ -16,6 +16,7 @@ func TestBackgroundCheckpoint(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = db.Close() }()
+
 	db.checkpointer.stop() // the test checkpoints manually
 	write := func(size int) {
 		t.Helper()
@@ -27,6 +28,7 @@ func TestBackgroundCheckpoint(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	state := func() (frames, checkpointed int) {
 		t.Helper()
 		frames, checkpointed, err := checkpoint(context.Background(), db.readDB, "NOOP")
@@ -35,10 +37,12 @@ func TestBackgroundCheckpoint(t *testing.T) {
 		}
 		return frames, checkpointed
 	}
+
 	write((minWALPagesForCheckpoint + 100) * 4096)
 	if frames, checkpointed := state(); frames < minWALPagesForCheckpoint || checkpointed > 0 {
 		t.Fatalf("WAL has %d frames, %d checkpointed; a commit must not checkpoint", frames, checkpointed)
 	}
+
 	pauses := 0
 	db.checkpointer.waitForMoreCommits = func(context.Context) {
 		if _, checkpointed := state(); checkpointed > 0 {
@@ -49,6 +53,7 @@ func TestBackgroundCheckpoint(t *testing.T) {
 			write(1)
 		}
 	}
+
 	if err := db.checkpointIfNeeded(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -58,10 +63,12 @@ func TestBackgroundCheckpoint(t *testing.T) {
 	if frames, checkpointed := state(); checkpointed != frames {
 		t.Fatalf("checkpointed %d frames, want %d", checkpointed, frames)
 	}
+
 	write(1)
 	if frames, _ := state(); frames > 100 {
 		t.Fatalf("WAL has %d frames after a checkpoint, want it restarted", frames)
 	}
+
 	db.checkpointer.waitForMoreCommits = func(context.Context) { t.Error("an urgent checkpoint waited for a pause") }
 	write((walPagesForUrgentCheckpoint + 100) * 4096)
 	if err := db.checkpointIfNeeded(t.Context()); err != nil {
@@ -81,9 +88,11 @@ func TestWALIsPreallocated(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = db.Close() }()
+
 	if free, _, ok := blob.DiskSpace(filepath.Dir(db.path)); !ok || free < preallocMinFreeBytes {
 		t.Skip("not enough free disk space")
 	}
+
 	db.checkpointer.stop() // the test checkpoints manually
 	size := func() int64 {
 		t.Helper()
@@ -93,20 +102,24 @@ func TestWALIsPreallocated(t *testing.T) {
 		}
 		return info.Size()
 	}
+
 	seq := uint64(0)
 	for range 3 {
 		if err := db.checkpointIfNeeded(t.Context()); err != nil {
 			t.Fatal(err)
 		}
+
 		before := size()
 		for range 2 * commitsBetweenWALSizeChecks {
 			seq++
 			appendRoomEntry(t, db, seq)
 		}
+
 		if after := size(); after != before {
 			t.Fatalf("commits grew the WAL from %d to %d bytes", before, after)
 		}
 	}
+
 	if frames, _, err := checkpoint(t.Context(), db.readDB, "NOOP"); err != nil || frames < 6*commitsBetweenWALSizeChecks {
 		t.Errorf("WAL has only %d frames (error %v)", frames, err)
 	}

@@ -21,10 +21,12 @@ func Copy(ctx context.Context, dir, to string) error {
 	if _, err := os.Stat(from); err != nil {
 		return fmt.Errorf("no room database in %s: %w", dir, err)
 	}
+
 	db, err := sql.Open("sqlite", strings.Replace(dsn(from, false), "_query_only=1", "_query_only=0", 1)) // VACUUM INTO writes another file
 	if err != nil {
 		return fmt.Errorf("open %s: %w", from, err)
 	}
+
 	db.SetMaxOpenConns(1)
 	err = checkCompatible(ctx, db)
 	if err == nil {
@@ -33,6 +35,7 @@ func Copy(ctx context.Context, dir, to string) error {
 	if err = errors.Join(wrapDiskFull(err), db.Close()); err != nil {
 		return fmt.Errorf("copy %s: %w", from, err)
 	}
+
 	return nil
 }
 
@@ -42,6 +45,7 @@ func CheckFileIntegrity(ctx context.Context, path string) error {
 	if err != nil {
 		return fmt.Errorf("open %s: %w", path, err)
 	}
+
 	db.SetMaxOpenConns(1)
 	err = checkCompatible(ctx, db)
 	if err == nil {
@@ -53,6 +57,7 @@ func CheckFileIntegrity(ctx context.Context, path string) error {
 	if err = errors.Join(err, db.Close()); err != nil {
 		return fmt.Errorf("check %s: %w", path, err)
 	}
+
 	return nil
 }
 
@@ -69,14 +74,17 @@ func ReadDatabaseSummary(ctx context.Context, path string) (contents Contents, e
 		return contents, fmt.Errorf("open %s: %w", path, err)
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
+
 	err = db.QueryRowContext(ctx, `SELECT value FROM setting WHERE name = ?`, sqlcommon.SettingRoomID).Scan(&contents.RoomID)
 	if err != nil {
 		return contents, fmt.Errorf("inspect %s: %w", path, err)
 	}
+
 	const query = `SELECT hash FROM document UNION SELECT hash FROM original_file`
 	if contents.DocumentHashes, err = collectStrings(queryRows(ctx, db, query)); err != nil {
 		return contents, fmt.Errorf("list the documents of %s: %w", path, err)
 	}
+
 	return contents, nil
 }
 
@@ -87,11 +95,13 @@ func RoomName(ctx context.Context, dir string) (name string, err error) {
 	if _, err := os.Stat(path); err != nil {
 		return "", fmt.Errorf("no room database in %s: %w", dir, err)
 	}
+
 	db, err := sql.Open("sqlite", dsn(path, false))
 	if err != nil {
 		return "", fmt.Errorf("open %s: %w", path, err)
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
+
 	bodies, err := collectStrings(queryRows(
 		ctx,
 		db,
@@ -101,12 +111,14 @@ func RoomName(ctx context.Context, dir string) (name string, err error) {
 	if err != nil {
 		return "", fmt.Errorf("read the room's name: %w", err)
 	}
+
 	for _, body := range bodies {
 		event, _ := roster.DecodeEvent([]byte(body)) // an event that cannot be decoded is not a name
 		if named, ok := event.(roster.RoomNamed); ok {
 			name = named.Name
 		}
 	}
+
 	return name, nil
 }
 
@@ -124,5 +136,6 @@ func (db *DB) RevokeAllSessions(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("end all sign-ins: %w", err)
 	}
+
 	return nil
 }

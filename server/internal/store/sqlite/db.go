@@ -89,16 +89,20 @@ func lockAndOpen(ctx context.Context, dir string, durable bool) (*DB, error) {
 	if err := createDir(dir); err != nil {
 		return nil, fmt.Errorf("create data directory: %w", wrapDiskFull(err))
 	}
+
 	lock, err := lockDir(dir)
 	if err != nil {
 		return nil, err
 	}
+
 	path := filepath.Join(dir, FileName)
 	sameFile := matchesFingerprint(lock.prevFingerprint, path)
+
 	db, err := open(ctx, dir, !sameFile || lock.needsFullCheck, durable)
 	if err != nil {
 		return nil, errors.Join(err, lock.release())
 	}
+
 	db.lock = lock
 	if !sameFile {
 		_, err := db.Log().RenewEpoch(ctx)
@@ -109,6 +113,7 @@ func lockAndOpen(ctx context.Context, dir string, durable bool) (*DB, error) {
 			return nil, errors.Join(err, db.Close())
 		}
 	}
+
 	lock.needsFullCheck = false
 	lock.write(fileFingerprint(db.path, false))
 	return db, nil
@@ -121,26 +126,32 @@ func open(ctx context.Context, dir string, fullCheck, durable bool) (*DB, error)
 	if err := createFile(path); err != nil {
 		return nil, fmt.Errorf("create database: %w", wrapDiskFull(err))
 	}
+
 	enableFdatasync()
 	registerSearchFuncs()
+
 	name := dsn(path, true)
 	if !durable {
 		name = strings.Replace(name, "_synchronous=FULL", "_synchronous=OFF", 1)
 	}
+
 	write, err := sql.Open("sqlite", name)
 	if err != nil {
 		return nil, fmt.Errorf("open %s: %w", path, err)
 	}
+
 	write.SetMaxOpenConns(1)
 	db := &DB{path: path, durable: durable, writeDB: write, writer: make(chan *writer, 1)}
 	db.Stores = sqlcommon.NewStores(backend{db})
 	db.integrityCheck.pending = !fullCheck
+
 	if err := db.migrateAndSetUpConnections(ctx, path); err != nil {
 		if db.readDB != nil {
 			err = errors.Join(err, db.readDB.Close())
 		}
 		return nil, errors.Join(wrapCorruptionError(err), write.Close())
 	}
+
 	return db, nil
 }
 
@@ -149,16 +160,19 @@ func (db *DB) migrateAndSetUpConnections(ctx context.Context, path string) error
 	if err := checkCompatible(ctx, db.writeDB); err != nil {
 		return fmt.Errorf("open %s: %w", path, err)
 	}
+
 	var err error
 	if db.integrityCheck.pending {
 		err = quickCheck(ctx, db.writeDB, path)
 	} else {
 		err = checkIntegrity(ctx, db.writeDB)
 	}
+
 	if errors.Is(err, errSearchIndexDamaged) {
 		slog.Warn("search index is corrupt; rebuilding it", "err", err)
 		err = wrapDiskFull(dropSearchIndex(ctx, db.writeDB))
 	}
+
 	if err != nil {
 		return fmt.Errorf("check %s: %w", path, err)
 	}
@@ -168,16 +182,20 @@ func (db *DB) migrateAndSetUpConnections(ctx context.Context, path string) error
 	if err := ensureSearchIndex(ctx, db.writeDB); err != nil {
 		return fmt.Errorf("create search index in %s: %w", path, wrapDiskFull(err))
 	}
+
 	db.readDB, err = sql.Open("sqlite", dsn(path, false))
 	if err != nil {
 		return fmt.Errorf("open %s: %w", path, err)
 	}
+
 	db.readDB.SetMaxOpenConns(maxReaders)
 	db.readDB.SetMaxIdleConns(maxReaders)
+
 	conn, err := db.writeDB.Conn(ctx)
 	if err != nil {
 		return fmt.Errorf("open %s: %w", path, err)
 	}
+
 	w, err := newWriter(ctx, conn, db.interruptLongReads)
 	if err != nil {
 		return fmt.Errorf("open %s: %w", path, wrapDiskFull(err))
@@ -185,6 +203,7 @@ func (db *DB) migrateAndSetUpConnections(ctx context.Context, path string) error
 	if err := w.update(ctx, func(c *txn) error { return sqlcommon.InitSettings(c) }); err != nil {
 		return fmt.Errorf("initialize room ID in %s: %w", path, errors.Join(wrapDiskFull(err), w.close()))
 	}
+
 	db.writer <- w
 	db.startCheckpointer()
 	return nil
@@ -199,19 +218,23 @@ func (db *DB) Close() error {
 		w := <-db.writer
 		close(db.writer)
 		errs := []error{db.readDB.Close()}
+
 		// All read connections are closed, so this checkpoint can move the whole WAL into the database file. If the
 		// disk is full, the WAL file remains and no data is lost.
 		_, err := w.conn.ExecContext(context.Background(), "PRAGMA wal_checkpoint(TRUNCATE)")
 		if isWriteFailure(resultCode(err)) {
 			err = nil
 		}
+
 		errs = append(errs, err, w.close(), db.writeDB.Close(), db.integrityCheck.closeFile())
 		db.lock.write(fileFingerprint(db.path, true))
+
 		errs = append(errs, db.lock.release())
 		if err := errors.Join(errs...); err != nil {
 			db.closeErr = fmt.Errorf("close the database: %w", err)
 		}
 	})
+
 	return db.closeErr
 }
 
@@ -222,12 +245,14 @@ func dsn(path string, writable bool) string {
 	if !strings.HasPrefix(slashed, "/") { // C:/…
 		slashed = "/" + slashed
 	}
+
 	q := url.Values{}
 	q.Set("_busy_timeout", fmt.Sprint(busyTimeoutMillis))
 	q.Set("_foreign_keys", "1")
 	q.Set("_dqs", "0")
 	q.Set("_error_rc", "1")
 	q.Add("_pragma", "temp_store(MEMORY)")
+
 	if writable {
 		q.Set("_txlock", "immediate")
 		q.Set("_journal_mode", "WAL")
@@ -237,11 +262,13 @@ func dsn(path string, writable bool) string {
 	} else {
 		q.Set("_query_only", "1")
 	}
+
 	if runtime.GOOS == "darwin" {
 		// On macOS, fsync leaves the data in the drive's cache. The fullfsync setting also flushes that cache.
 		q.Add("_pragma", "fullfsync(1)")
 		q.Add("_pragma", "checkpoint_fullfsync(1)")
 	}
+
 	u := url.URL{Scheme: "file", Path: slashed, RawQuery: q.Encode()}
 	return u.String()
 }

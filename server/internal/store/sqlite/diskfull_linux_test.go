@@ -25,6 +25,7 @@ func mountSmallDisk(t *testing.T, bytes int) string {
 			t.Errorf("unmount: %v", err)
 		}
 	})
+
 	return dir
 }
 
@@ -36,11 +37,13 @@ func TestDiskFull(t *testing.T) {
 	if err := os.WriteFile(ballast, make([]byte, 200<<10), 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	db, err := sqlite.Open(t.Context(), dir)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = db.Close() }() // closed below; here only when the test fails
+
 	l := db.Log()
 	stored := fillLog(t, l)
 	check := func(l engine.Log) {
@@ -50,6 +53,7 @@ func TestDiskFull(t *testing.T) {
 			t.Fatalf("Load = %d entries, %v; want %d", len(saved.Entries), err, stored)
 		}
 	}
+
 	check(l)
 	record := document.Record{Hash: "a", Info: document.Info{PageSizes: make([]document.Size, 5_000)}}
 	if err := db.Documents().PutDocument(t.Context(), record); !errors.Is(err, engine.ErrStorageFull) {
@@ -61,16 +65,19 @@ func TestDiskFull(t *testing.T) {
 	if err := os.Remove(ballast); err != nil {
 		t.Fatal(err)
 	}
+
 	for range 3 {
 		if err := l.Append(t.Context(), largeEntryBatch(stored+1)); err != nil {
 			t.Fatalf("Append after space was freed: %v", err)
 		}
 		stored++
 	}
+
 	check(l)
 	if err := db.Close(); err != nil {
 		t.Fatalf("Close: %v", err)
 	}
+
 	check(openAt(t, dir).Log())
 }
 
@@ -88,8 +95,10 @@ func fillLog(t *testing.T, l engine.Log) uint64 {
 		if err := l.Append(t.Context(), largeEntryBatch(seq)); !errors.Is(err, engine.ErrStorageFull) {
 			t.Fatalf("Append again: %v, want ErrStorageFull", err)
 		}
+
 		return seq - 1
 	}
+
 	t.Fatal("the disk did not fill up")
 	return 0
 }
@@ -109,6 +118,7 @@ func TestOpenOnFullDisk(t *testing.T) {
 			break
 		}
 	}
+
 	db, err := sqlite.Open(t.Context(), dir)
 	if err == nil {
 		_ = db.Close()

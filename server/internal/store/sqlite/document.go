@@ -25,6 +25,7 @@ func (d *Documents) PutText(ctx context.Context, hash string, page int, text doc
 	if err != nil {
 		return fmt.Errorf("save page %d of %s: %w", page, hash, err)
 	}
+
 	plain := text.SearchableText()
 	err = d.db.update(ctx, func(c *txn) error {
 		return sqlcommon.TrackRecords(c, codec.SelectPageText(hash, page), func() error {
@@ -38,5 +39,6 @@ func (d *Documents) PutText(ctx context.Context, hash string, page int, text doc
 	if err != nil {
 		return fmt.Errorf("save page %d of %s: %w", page, hash, err)
 	}
+
 	return nil
 }

@@ -29,12 +29,14 @@ func TestMain(m *testing.M) {
 		fmt.Print(tryExclusiveLock(path))
 		os.Exit(0)
 	}
+
 	if dir := os.Getenv(appendDirEnvVar); dir != "" {
 		if err := appendForever(context.Background(), dir, os.Stdout); err != nil {
 			fmt.Fprintln(os.Stderr, err)
 			os.Exit(1)
 		}
 	}
+
 	os.Exit(m.Run())
 }
 
@@ -47,11 +49,13 @@ func appendForever(ctx context.Context, dir string, out io.Writer) error {
 	if err != nil {
 		return err
 	}
+
 	l := db.Log()
 	saved, err := l.Load(ctx, killTestOwner, 0)
 	if err != nil {
 		return err
 	}
+
 	seq := uint64(len(saved.Entries) / 2)
 	for n := 0; ; n++ {
 		b := engine.LogWriteBatch{Owner: killTestOwner}
@@ -60,6 +64,7 @@ func appendForever(ctx context.Context, dir string, out io.Writer) error {
 			b.Entries = append(b.Entries, killTestEntry("a", seq), killTestEntry("b", seq))
 			b.Receipts = append(b.Receipts, killTestReceipt(seq))
 		}
+
 		b.Summary = &engine.StoredMeetingSummary{MeetingID: "killed", Body: fmt.Append(nil, seq)}
 		if err := l.Append(ctx, b); err != nil {
 			return err
@@ -67,6 +72,7 @@ func appendForever(ctx context.Context, dir string, out io.Writer) error {
 		if _, err := fmt.Fprintln(out, seq); err != nil {
 			return err
 		}
+
 		if n%50 == 49 {
 			// Save the snapshot under a reducer version that the test does not load. Load then ignores the snapshot and
 			// returns all entries.
@@ -96,9 +102,11 @@ func TestAcknowledgedWritesSurviveKill(t *testing.T) {
 	if testing.Short() {
 		rounds = 5
 	}
+
 	dir := t.TempDir()
 	var acknowledged uint64
 	epoch := readEpoch(t, dir)
+
 	for round := range rounds {
 		lastAcked := writeAndKill(t, dir, time.Duration(rand.IntN(150))*time.Millisecond)
 		acknowledged = max(acknowledged, lastAcked)
@@ -108,9 +116,11 @@ func TestAcknowledgedWritesSurviveKill(t *testing.T) {
 		}
 		acknowledged = stored
 	}
+
 	if current := readEpoch(t, dir); current != epoch {
 		t.Errorf("epoch changed from %s to %s, which forces every device to resynchronize", epoch, current)
 	}
+
 	t.Logf("%d rounds, %d entries kept in each of two streams", rounds, acknowledged)
 }
 
@@ -121,6 +131,7 @@ func writeAndKill(t *testing.T, dir string, after time.Duration) uint64 {
 	cmd := exec.Command(os.Args[0])
 	cmd.Env = append(os.Environ(), appendDirEnvVar+"="+dir)
 	cmd.Stderr = os.Stderr
+
 	out, err := cmd.StdoutPipe()
 	if err != nil {
 		t.Fatal(err)
@@ -128,6 +139,7 @@ func writeAndKill(t *testing.T, dir string, after time.Duration) uint64 {
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
+
 	var last uint64
 	var timer *time.Timer
 	lines := bufio.NewScanner(out)
@@ -140,12 +152,14 @@ func writeAndKill(t *testing.T, dir string, after time.Duration) uint64 {
 			timer = time.AfterFunc(after, func() { _ = cmd.Process.Kill() })
 		}
 	}
+
 	if timer == nil {
 		t.Fatalf("the server wrote nothing: %v", cmd.Wait())
 	}
 	if err := cmd.Wait(); cmd.ProcessState.Exited() {
 		t.Fatalf("the child process exited before it was killed: %v", err)
 	}
+
 	return last
 }
 
@@ -161,10 +175,12 @@ func verifyAfterKill(t *testing.T, dir string, acknowledged uint64) uint64 {
 			t.Errorf("Close: %v", err)
 		}
 	}()
+
 	saved, err := db.Log().Load(t.Context(), killTestOwner, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	heads := map[string]uint64{}
 	for _, e := range saved.Entries {
 		heads[e.Stream]++
@@ -172,10 +188,12 @@ func verifyAfterKill(t *testing.T, dir string, acknowledged uint64) uint64 {
 			t.Fatalf("%s: sequence number = %d, want %d", e.Stream, e.Seq, heads[e.Stream])
 		}
 	}
+
 	stored := heads["a"]
 	if stored < acknowledged || heads["b"] != stored {
 		t.Errorf("stream heads = %v, want equal and not behind the acknowledged write", heads)
 	}
+
 	for _, seq := range []uint64{acknowledged, stored} {
 		want := killTestReceipt(seq)
 		got, ok, err := db.Log().Receipt(t.Context(), killTestOwner, want.CommandKey)
@@ -183,8 +201,10 @@ func verifyAfterKill(t *testing.T, dir string, acknowledged uint64) uint64 {
 			t.Errorf("receipt of %d: %v, %t, %v", seq, got, ok, err)
 		}
 	}
+
 	if all, err := db.Log().Summaries(t.Context()); err != nil || len(all) != 1 || string(all[0].Body) != fmt.Sprint(stored) {
 		t.Errorf("summaries after %d: %v, %v", stored, all, err)
 	}
+
 	return stored
 }

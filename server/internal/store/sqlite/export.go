@@ -16,12 +16,14 @@ func (db *DB) ExportRows(ctx context.Context, table string, columns []string, ea
 			return err
 		}
 		defer func() { err = errors.Join(err, rows.Close()) }()
+
 		for rows.Next() {
 			row := make([]any, len(columns))
 			dest := make([]any, len(columns))
 			for i := range row {
 				dest[i] = &row[i]
 			}
+
 			if err := rows.Scan(dest...); err != nil {
 				return err
 			}
@@ -29,6 +31,7 @@ func (db *DB) ExportRows(ctx context.Context, table string, columns []string, ea
 				return err
 			}
 		}
+
 		return rows.Err()
 	})
 }

@@ -14,6 +14,7 @@ func fileFingerprint(path string, closed bool) string {
 	if err != nil {
 		return ""
 	}
+
 	var created, changed int64
 	if t.HasBirthTime() {
 		created = t.BirthTime().UnixNano()
@@ -21,6 +22,7 @@ func fileFingerprint(path string, closed bool) string {
 	if closed && t.HasChangeTime() {
 		changed = t.ChangeTime().UnixNano()
 	}
+
 	return fmt.Sprintf("%d %d", created, changed)
 }
 

@@ -19,6 +19,7 @@ func readEpoch(t *testing.T, dir string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	epoch, err := db.Log().Epoch(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -26,6 +27,7 @@ func readEpoch(t *testing.T, dir string) string {
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	return epoch
 }
 
@@ -35,10 +37,12 @@ func holdsMail(t *testing.T, dir string) bool {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	state, err := restorestate.Open(t.Context(), db.KVStore())
 	if err := errors.Join(err, db.Close()); err != nil {
 		t.Fatal(err)
 	}
+
 	return state.HoldsMail()
 }
 
@@ -48,6 +52,7 @@ func TestCopyStartsNewEpoch(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("the test needs Unix tools")
 	}
+
 	for name, script := range map[string]string{
 		"copied":                             `cp -a "$OLD" "$NEW"`,
 		"moved":                              `mv "$DATA" "$NEW"`,
@@ -66,10 +71,12 @@ func TestCopyStartsNewEpoch(t *testing.T) {
 			runShell(t, `cp -a "$DATA" "$OLD"`, data, old, other)
 			before := readEpoch(t, data)
 			runShell(t, script, data, old, other)
+
 			openedDir := data
 			if _, err := os.Stat(other); err == nil {
 				openedDir = other
 			}
+
 			wantSameEpoch := name == "moved" || name == "permissions changed"
 			if after := readEpoch(t, openedDir); (after == before) != wantSameEpoch {
 				t.Errorf("epoch before = %s, after = %s", before, after)

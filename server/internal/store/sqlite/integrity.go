@@ -27,10 +27,12 @@ func quickCheck(ctx context.Context, db *sql.DB, path string) error {
 	if err != nil {
 		return wrapCorruptionError(err)
 	}
+
 	file, err := os.Stat(path)
 	if err != nil {
 		return err
 	}
+
 	// A short database file is not necessarily corrupt, because its last pages may exist only in the write-ahead log
 	// (WAL).
 	if frames, _, err := checkpoint(ctx, db, "NOOP"); err != nil {
@@ -38,6 +40,7 @@ func quickCheck(ctx context.Context, db *sql.DB, path string) error {
 	} else if frames == 0 && file.Size() < pages*size {
 		return fmt.Errorf("%w: the file has %d bytes of %d", ErrDamaged, file.Size(), pages*size)
 	}
+
 	tables, err := collectStrings(queryRows(
 		ctx,
 		db,
@@ -46,11 +49,13 @@ func quickCheck(ctx context.Context, db *sql.DB, path string) error {
 	if err != nil {
 		return wrapCorruptionError(err)
 	}
+
 	for _, name := range tables {
 		if err := runIntegrityCheck(ctx, db, name); err != nil {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -127,6 +132,7 @@ func (db *DB) Monitor(ctx context.Context) error {
 		if !ok {
 			return ctx.Err()
 		}
+
 		err := db.runFullIntegrityCheck(attemptCtx)
 		stopped := err != nil && attemptCtx.Err() != nil
 		if errors.Is(err, ErrDamaged) { // includes the search index
@@ -136,6 +142,7 @@ func (db *DB) Monitor(ctx context.Context) error {
 				db.disableWrites(err)
 			}
 		}
+
 		db.integrityCheck.end(!stopped)
 		switch {
 		case stopped && ctx.Err() == nil:
@@ -146,6 +153,7 @@ func (db *DB) Monitor(ctx context.Context) error {
 		case err != nil:
 			return fmt.Errorf("check %s: %w", db.path, err)
 		}
+
 		return nil
 	}
 }
@@ -156,13 +164,16 @@ func (db *DB) runFullIntegrityCheck(ctx context.Context) (err error) {
 			return err
 		}
 	}
+
 	if err := warmPageCache(ctx, db.integrityCheck.file); err != nil {
 		return err
 	}
+
 	checkDB, err := sql.Open("sqlite", dsn(db.path, false))
 	if err != nil {
 		return err
 	}
+
 	checkDB.SetMaxOpenConns(1)
 	return errors.Join(checkIntegrity(ctx, checkDB), checkDB.Close())
 }
@@ -179,5 +190,6 @@ func warmPageCache(ctx context.Context, f *os.File) error {
 		}
 		offset += int64(n)
 	}
+
 	return ctx.Err()
 }

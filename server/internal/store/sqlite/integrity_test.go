@@ -21,14 +21,17 @@ import (
 func simulatePowerCut(t *testing.T, dir string) {
 	t.Helper()
 	name := filepath.Join(dir, "phonghop.lock")
+
 	text, err := os.ReadFile(name)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	fields := strings.Fields(string(text))
 	if len(fields) < 3 {
 		t.Fatalf("lock file = %q, want at least 3 fields", text)
 	}
+
 	fingerprint := fmt.Sprintf("%s\n%s 0 %s", fields[0], fields[1], strings.Join(fields[3:], " "))
 	if err := os.WriteFile(name, fmt.Appendf(nil, "%-79s\n", fingerprint), 0o600); err != nil {
 		t.Fatal(err)
@@ -47,28 +50,34 @@ func TestDeferredCheckFindsCorruption(t *testing.T) {
 	dir := newDataDirWithEntries(t)
 	simulatePowerCut(t, dir)
 	db := openAt(t, dir)
+
 	epoch, err := db.Log().Epoch(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for range 2 {
 		if err := db.Monitor(t.Context()); err != nil {
 			t.Fatalf("Monitor of an intact database: %v", err)
 		}
 	}
+
 	mustClose(t, db)
 	simulatePowerCut(t, dir)
 	if n := corruptPages(t, dir, `name = 'entry' AND pagetype = 'leaf' AND path < '/010/'`, 3); n < 5 {
 		t.Fatalf("only %d pages are damaged", n)
 	}
+
 	db = openAt(t, dir)
 	if again, err := db.Log().Epoch(t.Context()); again != epoch || err != nil {
 		t.Errorf("epoch changed from %s to %s (error %v)", epoch, again, err)
 	}
+
 	late := engine.LogWriteBatch{Owner: "meeting/late", Entries: []engine.LogEntry{{Stream: "meeting/late", Seq: 1, Body: []byte("{}")}}}
 	if err := db.Log().Append(t.Context(), late); err != nil {
 		t.Errorf("Append before the corruption was found: %v", err)
 	}
+
 	late.Entries[0].Seq = 2
 	if err := db.Monitor(t.Context()); !errors.Is(err, sqlite.ErrDamaged) {
 		t.Fatalf("Monitor: %v, want ErrDamaged", err)
@@ -76,6 +85,7 @@ func TestDeferredCheckFindsCorruption(t *testing.T) {
 	if err := db.Log().Append(t.Context(), late); !errors.Is(err, sqlite.ErrDamaged) {
 		t.Errorf("Append after the corruption was found: %v, want ErrDamaged", err)
 	}
+
 	mustClose(t, db)
 	for range 2 {
 		if other, err := sqlite.Open(t.Context(), dir); !errors.Is(err, sqlite.ErrDamaged) {
@@ -90,6 +100,7 @@ func TestDeferredCheckFindsCorruptIndex(t *testing.T) {
 	db := openAt(t, dir)
 	hash := strings.Repeat("a", 64)
 	const pages = 30
+
 	err := db.Documents().PutDocument(t.Context(), document.Record{
 		Hash: hash,
 		Info: document.Info{PageSizes: make([]document.Size, pages)},
@@ -97,39 +108,48 @@ func TestDeferredCheckFindsCorruptIndex(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for page := range pages {
 		if err := db.Documents().PutText(t.Context(), hash, page+1, benchPage(page)); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	epoch, err := db.Log().Epoch(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	mustClose(t, db)
 	simulatePowerCut(t, dir)
 	if n := corruptPages(t, dir, `name LIKE 'search_index%'`, 3); n < 5 {
 		t.Fatalf("only %d pages are damaged", n)
 	}
+
 	db = openAt(t, dir)
 	if err := db.Monitor(t.Context()); err != nil {
 		t.Errorf("Monitor: %v", err)
 	}
+
 	meanwhile := engine.LogWriteBatch{Owner: "meeting/m", Entries: []engine.LogEntry{{Stream: "meeting/m", Seq: 1, Body: []byte("{}")}}}
 	if err := db.Log().Append(t.Context(), meanwhile); err != nil {
 		t.Errorf("Append with a corrupt search index: %v", err)
 	}
+
 	mustClose(t, db)
 	db = openAt(t, dir)
 	if again, err := db.Log().Epoch(t.Context()); again != epoch || err != nil {
 		t.Errorf("epoch changed from %s to %s (error %v)", epoch, again, err)
 	}
+
 	mustClose(t, db)
 	if err := sqlite.CheckFileIntegrity(t.Context(), filepath.Join(dir, sqlite.FileName)); err != nil {
 		t.Error(err)
 	}
+
 	found := 0
 	db = openAt(t, dir)
+
 	err = db.Documents().Search(t.Context(), []string{hash}, parseQuery(t, "từ1"), 0, func(string, int, document.Text) bool {
 		found++
 		return true
@@ -149,6 +169,7 @@ func bytesReadByProcess(t *testing.T) (n int64) {
 	if _, err := fmt.Sscanf(string(text), "rchar: %d", &n); err != nil {
 		t.Fatal(err)
 	}
+
 	return n
 }
 
@@ -157,6 +178,7 @@ func TestOpenDoesNotReadWholeDatabase(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("I/O statistics are available only on Linux")
 	}
+
 	dir := t.TempDir()
 	db := openAt(t, dir)
 	const size, batches = 200_000, 100
@@ -167,11 +189,13 @@ func TestOpenDoesNotReadWholeDatabase(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	mustClose(t, db)
 	for _, shutdown := range []string{"closed", "power cut"} {
 		if shutdown == "power cut" {
 			simulatePowerCut(t, dir)
 		}
+
 		before := bytesReadByProcess(t)
 		db = openAt(t, dir)
 		n := bytesReadByProcess(t) - before
@@ -179,6 +203,7 @@ func TestOpenDoesNotReadWholeDatabase(t *testing.T) {
 		if n > size*batches/10 {
 			t.Errorf("%s: %d bytes were read of %d", shutdown, n, size*batches)
 		}
+
 		mustClose(t, db)
 	}
 }

@@ -18,8 +18,10 @@ func TestRootFollowsNoLinkInTheDataFolder(t *testing.T) {
 	if os.Geteuid() != 0 {
 		prereq.SkipOrFailIfMissing(t, errors.New("needs root"))
 	}
+
 	dir := t.TempDir()
 	target := filepath.Join(t.TempDir(), "target")
+
 	err := errors.Join(os.WriteFile(target, []byte("kept"), 0o600), os.Symlink(target, filepath.Join(dir, "phonghop.lock")))
 	if err != nil {
 		t.Fatal(err)

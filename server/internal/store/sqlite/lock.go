@@ -33,6 +33,7 @@ func lockDir(dir string) (*dirLock, error) {
 	if err != nil {
 		return nil, fmt.Errorf("lock the data folder: %w", wrapDiskFull(err))
 	}
+
 	if err := tryLock(f); err != nil {
 		if errors.Is(err, errLockHeld) {
 			err = fmt.Errorf("%w: another server%s is running in %s; stop it, or choose another folder",
@@ -42,10 +43,12 @@ func lockDir(dir string) (*dirLock, error) {
 		}
 		return nil, errors.Join(err, f.Close())
 	}
+
 	var b [lockFileSize]byte
 	n, _ := f.ReadAt(b[:], 0)
 	_, fingerprint, _ := strings.Cut(string(b[:n]), "\n")
 	fingerprint, needsFullCheck := strings.CutSuffix(strings.TrimSpace(fingerprint), corruptionFoundSuffix)
+
 	return &dirLock{f, fingerprint, needsFullCheck}, nil
 }
 
@@ -55,10 +58,12 @@ func LockDir(dir string) (release func() error, err error) {
 	if err := createDir(dir); err != nil {
 		return nil, fmt.Errorf("create data directory: %w", wrapDiskFull(err))
 	}
+
 	l, err := lockDir(dir)
 	if err != nil {
 		return nil, err
 	}
+
 	l.write("")
 	return l.release, nil
 }

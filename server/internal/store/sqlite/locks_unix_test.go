@@ -21,6 +21,7 @@ func tryExclusiveLock(path string) error {
 		return err
 	}
 	defer func() { _ = f.Close() }()
+
 	return syscall.FcntlFlock(f.Fd(), syscall.F_SETLK, &syscall.Flock_t{
 		Type:   syscall.F_WRLCK,
 		Whence: io.SeekStart,

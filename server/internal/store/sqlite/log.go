@@ -40,6 +40,7 @@ func (l *Log) Append(ctx context.Context, b engine.LogWriteBatch) error {
 	if err != nil {
 		return fmt.Errorf("append to %s: %w", b.Owner, err)
 	}
+
 	return nil
 }
 
@@ -49,18 +50,22 @@ func (c *txn) appendBatch(b engine.LogWriteBatch) error {
 			return err
 		}
 	}
+
 	if err := c.AddReceipts(b.Owner, b.Receipts); err != nil {
 		return err
 	}
+
 	for _, t := range b.Tasks {
 		if err := c.saveTask(t); err != nil {
 			return err
 		}
 	}
+
 	if s := b.Summary; s != nil {
 		_, err := c.execStmt(c.writer.putSummaryStmt, s.MeetingID, s.ChangedAt.UnixMilli(), sqlcommon.EmptyIfNil(s.Body))
 		return err
 	}
+
 	return nil
 }
 
@@ -69,6 +74,7 @@ func (c *txn) appendEntry(owner string, e engine.LogEntry) error {
 	if err != nil {
 		return err
 	}
+
 	last, err := c.lastSeq(stream)
 	if err != nil {
 		return err
@@ -76,6 +82,7 @@ func (c *txn) appendEntry(owner string, e engine.LogEntry) error {
 	if e.Seq != last+1 {
 		return fmt.Errorf("%w: %s is at sequence %d, got %d", engine.ErrConflict, e.Stream, last, e.Seq)
 	}
+
 	row := codec.EventRow{
 		Owner:   owner,
 		Stream:  e.Stream,
@@ -86,11 +93,13 @@ func (c *txn) appendEntry(owner string, e engine.LogEntry) error {
 		For:     e.For,
 		Body:    sqlcommon.EmptyIfNil(e.Body),
 	}
+
 	hash := row.ComputeHash(c.lastHash, &c.writer.hasher)
 	_, err = c.execStmt(c.writer.addEntryStmt, stream, row.Seq, row.Command, row.At, row.By, row.For, row.Body, hash[:])
 	if err != nil {
 		return err
 	}
+
 	c.lastHash = hash
 	c.lastSeqByStream[stream] = e.Seq
 	return nil
@@ -101,15 +110,18 @@ func (c *txn) AddReceipts(owner string, receipts []engine.Receipt) error {
 	if len(receipts) == 0 {
 		return nil
 	}
+
 	id, err := c.ownerID(owner)
 	if err != nil {
 		return err
 	}
+
 	for _, r := range receipts {
 		encoded, err := codec.EncodeReceipt(r)
 		if err != nil {
 			return err
 		}
+
 		_, err = c.execStmt(c.writer.addReceiptStmt, id, r.PersonID, r.ClientID, r.CommandID, encoded)
 		if isDuplicateKey(err) {
 			return fmt.Errorf("%w: command %s already has a receipt", engine.ErrConflict, r.CommandID)
@@ -118,6 +130,7 @@ func (c *txn) AddReceipts(owner string, receipts []engine.Receipt) error {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -132,6 +145,7 @@ func (l *Log) Load(ctx context.Context, owner string, reducerVersion int) (engin
 		if saved.Entries, err = queryEntries(ctx, tx, owner, reducerVersion); err != nil {
 			return err
 		}
+
 		var last sql.Null[sqlcommon.UnixMillisTime]
 		err = tx.QueryRowContext(ctx, lastEntryTimeSQL, owner).Scan(&last)
 		saved.LastEntryAt = time.Time(last.V)
@@ -140,6 +154,7 @@ func (l *Log) Load(ctx context.Context, owner string, reducerVersion int) (engin
 	if err != nil {
 		return engine.LoadResult{}, fmt.Errorf("load %s: %w", owner, err)
 	}
+
 	return saved, nil
 }
 

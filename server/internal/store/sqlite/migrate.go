@@ -27,6 +27,7 @@ func loadMigrations(files fs.FS) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	out := make([]string, 0, len(names))
 	for i, name := range names {
 		if !strings.HasPrefix(name, fmt.Sprintf("migrations/%04d_", i+1)) {
@@ -38,6 +39,7 @@ func loadMigrations(files fs.FS) ([]string, error) {
 		}
 		out = append(out, string(script))
 	}
+
 	return out, nil
 }
 
@@ -79,13 +81,16 @@ func checkCompatible(ctx context.Context, db *sql.DB) error {
 	case err != nil:
 		return wrapDiskFull(err)
 	}
+
 	if id == preReleaseApplicationID {
 		return ErrPreReleaseFormat
 	}
+
 	empty := id == 0 && version == 0 && tables == 0
 	if id != applicationID && !empty {
 		return ErrForeignDatabase
 	}
+
 	steps, err := loadMigrations(migrations)
 	if err != nil {
 		return err
@@ -93,6 +98,7 @@ func checkCompatible(ctx context.Context, db *sql.DB) error {
 	if version > len(steps) {
 		return fmt.Errorf("%w (the database has version %d, this program knows %d)", ErrNewerSchema, version, len(steps))
 	}
+
 	return nil
 }
 
@@ -103,6 +109,7 @@ func checkIntegrity(ctx context.Context, db *sql.DB) error {
 	if !errors.Is(err, ErrDamaged) {
 		return err
 	}
+
 	tables, listErr := collectStrings(queryRows(
 		ctx,
 		db,
@@ -111,6 +118,7 @@ func checkIntegrity(ctx context.Context, db *sql.DB) error {
 	if listErr != nil || len(tables) == 0 {
 		return err
 	}
+
 	for _, name := range tables {
 		if other := runIntegrityCheck(ctx, db, name); errors.Is(other, ErrDamaged) {
 			return err
@@ -118,6 +126,7 @@ func checkIntegrity(ctx context.Context, db *sql.DB) error {
 			return other // interrupted, so the result is unknown
 		}
 	}
+
 	return fmt.Errorf("%w: %w", errSearchIndexDamaged, err)
 }
 
@@ -147,15 +156,18 @@ func migrate(ctx context.Context, db *sql.DB, files fs.FS) error {
 	if err != nil {
 		return err
 	}
+
 	var version int
 	if err := db.QueryRowContext(ctx, "PRAGMA user_version").Scan(&version); err != nil {
 		return err
 	}
+
 	for ; version < len(steps); version++ {
 		if err := applyMigration(ctx, db, version+1, steps[version]); err != nil {
 			return fmt.Errorf("to version %d: %w", version+1, err)
 		}
 	}
+
 	return nil
 }
 
@@ -164,10 +176,12 @@ func applyMigration(ctx context.Context, db *sql.DB, version int, script string)
 	if err != nil {
 		return err
 	}
+
 	script += fmt.Sprintf("\nPRAGMA application_id = %d;\nPRAGMA user_version = %d;", applicationID, version)
 	if _, err := tx.ExecContext(ctx, script); err != nil {
 		_ = tx.Rollback() // SQLite may have rolled back already
 		return err
 	}
+
 	return tx.Commit()
 }

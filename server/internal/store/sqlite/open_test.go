@@ -20,6 +20,7 @@ import (
 func TestOpenRejectsLockedDirectory(t *testing.T) {
 	dir := t.TempDir()
 	db := openAt(t, dir)
+
 	second, err := sqlite.Open(t.Context(), dir)
 	if !errors.Is(err, sqlite.ErrLocked) {
 		t.Fatalf("Open of a folder in use: %v, %v, want ErrLocked", second, err)
@@ -27,6 +28,7 @@ func TestOpenRejectsLockedDirectory(t *testing.T) {
 	if want := fmt.Sprintf("process %d", os.Getpid()); !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), dir) {
 		t.Errorf("the message %q does not name the process and the folder", err)
 	}
+
 	var stderr bytes.Buffer
 	cmd := exec.Command(os.Args[0])
 	cmd.Env = append(os.Environ(), appendDirEnvVar+"="+dir)
@@ -37,16 +39,19 @@ func TestOpenRejectsLockedDirectory(t *testing.T) {
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	openAt(t, dir)
 }
 
 func TestRoomIDAndSettingsPersist(t *testing.T) {
 	open := newDatabaseReopenFunc(t)
 	db := open()
+
 	id, err := db.RoomID(t.Context())
 	if len(id) != 36 || err != nil {
 		t.Fatalf("RoomID: %q, %v", id, err)
 	}
+
 	other, err := openAt(t, t.TempDir()).RoomID(t.Context())
 	if other == id || err != nil {
 		t.Errorf("RoomID of a second room = %q, %v, want a different ID", other, err)
@@ -54,6 +59,7 @@ func TestRoomIDAndSettingsPersist(t *testing.T) {
 	if _, ok, err := db.Setting(t.Context(), "name"); ok || err != nil {
 		t.Errorf("Setting before it is set: %t, %v", ok, err)
 	}
+
 	for _, want := range []string{"Phòng họp", "Phòng họp số 1", ""} {
 		if err := db.SetSetting(t.Context(), "name", want); err != nil {
 			t.Fatal(err)
@@ -63,11 +69,13 @@ func TestRoomIDAndSettingsPersist(t *testing.T) {
 			t.Errorf("Setting: %q, %t, %v, want %q", got, ok, err, want)
 		}
 	}
+
 	for _, name := range []string{"room_id", "epoch"} {
 		if err := db.SetSetting(t.Context(), name, "x"); err == nil {
 			t.Errorf("SetSetting changed the read-only setting %s", name)
 		}
 	}
+
 	if again, err := db.RoomID(t.Context()); again != id || err != nil {
 		t.Errorf("RoomID: %q, %v, want %q", again, err, id)
 	}
@@ -102,18 +110,21 @@ func execSQL(t *testing.T, dir, text string) {
 func newDataDirWithEntries(t *testing.T) (dir string) {
 	t.Helper()
 	dir = t.TempDir()
+
 	db := openAt(t, dir)
 	for seq := range uint64(300) {
 		if err := db.Log().Append(t.Context(), roomEntryBatch(seq+1)); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := os.Stat(filepath.Join(dir, sqlite.FileName+"-wal")); err == nil {
 		t.Error("the WAL file remains after Close")
 	}
+
 	return dir
 }
 
@@ -194,6 +205,7 @@ func TestClose(t *testing.T) {
 	dir := t.TempDir()
 	db := openAt(t, dir)
 	ctx := context.Background()
+
 	var stored [4]uint64
 	var wg sync.WaitGroup
 	started := make(chan struct{}, 2*len(stored))
@@ -211,12 +223,14 @@ func TestClose(t *testing.T) {
 					}
 					return
 				}
+
 				stored[i]++
 				if stored[i] == 10 {
 					started <- struct{}{}
 				}
 			}
 		})
+
 		wg.Go(func() {
 			for {
 				if _, err := db.Log().Load(ctx, owner, 1); err != nil {
@@ -228,12 +242,15 @@ func TestClose(t *testing.T) {
 			}
 		})
 	}
+
 	for range stored {
 		<-started
 	}
+
 	if err := db.Close(); err != nil {
 		t.Errorf("Close: %v", err)
 	}
+
 	wg.Wait()
 	db = openAt(t, dir)
 	for i, n := range stored {

@@ -33,6 +33,7 @@ func (db *DB) preallocateWAL(ctx context.Context, frames int) {
 	if !db.durable {
 		return
 	}
+
 	name := db.path + "-wal"
 	want := min(walHeaderSize+int64(frames)*(frameHeaderSize+pageSize)+preallocBytes, walLimitBytes)
 	if info, err := os.Stat(name); err != nil || info.Size() >= want {
@@ -41,11 +42,13 @@ func (db *DB) preallocateWAL(ctx context.Context, frames int) {
 	if free, _, ok := blob.DiskSpace(filepath.Dir(name)); !ok || free < preallocMinFreeBytes {
 		return
 	}
+
 	f, err := fileowner.OpenFile(name, os.O_WRONLY)
 	if err != nil {
 		return
 	}
 	defer func() { _ = f.Close() }()
+
 	for growing := true; growing && err == nil; {
 		// Take exclusive use of the writer, because a commit could extend the file at the same time.
 		err = db.withWriter(ctx, func(*writer) error {

@@ -31,6 +31,7 @@ func (d *Documents) Scrub(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("remove deleted text from the database: %w", err)
 	}
+
 	return nil
 }
 
@@ -64,5 +65,6 @@ func (w *writer) truncateWAL(ctx context.Context) error {
 		w.interruptReaders()
 		time.Sleep(truncatePause)
 	}
+
 	return errors.New("readers keep the write-ahead log in use")
 }

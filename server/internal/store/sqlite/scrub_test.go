@@ -14,8 +14,10 @@ func TestScrubInterruptsALongRead(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = db.Close() }()
+
 	ctx, end := db.BeginLongRead(t.Context())
 	defer end()
+
 	_, _ = VerifyChains(ctx, filepath.Join(dir, FileName), nil, func(codec.View) error {
 		err = db.Documents().Scrub(t.Context())
 		return nil

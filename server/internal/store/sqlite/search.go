@@ -41,6 +41,7 @@ func (c *txn) indexPage(hash string, page int, encoded string) error {
 	); err != nil || encoded == "" {
 		return err
 	}
+
 	forms := text.SearchableForms(encoded)
 	_, err := c.Exec(
 		`INSERT INTO search_index (rowid, exact, folded, loose) SELECT id << 20 | ?, ?, ?, ? FROM document WHERE hash = ?`,
@@ -50,6 +51,7 @@ func (c *txn) indexPage(hash string, page int, encoded string) error {
 		forms.Loose,
 		hash,
 	)
+
 	return err
 }
 
@@ -67,6 +69,7 @@ func (d *Documents) Search(
 	if err != nil {
 		return fmt.Errorf("search: %w", err)
 	}
+
 	rows := queryRows(ctx, d.db.readDB, `
 		SELECT d.hash, p.number, p.encoded_text
 		FROM json_each(?) wanted
@@ -78,6 +81,7 @@ func (d *Documents) Search(
 	if _, err := sqlcommon.ForEachMatchingPage(rows, found); err != nil {
 		return fmt.Errorf("search: %w", err)
 	}
+
 	return nil
 }
 
@@ -87,10 +91,12 @@ func fullTextMatchExpression(q text.Query) string {
 	if q.IsAccentSensitive() {
 		column = "exact"
 	}
+
 	expression := column + ` : "` + q.Phrase() + `"`
 	if loose := q.LoosePhrase(); loose != "" {
 		expression += ` OR loose : "` + loose + `"`
 	}
+
 	return expression
 }
 
@@ -105,14 +111,17 @@ func (d *Documents) SearchAll(ctx context.Context, q text.Query) (map[string]int
 		SELECT d.hash, found.pages
 		FROM (SELECT rowid >> 20 AS document, count(*) AS pages FROM search_index WHERE search_index MATCH ? GROUP BY 1) found
 		CROSS JOIN document d ON d.id = found.document`, fullTextMatchExpression(q))
+
 	all, err := sqlcommon.Collect(rows, func(r *row) []any { return []any{&r.hash, &r.pages} })
 	if err != nil {
 		return nil, fmt.Errorf("search: %w", err)
 	}
+
 	out := make(map[string]int, len(all))
 	for _, r := range all {
 		out[r.hash] = r.pages
 	}
+
 	return out, nil
 }
 
@@ -122,10 +131,12 @@ func (d *Documents) Coverage(ctx context.Context, hashes []string) (map[string]d
 	if err != nil {
 		return nil, fmt.Errorf("count pages: %w", err)
 	}
+
 	type row struct {
 		hash string
 		document.TextCoverage
 	}
+
 	rows := queryRows(ctx, d.db.readDB, `
 		SELECT d.hash, d.pages,
 			(SELECT count(*) FROM page WHERE document = d.id),
@@ -133,15 +144,18 @@ func (d *Documents) Coverage(ctx context.Context, hashes []string) (map[string]d
 				(SELECT count(*) FROM page WHERE document = d.id AND scan_state > 0 AND scan_state = 3),
 			(SELECT count(*) FROM page WHERE document = d.id AND scan_state > 0 AND scan_state = 1)
 		FROM json_each(?) wanted CROSS JOIN document d ON d.hash = wanted.value`, string(list))
+
 	all, err := sqlcommon.Collect(rows, func(r *row) []any {
 		return []any{&r.hash, &r.TotalPages, &r.ExtractedPages, &r.BlankPages, &r.PendingScans}
 	})
 	if err != nil {
 		return nil, fmt.Errorf("count pages: %w", err)
 	}
+
 	out := make(map[string]document.TextCoverage, len(all))
 	for _, r := range all {
 		out[r.hash] = r.TextCoverage
 	}
+
 	return out, nil
 }

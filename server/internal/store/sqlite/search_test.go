@@ -33,10 +33,12 @@ func TestCorruptSearchIndexIsRebuilt(t *testing.T) {
 	db := openAt(t, dir)
 	hash := strings.Repeat("a", 64)
 	const pages = 300
+
 	record := document.Record{Hash: hash, Info: document.Info{PageSizes: make([]document.Size, pages)}}
 	if err := db.Documents().PutDocument(t.Context(), record); err != nil {
 		t.Fatal(err)
 	}
+
 	for page := range pages {
 		line := document.Line{}
 		for n := range 60 {
@@ -47,6 +49,7 @@ func TestCorruptSearchIndexIsRebuilt(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -56,6 +59,7 @@ func TestCorruptSearchIndexIsRebuilt(t *testing.T) {
 	if err := sqlite.CheckFileIntegrity(t.Context(), filepath.Join(dir, sqlite.FileName)); err != nil {
 		t.Errorf("Check with a corrupt search index: %v", err)
 	}
+
 	db = openAt(t, dir)
 	for _, page := range []int{1, 150, pages} {
 		got := 0
@@ -73,6 +77,7 @@ func TestCorruptSearchIndexIsRebuilt(t *testing.T) {
 			t.Errorf("page %d: found on %d, %v", page, got, err)
 		}
 	}
+
 	if err := db.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -88,21 +93,25 @@ func TestCorruptSearchIndexIsRebuilt(t *testing.T) {
 func corruptPages(t *testing.T, dir, which string, nth int) (n int) {
 	t.Helper()
 	path := filepath.Join(dir, sqlite.FileName)
+
 	db, err := sql.Open("sqlite", path)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = db.Close() }()
+
 	rows, err := db.Query(`SELECT pageno, pgsize FROM dbstat WHERE ` + which)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = rows.Close() }()
+
 	f, err := os.OpenFile(path, os.O_WRONLY, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = f.Close() }()
+
 	for i := 0; rows.Next(); i++ {
 		var page, size int64
 		if err := rows.Scan(&page, &size); err != nil {
@@ -115,9 +124,11 @@ func corruptPages(t *testing.T, dir, which string, nth int) (n int) {
 			}
 		}
 	}
+
 	if err := rows.Err(); err != nil {
 		t.Fatal(err)
 	}
+
 	return n
 }
 
@@ -141,10 +152,12 @@ func BenchmarkSearch(b *testing.B) {
 	for doc := range 50 {
 		hash := fmt.Sprintf("%064x", doc)
 		hashes = append(hashes, hash)
+
 		record := document.Record{Hash: hash, Info: document.Info{PageSizes: make([]document.Size, 200)}}
 		if err := db.Documents().PutDocument(b.Context(), record); err != nil {
 			b.Fatal(err)
 		}
+
 		for page := range 200 {
 			text := benchPage(doc*200 + page)
 			if page%5 == 0 {
@@ -156,10 +169,12 @@ func BenchmarkSearch(b *testing.B) {
 			}
 		}
 	}
+
 	raw, err := sql.Open("sqlite", "file:"+filepath.ToSlash(filepath.Join(dir, sqlite.FileName))+"?_query_only=1")
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	b.Cleanup(func() { _ = raw.Close() })
 	for _, c := range []struct {
 		name, typed string
@@ -171,6 +186,7 @@ func BenchmarkSearch(b *testing.B) {
 			if q.IsAccentSensitive() {
 				column = "exact"
 			}
+
 			var ours, plain time.Duration
 			for b.Loop() {
 				start := time.Now()
@@ -183,14 +199,18 @@ func BenchmarkSearch(b *testing.B) {
 				if err != nil || hits != min(c.pages, protocol.MaxHits) {
 					b.Fatal(hits, err)
 				}
+
 				start = time.Now()
 				hits = 0
+
 				err = raw.QueryRow(`SELECT count(*) FROM search_index WHERE search_index MATCH ?`, column+` : "`+q.Phrase()+`"`).Scan(&hits)
 				if err != nil || hits != c.pages {
 					b.Fatal(hits, err)
 				}
+
 				plain += time.Since(start)
 			}
+
 			b.ReportMetric(float64(ours.Milliseconds())/float64(b.N), "ms/search")
 			b.ReportMetric(float64(ours)/float64(plain), "x-raw")
 		})

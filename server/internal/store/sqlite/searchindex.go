@@ -22,6 +22,7 @@ func dropSearchIndex(ctx context.Context, db *sql.DB) error {
 			return wrapCorruptionError(err)
 		}
 	}
+
 	return checkIntegrity(ctx, db)
 }
 
@@ -35,10 +36,12 @@ func ensureSearchIndex(ctx context.Context, db *sql.DB) error {
 	if err != nil || exists {
 		return err
 	}
+
 	tx, err := db.BeginTx(ctx, nil)
 	if err != nil {
 		return err
 	}
+
 	_, err = tx.ExecContext(ctx, `
 		CREATE VIRTUAL TABLE search_index USING fts5 (
 			exact, folded, loose, content = '', contentless_delete = 1, tokenize = 'unicode61 remove_diacritics 0'
@@ -49,5 +52,6 @@ func ensureSearchIndex(ctx context.Context, db *sql.DB) error {
 		_ = tx.Rollback() // SQLite may have rolled back already
 		return err
 	}
+
 	return tx.Commit()
 }

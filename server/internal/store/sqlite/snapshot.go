@@ -22,24 +22,30 @@ func querySnapshots(ctx context.Context, tx *sql.Tx, owner string, reducerVersio
 		owner,
 		reducerVersion,
 	)
+
 	snapshots, err := sqlcommon.Collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
 	if err != nil {
 		return nil, err
 	}
+
 	rows = queryRows(ctx, tx, `SELECT s.name, t.state`+from+`
 		JOIN snapshot_chunk t ON t.stream = p.stream AND t.reducer_version = p.reducer_version AND t.seq = p.seq
 		WHERE o.name = ? AND p.reducer_version = ? ORDER BY s.id, t.chunk`, owner, reducerVersion)
+
 	parts, err := sqlcommon.Collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.State} })
 	if err != nil || len(parts) == 0 {
 		return snapshots, err
 	}
+
 	before := map[string][]byte{}
 	for _, p := range parts {
 		before[p.Stream] = append(before[p.Stream], p.State...)
 	}
+
 	for i, s := range snapshots {
 		snapshots[i].State = append(before[s.Stream], s.State...)
 	}
+
 	return snapshots, nil
 }
 
@@ -49,6 +55,7 @@ func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducerVersion in
 		engine.Snapshot
 		earlierChunks int // number of earlier chunks
 	}
+
 	lastChunks := make([]end, len(snapshots))
 	for i, s := range snapshots {
 		part := 0
@@ -65,10 +72,13 @@ func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducerVersion in
 			if err != nil {
 				return fmt.Errorf("save a snapshot of %s: %w", owner, err)
 			}
+
 			s.State = s.State[snapshotChunkSize:]
 		}
+
 		lastChunks[i] = end{s, part}
 	}
+
 	err := l.db.update(ctx, func(c *txn) error {
 		for _, s := range lastChunks {
 			if err := c.saveLastSnapshotChunk(owner, reducerVersion, s.Snapshot, s.earlierChunks); err != nil {
@@ -80,6 +90,7 @@ func (l *Log) SaveSnapshots(ctx context.Context, owner string, reducerVersion in
 	if err != nil {
 		return fmt.Errorf("save snapshots of %s: %w", owner, err)
 	}
+
 	return nil
 }
 
@@ -90,10 +101,12 @@ func (c *txn) snapshotStreamID(owner string, s engine.Snapshot) (int64, error) {
 	if err != nil {
 		return 0, err
 	}
+
 	last, err := c.lastSeq(stream)
 	if err == nil && s.Seq > last {
 		err = fmt.Errorf("%s is at sequence %d, but the snapshot is at %d", s.Stream, last, s.Seq)
 	}
+
 	return stream, err
 }
 
@@ -104,6 +117,7 @@ func (c *txn) saveLastSnapshotChunk(owner string, reducerVersion int, s engine.S
 	if err != nil {
 		return err
 	}
+
 	_, err = c.Exec(
 		`DELETE FROM snapshot_chunk WHERE stream = ? AND ((reducer_version, seq) != (?, ?) OR chunk >= ?)`,
 		stream,
@@ -114,6 +128,7 @@ func (c *txn) saveLastSnapshotChunk(owner string, reducerVersion int, s engine.S
 	if err != nil {
 		return err
 	}
+
 	_, err = c.Exec(`INSERT OR REPLACE INTO snapshot (stream, seq, reducer_version, state) VALUES (?, ?, ?, ?)`,
 		stream, int64(s.Seq), reducerVersion, sqlcommon.EmptyIfNil(s.State))
 	return err

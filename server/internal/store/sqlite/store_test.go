@@ -16,11 +16,13 @@ func openAt(t testing.TB, dir string) *sqlite.DB {
 	if err != nil {
 		t.Fatalf("Open: %v", err)
 	}
+
 	t.Cleanup(func() {
 		if err := db.Close(); err != nil {
 			t.Errorf("Close: %v", err)
 		}
 	})
+
 	return db
 }
 

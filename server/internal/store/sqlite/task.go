@@ -19,6 +19,7 @@ func (c *txn) saveTask(t engine.TaskRow) error {
 		Scan(&oldPeople); err != nil {
 		return err
 	}
+
 	_, err := c.Exec(
 		`INSERT INTO task (id, root_task, assigner, meeting, due_date, finished, changed_at, people, body) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
 		ON CONFLICT (id) DO UPDATE SET root_task = excluded.root_task, assigner = excluded.assigner, meeting = excluded.meeting, due_date = excluded.due_date,
@@ -36,14 +37,17 @@ func (c *txn) saveTask(t engine.TaskRow) error {
 	if err != nil || oldPeople == people {
 		return err
 	}
+
 	if _, err := c.Exec(`DELETE FROM task_person WHERE task = ?`, t.TaskID); err != nil {
 		return err
 	}
+
 	for _, person := range t.People {
 		if _, err := c.Exec(`INSERT INTO task_person (person, task) VALUES (?, ?)`, person, t.TaskID); err != nil {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -63,6 +67,7 @@ func queryTasks(ctx context.Context, db queryable, filter engine.TaskFilter) ([]
 		people string
 	}
 	var out []engine.TaskRow
+
 	err := sqlcommon.ForEach(queryRows(ctx, db, query, args...), func(r *row) []any {
 		return []any{
 			&r.TaskID,
@@ -80,6 +85,7 @@ func queryTasks(ctx context.Context, db queryable, filter engine.TaskFilter) ([]
 		out = append(out, r.TaskRow)
 		return nil
 	})
+
 	// The rows are sorted in Go, because ORDER BY would replace the sequential table scan with a slower index scan.
 	slices.SortFunc(out, func(a, b engine.TaskRow) int { return strings.Compare(a.TaskID, b.TaskID) })
 	return out, err
@@ -91,6 +97,7 @@ func tasksQuery(filter engine.TaskFilter) (query string, args []any) {
 	b.WriteString(
 		`SELECT t.id, t.root_task, t.assigner, t.meeting, t.due_date, t.finished, t.changed_at, t.people, t.body FROM task t WHERE 1`,
 	)
+
 	for _, f := range []struct{ text, value string }{
 		{` AND t.id = ?`, filter.Task},
 		{` AND t.assigner = ?`, filter.Assigner},
@@ -102,8 +109,10 @@ func tasksQuery(filter engine.TaskFilter) (query string, args []any) {
 			args = append(args, f.value)
 		}
 	}
+
 	if filter.OnlyOpen {
 		b.WriteString(` AND t.finished = 0`)
 	}
+
 	return b.String(), args
 }

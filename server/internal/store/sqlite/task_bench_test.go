@@ -31,10 +31,12 @@ func BenchmarkTasks(b *testing.B) {
 			b.Fatal(err)
 		}
 	}
+
 	plain, err := sql.Open("sqlite", filepath.Join(dir, "phonghop.db"))
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	b.Cleanup(func() { _ = plain.Close() })
 	timeRawQuery := func(b *testing.B, where string) time.Duration {
 		start := time.Now()
@@ -43,17 +45,21 @@ func BenchmarkTasks(b *testing.B) {
 			b.Fatal(err)
 		}
 		defer func() { _ = rows.Close() }()
+
 		for rows.Next() {
 			var body []byte
 			if err := rows.Scan(&body); err != nil {
 				b.Fatal(err)
 			}
 		}
+
 		if err := rows.Err(); err != nil {
 			b.Fatal(err)
 		}
+
 		return time.Since(start)
 	}
+
 	b.Run("board", func(b *testing.B) {
 		var storeTime, sql time.Duration
 		for b.Loop() {
@@ -66,8 +72,10 @@ func BenchmarkTasks(b *testing.B) {
 			storeTime += time.Since(start)
 			sql += timeRawQuery(b, `t.finished = 0 AND t.id IN (SELECT task FROM task_person WHERE person = 'p-7')`)
 		}
+
 		reportTimings(b, storeTime, sql, 100*time.Millisecond)
 	})
+
 	b.Run("morning", func(b *testing.B) {
 		var storeTime, sql time.Duration
 		for b.Loop() {
@@ -76,17 +84,21 @@ func BenchmarkTasks(b *testing.B) {
 			if err != nil {
 				b.Fatal(err)
 			}
+
 			schedule := task.NewReminderSchedule(nil, 7*time.Hour, now)
 			var out []task.Reminder
 			for _, x := range decodeTasks(b, all) {
 				out = append(out, task.Reminders(x, task.DefaultReminderRules, schedule, now.AddDate(0, 0, -1), now)...)
 			}
+
 			if n := len(task.GroupRemindersByPerson(out)); n < 100 {
 				b.Fatal(n, "people are reminded")
 			}
+
 			storeTime += time.Since(start)
 			sql += timeRawQuery(b, `t.finished = 0`)
 		}
+
 		reportTimings(b, storeTime, sql, 2*time.Second)
 	})
 }
@@ -111,6 +123,7 @@ func newBenchmarkTask(b *testing.B, n int, now time.Time) engine.TaskRow {
 		return task.Party{Person: task.PersonID(fmt.Sprint("p-", n%500)), Name: "Nguyễn Văn An", Position: "Giám đốc", Unit: "Sở Tài chính"}
 	}
 	assignedAt := now.AddDate(0, 0, -30)
+
 	x := task.Task{
 		ID:          task.ID(fmt.Sprintf("t-%05d", n)),
 		Description: "Hoàn thiện phương án sắp xếp trụ sở làm việc của các cơ quan, đơn vị",
@@ -123,10 +136,12 @@ func newBenchmarkTask(b *testing.B, n int, now time.Time) engine.TaskRow {
 		Since:       assignedAt,
 		UpdatedAt:   assignedAt,
 	}
+
 	body, err := json.Marshal(x)
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	row := engine.TaskRow{
 		TaskID:     string(x.ID),
 		RootTaskID: string(x.ID),
@@ -136,8 +151,10 @@ func newBenchmarkTask(b *testing.B, n int, now time.Time) engine.TaskRow {
 		ChangedAt:  assignedAt,
 		Body:       body,
 	}
+
 	for _, p := range x.InvolvedPeople() {
 		row.People = append(row.People, string(p))
 	}
+
 	return row
 }

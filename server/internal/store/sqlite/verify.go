@@ -25,31 +25,38 @@ func VerifyChains(
 	if _, err := os.Stat(path); err != nil {
 		return out, fmt.Errorf("no room database: %w", err)
 	}
+
 	db, err := sql.Open("sqlite", dsn(path, false))
 	if err != nil {
 		return out, fmt.Errorf("open %s: %w", path, err)
 	}
+
 	db.SetMaxOpenConns(1)
 	defer func() { err = errors.Join(err, db.Close()) }()
+
 	if err := checkCompatible(ctx, db); err != nil {
 		return out, fmt.Errorf("open %s: %w", path, err)
 	}
+
 	tx, err := db.BeginTx(ctx, &sql.TxOptions{ReadOnly: true}) // one snapshot for both logs
 	if err != nil {
 		return out, err
 	}
 	defer func() { _ = tx.Rollback() }() // read-only
+
 	if out.Events, err = verifyEvents(ctx, tx, knownHeads); err != nil {
 		return out, fmt.Errorf("read the log: %w", wrapCorruptionError(err))
 	}
 	if out.AuditLog, err = sqlcommon.VerifyAuditLog(querier{ctx, tx}, knownHeads); err != nil {
 		return out, fmt.Errorf("read audit log: %w", wrapCorruptionError(err))
 	}
+
 	for _, f := range inspect {
 		if err := f(newSnapshotForVerification(ctx, tx, out)); err != nil {
 			return out, wrapCorruptionError(err)
 		}
 	}
+
 	return out, nil
 }
 

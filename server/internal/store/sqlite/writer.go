@@ -45,6 +45,7 @@ func newWriter(ctx context.Context, db *sql.Conn, interruptReaders func()) (*wri
 		streamIDByKey:    map[streamKey]int64{},
 		lastSeqByStream:  map[int64]uint64{},
 	}
+
 	for _, s := range []struct {
 		to   **sql.Stmt
 		text string
@@ -71,9 +72,11 @@ func newWriter(ctx context.Context, db *sql.Conn, interruptReaders func()) (*wri
 			return nil, errors.Join(err, w.close())
 		}
 	}
+
 	if err := w.loadLastChainHash(ctx); err != nil {
 		return nil, errors.Join(err, w.close())
 	}
+
 	return w, nil
 }
 
@@ -87,6 +90,7 @@ func (w *writer) close() error {
 			errs = append(errs, s.Close())
 		}
 	}
+
 	return errors.Join(append(errs, w.conn.Close())...)
 }
 
@@ -96,6 +100,7 @@ func (db *DB) update(ctx context.Context, f func(*txn) error) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
+
 	return db.withWriter(ctx, func(w *writer) error {
 		defer db.checkpointer.onCommit()
 		err := w.update(context.WithoutCancel(ctx), f)
@@ -149,20 +154,24 @@ func (w *writer) update(ctx context.Context, f func(*txn) error) error {
 	if _, err := w.beginStmt.ExecContext(ctx); err != nil {
 		return err
 	}
+
 	c := &txn{ctx: ctx, conn: w.conn, writer: w, lastSeqByStream: map[int64]uint64{}, lastHash: w.lastHash}
 	if err := f(c); err != nil {
 		w.rollBack(ctx)
 		return err
 	}
+
 	if _, err := w.commitStmt.ExecContext(ctx); err != nil {
 		w.rollBack(ctx)
 		w.lastCommitOutcomeUnknown = w.lastCommitOutcomeUnknown || isSyncFailure(resultCode(err))
 		return errors.Join(err, w.discardFailedCommit(ctx))
 	}
+
 	mergeCache(w.ownerIDByName, c.ownerIDByName)
 	mergeCache(w.streamIDByKey, c.streamIDByKey)
 	mergeCache(w.lastSeqByStream, c.lastSeqByStream)
 	w.lastHash = c.lastHash
+
 	return nil
 }
 
@@ -187,8 +196,10 @@ func (w *writer) discardFailedCommit(ctx context.Context) error {
 	if !w.lastCommitOutcomeUnknown {
 		return nil
 	}
+
 	w.interruptReaders()
 	var busy, frames, moved int
+
 	err := w.conn.QueryRowContext(ctx, "PRAGMA wal_checkpoint(TRUNCATE)").Scan(&busy, &frames, &moved)
 	if err != nil {
 		return fmt.Errorf("discard failed commit: %w", err)
@@ -196,6 +207,7 @@ func (w *writer) discardFailedCommit(ctx context.Context) error {
 	if busy != 0 {
 		return errors.New("discard failed commit: blocked by readers")
 	}
+
 	w.lastCommitOutcomeUnknown = false
 	return nil
 }
@@ -253,6 +265,7 @@ func cachedID[K comparable](txnCache *map[K]int64, committedCache map[K]int64, k
 	if id, ok := (*txnCache)[key]; ok {
 		return id, nil
 	}
+
 	id, err := read()
 	if err != nil {
 		return 0, err
@@ -260,6 +273,7 @@ func cachedID[K comparable](txnCache *map[K]int64, committedCache map[K]int64, k
 	if *txnCache == nil {
 		*txnCache = map[K]int64{}
 	}
+
 	(*txnCache)[key] = id
 	return id, nil
 }
@@ -270,10 +284,12 @@ func (c *txn) findOrInsert(find, insert *sql.Stmt, args ...any) (int64, error) {
 	if ok || err != nil {
 		return id, err
 	}
+
 	r, err := c.execStmt(insert, args...)
 	if err != nil {
 		return 0, err
 	}
+
 	return r.LastInsertId()
 }
 

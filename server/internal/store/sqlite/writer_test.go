@@ -33,19 +33,23 @@ func TestUnsyncedCommitIsDiscarded(t *testing.T) {
 			t.Error(err)
 		}
 	}()
+
 	db.checkpointer.stop() // it would preallocate the WAL
 	for seq := range uint64(50) {
 		appendRoomEntry(t, db, seq+1)
 	}
+
 	walPath := filepath.Join(dir, FileName+"-wal")
 	before, err := os.Stat(walPath)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	w := <-db.writer
 	w.lastCommitOutcomeUnknown = true
 	db.writer <- w
 	appendRoomEntry(t, db, 51)
+
 	after, err := os.Stat(walPath)
 	if err != nil {
 		t.Fatal(err)
@@ -53,6 +57,7 @@ func TestUnsyncedCommitIsDiscarded(t *testing.T) {
 	if after.Size() >= before.Size() {
 		t.Errorf("WAL size = %d, want less than %d", after.Size(), before.Size())
 	}
+
 	saved, err := db.Log().Load(t.Context(), "room", 1)
 	if err != nil || len(saved.Entries) != 51 {
 		t.Errorf("%d entries, %v", len(saved.Entries), err)
@@ -65,10 +70,12 @@ func TestRollbackDoesNotCacheStreamID(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = db.Close() }()
+
 	bad := engine.LogWriteBatch{Owner: "room", Entries: []engine.LogEntry{{Stream: "a", Seq: 1}, {Stream: "b", Seq: 2}}}
 	if err := db.Log().Append(t.Context(), bad); err == nil {
 		t.Fatal("Append accepted a batch with a gap")
 	}
+
 	appendRoomEntry(t, db, 1)
 	saved, err := db.Log().Load(t.Context(), "room", 1)
 	if err != nil || len(saved.Entries) != 1 || saved.Entries[0].Stream != "room" {
@@ -83,6 +90,7 @@ func TestAppendUsesCachedIDs(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = db.Close() }()
+
 	write := func(seq uint64) error {
 		return db.Log().Append(t.Context(), engine.LogWriteBatch{
 			Owner:    "room",
@@ -93,12 +101,14 @@ func TestAppendUsesCachedIDs(t *testing.T) {
 	if err := write(1); err != nil {
 		t.Fatal(err)
 	}
+
 	w := <-db.writer
 	for _, s := range []*sql.Stmt{w.findOwnerStmt, w.findStreamStmt, w.selectLastSeqStmt} {
 		if err := s.Close(); err != nil {
 			t.Error(err)
 		}
 	}
+
 	db.writer <- w
 	if err := write(2); err != nil {
 		t.Errorf("Append used a lookup statement: %v", err)
@@ -115,8 +125,10 @@ func TestConnectionPragmas(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = db.Close() }()
+
 	w := <-db.writer
 	defer func() { db.writer <- w }()
+
 	for name, want := range map[string]string{
 		"journal_mode": "wal", "synchronous": "2", "foreign_keys": "1", "busy_timeout": "5000",
 		"application_id": "1349019474", "query_only": "0",
@@ -126,6 +138,7 @@ func TestConnectionPragmas(t *testing.T) {
 			t.Errorf("%s is %q, %v, want %q", name, got, err, want)
 		}
 	}
+
 	if _, err := db.readDB.Exec("DELETE FROM entry"); err == nil {
 		t.Error("a read connection was able to write")
 	}
@@ -138,10 +151,12 @@ func TestQueryPlans(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer func() { _ = db.Close() }()
+
 	type planStep struct {
 		id, parent, unused int
 		text               string
 	}
+
 	for query, values := range map[string][]any{
 		loadEntriesSQL:                        {1, "room"},
 		lastEntryTimeSQL:                      {"room"},

@@ -109,11 +109,13 @@ func testAccountSecrets(t *testing.T, open func() account.Store) {
 	s = open()
 	wantSecret(t, s, "p1", "$three")
 	wantSecret(t, s, "p2", "$two")
+
 	for range 2 {
 		ended, err := s.RemoveSecret(t.Context(), "p1")
 		wantSameSessions(t, "RemoveSecret", ended, err)
 		wantSecret(t, s, "p1", "")
 	}
+
 	s = open()
 	wantSecret(t, s, "p1", "")
 	wantSecret(t, s, "p2", "$two")
@@ -128,26 +130,33 @@ func testAccountState(t *testing.T, open func() account.Store) {
 			t.Errorf("after %s: %+v, %v", after, got, err)
 		}
 	}
+
 	if err := s.SwapState(ctx, "p1", "", "a"); !errors.Is(err, account.ErrConcurrentChange) {
 		t.Errorf("SwapState without an account: %v", err)
 	}
+
 	setSecret(t, s, "p1", "$one")
 	first := s.SwapState(ctx, "p1", "", "a")
+
 	second := s.SwapState(ctx, "p1", "", "b")
 	if first != nil || !errors.Is(second, account.ErrConcurrentChange) {
 		t.Errorf("two swaps from the same state: %v, %v", first, second)
 	}
+
 	want("a swap", 0, "a")
 	setSecret(t, s, "p1", "$two")
 	want("a reset", 1, "a")
+
 	_, err := s.ChangeSecret(ctx, "p1", "$two", "$three", account.TokenHash{})
 	if err := errors.Join(err, s.RehashSecret(ctx, "p1", "$three", "$four")); err != nil {
 		t.Fatal(err)
 	}
+
 	s = open()
 	want("a change and a rehash", 2, "a")
 	ended, err := s.RemoveSecret(ctx, "p1")
 	wantSameSessions(t, "RemoveSecret", ended, err)
+
 	if _, err := s.Account(ctx, "p1"); !errors.Is(err, account.ErrNoPINOrPassword) {
 		t.Errorf("after removal: %v", err)
 	}
@@ -160,6 +169,7 @@ func testAccountChangeSecret(t *testing.T, open func() account.Store) {
 	b := newSession("p1", 2, 0)
 	addSession(t, s, a, "$one", 9)
 	addSession(t, s, b, "$one", 9)
+
 	for _, person := range []roster.PersonID{"p1", "p2"} {
 		_, err := s.ChangeSecret(t.Context(), person, "$other", "$two", account.TokenHash{})
 		if !errors.Is(err, account.ErrConcurrentChange) {
@@ -169,11 +179,13 @@ func testAccountChangeSecret(t *testing.T, open func() account.Store) {
 			t.Errorf("RehashSecret with a wrong old secret: %v, want ErrConflict", err)
 		}
 	}
+
 	wantSecret(t, s, "p1", "$one")
 	wantSecret(t, s, "p2", "")
 	if err := s.RehashSecret(t.Context(), "p1", "$one", "$two"); err != nil {
 		t.Errorf("RehashSecret: %v", err)
 	}
+
 	wantSessions(t, s, a, b)
 	ended, err := s.ChangeSecret(t.Context(), "p1", "$two", "$three", b.TokenHash)
 	wantSameSessions(t, "ChangeSecret", ended, err, a)
@@ -190,9 +202,11 @@ func testAccountSessions(t *testing.T, open func() account.Store) {
 	setSecret(t, s, "p2", "$one")
 	all := []account.StoredSession{newSession("p1", 1, 0), newSession("p1", 2, 1), newSession("p2", 3, 2)}
 	all[1].Device.Name = ""
+
 	for _, r := range all {
 		addSession(t, s, r, "$one", 9)
 	}
+
 	wantSessions(t, s, all...)
 	s = open()
 	wantSessions(t, s, all...)
@@ -202,6 +216,7 @@ func testAddSessionRejectsOutdatedSecret(t *testing.T, open func() account.Store
 	s := open()
 	r := newSession("p1", 1, 0)
 	existing := newSession("p1", 2, 0)
+
 	wantRejected := func(secret string) {
 		t.Helper()
 		if _, err := s.AddSession(t.Context(), r, secret, 1, r.StartedAt); !errors.Is(err, account.ErrConcurrentChange) {
@@ -209,6 +224,7 @@ func testAddSessionRejectsOutdatedSecret(t *testing.T, open func() account.Store
 		}
 		wantNoSessions(t, s, r)
 	}
+
 	wantRejected("$one")
 	wantRejected("")
 	setSecret(t, s, "p1", "$one")
@@ -225,10 +241,12 @@ func testAccountDuplicateToken(t *testing.T, open func() account.Store) {
 	addSession(t, s, newSession("p1", 1, 0), "$one", 9)
 	setSecret(t, s, "p2", "$two")
 	addSession(t, s, newSession("p2", 2, 0), "$two", 9)
+
 	again := newSession("p2", 1, 1)
 	if _, err := s.AddSession(t.Context(), again, "$two", 1, again.StartedAt); err == nil {
 		t.Error("a second session with the same token was added")
 	}
+
 	wantSessions(t, s, newSession("p1", 1, 0), newSession("p2", 2, 0))
 }
 
@@ -238,6 +256,7 @@ func testAccountSessionLimit(t *testing.T, open func() account.Store) {
 	setSecret(t, s, "p2", "$two")
 	other := newSession("p2", 100, 0)
 	addSession(t, s, other, "$two", 3)
+
 	var all []account.StoredSession
 	for i := range 5 {
 		// Each new session gets an earlier start time than the one before. This checks that the store picks the oldest
@@ -250,6 +269,7 @@ func testAccountSessionLimit(t *testing.T, open func() account.Store) {
 			addSession(t, s, r, "$one", 3, all[i-3])
 		}
 	}
+
 	s = open()
 	wantNoSessions(t, s, all[:2]...)
 	wantSessions(t, s, all[2:]...)
@@ -262,18 +282,22 @@ func testAccountSessionLimit(t *testing.T, open func() account.Store) {
 func testAccountShiftSessions(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$one")
+
 	all := []account.StoredSession{newSession("p1", 1, 0), newSession("p1", 2, 1), newSession("p1", 3, 2), newSession("p1", 4, 3)}
 	for _, r := range all {
 		addSession(t, s, r, "$one", 9)
 	}
+
 	const year = 365 * 24 * 60 // minutes; more milliseconds than 32 bits hold
 	if err := s.ShiftSessions(t.Context(), all[1].StartedAt, all[2].StartedAt, -year*time.Minute); err != nil {
 		t.Fatal(err)
 	}
+
 	if _, isShared := s.(account.SharedStore); isShared {
 		wantSessions(t, open(), all...)
 		return
 	}
+
 	wantSessions(t, open(), all[0], newSession("p1", 2, 1-year), newSession("p1", 3, 2-year), all[3])
 }
 
@@ -302,25 +326,31 @@ func testAccountEndSession(t *testing.T, open func() account.Store) {
 	b := newSession("p1", 2, 1)
 	c := newSession("p1", 3, 2)
 	d := newSession("p2", 4, 3)
+
 	for _, r := range []account.StoredSession{a, b, c} {
 		addSession(t, s, r, "$one", 9)
 	}
+
 	addSession(t, s, d, "$two", 9)
 	got, err := s.EndSession(t.Context(), b.TokenHash)
 	wantSameSessions(t, "EndSession", []account.StoredSession{got}, err, b)
+
 	if _, err := s.EndSession(t.Context(), b.TokenHash); !errors.Is(err, account.ErrNoSession) {
 		t.Errorf("EndSession again: %v, want ErrNoSession", err)
 	}
+
 	for _, id := range []string{b.ID, d.ID, ""} { // deleted, another person's, unknown
 		if _, err := s.WipeSession(t.Context(), "p1", id); !errors.Is(err, account.ErrNoSession) {
 			t.Errorf("WipeSession %q: %v, want ErrNoSession", id, err)
 		}
 	}
+
 	for range 2 {
 		got, err = s.WipeSession(t.Context(), "p1", a.ID)
 		wantSameSessions(t, "WipeSession", []account.StoredSession{got}, err, a)
 		a.PendingWipe = protocol.WipeModeAll
 	}
+
 	s = open()
 	wantNoSessions(t, s, b)
 	wantSessions(t, s, a, c, d)
@@ -384,12 +414,14 @@ func testAccountCancelledContext(t *testing.T, open func() account.Store) {
 	setSecret(t, s, "p1", "$one")
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
+
 	r := newSession("p1", 1, 0)
 	if _, err := s.AddSession(ctx, r, "$one", 9, r.StartedAt); err != nil {
 		wantNoSessions(t, s, r)
 	} else {
 		wantSessions(t, s, r)
 	}
+
 	if _, err := s.SetSecret(ctx, "p1", "$two"); err != nil {
 		wantSecret(t, s, "p1", "$one")
 	} else {
@@ -402,6 +434,7 @@ func testAccountCancelledContext(t *testing.T, open func() account.Store) {
 func testAccountConcurrent(t *testing.T, open func() account.Store) {
 	s := open()
 	setSecret(t, s, "p1", "$0")
+
 	var wg sync.WaitGroup
 	for i := range 20 {
 		wg.Go(func() {
@@ -413,6 +446,7 @@ func testAccountConcurrent(t *testing.T, open func() account.Store) {
 				t.Errorf("AddSession: %v", err)
 			}
 		})
+
 		if i%5 == 4 {
 			wg.Go(func() {
 				if _, err := s.SetSecret(t.Context(), "p1", fmt.Sprintf("$%d", i/5)); err != nil {
@@ -421,11 +455,13 @@ func testAccountConcurrent(t *testing.T, open func() account.Store) {
 			})
 		}
 	}
+
 	wg.Wait()
 	current, err := s.Secret(t.Context(), "p1")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for i := range 20 {
 		r, err := s.Session(t.Context(), newSession("p1", byte(i+1), 0).TokenHash)
 		if err == nil && r.PendingWipe == "" && r.Device.Name != current {

@@ -37,19 +37,23 @@ func testAuditFind(t *testing.T, open func() audit.Store) {
 	if head, err := s.Head(t.Context()); head != "" || err != nil {
 		t.Errorf("Head of an empty log = %q, %v", head, err)
 	}
+
 	all := []protocol.SignInRecord{
 		newSignInRecord(0, "p1", protocol.SignedIn),
 		newSignInRecord(1, "", protocol.SignInRefused),
 		newSignInRecord(2, "p1", protocol.SignInRefused),
 		newSignInRecord(3, "p2", protocol.SignedIn),
 	}
+
 	all[2].Category = protocol.AuditGuessing
 	all[3].Category = protocol.AuditDocuments
 	all[3].Title = "Tờ trình 100%.pdf"
 	all[3].Address = "192.168.1.20"
+
 	if err := s.Add(t.Context(), all[:3]...); err != nil {
 		t.Fatal(err)
 	}
+
 	before, err := s.Head(t.Context())
 	if err != nil || before == "" {
 		t.Errorf("head: %q, %v", before, err)
@@ -60,9 +64,11 @@ func testAuditFind(t *testing.T, open func() audit.Store) {
 	if after, err := s.Head(t.Context()); err != nil || after == before {
 		t.Errorf("Head after Add = %q, %v, want a new head", after, err)
 	}
+
 	for i := range all {
 		all[i].ID = int64(i + 1)
 	}
+
 	s = open()
 	for _, c := range []struct {
 		q    audit.Query
@@ -87,10 +93,12 @@ func testAuditFind(t *testing.T, open func() audit.Store) {
 			}
 			got[i].Hash = ""
 		}
+
 		var want []protocol.SignInRecord
 		for _, id := range c.want {
 			want = append(want, all[id-1])
 		}
+
 		if err != nil || !reflect.DeepEqual(got, want) {
 			t.Errorf("%+v: %v, %v, want %v", c.q, got, err, want)
 		}
@@ -104,11 +112,13 @@ func testAuditRetention(t *testing.T, open func() audit.Store) {
 	old := newSignInRecord(0, "p1", protocol.SignedIn)
 	late := old
 	late.At = old.At.Add(365*24*time.Hour + time.Minute)
+
 	for _, r := range []protocol.SignInRecord{old, late} {
 		if err := s.Add(t.Context(), r); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	for _, step := range []struct {
 		before time.Time
 		want   int
@@ -117,20 +127,24 @@ func testAuditRetention(t *testing.T, open func() audit.Store) {
 			t.Errorf("Prune(%v) = %d, %v, want %d", step.before, n, err, step.want)
 		}
 	}
+
 	if got, err := s.Find(t.Context(), audit.Query{Limit: 9}); err != nil || len(got) != 1 || !got[0].At.Equal(late.At) {
 		t.Errorf("after a year: %v, %v", got, err)
 	}
+
 	many := make([]protocol.SignInRecord, 50_001)
 	for i := range many {
 		many[i] = late
 		many[i].Person = fmt.Sprint(i)
 	}
+
 	if err := s.Add(t.Context(), many...); err != nil {
 		t.Fatal(err)
 	}
 	if n, err := s.Prune(t.Context(), late.At); err != nil || n != 0 {
 		t.Errorf("Prune = %d, %v, want 0", n, err)
 	}
+
 	got, err := s.Find(t.Context(), audit.Query{Limit: len(many) + 9})
 	if err != nil || len(got) != len(many)+1 || got[len(got)-1].Person != "p1" {
 		t.Errorf("Find = %d records, %v, want all of them", len(got), err)
@@ -148,6 +162,7 @@ func testAuditReports(t *testing.T, open func() audit.Store) {
 			ReportID: id,
 		}
 	}
+
 	for _, batch := range [][]protocol.AuditRecord{
 		{report("p1", "a"), report("p1", "a")},
 		{report("p1", "a")},
@@ -157,6 +172,7 @@ func testAuditReports(t *testing.T, open func() audit.Store) {
 			t.Fatal(err)
 		}
 	}
+
 	if got, err := open().Find(t.Context(), audit.Query{Limit: 9}); err != nil || len(got) != 3 || got[0].ID != 3 {
 		t.Errorf("Find = %+v, %v, want 3 records", got, err)
 	}

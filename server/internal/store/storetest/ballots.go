@@ -62,6 +62,7 @@ func testBallotsPersist(t *testing.T, open func() ballotbox.Store) {
 	s := open()
 	ctx := t.Context()
 	CreateBox(t, s, testVoteID, 1, 20)
+
 	first := testBallot(1, 0)
 	second := testBallot(2, 1)
 	for i, err := range AddBallots(t, s, first, second, first) {
@@ -69,13 +70,16 @@ func testBallotsPersist(t *testing.T, open func() ballotbox.Store) {
 			t.Errorf("ballot %d: %v", i, err)
 		}
 	}
+
 	other := first
 	other.Marks = []int{2}
 	unknownVote := testBallot(3, 0)
 	unknownVote.Vote = "m/i/w"
+
 	if got := AddBallots(t, s, other, unknownVote); !errors.Is(got[0], ballotbox.ErrTokenUsed) || !errors.Is(got[1], ballotbox.ErrNoVote) {
 		t.Errorf("AddBallots() = %v", got)
 	}
+
 	s = open()
 	if got := AddBallots(t, s, first)[0]; !errors.Is(got, ballotbox.ErrDuplicate) {
 		t.Errorf("after a restart: %v", got)
@@ -83,10 +87,12 @@ func testBallotsPersist(t *testing.T, open func() ballotbox.Store) {
 	if _, err := s.Ballots(ctx, testVoteID); !errors.Is(err, ballotbox.ErrNoVote) {
 		t.Errorf("read while the vote is open: %v", err)
 	}
+
 	list, err := s.Seal(ctx, testVoteID)
 	if err != nil || len(list) != 2 || bytes.Compare(list[0].Token[:], list[1].Token[:]) >= 0 {
 		t.Fatalf("Seal() = %v, %v", list, err)
 	}
+
 	for _, b := range list {
 		want := first
 		if b.Token == second.Token {
@@ -96,6 +102,7 @@ func testBallotsPersist(t *testing.T, open func() ballotbox.Store) {
 			t.Errorf("b = %+v", b)
 		}
 	}
+
 	got := AddBallots(t, s, testBallot(4, 0), second)
 	if !errors.Is(got[0], ballotbox.ErrVoteEnded) || !errors.Is(got[1], ballotbox.ErrDuplicate) {
 		t.Errorf("after the close: %v", got)
@@ -109,11 +116,13 @@ func testClaimKeepsFirstTokenOfEachPerson(t *testing.T, open func() ballotbox.St
 	s := open()
 	ctx := t.Context()
 	CreateBox(t, s, testVoteID, 1, 20)
+
 	for _, c := range []struct{ person, blinded, want string }{{"anh", "one", "one"}, {"anh", "two", "one"}, {"binh", "two", "two"}} {
 		if got, err := s.Claim(ctx, testVoteID, c.person, []byte(c.blinded)); err != nil || string(got) != c.want {
 			t.Errorf("%s: %s, %v", c.person, got, err)
 		}
 	}
+
 	if _, err := s.Seal(ctx, testVoteID); err != nil {
 		t.Fatal(err)
 	}
@@ -137,6 +146,7 @@ func testVoteKeyNeverChanges(t *testing.T, open func() ballotbox.Store) {
 			t.Errorf("Create = %+v, %v, want the first keys", got, err)
 		}
 	}
+
 	s = open()
 	got, err := s.Find(t.Context(), testVoteID)
 	if err != nil || string(got.PrivateKey) != "first" || string(got.PublicKey) != "public 1" || got.Sealed || len(got.PollJSON) > 0 {
@@ -151,11 +161,13 @@ func testVoteKeyNeverChanges(t *testing.T, open func() ballotbox.Store) {
 	if list, err := s.Seal(t.Context(), testVoteID); len(list) > 0 || err != nil { // no voter used it
 		t.Errorf("Seal() = %v, %v", list, err)
 	}
+
 	for range 2 {
 		if err := s.Discard(t.Context(), testVoteID); err != nil {
 			t.Error(err)
 		}
 	}
+
 	if _, err := s.Find(t.Context(), testVoteID); !errors.Is(err, ballotbox.ErrNoVote) {
 		t.Errorf("a discarded vote: %v", err)
 	}
@@ -166,15 +178,18 @@ func testVoteKeyNeverChanges(t *testing.T, open func() ballotbox.Store) {
 func testFullBallotSlotGrows(t *testing.T, open func() ballotbox.Store) {
 	s := open()
 	CreateBox(t, s, testVoteID, 1, 1)
+
 	var all []ballotbox.Ballot
 	for n := range 300 {
 		all = append(all, testBallot(n, n%3))
 	}
+
 	for i, err := range append(AddBallots(t, s, all[:100]...), AddBallots(t, s, all[100:]...)...) {
 		if err != nil {
 			t.Fatalf("ballot %d: %v", i, err)
 		}
 	}
+
 	if n, err := s.Count(t.Context(), testVoteID); n != 300 || err != nil {
 		t.Errorf("Count() = %d, %v", n, err)
 	}
@@ -183,24 +198,29 @@ func testFullBallotSlotGrows(t *testing.T, open func() ballotbox.Store) {
 func testBallotWithManyMarks(t *testing.T, open func() ballotbox.Store) {
 	s := open()
 	CreateBox(t, s, testVoteID, 100, 50)
+
 	b := testBallot(1, 0)
 	b.Marks = nil
 	for i := range 100 {
 		b.Marks = append(b.Marks, i*4)
 	}
+
 	blank := testBallot(2, 0)
 	blank.Marks = []int{}
 	tooManyMarks := testBallot(3, 0)
 	tooManyMarks.Marks = append(slices.Clone(b.Marks), 450)
 	outOfRange := testBallot(4, 500)
+
 	got := AddBallots(t, s, b, blank, tooManyMarks, outOfRange)
 	if got[0] != nil || got[1] != nil || !errors.Is(got[2], ballotbox.ErrInvalidBallot) || !errors.Is(got[3], ballotbox.ErrInvalidBallot) {
 		t.Fatalf("AddBallots() = %v", got)
 	}
+
 	list, err := s.Seal(t.Context(), testVoteID)
 	if err != nil || len(list) != 2 {
 		t.Fatal(list, err)
 	}
+
 	for _, got := range list {
 		if want := b.Marks; got.Token == b.Token && !slices.Equal(got.Marks, want) || got.Token == blank.Token && len(got.Marks) > 0 {
 			t.Errorf("got.Marks = %v", got.Marks)

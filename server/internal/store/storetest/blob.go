@@ -60,6 +60,7 @@ func wantBlob(t *testing.T, s document.BlobStore, data []byte) {
 		t.Fatalf("open: %v", err)
 	}
 	defer func() { _ = f.Close() }()
+
 	for _, from := range []int{0, len(data) / 3, len(data)} {
 		if _, err := f.Seek(int64(from), io.SeekStart); err != nil {
 			t.Fatal(err)
@@ -76,6 +77,7 @@ func testBlobsRead(t *testing.T, open func() document.BlobStore) {
 	for _, data := range all {
 		putBlob(t, s, data)
 	}
+
 	for range 2 {
 		for _, data := range all {
 			wantBlob(t, s, data)
@@ -99,6 +101,7 @@ func testBlobsDeduplicate(t *testing.T, open func() document.BlobStore) {
 			}
 		})
 	}
+
 	wg.Wait()
 	wantBlob(t, open(), data)
 }
@@ -107,11 +110,13 @@ func testBlobsDelete(t *testing.T, open func() document.BlobStore) {
 	s := open()
 	hash := putBlob(t, s, []byte("content"))
 	putBlob(t, s, []byte("other"))
+
 	for range 2 {
 		if err := s.Delete(hash); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	for range 2 {
 		if _, err := s.Open(hash); !errors.Is(err, fs.ErrNotExist) {
 			t.Errorf("open: %v", err)
@@ -122,6 +127,7 @@ func testBlobsDelete(t *testing.T, open func() document.BlobStore) {
 		wantBlob(t, s, []byte("other"))
 		s = open()
 	}
+
 	putBlob(t, s, []byte("content"))
 	wantBlob(t, s, []byte("content"))
 }
@@ -137,6 +143,7 @@ func testBlobsFailures(t *testing.T, open func() document.BlobStore) {
 	s := open()
 	cancelled, cancel := context.WithCancelCause(t.Context())
 	cancel(errConnectionLost)
+
 	for name, c := range map[string]struct {
 		ctx  context.Context
 		r    io.Reader
@@ -155,6 +162,7 @@ func testBlobsFailures(t *testing.T, open func() document.BlobStore) {
 			t.Errorf("%s: %v, want %v", name, err, c.want)
 		}
 	}
+
 	for _, content := range []string{"12345", "1234567890", "12345678901"} {
 		if _, err := s.Open(sha256Hex([]byte(content))); !errors.Is(err, fs.ErrNotExist) {
 			t.Errorf("Open(%q) after a failed Put: %v", content, err)
@@ -196,6 +204,7 @@ func testBlobsResumeUpload(t *testing.T, open func() document.BlobStore) {
 			if err != nil || progress.Hash != sha256Hex(content[:progress.SizeBytes]) {
 				t.Fatalf("UploadProgress() = %+v, %v", progress, err)
 			}
+
 			_, err = s.ResumeUpload(
 				t.Context(),
 				key,
@@ -208,8 +217,10 @@ func testBlobsResumeUpload(t *testing.T, open func() document.BlobStore) {
 			if !errors.Is(err, errConnectionLost) {
 				t.Fatal(err)
 			}
+
 			s = open()
 		}
+
 		got, err := s.ResumeUpload(t.Context(), key, 30_000, size, bytes.NewReader(content[30_000:]), 1<<20, nil)
 		if err != nil || got != (blob.HashAndSize{Hash: sha256Hex(content), SizeBytes: int64(len(content))}) {
 			t.Fatalf("ResumeUpload() = %+v, %v", got, err)
@@ -217,6 +228,7 @@ func testBlobsResumeUpload(t *testing.T, open func() document.BlobStore) {
 		if progress, err := s.UploadProgress(t.Context(), key); progress.SizeBytes != 0 || err != nil {
 			t.Errorf("UploadProgress after completion = %+v, %v", progress, err)
 		}
+
 		wantBlob(t, open(), content)
 	}
 }
@@ -237,6 +249,7 @@ func testBlobsUploadLimits(t *testing.T, open func() document.BlobStore) {
 			t.Errorf("%s: %v, want %v", name, err, c.want)
 		}
 	}
+
 	if _, err := s.ResumeUpload(t.Context(), "b", 0, 10, strings.NewReader("01234"), 100, nil); !errors.Is(err, blob.ErrIncomplete) {
 		t.Errorf("incomplete upload: %v", err)
 	}

@@ -72,15 +72,18 @@ func testDocumentRecords(t *testing.T, open func() document.Store) {
 	if _, err := s.Document(t.Context(), fakeHash("0")); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("Document: %v, want ErrNotFound", err)
 	}
+
 	long := newDocument("a", 5_000)
 	long.Info.Title = "Tờ trình về “dự toán”"
 	long.Info.Outline = []document.OutlineEntry{{Title: "Phần I", Page: 1}, {Title: "1.", Page: 0, Level: 3}}
+
 	all := []document.Record{long, newDocument("b", 1)}
 	for range 2 { // repeating it changes nothing
 		for _, r := range all {
 			putDocument(t, s, r)
 		}
 	}
+
 	for range 2 {
 		for _, want := range all {
 			got, err := s.Document(t.Context(), want.Hash)
@@ -97,20 +100,24 @@ func testDocumentTexts(t *testing.T, open func() document.Store) {
 	if err := s.PutText(t.Context(), fakeHash("a"), 1, pageText("x")); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("PutText without a document: %v, want ErrNotFound", err)
 	}
+
 	putDocument(t, s, newDocument("a", 4))
 	if _, err := s.Text(t.Context(), fakeHash("a"), 1); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("Text before PutText: %v, want ErrNotFound", err)
 	}
+
 	want := map[int]document.Text{
 		1: pageText("Ủy", "ban", "nhân", "dân", `"`, "\x00"),
 		2: {RendererVersion: 3},
 		3: {Truncated: true, Lines: pageText(strings.Repeat("ữ", 100_000)).Lines},
 	}
+
 	for range 2 {
 		for page, text := range want {
 			putText(t, s, fakeHash("a"), page, text)
 		}
 	}
+
 	putDocument(t, s, newDocument("a", 4)) // leaves the texts alone
 	for range 2 {
 		for page, text := range want {
@@ -119,13 +126,16 @@ func testDocumentTexts(t *testing.T, open func() document.Store) {
 				t.Errorf("Text of page %d: %.200v, %v", page, got, err)
 			}
 		}
+
 		for _, page := range []int{0, 4, 5} {
 			if _, err := s.Text(t.Context(), fakeHash("a"), page); !errors.Is(err, document.ErrNotFound) {
 				t.Errorf("Text of page %d: %v, want ErrNotFound", page, err)
 			}
 		}
+
 		s = open()
 	}
+
 	putText(t, s, fakeHash("a"), 1, pageText("mới"))
 	if got, err := s.Text(t.Context(), fakeHash("a"), 1); err != nil || !reflect.DeepEqual(got, pageText("mới")) {
 		t.Errorf("Text that was replaced: %v, %v", got, err)
@@ -141,10 +151,12 @@ func testDocumentPendingText(t *testing.T, open func() document.Store) {
 			t.Fatalf("ListPendingText: %v, %v, want %v", got, err, want)
 		}
 	}
+
 	check()
 	for _, r := range []document.Record{newDocument("c", 3), newDocument("a", 2), newDocument("b", 1)} {
 		putDocument(t, s, r)
 	}
+
 	a := fakeHash("a")
 	b := fakeHash("b")
 	c := fakeHash("c")
@@ -153,6 +165,7 @@ func testDocumentPendingText(t *testing.T, open func() document.Store) {
 		document.PendingText{Hash: b, NextPage: 1},
 		document.PendingText{Hash: c, NextPage: 1},
 	)
+
 	putText(t, s, a, 1, document.Text{})
 	putText(t, s, b, 1, pageText("x"))
 	putText(t, s, c, 2, pageText("x"))
@@ -170,11 +183,13 @@ func testDocumentOutdatedText(t *testing.T, open func() document.Store) {
 	for _, digit := range []string{"b", "c", "a"} {
 		putDocument(t, s, newDocument(digit, 3))
 	}
+
 	putVersion := func(digit string, page, version int) {
 		text := pageText("x")
 		text.RendererVersion = version
 		putText(t, s, fakeHash(digit), page, text)
 	}
+
 	check := func(version int, want ...document.PendingText) {
 		t.Helper()
 		got, err := s.ListOutdatedText(t.Context(), version)
@@ -182,11 +197,13 @@ func testDocumentOutdatedText(t *testing.T, open func() document.Store) {
 			t.Fatalf("ListOutdatedText: %v, %v, want %v", got, err, want)
 		}
 	}
+
 	check(9)
 	for page, version := range []int{3, 1, 2} {
 		putVersion("a", page+1, version)
 		putVersion("b", page+1, 2)
 	}
+
 	putVersion("c", 2, 3)
 	s = open()
 	check(1)
@@ -202,6 +219,7 @@ func testDocumentScannedPages(t *testing.T, open func() document.Store) {
 	for _, digit := range []string{"b", "c", "a"} {
 		putDocument(t, s, newDocument(digit, 5))
 	}
+
 	a, b := fakeHash("a"), fakeHash("b")
 	put := func(hash string, page int, state document.ScanState, words ...string) {
 		text := document.Text{Truncated: true}
@@ -214,6 +232,7 @@ func testDocumentScannedPages(t *testing.T, open func() document.Store) {
 			t.Errorf("Text: %v, %v, want %v", got, err, text)
 		}
 	}
+
 	check := func(wantHashes []string, wantPages string, wantCoverage document.TextCoverage) {
 		t.Helper()
 		hashes, listErr := s.ListPendingScans(t.Context())
@@ -221,6 +240,7 @@ func testDocumentScannedPages(t *testing.T, open func() document.Store) {
 		pending := scans.PendingPages
 		recognized := scans.RecognizedCount
 		coverage, err := s.Coverage(t.Context(), []string{a})
+
 		err = errors.Join(listErr, pagesErr, err)
 		if err != nil ||
 			fmt.Sprint(hashes) != fmt.Sprint(wantHashes) ||
@@ -229,23 +249,27 @@ func testDocumentScannedPages(t *testing.T, open func() document.Store) {
 			t.Errorf("documents %v, pending %v, recognised %d, coverage %+v, error %v", hashes, pending, recognized, coverage[a], err)
 		}
 	}
+
 	put(a, 4, document.ScanPending, "stamp")
 	put(a, 2, document.ScanPending)
 	put(a, 1, document.NotScanned)
 	put(a, 3, document.ScanRecognized, "read")
 	put(b, 1, document.ScanPending)
 	s = open()
+
 	check([]string{b, a}, "[2 4] 1", document.TextCoverage{
 		TotalPages:     5,
 		ExtractedPages: 4,
 		BlankPages:     1,
 		PendingScans:   2,
 	})
+
 	put(a, 2, document.NotScanned)
 	put(a, 4, document.ScanRecognized, "stamp", "read")
 	check([]string{b}, "[] 2", document.TextCoverage{TotalPages: 5, ExtractedPages: 4, BlankPages: 2})
 	put(a, 3, document.ScanUnreadable, "letterhead")
 	check([]string{b}, "[] 1", document.TextCoverage{TotalPages: 5, ExtractedPages: 4, BlankPages: 3})
+
 	if scans, err := s.ScannedPages(t.Context(), a); err != nil || fmt.Sprint(scans.UnreadablePages) != "[3]" {
 		t.Errorf("unreadable pages %v, error %v", scans.UnreadablePages, err)
 	}
@@ -255,9 +279,11 @@ func testDocumentOriginalFiles(t *testing.T, open func() document.Store) {
 	s := open()
 	first := document.OriginalFile{Hash: fakeHash("1"), Name: "Tờ trình.docx", SizeBytes: 12}
 	second := document.OriginalFile{Hash: fakeHash("2"), SizeBytes: 5 << 30}
+
 	if err := s.PutOriginal(t.Context(), fakeHash("a"), first); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("PutOriginal without a document: %v, want ErrNotFound", err)
 	}
+
 	put := func(digit string, o document.OriginalFile) {
 		t.Helper()
 		putDocument(t, s, newDocument(digit, 1))
@@ -267,6 +293,7 @@ func testDocumentOriginalFiles(t *testing.T, open func() document.Store) {
 			}
 		}
 	}
+
 	check := func(digit string, want document.OriginalFile, wantDigit string) {
 		t.Helper()
 		if got, err := s.Original(t.Context(), fakeHash(digit)); err != nil || got != want {
@@ -276,6 +303,7 @@ func testDocumentOriginalFiles(t *testing.T, open func() document.Store) {
 			t.Errorf("ConvertedFrom: %s, %v, want %s", got, err, wantDigit)
 		}
 	}
+
 	put("b", first)
 	put("a", first) // converted again from the same file
 	s = open()
@@ -285,6 +313,7 @@ func testDocumentOriginalFiles(t *testing.T, open func() document.Store) {
 	check("a", second, "a")
 	check("b", first, "b")
 	putDocument(t, s, newDocument("c", 1))
+
 	if _, err := s.Original(t.Context(), fakeHash("c")); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("Original of an unconverted document: %v, want ErrNotFound", err)
 	}
@@ -301,6 +330,7 @@ func testDocumentUploaders(t *testing.T, open func() document.Store) {
 	if err := s.PutUploader(t.Context(), fakeHash("a"), "p1"); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("PutUploader without a document: %v, want ErrNotFound", err)
 	}
+
 	putDocument(t, s, newDocument("a", 1))
 	putDocument(t, s, newDocument("b", 1))
 	for _, person := range []string{"p1", "p2", "p1"} { // idempotent
@@ -308,12 +338,14 @@ func testDocumentUploaders(t *testing.T, open func() document.Store) {
 			t.Fatalf("PutUploader: %v", err)
 		}
 	}
+
 	check := func(digit, person string, want bool) {
 		t.Helper()
 		if got, err := s.UploadedBy(t.Context(), fakeHash(digit), person); got != want || err != nil {
 			t.Errorf("%s by %s: %t, %v, want %t", digit, person, got, err, want)
 		}
 	}
+
 	for range 2 {
 		check("a", "p1", true)
 		check("a", "p2", true)
@@ -322,9 +354,11 @@ func testDocumentUploaders(t *testing.T, open func() document.Store) {
 		check("c", "p1", false)
 		s = open()
 	}
+
 	if err := s.DeleteDocument(t.Context(), fakeHash("a")); err != nil {
 		t.Fatal(err)
 	}
+
 	putDocument(t, s, newDocument("a", 1))
 	check("a", "p1", false)
 }
@@ -335,14 +369,17 @@ func testDocumentDelete(t *testing.T, open func() document.Store) {
 		putDocument(t, s, newDocument(digit, 2))
 		putText(t, s, fakeHash(digit), 1, pageText(digit))
 	}
+
 	for range 2 {
 		if err := s.DeleteDocument(t.Context(), fakeHash("a")); err != nil {
 			t.Fatalf("DeleteDocument: %v", err)
 		}
 	}
+
 	if _, err := s.Document(t.Context(), fakeHash("a")); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("Document: %v, want ErrNotFound", err)
 	}
+
 	putDocument(t, s, newDocument("a", 2)) // added again, without its text
 	if _, err := s.Text(t.Context(), fakeHash("a"), 1); !errors.Is(err, document.ErrNotFound) {
 		t.Errorf("Text: %v, want ErrNotFound", err)

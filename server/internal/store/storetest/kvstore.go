@@ -18,6 +18,7 @@ func RunKVStoreTests(t *testing.T, setup func(t *testing.T) (open func() kvstore
 		At:    testTime,
 		Data:  []byte("PK\x00first"),
 	}
+
 	other := kvstore.File{Name: "form/notice", Title: "Mẫu.docx", By: "p2", At: testTime, Data: []byte{0}}
 	outsidePrefix := kvstore.File{Name: "forms", Title: "_", By: "p2", At: testTime, Data: []byte("x")}
 	for _, f := range []kvstore.File{outsidePrefix, other, {
@@ -31,22 +32,27 @@ func RunKVStoreTests(t *testing.T, setup func(t *testing.T) (open func() kvstore
 			t.Fatal(err)
 		}
 	}
+
 	s = open()
 	if got, ok, err := s.Open(t.Context(), first.Name); err != nil || !ok || !reflect.DeepEqual(got, first) {
 		t.Errorf("opened %+v, %t, %v", got, ok, err)
 	}
+
 	listed := []kvstore.File{first, other}
 	for i := range listed {
 		listed[i].Data = nil
 	}
+
 	if got, err := s.List(t.Context(), "form/"); err != nil || !reflect.DeepEqual(got, listed) {
 		t.Errorf("listed %+v, %v", got, err)
 	}
+
 	for range 2 {
 		if err := s.Delete(t.Context(), first.Name); err != nil {
 			t.Error(err)
 		}
 	}
+
 	if _, ok, err := s.Open(t.Context(), first.Name); ok || err != nil {
 		t.Errorf("Open of a deleted file = %t, %v, want false", ok, err)
 	}

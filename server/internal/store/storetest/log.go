@@ -113,6 +113,7 @@ func testLogEmpty(t *testing.T, open func() engine.Log) {
 	if saved := loadOwnerStreams(t, l, testStreamOwner, testReducerVersion); len(saved.Entries)+len(saved.Snapshots) != 0 {
 		t.Errorf("Load of an unknown owner = %v, want nothing", saved)
 	}
+
 	_, ok, err := l.Receipt(t.Context(), testStreamOwner, engine.CommandKey{PersonID: "p", ClientID: "c", CommandID: "x"})
 	if ok || err != nil {
 		t.Errorf("Receipt of an unknown owner: %t, %v", ok, err)
@@ -123,6 +124,7 @@ func testLogEmpty(t *testing.T, open func() engine.Log) {
 	if epoch, err := l.Epoch(t.Context()); epoch == "" || err != nil {
 		t.Errorf("Epoch: %q, %v", epoch, err)
 	}
+
 	mustAppend(t, l, engine.LogWriteBatch{Owner: testStreamOwner})
 	if saved := loadOwnerStreams(t, l, testStreamOwner, testReducerVersion); len(saved.Entries) != 0 {
 		t.Errorf("an empty batch left %v", saved.Entries)
@@ -139,6 +141,7 @@ func testLogFindsStreamsThatAttachFile(t *testing.T, open func() engine.Log) {
 		}
 		return e
 	}
+
 	mustAppend(t, l, newBatch(
 		eventEntry(agendaItemStream, 1, meeting.DocumentAttached{Document: "d1", Hash: fakeHash("a"), Title: "Tờ trình"}),
 		eventEntry("item/m1/i2", 1, meeting.DocumentAttached{Document: "d1", Hash: fakeHash("b")}),
@@ -147,6 +150,7 @@ func testLogFindsStreamsThatAttachFile(t *testing.T, open func() engine.Log) {
 		eventEntry("item/m1/i2", 4, meeting.DocumentAttached{Document: "d1", Hash: fakeHash("a")}),
 		eventEntry("item/m1/i3", 1, meeting.ItemDetailsSet{Details: meeting.ItemDetails{Title: fakeHash("a")}}),
 	))
+
 	for range 2 {
 		for digit, want := range map[string]string{"a": "[item/m1/i2 item/m1/i1]", "b": "[item/m1/i2]", "c": "[]"} {
 			if got, err := l.StreamsWithFile(t.Context(), fakeHash(digit)); fmt.Sprint(got) != want || err != nil {
@@ -167,6 +171,7 @@ func testLogOrder(t *testing.T, open func() engine.Log) {
 		newEntry(agendaItemStream, 3),
 		newEntry(meetingStream, 3),
 	}
+
 	mustAppend(t, l, newBatch(want[:3]...))
 	mustAppend(t, l, newBatch(want[3]))
 	mustAppend(t, l, newBatch(want[4:]...))
@@ -184,6 +189,7 @@ func testLogPreservesUnusualValues(t *testing.T, open func() engine.Log) {
 		For:       "ông/bà",
 		Body:      []byte("{\"data\":\"\\u0000 ữ\"}\xff\x00"),
 	}
+
 	mustAppend(t, l, newBatch(e))
 	wantEntries(t, loadOwnerStreams(t, l, testStreamOwner, testReducerVersion), e)
 
@@ -211,6 +217,7 @@ func testLogConflict(t *testing.T, open func() engine.Log) {
 			t.Errorf("%s: %v, want ErrConflict", name, err)
 		}
 	}
+
 	wantEntries(t, loadOwnerStreams(t, l, testStreamOwner, testReducerVersion), newEntry(meetingStream, 1), newEntry(meetingStream, 2))
 	mustAppend(t, l, newBatch(newEntry(meetingStream, 3)))
 }
@@ -219,6 +226,7 @@ func testLogConflict(t *testing.T, open func() engine.Log) {
 func testRejectedBatchStoresNothing(t *testing.T, open func() engine.Log) {
 	l := open()
 	key := engine.CommandKey{PersonID: "p", ClientID: "c", CommandID: "x"}
+
 	bad := engine.LogWriteBatch{
 		Owner:    testStreamOwner,
 		Entries:  []engine.LogEntry{newEntry(agendaItemStream, 1), newEntry(agendaItemStream, 2), newEntry(meetingStream, 7)},
@@ -228,6 +236,7 @@ func testRejectedBatchStoresNothing(t *testing.T, open func() engine.Log) {
 	if err := l.Append(t.Context(), bad); !errors.Is(err, engine.ErrConflict) {
 		t.Fatalf("Append: %v, want ErrConflict", err)
 	}
+
 	for range 2 {
 		wantEntries(t, loadOwnerStreams(t, l, testStreamOwner, testReducerVersion))
 		if _, ok, err := l.Receipt(t.Context(), testStreamOwner, key); ok || err != nil {
@@ -248,6 +257,7 @@ func testLogCancelledContext(t *testing.T, open func() engine.Log) {
 	if err := l.Append(ctx, newBatch(newEntry(meetingStream, 1))); err != nil {
 		t.Fatalf("Append: %v", err)
 	}
+
 	cancel()
 	if err := l.Append(ctx, newBatch(newEntry(meetingStream, 2))); !errors.Is(err, ctx.Err()) {
 		t.Errorf("Append: %v, want %v", err, ctx.Err())
@@ -255,6 +265,7 @@ func testLogCancelledContext(t *testing.T, open func() engine.Log) {
 	if _, err := l.Load(ctx, testStreamOwner, testReducerVersion); !errors.Is(err, ctx.Err()) {
 		t.Errorf("Load: %v, want %v", err, ctx.Err())
 	}
+
 	wantEntries(t, loadOwnerStreams(t, l, testStreamOwner, testReducerVersion), newEntry(meetingStream, 1))
 }
 
@@ -264,24 +275,28 @@ func testLogReopen(t *testing.T, open func() engine.Log) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	key := engine.CommandKey{PersonID: "p", ClientID: "c", CommandID: "x"}
 	receipt := engine.Receipt{
 		CommandKey: key,
 		Positions:  []protocol.Position{{Stream: agendaItemStream, Seq: 1}, {Stream: meetingStream, Seq: 2}},
 	}
 	summary := engine.StoredMeetingSummary{MeetingID: "m1", ChangedAt: testTime, Body: []byte(`{"title":"Phiên họp"}`)}
+
 	mustAppend(t, l, engine.LogWriteBatch{
 		Owner:    testStreamOwner,
 		Entries:  []engine.LogEntry{newEntry(meetingStream, 1), newEntry(agendaItemStream, 1), newEntry(meetingStream, 2)},
 		Receipts: []engine.Receipt{receipt},
 		Summary:  &summary,
 	})
+
 	err = l.SaveSnapshots(t.Context(), testStreamOwner, testReducerVersion, []engine.Snapshot{
 		{Stream: meetingStream, Seq: 1, State: []byte("s")},
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	before := loadOwnerStreams(t, l, testStreamOwner, testReducerVersion)
 	for range 2 {
 		l = open()
@@ -298,9 +313,11 @@ func testLogReopen(t *testing.T, open func() engine.Log) {
 			t.Errorf("Summaries: %v, %v", got, err)
 		}
 	}
+
 	if err := l.Append(t.Context(), newBatch(newEntry(meetingStream, 2))); !errors.Is(err, engine.ErrConflict) {
 		t.Errorf("Append with a used sequence number: %v", err)
 	}
+
 	mustAppend(t, l, newBatch(newEntry(meetingStream, 3)))
 }
 
@@ -308,6 +325,7 @@ func testLogKeepsStreamOwnersSeparate(t *testing.T, open func() engine.Log) {
 	l := open()
 	mustAppend(t, l, newBatch(newEntry(meetingStream, 1)))
 	mustAppend(t, l, engine.LogWriteBatch{Owner: "room", Entries: []engine.LogEntry{newEntry("room", 1), newEntry("room", 2)}})
+
 	err := l.SaveSnapshots(t.Context(), "room", testReducerVersion, []engine.Snapshot{{Stream: "room", Seq: 1, State: []byte("r")}})
 	if err != nil {
 		t.Fatal(err)
@@ -315,9 +333,11 @@ func testLogKeepsStreamOwnersSeparate(t *testing.T, open func() engine.Log) {
 	if err := l.SaveSnapshots(t.Context(), testStreamOwner, testReducerVersion, nil); err != nil {
 		t.Fatal(err)
 	}
+
 	wantEntries(t, loadOwnerStreams(t, l, testStreamOwner, testReducerVersion), newEntry(meetingStream, 1))
 	saved := loadOwnerStreams(t, l, "room", testReducerVersion)
 	wantEntries(t, saved, newEntry("room", 2))
+
 	if len(saved.Snapshots) != 1 {
 		t.Errorf("snapshots of the room: %v", saved.Snapshots)
 	}
@@ -327,6 +347,7 @@ func testLogKeepsStreamOwnersSeparate(t *testing.T, open func() engine.Log) {
 func testLogConcurrent(t *testing.T, open func() engine.Log) {
 	const writers, batches, size = 4, 25, 4
 	l := open()
+
 	ctx := t.Context()
 	done := make(chan struct{})
 	var writing, reading sync.WaitGroup
@@ -344,6 +365,7 @@ func testLogConcurrent(t *testing.T, open func() engine.Log) {
 				}
 			}
 		})
+
 		reading.Go(func() {
 			for last := 0; ; {
 				saved, err := l.Load(ctx, name, testReducerVersion)
@@ -351,6 +373,7 @@ func testLogConcurrent(t *testing.T, open func() engine.Log) {
 					t.Errorf("Load: %d entries after %d, %v", n, last, err)
 					return
 				}
+
 				last = len(saved.Entries)
 				select {
 				case <-done:
@@ -360,9 +383,11 @@ func testLogConcurrent(t *testing.T, open func() engine.Log) {
 			}
 		})
 	}
+
 	writing.Wait()
 	close(done)
 	reading.Wait()
+
 	for w := range writers {
 		name := fmt.Sprintf("meeting/w%d", w)
 		if n := len(loadOwnerStreams(t, l, name, testReducerVersion).Entries); n != batches*size {

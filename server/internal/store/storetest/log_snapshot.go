@@ -28,12 +28,14 @@ func testLogReceipts(t *testing.T, open func() engine.Log) {
 	refused.RefusalSubject = "page.show"
 	b.Receipts = []engine.Receipt{one, two, refused, newReceipt("nothing")}
 	mustAppend(t, l, b)
+
 	for _, want := range b.Receipts {
 		got, ok, err := l.Receipt(t.Context(), testStreamOwner, want.CommandKey)
 		if !ok || err != nil || !reflect.DeepEqual(got, want) {
 			t.Errorf("Receipt: %v, %t, %v, want %v", got, ok, err, want)
 		}
 	}
+
 	for _, k := range []engine.CommandKey{
 		{PersonID: "p2", ClientID: "c1", CommandID: "x"}, {PersonID: "p1", ClientID: "c2", CommandID: "x"},
 		{PersonID: "p1", ClientID: "c1", CommandID: "z"}, {PersonID: "p1", ClientID: "c1"},
@@ -42,6 +44,7 @@ func testLogReceipts(t *testing.T, open func() engine.Log) {
 			t.Errorf("Receipt of %v: %v, %v", k, got, err)
 		}
 	}
+
 	if _, ok, err := l.Receipt(t.Context(), "meeting/m2", one.CommandKey); ok || err != nil {
 		t.Errorf("Receipt of another owner: %t, %v", ok, err)
 	}
@@ -55,9 +58,11 @@ func testLogStoresCommandResultsWithoutEvents(t *testing.T, open func() engine.L
 	b.Receipts = []engine.Receipt{newReceipt("x")}
 	mustAppend(t, l, b)
 	wantEntries(t, loadOwnerStreams(t, l, testStreamOwner, testReducerVersion))
+
 	if _, ok, err := l.Receipt(t.Context(), testStreamOwner, b.Receipts[0].CommandKey); !ok || err != nil {
 		t.Errorf("Receipt: %t, %v", ok, err)
 	}
+
 	mustAppend(t, l, newBatch(newEntry(meetingStream, 1)))
 }
 
@@ -70,13 +75,16 @@ func testLogDuplicateReceipt(t *testing.T, open func() engine.Log) {
 	mustAppend(t, l, b)
 	again := newBatch(newEntry(meetingStream, 2))
 	again.Receipts = []engine.Receipt{newReceipt("x", protocol.Position{Stream: meetingStream, Seq: 2})}
+
 	if err := l.Append(t.Context(), again); !errors.Is(err, engine.ErrConflict) {
 		t.Errorf("Append: %v, want ErrConflict", err)
 	}
+
 	again.Receipts = []engine.Receipt{newReceipt("y"), newReceipt("y")}
 	if err := l.Append(t.Context(), again); !errors.Is(err, engine.ErrConflict) {
 		t.Errorf("Append of two receipts at once: %v, want ErrConflict", err)
 	}
+
 	wantEntries(t, loadOwnerStreams(t, l, testStreamOwner, testReducerVersion), newEntry(meetingStream, 1))
 	again.Receipts = []engine.Receipt{newReceipt("y", protocol.Position{Stream: meetingStream, Seq: 2})}
 	mustAppend(t, l, again)
@@ -91,6 +99,7 @@ func testLogSnapshots(t *testing.T, open func() engine.Log) {
 		newEntry(meetingStream, 3),
 		newEntry(agendaItemStream, 2),
 	))
+
 	snapshots := []engine.Snapshot{
 		{Stream: meetingStream, Seq: 2, State: []byte("state\x00of the meeting")},
 		{Stream: agendaItemStream, Seq: 0, State: []byte("empty")},
@@ -133,11 +142,13 @@ func testLogIgnoresSnapshotOfOtherReducerVersion(t *testing.T, open func() engin
 	l := open()
 	mustAppend(t, l, newBatch(newEntry(meetingStream, 1), newEntry(agendaItemStream, 1)))
 	saveSnapshots(t, l, testReducerVersion, engine.Snapshot{Stream: meetingStream, Seq: 1, State: []byte("s")})
+
 	for _, other := range []int{testReducerVersion - 1, testReducerVersion + 1} {
 		saved := loadOwnerStreams(t, l, testStreamOwner, other)
 		wantSnapshots(t, saved)
 		wantEntries(t, saved, newEntry(meetingStream, 1), newEntry(agendaItemStream, 1))
 	}
+
 	saveSnapshots(t, l, testReducerVersion+1, engine.Snapshot{Stream: agendaItemStream, Seq: 1, State: []byte("i")})
 	saved := loadOwnerStreams(t, l, testStreamOwner, testReducerVersion)
 	wantSnapshots(t, saved, engine.Snapshot{Stream: meetingStream, Seq: 1, State: []byte("s")})
@@ -166,10 +177,12 @@ func testLogSnapshotsReplaced(t *testing.T, open func() engine.Log) {
 func testLogSnapshotLarge(t *testing.T, open func() engine.Log) {
 	l := open()
 	mustAppend(t, l, newBatch(newEntry(meetingStream, 1), newEntry(agendaItemStream, 1), newEntry(meetingStream, 2)))
+
 	state := make([]byte, 1<<20)
 	for i := range state {
 		state[i] = byte(i >> 10)
 	}
+
 	small := engine.Snapshot{Stream: agendaItemStream, Seq: 1, State: []byte("i")}
 	for _, s := range []engine.Snapshot{
 		{Stream: meetingStream, Seq: 1, State: state},
@@ -189,11 +202,13 @@ func testLogRejectsSnapshotAheadOfStream(t *testing.T, open func() engine.Log) {
 	l := open()
 	mustAppend(t, l, newBatch(newEntry(meetingStream, 1), newEntry(meetingStream, 2)))
 	saveSnapshots(t, l, testReducerVersion, engine.Snapshot{Stream: meetingStream, Seq: 1, State: []byte("s")})
+
 	for _, s := range []engine.Snapshot{{Stream: meetingStream, Seq: 3}, {Stream: agendaItemStream, Seq: 1}} {
 		if err := l.SaveSnapshots(t.Context(), testStreamOwner, testReducerVersion, []engine.Snapshot{s}); err == nil {
 			t.Errorf("SaveSnapshots accepted a snapshot at %d, ahead of stream %s", s.Seq, s.Stream)
 		}
 	}
+
 	saved := loadOwnerStreams(t, l, testStreamOwner, testReducerVersion)
 	wantSnapshots(t, saved, engine.Snapshot{Stream: meetingStream, Seq: 1, State: []byte("s")})
 	wantEntries(t, saved, newEntry(meetingStream, 2))
@@ -208,15 +223,18 @@ func testLogSummaries(t *testing.T, open func() engine.Log) {
 	} {
 		mustAppend(t, l, engine.LogWriteBatch{Owner: "meeting/" + s.MeetingID, Summary: &s})
 	}
+
 	mustAppend(t, l, newBatch(newEntry(meetingStream, 1))) // without a summary: unchanged
 	got, err := l.Summaries(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	byMeeting := map[string]engine.StoredMeetingSummary{}
 	for _, s := range got {
 		byMeeting[s.MeetingID] = s
 	}
+
 	want := map[string]engine.StoredMeetingSummary{
 		"m1": {MeetingID: "m1", ChangedAt: testTime, Body: []byte("1")},
 		"m2": {MeetingID: "m2", ChangedAt: testTime.AddDate(0, 0, 1), Body: []byte("2 again")},
@@ -264,20 +282,24 @@ func (m *inMemoryLogModel) append(r *rapid.T, ctx context.Context, l engine.Log)
 		if _, ok := heads[s]; !ok {
 			heads[s] = m.lastSeqByStream[s]
 		}
+
 		step := uint64(1)
 		if rapid.IntRange(0, 19).Draw(r, "wrong") == 0 {
 			step = rapid.Uint64Range(0, 3).Draw(r, "step")
 		}
+
 		heads[s] += step
 		valid = valid && step == 1
 		e := newEntry(s, heads[s])
 		e.At = testTime.Add(time.Duration(len(m.entries)+len(b.Entries)) * time.Millisecond)
 		b.Entries = append(b.Entries, e)
 	}
+
 	err := l.Append(ctx, b)
 	if valid != (err == nil) || err != nil && !errors.Is(err, engine.ErrConflict) {
 		r.Fatalf("Append (valid batch: %t): %v", valid, err)
 	}
+
 	if err == nil {
 		for s, seq := range heads {
 			m.lastSeqByStream[s] = seq
@@ -290,6 +312,7 @@ func (m *inMemoryLogModel) saveSnapshot(r *rapid.T, ctx context.Context, l engin
 	if m.snapshotSeqByStream == nil {
 		m.snapshotSeqByStream = map[string]uint64{}
 	}
+
 	var all []engine.Snapshot
 	for _, s := range modelStreamNames {
 		if rapid.Bool().Draw(r, "with "+s) {
@@ -297,6 +320,7 @@ func (m *inMemoryLogModel) saveSnapshot(r *rapid.T, ctx context.Context, l engin
 			all = append(all, engine.Snapshot{Stream: s, Seq: m.snapshotSeqByStream[s], State: []byte(s)})
 		}
 	}
+
 	if err := l.SaveSnapshots(ctx, m.owner, testReducerVersion, all); err != nil {
 		r.Fatalf("SaveSnapshots: %v", err)
 	}
@@ -307,12 +331,14 @@ func (m *inMemoryLogModel) compare(r *rapid.T, ctx context.Context, l engine.Log
 	if err != nil {
 		r.Fatalf("Load: %v", err)
 	}
+
 	var want []engine.LogEntry
 	for _, e := range m.entries {
 		if e.Seq > m.snapshotSeqByStream[e.Stream] {
 			want = append(want, e)
 		}
 	}
+
 	if len(want)+len(saved.Entries) > 0 && !reflect.DeepEqual(want, saved.Entries) {
 		r.Fatalf("entries:\n got %v\nwant %v", describeEntries(saved.Entries), describeEntries(want))
 	}
@@ -330,12 +356,14 @@ func testLogLength(t *testing.T, open func() engine.Log) {
 	l := open()
 	mustAppend(t, l, newBatch(newEntry(meetingStream, 1), newEntry(meetingStream, 2), newEntry(agendaItemStream, 1)))
 	mustAppend(t, l, engine.LogWriteBatch{Owner: "room", Entries: []engine.LogEntry{newEntry("room", 1)}})
+
 	err := l.SaveSnapshots(t.Context(), testStreamOwner, testReducerVersion, []engine.Snapshot{
 		{Stream: meetingStream, Seq: 2, State: []byte("s")},
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for owner, want := range map[string]int64{testStreamOwner: 3, "room": 1, "meeting/unknown": 0} {
 		if got, err := l.Length(t.Context(), owner); got != want || err != nil {
 			t.Errorf("the length of %s is %d, %v; want %d", owner, got, err, want)

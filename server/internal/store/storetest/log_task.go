@@ -23,6 +23,7 @@ func testLogAppendsBatchForSeveralOwners(t *testing.T, open func() engine.Log) {
 		Receipts:    []engine.Receipt{receipt},
 		OtherOwners: []engine.LogWriteBatch{batchFor("task/t1", 1), batchFor("tasks/an", 1), batchFor("tasks/binh", 1)},
 	})
+
 	row := engine.TaskRow{TaskID: "t9", RootTaskID: "t9", People: []string{"an"}}
 	err := l.Append(t.Context(), engine.LogWriteBatch{
 		Owner:       "tasks",
@@ -32,6 +33,7 @@ func testLogAppendsBatchForSeveralOwners(t *testing.T, open func() engine.Log) {
 	if !errors.Is(err, engine.ErrConflict) {
 		t.Fatalf("Append with a used sequence number: %v", err)
 	}
+
 	for range 2 {
 		for _, name := range []string{"task/t1", "tasks/an", "tasks/binh"} {
 			wantEntries(t, loadOwnerStreams(t, l, name, testReducerVersion), newEntry(name, 1))
@@ -61,12 +63,14 @@ func testLogTasks(t *testing.T, open func() engine.Log) {
 			Body:       fmt.Appendf(nil, "{%q}", id),
 		}
 	}
+
 	all := []engine.TaskRow{
 		row("t1", "an", "m1", false, "an", "binh"),
 		row("t2", "an", "", true, "an", "binh"),
 		row("t3", "binh", "m1", false, "binh", "chi"),
 		row("t4", "chi", "m2", false, "chi"),
 	}
+
 	local := all[3]
 	local.ChangedAt = testTime.In(time.FixedZone("", 7*3600))
 	mustAppend(t, l, engine.LogWriteBatch{
@@ -74,6 +78,7 @@ func testLogTasks(t *testing.T, open func() engine.Log) {
 		Tasks: []engine.TaskRow{row("t1", "dung", "m9", true, "dung", "an"), all[1], all[2], local},
 	})
 	mustAppend(t, l, engine.LogWriteBatch{Owner: "tasks", Tasks: all[:1]}) // replaces the first
+
 	for range 2 {
 		for _, c := range []struct {
 			filter engine.TaskFilter
@@ -100,6 +105,7 @@ func testLogTasks(t *testing.T, open func() engine.Log) {
 				t.Errorf("%+v:\n got %+v, %v\nwant %+v", c.filter, got, err, want)
 			}
 		}
+
 		l = open()
 	}
 }

@@ -32,6 +32,7 @@ func testMailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 			Metadata:       json.RawMessage(metadata),
 		}
 	}
+
 	first := mailqueue.Mailing{
 		ID:          "one",
 		MeetingID:   "m",
@@ -40,14 +41,17 @@ func testMailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 		Attachments: []mailqueue.Attachment{{Name: "Giấy mời.pdf", MediaType: "application/pdf", Data: []byte{0, 1, 255}}},
 		Emails:      []mailqueue.Email{email("a", "1"), email("b", "1"), email("c", "1")},
 	}
+
 	s := open()
 	duplicate := first
 	duplicate.Emails = []mailqueue.Email{email("d", "1")}
+
 	for _, m := range []mailqueue.Mailing{first, duplicate} {
 		if err := s.Add(t.Context(), m); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	s = open()
 	wantPendingMailings(t, s, first)
 	saveOutcome := func(r mailqueue.Delivery) {
@@ -56,6 +60,7 @@ func testMailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 			t.Fatal(err)
 		}
 	}
+
 	sent := mailqueue.Delivery{MailingID: "one", Person: "a", State: mailqueue.Sent, At: at.Add(time.Second)}
 	refused := mailqueue.Delivery{
 		MailingID:   "one",
@@ -65,6 +70,7 @@ func testMailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 		Code:        protocol.MailNoMailbox,
 		ServerReply: "550 không có",
 	}
+
 	saveOutcome(sent)
 	saveOutcome(refused)
 	saveOutcome(mailqueue.Delivery{MailingID: "one", Person: "a", State: mailqueue.Refused, At: at.Add(time.Minute)}) // already sent: final
@@ -79,6 +85,7 @@ func testMailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 		Expires:   at.Add(time.Hour),
 		Emails:    []mailqueue.Email{email("a", "2"), email("c", "2")},
 	}
+
 	other := mailqueue.Mailing{
 		ID:        "three",
 		MeetingID: "n",
@@ -86,24 +93,29 @@ func testMailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 		Expires:   at.Add(time.Hour),
 		Emails:    []mailqueue.Email{email("c", "1")},
 	}
+
 	for _, m := range []mailqueue.Mailing{other, second} {
 		if err := s.Add(t.Context(), m); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	wantPendingMailings(t, s, other, second)
 	for mailing, want := range map[string]bool{"one": false, "two": true, "four": false} {
 		if got, err := s.IsPending(t.Context(), mailing, "c"); err != nil || got != want {
 			t.Errorf("IsPending(%s) = %v, %v", mailing, got, err)
 		}
 	}
+
 	// already replaced: final
 	saveOutcome(mailqueue.Delivery{MailingID: "one", Person: "c", State: mailqueue.Refused, At: at.Add(time.Hour)})
 	s = open()
+
 	records, err := s.Deliveries(t.Context(), "m")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	want := []mailqueue.Delivery{sent, refused, {
 		MailingID: "one",
 		Person:    "c",
@@ -116,21 +128,26 @@ func testMailQueueEmails(t *testing.T, open func() mailqueue.Store) {
 			State:     mailqueue.Waiting,
 			At:        second.QueuedAt,
 		}}
+
 	for i := range want {
 		want[i].Address = string(want[i].Person) + "@hailam.gov.vn"
 		want[i].Metadata = json.RawMessage(map[bool]string{true: "1", false: "2"}[i < 3])
 	}
+
 	if !reflect.DeepEqual(records, want) {
 		t.Errorf("%+v\nwant\n%+v", records, want)
 	}
+
 	// This e-mail was already being sent when a newer e-mail replaced it in the queue. Its final state is therefore
 	// Sent.
 	want[2].State = mailqueue.Sent
 	want[2].At = at.Add(2 * time.Hour)
 	saveOutcome(want[2])
+
 	if records, err = s.Deliveries(t.Context(), "m"); err != nil || !reflect.DeepEqual(records, want) {
 		t.Errorf("%v, %+v\nwant\n%+v", err, records, want)
 	}
+
 	wantPendingMailings(t, s, other, second)
 	wantAddressForgotten(t, s, want)
 }
@@ -160,8 +177,10 @@ func testMailQueueContacts(t *testing.T, open func() mailqueue.Store) {
 			t.Fatal(err)
 		}
 	}
+
 	s = open()
 	got, err := s.Contacts(t.Context())
+
 	want := (map[roster.PersonID]roster.Contact{"a": {Mail: "a2@hailam.gov.vn", Phone: "113"}})
 	if err != nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("Contacts() = %v, %v", got, err)

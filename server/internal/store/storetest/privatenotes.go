@@ -84,6 +84,7 @@ func testNotesConflict(t *testing.T, open func() privatenotes.Store) {
 	appendNotes(t, s, testNotebook, newNoteEntry(1), newNoteEntry(2))
 	duplicate := newNoteEntry(3)
 	duplicate.Command = "k1"
+
 	for name, e := range map[string]privatenotes.StoredEvent{
 		"duplicate sequence number": newNoteEntry(2),
 		"gap":                       newNoteEntry(4),
@@ -94,10 +95,12 @@ func testNotesConflict(t *testing.T, open func() privatenotes.Store) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
+
 	err := s.Append(t.Context(), privatenotes.NotebookID{Person: "new", Meeting: "m1"}, newNoteEntry(2))
 	if !errors.Is(err, privatenotes.ErrConflict) {
 		t.Errorf("Append to a new notebook at sequence 2: %v", err)
 	}
+
 	appendNotes(t, s, testNotebook, newNoteEntry(3))
 	wantNotes(t, s, testNotebook, 1, privatenotes.StoredNotebook{
 		Entries: []privatenotes.StoredEvent{newNoteEntry(1), newNoteEntry(2), newNoteEntry(3)},
@@ -131,6 +134,7 @@ func testNotesStoreSavesResultOfNoOpCommand(t *testing.T, open func() privatenot
 	s := open()
 	noChange := privatenotes.CommandResult{Client: "c", Command: "nothing"}
 	refused := privatenotes.CommandResult{Client: "c", Command: "refused", Code: "not_found", What: "document"}
+
 	if err := s.Append(t.Context(), testNotebook, newNoteEntry(1), noChange); err != nil {
 		t.Fatal(err)
 	}
@@ -140,6 +144,7 @@ func testNotesStoreSavesResultOfNoOpCommand(t *testing.T, open func() privatenot
 	if err := s.Append(t.Context(), testNotebook, newNoteEntry(2), noChange); !errors.Is(err, privatenotes.ErrConflict) {
 		t.Errorf("Append with a duplicate result: %v", err)
 	}
+
 	s = open()
 	for _, want := range []privatenotes.CommandResult{noChange, refused} {
 		if result, ok, err := s.Find(t.Context(), testNotebook, want.Client, want.Command); result != want || !ok || err != nil {
@@ -150,6 +155,7 @@ func testNotesStoreSavesResultOfNoOpCommand(t *testing.T, open func() privatenot
 			t.Errorf("Find in another book: %+v, %v", result, err)
 		}
 	}
+
 	wantNotes(t, s, testNotebook, 1, privatenotes.StoredNotebook{Entries: []privatenotes.StoredEvent{newNoteEntry(1)}})
 }
 
@@ -166,6 +172,7 @@ func testNotebooksAreKeptSeparate(t *testing.T, open func() privatenotes.Store) 
 		e.Command = fmt.Sprint("of ", i)
 		appendNotes(t, s, b, e)
 	}
+
 	for i, b := range all {
 		e := newNoteEntry(1)
 		e.Command = fmt.Sprint("of ", i)
@@ -181,15 +188,18 @@ func testNotesSnapshots(t *testing.T, open func() privatenotes.Store) {
 	if err := s.SaveSnapshot(t.Context(), testNotebook, 1, snap(1)); err == nil {
 		t.Error("a snapshot of a missing notebook was accepted")
 	}
+
 	appendNotes(t, s, testNotebook, newNoteEntry(1), newNoteEntry(2), newNoteEntry(3))
 	if err := s.SaveSnapshot(t.Context(), testNotebook, 1, snap(4)); err == nil {
 		t.Error("a snapshot ahead of the last entry was accepted")
 	}
+
 	for _, seq := range []uint64{1, 2} {
 		if err := s.SaveSnapshot(t.Context(), testNotebook, 1, snap(seq)); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	want := snap(2)
 	wantNotes(t, s, testNotebook, 1, privatenotes.StoredNotebook{Snapshot: &want, Entries: []privatenotes.StoredEvent{newNoteEntry(3)}})
 	wantNotes(t, s, testNotebook, 2, privatenotes.StoredNotebook{
@@ -203,6 +213,7 @@ func testNotesReopen(t *testing.T, open func() privatenotes.Store) {
 	if err := s.SaveSnapshot(t.Context(), testNotebook, 1, privatenotes.Snapshot{Seq: 1, State: []byte("s")}); err != nil {
 		t.Fatal(err)
 	}
+
 	for range 2 {
 		s = open()
 		wantNotes(t, s, testNotebook, 1, privatenotes.StoredNotebook{
@@ -210,6 +221,7 @@ func testNotesReopen(t *testing.T, open func() privatenotes.Store) {
 			Entries:  []privatenotes.StoredEvent{newNoteEntry(2)},
 		})
 	}
+
 	appendNotes(t, s, testNotebook, newNoteEntry(3))
 }
 
@@ -227,6 +239,7 @@ func testNotesConcurrent(t *testing.T, open func() privatenotes.Store) {
 			}
 		})
 	}
+
 	wg.Wait()
 	for w := range 4 {
 		got, err := s.Load(t.Context(), privatenotes.NotebookID{Person: fmt.Sprint("p", w), Meeting: "m"}, 1)
@@ -243,17 +256,21 @@ func testNotesCompact(t *testing.T, open func() privatenotes.Store) {
 	other := privatenotes.NotebookID{Person: "an", Meeting: "m2"}
 	appendNotes(t, s, testNotebook, newNoteEntry(1), newNoteEntry(2), newNoteEntry(3), newNoteEntry(4), newNoteEntry(5))
 	appendNotes(t, s, other, newNoteEntry(1), newNoteEntry(2))
+
 	if err := s.SaveSnapshot(t.Context(), testNotebook, 1, privatenotes.Snapshot{Seq: 2, State: []byte("s")}); err != nil {
 		t.Fatal(err)
 	}
+
 	for range 2 {
 		if err := s.Compact(t.Context(), testNotebook, []uint64{2, 4, 5, 77}); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	if err := s.Compact(t.Context(), privatenotes.NotebookID{Person: "none", Meeting: "m1"}, []uint64{1}); err != nil {
 		t.Error(err)
 	}
+
 	s = open()
 	wantNotes(t, s, testNotebook, 2, privatenotes.StoredNotebook{
 		Entries: []privatenotes.StoredEvent{newNoteEntry(1), newNoteEntry(3), newNoteEntry(5)},
@@ -263,11 +280,13 @@ func testNotesCompact(t *testing.T, open func() privatenotes.Store) {
 		Entries:  []privatenotes.StoredEvent{newNoteEntry(3), newNoteEntry(5)},
 	})
 	wantNotes(t, s, other, 1, privatenotes.StoredNotebook{Entries: []privatenotes.StoredEvent{newNoteEntry(1), newNoteEntry(2)}})
+
 	if result, ok, err := s.Find(t.Context(), testNotebook, "c", "k4"); !ok || err != nil || result.Seq != 4 || result.Code != "" {
 		t.Errorf("Find for a compacted entry = %+v, %v, %v", result, ok, err)
 	}
 	if err := s.Append(t.Context(), testNotebook, newNoteEntry(4)); !errors.Is(err, privatenotes.ErrConflict) {
 		t.Errorf("Append with the sequence number of a compacted entry: %v", err)
 	}
+
 	appendNotes(t, s, testNotebook, newNoteEntry(6))
 }

@@ -22,6 +22,7 @@ func textFromLines(lines ...string) (out document.Text) {
 		}
 		out.Lines = append(out.Lines, words)
 	}
+
 	return out
 }
 
@@ -36,10 +37,12 @@ func searchPages(t *testing.T, s document.Store, input string, skip, limit int, 
 	if strings.HasPrefix(input, "~") {
 		q = q.WithNearMisses()
 	}
+
 	var hashes, out []string
 	for _, d := range digits {
 		hashes = append(hashes, fakeHash(d))
 	}
+
 	err := s.Search(t.Context(), hashes, q, skip, func(hash string, page int, text document.Text) bool {
 		if len(q.Find(text.WordTexts(), 1)) == 0 {
 			t.Errorf("%q is not on page %d of %s: %v", input, page, hash, text)
@@ -50,6 +53,7 @@ func searchPages(t *testing.T, s document.Store, input string, skip, limit int, 
 	if err != nil {
 		t.Fatalf("Search: %v", err)
 	}
+
 	return strings.Join(out, " ")
 }
 
@@ -75,12 +79,14 @@ func testDocumentSearch(t *testing.T, open func() document.Store) {
 			putText(t, s, fakeHash(digit), i, pages[i-1])
 		}
 	}
+
 	check := func(want, input string, digits ...string) {
 		t.Helper()
 		if got := searchPages(t, s, input, 0, 100, digits...); got != want {
 			t.Errorf("%q in %v: %q, want %q", input, digits, got, want)
 		}
 	}
+
 	for range 2 {
 		check("a1 a4", "đầu tư", "a", "b")
 		check("a1 a4 c1", "ĐẦU TƯ", "a", "c")
@@ -107,21 +113,25 @@ func testDocumentSearch(t *testing.T, open func() document.Store) {
 		check("c1", "dau tu", "9", "c", "8")
 		s = open()
 	}
+
 	if got := searchPages(t, s, "dau tu", 1, 2, "a", "c"); got != "a3 a4" {
 		t.Errorf("Search with skip 1 and limit 2 = %q", got)
 	}
 	if got := searchPages(t, s, "dau tu", 9, 2, "a", "c"); got != "" {
 		t.Errorf("Search past the last match = %q", got)
 	}
+
 	// Replaced or deleted text is no longer found.
 	putText(t, s, fakeHash("a"), 1, textFromLines("khác"))
 	putText(t, s, fakeHash("a"), 4, document.Text{})
 	putDocument(t, s, newDocument("a", 10))
 	check("a3", "dau tu", "a")
 	check("a1", "khac", "a")
+
 	if err := s.DeleteDocument(t.Context(), fakeHash("a")); err != nil {
 		t.Fatal(err)
 	}
+
 	check("c1", "dau tu", "a", "b", "c")
 	putDocument(t, s, newDocument("d", 2)) // replaces the deleted one
 	check("", "dau tu", "d")
@@ -140,6 +150,7 @@ func testDocumentSearchAll(t *testing.T, open func() document.Store) {
 			putText(t, s, fakeHash(digit), i+1, text)
 		}
 	}
+
 	check := func(input string, want map[string]int) {
 		t.Helper()
 		q, ok := text.ParseQuery(input)
@@ -150,6 +161,7 @@ func testDocumentSearchAll(t *testing.T, open func() document.Store) {
 			t.Errorf("%q: %v, %v, want %v", input, got, err, want)
 		}
 	}
+
 	for range 2 {
 		check("đầu tư", map[string]int{fakeHash("a"): 2, fakeHash("c"): 1})
 		check("dau tu", map[string]int{fakeHash("a"): 3, fakeHash("c"): 1})
@@ -158,9 +170,11 @@ func testDocumentSearchAll(t *testing.T, open func() document.Store) {
 		check("tư đầu", map[string]int{})
 		s = open()
 	}
+
 	if err := s.DeleteDocument(t.Context(), fakeHash("a")); err != nil {
 		t.Fatal(err)
 	}
+
 	check("dau tu", map[string]int{fakeHash("c"): 1})
 }
 
@@ -168,9 +182,11 @@ func testDocumentTextCoverage(t *testing.T, open func() document.Store) {
 	s := open()
 	putDocument(t, s, newDocument("a", 4))
 	putDocument(t, s, newDocument("b", 2))
+
 	for i, text := range []document.Text{textFromLines("chữ"), {}, {Truncated: true}} {
 		putText(t, s, fakeHash("a"), i+1, text)
 	}
+
 	want := map[string]document.TextCoverage{
 		fakeHash("a"): {TotalPages: 4, ExtractedPages: 3, BlankPages: 2},
 		fakeHash("b"): {TotalPages: 2},
@@ -182,6 +198,7 @@ func testDocumentTextCoverage(t *testing.T, open func() document.Store) {
 		}
 		s = open()
 	}
+
 	putText(t, s, fakeHash("a"), 2, textFromLines("đã đọc lại"))
 	if got, err := s.Coverage(t.Context(), []string{fakeHash("a")}); err != nil || got[fakeHash("a")].BlankPages != 1 {
 		t.Errorf("Coverage: %v, %v", got, err)

@@ -81,6 +81,7 @@ type Ticket struct {
 func (c *Controller) Open(kind Kind, person string) (*Ticket, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	q := &c.queues[kind]
 	if q.shares == nil {
 		q.shares = map[string]*share{}
@@ -88,10 +89,12 @@ func (c *Controller) Open(kind Kind, person string) (*Ticket, error) {
 	if q.shares[person] == nil {
 		q.shares[person] = &share{}
 	}
+
 	s := q.shares[person]
 	if s.tickets >= limitsByKind[kind].ticketsPerPerson {
 		return nil, ErrBusy
 	}
+
 	s.tickets++
 	return &Ticket{controller: c, kind: kind, person: person, share: s}, nil
 }
@@ -102,10 +105,12 @@ func (c *Controller) Enter(ctx context.Context, kind Kind, person string) (*Tick
 	if err != nil {
 		return nil, err
 	}
+
 	if err := t.Acquire(ctx); err != nil {
 		t.Close()
 		return nil, err
 	}
+
 	return t, nil
 }
 
@@ -114,14 +119,17 @@ func (t *Ticket) Acquire(ctx context.Context) error {
 	c := t.controller
 	q := &t.controller.queues[t.kind]
 	c.mu.Lock()
+
 	if t.hasSlot {
 		c.mu.Unlock()
 		return nil
 	}
+
 	q.waiting = append(q.waiting, t)
 	t.granted = make(chan struct{})
 	q.grantFreeSlots(limitsByKind[t.kind])
 	c.mu.Unlock()
+
 	select {
 	case <-t.granted:
 		return nil
@@ -137,10 +145,12 @@ func (t *Ticket) Release() {
 	q := &t.controller.queues[t.kind]
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	if !t.hasSlot {
 		q.waiting = slices.DeleteFunc(q.waiting, func(other *Ticket) bool { return other == t })
 		return
 	}
+
 	t.hasSlot = false
 	t.share.usedSlots--
 	q.usedSlots--
@@ -161,13 +171,16 @@ func (t *Ticket) Close() {
 	if t.share == nil {
 		return
 	}
+
 	t.Release()
 	t.controller.mu.Lock()
 	defer t.controller.mu.Unlock()
+
 	t.share.tickets--
 	if t.share.tickets == 0 {
 		delete(t.controller.queues[t.kind].shares, t.person)
 	}
+
 	t.share = nil
 }
 
@@ -180,9 +193,11 @@ func (q *queue) grantFreeSlots(limit limits) {
 				next = i
 			}
 		}
+
 		if next < 0 {
 			return
 		}
+
 		t := q.waiting[next]
 		q.waiting = slices.Delete(q.waiting, next, next+1)
 		q.usedSlots = q.usedSlots + 1

@@ -28,6 +28,7 @@ func TestPeopleTakeTurns(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var c admission.Controller
 		first := enter(t, &c, admission.Generate, "member")
+
 		served := make(chan string, 5)
 		for _, person := range []string{"member", "member", "member", "secretary", "secretary"} {
 			go func() {
@@ -37,6 +38,7 @@ func TestPeopleTakeTurns(t *testing.T) {
 			}()
 			synctest.Wait()
 		}
+
 		first.Close()
 		got := []string{<-served, <-served, <-served, <-served, <-served}
 		if want := []string{"secretary", "member", "secretary", "member", "member"}; !slices.Equal(got, want) {
@@ -66,9 +68,11 @@ func TestTicketWithoutASlotCountsOnlyForItsOwner(t *testing.T) {
 			last = enter(t, &c, admission.PDFExport, "member")
 			last.Release()
 		}
+
 		if _, err := c.Open(admission.PDFExport, "member"); !errors.Is(err, admission.ErrBusy) {
 			t.Errorf("one ticket too many: %v", err)
 		}
+
 		enter(t, &c, admission.PDFExport, "secretary").Close()
 		last.Close()
 		last.Close()

@@ -29,6 +29,7 @@ func (c *Controller) LimitUpload(body io.Reader, length int64, quota Quota) (io.
 	if max(length, 1) > c.spend(quota, 0) {
 		return nil, ErrQuotaExceeded
 	}
+
 	return readerFunc(func(p []byte) (int, error) {
 		n, err := body.Read(p)
 		if c.spend(quota, int64(n)) < 0 {

@@ -20,15 +20,18 @@ func (h *OfficialHandler) registerAnswerForm(r *httpx.Router) {
 func (h *OfficialHandler) createAnswerForm(r httpx.Request) (out protocol.SigningTarget, err error) {
 	id := r.PathValue("meeting")
 	who := r.Caller.Person.ID
+
 	o, err := h.findOfficial(r.Context(), r.Caller, id, meeting.AnswerRef)
 	if err == nil && len(o.document.Versions) == 0 {
 		if err = h.storeAnswerForm(r, o); err == nil {
 			o.state, err = h.Registry.UnfilteredState(r.Context(), id)
 		}
 	}
+
 	if err != nil {
 		return out, err
 	}
+
 	return protocol.SigningTarget{Version: 1, Hash: o.state.AnswerDocument(who).Latest().File.Hash, Role: official.ChairSigner}, nil
 }
 
@@ -37,14 +40,17 @@ func (h *OfficialHandler) storeAnswerForm(r httpx.Request, o officialRequest) er
 	command := func(answeredAt time.Time, file official.File, anchor official.Anchor) meeting.Command {
 		return meeting.AttachAnswerForm{AnsweredAt: answeredAt, Form: secretariat.AnswerForm{File: file, Anchor: anchor}}
 	}
+
 	data, err := h.loadMeetingData(r)
 	if err != nil {
 		return err
 	}
+
 	form, answeredAt, err := data.AnswerForm(who)
 	if err != nil {
 		return httpx.ErrNotFound
 	}
+
 	// Stored files are never deleted, so do not store one for a command that will be refused.
 	_, err = meeting.Decide(
 		o.state,
@@ -55,9 +61,11 @@ func (h *OfficialHandler) storeAnswerForm(r httpx.Request, o officialRequest) er
 	if err != nil {
 		return err
 	}
+
 	file, anchors, err := h.storeOfficialPDF(r, form)
 	if err != nil {
 		return err
 	}
+
 	return h.Registry.ExecuteTrusted(r.Context(), o.meetingID, who, command(answeredAt, file, anchors.Chair))
 }

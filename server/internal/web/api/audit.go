@@ -63,18 +63,22 @@ func (h *AuditHandler) listRecords(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
+
 	isAuditor := r.Caller.Person.IsAuditor()
 	if !isAuditor && len(q.Categories) == 0 {
 		q.Categories = signInCategories
 	}
+
 	if !isAuditor &&
 		slices.ContainsFunc(q.Categories, func(c protocol.AuditCategory) bool { return !slices.Contains(signInCategories, c) }) {
 		return httpx.ErrNotAllowed
 	}
+
 	records, head, err := h.recordAndRead(r, q)
 	if err != nil {
 		return err
 	}
+
 	room := h.Registry.Roster().State()
 	if r.Query("format") == "csv" {
 		table := generator.AuditLog{
@@ -87,6 +91,7 @@ func (h *AuditHandler) listRecords(r httpx.Request) error {
 		}
 		return sendGenerated(r, "Nhật ký giám sát.csv", table.CSV)
 	}
+
 	page := protocol.AuditLog{
 		Records:       append([]protocol.AuditRecord{}, records...),
 		Head:          head,
@@ -101,6 +106,7 @@ func (h *AuditHandler) listRecords(r httpx.Request) error {
 	if err == nil {
 		r.WriteJSON(http.StatusOK, page)
 	}
+
 	return err
 }
 
@@ -110,11 +116,13 @@ func (h *AuditHandler) addAlerts(r httpx.Request, page *protocol.AuditLog) error
 	if h.Forwarding != nil {
 		page.Forwarding = h.Forwarding()
 	}
+
 	alerts, err := h.Log.Find(r.Context(), audit.Query{
 		Categories: []protocol.AuditCategory{protocol.AuditAlerts, protocol.AuditGuessing},
 		From:       h.Now().AddDate(0, 0, -recentAlertDays),
 		Limit:      auditPageSize,
 	})
+
 	page.Alerts = len(alerts)
 	return err
 }
@@ -127,6 +135,7 @@ func (h *AuditHandler) findWithoutSecretNames(ctx context.Context, q audit.Query
 	for _, f := range h.Registry.SecretFiles() {
 		isSecret[f.Hash] = true
 	}
+
 	for {
 		records, err := h.Log.Find(ctx, q)
 		for _, record := range records {
@@ -139,6 +148,7 @@ func (h *AuditHandler) findWithoutSecretNames(ctx context.Context, q audit.Query
 			}
 			found = append(found, record)
 		}
+
 		if err != nil || len(records) < q.Limit || len(found) >= q.Limit {
 			return found[:min(len(found), q.Limit)], err
 		}
@@ -159,6 +169,7 @@ func (h *AuditHandler) recordAndRead(r httpx.Request, q audit.Query) (records []
 	default:
 		return nil, "", httpx.NewBadRequestError("format")
 	}
+
 	filters.Del("format")
 	entry.Detail, _ = url.QueryUnescape(filters.Encode()) // cannot fail on the result of Encode
 	if err := h.Log.Record(r.Context(), entry); err != nil {
@@ -170,6 +181,7 @@ func (h *AuditHandler) recordAndRead(r httpx.Request, q audit.Query) (records []
 	if len(records) > maxExportedRecords {
 		return nil, "", httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeTooMany, "lines: choose fewer days or one person")
 	}
+
 	head, err = h.Log.Head(r.Context())
 	return records, head, err
 }
@@ -187,6 +199,7 @@ func parseAuditQuery(query url.Values) (q audit.Query, err error) {
 			return q, httpx.NewBadRequestError("before")
 		}
 	}
+
 	if q.From, err = parseDayParam(query, "from"); err != nil {
 		return q, err
 	}
@@ -196,6 +209,7 @@ func parseAuditQuery(query url.Values) (q audit.Query, err error) {
 	if len(q.Text) > maxAuditSearchBytes {
 		return q, httpx.NewBadRequestError("text")
 	}
+
 	for name := range strings.FieldsFuncSeq(query.Get("category"), func(r rune) bool { return r == ',' }) {
 		if !text.ValidID(name) || len(q.Categories) == maxAuditCategories {
 			return q, httpx.NewBadRequestError("category")
@@ -205,6 +219,7 @@ func parseAuditQuery(query url.Values) (q audit.Query, err error) {
 		}
 		q.Categories = append(q.Categories, protocol.AuditCategory(name))
 	}
+
 	return q, err
 }
 
@@ -214,12 +229,14 @@ func (h *AuditHandler) recordActivities(r httpx.Request, body protocol.DocumentA
 	if len(body.Activities) > protocol.MaxDocumentActivities {
 		return httpx.NewBadRequestError("activities")
 	}
+
 	stored, _ := h.limiterByPerson.LoadOrStore(r.Caller.ID(), rate.NewLimiter(1, activityBurst))
 	if limiter, _ := stored.(*rate.Limiter); !limiter.AllowN(h.Now(), len(body.Activities)) {
 		refusal := httpx.NewError(http.StatusTooManyRequests, protocol.CodeTooManyAttempts, "activities")
 		refusal.RetryAfter = protocol.MaxDocumentActivities
 		return refusal
 	}
+
 	entries := make([]audit.Entry, len(body.Activities))
 	for i, a := range body.Activities {
 		if !isValidActivity(a) {
@@ -227,6 +244,7 @@ func (h *AuditHandler) recordActivities(r httpx.Request, body protocol.DocumentA
 		}
 		entries[i] = h.activityEntry(r.Context(), r.Caller, a)
 	}
+
 	return h.Log.Record(r.Context(), entries...)
 }
 
@@ -240,10 +258,12 @@ func (h *AuditHandler) activityEntry(ctx context.Context, caller httpx.Caller, a
 			Hash:    a.Hash,
 		})
 	}
+
 	e.ReportID = a.ID
 	if year := a.At.UTC().Year(); year >= 1970 && year <= 9999 { // JSON cannot hold other years
 		e.DeviceTime = a.At.UTC().Truncate(time.Second)
 	}
+
 	return e
 }
 

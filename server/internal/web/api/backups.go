@@ -57,6 +57,7 @@ func (h *BackupHandler) state(r httpx.Request) (out protocol.Backups, err error)
 			out.Last, err = h.LastPostgresBackup(r.Context())
 		}
 	}
+
 	return out, err
 }
 
@@ -80,6 +81,7 @@ func (h *BackupHandler) pendingSheet(r httpx.Request) (pending *sheet.Sheet, err
 	if pending == nil && err == nil {
 		err = httpx.ErrNotFound
 	}
+
 	return pending, err
 }
 
@@ -92,10 +94,12 @@ func (h *BackupHandler) sendSheet(r httpx.Request) error {
 	if err := h.AuditLog.Record(r.Context(), audit.Entry{Action: protocol.AuditRecoveryKeyShown, Object: pending.KeyID}); err != nil {
 		return err
 	}
+
 	data, err := pending.PDF(h.Now())
 	if err == nil {
 		sendDownload(r, "Phiếu khôi phục.pdf", data)
 	}
+
 	return err
 }
 
@@ -104,15 +108,18 @@ func (h *BackupHandler) confirmSheet(r httpx.Request, body protocol.RecoveryConf
 	if err != nil {
 		return err
 	}
+
 	ok := false
 	if len(body.Code) <= protocol.MaxRecoveryCode {
 		if ok, err = h.Recovery.Confirm(body.Code); err != nil {
 			return err
 		}
 	}
+
 	if !ok {
 		return httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeInvalid, "code")
 	}
+
 	h.Registry.NotifyListChanged() // clears the administrators' warning
 	return h.AuditLog.Record(r.Context(), audit.Entry{Action: protocol.AuditRecoveryKeyStored, Object: pending.KeyID})
 }

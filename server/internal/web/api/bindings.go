@@ -39,12 +39,14 @@ func (h *SigningHandler) listBindings(r httpx.Request) (protocol.Bindings, error
 			ByName:      room.People[c.By].Name,
 		}
 	}
+
 	var proposed, stored []protocol.Binding
 	for _, c := range room.Certificates {
 		if room.MayBind(me, roster.Certificate{Person: c.Person, Unit: c.Unit, Revoked: !c.Revoked}) {
 			stored = append(stored, describe(c))
 		}
 	}
+
 	h.mu.Lock()
 	for _, c := range h.proposedBySender {
 		old, known := room.Certificates[c.Fingerprint]
@@ -56,10 +58,12 @@ func (h *SigningHandler) listBindings(r httpx.Request) (protocol.Bindings, error
 		}
 	}
 	h.mu.Unlock()
+
 	proposed = withoutRepeatedProposals(proposed)
 	for _, list := range [][]protocol.Binding{proposed, stored} {
 		text.SortPeople(list, func(b protocol.Binding) (int, string, string) { return 0, b.HolderName, b.Certificate.Fingerprint })
 	}
+
 	return protocol.Bindings{Bindings: append(proposed, stored...)}, nil
 }
 
@@ -77,6 +81,7 @@ func withoutRepeatedProposals(all []protocol.Binding) (out []protocol.Binding) {
 			out[at] = b
 		}
 	}
+
 	return out
 }
 

@@ -12,6 +12,7 @@ func TestACertificateIsProposedOncePerHolder(t *testing.T) {
 	proposal := func(holder, by roster.PersonID) protocol.Binding {
 		return protocol.Binding{Certificate: roster.Certificate{Fingerprint: "f", Person: holder, By: by}, Own: by == "me"}
 	}
+
 	got := withoutRepeatedProposals([]protocol.Binding{
 		proposal("me", "b"),
 		proposal("me", "me"),

@@ -34,5 +34,6 @@ func (h *ClockHandler) set(r httpx.Request, body protocol.SetClockRequest) error
 	case by == 0:
 		return h.AuditLog.Record(r.Context(), audit.Entry{Action: protocol.AuditClockConfirmed})
 	}
+
 	return h.AuditLog.Record(r.Context(), audit.Entry{Action: protocol.AuditClockSet, Detail: by.String()})
 }

@@ -25,6 +25,7 @@ func (h *DocumentHandler) registerConfidential(r *httpx.Router) {
 func (h *DocumentHandler) listDeliveries(r httpx.Request) (out protocol.Deliveries, err error) {
 	id := r.PathValue("meeting")
 	item := meeting.ItemID(r.PathValue("item"))
+
 	state, err := httpx.LoadMeetingVisibleToCaller(r.Context(), h.Registry, r.Caller, id)
 	if err != nil {
 		return out, err
@@ -32,14 +33,17 @@ func (h *DocumentHandler) listDeliveries(r httpx.Request) (out protocol.Deliveri
 	if me := state.People[r.Caller.Person.ID]; !me.HasRole(meeting.Secretary) && !me.HasRole(meeting.Chair) {
 		return out, httpx.ErrNotAllowed
 	}
+
 	doc, ok := state.Contents[item].Document(meeting.DocumentID(r.PathValue("document")))
 	if !ok {
 		return out, httpx.ErrNotFound
 	}
+
 	var hashes []string
 	for _, v := range doc.Versions {
 		hashes = append(hashes, v.Hash)
 	}
+
 	return protocol.Deliveries{Devices: h.Confidential.Deliveries(id, item, hashes...)}, nil
 }
 

@@ -29,10 +29,12 @@ func (h *PeopleHandler) listPersonDevices(r httpx.Request) (out protocol.Devices
 	if err != nil {
 		return out, err
 	}
+
 	sessions, err := h.Accounts.Sessions(r.Context(), p.ID)
 	if err != nil {
 		return out, err
 	}
+
 	out = protocol.Devices{Devices: []protocol.SignedInDevice{}}
 	for _, session := range sessions {
 		if session.PendingWipe == "" && h.Accounts.IsExpired(session) {
@@ -40,6 +42,7 @@ func (h *PeopleHandler) listPersonDevices(r httpx.Request) (out protocol.Devices
 		}
 		out.Devices = append(out.Devices, toSignedInDevice(session, r.Caller))
 	}
+
 	return out, nil
 }
 
@@ -69,6 +72,7 @@ func (h *PeopleHandler) reportLostDevice(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
+
 	session, err := h.Accounts.EndSessionAndRequestDeviceWipe(r.Context(), p.ID, r.PathValue("device"))
 	if errors.Is(err, account.ErrNoSession) {
 		return httpx.ErrNotFound
@@ -79,6 +83,7 @@ func (h *PeopleHandler) reportLostDevice(r httpx.Request) error {
 	if err != nil || session.PendingWipe == protocol.WipeModeAll {
 		return err
 	}
+
 	record := protocol.SignInRecord{
 		What:   protocol.DeviceLost,
 		Person: string(p.ID),
@@ -86,6 +91,7 @@ func (h *PeopleHandler) reportLostDevice(r httpx.Request) error {
 		Device: session.Device,
 		By:     r.Caller.Person.Name,
 	}
+
 	return h.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr)
 }
 
@@ -94,12 +100,14 @@ func (h *PeopleHandler) logWipeConfirmation(r httpx.Request, lost account.Sessio
 	if lost.PendingWipe != protocol.WipeModeAll {
 		return nil
 	}
+
 	record := protocol.SignInRecord{
 		What:        protocol.DeviceWiped,
 		Person:      string(lost.Person),
 		Device:      lost.Device,
 		Unencrypted: httpx.IsPlainHTTP(r.Request),
 	}
+
 	record.Name = h.Registry.Roster().State().People[lost.Person].Name
 	return h.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr)
 }
@@ -110,10 +118,12 @@ func (h *PeopleHandler) listAllDevices(r httpx.Request) (out protocol.AllDevices
 	if err != nil {
 		return out, err
 	}
+
 	homeRooms, err := h.homeRoomsOfGuests(r.Context())
 	if err != nil {
 		return out, err
 	}
+
 	online := h.Hub.ConnectedSessionIDs()
 	out = protocol.AllDevices{Program: h.ProgramVersion, Devices: []protocol.DeviceState{}}
 	for id := range h.Registry.Roster().State().People {
@@ -121,10 +131,12 @@ func (h *PeopleHandler) listAllDevices(r httpx.Request) (out protocol.AllDevices
 		if err != nil {
 			return out, err
 		}
+
 		for _, session := range sessions {
 			if session.PendingWipe == "" && h.Accounts.IsExpired(session) {
 				continue
 			}
+
 			record := records[session.ID]
 			out.Devices = append(out.Devices, protocol.DeviceState{
 				SignedInDevice: toSignedInDevice(session, r.Caller),
@@ -139,11 +151,13 @@ func (h *PeopleHandler) listAllDevices(r httpx.Request) (out protocol.AllDevices
 			})
 		}
 	}
+
 	slices.SortFunc(out.Devices, compareLastSeen)
 	if omitted := len(out.Devices) - protocol.MaxDevices; omitted > 0 {
 		out.Devices = out.Devices[:protocol.MaxDevices]
 		out.More = omitted
 	}
+
 	return out, nil
 }
 
@@ -171,6 +185,7 @@ func (h *PeopleHandler) signOutDevice(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
+
 	session, err := h.Accounts.EndSession(r.Context(), p.ID, r.PathValue("device"))
 	if errors.Is(err, account.ErrNoSession) {
 		return httpx.ErrNotFound
@@ -178,6 +193,7 @@ func (h *PeopleHandler) signOutDevice(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
+
 	record := protocol.SignInRecord{
 		What:   protocol.SignedOut,
 		Person: string(p.ID),
@@ -185,6 +201,7 @@ func (h *PeopleHandler) signOutDevice(r httpx.Request) error {
 		Device: session.Device,
 		By:     r.Caller.Person.Name,
 	}
+
 	return h.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr)
 }
 

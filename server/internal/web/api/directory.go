@@ -54,10 +54,12 @@ func (h *PeopleHandler) searchDirectory(r httpx.Request) (out protocol.Directory
 	if h.Directory == nil {
 		return out, httpx.ErrNoRoute
 	}
+
 	query, ok := text.CleanLine(r.Query("q"), 0, text.MaxQueryRunes)
 	if !ok {
 		return out, httpx.NewBadRequestError("q")
 	}
+
 	out = protocol.Directory{People: []protocol.DirectoryPerson{}}
 	if words := text.Tokens(text.LowerWithoutAccents(query)); len(words) > 0 {
 		found, err := h.Directory.Find(r.Context(), words)
@@ -66,6 +68,7 @@ func (h *PeopleHandler) searchDirectory(r httpx.Request) (out protocol.Directory
 		}
 		out.People = append(out.People, found...)
 	}
+
 	return out, nil
 }
 
@@ -79,6 +82,7 @@ func (h *PeopleHandler) requestPerson(r httpx.Request, body roster.Person) error
 	if _, isMember := room.People[id]; isMember {
 		return nil
 	}
+
 	// The name stands in for the home room's, so that a full roster or an invalid role is refused now.
 	p := roster.Person{
 		ID:    id,
@@ -88,14 +92,17 @@ func (h *PeopleHandler) requestPerson(r httpx.Request, body roster.Person) error
 		Admin: body.Admin,
 		Roles: body.Roles,
 	}
+
 	_, err := roster.Decide(room, h.rosterActor(r.Caller), roster.SetPerson{Person: p, Returning: true, FromOtherRoom: true})
 	if err != nil {
 		return err
 	}
+
 	ok, err := h.Directory.RequestPerson(r.Context(), p, r.Caller.Person.ID)
 	if err == nil && !ok {
 		return httpx.NewError(http.StatusNotFound, protocol.CodeNotFound, "person")
 	}
+
 	return err
 }
 

@@ -60,34 +60,41 @@ func (h *DocumentHandler) withModifiedDocumentCopy(r httpx.Request, hash string,
 	httpx.SetDeadlines(r.Writer, exportTimeout, httpx.ResponseTimeout)
 	ctx, cancel := context.WithTimeout(r.Context(), exportTimeout)
 	defer cancel()
+
 	ticket, err := h.Admission.Enter(ctx, admission.Rewrite, r.Caller.ID())
 	if err != nil {
 		return err
 	}
 	defer ticket.Close()
+
 	file, err := h.Documents.Open(ctx, hash)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = file.Close() }() // read-only
+
 	folder, err := h.Documents.MkdirTemp()
 	if err != nil {
 		return fmt.Errorf("create export directory: %w", err)
 	}
-	defer func() { _ = os.RemoveAll(folder) }()                               // the next start removes leftovers
+	defer func() { _ = os.RemoveAll(folder) }() // the next start removes leftovers
+
 	if err := document.CheckTempSpace(folder, 2*file.SizeBytes); err != nil { // a watermarked and an annotated copy
 		return err
 	}
+
 	out := filepath.Join(folder, "written.pdf")
 	if err := write(ctx, file.Name(), out); err != nil {
 		return err
 	}
+
 	ticket.Release()
 	result, err := os.Open(out) //nolint:gosec // in our own temporary directory
 	if err != nil {
 		return err
 	}
 	defer func() { _ = result.Close() }() // read-only
+
 	return use(ctx, result)
 }
 
@@ -98,10 +105,12 @@ func (h *DocumentHandler) exportAnnotated(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
+
 	strokes, err := h.strokesForExport(r.Context(), r.Caller, r.PathValue("meeting"), r.PathValue("item"), file.hash, r.Query("layer"))
 	if err != nil {
 		return err
 	}
+
 	title := cmp.Or(file.title, strings.TrimSuffix(file.name, filepath.Ext(file.name))) // the minutes have only a name
 	return h.sendCopy(r, file, exportFileName(protocol.SanitizeFileName(title)+".pdf", "kèm ghi chú"), strokes)
 }
@@ -125,15 +134,18 @@ func (h *DocumentHandler) sendCopy(r httpx.Request, file readableFile, name stri
 		if r.Caller, err = h.Auth.Reauthenticate(r.Request); err != nil {
 			return err
 		}
+
 		if now, err := h.authorizeDocument(r, confidential.FormCopy); err != nil {
 			return err
 		} else if now.rules != file.rules {
 			return &meeting.Refusal{Code: meeting.ChangedSinceRead, What: "document"}
 		}
+
 		header := r.Writer.Header()
 		header.Set("Content-Type", "application/pdf")
 		header.Set("Content-Disposition", "attachment; filename*=UTF-8''"+url.PathEscape(name))
 		serveLongContent(r, result)
+
 		return nil
 	})
 }
@@ -159,6 +171,7 @@ func (h *DocumentHandler) strokesForExport(
 	if !ok && layer != "private" {
 		return nil, httpx.ErrNotFound
 	}
+
 	var privateNotes notes.State
 	shared := false
 	switch layer {
@@ -171,16 +184,19 @@ func (h *DocumentHandler) strokesForExport(
 	default:
 		return nil, httpx.NewBadRequestError("layer")
 	}
+
 	out := speakingNoteIcon(privateNotes.SpeakingNote(meeting.ItemID(item)), caller.Person.Name, h.Now())
 	fileLayer := meeting.LayerID{Item: meeting.ItemID(item), Document: meeting.DocumentID(hash)} // see SPEC [W7]
 	for _, stroke := range privateNotes.Layer(fileLayer).StrokesOnPage(0) {
 		out = append(out, annotate.Stroke{Stroke: stroke, AuthorName: caller.Person.Name})
 	}
+
 	for _, documentID := range annotations.Documents {
 		strokes := annotations.StrokesByDocument[documentID]
 		if !shared {
 			strokes = privateNotes.Layer(meeting.LayerID{Item: meeting.ItemID(item), Document: documentID}).StrokesOnPage(0)
 		}
+
 		placed, err := h.mapStrokesToVersion(
 			ctx,
 			strokes,
@@ -190,6 +206,7 @@ func (h *DocumentHandler) strokesForExport(
 		if err != nil {
 			return nil, err
 		}
+
 		for _, stroke := range placed {
 			stroke.AuthorName = caller.Person.Name
 			if shared {
@@ -199,9 +216,11 @@ func (h *DocumentHandler) strokesForExport(
 			out = append(out, stroke)
 		}
 	}
+
 	if len(out) == 0 {
 		return nil, nil
 	}
+
 	return append(out[:min(len(out), annotate.MaxStrokes-1)], newMarginNote(
 		annotate.CopyLabelID,
 		1,
@@ -216,6 +235,7 @@ func speakingNoteIcon(text, author string, now time.Time) []annotate.Stroke {
 	if text == "" {
 		return nil
 	}
+
 	s := ink.Stroke{ID: annotate.SpeakingNoteID, Page: 1, Version: 1, Tool: ink.Note, Text: text, At: now.UnixMilli()}
 	s.Ink, _ = ink.Box{MinX: 12, MinY: 36, MaxX: 36, MaxY: 60}.Pack() // the box is valid
 	return []annotate.Stroke{{
@@ -252,6 +272,7 @@ func (h *DocumentHandler) mapStrokesToVersion(
 			}
 		}
 	}
+
 	placed := reanchor.Place(strokes, version, mapsByVersion)
 	for _, s := range strokes {
 		switch moved, ok := placed[s.ID]; {
@@ -263,9 +284,11 @@ func (h *DocumentHandler) mapStrokesToVersion(
 			unplacedPages[s.Version] = append(unplacedPages[s.Version], s.Page)
 		}
 	}
+
 	if len(unplacedPages) > 0 {
 		out = append(out, marginNoteForUnplacedStrokes(unplacedPages, version))
 	}
+
 	return out, nil
 }
 
@@ -285,6 +308,7 @@ func marginNoteForUnplacedStrokes(unplacedPages map[int][]int, version int) anno
 		}
 		lines = append(lines, fmt.Sprintf("Còn %d ghi chú trên bản %d, trang %s", len(pages), oldVersion, strings.Join(names, ", ")))
 	}
+
 	return newMarginNote(annotate.LeftBehindID, version, 216, 300, strings.Join(lines[:min(len(lines), maxMarginNoteLines)], "\n"))
 }
 
@@ -301,6 +325,7 @@ func (h *DocumentHandler) rotatePages(r httpx.Request) (out protocol.UploadRespo
 	if err != nil {
 		return out, err
 	}
+
 	name := document.PDFName(source.name) // the result is always a PDF
 	body, err := httpx.ReadJSON[protocol.RotatePagesRequest](r)
 	if err != nil {
@@ -309,6 +334,7 @@ func (h *DocumentHandler) rotatePages(r httpx.Request) (out protocol.UploadRespo
 	if body.Degrees%90 != 0 || body.Degrees%360 == 0 || body.Degrees < -360 || body.Degrees > 360 || len(body.Pages) > meeting.MaxPages {
 		return out, httpx.NewError(http.StatusBadRequest, protocol.CodeInvalid, "degrees, pages")
 	}
+
 	var d document.Document
 	err = h.withModifiedDocumentCopy(r, source.hash, func(ctx context.Context, file, out string) error {
 		return h.Annotator.Rotate(ctx, file, out, body.Pages, body.Degrees)
@@ -326,10 +352,12 @@ func (h *DocumentHandler) rotatePages(r httpx.Request) (out protocol.UploadRespo
 		if d, err = h.Documents.Upload(ctx, name, result); err != nil {
 			return err
 		}
+
 		return h.Documents.RecordUploader(ctx, d.Hash, r.Caller.ID())
 	})
 	if err != nil {
 		return out, err
 	}
+
 	return protocol.UploadResponse{Hash: d.Hash, Name: d.Name, Pages: d.Info.PageCount(), Bytes: d.SizeBytes}, nil
 }

@@ -93,18 +93,21 @@ func (h *DocumentHandler) authorizeDocument(r httpx.Request, form confidential.F
 func (h *DocumentHandler) authorizeFile(r httpx.Request, hash string, form confidential.Form) (f readableFile, err error) {
 	f.hash = hash
 	var found engine.FoundFile
+
 	var ok bool
 	if id := r.PathValue("task"); id != "" {
 		found.Name, ok, err = h.Registry.Tasks().MayReadFile(r.Context(), r.Caller.ID(), task.ID(id), f.hash)
 	} else {
 		found, ok, err = h.Registry.FindFile(r.Context(), r.Caller.ID(), r.PathValue("meeting"), r.PathValue("item"), f.hash)
 	}
+
 	if err != nil || !ok {
 		return f, cmp.Or(err, error(httpx.ErrNotFound))
 	}
 	if err := h.Documents.CheckNotErased(f.hash); err != nil { // before any cache of responses
 		return f, err
 	}
+
 	f.name, f.title = found.Name, found.Title
 	f.request = confidential.Request{
 		Meeting:            r.PathValue("meeting"),
@@ -117,6 +120,7 @@ func (h *DocumentHandler) authorizeFile(r httpx.Request, hash string, form confi
 	if f.rules, err = h.Confidential.Check(f.request); err == nil && f.rules.IsConfidential() {
 		err = h.Confidential.RecordDelivery(r.Context(), f.request, r.Caller.Person, r.Caller.Session.Device)
 	}
+
 	return f, err
 }
 
@@ -144,10 +148,12 @@ func (h *DocumentHandler) serveDocumentFile(r httpx.Request) error {
 	if file.rules.IsConfidential() {
 		return h.sendCopy(r, file, exportFileName(file.name, "có tên người nhận"), nil)
 	}
+
 	f, err := h.Documents.Open(r.Context(), file.hash)
 	if err != nil {
 		return err
 	}
+
 	sendFile(r, f, "application/pdf", "inline", document.PDFName(file.name))
 	return nil
 }
@@ -158,6 +164,7 @@ func (h *DocumentHandler) sendSignedVersion(r httpx.Request, file readableFile) 
 	if err != nil {
 		return err
 	}
+
 	signatures, err := h.Documents.Signatures(r.Context(), file.hash)
 	switch {
 	case err != nil:
@@ -167,15 +174,18 @@ func (h *DocumentHandler) sendSignedVersion(r httpx.Request, file readableFile) 
 	case number < 1 || number > len(signatures) || signatures[number-1].SignedBytes == 0:
 		return httpx.ErrNotFound
 	}
+
 	f, err := h.Documents.Open(r.Context(), file.hash)
 	if err != nil {
 		return err
 	}
 	defer func() { _ = f.Close() }() // read-only
+
 	name := exportFileName(document.PDFName(file.name), "lúc ký lần "+strconv.Itoa(number))
 	r.Writer.Header().Set("Content-Type", "application/pdf")
 	r.Writer.Header().Set("Content-Disposition", "attachment; filename*=UTF-8''"+url.PathEscape(name))
 	serveLongContent(r, io.NewSectionReader(f, 0, signatures[number-1].SignedBytes))
+
 	return nil
 }
 
@@ -186,10 +196,12 @@ func (h *DocumentHandler) serveOriginalFile(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
+
 	f, name, err := h.Documents.OpenOriginal(r.Context(), file.hash)
 	if err != nil {
 		return err
 	}
+
 	sendFile(r, f, "application/octet-stream", "attachment", name)
 	return nil
 }
@@ -210,14 +222,17 @@ func (h *DocumentHandler) serveDocumentInfo(r httpx.Request) (out protocol.Docum
 	if err != nil {
 		return out, err
 	}
+
 	record, err := h.Documents.Document(r.Context(), file.hash)
 	if err != nil {
 		return out, err
 	}
+
 	signatures, err := h.Documents.Signatures(r.Context(), file.hash)
 	if err != nil {
 		return out, err
 	}
+
 	out = protocol.DocumentInfo{
 		Hash:       file.hash,
 		Pages:      record.Info.PageCount(),
@@ -225,21 +240,26 @@ func (h *DocumentHandler) serveDocumentInfo(r httpx.Request) (out protocol.Docum
 		NoCopy:     record.Info.NoCopy,
 		Signatures: toProtocolSignatures(signatures),
 	}
+
 	for _, size := range record.Info.PageSizes {
 		out.Sizes = append(out.Sizes, [2]float64{roundToHundredthOfPoint(size.W), roundToHundredthOfPoint(size.H)})
 	}
+
 	if file.rules.IsConfidential() { // the outline and the comments are part of the text
 		out.NoCopy = true
 		return out, nil
 	}
+
 	out.Comments = document.ToProtocolComments(record.Info.Comments)
 	out.CommentCount = record.Info.CommentCount
 	outline := h.Documents.Outline(r.Context(), record)
 	out.Outline = outline.Entries
+
 	out.Provisional = outline.IsProvisional
 	if len(signatures) == 0 && !out.Provisional { // whether a signer is trusted can change
 		setImmutableCacheHeaders(r)
 	}
+
 	return out, nil
 }
 
@@ -261,6 +281,7 @@ func toProtocolSignatures(all []document.Signature) []protocol.Signature {
 			HasSignedVersion:   s.State == document.SignatureChanged && s.SignedBytes > 0,
 		})
 	}
+
 	return out
 }
 
@@ -280,6 +301,7 @@ func toProtocolTimestamp(s document.Signature) protocol.Timestamp {
 		t = s.Timestamps[0]
 		state = protocol.TimestampUntrusted
 	}
+
 	return protocol.Timestamp{State: state, At: t.Time, Authority: t.Authority, Later: t.OfDocument}
 }
 
@@ -288,14 +310,17 @@ func (h *DocumentHandler) servePageImage(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
+
 	width, err := intParam(r, "width")
 	if err != nil {
 		return err
 	}
+
 	img, err := h.Documents.Page(r.Context(), file.hash, page, width)
 	if err == nil && file.rules.IsConfidential() {
 		img, err = h.Confidential.MarkImage(r.Context(), img.Image, confidential.Tile{}, r.Caller.Person.Name, file.request)
 	}
+
 	return sendImage(r, img, err)
 }
 
@@ -304,28 +329,34 @@ func (h *DocumentHandler) servePageTile(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
+
 	var params [3]int
 	for i, name := range []string{"width", "x", "y"} {
 		if params[i], err = intParam(r, name); err != nil {
 			return err
 		}
 	}
+
 	width := params[0]
 	x := params[1]
 	y := params[2]
+
 	img, err := h.Documents.Tile(r.Context(), file.hash, page, width, x, y)
 	if err != nil || !file.rules.IsConfidential() {
 		return sendImage(r, img, err)
 	}
+
 	record, err := h.Documents.Document(r.Context(), file.hash)
 	if err != nil {
 		return err
 	}
+
 	tile := confidential.Tile{
 		PageSize: image.Pt(document.PixelSize(record.Info.PageSizes[page-1], width)),
 		Origin:   image.Pt(x, y).Mul(document.TileSize),
 	}
 	img, err = h.Confidential.MarkImage(r.Context(), img.Image, tile, r.Caller.Person.Name, file.request)
+
 	return sendImage(r, img, err)
 }
 
@@ -334,11 +365,13 @@ func sendImage(r httpx.Request, img document.RenderedImage, err error) error {
 	if err != nil {
 		return err
 	}
+
 	httpx.SetDeadlines(r.Writer, httpx.ResponseTimeout, 0) // rendering used up part of the deadline
 	if img.ETag != "" {
 		setImmutableCacheHeaders(r)
 		r.Writer.Header().Set("ETag", img.ETag)
 	}
+
 	r.Writer.Header().Set("Content-Type", img.ContentType)
 	serveLongContent(r, bytes.NewReader(img.Data))
 	return nil
@@ -349,10 +382,12 @@ func (h *DocumentHandler) serveRecognition(r httpx.Request) (out protocol.Recogn
 	if err != nil {
 		return out, err
 	}
+
 	p, err := h.Documents.RecognitionProgress(r.Context(), file.hash)
 	if err != nil {
 		return out, err
 	}
+
 	out = protocol.Recognition{
 		Pending:    p.PendingPages,
 		Recognized: p.RecognizedCount,
@@ -363,6 +398,7 @@ func (h *DocumentHandler) serveRecognition(r httpx.Request) (out protocol.Recogn
 		stamp, _ := h.Confidential.FindStamp(r.Context(), file.hash)
 		out.SecrecyStamp = string(stamp)
 	}
+
 	return out, nil
 }
 
@@ -399,6 +435,7 @@ func (h *DocumentHandler) servePositionMap(r httpx.Request) (out reanchor.Map, e
 	if err != nil {
 		return out, err
 	}
+
 	from := r.Query("from")
 	_, ok, err := h.Registry.MayReadFile(r.Context(), r.Caller.ID(), r.PathValue("meeting"), r.PathValue("item"), from)
 	if err == nil && !ok {
@@ -407,6 +444,7 @@ func (h *DocumentHandler) servePositionMap(r httpx.Request) (out reanchor.Map, e
 	if err != nil {
 		return out, err
 	}
+
 	return compareVersions(r, from, file.hash, h.Documents.ReanchorMap)
 }
 
@@ -420,6 +458,7 @@ func (h *DocumentHandler) serveChanges(r httpx.Request) (out protocol.Changes, e
 	if err := authorize(); err != nil {
 		return out, err
 	}
+
 	out, err = compareVersions(r, r.Query("from"), r.PathValue("hash"), h.Documents.Changes)
 	return out, cmp.Or(err, authorize()) // access may have ended meanwhile
 }
@@ -429,15 +468,18 @@ func compareVersions[V any](r httpx.Request, from, to string, compare func(conte
 	httpx.SetDeadlines(r.Writer, comparisonTimeout+httpx.ResponseTimeout, 0)
 	ctx, cancel := context.WithTimeout(r.Context(), comparisonTimeout)
 	defer cancel()
+
 	m, err := compare(ctx, from, to)
 	if errors.Is(err, context.DeadlineExceeded) && r.Context().Err() == nil {
 		p := httpx.NewError(http.StatusServiceUnavailable, protocol.CodeUnavailable, "the pages are still being read")
 		p.RetryAfter = 5
 		err = p
 	}
+
 	if err != nil {
 		return out, err
 	}
+
 	httpx.SetDeadlines(r.Writer, httpx.ResponseTimeout, 0)
 	return m, nil
 }

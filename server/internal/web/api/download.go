@@ -39,6 +39,7 @@ func (h *OfficialHandler) sendLarge(r httpx.Request, name string, write func(io.
 		return err
 	}
 	defer ticket.Close()
+
 	return sendGenerated(r, name, func(w io.Writer) error {
 		defer ticket.Release()
 		return write(w)

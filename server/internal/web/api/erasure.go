@@ -36,11 +36,13 @@ func (h *ErasureHandler) findFiles(r httpx.Request) (out protocol.ErasableFiles,
 	if len(query) > maxQueryBytes {
 		return out, httpx.NewBadRequestError("q")
 	}
+
 	ticket, err := h.Admission.Enter(r.Context(), admission.FileSearch, r.Caller.ID())
 	if err != nil {
 		return out, err
 	}
 	defer ticket.Close()
+
 	return h.Service.FindFiles(r.Context(), r.Caller.Person, query)
 }
 

@@ -79,6 +79,7 @@ func (h *ExportHandler) registerApprovals(r *httpx.Router) {
 			return a.List(r.Context())
 		}
 	}
+
 	httpx.Handle(r, protocol.ListExportApprovals, func(r httpx.Request) (protocol.ExportApprovals, error) { return a.List(r.Context()) },
 		httpx.Route{Summary: "List the requests to export the office", Allow: mayReview})
 	httpx.Handle(r, protocol.RequestExportApproval,
@@ -134,8 +135,10 @@ func (h *ExportHandler) createExport(r httpx.Request, request protocol.ExportReq
 	if err != nil {
 		return out, err
 	}
+
 	h.mu.Lock()
 	defer h.mu.Unlock()
+
 	jobs := h.jobsByPerson[r.Caller.ID()]
 	if len(jobs) >= maxExportsPerPerson {
 		oldest := slices.IndexFunc(jobs, func(j *exportJob) bool { return !j.isActive() })
@@ -144,6 +147,7 @@ func (h *ExportHandler) createExport(r httpx.Request, request protocol.ExportReq
 		}
 		jobs = slices.Delete(jobs, oldest, oldest+1)
 	}
+
 	job := &exportJob{request, protocol.ExportStatus{ID: rand.Text(), Name: name, State: protocol.ExportReady}}
 	h.jobsByPerson[r.Caller.ID()] = append(jobs, job)
 	return job.status, nil
@@ -173,6 +177,7 @@ func (h *ExportHandler) serveExportStatus(r httpx.Request) (out protocol.ExportS
 func (h *ExportHandler) claimExport(r httpx.Request) (*exportJob, error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
+
 	job, err := h.findExport(r)
 	switch {
 	case err != nil:
@@ -180,6 +185,7 @@ func (h *ExportHandler) claimExport(r httpx.Request) (*exportJob, error) {
 	case job.isActive():
 		return nil, httpx.NewError(http.StatusConflict, string(meeting.InUse), "export")
 	}
+
 	job.status = protocol.ExportStatus{ID: job.status.ID, Name: job.status.Name, State: protocol.ExportWaiting}
 	return job, nil
 }
@@ -197,12 +203,14 @@ func (h *ExportHandler) serveExportFile(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
+
 	end := protocol.ExportStatus{State: protocol.ExportFailed, Code: protocol.CodeUnavailable} // stays so after a panic
 	defer h.update(job, func(s *protocol.ExportStatus) {
 		s.State = end.State
 		s.Code = end.Code
 		s.SHA256 = end.SHA256
 	})
+
 	out := &exportResponse{
 		handler:    h,
 		job:        job,
@@ -211,12 +219,15 @@ func (h *ExportHandler) serveExportFile(r httpx.Request) error {
 		controller: http.NewResponseController(r.Writer),
 		sum:        sha256.New(),
 	}
+
 	_ = out.controller.SetReadDeadline(time.Time{})
 	_ = out.controller.SetWriteDeadline(time.Time{})
+
 	err = h.writeExport(r, out)
 	if blob.IsDiskFull(err) || errors.Is(err, &document.Refusal{Code: document.CodeNoSpace}) {
 		err = engine.ErrStorageFull
 	}
+
 	attributes := []any{"person", r.Caller.ID(), "kind", job.request.Kind, "meeting", job.request.Meeting}
 	if err == nil {
 		end = protocol.ExportStatus{State: protocol.ExportDone, SHA256: hex.EncodeToString(out.sum.Sum(nil))}
@@ -224,15 +235,18 @@ func (h *ExportHandler) serveExportFile(r httpx.Request) error {
 		h.Auth.Log.Info("export finished", append(attributes, "sha256", end.SHA256)...)
 		return nil
 	}
+
 	problem := h.Auth.ToClientError(r.Request, err)
 	end.Code = problem.Code
 	if out.isBroken || r.Context().Err() != nil {
 		end.Code = ""
 	}
+
 	h.Auth.Log.Info("export stopped", append(attributes, "err", err)...)
 	if out.started {
 		panic(http.ErrAbortHandler)
 	}
+
 	return &problem
 }
 
@@ -244,11 +258,13 @@ func (h *ExportHandler) writeExport(r httpx.Request, out *exportResponse) error 
 		out.contentType = "application/pdf"
 		kind = admission.PDFExport
 	}
+
 	var err error
 	if out.ticket, err = h.Documents.Admission.Open(kind, r.Caller.ID()); err != nil {
 		return err
 	}
 	defer out.ticket.Close()
+
 	job := h.newJob(r.Caller, out.job.request, out.ticket)
 	job.Progress = func(share float64) error {
 		if err := out.ticket.Yield(r.Context(), nil); err != nil {
@@ -261,6 +277,7 @@ func (h *ExportHandler) writeExport(r httpx.Request, out *exportResponse) error 
 		_, err := h.Auth.Reauthenticate(r.Request) // the device may have been reported lost meanwhile
 		return err
 	}
+
 	job.Warn = func(code, what string) {
 		h.update(out.job, func(s *protocol.ExportStatus) {
 			if len(s.Warnings) < protocol.MaxExportWarnings {
@@ -268,9 +285,11 @@ func (h *ExportHandler) writeExport(r httpx.Request, out *exportResponse) error 
 			}
 		})
 	}
+
 	h.recordExport(r.Context(), job, out.name)
 	const bufferBytes = 64 << 10
 	buffered := bufio.NewWriterSize(out, bufferBytes)
+
 	if err := job.Progress(0); err != nil {
 		return err
 	}
@@ -280,6 +299,7 @@ func (h *ExportHandler) writeExport(r httpx.Request, out *exportResponse) error 
 	if err := buffered.Flush(); err != nil {
 		return err
 	}
+
 	h.update(out.job, func(s *protocol.ExportStatus) { s.Percent = 100 })
 	return nil
 }
@@ -295,6 +315,7 @@ func (h *ExportHandler) recordExport(ctx context.Context, job *export.Job, fileN
 		Meeting: job.Meeting,
 		Detail:  job.Registry.MeetingTitle(ctx, job.Meeting),
 	})
+
 	job.OnFile = func(hash, name string) {
 		log.Enqueue(ctx, audit.Entry{
 			Action:  protocol.AuditIncluded,
@@ -333,16 +354,20 @@ func (e *exportResponse) Write(p []byte) (total int, err error) {
 				e.response.Header().Set("X-Accel-Buffering", "no") // nginx would store the whole file on its disk
 			}
 		})
+
 		// The deadline covers only the write: over HTTP/2 it would also expire while the next document is prepared.
 		_ = e.controller.SetWriteDeadline(time.Now().Add(bodyIdleTimeout))
 		n, err := e.response.Write(chunk)
 		_ = e.controller.SetWriteDeadline(time.Time{})
+
 		total += n
 		if err != nil {
 			e.isBroken = true
 			return total, err
 		}
+
 		e.sum.Write(chunk)
 	}
+
 	return total, nil
 }

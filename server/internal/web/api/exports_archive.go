@@ -22,12 +22,14 @@ func (h *ExportHandler) recordArchive(ctx context.Context, caller httpx.Caller, 
 	if request.Kind != protocol.ExportArchive {
 		return
 	}
+
 	// Another person may have confirmed the documents of items that the caller does not see.
 	earlier, _ := h.confirmedDocuments(ctx, request.Meeting)
 	all := slices.Concat(request.Documents, slices.DeleteFunc(earlier, func(d protocol.DossierDocument) bool {
 		return indexOfHash(request.Documents, d.Hash) >= 0
 	}))
 	confirmed, _ := json.Marshal(all[:min(len(all), protocol.MaxDossierDocuments)]) // it has only strings
+
 	record := kvstore.File{
 		Name:  archiveKeyPrefix + request.Meeting,
 		Title: request.Dossier.Number,
@@ -46,14 +48,17 @@ func (h *ExportHandler) serveArchiveStatus(r httpx.Request) (out protocol.Archiv
 	if err != nil {
 		return out, err
 	}
+
 	record, ok, err := h.Official.KV.Open(r.Context(), archiveKeyPrefix+r.PathValue("meeting"))
 	if err != nil || !ok {
 		return out, err
 	}
+
 	out = protocol.ArchiveStatus{At: record.At, Number: record.Title}
 	out.By = h.Official.Registry.Roster().State().People[roster.PersonID(record.By)].Name
 	out.Outdated = slices.ContainsFunc(state.ReadableOfficialVersions(r.Caller.Person.ID),
 		func(v meeting.OfficialVersion) bool { return v.Issued.At.After(record.At) })
+
 	return out, nil
 }
 
@@ -66,12 +71,15 @@ func (h *ExportHandler) serveArchiveContents(r httpx.Request) (out protocol.Arch
 		return out, err
 	}
 	defer ticket.Close()
+
 	id := r.PathValue("meeting")
 	job := h.newJob(r.Caller, protocol.ExportRequest{Kind: protocol.ExportArchive, Meeting: id, Restricted: true}, ticket)
 	job.Progress = func(float64) error { return ticket.Yield(r.Context(), nil) }
+
 	if out, err = job.ArchiveContents(r.Context()); err != nil {
 		return protocol.ArchiveContents{}, err
 	}
+
 	confirmed, err := h.confirmedDocuments(r.Context(), id)
 	for i, d := range out.Documents {
 		if at := indexOfHash(confirmed, d.Hash); at >= 0 {
@@ -81,6 +89,7 @@ func (h *ExportHandler) serveArchiveContents(r httpx.Request) (out protocol.Arch
 			out.Documents[i].Confirmed = true
 		}
 	}
+
 	return out, err
 }
 

@@ -33,11 +33,14 @@ func (r *idleTimeoutReader) Read(b []byte) (int, error) {
 func (r *idleTimeoutReader) extendDeadline() error {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
 	if r.interrupted {
 		return os.ErrDeadlineExceeded
 	}
+
 	now := time.Now()
 	_ = r.controller.SetReadDeadline(now.Add(bodyIdleTimeout))
+
 	// Extend the write deadline too, because the response is written only after the whole file has been received and
 	// inspected.
 	_ = r.controller.SetWriteDeadline(now.Add(bodyIdleTimeout + 5*time.Minute))

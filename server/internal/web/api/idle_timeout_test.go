@@ -26,10 +26,12 @@ func (d *deadlineRecorder) SetWriteDeadline(at time.Time) error { return nil }
 func TestInterruptedReaderFailsImmediately(t *testing.T) {
 	w := &deadlineRecorder{ResponseWriter: httptest.NewRecorder()}
 	p := &idleTimeoutReader{body: strings.NewReader("0123456789"), controller: http.NewResponseController(w)}
+
 	b := make([]byte, 4)
 	if n, err := p.Read(b); n != 4 || err != nil || !w.readDeadline.After(time.Now()) {
 		t.Fatalf("%d bytes, %v, until %v", n, err, w.readDeadline)
 	}
+
 	p.interrupt()
 	if n, err := p.Read(b); n != 0 || !errors.Is(err, os.ErrDeadlineExceeded) || w.readDeadline.After(time.Now()) {
 		t.Errorf("%d bytes, %v, until %v", n, err, w.readDeadline)

@@ -62,11 +62,13 @@ func (h *IntegrationHandler) Register(r *httpx.Router) {
 		Scope:   protocol.ScopeMeetingsRead,
 		Params:  integration.MeetingQuery{},
 	})
+
 	httpx.Handle(r, getMeeting, serveMeetingPart(h.Service.Meeting), httpx.Route{
 		Summary: "Get a meeting with its agenda",
 		ID:      "getMeeting",
 		Scope:   protocol.ScopeMeetingsRead,
 	})
+
 	httpx.Handle(r, createMeeting, h.createMeeting, httpx.Route{
 		Summary: "Create a meeting",
 		ID:      "createMeeting",
@@ -76,11 +78,13 @@ func (h *IntegrationHandler) Register(r *httpx.Router) {
 		Description: "The meeting is a draft until one of its secretaries publishes it in the app. Repeat a request until it gets " +
 			"an answer: one Idempotency-Key creates one meeting. Unknown fields are refused.",
 	})
+
 	httpx.Handle(r, listDocuments, serveMeetingPart(h.Service.Documents), httpx.Route{
 		Summary: "List a meeting's documents",
 		ID:      "listDocuments",
 		Scope:   protocol.ScopeDocumentsRead,
 	})
+
 	httpx.Handle(r, downloadFile, h.serveFile, httpx.Route{
 		Summary:     "Download a document",
 		ID:          "downloadFile",
@@ -88,6 +92,7 @@ func (h *IntegrationHandler) Register(r *httpx.Router) {
 		Produces:    "pdf",
 		Description: "Serves the files that the document list names. Supports Range requests.",
 	})
+
 	httpx.Handle(r, putDocument, h.putDocument, httpx.Route{
 		Summary:  "Upload a document",
 		ID:       "uploadDocument",
@@ -99,11 +104,13 @@ func (h *IntegrationHandler) Register(r *httpx.Router) {
 			"1 to 64 letters, digits, _ or -. A different file for an existing ID becomes a new version. " +
 			"The account's owner must be a secretary of the meeting.",
 	})
+
 	httpx.Handle(r, listDecisions, serveMeetingPart(h.Service.Decisions), httpx.Route{
 		Summary: "List a meeting's conclusions and vote results",
 		ID:      "listDecisions",
 		Scope:   protocol.ScopeDecisionsRead,
 	})
+
 	httpx.Handle(r, listTasks, serveQuery(h.Service.ListTasks), httpx.Route{
 		Summary:     "List the tasks assigned at meetings",
 		ID:          "listTasks",
@@ -111,12 +118,14 @@ func (h *IntegrationHandler) Register(r *httpx.Router) {
 		Params:      integration.TaskQuery{},
 		Description: "Ordered by ID. Subtasks and progress reports are left out.",
 	})
+
 	httpx.Handle(r, listPeople, serveQuery(h.Service.ListPeople), httpx.Route{
 		Summary: "List people",
 		ID:      "listPeople",
 		Scope:   protocol.ScopeMeetingsRead,
 		Params:  integration.PageQuery{},
 	})
+
 	httpx.Handle(r, listUnits, serveQuery(h.Service.Units), httpx.Route{
 		Summary: "List units and standing bodies",
 		ID:      "listUnits",
@@ -129,6 +138,7 @@ func (h *IntegrationHandler) authenticateAndLog(r httpx.Request, scope protocol.
 	caller, refusal := h.authenticate(r, scope)
 	request := r.Method + " " + r.URL.EscapedPath()
 	request = request[:min(len(request), maxLoggedRequest)]
+
 	record := protocol.SignInRecord{
 		What:        protocol.APIReadRequested,
 		Name:        caller.Name,
@@ -138,8 +148,10 @@ func (h *IntegrationHandler) authenticateAndLog(r httpx.Request, scope protocol.
 	if caller.AccountID != "" {
 		record.Person = protocol.ServiceAccountLogPrefix + caller.AccountID
 	}
+
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), httpx.CommandTimeout)
 	defer cancel()
+
 	if refusal != nil {
 		if refusal.Status == http.StatusUnauthorized {
 			r.Writer.Header().Set("WWW-Authenticate", "Bearer")
@@ -150,13 +162,16 @@ func (h *IntegrationHandler) authenticateAndLog(r httpx.Request, scope protocol.
 		}
 		return caller, refusal
 	}
+
 	if r.Method != http.MethodGet && r.Method != http.MethodHead {
 		record.What = protocol.APIWriteRequested
 		record.By = caller.Name // an entry with By is never aggregated
 	}
+
 	if err := h.AuditLog.RecordSignIn(ctx, record, r.RemoteAddr); err != nil {
 		return caller, err
 	}
+
 	audit.SourceOf(ctx).SetAccount(record.Person, caller.Name, protocol.Device{ID: caller.KeyID})
 	h.Responder.Log.Info("API request", "account", caller.AccountID, "key", caller.KeyID, "request", request)
 	return caller, nil
@@ -168,6 +183,7 @@ func (h *IntegrationHandler) authenticate(r httpx.Request, scope protocol.Scope)
 	if r.Header.Get("Authorization") != "" { // a cookie is never an API key
 		key = httpx.SessionToken(r.Request)
 	}
+
 	caller, err := h.Keys.Authenticate(r.Context(), key)
 	switch {
 	case errors.Is(err, apikey.ErrRevokedKey):
@@ -183,6 +199,7 @@ func (h *IntegrationHandler) authenticate(r httpx.Request, scope protocol.Scope)
 	case !slices.Contains(caller.Scopes, scope):
 		return caller, httpx.NewError(http.StatusForbidden, protocol.CodeAPIScopeMissing, string(scope))
 	}
+
 	return caller, nil
 }
 
@@ -207,10 +224,12 @@ func (h *IntegrationHandler) serveFile(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
+
 	f, err := h.Documents.Documents.Open(r.Context(), listed.SHA256)
 	if err != nil {
 		return err
 	}
+
 	sendFile(r, f, "application/pdf", "attachment", document.PDFName(listed.Name))
 	return nil
 }
@@ -229,6 +248,7 @@ func readStrictJSON[T any](r httpx.Request) (body T, err error) {
 	if err != nil {
 		return body, err
 	}
+
 	decoder := json.NewDecoder(bytes.NewReader(raw))
 	decoder.DisallowUnknownFields()
 	if err := decoder.Decode(&body); err != nil {
@@ -238,6 +258,7 @@ func readStrictJSON[T any](r httpx.Request) (body T, err error) {
 		field, _ := strconv.Unquote(strings.TrimPrefix(err.Error(), "json: unknown field "))
 		return body, httpx.NewBadRequestError(cmp.Or(field, "body"))
 	}
+
 	return body, nil
 }
 
@@ -246,18 +267,22 @@ func (h *IntegrationHandler) createMeeting(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
+
 	// A disconnect must not leave a partial draft.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), httpx.ResponseTimeout)
 	defer cancel()
+
 	id, created, err := h.Service.CreateMeeting(ctx, r.Key, r.Header.Get(integration.IdempotencyKeyHeader), body)
 	if err != nil {
 		return err
 	}
+
 	r.Writer.Header().Set("Location", "/api/v1/meetings/"+id)
 	out, err := h.Service.Meeting(ctx, r.Key, id)
 	if err == nil {
 		r.WriteJSON(statusForCreation(created), out)
 	}
+
 	return err
 }
 
@@ -267,6 +292,7 @@ func (h *IntegrationHandler) putDocument(r httpx.Request) error {
 		Item:     meeting.ItemID(r.PathValue("item")),
 		Document: meeting.DocumentID(r.PathValue("document")),
 	}
+
 	q, err := integration.ParseQuery[integration.UploadQuery](r.URL.RawQuery)
 	if err == nil {
 		err = h.Service.CheckUpload(r.Context(), r.Key, ref)
@@ -274,26 +300,33 @@ func (h *IntegrationHandler) putDocument(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
+
 	if mediaType, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type")); mediaType == "multipart/form-data" {
 		// A PDF reader would accept the form as a file with extra bytes, which breaks the file's signatures.
 		return httpx.NewError(http.StatusUnsupportedMediaType, protocol.CodeInvalid, "send the file as the body, not as a form")
 	}
+
 	body, err := h.Documents.openUpload(r, "service/"+r.Key.AccountID, secretaryUploadQuota)
 	if err != nil {
 		return err
 	}
 	defer body.ticket.Close()
+
 	d, err := h.Documents.Documents.Upload(r.Context(), q.Name, body)
 	if err != nil {
 		return err
 	}
+
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), httpx.CommandTimeout)
 	defer cancel()
+
 	if err := h.Documents.Documents.RecordUploader(ctx, d.Hash, string(r.Key.Owner)); err != nil {
 		return err
 	}
+
 	h.Documents.recordUpload(ctx, d.Hash, d.Name)
 	q.Name = d.Name
+
 	stored, created, err := h.Service.PutDocument(ctx, r.Key, ref, q, d.Hash)
 	if err == nil {
 		r.WriteJSON(statusForCreation(created), integration.UploadResult{
@@ -303,5 +336,6 @@ func (h *IntegrationHandler) putDocument(r httpx.Request) error {
 			Omissions:        d.Info.Omissions,
 		})
 	}
+
 	return err
 }

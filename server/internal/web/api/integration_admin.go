@@ -60,6 +60,7 @@ func (h *IntegrationHandler) accountRecord(r httpx.Request, what, keyID string) 
 		if a.ID != r.PathValue("account") {
 			continue
 		}
+
 		record.Person = protocol.ServiceAccountLogPrefix + a.ID
 		record.Name = a.Name
 		if keyID == "" {
@@ -70,6 +71,7 @@ func (h *IntegrationHandler) accountRecord(r httpx.Request, what, keyID string) 
 			record.Device.Name = strings.Join(scopes, " ")
 		}
 	}
+
 	return record
 }
 
@@ -122,14 +124,17 @@ func (h *IntegrationHandler) saveWebhook(r httpx.Request) (out protocol.Integrat
 	if httpx.IsPlainHTTP(r.Request) {
 		return out, errTLSRequired
 	}
+
 	body, err := httpx.ReadJSON[protocol.WebhookSettings](r)
 	if err != nil {
 		return out, err
 	}
+
 	secret, err := h.Webhooks.Save(r.Context(), r.PathValue("webhook"), body)
 	if err != nil {
 		return out, err
 	}
+
 	return h.logChange(r, h.webhookRecord(r, protocol.WebhookSaved), secret)
 }
 

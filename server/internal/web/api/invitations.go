@@ -51,6 +51,7 @@ func (h *OfficialHandler) loadInvitationWithDeliveries(r httpx.Request) (inv inv
 	if !state.People[r.Caller.Person.ID].HasRole(meeting.Secretary) {
 		return inv, httpx.ErrNotAllowed
 	}
+
 	return h.loadEditedInvitation(r.Context(), id, state)
 }
 
@@ -79,18 +80,22 @@ func (h *OfficialHandler) loadInvitationHistory(
 	if inv.emails, err = h.Mail.Deliveries(ctx, id); err != nil {
 		return inv, err
 	}
+
 	if !state.IsUnitDraft { // its author could add anybody, only to learn their address
 		if inv.contacts, err = h.Mail.Store.Contacts(ctx); err != nil {
 			return inv, err
 		}
 	}
+
 	if inv.people, inv.Previous, err = invite.RecipientStatuses(state, inv.contacts, inv.emails); err != nil {
 		return inv, err
 	}
+
 	stored, found, err := h.KV.Open(ctx, invitationCopiesKeyPrefix+id)
 	if found {
 		err = json.Unmarshal(stored.Data, &inv.copies)
 	}
+
 	inv.Previous = inv.copies.Latest(inv.Previous)
 	inv.Revision = inv.Previous.Next(state, false).WithMinSequence(h.Restore.MinCalendarSequence())
 	return inv, err
@@ -106,6 +111,7 @@ func (h *OfficialHandler) saveInvitationCopy(r httpx.Request, inv *invitationWit
 	if err != nil {
 		return err
 	}
+
 	return h.KV.Put(r.Context(), kvstore.File{
 		Name: invitationCopiesKeyPrefix + inv.Meeting,
 		By:   r.Caller.ID(),
@@ -118,6 +124,7 @@ func (h *OfficialHandler) saveInvitationCopy(r httpx.Request, inv *invitationWit
 func (h *OfficialHandler) recordInvitationCopy(r httpx.Request, body protocol.RecordInvitationCopy) (out protocol.Invitations, err error) {
 	h.copiesMu.Lock()
 	defer h.copiesMu.Unlock()
+
 	inv, err := h.loadInvitationWithDeliveries(r)
 	switch {
 	case err != nil:
@@ -127,9 +134,11 @@ func (h *OfficialHandler) recordInvitationCopy(r httpx.Request, body protocol.Re
 	case body.Person != "" && !slices.ContainsFunc(inv.people, func(p invite.Status) bool { return p.Person == body.Person }):
 		return out, httpx.NewBadRequestError("person")
 	}
+
 	if err := h.saveInvitationCopy(r, &inv, body.Form, body.Person); err != nil {
 		return out, err
 	}
+
 	return h.toProtocolInvitations(inv), nil
 }
 
@@ -139,12 +148,15 @@ func (h *OfficialHandler) recordIssuedInvitation(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
+
 	h.copiesMu.Lock()
 	defer h.copiesMu.Unlock()
+
 	inv, err := h.loadInvitationHistory(r.Context(), r.PathValue("meeting"), state)
 	if err != nil {
 		return err
 	}
+
 	return h.saveInvitationCopy(r, &inv, protocol.InvitationAsIssued, "")
 }
 
@@ -171,6 +183,7 @@ func (h *OfficialHandler) toProtocolInvitations(inv invitationWithDeliveries) pr
 		People:    []protocol.Invitee{},
 		Copies:    inv.DescribeCopiesForAll(inv.copies),
 	}
+
 	for _, p := range inv.people {
 		if p.NeedsEmail(inv.Revision) {
 			out.Due++
@@ -179,6 +192,7 @@ func (h *OfficialHandler) toProtocolInvitations(inv invitationWithDeliveries) pr
 		invitee.Phone = inv.contacts[p.Person].Phone
 		out.People = append(out.People, invitee)
 	}
+
 	return out
 }
 
@@ -190,10 +204,12 @@ func (h *OfficialHandler) sendInvitations(r httpx.Request, body protocol.SendInv
 		return out, err
 	}
 	defer ticket.Close()
+
 	inv, err := h.loadInvitationWithDeliveries(r)
 	if err != nil {
 		return out, err
 	}
+
 	switch phase := inv.State.Phase; {
 	case !h.Mail.Enabled():
 		return out, httpx.NewError(http.StatusConflict, string(meeting.BadState), "mail")
@@ -204,21 +220,25 @@ func (h *OfficialHandler) sendInvitations(r httpx.Request, body protocol.SendInv
 	case slices.ContainsFunc(inv.emails, func(email mailqueue.Delivery) bool { return email.MailingID == body.ID }):
 		return h.toProtocolInvitations(inv), nil // a retry of the same request
 	}
+
 	// An issued invitation with the old schedule must not arrive after this mailing.
 	h.distribution().QueueIssued(r.Context())
 	if body.Withdraw {
 		inv.Revision = inv.Previous.Next(inv.State, true).WithMinSequence(h.Restore.MinCalendarSequence())
 	}
+
 	// The queue may be sending a waiting e-mail right now, so a second one could also arrive.
 	selected := slices.DeleteFunc(slices.Clone(body.People), inv.hasCurrentEmailWaiting)
 	if len(selected) < len(body.People) {
 		h.Mail.RetryNow()
 	}
+
 	if len(selected) > 0 || len(body.People) == 0 {
 		if err := h.queueInvitations(r, inv, body.ID, selected); err != nil {
 			return out, err
 		}
 	}
+
 	return h.invitationStatus(r)
 }
 
@@ -248,10 +268,12 @@ func (h *OfficialHandler) queueInvitations(
 	if inv.IssuedFile, err = h.issuedInvitation(r); err != nil {
 		return err
 	}
+
 	mailing, err := inv.BuildMailing(mailingID, h.Mail.Sender(), recipients)
 	if err != nil {
 		return err
 	}
+
 	return h.Mail.Send(r.Context(), mailing)
 }
 
@@ -263,20 +285,24 @@ func (h *OfficialHandler) mailIssuedInvitation(r httpx.Request) error {
 		return err
 	}
 	defer ticket.Close()
+
 	inv, err := h.loadInvitationWithDeliveries(r)
 	v := inv.State.OfficialDocument(invitationRef).Latest()
 	if err != nil || !v.Mail || inv.State.Phase == meeting.Closed {
 		return err
 	}
+
 	var recipients []roster.PersonID
 	for _, p := range inv.people { // a queued e-mail has an older file, and is replaced
 		if p.NeedsEmail(inv.Revision) || p.LastDelivery.State == mailqueue.Waiting && p.OnGuestList && p.Address != "" {
 			recipients = append(recipients, p.Person)
 		}
 	}
+
 	if len(recipients) == 0 {
 		return nil
 	}
+
 	return h.queueInvitations(r, inv, distribution.InviteesMailingID(inv.Meeting, v.Version), recipients)
 }
 
@@ -288,11 +314,13 @@ func (inv invitationWithDeliveries) recipients(selected []roster.PersonID) (reci
 			recipients = append(recipients, p)
 		}
 	}
+
 	for _, id := range selected {
 		if !slices.ContainsFunc(recipients, func(p invite.Status) bool { return p.Person == id }) {
 			return nil, httpx.NewBadRequestError("people")
 		}
 	}
+
 	return recipients, nil
 }
 
@@ -312,10 +340,12 @@ func (h *OfficialHandler) serveMeetingCalendar(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
+
 	entry, err := h.buildAndRecordCalendarFile(r, state)
 	if err != nil {
 		return err
 	}
+
 	sendDownload(r, "Lịch họp.ics", entry)
 	return nil
 }
@@ -323,10 +353,12 @@ func (h *OfficialHandler) serveMeetingCalendar(r httpx.Request) error {
 func (h *OfficialHandler) buildAndRecordCalendarFile(r httpx.Request, state meeting.State) ([]byte, error) {
 	h.copiesMu.Lock()
 	defer h.copiesMu.Unlock()
+
 	inv, err := h.loadInvitationHistory(r.Context(), r.PathValue("meeting"), state)
 	if err != nil {
 		return nil, err
 	}
+
 	entry, err := inv.BuildCalendarFile(h.Mail.Sender())
 	if err != nil {
 		return nil, err
@@ -334,9 +366,11 @@ func (h *OfficialHandler) buildAndRecordCalendarFile(r httpx.Request, state meet
 	if entry == nil {
 		return nil, httpx.NewError(http.StatusConflict, string(meeting.BadState), "starts")
 	}
+
 	holder := r.Caller.Person.ID
 	if state.People[holder].HasRole(meeting.Secretary) {
 		holder = "" // a secretary passes the file on
 	}
+
 	return entry, h.saveInvitationCopy(r, &inv, protocol.InvitationAsCalendar, holder)
 }

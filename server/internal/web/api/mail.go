@@ -57,10 +57,13 @@ func (h *RoomHandler) sendTestMail(r httpx.Request, body protocol.MailTest) (out
 	case !h.Mail.Enabled():
 		return out, httpx.NewError(http.StatusConflict, string(meeting.BadState), "mail")
 	}
+
 	ctx, cancel := context.WithTimeout(r.Context(), mailTestTimeout)
 	defer cancel()
+
 	if f := h.Mail.SendTest(ctx, body.To); f != nil {
 		out = protocol.MailTestResult{Code: f.Code, ServerReply: f.ServerReply, Certificate: f.Certificate}
 	}
+
 	return out, nil
 }

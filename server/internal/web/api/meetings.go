@@ -52,16 +52,19 @@ func (h *MeetingHandler) addPINGuessingAlerts(alerts *protocol.MaintenanceAlerts
 	if len(targets) == 0 {
 		return alerts
 	}
+
 	var out protocol.MaintenanceAlerts
 	if alerts != nil {
 		out = *alerts
 	}
+
 	out.Guessing = true
 	for _, person := range targets {
 		if person != "" {
 			out.Guessed = append(out.Guessed, string(person))
 		}
 	}
+
 	return &out
 }
 
@@ -71,6 +74,7 @@ func (h *MeetingHandler) listMeetings(r httpx.Request) (protocol.Meetings, error
 		SubmissionRequests: h.Registry.SubmissionRequests(r.Caller.ID()),
 		Epoch:              h.Registry.Epoch().Name(),
 	}
+
 	out.Bookings = h.Registry.Bookings(r.Caller.ID())
 	out.UnitInvitations = h.Registry.UnansweredUnitInvitations(r.Caller.ID())
 	out.Received = h.Registry.Received(r.Caller.ID())
@@ -79,14 +83,17 @@ func (h *MeetingHandler) listMeetings(r httpx.Request) (protocol.Meetings, error
 	out.ExportRequests, _ = h.Approvals.CountWaiting(r.Context(), r.Caller.Person) // the list matters more than this count
 	out.NonMeetings = append(h.Registry.List(r.Caller.ID(), meeting.ForOpinions), h.Registry.Shelves(r.Caller.ID())...)
 	out.Recalled = h.Confidential.RecalledFiles(r.Caller.ID(), r.Caller.Session.Device.ID)
+
 	if h.Directory != nil {
 		out.OtherRooms = h.Directory.RemoteMeetings(r.Caller.Person.ID)
 		out.RoomRequests = h.Directory.RequestsFor(r.Caller.Person.ID)
 	}
+
 	if r.Caller.Person.IsSecretary() {
 		out.TakeoverCandidates = h.Registry.TakeoverCandidates(r.Caller.ID())
 		out.OthersConsultations = h.Registry.ConsultationTakeoverCandidates(r.Caller.ID())
 	}
+
 	if r.Caller.Person.Admin {
 		if h.Alerts != nil {
 			out.Maintenance = h.Alerts()
@@ -97,19 +104,23 @@ func (h *MeetingHandler) listMeetings(r httpx.Request) (protocol.Meetings, error
 			alerts.HeldMail = protocol.HeldMail{Count: count, BackupAt: h.Restore.BackupAt()}
 		}
 	}
+
 	if r.Caller.Person.Admin || r.Caller.Person.IsAuditor() {
 		out.Maintenance = h.addPINGuessingAlerts(out.Maintenance)
 	}
+
 	if r.Caller.Person.IsAuditor() && h.AuditLog.HasUnreadAlert(r.Caller.ID()) {
 		alerts := *cmp.Or(out.Maintenance, &protocol.MaintenanceAlerts{})
 		out.Maintenance = &alerts
 		alerts.AuditAlert = true
 	}
+
 	if problem := h.clockProblemFor(r.Caller.Person, out.Meetings); problem != "" {
 		alerts := *cmp.Or(out.Maintenance, &protocol.MaintenanceAlerts{})
 		out.Maintenance = &alerts
 		alerts.Clock = problem
 	}
+
 	return out, nil
 }
 
@@ -138,12 +149,15 @@ func (h *MeetingHandler) executeCommand(r httpx.Request, body protocol.CommandRe
 	if !text.ValidID(body.Client) || !text.ValidID(body.Command) {
 		return out, httpx.NewBadRequestError("client, command")
 	}
+
 	cmd, err := meeting.DecodeCommand(body.Body)
 	if err != nil {
 		return out, err
 	}
+
 	ctx, cancel := context.WithTimeout(r.Context(), httpx.CommandTimeout)
 	defer cancel()
+
 	res, err := httpx.Submit(ctx, h.Registry, r.PathValue("meeting"), engine.Command{
 		Key:     engine.CommandKey{PersonID: r.Caller.ID(), ClientID: body.Client, CommandID: body.Command},
 		Actor:   meeting.Actor{Person: r.Caller.Person.ID},
@@ -152,5 +166,6 @@ func (h *MeetingHandler) executeCommand(r httpx.Request, body protocol.CommandRe
 	if err != nil {
 		return out, err
 	}
+
 	return protocol.CommandResponse{Positions: res.Positions}, nil
 }

@@ -32,6 +32,7 @@ func (h *DocumentHandler) listNotes(r httpx.Request) (out protocol.NoteList, err
 	if err != nil {
 		return out, err
 	}
+
 	all := slices.Concat(h.Registry.Shelves(r.Caller.ID()), h.Registry.List(r.Caller.ID(), meeting.ForMeeting, meeting.ForOpinions))
 	out.Meetings = []protocol.MeetingNotes{}
 	for i := offset; i < len(all); i++ {
@@ -39,6 +40,7 @@ func (h *DocumentHandler) listNotes(r httpx.Request) (out protocol.NoteList, err
 			out.Next = i
 			break
 		}
+
 		own, err := h.Notes.Notes(r.Context(), r.Caller.ID(), all[i].ID)
 		if err != nil {
 			return out, err
@@ -46,6 +48,7 @@ func (h *DocumentHandler) listNotes(r httpx.Request) (out protocol.NoteList, err
 		if !own.HasWritingOrBookmarks() {
 			continue
 		}
+
 		m, err := h.Registry.Searchable(r.Context(), r.Caller.ID(), all[i].ID)
 		if err != nil {
 			return out, err
@@ -54,6 +57,7 @@ func (h *DocumentHandler) listNotes(r httpx.Request) (out protocol.NoteList, err
 			out.Meetings = append(out.Meetings, overview)
 		}
 	}
+
 	return out, nil
 }
 
@@ -62,15 +66,18 @@ func (h *DocumentHandler) exportNoteSummary(r httpx.Request) error {
 	httpx.SetDeadlines(r.Writer, exportTimeout, httpx.ResponseTimeout)
 	ctx, cancel := context.WithTimeout(r.Context(), exportTimeout)
 	defer cancel()
+
 	summary, err := h.collectNotes(ctx, r)
 	if err != nil {
 		return err
 	}
+
 	ticket, err := h.Admission.Enter(ctx, admission.Rewrite, r.Caller.ID())
 	if err != nil {
 		return err
 	}
 	defer ticket.Close()
+
 	files := &notedFiles{h, r, ticket, map[audittrail.File]notespdf.Access{}}
 	return sendGenerated(r, summary.FileName(), func(w io.Writer) error {
 		defer ticket.Release()
@@ -87,10 +94,12 @@ func (h *DocumentHandler) collectNotes(ctx context.Context, r httpx.Request) (ou
 	if _, ok, err := h.Registry.VisibleState(ctx, person, id); err != nil || !ok {
 		return out, cmp.Or(err, error(httpx.ErrNotFound))
 	}
+
 	m, err := h.Registry.Searchable(ctx, person, id)
 	if err != nil {
 		return out, err
 	}
+
 	own, err := h.Notes.Notes(ctx, person, id)
 	source := m.NoteSource(own)
 	items := source.Collect(func(layer meeting.LayerID, d meeting.Document) []notesummary.Page {
@@ -99,6 +108,7 @@ func (h *DocumentHandler) collectNotes(ctx context.Context, r httpx.Request) (ou
 			return anchors
 		})
 	})
+
 	return notespdf.Summary{Title: source.State.Title, Author: r.Caller.Person.Name, At: h.Now(), Items: items}, err
 }
 
@@ -127,12 +137,14 @@ func (f *notedFiles) currentAccess(ctx context.Context, file audittrail.File) no
 		Form:     confidential.FormCopy,
 		HasRules: found.HasRules,
 	})
+
 	switch {
 	case !ok || cmp.Or(err, refusal, f.Documents.CheckNotErased(file.Hash)) != nil:
 		return notespdf.Nothing
 	case rules.IsConfidential():
 		return notespdf.NotesOnly
 	}
+
 	return notespdf.NotesAndPages
 }
 
@@ -141,6 +153,7 @@ func (f *notedFiles) confirmAndRecord(ctx context.Context) error {
 	if _, err := f.Auth.Reauthenticate(f.request.Request); err != nil {
 		return err
 	}
+
 	for file, access := range f.granted {
 		if f.currentAccess(ctx, file) != access {
 			return &meeting.Refusal{Code: meeting.ChangedSinceRead, What: "document"}
@@ -149,6 +162,7 @@ func (f *notedFiles) confirmAndRecord(ctx context.Context) error {
 			f.Audit.RecordExcerpt(f.request.Request, file)
 		}
 	}
+
 	return ctx.Err()
 }
 
@@ -156,10 +170,12 @@ func (f *notedFiles) Content(ctx context.Context, p notesummary.Page) (notesumma
 	if err := f.ticket.Yield(ctx, nil); err != nil { // once for each page
 		return notesummary.Content{}, err
 	}
+
 	record, err := f.Documents.Document(ctx, p.Hash)
 	if err != nil || p.Page > record.Info.PageCount() {
 		return notesummary.Content{}, err
 	}
+
 	size := record.Info.PageSizes[p.Page-1]
 	words, err := f.Documents.Text(ctx, p.Hash, p.Page)
 	return notesummary.Content{

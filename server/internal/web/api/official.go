@@ -62,15 +62,18 @@ func (h *OfficialHandler) findOfficial(
 	if err != nil {
 		return officialRequest{}, err
 	}
+
 	who := caller.Person.ID
 	if ref == meeting.AnswerRef && state.Purpose == meeting.ForOpinions && state.MaySeeMeeting(who) {
 		return officialRequest{meetingID, ref, state.AnswerDocument(who), official.Viewer{Person: who}, state}, nil
 	}
+
 	viewer := state.OfficialViewer(who, ref)
 	canExist := !state.Purpose.IsShelf() && (ref.IsAdded() || slices.Contains(state.OfficialRefs(), ref))
 	if !state.MaySeeMeeting(who) && viewer.Person == "" || !canExist || ref.Item != "" && !state.MaySeeItem(who, ref.Item) {
 		return officialRequest{}, httpx.ErrNotFound
 	}
+
 	return officialRequest{meetingID, ref, state.OfficialDocument(ref), viewer, state}, nil
 }
 
@@ -80,8 +83,10 @@ func (h *OfficialHandler) serveOfficialStatus(r httpx.Request) (out protocol.Off
 	if err != nil {
 		return out, err
 	}
+
 	now := h.Registry.Now()
 	latest := o.document.Latest()
+
 	out = protocol.OfficialStatus{
 		Document: o.document,
 		Step:     o.state.NextOfficialStep(r.Caller.Person.ID, o.ref, now),
@@ -91,6 +96,7 @@ func (h *OfficialHandler) serveOfficialStatus(r httpx.Request) (out protocol.Off
 	if !o.state.MaySeeMeeting(r.Caller.Person.ID) {
 		out.Document = o.document.ReadableBy(o.viewer)
 	}
+
 	if o.viewer.IsSecretary && latest.IsFrozen() {
 		out.Addressees, err = h.distribution().Addressees(
 			r.Context(),
@@ -101,12 +107,14 @@ func (h *OfficialHandler) serveOfficialStatus(r httpx.Request) (out protocol.Off
 	} else if o.viewer.IsSecretary {
 		err = h.addDraftFacts(r, o, &out)
 	}
+
 	if err != nil {
 		return out, err
 	}
 	if o.viewer.IsSecretary && o.ref.Type.IsNumbered() {
 		h.addSerials(r, o, now, &out)
 	}
+
 	if (o.viewer.IsSecretary || o.viewer.IsChair) && latest.TextDigest != "" {
 		current, err := h.buildOfficialText(r, o)
 		if err != nil {
@@ -117,6 +125,7 @@ func (h *OfficialHandler) serveOfficialStatus(r httpx.Request) (out protocol.Off
 			out.ChangedFigures = current.changedFigures
 		}
 	}
+
 	return out, nil
 }
 
@@ -135,6 +144,7 @@ func officialStep[T any](
 		if !o.state.People[r.Caller.Person.ID].HasRole(role) {
 			return out, httpx.ErrNotAllowed // before any work is done; the meeting checks it again
 		}
+
 		body, err := httpx.ReadJSON[T](r)
 		if err != nil {
 			return out, err
@@ -142,6 +152,7 @@ func officialStep[T any](
 		if err := do(r, o, body); err != nil {
 			return out, err
 		}
+
 		return h.serveOfficialStatus(r)
 	}
 }
@@ -159,6 +170,7 @@ func (h *OfficialHandler) configureOfficial(r httpx.Request, o officialRequest, 
 			return err
 		}
 	}
+
 	return h.Registry.ExecuteTrusted(r.Context(), o.meetingID, r.Caller.Person.ID,
 		meeting.ConfigureOfficial{OfficialRef: o.ref, Version: body.Version, Settings: body.Settings})
 }
@@ -172,6 +184,7 @@ func (h *OfficialHandler) submitOfficial(r httpx.Request, o officialRequest, bod
 	if text.hasUnreviewedEdits {
 		return httpx.NewError(http.StatusConflict, protocol.CodeUnreviewedEdits, "text")
 	}
+
 	latest := o.document.Latest()
 	cmd := meeting.SubmitOfficial{
 		OfficialRef: o.ref,
@@ -196,6 +209,7 @@ func (h *OfficialHandler) submitOfficial(r httpx.Request, o officialRequest, bod
 			return err
 		}
 	}
+
 	return h.Registry.ExecuteTrusted(r.Context(), o.meetingID, r.Caller.Person.ID, cmd)
 }
 
@@ -203,6 +217,7 @@ func (h *OfficialHandler) submitOfficial(r httpx.Request, o officialRequest, bod
 func (h *OfficialHandler) approveOfficial(r httpx.Request, o officialRequest, body protocol.OfficialFile) error {
 	h.editMu.Lock()
 	defer h.editMu.Unlock()
+
 	return h.Registry.ExecuteTrustedIfUnchanged(r.Context(), o.meetingID, r.Caller.Person.ID, func() (meeting.Command, error) {
 		text, err := h.buildOfficialText(r, o)
 		return meeting.ApproveOfficial{
@@ -244,6 +259,7 @@ func (h *OfficialHandler) attachOfficialScan(r httpx.Request, o officialRequest,
 	if err != nil {
 		return err
 	}
+
 	return h.Registry.ExecuteTrusted(r.Context(), o.meetingID, r.Caller.Person.ID, meeting.AttachOfficialScan{
 		OfficialRef: o.ref,
 		Version:     body.Version,
@@ -288,6 +304,7 @@ func (h *OfficialHandler) issueOfficial(r httpx.Request, o officialRequest, body
 		if body.AcceptOutdated {
 			return cmd, nil
 		}
+
 		text, err := h.buildOfficialText(r, o)
 		cmd.TextDigest = text.digest
 		return cmd, err
@@ -295,11 +312,13 @@ func (h *OfficialHandler) issueOfficial(r httpx.Request, o officialRequest, body
 	if err != nil {
 		return err
 	}
+
 	if o.ref.Type == official.Invitation && !body.AcceptOutdated {
 		if err := errors.Join(h.recordIssuedInvitation(r), h.mailIssuedInvitation(r)); err != nil { // the document is issued in any case
 			slog.Error("cannot record or mail an issued invitation", "meeting", o.meetingID, "err", err)
 		}
 	}
+
 	h.distribution().QueueIssued(r.Context())
 	h.keepValidationData(r, o, body.Version)
 	return nil
@@ -310,6 +329,7 @@ func (h *OfficialHandler) serveNumberRegister(r httpx.Request) (out protocol.Num
 	if !h.Registry.MayPrepareMeetings(r.Caller.ID()) {
 		return out, httpx.ErrNotAllowed
 	}
+
 	year := h.Registry.Now().In(workday.VietnamTimeZone).Year()
 	kind := official.Kind(r.Query("kind"))
 	if param := r.Query("year"); param == protocol.AllYears {
@@ -320,17 +340,20 @@ func (h *OfficialHandler) serveNumberRegister(r httpx.Request) (out protocol.Num
 			return out, httpx.NewBadRequestError("year")
 		}
 	}
+
 	takesPart := map[string]bool{}
 	seesDrafts := map[string]bool{}
 	for _, m := range h.Registry.List(r.Caller.ID(), meeting.ForMeeting, meeting.ForOpinions) {
 		takesPart[m.ID] = true
 		seesDrafts[m.ID] = slices.Contains(m.Roles, string(meeting.Secretary)) || slices.Contains(m.Roles, string(meeting.Chair))
 	}
+
 	out = protocol.NumberRegister{Year: year, Entries: []protocol.RegisterEntry{}}
 	for _, e := range h.Registry.NumberRegister(year) {
 		if e.Serial == 0 && !seesDrafts[e.Meeting] {
 			continue
 		}
+
 		if !takesPart[e.Meeting] {
 			e.Meeting = ""
 			e.Title = ""
@@ -338,13 +361,16 @@ func (h *OfficialHandler) serveNumberRegister(r httpx.Request) (out protocol.Num
 			e.Key = ""
 			e.Version = 0
 		}
+
 		if !seesDrafts[e.Meeting] {
 			e.Subject = ""
 		}
+
 		e.IssuerName = h.Registry.Roster().State().Org.Units[e.Issuer].Name
 		if kind == "" || kind.Series() == e.Kind.Series() {
 			out.Entries = append(out.Entries, e)
 		}
 	}
+
 	return out, nil
 }

@@ -33,25 +33,30 @@ func (h *OfficialHandler) serveAttendanceList(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
+
 	data, err := h.loadMeetingData(r)
 	if err != nil {
 		return err
 	}
+
 	sitting, err := requestedSitting(data.Meeting.Sittings, r.Query("sitting"), state.Phase)
 	if err != nil {
 		return err
 	}
+
 	list := data.Attendance(sitting)
 	file := protocol.FileNameParts{Kind: protocol.DraftAttendance, Date: sitting.Started}
 	if len(data.Meeting.Sittings) > 1 {
 		file.Part = "buổi " + strconv.Itoa(sitting.Number)
 	}
+
 	switch r.Query("format") {
 	case "", "pdf":
 		return sendGenerated(r, file.Name("pdf"), list.PDF)
 	case "xlsx":
 		return sendGenerated(r, file.Name("xlsx"), list.XLSX)
 	}
+
 	return httpx.NewBadRequestError("format")
 }
 
@@ -65,11 +70,13 @@ func requestedSitting(sittings []record.Sitting, param string, phase meeting.Pha
 		}
 		number = n
 	}
+
 	switch {
 	case len(sittings) == 0:
 		return record.Sitting{}, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(phase))
 	case number > len(sittings):
 		return record.Sitting{}, httpx.ErrNotFound
 	}
+
 	return sittings[number-1], nil
 }

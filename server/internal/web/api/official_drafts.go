@@ -135,6 +135,7 @@ func (h *OfficialHandler) loadDraft(r httpx.Request, ref meeting.OfficialRef) (o
 	if err != nil {
 		return out, err
 	}
+
 	issued := ref
 	if ref.Type == official.Minutes && !state.Items[ref.Item].Restricted {
 		issued.Item = "" // an extract, which is not issued by itself
@@ -142,22 +143,27 @@ func (h *OfficialHandler) loadDraft(r httpx.Request, ref meeting.OfficialRef) (o
 	if !slices.Contains(state.OfficialRefs(), issued) || ref.Item != "" && !state.MaySeeItem(r.Caller.Person.ID, ref.Item) {
 		return out, httpx.ErrNotFound
 	}
+
 	out = requestedDraft{meetingState: state, ref: ref}
 	if out.data, err = h.loadMeetingData(r); err != nil {
 		return out, err
 	}
+
 	out.data.Item = ref.Item
 	out.data.Issuing = h.issuingOf(state, issued)
 	out.data.IsForApproval = true
+
 	if ref.Type == official.Notice { // what happens to a task after the approval does not change the notice
 		approved := state.OfficialDocument(ref).Latest().Approved.At
 		if out.data.Tasks, err = h.Registry.Tasks().AssignedAtMeeting(r.Context(), r.PathValue("meeting"), approved); err != nil {
 			return out, err
 		}
 	}
+
 	if out.Document, err = out.generate(); errors.Is(err, generator.ErrNotHeld) {
 		err = httpx.NewError(http.StatusConflict, string(meeting.BadState), string(state.Phase))
 	}
+
 	return out, err
 }
 
@@ -176,6 +182,7 @@ func (d requestedDraft) generate() (decree30.Document, error) {
 		vote, _ := d.meetingState.Contents[item].FindVote(id)
 		return d.data.Resolution(d.meetingState.Contents[item].MatterOf(vote)), nil
 	}
+
 	return generators[d.ref.Type](d.data)
 }
 
@@ -195,9 +202,11 @@ func (h *OfficialHandler) serveMeetingDraft(r httpx.Request) error {
 			return h.serveInvitationToInvitee(r, state)
 		}
 	}
+
 	if format != "pdf" && format != "docx" {
 		kind = "" // results in ErrNotFound
 	}
+
 	requested, err := h.buildDraft(r, kind)
 	if err != nil {
 		return err
@@ -205,15 +214,18 @@ func (h *OfficialHandler) serveMeetingDraft(r httpx.Request) error {
 	if requested.meetingState.IsCancelled() {
 		return errMeetingCancelled
 	}
+
 	edits, _, err := h.splitEditsByVisibility(r, requested)
 	if err != nil {
 		return err
 	}
+
 	doc := requested.WithEdits(edits.textByPassageID())
 	write := doc.PDF
 	if format == "docx" {
 		write = doc.DOCX
 	}
+
 	if r.URL.Query().Has("custom_template") {
 		template, ok, err := h.KV.Open(r.Context(), templateKeyPrefix+kind)
 		if err != nil {
@@ -224,10 +236,12 @@ func (h *OfficialHandler) serveMeetingDraft(r httpx.Request) error {
 		}
 		write = func(w io.Writer) error { return decree30.Fill(w, template.Data, doc.Fields()) }
 	}
+
 	err = h.sendLarge(r, requested.file(doc).Name(format), write)
 	if errors.Is(err, decree30.ErrTemplate) {
 		return httpx.NewBadRequestError("template") // the template has no field of this document
 	}
+
 	return err
 }
 
@@ -246,6 +260,7 @@ func (h *OfficialHandler) listTemplates(r httpx.Request) (out protocol.OfficialT
 	if err != nil {
 		return out, err
 	}
+
 	out = protocol.OfficialTemplates{Templates: []protocol.OfficialTemplate{}}
 	people := h.Registry.Roster().State().People
 	for _, f := range templates {
@@ -256,6 +271,7 @@ func (h *OfficialHandler) listTemplates(r httpx.Request) (out protocol.OfficialT
 			UploaderName: people[roster.PersonID(f.By)].Name,
 		})
 	}
+
 	return out, nil
 }
 
@@ -278,10 +294,12 @@ func (h *OfficialHandler) saveTemplate(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
+
 	title, ok := text.CleanLine(r.Query("name"), 1, protocol.MaxTemplateNameLen)
 	if !ok {
 		return httpx.NewBadRequestError("name")
 	}
+
 	data, err := io.ReadAll(limitBody(r, protocol.MaxTemplate))
 	if err != nil {
 		return err
@@ -289,6 +307,7 @@ func (h *OfficialHandler) saveTemplate(r httpx.Request) error {
 	if data, err = h.validateTemplate(r, data); err != nil {
 		return err
 	}
+
 	return h.KV.Put(r.Context(), kvstore.File{Name: name, Title: title, By: r.Caller.ID(), At: h.Now(), Data: data})
 }
 
@@ -305,6 +324,7 @@ func (h *OfficialHandler) validateTemplate(r httpx.Request, data []byte) (docx [
 			return nil, err
 		}
 	}
+
 	unknown, err := decree30.UnknownFields(data, protocol.TemplateFields(r.PathValue("kind")))
 	if err != nil {
 		return nil, httpx.NewBadRequestError("template")
@@ -312,6 +332,7 @@ func (h *OfficialHandler) validateTemplate(r httpx.Request, data []byte) (docx [
 	if len(unknown) > 0 {
 		return nil, httpx.NewBadRequestError(protocol.UnknownTemplateFieldsPrefix + strings.Join(unknown, " "))
 	}
+
 	return data, nil
 }
 
@@ -340,6 +361,7 @@ func (h *OfficialHandler) meetingStateFromMainStream(r httpx.Request, id string)
 	if err != nil {
 		return meeting.State{}, err
 	}
+
 	for _, v := range views {
 		if v.Stream == protocol.MeetingStream(id) {
 			state, err := (meeting.State{}).Restore(meeting.MeetingStream(), v.Snapshot)
@@ -348,6 +370,7 @@ func (h *OfficialHandler) meetingStateFromMainStream(r httpx.Request, id string)
 			}
 		}
 	}
+
 	return meeting.State{}, httpx.ErrNotFound
 }
 
@@ -385,6 +408,7 @@ func (h *OfficialHandler) serveTaskList(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
+
 	state := h.Registry.Roster().State()
 	list := generator.TaskList{
 		Office:  h.toMeetingData(record.Meeting{}),
@@ -397,11 +421,13 @@ func (h *OfficialHandler) serveTaskList(r httpx.Request) error {
 			return err
 		}
 	}
+
 	format := r.Query("format")
 	if format != "xlsx" { // a document with a letterhead is passed on
 		list.All = slices.DeleteFunc(tasks, func(t task.Task) bool { return h.Registry.Tasks().IsRestricted(r.Context(), t.Source) })
 		list.RestrictedCount = len(tasks) - len(list.All)
 	}
+
 	write := list.XLSX
 	switch format {
 	case "xlsx":
@@ -412,5 +438,6 @@ func (h *OfficialHandler) serveTaskList(r httpx.Request) error {
 	default:
 		return httpx.NewBadRequestError("format")
 	}
+
 	return h.sendLarge(r, task.TaskReviewItemTitle+"."+format, write)
 }

@@ -59,10 +59,12 @@ func (h *OfficialHandler) loadEdits(ctx context.Context, meetingID string, ref m
 	if err != nil || !ok {
 		return passageEdits{}, err
 	}
+
 	out := passageEdits{}
 	if err := json.Unmarshal(f.Data, &out); err != nil {
 		return nil, fmt.Errorf("decode edits in %s: %w", f.Name, err)
 	}
+
 	return out, nil
 }
 
@@ -72,10 +74,12 @@ func (h *OfficialHandler) serveDraftText(r httpx.Request) (out protocol.Official
 	if err != nil {
 		return out, err
 	}
+
 	edits, _, err := h.splitEditsByVisibility(r, doc)
 	if err != nil {
 		return out, err
 	}
+
 	return h.buildDraftText(doc, edits, r.Caller), nil
 }
 
@@ -83,6 +87,7 @@ func (h *OfficialHandler) buildDraftText(doc requestedDraft, edits passageEdits,
 	out := protocol.OfficialText{Passages: []protocol.Passage{}, MayEdit: doc.canEdit(caller) && !doc.isFrozen()}
 	people := h.Registry.Roster().State().People
 	remaining := maps.Clone(edits)
+
 	addPassage := func(id string, style decree30.PassageKind, source string) {
 		p := protocol.Passage{
 			ID:        id,
@@ -98,15 +103,18 @@ func (h *OfficialHandler) buildDraftText(doc requestedDraft, edits passageEdits,
 			p.By = people[roster.PersonID(edit.EditedBy)].Name
 			delete(remaining, id)
 		}
+
 		p.ETag = passageETag(p.Text, source)
 		out.Passages = append(out.Passages, p)
 	}
+
 	for _, passage := range doc.Passages() {
 		addPassage(passage.ID, passage.Kind, passage.Text)
 		if appendedID := protocol.AppendedPassageID(passage.ID); remaining[appendedID].Text != "" {
 			addPassage(appendedID, decree30.KindText, "")
 		}
 	}
+
 	for _, id := range slices.Sorted(maps.Keys(remaining)) {
 		if edit := remaining[id]; edit.Text != "" {
 			out.PassagesWithDeletedSource = append(out.PassagesWithDeletedSource, protocol.Passage{
@@ -119,6 +127,7 @@ func (h *OfficialHandler) buildDraftText(doc requestedDraft, edits passageEdits,
 			})
 		}
 	}
+
 	return out
 }
 
@@ -138,6 +147,7 @@ func passageETag(text, source string) string {
 func (h *OfficialHandler) editDraftText(r httpx.Request, body protocol.PassageChange) (out protocol.OfficialText, err error) {
 	h.editMu.Lock()
 	defer h.editMu.Unlock()
+
 	doc, err := h.buildDraft(r, r.PathValue("kind"))
 	if err != nil {
 		return out, err
@@ -148,14 +158,17 @@ func (h *OfficialHandler) editDraftText(r httpx.Request, body protocol.PassageCh
 	if doc.isFrozen() {
 		return out, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(official.Approved))
 	}
+
 	edits, stored, err := h.splitEditsByVisibility(r, doc)
 	if err != nil {
 		return out, err
 	}
+
 	next, err := h.applyEdit(doc, edits, r.Caller, body)
 	if err != nil {
 		return out, err
 	}
+
 	if !maps.Equal(next, edits) {
 		maps.Copy(stored, next)
 		data, err := json.Marshal(stored)
@@ -165,6 +178,7 @@ func (h *OfficialHandler) editDraftText(r httpx.Request, body protocol.PassageCh
 		if len(stored) > protocol.MaxPassages || len(data) > protocol.MaxEditedTextBytes {
 			return out, httpx.NewError(http.StatusConflict, string(meeting.TooMany), "passages")
 		}
+
 		err = h.KV.Put(r.Context(), kvstore.File{
 			Name: editsStorageKey(r.PathValue("meeting"), doc.ref),
 			By:   r.Caller.ID(),
@@ -175,6 +189,7 @@ func (h *OfficialHandler) editDraftText(r httpx.Request, body protocol.PassageCh
 			return out, err
 		}
 	}
+
 	return h.buildDraftText(doc, next, r.Caller), nil
 }
 
@@ -189,17 +204,21 @@ func (h *OfficialHandler) applyEdit(
 	if !ok {
 		return nil, httpx.NewBadRequestError("text")
 	}
+
 	next := maps.Clone(edits)
 	old := edits[change.ID]
 	p, found := h.buildDraftText(doc, edits, caller).Passage(change.ID)
+
 	source := p.Text
 	if !p.At.IsZero() {
 		source = p.GeneratedText
 	}
+
 	reviewed := source
 	if change.Unreviewed && p.SourceChanged {
 		reviewed = old.OriginalGeneratedText
 	}
+
 	switch {
 	case change.Undo && (!found || old.EditedAt.IsZero()):
 		delete(next, change.ID) // also removes orphaned edits
@@ -225,6 +244,7 @@ func (h *OfficialHandler) applyEdit(
 			EditedAt:              h.Now().UTC().Truncate(time.Millisecond),
 		}
 	}
+
 	return next, nil
 }
 
@@ -245,6 +265,7 @@ func (d requestedDraft) splitEdits(edits passageEdits) (visible, hidden passageE
 			hidden[id] = edit
 		}
 	}
+
 	return visible.moveToCurrentPassages(d.Passages()), hidden
 }
 
@@ -268,6 +289,7 @@ func (e passageEdits) moveToCurrentPassages(passages []decree30.Passage) passage
 	for _, p := range passages {
 		textByID[p.ID] = p.Text
 	}
+
 	out := passageEdits{}
 	displaced := []string{}
 	for _, id := range slices.Sorted(maps.Keys(e)) {
@@ -277,6 +299,7 @@ func (e passageEdits) moveToCurrentPassages(passages []decree30.Passage) passage
 			displaced = append(displaced, id)
 		}
 	}
+
 	for _, id := range displaced {
 		newID := id
 		for _, p := range passages {
@@ -286,11 +309,14 @@ func (e passageEdits) moveToCurrentPassages(passages []decree30.Passage) passage
 				break
 			}
 		}
+
 		for _, taken := out[newID]; taken; _, taken = out[newID] {
 			newID += "'" // matches no passage, so it is reported as orphaned
 		}
+
 		out[newID] = e[id]
 	}
+
 	return out
 }
 

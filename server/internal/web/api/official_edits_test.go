@@ -14,6 +14,7 @@ func TestOutdatedEditsAreOmittedFromEmails(t *testing.T) {
 		"place.0":  {Text: "Tầng 2", OriginalGeneratedText: "Phòng 2"},
 		"place.0+": {Text: "Có chỗ để xe."},
 	}
+
 	now := []decree30.Passage{{ID: "time.0", Text: "14 giờ"}, {ID: "place.0", Text: "Phòng 2"}}
 	got := slices.Sorted(maps.Keys(c.moveToCurrentPassages(now).withoutOutdatedEdits(now)))
 	if !slices.Equal(got, []string{"place.0", "place.0+"}) {

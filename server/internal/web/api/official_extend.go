@@ -22,12 +22,14 @@ func (h *OfficialHandler) timestampOfficial(r httpx.Request, o officialRequest, 
 	if url, err := h.Documents.Trust().TimestampServer(r.Context()); err != nil || url == "" {
 		return timestampError(errors.Join(err, trust.ErrNoTimestampServer))
 	}
+
 	httpx.SetDeadlines(r.Writer, exportTimeout, 0)
 	ticket, err := h.Admission.Enter(r.Context(), admission.Rewrite, r.Caller.ID())
 	if err != nil {
 		return err
 	}
 	defer ticket.Close()
+
 	v := meeting.OfficialVersion{Ref: o.ref, Version: version}
 	_, result, err := h.extendOfficial(r.Context(), h.newExtender(ticket), o.meetingID, o.viewer.Person, v)
 	if err == nil && result.TimestampErr != nil {
@@ -36,6 +38,7 @@ func (h *OfficialHandler) timestampOfficial(r httpx.Request, o officialRequest, 
 	if err == nil && result.LacksValidationData {
 		return httpx.NewError(http.StatusConflict, protocol.CodeTimestampIncomplete, "")
 	}
+
 	return err
 }
 
@@ -46,9 +49,11 @@ func (h *OfficialHandler) keepValidationData(r httpx.Request, o officialRequest,
 	if !version.HasTimestampedSignature() {
 		return
 	}
+
 	x := h.newExtender(nil)
 	v := meeting.OfficialVersion{Ref: o.ref, Version: version}
 	x.Offline = true
+
 	if _, _, err := h.extendOfficial(context.WithoutCancel(r.Context()), x, o.meetingID, o.viewer.Person, v); err != nil {
 		slog.Error("cannot add validation data to an issued document", "meeting", o.meetingID, "err", err)
 	}
@@ -80,6 +85,7 @@ func (h *OfficialHandler) extendOfficial(ctx context.Context, x *signing.Extende
 	if current, ok := state.OfficialDocument(v.Ref).Version(v.Version.Version); ok { // it may have been extended during the wait for a slot
 		v.Version = current
 	}
+
 	file = v.ArchivalFile()
 	cmd := meeting.ExtendOfficial{
 		OfficialRef:  v.Ref,
@@ -93,10 +99,12 @@ func (h *OfficialHandler) extendOfficial(ctx context.Context, x *signing.Extende
 	if h.Registry.IsConfidential(file.Hash) { // a longer copy has no rules until it is recorded
 		return file, result, &meeting.Refusal{Code: meeting.ConfidentialElsewhere, What: "document"}
 	}
+
 	signatures, err := h.Documents.Signatures(ctx, file.Hash)
 	if err != nil {
 		return file, result, err
 	}
+
 	old := signing.Extension{Timestamp: v.Extension.Timestamp, Complete: v.Extension.Complete}
 	if old.File, err = h.readFile(ctx, file.Hash); err != nil {
 		return file, result, err
@@ -104,10 +112,12 @@ func (h *OfficialHandler) extendOfficial(ctx context.Context, x *signing.Extende
 	if result, err = x.Extend(ctx, old, signatures); err != nil || len(result.File) == len(old.File) {
 		return file, result, err
 	}
+
 	stored, err := h.Documents.Upload(ctx, "extended.pdf", bytes.NewReader(result.File))
 	if err != nil {
 		return file, result, err
 	}
+
 	cmd.File = official.File{Hash: stored.Hash, Pages: stored.Info.PageCount(), Bytes: stored.SizeBytes}
 	cmd.Timestamp = result.Timestamp
 	cmd.Complete = result.Complete

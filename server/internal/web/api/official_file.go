@@ -29,6 +29,7 @@ func (h *OfficialHandler) storeOfficialFile(r httpx.Request, t officialText) (fi
 			err = httpx.NewError(http.StatusUnprocessableEntity, refusal.Code, refusal.Excerpt)
 		}
 	}()
+
 	if t.source.Hash != "" {
 		return h.storeFairCopy(r.Context(), t, t.source.Hash)
 	}
@@ -41,10 +42,12 @@ func (h *OfficialHandler) storeOfficialFile(r httpx.Request, t officialText) (fi
 	if !t.history.Settings.UseTemplate {
 		return h.storeOfficialPDF(r, t.Document)
 	}
+
 	filled, err := h.storeFilledTemplate(r.Context(), t)
 	if err != nil {
 		return file, anchors, err
 	}
+
 	return h.storeFairCopy(r.Context(), t, filled)
 }
 
@@ -54,10 +57,12 @@ func (h *OfficialHandler) withStatistics(r httpx.Request, t officialText) (offic
 	if period == (org.Period{}) {
 		return t, nil
 	}
+
 	figures, err := h.buildStatistics(r, protocol.StatisticsQuery{Period: period, Body: t.data.Meeting.Body}, t.data)
 	if err == nil {
 		t.Document = t.data.ForApproval(figures.Document(), t.history)
 	}
+
 	return t, err
 }
 
@@ -67,10 +72,12 @@ func (h *OfficialHandler) storeFilledTemplate(ctx context.Context, t officialTex
 	if err != nil {
 		return "", err
 	}
+
 	var docx bytes.Buffer
 	if !ok || decree30.Fill(&docx, template.Data, t.Fields()) != nil {
 		return "", httpx.NewBadRequestError("template")
 	}
+
 	stored, err := h.Documents.Upload(ctx, "official.docx", &docx)
 	return stored.Hash, err
 }
@@ -80,10 +87,12 @@ func (h *OfficialHandler) readOwnText(ctx context.Context, t officialText, hash 
 	if h.Registry.IsConfidential(hash) {
 		return nil, &meeting.Refusal{Code: meeting.ConfidentialElsewhere, What: "document"}
 	}
+
 	stored, err := h.Documents.Document(ctx, hash)
 	if err != nil {
 		return nil, err
 	}
+
 	pages := make([]faircopy.Page, stored.Info.PageCount())
 	for n := range pages {
 		pages[n].Size = stored.Info.PageSizes[n]
@@ -91,6 +100,7 @@ func (h *OfficialHandler) readOwnText(ctx context.Context, t officialText, hash 
 			return nil, err
 		}
 	}
+
 	form := faircopy.Form{
 		Letterhead: t.data.Office.Org.Units[t.data.Issuing.Issuer].Letterhead,
 		Left:       t.Left,
@@ -103,6 +113,7 @@ func (h *OfficialHandler) readOwnText(ctx context.Context, t officialText, hash 
 	if t.source.Hash != "" { // a template prints it with the subject
 		form.Note = t.data.ReplacementNote(t.history)
 	}
+
 	return faircopy.Read(pages, form), nil
 }
 
@@ -116,6 +127,7 @@ func (h *OfficialHandler) storeFairCopy(
 	if err != nil {
 		return file, anchors, err
 	}
+
 	if t.adopted.Hash != "" && t.adopted.Hash != hash {
 		adopted, err := h.readOwnText(ctx, t, t.adopted.Hash)
 		if err == nil {
@@ -125,10 +137,12 @@ func (h *OfficialHandler) storeFairCopy(
 			return file, anchors, err
 		}
 	}
+
 	overlays, anchors, err := own.Complete(t.history.Settings.Fills)
 	if err == nil {
 		file, err = h.storeWithOverlays(ctx, hash, overlays)
 	}
+
 	return file, anchors, err
 }
 
@@ -140,6 +154,7 @@ func (h *OfficialHandler) storeWithOverlays(ctx context.Context, hash string, ov
 	if len(source.Info.Signatures) > 0 || source.SizeBytes > protocol.MaxOwnText { // an overlay would break a signature
 		return file, &faircopy.Refusal{Code: protocol.CodeTextUnusable}
 	}
+
 	content, err := h.readFile(ctx, hash)
 	if err == nil {
 		content, err = h.Worker.RunJob(ctx, signing.OverlayJob, content, overlays)
@@ -147,6 +162,7 @@ func (h *OfficialHandler) storeWithOverlays(ctx context.Context, hash string, ov
 	if err != nil {
 		return file, err
 	}
+
 	stored, err := h.Documents.Upload(ctx, "official.pdf", bytes.NewReader(content))
 	return official.File{Hash: stored.Hash, Pages: stored.Info.PageCount(), Bytes: stored.SizeBytes}, err
 }
@@ -164,6 +180,7 @@ func (h *OfficialHandler) addDraftFacts(r httpx.Request, o officialRequest, stat
 	if _, _, isAdopted := o.state.AdoptedText(o.ref); err != nil || !isAdopted && o.document.Settings.Source.Hash == "" {
 		return err
 	}
+
 	if t, err := h.buildOfficialText(r, o); err == nil {
 		if own, err := h.readOwnText(r.Context(), t, t.source.Hash); err == nil {
 			source, err := h.Documents.Document(r.Context(), t.source.Hash)
@@ -172,6 +189,7 @@ func (h *OfficialHandler) addDraftFacts(r httpx.Request, o officialRequest, stat
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -186,15 +204,18 @@ func (h *OfficialHandler) skippedItems(r httpx.Request, o officialRequest) (numb
 		!slices.ContainsFunc(o.state.ItemsConcludedIn(o.ref), wasBrief) {
 		return nil, nil
 	}
+
 	draft, err := h.loadDraft(r, o.ref)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, id := range o.state.ItemsConcludedIn(o.ref) {
 		if item, _ := draft.data.Meeting.Item(id); wasBrief(id) && item.Outcome == record.NotOpened && !o.state.IsBareHeading(id) {
 			numbers = append(numbers, item.Number)
 		}
 	}
+
 	return numbers, nil
 }
 
@@ -212,5 +233,6 @@ func (h *OfficialHandler) omittedAssignees(ctx context.Context, o officialReques
 			}
 		}
 	}
+
 	return names, err
 }

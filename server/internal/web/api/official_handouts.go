@@ -43,6 +43,7 @@ func (h *OfficialHandler) serveSeatCards(r httpx.Request) error {
 	if p := state.People[meeting.PersonID(r.Caller.ID())]; !p.HasRole(meeting.Secretary) && !p.HasRole(meeting.Chair) {
 		return httpx.ErrNotAllowed
 	}
+
 	address := r.Query("address")
 	if address == "" {
 		address = r.Host
@@ -50,6 +51,7 @@ func (h *OfficialHandler) serveSeatCards(r httpx.Request) error {
 	if !httpx.HostPortPattern.MatchString(address) {
 		return httpx.NewBadRequestError("address")
 	}
+
 	printout := generator.SeatCards{
 		Room:    h.Registry.Roster().State().Name,
 		Title:   state.Title,
@@ -62,6 +64,7 @@ func (h *OfficialHandler) serveSeatCards(r httpx.Request) error {
 	if !state.Starts.IsZero() {
 		printout.Starts = state.Starts.In(workday.VietnamTimeZone)
 	}
+
 	for _, person := range state.PeopleInSeatOrder() {
 		p := state.People[person]
 		printout.People = append(printout.People, generator.SeatCard{
@@ -71,6 +74,7 @@ func (h *OfficialHandler) serveSeatCards(r httpx.Request) error {
 			Link:     h.joinLink(address, url.Values{protocol.CheckInParam: {id}, protocol.PersonParam: {string(person)}}),
 		})
 	}
+
 	return h.sendLarge(r, "Mã QR báo có mặt.pdf", printout.PDF)
 }
 
@@ -83,6 +87,7 @@ func (h *OfficialHandler) servePINHandouts(r httpx.Request) error {
 	if httpx.IsPlainHTTP(r.Request) {
 		return httpx.ErrNotAllowed // an eavesdropper would learn every PIN
 	}
+
 	body, err := httpx.ReadJSON[protocol.PINHandoutRequest](r)
 	if err != nil {
 		return err
@@ -96,6 +101,7 @@ func (h *OfficialHandler) servePINHandouts(r httpx.Request) error {
 	if len(body.Handouts) == 0 || len(body.Handouts) > protocol.MaxPINHandouts {
 		return httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeTooMany, "handouts")
 	}
+
 	room := h.Registry.Roster().State()
 	printout := generator.PINSlips{
 		Room:    room.Name,
@@ -104,6 +110,7 @@ func (h *OfficialHandler) servePINHandouts(r httpx.Request) error {
 		Date:    h.Now(),
 		Link:    h.joinLink(body.Address, nil),
 	}
+
 	for _, slip := range body.Handouts {
 		p, ok := room.People[roster.PersonID(slip.Person)]
 		if !ok {
@@ -115,6 +122,7 @@ func (h *OfficialHandler) servePINHandouts(r httpx.Request) error {
 		if len(slip.PIN) > protocol.MaxPINBytes {
 			return httpx.NewBadRequestError("pin")
 		}
+
 		printout.People = append(printout.People, generator.PINSlip{
 			Name:     p.Name,
 			Position: p.Position,
@@ -122,6 +130,7 @@ func (h *OfficialHandler) servePINHandouts(r httpx.Request) error {
 			PIN:      slip.PIN,
 		})
 	}
+
 	return h.sendLarge(r, "Phiếu mã PIN.pdf", printout.PDF)
 }
 
@@ -131,6 +140,7 @@ func (h *OfficialHandler) serveJoinSheet(r httpx.Request) error {
 	if !httpx.HostPortPattern.MatchString(address) {
 		return httpx.NewBadRequestError("address")
 	}
+
 	sheet := generator.PINSlips{
 		Room:    h.Registry.Roster().State().Name,
 		Address: address,
@@ -138,5 +148,6 @@ func (h *OfficialHandler) serveJoinSheet(r httpx.Request) error {
 		Date:    h.Now(),
 		Link:    h.joinLink(address, nil),
 	}
+
 	return sendGenerated(r, "Hướng dẫn kết nối.pdf", sheet.InstructionsPDF)
 }

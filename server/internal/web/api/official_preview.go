@@ -20,19 +20,23 @@ func (h *OfficialHandler) serveDraftPage(r httpx.Request) (out protocol.DraftPag
 	if !o.viewer.IsSecretary {
 		return out, httpx.ErrNotAllowed
 	}
+
 	text, err := h.buildOfficialText(r, o)
 	if err != nil {
 		return out, err
 	}
+
 	ticket, err := h.Admission.Enter(r.Context(), admission.Generate, r.Caller.ID())
 	if err != nil {
 		return out, err
 	}
 	defer ticket.Close()
+
 	pdf, err := h.draftPDF(r, text)
 	if err != nil {
 		return out, err
 	}
+
 	page, _ := strconv.Atoi(r.Query("page")) // Preview refuses 0
 	width, _ := strconv.Atoi(r.Query("width"))
 	img, pages, err := h.Documents.Preview(r.Context(), pdf, page, width)
@@ -51,10 +55,12 @@ func (h *OfficialHandler) draftPDF(r httpx.Request, t officialText) ([]byte, err
 	default:
 		return h.readFile(r.Context(), t.source.Hash)
 	}
+
 	t, err := h.withStatistics(r, t)
 	if err != nil {
 		return nil, err
 	}
+
 	var out bytes.Buffer
 	_, err = t.PDFForSigning(&out)
 	return out.Bytes(), err

@@ -18,12 +18,14 @@ func (h *OfficialHandler) addSerials(r httpx.Request, o officialRequest, now tim
 	issuer := h.issuingOf(o.state, o.ref).Issuer
 	year := now.In(workday.VietnamTimeZone).Year()
 	out.NextSerial = h.Registry.NextSerial(issuer, o.ref.Type, year)
+
 	out.UnknownSerialYear = h.unknownSerialYear(
 		issuer,
 		o.ref.Type,
 		now,
 		cmp.Or(o.state.EarliestOfficialDate(o.ref, o.document.Latest()), now),
 	)
+
 	stated, _ := h.Restore.LastSerial(issuer, o.ref.Type, year)
 	if stated > 0 && r.Caller.Person.IsSecretary() && (stated+1 == out.NextSerial || stated+1 == o.document.Latest().Number.Serial) {
 		out.StatedSerial = protocol.LastSerial{Year: year, Serial: stated}
@@ -52,6 +54,7 @@ func (h *OfficialHandler) saveLastSerial(r httpx.Request, issuer org.UnitID, kin
 	if err := h.Restore.SetLastSerial(r.Context(), issuer, kind, last.Year, last.Serial); err != nil {
 		return err
 	}
+
 	return h.AuditLog.Record(r.Context(), audit.Entry{
 		Action:   protocol.AuditLastSerialStated,
 		Category: protocol.AuditDocuments,

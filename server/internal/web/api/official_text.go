@@ -43,15 +43,18 @@ func (h *OfficialHandler) buildOfficialText(r httpx.Request, o officialRequest) 
 	if err != nil {
 		return out, err
 	}
+
 	edits, _, err := h.splitEditsByVisibility(r, draft)
 	if err != nil {
 		return out, err
 	}
+
 	out.data = draft.data
 	out.history = draft.meetingState.OfficialDocument(o.ref)
 	out.Document = draft.data.ForApproval(draft.WithEdits(edits.textByPassageID()), out.history)
 	_, adopted, _ := draft.meetingState.AdoptedText(o.ref)
 	out.adopted = official.File{Hash: adopted.Hash, Pages: adopted.Pages, Bytes: adopted.Bytes}
+
 	out.source = cmp.Or(out.history.Settings.Source, out.adopted)
 	if out.source.Hash == "" {
 		edited := h.buildDraftText(draft, edits, r.Caller)
@@ -64,6 +67,7 @@ func (h *OfficialHandler) buildOfficialText(r httpx.Request, o officialRequest) 
 			}
 		}
 	}
+
 	encoded, err := json.Marshal([]any{draft.Passages(), out.Passages(), out.signers(), out.data.Issuing, out.history.Settings})
 	sum := sha256.Sum256(encoded)
 	out.digest = hex.EncodeToString(sum[:])
@@ -83,12 +87,14 @@ func (t officialText) concludedItems() (out []meeting.ItemID) {
 	for _, p := range t.Passages() {
 		printed = append(printed, strings.Fields(p.Text)...)
 	}
+
 	all := strings.Join(printed, " ")
 	for _, item := range t.data.Meeting.Items {
 		if t.source.Hash == "" && strings.Contains(all, strings.Join(strings.Fields(item.Conclusion.Text), " ")) {
 			out = append(out, item.ID)
 		}
 	}
+
 	return out
 }
 
@@ -100,12 +106,15 @@ func (h *OfficialHandler) storeOfficialPDF(r httpx.Request, doc decree30.Documen
 		return official.File{}, official.Anchors{}, err
 	}
 	defer ticket.Close()
+
 	doc.Created = h.Now().In(workday.VietnamTimeZone)
 	var out bytes.Buffer
+
 	a, err := doc.PDFForSigning(&out)
 	if err != nil {
 		return official.File{}, official.Anchors{}, err
 	}
+
 	stored, err := h.Documents.Upload(r.Context(), "official.pdf", &out)
 	anchors := official.Anchors{
 		Secretary: official.Anchor(a.Secretary),
@@ -116,6 +125,7 @@ func (h *OfficialHandler) storeOfficialPDF(r httpx.Request, doc decree30.Documen
 		Month:     official.Anchor(a.Month),
 		Year:      official.Anchor(a.Year),
 	}
+
 	return official.File{Hash: stored.Hash, Pages: stored.Info.PageCount(), Bytes: stored.SizeBytes}, anchors, err
 }
 
@@ -132,10 +142,12 @@ func (h *OfficialHandler) issuedInvitation(r httpx.Request) (*mailqueue.Attachme
 	if err != nil || v.State != official.Issued {
 		return nil, err
 	}
+
 	text, err := h.buildOfficialText(r, o)
 	if err != nil || text.digest != v.TextDigest {
 		return nil, err
 	}
+
 	return h.distribution().Attachment(r.Context(), o.state, meeting.OfficialVersion{Ref: o.ref, Version: v})
 }
 
@@ -145,15 +157,18 @@ func (h *OfficialHandler) serveInvitationToInvitee(r httpx.Request, state meetin
 	if state.IsCancelled() {
 		return errMeetingCancelled
 	}
+
 	data := h.invitationData(state)
 	invitation, err := data.Invitation()
 	if err != nil {
 		return err
 	}
+
 	edits, err := h.loadEditedInvitationTexts(r.Context(), r.PathValue("meeting"), state)
 	if err != nil {
 		return err
 	}
+
 	return h.sendLarge(
 		r,
 		protocol.FileNameParts{Kind: protocol.DraftInvitation, Date: state.Starts}.Name("pdf"),

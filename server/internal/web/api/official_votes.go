@@ -37,21 +37,26 @@ func (h *OfficialHandler) serveVoteRecord(r httpx.Request) error {
 	if outcome.Result == nil {
 		return httpx.NewError(http.StatusConflict, string(meeting.BadState), string(outcome.Voting.State))
 	}
+
 	data, err := h.loadMeetingData(r)
 	if err != nil {
 		return err
 	}
+
 	item := meeting.ItemID(r.PathValue("item"))
 	doc, err := data.VoteProtocol(item, outcome.Voting.ID)
 	if err != nil { // the vote was cancelled meanwhile
 		return httpx.NewError(http.StatusConflict, string(meeting.BadState), string(meeting.Cancelled))
 	}
+
 	vote := data.VoteDocuments(item, outcome.Voting, *outcome.Result, outcome.Digest)
 	format := cmp.Or(r.Query("format"), "pdf")
+
 	write, ok := map[string]func(io.Writer) error{"pdf": doc.PDF, "docx": doc.DOCX, "csv": vote.CSV, "json": vote.JSON}[format]
 	if !ok {
 		return httpx.NewBadRequestError("format")
 	}
+
 	return sendGenerated(r, voteFile("Biểu quyết", vote.Vote).Name(format), write)
 }
 
@@ -82,6 +87,7 @@ func (h *OfficialHandler) loadOpinionPoll(r httpx.Request) (engine.VoteOutcome, 
 	if err != nil {
 		return outcome, err
 	}
+
 	v := outcome.Voting
 	if !ok || !v.Plan.InAdvance || v.Plan.Poll.Mode == poll.Secret {
 		return outcome, httpx.ErrNotFound
@@ -89,6 +95,7 @@ func (h *OfficialHandler) loadOpinionPoll(r httpx.Request) (engine.VoteOutcome, 
 	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {
 		return outcome, errPollNotOpened
 	}
+
 	return outcome, nil
 }
 
@@ -99,6 +106,7 @@ func (h *OfficialHandler) serveOpinionPollReport(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
+
 	form := r.Query("format")
 	switch {
 	case form != "" && form != protocol.OpinionReportSummary && form != protocol.OpinionReportForms:
@@ -108,18 +116,22 @@ func (h *OfficialHandler) serveOpinionPollReport(r httpx.Request) error {
 	case outcome.Result == nil:
 		return httpx.NewError(http.StatusConflict, string(meeting.BadState), string(outcome.Voting.State))
 	}
+
 	opinions, err := h.voteDocuments(r, outcome)
 	if err != nil {
 		return err
 	}
+
 	if form == protocol.OpinionReportForms {
 		err = h.sendLarge(r, voteFile("Phiếu lấy ý kiến", opinions.Vote).Name("pdf"), opinions.Forms)
 	} else {
 		err = sendGenerated(r, voteFile("Tổng hợp ý kiến", opinions.Vote).Name("pdf"), opinions.Summary)
 	}
+
 	if errors.Is(err, generator.ErrNoResult) {
 		return httpx.ErrNotFound // nobody has answered in writing
 	}
+
 	return err
 }
 
@@ -130,12 +142,15 @@ func (h *OfficialHandler) serveOpinionPollForm(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
+
 	person := meeting.PersonID(r.PathValue("person"))
 	isOwn := string(person) == r.Caller.ID()
+
 	wasAsked := slices.Contains(outcome.Voting.Roll.Voters, person)
 	if !wasAsked || !isOwn && !outcome.CanManage {
 		return httpx.ErrNotFound
 	}
+
 	if isOwn {
 		outcome.Voting.Choices = meeting.PersonMap[poll.Ballot]{}
 		if outcome.OwnBallot != nil {
@@ -144,10 +159,12 @@ func (h *OfficialHandler) serveOpinionPollForm(r httpx.Request) error {
 	} else if outcome.Result == nil {
 		return httpx.NewError(http.StatusConflict, string(meeting.BadState), string(outcome.Voting.State))
 	}
+
 	opinions, err := h.voteDocuments(r, outcome)
 	if err != nil {
 		return err
 	}
+
 	file := voteFile("Phiếu lấy ý kiến", opinions.Vote)
 	file.Part += " " + opinions.People[person].Name
 	return sendGenerated(r, file.Name("pdf"), func(w io.Writer) error { return opinions.Form(w, person) })

@@ -30,10 +30,12 @@ func (h *DocumentHandler) servePageText(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
+
 	text, err := h.compressedText(r.Context(), pageKey{file.hash, page})
 	if err != nil {
 		return err
 	}
+
 	body := text.Gzip
 	header := r.Writer.Header()
 	if acceptsGzip(r) {
@@ -41,6 +43,7 @@ func (h *DocumentHandler) servePageText(r httpx.Request) error {
 	} else if body, err = text.JSON(); err != nil {
 		return err
 	}
+
 	header.Add("Vary", "Accept-Encoding")
 	sendText(r, "application/json", body, !text.Pending)
 	return nil
@@ -52,6 +55,7 @@ func (h *DocumentHandler) serveTextRun(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
+
 	var body []byte
 	isFinal := true
 	for i := 0; i < protocol.TextRunPages && len(body) < protocol.TextRunBytes; i++ {
@@ -64,6 +68,7 @@ func (h *DocumentHandler) serveTextRun(r httpx.Request) error {
 		body = text.AppendTo(body)
 		isFinal = isFinal && !text.Pending
 	}
+
 	sendText(r, "application/octet-stream", body, isFinal)
 	return nil
 }
@@ -74,14 +79,17 @@ func (h *DocumentHandler) compressedText(ctx context.Context, key pageKey) (out 
 	if out.Gzip != nil {
 		return out, nil
 	}
+
 	found, err := h.Documents.Text(ctx, key.hash, key.page)
 	if err != nil {
 		return out, err
 	}
+
 	out.Pending = found.Scan == document.ScanPending
 	if out.Gzip, err = compressJSON(found.PageText(key.page)); err == nil && !out.Pending {
 		h.compressedTexts.put(key, out.Gzip)
 	}
+
 	return out, err
 }
 

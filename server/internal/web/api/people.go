@@ -62,8 +62,10 @@ func (h *PeopleHandler) addPerson(r httpx.Request, body protocol.CreatePersonReq
 	if body.Contact, err = body.Contact.Normalize(); err != nil {
 		return out, err
 	}
+
 	state := h.Registry.Roster().State()
 	add := roster.SetPerson{Person: body.Person, Positions: body.Positions}
+
 	events, err := roster.Decide(state, h.rosterActor(r.Caller), add)
 	if err == nil {
 		err = h.checkAccountProtection(r, body.Person.ID)
@@ -71,22 +73,26 @@ func (h *PeopleHandler) addPerson(r httpx.Request, body protocol.CreatePersonReq
 	if err != nil {
 		return out, err
 	}
+
 	if existing, ok := state.People[body.Person.ID]; ok {
 		if len(events) == 0 {
 			return existing, h.completeRetriedAddition(r, body)
 		}
 		return out, httpx.NewError(http.StatusConflict, "id_already_used", "person.id")
 	}
+
 	if err := h.reservePersonID(r, body.Person.ID); err != nil {
 		return out, err
 	}
 	if err := h.Accounts.SetSecret(r.Context(), body.Person.ID, body.PIN); err != nil {
 		return out, err
 	}
+
 	added, err := h.savePerson(r, add)
 	if err == nil {
 		err = h.saveNewContact(r, body)
 	}
+
 	return added, err
 }
 
@@ -101,6 +107,7 @@ func (h *PeopleHandler) completeRetriedAddition(r httpx.Request, body protocol.C
 			return err
 		}
 	}
+
 	return h.saveNewContact(r, body)
 }
 
@@ -121,14 +128,17 @@ func (h *PeopleHandler) setPerson(r httpx.Request, body roster.Person) (out rost
 	if err := h.checkAccountProtection(r, body.ID); err != nil {
 		return out, err
 	}
+
 	existing.Order = body.Order
 	existing.Admin = body.Admin
 	existing.Roles = body.Roles // these are local to each room
+
 	if existing != body {
 		if err := h.Accounts.RequireHomeRoom(r.Context(), body.ID); err != nil {
 			return out, err
 		}
 	}
+
 	return h.savePerson(r, roster.SetPerson{Person: body})
 }
 
@@ -141,6 +151,7 @@ func (h *PeopleHandler) savePerson(r httpx.Request, c roster.SetPerson) (out ros
 	if before.Profile.Policy().AdminSecondFactor && c.Person.Admin && !before.People[c.Person.ID].Admin {
 		h.Hub.DisconnectPerson(string(c.Person.ID)) // a new administrator must sign in with a second factor
 	}
+
 	return h.Registry.Roster().State().People[c.Person.ID], nil
 }
 
@@ -151,10 +162,12 @@ func (h *PeopleHandler) removePerson(r httpx.Request) error {
 	if !text.ValidID(string(person)) {
 		return httpx.ErrNotFound
 	}
+
 	err := changeRoster(r, h.Registry, roster.RemovePerson{Person: person})
 	if err != nil {
 		return err
 	}
+
 	h.Hub.DisconnectPerson(string(person))
 	err = h.Accounts.RemoveSecret(r.Context(), person)
 	if err != nil && !account.IsOtherRoom(err) { // a person who is still in another room keeps the PIN
@@ -163,6 +176,7 @@ func (h *PeopleHandler) removePerson(r httpx.Request) error {
 	if err := h.Mail.Store.SetContact(r.Context(), person, roster.Contact{}); err != nil {
 		return err
 	}
+
 	return h.Registry.ReassignOrphanedMeetings(r.Context(), r.Caller.Person)
 }
 
@@ -180,6 +194,7 @@ func (h *PeopleHandler) setPIN(r httpx.Request) error {
 	if err := h.checkPINReset(r, person); err != nil {
 		return err
 	}
+
 	p, ok := h.Registry.Roster().State().People[person]
 	if !ok {
 		return httpx.ErrNotFound
@@ -187,12 +202,14 @@ func (h *PeopleHandler) setPIN(r httpx.Request) error {
 	if err := h.Accounts.ResetSecret(r.Context(), person, body.New, r.Caller.Person); err != nil {
 		return err
 	}
+
 	record := protocol.SignInRecord{
 		What:   protocol.PINRenewed,
 		Person: string(person),
 		Name:   p.Name,
 		By:     r.Caller.Person.Name,
 	}
+
 	return h.writeAuditEntryIgnoringCancel(r, record)
 }
 
@@ -202,10 +219,12 @@ func (h *PeopleHandler) changeOwnPIN(r httpx.Request, body protocol.ChangePINReq
 		(!account.IsPassword(body.New) || account.ValidateSecret(body.New) != nil) {
 		return &account.StepError{Code: protocol.CodeWeakPassword}
 	}
+
 	if err := h.Accounts.ChangeSecret(r.Context(), r.Caller.Person.ID, body.Old, body.New, r.Caller.Token); err != nil {
 		h.Auth.LogRefusedSignIn(r.Request, r.Caller.ID(), r.Caller.Session.Device, err)
 		return err
 	}
+
 	return h.writeAuditEntryIgnoringCancel(r, protocol.SignInRecord{
 		What:        protocol.PINChanged,
 		Person:      r.Caller.ID(),
@@ -243,5 +262,6 @@ func (h *PeopleHandler) setContact(r httpx.Request, body roster.Contact) (out ro
 	if err := h.Accounts.RequireHomeRoom(r.Context(), person); err != nil {
 		return out, err
 	}
+
 	return body, h.Mail.Store.SetContact(r.Context(), person, body)
 }

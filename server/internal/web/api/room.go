@@ -79,13 +79,16 @@ func (h *RoomHandler) serveHealthReport(r httpx.Request) (out protocol.HealthRep
 			return out, httpx.ErrNotAllowed
 		}
 	}
+
 	if h.CheckHealth == nil {
 		return out, httpx.ErrNotFound
 	}
+
 	language := r.Query("lang")
 	if language == "" {
 		language = r.Header.Get("Accept-Language")
 	}
+
 	return h.CheckHealth(r.Context(), h.Translator.Language(language))
 }
 
@@ -125,10 +128,12 @@ func (h *RoomHandler) setDaysOff(r httpx.Request) error {
 	if err != nil {
 		return httpx.ErrNotFound
 	}
+
 	body, err := httpx.ReadJSON[workday.HolidaySchedule](r)
 	if err != nil {
 		return err
 	}
+
 	return changeRoster(r, h.Registry, roster.SetDaysOff{Year: year, Notice: body})
 }
 

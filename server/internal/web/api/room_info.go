@@ -38,6 +38,7 @@ func precompressResponseEnd(plain []byte) (precompressedResponseEnd, error) {
 	if err := w.Close(); err != nil {
 		return precompressedResponseEnd{}, err
 	}
+
 	return precompressedResponseEnd{plain, out.Bytes()}, nil
 }
 
@@ -48,6 +49,7 @@ func (p precompressedResponseEnd) gzipWholeResponse(head []byte) []byte {
 	out = append(out, 0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0xff) // deflate; no time, no system
 	sum := crc32.Update(crc32.ChecksumIEEE(head), crc32.IEEETable, p.uncompressed)
 	size := uint32(len(head) + len(p.uncompressed)) //nolint:gosec // the format stores the size modulo 2^32
+
 	for len(head) > 0 {
 		part := head[:min(len(head), 0xffff)]
 		head = head[len(part):]
@@ -57,6 +59,7 @@ func (p precompressedResponseEnd) gzipWholeResponse(head []byte) []byte {
 		out = binary.LittleEndian.AppendUint16(out, ^n)
 		out = append(out, part...)
 	}
+
 	out = append(out, p.deflated...)
 	out = binary.LittleEndian.AppendUint32(out, sum)
 	return binary.LittleEndian.AppendUint32(out, size)
@@ -72,6 +75,7 @@ func acceptsGzip(r httpx.Request) bool {
 			return !weighted || err == nil && q > 0
 		}
 	}
+
 	return false
 }
 
@@ -87,9 +91,11 @@ type peopleCache struct {
 func (p *peopleCache) get(state *roster.State, day org.Date) (precompressedResponseEnd, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	if p.state == state && p.day == day {
 		return p.precompressedResponseEnd, nil
 	}
+
 	people := slices.DeleteFunc(state.SortedPeople(), func(p roster.Person) bool { return p.HasExpired(day) })
 	for i, p := range people { // only these fields are public; roles are not
 		people[i] = roster.Person{
@@ -101,6 +107,7 @@ func (p *peopleCache) get(state *roster.State, day org.Date) (precompressedRespo
 			Order:    p.Order,
 		}
 	}
+
 	list, err := json.Marshal(people)
 	if err != nil {
 		return precompressedResponseEnd{}, err
@@ -108,6 +115,7 @@ func (p *peopleCache) get(state *roster.State, day org.Date) (precompressedRespo
 	if p.precompressedResponseEnd, err = precompressResponseEnd(append(list, '}')); err != nil {
 		return precompressedResponseEnd{}, err
 	}
+
 	p.state = state
 	p.day = day
 	p.buildCount++
@@ -133,18 +141,22 @@ func (h *RoomHandler) serveRoomInfo(r httpx.Request) error {
 		r.WriteJSON(http.StatusOK, info)
 		return nil
 	}
+
 	suffix, err := h.peopleListCache.get(state, h.Auth.ExpiryDay())
 	if err != nil {
 		return err
 	}
+
 	head, err := json.Marshal(info)
 	if err != nil {
 		return err
 	}
+
 	head = bytes.TrimSuffix(head, []byte("null}")) // the people come last
 	header := r.Writer.Header()
 	header.Set("Content-Type", "application/json")
 	header.Set("Vary", "Accept-Encoding")
+
 	var body []byte
 	if acceptsGzip(r) {
 		header.Set("Content-Encoding", "gzip")
@@ -152,6 +164,7 @@ func (h *RoomHandler) serveRoomInfo(r httpx.Request) error {
 	} else {
 		body = slices.Concat(head, suffix.uncompressed)
 	}
+
 	header.Set("Content-Length", strconv.Itoa(len(body)))
 	r.Writer.WriteHeader(http.StatusOK)
 	_, _ = r.Writer.Write(body) // a disconnected client will retry

@@ -21,6 +21,7 @@ func TestCompressedSuffixIsValidGzip(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, head := range []string{"", "{", strings.Repeat("x", 0xffff), strings.Repeat("xy", 0xffff)} {
 		r, err := gzip.NewReader(bytes.NewReader(p.gzipWholeResponse([]byte(head))))
 		if err != nil {
@@ -61,6 +62,7 @@ func TestPeopleListIsCompressedOnce(t *testing.T) {
 		id := roster.PersonID(fmt.Sprint("p", i))
 		session.People[id] = roster.Person{ID: id, Name: fmt.Sprint("Nguyễn Văn ", i), Position: "Phó Giám đốc Sở"}
 	}
+
 	var p peopleCache
 	for range 1000 {
 		got, err := p.get(session, "")
@@ -71,12 +73,14 @@ func TestPeopleListIsCompressedOnce(t *testing.T) {
 			t.Fatalf("%d bytes of %d", len(got.deflated), len(got.uncompressed))
 		}
 	}
+
 	got, err := p.get(session, "")
 	var list []roster.Person
 	if err := json.Unmarshal(bytes.TrimSuffix(got.uncompressed, []byte("}")), &list); err != nil ||
 		!reflect.DeepEqual(list, session.SortedPeople()) {
 		t.Errorf("%d people, %v", len(list), err)
 	}
+
 	if _, other := p.get(two, ""); p.buildCount != 2 || err != nil || other != nil {
 		t.Errorf("made %d times, %v, %v", p.buildCount, err, other)
 	}

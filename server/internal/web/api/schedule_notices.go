@@ -34,6 +34,7 @@ type scheduleAnnouncer struct {
 func (a *scheduleAnnouncer) announceChanges(ctx context.Context) (ok bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
+
 	schedules := a.handler.Registry.Schedules()
 	ok = true
 	for id, schedule := range schedules {
@@ -48,6 +49,7 @@ func (a *scheduleAnnouncer) announceChanges(ctx context.Context) (ok bool) {
 			ok = false
 		}
 	}
+
 	a.handled = schedules
 	return ok
 }
@@ -62,6 +64,7 @@ func scheduleChangeID(meetingID string, s meeting.State) string {
 	if at.IsZero() {
 		return ""
 	}
+
 	sum := sha256.Sum256(fmt.Appendf(nil, "%s %d %t %d %d %s",
 		meetingID, at.UnixMilli(), s.IsCancelled(), s.Starts.Unix(), s.Ends.Unix(), cmp.Or(string(s.Hall), s.Place)))
 	return fmt.Sprintf("schedule-%x", sum[:16])
@@ -70,25 +73,31 @@ func scheduleChangeID(meetingID string, s meeting.State) string {
 func (a *scheduleAnnouncer) announceChange(ctx context.Context, meetingID string) error {
 	h := a.handler
 	key := scheduleNoticeKeyPrefix + meetingID
+
 	state, err := h.Registry.UnfilteredState(ctx, meetingID)
 	if err != nil || scheduleChangeID(meetingID, state) == "" {
 		return err
 	}
+
 	stored, _, err := h.KV.Open(ctx, key)
 	if err != nil || string(stored.Data) == scheduleChangeID(meetingID, state) {
 		return err
 	}
+
 	ticket, err := h.Admission.Enter(ctx, admission.Invitation, "") // a secretary may be sending the same e-mails
 	if err != nil {
 		return err
 	}
 	defer ticket.Close()
+
 	if state, err = h.Registry.UnfilteredState(ctx, meetingID); err != nil || scheduleChangeID(meetingID, state) == "" {
 		return err
 	}
+
 	changeID := scheduleChangeID(meetingID, state)
 	// An issued invitation with the old schedule must not arrive after this mailing.
 	h.distribution().QueueIssued(ctx)
+
 	inv, err := h.loadEditedInvitation(ctx, meetingID, state)
 	if err != nil {
 		return err
@@ -96,6 +105,7 @@ func (a *scheduleAnnouncer) announceChange(ctx context.Context, meetingID string
 	if err := errors.Join(a.queueNotices(ctx, changeID, inv), a.dropOutdatedEmails(ctx, inv)); err != nil {
 		return err
 	}
+
 	return h.KV.Put(ctx, kvstore.File{Name: key, At: inv.At, Data: []byte(changeID)})
 }
 
@@ -105,14 +115,17 @@ const maxNoticeDelay = 24 * time.Hour
 func (a *scheduleAnnouncer) queueNotices(ctx context.Context, changeID string, inv invitationWithDeliveries) error {
 	mail := a.handler.Mail
 	recipients, err := inv.recipients(nil)
+
 	isLongPast := !inv.State.Starts.IsZero() && inv.At.Sub(inv.State.Starts) > maxNoticeDelay
 	if err != nil || len(recipients) == 0 || !mail.Enabled() || isLongPast {
 		return err
 	}
+
 	mailing, err := inv.BuildMailing(changeID, mail.Sender(), recipients)
 	if err != nil {
 		return err
 	}
+
 	return mail.Send(ctx, mailing)
 }
 
@@ -123,6 +136,7 @@ func (a *scheduleAnnouncer) dropOutdatedEmails(ctx context.Context, inv invitati
 		if p.LastDelivery.State != mailqueue.Waiting || p.LastRevision.Cancelled || len(changes) == 0 {
 			continue
 		}
+
 		switch changes[0] {
 		case protocol.ChangedCancelled, protocol.ChangedTime, protocol.ChangedPlace:
 			p.LastDelivery.State = mailqueue.Replaced
@@ -132,5 +146,6 @@ func (a *scheduleAnnouncer) dropOutdatedEmails(ctx context.Context, inv invitati
 			}
 		}
 	}
+
 	return nil
 }

@@ -38,10 +38,12 @@ func (h *DocumentHandler) search(r httpx.Request) (out protocol.SearchResponse, 
 	if !ok {
 		return out, httpx.NewBadRequestError("q")
 	}
+
 	offset, err := parseOffset(query)
 	if err != nil {
 		return out, err
 	}
+
 	files, ok, err := h.Registry.ReadableFiles(r.Context(), r.Caller.ID(), r.PathValue("meeting"), query.Get("item"), query.Get("hash"))
 	if err == nil && !ok {
 		err = httpx.ErrNotFound
@@ -49,6 +51,7 @@ func (h *DocumentHandler) search(r httpx.Request) (out protocol.SearchResponse, 
 	if err != nil {
 		return out, err
 	}
+
 	searchable := h.withoutConfidential(files)
 	out = protocol.SearchResponse{Exact: q.IsAccentSensitive(), Hits: []protocol.Hit{}}
 	if offset < firstNearMissOffset {
@@ -63,12 +66,15 @@ func (h *DocumentHandler) search(r httpx.Request) (out protocol.SearchResponse, 
 	if err == nil && offset == 0 {
 		out.Own, err = h.findOwnInMeeting(r, q.WithNearMisses())
 	}
+
 	if err != nil {
 		return out, err
 	}
+
 	for _, hit := range out.Hits {
 		h.Audit.RecordExcerpt(r.Request, audittrail.File{Meeting: r.PathValue("meeting"), Item: hit.Item, Hash: hit.Hash})
 	}
+
 	return out, nil
 }
 
@@ -95,12 +101,14 @@ func (h *DocumentHandler) addHits(
 	if near {
 		skip -= firstNearMissOffset
 	}
+
 	return h.Documents.Search(ctx, hashesOf(files), q, skip, func(hash string, page int, pageText document.Text) bool {
 		matches := findOnPage(page, pageText, q, near)
 		if len(matches) > 0 && len(out.Hits) >= protocol.MaxHits {
 			out.Next = offset
 			return false
 		}
+
 		offset++
 		file := fileWithHash(files, hash)
 		for _, match := range matches {
@@ -113,6 +121,7 @@ func (h *DocumentHandler) addHits(
 				PageMatch: match,
 			})
 		}
+
 		return true
 	})
 }
@@ -142,10 +151,12 @@ func (h *DocumentHandler) findOwnInMeeting(r httpx.Request, q text.Query) ([]pro
 	if err != nil {
 		return nil, err
 	}
+
 	typed, err := h.Notes.TypedNotes(r.Context(), r.Caller.ID(), id)
 	if err != nil {
 		return nil, err
 	}
+
 	return m.FindOwn(search.Author{Notes: typed, Item: meeting.ItemID(r.Query("item")), Hash: r.Query("hash")}, q, protocol.MaxHits), nil
 }
 
@@ -155,10 +166,12 @@ func parseOffset(query url.Values) (int, error) {
 	if f == "" {
 		return 0, nil
 	}
+
 	n, err := strconv.Atoi(f)
 	if err != nil || n < 0 || n > maxSearchOffset {
 		return 0, httpx.NewBadRequestError("from")
 	}
+
 	return n, nil
 }
 
@@ -172,6 +185,7 @@ func (h *DocumentHandler) listUnsearchableDocuments(
 	if err != nil {
 		return nil, err
 	}
+
 	for _, file := range files {
 		if h.isConfidential(file) {
 			out = append(out, protocol.UnsearchedDocument{
@@ -182,14 +196,17 @@ func (h *DocumentHandler) listUnsearchableDocuments(
 			})
 			continue
 		}
+
 		c, ok := coverage[file.Hash]
 		scanned := c.BlankPages
+
 		unread := max(c.TotalPages-c.ExtractedPages, 0)
 		if h.Documents.IsRecognizing(file.Hash) {
 			unread += c.PendingScans
 		} else {
 			scanned += c.PendingScans
 		}
+
 		if ok && scanned+unread > 0 {
 			out = append(out, protocol.UnsearchedDocument{
 				Item:     string(file.Item),
@@ -201,6 +218,7 @@ func (h *DocumentHandler) listUnsearchableDocuments(
 			})
 		}
 	}
+
 	return out, nil
 }
 
@@ -210,20 +228,24 @@ func (h *DocumentHandler) searchAllMeetings(r httpx.Request) (out protocol.Meeti
 	if err != nil {
 		return out, err
 	}
+
 	end := offset + protocol.MaxFoundMeetings
 	found, err := h.findMeetings(r.Context(), r.Caller.ID(), q, filter, end+1)
 	if err != nil {
 		return out, err
 	}
+
 	out = protocol.MeetingSearchResponse{Exact: q.IsAccentSensitive(), Meetings: []protocol.MeetingMatch{}}
 	if len(found) > end {
 		out.Next = end
 	}
+
 	for _, m := range found[min(offset, len(found)):min(end, len(found))] {
 		pages, err := h.firstMatchingPages(r, m, q)
 		if err != nil {
 			return out, err
 		}
+
 		hits := slices.Concat(m.textHits, pages)
 		out.Meetings = append(out.Meetings, protocol.MeetingMatch{
 			Meeting:  m.Summary,
@@ -232,6 +254,7 @@ func (h *DocumentHandler) searchAllMeetings(r httpx.Request) (out protocol.Meeti
 			Pages:    m.pages,
 		})
 	}
+
 	return out, nil
 }
 
@@ -260,20 +283,24 @@ func (h *DocumentHandler) findMeetings(
 		})
 		return exact, err
 	}
+
 	exactPagesByHash, err := h.Documents.SearchAll(ctx, q)
 	if err != nil {
 		return nil, err
 	}
+
 	q = q.WithNearMisses()
 	pagesByHash, err := h.Documents.SearchAll(ctx, q)
 	if err != nil {
 		return nil, err
 	}
+
 	var notesErr error
 	filter.WithReceived = true
 	err = h.Registry.Search(ctx, person, filter, func(m engine.SearchableMeeting) bool {
 		var author search.Author
 		author.Notes, notesErr = h.Notes.TypedNotes(ctx, person, m.Summary.ID)
+
 		f := foundMeeting{
 			SearchableMeeting: m,
 			textHits:          append(m.FindText(q, protocol.MaxMeetingHits), m.FindOwn(author, q, protocol.MaxMeetingHits)...),
@@ -285,14 +312,17 @@ func (h *DocumentHandler) findMeetings(
 				f.exactPages = f.exactPages + exactPagesByHash[d.Hash]
 			}
 		}
+
 		switch {
 		case f.exactPages > 0 || slices.ContainsFunc(f.textHits, func(hit protocol.MeetingHit) bool { return !hit.Near }):
 			exact = append(exact, f)
 		case f.pages > 0 || len(f.textHits) > 0:
 			near = append(near, f)
 		}
+
 		return notesErr == nil && len(exact) < enough
 	})
+
 	return append(exact, near...), cmp.Or(err, notesErr)
 }
 
@@ -300,6 +330,7 @@ func (h *DocumentHandler) findMeetings(
 func parseSearchQuery(params url.Values) (q text.Query, filter engine.MeetingFilter, offset int, err error) {
 	filter.Kind = params.Get("kind")
 	filter.WithShelves = params.Get("library") == "1"
+
 	hasCriteria := filter.Kind != ""
 	for name, phrase := range map[string]*text.Query{"q": &q, "unit": &filter.Unit} {
 		if value := params.Get(name); value != "" {
@@ -310,6 +341,7 @@ func parseSearchQuery(params url.Values) (q text.Query, filter engine.MeetingFil
 			hasCriteria = true
 		}
 	}
+
 	for name, bound := range map[string]*time.Time{"after": &filter.After, "before": &filter.Before} {
 		if value := params.Get(name); value != "" {
 			if *bound, err = time.Parse(time.RFC3339, value); err != nil {
@@ -318,9 +350,11 @@ func parseSearchQuery(params url.Values) (q text.Query, filter engine.MeetingFil
 			hasCriteria = true
 		}
 	}
+
 	if !hasCriteria {
 		return q, filter, 0, httpx.NewBadRequestError("q")
 	}
+
 	offset, err = parseOffset(params)
 	return q, filter, offset, err
 }
@@ -344,8 +378,10 @@ func (h *DocumentHandler) firstMatchingPages(r httpx.Request, m foundMeeting, q 
 	if m.exactPages > 0 {
 		err = add(q, false)
 	}
+
 	if err == nil && m.pages > m.exactPages && len(hits) < protocol.MaxMeetingHits {
 		err = add(q.WithNearMisses(), true)
 	}
+
 	return hits, err
 }

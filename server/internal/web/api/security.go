@@ -56,6 +56,7 @@ func (h *SecurityHandler) serveSecurity(r httpx.Request) (protocol.Security, err
 func (h *SecurityHandler) setProfile(r httpx.Request, body roster.SetProfile) (out protocol.Security, err error) {
 	state := h.Registry.Roster().State()
 	actor := roster.Actor{Person: r.Caller.Person.ID}
+
 	events, err := roster.Decide(state, actor, body)
 	if err != nil {
 		return out, err
@@ -63,6 +64,7 @@ func (h *SecurityHandler) setProfile(r httpx.Request, body roster.SetProfile) (o
 	if len(events) == 0 {
 		return h.serveSecurity(r)
 	}
+
 	old := state.Profile.Policy()
 	next := body.Profile.Policy()
 	if h.Registry.HasActiveSitting() && next.AdminSecondFactor {
@@ -71,17 +73,20 @@ func (h *SecurityHandler) setProfile(r httpx.Request, body roster.SetProfile) (o
 	if next.AdminSecondFactor && !r.Caller.Session.HasSecondFactor() {
 		return out, &account.StepError{Code: protocol.CodeSecondFactorRequired}
 	}
+
 	if next.HideNames && !old.HideNames {
 		if err := h.approveSignedInDevices(r.Context()); err != nil {
 			return out, err
 		}
 	}
+
 	if err := h.Registry.Roster().Do(r.Context(), actor, body); err != nil {
 		return out, err
 	}
 	if next.AdminSecondFactor {
 		h.Hub.DisconnectAll() // each device reconnects, and its session is checked under the new profile
 	}
+
 	return h.serveSecurity(r)
 }
 
@@ -98,6 +103,7 @@ func (h *SecurityHandler) activeSessions(ctx context.Context) (out []account.Ses
 			}
 		}
 	}
+
 	return out, nil
 }
 
@@ -107,6 +113,7 @@ func (h *SecurityHandler) approveSignedInDevices(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	var devices []deviceapproval.Device
 	for _, s := range sessions {
 		details, err := h.Accounts.Details(ctx, s.Person)
@@ -120,6 +127,7 @@ func (h *SecurityHandler) approveSignedInDevices(ctx context.Context) error {
 			Person:    string(s.Person),
 		})
 	}
+
 	return h.Auth.Approvals.Add(ctx, devices...)
 }
 
@@ -133,6 +141,7 @@ func (h *SecurityHandler) decideDevice(r httpx.Request) (out protocol.Security, 
 	if err != nil {
 		return out, err
 	}
+
 	state := h.Registry.Roster().State()
 	record := protocol.SignInRecord{
 		What:   protocol.DeviceApproved,
@@ -147,9 +156,11 @@ func (h *SecurityHandler) decideDevice(r httpx.Request) (out protocol.Security, 
 	if state.Profile.Policy().DeviceApproval && !h.Auth.Approvals.HasApprovedID(d.ID) {
 		err = h.disconnectDevice(context.WithoutCancel(r.Context()), d.ID)
 	}
+
 	if err := errors.Join(err, h.writeAuditEntryIgnoringCancel(r, record)); err != nil {
 		return out, err
 	}
+
 	return h.serveSecurity(r)
 }
 
@@ -167,10 +178,12 @@ func (h *SecurityHandler) replaceRecoveryCodes(r httpx.Request) (out protocol.Se
 	if !r.Caller.Session.HasSecondFactor() {
 		return out, &account.StepError{Code: protocol.CodeSecondFactorRequired}
 	}
+
 	codes, err := h.Accounts.ReplaceRecoveryCodes(r.Context(), r.Caller.Person.ID)
 	if err != nil {
 		return out, err
 	}
+
 	out, err = h.serveSecurity(r)
 	out.RecoveryCodes = codes
 	record := protocol.SignInRecord{
@@ -179,6 +192,7 @@ func (h *SecurityHandler) replaceRecoveryCodes(r httpx.Request) (out protocol.Se
 		Name:   r.Caller.Person.Name,
 		Device: r.Caller.Session.Device,
 	}
+
 	return out, errors.Join(err, h.writeAuditEntryIgnoringCancel(r, record))
 }
 
@@ -187,9 +201,11 @@ func (h *SecurityHandler) unlock(r httpx.Request, body protocol.UnlockRequest) e
 		h.Auth.LogRefusedSignIn(r.Request, r.Caller.ID(), r.Caller.Session.Device, err)
 		return err
 	}
+
 	if body.External {
 		h.Identity.ForgetCode(r.Caller.Person.ID)
 	}
+
 	h.Auth.LiftIdleLock(r.Context(), r.Caller)
 	return nil
 }
@@ -203,6 +219,7 @@ func (h *SecurityHandler) listAccounts(r httpx.Request) error {
 	if !r.Caller.Person.IsAdmin() && !r.Caller.Person.IsAuditor() {
 		return httpx.ErrNotAllowed
 	}
+
 	state := h.Registry.Roster().State()
 	var list protocol.AccountList
 	for _, p := range state.SortedPeople() {
@@ -210,6 +227,7 @@ func (h *SecurityHandler) listAccounts(r httpx.Request) error {
 		if err != nil {
 			return err
 		}
+
 		entry := protocol.AccountEntry{
 			ID:            string(p.ID),
 			Kind:          string(p.Kind),
@@ -224,11 +242,14 @@ func (h *SecurityHandler) listAccounts(r httpx.Request) error {
 		if p.Admin {
 			entry.Kind = protocol.AccountKindAdministrator
 		}
+
 		list.Accounts = append(list.Accounts, entry)
 	}
+
 	for _, a := range h.Keys.Accounts() {
 		list.Accounts = append(list.Accounts, serviceAccountEntry(a))
 	}
+
 	record := protocol.SignInRecord{
 		What:   protocol.AccountListRead,
 		Person: r.Caller.ID(),
@@ -238,10 +259,12 @@ func (h *SecurityHandler) listAccounts(r httpx.Request) error {
 	if err := h.writeAuditEntryIgnoringCancel(r, record); err != nil {
 		return err
 	}
+
 	if r.Query("format") != "csv" {
 		r.WriteJSON(http.StatusOK, list)
 		return nil
 	}
+
 	translate := h.Translator.FormatVietnamese
 	return sendGenerated(r, translate("account_list.file"), func(w io.Writer) error {
 		return generator.WriteAccountList(w, list, translate)
@@ -261,5 +284,6 @@ func serviceAccountEntry(a protocol.ServiceAccount) protocol.AccountEntry {
 		entry.SecretChanged = key.Created
 		entry.Locked = entry.Locked && !key.Revoked.IsZero()
 	}
+
 	return entry
 }

@@ -33,16 +33,19 @@ func (h *PeopleHandler) signIn(r httpx.Request, body protocol.SignInRequest) (ou
 	if body.External {
 		h.Identity.ForgetCode(caller.Person.ID)
 	}
+
 	resets, err := h.Accounts.PINResets(r.Context(), caller.Person.ID)
 	if err != nil {
 		return out, err
 	}
+
 	token := caller.Token
 	session := caller.Session
 	if r.Header.Get(httpx.CookieRequestHeader) != "" {
 		httpx.SetCookieOfSession(r.Writer, r.Request, caller)
 		token = "" // keep the token away from scripts
 	}
+
 	return protocol.Session{
 		Token:         token,
 		Person:        caller.Person,
@@ -66,6 +69,7 @@ func (h *PeopleHandler) signOut(r httpx.Request) error {
 	if err != nil {
 		return err
 	}
+
 	h.Auth.LogSignOut(r.Request, caller)
 	httpx.SetSessionCookie(r.Writer, r.Request, "", time.Unix(1, 0))
 	return nil
@@ -96,16 +100,19 @@ func parseDayParam(query url.Values, name string) (time.Time, error) {
 func (h *PeopleHandler) ReportPINGuessing(person roster.PersonID) {
 	ctx, cancel := context.WithTimeout(context.Background(), httpx.CommandTimeout)
 	defer cancel()
+
 	name := h.Registry.Roster().State().People[person].Name
 	if person == "" {
 		h.Log.Warn("many wrong PINs across accounts; somebody may be guessing, see the sign-in log")
 	} else {
 		h.Log.Warn("many wrong PINs for one account; somebody may be guessing, see the sign-in log", "person", name)
 	}
+
 	err := h.AuditLog.RecordSignIn(ctx, protocol.SignInRecord{What: protocol.PINGuessingDetected, Person: string(person), Name: name}, "")
 	if err != nil {
 		h.Log.Error("cannot write a guessing alert to the sign-in log", "err", err)
 	}
+
 	h.Registry.NotifyListChanged()
 }
 
@@ -119,6 +126,7 @@ func (h *PeopleHandler) issueAdmissionCode(r httpx.Request) (out protocol.SignIn
 	if h.Directory != nil && h.Directory.HasIDConflict(p.ID) {
 		return out, httpx.ErrNotFound
 	}
+
 	admission, err := h.Accounts.IssueAdmissionCode(r.Context(), p.ID)
 	if errors.Is(err, account.ErrNoPINOrPassword) {
 		return out, httpx.ErrNotFound
@@ -126,11 +134,13 @@ func (h *PeopleHandler) issueAdmissionCode(r httpx.Request) (out protocol.SignIn
 	if err != nil {
 		return out, err
 	}
+
 	record := protocol.SignInRecord{
 		What:   protocol.AdmissionIssued,
 		Person: string(p.ID),
 		Name:   p.Name,
 		By:     r.Caller.Person.Name,
 	}
+
 	return admission, h.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr)
 }

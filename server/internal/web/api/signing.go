@@ -75,9 +75,11 @@ func (h *SigningHandler) Register(r *httpx.Router) {
 func (h *SigningHandler) saveAttempt(person meeting.PersonID, a *signingAttempt) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
+
 	h.attemptByPerson[person] = a
 	delete(h.proposedBySender, person)
 	expires := a.expires // the timer must not keep a replaced attempt in memory
+
 	time.AfterFunc(protocol.SigningTimeout, func() {
 		h.mu.Lock()
 		defer h.mu.Unlock()
@@ -110,6 +112,7 @@ func (h *SigningHandler) loadForSigner(r httpx.Request) (officialRequest, error)
 		o.ref != meeting.AnswerRef {
 		err = httpx.ErrNotAllowed
 	}
+
 	return o, err
 }
 
@@ -142,6 +145,7 @@ func (h *SigningHandler) newAttempt(o officialRequest, target protocol.SigningTa
 		number:        version.Number,
 		expires:       h.Official.Now().Add(protocol.SigningTimeout),
 	}
+
 	return a, h.checkAttempt(o, a)
 }
 
@@ -156,6 +160,7 @@ func (h *SigningHandler) checkAttempt(o officialRequest, a *signingAttempt) erro
 	if h.Official.Registry.IsConfidential(a.Hash) { // SignService gets the file, and a signed copy would have no rules
 		return &meeting.Refusal{Code: meeting.ConfidentialElsewhere, What: "document"}
 	}
+
 	return nil
 }
 
@@ -182,10 +187,12 @@ func (h *SigningHandler) record(ctx context.Context, o officialRequest, a *signi
 	if err := h.checkAttempt(o, a); err != nil {
 		return "", err
 	}
+
 	current, err := h.Official.readFile(ctx, a.Hash)
 	if err != nil {
 		return "", err
 	}
+
 	added, err := signing.Verify(ctx, h.Worker, current, signed, h.Official.Now())
 	if err != nil {
 		return "", err
@@ -193,6 +200,7 @@ func (h *SigningHandler) record(ctx context.Context, o officialRequest, a *signi
 	if err := h.checkTrust(ctx, added); err != nil {
 		return "", err
 	}
+
 	signatures, err := signing.AssignRoles(h.Official.Registry.Roster().State().Certificates, o.ref.Type, version, a.Role, added)
 	if unbound, ok := errors.AsType[*signing.UnboundError](err); ok {
 		return "", h.proposeBinding(o.viewer.Person, unbound.Proposal)
@@ -203,6 +211,7 @@ func (h *SigningHandler) record(ctx context.Context, o officialRequest, a *signi
 	if a.session != nil && signatures[0].Role != a.Role { // it is drawn in the place of a.Role
 		return "", httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeCertificateReused, "")
 	}
+
 	cmd := a.command(signatures...)
 	if err := h.checkCommand(o, cmd); err != nil { // stored files are never deleted, so check before storing
 		return "", err
@@ -210,6 +219,7 @@ func (h *SigningHandler) record(ctx context.Context, o officialRequest, a *signi
 	if _, err := h.Official.Documents.Upload(ctx, "signed.pdf", bytes.NewReader(signed)); err != nil {
 		return "", err
 	}
+
 	return hash, reportChangeAsOutdated(h.Official.appendSignedRevision(ctx, o, hash, cmd))
 }
 
@@ -227,6 +237,7 @@ func (h *SigningHandler) checkTrust(ctx context.Context, added []signature.Added
 		h.Official.Documents.CheckTrust(ctx, &added[i].Signature) // for its timestamp
 		added[i].Result = current.Result
 	}
+
 	return nil
 }
 
@@ -253,27 +264,33 @@ func (h *SigningHandler) acceptSignedFile(r httpx.Request) (out protocol.Officia
 	if _, err := h.loadForSigner(r); err != nil {
 		return out, err
 	}
+
 	number, err := strconv.Atoi(r.Query("version"))
 	if err != nil {
 		return out, httpx.NewBadRequestError("version")
 	}
+
 	signed, err := io.ReadAll(limitBody(r, protocol.MaxSignedFile))
 	if err != nil {
 		return out, err
 	}
+
 	o, err := h.loadForSigner(r) // again, because the upload may have taken long
 	if err != nil {
 		return out, err
 	}
+
 	version, _ := o.document.Version(number)
 	role := official.SignerRole(r.Query("role"))
 	if missing := version.MissingSignatures(o.ref.Type); o.viewer.IsSecretary && len(missing) > 0 {
 		role = cmp.Or(role, missing[0])
 	}
+
 	target := protocol.SigningTarget{Version: number, Hash: version.LatestFile().Hash, Role: cmp.Or(role, official.ChairSigner)}
 	if _, err := h.record(r.Context(), o, &signingAttempt{SigningTarget: target, number: version.Number}, signed); err != nil {
 		return out, err
 	}
+
 	return h.Official.serveOfficialStatus(r)
 }
 
@@ -283,14 +300,17 @@ func (h *SigningHandler) beginSigning(r httpx.Request) (out protocol.SigningProg
 	if err != nil {
 		return out, err
 	}
+
 	var body protocol.BeginSigning // with its image, it is too large for httpx.ReadJSON
 	if json.NewDecoder(limitBody(r, 2*protocol.MaxSignatureImage)).Decode(&body) != nil {
 		return out, httpx.NewBadRequestError("body")
 	}
+
 	a, err := h.newAttempt(o, body.SigningTarget)
 	if err != nil {
 		return out, err
 	}
+
 	request := signing.Request{
 		Version:      o.document.Latest(),
 		Role:         body.Role,
@@ -305,6 +325,7 @@ func (h *SigningHandler) beginSigning(r httpx.Request) (out protocol.SigningProg
 	if a.session, err = signing.Begin(r.Context(), h.Worker, request); err != nil {
 		return out, err
 	}
+
 	a.id = rand.Text()
 	h.saveAttempt(r.Caller.Person.ID, a)
 	digest, _ := a.session.Progress()
@@ -317,10 +338,12 @@ func (h *SigningHandler) continueSigning(r httpx.Request) (out protocol.SigningP
 	if err != nil {
 		return out, err
 	}
+
 	body, err := httpx.ReadJSON[protocol.SignedDigest](r)
 	if err != nil {
 		return out, err
 	}
+
 	a, err := h.findAttempt(func(person meeting.PersonID, a *signingAttempt) bool {
 		return person == r.Caller.Person.ID && a.id == r.PathValue("signing") && a.meetingID == o.meetingID && a.ref == o.ref
 	})
@@ -330,9 +353,11 @@ func (h *SigningHandler) continueSigning(r httpx.Request) (out protocol.SigningP
 	if err := a.session.Attach(r.Context(), body); err != nil {
 		return out, err
 	}
+
 	digest, signed := a.session.Progress()
 	if signed != nil {
 		_, err = h.record(r.Context(), o, a, signed)
 	}
+
 	return protocol.SigningProgress{ID: a.id, Digest: digest}, err
 }

@@ -29,18 +29,22 @@ func (h *SigningHandler) createSignServiceURLs(r httpx.Request) (out protocol.Si
 	if err != nil {
 		return out, err
 	}
+
 	target, err := httpx.ReadJSON[protocol.SigningTarget](r)
 	if err != nil {
 		return out, err
 	}
+
 	a, err := h.newAttempt(o, target)
 	if err != nil {
 		return out, err
 	}
+
 	a.downloadToken = rand.Text()
 	a.uploadToken = rand.Text()
 	a.sessionToken = r.Caller.Token
 	h.saveAttempt(r.Caller.Person.ID, a)
+
 	out = protocol.SignServiceURLs{
 		Download: protocol.SignServiceDownload.At(a.downloadToken, a.signServiceFileName()).Path,
 		Upload:   protocol.SignServiceUpload.At(a.uploadToken).Path,
@@ -49,6 +53,7 @@ func (h *SigningHandler) createSignServiceURLs(r httpx.Request) (out protocol.Si
 		out.Number = a.number.Text("")
 		out.Date = a.number.Date
 	}
+
 	return out, nil
 }
 
@@ -60,10 +65,12 @@ func (h *SigningHandler) authorizeToken(r httpx.Request, tokenOf func(*signingAt
 	if err != nil {
 		return nil, officialRequest{}, err
 	}
+
 	caller, err := h.Auth.AuthenticateToken(r.Context(), a.sessionToken)
 	if err != nil {
 		return nil, officialRequest{}, err
 	}
+
 	o, err := h.Official.findOfficial(r.Context(), caller, a.meetingID, a.ref)
 	return a, o, err
 }
@@ -76,10 +83,12 @@ func (h *SigningHandler) serveSignServiceDownload(r httpx.Request) error {
 	if err := h.checkAttempt(o, a); err != nil {
 		return err
 	}
+
 	file, err := h.Official.readFile(r.Context(), a.Hash)
 	if err != nil {
 		return err
 	}
+
 	sendDownload(r, a.signServiceFileName(), file)
 	return nil
 }
@@ -99,22 +108,27 @@ func (h *SigningHandler) recordSignServiceUpload(r httpx.Request) (receipt proto
 	if err != nil {
 		return receipt, err
 	}
+
 	r.Body = limitBody(r, protocol.MaxSignedFile)
 	form, err := r.MultipartReader()
 	if err != nil {
 		return receipt, httpx.NewBadRequestError("body")
 	}
+
 	part, err := form.NextPart()
 	for err == nil && part.FormName() != "uploadfile" {
 		part, err = form.NextPart()
 	}
+
 	if err != nil {
 		return receipt, httpx.NewBadRequestError("uploadfile")
 	}
+
 	signed, err := io.ReadAll(part)
 	if err != nil {
 		return receipt, err
 	}
+
 	hash, err := h.record(r.Context(), o, a, signed)
 	return protocol.SignServiceReceipt{Status: true, FileName: a.signServiceFileName(), FileServer: hash}, err
 }

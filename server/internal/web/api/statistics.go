@@ -42,11 +42,13 @@ func (h *StatisticsHandler) serveDraft(r httpx.Request) error {
 	if format != "xlsx" && format != "pdf" && format != "docx" {
 		return httpx.NewBadRequestError("format")
 	}
+
 	office := h.Official.toMeetingData(record.Meeting{Description: meeting.Description{Body: query.Body}})
 	data, err := h.Official.buildStatistics(r, query, office)
 	if err != nil {
 		return err
 	}
+
 	write := data.XLSX
 	switch format {
 	case "pdf":
@@ -54,6 +56,7 @@ func (h *StatisticsHandler) serveDraft(r httpx.Request) error {
 	case "docx":
 		write = data.Document().DOCX
 	}
+
 	return h.Official.sendLarge(r, query.FileName(format), write)
 }
 

@@ -87,6 +87,7 @@ func (h *TaskHandler) listMeetingTasks(r httpx.Request) (protocol.MeetingTasks, 
 			})
 		}
 	}
+
 	return protocol.MeetingTasks{Tasks: out[max(len(out)-protocol.MaxMeetingTasks, 0):]}, err
 }
 
@@ -105,6 +106,7 @@ func (h *TaskHandler) loadCalendarSecret(ctx context.Context, person roster.Pers
 	if err != nil || !ok {
 		return "", err
 	}
+
 	generation, err := h.Accounts.SecretGeneration(ctx, person)
 	if errors.Is(err, account.ErrNoPINOrPassword) {
 		return "", nil
@@ -112,6 +114,7 @@ func (h *TaskHandler) loadCalendarSecret(ctx context.Context, person roster.Pers
 	if err != nil || f.Title != strconv.FormatInt(generation, 10) {
 		return "", err
 	}
+
 	return string(f.Data), nil
 }
 
@@ -130,6 +133,7 @@ func (h *TaskHandler) replaceCalendarAddress(r httpx.Request) (out protocol.Task
 	if err != nil {
 		return out, err
 	}
+
 	key := rand.Text()
 	// The title ties the token to the current PIN: the generation increases with every change of the PIN.
 	err = h.KV.Put(r.Context(), kvstore.File{
@@ -139,6 +143,7 @@ func (h *TaskHandler) replaceCalendarAddress(r httpx.Request) (out protocol.Task
 		At:    h.Now(),
 		Data:  []byte(key),
 	})
+
 	return calendarAddress(r.Caller.ID(), key), err
 }
 
@@ -151,22 +156,27 @@ func (h *TaskHandler) deleteCalendarAddress(r httpx.Request) error {
 func (h *TaskHandler) serveCalendarFeed(r httpx.Request) error {
 	state := h.Registry.Roster().State()
 	person := roster.PersonID(r.PathValue("person"))
+
 	key, err := h.loadCalendarSecret(r.Context(), person)
 	if err != nil {
 		return err
 	}
+
 	_, inRoster := state.People[person]
 	if !inRoster || state.Locked[person] || key == "" || subtle.ConstantTimeCompare([]byte(key), []byte(r.PathValue("key"))) != 1 {
 		return httpx.ErrNotFound
 	}
+
 	tasks, err := h.Registry.Tasks().ListForBoard(r.Context(), person, engine.TaskQuery{OnlyOwn: true})
 	if err != nil {
 		return err
 	}
+
 	data, err := invite.DeadlineCalendar(state.Name, person, tasks, h.Restore.MinCalendarSequence())
 	if err != nil {
 		return err
 	}
+
 	sendDownload(r, "Hạn việc.ics", data)
 	return nil
 }

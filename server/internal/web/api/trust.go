@@ -36,11 +36,13 @@ func (h *DocumentHandler) setTimestampServer(
 	if err := h.Documents.Trust().SetTimestampServer(r.Context(), body.URL, r.Caller.ID(), h.Now()); err != nil || body.URL == "" {
 		return out, err
 	}
+
 	token, _, testErr := h.Documents.Trust().Timestamp(r.Context(), []byte(rand.Text()))
 	out = protocol.TimestampServerStatus{Authority: document.CleanTitle(token.Authority), At: token.Time, Trusted: testErr == nil}
 	if token.Time.IsZero() {
 		out.Error = testErr.Error()
 	}
+
 	return out, nil
 }
 
@@ -60,12 +62,14 @@ func (h *DocumentHandler) addSignatureTrust(r httpx.Request) (out protocol.Signa
 	if err != nil {
 		return out, err
 	}
+
 	err = h.Documents.Trust().Add(r.Context(), data, r.Caller.ID(), h.Now())
 	if reason, rejected := errors.AsType[trust.RejectedError](err); rejected {
 		return out, httpx.NewBadRequestError(string(reason))
 	} else if err != nil {
 		return out, err
 	}
+
 	return h.listSignatureTrust(r)
 }
 

@@ -25,6 +25,7 @@ func (h *PeopleHandler) registerUnits(r *httpx.Router) {
 	httpx.Handle(r, protocol.ChangeOrg, h.changeOrg, httpx.Route{Summary: "Change units, positions and standing bodies"})
 	httpx.Handle(r, protocol.ExportOrg, h.exportOrg,
 		httpx.Route{Summary: "Export units and people", Allow: h.administersRoomOrUnit, Produces: "xlsx"})
+
 	httpx.Handle(r, protocol.PreviewOrgImport, h.previewOrgImport,
 		httpx.Route{
 			Summary:  "Preview an import of units and people",
@@ -32,6 +33,7 @@ func (h *PeopleHandler) registerUnits(r *httpx.Router) {
 			Routine:  true,
 			Consumes: "xlsx",
 		})
+
 	httpx.Handle(r, protocol.LockAccount, h.lockPerson, httpx.Route{Summary: "Lock or unlock an account"})
 }
 
@@ -60,10 +62,12 @@ func (h *PeopleHandler) checkAccountProtection(r httpx.Request, person roster.Pe
 	if room.ScopeOf(actor).Everything || !room.MayManageAccount(actor, person) {
 		return nil
 	}
+
 	isProtected, err := h.Registry.HasMeetingRights(r.Context(), person)
 	if isProtected {
 		return roster.ErrAccountProtected
 	}
+
 	return err
 }
 
@@ -80,9 +84,11 @@ func (h *PeopleHandler) checkPINReset(r httpx.Request, person roster.PersonID) e
 	case h.Directory != nil: // the account may have rights in the cluster's other rooms
 		return roster.ErrAccountProtected
 	}
+
 	if details, err := h.Accounts.Details(r.Context(), person); err != nil || !details.LastUsedAt.IsZero() {
 		return cmp.Or(err, error(roster.ErrAccountProtected))
 	}
+
 	return h.checkAccountProtection(r, person)
 }
 
@@ -100,9 +106,11 @@ func (h *PeopleHandler) lockPerson(r httpx.Request, body protocol.AccountLock) e
 			return err
 		}
 	}
+
 	if err := h.Registry.Roster().Do(r.Context(), h.rosterActor(r.Caller), roster.LockPerson{Person: person, On: body.On}); err != nil {
 		return err
 	}
+
 	record := protocol.SignInRecord{
 		What:   protocol.AccountUnlocked,
 		Person: string(person),
@@ -113,9 +121,11 @@ func (h *PeopleHandler) lockPerson(r httpx.Request, body protocol.AccountLock) e
 		record.What = protocol.AccountLocked
 		h.Hub.DisconnectPerson(string(person))
 	}
+
 	if before.Locked[person] != body.On {
 		return h.writeAuditEntryIgnoringCancel(r, record)
 	}
+
 	return nil
 }
 
@@ -127,6 +137,7 @@ func (h *PeopleHandler) withOffice(r httpx.Request, use func(orgsheet.Office) er
 		return err
 	}
 	defer ticket.Close()
+
 	office := orgsheet.Office{Roster: h.Registry.Roster().State()}
 	office.Scope = office.Roster.ScopeOf(h.rosterActor(r.Caller))
 	if r.Caller.Person.Admin {
@@ -134,6 +145,7 @@ func (h *PeopleHandler) withOffice(r httpx.Request, use func(orgsheet.Office) er
 			return err
 		}
 	}
+
 	return use(office)
 }
 
@@ -153,12 +165,14 @@ func (h *PeopleHandler) previewOrgImport(r httpx.Request) (out protocol.ImportPr
 	if err != nil {
 		return out, err
 	}
+
 	var preview protocol.ImportPreview
 	err = h.withOffice(r, func(o orgsheet.Office) error {
 		sheet, err := orgsheet.ReadInWorker(r.Context(), h.Workbooks, data)
 		preview = o.Preview(sheet)
 		return err
 	})
+
 	switch {
 	case errors.Is(err, orgsheet.ErrUnreadable):
 		err = httpx.NewBadRequestError("workbook")
@@ -167,6 +181,7 @@ func (h *PeopleHandler) previewOrgImport(r httpx.Request) (out protocol.ImportPr
 	case errors.Is(err, orgsheet.ErrTooManyRows):
 		err = httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeTooMany, "workbook.rows")
 	}
+
 	return preview, err
 }
 
@@ -187,12 +202,14 @@ func (h *MeetingHandler) listUnitMeetings(r httpx.Request) (out protocol.UnitMee
 	if filter.After, err = parseDayParam(query, "from"); err != nil {
 		return out, err
 	}
+
 	if filter.Before, err = parseDayParam(query, "to"); err != nil {
 		return out, err
 	}
 	if !filter.Before.IsZero() {
 		filter.Before = filter.Before.AddDate(0, 0, 1)
 	}
+
 	return protocol.UnitMeetings{Meetings: h.Registry.UnitMeetings(r.Caller.ID(), filter)}, nil
 }
 

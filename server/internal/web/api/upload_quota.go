@@ -29,6 +29,7 @@ func (h *DocumentHandler) uploadQuota(caller httpx.Caller) int64 {
 	case h.Registry.HasPrivateShelf(id) || h.Registry.AwaitsAnswerFile(id):
 		return memberUploadQuota
 	}
+
 	return 0
 }
 

@@ -29,15 +29,18 @@ func (h *DocumentHandler) upload(r httpx.Request) (out protocol.UploadResponse, 
 	if quota == 0 {
 		return out, httpx.ErrNotAllowed
 	}
+
 	body, err := h.openUpload(r, r.Caller.ID(), quota)
 	if err != nil {
 		return out, err
 	}
 	defer body.ticket.Close()
+
 	d, err := h.receiveUpload(r, body)
 	if errors.Is(err, document.ErrUploadOffsetMismatch) {
 		return out, httpx.NewError(http.StatusConflict, protocol.CodeWrongUploadOffset, "from")
 	}
+
 	if err != nil {
 		var refused *document.Refusal
 		if !errors.As(err, &refused) && !errors.Is(err, document.ErrClosed) {
@@ -45,19 +48,23 @@ func (h *DocumentHandler) upload(r httpx.Request) (out protocol.UploadResponse, 
 		}
 		return out, err
 	}
+
 	if err := h.Documents.RecordUploader(r.Context(), d.Hash, r.Caller.ID()); err != nil {
 		return out, err
 	}
+
 	h.recordUpload(r.Context(), d.Hash, d.Name)
 	stamp, isStampPending := h.Confidential.FindStamp(r.Context(), d.Hash)
 	out = describeUpload(d.Hash, d.SizeBytes, d.Info)
 	out.Name = d.Name
 	out.SecrecyStamp = string(stamp)
 	out.StampPending = isStampPending
+
 	if page, err := h.Documents.Text(r.Context(), d.Hash, 1); err == nil && stamp == "" && !isStampPending {
 		head := letterhead.Read(page.PageText(1))
 		out.Title, out.Kind = head.Title(), head.Kind
 	}
+
 	return out, nil
 }
 
@@ -74,6 +81,7 @@ func describeUpload(hash string, size int64, info document.Info) protocol.Upload
 		MissingTextCount:    info.MissingTextCount,
 		Omissions:           info.Omissions,
 	}
+
 	for _, loss := range info.MissingText {
 		response.MissingText = append(response.MissingText, protocol.MissingText{
 			Place: string(loss.Place),
@@ -82,6 +90,7 @@ func describeUpload(hash string, size int64, info document.Info) protocol.Upload
 			Words: loss.Words,
 		})
 	}
+
 	return response
 }
 
@@ -98,8 +107,10 @@ func (h *DocumentHandler) receiveUpload(r httpx.Request, body *uploadBody) (docu
 	if id == "" {
 		return h.Documents.Upload(r.Context(), q.Get("name"), body)
 	}
+
 	offset, err := strconv.ParseInt(q.Get("from"), 10, 64)
 	size := int64(-1)
+
 	sizeErr := error(nil)
 	if q.Has("size") {
 		size, sizeErr = strconv.ParseInt(q.Get("size"), 10, 64)
@@ -107,6 +118,7 @@ func (h *DocumentHandler) receiveUpload(r httpx.Request, body *uploadBody) (docu
 	if !text.ValidID(id) || errors.Join(err, sizeErr) != nil || offset < 0 || size < -1 || size >= 0 && offset > size {
 		return document.Document{}, httpx.NewError(http.StatusBadRequest, protocol.CodeInvalid, "upload, from, size")
 	}
+
 	return h.Documents.ResumeUpload(r.Context(), uploadKey(r.Caller, id), q.Get("name"), offset, size, body, body.interrupt)
 }
 

@@ -53,6 +53,7 @@ func (h *MeetingHandler) serveVoteView(r httpx.Request) (out protocol.VoteView, 
 	if err != nil {
 		return out, err
 	}
+
 	v := view.Voting
 	out = protocol.VoteView{
 		State:     string(v.State),
@@ -66,6 +67,7 @@ func (h *MeetingHandler) serveVoteView(r httpx.Request) (out protocol.VoteView, 
 	if view.CanManage && v.Plan.InAdvance && v.State == meeting.Tallied {
 		out.Choices = v.Choices.Map()
 	}
+
 	if view.CanManage &&
 		v.Plan.Poll.Mode == poll.Secret &&
 		(v.State == meeting.AcceptingBallots || v.State == meeting.PollClosed) &&
@@ -74,6 +76,7 @@ func (h *MeetingHandler) serveVoteView(r httpx.Request) (out protocol.VoteView, 
 			return out, mapBallotBoxError(err)
 		}
 	}
+
 	return out, nil
 }
 
@@ -84,14 +87,17 @@ func (h *MeetingHandler) issueBallotCredential(r httpx.Request) (out protocol.Cr
 	if httpx.IsPlainHTTP(r.Request) {
 		return out, errTLSRequired
 	}
+
 	body, err := httpx.ReadJSON[protocol.CredentialRequest](r)
 	if err != nil {
 		return out, err
 	}
+
 	view, err := h.voteFromURLPath(r)
 	if err != nil {
 		return out, err
 	}
+
 	v := view.Voting
 	// A voter whose participation is already recorded may fetch the signature again, even after leaving or the close.
 	// The voter needs the signature to cast the ballot, and the server waits for that ballot before it counts.
@@ -104,20 +110,24 @@ func (h *MeetingHandler) issueBallotCredential(r httpx.Request) (out protocol.Cr
 	case view.WhyMayNotVote != "" && !isRetry:
 		return out, httpx.NewError(http.StatusForbidden, string(view.WhyMayNotVote), "roll")
 	}
+
 	name := voteNameFromURLPath(r)
 	voters := len(v.Roll.Voters) + 1
 	if err := h.Ballots.Claim(r.Context(), name, v.Plan.Poll, voters, r.Caller.ID(), body.Blinded); err != nil {
 		return out, mapBallotBoxError(err)
 	}
+
 	if !isRetry {
 		if err := h.recordParticipation(r); err != nil {
 			return out, err
 		}
 	}
+
 	signature, err := h.Ballots.Sign(r.Context(), name, r.Caller.ID(), body.Blinded)
 	if err != nil {
 		return out, mapBallotBoxError(err)
 	}
+
 	return protocol.CredentialResponse{Signature: signature}, nil
 }
 
@@ -125,6 +135,7 @@ func (h *MeetingHandler) issueBallotCredential(r httpx.Request) (out protocol.Cr
 func (h *MeetingHandler) recordParticipation(r httpx.Request) error {
 	ctx, cancel := context.WithTimeout(r.Context(), httpx.CommandTimeout)
 	defer cancel()
+
 	cmd := meeting.TakeBallot{Item: meeting.ItemID(r.PathValue("item")), Vote: meeting.VoteID(r.PathValue("vote"))}
 	_, err := httpx.Submit(ctx, h.Registry, r.PathValue("meeting"), engine.Command{
 		// Each attempt uses a new idempotency key. That is safe, because a repeated TakeBallot command changes nothing.
@@ -132,6 +143,7 @@ func (h *MeetingHandler) recordParticipation(r httpx.Request) error {
 		Actor:   meeting.Actor{Person: r.Caller.Person.ID},
 		Payload: cmd,
 	})
+
 	return err
 }
 
@@ -140,15 +152,18 @@ func (h *MeetingHandler) castSecretBallot(r httpx.Request) (out protocol.BallotR
 	if httpx.IsPlainHTTP(r.Request) {
 		return out, errTLSRequired
 	}
+
 	if httpx.SessionToken(r.Request) != "" {
 		// Reject a ballot that is sent with a session token, because the token would identify the voter. The phonghop
 		// clients never send a session token with a ballot.
 		return out, httpx.NewBadRequestError("a ballot comes without session")
 	}
+
 	body, err := httpx.ReadJSON[protocol.SecretBallot](r) // before the slot is taken, because the sender may be slow
 	if err != nil {
 		return out, err
 	}
+
 	select {
 	case h.ballotSemaphore <- struct{}{}:
 		defer func() { <-h.ballotSemaphore }()
@@ -157,20 +172,25 @@ func (h *MeetingHandler) castSecretBallot(r httpx.Request) (out protocol.BallotR
 		p.RetryAfter = 1
 		return out, p
 	}
+
 	b := ballotbox.Ballot{Vote: body.Vote, Signature: body.Signature, Marks: body.Marks}
 	raw, err := hex.DecodeString(body.Token)
+
 	parts := strings.Split(body.Vote, "/")
 	if err != nil || len(raw) != len(b.Token) || len(parts) != 3 || !allValidIDs(parts) {
 		return out, httpx.NewBadRequestError("vote, token")
 	}
+
 	copy(b.Token[:], raw)
 	if h.Ballots == nil {
 		return out, httpx.ErrNotFound
 	}
+
 	duplicate, err := h.Ballots.Cast(r.Context(), b)
 	if err != nil {
 		return out, mapBallotBoxError(err)
 	}
+
 	// If this notification fails, the ballot is still counted, but the vote may not close automatically. The error is
 	// not logged, because the time of a log line could link the ballot to its voter.
 	_ = h.Registry.NotifyBallotCast(r.Context(), parts[0], parts[1], parts[2])
@@ -192,15 +212,18 @@ func (h *MeetingHandler) serveBallotList(r httpx.Request) (out protocol.BallotLi
 	if err != nil {
 		return out, err
 	}
+
 	v := view.Voting
 	if v.Plan.Poll.Mode != poll.Secret || !v.WasAnnounced() || h.Ballots == nil {
 		return out, httpx.NewError(http.StatusNotFound, protocol.CodeNotFound, "list of ballots")
 	}
+
 	name := voteNameFromURLPath(r)
 	ballots, err := h.Ballots.Ballots(r.Context(), name)
 	if err != nil {
 		return out, mapBallotBoxError(err)
 	}
+
 	return ballotbox.PublicList(name, v, ballots)
 }
 
@@ -220,5 +243,6 @@ func mapBallotBoxError(err error) error {
 	case errors.Is(err, ballot.ErrForgedSignature):
 		return httpx.NewError(http.StatusForbidden, protocol.CodeNotAllowed, "signature")
 	}
+
 	return err
 }

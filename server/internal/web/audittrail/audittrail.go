@@ -46,6 +46,7 @@ type File struct{ Meeting, Item, Task, Hash string }
 func (t *Trail) FileEntry(ctx context.Context, action, person string, f File) audit.Entry {
 	ctx = context.WithoutCancel(ctx)
 	e := audit.Entry{Action: action, Object: f.Hash, Meeting: f.Meeting}
+
 	// After an error the names stay empty. The hash still identifies the file.
 	if f.Task != "" {
 		e.Title, _, _ = t.Registry.Tasks().MayReadFile(ctx, person, task.ID(f.Task), f.Hash)
@@ -53,6 +54,7 @@ func (t *Trail) FileEntry(ctx context.Context, action, person string, f File) au
 		e.Title = name
 		e.Detail = t.Registry.MeetingTitle(ctx, f.Meeting)
 	}
+
 	return e
 }
 
@@ -75,10 +77,12 @@ func (t *Trail) RecordMailing(ctx context.Context, m mailqueue.Mailing) {
 			names = append(names, cmp.Or(t.Log.NameOf(string(email.Person)), string(email.Person)))
 		}
 	}
+
 	if len(names) == 0 ||
 		t.Log.IsRepeat(audit.RepeatKey{Action: protocol.AuditMailed, Meeting: m.MeetingID, Object: m.ID}, deliveryRepeatWindow) {
 		return
 	}
+
 	for _, file := range m.Attachments {
 		hash := sha256.Sum256(file.Data)
 		t.Log.Enqueue(ctx, audit.Entry{
@@ -152,6 +156,7 @@ func (t *Trail) observe(r *http.Request, status int, header http.Header) {
 	if source.Account == "" || r.Method == http.MethodHead || status < http.StatusOK || status > http.StatusSeeOther {
 		return
 	}
+
 	file := File{r.PathValue("meeting"), r.PathValue("item"), r.PathValue("task"), r.PathValue("hash")}
 	disposition := header.Get("Content-Disposition")
 	isRead := r.Method == http.MethodGet
@@ -172,6 +177,7 @@ func (t *Trail) recordFileResponse(r *http.Request, file File, disposition strin
 	if t.isRepeat(r, protocol.AuditDownloaded, "", r.URL.RequestURI(), downloadRepeatWindow) && r.Header.Get("Range") != "" {
 		return
 	}
+
 	e := audit.Entry{Action: protocol.AuditExported, Object: publicPath(r), Meeting: file.Meeting}
 	if file.Hash != "" {
 		e = t.FileEntry(r.Context(), protocol.AuditDownloaded, audit.SourceOf(r.Context()).Account, file)
@@ -179,6 +185,7 @@ func (t *Trail) recordFileResponse(r *http.Request, file File, disposition strin
 	if e.Detail == "" && file.Meeting != "" {
 		e.Detail = t.Registry.MeetingTitle(r.Context(), file.Meeting)
 	}
+
 	_, params, _ := mime.ParseMediaType(disposition)
 	e.Title = cmp.Or(params["filename"], e.Title) // it tells an annotated copy and an original from the PDF
 	t.record(r, e)

@@ -57,8 +57,10 @@ func ExtractCheckInParams(query url.Values) string {
 			params.Set(name, id)
 		}
 	}
+
 	if !params.Has(protocol.CheckInParam) {
 		return ""
 	}
+
 	return params.Encode()
 }

@@ -62,9 +62,11 @@ func SessionToken(r *http.Request) string {
 		}
 		return ""
 	}
+
 	if c, err := r.Cookie(SessionCookieName(r)); err == nil {
 		return c.Value
 	}
+
 	return ""
 }
 
@@ -75,6 +77,7 @@ func (a *Authenticator) Authenticate(r *http.Request) (Caller, error) {
 	if token == "" {
 		return Caller{}, errSignInRequired
 	}
+
 	session, err := a.Accounts.Authenticate(r.Context(), token)
 	var revoked *account.SessionRevokedError
 	if errors.As(err, &revoked) {
@@ -82,16 +85,19 @@ func (a *Authenticator) Authenticate(r *http.Request) (Caller, error) {
 	} else if err != nil {
 		return Caller{}, err
 	}
+
 	if personID := r.Header.Get(expectedPersonIDHeader); personID != "" && personID != string(session.Person) {
 		return Caller{}, errSignInRequired // a wipe order applies only to the session's owner
 	}
 	if err != nil {
 		return Caller{}, err
 	}
+
 	caller, err := a.identify(r.Context(), token, session)
 	if err == nil {
 		a.recordUse(r.Context(), caller.Person.ID)
 	}
+
 	return caller, err
 }
 
@@ -113,6 +119,7 @@ func (a *Authenticator) identify(ctx context.Context, token string, session acco
 	if err != nil && !errors.Is(err, ErrSessionLocked) {
 		return Caller{}, err
 	}
+
 	audit.SourceOf(ctx).SetAccount(caller.ID(), caller.Person.Name, session.Device)
 	return caller, err
 }
@@ -131,6 +138,7 @@ func (a *Authenticator) callerFor(token string, session account.Session) (Caller
 	if a.Directory != nil && a.Directory.HasIDConflict(session.Person) || !a.meetsPolicy(room.Profile.Policy(), p, session) {
 		return Caller{}, errSignInRequired
 	}
+
 	return Caller{Token: token, Session: session, Person: p}, nil
 }
 
@@ -161,6 +169,7 @@ func (a *Authenticator) LogSignOut(r *http.Request, caller Caller) {
 	if caller.Person.ID == "" {
 		return // a wiped device: its session had already ended
 	}
+
 	record := protocol.SignInRecord{
 		What:        protocol.SignedOut,
 		Person:      caller.ID(),
@@ -178,6 +187,7 @@ func (a *Authenticator) SignIn(r *http.Request, req protocol.SignInRequest) (Cal
 	result, err := a.signInUnderPolicy(r, &req)
 	token := result.Token
 	session := result.Session
+
 	var caller Caller
 	if err == nil {
 		if caller, err = a.callerFor(token, session); errors.Is(err, errSessionOfLockedAccount) {
@@ -186,10 +196,12 @@ func (a *Authenticator) SignIn(r *http.Request, req protocol.SignInRequest) (Cal
 			err = account.ErrInvalidCredentials // the PIN of a removed person
 		}
 	}
+
 	if err != nil {
 		a.LogRefusedSignIn(r, req.Person, req.Device, err)
 		return Caller{}, err
 	}
+
 	for _, what := range signInActions(result) {
 		record := protocol.SignInRecord{
 			What:        what,
@@ -202,6 +214,7 @@ func (a *Authenticator) SignIn(r *http.Request, req protocol.SignInRequest) (Cal
 			return Caller{}, errors.Join(err, a.Accounts.SignOut(context.WithoutCancel(r.Context()), token))
 		}
 	}
+
 	caller.RecoveryCodes = result.RecoveryCodes
 	return caller, nil
 }
@@ -217,6 +230,7 @@ func signInActions(result account.SignInResult) (actions []string) {
 	if result.UsedRecoveryCode {
 		actions = append(actions, protocol.RecoveryCodeUsed)
 	}
+
 	return append(actions, protocol.SignedIn)
 }
 
@@ -228,9 +242,11 @@ func (a *Authenticator) LogRefusedSignIn(r *http.Request, person string, device 
 	if p, ok := a.Registry.Roster().State().People[roster.PersonID(person)]; ok {
 		record.Person, record.Name = person, p.Name
 	}
+
 	// Log the attempt even if the client has disconnected.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(r.Context()), CommandTimeout)
 	defer cancel()
+
 	var rateLimited *account.RateLimitError
 	switch {
 	case errors.Is(err, account.ErrAdmissionCodeAccepted):
@@ -242,6 +258,7 @@ func (a *Authenticator) LogRefusedSignIn(r *http.Request, person string, device 
 	default:
 		return
 	}
+
 	if err != nil {
 		a.Log.Error("cannot write a refusal to the sign-in log", "err", err)
 	}

@@ -77,6 +77,7 @@ func (rs *Responder) writeJSON(w http.ResponseWriter, r *http.Request, status in
 		http.Error(w, "", http.StatusInternalServerError)
 		return
 	}
+
 	h := w.Header()
 	h.Set("Content-Type", "application/json")
 	h.Set("Content-Length", strconv.Itoa(len(data)))
@@ -112,6 +113,7 @@ func (rs *Responder) ToClientError(r *http.Request, err error) Error {
 		tooLarge        *http.MaxBytesError
 		malformed       = errors.Is(err, errMalformedBody)
 	)
+
 	switch {
 	case errors.As(err, &known):
 		return *known
@@ -138,12 +140,14 @@ func (rs *Responder) ToClientError(r *http.Request, err error) Error {
 	case malformed:
 		return *NewBadRequestError("body")
 	}
+
 	if p := mapAccountError(err); p != nil {
 		return *p
 	}
 	if r.Context().Err() == nil {
 		rs.LogFailure(r, "err", err)
 	}
+
 	p := NewError(http.StatusServiceUnavailable, protocol.CodeUnavailable, "")
 	p.RetryAfter = 1
 	return *p
@@ -166,6 +170,7 @@ func mapAccountError(err error) *Error {
 		step        *account.StepError
 		otherRoom   *account.OtherRoomError
 	)
+
 	switch {
 	case errors.As(err, &otherRoom):
 		return NewError(http.StatusForbidden, protocol.CodeOtherRoom, otherRoom.HomeRoom)
@@ -199,6 +204,7 @@ func mapAccountError(err error) *Error {
 	case errors.Is(err, account.ErrInvalidPersonID):
 		return NewBadRequestError("person")
 	}
+
 	return nil
 }
 
@@ -226,6 +232,7 @@ func HTTPStatusForCode(code string) int {
 	case protocol.CodeUnavailable:
 		return http.StatusServiceUnavailable
 	}
+
 	return http.StatusUnprocessableEntity
 }
 
@@ -239,6 +246,7 @@ func ReadJSON[T any](r Request) (body T, err error) {
 	if mediaType != "application/json" {
 		return body, NewError(http.StatusUnsupportedMediaType, protocol.CodeInvalid, "Content-Type: application/json is needed")
 	}
+
 	data, err := io.ReadAll(http.MaxBytesReader(r.Writer, r.Body, MaxBodyBytes))
 	if err != nil {
 		var tooLarge *http.MaxBytesError
@@ -247,9 +255,11 @@ func ReadJSON[T any](r Request) (body T, err error) {
 		}
 		return body, fmt.Errorf("%w: %w", errMalformedBody, err)
 	}
+
 	if err := json.Unmarshal(data, &body); err != nil {
 		return body, fmt.Errorf("%w: %w", errMalformedBody, err)
 	}
+
 	return body, nil
 }
 

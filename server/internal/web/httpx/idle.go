@@ -59,12 +59,14 @@ func (l *idleLocks) get(sessionID string) idleLock {
 func (l *idleLocks) update(sessionID string, now time.Time, change func(*idleLock)) idleLock {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	lock, ok := l.bySessionID[sessionID]
 	if l.bySessionID == nil {
 		l.bySessionID = map[string]idleLock{}
 	} else if !ok {
 		maps.DeleteFunc(l.bySessionID, func(_ string, other idleLock) bool { return now.Sub(other.usedAt) > 24*time.Hour })
 	}
+
 	change(&lock)
 	lock.usedAt = now
 	l.bySessionID[sessionID] = lock
@@ -99,13 +101,16 @@ func (a *Authenticator) CheckIdleLock(ctx context.Context, c Caller) error {
 	if usual == 0 {
 		return nil
 	}
+
 	clock := a.Registry.Clock()
 	cached := a.idleLocks.get(c.Session.ID)
 	steady := clock.Steady()
 	now := a.Accounts.Now()
+
 	if cached.deadline.After(steady) {
 		return nil
 	}
+
 	countedUntil := steady
 	if start, ok := a.Registry.SittingStart(c.ID()); ok {
 		countedUntil = steady.Add(min(start.Sub(clock.Now()), 0))
@@ -113,10 +118,12 @@ func (a *Authenticator) CheckIdleLock(ctx context.Context, c Caller) error {
 	if cached.deadline.After(countedUntil) {
 		return nil
 	}
+
 	stored, err := a.Accounts.IdleLock(ctx, c.Session) // from before a restart, or from another room
 	if err != nil {
 		return err
 	}
+
 	lock := a.idleLocks.update(c.Session.ID, steady, func(l *idleLock) {
 		if at := cmp.Or(stored.Deadline, c.Session.StartedAt.Add(usual)); !at.Equal(l.stored) {
 			l.stored = at
@@ -129,12 +136,14 @@ func (a *Authenticator) CheckIdleLock(ctx context.Context, c Caller) error {
 			l.deadline = time.Time{} // also if the person is added to a running sitting later
 		}
 	})
+
 	switch {
 	case !lock.deadline.IsZero():
 		return nil
 	case isPageSession(c.Session):
 		return errSignInRequired
 	}
+
 	return ErrSessionLocked
 }
 
@@ -143,12 +152,15 @@ func (a *Authenticator) PostponeIdleLock(ctx context.Context, c Caller, request 
 	if request.Seconds < 1 || len(request.Key) > protocol.MaxPINBytes {
 		return NewBadRequestError("body")
 	}
+
 	digest := account.DeviceKeyDigest(request.Key)
 	err := a.CheckIdleLock(ctx, c)
+
 	hasKey := digest != "" && digest == a.idleLocks.get(c.Session.ID).keyDigest
 	if err != nil && (!errors.Is(err, ErrSessionLocked) || !hasKey) {
 		return err
 	}
+
 	_, longest := a.idleLimits(c)
 	a.extendIdleLock(ctx, c, time.Duration(min(request.Seconds, int(longest.Seconds())))*time.Second, digest)
 	return nil
@@ -165,12 +177,15 @@ func (a *Authenticator) extendIdleLock(ctx context.Context, c Caller, d time.Dur
 	if d == 0 {
 		return
 	}
+
 	clock := a.Registry.Clock()
 	interval := idleSaveInterval
 	mustSave := false
+
 	if a.Registry.IsInSitting(c.ID()) {
 		interval = idleSaveIntervalSitting
 	}
+
 	steady := clock.Steady()
 	now := a.Accounts.Now()
 	lock := a.idleLocks.update(c.Session.ID, steady, func(l *idleLock) {
@@ -182,9 +197,11 @@ func (a *Authenticator) extendIdleLock(ctx context.Context, c Caller, d time.Dur
 			l.keyDigest = cmp.Or(keyDigest, l.keyDigest)
 		}
 	})
+
 	if !mustSave {
 		return
 	}
+
 	// A failure is only logged, so that people can read on while the disk is full.
 	if err := a.Accounts.SaveIdleLock(context.WithoutCancel(ctx), c.Session, lock.stored, lock.keyDigest); err != nil {
 		a.Log.Warn("cannot save the deadline of an idle lock", "err", err)

@@ -60,11 +60,13 @@ func (a *Authenticator) signInUnderPolicy(r *http.Request, req *protocol.SignInR
 			break
 		}
 	}
+
 	if err == nil && room.Profile.Policy().HideNames && !room.People[result.Session.Person].IsOutsider() {
 		if err = a.Approvals.Add(r.Context(), deviceOf(*req)); err != nil {
 			err = errors.Join(err, a.Accounts.SignOut(context.WithoutCancel(r.Context()), result.Token))
 		}
 	}
+
 	return result, err
 }
 
@@ -81,16 +83,19 @@ func signInCandidates(room roster.State, req protocol.SignInRequest) (ids []rost
 	if req.Person != "" || !ok {
 		return []roster.PersonID{roster.PersonID(req.Person)}
 	}
+
 	folded := text.FoldedForm(name)
 	for id, p := range room.People {
 		if text.FoldedForm(p.Name) == folded || string(id) == name {
 			ids = append(ids, id)
 		}
 	}
+
 	if len(ids) == 0 { // an unknown name gets its own rate limits, as a known one does
 		sum := sha256.Sum256([]byte(unknownNameSalt + folded))
 		return []roster.PersonID{roster.PersonID(hex.EncodeToString(sum[:]))}
 	}
+
 	slices.Sort(ids)
 	return ids[:min(len(ids), maxPeopleWithSameName)]
 }
@@ -101,6 +106,7 @@ func (a *Authenticator) signInRules(ctx context.Context, room roster.State, req 
 	if req.SecondFactor && p.Admin && !policy.AdminSecondFactor {
 		policy = security.Level2.Policy()
 	}
+
 	return account.SignInRules{
 		OwnSecret:        policy.ChangeAtFirstSignIn && p.Kind != roster.KindProjector,
 		SecondFactor:     policy.AdminSecondFactor && p.Admin,
@@ -118,6 +124,7 @@ func (a *Authenticator) signInRules(ctx context.Context, room roster.State, req 
 			case policy.DeviceApproval && !mayApproveDevice:
 				return a.requireApproval(ctx, deviceOf(req))
 			}
+
 			return nil
 		},
 	}

@@ -35,9 +35,11 @@ func WithClientAddress(next http.Handler, proxies []netip.Prefix, log *slog.Logg
 					})
 				}
 			}
+
 			r = r.WithContext(context.WithValue(r.Context(), viaProxyContextKey{}, true))
 			r.RemoteAddr = netip.AddrPortFrom(client, 0).String()
 		}
+
 		next.ServeHTTP(w, r)
 	})
 }

@@ -127,6 +127,7 @@ func Handle[Body, Reply any, H Handler[Body, Reply]](rt *Router, e protocol.Endp
 				reply, err = handle(r, body)
 			}
 		}
+
 		return reply, err
 	})
 }
@@ -147,12 +148,15 @@ func (rt *Router) handle(template protocol.Template, route Route, handle func(Re
 		} else {
 			SetDeadlines(w, BodyReadTimeout, ResponseTimeout)
 		}
+
 		request := Request{Request: r, Writer: w, responder: rt.Responder}
 		var reply any
+
 		err := rt.authorize(&request, route)
 		if err == nil {
 			reply, err = handle(request)
 		}
+
 		switch {
 		case err != nil:
 			rt.WriteError(w, r, err)
@@ -173,6 +177,7 @@ func (rt *Router) authorize(r *Request, route Route) (err error) {
 	case route.Public || route.OwnAuth:
 		return nil
 	}
+
 	if r.Caller, err = rt.Auth.Authenticate(r.Request); err != nil && (!route.WhileLocked || !errors.Is(err, ErrSessionLocked)) {
 		return err
 	}
@@ -182,6 +187,7 @@ func (rt *Router) authorize(r *Request, route Route) (err error) {
 	if route.Role != "" && !r.Caller.Person.Has(route.Role) || route.Allow != nil && !route.Allow(r.Caller) {
 		return ErrNotAllowed
 	}
+
 	return nil
 }
 

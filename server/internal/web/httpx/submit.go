@@ -13,6 +13,7 @@ func Submit(ctx context.Context, registry *engine.Registry, meetingID string, cm
 	if err := registry.Submit(ctx, meetingID, cmd); err != nil {
 		return engine.CommandResult{}, err
 	}
+
 	select {
 	case res := <-results:
 		if res.Code != "" {

@@ -64,9 +64,11 @@ func (t *Translator) FormatVietnamese(key string, values ...any) string {
 	if !ok {
 		return key
 	}
+
 	pairs := make([]string, 0, 2*len(values))
 	for i, v := range values {
 		pairs = append(pairs, "{"+strconv.Itoa(i)+"}", fmt.Sprint(v))
 	}
+
 	return strings.NewReplacer(pairs...).Replace(text)
 }

@@ -40,11 +40,13 @@ func ReadChecksums(file string) (out []Checksum, err error) {
 		return nil, err
 	}
 	defer func() { _ = f.Close() }() // read-only
+
 	if in, ok := identifyByName(filepath.Base(file)); ok {
 		sum := sha256.New()
 		_, err := io.Copy(sum, f)
 		return []Checksum{{fmt.Sprintf("%x", sum.Sum(nil)), in.Name}}, err
 	}
+
 	list, err := io.ReadAll(io.LimitReader(f, maxChecksumFileBytes))
 	for line := range strings.Lines(string(list)) {
 		if m := checksumLine.FindStringSubmatch(strings.TrimSpace(line)); m != nil {
@@ -53,6 +55,7 @@ func ReadChecksums(file string) (out []Checksum, err error) {
 			}
 		}
 	}
+
 	return out, err
 }
 
@@ -63,10 +66,12 @@ func (s *Store) findAllowed(hash string) (Installer, error) {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return Installer{}, err
 	}
+
 	for _, c := range allowed {
 		if in, ok := identifyByName(c.Name); ok && c.SHA256 == hash {
 			return in, nil
 		}
 	}
+
 	return Installer{}, ErrNotAllowed
 }

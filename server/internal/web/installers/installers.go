@@ -94,6 +94,7 @@ func (s *Store) List(ctx context.Context) ([]Installer, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var out []Installer
 	for _, f := range files {
 		in, err := s.load(ctx, strings.TrimPrefix(f.Name, keyPrefix))
@@ -103,6 +104,7 @@ func (s *Store) List(ctx context.Context) ([]Installer, error) {
 			return nil, err
 		}
 	}
+
 	return out, nil
 }
 
@@ -110,6 +112,7 @@ func (s *Store) load(ctx context.Context, id string) (in Installer, err error) {
 	if _, known := formats[strings.TrimSuffix(id, "-arm64")]; !known {
 		return in, fs.ErrNotExist
 	}
+
 	f, ok, err := s.kv.Open(ctx, keyPrefix+id)
 	if err != nil {
 		return in, err
@@ -117,6 +120,7 @@ func (s *Store) load(ctx context.Context, id string) (in Installer, err error) {
 	if !ok {
 		return in, fs.ErrNotExist
 	}
+
 	err = json.Unmarshal(f.Data, &in)
 	return in, err
 }
@@ -130,29 +134,35 @@ func (s *Store) Put(ctx context.Context, name string, content io.Reader, by stri
 	if err != nil && !errors.Is(err, io.EOF) {
 		return Installer{}, err
 	}
+
 	uploaded, ok := identify(name, head)
 	if !ok {
 		return Installer{}, ErrNotInstaller
 	}
+
 	sum := sha256.New()
 	stored, err := s.blobs.Put(ctx, io.MultiReader(io.LimitReader(rand.Reader, saltBytes), io.TeeReader(buffered, sum)), saltBytes+MaxBytes)
 	if err != nil {
 		return Installer{}, err
 	}
+
 	uploaded.SHA256 = hex.EncodeToString(sum.Sum(nil))
 	in, err := s.findAllowed(uploaded.SHA256)
 	if err != nil {
 		_ = s.blobs.Delete(stored.Hash) // a leftover is never served
 		return uploaded, err
 	}
+
 	in.SizeBytes = stored.SizeBytes - saltBytes
 	in.SHA256 = uploaded.SHA256
 	in.BlobHash = stored.Hash
 	in.UploadedAt = at
+
 	data, err := json.Marshal(in)
 	if err != nil {
 		return Installer{}, err
 	}
+
 	return in, s.replace(ctx, in.ID, func() error {
 		return s.kv.Put(ctx, kvstore.File{Name: keyPrefix + in.ID, Title: in.Name, By: by, At: at, Data: data})
 	})
@@ -168,6 +178,7 @@ func identify(name string, head []byte) (in Installer, ok bool) {
 func identifyByName(name string) (in Installer, ok bool) {
 	lower := strings.ToLower(name)
 	in.ID = strings.TrimPrefix(path.Ext(lower), ".")
+
 	format, ok := formats[in.ID]
 	if !ok || strings.Contains(lower, "phonghop-server") {
 		return in, false
@@ -175,10 +186,12 @@ func identifyByName(name string) (in Installer, ok bool) {
 	if format.system == "linux" && armPattern.MatchString(lower) {
 		in.ID += "-arm64"
 	}
+
 	name = unsafeNamePattern.ReplaceAllString(name, "_")
 	in.System = format.system
 	in.MediaType = format.mediaType
 	in.Name = name[max(0, len(name)-100):]
+
 	return in, true
 }
 
@@ -194,6 +207,7 @@ func (s *Store) Remove(ctx context.Context, id string) error {
 func (s *Store) replace(ctx context.Context, id string, change func() error) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	old, loadErr := s.load(ctx, id)
 	if err := change(); err != nil {
 		return err
@@ -201,6 +215,7 @@ func (s *Store) replace(ctx context.Context, id string, change func() error) err
 	if loadErr == nil {
 		_ = s.blobs.Delete(old.BlobHash) // fails on Windows during a download, which only wastes space
 	}
+
 	return nil
 }
 
@@ -217,9 +232,11 @@ func (s *Store) Open(ctx context.Context, id string) (File, error) {
 	if err != nil {
 		return File{}, err
 	}
+
 	f, err := s.blobs.Open(in.BlobHash)
 	if err != nil {
 		return File{}, fmt.Errorf("open installer %s: %w", in.Name, err)
 	}
+
 	return File{in, io.NewSectionReader(f, saltBytes, in.SizeBytes), f}, nil
 }

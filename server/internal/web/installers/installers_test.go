@@ -45,10 +45,12 @@ func dirWithAllowlist(t *testing.T, list string) string {
 func TestAllowlistDecidesContentAndName(t *testing.T) {
 	blobDir := t.TempDir()
 	kv := sqlitetest.New(t).KVStore()
+
 	blobs, err := blob.Open(blobDir)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	dir := dirWithAllowlist(t, fmt.Sprintf("%X *dist/phonghop-1.0.exe\r\n%x  phonghop-server-setup.exe\n",
 		sha256.Sum256([]byte("MZ client")), sha256.Sum256([]byte("MZ server"))))
 	for content, dataDir := range map[string]string{"MZ other": dir, "MZ server": dir, "MZ client": t.TempDir()} {
@@ -57,12 +59,14 @@ func TestAllowlistDecidesContentAndName(t *testing.T) {
 			t.Errorf("%s: %v", content, err)
 		}
 	}
+
 	_ = filepath.WalkDir(blobDir, func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || !entry.IsDir() {
 			t.Errorf("a refused file is kept: %s, %v", path, err)
 		}
 		return nil
 	})
+
 	in, err := NewStore(kv, blobs, dir).Put(t.Context(), "phonghop-2.0.dmg", strings.NewReader("MZ client"), "admin", time.Now())
 	if err != nil || in.ID != "exe" || in.Name != "phonghop-1.0.exe" {
 		t.Errorf("a renamed file: %+v, %v", in, err)
@@ -75,11 +79,13 @@ func TestReplacingAndRemovingDeleteOnlyTheInstallersContent(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	const content = "PK\x03\x04 also the original of a document"
 	document, err := blobs.Put(ctx, strings.NewReader(content), MaxBytes)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	s := NewStore(sqlitetest.New(t).KVStore(), blobs, dirWithAllowlist(t, document.Hash+"  phonghop.apk\n"))
 	var uploads []Installer
 	for range 2 {
@@ -89,17 +95,20 @@ func TestReplacingAndRemovingDeleteOnlyTheInstallersContent(t *testing.T) {
 		}
 		uploads = append(uploads, in)
 	}
+
 	if list, err := s.List(ctx); err != nil || len(list) != 1 || list[0].BlobHash != uploads[1].BlobHash {
 		t.Fatalf("%+v, %v", list, err)
 	}
 	if err := errors.Join(s.Remove(ctx, "apk"), s.Remove(ctx, "apk")); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, in := range uploads {
 		if _, err := blobs.Stat(in.BlobHash); !errors.Is(err, fs.ErrNotExist) {
 			t.Errorf("the installer's content is still stored: %v", err)
 		}
 	}
+
 	if _, err := blobs.Stat(document.Hash); err != nil {
 		t.Errorf("the document is gone: %v", err)
 	}

@@ -47,9 +47,11 @@ func (s *EventSource) EventsSince(ctx context.Context, since time.Time) (out []w
 			}
 			cached = cachedEvents{m, events}
 		}
+
 		s.cacheByMeeting[m.MeetingID] = cached
 		out = append(out, cached.events...)
 	}
+
 	return out, errs
 }
 
@@ -59,6 +61,7 @@ func (s *EventSource) replay(ctx context.Context, id string) (out []webhook.Even
 	if err != nil {
 		return nil, err
 	}
+
 	var state meeting.State
 	var events []derivedEvent
 	for _, e := range log {
@@ -73,6 +76,7 @@ func (s *EventSource) replay(ctx context.Context, id string) (out []webhook.Even
 			events = append(events, event)
 		}
 	}
+
 	for _, event := range events {
 		// A document must also be public now, because a secretary may have restricted it just after the upload.
 		if d := event.Data.AgendaDocument; d != nil {
@@ -86,6 +90,7 @@ func (s *EventSource) replay(ctx context.Context, id string) (out []webhook.Even
 			event.WebhookEvent,
 		))
 	}
+
 	return out, nil
 }
 
@@ -128,6 +133,7 @@ func (s *EventSource) derive(id string, before, after meeting.State, e meeting.E
 			}
 		}
 	}
+
 	return event, ok && after.Phase != meeting.Draft
 }
 

@@ -60,11 +60,13 @@ func ParseQuery[T any](rawQuery string) (out T, err error) {
 	if err != nil {
 		return out, invalid("query")
 	}
+
 	for _, field := range reflect.VisibleFields(reflect.TypeFor[T]()) {
 		name := field.Tag.Get("query")
 		if name == "" {
 			continue
 		}
+
 		value := params.Get(name)
 		enum := field.Tag.Get("enum")
 		switch {
@@ -75,11 +77,14 @@ func ParseQuery[T any](rawQuery string) (out T, err error) {
 			!parseValue(value, reflect.ValueOf(&out).Elem().FieldByIndex(field.Index).Addr().Interface()):
 			return out, invalid(name)
 		}
+
 		delete(params, name)
 	}
+
 	for name := range params {
 		return out, invalid(name)
 	}
+
 	return out, nil
 }
 
@@ -96,6 +101,7 @@ func parseValue(text string, target any) (ok bool) {
 		// A "+" that was not escaped arrives as a space.
 		*target, err = time.Parse(time.RFC3339, strings.ReplaceAll(text, " ", "+"))
 	}
+
 	return err == nil
 }
 
@@ -120,6 +126,7 @@ func (p pagination[E, R]) page(entries []E, q PageQuery) (out []R, next NextPage
 	if q.Limit > maxPageSize {
 		return nil, next, invalid("limit")
 	}
+
 	entryByKey := map[string]E{}
 	keys := []string{}
 	for _, e := range entries {
@@ -128,10 +135,12 @@ func (p pagination[E, R]) page(entries []E, q PageQuery) (out []R, next NextPage
 			keys = append(keys, key)
 		}
 	}
+
 	slices.Sort(keys)
 	if p.descending {
 		slices.Reverse(keys)
 	}
+
 	out = []R{}
 	for _, key := range keys {
 		resource, ok, err := p.convert(entryByKey[key])
@@ -146,5 +155,6 @@ func (p pagination[E, R]) page(entries []E, q PageQuery) (out []R, next NextPage
 			after = key
 		}
 	}
+
 	return out, next, nil
 }

@@ -69,6 +69,7 @@ func visiblePart(caller apikey.Caller, id string, all meeting.State) (visibleMee
 	if !maySee(caller, id, all.Phase) || all.Purpose != meeting.ForMeeting {
 		return visibleMeeting{}, notFound("meeting")
 	}
+
 	out := meeting.State{
 		Description: all.Description,
 		Phase:       all.Phase,
@@ -79,6 +80,7 @@ func visiblePart(caller apikey.Caller, id string, all meeting.State) (visibleMee
 		Items:       map[meeting.ItemID]meeting.AgendaItem{},
 		Contents:    map[meeting.ItemID]meeting.Content{},
 	}
+
 	for _, item := range all.Agenda {
 		if !all.Items[item].Restricted {
 			out.Agenda = append(out.Agenda, item)
@@ -86,6 +88,7 @@ func visiblePart(caller apikey.Caller, id string, all meeting.State) (visibleMee
 			out.Contents[item] = all.Contents[item]
 		}
 	}
+
 	return visibleMeeting{out, id, all.ItemNumbers()}, nil
 }
 
@@ -99,6 +102,7 @@ func meetingFromSummary(m protocol.MeetingSummary) Meeting {
 	case m.Phase == string(meeting.Open), m.Phase == string(meeting.Paused):
 		status = statusInSession
 	}
+
 	return Meeting{
 		ID:        m.ID,
 		Title:     m.Title,
@@ -144,6 +148,7 @@ func (s *Service) ListMeetings(_ context.Context, caller apikey.Caller, q Meetin
 	if q.UnitRole != "" && q.Unit == "" {
 		return out, invalid("unit")
 	}
+
 	filter := engine.MeetingFilter{
 		After:    q.From,
 		Before:   q.Until,
@@ -152,6 +157,7 @@ func (s *Service) ListMeetings(_ context.Context, caller apikey.Caller, q Meetin
 		UnitRole: protocol.UnitRole(q.UnitRole),
 		Body:     org.BodyID(q.Body),
 	}
+
 	now := s.Registry.Now()
 	out.Meetings, out.NextPage, err = pagination[protocol.UnitMeeting, Meeting]{
 		sortKey:    func(m protocol.UnitMeeting) string { return m.Starts.UTC().Format(sortableTime) + m.ID },
@@ -163,6 +169,7 @@ func (s *Service) ListMeetings(_ context.Context, caller apikey.Caller, q Meetin
 			return entry, matches && !entry.UpdatedAt.Before(q.UpdatedSince) && maySee(caller, m.ID, meeting.Phase(m.Phase)), nil
 		},
 	}.page(s.Registry.FindMeetings("", filter), q.PageQuery)
+
 	return out, err
 }
 
@@ -172,25 +179,32 @@ func (s *Service) Meeting(ctx context.Context, caller apikey.Caller, id string) 
 	if err != nil {
 		return MeetingDetail{}, err
 	}
+
 	out := MeetingDetail{Meeting: meetingFromState(id, m.State), Participants: []Participant{}, Agenda: []AgendaItem{}}
 	people := slices.Collect(maps.Values(m.People))
 	text.SortPeople(people, func(p meeting.Participant) (int, string, string) { return p.Order, p.Name, string(p.Person) })
+
 	for _, p := range people {
 		if p.HasRole(meeting.Projector) {
 			continue
 		}
+
 		roles := []string{}
 		for _, role := range p.Roles {
 			roles = append(roles, string(role))
 		}
+
 		if p.WholeMeetingGuest {
 			roles = append(roles, string(meeting.Guest))
 		}
+
 		out.Participants = append(out.Participants, Participant{Person{string(p.Person), p.Name, p.Position, p.Unit}, roles, p.Member})
 	}
+
 	for _, item := range m.Agenda {
 		out.Agenda = append(out.Agenda, m.agendaItem(item))
 	}
+
 	return out, nil
 }
 
@@ -242,6 +256,7 @@ func issuedDocuments(id string, s meeting.State) []IssuedDocument {
 			if !version.WasIssued() {
 				continue
 			}
+
 			v := meeting.OfficialVersion{Ref: meeting.OfficialRef{Type: d.Kind, Key: d.Key}, Version: version}
 			f := version.LatestFile()
 			out = append(out, IssuedDocument{
@@ -263,6 +278,7 @@ func issuedDocuments(id string, s meeting.State) []IssuedDocument {
 			})
 		}
 	}
+
 	return out
 }
 
@@ -272,6 +288,7 @@ func (s *Service) Documents(ctx context.Context, caller apikey.Caller, id string
 	if err != nil {
 		return DocumentList{}, err
 	}
+
 	out := DocumentList{Documents: []Document{}, Issued: issuedDocuments(id, m.State)}
 	for _, item := range m.Agenda {
 		for _, d := range m.Contents[item].Documents {
@@ -280,6 +297,7 @@ func (s *Service) Documents(ctx context.Context, caller apikey.Caller, id string
 			}
 		}
 	}
+
 	return out, nil
 }
 
@@ -289,16 +307,19 @@ func (s *Service) File(ctx context.Context, caller apikey.Caller, id, hash strin
 	if err != nil {
 		return File{}, err
 	}
+
 	for _, d := range list.Issued {
 		if d.File.SHA256 == hash && !s.Registry.IsConfidential(hash) {
 			return d.File, nil
 		}
 	}
+
 	for _, d := range list.Documents {
 		if d.File.SHA256 == hash {
 			return d.File, nil
 		}
 	}
+
 	return File{}, notFound("file")
 }
 
@@ -308,21 +329,25 @@ func (s *Service) Decisions(ctx context.Context, caller apikey.Caller, id string
 	if err != nil {
 		return DecisionList{}, err
 	}
+
 	out := DecisionList{Decisions: []Decision{}}
 	for _, item := range m.Agenda {
 		d := Decision{Item: m.agendaItem(item), Votes: []Vote{}}
 		if c, _ := m.Contents[item].Conclusion(); !c.ApprovedAt.IsZero() {
 			d.Conclusion = &Conclusion{Text: c.Text, ApprovedAt: c.ApprovedAt, ApprovedBy: string(c.ApprovedBy)}
 		}
+
 		for _, v := range m.Contents[item].Votes {
 			if v.WasAnnounced() {
 				d.Votes = append(d.Votes, s.vote(m.Contents[item], v))
 			}
 		}
+
 		if d.Conclusion != nil || len(d.Votes) > 0 {
 			out.Decisions = append(out.Decisions, d)
 		}
 	}
+
 	return out, nil
 }
 
@@ -330,6 +355,7 @@ func (s *Service) vote(content meeting.Content, v meeting.Voting) Vote {
 	p := v.Plan.Poll
 	r := v.Result
 	matter := content.MatterOf(v)
+
 	out := Vote{
 		ID:              string(v.ID),
 		Question:        v.Plan.Question,
@@ -348,6 +374,7 @@ func (s *Service) vote(content meeting.Content, v meeting.Voting) Vote {
 		Cast:            r.Cast,
 		Options:         []VoteOption{},
 	}
+
 	for i, result := range r.Options[:min(len(r.Options), len(p.Options))] {
 		option := VoteOption{
 			Label:  p.Options[i].LabelPhrase().Render(s.Translate),
@@ -360,6 +387,7 @@ func (s *Service) vote(content meeting.Content, v meeting.Voting) Vote {
 		}
 		out.Options = append(out.Options, option)
 	}
+
 	return out
 }
 
@@ -385,6 +413,7 @@ func (s *Service) ListTasks(ctx context.Context, caller apikey.Caller, q TaskQue
 	if err != nil {
 		return out, err
 	}
+
 	out.Tasks, out.NextPage, err = pagination[engine.TaskRow, Task]{
 		sortKey: func(row engine.TaskRow) string { return row.TaskID },
 		convert: func(row engine.TaskRow) (Task, bool, error) {
@@ -392,6 +421,7 @@ func (s *Service) ListTasks(ctx context.Context, caller apikey.Caller, q TaskQue
 			if err := json.Unmarshal(row.Body, &t); err != nil {
 				return Task{}, false, fmt.Errorf("decode task %s: %w", row.TaskID, err)
 			}
+
 			entry := taskResource(t)
 			if t.Parent != "" ||
 				t.UpdatedAt.Before(q.UpdatedSince) ||
@@ -399,10 +429,12 @@ func (s *Service) ListTasks(ctx context.Context, caller apikey.Caller, q TaskQue
 				cmp.Or(q.Assignee, entry.Assignee.ID) != entry.Assignee.ID {
 				return entry, false, nil
 			}
+
 			visible, err := s.maySeeTaskSource(ctx, caller, t.Source)
 			return entry, visible, err
 		},
 	}.page(rows, q.PageQuery)
+
 	return out, err
 }
 
@@ -431,9 +463,11 @@ func taskResource(t task.Task) Task {
 		AssignedAt:  t.AssignedAt,
 		UpdatedAt:   t.UpdatedAt,
 	}
+
 	for _, helper := range t.Helpers {
 		out.Helpers = append(out.Helpers, person(helper))
 	}
+
 	return out
 }
 
@@ -456,8 +490,10 @@ func (s *Service) Units(context.Context, apikey.Caller, struct{}) (UnitList, err
 		u := structure.Units[id]
 		out.Units = append(out.Units, Unit{string(u.ID), u.Name, string(u.Parent), u.Dissolved})
 	}
+
 	for _, b := range structure.SortedBodies() {
 		out.Bodies = append(out.Bodies, Unit{string(b.ID), b.Name, string(b.Unit), b.Dissolved})
 	}
+
 	return out, nil
 }

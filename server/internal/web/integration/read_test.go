@@ -31,23 +31,27 @@ func TestListingTasksStartsNoActor(t *testing.T) {
 	const secretary = "secretary"
 	ctx := t.Context()
 	log := &countingLog{Log: sqlitetest.New(t).Log()}
+
 	must := func(err error) {
 		t.Helper()
 		if err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	open := func() *Service {
 		registry, err := engine.Open(ctx, engine.Options{Log: log, Clock: roomclock.Simulated(time.Now)})
 		must(err)
 		t.Cleanup(registry.Close)
 		return &Service{Registry: registry}
 	}
+
 	s := open()
 	caller := apikey.Caller{Owner: secretary}
 	must(s.Registry.Roster().Do(ctx, roster.Actor{IsOwner: true}, roster.SetPerson{
 		Person: roster.Person{ID: secretary, Kind: roster.KindPerson, Name: "Vân", Admin: true},
 	}))
+
 	for _, c := range []meeting.Command{
 		meeting.Create{Description: meeting.Description{Title: "Họp"}},
 		meeting.SetParticipant{
@@ -59,6 +63,7 @@ func TestListingTasksStartsNoActor(t *testing.T) {
 	} {
 		must(s.execute(ctx, caller, "m", c))
 	}
+
 	_, err := s.Registry.Tasks().Do(ctx, engine.TaskCommand{
 		Key: engine.CommandKey{PersonID: secretary, ClientID: "test", CommandID: rand.Text()},
 		Payload: task.Assign{
@@ -68,6 +73,7 @@ func TestListingTasksStartsNoActor(t *testing.T) {
 			Source:      task.Source{Meeting: "m", Item: "i"},
 		},
 	})
+
 	must(err)
 	s.Registry.Close()
 
@@ -77,6 +83,7 @@ func TestListingTasksStartsNoActor(t *testing.T) {
 	if page, err := s.ListTasks(ctx, caller, TaskQuery{}); err != nil || len(page.Tasks) != 1 || log.loads.Load() != 0 {
 		t.Errorf("got %d tasks and %v after loading %d meetings", len(page.Tasks), err, log.loads.Load())
 	}
+
 	must(s.execute(ctx, caller, "m", meeting.SetAudience{ID: "i", Restricted: true, Audience: []meeting.PersonID{secretary}}))
 	if page, err := s.ListTasks(ctx, caller, TaskQuery{}); err != nil || len(page.Tasks) != 0 {
 		t.Errorf("after the item was restricted: %+v, %v", page, err)

@@ -64,12 +64,15 @@ func (s *Service) CreateMeeting(
 	if idempotencyKey == "" || len(idempotencyKey) > MaxIdempotencyKey {
 		return "", false, invalid(IdempotencyKeyHeader)
 	}
+
 	request.StartsAt = request.StartsAt.UTC()
 	request.EndsAt = request.EndsAt.UTC()
+
 	canonical, err := json.Marshal(request)
 	if err != nil {
 		return "", false, invalid("starts_at, ends_at")
 	}
+
 	id = meetingIDPrefix(caller) + digest(idempotencyKey)[:24]
 	record := kvstore.File{
 		Name:  requestPrefix + id,
@@ -80,10 +83,12 @@ func (s *Service) CreateMeeting(
 
 	s.createMu.Lock()
 	defer s.createMu.Unlock()
+
 	earlier, _, err := s.KV.Open(ctx, record.Name)
 	if err != nil {
 		return "", false, err
 	}
+
 	state, err := s.Registry.UnfilteredState(ctx, id)
 	switch {
 	case err != nil:
@@ -93,18 +98,22 @@ func (s *Service) CreateMeeting(
 	case state.Exists() && string(earlier.Data) == requestComplete:
 		return id, false, nil
 	}
+
 	steps, err := s.plan(caller, request)
 	if err == nil {
 		err = s.KV.Put(ctx, record)
 	}
+
 	for _, st := range steps {
 		if err == nil && !st.isDoneIn(state) {
 			err = st.describeRefusal(s.execute(ctx, caller, id, st.command))
 		}
 	}
+
 	if err != nil {
 		return "", false, err
 	}
+
 	record.Data = []byte(requestComplete)
 	return id, true, s.KV.Put(ctx, record)
 }
@@ -131,6 +140,7 @@ func (st step) describeRefusal(err error) error {
 	if !ok || refusal == errOwnerNotAllowed {
 		return err
 	}
+
 	field := cmp.Or(apiNameByField[refusal.What], refusal.What)
 	if st.field != "" {
 		field = st.field + "." + field
@@ -138,6 +148,7 @@ func (st step) describeRefusal(err error) error {
 	if refusal.Code == meeting.NotFound || refusal.Code == meeting.IDAlreadyUsed {
 		return invalid(field) // 404 and 409 would be read as being about the meeting
 	}
+
 	return &meeting.Refusal{Code: refusal.Code, What: field}
 }
 
@@ -148,10 +159,12 @@ func (s *Service) plan(caller apikey.Caller, request NewMeeting) ([]step, error)
 	if !owner.IsSecretary() || room.Locked[owner.ID] {
 		return nil, errOwnerNotAllowed
 	}
+
 	steps, err := stepsFor(request, owner, room)
 	if err != nil {
 		return nil, err
 	}
+
 	var state meeting.State
 	for _, st := range steps {
 		events, err := meeting.Decide(
@@ -163,10 +176,12 @@ func (s *Service) plan(caller apikey.Caller, request NewMeeting) ([]step, error)
 		if err != nil {
 			return nil, st.describeRefusal(err)
 		}
+
 		for _, e := range events {
 			state = meeting.Apply(state, e)
 		}
 	}
+
 	return steps, nil
 }
 
@@ -183,6 +198,7 @@ func stepsFor(request NewMeeting, owner roster.Person, room roster.State) ([]ste
 			Body:     org.BodyID(request.Body),
 		},
 	}
+
 	steps := []step{{"", create}}
 	seen := map[string]bool{}
 	for i, p := range request.Participants {
@@ -191,6 +207,7 @@ func stepsFor(request NewMeeting, owner roster.Person, room roster.State) ([]ste
 		if person.Kind != roster.KindPerson || seen[p.Person] {
 			return nil, invalid(field + ".person")
 		}
+
 		seen[p.Person] = true
 		participant := meeting.Participant{Person: person.ID, Name: person.Name, Member: p.Member, Chairman: p.Chairman}
 		switch role := meeting.Role(p.Role); {
@@ -201,17 +218,21 @@ func stepsFor(request NewMeeting, owner roster.Person, room roster.State) ([]ste
 		case role != "":
 			return nil, invalid(field + ".role")
 		}
+
 		if person.ID == owner.ID {
 			participant.Roles = append(participant.Roles, meeting.Secretary)
 		}
+
 		steps = append(steps, step{field, meeting.SetParticipant{Participant: participant}})
 	}
+
 	clear(seen)
 	for i, item := range request.Agenda {
 		field := fmt.Sprintf("agenda[%d]", i)
 		if seen[item.ID] {
 			return nil, invalid(field + ".id")
 		}
+
 		seen[item.ID] = true
 		steps = append(steps, step{field, meeting.AddItem{
 			ID:      meeting.ItemID(item.ID),
@@ -221,6 +242,7 @@ func stepsFor(request NewMeeting, owner roster.Person, room roster.State) ([]ste
 			Details: meeting.ItemDetails{Title: item.Title, Unit: item.Unit, Reporter: meeting.PersonID(item.Reporter)},
 		}})
 	}
+
 	return steps, nil
 }
 
@@ -237,6 +259,7 @@ func (s *Service) execute(ctx context.Context, caller apikey.Caller, meetingID s
 	if err != nil {
 		return err
 	}
+
 	select {
 	case <-ctx.Done():
 		return ctx.Err()
@@ -277,6 +300,7 @@ func (s *Service) uploadTarget(ctx context.Context, caller apikey.Caller, ref Do
 	case !m.People[caller.Owner].HasRole(meeting.Secretary) || room.People[caller.Owner].ID == "" || room.Locked[caller.Owner]:
 		return m, errOwnerNotAllowed
 	}
+
 	return m, nil
 }
 
@@ -294,10 +318,12 @@ func (s *Service) PutDocument(
 	if err != nil {
 		return out, false, err
 	}
+
 	d, exists := m.Contents[ref.Item].Document(ref.Document)
 	if slices.ContainsFunc(d.Versions, func(v meeting.Version) bool { return v.Hash == hash }) {
 		return m.document(ref.Item, d), false, nil
 	}
+
 	var c meeting.Command = meeting.AttachDocument{
 		Item:     ref.Item,
 		Document: ref.Document,
@@ -312,12 +338,15 @@ func (s *Service) PutDocument(
 	if err := s.execute(ctx, caller, ref.Meeting, c); err != nil {
 		return out, false, err
 	}
+
 	if m, err = s.visibleState(ctx, caller, ref.Meeting); err != nil {
 		return out, false, err
 	}
+
 	d, exists = m.Contents[ref.Item].Document(ref.Document)
 	if !exists {
 		return out, false, notFound("document") // a secretary removed or restricted it meanwhile
 	}
+
 	return m.document(ref.Item, d), true, nil
 }

@@ -44,6 +44,7 @@ func newDocument(routes []httpx.Route) *huma.OpenAPI {
 	registry := huma.NewMapRegistry(schemaPrefix, schemaName)
 	registry.RegisterTypeAlias(reflect.TypeFor[meeting.PersonSet](), reflect.TypeFor[[]string]())
 	registry.RegisterTypeAlias(reflect.TypeFor[meeting.PersonMap[poll.Ballot]](), reflect.TypeFor[map[string]poll.Ballot]())
+
 	doc := &huma.OpenAPI{
 		OpenAPI: "3.1.0",
 		Info:    &huma.Info{Title: "phonghop", Version: "1", Description: introduction},
@@ -51,6 +52,7 @@ func newDocument(routes []httpx.Route) *huma.OpenAPI {
 			"apiKey": {Type: "http", Scheme: "bearer", Description: "The key of a service account. It starts with phk_."},
 		}},
 	}
+
 	for _, r := range routes {
 		op := operation(r, registry)
 		if r.Scope == "" && !r.Public {
@@ -63,6 +65,7 @@ func newDocument(routes []httpx.Route) *huma.OpenAPI {
 		}
 		doc.AddOperation(op)
 	}
+
 	doc.Webhooks = map[string]*huma.PathItem{"event": {Post: &huma.Operation{
 		OperationID: "receiveEvent",
 		Summary:     "Receive an event",
@@ -72,6 +75,7 @@ func newDocument(routes []httpx.Route) *huma.OpenAPI {
 		RequestBody: &huma.RequestBody{Required: true, Content: content(registry, reflect.TypeFor[integration.WebhookEvent](), "")},
 		Responses:   map[string]*huma.Response{"2XX": {Description: "The receiver has stored the event."}},
 	}}}
+
 	correctSchemas(registry)
 	return doc
 }
@@ -82,11 +86,13 @@ func schemaName(t reflect.Type, hint string) string {
 	for t.Kind() == reflect.Pointer {
 		t = t.Elem()
 	}
+
 	name := huma.DefaultSchemaNamer(t, hint)
 	pkg := path.Base(t.PkgPath())
 	if pkg == "." || pkg == "integration" || t == reflect.TypeFor[protocol.Problem]() {
 		return name
 	}
+
 	return pkg + "." + name
 }
 
@@ -122,6 +128,7 @@ func operation(r httpx.Route, registry huma.Registry) *huma.Operation {
 		Tags:        []string{deviceTag},
 		OperationID: cmp.Or(r.ID, strings.ToLower(strings.Join(word.FindAllString(r.Template.Pattern(), -1), "-"))),
 	}
+
 	for _, match := range pathParameter.FindAllStringSubmatch(urlPath, -1) {
 		op.Parameters = append(op.Parameters, &huma.Param{
 			Name:     match[1],
@@ -130,18 +137,23 @@ func operation(r httpx.Route, registry huma.Registry) *huma.Operation {
 			Schema:   &huma.Schema{Type: huma.TypeString},
 		})
 	}
+
 	for _, name := range r.Template.QueryNames() {
 		op.Parameters = append(op.Parameters, &huma.Param{Name: name, In: "query", Schema: &huma.Schema{Type: huma.TypeString}})
 	}
+
 	if r.Params != nil {
 		op.Parameters = append(op.Parameters, parameters(registry, r.Params)...)
 	}
+
 	status := r.SuccessStatus()
 	reply := content(registry, r.Reply, r.Produces)
+
 	failure := content(registry, reflect.TypeFor[protocol.Problem](), "")
 	if !strings.Contains(urlPath, "/v1/") { // pages show errors and redirects as HTML
 		failure["text/html"] = &huma.MediaType{}
 	}
+
 	op.Responses = map[string]*huma.Response{
 		strconv.Itoa(status): {Description: http.StatusText(status), Content: reply},
 		"default":            {Description: "An error. Programs should test its code.", Content: failure},
@@ -152,9 +164,11 @@ func operation(r httpx.Route, registry huma.Registry) *huma.Operation {
 			Content:     content(registry, nil, "html"),
 		}
 	}
+
 	if r.Body != nil || r.Consumes != "" {
 		op.RequestBody = &huma.RequestBody{Required: true, Content: content(registry, r.Body, r.Consumes)}
 	}
+
 	if r.Scope != "" {
 		op.Tags = []string{integrationTag}
 		op.Security = []map[string][]string{{"apiKey": {string(r.Scope)}}}
@@ -162,6 +176,7 @@ func operation(r httpx.Route, registry huma.Registry) *huma.Operation {
 			op.Responses["200"] = &huma.Response{Description: "The request was a repetition, and changed nothing.", Content: reply}
 		}
 	}
+
 	return op
 }
 
@@ -181,6 +196,7 @@ func parameters(registry huma.Registry, params any) (out []*huma.Param) {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -191,9 +207,11 @@ func content(registry huma.Registry, body reflect.Type, formats string) map[stri
 		mediaType, _, _ := strings.Cut(httpx.MediaType(format), ";")
 		out[mediaType] = &huma.MediaType{}
 	}
+
 	if body != nil {
 		out["application/json"] = &huma.MediaType{Schema: registry.Schema(body, true, "")}
 	}
+
 	return out
 }
 

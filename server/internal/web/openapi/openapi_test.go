@@ -51,6 +51,7 @@ func TestIntegrationDocumentIsUnchanged(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	want, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
@@ -68,6 +69,7 @@ func TestReferencePageIsCompleteAndSelfContained(t *testing.T) { // [I12]
 			t.Errorf("the page lacks %s", r.Template.Pattern())
 		}
 	}
+
 	for _, m := range regexp.MustCompile(`(?:href|src)="([^"]*)"`).FindAllStringSubmatch(page, -1) {
 		anchor, isAnchor := strings.CutPrefix(m[1], "#")
 		if isAnchor && !strings.Contains(page, `id="`+anchor+`"`) ||

@@ -50,6 +50,7 @@ func referencePage(routes []httpx.Route) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	operations := func(routes []httpx.Route, registry huma.Registry) (out []*huma.Operation) {
 		for _, r := range routes {
 			op := operation(r, registry)
@@ -58,6 +59,7 @@ func referencePage(routes []httpx.Route) ([]byte, error) {
 		}
 		return out
 	}
+
 	integrationRoutes, deviceRoutes := split(routes)
 	doc := newDocument(routes)
 	registry := doc.Components.Schemas
@@ -67,6 +69,7 @@ func referencePage(routes []httpx.Route) ([]byte, error) {
 		"Info":  doc.Info, "Webhook": doc.Webhooks["event"].Post, "Schemas": registry.Map(),
 		"Integration": operations(integrationRoutes, registry), "Device": operations(deviceRoutes, registry),
 	})
+
 	return out.Bytes(), err
 }
 
@@ -75,6 +78,7 @@ func describeLimits(s *huma.Schema) string {
 	if s.Items != nil && s.MaxItems == nil {
 		s = s.Items
 	}
+
 	switch {
 	case len(s.Enum) > 0:
 		return "One of: " + strings.ReplaceAll(strings.Trim(fmt.Sprint(s.Enum), "[]"), " ", ", ") + "."
@@ -87,5 +91,6 @@ func describeLimits(s *huma.Schema) string {
 	case s.Pattern != "":
 		return "Matches " + s.Pattern
 	}
+
 	return ""
 }

@@ -19,6 +19,7 @@ func TestSchemasAcceptWhatEncodingJSONWrites(t *testing.T) {
 		Counts map[string]int  `json:"counts"`
 		Data   []byte          `json:"data"`
 	}
+
 	schemas := newDocument([]httpx.Route{{Template: "GET /v1/x", Reply: reflect.TypeFor[reply]()}}).Components.Schemas
 	schema := schemas.Schema(reflect.TypeFor[reply](), false, "")
 	if custom := schemas.SchemaFromRef(schema.Properties["custom"].Ref); custom.Type == huma.TypeObject {

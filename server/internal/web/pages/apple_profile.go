@@ -66,9 +66,11 @@ func (h *Handler) serveAppleProfile(w http.ResponseWriter, r *http.Request) {
 		h.WriteError(w, r, httpx.ErrNotFound)
 		return
 	}
+
 	httpx.SetDeadlines(w, httpx.BodyReadTimeout, httpx.ResponseTimeout)
 	base := h.commonPageDataFor(r)
 	var out bytes.Buffer
+
 	err := appleProfileTemplate.Execute(&out, appleProfileData{
 		Name:        base.Title,
 		Description: base.T("help.profile"),
@@ -80,6 +82,7 @@ func (h *Handler) serveAppleProfile(w http.ResponseWriter, r *http.Request) {
 		h.WriteError(w, r, err)
 		return
 	}
+
 	w.Header().Set("Content-Type", "application/x-apple-aspen-config")
 	w.Header().Set("Content-Disposition", `inline; filename="phonghop.mobileconfig"`)
 	_, _ = w.Write(out.Bytes())

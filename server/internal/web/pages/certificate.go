@@ -77,6 +77,7 @@ func (h *Handler) requireAdminForPage(handle signedInPageFunc) http.HandlerFunc 
 		}
 		return handle(w, r, caller)
 	})
+
 	return func(w http.ResponseWriter, r *http.Request) {
 		if !httpx.IsPlainHTTP(r) {
 			next(w, r)
@@ -99,6 +100,7 @@ func (h *Handler) renderCertificate(w http.ResponseWriter, r *http.Request, stat
 		data.Renews = h.Certificates.Renews()
 		h.fillCertificateDetails(r, &data, h.Certificates.InstitutionCert())
 	}
+
 	h.renderPage(w, r, status, certificatePage, data)
 }
 
@@ -108,11 +110,13 @@ func (h *Handler) fillCertificateDetails(r *http.Request, data *certificatePageD
 	if cert == nil {
 		return
 	}
+
 	name := pki.HostName(cert)
 	data.Address = "https://" + name
 	if _, port, err := net.SplitHostPort(r.Host); err == nil && port != "443" {
 		data.Address += ":" + port
 	}
+
 	expiryKey := "certificate.ends"
 	data.ExpiresSoon = pki.ExpiresSoon(cert, h.Now())
 	if data.ExpiresSoon {
@@ -121,6 +125,7 @@ func (h *Handler) fillCertificateDetails(r *http.Request, data *certificatePageD
 			expiryKey = "certificate.not_renewed"
 		}
 	}
+
 	data.ExpiryText = fillPlaceholders(data.T(expiryKey), pki.IssuerName(cert), datefmt.Date(cert.NotAfter.In(workday.VietnamTimeZone)))
 	if !resolvesToThisHost(r.Context(), name, httpx.LocalIP(r).Unmap()) {
 		data.DNSWarning = fillPlaceholders(data.T("certificate.lost"), name, httpx.HostWithoutPort(h.externalAddress(r)))
@@ -141,10 +146,12 @@ const dnsTimeout = 2 * time.Second
 func resolvesToThisHost(ctx context.Context, name string, localAddr netip.Addr) bool {
 	ctx, cancel := context.WithTimeout(ctx, dnsTimeout)
 	defer cancel()
+
 	resolved, err := net.DefaultResolver.LookupNetIP(ctx, "ip", name)
 	if err != nil {
 		return false
 	}
+
 	hostAddrs, _ := pki.Addresses()
 	return slices.ContainsFunc(resolved, func(a netip.Addr) bool {
 		a = a.Unmap()
@@ -157,6 +164,7 @@ func (h *Handler) installCertificate(w http.ResponseWriter, r *http.Request, _ h
 	if h.Certificates == nil || h.Certificates.Renews() {
 		return httpx.ErrNotFound
 	}
+
 	r.Body = http.MaxBytesReader(w, r.Body, maxCertificateBytes)
 	if err := r.ParseMultipartForm(maxCertificateBytes); err != nil { //nolint:gosec // bounded above
 		// The upload is too large to be a certificate.
@@ -169,10 +177,12 @@ func (h *Handler) installCertificate(w http.ResponseWriter, r *http.Request, _ h
 		)
 		return nil //nolint:nilerr // the page shows the error
 	}
+
 	files, err := readUploads(r.MultipartForm.File["files"])
 	if err != nil {
 		return err
 	}
+
 	bundle, err := pki.ParseBundle(files, r.PostFormValue("password"), h.Now())
 	var bundleErr *pki.BundleError
 	switch {
@@ -187,19 +197,24 @@ func (h *Handler) installCertificate(w http.ResponseWriter, r *http.Request, _ h
 			),
 			"",
 		)
+
 		return nil
 	case err != nil:
 		return err
 	}
+
 	if err := h.Certificates.InstallInstitutionCert(bundle); err != nil {
 		return err
 	}
+
 	h.Registry.NotifyListChanged() // clears the administrators' certificate warning
 	h.Log.Info("institution certificate installed", "names", bundle.Chain[0].DNSNames, "ends", bundle.Chain[0].NotAfter)
+
 	successText := h.commonPageDataFor(r).T("certificate.taken")
 	if bundle.UnknownIssuer != "" {
 		successText += " " + fillPlaceholders(h.commonPageDataFor(r).T("certificate.lacks"), bundle.UnknownIssuer)
 	}
+
 	h.renderCertificate(w, r, http.StatusOK, "", successText)
 	return nil
 }
@@ -216,6 +231,7 @@ func readUploads(headers []*multipart.FileHeader) (out [][]byte, err error) {
 		}
 		out = append(out, data)
 	}
+
 	return out, nil
 }
 
@@ -228,6 +244,7 @@ func (h *Handler) removeCertificate(w http.ResponseWriter, r *http.Request, _ ht
 	if err := h.Certificates.RemoveInstitutionCert(); err != nil {
 		return err
 	}
+
 	h.Registry.NotifyListChanged()
 	h.Log.Info("institution certificate removed")
 	http.Redirect(w, r, certificatePath, http.StatusSeeOther)

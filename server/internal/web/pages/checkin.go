@@ -39,12 +39,14 @@ func (h *Handler) checkInPromptFor(id string, s meeting.State, who meeting.Perso
 		out.Sitting = len(s.Sittings)
 		out.NeedsSecretary = s.Attendance.IsMarkedAwayByOther(who) && !s.People[who].HasRole(meeting.Secretary)
 	}
+
 	if v, isOpen := s.Contents[s.Current].ActiveVote(); isOpen && !v.Voted.Has(who) {
 		if why := s.WhyMayNotVote(who, s.Current, v); why == "" || why == meeting.NotPresent {
 			out.Vote = v.Plan.Question
 			out.BlocksVote = why != ""
 		}
 	}
+
 	return out
 }
 
@@ -53,12 +55,15 @@ func (h *Handler) noScriptCheckIn(w http.ResponseWriter, r *http.Request, caller
 	if _, err := httpx.LoadMeetingVisibleToCaller(r.Context(), h.Registry, caller, id); err != nil {
 		return err
 	}
+
 	sitting, err := strconv.Atoi(r.URL.Query().Get("sitting"))
 	if err != nil {
 		return httpx.NewBadRequestError("sitting")
 	}
+
 	ctx, cancel := context.WithTimeout(r.Context(), httpx.CommandTimeout)
 	defer cancel()
+
 	_, err = httpx.Submit(ctx, h.Registry, id, engine.Command{
 		Key:     engine.CommandKey{PersonID: caller.ID(), ClientID: "page", CommandID: rand.Text()},
 		Actor:   meeting.Actor{Person: caller.Person.ID},
@@ -67,5 +72,6 @@ func (h *Handler) noScriptCheckIn(w http.ResponseWriter, r *http.Request, caller
 	if err == nil {
 		http.Redirect(w, r, "/read/"+url.PathEscape(id), http.StatusSeeOther)
 	}
+
 	return err
 }

@@ -97,21 +97,25 @@ func (h *Handler) showHelp(w http.ResponseWriter, r *http.Request) {
 	if r.TLS == nil && !data.Unencrypted && httpx.HostPortPattern.MatchString(r.Host) {
 		data.RoomURL = "https://" + r.Host + "/"
 	}
+
 	if h.CACertPEM != nil {
 		detected := guessOperatingSystems(r.UserAgent())
 		for _, system := range detected {
 			data.Detected = append(data.Detected, operatingSystemInstructions{data.commonPageData, system})
 		}
+
 		for _, system := range operatingSystemsWithHelp {
 			if !slices.Contains(detected, system) {
 				data.Others = append(data.Others, operatingSystemInstructions{data.commonPageData, system})
 			}
 		}
+
 		data.Code = h.Code
 		if !slices.Contains(detected, "android") && !strings.Contains(r.UserAgent(), "Mobile") {
 			data.ScanURL = h.helpURL(r)
 		}
 	}
+
 	h.renderPage(w, r, http.StatusOK, helpPage, data)
 }
 
@@ -159,6 +163,7 @@ func guessOperatingSystems(userAgent string) []string {
 			return rule.systems
 		}
 	}
+
 	return operatingSystemsWithHelp
 }
 

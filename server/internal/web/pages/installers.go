@@ -68,10 +68,12 @@ func (h *Handler) installerOffers(r *http.Request) (matching, others []installer
 	if httpx.IsPlainHTTP(r) {
 		return nil, nil
 	}
+
 	stored, err := h.Installers.List(r.Context())
 	if err != nil { // the join page is still useful
 		h.Log.Warn("cannot list the installers", "err", err)
 	}
+
 	hasSetupProgram := slices.ContainsFunc(stored, func(in installers.Installer) bool { return in.ID == "exe" })
 	systems := installerSystems(r.UserAgent())
 	for _, in := range stored {
@@ -81,6 +83,7 @@ func (h *Handler) installerOffers(r *http.Request) (matching, others []installer
 			others = append(others, installerView{in})
 		}
 	}
+
 	return matching, others
 }
 
@@ -99,6 +102,7 @@ func installerSystems(userAgent string) []string {
 	case has("Linux"):
 		return []string{"linux"}
 	}
+
 	return nil
 }
 
@@ -109,15 +113,18 @@ func (h *Handler) serveInstaller(w http.ResponseWriter, r *http.Request) {
 		h.WriteError(w, r, httpx.ErrNotFound)
 		return
 	}
+
 	f, err := h.Installers.Open(r.Context(), r.PathValue("installer"))
 	if errors.Is(err, fs.ErrNotExist) {
 		err = httpx.ErrNotFound
 	}
+
 	if err != nil {
 		h.WriteError(w, r, err)
 		return
 	}
 	defer func() { _ = f.Close() }() // read-only
+
 	w.Header().Set("Content-Type", f.MediaType)
 	w.Header().Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": f.Name}))
 	w.Header().Set("ETag", `"`+f.SHA256+`"`)
@@ -133,13 +140,16 @@ func (h *Handler) renderInstallers(w http.ResponseWriter, r *http.Request, data 
 	if err != nil {
 		return err
 	}
+
 	for _, in := range stored {
 		data.Stored = append(data.Stored, installerView{in})
 	}
+
 	status := http.StatusOK
 	if len(data.Errors) > 0 {
 		status = http.StatusUnprocessableEntity
 	}
+
 	h.renderPage(w, r, status, installersPage, data)
 	return nil
 }
@@ -148,10 +158,12 @@ func (h *Handler) renderInstallers(w http.ResponseWriter, r *http.Request, data 
 func (h *Handler) uploadInstallers(w http.ResponseWriter, r *http.Request, caller httpx.Caller) error {
 	httpx.SetDeadlines(w, installerTransferTimeout, httpx.ResponseTimeout)
 	r.Body = http.MaxBytesReader(w, r.Body, maxInstallersPerUpload*installers.MaxBytes)
+
 	form, err := r.MultipartReader()
 	if err != nil {
 		return httpx.NewBadRequestError("form")
 	}
+
 	data := installersPageData{commonPageData: h.commonPageDataFor(r)}
 	for range maxInstallersPerUpload {
 		part, err := form.NextPart()
@@ -160,6 +172,7 @@ func (h *Handler) uploadInstallers(w http.ResponseWriter, r *http.Request, calle
 		} else if err != nil {
 			return httpx.NewBadRequestError("form")
 		}
+
 		in, err := h.Installers.Put(r.Context(), part.FileName(), part, caller.ID(), h.Now())
 		switch {
 		case errors.Is(err, installers.ErrNotInstaller), errors.Is(err, blob.ErrTooLarge):
@@ -176,6 +189,7 @@ func (h *Handler) uploadInstallers(w http.ResponseWriter, r *http.Request, calle
 			data.Successes = append(data.Successes, fillPlaceholders(data.T("installers.stored"), in.Name))
 		}
 	}
+
 	return h.renderInstallers(w, r, data)
 }
 

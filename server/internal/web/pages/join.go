@@ -24,11 +24,13 @@ func (h *Handler) serveFrontPage(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, "/join", http.StatusFound)
 		return
 	}
+
 	texts := []map[string]string{
 		h.Translator.TextsFor(r.Header.Get("Accept-Language")),
 		h.Translator.TextsFor("vi"),
 		h.Translator.TextsFor("en"),
 	}
+
 	h.WebClient.Page(w, r, h.Registry.Roster().State().Name, texts, styleSource)
 }
 
@@ -69,6 +71,7 @@ func (h *Handler) showJoin(w http.ResponseWriter, r *http.Request) {
 		http.Redirect(w, r, target.String(), http.StatusFound) // check-in links skip the choice of client
 		return
 	}
+
 	data := joinPageData{
 		commonPageData: h.commonPageDataFor(r),
 		Host:           r.Host,
@@ -76,6 +79,7 @@ func (h *Handler) showJoin(w http.ResponseWriter, r *http.Request) {
 		HasCA:          h.CACertPEM != nil,
 		HasWebClient:   h.WebClient != nil,
 	}
+
 	data.Installers, data.OtherInstallers = h.installerOffers(r)
 	h.renderPage(w, r, http.StatusOK, joinPage, data)
 }

@@ -27,6 +27,7 @@ func TestCheckInLinkRedirectsToMeeting(t *testing.T) { // [J5]
 			t.Errorf("%q leads to %q (%d), want %q", from, got, w.Code, want)
 		}
 	}
+
 	for _, from := range []string{"check_in=//evil.example", "person=p-an", ""} {
 		r := httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/join?"+from, nil)
 		if got := httpx.ExtractCheckInParams(r.URL.Query()); got != "" {

@@ -70,10 +70,12 @@ func (h *Handler) renderPage(w http.ResponseWriter, r *http.Request, status int,
 		h.WriteError(w, r, err)
 		return
 	}
+
 	header := w.Header()
 	header.Set("Content-Type", "text/html; charset=utf-8")
 	header.Set("Content-Security-Policy", contentSecurityPolicy)
 	header.Set("Vary", "Accept-Language, Cookie")
+
 	if isStart(r) && r.Method == http.MethodGet && status == http.StatusOK { // it asks again every few seconds
 		etag := fmt.Sprintf(`"%.12x"`, sha256.Sum256(out.Bytes()))
 		header.Set("ETag", etag)
@@ -82,6 +84,7 @@ func (h *Handler) renderPage(w http.ResponseWriter, r *http.Request, status int,
 			return
 		}
 	}
+
 	w.WriteHeader(status)
 	_, _ = w.Write(out.Bytes()) // the browser may have disconnected
 }

@@ -39,11 +39,13 @@ func (h *Handler) refuseIfWipeIsDue(w http.ResponseWriter, r *http.Request) bool
 	if !isStart(r) {
 		return false
 	}
+
 	var revoked *account.SessionRevokedError
 	_, err := h.Auth.Authenticate(r)
 	if errors.As(err, &revoked) {
 		w.WriteHeader(http.StatusConflict)
 	}
+
 	return revoked != nil
 }
 
@@ -66,6 +68,7 @@ func (h *Handler) requireSignInForPage(handle signedInPageFunc) http.HandlerFunc
 			}
 			err = handle(w, r, caller)
 		}
+
 		if err != nil {
 			h.showErrorPage(w, r, err)
 		}
@@ -106,6 +109,7 @@ func (h *Handler) showNoScriptMeetingList(w http.ResponseWriter, r *http.Request
 	if err != nil {
 		return err
 	}
+
 	encoded, _ := json.Marshal(resets) // cannot fail for this type
 	data.PINResetsJSON = string(encoded)
 	for _, reset := range resets {
@@ -113,6 +117,7 @@ func (h *Handler) showNoScriptMeetingList(w http.ResponseWriter, r *http.Request
 		fill := strings.NewReplacer("{0}", reset.Name, "{1}", datefmt.Time(at), "{2}", datefmt.Date(at))
 		data.PINResets = append(data.PINResets, fill.Replace(data.T("signin.reset_by")))
 	}
+
 	for _, m := range h.Registry.Meetings(caller.ID()) {
 		row := meetingRow{
 			ID:                 m.ID,
@@ -125,6 +130,7 @@ func (h *Handler) showNoScriptMeetingList(w http.ResponseWriter, r *http.Request
 		}
 		data.Meetings = append(data.Meetings, row)
 	}
+
 	data.CheckIn = h.promptForList(r, caller, slices.DeleteFunc(slices.Clone(data.Meetings), func(m meetingRow) bool { return !m.Running }))
 	h.renderPage(w, r, http.StatusOK, meetingsPage, data)
 	return nil
@@ -143,6 +149,7 @@ func (h *Handler) promptForList(r *http.Request, caller httpx.Caller, running []
 			return checkInPrompt{Vote: prompt.Vote + " (" + m.Title + ")", BlocksVote: prompt.BlocksVote}
 		}
 	}
+
 	return checkInPrompt{}
 }
 
@@ -172,6 +179,7 @@ func (h *Handler) showNoScriptAgenda(w http.ResponseWriter, r *http.Request, cal
 	if err != nil {
 		return err
 	}
+
 	data := agendaPageData{
 		commonPageData: h.commonPageDataFor(r),
 		ID:             id,
@@ -179,6 +187,7 @@ func (h *Handler) showNoScriptAgenda(w http.ResponseWriter, r *http.Request, cal
 		Meeting:        state.Title,
 		Presenting:     state.Current != "",
 	}
+
 	data.CheckIn = h.checkInPromptFor(id, state, caller.Person.ID)
 	for _, i := range state.Agenda {
 		content, known := state.Contents[i]
@@ -191,6 +200,7 @@ func (h *Handler) showNoScriptAgenda(w http.ResponseWriter, r *http.Request, cal
 		}
 		data.Items = append(data.Items, item)
 	}
+
 	h.renderPage(w, r, http.StatusOK, agendaPage, data)
 	return nil
 }
@@ -228,10 +238,12 @@ func (h *Handler) showPage(r *http.Request, data *documentPageData, d meeting.Do
 	data.Version = v.Number
 	data.Page = max(1, min(page, v.Pages))
 	data.Pages = v.Pages
+
 	if h.Registry.Roster().State().ErasedFiles[v.Hash] {
 		data.Refusal = h.Translator.TextsFor(r.Header.Get("Accept-Language"))["erase.chip"]
 		return
 	}
+
 	rules, err := h.Confidential.Check(confidential.Request{
 		Meeting:  data.ID,
 		Item:     meeting.ItemID(data.Item),
@@ -239,6 +251,7 @@ func (h *Handler) showPage(r *http.Request, data *documentPageData, d meeting.Do
 		HasRules: d.Handling.IsConfidential(),
 		Form:     confidential.FormPages,
 	})
+
 	data.Rules = rules
 	if err != nil {
 		refusal := &meeting.Refusal{}
@@ -246,6 +259,7 @@ func (h *Handler) showPage(r *http.Request, data *documentPageData, d meeting.Do
 		data.Refusal = h.Translator.RefusalText(r.Header.Get("Accept-Language"), string(refusal.Code))
 		return
 	}
+
 	h.Audit.RecordOpened(r, audittrail.File{Meeting: data.ID, Item: data.Item, Hash: v.Hash})
 }
 
@@ -284,10 +298,12 @@ func (h *Handler) showNoScriptDocument(w http.ResponseWriter, r *http.Request, c
 	id := r.PathValue("meeting")
 	item := meeting.ItemID(r.PathValue("item"))
 	hash := r.PathValue("hash")
+
 	state, err := httpx.LoadMeetingVisibleToCaller(r.Context(), h.Registry, caller, id)
 	if err != nil {
 		return err
 	}
+
 	for _, d := range state.Contents[item].Documents {
 		for _, v := range d.Versions {
 			if v.Hash != hash || hash == "" {
@@ -300,6 +316,7 @@ func (h *Handler) showNoScriptDocument(w http.ResponseWriter, r *http.Request, c
 			return nil
 		}
 	}
+
 	return httpx.ErrNotFound
 }
 
@@ -315,15 +332,18 @@ func (h *Handler) showNoScriptPresentedPage(w http.ResponseWriter, r *http.Reque
 	if err != nil {
 		return err
 	}
+
 	data := h.newDocumentPageData(r, caller, state, state.Current)
 	data.Following = true
 	data.Refresh = presentedPageRefreshSeconds
+
 	content := state.Contents[state.Current]
 	if d, ok := content.Document(content.Shown.Document); ok && content.Shown.Page > 0 {
 		if v, ok := d.Version(content.Shown.Version); ok {
 			h.showPage(r, &data, d, v, content.Shown.Page)
 		}
 	}
+
 	h.renderPage(w, r, http.StatusOK, documentPage, data)
 	return nil
 }

@@ -59,12 +59,14 @@ func (h *Handler) finishOIDC(w http.ResponseWriter, r *http.Request) {
 	if c, err := r.Cookie(oidcCookieName); err == nil {
 		secret = c.Value
 	}
+
 	setOIDCCookie(w, "", -1)
 	person, code, err := h.Identity.FinishOIDC(r.Context(), secret, r.URL.Query())
 	if err != nil {
 		h.showOIDCError(w, r, err)
 		return
 	}
+
 	half := len(code) / 2
 	h.renderPage(w, r, http.StatusOK, oidcPage, oidcPageData{
 		commonPageData: h.commonPageDataFor(r),
@@ -91,6 +93,7 @@ func (h *Handler) showOIDCError(w http.ResponseWriter, r *http.Request, err erro
 		h.showErrorPage(w, r, err)
 		return
 	}
+
 	data := oidcPageData{commonPageData: h.commonPageDataFor(r)}
 	data.ErrorText = data.T(key)
 	h.renderPage(w, r, status, oidcPage, data)

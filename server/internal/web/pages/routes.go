@@ -70,6 +70,7 @@ func (h *Handler) Register(r *httpx.Router) {
 		httpx.Route{Summary: "List meetings without scripts", Public: true, Produces: "html"})
 	r.HandleHTTP("GET /read/sign-in{?q,person,password,then}", h.showSignIn,
 		httpx.Route{Summary: "Show the names, or ask one person for the PIN", Public: true, Produces: "html"})
+
 	r.HandleHTTP("POST /read/sign-in", h.noScriptSignIn,
 		httpx.Route{
 			Summary:  "Sign in without scripts",
@@ -77,6 +78,7 @@ func (h *Handler) Register(r *httpx.Router) {
 			Status:   http.StatusSeeOther,
 			Consumes: "application/x-www-form-urlencoded",
 		})
+
 	r.HandleHTTP("POST /read/sign-out", h.noScriptSignOut,
 		httpx.Route{Summary: "Sign out without scripts", Public: true, Status: http.StatusSeeOther})
 	r.HandleHTTP("GET /read/{meeting}", h.requireSignInForPage(h.showNoScriptAgenda),

@@ -78,10 +78,12 @@ func (s *Setup) pageData(r *http.Request) setupPageData {
 		Code:           s.Code,
 		Addresses:      s.Addresses,
 	}
+
 	data.Title = data.T("first.title")
 	if s.roomName != "" {
 		data.Title = s.roomName
 	}
+
 	return data
 }
 
@@ -95,10 +97,12 @@ func (s *Setup) handleGet(w http.ResponseWriter, r *http.Request) {
 func (s *Setup) handlePost(w http.ResponseWriter, r *http.Request) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	httpx.SetDeadlines(w, httpx.BodyReadTimeout, httpx.ResponseTimeout)
 	data := s.pageData(r)
 	r.Body = http.MaxBytesReader(w, r.Body, httpx.MaxBodyBytes)
 	data.Form.Room = strings.TrimSpace(r.PostFormValue("room"))
+
 	data.Form.Secretary = strings.TrimSpace(r.PostFormValue("secretary"))
 	pin := r.PostFormValue("pin")
 	status := http.StatusOK
@@ -114,6 +118,7 @@ func (s *Setup) handlePost(w http.ResponseWriter, r *http.Request) {
 			status = p.Status
 			break
 		}
+
 		s.roomName = data.Form.Room
 		data = s.pageData(r)
 		if s.Recovery != nil {
@@ -121,6 +126,7 @@ func (s *Setup) handlePost(w http.ResponseWriter, r *http.Request) {
 		}
 		defer close(s.done)
 	}
+
 	s.renderSetupPage(w, r, status, data)
 }
 
@@ -130,6 +136,7 @@ func (s *Setup) renderSetupPage(w http.ResponseWriter, r *http.Request, status i
 		s.pages.renderPage(w, r, status, setupPage, data)
 		return
 	}
+
 	w.Header().Set("Content-Type", "text/plain; charset=utf-8")
 	w.WriteHeader(status)
 	switch {

@@ -96,10 +96,12 @@ func (h *Handler) showSignInPage(w http.ResponseWriter, r *http.Request, refusal
 		AsksCode:       r.PostForm.Has("code"),
 		AsksNewPIN:     r.PostForm.Has("new_pin"),
 	}
+
 	data.UsesPassword = formOrQuery(r, "password") != "" || data.ReturnPath != ""
 	if refusal.Code != "" {
 		data.ErrorText = h.Message(r, refusal)
 	}
+
 	switch refusal.Code {
 	case protocol.CodeTOTPRequired:
 		data.AsksCode = true
@@ -110,6 +112,7 @@ func (h *Handler) showSignInPage(w http.ResponseWriter, r *http.Request, refusal
 	case protocol.CodeDevicePending:
 		data.ErrorText += " " + data.T("signin.device_code") + ": " + refusal.What
 	}
+
 	room := h.Registry.Roster().State()
 	person := formOrQuery(r, "person")
 	if _, key := browserDeviceIDAndKey(r); !h.Auth.MaySeeNames(r, cmp.Or(r.Header.Get(protocol.DeviceKeyHeader), key)) {
@@ -122,6 +125,7 @@ func (h *Handler) showSignInPage(w http.ResponseWriter, r *http.Request, refusal
 			data.listPeople(room, h.Auth.ExpiryDay(), r.URL.Query().Get("q"))
 		}
 	}
+
 	h.renderPage(w, r, refusal.Status, signInPage, data)
 }
 
@@ -132,6 +136,7 @@ func (d *signInPageData) listPeople(room roster.State, day org.Date, query strin
 	})
 	people = text.FilterByName(people, d.Query, func(p roster.Person) string { return p.Name + " " + p.FullPosition() })
 	d.AsksPIN = false
+
 	d.People = people[:min(len(people), maxNamesListed)]
 	if more := len(people) - len(d.People); more > 0 {
 		d.MoreNames = strings.ReplaceAll(d.T("signin.more_names.other"), "{0}", strconv.Itoa(more))
@@ -151,16 +156,19 @@ func (h *Handler) noScriptSignIn(w http.ResponseWriter, r *http.Request) {
 	if h.refuseIfWipeIsDue(w, r) {
 		return
 	}
+
 	r.Body = http.MaxBytesReader(w, r.Body, maxFormBytes)
 	if err := r.ParseForm(); err != nil {
 		h.showErrorPage(w, r, httpx.NewBadRequestError("form"))
 		return
 	}
+
 	form := r.PostForm
 	if form.Get("new_pin") != form.Get("again") {
 		h.showSignInPage(w, r, *httpx.NewError(http.StatusUnprocessableEntity, "pins_differ", ""))
 		return
 	}
+
 	request := protocol.SignInRequest{
 		Person: form.Get("person"),
 		Name:   form.Get("name"),
@@ -176,6 +184,7 @@ func (h *Handler) noScriptSignIn(w http.ResponseWriter, r *http.Request) {
 		request.Device.ID, request.DeviceKey = browserDeviceIDAndKey(r)
 		setDeviceCookie(w, r, request.DeviceKey)
 	}
+
 	caller, err := h.Auth.SignIn(r, request)
 	if err != nil {
 		p := h.ToClientError(r, err)
@@ -185,6 +194,7 @@ func (h *Handler) noScriptSignIn(w http.ResponseWriter, r *http.Request) {
 		h.showSignInPage(w, r, p)
 		return
 	}
+
 	httpx.SetCookieOfSession(w, r, caller)
 	http.Redirect(w, r, cmp.Or(adminPagePathAfterSignIn(r), "/read"), http.StatusSeeOther)
 }
@@ -237,6 +247,7 @@ func (h *Handler) noScriptSignOut(w http.ResponseWriter, r *http.Request) {
 		}
 		h.Auth.LogSignOut(r, caller)
 	}
+
 	httpx.SetSessionCookie(w, r, "", time.Unix(1, 0))
 	http.Redirect(w, r, "/read", http.StatusSeeOther)
 }

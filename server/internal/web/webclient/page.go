@@ -79,6 +79,7 @@ func (d pageData) ScriptTexts() (string, error) {
 		}
 		all[named["lang"]] = named
 	}
+
 	encoded, err := json.Marshal(all)
 	return string(encoded), err
 }
@@ -136,6 +137,7 @@ func (c *Client) Page(w http.ResponseWriter, r *http.Request, room string, texts
 		http.Error(w, "cannot render the page", http.StatusInternalServerError)
 		return
 	}
+
 	sum := sha256.Sum256(out.Bytes())
 	h := w.Header()
 	h.Set("Content-Type", "text/html; charset=utf-8")
@@ -147,20 +149,24 @@ func (c *Client) Page(w http.ResponseWriter, r *http.Request, room string, texts
 	h.Set(versionHeader, c.allFilesHash)
 	h.Set("Vary", "Accept-Language, Accept-Encoding")
 	body := out.Bytes()
+
 	encoding := ""
 	if parseAcceptEncoding(r.Header.Get("Accept-Encoding"))["gzip"] { // the page holds no secret that its size could reveal
 		encoding = "gzip"
 	}
+
 	etag := `"` + hex.EncodeToString(sum[:8]) + etagSuffix(encoding) + `"`
 	h.Set("ETag", etag)
 	if r.Header.Get("If-None-Match") == etag {
 		w.WriteHeader(http.StatusNotModified)
 		return
 	}
+
 	if encoding != "" {
 		h.Set("Content-Encoding", encoding)
 		body = gzipBytes(body)
 	}
+
 	h.Set("Content-Length", strconv.Itoa(len(body)))
 	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(chunkTimeout))
 	if r.Method != http.MethodHead {

@@ -27,32 +27,40 @@ func (c *Client) File(w http.ResponseWriter, r *http.Request) bool {
 		c.serveServiceWorker(w, r)
 		return true
 	}
+
 	f, ok := c.assetsByHashedName[r.PathValue("file")]
 	if !ok {
 		return false
 	}
+
 	h := w.Header()
 	h.Set("Content-Type", f.contentType)
 	h.Set("Cache-Control", "public, max-age=31536000, immutable")
 	h.Set("Cross-Origin-Resource-Policy", "same-origin")
 	h.Set("Vary", "Accept-Encoding")
+
 	if f.contentType == contentTypes[".js"] { // a web worker follows the policy of its script, not that of the page
 		h.Set("Content-Security-Policy", "default-src 'none'; script-src 'wasm-unsafe-eval'; connect-src 'self'")
 	}
+
 	body, encoding := f.chooseEncoding(r.Header.Get("Accept-Encoding"))
 	etag := `"` + f.hash[:16] + etagSuffix(encoding) + `"`
 	h.Set("ETag", etag)
+
 	if r.Header.Get("If-None-Match") == etag {
 		w.WriteHeader(http.StatusNotModified)
 		return true
 	}
+
 	if body == nil {
 		f.serveDecompressed(w, r)
 		return true
 	}
+
 	if encoding != "" {
 		h.Set("Content-Encoding", encoding)
 	}
+
 	h.Set("Accept-Ranges", "bytes")
 	from, length := 0, int(body.Size())
 	if first, last, ok := parseRange(r, etag, length); ok {
@@ -63,6 +71,7 @@ func (c *Client) File(w http.ResponseWriter, r *http.Request) bool {
 	} else {
 		h.Set("Content-Length", strconv.Itoa(length))
 	}
+
 	sendChunked(w, r, io.NewSectionReader(body, int64(from), int64(length))) // with a position of its own
 	return true
 }
@@ -77,11 +86,13 @@ func parseRange(r *http.Request, etag string, length int) (from, to int, ok bool
 	if ifRange := r.Header.Get("If-Range"); ifRange != "" && ifRange != etag {
 		return 0, 0, false
 	}
+
 	first, last, found := strings.Cut(part, "-")
 	from, err := strconv.Atoi(first)
 	if !found || err != nil || from < 0 || from >= length {
 		return 0, 0, false
 	}
+
 	to = length - 1
 	if last != "" {
 		end, err := strconv.Atoi(last)
@@ -90,6 +101,7 @@ func parseRange(r *http.Request, etag string, length int) (from, to int, ok bool
 		}
 		to = min(end, to)
 	}
+
 	return from, to, true
 }
 
@@ -119,6 +131,7 @@ func parseAcceptEncoding(header string) map[string]bool {
 	if len(header) > 500 {
 		return encodings
 	}
+
 	for entry := range strings.SplitSeq(header, ",") {
 		name, weight, _ := strings.Cut(strings.TrimSpace(entry), ";")
 		weight = strings.ReplaceAll(strings.ToLower(weight), " ", "")
@@ -129,6 +142,7 @@ func parseAcceptEncoding(header string) map[string]bool {
 		}
 		encodings[strings.ToLower(strings.TrimSpace(name))] = true
 	}
+
 	return encodings
 }
 
@@ -151,6 +165,7 @@ func sendChunked(w http.ResponseWriter, r *http.Request, body io.Reader) {
 	if r.Method == http.MethodHead {
 		return
 	}
+
 	buffer := make([]byte, chunkSize)
 	for {
 		n, err := body.Read(buffer)

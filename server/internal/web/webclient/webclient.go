@@ -102,33 +102,40 @@ func load(files fs.FS) (*Client, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var info buildInfo
 	if err := json.Unmarshal(data, &info); err != nil {
 		return nil, errInvalidBuildInfo
 	}
+
 	c := &Client{assetsByHashedName: map[string]*asset{}, iconURLs: map[string]string{}, scriptURLs: map[string]string{}}
 	if c.wasmAsset, err = c.addCompressedFile(files, programFile, &info.fileInfo); err != nil {
 		return nil, err
 	}
+
 	c.deskAsset = c.wasmAsset
 	if info.Desk != nil {
 		if c.deskAsset, err = c.addCompressedFile(files, deskFile, info.Desk); err != nil {
 			return nil, err
 		}
 	}
+
 	if info.PDFium != nil {
 		if err := c.addPDFFiles(files, info); err != nil {
 			return nil, err
 		}
 	}
+
 	wasmExec, err := fs.ReadFile(files, wasmExecFile)
 	if err != nil {
 		return nil, fmt.Errorf("the browser client is incomplete, build it again with make browser: %w", err)
 	}
+
 	c.wasmExecScriptURL = c.addFile(wasmExecFile, wasmExec)
 	if err := c.loadPageAssets(); err != nil {
 		return nil, err
 	}
+
 	return c, c.buildServiceWorker()
 }
 
@@ -136,6 +143,7 @@ func load(files fs.FS) (*Client, error) {
 func (c *Client) addPDFFiles(files fs.FS, built buildInfo) error {
 	all := map[string]*fileInfo{pdfiumFile: built.PDFium, pdfFontsFile: built.PDFFonts}
 	maps.Copy(all, built.Fonts)
+
 	urls := map[string]string{}
 	for name, info := range all {
 		f, err := c.addCompressedFile(files, name, info)
@@ -144,6 +152,7 @@ func (c *Client) addPDFFiles(files fs.FS, built buildInfo) error {
 		}
 		urls[name] = f.url
 	}
+
 	c.pdfiumURL = urls[pdfiumFile]
 	c.pdfFontsURL = urls[pdfFontsFile]
 	c.pdfFileURLs = slices.Sorted(maps.Values(urls))
@@ -157,12 +166,14 @@ func (c *Client) addCompressedFile(files fs.FS, name string, info *fileInfo) (f 
 	if info == nil || len(info.Hash) != 2*sha256.Size || info.UncompressedBytes <= 0 {
 		return nil, errInvalidBuildInfo
 	}
+
 	f = &asset{contentType: contentTypes[path.Ext(name)], hash: info.Hash, uncompressedSize: info.UncompressedBytes}
 	for extension, content := range map[string]**io.SectionReader{".br": &f.brotliContent, ".gz": &f.gzipContent} {
 		if *content, err = openContent(files, name+extension); err != nil {
 			return nil, fmt.Errorf("the browser client is incomplete, build it again with make browser: %w", err)
 		}
 	}
+
 	c.registerAsset(name, f)
 	return f, nil
 }
@@ -173,14 +184,17 @@ func openContent(files fs.FS, name string) (*io.SectionReader, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	info, err := file.Stat()
 	if err != nil {
 		return nil, err
 	}
+
 	content, ok := file.(io.ReaderAt)
 	if !ok {
 		return nil, fmt.Errorf("%s: %w", name, errors.ErrUnsupported)
 	}
+
 	return io.NewSectionReader(content, 0, info.Size()), nil
 }
 
@@ -198,6 +212,7 @@ func (c *Client) loadPageAssets() error {
 		if err != nil {
 			return err
 		}
+
 		switch path.Ext(name) {
 		case ".svg", ".png":
 			c.iconURLs[name] = c.addFile(name, data)
@@ -212,6 +227,7 @@ func (c *Client) loadPageAssets() error {
 			c.manifestURL = c.addFile(name, data)
 		}
 	}
+
 	return nil
 }
 
@@ -234,6 +250,7 @@ func (c *Client) addFile(name string, data []byte) string {
 	if path.Ext(name) != ".png" && len(data) > 1000 {
 		f.gzipContent = contentOf(gzipBytes(data))
 	}
+
 	return c.registerAsset(name, f)
 }
 

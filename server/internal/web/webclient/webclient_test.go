@@ -30,6 +30,7 @@ func fakeBuild(t *testing.T) fstest.MapFS {
 			t.Fatal(err)
 		}
 	}
+
 	return fstest.MapFS{
 		"built.json": {
 			Data: []byte(`{"hash":"` + strings.Repeat("ab", 32) + `","uncompressed_bytes":` + itoa(len(fakeWasmProgram)) + `}`),
@@ -60,6 +61,7 @@ func get(c *Client, address string, header map[string]string) *httptest.Response
 	for k, v := range header {
 		r.Header.Set(k, v)
 	}
+
 	w := httptest.NewRecorder()
 	if name, ok := strings.CutPrefix(address, PathPrefix); ok {
 		r.SetPathValue("file", name)
@@ -69,6 +71,7 @@ func get(c *Client, address string, header map[string]string) *httptest.Response
 	} else {
 		c.Page(w, r, `Phòng "1" <b>`, []map[string]string{{"language.code": "vi", "browser.loading": "Đang tải"}}, "'sha256-x'")
 	}
+
 	return w
 }
 
@@ -90,19 +93,23 @@ func TestContentEncodingNegotiation(t *testing.T) {
 			}
 			body = z
 		}
+
 		data, err := io.ReadAll(body)
 		if err != nil || !bytes.Equal(data, fakeWasmProgram) {
 			t.Errorf("%.30q: %d bytes, %v", accept, len(data), err)
 		}
+
 		h := resp.Header()
 		if got := h.Get("Content-Encoding"); got != want {
 			t.Errorf("%.30q: encoding %q, want %q", accept, got, want)
 		}
+
 		if h.Get("Content-Type") != "application/wasm" ||
 			!strings.Contains(h.Get("Cache-Control"), "immutable") ||
 			h.Get("Vary") != "Accept-Encoding" {
 			t.Errorf("%.30q: %v", accept, h)
 		}
+
 		again := get(c, c.wasmAsset.url, map[string]string{"Accept-Encoding": accept, "If-None-Match": h.Get("ETag")})
 		if again.Code != http.StatusNotModified {
 			t.Errorf("%.30q: asked again: %d", accept, again.Code)
@@ -114,6 +121,7 @@ func TestContentEncodingNegotiation(t *testing.T) {
 func TestInterruptedDownloadResumes(t *testing.T) {
 	c := newTestClient(t)
 	whole := get(c, c.wasmAsset.url, map[string]string{"Accept-Encoding": "br"})
+
 	all := whole.Body.Bytes()
 	etag := whole.Header().Get("ETag")
 	half := len(all) / 2
@@ -140,6 +148,7 @@ func TestInterruptedDownloadResumes(t *testing.T) {
 			got.Header().Get("ETag") != etag {
 			t.Errorf("%s: %d, %d bytes, %v", name, got.Code, got.Body.Len(), got.Header())
 		}
+
 		want := "bytes " + itoa(tc.from) + "-" + itoa(tc.to-1) + "/" + itoa(len(all))
 		if tc.status == http.StatusPartialContent && got.Header().Get("Content-Range") != want {
 			t.Errorf("%s: %s, want %s", name, got.Header().Get("Content-Range"), want)
@@ -153,19 +162,23 @@ func TestPageAndManifestURLsResolve(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	manifest, err := io.ReadAll(get(c, c.manifestURL, nil).Body)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	found := regexp.MustCompile(`"(/client/[^"]+)"`).FindAllSubmatch(append(page, manifest...), -1)
 	if len(found) < 9 {
 		t.Fatalf("%d addresses in %s", len(found), page)
 	}
+
 	for _, f := range found {
 		if resp := get(c, string(f[1]), nil); resp.Code != http.StatusOK {
 			t.Errorf("%s: %d", f[1], resp.Code)
 		}
 	}
+
 	if bytes.Contains(page, []byte("<b>")) ||
 		bytes.Contains(page, []byte("<style")) ||
 		regexp.MustCompile(`<script[^>]*>[^<]`).Match(page) {
@@ -177,6 +190,7 @@ func TestPageIsCompressedIfTheBrowserAcceptsIt(t *testing.T) {
 	c := newTestClient(t)
 	plain := get(c, "/", nil)
 	packed := get(c, "/", map[string]string{"Accept-Encoding": "gzip, br"})
+
 	z, err := gzip.NewReader(packed.Body)
 	if err != nil {
 		t.Fatal(err)
@@ -193,6 +207,7 @@ func TestPageSecurityHeaders(t *testing.T) {
 	c := newTestClient(t)
 	resp := get(c, "/", map[string]string{"Host": "x"})
 	h := resp.Header()
+
 	policy := h.Get("Content-Security-Policy")
 	for _, want := range []string{
 		"default-src 'none'",
@@ -206,6 +221,7 @@ func TestPageSecurityHeaders(t *testing.T) {
 			t.Errorf("the policy lacks %s: %s", want, policy)
 		}
 	}
+
 	if strings.Contains(policy, "unsafe-inline") || strings.Contains(policy, "'unsafe-eval'") {
 		t.Errorf("policy allows unsafe scripts: %s", policy)
 	}
@@ -251,6 +267,7 @@ func TestIncompleteBuildsFailToLoad(t *testing.T) {
 	if _, err := load(fstest.MapFS{"README.md": {}}); !errors.Is(err, ErrClientNotBuilt) {
 		t.Errorf("not built: %v", err)
 	}
+
 	for name := range fakeBuild(t) {
 		f := fakeBuild(t)
 		f[name] = &fstest.MapFile{Data: []byte("{}")}
@@ -259,6 +276,7 @@ func TestIncompleteBuildsFailToLoad(t *testing.T) {
 				t.Error("empty built.json was accepted")
 			}
 		}
+
 		delete(f, name)
 		if _, err := load(f); err == nil || errors.Is(err, ErrClientNotBuilt) != (name == "built.json") {
 			t.Errorf("without %s: %v", name, err)
@@ -272,28 +290,34 @@ func TestServiceWorkerCachesOneVersion(t *testing.T) {
 	c := newTestClient(t)
 	resp := get(c, PathPrefix+serviceWorkerFile, nil)
 	script := resp.Body.String()
+
 	h := resp.Header()
 	if h.Get("Service-Worker-Allowed") != "/" ||
 		h.Get("Cache-Control") != "no-cache" ||
 		!strings.HasPrefix(h.Get("Content-Type"), "text/javascript") {
 		t.Errorf("headers: %v", h)
 	}
+
 	for name := range c.assetsByHashedName {
 		if !strings.Contains(script, `"`+PathPrefix+name+`"`) {
 			t.Errorf("service worker does not cache %s", name)
 		}
 	}
+
 	if strings.Contains(script, "{{") || !strings.Contains(script, `"`+c.allFilesHash+`"`) {
 		t.Error("the script is not filled in")
 	}
+
 	page := get(c, "/", nil)
 	if page.Header().Get("X-Phonghop-Client") != c.allFilesHash || !strings.Contains(page.Body.String(), PathPrefix+serviceWorkerFile) {
 		t.Error("page lacks the version header or the service worker URL")
 	}
+
 	again := get(c, PathPrefix+serviceWorkerFile, map[string]string{"If-None-Match": h.Get("ETag")})
 	if again.Code != http.StatusNotModified {
 		t.Errorf("asked again: %d", again.Code)
 	}
+
 	for name, data := range map[string]string{
 		"wasm_exec.js": "// another",
 		"built.json":   `{"hash":"` + strings.Repeat("cd", 32) + `","uncompressed_bytes":5}`,
@@ -327,6 +351,7 @@ func TestPDFEngineIsOfferedOnlyIfBuilt(t *testing.T) {
 	if links := (assetLinks{newTestClient(t)}); links.PDFium() != "" || links.PDFFonts() != "" {
 		t.Errorf("a build without pdfium offers %q and %q", links.PDFium(), links.PDFFonts())
 	}
+
 	files := fakeBuild(t)
 	info := `"hash":"` + strings.Repeat("cd", 32) + `","uncompressed_bytes":` + itoa(len(fakeWasmProgram))
 	files["built.json"].Data = []byte(
@@ -335,19 +360,23 @@ func TestPDFEngineIsOfferedOnlyIfBuilt(t *testing.T) {
 	if _, err := load(files); err == nil {
 		t.Error("a build with missing files was loaded")
 	}
+
 	for _, name := range []string{pdfiumFile, pdfFontsFile, "Arial.ttf"} {
 		files[name+".br"] = files["phonghop.wasm.br"]
 		files[name+".gz"] = files["phonghop.wasm.gz"]
 	}
+
 	c, err := load(files)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	for _, url := range []string{c.pdfiumURL, c.pdfFontsURL, PathPrefix + "Arial-cdcdcdcdcdcdcdcd.ttf", c.scriptURLs["pdf-worker.js"]} {
 		if got := get(c, url, nil); got.Code != 200 || !bytes.Contains(c.serviceWorker, []byte(url)) {
 			t.Errorf("%q has status %d, or the service worker does not know it", url, got.Code)
 		}
 	}
+
 	policy := get(c, c.scriptURLs["pdf-worker.js"], nil).Header().Get("Content-Security-Policy")
 	if !strings.Contains(policy, "default-src 'none'") {
 		t.Errorf("the worker's policy is %q", policy)

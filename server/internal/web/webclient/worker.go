@@ -27,27 +27,33 @@ func (c *Client) buildServiceWorker() error {
 	if err != nil {
 		return err
 	}
+
 	var urls []string
 	for _, f := range c.assetsByHashedName {
 		urls = append(urls, f.url)
 	}
+
 	slices.Sort(urls)
 	list, err := json.Marshal(urls)
 	if err != nil {
 		return err
 	}
+
 	pdfList, err := json.Marshal(append([]string{}, c.pdfFileURLs...))
 	if err != nil {
 		return err
 	}
+
 	var rendered bytes.Buffer // the page template is part of the version
 	if err := indexTemplate.Execute(&rendered, pageData{Assets: assetLinks{c}, texts: []map[string]string{nil}}); err != nil {
 		return err
 	}
+
 	sum := sha256.Sum256(slices.Concat(list, rendered.Bytes(), text))
 	c.allFilesHash = hex.EncodeToString(sum[:8])
 	c.serviceWorker = []byte(strings.NewReplacer("{{version}}", c.allFilesHash, "{{files}}", string(list), "{{pdfFiles}}", string(pdfList),
 		"{{program}}", c.wasmAsset.url, "{{deskProgram}}", c.deskAsset.url).Replace(string(text)))
+
 	return nil
 }
 
@@ -61,10 +67,12 @@ func (c *Client) serveServiceWorker(w http.ResponseWriter, r *http.Request) {
 	h.Set("Cross-Origin-Resource-Policy", "same-origin")
 	etag := `"` + c.allFilesHash + `"`
 	h.Set("ETag", etag)
+
 	if r.Header.Get("If-None-Match") == etag {
 		w.WriteHeader(http.StatusNotModified)
 		return
 	}
+
 	h.Set("Content-Length", strconv.Itoa(len(c.serviceWorker)))
 	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(chunkTimeout))
 	if r.Method != http.MethodHead {

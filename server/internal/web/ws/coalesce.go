@@ -49,14 +49,17 @@ func (c *writeMergingConn) Write(p []byte) (int, error) {
 		c.buf, _ = writeBufferPool.Get().(*bufio.Writer)
 		c.buf.Reset(c.Conn)
 	}
+
 	n, err := c.buf.Write(p)
 	if more || err != nil {
 		return n, err
 	}
+
 	err = c.buf.Flush()
 	c.buf.Reset(nil)
 	writeBufferPool.Put(c.buf)
 	c.buf = nil
+
 	return n, err
 }
 

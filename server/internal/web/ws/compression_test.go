@@ -37,12 +37,14 @@ func TestLongMessagesAreCompressedForApps(t *testing.T) { // [M1]
 		engine.NewFrame(short, PrepareMessage(short)),
 		engine.NewFrame(long, nil),
 	}
+
 	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		ws, err := upgrade(w, r)
 		if err != nil {
 			t.Error(err)
 			return
 		}
+
 		c := newConn(ws, httpx.Caller{}, func() int { return 0 })
 		for _, f := range frames {
 			if err := c.writeFrame(f); err != nil {
@@ -51,6 +53,7 @@ func TestLongMessagesAreCompressedForApps(t *testing.T) { // [M1]
 		}
 	}))
 	defer s.Close()
+
 	for name, want := range map[string]struct {
 		offersCompression  bool
 		origin             string
@@ -68,24 +71,29 @@ func TestLongMessagesAreCompressedForApps(t *testing.T) { // [M1]
 				return countingConn{c, &n}, err
 			},
 		}
+
 		header := http.Header{}
 		if want.origin != "" {
 			header.Set("Origin", want.origin)
 		}
+
 		ws, resp, err := d.Dial("ws"+strings.TrimPrefix(s.URL, "http"), header)
 		if err != nil {
 			t.Fatal(name, ": ", err)
 		}
+
 		_ = resp.Body.Close()
 		for i, msg := range [][]byte{long, short, long} {
 			if _, got, err := ws.ReadMessage(); err != nil || !bytes.Equal(got, msg) {
 				t.Fatalf("%s: message %d has %d bytes, %v", name, i, len(got), err)
 			}
 		}
+
 		// The last message is not a broadcast, so it is sent uncompressed.
 		if got := int(n.Load()) - len(long); got > want.maxBytes || got < want.minBytes {
 			t.Errorf("%s: %d bytes for %d", name, got, len(long))
 		}
+
 		_ = ws.Close()
 	}
 }

@@ -25,6 +25,7 @@ func (c *conn) readMessage() (m protocol.Message, err error) {
 	if err != nil {
 		return m, err
 	}
+
 	data, err := io.ReadAll(io.LimitReader(r, protocol.MaxClientMessage+1))
 	switch {
 	case err != nil:
@@ -32,6 +33,7 @@ func (c *conn) readMessage() (m protocol.Message, err error) {
 	case kind != websocket.TextMessage || len(data) > protocol.MaxClientMessage || json.Unmarshal(data, &m) != nil:
 		return m, closeError(protocol.CloseInvalidMessage)
 	}
+
 	return m, nil
 }
 
@@ -91,10 +93,12 @@ func newConn(ws *websocket.Conn, caller httpx.Caller, sessionCloseCode func() in
 		removedFromHub:   make(chan struct{}),
 		readDone:         make(chan struct{}),
 	}
+
 	c.ctx, c.stop = context.WithCancel(context.Background())
 	c.writeQueuedFrames = c.write
 	c.netConn, _ = ws.NetConn().(*writeMergingConn) // upgrade always creates this type
 	c.netConn.ignoreDeadlines = true
+
 	return c
 }
 
@@ -104,6 +108,7 @@ func (c *conn) recordClientInfo(record *DeviceRecord, program string) {
 	if !ok {
 		program = ""
 	}
+
 	record.IsBrowser = c.isBrowser
 	record.ProgramVersion, record.OperatingSystem = parseProgramAndOS(program)
 	if c.isBrowser {
@@ -124,9 +129,11 @@ func (c *conn) Deliver(f *engine.Frame) { c.queueFrame(f, false) }
 func (c *conn) queueFrame(f *engine.Frame, urgent bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	if c.closeCode != 0 {
 		return // it would never be sent
 	}
+
 	size := f.QueuedSizeBytes()
 	queued := c.queue.len()
 	if c.addQueuedBytesToQuota(size) > maxQueuedBytes && queued > 0 || queued >= protocol.MaxQueuedMessages {
@@ -134,6 +141,7 @@ func (c *conn) queueFrame(f *engine.Frame, urgent bool) {
 		c.closeWithLocked(protocol.CloseClientTooSlow)
 		return
 	}
+
 	c.queue.push(f)
 	c.scheduleWrite(urgent)
 }
@@ -194,22 +202,27 @@ func (c *conn) closeWithLocked(code int) {
 func (c *conn) startPings() {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	var timer *time.Timer
 	timer = time.AfterFunc(protocol.PingInterval, func() {
 		if code := c.sessionCloseCode(); code != 0 {
 			c.closeWith(code)
 		}
+
 		c.mu.Lock()
 		defer c.mu.Unlock()
+
 		if c.isPingDue {
 			c.closeWithLocked(websocket.CloseGoingAway)
 		}
+
 		if c.closeCode == 0 {
 			c.isPingDue = true
 			c.scheduleWrite(false)
 			timer.Reset(protocol.PingInterval)
 		}
 	})
+
 	context.AfterFunc(c.ctx, func() { timer.Stop() })
 }
 
@@ -218,9 +231,11 @@ func (c *conn) write() {
 	if !c.beginWrite() {
 		return
 	}
+
 	for {
 		f, more, closing := c.nextFrame()
 		c.netConn.moreMessagesFollow.Store(more)
+
 		var err error
 		switch {
 		case closing:
@@ -236,6 +251,7 @@ func (c *conn) write() {
 			err = c.writeFrame(f)
 			c.subtractFrameFromQuota(f)
 		}
+
 		if err != nil {
 			c.closeWith(websocket.CloseGoingAway)
 		}
@@ -262,6 +278,7 @@ var pingFrame = new(engine.Frame)
 func (c *conn) nextFrame() (f *engine.Frame, more, closing bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	switch {
 	case c.closeCode != 0:
 		return nil, false, true
@@ -272,6 +289,7 @@ func (c *conn) nextFrame() (f *engine.Frame, more, closing bool) {
 		c.isWriting = false
 		return nil, false, false
 	}
+
 	f = c.queue.pop()
 	return f, c.queue.len() > 0 && c.queue.items[0].IsEncoded(), false
 }
@@ -281,10 +299,12 @@ func (c *conn) writeFrame(f *engine.Frame) error {
 	if c.ctx.Err() != nil {
 		c.netConn.setCloseDeadline() // renew the deadline: a timed-out write would also lose the close frame
 	}
+
 	if p, ok := prepared.(*websocket.PreparedMessage); ok {
 		c.ws.EnableWriteCompression(len(data) >= minCompressBytes)
 		return c.ws.WritePreparedMessage(p)
 	}
+
 	c.ws.EnableWriteCompression(false)
 	return c.ws.WriteMessage(websocket.TextMessage, data)
 }
@@ -294,10 +314,12 @@ func (c *conn) writeFrame(f *engine.Frame) error {
 func (c *conn) sendClose() {
 	c.netConn.setCloseDeadline() // the deadline may have passed while waiting for a sender
 	data := websocket.FormatCloseMessage(c.closeCode, "")
+
 	err := c.ws.WriteControl(websocket.CloseMessage, data, time.Now().Add(closeTimeout))
 	if err != nil || c.closeCode == protocol.CloseClientTooSlow || c.closeCode == protocol.CloseReplacedByNewConnection {
 		return // the peer is not reading
 	}
+
 	// Wait for the peer's close frame. If the TCP connection closed earlier, the peer might never read the close code.
 	select {
 	case <-c.readDone:

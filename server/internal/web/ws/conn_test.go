@@ -52,6 +52,7 @@ func newPipeConn(t *testing.T, h *Hub, person string) pipeConn {
 	serverEnd, clientEnd := net.Pipe()
 	p := pipeConn{writeCount: new(atomic.Int64)}
 	dialed := make(chan error)
+
 	go func() {
 		d := websocket.Dialer{NetDial: func(_, _ string) (net.Conn, error) { return clientEnd, nil }}
 		peer, resp, err := d.Dial("ws://room/", nil)
@@ -61,17 +62,21 @@ func newPipeConn(t *testing.T, h *Hub, person string) pipeConn {
 		}
 		dialed <- err
 	}()
+
 	in := bufio.NewReader(serverEnd)
 	r, err := http.ReadRequest(in)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	ws, err := upgrade(hijackableWriter{httptest.NewRecorder(), serverEnd, in, p.writeCount}, r)
 	if err = errors.Join(err, <-dialed); err != nil {
 		t.Fatal(err)
 	}
+
 	p.writeCount.Store(0)
 	expiry := time.Now().Add(time.Hour)
+
 	p.conn = newConn(ws, httpx.Caller{Person: roster.Person{ID: roster.PersonID(person)}}, func() int {
 		if time.Now().After(expiry) {
 			return protocol.CloseSignInRequired
@@ -81,10 +86,12 @@ func newPipeConn(t *testing.T, h *Hub, person string) pipeConn {
 	if code := h.addConn(p.conn); code != 0 {
 		t.Fatal(code)
 	}
+
 	t.Cleanup(func() {
 		_ = clientEnd.Close()
 		p.closeWith(websocket.CloseGoingAway)
 	})
+
 	return p
 }
 
@@ -132,20 +139,24 @@ func TestBlockedConnectionsDoNotDelayOthers(t *testing.T) { // [R7]
 		for i := range 200 {
 			all = append(all, newPipeConn(t, h, strconv.Itoa(i)))
 		}
+
 		start := time.Now()
 		for _, p := range all {
 			p.startPings()
 			p.deliverNumberedMessages(0, 3)
 		}
+
 		last := all[len(all)-1] // none of the earlier peers reads
 		last.expectNumberedMessages(t, 0, 3)
 		if time.Since(start) > 0 {
 			t.Errorf("reading connection was delayed by %s", time.Since(start))
 		}
+
 		last.peer.SetPingHandler(func(string) error { return nil })
 		go func() { _, _, _ = last.peer.ReadMessage() }() // the peer reads its pings
 		time.Sleep(2*protocol.PingInterval + closeTimeout)
 		synctest.Wait()
+
 		for i, p := range all {
 			if p.isDone() == (p == last) {
 				t.Errorf("socket %d: isDone() = %v, want the opposite", i, p.isDone())
@@ -165,10 +176,12 @@ func TestSlowEncodingDoesNotLoseCloseCode(t *testing.T) {
 			p.sendClose()
 			_ = p.ws.Close()
 		}()
+
 		p.expectNumberedMessages(t, 0, 1)
 		if _, _, err := p.peer.ReadMessage(); !websocket.IsCloseError(err, protocol.CloseServerRestart) {
 			t.Error(err)
 		}
+
 		time.Sleep(closeTimeout)
 	})
 }
@@ -186,10 +199,12 @@ func TestCommandResultHasPriority(t *testing.T) {
 		voter.Send(protocol.Message{Type: protocol.TypeCommandDone})
 		go h.senders.nextQueue().pop()()
 		voter.expectNumberedMessages(t, 0, 1)
+
 		_, got, err := voter.peer.ReadMessage()
 		if err != nil || !bytes.Contains(got, []byte(protocol.TypeCommandDone)) || other.writeCount.Load() > 0 {
 			t.Errorf("%s, %v, after %d writes to the other", got, err, other.writeCount.Load())
 		}
+
 		go h.senders.run()
 		other.expectNumberedMessages(t, 0, 1)
 		synctest.Wait()
@@ -223,11 +238,13 @@ func TestLongMessagesKeepOrder(t *testing.T) {
 		p.Deliver(engine.NewFrame(long, PrepareMessage(long)))
 		p.deliverNumberedMessages(5, 9)
 		p.expectNumberedMessages(t, 0, 5)
+
 		for range 2 {
 			if _, got, err := p.peer.ReadMessage(); err != nil || !bytes.Equal(got, long) {
 				t.Fatalf("%d bytes, %v", len(got), err)
 			}
 		}
+
 		p.expectNumberedMessages(t, 5, 9)
 	})
 }
@@ -242,6 +259,7 @@ func TestASocketIsPingedUntilItsSessionEnds(t *testing.T) {
 			return nil
 		})
 		p.startPings()
+
 		_, _, err := p.peer.ReadMessage()
 		if !websocket.IsCloseError(err, protocol.CloseSignInRequired) || time.Since(start) > time.Hour+2*protocol.PingInterval {
 			t.Errorf("after %s: %v", time.Since(start), err)
@@ -249,6 +267,7 @@ func TestASocketIsPingedUntilItsSessionEnds(t *testing.T) {
 		if want := int(time.Hour / protocol.PingInterval); pings != want {
 			t.Errorf("%d pings, not %d", pings, want)
 		}
+
 		<-p.writeDone
 	})
 }
@@ -259,23 +278,28 @@ func TestQueuedBytesAreBounded(t *testing.T) {
 	h := NewHub(100)
 	data := make([]byte, protocol.MaxServerMessage)
 	large := engine.NewFrame(data, nil)
+
 	fill := func(c *conn, limit int) (count int) {
 		for ; count < limit && !c.isClosing(); count++ {
 			c.Deliver(large)
 		}
 		return count
 	}
+
 	session := newStalledConn(t, h, "one")
 	two := newStalledConn(t, h, "one")
 	other := newStalledConn(t, h, "other")
+
 	const fits = maxQueuedBytes / protocol.MaxServerMessage
 	if n := fill(session, fits); n != fits || session.isClosing() {
 		t.Fatalf("ended after %d of %d messages", n, fits)
 	}
+
 	two.Deliver(large) // the first is always taken
 	if two.isClosing() {
 		t.Fatal("ended by its first message")
 	}
+
 	fill(two, 1)
 	if !two.isClosing() || two.closeCode != protocol.CloseClientTooSlow {
 		t.Errorf("a second socket has more: ended %v with %d", two.isClosing(), two.closeCode)
@@ -283,16 +307,20 @@ func TestQueuedBytesAreBounded(t *testing.T) {
 	if n := fill(other, fits); n != fits || other.isClosing() {
 		t.Errorf("another person's connection was closed after %d messages", n)
 	}
+
 	for range protocol.MaxQueuedMessages - fits {
 		session.Deliver(engine.NewFrame(data, "of all")) // a shared frame does not count towards the quota
 	}
+
 	if session.isClosing() {
 		t.Error("connection was closed because of shared frames")
 	}
+
 	h.removeConn(two)
 	for range fits {
 		session.subtractFrameFromQuota(session.queue.pop())
 	}
+
 	fill(session, 1)
 	if session.isClosing() {
 		t.Error("sent frames or closed connections still count towards the quota")
@@ -305,21 +333,25 @@ func TestSubscriptionsAreRateLimited(t *testing.T) { // [L2]
 		p := newPipeConn(t, NewHub(1), "one")
 		answered := 0
 		all := make(chan struct{})
+
 		go func() {
 			defer close(all)
 			for _, _, err := p.peer.ReadMessage(); err == nil; _, _, err = p.peer.ReadMessage() {
 				answered++
 			}
 		}()
+
 		d := newSocketSession(&Handler{}, p.conn)
 		start := time.Now()
 		if err := d.subscribe(t.Context(), make([]protocol.Position, protocol.MaxStreams)); err != nil || time.Since(start) > 0 {
 			t.Errorf("the first streams took %s: %v", time.Since(start), err)
 		}
+
 		err := d.subscribe(t.Context(), make([]protocol.Position, 10*messagesPerSecond))
 		if err != nil || time.Since(start) < 9*time.Second {
 			t.Errorf("more took %s: %v", time.Since(start), err)
 		}
+
 		synctest.Wait()
 		_ = p.peer.Close()
 		<-all

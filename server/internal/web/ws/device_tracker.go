@@ -53,14 +53,17 @@ func NewDeviceTracker(store kvstore.Store, now func() time.Time) *DeviceTracker 
 func (t *DeviceTracker) MarkSeen(sessionID string, change func(*DeviceRecord)) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	record, ok := t.recordsBySessionID[sessionID]
 	if !ok && len(t.recordsBySessionID) >= maxTrackedDevices {
 		t.evictOldest()
 	}
+
 	record.LastSeen = t.now().UTC().Truncate(time.Second)
 	if change != nil {
 		change(&record)
 	}
+
 	t.recordsBySessionID[sessionID] = record
 	t.hasUnsavedChanges = true
 }
@@ -91,22 +94,27 @@ func (t *DeviceTracker) load(ctx context.Context) error {
 	if t.recordsLoaded {
 		return nil
 	}
+
 	f, ok, err := t.store.Open(ctx, deviceRecordsStoreKey)
 	if err != nil {
 		return err
 	}
+
 	t.recordsLoaded = true
 	saved := map[string]DeviceRecord{}
 	if ok && json.Unmarshal(f.Data, &saved) != nil {
 		return nil // the next save replaces the corrupt file
 	}
+
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	for sessionID, record := range saved {
 		if _, newer := t.recordsBySessionID[sessionID]; !newer && len(t.recordsBySessionID) < maxTrackedDevices {
 			t.recordsBySessionID[sessionID] = record
 		}
 	}
+
 	return nil
 }
 
@@ -114,26 +122,33 @@ func (t *DeviceTracker) load(ctx context.Context) error {
 func (t *DeviceTracker) save(ctx context.Context, force bool) error {
 	now := t.now()
 	t.mu.Lock()
+
 	due := t.hasUnsavedChanges && (force || now.Sub(t.savedAt) >= deviceSaveInterval || now.Before(t.savedAt))
 	if due {
 		t.savedAt = now
 		t.hasUnsavedChanges = false
 	}
 	t.mu.Unlock()
+
 	if !due {
 		return nil
 	}
+
 	t.fileMu.Lock()
 	defer t.fileMu.Unlock()
+
 	if err := t.load(ctx); err != nil {
 		return err
 	}
+
 	t.mu.Lock()
 	data, err := json.Marshal(t.recordsBySessionID)
 	t.mu.Unlock()
+
 	if err != nil {
 		return err
 	}
+
 	return t.store.Put(ctx, kvstore.File{Name: deviceRecordsStoreKey, At: now.UTC().Truncate(time.Second), Data: data})
 }
 

@@ -26,6 +26,7 @@ func TestParseProgramAndOperatingSystem(t *testing.T) { // [H37]
 			t.Errorf("%q: %q, %q", program, name, system)
 		}
 	}
+
 	for userAgent, want := range map[string]string{
 		"Mozilla/5.0 (Linux; Android 14; SM-X210) AppleWebKit/537.36": protocol.SystemAndroid,
 		"Mozilla/5.0 (Windows NT 10.0; Win64; x64) AppleWebKit":       protocol.SystemWindows,
@@ -81,16 +82,19 @@ func TestDevicesAreRemembered(t *testing.T) {
 		f, _, _ := store.Open(t.Context(), deviceRecordsStoreKey)
 		return f.At.Equal(now)
 	}
+
 	for i := range maxTrackedDevices + 1 {
 		now = now.Add(time.Second)
 		h.MarkSeen(fmt.Sprint("s", i), nil)
 	}
+
 	if _, hasOldest := h.recordsBySessionID["s0"]; hasOldest || len(h.recordsBySessionID) > maxTrackedDevices {
 		t.Errorf("%d devices are remembered, the first too: %t", len(h.recordsBySessionID), hasOldest)
 	}
 	if err := h.save(t.Context(), false); err != nil || !written() {
 		t.Error("not written", err)
 	}
+
 	h.MarkSeen("late", func(c *DeviceRecord) { c.OperatingSystem = protocol.SystemLinux })
 	now = now.Add(time.Second)
 	if err := h.save(t.Context(), false); err != nil || written() {
@@ -99,8 +103,10 @@ func TestDevicesAreRemembered(t *testing.T) {
 	if err := h.save(t.Context(), true); err != nil || !written() {
 		t.Error("not written at the end", err)
 	}
+
 	next := NewDeviceTracker(store, clock)
 	next.MarkSeen("s9", nil)
+
 	all, err := next.All(t.Context())
 	if err != nil || all["late"].OperatingSystem != protocol.SystemLinux || !all["s9"].LastSeen.Equal(now) {
 		t.Errorf("%d, %+v, %v", len(all), all["late"], err)

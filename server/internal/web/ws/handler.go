@@ -123,36 +123,43 @@ func (h *Handler) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		h.WriteError(w, r, err)
 		return
 	}
+
 	r = r.WithContext(context.WithoutCancel(r.Context())) // the session checks must outlive the request's read deadline
 	_ = http.NewResponseController(w).SetReadDeadline(time.Time{})
 	_ = http.NewResponseController(w).SetWriteDeadline(time.Time{})
+
 	ws, upgradeErr := upgrade(w, r)
 	if upgradeErr != nil {
 		h.warnSocketRefused(r)
 		return // the upgrader has responded
 	}
+
 	if err != nil {
 		closeNow(ws, protocol.CloseSignInRequired)
 		return
 	}
+
 	c := newConn(ws, caller, func() int { return h.sessionCloseCode(r, caller) })
 	if code := h.Hub.addConn(c); code != 0 {
 		c.netConn.setCloseDeadline()
 		closeNow(ws, code)
 		return
 	}
+
 	c.userAgent = r.UserAgent()
 	c.isBrowser = r.Header.Get("Origin") != ""
 	c.advertisedAddress = h.AdvertisedAddress.ForRequest(r)
 	c.isOnServerHost = httpx.IsFromServerHost(r)
 	defer h.Hub.removeConn(c)
 	defer h.recordDisconnect(c)
+
 	c.startPings()
 	// Authenticate again. If the user signed out or was removed just before the hub registered this connection, the hub
 	// could not have closed the connection.
 	if _, err := h.Auth.AuthenticateToken(r.Context(), caller.Token); err != nil && h.IsSignInRequired(r, err) {
 		c.closeWith(protocol.CloseSignInRequired)
 	}
+
 	h.readLoop(c, audit.SourceOf(r.Context()))
 	close(c.readDone)
 	h.Registry.UnsubscribeAll(c)
@@ -204,6 +211,7 @@ func (h *Handler) readLoop(c *conn, source *audit.Source) {
 	limit := rate.NewLimiter(messagesPerSecond, messageBurst)
 	c.ws.SetPongHandler(func(string) error { return c.extendReadDeadline() })
 	_ = c.ws.SetReadDeadline(time.Now().Add(protocol.HelloTimeout))
+
 	for {
 		m, err := c.readMessage()
 		if err == nil {
@@ -212,6 +220,7 @@ func (h *Handler) readLoop(c *conn, source *audit.Source) {
 		if err == nil {
 			err = session.handle(ctx, m)
 		}
+
 		if err != nil {
 			c.closeWith(closeCode(err))
 			return

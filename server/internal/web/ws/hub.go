@@ -52,6 +52,7 @@ func NewHub(maxConns int) *Hub {
 func (h *Hub) addConn(c *conn) (code int) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
+
 	quota := h.quotaByPerson[c.personID]
 	switch {
 	case h.closed:
@@ -62,11 +63,13 @@ func (h *Hub) addConn(c *conn) (code int) {
 		quota = &personQuota{}
 		h.quotaByPerson[c.personID] = quota
 	}
+
 	h.conns[c] = struct{}{}
 	quota.socketCount++
 	c.personQuota = quota
 	c.senderPool = &h.senders
 	h.wg.Add(1)
+
 	return 0
 }
 
@@ -76,6 +79,7 @@ func (h *Hub) removeConn(c *conn) {
 	delete(h.conns, c)
 	c.personQuota.queuedBytes.Add(-c.queuedBytes.Swap(0))
 	c.personQuota.socketCount--
+
 	if c.personQuota.socketCount == 0 {
 		delete(h.quotaByPerson, c.personID)
 	}
@@ -97,9 +101,11 @@ func (h *Hub) registerClient(ctx context.Context, c *conn, client string) error 
 	c.clientID = client
 	h.connByClient[k] = c
 	h.mu.Unlock()
+
 	if older == nil {
 		return nil
 	}
+
 	older.closeWith(protocol.CloseReplacedByNewConnection)
 	select {
 	case <-older.removedFromHub:
@@ -170,6 +176,7 @@ func (h *Hub) close(ctx context.Context) error {
 		h.wg.Wait()
 		close(done)
 	}()
+
 	select {
 	case <-done:
 		return nil

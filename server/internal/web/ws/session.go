@@ -42,11 +42,13 @@ func (s *socketSession) handle(ctx context.Context, m protocol.Message) error {
 	if err := s.conn.extendReadDeadline(); err != nil {
 		return err
 	}
+
 	if m.Type == protocol.TypeCommand || m.Type == protocol.TypeSubscribe { // otherwise the next ping checks it
 		if code := s.conn.sessionCloseCode(); code != 0 {
 			return closeError(code)
 		}
 	}
+
 	switch m.Type {
 	case protocol.TypeSubscribe:
 		return s.subscribe(ctx, m.StreamPositions)
@@ -61,6 +63,7 @@ func (s *socketSession) handle(ctx context.Context, m protocol.Message) error {
 				return err
 			}
 		}
+
 		return nil
 	case protocol.TypeCommand:
 		return s.handleCommand(ctx, m)
@@ -71,6 +74,7 @@ func (s *socketSession) handle(ctx context.Context, m protocol.Message) error {
 		}
 		return s.handler.Registry.SendPresence(ctx, s.conn, m.Stream, p)
 	}
+
 	return closeError(protocol.CloseInvalidMessage)
 }
 
@@ -83,12 +87,15 @@ func (s *socketSession) handleHello(ctx context.Context, m protocol.Message) err
 	case !text.ValidID(m.ClientID):
 		return closeError(protocol.CloseInvalidMessage)
 	}
+
 	if err := s.handler.Hub.registerClient(ctx, s.conn, m.ClientID); err != nil {
 		return err
 	}
+
 	s.helloReceived = true
 	s.clientID = m.ClientID
 	s.handler.Devices.MarkSeen(s.conn.sessionID, func(c *DeviceRecord) { s.conn.recordClientInfo(c, m.Program) })
+
 	if !s.conn.isOnServerHost {
 		s.handler.Registry.Clock().Report(s.conn.personID, m.Now)
 	}
@@ -98,6 +105,7 @@ func (s *socketSession) handleHello(ctx context.Context, m protocol.Message) err
 	if err := s.conn.extendReadDeadline(); err != nil {
 		return err
 	}
+
 	s.send(protocol.Message{
 		Type:           protocol.TypeWelcome,
 		Version:        protocol.Version,
@@ -109,6 +117,7 @@ func (s *socketSession) handleHello(ctx context.Context, m protocol.Message) err
 		StandbyAddress: s.handler.fallbackAddress(),
 		RenderVersion:  document.RendererVersion,
 	})
+
 	return s.subscribe(ctx, m.StreamPositions)
 }
 
@@ -117,15 +126,18 @@ func (s *socketSession) subscribe(ctx context.Context, positions []protocol.Posi
 		if err := s.subscribeRateLimiter.Wait(ctx); err != nil {
 			return err
 		}
+
 		if _, ok := s.subscribedStreams[position.Stream]; !ok && len(s.subscribedStreams) >= protocol.MaxStreams {
 			s.send(protocol.Message{Type: protocol.TypeStream, Stream: position.Stream, Code: protocol.CodeTooMany})
 			continue
 		}
+
 		s.subscribedStreams[position.Stream] = struct{}{}
 		if err := s.subscribeOne(ctx, position); err != nil {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -148,17 +160,21 @@ func (s *socketSession) handleCommand(ctx context.Context, m protocol.Message) e
 			What:    what,
 		})
 	}
+
 	if !text.ValidID(m.Command) || m.PreviousCommandID != "" && !text.ValidID(m.PreviousCommandID) {
 		return closeError(protocol.CloseInvalidMessage)
 	}
+
 	name, ok := protocol.ParseStream(m.Stream)
 	if ok && name.Kind == protocol.StreamTasks {
 		return s.handleTaskCommand(ctx, m, refuse)
 	}
+
 	if !ok || name.Meeting == "" {
 		refuse(protocol.CodeInvalid, "stream")
 		return nil
 	}
+
 	cmd, err := meeting.DecodeCommand(m.Body)
 	if err != nil {
 		var refused *meeting.Refusal
@@ -169,9 +185,11 @@ func (s *socketSession) handleCommand(ctx context.Context, m protocol.Message) e
 		}
 		return nil
 	}
+
 	if name.Kind == protocol.StreamPrivateNotes {
 		return s.handleNoteCommand(ctx, m, name.Meeting, cmd, refuse)
 	}
+
 	err = s.handler.Registry.Submit(ctx, name.Meeting, engine.Command{
 		Key:            engine.CommandKey{PersonID: s.conn.personID, ClientID: s.clientID, CommandID: m.Command},
 		Actor:          meeting.Actor{Person: meeting.PersonID(s.conn.personID)},
@@ -193,6 +211,7 @@ func (s *socketSession) handleCommand(ctx context.Context, m protocol.Message) e
 	if err == nil || errors.Is(err, engine.ErrClosed) || ctx.Err() != nil {
 		return err
 	}
+
 	s.handler.Log.Error("cannot submit command", "err", err)
 	refuse(protocol.CodeUnavailable, "")
 	return nil
@@ -213,6 +232,7 @@ func (s *socketSession) handleNoteCommand(
 		Payload:        cmd,
 		AfterCommandID: m.PreviousCommandID,
 	})
+
 	var refused *meeting.Refusal
 	switch {
 	case err == nil:
@@ -234,6 +254,7 @@ func (s *socketSession) handleNoteCommand(
 		s.handler.Log.Error("cannot save private note", "err", err)
 		refuse(protocol.CodeUnavailable, "")
 	}
+
 	return nil
 }
 
@@ -247,6 +268,7 @@ func (s *socketSession) handleTaskCommand(ctx context.Context, m protocol.Messag
 		refuse(protocol.CodeNotFound, "stream")
 		return nil
 	}
+
 	cmd, err := task.DecodeCommand(m.Body)
 	if err != nil {
 		var refused *meeting.Refusal
@@ -257,11 +279,13 @@ func (s *socketSession) handleTaskCommand(ctx context.Context, m protocol.Messag
 		}
 		return nil
 	}
+
 	result, err := s.handler.Registry.Tasks().Do(ctx, engine.TaskCommand{
 		Key:            engine.CommandKey{PersonID: s.conn.personID, ClientID: s.clientID, CommandID: m.Command},
 		Payload:        cmd,
 		AfterCommandID: m.PreviousCommandID,
 	})
+
 	switch {
 	case errors.Is(err, engine.ErrClosed), ctx.Err() != nil:
 		return err
@@ -278,5 +302,6 @@ func (s *socketSession) handleTaskCommand(ctx context.Context, m protocol.Messag
 			PositionsAfterCommand: result.Positions,
 		})
 	}
+
 	return nil
 }

@@ -34,12 +34,14 @@ func newTicketStore(now func() time.Time) *ticketStore {
 func (s *ticketStore) issue(person, token string) (id string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	now := s.now()
 	ids := s.idsByPerson[person]
 	for len(ids) >= maxSocketsPerPerson || len(ids) > 0 && now.After(s.ticketsByID[ids[0]].expiresAt) {
 		delete(s.ticketsByID, ids[0])
 		ids = ids[1:]
 	}
+
 	id = rand.Text()
 	s.ticketsByID[id] = socketTicket{token, now.Add(ticketTTL)}
 	s.idsByPerson[person] = append(ids, id)

@@ -32,10 +32,12 @@ func Call(call any) string {
 		}
 		return Call(c.Command) + " in " + c.Meeting
 	}
+
 	fields, err := json.Marshal(call)
 	if err != nil {
 		panic(err)
 	}
+
 	return fmt.Sprintf("%T%s", call, uuidPattern.ReplaceAll(fields, []byte(NewID)))
 }
 

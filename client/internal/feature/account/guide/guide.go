@@ -115,6 +115,7 @@ func parse(file, source string) Guide {
 			g.Blocks = append(g.Blocks, row)
 		}
 	}
+
 	return g
 }
 
@@ -129,6 +130,7 @@ func joinWrappedLines(source string) (lines []string) {
 			lines = append(lines, line)
 		}
 	}
+
 	return lines
 }
 
@@ -183,8 +185,10 @@ func parseSpans(file, line string) (spans []Span) {
 			end := 1 + strings.IndexAny(line[1:]+"*", "*`[")
 			span.Text, line = line[:end], line[end:]
 		}
+
 		spans = append(spans, span)
 	}
+
 	return spans
 }
 

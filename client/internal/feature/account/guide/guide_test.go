@@ -37,6 +37,7 @@ func TestAllListsEveryFileWithTheNamedOnesFirst(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	first := []string{DeskGuideFile, ChairGuideFile, DelegateGuideFile, SignIn}
 	want := slices.Clone(first)
 	for _, p := range paths {
@@ -44,10 +45,12 @@ func TestAllListsEveryFileWithTheNamedOnesFirst(t *testing.T) {
 			want = append(want, name)
 		}
 	}
+
 	var got []string
 	for _, g := range All(first...) {
 		got = append(got, g.File)
 	}
+
 	if !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
@@ -59,6 +62,7 @@ func TestAllListsEveryFileWithTheNamedOnesFirst(t *testing.T) {
 func TestParse(t *testing.T) {
 	got := parse("a.md", "# Title\r\n\r\n## Hai, ba\nOne **bold\nword** `a*b`.\n\n![x](x.png)\n\n"+
 		"1. [Here](#x)\n\n   | A | B |\n   |---|---|\n   | [b](b.md#y) | [c](../admin/c.md#z) |\n\n2. Next\n- Point\n")
+
 	want := Guide{File: "a.md", Title: "Title", Blocks: []Block{
 		{HeadingAnchor: "hai-ba", Text: []Span{{Text: "Hai, ba"}}},
 		{Text: []Span{{Text: "One "}, {Text: "bold word", Bold: true}, {Text: " "}, {Text: "a*b", Code: true}, {Text: "."}}},
@@ -80,6 +84,7 @@ func TestParseAgreesWithGoldmark(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		got := []string{g.Title}
 		for _, b := range g.Blocks {
 			if b.Cells == nil && b.Picture == "" {
@@ -89,6 +94,7 @@ func TestParseAgreesWithGoldmark(t *testing.T) {
 				got = append(got, c.Header+": "+formatSpans(c.Text))
 			}
 		}
+
 		root := goldmark.New(goldmark.WithExtensions(extension.GFM)).Parser().Parse(text.NewReader(source))
 		want := goldmarkTreeConverter{g.File, source}.blocks(root)
 		for i := range min(len(got), len(want)) {
@@ -96,6 +102,7 @@ func TestParseAgreesWithGoldmark(t *testing.T) {
 				t.Fatalf("%s:\ngot  %s\nwant %s", g.File, got[i], want[i])
 			}
 		}
+
 		if len(got) != len(want) {
 			t.Errorf("%s: got %d blocks, want %d", g.File, len(got), len(want))
 		}
@@ -113,6 +120,7 @@ func formatSpans(spans []Span) string {
 		}
 		out.WriteString(s.Text)
 	}
+
 	return out.String()
 }
 
@@ -152,6 +160,7 @@ func (r goldmarkTreeConverter) blocks(parent ast.Node) (lines []string) {
 			lines = append(lines, "unsupported "+n.Kind().String())
 		}
 	}
+
 	return lines
 }
 
@@ -179,6 +188,7 @@ func (r goldmarkTreeConverter) spans(parent ast.Node, style Span) (spans []Span)
 			spans = append(spans, Span{Text: "unsupported " + n.Kind().String()})
 		}
 	}
+
 	return spans
 }
 
@@ -196,6 +206,7 @@ func TestLinksResolve(t *testing.T) {
 			}
 		}
 	}
+
 	if links == 0 {
 		t.Error("no link was checked")
 	}
@@ -209,6 +220,7 @@ func TestFontsHaveEveryCharacter(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		for _, g := range All() {
 			for _, s := range append(spansOf(g), Span{Text: "•" + g.Title}) {
 				for _, r := range s.Text {
@@ -228,6 +240,7 @@ func TestBoldTextMatchesAUILabel(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	labels := regexp.MustCompile(`\{\d+\}`).ReplaceAllString(string(data), "…")
 	for _, g := range All() {
 		if g.File == "sao-luu.md" {

@@ -54,13 +54,16 @@ func Parse(pasted string) []Item {
 		}
 		entries = parseList(lines)
 	}
+
 	entries = cleanEntries(entries)
 	setLevels(entries)
 	setMinutesFromStartTimes(entries)
+
 	items := make([]Item, len(entries))
 	for i, e := range entries {
 		items[i] = e.Item
 	}
+
 	return items
 }
 
@@ -95,6 +98,7 @@ func splitLines(pasted string) (lines []string) {
 			lines = append(lines, line)
 		}
 	}
+
 	return lines
 }
 
@@ -111,6 +115,7 @@ func joinParagraphs(paragraphs []string) string {
 		if style != bullet {
 			rest = p
 		}
+
 		rest = strings.TrimSpace(rest)
 		if rest == "" {
 			continue
@@ -118,8 +123,10 @@ func joinParagraphs(paragraphs []string) string {
 		if s := b.String(); s != "" && style == bullet && !strings.ContainsAny(s[len(s)-1:], ":;.") {
 			b.WriteString(";")
 		}
+
 		b.WriteString(paragraphBreak + rest)
 	}
+
 	return strings.TrimSpace(b.String())
 }
 
@@ -129,16 +136,19 @@ func cleanEntries(entries []entry) (out []entry) {
 		e.Title = cleanText(e.Title, meeting.MaxTitle)
 		e.Presenter = cleanText(e.Presenter, meeting.MaxTitle)
 		e.Unit = cleanText(e.Unit, roster.MaxUnit)
+
 		if len(text.Tokens(e.Title)) == 0 || len(out) == meeting.MaxItems {
 			continue
 		}
 		if e.Minutes > meeting.MaxMinutes {
 			e.Minutes = 0
 		}
+
 		e.Kind = KindOf(e.Title)
 		e.Doubtful = e.Doubtful || heading().MatchString(e.Title) || logistics().MatchString(e.Title)
 		out = append(out, e)
 	}
+
 	return out
 }
 
@@ -148,10 +158,12 @@ func cleanText(s string, limit int) string {
 	if runes := []rune(s); len(runes) > limit {
 		s = string(runes[:limit-1]) + "…"
 	}
+
 	s, ok := text.CleanLine(s, 0, limit)
 	if !ok {
 		return ""
 	}
+
 	return strings.Trim(s, " .,;:/-–—")
 }
 
@@ -196,6 +208,7 @@ func setLevels(entries []entry) {
 		if e.marker == noMarker && e.Doubtful {
 			continue
 		}
+
 		for depth, a := range ancestors {
 			isUnnumberedFormality := e.marker == noMarker && e.Kind == meeting.ItemOther // such as the closing words
 			if a.marker == e.marker || e.marker == roman || isUnnumberedFormality || a.marker == noMarker && e.marker == arabic {
@@ -203,10 +216,12 @@ func setLevels(entries []entry) {
 				break
 			}
 		}
+
 		for _, a := range ancestors {
 			e.IsSubItem = e.IsSubItem || !a.Doubtful
 			e.Doubtful = e.Doubtful || logistics().MatchString(a.Title)
 		}
+
 		ancestors = append(ancestors, e)
 	}
 }

@@ -124,6 +124,7 @@ func format(items []Item) string {
 		}
 		fmt.Fprintf(&b, "\n%s%s|%s|%s|%d", prefix, i.Title, i.Presenter, i.Unit, i.Minutes)
 	}
+
 	return b.String()
 }
 
@@ -185,6 +186,7 @@ func TestColumnWithUnitAndPresenter(t *testing.T) {
 		{Person: "mai", Name: "Tạ Thị Mai", Position: "Giám đốc", Unit: "Sở Văn hóa, Thể thao và Du lịch"},
 		{Person: "mai2", Name: "Tạ Thị Mai", Position: "Trưởng phòng", Unit: "Phòng Văn hóa - Xã hội"},
 	}
+
 	for cell, want := range map[string]string{ // the person and the unit
 		"Sở Tài chính, đ/c Nguyễn Hữu Trạch":             "trach|Sở Tài chính",
 		"Sở Tài chính - Ông Nguyễn Hữu Trạch, Giám đốc":  "trach|Sở Tài chính",
@@ -228,6 +230,7 @@ func FuzzParse(f *testing.F) {
 	for _, c := range cases {
 		f.Add(c.pasted)
 	}
+
 	f.Add(strings.Repeat("1. ỗ (99999 phút)\n", 2*meeting.MaxItems))
 	f.Add("1. " + strings.Repeat("ỗ", 2*meeting.MaxTitle))
 	f.Fuzz(func(t *testing.T, pasted string) {
@@ -236,6 +239,7 @@ func FuzzParse(f *testing.F) {
 		if len(items) > meeting.MaxItems {
 			t.Fatalf("%d items", len(items))
 		}
+
 		for _, i := range items {
 			_, titleOK := text.CleanLine(i.Title, 1, meeting.MaxTitle)
 			_, unitOK := text.CleanLine(i.Unit, 0, roster.MaxUnit)
@@ -257,6 +261,7 @@ func TestUnnumberedOpeningAndClosingRowsAreItemsOfTheirOwn(t *testing.T) {
 	for _, item := range items {
 		got = append(got, item.IsSubItem)
 	}
+
 	if want := []bool{false, false, true, false, false}; !slices.Equal(got, want) {
 		t.Errorf("sub-items = %v, want %v", got, want)
 	}

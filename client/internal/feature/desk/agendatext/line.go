@@ -47,6 +47,7 @@ func cutMarker(line string) (style markerStyle, rest string) {
 		}
 		return m.style, line[at[1]:]
 	}
+
 	return noMarker, line
 }
 
@@ -94,6 +95,7 @@ func (e *entry) setTime(match []string) {
 	}
 	e.start = 60*number(match[1]) + number(match[2])
 	e.hasStart = true
+
 	if end := 60*number(match[3]) + number(match[4]); end > e.start {
 		e.Minutes = cmp.Or(e.Minutes, end-e.start)
 	}
@@ -106,10 +108,12 @@ func (e *entry) takeTime(s string) bool {
 		e.Minutes, _ = strconv.Atoi(m[1])
 		return true
 	}
+
 	m := wholeTime().FindStringSubmatch(s)
 	if m != nil {
 		e.setTime(m)
 	}
+
 	return m != nil
 }
 
@@ -128,6 +132,7 @@ func (e *entry) setPresenterOrUnit(s string, isUnit bool) {
 	if m := trailingVerb().FindStringSubmatch(s); m != nil {
 		s = m[1]
 	}
+
 	label = strings.ToLower(label)
 	isUnit = isUnit || strings.Contains(label, "đơn vị") || strings.Contains(label, "cơ quan")
 	texts := map[bool]string{}
@@ -143,6 +148,7 @@ func (e *entry) setPresenterOrUnit(s string, isUnit bool) {
 		texts[isUnit] = texts[isUnit] + part
 		start = at[2]
 	}
+
 	e.Unit = cmp.Or(e.Unit, trimPart(texts[true]))
 	e.Presenter = cmp.Or(e.Presenter, trimPart(texts[false]))
 }
@@ -165,6 +171,7 @@ func (e *entry) takeDetails(s string) bool {
 	if !namesPresenter(s) && !trailingVerb().MatchString(s) {
 		return false
 	}
+
 	e.setPresenter(e.cutTrailingMinutes(s))
 	return true
 }
@@ -185,14 +192,17 @@ func (e *entry) setTitle(s string) {
 			s = s[:at[0]]
 		}
 	}
+
 	at := presenterTail().FindStringSubmatchIndex(s)
 	if at != nil && at[0] > 0 && e.Presenter == "" && isPresenterTail(s[:at[0]], s[at[0]:at[2]], s[at[2]:]) {
 		e.setPresenter(s[at[2]:])
 		s = s[:at[0]]
 	}
+
 	if m := presenterHead().FindStringSubmatch(s); m != nil && e.Presenter == "" && !otherVerb().MatchString(m[1]) {
 		e.setPresenter(m[1])
 	}
+
 	e.Title = s
 }
 
@@ -217,6 +227,7 @@ func parseLine(line string) (e entry) {
 			texts = append(texts, cell)
 		}
 	}
+
 	if len(texts) > 0 {
 		if m := leadingTime().FindStringSubmatch(texts[0]); m != nil {
 			e.setTime(m)
@@ -227,9 +238,11 @@ func parseLine(line string) (e entry) {
 		}
 		e.setTitle(texts[0])
 	}
+
 	if e.marker == noMarker && e.hasStart {
 		e.marker = clock
 	}
+
 	return e
 }
 
@@ -249,6 +262,7 @@ func parseList(lines []string) (entries []entry) {
 		e.Doubtful = hasMarkers && e.marker == noMarker
 		entries = append(entries, e)
 	}
+
 	return entries
 }
 
@@ -276,6 +290,7 @@ func (e *entry) continueWith(line string) bool {
 		e.setTitle(e.Title + " " + rest)
 		return true
 	}
+
 	return e.Presenter == "" && namesPresenter(rest) && !presenterHead().MatchString(rest) && e.takeDetails(rest)
 }
 

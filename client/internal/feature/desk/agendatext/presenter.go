@@ -43,11 +43,13 @@ func FindPresenter(item Item, people []meeting.Participant) meeting.PersonID {
 			isTie = true
 		}
 	}
+
 	rest := strings.Replace(words(item.Presenter), words(best.Name), " ", 1)
 	namesAnother := slices.ContainsFunc(people, func(p meeting.Participant) bool { return hasFullName(rest, p) })
 	if isTie || namesAnother || len(honorific().FindAllString(item.Presenter, 2)) > 1 {
 		return ""
 	}
+
 	return best.Person
 }
 
@@ -67,12 +69,14 @@ func presenterScore(item Item, p meeting.Participant) int {
 	name := words(p.Name)
 	position := words(p.Position)
 	isOfUnit := belongsTo(p, words(item.Unit))
+
 	bare := leadingHonorific().ReplaceAllString(named, " ")
 	if unit := anybodyOf().ReplaceAllString(bare, " "); strings.TrimSpace(unit) == "" {
 		return oneIf(isOfUnit)
 	} else if unit != bare && belongsTo(p, unit) {
 		return 1
 	}
+
 	// The job title and the unit decide between people who fit equally well.
 	mentions := func(detail string) bool { return detail != "" && strings.Contains(named, words(detail)) }
 	details := oneIf(mentions(p.Position)) + oneIf(isOfUnit || mentions(p.Unit))
@@ -91,6 +95,7 @@ func presenterScore(item Item, p meeting.Participant) int {
 	case p.Position != "" && bare == words(p.Position+" "+p.Unit):
 		return 20
 	}
+
 	return oneIf(p.HasRole(meeting.Chair) && (strings.HasPrefix(bare, " chủ trì ") || strings.HasPrefix(bare, words("chủ tọa"))))
 }
 

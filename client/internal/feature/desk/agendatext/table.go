@@ -49,16 +49,20 @@ func parseHeader(line string) []column {
 				break
 			}
 		}
+
 		if c == presenterColumn && chairHeading().MatchString(name) {
 			chair = len(columns)
 		} else if c == presenterColumn && chair >= 0 && !attendeeHeading().MatchString(name) {
 			columns[chair] = otherColumn
 		}
+
 		columns = append(columns, c)
 	}
+
 	if known < 2 || !slices.Contains(columns, titleColumn) || startsRow(line) {
 		return nil
 	}
+
 	return columns
 }
 
@@ -68,6 +72,7 @@ func parseTable(lines []string) (entries []entry, ok bool) {
 	if at < 0 {
 		return nil, false
 	}
+
 	columns := parseHeader(lines[at])
 	for lines = lines[at+1:]; len(lines) > 0; {
 		if header := parseHeader(lines[0]); header != nil { // each day may have its own table
@@ -79,6 +84,7 @@ func parseTable(lines []string) (entries []entry, ok bool) {
 		cells, lines = cutRow(lines, len(columns))
 		entries = append(entries, parseRow(cells, columns))
 	}
+
 	return entries, true
 }
 
@@ -112,12 +118,14 @@ func cutRow(lines []string, columnCount int) (cells, rest []string) {
 			paragraphs[len(paragraphs)-1] = append(paragraphs[len(paragraphs)-1], p)
 		}
 	}
+
 	for _, p := range paragraphs {
 		if len(p) > 1 {
 			p[0] = joinParagraphs(p)
 		}
 		cells = append(cells, strings.TrimSpace(p[0]))
 	}
+
 	return cells, lines[n:]
 }
 
@@ -126,10 +134,12 @@ func continuesRow(line string, cellCount, columnCount int) bool {
 	if cellCount < columnCount {
 		line = bulletWithTab().ReplaceAllString(line, "$1- ")
 	}
+
 	tabs := strings.Count(line, "\t")
 	if tabs >= columnCount-1 || startsRow(line) || cellCount == 1 {
 		return false
 	}
+
 	style, rest := cutMarker(line)
 	rest = strings.TrimLeft(rest, " (")
 	return cellCount < columnCount ||
@@ -142,11 +152,13 @@ func parseRow(cells []string, columns []column) (e entry) {
 	if len(cells) > len(columns) && columns[0] == numberColumn && cells[1] == "" {
 		cells = slices.Delete(cells, 1, 2) // an automatic number has a tab of its own
 	}
+
 	if len(cells) < len(columns) || slices.ContainsFunc(cells[len(columns):], func(s string) bool { return s != "" }) {
 		e = parseLine(withoutBreaks(strings.Join(cells, "\t")))
 		e.Doubtful = len(cells) == 1 && e.marker == noMarker
 		return e
 	}
+
 	title := ""
 	for i, c := range columns {
 		switch cell := withoutBreaks(cells[i]); c {
@@ -170,13 +182,16 @@ func parseRow(cells []string, columns []column) (e entry) {
 		case otherColumn:
 		}
 	}
+
 	if style, rest := cutMarker(title); e.marker == noMarker || style == bullet {
 		e.marker = cmp.Or(e.marker, style)
 		title = rest
 	}
+
 	if e.marker == noMarker && columns[0] != numberColumn {
 		e.marker = arabic // a table without numbers has one level
 	}
+
 	e.setTitle(title)
 	return e
 }

@@ -30,12 +30,14 @@ type draftStore struct {
 func (t *draftStore) set(name, text string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
+
 	if t.closed {
 		return
 	}
 	if t.unsavedTextByField == nil {
 		t.unsavedTextByField = map[string]string{}
 	}
+
 	t.unsavedTextByField[name] = text
 	if t.timer == nil {
 		t.timer = time.AfterFunc(draftSaveDelay, t.flush)
@@ -45,13 +47,16 @@ func (t *draftStore) set(name, text string) {
 func (t *draftStore) get(name string) string {
 	t.writeMu.Lock()
 	defer t.writeMu.Unlock()
+
 	t.mu.Lock()
 	text, ok := t.unsavedTextByField[name]
 	t.mu.Unlock()
+
 	if !ok {
 		data, _ := t.area.LoadRecord(draftRecordPrefix + name)
 		text = string(data)
 	}
+
 	return text
 }
 
@@ -60,11 +65,13 @@ func (t *draftStore) get(name string) string {
 func (t *draftStore) flush() {
 	t.writeMu.Lock()
 	defer t.writeMu.Unlock()
+
 	t.mu.Lock()
 	texts := t.unsavedTextByField
 	t.unsavedTextByField = nil
 	t.timer = nil
 	t.mu.Unlock()
+
 	for name, text := range texts {
 		if text == "" {
 			_ = t.area.DeleteRecord(draftRecordPrefix + name)

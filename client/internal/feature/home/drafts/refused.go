@@ -56,10 +56,12 @@ func (svc *Service) onCommandRefused(r replica.RefusedCommand) (handled bool) {
 			What:    r.What,
 			Text:    text,
 		}
+
 		svc.changeRefused(func(all []RefusedText) []RefusedText {
 			return append(all[max(0, len(all)+1-maxRefusedTexts):], refused)
 		})
 	}
+
 	return false
 }
 
@@ -76,16 +78,20 @@ func typedText(c meeting.Command) string {
 	if _, isKeptOnItsPage := c.(meeting.AskQuestion); isKeptOnItsPage {
 		return ""
 	}
+
 	var fields struct {
 		Text, Reason, Description string
 		Ballot                    poll.Ballot
 		Ballots                   []poll.Ballot
 	}
+
 	data, _ := json.Marshal(c)        // it was sent as JSON
 	_ = json.Unmarshal(data, &fields) // a field of another type is skipped
+
 	texts := []string{fields.Description, fields.Text, fields.Reason}
 	for _, b := range append(fields.Ballots, fields.Ballot) {
 		texts = append(texts, b.Remark)
 	}
+
 	return strings.TrimSpace(strings.Join(texts, "\n"))
 }

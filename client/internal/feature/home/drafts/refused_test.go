@@ -34,10 +34,12 @@ func TestTextOfARefusedCommandIsKeptUntilDiscarded(t *testing.T) {
 		if got := svc.RefusedTexts(); (len(got) == 1 && got[0].Text == text) != isKept {
 			t.Errorf("%T: %+v", command, got)
 		}
+
 		svc.DiscardRefusedText("c")
 		if len(svc.RefusedTexts()) > 0 {
 			t.Errorf("%T stays", command)
 		}
+
 		svc.onCommandRefused(replica.RefusedCommand{ID: "c", Command: command})
 		d.SimulateSignIn()
 		if len(svc.RefusedTexts()) > 0 {

@@ -129,9 +129,11 @@ func (s Sources) roleRows() (out []Row) {
 	if s.Meetings.ExportRequests > 0 {
 		out = append(out, Row{Kind: ApproveExport})
 	}
+
 	for _, r := range s.Meetings.RoomRequests {
 		out = append(out, Row{Kind: JoinRoom, Title: r.Name, Room: r.Room})
 	}
+
 	return out
 }
 
@@ -167,6 +169,7 @@ func (s Sources) pollRows() (out []Row) {
 			})
 		}
 	}
+
 	return out
 }
 
@@ -185,11 +188,14 @@ func (s Sources) meetingRows() (out []Row) {
 			if !m.Starts.Before(s.Meetings.Today) { // an adjourned meeting may have no new date yet
 				row.Due = m.Starts
 			}
+
 			out = append(out, row)
 		}
+
 		if m.IsUnitDraft && s.Meetings.CanCreate && m.IsInCurrentRoom() {
 			out = append(out, Row{Kind: AcceptUnitDraft, Title: m.Title, Meeting: m.ID})
 		}
+
 		for _, v := range m.PendingOpinions {
 			out = append(out, Row{
 				Kind:    GiveOpinion,
@@ -202,6 +208,7 @@ func (s Sources) meetingRows() (out []Row) {
 			})
 		}
 	}
+
 	return out
 }
 
@@ -219,6 +226,7 @@ func (s Sources) submissionRows() (out []Row) {
 			})
 		}
 	}
+
 	return out
 }
 
@@ -251,6 +259,7 @@ func taskRow(t *tasks.TaskRow) Row {
 		IsNew:  t.HasUnseenChange,
 		Task:   t.ID,
 	}
+
 	row.Title, _, _ = strings.Cut(t.Description, "\n")
 	switch {
 	case wasJustReturned(t):
@@ -266,6 +275,7 @@ func taskRow(t *tasks.TaskRow) Row {
 		row.Kind = ConfirmTask
 		row.Due = time.Time{} // the deadline was the assignee's
 	}
+
 	return row
 }
 
@@ -279,6 +289,7 @@ func (s Sources) updateRows() (out []Row) {
 			More:     len(s.Unread) - 1,
 		})
 	}
+
 	for _, e := range s.Updates {
 		row := Row{
 			Kind:     ReadDocument,
@@ -289,6 +300,7 @@ func (s Sources) updateRows() (out []Row) {
 			Item:     e.Item,
 			Document: e.Document.ID,
 		}
+
 		switch e.Kind {
 		case agenda.UpdateKindSchedule:
 			row.Kind = ReadSchedule
@@ -300,10 +312,12 @@ func (s Sources) updateRows() (out []Row) {
 		case agenda.UpdateKindVersion:
 			row.Kind = ReadVersion
 		}
+
 		if row.Title != "" && !e.Document.IsWithdrawn() { // an item has no title outside its audience
 			out = append(out, row)
 		}
 	}
+
 	return out
 }
 

@@ -16,10 +16,12 @@ func TestLateRowsComeFirstThenByDueDate(t *testing.T) {
 		row := tasks.TaskRow{NeedsAction: true, Overdue: i == 4, Task: task.Task{Description: strconv.Itoa(i), Due: due}}
 		s.Tasks.AssignedToUser = append(s.Tasks.AssignedToUser, row)
 	}
+
 	got := ""
 	for _, r := range Build(s) {
 		got += r.Title
 	}
+
 	if got != "42103" {
 		t.Errorf("order = %s", got)
 	}

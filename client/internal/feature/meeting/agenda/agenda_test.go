@@ -21,6 +21,7 @@ func TestMeetingListOrder(t *testing.T) {
 	row := func(id string, phase meeting.Phase, starts time.Time) protocol.MeetingSummary {
 		return protocol.MeetingSummary{ID: id, Phase: string(phase), Starts: starts}
 	}
+
 	list := []protocol.MeetingSummary{
 		row("closed", meeting.Closed, agendatest.CommandTime),
 		row("old", meeting.Published, agendatest.CommandTime.Add(-72*time.Hour)),
@@ -29,12 +30,14 @@ func TestMeetingListOrder(t *testing.T) {
 		row("draft", meeting.Draft, time.Time{}),
 		row("adjourned", meeting.Adjourned, agendatest.CommandTime.Add(-72*time.Hour)),
 	}
+
 	ids := func(rows []MeetingRow) (out []string) {
 		for _, r := range rows {
 			out = append(out, r.ID)
 		}
 		return out
 	}
+
 	v := meetingsView(session.View{MeetingList: list}, agendatest.CommandTime)
 	if got := ids(v.Upcoming); !slices.Equal(got, []string{"draft", "adjourned", "today", "next week"}) {
 		t.Errorf("coming: %v", got)
@@ -45,12 +48,14 @@ func TestMeetingListOrder(t *testing.T) {
 	if v.Past[0].Missed || !v.Past[1].Missed || v.Past[1].PhaseKey != "meetings.not_opened" {
 		t.Errorf("unopened: %+v", v.Past)
 	}
+
 	list = append(list, row("forgotten", meeting.Open, agendatest.CommandTime.Add(-27*time.Hour)))
 	if v := meetingsView(session.View{MeetingList: list}, agendatest.CommandTime); v.AutoOpenID != "" ||
 		v.Next().ID != "today" ||
 		len(v.Running) != 1 {
 		t.Errorf("stale sitting: %+v, auto-open %q", v.Running, v.AutoOpenID)
 	}
+
 	list = append(list, row("now", meeting.Paused, agendatest.CommandTime.Add(-time.Hour)))
 	if v := meetingsView(session.View{MeetingList: list}, agendatest.CommandTime); v.AutoOpenID != "now" || len(v.Running) != 2 {
 		t.Errorf("running: %+v, direct %q", v.Running, v.AutoOpenID)
@@ -60,14 +65,17 @@ func TestMeetingListOrder(t *testing.T) {
 func TestPendingCommandIsNotShownAsSent(t *testing.T) {
 	m := agendatest.New(t)
 	m.MustExecute("van", meeting.Publish{})
+
 	v := m.View("van")
 	if got := NewMeetingView(v, "m", agendatest.CommandTime).PhaseTranslationKey; got != "meetings.published" {
 		t.Errorf("sent: %q", got)
 	}
+
 	v.Outbox = []replica.OutboxCommand{{Stream: protocol.MeetingStream("m"), Command: meeting.Publish{}}}
 	if got := NewMeetingView(v, "m", agendatest.CommandTime).PhaseTranslationKey; got != "meetings.publishing" {
 		t.Errorf("waiting: %q", got)
 	}
+
 	v.Outbox[0].Stream = protocol.MeetingStream("other")
 	if got := NewMeetingView(v, "m", agendatest.CommandTime).PhaseTranslationKey; got != "meetings.published" {
 		t.Errorf("another one waits: %q", got)
@@ -78,6 +86,7 @@ func TestReminderHasNoTimeUntilItIsAcknowledged(t *testing.T) {
 	m := agendatest.New(t)
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("van", meeting.RemindInvited{})
+
 	for _, isAcknowledged := range []bool{true, false} {
 		v := m.View("van")
 		v.Outbox = []replica.OutboxCommand{
@@ -100,6 +109,7 @@ func TestReplyAndCheckInAreUnsentOnlyWhileDelayed(t *testing.T) {
 				t.Errorf("%s, %s: unsent is %t", cmd.Kind(), when, got)
 			}
 		}
+
 		check("offline", 0, true)
 		v.ConnState = session.ConnLive
 		check("just sent", 0, false)
@@ -107,6 +117,7 @@ func TestReplyAndCheckInAreUnsentOnlyWhileDelayed(t *testing.T) {
 		v.Outbox[0].Acknowledged = true
 		check("acknowledged", unsentWarningDelay, false)
 	}
+
 	v := m.OfflineView("van", meeting.GiveRSVP{Person: "tuong", Reply: meeting.Coming})
 	if NewMeetingView(v, "m", agendatest.CommandTime).Invitation.IsUnsent {
 		t.Error("a reply for somebody else counts as the secretary's own")
@@ -117,6 +128,7 @@ func TestNewVersionStaysReadAfterALookAtTheOldOne(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 5)
 	m.MustExecute("van", meeting.Publish{})
+
 	m.MustExecute("van", meeting.ReplaceDocument{
 		Item:     "1",
 		Document: "doc",
@@ -125,12 +137,14 @@ func TestNewVersionStaysReadAfterALookAtTheOldOne(t *testing.T) {
 		Pages:    5,
 		Bytes:    1,
 	})
+
 	v := m.View("ngan")
 	v.Notes = map[string]notes.State{"m": notes.Apply(notes.State{}, notes.Event{
 		Layer: meeting.LayerID{Item: "1", Document: "doc"},
 		At:    m.Now,
 		Body:  notes.PositionSaved{Version: 1, Page: 2, OtherVersions: [2]int{2}},
 	})}
+
 	if NewMeetingContext(v, "m", m.Now).BuildDocumentRow("1", m.State.Contents["1"].Documents[0]).HasUnreadVersion() {
 		t.Error("version 2 is unread again")
 	}

@@ -24,31 +24,38 @@ const anchorMapRetryDelay = 5 * time.Second
 func (svc *Service) AnchorMap(meetingID string, layerID meeting.LayerID, oldVersion, newVersion int) (m reanchor.Map, known bool) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	login := svc.device.CurrentLogin()
 	doc, _ := svc.device.SessionView().Meetings[meetingID].Contents[layerID.Item].Document(layerID.Document)
 	old, there := doc.Version(oldVersion)
+
 	now, here := doc.Version(newVersion)
 	if !there || !here || login == nil {
 		return m, false
 	}
+
 	key := [2]string{old.Hash, now.Hash}
 	k := svc.anchorMapsByVersionHashes[key]
 	ref := session.DocumentRef{Meeting: meetingID, Item: layerID.Item, Hash: now.Hash}
+
 	isNew := k == nil
 	if isNew {
 		k = &cachedAnchorMap{}
 		svc.anchorMapsByVersionHashes[key] = k
 	}
+
 	if isNew || k.Provisional && login.Session.HasFinalAnchorMap(ref, old.Hash) {
 		k.Map, k.loaded = login.Session.CachedAnchorMap(ref, old.Hash)
 		if k.loaded {
 			svc.anchorMapCount++
 		}
 	}
+
 	if !k.loaded && !k.fetching && !svc.device.Now().Before(k.retryAt) {
 		k.fetching = true
 		svc.device.Go(func() { svc.fetchAnchorMap(login, ref, old.Hash, k) })
 	}
+
 	return k.Map, k.loaded
 }
 
@@ -56,6 +63,7 @@ func (svc *Service) fetchAnchorMap(login *device.Login, ref session.DocumentRef,
 	m, err := login.Session.AnchorMap(login.Context, ref, oldHash)
 	svc.mu.Lock()
 	entry.fetching = false
+
 	if err != nil {
 		entry.retryAt = svc.device.Now().Add(anchorMapRetryDelay)
 		time.AfterFunc(anchorMapRetryDelay, svc.device.MarkChanged)
@@ -65,6 +73,7 @@ func (svc *Service) fetchAnchorMap(login *device.Login, ref session.DocumentRef,
 		svc.anchorMapCount++
 	}
 	svc.mu.Unlock()
+
 	if err == nil {
 		svc.device.MarkChanged()
 	}
@@ -103,14 +112,17 @@ func (svc *Service) PositionInVersionAt(meetingID string, pos Position, when tim
 	if !ok || pos.Place.Page == 0 || pos.Place.Version == 0 {
 		return pos
 	}
+
 	newest := pos.Place.Version
 	for _, v := range d.Versions {
 		if v.Number > newest && (when.IsZero() || !v.At.After(when)) {
 			newest = v.Number
 		}
 	}
+
 	if page, _ := svc.MapPageToVersion(meetingID, LayerAt(pos), pos.Place.Version, pos.Place.Page, newest); page > 0 {
 		pos.Place.Version, pos.Place.Page = newest, page
 	}
+
 	return pos
 }

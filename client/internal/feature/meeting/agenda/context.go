@@ -97,6 +97,7 @@ func (c MeetingContext) Status() Status {
 			if c.View.Roster.ErasedFiles[hash] || c.View.IsFileWithheld(hash) {
 				continue
 			}
+
 			progress, isPrefetched := c.View.DownloadProgressByHash[hash]
 			if isPrefetched || !c.State.Purpose.IsShelf() && !d.Handling.IsConfidential() {
 				st.TotalDocuments++
@@ -106,6 +107,7 @@ func (c MeetingContext) Status() Status {
 			}
 		}
 	}
+
 	return st
 }
 
@@ -121,15 +123,18 @@ func SyncStatusOf(v session.View) Status {
 		CacheFailing:    v.CacheFailing,
 		RestoredTo:      v.RestoreReport.BackupAt,
 	}
+
 	lacks := v.RestoreReport.MissingTitles
 	few := min(len(lacks), maxMissingTitlesShown)
 	st.ResentNotes = v.RestoreReport.ResentNoteCount
 	st.LostTitles = strings.Join(lacks[:few], "; ")
 	st.MoreLostCount = len(lacks) - few
+
 	if v.EndErr != nil {
 		st.EndErrorCode = device.TranslatableErrorCode(v.EndErr.Code)
 		st.UpdateURL = v.UpdateURL
 	}
+
 	return st
 }
 
@@ -156,19 +161,23 @@ func (c MeetingContext) BuildDocumentRow(item meeting.ItemID, d meeting.Document
 		SizeBytes: v.Bytes,
 		Progress:  c.View.DownloadProgressByHash[v.Hash],
 	}
+
 	row.Progress.TotalPages = v.Pages
 	row.UploadedAt = v.At
 	row.AddedAfterClose = d.AddedAfterClose
 	row.IsErased = c.View.Roster.ErasedFiles[v.Hash]
 	row.Handling = d.Handling
 	row.WithheldCode = c.View.WithheldCode(c.ID, item, d.Handling)
+
 	if p, ok := c.View.Notes[c.ID].ReadingPosition(meeting.LayerID{Item: item, Document: d.ID}); ok {
 		row.LastReadPage = p.Page
 		row.LastReadVersion = max(p.Version, p.OtherVersions[0])
 	}
+
 	if pos := PresentedPosition(c.State); pos.Item == item && pos.Place.Document == d.ID {
 		row.PresentedPage = pos.Place.Page
 	}
+
 	return row
 }
 
@@ -180,6 +189,7 @@ func (c MeetingContext) BuildItemRow(id meeting.ItemID) ItemRow {
 func (c MeetingContext) buildItemRowWithNumber(id meeting.ItemID, number string) ItemRow {
 	i := c.State.Items[id]
 	b := c.State.ItemDetails(id)
+
 	row := ItemRow{
 		ID:                      id,
 		Number:                  number,
@@ -202,19 +212,24 @@ func (c MeetingContext) buildItemRowWithNumber(id meeting.ItemID, number string)
 	if row.Title == "" {
 		row.TitleTranslationKey = restrictedMessageKey
 	}
+
 	if i.State == meeting.Suspended && c.State.Items[c.State.Current].Parent == id { // it continues in a sub-item
 		row.StateTranslationKey = messageKeyByItemState[meeting.Running]
 	}
+
 	row.ExceedsPlannedTime = row.PlannedTime > 0 && row.UsedTime > row.PlannedTime
 	row.AddedAfterInvitation = !i.AddedAt.IsZero()
 	row.NotYetSeenByUser = i.AddedAt.After(c.lastViewedAt()) && !c.lastViewedAt().IsZero()
+
 	content := c.State.Contents[id]
 	if i.State == meeting.Postponed || i.State == meeting.Withdrawn {
 		row.ReasonPostponedOrWithdrawn = content.Reason
 	}
+
 	for _, d := range content.Documents {
 		row.Documents = append(row.Documents, c.BuildDocumentRow(id, d))
 	}
+
 	row.Votes = c.itemVotes(id)
 	row.Conclusion = c.currentConclusion(id)
 	return row
@@ -251,6 +266,7 @@ func (c MeetingContext) BuildItemRows() []ItemRow {
 			out[p].SubItemCount++
 		}
 	}
+
 	return out
 }
 
@@ -266,6 +282,7 @@ func (c MeetingContext) CurrentPresentation() PresentationView {
 	if c.State.Current == "" || c.IsCurrentItemHidden() {
 		return PresentationView{}
 	}
+
 	out := PresentationView{Position: pos, PresenterName: c.PersonName(content.Presenter), UserIsPresenter: c.ControlsPresentation(content)}
 	if d, ok := content.Document(pos.Place.Document); ok {
 		v, _ := d.Version(pos.Place.Version)
@@ -273,6 +290,7 @@ func (c MeetingContext) CurrentPresentation() PresentationView {
 		out.PageCount = v.Pages
 		out.HasNewerVersion = d.LatestVersion().Number > v.Number
 	}
+
 	out.PresenterIsAbsent = content.Presenter != "" && !c.State.IsPresent(content.Presenter)
 	out.PageTurnUnsent = out.UserIsPresenter && HasDelayed(c, func(show meeting.ShowPage) bool { return show.Item == c.State.Current })
 	return out
@@ -334,6 +352,7 @@ func NewMeetingView(v session.View, meetingID string, deviceTime time.Time) Meet
 	if !out.Exists {
 		return out
 	}
+
 	s := c.State
 	me := s.People[c.Me]
 	out.Title = s.Title
@@ -346,17 +365,21 @@ func NewMeetingView(v session.View, meetingID string, deviceTime time.Time) Meet
 	out.Ends = s.Ends
 	out.BreakEndsAt = s.ResumesAt
 	out.CancellationReason = s.Cancelled.Reason
+
 	if s.AwaitsSitting() && (len(s.Sittings) == 0 || s.Rescheduled.At.After(s.Sittings[len(s.Sittings)-1].Ended)) {
 		out.Rescheduled = s.Rescheduled
 	}
+
 	out.PresidingName = c.PersonName(s.Presiding)
 	out.BodyName = v.Roster.Org.Bodies[s.Body].Name
 	out.ParticipantCount = participantCount.Get(v.Memo, meetingID, s.People)
 	out.Items = c.BuildItemRows()
 	out.CurrentItem = s.Current
+
 	if n := len(s.Sittings); n > 0 && s.Sittings[n-1].Ended.IsZero() {
 		out.OpenedAt = s.Sittings[n-1].Started
 	}
+
 	out.Me = me
 	out.IsChair = s.MayChair(c.Me) || me.HasRole(meeting.Chair)
 	out.IsDeputyChair = out.IsChair && IsSittingInProgress(s.Phase) && !s.MayChair(c.Me)
@@ -368,6 +391,7 @@ func NewMeetingView(v session.View, meetingID string, deviceTime time.Time) Meet
 	out.CheckIn = c.checkIn()
 	out.CurrentItemHidden = c.IsCurrentItemHidden()
 	out.Presenting = c.CurrentPresentation()
+
 	return out
 }
 
@@ -395,6 +419,7 @@ func (c MeetingContext) phaseTranslationKey() string {
 	if c.State.IsPostponed() {
 		return postponedMessageKey
 	}
+
 	return MessageKeyByPhase[c.State.Phase]
 }
 

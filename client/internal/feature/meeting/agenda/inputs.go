@@ -20,6 +20,7 @@ func (c MeetingContext) ForPeople() MeetingContext {
 	s.Layers = nil
 	s.Secretariat = nil
 	s.Scripts = nil
+
 	return MeetingContext{
 		View:  session.View{Me: c.View.Me, Roster: c.View.Roster, Memo: c.View.Memo},
 		ID:    c.ID,
@@ -36,9 +37,11 @@ func (c MeetingContext) ForDecisions() MeetingContext {
 	out.State.Contents = c.State.Contents
 	out.lacksPages = true
 	out.lacksBallots = c.lacksBallots
+
 	if !c.lacksPages {
 		out.State.Contents = firstEqualContents.Get(c.View.Memo, c.ID, contentsWithoutPages.Get(c.View.Memo, c.ID, c.State.Contents))
 	}
+
 	return out
 }
 
@@ -54,6 +57,7 @@ func (c MeetingContext) WithoutBallots() MeetingContext {
 			contentsWithoutBallots.Get(c.View.Memo, c.ID, out.State.Contents),
 		)
 	}
+
 	return out
 }
 
@@ -81,9 +85,11 @@ var contentsWithoutBallots = memo.New("contents without ballots", func(all conte
 				c.Votes[i] = v
 			}
 		}
+
 		c.Floor.Requests = nil
 		all[id] = c
 	}
+
 	return all
 })
 

@@ -37,6 +37,7 @@ func (c MeetingContext) invitation() InvitationStatus {
 	if c.State.Phase == meeting.Adjourned && (c.State.Starts.Before(c.Now) || c.State.Rescheduled.At.IsZero()) && out.Answer.Reply == "" {
 		out.CanAnswer = false // the invitation was for the sitting that has ended
 	}
+
 	out.MustAttendInPerson = out.CanAnswer && !c.State.MayBeRepresented(c.Me, c.View.Roster)
 	out.IsUnsent = HasDelayed(c, func(r meeting.GiveRSVP) bool { return c.IsMe(r.Person) })
 	out.Reminded = out.NeedsAnswer() && c.State.RemindedAt.After(c.State.Rescheduled.At)

@@ -33,6 +33,7 @@ func (c MeetingContext) itemVotes(item meeting.ItemID) (out []ItemVote) {
 	if !c.State.MaySeeItem(c.Me, item) {
 		return nil
 	}
+
 	for _, v := range c.State.Contents[item].Votes {
 		row := ItemVote{VoteRef: c.VoteRef(item, v), Question: v.Plan.Question}
 		switch {
@@ -50,8 +51,10 @@ func (c MeetingContext) itemVotes(item meeting.ItemID) (out []ItemVote) {
 		default:
 			continue
 		}
+
 		out = append(out, row)
 	}
+
 	return out
 }
 
@@ -96,6 +99,7 @@ func (c MeetingContext) HasPendingVoteCommand(item meeting.ItemID, vote meeting.
 		item meeting.ItemID
 		vote meeting.VoteID
 	}{item, vote}
+
 	return slices.ContainsFunc(c.View.Outbox, func(p replica.OutboxCommand) bool {
 		of := at
 		switch cmd := p.Command.(type) {
@@ -123,6 +127,7 @@ func (c MeetingContext) HasPendingVoteCommand(item meeting.ItemID, vote meeting.
 		default:
 			return false
 		}
+
 		return of == at
 	})
 }

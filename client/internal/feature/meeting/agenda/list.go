@@ -23,6 +23,7 @@ func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 		CanCreate:   v.Me.IsSecretary(),
 		Maintenance: maintenanceAlerts(v),
 	}
+
 	year, month, day := now.Local().Date()
 	out.CanAdminister = v.Me.Admin
 	out.Today = time.Date(year, month, day, 0, 0, 0, 0, time.Local)
@@ -31,6 +32,7 @@ func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 	out.RoomRequests = v.RoomRequests
 	out.ExportRequests = v.ExportRequests
 	out.NeedsSetup = v.Me.Admin && len(v.Roster.Org.IssuingBody("").Documents) == 0
+
 	in := listInput{
 		Listed:     v.MeetingList,
 		OtherRooms: v.OtherRoomMeetings,
@@ -39,6 +41,7 @@ func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 		Minute:     now.Truncate(time.Minute),
 		Loaded:     map[string]loadedMeeting{},
 	}
+
 	for id := range v.Meetings {
 		if c := NewMeetingContext(v, id, deviceTime); c.State.Exists() {
 			in.Loaded[id] = loadedMeeting{
@@ -48,11 +51,13 @@ func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 			}
 		}
 	}
+
 	rows := groupedMeetings.Get(v.Memo, "", in)
 	out.Running = rows.Running
 	out.Upcoming = rows.Upcoming
 	out.Past = rows.Past
 	out.AutoOpenID = meetingIDToAutoOpen(out)
+
 	return out
 }
 
@@ -93,12 +98,14 @@ var groupedMeetings = memo.New("meeting list", func(in listInput) (out MeetingsV
 			out.Upcoming = append(out.Upcoming, row)
 		}
 	}
+
 	byStart := func(a, b MeetingRow) int {
 		return cmp.Or(cmp.Compare(a.Starts.Unix(), b.Starts.Unix()), cmp.Compare(a.ID, b.ID))
 	}
 	slices.SortStableFunc(out.Running, byStart)
 	slices.SortStableFunc(out.Upcoming, byStart)
 	slices.SortStableFunc(out.Past, func(a, b MeetingRow) int { return byStart(b, a) })
+
 	return out
 })
 
@@ -116,6 +123,7 @@ func (in listInput) rows() []MeetingRow {
 		}
 		out = append(out, row)
 	}
+
 	for _, e := range in.OtherRooms {
 		row := NewMeetingRow(e.Meeting, in.Minute)
 		row.OtherRoom = e.Room
@@ -125,6 +133,7 @@ func (in listInput) rows() []MeetingRow {
 		}
 		out = append(out, row)
 	}
+
 	return out
 }
 
@@ -172,16 +181,20 @@ func NewMeetingRow(m protocol.MeetingSummary, now time.Time) MeetingRow {
 	if m.IsPostponed {
 		row.PhaseKey = postponedMessageKey
 	}
+
 	if m.Discarded != "" {
 		row.PhaseKey = discardedMessageKey
 	}
+
 	if m.Cancelled != "" {
 		row.PhaseKey = cancelledMessageKey
 		row.CancellationReason = m.Cancelled
 	}
+
 	for _, f := range m.Roles {
 		row.Roles = append(row.Roles, meeting.Role(f))
 	}
+
 	return row
 }
 
@@ -205,10 +218,12 @@ func (v MeetingsView) Next() MeetingRow {
 		}
 		return 0
 	}
+
 	all := slices.DeleteFunc(slices.Concat(v.Running, v.Upcoming), func(m MeetingRow) bool { return m.CancellationReason != "" })
 	if len(all) == 0 {
 		return MeetingRow{}
 	}
+
 	return slices.MinFunc(all, func(a, b MeetingRow) int { return rank(a) - rank(b) })
 }
 

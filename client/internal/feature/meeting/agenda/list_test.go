@@ -25,6 +25,7 @@ func TestMeetingsOfAllRoomsAreOneList(t *testing.T) {
 			RSVP:   "coming",
 		}
 	}
+
 	v := session.View{
 		MeetingList: []protocol.MeetingSummary{at("third", "Phòng họp A", 72*time.Hour), at("first", "", time.Hour)},
 		OtherRoomMeetings: []protocol.OtherRoomMeeting{
@@ -32,6 +33,7 @@ func TestMeetingsOfAllRoomsAreOneList(t *testing.T) {
 			{Room: ward, Meeting: at("fourth", "", 96*time.Hour)},
 		},
 	}
+
 	seen := func() (ids, places []string, all MeetingsView) {
 		all = meetingsView(v, agendatest.CommandTime)
 		for _, m := range all.Upcoming {
@@ -40,6 +42,7 @@ func TestMeetingsOfAllRoomsAreOneList(t *testing.T) {
 		}
 		return ids, places, all
 	}
+
 	ids, places, all := seen()
 	if !slices.Equal(ids, []string{"first", "second", "third", "fourth"}) {
 		t.Errorf("listed: %v", ids)
@@ -47,6 +50,7 @@ func TestMeetingsOfAllRoomsAreOneList(t *testing.T) {
 	if want := []string{"", "Hội trường tầng 2, UBND phường Đông Sơn", "Phòng họp A", "UBND phường Đông Sơn"}; !slices.Equal(places, want) {
 		t.Errorf("places: %q", places)
 	}
+
 	m := all.Upcoming[1]
 	if m.IsInCurrentRoom() ||
 		m.OtherRoom != ward ||
@@ -55,13 +59,16 @@ func TestMeetingsOfAllRoomsAreOneList(t *testing.T) {
 		!all.Upcoming[0].IsInCurrentRoom() {
 		t.Errorf("elsewhere: %+v", m)
 	}
+
 	if all.AutoOpenID != "" {
 		t.Errorf("two are today, and it opens %q", all.AutoOpenID)
 	}
+
 	v.MeetingList = nil // a meeting in another room is never opened automatically
 	if _, _, all := seen(); all.AutoOpenID != "" {
 		t.Errorf("it opens %q, which is in another room", all.AutoOpenID)
 	}
+
 	v.OtherRoomMeetings[0].Meeting.Place = "Phòng 2, UBND phường Đông Sơn"
 	if _, places, _ := seen(); places[0] != v.OtherRoomMeetings[0].Meeting.Place {
 		t.Errorf("the room is named twice: %q", places[0])
@@ -73,6 +80,7 @@ func TestInvitationNeedsNoAnswerAfterCheckIn(t *testing.T) {
 	m.AddItem("1", 0)
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("van", meeting.RecordPresence{People: []meeting.PersonID{"ngan"}, As: attendance.Present})
+
 	for who, want := range map[meeting.PersonID]bool{"ngan": false, "tuong": true} {
 		if got := NewMeetingContext(m.View(who), "m", agendatest.CommandTime).invitation().NeedsAnswer(); got != want {
 			t.Errorf("%s needs to answer = %t", who, got)

@@ -77,26 +77,32 @@ func (a MaintenanceAlerts) NeedsAdministrator() bool {
 func maintenanceAlerts(v session.View) (out MaintenanceAlerts) {
 	out.LostTitles = v.RestoreReport.MissingTitles
 	out.Clock = clockAlert(v)
+
 	u := v.Maintenance
 	if u == nil {
 		return out
 	}
+
 	out.PINGuessing = u.Guessing
 	out.AuditAlert = u.AuditAlert
 	out.RecoverySheet = u.RecoverySheet
 	out.LogMismatch = u.LogMismatch
+
 	for _, id := range u.Guessed {
 		if p, ok := v.Roster.People[meeting.PersonID(id)]; ok {
 			out.PINGuessingTargets = append(out.PINGuessingTargets, p.Name)
 		}
 	}
+
 	if u.Backup != "" {
 		out.BackupMessageKey = BackupMessageKey(u.Backup)
 	}
+
 	out.LastBackup = u.LastBackup
 	out.DamagedDocuments = len(u.Damaged)
 	out.BallotsLost = u.Ballots
 	out.CertificateDeadline = u.Certificate
+
 	for _, m := range v.Meetings {
 		for _, c := range m.Contents {
 			for _, d := range c.Documents {
@@ -107,6 +113,7 @@ func maintenanceAlerts(v session.View) (out MaintenanceAlerts) {
 			}
 		}
 	}
+
 	slices.Sort(out.DamagedTitles)
 	return out
 }

@@ -17,6 +17,7 @@ func TestMaintenanceAlerts(t *testing.T) {
 	if got := maintenanceAlerts(session.View{}); got.BackupMessageKey != "" || got.DamagedDocuments > 0 || got.BallotsLost {
 		t.Errorf("with no problems: %+v", got)
 	}
+
 	a := strings.Repeat("a", 64)
 	b := strings.Repeat("b", 64)
 	content := meeting.Content{
@@ -25,11 +26,13 @@ func TestMaintenanceAlerts(t *testing.T) {
 			{Title: "Phụ lục", Versions: []meeting.Version{{Hash: "c"}}},
 		},
 	}
+
 	last := time.Date(2026, 12, 18, 3, 0, 0, 0, time.UTC)
 	v := session.View{
 		Meetings:    map[string]meeting.State{"m": {Contents: map[meeting.ItemID]meeting.Content{"i": content}}},
 		Maintenance: &protocol.MaintenanceAlerts{Backup: "a newer word", LastBackup: last, Damaged: []string{a, b}, Certificate: last},
 	}
+
 	got := maintenanceAlerts(v)
 	if got.BackupMessageKey != "maintenance.backup_failed" ||
 		!got.LastBackup.Equal(last) ||

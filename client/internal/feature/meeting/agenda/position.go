@@ -34,10 +34,12 @@ func ResolvePosition(s meeting.State, pos Position) Position {
 	if !ok || pos.IsZero() {
 		return Position{}
 	}
+
 	v, ok := d.Version(pos.Place.Version)
 	if !ok || v.Pages < 1 {
 		return Position{}
 	}
+
 	pos.Place.Version = v.Number
 	pos.Place.Page = min(max(pos.Place.Page, 1), v.Pages)
 	return pos

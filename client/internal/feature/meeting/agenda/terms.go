@@ -21,6 +21,7 @@ func (c MeetingContext) InTerms(p poll.Phrase) poll.Phrase {
 	if c.State.Address != meeting.Deputy {
 		return p
 	}
+
 	p.Key = cmp.Or(councilKeys[p.Key], p.Key)
 	p.Args = slices.Clone(p.Args)
 	for i, arg := range p.Args {
@@ -28,5 +29,6 @@ func (c MeetingContext) InTerms(p poll.Phrase) poll.Phrase {
 			p.Args[i] = c.InTerms(inner)
 		}
 	}
+
 	return p
 }

@@ -54,11 +54,13 @@ func NextTimedChange(v session.View, deviceTime time.Time) time.Duration {
 			}
 		}
 	}
+
 	for _, p := range v.Outbox {
 		if v.ConnState == session.ConnLive && !p.Acknowledged {
 			consider(p.At.Add(unsentWarningDelay))
 		}
 	}
+
 	for _, s := range v.Meetings {
 		consider(s.Ends, s.ResumesAt)
 		for _, content := range s.Contents {
@@ -66,16 +68,20 @@ func NextTimedChange(v session.View, deviceTime time.Time) time.Duration {
 				consider(content.Votes[i].Deadline, content.Votes[i].Plan.Until)
 			}
 		}
+
 		if s.Phase != meeting.Open || len(s.Sittings) == 0 {
 			continue
 		}
+
 		opened := s.Sittings[len(s.Sittings)-1].Started
 		shown := now.Sub(opened) // in whole minutes
 		if s.Current != "" {
 			shown = s.Items[s.Current].ElapsedTime(now)
 		}
+
 		consider(opened.Add(meeting.UndoOpeningWindow), now.Add(time.Minute-shown%time.Minute))
 	}
+
 	return next
 }
 

@@ -44,12 +44,14 @@ func TestAlarmRingsAtKnownInstantsAndEachMinuteOfTheServer(t *testing.T) {
 			Meetings: map[string]meeting.State{"m": {Contents: map[meeting.ItemID]meeting.Content{
 				"i": {Votes: []meeting.Voting{{Deadline: server.Add(75 * s)}}}}}},
 		}}
+
 		svc := New(d)
 		d.MarkChanged()
 		time.Sleep(2 * time.Minute)
 		svc.alarm.Stop()
 		d.mu.Lock()
 		defer d.mu.Unlock()
+
 		if want := []time.Duration{0, unsentWarningDelay, 50 * s, 75 * s, 110 * s}; !slices.Equal(d.changes, want) {
 			t.Errorf("changes after %v, want %v", d.changes, want)
 		}
@@ -67,6 +69,7 @@ func TestSpeechClock(t *testing.T) {
 			t.Errorf("after %v: %v left, want %v", after, got, want)
 		}
 	}
+
 	s.Limit = 0
 	if s.InLastMinute(s.Since) {
 		t.Error("a speech without a limit has a last minute")

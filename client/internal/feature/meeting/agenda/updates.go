@@ -82,6 +82,7 @@ func (svc *Service) Updates() (out []ReadingListEntry) {
 			out = append(out, c.updatesSinceLastView()...)
 		}
 	}
+
 	return out[:min(len(out), maxReadingListEntries)]
 }
 
@@ -104,6 +105,7 @@ func (c MeetingContext) shownThrough() time.Time {
 	if isFirstView && c.View.ConnState == session.ConnLive { // some documents may still be loading
 		times = append(times, c.Now.UTC())
 	}
+
 	for id, i := range c.State.Items {
 		times = append(times, i.AddedAt)
 		for _, d := range c.State.Contents[id].Documents {
@@ -112,6 +114,7 @@ func (c MeetingContext) shownThrough() time.Time {
 			}
 		}
 	}
+
 	return slices.MaxFunc(times, time.Time.Compare)
 }
 
@@ -125,6 +128,7 @@ func readingListView(v session.View, deviceTime time.Time) ReadingListView {
 		out.Started = append(out.Started, c.startedDocuments()...)
 		out.PriorityDocuments = append(out.PriorityDocuments, c.priorityDocuments()...)
 	}
+
 	byMeeting := func(a, b ReadingListEntry) int {
 		return cmp.Or(a.Starts.Compare(b.Starts), cmp.Compare(a.MeetingID, b.MeetingID))
 	}
@@ -133,6 +137,7 @@ func readingListView(v session.View, deviceTime time.Time) ReadingListView {
 		return cmp.Or(byMeeting(a, b), cmp.Compare(a.Document.sortKeyUnopenedFirst(), b.Document.sortKeyUnopenedFirst()))
 	})
 	out.PriorityDocuments = out.PriorityDocuments[:min(len(out.PriorityDocuments), maxReadingListEntries)]
+
 	return out
 }
 
@@ -155,42 +160,52 @@ func (c MeetingContext) updatesSinceLastView() []ReadingListEntry {
 	if since.IsZero() {
 		return nil
 	}
+
 	var out []ReadingListEntry
 	add := func(kind UpdateKind, when time.Time, e ReadingListEntry) {
 		e.Kind = kind
 		e.ChangedAt = when
 		out = append(out, e)
 	}
+
 	numbers := c.State.ItemNumbers()
 	if c.State.Rescheduled.At.After(since) {
 		add(UpdateKindSchedule, c.State.Rescheduled.At, c.newReadingListEntry("", nil))
 	}
+
 	for _, id := range c.State.Agenda {
 		i := c.State.Items[id]
 		if i.State == meeting.Postponed || i.State == meeting.Withdrawn {
 			continue
 		}
+
 		if i.AddedAt.After(since) {
 			add(UpdateKindItem, i.AddedAt, c.newReadingListEntry(id, numbers))
 			continue // the entry covers the item's documents too
 		}
+
 		if !c.State.MaySeeItem(c.Me, id) {
 			continue
 		}
+
 		for _, d := range c.State.Contents[id].Documents {
 			row := c.BuildDocumentRow(id, d)
 			if row.HasOpenedLatest() || !row.UploadedAt.After(firstView) && !row.HasUnreadVersion() {
 				continue
 			}
+
 			e := c.newReadingListEntry(id, numbers)
 			e.Document = row
+
 			kind := UpdateKindVersion
 			if v, _ := d.Version(1); v.At.After(firstView) && row.LastReadPage == 0 {
 				kind = UpdateKindDocument
 			}
+
 			add(kind, d.LatestVersion().At, e)
 		}
 	}
+
 	return out
 }
 
@@ -217,6 +232,7 @@ func (c MeetingContext) priorityDocuments() []ReadingListEntry {
 			i.State != meeting.Waiting && i.State != meeting.Running && i.State != meeting.Suspended {
 			continue
 		}
+
 		for _, d := range c.State.Contents[id].Documents {
 			row := c.BuildDocumentRow(id, d)
 			if row.isReadToEnd() {
@@ -228,6 +244,7 @@ func (c MeetingContext) priorityDocuments() []ReadingListEntry {
 			out = append(out, e)
 		}
 	}
+
 	return out
 }
 
@@ -244,6 +261,7 @@ func (c MeetingContext) userResponsibilityForItem(item meeting.ItemID) ItemRespo
 	case i.Kind == meeting.ItemDecide:
 		return ResponsibilityToDecide
 	}
+
 	return ""
 }
 
@@ -257,6 +275,7 @@ func (c MeetingContext) startedDocuments() (out []ReadingListEntry) {
 			if !isOpened || !c.State.MaySeeItem(c.Me, id) {
 				continue
 			}
+
 			if row := c.BuildDocumentRow(id, d); row.HasOpenedLatest() && !row.isReadToEnd() && !row.IsWithdrawn() {
 				e := c.newReadingListEntry(id, numbers)
 				e.Document = row
@@ -266,5 +285,6 @@ func (c MeetingContext) startedDocuments() (out []ReadingListEntry) {
 			}
 		}
 	}
+
 	return out
 }

@@ -43,9 +43,11 @@ func (c MeetingContext) WaitingForChair() WaitingForChair {
 	if !IsSittingInProgress(s.Phase) || !s.MayChair(c.Me) {
 		return WaitingForChair{}
 	}
+
 	out := WaitingForChair{Meeting: c.ID}
 	out.DraftConclusions = len(c.ItemsWithDraftConclusion())
 	out.CountedItem, out.IsTallied = s.ItemBeingCounted()
+
 	if s.Current == "" {
 		for _, q := range s.OpenQuestions(c.Me) {
 			out.QuestionsElsewhere++
@@ -55,6 +57,7 @@ func (c MeetingContext) WaitingForChair() WaitingForChair {
 		}
 		return out
 	}
+
 	content := s.Contents[s.Current]
 	queue := content.Floor.Requests
 	out.ItemNumber = s.ItemNumber(s.Current)
@@ -62,24 +65,29 @@ func (c MeetingContext) WaitingForChair() WaitingForChair {
 	out.Questions = len(s.OpenQuestions(c.Me))
 	out.PresenterRequests = len(content.PresenterRequests)
 	out.QuestionsElsewhere = max(0, out.Questions-content.Floor.CountOpenQuestions())
+
 	if len(queue) > 0 {
 		out.NextSpeaker = c.PersonName(queue[0].Person)
 	}
+
 	for _, r := range queue {
 		if r.Kind == floor.PointOfOrder {
 			out.PointsOfOrder++
 		}
 	}
+
 	for _, who := range s.GuestsOf(s.Current) {
 		if s.Items[s.Current].Guests.LatestEntry(who).As == "" {
 			out.Guests++
 		}
 	}
+
 	if v, ok := content.ActiveVote(); ok && !v.Plan.InAdvance {
 		out.VoteOpen = true
 		out.VotedCount = c.Voted(s.Current, v).Len()
 		out.VoterCount = len(v.Roll.Voters)
 	}
+
 	return out
 }
 
@@ -110,12 +118,14 @@ func isInOtherSitting(c MeetingContext, isDisplayed func(meetingID string) bool)
 	if isDisplayed(c.ID) {
 		return false
 	}
+
 	inThisSitting := IsSittingInProgress(c.State.Phase) && c.attends(c.State)
 	for id, s := range c.View.Meetings {
 		if id != c.ID && IsSittingInProgress(s.Phase) && (isDisplayed(id) || c.attends(s) && !inThisSitting) {
 			return true
 		}
 	}
+
 	return false
 }
 
@@ -130,11 +140,13 @@ func (c MeetingContext) OtherSitting() (meetingID string) {
 	if IsSittingInProgress(c.State.Phase) {
 		return ""
 	}
+
 	for id, s := range c.View.Meetings {
 		if IsSittingInProgress(s.Phase) && c.attends(s) && !s.MayChair(c.Me) {
 			meetingID = max(meetingID, id)
 		}
 	}
+
 	return meetingID
 }
 

@@ -30,6 +30,7 @@ func TestOnlyChairIsToldWhatWaits(t *testing.T) {
 	m.MustExecute("ngan", meeting.AskQuestion{Item: "1", Question: "q", To: "van", Text: "Bao giờ?"})
 	m.MustExecute("van", meeting.PrepareVote{Item: "1", Vote: "v", Plan: plan})
 	m.MustExecute("tuong", meeting.OpenVote{Item: "1", Vote: "v"})
+
 	for who, want := range map[meeting.PersonID]WaitingForChair{
 		"tuong": {
 			Meeting:           "m",
@@ -67,6 +68,7 @@ func TestOtherMeetingsDoNotInterruptASitting(t *testing.T) {
 	later := agendatest.New(t)
 	absent.MustExecute("van", meeting.RecordPresence{People: []meeting.PersonID{"ngan"}, As: attendance.Absent})
 	later.MustExecute("van", meeting.Publish{})
+
 	for name, c := range map[string]struct {
 		this, other *agendatest.Meeting
 		displayed   string

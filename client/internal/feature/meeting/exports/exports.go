@@ -90,6 +90,7 @@ func (svc *Service) SaveExport(export protocol.ExportStatus, out io.WriteCloser,
 		_ = out.Close() // nothing was written
 		done(err)
 	}
+
 	svc.device.RunRequest(func(ctx context.Context, s *session.Server) {
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
@@ -109,27 +110,33 @@ func (svc *Service) download(ctx context.Context, s *session.Server, export prot
 			stop() // a dead connection would block the download for ever
 		}
 	})
+
 	err := s.Download(transfer, protocol.DownloadExport.At(export.ID), out)
 	stop()
 	polling.Wait()
+
 	if closeErr := out.Close(); err == nil {
 		err = session.SaveError(closeErr)
 	}
+
 	if ctx.Err() != nil {
 		svc.update(View{}, export.ID)
 		return ctx.Err()
 	}
+
 	if final, statusErr := session.Fetch(ctx, s, protocol.GetExportStatus.At(export.ID)); statusErr == nil {
 		export = final
 	}
 	if session.CodeOf(err) == session.CodeNetwork || errors.Is(err, context.Canceled) {
 		err = device.NewError(cmp.Or(export.Code, CodeInterrupted))
 	}
+
 	export.State = protocol.ExportDone
 	export.Code = device.ErrorCode(err)
 	if err != nil {
 		export.State = protocol.ExportFailed
 	}
+
 	svc.update(View{ExportStatus: export}, export.ID)
 	return err
 }
@@ -158,6 +165,7 @@ func (svc *Service) poll(ctx context.Context, s *session.Server, last protocol.E
 			return last, ctx.Err()
 		case <-time.After(pollInterval):
 		}
+
 		status, err := session.Fetch(ctx, s, protocol.GetExportStatus.At(last.ID))
 		if session.CodeOf(err) == protocol.CodeNotFound { // the server has restarted
 			return last, err
@@ -168,13 +176,16 @@ func (svc *Service) poll(ctx context.Context, s *session.Server, last protocol.E
 		if err != nil || status.State == protocol.ExportReady {
 			continue
 		}
+
 		last = status
 		aliveAt = time.Now()
 		if !(View{ExportStatus: status}).IsActive() {
 			return last, nil
 		}
+
 		svc.update(View{status, svc.CurrentExport().CanCancel}, status.ID)
 	}
+
 	return last, context.DeadlineExceeded
 }
 
@@ -190,11 +201,14 @@ func (svc *Service) CancelExport() {
 // start makes v the latest export, unless another one is active.
 func (svc *Service) start(v View, cancel context.CancelFunc) bool {
 	defer svc.device.MarkChanged()
+
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	if svc.view.IsActive() {
 		return false
 	}
+
 	svc.view = v
 	svc.cancel = cancel
 	return true

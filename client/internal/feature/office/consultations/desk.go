@@ -46,10 +46,12 @@ func (d Desk) Draft(id string) Draft {
 			Workdays: cmp.Or(s.Consultation.Workdays, DefaultWorkdays),
 		},
 	}
+
 	for _, v := range s.ConsultationQuestions() {
 		out.Questions = append(out.Questions, v.Plan.Question)
 		out.Rule = v.Plan.Poll.Rule
 	}
+
 	for _, who := range slices.Sorted(maps.Keys(s.People)) {
 		if s.People[who].HasRole(meeting.Chair) {
 			out.Leader = who
@@ -58,6 +60,7 @@ func (d Desk) Draft(id string) Draft {
 			out.Chairman = who
 		}
 	}
+
 	return out
 }
 
@@ -92,9 +95,11 @@ func (d Desk) Save(id string, f Draft) (string, error) {
 		f.Chairman = cmp.Or(f.Chairman, d.Draft(id).Chairman)
 		f.Leader = cmp.Or(f.Leader, f.Chairman)
 	}
+
 	if err := d.device.Submit(id, f.PlanConsultation); err != nil {
 		return id, err
 	}
+
 	return id, d.changePeople(id, []meeting.PersonID{f.Leader, f.Chairman}, func(p meeting.Participant) meeting.Participant {
 		p.Roles = slices.DeleteFunc(slices.Clone(p.Roles), func(r meeting.Role) bool { return r == meeting.Chair })
 		p.Chairman = p.Person == f.Chairman
@@ -124,6 +129,7 @@ func (d Desk) UseBodyMembers(id string) error {
 	for _, m := range v.Meetings[id].BodyMembers(v.Roster, v.Now(d.device.Now())) {
 		roles[m.Person] = m.Role
 	}
+
 	return d.changePeople(id, slices.Collect(maps.Keys(roles)), func(p meeting.Participant) meeting.Participant {
 		role, isMember := roles[p.Person]
 		p.Member = isMember
@@ -150,11 +156,13 @@ func (d Desk) changePeople(id string, added []meeting.PersonID, change func(meet
 			commands = slices.Insert(commands, 0, meeting.Command(meeting.SetParticipant{Participant: p}))
 		}
 	}
+
 	for _, cmd := range commands {
 		if err := d.device.Submit(id, cmd); err != nil {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -173,6 +181,7 @@ func (d Desk) Offers(meetingID string) (out []Row) {
 			return target.ItemDetails(item).Title == announcementTitle(m.Title)
 		})
 		wasTakenOff := status.ReportedIn == meetingID && !slices.ContainsFunc(target.Agenda, isAnnouncement)
+
 		isOfOtherBody := m.Body != "" && target.Body != "" && m.Body != target.Body
 		if !isOfOtherBody &&
 			status.Stage == string(meeting.StageClosed) &&
@@ -183,6 +192,7 @@ func (d Desk) Offers(meetingID string) (out []Row) {
 			out = append(out, buildRow(m, false, now))
 		}
 	}
+
 	return out
 }
 
@@ -228,6 +238,7 @@ func (d Desk) AddToAgenda(meetingID string, offer Row, done func(error)) {
 		if err == nil {
 			err = s.Send(ctx, session.Command(offer.ID, meeting.ReportConsultation{Meeting: meetingID}), nil)
 		}
+
 		if err == nil && offer.SummaryHash != "" {
 			err = s.Send(ctx, session.Command(meetingID, meeting.AttachDocument{
 				Item:     item,
@@ -238,9 +249,11 @@ func (d Desk) AddToAgenda(meetingID string, offer Row, done func(error)) {
 				Name:     protocol.FileNameParts{Kind: protocol.DraftOpinions}.Name("pdf"),
 			}), nil)
 		}
+
 		if err == nil && offer.NotPassed() > 0 {
 			err = d.referToMeeting(ctx, s, offer.ID, meetingID)
 		}
+
 		done(err)
 	}, done)
 }
@@ -280,6 +293,7 @@ func (d Desk) referToMeeting(ctx context.Context, s *session.Server, id, meeting
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -299,5 +313,6 @@ func fetchState(ctx context.Context, s *session.Server, id string) (state meetin
 			return state, err
 		}
 	}
+
 	return state, nil
 }

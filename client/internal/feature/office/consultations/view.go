@@ -46,6 +46,7 @@ func BuildRegister(v session.View, now time.Time) Register {
 			out.Rows = append(out.Rows, row)
 		}
 	}
+
 	rank := func(r Row) int { return slices.Index([]bool{r.NeedsAction, r.Sent.IsZero(), true}, true) }
 	slices.SortStableFunc(out.Rows, func(a, b Row) int { return cmp.Compare(rank(a), rank(b)) })
 	return out
@@ -58,6 +59,7 @@ func buildRow(m protocol.MeetingSummary, answeredHere bool, now time.Time) Row {
 	if answeredHere {
 		r.Answer = protocol.AnswerGiven
 	}
+
 	switch meeting.ConsultationStage(r.Stage) {
 	case meeting.StageDraft:
 		r.IsEditable = r.IsSecretary
@@ -69,6 +71,7 @@ func buildRow(m protocol.MeetingSummary, answeredHere bool, now time.Time) Row {
 	case meeting.StageOpen:
 		r.NeedsAction = r.Answer == protocol.AnswerAwaited && now.Before(m.Ends)
 	}
+
 	return r
 }
 
@@ -149,10 +152,12 @@ func BuildView(c agenda.MeetingContext) View {
 		Status:               agenda.SyncStatusOf(c.View),
 		UnavailableErrorCode: device.TranslatableErrorCode(c.View.ErrorCodeByDeniedMeeting[c.ID]),
 	}
+
 	content, loaded := s.Contents[meeting.ConsultationItem]
 	if !loaded || s.Purpose != meeting.ForOpinions {
 		return out
 	}
+
 	me := s.People[c.Me]
 	out.Loaded = true
 	out.Consultation = s.Consultation
@@ -162,11 +167,14 @@ func BuildView(c agenda.MeetingContext) View {
 	out.ApproverName = c.PersonName(s.Consultation.Sent.By)
 	out.Deadline = s.Ends
 	out.Reminded = c.RemindedAt()
+
 	if out.Sent.At.IsZero() {
 		out.Deadline = meeting.ConsultationDeadline(c.View.Roster.DaysOff, c.Now, out.Workdays)
 	}
+
 	out.IsSecretary = me.HasRole(meeting.Secretary)
 	out.IsLeader = me.HasRole(meeting.Chair)
+
 	// in another stream than Sent
 	hasOpened := slices.ContainsFunc(content.Votes, func(v meeting.Voting) bool { return !v.Opened.IsZero() })
 	out.IsAsked = me.Member && !out.Sent.At.IsZero() && hasOpened && content.RecusalReason(c.Me) == ""
@@ -178,18 +186,22 @@ func BuildView(c agenda.MeetingContext) View {
 	out.Members = buildMembers(c)
 	out.DiffersFromBody = s.DiffersFromBody(c.View.Roster, c.Now)
 	out.LacksMemberList = c.BodyDoubt() == meeting.NoMemberList
+
 	for _, r := range content.Recusals {
 		if s.People[r.Person].Member {
 			out.RecusedNames = append(out.RecusedNames, c.PersonName(r.Person))
 		}
 	}
+
 	if by := s.TakenOver.By; out.IsSecretary && by != "" && by != c.Me {
 		out.TakenOverBy = c.PersonName(by)
 		out.TakenOverAt = s.TakenOver.At
 	}
+
 	out.CanClose = (out.IsSecretary || out.IsLeader) &&
 		out.Stage == meeting.StageOpen &&
 		len(s.AwaitedMembers(c.View.Roster.RemovedPersonIDs)) == 0
+
 	for _, d := range content.Documents {
 		if row := c.BuildDocumentRow(meeting.ConsultationItem, d); d.AddedAfterClose {
 			out.AnswerDocuments = append(out.AnswerDocuments, row)
@@ -197,6 +209,7 @@ func BuildView(c agenda.MeetingContext) View {
 			out.Documents = append(out.Documents, row)
 		}
 	}
+
 	for _, v := range content.Votes {
 		q := Question{Text: v.Plan.Question, Result: v.Result}
 		for _, m := range out.Members {
@@ -207,6 +220,7 @@ func BuildView(c agenda.MeetingContext) View {
 		out.Questions = append(out.Questions, q)
 		out.Rule = v.WithCurrentRule(c.View.Roster, s.Body).Plan.Poll.Rule
 	}
+
 	return out
 }
 
@@ -219,12 +233,14 @@ func buildMembers(c agenda.MeetingContext) (out []Member) {
 			HasAnswered: c.State.HasAnswered(who),
 			HasLeft:     !c.State.People[who].Member || c.View.Roster.RemovedPersonIDs[who],
 		}
+
 		m.CanRejoin = m.HasLeft && !c.View.Roster.RemovedPersonIDs[who]
 		m.RecusalReason = c.State.Contents[meeting.ConsultationItem].RecusalReason(who)
 		m.Answer, _ = answers.Find(who, false)
 		m.LateAnswer, _ = answers.Find(who, true)
 		out = append(out, m)
 	}
+
 	text.SortPeople(out, func(m Member) (int, string, string) { return m.Precedence, m.Name, string(m.ID) })
 	return out
 }

@@ -41,6 +41,7 @@ func (svc *Service) Copy(from Source, to Place) (meeting.DocumentID, error) {
 	v := svc.device.SessionView()
 	s := v.Meetings[from.MeetingID]
 	id := meeting.DocumentID(uuid.NewString())
+
 	c := meeting.AttachDocument{Item: to.Item, Document: id}
 	if d, ok := s.Contents[from.Item].Document(from.Document); ok {
 		file := d.LatestVersion()
@@ -62,6 +63,7 @@ func (svc *Service) Copy(from Source, to Place) (meeting.DocumentID, error) {
 	} else {
 		return "", device.NewError(meeting.NotFound)
 	}
+
 	return id, svc.device.Submit(to.MeetingID, c)
 }
 
@@ -79,6 +81,7 @@ func (svc *Service) Exposure(from Source, to Place) (out Exposure) {
 	v := svc.device.SessionView()
 	source := v.Meetings[from.MeetingID]
 	target := v.Meetings[to.MeetingID]
+
 	isPublic := source.Purpose == meeting.ForLibrary && !source.Items[from.Item].Restricted
 	if isPublic {
 		return out
@@ -86,9 +89,11 @@ func (svc *Service) Exposure(from Source, to Place) (out Exposure) {
 	if target.Phase == meeting.Draft {
 		target.Phase = meeting.Published // the participants get access then
 	}
+
 	excluded := v.Roster.ExcludedFromLibrary()
 	source.ExcludedFromLibrary = excluded
 	target.ExcludedFromLibrary = excluded
+
 	for _, p := range agenda.RosterPeople(v) {
 		mayRead := source.MaySeeItem(p.ID, from.Item)
 		if from.Document == "" {
@@ -98,6 +103,7 @@ func (svc *Service) Exposure(from Source, to Place) (out Exposure) {
 			out.Names = append(out.Names, p.Name)
 		}
 	}
+
 	out.Widens = len(out.Names) > 0 || target.Purpose != meeting.ForPrivateLibrary && !target.Items[to.Item].Restricted
 	return out
 }
@@ -116,6 +122,7 @@ func (svc *Service) AudienceChoices() (people []device.PersonRow, groups []Peopl
 			people = append(people, device.NewPersonRow(p))
 		}
 	}
+
 	for _, g := range room.Groups {
 		group := PeopleGroup{Name: g.Name}
 		for _, m := range g.Members {
@@ -123,6 +130,7 @@ func (svc *Service) AudienceChoices() (people []device.PersonRow, groups []Peopl
 		}
 		groups = append(groups, group)
 	}
+
 	slices.SortStableFunc(groups, func(a, b PeopleGroup) int { return slices.Compare(a.People, b.People) }) // map order is random
 	sortByTitle(groups, func(g PeopleGroup) string { return g.Name })
 	return people, groups

@@ -130,8 +130,10 @@ func (svc *Service) buildShelf(v session.View, id string, purpose meeting.Purpos
 		UsedBytes:  c.State.UsedBytes(),
 		QuotaBytes: purpose.QuotaBytes(),
 	}
+
 	out.CanEdit = out.Loaded && (out.IsPrivate || v.Me.IsSecretary())
 	out.CanUpload = out.CanEdit && isListed
+
 	byParent := map[meeting.ItemID][]Folder{}
 	uploads := svc.uploader.UploadsFor(id)
 	for _, item := range c.State.Agenda {
@@ -140,12 +142,15 @@ func (svc *Service) buildShelf(v session.View, id string, purpose meeting.Purpos
 			byParent[f.Parent] = append(byParent[f.Parent], f)
 		}
 	}
+
 	for _, folders := range byParent {
 		sortByTitle(folders, func(f Folder) string { return f.Title })
 	}
+
 	for _, f := range byParent[""] {
 		out.Folders = append(append(out.Folders, f), byParent[f.ID]...)
 	}
+
 	return out
 }
 
@@ -158,15 +163,18 @@ func buildFolder(c agenda.MeetingContext, id meeting.ItemID, uploads []desk.Uplo
 		Audience:    Audience{item.Restricted, item.Audience},
 		KeptOffline: c.View.OfflineFolders[protocol.ItemStream(c.ID, string(cmp.Or(item.Parent, id)))],
 	}
+
 	for _, d := range c.State.Contents[id].Documents {
 		f.Documents = append(f.Documents, c.BuildDocumentRow(id, d))
 	}
+
 	sortByTitle(f.Documents, func(d agenda.DocumentRow) string { return d.Title })
 	for _, u := range uploads {
 		if u.Item == id {
 			f.Uploads = append(f.Uploads, u)
 		}
 	}
+
 	return f
 }
 
@@ -191,6 +199,7 @@ func (svc *Service) AddFolder(shelfID string, parent meeting.ItemID, title strin
 		}
 		svc.device.OpenMeeting(shelfID)
 	}
+
 	id := meeting.ItemID(uuid.NewString())
 	return id, svc.device.Submit(shelfID, meeting.AddItem{
 		ID:         id,
@@ -221,5 +230,6 @@ func (s Shelf) FreeBytes() int64 {
 			}
 		}
 	}
+
 	return max(free, 0)
 }

@@ -25,6 +25,7 @@ func (svc *Service) Notes(offset int, done func(NoteList, error)) {
 		done(NoteList{}, device.ErrSignedOut)
 		return
 	}
+
 	device.FetchInBackground(svc.device, done, func(ctx context.Context, s *session.Server) (out NoteList, err error) {
 		err = device.NewError(session.CodeNetwork)
 		if login.Session.View().ConnState != session.ConnOffline {
@@ -52,5 +53,6 @@ func cachedNotes(s *session.Session) NoteList {
 			out.Meetings = append(out.Meetings, overview)
 		}
 	}
+
 	return out
 }

@@ -42,11 +42,13 @@ func (svc *Service) TaskAssignOptions() AssignOptions {
 	v := svc.device.SessionView()
 	options := AssignOptions{CanAssignInOwnName: canAssignInOwnName(v), ChairsUserMayAssignFor: chairsUserMayAssignFor(v)}
 	options.CanAssign = options.CanAssignInOwnName || len(options.ChairsUserMayAssignFor) > 0
+
 	for _, p := range v.Roster.SortedPeople() {
 		if p.Kind != roster.KindProjector && !p.IsOutsider() {
 			options.People = append(options.People, device.NewPersonRow(p))
 		}
 	}
+
 	all := v.Tasks.All()
 	for i := len(all) - 1; i >= 0 && len(options.RecentAssignees) < maxRecentAssignees; i-- {
 		who := all[i].Assignee.Person
@@ -58,6 +60,7 @@ func (svc *Service) TaskAssignOptions() AssignOptions {
 			options.RecentAssignees = append(options.RecentAssignees, device.NewPersonRow(p))
 		}
 	}
+
 	return options
 }
 
@@ -73,6 +76,7 @@ func chairsUserMayAssignFor(v session.View) (out []device.PersonRow) {
 		if !m.People[v.Me.ID].HasRole(meeting.Secretary) {
 			continue
 		}
+
 		for _, p := range m.People {
 			who, exists := v.Roster.People[p.Person]
 			if exists &&
@@ -83,6 +87,7 @@ func chairsUserMayAssignFor(v session.View) (out []device.PersonRow) {
 			}
 		}
 	}
+
 	slices.SortStableFunc(out, func(a, b device.PersonRow) int {
 		return cmp.Or(text.ComparePrecedence(a.Precedence, b.Precedence), strings.Compare(string(a.ID), string(b.ID)))
 	})

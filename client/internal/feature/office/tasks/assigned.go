@@ -58,11 +58,13 @@ func (svc *Service) AssignedTasks(query AssignedTaskQuery) []TaskGroup {
 		}
 		return r.IsFinished()
 	})
+
 	rows = text.FilterByName(rows, query.Search, searchText)
 	titles := map[string]string{}
 	for _, m := range svc.device.SessionView().MeetingList {
 		titles[m.ID] = m.Title
 	}
+
 	var out []TaskGroup
 	for _, r := range rows {
 		name := groupNameOf(r, query.GroupBy, titles)
@@ -76,6 +78,7 @@ func (svc *Service) AssignedTasks(query AssignedTaskQuery) []TaskGroup {
 			out[at].OverdueCount++
 		}
 	}
+
 	slices.SortStableFunc(out, func(a, b TaskGroup) int { return cmp.Compare(b.OverdueCount, a.OverdueCount) })
 	return out
 }

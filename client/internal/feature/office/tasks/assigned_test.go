@@ -20,6 +20,7 @@ func TestUnreadTasks(t *testing.T) {
 	d := devicetest.New(t, v, now)
 	d.SimulateSignIn()
 	a := New(d, nil)
+
 	news := func(a *Service) (out string) {
 		b := a.Board()
 		for _, r := range append(b.AssignedToUser, b.AssignedByUser...) {
@@ -32,6 +33,7 @@ func TestUnreadTasks(t *testing.T) {
 	if got := news(a); got != "" {
 		t.Errorf("on a new device %q is new", got)
 	}
+
 	later := now.Add(time.Hour)
 	v.Tasks = task.Apply(v.Tasks,
 		task.Event{
@@ -44,14 +46,17 @@ func TestUnreadTasks(t *testing.T) {
 			At:   later,
 			Body: task.Reported{Ref: task.Ref{Task: "late"}, Message: task.Message{Step: "r1", Text: "Đang làm"}},
 		})
+
 	d.SetView(v)
 	if got := news(a); got != "soon " {
 		t.Errorf("new is %q", got)
 	}
+
 	d.SetNow(now.Add(13*time.Hour + time.Minute))
 	if w := a.TakeTaskAlerts(); len(w.ChangedTasks)+len(w.Reminders) != 0 {
 		t.Errorf("alerts during quiet hours: %+v", w)
 	}
+
 	d.SetNow(now.Add(21 * time.Hour))
 	if w := a.TakeTaskAlerts(); len(w.ChangedTasks) != 1 || w.ChangedTasks[0].ID != "soon" {
 		t.Errorf("told: %+v", w)
@@ -59,14 +64,17 @@ func TestUnreadTasks(t *testing.T) {
 	if w := a.TakeTaskAlerts(); len(w.ChangedTasks) != 0 {
 		t.Errorf("told twice: %+v", w)
 	}
+
 	a.MarkTaskSeen("soon")
 	if got := news(a); got != "" {
 		t.Errorf("after viewing, %q is new", got)
 	}
+
 	d.Wait()
 	if got := news(New(d, nil)); got != "" {
 		t.Errorf("after a restart %q is new", got)
 	}
+
 	v.Tasks = task.Apply(v.Tasks, task.Event{By: "tuong", At: later, Body: task.Hidden{Ref: task.Ref{Task: "soon"}}})
 	d.SetView(v)
 	for _, want := range []int{1, 0} { // it was reassigned while the app was closed
@@ -75,11 +83,13 @@ func TestUnreadTasks(t *testing.T) {
 		}
 		d.Wait()
 	}
+
 	a = New(d, nil)
 	a.Board()
 	if len(a.RemovedTasks()) != 1 {
 		t.Error("the removed task is not kept until it is dismissed")
 	}
+
 	a.DismissRemovedTask("soon")
 	if len(a.RemovedTasks()) != 0 {
 		t.Error("the dismissed task is still listed")
@@ -98,6 +108,7 @@ func TestAssignedTasksByUnit(t *testing.T) {
 		}
 		return out
 	}
+
 	for want, in := range map[string]AssignedTaskQuery{
 		": judge asks theirs;": {},
 		": theirs;":            {Status: FilterLate},
@@ -109,6 +120,7 @@ func TestAssignedTasksByUnit(t *testing.T) {
 			t.Errorf("%+v: %q, want %q", in, got, want)
 		}
 	}
+
 	units := task.NewList(
 		task.Task{ID: "a", Description: "a", Assigner: task.Party{Person: "ngan"}, Assignee: task.Party{Person: "x", Unit: "Sở Xây dựng"}},
 		task.Task{
@@ -119,8 +131,10 @@ func TestAssignedTasksByUnit(t *testing.T) {
 			Assignee:    task.Party{Person: "y", Unit: "Sở Tài chính"},
 			State:       task.Accepted,
 		})
+
 	v := sampleView()
 	v.Tasks = units
+
 	a = New(devicetest.New(t, v, now), nil)
 	if got := said(AssignedTaskQuery{GroupBy: ByUnit}); got != "Sở Tài chính: b;Sở Xây dựng: a;" {
 		t.Errorf("by unit %q", got)
@@ -132,10 +146,12 @@ func TestCanAssignTasks(t *testing.T) {
 	if New(devicetest.New(t, v, now), nil).CanAssignTasks() {
 		t.Error("a member can assign tasks")
 	}
+
 	v.MeetingList = []protocol.MeetingSummary{{ID: "m", Roles: []string{"chair"}}}
 	if !New(devicetest.New(t, v, now), nil).CanAssignTasks() {
 		t.Error("a chair cannot assign tasks")
 	}
+
 	v.MeetingList = nil
 	v.Me.Admin = true
 	v.Roster.People = map[roster.PersonID]roster.Person{
@@ -143,6 +159,7 @@ func TestCanAssignTasks(t *testing.T) {
 		"tc":   {ID: "tc", Name: "Sở Tài chính"},
 		"wall": {ID: "wall", Kind: roster.KindProjector},
 	}
+
 	a := New(devicetest.New(t, v, now), nil)
 	g := a.TaskAssignOptions()
 	if !g.CanAssignInOwnName || len(g.People) != 2 || len(g.RecentAssignees) != 1 || g.RecentAssignees[0].ID != "van" {

@@ -55,16 +55,19 @@ func (svc *Service) onLoginStart(*device.Login) {
 func (svc *Service) AttachToStep(stepKey string, f desk.File) {
 	id := uuid.NewString()
 	svc.mu.Lock()
+
 	p := svc.attachmentsByStepKey[stepKey]
 	if p == nil {
 		p = &stepAttachments{}
 		svc.attachmentsByStepKey[stepKey] = p
 	}
+
 	full := len(p.files) >= task.MaxFiles
 	if !full {
 		p.files = append(p.files, attachment{id: id, name: f.Name})
 	}
 	svc.mu.Unlock()
+
 	if !full {
 		svc.uploads.UploadFile(id, stepKey, f, func(got protocol.UploadResponse) error {
 			svc.onUploaded(stepKey, id, got)
@@ -78,10 +81,12 @@ func (svc *Service) StepAttachments(stepKey string) (out Attachments) {
 	uploads := svc.uploads.UploadsFor(stepKey)
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	p := svc.attachmentsByStepKey[stepKey]
 	if p == nil {
 		return out
 	}
+
 	out.SendPending = p.send != nil
 	for _, f := range p.files {
 		u := desk.Upload{ID: f.id, Name: f.name}.Finished(f.response)
@@ -92,6 +97,7 @@ func (svc *Service) StepAttachments(stepKey string) (out Attachments) {
 		}
 		out.Files = append(out.Files, u)
 	}
+
 	return out
 }
 
@@ -118,11 +124,13 @@ func (svc *Service) SendStep(stepKey string, send func(files []task.File) error)
 		return true, nil
 	}
 	svc.mu.Unlock()
+
 	if err = send(p.taskFiles()); err == nil {
 		svc.mu.Lock()
 		delete(svc.attachmentsByStepKey, stepKey)
 		svc.mu.Unlock()
 	}
+
 	return false, err
 }
 
@@ -188,16 +196,19 @@ func (svc *Service) sendIfReady(stepKey string) {
 		svc.mu.Unlock()
 		return
 	}
+
 	send := p.send
 	isIncomplete := slices.ContainsFunc(p.files, func(f attachment) bool {
 		return len(f.response.Omissions)+f.response.MissingTextCount > 0
 	})
 	p.send = nil
 	svc.mu.Unlock()
+
 	if _, err := svc.SendStep(stepKey, send); err != nil {
 		svc.device.PostNotice(device.UserNotice{ErrorCode: device.ErrorCode(err)})
 	} else if isIncomplete { // the form, which lists the omissions, has closed
 		svc.device.PostNotice(device.UserNotice{ErrorCode: CodeSentWithOmissions})
 	}
+
 	svc.device.MarkChanged()
 }

@@ -30,12 +30,15 @@ func (s *fakeUploader) CancelUpload(string)             {}
 func TestStepIsSentAfterItsUploads(t *testing.T) {
 	d := devicetest.New(t, sampleView(), now)
 	files := &fakeUploader{}
+
 	a := New(d, files)
 	for _, name := range []string{"a.pdf", "b.pdf", "c.pdf"} {
 		a.AttachToStep("step", desk.File{Name: name})
 	}
+
 	var sent [][]task.File
 	refused := device.NewError("storage_full")
+
 	send := func(all []task.File) error {
 		sent = append(sent, all)
 		return refused
@@ -43,22 +46,27 @@ func TestStepIsSentAfterItsUploads(t *testing.T) {
 	if waits, err := a.SendStep("step", send); !waits || err != nil || !a.StepAttachments("step").SendPending {
 		t.Fatal("the step does not wait for its files")
 	}
+
 	files.callbacks[1](protocol.UploadResponse{Hash: "hb", Name: "b.pdf"})
 	a.DetachFromStep("step", files.uploads[2].ID)
 	if len(sent) != 0 {
 		t.Fatal("the step was sent without a file")
 	}
+
 	files.callbacks[0](protocol.UploadResponse{Hash: "ha", Name: "a.pdf"})
 	if len(sent) != 1 || len(sent[0]) != 2 || sent[0][0].Hash != "ha" || sent[0][1].Hash != "hb" || len(d.Notices()) != 1 {
 		t.Fatalf("sent %+v, told %v", sent, d.Notices())
 	}
+
 	refused = nil
 	if waits, err := a.SendStep("step", send); waits || err != nil || len(sent[1]) != 2 || len(a.StepAttachments("step").Files) != 0 {
 		t.Errorf("once more: %t %s, %+v", waits, err, sent)
 	}
+
 	for range task.MaxFiles + 1 {
 		a.AttachToStep("many", desk.File{})
 	}
+
 	if n := len(a.StepAttachments("many").Files); n != task.MaxFiles {
 		t.Errorf("%d files", n)
 	}
@@ -75,6 +83,7 @@ func TestOmissionsOfAnAttachmentAreReported(t *testing.T) {
 	if !a.StepAttachments("step").Files[0].HasWarnings() {
 		t.Error("the form has no warning")
 	}
+
 	files.callbacks[1](protocol.UploadResponse{Hash: "hb"})
 	if got := d.Notices(); len(got) != 1 || got[0].ErrorCode != CodeSentWithOmissions {
 		t.Errorf("after sending: %+v", got)

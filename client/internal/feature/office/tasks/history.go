@@ -34,6 +34,7 @@ func (svc *Service) TaskHistory(id task.ID) []HistoryEntry {
 		}
 		out = append(out, HistoryEntry{s, personName(v, x, s.By), personName(v, x, s.For)})
 	}
+
 	return out
 }
 
@@ -43,11 +44,13 @@ func personName(v session.View, t task.Task, person meeting.PersonID) string {
 	if p, exists := v.Roster.People[person]; exists {
 		return p.Name
 	}
+
 	for _, p := range append([]task.Party{t.Assigner, t.Assignee}, t.Helpers...) {
 		if p.Person == person {
 			return p.Name
 		}
 	}
+
 	return ""
 }
 
@@ -56,11 +59,13 @@ func (svc *Service) TaskOrigin(id task.ID) Origin {
 	v := svc.device.SessionView()
 	x, _ := v.Tasks.Task(id)
 	out := Origin{Document: x.Source.Title}
+
 	at := slices.IndexFunc(v.MeetingList, func(m protocol.MeetingSummary) bool { return m.ID == x.Source.Meeting })
 	if x.Source.Meeting != "" && at >= 0 {
 		out.Title = v.MeetingList[at].Title
 		out.Meeting = x.Source.Meeting
 		out.Item = x.Source.Item
 	}
+
 	return out
 }

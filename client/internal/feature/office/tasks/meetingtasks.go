@@ -29,10 +29,12 @@ func (svc *Service) MeetingTasks(meetingID string) (rows []TaskRow, isLoaded boo
 	svc.mu.Lock()
 	entry := svc.meetingTasks[meetingID]
 	now := svc.device.Now()
+
 	if entry == nil {
 		entry = &meetingTasks{}
 		svc.meetingTasks[meetingID] = entry
 	}
+
 	known := *entry
 	isDue := !entry.isPending && now.Sub(entry.requestedAt).Abs() >= meetingTasksMaxAge
 	if isDue {
@@ -40,16 +42,19 @@ func (svc *Service) MeetingTasks(meetingID string) (rows []TaskRow, isLoaded boo
 		entry.requestedAt = now
 	}
 	svc.mu.Unlock()
+
 	if isDue {
 		svc.fetchMeetingTasks(meetingID, entry)
 	}
 	if len(known.tasks) == 0 {
 		return nil, known.isLoaded
 	}
+
 	s := svc.newTaskRowContext()
 	for _, t := range known.tasks {
 		rows = append(rows, s.buildReadOnlyRow(t))
 	}
+
 	slices.SortStableFunc(rows, compareUrgency)
 	return rows, true
 }
@@ -59,14 +64,17 @@ func (svc *Service) fetchMeetingTasks(meetingID string, entry *meetingTasks) {
 		svc.mu.Lock()
 		hasChanged := err == nil && (!entry.isLoaded || !reflect.DeepEqual(got.Tasks, entry.tasks))
 		entry.isPending = false
+
 		if hasChanged {
 			entry.tasks = got.Tasks
 			entry.isLoaded = true
 		}
 		svc.mu.Unlock()
+
 		if hasChanged {
 			svc.device.MarkChanged()
 		}
+
 		time.AfterFunc(meetingTasksMaxAge, svc.device.MarkChanged) // a screen that still shows the list then asks again
 	}, func(ctx context.Context, s *session.Server) (protocol.MeetingTasks, error) {
 		return session.Fetch(ctx, s, protocol.ListMeetingTasks.At().Query("meeting", meetingID))
@@ -77,6 +85,7 @@ func (svc *Service) fetchMeetingTasks(meetingID string, entry *meetingTasks) {
 func (svc *Service) findMeetingTask(id task.ID) (found task.Task, ok bool) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	var newest time.Time
 	for _, entry := range svc.meetingTasks {
 		at := slices.IndexFunc(entry.tasks, func(t task.Task) bool { return t.ID == id })
@@ -86,6 +95,7 @@ func (svc *Service) findMeetingTask(id task.ID) (found task.Task, ok bool) {
 			newest = entry.requestedAt
 		}
 	}
+
 	return found, ok
 }
 

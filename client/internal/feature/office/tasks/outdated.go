@@ -46,6 +46,7 @@ func revisionOf(t task.Task, revisions []meeting.Conclusion, parse sentenceParse
 			t.Description, d.Description = origin, revised
 		}
 	}
+
 	d.Assignee, d.Helpers, d.DueDate = parse(d.Description, d.Source)
 	d.keepUnchangedFields(t, parse)
 	if today := string(org.DateOf(t.AssignedAt)); d.Source.Conclusion != t.Source.Conclusion {
@@ -54,6 +55,7 @@ func revisionOf(t task.Task, revisions []meeting.Conclusion, parse sentenceParse
 			d.DueDate = after
 		}
 	}
+
 	return d
 }
 
@@ -90,12 +92,14 @@ func (d *TaskDraft) keepUnchangedFields(t task.Task, parse sentenceParser) {
 	if d.DueDate == due {
 		d.DueDate = t.Due
 	}
+
 	if slices.Equal(d.Helpers, helpers) {
 		d.Helpers = nil
 		for _, h := range t.Helpers {
 			d.Helpers = append(d.Helpers, h.Person)
 		}
 	}
+
 	d.Helpers = slices.DeleteFunc(d.Helpers, func(h meeting.PersonID) bool { return h == d.Assignee })
 }
 
@@ -114,17 +118,20 @@ func (svc *Service) reviseTask(draft TaskDraft) error {
 	if !old.IsApprover { // an assignee's commands would be requests
 		return device.NewError(meeting.NotAllowed)
 	}
+
 	ref := task.Ref{Task: old.ID}
 	if draft.DueDate != old.Due {
 		if err := svc.SetTaskDeadline(old.ID, draft.DueDate, ""); err != nil {
 			return err
 		}
 	}
+
 	if draft.Assignee != old.Assignee.Person {
 		if err := svc.device.SubmitTask(task.Reassign{Ref: ref, Step: NewStepID(), To: task.Party{Person: draft.Assignee}}); err != nil {
 			return err
 		}
 	}
+
 	return svc.device.SubmitTask(task.Amend{
 		Ref:         ref,
 		Description: draft.Description,

@@ -16,6 +16,7 @@ func TestRevisedSentenceChangesOnlyWhatItsWordingChanged(t *testing.T) {
 		p := task.ProposeFromConclusion(sentence, people, "2027-01-02")[0]
 		return p.Assignee, p.Helpers, p.Due
 	}
+
 	reassignedAndExtended := task.Task{
 		ID:          "road",
 		Description: "Giao Lê Văn Nam: đường thôn",
@@ -23,6 +24,7 @@ func TestRevisedSentenceChangesOnlyWhatItsWordingChanged(t *testing.T) {
 		Assignee:    task.Party{Person: "binh"},
 		Due:         "2027-01-30",
 	}
+
 	for sentence, want := range map[string]string{
 		"Giao Lê Văn Nam sửa đường liên xã trước ngày 20/1":     "road binh 2027-01-30",
 		"Giao Lê Văn Nam sửa đường liên thôn trước ngày 12/1":   "road binh 2027-01-12",
@@ -35,12 +37,14 @@ func TestRevisedSentenceChangesOnlyWhatItsWordingChanged(t *testing.T) {
 			t.Errorf("%q: got %q, want %q", sentence, got, want)
 		}
 	}
+
 	road := task.Task{
 		Description: "Giao Lê Văn Nam sửa đường",
 		Source:      task.Source{Conclusion: 1},
 		Due:         "2027-01-20",
 		AssignedAt:  time.Date(2027, 1, 2, 3, 0, 0, 0, time.UTC),
 	}
+
 	revisions := []meeting.Conclusion{
 		{Text: road.Description + "; hoàn thành trước 20/1"},
 		{Text: road.Description + "; hoàn thành trước 25/1"},

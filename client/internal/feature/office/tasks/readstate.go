@@ -48,8 +48,10 @@ func (m *seenTaskTracker) newSeenPredicate(login *device.Login, v session.View, 
 	if login == nil || !v.TasksLoaded {
 		return func(task.Task) bool { return true }
 	}
+
 	m.mu.Lock()
 	defer m.mu.Unlock()
+
 	if m.login != login {
 		m.login = login
 		m.saved = savedReadState{}
@@ -58,6 +60,7 @@ func (m *seenTaskTracker) newSeenPredicate(login *device.Login, v session.View, 
 			m.runAsync(m.save)
 		}
 	}
+
 	saved := m.saved
 	return func(x task.Task) bool {
 		if len(x.Steps) == 0 || x.Steps[len(x.Steps)-1].By == v.Me.ID {
@@ -72,15 +75,18 @@ func (m *seenTaskTracker) newSeenPredicate(login *device.Login, v session.View, 
 func (m *seenTaskTracker) markSeen(t task.Task, tasks task.List) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+
 	if m.login == nil || !t.UpdatedAt.After(m.saved.Tasks[t.ID]) {
 		return
 	}
+
 	now := map[task.ID]time.Time{t.ID: t.UpdatedAt}
 	for id, mark := range m.saved.Tasks {
 		if _, exists := tasks.Task(id); exists && id != t.ID {
 			now[id] = mark
 		}
 	}
+
 	m.saved.Tasks = now
 	m.changeCounter++
 	m.runAsync(m.save)
@@ -121,26 +127,32 @@ func (svc *Service) TakeTaskAlerts() (alerts Alerts) {
 	if at := svc.now(); quietHours.NextAllowedTime(at).After(at) {
 		return alerts
 	}
+
 	now := svc.currentBoardCacheKey()
 	svc.mu.Lock()
 	again := !svc.boardKeyAtLastAlertCheck.equal(now)
 	svc.boardKeyAtLastAlertCheck = now
 	svc.mu.Unlock()
+
 	if now.login == nil || !now.loaded || !again {
 		return alerts
 	}
+
 	s := svc.newTaskRowContext()
 	for _, x := range svc.seenTasks.takeTasksNeedingAlert(s) {
 		alerts.ChangedTasks = append(alerts.ChangedTasks, s.buildRow(x))
 	}
+
 	alerts.RemovedTasks = svc.seenTasks.takeRemovedTasks(s.view)
 	if len(alerts.RemovedTasks) > 0 {
 		svc.device.MarkChanged()
 	}
+
 	alerts.Reminders = svc.Reminders()
 	if len(alerts.Reminders) > 0 {
 		svc.MarkRemindersShown()
 	}
+
 	return alerts
 }
 
@@ -149,6 +161,7 @@ func (svc *Service) TakeTaskAlerts() (alerts Alerts) {
 func (m *seenTaskTracker) takeTasksNeedingAlert(s taskRowContext) (out []task.Task) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+
 	last := m.saved.LastAlertedChangeAt
 	for _, x := range s.view.Tasks.All() {
 		if x.UpdatedAt.After(m.saved.LastAlertedChangeAt) && !s.isSeen(x) {
@@ -158,10 +171,12 @@ func (m *seenTaskTracker) takeTasksNeedingAlert(s taskRowContext) (out []task.Ta
 			}
 		}
 	}
+
 	if len(out) > 0 {
 		m.saved.LastAlertedChangeAt = last
 		m.runAsync(m.save)
 	}
+
 	slices.SortStableFunc(out, func(a, b task.Task) int { return b.UpdatedAt.Compare(a.UpdatedAt) })
 	return out
 }
@@ -170,9 +185,11 @@ func (m *seenTaskTracker) takeTasksNeedingAlert(s taskRowContext) (out []task.Ta
 func (m *seenTaskTracker) takeRemovedTasks(v session.View) (out []task.Task) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+
 	if !v.TasksLoaded {
 		return nil
 	}
+
 	for _, id := range slices.Sorted(maps.Keys(m.saved.Unfinished)) {
 		if _, exists := v.Tasks.Task(id); !exists {
 			out = append(out, task.Task{ID: id, Description: m.saved.Unfinished[id]})
@@ -182,6 +199,7 @@ func (m *seenTaskTracker) takeRemovedTasks(v session.View) (out []task.Task) {
 			m.saved.Removed[id] = m.saved.Unfinished[id]
 		}
 	}
+
 	unfinished := map[task.ID]string{}
 	for _, x := range v.Tasks.All() {
 		if !x.IsFinished() && (x.Assignee.Person == v.Me.ID || x.IsHelper(v.Me.ID)) {
@@ -189,10 +207,12 @@ func (m *seenTaskTracker) takeRemovedTasks(v session.View) (out []task.Task) {
 			delete(m.saved.Removed, x.ID)
 		}
 	}
+
 	if !maps.Equal(unfinished, m.saved.Unfinished) {
 		m.saved.Unfinished = unfinished
 		m.runAsync(m.save)
 	}
+
 	return out
 }
 
@@ -202,12 +222,15 @@ func (svc *Service) RemovedTasks() (out []task.Task) {
 	login := svc.device.CurrentLogin()
 	m.mu.Lock()
 	defer m.mu.Unlock()
+
 	if m.login != login { // the state is the previous user's
 		return nil
 	}
+
 	for _, id := range slices.Sorted(maps.Keys(m.saved.Removed)) {
 		out = append(out, task.Task{ID: id, Description: m.saved.Removed[id]})
 	}
+
 	return out
 }
 

@@ -26,13 +26,16 @@ func (svc *Service) Reminders() []Reminder {
 	if login == nil || !v.TasksLoaded {
 		return nil
 	}
+
 	now := svc.now()
 	data, _ := login.UserCache.LoadRecord(lastReminderRecordName)
+
 	last, err := time.Parse(time.RFC3339, string(data))
 	if err != nil {
 		svc.MarkRemindersShown()
 		return nil
 	}
+
 	var all []task.Reminder
 	mornings := task.NewReminderSchedule(v.Roster.DaysOff, reminderTimeOfDay, now)
 	for _, x := range v.Tasks.All() {
@@ -48,6 +51,7 @@ func (svc *Service) Reminders() []Reminder {
 			}
 		}
 	}
+
 	var out []Reminder
 	seen := svc.newTaskRowContext()
 	for _, d := range task.GroupRemindersByPerson(all) {
@@ -56,6 +60,7 @@ func (svc *Service) Reminders() []Reminder {
 			out = append(out, Reminder{seen.buildRow(x), r.Reason})
 		}
 	}
+
 	return out
 }
 

@@ -16,6 +16,7 @@ func TestRemindersAreShownOncePerMorning(t *testing.T) {
 	if a.Reminders() != nil {
 		t.Error("a reminder is reported for someone who was not reminded")
 	}
+
 	d.SimulateSignIn()
 	told := func() (out string) {
 		for _, r := range a.Reminders() {
@@ -26,6 +27,7 @@ func TestRemindersAreShownOncePerMorning(t *testing.T) {
 	if got := told(); got != "" {
 		t.Errorf("a new device reports %s", got)
 	}
+
 	for _, c := range []struct {
 		after time.Duration
 		want  string
@@ -38,13 +40,16 @@ func TestRemindersAreShownOncePerMorning(t *testing.T) {
 			t.Errorf("after %s: %q, want %q", c.after, got, c.want)
 		}
 	}
+
 	if told() == "" {
 		t.Error("the unsent data was deleted")
 	}
+
 	a.MarkRemindersShown()
 	if got := told(); got != "" {
 		t.Errorf("once more: %s", got)
 	}
+
 	d.SetNow(now.AddDate(0, 0, 6)) // Wednesday: the last morning before the holidays
 	got := a.Reminders()
 	if len(got) < 2 || got[0].ID != "late" || got[1].ID != "soon" || !got[1].Overdue {

@@ -37,6 +37,7 @@ func (svc *Service) SubtaskAssignOptions(parent task.ID) AssignOptions {
 	no := func(p device.PersonRow) bool { return p.ID == v.Me.ID || x.IsInAssignerChain(p.ID) }
 	options.People = slices.DeleteFunc(options.People, no)
 	options.RecentAssignees = slices.DeleteFunc(options.RecentAssignees, no)
+
 	return options
 }
 

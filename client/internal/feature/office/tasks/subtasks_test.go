@@ -22,6 +22,7 @@ func TestAssignSubtasks(t *testing.T) {
 		"van":   {ID: "van"},
 		"binh":  {ID: "binh"},
 	}
+
 	part := func(id string, state task.State, due string) task.Task {
 		return task.Task{
 			ID:                task.ID(id),
@@ -35,19 +36,23 @@ func TestAssignSubtasks(t *testing.T) {
 			AssignedAt:        now,
 		}
 	}
+
 	v.Tasks = task.NewList(append(v.Tasks.All(),
 		part("p1", task.Confirmed, "2027-01-25"),
 		part("p2", task.Accepted, "2027-02-10"),
 		part("p3", task.Accepted, "2027-01-27"),
 	)...)
+
 	a := New(devicetest.New(t, v, now), nil)
 	var order []task.ID
 	for _, r := range a.Subtasks("soon") {
 		order = append(order, r.ID)
 	}
+
 	if !slices.Equal(order, []task.ID{"p3", "p2", "p1"}) {
 		t.Errorf("parts: %s", order)
 	}
+
 	names := func(all []device.PersonRow) (out []task.PersonID) {
 		for _, p := range all {
 			out = append(out, p.ID)
@@ -55,18 +60,22 @@ func TestAssignSubtasks(t *testing.T) {
 		slices.Sort(out)
 		return out
 	}
+
 	if a.CanAssignTasks() {
 		t.Fatal("invalid setup: the user can already assign tasks")
 	}
+
 	g := a.SubtaskAssignOptions("soon")
 	if !g.CanAssign || len(g.ChairsUserMayAssignFor) > 0 || !slices.Equal(names(g.People), []task.PersonID{"binh", "van"}) {
 		t.Errorf("%+v", g)
 	}
+
 	for _, id := range []task.ID{"done", "theirs", "nothing"} {
 		if a.SubtaskAssignOptions(id).CanAssign {
 			t.Errorf("%s is divided", id)
 		}
 	}
+
 	if w := a.NewSubtask("soon"); w.Parent != "soon" || w.DueDate != "2027-01-29" {
 		t.Errorf("%+v", w)
 	}
@@ -85,6 +94,7 @@ func TestCanAssignSubtasksMatchesDomainRules(t *testing.T) {
 		Assignee:          task.Party{Person: "ngan"},
 		AssignedAt:        now,
 	}
+
 	handed := task.Task{
 		ID:          "handed",
 		Description: "handed",
@@ -93,6 +103,7 @@ func TestCanAssignSubtasksMatchesDomainRules(t *testing.T) {
 		Assignee:    task.Party{Person: "ngan"},
 		AssignedAt:  now,
 	}
+
 	v.Tasks = task.NewList(append(v.Tasks.All(), deep, handed)...)
 	a := New(devicetest.New(t, v, now), nil)
 	for _, x := range v.Tasks.All() {

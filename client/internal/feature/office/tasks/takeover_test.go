@@ -16,6 +16,7 @@ func TestCanTakeOver(t *testing.T) {
 	left := task.Party{Person: "tuong", Name: "Tưởng", RemovedAt: now}
 	me := task.Party{Person: "ngan", Name: "Ngân"}
 	van := task.Party{Person: "van", Name: "Vân"}
+
 	all := task.NewList(
 		task.Task{ID: "written", Description: "x", Assigner: left, Clerk: "ngan", Assignee: van, State: task.Accepted, AssignedAt: now},
 		task.Task{
@@ -37,10 +38,12 @@ func TestCanTakeOver(t *testing.T) {
 			State:       task.Accepted,
 			AssignedAt:  now,
 		})
+
 	for _, desk := range []bool{true, false} {
 		v := sampleView()
 		v.Tasks = all
 		v.Me.Admin = desk
+
 		a := New(devicetest.New(t, v, now), nil)
 		for _, x := range all.All() {
 			r, _ := a.Task(x.ID)

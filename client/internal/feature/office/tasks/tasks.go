@@ -75,15 +75,18 @@ func New(d device.Host, uploader Uploader) *Service {
 		attachmentsByStepKey: map[string]*stepAttachments{},
 		meetingTasks:         map[string]*meetingTasks{},
 	}
+
 	d.AddHooks(device.FeatureHooks{OnLoginStart: func(*device.Login) {
 		svc.mu.Lock()
 		defer svc.mu.Unlock()
 		clear(svc.meetingTasks)
 	}})
+
 	d.AddHooks(device.FeatureHooks{
 		OnLoginStart: svc.onLoginStart,
 		Reconcile:    func(login *device.Login, _ session.View) { login.Session.SubscribeTasks() },
 	})
+
 	return svc
 }
 
@@ -93,13 +96,16 @@ func (svc *Service) Board() Board {
 	svc.mu.Lock()
 	last := svc.boardCache
 	svc.mu.Unlock()
+
 	if last.key.equal(now) {
 		return last.board
 	}
+
 	b := buildBoard(svc.newTaskRowContext())
 	svc.mu.Lock()
 	svc.boardCache = cachedBoard{now, b}
 	svc.mu.Unlock()
+
 	return b
 }
 
@@ -129,16 +135,19 @@ func (svc *Service) currentBoardCacheKey() boardCacheKey {
 		readStateChangeCount: svc.seenTasks.changeCount(),
 		loaded:               v.TasksLoaded,
 	}
+
 	for _, p := range v.Outbox {
 		if _, ok := p.Command.(task.Command); ok && !p.Acknowledged {
 			b.unsentCount++
 		}
 	}
+
 	for _, m := range v.Meetings {
 		for _, content := range m.Contents {
 			b.conclusionCount += len(content.Conclusions)
 		}
 	}
+
 	return b
 }
 
@@ -159,10 +168,12 @@ func (svc *Service) Task(id task.ID) (TaskRow, bool) {
 	if exists {
 		return s.buildRow(x), true
 	}
+
 	x, exists = svc.findMeetingTask(id)
 	if exists {
 		return s.buildReadOnlyRow(x), true
 	}
+
 	return TaskRow{}, false
 }
 
@@ -187,16 +198,19 @@ func (svc *Service) newTaskRowContext() taskRowContext {
 		subtasks:         map[task.ID][]task.ID{},
 		isSeen:           svc.seenTasks.newSeenPredicate(svc.device.CurrentLogin(), v, now),
 	}
+
 	for _, x := range v.Tasks.All() {
 		if x.Parent != "" {
 			s.subtasks[x.Parent] = append(s.subtasks[x.Parent], x.ID)
 		}
 	}
+
 	for _, p := range v.Outbox {
 		if c, ok := p.Command.(task.Command); ok && !p.Acknowledged {
 			s.hasUnsentCommand[c.TaskID()] = true
 		}
 	}
+
 	return s
 }
 
@@ -210,20 +224,24 @@ func (s taskRowContext) buildRow(t task.Task) TaskRow {
 		Subtasks:         s.subtasks[t.ID],
 		HasUnseenChange:  !s.isSeen(t),
 	}
+
 	r.NeedsRevision = t.IsOutdated(s.view.Meetings[t.Source.Meeting].Contents[t.Source.Item].Conclusions)
 	if t.IsFinished() {
 		return r
 	}
+
 	r.CanAssignSubtasks = canAssignSubtasks(t, me)
 	r.CanTakeOver = canTakeOver(t, s.view.Me)
 	asked := !t.Question.IsZero() || !t.Extension.IsZero() || !t.Reassignment.IsZero()
 	r.NeedsAction = r.IsApprover && (t.State == task.Submitted || asked || r.NeedsRevision || !t.Assignee.RemovedAt.IsZero()) ||
 		r.IsAssignee && t.State == task.Open ||
 		r.CanTakeOver
+
 	if left, due := task.WorkdaysLeft(t, s.workdays, s.today); due {
 		r.DaysFromDeadline = max(left, -left)
 		r.Overdue = left < 0 && t.State != task.Submitted
 	}
+
 	return r
 }
 
@@ -237,6 +255,7 @@ func buildBoard(s taskRowContext) Board {
 			b.AssignedToUser = append(b.AssignedToUser, r)
 		}
 	}
+
 	slices.SortStableFunc(b.AssignedToUser, compareUrgency)
 	slices.SortStableFunc(b.AssignedByUser, compareUrgency)
 	return b
@@ -247,6 +266,7 @@ func compareUrgency(a, b TaskRow) int {
 	if a.IsFinished() != b.IsFinished() {
 		return sortFirstIf(b.IsFinished())
 	}
+
 	switch {
 	case a.IsFinished():
 		return b.Since.Compare(a.Since)
@@ -258,6 +278,7 @@ func compareUrgency(a, b TaskRow) int {
 		}
 		return sortFirstIf(a.Due < b.Due)
 	}
+
 	return a.AssignedAt.Compare(b.AssignedAt)
 }
 
@@ -305,18 +326,22 @@ func (svc *Service) matchConclusionTasks(meetingID string, item meeting.ItemID) 
 	m := v.Meetings[meetingID]
 	conclusion, number := m.Contents[item].Conclusion()
 	in := proposalInput{conclusion.Text, svc.today(), v.Roster.People, m.Items[item]}
+
 	proposed := proposals.Get(v.Memo, meetingID+"/"+string(item), in)
 	if len(proposed) == 0 {
 		return nil, 0
 	}
+
 	assigner := presidingChair(m)
 	if assigner == v.Me.ID {
 		assigner = ""
 	}
+
 	assigned := map[task.ID]string{}
 	for _, x := range svc.tasksOfItem(meetingID, item) {
 		assigned[x.ID] = strings.TrimSuffix(x.Description, ".")
 	}
+
 	texts := slices.Collect(maps.Values(assigned))
 	for _, p := range proposed {
 		if !slices.Contains(texts, strings.TrimSuffix(p.Description, ".")) {
@@ -330,6 +355,7 @@ func (svc *Service) matchConclusionTasks(meetingID string, item meeting.ItemID) 
 			})
 		}
 	}
+
 	return drafts, max(0, len(assigned)-(len(proposed)-len(drafts)))
 }
 
@@ -348,11 +374,13 @@ func presidingChair(m meeting.State) meeting.PersonID {
 	if m.Presiding != "" {
 		return m.Presiding
 	}
+
 	for _, id := range m.PeopleByPrecedence() {
 		if m.People[id].HasRole(meeting.Chair) {
 			return id
 		}
 	}
+
 	return ""
 }
 
@@ -361,6 +389,7 @@ func (svc *Service) AssignTask(draft TaskDraft) (id task.ID, err error) {
 	if draft.Revises != "" {
 		return draft.Revises, svc.reviseTask(draft)
 	}
+
 	id = task.ID(uuid.NewString())
 	c := task.Assign{
 		Ref:         task.Ref{Task: id},
@@ -373,6 +402,7 @@ func (svc *Service) AssignTask(draft TaskDraft) (id task.ID, err error) {
 		Helpers:     Parties(draft.Helpers),
 		IssuedAt:    svc.now(),
 	}
+
 	return id, svc.device.SubmitTask(c)
 }
 

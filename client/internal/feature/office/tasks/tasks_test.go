@@ -34,13 +34,16 @@ func sampleTasks() task.List {
 			},
 		})
 	}
+
 	then := func(by task.PersonID, b task.Body) { all = append(all, task.Event{By: by, At: now, Body: b}) }
 	on := func(id string) task.Ref { return task.Ref{Task: task.ID(id)} }
 	give("new", "2027-02-26", "tuong", "ngan")
+
 	for _, id := range []string{"late", "soon", "holidays", "someday", "done"} {
 		give(id, map[string]string{"late": "2027-01-26", "soon": "2027-01-29", "holidays": "2027-02-05"}[id], "tuong", "ngan")
 		then("ngan", task.TaskAccepted{Ref: on(id)})
 	}
+
 	then("tuong", task.TaskConfirmed{Ref: on("done")})
 	give("asks", "2027-03-01", "ngan", "van")
 	then("van", task.ExtensionRequested{Ref: on("asks"), Step: "w1", Due: "2027-03-10", Text: "Chờ số liệu"})
@@ -48,6 +51,7 @@ func sampleTasks() task.List {
 	then("van", task.TaskSubmitted{Ref: on("judge"), Message: task.Message{Step: "h1"}})
 	give("theirs", "2027-01-20", "ngan", "van")
 	then("van", task.TaskAccepted{Ref: on("theirs")})
+
 	return task.Apply(task.List{}, all...)
 }
 
@@ -58,6 +62,7 @@ func sampleView() session.View {
 func TestBoardSortsByUrgency(t *testing.T) {
 	d := devicetest.New(t, sampleView(), now)
 	b := New(d, nil).Board()
+
 	order := func(all []TaskRow) (out string) {
 		for _, r := range all {
 			out += string(r.ID) + " "
@@ -73,6 +78,7 @@ func TestBoardSortsByUrgency(t *testing.T) {
 	if !b.Loaded {
 		t.Error("the board is not loaded")
 	}
+
 	for _, c := range []struct {
 		row  TaskRow
 		late bool
@@ -93,15 +99,18 @@ func TestBoardSortsByUrgency(t *testing.T) {
 func TestCommandsReferToTaskResultShownToUser(t *testing.T) {
 	d := devicetest.New(t, sampleView(), now)
 	a := New(d, nil)
+
 	r, ok := a.Task("judge")
 	if !ok || !r.IsApprover || !r.NeedsAction {
 		t.Fatalf("%+v", r)
 	}
+
 	a.ConfirmTaskComplete(r)
 	open, _ := a.Task("theirs")
 	a.ConfirmTaskComplete(open)
 	id, _ := a.AssignTask(TaskDraft{Description: "Việc", DueDate: "2027-02-02", Assignee: "van", Helpers: []task.PersonID{"tuong"}})
 	all := d.TakeCommands()
+
 	given := all[2].(task.Assign)
 	if all[0].(task.Confirm).Result != "h1" ||
 		all[1].(task.Confirm).Result != "" ||
@@ -110,6 +119,7 @@ func TestCommandsReferToTaskResultShownToUser(t *testing.T) {
 		len(given.Helpers) != 1 {
 		t.Errorf("%+v", all)
 	}
+
 	if _, ok := a.Task("nothing"); ok {
 		t.Error("an unknown task was found")
 	}
@@ -130,6 +140,7 @@ func TestSuggestConclusionTasks(t *testing.T) {
 		People: map[roster.PersonID]roster.Person{"tc": {ID: "tc", Name: "Sở Tài chính"}, "nv": {ID: "nv", Name: "Sở Nội vụ"}},
 	}
 	d := devicetest.New(t, v, agendatest.CommandTime)
+
 	all := New(d, nil).SuggestConclusionTasks("m", "1")
 	if len(all) != 2 ||
 		all[0].Assignee != "tc" ||
@@ -138,6 +149,7 @@ func TestSuggestConclusionTasks(t *testing.T) {
 		all[0].Source.Conclusion != 1 {
 		t.Fatalf("%+v", all)
 	}
+
 	v.Tasks = task.Apply(task.List{}, task.Event{
 		By: "van",
 		At: agendatest.CommandTime,
@@ -149,6 +161,7 @@ func TestSuggestConclusionTasks(t *testing.T) {
 			Assignee:    task.Party{Person: "tc"},
 		},
 	})
+
 	left := New(devicetest.New(t, v, agendatest.CommandTime), nil).SuggestConclusionTasks("m", "1")
 	if len(left) != 1 || left[0].Assignee != "nv" {
 		t.Errorf("after the first was given: %+v", left)
@@ -156,6 +169,7 @@ func TestSuggestConclusionTasks(t *testing.T) {
 	if !New(devicetest.New(t, v, agendatest.CommandTime), nil).HasUnassignedTasks("m", "1") {
 		t.Error("the second task counts as assigned")
 	}
+
 	v.Tasks = task.Apply(v.Tasks, task.Event{By: "van", At: agendatest.CommandTime, Body: task.Assigned{
 		Ref:         task.Ref{Task: "u"},
 		Description: "Soạn công văn",
@@ -163,6 +177,7 @@ func TestSuggestConclusionTasks(t *testing.T) {
 		Assigner:    task.Party{Person: "tuong"},
 		Assignee:    task.Party{Person: "nv"},
 	}})
+
 	if New(devicetest.New(t, v, agendatest.CommandTime), nil).HasUnassignedTasks("m", "1") {
 		t.Error("a task in other words does not count as assigned")
 	}
@@ -179,6 +194,7 @@ func TestRestrictedConclusionSuggestsOnlyPeopleWhoMaySeeIt(t *testing.T) {
 		Text: "Giao Sở Tài chính rà soát quy hoạch cán bộ.\nGiao Sở Nội vụ tham mưu văn bản.",
 	})
 	v := m.View("van")
+
 	v.Roster = roster.State{
 		People: map[roster.PersonID]roster.Person{
 			"tc":   {ID: "tc", Name: "Sở Tài chính"},
@@ -186,11 +202,13 @@ func TestRestrictedConclusionSuggestsOnlyPeopleWhoMaySeeIt(t *testing.T) {
 			"ngan": {ID: "ngan", Name: "Phó Giám đốc", Unit: "Sở Nội vụ", Order: 2},
 		},
 	}
+
 	a := New(devicetest.New(t, v, agendatest.CommandTime), nil)
 	all := a.SuggestConclusionTasks("m", "1")
 	if len(all) != 2 || all[0].Assignee != "" || all[1].Assignee != "ngan" {
 		t.Fatalf("%+v", all)
 	}
+
 	lead, helpers, _ := a.ParseTaskSentence("Giao Sở Tài chính phối hợp với Sở Nội vụ rà soát", all[0].Source)
 	if lead == "tc" || len(helpers) > 0 && helpers[0] != "ngan" {
 		t.Errorf("%q, %q", lead, helpers)

@@ -65,15 +65,18 @@ func (v View) actions(acceptsSubmission bool) (main, other []Action) {
 	if v.Outdated {
 		wanted = []Action{ActionSubmit, ActionReturn}
 	}
+
 	if v.ChangedSinceApproval && v.Viewer.IsSecretary {
 		wanted = append([]Action{ActionCorrect}, wanted...)
 	}
+
 	for _, a := range wanted {
 		if at := slices.Index(other, a); at >= 0 {
 			main = append(main, a)
 			other = slices.Delete(other, at, at+1)
 		}
 	}
+
 	return main, other
 }
 
@@ -83,6 +86,7 @@ func (v View) allowedActions(acceptsSubmission bool) (out []Action) {
 			out = append(out, a)
 		}
 	}
+
 	secretary := v.Viewer.IsSecretary
 	chair := v.Viewer.IsChair
 	frozen := !v.Approved.At.IsZero()
@@ -98,6 +102,7 @@ func (v View) allowedActions(acceptsSubmission bool) (out []Action) {
 	allow(ActionReturn, chair, submitted)
 	allow(ActionSign, v.SignerRole != "")
 	allow(ActionDownload, v.Hash != "")
+
 	// A secretary may also upload a file that another person has signed.
 	allow(
 		ActionUploadSigned,
@@ -116,6 +121,7 @@ func (v View) allowedActions(acceptsSubmission bool) (out []Action) {
 	allow(ActionResetText, secretary, !frozen, !v.Ref.IsAdded(), v.Settings.UseTemplate || v.Settings.Source.Hash != "")
 	allow(ActionRemove, secretary, !frozen, v.Ref.IsAdded(), v.Version == 1)
 	allow(ActionCorrect, secretary, frozen, acceptsSubmission)
+
 	return out
 }
 
@@ -124,10 +130,12 @@ func (v View) signerRole(version official.Version) official.SignerRole {
 	if v.State != official.Approved {
 		return ""
 	}
+
 	for _, role := range v.MissingSignatures {
 		if v.Viewer.IsSigner(version, role) && (role != official.Seal || len(v.MissingSignatures) == 1 && v.Number != "") {
 			return role
 		}
 	}
+
 	return ""
 }

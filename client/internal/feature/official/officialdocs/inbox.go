@@ -61,10 +61,12 @@ func (svc *Service) markRead(entries []InboxEntry) {
 	if len(entries) == 0 || login == nil {
 		return
 	}
+
 	svc.mu.Lock()
 	for _, e := range entries {
 		svc.readHashes = append(svc.readHashes[max(0, len(svc.readHashes)+1-maxReadHashes):], e.hash)
 	}
+
 	login.UserCache.SaveJSON(readRecord, svc.readHashes)
 	svc.mu.Unlock()
 	svc.device.MarkChanged()
@@ -83,6 +85,7 @@ func buildEntries(v session.View, now time.Time, needAction bool) (out []InboxEn
 				if n.Step.NeedsAction() != needAction || needAction && n.HasExpired(now) || v.Roster.ErasedFiles[n.Hash] {
 					continue
 				}
+
 				e := InboxEntry{
 					MeetingTitle: m.Title,
 					IsExternal:   i == 0,
@@ -103,10 +106,12 @@ func buildEntries(v session.View, now time.Time, needAction bool) (out []InboxEn
 				if n.Step == official.StepComment {
 					e.CommentsUntil = n.Until
 				}
+
 				out = append(out, e)
 			}
 		}
 	}
+
 	return out
 }
 

@@ -21,6 +21,7 @@ func TestEntriesOmitErasedFilesAndExpiredSteps(t *testing.T) {
 			{Step: official.StepRead, Hash: "erased"}, {Step: official.StepRead, Until: now},
 		}}},
 	}
+
 	for needAction, want := range map[bool]official.Step{true: official.StepSign, false: official.StepRead} {
 		if got := buildEntries(v, now, needAction); len(got) != 1 || got[0].Step != want || got[0].IsNew {
 			t.Errorf("want only %s, got %+v", want, got)
@@ -41,6 +42,7 @@ func TestIssuedDocumentIsUnreadUntilOpenedOrOld(t *testing.T) {
 	if len(svc.Unread()) != 2 {
 		t.Fatalf("got %+v", svc.Unread())
 	}
+
 	svc.Document("m", meeting.OfficialRef{Type: official.Notice})
 	svc.onLoginStart(d.CurrentLogin()) // as after a restart
 	if got := svc.Unread(); len(got) != 1 || got[0].Ref.Type != official.Minutes {

@@ -42,6 +42,7 @@ func (svc *Service) outdatedSubmissions() (out []InboxEntry) {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -50,10 +51,12 @@ func (svc *Service) isOutdated(view session.View, t Target) bool {
 	svc.mu.Lock()
 	check := svc.submissions[t]
 	now := svc.device.Now()
+
 	if check == nil {
 		check = &submissionCheck{}
 		svc.submissions[t] = check
 	}
+
 	last := *check
 	isDue := isInSync(view) && (now.Sub(last.requestedAt).Abs() >= submissionCheckInterval || !last.tasks.SharesStorageWith(view.Tasks))
 	if isDue {
@@ -63,6 +66,7 @@ func (svc *Service) isOutdated(view session.View, t Target) bool {
 		check.requestedAt = time.Time{}
 	}
 	svc.mu.Unlock()
+
 	if isDue {
 		device.FetchInBackground(svc.device, func(status protocol.OfficialStatus, err error) {
 			svc.mu.Lock()
@@ -78,5 +82,6 @@ func (svc *Service) isOutdated(view session.View, t Target) bool {
 			return session.Fetch(ctx, s, protocol.GetOfficialStatus.At(t.Meeting, string(t.Ref.Type)).ForDocument(t.Ref))
 		})
 	}
+
 	return last.isOutdated
 }

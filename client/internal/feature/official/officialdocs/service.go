@@ -99,6 +99,7 @@ func (svc *Service) Rows(meetingID string) []Row {
 			}
 		}
 	}
+
 	return rows
 }
 
@@ -119,14 +120,17 @@ func (svc *Service) Document(meetingID string, ref meeting.OfficialRef) View {
 				time.AfterFunc(submissionCheckInterval, func() { svc.expire(fetch) })
 			}
 			svc.mu.Unlock()
+
 			if slices.ContainsFunc(status.Addressees, func(a protocol.Addressee) bool { return a.Email == protocol.EmailWaiting }) {
 				time.AfterFunc(mailPollInterval, func() { svc.expire(fetch) })
 			}
+
 			svc.device.MarkChanged()
 		}, func(ctx context.Context, s *session.Server) (protocol.OfficialStatus, error) {
 			return session.Fetch(ctx, s, protocol.GetOfficialStatus.At(meetingID, string(ref.Type)).ForDocument(ref))
 		})
 	}
+
 	svc.markRead(slices.DeleteFunc(svc.Unread(), func(e InboxEntry) bool { return e.Meeting != meetingID || e.Ref != ref }))
 	out := BuildView(c, ref, known.status)
 	out.StatusErrorCode = known.errorCode
@@ -149,9 +153,11 @@ func (svc *Service) expire(entry *cachedStatus) {
 func (svc *Service) lookUpStatus(c agenda.MeetingContext, ref meeting.OfficialRef) (known cachedStatus, fetch *cachedStatus) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	if svc.cached == nil || svc.cached.meetingID != c.ID || svc.cached.ref != ref {
 		svc.cached = &cachedStatus{meetingID: c.ID, ref: ref, stale: true}
 	}
+
 	document := c.State.OfficialDocument(ref)
 	remarks := len(c.State.Secretariat[ref.Item].Remarks)
 	notice, _, isReceived := receivedNotice(c, ref)
@@ -174,6 +180,7 @@ func (svc *Service) lookUpStatus(c agenda.MeetingContext, ref meeting.OfficialRe
 		}
 		svc.cached = fetch
 	}
+
 	return *svc.cached, fetch
 }
 
@@ -224,6 +231,7 @@ func (svc *Service) Return(t Target, reason string, marks ...ink.Stroke) error {
 	if official.MarksSize(marks...) > official.MaxMarksSize {
 		return specificError(&meeting.Refusal{Code: meeting.TooMany, What: "marks"})
 	}
+
 	cmd := meeting.ReturnOfficial{OfficialRef: t.Ref, Version: t.Version, Hash: t.Hash, Reason: reason}
 	size := 0
 	for _, s := range marks {
@@ -237,6 +245,7 @@ func (svc *Service) Return(t Target, reason string, marks ...ink.Stroke) error {
 		cmd.Marks = append(cmd.Marks, s)
 		size = size + official.MarksSize(s)
 	}
+
 	return svc.submitCommand(t, cmd)
 }
 
@@ -369,8 +378,10 @@ func specificError(err error) error {
 	case errors.As(err, &remote):
 		code = specificCodes[meeting.Refusal{Code: meeting.Code(remote.Code), What: remote.Detail}]
 	}
+
 	if code == "" {
 		return err
 	}
+
 	return &session.Error{Code: code, Err: err}
 }

@@ -18,19 +18,23 @@ func BuildVacancies(c agenda.MeetingContext) (out []Vacancy) {
 	if !c.State.People[c.Me].HasRole(meeting.Secretary) {
 		return nil
 	}
+
 	for _, v := range c.State.Vacancies(c.View.Roster.RemovedPersonIDs) {
 		latest := c.State.OfficialDocument(v.Ref).Latest()
 		item := c.State.Items[v.Ref.Item]
 		if v.Role == meeting.Chair && latest.IsFrozen() {
 			continue
 		}
+
 		vacancy := Vacancy{Vacancy: v, BlocksWork: !latest.WasIssued()}
 		if v.Ref.Item != "" {
 			vacancy.ItemNumber = c.State.ItemNumber(v.Ref.Item)
 			vacancy.BlocksWork = vacancy.BlocksWork && (latest.State != "" || item.WasDiscussed())
 		}
+
 		out = append(out, vacancy)
 	}
+
 	return out
 }
 

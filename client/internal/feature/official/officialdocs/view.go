@@ -151,15 +151,18 @@ func BuildRows(c agenda.MeetingContext) (out []Row) {
 		if !visible {
 			continue
 		}
+
 		row := buildRow(c, ref, v)
 		item := c.State.Items[ref.Item]
 		if ref.Item != "" && row.State == "" && row.Step == official.StepSubmit && !item.WasDiscussed() {
 			row.Step = official.StepNone // an item that was never discussed needs no minutes of its own
 		}
+
 		row.IsDue = row.State != official.Issued && row.Step != official.StepNone && row.Step != official.StepRead &&
 			(row.State != "" || c.State.NeedsOfficial(ref))
 		out = append(out, row)
 	}
+
 	return out
 }
 
@@ -173,6 +176,7 @@ func shownVersion(c agenda.MeetingContext, ref meeting.OfficialRef) (v official.
 		viewer.IsMember && doc.Latest().AcceptsComments(c.CalendarTime()) {
 		return doc.Latest(), true
 	}
+
 	v, _ = doc.InForce()
 	return v, viewer.Receives(v)
 }
@@ -190,18 +194,22 @@ func buildRow(c agenda.MeetingContext, ref meeting.OfficialRef, v official.Versi
 	if v.State != official.Draft { // a returned file no longer matches the text
 		row.Hash = v.LatestFile().Hash
 	}
+
 	row.IsSigned = v.State == official.Approved &&
 		!slices.ContainsFunc(v.MissingSignatures(ref.Type), func(r official.SignerRole) bool { return r != official.Seal })
 	_, _, isAdopted := c.State.AdoptedText(ref)
 	row.Subject = c.State.OfficialSubject(ref, v)
 	row.IsGenerated = !isAdopted && !ref.IsAdded() && c.State.OfficialDocument(ref).Settings.Source.Hash == ""
+
 	if v.AcceptsComments(c.CalendarTime()) {
 		row.CommentsUntil = v.CommentsUntil
 	}
+
 	if ref.Item != "" {
 		row.ItemNumber = c.State.ItemNumber(ref.Item)
 		row.ItemTitle = c.State.ItemDetails(ref.Item).Title
 	}
+
 	return row
 }
 
@@ -211,17 +219,20 @@ func BuildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 	if !isReceived || len(status.Document.Versions) == 0 {
 		return buildView(c, ref, status)
 	}
+
 	// The device does not get the meeting, so the server's answer takes its place.
 	c.State = meeting.State{
 		Description: meeting.Description{Title: title},
 		Phase:       meeting.Closed,
 		Official:    official.Documents{status.Document},
 	}
+
 	out := buildView(c, ref, status)
 	out.Step = status.Step
 	out.Subject = notice.Subject
 	out.IsExternal = true
 	out.MainActions, out.OtherActions = out.actions(false)
+
 	return out
 }
 
@@ -232,20 +243,24 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 		Loaded:       c.State.Exists(),
 		InSync:       isInSync(c.View),
 	}
+
 	v, visible := shownVersion(c, ref)
 	out.Ref = ref
 	if !visible {
 		return out
 	}
+
 	milestone := func(a official.Action) Milestone { return Milestone{c.PersonName(a.By), a.At} }
 	out.Visible = true
 	out.Row = buildRow(c, ref, v)
 	out.Viewer = c.State.OfficialViewer(c.Me, ref)
 	out.Approved = milestone(v.Approved)
 	out.Issued = milestone(v.Issued)
+
 	if v.State != official.Draft {
 		out.Submitted = milestone(v.Submitted)
 	}
+
 	out.MissingSignatures = v.MissingSignatures(ref.Type)
 	out.Signers = v.Signers
 	out.HasScan = v.Scan.Hash != ""
@@ -254,9 +269,11 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 	out.Extension = v.Extension
 	out.ScanPages = v.Scan.Pages
 	out.ApprovedPages = v.File.Pages
+
 	for _, r := range v.Revisions {
 		out.Signatures = append(out.Signatures, r.Signatures...)
 	}
+
 	for _, other := range slices.Backward(c.State.OfficialDocument(ref).Versions) {
 		if other.Version != v.Version && other.IsFrozen() && out.Viewer.MayRead(other) {
 			row := buildRow(c, ref, other)
@@ -264,11 +281,13 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 			out.OtherVersions = append(out.OtherVersions, row)
 		}
 	}
+
 	for _, r := range slices.Backward(status.Remarks) {
 		if r.Version == v.Version && r.Purpose != official.ReturnMarks {
 			out.Remarks = append(out.Remarks, Remark{milestone(r.Action), r.Purpose, r.Text})
 		}
 	}
+
 	out.Marks, out.MarkedHash = marksOn(v, status)
 	out.markOutdated(status.Outdated && status.Document.Latest().File == v.File, c.State.AcceptsOfficialSubmission(ref))
 	out.UnknownSerialYear = status.UnknownSerialYear
@@ -283,20 +302,25 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 	out.Settings = c.State.OfficialDocument(ref).Settings
 	out.AdoptedVersion = adopted.Number
 	out.Issuing = c.State.OfficialIssuing(ref, c.View.Roster, org.DateOf(c.Now))
+
 	if (out.Viewer.IsSecretary || out.Viewer.IsChair) && !v.IsFrozen() && out.IsGenerated {
 		out.OpenConclusions = openConclusions(c, ref)
 		out.LacksQuorumAtOpening = reachedQuorumLate(c.State, ref)
 	}
+
 	out.fillWarnings(c, v)
 	out.omittedAssignees = status.OmittedAssignees
 	out.skippedItems = status.SkippedItems
+
 	if v.State != official.Draft && status.Document.Latest().File == v.File {
 		out.changedFigures = status.ChangedFigures
 	}
+
 	out.SignerRole = out.signerRole(v)
 	out.TellersSign = tellersSign(c.State, ref)
 	out.usesPaper = out.TellersSign || slices.ContainsFunc(c.State.Official, hasScan)
 	out.MainActions, out.OtherActions = out.actions(c.State.AcceptsOfficialSubmission(ref))
+
 	return out
 }
 
@@ -320,6 +344,7 @@ func reachedQuorumLate(s meeting.State, ref meeting.OfficialRef) bool {
 	if ref != (meeting.OfficialRef{Type: official.Minutes}) {
 		return false
 	}
+
 	for n, sitting := range s.Sittings {
 		atOpening, attended := 0, 0
 		for who, a := range s.AttendanceAt(n + 1) {
@@ -330,10 +355,12 @@ func reachedQuorumLate(s meeting.State, ref meeting.OfficialRef) bool {
 				}
 			}
 		}
+
 		if atOpening < sitting.Quorum.Needed && attended >= sitting.Quorum.Needed {
 			return true
 		}
 	}
+
 	return false
 }
 
@@ -342,6 +369,7 @@ func openConclusions(c agenda.MeetingContext, ref meeting.OfficialRef) (out []ag
 		row := c.BuildItemRow(id)
 		isDecided := slices.ContainsFunc(row.Votes, func(v agenda.ItemVote) bool { return v.ResultAnnounced })
 		_, parentRevision := c.State.Contents[row.Parent].Conclusion() // it covers the sub-items
+
 		needsOne := row.State == meeting.Done &&
 			row.Kind != meeting.ItemOther &&
 			!isDecided &&
@@ -351,6 +379,7 @@ func openConclusions(c agenda.MeetingContext, ref meeting.OfficialRef) (out []ag
 			out = append(out, agenda.ItemRow{ID: id, Number: row.Number, Title: row.Title, Conclusion: row.Conclusion})
 		}
 	}
+
 	return out
 }
 

@@ -23,20 +23,24 @@ func (v *View) fillWarnings(c agenda.MeetingContext, version official.Version) {
 	v.IssuerName = c.View.Roster.Org.Units[v.Issuing.Issuer].Name
 	v.IsRescheduled = v.Ref.Type == official.Invitation && version.IsFrozen() && c.State.WasRescheduledBeforeOpening() &&
 		c.State.Rescheduled.At.After(version.Approved.At)
+
 	if v.Ref == (meeting.OfficialRef{Type: official.Minutes}) && v.isOpenRecord() {
 		for _, who := range c.State.SpokeWhileAbsent() {
 			v.absentSpeakers = append(v.absentSpeakers, c.PersonName(who))
 		}
 	}
+
 	if item, id, _ := v.Ref.Vote(); v.Ref.Type == official.Resolution && v.isOpenToChange() {
 		content := c.State.Contents[item]
 		if vote, _ := content.FindVote(id); vote.Plan.AdoptsWithoutDraft() && len(content.Documents) > 0 {
 			v.itemsWithoutDraft = []string{c.State.ItemNumber(item)}
 		}
 	}
+
 	if v.Ref.Type == official.Resolution {
 		v.RequiredIssuer = c.State.ResolutionIssuer(v.Ref, c.View.Roster)
 	}
+
 	if !version.WasIssued() {
 		v.passedBelowHalf = resultsPassedBelowHalf(c.State, v.Ref)
 		v.IssuerProblem = issuerProblem(c, v.Ref, version)
@@ -74,6 +78,7 @@ func nameResults(s meeting.State, ref meeting.OfficialRef, match func(meeting.Vo
 			}
 		}
 	}
+
 	return slices.Compact(out)
 }
 
@@ -89,6 +94,7 @@ func issuerProblem(c agenda.MeetingContext, ref meeting.OfficialRef, version off
 	case version.State != "" && version.State != official.Draft && version.Issuing.Issuer != own:
 		return meeting.IssuerOfOtherBody
 	}
+
 	return ""
 }
 
@@ -110,6 +116,7 @@ func (v View) Warnings(items, unsaved []agenda.ItemRow, hasOutdatedTasks func(me
 			out = append(out, Warning{Key: key, List: strings.Join(values, ", ")})
 		}
 	}
+
 	var withUnsavedText, neverOpened []string
 	for _, i := range items {
 		if isPrinted := i.ID == v.Ref.Item || v.Ref.Item == "" && !i.Restricted; !isPrinted || !v.isOpenRecord() {
@@ -118,14 +125,17 @@ func (v View) Warnings(items, unsaved []agenda.ItemRow, hasOutdatedTasks func(me
 		if slices.ContainsFunc(unsaved, func(u agenda.ItemRow) bool { return u.ID == i.ID }) {
 			withUnsavedText = append(withUnsavedText, i.Number)
 		}
+
 		if i.State == meeting.Waiting && i.Conclusion.Text != "" && i.Conclusion.ApprovedAt.IsZero() {
 			// the text may have been drafted before the discussion
 			neverOpened = append(neverOpened, i.Number)
 		}
+
 		if v.Ref.Type == official.Notice && hasOutdatedTasks(v.Meeting, i.ID) {
 			out = append(out, Warning{Key: "issuing.outdated_tasks", List: i.Number, Conclusion: i.ID})
 		}
 	}
+
 	add("issuing.unsaved_help", withUnsavedText)
 	add("issuing.concluded_unopened", neverOpened)
 	add("issuing.skipped_items", v.skippedItems)
@@ -133,11 +143,13 @@ func (v View) Warnings(items, unsaved []agenda.ItemRow, hasOutdatedTasks func(me
 	add("issuing.omitted_assignees", v.omittedAssignees)
 	add("issuing.changed_figures", v.changedFigures)
 	add("issuing.no_draft", v.itemsWithoutDraft)
+
 	if len(v.passedBelowHalf) > 0 {
 		out = append(out, Warning{Key: "issuing.passed_by_tie", List: strings.Join(v.passedBelowHalf, ", "), DoubtsResult: true})
 	}
 	if len(v.withUnconfirmedSeats) > 0 {
 		out = append(out, Warning{Key: "issuing.unconfirmed_members", List: strings.Join(v.withUnconfirmedSeats, ", "), DoubtsResult: true})
 	}
+
 	return out
 }

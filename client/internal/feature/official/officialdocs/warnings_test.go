@@ -19,6 +19,7 @@ func TestConclusionOfAnItemThatWasNeverOpenedIsQuestioned(t *testing.T) {
 	v.Ref.Type = official.Minutes
 	v.IsGenerated = true
 	draft := agenda.Conclusion{Text: "Thống nhất."}
+
 	items := []agenda.ItemRow{{ID: "a", Number: "1", State: meeting.Done, Conclusion: draft},
 		{ID: "b", Number: "2", State: meeting.Waiting, Conclusion: draft}, {ID: "c", Number: "3", State: meeting.Waiting}}
 	if got := v.Warnings(items, nil, nil); !slices.Equal(got, []Warning{{Key: "issuing.concluded_unopened", List: "2"}}) {
@@ -36,14 +37,17 @@ func TestResolutionWithoutItsDraftIsQuestioned(t *testing.T) {
 	})
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("ngan", meeting.RecordPresence{As: attendance.Present})
+
 	for _, c := range []meeting.Command{meeting.OpenSitting{}, meeting.SetItemState{Item: "1", To: meeting.Running},
 		meeting.PrepareVote{Item: "1", Vote: "v", Plan: plan},
 		meeting.EnterManualTally{Item: "1", Vote: "v", Tally: poll.ManualTally{Counts: []int{1, 0, 0}, Cast: 1}},
 		meeting.AnnounceVote{Item: "1", Vote: "v"}, meeting.Close{}} {
 		m.MustExecute("tuong", c)
 	}
+
 	c := agenda.NewMeetingContext(m.View("van"), "m", m.Now)
 	refs := c.State.OfficialRefs()
+
 	resolution := refs[slices.IndexFunc(refs, func(r meeting.OfficialRef) bool { return r.Type == official.Resolution })]
 	for isGenerated, want := range map[bool][]Warning{true: {{Key: "issuing.no_draft", List: "1"}}, false: nil} {
 		v := View{Viewer: official.Viewer{IsSecretary: true}}
@@ -63,16 +67,19 @@ func TestGroupOfItemsNeedsNoConclusionForBothLevels(t *testing.T) {
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "3-1", To: meeting.Running})
+
 	context := func() agenda.MeetingContext { return agenda.NewMeetingContext(m.View("van"), "m", m.Now) }
 	if key := context().BuildItemRow("3").StateTranslationKey; key != "agenda.running" {
 		t.Errorf("while its sub-item runs, the heading is %s", key)
 	}
+
 	wantOnly := func(id meeting.ItemID) {
 		t.Helper()
 		if got := openConclusions(context(), meeting.OfficialRef{Type: official.Minutes}); len(got) != 1 || got[0].ID != id {
 			t.Errorf("got %+v, want only %s", got, id)
 		}
 	}
+
 	m.MustExecute("tuong", meeting.SetItemState{Item: "3-1", To: meeting.Done})
 	wantOnly("3-1")
 	m.MustExecute("van", meeting.RecordConclusion{Item: "3", Text: "Thống nhất các tờ trình."})
@@ -103,6 +110,7 @@ func TestDecisionOfUnrecordedMembersIsDoubted(t *testing.T) { // [O20]
 			Opened: time.Now(),
 			Roll:   poll.VoterRoll{Members: c.seats, Voters: c.seats},
 		}
+
 		vote.Plan.Kind = meeting.Approval
 
 		var context agenda.MeetingContext
@@ -124,6 +132,7 @@ func TestDecisionOfUnrecordedMembersIsDoubted(t *testing.T) { // [O20]
 			var v View
 			v.Ref = ref
 			v.fillWarnings(context, official.Version{})
+
 			warnings := v.Warnings(nil, nil, nil)
 			if got := len(warnings) == 1 && warnings[0].DoubtsResult; got != c.isDoubted {
 				t.Errorf("%s, %s: %+v", name, ref.Type, warnings)

@@ -27,6 +27,7 @@ func (svc *Service) LoadImage(open func() (io.ReadCloser, error), done func([]by
 		done(nil, device.NewError(protocol.CodeSignatureImage))
 		return
 	}
+
 	svc.device.Go(func() {
 		if data, err := shrinkImage(open); err != nil {
 			done(nil, device.NewError(protocol.CodeSignatureImage))
@@ -42,6 +43,7 @@ func shrinkImage(open func() (io.ReadCloser, error)) ([]byte, error) {
 		return nil, err
 	}
 	defer r.Close()
+
 	data, err := io.ReadAll(io.LimitReader(r, maxImageFileBytes))
 	if err != nil {
 		return nil, err
@@ -49,15 +51,18 @@ func shrinkImage(open func() (io.ReadCloser, error)) ([]byte, error) {
 	if c, _, err := image.DecodeConfig(bytes.NewReader(data)); err != nil || int64(c.Width)*int64(c.Height) > maxImagePixels {
 		return nil, image.ErrFormat
 	}
+
 	source, _, err := image.Decode(bytes.NewReader(data))
 	if err != nil {
 		return nil, err
 	}
+
 	size := source.Bounds().Size()
 	longest := max(size.X, size.Y, imageSide)
 	small := image.NewRGBA(image.Rect(0, 0, max(size.X*imageSide/longest, 1), max(size.Y*imageSide/longest, 1)))
 	draw.BiLinear.Scale(small, small.Rect, source, source.Bounds(), draw.Src, nil)
 	var out bytes.Buffer
 	err = png.Encode(&out, small)
+
 	return out.Bytes(), err
 }

@@ -21,6 +21,7 @@ func TestImagesShrinkAndKeepTheirTransparency(t *testing.T) {
 	if err := jpeg.Encode(&scan, image.NewGray(image.Rect(0, 0, 2100, 700)), nil); err != nil {
 		t.Fatal(err)
 	}
+
 	for name, c := range map[string]struct {
 		file   []byte
 		size   image.Point
@@ -30,6 +31,7 @@ func TestImagesShrinkAndKeepTheirTransparency(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		got, err := png.Decode(bytes.NewReader(data))
 		if err != nil {
 			t.Fatal(err)
@@ -38,6 +40,7 @@ func TestImagesShrinkAndKeepTheirTransparency(t *testing.T) {
 			t.Errorf("%s: size %v, opaque %t", name, got.Bounds().Size(), opaque)
 		}
 	}
+
 	if _, err := shrinkBytes([]byte("%PDF-1.7")); err == nil {
 		t.Error("a PDF was accepted")
 	}

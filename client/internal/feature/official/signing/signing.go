@@ -128,17 +128,21 @@ func (svc *Service) Sign(doc Document, choice Choice, secret string, done func(e
 		ctx, stop := context.WithTimeout(ctx, protocol.SigningTimeout)
 		defer stop()
 		defer context.AfterFunc(cancelled, stop)()
+
 		var err error
 		if choice.Method == SignService {
 			err = svc.signWithSignService(ctx, server, doc)
 		} else {
 			err = signWithLocalKey(ctx, server, doc, choice, secret)
 		}
+
 		if data, encodeErr := json.Marshal(choice); err == nil && encodeErr == nil {
 			_ = svc.device.DeviceCache().SaveRecord(recordName, data) // otherwise the person chooses again
 		}
+
 		done(err)
 	}, done)
+
 	return cancel
 }
 
@@ -162,22 +166,26 @@ func signWithLocalKey(ctx context.Context, server *session.Server, doc Document,
 		return keyError(err)
 	}
 	defer key.Close()
+
 	start := protocol.BeginSigning{SigningTarget: doc.SigningTarget, Certificates: key.Chain(), Image: choice.Image}
 	progress, err := session.Fetch(ctx, server, signingRequest(doc, protocol.StartSigning, start))
 	for n := 0; err == nil && len(progress.Digest) > 0; n++ {
 		if n == maxDigests {
 			return device.NewError(session.CodeBadResponse)
 		}
+
 		id := progress.ID
 		signed := protocol.SignedDigest{Digest: progress.Digest}
 		if signed.Signature, err = key.Sign(signed.Digest); err != nil {
 			return keyError(err)
 		}
+
 		progress, err = session.Fetch(ctx, server, signingRequest(doc, protocol.ContinueSigning, signed, id))
 		if session.CodeOf(err) == session.CodeNetwork { // the reply may have been lost
 			progress, err = session.Fetch(ctx, server, signingRequest(doc, protocol.ContinueSigning, signed, id))
 		}
 	}
+
 	return err
 }
 
@@ -186,6 +194,7 @@ func (svc *Service) signWithSignService(ctx context.Context, server *session.Ser
 	if err != nil {
 		return err
 	}
+
 	request := signservice.Request{
 		Seal:        doc.Role == official.Seal,
 		DownloadURL: server.BaseURL() + urls.Download,
@@ -195,6 +204,7 @@ func (svc *Service) signWithSignService(ctx context.Context, server *session.Ser
 	if urls.Date != "" {
 		request.Date = urls.Date + "T12:00:00+07:00"
 	}
+
 	var failed *signservice.Error
 	switch err = svc.SignServiceClient.Sign(ctx, request); {
 	case errors.Is(err, signservice.ErrNotRunning):
@@ -204,5 +214,6 @@ func (svc *Service) signWithSignService(ctx context.Context, server *session.Ser
 	case errors.Is(err, context.DeadlineExceeded):
 		return device.NewError(protocol.CodeSigningExpired)
 	}
+
 	return err
 }

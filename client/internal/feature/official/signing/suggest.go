@@ -52,12 +52,14 @@ func MatchCertificate(
 	if len(matches) > 1 {
 		matches = slices.DeleteFunc(matches, func(c Certificate) bool { return now.After(c.NotAfter) })
 	}
+
 	if len(matches) > 1 {
 		matches = slices.DeleteFunc(matches, func(c Certificate) bool { return people.Certificates[c.Fingerprint].Fingerprint == "" })
 	}
 	if len(matches) != 1 {
 		return Certificate{}
 	}
+
 	return matches[0]
 }
 

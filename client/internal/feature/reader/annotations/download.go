@@ -17,6 +17,7 @@ func (svc *Service) Download(meetingID string, variant session.DownloadVariant, 
 		svc.device.Go(func() { done(device.NewError(protocol.CodeNotFound)) })
 		return
 	}
+
 	ref := session.DocumentRef{Meeting: meetingID, Item: v.Position.Item, Hash: v.DocumentHash}
 	svc.device.Go(func() {
 		err := login.Session.Server().Download(login.Context, ref.Download(variant), file)

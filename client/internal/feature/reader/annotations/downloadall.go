@@ -76,6 +76,7 @@ func (svc *Service) annotatedDocuments(meetingID string) []documentToDownload {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -96,6 +97,7 @@ func downloadEach(
 		if networkFailures < maxNetworkFailures {
 			code = device.ErrorCode(downloadOne(ctx, d, folder, fetch))
 		}
+
 		t.AttemptedCount++
 		switch code {
 		case "":
@@ -104,9 +106,11 @@ func downloadEach(
 		case session.CodeNetwork:
 			networkFailures++
 		}
+
 		t.ErrorCode = code
 		t.FailedTitles = append(t.FailedTitles[:len(t.FailedTitles):len(t.FailedTitles)], d.title)
 	}
+
 	t.Finished = true
 	return t
 }
@@ -120,17 +124,21 @@ func downloadOne(
 	if err := ctx.Err(); err != nil {
 		return err
 	}
+
 	file, err := folder.Create(doc.fileName)
 	if err != nil {
 		return &session.Error{Code: session.CodeOther, Detail: doc.fileName, Err: err}
 	}
+
 	if err := fetch(ctx, doc.ref.Download(session.WithPrivateNotes), file); err != nil {
 		file.Discard()
 		return err
 	}
+
 	if err := file.Close(); err != nil {
 		return &session.Error{Code: session.CodeOther, Detail: doc.fileName, Err: err}
 	}
+
 	return nil
 }
 

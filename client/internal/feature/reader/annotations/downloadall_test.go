@@ -37,11 +37,13 @@ func (f *memFolder) Create(name string) (OutputFile, error) {
 	if name == f.failingFileName {
 		return nil, errors.New("no room")
 	}
+
 	l := &memFile{onDiscard: func() {
 		delete(f.files, name)
 		f.discardCount++
 	}}
 	f.files[name] = l
+
 	return l, nil
 }
 
@@ -57,10 +59,12 @@ func TestDownloadAllContinuesAfterFailure(t *testing.T) {
 			fileName: fmt.Sprintf("%d.pdf", i),
 		})
 	}
+
 	run := func(refuses string, codes ...string) (DownloadProgress, *memFolder, []int) {
 		to := newFolder()
 		to.failingFileName = refuses
 		var steps []int
+
 		last := downloadEach(context.Background(), docs, to, func(_ context.Context, r protocol.Request[protocol.File], w io.Writer) error {
 			hash := path.Base(path.Dir(r.Path))
 			if _, err := io.WriteString(w, "%PDF of "+hash); err != nil {
@@ -71,8 +75,10 @@ func TestDownloadAllContinuesAfterFailure(t *testing.T) {
 			}
 			return nil
 		}, func(t DownloadProgress) { steps = append(steps, t.AttemptedCount) })
+
 		return last, to, steps
 	}
+
 	for _, c := range []struct {
 		name, refuses string
 		codes         []string
@@ -111,6 +117,7 @@ func TestFileNames(t *testing.T) {
 			t.Errorf("%q %q: %q, want %q", c[0], c[1], got, c[2])
 		}
 	}
+
 	got := annotatedCopyFileName("10", strings.Repeat("ngân sách ", 100))
 	if len(got) > 154 || !utf8.ValidString(got) || !strings.HasSuffix(got, annotatedCopySuffix+".pdf") {
 		t.Errorf("%d bytes: %q", len(got), got)

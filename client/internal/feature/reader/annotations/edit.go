@@ -44,6 +44,7 @@ func (svc *Service) AddStroke(meetingID string, target StrokeDestination, s ink.
 	s.Version = target.Version
 	s.Author = ""
 	s.At = 0
+
 	err = svc.submitAddStroke(meetingID, target, s)
 	if target.IsShared && isSharingDenied(device.ErrorCode(err)) {
 		return svc.saveAsPrivate(meetingID, target, s)
@@ -51,6 +52,7 @@ func (svc *Service) AddStroke(meetingID string, target StrokeDestination, s ink.
 	if err == nil {
 		svc.pushUndo(meetingID, target, inkEdit{added: []ink.Stroke{s}})
 	}
+
 	return err
 }
 
@@ -100,24 +102,29 @@ func (svc *Service) EraseStrokes(meetingID string, target StrokeDestination, res
 			}
 			continue
 		}
+
 		for i := range r.RemainingPieces {
 			r.RemainingPieces[i] = withoutServerFields(r.RemainingPieces[i])
 		}
+
 		err = svc.submitReplaceStrokes(meetingID, target, []string{r.Stroke.ID}, r.RemainingPieces)
 		if device.ErrorCode(err) == string(meeting.NotFound) {
 			continue
 		} else if err != nil {
 			break
 		}
+
 		edit.removed = append(edit.removed, withoutServerFields(r.Stroke))
 		edit.added = append(edit.added, r.RemainingPieces...)
 	}
+
 	for part := range slices.Chunk(whole, ink.MaxStrokesPerCommand) {
 		if eraseErr := svc.submitEraseStrokes(meetingID, target, part); eraseErr != nil {
 			err = eraseErr
 			edit.removed = slices.DeleteFunc(edit.removed, func(s ink.Stroke) bool { return slices.Contains(part, s.ID) })
 		}
 	}
+
 	svc.pushUndo(meetingID, target, edit)
 	return err
 }
@@ -144,6 +151,7 @@ func (svc *Service) submitReplaceStrokes(meetingID string, target StrokeDestinat
 		}
 		return svc.submitEraseStrokes(meetingID, target, ids)
 	}
+
 	return svc.device.SubmitInk(meetingID, target.Layer, !target.IsShared, meeting.ReplaceStrokes{
 		Item:     target.Layer.Item,
 		Document: target.Layer.Document,
@@ -157,12 +165,14 @@ func (svc *Service) pushUndo(meetingID string, target StrokeDestination, edit in
 	if len(edit.added)+len(edit.removed) == 0 {
 		return
 	}
+
 	svc.mu.Lock()
 	h := svc.undoHistories[undoHistoryKeyOf(meetingID, target)]
 	if h == nil {
 		h = &undoHistory{}
 		svc.undoHistories[undoHistoryKeyOf(meetingID, target)] = h
 	}
+
 	edit.target = target
 	h.undoStack = append(h.undoStack, edit)
 	h.redoStack = nil
@@ -190,22 +200,27 @@ func (svc *Service) revert(meetingID string, at agenda.Position, isRedo bool) (I
 	before := svc.InkAt(meetingID, at)
 	svc.mu.Lock()
 	h := cmp.Or(svc.undoHistories[undoHistoryKeyOf(meetingID, before.Target)], &undoHistory{})
+
 	from, to := &h.undoStack, &h.redoStack
 	if isRedo {
 		from, to = to, from
 	}
+
 	if len(*from) == 0 {
 		svc.mu.Unlock()
 		return InkChange{}, nil
 	}
+
 	edit := (*from)[len(*from)-1]
 	*from = (*from)[:len(*from)-1]
 	svc.mu.Unlock()
 	defer svc.device.MarkChanged()
+
 	edit.added, edit.removed = edit.removed, edit.added
 	if err := svc.submitEdit(meetingID, edit.target, edit); err != nil {
 		return InkChange{}, err
 	}
+
 	svc.mu.Lock()
 	*to = append(*to, edit)
 	svc.mu.Unlock()
@@ -228,12 +243,15 @@ func (svc *Service) submitEdit(meetingID string, target StrokeDestination, edit 
 	for i, s := range edit.removed {
 		ids[i] = s.ID
 	}
+
 	for part := range slices.Chunk(ids, ink.MaxStrokesPerCommand) {
 		err = cmp.Or(err, svc.submitEraseStrokes(meetingID, target, part))
 	}
+
 	for _, s := range edit.added {
 		err = cmp.Or(err, svc.submitAddStroke(meetingID, target, s))
 	}
+
 	return err
 }
 
@@ -244,11 +262,13 @@ func (svc *Service) CopyInk(meetingID string, toShared bool, page ink.Paper) (er
 	from := v.Private
 	to := v.Target
 	to.IsShared = toShared
+
 	if !toShared {
 		from = v.Shared
 	} else if !v.CanWriteSharedLayer {
 		return device.NewError(meeting.NotAllowed)
 	}
+
 	var edit inkEdit
 	for _, s := range from.StrokesOnPage(to.Page) {
 		if !toShared && s.Author != string(v.Me) || toShared && ink.PaperFor(page.Width, page.Height, []ink.Stroke{s}) != page {
@@ -261,6 +281,7 @@ func (svc *Service) CopyInk(meetingID string, toShared bool, page ink.Paper) (er
 		}
 		edit.added = append(edit.added, s)
 	}
+
 	svc.pushUndo(meetingID, to, edit)
 	return err
 }
@@ -273,11 +294,13 @@ func (svc *Service) onCommandRefused(r replica.RefusedCommand) bool {
 	if !ok || !valid || name.Kind == protocol.StreamPrivateNotes || !isSharingDenied(r.Code) {
 		return false
 	}
+
 	to := StrokeDestination{
 		Layer:   meeting.LayerID{Item: add.Item, Document: add.Document},
 		Page:    add.Stroke.Page,
 		Version: add.Stroke.Version,
 	}
+
 	return svc.saveAsPrivate(name.Meeting, to, withoutServerFields(add.Stroke)) == nil
 }
 

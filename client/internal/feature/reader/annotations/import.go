@@ -24,6 +24,7 @@ func (svc *Service) Import(meetingID string, file session.UploadFile, done func(
 		if err != nil {
 			return ImportResult{}, err
 		}
+
 		marks, err := session.Fetch(
 			ctx,
 			s,
@@ -32,6 +33,7 @@ func (svc *Service) Import(meetingID string, file session.UploadFile, done func(
 		if err != nil {
 			return ImportResult{}, err
 		}
+
 		return svc.addImported(ctx, meetingID, v.Position, marks)
 	})
 }
@@ -44,6 +46,7 @@ func (svc *Service) addImported(
 ) (out ImportResult, err error) {
 	target := svc.InkAt(meetingID, at).Target
 	target.IsShared = false
+
 	own := svc.device.SessionView().Notes[meetingID]
 	var edit inkEdit
 	for _, s := range marks.Strokes {
@@ -57,15 +60,18 @@ func (svc *Service) addImported(
 		}
 		edit.added = append(edit.added, s)
 	}
+
 	svc.pushUndo(meetingID, target, edit)
 	out.Added = len(edit.added)
 	out.Skipped = marks.Skipped
+
 	words := func(s string) string { return strings.Join(strings.Fields(s), " ") }
 	if old := own.SpeakingNote(at.Item); err == nil && !strings.Contains(words(old), words(marks.SpeakingNote)) {
 		// either may be the newer one
 		out.Added = out.Added + 1
 		err = svc.SetSpeakingNote(meetingID, at.Item, strings.TrimSpace(old+"\n\n"+marks.SpeakingNote))
 	}
+
 	return out, err
 }
 

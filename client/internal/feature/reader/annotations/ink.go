@@ -33,10 +33,12 @@ func (svc *Service) InkAt(meetingID string, pos agenda.Position) InkView {
 	svc.mu.Unlock()
 	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	out := svc.inkAt(s, pos)
+
 	out.Pen = pen
 	if pen.Tool == ToolLaser && !out.CanUseLaser {
 		out.Pen.Tool = ToolPen
 	}
+
 	out.Target.IsShared = out.CanWriteSharedLayer && !shared.IsZero() && shared == pos
 	svc.mu.Lock()
 	if h := svc.undoHistories[undoHistoryKeyOf(meetingID, out.Target)]; h != nil {
@@ -44,6 +46,7 @@ func (svc *Service) InkAt(meetingID string, pos agenda.Position) InkView {
 		out.CanRedo = len(h.redoStack) > 0
 	}
 	svc.mu.Unlock()
+
 	return out
 }
 
@@ -63,6 +66,7 @@ func (svc *Service) inkAt(s meetingContext, pos agenda.Position) InkView {
 	if t.Page == 0 {
 		return out
 	}
+
 	written := out
 	var mine, ours []UnmatchedAnnotatedPage
 	out.Private, mine = svc.remapLayerToVersion(s.ID, t.Layer, t.Version, false, written.Private)
@@ -72,10 +76,12 @@ func (svc *Service) inkAt(s meetingContext, pos agenda.Position) InkView {
 			out.UnmatchedPages = append(out.UnmatchedPages, l)
 		}
 	}
+
 	s.fillPageSummary(&out, written)
 	out.CanClear = out.CanEraseOthersStrokes &&
 		out.SharedStrokeCount() > 0 &&
 		s.WouldCommandChangeState(newEraseCommand(t.Layer, out.Shared.StrokesOnPage(t.Page)[:1]))
+
 	return out
 }
 
@@ -84,12 +90,14 @@ func (c meetingContext) baseInkView(pos agenda.Position) InkView {
 	if pos.IsZero() {
 		return out
 	}
+
 	layerID := meeting.LayerID{Item: pos.Item, Document: pos.Place.Document}
 	out.Target = StrokeDestination{Layer: layerID, Page: pos.Place.Page, Version: pos.Place.Version}
 	layer := c.State.Layers[layerID]
 	out.Private = c.View.Notes[c.ID].Layer(layerID)
 	out.Locked = layer.Locked
 	out.Hidden = layer.Hidden
+
 	if !layer.Hidden {
 		out.Shared = layer
 		stream := protocol.InkStream(c.ID, string(layerID.Item), string(layerID.Document))
@@ -99,9 +107,11 @@ func (c meetingContext) baseInkView(pos agenda.Position) InkView {
 			}
 		}
 	}
+
 	if l, ok := c.View.Lasers[protocol.ItemStream(c.ID, string(pos.Item))]; ok && l.Page == pos.Place && !l.Hidden {
 		out.Laser = &l
 	}
+
 	out.CanEraseOthersStrokes = c.State.MayChair(c.Me)
 	out.OpenToAll = c.State.Contents[pos.Item].InkOpen
 	out.SharingDeniedTranslationKey = c.sharingDeniedTranslationKey(pos.Item, layer)
@@ -111,6 +121,7 @@ func (c meetingContext) baseInkView(pos agenda.Position) InkView {
 	out.CanLock = c.WouldCommandChangeState(meeting.LockLayer{Item: layerID.Item, Document: layerID.Document, On: !layer.Locked})
 	out.CanHide = c.WouldCommandChangeState(meeting.HideLayer{Item: layerID.Item, Document: layerID.Document, On: !layer.Hidden})
 	out.PendingCommandCount = c.View.PendingCommandCount
+
 	return out
 }
 
@@ -128,6 +139,7 @@ func (c meetingContext) sharingDeniedTranslationKey(item meeting.ItemID, l ink.L
 	case l.Locked && !chairs:
 		return messageKeyLayerLocked
 	}
+
 	return ""
 }
 
@@ -139,9 +151,11 @@ func (c meetingContext) fillPageSummary(out *InkView, original InkView) {
 			out.OldestSourceVersion = s.Version
 		}
 	}
+
 	for _, s := range out.Private.StrokesOnPage(out.Target.Page) {
 		older(original.Private, s.ID)
 	}
+
 	strokes := map[meeting.PersonID]int{}
 	var order []meeting.PersonID
 	for _, s := range out.Shared.StrokesOnPage(out.Target.Page) {
@@ -152,9 +166,11 @@ func (c meetingContext) fillPageSummary(out *InkView, original InkView) {
 			order = append(order, by)
 		}
 	}
+
 	for _, by := range order {
 		out.Authors = append(out.Authors, StrokeAuthor{c.PersonName(by), strokes[by]})
 	}
+
 	out.AnnotatedPages = out.Private.PagesWithStrokes()
 }
 
@@ -172,6 +188,7 @@ func (svc *Service) SetPenSettings(pen PenSettings) {
 	changed := svc.pen != pen
 	svc.pen = pen
 	svc.mu.Unlock()
+
 	if changed {
 		svc.savePenSettings(pen)
 		svc.device.MarkChanged()
@@ -196,6 +213,7 @@ func (svc *Service) SelectSharedLayer(meetingID string, enabled bool) error {
 	if enabled && !v.CanWriteSharedLayer {
 		return device.NewError(meeting.NotAllowed)
 	}
+
 	pos := svc.reader.CurrentPosition(meetingID)
 	svc.mu.Lock()
 	if enabled {
@@ -205,6 +223,7 @@ func (svc *Service) SelectSharedLayer(meetingID string, enabled bool) error {
 	}
 	svc.mu.Unlock()
 	svc.device.MarkChanged()
+
 	return nil
 }
 
@@ -227,6 +246,7 @@ func (svc *Service) MoveLaser(meetingID string, x, y float64, hide bool) {
 	if login == nil || !v.CanUseLaser {
 		return
 	}
+
 	t := v.Target
 	login.Session.SendLaser(meetingID, t.Layer.Item, session.LaserPointer{
 		Page:   meeting.PageRef{Document: t.Layer.Document, Version: t.Version, Page: t.Page},

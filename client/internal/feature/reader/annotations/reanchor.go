@@ -50,8 +50,10 @@ func (svc *Service) remapLayerToVersion(
 	if layer.Len() == 0 || svc.device.CurrentLogin() == nil {
 		return layer, nil
 	}
+
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	key := remappedLayerKey{meetingID, layerID, version, shared}
 	was := svc.remappedLayers[key]
 	if was != nil && was.source.IsCopyOf(layer) {
@@ -62,9 +64,11 @@ func (svc *Service) remapLayerToVersion(
 			return was.remapped, was.unmatchedPages
 		}
 	}
+
 	now := &remappedLayer{source: layer, anchorMapCount: svc.agenda.LoadedAnchorMapCount()}
 	pages := map[meeting.PageRef]*UnmatchedAnnotatedPage{}
 	from := svc.placeOldStrokes(key, was, now)
+
 	now.remapped = layer.MapStrokes(func(s ink.Stroke) (ink.Stroke, bool) {
 		if s.Version >= version {
 			return s, s.Version == version
@@ -75,15 +79,18 @@ func (svc *Service) remapLayerToVersion(
 		}
 		return moved, ok
 	})
+
 	for _, p := range pages {
 		now.unmatchedPages = append(now.unmatchedPages, *p)
 	}
+
 	slices.SortStableFunc(now.unmatchedPages, func(a, b UnmatchedAnnotatedPage) int {
 		return cmp.Or(
 			cmp.Compare(a.Position.Place.Version, b.Position.Place.Version),
 			cmp.Compare(a.Position.Place.Page, b.Position.Place.Page),
 		)
 	})
+
 	svc.remappedLayers[key] = now
 	return now.remapped, now.unmatchedPages
 }
@@ -101,11 +108,13 @@ func (svc *Service) placeOldStrokes(key remappedLayerKey, was, now *remappedLaye
 		}
 		return s, true
 	})
+
 	if was != nil && was.anchorMapCount == svc.agenda.LoadedAnchorMapCount() && slices.Equal(was.inputs, now.inputs) {
 		now.placed = was.placed
 	} else {
 		now.placed = reanchor.Place(now.inputs, key.version, from)
 	}
+
 	return from
 }
 
@@ -121,6 +130,7 @@ func addUnmatchedStroke(pages map[meeting.PageRef]*UnmatchedAnnotatedPage, layer
 		}
 		pages[at] = p
 	}
+
 	p.StrokeCount++
 	if p.Text == "" {
 		p.Text = s.Text

@@ -47,6 +47,7 @@ func (svc *Service) onLoginStart(login *device.Login) {
 func (svc *Service) onChange(*device.Login) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	for id, pos := range svc.sharedLayerPageByMeeting {
 		s := newMeetingContext(svc.device.SessionView(), id, svc.device.Now())
 		layer := s.State.Layers[meeting.LayerID{Item: pos.Item, Document: pos.Place.Document}]

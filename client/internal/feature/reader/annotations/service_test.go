@@ -28,19 +28,23 @@ func TestUndoAndRedo(t *testing.T) {
 	if err := r.OpenDocument("m", "1", "doc", 0, 2); err != nil {
 		t.Fatalf("the document: %q", err)
 	}
+
 	to := c.Ink("m").Target
 	if to.Page != 2 || to.IsShared || c.Ink("m").CanUndo {
 		t.Fatalf("to write on: %+v", to)
 	}
+
 	kinds := func() (out []string) {
 		for _, w := range d.TakeCommands() {
 			out = append(out, w.Kind())
 		}
 		return out
 	}
+
 	add := meeting.AddStroke{}.Kind()
 	erase := meeting.EraseStrokes{}.Kind()
 	d.TakeCommands()
+
 	for _, step := range []struct {
 		name string
 		do   func() error
@@ -72,6 +76,7 @@ func TestUndoAndRedo(t *testing.T) {
 			t.Errorf("%s: wished %v, want %v", step.name, got, step.want)
 		}
 	}
+
 	if v := c.Ink("m"); !v.CanUndo || !v.CanRedo {
 		t.Errorf("in the middle: %+v", v)
 	}

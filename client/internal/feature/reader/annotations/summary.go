@@ -44,6 +44,7 @@ func (svc *Service) Summary(meetingID string) Summary {
 		Notes:  v.Notes[meetingID],
 		Erased: v.Roster.ErasedFiles,
 	}
+
 	items := s.Collect(func(id meeting.LayerID, d meeting.Document) []notesummary.Page {
 		return svc.pagesOf(meetingID, s, id, d)
 	})
@@ -53,29 +54,35 @@ func (svc *Service) Summary(meetingID string) Summary {
 				slices.ContainsFunc(d.Pages, func(p notesummary.Page) bool { return v.IsFileWithheld(p.Hash) })
 		}
 	}
+
 	return Summary{s.State.Exists(), offersSpeakingNotes(s.State), items}
 }
 
 func (svc *Service) pagesOf(meetingID string, s notesummary.Source, id meeting.LayerID, d meeting.Document) []notesummary.Page {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	key := remappedLayerKey{meeting: meetingID, layer: id, version: d.LatestVersion().Number}
 	was := svc.notedPages[key]
 	for _, old := range was.oldVersions { // retries the download of missing maps
 		svc.agenda.AnchorMap(meetingID, id, old, key.version)
 	}
+
 	now := notedPages{layer: s.Notes.Layer(id), bookmarks: s.Notes.Bookmarks(id), anchorMapCount: svc.agenda.LoadedAnchorMapCount()}
 	if was.layer.IsCopyOf(now.layer) && slices.Equal(was.bookmarks, now.bookmarks) && was.anchorMapCount == now.anchorMapCount {
 		return was.pages
 	}
+
 	now.pages = s.Pages(id, d, func(old meeting.Version) reanchor.Map {
 		now.oldVersions = append(now.oldVersions, old.Number)
 		m, _ := svc.agenda.AnchorMap(meetingID, id, old.Number, key.version)
 		return m
 	})
+
 	if svc.notedPages != nil { // nil before the first login has started
 		svc.notedPages[key] = now
 	}
+
 	return now.pages
 }
 

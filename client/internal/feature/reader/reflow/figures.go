@@ -36,6 +36,7 @@ func FindFigures(img Image, t protocol.PageText, width, height float64) []Box {
 	if !img.valid() || !(width > 0 && height > 0) {
 		return nil
 	}
+
 	g := newGrid(img, width, height)
 	g.markInk(img)
 	for _, l := range t.Lines {
@@ -43,6 +44,7 @@ func FindFigures(img Image, t protocol.PageText, width, height float64) []Box {
 			g.clearInkUnderWord(w.Box)
 		}
 	}
+
 	var out []Box
 	for _, s := range g.findConnectedInkAreas() {
 		w, h := s.box[2]-s.box[0], s.box[3]-s.box[1]
@@ -56,10 +58,12 @@ func FindFigures(img Image, t protocol.PageText, width, height float64) []Box {
 			}
 		}
 	}
+
 	out = append(out, findStruckThroughOrHiddenWords(img, g.background, t, width, height)...)
 	if len(out) > maxFiguresPerPage {
 		return []Box{{0, 0, width, height}}
 	}
+
 	return out
 }
 
@@ -77,6 +81,7 @@ func boxOfLineContainingSymbol(symbol Box, t protocol.PageText) (Box, bool) {
 			return union(symbol, box), true
 		}
 	}
+
 	return Box{}, false
 }
 
@@ -97,6 +102,7 @@ func newGrid(img Image, width, height float64) *inkGrid {
 		columnCount: min(int(width/cellSizePoints)+1, maxCellsPerSide),
 		rowCount:    min(int(height/cellSizePoints)+1, maxCellsPerSide),
 	}
+
 	g.hasInk = make([]bool, g.columnCount*g.rowCount)
 	g.inkBounds = make([]Box, g.columnCount*g.rowCount)
 	g.background = backgroundColour(img)
@@ -123,6 +129,7 @@ func backgroundColour(img Image) [3]uint8 {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -144,12 +151,15 @@ func (g *inkGrid) markInk(img Image) {
 			if !isInk(img.Pix[y*img.Stride+4*x:], g.background) {
 				continue
 			}
+
 			px := float64(x) * g.width / float64(img.W)
 			at := row + min(x*g.columnCount/img.W, g.columnCount-1)
+
 			dot := Box{px, py, px + float64(step)*g.width/float64(img.W), py + float64(step)*g.height/float64(img.H)}
 			if g.hasInk[at] {
 				dot = union(dot, g.inkBounds[at])
 			}
+
 			g.hasInk[at] = true
 			g.inkBounds[at] = dot
 		}
@@ -198,11 +208,13 @@ func (g *inkGrid) findConnectedInkAreas() []connectedInkArea {
 		if !inked || seen[i] {
 			continue
 		}
+
 		s := connectedInkArea{box: g.inkBounds[i], cellIndexes: []int{i}}
 		seen[i] = true
 		for n := 0; n < len(s.cellIndexes); n++ {
 			at := s.cellIndexes[n]
 			s.box = union(s.box, g.inkBounds[at])
+
 			x, y := at%g.columnCount, at/g.columnCount
 			for ny := max(y-2, 0); ny <= min(y+2, g.rowCount-1); ny++ {
 				for nx := max(x-2, 0); nx <= min(x+2, g.columnCount-1); nx++ {
@@ -213,8 +225,10 @@ func (g *inkGrid) findConnectedInkAreas() []connectedInkArea {
 				}
 			}
 		}
+
 		out = append(out, s)
 	}
+
 	return out
 }
 
@@ -223,6 +237,7 @@ func (g *inkGrid) isPageBorder(s connectedInkArea) bool {
 	if s.box[2]-s.box[0] < 0.8*g.width || s.box[3]-s.box[1] < 0.8*g.height {
 		return false
 	}
+
 	inner := Box{s.box[0] + 0.1*g.width, s.box[1] + 0.1*g.height, s.box[2] - 0.1*g.width, s.box[3] - 0.1*g.height}
 	in := 0
 	for _, at := range s.cellIndexes {
@@ -230,6 +245,7 @@ func (g *inkGrid) isPageBorder(s connectedInkArea) bool {
 			in++
 		}
 	}
+
 	return in*200 < len(g.hasInk)
 }
 
@@ -244,6 +260,7 @@ func findStruckThroughOrHiddenWords(img Image, background [3]uint8, t protocol.P
 			}
 		}
 	}
+
 	return out
 }
 
@@ -258,6 +275,7 @@ func isBlank(img Image, background [3]uint8, b Box, width, height float64) bool 
 			}
 		}
 	}
+
 	return true
 }
 
@@ -274,6 +292,7 @@ func countAlphanumeric(s string) (n int) {
 func isStruckThrough(img Image, background [3]uint8, b Box, width, height float64) bool {
 	sx := float64(img.W) / width
 	sy := float64(img.H) / height
+
 	x0 := clampIndex(b[0]*sx+1, img.W)
 	x1 := clampIndex(b[2]*sx-1, img.W)
 	high := b[3] - b[1]
@@ -288,5 +307,6 @@ func isStruckThrough(img Image, background [3]uint8, b Box, width, height float6
 			return true
 		}
 	}
+
 	return false
 }

@@ -127,6 +127,7 @@ func TestFiguresWithoutImage(t *testing.T) {
 			t.Errorf("%s: %v", name, got)
 		}
 	}
+
 	for _, size := range []float64{0, -1, math.NaN()} {
 		if got := reflow.FindFigures(good, protocol.PageText{}, size, a4Height); got != nil {
 			t.Errorf("a page %v wide: %v", size, got)
@@ -142,15 +143,18 @@ func TestFiguresWithInvalidInput(t *testing.T) {
 			s.fill(float64(x)/2, float64(y)/2, float64(x)/2+4, float64(y)/2+4, color.Black)
 		}
 	}
+
 	box := [4]float64{math.NaN(), math.Inf(-1), math.Inf(1), -5}
 	p := protocol.PageText{Lines: []protocol.TextLine{{}, {Words: []protocol.TextWord{{Text: strings.Repeat("x", 9), Box: box}}}}}
 	s.findFigures(p)
+
 	s = newPageImage(color.White)
 	for y := 0.0; y < a4Height; y += 27 {
 		for x := 0.0; x < a4Width; x += 27 {
 			s.fill(x, y, x+13, y+13, color.Black)
 		}
 	}
+
 	if got := s.findFigures(protocol.PageText{}); len(got) != 1 || got[0] != (reflow.Box{0, 0, a4Width, a4Height}) {
 		t.Errorf("%d figures on a page of specks", len(got))
 	}
@@ -165,6 +169,7 @@ func TestLineChartIsOneRegion(t *testing.T) {
 		}
 		return l
 	}
+
 	text := protocol.PageText{Lines: []protocol.TextLine{
 		small(112, 96, "14"),
 		small(112, 146, "10"),
@@ -178,11 +183,13 @@ func TestLineChartIsOneRegion(t *testing.T) {
 		lineToRightMargin(85, 380),
 		lineToRightMargin(85, 400),
 	}}
+
 	s := newPageImage(color.White)
 	s.drawText(text, color.Black)
 	for _, y := range []float64{100, 150, 240, 430} { // the last one is a rule below the paragraph
 		s.fill(134, y, 540, y+0.5, color.Gray{128})
 	}
+
 	s.fill(150, 140, 520, 180, color.Gray{90})
 	blocks := reflow.Page(text, a4Width, a4Height, s.findFigures(text))
 	if len(blocks) != 2 ||

@@ -13,34 +13,42 @@ func (p *page) buildBlocks() []Block {
 	for i := range order {
 		order[i] = i
 	}
+
 	slices.SortStableFunc(order, func(a, b int) int { return compareFirstLine(p.regions[a], p.regions[b]) })
 	var out []Block
 	var open *paragraph
+
 	end := func() {
 		if open != nil {
 			out = append(out, open.toBlock(p))
 			open = nil
 		}
 	}
+
 	for i, l := range p.lines {
 		for len(order) > 0 && p.regions[order[0]].firstLine <= i {
 			end()
 			out = append(out, p.imageRegionBlock(order[0]))
 			order = order[1:]
 		}
+
 		if l.imageRegionNumber > 0 {
 			continue
 		}
+
 		if open == nil || !p.continuesParagraph(*open, l) {
 			end()
 			open = &paragraph{}
 		}
+
 		open.lines = append(open.lines, l)
 	}
+
 	end()
 	for _, n := range order {
 		out = append(out, p.imageRegionBlock(n))
 	}
+
 	return out
 }
 
@@ -56,6 +64,7 @@ func (p *page) imageRegionBlock(regionIndex int) Block {
 			r = union(r, l.box)
 		}
 	}
+
 	b.Box = intersect(Box{r[0] - room, r[1] - room, r[2] + room, r[3] + room}, Box{0, 0, p.width, p.height})
 	return b
 }
@@ -70,10 +79,12 @@ func (g paragraph) lastLine() line { return g.lines[len(g.lines)-1] }
 func (p *page) continuesParagraph(para paragraph, l line) bool {
 	last := para.lastLine()
 	d := l.box[1] - last.box[1]
+
 	most := max(1.35*p.lineSpacing, 1.35) * max(l.height, last.height)
 	if len(para.lines) > 1 { // use the paragraph's own spacing
 		most = max(para.lines[1].box[1]-para.lines[0].box[1], 0.9*l.height) * 1.3
 	}
+
 	switch {
 	case last.isHeaderOrFooter || l.isHeaderOrFooter:
 		return false
@@ -85,12 +96,14 @@ func (p *page) continuesParagraph(para paragraph, l line) bool {
 	case p.nextWordWouldFit(para, l):
 		return false
 	}
+
 	switch classifyListMarker(l.words[0]) {
 	case definiteMarker:
 		return false
 	case maybeMarker: // an ambiguous number continues the paragraph if it is not indented
 		return abs(l.box[0]-last.box[0]) < 0.5*l.height
 	}
+
 	// An indented line starts a new paragraph.
 	return l.box[0] <= last.box[0]+1.2*l.height || haveSameCentre(last.box, l.box, l.height)
 }
@@ -106,6 +119,7 @@ func (p *page) nextWordWouldFit(para paragraph, next line) bool {
 	for _, l := range para.lines {
 		right = max(right, l.box[2])
 	}
+
 	for _, l := range p.lines { // extend to the right edge of the nearby column
 		if l.imageRegionNumber == 0 &&
 			!l.isHeaderOrFooter &&
@@ -116,6 +130,7 @@ func (p *page) nextWordWouldFit(para paragraph, next line) bool {
 			right = max(right, l.box[2])
 		}
 	}
+
 	const slack = 1.2 // in line heights
 	last := para.lastLine()
 	return last.box[2]+0.3*last.height+next.wordWidths[0]+slack*last.height < right
@@ -138,14 +153,17 @@ func (g paragraph) toBlock(p *page) Block {
 				words = strings.Split(rest, " ")
 			}
 		}
+
 		text := strings.Join(words, " ")
 		if before := b.String(); before != "" && !endsWithHyphen(before) {
 			b.WriteByte(' ')
 		}
+
 		b.WriteString(text)
 		out.Box = union(out.Box, l.box)
 		out.Lines = append(out.Lines, l.sourceLineIndexes...)
 	}
+
 	out.Text = b.String()
 	switch {
 	case first.isHeaderOrFooter:
@@ -162,6 +180,7 @@ func (g paragraph) toBlock(p *page) Block {
 			out.Level = 1
 		}
 	}
+
 	return out
 }
 
@@ -209,6 +228,7 @@ func isAllCaps(s string) bool {
 			upper++
 		}
 	}
+
 	return upper >= 5
 }
 
@@ -244,6 +264,7 @@ func isListNumber(word string) bool {
 	if !strings.HasSuffix(word, ".") && !strings.HasSuffix(word, ")") {
 		return false
 	}
+
 	word = word[:len(word)-1]
 	_, size := utf8.DecodeRuneInString(word)
 	switch {
@@ -252,6 +273,7 @@ func isListNumber(word string) bool {
 	case size > 0 && size == len(word):
 		return consistsOf(word, 2, func(r rune) bool { return r == 'đ' || r == 'Đ' || r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' })
 	}
+
 	return false
 }
 

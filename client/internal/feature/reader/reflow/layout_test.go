@@ -35,6 +35,7 @@ func TestClassifyMarker(t *testing.T) {
 			t.Errorf("%q: %d, want %d", word, got, want)
 		}
 	}
+
 	rapid.Check(t, func(t *rapid.T) {
 		word := rapid.StringOfN(rapid.SampledFrom([]rune("012(.)aivxIVXđĐê-•\uf0b7\u200b")), 0, 12, -1).Draw(t, "word")
 		if got, want := classifyListMarker(word), classifyMarkerByRegexp(word); got != want {

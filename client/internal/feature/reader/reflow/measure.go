@@ -18,6 +18,7 @@ func (p *page) measureLines(t protocol.PageText) {
 			p.lines = append(p.lines, got)
 		}
 	}
+
 	p.joinListMarkersWithText()
 	var heights, pitches []float64
 	bold, all := 0, 0
@@ -26,15 +27,18 @@ func (p *page) measureLines(t protocol.PageText) {
 		if l.bold {
 			bold += l.runeCount
 		}
+
 		for range min(l.runeCount, 200) / 8 {
 			heights = append(heights, l.height)
 		}
+
 		if i > 0 {
 			if d := l.box[1] - p.lines[i-1].box[1]; overlapsHorizontally(l.box, p.lines[i-1].box) && d > 0.5*l.height && d < 3*l.height {
 				pitches = append(pitches, d/l.height)
 			}
 		}
 	}
+
 	p.bodyLineHeight = median(heights, 14)
 	p.lineSpacing = median(pitches, 1.2)
 	p.bodyTextIsBold = 2*bold > all
@@ -62,6 +66,7 @@ func newLine(index int, l protocol.TextLine, pageBox Box) (line, bool) {
 				out.hasUnreliableText = true
 			}
 		}
+
 		b = Box{min(b[0], b[2]), min(b[1], b[3]), max(b[0], b[2]), max(b[1], b[3])}
 		if n == 0 {
 			out.box = b
@@ -69,12 +74,14 @@ func newLine(index int, l protocol.TextLine, pageBox Box) (line, bool) {
 		if overlapFraction(b, pageBox) >= 0.5 {
 			seen++
 		}
+
 		out.box = union(out.box, b)
 		out.words = append(out.words, w.Text)
 		out.wordWidths = append(out.wordWidths, b[2]-b[0])
 		heights = append(heights, b[3]-b[1])
 		out.runeCount += utf8.RuneCountInString(w.Text)
 	}
+
 	out.height = max(median(heights, 1), 1)
 	out.hasUnreliableText = out.hasUnreliableText || seen < len(l.Words)
 	return out, seen > 0
@@ -104,8 +111,10 @@ func (p *page) joinListMarkersWithText() {
 				continue
 			}
 		}
+
 		out = append(out, l)
 	}
+
 	p.lines = out
 }
 
@@ -117,6 +126,7 @@ func (p *page) markUnreliableLines() {
 		if p.isScan { // the boxes of skewed lines overlap
 			continue
 		}
+
 		for k := range i {
 			o := &p.lines[k]
 			if small := min(area(l.box), area(o.box)); small > 0 && positiveArea(intersect(l.box, o.box)) > 0.4*small {
@@ -145,6 +155,7 @@ func hasUnreliableText(l line) bool {
 	if !text.IsLegible(s) {
 		return true
 	}
+
 	letters, all := 0, 0
 	for _, r := range s {
 		switch {
@@ -157,11 +168,14 @@ func hasUnreliableText(l line) bool {
 		case unicode.IsLetter(r), unicode.IsNumber(r), unicode.Is(unicode.Mn, r):
 			letters++
 		}
+
 		all++
 	}
+
 	if all >= 4 && 3*letters < all {
 		return true
 	}
+
 	w, h := l.box[2]-l.box[0], l.box[3]-l.box[1]
 	slants := all >= 5 && l.height*float64(all) > 4*w // rotated text has boxes that are too tall for their width
 	return all >= 3 && h > 1.5*w || slants
@@ -178,9 +192,11 @@ func (p *page) markHeadersAndFooters() {
 			bottom = max(bottom, l.box[3])
 		}
 	}
+
 	if top > bottom {
 		return // the page has only margin lines, so treat them as body text
 	}
+
 	for i := range p.lines {
 		l := &p.lines[i]
 		if inside(*l) || l.hasUnreliableText {
@@ -202,6 +218,7 @@ func isPageNumber(s string) bool {
 			return false
 		}
 	}
+
 	return digits > 0 && digits <= 8
 }
 

@@ -53,10 +53,12 @@ func Page(t protocol.PageText, width, height float64, figures []Box) []Block {
 	if len(t.Lines) > MaxLinesPerPage {
 		return []Block{p.wholePageBlock()}
 	}
+
 	p.markUnreliableLines()
 	p.markHeadersAndFooters()
 	p.markTableCells()
 	p.buildImageRegions()
+
 	return p.buildBlocks()
 }
 

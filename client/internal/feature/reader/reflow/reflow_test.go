@@ -60,6 +60,7 @@ func summarizeBlocks(blocks []reflow.Block) (out []string) {
 			out = append(out, fmt.Sprintf("cut %d", len(b.Lines)))
 		}
 	}
+
 	return out
 }
 
@@ -348,6 +349,7 @@ func TestTooManyLinesBecomeOneImageRegion(t *testing.T) {
 	for i := range reflow.MaxLinesPerPage + 1 {
 		p.Lines = append(p.Lines, lineAt(float64(i%50)*10, float64(i/50)*20, "x"))
 	}
+
 	got := reflow.Page(p, a4Width, a4Height, nil)
 	if len(got) != 1 ||
 		got[0].Kind != reflow.ImageRegion ||
@@ -373,6 +375,7 @@ func generatePage(t *rapid.T) (protocol.PageText, []reflow.Box) {
 		"những", "Ủy", "BAN", "-", "1.", "a)", "2.1", "kinh-", "\uf0b7", "\ufffd", "…", "12,5", "שלום", "x", "TRANG",
 		"100",
 	})
+
 	coordinate := func(most float64) *rapid.Generator[float64] {
 		return rapid.OneOf(
 			rapid.Custom(func(t *rapid.T) float64 { return float64(rapid.IntRange(0, int(most/10)).Draw(t, "grid") * 10) }),
@@ -380,6 +383,7 @@ func generatePage(t *rapid.T) (protocol.PageText, []reflow.Box) {
 			rapid.SampledFrom([]float64{math.NaN(), math.Inf(1), math.Inf(-1), 0, -1e300, 1e300}),
 		)
 	}
+
 	var p protocol.PageText
 	for range rapid.IntRange(0, 30).Draw(t, "lines") {
 		text := strings.Join(rapid.SliceOfN(word, 0, 12).Draw(t, "words"), " ")
@@ -393,6 +397,7 @@ func generatePage(t *rapid.T) (protocol.PageText, []reflow.Box) {
 		l.CustomEncoding = rapid.IntRange(0, 9).Draw(t, "coded") == 0
 		p.Lines = append(p.Lines, l)
 	}
+
 	var figures []reflow.Box
 	for range rapid.IntRange(0, 3).Draw(t, "figures") {
 		figures = append(figures, reflow.Box{
@@ -402,6 +407,7 @@ func generatePage(t *rapid.T) (protocol.PageText, []reflow.Box) {
 			coordinate(a4Height).Draw(t, "b"),
 		})
 	}
+
 	return p, figures
 }
 
@@ -425,6 +431,7 @@ func TestReflowKeepsEveryCharacter(t *testing.T) {
 				b.Kind == reflow.ImageRegion {
 				t.Fatalf("a part outside of the page: %v", b.Box)
 			}
+
 			text := ""
 			for i, n := range b.Lines {
 				seen[n]++
@@ -438,20 +445,24 @@ func TestReflowKeepsEveryCharacter(t *testing.T) {
 					assertInside(t, b.Box, p.Lines[n])
 				}
 			}
+
 			if b.Kind == reflow.ImageRegion {
 				if b.Text != "" || b.ListMarker != "" {
 					t.Fatalf("a part with text: %+v", b)
 				}
 				continue
 			}
+
 			if removeSpaces(b.ListMarker+b.Text) != removeSpaces(text) {
 				t.Fatalf("block %q %q of lines that say %q", b.ListMarker, b.Text, text)
 			}
 			if b.Lines[0] <= last {
 				t.Fatalf("block of line %d after line %d", b.Lines[0], last)
 			}
+
 			last = b.Lines[len(b.Lines)-1]
 		}
+
 		for n, l := range p.Lines {
 			if want := expectedOccurrences(l); want >= 0 && seen[n] != want {
 				t.Fatalf("line %d is there %d times", n, seen[n])
@@ -471,11 +482,13 @@ func expectedOccurrences(l protocol.TextLine) int {
 	if len(l.Words) == 0 {
 		return 0
 	}
+
 	for _, w := range l.Words {
 		if isOnPage(w.Box) {
 			return 1
 		}
 	}
+
 	return -1
 }
 

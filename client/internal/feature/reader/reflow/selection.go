@@ -20,6 +20,7 @@ func SelectedText(t protocol.PageText, width, height float64, first, last int) s
 			cut[l] = b.Kind == ImageRegion
 		}
 	}
+
 	var b strings.Builder
 	at, before := 0, -1
 	for i, l := range t.Lines {
@@ -34,6 +35,7 @@ func SelectedText(t protocol.PageText, width, height float64, first, last int) s
 			at++
 		}
 	}
+
 	return norm.NFC.String(b.String())
 }
 
@@ -58,5 +60,6 @@ func separatorBetweenLines(
 	case endsWithHyphen(text):
 		return ""
 	}
+
 	return " "
 }

@@ -22,17 +22,21 @@ func TestSelectedText(t *testing.T) {
 		lineAt(85, 220, "Chi"),
 		lineAt(300, 220, "90"),
 	}}
+
 	words := 0
 	for _, l := range p.Lines {
 		words += len(l.Words)
 	}
+
 	if got := reflow.SelectedText(p, a4Width, a4Height, 1, 4); got != "TÌNH HÌNH\nnhững những" {
 		t.Errorf("got %q", got)
 	}
+
 	got := reflow.SelectedText(p, a4Width, a4Height, -5, words+5)
 	if want := "I. TÌNH HÌNH\n" + strings.Repeat("những ", 25) + "kinh-tế Hòa\nThu\t100\nChi\t90"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
+
 	for _, none := range [][2]int{{5, 4}, {words, words + 9}, {-9, -1}} {
 		if got := reflow.SelectedText(p, a4Width, a4Height, none[0], none[1]); got != "" {
 			t.Errorf("words %v say %q", none, got)
@@ -49,9 +53,11 @@ func TestSelectedTextIsCompleteAndOrdered(t *testing.T) {
 				all = append(all, w.Text)
 			}
 		}
+
 		first := rapid.IntRange(0, len(all)).Draw(t, "first")
 		last := rapid.IntRange(first, len(all)).Draw(t, "last")
 		want := strings.Join(all[first:min(last+1, len(all))], "")
+
 		got := reflow.SelectedText(p, a4Width, a4Height, first, last)
 		if strings.NewReplacer(" ", "", "\n", "", "\t", "").Replace(got) != norm.NFC.String(want) {
 			t.Fatalf("%q for %q", got, want)

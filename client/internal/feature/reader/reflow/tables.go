@@ -22,6 +22,7 @@ func (p *page) markTableCells() {
 			a.inTable, b.inTable = true, true
 		}
 	}
+
 	p.markWrappedCells()
 }
 
@@ -48,26 +49,31 @@ func (p *page) markTextColumns() {
 		for to < len(p.lines) && isNextInColumn(p.lines[to-1], p.lines[to]) {
 			to++
 		}
+
 		run := p.lines[from:to]
 		from = to
 		if len(run) < least {
 			continue
 		}
+
 		box := run[0].box
 		words := 0
 		for _, l := range run {
 			box = union(box, l.box)
 			words = words + len(l.words)
 		}
+
 		full := 0
 		for _, l := range run {
 			if l.box[2]-l.box[0] > 0.6*(box[2]-box[0]) {
 				full++
 			}
 		}
+
 		if 5*full < 3*len(run) || words < 3*len(run) || box[2]-box[0] < 0.2*p.width {
 			continue
 		}
+
 		for i := range run {
 			run[i].inTextColumn = true
 		}
@@ -88,15 +94,18 @@ func (p *page) buildImageRegions() {
 			p.regions = append(p.regions, imageRegion{box: f, firstLine: -1, isFigure: true})
 		}
 	}
+
 	for _, l := range p.lines {
 		if l.hasUnreliableText || l.inTable {
 			p.regions = append(p.regions, imageRegion{box: l.box, firstLine: -1})
 		}
 	}
+
 	for changed := true; changed; {
 		changed = p.assignLinesToRegions()
 		changed = p.mergeRegions() || changed
 	}
+
 	for i := range p.regions {
 		p.regions[i].firstLine = p.lineIndexToInsertRegionAt(i)
 	}
@@ -121,6 +130,7 @@ func (p *page) assignLinesToRegions() bool {
 			break
 		}
 	}
+
 	return grew
 }
 
@@ -150,6 +160,7 @@ func (p *page) mergeRegions() bool {
 		}
 		out = append(out, r)
 	}
+
 	merged := len(out) < len(p.regions)
 	p.regions = out
 	return merged
@@ -163,10 +174,12 @@ const maxGapInChart = 160
 func (p *page) areOneChart(a, b imageRegion) bool {
 	between := union(a.box, b.box)
 	between[1] = min(a.box[3], b.box[3])
+
 	between[3] = max(a.box[1], b.box[1])
 	if !a.isFigure && !b.isFigure || !overlapsHorizontally(a.box, b.box) || between[3]-between[1] > maxGapInChart {
 		return false
 	}
+
 	return !slices.ContainsFunc(p.lines, func(l line) bool {
 		return overlapFraction(l.box, between) > 0 && !l.inTable && strings.ContainsFunc(l.text(), unicode.IsLetter)
 	})
@@ -193,12 +206,15 @@ func (p *page) lineIndexToInsertRegionAt(regionIndex int) int {
 			below = i
 		}
 	}
+
 	if below >= 0 {
 		return below
 	}
+
 	last := len(p.lines)
 	for last > 0 && p.lines[last-1].isHeaderOrFooter && p.lines[last-1].box[1] > box[3] {
 		last-- // place the region before the footer
 	}
+
 	return last
 }

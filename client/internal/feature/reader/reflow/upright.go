@@ -13,6 +13,7 @@ func Upright(t protocol.PageText, img Image, width, height float64) (protocol.Pa
 	if !t.Recognized || !img.valid() {
 		return t, img, width, height
 	}
+
 	for range quarterTurnsOfText(t) {
 		t.Lines = slices.Clone(t.Lines)
 		for i := range t.Lines {
@@ -24,6 +25,7 @@ func Upright(t protocol.PageText, img Image, width, height float64) (protocol.Pa
 		}
 		img, width, height = img.rotatedLeft(), height, width
 	}
+
 	return t, img, width, height
 }
 
@@ -36,6 +38,7 @@ func quarterTurnsOfText(t protocol.PageText) int {
 			dy = dy + l.Words[n-1].Box[1] - l.Words[0].Box[1]
 		}
 	}
+
 	switch {
 	case dy > math.Abs(dx):
 		return 1
@@ -44,6 +47,7 @@ func quarterTurnsOfText(t protocol.PageText) int {
 	case dx < 0:
 		return 2
 	}
+
 	return 0
 }
 

@@ -14,6 +14,7 @@ func TestUprightTurnsScannedPages(t *testing.T) {
 			Lines:      []protocol.TextLine{{Words: []protocol.TextWord{{Text: "a", Box: first}, {Text: "b", Box: second}}}},
 		}
 	}
+
 	want := page(Box{10, 20, 30, 25}, Box{40, 20, 60, 25})
 	for name, c := range map[string]struct {
 		text          protocol.PageText

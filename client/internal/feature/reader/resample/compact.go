@@ -19,6 +19,7 @@ type Tile struct {
 func NewTile(img *image.RGBA) *Tile {
 	b := img.Bounds()
 	t := &Tile{w: b.Dx(), h: b.Dy()}
+
 	gray := make([]byte, 0, t.w*t.h)
 	flat := true
 	t.solidColor = binary.LittleEndian.Uint32(img.Pix)
@@ -34,9 +35,11 @@ func NewTile(img *image.RGBA) *Tile {
 			gray = append(gray, byte(c)) //nolint:gosec // the lowest byte
 		}
 	}
+
 	if !flat {
 		t.grayPixels = gray
 	}
+
 	return t
 }
 
@@ -101,6 +104,7 @@ func (s *PalettedRows) Row(y, x int, row []uint32) {
 func (s *PalettedRows) Shrink(factor int) *image.RGBA {
 	w, h := s.Size()
 	factor = min(factor, w, h)
+
 	out := image.NewRGBA(image.Rect(0, 0, w/factor, h/factor))
 	strip := image.NewRGBA(image.Rect(0, 0, w, factor))
 	row := make([]uint32, w)
@@ -113,5 +117,6 @@ func (s *PalettedRows) Shrink(factor int) *image.RGBA {
 			copy(out.Pix[y/factor*out.Stride:], ShrinkByFactor(strip, factor).Pix)
 		}
 	}
+
 	return out
 }

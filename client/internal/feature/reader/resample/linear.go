@@ -35,12 +35,14 @@ func linearFilterWeights(srcLen, dstLen, from, until int) []sourcePixelWeights {
 		middle := (float64(x)+0.5)*scale - 0.5
 		first := max(int(math.Floor(middle-reach)), 0)
 		last := min(int(math.Ceil(middle+reach)), srcLen-1)
+
 		sum := 0.0
 		parts := make([]float64, last-first+1)
 		for i := range parts {
 			parts[i] = max(1-math.Abs(middle-float64(first+i))/reach, 0)
 			sum += parts[i]
 		}
+
 		t := sourcePixelWeights{first, make([]uint64, len(parts))}
 		given := uint64(0)
 		done := 0.0
@@ -49,15 +51,19 @@ func linearFilterWeights(srcLen, dstLen, from, until int) []sourcePixelWeights {
 			upTo := uint64(math.Round(done / sum * weightSum))
 			t.weights[i], given = upTo-given, upTo
 		}
+
 		for len(t.weights) > 1 && t.weights[0] == 0 {
 			t.firstSourcePixel = t.firstSourcePixel + 1
 			t.weights = t.weights[1:]
 		}
+
 		for len(t.weights) > 1 && t.weights[len(t.weights)-1] == 0 {
 			t.weights = t.weights[:len(t.weights)-1]
 		}
+
 		out = append(out, t)
 	}
+
 	return out
 }
 
@@ -68,12 +74,15 @@ func ScaleLinear(dst *image.RGBA, dstRect image.Rectangle, src *image.RGBA, srcR
 	if seen.Empty() || srcRect.Empty() || !srcRect.In(src.Bounds()) {
 		return true
 	}
+
 	across := linearFilterWeights(srcRect.Dx(), dstRect.Dx(), seen.Min.X-dstRect.Min.X, seen.Max.X-dstRect.Min.X)
 	down := linearFilterWeights(srcRect.Dy(), dstRect.Dy(), seen.Min.Y-dstRect.Min.Y, seen.Max.Y-dstRect.Min.Y)
+
 	left, right := across[0].firstSourcePixel, 0
 	for _, t := range across {
 		right = max(right, t.firstSourcePixel+len(t.weights))
 	}
+
 	line := make([]uint64, (right-left+1)/2*2)
 	for y, t := range down {
 		clear(line)
@@ -81,13 +90,16 @@ func ScaleLinear(dst *image.RGBA, dstRect image.Rectangle, src *image.RGBA, srcR
 			at := src.PixOffset(srcRect.Min.X+left, srcRect.Min.Y+t.firstSourcePixel+i)
 			accumulateLine(line, src.Pix[at:at+4*(right-left)], w)
 		}
+
 		convertSumsToPixels(line)
 		at := dst.PixOffset(seen.Min.X, seen.Min.Y+y)
 		resampleLine(dst.Pix[at:at+4*len(across)], line, across, left)
+
 		if !shouldContinue() {
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -101,6 +113,7 @@ func accumulateLine(sums []uint64, pixels []byte, weight uint64) {
 		sums = sums[2:]
 		pixels = pixels[8:]
 	}
+
 	if len(sums) >= 2 && len(pixels) >= 4 {
 		one := uint64(binary.LittleEndian.Uint32(pixels))
 		sums[0] += one & channelMask * weight

@@ -22,6 +22,7 @@ func randomNoiseImage(r image.Rectangle) *image.RGBA {
 			}
 		}
 	}
+
 	return img
 }
 
@@ -53,10 +54,12 @@ func TestScaleLinearMatchesImageDrawPackage(t *testing.T) {
 		if !ScaleLinear(got, x.to, src, x.from, alwaysProceed) {
 			t.Fatal("it was told to go on")
 		}
+
 		worst := 0
 		for i := range want.Pix {
 			worst = max(worst, int(want.Pix[i])-int(got.Pix[i]), int(got.Pix[i])-int(want.Pix[i]))
 		}
+
 		if worst > 3 {
 			t.Errorf("%v to %v: a colour differs by %d of 255", x.from, x.to, worst)
 		}
@@ -82,6 +85,7 @@ func TestScaleLinearPreservesSolidColors(t *testing.T) {
 func TestScaleLinearStopsWhenCancelled(t *testing.T) {
 	src := randomNoiseImage(image.Rect(0, 0, 40, 40))
 	dst := image.NewRGBA(image.Rect(0, 0, 20, 20))
+
 	lines := 0
 	if ScaleLinear(dst, dst.Bounds(), src, src.Bounds(), func() bool {
 		lines++
@@ -89,6 +93,7 @@ func TestScaleLinearStopsWhenCancelled(t *testing.T) {
 	}) {
 		t.Error("it was told to stop")
 	}
+
 	if lines != 5 {
 		t.Errorf("%d lines were made", lines)
 	}
@@ -99,12 +104,14 @@ func BenchmarkScaleLinear(b *testing.B) {
 	src := randomNoiseImage(image.Rect(0, 0, 1600, 2263))
 	dst := image.NewRGBA(image.Rect(0, 0, 760, 1075))
 	var library float64
+
 	b.Run("library", func(b *testing.B) {
 		for b.Loop() {
 			ximage.BiLinear.Scale(dst, dst.Bounds(), src, src.Bounds(), ximage.Src, nil)
 		}
 		library = float64(b.Elapsed()) / float64(b.N)
 	})
+
 	b.Run("lines", func(b *testing.B) {
 		for b.Loop() {
 			ScaleLinear(dst, dst.Bounds(), src, src.Bounds(), alwaysProceed)

@@ -25,6 +25,7 @@ type axisFilter struct {
 func newAxisFilter(dstLen, srcLen, from, to int) axisFilter {
 	step := float64(srcLen) / float64(dstLen)
 	stretch := max(step, 1) // upscaling needs only the neighbours; downscaling needs every covered pixel
+
 	reach := kernelRadius() * stretch
 	a := axisFilter{weightsPerOutputPixel: min(int(math.Ceil(2*reach))+1, srcLen), firstSourcePixel: make([]int, to-from)}
 	a.weights = make([]int32, a.weightsPerOutputPixel*(to-from))
@@ -33,6 +34,7 @@ func newAxisFilter(dstLen, srcLen, from, to int) axisFilter {
 		a.firstSourcePixel[i] = min(max(int(math.Ceil(centre-reach)), 0), srcLen-a.weightsPerOutputPixel)
 		a.fillWeights(a.weights[i*a.weightsPerOutputPixel:(i+1)*a.weightsPerOutputPixel], float64(a.firstSourcePixel[i])-centre, stretch)
 	}
+
 	return a
 }
 
@@ -46,6 +48,7 @@ func (a axisFilter) fillWeights(weights []int32, offset, stretch float64) {
 		all = append(all, v)
 		sum += v
 	}
+
 	left := int32(fixedPointOne)
 	limit := 0
 	for k, v := range all {
@@ -55,6 +58,7 @@ func (a axisFilter) fillWeights(weights []int32, offset, stretch float64) {
 			limit = k
 		}
 	}
+
 	weights[limit] += left
 }
 
@@ -77,6 +81,7 @@ func kernelAt(t float64) float64 {
 	case t < 1:
 		return (1.5*t-2.5)*t*t + 1
 	}
+
 	return ((-0.5*t+2.5)*t-4)*t + 2
 }
 
@@ -101,9 +106,11 @@ func ScaleRegion(
 	if region.Empty() {
 		return true
 	}
+
 	w, h := src.Size()
 	across := newAxisFilter(size.X, w, region.Min.X, region.Max.X)
 	down := newAxisFilter(size.Y, h, region.Min.Y, region.Max.Y)
+
 	bands := min(runtime.GOMAXPROCS(0), 4, (region.Dy()+63)/64)
 	var wait sync.WaitGroup
 	var ended atomic.Bool
@@ -123,6 +130,7 @@ func ScaleRegion(
 			}
 		})
 	}
+
 	wait.Wait()
 	return !ended.Load()
 }
@@ -166,19 +174,23 @@ func newRowRangeScaler(src Source, horizontal, vertical axisFilter) *rowRangeSca
 		firstColumn:      left,
 		previousY:        -1,
 	}
+
 	p.sourceRow = make([]uint32, right-left)
 	p.previousRow = make([]uint32, right-left)
 	p.rows = make([]scaledRow, vertical.weightsPerOutputPixel+1)
 	p.filterInputRows = make([][]uint32, vertical.weightsPerOutputPixel)
+
 	for i := range p.rows {
 		p.rows[i] = scaledRow{y: -1, pix: make([]uint32, len(horizontal.firstSourcePixel))}
 	}
+
 	return p
 }
 
 func (p *rowRangeScaler) renderLine(y int, out []byte) {
 	n := p.verticalFilter.weightsPerOutputPixel
 	rows := p.filterInputRows
+
 	first := p.verticalFilter.firstSourcePixel[y]
 	kind := 0
 	same := true
@@ -190,12 +202,14 @@ func (p *rowRangeScaler) renderLine(y int, out []byte) {
 		}
 		same = same && r.contentID == kind
 	}
+
 	if same {
 		for x, c := range rows[0] {
 			binary.LittleEndian.PutUint32(out[4*x:], c)
 		}
 		return
 	}
+
 	blendRows(rows, p.verticalFilter.weights[y*n:(y+1)*n], out)
 }
 
@@ -213,10 +227,12 @@ func blendRows(rows [][]uint32, weights []int32, out []byte) {
 				break
 			}
 		}
+
 		if flat {
 			binary.LittleEndian.PutUint32(out[4*x:], c)
 			continue
 		}
+
 		var r, g, b int32
 		for k, row := range rows {
 			c := row[x]
@@ -225,6 +241,7 @@ func blendRows(rows [][]uint32, weights []int32, out []byte) {
 			g += int32(c>>8&0xff) * w
 			b += int32(c>>16&0xff) * w
 		}
+
 		binary.LittleEndian.PutUint32(out[4*x:], packPixel(r, g, b))
 	}
 }
@@ -242,6 +259,7 @@ func (p *rowRangeScaler) scaledRowAt(y int) scaledRow {
 	if r.y == y {
 		return *r
 	}
+
 	p.src.Row(y, p.firstColumn, p.sourceRow)
 	before := &p.rows[max(p.previousY, 0)%len(p.rows)]
 	if p.previousY >= 0 && before != r && before.y == p.previousY && slices.Equal(p.sourceRow, p.previousRow) {
@@ -251,6 +269,7 @@ func (p *rowRangeScaler) scaledRowAt(y int) scaledRow {
 		p.scaleRow(r.pix)
 		r.contentID = y + 1
 	}
+
 	r.y = y
 	p.sourceRow, p.previousRow, p.previousY = p.previousRow, p.sourceRow, y
 	return *r
@@ -273,10 +292,12 @@ func (p *rowRangeScaler) scaleRow(out []uint32) {
 				break
 			}
 		}
+
 		if flat {
 			out[x] = c
 			continue
 		}
+
 		var r, g, b int32
 		for k, w := range p.horizontalFilter.weights[x*n : (x+1)*n] {
 			c := taps[k]
@@ -284,6 +305,7 @@ func (p *rowRangeScaler) scaleRow(out []uint32) {
 			g += int32(c>>8&0xff) * w
 			b += int32(c>>16&0xff) * w
 		}
+
 		out[x] = packPixel(r, g, b)
 	}
 }

@@ -13,6 +13,7 @@ func ShrinkByFactor(img *image.RGBA, factor int) *image.RGBA {
 	if factor == 1 || w == 0 || h == 0 {
 		return img
 	}
+
 	out := image.NewRGBA(image.Rect(0, 0, w, h))
 	count := uint32(factor * factor) //nolint:gosec // at most 256
 	for y := range h {
@@ -26,12 +27,15 @@ func ShrinkByFactor(img *image.RGBA, factor int) *image.RGBA {
 					green += c >> 8 & 0xff
 				}
 			}
+
 			mean := uint32(0xffffffff)
 			if green != 0xff*count || redBlue != 0xff00ff*count { // most of a page is white, and dividing is slow
 				mean = (redBlue&0xffff)/count | green/count<<8 | (redBlue>>16)/count<<16 | 0xff<<24
 			}
+
 			binary.LittleEndian.PutUint32(out.Pix[y*out.Stride+4*x:], mean)
 		}
 	}
+
 	return out
 }

@@ -20,15 +20,18 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 	if !out.Exists {
 		return out
 	}
+
 	s := c.State
 	c.fillActingSecretary(&out)
 	out.NextStep, out.Alternative, out.Stage = c.nextSteps()
 	out.IsItemSettled = (out.NextStep.Kind == StepNextItem || out.NextStep.Kind == StepEndLastItem) && isSettled(s.Contents[s.Current])
 	out.Quorum = rollcall.QuorumForAttendanceList(c.MeetingContext)
 	out.Guests = rollcall.BuildGuestsView(c.MeetingContext)
+
 	if out.NextStep.Kind == StepOpenSitting || out.Alternative.Kind == StepOpenSitting {
 		out.OpeningQuorum = rollcall.QuorumAfter(c.MeetingContext, meeting.OpenSitting{}) // opening the sitting checks the chair in
 	}
+
 	out.Followers = v.Followers[protocol.ItemStream(meetingID, string(s.Current))]
 	for _, who := range s.Contents[s.Current].PresenterRequests {
 		p := s.People[who]
@@ -38,6 +41,7 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 			Position: p.FullPosition(),
 		})
 	}
+
 	roles := peopleWithRoles.Get(v.Memo, meetingID, c.ForPeople())
 	out.ChairCandidates = roles.ChairCandidates
 	out.Secretaries = roles.Secretaries
@@ -60,6 +64,7 @@ func consoleView(v session.View, meetingID string, deviceTime time.Time) Console
 		return c.WouldCommandChangeState(meeting.PassChair{To: p.ID})
 	})
 	out.TotalPlannedTime, out.TotalUsedTime = sumAgendaDurations(out.Items)
+
 	return out
 }
 
@@ -93,11 +98,13 @@ func (c meetingContext) isHiddenFromProjector(item meeting.ItemID) bool {
 	if !c.State.Items[item].Restricted {
 		return false
 	}
+
 	for _, p := range c.State.People {
 		if p.HasRole(meeting.Projector) && c.State.MaySeeItem(p.Person, item) {
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -128,6 +135,7 @@ func (c meetingContext) nextStepForPhase() Step {
 	case meeting.Open:
 		return c.nextAgendaStep()
 	}
+
 	return Step{}
 }
 
@@ -151,6 +159,7 @@ func (c meetingContext) nextAgendaStep() Step {
 			command:             meeting.SetItemState{Item: cur, To: meeting.Done},
 		}
 	}
+
 	st := Step{
 		Kind:                StepStartItem,
 		LabelTranslationKey: "chair.start_item",
@@ -162,6 +171,7 @@ func (c meetingContext) nextAgendaStep() Step {
 		st.Kind = StepNextItem
 		st.LabelTranslationKey = "chair.next_item"
 	}
+
 	return st
 }
 
@@ -177,12 +187,14 @@ func (c meetingContext) itemAfter(after meeting.ItemID) meeting.ItemID {
 			!c.isSkippedHeading(id) &&
 			(st == meeting.Waiting || st == meeting.Suspended && !goesOnInSubItem && !c.parentEndsWithSubItem(id, after))
 	}
+
 	at := slices.Index(c.State.Agenda, after)
 	for _, id := range slices.Concat(c.State.Agenda[at+1:], c.State.Agenda[:at+1]) {
 		if open(id) {
 			return id
 		}
 	}
+
 	return ""
 }
 
@@ -264,9 +276,11 @@ func (c meetingContext) nextVoteStep(item meeting.ItemID) Step {
 			isUrgent = comesFirst(v)
 		}
 	}
+
 	if posed.Kind != "" {
 		return posed
 	}
+
 	return prepared
 }
 

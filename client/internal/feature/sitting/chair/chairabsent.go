@@ -29,9 +29,11 @@ func (svc *Service) ChairAbsence() ChairAbsence {
 	if v.ConnState != session.ConnLive {
 		return ChairAbsence{}
 	}
+
 	for _, id := range slices.Sorted(maps.Keys(v.Meetings)) {
 		s := v.Meetings[id]
 		me := v.Me.ID
+
 		presides := s.People[me].HasRole(meeting.Chair)
 		if s.ChairAwaySince.IsZero() ||
 			s.MayChair(me) ||
@@ -39,6 +41,7 @@ func (svc *Service) ChairAbsence() ChairAbsence {
 			svc.agenda.IsInOtherSitting(id) {
 			continue
 		}
+
 		return ChairAbsence{
 			Meeting:        id,
 			MeetingTitle:   s.Title,
@@ -48,6 +51,7 @@ func (svc *Service) ChairAbsence() ChairAbsence {
 			UserCanPreside: presides,
 		}
 	}
+
 	return ChairAbsence{}
 }
 

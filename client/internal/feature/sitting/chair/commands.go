@@ -18,6 +18,7 @@ func (svc *Service) PerformStep(meetingID string, step Step) error {
 	if now.AwaitingServerAnswer {
 		return nil // already submitted
 	}
+
 	return svc.SubmitWithUndo(meetingID, step.command)
 }
 

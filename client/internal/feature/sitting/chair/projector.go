@@ -20,6 +20,7 @@ import (
 func (svc *Service) Projector() ProjectorView {
 	v := svc.device.SessionView()
 	deviceTime := svc.device.Now()
+
 	out := ProjectorView{Status: agenda.SyncStatusOf(v), RoomName: v.Roster.Name, Now: v.Now(deviceTime)}
 	if m, awaited, ok := pickMeetingForProjector(v.MeetingList, out.Now); ok {
 		out = projectorView(v, m.ID, deviceTime)
@@ -32,17 +33,21 @@ func (svc *Service) Projector() ProjectorView {
 			out.Starts = m.Starts
 			out.Place = m.Place
 		}
+
 		out.AwaitingSitting = awaited && !agenda.IsSittingInProgress(out.Phase)
 	}
+
 	out.Emblem = v.Roster.Emblem
 	d := svc.device.JoinInfo()
 	out.RoomName = cmp.Or(out.RoomName, d.RoomName)
 	out.JoinURL = d.URL
 	out.QRCodeLink = d.QRLink
 	out.ShortKeyFingerprint = d.KeyCode
+
 	if out.Meeting != "" && d.QRLink != "" { // the QR code opens this meeting
 		out.QRCodeLink += "&" + protocol.CheckInParam + "=" + out.Meeting
 	}
+
 	return out
 }
 
@@ -67,6 +72,7 @@ func pickMeetingForProjector(list []protocol.MeetingSummary, now time.Time) (m p
 			next = append(next, m)
 		}
 	}
+
 	away := func(m protocol.MeetingSummary) time.Duration { return m.Starts.Sub(now).Abs() }
 	latest := func(a, b protocol.MeetingSummary) int {
 		return cmp.Or(b.Since.Compare(a.Since), b.Starts.Compare(a.Starts), cmp.Compare(a.ID, b.ID))
@@ -79,9 +85,11 @@ func pickMeetingForProjector(list []protocol.MeetingSummary, now time.Time) (m p
 	slices.SortStableFunc(next, func(a, b protocol.MeetingSummary) int {
 		return cmp.Or(cmp.Compare(away(a), away(b)), cmp.Compare(a.ID, b.ID))
 	})
+
 	if len(next) > 0 && away(next[0]) < meetingEndedMessageDuration {
 		ended = nil // people are arriving for the next meeting
 	}
+
 	switch {
 	case len(running) > 0:
 		return running[0], false, true
@@ -92,16 +100,19 @@ func pickMeetingForProjector(list []protocol.MeetingSummary, now time.Time) (m p
 	case len(stale) > 0:
 		return stale[0], false, true
 	}
+
 	return m, false, false
 }
 
 func projectorView(v session.View, meetingID string, deviceTime time.Time) ProjectorView {
 	c := newMeetingContext(v, meetingID, deviceTime)
 	out := ProjectorView{Status: c.Status(), RoomName: v.Roster.Name, Now: c.Now}
+
 	s := c.State
 	if !s.Exists() {
 		return out
 	}
+
 	out.Meeting = meetingID
 	out.Title = s.Title
 	out.Phase = s.Phase
@@ -110,9 +121,11 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 	out.Place = s.Place
 	out.BreakEndsAt = s.ResumesAt
 	out.Mode = s.ProjectorView
+
 	if n := len(s.Sittings); n > 0 && !s.Starts.After(s.Sittings[n-1].Ended) {
 		out.Starts = time.Time{} // the planned start applies only to the first sitting
 	}
+
 	out.CurrentItemHidden = c.IsCurrentItemHidden()
 	if !agenda.IsSittingInProgress(s.Phase) {
 		expected := expectedAttendees.Get(v.Memo, meetingID, c.ForPeople())
@@ -120,19 +133,23 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 		out.GuestCount = expected.GuestCount
 		return out
 	}
+
 	if out.CurrentItemHidden {
 		return out
 	}
+
 	if s.ProjectorView == meeting.ProjectorSeats {
 		out.Seats = rollcall.BuildSeatsView(c.MeetingContext)
 		out.Seats.Status = agenda.Status{}
 	}
+
 	if s.Current == "" || s.ProjectorView == meeting.ProjectorAgenda {
 		out.Items = c.remainingItems()
 	}
 	if s.Current == "" {
 		return out
 	}
+
 	out.Item = c.BuildItemRow(s.Current)
 	p := c.CurrentPresentation()
 	out.PresenterName = p.PresenterName
@@ -143,6 +160,7 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 		s.Contents[s.Current].Presenter == s.ItemDetails(s.Current).Reporter
 	out.Vote = votes.BuildVoteOnProjector(v, meetingID, deviceTime, s.Current)
 	d, ok := s.Contents[p.Position.Item].Document(p.Position.Place.Document)
+
 	shown, _ := d.Version(p.Position.Place.Version)
 	if ok && !v.Roster.ErasedFiles[shown.Hash] && v.WithheldCode(meetingID, p.Position.Item, d.Handling) == "" {
 		out.Document = c.BuildDocumentRow(p.Position.Item, d)
@@ -150,9 +168,11 @@ func projectorView(v session.View, meetingID string, deviceTime time.Time) Proje
 		out.Page = p.Position.Place.Page
 		out.PageCount = shown.Pages
 	}
+
 	if part, ok := v.Viewports[protocol.ItemStream(meetingID, string(s.Current))]; ok && part.Page == p.Position.Place {
 		out.Viewport = &part
 	}
+
 	return out
 }
 
@@ -165,6 +185,7 @@ func (c meetingContext) fillSpeakers(out *ProjectorView) {
 	if f.Speech.Person == "" {
 		return
 	}
+
 	out.SpeakerName = c.PersonName(f.Speech.Person)
 	out.Questions = c.QuestionsBeingAnswered(c.State.Current)
 	if c.State.ShowSpeakerClock {
@@ -194,6 +215,7 @@ var expectedAttendees = memo.New("expected attendees", func(c agenda.MeetingCont
 			names = append(names, ExpectedAttendee{Name: p.Name, Position: p.FullPosition()})
 		}
 	}
+
 	return ProjectorView{ExpectedAttendees: names, GuestCount: guests}
 })
 
@@ -209,6 +231,7 @@ func (c meetingContext) remainingItems() (out []agenda.ItemRow) {
 	if at < 0 {
 		return nil // all items are done
 	}
+
 	rows := c.BuildItemRows()
 	for _, row := range slices.Concat(rows[at:], rows[:at]) {
 		switch row.State {
@@ -219,6 +242,7 @@ func (c meetingContext) remainingItems() (out []agenda.ItemRow) {
 			out = append(out, row)
 		}
 	}
+
 	return out
 }
 

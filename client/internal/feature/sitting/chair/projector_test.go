@@ -27,6 +27,7 @@ func TestPickMeetingForProjector(t *testing.T) {
 			Roles:   functions,
 		}
 	}
+
 	type list = []protocol.MeetingSummary
 	const day = 24 * time.Hour
 	for name, c := range map[string]struct {
@@ -145,10 +146,12 @@ func TestProjectorListsExpectedAttendees(t *testing.T) {
 	m.MustExecute("van", meeting.GiveRSVP{Person: "away", Reply: meeting.SendsSubstitute, Name: "Chi"})
 	m.MustExecute("van", meeting.GiveRSVP{Person: "two", Reply: meeting.Absent, Reason: "bận"})
 	v := projectorView(m.View("screen"), "m", agendatest.CommandTime)
+
 	want := []ExpectedAttendee{{Name: "Tường"}, {Name: "Ngân"}, {Name: "Chi", StandInFor: "away"}, {Name: "deputy", StandInFor: "busy"}}
 	if len(v.ExpectedAttendees) != len(want) || v.GuestCount != 1 {
 		t.Fatalf("expected %+v and %d guests", v.ExpectedAttendees, v.GuestCount)
 	}
+
 	for i, e := range v.ExpectedAttendees {
 		if e != want[i] {
 			t.Errorf("%+v, want %+v", e, want[i])
@@ -165,6 +168,7 @@ func TestProjectorNeedNotBeParticipant(t *testing.T) {
 	m.MustExecute("van", meeting.SetAudience{ID: "2", Restricted: true, Audience: []meeting.PersonID{"tuong"}})
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("tuong", meeting.OpenSitting{})
+
 	see := func() ProjectorView {
 		v := m.View("van")
 		v.Me = roster.Person{ID: "screen", Kind: roster.KindProjector}
@@ -179,22 +183,27 @@ func TestProjectorNeedNotBeParticipant(t *testing.T) {
 	if v := see(); len(v.Items) != 3 || v.Items[0].Title != "Mục 1" || v.Items[1].Title != "" {
 		t.Errorf("before the first item: %+v", v.Items)
 	}
+
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	if v := see(); v.Page != 1 || v.Item.Title != "Mục 1" || v.Items != nil || v.CurrentItemHidden {
 		t.Errorf("the first item: %+v", v)
 	}
+
 	m.MustExecute("tuong", meeting.SetProjectorView{Show: meeting.ProjectorAgenda})
 	if v := see(); v.Mode != meeting.ProjectorAgenda || len(v.Items) != 3 {
 		t.Errorf("the agenda: %+v", v)
 	}
+
 	m.MustExecute("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
 	if v := see(); !v.CurrentItemHidden || v.Item.ID != "" || v.Page != 0 || v.PresenterName != "" || v.Vote != nil || v.Items != nil {
 		t.Errorf("the restricted item: %+v", v)
 	}
+
 	m.MustExecute("tuong", meeting.SetItemState{Item: "2", To: meeting.Done})
 	if v := see(); len(v.Items) != 1 || v.Items[0].ID != "3" {
 		t.Errorf("between two items: %+v", v.Items)
 	}
+
 	until := agendatest.CommandTime.Add(15 * time.Minute)
 	m.MustExecute("tuong", meeting.PauseSitting{Until: until})
 	if v := see(); v.Phase != meeting.Paused || !v.BreakEndsAt.Equal(until) {
@@ -213,14 +222,17 @@ func TestProjectorShowsSeatingPlan(t *testing.T) {
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	m.MustExecute("tuong", meeting.GiveFloor{Item: "1", To: "ngan"})
+
 	see := func() ProjectorView { return projectorView(m.View("ngan"), "m", agendatest.CommandTime) }
 	if v := see(); len(v.Seats.Seats) > 0 {
 		t.Errorf("in automatic mode the projector shows %+v", v.Seats)
 	}
+
 	m.MustExecute("tuong", meeting.SetProjectorView{Show: meeting.ProjectorSeats})
 	if v := see(); len(v.Seats.Seats) != 3 || v.Seats.Seats[0].Person.ID != "tuong" || !v.Seats.Seats[1].IsSpeaking {
 		t.Errorf("seats: %+v", v.Seats)
 	}
+
 	m.MustExecute("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
 	m.MustExecute("tuong", meeting.SetProjectorView{Show: meeting.ProjectorSeats})
 	if v := see(); !v.CurrentItemHidden || len(v.Seats.Seats) > 0 {
@@ -239,6 +251,7 @@ func TestProjectorShowsSpeaker(t *testing.T) {
 	if v := projectorView(m.View("ngan"), "m", agendatest.CommandTime); v.SpeakerName != "Ngân" || v.PresenterName != "Tường" {
 		t.Errorf("speaks %q, turns %q", v.SpeakerName, v.PresenterName)
 	}
+
 	m.MustExecute("tuong", meeting.EndSpeech{Item: "1", Person: "ngan"})
 	if v := projectorView(m.View("ngan"), "m", agendatest.CommandTime); v.SpeakerName != "" {
 		t.Errorf("%q speaks on", v.SpeakerName)
@@ -253,12 +266,14 @@ func TestProjectorRedactsRestrictedItemsUntilRunning(t *testing.T) {
 		Type:    meeting.ItemReport,
 		Details: meeting.ItemDetails{Title: "Nhân sự", Unit: "Sở Nội vụ", Reporter: "ngan"},
 	})
+
 	m.MustExecute("van", meeting.SetParticipant{
 		Participant: meeting.Participant{Person: "screen", Name: "screen", Roles: []meeting.Role{meeting.Projector}},
 	})
 	m.MustExecute("van", meeting.SetAudience{ID: "2", Restricted: true, Audience: []meeting.PersonID{"screen", "tuong", "van"}})
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("tuong", meeting.OpenSitting{})
+
 	withheld := func(when string, at int) {
 		t.Helper()
 		v := projectorView(m.View("screen"), "m", agendatest.CommandTime)
@@ -269,6 +284,7 @@ func TestProjectorRedactsRestrictedItemsUntilRunning(t *testing.T) {
 			t.Errorf("%s the projector shows %+v", when, i)
 		}
 	}
+
 	withheld("before the first item", 1)
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	m.MustExecute("tuong", meeting.SetProjectorView{Show: meeting.ProjectorAgenda})
@@ -277,6 +293,7 @@ func TestProjectorRedactsRestrictedItemsUntilRunning(t *testing.T) {
 	withheld("between two items", 0)
 	m.MustExecute("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
 	m.MustExecute("tuong", meeting.SetProjectorView{Show: meeting.ProjectorAgenda})
+
 	v := projectorView(m.View("screen"), "m", agendatest.CommandTime)
 	if v.Item.Title != "Nhân sự" || len(v.Items) == 0 || v.Items[0].Title != "Nhân sự" {
 		t.Errorf("while the item runs: %q, %+v", v.Item.Title, v.Items)
@@ -290,6 +307,7 @@ func TestSecondSittingWithoutTheReporter(t *testing.T) { // [C13]
 		Type:    meeting.ItemReport,
 		Details: meeting.ItemDetails{Title: "Báo cáo", Reporter: "ngan"},
 	})
+
 	m.MustExecute("van", meeting.Publish{})
 	start := func() ProjectorView {
 		m.MustExecute("tuong", meeting.OpenSitting{})
@@ -299,6 +317,7 @@ func TestSecondSittingWithoutTheReporter(t *testing.T) { // [C13]
 	if start().PresenterIsReporter {
 		t.Error("a reporter who has not arrived is said to present")
 	}
+
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Done})
 	m.MustExecute("tuong", meeting.EndSitting{})
 	if at := projectorView(m.View("van"), "m", m.Now).Starts; !at.IsZero() {
@@ -307,6 +326,7 @@ func TestSecondSittingWithoutTheReporter(t *testing.T) { // [C13]
 	if v := consoleView(m.View("tuong"), "m", m.Now); v.Alternative.Kind != StepOpenSitting || !v.Alternative.Enabled {
 		t.Errorf("the chair cannot open the next sitting: %+v", v.Alternative)
 	}
+
 	m.MustExecute("van", meeting.RecordPresence{People: []meeting.PersonID{"ngan"}, As: attendance.Absent})
 	if got := start().PresenterName; got != "Tường" {
 		t.Errorf("%s presents in the afternoon", got)

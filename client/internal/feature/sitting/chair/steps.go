@@ -44,6 +44,7 @@ func (p itemProgress) steps() (next, alternative Step, stage Stage) {
 	if p.vote.Kind != "" && p.vote.Kind != StepShowVoteQuestion {
 		return p.vote, Step{}, StageVote
 	}
+
 	all := p.debateSteps()
 	if p.vote.Kind != "" {
 		all = append(all, p.vote)
@@ -51,11 +52,13 @@ func (p itemProgress) steps() (next, alternative Step, stage Stage) {
 	if p.hasDraft {
 		all = append(all, Step{Kind: StepReviewConclusion, LabelTranslationKey: "chair.review", Item: p.item})
 	}
+
 	if p.isConcluded && p.speaker == "" && p.vote.Kind == "" {
 		all = append([]Step{p.leave}, all...)
 	} else {
 		all = append(all, p.leave)
 	}
+
 	all = append(all, Step{})
 	return all[0], all[1], p.stageBefore(all[0].Kind)
 }
@@ -76,6 +79,7 @@ func (p itemProgress) debateSteps() []Step {
 	case p.hasQuestions:
 		return []Step{{Kind: StepChooseQuestion, LabelTranslationKey: "question.choose", Item: p.item}}
 	}
+
 	return nil
 }
 
@@ -90,12 +94,14 @@ func (p itemProgress) stageBefore(next StepKind) Stage {
 	case p.hadSpeeches:
 		return StageDiscussion
 	}
+
 	return StagePresenting
 }
 
 func (c meetingContext) itemProgress() itemProgress {
 	id := c.State.Current
 	content := c.State.Contents[id]
+
 	p := itemProgress{
 		item:        id,
 		speaker:     content.Floor.Speech.Person,
@@ -107,6 +113,7 @@ func (c meetingContext) itemProgress() itemProgress {
 	if queue := content.Floor.Requests; len(queue) > 0 {
 		p.nextSpeaker = queue[0].Person
 	}
+
 	// Open questions of other items count only in an item for questions, or in one that has had a question.
 	takesQuestions := len(content.Floor.Questions) > 0 || c.State.IsForQuestions(id)
 	p.hasQuestions = takesQuestions && slices.ContainsFunc(c.State.OpenQuestions(c.Me), func(q meeting.ItemQuestion) bool {
@@ -115,10 +122,12 @@ func (c meetingContext) itemProgress() itemProgress {
 	p.isAnswering = slices.ContainsFunc(content.Floor.Questions, content.Floor.IsBeingAnswered)
 	_, revision := content.Conclusion()
 	p.isConcluded = revision > 0 && !p.hasDraft
+
 	p.isDecided = p.isConcluded
 	for _, v := range content.Votes {
 		p.isDecided = p.isDecided || v.WasAnnounced() && !v.Plan.InAdvance
 	}
+
 	return p
 }
 
@@ -132,6 +141,7 @@ func (c meetingContext) nextSteps() (next, alternative Step, stage Stage) {
 			alternative = Step{Kind: StepOpenSitting, LabelTranslationKey: "chair.open_next_sitting", command: meeting.OpenSitting{}}
 		}
 	}
+
 	next.Enabled = c.canPerform(next)
 	alternative.Enabled = c.canPerform(alternative)
 	return next, alternative, stage

@@ -35,10 +35,12 @@ func (svc *Service) SubmitWithUndo(meetingID string, cmd meeting.Command) (err e
 	v := svc.device.SessionView()
 	s := v.Meetings[meetingID]
 	was := s.Current
+
 	err = svc.device.Submit(meetingID, addPreconditionsToCommand(s, cmd))
 	if err != nil || was == "" || svc.device.SessionView().Meetings[meetingID].Current == was {
 		return err
 	}
+
 	undo := captureUndoState(s, was)
 	undo.meetingID = meetingID
 	undo.leftByPerson = v.Me.ID
@@ -46,6 +48,7 @@ func (svc *Service) SubmitWithUndo(meetingID string, cmd meeting.Command) (err e
 	undo.sitting = len(s.Sittings)
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	svc.undoState = undo
 	time.AfterFunc(itemChangeUndoWindow, svc.device.MarkChanged)
 	return nil
@@ -69,6 +72,7 @@ func addPreconditionsToCommand(s meeting.State, cmd meeting.Command) meeting.Com
 		c.Sitting = len(s.Sittings)
 		return c
 	}
+
 	return cmd
 }
 
@@ -77,10 +81,12 @@ func addPreconditionsToCommand(s meeting.State, cmd meeting.Command) meeting.Com
 func captureUndoState(s meeting.State, item meeting.ItemID) itemUndoState {
 	content := s.Contents[item]
 	guests := s.Items[item].Guests
+
 	undo := itemUndoState{item: item, speakerQueue: slices.Clone(content.Floor.Requests), presenter: content.Presenter}
 	if speech := content.Floor.Speech; speech.Person != "" {
 		undo.speakerQueue = slices.Insert(undo.speakerQueue, 0, floor.RequestToSpeak{Person: speech.Person, Kind: speech.Kind})
 	}
+
 	for _, who := range s.GuestsOf(item) {
 		switch guests.LatestEntry(who).As {
 		case attendance.CalledIntoRoom:
@@ -89,6 +95,7 @@ func captureUndoState(s meeting.State, item meeting.ItemID) itemUndoState {
 			undo.guestsInRoom = append(undo.guestsInRoom, who)
 		}
 	}
+
 	return undo
 }
 
@@ -99,11 +106,13 @@ func (svc *Service) undoableItem(v session.View, meetingID string) meeting.ItemI
 	undo := svc.undoState
 	svc.mu.Unlock()
 	now := svc.device.Now()
+
 	s := newMeetingContext(v, meetingID, now)
 	if undo.meetingID != meetingID || undo.leftByPerson != v.Me.ID || now.Sub(undo.leftAt) >= itemChangeUndoWindow ||
 		undo.sitting != len(s.State.Sittings) || s.State.Current == undo.item || !s.WouldAcceptCommand(resumeItemCommand(undo.item)) {
 		return ""
 	}
+
 	return undo.item
 }
 
@@ -122,13 +131,16 @@ func (svc *Service) ReturnToItem(meetingID string) (err error) {
 	if err = svc.device.Submit(meetingID, addPreconditionsToCommand(v.Meetings[meetingID], resumeItemCommand(item))); err != nil {
 		return err
 	}
+
 	svc.mu.Lock()
 	undo := svc.undoState
 	svc.undoState = itemUndoState{}
 	svc.mu.Unlock()
+
 	for _, again := range undo.commandsToRestoreItem(svc.device.SessionView().Meetings[meetingID]) {
 		_ = svc.device.Submit(meetingID, again) // expected to fail for people who have left
 	}
+
 	return nil
 }
 
@@ -142,11 +154,14 @@ func (l itemUndoState) commandsToRestoreItem(s meeting.State) (out []meeting.Com
 			out = append(out, meeting.SetGuestPresence{Item: l.item, People: who, As: as})
 		}
 	}
+
 	if l.presenter != "" && l.presenter != s.Contents[l.item].Presenter {
 		out = append(out, meeting.GivePresenter{Item: l.item, To: l.presenter})
 	}
+
 	for _, w := range l.speakerQueue {
 		out = append(out, meeting.RequestFloor{Item: l.item, Type: w.Kind, Person: w.Person, Topic: w.Topic})
 	}
+
 	return out
 }

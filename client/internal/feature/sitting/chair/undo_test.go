@@ -30,6 +30,7 @@ func TestCommandsCarryPreconditions(t *testing.T) {
 	c.SubmitForSitting("m", meeting.EndSitting{})
 	c.SubmitForSitting("m", meeting.Close{})
 	next := meeting.SetItemState{Item: "2", To: meeting.Running, ExpectedState: meeting.Waiting, ExpectedCurrent: "1"}
+
 	want := []meeting.Command{next, next, meeting.PassChair{To: "ngan", ExpectedChair: "tuong"},
 		meeting.PauseSitting{Until: agendatest.CommandTime, Sitting: 1}, meeting.EndSitting{Sitting: 1}, meeting.Close{Sitting: 1}}
 	if diff := cmp.Diff(want, d.TakeCommands()); diff != "" {

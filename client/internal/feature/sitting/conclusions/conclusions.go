@@ -45,17 +45,21 @@ func buildView(c agenda.MeetingContext, item meeting.ItemID) View {
 	if !out.ItemVisible {
 		return out
 	}
+
 	out.Item = c.BuildItemRow(item)
 	out.CanWrite = c.State.MayRecordConclusion(c.Me, item)
 	if all := c.Conclusions(item); len(all) > 0 {
 		out.EarlierRevisions = all[1:]
 	}
+
 	out.CanApprove = c.WouldCommandChangeState(meeting.ApproveConclusion{Item: item, Number: out.Item.Conclusion.Revision})
 	out.ShownOnProjector = item == c.State.Current && c.State.ProjectorView == meeting.ProjectorConclusion
 	out.CanShowOnProjector = item == c.State.Current && c.WouldAcceptCommand(meeting.SetProjectorView{Show: meeting.ProjectorConclusion})
+
 	if out.CanWrite {
 		out.Speakers = listSpeakers(c, item)
 	}
+
 	return out
 }
 
@@ -66,14 +70,17 @@ func listSpeakers(c agenda.MeetingContext, item meeting.ItemID) (out []device.Pe
 	if standIn, ok := c.State.StandIns()[who[0]]; ok && c.State.IsAway(who[0]) {
 		who[0] = standIn.Person
 	}
+
 	for _, s := range f.History {
 		who = append(who, s.Person)
 	}
+
 	for _, id := range append(who, f.Speech.Person) {
 		p, known := c.State.Person(id)
 		if known && !slices.ContainsFunc(out, func(r device.PersonRow) bool { return r.ID == id }) {
 			out = append(out, agenda.PersonRowOf(p))
 		}
 	}
+
 	return out
 }

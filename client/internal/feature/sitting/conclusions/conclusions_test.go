@@ -14,15 +14,18 @@ func TestConclusionPermissionsByRole(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 0)
 	m.MustExecute("van", meeting.Publish{})
+
 	seen := func(who meeting.PersonID) View {
 		return buildView(agenda.NewMeetingContext(m.View(who), "m", agendatest.CommandTime), "1")
 	}
 	if v := seen("van"); v.CanWrite || !v.ItemVisible {
 		t.Errorf("before the sitting: %+v", v)
 	}
+
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	m.MustExecute("tuong", meeting.GiveFloor{Item: "1", To: "ngan"})
+
 	v := seen("van")
 	if !v.CanWrite ||
 		v.CanApprove ||
@@ -32,9 +35,11 @@ func TestConclusionPermissionsByRole(t *testing.T) {
 		v.Speakers[0].Name != "Ngân" {
 		t.Errorf("before anything is written: %+v", v)
 	}
+
 	for _, text := range []string{"Một", "Hai"} {
 		m.MustExecute("van", meeting.RecordConclusion{Item: "1", Text: text})
 	}
+
 	if v := seen("tuong"); !v.CanApprove ||
 		!v.CanShowOnProjector ||
 		v.ShownOnProjector ||
@@ -44,6 +49,7 @@ func TestConclusionPermissionsByRole(t *testing.T) {
 		v.EarlierRevisions[0].Text != "Một" {
 		t.Errorf("the chair: %+v", v)
 	}
+
 	m.MustExecute("tuong", meeting.ApproveConclusion{Item: "1", Number: 2})
 	m.MustExecute("tuong", meeting.SetProjectorView{Show: meeting.ProjectorConclusion})
 	if v := seen("tuong"); v.CanApprove || !v.ShownOnProjector || v.Item.Conclusion.ApprovedBy != "Tường" {

@@ -57,12 +57,15 @@ func (svc *Service) Corrections(meetingID string, sitting int) CorrectionsView {
 	if !c.State.MayRead(c.Me, meeting.SecretariatStream("")) {
 		return out
 	}
+
 	for i, x := range c.State.Sittings {
 		out.Sittings = append(out.Sittings, Sitting{i + 1, x.Started, x.Ended})
 	}
+
 	if sitting >= 1 && sitting <= len(out.Sittings) {
 		out.Attendees = c.attendees(sitting)
 	}
+
 	numbers := c.State.ItemNumbers()
 	for _, item := range append([]meeting.ItemID{""}, c.State.Agenda...) {
 		corrections := c.State.Secretariat[item].SpeakerCorrections()
@@ -78,6 +81,7 @@ func (svc *Service) Corrections(meetingID string, sitting int) CorrectionsView {
 			out.Notes = append(out.Notes, SpokenNote{row, n.Speaker, c.correction(corrections[n.ID])})
 		}
 	}
+
 	return out
 }
 
@@ -99,6 +103,7 @@ func (c meetingContext) attendees(sitting int) (out []Attendee) {
 		if p.HasRole(meeting.Projector) {
 			continue
 		}
+
 		last, corrected := c.State.Secretariat[""].AttendanceCorrection(sitting, p.Person)
 		row := Attendee{
 			PersonRow:  agenda.PersonRowOf(p),
@@ -110,8 +115,10 @@ func (c meetingContext) attendees(sitting int) (out []Attendee) {
 			row.As = attendance.Absent
 			row.Excuse = reply.Reason
 		}
+
 		out = append(out, row)
 	}
+
 	return out
 }
 

@@ -93,6 +93,7 @@ func New(d device.Host) *Service {
 		svc.draftsByMeeting = nil
 		login.UserCache.LoadJSON(draftsRecord, &svc.draftsByMeeting)
 	}})
+
 	return svc
 }
 
@@ -116,6 +117,7 @@ func buildView(c meetingContext, itemID meeting.ItemID, limit int, draft noteDra
 	if !out.CanTakeNotes {
 		return out
 	}
+
 	on := c.itemForNextNote(itemID)
 	at := c.Now
 	if !draft.StartedAt.IsZero() {
@@ -123,16 +125,19 @@ func buildView(c meetingContext, itemID meeting.ItemID, limit int, draft noteDra
 		at = draft.StartedAt
 		out.TypingSince = draft.StartedAt
 	}
+
 	out.Target = c.noteTarget(on, c.State.ItemNumbers())
 	speaker := c.State.Contents[on].Floor.SpeakerAt(at)
 	presence := c.State.Attendance.LatestEntry(speaker).As
 	out.Speaker = c.PersonName(speaker)
 	out.SpeakerIsAbsent = c.State.People[speaker].Member && presence != attendance.Present && presence != attendance.AttendsByPhone
 	out.Questions = c.QuestionsBeingAnswered(on)
+
 	if v, ok := c.State.Contents[on].ActiveVote(); ok && v.State == meeting.AcceptingBallots {
 		out.VotedCount = c.Voted(on, v).Len()
 		out.VoterCount = len(v.Roll.Voters)
 	}
+
 	out.NeedsAmendedText = slices.ContainsFunc(c.State.Contents[on].Votes, func(v meeting.Voting) bool {
 		if v.State != meeting.Prepared || v.Plan.Kind != meeting.Adoption {
 			return false
@@ -140,6 +145,7 @@ func buildView(c meetingContext, itemID meeting.ItemID, limit int, draft noteDra
 		refusal, ok := errors.AsType[*meeting.Refusal](c.State.Contents[on].CheckMatter(v))
 		return ok && refusal.Code == meeting.NeedsAmendedText
 	})
+
 	out.Rows, out.Total = c.newestNoteRows(itemID, limit)
 	return out
 }
@@ -173,11 +179,13 @@ func (c meetingContext) newestNoteRows(itemID meeting.ItemID, limit int) (out []
 			total += len(d.Notes)
 		}
 	}
+
 	for len(out) < min(limit, total) {
 		newest := c.itemWithNewestNote(left)
 		notes := left[newest]
 		n := notes[len(notes)-1]
 		left[newest] = notes[:len(notes)-1]
+
 		row := NoteRow{
 			ID:         n.ID,
 			Item:       newest,
@@ -190,8 +198,10 @@ func (c meetingContext) newestNoteRows(itemID meeting.ItemID, limit int) (out []
 		if n.By != c.Me {
 			row.AuthorName = c.PersonName(n.By)
 		}
+
 		out = append(out, row)
 	}
+
 	return out, total
 }
 
@@ -218,6 +228,7 @@ func (svc *Service) NoteTargets(meetingID string) []ItemForNotes {
 			out = append(out, s.noteTarget(item, numbers))
 		}
 	}
+
 	return out
 }
 
@@ -227,6 +238,7 @@ func (svc *Service) NoteTargets(meetingID string) []ItemForNotes {
 func (svc *Service) UpdateNoteDraft(meetingID string, itemID meeting.ItemID, text string) {
 	s := newMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	svc.mu.Lock()
+
 	_, begun := svc.draftsByMeeting[meetingID]
 	empty := strings.TrimSpace(text) == ""
 	switch {
@@ -238,10 +250,12 @@ func (svc *Service) UpdateNoteDraft(meetingID string, itemID meeting.ItemID, tex
 		}
 		svc.draftsByMeeting[meetingID] = noteDraft{s.itemForNextNote(itemID), s.Now}
 	}
+
 	if begun == empty && svc.login != nil {
 		svc.login.UserCache.SaveJSON(draftsRecord, svc.draftsByMeeting)
 	}
 	svc.mu.Unlock()
+
 	if begun == empty {
 		svc.device.MarkChanged()
 	}
@@ -253,6 +267,7 @@ func (svc *Service) TakeNote(meetingID string, itemID meeting.ItemID, text strin
 	svc.mu.Lock()
 	draft := svc.draftsByMeeting[meetingID]
 	svc.mu.Unlock()
+
 	err = svc.device.Submit(meetingID, meeting.TakeNote{
 		Item: draft.Item,
 		Note: secretariat.NoteID(uuid.NewString()),
@@ -262,5 +277,6 @@ func (svc *Service) TakeNote(meetingID string, itemID meeting.ItemID, text strin
 	if err == nil {
 		svc.UpdateNoteDraft(meetingID, itemID, "")
 	}
+
 	return err
 }

@@ -30,10 +30,12 @@ func TestNoteUsesTimeOfFirstKeystroke(t *testing.T) {
 	m := meetingInSitting(t)
 	d := devicetest.New(t, m.View("van"), agendatest.CommandTime.Add(time.Minute))
 	c := New(d)
+
 	v := c.NotesView("m", "", 10)
 	if !v.CanTakeNotes || v.Target.ID != "1" || !v.Target.Running || v.Speaker != "Ngân" || !v.TypingSince.IsZero() {
 		t.Errorf("before anything is written: %+v", v)
 	}
+
 	c.UpdateNoteDraft("m", "", "Đ")
 	m.MustExecute("tuong", meeting.SetItemState{Item: "2", To: meeting.Running})
 	later := New(devicetest.New(t, m.View("van"), agendatest.CommandTime.Add(time.Hour)))
@@ -47,6 +49,7 @@ func TestNoteUsesTimeOfFirstKeystroke(t *testing.T) {
 	if v := later.NotesView("m", "", 10); v.Target.ID != "2" || !v.TypingSince.IsZero() {
 		t.Errorf("the next one: %+v", v)
 	}
+
 	if v := later.NotesView("m", "1", 10); v.Target.ID != "1" || v.Target.Running {
 		t.Errorf("on the one that has ended: %+v", v)
 	}
@@ -62,6 +65,7 @@ func TestOnlySecretariesHaveNotes(t *testing.T) {
 			Text: "Ghi",
 		})
 	}
+
 	order := func(who meeting.PersonID, of meeting.ItemID, limit int) (out string, total int) {
 		v := buildView(newMeetingContext(m.View(who), "m", agendatest.CommandTime), of, limit, noteDraft{})
 		for _, r := range v.Rows {
@@ -69,6 +73,7 @@ func TestOnlySecretariesHaveNotes(t *testing.T) {
 		}
 		return out, v.Total
 	}
+
 	for _, c := range []struct {
 		who  meeting.PersonID
 		of   meeting.ItemID
@@ -87,14 +92,17 @@ func TestCorrectionsShowAttendanceAndSpeakers(t *testing.T) {
 	m.MustExecute("van", meeting.TakeNote{Item: "1", Note: "n1", Text: "Đồng ý"})
 	m.MustExecute("van", meeting.CorrectSpeaker{Item: "1", Note: "n1", Speaker: "tuong", Reason: "Ghi nhầm"})
 	m.MustExecute("van", meeting.CorrectAttendance{Sitting: 1, Person: "ngan", As: attendance.AttendsByPhone, Reason: "Dự từ xa"})
+
 	v := New(devicetest.New(t, m.View("van"), agendatest.CommandTime)).Corrections("m", 1)
 	if len(v.Notes) != 1 || v.Notes[0].SpeakerID != "tuong" || v.Notes[0].Correction.Reason != "Ghi nhầm" {
 		t.Errorf("notes = %+v", v.Notes)
 	}
+
 	got := map[meeting.PersonID]Attendee{}
 	for _, a := range v.Attendees {
 		got[a.ID] = a
 	}
+
 	if got["tuong"].As != attendance.Present || got["ngan"].As != attendance.AttendsByPhone || got["ngan"].Correction.Reason != "Dự từ xa" {
 		t.Errorf("attendees = %+v", v.Attendees)
 	}
@@ -113,8 +121,10 @@ func TestEditThatCannotBeSavedIsKept(t *testing.T) {
 	if c, _ := edits.NextChange(); c.ID != "b" {
 		t.Errorf("next change is for %q, want the passage that is not too long", c.ID)
 	}
+
 	edits = RestoreTextEdits(edits.Draft())
 	edits.SetServerText(protocol.OfficialText{Passages: []protocol.Passage{{ID: "a", Text: "A", ETag: "1"}}})
+
 	all := edits.Passages("")
 	if len(all) != 2 || len(all[0].Text) != protocol.MaxPassage+1 || !all[1].Orphaned || all[1].Text != "Typed" {
 		t.Errorf("after passage b disappeared, there are %d passages", len(all))

@@ -115,6 +115,7 @@ func (t *TextEdits) Passages(openID string) []Passage {
 			out = append(out, merge(p, e, orphaned))
 		}
 	}
+
 	for i, p := range t.text.Passages {
 		add(p, false)
 		id := protocol.AppendedPassageID(p.ID)
@@ -123,14 +124,17 @@ func (t *TextEdits) Passages(openID string) []Passage {
 			add(protocol.Passage{ID: id, Style: "text"}, false)
 		}
 	}
+
 	for _, p := range t.text.PassagesWithDeletedSource {
 		add(p, true)
 	}
+
 	for _, e := range t.pending {
 		if !shown[e] {
 			add(protocol.Passage{ID: e.ID, Style: "text"}, true)
 		}
 	}
+
 	return out
 }
 
@@ -142,12 +146,14 @@ func merge(p protocol.Passage, e *pendingEdit, orphaned bool) Passage {
 	if !out.Edited {
 		out.GeneratedText = p.Text
 	}
+
 	out.Text = e.Text
 	out.Edited = !e.Undo
 	out.SourceChanged = p.SourceChanged && e.Unreviewed && !e.Undo
 	out.Conflict = e.conflict
 	out.ServerText = p.Text
 	out.ErrorCode = e.errorCode
+
 	return out
 }
 
@@ -220,6 +226,7 @@ func (t *TextEdits) SetServerText(now protocol.OfficialText) {
 		default:
 			e.conflict = true
 		}
+
 		return false
 	})
 }
@@ -236,6 +243,7 @@ func (t *TextEdits) NextChange() (protocol.PassageChange, bool) {
 		}
 		return e.change(), true
 	}
+
 	return protocol.PassageChange{}, false
 }
 

@@ -75,9 +75,11 @@ func buildView(c agenda.MeetingContext) View {
 	out.CanSendAnnouncements = s.Phase != meeting.Draft &&
 		s.Phase != meeting.Closed &&
 		(s.People[c.Me].HasRole(meeting.Secretary) || s.MayChair(c.Me))
+
 	if s.MaySeeItem(c.Me, s.Current) {
 		out.Item = s.Current
 	}
+
 	for n, request := range s.Inboxes[c.Me].ServiceRequests {
 		if request.IsPending() || n == len(s.Inboxes[c.Me].ServiceRequests)-1 {
 			out.OwnRequests = append(out.OwnRequests, request)
@@ -86,6 +88,7 @@ func buildView(c agenda.MeetingContext) View {
 			out.UnsentRequests = append(out.UnsentRequests, request.ID)
 		}
 	}
+
 	if out.CanHandleRequests {
 		for _, request := range s.Secretariat[""].ServiceRequests {
 			if request.IsPending() {
@@ -100,6 +103,7 @@ func buildView(c agenda.MeetingContext) View {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -122,6 +126,7 @@ func (svc *Service) Announcements(meetingID string) []Announcement {
 	s := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	dismissed := sync.OnceValue(func() []string { return svc.dismissedAnnouncementIDs(meetingID) }) // reads the cache
 	var out []Announcement
+
 	add := func(all secretariat.Announcements, item meeting.ItemID, private bool) {
 		for _, n := range all {
 			if n.By != s.Me && s.Now.Sub(n.At) < announcementLifetime && !slices.Contains(dismissed(), string(n.ID)) {
@@ -129,11 +134,13 @@ func (svc *Service) Announcements(meetingID string) []Announcement {
 			}
 		}
 	}
+
 	add(s.State.Announcements, "", false)
 	add(s.State.Inboxes[s.Me].Announcements, "", true)
 	for _, item := range s.State.Agenda {
 		add(s.State.Contents[item].Announcements, item, false)
 	}
+
 	slices.SortStableFunc(out, func(a, b Announcement) int { return a.At.Compare(b.At) })
 	return out
 }
@@ -157,6 +164,7 @@ func (svc *Service) DismissAnnouncement(meetingID string, id secretariat.Announc
 	if login == nil {
 		return
 	}
+
 	all := append(svc.dismissedAnnouncementIDs(meetingID), string(id))
 	// on failure the announcement is shown again
 	_ = login.UserCache.SaveRecord(

@@ -22,12 +22,15 @@ func TestRequestViewByRole(t *testing.T) {
 	if v := viewAs(m, "van"); v.CanRequestAssistance || v.CanHandleRequests || v.CanSendAnnouncements {
 		t.Errorf("in a draft: %+v", v)
 	}
+
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("ngan", meeting.RequestService{Call: "a", Type: secretariat.ServiceKindQuestion, Text: "Ở đâu?"})
+
 	v := viewAs(m, "ngan")
 	if !v.CanRequestAssistance || v.CanHandleRequests || v.CanSendAnnouncements || len(v.OwnRequests) != 1 || len(v.OpenRequests) != 0 {
 		t.Errorf("who called: %+v", v)
 	}
+
 	if v := viewAs(m, "van"); !v.CanHandleRequests ||
 		!v.CanSendAnnouncements ||
 		len(v.OpenRequests) != 1 ||
@@ -35,6 +38,7 @@ func TestRequestViewByRole(t *testing.T) {
 		len(v.OwnRequests) != 0 {
 		t.Errorf("a secretary: %+v", v)
 	}
+
 	m.MustExecute("van", meeting.SetServiceState{Call: "a", State: secretariat.ServiceRequestDone})
 	if v := viewAs(m, "ngan"); len(v.OwnRequests) != 1 || v.OwnRequests[0].State != secretariat.ServiceRequestDone {
 		t.Errorf("the requester after being served: %+v", v)
@@ -51,6 +55,7 @@ func TestAnnouncementsShowUntilDismissed(t *testing.T) {
 	m.MustExecute("van", meeting.Announce{Notice: "a", Text: "Cho tất cả"})
 	m.MustExecute("van", meeting.Announce{Notice: "b", Item: "1", Text: "Cho nội dung này"})
 	m.MustExecute("van", meeting.Announce{Notice: "c", To: "tuong", Text: "Riêng"})
+
 	texts := func(who meeting.PersonID, away ...secretariat.AnnouncementID) (out string) {
 		d := devicetest.New(t, m.View(who), agendatest.CommandTime)
 		c := New(d)
@@ -66,6 +71,7 @@ func TestAnnouncementsShowUntilDismissed(t *testing.T) {
 	if got := texts("ngan"); got != "ab" {
 		t.Errorf("a member reads %q", got)
 	}
+
 	if got := texts("ngan", "a"); got != "b" {
 		t.Errorf("after the first was dismissed: %q", got)
 	}
@@ -75,6 +81,7 @@ func TestAnnouncementsShowUntilDismissed(t *testing.T) {
 	if got := texts("van"); got != "" {
 		t.Errorf("the assigner sees %q", got)
 	}
+
 	later := devicetest.New(t, m.View("ngan"), agendatest.CommandTime.Add(announcementLifetime))
 	if all := New(later).Announcements("m"); len(all) != 0 {
 		t.Errorf("hours later: %+v", all)

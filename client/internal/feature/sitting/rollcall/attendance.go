@@ -105,6 +105,7 @@ func QuorumForAttendanceList(c agenda.MeetingContext) Quorum {
 			rule,
 		})
 	}
+
 	return out
 }
 
@@ -132,18 +133,22 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 	if !out.MeetingExists {
 		return out
 	}
+
 	out.Title = c.State.Title
 	out.Quorum = QuorumForAttendanceList(c)
 	out.HasSitting = len(c.State.Sittings) > 0
 	isSecretary := c.State.People[c.Me].HasRole(meeting.Secretary)
+
 	out.CanRecordAttendance = isSecretary && c.State.MayCheckIn(c.Me, c.CalendarTime())
 	if isSecretary && !out.CanRecordAttendance && c.State.Phase == meeting.Published {
 		out.OpensAt = c.State.Starts.Add(-meeting.CheckInWindow)
 	}
+
 	out.CanStartNext = out.CanRecordAttendance && agenda.SittingJustEnded(c.State, c.Now)
 	sheet := c.State.RollCall(0)
 	due := time.Time{}
 	sitting := meeting.Sitting{}
+
 	out.SittingNumber = len(c.State.Sittings) + 1
 	if n := len(c.State.Sittings); n > 0 {
 		sitting = c.State.Sittings[n-1]
@@ -157,11 +162,13 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 			sheet = c.State.RollCall(n)
 		}
 	}
+
 	people := invitees.Get(c.View.Memo, c.ID, inviteesInput{c.ForPeople(), isSecretary})
 	list := attendees.Get(c.View.Memo, c.ID, attendeesInput{people, sheet, due, sitting.Started, sitting.Ended})
 	out.Rows = list.Rows
 	out.StandInCount = list.StandInCount
 	out.OtherAttendeeCount = list.OtherAttendeeCount
+
 	return out
 }
 
@@ -183,6 +190,7 @@ var invitees = memo.New("invitees", func(c inviteesInput) []Attendee {
 			CanBeExcused:       p.ExpectsRSVP(),
 			mayComeLate:        p.IsGuest(),
 		}
+
 		_, row.hasStandIn = standIns[p.Person]
 		if !c.ShowsReasons {
 			row.InvitationResponse.Reason = ""
@@ -190,12 +198,14 @@ var invitees = memo.New("invitees", func(c inviteesInput) []Attendee {
 		if p.StandInFor != "" {
 			row.StandInFor = c.PersonName(p.StandInFor)
 		}
+
 		if p.Member {
 			members = append(members, row)
 		} else if !p.HasRole(meeting.Projector) {
 			others = append(others, row)
 		}
 	}
+
 	return append(members, others...)
 })
 
@@ -216,6 +226,7 @@ var attendees = memo.New("roll call", func(in attendeesInput) (out AttendanceVie
 		row.Presence = last.As
 		row.Since = last.At
 		row.ArrivedLate = !row.mayComeLate && attendance.IsLate(stays[row.ID].Arrived, in.Due)
+
 		switch {
 		case row.IsMember || row.Presence != attendance.Present:
 		case row.StandInFor != "":
@@ -224,6 +235,7 @@ var attendees = memo.New("roll call", func(in attendeesInput) (out AttendanceVie
 			out.OtherAttendeeCount++
 		}
 	}
+
 	return out
 })
 
@@ -251,9 +263,11 @@ func (svc *Service) MarkAllPresent(meetingID string) error {
 			who = append(who, r.ID)
 		}
 	}
+
 	if len(who) == 0 {
 		return nil
 	}
+
 	return svc.device.Submit(meetingID, meeting.RecordPresence{
 		People:         who,
 		As:             attendance.Present,

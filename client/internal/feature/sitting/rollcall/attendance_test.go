@@ -22,11 +22,13 @@ func TestAttendanceListsMembersFirstAndCountsOthersSeparately(t *testing.T) {
 	} {
 		m.MustExecute("van", meeting.SetParticipant{Participant: p})
 	}
+
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("ngan", meeting.GiveRSVP{Reply: meeting.SendsSubstitute, Name: "Thay", Reason: "Đi công tác"})
 	m.MustExecute("van", meeting.RecordPresence{People: []meeting.PersonID{"tuong", "thay", "khach"}, As: attendance.Present})
 	v := m.View("van")
 	out := attendanceView(agenda.NewMeetingContext(v, "m", agendatest.CommandTime))
+
 	q := out.Quorum
 	if q.Members != 2 ||
 		q.Present != 1 ||
@@ -37,23 +39,28 @@ func TestAttendanceListsMembersFirstAndCountsOthersSeparately(t *testing.T) {
 		out.OtherAttendeeCount != 1 {
 		t.Errorf("%+v", out)
 	}
+
 	if len(out.Rows) != 5 || out.Rows[0].ID != "tuong" || out.Rows[1].ID != "ngan" {
 		t.Fatalf("rows: %+v", out.Rows)
 	}
+
 	for _, r := range out.Rows {
 		if want := r.ID == "van"; r.IsExpected() != want {
 			t.Errorf("%s is included in mark-all-present: %t", r.ID, r.IsExpected())
 		}
 	}
+
 	// Use a custom committee rule that lets stand-ins vote.
 	v.Roster.VotingRules = map[roster.RuleID]roster.Rule{
 		"own": {ID: "own", Name: "Quy chế", Source: "12/2026", Date: "2026-09-05", Quorum: roster.Fraction{Num: 2, Den: 3}, StandIns: true},
 	}
+
 	if q := attendanceView(
 		agenda.NewMeetingContext(v, "m", agendatest.CommandTime),
 	).Quorum; q.RuleCitation != "Quy chế (12/2026)" || !q.IsMet() {
 		t.Errorf("by the committee's own rule: %+v", q)
 	}
+
 	if attendanceView(agenda.NewMeetingContext(m.View("tuong"), "m", agendatest.CommandTime)).CanRecordAttendance {
 		t.Error("a chair can record other people's attendance")
 	}
@@ -63,12 +70,14 @@ func TestNoCheckInRightAfterSitting(t *testing.T) {
 	m := agendatest.New(t)
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("tuong", meeting.OpenSitting{})
+
 	asked := func(after time.Duration) bool {
 		return agenda.NewMeetingView(m.View("ngan"), "m", agendatest.CommandTime.Add(after)).CheckIn.NeedsCheckIn()
 	}
 	if !asked(0) {
 		t.Error("a late voter is not asked to vote")
 	}
+
 	m.MustExecute("tuong", meeting.EndSitting{})
 	if asked(time.Minute) || !asked(time.Hour) {
 		t.Error("check-in is offered right after the sitting, or not before the next")
@@ -80,6 +89,7 @@ func TestSecretaryIsToldWhenTheRollCallOpens(t *testing.T) {
 	starts := agendatest.CommandTime.Add(24 * time.Hour)
 	m.MustExecute("van", meeting.Describe{Description: meeting.Description{Title: "Giao ban", Starts: starts}})
 	m.MustExecute("van", meeting.Publish{})
+
 	opens := starts.Add(-meeting.CheckInWindow)
 	for now, want := range map[time.Time]time.Time{agendatest.CommandTime: opens, opens: {}} {
 		got := attendanceView(agenda.NewMeetingContext(m.View("van"), "m", now))
@@ -104,6 +114,7 @@ func TestOnlyTheSecretarySeesAReasonAlsoAfterTheMeeting(t *testing.T) {
 	m := agendatest.New(t)
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("ngan", meeting.GiveRSVP{Person: "ngan", Reply: meeting.Absent, Reason: "Đi tập huấn"})
+
 	for _, step := range []meeting.Command{meeting.OpenSitting{}, meeting.Close{}} {
 		m.MustExecute("tuong", step)
 		for who, want := range map[meeting.PersonID]bool{"van": true, "tuong": false} {

@@ -36,15 +36,18 @@ func BuildGuestsView(c agenda.MeetingContext) GuestsView {
 	if len(guests) == 0 {
 		return GuestsView{}
 	}
+
 	out := GuestsView{Item: cur, ItemNumber: c.State.ItemNumber(cur)}
 	// With an open vote in the state, trying the command would go through the whole voter roll.
 	out.CanCallIn = c.ForPeople().WouldAcceptCommand(meeting.SetGuestPresence{Item: cur, As: attendance.CalledIntoRoom})
+
 	for _, p := range c.Participants() {
 		if p.HasRole(meeting.Guest) && slices.Contains(guests, p.Person) {
 			last := c.State.Items[cur].Guests.LatestEntry(p.Person)
 			out.Rows = append(out.Rows, GuestRow{PersonRow: agenda.PersonRowOf(p), Presence: last.As, Since: last.At})
 		}
 	}
+
 	return out
 }
 
@@ -79,6 +82,7 @@ func guestCallFor(v session.View) RequestForGuestToEnter {
 			}
 		}
 	}
+
 	return RequestForGuestToEnter{}
 }
 

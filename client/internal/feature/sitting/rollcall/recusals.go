@@ -60,6 +60,7 @@ func recusalItems(c agenda.MeetingContext) (out []RecusalItem) {
 	if mayRecuseOthers(c) {
 		people = c.Participants()
 	}
+
 	for _, id := range c.State.Agenda {
 		if !offersRecusal(c, id) {
 			continue
@@ -72,5 +73,6 @@ func recusalItems(c agenda.MeetingContext) (out []RecusalItem) {
 		}
 		out = append(out, item)
 	}
+
 	return out
 }

@@ -47,14 +47,17 @@ type SeatsView struct {
 func (svc *Service) Seats(meetingID string) SeatsView {
 	c := agenda.NewMeetingContext(svc.device.SessionView(), meetingID, svc.device.Now())
 	out := BuildSeatsView(c)
+
 	hall, ok := c.View.Roster.Halls[c.State.Hall]
 	if !ok {
 		hall = c.View.Roster.HallNamed(c.State.Place)
 	}
+
 	out.HallHasSeatMap = hall.Plan.Shape != seating.NoSeatingPlan
 	if c.View.Me.IsSecretary() {
 		out.Hall = roster.Hall{ID: hall.ID, Name: cmp.Or(hall.Name, c.State.Place), Plan: c.State.Seating}
 	}
+
 	return out
 }
 
@@ -80,10 +83,12 @@ var seats = memo.New("seats", func(list seatsInput) SeatsView {
 	out := SeatsView{Shape: plan.Shape}
 	room := seating.NewLayout(plan.Shape, plan.Seats)
 	out.Width, out.Height = room.Width, room.Height
+
 	people := make(map[meeting.PersonID]Attendee, len(list.Rows))
 	for _, r := range list.Rows {
 		people[r.ID] = r
 	}
+
 	for i, at := range room.Seats {
 		row := SeatRow{Number: i + 1, Location: at}
 		if who := plan.Occupant(i + 1); who != "" {
@@ -95,6 +100,7 @@ var seats = memo.New("seats", func(list seatsInput) SeatsView {
 		}
 		out.Seats = append(out.Seats, row)
 	}
+
 	for _, r := range list.Rows {
 		if _, stands := people[r.ID]; stands && plan.Shape != seating.NoSeatingPlan {
 			out.PeopleWithoutSeat = append(out.PeopleWithoutSeat, SeatRow{
@@ -105,6 +111,7 @@ var seats = memo.New("seats", func(list seatsInput) SeatsView {
 			})
 		}
 	}
+
 	return out
 })
 

@@ -19,14 +19,17 @@ func TestSeatsShowPresenceSpeakerAndUnseated(t *testing.T) {
 	if v := see("van"); v.Shape != seating.NoSeatingPlan || len(v.Seats)+len(v.PeopleWithoutSeat) > 0 || !v.CanAssignSeats {
 		t.Errorf("before there is a plan: %+v", v)
 	}
+
 	m.MustExecute("van", meeting.ArrangeSeats{Shape: seating.UShape, ByPrecedence: true})
 	m.MustExecute("tuong", meeting.RecordPresence{As: attendance.Present})
 	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{Person: "muon", Name: "Đến sau"}})
 	m.MustExecute("muon", meeting.RecordPresence{As: attendance.Present})
+
 	v := see("tuong")
 	if len(v.Seats) != 3 || v.Seats[0].Person.ID != "tuong" || v.Seats[0].Presence != attendance.Present || v.CanAssignSeats {
 		t.Fatalf("the chair sees %+v", v)
 	}
+
 	if len(v.PeopleWithoutSeat) != 1 ||
 		v.PeopleWithoutSeat[0].Person.ID != "muon" ||
 		v.PeopleWithoutSeat[0].Presence != attendance.Present {

@@ -91,11 +91,13 @@ func (svc *Service) Floor(meetingID string) SpeakerQueueView {
 func floorView(c agenda.MeetingContext) SpeakerQueueView {
 	s := c.State
 	content, known := s.Contents[s.Current]
+
 	// Return an empty view until the events of the agenda item have loaded. Without those events, the view could not
 	// show the user's request to speak.
 	if !known || !agenda.IsSittingInProgress(s.Phase) || !s.MaySeeItem(c.Me, s.Current) {
 		return SpeakerQueueView{}
 	}
+
 	out := SpeakerQueueView{Item: s.Current, MeetingTitle: s.Title, ItemNumber: s.ItemNumber(s.Current)}
 	f := content.Floor
 	if who := f.Speech.Person; who != "" {
@@ -107,22 +109,26 @@ func floorView(c agenda.MeetingContext) SpeakerQueueView {
 			out.Questions = c.QuestionsBeingAnswered(out.Item)
 		}
 	}
+
 	order := f.PositionOfKind(c.Me, floor.PointOfOrder)
 	out.QueuePosition = cmp.Or(f.PositionOfKind(c.Me, floor.NewPoint), order)
 	out.HasPointOfOrder = order > 0
 	out.QueueLength = len(f.Requests)
 	out.QueueClosed = f.Closed
+
 	if out.QueuePosition > 0 {
 		own := f.Requests[out.QueuePosition-1]
 		out.RequestKind = own.Kind
 		out.Topic = own.Topic
 		out.IsRequestUnsent = agenda.HasDelayed(c, func(r meeting.RequestFloor) bool { return r.Item == s.Current && c.IsMe(r.Person) })
 	}
+
 	out.CanRequestToSpeak = c.WouldCommandChangeState(meeting.RequestFloor{Item: s.Current, Type: floor.NewPoint}) && out.QueuePosition == 0
 	out.CanRaisePointOfOrder = c.WouldCommandChangeState(meeting.RequestFloor{Item: s.Current, Type: floor.PointOfOrder})
 	out.CanWithdrawRequest = out.QueuePosition > 0
 	out.CanGiveFloor = s.MayChair(c.Me)
 	out.CanAddSpeakers = out.CanGiveFloor || s.People[c.Me].HasRole(meeting.Secretary)
+
 	var spoken map[meeting.PersonID]floor.SpeakingStats
 	if out.CanAddSpeakers {
 		out.SortOrder = f.Sorted
@@ -130,6 +136,7 @@ func floorView(c agenda.MeetingContext) SpeakerQueueView {
 		out.ClockOnProjector = s.ShowSpeakerClock
 		spoken = s.SpeakingStats(c.Now)
 	}
+
 	for _, w := range f.Requests {
 		p, _ := s.Person(w.Person)
 		out.Queue = append(out.Queue, WaitingSpeaker{
@@ -140,6 +147,7 @@ func floorView(c agenda.MeetingContext) SpeakerQueueView {
 			FormOfAddress: formOfAddress(s, p),
 		})
 	}
+
 	return out
 }
 
@@ -157,6 +165,7 @@ func lastTimeLimit(s meeting.State) time.Duration {
 			seconds = c.Floor.History[n-1].Seconds
 		}
 	}
+
 	return time.Duration(seconds) * time.Second
 }
 
@@ -174,6 +183,7 @@ func (svc *Service) SpeakerCandidates(meetingID string) []device.PersonRow {
 			out = append(out, agenda.PersonRowOf(p))
 		}
 	}
+
 	return out
 }
 

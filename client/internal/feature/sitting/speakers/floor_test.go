@@ -19,17 +19,20 @@ func TestFloorViewByRole(t *testing.T) {
 	m := agendatest.New(t)
 	m.AddItem("1", 0)
 	m.MustExecute("van", meeting.Publish{})
+
 	see := func(who meeting.PersonID) SpeakerQueueView {
 		return floorView(agenda.NewMeetingContext(m.View(who), "m", agendatest.CommandTime))
 	}
 	if v := see("ngan"); v.Item != "" || v.CanRequestToSpeak {
 		t.Errorf("before the sitting: %+v", v)
 	}
+
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	if v := see("ngan"); !v.CanRequestToSpeak || v.CanAddSpeakers || v.CanGiveFloor {
 		t.Errorf("a delegate: %+v", v)
 	}
+
 	m.MustExecute("ngan", meeting.RequestFloor{Item: "1", Type: floor.NewPoint})
 	if v := see("ngan"); v.QueuePosition != 1 || v.CanRequestToSpeak || len(v.Queue) != 1 {
 		t.Errorf("who waits: %+v", v)
@@ -37,10 +40,12 @@ func TestFloorViewByRole(t *testing.T) {
 	if v := see("van"); !v.CanAddSpeakers || v.CanGiveFloor || len(v.Queue) != 1 {
 		t.Errorf("a secretary: %+v", v)
 	}
+
 	m.MustExecute("tuong", meeting.GiveFloor{Item: "1", To: "ngan", Seconds: 180})
 	if v := see("tuong"); !v.CanGiveFloor || v.Speaker.ID != "ngan" || v.IsSpeaking || v.TimeLimit != 3*time.Minute {
 		t.Errorf("the chair: %+v", v)
 	}
+
 	m.MustExecute("tuong", meeting.CloseSpeakerList{Item: "1", On: true})
 	m.MustExecute("ngan", meeting.EndSpeech{Item: "1", Person: "ngan"})
 	if v := see("ngan"); v.CanRequestToSpeak || !v.CanRaisePointOfOrder {
@@ -58,12 +63,14 @@ func TestRequestAndQuestionAreUnsentWhileOffline(t *testing.T) {
 	m.MustExecute("tuong", meeting.OpenSitting{})
 	m.MustExecute("tuong", meeting.SetItemState{Item: "1", To: meeting.Running})
 	m.MustExecute("van", meeting.EnableQuestions{On: true})
+
 	queue := func(cmd meeting.Command) agenda.MeetingContext {
 		return agenda.NewMeetingContext(m.OfflineView("ngan", cmd), "m", agendatest.CommandTime)
 	}
 	if !floorView(queue(meeting.RequestFloor{Item: "1", Type: floor.NewPoint})).IsRequestUnsent {
 		t.Error("the request to speak looks registered")
 	}
+
 	c := queue(meeting.AskQuestion{Item: "1", Question: "q", To: "van", Text: "Bao giờ?"})
 	if !questionsView(c).Rows[0].IsUnsent || floorView(c).IsRequestUnsent {
 		t.Error("only the question should be unsent")
@@ -85,6 +92,7 @@ func TestRefusedQuestionIsKeptUntilDiscarded(t *testing.T) {
 	if got := svc.Questions("m").Refused; len(got) != 1 || got[0].Text != question.Text || got[0].Addressee.Name != "Vân" {
 		t.Fatalf("got %+v", got)
 	}
+
 	svc.DiscardRefusedQuestion("m", "q")
 	if got := svc.Questions("m").Refused; len(got) != 0 {
 		t.Errorf("after discarding: %+v", got)
@@ -100,6 +108,7 @@ func TestExtraTimeIsForOneSpeaker(t *testing.T) {
 	if err := svc.ExtendSpeakingTime("m", 2*time.Minute); err != nil {
 		t.Fatal(err)
 	}
+
 	m.MustExecute("tuong", d.TakeCommands()[0])
 	d.SetView(m.View("tuong"))
 	if svc.Floor("m").TimeLimit != 5*time.Minute {

@@ -41,6 +41,7 @@ var participants = memo.New("people tab", func(c agenda.MeetingContext) (out []P
 			}
 		}
 	}
+
 	for _, p := range c.Participants() {
 		if p.HasRole(meeting.Chair) && s.Presiding != "" && s.Presiding != p.Person {
 			p.Roles = slices.DeleteFunc(slices.Clone(p.Roles), func(r meeting.Role) bool { return r == meeting.Chair })
@@ -50,6 +51,7 @@ var participants = memo.New("people tab", func(c agenda.MeetingContext) (out []P
 				s.Attendance.LatestEntry(p.Person).As, hasSpoken[p.Person]})
 		}
 	}
+
 	return out
 })
 
@@ -69,6 +71,7 @@ func (svc *Service) InvitedUnits(meetingID string) (out []InvitedUnit) {
 		}
 		out = append(out, unit)
 	}
+
 	slices.SortStableFunc(out, func(a, b InvitedUnit) int { return cmp.Compare(a.Name, b.Name) })
 	return out
 }
@@ -90,6 +93,7 @@ func debate(c agenda.MeetingContext, item meeting.ItemID) (out Debate) {
 	if !c.State.MaySeeItem(c.Me, item) {
 		return out
 	}
+
 	f := c.State.Contents[item].Floor
 	isListed := map[meeting.PersonID]bool{}
 	for _, speech := range f.History {
@@ -98,12 +102,14 @@ func debate(c agenda.MeetingContext, item meeting.ItemID) (out Debate) {
 			out.Speakers = append(out.Speakers, c.PersonName(speech.Person))
 		}
 	}
+
 	var carriedOver []floor.Question
 	for _, q := range c.State.OpenQuestions(c.Me) {
 		if item == c.State.Current && q.Item != item {
 			carriedOver = append(carriedOver, q.Question)
 		}
 	}
+
 	for _, q := range append(carriedOver, f.Questions...) {
 		if q.Stands() {
 			asker, _ := c.State.Person(q.Asker)
@@ -118,5 +124,6 @@ func debate(c agenda.MeetingContext, item meeting.ItemID) (out Debate) {
 			})
 		}
 	}
+
 	return out
 }

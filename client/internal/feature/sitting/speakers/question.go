@@ -54,6 +54,7 @@ func (svc *Service) Questions(meetingID string) QuestionsView {
 	out := questionsView(c)
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	for _, q := range svc.refusedByMeeting[meetingID] {
 		if c.State.MaySeeItem(c.Me, q.Item) {
 			out.Refused = append(out.Refused, QuestionRow{
@@ -65,6 +66,7 @@ func (svc *Service) Questions(meetingID string) QuestionsView {
 			})
 		}
 	}
+
 	return out
 }
 
@@ -84,6 +86,7 @@ func questionsView(c agenda.MeetingContext) QuestionsView {
 	if !known || !agenda.IsSittingInProgress(s.Phase) || !s.MaySeeItem(c.Me, s.Current) {
 		return QuestionsView{}
 	}
+
 	isChair := s.MayChair(c.Me)
 	out := QuestionsView{
 		Item:                    s.Current,
@@ -93,16 +96,19 @@ func questionsView(c agenda.MeetingContext) QuestionsView {
 	if s.Items[s.Current].Restricted {
 		out.RestrictedItem = s.Current
 	}
+
 	out.CanAsk = out.Enabled && !s.People[c.Me].HasRole(meeting.Projector)
 	out.AsksForOthers = s.People[c.Me].HasRole(meeting.Secretary)
 	for _, q := range s.OpenQuestions(c.Me) {
 		if !isChair && !out.AsksForOthers && q.Asker != c.Me {
 			continue
 		}
+
 		var otherItem string
 		if q.Item != s.Current {
 			otherItem = s.ItemNumber(q.Item)
 		}
+
 		asker, _ := s.Person(q.Asker)
 		to, _ := s.Person(q.To)
 		out.Rows = append(out.Rows, QuestionRow{
@@ -120,6 +126,7 @@ func questionsView(c agenda.MeetingContext) QuestionsView {
 			CanStartAnswer: isChair && c.WouldAcceptCommand(meeting.CallQuestion{Item: s.Current, Question: q.ID}),
 		})
 	}
+
 	return out
 }
 
@@ -136,6 +143,7 @@ func (svc *Service) QuestionAddressees(meetingID string) []device.PersonRow {
 			out = append(out, agenda.PersonRowOf(p))
 		}
 	}
+
 	agenda.MoveReporterFirst(out, s.ItemDetails(s.Current).Reporter)
 	return out
 }

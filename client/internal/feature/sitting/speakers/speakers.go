@@ -61,13 +61,16 @@ func (svc *Service) onCommandRefused(r replica.RefusedCommand) (handled bool) {
 	if !ok {
 		return false
 	}
+
 	stream, _ := protocol.ParseStream(r.Stream)
 	svc.mu.Lock()
 	svc.saveRefused(stream.Meeting, append(svc.refusedByMeeting[stream.Meeting], question))
 	svc.mu.Unlock()
+
 	if r.Code != string(meeting.BadState) {
 		return false
 	}
+
 	svc.device.PostNotice(device.UserNotice{ErrorCode: codeQuestionTooLate})
 	return true
 }

@@ -73,6 +73,7 @@ func loadBallots(area *cache.Area) map[agenda.VoteRef]ballotRecord {
 		}
 		out[r.VoteRef] = r
 	}
+
 	return out
 }
 
@@ -108,24 +109,30 @@ func (svc *Service) saveBallot(login *userVotingState, r ballotRecord) {
 func (svc *Service) CastBallot(ref agenda.VoteRef, b poll.Ballot) error {
 	v := svc.device.SessionView()
 	mc := newMeetingContext(v, ref.Meeting, svc.device.Now())
+
 	vote, ok := mc.findVote(ref)
 	if !ok {
 		return device.NewError(protocol.CodeNotFound)
 	}
+
 	b, what := vote.Plan.Poll.NormalizeBallot(b)
 	if what != "" {
 		return device.NewError(protocol.CodeInvalid)
 	}
+
 	svc.mu.Lock()
 	login := svc.currentState()
+
 	var old ballotRecord
 	if login != nil {
 		old = login.ballots[ref]
 	}
 	svc.mu.Unlock()
+
 	if login == nil {
 		return device.ErrSignedOut
 	}
+
 	if vote.Plan.Poll.Mode != poll.Secret {
 		if err := svc.device.Submit(ref.Meeting, meeting.CastVote{Item: ref.Item, Vote: ref.Vote, Ballot: b}); err != nil {
 			return err
@@ -137,6 +144,7 @@ func (svc *Service) CastBallot(ref agenda.VoteRef, b poll.Ballot) error {
 		svc.saveBallot(login, r)
 		return nil
 	}
+
 	view := mc.ballotView(ref.Item, vote, old)
 	if old.Stage != "" || view.BallotState == BallotOnOtherDevice {
 		return device.NewError("conflict")
@@ -144,8 +152,10 @@ func (svc *Service) CastBallot(ref agenda.VoteRef, b poll.Ballot) error {
 	if !view.MayVote {
 		return device.NewError(meeting.BadState)
 	}
+
 	seed := make([]byte, ballot.SeedSize)
 	_, _ = rand.Read(seed) // documented never to fail
+
 	r := ballotRecord{
 		VoteRef:   ref,
 		IsSecret:  true,
@@ -157,6 +167,7 @@ func (svc *Service) CastBallot(ref agenda.VoteRef, b poll.Ballot) error {
 	if !svc.createSecretBallot(login, r) {
 		return device.NewError("conflict")
 	}
+
 	login.wakeBallotSender()
 	return nil
 }
@@ -168,6 +179,7 @@ func (svc *Service) createSecretBallot(login *userVotingState, r ballotRecord) b
 	if err == nil {
 		err = login.UserCache.CreateRecord(ballotRecordPrefix+r.Name(), data)
 	}
+
 	if errors.Is(err, fs.ErrExist) {
 		login.UserCache.ReloadRecords()
 		if other, ok := loadBallot(login.UserCache, ballotRecordPrefix+r.Name()); ok {
@@ -178,6 +190,7 @@ func (svc *Service) createSecretBallot(login *userVotingState, r ballotRecord) b
 		svc.saveBallot(login, r) // the existing record is unreadable
 		return true
 	}
+
 	svc.storeBallotAndNotify(login, r) // even if saving failed; the status banner reports that
 	return true
 }
@@ -209,6 +222,7 @@ func (svc *Service) ballotSendLoop(login *userVotingState) {
 			}
 			again = svc.runNextBallotSteps(login, r) || again
 		}
+
 		var timer <-chan time.Time
 		if again {
 			timer = time.After(wait)
@@ -216,6 +230,7 @@ func (svc *Service) ballotSendLoop(login *userVotingState) {
 		} else {
 			wait = minSendRetryDelay
 		}
+
 		select {
 		case <-login.Context.Done():
 			return
@@ -231,6 +246,7 @@ func (svc *Service) runNextBallotSteps(login *userVotingState, r ballotRecord) (
 	if !r.IsSecret {
 		return svc.confirmNonSecretBallot(login, r)
 	}
+
 	var err error
 	if r.Stage == ballotStageChosen {
 		if r.Signature, err = svc.fetchCredential(login, r); err == nil {
@@ -238,6 +254,7 @@ func (svc *Service) runNextBallotSteps(login *userVotingState, r ballotRecord) (
 			svc.saveBallot(login, r)
 		}
 	}
+
 	if r.Stage == ballotStageSigned {
 		if err = svc.castSecretBallot(login, r); err == nil {
 			r.Stage = ballotStageCounted
@@ -246,19 +263,23 @@ func (svc *Service) runNextBallotSteps(login *userVotingState, r ballotRecord) (
 			svc.saveBallot(login, r)
 		}
 	}
+
 	if r.Stage == ballotStageCounted {
 		return svc.verifyBallot(login, r)
 	}
+
 	switch {
 	case err == nil || login.Context.Err() != nil:
 		return false
 	case isRetryable(err):
 		return true
 	}
+
 	r.Stage = ballotStageRefused
 	r.ErrorCode = device.ErrorCode(err)
 	svc.saveBallot(login, r)
 	svc.noticeIfLate(r.Meeting, r.ErrorCode)
+
 	return false
 }
 
@@ -291,6 +312,7 @@ func (svc *Service) fetchCredential(login *userVotingState, r ballotRecord) ([]b
 	if err != nil {
 		return nil, err
 	}
+
 	answer, err := device.Fetch(
 		login.Login,
 		protocol.IssueBallotCredential.With(protocol.CredentialRequest{Blinded: req.BlindedToken()}, r.Args()...),
@@ -298,6 +320,7 @@ func (svc *Service) fetchCredential(login *userVotingState, r ballotRecord) ([]b
 	if err != nil {
 		return nil, err
 	}
+
 	return req.UnblindSignature(answer.Signature)
 }
 
@@ -308,11 +331,13 @@ func (svc *Service) castSecretBallot(login *userVotingState, r ballotRecord) err
 	if err != nil {
 		return err
 	}
+
 	select {
 	case <-time.After(svc.limitDelayToRemainingTime(r.VoteRef, svc.secretBallotDelay())):
 	case <-login.Context.Done():
 		return login.Context.Err()
 	}
+
 	token := req.Token()
 	_, err = login.Session.Server().CastSecretBallot(login.Context, protocol.SecretBallot{
 		Vote:      r.Name(),
@@ -320,6 +345,7 @@ func (svc *Service) castSecretBallot(login *userVotingState, r ballotRecord) err
 		Signature: r.Signature,
 		Marks:     r.Ballot.Marks,
 	})
+
 	return err
 }
 
@@ -348,6 +374,7 @@ func (svc *Service) confirmNonSecretBallot(login *userVotingState, r ballotRecor
 	if r.Stage != ballotStageSubmitted {
 		return false
 	}
+
 	mc := newMeetingContext(svc.device.SessionView(), r.Meeting, svc.device.Now())
 	v, ok := mc.findVote(r.VoteRef)
 	if ok && mc.ballotView(r.Item, v, r).BallotState == BallotCounted {
@@ -356,6 +383,7 @@ func (svc *Service) confirmNonSecretBallot(login *userVotingState, r ballotRecor
 		r.Previous = nil
 		svc.saveBallot(login, r)
 	}
+
 	return false
 }
 
@@ -365,17 +393,21 @@ func (svc *Service) onBallotRefused(meetingID string, cast meeting.CastVote, cod
 	svc.mu.Lock()
 	login := svc.currentState()
 	ref := agenda.VoteRef{Meeting: meetingID, Item: cast.Item, Vote: cast.Vote}
+
 	var r ballotRecord
 	if login != nil {
 		r = login.ballots[ref]
 	}
 	svc.mu.Unlock()
+
 	if login == nil || r.IsSecret || cast.Person != "" && cast.Person != svc.device.SessionView().Me.ID {
 		return
 	}
+
 	r.VoteRef = ref
 	r.Stage = ballotStageRefused
 	r.ErrorCode = device.TranslatableErrorCode(code)
+
 	r.Ballot = cast.Ballot
 	if r.Previous != nil {
 		r.Stage = ballotStageCounted
@@ -383,6 +415,7 @@ func (svc *Service) onBallotRefused(meetingID string, cast meeting.CastVote, cod
 		r.Ballot = *r.Previous
 		r.Previous = nil
 	}
+
 	svc.saveBallot(login, r)
 }
 
@@ -396,19 +429,23 @@ func (svc *Service) verifyBallot(login *userVotingState, r ballotRecord) (retry 
 		r.Ballot = poll.Ballot{}
 		svc.saveBallot(login, r)
 	}
+
 	if !ok || !v.WasAnnounced() || v.Digest == "" || r.PublishedListCheck != "" {
 		return false
 	}
+
 	list, err := device.Fetch(login.Login, protocol.ListBallots.At(r.Args()...))
 	if err != nil {
 		return login.Context.Err() == nil && isRetryable(err)
 	}
+
 	r.PublishedListCheck = r.verifyPublishedList(list, v)
 	if r.PublishedListCheck == BallotFoundInList {
 		r.Stage = ballotStageDone
 		r.Seed = nil
 		r.Ballot = poll.Ballot{}
 	}
+
 	svc.saveBallot(login, r)
 	return false
 }
@@ -420,6 +457,7 @@ func (r ballotRecord) verifyPublishedList(list protocol.BallotList, v meeting.Vo
 	if err != nil {
 		return BallotListInvalid
 	}
+
 	again, err := ballot.Recount(list)
 	if err != nil ||
 		list.Vote != r.Name() ||
@@ -428,9 +466,11 @@ func (r ballotRecord) verifyPublishedList(list protocol.BallotList, v meeting.Vo
 		!again.Equal(v.Result) {
 		return BallotListInvalid
 	}
+
 	if !ballot.ListContainsBallot(list, req.Token(), r.Ballot.Marks) {
 		return BallotMissingFromList
 	}
+
 	return BallotFoundInList
 }
 
@@ -441,6 +481,7 @@ func (svc *Service) pruneBallots(login *userVotingState) {
 	if len(known) <= limit {
 		return
 	}
+
 	for ref, r := range known {
 		if r.Stage != ballotStageDone && r.Stage != ballotStageRefused && (r.IsSecret || r.Stage != ballotStageCounted) {
 			continue

@@ -25,13 +25,16 @@ func TestTamperedBallotListIsDetected(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	key, err := x509.MarshalPKIXPublicKey(&signer.PublicKey)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	at := agenda.VoteRef{Meeting: "m", Item: "i", Vote: "v"}
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	members := []poll.PersonID{"a", "b"}
+
 	list := protocol.BallotList{
 		Format:   protocol.BallotFormat,
 		Vote:     at.Name(),
@@ -41,6 +44,7 @@ func TestTamperedBallotListIsDetected(t *testing.T) {
 		Poll:     poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule},
 		Roll:     poll.VoterRoll{Members: members, Voters: members, Chairman: "a"},
 	}
+
 	var mine ballotRecord
 	var listed []poll.ListedBallot
 	signatures := map[ballot.Token][]byte{}
@@ -52,10 +56,12 @@ func TestTamperedBallotListIsDetected(t *testing.T) {
 			Seed:      bytes.Repeat([]byte{byte(i + 1)}, ballot.SeedSize),
 			Ballot:    poll.Ballot{Marks: []int{1}},
 		}
+
 		req, err := mine.blindingRequest()
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		answer, err := blindrsa.NewSigner(signer).BlindSign(req.BlindedToken())
 		if err != nil {
 			t.Fatal(err)
@@ -63,8 +69,10 @@ func TestTamperedBallotListIsDetected(t *testing.T) {
 		if signatures[req.Token()], err = req.UnblindSignature(answer); err != nil {
 			t.Fatal(err)
 		}
+
 		listed = append(listed, poll.ListedBallot{Token: req.Token(), Marks: []int{1}})
 	}
+
 	poll.SortBallotsByToken(listed)
 	votes := poll.Votes{BallotsIssued: 2}
 	for _, b := range listed {
@@ -75,6 +83,7 @@ func TestTamperedBallotListIsDetected(t *testing.T) {
 		})
 		votes.Secret = append(votes.Secret, poll.Ballot{Marks: b.Marks})
 	}
+
 	list.Digest = poll.BallotListDigest(list.Vote, listed)
 	list.Result = poll.Tally(list.Poll, list.Roll, votes)
 	v := meeting.Voting{Key: mine.PublicKey, Digest: list.Digest, Result: list.Result}
@@ -82,16 +91,19 @@ func TestTamperedBallotListIsDetected(t *testing.T) {
 	if got := mine.verifyPublishedList(list, v); got != BallotFoundInList {
 		t.Errorf("the genuine list: %q", got)
 	}
+
 	other := mine
 	other.Ballot = poll.Ballot{Marks: []int{0}}
 	if got := other.verifyPublishedList(list, v); got != BallotMissingFromList {
 		t.Errorf("with another choice: %q", got)
 	}
+
 	other = mine
 	other.Seed = bytes.Repeat([]byte("x"), ballot.SeedSize)
 	if got := other.verifyPublishedList(list, v); got != BallotMissingFromList {
 		t.Errorf("without the ballot: %q", got)
 	}
+
 	list.Ballots[0].Marks = []int{0}
 	if got := mine.verifyPublishedList(list, v); got != BallotListInvalid {
 		t.Errorf("with a changed ballot: %q", got)

@@ -69,6 +69,7 @@ func answerSetOf(p poll.Poll) string {
 	if p.Method != poll.Approve {
 		return ""
 	}
+
 	for _, set := range AnswerSetNames() {
 		if slices.EqualFunc(p.Options, poll.StandardAnswers(set, false), func(a, b poll.Option) bool {
 			return a.Key == b.Key && a.Label == "" && a.Side == b.Side
@@ -76,6 +77,7 @@ func answerSetOf(p poll.Poll) string {
 			return set
 		}
 	}
+
 	return ""
 }
 
@@ -86,13 +88,16 @@ func (s VoteSettings) applyToPlan(p *meeting.VotePlan) {
 	if answers := poll.StandardAnswers(s.AnswerSetName, open); p.Poll.Method == poll.Approve && answers != nil {
 		p.Poll.Options = answers
 	}
+
 	if s.Electors != "" {
 		p.Electors = s.Electors
 		p.Named = nil
 	}
+
 	if s.Electors == meeting.NamedElectors {
 		p.Named = slices.Clone(s.NamedVoters)
 	}
+
 	p.Poll.AllowChanges = s.AllowChanges && open
 	p.Poll.AllowRemarks = s.AllowRemarks && open
 	p.AllowLate = s.AllowLateVoters
@@ -135,6 +140,7 @@ func (c meetingContext) eligibleVoters(item meeting.ItemID) (out EligibleVoters)
 			IsGuest:  p.IsGuest(),
 		})
 	}
+
 	out.StandIns = c.standIns(item)
 	return out
 }
@@ -151,11 +157,13 @@ func (c meetingContext) attendees(item meeting.ItemID, areStandIns bool) (all []
 	if c.State.Phase == meeting.Draft { // only secretaries see a draft, but the vote takes place after it is published
 		c.State.Phase = meeting.Published
 	}
+
 	for who, p := range c.State.People {
 		if (p.StandInFor != "") == areStandIns && !p.HasRole(meeting.Projector) && c.State.MaySeeItem(who, item) {
 			all = append(all, who)
 		}
 	}
+
 	return c.sortByPrecedence(all)
 }
 
@@ -171,6 +179,7 @@ func (e EligibleVoters) CountAllowedBy(c VoteSettings) (n int) {
 			n += boolToInt(slices.Contains(c.NamedVoters, p.ID))
 		}
 	}
+
 	return n
 }
 

@@ -13,6 +13,7 @@ func TestMembersOfDraftAreEligibleVoters(t *testing.T) {
 		Items:  map[meeting.ItemID]meeting.AgendaItem{"i": {ID: "i"}},
 		People: map[meeting.PersonID]meeting.Participant{"an": {Person: "an", Member: true}},
 	}
+
 	if n := c.eligibleVoters("i").CountAllowedBy(VoteSettings{Electors: meeting.Members}); n != 1 {
 		t.Errorf("%d members may vote, want 1", n)
 	}

@@ -52,9 +52,11 @@ func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bo
 	if !ok || !mc.canEnterTally(ref.Item, v) && !mc.canCorrectTally(ref.Item, v) {
 		return form, false
 	}
+
 	status := svc.fetchedStatus(ref)
 	roll := mc.State.RollForManualTally(ref.Item, v)
 	p := v.Plan.Poll
+
 	form = ManualTallyView{
 		VoteRef:            ref,
 		PlanDigest:         v.Plan.Digest(),
@@ -70,17 +72,20 @@ func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bo
 		Roll:               roll,
 		BodyDoubt:          mc.bodyDoubt(v.Plan),
 	}
+
 	for _, who := range roll.Voters {
 		if !form.IsCorrection && !mc.State.IsPresent(who) && !slices.Contains(roll.Absent, who) {
 			form.LeftCount++
 		}
 	}
+
 	switch {
 	case form.IsCorrection:
 		form.CurrentTally = tallyFromResult(p, v.Result)
 	case v.State == meeting.Tallied && status.view.Result != nil:
 		form.CurrentTally = tallyFromResult(p, *status.view.Result)
 	}
+
 	if form.CurrentTally != nil {
 		// The form needs the Chairman's vote, which can break a tie. If the current result does not show that vote,
 		// look for it in the earlier results that were corrected, newest first.
@@ -88,6 +93,7 @@ func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bo
 			form.CurrentTally.Chairman = chairmanOption(p, v.Corrections[i].Result)
 		}
 	}
+
 	return form, true
 }
 
@@ -103,6 +109,7 @@ func tallyFromResult(p poll.Poll, r poll.Result) *poll.ManualTally {
 	if p.Method == poll.Grade || p.MaxChoices > 1 { // otherwise it follows from the counts
 		f.Blank = r.BlankBallots
 	}
+
 	for _, o := range r.Options {
 		if p.Method == poll.Grade {
 			f.Grades = append(f.Grades, o.Grades)
@@ -110,6 +117,7 @@ func tallyFromResult(p poll.Poll, r poll.Result) *poll.ManualTally {
 		}
 		f.Counts = append(f.Counts, o.Count)
 	}
+
 	f.Chairman = chairmanOption(p, r)
 	return &f
 }
@@ -124,6 +132,7 @@ func chairmanOption(p poll.Poll, r poll.Result) int {
 	if !recorded {
 		return -1
 	}
+
 	found := -1
 	for i, o := range p.Options {
 		if o.Side != side || i >= len(r.Options) || r.Options[i].Count == 0 {
@@ -134,6 +143,7 @@ func chairmanOption(p poll.Poll, r poll.Result) int {
 		}
 		found = i
 	}
+
 	return found
 }
 
@@ -163,5 +173,6 @@ func emptyTally(v meeting.Voting) poll.ManualTally {
 			f.Grades = append(f.Grades, make([]int, len(p.Grades)))
 		}
 	}
+
 	return f
 }

@@ -56,6 +56,7 @@ func (c meetingContext) fillMatter(item meeting.ItemID, v meeting.Voting, roll p
 	m := content.MatterOf(v)
 	doc, _ := content.Document(v.Plan.About.Document)
 	isAnnounced := v.State == meeting.Announced
+
 	out.VoteInMatter = VoteInMatter{
 		Kind:               v.Plan.Kind,
 		EarlierRounds:      v.EarlierRounds,
@@ -70,17 +71,21 @@ func (c meetingContext) fillMatter(item meeting.ItemID, v meeting.Voting, roll p
 		CanAnnul:           isAnnounced && c.State.MayChair(c.Me) && c.State.Phase != meeting.Closed,
 		AdoptsWithoutDraft: v.Plan.AdoptsWithoutDraft(),
 	}
+
 	out.CanAppointTellers = (v.Plan.Poll.Mode == poll.Secret || v.Plan.Kind == meeting.Election || out.IsManual) &&
 		!v.State.IsVoid() && c.State.Phase != meeting.Draft && c.WouldAcceptCommand(meeting.AppointTellers{Item: item, Vote: v.ID})
 	out.AwaitsAmendedText = isAnnounced && c.awaitsAmendedText(item, v.Plan)
+
 	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {
 		out.BodyDoubt = c.bodyDoubt(v.Plan)
 		out.Obstacle = c.openingObstacle(item, v)
 		out.NeedsItemRestart = c.needsItemRestart(item, v)
 	}
+
 	for _, r := range roll.Recused {
 		out.RecusedNames = append(out.RecusedNames, c.PersonName(r.Person))
 	}
+
 	for _, who := range c.sortByPrecedence(slices.Clone(v.Tellers)) {
 		out.Tellers = append(out.Tellers, EligibleVoter{ID: who, Name: c.PersonName(who)})
 		if !c.State.IsPresent(who) {

@@ -44,20 +44,24 @@ func (svc *Service) wakeSenderAndFetchResults(_ *device.Login, v session.View) {
 		svc.mu.Unlock()
 		return
 	}
+
 	begins := !login.senderStarted
 	login.senderStarted = true
 	open := v.ConnState == session.ConnLive && login.connState != session.ConnLive // just reconnected
 	login.connState = v.ConnState
+
 	for _, r := range login.ballots {
 		open = open || r.Stage == ballotStageSubmitted || r.Stage == ballotStageCounted && r.IsSecret && r.PublishedListCheck == ""
 	}
 	svc.mu.Unlock()
+
 	if begins {
 		svc.device.Go(func() { svc.ballotSendLoop(login) })
 	}
 	if open {
 		login.wakeBallotSender()
 	}
+
 	for id := range v.Meetings {
 		mc := newMeetingContext(v, id, svc.device.Now())
 		for item, content := range mc.State.Contents {
@@ -71,6 +75,7 @@ func (svc *Service) wakeSenderAndFetchResults(_ *device.Login, v session.View) {
 			}
 		}
 	}
+
 	svc.pruneBallots(login)
 }
 
@@ -85,12 +90,15 @@ func (c meetingContext) userManagesVote(v meeting.Voting) bool {
 func (svc *Service) RefreshVoteStatus(ref agenda.VoteRef) {
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	login := svc.currentState()
 	if login == nil || svc.device.SessionView().ConnState != session.ConnLive {
 		return
 	}
+
 	status := login.fetchedStatusByVote[ref]
 	now := svc.device.Now()
+
 	vote := voteIn(svc.device.SessionView(), ref)
 	if !status.fetching && status.recounts != vote.Recounts {
 		status = fetchedVoteStatus{recounts: vote.Recounts}
@@ -98,6 +106,7 @@ func (svc *Service) RefreshVoteStatus(ref agenda.VoteRef) {
 	if status.fetching || status.state == vote.State && now.Sub(status.fetchedAt) < statusPollInterval && now.After(status.fetchedAt) {
 		return
 	}
+
 	status.fetching = true
 	status.fetchedAt = now
 	status.state = vote.State
@@ -126,19 +135,23 @@ func (svc *Service) fetchVoteStatus(login *userVotingState, ref agenda.VoteRef) 
 		again := err == nil && state == meeting.Tallied && view.Result == nil && svc.currentState() == login && svc.mayPreviewResult(ref)
 		status := login.fetchedStatusByVote[ref]
 		status.fetching = again
+
 		if err == nil {
 			status.view = view
 			status.loaded = true
 		}
+
 		login.fetchedStatusByVote[ref] = status
 		svc.mu.Unlock()
 		if err == nil {
 			svc.device.MarkChanged()
 		}
+
 		if !again {
 			time.AfterFunc(statusPollInterval, svc.device.MarkChanged) // a screen that still shows the vote then asks again
 			return
 		}
+
 		select {
 		case <-time.After(resultPollInterval):
 		case <-login.Context.Done():
@@ -168,12 +181,14 @@ func (svc *Service) listVotes(meetingID string, isListed func(meeting.ItemID) bo
 		Now:         mc.Now,
 		DaysOff:     mc.View.Roster.DaysOff,
 	}
+
 	out.Sitting = len(mc.State.Sittings)
 	out.BodyDoubt = mc.BodyDoubt()
 	out.IsCouncil = mc.View.Roster.Org.Bodies[mc.State.Body].IsCouncil
 	out.CanPrepareVote = mc.State.Exists() &&
 		mc.State.Phase != meeting.Closed &&
 		(mc.State.People[mc.Me].HasRole(meeting.Secretary) || mc.State.MayChair(mc.Me))
+
 	for _, item := range mc.State.Agenda {
 		if !mc.State.MaySeeItem(mc.Me, item) {
 			continue
@@ -184,6 +199,7 @@ func (svc *Service) listVotes(meetingID string, isListed func(meeting.ItemID) bo
 		}
 		out.Total += len(votes)
 	}
+
 	return out
 }
 
@@ -206,15 +222,18 @@ func (c meetingContext) memoisedVoteRow(item meeting.ItemID, v meeting.Voting, s
 	if status.recounts != v.Recounts {
 		status.view.Result = nil
 	}
+
 	isCurrent := status.loaded && c.View.ConnState == session.ConnLive
 	in := voteRowInput{c.ForDecisions(), item, v.ID, fetchedVoteStatus{view: status.view, loaded: isCurrent}, c.Voted(item, v)}
 	if v.State != meeting.AcceptingBallots {
 		in.MeetingContext = c.WithoutBallots()
 	}
+
 	in.Now = c.Now.Truncate(time.Minute)
 	if end := voteDeadline(v); end.After(in.Now) && !end.After(c.Now) {
 		in.Now = end
 	}
+
 	out := voteRows.Get(c.View.Memo, c.VoteRef(item, v).Name(), in)
 	out.HasPendingCommand = c.HasPendingVoteCommand(item, v.ID)
 	out.HasDeadline, out.ClosesAt = c.closingTime(v)
@@ -234,6 +253,7 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 	p := v.Plan.Poll
 	ref := c.VoteRef(item, v)
 	roll := c.voterRollOf(item, v)
+
 	out := VoteRow{
 		VoteRef:          ref,
 		ItemNumber:       c.State.ItemNumber(item),
@@ -256,12 +276,14 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 		IsWrittenOpinion: v.Plan.InAdvance,
 		Deadline:         voteDeadline(v),
 	}
+
 	out.Order = v.Order
 	out.DeadlineUncertain = c.isDeadlineUncertain(v)
 	out.Seats = v.Plan.DescribeSeats()
 	here := status.view
 	isKnown := status.loaded && out.UserManagesVote && !v.Plan.Manual // others are not told who is connected
 	absent := roll.Absent
+
 	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {
 		if agenda.IsSittingInProgress(c.State.Phase) {
 			out.CannotPassReason = c.InTerms(p.WhyCannotPass(roll))
@@ -270,6 +292,7 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 			out.StandIns = c.standIns(item)
 		}
 	}
+
 	out.Electors = c.voterRows(v, sortedVoters.Get(c.View.Memo, c.ID, votersInput{c.ForPeople(), roll.Electors()}), here, isKnown, absent)
 	if v.State == meeting.AcceptingBallots {
 		out.NotYetVoted = c.voterRows(v, c.sortByPrecedence(slices.Clone(v.PendingVoters())), here, isKnown, absent)
@@ -279,9 +302,11 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 			}
 		}
 	}
+
 	for _, who := range v.OfflineVoters {
 		out.DisconnectedVoterNames = append(out.DisconnectedVoterNames, c.PersonName(who))
 	}
+
 	switch {
 	case v.WasAnnounced():
 		r := c.buildVoteResult(v, v.Result, v.Digest)
@@ -294,6 +319,7 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 		r := c.buildVoteResult(v, *status.view.Result, status.view.Digest)
 		out.Result = &r
 	}
+
 	c.fillMatter(item, v, roll, &out)
 	c.fillAllowedActions(item, v, &out)
 	return out
@@ -334,10 +360,12 @@ func (c meetingContext) fillAllowedActions(item meeting.ItemID, v meeting.Voting
 	out.CanEnterTally = c.canEnterTally(item, v)
 	out.CanCorrectTally = c.canCorrectTally(item, v)
 	out.CanRecordAttendance = !v.Plan.InAdvance && c.State.Phase == meeting.Open && c.State.People[c.Me].HasRole(meeting.Secretary)
+
 	out.CanVoteOnBehalf = c.canVoteForOthers(v)
 	if out.CanVoteOnBehalf {
 		out.EnteredBallots = enteredBallots(v, *out)
 	}
+
 	out.CanAnnounce = c.WouldCommandChangeState(meeting.AnnounceVote{Item: item, Vote: id, Recounts: v.Recounts})
 }
 
@@ -349,14 +377,17 @@ func (svc *Service) ExtendVote(ref agenda.VoteRef, extra time.Duration) error {
 	if !ok {
 		return device.NewError(protocol.CodeNotFound)
 	}
+
 	from := v.Deadline
 	if from.Before(mc.Now) {
 		from = mc.Now
 	}
+
 	until := from.Add(extra)
 	if v.Plan.InAdvance {
 		until = mc.View.Roster.DaysOff.NextWorkday(until)
 	}
+
 	return svc.device.Submit(ref.Meeting, meeting.ExtendVote{Item: ref.Item, Vote: ref.Vote, Until: until})
 }
 
@@ -366,15 +397,18 @@ func (svc *Service) ExtendVote(ref agenda.VoteRef, extra time.Duration) error {
 func (svc *Service) RepeatVote(ref agenda.VoteRef, nonSecret bool) (repeat agenda.VoteRef, err error) {
 	repeat = ref
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
+
 	v, ok := mc.findVote(ref)
 	if !ok {
 		return ref, device.NewError(protocol.CodeNotFound)
 	}
+
 	mode := v.Plan.Poll.Mode
 	before := 0
 	if nonSecret && mode == poll.Secret {
 		mode = poll.NamesShownLive
 	}
+
 	for _, other := range mc.State.Contents[ref.Item].Votes {
 		switch {
 		case other.RepeatOf != ref.Vote:
@@ -385,6 +419,7 @@ func (svc *Service) RepeatVote(ref agenda.VoteRef, nonSecret bool) (repeat agend
 			return repeat, nil
 		}
 	}
+
 	name := fmt.Sprintf("%s %s %d", ref.Name(), mode, before)
 	repeat.Vote = meeting.VoteID(uuid.NewSHA1(uuid.NameSpaceOID, []byte(name)).String())
 	return repeat, svc.device.Submit(ref.Meeting, meeting.RepeatVote{
@@ -408,6 +443,7 @@ func (c meetingContext) pickVoteForProjector(item meeting.ItemID) *VoteOnProject
 		if v.Plan.InAdvance && !v.WasAnnounced() {
 			continue
 		}
+
 		switch v.State {
 		case meeting.AcceptingBallots:
 			return c.buildVoteOnProjector(item, v)
@@ -417,9 +453,11 @@ func (c meetingContext) pickVoteForProjector(item meeting.ItemID) *VoteOnProject
 			}
 		}
 	}
+
 	if found == nil || found.State == meeting.Annulled {
 		return nil
 	}
+
 	return c.buildVoteOnProjector(item, *found)
 }
 
@@ -434,6 +472,7 @@ func wasShownAfter(v, other meeting.Voting) bool {
 	if order := shownAt(v).Compare(shownAt(other)); order != 0 {
 		return order > 0
 	}
+
 	return !v.WasAnnounced() || other.WasAnnounced() && v.Order >= other.Order
 }
 
@@ -453,11 +492,13 @@ func (c meetingContext) buildVoteOnProjector(item meeting.ItemID, v meeting.Voti
 		EarlierRounds: v.EarlierRounds,
 		IsManual:      v.IsManual(),
 	}
+
 	out.HasDeadline, out.ClosesAt = c.closingTime(v)
 	if v.State == meeting.Announced {
 		r := c.buildVoteResult(v, v.Result, v.Digest)
 		out.Result = &r
 	}
+
 	return out
 }
 
@@ -476,6 +517,7 @@ var ranks = memo.New("ranks", func(c agenda.MeetingContext) map[meeting.PersonID
 	all = slices.AppendSeq(all, maps.Keys(c.State.FormerParticipants))
 	slices.Sort(all)
 	all = slices.Compact(all)
+
 	text.SortPeople(all, func(id meeting.PersonID) (int, string, string) {
 		order := c.View.Roster.People[id].Order
 		if p, ok := c.State.People[id]; ok {
@@ -483,9 +525,11 @@ var ranks = memo.New("ranks", func(c agenda.MeetingContext) map[meeting.PersonID
 		}
 		return order, c.PersonName(id), string(id)
 	})
+
 	out := make(map[meeting.PersonID]int, len(all))
 	for i, id := range all {
 		out[id] = i + 1
 	}
+
 	return out
 })

@@ -43,6 +43,7 @@ func New(d device.Host, agendaService *agenda.Service, castDelay func() time.Dur
 	if castDelay == nil {
 		castDelay = randomDelay
 	}
+
 	svc := &Service{device: d, agenda: agendaService, secretBallotDelay: castDelay}
 	d.AddHooks(device.FeatureHooks{
 		OnLoginStart:       svc.onLoginStart,
@@ -51,6 +52,7 @@ func New(d device.Host, agendaService *agenda.Service, castDelay func() time.Dur
 		UnsentRecords:      pendingBallotRecordNames,
 		UnsentRecordPrefix: ballotRecordPrefix,
 	})
+
 	return svc
 }
 
@@ -61,8 +63,10 @@ func (svc *Service) onLoginStart(login *device.Login) {
 		senderWakeup:        make(chan struct{}, 1),
 		fetchedStatusByVote: map[agenda.VoteRef]fetchedVoteStatus{},
 	}
+
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
+
 	svc.state = p
 }
 

@@ -109,6 +109,7 @@ func (svc *Service) PrepareVote(meetingID string, item meeting.ItemID, vote meet
 	if d, ok := svc.device.SessionView().Meetings[meetingID].Contents[item].Document(plan.About.Document); ok && plan.About.Page > 0 {
 		plan.About.Version = d.LatestVersion().Number // page numbers are specific to a version
 	}
+
 	return svc.device.Submit(meetingID, meeting.PrepareVote{Item: item, Vote: vote, Plan: plan})
 }
 
@@ -119,12 +120,15 @@ func (svc *Service) VoteForm(ref agenda.VoteRef) (f VoteForm, ok bool) {
 	if !ok {
 		return f, false
 	}
+
 	p := v.Plan.Poll
 	about := svc.agenda.PositionInVersionAt(ref.Meeting, agenda.Position{Item: ref.Item, Place: v.Plan.About}, time.Time{})
+
 	d, _ := mc.State.Contents[ref.Item].Document(about.Place.Document)
 	if about.Place.Version > 0 && about.Place.Version < d.LatestVersion().Number {
 		about.Place.Page = 0 // the page has no match in the latest version
 	}
+
 	f = VoteForm{
 		Question:         v.Plan.Question,
 		Template:         Template(v.Plan.Template),
@@ -142,10 +146,12 @@ func (svc *Service) VoteForm(ref agenda.VoteRef) (f VoteForm, ok bool) {
 			f.Options = append(f.Options, o.Label)
 		}
 	}
+
 	if p.Rule.Version > 0 {
 		f.Rule = roster.RuleID(p.Rule.Set)
 		f.SavedRule = p.Rule
 	}
+
 	choices := settingsOf(v.Plan)
 	f.Settings = &choices
 	return f, true
@@ -157,19 +163,23 @@ func (f VoteForm) buildPlan() (meeting.VotePlan, bool) {
 	if !ok || !slices.Contains(Templates(), f.Template) {
 		return p, false
 	}
+
 	p.Question = f.Question
 	p.Kind = cmp.Or(f.Kind, p.Kind)
 	p.Seconds = f.TimeLimitSeconds
+
 	if f.Document != "" {
 		p.About = meeting.PageRef{Document: f.Document, Page: f.Page}
 	}
 	if f.Template.NeedsOptions() {
 		p.Poll.Options = f.options()
 	}
+
 	if f.Template.IsElection() {
 		p.Poll.MaxChoices = max(1, f.Seats)
 		p.Poll.Rule.Seats = max(1, f.Seats)
 	}
+
 	if f.Template.IsWrittenOpinion() {
 		// A vote that collects written opinions ends at its deadline. It has no time limit in seconds, and it does not
 		// matter which voters are connected.
@@ -179,13 +189,16 @@ func (f VoteForm) buildPlan() (meeting.VotePlan, bool) {
 		p.Poll.Mode = f.Mode
 		p.Manual = f.IsManual
 	}
+
 	if p.Manual {
 		p.Seconds = 0
 	}
+
 	choices := f.Template.DefaultSettings(p.Poll.Mode)
 	if f.Settings != nil {
 		choices = *f.Settings
 	}
+
 	choices.applyToPlan(&p)
 	return p, !f.Template.IsWrittenOpinion() || f.Mode != poll.Secret
 }
@@ -241,6 +254,7 @@ func withRule(
 			return p, false
 		}
 	}
+
 	p.Poll.Rule = own.AdaptToMethod(p.Poll.Method, p.Poll.Rule.Seats)
 	return p, true
 }

@@ -36,6 +36,7 @@ func TestVoteKeepsCopyOfItsRule(t *testing.T) {
 	plan, _ := f.buildPlan()
 	rules := map[roster.RuleID]roster.Rule{"r-1": committeeRule()}
 	got, ok := withRule(plan, "r-1", rules, poll.Rule{})
+
 	want := poll.Rule{
 		Set:       "r-1",
 		Version:   1,
@@ -50,9 +51,11 @@ func TestVoteKeepsCopyOfItsRule(t *testing.T) {
 	if !ok || !got.Poll.Rule.Equal(want) {
 		t.Errorf("%t, %+v", ok, got.Poll.Rule)
 	}
+
 	if _, what := got.Poll.Normalize(); what != "" {
 		t.Errorf("the server refuses %s", what)
 	}
+
 	changed := committeeRule()
 	changed.Version, changed.Need.Num = 2, 1
 	if next, _ := withRule(plan, "r-1", map[roster.RuleID]roster.Rule{"r-1": changed}, want); next.Poll.Rule.Version != 2 {

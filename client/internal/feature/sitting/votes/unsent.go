@@ -23,11 +23,13 @@ func (svc *Service) CountUnsent() (counts UnsentCounts) {
 			counts.OtherCommandCount++
 		}
 	}
+
 	for _, r := range svc.ballotRecords() {
 		if r.isUnsentSecretBallot() {
 			counts.BallotCount++
 		}
 	}
+
 	return counts
 }
 

@@ -30,9 +30,11 @@ func (svc *Service) CastBallotFor(ref agenda.VoteRef, who meeting.PersonID, b po
 	case !mc.canVoteForOthers(v):
 		return device.NewError(meeting.NotAllowed)
 	}
+
 	if v.Voted.Has(who) && !v.Entered.Has(who) {
 		return device.NewError(codeAlreadyVoted)
 	}
+
 	return svc.device.Submit(ref.Meeting, meeting.CastVote{Item: ref.Item, Vote: ref.Vote, Person: who, Ballot: b})
 }
 
@@ -46,5 +48,6 @@ func enteredBallots(v meeting.Voting, row VoteRow) (out []EnteredBallot) {
 			}
 		}
 	}
+
 	return out
 }

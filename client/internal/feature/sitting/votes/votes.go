@@ -26,12 +26,14 @@ func (svc *Service) ActiveBallots() []BallotView {
 			if !mc.State.MaySeeItem(mc.Me, item) || mc.State.Purpose != meeting.ForMeeting { // a consultation has its own screen
 				continue
 			}
+
 			for _, vote := range mc.State.Contents[item].Votes {
 				rec, isKnown := known[agenda.VoteRef{Meeting: id, Item: item, Vote: vote.ID}]
 				isAwaited := mc.awaitsManualResult(vote)
 				if vote.State != meeting.AcceptingBallots && !isAwaited && !isKnown && !mc.HasPendingBallot(item, vote.ID) {
 					continue // this runs at every page turn, and building the view is slow
 				}
+
 				b := mc.ballotView(item, vote, rec)
 				svc.fillPageBeingVotedOn(&b, vote)
 				if isAwaited ||
@@ -45,6 +47,7 @@ func (svc *Service) ActiveBallots() []BallotView {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -62,6 +65,7 @@ func (svc *Service) Ballot(ref agenda.VoteRef) (b BallotView, ok bool) {
 	if !ok {
 		return b, false
 	}
+
 	b = mc.ballotView(ref.Item, vote, svc.ballotRecords()[ref])
 	svc.fillPageBeingVotedOn(&b, vote)
 	b.UserInOtherSitting = svc.agenda.IsInOtherSitting(ref.Meeting)
@@ -126,6 +130,7 @@ func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ba
 		IsWrittenOpinion:   v.Plan.InAdvance,
 		Deadline:           v.Deadline,
 	}
+
 	out.EarlierRounds = v.EarlierRounds
 	out.IsManual = v.IsManual()
 	out.HasLaterVote = c.hasLaterVote(item, v)
@@ -135,25 +140,31 @@ func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ba
 	out.Item.Documents = nil
 	out.Item.Votes = nil
 	out.HasDeadline, out.ClosesAt = c.closingTime(v)
+
 	if d, ok := c.State.Contents[item].Document(v.Plan.About.Document); ok {
 		out.SubjectPage = agenda.Position{Item: item, Place: v.Plan.About}
 		out.SubjectTitle = d.Title
 	}
+
 	c.fillBallotState(item, v, rec, &out)
 	open := v.State == meeting.AcceptingBallots && (!out.HasDeadline || c.Now.Before(v.Deadline) || v.Plan.WaitForOffline)
 	open = open && (p.Mode != poll.Secret || v.Key != "") // without a key, the opening is only applied optimistically
 	why := c.State.WhyMayNotVote(c.Me, item, v)
 	allowed := open && why == ""
+
 	if open && why != meeting.NotAllowed && !v.Voted.Has(c.Me) && !v.Plan.InAdvance {
 		out.Obstacle = why
 	}
+
 	out.AllowsChanges = p.AllowChanges && p.Mode != poll.Secret
 	out.MayVote = allowed && out.BallotState == BallotNone
 	out.MayChangeBallot = allowed && (out.AllowsChanges || v.Entered.Has(c.Me)) && out.BallotState != BallotNone
+
 	if v.State == meeting.Announced {
 		r := c.buildVoteResult(v, v.Result, v.Digest)
 		out.Result = &r
 	}
+
 	return out
 }
 
@@ -202,6 +213,7 @@ func (c meetingContext) fillUserChoice(item meeting.ItemID, v meeting.Voting, re
 			out.OwnBallot = nil // the choice has been erased
 		}
 	}
+
 	if b, ok := c.State.BallotOf(item, v.ID, c.Me); ok {
 		out.OwnBallot = &b
 	}
@@ -234,6 +246,7 @@ func (c meetingContext) buildChoices(options []poll.Option) []Choice {
 			Position:       c.jobTitleOf(o.Person),
 		}
 	}
+
 	return out
 }
 
@@ -269,14 +282,17 @@ func (c meetingContext) buildVoteResult(v meeting.Voting, r poll.Result, digest 
 		IsAmendment:          v.Plan.Kind == meeting.Amendment,
 		CanRepeatAsNonSecret: r.Reason == poll.TiedSecret,
 	}
+
 	out.BlankCount = r.BlankBallots
 	if key, ok := electionHeadlines[r.Verdict]; ok && v.Plan.Kind == meeting.Election {
 		out.Headline = poll.Phrase{Key: key}
 	}
+
 	if v.State == meeting.Annulled {
 		out.Verdict = poll.Undecided
 		out.Headline = poll.Phrase{Key: "vote.state.annulled"}
 	}
+
 	for i, o := range c.buildChoices(p.Options) {
 		line := OptionResult{Choice: o}
 		if i < len(r.Options) {
@@ -289,6 +305,7 @@ func (c meetingContext) buildVoteResult(v meeting.Voting, r poll.Result, digest 
 		}
 		out.OptionResults = append(out.OptionResults, line)
 	}
+
 	out.NamedBallots = namedBallots.Get(c.View.Memo, c.ID+"/"+string(v.ID), ballotsInput{c.ForPeople(), p, v.Choices})
 	return out
 }
@@ -305,6 +322,7 @@ var namedBallots = memo.New("named ballots", func(in ballotsInput) []VoterWithCh
 	for id := range in.Choices.All() {
 		who = append(who, id)
 	}
+
 	out := make([]VoterWithChoice, 0, len(who))
 	for _, id := range (meetingContext{in.MeetingContext}).sortByPrecedence(who) {
 		b, _ := in.Choices.Get(id)
@@ -315,6 +333,7 @@ var namedBallots = memo.New("named ballots", func(in ballotsInput) []VoterWithCh
 			Remark: b.Remark,
 		})
 	}
+
 	return out
 })
 
@@ -342,6 +361,7 @@ func (c meetingContext) voterRows(
 			Voted:           v.Voted.Has(id),
 		})
 	}
+
 	return out
 }
 

@@ -39,6 +39,7 @@ func newParagraph(spans []guide.Span) *paragraph {
 		if s.Code {
 			style.Color = theme.NoticeColor
 		}
+
 		for i, text := range strings.Split(s.Text, " ") {
 			if i > 0 {
 				p.textRunsPerWord = append(p.textRunsPerWord, nil)
@@ -48,6 +49,7 @@ func newParagraph(spans []guide.Span) *paragraph {
 			}
 		}
 	}
+
 	p.ExtendBaseWidget(p)
 	return p
 }
@@ -59,10 +61,12 @@ func (p *paragraph) wrap(width float32) []textRun {
 	if width == p.width && lineHeight == p.lineHeight {
 		return p.wrappedRuns
 	}
+
 	p.wrappedRuns = nil
 	p.width = width
 	p.lineHeight = lineHeight
 	var x, y float32
+
 	place := func(parts []textRun, space string) {
 		gap := widget.StyleBody.Measure(space).Width
 		if x > 0 && x+gap+totalWidth(parts) > width {
@@ -70,6 +74,7 @@ func (p *paragraph) wrap(width float32) []textRun {
 			y = y + lineHeight
 			gap = 0
 		}
+
 		for _, part := range parts {
 			if last := len(p.wrappedRuns) - 1; x > 0 && p.wrappedRuns[last].style == part.style {
 				p.wrappedRuns[last].text += space + part.text
@@ -81,16 +86,19 @@ func (p *paragraph) wrap(width float32) []textRun {
 				}
 				p.wrappedRuns = append(p.wrappedRuns, textRun{part.text, part.style, x + gap, y})
 			}
+
 			x = x + gap + part.width()
 			gap = 0
 			space = ""
 		}
 	}
+
 	for _, word := range p.textRunsPerWord {
 		if totalWidth(word) <= width {
 			place(word, " ")
 			continue
 		}
+
 		space := " "
 		for _, part := range word {
 			for _, r := range part.text {
@@ -99,6 +107,7 @@ func (p *paragraph) wrap(width float32) []textRun {
 			}
 		}
 	}
+
 	return p.wrappedRuns
 }
 
@@ -130,11 +139,13 @@ func (p *paragraph) CreateRenderer() fyne.WidgetRenderer {
 			render.Place(text, run.x, run.y-run.style.BaselineShift(), run.width(), p.lineHeight)
 		}
 	}
+
 	r.OnMinSize = func() fyne.Size {
 		if p.Size().Width == 0 {
 			return fyne.Size{}
 		}
 		return fyne.NewSize(0, p.HeightFor(p.Size().Width))
 	}
+
 	return r.Init()
 }

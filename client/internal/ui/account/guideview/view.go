@@ -40,11 +40,13 @@ func New(link guide.Link, onOpen func(guide.Link)) *View {
 		pendingAnchor:    link.Anchor,
 		onOpenLink:       onOpen,
 	}
+
 	g := guide.Find(link.File)
 	objects := []fyne.CanvasObject{widget.NewText(g.Title, widget.StyleHeading)}
 	for _, b := range g.Blocks {
 		objects = append(objects, v.buildBlock(b))
 	}
+
 	objects = append(objects, widget.Divider(), widget.NewText(i18n.T("help.guide_omissions"), widget.StyleSecondary))
 	v.scroll = widget.NewScroll(widget.MaxWidth(maxTextWidth, widget.WithPadding(16, theme.Gap, widget.Column(theme.Gap, objects...))))
 	v.ExtendBaseWidget(v)
@@ -75,6 +77,7 @@ func (v *View) buildBlock(b guide.Block) fyne.CanvasObject {
 		}
 		return widget.NewPanel(widget.Column(8, cells...))
 	}
+
 	return v.buildText(b.Text)
 }
 
@@ -94,13 +97,16 @@ func (v *View) buildText(spans []guide.Span) fyne.CanvasObject {
 			buttons = append(buttons, button)
 		}
 	}
+
 	if buttons == nil {
 		return newParagraph(spans)
 	}
+
 	spans = trimTrailingLinks(spans)
 	if len(spans) == 0 {
 		return widget.NewWrappingRow(8, buttons...)
 	}
+
 	return widget.Column(8, newParagraph(spans), widget.NewWrappingRow(8, buttons...))
 }
 
@@ -115,10 +121,12 @@ func trimTrailingLinks(spans []guide.Span) []guide.Span {
 			break
 		}
 	}
+
 	spans = slices.Clone(spans[:end])
 	if end > 0 {
 		spans[end-1].Text = strings.TrimRight(spans[end-1].Text, " (")
 	}
+
 	return spans
 }
 
@@ -127,9 +135,11 @@ func (v *View) followLink(to guide.Link) {
 		v.onOpenLink(to)
 		return
 	}
+
 	if c := fyne.CurrentApp().Driver().CanvasForObject(v); c != nil {
 		c.Unfocus() // or the view would scroll back to the link when the window is activated again
 	}
+
 	// Scroll to the heading. The text has a top margin of Gap, so the heading ends up that distance below the top edge
 	// of the view.
 	v.scrollBy(v.headingsByAnchor[to.Anchor].Position().Y - v.scroll.Offset.Y)
@@ -144,6 +154,7 @@ func (v *View) HandleKey(e *fyne.KeyEvent) {
 	line := theme.Scaled(48)
 	page := 0.9 * v.Size().Height
 	all := v.scroll.Content.Size().Height
+
 	v.scrollBy(
 		map[fyne.KeyName]float32{
 			fyne.KeyUp:       -line,

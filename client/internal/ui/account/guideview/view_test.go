@@ -54,20 +54,24 @@ func TestEveryGuideIsShownCompletelyWithoutMarkup(t *testing.T) {
 			for _, problem := range uitest.LayoutProblems(c) {
 				t.Error(problem)
 			}
+
 			shown := squeeze(strings.Join(visibleLines(c), ""))
 			for _, markup := range []string{"**", "`", "](", "![", "<", "|", "#", ".png"} {
 				if strings.Contains(shown, markup) {
 					t.Errorf("%q is visible", markup)
 				}
 			}
+
 			for _, b := range g.Blocks {
 				if b.Picture != "" {
 					continue
 				}
+
 				spans := append([]guide.Span{{Text: b.ListMarker}}, b.Text...)
 				for _, cell := range b.Cells {
 					spans = slices.Concat(spans, []guide.Span{{Text: cell.Header}}, cell.Text)
 				}
+
 				for _, s := range spans {
 					if !strings.Contains(shown, squeeze(strings.Trim(s.Text, " ·,.()"))) {
 						t.Errorf("%q is not visible", s.Text)
@@ -101,6 +105,7 @@ func TestLinks(t *testing.T) {
 	if top := visibleLines(c)[:2]; !slices.Contains(top, "Chuẩn bị biểu quyết") {
 		t.Errorf("a link within the guide scrolled to %q", top)
 	}
+
 	_, c = showGuide(t, want, lightTheme, phoneSize, nil)
 	if top := visibleLines(c)[:2]; !slices.Contains(top, "Cán bộ và mã PIN") {
 		t.Errorf("the other guide starts at %q", top)
@@ -174,6 +179,7 @@ func TestPicturesAppearWithoutMovingTheText(t *testing.T) {
 		if after := visibleLines(c); !slices.Equal(before, after) || len(v.pictures) == 0 {
 			t.Errorf("with %d pictures, the text moved from %q to %q", len(v.pictures), before, after)
 		}
+
 		for _, p := range v.pictures {
 			if size := p.image.Size(); !p.figure.Visible() || size.Height < 100 || size.Width > phoneSize.Width {
 				t.Errorf("%s has the size %v", p.file, size)

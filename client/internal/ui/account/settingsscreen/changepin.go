@@ -50,6 +50,7 @@ func (v *changePINPage) buildFieldsIfNeeded() {
 	if v.oldPINField != nil && v.language == i18n.CurrentLanguage() {
 		return
 	}
+
 	v.language = i18n.CurrentLanguage()
 	field := func(label, hint string, before *input.TextField) *input.TextField {
 		f := input.NewPasswordField(label, hint)
@@ -60,6 +61,7 @@ func (v *changePINPage) buildFieldsIfNeeded() {
 		f.OnCancelled = v.Shell.Pop
 		return f
 	}
+
 	v.oldPINField = field(i18n.T("signin.old_pin"), "", v.oldPINField)
 	v.newPINField = field(i18n.T("signin.new_pin"), i18n.T("signin.pin_hint"), v.newPINField)
 	v.confirmField = field(i18n.T("signin.new_pin_again"), "", v.confirmField)
@@ -71,6 +73,7 @@ func (v *changePINPage) Draw() fyne.CanvasObject {
 	if v.err != nil {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(v.err), "", nil))
 	}
+
 	save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.submit)
 	save.SetEnabled(!v.busy)
 	objects = append(objects, v.oldPINField, v.newPINField, v.confirmField)
@@ -82,9 +85,11 @@ func (v *changePINPage) submit() {
 	if v.busy {
 		return
 	}
+
 	v.oldPINField.SetError("")
 	v.newPINField.SetError("")
 	v.confirmField.SetError("")
+
 	switch {
 	case v.oldPINField.Text() == "":
 		v.oldPINField.SetError(i18n.T("desk.needed"))
@@ -99,6 +104,7 @@ func (v *changePINPage) submit() {
 			mainthread.DoAfterTap(func() { v.showPINChangeResult(err) })
 		})
 	}
+
 	v.Shell.Update()
 	v.scroll.Refresh() // the error text under a field changes the layout
 }
@@ -107,15 +113,18 @@ func (v *changePINPage) showPINChangeResult(err error) {
 	if v.Shell.IsClosed() {
 		return
 	}
+
 	v.busy = false
 	v.err = err
 	if v.Shell.TopView() != shell.View(v) {
 		return // the user has left the screen
 	}
+
 	if err != nil {
 		v.Shell.Update()
 		return
 	}
+
 	v.Shell.Pop()
 	v.Shell.ShowSuccess(i18n.T("signin.pin_changed"))
 }
@@ -126,11 +135,13 @@ func (a *Area) ShowPINResetNotices() {
 	if len(resets) == 0 || a.Shell.Options.ShowProjectorView || a.Agenda.Meetings().Me.IsProjector { // nobody could dismiss it there
 		return
 	}
+
 	var lines []string
 	for _, r := range resets {
 		at := r.At.In(workday.VietnamTimeZone)
 		lines = append(lines, i18n.T("signin.reset_by", r.Name, datefmt.Time(at), i18n.FormatDate(at)))
 	}
+
 	help := strings.Join(append(lines, i18n.T("signin.reset_help")), "\n")
 	popup := widget.NewConfirmDialog(widget.Confirmation{
 		Title:    i18n.T("signin.reset_title"),
@@ -142,6 +153,7 @@ func (a *Area) ShowPINResetNotices() {
 			a.Shell.Push(newChangePINPage(a))
 		}
 	})
+
 	popup.OnTappedOutside = func() {} // a stray tap must not dismiss it
 	popup.ShowOn(a.Shell.Window.Canvas())
 }

@@ -17,6 +17,7 @@ func TestChangeOwnPIN(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.PhoneSize)
 	s.OpenSettings()
 	s.Push(newChangePINPage(screensUnderTest(s)))
+
 	v := s.TopView().(*changePINPage)
 	for _, c := range [][3]string{{"", "482913", "482913"}, {"111222", "4829", "4829"}, {"111222", "482913", "482914"}} {
 		v.oldPINField.SetText(c[0])
@@ -24,31 +25,39 @@ func TestChangeOwnPIN(t *testing.T) {
 		v.confirmField.SetText(c[2])
 		v.submit()
 	}
+
 	if len(s.Fake.RequestedPINChanges) > 0 {
 		t.Fatalf("PIN changes = %q", s.Fake.RequestedPINChanges)
 	}
+
 	v.confirmField.SetText("482913")
 	v.submit()
 	v.submit() // the response is still pending
+
 	me := string(s.Fake.MeetingsView.Me.ID)
 	if len(s.Fake.RequestedPINChanges) != 1 || s.Fake.RequestedPINChanges[0] != me+" 111222 482913" {
 		t.Fatalf("PIN changes = %q", s.Fake.RequestedPINChanges)
 	}
+
 	s.Fake.OnPINResult(device.NewError("wrong_pin"))
 	for s.RunOneQueuedFunc(50 * time.Millisecond) {
 	}
+
 	if device.ErrorCode(v.err) != "wrong_pin" || v.busy || v.newPINField.Text() != "482913" || s.TopView() != shell.View(v) {
 		t.Fatalf("after a refusal: %q, busy %t, %q", v.err, v.busy, v.newPINField.Text())
 	}
+
 	i18n.SetLanguage(i18n.English)
 	s.Update()
 	if v.newPINField.Text() != "482913" {
 		t.Error("the typed text is lost after a language change")
 	}
+
 	v.submit()
 	s.Fake.OnPINResult(nil)
 	for s.RunOneQueuedFunc(50 * time.Millisecond) {
 	}
+
 	if _, ok := s.TopView().(*settingsPage); !ok || !s.ShowsText(i18n.T("signin.pin_changed")) {
 		t.Error("a successful change does not go back and show a confirmation")
 	}

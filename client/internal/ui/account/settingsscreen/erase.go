@@ -50,6 +50,7 @@ func (v *erasePage) Draw() fyne.CanvasObject {
 	if len(v.files.Value.Files) == protocol.ErasureListLength || v.search.Text() != "" {
 		objects = append(objects, v.search)
 	}
+
 	for _, f := range v.files.Value.Files {
 		objects = append(objects, widget.NewCard(widget.CardData{
 			Badge:       widget.Badge{Icon: icons.FileText},
@@ -58,14 +59,17 @@ func (v *erasePage) Draw() fyne.CanvasObject {
 			Subtitle:    i18n.JoinWithDots(display.FormatDateTime(f.At), strings.Join(f.Meetings, "; ")),
 		}, func() { v.askForReason(f) }))
 	}
+
 	if v.files.IsLoaded && len(v.files.Value.Files) == 0 {
 		objects = append(objects, widget.NewText(i18n.T("erase.no_files"), widget.StyleBody))
 	}
+
 	me := string(v.Agenda.Meetings().Me.ID) // an administrator gets everybody's
 	own := slices.DeleteFunc(slices.Clone(v.erasures.Value.Erasures), func(e protocol.Erasure) bool { return e.RequestedBy != me })
 	if len(own) > 0 {
 		objects = append(objects, widget.NewText(i18n.T("erase.own_list"), widget.StyleHeading))
 	}
+
 	for _, e := range own {
 		action := v.actionOf(e)
 		data := widget.CardData{
@@ -78,6 +82,7 @@ func (v *erasePage) Draw() fyne.CanvasObject {
 		}
 		objects = append(objects, widget.NewCard(data, action))
 	}
+
 	return v.Shell.ListPage(widget.PageHeader{Title: v.Title()}, v.Agenda.Meetings().Status, v.scroll, objects...)
 }
 
@@ -96,6 +101,7 @@ func (v *erasePage) actionOf(e protocol.Erasure) func() {
 	} else if !e.MayAllowUpload {
 		return nil
 	}
+
 	return func() { v.Shell.Confirm(question, func() { v.send(request) }) }
 }
 
@@ -106,6 +112,7 @@ func (v *erasePage) askForReason(f protocol.ErasableFile) {
 		label = "erase.send_request"
 		help = "erase.waiting_help"
 	}
+
 	v.Shell.ShowForm(shell.FormDialog{
 		Title:       f.Name,
 		SubmitLabel: i18n.T(label),

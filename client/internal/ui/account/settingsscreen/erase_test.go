@@ -13,6 +13,7 @@ func fakeWithOwnFiles() *screentest.Fake {
 	f := screentest.SignedInFake()
 	at := screentest.SampleMeetingTime
 	f.ErasableFiles.Files = []protocol.ErasableFile{{Hash: "new", Name: "Bảng lương tháng 11.xlsx", At: at, Places: 1}}
+
 	f.Erasures.Erasures = []protocol.Erasure{
 		{Hash: "waits", Name: "Ảnh chụp.jpg", State: protocol.ErasureWaiting, RequestedBy: string(f.MeetingsView.Me.ID), RequestedAt: at},
 		{
@@ -24,6 +25,7 @@ func fakeWithOwnFiles() *screentest.Fake {
 			MayAllowUpload: true,
 		},
 	}
+
 	return f
 }
 
@@ -40,11 +42,13 @@ func TestUserErasesAnOwnFileAndAllowsAnother(t *testing.T) {
 	s.TapDialogButton(i18n.T("erase.continue")) // without a reason
 	s.DialogFields()[0].SetText(" Nhầm ")
 	s.TapDialogButton(i18n.T("erase.continue"))
+
 	for _, step := range [][2]string{{"Ảnh chụp.jpg", "erase.withdraw"}, {"Hồ sơ cán bộ.pdf", "erase.allow"}} {
 		s.RunQueuedWork()
 		s.Tap(step[0])
 		s.TapDialogButton(i18n.T(step[1]))
 	}
+
 	const want = "[PUT /v1/erasures/new {Reason:Nhầm Places:1} DELETE /v1/erasures/waits POST /v1/erasures/done/upload-permission]"
 	if got := fmt.Sprint(s.Fake.RecordedCommands); got != want {
 		t.Errorf("requests: %s", got)
@@ -56,6 +60,7 @@ func TestOutsidersMenuHasOnlyWhatTheServerAllows(t *testing.T) {
 	f.MeetingsView.Me.IsOutsider = true
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	screensUnderTest(s).OpenAccountMenu()
+
 	for key, want := range map[string]bool{
 		"signin.change_pin": true,
 		"bindings.title":    false,

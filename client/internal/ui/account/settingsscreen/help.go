@@ -82,6 +82,7 @@ func (v *helpPage) roles() []string {
 	if v.Shell.Stage() != device.StageSignedIn {
 		return out[:1]
 	}
+
 	m := v.Agenda.Meetings()
 	has := func(f meeting.Role) bool {
 		return slices.ContainsFunc(slices.Concat(m.Running, m.Upcoming, m.Past), func(r agenda.MeetingRow) bool {
@@ -94,6 +95,7 @@ func (v *helpPage) roles() []string {
 	if m.Me.IsAdmin || m.Me.Roles != "" || has(meeting.Secretary) {
 		out = append(out, "role.secretary", "role.projector")
 	}
+
 	return out
 }
 
@@ -117,6 +119,7 @@ func (v *helpPage) guideSection() []fyne.CanvasObject {
 	if i18n.CurrentLanguage() != i18n.Vietnamese {
 		out = append(out, widget.NewText(i18n.T("help.guides_language"), widget.StyleBody))
 	}
+
 	var first []string
 	roles := v.roles()
 	if slices.Contains(roles, "role.chair") {
@@ -125,6 +128,7 @@ func (v *helpPage) guideSection() []fyne.CanvasObject {
 	if slices.Contains(roles, "role.secretary") {
 		first = append(first, guide.DeskGuideFile)
 	}
+
 	for _, g := range guide.All(append(first, guide.DelegateGuideFile, guide.SignIn)...) {
 		card := widget.NewCard(
 			widget.CardData{Badge: widget.Badge{Icon: icons.BookOpen}, Title: g.Title, ShowChevron: true},
@@ -133,6 +137,7 @@ func (v *helpPage) guideSection() []fyne.CanvasObject {
 		card.OnFocus(func() { v.scroll.ScrollIntoView(card) })
 		out = append(out, card)
 	}
+
 	return out
 }
 
@@ -149,6 +154,7 @@ func (v *helpPage) roleSections() []fyne.CanvasObject {
 			))
 		}
 	}
+
 	return out
 }
 

@@ -20,6 +20,7 @@ func TestHelp(t *testing.T) {
 	f := screentest.SignedInFake()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Window.Canvas().OnTypedRune()('?')
+
 	h, ok := s.TopView().(*helpPage)
 	if !ok {
 		t.Fatalf("top view = %T", s.TopView())
@@ -27,11 +28,13 @@ func TestHelp(t *testing.T) {
 	if got := h.roles(); len(got) != 5 {
 		t.Errorf("roles %v", got)
 	}
+
 	s.Window.Canvas().OnTypedKey()(&fyne.KeyEvent{Name: fyne.KeyF1})
 	s.Pop()
 	if _, twice := s.TopView().(*helpPage); twice {
 		t.Error("the help opened twice")
 	}
+
 	f.MeetingsView.Me.IsAdmin = false
 	f.MeetingsView.Running = nil
 	f.MeetingsView.Upcoming = nil
@@ -63,11 +66,13 @@ func TestEveryGuideOpensBeforeJoiningARoom(t *testing.T) {
 		screentest.EnglishOptions(theme.Light),
 		screentest.PhoneSize,
 	)
+
 	s.OpenSettings()
 	s.Tap("Help")
 	if !s.ShowsText("in Vietnamese") {
 		t.Error("the language of the guides is not mentioned")
 	}
+
 	for _, g := range guide.All() {
 		s.Tap(g.Title)
 		if _, ok := s.TopView().(*guidePage); !ok || !s.ShowsText(g.Title) {
@@ -87,6 +92,7 @@ func TestBackFromALinkedGuideKeepsThePosition(t *testing.T) {
 			t.Errorf("heading %q is not visible", text)
 		}
 	}
+
 	expectHeading("Kết luận và giao việc")
 	s.Tap("Các bước")
 	expectHeading("Giao việc và theo dõi")

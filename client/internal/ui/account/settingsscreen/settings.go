@@ -43,6 +43,7 @@ func (v *settingsPage) Model() any {
 	case device.StageSignIn:
 		v.roomName = v.Device.SignIn().RoomName
 	}
+
 	return settingsModel{v.currentUser, v.roomName, v.Shell.Preferences()}
 }
 
@@ -58,6 +59,7 @@ func (v *settingsPage) Draw() fyne.CanvasObject {
 				widget.StyleSecondary.Colored(theme.SecondaryTextColor),
 			))
 	}
+
 	objects = append(objects,
 		pane.WithLabelAbove("language.label", v.languageChoice()),
 		pane.WithLabelAbove("common.text_size", v.buildTextScaleChoice()),
@@ -89,12 +91,14 @@ func (v *settingsPage) Draw() fyne.CanvasObject {
 				WithIcon(icons.Maximize),
 		))
 	}
+
 	if v.currentUser.ID == "" { // there is no account menu yet
 		objects = append(objects, widget.NewWrappingRow(
 			theme.Gap,
 			widget.NewButton(i18n.T("help.inside"), widget.ButtonTinted, v.OpenHelp).WithIcon(icons.Info),
 		))
 	}
+
 	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, 640, objects...), nil)
 }
 
@@ -104,6 +108,7 @@ func (v *settingsPage) buildOnOffChoice(offKey, onKey string, value bool, set fu
 	if value {
 		at = 1
 	}
+
 	return input.NewChoice([]string{i18n.T(offKey), i18n.T(onKey)}, at, func(i int) {
 		p := v.Shell.Preferences()
 		set(&p, i == 1)
@@ -115,11 +120,13 @@ func (v *settingsPage) languageChoice() fyne.CanvasObject {
 	here := i18n.T("language.name")
 	other := i18n.T("language.switch")
 	names := []string{here, other}
+
 	at := 0
 	if i18n.CurrentLanguage() == i18n.English {
 		names = []string{other, here}
 		at = 1
 	}
+
 	return input.NewChoice(names, at, func(i int) {
 		p := v.Shell.Preferences()
 		p.Language = []i18n.Language{i18n.Vietnamese, i18n.English}[i]
@@ -139,6 +146,7 @@ func (v *settingsPage) buildTextScaleChoice() fyne.CanvasObject {
 			at = i
 		}
 	}
+
 	return input.NewChoice(names, at, func(i int) {
 		p := v.Shell.Preferences()
 		p.Scale = textScales[i]
@@ -163,9 +171,11 @@ func (a *Area) OpenAccountMenu() {
 			items = append(items, widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: run})
 		}
 	}
+
 	add(icons.Settings, "common.settings", a.Open)
 	add(icons.Info, "help.inside", a.OpenHelp)
 	add(icons.KeyRound, "signin.change_pin", func() { a.Shell.Push(newChangePINPage(a)) })
+
 	if me := a.Agenda.Meetings().Me; !me.IsOutsider {
 		add(icons.ShieldCheck, "bindings.title", a.OpenBindings)
 		add(icons.Download, "export.all", a.OpenExports)
@@ -173,6 +183,7 @@ func (a *Area) OpenAccountMenu() {
 			add(icons.Trash2, "erase.own_title", a.openErasePage)
 		}
 	}
+
 	add(icons.MapPin, "join.other_room", a.Shell.LeaveRoomAction())
 	add(icons.LogOut, "signin.sign_out", a.confirmSignOut)
 	widget.ShowMenu(a.Shell.Window.Canvas(), items...)
@@ -192,6 +203,7 @@ func (a *Area) confirmSignOut() {
 		q.YesLabel = i18n.T("signin.unsent_out")
 		q.NoLabel = i18n.T("signin.unsent_stay")
 	}
+
 	a.Shell.Confirm(q, func() {
 		a.Device.SignOut()
 		a.Shell.Update()
@@ -214,9 +226,11 @@ func (a *Area) unsentDataWarnings() (lines []string) {
 	if a.Tasks.HasWaitingStep() {
 		lines = append(lines, i18n.T("signin.unsent_report"))
 	}
+
 	if a.Shell.HasUnsentBallot() {
 		lines = append(lines, i18n.T("signin.unsent_draft"))
 	}
+
 	return lines
 }
 

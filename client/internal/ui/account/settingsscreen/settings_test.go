@@ -38,14 +38,17 @@ func TestSignOutWarnsOfUnsentData(t *testing.T) {
 			s := screentest.New(t, f, o, screentest.TabletSize)
 			screentest.ScreensOf[*Area](s).OpenAccountMenu()
 			s.Tap(i18n.T("signin.sign_out"))
+
 			for _, text := range c.says {
 				if !s.DialogShowsText(text) {
 					t.Errorf("the dialog does not show %q", text)
 				}
 			}
+
 			if s.HasRecordedCommand("sign out") {
 				t.Fatal("signed out before the confirmation")
 			}
+
 			s.TapDialogButton(i18n.T(c.ask))
 			if !s.HasRecordedCommand("sign out") {
 				t.Error("the confirmation does not sign out")

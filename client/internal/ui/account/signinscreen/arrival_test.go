@@ -19,10 +19,12 @@ func TestSeatQRCodePreselectsPersonAndMeeting(t *testing.T) {
 	f.SignInView.LastSignedInPerson = "ha"
 	o := screentest.VietnameseOptions(1)
 	o.QRCodeTarget = shell.QRCodeTarget{MeetingID: "n", Person: "hoa"}
+
 	s := screentest.New(t, f, o, screentest.PhoneSize)
 	if in, ok := s.TopView().(*signInPage); !ok || in.selectedPersonID != "hoa" || in.deviceUsage() != device.UsageShared {
 		t.Errorf("wrong person preselected: %+v", s.TopView())
 	}
+
 	exists := screentest.FakeWithAttendance(false)
 	f.CurrentSignInStage = device.StageSignedIn
 	f.MeetingsView = exists.MeetingsView
@@ -32,6 +34,7 @@ func TestSeatQRCodePreselectsPersonAndMeeting(t *testing.T) {
 	if at, ok := s.TopView().(*agendascreen.Page); !ok || at.MeetingID != "n" {
 		t.Fatalf("top view = %+v", s.TopView())
 	}
+
 	f.RecordedCommands = nil
 	s.Tap(i18n.T("attendance.i_am_here"))
 	s.ExpectCommands("here n")
@@ -47,10 +50,12 @@ func TestStaleQRCodeIsIgnored(t *testing.T) {
 	f := &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
 	o := screentest.VietnameseOptions(1)
 	o.QRCodeTarget = shell.QRCodeTarget{MeetingID: "gone", Person: "gone"}
+
 	s := screentest.New(t, f, o, screentest.PhoneSize)
 	if in, ok := s.TopView().(*signInPage); !ok || in.selectedPersonID != "" {
 		t.Errorf("wrong person preselected: %+v", s.TopView())
 	}
+
 	f.CurrentSignInStage = device.StageSignedIn
 	f.MeetingsView = agenda.MeetingsView{AutoOpenID: "m"}
 	f.MeetingView = screentest.FakeWithAttendance(false).MeetingView

@@ -63,6 +63,7 @@ func (j *joinPage) Draw() fyne.CanvasObject {
 	if j.showsServerKeyWarning() {
 		return widget.NewTopMiddleBottomLayout(top, j.drawServerKeyWarning(), nil)
 	}
+
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("join.title"), widget.StyleTitle)}
 	switch {
 	case j.roomsView.JoiningRowKey != "":
@@ -71,12 +72,14 @@ func (j *joinPage) Draw() fyne.CanvasObject {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(j.roomsView.ErrorCode), "", nil))
 		objects = append(objects, shell.UpdateBanners(j.roomsView.UpdateURL)...)
 	}
+
 	objects = append(objects, j.drawRooms()...)
 	objects = append(objects, widget.WithPadding(0, 8, widget.Divider()), j.addressField(),
 		widget.NewWrappingRow(
 			theme.Gap,
 			widget.NewButton(i18n.T("join.enter"), widget.ButtonTinted, func() { j.submitAddress(j.address.Text()) }).WithIcon(icons.LogIn),
 		))
+
 	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(j.scroll, pane.ListWidth, objects...), nil)
 }
 
@@ -95,6 +98,7 @@ func (j *joinPage) addressField() fyne.CanvasObject {
 		j.address.OnWheel(j.scroll.Scrolled)
 		j.address.OnCancelled = j.Shell.Window.Canvas().Unfocus
 	}
+
 	return j.address
 }
 
@@ -105,14 +109,17 @@ func (j *joinPage) drawRooms() []fyne.CanvasObject {
 		}
 		return []fyne.CanvasObject{widget.EmptyState(icons.WifiOff, i18n.T("join.none"), i18n.T("join.none_help"), nil)}
 	}
+
 	out := []fyne.CanvasObject{widget.NewText(i18n.T("join.found"), widget.StyleSecondary.Colored(theme.SecondaryTextColor))}
 	names := map[string]int{}
 	for _, r := range j.roomsView.Rooms {
 		names[r.Name]++
 	}
+
 	for _, r := range j.roomsView.Rooms {
 		out = append(out, j.roomCard(r, names[r.Name] > 1))
 	}
+
 	return out
 }
 
@@ -123,6 +130,7 @@ func (j *joinPage) roomCard(r device.RoomRow, hasDuplicateName bool) fyne.Canvas
 		Selected:    r.Key == j.roomsView.JoiningRowKey,
 		ShowChevron: true,
 	}
+
 	var last, address, place string
 	if r.LastUserName != "" {
 		last = i18n.T("join.last_person", r.LastUserName)
@@ -133,6 +141,7 @@ func (j *joinPage) roomCard(r device.RoomRow, hasDuplicateName bool) fyne.Canvas
 	if hasDuplicateName && r.Address != r.Name {
 		address = r.Address
 	}
+
 	data.Subtitle = display.JoinWithDots(last, place, address)
 	switch {
 	case r.Key == j.roomsView.JoiningRowKey:
@@ -144,6 +153,7 @@ func (j *joinPage) roomCard(r device.RoomRow, hasDuplicateName bool) fyne.Canvas
 	case r.Status == device.RoomUnreachable:
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("join.silent"), widget.ChipOffline)}
 	}
+
 	return widget.NewCard(data, func() {
 		j.lastChosenRoomIDOrAddress = r.Key
 		j.serverKeyWarningDismissed = false
@@ -168,6 +178,7 @@ func (j *joinPage) submitAddress(text string) {
 func (j *joinPage) drawServerKeyWarning() fyne.CanvasObject {
 	other := widget.NewButton(i18n.T("join.other_room"), widget.ButtonFilled, func() { j.Back() }).WithHeight(widget.ButtonHeightLarge)
 	state := widget.EmptyState(icons.TriangleAlert, i18n.T("join.key_changed_title"), i18n.T("join.key_changed_help"), other)
+
 	objects := []fyne.CanvasObject{state}
 	if key := j.roomIDWithRejectedServerKey(); key != "" {
 		objects = append(objects, widget.MaxWidth(320, widget.NewButton(
@@ -176,6 +187,7 @@ func (j *joinPage) drawServerKeyWarning() fyne.CanvasObject {
 			func() { j.confirmForgetRoom(key) },
 		)))
 	}
+
 	return pane.FillScrollWithColumn(j.scroll, pane.ListWidth, objects...)
 }
 
@@ -185,11 +197,13 @@ func (j *joinPage) roomIDWithRejectedServerKey() string {
 	if j.roomsView.MismatchedRoom != "" {
 		return j.roomsView.MismatchedRoom
 	}
+
 	for _, r := range j.roomsView.Rooms {
 		if r.Remembered && (r.Key == j.lastChosenRoomIDOrAddress || r.Address == j.lastChosenRoomIDOrAddress) {
 			return r.Key
 		}
 	}
+
 	return ""
 }
 

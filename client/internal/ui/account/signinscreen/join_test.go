@@ -30,6 +30,7 @@ func TestManualAddressEntry(t *testing.T) {
 	if !s.ShowsText(i18n.T("join.address_bad")) {
 		t.Error("an invalid address shows no error")
 	}
+
 	f.CommandErr = nil
 	j.address.SetText("192.168.1.10")
 	s.Tap(i18n.T("join.enter"))
@@ -50,11 +51,13 @@ func TestChangedServerKeyShowsWarning(t *testing.T) {
 	if !s.ShowsText(i18n.T("join.key_changed_title")) || s.ShowsText("Hội trường Thống Nhất") {
 		t.Fatal("a changed key does not show the warning page")
 	}
+
 	s.Tap(i18n.T("join.forget"))
 	s.ExpectCommands("choose a")
 	if s.Window.Canvas().Overlays().Top() == nil {
 		t.Fatal("forgetting a key needs no confirmation")
 	}
+
 	s.PressKey(fyne.KeyEscape)
 	s.Tap(i18n.T("join.other_room"))
 	if !s.ShowsText(i18n.T("join.title")) {

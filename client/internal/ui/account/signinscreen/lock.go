@@ -65,12 +65,14 @@ func (v *lockPage) Draw() fyne.CanvasObject {
 	if v.view.ProviderURL != "" {
 		objects = append(objects, providerPageControls(v.view.ProviderURL)...)
 	}
+
 	if v.usesPassword {
 		objects = append(objects, v.form.build(input.NewPasswordField, []string{i18n.T("signin.password")}, v.view.Busy, v.unlock)...)
 	} else {
 		v.pinPad.SetBusy(v.view.Busy)
 		objects = append(objects, widget.MaxWidth(340, v.pinPad))
 	}
+
 	signOut := widget.NewButton(i18n.T("signin.sign_out"), widget.ButtonTinted, func() {
 		v.Shell.Confirm(widget.Confirmation{
 			Title:       i18n.T("signin.sign_out_ask"),
@@ -83,6 +85,7 @@ func (v *lockPage) Draw() fyne.CanvasObject {
 			v.Shell.Update()
 		})
 	})
+
 	return widget.NewTopMiddleBottomLayout(widget.NewTopBar("", nil, v.Title(), signOut),
 		pane.FillScrollWithColumn(v.scroll, formWidth, append(objects, v.secretKindButton(&v.usesPassword))...), nil)
 }

@@ -30,12 +30,14 @@ func (v *signInPage) withOfficeAccount(p device.PersonRow, pad fyne.CanvasObject
 	if p.IsProjector || kind != protocol.IdentityLDAP && kind != protocol.IdentityOIDC {
 		return pad
 	}
+
 	at := 0
 	if v.office.chosen {
 		pad = v.drawOfficeAccountForm(kind)
 		at = 1
 		v.pinPad = nil // typed keys must not go to the hidden pad
 	}
+
 	choice := input.NewChoice([]string{i18n.T("identity.use_pin"), i18n.T("identity.title")}, at, func(i int) {
 		v.office = officeAccountForm{chosen: i == 1}
 		v.Shell.Redraw()
@@ -43,6 +45,7 @@ func (v *signInPage) withOfficeAccount(p device.PersonRow, pad fyne.CanvasObject
 			v.Shell.Window.Canvas().Focus(v.office.field.Focusable())
 		}
 	})
+
 	return widget.Column(theme.Gap, choice, pad)
 }
 
@@ -50,6 +53,7 @@ func (v *signInPage) drawOfficeAccountForm(kind string) fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	newField := input.NewPasswordField
 	labelKey := "identity.password"
+
 	wrongKey := "identity.wrong_password"
 	if kind == protocol.IdentityOIDC {
 		newField = input.NewTextField
@@ -57,11 +61,13 @@ func (v *signInPage) drawOfficeAccountForm(kind string) fyne.CanvasObject {
 		wrongKey = "identity.wrong_code"
 		objects = providerPageControls(v.signInView.Identity.URL)
 	}
+
 	if v.office.field == nil || v.office.language != i18n.CurrentLanguage() {
 		v.office.field = newField(i18n.T(labelKey), "")
 		v.office.language = i18n.CurrentLanguage()
 		v.office.field.OnSubmitted = func(string) { v.submitOfficeAccount() }
 	}
+
 	label := i18n.T("signin.enter")
 	wait := v.lockoutTimeText()
 	switch {
@@ -75,6 +81,7 @@ func (v *signInPage) drawOfficeAccountForm(kind string) fyne.CanvasObject {
 	default:
 		v.office.field.SetError("")
 	}
+
 	submit := widget.NewButton(label, widget.ButtonFilled, v.submitOfficeAccount).WithHeight(widget.ButtonHeightLarge)
 	submit.SetEnabled(!v.signInView.Busy && wait == "")
 	return widget.Column(theme.Gap, append(objects, v.office.field, submit)...)

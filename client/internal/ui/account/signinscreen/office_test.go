@@ -26,6 +26,7 @@ func TestOfficePasswordIsSentAsTyped(t *testing.T) { // [G20]
 	if !s.ShowsText(i18n.T("signin.pin_prompt")) {
 		t.Fatal("the PIN pad is not the default")
 	}
+
 	chooseOfficeAccount(s)
 	field := s.TopView().(*signInPage).office.field
 	field.SetText(" Ma\u0302t-1")
@@ -36,6 +37,7 @@ func TestOfficePasswordIsSentAsTyped(t *testing.T) { // [G20]
 	if !s.ShowsText(i18n.T("identity.wrong_password")) || field.Text() != "" {
 		t.Error("a wrong password is not explained, or stays in the field")
 	}
+
 	f.SignInView.ErrorCode = protocol.CodeProviderUnavailable
 	s.Update()
 	if !s.ShowsText(i18n.Refusal(protocol.CodeProviderUnavailable)) {

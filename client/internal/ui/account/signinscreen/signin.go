@@ -69,17 +69,21 @@ func (v *signInPage) Model() any {
 			v.selectedPersonID = who
 		}
 	}
+
 	if o := &v.Shell.Options; o.TappedPerson != "" && len(v.signInView.People) > 0 {
 		v.selectedPersonID = o.TappedPerson
 		o.TappedPerson = ""
 	}
+
 	if v.signInView.NamesHidden && !v.isLastUserPreselected { // a seat card names its person by ID, which the server accepts as a name
 		v.isLastUserPreselected = true
 		v.typedName = string(v.Shell.Options.QRCodeTarget.Person)
 	}
+
 	if _, ok := v.selectedPerson(); !ok && len(v.signInView.People) > 0 {
 		v.selectedPersonID = ""
 	}
+
 	return signInModel{v.signInView, v.selectedPersonID, v.query, v.lockoutTimeText(), v.usage}
 }
 
@@ -89,11 +93,13 @@ func (v *signInPage) lockoutTimeText() string {
 	if v.signInView.RetryAllowedAt.IsZero() || d <= 0 {
 		return ""
 	}
+
 	clock.UpdateAfter(min(d, time.Second))
 	d = max(d.Round(time.Second), time.Second)
 	if d < time.Minute {
 		return i18n.N("signin.seconds", int(d/time.Second))
 	}
+
 	return i18n.FormatDuration(d)
 }
 
@@ -119,11 +125,13 @@ func (v *signInPage) selectedPerson() (device.PersonRow, bool) {
 	if v.typedName != "" {
 		return device.PersonRow{Name: v.typedName}, true
 	}
+
 	for _, p := range v.signInView.People {
 		if p.ID == v.selectedPersonID {
 			return p, true
 		}
 	}
+
 	return device.PersonRow{}, false
 }
 
@@ -132,14 +140,17 @@ func (v *signInPage) Back() bool {
 		v.cancelStep()
 		return true
 	}
+
 	if _, ok := v.selectedPerson(); ok && !v.signInView.IsFirstVisit {
 		v.selectPerson("")
 		return true
 	}
+
 	leave := v.Shell.LeaveRoomAction()
 	if leave != nil {
 		leave()
 	}
+
 	return leave != nil
 }
 
@@ -180,9 +191,11 @@ func (v *signInPage) Draw() fyne.CanvasObject {
 		top := widget.NewTopBar(i18n.T("join.rooms"), v.Shell.LeaveRoomAction(), "", settings)
 		return widget.NewTopMiddleBottomLayout(top, v.drawFingerprintCheck(), nil)
 	}
+
 	if v.signInView.Step.Kind != "" {
 		return v.drawStep()
 	}
+
 	if p, ok := v.selectedPerson(); ok {
 		top := widget.NewTopBar(i18n.T("signin.not_me"), func() { v.selectPerson("") }, "", settings)
 		if v.deviceUsage() == "" {
@@ -190,11 +203,13 @@ func (v *signInPage) Draw() fyne.CanvasObject {
 		}
 		return widget.NewTopMiddleBottomLayout(top, v.drawPINEntry(p), nil)
 	}
+
 	v.pinPad = nil
 	top := widget.NewTopBar(i18n.T("join.rooms"), v.Shell.LeaveRoomAction(), "", settings)
 	if v.signInView.NamesHidden {
 		return widget.NewTopMiddleBottomLayout(top, v.drawNameField(), nil)
 	}
+
 	return widget.NewTopMiddleBottomLayout(top, v.drawNameList(), nil)
 }
 
@@ -206,6 +221,7 @@ func (v *signInPage) drawFingerprintCheck() fyne.CanvasObject {
 	}).WithHeight(widget.ButtonHeightLarge).WithIcon(icons.ShieldCheck)
 	differs := widget.NewButton(i18n.T("join.fingerprint_differs"), widget.ButtonTinted, func() { v.Back() }).
 		WithHeight(widget.ButtonHeightLarge)
+
 	objects := []fyne.CanvasObject{
 		widget.NewText(v.signInView.RoomName, widget.StyleTitle),
 		widget.NewText(i18n.T("join.secure_first"), widget.StyleBody),
@@ -214,6 +230,7 @@ func (v *signInPage) drawFingerprintCheck() fyne.CanvasObject {
 		differs,
 		widget.NewText(i18n.T("join.secure_why"), widget.StyleSecondary.Colored(theme.SecondaryTextColor)),
 	}
+
 	return pane.FillScrollWithColumn(v.scroll, 560, objects...)
 }
 
@@ -224,6 +241,7 @@ func (v *signInPage) drawNameList() fyne.CanvasObject {
 		if v.query != "" { // Fyne rebuilds the whole field even for empty text
 			v.searchField.SetText(v.query)
 		}
+
 		v.searchField.OnCancelled = func() {
 			v.searchField.SetText("")
 			v.Shell.Window.Canvas().Unfocus()
@@ -234,6 +252,7 @@ func (v *signInPage) drawNameList() fyne.CanvasObject {
 			v.Shell.Refresh()
 		}
 	}
+
 	head := []fyne.CanvasObject{
 		widget.NewText(i18n.T("signin.choose_name"), widget.StyleTitle),
 		widget.NewText(v.signInView.RoomName, widget.StyleSecondary.Colored(theme.SecondaryTextColor)),
@@ -244,6 +263,7 @@ func (v *signInPage) drawNameList() fyne.CanvasObject {
 		pane.ListWidth,
 		widget.WithPadding(16, 12, widget.Column(theme.Gap, append(shell.UpdateBanners(v.signInView.UpdateURL), v.nameCards()...)...)),
 	))
+
 	return widget.NewTopMiddleBottomLayout(
 		widget.MaxWidth(pane.ListWidth, widget.WithPadding(16, 16, widget.Column(theme.Gap, head...))),
 		v.namesScroll,
@@ -262,6 +282,7 @@ func (v *signInPage) errorBanner() []fyne.CanvasObject {
 	case v.signInView.ErrorCode == "admission_accepted":
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerInfo, i18n.Refusal(v.signInView.ErrorCode), "", nil)}
 	}
+
 	return []fyne.CanvasObject{widget.NewBanner(widget.BannerError, i18n.Refusal(v.signInView.ErrorCode), "", nil)}
 }
 
@@ -283,10 +304,12 @@ func (v *signInPage) nameCards() []fyne.CanvasObject {
 			hidden++
 			continue
 		}
+
 		mark := widget.Badge{Text: text.NameInitials(p.Name)}
 		if p.IsProjector {
 			mark = widget.Badge{Icon: icons.Tv}
 		}
+
 		card := widget.NewCard(widget.CardData{
 			Badge:       mark,
 			Title:       p.Name,
@@ -299,6 +322,7 @@ func (v *signInPage) nameCards() []fyne.CanvasObject {
 			people = append(people, card)
 		}
 	}
+
 	out := append(people, screens...)
 	switch {
 	case len(v.signInView.People) == 0 && v.signInView.ErrorCode == "":
@@ -313,6 +337,7 @@ func (v *signInPage) nameCards() []fyne.CanvasObject {
 			widget.StyleSecondary.Centered().Colored(theme.SecondaryTextColor),
 		))
 	}
+
 	return out
 }
 
@@ -320,21 +345,25 @@ func (v *signInPage) drawPINEntry(p device.PersonRow) fyne.CanvasObject {
 	if v.usesPassword {
 		return v.drawPasswordEntry(p)
 	}
+
 	if v.pinPad == nil || v.language != i18n.CurrentLanguage() {
 		v.language = i18n.CurrentLanguage()
 		v.pinPad = input.NewPINPad(v.submitSecret)
 		v.searchField = nil
 	}
+
 	v.updatePINMessage()
 	objects := []fyne.CanvasObject{widget.NewText(p.Name, widget.StyleHeading.Centered())}
 	if sub := p.FullPosition(); sub != "" {
 		objects = append(objects, widget.NewText(sub, widget.StyleSecondary.Centered().Colored(theme.SecondaryTextColor)))
 	}
+
 	objects = append(objects, v.errorBanner()...)
 	objects = append(objects, v.withOfficeAccount(p, widget.MaxWidth(340, v.pinPad)), v.drawSharedDeviceChoice())
 	if !v.office.chosen {
 		objects = append(objects, v.secretKindButton(&v.usesPassword))
 	}
+
 	return pane.FillScrollWithColumn(v.scroll, formWidth, objects...)
 }
 
@@ -355,10 +384,12 @@ func (v *signInPage) updatePINMessage() {
 	// Clear the error once the lockout has ended.
 	over := left == "" && !v.signInView.RetryAllowedAt.IsZero()
 	wrong := (v.signInView.ErrorCode == "wrong_pin" || v.signInView.ErrorCode == "too_many_attempts") && !over
+
 	if !v.signInView.Busy && v.signInView.ErrorCode != "" && !v.isWrongPINCleared {
 		v.isWrongPINCleared = true
 		v.pinPad.Clear()
 	}
+
 	v.pinPad.SetBusy(v.signInView.Busy || left != "")
 	switch {
 	case v.signInView.Busy:
@@ -393,6 +424,7 @@ func (v *signInPage) drawUsageQuestion() fyne.CanvasObject {
 			v.Shell.Refresh()
 		})
 	}
+
 	person, _ := v.selectedPerson() // it may have been selected automatically
 	return pane.FillScrollWithColumn(v.scroll, pane.ListWidth, widget.NewText(i18n.T("signin.usage_ask"), widget.StyleTitle),
 		widget.NewText(i18n.T("signin.usage_as", person.Name)+" "+i18n.T("signin.usage_once"), widget.StyleSecondary),
@@ -408,10 +440,12 @@ func (v *signInPage) drawSharedDeviceChoice() fyne.CanvasObject {
 		at = 1
 		help = "signin.shared_help"
 	}
+
 	choice := input.NewChoice([]string{i18n.T("signin.own"), i18n.T("signin.shared")}, at, func(i int) {
 		v.usage = []device.Usage{device.UsagePersonal, device.UsageShared}[i]
 		v.Shell.Refresh()
 	})
+
 	return widget.Column(8, choice, widget.NewText(i18n.T(help), widget.StyleSecondary.Centered().Colored(theme.SecondaryTextColor)))
 }
 

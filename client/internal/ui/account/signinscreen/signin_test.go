@@ -33,10 +33,12 @@ func TestLockoutMessageClearsAfterWait(t *testing.T) {
 	f.SignInView.LastSignedInPerson = "hoa"
 	f.SignInView.ErrorCode = "too_many_attempts"
 	f.SignInView.RetryAllowedAt = time.Now().Add(40 * time.Second)
+
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	if !s.ShowsText("Nhập sai mã PIN nhiều lần. Chờ ") || s.ShowsText(i18n.Refusal("too_many_attempts")) {
 		t.Error("the lockout is not explained")
 	}
+
 	f.SignInView.RetryAllowedAt = time.Now().Add(-time.Second)
 	s.Update()
 	if s.ShowsText("Nhập sai mã PIN nhiều lần") ||
@@ -50,10 +52,12 @@ func TestFirstSignInVerifiesFingerprint(t *testing.T) {
 	f := &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
 	f.SignInView.IsFirstVisit = true
 	f.SignInView.KeyCode = "KH7Q-2M4T-XW9P"
+
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	if !s.ShowsText("KH7Q-2M4T-XW9P") || s.ShowsText(i18n.T("signin.choose_name")) {
 		t.Fatal("names are shown before the fingerprint is verified")
 	}
+
 	s.Tap(i18n.T("join.fingerprint_differs"))
 	s.ExpectCommands("leave room")
 	s.Tap(i18n.T("join.fingerprint_same"))
@@ -91,12 +95,14 @@ func TestPINByKeyboard(t *testing.T) {
 	f := &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Tap("Đặng Thị Hòa")
+
 	typePIN := func() {
 		for _, r := range "204060" {
 			s.Window.Canvas().OnTypedRune()(r)
 		}
 		s.PressKey(fyne.KeyReturn)
 	}
+
 	typePIN()
 	s.ExpectCommands("sign in hoa 204060 true")
 	f.SignInView.ErrorCode = "wrong_pin"
@@ -105,6 +111,7 @@ func TestPINByKeyboard(t *testing.T) {
 	if !s.ShowsText(i18n.Refusal("wrong_pin")) {
 		t.Error("a wrong PIN shows no error")
 	}
+
 	typePIN()
 	s.ExpectCommands()
 	f.SignInView.RetryAllowedAt = time.Time{}
@@ -115,6 +122,7 @@ func TestPINByKeyboard(t *testing.T) {
 	if !s.ShowsText(i18n.T("signin.choose_name")) {
 		t.Error("Escape does not lead back to the names")
 	}
+
 	s.PressKey(fyne.KeyEscape)
 	s.ExpectCommands("leave room")
 }
@@ -143,6 +151,7 @@ func TestDeviceUsageIsAskedOnlyUntilItIsRemembered(t *testing.T) {
 				s.AssertScreenshot("usage-vi-phone")
 				s.Tap(i18n.T("signin.own"))
 			}
+
 			s.TypeText("204060")
 			s.PressKey(fyne.KeyReturn)
 			s.ExpectCommands("sign in hoa 204060 " + want)

@@ -28,15 +28,18 @@ func screenCases() []screentest.Case {
 		f.RoomsView.ErrorCode = session.CodeKeyChanged
 		return f
 	}
+
 	names := func() *screentest.Fake {
 		return &screentest.Fake{CurrentSignInStage: device.StageSignIn, SignInView: screentest.SampleSignIn()}
 	}
+
 	code := func() *screentest.Fake {
 		f := names()
 		f.SignInView.IsFirstVisit = true
 		f.SignInView.KeyCode = "KH7Q-2M4T-XW9P"
 		return f
 	}
+
 	step := func(kind, detail, errorCode string) func() *screentest.Fake {
 		return func() *screentest.Fake {
 			f := names()
@@ -45,6 +48,7 @@ func screenCases() []screentest.Case {
 			return f
 		}
 	}
+
 	const totpURI = "otpauth://totp/Room:Name?algorithm=SHA1&digits=6&issuer=Room&period=30&secret=EXAMPLEEXAMPLEEXAMPLEEXAMPLE2345"
 	return []screentest.Case{
 		{"typed-name-vi-phone", fakeWithHiddenNames, screentest.VietnameseOptions(1), screentest.PhoneSize, nil},

@@ -42,6 +42,7 @@ func (f *entryForm) build(
 			f.fields = append(f.fields, newField(label, ""))
 		}
 	}
+
 	fields := f.fields
 	submit := func() {
 		value := fields[0].Text()
@@ -58,10 +59,12 @@ func (f *entryForm) build(
 			onSubmit(value)
 		}
 	}
+
 	for _, field := range fields {
 		field.OnSubmitted = func(string) { submit() }
 		out = append(out, field)
 	}
+
 	return append(out, mainButton(i18n.T("signin.continue"), busy, submit))
 }
 
@@ -81,6 +84,7 @@ func (a *Area) secretKindButton(usesPassword *bool) fyne.CanvasObject {
 	if *usesPassword {
 		label = i18n.T("signin.use_pin")
 	}
+
 	return widget.NewButton(label, widget.ButtonTinted, func() {
 		*usesPassword = !*usesPassword
 		a.Shell.Window.Canvas().Unfocus()
@@ -140,6 +144,7 @@ func (v *signInPage) drawStep() fyne.CanvasObject {
 	step := v.signInView.Step
 	busy := v.signInView.Busy
 	back := v.cancelStep
+
 	proceed := func(value string) {
 		v.Device.ContinueSignIn(value)
 		v.Shell.Update()
@@ -183,10 +188,12 @@ func (v *signInPage) drawStep() fyne.CanvasObject {
 		help = i18n.Refusal(step.Kind)
 		body = v.form.build(input.NewTextField, []string{i18n.T("signin.code")}, busy, proceed)
 	}
+
 	head := append([]fyne.CanvasObject{
 		widget.NewText(title, widget.StyleTitle),
 		widget.NewText(help, widget.StyleBody),
 	}, refusalBanner(v.signInView.ErrorCode, false)...)
+
 	return widget.NewTopMiddleBottomLayout(
 		widget.NewTopBar(i18n.T("common.back"), back, ""),
 		pane.FillScrollWithColumn(v.scroll, 560, append(head, body...)...),
@@ -203,11 +210,13 @@ func drawTOTPSecret(uri string) (out []fyne.CanvasObject) {
 		picture.SetMinSize(fyne.NewSquareSize(260))
 		out = append(out, picture)
 	}
+
 	var groups []string
 	if u, err := url.Parse(uri); err == nil {
 		for group := range slices.Chunk([]byte(u.Query().Get("secret")), 4) {
 			groups = append(groups, string(group))
 		}
 	}
+
 	return append(out, widget.NewText(strings.Join(groups, " "), widget.StyleBody.Centered()))
 }

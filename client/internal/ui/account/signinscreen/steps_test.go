@@ -23,12 +23,14 @@ func TestSignInWithTypedNameAndPassword(t *testing.T) {
 	f := fakeWithHiddenNames()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	v := s.TopView().(*signInPage)
+
 	submit := func(texts ...string) {
 		for i, text := range texts {
 			v.form.fields[i].SetText(text)
 		}
 		s.Tap(i18n.T("signin.continue"))
 	}
+
 	submit("tran thu van ")
 	s.Tap(i18n.T("signin.use_password"))
 	submit("mùa xuân 4938")
@@ -57,6 +59,7 @@ func TestIdleLockHidesScreensAndDialogs(t *testing.T) {
 	if _, locked := s.TopView().(*lockPage); !locked || len(s.Views()) != 1 || s.Window.Canvas().Overlays().Top() != nil {
 		t.Fatalf("%s is shown, or a dialog is", s.TopViewTypeName())
 	}
+
 	s.TypeText("493817")
 	s.PressKey(fyne.KeyReturn)
 	if !s.HasRecordedCommand("unlock 493817") {

@@ -14,6 +14,7 @@ func TestOutdatedAppShowsDownloadPage(t *testing.T) {
 	const page = "https://192.168.1.10:8443/join"
 	signedIn := screentest.SignedInFake()
 	signedIn.MeetingsView.Status = agenda.Status{ConnState: session.ConnEnded, EndErrorCode: session.CodeClientTooOld, UpdateURL: page}
+
 	for name, f := range map[string]*screentest.Fake{
 		"room list": {
 			CurrentSignInStage: device.StageRoomList,

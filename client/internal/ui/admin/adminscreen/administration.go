@@ -92,6 +92,7 @@ func New(stack *pane.Stack, services Services, links Links, id string) *Screen {
 		banners:  pane.NewComponent(),
 		body:     container.New(pane.FillLayout{}),
 	}
+
 	s.host = pane.NewHost(services.Device, services.Drafts, s.Refresh)
 	s.host.Stack = stack
 	s.host.Save = links.Save
@@ -102,15 +103,18 @@ func New(stack *pane.Stack, services Services, links Links, id string) *Screen {
 		OpenMeeting:  links.OpenMeeting,
 		PickWorkbook: links.PickWorkbook,
 	})
+
 	s.rules = rules.New(s.host, services.Rules)
 	s.page = widget.NewTopMiddleBottomLayout(s.header.Object(), s.body, s.banners.Object())
 	s.base = container.New(splitLayout{s: s}, s.list.Object(), container.NewStack(s.page), widget.Divider())
 	stack.SetBase(func() fyne.CanvasObject { return s.base })
+
 	if id == "" {
 		s.load(s.allowedTabs().find(""))
 	} else {
 		s.Show(id)
 	}
+
 	return s
 }
 
@@ -138,11 +142,13 @@ func (s *Screen) open(t tab) {
 	if s.view != nil && !s.view.Commit() {
 		return
 	}
+
 	s.host.Stack.Clear()
 	s.isOverList = s.isNarrow() && s.hasList()
 	if s.isOverList {
 		s.host.Stack.Push(pane.Page{Object: s.page, OnBack: s.backToList})
 	}
+
 	s.load(t)
 }
 
@@ -156,6 +162,7 @@ func (s *Screen) backToList() {
 func (s *Screen) load(t tab) {
 	s.tab = t
 	s.view = nil
+
 	s.body.Objects = nil
 	if t.create != nil {
 		view := s.createPage(t)
@@ -163,6 +170,7 @@ func (s *Screen) load(t tab) {
 		s.view = view
 		s.body.Objects = []fyne.CanvasObject{view.Object()}
 	}
+
 	s.Refresh()
 	s.page.Refresh()
 }
@@ -184,6 +192,7 @@ func (s *Screen) Refresh() {
 	if s.view == nil {
 		return
 	}
+
 	meetings := s.services.Agenda.Meetings()
 	allowed := allTabs().allowedFor(accessOf(meetings))
 	if t := allowed.find(s.tab.id); t.id != s.tab.id { // the user has lost a role
@@ -191,18 +200,22 @@ func (s *Screen) Refresh() {
 		s.open(t)
 		return
 	}
+
 	s.view.Refresh()
 	status := agenda.Status{ConnState: meetings.Status.ConnState, EndErrorCode: meetings.Status.EndErrorCode}
+
 	changed := s.banners.RebuildIfChanged(status, func() fyne.CanvasObject { return section.Footer(deskui.ConnectionBanners(status)...) })
 	if s.refreshHeader(allowed.ofSection(s.tab.sectionKey).pages()) || changed {
 		s.page.Refresh()
 	}
+
 	sections := allowed.sections()
 	if s.list.RebuildIfChanged([]any{sections.ids(), s.tab.sectionKey, s.isNarrow()}, func() fyne.CanvasObject {
 		return s.buildList(sections)
 	}) {
 		s.base.Refresh()
 	}
+
 	s.host.Stack.Refresh()
 }
 
@@ -211,6 +224,7 @@ func (s *Screen) refreshHeader(siblings tabList) bool {
 	if s.isOverList {
 		h.OnBack = s.backToList
 	}
+
 	if len(siblings) > 1 {
 		for _, t := range siblings {
 			h.Tabs = append(h.Tabs, i18n.T(t.pageKey()))
@@ -220,6 +234,7 @@ func (s *Screen) refreshHeader(siblings tabList) bool {
 	} else if s.tab.labelKey != "" {
 		h.Title = i18n.T(s.tab.pageKey())
 	}
+
 	return s.view.RefreshHeader(s.header, h)
 }
 
@@ -235,10 +250,12 @@ func (s *Screen) buildList(sections tabList) fyne.CanvasObject {
 		}
 		column.Objects = append(column.Objects, widget.NewCard(data, func() { s.open(t) }))
 	}
+
 	if isNarrow {
 		header := widget.PageHeader{Title: i18n.T("admin.title"), IsCompact: true}.Build(nil)
 		return widget.NewTopMiddleBottomLayout(header, pane.ScrollColumn(column.Objects...), nil)
 	}
+
 	return widget.NewBar(widget.NewScroll(widget.WithPadding(10, 14, column)))
 }
 
@@ -254,6 +271,7 @@ func (l splitLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	list.Hidden = !l.s.hasList()
 	page.Hidden = !list.Hidden && l.s.isNarrow()
 	objects[2].Resize(fyne.Size{})
+
 	switch width := theme.Scaled(listWidth); {
 	case list.Hidden:
 		render.Place(page, 0, 0, size.Width, size.Height)

@@ -79,12 +79,14 @@ func fakeOffice(a access) *desktest.Fake {
 	f.RoomDevices = *ready.devices
 	f.MeetingList.Maintenance.RecoverySheet = true
 	f.Units.Room.Name = "UBND xã Tân Minh"
+
 	f.Health.Checks = append(ready.checks, check(
 		"disk",
 		protocol.HealthCheckWarning,
 		"Ổ đĩa dữ liệu chỉ còn trống 812 MB.",
 		"Dọn bớt tệp trên ổ đĩa đó.",
 	))
+
 	f.Backups = protocol.Backups{Folder: "/srv/sao-luu", Last: at}
 	for i := range 40 {
 		made := at.AddDate(0, 0, -i)
@@ -92,12 +94,14 @@ func fakeOffice(a access) *desktest.Fake {
 			Name:    "room-4tq/" + made.Format("20060102-150405") + ".json",
 			Created: made,
 		})
+
 		f.Roster.People = append(f.Roster.People, device.PersonRow{
 			ID:       roster.PersonID(fmt.Sprint(i)),
 			Name:     "Nguyễn Thị Minh Thư",
 			Position: "Chuyên viên",
 			Unit:     "Phòng Kinh tế",
 		})
+
 		f.AuditLog.Records = append(f.AuditLog.Records, protocol.AuditRecord{
 			ID:       int64(99 - i),
 			At:       made,
@@ -109,6 +113,7 @@ func fakeOffice(a access) *desktest.Fake {
 			Address:  "192.168.1.20",
 		})
 	}
+
 	return f
 }
 
@@ -143,9 +148,11 @@ func TestForbiddenTabIsNeverOpened(t *testing.T) {
 				t.Errorf("%s opens %s, want %s", id, b.UI.Section(), want)
 			}
 		}
+
 		if n := len(b.Fake.RequestsTo(protocol.GetBackups)) + len(b.Fake.RequestsTo(protocol.GetHealthReport)); n > 0 {
 			t.Errorf("%d requests need an administrator", n)
 		}
+
 		grant(&b.Fake.MeetingList, auditor)
 		b.UI.Refresh()
 		if b.UI.Section() != "log" || b.ShowsText(i18n.T("admin.halls")) {
@@ -158,6 +165,7 @@ func TestChecklistButtonsLeadToTheirCures(t *testing.T) {
 	f := fakeOffice(administrator)
 	f.MeetingList.Maintenance.PINGuessing = true
 	f.Mail = protocol.MailSettings{}
+
 	suite.RunWithFake(t, f, laptop, func(b harness) {
 		for button, text := range map[string]string{"backups.print_sheet": i18n.T("backups.sheet_step1"), "admin.advice": "812 MB",
 			"identity.set_up": i18n.T("mail.host"), "integrations.log": i18n.T("audit.topic.refused"), "backups.start": "/srv/sao-luu"} {
@@ -167,6 +175,7 @@ func TestChecklistButtonsLeadToTheirCures(t *testing.T) {
 				t.Errorf("%s does not lead to %q", button, text)
 			}
 		}
+
 		b.AssertCalls("POST /v1/backups")
 		b.UI.Show("overview")
 		b.PressButton(i18n.T("admin.print_instructions"))
@@ -224,15 +233,18 @@ func TestUndoShortcutReachesOnlyAnUncoveredSection(t *testing.T) {
 		if len(b.Fake.RecordedCalls) != 1 {
 			t.Error("the shortcut passed a form")
 		}
+
 		b.Host.Stack.HandleEscape()
 		b.UI.Undo()
 		if len(b.Fake.RecordedCalls) != 2 || !strings.Contains(b.Fake.RecordedCalls[1], "Position:Giám đốc") {
 			t.Errorf("calls = %q", b.Fake.RecordedCalls)
 		}
+
 		b.Fake.MeetingList.Status.ConnState = session.ConnOffline
 		if b.ShowsText(i18n.T("desk.offline")) {
 			t.Error("offline while connected")
 		}
+
 		b.UI.Refresh()
 		if !b.ShowsText(i18n.T("desk.offline")) {
 			t.Error("no offline banner")
@@ -265,6 +277,7 @@ func inShell(t *testing.T, f *desktest.Fake, a access) *screentest.Harness {
 		s.host.Now = func() time.Time { return desktest.SampleMeetingStartTime }
 		return s
 	}
+
 	return screentest.New(t, user, o, laptop)
 }
 
@@ -293,6 +306,7 @@ func TestScreensOnALaptop(t *testing.T) {
 	const all = administrator | secretary | auditor
 	s := inShell(t, fakeOffice(all), all)
 	s.OpenPlace(shell.PlaceAdministration)
+
 	screen := s.TopView().(*shell.ConsoleView).Console.(*Screen)
 	for _, id := range []string{
 		"overview", "office", "people", "units", "bodies", "templates", "documents", "mail", "backups", "security",

@@ -77,6 +77,7 @@ func checklist(f facts) []row {
 			}
 		}
 	}
+
 	if lost := f.alerts.LostTitles; len(lost) > 0 {
 		rows = append(rows, row{
 			toDo,
@@ -87,6 +88,7 @@ func checklist(f facts) []row {
 			"",
 		})
 	}
+
 	slices.SortStableFunc(rows, func(a, b row) int { return int(a.state - b.state) })
 	return rows
 }
@@ -107,9 +109,11 @@ func (f facts) people() row {
 			count++
 		}
 	}
+
 	if count < 2 {
 		return step("admin.add_people", "admin.add_people_help", "desk.paste_people", pastePeople)
 	}
+
 	return done(
 		"admin.people",
 		i18n.T("admin.people_count", i18n.FormatNumber(count), i18n.FormatNumber(len(deskui.ActiveUnits(f.room.Org, "")))),
@@ -126,6 +130,7 @@ func (f facts) office() row {
 	case f.room.People[notice.Signer].ID == "":
 		return step("admin.choose_signers", "admin.choose_signers_help", "common.open", "documents")
 	}
+
 	return done("admin.office", f.room.Org.Units[notice.Issuer].Name, "office")
 }
 
@@ -136,9 +141,11 @@ func (f facts) bodies() row {
 			names = append(names, b.Name+": "+i18n.N("bodies.members", count))
 		}
 	}
+
 	if len(names) == 0 {
 		return step("admin.add_members", "admin.add_members_help", "bodies.add_members", addMembers)
 	}
+
 	return done("bodies.title", i18n.JoinWithDots(names...), "bodies")
 }
 
@@ -162,6 +169,7 @@ func (f facts) mailRows() []row {
 	case needsAttention(c):
 		return []row{{toDo, c.Summary, c.Advice, "mail.edit", "mail", ""}}
 	}
+
 	return []row{done("admin.mail", i18n.JoinWithDots(f.mail.From, f.mail.Host), "mail")}
 }
 
@@ -169,6 +177,7 @@ func (f facts) backupRows() (out []row) {
 	if f.alerts.RecoverySheet {
 		out = append(out, step("backups.store_sheet", "backups.store_sheet_help", "backups.print_sheet", printRecoverySheet))
 	}
+
 	switch c := f.check("backup"); {
 	case f.alerts.BackupMessageKey != "":
 		return append(out, row{
@@ -188,6 +197,7 @@ func (f facts) backupRows() (out []row) {
 	case c.State == protocol.HealthCheckGood:
 		return append(out, row{good, i18n.T("backups.title"), withoutTechnicalDetails(c).Summary, "backups.start", backUpNow, ""})
 	}
+
 	return out
 }
 
@@ -205,9 +215,11 @@ func (f facts) deviceRows() (out []row) {
 			})
 		}
 	}
+
 	if f.devices == nil {
 		return out
 	}
+
 	online, signedIn, withProblems := serverstatus.CountDevices(*f.devices)
 	counts := i18n.T("server_status.devices_now", i18n.FormatNumber(online), i18n.FormatNumber(signedIn))
 	switch {
@@ -216,6 +228,7 @@ func (f facts) deviceRows() (out []row) {
 	case signedIn < 2:
 		return append(out, step("admin.connect", "admin.connect_help", "admin.print_instructions", printInstructions))
 	}
+
 	return append(out, done("server_status.devices", counts, "devices"))
 }
 
@@ -226,34 +239,41 @@ func (f facts) alertRows() (out []row) {
 		}
 		return i18n.T(key, strings.Join(names, "; "))
 	}
+
 	a := f.alerts
 	if a.PINGuessing {
 		detail := i18n.Join(" ", names("maintenance.guessing_names", a.PINGuessingTargets), i18n.T("maintenance.guessing_help"))
 		out = append(out, row{failed, i18n.T("maintenance.guessing"), detail, "integrations.log", readSignIns, ""})
 	}
+
 	if p := a.Clock.Problem; p.IsDoubt() {
 		out = append(out, row{failed, display.ClockTitle(p), display.ClockHelp(p), "clock.check", checkClock, ""})
 	} else if p != "" {
 		out = append(out, row{toDo, display.ClockTitle(p), display.ClockHelp(p), "clock.check", checkClock, ""})
 	}
+
 	if a.LogMismatch {
 		out = append(out,
 			row{failed, i18n.T("maintenance.log_mismatch"), i18n.T("maintenance.log_mismatch_detail"), "admin.advice", readAdvice,
 				i18n.T("maintenance.log_mismatch_help")},
 		)
 	}
+
 	if a.BallotsLost {
 		out = append(out, row{failed, i18n.T("maintenance.ballots"), "", "admin.advice", readAdvice, i18n.T("maintenance.ballots_help")})
 	}
+
 	if a.DamagedDocuments > 0 {
 		titles := names("maintenance.damaged_names", a.DamagedTitles)
 		out = append(out, row{failed, i18n.N("maintenance.damaged", a.DamagedDocuments), titles, "admin.advice", readAdvice,
 			i18n.Join("\n", titles, i18n.T("maintenance.damaged_help"))})
 	}
+
 	if !a.CertificateDeadline.IsZero() {
 		out = append(out, row{toDo, i18n.T("maintenance.certificate", i18n.FormatDate(a.CertificateDeadline.Local())), "",
 			"maintenance.certificate_upload", uploadCertificate, ""})
 	}
+
 	return out
 }
 
@@ -271,6 +291,7 @@ func (f facts) healthRows() (out []row) {
 			out = append(out, healthRow(c))
 		}
 	}
+
 	office, scans := f.check("office"), f.check("ocr")
 	if office.State == protocol.HealthCheckGood && scans.State == protocol.HealthCheckGood {
 		out = append(out, done("admin.files", i18n.Join(" ", office.Summary, scans.Summary), readAllChecks))
@@ -278,6 +299,7 @@ func (f facts) healthRows() (out []row) {
 	if passed > 0 {
 		out = append(out, done("audit.server", i18n.N("server_status.good", passed), readAllChecks))
 	}
+
 	return out
 }
 

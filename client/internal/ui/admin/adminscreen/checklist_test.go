@@ -32,6 +32,7 @@ func readyOffice() facts {
 			HeadOfOffice:    "lan",
 		}.Propose(v.Room.Org),
 	)
+
 	return facts{
 		isAdministrator: true,
 		room:            v.Room,
@@ -72,11 +73,13 @@ func TestNewRoomListsTheFirstSetupInOrder(t *testing.T) {
 			People: map[roster.PersonID]roster.Person{"lan": {Kind: roster.KindPerson}, "screen": {Kind: roster.KindProjector}},
 		},
 	}
+
 	got := openCures(f)
 	want := []remedy{pastePeople, setUpOffice, addMembers, setUpMail, printRecoverySheet, printInstructions}
 	if !slices.Equal(got, want) {
 		t.Errorf("cures = %q, want %q", got, want)
 	}
+
 	f.isAdministrator = false
 	if got := openCures(f); !slices.Equal(got, []remedy{"", "", ""}) {
 		t.Errorf("a secretary is offered %q", got)

@@ -55,6 +55,7 @@ func newOverview(s *Screen) *section.View {
 			return section.Actions{Buttons: []widget.MenuItem{again}}
 		}
 	}
+
 	return view
 }
 
@@ -84,6 +85,7 @@ func (o *overview) model() any {
 	if o.language != "" && o.language != i18n.CurrentLanguage() {
 		o.fetch()
 	}
+
 	meetings := o.services.Agenda.Meetings()
 	structure := o.services.Units.Org()
 	o.rows = checklist(facts{
@@ -97,6 +99,7 @@ func (o *overview) model() any {
 		security:        loaded(&o.security),
 		backups:         loaded(&o.backups),
 	})
+
 	return []any{o.rows, o.services.Device.JoinInfo(), device.ErrorCode(o.err())}
 }
 
@@ -105,6 +108,7 @@ func (o *overview) build() []fyne.CanvasObject {
 	if err := o.err(); err != nil {
 		main.Add(widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil))
 	}
+
 	open := len(slices.DeleteFunc(slices.Clone(o.rows), func(r row) bool { return r.state == good }))
 	if open > 0 {
 		main.Add(widget.Column(
@@ -114,9 +118,11 @@ func (o *overview) build() []fyne.CanvasObject {
 			widget.Column(0),
 		))
 	}
+
 	if open < len(o.rows) {
 		main.Add(widget.Column(8, section.Heading(i18n.T("admin.working")), o.buildRows(o.rows[open:])))
 	}
+
 	return []fyne.CanvasObject{pane.WithSideColumn(main, o.buildJoinCard(), minChecklistWidth, joinWidth)}
 }
 
@@ -129,6 +135,7 @@ func (o *overview) buildRows(rows []row) fyne.CanvasObject {
 			out[i].Run = func() { o.apply(r) }
 		}
 	}
+
 	return section.StatusList(out...)
 }
 
@@ -140,6 +147,7 @@ func (o *overview) buildJoinCard() fyne.CanvasObject {
 		picture.SetMinSize(fyne.NewSquareSize(min(theme.Scaled(codeSide), codeSide)))
 		card.Add(picture)
 	}
+
 	card.Add(widget.NewText(join.URL, widget.StyleStrong.Centered()))
 	if join.KeyCode != "" { // a browser does not learn it
 		card.Add(widget.NewText(i18n.T("admin.room_code", join.KeyCode), widget.StyleSecondary.Centered()))
@@ -147,6 +155,7 @@ func (o *overview) buildJoinCard() fyne.CanvasObject {
 	if o.host.Print != nil || o.host.Save != nil {
 		card.Add(section.Button("admin.print_instructions", icons.QRCode, o.printInstructions))
 	}
+
 	return widget.Column(8, section.Heading(i18n.T("admin.connect")), widget.NewPanel(card))
 }
 
@@ -223,6 +232,7 @@ func (o *overview) openClock() {
 			o.Refresh()
 		})
 	})
+
 	text := i18n.Join("\n", display.ClockTimes(alert, clock.Now()), display.ClockHelp(alert.Problem))
 	page := pane.FormLayout(
 		display.ClockTitle(alert.Problem),
@@ -230,6 +240,7 @@ func (o *overview) openClock() {
 		widget.DialogButtons(buttons...),
 		pane.Paragraphs(text, widget.StyleBody),
 	)
+
 	o.host.Stack.Push(pane.Page{Object: page, IsPanel: true})
 }
 

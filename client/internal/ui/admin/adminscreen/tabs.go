@@ -184,12 +184,14 @@ func (s *Screen) createPage(t tab) *section.View {
 	if !slices.Contains(joinedPages[t.pageKey()], t.id) {
 		return t.create(s)
 	}
+
 	var groups []section.Group
 	for _, member := range s.allowedTabs() {
 		if member.pageKey() == t.pageKey() {
 			groups = append(groups, section.Group{TitleKey: member.labelKey, View: member.create(s)})
 		}
 	}
+
 	return section.Join(groups...)
 }
 
@@ -205,6 +207,7 @@ func (s *Screen) withRegister(view *section.View) *section.View {
 		}
 		return a
 	}
+
 	return view
 }
 
@@ -214,11 +217,13 @@ func Sections(v agenda.MeetingsView) (out []shell.Section) {
 	for _, t := range allowed.sections() {
 		out = append(out, shell.Section{ID: t.id, LabelKey: t.sectionKey})
 	}
+
 	for _, t := range allowed {
 		if t.labelKey != "" {
 			out = append(out, shell.Section{ID: t.id, LabelKey: t.labelKey})
 		}
 	}
+
 	return out
 }
 
@@ -281,5 +286,6 @@ func (l tabList) find(id string) tab {
 	if len(l) == 0 {
 		return tab{}
 	}
+
 	return l[0]
 }

@@ -104,6 +104,7 @@ func New(h *pane.Host, service Service, isAuditor bool, first Filter) *section.V
 	if isAuditor {
 		s.topics = auditorTopics
 	}
+
 	s.topic = slices.IndexFunc(s.topics, func(t topic) bool { return t.onlyRefused == first.OnlyRefused })
 	s.scroll = widget.NewScroll(widget.Column(0, s.table, s.below.Object()))
 	s.scroll.OnScrolled = func(fyne.Position) { s.fetchIfNearEnd() }
@@ -113,6 +114,7 @@ func New(h *pane.Host, service Service, isAuditor bool, first Filter) *section.V
 	s.object = widget.NewBar(widget.NewTopMiddleBottomLayout(s.controls.Object(), s.scroll, nil))
 	s.fetchNextPage()
 	view := &section.View{Tab: s, Actions: s.actions}
+
 	return view.WithNotices(func() any { return []any{s.log.Value.Forwarding, s.saveErr} }, s.buildErrors)
 }
 
@@ -135,9 +137,11 @@ func (s *screen) actions() (a section.Actions) {
 			Run:   func() { s.showOnly(slices.Index(s.topics, alerts), "", "") },
 		}
 	}
+
 	if s.host.Save != nil {
 		a.Buttons = append(a.Buttons, section.Action("sign_ins.save", icons.Download, s.export))
 	}
+
 	return a
 }
 
@@ -197,23 +201,28 @@ func (s *screen) buildControls() fyne.CanvasObject {
 	s.search = input.NewSearchField("audit.search_hint")
 	s.search.SetText(typed)
 	s.search.OnSubmitted = func(string) { s.reload() }
+
 	var topics, days []input.MenuOption
 	for _, t := range s.topics {
 		topics = append(topics, input.MenuOption{Label: i18n.T(t.labelKey)})
 	}
+
 	for _, p := range periods {
 		days = append(days, input.MenuOption{Label: i18n.T(p.labelKey)})
 	}
+
 	ids := []string{""}
 	people := input.MenuLabels(i18n.T("sign_ins.everybody"))
 	for _, p := range s.service.People().People {
 		ids = append(ids, string(p.ID))
 		people = append(people, input.MenuOption{Label: p.Name, Detail: p.FullPosition()})
 	}
+
 	if !slices.Contains(ids, s.person) {
 		ids = append(ids, s.person)
 		people = append(people, input.MenuOption{Label: cmp.Or(s.name, s.person)})
 	}
+
 	return widget.WithPadding(10, 8, widget.Row(8, 0, s.search, section.Button("audit.search", icons.Search, s.reload),
 		input.NewDropDown("", topics, s.topic, func(i int) {
 			s.topic = i
@@ -235,6 +244,7 @@ func (s *screen) fillTable() fyne.CanvasObject {
 	for i, r := range s.records {
 		rows[i] = recordRow(r)
 	}
+
 	address := section.Column("audit.column.address", 140, 0)
 	address.WideOnly = true
 	s.table.SetColumns(section.Column("sign_ins.when", 190, 0), section.Whole("audit.person", 190, 1),
@@ -254,6 +264,7 @@ func (s *screen) fillTable() fyne.CanvasObject {
 	case f != nil && f.Error == "":
 		below = widget.Column(0, below, section.Note(i18n.T("audit.forwarding", f.Server)))
 	}
+
 	return widget.WithPadding(10, 12, below)
 }
 
@@ -281,12 +292,14 @@ func recordRow(r protocol.AuditRecord) table.Row {
 	if r.Times > 1 {
 		action = i18n.JoinWithDots(action, i18n.T("sign_ins.repeated", i18n.FormatNumber(r.Times)))
 	}
+
 	what := table.Cell{Text: action}
 	at := r.At.In(workday.VietnamTimeZone)
 	if r.What == protocol.SignInRefused || r.Category == protocol.AuditAlerts || r.Category == protocol.AuditGuessing {
 		what.Color = theme.NegativeColor
 		what.Icon = icons.TriangleAlert
 	}
+
 	return table.Row{
 		ID: strconv.FormatInt(r.ID, 10),
 		Cells: []table.Cell{{Text: datefmt.TimeWithSeconds(at) + " " + datefmt.Date(at)}, {Text: actorName(r)}, what,
@@ -311,12 +324,14 @@ func (s *screen) menu(ids []string) (items []widget.MenuItem) {
 	if all := slices.Index(s.topics, topic{labelKey: "audit.topic.all"}); r.Object != "" && all >= 0 {
 		items = append(items, section.Action("audit.same_object", icons.FileText, func() { s.showOnly(all, "", r.Object) }))
 	}
+
 	if r.Person != "" {
 		items = append(items, section.Action("audit.same_person", icons.User, func() {
 			s.name = r.Name
 			s.showOnly(0, r.Person, "")
 		}))
 	}
+
 	return items
 }
 
@@ -330,6 +345,7 @@ func (s *screen) openRecord(id string) {
 			item.Run()
 		}).WithIcon(item.Icon))
 	}
+
 	action, object, detail := r.Describe(i18n.T)
 	facts := section.Facts(
 		"sign_ins.when",
@@ -355,5 +371,6 @@ func (s *screen) openRecord(id string) {
 		"sign_ins.head",
 		r.Hash,
 	)
+
 	s.host.Stack.Push(pane.Page{Object: pane.FormLayout(i18n.T("audit.record", id), s.host.Back, nil, buttons, facts), IsPanel: true})
 }

@@ -111,16 +111,19 @@ func TestFiltersApplyToPagesAndExport(t *testing.T) {
 		pick(b, 2, i18n.T("sign_ins.today"))
 		b.TextFieldAt(0).SetText(" tờ trình ")
 		b.PressButton(i18n.T("audit.search"))
+
 		want := protocol.ReadAuditLog.At().Query("person", string(person.ID)).Query("category", "document").Query("text", "tờ trình").
 			Query("from", deskui.FirstOfLastDays(b.Host.Now(), 1))
 		if len(f.Requests) != 5 || f.Requests[4].Call != want.Call {
 			t.Fatalf("requests: %v", f.Requests)
 		}
+
 		showList(b)
 		f.Requests[0].Respond(protocol.AuditLog{}, nil) // a late answer to the first request
 		b.PressButton(i18n.T("sign_ins.more"))
 		b.PressButton(i18n.T("sign_ins.save"))
 		f.Requests[6].Respond(protocol.File{Data: []byte("table")}, nil)
+
 		if f.Requests[5].Call != want.Number("before", 4).Call ||
 			f.Requests[6].Call != want.AsCSV().Call ||
 			f.SavedFile != i18n.T("audit.file")+": table" {
@@ -151,6 +154,7 @@ func TestScrollingReachesTheEndOfALongLog(t *testing.T) {
 			if want := (total-next)/pageSize + 1; len(b.Fake.Requests) != want {
 				t.Fatalf("%d requests, want %d", len(b.Fake.Requests), want)
 			}
+
 			var page protocol.AuditLog
 			for ; len(page.Records) < pageSize; next-- {
 				page.Records = append(page.Records, protocol.AuditRecord{
@@ -159,14 +163,17 @@ func TestScrollingReachesTheEndOfALongLog(t *testing.T) {
 					Title: fmt.Sprint("tệp ", next, ".pdf"),
 				})
 			}
+
 			if next > 0 {
 				page.Next = int64(next + 1)
 			}
+
 			b.Fake.Requests[len(b.Fake.Requests)-1].Respond(page, nil)
 			for range 2 { // the second turn of the wheel must not repeat the request
 				desktest.FindAll[*widget.Scroll](b.Canvas)[0].Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -1e6)})
 			}
 		}
+
 		if len(b.Fake.Requests) != total/pageSize || !b.ShowsText("tệp 1.pdf") {
 			t.Errorf("%d requests, or the last record is not shown", len(b.Fake.Requests))
 		}
@@ -180,10 +187,12 @@ func TestAdministratorIsOfferedOnlySignIns(t *testing.T) {
 		if got.Query("category") != "sign_in,guessing" || got.Query("person") != "api:a" || !b.ShowsText("Lịch công tác") {
 			t.Errorf("request = %v", got)
 		}
+
 		test.Tap(desktest.FindAll[*input.DropDown](b.Canvas)[0])
 		if n := len(desktest.FindAll[*input.MenuRow](b.Canvas)); n != 2 {
 			t.Errorf("%d topics", n)
 		}
+
 		b.PickOption(i18n.T("audit.topic.refused"))
 		if b.Fake.Requests[2].Query("refused") != "1" {
 			t.Errorf("request = %v", b.Fake.Requests[2])

@@ -45,6 +45,7 @@ func New(host *pane.Host, service Service, pickFiles func(onChosen func([]desk.F
 		}
 		return a
 	}
+
 	return view
 }
 
@@ -52,10 +53,12 @@ func (p *page) build() (objects []fyne.CanvasObject) {
 	if p.lastErr != nil {
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(p.lastErr), "", nil))
 	}
+
 	img, err := png.Decode(bytes.NewReader(p.service.Emblem()))
 	if err != nil {
 		return append(objects, section.Note(i18n.T("emblem.none")+". "+i18n.T("emblem.help")))
 	}
+
 	preview := &canvas.Image{Image: img, FillMode: canvas.ImageFillContain}
 	preview.SetMinSize(fyne.NewSquareSize(theme.Scaled(previewSize)))
 	return append(objects, section.Note(i18n.T("emblem.help")), section.Row(widget.NewPanel(preview)))

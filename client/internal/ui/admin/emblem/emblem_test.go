@@ -30,6 +30,7 @@ func TestScreenshots(t *testing.T) {
 	if err := png.Encode(&square, image.NewGray(image.Rect(0, 0, 8, 8))); err != nil {
 		t.Fatal(err)
 	}
+
 	for name, emblem := range map[string][]byte{"none": nil, "chosen": square.Bytes()} {
 		uitest.AssertScreenshot(
 			t,

@@ -41,6 +41,7 @@ func New(h *pane.Host, service Service) *section.View {
 	p := &pages{host: h, service: service}
 	p.all.Load(h, protocol.ListErasures.At(), nil)
 	view := section.NewRemoteTable(&p.all, p.list, p.openErasure)
+
 	view.Actions = func() section.Actions {
 		a := section.Actions{Buttons: []widget.MenuItem{section.Action("common.reload", icons.RefreshCw, p.all.Reload)}}
 		if p.me().IsSecretary() {
@@ -48,6 +49,7 @@ func New(h *pane.Host, service Service) *section.View {
 		}
 		return a
 	}
+
 	return view
 }
 
@@ -82,6 +84,7 @@ func (p *pages) list() section.Listing {
 		l.Rows = append(l.Rows, table.Row{ID: e.Hash, Cells: []table.Cell{{Text: fileName(e)}, {Text: p.nameOf(e.RequestedBy)},
 			section.TimeCell(e.RequestedAt), table.ChipCell(display.ErasureState(e)), {Text: backups}}})
 	}
+
 	return l
 }
 
@@ -120,12 +123,14 @@ func (p *pages) openErasure(hash string) {
 				append(append(objects, placesWarning(e.Places)...), section.Note(i18n.T("erase.waiting_help")))...,
 			)
 		}
+
 		if e.ApprovedBy != "" {
 			objects = append(objects, section.Note(i18n.T("erase.approved_by", p.nameOf(e.ApprovedBy))))
 		}
 		if e.State == protocol.ErasureErasing {
 			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("erase.running_help"), "", nil))
 		}
+
 		var buttons []fyne.CanvasObject
 		if e.MayAllowUpload {
 			buttons = append(buttons, widget.NewButton(i18n.T("erase.allow"), widget.ButtonTinted, func() {
@@ -134,6 +139,7 @@ func (p *pages) openErasure(hash string) {
 				})
 			}))
 		}
+
 		return p.layout(i18n.T("erase.title"), buttons, append(objects, p.backupSection(e)...)...)
 	})
 }
@@ -167,6 +173,7 @@ func (p *pages) backupSection(e protocol.Erasure) []fyne.CanvasObject {
 	case len(e.Backups) == 0:
 		objects = append(objects, widget.NewText(i18n.T("erase.backups_none"), widget.StyleBody))
 	}
+
 	for _, b := range e.Backups {
 		objects = append(objects, widget.Column(
 			0,
@@ -174,6 +181,7 @@ func (p *pages) backupSection(e protocol.Erasure) []fyne.CanvasObject {
 			section.Note(b.Name),
 		))
 	}
+
 	return append(objects, section.Note(i18n.T("erase.backups_help")))
 }
 
@@ -193,23 +201,28 @@ func (p *pages) openFileChoice() {
 	}
 	field.OnSubmitted = func(string) { search() }
 	search()
+
 	p.host.PushPanel(func() (any, bool) { return p.found.Revision, true }, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{section.Note(i18n.T("erase.choose_help")),
 			widget.Row(8, 0, field, widget.NewButton(i18n.T("erase.search"), widget.ButtonTinted, search).WithIcon(icons.Search))}
+
 		files := p.found.Value.Files
 		l := section.Listing{Columns: []table.Column{section.Whole("erase.find", 200, 2), section.Column("sign_ins.when", 170, 0)}}
 		for i, f := range files {
 			l.Rows = append(l.Rows, table.Row{ID: strconv.Itoa(i), Cells: []table.Cell{{Text: f.Name}, section.TimeCell(f.At)}})
 		}
+
 		if len(files) > 0 {
 			objects = append(objects, l.Inline(func(id string) {
 				i, _ := strconv.Atoi(id)
 				p.openForm(files[i])
 			}))
 		}
+
 		if len(p.found.Value.Files) == 0 && p.found.IsLoaded {
 			objects = append(objects, widget.EmptyState(icons.FileText, i18n.T("erase.no_files"), "", nil))
 		}
+
 		return pane.FormLayout(i18n.T("erase.choose"), p.host.Back, nil, append(objects, p.found.Status()...)...)
 	})
 }
@@ -228,6 +241,7 @@ func (p *pages) openForm(file protocol.ErasableFile) {
 			p.openErasure(file.Hash)
 		})
 		request := protocol.EraseFileRequest{Reason: reason.Value(), Places: file.Places}
+
 		pane.Fetch(p.host, protocol.RequestErasure.With(request, file.Hash), func(all protocol.Erasures, err error) {
 			if err == nil {
 				p.all.Set(all)
@@ -235,6 +249,7 @@ func (p *pages) openForm(file protocol.ErasableFile) {
 			done(err)
 		})
 	}
+
 	f.Save = func() error {
 		if p.found.Value.SecondPerson {
 			send()
@@ -243,12 +258,14 @@ func (p *pages) openForm(file protocol.ErasableFile) {
 		}
 		return nil
 	}
+
 	label := i18n.T("erase.continue")
 	help := i18n.T("erase.ask_help")
 	if p.found.Value.SecondPerson {
 		label = i18n.T("erase.send_request")
 		help = i18n.T("erase.waiting_help")
 	}
+
 	objects := append([]fyne.CanvasObject{
 		widget.NewText(file.Name, widget.StyleHeading),
 		section.Note(describeFile(file)),

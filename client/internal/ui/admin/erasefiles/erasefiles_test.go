@@ -34,6 +34,7 @@ var suite = desktest.Suite[*section.View](func(f *desktest.Fake) (*section.View,
 	f.Units = admin.OrgView{Me: roster.Actor{Person: "lan"}, Room: roster.State{People: map[roster.PersonID]roster.Person{
 		"lan": {ID: "lan", Name: "Đỗ Thị Lan", Admin: true}, "ha": {ID: "ha", Name: "Lê Thu Hà"}}}}
 	f.ErasableFiles.Files = []protocol.ErasableFile{sampleFile}
+
 	f.Erasures = protocol.Erasures{BackupsListed: true, Erasures: []protocol.Erasure{
 		{Hash: "theirs", Reason: "Tệp có thông tin cá nhân", Places: 3, State: protocol.ErasureWaiting, RequestedBy: "ha", RequestedAt: at},
 		{
@@ -59,6 +60,7 @@ var suite = desktest.Suite[*section.View](func(f *desktest.Fake) (*section.View,
 			},
 		},
 	}}
+
 	view := New(h, f)
 	view.Push(h, i18n.T("erase.title"))
 	return view, h
@@ -76,6 +78,7 @@ func TestErasingNeedsAReasonAndShowsTheResult(t *testing.T) {
 		if slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("erase.yes")) || !b.ShowsText(i18n.T("erase.places", 2)) {
 			t.Fatalf("no reason is needed, or the other place is not mentioned: %q", f.RecordedCalls)
 		}
+
 		b.TextFieldAt(0).SetText("Nhầm")
 		b.PressButton(i18n.T("erase.continue"))
 		b.PressButton(i18n.T("erase.yes"))
@@ -83,14 +86,17 @@ func TestErasingNeedsAReasonAndShowsTheResult(t *testing.T) {
 		if !b.ShowsText(i18n.Refusal(protocol.CodeUsedElsewhere)) {
 			t.Error("the refusal is not shown")
 		}
+
 		b.PressButton(i18n.T("erase.continue"))
 		b.PressButton(i18n.T("erase.yes"))
 		f.Erasures = protocol.Erasures{Erasures: []protocol.Erasure{{Hash: "new", Name: sampleFile.Name, State: protocol.ErasureErased}}}
 		f.PendingCallbacks[1](nil)
+
 		const erase = "PUT /v1/erasures/new {Reason:Nhầm Places:2}"
 		if !slices.Equal(f.RecordedCalls, []string{erase, erase}) || !b.ShowsText(i18n.T("erase.backups_unknown")) {
 			t.Errorf("calls: %q, or the result is not shown", f.RecordedCalls)
 		}
+
 		b.Host.Back()
 		if !b.ShowsText(i18n.T("erase.requester")) || b.Host.Stack.Depth() != 1 {
 			t.Error("going back does not lead to the list")
@@ -104,6 +110,7 @@ func TestOnlyAnotherPersonsRequestCanBeApproved(t *testing.T) {
 		if slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("erase.approve")) {
 			t.Error("the requester is offered to approve")
 		}
+
 		b.PressButton(i18n.T("erase.withdraw"))
 		b.Host.Back()
 		b.TapCard(i18n.T("erase.hidden_name"))

@@ -35,12 +35,14 @@ func (p *Pages) Accounts() *section.View {
 		}
 		return links
 	}
+
 	view.Actions = func() (a section.Actions) {
 		if len(additions()) > 0 {
 			a.Next = section.Action("identity.add_all", icons.Plus, func() { p.confirmAdding(additions()) })
 		}
 		return a
 	}
+
 	return view
 }
 
@@ -55,10 +57,12 @@ func (p *Pages) list() section.Listing {
 			section.Filter("schedule.state", 190, 0),
 		},
 	}
+
 	for _, a := range p.state.Value.Accounts {
 		l.Rows = append(l.Rows, table.Row{ID: a.ID, Cells: []table.Cell{{Text: a.Name, SortKey: text.NameSortKey(a.Name)}, {Text: a.Login},
 			{Text: a.Position}, {Text: strings.Join(a.UnitPath, " > ")}, stateCell(a)}})
 	}
+
 	return l
 }
 
@@ -95,6 +99,7 @@ func stateCell(a protocol.DirectoryAccount) table.Cell {
 	case len(a.Candidates) > 0 || a.HasNamesake:
 		return table.ChipCell(i18n.T("identity.has_candidate"), widget.ChipWaiting)
 	}
+
 	return table.Cell{}
 }
 
@@ -112,6 +117,7 @@ func (p *Pages) buildAccount(a protocol.DirectoryAccount) fyne.CanvasObject {
 	if a.Disabled {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("identity.disabled_help"), "", nil))
 	}
+
 	switch {
 	case a.Person != "":
 		objects = append(objects,
@@ -125,6 +131,7 @@ func (p *Pages) buildAccount(a protocol.DirectoryAccount) fyne.CanvasObject {
 		if a.HasNamesake {
 			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("identity.namesake"), "", nil))
 		}
+
 		for _, c := range a.Candidates {
 			objects = append(objects,
 				widget.Divider(),
@@ -134,10 +141,12 @@ func (p *Pages) buildAccount(a protocol.DirectoryAccount) fyne.CanvasObject {
 				})),
 			)
 		}
+
 		objects = append(objects, widget.Divider(), section.Note(i18n.T("identity.add_help")),
 			section.Row(section.Button("identity.add", icons.Plus, func() {
 				p.changeLinks(protocol.IdentityLink{Account: a.ID, Namesake: a.HasNamesake || len(a.Candidates) > 0})
 			})))
 	}
+
 	return pane.FormLayout(i18n.T("identity.title"), p.host.Back, pane.FooterWithNotices(nil, p.state.Notices()...), objects...)
 }

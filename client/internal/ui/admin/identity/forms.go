@@ -53,6 +53,7 @@ func (p *Pages) openLDAPForm() {
 	password := addSecretField(f, "identity.ldap_password", old.URL != "")
 	base := addField(f, "identity.ldap_base", "OU=UBND,DC=hailam,DC=gov,DC=vn", old.BaseDN, "identity.bad_dn")
 	group := field{f.AddInput(i18n.T("identity.ldap_group"), "", old.Group, false, protocol.MaxIdentitySetting), "identity.bad_dn"}
+
 	f.Save = func() error {
 		in := p.state.Value.Settings
 		in.LDAP = protocol.LDAPSettings{
@@ -65,6 +66,7 @@ func (p *Pages) openLDAPForm() {
 		if in.LDAP.URL == old.URL {
 			in.LDAP.Certificate = old.Certificate
 		}
+
 		p.submit(f, in, map[string]field{
 			"ldap.url":      address,
 			"ldap.user":     user,
@@ -72,8 +74,10 @@ func (p *Pages) openLDAPForm() {
 			"ldap.base_dn":  base,
 			"ldap.group":    group,
 		})
+
 		return nil
 	}
+
 	f.Open(i18n.T("identity.ldap"), i18n.T("common.save"), address.Field, user.Field, password.Field, base.Field, group.Field)
 }
 
@@ -88,6 +92,7 @@ func (p *Pages) openOIDCForm() {
 	options.Set(0, old.TrustEmail)
 	options.Set(1, old.OfflineAccess)
 	f.NonTextControlValues = func() any { return [2]bool{options.Selected[0], options.Selected[1]} }
+
 	f.Save = func() error {
 		in := p.state.Value.Settings
 		in.OIDC = protocol.OIDCSettings{
@@ -101,14 +106,17 @@ func (p *Pages) openOIDCForm() {
 		if in.OIDC.Issuer == old.Issuer {
 			in.OIDC.Certificate = old.Certificate
 		}
+
 		p.submit(f, in, map[string]field{
 			"oidc.issuer":        issuer,
 			"oidc.client_id":     client,
 			"oidc.client_secret": secret,
 			"oidc.room_url":      room,
 		})
+
 		return nil
 	}
+
 	f.Open(
 		i18n.T("identity.oidc"),
 		i18n.T("common.save"),

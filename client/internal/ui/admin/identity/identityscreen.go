@@ -49,6 +49,7 @@ func (p *Pages) Providers() *section.View {
 		}
 		return a
 	}
+
 	return view.WithNotices(model, p.state.Notices)
 }
 
@@ -68,6 +69,7 @@ func (p *Pages) buildOverview() []fyne.CanvasObject {
 	if !p.state.IsLoaded {
 		return nil
 	}
+
 	now := p.state.Value.Settings
 	ldap := provider{
 		"identity.ldap",
@@ -78,6 +80,7 @@ func (p *Pages) buildOverview() []fyne.CanvasObject {
 		now,
 		protocol.IdentitySettings{OIDC: now.OIDC},
 	}
+
 	oidc := provider{
 		"identity.oidc",
 		"identity.oidc_help",
@@ -87,6 +90,7 @@ func (p *Pages) buildOverview() []fyne.CanvasObject {
 		now,
 		protocol.IdentitySettings{LDAP: now.LDAP},
 	}
+
 	ldap.trusting.LDAP.Certificate = ldap.check.Certificate
 	oidc.trusting.OIDC.Certificate = oidc.check.Certificate
 	providers := slices.Concat(p.buildProvider(ldap), []fyne.CanvasObject{widget.Divider()}, p.buildProvider(oidc))
@@ -100,6 +104,7 @@ func (p *Pages) buildProvider(v provider) []fyne.CanvasObject {
 			pane.WithSideColumn(about, widget.DialogButtons(section.Button("identity.set_up", icons.Plus, v.edit)), 300, 180),
 		}
 	}
+
 	out := []fyne.CanvasObject{about, widget.NewText(v.address, widget.StyleBody)}
 	switch key, known := textKeyByProblem[v.check.Problem]; {
 	case v.check.At.IsZero():
@@ -119,6 +124,7 @@ func (p *Pages) buildProvider(v provider) []fyne.CanvasObject {
 	default:
 		out = append(out, widget.NewBanner(widget.BannerError, v.check.Detail, "", nil))
 	}
+
 	turnOff := widget.NewButton(i18n.T("identity.turn_off"), widget.ButtonDestructive, func() {
 		p.host.Confirm(widget.Confirmation{
 			Title:       i18n.T("identity.turn_off_ask", i18n.T(v.titleKey)),
@@ -128,5 +134,6 @@ func (p *Pages) buildProvider(v provider) []fyne.CanvasObject {
 			Destructive: true,
 		}, func() { p.send(protocol.SaveIdentitySettings.With(v.without)) })
 	})
+
 	return append(out, section.Row(section.Button("common.edit", icons.Pencil, v.edit), turnOff))
 }

@@ -40,6 +40,7 @@ var suite = desktest.Suite[*Pages](func(f *desktest.Fake) (*Pages, *pane.Host) {
 			{ID: "off", Login: "toan.cb", Name: "Châu Bảo Toàn", Disabled: true},
 		},
 	}
+
 	h := desktest.NewHost(f)
 	p := New(h)
 	p.Providers().Push(h, i18n.T("identity.title"))
@@ -124,6 +125,7 @@ func TestScreenshots(t *testing.T) {
 	for _, page := range []string{"overview", "accounts", "oidc-form"} {
 		suite.TakeScreenshot(t, "identity-"+page, fake, fyne.NewSize(1024, 768), i18n.Vietnamese, desktest.LightTheme, openerByPage[page])
 	}
+
 	suite.TakeScreenshot(
 		t,
 		"identity-account-phone-dark",
@@ -133,6 +135,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.DarkTheme,
 		openerByPage["account"],
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"identity-ldap-form-en-200",

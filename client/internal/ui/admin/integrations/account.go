@@ -48,21 +48,25 @@ func (p *Pages) listAccounts() section.Listing {
 		},
 		Empty: section.Note(i18n.T("integrations.accounts_help")),
 	}
+
 	for _, a := range p.all.Value.Accounts {
 		use, problem := "", ""
 		if len(a.Keys) > 0 {
 			use = lastUse(slices.MaxFunc(a.Keys, func(a, b protocol.APIKey) int { return a.LastUsed.Compare(b.LastUsed) }))
 		}
+
 		if p.needsOwner(a) {
 			problem = i18n.T("integrations.needs_owner")
 		} else if !slices.ContainsFunc(a.Keys, func(k protocol.APIKey) bool { return k.Revoked.IsZero() }) {
 			problem = i18n.T("integrations.no_key")
 		}
+
 		l.Rows = append(l.Rows, table.Row{
 			ID:    a.ID,
 			Cells: []table.Cell{{Text: a.Name}, {Text: use}, table.ChipCell(problem, widget.ChipWaiting)},
 		})
 	}
+
 	return l
 }
 
@@ -90,6 +94,7 @@ func (p *Pages) buildAccount(a protocol.ServiceAccount) fyne.CanvasObject {
 	if owner, ok := p.service.People().Person(roster.PersonID(a.Owner)); ok {
 		objects = append(objects, section.Note(i18n.T("integrations.owner", owner.Name)))
 	}
+
 	objects = append(objects, checkedLines(labels(scopeKeyPrefix, a.Scopes))...)
 	objects = append(objects, section.Row(section.Button("common.edit", icons.Pencil, func() { p.openAccountForm(a) }),
 		section.Button("integrations.log", icons.List, func() { p.openLog(protocol.ServiceAccountLogPrefix+a.ID, a.Name) }),
@@ -98,9 +103,11 @@ func (p *Pages) buildAccount(a protocol.ServiceAccount) fyne.CanvasObject {
 	for _, k := range slices.Backward(a.Keys) {
 		objects = append(objects, p.buildKey(a.ID, k)...)
 	}
+
 	if len(a.Keys) == 0 {
 		objects = append(objects, section.Note(i18n.T("integrations.no_key")))
 	}
+
 	objects = append(objects, section.Note(i18n.T("integrations.reference")))
 	return p.layout(
 		i18n.T("integrations.account"),
@@ -120,6 +127,7 @@ func (p *Pages) buildKey(account string, k protocol.APIKey) []fyne.CanvasObject 
 		data.Subtitle = i18n.Join("\n", i18n.T("integrations.key_revoked", section.FormatTime(k.Revoked)), lastUse(k))
 		return []fyne.CanvasObject{widget.NewCard(data, nil)}
 	}
+
 	revoke := widget.NewButton(i18n.T("integrations.revoke"), widget.ButtonDestructive, func() {
 		p.confirm(
 			i18n.T("integrations.revoke_ask", data.Title),
@@ -130,6 +138,7 @@ func (p *Pages) buildKey(account string, k protocol.APIKey) []fyne.CanvasObject 
 			},
 		)
 	})
+
 	return []fyne.CanvasObject{widget.NewCard(data, nil), section.Row(revoke)}
 }
 
@@ -146,19 +155,23 @@ func (p *Pages) openAccountForm(old protocol.ServiceAccount) {
 	f := form.New(p.host, "service-account", old.ID)
 	name := f.AddInput(i18n.T("integrations.name"), i18n.T("integrations.name_hint"), old.Name, true, roster.MaxName)
 	scopes := newChoices(f, scopeKeyPrefix, protocol.Scopes(), old.Scopes)
+
 	f.Save = func() error {
 		settings := protocol.ServiceAccountSettings{Name: name.Value(), Scopes: scopes.values()}
 		if len(settings.Scopes) == 0 {
 			return errNothingSelected
 		}
+
 		p.submit(f, protocol.SaveServiceAccount.With(settings, id), nil, func(string) {
 			if old.ID == "" {
 				p.openAccount(id)
 				p.issueKey(id)
 			}
 		})
+
 		return nil
 	}
+
 	f.Open(
 		i18n.T("integrations.account"),
 		i18n.T("common.save"),

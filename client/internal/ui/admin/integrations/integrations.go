@@ -84,11 +84,13 @@ func (p *Pages) showSecret(title, secret string) {
 		if copied {
 			objects = append(objects, widget.NewBanner(widget.BannerSuccess, i18n.T("integrations.copied"), "", nil))
 		}
+
 		copySecret := widget.NewButton(i18n.T("integrations.copy"), widget.ButtonFilled, func() {
 			input.CopyText(secret)
 			copied = true
 			h.Refresh()
 		}).WithIcon(icons.Copy)
+
 		return pane.FormLayout(
 			title,
 			h.Back,

@@ -26,6 +26,7 @@ var suite = desktest.Suite[*Pages](func(f *desktest.Fake) (*Pages, *pane.Host) {
 	at := desktest.SampleMeetingStartTime
 	owner := device.PersonRow{ID: "admin", Name: "Trần Thu Vân", IsAdmin: true}
 	f.Roster.People = append(slices.Clip(f.Roster.People), owner)
+
 	f.IntegrationList = protocol.Integrations{
 		Accounts: []protocol.ServiceAccount{
 			{
@@ -59,6 +60,7 @@ var suite = desktest.Suite[*Pages](func(f *desktest.Fake) (*Pages, *pane.Host) {
 			LastAttempt: protocol.WebhookAttempt{At: at, Error: "HTTP 503 Service Unavailable"},
 		}},
 	}
+
 	h := desktest.NewHost(f)
 	p := New(h, f, nil)
 	p.Accounts().Push(h, i18n.T("integrations.accounts"))
@@ -106,10 +108,12 @@ func TestNewAccountShowsItsKeyOnce(t *testing.T) {
 		if input.ClipboardText() != sampleKey {
 			t.Errorf("the clipboard has %q", input.ClipboardText())
 		}
+
 		b.PressButton(i18n.T("common.done"))
 		if b.ShowsText(sampleKey) || b.UI.all.Value.Secret != "" {
 			t.Error("the key is kept after its page was closed")
 		}
+
 		wantText(b, i18n.T("integrations.keys"))
 	})
 }
@@ -157,6 +161,7 @@ func TestNewWebhookGetsASecretAfterALostResponse(t *testing.T) {
 		if lastRequest(b)[1] != path+"/secret" {
 			t.Fatalf("requests: %q", b.Fake.RecordedCalls)
 		}
+
 		list.Secret = "whsec_c2VjcmV0"
 		respond(b, nil)
 		wantText(b, list.Secret)
@@ -194,6 +199,7 @@ func TestScreenshots(t *testing.T) {
 	for _, page := range []string{"list", "account", "account-form"} {
 		suite.TakeScreenshot(t, "integrations-"+page, fake, small, i18n.Vietnamese, desktest.LightTheme, openerByPage[page])
 	}
+
 	suite.TakeScreenshot(
 		t,
 		"integrations-key-phone-dark",
@@ -203,6 +209,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.DarkTheme,
 		openerByPage["key"],
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"integrations-webhook-phone",
@@ -212,6 +219,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		openerByPage["webhook"],
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"integrations-webhook-en-200",

@@ -68,6 +68,7 @@ func (p *Pages) listWebhooks() section.Listing {
 		},
 		Empty: section.Note(i18n.T("integrations.webhooks_help")),
 	}
+
 	for _, w := range p.all.Value.Webhooks {
 		cells := []table.Cell{{Text: w.URL}, {Text: i18n.JoinWithDots(append([]string{lastAttempt(w)}, queueLines(w)...)...)}}
 		if w.LastAttempt.Error != "" {
@@ -75,6 +76,7 @@ func (p *Pages) listWebhooks() section.Listing {
 		}
 		l.Rows = append(l.Rows, table.Row{ID: w.ID, Cells: cells})
 	}
+
 	return l
 }
 
@@ -100,9 +102,11 @@ func (p *Pages) buildWebhook(w protocol.Webhook) fyne.CanvasObject {
 	default:
 		objects = append(objects, widget.NewBanner(widget.BannerSuccess, lastAttempt(w), "", nil))
 	}
+
 	for _, line := range queueLines(w) {
 		objects = append(objects, widget.NewText(line, widget.StyleBody))
 	}
+
 	replaceSecret := func() {
 		p.confirm(
 			i18n.T("integrations.replace_secret_ask"),
@@ -113,11 +117,13 @@ func (p *Pages) buildWebhook(w protocol.Webhook) fyne.CanvasObject {
 			},
 		)
 	}
+
 	objects = slices.Concat(
 		objects,
 		[]fyne.CanvasObject{widget.Divider(), form.NewControlLabel(i18n.T("integrations.events"))},
 		checkedLines(labels(eventKeyPrefix, w.Events)),
 	)
+
 	objects = append(objects,
 		section.Row(
 			section.Button("common.edit", icons.Pencil, func() { p.openWebhookForm(w) }),
@@ -125,6 +131,7 @@ func (p *Pages) buildWebhook(w protocol.Webhook) fyne.CanvasObject {
 			p.deleteButton(hostOf(w), i18n.T("integrations.delete_webhook_help"), protocol.DeleteWebhook.At(w.ID)),
 		),
 	)
+
 	test := section.Button("integrations.test", icons.Send, func() { p.send(protocol.TestWebhook.At(w.ID), nil) })
 	return p.layout(i18n.T("integrations.webhook"), []fyne.CanvasObject{test}, objects...)
 }
@@ -140,6 +147,7 @@ func (p *Pages) openWebhookForm(old protocol.Webhook) {
 	if old.ID == "" {
 		old.Events = protocol.WebhookEventTypes()
 	}
+
 	address := f.AddInput(
 		i18n.T("integrations.url"),
 		i18n.T("common.example", "https://qlvb.example.gov.vn/phong-hop"),
@@ -147,6 +155,7 @@ func (p *Pages) openWebhookForm(old protocol.Webhook) {
 		true,
 		protocol.MaxWebhookURL,
 	)
+
 	events := newChoices(f, eventKeyPrefix, protocol.WebhookEventTypes(), old.Events)
 	showURLError := func(err error) bool {
 		refusal, ok := errors.AsType[*session.Error](err)
@@ -156,11 +165,13 @@ func (p *Pages) openWebhookForm(old protocol.Webhook) {
 		}
 		return ok
 	}
+
 	f.Save = func() error {
 		settings := protocol.WebhookSettings{URL: address.Value(), Events: events.values()}
 		if len(settings.Events) == 0 {
 			return errNothingSelected
 		}
+
 		p.submit(f, protocol.SaveWebhook.With(settings, id), showURLError, func(secret string) {
 			if old.ID != "" {
 				return
@@ -172,7 +183,9 @@ func (p *Pages) openWebhookForm(old protocol.Webhook) {
 				p.send(protocol.ReplaceWebhookSecret.At(id), p.showWebhookSecret)
 			}
 		})
+
 		return nil
 	}
+
 	f.Open(i18n.T("integrations.webhook"), i18n.T("common.save"), address.Field, events.column(i18n.T("integrations.events")))
 }

@@ -43,6 +43,7 @@ func (rp *Pages) suggestPeopleFromOtherRooms(x *personFields) {
 func (d *otherRoomPeopleSearch) update() {
 	rp := d.pages
 	typed := strings.TrimSpace(d.fields.name.Field.Text())
+
 	writing := d.fields.form.FocusedInput == d.fields.name && len([]rune(typed)) >= minSearchLen
 	if writing && !rp.serverHasOneRoom && !d.requestPending && typed != d.lastQuery {
 		d.requestPending = true
@@ -54,6 +55,7 @@ func (d *otherRoomPeopleSearch) update() {
 			d.update()
 		})
 	}
+
 	var offered []protocol.DirectoryPerson
 	if writing {
 		people := rp.roster().People
@@ -62,6 +64,7 @@ func (d *otherRoomPeopleSearch) update() {
 		})
 		offered = offered[:min(len(offered), form.MaxSuggestions)]
 	}
+
 	if d.fields.name.Suggestions.RebuildIfChanged(offered, func() fyne.CanvasObject { return d.buildPersonCards(offered) }) {
 		d.fields.form.Refresh()
 	}
@@ -71,6 +74,7 @@ func (d *otherRoomPeopleSearch) buildPersonCards(people []protocol.DirectoryPers
 	if len(people) == 0 {
 		return nil
 	}
+
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("desk.other_rooms"), widget.StyleSecondary)}
 	for _, p := range people {
 		data := widget.CardData{
@@ -84,6 +88,7 @@ func (d *otherRoomPeopleSearch) buildPersonCards(people []protocol.DirectoryPers
 		}
 		objects = append(objects, widget.NewCard(data, func() { d.confirmRequest(p) }))
 	}
+
 	return widget.Column(8, objects...)
 }
 
@@ -91,6 +96,7 @@ func (d *otherRoomPeopleSearch) buildPersonCards(people []protocol.DirectoryPers
 func (d *otherRoomPeopleSearch) confirmRequest(p protocol.DirectoryPerson) {
 	id := string(p.Person.ID)
 	call := protocol.RequestPerson.With(d.fields.readPerson(p.Person.ID), id).Call
+
 	question := widget.Confirmation{
 		Title:    i18n.T("join_room.request_ask", p.Person.Name),
 		HelpText: i18n.T("join_room.request_help"),
@@ -103,5 +109,6 @@ func (d *otherRoomPeopleSearch) confirmRequest(p protocol.DirectoryPerson) {
 		question.YesLabel = i18n.T("erase.withdraw")
 		question.NoLabel = i18n.T("common.close")
 	}
+
 	d.pages.host.Confirm(question, func() { d.pages.host.Send(call, d.fields.form.BeginRequest(nil)) })
 }

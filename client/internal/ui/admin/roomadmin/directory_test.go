@@ -43,17 +43,21 @@ func TestPeopleOfOtherRoomsAreOffered(t *testing.T) {
 		if len(b.Fake.RequestsTo(protocol.SearchDirectory)) != 0 {
 			t.Errorf("searched for a single letter: %q", b.Fake.RequestsTo(protocol.SearchDirectory))
 		}
+
 		b.TextFieldAt(0).SetText("Ng")
 		if !b.ShowsText("Nguyễn Văn Lâm") || !b.ShowsText("Nguyễn Thị Nga") || b.ShowsText("Đỗ Văn Hưng") {
 			t.Fatal("want suggestions only for people who are not on the roster")
 		}
+
 		b.TextFieldAt(3).SetText("70")
 		b.TapCard("Nguyễn Văn Lâm")
 		b.PressButton(i18n.T("join_room.request"))
+
 		calls := fmt.Sprint(b.Fake.RecordedCalls)
 		if !strings.Contains(calls, "PUT /v1/directory/lam/request") || !strings.Contains(calls, "Order:70") {
 			t.Fatalf("calls: %s", calls)
 		}
+
 		b.Fake.PendingCallbacks[0](nil)
 		if b.Host.Stack.Depth() != 0 {
 			t.Error("the form is still open")

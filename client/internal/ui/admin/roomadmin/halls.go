@@ -27,6 +27,7 @@ func (rp *Pages) Halls() *section.View {
 			}
 		}
 	})
+
 	view.Actions = func() section.Actions {
 		return section.Actions{Next: section.Action("halls.add", icons.Plus, func() { rp.editHall(roster.Hall{}) })}
 	}
@@ -45,6 +46,7 @@ func (rp *Pages) listHalls() section.Listing {
 		}
 		l.Rows = append(l.Rows, table.Row{ID: string(h.ID), Cells: []table.Cell{{Text: h.Name}, seats}})
 	}
+
 	return l
 }
 
@@ -54,6 +56,7 @@ func (rp *Pages) editHall(h roster.Hall) {
 	id := cmp.Or(h.ID, roster.HallID(uuid.NewString())) // the same for every attempt, because a response may be lost
 	send := func(c roster.SetHall) { rp.host.Send(protocol.SaveHall.With(c).Call, f.BeginRequest(nil)) }
 	name := f.AddInput(i18n.T("halls.name"), "", h.Name, true, org.MaxText)
+
 	name.Validate = func(typed string) string {
 		if slices.ContainsFunc(rp.roster().Halls, func(o roster.Hall) bool {
 			return o.ID != id && org.NameKey(o.Name) == org.NameKey(typed)
@@ -62,14 +65,17 @@ func (rp *Pages) editHall(h roster.Hall) {
 		}
 		return ""
 	}
+
 	f.Save = func() error {
 		send(roster.SetHall{ID: id, Name: name.Value()})
 		return nil
 	}
+
 	if h.ID == "" {
 		f.Open(i18n.T("halls.add"), i18n.T("common.add"), name.Field)
 		return
 	}
+
 	ask := widget.Confirmation{
 		Title:       i18n.T("units.delete_ask", h.Name),
 		HelpText:    i18n.T("halls.delete_help"),
@@ -77,6 +83,7 @@ func (rp *Pages) editHall(h roster.Hall) {
 		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	}
+
 	remove := widget.NewButton(i18n.T("common.delete"), widget.ButtonDestructive, func() {
 		rp.host.Confirm(ask, func() { send(roster.SetHall{ID: id, Remove: true}) })
 	}).WithIcon(icons.Trash2)

@@ -25,6 +25,7 @@ func TestRenameAndRemoveAHall(t *testing.T) {
 			b.TextFieldAt(0).SetText(name)
 			b.PressButton(i18n.T("common.save"))
 		}
+
 		b.Fake.PendingCallbacks[0](nil)
 		b.UI.editHall(b.Fake.Roster.Halls[1])
 		b.PressButton(i18n.T("common.delete"))

@@ -46,6 +46,7 @@ func (rp *Pages) OpenPeopleImportPage() {
 		choices:   map[string]roster.PersonID{},
 		ticks:     map[int]bool{},
 	}
+
 	p.entry.SetMinRowsVisible(3)
 	p.entry.Wrapping = fyne.TextWrapOff
 	p.entry.OnChanged = func(string) {
@@ -57,6 +58,7 @@ func (rp *Pages) OpenPeopleImportPage() {
 		section.Whole("desk.column_notes", 180, 2))
 	p.preview.OnSelectionChanged = p.readTicks
 	buttons := []fyne.CanvasObject{p.skipped, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, rp.host.Back), p.addButton}
+
 	p.object = pane.ActionLayout(
 		i18n.T("desk.paste_people"),
 		rp.host.Back,
@@ -64,8 +66,10 @@ func (rp *Pages) OpenPeopleImportPage() {
 		widget.Column(4, section.Note(i18n.T("desk.paste_help")), p.entry),
 		p.preview,
 	)
+
 	p.refresh()
 	rp.host.Stack.Push(pane.Page{Object: p.object, InitialFocus: p.entry, Refresh: p.refresh})
+
 	// Take a table from the clipboard only if it has a header, because any text parses as a list of names.
 	if copied := readSheet(input.ClipboardText()); copied.hasHeader && len(copied.rows) > 0 {
 		p.entry.SetText(input.ClipboardText())
@@ -83,11 +87,13 @@ func (p *pastePage) readTicks() {
 	for _, id := range p.preview.Selection() {
 		selected[id] = true
 	}
+
 	for n, r := range p.rows {
 		if r.errorTranslationKey == "" {
 			p.ticks[n] = selected[strconv.Itoa(n)]
 		}
 	}
+
 	p.refresh()
 }
 
@@ -101,6 +107,7 @@ func (p *pastePage) refresh() bool {
 		p.preview.Hidden = len(p.rows) == 0
 		return nil
 	})
+
 	var ticked []importRow
 	var ids []string
 	for n, r := range p.rows {
@@ -109,12 +116,14 @@ func (p *pastePage) refresh() bool {
 			ids = append(ids, strconv.Itoa(n))
 		}
 	}
+
 	if !slices.Equal(ids, p.preview.Selection()) {
 		p.preview.SetSelection(ids...)
 	}
 	if p.updateButton(ticked) || changed {
 		p.object.Refresh()
 	}
+
 	return true
 }
 
@@ -128,11 +137,13 @@ func (p *pastePage) updateButton(ticked []importRow) bool {
 	if n := len(p.rows) - len(ticked); n > 0 {
 		skipped = i18n.T("desk.paste_skipped", i18n.FormatNumber(n))
 	}
+
 	changed := label != p.addButton.Label() || skipped != p.skipped.Text()
 	p.addButton.OnTapped = func() { p.confirmAndImport(label, ticked) }
 	p.addButton.SetLabel(label)
 	p.addButton.SetEnabled(len(ticked) > 0)
 	p.skipped.SetText(skipped)
+
 	return changed
 }
 
@@ -142,11 +153,13 @@ func (p *pastePage) confirmAndImport(label string, ticked []importRow) {
 		p.host.Back()
 		p.importPeople(ticked)
 	}
+
 	at := slices.IndexFunc(p.rows, func(r importRow) bool { return r.errorTranslationKey == "desk.paste_choose" })
 	if at < 0 {
 		run()
 		return
 	}
+
 	p.host.Confirm(widget.Confirmation{
 		Title:    i18n.T("desk.paste_unchosen", p.rows[at].person.Name),
 		HelpText: i18n.T("desk.paste_unchosen_help"),
@@ -183,14 +196,17 @@ func previewRows(rows []importRow, choose func(row string, who roster.PersonID))
 		case r.hasUnitFromAbove:
 			note = table.Cell{Text: i18n.T("desk.paste_unit_above"), Color: theme.SecondaryTextColor}
 		}
+
 		order := i18n.FormatNumber(r.person.Order)
 		if r.isDoubtful {
 			order = ""
 		}
+
 		out = append(out, table.Row{ID: strconv.Itoa(n), Cells: []table.Cell{{Text: r.person.Honorific.Before(r.person.Name)},
 			{Text: r.person.FullPosition()}, {Text: order}, {Text: i18n.JoinWithDots(r.contact.Mail, r.contact.Phone)},
 			withCandidates(note, r, choose)}})
 	}
+
 	return out
 }
 
@@ -199,11 +215,13 @@ func withCandidates(note table.Cell, r importRow, choose func(row string, who ro
 	if len(r.candidates) == 0 {
 		return note
 	}
+
 	people := append(slices.Clone(r.candidates), roster.Person{ID: namesake, Name: i18n.T("desk.paste_namesake")})
 	for _, p := range people {
 		note.Options = append(note.Options, p.Name)
 		note.OptionDetails = append(note.OptionDetails, p.FullPosition())
 	}
+
 	note.Text = cmp.Or(note.Text, i18n.T("desk.paste_namesake"))
 	note.OnChoose = func(i int) { choose(r.key, people[i].ID) }
 	return note

@@ -55,8 +55,10 @@ func TestParseTable(t *testing.T) {
 				strings.TrimPrefix(r.errorTranslationKey, "desk.paste_")+map[bool]string{true: "not_a_person"}[r.isDoubtful],
 			))
 		}
+
 		return strings.Join(out, "; ")
 	}
+
 	known := []device.PersonRow{
 		{ID: "ha", Name: "Lê Thu Hà", Position: "Giám đốc", Unit: "Sở Tài chính", Precedence: 20},
 		{Name: "Màn hình", IsProjector: true, Precedence: 900},
@@ -87,6 +89,7 @@ func TestParseTable(t *testing.T) {
 			t.Errorf("%q:\n%s, want\n%s", pasted, got, want)
 		}
 	}
+
 	for pasted, want := range map[string]roster.Contact{
 		"Họ tên\tSố điện thoại\tE-mail\nAn\t912 345 678\tan@hailam.vn": {
 			Mail:  "an@hailam.vn",
@@ -108,18 +111,22 @@ func TestParseTable(t *testing.T) {
 			t.Errorf("%q: %+v", pasted, rows)
 		}
 	}
+
 	rows := parseTable("Tên\tEmail\nAn\tan@", admin.PeopleView{People: known}, nil)
 	if rows[0].errorTranslationKey != "" || rows[0].unreadContact != "an@" {
 		t.Errorf("an invalid address gives %+v", rows)
 	}
+
 	var long strings.Builder
 	for n := range maxPastedRows + 1 {
 		fmt.Fprintf(&long, "An %d\n", n)
 	}
+
 	if rows := parseTable(long.String(), admin.PeopleView{}, nil); len(validRows(rows)) != maxPastedRows ||
 		rows[maxPastedRows].errorTranslationKey != "desk.paste_later" {
 		t.Errorf("%d of %d people are added", len(validRows(rows)), len(rows))
 	}
+
 	if rows := parseTable(strings.Repeat("x", roster.MaxName+1), admin.PeopleView{}, nil); len(rows) != 1 ||
 		rows[0].errorTranslationKey != "desk.paste_too_long" {
 		t.Errorf("a name that is too long: %+v", rows)
@@ -154,6 +161,7 @@ func TestImportPeopleFromPastedTable(t *testing.T) {
 		if !b.ShowsText(i18n.T("desk.paste_known")) {
 			t.Error("the known person is not marked")
 		}
+
 		b.PressButton(i18n.N("desk.paste_add", 2))
 		b.AssertCalls("add person Vũ Thị Mai|Trưởng phòng|Sở Y tế|70|false|person PIN 6 digits")
 		b.Host.Stack.HandleEscape() // ignored while a request is pending
@@ -162,21 +170,25 @@ func TestImportPeopleFromPastedTable(t *testing.T) {
 		if !b.ShowsText(i18n.Refusal("network")) {
 			t.Fatal("the refusal is not shown")
 		}
+
 		b.PressButton(i18n.T("desk.paste_go_on"))
 		b.Fake.PendingCallbacks[2](nil)
 		if len(b.Fake.RecordedCalls) != 3 || b.Fake.RecordedCalls[1] != b.Fake.RecordedCalls[2] {
 			t.Errorf("calls = %q", b.Fake.RecordedCalls)
 		}
+
 		b.PressButton(i18n.T("common.done"))
 		b.PressButton(i18n.T("common.no")) // the PINs were not copied yet
 		b.PressButton(i18n.T("desk.copy_list"))
 		list := fyne.CurrentApp().Clipboard().Content()
+
 		lines := strings.Split(strings.TrimSpace(list), "\n")
 		if len(lines) != 2 ||
 			!strings.HasPrefix(lines[0], "Vũ Thị Mai\tTrưởng phòng\tSở Y tế\t") ||
 			len(lines[1]) < len("Đặng Văn Ước\tChuyên viên chính\t\t123 456") {
 			t.Errorf("copied: %q", list)
 		}
+
 		b.PressButton(i18n.T("common.done"))
 		if b.Host.Stack.Depth() != 1 {
 			t.Errorf("%d pages", b.Host.Stack.Depth())
@@ -197,14 +209,17 @@ func TestImportPrintsPINSlips(t *testing.T) {
 		b.PressButton(i18n.N("desk.paste_add", 1))
 		b.Fake.PendingCallbacks[0](nil)
 		b.PressButton(i18n.T("pins.print"))
+
 		pin, _ := strings.CutPrefix(b.Fake.RecordedCalls[1], "handouts [{new ")
 		if !b.ShowsText(deskui.FormatPIN(strings.TrimSuffix(pin, "}]"))) {
 			t.Errorf("the slip does not have the PIN on screen: %q", b.Fake.RecordedCalls)
 		}
+
 		b.Fake.OnPINProgress(admin.BulkPINChangeProgress{ErrorCode: "network"})
 		if !b.ShowsText(i18n.Refusal("network")) {
 			t.Error("the failure is not shown")
 		}
+
 		b.PressButton(i18n.T("pins.print"))
 		b.Fake.OnPINProgress(admin.BulkPINChangeProgress{HandoutPDF: []byte("%PDF")})
 		b.PressButton(i18n.T("common.done")) // printed, so no confirmation
@@ -238,6 +253,7 @@ func TestPastedNamesakeWaitsForAChoice(t *testing.T) {
 		if !b.ShowsText(i18n.N("desk.paste_add", 0)) {
 			t.Error("the row is added without a choice")
 		}
+
 		for option, want := range []roster.PersonID{"ha", ""} {
 			choices := map[string]roster.PersonID{}
 			withCandidates(table.Cell{}, parseTable(row, b.Fake.Roster, nil)[0], func(key string, who roster.PersonID) {
@@ -258,10 +274,12 @@ func TestTicksDecideWhoIsAdded(t *testing.T) {
 		if !b.ShowsText(i18n.N("desk.paste_add", 4)) || !b.ShowsText(i18n.T("desk.paste_skipped", 2)) {
 			t.Error("the rows without a number are ticked")
 		}
+
 		b.TickRows("Vũ Ga")
 		if !b.ShowsText(i18n.N("desk.paste_add", 5)) {
 			t.Error("a tick is ignored")
 		}
+
 		preview, id := b.FindRow("Vũ An")
 		preview.SetSelection(id)
 		preview.OnSelectionChanged()
@@ -282,6 +300,7 @@ func TestGroupHeadingsGiveTheUnit(t *testing.T) {
 			got = append(got, r.person.Name+"|"+r.person.Unit)
 		}
 	}
+
 	want := []string{
 		"Vũ An|", "Vũ Ba|Văn phòng HĐND và UBND", "Vũ Ca|Phòng Văn hóa - Xã hội", "Ban Văn Da|Phòng Văn hóa - Xã hội",
 		"Vũ Ga|Công an xã", "Vũ Ha|",
@@ -299,6 +318,7 @@ func TestNamesakesInOneTableAreToldApartByTheirAddresses(t *testing.T) {
 		if len(rows) != 2 {
 			t.Errorf("%d people are added, want 2", len(rows))
 		}
+
 		b.UI.OpenPeopleImportPage()
 		findPasteField(b).SetText(first + "Vi Văn Tuấn\tỦy viên\tVăn phòng\t")
 		b.PressButton(i18n.N("desk.paste_add", 1))
@@ -317,15 +337,18 @@ func TestMergedUnitCellsAreFilledDownWithinTheirGroup(t *testing.T) {
 		}
 		return out
 	}
+
 	const merged = "1\tVi An\tTP\tKinh tế\n2\tVi Ba\tCV\t\n3\tVi Ca\tTP\tVăn hóa\n4\tVi Di\tCV\t\nII\tKHÁCH MỜI\n5\tVi Em\tCV\t\n"
 	if got, want := units(merged), []string{"Kinh tế", "Kinh tế", "Văn hóa", "Văn hóa", ""}; !slices.Equal(got, want) {
 		t.Errorf("merged cells: %q, want %q", got, want)
 	}
+
 	got := units("1\tVi An\tTP\tKinh tế\n2\tVi Ba\tCV\tKinh tế\n3\tVi Ca\tCV\t\n")
 	want := []string{"Kinh tế", "Kinh tế", ""}
 	if !slices.Equal(got, want) {
 		t.Errorf("a list that repeats its units: %q, want %q", got, want)
 	}
+
 	for name, rows := range map[string]string{
 		"the first person": "1\tVi Hà\tCV\t\n" + merged,
 		"a head":           strings.Replace(merged, "Vi Ba\tCV", "Vi Ba\tTrưởng Công an", 1),

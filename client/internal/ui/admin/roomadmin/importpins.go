@@ -61,6 +61,7 @@ func (rp *Pages) AddPeople(people []protocol.CreatePersonRequest) {
 			positions: p.Positions,
 		})
 	}
+
 	x.start()
 }
 
@@ -73,6 +74,7 @@ func (x *rosterImport) start() {
 		)
 		return true
 	}
+
 	refresh()
 	x.pages.host.Stack.Push(pane.Page{Object: part.Object(), OnBack: x.closePage, Refresh: refresh})
 	x.importNext()
@@ -88,6 +90,7 @@ func (x *rosterImport) importNext() {
 		rp.host.Refresh()
 		return
 	}
+
 	onResult := rp.host.Lifecycle.MainThreadCallback(func(err error) {
 		x.lastErr = err
 		if err == nil {
@@ -96,6 +99,7 @@ func (x *rosterImport) importNext() {
 		}
 		rp.host.Refresh()
 	})
+
 	p := &x.people[x.importedCount]
 	switch {
 	case !p.alreadyOnRoster: // a retry reuses the ID, because the response may have been lost
@@ -154,6 +158,7 @@ func (x *rosterImport) build() fyne.CanvasObject {
 	case x.pinsCopied:
 		objects = append(objects, widget.NewBanner(widget.BannerSuccess, i18n.T("desk.copied"), "", nil))
 	}
+
 	objects = append(objects, widget.NewText(i18n.T("desk.pin_once"), widget.StyleSecondary))
 	var rows []table.Row
 	for _, p := range x.addedPeople() {
@@ -162,21 +167,25 @@ func (x *rosterImport) build() fyne.CanvasObject {
 			Cells: []table.Cell{{Text: p.person.Name}, {Text: deskui.FormatPIN(p.pin)}, {Text: p.person.FullPosition()}},
 		})
 	}
+
 	pins := table.New(
 		section.Whole("desk.column_name", 200, 1),
 		section.Column("signin.pin", 120, 0),
 		section.Column("desk.column_position", 200, 3),
 	)
+
 	pins.SetRows(rows)
 	list := widget.NewButton(i18n.T("desk.copy_list"), widget.ButtonTinted, func() {
 		fyne.CurrentApp().Clipboard().SetContent(x.namesAndPINsAsText())
 		x.pinsCopied = true
 		x.pages.host.Refresh()
 	}).WithIcon(icons.Copy)
+
 	list.SetEnabled(len(x.addedPeople()) > 0)
 	done := widget.NewButton(i18n.T("common.done"), widget.ButtonFilled, x.closePage)
 	done.SetEnabled(!x.isBusy())
 	buttons := append(x.slipButton(), list, done)
+
 	return pane.WideLayout(i18n.T("desk.paste_pins"), x.closePage, widget.DialogButtons(buttons...), append(objects, pins)...)
 }
 
@@ -185,15 +194,18 @@ func (x *rosterImport) build() fyne.CanvasObject {
 func (x *rosterImport) slipButton() []fyne.CanvasObject {
 	label := i18n.T("pins.print")
 	icon := icons.FileText
+
 	output := x.pages.host.Print
 	if output == nil {
 		label = i18n.T("pins.save")
 		icon = icons.Download
 		output = x.pages.host.Save
 	}
+
 	if output == nil {
 		return nil
 	}
+
 	button := widget.NewButton(label, widget.ButtonTinted, func() { x.outputSlips(output) }).WithIcon(icon)
 	button.SetEnabled(!x.isBusy() && len(x.addedPeople()) > 0)
 	return []fyne.CanvasObject{button}
@@ -206,11 +218,13 @@ func (x *rosterImport) outputSlips(output func(name string, pdf []byte, done fun
 	for _, p := range x.addedPeople() {
 		batch.Handouts = append(batch.Handouts, protocol.PINHandout{Person: string(p.person.ID), PIN: p.pin})
 	}
+
 	done := host.Lifecycle.MainThreadCallback(func(err error) {
 		x.slipsDone = x.slipsDone || err == nil
 		x.slipsErr = err
 		host.Refresh()
 	})
+
 	x.pages.services.RoomAdmin.RetryPINHandouts(batch, func(result admin.BulkPINChangeProgress) {
 		if result.HandoutPDF == nil {
 			done(device.NewError(result.ErrorCode))

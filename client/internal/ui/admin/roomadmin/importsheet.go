@@ -84,6 +84,7 @@ func readSheet(pasted string) (s sheet) {
 			break
 		}
 	}
+
 	if !s.hasHeader && len(s.rows) > 0 {
 		s.columns = map[field]int{fieldName: 0, fieldPosition: 1, fieldUnit: 2, fieldOrder: 3, fieldMail: 4, fieldPhone: 5}
 		if parseOrder(cellAt(s.rows[0], 0)) > 0 {
@@ -93,6 +94,7 @@ func readSheet(pasted string) (s sheet) {
 			s.columns[fieldUnit] = 3
 		}
 	}
+
 	s.fillDittos()
 	numbered := 0
 	seen := map[int]bool{}
@@ -102,6 +104,7 @@ func readSheet(pasted string) (s sheet) {
 			seen[n] = true
 		}
 	}
+
 	s.isNumbered = 2*numbered > len(s.rows)
 	s.isOrdered = numbered == len(seen)
 	return s
@@ -132,16 +135,19 @@ func (s sheet) hasMergedUnits() bool {
 		if _, isHeading := s.unitOfGroup(row); isHeading || !hasLetter(s.cell(row, fieldName)) {
 			continue
 		}
+
 		unit := s.cell(row, fieldUnit)
 		if unit != "" && unit == above || unit == "" && (people == 0 || headTitle.MatchString(s.cell(row, fieldPosition))) {
 			return false
 		}
+
 		people = people + 1
 		above = unit
 		if unit == "" {
 			blank++
 		}
 	}
+
 	return s.hasHeader && people-blank > 1 && blank > 1 && 3*blank >= people
 }
 
@@ -154,10 +160,12 @@ func (s sheet) unitOfGroup(row []string) (unit string, isHeading bool) {
 			cells = append(cells, cell)
 		}
 	}
+
 	line := headCount.ReplaceAllString(norm.NFC.String(strings.Join(cells, " ")), "")
 	if len(cells) > 2 || len(cells) == 2 && len(cells[0]) > len("VIII.") { // more than a numeral and a name
 		return "", false
 	}
+
 	m := unitHeading.FindStringSubmatch(line)
 	if m == nil {
 		return "", groupPattern.MatchString(line)
@@ -165,6 +173,7 @@ func (s sheet) unitOfGroup(row []string) (unit string, isHeading bool) {
 	if line == strings.ToUpper(line) {
 		return usualUnitName(m[1], m[2]), true
 	}
+
 	return m[1] + m[2], true
 }
 
@@ -180,6 +189,7 @@ func usualUnitName(kind, rest string) string {
 			words[i] = properName(strings.ToUpper(w))
 		}
 	}
+
 	return strings.Join(words, " ")
 }
 
@@ -188,6 +198,7 @@ func properName(name string) string {
 	if name != strings.ToUpper(name) {
 		return name
 	}
+
 	inWord := false
 	return strings.Map(func(r rune) rune {
 		wasInWord := inWord
@@ -212,11 +223,13 @@ func parseHeader(row []string) (columns map[field]int, ok bool) {
 			}
 		}
 	}
+
 	name, ok := columns[fieldName]
 	if _, isSplit := columns[fieldFamilyName]; ok && !isSplit && name+2 < len(row) && cellAt(row, name+1) == "" {
 		columns[fieldFamilyName] = name
 		columns[fieldName] = name + 1 // one heading is merged over both parts of the name
 	}
+
 	return columns, ok
 }
 
@@ -238,18 +251,22 @@ func (s sheet) parseRow(row []string) importRow {
 		}
 		return line
 	}
+
 	p := &x.person
 	name := strings.TrimSpace(s.cell(row, fieldFamilyName) + " " + s.cell(row, fieldName))
 	if !hasLetter(name) { // such as the row that numbers the columns
 		return x
 	}
+
 	p.Name, p.Honorific = roster.ParseName(clean(name, roster.MaxName), s.cell(row, fieldHonorific))
 	p.Position = clean(cmp.Or(s.cell(row, fieldPosition), s.cell(row, fieldPartyPosition)), roster.MaxPosition)
 	p.Unit = clean(s.cell(row, fieldUnit), roster.MaxUnit)
+
 	order := parseOrder(s.cell(row, fieldOrder))
 	if s.isOrdered {
 		p.Order = order
 	}
+
 	s.parseContact(row, &x)
 	isBare := p.Position == "" && p.Unit == "" && x.contact == roster.Contact{} && order == 0
 	if isBare && (s.isNumbered || groupPattern.MatchString(name)) {
@@ -257,6 +274,7 @@ func (s sheet) parseRow(row []string) importRow {
 	} else {
 		p.Name = properName(p.Name)
 	}
+
 	return x
 }
 
@@ -275,6 +293,7 @@ func (s sheet) parseContact(row []string, x *importRow) {
 		}
 		return ""
 	}
+
 	x.contact.Mail = first(fieldMail, " ,;/", func(part string) (string, error) {
 		c, err := roster.Contact{Mail: part}.Normalize()
 		return c.Mail, err
@@ -302,6 +321,7 @@ func splitCells(pasted string) [][]string {
 	r.Comma = '\t'
 	r.LazyQuotes = true
 	r.FieldsPerRecord = -1
+
 	rows, err := r.ReadAll()
 	if err != nil || strings.Count(pasted, `"`)%2 == 1 { // unbalanced quote: split each line separately
 		rows = nil
@@ -309,6 +329,7 @@ func splitCells(pasted string) [][]string {
 			rows = append(rows, strings.Split(strings.TrimRight(line, "\r\n"), "\t"))
 		}
 	}
+
 	return slices.DeleteFunc(rows, func(row []string) bool { return strings.TrimSpace(strings.Join(row, "")) == "" })
 }
 
@@ -331,5 +352,6 @@ func joinBrokenRows(rows [][]string, width int) (out [][]string) {
 		}
 		out = append(out, row)
 	}
+
 	return out
 }

@@ -47,11 +47,13 @@ func parseTable(pasted string, room admin.PeopleView, choices map[string]roster.
 			last = max(last, p.Precedence)
 		}
 	}
+
 	matcher := rowMatcher{room.Matcher(), room, choices, map[string]org.Unit{}, map[roster.PersonID]bool{}, map[roster.PersonID]string{}}
 	sheet := readSheet(pasted)
 	accepted := 0
 	group := ""
 	sheet.isOrdered = sheet.isOrdered && !sheet.isFurtherList(room)
+
 	isMerged := sheet.hasMergedUnits()
 	above := ""
 	for _, row := range sheet.rows {
@@ -70,12 +72,14 @@ func parseTable(pasted string, room admin.PeopleView, choices map[string]roster.
 			}
 			x.person.Unit = cmp.Or(x.person.Unit, above, group)
 		}
+
 		if x.person.Name == "" || len(out) == maxListedRows {
 			continue
 		}
 		if x.person.Order == 0 {
 			x.person.Order = min(last+10*(len(out)+1), roster.MaxOrder)
 		}
+
 		if x.errorTranslationKey == "" && accepted == maxPastedRows {
 			x.errorTranslationKey = "desk.paste_later"
 		} else if x.errorTranslationKey == "" {
@@ -84,8 +88,10 @@ func parseTable(pasted string, room admin.PeopleView, choices map[string]roster.
 				accepted++
 			}
 		}
+
 		out = append(out, x)
 	}
+
 	return out
 }
 
@@ -134,12 +140,14 @@ func (m *rowMatcher) match(x *importRow, index int) {
 	x.key = fmt.Sprint(index, " ", x.person.Name)
 	x.candidates = found.Candidates
 	chosen := cmp.Or(m.choices[x.key], found.Person.ID)
+
 	mayBeSame := func(p roster.Person) bool {
 		return m.mails[p.ID] == "" || x.contact.Mail == "" || strings.EqualFold(m.mails[p.ID], x.contact.Mail)
 	}
 	if m.choices[x.key] == "" && !slices.ContainsFunc(x.candidates, mayBeSame) {
 		chosen = namesake
 	}
+
 	known, onRoster := m.room.Person(chosen)
 	switch {
 	case len(x.candidates) == 0 || chosen == namesake:
@@ -156,10 +164,12 @@ func (m *rowMatcher) match(x *importRow, index int) {
 		want := known.Person()
 		want.Honorific = cmp.Or(x.person.Honorific, want.Honorific)
 		want.Order = cmp.Or(want.Order, x.person.Order) // the setup gives the first secretary none
-		if !m.HasHeld(chosen, post) {                   // an old list does not undo a transfer
+
+		if !m.HasHeld(chosen, post) { // an old list does not undo a transfer
 			want.Position = cmp.Or(x.person.Position, want.Position)
 			want.Unit = cmp.Or(x.person.Unit, want.Unit)
 		}
+
 		if want == known.Person() && x.contact == (roster.Contact{}) {
 			x.errorTranslationKey = "desk.paste_known"
 		} else {

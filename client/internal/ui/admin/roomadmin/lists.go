@@ -48,6 +48,7 @@ func (rp *Pages) SuggestionLists() *section.View {
 				section.Column("lists.entry", 200, 1),
 			},
 		}
+
 		l.Columns[2].WideOnly = true
 		v := rp.roster()
 		for _, list := range roster.ListNames() {
@@ -55,6 +56,7 @@ func (rp *Pages) SuggestionLists() *section.View {
 			l.Rows = append(l.Rows, table.Row{ID: string(list), Cells: []table.Cell{{Text: suggestionListTitle(list)},
 				{Text: suggestionListSummary(v, list)}, {Text: strings.Join(first[:min(len(first), 6)], "; ")}}})
 		}
+
 		return l
 	}, func(id string) { rp.openSuggestionList(roster.ListName(id)) }))
 }
@@ -67,10 +69,12 @@ func (rp *Pages) openSuggestionList(list roster.ListName) {
 	rows.OnMove = func(entry string, to sortable.DropTarget) {
 		rp.moveSuggestion(list, entry, to.BeforeID, rp.history.showRefusal)
 	}
+
 	rp.pushPanel(func() (any, bool) {
 		v := rp.roster()
 		entries := v.SuggestionEntries(list)
 		own := isListCustomised(v, list)
+
 		cards := make([]sortable.Row, len(entries))
 		for n, e := range entries {
 			cards[n] = sortable.Row{ID: e, Card: widget.CardData{
@@ -80,12 +84,14 @@ func (rp *Pages) openSuggestionList(list roster.ListName) {
 				Compact:     true,
 			}}
 		}
+
 		rows.SetRows(cards, v.CanEditLists && len(entries) > 1, true)
 		return []any{len(entries), own, v.CanEditLists, rp.history.buttonsModel()}, true
 	}, func() fyne.CanvasObject {
 		v := rp.roster()
 		entries := v.SuggestionEntries(list)
 		own := isListCustomised(v, list)
+
 		objects := []fyne.CanvasObject{widget.NewText(suggestionListSummary(v, list), widget.StyleSecondary)}
 		if v.CanEditLists {
 			buttons := []fyne.CanvasObject{
@@ -99,9 +105,11 @@ func (rp *Pages) openSuggestionList(list roster.ListName) {
 			}
 			objects = append(objects, widget.NewWrappingRow(theme.Gap, append(buttons, rp.history.buttons()...)...))
 		}
+
 		if len(entries) == 0 {
 			objects = append(objects, widget.EmptyState(icons.List, i18n.T("lists.none"), "", nil))
 		}
+
 		return pane.FormLayout(suggestionListTitle(list), rp.host.Back, nil, append(objects, rows)...)
 	})
 }
@@ -163,6 +171,7 @@ func (rp *Pages) openAddSuggestionsForm(list roster.ListName) {
 	area.OnCancelled = f.CloseAfterConfirmingUnsavedInput
 	f.TextArea = area
 	f.NonTextControlValues = func() any { return area.Text() }
+
 	f.Save = func() error {
 		known := rp.roster().SuggestionEntries(list)
 		var added []string
@@ -172,6 +181,7 @@ func (rp *Pages) openAddSuggestionsForm(list roster.ListName) {
 				added = append(added, e)
 			}
 		}
+
 		f.SetBusy(true)
 		rp.changeSuggestionList(
 			list,
@@ -182,8 +192,10 @@ func (rp *Pages) openAddSuggestionsForm(list roster.ListName) {
 			},
 			rp.closeFormOnSuccess(f),
 		)
+
 		return nil
 	}
+
 	f.Open(
 		suggestionListTitle(list),
 		i18n.T("common.add"),
@@ -218,6 +230,7 @@ func (rp *Pages) editSuggestion(list roster.ListName, entry string) {
 			return now
 		},
 	}
+
 	have := entry // the entry's saved text
 	e.current = func() (string, bool) { return have, slices.Contains(rp.roster().SuggestionEntries(list), have) }
 	e.set = func(want string, done func(error)) {
@@ -230,12 +243,14 @@ func (rp *Pages) editSuggestion(list roster.ListName, entry string) {
 			done(err)
 		})
 	}
+
 	line.Validate = func(text string) string {
 		if text != have && slices.Contains(rp.roster().SuggestionEntries(list), text) {
 			return i18n.T("lists.twice")
 		}
 		return ""
 	}
+
 	f.AutosaveAsync = func(done func(error)) bool { return e.sendChanges(line.ValueOr(e.base), done) }
 	f.Open(
 		suggestionListTitle(list),
@@ -255,14 +270,17 @@ func (rp *Pages) moveAndRemoveSuggestionButtons(list roster.ListName, f *form.Fo
 				f.Close() // someone else removed it
 				return
 			}
+
 			rest = slices.Delete(rest, at, at+1)
 			before := ""
 			if n := min(max(to(at, len(rest)), 0), len(rest)); n < len(rest) {
 				before = rest[n]
 			}
+
 			rp.moveSuggestion(list, savedText(), before, f.ShowSaveError)
 		}
 	}
+
 	remove := func() {
 		entry := savedText()
 		at := slices.Index(rp.roster().SuggestionEntries(list), entry)
@@ -274,6 +292,7 @@ func (rp *Pages) moveAndRemoveSuggestionButtons(list roster.ListName, f *form.Fo
 			return slices.DeleteFunc(entries, func(e string) bool { return e == entry })
 		}, func(entries []string) []string { return slices.Insert(entries, min(at, len(entries)), entry) }, rp.closeFormOnSuccess(f))
 	}
+
 	return widget.NewWrappingRow(
 		theme.Gap,
 		widget.NewButton(i18n.T("lists.up"), widget.ButtonTinted, move(func(at, _ int) int { return at - 1 })).WithIcon(icons.ArrowUp),
@@ -291,9 +310,11 @@ func (rp *Pages) moveSuggestion(list roster.ListName, entry, before string, onRe
 			was = entries[at]
 		}
 	}
+
 	if was == before {
 		return
 	}
+
 	put := func(before string) func([]string) []string {
 		return func(entries []string) []string {
 			at := slices.Index(entries, entry)
@@ -307,6 +328,7 @@ func (rp *Pages) moveSuggestion(list roster.ListName, entry, before string, onRe
 			return append(entries, entry)
 		}
 	}
+
 	rp.changeSuggestionList(list, i18n.T("lists.did_move", entry), put(before), put(was), onResult)
 }
 

@@ -27,6 +27,7 @@ func TestEditSuggestionList(t *testing.T) {
 			b.Fake.PendingCallbacks[steps](nil)
 			steps++
 		}
+
 		b.UI.SuggestionLists().Push(b.Host, i18n.T("lists.title"))
 		b.TapCard(i18n.T("lists.meetings"))
 		b.PressButton(i18n.T("lists.add"))
@@ -49,6 +50,7 @@ func TestEditSuggestionList(t *testing.T) {
 		b.PressButton(i18n.T("lists.back"))
 		b.PressButton(i18n.T("lists.back"))
 		took()
+
 		there := []any{
 			"PUT /v1/lists/meetings {Entries:[Phòng A, Phòng B, Hội trường, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}",
 			"PUT /v1/lists/meetings {Entries:[Phòng A, Phòng B, Hội trường Thống Nhất, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}",
@@ -57,6 +59,7 @@ func TestEditSuggestionList(t *testing.T) {
 			"PUT /v1/lists/meetings {Entries:[Phòng B, Phòng A, Phòng C, Phòng họp Đảng ủy, Nhà văn hóa]}",
 			"PUT /v1/lists/meetings {Defaults:true}",
 		}
+
 		b.AssertCalls(there...)
 		b.Fake.RecordedCalls = nil
 		for range there {
@@ -64,6 +67,7 @@ func TestEditSuggestionList(t *testing.T) {
 			b.Host.Stack.Top().Undo() // ignored while a request is pending
 			took()
 		}
+
 		b.Host.Stack.Top().Undo()
 		b.AssertCalls(there[4], there[3], there[2], there[1], there[0], "PUT /v1/lists/meetings {Entries:[Phòng A, Phòng B, Hội trường]}")
 		b.Fake.RecordedCalls = nil

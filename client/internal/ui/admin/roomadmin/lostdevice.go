@@ -41,6 +41,7 @@ func (l *lostDevicePage) refresh() bool {
 			return pane.FormLayout(i18n.T("lost.title"), l.pages.host.Back, nil, append(objects, l.buildDeviceCards(p.Name)...)...)
 		})
 	}
+
 	return exists
 }
 
@@ -62,12 +63,14 @@ func (l *lostDevicePage) buildDeviceCard(name string, d protocol.SignedInDevice)
 	if title == "" {
 		title = i18n.T("lost.unnamed")
 	}
+
 	since := d.Since.In(workday.VietnamTimeZone)
 	data := widget.CardData{
 		Badge:    widget.Badge{Icon: icons.Monitor},
 		Title:    title,
 		Subtitle: i18n.T("lost.since", datefmt.Time(since), i18n.FormatDate(since)),
 	}
+
 	switch {
 	case d.Current:
 		data.Subtitle = i18n.Join("\n", data.Subtitle, i18n.T("lost.here"))
@@ -78,6 +81,7 @@ func (l *lostDevicePage) buildDeviceCard(name string, d protocol.SignedInDevice)
 	case d.Wipe != "":
 		data.Subtitle = i18n.Join("\n", data.Subtitle, i18n.T("lost.signed_out"))
 	}
+
 	data.ShowChevron = true
 	return widget.NewCard(data, func() {
 		l.pages.host.Confirm(widget.Confirmation{

@@ -23,10 +23,12 @@ func TestLostDeviceIsReported(t *testing.T) {
 				t.Errorf("%s can be reported", title)
 			}
 		}
+
 		b.TapCard("Máy tính bảng 12")
 		if !b.ShowsText(i18n.T("lost.ask_help", "Lê Thu Hà")) {
 			t.Error("the confirmation does not explain the consequences")
 		}
+
 		b.PressButton(i18n.T("lost.report"))
 		b.Fake.PersonDevices[1].Wipe = protocol.WipeModeAll
 		b.Fake.PendingCallbacks[0](nil)
@@ -34,6 +36,7 @@ func TestLostDeviceIsReported(t *testing.T) {
 		if len(b.Fake.RequestsTo(protocol.ListPersonDevices)) != 2 {
 			t.Error("the list was not reloaded")
 		}
+
 		b.TapCard("Máy tính bảng 12")
 		if b.ShowsText(i18n.T("lost.ask", "Máy tính bảng 12")) {
 			t.Error("it can be reported again")

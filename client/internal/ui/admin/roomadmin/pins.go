@@ -24,11 +24,13 @@ func (rp *Pages) openPINReset() {
 			people = append(people, p)
 		}
 	}
+
 	p := deskui.NewPersonPicker(people, nil)
 	p.MultiSelect = true
 	give := widget.NewButton(i18n.T("pins.choose"), widget.ButtonFilled, nil)
 	give.SetEnabled(false)
 	give.OnTapped = func() { rp.confirmPINReset(p.SelectedIDs(), rp.host.Back) }
+
 	p.OnChange = func(n int) {
 		give.SetLabel(i18n.N("pins.give_to", n))
 		if n == 0 {
@@ -39,6 +41,7 @@ func (rp *Pages) openPINReset() {
 		}
 		give.SetEnabled(n > 0 && n <= protocol.MaxPINHandouts)
 	}
+
 	all := widget.NewButton(i18n.T("pins.all"), widget.ButtonTinted, p.SelectAll)
 	p.Header = widget.Column(8, widget.NewText(i18n.T("pins.help"), widget.StyleSecondary), widget.NewWrappingRow(theme.Gap, all))
 	rp.host.Stack.Push(p.Page(i18n.T("pins.title"), rp.host.Back, give, i18n.T("desk.roster_empty")))
@@ -67,6 +70,7 @@ func (rp *Pages) handoutButtons(send func(output func(name string, pdf []byte, d
 	if rp.host.Print == nil {
 		return widget.NewWrappingRow(theme.Gap, save)
 	}
+
 	save.SetKind(widget.ButtonTinted)
 	return widget.NewWrappingRow(
 		theme.Gap,
@@ -83,6 +87,7 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 	at := admin.BulkPINChangeProgress{TotalCount: len(people)}
 	saved := false
 	failed := error(nil)
+
 	send := func(output func(name string, pdf []byte, done func(error))) {
 		output(i18n.T("pins.file"), at.HandoutPDF, rp.host.Lifecycle.MainThreadCallback(func(err error) {
 			saved = saved || err == nil
@@ -90,6 +95,7 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 			rp.host.Stack.Refresh()
 		}))
 	}
+
 	onProgress := func(p admin.BulkPINChangeProgress) {
 		rp.host.Lifecycle.RunOnMainThread(func() {
 			ready := at.HandoutPDF == nil && p.HandoutPDF != nil && rp.host.Save != nil && rp.host.Print == nil
@@ -100,12 +106,14 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 			}
 		})
 	}
+
 	part := pane.NewSpaceFillingComponent()
 	leave := func() {
 		if at.Finished && (saved || at.DoneCount == 0) {
 			rp.host.Back()
 			return
 		}
+
 		rp.host.Confirm(widget.Confirmation{
 			Title:       i18n.T("pins.leave_ask"),
 			HelpText:    i18n.T("pins.leave_help"),
@@ -114,6 +122,7 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 			Destructive: true,
 		}, rp.host.Back)
 	}
+
 	build := func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(i18n.T("pins.done", at.DoneCount, at.TotalCount), widget.StyleHeading)}
 		if len(at.FailedPeople) > 0 {
@@ -124,6 +133,7 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 				nil,
 			))
 		}
+
 		var footer fyne.CanvasObject
 		switch {
 		case !at.Finished:
@@ -140,14 +150,17 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 				}).WithHeight(widget.ButtonHeightLarge),
 			)
 		}
+
 		switch {
 		case failed != nil:
 			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(failed), "", nil))
 		case saved:
 			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("pins.saved"), "", nil))
 		}
+
 		return pane.FormLayout(i18n.T("pins.title"), leave, footer, objects...)
 	}
+
 	refresh := func() bool {
 		part.RebuildIfChanged(
 			[]any{
@@ -162,8 +175,10 @@ func (rp *Pages) resetPINs(people []meeting.PersonID) {
 			},
 			build,
 		)
+
 		return true
 	}
+
 	refresh()
 	rp.host.Stack.Push(pane.Page{Object: part.Object(), OnBack: leave, Refresh: refresh, IsPanel: true})
 	rp.services.RoomAdmin.SetPINs(people, deskui.GeneratePIN, onProgress)

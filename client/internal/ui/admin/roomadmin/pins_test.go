@@ -27,6 +27,7 @@ func TestBulkPINReset(t *testing.T) {
 		if len(matchingLabels(b, "Đỗ Thị Lan")) > 0 {
 			t.Error("the user's own PIN can be reset")
 		}
+
 		b.TapCard("Lê Thu Hà")
 		b.PressButton(i18n.N("pins.give_to", 1))
 		b.AssertCalls()
@@ -39,6 +40,7 @@ func TestBulkPINReset(t *testing.T) {
 		if !b.ShowsText(i18n.T("pins.done", 2, 4)) {
 			t.Error("the progress is not shown")
 		}
+
 		b.Host.Stack.HandleEscape()
 		b.PressButton(i18n.T("desk.stay"))
 		b.Fake.OnPINProgress(admin.BulkPINChangeProgress{
@@ -48,9 +50,11 @@ func TestBulkPINReset(t *testing.T) {
 			ErrorCode:    "network",
 			Finished:     true,
 		})
+
 		if !b.ShowsText("Đỗ Văn Hưng") {
 			t.Error("the person whose PIN failed is not named")
 		}
+
 		b.PressButton(i18n.T("common.retry"))
 		b.Fake.OnPINProgress(admin.BulkPINChangeProgress{
 			DoneCount:    3,
@@ -60,10 +64,12 @@ func TestBulkPINReset(t *testing.T) {
 			Finished:     true,
 			HandoutPDF:   []byte("%PDF"),
 		})
+
 		b.PressButton(i18n.T("pins.save"))
 		if string(kept) != "%PDF" || !b.ShowsText(i18n.T("pins.saved")) {
 			t.Errorf("saved %q", kept)
 		}
+
 		depth := b.Host.Stack.Depth()
 		b.Host.Stack.HandleEscape() // saved, so no confirmation
 		if b.Host.Stack.Depth() != depth-1 {
@@ -100,15 +106,18 @@ func TestResetPIN(t *testing.T) {
 		if len(b.Fake.RecordedCalls) > 0 {
 			t.Fatal("the PIN was replaced without a confirmation")
 		}
+
 		b.PressButton(i18n.T("pins.give"))
 		var pin string
 		if _, err := fmt.Sscanf(b.Fake.RecordedCalls[0], `pin ha "" %s`, &pin); err != nil || len(pin) != input.MinPINLength {
 			t.Fatalf("calls = %q", b.Fake.RecordedCalls)
 		}
+
 		b.Fake.PendingCallbacks[0](nil)
 		if !b.ShowsText(deskui.FormatPIN(pin)) {
 			t.Error("the PIN is not shown")
 		}
+
 		b.PressButton(i18n.T("common.done"))
 		b.TapCard(i18n.T("desk.new_pin"))
 		b.PressButton(i18n.T("pins.give"))

@@ -56,6 +56,7 @@ func (rp *Pages) saveProfile(want profile, done func(error)) {
 		contact(nil)
 		return
 	}
+
 	rp.host.Server.Send(protocol.SavePerson.With(want.person.WithExplicitRoles(), string(want.person.ID)).Call, nil, contact)
 }
 
@@ -87,17 +88,20 @@ func (x *personFields) readValidValues(base profile) profile {
 	p.Name = x.name.ValueOr(base.person.Name)
 	p.Position = x.position.ValueOr(base.person.Position)
 	p.Unit = x.unit.ValueOr(base.person.Unit)
+
 	if x.sortOrder.ErrorText() != "" {
 		p.Order = base.person.Order
 	}
 	if x.lastDay.ErrorText() != "" {
 		p.Until = base.person.Until
 	}
+
 	out := profile{person: p, contact: base.contact}
 	if !x.contactSection.Hidden {
 		c, _ := roster.Contact{Phone: x.phone.ValueOr(base.contact.Phone)}.Normalize()
 		out.contact = roster.Contact{Mail: x.mail.ValueOr(base.contact.Mail), Phone: c.Phone}
 	}
+
 	return out
 }
 
@@ -112,9 +116,11 @@ func (x *personFields) applyRemoteChanges(base, current profile, contactsLoaded 
 	x.phone.ApplyRemoteChange(base.contact.Phone, current.contact.Phone)
 	shown := mergePerson(edited, base.person, current.person, true)
 	x.accountKind.Set(max(slices.Index(x.kinds, shown.Kind), 0), true)
+
 	if shown.IsOutsider() {
 		x.lastDay.ApplyRemoteChange(datefmt.Day(base.person.Until), datefmt.Day(current.person.Until))
 	}
+
 	x.roles.show(shown)
 	x.honorific.Select(shown.Honorific)
 	if x.updateVisibility(contactsLoaded) {
@@ -143,6 +149,7 @@ func (rp *Pages) editPerson(p device.PersonRow) {
 		set:      rp.saveProfile,
 		describe: func() string { return i18n.T("desk.did_room_person", x.name.Value()) },
 	}
+
 	x.form.AutosaveAsync = func(done func(error)) bool { return e.sendChanges(x.readValidValues(e.base), done) }
 	x.form.OnModelChange = func() {
 		if now, ok := e.current(); ok {
@@ -150,6 +157,7 @@ func (rp *Pages) editPerson(p device.PersonRow) {
 			e.base = now
 		}
 	}
+
 	x.form.Open(i18n.T("common.edit"), i18n.T("common.done"), x.objects()...)
 }
 
@@ -161,6 +169,7 @@ func mergePerson(current, from, to roster.Person, ifUnchanged bool) roster.Perso
 	form.MergeField(&current.Order, from.Order, to.Order, ifUnchanged)
 	form.MergeField(&current.Kind, from.Kind, to.Kind, ifUnchanged)
 	form.MergeField(&current.Until, from.Until, to.Until, ifUnchanged)
+
 	return current.WithRoles(slices.DeleteFunc(roster.AllRoles(), func(r roster.Role) bool {
 		held := current.Has(r)
 		form.MergeField(&held, from.Has(r), to.Has(r), ifUnchanged)

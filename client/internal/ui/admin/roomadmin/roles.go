@@ -20,9 +20,11 @@ func roleLabels(roles []roster.Role) (labels []string) {
 		roster.Auditor:       "roles.name.auditor",
 		roster.Leader:        "roles.name.leader",
 	}
+
 	for _, r := range roles {
 		labels = append(labels, i18n.T(keyByRole[r]))
 	}
+
 	return labels
 }
 
@@ -49,17 +51,20 @@ func newRoleField(p roster.Person, onChange func()) *roleField {
 		options: form.NewOptionGroup(true, roleLabels(roster.AllRoles())),
 		warning: widget.NewBanner(widget.BannerNotice, i18n.T("roles.combined"), "", nil),
 	}
+
 	x.object = widget.Column(
 		theme.Gap,
 		x.options.Object(i18n.T("desk.rights")),
 		x.warning,
 		widget.NewText(i18n.T("desk.room_secretary_help"), widget.StyleSecondary),
 	)
+
 	x.options.OnChange = func() {
 		x.updateWarning()
 		onChange()
 	}
 	x.show(p)
+
 	return x
 }
 

@@ -35,13 +35,16 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 				}
 				return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil)
 			})
+
 			if err == nil {
 				then()
 			}
+
 			rp.host.Stack.Object().Refresh()
 			rp.host.Refresh()
 		})
 	}
+
 	rp.fetchContacts(func(error) {})
 	rp.pushPanel(func() (any, bool) {
 		p, ok := rp.roster().Person(id)
@@ -53,6 +56,7 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 		lock := deskui.LockButton(rp.host, p.Name, locked, func() {
 			rp.host.Send(protocol.LockAccount.With(protocol.AccountLock{On: !locked}, string(id)).Call, onResult(func() {}))
 		})
+
 		remove := widget.NewButton(i18n.T("desk.remove_person"), widget.ButtonDestructive, func() {
 			ask := widget.Confirmation{
 				Title:       i18n.T("desk.remove_person_ask", p.Name),
@@ -63,6 +67,7 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 			}
 			rp.host.Confirm(ask, func() { rp.host.Send(protocol.RemovePerson.At(string(id)).Call, onResult(func() {})) })
 		}).WithIcon(icons.Trash2)
+
 		edit := widget.NewButton(i18n.T("common.edit"), widget.ButtonFilled, func() { rp.editPerson(p) }).WithIcon(icons.Pencil)
 		return pane.FormLayout(p.Name, rp.host.Back, widget.DialogButtons(edit), failure.Object(),
 			section.Facts("desk.column_position", p.FullPosition(), "emails.mail", contact.Mail, "emails.phone", contact.Phone),
@@ -79,6 +84,7 @@ func (rp *Pages) signInActions(p device.PersonRow, onResult func(then func()) fu
 	row := func(icon icons.Name, key, help string, run func()) fyne.CanvasObject {
 		return widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icon}, Title: i18n.T(key), Subtitle: help}, run)
 	}
+
 	return widget.Column(0,
 		row(icons.KeyRound, "desk.new_pin", i18n.T("desk.new_pin_help"), func() {
 			deskui.ConfirmNewPIN(rp.host, func(pin string) {
@@ -118,22 +124,26 @@ func newPersonFields(rp *Pages, p device.PersonRow) *personFields {
 		unit:      f.AddInput(i18n.T("desk.person_unit"), i18n.T("desk.item_unit_hint"), p.Unit, false, roster.MaxUnit),
 		sortOrder: f.AddInput(i18n.T("desk.person_order"), i18n.T("desk.person_order_hint"), formatSortOrder(p.Precedence), false, 8),
 	}
+
 	x.sortOrder.Validate = func(text string) string {
 		if n, err := strconv.Atoi(text); err != nil || n < 0 || n > roster.MaxOrder {
 			return i18n.T("desk.order_bad")
 		}
 		return ""
 	}
+
 	people := rp.roster().People
 	f.AddSuggestions(
 		x.position,
 		deskui.FieldValuesByFrequency(people, deskui.JobTitleOf, rp.roster().SuggestionEntries(roster.ListOfPositions)),
 	)
+
 	if p.ID == "" {
 		f.AddSuggestions(x.unit, rp.roster().Org.UnitLabels())
 	} else { // the form saves while the user types, and half a name must not become a unit
 		deskui.ChooseUnitFromTree(f, x.unit, rp.roster().Org, p.Unit)
 	}
+
 	x.honorific = deskui.NewHonorificDropDown(p.Honorific)
 	x.honorific.OnChanged = f.ScheduleAutosave
 	x.addAccountKind(p.Person())
@@ -150,6 +160,7 @@ func newPersonFields(rp *Pages, p device.PersonRow) *personFields {
 		f.Refresh()
 		f.ScheduleAutosave()
 	}
+
 	f.NonTextControlValues = func() any { return []any{x.accountKind.SelectedIndex(), x.roles.selected(), x.honorific.Selected()} }
 	return x
 }
@@ -171,14 +182,17 @@ func (x *personFields) addAccountKind(p roster.Person) {
 	default:
 		x.kinds = []roster.Kind{roster.KindPerson, roster.KindProjector}
 	}
+
 	var labels []string
 	for _, kind := range x.kinds {
 		labels = append(labels, i18n.T(accountKindKeys[kind]))
 	}
+
 	x.accountKind = form.NewOptionGroup(false, labels, slices.Index(x.kinds, p.Kind))
 	x.proposedLastDay = cmp.Or(p.Until, org.DateOf(x.form.Now()).AddDays(outsiderDays))
 	x.lastDay = x.form.AddInput(i18n.T("desk.outsider_until"), datefmt.Day(x.proposedLastDay), datefmt.Day(x.proposedLastDay), false, 20)
 	x.form.ConfigureAsDateInput(x.lastDay)
+
 	x.lastDay.Validate = func(string) string {
 		switch day := x.readLastDay(); {
 		case x.kind() != roster.KindOutsider: // the field is hidden
@@ -189,6 +203,7 @@ func (x *personFields) addAccountKind(p roster.Person) {
 		}
 		return ""
 	}
+
 	x.expirySection = widget.Column(theme.Gap, x.lastDay.Field, widget.NewText(i18n.T("desk.outsider_help"), widget.StyleSecondary))
 }
 
@@ -244,9 +259,11 @@ func (x *personFields) readPerson(id meeting.PersonID) roster.Person {
 	if p.Kind != roster.KindPerson {
 		p = p.WithRoles()
 	}
+
 	if p.IsOutsider() {
 		p.Until = cmp.Or(x.readLastDay(), x.proposedLastDay)
 	}
+
 	return p
 }
 
@@ -261,6 +278,7 @@ func (rp *Pages) addToRoster() {
 	x := newPersonFields(rp, device.PersonRow{})
 	rp.suggestPeopleFromOtherRooms(x)
 	pin := x.form.AddPINInput(deskui.GeneratePIN())
+
 	x.form.Save = func() error {
 		p := x.readPerson("")
 		code := pin.Value()
@@ -269,12 +287,15 @@ func (rp *Pages) addToRoster() {
 				p.Order = max(p.Order, min(other.Precedence+10, roster.MaxOrder))
 			}
 		}
+
 		rp.services.RoomAdmin.CreatePerson(
 			protocol.CreatePersonRequest{Person: p, PIN: code, Contact: x.contact()},
 			x.form.BeginRequest(func() { deskui.ShowPIN(rp.host, p.Name, code) }),
 		)
+
 		return nil
 	}
+
 	x.form.Open(i18n.T("desk.add_person"), i18n.T("common.add"), append(x.objects(), pin.Field)...)
 }
 
@@ -286,6 +307,7 @@ func (rp *Pages) openPINForm(p device.PersonRow) {
 		rp.services.RoomAdmin.SetPIN(p.ID, "", code, f.BeginRequest(func() { deskui.ShowPIN(rp.host, p.Name, code) }))
 		return nil
 	}
+
 	f.Open(
 		i18n.T("desk.new_pin"),
 		i18n.T("common.save"),
@@ -308,6 +330,7 @@ func (rp *Pages) EditRoomName() {
 	rename := func(name string, done func(error)) {
 		rp.host.Send(protocol.RenameRoom.With(roster.SetRoomName{Name: name}).Call, done)
 	}
+
 	e := &formEditTracker[string]{
 		pages:    rp,
 		base:     name,
@@ -319,11 +342,13 @@ func (rp *Pages) EditRoomName() {
 			return now
 		},
 	}
+
 	f.AutosaveAsync = func(done func(error)) bool { return e.sendChanges(line.ValueOr(e.base), done) }
 	f.OnModelChange = func() {
 		now, _ := e.current()
 		line.ApplyRemoteChange(e.base, now)
 		e.base = now
 	}
+
 	f.Open(i18n.T("desk.name_room"), i18n.T("common.done"), line.Field)
 }

@@ -25,6 +25,7 @@ func TestPersonFormEditsContactDetails(t *testing.T) {
 		if !b.ShowsText("hung@hailam.vn") {
 			t.Error("the person's page does not show the contact details")
 		}
+
 		b.PressButton(i18n.T("common.edit"))
 		b.TextFieldAt(5).SetText("0987 654 321")
 		b.PressButton(i18n.T("common.done"))
@@ -47,6 +48,7 @@ func TestUnloadedContactIsNotOverwritten(t *testing.T) {
 		if n := len(desktest.FindAll[*input.TextField](b.Canvas)); n != 4 {
 			t.Errorf("%d fields", n)
 		}
+
 		b.TextFieldAt(1).SetText("Phó Giám đốc")
 		b.PressButton(i18n.T("common.done"))
 		b.Fake.PendingCallbacks[0](nil)
@@ -79,10 +81,12 @@ func TestRosterFormAutosaves(t *testing.T) {
 		if b.Host.Stack.Depth() != 3 {
 			t.Fatal("the form closed before it was saved")
 		}
+
 		b.Fake.PendingCallbacks[1](nil)
 		if b.Host.Stack.Depth() != 2 {
 			t.Fatal("the form is still open")
 		}
+
 		b.PressButton(i18n.T("common.undo")) // the button in the footer notice
 		b.Fake.PendingCallbacks[2](nil)
 		if p, _ := b.Fake.Roster.Person("hung"); p.Position != "Giám đốc" {
@@ -99,25 +103,30 @@ func TestConcurrentRosterEdits(t *testing.T) {
 		p, _ := b.Fake.Roster.Person("hung")
 		b.UI.editPerson(p)
 		b.TextFieldAt(1).SetText("Phó Giám đốc")
+
 		for n, q := range b.Fake.Roster.People {
 			if q.ID == "hung" {
 				b.Fake.Roster.People[n].Precedence = 7
 			}
 		}
+
 		b.Host.Refresh()
 		if got := b.TextFieldAt(3).Text(); got != "7" {
 			t.Errorf("the remote change is not shown: %q", got)
 		}
+
 		b.PressButton(i18n.T("common.done"))
 		b.Fake.PendingCallbacks[0](device.NewError("network"))
 		if b.Host.Stack.Depth() != 2 || !b.ShowsText(i18n.Refusal("network")) {
 			t.Fatal("the failed save is not shown")
 		}
+
 		b.Host.Stack.HandleEscape()
 		b.Fake.PendingCallbacks[1](device.NewError("network"))
 		if b.Canvas.Overlays().Top() == nil {
 			t.Error("unsaved input was discarded without confirmation")
 		}
+
 		b.AssertCalls(
 			"PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:7 Roles:none}",
 			"PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:7 Roles:none}",
@@ -142,10 +151,12 @@ func TestRoster(t *testing.T) {
 		if len(b.Fake.RecordedCalls) != 1 {
 			t.Fatal("sent twice")
 		}
+
 		b.Fake.PendingCallbacks[0](device.NewError("weak_pin"))
 		if b.TextFieldAt(0).Text() != "Vũ Thị Mai" || !b.ShowsText(i18n.Refusal("weak_pin")) {
 			t.Fatal("the refusal is not shown, or the input was lost")
 		}
+
 		b.PressButton(i18n.T("common.add"))
 		b.Fake.PendingCallbacks[1](nil)
 		if !b.ShowsText("482 913") {
@@ -161,6 +172,7 @@ func TestEditRosterPerson(t *testing.T) {
 		if n := uitest.CountWholeTableRows(b.Canvas); n != 1 {
 			t.Fatalf("%d people found", n)
 		}
+
 		b.TapCard("Đỗ Văn Hưng")
 		b.PressButton(i18n.T("common.edit"))
 		b.TextFieldAt(1).SetText("Phó Giám đốc")
@@ -179,6 +191,7 @@ func TestEditRosterPerson(t *testing.T) {
 		if !b.ShowsText(i18n.Refusal("last_secretary")) {
 			t.Error("the refusal is not shown")
 		}
+
 		b.AssertCalls(
 			"PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Phó Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}",
 			`pin hung "" 730281`,
@@ -195,6 +208,7 @@ func TestWeakPINErrorIsVisibleAtField(t *testing.T) {
 		b.PressButton(i18n.T("common.add"))
 		b.Fake.PendingCallbacks[0](device.NewError("weak_pin"))
 		f := b.TextFieldAt(4)
+
 		at := fyne.CurrentApp().Driver().AbsolutePositionForObject(f)
 		if at.Y < 64 || at.Y+f.Size().Height > 800-72 {
 			t.Errorf("the field is from %.0f to %.0f", at.Y, at.Y+f.Size().Height)
@@ -211,11 +225,13 @@ func TestOutsiderHasALastDayAndNoRoles(t *testing.T) { // [U15]
 		if b.ShowsText(i18n.T("desk.room_secretary_help")) {
 			t.Error("an outsider is offered roles")
 		}
+
 		b.TextFieldAt(6).SetText("1/1/2040")
 		b.PressButton(i18n.T("common.add"))
 		if !b.ShowsText(i18n.T("desk.outsider_until_far")) {
 			t.Error("a distant last day is not refused")
 		}
+
 		b.TextFieldAt(6).SetText("30/11/2026")
 		b.PressButton(i18n.T("common.add"))
 		b.AssertCalls("add person Hà Minh Quân|||910|false|outsider2026-11-30 PIN 6 digits")

@@ -61,15 +61,18 @@ func (x *rosterPage) actions() (a section.Actions) {
 	if !x.roster().CanEdit {
 		return a
 	}
+
 	a.Next = section.Action("desk.add_person", icons.Plus, x.addToRoster)
 	a.Buttons = []widget.MenuItem{section.Action("desk.paste_people", icons.Copy, x.OpenPeopleImportPage),
 		section.Action("pins.title", icons.KeyRound, x.openPINReset)}
+
 	if len(x.history.undoStack) > 0 {
 		a.Menu = append(a.Menu, section.Action("common.undo", icons.Undo2, x.history.undo))
 	}
 	if len(x.history.redoStack) > 0 {
 		a.Menu = append(a.Menu, section.Action("common.redo", icons.Redo2, x.history.redo))
 	}
+
 	return a
 }
 
@@ -84,6 +87,7 @@ func (x *rosterPage) list() section.Listing {
 		{Title: i18n.T("roster.order"), Width: 80, WideOnly: true},
 		section.Filter("roster.rights", 110, 5),
 	}}
+
 	for _, p := range v.People {
 		row := table.Row{ID: string(p.ID), Cells: x.cells(p, v.CanEdit)}
 		if v.Locked[p.ID] {
@@ -92,9 +96,11 @@ func (x *rosterPage) list() section.Listing {
 		}
 		l.Rows = append(l.Rows, row)
 	}
+
 	x.table.OnSelectionChanged = nil
 	x.table.OnActivated = nil
 	x.table.OnDelete = nil
+
 	x.table.Menu = nil
 	if v.CanEdit {
 		x.table.OnSelectionChanged = x.showSelectionActions
@@ -102,6 +108,7 @@ func (x *rosterPage) list() section.Listing {
 		x.table.Menu = x.menu
 		x.table.OnActivated = func(id string) { x.openPerson(meeting.PersonID(id)) }
 	}
+
 	return l
 }
 
@@ -113,10 +120,12 @@ func (x *rosterPage) cells(row device.PersonRow, canEdit bool) []table.Cell {
 			e.apply(&p)
 		}
 	}
+
 	editable := func(value string, enabled bool, set func(p *profile, text string) (problem string)) table.Cell {
 		if !canEdit || !enabled {
 			return table.Cell{Text: value}
 		}
+
 		return table.Cell{Text: value, OnEdit: func(text string) string {
 			text = strings.TrimSpace(text)
 			if problem := set(&profile{}, text); problem != "" {
@@ -126,6 +135,7 @@ func (x *rosterPage) cells(row device.PersonRow, canEdit bool) []table.Cell {
 			return ""
 		}}
 	}
+
 	hasContact := x.contactsByPerson != nil && !row.IsProjector
 	return []table.Cell{
 		{
@@ -146,6 +156,7 @@ func (x *rosterPage) rightsCell(p roster.Person, canEdit bool) table.Cell {
 	if p.IsOutsider() {
 		return table.Cell{Text: i18n.T("desk.outsider_cell", datefmt.Day(p.Until)), Color: theme.SecondaryTextColor}
 	}
+
 	cell := table.Cell{Text: describeRoles(p.HeldRoles())}
 	if canEdit {
 		choices := [][]roster.Role{nil, roster.SetupRoles(), {roster.Administrator}, {roster.Secretary}, {roster.Auditor}, {roster.Leader}}
@@ -154,6 +165,7 @@ func (x *rosterPage) rightsCell(p roster.Person, canEdit bool) table.Cell {
 		}
 		cell.OnChoose = func(i int) { x.edit(p.ID, func(p *profile) { p.person = p.person.WithRoles(choices[i]...) }) }
 	}
+
 	return cell
 }
 
@@ -220,6 +232,7 @@ func (x *rosterPage) sendNextEdit() {
 	base, _ := current()
 	edited := base
 	e.apply(&edited)
+
 	next := func(err error) {
 		x.history.showRefusal(err)
 		x.pendingEdits = x.pendingEdits[1:]
@@ -230,6 +243,7 @@ func (x *rosterPage) sendNextEdit() {
 		}
 		x.host.Refresh()
 	}
+
 	tracker := &formEditTracker[profile]{
 		pages:    x.Pages,
 		base:     base,
@@ -264,6 +278,7 @@ func (x *rosterPage) showSelectionActions() {
 		x.view.Register.SetActions()
 		return
 	}
+
 	var button *widget.Button
 	button = widget.NewButton(i18n.T("table.selected", i18n.FormatNumber(len(x.table.Selection()))), widget.ButtonTinted, func() {
 		ids := x.table.Selection()
@@ -273,6 +288,7 @@ func (x *rosterPage) showSelectionActions() {
 			widget.ShowMenu(c, append([]widget.MenuItem{move}, x.menu(ids)...)...)
 		}
 	}).WithIcon(icons.ChevronDown)
+
 	x.view.Register.SetActions(button)
 }
 
@@ -296,10 +312,12 @@ func (x *rosterPage) chooseUnit(anchor fyne.CanvasObject, rowIDs []string) {
 func (x *rosterPage) confirmRemoval(rowIDs []string) {
 	const maxNames = 5
 	people := personIDs(rowIDs)
+
 	who := i18n.T("roster.people", i18n.FormatNumber(len(people)))
 	if len(people) <= maxNames {
 		who = x.joinNames(people)
 	}
+
 	x.host.Confirm(widget.Confirmation{
 		Title:       i18n.T("desk.remove_person_ask", who),
 		HelpText:    i18n.T("desk.remove_person_help"),

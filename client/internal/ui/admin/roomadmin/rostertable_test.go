@@ -28,6 +28,7 @@ func fakeWithManyPeople() *desktest.Fake {
 			Unit:     "Phòng Kinh tế",
 		})
 	}
+
 	return f
 }
 
@@ -50,12 +51,14 @@ func TestRosterInlineEdits(t *testing.T) {
 		if !b.ShowsText(i18n.Refusal("network")) || !b.ShowsText("60") {
 			t.Error("a refused edit must show the error and the old value")
 		}
+
 		b.Fake.RecordedCalls = nil
 		edit(3, "not an address")
 		b.AssertCalls()
 		if !b.ShowsText(i18n.T("emails.bad_mail")) {
 			t.Error("an invalid address is not refused")
 		}
+
 		b.Host.Stack.Top().Undo()
 		b.AssertCalls("PUT /v1/people/hung {ID:hung Kind:person Name:Đỗ Văn Hưng Position:Giám đốc Unit:Sở Xây dựng Order:60 Roles:none}")
 	})
@@ -70,12 +73,14 @@ func TestRosterActionsOnSelection(t *testing.T) {
 				uitest.TapRowCheckbox(b.Canvas, name)
 			}
 		}
+
 		choose()
 		act := func(key string) {
 			b.PressButton(i18n.T("table.selected", "3"))
 			desktest.AdvanceTime(2 * widget.DoubleTapGuardDelay)
 			uitest.TapText(b.Canvas, i18n.T(key))
 		}
+
 		act("common.remove")
 		b.PressButton(i18n.T("common.remove"))
 		b.Fake.PendingCallbacks[0](nil)
@@ -83,6 +88,7 @@ func TestRosterActionsOnSelection(t *testing.T) {
 		if len(b.Fake.RecordedCalls) != 2 || !b.ShowsText(i18n.Refusal("network")) || b.Fake.RecordedCalls[1] == "remove person lan" {
 			t.Errorf("calls = %q; want two other people before the user, and the error shown", b.Fake.RecordedCalls)
 		}
+
 		b.Fake.RecordedCalls = nil
 		desktest.FindAll[*table.Table](b.Canvas)[0].SetSelection()
 		choose()

@@ -26,6 +26,7 @@ func TestScreenshots(t *testing.T) {
 			typeNewPersonName(b, "Nguyễn")
 		},
 	)
+
 	suite.TakeScreenshot(
 		t, "roster", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme,
 		showRoster,
@@ -34,6 +35,7 @@ func TestScreenshots(t *testing.T) {
 		t, "outsider-phone", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.Vietnamese,
 		desktest.LightTheme, showNewOutsider,
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"roster-selection",
@@ -46,10 +48,12 @@ func TestScreenshots(t *testing.T) {
 			uitest.TapRowCheckbox(b.Canvas, "Lê Thu Hà")
 		},
 	)
+
 	suite.TakeScreenshot(
 		t, "roster-phone-en", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.English,
 		desktest.LightTheme, showRoster,
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"pins-choose",
@@ -59,6 +63,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		func(b harness) { b.UI.openPINReset() },
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"pins-done-phone-en",
@@ -70,6 +75,7 @@ func TestScreenshots(t *testing.T) {
 			b.Host.Save = func(string, []byte, func(error)) {}
 			b.Host.Print = b.Host.Save
 			b.UI.resetPINs([]meeting.PersonID{"minh", "ha", "hung"})
+
 			b.Fake.OnPINProgress(admin.BulkPINChangeProgress{
 				DoneCount:    2,
 				TotalCount:   3,
@@ -80,6 +86,7 @@ func TestScreenshots(t *testing.T) {
 			})
 		},
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"lists",
@@ -89,6 +96,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		func(b harness) { b.UI.SuggestionLists().Push(b.Host, i18n.T("lists.title")) },
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"list-phone-en",
@@ -98,6 +106,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.DarkTheme,
 		func(b harness) { b.UI.openSuggestionList(roster.ListOfPositions) },
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"list-changed-200",
@@ -107,6 +116,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LargeTextTheme,
 		func(b harness) { showReorderedList(b) },
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"roster-changed-phone-en",
@@ -120,10 +130,12 @@ func TestScreenshots(t *testing.T) {
 			b.Host.Refresh()
 		},
 	)
+
 	suite.TakeScreenshot(
 		t, "halls", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme,
 		showHalls,
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"list-entry",
@@ -133,6 +145,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		func(b harness) { b.UI.editSuggestion(roster.ListOfMeetingKinds, "Phòng họp số 2") },
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"paste",
@@ -145,6 +158,7 @@ func TestScreenshots(t *testing.T) {
 			findPasteField(b).SetText(tableWithContacts)
 		},
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"paste-phone-en",
@@ -157,6 +171,7 @@ func TestScreenshots(t *testing.T) {
 			findPasteField(b).SetText(tableWithContacts)
 		},
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"person",
@@ -166,6 +181,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		func(b harness) { b.UI.openPerson("ha") },
 	)
+
 	suite.TakeScreenshot(
 		t, "lost", desktest.FakeWithDraftMeeting, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme,
 		showDevices,
@@ -178,6 +194,7 @@ func TestScreenshots(t *testing.T) {
 		t, "lost-200", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese,
 		desktest.LargeTextTheme, showDevices,
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"person-form",
@@ -191,6 +208,7 @@ func TestScreenshots(t *testing.T) {
 			b.UI.editPerson(p)
 		},
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"pin",

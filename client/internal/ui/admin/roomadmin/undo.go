@@ -51,6 +51,7 @@ func (r *undoHistory) setNotice(message string, err error) {
 	r.lastErr = err
 	r.latestMessageNumber++
 	seq := r.latestMessageNumber
+
 	time.AfterFunc(pane.NoticeDuration, func() {
 		r.host.Lifecycle.RunOnMainThread(func() {
 			if r.latestMessageNumber == seq {
@@ -67,6 +68,7 @@ func (r *undoHistory) undo() {
 	if n == 0 || r.requestPending {
 		return
 	}
+
 	s := r.undoStack[n-1]
 	r.runRequest(s.undo, func(err error) {
 		if err != nil {
@@ -84,6 +86,7 @@ func (r *undoHistory) redo() {
 	if n == 0 || r.requestPending {
 		return
 	}
+
 	s := r.redoStack[n-1]
 	r.runRequest(s.redo, func(err error) {
 		if err != nil {
@@ -139,6 +142,7 @@ func (r *undoHistory) banners() (out []fyne.CanvasObject) {
 	if r.footerMessage == "" {
 		return out
 	}
+
 	action := ""
 	do := func() {}
 	if n := len(r.undoStack); n > 0 && r.footerMessage == r.undoStack[n-1].description {
@@ -148,10 +152,12 @@ func (r *undoHistory) banners() (out []fyne.CanvasObject) {
 		action = i18n.T("common.redo")
 		do = r.redo
 	}
+
 	kind := widget.BannerSuccess
 	if r.lastErr != nil { // undo failed, so the message is a warning
 		kind = widget.BannerNotice
 	}
+
 	return append(out, widget.NewBanner(kind, r.footerMessage, action, do))
 }
 
@@ -166,6 +172,7 @@ func (rp *Pages) withHistory(view *section.View) *section.View {
 func (rp *Pages) pushPanel(model func() (any, bool), build func() fyne.CanvasObject) {
 	var current any
 	view := rp.withHistory(&section.View{Tab: pane.NewTab(func() any { return current }, build)})
+
 	refresh := func() (exists bool) {
 		current, exists = model()
 		if exists {
@@ -206,6 +213,7 @@ func (e *formEditTracker[F]) sendChanges(edited F, done func(error)) bool {
 		e.base = edited
 		return false
 	}
+
 	base := e.base
 	e.set(want, e.pages.host.Lifecycle.MainThreadCallback(func(err error) {
 		if err == nil {
@@ -213,6 +221,7 @@ func (e *formEditTracker[F]) sendChanges(edited F, done func(error)) bool {
 		}
 		done(err)
 	}))
+
 	return true
 }
 
@@ -223,6 +232,7 @@ func (e *formEditTracker[F]) recordUndoStep(now, want, base, edited F) {
 		e.change.AddEdit(now, base, edited, e.merge)
 		return
 	}
+
 	c := &form.UndoableChange[F]{Before: now, After: want}
 	e.change = c
 	e.step = e.pages.history.record(&undoStep{

@@ -48,11 +48,13 @@ func (rp *Pages) listDaysOff() section.Listing {
 		} else if !y.DaysOffEntered {
 			source = table.Cell{Text: i18n.T("days_off.built"), Color: theme.SecondaryTextColor}
 		}
+
 		l.Rows = append(l.Rows, table.Row{
 			ID:    year,
 			Cells: []table.Cell{{Text: year}, {Text: formatDays(y.DatesOff)}, {Text: formatDays(y.ExtraWorkingDates)}, source},
 		})
 	}
+
 	return l
 }
 
@@ -64,12 +66,14 @@ func (rp *Pages) editDaysOff(y admin.YearDaysOffRow) {
 	off := f.AddInput(i18n.T("days_off.off"), i18n.T("days_off.hint"), formatDays(y.DatesOff), true, maxDaysTextLen)
 	worked := f.AddInput(i18n.T("days_off.worked"), i18n.T("days_off.worked_hint"), formatDays(y.ExtraWorkingDates), false, maxDaysTextLen)
 	counted := widget.NewText("", widget.StyleStrong.Colored(theme.AccentColor))
+
 	read := func() workday.HolidaySchedule {
 		n := workday.HolidaySchedule{OfficialNotice: source.Value()}
 		n.DatesOff, _ = parseDays(off.Value(), y.Year)
 		n.ExtraWorkingDates, _ = parseDays(worked.Value(), y.Year)
 		return n
 	}
+
 	tell := func(string) {
 		counted.SetText(i18n.T("days_off.counted", strconv.Itoa(y.Year), countWorkingDays(y.Year, read())))
 		f.Refresh()
@@ -82,16 +86,19 @@ func (rp *Pages) editDaysOff(y admin.YearDaysOffRow) {
 			}
 			return ""
 		}
+
 		in.Normalize = func(text string) string {
 			days, _ := parseDays(text, y.Year)
 			return formatDays(days)
 		}
 	}
+
 	tell("")
 	f.Save = func() error {
 		rp.host.Send(protocol.SaveDaysOff.With(read(), strconv.Itoa(y.Year)).Call, f.BeginRequest(nil))
 		return nil
 	}
+
 	objects := []fyne.CanvasObject{
 		widget.NewText(i18n.T("days_off.help"), widget.StyleSecondary),
 		source.Field,
@@ -111,6 +118,7 @@ func (rp *Pages) editDaysOff(y admin.YearDaysOffRow) {
 				func() { rp.host.Send(protocol.DeleteDaysOff.At(strconv.Itoa(y.Year)).Call, f.BeginRequest(nil)) })
 		}).WithIcon(icons.Trash2))
 	}
+
 	f.Open(i18n.T("days_off.year", strconv.Itoa(y.Year)), i18n.T("common.save"), objects...)
 }
 
@@ -134,19 +142,23 @@ func formatDays(days []string) string {
 		if err != nil {
 			return strings.Join(days, ", ")
 		}
+
 		last := first
 		n := 1
 		for i+n < len(days) && days[i+n] == last.AddDate(0, 0, 1).Format(time.DateOnly) {
 			last = last.AddDate(0, 0, 1)
 			n = n + 1
 		}
+
 		span := datefmt.DayAndMonth(first)
 		if n > 1 {
 			span += " - " + datefmt.DayAndMonth(last)
 		}
+
 		spans = append(spans, span)
 		i = i + n
 	}
+
 	return strings.Join(spans, ", ")
 }
 
@@ -163,10 +175,12 @@ func parseDays(s string, year int) (days []string, ok bool) {
 		if part == "" {
 			continue
 		}
+
 		m := dayRangePattern().FindStringSubmatch(part)
 		if m == nil {
 			return nil, false
 		}
+
 		first, ok := parseDayInYear(year, m[1:4])
 		last := first
 		if ok && m[4] != "" {
@@ -175,10 +189,12 @@ func parseDays(s string, year int) (days []string, ok bool) {
 		if !ok || last.Before(first) {
 			return nil, false
 		}
+
 		for ; !first.After(last); first = first.AddDate(0, 0, 1) {
 			days = append(days, first.Format(time.DateOnly))
 		}
 	}
+
 	return days, true
 }
 

@@ -77,6 +77,7 @@ func (rp *Pages) listRules() section.Listing {
 			section.Filter("audit.topic", 250, 0),
 		},
 	}
+
 	byID, ids := rp.allRules()
 	for _, id := range ids {
 		r := byID[id]
@@ -87,9 +88,11 @@ func (rp *Pages) listRules() section.Listing {
 		l.Rows = append(l.Rows, table.Row{ID: id, Cells: []table.Cell{{Text: upperFirst(translatePhrase(r.Name))},
 			{Text: upperFirst(translatePhrase(r.Threshold))}, {Text: translatePhrase(r.SourceCitation)}, origin}})
 	}
+
 	if len(rp.service.Rules().CustomRules) == 0 {
 		l.Notes = append(l.Notes, section.Note(i18n.T("rules.help")))
 	}
+
 	return l
 }
 
@@ -124,6 +127,7 @@ func (rp *Pages) openRule(rowID string) {
 		rp.editRule(r.Rule)
 		return
 	}
+
 	facts := section.Facts("rules.name", upperFirst(translatePhrase(r.Name)), "rules.source", translatePhrase(r.SourceCitation),
 		"rules.need", upperFirst(translatePhrase(r.Threshold)))
 	page := pane.FormLayout(i18n.T("rules.title"), rp.host.Back, nil, facts, section.Note(i18n.T("common.example", ruleExamplesText(r))))
@@ -159,12 +163,14 @@ func addVoteFractionField(
 ) *voteFractionField {
 	x := &voteFractionField{form: f, label: label, presets: presets}
 	at := slices.Index(presets, value)
+
 	num, den := "", ""
 	if at < 0 {
 		at = len(presets)
 		num = strconv.Itoa(value.Num)
 		den = strconv.Itoa(value.Den)
 	}
+
 	x.presetOptions = form.NewOptionGroup(false, append(names, i18n.T("rules.other_share")), at)
 	x.numerator = f.AddInput(i18n.T("rules.num"), "1", num, false, 4)
 	x.denominator = f.AddInput(i18n.T("rules.den"), "2", den, false, 4)
@@ -173,11 +179,13 @@ func addVoteFractionField(
 		[]string{i18n.T("rules.more"), i18n.T("rules.least")},
 		map[bool]int{true: 0, false: 1}[value.More],
 	)
+
 	x.customSection = widget.Column(
 		theme.Gap,
 		form.NewFieldPair(x.numerator.Field, x.denominator.Field),
 		x.moreThanOrAtLeast.Object(i18n.T("rules.strict")),
 	)
+
 	x.customSection.Hidden = at < len(presets)
 	x.numerator.Field.OnChanged = func(string) { onChanged() }
 	x.denominator.Field.OnChanged = func(string) { onChanged() }
@@ -186,6 +194,7 @@ func addVoteFractionField(
 		x.customSection.Hidden = x.presetOptions.SelectedIndex() < len(presets)
 		onChanged()
 	}
+
 	return x
 }
 
@@ -224,6 +233,7 @@ func newRuleFields(rp *Pages, r roster.Rule) *ruleFields {
 		legalSource: f.AddInput(i18n.T("rules.source"), i18n.T("rules.source_hint"), r.Source, true, roster.MaxRuleSource),
 		date:        f.AddInput(i18n.T("rules.date"), i18n.T("desk.date_hint"), datefmt.Day(r.Date), false, 20),
 	}
+
 	f.ConfigureAsDateInput(x.date)
 	labels := func(prefix string, keys []string) (out []string) {
 		for _, k := range keys {
@@ -231,11 +241,13 @@ func newRuleFields(rp *Pages, r roster.Rule) *ruleFields {
 		}
 		return out
 	}
+
 	x.countingBase = form.NewOptionGroup(
 		false,
 		[]string{i18n.T("rules.base.members"), i18n.T("rules.base.present"), i18n.T("rules.base.cast")},
 		slices.Index(voteCountingBases, r.Base),
 	)
+
 	x.fractionToPass = addVoteFractionField(
 		f,
 		i18n.T("rules.need"),
@@ -244,6 +256,7 @@ func newRuleFields(rp *Pages, r roster.Rule) *ruleFields {
 		r.Need,
 		x.updateExample,
 	)
+
 	x.quorum = addVoteFractionField(
 		f,
 		i18n.T("rules.quorum"),
@@ -252,11 +265,13 @@ func newRuleFields(rp *Pages, r roster.Rule) *ruleFields {
 		r.Quorum,
 		x.updateExample,
 	)
+
 	x.tieRule = form.NewOptionGroup(
 		false,
 		[]string{i18n.T("rules.tie.chairman"), i18n.T("rules.tie.fails"), i18n.T("rules.tie.open")},
 		slices.Index(tieRules, r.Tie),
 	)
+
 	checkBox := func(label string, on bool) *form.OptionGroup {
 		return form.NewOptionGroup(true, []string{label}, map[bool]int{true: 0, false: -1}[on])
 	}
@@ -264,6 +279,7 @@ func newRuleFields(rp *Pages, r roster.Rule) *ruleFields {
 	x.recusalRule = checkBox(i18n.T("rules.recused_leave_base"), r.RecusedLeaveBase)
 	x.silenceRule = checkBox(i18n.T("rules.silence_is_consent"), r.SilenceIsConsent)
 	x.countingBase.OnChange = x.updateExample
+
 	f.NonTextControlValues = func() any {
 		return []any{
 			x.countingBase.SelectedIndex(),
@@ -277,6 +293,7 @@ func newRuleFields(rp *Pages, r roster.Rule) *ruleFields {
 			x.quorum.moreThanOrAtLeast.SelectedIndex(),
 		}
 	}
+
 	x.updateExample()
 	return x
 }
@@ -286,11 +303,13 @@ func (x *ruleFields) updateExample() {
 	if x.fractionToPass == nil || x.quorum == nil {
 		return
 	}
+
 	r, _, message := x.readRule(roster.Rule{})
 	text := message
 	if message == "" {
 		text = i18n.T("common.example", ruleExamplesText(admin.RuleRowOf(r)))
 	}
+
 	x.exampleText.SetText(text)
 	x.form.Refresh()
 }
@@ -317,15 +336,18 @@ func (x *ruleFields) readRule(old roster.Rule) (r roster.Rule, invalidField *for
 	r = old
 	r.Name = x.name.Value()
 	r.Source = x.legalSource.Value()
+
 	r.Date = ""
 	if day, ok := form.ParseDate(x.date.Value(), x.form.Now()); ok {
 		r.Date = day.AtMinuteOfDay(0).Format(time.DateOnly)
 	}
+
 	r.Base = voteCountingBases[max(0, x.countingBase.SelectedIndex())]
 	r.Tie = tieRules[max(0, x.tieRule.SelectedIndex())]
 	r.StandIns = x.standInRule.SelectedIndex() >= 0
 	r.RecusedLeaveBase = x.recusalRule.SelectedIndex() >= 0
 	r.SilenceIsConsent = x.silenceRule.SelectedIndex() >= 0
+
 	var ok bool
 	if r.Need, ok = x.fractionToPass.readFraction(); !ok {
 		return r, x.fractionToPass.numerator, i18n.T("rules.share_bad")
@@ -333,6 +355,7 @@ func (x *ruleFields) readRule(old roster.Rule) (r roster.Rule, invalidField *for
 	if r.Quorum, ok = x.quorum.readFraction(); !ok {
 		return r, x.quorum.numerator, i18n.T("rules.share_bad")
 	}
+
 	return r, nil, ""
 }
 
@@ -350,6 +373,7 @@ func (rp *Pages) editRule(r roster.Rule) {
 		rp.host.Send(protocol.SaveVotingRule.With(next, string(id)).Call, x.form.BeginRequest(nil))
 		return nil
 	}
+
 	if r.ID == "" {
 		x.form.Open(
 			i18n.T("rules.add"),
@@ -358,6 +382,7 @@ func (rp *Pages) editRule(r roster.Rule) {
 		)
 		return
 	}
+
 	remove := widget.NewButton(i18n.T("rules.remove"), widget.ButtonDestructive, func() {
 		ask := widget.Confirmation{
 			Title:       i18n.T("rules.remove_ask", r.Name),
@@ -368,6 +393,7 @@ func (rp *Pages) editRule(r roster.Rule) {
 		}
 		rp.host.Confirm(ask, func() { rp.service.RemoveRule(id, x.form.BeginRequest(nil)) })
 	}).WithIcon(icons.Trash2)
+
 	x.form.Open(
 		i18n.T("rules.edit"),
 		i18n.T("common.save"),

@@ -22,6 +22,7 @@ func sampleRules() admin.RulesView {
 	r.Source = "Quyết định số 12/2026/QĐ-UBND"
 	r.Date = "2026-09-05"
 	r.StandIns = true
+
 	off := workday.Calendar{
 		2028: {
 			OfficialNotice:    "Thông báo số 12/TB-BNV",
@@ -29,11 +30,13 @@ func sampleRules() admin.RulesView {
 			ExtraWorkingDates: []string{"2028-02-05"},
 		},
 	}
+
 	v := admin.RulesView{CanEdit: true, CustomRules: []admin.RuleRow{admin.RuleRowOf(r)}, DaysOffByYear: []admin.YearDaysOffRow{
 		{Year: 2027, HolidaySchedule: off.ScheduleFor(2027), DaysOffKnown: true},
 		{Year: 2028, HolidaySchedule: off[2028], DaysOffEntered: true, DaysOffKnown: true},
 		{Year: 2029, HolidaySchedule: off.ScheduleFor(2029)},
 	}}
+
 	for _, p := range poll.BuiltinRules() {
 		if p.Need != (poll.RequiredFraction{}) {
 			v.BuiltInRules = append(v.BuiltInRules, admin.RuleRow{
@@ -44,6 +47,7 @@ func sampleRules() admin.RulesView {
 			})
 		}
 	}
+
 	return v
 }
 
@@ -51,12 +55,14 @@ func TestRuleExampleUpdatesWhileEditing(t *testing.T) {
 	r := desktest.NewFake(desktest.DraftMeetingView())
 	b := suite.ShowInWindow(t, r, desktest.LightTheme, desktest.WideWindowSize)
 	x := newRuleFields(b.UI, defaultRule())
+
 	wantExample := func(want string) {
 		t.Helper()
 		if got := x.exampleText.Text(); got != want {
 			t.Errorf("example = %q, want %q", got, want)
 		}
 	}
+
 	wantExample("Ví dụ: 19 thành viên: cần ít nhất 10; 20 thành viên: cần ít nhất 11; 19 thành viên: phiên họp cần ít nhất 13 người có mặt")
 	x.fractionToPass.presetOptions.Tap(1)
 	x.countingBase.Tap(1)
@@ -78,10 +84,12 @@ func TestAddAndEditRule(t *testing.T) {
 	b.UI.Open()
 	b.UI.editRule(defaultRule())
 	x := newRuleFields(b.UI, r.RoomRules.CustomRules[0].Rule)
+
 	got, problem, _ := x.readRule(r.RoomRules.CustomRules[0].Rule)
 	if problem != nil || got != r.RoomRules.CustomRules[0].Rule {
 		t.Errorf("the unchanged form reads as %+v", got)
 	}
+
 	x.name.Field.SetText("Quy chế mới")
 	x.date.Field.SetText("1/10/2026")
 	x.tieRule.Tap(1)
@@ -93,8 +101,10 @@ func TestAddAndEditRule(t *testing.T) {
 		b.Host.Send(protocol.SaveVotingRule.With(next, string(next.ID)).Call, x.form.BeginRequest(nil))
 		return nil
 	}
+
 	x.form.Open("", "save", x.objects()...)
 	x.form.Submit()
+
 	want := "PUT /v1/rules/r-1 {ID:r-1 Version:2 Name:Quy chế mới Source:Quyết định số 12/2026/QĐ-UBND Date:2026-10-01 Base:members " +
 		"Need:{Num:1 Den:2 More:true} Tie:fails Quorum:{Num:2 Den:3} RecusedLeaveBase:true SilenceIsConsent:true}"
 	if n := len(r.RecordedCalls); n == 0 || r.RecordedCalls[n-1] != want {
@@ -107,11 +117,13 @@ func TestRuleRequiresLegalSource(t *testing.T) {
 	b := suite.ShowInWindow(t, r, desktest.LightTheme, desktest.WideWindowSize)
 	before := len(r.RecordedCalls)
 	b.UI.editRule(defaultRule())
+
 	for _, x := range desktest.FindAll[*widget.Button](b.Canvas) {
 		if x.Label() == i18n.T("common.save") {
 			x.Tapped(nil)
 		}
 	}
+
 	if len(r.RecordedCalls) != before {
 		t.Error("a rule without a name was sent")
 	}

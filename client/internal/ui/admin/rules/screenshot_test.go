@@ -20,6 +20,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		func(b harness) { b.UI.Open() },
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"rules-phone-en-dark",
@@ -29,6 +30,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.DarkTheme,
 		func(b harness) { b.UI.Open() },
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"days-off",
@@ -38,6 +40,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		func(b harness) { b.UI.editDaysOff(sampleRules().DaysOffByYear[0]) },
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"days-off-200",
@@ -47,6 +50,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LargeTextTheme,
 		func(b harness) { b.UI.editDaysOff(sampleRules().DaysOffByYear[1]) },
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"rule",
@@ -56,6 +60,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		func(b harness) { b.UI.openRule("built-in 0") },
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"rule-form",
@@ -65,6 +70,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		func(b harness) { b.UI.editRule(sampleRules().CustomRules[0].Rule) },
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"rule-form-phone-200-en",

@@ -28,12 +28,14 @@ func Join(groups ...Group) *View {
 		}
 		return all
 	}
+
 	joined := NewColumn(model, func() (out []fyne.CanvasObject) {
 		for _, g := range groups {
 			out = append(out, widget.Column(6, g.buildHeading(), g.buildInline(), widget.Column(0)))
 		}
 		return out
 	})
+
 	for _, g := range groups {
 		if g.Undo != nil {
 			joined.Undo, joined.Redo = g.Undo, g.Redo
@@ -42,6 +44,7 @@ func Join(groups ...Group) *View {
 			g.withNotices(joined)
 		}
 	}
+
 	return joined
 }
 
@@ -64,8 +67,10 @@ func (g Group) buildHeading() fyne.CanvasObject {
 		b.SetEnabled(item.Run != nil)
 		buttons = append(buttons, b)
 	}
+
 	if len(buttons) == 0 {
 		return heading
 	}
+
 	return pane.WithSideColumn(heading, widget.DialogButtons(buttons...), 200, 380)
 }

@@ -55,15 +55,18 @@ func (v *View) RefreshHeader(target *pane.Component, h widget.PageHeader) bool {
 	if v.Actions != nil {
 		a = v.Actions()
 	}
+
 	if h.IsCompact && a.Next.Label != "" { // a phone has room for one button
 		a.Menu = slices.Concat(a.Buttons, a.Menu)
 		a.Buttons = nil
 	}
+
 	buttons := append(slices.Clip(a.Buttons), a.Next)
 	model := []any{fmt.Sprintf("%p", v), h.Title, h.Tabs, h.SelectedTab, h.IsCompact, h.OnBack != nil}
 	for _, item := range slices.Concat(buttons, a.Menu) {
 		model = append(model, item.Label, item.Run != nil)
 	}
+
 	return target.RebuildIfChanged(model, func() fyne.CanvasObject {
 		for i, item := range buttons {
 			b := widget.NewButton(item.Label, widget.ButtonTinted, v.afterCommit(item.Run)).WithIcon(item.Icon)
@@ -75,6 +78,7 @@ func (v *View) RefreshHeader(target *pane.Component, h widget.PageHeader) bool {
 				h.Actions = append(h.Actions, b)
 			}
 		}
+
 		h.Menu = a.Menu
 		return h.Build(nil)
 	})
@@ -103,6 +107,7 @@ func (v *View) Push(h *pane.Host, title string) {
 		}
 		return true
 	}
+
 	refresh()
 	h.Stack.Push(pane.Page{Object: page, Refresh: refresh, Undo: v.Undo, Redo: v.Redo})
 }
@@ -134,6 +139,7 @@ func (v *View) WithNotices(model func() any, banners func() []fyne.CanvasObject)
 	v.Tab = pane.NewTab(refreshThenModel, func() fyne.CanvasObject {
 		return widget.WithNotices(inner.Object(), pane.BannerStack(banners()))
 	})
+
 	return v
 }
 
@@ -176,6 +182,7 @@ func (l Listing) Inline(open func(id string)) fyne.CanvasObject {
 	} else if l.Empty != nil {
 		column.Add(l.Empty)
 	}
+
 	column.Objects = append(column.Objects, l.Notes...)
 	return column
 }
@@ -188,6 +195,7 @@ func NewTable(model func() any, list func() Listing, open func(id string)) *View
 	register.Table.OnActivated = open
 	object := widget.NewTopMiddleBottomLayout(nil, register.Object(), notes.Object())
 	inline := func() fyne.CanvasObject { return list().Inline(open) }
+
 	return &View{Register: register, model: model, buildInline: inline, Tab: body{object, notes, model, func() fyne.CanvasObject {
 		l := list()
 		register.Empty = nil

@@ -40,6 +40,7 @@ func StatusList(rows ...Status) fyne.CanvasObject {
 			color = theme.PositiveColor
 			kind = widget.ButtonPlain
 		}
+
 		line := widget.Row(
 			theme.Gap,
 			1,
@@ -52,7 +53,9 @@ func StatusList(rows ...Status) fyne.CanvasObject {
 		if i > 0 {
 			column.Add(widget.Divider())
 		}
+
 		column.Add(widget.WithPadding(12, 8, line))
 	}
+
 	return widget.NewTightPanel(column)
 }

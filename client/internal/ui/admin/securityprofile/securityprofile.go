@@ -88,6 +88,7 @@ func (p *page) profileSection() []fyne.CanvasObject {
 		if profile != p.settings.Value.Profile {
 			action = widget.NewButton(i18n.T("security.choose", name), widget.ButtonTinted, func() { p.confirmProfile(profile) })
 		}
+
 		objects = append(objects, widget.NewPanel(pane.WithSideColumn(
 			widget.Column(4, section.Heading(name), section.Note(help)),
 			widget.DialogButtons(action),
@@ -95,6 +96,7 @@ func (p *page) profileSection() []fyne.CanvasObject {
 			220,
 		)))
 	}
+
 	return objects
 }
 
@@ -103,6 +105,7 @@ func (p *page) confirmProfile(profile security.Profile) {
 	if profile.Policy().AdminSecondFactor && !p.settings.Value.SecondFactor {
 		help = i18n.T("security.needs_authenticator")
 	}
+
 	p.confirm(i18n.T("security.choose_ask", name), help, i18n.T("security.change"), func() {
 		p.settings.Load(
 			p.host,
@@ -128,6 +131,7 @@ func (p *page) accountSection() []fyne.CanvasObject {
 			p.host.Download(protocol.ListAccounts.At().AsCSV(), i18n.T("account_list.file"), p.settings.ShowError)
 		})))
 	}
+
 	if p.settings.Value.SecondFactor {
 		objects = append(objects, widget.NewText(i18n.T("security.codes_left", p.settings.Value.RecoveryCodesLeft), widget.StyleSecondary),
 			section.Row(section.Button("security.new_codes", icons.KeyRound, func() {
@@ -136,6 +140,7 @@ func (p *page) accountSection() []fyne.CanvasObject {
 				})
 			})))
 	}
+
 	return objects
 }
 
@@ -145,10 +150,12 @@ func (p *page) showRecoveryCodes(reply protocol.Security, _ error) {
 	if codes == "" {
 		return
 	}
+
 	footer := section.Row(
 		widget.NewButton(i18n.T("signin.recovery_codes_saved"), widget.ButtonFilled, p.host.Back),
 		section.Button("integrations.copy", icons.Copy, func() { input.CopyText(codes) }),
 	)
+
 	p.host.Stack.Push(pane.Page{IsPanel: true, Object: pane.FormLayout(
 		i18n.T("signin.recovery_codes"),
 		p.host.Back,
@@ -174,6 +181,7 @@ func (p *page) listDevices() section.Listing {
 	if p.settings.Value.Profile == security.Standard {
 		return l
 	}
+
 	people := p.service.People()
 	for _, d := range p.settings.Value.Devices {
 		person, _ := people.Person(roster.PersonID(d.Person))
@@ -184,6 +192,7 @@ func (p *page) listDevices() section.Listing {
 			Color:   theme.AccentColor,
 			OnPress: func() { p.send(protocol.ApproveDevice.At(d.ID)) },
 		}
+
 		refuse := table.Cell{Text: i18n.T("security.reject"), Color: theme.AccentColor, OnPress: remove}
 		if d.Approved {
 			state = table.ChipCell(i18n.T("security.approved"), widget.ChipPositive)
@@ -194,10 +203,12 @@ func (p *page) listDevices() section.Listing {
 		} else {
 			l.Notes = []fyne.CanvasObject{section.Note(i18n.T("security.pending_help"))}
 		}
+
 		l.Rows = append(l.Rows, table.Row{
 			ID:    d.ID,
 			Cells: []table.Cell{{Text: d.Code}, {Text: d.Name}, {Text: person.Name}, section.TimeCell(d.Since), state, refuse},
 		})
 	}
+
 	return l
 }

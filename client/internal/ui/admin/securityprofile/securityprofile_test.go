@@ -29,10 +29,12 @@ var suite = desktest.Suite[*section.View](func(f *desktest.Fake) (*section.View,
 			{ID: "old", Code: "B27E04D9", Name: "Máy tính Văn phòng", Person: person, Since: at.AddDate(0, -1, 0), Approved: true},
 		},
 	}
+
 	h := desktest.NewHost(f)
 	h.Save = func(_ string, _ []byte, done func(error)) { done(nil) }
 	view := Approvals(h, f)
 	view.Push(h, i18n.T("security.approve"))
+
 	return view, h
 })
 

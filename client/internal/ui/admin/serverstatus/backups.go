@@ -45,11 +45,13 @@ func (b *Backups) View() *section.View {
 		if b.state.Value.Postgres {
 			return section.Actions{}
 		}
+
 		return section.Actions{
 			Next:    start,
 			Buttons: []widget.MenuItem{section.Action("backups.restore", icons.RotateCcw, b.openRestoreSteps)},
 		}
 	}
+
 	return view
 }
 
@@ -69,6 +71,7 @@ func (b *Backups) model() any {
 			})
 		})
 	}
+
 	return []any{b.state.Value, b.state.IsLoaded, device.ErrorCode(b.state.Err), b.wasStarted, b.HasUnstoredKey()}
 }
 
@@ -92,6 +95,7 @@ func (b *Backups) build() []fyne.CanvasObject {
 	if len(state.Backups) == 0 {
 		return objects
 	}
+
 	var rows []table.Row
 	for _, backup := range state.Backups {
 		rows = append(rows, table.Row{
@@ -99,6 +103,7 @@ func (b *Backups) build() []fyne.CanvasObject {
 			Cells: []table.Cell{section.TimeCell(backup.Created), {Text: backup.Name, Color: theme.SecondaryTextColor}},
 		})
 	}
+
 	list := table.New(section.Column("sign_ins.when", 200, 0), section.Column("backups.name", 240, 1))
 	list.SetRows(rows)
 	return append(objects,
@@ -115,6 +120,7 @@ func (b *Backups) statusRows() (out []section.Status) {
 	if state.Postgres {
 		out = append(out, postgresStatus(state.Last, b.Host.Now()))
 	}
+
 	if b.HasUnstoredKey() {
 		out = append(out, section.Status{
 			Severity: section.ToDo,
@@ -124,6 +130,7 @@ func (b *Backups) statusRows() (out []section.Status) {
 			Run:      b.OpenRecoverySheet,
 		})
 	}
+
 	if state.SameDisk {
 		out = append(out, section.Status{
 			Severity: section.ToDo,
@@ -133,6 +140,7 @@ func (b *Backups) statusRows() (out []section.Status) {
 			Run:      b.openOtherDiskSteps,
 		})
 	}
+
 	return out
 }
 
@@ -145,6 +153,7 @@ func postgresStatus(last, now time.Time) section.Status {
 	if now.Sub(last) < maxAge {
 		out.Severity = section.Good
 	}
+
 	return out
 }
 
@@ -163,6 +172,7 @@ func (b *Backups) lastResult() section.Status {
 	case state.Last.IsZero():
 		out.Severity = section.ToDo
 	}
+
 	return out
 }
 
@@ -171,6 +181,7 @@ func (b *Backups) OpenRecoverySheet() {
 	h := b.Host
 	f := form.New(b.Host, "recovery-sheet")
 	code := f.AddPasswordInput(i18n.T("recovery.code"), "", protocol.MaxRecoveryCode) // a part of the key must not be kept as a draft
+
 	f.Save = func() error {
 		done := f.BeginRequest(nil)
 		h.Send(protocol.ConfirmRecoverySheet.With(protocol.RecoveryConfirmation{Code: code.Value()}).Call, func(err error) {
@@ -184,19 +195,23 @@ func (b *Backups) OpenRecoverySheet() {
 				done(err)
 			}
 		})
+
 		return nil
 	}
+
 	buttons := widget.NewWrappingRow(theme.Gap)
 	if h.Print != nil {
 		buttons.Add(section.Button("backups.print_sheet", icons.FileText, func() {
 			section.Print(h, protocol.GetRecoverySheet.At(), f.ShowSaveError)
 		}))
 	}
+
 	if h.Save != nil {
 		buttons.Add(section.Button("backups.save_sheet", icons.Download, func() {
 			h.Download(protocol.GetRecoverySheet.At(), "", f.ShowSaveError)
 		}))
 	}
+
 	f.DismissLabel = i18n.T("common.close")
 	f.Open(
 		i18n.T("backups.store_sheet"),
@@ -220,6 +235,7 @@ func (b *Backups) openRestoreSteps() {
 	if within := b.state.Value.WithinData; within != "" { // it moves with the data folder
 		folder = "OLD/" + within
 	}
+
 	restore := `phonghop-server restore --data DATA "` + folder + `"`
 	page := pane.FormLayout(
 		i18n.T("backups.restore"),
@@ -232,6 +248,7 @@ func (b *Backups) openRestoreSteps() {
 		section.Note(i18n.T("recovery.lost")),
 		command("phonghop-server backup-key replace"),
 	)
+
 	b.Host.Stack.Push(pane.Page{Object: page, IsPanel: true})
 }
 
@@ -245,5 +262,6 @@ func (b *Backups) openOtherDiskSteps() {
 		pane.Paragraphs(i18n.T("backups.copy_folder"), widget.StyleBody),
 		command(b.state.Value.Folder),
 	)
+
 	b.Host.Stack.Push(pane.Page{Object: page, IsPanel: true})
 }

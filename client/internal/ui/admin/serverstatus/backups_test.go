@@ -19,6 +19,7 @@ func showBackups(b harness) {
 		Last:     at,
 		Backups:  []protocol.Backup{{Name: "room/1.json", Created: at}},
 	}
+
 	(&Backups{Host: b.Host, HasUnstoredKey: func() bool { return true }}).View().Push(b.Host, i18n.T("backups.title"))
 }
 
@@ -35,6 +36,7 @@ func TestBackUpNowPollsUntilTheResult(t *testing.T) {
 			if !b.ShowsText(i18n.T("backups.running")) {
 				t.Error("the progress is not shown")
 			}
+
 			b.Fake.Backups.Running = false
 			b.Fake.Backups.Problem = problem
 			desktest.AdvanceTime(2 * backupPollInterval)
@@ -54,16 +56,19 @@ func TestRecoverySheetIsSavedAndConfirmed(t *testing.T) {
 		if len(b.Fake.RequestsTo(protocol.GetRecoverySheet)) > 0 {
 			t.Error("the key is fetched before the user asks for it")
 		}
+
 		b.PressButton(i18n.T("backups.save_sheet"))
 		if !strings.Contains(b.Fake.SavedFile, "/v1/recovery-sheet") {
 			t.Errorf("saved %q", b.Fake.SavedFile)
 		}
+
 		b.TextFieldAt(0).SetText("Q7K2MA")
 		b.PressButton(i18n.T("recovery.confirm"))
 		b.Fake.PendingCallbacks[0](device.NewError(protocol.CodeInvalid))
 		if !b.ShowsText(i18n.T("recovery.wrong")) {
 			t.Error("a wrong code is not explained")
 		}
+
 		b.PressButton(i18n.T("recovery.confirm"))
 		b.Fake.PendingCallbacks[1](nil)
 		if b.Host.Stack.Depth() != 1 || b.Fake.RecordedCalls[1] != "POST /v1/recovery-sheet/confirmation {Code:Q7K2MA}" {

@@ -45,14 +45,17 @@ func deviceProblems(serverVersion string, d protocol.DeviceState) (out []string)
 	if d.Wipe != "" {
 		return nil
 	}
+
 	if d.Full {
 		out = append(out, problemStorageFull)
 	} else if d.Online && d.Ready < d.Documents {
 		out = append(out, problemMissingDocuments)
 	}
+
 	if !d.Browser && d.Program != "" && parseProgramVersion(d.Program) != parseProgramVersion(serverVersion) {
 		out = append(out, problemVersionMismatch)
 	}
+
 	return out
 }
 
@@ -75,6 +78,7 @@ func CountDevices(all protocol.AllDevices) (online, signedIn, withProblems int) 
 			withProblems++
 		}
 	}
+
 	return online, signedIn + all.More, withProblems
 }
 
@@ -108,10 +112,12 @@ func (s *deviceList) list() section.Listing {
 		section.Column("server_status.seen_column", 170, 0),
 		section.Filter("server_status.wanting", 200, 2),
 	}}
+
 	names := map[string]string{}
 	for _, p := range s.service.People().People {
 		names[string(p.ID)] = p.Name
 	}
+
 	for _, d := range s.devices.Value.Devices {
 		state := table.Cell{Text: i18n.T("server_status.offline"), Color: theme.SecondaryTextColor}
 		if d.Online {
@@ -119,16 +125,20 @@ func (s *deviceList) list() section.Listing {
 		} else if d.Wipe != "" {
 			state.Text = lastSeenText(d)
 		}
+
 		problems := table.Cell{Color: theme.NegativeColor}
 		for _, key := range deviceProblems(s.devices.Value.Program, d) {
 			problems.Text = i18n.JoinWithDots(problems.Text, problemText(key, d))
 		}
+
 		l.Rows = append(l.Rows, table.Row{ID: d.ID, Cells: []table.Cell{{Text: deviceName(d)},
 			{Text: names[d.Person], SortKey: text.NameSortKey(names[d.Person])}, state, section.TimeCell(d.Seen), problems}})
 	}
+
 	if more := s.devices.Value.More; more > 0 {
 		l.Notes = append(l.Notes, section.Note(i18n.T("server_status.more", i18n.FormatNumber(more))))
 	}
+
 	return l
 }
 
@@ -158,6 +168,7 @@ func lastSeenText(d protocol.DeviceState) string {
 	case d.Seen.IsZero():
 		return i18n.T("server_status.since", section.FormatTime(d.Since))
 	}
+
 	return i18n.T("server_status.seen", section.FormatTime(d.Seen))
 }
 
@@ -175,6 +186,7 @@ func (s *deviceList) openDevice(id string) {
 			widget.NewText(p.Name, widget.StyleStrong),
 			widget.NewText(s.deviceDetailsText(d), widget.StyleSecondary),
 		}
+
 		for _, key := range deviceProblems(s.devices.Value.Program, d) {
 			objects = append(objects, widget.NewBanner(
 				widget.BannerNotice,
@@ -183,9 +195,11 @@ func (s *deviceList) openDevice(id string) {
 				nil,
 			))
 		}
+
 		if s.devices.Err != nil {
 			objects = append(objects, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.devices.Err), "", nil))
 		}
+
 		return pane.FormLayout(i18n.T("server_status.device"), h.Back, nil, append(objects, s.deviceButtons(d, p.Name)...)...)
 	})
 }
@@ -205,19 +219,23 @@ func (s *deviceList) deviceDetailsText(d protocol.DeviceState) string {
 	if d.Online {
 		here = i18n.T("server_status.online")
 	}
+
 	system, program := "", ""
 	if key := "server_status.system." + d.System; d.System != "" && i18n.HasTranslation(key) {
 		system = i18n.T(key)
 	}
+
 	if d.Browser {
 		program = i18n.T("server_status.browser")
 	} else if d.Program != "" {
 		program = i18n.T("server_status.app", parseProgramVersion(d.Program))
 	}
+
 	documents := ""
 	if d.Documents > 0 {
 		documents = i18n.T("server_status.documents", i18n.FormatNumber(d.Ready), i18n.FormatNumber(d.Documents))
 	}
+
 	return i18n.Join("\n", here, i18n.JoinWithDots(system, program), documents, i18n.T("server_status.since", section.FormatTime(d.Since)))
 }
 
@@ -233,8 +251,10 @@ func (s *deviceList) deviceButtons(d protocol.DeviceState, name string) []fyne.C
 	if d.HomeRoom != "" {
 		return []fyne.CanvasObject{widget.NewText(i18n.T("desk.ask_home_room", d.HomeRoom), widget.StyleSecondary)}
 	}
+
 	h := s.host
 	title := deviceName(d)
+
 	var out []fyne.CanvasObject
 	if d.Wipe == "" {
 		out = append(out, section.Row(widget.NewButton(i18n.T("server_status.sign_out"), widget.ButtonTinted, func() {
@@ -247,6 +267,7 @@ func (s *deviceList) deviceButtons(d protocol.DeviceState, name string) []fyne.C
 				func() { h.Send(protocol.SignOutDevice.At(d.Person, d.ID).Call, s.onDeviceAction) })
 		}).WithIcon(icons.LogOut)), widget.NewText(i18n.T("server_status.sign_out_help", name), widget.StyleSecondary))
 	}
+
 	return append(out, section.Row(widget.NewButton(i18n.T("server_status.lose"), widget.ButtonDestructive, func() {
 		h.Confirm(widget.Confirmation{
 			Title:       i18n.T("lost.ask", title),

@@ -25,6 +25,7 @@ func Log(h *pane.Host) *section.View {
 		isCopied = true
 		h.Refresh()
 	}
+
 	view.Actions = func() section.Actions {
 		action := section.Action("server_status.copy", icons.Copy, copyLog)
 		if isCopied {
@@ -32,6 +33,7 @@ func Log(h *pane.Host) *section.View {
 		}
 		return section.Actions{Buttons: []widget.MenuItem{action}}
 	}
+
 	return view
 }
 
@@ -41,6 +43,7 @@ func listLog(log protocol.ServerLog) section.Listing {
 			section.Whole("server_status.log_message", 260, 1), section.Column("sign_ins.times", 90, 0)},
 		Empty: widget.EmptyState(icons.CircleCheck, i18n.T("server_status.log_none", section.FormatTime(log.Since)), "", nil),
 	}
+
 	for i, line := range log.Lines {
 		kind := table.ChipCell(i18n.T("server_status.log_warning"), widget.ChipNeutral)
 		if line.Error {
@@ -49,6 +52,7 @@ func listLog(log protocol.ServerLog) section.Listing {
 		l.Rows = append(l.Rows, table.Row{ID: strconv.Itoa(i), Cells: []table.Cell{section.TimeCell(line.At), kind,
 			{Text: i18n.Join("\n", line.Message, line.Details)}, {Text: i18n.FormatNumber(line.Count)}}})
 	}
+
 	return l
 }
 
@@ -64,5 +68,6 @@ func logText(log protocol.ServerLog) string {
 			i18n.Join(" ", l.At.UTC().Format("2006-01-02 15:04:05Z"), kind, strconv.Itoa(l.Count)+"x", l.Message, l.Details) + "\n",
 		)
 	}
+
 	return b.String()
 }

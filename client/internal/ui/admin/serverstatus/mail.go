@@ -61,10 +61,12 @@ func (p *mailPage) actions() (a section.Actions) {
 		a.Buttons = []widget.MenuItem{section.Action("mail.edit", icons.Pencil, p.openSettingsForm)}
 		a.Menu = []widget.MenuItem{section.Action("mail.turn_off", icons.Trash2, p.confirmTurningOff)}
 	}
+
 	a.Next = section.Action("mail.test", icons.Send, p.openTestForm)
 	if p.test.IsPending() {
 		a.Next.Run = nil
 	}
+
 	return a
 }
 
@@ -79,6 +81,7 @@ func (p *mailPage) build() []fyne.CanvasObject {
 	case now.Fixed:
 		objects = append(objects, section.Note(i18n.T("mail.fixed")))
 	}
+
 	if now.Failure != "" && !p.test.IsLoaded {
 		objects = append(objects, widget.NewBanner(
 			widget.BannerNotice,
@@ -87,6 +90,7 @@ func (p *mailPage) build() []fyne.CanvasObject {
 			nil,
 		))
 	}
+
 	facts := section.Facts("mail.host", now.Host+":"+strconv.Itoa(now.Port), "mail.from", now.From, "mail.user", now.User)
 	return append(slices.Concat(objects, p.buildTestResult()), widget.NewPanel(facts))
 }
@@ -103,10 +107,12 @@ func (p *mailPage) buildTestResult() []fyne.CanvasObject {
 	case result.Code == "":
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerSuccess, i18n.T("mail.test_sent", p.testTo), "", nil)}
 	}
+
 	out := []fyne.CanvasObject{widget.NewBanner(widget.BannerError, mailFailureText(result.Code), "", nil)}
 	if result.ServerReply != "" {
 		out = append(out, widget.NewText(result.ServerReply, widget.StyleSecondary))
 	}
+
 	if trusting := p.settings.Value; result.Certificate != "" && !trusting.Fixed {
 		trusting.Certificate = result.Certificate
 		out = append(out, widget.NewText(i18n.T("mail.trust_help", deskui.FormatFingerprint(result.Certificate)), widget.StyleBody),
@@ -115,6 +121,7 @@ func (p *mailPage) buildTestResult() []fyne.CanvasObject {
 				widget.NewButton(i18n.T("mail.trust"), widget.ButtonTinted, func() { p.saveAndTest(trusting) }).WithIcon(icons.ShieldCheck),
 			))
 	}
+
 	return out
 }
 
@@ -170,6 +177,7 @@ func (p *mailPage) openTestForm() {
 		})(nil)
 		return nil
 	}
+
 	f.Open(i18n.T("mail.title"), i18n.T("mail.test"), to.Field)
 }
 
@@ -180,19 +188,23 @@ func (p *mailPage) openSettingsForm() {
 	port := f.AddInput(i18n.T("mail.port"), "", strconv.Itoa(cmp.Or(old.Port, submissionPort)), true, 5)
 	from := addAddressInput(f, i18n.T("mail.from"), old.From)
 	user := f.AddInput(i18n.T("mail.user"), "", old.User, false, protocol.MaxMailPassword)
+
 	hint := ""
 	if old.User != "" {
 		hint = i18n.T("mail.password_kept")
 	}
+
 	password := f.AddPasswordInput(i18n.T("mail.password"), hint, protocol.MaxMailPassword)
 	greeting := f.AddInput(i18n.T("mail.greeting"), "", old.Greeting, false, maxHostName)
 	fields := map[string]*form.Input{"host": host, "port": port, "password": password, "greeting": greeting}
+
 	messages := map[string]string{
 		"host":     "mail.bad_host",
 		"port":     "mail.bad_port",
 		"password": "mail.bad_password",
 		"greeting": "mail.bad_host",
 	}
+
 	f.Save = func() error {
 		in := protocol.MailSettings{
 			Host:     host.Value(),
@@ -201,14 +213,17 @@ func (p *mailPage) openSettingsForm() {
 			Password: password.Field.Text(),
 			Greeting: greeting.Value(),
 		}
+
 		in.Port, _ = strconv.Atoi(port.Value()) // the server rejects 0
 		if in.Host == old.Host {
 			in.Certificate = old.Certificate
 		}
+
 		done := f.BeginRequest(func() {
 			p.test.Clear()
 			p.settings.Reload()
 		})
+
 		p.host.Send(protocol.SaveMailSettings.With(in).Call, func(err error) {
 			if refusal, ok := errors.AsType[*session.Error](err); ok && fields[refusal.Detail] != nil {
 				f.SetBusy(false)
@@ -217,7 +232,9 @@ func (p *mailPage) openSettingsForm() {
 			}
 			done(err)
 		})
+
 		return nil
 	}
+
 	f.Open(i18n.T("mail.title"), i18n.T("common.save"), host.Field, port.Field, from.Field, user.Field, password.Field, greeting.Field)
 }

@@ -30,6 +30,7 @@ func showUntrustedMailServer(b harness) {
 		ServerReply: "x509: certificate signed by unknown authority",
 		Certificate: sampleCertificate,
 	}
+
 	showMailPage(b)
 	uitest.TapText(b.Canvas, i18n.T("mail.test"))
 	b.TextFieldAt(0).SetText(b.TextFieldAt(0).Text() + "vp@hailam.gov.vn")
@@ -45,11 +46,13 @@ func TestSetUpMailServer(t *testing.T) {
 		for i, text := range []string{"mail hailam", "465", "vp@hailam.gov.vn", "vp", " secret"} {
 			b.TextFieldAt(i).SetText(text)
 		}
+
 		b.PressButton(i18n.T("common.save"))
 		r.PendingCallbacks[0](&session.Error{Code: protocol.CodeInvalid, Detail: "host"})
 		if !b.ShowsText(i18n.T("mail.bad_host")) {
 			t.Error("the invalid field is not named")
 		}
+
 		b.TextFieldAt(0).SetText("mail.hailam.gov.vn")
 		b.PressButton(i18n.T("common.save"))
 		r.PendingCallbacks[1](nil)
@@ -58,6 +61,7 @@ func TestSetUpMailServer(t *testing.T) {
 		if !b.ShowsText("mail.hailam.gov.vn:465") {
 			t.Error("the saved settings are not shown")
 		}
+
 		b.PressButton(i18n.T("mail.test"))
 		b.TextFieldAt(0).SetText("an@example.vn")
 		b.PressButton(i18n.T("mail.test"))

@@ -22,6 +22,7 @@ func fakeWithProblems() *desktest.Fake {
 		d.Since = at.Add(-50 * time.Hour)
 		return d
 	}
+
 	r.RoomDevices = protocol.AllDevices{Program: "phonghop-server 1.2", Devices: []protocol.DeviceState{
 		device("d", "lan", "vp-may-03", protocol.DeviceState{
 			SignedInDevice: protocol.SignedInDevice{Current: true},
@@ -54,6 +55,7 @@ func fakeWithProblems() *desktest.Fake {
 		}),
 		device("a", "ha", "Máy tính bảng 3", protocol.DeviceState{SignedInDevice: protocol.SignedInDevice{Wipe: protocol.WipeModeAll}}),
 	}}
+
 	r.ServerLogResult = protocol.ServerLog{Since: at.Add(-30 * time.Hour), Lines: []protocol.LogEntry{
 		{
 			At:      at.Add(-time.Hour),
@@ -68,6 +70,7 @@ func fakeWithProblems() *desktest.Fake {
 			Count:   1,
 		},
 	}}
+
 	return r
 }
 
@@ -85,6 +88,7 @@ func TestDeviceProblems(t *testing.T) {
 	for _, d := range r.RoomDevices.Devices {
 		got[d.ID] = deviceProblems(r.RoomDevices.Program, d)
 	}
+
 	for id, want := range map[string][]string{
 		"a": nil,
 		"c": {problemMissingDocuments, problemVersionMismatch},
@@ -108,12 +112,14 @@ func TestSignOutDevice(t *testing.T) {
 		if !b.ShowsText(i18n.T("lost.here")) || slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("server_status.sign_out")) {
 			t.Error("the current device can be signed out")
 		}
+
 		b.Host.Back()
 		b.TapCard("Máy tính bảng 12")
 		b.PressButton(i18n.T("server_status.sign_out"))
 		if !b.ShowsText(i18n.T("server_status.sign_out_ask", "Máy tính bảng 12")) {
 			t.Error("no confirmation is shown")
 		}
+
 		b.PressButton(i18n.T("signin.sign_out"))
 		r.RoomDevices.Devices = slices.DeleteFunc(
 			slices.Clone(r.RoomDevices.Devices),
@@ -127,6 +133,7 @@ func TestSignOutDevice(t *testing.T) {
 		if b.ShowsText("Máy tính bảng 12") {
 			t.Error("the signed-out device is still listed")
 		}
+
 		b.TapCard(i18n.T("lost.unnamed"))
 		b.PressButton(i18n.T("server_status.lose"))
 		b.PressButton(i18n.T("lost.report"))

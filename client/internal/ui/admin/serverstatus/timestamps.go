@@ -41,6 +41,7 @@ func (p *trustPage) timestampNotes() []fyne.CanvasObject {
 	default:
 		return nil
 	}
+
 	return []fyne.CanvasObject{widget.NewBanner(kind, text, "", nil)}
 }
 
@@ -48,12 +49,14 @@ func (p *trustPage) openTimestampForm() {
 	f := form.New(p.host, "timestamp-server")
 	address := f.AddInput(i18n.T("trust.timestamps_address"), "", p.trust.Value.TimestampServer, false, protocol.MaxTimestampURL)
 	address.Field.SetHelp(i18n.T("common.example", "http://tsa.example.vn"))
+
 	address.Validate = func(text string) string {
 		if u, err := url.Parse(text); err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Hostname() == "" || u.User != nil {
 			return i18n.T("trust.timestamps_bad_address")
 		}
 		return ""
 	}
+
 	f.Save = func() error {
 		done := f.BeginRequest(func() { p.trust.Reload() })
 		pane.Fetch(p.host, protocol.SetTimestampServer.With(protocol.TimestampServer{URL: address.Value()}),
@@ -65,6 +68,7 @@ func (p *trustPage) openTimestampForm() {
 			})
 		return nil
 	}
+
 	f.Open(
 		i18n.T("trust.timestamps"),
 		i18n.T("trust.timestamps_save"),

@@ -43,6 +43,7 @@ func Trust(h *pane.Host, service Service, pickFiles func(onChosen func([]desk.Fi
 	p := &trustPage{host: h, service: service}
 	p.trust.Load(h, protocol.GetSignatureTrust.At(), nil)
 	view := section.NewTable(func() any { return []any{p.trust.Revision, p.changeNumber, p.isSaving} }, p.list, p.openEntry)
+
 	view.Actions = func() section.Actions {
 		add := section.Action("trust.add", icons.Upload, func() { pickFiles(p.addFiles) })
 		if p.isSaving {
@@ -50,6 +51,7 @@ func Trust(h *pane.Host, service Service, pickFiles func(onChosen func([]desk.Fi
 		}
 		return section.Actions{Next: add, Menu: []widget.MenuItem{section.Action("trust.timestamps", icons.Clock, p.openTimestampForm)}}
 	}
+
 	return view
 }
 
@@ -62,6 +64,7 @@ func (p *trustPage) list() section.Listing {
 	if p.trust.IsLoaded {
 		l.Empty = widget.EmptyState(icons.ShieldCheck, i18n.T("trust.no_certificates"), i18n.T("trust.help"), nil)
 	}
+
 	for _, e := range p.trust.Value.Entries {
 		kind := i18n.T("trust.certificates")
 		overdue := i18n.T("trust.expired")
@@ -69,17 +72,21 @@ func (p *trustPage) list() section.Listing {
 			kind = i18n.T("trust.lists")
 			overdue = i18n.T("trust.outdated")
 		}
+
 		if e.ValidUntil.IsZero() || !e.ValidUntil.Before(p.host.Now()) {
 			overdue = ""
 		}
+
 		l.Rows = append(l.Rows, table.Row{
 			ID:    e.ID,
 			Cells: []table.Cell{{Text: e.Name}, {Text: kind}, {Text: entrySummary(e)}, table.ChipCell(overdue, widget.ChipNegative)},
 		})
 	}
+
 	if address := p.trust.Value.TimestampServer; address != "" || len(l.Rows) > 0 {
 		l.Rows = append(l.Rows, timestampServerRow(address))
 	}
+
 	return l
 }
 
@@ -95,6 +102,7 @@ func (p *trustPage) buildResultBanner() []fyne.CanvasObject {
 	case p.wasSaved:
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerSuccess, i18n.T("trust.saved"), "", nil)}
 	}
+
 	return nil
 }
 
@@ -135,11 +143,13 @@ func (p *trustPage) openEntry(id string) {
 		p.openTimestampForm()
 		return
 	}
+
 	e := p.trust.Value.Entries[slices.IndexFunc(p.trust.Value.Entries, func(e protocol.TrustEntry) bool { return e.ID == id })]
 	h := p.host
 	h.PushPanel(func() (any, bool) { return nil, true }, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{widget.NewText(e.Name, widget.StyleHeading), widget.NewText(entrySummary(e), widget.StyleBody)}
 		title := i18n.T("trust.lists")
+
 		effect := i18n.T("trust.remove_list_help")
 		if e.Kind == protocol.TrustCertificate {
 			title = i18n.T("trust.certificates")
@@ -155,6 +165,7 @@ func (p *trustPage) openEntry(id string) {
 				widget.StyleBody,
 			))
 		}
+
 		if e.FromFolder {
 			return pane.FormLayout(
 				title,
@@ -163,6 +174,7 @@ func (p *trustPage) openEntry(id string) {
 				append(objects, widget.NewText(i18n.T("trust.from_folder"), widget.StyleSecondary))...,
 			)
 		}
+
 		remove := widget.NewButton(i18n.T("common.remove"), widget.ButtonDestructive, func() {
 			h.Confirm(widget.Confirmation{
 				Title:       i18n.T("trust.remove_ask", e.Name),
@@ -175,6 +187,7 @@ func (p *trustPage) openEntry(id string) {
 				pane.Fetch(h, protocol.RemoveSignatureTrust.At(e.ID), p.beginChange("", nil))
 			})
 		}).WithIcon(icons.Trash2)
+
 		return pane.FormLayout(title, h.Back, widget.NewWrappingRow(theme.Gap, remove), objects...)
 	})
 }
@@ -195,6 +208,7 @@ func (p *trustPage) beginChange(fileName string, remaining []desk.File) func(pro
 	h := p.host
 	p.isSaving = true
 	h.Refresh()
+
 	return func(entries protocol.SignatureTrust, err error) {
 		h.Lifecycle.RunOnMainThread(func() {
 			p.isSaving = false

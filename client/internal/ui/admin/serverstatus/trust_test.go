@@ -67,6 +67,7 @@ func TestAddTrustFiles(t *testing.T) {
 		if !b.ShowsText(i18n.T("trust.no_certificates")) {
 			t.Error("the empty list is not explained")
 		}
+
 		b.PressButton(i18n.T("trust.add"))
 		r.Trust.Entries = sampleTrustEntries()
 		r.PendingCallbacks[0](nil)
@@ -86,6 +87,7 @@ func TestRemoveTrustEntry(t *testing.T) {
 		if slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("common.remove")) || !b.ShowsText(i18n.T("trust.from_folder")) {
 			t.Error("a file in the server's folder is offered for removal")
 		}
+
 		b.Host.Back()
 		b.TapCard(governmentCA)
 		b.PressButton(i18n.T("common.remove"))
@@ -107,6 +109,7 @@ func TestSetTimestampServer(t *testing.T) { // [H19b]
 		if !b.ShowsText(i18n.T("trust.timestamps_none")) {
 			t.Error("the page does not say what a missing server means")
 		}
+
 		b.TapCard(i18n.T("trust.timestamps_unset"))
 		b.TextFieldAt(0).SetText("tsa.example.vn")
 		b.PressButton(i18n.T("trust.timestamps_save"))

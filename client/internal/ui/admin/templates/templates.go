@@ -64,6 +64,7 @@ func (s *screen) list() section.Listing {
 				{Text: t.UploaderName}, section.TimeCell(t.UploadedAt)}},
 		)
 	}
+
 	return l
 }
 
@@ -75,16 +76,19 @@ func (s *screen) open(kind string) {
 func (s *screen) build(kind string) fyne.CanvasObject {
 	t := s.find(kind)
 	chooseKey := "official.own_choose"
+
 	actions := widget.NewWrappingRow(theme.Gap)
 	if s.host.Save != nil {
 		actions.Add(section.Button("official.own_sample", icons.Download, func() {
 			s.host.Download(protocol.GetSampleTemplate.At(kind), "", s.showResult)
 		}))
 	}
+
 	if t.ReportKind != "" {
 		chooseKey = "official.own_replace"
 		actions.Add(section.Button("official.own_drop", icons.Trash2, func() { s.confirmDeletion(t) }))
 	}
+
 	choose := widget.NewButton(i18n.T(chooseKey), widget.ButtonFilled, func() {
 		s.pickFile(func(files []desk.File) {
 			if len(files) > 0 {
@@ -92,10 +96,12 @@ func (s *screen) build(kind string) fyne.CanvasObject {
 			}
 		})
 	}).WithIcon(icons.Upload)
+
 	var notices []fyne.CanvasObject
 	if s.problem != "" {
 		notices = append(notices, widget.NewBanner(widget.BannerError, s.problem, "", nil))
 	}
+
 	fields := "{{" + strings.Join(protocol.TemplateFields(kind), "}}, {{") + "}}"
 	return pane.FormLayout(i18n.T("official.kind."+kind), s.host.Back, pane.FooterWithNotices(widget.DialogButtons(choose), notices...),
 		section.Facts("desk.column_file", t.Name), widget.NewText(i18n.T("official.own_help"), widget.StyleBody),
@@ -128,6 +134,7 @@ func rejectionText(err error) string {
 	if !errors.As(err, &refused) {
 		return ""
 	}
+
 	fields, hasUnknownFields := strings.CutPrefix(refused.Detail, protocol.UnknownTemplateFieldsPrefix)
 	switch {
 	case refused.Code == "libreoffice_missing", refused.Code == "sandbox_unavailable":
@@ -137,5 +144,6 @@ func rejectionText(err error) string {
 	case hasUnknownFields:
 		return i18n.T("official.own_unknown", fields)
 	}
+
 	return i18n.T("official.own_none")
 }

@@ -39,10 +39,12 @@ func TestTemplateIsSampledUploadedAndDeleted(t *testing.T) {
 		if len(b.Fake.RequestsTo(protocol.GetSampleTemplate)) != 1 || b.Fake.SavedFile == "" {
 			t.Error("the sample is not saved")
 		}
+
 		b.PressButton(i18n.T("official.own_choose"))
 		if !b.ShowsText("Mẫu 2027.docx") {
 			t.Fatal("the template is not shown")
 		}
+
 		b.PressButton(i18n.T("official.own_drop"))
 		b.AssertCalls()
 		b.PressButton(i18n.T("common.delete"))

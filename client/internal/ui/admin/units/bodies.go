@@ -40,6 +40,7 @@ func (up *Pages) listBodies() section.Listing {
 		section.Column("units.host", 160, 1),
 		section.Column("bodies.rules", 160, 1),
 	}}
+
 	v := up.service.Org()
 	for _, b := range v.Room.Org.SortedBodies() {
 		count := CountMembers(v.Room, b.ID, v.Me.Today)
@@ -52,13 +53,16 @@ func (up *Pages) listBodies() section.Listing {
 				OnPress: func() { up.AddMembers(b.ID) },
 			}
 		}
+
 		var rules []string
 		for _, id := range b.Rules {
 			rules = append(rules, v.Room.VotingRules[roster.RuleID(id)].Name)
 		}
+
 		l.Rows = append(l.Rows, table.Row{ID: string(b.ID), Cells: []table.Cell{nameCell(b.Name, b.Dissolved), members,
 			{Text: v.Room.Org.Units[b.Unit].Name}, {Text: i18n.JoinWithDots(rules...)}}})
 	}
+
 	return l
 }
 
@@ -86,11 +90,13 @@ func (up *Pages) openBody(id org.BodyID) *page {
 			}
 			return cmp.Or(v.Room.People[m.Person].Order, roster.MaxOrder+1)
 		}
+
 		members := slices.SortedStableFunc(slices.Values(b.Members), func(a, b org.Membership) int { return cmp.Compare(rank(a), rank(b)) })
 		rows := make([]table.Row, len(members))
 		for i, m := range members {
 			rows[i] = personRow(v, i, m.Person, i18n.T(roleKeys[m.Role]), m.Period)
 		}
+
 		return p.layout(b.Name, up.host.Back, nil, section.Note(i18n.N("bodies.members", CountMembers(v.Room, id, v.Me.Today))),
 			widget.NewWrappingRow(
 				theme.Gap,
@@ -111,9 +117,11 @@ func (p *page) addMembers(v admin.OrgView, id org.BodyID) {
 	for _, m := range v.Room.Org.Bodies[id].Members {
 		held[m.Person] = append(held[m.Person], m)
 	}
+
 	offer := func(person meeting.PersonID) bool {
 		return !slices.ContainsFunc(held[person], func(m org.Membership) bool { return m.Until == "" })
 	}
+
 	deskui.PickPeople(
 		p.host,
 		i18n.T("bodies.add_members_of", v.Room.Org.Bodies[id].Name),
@@ -140,6 +148,7 @@ func (up *Pages) editMembership(v admin.OrgView, id org.BodyID, m org.Membership
 	role := deskui.NewIDDropDown(i18n.T("desk.column_role"), []org.Role{org.Chairman, org.ViceChairman, org.OrdinaryMember}, m.Role,
 		func(r org.Role) input.MenuOption { return input.MenuOption{Label: i18n.T(roleKeys[r])} })
 	dates, readPeriod := addPeriodInputs(f, m.Period)
+
 	replace := func(with ...org.Membership) org.Change {
 		return up.changeBody(id, func(b *org.Body) {
 			b.Members = append(slices.DeleteFunc(b.Members, func(x org.Membership) bool {
@@ -147,11 +156,13 @@ func (up *Pages) editMembership(v admin.OrgView, id org.BodyID, m org.Membership
 			}), with...)
 		})
 	}
+
 	f.NonTextControlValues = func() any { return role.Selected() }
 	f.Save = func() error {
 		up.service.ChangeOrg(replace(org.Membership{Person: m.Person, Role: role.Selected(), Period: readPeriod()}), f.BeginRequest(nil))
 		return nil
 	}
+
 	f.Open(
 		v.Room.Org.Bodies[id].Name,
 		i18n.T("common.save"),
@@ -171,12 +182,14 @@ func (up *Pages) editBody(b org.Body) {
 	id := cmp.Or(b.ID, org.BodyID(uuid.NewString()))
 	f := form.New(up.host, "body", string(b.ID))
 	name := f.AddInput(i18n.T("bodies.name"), i18n.T("bodies.name_hint"), b.Name, true, org.MaxText)
+
 	unit := deskui.NewIDDropDown(
 		i18n.T("units.host"),
 		append([]org.UnitID{""}, deskui.ActiveUnits(room.Org, b.Unit)...),
 		b.Unit,
 		deskui.UnitOption(room.Org, i18n.T("units.not_chosen")),
 	)
+
 	council := form.NewOptionGroup(true, []string{i18n.T("bodies.is_council")}, map[bool]int{true: 0, false: -1}[b.IsCouncil])
 	dissolved := dissolvedOption(b.Dissolved)
 	objects := []fyne.CanvasObject{
@@ -185,12 +198,14 @@ func (up *Pages) editBody(b org.Body) {
 		widget.NewWrappingRow(0, council.Buttons[0]),
 		form.NewControlLabel(i18n.T("bodies.rules")),
 	}
+
 	rules := room.SortedVotingRules()
 	boxes := map[roster.RuleID]*form.OptionGroup{}
 	for _, r := range rules {
 		boxes[r.ID] = form.NewOptionGroup(true, []string{r.Name}, map[bool]int{true: 0, false: -1}[slices.Contains(b.Rules, string(r.ID))])
 		objects = append(objects, widget.NewWrappingRow(0, boxes[r.ID].Buttons[0]))
 	}
+
 	objects = append(objects, widget.NewText(i18n.T("bodies.rules_help"), widget.StyleSecondary))
 	chosenRules := func() (out []string) {
 		for _, r := range rules {
@@ -200,9 +215,11 @@ func (up *Pages) editBody(b org.Body) {
 		}
 		return out
 	}
+
 	f.NonTextControlValues = func() any {
 		return []any{unit.Selected(), chosenRules(), council.SelectedIndex(), dissolved.SelectedIndex()}
 	}
+
 	f.Save = func() error {
 		up.service.ChangeOrg(up.changeBody(id, func(b *org.Body) {
 			b.Name = name.Value()
@@ -213,10 +230,12 @@ func (up *Pages) editBody(b org.Body) {
 		}), f.BeginRequest(nil))
 		return nil
 	}
+
 	if b.ID == "" {
 		f.Open(i18n.T("bodies.add"), i18n.T("common.add"), objects...)
 		return
 	}
+
 	f.Open(
 		b.Name,
 		i18n.T("common.save"),

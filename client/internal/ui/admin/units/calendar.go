@@ -55,9 +55,11 @@ func (up *Pages) openCalendar(unit org.UnitID, opensPicker bool) {
 		c.page = p
 		return c.build(v)
 	})
+
 	if opensPicker {
 		c.pickerOver = up.host.Stack.Top().Object
 	}
+
 	c.fetch()
 }
 
@@ -79,6 +81,7 @@ func (c *calendar) build(v admin.OrgView) fyne.CanvasObject {
 		c.invitationCount = v.UnitInvitations
 		c.fetch()
 	}
+
 	var rows []agenda.MeetingRow
 	var objects []fyne.CanvasObject
 	for _, m := range c.meetings {
@@ -89,6 +92,7 @@ func (c *calendar) build(v admin.OrgView) fyne.CanvasObject {
 			objects = append(c.invitationCards(c.page, v, m, true), objects...)
 		}
 	}
+
 	objects = append(objects, c.filters(v.Room.Org))
 	switch {
 	case c.loaded && len(rows) == 0:
@@ -100,6 +104,7 @@ func (c *calendar) build(v admin.OrgView) fyne.CanvasObject {
 	default:
 		objects = append(objects, widget.NewWrappingRow(0, section.Button("common.retry", icons.RefreshCw, c.fetch)))
 	}
+
 	return c.layout(i18n.JoinWithDots(i18n.T("units.calendar"), v.Room.Org.Units[c.unit].Name), c.host.Back, nil, objects...)
 }
 
@@ -109,17 +114,20 @@ func (c *calendar) filters(structure org.State) fyne.CanvasObject {
 	for _, b := range structure.SortedBodies() {
 		bodies = append(bodies, b.ID)
 	}
+
 	for _, key := range append([]string{c.phaseKey}, phaseKeysOf(c.meetings)...) {
 		if !slices.Contains(phaseKeys, key) {
 			phaseKeys = append(phaseKeys, key)
 		}
 	}
+
 	role := deskui.NewIDDropDown(
 		i18n.T("units.role"),
 		[]protocol.UnitRole{"", protocol.UnitHosts, protocol.UnitAttends, protocol.UnitPrepares},
 		c.role,
 		func(r protocol.UnitRole) input.MenuOption { return input.MenuOption{Label: i18n.T(unitRoleKeys[r])} },
 	)
+
 	body := deskui.NewIDDropDown(i18n.T("bodies.title"), bodies, c.body,
 		func(id org.BodyID) input.MenuOption {
 			return input.MenuOption{Label: cmp.Or(structure.Bodies[id].Name, i18n.T("units.all"))}
@@ -131,6 +139,7 @@ func (c *calendar) filters(structure org.State) fyne.CanvasObject {
 		c.phaseKey = phase.Selected()
 		c.rebuild()
 	}
+
 	phase.OnChanged = body.OnChanged
 	role.OnChanged = func() {
 		c.role = role.Selected()
@@ -139,6 +148,7 @@ func (c *calendar) filters(structure org.State) fyne.CanvasObject {
 		c.rebuild()
 		c.fetch()
 	}
+
 	return pane.EqualColumnsOrStack(theme.Gap, 220, role.Field, body.Field, phase.Field)
 }
 
@@ -155,6 +165,7 @@ func (c *calendar) invitationCards(p *page, v admin.OrgView, m admin.UnitMeeting
 	for _, unit := range slices.Sorted(maps.Keys(m.Invitations)) {
 		named := m.Invitations[unit]
 		unitName := v.Room.Org.Units[unit].Name
+
 		data := widget.CardData{
 			Badge:    widget.Badge{Icon: icons.Send},
 			Title:    i18n.T("units.invited", unitName),
@@ -164,16 +175,20 @@ func (c *calendar) invitationCards(p *page, v admin.OrgView, m admin.UnitMeeting
 			data.Subtitle = i18n.Join("\n", i18n.JoinWithDots(i18n.FormatTimeRange(m.Starts, m.Ends), data.Title), data.Subtitle)
 			data.Title = m.Title
 		}
+
 		if len(named) == 0 {
 			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("units.not_named"), widget.ChipWaiting)}
 		}
+
 		var choose func()
 		data.ShowChevron = m.Phase != meeting.Closed
 		if data.ShowChevron {
 			choose = func() { c.pickAttendees(p, m, unit) }
 		}
+
 		cards = append(cards, widget.NewCard(data, choose))
 	}
+
 	return cards
 }
 
@@ -182,6 +197,7 @@ func (c *calendar) pickAttendees(p *page, m admin.UnitMeeting, unit org.UnitID) 
 	named := m.Invitations[unit]
 	title := i18n.JoinWithDots(i18n.T("units.name_attendees"), m.Title)
 	belongs := func(id meeting.PersonID) bool { return v.Room.Org.BelongsTo(id, unit, c.dayOf(m)) }
+
 	deskui.PickPeople(c.host, title, v.Room, belongs, named, func(people []meeting.PersonID) {
 		c.host.Send(session.Command(m.ID, meeting.NameAttendees{Unit: unit, People: people}), p.onResult(func() {
 			m.Invitations[unit] = people
@@ -196,6 +212,7 @@ func (c *calendar) openRequestedPicker() {
 	if !isRequested {
 		return
 	}
+
 	for _, m := range slices.Backward(c.meetings) {
 		for _, unit := range slices.Sorted(maps.Keys(m.Invitations)) {
 			if len(m.Invitations[unit]) == 0 && m.Phase == meeting.Published && c.dayOf(m) >= c.service.Org().Me.Today {
@@ -219,6 +236,7 @@ func (c *calendar) openMeeting(id string) {
 			slices.Sort(out)
 			return i18n.Join(", ", out...)
 		}
+
 		objects := []fyne.CanvasObject{widget.NewText(m.Title, widget.StyleHeading),
 			widget.NewText(i18n.JoinWithDots(i18n.T(m.PhaseKey), i18n.FormatTimeRange(m.Starts, m.Ends), m.Place), widget.StyleSecondary)}
 		for _, line := range [][2]string{{"bodies.title", structure.Bodies[m.Body].Name}, {"units.host", names(m.HostUnit)},
@@ -227,11 +245,13 @@ func (c *calendar) openMeeting(id string) {
 				objects = append(objects, pane.WithLabelAbove(line[0], widget.NewText(line[1], widget.StyleBody)))
 			}
 		}
+
 		if slices.Contains(m.Roles, meeting.Secretary) {
 			objects = append(objects, widget.NewWrappingRow(0, section.Button("common.open", icons.Calendar, func() {
 				c.links.OpenMeeting(id)
 			})))
 		}
+
 		return p.layout(i18n.T("units.calendar"), c.host.Back, nil, append(objects, c.invitationCards(p, v, m, false)...)...)
 	})
 }

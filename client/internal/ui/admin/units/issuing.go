@@ -50,10 +50,12 @@ func (up *Pages) Office(rename func()) *section.View {
 				})
 			}
 		}
+
 		name := widget.NewWrappingRow(theme.Gap, widget.NewText(i18n.Join(": ", i18n.T("desk.room_name"), room.Name), widget.StyleBody),
 			widget.NewButton(i18n.T("library.rename"), widget.ButtonPlain, rename).WithIcon(icons.Pencil))
 		return []fyne.CanvasObject{name, l.Inline(func(id string) { up.editLetterhead(room.Org.Units[org.UnitID(id)]) })}
 	})
+
 	view.Actions = up.setupActions
 	return view
 }
@@ -83,6 +85,7 @@ func (up *Pages) listDefaults() section.Listing {
 			section.Filter("lists.documents", 170, 1), section.Filter("bodies.title", 170, 1), section.Column("issuer.symbol", 120, 0),
 			section.Column("issuer.issuer", 170, 1), section.Whole("issuer.signer", 190, 0)},
 	}
+
 	room := up.service.Org().Room
 	for _, b := range slices.DeleteFunc(room.Org.SortedBodies(), func(b org.Body) bool { return b.Dissolved }) {
 		for _, kind := range official.AllKinds() {
@@ -96,12 +99,14 @@ func (up *Pages) listDefaults() section.Listing {
 			case signer.Text == "":
 				signer = table.ChipCell(i18n.T("issuer.needs_signer"), widget.ChipWaiting)
 			}
+
 			l.Rows = append(l.Rows,
 				table.Row{ID: string(kind) + " " + string(b.ID), Cells: []table.Cell{nameCell(kind.Title(), false), {Text: b.Name},
 					{Text: value.Symbol}, {Text: room.Org.Units[value.Issuer].Name}, signer}},
 			)
 		}
 	}
+
 	return l
 }
 
@@ -135,12 +140,14 @@ func (up *Pages) OpenSetup() {
 			return input.MenuOption{Label: i18n.T("setup.level." + string(l))}
 		})
 	place := f.AddInput(i18n.T("setup.place"), i18n.T("setup.place_hint"), "", true, roster.MaxName)
+
 	place.Field.OnChanged = func(string) {
 		at := slices.IndexFunc(official.Levels(), func(l official.Level) bool { return withoutLevel(place.Value(), l) != place.Value() })
 		if at >= 0 {
 			level.Field.SetSelected(at)
 		}
 	}
+
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("setup.help"), widget.StyleSecondary), level.Field, place.Field}
 	var signers []*deskui.PersonDropDown
 	for _, signer := range setupSigners {
@@ -148,6 +155,7 @@ func (up *Pages) OpenSetup() {
 		signers = append(signers, d)
 		objects = append(objects, d.Field)
 	}
+
 	f.Save = func() error {
 		up.openProposal(f, official.Office{
 			Level:           level.Selected(),
@@ -158,6 +166,7 @@ func (up *Pages) OpenSetup() {
 		})
 		return nil
 	}
+
 	f.Open(i18n.T("setup.title"), i18n.T("setup.propose"), objects...)
 }
 
@@ -176,6 +185,7 @@ func (up *Pages) openProposal(f *form.Form, office official.Office) {
 		change := office.Propose(v.Room.Org)
 		room := v.Room
 		room.Org = org.Apply(room.Org, change)
+
 		objects := []fyne.CanvasObject{
 			widget.NewText(i18n.T("setup.confirm_help"), widget.StyleSecondary),
 			section.Heading(i18n.T("letterhead.title")),
@@ -188,6 +198,7 @@ func (up *Pages) openProposal(f *form.Form, office official.Office) {
 			}
 			objects = append(objects, widget.NewCard(widget.CardData{Title: u.Name, Subtitle: details}, nil))
 		}
+
 		for _, b := range change.Bodies {
 			objects = append(objects, section.Heading(b.Name))
 			for _, kind := range official.AllKinds() {
@@ -195,6 +206,7 @@ func (up *Pages) openProposal(f *form.Form, office official.Office) {
 				objects = append(objects, widget.NewCard(widget.CardData{Title: kind.Title(), Subtitle: summary}, nil))
 			}
 		}
+
 		confirm := widget.NewButton(i18n.T("setup.confirm"), widget.ButtonFilled, func() {
 			up.service.ChangeOrg(change, p.onResult(func() {
 				if up.host.Stack.Depth() == depth { // the user may have left the page
@@ -203,6 +215,7 @@ func (up *Pages) openProposal(f *form.Form, office official.Office) {
 				}
 			}))
 		})
+
 		return p.layout(i18n.T("setup.title"), up.host.Back, widget.DialogButtons(confirm), objects...)
 	})
 }
@@ -211,15 +224,18 @@ func proposalWarnings(office official.Office, before org.State) (out []fyne.Canv
 	if len(before.IssuingBody("").Documents) > 0 {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("setup.replaces"), "", nil))
 	}
+
 	var missing []string
 	for i, person := range []org.PersonID{office.Chairman, office.CouncilChairman, office.HeadOfOffice} {
 		if person == "" {
 			missing = append(missing, i18n.T(setupSigners[i].labelKey))
 		}
 	}
+
 	if len(missing) > 0 {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("setup.lacks_signers", strings.Join(missing, ", ")), "", nil))
 	}
+
 	return out
 }
 
@@ -234,11 +250,13 @@ func (up *Pages) editLetterhead(u org.Unit) {
 	addLines := func(labelKey string, lines []string) (read func() []string) {
 		padded := make([]string, min(max(len(lines)+1, 2), org.MaxLetterheadLines))
 		copy(padded, lines)
+
 		var inputs []*form.Input
 		for n, line := range padded {
 			inputs = append(inputs, f.AddInput(i18n.T(labelKey, n+1), "", line, false, org.MaxText))
 			objects = append(objects, inputs[n].Field)
 		}
+
 		return func() (out []string) {
 			for _, in := range inputs {
 				if in.Value() != "" {
@@ -248,15 +266,18 @@ func (up *Pages) editLetterhead(u org.Unit) {
 			return out
 		}
 	}
+
 	superior := addLines("letterhead.superior", u.Letterhead.Superior)
 	name := addLines("letterhead.name", u.Letterhead.Name)
 	place := f.AddInput(i18n.T("letterhead.place"), i18n.T("setup.place_hint"), u.Letterhead.Place, false, org.MaxText)
+
 	f.Save = func() error {
 		current := up.service.Org().Room.Org.Units[u.ID]
 		current.Letterhead = org.Letterhead{Superior: superior(), Name: name(), Place: place.Value()}
 		up.service.ChangeOrg(org.Change{Units: []org.Unit{current}}, f.BeginRequest(nil))
 		return nil
 	}
+
 	f.Open(u.Name, i18n.T("common.save"), append(objects, place.Field)...)
 }
 
@@ -270,12 +291,14 @@ func (up *Pages) openDefaults(id org.BodyID) {
 				p.useForOtherMeetings(id)
 			}))
 		}
+
 		objects := []fyne.CanvasObject{widget.NewText(b.Name, widget.StyleHeading), other}
 		for _, kind := range official.AllKinds() {
 			summary := i18n.T("issuer.not_set")
 			if value, ok := b.Documents[org.DocumentKind(kind)]; ok {
 				summary = issuingform.Summary(v.Room, value)
 			}
+
 			objects = append(objects, widget.NewCard(widget.CardData{
 				Badge:       widget.Badge{Icon: icons.FileText},
 				Title:       kind.Title(),
@@ -284,9 +307,11 @@ func (up *Pages) openDefaults(id org.BodyID) {
 			},
 				func() { up.editDefault(v.Room, b, kind) }))
 		}
+
 		if b.IssuesForOtherMeetings && v.MayManage("") {
 			objects = append(objects, widget.NewWrappingRow(theme.Gap, section.Button("setup.again", icons.RotateCcw, up.OpenSetup)))
 		}
+
 		return p.layout(i18n.T("issuer.title"), up.host.Back, nil, objects...)
 	})
 }
@@ -312,5 +337,6 @@ func (up *Pages) editDefault(room roster.State, b org.Body, kind official.Kind) 
 		}), f.BeginRequest(nil))
 		return nil
 	}
+
 	f.Open(kind.Title(), i18n.T("common.save"), editor.Objects()...)
 }

@@ -26,6 +26,7 @@ func TestSetupSavesOnlyWhatWasConfirmed(t *testing.T) {
 		if len(b.Fake.OrgChanges) > 0 || !b.ShowsText("TM. ỦY BAN NHÂN DÂN · CHỦ TỊCH · Nguyễn Văn An") {
 			t.Errorf("the proposal is not shown, or is saved already: %+v", b.Fake.OrgChanges)
 		}
+
 		b.PressButton(i18n.T("setup.confirm"))
 		answer(b, office.Propose(b.Fake.Units.Room.Org), nil)
 		if b.Host.Stack.Depth() != 2 {
@@ -38,6 +39,7 @@ func TestEditingADefault(t *testing.T) {
 	f := desktest.FakeWithUnits()
 	structure := &f.Units.Room.Org
 	*structure = org.Apply(*structure, office.Propose(*structure))
+
 	run(t, f, func(b harness) {
 		b.UI.Issuing().Push(b.Host, "")
 		desktest.FindAll[*table.Table](b.Canvas)[0].OnActivated("notice committee")
@@ -47,17 +49,20 @@ func TestEditingADefault(t *testing.T) {
 		if len(f.OrgChanges) > 0 {
 			t.Fatal("a signer was saved without a title")
 		}
+
 		b.TextFieldAt(1).SetText("Ủy ban nhân dân")
 		b.TextFieldAt(3).SetText("Phó Chủ tịch")
 		for range 3 {
 			b.PressButton(i18n.T("issuer.remove_recipient"))
 		}
+
 		b.OpenDropDown(i18n.T("issuer.add_recipient"))
 		b.PickOption("Phòng Kinh tế")
 		b.TextFieldAt(4).SetText("để thực hiện")
 		b.PressButton(i18n.T("common.save"))
 		want := structure.Bodies["committee"]
 		want.Documents = maps.Clone(want.Documents)
+
 		want.Documents["notice"] = org.Issuing{
 			Issuer:     "commune",
 			Symbol:     "TB-UBND",
@@ -65,6 +70,7 @@ func TestEditingADefault(t *testing.T) {
 			Recipients: []org.Recipient{{Unit: "economy", Note: "để thực hiện"}},
 			Capacity:   []org.CapacityLine{{Authority: org.OnBehalfOf, Title: "Ủy ban nhân dân"}, {Title: "Phó Chủ tịch"}},
 		}
+
 		answer(b, org.Change{Bodies: []org.Body{want}}, nil)
 	})
 }
@@ -120,6 +126,7 @@ func TestSetupSuggestsASignerOnlyIfOnePersonHasTheTitle(t *testing.T) {
 		{ID: "a", Position: "Chủ tịch HĐND"},
 		{ID: "b", Position: "CT HĐND xã"},
 	}
+
 	for i, want := range []meeting.PersonID{"head", "", ""} {
 		if got := onlyHolder(people, setupSigners[i].title); got != want {
 			t.Errorf("%s: %q, want %q", setupSigners[i].labelKey, got, want)
@@ -133,6 +140,7 @@ func TestSymbolAndCapacityFollowTheIssuer(t *testing.T) {
 	structure := &f.Units.Room.Org
 	office.HeadOfOffice = "hanh"
 	*structure = org.Apply(*structure, office.Propose(*structure))
+
 	run(t, f, func(b harness) {
 		b.UI.Issuing().Push(b.Host, "")
 		desktest.FindAll[*table.Table](b.Canvas)[0].OnActivated("opinions committee")

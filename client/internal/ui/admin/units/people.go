@@ -40,13 +40,16 @@ func (up *Pages) openUnit(id org.UnitID) {
 				section.Button("common.edit", icons.Pencil, func() { up.editUnit(u) }),
 			)
 		}
+
 		if v.MayManage("") {
 			buttons = append(buttons, section.Button("letterhead.title", icons.FileText, func() { up.editLetterhead(u) }))
 		}
+
 		summary := v.Room.Org.PathText(id)
 		if names := deskui.PersonNames(v.Room, u.Admins); names != "" {
 			summary += "\n" + i18n.T("units.admins") + ": " + names
 		}
+
 		return p.layout(
 			u.Name,
 			up.host.Back,
@@ -91,6 +94,7 @@ func (p *page) placePeople(v admin.OrgView, unit org.UnitID) {
 			}
 			positions = append(positions, position)
 		}
+
 		switch len(positions) {
 		case 0:
 		case 1:
@@ -115,14 +119,17 @@ func (p *page) positionTable(v admin.OrgView, unit org.UnitID) fyne.CanvasObject
 			}
 		}
 	}
+
 	positions := slices.Concat(current, ended)
 	if len(positions) == 0 {
 		return widget.EmptyState(icons.Users, i18n.T("units.nobody"), "", nil)
 	}
+
 	rows := make([]table.Row, len(positions))
 	for i, x := range positions {
 		rows[i] = personRow(v, i, x.Person, x.Title, x.Period)
 	}
+
 	return personTable(rows, func(i int) { p.editPosition(v, positions[i], positions[i]) })
 }
 
@@ -137,6 +144,7 @@ func personRow(v admin.OrgView, index int, person meeting.PersonID, title string
 	case v.Room.Locked[person]:
 		state = table.Cell{Text: i18n.T("accounts.locked"), Icon: icons.Lock, Color: theme.NoticeColor}
 	}
+
 	var dates []string
 	if period.From != "" {
 		dates = append(dates, i18n.T("units.from")+" "+datefmt.Day(period.From))
@@ -144,6 +152,7 @@ func personRow(v admin.OrgView, index int, person meeting.PersonID, title string
 	if period.Until != "" {
 		dates = append(dates, i18n.T("units.until")+" "+datefmt.Day(period.Until))
 	}
+
 	state.Text = i18n.Join("\n", append(dates, state.Text)...)
 	return table.Row{ID: strconv.Itoa(index), Cells: []table.Cell{name, {Text: title}, state}}
 }
@@ -154,11 +163,13 @@ func personTable(rows []table.Row, onActivated func(index int)) *table.Table {
 		section.Whole("desk.person_position", 130, 1),
 		section.Column("desk.column_notes", 180, 0),
 	)
+
 	t.SetRows(rows)
 	t.OnActivated = func(id string) {
 		index, _ := strconv.Atoi(id) // personRow wrote it
 		onActivated(index)
 	}
+
 	return t
 }
 
@@ -176,6 +187,7 @@ func addPeriodInputs(f *form.Form, period org.Period) (fields fyne.CanvasObject,
 			}
 			return ""
 		}
+
 		in.Normalize = func(text string) string { return datefmt.Day(parse(text)) }
 		in.Validate = func(text string) string {
 			if parse(text) == "" {
@@ -183,8 +195,10 @@ func addPeriodInputs(f *form.Form, period org.Period) (fields fyne.CanvasObject,
 			}
 			return ""
 		}
+
 		return in, func() org.Date { return parse(in.Value()) }
 	}
+
 	from, readFrom := add("units.from", period.From)
 	until, readUntil := add("units.until", period.Until)
 	return widget.Column(
@@ -204,6 +218,7 @@ func (p *page) editPosition(v admin.OrgView, stored, shown org.Position) {
 	main := form.NewOptionGroup(true, []string{i18n.T("units.main_position")}, map[bool]int{true: 0, false: -1}[shown.Main])
 	f.NonTextControlValues = func() any { return main.SelectedIndex() }
 	removal := org.Change{RemovedPositions: []org.Position{stored}}
+
 	f.Save = func() error {
 		change := removal
 		change.Positions = []org.Position{{
@@ -216,6 +231,7 @@ func (p *page) editPosition(v admin.OrgView, stored, shown org.Position) {
 		p.service.ChangeOrg(change, f.BeginRequest(nil))
 		return nil
 	}
+
 	objects := []fyne.CanvasObject{
 		widget.NewText(name, widget.StyleHeading),
 		title.Object(),
@@ -228,6 +244,7 @@ func (p *page) editPosition(v admin.OrgView, stored, shown org.Position) {
 			objects = append(objects, form.NewControlLabel(i18n.T("accounts.title")), p.accountButtons(f, v, shown.Person))
 		}
 	}
+
 	f.Open(v.Room.Org.Units[shown.Unit].Name, i18n.T("common.save"), objects...)
 }
 
@@ -238,6 +255,7 @@ func (up *Pages) accountButtons(f *form.Form, v admin.OrgView, id meeting.Person
 			up.service.SetPIN(id, "", pin, f.BeginSideRequest(func() { deskui.ShowPIN(up.host, name, pin) }))
 		})
 	}))
+
 	var showLock func(locked bool)
 	showLock = func(locked bool) {
 		row.Objects[0] = deskui.LockButton(up.host, name, locked, func() {
@@ -247,6 +265,7 @@ func (up *Pages) accountButtons(f *form.Form, v admin.OrgView, id meeting.Person
 			}))
 		})
 	}
+
 	showLock(v.Room.Locked[id])
 	return row
 }
@@ -261,22 +280,27 @@ func (up *Pages) addPerson(v admin.OrgView, u org.Unit) {
 	honorific := deskui.NewHonorificDropDown(roster.NoHonorific)
 	person := roster.Person{Kind: roster.KindPerson, Unit: u.Name}
 	pin := deskui.GeneratePIN()
+
 	for _, other := range v.Room.People {
 		person.Order = max(person.Order, min(other.Order+10, roster.MaxOrder))
 	}
+
 	f.Save = func() error {
 		person.Name = name.Value()
 		person.Honorific = honorific.Selected()
 		person.Position = title.Value()
+
 		request := protocol.CreatePersonRequest{
 			Person:    person,
 			PIN:       pin,
 			Contact:   roster.Contact{Mail: mail.Value(), Phone: phone.Value()},
 			Positions: []org.Position{{Unit: u.ID, Title: person.Position, Period: readPeriod()}},
 		}
+
 		// A retry reuses the ID and the PIN, because the response may have been lost.
 		person.ID = up.service.CreatePerson(request, f.BeginRequest(func() { deskui.ShowPIN(up.host, person.Name, pin) }))
 		return nil
 	}
+
 	f.Open(i18n.T("units.new_person"), i18n.T("common.add"), name.Object(), honorific.Field, title.Object(), dates, mail.Field, phone.Field)
 }

@@ -138,6 +138,7 @@ func (up *Pages) Tree() *section.View {
 		}
 		return a
 	}
+
 	return view
 }
 
@@ -164,6 +165,7 @@ func (p *page) listUnits() section.Listing {
 			{Width: 140},
 		},
 	}
+
 	v := p.service.Org()
 	structure := v.Room.Org
 	staff := map[org.UnitID]int{}
@@ -172,10 +174,12 @@ func (p *page) listUnits() section.Listing {
 			staff[unit]++
 		}
 	}
+
 	for _, id := range slices.DeleteFunc(structure.Descendants(""), func(id org.UnitID) bool { return !v.MayManage(id) }) {
 		u := structure.Units[id]
 		name := nameCell(u.Name, u.Dissolved)
 		name.Indent = len(slices.DeleteFunc(structure.Path(u.Parent), func(above org.Unit) bool { return !v.MayManage(above.ID) }))
+
 		l.Rows = append(l.Rows,
 			table.Row{
 				ID: string(id),
@@ -189,6 +193,7 @@ func (p *page) listUnits() section.Listing {
 			},
 		)
 	}
+
 	if v.UnitInvitations > 0 {
 		l.Notes = append(l.Notes, widget.NewBanner(
 			widget.BannerNotice,
@@ -197,6 +202,7 @@ func (p *page) listUnits() section.Listing {
 			nil,
 		))
 	}
+
 	return l
 }
 
@@ -205,9 +211,11 @@ func (up *Pages) editUnit(u org.Unit) {
 	v := up.service.Org()
 	isNew := u.ID == ""
 	f := form.New(up.host, "unit", string(u.ID))
+
 	if isNew {
 		u.ID = org.UnitID(uuid.NewString()) // the same for every attempt, because a response may be lost
 	}
+
 	name := f.AddInput(i18n.T("units.name"), "", u.Name, true, org.MaxText)
 	parents := slices.DeleteFunc(append([]org.UnitID{""}, deskui.ActiveUnits(v.Room.Org, u.Parent)...), func(id org.UnitID) bool {
 		return !v.MayManage(id) || v.Room.Org.IsWithin(id, u.ID)
@@ -215,6 +223,7 @@ func (up *Pages) editUnit(u org.Unit) {
 	parent := deskui.NewIDDropDown(i18n.T("units.parent"), parents, u.Parent, deskui.UnitOption(v.Room.Org, i18n.T("units.no_parent")))
 	dissolved := dissolvedOption(u.Dissolved)
 	f.NonTextControlValues = func() any { return []any{parent.Selected(), dissolved.SelectedIndex()} }
+
 	f.Save = func() error {
 		u.Name = name.Value()
 		u.Parent = parent.Selected()
@@ -223,10 +232,12 @@ func (up *Pages) editUnit(u org.Unit) {
 		up.service.ChangeOrg(org.Change{Units: []org.Unit{u}}, f.BeginRequest(nil))
 		return nil
 	}
+
 	if isNew {
 		f.Open(i18n.T("units.add"), i18n.T("common.add"), name.Object(), parent.Field)
 		return
 	}
+
 	f.Open(
 		u.Name,
 		i18n.T("common.save"),
@@ -252,6 +263,7 @@ func (up *Pages) deleteButton(f *form.Form, what string, change func() org.Chang
 		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	}
+
 	return widget.WithPadding(
 		0,
 		16,

@@ -24,6 +24,7 @@ var suite = desktest.Suite[*Pages](func(f *desktest.Fake) (*Pages, *pane.Host) {
 	if f.Units.Me.Person == "" {
 		f.Units = desktest.FakeWithUnits().Units
 	}
+
 	host := desktest.NewHost(f)
 	host.Save = func(name string, _ []byte, _ func(error)) { f.RecordedCalls = append(f.RecordedCalls, "save "+name) }
 	return New(host, f, Links{
@@ -66,6 +67,7 @@ func TestDeletingAUnitInUseShowsWhy(t *testing.T) {
 		if !b.ShowsText("Không xóa được") {
 			t.Error("no error is shown")
 		}
+
 		b.TapIconButton(i18n.T("units.dissolved"))
 		b.PressButton(i18n.T("common.save"))
 		answer(
@@ -86,12 +88,14 @@ func TestEditingAPositionKeepsAnOldFirstDay(t *testing.T) {
 		b.PressCell("Nguyễn Văn An", 0)
 		b.TextFieldAt(2).SetText("31/5/25")
 		b.PressButton(i18n.T("common.save"))
+
 		old := org.Position{
 			Person: "an",
 			Unit:   "economy",
 			Title:  "Trưởng phòng",
 			Period: org.Period{From: "1998-03-02", Until: "2025-06-30"},
 		}
+
 		want := old
 		want.Until = "2025-05-31"
 		answer(b, org.Change{RemovedPositions: []org.Position{old}, Positions: []org.Position{want}}, nil)
@@ -103,6 +107,7 @@ func TestUnitAdministratorSeesOnlyOwnUnits(t *testing.T) {
 		if b.ShowsText("Văn phòng") || b.ShowsText(i18n.T("units.add")) || !b.ShowsText("Tổ Địa chính") {
 			t.Errorf("buttons: %v", desktest.ButtonLabels(b.Canvas))
 		}
+
 		b.PressCell("Phòng Kinh tế", 0)
 		b.PressCell("Đỗ Văn Em", 0)
 		b.TextFieldAt(0).SetText("Phó phòng")
@@ -143,11 +148,13 @@ func TestUnitAnswersAnInvitationAndFiltersItsCalendar(t *testing.T) {
 		if b.ShowsText(i18n.T("units.not_named")) || !b.ShowsText("Giao ban phòng") {
 			t.Error("the answer or the list is not shown")
 		}
+
 		b.OpenDropDown(i18n.T("bodies.title"))
 		b.PickOption("Ủy ban nhân dân xã")
 		if b.ShowsText("Giao ban phòng") {
 			t.Error("the filter has no effect")
 		}
+
 		b.OpenDropDown(i18n.T("units.role"))
 		b.PickOption(i18n.T("units.hosts"))
 		b.AssertCalls(
@@ -169,6 +176,7 @@ func fakeWithPreview(newPeople int) *desktest.Fake {
 			Person:    roster.Person{ID: roster.PersonID(fmt.Sprint(i)), Name: "Lê Thị Hoa", Position: "Y sĩ", Unit: "Trạm Y tế"},
 		})
 	}
+
 	return f
 }
 
@@ -211,10 +219,12 @@ func TestScreenshots(t *testing.T) {
 	for _, name := range []string{"tree", "unit", "calendar", "preview"} {
 		suite.TakeScreenshot(t, name, desktest.FakeWithUnits, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, pages[name])
 	}
+
 	suite.TakeScreenshot(
 		t, "body-phone-en-dark", desktest.FakeWithUnits, desktest.PhoneWindowSize, i18n.English, desktest.DarkTheme,
 		pages["body"],
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"body-form-200",
@@ -224,6 +234,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LargeTextTheme,
 		pages["bodyform"],
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"position",

@@ -39,6 +39,7 @@ func (up *Pages) openPreview(preview protocol.ImportPreview) {
 	applied := false
 	busy := false
 	summary := i18n.T("units.import_summary", len(preview.Units), len(people), changing, invalid)
+
 	t := table.New(
 		table.Column{Title: i18n.T("units.row"), Width: 70},
 		table.Column{Title: i18n.T("desk.person_name"), Width: 160, Stretch: 1},
@@ -49,9 +50,11 @@ func (up *Pages) openPreview(preview protocol.ImportPreview) {
 			Stretch: 2,
 		},
 	)
+
 	t.SetRows(rows)
 	depth := up.host.Stack.Depth() + 1
 	help := i18n.T("units.import_help")
+
 	addNextPeople := func() {
 		batch := people[:min(len(people), protocol.MaxPINHandouts)]
 		applied = true
@@ -64,6 +67,7 @@ func (up *Pages) openPreview(preview protocol.ImportPreview) {
 			up.links.AddPeople(batch)
 		}
 	}
+
 	up.pushWide(func(p *page, _ admin.OrgView) fyne.CanvasObject {
 		start := widget.NewButton(i18n.N("units.import_rows", changing), widget.ButtonFilled, func() {
 			busy = true
@@ -77,6 +81,7 @@ func (up *Pages) openPreview(preview protocol.ImportPreview) {
 				p.rebuild()
 			})
 		}
+
 		start.SetEnabled(changing > 0 && (!busy || applied || p.errorCode != ""))
 		return p.layout(
 			i18n.T("units.import"),
@@ -103,12 +108,14 @@ func previewRows(preview protocol.ImportPreview) (rows []table.Row, invalidCount
 			note = table.Cell{Text: i18n.T("units.unchanged"), Color: theme.SecondaryTextColor}
 			group = &unchanged
 		}
+
 		number := strconv.Itoa(r.Number)
 		*group = append(*group, table.Row{
 			ID:    number,
 			Cells: []table.Cell{{Text: number}, {Text: r.Person.Name}, {Text: r.Person.FullPosition()}, note},
 		})
 	}
+
 	return slices.Concat(invalid, changing, unchanged), len(invalid), len(changing)
 }
 
@@ -119,6 +126,7 @@ func rowEffects(r protocol.ImportRow) string {
 			effects = append(effects, i18n.T(key))
 		}
 	}
+
 	add(r.NewUnit, "units.add")
 	add(r.NewPerson, "units.new_person")
 	add(!r.NewPerson && r.Position.Person != "" && r.Replaces.Person == "", "units.new_position")
@@ -126,5 +134,6 @@ func rowEffects(r protocol.ImportRow) string {
 	add(r.Succeeds.Person != "", "units.ends_position")
 	add(r.Honorific != "", "desk.honorific")
 	add(!r.NewPerson && r.Contact != roster.Contact{}, "units.new_contact")
+
 	return i18n.JoinWithDots(effects...)
 }

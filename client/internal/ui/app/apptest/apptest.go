@@ -42,6 +42,7 @@ func buildApp(h *screentest.Harness, w fyne.Window, o shell.Options) {
 	if h.T != nil {
 		h.T.Cleanup(a.Covers.Clear)
 	}
+
 	h.Shell = a.Shell
 	h.OpenAgenda = a.Agenda.Open
 	h.OpenReader = a.Reader.Open

@@ -44,10 +44,12 @@ func (s *Screen) openContentForm() {
 	f.workdays = f.AddInput(i18n.T("consultation.workdays"), "", strconv.Itoa(f.draft.Workdays), true, 2)
 	f.TextArea = input.NewTextArea(i18n.T("consultation.questions_field"), i18n.T("consultation.questions_hint"), 4)
 	f.TextArea.SetText(strings.Join(f.draft.Questions, "\n"))
+
 	nobody := i18n.T("consultation.nobody")
 	if s.id == "" && len(s.Desk.Bodies()) > 0 { // Save then takes the body's chairman
 		nobody = i18n.T("consultation.chairman_of_body")
 	}
+
 	f.leader = deskui.NewPersonDropDown(i18n.T("consultation.leader"), nobody, s.people(), f.draft.Leader)
 	f.chairman = deskui.NewPersonDropDown(i18n.T("consultation.chairman"), nobody, s.people(), f.draft.Chairman)
 	f.rule = input.NewDropDown(i18n.T("consultation.rule"), input.MenuLabels(""), 0, func(int) {})
@@ -61,14 +63,17 @@ func (s *Screen) openContentForm() {
 			s.leave()
 		}
 	}
+
 	title := "consultation.content"
 	columns := func(fields ...fyne.CanvasObject) fyne.CanvasObject {
 		return pane.EqualColumnsOrStack(theme.Gap, 320, fields...)
 	}
+
 	f.UseFullWidth = s.id == ""
 	if f.UseFullWidth { // there is no page behind it yet
 		title = "consultation.new"
 	}
+
 	f.Open(i18n.T(title), i18n.T("common.save"), f.title.Object(), f.TextArea, f.note.Object(),
 		columns(append(f.buildBodyChoice(), f.workdays.Object())...), columns(f.leader.Field, f.chairman.Field), f.rule)
 }
@@ -79,6 +84,7 @@ func (f *contentForm) buildBodyChoice() []fyne.CanvasObject {
 	if f.screen.id != "" || len(bodies) == 0 {
 		return nil
 	}
+
 	var names []string
 	usual := 0
 	for i, b := range bodies {
@@ -87,6 +93,7 @@ func (f *contentForm) buildBodyChoice() []fyne.CanvasObject {
 			usual = i
 		}
 	}
+
 	choose := func(i int) {
 		f.draft.Body = ""
 		if i < len(bodies) {
@@ -94,6 +101,7 @@ func (f *contentForm) buildBodyChoice() []fyne.CanvasObject {
 		}
 		f.loadRules()
 	}
+
 	choose(usual)
 	return []fyne.CanvasObject{
 		input.NewDropDown(i18n.T("consultation.body"), input.MenuLabels(append(names, i18n.T("consultation.no_body"))...), usual, choose),
@@ -110,6 +118,7 @@ func (f *contentForm) loadRules() {
 		}
 		labels = append(labels, label)
 	}
+
 	f.rule.SetOptions(input.MenuLabels(labels...), max(0, slices.IndexFunc(f.rules, func(r poll.Rule) bool {
 		return r.Set == f.draft.Rule.Set
 	})))
@@ -128,6 +137,7 @@ func (f *contentForm) questions() (out []string, ok bool) {
 			out = append(out, line)
 		}
 	}
+
 	return out, len(out) > 0 && len(out) <= meeting.MaxConsultationQuestions
 }
 
@@ -141,21 +151,25 @@ func (f *contentForm) save() error {
 	d.Chairman = f.chairman.Selected()
 	d.Rule = f.rules[f.rule.Selected()]
 	f.TextArea.SetError("")
+
 	if d.Questions, ok = f.questions(); !ok {
 		f.TextArea.SetError(i18n.T("consultation.questions_error", meeting.MaxConsultationQuestions, meeting.MaxConsultationText))
 		f.Refresh()
 		return nil
 	}
+
 	d.Workdays, _ = strconv.Atoi(f.workdays.Value())
 	if d.Workdays < 1 || d.Workdays > meeting.MaxConsultationWorkdays {
 		f.ShowFieldError(f.workdays, i18n.T("consultation.workdays_error", meeting.MaxConsultationWorkdays))
 		return nil
 	}
+
 	var err error
 	if s.id, err = s.Desk.Save(s.id, d); err == nil {
 		f.Close()
 		s.showResult(nil)
 	}
+
 	return err
 }
 
@@ -164,6 +178,7 @@ func (s *Screen) openMemberPicker(v consultations.View) {
 	for _, m := range v.Members {
 		chosen = append(chosen, m.ID)
 	}
+
 	picker := deskui.NewPersonPicker(s.people(), chosen)
 	picker.MultiSelect = true
 	save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, func() {
@@ -179,6 +194,7 @@ func (s *Screen) openDiscardForm() {
 	f := form.New(s.host, "consultation", titleKey, s.id)
 	reason := f.AddInput(i18n.T("consultation.reason"), "", "", true, meeting.MaxScheduleReason)
 	f.DismissLabel = i18n.T("common.back")
+
 	f.Save = func() error {
 		err := s.Commands.Submit(s.id, meeting.Discard{Reason: reason.Value()})
 		if err == nil {
@@ -187,6 +203,7 @@ func (s *Screen) openDiscardForm() {
 		}
 		return err
 	}
+
 	f.Open(i18n.T(titleKey), i18n.T(titleKey), reason.Object())
 }
 
@@ -206,6 +223,7 @@ func (s *Screen) openRenameForm(id meeting.DocumentID, title, kind string) {
 		}
 		return err
 	}
+
 	f.Open(i18n.T("desk.rename"), i18n.T("common.save"), field.Object())
 }
 
@@ -220,9 +238,11 @@ func (s *Screen) buildRecusals(v consultations.View, buttons *fyne.Container) (o
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.JoinWithDots(m.Name, i18n.T("recusal.title"), m.RecusalReason),
 			i18n.T("recusal.withdraw"), func() { s.send(meeting.WithdrawRecusal{Item: meeting.ConsultationItem, Person: m.ID}) }))
 	}
+
 	if len(others) > 1 {
 		buttons.Add(widget.NewButton(i18n.T("recusal.title"), widget.ButtonPlain, func() { s.openRecusalForm(others) }))
 	}
+
 	return out
 }
 
@@ -230,6 +250,7 @@ func (s *Screen) openRecusalForm(members []device.PersonRow) {
 	f := form.New(s.host, "consultation", "recusal", s.id)
 	who := deskui.NewPersonDropDown(i18n.T("bodies.member"), i18n.T("consultation.nobody"), members, "")
 	reason := f.AddInput(i18n.T("consultation.reason"), "", "", true, meeting.MaxRecusalReason)
+
 	f.Save = func() error {
 		err := s.Commands.Submit(s.id, meeting.DeclareRecusal{
 			Item:   meeting.ConsultationItem,
@@ -242,5 +263,6 @@ func (s *Screen) openRecusalForm(members []device.PersonRow) {
 		}
 		return err
 	}
+
 	f.Open(i18n.T("recusal.title"), i18n.T("common.save"), who.Field, reason.Object())
 }

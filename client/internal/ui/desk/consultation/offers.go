@@ -31,6 +31,7 @@ func (o *Offers) Build(meetingID string, showResult func(error)) (out []fyne.Can
 		if offer.SummaryHash == "" {
 			textKey = "consultation.offer_without_summary"
 		}
+
 		text := i18n.T(textKey, offer.Title)
 		if n := offer.NotPassed(); n > 0 {
 			text += ". " + i18n.T("consultation.offer_not_passed", n, offer.Questions)
@@ -49,5 +50,6 @@ func (o *Offers) Build(meetingID string, showResult func(error)) (out []fyne.Can
 			})
 		}))
 	}
+
 	return out
 }

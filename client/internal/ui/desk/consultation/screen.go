@@ -92,16 +92,19 @@ func New(stack *pane.Stack, services Services, id string, files filepicker.FileC
 		scroll:   pane.NewScroll(),
 		members:  table.New(table.Column{}),
 	}
+
 	s.members.SetParentScroll(s.scroll)
 	s.host = pane.NewHost(nil, services.Drafts, s.Refresh)
 	s.host.Stack = stack
 	s.files = filepicker.New(s.host, files)
 	stack.SetBase(s.page.Object)
+
 	if id == "" {
 		s.openContentForm()
 	} else {
 		services.Device.OpenMeeting(id)
 	}
+
 	s.Refresh()
 	return s
 }
@@ -114,13 +117,16 @@ func (s *Screen) Refresh() {
 	v := s.Desk.Consultation(s.id)
 	draft := s.Desk.Draft(s.id)
 	uploads := s.Uploads.UploadsFor(s.id)
+
 	if onSubmitted := s.OnSubmitted; v.Loaded && !v.IsDraft() && onSubmitted != nil {
 		s.OnSubmitted = nil
 		s.host.Lifecycle.RunOnMainThread(func() { onSubmitted(s.id) })
 	}
+
 	for i := range uploads {
 		uploads[i].SentBytes = 0 // the row shows only the stage
 	}
+
 	s.page.RebuildIfChanged([]any{v, draft, uploads, s.problem}, func() fyne.CanvasObject { return s.build(v, draft, uploads) })
 	s.host.Stack.Refresh()
 }
@@ -142,10 +148,12 @@ const minMainWidth, membersWidth = 520, 520
 func (s *Screen) build(v consultations.View, draft consultations.Draft, uploads []desk.Upload) fyne.CanvasObject {
 	h := widget.PageHeader{Title: cmp.Or(v.Title, i18n.T("consultation.new")), Context: i18n.T("place.opinions"), OnBack: s.leave}
 	main := widget.Column(theme.Gap)
+
 	notices := deskui.ConnectionBanners(v.Status)
 	if s.problem != "" {
 		notices = append(notices, widget.NewBanner(widget.BannerError, s.problem, "", nil))
 	}
+
 	var body fyne.CanvasObject = main
 	if v.Loaded && v.IsDraft() {
 		h.Chip = widget.NewChip(i18n.T(consultations.StageTranslationKey(v.Stage)), widget.ChipNeutral)
@@ -155,6 +163,7 @@ func (s *Screen) build(v consultations.View, draft consultations.Draft, uploads 
 	} else if s.id != "" {
 		main.Add(widget.EmptyState(icons.Clock, i18n.T("common.loading"), "", nil))
 	}
+
 	pane.SetScrollContent(s.scroll, widget.WithPadding(20, 16, body))
 	content := widget.WithNotices(s.scroll, pane.BannerStack(notices))
 	return pane.NewResponsive(func(isWide bool) fyne.CanvasObject {
@@ -177,10 +186,12 @@ func (s *Screen) buildContent(draft consultations.Draft) fyne.CanvasObject {
 	for n, question := range draft.Questions {
 		out.Add(widget.NewText(fmt.Sprintf("%d. %s", n+1, question), widget.StyleBody))
 	}
+
 	summary := i18n.T("consultation.content_summary", len(draft.Questions), draft.Workdays)
 	if leader, ok := s.People.People().Person(draft.Leader); ok {
 		summary += "\n" + i18n.Join(": ", i18n.T("consultation.leader"), leader.Name)
 	}
+
 	out.Add(widget.NewText(summary, widget.StyleSecondary))
 	return widget.NewPanel(out)
 }
@@ -192,6 +203,7 @@ func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, upl
 	if draft.Leader == "" {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("consultation.leader_missing"), "", nil))
 	}
+
 	if v.DiffersFromBody {
 		out = append(out, widget.NewBanner(
 			widget.BannerNotice,
@@ -200,6 +212,7 @@ func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, upl
 			func() { s.showResult(s.Desk.UseBodyMembers(s.id)) },
 		))
 	}
+
 	out = append(out, s.buildContent(draft), widget.NewText(i18n.T("consultation.documents"), widget.StyleStrong))
 	for _, d := range v.Documents {
 		card := widget.NewCard(widget.CardData{
@@ -212,8 +225,10 @@ func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, upl
 				s.OpenDocument(s.id, d.Item, d.ID)
 			}
 		})
+
 		openRename := func() { s.openRenameForm(d.ID, d.Title, d.Kind) }
 		rename := widget.NewIconButton(icons.Pencil, i18n.T("desk.rename"), openRename)
+
 		out = append(out, widget.Row(theme.Gap, 0, card, rename, widget.NewIconButton(icons.Trash2, i18n.T("common.remove"), func() {
 			s.showResult(s.Commands.Submit(s.id, meeting.RemoveDocument{Item: meeting.ConsultationItem, Document: d.ID}))
 		})))
@@ -226,9 +241,11 @@ func (s *Screen) buildDraft(v consultations.View, draft consultations.Draft, upl
 			))
 		}
 	}
+
 	for _, u := range uploads {
 		out = append(out, s.buildUpload(u))
 	}
+
 	return append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("consultation.add_documents"), widget.ButtonTinted, func() {
 		s.files.PickFiles(true, func(files []desk.File) {
 			for _, f := range files {
@@ -250,6 +267,7 @@ func (s *Screen) buildUpload(u desk.Upload) fyne.CanvasObject {
 	case desk.UploadDone:
 		return widget.NewBanner(widget.BannerNotice, u.Name+": "+display.UploadWarnings(u), i18n.T("common.close"), dismiss)
 	}
+
 	return widget.NewBanner(widget.BannerOffline, i18n.T("consultation.uploading", u.Name), i18n.T("common.cancel"), dismiss)
 }
 
@@ -257,18 +275,22 @@ func (s *Screen) buildUpload(u desk.Upload) fyne.CanvasObject {
 func (s *Screen) buildMembers(v consultations.View) fyne.CanvasObject {
 	columns := []table.Column{{Title: i18n.T("desk.column_name"), Width: 170, Stretch: 1, Wraps: true},
 		{Title: i18n.T("desk.column_position"), Width: 120, Stretch: 2}}
+
 	var rows []table.Row
 	for _, m := range v.Members {
 		rows = append(rows, table.Row{ID: string(m.ID), Cells: []table.Cell{{Text: m.Name}, {Text: m.FullPosition()}}})
 	}
+
 	s.members.SetColumns(columns...)
 	s.members.SetRows(rows)
 	out := widget.Column(8, widget.NewText(i18n.T("consultation.members_count", len(v.Members)), widget.StyleStrong))
 	choose := widget.NewButton(i18n.T("consultation.choose_members"), widget.ButtonTinted, func() { s.openMemberPicker(v) })
 	buttons := widget.NewWrappingRow(8, choose.WithIcon(icons.Users))
 	out.Objects = append(append(out.Objects, buttons), s.buildRecusals(v, buttons)...)
+
 	if len(rows) > 0 {
 		out.Add(widget.NewTightPanel(s.members))
 	}
+
 	return out
 }

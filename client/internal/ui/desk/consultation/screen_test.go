@@ -44,10 +44,12 @@ func show(t *testing.T, h *consultationtest.Host, o theme.Options, size fyne.Siz
 		desktest.FakeFileDialog{},
 		func() {},
 	)
+
 	t.Cleanup(s.Close)
 	w := test.NewTempWindow(t, s.host.Stack.Object())
 	w.SetPadded(false)
 	w.Resize(size)
+
 	return desktest.Driver{T: t, Host: s.host, Canvas: w.Canvas()}
 }
 
@@ -83,6 +85,7 @@ func draftAndSubmit(t *testing.T) {
 	if !d.ShowsText(i18n.Refusal(string(meeting.ConsultationIncomplete))) {
 		t.Error("a request without members was not refused")
 	}
+
 	d.PressButton("Chọn thành viên")
 	d.TickRows("Nguyễn Văn Hùng", "Trần Thị Lan")
 	d.PressButton("Lưu")
@@ -92,6 +95,7 @@ func draftAndSubmit(t *testing.T) {
 	d.TextFieldAt(0).SetText("Chồng dự thầu")
 	d.PressButton("Lưu")
 	d.PressButton("Trình lãnh đạo duyệt")
+
 	s := h.State
 	if s.Contents[meeting.ConsultationItem].RecusalReason(consultationtest.Member) == "" {
 		t.Error("the recusal was not recorded")
@@ -99,6 +103,7 @@ func draftAndSubmit(t *testing.T) {
 	if first := s.ConsultationQuestions()[0].Plan.Question; first != "Thông qua kế hoạch" {
 		t.Errorf("the ballot would number %q again", first)
 	}
+
 	if s.ConsultationStage() != meeting.StageSubmitted ||
 		len(s.ConsultationQuestions()) != 2 ||
 		!s.People[consultationtest.Leader].HasRole(meeting.Chair) ||
@@ -135,6 +140,7 @@ func TestOffersOnlyResultsThatWereNotAnnounced(t *testing.T) {
 			Consultation: status,
 		})
 	}
+
 	uitest.App(light)
 	offers := Offers{Service: consultations.Desk{Service: consultations.New(h, h)}}
 	if got := len(offers.Build("next", nil)); got != 2 { // the last one is no longer on that agenda

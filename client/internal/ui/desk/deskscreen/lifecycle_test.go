@@ -32,6 +32,7 @@ func TestNextMeetingWithPostponedItemsTakesAtMostSixClicks(t *testing.T) {
 		click(b.PressButton, i18n.T("desk.step_send"))
 		click(b.PressButton, i18n.N("desk.step_send_to", 5))
 		click(b.PressButton, i18n.T("desk.send_as_is"))
+
 		b.AssertCalls(
 			"open o",
 			"copy o as Phiên họp thường kỳ tháng 11||08:00 - 11:00 · Thứ Sáu, 27/11/2026|{[land market] false false true false}",
@@ -39,6 +40,7 @@ func TestNextMeetingWithPostponedItemsTakesAtMostSixClicks(t *testing.T) {
 			"show new",
 			meeting.Publish{},
 		)
+
 		if clicks > 6 {
 			t.Errorf("%d clicks", clicks)
 		}
@@ -92,11 +94,13 @@ func TestRescheduleWarnsOfConflictAndShowsWhoWasNotified(t *testing.T) {
 		if !b.ShowsText(warning) {
 			t.Error("no warning for the booked hall")
 		}
+
 		b.TextFieldAt(2).SetText("20/11/2026")
 		b.PressButton(i18n.T("schedule.move_submit"))
 		if b.ShowsText(warning) || !b.ShowsText(i18n.T("schedule.in_past")) {
 			t.Error("the warning stays, or a past date is accepted")
 		}
+
 		b.TextFieldAt(2).SetText("01/12/2026")
 		b.PressButton(i18n.T("schedule.move_submit"))
 		b.AssertCalls("POST /v1/meetings/m/commands Reschedule{Place:Hội trường Starts:2026-12-01T08:00 Ends:2026-12-01T11:30 Reason:Chủ tọa đi công tác}")
@@ -145,6 +149,7 @@ func fakeAfterCancellation() *desktest.Fake {
 			{Person: "ha", Name: "Lê Thu Hà", Phone: "0912345678", Copy: protocol.InvitationAsText, Outdated: true, Changes: cancelled},
 		},
 	}
+
 	return f
 }
 
@@ -155,6 +160,7 @@ func TestCancelNeedsReasonAndConfirmation(t *testing.T) {
 		if slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.T("schedule.cancel_submit")) {
 			t.Fatal("no reason is needed")
 		}
+
 		b.TextFieldAt(0).SetText("Bão")
 		for attempt, result := range []error{device.NewError("network"), nil} {
 			b.PressButton(i18n.T("schedule.cancel"))
@@ -165,11 +171,13 @@ func TestCancelNeedsReasonAndConfirmation(t *testing.T) {
 			}
 			b.Fake.PendingCallbacks[attempt](result)
 		}
+
 		b.AssertCalls("POST /v1/meetings/m/commands Cancel{Reason:Bão}", "POST /v1/meetings/m/commands Cancel{Reason:Bão}")
 		if !b.ShowsText(i18n.T("emails.cancel_unknown")) ||
 			slices.Contains(desktest.ButtonLabels(b.Canvas), i18n.N("emails.send_cancel", 1)) {
 			t.Error("those who were not told are missing, or e-mail is offered without a mail server")
 		}
+
 		b.TapCard("Lê Thu Hà")
 		b.Fake.RecordedCalls = nil
 		b.PressButton(i18n.T("emails.copy_one"))
@@ -188,6 +196,7 @@ func TestLifecycleScreenshots(t *testing.T) {
 		f.View.LateAdvanceVotes = []desk.LateAdvanceVote{{ItemNumber: "2", Deadline: desktest.SampleMeetingStartTime.AddDate(0, 0, 2)}}
 		return f
 	}
+
 	wide := desktest.WideWindowSize
 	phone := desktest.PhoneWindowSize
 	light := desktest.LightTheme
@@ -203,6 +212,7 @@ func TestLifecycleScreenshots(t *testing.T) {
 		b.PressMenuItem(pageMenu, i18n.T("schedule.cancel"))
 	})
 	suite.TakeScreenshot(t, "cancelled", fakeAfterCancellation, wide, i18n.Vietnamese, light, nil)
+
 	suite.TakeScreenshot(
 		t,
 		"cancelled-notify-phone",
@@ -222,6 +232,7 @@ func TestEndMovesWithTheStartUntilItIsEdited(t *testing.T) {
 		if end.Text() != "17:30" {
 			t.Errorf("the end is %q", end.Text())
 		}
+
 		end.SetText("16:00")
 		start.SetText("13h30")
 		if end.Text() != "16:00" {

@@ -60,15 +60,18 @@ func New(services Services, meetingID string, o Options) *Desk {
 	host.Stack = o.Stack
 	host.Save = o.SaveFile
 	host.Print = o.PrintFile
+
 	if o.Votes != nil {
 		o.Votes.Attach(o.Stack)
 	}
+
 	openLog := func(title, hash string) {
 		auditlog.New(host, services.Editor.RoomAdmin, true, auditlog.Filter{File: hash}).
 			Push(host, i18n.Join(": ", i18n.T("audit.who_opened"), title))
 	}
 	bodies := units.New(host, services.Units, units.Links{})
 	people := roomadmin.New(host, services.Room)
+
 	return &Desk{host: host, votes: o.Votes, Editor: editor.New(host, meetingID, services.Editor, editor.Options{
 		MeetingForms:   meetingform.New(host, services.MeetingForms, o.OpenNewMeeting),
 		FilePicker:     filepicker.New(host, o.Files),

@@ -21,13 +21,16 @@ func TestCopyMeetingFromList(t *testing.T) {
 		if b.ShowsText("Không phải thư ký ở đây") {
 			t.Error("a meeting is offered that this person does not prepare")
 		}
+
 		b.TapCard("Phiên họp thường kỳ tháng 10")
 		if got := b.TextFieldAt(0).Text(); got != "Phiên họp thường kỳ tháng 11" {
 			t.Errorf("title: %q", got)
 		}
+
 		b.TapIconButton(i18n.N("desk.copy_documents", 4))
 		b.TextFieldAt(1).SetText("Phiên họp thường kỳ")
 		b.PressButton(i18n.T("desk.create"))
+
 		b.AssertCalls(
 			"open o",
 			"copy o as Phiên họp thường kỳ tháng 11|Phiên họp thường kỳ|08:00 - 11:00 · Thứ Sáu, 27/11/2026|{[] true true true false}",
@@ -48,6 +51,7 @@ func TestCopyThisMeeting(t *testing.T) {
 			"copy m as Phiên họp thường kỳ tháng 12|Phiên họp thường kỳ|08:00 - 11:30 · Thứ Hai, 28/12/2026|{[] true false true false}",
 			"show new",
 		)
+
 		b.Fake.RecordedCalls = nil
 		b.PressMenuItem(pageMenu, i18n.T("desk.copy_this"))
 		b.Fake.View.Exists = false
@@ -77,6 +81,7 @@ func TestNewMeetingByKeyboard(t *testing.T) {
 		if b.Canvas.Focused() != b.TextFieldAt(0).Focusable() {
 			t.Fatal("the first field does not have the focus")
 		}
+
 		for i, text := range []string{"Giao ban tuần 49", "Giao ban", "Phòng họp B", "30-11-2026", "8h30", "11:00", ""} {
 			if b.Canvas.Focused() != b.TextFieldAt(i).Focusable() {
 				t.Fatalf("Tab does not lead to field %d", i)
@@ -84,6 +89,7 @@ func TestNewMeetingByKeyboard(t *testing.T) {
 			test.Type(b.Canvas.Focused(), text)
 			b.Canvas.(interface{ FocusNext() }).FocusNext()
 		}
+
 		b.Canvas.Focus(b.TextFieldAt(0).Focusable())
 		b.Canvas.Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
 		b.AssertCalls("open o", "create Giao ban tuần 49 08:30 - 11:00 · Thứ Hai, 30/11/2026", "leave o", "show new")

@@ -49,6 +49,7 @@ var suite = desktest.Suite[*Desk](func(f *desktest.Fake) (*Desk, *pane.Host) {
 			ShowTab:             page.Show,
 			NavigationCallbacks: shell.NavigationCallbacks{Stack: page.Stack, Update: page.Refresh, OpenNewMeeting: openNewMeeting(f)},
 		})
+
 	page.Desk = desk
 	page.Refresh()
 	return desk, desk.host

@@ -20,6 +20,7 @@ func BenchmarkUIBlockTime(b *testing.B, name string, limit time.Duration, step f
 			step(n)
 			all = append(all, time.Since(at))
 		}
+
 		slices.Sort(all)
 		b.ReportMetric(float64(all[len(all)/2])/frame, "frames")
 		b.ReportMetric(float64(all[len(all)-1])/frame, "worst-frames")

@@ -16,6 +16,7 @@ func (r *Fake) Submit(meetingID string, cmd meeting.Command) error {
 	if r.ErrToReturn == nil {
 		r.applyToView(cmd)
 	}
+
 	if c, ok := cmd.(meeting.SetParticipant); ok { // the server takes these fields from the roster
 		c.Participant.Name = ""
 		c.Participant.Position = ""
@@ -23,6 +24,7 @@ func (r *Fake) Submit(meetingID string, cmd meeting.Command) error {
 		c.Participant.Order = 0
 		cmd = c
 	}
+
 	return r.recordCommand("%s", devicetest.Call(devicetest.Submitted{Meeting: meetingID, Command: cmd}))
 }
 

@@ -20,6 +20,7 @@ func (d Driver) FindRow(text string) (*table.Table, string) {
 			}
 		}
 	}
+
 	d.T.Fatalf("no table row with %q", text)
 	return nil, ""
 }
@@ -35,10 +36,12 @@ func (d Driver) PressCell(rowText string, column int) {
 func (d Driver) EditCell(rowText string, column int, text string) {
 	d.T.Helper()
 	d.PressCell(rowText, column)
+
 	entry := d.Canvas.Focused()
 	if _, isTable := entry.(*table.Table); isTable || entry == nil {
 		d.T.Fatalf("column %d of %q has no editor", column, rowText)
 	}
+
 	entry.(fyne.Shortcutable).TypedShortcut(&fyne.ShortcutSelectAll{})
 	entry.TypedKey(&fyne.KeyEvent{Name: fyne.KeyBackspace})
 	test.Type(entry, text)

@@ -79,6 +79,7 @@ func (d Driver) PressButton(label string) {
 			return
 		}
 	}
+
 	d.T.Fatalf("no button %q among %q", label, ButtonLabels(d.Canvas))
 }
 
@@ -152,6 +153,7 @@ func FindAll[T fyne.CanvasObject](c fyne.Canvas) []T {
 	if top := c.Overlays().Top(); top != nil {
 		root = top
 	}
+
 	var out []T
 	var walk func(o fyne.CanvasObject)
 	walk = func(o fyne.CanvasObject) {
@@ -164,6 +166,7 @@ func FindAll[T fyne.CanvasObject](c fyne.Canvas) []T {
 		if t, ok := o.(T); ok {
 			out = append(out, t)
 		}
+
 		switch o := o.(type) {
 		case *fyne.Container:
 			for _, child := range o.Objects {
@@ -175,6 +178,7 @@ func FindAll[T fyne.CanvasObject](c fyne.Canvas) []T {
 			}
 		}
 	}
+
 	walk(root)
 	return out
 }

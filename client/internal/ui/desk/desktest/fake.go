@@ -149,6 +149,7 @@ func (r *Fake) FindDocument(_ string, i meeting.ItemID, d meeting.DocumentID) (m
 			}
 		}
 	}
+
 	return meeting.Document{}, false
 }
 

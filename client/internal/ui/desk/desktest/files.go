@@ -48,6 +48,7 @@ func (FakeFileBrowser) List(folder string) (filepicker.FolderListing, error) {
 	default:
 		return l, os.ErrPermission
 	}
+
 	return l, nil
 }
 
@@ -98,9 +99,11 @@ func GenerateManyFiles(items int) (files []desk.File, rejected []string) {
 		}
 		files = append(files, desk.File{Name: name, Size: int64(1000 + n%10)})
 	}
+
 	for n := range 40 {
 		rejected = append(rejected, fmt.Sprintf("Ảnh %d.jpg", n))
 	}
+
 	return files, rejected
 }
 

@@ -45,11 +45,13 @@ func (p *MeetingPage) Refresh() {
 		p.Show(agenda)
 		return
 	}
+
 	p.Desk.Refresh()
 	p.shown.Refresh()
 	tabs := []pane.Tab{agenda, people, invitation}
 	step := p.Desk.NextStep()
 	menu := p.Desk.Menu()
+
 	h := widget.PageHeader{
 		Subtitle:    step.Missing,
 		Menu:        menu,
@@ -61,11 +63,13 @@ func (p *MeetingPage) Refresh() {
 	if step.Run != nil {
 		h.Actions = []fyne.CanvasObject{widget.NewButton(step.Label, widget.ButtonFilled, func() { p.Desk.NextStep().Run() })}
 	}
+
 	if p.header.RebuildIfChanged([]any{step.Label, step.Missing, len(menu), h.SelectedTab}, func() fyne.CanvasObject {
 		return h.Build(nil)
 	}) {
 		p.Stack.Base().Refresh()
 	}
+
 	p.Stack.Refresh()
 }
 
@@ -98,6 +102,7 @@ func (d Driver) PressRowMenuItem(rowText, label string) {
 			return
 		}
 	}
+
 	d.T.Fatalf("the menu of %q lacks %q", rowText, label)
 }
 

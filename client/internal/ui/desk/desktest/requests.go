@@ -45,9 +45,11 @@ func (r *Fake) read(request uitest.Request) (any, error) {
 	case request.Is(protocol.GetTaskStats) && (request.Query("review") == "" || request.Query("kind") != r.View.Form.Kind):
 		return nil, nil
 	}
+
 	if _, ok := request.Reply.(*protocol.File); ok {
 		return protocol.File{Name: request.LastSegment(), Data: []byte(request.Path)}, r.ErrToReturn
 	}
+
 	return r.stateOf(request), r.ErrToReturn
 }
 
@@ -64,6 +66,7 @@ func (r *Fake) stateOf(request uitest.Request) any {
 			return value
 		}
 	}
+
 	return nil
 }
 
@@ -94,6 +97,7 @@ func (r *Fake) change(request uitest.Request) any {
 	case protocol.SendInvitations:
 		r.sendInvitations(body)
 	}
+
 	return r.stateOf(request)
 }
 
@@ -117,6 +121,7 @@ func (r *Fake) setPerson(p roster.Person) {
 func (r *Fake) sendInvitations(request protocol.SendInvitations) {
 	r.InvitationEmails.Due = 0
 	r.InvitationEmails.Withdrawn = request.Withdraw
+
 	r.InvitationEmails.People = slices.Clone(r.InvitationEmails.People)
 	for i, p := range r.InvitationEmails.People {
 		switch {

@@ -39,6 +39,7 @@ func (r *Fake) ScheduleConflicts(meetingID, _ string, f desk.MeetingForm) (out [
 			out = append(out, desk.ScheduleConflict{Other: other, SamePlace: true})
 		}
 	}
+
 	return out
 }
 

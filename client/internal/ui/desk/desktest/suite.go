@@ -70,6 +70,7 @@ func (s Suite[U]) ShowInWindow(t *testing.T, f *Fake, o theme.Options, size fyne
 	w := test.NewTempWindow(t, host.Stack.Object())
 	w.SetPadded(false)
 	w.Resize(size)
+
 	return Harness[U]{Driver{T: t, Fake: f, Host: host, Canvas: w.Canvas()}, ui}
 }
 
@@ -169,9 +170,11 @@ func (s Suite[U]) NewUndoRedoChecker(undo, redo func(Harness[U])) func(
 				b.Fake.RecordedCalls = nil
 				undo(b)
 				b.AssertCalls(undone...)
+
 				if redone == nil {
 					return
 				}
+
 				b.Fake.RecordedCalls = nil
 				undo(b) // nothing left to undo
 				b.AssertCalls()

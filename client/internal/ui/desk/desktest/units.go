@@ -23,6 +23,7 @@ func FakeWithUnits() *Fake {
 			"s": {ID: "s", Name: "Nội quy kỳ họp Hội đồng nhân dân"},
 		},
 	}
+
 	for i, p := range []roster.Person{
 		{ID: "an", Name: "Nguyễn Văn An", Position: "Chủ tịch"},
 		{ID: "hanh", Name: "Ngô Thị Hạnh", Position: "Trưởng phòng"},
@@ -34,6 +35,7 @@ func FakeWithUnits() *Fake {
 		p.Order = i + 1
 		room.People[p.ID] = p
 	}
+
 	room.Org = org.Apply(room.Org, org.Change{
 		Units: []org.Unit{
 			{ID: "commune", Name: "Ủy ban nhân dân xã Tân Minh"},
@@ -72,6 +74,7 @@ func FakeWithUnits() *Fake {
 			},
 		}},
 	})
+
 	f.Units = admin.OrgView{Room: room, Me: roster.Actor{Person: "lan", Today: org.DateOf(SampleMeetingStartTime)}}
 	return f
 }
@@ -87,6 +90,7 @@ func (r *Fake) CreatePerson(request protocol.CreatePersonRequest, done func(erro
 	for _, p := range request.Positions {
 		r.record("position %s %s from %s", p.Unit, p.Title, p.From)
 	}
+
 	p := request.Person
 	contact := request.Contact
 	r.recordAsync(
@@ -102,6 +106,7 @@ func (r *Fake) CreatePerson(request protocol.CreatePersonRequest, done func(erro
 		len(request.PIN),
 		contact.Mail+contact.Phone,
 	)
+
 	return "new"
 }
 

@@ -30,6 +30,7 @@ func DiscardedMeetingView() desk.MeetingEditorView {
 		DeletedBy: "Trần Thu Vân",
 		At:        time.Date(2026, 12, 18, 2, 30, 0, 0, time.UTC),
 	}
+
 	return v
 }
 
@@ -134,6 +135,7 @@ func DraftMeetingView() desk.MeetingEditorView {
 		CanEdit:            true,
 		CanAttachDocuments: true,
 	}
+
 	v.Form = desk.MeetingForm{
 		Title:         v.Title,
 		Kind:          "Phiên họp thường kỳ",
@@ -142,6 +144,7 @@ func DraftMeetingView() desk.MeetingEditorView {
 		Ends:          SampleMeetingStartTime.Add(210 * time.Minute),
 		FormOfAddress: meeting.SirMadam,
 	}
+
 	v.Items = []agenda.ItemRow{
 		SampleItem(
 			"i1",
@@ -172,10 +175,12 @@ func DraftMeetingView() desk.MeetingEditorView {
 		SampleItem("i5", "5", "Công tác nhân sự", "Sở Nội vụ", 30),
 		SampleItem("i6", "6", "Kết luận phiên họp", "", 10),
 	}
+
 	v.Items[1].ReporterName = "Lê Thu Hà"
 	v.Items[1].ReporterID = "ha"
 	v.Items[4].Restricted = true
 	v.Items[4].Audience = []meeting.PersonID{"lan"}
+
 	v.People = []desk.ParticipantRow{
 		sampleParticipant("minh", "Nguyễn Văn Minh", "Chủ tịch", "Ủy ban nhân dân thành phố", true, meeting.Chair),
 		sampleParticipant("tuan", "Trần Anh Tuấn", "Phó Chủ tịch", "Ủy ban nhân dân thành phố", true),
@@ -184,12 +189,14 @@ func DraftMeetingView() desk.MeetingEditorView {
 		sampleParticipant("bao", "Nguyễn Quốc Bảo", "Chánh Thanh tra", "Thanh tra thành phố", false, meeting.Guest),
 		sampleParticipant("screen", "Màn hình Phòng họp A", "", "", false, meeting.Projector),
 	}
+
 	v.NonParticipants = []device.PersonRow{{ID: "anh", Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc", Unit: "Sở Y tế"}, {
 		ID:       "hung",
 		Name:     "Đỗ Văn Hưng",
 		Position: "Giám đốc",
 		Unit:     "Sở Xây dựng",
 	}}
+
 	v.PublishProblems = []desk.PublishProblem{
 		{
 			MessageKey:       "desk.lacking_uploads",
@@ -202,9 +209,11 @@ func DraftMeetingView() desk.MeetingEditorView {
 		{MessageKey: "desk.lacking_reporter", Count: 4, Items: []meeting.ItemID{"i1", "i3", "i4", "i5"}},
 		{MessageKey: "desk.late_documents", Count: 2, Items: []meeting.ItemID{"i2"}},
 	}
+
 	v.DocumentDeadline = time.Date(2026, 11, 18, 0, 0, 0, 0, time.Local)
 	v.WorkingDaysFromDeadlineToMeeting = 3
 	v.ProposedSubmissionDeadline = v.DocumentDeadline
+
 	v.Uploads = []desk.Upload{
 		{
 			ID:         "u1",
@@ -224,11 +233,13 @@ func DraftMeetingView() desk.MeetingEditorView {
 		},
 		{ID: "u3", Item: "i4", Name: "Đề án.pdf", TotalBytes: 900_000, Stage: desk.UploadFailed, ErrorCode: "network"},
 	}
+
 	v.MemberCount = 3
 	v.DelegateCount = 1
 	v.GuestCount = 1
 	v.DocumentCount = 4
 	v.PlannedMinutes = 175
+
 	return v
 }
 
@@ -242,6 +253,7 @@ func ViewWithUploads() desk.MeetingEditorView {
 		TotalBytes: 700_000,
 		Stage:      desk.UploadWaiting,
 	})
+
 	return v
 }
 
@@ -254,18 +266,21 @@ func EmptyMeetingView() desk.MeetingEditorView {
 	v.Form.Place = ""
 	v.Form.Starts = time.Time{}
 	v.Form.Ends = time.Time{}
+
 	v.PublishProblems = []desk.PublishProblem{
 		{MessageKey: "desk.lacking_chair", BlocksPublishing: true},
 		{MessageKey: "desk.lacking_items", BlocksPublishing: true},
 		{MessageKey: "desk.lacking_time"},
 		{MessageKey: "desk.lacking_people"},
 	}
+
 	v.MemberCount = 0
 	v.DelegateCount = 1
 	v.GuestCount = 0
 	v.DocumentCount = 0
 	v.PlannedMinutes = 0
 	v.DocumentDeadline = time.Time{}
+
 	return v
 }
 
@@ -276,6 +291,7 @@ func ViewWithManyItemsAndPeople() desk.MeetingEditorView {
 	for n := 7; n <= 40; n++ {
 		v.Items = append(v.Items, SampleItem(fmt.Sprintf("i%d", n), fmt.Sprint(n), LongTitle, "Sở Nông nghiệp và Môi trường thành phố", 15))
 	}
+
 	for n := range 60 {
 		v.People = append(v.People, sampleParticipant(
 			fmt.Sprint("p", n),
@@ -286,6 +302,7 @@ func ViewWithManyItemsAndPeople() desk.MeetingEditorView {
 			meeting.Guest,
 		))
 	}
+
 	return v
 }
 
@@ -297,16 +314,19 @@ func ViewWithSubItems() desk.MeetingEditorView {
 		i.Parent = meeting.ItemID(parent)
 		return i
 	}
+
 	secret := sub("i5a", "5.1", "i5", "Bổ nhiệm Giám đốc Sở Xây dựng")
 	secret.Restricted = true
 	secret.Audience = []meeting.PersonID{"lan"}
 	v.Items = slices.Insert(v.Items, 5, secret)
+
 	v.Items = slices.Insert(
 		v.Items,
 		2,
 		sub("i2a", "2.1", "i2", "Dự toán thu, chi ngân sách địa phương và phương án phân bổ"),
 		sub("i2b", "2.2", "i2", "Kế hoạch đầu tư công"),
 	)
+
 	v.Items[1].SubItemCount = 2
 	v.Items[6].SubItemCount = 1
 	return v
@@ -347,6 +367,7 @@ func ViewWithInvitationReplies() desk.MeetingEditorView {
 			Answer:   a,
 		}
 	}
+
 	v.InvitationResponses = desk.InvitationResponsesView{
 		AttendingCount:     1,
 		AbsentCount:        1,
@@ -367,6 +388,7 @@ func ViewWithInvitationReplies() desk.MeetingEditorView {
 			row(4, meeting.RSVP{}),
 		},
 	}
+
 	v.InvitationResponses.Rows[2].RecordedByName = "Đỗ Thị Lan"
 	return v
 }
@@ -385,6 +407,7 @@ func meetingsView() agenda.MeetingsView {
 			Roles:    secretary,
 		}
 	}
+
 	return agenda.MeetingsView{
 		Loaded:        true,
 		CanCreate:     true,
@@ -460,13 +483,16 @@ func HugeMeetingView() desk.MeetingEditorView {
 		if n%10 == 3 {
 			i.Parent = meeting.ItemID(fmt.Sprint("i", n-1))
 		}
+
 		for d := range 200 {
 			if n < 5 {
 				i.Documents = append(i.Documents, sampleDocument(fmt.Sprintf("d%d-%d", n, d), LongTitle, "Tờ trình", 5000, 500<<20))
 			}
 		}
+
 		v.Items = append(v.Items, i)
 	}
+
 	return v
 }
 
@@ -476,6 +502,7 @@ func ViewWithDocumentSubmissions() desk.MeetingEditorView {
 	v := DraftMeetingView()
 	v.Uploads = nil
 	at := SampleMeetingStartTime.AddDate(0, 0, -4)
+
 	v.Submissions = []desk.ItemSubmissionsRow{
 		{
 			Item:               "i4",
@@ -512,6 +539,7 @@ func ViewWithDocumentSubmissions() desk.MeetingEditorView {
 				}},
 		},
 	}
+
 	return v
 }
 
@@ -527,20 +555,24 @@ func fakeWithLongestTexts() *Fake {
 	v.Title = word
 	v.Items[1].Title = word
 	v.Form.Place = word
+
 	for i := range v.People {
 		v.People[i].Name = name
 		v.People[i].Position = word
 		v.People[i].Unit = LongTitle
 	}
+
 	for i := range v.InvitationResponses.Rows {
 		v.InvitationResponses.Rows[i].Name = name
 		v.InvitationResponses.Rows[i].Answer.Reason = word
 		v.InvitationResponses.Rows[i].Answer.Name = name
 	}
+
 	for i := range v.Uploads {
 		v.Uploads[i].Name = word + ".pdf"
 		v.Uploads[i].Item = "i1"
 	}
+
 	r := NewFake(v)
 	r.Roster.RoomName = word
 	for i := range r.Roster.People {
@@ -548,11 +580,13 @@ func fakeWithLongestTexts() *Fake {
 		r.Roster.People[i].Position = word
 		r.Roster.People[i].Unit = LongTitle
 	}
+
 	for _, list := range [][]agenda.MeetingRow{r.MeetingList.Running, r.MeetingList.Upcoming, r.MeetingList.Past} {
 		for i := range list {
 			list[i].Title, list[i].Place = word, LongTitle
 		}
 	}
+
 	return r
 }
 
@@ -568,6 +602,7 @@ func SampleQueuedInvitations() protocol.Invitations {
 			ServerReply: "connection refused",
 		}
 	}
+
 	return protocol.Invitations{Mail: true, People: []protocol.Invitee{queued("minh", "Nguyễn Văn Minh"), queued("ha", "Lê Thu Hà")}}
 }
 

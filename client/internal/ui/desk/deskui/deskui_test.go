@@ -33,6 +33,7 @@ func TestGeneratePIN(t *testing.T) {
 		}
 		seen[p] = true
 	}
+
 	if len(seen) < 190 {
 		t.Errorf("only %d of 200 differ", len(seen))
 	}
@@ -52,6 +53,7 @@ func TestSelectAllNeverDeselects(t *testing.T) {
 	p.MultiSelect = true
 	p.Page("", func() {}, widget.Column(0), "")
 	p.searchField.SetText("ha")
+
 	for range 2 {
 		p.SelectAll()
 		if len(p.SelectedIDs()) != 2 {

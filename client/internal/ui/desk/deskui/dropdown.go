@@ -29,6 +29,7 @@ func NewPersonDropDown(label, nobodyLabel string, people []device.PersonRow, sel
 			d.OnChanged()
 		}
 	})
+
 	d.Select(selected)
 	return d
 }

@@ -28,6 +28,7 @@ func ConnectionBanners(status agenda.Status) []fyne.CanvasObject {
 	case session.ConnConnecting:
 		return []fyne.CanvasObject{widget.NewWrappingRow(8, widget.NewChip(i18n.T("state.connecting"), widget.ChipNeutral))}
 	}
+
 	return nil
 }
 
@@ -48,6 +49,7 @@ func AddContactInputs(f *form.Form, c roster.Contact) (mail, phone *form.Input) 
 			return ""
 		}
 	}
+
 	mail.Validate = check("emails.bad_mail", func(typed string) roster.Contact { return roster.Contact{Mail: typed} })
 	phone.Validate = check("emails.bad_phone", func(typed string) roster.Contact { return roster.Contact{Phone: typed} })
 	return mail, phone
@@ -66,12 +68,14 @@ func FieldValuesByFrequency(people []device.PersonRow, field func(device.PersonR
 			count[s]++
 		}
 	}
+
 	slices.SortStableFunc(out, func(a, b string) int { return count[b] - count[a] })
 	for _, s := range defaults {
 		if count[s] == 0 {
 			out = append(out, s)
 		}
 	}
+
 	return out
 }
 

@@ -64,6 +64,7 @@ func (p *PersonPicker) Page(title string, onLeave func(), footer fyne.CanvasObje
 	p.emptyText = emptyText
 	p.searchField.OnChanged = func(string) { p.refreshList() }
 	p.searchField.OnCancelled = onLeave
+
 	p.table = table.New(
 		table.Column{Title: i18n.T("desk.column_name"), Width: 200, Stretch: 1, Wraps: true},
 		table.Column{Title: i18n.T("desk.column_position"), Width: 200, Stretch: 2},
@@ -73,16 +74,20 @@ func (p *PersonPicker) Page(title string, onLeave func(), footer fyne.CanvasObje
 	} else {
 		p.table.OnActivated = func(id string) { p.OnPick(meeting.PersonID(id)) }
 	}
+
 	objects := []fyne.CanvasObject{p.searchField, p.table, p.note}
 	if p.Header != nil {
 		objects = slices.Insert(objects, 0, p.Header)
 	}
+
 	p.body = pane.WideLayout(title, onLeave, widget.DialogButtons(footer), objects...)
 	p.refreshList()
+
 	page := pane.Page{Object: p.body, IsPanel: true}
 	if !render.IsPhoneOrTablet() {
 		page.InitialFocus = p.searchField.Focusable()
 	}
+
 	return page
 }
 
@@ -95,12 +100,15 @@ func (p *PersonPicker) refreshList() {
 			selected = append(selected, string(r.ID))
 		}
 	}
+
 	p.table.SetRows(rows)
 	p.table.SetSelection(selected...)
 	p.note.SetText(i18n.T("signin.no_name"))
+
 	if len(p.people) == 0 {
 		p.note.SetText(p.emptyText)
 	}
+
 	p.note.Hidden = len(rows) > 0
 	p.body.Refresh()
 }
@@ -110,9 +118,11 @@ func (p *PersonPicker) readSelection() {
 	for _, row := range p.table.Rows() {
 		delete(p.selected, meeting.PersonID(row.ID))
 	}
+
 	for _, id := range p.table.Selection() {
 		p.selected[meeting.PersonID(id)] = true
 	}
+
 	if p.OnChange != nil {
 		p.OnChange(len(p.SelectedIDs()))
 	}

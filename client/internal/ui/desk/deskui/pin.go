@@ -62,6 +62,7 @@ func GeneratePIN() string {
 			return digits
 		}
 	}
+
 	return ""
 }
 

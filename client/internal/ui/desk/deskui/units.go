@@ -32,11 +32,13 @@ func NewIDDropDown[ID comparable](label string, ids []ID, selected ID, option fu
 	for i, id := range ids {
 		options[i] = option(id)
 	}
+
 	d.Field = input.NewDropDown(label, options, max(0, slices.Index(ids, selected)), func(int) {
 		if d.OnChanged != nil {
 			d.OnChanged()
 		}
 	})
+
 	return d
 }
 
@@ -73,6 +75,7 @@ func NewHonorificDropDown(selected roster.Honorific) *IDDropDown[roster.Honorifi
 		roster.Madam:       "desk.honorific_madam",
 		roster.Comrade:     "desk.address_comrade",
 	}
+
 	return NewIDDropDown(
 		i18n.T("desk.honorific"),
 		[]roster.Honorific{roster.NoHonorific, roster.Sir, roster.Madam, roster.Comrade},
@@ -116,6 +119,7 @@ func PickPeople(
 			people = append(people, device.NewPersonRow(p))
 		}
 	}
+
 	picker := NewPersonPicker(people, chosen)
 	picker.MultiSelect = true
 	page := picker.Page(title, h.Back, widget.NewButton(i18n.T("common.done"), widget.ButtonFilled, func() {
@@ -131,6 +135,7 @@ func LockButton(h *pane.Host, name string, locked bool, toggle func()) *widget.B
 	if locked {
 		return widget.NewButton(i18n.T("accounts.unlock"), widget.ButtonTinted, toggle).WithIcon(icons.LogIn)
 	}
+
 	return widget.NewButton(i18n.T("accounts.lock"), widget.ButtonTinted, func() {
 		h.Confirm(widget.Confirmation{
 			Title:       i18n.T("accounts.lock_ask", name),

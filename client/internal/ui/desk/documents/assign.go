@@ -79,12 +79,14 @@ func (d *Section) openFileAssignmentPage(files []desk.File, fallbackItem meeting
 		header:            pane.NewComponent(),
 		footer:            pane.NewComponent(),
 	}
+
 	x.matchFiles(files[:min(len(files), filepicker.MaxFiles)], fallbackItem)
 	x.table = table.New(
 		table.Column{Title: i18n.T("desk.column_file"), Width: 220, Stretch: 2},
 		table.Column{Title: i18n.T("desk.files_to"), Width: 260, Stretch: 3},
 		table.Column{Title: i18n.T("desk.column_notes"), Width: 200, Stretch: 1, Wraps: true},
 	)
+
 	x.table.OnSelectionChanged = func() {}
 	x.refresh()
 	x.page = pane.WideLayout(i18n.T("desk.files_sort"), d.host.Back, x.footer.Object(), x.header.Object(), x.table)
@@ -110,22 +112,26 @@ func (x *fileAssignmentPage) matchFiles(files []desk.File, fallbackItem meeting.
 				p.item = other
 			}
 		}
+
 		if chosen, _ := x.section.meeting.FindItem(fallbackItem); chosen.Restricted {
 			// a number in a file name may be a position within this item
 			p.contradictsNumber = false
 			p.isKeptInRestrictedItem = p.item != "" && p.item != fallbackItem
 			p.item = fallbackItem
 		}
+
 		if p.item == "" {
 			p.item = fallbackItem
 			p.hasNoMatchingItem = true
 		}
+
 		name := strings.ToLower(f.Name)
 		p.isDuplicate = len(sizes[name]) > 0
 		if f.Size >= 0 && slices.Contains(sizes[name], f.Size) {
 			p.item = ""
 			p.hasNoMatchingItem = false
 		}
+
 		sizes[name] = append(sizes[name], f.Size)
 		p.file.Title = titleFromFileName(f.Name)
 		p.file.Kind = find.guessDocumentKind(f.Name)
@@ -149,6 +155,7 @@ func (x *fileAssignmentPage) countFilesToUploadAndReview() (uploadCount, reviewC
 			reviewCount++
 		}
 	}
+
 	return uploadCount, reviewCount
 }
 
@@ -159,19 +166,23 @@ func (x *fileAssignmentPage) refresh() bool {
 	if reflect.DeepEqual(x.lastDrawnModel, model) {
 		return d.meeting.View.CanEdit
 	}
+
 	x.lastDrawnModel = model
 	x.itemsByID = make(map[meeting.ItemID]agenda.ItemRow, len(d.meeting.View.Items))
 	for _, i := range d.meeting.View.Items {
 		x.itemsByID[i.ID] = i
 	}
+
 	sent, uncertain := x.countFilesToUploadAndReview()
 	x.showOnlyFilesToReview = x.showOnlyFilesToReview && uncertain > 0
 	x.header.RebuildIfChanged([]any{uncertain, x.showOnlyFilesToReview}, func() fyne.CanvasObject { return x.buildHeader(uncertain) })
 	x.footer.RebuildIfChanged(sent, func() fyne.CanvasObject { return x.buildFooter(sent) })
 	x.table.SetRows(x.rows())
+
 	if x.page != nil {
 		x.page.Refresh()
 	}
+
 	return d.meeting.View.CanEdit
 }
 
@@ -180,6 +191,7 @@ func (x *fileAssignmentPage) buildHeader(reviewCount int) fyne.CanvasObject {
 	if len(x.rejectedFileNames) > 0 {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, unsupportedFilesText(x.rejectedFileNames), "", nil))
 	}
+
 	if x.filesOverLimit > 0 {
 		objects = append(objects, widget.NewBanner(
 			widget.BannerNotice,
@@ -188,6 +200,7 @@ func (x *fileAssignmentPage) buildHeader(reviewCount int) fyne.CanvasObject {
 			nil,
 		))
 	}
+
 	if reviewCount > 0 && reviewCount < len(x.files) && len(x.files) > maxFilesWithoutReviewFilter {
 		at := map[bool]int{true: 1}[x.showOnlyFilesToReview]
 		objects = append(objects,
@@ -204,6 +217,7 @@ func (x *fileAssignmentPage) buildHeader(reviewCount int) fyne.CanvasObject {
 			),
 		)
 	}
+
 	return widget.Column(theme.Gap, objects...)
 }
 
@@ -225,6 +239,7 @@ func (x *fileAssignmentPage) rows() (rows []table.Row) {
 			labels = append(labels, i18n.T("desk.item_line", i.Number, truncateTitle(meetingedit.ItemTitle(i))))
 		}
 	}
+
 	for n, f := range x.files {
 		if x.showOnlyFilesToReview && !f.needsReview() {
 			continue
@@ -236,6 +251,7 @@ func (x *fileAssignmentPage) rows() (rows []table.Row) {
 		}
 		rows = append(rows, table.Row{ID: strconv.Itoa(n), Cells: []table.Cell{{Text: f.file.Name}, item, x.notesCell(f)}})
 	}
+
 	return rows
 }
 
@@ -254,16 +270,19 @@ func (x *fileAssignmentPage) notesCell(f fileAssignment) table.Cell {
 	if f.isKeptInRestrictedItem && !f.isItemChosenByUser {
 		notes = append(notes, i18n.T("desk.file_kept_restricted"))
 	}
+
 	if f.isDuplicate {
 		notes = append(notes, i18n.T("desk.file_twice"))
 	}
 	if len(notes) > 0 {
 		return table.Cell{Text: i18n.JoinWithDots(notes...), Color: theme.NoticeColor}
 	}
+
 	size := ""
 	if f.file.Size >= 0 {
 		size = i18n.FormatFileSize(f.file.Size)
 	}
+
 	return table.Cell{Text: i18n.JoinWithDots(f.file.Kind, size), Color: theme.SecondaryTextColor}
 }
 
@@ -275,12 +294,14 @@ func (x *fileAssignmentPage) assign(fileIndex int, item meeting.ItemID) {
 	} else {
 		rows = []string{id}
 	}
+
 	for _, id := range rows {
 		n, _ := strconv.Atoi(id)
 		x.files[n].item = item
 		x.files[n].hasNoMatchingItem = false
 		x.files[n].isItemChosenByUser = true
 	}
+
 	x.manualChangeCount++
 	x.section.host.Refresh()
 }
@@ -292,10 +313,12 @@ func truncateTitle(title string) string {
 	if len(letters) <= limit {
 		return title
 	}
+
 	cut := limit
 	for cut > limit/2 && letters[cut] != ' ' {
 		cut--
 	}
+
 	return string(letters[:cut]) + "…"
 }
 
@@ -334,6 +357,7 @@ func (x *fileAssignmentPage) upload() {
 			files[n].replacedDocument = documentWithFileName(i, f.file.Name)
 		}
 	}
+
 	d.host.Back()
 	d.uploadFiles(files)
 }

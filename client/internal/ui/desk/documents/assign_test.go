@@ -29,6 +29,7 @@ func TestAssignFilesByKeyboard(t *testing.T) {
 		if b.Canvas.Focused() != fyne.Focusable(files) {
 			t.Errorf("the focus is on %T", b.Canvas.Focused())
 		}
+
 		b.PressButton(i18n.N("desk.files_send", 5))
 		if n := len(b.Fake.RecordedCalls); n != 5 {
 			t.Errorf("%d files were sent", n)
@@ -39,11 +40,14 @@ func TestAssignFilesByKeyboard(t *testing.T) {
 // BenchmarkManyFiles measures opening and scrolling the assignment page with 500 files.
 func BenchmarkManyFiles(b *testing.B) {
 	defer mainthread.ReplaceRunner(func(f func()) { f() })()
+
 	uitest.App(theme.Options{Mode: theme.Light})
 	ui, host := suite(desktest.NewFake(desktest.HugeMeetingView()))
 	defer host.Close()
+
 	w := test.NewWindow(nil)
 	defer w.Close()
+
 	w.Resize(fyne.NewSize(1280, 800))
 	w.SetContent(host.Stack.Object())
 	files, rejected := desktest.GenerateManyFiles(200)
@@ -54,6 +58,7 @@ func BenchmarkManyFiles(b *testing.B) {
 	ui.openFileAssignmentPage(files, "", rejected)
 	list := desktest.FindAll[*table.Table](w.Canvas())[0]
 	scroll := desktest.FindAll[*widget.Scroll](w.Canvas())[0]
+
 	desktest.BenchmarkUIBlockTime(b, "scroll a screen", desktest.MaxUIBlockTime, func(n int) {
 		step := float32(-700)
 		if n%100 >= 50 {
@@ -61,6 +66,7 @@ func BenchmarkManyFiles(b *testing.B) {
 		}
 		scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, step)})
 	})
+
 	desktest.BenchmarkUIBlockTime(b, "open the item picker", desktest.MaxUIBlockTime, func(int) {
 		list.Edit("3", 1)
 		desktest.Driver{Canvas: w.Canvas()}.CloseMenu()
@@ -86,6 +92,7 @@ func TestAssignFilesToAgendaItems(t *testing.T) {
 			t.Error("the assignment page is still open")
 		}
 	})
+
 	suite.Run(t, view, func(b harness) { // cancelled, so nothing is uploaded
 		b.UI.openFileAssignmentPage(desktest.FiveSampleFiles, "i6", nil)
 		b.PressButton(i18n.T("common.cancel"))
@@ -101,6 +108,7 @@ func TestManyFilesAtOnce(t *testing.T) {
 			files, rejected := desktest.GenerateManyFiles(200)
 			files[17] = files[16] // a duplicate: same name and size
 			b.UI.openFileAssignmentPage(files, "", rejected)
+
 			list := desktest.FindAll[*table.Table](b.Canvas)[0]
 			if len(list.Rows()) != 500 || len(test.WidgetRenderer(list).Objects()) > 60 {
 				t.Errorf("%v: %d of %d rows are rendered", size, len(test.WidgetRenderer(list).Objects()), len(list.Rows()))
@@ -108,18 +116,21 @@ func TestManyFilesAtOnce(t *testing.T) {
 			if cut := uitest.HorizontalOverflows(b.Canvas); len(cut) > 0 {
 				t.Errorf("%v: cut off: %q", size, cut[:min(len(cut), 3)])
 			}
+
 			if !b.ShowsText(
 				i18n.T("desk.unsupported_drop") + ": Ảnh 0.jpg, Ảnh 1.jpg, Ảnh 2.jpg, Ảnh 3.jpg, Ảnh 4.jpg, " +
 					i18n.T("desk.files_others", "35"),
 			) {
 				t.Error("the rejected files are not named")
 			}
+
 			// In the test data, 50 files match no agenda item and 50 files repeat the name of an earlier file. One of
 			// the repeated files is identical to the earlier file.
 			desktest.FindAll[*input.Choice](b.Canvas)[0].OnSelected(1)
 			if len(list.Rows()) != 100 {
 				t.Errorf("%d files need review", len(list.Rows()))
 			}
+
 			b.PressButton(i18n.N("desk.files_send", 449))
 			if n := len(b.Fake.RecordedCalls); n != 449 {
 				t.Errorf("%d files were sent", n)
@@ -136,6 +147,7 @@ func TestManuallyAssignedFileNeedsNoReview(t *testing.T) {
 			"",
 			nil,
 		)
+
 		list := desktest.FindAll[*table.Table](b.Canvas)[0]
 		desktest.FindAll[*input.Choice](b.Canvas)[0].OnSelected(1)
 		for _, left := range []int{1, 6} {
@@ -145,6 +157,7 @@ func TestManuallyAssignedFileNeedsNoReview(t *testing.T) {
 				t.Errorf("%d rows, want %d", len(list.Rows()), left)
 			}
 		}
+
 		b.PressButton(i18n.N("desk.files_send", 6))
 		if got := b.Fake.RecordedCalls[len(b.Fake.RecordedCalls)-2:]; got[0] != "attach scan.pdf to i5" || got[1] != got[0] {
 			t.Errorf("sent: %q", got)

@@ -30,6 +30,7 @@ func (d *Section) announceSecrecyStamp() {
 		if canvas := pane.CanvasOf(d.host.Stack.Object()); canvas == nil || layer.Top(canvas) != layer.Page {
 			return // until a later refresh
 		}
+
 		d.announcedStamps = append(d.announcedStamps, u.ID)
 		d.host.Confirm(widget.Confirmation{
 			Title:    u.Name,
@@ -68,8 +69,10 @@ func (d *Section) handlingMenu(doc agenda.DocumentRow) []widget.MenuItem {
 			})
 		}})
 	}
+
 	if doc.Handling.Grade != "" {
 		menu = append(menu, widget.MenuItem{Icon: icons.List, Label: i18n.T("handling.register"), Run: pages.OpenRegister})
 	}
+
 	return menu
 }

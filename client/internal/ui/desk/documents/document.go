@@ -29,6 +29,7 @@ func documentDetailsText(doc agenda.DocumentRow) string {
 	if doc.Version > 1 {
 		version = i18n.T("desk.version", doc.Version)
 	}
+
 	after := ""
 	if doc.AddedAfterClose {
 		after = i18n.T("agenda.afterwards")
@@ -36,6 +37,7 @@ func documentDetailsText(doc agenda.DocumentRow) string {
 	if doc.IsErased {
 		after = i18n.T("erase.chip")
 	}
+
 	return i18n.JoinWithDots(
 		display.ConfidentialLabel(doc),
 		after,
@@ -80,6 +82,7 @@ func (d *Section) uploadWarnings(id meeting.DocumentID) string {
 func (d *Section) BuildDocument(item meeting.ItemID, id meeting.DocumentID) []fyne.CanvasObject {
 	_, doc, _ := d.findDocument(item, id)
 	scan := recognitionText(d.services.Reader.Recognition(d.meeting.ID, item, doc.Hash))
+
 	objects := []fyne.CanvasObject{widget.NewText(doc.Title, widget.StyleBody),
 		widget.NewText(i18n.Join("\n", documentDetailsText(doc), doc.FileName, scan), widget.StyleSecondary)}
 	if warnings := d.uploadWarnings(id); warnings != "" {
@@ -87,22 +90,27 @@ func (d *Section) BuildDocument(item meeting.ItemID, id meeting.DocumentID) []fy
 			d.uploads.cancel(string(id))
 		}))
 	}
+
 	if rules := handling.Summary(doc.Handling); rules != "" {
 		objects = append(objects, deskui.TextLineWithIcon(icons.Lock, rules))
 	}
+
 	buttons := widget.NewWrappingRow(8)
 	menu := d.Menu(item, id)
 	for _, action := range menu[:min(len(menu), 2)] {
 		buttons.Add(widget.NewButton(action.Label, widget.ButtonTinted, action.Run).WithIcon(action.Icon))
 	}
+
 	objects = append(objects, buttons)
 	if signed := d.signatures(item, doc); len(signed) > 0 {
 		details := widget.NewButton(pane.SignatureSummary(signed), widget.ButtonPlain, func() { d.openSignatures(doc.Title, signed) })
 		objects = append(objects, details.WithIcon(pane.SignatureIcon(signed)))
 	}
+
 	if p, ok := d.proposeName(item, doc); ok {
 		objects = append(objects, d.proposalPanel(item, p))
 	}
+
 	return objects
 }
 
@@ -114,6 +122,7 @@ func (d *Section) Menu(item meeting.ItemID, id meeting.DocumentID) (out []widget
 			out = append(out, widget.MenuItem{Icon: icon, Label: label, Run: run})
 		}
 	}
+
 	v := d.meeting.View
 	isOpenToAll := !doc.Handling.IsConfidential()
 	mayChange := v.CanEdit || v.CanAttachDocuments && doc.AddedAfterClose
@@ -130,15 +139,18 @@ func (d *Section) Menu(item meeting.ItemID, id meeting.DocumentID) (out []widget
 		d.MoveOneStep(item, id, sortable.Down)
 	})
 	add(d.mayTransfer(doc), icons.ChevronRight, i18n.T("desk.move_document"), func() { d.chooseOtherItem(item, doc) })
+
 	add(
 		doc.Hash != "" && d.options.OnOpenLog != nil && d.options.MayReadLog(),
 		icons.Eye,
 		i18n.T("audit.who_opened"),
 		func() { d.options.OnOpenLog(doc.Title, doc.Hash) },
 	)
+
 	if exists && v.CanAttachDocuments && !v.IsUnitDraft {
 		out = append(out, d.handlingMenu(doc)...)
 	}
+
 	add(mayChange, icons.Trash2, i18n.T("common.remove"), func() { d.ConfirmRemove(item, id) })
 	return out
 }
@@ -189,6 +201,7 @@ func (d *Section) renameDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 	title := f.AddInput(i18n.T("desk.document_title"), "", doc.Title, true, meeting.MaxTitle)
 	kind := f.AddInput(i18n.T("desk.document_kind"), i18n.T("desk.document_kind_hint"), doc.Kind, false, meeting.MaxKind)
 	f.AddSuggestions(kind, d.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
+
 	e := &meetingedit.FormEditTracker[documentTitleAndKind]{
 		Session:   d.meeting,
 		BaseValue: documentTitleAndKind{doc.Title, doc.Kind},
@@ -208,9 +221,11 @@ func (d *Section) renameDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 		},
 		Describe: func() string { return i18n.T("desk.did_rename", title.Value()) },
 	}
+
 	f.Autosave = func() error {
 		return e.Save(documentTitleAndKind{title.ValueOr(e.BaseValue.title), kind.ValueOr(e.BaseValue.kind)})
 	}
+
 	f.OnModelChange = func() {
 		if now, ok := e.Current(); ok {
 			title.ApplyRemoteChange(e.BaseValue.title, now.title)
@@ -218,6 +233,7 @@ func (d *Section) renameDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 			e.BaseValue = now
 		}
 	}
+
 	f.Open(i18n.T("desk.rename"), i18n.T("common.done"), title.Field, kind.Object())
 }
 

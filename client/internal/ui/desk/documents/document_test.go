@@ -20,6 +20,7 @@ func TestParsePageList(t *testing.T) {
 			t.Errorf("%q: %v %t", s, got, ok)
 		}
 	}
+
 	for _, s := range []string{"0", "6", "4-2", "1-6", "x", "1-", "-3", "99999999999999999999"} {
 		if got, ok := parsePageList(s, 5); ok {
 			t.Errorf("%q: %v", s, got)
@@ -37,6 +38,7 @@ func TestRotatePages(t *testing.T) {
 		if !b.ShowsText(i18n.T("desk.turn_pages_bad", 27)) {
 			t.Error("no error for a page out of range")
 		}
+
 		b.TextFieldAt(0).SetText("2-3")
 		uitest.TapText(b.Canvas, i18n.T("desk.turn_over"))
 		b.PressButton(i18n.T("desk.turn_do"))
@@ -44,6 +46,7 @@ func TestRotatePages(t *testing.T) {
 		if b.Host.Stack.Depth() != 2 || !b.ShowsText(i18n.Refusal("cannot_export_annotations")) {
 			t.Error("the refusal is not shown on the form")
 		}
+
 		b.PressButton(i18n.T("desk.turn_do"))
 		b.Fake.PendingCallbacks[1](nil)
 		b.Host.Back()
@@ -67,11 +70,13 @@ func TestDownloadOriginalFile(t *testing.T) {
 				item.Documents[n].Hash = "h"
 			}
 		})
+
 		b.Host.Refresh()
 		b.UI.openDocument("i2", "c")
 		if b.ShowsText(i18n.T("desk.original", "PDF")) {
 			t.Error("an original is offered for a PDF")
 		}
+
 		b.Host.Back()
 		b.UI.openDocument("i2", "b")
 		b.PressButton(i18n.T("desk.original", "DOCX"))
@@ -100,15 +105,18 @@ func TestDocumentShowsSignatures(t *testing.T) {
 		if !b.ShowsText(i18n.T("signed.says_whole")) || !b.ShowsText(i18n.T("signed.offline")) {
 			t.Error("the signature details are not shown")
 		}
+
 		b.Host.Back()
 		b.Host.Back()
 		b.Fake.SignatureList = nil
 		b.Fake.SignaturesErr = device.NewError("network")
 		b.Fake.SignatureCallCount = 0
 		b.UI.openDocument("i2", "b")
+
 		for range 3 {
 			b.Host.Refresh()
 		}
+
 		if b.Fake.SignatureCallCount != 1 {
 			t.Errorf("a failed lookup was made %d times, want 1", b.Fake.SignatureCallCount)
 		}

@@ -43,6 +43,7 @@ func (d *Section) openLibraryPicker(item agenda.ItemRow) {
 	var choices []libraryChoice
 	query := input.NewSearchField("library.find_document")
 	query.OnChanged = func(string) { d.host.Refresh() }
+
 	d.host.PushPanel(func() (any, bool) {
 		choices = d.libraryChoices(query.Text())
 		return choices, true
@@ -60,11 +61,13 @@ func (d *Section) openLibraryPicker(item agenda.ItemRow) {
 				Compact:  true,
 			}, func() { d.attachFromLibrary(c, item.ID) }))
 		}
+
 		if len(choices) == 0 {
 			objects = append(objects, widget.NewText(i18n.T("agenda.no_documents"), widget.StyleSecondary))
 		} else if len(choices) > maxListedLibraryDocuments {
 			objects = append(objects, widget.NewText(i18n.T("library.more_documents"), widget.StyleSecondary))
 		}
+
 		return pane.FormLayout(i18n.T("library.attach"), d.host.Back, nil, objects...)
 	})
 }
@@ -83,6 +86,7 @@ func (d *Section) libraryChoices(phrase string) (out []libraryChoice) {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -93,6 +97,7 @@ func (d *Section) attachFromLibrary(c libraryChoice, item meeting.ItemID) {
 		id, err = d.services.Library.Copy(c.Source, to)
 		return err
 	}
+
 	display.ConfirmExposure(d.services.Library.Exposure(c.Source, to), d.host.Confirm, func() {
 		err := attach()
 		if err == nil {

@@ -34,9 +34,11 @@ func (d *Section) Rows(i agenda.ItemRow) (rows []table.Row) {
 		title := table.Cell{Text: name, Icon: icon, Indent: 1, Color: theme.SecondaryTextColor}
 		rows = append(rows, table.Row{ID: string(i.ID) + "/" + id, Cells: []table.Cell{title, state, length}})
 	}
+
 	for _, doc := range i.Documents {
 		add(string(doc.ID), icons.FileText, doc.Title, d.stateCell(i.ID, doc), doc.PageCount)
 	}
+
 	uploads, _ := d.uploads.visibleUploads(i.ID)
 	for _, u := range uploads {
 		// A new document has the ID of its upload, which stays only for a warning.
@@ -46,6 +48,7 @@ func (d *Section) Rows(i agenda.ItemRow) (rows []table.Row) {
 		}
 		add("/upload/"+u.ID, icons.Upload, u.Name, uploadCell(u), 0)
 	}
+
 	for _, s := range d.submissionsOf(i.ID).AwaitingReview {
 		add(
 			"/submission/"+string(s.ID),
@@ -55,6 +58,7 @@ func (d *Section) Rows(i agenda.ItemRow) (rows []table.Row) {
 			s.Pages,
 		)
 	}
+
 	return rows
 }
 
@@ -73,10 +77,12 @@ func (d *Section) stateCell(item meeting.ItemID, doc agenda.DocumentRow) table.C
 	case display.ConfidentialLabel(doc) != "":
 		return table.ChipCell(display.ConfidentialLabel(doc), widget.ChipNeutral)
 	}
+
 	var signatures []protocol.Signature
 	if d.meeting.View.DocumentCount <= maxCheckedDocuments {
 		signatures = d.signatures(item, doc)
 	}
+
 	switch {
 	case len(signatures) > 0 && pane.SignatureIcon(signatures) == icons.TriangleAlert:
 		return table.ChipCell(i18n.T("desk.signature_problem"), widget.ChipNegative)
@@ -88,6 +94,7 @@ func (d *Section) stateCell(item meeting.ItemID, doc agenda.DocumentRow) table.C
 	case doc.Version > 1:
 		return table.ChipCell(i18n.T("desk.version_chip", doc.Version), widget.ChipAccent)
 	}
+
 	return table.Cell{}
 }
 
@@ -96,9 +103,11 @@ func (d *Section) signatures(item meeting.ItemID, doc agenda.DocumentRow) []prot
 		d.wasLive = isLive
 		clear(d.unreadable)
 	}
+
 	if d.unreadable[doc.Hash] {
 		return nil
 	}
+
 	all, err := d.services.Reader.Signatures(d.meeting.ID, item, doc.Hash)
 	d.unreadable[doc.Hash] = err != nil
 	return all
@@ -116,6 +125,7 @@ func uploadCell(u desk.Upload) table.Cell {
 	case desk.UploadProcessing:
 		return table.Cell{Text: i18n.T("desk.reading_file"), Color: theme.SecondaryTextColor}
 	}
+
 	return table.Cell{Text: i18n.T("desk.upload_waits"), Color: theme.SecondaryTextColor}
 }
 
@@ -129,6 +139,7 @@ func (d *Section) MissingCell(i agenda.ItemRow) table.Cell {
 	case len(i.Documents)+len(uploads)+len(request.AwaitingReview)+i.SubItemCount == 0 && i.Kind.NeedsPreparation():
 		return table.ChipCell(i18n.T("desk.no_document"), widget.ChipWaiting)
 	}
+
 	return table.Cell{}
 }
 
@@ -152,6 +163,7 @@ func recognitionText(r protocol.Recognition) string {
 	case r.Recognized > 0:
 		return i18n.T("desk.recognized")
 	}
+
 	return ""
 }
 
@@ -169,12 +181,14 @@ func (d *Section) moveDocument(item meeting.ItemID, id meeting.DocumentID, targe
 	if !ok {
 		return
 	}
+
 	from := sortable.PositionOf(documentListNodes(i.Documents), string(id))
 	move := func(target sortable.DropTarget) func() error {
 		return func() error {
 			return d.meeting.Submit(meeting.MoveDocument{Item: item, Document: id, Before: meeting.DocumentID(target.BeforeID)})
 		}
 	}
+
 	err := move(target)()
 	if err == nil {
 		d.meeting.RecordUndoStep(meetingedit.UndoStep{
@@ -183,6 +197,7 @@ func (d *Section) moveDocument(item meeting.ItemID, id meeting.DocumentID, targe
 			Redo:        move(target),
 		})
 	}
+
 	d.meeting.ShowCommandResult(err)
 }
 
@@ -193,6 +208,7 @@ func (d *Section) removeDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 	before := meeting.DocumentID(sortable.PositionOf(documentListNodes(i.Documents), string(doc.ID)).BeforeID)
 	whole, known := svc.FindDocument(d.meeting.ID, item, doc.ID)
 	remove := func() error { return d.meeting.Submit(meeting.RemoveDocument{Item: item, Document: doc.ID}) }
+
 	err := remove()
 	if err == nil {
 		s := meetingedit.UndoStep{Description: i18n.T("desk.did_document_remove", doc.Title), Redo: remove}
@@ -201,5 +217,6 @@ func (d *Section) removeDocument(item meeting.ItemID, doc agenda.DocumentRow) {
 		}
 		d.meeting.RecordUndoStep(s)
 	}
+
 	d.meeting.ShowCommandResult(err)
 }

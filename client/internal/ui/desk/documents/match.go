@@ -59,10 +59,12 @@ func splitItemNumber(name string) (number, rest string) {
 	if documentNumberPattern().MatchString(p) {
 		return "", all
 	}
+
 	m := itemNumberPattern().FindStringSubmatch(p)
 	if m == nil {
 		return "", all
 	}
+
 	rest = string([]rune(all)[min(len([]rune(m[0])), len([]rune(all))):])
 	return m[1], strings.TrimLeft(rest, " .-–:)")
 }
@@ -96,11 +98,13 @@ func newFileToItemMatcher(items []agenda.ItemRow, kinds []string) *fileToItemMat
 			f.occurrencesByBigram[p] = append(f.occurrencesByBigram[p], bigramOccurrence{n, count})
 		}
 	}
+
 	for _, k := range kinds {
 		if p := strings.Join(splitSyllables(k), " "); utf8.RuneCountInString(k) <= meeting.MaxKind { // a longer kind could not be saved
 			f.documentKinds = append(f.documentKinds, documentKind{k, " " + p + " "})
 		}
 	}
+
 	return f
 }
 
@@ -120,6 +124,7 @@ func (f *fileToItemMatcher) itemForFileName(name string) meeting.ItemID {
 			return ""
 		}
 	}
+
 	return f.mostSimilarItem(rest)
 }
 
@@ -133,6 +138,7 @@ func (f *fileToItemMatcher) withoutFormalities(files []desk.File) *fileToItemMat
 	for n, i := range other.items {
 		whole, sub, isSubItem := strings.Cut(i.Number, ".")
 		number, err := strconv.Atoi(whole)
+
 		isOpening = isOpening && i.Kind == meeting.ItemOther && i.SubItemCount == 0
 		if isOpening {
 			other.items[n].Number = ""
@@ -143,9 +149,11 @@ func (f *fileToItemMatcher) withoutFormalities(files []desk.File) *fileToItemMat
 			other.items[n].Number = strconv.Itoa(number - skipped)
 		}
 	}
+
 	if skipped == 0 || other.countSharedBigrams(files) <= f.countSharedBigrams(files) {
 		return nil
 	}
+
 	return &other
 }
 
@@ -160,6 +168,7 @@ func (f *fileToItemMatcher) countSharedBigrams(files []desk.File) (count int) {
 			}
 		}
 	}
+
 	return count
 }
 
@@ -175,10 +184,12 @@ func (f *fileToItemMatcher) itemForFile(file desk.File) meeting.ItemID {
 			}
 		}
 	}
+
 	item := f.itemForFileName(file.Name)
 	for i := 0; item == "" && i < len(folders); i++ {
 		item = f.itemForFileName(folders[i] + ".")
 	}
+
 	return item
 }
 
@@ -193,12 +204,14 @@ func (f *fileToItemMatcher) mostSimilarItem(name string) meeting.ItemID {
 			common[t.itemIndex] += min(count, t.count)
 		}
 	}
+
 	best, second := 0.0, 0.0
 	var found meeting.ItemID
 	for n, i := range f.items {
 		if common[n] == 0 {
 			continue
 		}
+
 		shared := float64(common[n])
 		x := float64(size)
 		y := float64(f.bigramCountPerItem[n])
@@ -211,9 +224,11 @@ func (f *fileToItemMatcher) mostSimilarItem(name string) meeting.ItemID {
 			second = like
 		}
 	}
+
 	if best < 0.45 || best-second < 0.1 {
 		return ""
 	}
+
 	return found
 }
 
@@ -237,6 +252,7 @@ func splitSyllables(s string) []string {
 func (f *fileToItemMatcher) guessDocumentKind(name string) string {
 	_, rest := splitItemNumber(name)
 	words := splitSyllables(rest)
+
 	all := " " + strings.Join(words, " ") + " "
 	kind := ""
 	at := len(all)
@@ -247,14 +263,17 @@ func (f *fileToItemMatcher) guessDocumentKind(name string) string {
 			at = i
 		}
 	}
+
 	if kind != "" {
 		return kind
 	}
+
 	for _, w := range words {
 		if k := documentKindsByAbbreviation[w]; k != "" {
 			return k
 		}
 	}
+
 	return ""
 }
 

@@ -45,6 +45,7 @@ func TestMatchFileNamesToItems(t *testing.T) {
 			t.Errorf("%q matches %q, want %q", name, got, want)
 		}
 	}
+
 	items[2].CanReadDocuments = false
 	if got := newFileToItemMatcher(items, nil).itemForFileName("3. Báo cáo.pdf"); got != "" {
 		t.Errorf("a file matches an unreadable item: %q", got)
@@ -76,6 +77,7 @@ func FuzzFileNames(f *testing.F) {
 	for _, file := range desktest.FiveSampleFiles {
 		f.Add(file.Name)
 	}
+
 	f.Add(norm.NFD.String("Mục 12a) Đề án.pdf"))
 	items := desktest.DraftMeetingView().Items
 	f.Fuzz(func(t *testing.T, name string) {
@@ -89,9 +91,11 @@ func FuzzFileNames(f *testing.F) {
 		}() {
 			t.Errorf("%q matches %q", name, id)
 		}
+
 		if title := titleFromFileName(name); utf8.RuneCountInString(title) > meeting.MaxTitle {
 			t.Errorf("the title has %d characters", utf8.RuneCountInString(title))
 		}
+
 		newFileToItemMatcher(nil, lists.Documents()).guessDocumentKind(name)
 	})
 }
@@ -133,6 +137,7 @@ func TestFilesThatAreNumberedWithoutTheOpeningWords(t *testing.T) {
 			CanReadDocuments: true,
 		})
 	}
+
 	items[0].Kind = meeting.ItemOther
 	items[3].Kind = meeting.ItemOther
 	for names, want := range map[string]string{
@@ -145,12 +150,14 @@ func TestFilesThatAreNumberedWithoutTheOpeningWords(t *testing.T) {
 			files = append(files, desk.File{})
 			files[len(files)-1].Name = name
 		}
+
 		got := ""
 		if f := newFileToItemMatcher(items, nil).withoutFormalities(files); f != nil {
 			for _, file := range files {
 				got += string(f.itemForFile(file))
 			}
 		}
+
 		if got != want {
 			t.Errorf("%s: moved to %q, want %q", names, got, want)
 		}

@@ -47,12 +47,14 @@ func (u *uploadTracker) update(list []desk.Upload) {
 	for _, x := range u.uploads {
 		under[x.ID] = true
 	}
+
 	maps.DeleteFunc(u.rowsByID, func(id string, _ *widget.ProgressRow) bool { return !under[id] })
 	for _, x := range u.uploads {
 		if row, ok := u.rowsByID[x.ID]; ok {
 			u.updateRow(row, x)
 		}
 	}
+
 	u.updateTotalProgress()
 }
 
@@ -60,10 +62,12 @@ func (u *uploadTracker) updateRow(row *widget.ProgressRow, upload desk.Upload) {
 	svc := u.service
 	row.OnCancel = func() { u.cancel(upload.ID) }
 	row.OnRetry = nil
+
 	fraction := float32(0)
 	if upload.TotalBytes > 0 {
 		fraction = float32(upload.SentBytes) / float32(upload.TotalBytes)
 	}
+
 	switch upload.Stage {
 	case desk.UploadFailed:
 		if isRetryable(upload.ErrorCode) {
@@ -117,9 +121,11 @@ func (u *uploadTracker) updateTotalProgress() {
 		clear(u.fileSizesByUploadID)
 		return
 	}
+
 	failed := 0
 	missing := int64(0)
 	whole := int64(0)
+
 	for _, x := range left {
 		u.fileSizesByUploadID[x.ID] = max(x.TotalBytes, x.SentBytes, 1)
 		missing += u.fileSizesByUploadID[x.ID]
@@ -129,21 +135,26 @@ func (u *uploadTracker) updateTotalProgress() {
 			missing -= x.SentBytes
 		}
 	}
+
 	for _, size := range u.fileSizesByUploadID {
 		whole += size
 	}
+
 	fraction := float32(whole-missing) / float32(whole)
 	u.totalProgressRow.OnCancel = nil
 	u.totalProgressRow.OnRetry = nil
+
 	done := len(u.fileSizesByUploadID) - len(left)
 	if failed < len(left) {
 		u.totalProgressRow.OnCancel = u.cancelAll
 		u.totalProgressRow.Set(widget.Running, fraction, i18n.T("desk.all_files", done, len(u.fileSizesByUploadID)))
 		return
 	}
+
 	if slices.ContainsFunc(left, func(x desk.Upload) bool { return isRetryable(x.ErrorCode) }) {
 		u.totalProgressRow.OnRetry = u.retryAll
 	}
+
 	u.totalProgressRow.Set(widget.Failed, fraction, i18n.T("desk.all_files_failed", done, len(u.fileSizesByUploadID), failed))
 }
 
@@ -197,9 +208,11 @@ func (u *uploadTracker) visibleUploads(item meeting.ItemID) (out []desk.Upload, 
 			out = append(out, x)
 		}
 	}
+
 	if len(out) <= maxUploadRows {
 		return out, 0
 	}
+
 	slices.SortStableFunc(out, func(a, b desk.Upload) int { return uploadSortOrder(a) - uploadSortOrder(b) })
 	return out[:maxUploadRows], len(out) - maxUploadRows
 }
@@ -222,9 +235,11 @@ func (u *uploadTracker) model(item meeting.ItemID) []uploadModel {
 	for _, x := range list {
 		out = append(out, uploadModel{x.ID, isFinished(x), x.ErrorCode})
 	}
+
 	if more > 0 {
 		out = append(out, uploadModel{ID: i18n.FormatNumber(more)})
 	}
+
 	return out
 }
 
@@ -244,6 +259,7 @@ func (u *uploadTracker) buildProgressRows(item meeting.ItemID) []fyne.CanvasObje
 			u.rowsByID[x.ID] = row
 			u.updateRow(row, x)
 		}
+
 		out = append(out, row)
 		if isFinished(x) {
 			label := i18n.T("desk.dismiss_file")
@@ -255,8 +271,10 @@ func (u *uploadTracker) buildProgressRows(item meeting.ItemID) []fyne.CanvasObje
 			}).WithIcon(icons.X)))
 		}
 	}
+
 	if more > 0 {
 		out = append(out, widget.NewText(i18n.T("desk.more_files", i18n.FormatNumber(more)), widget.StyleSecondary))
 	}
+
 	return out
 }

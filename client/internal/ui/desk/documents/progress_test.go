@@ -28,11 +28,13 @@ func TestCombinedUploadProgress(t *testing.T) {
 		if b.ShowsText(i18n.T("desk.all_files", 0, 2)) {
 			t.Error("the total row is shown for two files")
 		}
+
 		show(up(1, wait, ""), up(2, wait, ""), up(3, wait, ""), up(4, wait, ""))
 		show(up(2, wait, ""), up(3, fail, "network"), up(4, wait, ""))
 		if !b.ShowsText(i18n.T("desk.all_files", 1, 4)) {
 			t.Error("the total row does not show 1 of 4")
 		}
+
 		b.UI.uploads.totalProgressRow.OnCancel()
 		b.PressButton(i18n.T("desk.cancel_all"))
 		b.AssertCalls("cancel 2", "cancel 4")
@@ -40,11 +42,13 @@ func TestCombinedUploadProgress(t *testing.T) {
 		if b.ShowsText(i18n.T("desk.all_files_failed", 1, 2, 1)) {
 			t.Error("the total row is shown for a batch of two")
 		}
+
 		show()
 		show(up(5, fail, "network"), up(6, fail, "pdf_encrypted"), up(7, fail, "network"), up(8, fail, "network"))
 		if !b.ShowsText(i18n.T("desk.all_files_failed", 0, 4, 4)) {
 			t.Error("the total row does not count the failures")
 		}
+
 		b.Fake.RecordedCalls = nil
 		b.UI.uploads.totalProgressRow.OnRetry()
 		b.AssertCalls("retry 5", "retry 7", "retry 8") // errors in the file itself are not retried
@@ -66,6 +70,7 @@ func TestMissingGlyphsWarning(t *testing.T) {
 		if b.UI.uploads.showsTotalProgress() || len(b.UI.uploads.fileSizesByUploadID) != 0 {
 			t.Error("the finished upload counts as active")
 		}
+
 		b.Fake.View.Uploads[0].MissingGlyphs = false
 		b.Fake.View.Uploads[0].Pages = 12
 		b.Fake.View.Uploads[0].SubstitutedFonts = []string{"Tahoma", ".VnAristote"}
@@ -73,6 +78,7 @@ func TestMissingGlyphsWarning(t *testing.T) {
 		if !b.ShowsText(i18n.T("desk.fonts_replaced", "12", "Tahoma, .VnAristote")) {
 			t.Error("the warning about replaced fonts is not shown")
 		}
+
 		b.PressButton(i18n.T("common.close"))
 		b.AssertCalls("cancel 1")
 	})
@@ -107,6 +113,7 @@ func showConversionWarnings(b harness) {
 			{Place: "paragraph", Start: "Điều 2. Xã không thu", Words: "không"},
 		},
 	}}
+
 	b.Host.Refresh()
 }
 
@@ -129,6 +136,7 @@ func TestManyUploads(t *testing.T) {
 	for n := range 500 {
 		v.Uploads = append(v.Uploads, desk.Upload{ID: fmt.Sprint(n), Item: "i1", Name: fmt.Sprint(n, ".pdf"), TotalBytes: 100})
 	}
+
 	v.Uploads[400].Stage = desk.UploadFailed
 	v.Uploads[400].ErrorCode = "network"
 	suite.Run(t, v, func(b harness) {

@@ -26,11 +26,13 @@ func (d *Section) proposeName(item meeting.ItemID, doc agenda.DocumentRow) (p na
 	if !d.meeting.View.CanEdit && (!d.meeting.View.CanAttachDocuments || !doc.AddedAfterClose) {
 		return p, false
 	}
+
 	head := d.services.Reader.Letterhead(d.meeting.ID, item, doc.Hash)
 	p = nameProposal{doc.ID, documentTitleAndKind{doc.Title, doc.Kind}, documentTitleAndKind{head.Title(), head.Kind}}
 	if strings.Contains(doc.Kind, head.Kind) { // more specific, such as "Dự thảo Nghị quyết"
 		p.proposed.kind = doc.Kind
 	}
+
 	return p, p.proposed.title != "" && p.proposed.title != doc.Title
 }
 
@@ -46,6 +48,7 @@ func (d *Section) nameProposals(item meeting.ItemID) (out []nameProposal) {
 			out = append(out, p)
 		}
 	}
+
 	return out
 }
 
@@ -71,6 +74,7 @@ func (d *Section) acceptProposal(item meeting.ItemID, p nameProposal) {
 			})
 		}
 	}
+
 	err := rename(p.proposed)()
 	if err == nil {
 		d.meeting.RecordUndoStep(meetingedit.UndoStep{
@@ -79,5 +83,6 @@ func (d *Section) acceptProposal(item meeting.ItemID, p nameProposal) {
 			Redo:        rename(p.proposed),
 		})
 	}
+
 	d.meeting.ShowCommandResult(err)
 }

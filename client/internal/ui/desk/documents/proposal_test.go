@@ -19,6 +19,7 @@ func viewWithFileNameAsTitle() desk.MeetingEditorView {
 	for i := range docs {
 		docs[i].FileName = "scan.pdf"
 	}
+
 	docs[0].Title = "TTr du toan"
 	docs[0].Kind = ""
 	docs[0].FileName = "2. TTr_du_toan.docx"
@@ -36,10 +37,12 @@ func TestProposedNameIsAcceptedWithOneClick(t *testing.T) {
 		if b.ShowsText(i18n.T("desk.proposed_name")) {
 			t.Error("a name is proposed for a document without a letterhead")
 		}
+
 		showProposal(b)
 		if got := b.UI.nameProposals("i2"); len(got) != 1 {
 			t.Errorf("proposals = %v, want none for the titles that the secretary typed", got)
 		}
+
 		b.PressButton(i18n.T("desk.proposed_accept"))
 		b.AssertCalls(meeting.RetitleDocument{
 			Item:     "i2",
@@ -54,6 +57,7 @@ func TestProposalScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	fake := desktest.FakeFactoryForView(viewWithFileNameAsTitle)
 	suite.TakeScreenshot(t, "proposed-name", fake, desktest.PortraitWindowSize, i18n.Vietnamese, desktest.LightTheme, showProposal)
+
 	suite.TakeScreenshot(
 		t,
 		"proposed-name-phone-en-dark",

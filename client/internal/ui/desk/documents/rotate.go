@@ -24,6 +24,7 @@ func (d *Section) openRotateForm(item meeting.ItemID, doc agenda.DocumentRow) {
 		}
 		return ""
 	}
+
 	ways := []int{270, 90, 180}
 	way := form.NewOptionGroup(false, []string{i18n.T("desk.turn_left"), i18n.T("desk.turn_right"), i18n.T("desk.turn_over")}, 1)
 	f.NonTextControlValues = func() any { return way.SelectedIndex() }
@@ -32,6 +33,7 @@ func (d *Section) openRotateForm(item meeting.ItemID, doc agenda.DocumentRow) {
 		d.rotatePages(f, item, doc, list, ways[max(way.SelectedIndex(), 0)])
 		return nil
 	}
+
 	f.Open(
 		i18n.T("desk.turn"),
 		i18n.T("desk.turn_do"),
@@ -47,12 +49,14 @@ func (d *Section) rotatePages(f *form.Form, item meeting.ItemID, doc agenda.Docu
 	svc := d.services.MeetingAdmin
 	before, _ := svc.FindDocument(d.meeting.ID, item, doc.ID)
 	f.SetBusy(true)
+
 	svc.RotatePages(d.meeting.ID, item, doc.ID, pages, degrees, d.host.Lifecycle.MainThreadCallback(func(err error) {
 		f.SetBusy(false)
 		if err != nil {
 			f.ShowSaveError(err)
 			return
 		}
+
 		now, _ := svc.FindDocument(d.meeting.ID, item, doc.ID)
 		use := func(v meeting.Version) func() error {
 			return func() error { return d.meeting.Submit(desk.NewVersionCommand(item, doc.ID, v)) }
@@ -62,9 +66,11 @@ func (d *Section) rotatePages(f *form.Form, item meeting.ItemID, doc agenda.Docu
 			Undo:        use(before.LatestVersion()),
 			Redo:        use(now.LatestVersion()),
 		})
+
 		if !f.IsClosed {
 			f.Close()
 		}
+
 		d.meeting.ShowCommandResult(nil)
 	}))
 }
@@ -75,6 +81,7 @@ func parsePageList(s string, lastPage int) (pages []int, ok bool) {
 	for _, part := range strings.FieldsFunc(s, func(r rune) bool { return r == ',' || r == ';' || r == ' ' }) {
 		from, to, isSpan := strings.Cut(strings.ReplaceAll(part, "–", "-"), "-")
 		a, err := strconv.Atoi(from)
+
 		b := a
 		if err == nil && isSpan {
 			b, err = strconv.Atoi(to)
@@ -82,10 +89,12 @@ func parsePageList(s string, lastPage int) (pages []int, ok bool) {
 		if err != nil || a < 1 || b < a || b > lastPage {
 			return nil, false
 		}
+
 		for n := a; n <= b; n++ {
 			pages = append(pages, n)
 		}
 	}
+
 	slices.Sort(pages)
 	return slices.Compact(pages), true
 }

@@ -24,6 +24,7 @@ func TestScreenshots(t *testing.T) {
 			b.UI.openDocument("i2", "b")
 		},
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"handin-ask",
@@ -33,6 +34,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		func(b harness) { b.UI.openDocumentRequestForm(b.UI.meeting.View.Items[1]) },
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"document",
@@ -42,10 +44,12 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		func(b harness) { b.UI.openDocument("i2", "b") },
 	)
+
 	suite.TakeScreenshot(
 		t, "conversion-warnings", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese,
 		desktest.LightTheme, showConversionWarnings,
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"turn",
@@ -58,6 +62,7 @@ func TestScreenshots(t *testing.T) {
 			b.UI.openRotateForm(i.ID, doc)
 		},
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"files",
@@ -67,6 +72,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		func(b harness) { b.UI.openFileAssignmentPage(desktest.FiveSampleFiles, "i6", nil) },
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"files-phone-en",
@@ -76,6 +82,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		func(b harness) { b.UI.openFileAssignmentPage(desktest.FiveSampleFiles, "", nil) },
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"files-many-200-en-dark",
@@ -88,6 +95,7 @@ func TestScreenshots(t *testing.T) {
 			b.UI.openFileAssignmentPage(files, "", no)
 		},
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"files-many",

@@ -90,6 +90,7 @@ func New(m *meetingedit.Session, services Services, options Options) *Section {
 		fileSizesByUploadID: map[string]int64{},
 		totalProgressRow:    widget.NewProgressRow(icons.Upload, i18n.T("desk.all_title")),
 	}
+
 	return d
 }
 
@@ -134,11 +135,13 @@ func (d *Section) AddMenu(i agenda.ItemRow) (out []widget.MenuItem) {
 			out = append(out, widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: run})
 		}
 	}
+
 	add(true, icons.Upload, "desk.add_documents", func() { picker.PickFiles(true, func(files []desk.File) { d.attachPicked(i, files) }) })
 	add(v.CanEdit && picker.Chooser.CanPickFolder(), icons.FolderOpen, "desk.add_folder", func() { d.attachFolder(i.ID) })
 	add(d.services.Library.HasShelves(), icons.BookOpen, "library.attach", func() { d.openLibraryPicker(i) })
 	add(!v.IsUnitDraft, icons.Lock, "handling.add", func() { d.addConfidentialFiles(i.ID) })
 	add(v.CanEdit, icons.UserCheck, "approving.ask", func() { d.openDocumentRequestForm(i) })
+
 	return out
 }
 

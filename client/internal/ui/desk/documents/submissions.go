@@ -48,6 +48,7 @@ func (d *Section) remindButton(r desk.ItemSubmissionsRow) fyne.CanvasObject {
 		at := r.RemindedAt.Local()
 		objects = append(objects, widget.NewText(i18n.T("rsvp.reminded_at", datefmt.Date(at), datefmt.Time(at)), widget.StyleSecondary))
 	}
+
 	return widget.NewWrappingRow(theme.Gap, objects...)
 }
 
@@ -61,16 +62,19 @@ func (d *Section) buildDocumentPreparerLines(item meeting.ItemID) []fyne.CanvasO
 	} else if r.Submitter == "" {
 		return nil
 	}
+
 	icon := icons.UserCheck
 	key := "approving.from"
 	if r.Overdue {
 		icon = icons.TriangleAlert
 		key = "approving.late"
 	}
+
 	out := []fyne.CanvasObject{deskui.TextLineWithIcon(icon, i18n.T(key, r.SubmitterName, datefmt.Day(r.DueDate)))}
 	if r.SubmissionExpected && d.meeting.View.CanEdit {
 		out = append(out, d.remindButton(r))
 	}
+
 	return out
 }
 
@@ -92,6 +96,7 @@ func (d *Section) submissionPanel(item meeting.ItemID, submission desk.Submissio
 	if submission.ReplacedDocumentTitle != "" {
 		objects = append(objects, widget.NewText(i18n.T("approving.next", submission.ReplacedDocumentTitle), widget.StyleSecondary))
 	}
+
 	if d.meeting.View.CanEdit {
 		objects = append(objects, widget.NewWrappingRow(theme.Gap,
 			widget.NewButton(i18n.T("approving.accept"), widget.ButtonTinted, func() { d.acceptSubmission(item, submission) }).
@@ -102,6 +107,7 @@ func (d *Section) submissionPanel(item meeting.ItemID, submission desk.Submissio
 			widget.NewButton(i18n.T("approving.return"), widget.ButtonTinted, func() { d.openReturnSubmissionForm(item, submission.ID) }).
 				WithIcon(icons.Undo2)))
 	}
+
 	return widget.NewPanel(widget.Column(8, objects...)).WithColors(theme.CardBackground, theme.AccentColor)
 }
 
@@ -125,6 +131,7 @@ func (d *Section) openReturnSubmissionForm(item meeting.ItemID, submission desks
 		}
 		return err
 	}
+
 	f.Open(i18n.T("approving.return"), i18n.T("approving.return"), comment.Field)
 }
 
@@ -133,20 +140,24 @@ func (d *Section) openReturnSubmissionForm(item meeting.ItemID, submission desks
 func (d *Section) openDocumentRequestForm(i agenda.ItemRow) {
 	r := d.submissionsOf(i.ID)
 	from := r.Submitter
+
 	due := datefmt.Day(r.DueDate)
 	if from == "" {
 		from = i.ReporterID
 		due = form.FormatDate(d.meeting.View.ProposedSubmissionDeadline)
 	}
+
 	f := form.New(d.host, "papers", d.meeting.ID, string(i.ID))
 	until := f.AddInput(i18n.T("approving.due"), i18n.T("desk.date_hint"), due, true, 20)
 	f.ConfigureAsDateInput(until)
+
 	who := deskui.NewPersonDropDown(
 		i18n.T("approving.who"),
 		i18n.T("desk.nobody_chosen"),
 		d.meeting.PresenterOrAudienceCandidates(false),
 		from,
 	)
+
 	f.NonTextControlValues = func() any { return who.Selected() }
 	f.Save = func() error {
 		day, _ := form.ParseDate(until.Value(), d.host.Now())
@@ -159,8 +170,10 @@ func (d *Section) openDocumentRequestForm(i agenda.ItemRow) {
 			f.Close()
 			d.meeting.ShowCommandResult(nil)
 		}
+
 		return err
 	}
+
 	f.Open(i18n.T("approving.ask"), i18n.T("common.done"), widget.NewText(meetingedit.ItemTitle(i), widget.StyleHeading),
 		who.Field, until.Field, widget.NewText(i18n.T("approving.help"), widget.StyleSecondary))
 }

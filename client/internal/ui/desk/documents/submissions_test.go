@@ -22,6 +22,7 @@ func TestSubmissionActions(t *testing.T) {
 		if opened.Item != "i2" || opened.Hash != "h" {
 			t.Errorf("opened %+v", opened)
 		}
+
 		b.PressButton(i18n.T("approving.return"))
 		b.TextFieldAt(0).SetText("Thiếu phụ lục 2")
 		b.PressButton(i18n.T("approving.return"))
@@ -32,6 +33,7 @@ func TestSubmissionActions(t *testing.T) {
 		b.OpenDropDown(i18n.T("approving.who"))
 		b.PickOption("Trần Anh Tuấn")
 		b.PressButton(i18n.T("common.done"))
+
 		b.AssertCalls(
 			meeting.RemindSubmitter{Item: "i4"},
 			"accept h1 of i2: Tờ trình 12.TTr-STC|Tờ trình",
@@ -48,6 +50,7 @@ func TestEarlierReminderDoesNotConfirmANewOne(t *testing.T) {
 		for i := range v.Submissions {
 			v.Submissions[i].RemindedAt = v.Now.Add(-age)
 		}
+
 		suite.Run(t, v, func(b harness) {
 			b.UI.options.OnSelectItem("i4")
 			b.PressButton(i18n.T("approving.remind"))

@@ -28,6 +28,7 @@ var suite = desktest.Suite[*Section](func(f *desktest.Fake) (*Section, *pane.Hos
 			m.Host.Refresh()
 		}},
 	)
+
 	base := pane.NewSpaceFillingComponent()
 	m.Host.Stack = pane.NewStack(base.Object())
 	m.Host.Refresh = func() {
@@ -35,6 +36,7 @@ var suite = desktest.Suite[*Section](func(f *desktest.Fake) (*Section, *pane.Hos
 		d.UpdateUploads()
 		i, _ := m.FindItem(m.SelectedItemID)
 		rows := d.Rows(i)
+
 		base.RebuildIfChanged([]any{rows, d.ItemModel(i.ID), d.TotalProgressRow() != nil}, func() fyne.CanvasObject {
 			list := table.New(table.Column{Width: 200, Stretch: 1}, table.Column{Width: 200}, table.Column{Width: 100})
 			list.SetRows(rows)
@@ -45,8 +47,10 @@ var suite = desktest.Suite[*Section](func(f *desktest.Fake) (*Section, *pane.Hos
 				slices.Concat(d.BuildItemNotices(i.ID), buttonsFor(d.AddMenu(i)), []fyne.CanvasObject{list})...,
 			)
 		})
+
 		m.Host.Stack.Refresh()
 	}
+
 	m.Host.Refresh()
 	return d, m.Host
 })

@@ -26,15 +26,18 @@ func (d *Section) chooseOtherItem(from meeting.ItemID, doc agenda.DocumentRow) {
 			return d.meeting.Submit(meeting.MoveDocument{Item: from, Document: doc.ID, To: to, Before: before})
 		}
 	}
+
 	objects := []fyne.CanvasObject{widget.NewText(doc.Title, widget.StyleStrong)}
 	for _, i := range d.meeting.View.Items {
 		if i.ID == from || !i.CanReadDocuments {
 			continue
 		}
+
 		data := widget.CardData{Badge: widget.Badge{Text: i.Number}, Title: meetingedit.ItemTitle(i), ClampsTitle: true}
 		if source.Restricted {
 			data.Subtitle = i18n.T("desk.move_widens")
 		}
+
 		objects = append(objects, widget.NewCard(data, func() {
 			d.host.Back()
 			d.meeting.ShowCommandResult(d.meeting.Do(meetingedit.UndoStep{
@@ -44,5 +47,6 @@ func (d *Section) chooseOtherItem(from meeting.ItemID, doc agenda.DocumentRow) {
 			}))
 		}))
 	}
+
 	d.host.Stack.Push(pane.Page{IsPanel: true, Object: pane.FormLayout(i18n.T("desk.move_document"), d.host.Back, nil, objects...)})
 }

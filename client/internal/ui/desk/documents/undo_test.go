@@ -21,6 +21,7 @@ func TestUndo(t *testing.T) {
 	}, []any{meeting.RetitleDocument{Item: "i2", Document: "b", Title: "Tờ trình 13", Type: "Tờ trình"}},
 		[]any{meeting.RetitleDocument{Item: "i2", Document: "b", Title: "Tờ trình 12/TTr-STC", Type: "Tờ trình"}},
 		[]any{meeting.RetitleDocument{Item: "i2", Document: "b", Title: "Tờ trình 13", Type: "Tờ trình"}})
+
 	assertUndoable(
 		t,
 		"documents",
@@ -29,20 +30,24 @@ func TestUndo(t *testing.T) {
 		[]any{"cancel up1", "cancel up2"},
 		[]any{"attach 1. Báo cáo KTXH tháng 11.pdf to i2", "attach Mục 3 - Tờ trình quy hoạch.pdf to i2"},
 	)
+
 	assertUndoable(t, "remove document", func(b harness) {
 		i, doc, _ := b.UI.findDocument("i2", "b")
 		b.UI.removeDocument(i.ID, doc)
 	}, []any{meeting.RemoveDocument{Item: "i2", Document: "b"}}, []any{`restore b of i2 before "c"`},
 		[]any{meeting.RemoveDocument{Item: "i2", Document: "b"}})
+
 	assertUndoable(t, "move document", func(b harness) { b.UI.moveDocument("i2", "b", sortable.DropTarget{}) },
 		[]any{meeting.MoveDocument{Item: "i2", Document: "b"}}, []any{meeting.MoveDocument{Item: "i2", Document: "b", Before: "c"}},
 		[]any{meeting.MoveDocument{Item: "i2", Document: "b"}})
+
 	assertUndoable(t, "replace during the upload", func(b harness) {
 		i, doc, _ := b.UI.findDocument("i2", "b")
 		b.UI.replaceDocument(i.ID, doc, desktest.FiveSampleFiles[0])
 	}, []any{"replace b of i2 by 1. Báo cáo KTXH tháng 11.pdf"}, []any{"cancel up1"}, []any{
 		"replace b of i2 by 1. Báo cáo KTXH tháng 11.pdf",
 	})
+
 	assertUndoable(t, "replace", func(b harness) {
 		i, doc, _ := b.UI.findDocument("i2", "b")
 		b.UI.replaceDocument(i.ID, doc, desktest.FiveSampleFiles[0])

@@ -39,10 +39,12 @@ func (d *Section) startNewVersionUpload(
 	before, known := svc.FindDocument(d.meeting.ID, item, id)
 	upload := send()
 	var after meeting.Version
+
 	s := &meetingedit.UndoStep{Description: description, Notice: func() string { return d.uploads.notice(upload, description) }}
 	if !known {
 		return s
 	}
+
 	s.Undo = func() error {
 		now, _ := svc.FindDocument(d.meeting.ID, item, id)
 		if now.LatestVersion() == before.LatestVersion() { // the upload has not finished yet
@@ -52,6 +54,7 @@ func (d *Section) startNewVersionUpload(
 		after = now.LatestVersion()
 		return d.meeting.Submit(desk.NewVersionCommand(item, id, before.LatestVersion()))
 	}
+
 	s.Redo = func() error {
 		if after.Hash == "" {
 			upload = send()
@@ -59,6 +62,7 @@ func (d *Section) startNewVersionUpload(
 		}
 		return d.meeting.Submit(desk.NewVersionCommand(item, id, after))
 	}
+
 	return s
 }
 
@@ -69,22 +73,27 @@ func (d *Section) uploadFiles(files []fileAssignment) {
 	for n, i := range d.meeting.View.Items {
 		turn[i.ID] = n
 	}
+
 	files = slices.Clone(files)
 	slices.SortStableFunc(files, func(a, b fileAssignment) int { return turn[a.item] - turn[b.item] })
+
 	var sent []*meetingedit.UndoStep
 	for _, f := range files {
 		i, ok := d.meeting.FindItem(f.item)
 		if !ok {
 			continue
 		}
+
 		if doc := f.replacedDocument; doc != "" {
 			sent = append(sent, d.startNewVersionUpload(i.ID, doc, f.file.Name, func() string {
 				return d.services.MeetingAdmin.ReplaceFile(d.meeting.ID, i.ID, doc, f.file)
 			}))
 			continue
 		}
+
 		sent = append(sent, d.startNewDocumentUpload(i.ID, f.file))
 	}
+
 	if len(sent) > 0 {
 		s := meetingedit.UndoStep{Description: i18n.N("desk.did_documents", len(sent))}
 		s.Notice = func() string { return combinedNotice(sent, s.Description) }
@@ -96,6 +105,7 @@ func (d *Section) uploadFiles(files []fileAssignment) {
 		}
 		d.meeting.RecordUndoStep(s)
 	}
+
 	d.meeting.ShowCommandResult(nil)
 }
 
@@ -115,6 +125,7 @@ func (d *Section) startNewDocumentUpload(item meeting.ItemID, f desk.File) *meet
 	upload := svc.AttachFile(d.meeting.ID, item, f)
 	var whole meeting.Document
 	var uploaded bool
+
 	return &meetingedit.UndoStep{
 		Notice: func() string { return d.uploads.notice(upload, f.Name) },
 		Undo: func() error {
@@ -154,6 +165,7 @@ func (d *Section) HandleDroppedFiles(uris []fyne.URI, selectedIsVisible bool) {
 	if !d.meeting.View.CanAttachDocuments {
 		return
 	}
+
 	var rejected []string
 	var files []desk.File
 	for _, u := range uris {
@@ -163,10 +175,12 @@ func (d *Section) HandleDroppedFiles(uris []fyne.URI, selectedIsVisible bool) {
 			rejected = append(rejected, u.Name())
 		}
 	}
+
 	other := meeting.ItemID("")
 	if chosen, ok := d.meeting.FindItem(d.meeting.SelectedItemID); ok && chosen.CanReadDocuments && selectedIsVisible {
 		other = chosen.ID
 	}
+
 	d.unpackAndUploadFiles(files, rejected, other)
 }
 
@@ -178,6 +192,7 @@ func (d *Section) unpackAndUploadFiles(files []desk.File, rejectedNames []string
 		if len(rejected) > 0 {
 			d.meeting.Notice = strings.TrimPrefix(problem+"\n"+unsupportedFilesText(rejected), "\n")
 		}
+
 		d.host.Refresh()
 		switch {
 		case len(files) == 0 || !d.meeting.View.CanEdit && fallbackItem == "":
@@ -206,6 +221,7 @@ func (d *Section) attachFiles(item meeting.ItemID, files []desk.File) {
 		files = files[:filepicker.MaxFiles]
 		d.meeting.SetNotice(i18n.T("desk.files_over", i18n.FormatNumber(filepicker.MaxFiles), i18n.FormatNumber(over)))
 	}
+
 	all := make([]fileAssignment, len(files))
 	find := newFileToItemMatcher(nil, d.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
 	for n, f := range files {
@@ -213,5 +229,6 @@ func (d *Section) attachFiles(item meeting.ItemID, files []desk.File) {
 		f.Kind = find.guessDocumentKind(f.Name)
 		all[n] = fileAssignment{file: f, item: item}
 	}
+
 	d.uploadFiles(all)
 }

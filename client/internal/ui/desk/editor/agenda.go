@@ -49,6 +49,7 @@ func newAgendaView(ed *Editor) *agendaView {
 		details: pane.NewComponent(),
 		table:   table.New(table.Column{}),
 	}
+
 	a.table.OnActivated = a.selectRow
 	a.table.OnDoubleClick = a.openRow
 	a.table.Menu = a.rowMenu
@@ -58,6 +59,7 @@ func newAgendaView(ed *Editor) *agendaView {
 			a.selectRow(id)
 		}
 	}
+
 	a.list = sortable.NewList(ed.host.Lifecycle, nil)
 	a.list.AllowNesting = true
 	a.list.OnMove = func(id string, to sortable.DropTarget) { ed.moveItem(meeting.ItemID(id), to) }
@@ -68,6 +70,7 @@ func newAgendaView(ed *Editor) *agendaView {
 	a.below.ParentScroll = func() *widget.Scroll { return a.scroll }
 	a.details.ParentScroll = func() *widget.Scroll { return detailsScroll }
 	main := widget.NewBar(widget.NewTopMiddleBottomLayout(a.toolbar.Object(), a.scroll, nil))
+
 	a.content = pane.NewResponsive(func(isWide bool) fyne.CanvasObject {
 		a.isWide = isWide
 		a.Refresh()
@@ -76,6 +79,7 @@ func newAgendaView(ed *Editor) *agendaView {
 		}
 		return pane.WithSidebar(main, detailsScroll, detailsWidth)
 	})
+
 	return a
 }
 
@@ -97,8 +101,10 @@ func (a *agendaView) Refresh() {
 	if _, ok := a.documents.DocumentModel(a.Meeting.SelectedItemID, a.selectedDocument); !ok {
 		a.selectedDocument = ""
 	}
+
 	changed := a.toolbar.RebuildIfChanged([]any{v.Form, v.CanEdit, v.CanAttachDocuments, len(v.Items) > 0}, a.buildToolbar)
 	changed = a.refreshTable() || changed
+
 	changed = a.below.RebuildIfChanged([]any{len(v.Items) == 0, v.CanEdit, a.taskReview.model(), a.offersModel()}, a.buildBelow) || changed
 	if a.isWide {
 		changed = a.details.RebuildIfChanged(a.detailsModel(), func() fyne.CanvasObject {
@@ -106,10 +112,12 @@ func (a *agendaView) Refresh() {
 		}) ||
 			changed
 	}
+
 	if a.options.Votes != nil {
 		item, _ := a.Meeting.FindItem(a.Meeting.SelectedItemID)
 		changed = a.options.Votes.Refresh(a.Meeting.ID, item) || changed
 	}
+
 	if changed {
 		a.content.Refresh()
 	}
@@ -121,6 +129,7 @@ func (a *agendaView) buildToolbar() fyne.CanvasObject {
 	if v.CanEdit {
 		buttons.Add(widget.NewButton(i18n.T("desk.add_item_short"), widget.ButtonTinted, a.openNewItem).WithIcon(icons.Plus))
 	}
+
 	if v.CanAttachDocuments {
 		add := widget.NewButton(i18n.T("desk.documents"), widget.ButtonTinted, nil).WithIcon(icons.Upload)
 		add.OnTapped = func() {
@@ -131,19 +140,23 @@ func (a *agendaView) buildToolbar() fyne.CanvasObject {
 				a.Meeting.SetNotice(i18n.T("desk.not_for_you"))
 			}
 		}
+
 		add.SetEnabled(len(v.Items) > 0)
 		buttons.Add(add)
 	}
+
 	schedule := i18n.T("desk.no_time")
 	if starts := v.Form.Starts.Local(); !starts.IsZero() {
 		schedule = i18n.JoinWithDots(datefmt.Date(starts), i18n.Join(" - ", datefmt.Time(starts), form.FormatTimeOfDay(v.Form.Ends)))
 	}
+
 	schedule = i18n.JoinWithDots(schedule, display.Truncate(v.Form.Place, 20))
 	when := fyne.CanvasObject(widget.NewText(schedule, widget.StyleSecondary))
 	if v.CanEdit {
 		buttons.Add(widget.NewButton(i18n.T("desk.paste_agenda"), widget.ButtonPlain, a.openPastePage))
 		when = widget.NewButton(schedule, widget.ButtonPlain, a.editSchedule)
 	}
+
 	return widget.WithPadding(theme.Gap, 8, widget.Row(8, 0, buttons, when))
 }
 
@@ -172,13 +185,16 @@ func (a *agendaView) buildBelow() fyne.CanvasObject {
 func (a *agendaView) refreshTable() bool {
 	v := a.Meeting.View
 	rows, itemRows := a.buildRows()
+
 	now := []any{rows, v.CanEdit, v.Phase, v.People, a.isWide, pane.CurrentDisplaySettings()}
 	if reflect.DeepEqual(now, a.drawn) {
 		return false
 	}
+
 	a.drawn = now
 	a.itemRows = itemRows
 	a.fillTable(slices.Clone(rows))
+
 	handles := make([]sortable.Row, len(v.Items))
 	for n, i := range v.Items {
 		handles[n].ID = string(i.ID)
@@ -186,6 +202,7 @@ func (a *agendaView) refreshTable() bool {
 			handles[n].NestingLevel = 1
 		}
 	}
+
 	a.list.SetRows(handles, v.CanEdit && len(handles) > 1, v.Phase != meeting.Draft)
 	return true
 }
@@ -195,9 +212,11 @@ func (a *agendaView) selectRow(id string) {
 	a.Meeting.SelectedItemID, a.selectedDocument = documents.ParseRowID(id)
 	a.table.SetCursor(id)
 	a.host.Refresh()
+
 	if a.isWide {
 		return
 	}
+
 	item := a.Meeting.SelectedItemID
 	document := a.selectedDocument
 	a.host.PushPanel(func() (any, bool) {
@@ -224,10 +243,12 @@ func (a *agendaView) moveByShortcut(id string, s fyne.Shortcut) bool {
 	if document == "" {
 		return a.list.HandleShortcut(string(item), s)
 	}
+
 	direction, ok := sortable.DirectionOf(s)
 	if ok {
 		a.documents.MoveOneStep(item, document, direction)
 	}
+
 	return ok
 }
 
@@ -237,6 +258,7 @@ func (ed *Editor) moveItem(id meeting.ItemID, target sortable.DropTarget) {
 	if !ok || !ed.Meeting.View.CanEdit {
 		return
 	}
+
 	from := sortable.PositionOf(ed.agenda.list.Nodes(), string(id))
 	move := func(target sortable.DropTarget) func() error {
 		return func() error {
@@ -247,6 +269,7 @@ func (ed *Editor) moveItem(id meeting.ItemID, target sortable.DropTarget) {
 			})
 		}
 	}
+
 	ed.Meeting.ShowCommandResult(ed.Meeting.Do(meetingedit.UndoStep{
 		Description: i18n.T("desk.did_move", i.Number),
 		Undo:        move(from),
@@ -268,6 +291,7 @@ func (ed *Editor) removeItem(i agenda.ItemRow) error {
 		}
 		passed = passed || x.ID == i.ID
 	}
+
 	return ed.Meeting.Do(
 		meetingedit.UndoStep{
 			Description: i18n.T("desk.did_remove", i.Number),

@@ -37,14 +37,17 @@ func TestDragMovesItem(t *testing.T) {
 			at := fyne.NewPos(from.X+dx, d.AbsolutePositionForObject(list).Y+tops[n]+(tops[n+1]-tops[n])*fraction)
 			desktest.DragHandleAlongPath(g, from, at)
 		}
+
 		dragTo("i3", 0, "i1", 0.1)
 		if !isDropIndicatorVisible(list) || dropIndicator(list).Position().Y > desktest.RowDragHandle(list, "i1").Position().Y {
 			t.Errorf("no drop indicator above the first item: %v", dropIndicator(list).Position())
 		}
+
 		desktest.RowDragHandle(list, "i3").DragEnd()
 		dragTo("i4", 60, "i2", 0.9)
 		desktest.RowDragHandle(list, "i4").DragEnd()
 		dragTo("i5", 0, "i1", 0.1)
+
 		if !uitest.OnTablet { // tablets have no Escape key
 			b.Canvas.Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape})
 			if isDropIndicatorVisible(list) {
@@ -53,6 +56,7 @@ func TestDragMovesItem(t *testing.T) {
 		} else {
 			dragTo("i5", 0, "i4", 0.9)
 		}
+
 		desktest.RowDragHandle(list, "i5").DragEnd()
 		dragTo("i5", 0, "i4", 0.9) // dropped at its current position
 		desktest.RowDragHandle(list, "i5").DragEnd()
@@ -68,6 +72,7 @@ func TestDragScrollsAtTheEdge(t *testing.T) {
 		from := fyne.CurrentApp().Driver().AbsolutePositionForObject(g)
 		desktest.DragHandleAlongPath(g, from, fyne.NewPos(from.X, 795))
 		desktest.AdvanceTime(time.Second)
+
 		scrolled := list.Scroll().Offset.Y
 		if scrolled < 300 {
 			t.Errorf("after a second at the edge it has scrolled by %v", scrolled)
@@ -75,6 +80,7 @@ func TestDragScrollsAtTheEdge(t *testing.T) {
 		if desktest.RowCard(list, "i2") == nil {
 			t.Fatal("the dragged row is no longer rendered")
 		}
+
 		g.DragEnd()
 		desktest.AdvanceTime(time.Second)
 		if got := list.Scroll().Offset.Y; got != scrolled {
@@ -93,6 +99,7 @@ func TestLongAgendaRendersOnlyVisibleRows(t *testing.T) {
 		if n := desktest.CountRenderedRows(list); n > 25 {
 			t.Errorf("%d of %d rows are rendered", n, len(list.Rows()))
 		}
+
 		list.Scroll().Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -99999)})
 		if desktest.RowCard(list, "i40") == nil {
 			t.Error("the last row is not rendered after scrolling to the end")
@@ -136,6 +143,7 @@ func TestAddItem(t *testing.T) {
 		if !b.ShowsText(i18n.T("desk.minutes_bad", 1440)) {
 			t.Error("no error for non-numeric minutes")
 		}
+
 		b.TextFieldAt(2).SetText("45")
 		b.OpenDropDown(i18n.T("desk.item_presenter"))
 		b.PickOption("Lê Thu Hà")
@@ -162,6 +170,7 @@ func TestEditItemAndItsAudience(t *testing.T) {
 		b.PressMenuItem("desk.row_actions", i18n.T("common.edit"))
 		b.TapIconButton(i18n.T("desk.restrict"))
 		b.PressButton(i18n.T("common.done"))
+
 		b.AssertCalls(
 			meeting.ChangeItem{
 				ID:      "i2",
@@ -204,6 +213,7 @@ func TestAudienceIsVisibleWithoutScrolling(t *testing.T) {
 				return
 			}
 		}
+
 		t.Error("the audience card is missing")
 	})
 }
@@ -215,6 +225,7 @@ func startDrag(b harness, id, below string) {
 	if g == nil || card == nil {
 		return // not visible on this device
 	}
+
 	d := fyne.CurrentApp().Driver()
 	from := d.AbsolutePositionForObject(g)
 	to := d.AbsolutePositionForObject(card).AddXY(0, card.Size().Height)

@@ -34,6 +34,7 @@ func (a *agendaView) buildRows() (rows []table.Row, itemRows []int) {
 	if a.selectedDocument != "" {
 		selected += "/" + string(a.selectedDocument)
 	}
+
 	for _, i := range a.Meeting.View.Items {
 		itemRows = append(itemRows, len(rows))
 		rows = append(rows, table.Row{ID: string(i.ID), Cells: a.itemCells(i)})
@@ -41,9 +42,11 @@ func (a *agendaView) buildRows() (rows []table.Row, itemRows []int) {
 			rows = append(rows, table.Row{ID: r.ID, Cells: []table.Cell{{}, r.Cells[0], r.Cells[1], {}, r.Cells[2]}})
 		}
 	}
+
 	for n := range rows {
 		rows[n].Highlighted = rows[n].ID == selected
 	}
+
 	return rows, itemRows
 }
 
@@ -53,6 +56,7 @@ func (a *agendaView) itemCells(i agenda.ItemRow) []table.Cell {
 	if i.Restricted {
 		title.Icon = icons.Lock
 	}
+
 	switch {
 	case i.IsCurrent:
 		note = table.ChipCell(i18n.T(i.StateTranslationKey), widget.ChipPositive)
@@ -61,6 +65,7 @@ func (a *agendaView) itemCells(i agenda.ItemRow) []table.Cell {
 	case i.Restricted && note.Text == "":
 		note = table.ChipCell(i18n.T("desk.restricted_short"), widget.ChipNeutral)
 	}
+
 	return []table.Cell{
 		{Text: i.Number, Bold: i.Parent == ""},
 		title,
@@ -80,10 +85,12 @@ func (a *agendaView) fillTable(rows []table.Row) {
 		table.Column{Title: i18n.T("desk.column_minutes"), Width: 62, WideOnly: true},
 		table.Column{Width: 156},
 	)
+
 	a.table.OnDelete = nil
 	if v.CanEdit {
 		a.table.OnDelete = a.confirmRemoveRow
 	}
+
 	presenters := newPresenterChoices(a.Meeting.PresenterOrAudienceCandidates(false))
 	for n, i := range v.Items {
 		if row := &rows[a.itemRows[n]]; v.CanEdit && i.CanReadDocuments && a.isWide {
@@ -91,6 +98,7 @@ func (a *agendaView) fillTable(rows []table.Row) {
 			a.makeEditable(row, presenters)
 		}
 	}
+
 	a.table.SetRows(rows)
 }
 
@@ -115,6 +123,7 @@ func (ed *Editor) makeEditable(row *table.Row, presenters presenterChoices) {
 			return cleanInto(&f.Title, typed, 1, meeting.MaxTitle)
 		})
 	}
+
 	row.Cells[presenterColumn] = presenters.cell(row.Cells[presenterColumn].Text, func(who meeting.PersonID) { ed.setPresenter(id, who) })
 	row.Cells[minutesColumn].OnEdit = edit(func(f *desk.ItemForm, typed string) string { return parseMinutes(&f.PlannedMinutes, typed) })
 }
@@ -129,6 +138,7 @@ func cleanInto(field *string, typed string, minRunes, maxRunes int) (problem str
 	case len(typed) < maxRunes:
 		return i18n.T("desk.needed")
 	}
+
 	return i18n.Refusal("too_long")
 }
 
@@ -173,6 +183,7 @@ func (ed *Editor) changeItem(id meeting.ItemID, change func(*desk.ItemForm)) {
 		ed.Meeting.ShowCommandResult(device.NewError(meeting.NotFound))
 		return
 	}
+
 	edited := desk.ItemFormOf(i)
 	tracker := ed.newItemTracker(i)
 	change(&edited)

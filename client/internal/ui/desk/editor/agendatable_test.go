@@ -23,17 +23,20 @@ func TestEditAgendaInPlace(t *testing.T) {
 		if b.UI.Meeting.SelectedItemID != "i4" || len(b.Fake.RecordedCalls) > 0 {
 			t.Fatalf("selected %q", b.UI.Meeting.SelectedItemID)
 		}
+
 		b.EditCell(digitalPlan, 1, " Đề án  06 ")
 		desktest.AdvanceTime(time.Second)
 		b.EditCell("Đề án 06", 3, "nhiều")
 		if !b.ShowsText(i18n.T("desk.minutes_range", meeting.MaxMinutes)) {
 			t.Error("no error for invalid minutes")
 		}
+
 		b.PressKeys(fyne.KeyEscape)
 		b.EditCell("Đề án 06", 3, "45")
 		b.PressCell("Đề án 06", presenterColumn)
 		b.PickOption("Lê Thu Hà")
 		b.UI.Undo()
+
 		changed := func(reporter meeting.PersonID, minutes int) meeting.ChangeItem {
 			return meeting.ChangeItem{
 				ID:      "i4",
@@ -42,6 +45,7 @@ func TestEditAgendaInPlace(t *testing.T) {
 				Details: meeting.ItemDetails{Title: "Đề án 06", Unit: "Sở Khoa học và Công nghệ", Reporter: reporter},
 			}
 		}
+
 		b.AssertCalls(changed("", 25), changed("", 45), changed("ha", 45), changed("", 45))
 	})
 }
@@ -123,6 +127,7 @@ func TestPasteAgenda(t *testing.T) {
 		test.Type(b.Canvas.Focused(), " 2027") // not confirmed with Enter
 		b.PressButton(i18n.N("desk.add_items", 3))
 		b.UI.Undo()
+
 		b.AssertCalls(
 			"add Báo cáo thu ngân sách||ha|report|20|false|[]",
 			"add Thu từ đất|Sở Tài chính|ha|discuss|10|false|[] in new",

@@ -24,12 +24,14 @@ func (ed *Editor) audienceText(i agenda.ItemRow) string {
 			guests++
 		}
 	}
+
 	switch {
 	case i.Restricted:
 		return i18n.T("desk.only_for", len(i.Audience))
 	case guests > 0:
 		return i18n.T("desk.for_all_and_guests", i18n.N("desk.invited_count", guests))
 	}
+
 	return i18n.T("desk.for_all")
 }
 
@@ -40,13 +42,16 @@ func (ed *Editor) chooseAudience(id meeting.ItemID) {
 	if !ok || !i.CanReadDocuments {
 		return
 	}
+
 	h := ed.host
 	p := deskui.NewPersonPicker(ed.Meeting.PresenterOrAudienceCandidates(!i.Restricted), i.Audience)
 	p.MultiSelect = true
+
 	title := i18n.T("desk.invited")
 	if i.Restricted {
 		title = i18n.T("desk.audience")
 	}
+
 	failure := pane.NewComponent()
 	var page pane.Page
 	done := widget.NewButton(i18n.T("common.done"), widget.ButtonFilled, func() {
@@ -58,6 +63,7 @@ func (ed *Editor) chooseAudience(id meeting.ItemID) {
 				if now.Restricted != i.Restricted {
 					return device.NewError(meeting.ChangedSinceRead)
 				}
+
 				return ed.Meeting.Submit(meeting.SetAudience{
 					ID:         id,
 					Restricted: now.Restricted,
@@ -66,6 +72,7 @@ func (ed *Editor) chooseAudience(id meeting.ItemID) {
 				})
 			}
 		}
+
 		err := set(p.SelectedIDs())()
 		if err == nil {
 			ed.Meeting.RecordUndoStep(meetingedit.UndoStep{
@@ -77,11 +84,13 @@ func (ed *Editor) chooseAudience(id meeting.ItemID) {
 			ed.Meeting.ShowCommandResult(nil)
 			return
 		}
+
 		failure.RebuildIfChanged(device.ErrorCode(err), func() fyne.CanvasObject {
 			return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil)
 		})
 		page.Object.Refresh()
 	})
+
 	p.Header = widget.NewText(i18n.JoinWithDots(i18n.T("agenda.item", i.Number), meetingedit.ItemTitle(i)), widget.StyleHeading)
 	page = p.Page(title, h.Back, widget.Column(8, failure.Object(), done), i18n.T("desk.nobody_yet"))
 	h.Stack.Push(page)

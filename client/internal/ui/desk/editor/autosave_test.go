@@ -33,6 +33,7 @@ func TestFieldsAutosave(t *testing.T) {
 		if b.Host.Stack.Depth() != 1 || !b.ShowsText(i18n.T("desk.minutes_bad", meeting.MaxMinutes)) {
 			t.Error("no error for the invalid field")
 		}
+
 		b.Host.Stack.HandleEscape()
 		if b.Canvas.Overlays().Top() == nil {
 			t.Error("input was discarded without confirmation")
@@ -52,13 +53,16 @@ func TestConcurrentItemEdits(t *testing.T) {
 		if got := b.TextFieldAt(1).Text(); got != "Sở Y tế" {
 			t.Errorf("the remote unit is not shown: %q", got)
 		}
+
 		written := strings.TrimSpace(b.TextFieldAt(0).Text())
 		if written == "Báo cáo khác" {
 			t.Error("the remote change overwrote the input")
 		}
+
 		b.PressButton(i18n.T("common.done"))
 		b.AssertCalls(itemChange("i1", written, "Sở Y tế", 40))
 	})
+
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.PressMenuItem(pageMenu, i18n.T("desk.edit_details"))
 		b.TextFieldAt(2).SetText("Phòng họp C")
@@ -79,6 +83,7 @@ func TestCloseSavesPendingInput(t *testing.T) {
 		b.Host.Close()
 		b.AssertCalls(itemChange("i1", "Báo cáo", "Sở Tài chính", 40))
 	})
+
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.editItem(b.Fake.View.Items[0])
 		b.PressButton(i18n.T("common.done"))
@@ -97,6 +102,7 @@ func TestBackSavesPendingInput(t *testing.T) {
 		if b.Host.Stack.Depth() != 0 {
 			t.Error("the form is still open")
 		}
+
 		b.Fake.RecordedCalls = nil
 		b.UI.editItem(b.Fake.View.Items[0])
 		b.TextFieldAt(0).SetText("Báo cáo quý")

@@ -30,6 +30,7 @@ func TestBuiltInFileBrowser(t *testing.T) {
 			"attach 1. Tờ trình về dự toán ngân sách năm 2027.pdf to i1",
 			"attach 4. Tờ trình về dự toán ngân sách năm 2027.pdf to i4",
 		)
+
 		// The file chooser reopens in the folder that was used last. If a folder cannot be read, the chooser shows an
 		// error, and the user can still go to other folders.
 		addDocuments(b, "desk.add_documents")
@@ -39,6 +40,7 @@ func TestBuiltInFileBrowser(t *testing.T) {
 		if !b.ShowsText(i18n.T("files.failed")) {
 			t.Error("no error for an unreadable folder")
 		}
+
 		b.PressCell(i18n.T("files.up"), 0)
 		synctest.Wait()
 		if !b.ShowsText("Giấy mời.pdf") {
@@ -58,6 +60,7 @@ func TestBrowseReportsFilesOverTheLimit(t *testing.T) {
 			if button == "desk.add_documents" {
 				b.PressButton(i18n.T("files.all"))
 			}
+
 			b.PressButton(i18n.N("desk.files_send", filepicker.MaxFiles))
 			if !b.ShowsText(i18n.T("desk.files_over", i18n.FormatNumber(filepicker.MaxFiles), "3")) {
 				t.Errorf("%s: no notice about the files left out", button)

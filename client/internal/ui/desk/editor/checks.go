@@ -25,6 +25,7 @@ func (ed *Editor) NextStep() pane.Step {
 		}
 		return pane.Step{}
 	}
+
 	lacks := func(key string) bool {
 		return slices.ContainsFunc(v.PublishProblems, func(p desk.PublishProblem) bool { return p.MessageKey == key })
 	}
@@ -39,6 +40,7 @@ func (ed *Editor) NextStep() pane.Step {
 	case v.IsUnitDraft && v.CanEdit:
 		return ed.participants.HandoverStep()
 	}
+
 	isSending := ed.shownTab == ed.invitationTab && v.Phase == meeting.Draft // an invitation need not wait for a submitted file
 	for _, r := range v.Submissions {
 		isShown := ed.shownTab == ed.agendaTab && ed.Meeting.SelectedItemID == r.Item
@@ -50,16 +52,19 @@ func (ed *Editor) NextStep() pane.Step {
 			}
 		}
 	}
+
 	step := ed.invitations.NextStep()
 	if step.Run != nil && ed.shownTab != ed.invitationTab { // show the recipients first
 		step.Label = i18n.T("desk.step_send")
 		step.Run = func() { ed.show(ed.invitationTab) }
 	}
+
 	if n := len(v.PublishProblems); n == 1 {
 		step.Missing = publishProblemText(v.PublishProblems[0])
 	} else if n > 1 {
 		step.Missing = i18n.T("desk.more_problems", publishProblemText(v.PublishProblems[0]), n-1)
 	}
+
 	return step
 }
 
@@ -118,6 +123,7 @@ func (ed *Editor) nextItemAfterSelection(items []meeting.ItemID) meeting.ItemID 
 			return id
 		}
 	}
+
 	return items[0]
 }
 
@@ -131,6 +137,7 @@ func (ed *Editor) checks() display.Section {
 			if !isDraft {
 				return ed.readiness.build()
 			}
+
 			list := widget.Column(0)
 			for _, c := range v.PublishProblems {
 				data := widget.CardData{
@@ -143,9 +150,11 @@ func (ed *Editor) checks() display.Section {
 				}
 				list.Add(widget.NewCard(data, func() { ed.fixPublishProblem(c) }))
 			}
+
 			if len(v.PublishProblems) == 0 {
 				list.Add(widget.NewCard(widget.CardData{Badge: widget.Badge{ShowsCheckMark: true}, Title: i18n.T("desk.complete")}, nil))
 			}
+
 			return []fyne.CanvasObject{
 				widget.NewText(i18n.T("desk.checks"), widget.StyleStrong),
 				list,
@@ -161,6 +170,7 @@ func documentDeadlineText(v desk.MeetingEditorView) string {
 	if v.DocumentDeadline.IsZero() {
 		return ""
 	}
+
 	text := i18n.T("desk.due", datefmt.Date(v.DocumentDeadline), v.WorkingDaysFromDeadlineToMeeting)
 	if v.DocumentDeadlinePassed {
 		text = i18n.T("desk.overdue", datefmt.Date(v.DocumentDeadline), v.WorkingDaysFromDeadlineToMeeting)
@@ -168,6 +178,7 @@ func documentDeadlineText(v desk.MeetingEditorView) string {
 	if v.DeadlineUncertain {
 		text += ". " + i18n.T("vote.ahead.deadline_lunar")
 	}
+
 	return text
 }
 

@@ -25,10 +25,12 @@ func (a *agendaView) detailsModel() any {
 	if model, ok := a.documents.DocumentModel(a.Meeting.SelectedItemID, a.selectedDocument); ok {
 		return model
 	}
+
 	i, ok := a.Meeting.FindItem(a.Meeting.SelectedItemID)
 	i.UsedTime = 0
 	i.ExceedsPlannedTime = false
 	i.Documents = nil
+
 	return []any{ok, i, a.documents.ItemModel(i.ID), v.CanEdit, v.People}
 }
 
@@ -42,19 +44,23 @@ func (a *agendaView) buildDetails() []fyne.CanvasObject {
 		heading := a.detailsHeading(i18n.T("desk.documents"), string(i.ID)+"/"+string(a.selectedDocument))
 		return append([]fyne.CanvasObject{heading}, a.documents.BuildDocument(i.ID, a.selectedDocument)...)
 	}
+
 	objects := []fyne.CanvasObject{widget.Column(0, a.detailsHeading(i18n.T("agenda.item", i.Number), string(i.ID)),
 		widget.NewText(meetingedit.ItemTitle(i), widget.StyleSecondary))}
 	if !i.CanReadDocuments {
 		return append(objects, deskui.TextLineWithIcon(icons.Lock, i18n.T("desk.not_for_you")))
 	}
+
 	objects = append(objects, a.documents.BuildItemNotices(i.ID)...)
 	for _, field := range []*input.DropDown{a.presenterField(i), a.unitField(i), a.audienceField(i)} {
 		field.SetEnabled(a.Meeting.View.CanEdit)
 		objects = append(objects, field)
 	}
+
 	if a.options.Votes != nil {
 		objects = append(objects, a.options.Votes.Object())
 	}
+
 	return objects
 }
 
@@ -82,6 +88,7 @@ func (ed *Editor) unitField(i agenda.ItemRow) *input.DropDown {
 	if !slices.Contains(units, i.Unit) {
 		units = append(units, i.Unit)
 	}
+
 	options := input.MenuLabels(units...)
 	options[0].Label = i18n.T("units.not_chosen")
 	return input.NewDropDown(i18n.T("desk.item_unit"), options, slices.Index(units, i.Unit), func(n int) {
@@ -97,6 +104,7 @@ func (ed *Editor) audienceField(i agenda.ItemRow) *input.DropDown {
 		0,
 		nil,
 	)
+
 	field.OnSelected = func(n int) {
 		field.SetSelected(0)
 		if n == 1 {
@@ -105,6 +113,7 @@ func (ed *Editor) audienceField(i agenda.ItemRow) *input.DropDown {
 			ed.editItem(now)
 		}
 	}
+
 	return field
 }
 
@@ -114,12 +123,14 @@ func (a *agendaView) rowMenu(ids []string) (out []widget.MenuItem) {
 	if document != "" {
 		return a.documents.Menu(itemID, document)
 	}
+
 	i, _ := a.Meeting.FindItem(itemID)
 	add := func(isOffered bool, icon icons.Name, key string, run func()) {
 		if isOffered && a.Meeting.View.CanEdit {
 			out = append(out, widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: run})
 		}
 	}
+
 	move := func(icon icons.Name, key string, direction sortable.Direction) {
 		to, ok := sortable.TargetOneStepAway(a.list.Nodes(), string(itemID), direction, a.list.ForbidParentChange)
 		add(ok, icon, key, func() { a.moveItem(itemID, to) })
@@ -134,5 +145,6 @@ func (a *agendaView) rowMenu(ids []string) (out []widget.MenuItem) {
 	add(i.CanReadDocuments && a.Meeting.View.Phase == meeting.Draft, icons.Trash2, "common.delete", func() {
 		a.confirmRemoveRow([]string{string(itemID)})
 	})
+
 	return out
 }

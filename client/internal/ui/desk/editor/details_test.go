@@ -23,6 +23,7 @@ func TestDiscardAndRestoreDraft(t *testing.T) {
 		if len(b.Fake.RecordedCalls) > 0 || !b.ShowsText(i18n.T("desk.needed")) {
 			t.Fatalf("deleted without a reason: %q", b.Fake.RecordedCalls)
 		}
+
 		desktest.FindAll[*form.Suggestion](b.Canvas)[0].Tapped(&fyne.PointEvent{})
 		b.PressButton(i18n.T("discard.title"))
 		b.AssertCalls("POST /v1/meetings/m/commands Discard{Reason:Lập trùng}")
@@ -35,9 +36,11 @@ func TestDiscardAndRestoreDraft(t *testing.T) {
 		if step := b.UI.NextStep(); step.Run != nil || len(b.UI.Menu()) != 1 {
 			t.Errorf("offered: %q and %v", step.Label, b.UI.Menu())
 		}
+
 		b.PressButton(i18n.T("discard.undo"))
 		b.AssertCalls("POST /v1/meetings/m/commands Discard{Reason:Lập trùng}", meeting.Discard{Undo: true})
 	})
+
 	suite.Run(t, desktest.PublishedMeetingView(), func(b harness) {
 		for _, x := range b.UI.Menu() {
 			if x.Label == i18n.T("discard.title") {
@@ -76,12 +79,14 @@ func TestTypedTextIsKeptAfterErrorOrEscapeKey(t *testing.T) {
 		if b.TextFieldAt(0).Text() != "Phiên họp tháng 12" || !b.ShowsText(i18n.Refusal("conflict")) {
 			t.Fatal("the refusal is not shown, or the input was lost")
 		}
+
 		b.Host.Refresh()
 		b.Canvas.Focus(b.TextFieldAt(0).Focusable())
 		b.FocusedInput().TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape})
 		if b.Host.Stack.Depth() != 1 || b.Canvas.Overlays().Top() == nil {
 			t.Fatal("Escape left the form without asking")
 		}
+
 		b.PressButton(i18n.T("desk.stay"))
 		b.Fake.ErrToReturn = nil
 		b.Fake.RecordedCalls = nil

@@ -26,18 +26,21 @@ func TestDroppedArchiveIsUnpacked(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	z := zip.NewWriter(out)
 	for _, name := range []string{"3. Bao cao.pdf", "2/Phụ lục.xlsx", "ghi âm.mp3"} {
 		if _, err := z.Create(name); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	if err := z.Close(); err != nil {
 		t.Fatal(err)
 	}
 	if err := out.Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.DropFiles([]fyne.URI{storage.NewFileURI(path)})
 		synctest.Wait()
@@ -47,6 +50,7 @@ func TestDroppedArchiveIsUnpacked(t *testing.T) {
 		b.PressButton(i18n.N("desk.files_send", 2))
 		b.AssertCalls("attach Phụ lục.xlsx to i2", "attach 3. Bao cao.pdf to i3")
 	})
+
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.selectItem("i5") // restricted
 		b.UI.DropFiles([]fyne.URI{storage.NewFileURI(path)})
@@ -83,6 +87,7 @@ func TestRetryUpload(t *testing.T) {
 		for _, row := range desktest.FindAll[*widget.ProgressRow](b.Canvas) {
 			row.OnRetry()
 		}
+
 		b.AssertCalls("retry u3")
 		b.TapCard("Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027")
 		for _, row := range desktest.FindAll[*widget.ProgressRow](b.Canvas) {
@@ -114,6 +119,7 @@ func TestDropFiles(t *testing.T) {
 		storage.NewFileURI("/tmp/Bảng.dwg"),
 		storage.NewFileURI("/tmp/Tờ trình.PDF"),
 	}
+
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.TapCard("Đề án chuyển đổi số")
 		b.UI.DropFiles(uris[1:])
@@ -122,17 +128,20 @@ func TestDropFiles(t *testing.T) {
 			t.Error("the rejected file is not named")
 		}
 	})
+
 	suite.RunWithFake(t, desktest.NewFake(desktest.DraftMeetingView()), fyne.NewSize(360, 640), func(b harness) {
 		b.UI.DropFiles(uris)
 		b.AssertCalls()
 		b.PressButton(i18n.N("desk.files_send", 1)) // the other file matches no item
 		b.AssertCalls("attach 3. Bao cao.pdf to i3")
 	})
+
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.ShowTab("agenda.people") // no item is in view
 		b.UI.DropFiles(uris[2:])
 		b.AssertCalls()
 	})
+
 	closed := desktest.DraftMeetingView()
 	closed.CanEdit = false
 	closed.CanAttachDocuments = false
@@ -140,6 +149,7 @@ func TestDropFiles(t *testing.T) {
 		b.UI.DropFiles(uris)
 		b.AssertCalls()
 	})
+
 	suite.Run(t, desktest.EmptyMeetingView(), func(b harness) {
 		b.UI.DropFiles(uris[:1])
 		if !b.ShowsText(i18n.T("desk.drop_needs_item")) {
@@ -159,6 +169,7 @@ func TestAddDocumentsToClosedMeeting(t *testing.T) {
 	scan.Title = "Thông báo kết luận"
 	scan.AddedAfterClose = true
 	closed.Items[0].Documents = append(slices.Clone(closed.Items[0].Documents), scan)
+
 	suite.Run(t, closed, func(b harness) {
 		offers := func(rowID, key string) bool {
 			return slices.ContainsFunc(b.UI.agenda.rowMenu([]string{rowID}), func(i widget.MenuItem) bool { return i.Label == i18n.T(key) })
@@ -169,6 +180,7 @@ func TestAddDocumentsToClosedMeeting(t *testing.T) {
 			offers("i1/scan", "desk.replace") {
 			t.Error("a closed meeting offers the wrong actions")
 		}
+
 		b.PressRowMenuItem(scan.Title, i18n.T("common.remove"))
 		b.PressButton(i18n.T("common.remove"))
 		b.AssertCalls(meeting.RemoveDocument{Item: closed.Items[0].ID, Document: "scan"})
@@ -183,6 +195,7 @@ func TestAddedNoticeWaitsForUploads(t *testing.T) {
 		b.Fake.View.Uploads = []desk.Upload{{ID: "up2", Item: "i2", Stage: desk.UploadSending}}
 		b.Host.Refresh()
 		desktest.AdvanceTime(3 * pane.NoticeDuration) // a slow upload
+
 		for stage, want := range map[desk.UploadStage]bool{
 			desk.UploadWaiting: false,
 			desk.UploadSending: false,

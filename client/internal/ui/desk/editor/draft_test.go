@@ -21,11 +21,13 @@ func TestNewItemDraftSurvivesRestart(t *testing.T) {
 		if got := b.TextFieldAt(0).Text(); got != "" {
 			t.Errorf("the draft %q appears in another form", got)
 		}
+
 		b.Host.Stack.HandleEscape()
 		b.UI.openNewItem()
 		if got := b.TextFieldAt(0).Text(); got != "Phương án sắp x" {
 			t.Fatalf("restored draft = %q", got)
 		}
+
 		b.TextFieldAt(0).SetText("Phương án sắp xếp")
 		b.PressButton(i18n.T("common.add"))
 		if len(b.Fake.TextsByName) != 0 {
@@ -47,6 +49,7 @@ func TestUnsavedInputSurvivesRestart(t *testing.T) {
 		if title, minutes := b.TextFieldAt(0).Text(), b.TextFieldAt(2).Text(); title != "Báo cáo của người khác" || minutes != "một giờ" {
 			t.Errorf("%q, %q", title, minutes)
 		}
+
 		b.TextFieldAt(2).SetText("60")
 		b.PressButton(i18n.T("common.done"))
 		if len(b.Fake.TextsByName) != 0 {

@@ -79,6 +79,7 @@ func New(host *pane.Host, id string, services Services, options Options) *Editor
 		detailsForms: options.MeetingForms.NewDetailsForms(m),
 		participants: participants.New(m, services.Participants),
 	}
+
 	ed.documents = documents.New(m, services.Documents, documents.Options{
 		FilePicker:     options.FilePicker,
 		OnSelectItem:   ed.showItem,
@@ -87,11 +88,13 @@ func New(host *pane.Host, id string, services Services, options Options) *Editor
 		OnOpenLog:      options.OnOpenLog,
 		MayReadLog:     func() bool { return services.Agenda.Meetings().Me.Has(roster.Auditor) },
 	})
+
 	ed.invitations = invitations.New(m, services.Invitations, invitations.Options{
 		Participants:   ed.participants,
 		Checks:         ed.checks,
 		OnOpenOfficial: options.OnOpenOfficial,
 	})
+
 	ed.readiness.editor = ed
 	ed.participants.OnImportPeople = options.OnImportPeople
 	ed.agenda = newAgendaView(ed)
@@ -99,6 +102,7 @@ func New(host *pane.Host, id string, services Services, options Options) *Editor
 	ed.agendaTab = ed.newTab(ed.agenda)
 	ed.peopleTab = ed.newTab(ed.participants.NewTab())
 	ed.invitationTab = ed.newTab(ed.invitations.NewTab())
+
 	return ed
 }
 
@@ -117,6 +121,7 @@ func (ed *Editor) Refresh() {
 			ed.Meeting.SelectedItemID = items[0].ID
 		}
 	}
+
 	ed.documents.UpdateUploads()
 	ed.invitations.Update()
 }
@@ -143,6 +148,7 @@ func (t *tab) Refresh() {
 	if t == ed.invitationTab {
 		ed.readiness.fetchIfDue()
 	}
+
 	t.body.Refresh()
 	progress := ed.documents.TotalProgressRow()
 	if t.notices.RebuildIfChanged(
@@ -178,11 +184,13 @@ func (ed *Editor) Menu() (out []widget.MenuItem) {
 			out = append(out, widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: run})
 		}
 	}
+
 	m := ed.Meeting
 	add(m.View.CanEdit && m.History.CanUndo() && ed.shownTab != nil, icons.Undo2, "common.undo", ed.Undo)
 	add(m.View.CanEdit && m.History.CanRedo() && ed.shownTab != nil, icons.Redo2, "common.redo", ed.Redo)
 	add(m.View.CanEdit, icons.Pencil, "desk.edit_details", ed.detailsForms.Open)
 	add(ed.services.Agenda.Meetings().CanDraft(), icons.Copy, "desk.copy_this", ed.copyMeeting)
+
 	return append(out, ed.detailsForms.Menu(func() { ed.options.ShowTab(ed.invitationTab) })...)
 }
 

@@ -73,10 +73,12 @@ func newItemFields(ed *Editor, itemID meeting.ItemID, values desk.ItemForm) *ite
 		unit:     f.AddInput(i18n.T("desk.item_unit"), i18n.T("desk.item_unit_hint"), values.Unit, false, roster.MaxUnit),
 		minutes:  f.AddInput(i18n.T("desk.item_minutes"), i18n.T("desk.item_minutes_hint"), minutes, false, 10),
 	}
+
 	x.editTracker.BaseValue = values
 	if p, ok := ed.Meeting.FindItem(values.Parent); ok && p.Restricted {
 		x.restrictedParentItem = &p
 	}
+
 	x.minutes.Validate = validateMinutes
 	deskui.ChooseUnitFromTree(f, x.unit, ed.services.RoomAdmin.People().Org, values.Unit)
 	x.kind = input.NewDropDown(
@@ -85,16 +87,19 @@ func newItemFields(ed *Editor, itemID meeting.ItemID, values desk.ItemForm) *ite
 		max(slices.Index(itemKinds, values.Kind), 0),
 		func(int) { f.ScheduleAutosave() },
 	)
+
 	restricted := []int{}
 	if values.Restricted {
 		restricted = append(restricted, 0)
 	}
+
 	x.restrictedOption = form.NewOptionGroup(true, []string{i18n.T("desk.restrict")}, restricted...)
 	x.widerThanParentOption = form.NewOptionGroup(
 		true,
 		[]string{i18n.T("desk.wider")},
 		map[bool]int{true: 0, false: -1}[values.AudienceWiderThanParent],
 	)
+
 	x.restrictedOption.OnChange = x.onSelectionChanged
 	x.widerThanParentOption.OnChange = x.onSelectionChanged
 	x.presenter = deskui.NewPersonDropDown(
@@ -103,9 +108,11 @@ func newItemFields(ed *Editor, itemID meeting.ItemID, values desk.ItemForm) *ite
 		ed.Meeting.PresenterOrAudienceCandidates(false),
 		values.Reporter,
 	)
+
 	x.presenter.OnChanged = f.ScheduleAutosave
 	x.audienceCard = widget.NewCard(widget.CardData{}, x.pickAudience)
 	x.updateAudienceCard()
+
 	f.NonTextControlValues = func() any {
 		return []any{
 			x.kind.Selected(),
@@ -115,6 +122,7 @@ func newItemFields(ed *Editor, itemID meeting.ItemID, values desk.ItemForm) *ite
 			slices.Clone(x.audience),
 		}
 	}
+
 	return x
 }
 
@@ -146,6 +154,7 @@ func (x *itemFields) updateAudienceCard() {
 		who = i18n.T("desk.invited")
 		help = i18n.N("desk.invited_count", len(x.audience))
 	}
+
 	x.audienceCard.Set(widget.CardData{
 		Badge:       widget.Badge{Icon: icons.Users},
 		Title:       who,
@@ -160,6 +169,7 @@ func (x *itemFields) objects() []fyne.CanvasObject {
 	if x.restrictedParentItem != nil {
 		who = append(who, x.widerThanParentOption.Object(i18n.T("desk.below_restricted", x.restrictedParentItem.Number)))
 	}
+
 	return []fyne.CanvasObject{
 		x.title.Field,
 		pane.EqualColumnsOrStack(theme.Gap, 220, x.unit.Object(), widget.Column(0, x.presenter.Field)),
@@ -201,6 +211,7 @@ func (x *itemFields) applyRemoteChanges() {
 	if !ok {
 		return
 	}
+
 	edited := x.readFormValues()
 	base := x.editTracker.BaseValue
 	x.title.ApplyRemoteChange(base.Title, now.Title)
@@ -225,6 +236,7 @@ func (x *itemFields) pickAudience() {
 			menu.Selected = append(menu.Selected, n)
 		}
 	}
+
 	menu.OnPicked = func(n int) {
 		if at := slices.Index(x.audience, people[n].ID); at >= 0 {
 			x.audience = slices.Delete(slices.Clone(x.audience), at, at+1)
@@ -233,6 +245,7 @@ func (x *itemFields) pickAudience() {
 		}
 		x.onSelectionChanged()
 	}
+
 	menu.ShowBelow(x.audienceCard)
 }
 
@@ -258,6 +271,7 @@ func (ed *Editor) openNewItemForm(f desk.ItemForm, title string) {
 	if f.Parent == "" {
 		x.proposeKindFromTitle()
 	}
+
 	x.form.Save = func() error {
 		if _, err := ed.addItem(x.readFormValues()); err != nil {
 			return err
@@ -266,6 +280,7 @@ func (ed *Editor) openNewItemForm(f desk.ItemForm, title string) {
 		ed.Meeting.ShowCommandResult(nil)
 		return nil
 	}
+
 	x.form.Open(title, i18n.T("common.add"), x.objects()...)
 }
 
@@ -323,9 +338,11 @@ func mergeItem(current, from, to desk.ItemForm, ifUnchanged bool) desk.ItemForm 
 	form.MergeField(&current.PlannedMinutes, from.PlannedMinutes, to.PlannedMinutes, ifUnchanged)
 	form.MergeField(&current.Restricted, from.Restricted, to.Restricted, ifUnchanged)
 	form.MergeField(&current.AudienceWiderThanParent, from.AudienceWiderThanParent, to.AudienceWiderThanParent, ifUnchanged)
+
 	if !slices.Equal(from.Audience, to.Audience) && (!ifUnchanged || slices.Equal(current.Audience, from.Audience)) {
 		current.Audience = to.Audience
 	}
+
 	return current
 }
 
@@ -352,6 +369,7 @@ func (ed *Editor) setItem(id meeting.ItemID, current, want desk.ItemForm) error 
 	audience.Audience = want.Audience
 	audience.AudienceWiderThanParent = want.AudienceWiderThanParent
 	same := sameItem(current, audience)
+
 	return runUntilFirstError(func() error {
 		if sameItem(current, brief) {
 			return nil

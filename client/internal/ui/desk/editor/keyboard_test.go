@@ -45,12 +45,14 @@ func TestTabFocusIsAlwaysVisible(t *testing.T) {
 			if !ok {
 				t.Fatal("nothing has the focus")
 			}
+
 			at := d.AbsolutePositionForObject(o)
 			height := o.Size().Height
 			if o == fyne.CanvasObject(b.UI.agenda.table) { // only the row under the cursor must be visible
 				tops := b.UI.agenda.table.RowTops(o.Size().Width)
 				at.Y, height = at.Y+tops[1], tops[2]-tops[1]
 			}
+
 			if at.Y < 0 || at.Y+height > 480+1 {
 				t.Errorf("the focus is outside the window on %T: %v", o, at)
 			}

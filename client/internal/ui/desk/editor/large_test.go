@@ -47,9 +47,11 @@ func TestNothingIsMeasuredWithoutAWidth(t *testing.T) {
 // BenchmarkHugeMeeting measures the operations that the user waits for, excluding rendering.
 func BenchmarkHugeMeeting(b *testing.B) {
 	defer mainthread.ReplaceRunner(func(f func()) { f() })()
+
 	uitest.App(theme.Options{Mode: theme.Light})
 	widget.NewText("Ặ", widget.StyleBody).NaturalWidth() // fonts are loaded once, before any meeting is opened
 	r := desktest.NewFake(desktest.HugeMeetingView())
+
 	open := func() (*Editor, *pane.Host, fyne.Window) {
 		ui, host := suite(r)
 		w := test.NewWindow(nil)
@@ -58,19 +60,23 @@ func BenchmarkHugeMeeting(b *testing.B) {
 		w.SetContent(host.Stack.Object())
 		return ui, host, w
 	}
+
 	desktest.BenchmarkUIBlockTime(b, "open", 2*desktest.MaxUIBlockTime, func(int) {
 		_, host, w := open()
 		host.Close()
 		w.Close()
 	})
+
 	ui, host, w := open()
 	defer w.Close()
 	defer host.Close()
+
 	desktest.BenchmarkUIBlockTime(b, "refresh, nothing new", desktest.MaxUIBlockTime, func(int) { host.Refresh() })
 	desktest.BenchmarkUIBlockTime(b, "choose an item", desktest.MaxUIBlockTime, func(n int) {
 		ui.selectItem(meeting.ItemID(fmt.Sprint("i", n%5)))
 	})
 	scroll := ui.agenda.list.Scroll()
+
 	desktest.BenchmarkUIBlockTime(b, "scroll a screen", desktest.MaxUIBlockTime, func(n int) {
 		step := float32(-700)
 		if n%100 >= 50 {
@@ -78,10 +84,12 @@ func BenchmarkHugeMeeting(b *testing.B) {
 		}
 		scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, step)})
 	})
+
 	desktest.BenchmarkUIBlockTime(b, "remote title change", desktest.MaxUIBlockTime, func(n int) {
 		r.UpdateItem("i1", func(i *agenda.ItemRow) { i.Title = fmt.Sprint(desktest.LongTitle, n) })
 		host.Refresh()
 	})
+
 	desktest.BenchmarkUIBlockTime(b, "remote new item", desktest.MaxUIBlockTime, func(n int) {
 		r.View.Items = slices.Insert(
 			slices.Clone(r.View.Items),
@@ -91,6 +99,7 @@ func BenchmarkHugeMeeting(b *testing.B) {
 		host.Refresh()
 		r.View.Items = slices.Delete(r.View.Items, 3, 4)
 	})
+
 	desktest.BenchmarkUIBlockTime(b, "upload progress", desktest.MaxUIBlockTime, func(n int) {
 		r.View.Uploads = []desk.Upload{
 			{ID: "u", Item: "i0", Name: "x.pdf", TotalBytes: 1 << 30, SentBytes: int64(n), Stage: desk.UploadSending},

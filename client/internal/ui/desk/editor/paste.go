@@ -37,9 +37,11 @@ func (ed *Editor) parseAgenda(pasted string) (items []parsedItem) {
 			people = append(people, p.Participant)
 		}
 	}
+
 	for _, item := range agendatext.Parse(pasted) {
 		items = append(items, parsedItem{item, agendatext.FindPresenter(item, people)})
 	}
+
 	return items
 }
 
@@ -47,16 +49,19 @@ func (ed *Editor) parseAgenda(pasted string) (items []parsedItem) {
 func (ed *Editor) addItem(f desk.ItemForm) (meeting.ItemID, error) {
 	m := ed.Meeting
 	svc := ed.services.MeetingAdmin
+
 	id, err := svc.AddItem(m.ID, f, "")
 	if err != nil {
 		return "", err
 	}
+
 	m.SelectedItemID = id
 	s := meetingedit.UndoStep{Description: i18n.T("desk.did_add", f.Title)}
 	if m.View.Phase == meeting.Draft {
 		s.Undo = func() error { return m.Submit(meeting.RemoveItem{ID: id}) }
 		s.Redo = func() error { return m.Submit(meeting.RestoreItem{ID: id, Parent: f.Parent}) }
 	}
+
 	m.RecordUndoStep(s)
 	return id, nil
 }
@@ -67,9 +72,11 @@ func (a *agendaView) newQuickAddField() *input.TextField {
 	if filepicker.SupportsFileDrop() {
 		hint = i18n.T("desk.quick_add_or_drop")
 	}
+
 	f := input.NewTextField("", hint)
 	f.SetText(a.quickAddText)
 	f.OnChanged = func(typed string) { a.quickAddText = typed }
+
 	f.OnSubmitted = func(typed string) {
 		var item desk.ItemForm
 		if problem := cleanInto(&item.Title, typed, 1, meeting.MaxTitle); problem != "" {
@@ -77,16 +84,19 @@ func (a *agendaView) newQuickAddField() *input.TextField {
 			a.content.Refresh()
 			return
 		}
+
 		item.Kind = agendatext.KindOf(item.Title)
 		_, err := a.addItem(item)
 		if err == nil {
 			f.SetText("")
 		}
+
 		a.Meeting.ShowCommandResult(err)
 		if f.HasFocus() {
 			a.scroll.ScrollIntoView(f)
 		}
 	}
+
 	return f
 }
 
@@ -120,6 +130,7 @@ func (ed *Editor) openPastePage() {
 				Stretch: 1,
 			}),
 	}
+
 	p.addButton = widget.NewButton("", widget.ButtonFilled, p.add).WithIcon(icons.Plus)
 	p.preview.OnSelectionChanged = p.refreshPreview
 	p.text.OnChanged = p.parse
@@ -129,10 +140,12 @@ func (ed *Editor) openPastePage() {
 	p.page = pane.ActionLayout(i18n.T("desk.paste_agenda"), ed.host.Back, buttons,
 		widget.Column(0, p.problems.Object(), widget.NewText(i18n.T("desk.paste_agenda_help"), widget.StyleSecondary)), p.text, p.preview)
 	p.refreshPreview()
+
 	page := pane.Page{Object: p.page, Refresh: func() bool { return ed.Meeting.View.CanEdit }}
 	if !render.IsPhoneOrTablet() {
 		page.InitialFocus = p.text.Focusable()
 	}
+
 	ed.host.Stack.Push(page)
 	if copied := input.ClipboardText(); len(copied) <= agendatext.MaxBytes && len(agendatext.Parse(copied)) > 1 {
 		p.text.SetTextAndSelectAll(strings.TrimRight(copied, "\r\n"))
@@ -144,16 +157,19 @@ func (p *pastePage) parse(pasted string) {
 	p.items = p.parseAgenda(pasted)
 	p.lastErr = nil
 	p.preview.SetRows(p.rows())
+
 	onAgenda := map[string]bool{}
 	for _, i := range p.Meeting.View.Items {
 		onAgenda[i.Title] = true
 	}
+
 	var ticked []string
 	for n, item := range p.items {
 		if !item.Doubtful && !onAgenda[item.Title] {
 			ticked = append(ticked, strconv.Itoa(n))
 		}
 	}
+
 	p.preview.SetSelection(ticked...)
 	p.refreshPreview()
 }
@@ -164,12 +180,14 @@ func (p *pastePage) refreshPreview() {
 	p.preview.Hidden = len(p.items) == 0
 	p.addButton.SetLabel(i18n.N("desk.add_items", count))
 	p.addButton.SetEnabled(count > 0)
+
 	p.problems.RebuildIfChanged(p.lastErr, func() fyne.CanvasObject {
 		if p.lastErr == nil {
 			return nil
 		}
 		return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(p.lastErr), "", nil)
 	})
+
 	p.page.Refresh()
 }
 
@@ -181,6 +199,7 @@ func (p *pastePage) rows() []table.Row {
 			return parse(typed)
 		}
 	}
+
 	rows := make([]table.Row, len(p.items))
 	for n := range p.items {
 		item := &p.items[n]
@@ -188,6 +207,7 @@ func (p *pastePage) rows() []table.Row {
 		if item.IsSubItem {
 			title.Icon = icons.ListIndent
 		}
+
 		presenter := presenters.cell("", func(id meeting.PersonID) {
 			item.presenterID = id
 			item.Presenter = ""
@@ -205,10 +225,12 @@ func (p *pastePage) rows() []table.Row {
 			presenter.Text = i18n.T("desk.presenter_unknown", item.Presenter)
 			presenter.Color = theme.NoticeColor
 		}
+
 		rows[n] = table.Row{ID: strconv.Itoa(n), Cells: []table.Cell{title, presenter,
 			{Text: minutesText(item.Minutes), OnEdit: edit(func(s string) string { return parseMinutes(&item.Minutes, s) })},
 			{Text: item.Unit, OnEdit: edit(func(s string) string { return cleanInto(&item.Unit, s, 0, roster.MaxUnit) })}}}
 	}
+
 	return rows
 }
 
@@ -218,12 +240,15 @@ func (p *pastePage) add() {
 	if !p.preview.CommitEdit() {
 		return
 	}
+
 	ticked := p.preview.Selection()
 	var parent, first meeting.ItemID
+
 	indexes := make([]int, len(p.items))
 	for n := range indexes {
 		indexes[n] = n
 	}
+
 	p.lastErr = meetingedit.DoEach(p.Meeting, indexes, "desk.did_items_add", func(n int) error {
 		item := p.items[n]
 		if !item.IsSubItem && !item.Doubtful {
@@ -232,6 +257,7 @@ func (p *pastePage) add() {
 		if len(ticked) == 0 || ticked[0] != strconv.Itoa(n) {
 			return nil
 		}
+
 		f := desk.ItemForm{
 			Title:          item.Title,
 			Unit:           item.Unit,
@@ -242,6 +268,7 @@ func (p *pastePage) add() {
 		if item.IsSubItem {
 			f.Parent = parent
 		}
+
 		id, err := p.addItem(f)
 		if err != nil {
 			return err
@@ -249,14 +276,17 @@ func (p *pastePage) add() {
 		if !item.IsSubItem {
 			parent = id
 		}
+
 		first = cmp.Or(first, id)
 		ticked = ticked[1:]
 		return nil
 	})
+
 	p.Meeting.SelectedItemID = cmp.Or(first, p.Meeting.SelectedItemID)
 	if p.lastErr == nil && first != "" {
 		p.host.Back()
 	}
+
 	p.preview.SetSelection(ticked...)
 	p.refreshPreview()
 	p.Meeting.ShowCommandResult(nil)

@@ -47,12 +47,14 @@ func TestNextStepLeadsFromAnEmptyDraftToSending(t *testing.T) {
 		if b.UI.shownTab != b.UI.peopleTab {
 			t.Error("the participants are not shown")
 		}
+
 		b.Fake.View.PublishProblems = b.Fake.View.PublishProblems[1:]
 		b.Host.Refresh()
 		b.PressButton(i18n.T("desk.step_agenda"))
 		if !b.ShowsText(i18n.T("desk.paste_agenda_help")) {
 			t.Error("pasting the agenda is not offered")
 		}
+
 		b.Host.Back()
 		b.Fake.View = desktest.DraftMeetingView() // an upload is still running
 		b.Host.Refresh()
@@ -62,6 +64,7 @@ func TestNextStepLeadsFromAnEmptyDraftToSending(t *testing.T) {
 		if !b.ShowsText(i18n.T("desk.send_not_ready")) || !b.ShowsText(i18n.N("desk.lacking_uploads", 1)) {
 			t.Error("the reason for not sending is not shown")
 		}
+
 		b.Fake.View.PublishProblems = nil
 		b.Fake.View.CanPublish = true
 		b.Host.Refresh()
@@ -83,12 +86,14 @@ func TestSendingSaysWhoGetsWhatAndMailsOnceTheServerHasTheMeeting(t *testing.T) 
 			b.FindRow(i18n.T("desk.unit_unreachable"))
 			b.FindRow(i18n.T("desk.channel_mail", "minh@hailam.gov.vn"))
 			b.PressButton(i18n.N("desk.step_send_to", 5))
+
 			for _, line := range []string{i18n.N("desk.send_app", 5), i18n.N("desk.send_mail", 1), i18n.N("desk.send_no_address", 1),
 				i18n.N("desk.lacking_unit_admin", 1), i18n.T("desk.send_unsigned")} {
 				if !b.ShowsText(line) {
 					t.Errorf("the dialog lacks %q", line)
 				}
 			}
+
 			f.View.Status.PendingCommands = 1
 			b.PressButton(i18n.T("desk.send_as_is"))
 			b.AssertCalls(meeting.Publish{})
@@ -121,6 +126,7 @@ func TestSendingOfflinePromisesNoEmail(t *testing.T) {
 		if !b.ShowsText(i18n.T("desk.send_offline")) || b.ShowsText(i18n.N("desk.send_mail", 1)) {
 			t.Error("the dialog promises e-mails")
 		}
+
 		b.PressButton(i18n.T("common.send"))
 		f.View.Status.ConnState = session.ConnLive
 		acknowledge(b, meeting.Published)
@@ -138,6 +144,7 @@ func TestGuestWithoutFormOfAddressLeadsToTheStaffList(t *testing.T) {
 		{Participant: meeting.Participant{Person: "an", Name: "Lê An", Member: true}, RoleMessageKey: "role.member"},
 		{Participant: meeting.Participant{Person: "hoa", Name: "Đỗ Hòa", WholeMeetingGuest: true}, RoleMessageKey: "role.guest"},
 	}
+
 	for _, mayEdit := range []bool{true, false} {
 		suite.Run(t, v, func(b harness) {
 			var opened meeting.PersonID
@@ -161,6 +168,7 @@ func TestEveryCheckLeadsToItsCure(t *testing.T) {
 		b.TapCard("Trần Anh Tuấn")
 		b.PressButton(i18n.T("common.done"))
 		b.AssertCalls(meeting.SetAudience{ID: "i5", Restricted: true, Audience: []meeting.PersonID{"tuan", "lan"}})
+
 		for _, want := range []meeting.ItemID{"i4", "i5", "i6", "i4"} {
 			b.ShowTab("desk.tab_invitation")
 			b.TapCard(i18n.N("desk.lacking", 3))
@@ -169,6 +177,7 @@ func TestEveryCheckLeadsToItsCure(t *testing.T) {
 			}
 		}
 	})
+
 	suite.Run(t, desktest.EmptyMeetingView(), func(b harness) {
 		b.ShowTab("desk.tab_invitation")
 		b.TapCard(i18n.T("desk.lacking_time"))
@@ -184,12 +193,14 @@ func TestRepliesAreCountedAndRemindersSent(t *testing.T) {
 		if !b.ShowsText(i18n.T("rsvp.counts", 1, 1, 1, 1)) || !b.ShowsText(i18n.N("desk.unanswered", 1)) {
 			t.Error("the replies are not counted")
 		}
+
 		b.PressButton(i18n.N("rsvp.remind", 1))
 		b.AssertCalls(meeting.RemindInvited{})
 		b.PressButton(i18n.T("rsvp.copy_names"))
 		if got := fyne.CurrentApp().Clipboard().Content(); got != "Nguyễn Quốc Bảo, Chánh Thanh tra, Thanh tra thành phố\n" {
 			t.Errorf("copied %q", got)
 		}
+
 		b.PressCell("Lê Thu Hà", 4)
 		if !b.ShowsText("Lý do sức khỏe") {
 			t.Error("the reason for the absence is not shown")
@@ -206,12 +217,14 @@ func TestRefusedAddressCanBeCorrected(t *testing.T) {
 		if !b.ShowsText("550 5.1.1 no such user") {
 			t.Error("the mail server's reply is not shown")
 		}
+
 		b.PressButton(i18n.T("emails.contact"))
 		b.TextFieldAt(0).SetText("ha.le@hailam")
 		b.PressButton(i18n.T("common.save"))
 		if !b.ShowsText(i18n.T("emails.bad_mail")) {
 			t.Error("an invalid address is accepted")
 		}
+
 		b.TextFieldAt(0).SetText("ha.le@hailam.gov.vn")
 		b.PressButton(i18n.T("common.save"))
 		b.AssertCalls("PUT /v1/people/ha/contact {Mail:ha.le@hailam.gov.vn Phone:0912345678}")
@@ -230,11 +243,13 @@ func TestQueuedEmailsArePolled(t *testing.T) {
 			State:  protocol.EmailRefused,
 			Code:   protocol.MailNoServer,
 		}
+
 		f.InvitationEmails = protocol.Invitations{Mail: true, People: []protocol.Invitee{gone}}
 		desktest.AdvanceTime(invitations.BackgroundPollInterval + time.Second)
 		if !b.ShowsText(i18n.T("emails.kind.refused")) {
 			t.Error("the abandoned e-mail is not shown")
 		}
+
 		b.ShowTab("desk.tab_invitation")
 		b.TapCard("Lê Thu Hà")
 		if !b.ShowsText(i18n.T("emails.late")) || b.ShowsText(i18n.T("emails.why.no_server")) {
@@ -251,11 +266,13 @@ func TestUnitDraftIsPassedToTheOffice(t *testing.T) {
 	clerk := roster.Person{ID: "clerk", Name: "Phạm Thị Thư", Kind: roster.KindPerson, Roles: roster.RoleList(roster.Secretary)}
 	f.Units.Room.People[clerk.ID] = clerk
 	f.Units.Room.People["lan"] = f.Units.Room.People["lan"].WithRoles()
+
 	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
 		b.PressButton(i18n.T("desk.step_hand_over"))
 		if !b.ShowsText(clerk.Name) || b.ShowsText("Vũ Thị Chi") {
 			t.Error("the room's secretaries, and only they, must be offered")
 		}
+
 		b.Host.Back()
 		f.View.People = append(f.View.People, desk.ParticipantRow{
 			Participant: meeting.Participant{}.WithDetailsOf(clerk).WithRole(meeting.Secretary),
@@ -264,6 +281,7 @@ func TestUnitDraftIsPassedToTheOffice(t *testing.T) {
 		if b.UI.NextStep().Run != nil || b.UI.NextStep().Missing != i18n.T("desk.awaits_office", clerk.Name) {
 			t.Errorf("the author's step is %+v", b.UI.NextStep())
 		}
+
 		f.Units.Me.Person = clerk.ID
 		if step := b.UI.NextStep(); step.Label != i18n.T("desk.step_accept") {
 			t.Errorf("the secretary's step is %+v", step)

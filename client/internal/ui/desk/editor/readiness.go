@@ -38,9 +38,11 @@ func (c *readinessCard) fetchIfDue() {
 		c.fetchedAt = time.Time{}
 		return
 	}
+
 	if !clock.IsPollDue(&c.fetchedAt, readinessPollInterval) {
 		return
 	}
+
 	h := c.editor.host
 	pane.Fetch(h, protocol.ListDevices.At(), func(all protocol.AllDevices, _ error) {
 		if counts := desk.CountReadyDevices(all.Devices, c.editor.Meeting.View.People); counts != c.counts {
@@ -56,6 +58,7 @@ func (c *readinessCard) build() []fyne.CanvasObject {
 	if n.Connected == 0 {
 		return nil
 	}
+
 	var left, full string
 	switch {
 	case n.MinutesLeft > 0:
@@ -63,9 +66,11 @@ func (c *readinessCard) build() []fyne.CanvasObject {
 	case n.Ready+n.StorageFull < n.Connected:
 		left = i18n.T("desk.devices_no_estimate")
 	}
+
 	if n.StorageFull > 0 {
 		full = i18n.T("desk.devices_full", n.StorageFull)
 	}
+
 	badge := widget.Badge{Icon: icons.Download, ShowsCheckMark: n.Ready == n.Connected}
 	return []fyne.CanvasObject{
 		widget.NewCard(

@@ -19,6 +19,7 @@ func TestOverviewCountsDevicesWithAllDocuments(t *testing.T) {
 		person := string(b.Fake.View.People[0].Person)
 		done := protocol.DeviceReport{Documents: 4, Ready: 4}
 		busy := protocol.DeviceReport{Documents: 4, Ready: 1, SecondsLeft: 130}
+
 		b.Fake.RoomDevices.Devices = []protocol.DeviceState{
 			{Person: person, Online: true, DeviceReport: done},
 			{Person: person, Online: true, DeviceReport: busy},
@@ -26,6 +27,7 @@ func TestOverviewCountsDevicesWithAllDocuments(t *testing.T) {
 			{Person: person, DeviceReport: done},
 			{Person: "not-invited", Online: true, DeviceReport: done},
 		}
+
 		b.ShowTab("desk.tab_invitation")
 		b.Canvas.(test.WindowlessCanvas).Resize(fyne.NewSize(1024, 768))
 		if !slices.ContainsFunc(uitest.VisibleElements(b.Canvas), func(e uitest.Element) bool {
@@ -33,6 +35,7 @@ func TestOverviewCountsDevicesWithAllDocuments(t *testing.T) {
 		}) {
 			t.Error("the count is not on the first screen")
 		}
+
 		for _, want := range []string{i18n.T("desk.devices_ready", 1, 3), i18n.N("desk.devices_left", 3)} {
 			if !b.ShowsText(want) {
 				t.Errorf("the overview lacks %q", want)

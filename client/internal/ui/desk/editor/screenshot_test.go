@@ -17,6 +17,7 @@ func TestScreenshots(t *testing.T) {
 	choose := func(id meeting.ItemID) func(harness) {
 		return func(b harness) { b.UI.selectItem(id) }
 	}
+
 	suite.TakeScreenshot(
 		t,
 		"copy-form",
@@ -26,6 +27,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		func(b harness) { b.UI.copyMeeting() },
 	)
+
 	suite.TakeScreenshot(
 		t, "desk", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme,
 		choose("i2"),
@@ -43,6 +45,7 @@ func TestScreenshots(t *testing.T) {
 		t, "desk-phone", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.LightTheme,
 		nil,
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"desk-bare",
@@ -52,10 +55,12 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		nil,
 	)
+
 	suite.TakeScreenshot(
 		t, "desk-review", desktest.FakeWithDraftMeeting, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme,
 		offerTaskReview,
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"desk-overfull-en",
@@ -65,6 +70,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		nil,
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"desk-branched",
@@ -78,6 +84,7 @@ func TestScreenshots(t *testing.T) {
 			startDrag(b, "i3", "i2a")
 		},
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"sub-item-form",
@@ -90,6 +97,7 @@ func TestScreenshots(t *testing.T) {
 			b.UI.addSubItem(i)
 		},
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"desk-sent-en",
@@ -99,6 +107,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		nil,
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"handin",
@@ -108,6 +117,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		choose("i2"),
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"handin-phone-en-dark",
@@ -117,10 +127,12 @@ func TestScreenshots(t *testing.T) {
 		desktest.DarkTheme,
 		choose("i2"),
 	)
+
 	suite.TakeScreenshot(
 		t, "item-phone", desktest.FakeWithDraftMeeting, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.LightTheme,
 		choose("i2"),
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"item-form",
@@ -130,6 +142,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		func(b harness) { b.UI.editItem(b.UI.Meeting.View.Items[1]) },
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"item-form-phone-en",
@@ -139,6 +152,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		func(b harness) { b.UI.openNewItem() },
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"item-form-200",
@@ -148,6 +162,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LargeTextTheme,
 		func(b harness) { b.UI.openNewItem() },
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"discarded",
@@ -157,6 +172,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		nil,
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"desk-sending",
@@ -166,6 +182,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		nil,
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"publish",
@@ -175,6 +192,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		func(b harness) { b.UI.show(b.UI.invitationTab) },
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"publish-phone-en",

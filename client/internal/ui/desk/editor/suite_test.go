@@ -27,6 +27,7 @@ var suite = desktest.Suite[*Editor](func(f *desktest.Fake) (*Editor, *pane.Host)
 		Participants: participants.Services{Agenda: f, MeetingAdmin: f, RoomAdmin: f},
 		Invitations:  invitations.Services{Agenda: f, Official: f},
 	}
+
 	forms := meetingform.New(host, meetingform.Services{Device: f, MeetingAdmin: f, RoomAdmin: f}, nil)
 	ed := New(host, "m", services, Options{
 		MeetingForms: forms,
@@ -36,6 +37,7 @@ var suite = desktest.Suite[*Editor](func(f *desktest.Fake) (*Editor, *pane.Host)
 			f.RecordedCalls = append(f.RecordedCalls, "open "+string(ref.Type))
 		},
 	})
+
 	host.Stack = page.Stack
 	page.Desk = ed
 	host.Refresh()

@@ -34,11 +34,13 @@ func (r *taskReviewControl) fetchIfNeeded() {
 	h := r.editor.host
 	v := r.editor.Meeting.View
 	live := v.Status.ConnState == session.ConnLive
+
 	kind := v.Form.Kind
 	if asks := live && (!r.statsFetched || r.meetingKind != kind) && r.isAvailable(); !asks {
 		r.statsFetched = r.statsFetched && live
 		return
 	}
+
 	r.statsFetched = true
 	r.meetingKind = kind
 	pane.Fetch(h, desk.TasksToReview(kind), func(all protocol.TaskStats, err error) {
@@ -79,12 +81,14 @@ func (r *taskReviewControl) button() []fyne.CanvasObject {
 	if !r.isAvailable() || r.openTaskCount == 0 && !exists {
 		return nil
 	}
+
 	label := i18n.N("desk.review", r.openTaskCount)
 	icon := icons.Plus
 	if exists {
 		label = i18n.T("desk.review_again")
 		icon = icons.RefreshCw
 	}
+
 	b := widget.NewButton(label, widget.ButtonTinted, r.addToAgenda).WithIcon(icon)
 	b.SetEnabled(!r.requestPending && r.editor.Meeting.View.Status.ConnState == session.ConnLive)
 	return []fyne.CanvasObject{widget.NewWrappingRow(8, b)}
@@ -95,6 +99,7 @@ func (r *taskReviewControl) addToAgenda() {
 	if r.requestPending {
 		return
 	}
+
 	exists := r.isOnAgenda()
 	r.requestPending = true
 	r.editor.services.MeetingAdmin.AddTaskReviewItem(ed.Meeting.ID, func(item meeting.ItemID, err error) {
@@ -106,6 +111,7 @@ func (r *taskReviewControl) addToAgenda() {
 			ed.Meeting.ShowCommandResult(err)
 		})
 	})
+
 	ed.host.Refresh()
 }
 
@@ -117,6 +123,7 @@ func (r *taskReviewControl) showResultAndRecordUndo(item meeting.ItemID, exists 
 		ed.Meeting.ShowUndoNotice(i18n.T("desk.did_replace", task.TaskReviewItemTitle))
 		return
 	}
+
 	ed.Meeting.SelectedItemID = item
 	s := meetingedit.UndoStep{Description: i18n.T("desk.did_add", task.TaskReviewItemTitle)}
 	if ed.Meeting.View.Phase == meeting.Draft {
@@ -127,5 +134,6 @@ func (r *taskReviewControl) showResultAndRecordUndo(item meeting.ItemID, exists 
 		s.Undo = func() error { return ed.Meeting.Submit(meeting.RemoveItem{ID: item}) }
 		s.Redo = func() error { return ed.Meeting.Submit(meeting.RestoreItem{ID: item, Before: before}) }
 	}
+
 	ed.Meeting.RecordUndoStep(s)
 }

@@ -29,6 +29,7 @@ func TestAddTaskReviewToAgenda(t *testing.T) {
 		if b.ShowsText(i18n.N("desk.review", 0)) {
 			t.Error("the review is offered without open tasks")
 		}
+
 		offerTaskReview(b)
 		b.PressButton(label)
 		b.PressButton(label) // the list is still being fetched
@@ -37,15 +38,18 @@ func TestAddTaskReviewToAgenda(t *testing.T) {
 		if b.UI.Meeting.SelectedItemID != "review" || !b.ShowsText(i18n.T("desk.did_add", task.TaskReviewItemTitle)) {
 			t.Errorf("%s is selected, or the undo notice is missing", b.UI.Meeting.SelectedItemID)
 		}
+
 		b.PressButton(i18n.T("common.undo"))
 		b.PressButton(i18n.T("common.redo"))
 		b.PressButton(i18n.T("desk.review_again"))
+
 		b.AssertCalls(
 			"review tasks in m",
 			meeting.RemoveItem{ID: "review"},
 			meeting.RestoreItem{ID: "review", Before: "i1"},
 			"review tasks in m",
 		)
+
 		b.Fake.PendingCallbacks[1](nil)
 		if !b.ShowsText(i18n.T("desk.did_replace", task.TaskReviewItemTitle)) {
 			t.Error("no notice about the updated list")

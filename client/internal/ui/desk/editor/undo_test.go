@@ -32,6 +32,7 @@ func TestUndo(t *testing.T) {
 		b.TextFieldAt(2).SetText("Phòng họp B")
 		b.PressButton(i18n.T("common.done"))
 	}, []any{details("Phòng họp B")}, []any{details("Phòng họp A, Trụ sở Ủy ban nhân dân thành phố")}, []any{details("Phòng họp B")})
+
 	assertUndoable(t, "item and its audience", func(b harness) {
 		b.UI.editItem(b.Fake.View.Items[4])
 		b.TextFieldAt(0).SetText("Nhân sự")
@@ -41,11 +42,13 @@ func TestUndo(t *testing.T) {
 		[]any{itemChange("i5", "Công tác nhân sự", "Sở Nội vụ", 30),
 			meeting.SetAudience{ID: "i5", Restricted: true, Audience: []meeting.PersonID{"lan"}}},
 		[]any{itemChange("i5", "Nhân sự", "Sở Nội vụ", 30), meeting.SetAudience{ID: "i5", Audience: []meeting.PersonID{"lan"}}})
+
 	assertUndoable(t, "new item", func(b harness) {
 		b.UI.openNewItem()
 		b.TextFieldAt(0).SetText("Nội dung khác")
 		b.PressButton(i18n.T("common.add"))
 	}, []any{"add Nội dung khác|||discuss|0|false|[]"}, []any{meeting.RemoveItem{ID: "new"}}, []any{meeting.RestoreItem{ID: "new"}})
+
 	assertUndoable(t, "delete item", func(b harness) { b.UI.Meeting.ShowCommandResult(b.UI.removeItem(b.Fake.View.Items[1])) },
 		[]any{meeting.RemoveItem{ID: "i2"}}, []any{meeting.RestoreItem{ID: "i2", Before: "i3"}}, []any{meeting.RemoveItem{ID: "i2"}})
 }
@@ -55,6 +58,7 @@ func TestUndoRedoSequence(t *testing.T) {
 		for _, id := range []meeting.ItemID{"i2", "i3", "i4"} {
 			b.UI.moveItemOneStep(id, sortable.Up)
 		}
+
 		b.Fake.RecordedCalls = nil
 		b.UI.Undo()
 		b.UI.Undo()
@@ -79,6 +83,7 @@ func TestNothingToUndo(t *testing.T) {
 		b.UI.Undo()
 		b.AssertCalls(meeting.MoveItem{ID: "i2", Before: "i1"})
 	})
+
 	suite.Run(t, desktest.ReadyToPublishView(), func(b harness) {
 		b.UI.moveItemOneStep("i2", sortable.Up)
 		send(b, "desk.send_as_is")
@@ -88,6 +93,7 @@ func TestNothingToUndo(t *testing.T) {
 			t.Error("no notice that the step cannot be undone")
 		}
 	})
+
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		b.UI.moveItemOneStep("i2", sortable.Up)
 		b.Fake.ErrToReturn = device.NewError("in_use")
@@ -105,6 +111,7 @@ func TestFooterOffersUndo(t *testing.T) {
 		if !b.ShowsText(i18n.T("desk.did_move", "2")) {
 			t.Fatal("the step is not shown")
 		}
+
 		b.PressButton(i18n.T("common.undo"))
 		b.PressButton(i18n.T("common.redo"))
 		b.AssertCalls(
@@ -112,6 +119,7 @@ func TestFooterOffersUndo(t *testing.T) {
 			meeting.MoveItem{ID: "i2", Before: "i3"},
 			meeting.MoveItem{ID: "i2", Before: "i1"},
 		)
+
 		desktest.AdvanceTime(2 * pane.NoticeDuration)
 		if b.ShowsText(i18n.T("desk.did_move", "2")) {
 			t.Error("the notice does not disappear")
@@ -140,6 +148,7 @@ func TestUndoOfAWrongPresenterRestoresTheAudience(t *testing.T) {
 	view.Items[0].Restricted = true
 	view.Items[0].Audience = []meeting.PersonID{"van"}
 	view.Items[0].ReporterID = ""
+
 	suite.Run(t, view, func(b harness) {
 		b.UI.setPresenter("i1", "wrong")
 		b.UI.Undo()
@@ -180,6 +189,7 @@ func TestUndoOfMergedEditsKeepsOtherUsersChange(t *testing.T) {
 			itemChange("i1", "Báo cáo mới", "Sở Y tế", 50),
 		)
 	})
+
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		was := b.Fake.View.Form
 		b.PressMenuItem(pageMenu, i18n.T("desk.edit_details"))
@@ -205,6 +215,7 @@ func TestPublishingIsConfirmedOnlyAfterTheServerAccepts(t *testing.T) {
 			if b.ShowsText(i18n.T("desk.did_publish")) || !b.ShowsText(i18n.T("state.sending")) {
 				t.Error("confirmed before the answer")
 			}
+
 			b.Fake.View.Status.PendingCommands = 0
 			b.Fake.View.Phase = phase
 			b.Host.Refresh()

@@ -52,6 +52,7 @@ func showRegister(b harness) {
 			Title:      "Báo cáo 12/BC-CAX",
 			Recipients: []string{"Đỗ Khắc Tường", "Lưu Thị Hoài Ngân"},
 		}}
+
 	b.UI.OpenRegister()
 }
 
@@ -72,6 +73,7 @@ func TestEditRules(t *testing.T) {
 		if b.ShowsText("Bí mật nhà nước độ Mật") || !b.ShowsText(i18n.Refusal("needs_independent_lan")) {
 			t.Error("the grade is offered outside an independent LAN")
 		}
+
 		b.TapIconButton("Không lưu trên thiết bị")
 		uitest.TapText(b.Canvas, "Thu hồi khi xong nội dung")
 		b.PressButton("Lưu")
@@ -79,6 +81,7 @@ func TestEditRules(t *testing.T) {
 		b.TapIconButton("Bí mật nhà nước độ Mật")
 		b.PressButton("Lưu")
 		b.PressButton("Đặt độ Mật")
+
 		b.AssertCalls(
 			meeting.SetDocumentHandling{Handling: meeting.Handling{Watermark: true, NoDownload: true, Recall: meeting.RecallAfterItem}},
 			meeting.SetDocumentHandling{
@@ -108,6 +111,7 @@ func TestScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	fake := desktest.FakeWithDraftMeeting
 	suite.TakeScreenshot(t, "rules", fake, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, showRules)
+
 	suite.TakeScreenshot(
 		t,
 		"new-files-phone-en",
@@ -117,6 +121,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		func(b harness) { b.UI.ChooseRules(nil) },
 	)
+
 	suite.TakeScreenshot(t, "deliveries-phone", fake, desktest.PhoneWindowSize, i18n.Vietnamese, desktest.LightTheme, showDeliveries)
 	suite.TakeScreenshot(
 		t,
@@ -127,6 +132,7 @@ func TestScreenshots(t *testing.T) {
 		theme.Options{Mode: theme.Dark, Scale: 2},
 		showRegister,
 	)
+
 	suite.TakeScreenshot(t, "lan", fake, desktest.WideWindowSize, i18n.Vietnamese, desktest.LightTheme, showFailedLAN)
 }
 

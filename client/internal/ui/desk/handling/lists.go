@@ -51,9 +51,11 @@ func (p Pages) OpenDeliveries(meetingID string, item meeting.ItemID, doc meeting
 				help("handling.unconfirmed_help"),
 			)
 		}
+
 		for _, d := range all {
 			objects = append(objects, deliveryCard(d, isRecalled()))
 		}
+
 		return objects
 	})
 }
@@ -72,9 +74,11 @@ func deliveryCard(d protocol.Delivery, isRecalled bool) fyne.CanvasObject {
 	} else if isRecalled {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("handling.unconfirmed"), widget.ChipWaiting))
 	}
+
 	if d.Downloaded {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("handling.downloaded"), widget.ChipNeutral).WithIcon(icons.Download))
 	}
+
 	return widget.NewCard(data, nil)
 }
 
@@ -88,11 +92,13 @@ func (p Pages) OpenRegister() {
 			if len(r.Value.Entries) == 0 {
 				objects = append(objects, help("handling.register_empty"))
 			}
+
 			for _, e := range slices.Backward(r.Value.Entries) {
 				title := e.Title
 				if title == "" {
 					title = i18n.T("noscript.hidden")
 				}
+
 				lines := []fyne.CanvasObject{widget.NewText(i18n.T("handling.register_entry", e.Number, title), widget.StyleStrong),
 					widget.NewText(
 						i18n.JoinWithDots(
@@ -106,11 +112,14 @@ func (p Pages) OpenRegister() {
 				if len(e.Recipients) > 0 {
 					lines = append(lines, help("handling.recipients", strings.Join(e.Recipients, ", ")))
 				}
+
 				if e.Recalled {
 					lines = append(lines, help("handling.recalled"))
 				}
+
 				objects = append(objects, widget.NewPanel(widget.Column(4, lines...)))
 			}
+
 			return objects
 		},
 	)
@@ -131,27 +140,32 @@ func (p Pages) IndependentLAN() *section.View {
 		if !r.IsLoaded {
 			return r.Status()
 		}
+
 		status := r.Value
 		declare := func() {
 			r.Load(p.Host, protocol.DeclareIndependentLAN.With(protocol.LANDeclaration{Declared: !status.Declared}), nil)
 		}
 		banner := widget.NewBanner(widget.BannerNotice, i18n.T("handling.lan_off"), "", nil)
 		label := i18n.T("handling.lan_declare")
+
 		effect := i18n.T("handling.lan_declare_help")
 		if status.Declared {
 			banner = widget.NewBanner(widget.BannerError, i18n.T("handling.lan_failed"), "", nil)
 			label = i18n.T("handling.lan_end")
 			effect = i18n.T("handling.lan_end_help")
 		}
+
 		if status.IsActive() {
 			banner = widget.NewBanner(widget.BannerSuccess, i18n.T("handling.lan_on"), "", nil)
 		}
+
 		objects := append(r.Status(), banner)
 		for _, problem := range status.Problems {
 			if key, ok := problemKeys[problem]; ok {
 				objects = append(objects, widget.NewText("• "+i18n.T(key), widget.StyleBody))
 			}
 		}
+
 		if status.Declared {
 			objects = append(objects, help(
 				"handling.lan_declared_by",
@@ -159,6 +173,7 @@ func (p Pages) IndependentLAN() *section.View {
 				datefmt.TimeAndDate(status.At.In(workday.VietnamTimeZone)),
 			))
 		}
+
 		return append(objects, help("handling.lan_help"), widget.NewWrappingRow(theme.Gap,
 			widget.NewButton(label, widget.ButtonTinted, func() {
 				p.Host.Confirm(widget.Confirmation{

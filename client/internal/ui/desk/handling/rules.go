@@ -76,12 +76,14 @@ func (p *rulesPage) checkBox(key string, isChecked bool, set func(bool)) fyne.Ca
 func (p *rulesPage) build() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	title := i18n.T("handling.add")
+
 	saveLabel := i18n.T("handling.choose_files")
 	if !p.isNew() {
 		title = i18n.T("handling.title")
 		saveLabel = i18n.T("common.save")
 		objects = append(objects, widget.NewText(p.title, widget.StyleHeading))
 	}
+
 	if !p.isNew() && p.rules.Grade == "" {
 		objects = append(objects, p.checkBox("handling.protect", p.rules.Watermark, func(on bool) {
 			p.rules = (meeting.Handling{})
@@ -90,15 +92,18 @@ func (p *rulesPage) build() fyne.CanvasObject {
 			}
 		}))
 	}
+
 	objects = append(objects, help("handling.watermark_help"))
 	if p.rules.IsConfidential() {
 		objects = slices.Concat(objects, p.buildLimits(), []fyne.CanvasObject{widget.Divider()}, p.buildGrade())
 	}
+
 	footer := []fyne.CanvasObject{widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, p.Host.Back),
 		widget.NewButton(saveLabel, widget.ButtonFilled, p.submit))}
 	if p.saveErr != nil {
 		footer = slices.Insert(footer, 0, fyne.CanvasObject(widget.NewBanner(widget.BannerError, i18n.ErrorMessage(p.saveErr), "", nil)))
 	}
+
 	return pane.FormLayout(title, p.Host.Back, widget.Column(theme.Gap, footer...), objects...)
 }
 
@@ -107,24 +112,29 @@ func (p *rulesPage) buildLimits() (objects []fyne.CanvasObject) {
 	if !p.isNew() && !p.saved.IsConfidential() {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("handling.earlier_copies"), "", nil))
 	}
+
 	times := []meeting.RecallTime{meeting.RecallAfterMeeting, meeting.RecallAfterItem}
 	if !p.isNew() {
 		times = append(times, meeting.RecallNow)
 	}
+
 	if p.rules.Grade == "" {
 		times = slices.Insert(times, 0, "")
 		objects = append(objects, p.checkBox("handling.no_download", p.rules.NoDownload, func(on bool) { p.rules.NoDownload = on }),
 			p.checkBox("handling.no_offline", p.rules.NoOffline, func(on bool) { p.rules.NoOffline = on }))
 	}
+
 	var labels []string
 	for _, t := range times {
 		labels = append(labels, i18n.T(recallKeys[t]))
 	}
+
 	recall := form.NewOptionGroup(false, labels, slices.Index(times, p.rules.Recall))
 	recall.OnChange = func() {
 		p.rules.Recall = times[recall.SelectedIndex()]
 		p.Host.Refresh()
 	}
+
 	return append(objects, recall.Object(i18n.T("handling.recall")), help("handling.recall_help"))
 }
 
@@ -139,6 +149,7 @@ func (p *rulesPage) buildGrade() []fyne.CanvasObject {
 	case !p.lan.Value.IsActive():
 		return []fyne.CanvasObject{help("refusal.needs_independent_lan")}
 	}
+
 	return []fyne.CanvasObject{p.checkBox("handling.secret", p.rules.Grade != "", func(on bool) {
 		p.rules.Grade = ""
 		if on {
@@ -156,6 +167,7 @@ func (p *rulesPage) submit() {
 		save()
 		return
 	}
+
 	p.Host.Confirm(widget.Confirmation{
 		Title:       i18n.T("handling.secret_ask"),
 		HelpText:    i18n.T("refusal.grade_is_final"),
@@ -170,6 +182,7 @@ func Summary(rules meeting.Handling) string {
 	if !rules.IsConfidential() {
 		return ""
 	}
+
 	parts := []string{i18n.T("handling.watermarked")}
 	if rules.NoDownload {
 		parts = append(parts, i18n.T("handling.no_download"))
@@ -180,5 +193,6 @@ func Summary(rules meeting.Handling) string {
 	if key, ok := recallKeys[rules.Recall]; ok && rules.Recall != meeting.RecallNow {
 		parts = append(parts, i18n.T(key))
 	}
+
 	return i18n.JoinWithDots(parts...)
 }

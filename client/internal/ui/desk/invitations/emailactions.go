@@ -54,6 +54,7 @@ func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 		}
 		return inv.status.Value.People[n], true
 	}
+
 	h.PushPanel(func() (any, bool) {
 		p, ok := find()
 		return []any{p, inv.status.Value.Text, inv.status.IsPending(), device.ErrorCode(inv.status.Err)}, ok
@@ -70,6 +71,7 @@ func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 		if p.Code != "" && p.ServerReply != "" {
 			objects = append(objects, widget.NewText(i18n.T("emails.server_said", p.ServerReply), widget.StyleSecondary))
 		}
+
 		key := "emails.send_one"
 		which := protocol.SendInvitations{People: []meeting.PersonID{id}}
 		switch {
@@ -81,11 +83,13 @@ func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 		case p.State != "":
 			key = "emails.send_again"
 		}
+
 		again := widget.NewButton(i18n.T(key), widget.ButtonFilled, func() {
 			h.Back()
 			inv.sendInvitationEmails(which)
 		}).WithIcon(icons.Send)
 		again.SetEnabled(!inv.status.IsPending())
+
 		buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("emails.copy_one"), widget.ButtonTinted, func() {
 			h.Back()
 			inv.copyTextMessage(id)
@@ -93,19 +97,23 @@ func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 		if inv.isAvailable() && inv.status.Value.Mail && (p.Mail != "" || p.State != "") {
 			buttons = append(buttons, again)
 		}
+
 		if inv.services.Agenda.Meetings().CanAdminister {
 			buttons = append([]fyne.CanvasObject{
 				widget.NewButton(i18n.T("emails.contact"), widget.ButtonTinted, func() { inv.editContact(p) }).WithIcon(icons.Pencil),
 			}, buttons...)
 		}
+
 		var notices []fyne.CanvasObject
 		if inv.status.Err != nil {
 			notices = append(notices, widget.NewBanner(widget.BannerError, i18n.ErrorMessage(inv.status.Err), "", nil))
 		}
+
 		message := []fyne.CanvasObject{
 			widget.NewText(i18n.T("emails.message"), widget.StyleStrong),
 			widget.NewText(cmp.Or(p.Text, inv.status.Value.Text), widget.StyleBody),
 		}
+
 		return pane.FormLayout(
 			i18n.T("desk.column_delivery"),
 			h.Back,
@@ -128,6 +136,7 @@ func deliveryDetails(invitee protocol.Invitee) string {
 		at := invitee.At.In(workday.VietnamTimeZone)
 		return i18n.T("emails.at", datefmt.Time(at), datefmt.Date(at))
 	}
+
 	return ""
 }
 
@@ -166,5 +175,6 @@ func (inv *Pages) openContactForm(invitee protocol.Invitee, current roster.Conta
 		h.Send(protocol.SaveContact.With(contact, string(invitee.Person)).Call, f.BeginRequest(inv.reloadStatus))
 		return nil
 	}
+
 	f.Open(i18n.T("emails.contact"), i18n.T("common.save"), widget.NewText(invitee.Name, widget.StyleHeading), mail.Field, phone.Field)
 }

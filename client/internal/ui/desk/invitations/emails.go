@@ -37,15 +37,18 @@ func (inv *Pages) Update() {
 			inv.sendDueEmails()
 		}
 	}
+
 	if !inv.isAvailable() {
 		return
 	}
+
 	if row := inv.document(); row.State == official.Issued && row.Version != inv.issuedVersion {
 		inv.issuedVersion = row.Version
 		inv.meetingDetailsAtLastRequest = nil
 		// its e-mails are queued after the event
 		time.AfterFunc(pollInterval, func() { inv.host.Lifecycle.RunOnMainThread(inv.reloadStatus) })
 	}
+
 	inv.reloadIfChanged()
 }
 
@@ -85,10 +88,12 @@ func (inv *Pages) schedulePoll(revision int) {
 	if inv.countEmails("waiting") == 0 && inv.status.Value.Due == 0 {
 		return
 	}
+
 	after := BackgroundPollInterval
 	if inv.isShown && inv.countEmails("waiting") > 0 {
 		after = pollInterval
 	}
+
 	time.AfterFunc(after, func() {
 		inv.host.Lifecycle.RunOnMainThread(func() {
 			if revision == inv.status.Revision {
@@ -144,5 +149,6 @@ func (inv *Pages) deliveryState(invitee protocol.Invitee) string {
 	case hasMailServer && invitee.Mail == "":
 		return "missing"
 	}
+
 	return "due"
 }

@@ -40,14 +40,17 @@ func TestResendWithdrawAndPhoneList(t *testing.T) {
 		if saved != "danh-ba.xlsx /v1/meetings/m/phones" {
 			t.Errorf("saved %q", saved)
 		}
+
 		b.TapCard("Lê Thu Hà")
 		b.PressButton(i18n.T("emails.send_again"))
 		b.PressMenuItem("desk.row_actions", i18n.T("emails.withdraw"))
 		b.PressButton(i18n.T("emails.withdraw"))
+
 		if !b.ShowsText(i18n.T("emails.kind.withdrawn")) ||
 			slices.ContainsFunc(b.UI.menu(), func(i widget.MenuItem) bool { return i.Label == i18n.T("emails.withdraw") }) {
 			t.Error("the withdrawal is not shown, or is still offered")
 		}
+
 		b.TapCard("Đỗ Thị Lan")
 		b.PressButton(i18n.T("emails.withdraw_again"))
 		b.AssertCalls(
@@ -100,6 +103,7 @@ func TestContactFormShowsCurrentAddress(t *testing.T) {
 		if len(desktest.FindAll[*input.TextField](b.Canvas)) > 0 || !b.ShowsText(i18n.Refusal("network")) {
 			t.Error("the form opened although the contacts could not be loaded")
 		}
+
 		b.Fake.ErrToReturn = nil
 		b.PressButton(i18n.T("emails.contact"))
 		b.TextFieldAt(1).SetText("0987654321")

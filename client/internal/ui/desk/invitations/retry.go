@@ -18,12 +18,15 @@ func (inv *Pages) retryAllButton() []fyne.CanvasObject {
 			request.People = append(request.People, p.Person)
 		}
 	}
+
 	if len(request.People) == 0 {
 		return nil
 	}
+
 	retry := widget.NewButton(i18n.N("emails.retry_all", len(request.People)), widget.ButtonTinted, func() {
 		inv.sendInvitationEmails(request)
 	}).WithIcon(icons.RefreshCw)
 	retry.SetEnabled(!inv.status.IsPending())
+
 	return []fyne.CanvasObject{widget.NewWrappingRow(0, retry)}
 }

@@ -19,6 +19,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		showEmailPage,
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"letters-phone-en-dark",
@@ -28,6 +29,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.DarkTheme,
 		showEmailPage,
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"letter",
@@ -40,6 +42,7 @@ func TestScreenshots(t *testing.T) {
 			b.UI.openInviteeDeliveryStatus("ha")
 		},
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"letters-away-200",

@@ -44,11 +44,13 @@ func (inv *Pages) NextStep() (step pane.Step) {
 	case v.InvitationResponses.UnansweredCount > 0 && !inv.isCancelled():
 		step.Missing = i18n.N("desk.unanswered", v.InvitationResponses.UnansweredCount)
 	}
+
 	if n := inv.countEmails("old"); n > 0 && inv.isAvailable() {
 		step.Missing = i18n.N("emails.old_count", n)
 	} else if n := inv.countEmails(protocol.EmailRefused); n > 0 && inv.isAvailable() {
 		step.Missing = i18n.JoinWithDots(i18n.T("emails.kind.refused"), i18n.N("desk.audience_count", n))
 	}
+
 	return step
 }
 
@@ -61,13 +63,16 @@ func (inv *Pages) confirmSending() {
 	if inv.meeting.RefuseSending() {
 		return
 	}
+
 	isOnline := v.Status.ConnState == session.ConnLive && inv.status.IsLoaded
 	mails := isOnline && inv.status.Value.Due > 0
+
 	isIssued := inv.document().State == official.Issued
 	column := widget.Column(theme.Gap, widget.NewText(i18n.T("desk.step_send"), widget.StyleHeading))
 	for _, line := range inv.describeSending(isOnline, isIssued) {
 		column.Add(widget.NewText(line, widget.StyleBody))
 	}
+
 	dialog := widget.NewDialog(widget.NewScroll(column), 640)
 	button := func(key string, kind widget.ButtonKind, run func()) fyne.CanvasObject {
 		return widget.NewButton(i18n.T(key), kind, func() {
@@ -75,17 +80,20 @@ func (inv *Pages) confirmSending() {
 			run()
 		})
 	}
+
 	send := func() {
 		if inv.publish() && mails {
 			inv.mailsAfterPublishing = true
 			inv.host.Refresh()
 		}
 	}
+
 	sign := func() {
 		if inv.publish() {
 			inv.openDocument()
 		}
 	}
+
 	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("common.cancel"), widget.ButtonPlain, dialog.Hide)}
 	if isIssued || !isOnline {
 		buttons = append(buttons, button("common.send", widget.ButtonFilled, send))
@@ -95,6 +103,7 @@ func (inv *Pages) confirmSending() {
 			button("desk.send_sign_first", widget.ButtonFilled, sign),
 		)
 	}
+
 	dialog.WithFooter(buttons...).ShowOn(c)
 }
 
@@ -106,6 +115,7 @@ func (inv *Pages) describeSending(isOnline, isIssued bool) (lines []string) {
 			lines = append(lines, line)
 		}
 	}
+
 	missing := inv.countEmails("missing")
 	unreachable := 0
 	for _, u := range v.UnitRows {
@@ -113,6 +123,7 @@ func (inv *Pages) describeSending(isOnline, isIssued bool) (lines []string) {
 			unreachable++
 		}
 	}
+
 	add(v.Phase == meeting.Draft, i18n.N("desk.send_app", len(inv.invitees())))
 	add(!isOnline, i18n.T("desk.send_offline"))
 	add(isOnline && !status.Mail, i18n.T("desk.send_no_mail"))
@@ -121,6 +132,7 @@ func (inv *Pages) describeSending(isOnline, isIssued bool) (lines []string) {
 	add(unreachable > 0, i18n.N("desk.lacking_unit_admin", unreachable)+".")
 	add(isOnline && !isIssued && status.Mail, i18n.T("desk.send_unsigned"))
 	add(isOnline && !isIssued && !status.Mail, i18n.T("desk.send_unsigned_no_mail"))
+
 	return lines
 }
 
@@ -130,11 +142,13 @@ func (inv *Pages) publish() bool {
 	if m.View.Phase != meeting.Draft {
 		return true
 	}
+
 	err := m.Submit(meeting.Publish{})
 	if err == nil {
 		m.RecordUndoStep(meetingedit.UndoStep{Description: i18n.T("desk.did_publish")})
 		m.ShowSent(i18n.T("desk.did_publish"), func() bool { return m.View.Phase != meeting.Draft })
 	}
+
 	m.ShowCommandResult(err)
 	return err == nil
 }

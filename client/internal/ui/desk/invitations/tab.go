@@ -39,6 +39,7 @@ func (inv *Pages) NewTab() pane.Tab {
 	t.register.Empty = func() fyne.CanvasObject {
 		return widget.EmptyState(icons.Users, i18n.T("desk.nobody_invited"), i18n.T("desk.nobody_invited_help"), nil)
 	}
+
 	t.register.Table.OnActivated = func(id string) {
 		if !strings.HasPrefix(id, unitPrefix) {
 			inv.openInviteeDeliveryStatus(meeting.PersonID(id))
@@ -46,6 +47,7 @@ func (inv *Pages) NewTab() pane.Tab {
 			inv.options.Participants.OpenInvitedUnits()
 		}
 	}
+
 	side := pane.ScrollColumn(t.side.Object())
 	t.content = pane.NewResponsive(func(isWide bool) fyne.CanvasObject {
 		t.register.SetActions()
@@ -57,6 +59,7 @@ func (inv *Pages) NewTab() pane.Tab {
 		}))
 		return t.register.Object()
 	})
+
 	return t
 }
 
@@ -68,6 +71,7 @@ func (t *tab) Refresh() {
 	if v.Exists {
 		t.reloadIfChanged()
 	}
+
 	t.rows.RebuildIfChanged(
 		[]any{invitationFingerprint(v), t.status.Value, v.InvitationResponses, v.UnitRows, v.Phase},
 		func() fyne.CanvasObject {
@@ -75,6 +79,7 @@ func (t *tab) Refresh() {
 			return nil
 		},
 	)
+
 	checks := t.options.Checks()
 	model := []any{
 		checks.Model,
@@ -115,6 +120,7 @@ func (t *tab) fillRegister() {
 		},
 			table.Column{Title: i18n.T("desk.column_reply"), Width: 170, Stretch: 3, IsFilter: true})
 	}
+
 	var rows []table.Row
 	add := func(id string, cells ...table.Cell) {
 		rows = append(rows, table.Row{ID: id, Cells: cells[:len(columns)]})
@@ -127,16 +133,20 @@ func (t *tab) fillRegister() {
 		} else if len(u.AdminNames) == 0 {
 			channel = table.Cell{Text: strings.Join(u.AttendeeNames, ", ")}
 		}
+
 		if len(u.AttendeeNames) > 0 {
 			named = table.ChipCell(i18n.T("desk.unit_named", len(u.AttendeeNames)), widget.ChipPositive)
 		}
+
 		add(unitPrefix+string(u.ID), table.Cell{Text: u.Name, Icon: icons.Landmark}, table.Cell{}, channel, table.Cell{}, named)
 	}
+
 	replies := t.options.Participants.ReplyCells()
 	deliveries := map[meeting.PersonID]protocol.Invitee{}
 	for _, p := range t.status.Value.People {
 		deliveries[p.Person] = p
 	}
+
 	for _, p := range t.invitees() {
 		delivery := deliveries[p.Person]
 		delete(deliveries, p.Person)
@@ -149,6 +159,7 @@ func (t *tab) fillRegister() {
 			replies[p.Person],
 		)
 	}
+
 	for _, p := range t.status.Value.People { // those who are no longer invited
 		if _, ok := deliveries[p.Person]; ok {
 			add(
@@ -161,6 +172,7 @@ func (t *tab) fillRegister() {
 			)
 		}
 	}
+
 	t.register.Set(columns, rows)
 }
 
@@ -178,6 +190,7 @@ func receivesCell(items []agenda.ItemRow, p meeting.Participant) table.Cell {
 			excluded = append(excluded, i.Number)
 		}
 	}
+
 	switch {
 	case len(included) == 0 && len(items) > 0:
 		return table.ChipCell(i18n.T("desk.no_items"), widget.ChipWaiting)
@@ -186,6 +199,7 @@ func receivesCell(items []agenda.ItemRow, p meeting.Participant) table.Cell {
 	case len(excluded) < len(included) && len(included)+len(excluded) == len(items):
 		return table.Cell{Text: i18n.T("desk.all_items_except", strings.Join(excluded, ", "))}
 	}
+
 	return table.Cell{Text: i18n.T("desk.some_items", strings.Join(included, ", "))}
 }
 
@@ -226,9 +240,11 @@ func (t *tab) buildProblems() (out []fyne.CanvasObject) {
 	} else if code := t.mailServerError(); code != "" {
 		out = append(out, widget.NewBanner(widget.BannerOffline, i18n.T("emails.why."+code), "", nil))
 	}
+
 	if !t.isAvailable() {
 		return out
 	}
+
 	return slices.Concat(out, t.outdatedCopyBanners(), t.retryAllButton())
 }
 
@@ -242,10 +258,12 @@ func (t *tab) buildDocument() []fyne.CanvasObject {
 	case official.Submitted, official.Approved:
 		state = i18n.T("desk.invitation_in_progress")
 	}
+
 	openKey := "desk.invitation_view"
 	if t.isAvailable() && !t.isCancelled() && t.document().State != official.Issued {
 		openKey = "desk.invitation_open"
 	}
+
 	buttons.Add(widget.NewButton(i18n.T(openKey), widget.ButtonTinted, t.openDocument).WithIcon(icons.FileText))
 	if v := t.meeting.View; v.Phase == meeting.Draft && v.CanEdit && !v.IsUnitDraft {
 		buttons.Add(widget.NewButton(i18n.T("desk.send_sign_first"), widget.ButtonTinted, t.confirmSending))
@@ -253,10 +271,12 @@ func (t *tab) buildDocument() []fyne.CanvasObject {
 	if t.isAvailable() && t.status.IsLoaded {
 		buttons.Add(widget.NewButton(i18n.T("emails.copy"), widget.ButtonPlain, func() { t.copyTextMessage("") }))
 	}
+
 	more := widget.NewIconButton(icons.Ellipsis, i18n.T("desk.row_actions"), nil).WithoutLabel()
 	more.OnTapped = func() { widget.ShowMenu(pane.CanvasOf(more), t.menu()...) }
 	more.Hidden = len(t.menu()) == 0
 	heading := widget.Row(8, 0, widget.NewText(i18n.T("desk.invitation"), widget.StyleCardTitle), more)
+
 	return []fyne.CanvasObject{widget.Column(0, heading, widget.NewText(state, widget.StyleSecondary)), buttons}
 }
 
@@ -266,6 +286,7 @@ func (inv *Pages) menu() (out []widget.MenuItem) {
 			out = append(out, widget.MenuItem{Icon: icon, Label: label, Run: run})
 		}
 	}
+
 	status := inv.status.Value
 	mayMail := inv.isAvailable() && !inv.isCancelled()
 	for _, format := range [][2]string{{"official.draft_pdf", ".pdf"}, {"official.draft_word", ".docx"}} {
@@ -274,6 +295,7 @@ func (inv *Pages) menu() (out []widget.MenuItem) {
 			inv.download(protocol.GetOfficialDraft.At(inv.meeting.ID, protocol.DraftInvitation+format[1]), "")
 		})
 	}
+
 	add(inv.host.Save != nil && !inv.meeting.View.Form.Starts.IsZero(), icons.Calendar, i18n.T("desk.invitation_ics"), func() {
 		inv.download(protocol.GetMeetingCalendar.At(inv.meeting.ID), i18n.T("invitation.file"))
 	})
@@ -282,5 +304,6 @@ func (inv *Pages) menu() (out []widget.MenuItem) {
 	add(mayMail && !status.Withdrawn && slices.ContainsFunc(status.People, func(p protocol.Invitee) bool {
 		return p.State == protocol.EmailSent || p.State == protocol.EmailWaiting
 	}), icons.X, i18n.T("emails.withdraw"), inv.confirmAndWithdrawInvitations)
+
 	return out
 }

@@ -13,6 +13,7 @@ import (
 func TestReceivesCellFollowsTheAudiences(t *testing.T) {
 	items := desktest.DraftMeetingView().Items // item 5 is restricted to lan
 	items[1].Audience = []meeting.PersonID{"guest"}
+
 	guest := []meeting.Role{meeting.Guest}
 	for want, p := range map[string]meeting.Participant{
 		i18n.T("desk.all_items"):             {Person: "lan"},
@@ -24,6 +25,7 @@ func TestReceivesCellFollowsTheAudiences(t *testing.T) {
 			t.Errorf("%s receives %q, want %q", p.Person, got, want)
 		}
 	}
+
 	items[4].CanReadDocuments = false
 	items[4].Audience = nil
 	if got, want := receivesCell(items, meeting.Participant{Person: "lan"}).Text, i18n.T("desk.some_items", "1, 2, 3, 4, 6"); got != want {

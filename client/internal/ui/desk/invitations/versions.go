@@ -24,9 +24,11 @@ func describeChanges(changes []string) string {
 			names = append(names, i18n.T(key))
 		}
 	}
+
 	if len(names) == 0 {
 		return ""
 	}
+
 	return i18n.T("emails.changed", strings.Join(names, ", "))
 }
 
@@ -47,6 +49,7 @@ func (inv *Pages) outdatedCopyBanners() (out []fyne.CanvasObject) {
 	}) {
 		return nil
 	}
+
 	for _, c := range copies {
 		if key := "emails.old_copy." + c.Form; len(c.Changes) > 0 && i18n.HasTranslation(key) &&
 			(c.Form != protocol.InvitationAsIssued || !inv.isCancelled()) {
@@ -55,6 +58,7 @@ func (inv *Pages) outdatedCopyBanners() (out []fyne.CanvasObject) {
 			out = append(out, widget.NewBanner(widget.BannerNotice, message, "", nil))
 		}
 	}
+
 	return out
 }
 

@@ -34,22 +34,26 @@ func (e *FormEditTracker[F]) Save(edited F) error {
 	if !ok {
 		return device.NewError(meeting.NotFound)
 	}
+
 	want := e.Merge(now, e.BaseValue, edited, false)
 	if !e.Equal(now, want) {
 		if err := e.Set(now, want); err != nil {
 			return err
 		}
+
 		// Undo also reverts the commands' side effects, such as adding a presenter to the audience.
 		e.Session.Reload()
 		if saved, ok := e.Current(); ok {
 			want = e.Merge(want, now, saved, false)
 		}
+
 		if e.Session.History.isNextToUndo(e.step) {
 			e.change.AddEdit(now, now, want, e.Merge)
 		} else {
 			e.beginUndoStep(now, want)
 		}
 	}
+
 	e.BaseValue = edited
 	return nil
 }
@@ -71,9 +75,11 @@ func (e *FormEditTracker[F]) applyChange(from, to F) error {
 	if !ok {
 		return device.NewError(meeting.NotFound)
 	}
+
 	want := e.Merge(now, from, to, true)
 	if e.Equal(now, want) {
 		return nil
 	}
+
 	return e.Set(now, want)
 }

@@ -29,15 +29,18 @@ func DoEach[T any](m *Session, elements []T, descriptionKey string, do func(T) e
 			break
 		}
 	}
+
 	m.History.batch = nil
 	if len(steps) == 0 {
 		return err
 	}
+
 	var undo, redo []func() error
 	for _, s := range steps {
 		undo = append(undo, s.Undo)
 		redo = append(redo, s.Redo)
 	}
+
 	slices.Reverse(undo)
 	merged := UndoStep{Description: i18n.N(descriptionKey, len(steps)), Redo: m.inSequence(redo)}
 	if !slices.ContainsFunc(undo, func(f func() error) bool { return f == nil }) {
@@ -46,6 +49,7 @@ func DoEach[T any](m *Session, elements []T, descriptionKey string, do func(T) e
 	if len(steps) == 1 && steps[0].Description != "" {
 		merged.Description = steps[0].Description
 	}
+
 	m.RecordUndoStep(merged)
 	return err
 }
@@ -80,17 +84,21 @@ func (m *Session) Notices() []fyne.CanvasObject {
 			func() { m.ShowCommandResult(nil) },
 		))
 	}
+
 	if m.Notice != "" {
 		banners = append(banners, widget.NewBanner(widget.BannerNotice, m.Notice, i18n.T("common.close"), func() { m.SetNotice("") }))
 	}
+
 	if m.isSendRefused {
 		banners = append(banners, widget.NewBanner(widget.BannerNotice, i18n.T("desk.send_not_ready"), i18n.T("common.close"), func() {
 			m.isSendRefused = false
 			m.Host.Refresh()
 		}))
 	}
+
 	if b := m.UndoBanner(); b != nil {
 		banners = append(banners, b)
 	}
+
 	return banners
 }

@@ -45,10 +45,12 @@ func (m *Session) RecordUndoStep(s UndoStep) *UndoStep {
 		m.Reload()
 		return &s
 	}
+
 	h.undoStack = append(h.undoStack, &s)
 	h.undoStack = h.undoStack[max(0, len(h.undoStack)-pane.MaxUndoSteps):]
 	h.redoStack = nil
 	m.ShowUndoNotice(s.Description)
+
 	return &s
 }
 
@@ -122,12 +124,14 @@ func (m *Session) Undo() {
 	if n == 0 || !m.View.CanEdit {
 		return
 	}
+
 	s := h.undoStack[n-1]
 	if s.Undo == nil {
 		m.ShowUndoNotice(i18n.T("desk.undo_not", s.Description))
 		m.Host.Refresh()
 		return
 	}
+
 	h.undoStack = h.undoStack[:n-1]
 	err := s.Undo()
 	if err == nil {
@@ -136,6 +140,7 @@ func (m *Session) Undo() {
 	} else {
 		m.ShowUndoNotice(i18n.T("desk.undo_not", s.Description))
 	}
+
 	m.ShowCommandResult(err)
 }
 
@@ -146,13 +151,16 @@ func (m *Session) Redo() {
 	if n == 0 || !m.View.CanEdit {
 		return
 	}
+
 	s := h.redoStack[n-1]
 	h.redoStack = h.redoStack[:n-1]
+
 	err := s.Redo()
 	if err == nil {
 		h.undoStack = append(h.undoStack, s)
 		m.ShowUndoNotice(s.Description)
 	}
+
 	m.ShowCommandResult(err)
 }
 
@@ -162,6 +170,7 @@ func (m *Session) UndoBanner() fyne.CanvasObject {
 	if h.noticeText() == "" || !m.View.CanEdit {
 		return nil
 	}
+
 	action := ""
 	do := func() {}
 	if n := len(h.undoStack); n > 0 && h.FooterMessage == h.undoStack[n-1].Description && h.undoStack[n-1].Undo != nil {
@@ -171,9 +180,11 @@ func (m *Session) UndoBanner() fyne.CanvasObject {
 		action = i18n.T("common.redo")
 		do = m.Redo
 	}
+
 	if text := h.noticeText(); text != h.FooterMessage { // the step is still running
 		return widget.NewBanner(widget.BannerNotice, text, action, do)
 	}
+
 	return widget.NewBanner(widget.BannerSuccess, h.FooterMessage, action, do)
 }
 

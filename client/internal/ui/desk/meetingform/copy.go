@@ -34,45 +34,54 @@ func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool
 		HostUnit:      source.HostUnit,
 		FormOfAddress: mf.services.MeetingAdmin.MeetingEditorView(source.ID).Form.FormOfAddress,
 	}
+
 	m.Title, m.Starts = guessNextTitleAndStart(source.Title, source.Starts, mf.host.Now())
 	m.Starts = avoidDayOff(mf.services.RoomAdmin.Org().Room.DaysOff, source.Starts, m.Starts)
 	if !source.Ends.IsZero() {
 		m.Ends = source.Ends.AddDate(0, 0, daysBetween(source.Starts, m.Starts))
 	}
+
 	x := newMeetingFields(mf, "from "+source.ID, m)
 	what := newCopyPreviewPanel(mf, source.ID)
 	if !sourceIsOpen {
 		x.form.OnClosed = func() { mf.services.Device.LeaveMeeting(source.ID) }
 	}
+
 	ready, _ := what.refresh()
 	updateConflicts := x.watchConflicts(mf, "", source.ID)
 	x.form.OnModelChange = func() {
 		updateConflicts()
 		isReady, built := what.refresh()
 		wasReady := ready
+
 		ready = isReady
 		if ready && !wasReady && x.formOfAddress.SelectedIndex() == 0 { // the source meeting has just been loaded
 			address := mf.services.MeetingAdmin.MeetingEditorView(source.ID).Form.FormOfAddress
 			x.formOfAddress.Set(max(slices.Index(formsOfAddress, address), 0), true)
 		}
+
 		x.form.SubmitButton.SetEnabled(ready)
 		if built {
 			x.form.Refresh()
 		}
 	}
+
 	x.form.Save = func() error {
 		m, ok := x.readFormValues()
 		if !ok {
 			return nil
 		}
+
 		id, err := mf.services.MeetingAdmin.CopyMeeting(source.ID, m, what.selectedOptions())
 		if id == "" {
 			return err
 		}
+
 		x.form.Close()
 		mf.onCreated(id, err)
 		return nil
 	}
+
 	head := []fyne.CanvasObject{deskui.TextLineWithIcon(icons.Copy, i18n.T("desk.copy_of", source.Title))}
 	x.form.Open(i18n.T("desk.new_meeting"), i18n.T("desk.create"), append(head, x.objects(what.component.Object())...)...)
 	x.form.SubmitButton.SetEnabled(ready)
@@ -116,6 +125,7 @@ func (x *copyPreviewPanel) selectedOptions() desk.CopyOptions {
 		}
 		return byDefault
 	}
+
 	out := desk.CopyOptions{OtherItems: option(copyOtherItems, len(x.summary.Unfinished) == 0), ReviewTasks: option(copyReviewTasks, true)}
 	out.OtherDocuments = out.OtherItems && option(copyOtherDocuments, false)
 	for _, i := range x.summary.Unfinished {
@@ -123,6 +133,7 @@ func (x *copyPreviewPanel) selectedOptions() desk.CopyOptions {
 			out.Unfinished = append(out.Unfinished, i.ID)
 		}
 	}
+
 	return out
 }
 
@@ -131,6 +142,7 @@ func (x *copyPreviewPanel) refresh() (ready, rebuilt bool) {
 	var loaded bool
 	x.summary, loaded = x.forms.services.MeetingAdmin.PreviewCopy(x.sourceID)
 	gone := x.forms.services.MeetingAdmin.MeetingEditorView(x.sourceID).UnavailableErrorCode
+
 	rebuilt = x.component.RebuildIfChanged([]any{x.summary, loaded, gone}, func() fyne.CanvasObject {
 		switch {
 		case gone != "":
@@ -140,16 +152,19 @@ func (x *copyPreviewPanel) refresh() (ready, rebuilt bool) {
 		}
 		return x.build()
 	})
+
 	return loaded && gone == "", rebuilt
 }
 
 func (x *copyPreviewPanel) build() fyne.CanvasObject {
 	n := x.summary
 	selected := x.selectedOptions()
+
 	people := i18n.N("next.people", n.PersonCount)
 	if n.HasSeatPlan {
 		people = i18n.N("next.people_and_seats", n.PersonCount)
 	}
+
 	objects := []fyne.CanvasObject{widget.NewText(people, widget.StyleBody)}
 	addCheckBox := func(label string, on bool, onChange func(bool)) *form.OptionGroup {
 		box := form.NewOptionGroup(true, []string{label})
@@ -158,9 +173,11 @@ func (x *copyPreviewPanel) build() fyne.CanvasObject {
 		objects = append(objects, widget.NewWrappingRow(6, box.Buttons[0]))
 		return box
 	}
+
 	for _, i := range n.Unfinished {
 		addCheckBox(unfinishedItemLabel(i), slices.Contains(selected.Unfinished, i.ID), func(on bool) { x.chosenItems[i.ID] = on })
 	}
+
 	addCheckBox(i18n.T("next.review_tasks"), selected.ReviewTasks, func(on bool) { x.chosenOptions[copyReviewTasks] = on })
 	var items, documents *form.OptionGroup
 	if n.ItemCount > 0 {
@@ -171,6 +188,7 @@ func (x *copyPreviewPanel) build() fyne.CanvasObject {
 			}
 		})
 	}
+
 	if n.DocumentCount > 0 {
 		documents = addCheckBox(i18n.N("desk.copy_documents", n.DocumentCount), selected.OtherDocuments, func(on bool) {
 			x.chosenOptions[copyOtherDocuments] = on
@@ -178,9 +196,11 @@ func (x *copyPreviewPanel) build() fyne.CanvasObject {
 			items.Set(0, true)
 		})
 	}
+
 	if n.SkippedCount > 0 {
 		objects = append(objects, widget.NewText(i18n.N("desk.copy_left", n.SkippedCount), widget.StyleSecondary))
 	}
+
 	return widget.NewPanel(widget.Column(6, objects...))
 }
 
@@ -198,15 +218,18 @@ func guessNextTitleAndStart(title string, starts, now time.Time) (string, time.T
 	if starts.IsZero() {
 		return title, starts
 	}
+
 	starts, now = starts.Local(), now.Local()
 	isMonthly := false
 	if m := monthPattern().FindStringSubmatch(title); m != nil {
 		n, _ := strconv.Atoi(m[2])
 		isMonthly = n == int(starts.Month())
 	}
+
 	week := weekPattern().FindStringSubmatch(title)
 	_, number := starts.ISOWeek()
 	weekly := week != nil && strings.TrimLeft(week[2], "0") == strconv.Itoa(number)
+
 	next := starts
 	for month := starts.Month(); ; month = next.Month() {
 		next = next.AddDate(0, 0, 7)
@@ -220,29 +243,36 @@ func guessNextTitleAndStart(title string, starts, now time.Time) (string, time.T
 			break
 		}
 	}
+
 	if isMonthly {
 		title = monthPattern().ReplaceAllStringFunc(title, func(s string) string {
 			m := monthPattern().FindStringSubmatch(s)
 			month, _ := strconv.Atoi(m[2])
 			year, _ := strconv.Atoi(m[4])
+
 			if month > 12 { // "9 tháng 2026"
 				return s
 			}
+
 			moved := time.Date(year+next.Year()-starts.Year(), time.Month(month)+next.Month()-starts.Month(), 1, 0, 0, 0, 0, time.UTC)
 			if m[4] != "" {
 				m[4] = strconv.Itoa(moved.Year())
 			}
+
 			m[2] = strconv.Itoa(int(moved.Month()))
 			if moved.Month() <= time.February { // Decree 30/2020, appendix I
 				m[2] = "0" + m[2]
 			}
+
 			return m[1] + m[2] + m[3] + m[4]
 		})
 	}
+
 	if weekly {
 		_, number := next.ISOWeek()
 		title = weekPattern().ReplaceAllString(title, "${1}"+strconv.Itoa(number))
 	}
+
 	return title, next
 }
 

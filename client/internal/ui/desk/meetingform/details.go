@@ -26,6 +26,7 @@ func (d *DetailsForms) openDiscardForm() {
 	f := form.New(d.forms.host, "discard", d.meeting.ID)
 	reason := f.AddInput(i18n.T("discard.reason"), i18n.T("discard.reason_hint"), "", true, meeting.MaxReason)
 	reason.ShowPresets(i18n.T("discard.twice"), i18n.T("discard.not_held"), i18n.T("discard.mistake"))
+
 	f.Save = func() error {
 		// Not queued while offline, because a colleague might edit the draft before the command arrives.
 		d.forms.host.Send(session.Command(d.meeting.ID, meeting.Discard{Reason: reason.Value()}), f.BeginRequest(func() {
@@ -33,6 +34,7 @@ func (d *DetailsForms) openDiscardForm() {
 		}))
 		return nil
 	}
+
 	f.Open(i18n.T("discard.title"), i18n.T("discard.title"), widget.NewText(d.meeting.View.Title, widget.StyleHeading),
 		widget.NewText(i18n.T("discard.help"), widget.StyleSecondary), reason.Object())
 }
@@ -49,11 +51,13 @@ func mergeMeeting(current, from, to desk.MeetingForm, ifUnchanged bool) desk.Mee
 	form.MergeField(&current.FormOfAddress, from.FormOfAddress, to.FormOfAddress, ifUnchanged)
 	form.MergeField(&current.Body, from.Body, to.Body, ifUnchanged)
 	form.MergeField(&current.HostUnit, from.HostUnit, to.HostUnit, ifUnchanged)
+
 	// Treat the start and end times as one field. If the edit changed either time, both times are copied together.
 	times := !from.Starts.Equal(to.Starts) || !from.Ends.Equal(to.Ends)
 	if times && (!ifUnchanged || current.Starts.Equal(from.Starts) && current.Ends.Equal(from.Ends)) {
 		current.Starts, current.Ends = to.Starts, to.Ends
 	}
+
 	return current
 }
 
@@ -72,6 +76,7 @@ func (d *DetailsForms) Open() {
 		},
 		Describe: func() string { return i18n.T("desk.did_details") },
 	}
+
 	x.form.Autosave = func() error { return e.Save(x.readValidValues(e.BaseValue)) }
 	x.formOfAddress.OnChange = x.form.ScheduleAutosave
 	x.form.ValidateAcrossFields = func() bool {
@@ -84,6 +89,7 @@ func (d *DetailsForms) Open() {
 		x.applyRemoteChanges(e.BaseValue, d.meeting.View.Form)
 		e.BaseValue = d.meeting.View.Form
 	}
+
 	objects := x.objects()
 	if v := d.meeting.View; v.CanReschedule && !v.Form.Starts.IsZero() { // autosaving a half-typed date would withdraw all replies
 		objects = append(x.organizerFields(),
@@ -93,5 +99,6 @@ func (d *DetailsForms) Open() {
 			widget.NewText(i18n.T("schedule.move_elsewhere"), widget.StyleSecondary),
 		)
 	}
+
 	x.form.Open(i18n.T("desk.details"), i18n.T("common.done"), objects...)
 }

@@ -50,6 +50,7 @@ func newMeetingFields(mf *Forms, draftID string, m desk.MeetingForm) *meetingFie
 	x.formOfAddress = form.NewOptionGroup(false, formOfAddressLabels(), max(slices.Index(formsOfAddress, m.FormOfAddress), 0))
 	x.addOrganizerFields(mf.services.RoomAdmin.Org(), m, true, true)
 	f.NonTextControlValues = func() any { return []any{x.formOfAddress.SelectedIndex(), x.body.Selected(), x.hostUnit.Selected()} }
+
 	return x
 }
 
@@ -63,12 +64,14 @@ func addScheduleInputs(mf *Forms, f *form.Form, m desk.MeetingForm) *meetingFiel
 		startTime: f.AddInput(i18n.T("desk.from"), i18n.T("desk.time_hint"), form.FormatTimeOfDay(m.Starts), false, 20),
 		endTime:   f.AddInput(i18n.T("desk.to"), i18n.T("desk.time_hint"), form.FormatTimeOfDay(m.Ends), false, 20),
 	}
+
 	x.lastDay = f.AddInput(i18n.T("desk.last_day"), i18n.T("desk.last_day_hint"), lastDayText(m), false, 20)
 	f.AddSuggestions(x.place, mf.services.RoomAdmin.People().HallNames())
 	f.ConfigureAsDateInput(x.firstDay)
 	f.ConfigureAsDateInput(x.lastDay)
 	f.ConfigureAsTimeInput(x.startTime)
 	f.ConfigureAsTimeInput(x.endTime)
+
 	return x
 }
 
@@ -129,6 +132,7 @@ func parseTimeRange(now time.Time, firstDay, fromClock, lastDay, toClock string)
 	case !dated:
 		return from, to, "", ""
 	}
+
 	from = first.AtMinuteOfDay(start)
 	if !ends && !other {
 		return from, to, "", ""
@@ -139,10 +143,12 @@ func parseTimeRange(now time.Time, firstDay, fromClock, lastDay, toClock string)
 	if !other {
 		last = first
 	}
+
 	to = last.AtMinuteOfDay(end)
 	if !to.After(from) {
 		return from, to, "to", i18n.T("desk.ends_before")
 	}
+
 	return from, to, "", ""
 }
 
@@ -162,15 +168,18 @@ func (x *meetingFields) readValidValues(base desk.MeetingForm) desk.MeetingForm 
 	if m.Body == "" && !x.isBodyCleared {
 		m.Body = base.Body
 	}
+
 	for _, in := range []*form.Input{x.firstDay, x.startTime, x.lastDay, x.endTime} {
 		if in.ErrorText() != "" {
 			return m
 		}
 	}
+
 	from, to, _, message := parseTimeRange(x.form.Now(), x.firstDay.Value(), x.startTime.Value(), x.lastDay.Value(), x.endTime.Value())
 	if message == "" {
 		m.Starts, m.Ends = from, to
 	}
+
 	return m
 }
 
@@ -183,6 +192,7 @@ func (x *meetingFields) applyRemoteChanges(base, current desk.MeetingForm) {
 	x.startTime.ApplyRemoteChange(form.FormatTimeOfDay(base.Starts), form.FormatTimeOfDay(current.Starts))
 	x.lastDay.ApplyRemoteChange(lastDayText(base), lastDayText(current))
 	x.endTime.ApplyRemoteChange(form.FormatTimeOfDay(base.Ends), form.FormatTimeOfDay(current.Ends))
+
 	if x.body.Selected() == base.Body {
 		x.body.Select(current.Body)
 	}

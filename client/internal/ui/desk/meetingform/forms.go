@@ -73,19 +73,23 @@ func (mf *Forms) OpenNewMeetingForm(earlier []agenda.MeetingRow) {
 		unfinished.refresh()
 	}
 	x.form.OnClosed = unfinished.close
+
 	x.form.Save = func() error {
 		m, ok := x.readFormValues()
 		if !ok {
 			return nil
 		}
+
 		id, err := unfinished.createMeeting(m)
 		if id == "" {
 			return err
 		}
+
 		x.form.Close()
 		mf.onCreated(id, err)
 		return nil
 	}
+
 	x.form.Open(i18n.T("desk.new_meeting"), i18n.T("desk.create"), x.objects(unfinished.component.Object())...)
 	unfinished.refresh()
 }
@@ -101,18 +105,22 @@ func (mf *Forms) OpenFromList(v agenda.MeetingsView, isCopy bool) {
 		mf.OpenNewMeetingForm(own(slices.Clone(v.Past)))
 		return
 	}
+
 	sources := own(slices.Concat(v.Past, v.Running, v.Upcoming))
 	list := table.NewRegister()
+
 	rows := make([]table.Row, len(sources))
 	for i, m := range sources {
 		when := table.Cell{Text: form.FormatDate(m.Starts), SortKey: table.TimeKey(m.Starts)}
 		rows[i] = table.Row{ID: strconv.Itoa(i), Cells: []table.Cell{{Text: m.Title}, when}}
 	}
+
 	list.Table.OnActivated = func(id string) {
 		i, _ := strconv.Atoi(id)
 		mf.host.Back()
 		mf.OpenCopyMeetingForm(sources[i], false)
 	}
+
 	list.Empty = func() fyne.CanvasObject { return widget.EmptyState(icons.Calendar, i18n.T("meetings.none"), "", nil) }
 	list.Set(
 		[]table.Column{
@@ -121,6 +129,7 @@ func (mf *Forms) OpenFromList(v agenda.MeetingsView, isCopy bool) {
 		},
 		rows,
 	)
+
 	help := widget.NewText(i18n.T("desk.copy_from_help"), widget.StyleSecondary)
 	mf.host.Stack.Push(pane.Page{IsPanel: true, Object: pane.PageLayout(i18n.T("desk.copy_from"), mf.host.Back, help, list.Object())})
 }

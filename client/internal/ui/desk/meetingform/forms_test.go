@@ -22,11 +22,13 @@ func TestInvalidFieldsShowErrors(t *testing.T) {
 		b.UI.forms.OpenNewMeetingForm(nil)
 		submitInvalidMeeting(b)
 		b.AssertCalls()
+
 		for _, key := range []string{"desk.needed", "desk.date_bad", "desk.time_bad"} {
 			if !b.ShowsText(i18n.T(key)) {
 				t.Errorf("%s is not shown", key)
 			}
 		}
+
 		b.TextFieldAt(0).SetText("Giao ban")
 		b.TextFieldAt(3).SetText("30/11/2026")
 		b.TextFieldAt(4).SetText("14:00")
@@ -141,6 +143,7 @@ func TestSuggestionsAppearOnlyForFocusedField(t *testing.T) {
 		if got := visibleSuggestions(b); got != nil {
 			t.Fatalf("suggestions while the title has the focus: %q", got)
 		}
+
 		next := func() { b.Canvas.(interface{ FocusNext() }).FocusNext() }
 		b.FocusedInput()
 		next()
@@ -148,19 +151,23 @@ func TestSuggestionsAppearOnlyForFocusedField(t *testing.T) {
 		if got := visibleSuggestions(b); !slices.Equal(got, []string{"Phiên họp chuyên đề"}) {
 			t.Fatalf("offered: %q", got)
 		}
+
 		test.Tap(desktest.FindAll[*form.Suggestion](b.Canvas)[0])
 		got := b.TextFieldAt(1).Text()
 		if got != "Phiên họp chuyên đề" || b.Canvas.Focused() != b.TextFieldAt(1).Focusable() || visibleSuggestions(b) != nil {
 			t.Errorf("taken: %q, still offered %q", got, visibleSuggestions(b))
 		}
+
 		test.Type(b.Canvas.Focused(), " 2")
 		if b.TextFieldAt(1).Text() != "Phiên họp chuyên đề 2" {
 			t.Errorf("typing after a suggestion gives %q", b.TextFieldAt(1).Text())
 		}
+
 		b.TextFieldAt(1).SetText("")
 		if len(visibleSuggestions(b)) != form.MaxSuggestions {
 			t.Errorf("the empty field offers %q", visibleSuggestions(b))
 		}
+
 		next()
 		if b.Canvas.Focused() != b.TextFieldAt(2).Focusable() ||
 			slices.ContainsFunc(visibleSuggestions(b), func(s string) bool { return strings.Contains(s, "Phiên họp") }) {
@@ -176,6 +183,7 @@ func TestFieldsSuggestRoomLists(t *testing.T) {
 		if !slices.Equal(b.Fake.Roster.SuggestionEntries(roster.ListOfMeetingKinds), lists.Meetings()) {
 			t.Error("a room without own lists does not use the built-in entries")
 		}
+
 		b.Fake.Roster.SuggestionLists = map[roster.ListName][]string{roster.ListOfMeetingKinds: {"Họp giao ban Đảng ủy"}}
 		b.Fake.Roster.Halls = []roster.Hall{{ID: "b", Name: "Phòng họp B"}}
 		b.UI.forms.OpenNewMeetingForm(nil)
@@ -184,6 +192,7 @@ func TestFieldsSuggestRoomLists(t *testing.T) {
 		if !b.ShowsText("Họp giao ban Đảng ủy") || b.ShowsText("Họp Ban Chỉ đạo") {
 			t.Error("the kinds of meeting are not the room's")
 		}
+
 		b.TextFieldAt(2).Focusable().FocusGained()
 		b.TextFieldAt(2).SetText("phòng")
 		if !b.ShowsText("Phòng họp B") {

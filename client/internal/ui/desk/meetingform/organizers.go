@@ -29,6 +29,7 @@ func proposedOrganizers(v admin.OrgView) desk.MeetingForm {
 	if body.Dissolved || body.IsCouncil || isUnitAdministrator {
 		return desk.MeetingForm{}
 	}
+
 	return desk.MeetingForm{Body: body.ID, HostUnit: body.Unit}
 }
 
@@ -40,19 +41,23 @@ func (x *meetingFields) addOrganizerFields(v admin.OrgView, m desk.MeetingForm, 
 	isLimited := isUnitDraft && !v.Room.People[v.Me.Person].IsSecretary() && structure.AdministersAny(v.Me.Person)
 	isForeign := func(unit org.UnitID) bool { return isLimited && !structure.Administers(v.Me.Person, unit) }
 	bodies := []org.BodyID{""}
+
 	var units []org.UnitID
 	if mayClear || structure.Units[m.HostUnit].ID == "" {
 		units = append(units, "")
 	}
+
 	for _, b := range structure.SortedBodies() {
 		if !b.Dissolved && !isForeign(b.Unit) || b.ID == m.Body {
 			bodies = append(bodies, b.ID)
 		}
 	}
+
 	units = slices.DeleteFunc(append(units, deskui.ActiveUnits(structure, m.HostUnit)...), isForeign)
 	if isForeign(m.HostUnit) && len(units) > 0 {
 		m.HostUnit = units[0]
 	}
+
 	none := i18n.T("units.not_chosen")
 	x.body = deskui.NewIDDropDown(i18n.T("bodies.title"), bodies, m.Body, func(id org.BodyID) input.MenuOption {
 		return input.MenuOption{Label: cmp.Or(structure.Bodies[id].Name, i18n.T("bodies.none_meets"))}
@@ -60,17 +65,20 @@ func (x *meetingFields) addOrganizerFields(v admin.OrgView, m desk.MeetingForm, 
 	x.hostUnit = deskui.NewIDDropDown(i18n.T("units.host"), units, m.HostUnit, deskui.UnitOption(structure, none))
 	wasCouncil := structure.Bodies[m.Body].IsCouncil
 	x.hostUnit.OnChanged = x.form.ScheduleAutosave
+
 	x.body.OnChanged = func() {
 		x.isBodyCleared = x.body.Selected() == ""
 		if unit := structure.Bodies[x.body.Selected()].Unit; unit != "" {
 			x.hostUnit.Select(unit)
 		}
+
 		isCouncil := structure.Bodies[x.body.Selected()].IsCouncil
 		if isCouncil {
 			x.proposeCouncilSession()
 		} else if wasCouncil {
 			x.clearCouncilSession()
 		}
+
 		wasCouncil = isCouncil
 		x.form.ScheduleAutosave()
 	}
@@ -112,5 +120,6 @@ func (x *meetingFields) organizerFields() []fyne.CanvasObject {
 	if len(fields) == 0 {
 		return nil
 	}
+
 	return []fyne.CanvasObject{pane.EqualColumnsOrStack(theme.Gap, 320, fields...)}
 }

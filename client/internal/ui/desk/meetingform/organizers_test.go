@@ -16,6 +16,7 @@ func TestChoosingABodyProposesItsUnit(t *testing.T) {
 		x.form.Open("", i18n.T("desk.create"), x.objects()...)
 		return x
 	}
+
 	suite.RunWithFake(t, desktest.FakeWithUnits(), desktest.WideWindowSize, func(b harness) {
 		x := open(b)
 		b.OpenDropDown(i18n.T("bodies.title"))
@@ -24,11 +25,13 @@ func TestChoosingABodyProposesItsUnit(t *testing.T) {
 			t.Errorf("%+v", m)
 		}
 	})
+
 	suite.Run(t, desktest.DraftMeetingView(), func(b harness) {
 		if open(b).organizerFields() != nil {
 			t.Error("an office without units has additional fields")
 		}
 	})
+
 	suite.TakeScreenshot(
 		t,
 		"details-with-body",
@@ -81,6 +84,7 @@ func TestChoosingACouncilProposesItsKindAndFormOfAddress(t *testing.T) {
 	f := desktest.FakeWithUnits()
 	f.Units.Room.Org.Bodies = map[org.BodyID]org.Body{"council": {ID: "council", Name: "Hội đồng nhân dân xã", IsCouncil: true},
 		"committee": {ID: "committee", Name: "Ủy ban nhân dân xã"}}
+
 	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
 		x := newMeetingFields(b.UI.forms, "new", desk.MeetingForm{})
 		x.form.Open("", i18n.T("desk.create"), x.objects()...)
@@ -89,6 +93,7 @@ func TestChoosingACouncilProposesItsKindAndFormOfAddress(t *testing.T) {
 		if m := x.readValidValues(desk.MeetingForm{}); m.Kind != councilSessionKind || m.FormOfAddress != meeting.Deputy {
 			t.Errorf("%+v", m)
 		}
+
 		b.OpenDropDown(i18n.T("bodies.title"))
 		b.PickOption("Ủy ban nhân dân xã")
 		if m := x.readValidValues(desk.MeetingForm{}); m.Kind != "" || m.FormOfAddress == meeting.Deputy {

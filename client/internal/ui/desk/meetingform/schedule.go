@@ -34,6 +34,7 @@ func (d *DetailsForms) Notices() []fyne.CanvasObject {
 			d.meeting.ShowCommandResult(d.meeting.Submit(meeting.Discard{Undo: true}))
 		})}
 	}
+
 	banners := conflictBanners(v.Conflicts)
 	for _, vote := range v.LateAdvanceVotes[:min(len(v.LateAdvanceVotes), maxConflictBanners)] {
 		deadline := vote.Deadline.Local()
@@ -44,6 +45,7 @@ func (d *DetailsForms) Notices() []fyne.CanvasObject {
 			nil,
 		))
 	}
+
 	return banners
 }
 
@@ -58,12 +60,14 @@ func (d *DetailsForms) Menu(onChanged func()) (out []widget.MenuItem) {
 			Run:   func() { d.OpenRescheduleForm(onChanged) },
 		})
 	}
+
 	if v.CanCancel {
 		out = append(out, widget.MenuItem{Icon: icons.X, Label: i18n.T("schedule.cancel"), Run: func() { d.openCancelForm(onChanged) }})
 	}
 	if v.CanDiscard {
 		out = append(out, widget.MenuItem{Icon: icons.Trash2, Label: i18n.T("discard.title"), Run: d.openDiscardForm})
 	}
+
 	return out
 }
 
@@ -80,13 +84,16 @@ func conflictBanners(conflicts []desk.ScheduleConflict) (out []fyne.CanvasObject
 		if len(c.ChairNames) > 0 {
 			lines = append(lines, i18n.T("schedule.same_chair", strings.Join(c.ChairNames, ", ")))
 		}
+
 		title := c.Other.Title
 		if title == "" {
 			title = i18n.T("schedule.other_meeting")
 		}
+
 		lines = append(lines, i18n.T("schedule.conflict_with", title, i18n.FormatTimeRange(c.Other.Starts, c.Other.Ends)))
 		out = append(out, widget.NewBanner(widget.BannerNotice, strings.Join(lines, "\n"), "", nil))
 	}
+
 	return out
 }
 
@@ -109,6 +116,7 @@ func (x *meetingFields) watchConflicts(mf *Forms, meetingID, chairsFromID string
 			x.form.Refresh()
 		}
 	}
+
 	for _, in := range []*form.Input{x.place, x.firstDay, x.startTime, x.lastDay, x.endTime} {
 		previous := in.Field.OnChanged
 		in.Field.OnChanged = func(text string) {
@@ -116,6 +124,7 @@ func (x *meetingFields) watchConflicts(mf *Forms, meetingID, chairsFromID string
 			update()
 		}
 	}
+
 	update()
 	return update
 }
@@ -136,6 +145,7 @@ func (d *DetailsForms) openCancelForm(onCancelled func()) {
 	f := form.New(d.forms.host, "cancel", d.meeting.ID)
 	f.DismissLabel = i18n.T("common.back")
 	reason := addReasonInput(f)
+
 	f.Save = func() error {
 		d.forms.host.Confirm(widget.Confirmation{
 			Title:       i18n.T("schedule.cancel_ask"),
@@ -147,8 +157,10 @@ func (d *DetailsForms) openCancelForm(onCancelled func()) {
 			func() {
 				d.forms.host.Send(session.Command(d.meeting.ID, meeting.Cancel{Reason: reason.Value()}), f.BeginRequest(onCancelled))
 			})
+
 		return nil
 	}
+
 	f.Open(i18n.T("schedule.cancel"), i18n.T("schedule.cancel"), widget.NewText(d.meeting.View.Title, widget.StyleHeading),
 		widget.NewText(i18n.T("schedule.cancel_help"), widget.StyleSecondary), reason.Object())
 }
@@ -162,6 +174,7 @@ func (d *DetailsForms) OpenRescheduleForm(onRescheduled func()) {
 	x := addScheduleInputs(d.forms, f, old)
 	x.keepDuration(old)
 	f.OnModelChange = x.watchConflicts(d.forms, d.meeting.ID, d.meeting.ID)
+
 	f.Save = func() error {
 		m, ok := x.readSchedule()
 		switch {
@@ -174,13 +187,16 @@ func (d *DetailsForms) OpenRescheduleForm(onRescheduled func()) {
 			move := meeting.Reschedule{Place: m.Place, Starts: m.Starts, Ends: m.Ends, Reason: reason.Value()}
 			d.forms.host.Send(session.Command(d.meeting.ID, move), f.BeginRequest(onRescheduled))
 		}
+
 		return nil
 	}
+
 	noDate := widget.NewButton(i18n.T("schedule.no_date"), widget.ButtonTinted, func() {
 		for _, in := range []*form.Input{x.firstDay, x.startTime, x.lastDay, x.endTime} {
 			in.Field.SetText("")
 		}
 	})
+
 	f.Open(
 		i18n.T("schedule.move"),
 		i18n.T("schedule.move_submit"),

@@ -20,6 +20,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		func(b harness) { b.UI.forms.OpenNewMeetingForm(nil) },
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"suggestions",
@@ -34,6 +35,7 @@ func TestScreenshots(t *testing.T) {
 			desktest.FindAll[*input.TextField](c)[1].SetText("phien")
 		},
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"new-meeting-wrong-en",
@@ -46,6 +48,7 @@ func TestScreenshots(t *testing.T) {
 			submitInvalidMeeting(b)
 		},
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"discard-phone",

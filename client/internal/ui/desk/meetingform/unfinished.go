@@ -36,6 +36,7 @@ func newUnfinishedItemsPanel(mf *Forms, fields *meetingFields, earlier []agenda.
 		previous(text)
 		p.refresh()
 	}
+
 	return p
 }
 
@@ -44,6 +45,7 @@ func (p *unfinishedItemsPanel) refresh() {
 	if len(p.held) == 0 {
 		return
 	}
+
 	kind := p.fields.kind.Value()
 	sameKind := slices.IndexFunc(p.held, func(m agenda.MeetingRow) bool { return kind != "" && strings.EqualFold(m.Kind, kind) })
 	if best := p.held[max(sameKind, 0)]; best.ID != p.source.ID && len(p.chosen) == 0 {
@@ -51,6 +53,7 @@ func (p *unfinishedItemsPanel) refresh() {
 		p.source = best
 		p.forms.services.Device.OpenMeeting(best.ID)
 	}
+
 	summary, _ := p.forms.services.MeetingAdmin.PreviewCopy(p.source.ID)
 	if p.component.RebuildIfChanged([]any{p.source.ID, summary.Unfinished}, func() fyne.CanvasObject {
 		return p.build(summary.Unfinished)
@@ -63,6 +66,7 @@ func (p *unfinishedItemsPanel) build(items []desk.UnfinishedItem) fyne.CanvasObj
 	if len(items) == 0 {
 		return nil
 	}
+
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("next.unfinished_of", p.source.Title), widget.StyleBody)}
 	for _, i := range items {
 		box := form.NewOptionGroup(true, []string{unfinishedItemLabel(i)})
@@ -75,6 +79,7 @@ func (p *unfinishedItemsPanel) build(items []desk.UnfinishedItem) fyne.CanvasObj
 		}
 		objects = append(objects, widget.NewWrappingRow(6, box.Buttons[0]))
 	}
+
 	return widget.NewPanel(widget.Column(6, objects...))
 }
 

@@ -33,6 +33,7 @@ func (pp *Pages) withPreset(ids []string, preset rolePreset) (out []meeting.Part
 		if !slices.Contains(ids, string(person.ID)) {
 			continue
 		}
+
 		p := preset.applyTo(meeting.Participant{Person: person.ID})
 		if person.IsOutsider {
 			p = p.WithDetailsOf(person.Person()) // a guest, whatever the preset
@@ -40,14 +41,17 @@ func (pp *Pages) withPreset(ids []string, preset rolePreset) (out []meeting.Part
 		if person.IsProjector {
 			p = meeting.Participant{Person: person.ID, Roles: []meeting.Role{meeting.Projector}}
 		}
+
 		if p.Member && !hasChairman && pp.isChairman(person) {
 			p.Chairman, hasChairman = true, true
 			if !hasChair {
 				p.Roles = []meeting.Role{meeting.Chair}
 			}
 		}
+
 		out = append(out, p)
 	}
+
 	return out
 }
 
@@ -55,10 +59,12 @@ func (pp *Pages) withPreset(ids []string, preset rolePreset) (out []meeting.Part
 func (pp *Pages) isChairman(person device.PersonRow) bool {
 	structure := pp.services.RoomAdmin.People().Org
 	m := pp.meeting.View.Form
+
 	day := pp.services.RoomAdmin.Org().Me.Today
 	if !m.Starts.IsZero() {
 		day = org.DateOf(m.Starts)
 	}
+
 	return slices.ContainsFunc(structure.MembersOn(structure.IssuingBody(m.Body).ID, day), func(x org.Membership) bool {
 		return x.Person == person.ID && x.Role == org.Chairman
 	})
@@ -68,6 +74,7 @@ func (pp *Pages) isChairman(person device.PersonRow) bool {
 func (pp *Pages) addParticipants(people []meeting.Participant) {
 	m := pp.meeting
 	_, hasChairman := pp.findCommitteeChairman()
+
 	people = slices.DeleteFunc(slices.Clone(people), func(p meeting.Participant) bool {
 		_, ok := m.Participant(p.Person)
 		return ok
@@ -75,6 +82,7 @@ func (pp *Pages) addParticipants(people []meeting.Participant) {
 	if len(people) == 0 {
 		m.ShowUndoNotice(i18n.T("groups.nobody_new"))
 	}
+
 	m.ShowCommandResult(meetingedit.DoEach(m, people, "desk.did_people", func(p meeting.Participant) error {
 		p.Chairman = p.Chairman && !hasChairman
 		return m.Do(meetingedit.UndoStep{
@@ -92,6 +100,7 @@ func (pp *Pages) setRoles(people []desk.ParticipantRow, preset rolePreset) {
 			return p.HasRole(meeting.Secretary) || p.HasRole(meeting.Projector)
 		})
 	}
+
 	pp.meeting.ShowCommandResult(meetingedit.DoEach(pp.meeting, people, "desk.did_roles", func(p desk.ParticipantRow) error {
 		next := preset.applyTo(p.Participant)
 		if next.HasRole(meeting.Secretary) && pp.meeting.View.Form.Body != "" { // a body's member who takes the minutes still votes
@@ -126,6 +135,7 @@ func (pp *Pages) removeParticipant(p desk.ParticipantRow) error {
 			named = append(named, i)
 		}
 	}
+
 	remove := func() error { return pp.meeting.Submit(meeting.RemoveParticipant{Person: p.Person}) }
 	return pp.meeting.Do(meetingedit.UndoStep{Description: i18n.T("desk.did_person_remove", p.Name), Redo: remove, Undo: func() error {
 		err := pp.meeting.Submit(meeting.SetParticipant{Participant: p.Participant})
@@ -139,6 +149,7 @@ func (pp *Pages) removeParticipant(p desk.ParticipantRow) error {
 				})
 			}
 		}
+
 		return err
 	}})
 }

@@ -29,6 +29,7 @@ func (pp *Pages) showGroups(anchor fyne.CanvasObject, add func([]meeting.Partici
 	if pp.services.RoomAdmin.People().CanEditLists {
 		options = append(options, input.MenuOption{Label: i18n.T("groups.delete")})
 	}
+
 	input.Menu{Options: options, OnPicked: func(i int) {
 		if i < len(groups) {
 			add(groups[i].Participants)
@@ -55,21 +56,25 @@ func (pp *Pages) confirmDeleteGroup(g admin.Group) {
 func (pp *Pages) openSaveGroupForm(people []desk.ParticipantRow) {
 	f := form.New(pp.host, "group", pp.meeting.ID)
 	name := f.AddInput(i18n.T("groups.name"), i18n.T("groups.name_hint"), "", true, roster.MaxName)
+
 	var names []string
 	for _, g := range pp.services.RoomAdmin.Groups() {
 		names = append(names, g.Name)
 	}
+
 	f.AddSuggestions(name, names)
 	participants := make([]meeting.Participant, len(people))
 	for i, p := range people {
 		participants[i] = p.Participant
 	}
+
 	f.Save = func() error {
 		pp.services.RoomAdmin.SaveGroup(name.Value(), participants, f.BeginRequest(func() {
 			pp.meeting.ShowUndoNotice(i18n.T("groups.saved", name.Value()))
 		}))
 		return nil
 	}
+
 	f.Open(
 		i18n.T("groups.save"),
 		i18n.T("common.save"),

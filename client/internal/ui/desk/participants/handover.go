@@ -14,6 +14,7 @@ import (
 func (pp *Pages) HandoverStep() pane.Step {
 	m := pp.meeting
 	v := pp.services.RoomAdmin.Org()
+
 	isRoomSecretary := func(id meeting.PersonID) bool { return v.Room.People[id].IsSecretary() && !v.Room.Locked[id] }
 	if isRoomSecretary(v.Me.Person) {
 		return pane.Step{
@@ -22,12 +23,14 @@ func (pp *Pages) HandoverStep() pane.Step {
 			Run:     func() { m.ShowCommandResult(m.Submit(meeting.TakeOver{})) },
 		}
 	}
+
 	at := slices.IndexFunc(m.View.People, func(p desk.ParticipantRow) bool {
 		return p.HasRole(meeting.Secretary) && isRoomSecretary(p.Person)
 	})
 	if at >= 0 {
 		return pane.Step{Missing: i18n.T("desk.awaits_office", m.View.People[at].Name)}
 	}
+
 	return pane.Step{Label: i18n.T("desk.step_hand_over"), Missing: i18n.T("desk.unit_draft"), Run: func() {
 		deskui.PickPeople(m.Host, i18n.T("desk.step_hand_over"), v.Room, isRoomSecretary, nil, func(chosen []meeting.PersonID) {
 			for _, id := range chosen {

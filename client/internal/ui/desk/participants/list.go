@@ -37,6 +37,7 @@ func (pp *Pages) NewTab() pane.Tab {
 		notices: pane.NewComponent(),
 		table:   table.New(table.Column{}),
 	}
+
 	pp.tab.table.IsSortable = true
 	pp.tab.table.Menu = pp.tab.menu
 	return pp.tab
@@ -66,9 +67,11 @@ func (l *listTab) build(wide bool) fyne.CanvasObject {
 		table.Column{Title: i18n.T("desk.column_position"), Width: 130, Stretch: 2},
 		table.Column{Title: i18n.T("desk.column_role"), Width: 200, Stretch: 1},
 	)
+
 	l.table.OnSelectionChanged = nil
 	l.table.OnActivated = nil
 	l.table.OnDelete = nil
+
 	l.roster = nil
 	if l.meeting.View.CanEdit {
 		l.table.OnSelectionChanged = l.host.Refresh
@@ -82,13 +85,16 @@ func (l *listTab) build(wide bool) fyne.CanvasObject {
 			l.roster = l.newRosterPanel(nil)
 		}
 	}
+
 	l.refreshList()
 	scroll := widget.NewScroll(widget.Column(0, l.table))
 	l.table.SetParentScroll(scroll)
+
 	list := widget.NewBar(widget.NewTopMiddleBottomLayout(l.toolbar.Object(), widget.WithNotices(scroll, l.notices.Object()), nil))
 	if l.roster == nil {
 		return list
 	}
+
 	return pane.WithSidebar(list, l.roster.object, rosterPanelWidth)
 }
 
@@ -109,6 +115,7 @@ func (l *listTab) rows() []table.Row {
 		labels = append(labels, o.Label)
 		details = append(details, o.Detail)
 	}
+
 	rows := make([]table.Row, len(l.meeting.View.People))
 	for i, p := range l.meeting.View.People {
 		role := table.Cell{Text: rolesText(p.Participant), Options: labels, OptionDetails: details}
@@ -118,11 +125,13 @@ func (l *listTab) rows() []table.Row {
 		if l.meeting.View.CanEdit {
 			role.OnChoose = func(preset int) { l.setRoles(l.participants([]string{string(p.Person)}), rolePresets[preset]) }
 		}
+
 		rows[i] = table.Row{
 			ID:    string(p.Person),
 			Cells: []table.Cell{{Text: p.Name, SortKey: text.NameSortKey(p.Name)}, {Text: l.participantDetails(p)}, role},
 		}
 	}
+
 	return rows
 }
 
@@ -154,17 +163,21 @@ func (l *listTab) buildToolbar() fyne.CanvasObject {
 	if v.CanEdit && l.roster == nil {
 		buttons.Add(widget.NewButton(i18n.T("desk.add_person"), widget.ButtonTinted, l.addPeople).WithIcon(icons.Plus))
 	}
+
 	if v.CanEdit {
 		roles := widget.NewButton(i18n.T("desk.change_role"), widget.ButtonTinted, l.showRoles).WithIcon(icons.ChevronDown)
 		roles.SetEnabled(len(l.table.Selection()) > 0)
 		buttons.Add(roles)
 	}
+
 	if v.CanEdit && len(l.services.RoomAdmin.Org().Room.Org.Units) > 0 {
 		buttons.Add(widget.NewButton(i18n.T("units.invited_count", len(v.InvitedUnits)), widget.ButtonPlain, l.OpenInvitedUnits))
 	}
+
 	more := widget.NewIconButton(icons.Ellipsis, i18n.T("desk.row_actions"), nil).WithoutLabel()
 	more.OnTapped = func() { widget.ShowMenu(pane.CanvasOf(more), l.menu(l.table.Selection())...) }
 	more.Hidden = !v.CanEdit
+
 	return widget.WithPadding(theme.Gap, 8, widget.Row(
 		8,
 		0,
@@ -189,6 +202,7 @@ func (l *listTab) menu(ids []string) (out []widget.MenuItem) {
 			out = append(out, widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: run})
 		}
 	}
+
 	add(len(people) == 1, icons.Pencil, "desk.person_role", func() { l.editParticipant(people[0]) })
 	add(l.services.RoomAdmin.People().CanEditLists, icons.Users, "groups.save", func() {
 		if len(people) == 0 {
@@ -196,6 +210,7 @@ func (l *listTab) menu(ids []string) (out []widget.MenuItem) {
 		}
 		l.openSaveGroupForm(people)
 	})
+
 	add(len(people) > 0, icons.Trash2, "common.remove", func() { l.confirmRemove(ids) })
 	return out
 }
@@ -206,6 +221,7 @@ func (l *listTab) confirmRemove(ids []string) {
 	if len(people) == 1 {
 		who = people[0].Name
 	}
+
 	l.host.Confirm(widget.Confirmation{
 		Title:       i18n.T("desk.remove_participant_ask", who),
 		YesLabel:    i18n.T("common.remove"),

@@ -60,6 +60,7 @@ func TestFocusSurvivesRemoteChanges(t *testing.T) {
 		people, id := b.FindRow("Lê Thu Hà")
 		b.Canvas.Focus(people)
 		people.SetCursor(id)
+
 		assertCursorOn := func(want string) {
 			t.Helper()
 			b.PressKeys(fyne.KeySpace)
@@ -68,6 +69,7 @@ func TestFocusSurvivesRemoteChanges(t *testing.T) {
 			}
 			b.PressKeys(fyne.KeySpace)
 		}
+
 		b.Fake.View.People = append(b.Fake.View.People[:0:0], b.Fake.View.People[1:]...)
 		b.Host.Refresh()
 		assertCursorOn("ha")
@@ -85,6 +87,7 @@ func TestChangeRolesInTable(t *testing.T) {
 		if p := b.Fake.View.People[4]; !p.WholeMeetingGuest || len(p.Roles) > 0 {
 			t.Errorf("the guest is %+v", p)
 		}
+
 		b.Fake.RecordedCalls = nil
 		b.TickRows("Trần Anh Tuấn", "Lê Thu Hà", "Đỗ Thị Lan", "Màn hình Phòng họp A") // the secretary and the display keep their roles
 		b.PressButton(i18n.T("desk.change_role"))
@@ -114,6 +117,7 @@ func TestAddChairmanOnPhone(t *testing.T) {
 	f.View.NonParticipants[0].Position = "Chủ tịch UBND xã" // the title decides nothing
 	f.Roster.Org.Bodies = map[org.BodyID]org.Body{
 		"b": {ID: "b", IssuesForOtherMeetings: true, Members: []org.Membership{{Person: "hung", Role: org.Chairman}}}}
+
 	suite.RunWithFake(t, f, desktest.PhoneWindowSize, func(b harness) {
 		b.UI.openList()
 		b.PressButton(i18n.T("desk.add_person"))
@@ -147,6 +151,7 @@ func TestSavedGroups(t *testing.T) {
 	f.SavedGroups = []admin.Group{
 		{ID: "g", Name: "Ủy ban", Participants: []meeting.Participant{{Person: "tuan"}, {Person: "anh", Member: true}}},
 	}
+
 	suite.RunWithFake(t, f, desktest.WideWindowSize, func(b harness) {
 		b.UI.openList()
 		b.PressButton(i18n.T("groups.add"))

@@ -62,6 +62,7 @@ func rolesText(p meeting.Participant) string {
 			names = append(names, i18n.T(key))
 		}
 	}
+
 	add(p.HasRole(meeting.Chair), "role.chair")
 	add(p.HasRole(meeting.Secretary), "role.secretary")
 	add(p.HasRole(meeting.Guest), "role.item_guest")
@@ -71,6 +72,7 @@ func rolesText(p meeting.Participant) string {
 	add(p.Member && !p.Chairman && !p.HasRole(meeting.Chair), "role.member")
 	add(!p.Member && p.HasRole(meeting.Chair), "role.not_a_member")
 	add(len(names) == 0, "role.delegate")
+
 	return strings.Join(names, ", ")
 }
 

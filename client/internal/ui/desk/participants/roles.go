@@ -29,6 +29,7 @@ func mergeParticipant(current, from, to meeting.Participant, ifUnchanged bool) m
 	form.MergeField(&current.Chairman, from.Chairman, to.Chairman, ifUnchanged)
 	form.MergeField(&current.StandInFor, from.StandInFor, to.StandInFor, ifUnchanged)
 	form.MergeField(&current.WholeMeetingGuest, from.WholeMeetingGuest, to.WholeMeetingGuest, ifUnchanged)
+
 	current.Roles = slices.Clone(current.Roles)
 	for _, f := range assignableRoles {
 		on := current.HasRole(f)
@@ -42,6 +43,7 @@ func mergeParticipant(current, from, to meeting.Participant, ifUnchanged bool) m
 			current.Roles = slices.DeleteFunc(current.Roles, func(x meeting.Role) bool { return x == f })
 		}
 	}
+
 	return current
 }
 
@@ -64,6 +66,7 @@ func (pp *Pages) editParticipant(p desk.ParticipantRow) {
 		isMemberOption: form.NewOptionGroup(true, []string{i18n.T("desk.is_member"), i18n.T("desk.is_chairman")}),
 		standIn:        pp.newStandInDropDown(p),
 	}
+
 	x.editTracker = pp.newEditTracker(p)
 	x.setFormValues(p.Participant)
 	x.roles.OnChange = x.form.ScheduleAutosave
@@ -74,6 +77,7 @@ func (pp *Pages) editParticipant(p desk.ParticipantRow) {
 	}
 	x.form.Autosave = func() error { return x.editTracker.Save(x.readFormValues()) }
 	x.form.OnModelChange = x.applyRemoteChanges
+
 	remove := widget.NewButton(i18n.T("desk.remove_participant"), widget.ButtonDestructive, func() {
 		h.Confirm(widget.Confirmation{
 			Title:       i18n.T("desk.remove_participant_ask", p.Name),
@@ -91,10 +95,12 @@ func (pp *Pages) editParticipant(p desk.ParticipantRow) {
 				x.form.Close()
 			})
 	}).WithIcon(icons.Trash2)
+
 	objects := append([]fyne.CanvasObject{
 		widget.NewText(p.Name, widget.StyleHeading),
 		widget.NewText(p.FullPosition(), widget.StyleSecondary),
 	}, pp.buildUpdateFromRosterPanel(x.form, p)...)
+
 	x.form.Open(i18n.T("desk.person_role"), i18n.T("common.done"), append(objects,
 		x.roles.Object(i18n.T("desk.functions")),
 		x.isMemberOption.Object(i18n.T("desk.roll")),
@@ -111,6 +117,7 @@ func (pp *Pages) buildUpdateFromRosterPanel(f *form.Form, p desk.ParticipantRow)
 	if !ok || now.Name == p.Name && now.Position == p.Position && now.Unit == p.Unit {
 		return nil
 	}
+
 	take := widget.NewButton(i18n.T("desk.take_name"), widget.ButtonTinted, func() {
 		f.Flush()
 		part, _ := pp.meeting.Participant(p.Person)
@@ -121,11 +128,13 @@ func (pp *Pages) buildUpdateFromRosterPanel(f *form.Form, p desk.ParticipantRow)
 		want.Order = now.Precedence
 		err := pp.saveParticipant(want)
 		f.ShowSaveError(err)
+
 		if err == nil {
 			f.Close()
 			pp.meeting.ShowCommandResult(nil)
 		}
 	}).WithIcon(icons.RefreshCw)
+
 	return []fyne.CanvasObject{
 		widget.NewPanel(widget.Column(
 			8,
@@ -152,15 +161,18 @@ func (x *participantFields) readFormValues() meeting.Participant {
 		Chairman:   x.isMemberOption.Selected[1],
 		StandInFor: x.standIn.Selected(),
 	}
+
 	for i, fn := range assignableRoles {
 		if x.roles.Selected[i] {
 			chosen.Roles = append(chosen.Roles, fn)
 		}
 	}
+
 	chosen.WholeMeetingGuest = x.editTracker.BaseValue.WholeMeetingGuest && !chosen.Member && len(chosen.Roles) == 0
 	if chosen.Member {
 		chosen.StandInFor = "" // a member cannot be a stand-in
 	}
+
 	return mergeParticipant(x.editTracker.BaseValue, x.editTracker.BaseValue, chosen, false)
 }
 

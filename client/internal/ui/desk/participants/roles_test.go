@@ -21,18 +21,22 @@ func TestUpdateParticipantNameFromRoster(t *testing.T) {
 				p.Unit = part.Unit
 			}
 		}
+
 		b.UI.editParticipant(part)
 		if b.ShowsText(i18n.T("desk.take_name")) {
 			t.Error("an update is offered although the name is unchanged")
 		}
+
 		b.Host.Stack.HandleEscape()
 		for i := range b.Fake.Roster.People {
 			if p := &b.Fake.Roster.People[i]; p.ID == part.Person {
 				p.Name = "Trần Minh Khôi Nguyên"
 			}
 		}
+
 		b.UI.editParticipant(part)
 		b.PressButton(i18n.T("desk.take_name"))
+
 		got := b.Fake.View.People[0].Participant
 		if got.Name != "Trần Minh Khôi Nguyên" || !slices.Equal(got.Roles, part.Roles) || got.Member != part.Member {
 			t.Errorf("the meeting has %+v", got)

@@ -44,6 +44,7 @@ func (pp *Pages) newRosterPanel(onAdding func()) *rosterPanel {
 			table.Column{Title: i18n.T("desk.column_position"), Width: 170, Stretch: 1},
 		),
 	}
+
 	r.table.OnSelectionChanged = func() {
 		r.refresh()
 		r.object.Refresh()
@@ -59,6 +60,7 @@ func (pp *Pages) newRosterPanel(onAdding func()) *rosterPanel {
 	r.search.OnWheel(scroll.Scrolled)
 	r.object = widget.NewTopMiddleBottomLayout(nil, scroll, widget.WithPadding(16, 10, r.buildAddControls()))
 	r.refresh()
+
 	return r
 }
 
@@ -72,6 +74,7 @@ func (r *rosterPanel) buildAddControls() fyne.CanvasObject {
 	r.addLabel = widget.NewText("", widget.StyleStrong)
 	r.addButtons = []*widget.Button{member, guest, other}
 	r.chairmanOffer = pane.NewComponent()
+
 	return widget.Column(
 		0,
 		widget.Column(8, widget.Row(8, 0, r.addLabel, other), widget.NewWrappingRow(8, member, guest)),
@@ -86,14 +89,17 @@ func (r *rosterPanel) refreshChairmanOffer() bool {
 	v := r.meeting.View
 	selected := r.table.Selection()
 	leads := func(p desk.ParticipantRow) bool { return p.Chairman || p.HasRole(meeting.Chair) }
+
 	at := slices.IndexFunc(v.NonParticipants, func(p device.PersonRow) bool { return slices.Contains(selected, string(p.ID)) })
 	if at >= 0 && !slices.ContainsFunc(v.People, leads) && len(r.services.RoomAdmin.People().Org.Bodies) == 0 {
 		first = v.NonParticipants[at]
 	}
+
 	return r.chairmanOffer.RebuildIfChanged(first, func() fyne.CanvasObject {
 		if first.ID == "" || first.IsProjector {
 			return nil
 		}
+
 		return widget.NewButton(i18n.T("desk.members_with_chairman", first.Name), widget.ButtonPlain, func() {
 			people := r.withPreset(r.table.Selection(), rolePresets[0])
 			if len(people) > 0 && people[0].Person == first.ID {
@@ -146,16 +152,19 @@ func (r *rosterPanel) refresh() bool {
 		}
 		return widget.NewText(i18n.T("desk.roster_empty"), widget.StyleSecondary)
 	})
+
 	changed = r.refreshChairmanOffer() || changed
 	count := len(r.table.Selection())
 	for _, b := range r.addButtons {
 		b.SetEnabled(count > 0)
 	}
+
 	if count == 0 {
 		r.addLabel.SetText(i18n.T("desk.select_people"))
 	} else {
 		r.addLabel.SetText(i18n.N("desk.add_count_as", count))
 	}
+
 	return r.buttons.RebuildIfChanged(
 		[]any{len(r.services.RoomAdmin.Groups()) > 0, r.services.RoomAdmin.People().CanEdit},
 		r.buildButtons,
@@ -175,10 +184,12 @@ func (r *rosterPanel) rows() []table.Row {
 			people = append(people, p)
 		}
 	}
+
 	rows := make([]table.Row, len(people))
 	for i, p := range people {
 		rows[i] = table.Row{ID: string(p.ID), Cells: []table.Cell{{Text: p.Name}, {Text: p.FullPosition()}}}
 	}
+
 	return rows
 }
 
@@ -189,11 +200,13 @@ func (r *rosterPanel) buildButtons() fyne.CanvasObject {
 		groups.OnTapped = func() { r.showGroups(groups, r.addToMeeting) }
 		buttons = append(buttons, groups)
 	}
+
 	if r.OnImportPeople != nil && r.services.RoomAdmin.People().CanEdit {
 		buttons = append(buttons, widget.NewButton(i18n.T("desk.paste_people"), widget.ButtonTinted, r.OnImportPeople).WithIcon(icons.Copy))
 	}
 	if len(buttons) == 0 {
 		return nil
 	}
+
 	return widget.NewWrappingRow(8, buttons...)
 }

@@ -36,6 +36,7 @@ func replyLabelAndIcon(r meeting.RSVPReply) (label string, icon icons.Name) {
 	case meeting.SendsSubstitute:
 		return i18n.T("rsvp.standing_in"), icons.Users
 	}
+
 	return i18n.T("rsvp.none"), icons.Clock
 }
 
@@ -54,9 +55,11 @@ func (pp *Pages) ReplyCells() map[meeting.PersonID]table.Cell {
 		case row.Answer.Reply == meeting.SendsSubstitute && row.StandInName == "":
 			cell = table.ChipCell(i18n.T("rsvp.no_account"), widget.ChipWaiting)
 		}
+
 		cell.OnPress = func() { pp.openReplyOfPerson(row.ID) }
 		cells[row.ID] = cell
 	}
+
 	return cells
 }
 
@@ -64,16 +67,19 @@ func (pp *Pages) ReplyCells() map[meeting.PersonID]table.Cell {
 func (pp *Pages) BuildReplySummary() []fyne.CanvasObject {
 	m := pp.meeting
 	v := pp.meeting.View.InvitationResponses
+
 	counts := i18n.T("rsvp.counts", v.AttendingCount, v.AbsentCount, v.StandInCount, v.UnansweredCount)
 	if at := v.RemindedAt.Local(); !at.IsZero() && v.UnansweredCount > 0 {
 		counts = i18n.Join("\n", counts, i18n.T("rsvp.reminded_at", datefmt.Date(at), datefmt.Time(at)))
 	}
+
 	out := []fyne.CanvasObject{
 		widget.Column(4, widget.NewText(i18n.T("rsvp.list"), widget.StyleStrong), widget.NewText(counts, widget.StyleSecondary)),
 	}
 	if !v.CanRecordResponses || v.UnansweredCount == 0 {
 		return out
 	}
+
 	return append(out, widget.NewWrappingRow(6, widget.NewButton(i18n.N("rsvp.remind", v.UnansweredCount), widget.ButtonTinted, func() {
 		err := m.Submit(meeting.RemindInvited{})
 		if err == nil {
@@ -100,6 +106,7 @@ func replyDetailsText(row desk.InviteeResponseRow) string {
 	if row.RecordedByName != "" {
 		said = i18n.Join("\n", said, i18n.T("rsvp.noted_by", row.RecordedByName))
 	}
+
 	return i18n.Join("\n", row.FullPosition(), said)
 }
 
@@ -138,6 +145,7 @@ func (pp *Pages) openReplyOfPerson(id meeting.PersonID) {
 			widget.NewText(row.Name, widget.StyleHeading),
 			widget.NewText(i18n.Join("\n", replyDetailsText(row)), widget.StyleSecondary),
 		}
+
 		var notices []fyne.CanvasObject
 		if pp.meeting.RefusalCode != "" {
 			notices = append(notices, widget.NewBanner(
@@ -147,6 +155,7 @@ func (pp *Pages) openReplyOfPerson(id meeting.PersonID) {
 				func() { pp.meeting.ShowCommandResult(nil) },
 			))
 		}
+
 		objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(label, widget.ChipAccent).WithIcon(icon)))
 		if row.Answer.Reply == meeting.SendsSubstitute && pp.meeting.View.InvitationResponses.CanRecordResponses {
 			if row.StandInName != "" {
@@ -161,9 +170,11 @@ func (pp *Pages) openReplyOfPerson(id meeting.PersonID) {
 				objects = append(objects, widget.NewText(i18n.T("rsvp.account_by_desk"), widget.StyleSecondary))
 			}
 		}
+
 		if !pp.meeting.View.InvitationResponses.CanRecordResponses {
 			return pane.FormLayout(i18n.T("rsvp.list"), h.Back, nil, objects...)
 		}
+
 		replies := widget.NewWrappingRow(theme.Gap,
 			widget.NewButton(i18n.T("rsvp.coming"), widget.ButtonTinted, func() { pp.recordComing(row) }).WithIcon(icons.Check),
 			widget.NewButton(i18n.T("rsvp.absent"), widget.ButtonTinted, func() { pp.openReplyForm(row, meeting.Absent) }).
@@ -174,6 +185,7 @@ func (pp *Pages) openReplyOfPerson(id meeting.PersonID) {
 					WithIcon(icons.Users),
 			)
 		}
+
 		objects = append(objects, form.NewControlLabel(i18n.T("rsvp.note_down")), replies)
 		return pane.WideLayout(i18n.T("rsvp.list"), h.Back, pane.FooterWithNotices(nil, notices...), objects...)
 	})
@@ -186,6 +198,7 @@ func (pp *Pages) recordComing(row desk.InviteeResponseRow) {
 		record()
 		return
 	}
+
 	pp.host.Confirm(widget.Confirmation{
 		Title:    i18n.T("rsvp.comes_in_person", row.Name),
 		HelpText: i18n.T("rsvp.comes_in_person_help", row.StandInName),
@@ -207,6 +220,7 @@ func (pp *Pages) recordReplyForPerson(row desk.InviteeResponseRow, reply meeting
 			Name:     row.Answer.Name,
 			Position: row.Answer.Position,
 		}
+
 		give := func(a meeting.GiveRSVP) func() error {
 			return func() error { return pp.services.Agenda.AnswerInvitation(pp.meeting.ID, a) }
 		}
@@ -216,6 +230,7 @@ func (pp *Pages) recordReplyForPerson(row desk.InviteeResponseRow, reply meeting
 			Redo:        give(reply),
 		})
 	}
+
 	pp.meeting.ShowCommandResult(err)
 	return err
 }
@@ -224,12 +239,14 @@ func (pp *Pages) recordReplyForPerson(row desk.InviteeResponseRow, reply meeting
 func (pp *Pages) openReplyForm(row desk.InviteeResponseRow, r meeting.RSVPReply) {
 	f := form.New(pp.host, "answer", pp.meeting.ID, string(row.ID), string(r))
 	var name, position *form.Input
+
 	objects := []fyne.CanvasObject{widget.NewText(row.Name, widget.StyleHeading)}
 	if r == meeting.SendsSubstitute {
 		name = f.AddInput(i18n.T("rsvp.stand_in_name"), "", row.Answer.Name, true, meeting.MaxName)
 		position = f.AddInput(i18n.T("rsvp.stand_in_position"), "", row.Answer.Position, false, roster.MaxPosition)
 		objects = append(objects, name.Field, position.Field)
 	}
+
 	reason := f.AddInput(i18n.T("rsvp.reason_if_any"), "", row.Answer.Reason, false, meeting.MaxRSVPReasonLen)
 	reason.ShowPresets(i18n.T("rsvp.away"), i18n.T("rsvp.other_meeting"), i18n.T("rsvp.ill"), i18n.T("rsvp.private"))
 	f.Save = func() error {
@@ -238,13 +255,16 @@ func (pp *Pages) openReplyForm(row desk.InviteeResponseRow, r meeting.RSVPReply)
 			a.Name = name.Value()
 			a.Position = position.Value()
 		}
+
 		err := pp.recordReplyForPerson(row, a)
 		if err == nil {
 			f.Close()
 			pp.meeting.ShowCommandResult(nil)
 		}
+
 		return err
 	}
+
 	label, _ := replyLabelAndIcon(r)
 	f.Open(label, i18n.T("common.save"), append(objects, reason.Object())...)
 }
@@ -257,20 +277,24 @@ func (pp *Pages) openStandInForm(row desk.InviteeResponseRow) {
 	name := f.AddInput(i18n.T("rsvp.stand_in_name"), "", row.Answer.Name, true, roster.MaxName)
 	position := f.AddInput(i18n.T("rsvp.stand_in_position"), "", row.Answer.Position, false, roster.MaxPosition)
 	honorific := deskui.NewHonorificDropDown(roster.NoHonorific)
+
 	f.Save = func() error {
 		p := roster.Person{Kind: roster.KindPerson, Position: position.Value(), Unit: row.Unit, Order: row.Precedence}
 		if p.Order > 0 { // a unit's tasks go to its highest-ranking person, so the stand-in must rank below the absentee
 			p.Order = min(p.Order+1, roster.MaxOrder)
 		}
+
 		if absentee, _ := pp.services.RoomAdmin.People().Person(row.ID); absentee.IsOutsider {
 			p.Kind = roster.KindOutsider
 			p.Until = absentee.Until
 		}
+
 		p.Name, p.Honorific = roster.ParseName(name.Value(), "")
 		p.Honorific = cmp.Or(honorific.Selected(), p.Honorific)
 		pp.addStandIn(f, name.Field, row.ID, p)
 		return nil
 	}
+
 	f.Open(i18n.T("rsvp.make_account"), i18n.T("common.add"), widget.NewText(i18n.T("rsvp.account_for", row.Name), widget.StyleHeading),
 		name.Field, position.Field, honorific.Field, widget.NewText(i18n.T("rsvp.stand_in_help"), widget.StyleSecondary))
 }
@@ -284,9 +308,11 @@ func (pp *Pages) addStandIn(f *form.Form, anchor fyne.CanvasObject, absentee mee
 		post.Unit = unit
 		p.Unit = room.Org.PathText(unit.ID)
 	}
+
 	add := func(account roster.Person) {
 		pp.meeting.ShowCommandResult(pp.services.MeetingAdmin.AddStandIn(pp.meeting.ID, absentee, account))
 	}
+
 	use := func(account roster.Person) {
 		switch taking, _ := pp.meeting.Participant(account.ID); {
 		case taking.Person != "":
@@ -302,15 +328,18 @@ func (pp *Pages) addStandIn(f *form.Form, anchor fyne.CanvasObject, absentee mee
 			}))
 		}
 	}
+
 	found := room.Matcher().Match(p.Name, post)
 	if found.Person.ID != "" || len(found.Candidates) == 0 {
 		use(found.Person)
 		return
 	}
+
 	people := append(slices.Clone(found.Candidates), roster.Person{Name: i18n.T("desk.paste_namesake")})
 	menu := input.Menu{OnPicked: func(i int) { use(people[i]) }}
 	for _, c := range people {
 		menu.Options = append(menu.Options, input.MenuOption{Label: c.Name, Detail: c.FullPosition()})
 	}
+
 	menu.ShowBelow(anchor)
 }

@@ -27,6 +27,7 @@ func TestReplyThatReleasesAStandInIsConfirmed(t *testing.T) {
 			row.StandInName = "Phạm Thị Chi"
 		}
 	}
+
 	suite.Run(t, v, func(b harness) {
 		b.UI.ReplyCells()["tuan"].OnPress()
 		b.PressButton(i18n.T("rsvp.coming"))
@@ -46,6 +47,7 @@ func TestCreateStandInAccount(t *testing.T) {
 		if b.TextFieldAt(0).Text() != "Phạm Thị Chi" || b.TextFieldAt(1).Text() != "Phó Chánh Văn phòng" {
 			t.Errorf("the fields are not prefilled: %q, %q", b.TextFieldAt(0).Text(), b.TextFieldAt(1).Text())
 		}
+
 		b.PressButton(i18n.T("common.add"))
 		b.Fake.PendingCallbacks[0](nil)
 		b.AssertCalls(
@@ -63,6 +65,7 @@ func TestStandInKeepsExistingAccount(t *testing.T) {
 	v.NonParticipants = []device.PersonRow{
 		{ID: "chi", Name: "Phạm Thị Chi", Position: "Phó Chánh Văn phòng", Unit: "Ủy ban nhân dân thành phố"},
 	}
+
 	suite.Run(t, v, func(b harness) {
 		b.Fake.Roster.People = v.NonParticipants
 		b.UI.ReplyCells()["tuan"].OnPress()

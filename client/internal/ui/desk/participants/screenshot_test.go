@@ -19,6 +19,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		func(b harness) { b.UI.openReplyOfPerson("tuan") },
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"answer-account",
@@ -31,6 +32,7 @@ func TestScreenshots(t *testing.T) {
 			b.UI.openStandInForm(row)
 		},
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"people",
@@ -40,6 +42,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		func(b harness) { b.UI.openList() },
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"people-role-menu",
@@ -52,6 +55,7 @@ func TestScreenshots(t *testing.T) {
 			b.PressCell("Trần Anh Tuấn", 2)
 		},
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"people-phone",
@@ -61,6 +65,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		func(b harness) { b.UI.openList() },
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"participant-en",
@@ -70,6 +75,7 @@ func TestScreenshots(t *testing.T) {
 		desktest.LightTheme,
 		func(b harness) { b.UI.editParticipant(b.UI.meeting.View.People[0]) },
 	)
+
 	suite.TakeScreenshot(
 		t,
 		"add-people",

@@ -20,6 +20,7 @@ func (pp *Pages) openList() {
 	tab := pp.NewTab()
 	notices := pane.NewComponent()
 	content := widget.WithNotices(tab.Object(), notices.Object())
+
 	refresh := func() bool {
 		tab.Refresh()
 		if notices.RebuildIfChanged(pp.meeting.NoticesModel(), func() fyne.CanvasObject { return pane.BannerStack(pp.meeting.Notices()) }) {
@@ -27,6 +28,7 @@ func (pp *Pages) openList() {
 		}
 		return true
 	}
+
 	refresh()
 	pp.host.Stack.Push(pane.Page{Object: content, Refresh: refresh})
 }

@@ -26,6 +26,7 @@ func TestUndo(t *testing.T) {
 				Participant: meeting.Participant{Person: "bao", Roles: []meeting.Role{meeting.Guest, meeting.Secretary}},
 			},
 		})
+
 	assertUndoable(t, "participant", func(b harness) {
 		b.Fake.View.Items[0].Audience = []meeting.PersonID{"bao"}
 		b.Host.Refresh()

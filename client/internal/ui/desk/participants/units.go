@@ -24,10 +24,12 @@ func (pp *Pages) memberUpdateBanner() fyne.CanvasObject {
 	if len(updates) == 0 || !pp.meeting.View.CanEdit {
 		return nil
 	}
+
 	var names []string
 	for _, p := range updates {
 		names = append(names, p.Name)
 	}
+
 	return widget.NewBanner(
 		widget.BannerNotice,
 		i18n.T("bodies.members_differ", i18n.Join(", ", names...)),
@@ -63,6 +65,7 @@ func (pp *Pages) showUnitsToInvite(anchor fyne.CanvasObject) {
 	units := slices.DeleteFunc(deskui.ActiveUnits(structure, ""), func(id org.UnitID) bool {
 		return pp.meeting.View.InvitedUnits[id].Name != ""
 	})
+
 	menu := input.Menu{Multiple: true, OnPicked: func(int) {}, OnClosed: func(selected []int) {
 		var err error
 		for _, i := range selected {
@@ -70,15 +73,18 @@ func (pp *Pages) showUnitsToInvite(anchor fyne.CanvasObject) {
 		}
 		pp.meeting.ShowCommandResult(err)
 	}}
+
 	for _, id := range units {
 		menu.Options = append(menu.Options, deskui.UnitOption(structure, "")(id))
 	}
+
 	menu.ShowBelow(anchor)
 }
 
 func (pp *Pages) invitedUnitTable() fyne.CanvasObject {
 	room := pp.services.RoomAdmin.Org().Room
 	invited := pp.meeting.View.InvitedUnits
+
 	var rows []table.Row
 	for _, u := range pp.meeting.View.UnitRows {
 		id := u.ID
@@ -88,15 +94,18 @@ func (pp *Pages) invitedUnitTable() fyne.CanvasObject {
 		} else if named.Text == "" {
 			named = table.Cell{Text: i18n.T("units.not_named"), Color: theme.SecondaryTextColor}
 		}
+
 		withdraw := func() {
 			pp.meeting.ShowCommandResult(pp.meeting.Submit(meeting.InviteUnit{Unit: id, Withdraw: true}))
 		}
 		rows = append(rows, table.Row{ID: string(id), Cells: []table.Cell{{Text: u.Name, Color: theme.AccentColor}, named,
 			{Text: i18n.T("units.withdraw"), Icon: icons.X, Color: theme.NegativeColor, OnPress: withdraw}}})
 	}
+
 	t := table.New(table.Column{Title: i18n.T("desk.person_unit"), Width: 150, Stretch: 1, Wraps: true},
 		table.Column{Title: i18n.T("units.named"), Width: 170, Stretch: 1, Wraps: true}, table.Column{Width: 150})
 	t.SetRows(rows)
+
 	t.OnActivated = func(id string) {
 		unit := org.UnitID(id)
 		day := meeting.Description{Starts: pp.meeting.View.Form.Starts}.Day(pp.host.Now())
@@ -105,5 +114,6 @@ func (pp *Pages) invitedUnitTable() fyne.CanvasObject {
 			pp.meeting.ShowCommandResult(pp.meeting.Submit(meeting.NameAttendees{Unit: unit, People: people}))
 		})
 	}
+
 	return t
 }

@@ -31,6 +31,7 @@ func TestInviteUnits(t *testing.T) {
 		b.AssertCalls(meeting.InviteUnit{Unit: "office"}, meeting.NameAttendees{Unit: "economy", People: []meeting.PersonID{"chi"}},
 			meeting.InviteUnit{Unit: "economy", Withdraw: true})
 	})
+
 	suite.TakeScreenshot(
 		t,
 		"invited-units",

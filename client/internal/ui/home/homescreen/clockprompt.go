@@ -44,6 +44,7 @@ func (a *Area) AddClockPrompt() {
 func (a *Area) buildClockPanel(d clockDoubt, times fyne.CanvasObject, postpone func()) fyne.CanvasObject {
 	title := display.ClockTitle(d.Problem)
 	help := display.ClockHelp(d.Problem)
+
 	var buttons []fyne.CanvasObject
 	if d.mayAnswer {
 		buttons = display.ClockButtons(d.ClockAlert, a.Shell.Confirm, func(call protocol.Call) {
@@ -52,6 +53,7 @@ func (a *Area) buildClockPanel(d clockDoubt, times fyne.CanvasObject, postpone f
 	} else {
 		help = i18n.Join(" ", help, i18n.T("clock.ask_administrator"))
 	}
+
 	buttons = append(buttons, widget.NewButton(i18n.T("alone.later"), widget.ButtonPlain, postpone))
 	return widget.NewPanel(widget.Column(
 		10,

@@ -30,18 +30,22 @@ func (a *Area) findDestinations(phrase string) (out []destination) {
 	for _, p := range a.Shell.FindPlaces(phrase) {
 		goTo(p.Icon, p.LabelKey, "", func() { a.Shell.OpenPlace(p.ID) })
 	}
+
 	if len(out) > 0 {
 		return out
 	}
+
 	for _, s := range a.Shell.FindSections(a.Agenda.Meetings(), phrase) {
 		goTo(icons.Settings, s.LabelKey, i18n.T("admin.title"), func() { a.OpenAdministration(s.ID) })
 	}
+
 	for _, e := range a.Official.Issued() {
 		if len(out) < maxDocuments && hasNumber(e.Number, phrase) {
 			out = append(out, destination{icons.FileText, i18n.JoinWithDots(e.Number, display.OfficialName(e.Row)), e.MeetingTitle,
 				func() { a.OpenOfficial(e.Meeting, e.Ref, 0, e.IsExternal) }, e.Meeting})
 		}
 	}
+
 	return out
 }
 
@@ -67,5 +71,6 @@ func (f *searchPage) buildDestinations() fyne.CanvasObject {
 			ShowChevron: true,
 		}, d.open))
 	}
+
 	return rows
 }

@@ -53,11 +53,13 @@ func (v *Page) Model() any {
 		Next:          v.loadNextMeeting(meetings.Next(), reading.PriorityDocuments),
 		HasWaitingBar: v.Shell.HasFooter(),
 	}
+
 	v.data.IsWide = v.Shell.Window.Canvas().Size().Width >= theme.Scaled(pane.MinWidthForSidebar)
 	for _, e := range reading.Started[:min(len(reading.Started), maxStartedRows)] {
 		e.Document = withoutProgress(e.Document)
 		v.data.Started = append(v.data.Started, e)
 	}
+
 	return v.data
 }
 
@@ -83,6 +85,7 @@ func (v *Page) Draw() fyne.CanvasObject {
 	} else {
 		column.Add(widget.NewPanel(v.emptyState(v.data.Meetings, v.deskButton(v.data.Meetings))))
 	}
+
 	lists := widget.Column(theme.Gap, append(v.buildInbox(), v.buildStarted()...)...)
 	if schedule := v.buildSchedule(); len(schedule) > 0 {
 		lists = pane.WithSideColumn(lists, widget.Column(theme.Gap, schedule...), 480, 330)
@@ -90,10 +93,12 @@ func (v *Page) Draw() fyne.CanvasObject {
 	if v.data.Meetings.Loaded || len(v.data.Inbox) > 0 {
 		column.Add(lists)
 	}
+
 	padding := float32(28)
 	if v.Shell.IsCompact() {
 		padding = 16
 	}
+
 	pane.SetScrollContent(v.scroll, widget.MaxWidth(1280, widget.WithPadding(padding, 4, column)))
 	header := widget.MaxWidth(1280, widget.WithPadding(padding, padding/2-2, v.buildHeader()))
 	return widget.NewTopMiddleBottomLayout(header, v.Shell.WithStatus(v.scroll, v.data.Meetings.Status), nil)
@@ -110,6 +115,7 @@ func (v *Page) buildHeader() fyne.CanvasObject {
 	if v.data.IsWide {
 		search = widget.NewButton(i18n.T("common.search"), widget.ButtonTinted, v.StartSearch).WithIcon(icons.Search)
 	}
+
 	above := widget.NewText(display.JoinWithDots(v.data.Office, i18n.FormatDate(v.data.Meetings.Today)), widget.StyleSecondary)
 	return widget.Row(theme.Gap, 0, widget.Column(0, above, widget.NewText(v.greeting(), widget.StyleTitle)), search)
 }
@@ -125,12 +131,14 @@ func (v *Page) greeting() string {
 	if past := v.data.Meetings.Past; m.ID == "" && len(past) > 0 {
 		m.MeetingRow = past[0]
 	}
+
 	switch isGuest := m.IsGuest || slices.Contains(m.Roles, meeting.Guest); { // a meeting that is not loaded has only the roles
 	case m.FormOfAddress == meeting.Deputy && m.IsMember: // a council's staff are not deputies
 		return i18n.T("home.greeting_deputy", me.Name)
 	case m.ID != "" && cmp.Or(m.FormOfAddress, meeting.Comrade) == meeting.Comrade && !isGuest:
 		return i18n.T("home.greeting_comrade", me.Name)
 	}
+
 	return i18n.T(cmp.Or(greetingKeys[me.Honorific], "home.greeting"), me.Name)
 }
 
@@ -147,10 +155,12 @@ func (v *Page) buildInbox() []fyne.CanvasObject {
 	if len(all) == 0 && v.data.HasWaitingBar {
 		return nil
 	}
+
 	rows := v.inboxCards(all[:min(len(all), maxInboxRows)], v.data.Meetings.Today)
 	if len(all) > maxInboxRows {
 		rows = append(rows, widget.NewCard(widget.CardData{Title: i18n.T("inbox.all", len(all)), ShowChevron: true}, v.openInbox))
 	}
+
 	return section(i18n.T("inbox.title"), rows...)
 }
 
@@ -168,8 +178,10 @@ func (v *Page) buildStarted() []fyne.CanvasObject {
 		if e.NotedPages > 0 {
 			data.Subtitle = display.JoinWithDots(data.Subtitle, i18n.N("home.noted_pages", e.NotedPages))
 		}
+
 		rows = append(rows, widget.NewCard(data, func() { v.OpenDocument(e.MeetingID, d.Item, d.ID) }))
 	}
+
 	return section(i18n.T("home.reading"), rows...)
 }
 
@@ -180,11 +192,13 @@ func (v *Page) buildSchedule() []fyne.CanvasObject {
 		if m.ID == v.data.Next.ID || m.Starts.IsZero() || len(rows) == maxScheduleRows {
 			continue
 		}
+
 		starts := m.Starts.Local()
 		when := datefmt.Time(starts)
 		if today := v.data.Meetings.Today; starts.Before(today) || starts.After(today.AddDate(0, 0, 21)) {
 			when = datefmt.TimeAndDate(starts) // the day alone is ambiguous
 		}
+
 		data := widget.CardData{
 			Leading:     newDayLabel(starts),
 			Title:       m.Title,
@@ -193,11 +207,14 @@ func (v *Page) buildSchedule() []fyne.CanvasObject {
 			Subtitle:    display.JoinWithDots(when, m.Place),
 			Chips:       v.stateChips(m),
 		}
+
 		rows = append(rows, widget.NewCard(data, func() { v.openMeeting(m) }))
 	}
+
 	if len(rows) == 0 && v.data.Next.ID != "" && !v.Shell.IsCompact() {
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.Calendar}, Title: i18n.T("home.all_meetings"), ShowChevron: true}
 		rows = append(rows, widget.NewCard(data, func() { v.Shell.OpenPlace(shell.PlaceMeetings) }))
 	}
+
 	return section(i18n.T("home.schedule"), rows...)
 }

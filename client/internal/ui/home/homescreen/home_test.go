@@ -29,10 +29,12 @@ func TestEmptyListExplainsHowToCreateMeeting(t *testing.T) {
 		Loaded:    true,
 		CanCreate: true,
 	}
+
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	if !s.ShowsText(i18n.T("meetings.none_prepare")) || s.ShowsText(i18n.T("meetings.none_help")) {
 		t.Error("a secretary is told to wait for an invitation")
 	}
+
 	f.MeetingsView.CanCreate = false
 	s.Update()
 	if !s.ShowsText(i18n.T("meetings.none_help")) {
@@ -49,10 +51,12 @@ func TestStatisticsAreOfferedToChairsAndSecretaries(t *testing.T) {
 			Loaded: true,
 			Past:   []agenda.MeetingRow{{ID: "m", Title: "Phiên họp", PhaseKey: "phase.closed", Roles: []meeting.Role{role}}},
 		}
+
 		options.Consoles.Statistics = func(shell.NavigationCallbacks) shell.Console { return nil }
 		if got := screentest.New(t, f, options, screentest.TabletSize).OpenPlace("statistics"); got != want {
 			t.Errorf("%s: the button is shown: %v", role, got)
 		}
+
 		f.MeetingsView.Me.Roles = roster.RoleList(roster.Leader)
 		if !screentest.New(t, f, options, screentest.TabletSize).OpenPlace("statistics") {
 			t.Error("a leader of the office has no statistics")
@@ -76,6 +80,7 @@ func TestMeetingAndDocumentNeedNoScrolling(t *testing.T) {
 	for _, size := range uitest.ReferenceSizes {
 		f := screentest.FakeWithNewDocuments()
 		f.MeetingsView.Upcoming[0].Title = screentest.LongTitle
+
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), size)
 		for want, isTarget := range map[string]func(uitest.Element) bool{
 			"*agendascreen.Page": func(e uitest.Element) bool { return e.Text == i18n.T("home.open_documents") },
@@ -136,6 +141,7 @@ func TestGreeting(t *testing.T) {
 	if screentest.New(t, council, screentest.VietnameseOptions(1), screentest.TabletSize).ShowsText("đồng chí") {
 		t.Error("after a council's session, the user is greeted as a comrade")
 	}
+
 	for role, want := range map[meeting.Role]string{meeting.Chair: "Kính chào đồng chí Đặng", meeting.Guest: "Kính chào bà Đặng"} {
 		f := screentest.SignedInFake()
 		f.MeetingsView.Me.Honorific = roster.Madam
@@ -144,6 +150,7 @@ func TestGreeting(t *testing.T) {
 			t.Errorf("%s is not greeted with %q", role, want)
 		}
 	}
+
 	f := screentest.SignedInFake()
 	f.MeetingsView.Me.Honorific = roster.Madam
 	f.MeetingView.Me.WholeMeetingGuest = true
@@ -159,6 +166,7 @@ func TestEmptyInboxDoesNotContradictTheWaitingBar(t *testing.T) {
 	if !s.ShowsText(i18n.T("inbox.none")) {
 		t.Fatal("the inbox is not empty")
 	}
+
 	f.ReaderView.Waiting = screentest.SampleWaiting()
 	s.Update()
 	if s.ShowsText(i18n.T("inbox.none")) {

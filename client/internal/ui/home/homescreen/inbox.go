@@ -73,6 +73,7 @@ func askToJoinRoom(a *Area, r inbox.Row) {
 			a.Shell.Host.Send(endpoint.At(r.Room).Call, a.Shell.ShowCommandResult)
 		}
 	}
+
 	dialog.WithFooter(
 		widget.NewButton(i18n.T("join_room.decline"), widget.ButtonTinted, answer(protocol.DeclineRoomRequest)).WithDoubleTapGuard(),
 		widget.NewButton(i18n.T("join_room.accept"), widget.ButtonFilled, answer(protocol.AcceptRoomRequest)).WithDoubleTapGuard(),
@@ -88,6 +89,7 @@ func showRefusedText(a *Area, r inbox.Row) {
 	} else if r.Refused.Code != string(meeting.BadState) { // the message for BadState suggests a retry, which cannot succeed
 		help = i18n.Refusal(device.TranslatableErrorCode(r.Refused.Code))
 	}
+
 	dialog := widget.NewDialog(widget.NewScroll(widget.Column(18, widget.NewText(i18n.T("inbox.recover_text"), widget.StyleHeading),
 		widget.NewText(i18n.Join("\n", r.Source, help), widget.StyleSecondary),
 		pane.Paragraphs(r.Refused.Text, widget.StyleBody))), 600)
@@ -100,6 +102,7 @@ func showRefusedText(a *Area, r inbox.Row) {
 		input.CopyText(r.Refused.Text)
 		a.Shell.ShowToast(i18n.T("desk.copied"))
 	}))
+
 	dialog.ShowOn(a.Shell.Window.Canvas())
 }
 
@@ -145,6 +148,7 @@ func (a *Area) Inbox(meetings agenda.MeetingsView) []inbox.Row {
 		Unread:      a.Official.Unread(),
 		Refused:     a.Drafts.RefusedTexts(),
 	})
+
 	return slices.DeleteFunc(rows, func(r inbox.Row) bool {
 		return (r.Kind == inbox.NameAttendees || r.Kind == inbox.ReadAuditAlert || r.Kind == inbox.SetUpOffice) &&
 			a.OpenAdministration == nil ||
@@ -160,6 +164,7 @@ func (a *Area) inboxCards(rows []inbox.Row, today time.Time) (out []fyne.CanvasO
 			Subtitle: i18n.T("inbox.none_help"),
 		}, nil))
 	}
+
 	for _, r := range rows {
 		kind := inboxKinds[r.Kind]
 		data := widget.CardData{ClampsTitle: true, Chips: inboxChips(r, today), ChipsBelow: a.Shell.IsCompact()}
@@ -167,21 +172,25 @@ func (a *Area) inboxCards(rows []inbox.Row, today time.Time) (out []fyne.CanvasO
 			r.Title = display.OfficialName(r.Official.Row)
 			data.Subtitle = r.Source // only the meeting distinguishes two minutes
 		}
+
 		if r.Refused.Meeting != "" {
 			r.Source = a.findMeeting(r.Refused.Meeting).Title
 		}
 		if r.More > 0 {
 			r.Title = i18n.N("inbox.documents", r.More+1)
 		}
+
 		data.Title = i18n.Join(": ", i18n.T(kind.verbKey), r.Title)
 		if !a.Shell.IsCompact() {
 			data.Badge.Icon = kind.icon
 			data.Subtitle = r.Source
 			data.ShowChevron = true
 		}
+
 		data.Subtitle = display.Truncate(data.Subtitle, 90)
 		out = append(out, widget.NewCard(data, func() { kind.open(a, r) }))
 	}
+
 	return out
 }
 
@@ -201,6 +210,7 @@ func inboxChips(r inbox.Row, today time.Time) []*widget.Chip {
 	case r.IsNew:
 		return []*widget.Chip{widget.NewChip(i18n.T("reading_list.new"), widget.ChipAccent)}
 	}
+
 	return nil
 }
 

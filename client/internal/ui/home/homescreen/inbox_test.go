@@ -172,10 +172,12 @@ func TestInboxRowAppearsLeadsToItsStepAndLeaves(t *testing.T) {
 			o.Consoles.Statistics = func(shell.NavigationCallbacks) shell.Console { return nil }
 			c.set(f, true)
 			s := screentest.New(t, f, o, screentest.TabletSize)
+
 			count := func() int { return screentest.ScreensOf[shell.Router](s).Places()[0].Count }
 			if !s.ShowsText(c.title) || count() != 1 {
 				t.Fatalf("the row is missing; the count is %d", count())
 			}
+
 			openFirstRow(s)
 			got := s.TopViewTypeName()
 			if s.Window.Canvas().Overlays().Top() != nil {
@@ -183,9 +185,11 @@ func TestInboxRowAppearsLeadsToItsStepAndLeaves(t *testing.T) {
 			} else if slices.Contains(ballot.OpenedVoteIDs, "v") {
 				got = "ballot"
 			}
+
 			if got != c.opens {
 				t.Errorf("it opens %s, want %s", got, c.opens)
 			}
+
 			c.set(f, false)
 			s.OpenPlace(shell.PlaceHome)
 			if !s.ShowsText(i18n.T("inbox.none")) || count() != 0 {

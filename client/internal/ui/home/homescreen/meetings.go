@@ -82,6 +82,7 @@ func (v *meetingsPage) Draw() fyne.CanvasObject {
 	if len(v.submissions) > 0 {
 		h.Tabs = append(h.Tabs, i18n.T("submission.title"))
 	}
+
 	if desk := v.deskButton(v.view); desk != nil {
 		earlier := widget.NewButton(i18n.T("desk.from_earlier"), widget.ButtonTinted, func() { v.OpenNewMeeting(true) })
 		h.Actions = append(h.Actions, earlier, desk)
@@ -89,14 +90,17 @@ func (v *meetingsPage) Draw() fyne.CanvasObject {
 			h.Menu = []widget.MenuItem{{Icon: icons.UserCheck, Label: i18n.T("takeover.title"), Run: v.openTakeover}}
 		}
 	}
+
 	if all := slices.Concat(v.view.Running, v.view.Upcoming, v.view.Past); v.tab == listTab && len(all) > 0 && v.Shell.ShowsTables() {
 		v.register.Set(meetinglist.Table(all))
 		return v.Shell.TablePage(h, v.view.Status, v.register)
 	}
+
 	if v.tab != listTab && v.tab != submissionsTab && v.Shell.ShowsTables() { // the calendar uses the whole width
 		pane.SetScrollContent(v.scroll, widget.WithPadding(20, 12, widget.Column(theme.Gap, v.buildTab()...)))
 		return widget.NewTopMiddleBottomLayout(v.Shell.Header(h), v.Shell.WithStatus(v.scroll, v.view.Status), nil)
 	}
+
 	return v.Shell.ListPage(h, v.view.Status, v.scroll, v.buildTab()...)
 }
 
@@ -110,6 +114,7 @@ func (v *meetingsPage) buildTab() []fyne.CanvasObject {
 	case len(all) == 0:
 		return []fyne.CanvasObject{v.emptyState(v.view, nil)}
 	}
+
 	return slices.Concat(v.meetingCards(v.view.Running...), section(i18n.T("meetings.coming"), v.meetingCards(v.view.Upcoming...)...),
 		section(i18n.T("meetings.past"), v.buildPast()...))
 }
@@ -119,11 +124,13 @@ func (v *meetingsPage) buildPast() []fyne.CanvasObject {
 	if len(v.view.Past) <= maxMeetingsWithoutFilters {
 		return v.meetingCards(v.view.Past...)
 	}
+
 	out := filterChoices(v.view.Past, v.filter, func(f reader.MeetingFilter) {
 		v.filter = f
 		v.maxPast = pastMeetingsPageSize
 		v.Shell.Redraw()
 	})
+
 	rows := slices.DeleteFunc(slices.Clone(v.view.Past), func(m agenda.MeetingRow) bool { return !v.filter.Matches(m.Kind, m.Starts) })
 	for i, m := range rows[:min(len(rows), v.maxPast)] {
 		if month := monthLabel(m.Starts); i == 0 || month != monthLabel(rows[i-1].Starts) {
@@ -131,6 +138,7 @@ func (v *meetingsPage) buildPast() []fyne.CanvasObject {
 		}
 		out = append(out, v.meetingCards(m)...)
 	}
+
 	if len(rows) == 0 {
 		out = append(out, widget.NewText(i18n.T("search_meetings.none"), widget.StyleSecondary))
 	} else if len(rows) > v.maxPast {
@@ -139,6 +147,7 @@ func (v *meetingsPage) buildPast() []fyne.CanvasObject {
 			v.Shell.Redraw()
 		})))
 	}
+
 	return out
 }
 
@@ -162,6 +171,7 @@ func (a *Area) emptyState(v agenda.MeetingsView, firstStep *widget.Button) fyne.
 	case v.Status.ConnState == session.ConnOffline:
 		return widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("meetings.offline_help"), nil)
 	}
+
 	return widget.EmptyState(icons.Calendar, i18n.T("common.loading"), "", nil)
 }
 
@@ -174,21 +184,26 @@ func (a *Area) meetingCards(rows ...agenda.MeetingRow) (out []fyne.CanvasObject)
 			ShowChevron: true,
 			Subtitle:    display.JoinWithDots(display.FormatSchedule(m.Starts, m.Ends), m.Place),
 		}
+
 		for _, role := range m.Roles {
 			data.Subtitle = display.JoinWithDots(data.Subtitle, i18n.T(roleTranslationKey(role)))
 		}
+
 		if m.CancellationReason != "" {
 			data.Badge.Icon = icons.X
 			data.Subtitle = i18n.Join("\n", data.Subtitle, i18n.T("rsvp.because", m.CancellationReason))
 		}
+
 		if m.Unseen {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("reading_list.new"), widget.ChipAccent))
 		}
 		if m.Phase == meeting.Published && !m.Missed {
 			data.Chips = append(data.Chips, buildInvitationReplyChips(m.Invitation)...)
 		}
+
 		out = append(out, widget.NewCard(data, func() { a.openMeeting(m) }))
 	}
+
 	return out
 }
 
@@ -200,9 +215,11 @@ func (a *Area) stateChips(m agenda.MeetingRow) (out []*widget.Chip) {
 	case m.Phase != meeting.Published && m.Phase != meeting.Closed, m.Missed, m.CancellationReason != "", m.IsPostponed():
 		out = append(out, widget.NewChip(i18n.T(m.PhaseKey), widget.ChipNeutral))
 	}
+
 	if a.openingMeetingID == m.ID { // another room may be slow to answer
 		out = append(out, widget.NewChip(i18n.T("join.connecting"), widget.ChipAccent))
 	}
+
 	return append(out, buildMeetingTakenOverChips(m)...)
 }
 
@@ -245,6 +262,7 @@ func roleTranslationKey(role meeting.Role) string {
 	case meeting.Guest:
 		return "role.guest"
 	}
+
 	return "role.delegate"
 }
 
@@ -257,6 +275,7 @@ func buildInvitationReplyChips(i agenda.InvitationStatus) []*widget.Chip {
 	if i.IsUnsent {
 		return []*widget.Chip{display.UnsentChip()}
 	}
+
 	word, icon := display.InvitationReplyLabel(i.Answer.Reply)
 	if i.Answer.Reply == meeting.Coming {
 		return []*widget.Chip{widget.NewChip(i18n.T("home.confirmed"), widget.ChipPositive).WithIcon(icon)}
@@ -264,5 +283,6 @@ func buildInvitationReplyChips(i agenda.InvitationStatus) []*widget.Chip {
 	if i.Answer.Reply == meeting.SendsSubstitute {
 		word = i18n.T("rsvp.standing_in")
 	}
+
 	return []*widget.Chip{widget.NewChip(word, widget.ChipNeutral).WithIcon(icon)}
 }

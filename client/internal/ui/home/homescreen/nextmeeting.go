@@ -36,9 +36,11 @@ func (a *Area) loadNextMeeting(row agenda.MeetingRow, priority []agenda.ReadingL
 	if row.ID == "" || !row.IsInCurrentRoom() || !m.Exists {
 		return out
 	}
+
 	out.FormOfAddress = m.FormOfAddress
 	out.IsMember = m.Me.Member
 	out.IsGuest = m.Me.IsGuest()
+
 	out.ItemCount = 0
 	var documents []agenda.DocumentRow
 	isRestricted := map[meeting.ItemID]bool{}
@@ -47,25 +49,30 @@ func (a *Area) loadNextMeeting(row agenda.MeetingRow, priority []agenda.ReadingL
 		if i.Parent == "" {
 			out.ItemCount++
 		}
+
 		if i.IsCurrent {
 			out.CurrentNumber = i.Number
 			out.addCovers(i.Documents...)
 		}
+
 		if !i.CanReadDocuments || i.State == meeting.Withdrawn || i.State == meeting.Postponed {
 			continue
 		}
+
 		documents = append(documents, i.Documents...)
 		out.VoteCount += len(i.Votes)
 		if i.Kind == meeting.ItemVote && len(i.Votes) == 0 {
 			out.VoteCount++
 		}
 	}
+
 	for _, e := range priority {
 		hasCover := slices.ContainsFunc(out.Covers, func(c agenda.DocumentRow) bool { return c.Item == e.Item })
 		if e.MeetingID == row.ID && !hasCover && !isRestricted[e.Item] {
 			out.addCovers(e.Document)
 		}
 	}
+
 	for _, d := range slices.DeleteFunc(documents, agenda.DocumentRow.IsWithdrawn) {
 		if !isRestricted[d.Item] {
 			out.addCovers(d)
@@ -75,6 +82,7 @@ func (a *Area) loadNextMeeting(row agenda.MeetingRow, priority []agenda.ReadingL
 			out.OpenedCount++
 		}
 	}
+
 	return out
 }
 
@@ -98,39 +106,48 @@ func (v *Page) buildNextMeeting() fyne.CanvasObject {
 	m := v.data.Next
 	isCompact := v.Shell.IsCompact()
 	isRunning := agenda.IsSittingInProgress(m.Phase)
+
 	label := i18n.T("home.open_documents")
 	if isRunning {
 		label = i18n.T("home.enter")
 	}
+
 	button := widget.NewButton(label, widget.ButtonFilled, func() { v.openMeeting(m.MeetingRow) }).WithHeight(widget.ButtonHeightLarge)
 	style := widget.StyleHeading
 	coverSize := fyne.NewSize(122, 172)
+
 	actions := widget.NewWrappingRow(theme.Gap, button)
 	if isCompact {
 		style = widget.StyleCardTitle
 		actions = widget.Column(8, button)
 	}
+
 	if !v.data.IsWide {
 		coverSize = fyne.NewSize(68, 96)
 	}
+
 	style.MaxLines = int(3 * theme.Scale())
 	texts := widget.Column(6, v.buildNextMeetingState(), widget.NewText(m.Title, style))
 	if !isCompact {
 		texts.Add(widget.NewText(m.summary(), widget.StyleBody.Colored(theme.SecondaryTextColor)))
 	}
+
 	if !isCompact && !isRunning {
 		for _, chip := range buildInvitationReplyChips(m.Invitation) {
 			actions.Add(chip)
 		}
 	}
+
 	content := widget.Column(16, texts, actions)
 	if len(m.Covers) == 0 || isCompact && isRunning {
 		return widget.NewPanel(content)
 	}
+
 	covers := widget.NewWrappingRow(theme.Gap)
 	for _, d := range m.Covers {
 		covers.Add(v.NewCover(m.ID, d, coverSize, func() { v.OpenDocument(m.ID, d.Item, d.ID) }))
 	}
+
 	return widget.NewPanel(pane.WithSideColumn(content, covers, 300, float32(len(m.Covers))*(coverSize.Width+theme.Gap)-theme.Gap))
 }
 
@@ -149,9 +166,11 @@ func (v *Page) buildNextMeetingState() fyne.CanvasObject {
 	case m.Phase == meeting.Open && m.CurrentNumber != "":
 		chips[0].Set(display.JoinWithDots(chips[0].Name(), i18n.T("home.current_item", m.CurrentNumber, m.ItemCount)), widget.ChipPositive)
 	}
+
 	for _, chip := range chips {
 		line.Add(chip)
 	}
+
 	return line
 }
 
@@ -166,6 +185,7 @@ func (m nextMeeting) summary() string {
 	if m.DocumentCount > 0 {
 		parts = append(parts, i18n.T("home.read", m.OpenedCount, m.DocumentCount))
 	}
+
 	return display.JoinWithDots(parts...)
 }
 
@@ -179,5 +199,6 @@ func formatStart(starts, today time.Time) string {
 	case datefmt.Date(today.AddDate(0, 0, 1)):
 		return i18n.T("home.tomorrow", datefmt.Time(starts))
 	}
+
 	return display.FormatSchedule(starts, time.Time{})
 }

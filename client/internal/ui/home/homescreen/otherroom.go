@@ -12,10 +12,12 @@ func (a *Area) openInOtherRoom(m agenda.MeetingRow) {
 	if a.openingMeetingID != "" {
 		return
 	}
+
 	before := a.Shell.Options.QRCodeTarget
 	a.openingMeetingID = m.ID
 	a.Shell.Options.QRCodeTarget = shell.QRCodeTarget{MeetingID: m.ID, OpenEvenIfEnded: true}
 	a.Shell.Redraw()
+
 	a.Device.SwitchRoom(m.OtherRoom, m.ID, func(err error) {
 		mainthread.DoAfterTap(func() {
 			a.openingMeetingID = ""

@@ -23,6 +23,7 @@ func fakeWithTwoRooms() *screentest.Fake {
 	f.MeetingsView.Running = nil
 	f.MeetingsView.Past = nil
 	f.MeetingsView.CanCreate = false
+
 	f.MeetingsView.Upcoming = []agenda.MeetingRow{
 		{
 			ID:          "n",
@@ -51,6 +52,7 @@ func fakeWithTwoRooms() *screentest.Fake {
 			Starts: screentest.SampleMeetingTime.Add(15 * 24 * time.Hour),
 		},
 	}
+
 	return f
 }
 
@@ -68,6 +70,7 @@ func TestTapOpensMeetingInOtherRoom(t *testing.T) {
 	if !s.ShowsText(i18n.T("join.connecting")) {
 		t.Error("the tap shows no feedback")
 	}
+
 	f.RecordedCommands = nil
 	s.Tap("Họp giao ban tuần 48")
 	s.ExpectCommands()
@@ -88,11 +91,13 @@ func TestTapOpensMeetingInOtherRoom(t *testing.T) {
 	if at, ok := s.TopView().(*agendascreen.Page); !ok || at.MeetingID != "w" || s.Stage() != device.StageSignedIn {
 		t.Fatalf("top view = %+v", s.TopView())
 	}
+
 	s.Pop()
 	s.Update()
 	if _, ok := s.TopView().(*Page); !ok {
 		t.Errorf("top view after going back = %+v", s.TopView())
 	}
+
 	f.RecordedCommands = nil
 	s.Tap(i18n.T("home.open_documents"))
 	s.ExpectCommands("go to n in Tỉnh")

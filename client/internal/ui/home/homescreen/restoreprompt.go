@@ -22,6 +22,7 @@ func (a *Area) AddRestorePrompt() {
 				a.Shell.Host.Send(protocol.ReleaseMail.With(protocol.MailRelease{Send: send}).Call, a.Shell.ShowCommandResult)
 			}
 		}
+
 		title := i18n.T("restored.mail_title", held.Count)
 		return widget.NewPanel(widget.Column(10,
 			widget.NewText(title, widget.StyleStrong),
@@ -50,6 +51,7 @@ func showRestoreReport(a *Area, _ inbox.Row) {
 	if status.MoreLostCount > 0 {
 		text = append(text, i18n.N("restored.more", status.MoreLostCount))
 	}
+
 	a.Shell.Confirm(widget.Confirmation{
 		Title:    i18n.T("restored.server"),
 		HelpText: i18n.Join("\n", text...),

@@ -81,11 +81,13 @@ func (f *searchPage) Model() any {
 	if f.snapshot().Phrase != "" && f.filter == (reader.MeetingFilter{}) { // the filters select meetings
 		f.tasks = f.Tasks.Board().Find(f.resultsView.Phrase)
 	}
+
 	f.destinations = f.findDestinations(f.queryField.Text())
 	model := []any{f.resultsView, f.tasks}
 	for _, d := range f.destinations {
 		model = append(model, d.title)
 	}
+
 	return model
 }
 
@@ -97,11 +99,13 @@ func (f *searchPage) Draw() fyne.CanvasObject {
 	if len(f.destinations) > 0 {
 		objects = slices.Insert(objects, 1, f.buildDestinations())
 	}
+
 	if f.resultsView.IsActive() {
 		objects = slices.Concat(objects, f.buildTasks(), f.buildResultList())
 	} else {
 		objects = append(objects, widget.NewText(i18n.T("search_meetings.help"), widget.StyleSecondary))
 	}
+
 	return f.Shell.ListPage(widget.PageHeader{Title: f.Title(), OnBack: f.Shell.GoBack}, agenda.Status{}, f.scroll, objects...)
 }
 
@@ -129,9 +133,11 @@ func (f *searchPage) buildTasks() []fyne.CanvasObject {
 		}
 		rows = append(rows, f.TaskCard(r))
 	}
+
 	if len(rows) == 0 {
 		return nil
 	}
+
 	return section(i18n.T("place.tasks"), widget.Column(0, rows...))
 }
 
@@ -170,6 +176,7 @@ func (f *searchPage) search() {
 	if f.Search.FindMeetings(f.filter, f.queryField.Text()) != nil {
 		f.queryField.SetError(i18n.T("search.invalid"))
 	}
+
 	f.Shell.Update()
 }
 
@@ -194,20 +201,24 @@ func filterChoices(past []agenda.MeetingRow, filter reader.MeetingFilter, set fu
 			kinds[m.Kind]++
 		}
 	}
+
 	if len(years) > 1 {
 		all := slices.Sorted(maps.Keys(years))
 		slices.Reverse(all)
+
 		all = all[:min(len(all), maxFilterChoices)]
 		caption := []string{i18n.T("search_meetings.any_year")}
 		for _, y := range all {
 			caption = append(caption, strconv.Itoa(y))
 		}
+
 		out = append(out, input.NewChoice(caption, slices.Index(all, filter.Year)+1, func(i int) {
 			in := filter
 			in.Year = append([]int{0}, all...)[i]
 			set(in)
 		}))
 	}
+
 	if len(kinds) > 1 {
 		all := slices.SortedStableFunc(maps.Keys(kinds), func(a, b string) int { return cmp.Or(kinds[b]-kinds[a], cmp.Compare(a, b)) })
 		all = all[:min(len(all), maxFilterChoices)]
@@ -219,6 +230,7 @@ func filterChoices(past []agenda.MeetingRow, filter reader.MeetingFilter, set fu
 			}),
 		)
 	}
+
 	return out
 }
 
@@ -231,6 +243,7 @@ func (f *searchPage) buildResultList() []fyne.CanvasObject {
 		if f.isDestination(m) {
 			continue
 		}
+
 		out = append(out, f.matchCard(m))
 		var rows []fyne.CanvasObject
 		pages := 0
@@ -239,10 +252,12 @@ func (f *searchPage) buildResultList() []fyne.CanvasObject {
 			if p.In == protocol.HitInMeeting {
 				continue // already shown on the card
 			}
+
 			if label := display.SearchHitLabel(p); label != caption {
 				caption = label
 				rows = append(rows, widget.WithPadding(0, 4, widget.NewText(label, widget.StyleSecondary)))
 			}
+
 			number := ""
 			if p.Page > 0 {
 				number = strconv.Itoa(p.Page)
@@ -250,8 +265,10 @@ func (f *searchPage) buildResultList() []fyne.CanvasObject {
 			if p.In == protocol.HitInPage {
 				pages++
 			}
+
 			rows = append(rows, widget.NewExcerptRow(number, p.Before, p.Match, p.After, false, func() { f.openHit(m, p) }))
 		}
+
 		if m.Pages > pages && !m.External {
 			rows = append(rows, widget.NewWrappingRow(
 				theme.Gap,
@@ -260,10 +277,12 @@ func (f *searchPage) buildResultList() []fyne.CanvasObject {
 				}),
 			))
 		}
+
 		if len(rows) > 0 {
 			out = append(out, widget.Column(0, rows...))
 		}
 	}
+
 	if v.HasMore && !v.IsSearching {
 		out = append(out, widget.NewWrappingRow(theme.Gap, widget.NewButton(
 			i18n.T("search_meetings.more"),
@@ -271,6 +290,7 @@ func (f *searchPage) buildResultList() []fyne.CanvasObject {
 			f.Search.FindMoreMeetings,
 		)))
 	}
+
 	return out
 }
 
@@ -289,6 +309,7 @@ func (f *searchPage) matchCard(m protocol.MeetingMatch) fyne.CanvasObject {
 		ShowChevron: !m.External,
 		Subtitle:    display.JoinWithDots(display.FormatSchedule(m.Meeting.Starts, m.Meeting.Ends), m.Meeting.Place),
 	}
+
 	switch {
 	case m.External:
 		return widget.NewCard(data, nil)
@@ -299,6 +320,7 @@ func (f *searchPage) matchCard(m protocol.MeetingMatch) fyne.CanvasObject {
 		data.Badge.Icon = icons.Library
 		data.Title = display.ShelfTitle(m.Meeting.ID != meeting.SharedShelfID)
 	}
+
 	return widget.NewCard(data, func() { f.OpenAgenda(m.Meeting.ID) })
 }
 
@@ -326,9 +348,11 @@ func (f *searchPage) statusMessages() (out []fyne.CanvasObject) {
 	case len(v.Meetings)+len(f.tasks)+len(f.destinations) == 0:
 		out = append(out, widget.NewText(i18n.T("search.none", v.Phrase), widget.StyleBody))
 	}
+
 	if v.SearchedCacheOnly {
 		out = append(out, widget.NewBanner(widget.BannerOffline, i18n.T("search_meetings.kept"), "", nil))
 	}
+
 	return out
 }
 
@@ -363,6 +387,7 @@ func (v *organizationUnitPicker) Draw() fyne.CanvasObject {
 	for _, unit := range v.units {
 		objects = append(objects, v.row(unit, unit))
 	}
+
 	return widget.NewTopMiddleBottomLayout(
 		v.page.Shell.Header(widget.PageHeader{Title: i18n.T("search_meetings.unit")}),
 		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...),
@@ -375,6 +400,7 @@ func (v *organizationUnitPicker) row(caption, unit string) fyne.CanvasObject {
 	if v.page.filter.Unit == unit {
 		mark = widget.Badge{ShowsCheckMark: true}
 	}
+
 	return widget.NewCard(widget.CardData{Badge: mark, Title: caption, Compact: true}, func() {
 		in := v.page.filter
 		in.Unit = unit

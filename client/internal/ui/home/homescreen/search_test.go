@@ -28,11 +28,13 @@ func TestMeetingSearch(t *testing.T) {
 	if len(screentest.FindAll[*input.Choice](s)) > 0 {
 		t.Error("a list of four meetings must have no filters")
 	}
+
 	s = screentest.New(t, screentest.FakeWithManyMeetings(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	openMeetings(s)
 	if n := len(screentest.FindAll[*widget.Card](s)); n != pastMeetingsPageSize+2 { // two meetings are upcoming
 		t.Errorf("%d cards at first", n)
 	}
+
 	screentest.FindAll[*input.Choice](s)[0].OnSelected(2)
 	screentest.FindAll[*input.Choice](s)[1].OnSelected(2)
 	for _, c := range screentest.FindAll[*widget.Card](s)[2:] {
@@ -40,12 +42,15 @@ func TestMeetingSearch(t *testing.T) {
 			t.Errorf("the filtered list shows %s", c.Data().Title)
 		}
 	}
+
 	s.Pop()
 	s.TypeText("n")
+
 	page := s.TopView().(*searchPage)
 	if s.Window.Canvas().Focused() != page.queryField.Focusable() || page.queryField.Text() != "n" {
 		t.Fatal("typing does not search")
 	}
+
 	screentest.FindAll[*input.Choice](s)[0].OnSelected(2)
 	screentest.FindAll[*input.Choice](s)[1].OnSelected(2)
 	page.queryField.SetText("ngân sách")
@@ -53,6 +58,7 @@ func TestMeetingSearch(t *testing.T) {
 	if !s.HasRecordedCommand(`find "ngân sách" in 2025 "Họp chuyên đề"`) {
 		t.Errorf("commands: %v", s.Fake.RecordedCommands)
 	}
+
 	s.PressKey(fyne.KeyEscape)
 	if !s.HasRecordedCommand(`find "" in 0 ""`) || len(s.Views()) != 1 {
 		t.Errorf("the search was not cleared; commands: %v", s.Fake.RecordedCommands)
@@ -66,11 +72,13 @@ func TestMeetingSearchByUnit(t *testing.T) {
 	s.PressShortcut(fyne.KeyF, fyne.KeyModifierShortcutDefault)
 	s.Tap(i18n.T("search_meetings.any_unit"))
 	s.Tap("Sở Xây dựng")
+
 	if !s.HasRecordedCommand(`find "" in 0 "Sở Xây dựng"`) ||
 		!s.ShowsText(i18n.T("search_meetings.none")) ||
 		s.ShowsText(i18n.T("search_meetings.help")) {
 		t.Fatalf("commands: %v", f.RecordedCommands)
 	}
+
 	s.Tap("Sở Xây dựng")
 	s.Tap(i18n.T("search_meetings.any_unit"))
 	if !s.HasRecordedCommand(`find "" in 0 ""`) || !s.ShowsText(i18n.T("search_meetings.help")) {
@@ -92,6 +100,7 @@ func TestSearchOpensTasksPollsAndReceivedDocuments(t *testing.T) {
 		{Task: task.Task{ID: "a", Description: "Rà soát quỹ đất"}},
 		{Task: task.Task{ID: "b", Description: "Lập dự toán"}},
 	}
+
 	f.MeetingSearchView = reader.MeetingSearchView{Phrase: "quy dat", Meetings: []protocol.MeetingMatch{
 		{
 			Meeting: protocol.MeetingSummary{ID: "p", Purpose: string(meeting.ForOpinions)},
@@ -103,11 +112,13 @@ func TestSearchOpensTasksPollsAndReceivedDocuments(t *testing.T) {
 			Hits:     []protocol.MeetingHit{{In: protocol.HitInOfficial, Official: official.Minutes}},
 		},
 	}}
+
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	openSearch(s)
 	if s.ShowsText("Lập dự toán") {
 		t.Error("a task without the phrase is listed")
 	}
+
 	for i, want := range []string{"*consultationscreen.page", "*officialscreen.officialPage"} {
 		screentest.FindAll[*widget.ExcerptRow](s)[i].Tapped(nil)
 		if s.TopViewTypeName() != want || len(s.Views()) != 3 {
@@ -115,6 +126,7 @@ func TestSearchOpensTasksPollsAndReceivedDocuments(t *testing.T) {
 		}
 		s.Pop()
 	}
+
 	s.Tap("Rà soát quỹ đất")
 	if s.TopViewTypeName() != "*taskscreen.taskPage" {
 		t.Errorf("the task opens %T", s.TopView())
@@ -141,6 +153,7 @@ func TestCtrlKGoesAnywhere(t *testing.T) {
 	if page, ok := s.TopView().(*searchPage); !ok || page.queryField.Text() != "" {
 		t.Fatalf("Ctrl+K in a text field leaves %s as it is", s.TopViewTypeName())
 	}
+
 	s.TypeText("thu vi")
 	s.Update()
 	s.AssertScreenshot("search-places-mouse")
@@ -148,12 +161,14 @@ func TestCtrlKGoesAnywhere(t *testing.T) {
 	if s.CurrentPlace() != shell.PlaceLibrary {
 		t.Errorf("Enter leads to %s", s.CurrentPlace())
 	}
+
 	s.PressShortcut(ctrlK.KeyName, ctrlK.Modifier)
 	s.TypeText("thống kê")
 	s.Update()
 	if s.ShowsText("Đi đến") {
 		t.Error("a place that the user does not have is offered")
 	}
+
 	s.OpenPlace(shell.PlaceHome)
 	s.Fake.MeetingsView.Me.IsProjector = true
 	s.PressShortcut(ctrlK.KeyName, ctrlK.Modifier)
@@ -177,6 +192,7 @@ func TestIssuedDocumentIsFoundByItsNumber(t *testing.T) {
 			t.Errorf("%q: %t, want %t", phrase, got, want)
 		}
 	}
+
 	f := screentest.FakeWithManyMeetings()
 	notice := officialdocs.Target{Meeting: "other", Ref: meeting.OfficialRef{Type: official.Notice}}
 	f.Official.Entries = []officialdocs.InboxEntry{{Row: officialdocs.Row{Target: notice, Number: "07/TB-UBND"}, IsExternal: true}}

@@ -27,6 +27,7 @@ func screenCases() []screentest.Case {
 		f.MeetingsView.Status.MoreLostCount = 4
 		return f
 	}
+
 	unsaid := agenda.InvitationStatus{CanAnswer: true, Reminded: true}
 	return []screentest.Case{
 		{"meetings-vi", screentest.SignedInFake, screentest.VietnameseOptions(1), screentest.TabletSize, nil},

@@ -25,12 +25,14 @@ func (a *Area) requestedSubmissions() []desk.SubmissionDueRow {
 	if a.Shell.Options.PickFiles == nil {
 		return nil
 	}
+
 	all := a.Admin.SubmissionsDue()
 	for n := range all {
 		for m := range all[n].Uploads {
 			display.RoundUploadProgress(&all[n].Uploads[m])
 		}
 	}
+
 	return all
 }
 
@@ -44,6 +46,7 @@ func (a *Area) submissionCards(requests []desk.SubmissionDueRow) (out []fyne.Can
 		}
 		out = append(out, widget.NewCard(data, func() { a.openSubmission(r.Meeting, r.Item) }))
 	}
+
 	return out
 }
 
@@ -79,12 +82,14 @@ func (v *submissionPage) Draw() fyne.CanvasObject {
 	if v.request.Meeting == "" {
 		return v.Shell.ListPage(h, v.status, v.scroll, widget.EmptyState(icons.Check, i18n.T("inbox.none"), "", nil))
 	}
+
 	kind := widget.ButtonTinted
 	labelKey := "submission.more"
 	if v.request.Awaited && len(v.request.Uploads) == 0 {
 		kind = widget.ButtonFilled
 		labelKey = "submission.do"
 	}
+
 	submit := widget.NewButton(i18n.T(labelKey), kind, func() { v.submitFiles(v.request.SubmissionRequest) })
 	h.Actions = append(h.Actions, submit.WithIcon(icons.Upload))
 	return v.Shell.ListPage(h, v.status, v.scroll, v.submissionPanel(v.request))
@@ -95,6 +100,7 @@ func (a *Area) submissionPanel(request desk.SubmissionDueRow) fyne.CanvasObject 
 	if !request.Starts.IsZero() {
 		of = display.JoinWithDots(of, datefmt.Date(request.Starts.Local()))
 	}
+
 	objects := []fyne.CanvasObject{widget.NewText(request.Title, widget.StyleCardTitle), widget.NewText(of, widget.StyleSecondary)}
 	if request.Overdue {
 		objects = append(objects, widget.NewWrappingRow(
@@ -110,18 +116,22 @@ func (a *Area) submissionPanel(request desk.SubmissionDueRow) fyne.CanvasObject 
 			widget.NewText(i18n.T("submission.due", display.FormatDueDate(request.Due)), widget.StyleBody),
 		))
 	}
+
 	if request.Awaited && !request.Reminded.IsZero() {
 		objects = append(objects, widget.NewText(i18n.T("submission.reminded"), widget.StyleBody))
 	}
+
 	for n, p := range request.Submissions {
 		if p.State == string(secretariat.Returned) && n < len(request.Submissions)-1 {
 			continue // a later submission has replaced the returned one
 		}
 		objects = append(objects, a.submittedFileRow(request, p))
 	}
+
 	for _, u := range request.Uploads {
 		objects = append(objects, display.UploadRow(a.Shell, u, a.Admin.CancelUpload, a.Admin.RetryUpload))
 	}
+
 	return widget.NewPanel(widget.Column(theme.Gap, objects...))
 }
 
@@ -140,6 +150,7 @@ func (a *Area) submittedFileRow(request desk.SubmissionDueRow, p protocol.Submis
 		color = theme.NegativeColor
 		caption = i18n.T("submission.returned", p.Text)
 	}
+
 	actions := []fyne.CanvasObject{widget.NewIconButton(icons.BookOpen, i18n.T("submission.read"), func() {
 		a.OpenFile(p.Name, session.DocumentRef{Meeting: request.Meeting, Item: meeting.ItemID(request.Item), Hash: p.Hash})
 	}).WithLabelBeside()}
@@ -149,6 +160,7 @@ func (a *Area) submittedFileRow(request desk.SubmissionDueRow, p protocol.Submis
 			a.Shell.Host.Send(session.Command(request.Meeting, withdraw), a.Shell.ShowCommandResult)
 		}).WithLabelBeside())
 	}
+
 	what := widget.Column(2, widget.NewText(p.Name, widget.StyleBody), widget.NewText(caption, widget.StyleSecondary))
 	return widget.Column(2, widget.Row(10, 1, widget.NewIcon(icon, color, 24), what), widget.NewWrappingRow(8, actions...))
 }

@@ -22,6 +22,7 @@ func fakeWithUpload() *screentest.Fake {
 		{ID: "u", Item: "i4", Name: "Đề án.docx", SentBytes: 2_000_000, TotalBytes: 4_000_000, Stage: desk.UploadSending},
 	}
 	f.Submissions = f.Submissions[:1]
+
 	return f
 }
 
@@ -46,6 +47,7 @@ func TestSubmitAndWithdrawFiles(t *testing.T) {
 	if !s.TapIcon(i18n.T("submission.take_back")) {
 		t.Error("a pending submission cannot be withdrawn")
 	}
+
 	for _, want := range []string{
 		"hand in Đề án.docx for i4 of x",
 		"hand in Phụ lục.pdf for i4 of x",

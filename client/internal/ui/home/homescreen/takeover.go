@@ -59,9 +59,11 @@ func (v *takeoverPage) Draw() fyne.CanvasObject {
 		},
 			func() { v.confirmTakeover(m) }))
 	}
+
 	if len(v.candidateMeetings) == 0 {
 		objects = append(objects, widget.EmptyState(icons.Check, i18n.T("takeover.none"), "", nil))
 	}
+
 	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
 }
 
@@ -79,10 +81,12 @@ func (v *takeoverPage) confirmTakeover(m desk.MeetingToTakeOver) {
 	if v.requestPending {
 		return
 	}
+
 	help := i18n.T("takeover.ask_help")
 	if m.IsUnitDraft {
 		help = i18n.T("takeover.unit_draft")
 	}
+
 	v.Shell.Confirm(widget.Confirmation{
 		Title:    i18n.T("takeover.ask", m.Title),
 		HelpText: help,
@@ -101,6 +105,7 @@ func (v *takeoverPage) showTakeoverResult(m desk.MeetingToTakeOver, err error) {
 		v.Shell.ShowCommandResult(err)
 		return
 	}
+
 	v.Shell.Pop()
 	if m.IsConsultation {
 		v.OpenConsultation(m.ID)

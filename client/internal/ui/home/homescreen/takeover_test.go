@@ -30,6 +30,7 @@ func fakeWithColleagueMeetings() *screentest.Fake {
 			SecretaryNames:      []string{"Vũ Thu Hà", "Trần Văn Bình"},
 		},
 	}
+
 	return f
 }
 
@@ -55,6 +56,7 @@ func TestSecretaryTakesOverMeeting(t *testing.T) {
 	if s.TopViewTypeName() != "*agendascreen.Page" || !s.HasRecordedCommand("open y") {
 		t.Errorf("a takeover opens %T after %q", s.TopView(), f.RecordedCommands)
 	}
+
 	s = screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	openMeetings(s)
 	if len(screentest.FindAll[*widget.IconButton](s)) > 0 {

@@ -49,19 +49,23 @@ func newCalendar(p period, today time.Time, meetings []agenda.MeetingRow, onOpen
 	for name := range strings.FieldsSeq(i18n.T("date.week")) {
 		c.weekdays = append(c.weekdays, widget.NewText(name, widget.StyleSecondary.Centered()))
 	}
+
 	for _, date := range p.days() {
 		style := widget.StyleSecondary
 		number := strconv.Itoa(date.Day())
 		fullDate := i18n.FormatDate(date)
 		style.Bold = p.contains(date)
+
 		if p.isWeek || !p.contains(date) {
 			number = datefmt.DayAndMonth(date)
 		}
+
 		if date.Equal(today) {
 			style.Color = theme.AccentColor
 			number = i18n.JoinWithDots(number, i18n.T("schedule.today"))
 			fullDate = i18n.JoinWithDots(fullDate, i18n.T("schedule.today"))
 		}
+
 		d := calendarDay{
 			date:     date,
 			isToday:  date.Equal(today),
@@ -70,11 +74,14 @@ func newCalendar(p period, today time.Time, meetings []agenda.MeetingRow, onOpen
 			fullDate: widget.NewText(fullDate, style),
 			entries:  widget.Column(dayPadding),
 		}
+
 		for _, m := range meetingsOn(date, meetings) {
 			d.entries.Objects = append(d.entries.Objects, newEntry(m, date, p.isWeek, func() { onOpen(m.ID) }))
 		}
+
 		c.days = append(c.days, d)
 	}
+
 	c.ExtendBaseWidget(c)
 	return c
 }
@@ -89,20 +96,24 @@ func (c *calendar) arrange(width float32, place placeFunc) float32 {
 	if dayWidth < theme.Scaled(minDayWidth) {
 		return c.arrangeAsList(width, place)
 	}
+
 	y := c.weekdays[0].HeightFor(dayWidth) + pad
 	inner := dayWidth - 2*pad
 	for i, name := range c.weekdays {
 		place(name, float32(i)*dayWidth, 0, dayWidth, y-pad)
 	}
+
 	gridHeight := theme.Scaled(minGridHeight)
 	if theme.HasMouseDensity() {
 		gridHeight = theme.Scaled(minMouseGridHeight)
 	}
+
 	for week := range slices.Chunk(c.days, daysPerWeek) {
 		height := gridHeight * daysPerWeek / float32(len(c.days))
 		for _, d := range week {
 			height = max(height, d.number.HeightFor(inner-pad)+widget.HeightFor(d.entries, inner)+3*pad)
 		}
+
 		for i, d := range week {
 			x := float32(i) * dayWidth
 			heading := d.number.HeightFor(inner - pad)
@@ -110,8 +121,10 @@ func (c *calendar) arrange(width float32, place placeFunc) float32 {
 			place(d.number, x+2*pad, y+pad, inner-pad, heading)
 			place(d.entries, x+pad, y+2*pad+heading, inner, widget.HeightFor(d.entries, inner))
 		}
+
 		y += height
 	}
+
 	return y
 }
 
@@ -121,15 +134,18 @@ func (c *calendar) arrangeAsList(width float32, place placeFunc) (y float32) {
 		place(o, 0, y, width, height)
 		y += height + theme.Scaled(gapBelow)
 	}
+
 	for _, d := range c.days {
 		if len(d.entries.Objects) > 0 && c.period.contains(d.date) {
 			add(d.fullDate, dayPadding)
 			add(d.entries, theme.Gap)
 		}
 	}
+
 	if y == 0 {
 		add(c.empty, 0)
 	}
+
 	return y
 }
 
@@ -156,6 +172,7 @@ func (c *calendar) CreateRenderer() fyne.WidgetRenderer {
 			r.Children = append(r.Children, o)
 		})
 	}
+
 	r.OnRefresh = func() {
 		for _, d := range c.days {
 			switch {
@@ -168,6 +185,7 @@ func (c *calendar) CreateRenderer() fyne.WidgetRenderer {
 			}
 		}
 	}
+
 	r.OnMinSize = func() fyne.Size {
 		return fyne.NewSize(widget.MinWrapWidth, c.HeightFor(max(c.Size().Width, widget.MinWrapWidth)))
 	}
@@ -192,19 +210,23 @@ func newEntry(m agenda.MeetingRow, day time.Time, detailed bool, onPress func())
 			when += " - " + datefmt.Time(m.Ends.Local())
 		}
 	}
+
 	title := widget.Style{Size: theme.SecondaryTextSize, Color: color, MaxLines: 2}
 	above := i18n.JoinWithDots(when, i18n.T(m.PhaseKey))
+
 	below := ""
 	if detailed {
 		title.MaxLines = 0
 		above = when
 		below = i18n.Join("\n", m.Place, i18n.T(m.PhaseKey))
 	}
+
 	small := widget.StyleSmall.Colored(color)
 	lines := widget.Column(0, widget.NewText(above, small), widget.NewText(m.Title, title), widget.NewText(below, small))
 	e := &entry{title: m.Title, background: background, content: widget.WithPadding(6, 4, lines)}
 	e.OnPress = onPress
 	e.ExtendBaseWidget(e)
+
 	return e
 }
 
@@ -224,10 +246,12 @@ func (e *entry) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(e.content, 0, 0, size.Width, size.Height)
 		widget.PlaceFocusRing(ring, size)
 	}
+
 	refresh := func() {
 		render.StyleRect(box, e.background, "", 0, theme.SmallCornerRadius)
 		e.PaintFocusRing(ring, theme.SmallCornerRadius+3)
 	}
 	minSize := func() fyne.Size { return fyne.NewSquareSize(theme.ControlSize()) }
+
 	return render.NewRenderer(e, layout, minSize, refresh, ring, box, e.content)
 }

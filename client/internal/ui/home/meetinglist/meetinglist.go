@@ -61,6 +61,7 @@ func (l *List) Build(meetings []agenda.MeetingRow, now time.Time) []fyne.CanvasO
 		l.table.SetRows(rows)
 		return []fyne.CanvasObject{widget.NewWrappingRow(0, views), l.table}
 	}
+
 	return l.calendar.Build(meetings, now, l.view == weekView, views)
 }
 
@@ -75,6 +76,7 @@ type Calendar struct {
 func (c *Calendar) Build(meetings []agenda.MeetingRow, now time.Time, isWeek bool, controls ...fyne.CanvasObject) []fyne.CanvasObject {
 	today := startOfDay(now)
 	day := c.day
+
 	unit := monthView
 	if isWeek {
 		unit = weekView
@@ -82,6 +84,7 @@ func (c *Calendar) Build(meetings []agenda.MeetingRow, now time.Time, isWeek boo
 	if day.IsZero() {
 		day = today
 	}
+
 	p := periodAround(day, unit)
 	show := func(day time.Time) func() {
 		return func() {
@@ -89,6 +92,7 @@ func (c *Calendar) Build(meetings []agenda.MeetingRow, now time.Time, isWeek boo
 			c.OnChange()
 		}
 	}
+
 	objects := []fyne.CanvasObject{
 		widget.NewWrappingRow(8, append(controls,
 			widget.NewButton(i18n.T("schedule.previous"), widget.ButtonTinted, show(periodAround(p.first.AddDate(0, 0, -1), unit).first)).
@@ -98,10 +102,12 @@ func (c *Calendar) Build(meetings []agenda.MeetingRow, now time.Time, isWeek boo
 			widget.WithPadding(8, 0, widget.Column(0)), widget.NewText(p.title(), widget.StyleCardTitle))...),
 		newCalendar(p, today, meetings, c.OnOpen),
 	}
+
 	undated := len(slices.DeleteFunc(slices.Clone(meetings), func(m agenda.MeetingRow) bool { return !m.Starts.IsZero() }))
 	if undated > 0 {
 		objects = append(objects, widget.NewText(i18n.T("schedule.undated", undated), widget.StyleSecondary))
 	}
+
 	return objects
 }
 
@@ -120,6 +126,7 @@ func Table(meetings []agenda.MeetingRow) ([]table.Column, []table.Row) {
 			Cells: []table.Cell{{Text: m.Title}, when, {Text: m.Kind}, {Text: m.Place}, table.ChipCell(i18n.T(m.PhaseKey), kind)},
 		}
 	}
+
 	return []table.Column{
 		{Title: i18n.T("schedule.meeting"), Width: 180, Stretch: 5},
 		{Title: i18n.T("schedule.time"), Width: 315},

@@ -62,6 +62,7 @@ func meetingsOn(day time.Time, meetings []agenda.MeetingRow) []agenda.MeetingRow
 			found = append(found, m)
 		}
 	}
+
 	slices.SortStableFunc(found, func(a, b agenda.MeetingRow) int { return a.Starts.Compare(b.Starts) })
 	return found
 }

@@ -37,6 +37,7 @@ func TestMeetingsOn(t *testing.T) {
 		{ID: "c", Starts: date(2026, 11, 24, 19), Ends: date(2026, 11, 25, 0)},
 		{ID: "undated"},
 	}
+
 	for day, want := range map[int]string{22: "", 23: "ab", 24: "bc", 25: ""} {
 		got := ""
 		for _, m := range meetingsOn(date(2026, 11, day, 0), meetings) {

@@ -36,8 +36,10 @@ func TestUpdatesWaitForPaintingAndForThePage(t *testing.T) {
 				queue := make(chan func(), 1)
 				start := time.Now()
 				defer mainthread.ReplaceRunner(func(f func()) { queue <- f })()
+
 				m := &Mirror{nodes: []*Node{{Description: Description{Role: RolePage}, object: fakePage{loadedAt: start.Add(c.loadFor)}}}}
 				var got []time.Duration
+
 				d := debouncer{run: func() { got = append(got, time.Since(start)) }, isBusy: m.isPageLoading}
 				for now := time.Duration(0); now < 5*time.Second; now += ms {
 					synctest.Wait()
@@ -49,6 +51,7 @@ func TestUpdatesWaitForPaintingAndForThePage(t *testing.T) {
 					}
 					time.Sleep(ms)
 				}
+
 				if !slices.Equal(got, c.want) || d.isPending {
 					t.Errorf("updates after %v, want %v; pending: %t", got, c.want, d.isPending)
 				}
@@ -61,11 +64,13 @@ func TestPageIsLoadingUntilItsTextIsDue(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		m := NewMirror(Options{})
 		defer m.Close()
+
 		ExpectPageText(time.Second)
 		time.Sleep(time.Second)
 		if !m.isPageLoading() {
 			t.Error("updates do not wait for the text")
 		}
+
 		time.Sleep(settleDelay)
 		if m.isPageLoading() {
 			t.Error("updates still wait after the text was due")

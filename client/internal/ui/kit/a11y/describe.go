@@ -50,6 +50,7 @@ func describe(w fyne.Widget) Description {
 		d.Role = RoleText
 		d.Pressed = ""
 	}
+
 	return d
 }
 
@@ -82,6 +83,7 @@ func describeByType(w fyne.Widget) Description {
 	case fyne.Focusable:
 		return Description{Role: RoleKeyboardArea, Name: i18n.T("a11y.keyboard_area")}
 	}
+
 	return Description{}
 }
 
@@ -124,12 +126,15 @@ func describeCard(c widget.CardData) Description {
 	if strings.IndexFunc(c.Badge.Text, unicode.IsDigit) == 0 { // initials would only repeat the title
 		parts[0] = c.Badge.Text + ". " + c.Title
 	}
+
 	for _, chip := range c.Chips {
 		parts = append(parts, chip.Name())
 	}
+
 	if c.Badge.ShowsCheckMark {
 		parts = append(parts, i18n.T("a11y.check_mark"))
 	}
+
 	return Description{Role: RoleButton, Name: joinNames(parts), Pressed: pressedIf(c.Selected)}
 }
 

@@ -14,12 +14,15 @@ func (m *Mirror) Focus(id int) {
 		m.focusID = 0
 		return
 	}
+
 	m.focusID = id
 	m.Update() // the widget may have been rebuilt
+
 	n := find(m.nodes, id)
 	if n == nil {
 		return
 	}
+
 	m.setFocus(n, nil)
 	if n.focusable() == nil {
 		m.options.Canvas.Unfocus()
@@ -27,6 +30,7 @@ func (m *Mirror) Focus(id int) {
 	if n.scroll != nil {
 		n.scroll.KeepVisible(n.object)
 	}
+
 	m.canvasFocusID = idOf(m.canvasFocus())
 	m.requestUpdate()
 }
@@ -61,6 +65,7 @@ func (m *Mirror) setFocus(n *Node, previous []*Node) {
 		}
 		return
 	}
+
 	// Fyne leaves the focus on a removed widget, which would keep receiving the keys.
 	if old := find(previous, m.canvasFocusID); old != nil && old.focusable() == c.Focused() && m.canvasFocus() == nil {
 		c.Unfocus()
@@ -86,6 +91,7 @@ func (m *Mirror) nextFocus(previous []*Node, screenID string, dialog *Node) *Nod
 	case focused == nil && current.Role == RoleButton && !current.Disabled:
 		return current // the screen has rebuilt the button
 	}
+
 	return nil
 }
 
@@ -104,11 +110,13 @@ func (m *Mirror) afterDialog() *Node {
 	if old == nil || m.focusID == 0 || old.Role != RoleButton && old.focusable() != nil { // a field would open the keyboard
 		return m.nodes[0]
 	}
+
 	for _, n := range m.nodes {
 		if n.Role == old.Role && (n.Name == old.Name || old.object != nil && n.object == old.object) {
 			return n
 		}
 	}
+
 	return m.nodes[0]
 }
 
@@ -120,15 +128,18 @@ func (m *Mirror) replacement(previous []*Node) *Node {
 	if was < 1 || previous[was].Role != RoleButton {
 		return nil
 	}
+
 	from := indexOf(m.nodes, previous[was-1].ID) + 1
 	to := len(m.nodes)
 	if was+1 < len(previous) {
 		to = indexOf(m.nodes, previous[was+1].ID)
 	}
+
 	isOther := func(n *Node) bool { return n.Role != RoleButton || find(previous, n.ID) != nil }
 	if from == 0 || to <= from || slices.ContainsFunc(m.nodes[from:to], isOther) {
 		return nil
 	}
+
 	return m.nodes[to-1]
 }
 
@@ -138,14 +149,17 @@ func (m *Mirror) firstNewText(previous []*Node, dialog *Node) *Node {
 	if dialog != nil {
 		return m.start(dialog)
 	}
+
 	known := make(map[int]bool, len(previous))
 	for _, n := range previous {
 		known[n.ID] = true
 	}
+
 	for _, n := range m.nodes {
 		if n.isText() && !known[n.ID] {
 			return n
 		}
 	}
+
 	return m.nodes[0]
 }

@@ -85,30 +85,37 @@ func (m *Mirror) Update() {
 	b := builder{childrenOf: m.options.ChildrenOf}
 	title := &Node{Description: Description{Role: RoleHeading, Level: 1, Name: cmp.Or(screen.Title, i18n.T("app.title"))}}
 	roots := append([]*Node{title}, b.walk([]fyne.CanvasObject{c.Content()}, placement{})...)
+
 	if top := layer.TopObject(c); top != nil { // every layer is modal
 		b.dialog = nil
 		if children := b.walk([]fyne.CanvasObject{top}, placement{}); b.dialog == nil {
 			b.setDialog(newNode(Description{Role: RoleDialog}, top, placement{}), children)
 		}
 	}
+
 	if b.dialog != nil {
 		roots = []*Node{title, b.dialog}
 	}
+
 	previous := m.nodes
 	m.nodes = flatten(nil, roots)
 	m.assignIDs(previous)
+
 	if len(previous) > 0 && screen.ID == m.screenID && previous[0].Name != title.Name {
 		// for example, the presenter opened another document
 		m.announcements = append(m.announcements, title.Name)
 	}
+
 	tree := Tree{Language: i18n.T("language.code"), Nodes: roots, Announcements: m.takeAnnouncements(b.statuses)}
 	if b.dialog != nil && m.dialogID == 0 {
 		m.beforeDialog = find(previous, m.focusID)
 	}
+
 	if target := m.nextFocus(previous, screen.ID, b.dialog); target != nil {
 		m.setFocus(target, previous)
 		tree.MoveFocusTo = target.ID
 	}
+
 	m.screenID = screen.ID
 	m.dialogID = idOf(b.dialog)
 	m.canvasFocusID = idOf(m.canvasFocus())
@@ -122,10 +129,12 @@ func (m *Mirror) assignIDs(previous []*Node) {
 		role Role
 		name string
 	}
+
 	byObject := make(map[fyne.CanvasObject]*Node, len(m.nodes))
 	for _, n := range m.nodes {
 		byObject[n.object] = n
 	}
+
 	unused := map[key][]int{}
 	for i, old := range previous {
 		switch n := byObject[old.object]; {
@@ -137,6 +146,7 @@ func (m *Mirror) assignIDs(previous []*Node) {
 			unused[key{old.Role, old.Name}] = append(unused[key{old.Role, old.Name}], old.ID)
 		}
 	}
+
 	for _, n := range m.nodes {
 		switch ids := unused[key{n.Role, n.Name}]; {
 		case n.ID != 0:
@@ -159,6 +169,7 @@ func (m *Mirror) takeAnnouncements(statuses []status) []string {
 		}
 		keys[s.key] = true
 	}
+
 	m.announcements = nil
 	m.statusKeys = keys
 	return messages
@@ -171,12 +182,14 @@ func (m *Mirror) Press(id int) {
 	if n == nil || n.Role != RoleButton || n.Disabled {
 		return
 	}
+
 	switch o := n.object.(type) {
 	case pressable:
 		o.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
 	case fyne.Tappable:
 		o.Tapped(&fyne.PointEvent{})
 	}
+
 	m.requestUpdate()
 }
 

@@ -28,6 +28,7 @@ func show(t *testing.T, build func() fyne.CanvasObject) (r *uitest.ScreenReader,
 	w := test.NewTempWindow(t, root)
 	w.Resize(fyne.NewSize(600, 400))
 	r = uitest.NewScreenReader(t, w.Canvas(), nil)
+
 	return r, w.Canvas(), func() {
 		root.Objects = []fyne.CanvasObject{build()}
 		root.Refresh()
@@ -52,12 +53,14 @@ func TestRolesNamesAndStatesInReadingOrder(t *testing.T) {
 		disabled := button("Disabled", nil)
 		hidden.Hide()
 		disabled.Disable()
+
 		card := widget.CardData{
 			Badge:    widget.Badge{Text: "2"},
 			Title:    "Item",
 			Subtitle: "Reporter",
 			Chips:    []*widget.Chip{widget.NewChip("Running", widget.ChipAccent)},
 		}
+
 		middle := widget.NewScroll(widget.Column(
 			0,
 			hidden,
@@ -69,12 +72,14 @@ func TestRolesNamesAndStatesInReadingOrder(t *testing.T) {
 			widget.NewIconButton(icons.X, "", nil),
 			widget.NewChip("Offline", widget.ChipOffline).IconOnly(),
 		))
+
 		return widget.NewTopMiddleBottomLayout(
 			widget.NewText("Top", widget.StyleHeading),
 			middle,
 			widget.NewText("Bottom", widget.StyleBody),
 		)
 	})
+
 	want := []string{
 		"heading Title",
 		"heading Top",
@@ -91,6 +96,7 @@ func TestRolesNamesAndStatesInReadingOrder(t *testing.T) {
 	if got := r.Lines(); !slices.Equal(got, want) {
 		t.Errorf("got %q\nwant %q", got, want)
 	}
+
 	if !r.Find("button Disabled").Disabled || r.Find("button Light").Pressed != "false" || r.Find("button Dark").Pressed != "true" {
 		t.Error("a state is missing")
 	}
@@ -106,6 +112,7 @@ func TestSecretsAreMasked(t *testing.T) {
 		}
 		return widget.Column(0, password, pad)
 	})
+
 	data, err := json.Marshal(r.Tree)
 	if err != nil || strings.Contains(string(data), "hunter2") || strings.Contains(string(data), "97531864") {
 		t.Errorf("%s, %v", data, err)
@@ -124,6 +131,7 @@ func TestFocusSurvivesRebuilding(t *testing.T) {
 		}
 		return widget.Column(0, button("First", nil), button(label, func() { presses++ }), button("Last", nil))
 	})
+
 	r.MoveTo("button Ask")
 	id := r.Find("button Ask").ID
 	old := c.Focused()
@@ -131,6 +139,7 @@ func TestFocusSurvivesRebuilding(t *testing.T) {
 	if r.Find("button Ask").ID != id || c.Focused() == old || c.Focused() == nil {
 		t.Error("the rebuilt button has another ID, or does not have the canvas's focus")
 	}
+
 	label = "Turn 1"
 	redraw()
 	assertFocus(t, r, "button Turn 1")
@@ -165,11 +174,13 @@ func TestDialogIsModalAndReturnsTheFocus(t *testing.T) {
 	if presses != 0 {
 		t.Error("a button behind the dialog was pressed")
 	}
+
 	got := r.Lines()
 	want := []string{"heading Title", "dialog Sure?", "heading Sure?", "button No", "button Yes"}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
+
 	assertFocus(t, r, "heading Sure?")
 	redraw()
 	r.PressButton("No")
@@ -184,6 +195,7 @@ func TestFocusScrollsIntoView(t *testing.T) {
 		}
 		return widget.NewScroll(column)
 	})
+
 	r.MoveTo("button Row 39")
 	if b := r.Find("button Row 39").Bounds; b[1] < 0 || b[1]+b[3] > 400 {
 		t.Errorf("the focused row is at %v", b)
@@ -194,15 +206,18 @@ func TestAnnouncements(t *testing.T) {
 	uitest.App(theme.Options{})
 	banner := ""
 	field := input.NewTextField("Topic", "")
+
 	r, _, redraw := show(t, func() fyne.CanvasObject {
 		if banner == "" {
 			return field
 		}
 		return widget.Column(0, widget.NewBanner(widget.BannerNotice, banner, "Finish", nil), field)
 	})
+
 	for _, banner = range []string{"30 s left", "29 s left", "Time is up"} {
 		redraw()
 	}
+
 	field.SetError("Too long")
 	redraw()
 	a11y.Announce("Next speaker")

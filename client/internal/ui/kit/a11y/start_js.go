@@ -24,9 +24,11 @@ func Start(c fyne.Canvas, screen func() Screen) {
 	if !ok || !connect.Truthy() {
 		return
 	}
+
 	var render js.Value
 	var last []byte
 	var updates debouncer
+
 	m := NewMirror(Options{Canvas: c, ChildrenOf: patched.ChildrenOf, Screen: screen, RequestUpdate: updates.request, Show: func(t Tree) {
 		data, err := json.Marshal(t)
 		if err == nil && (t.MoveFocusTo != 0 || len(t.Announcements) > 0 || !bytes.Equal(data, last)) {
@@ -34,6 +36,7 @@ func Start(c fyne.Canvas, screen func() Screen) {
 			render.Invoke(string(data))
 		}
 	}})
+
 	updates.run = m.Update
 	updates.isBusy = func() bool { return patched.IsDirty() || m.isPageLoading() }
 	flush := func(int) {
@@ -41,6 +44,7 @@ func Start(c fyne.Canvas, screen func() Screen) {
 			m.Update()
 		}
 	}
+
 	render = connect.Invoke(map[string]any{"focus": callback(m.Focus), "press": callback(m.Press), "flush": callback(flush)})
 	patched.SetOnPainted(updates.request)
 }

@@ -86,6 +86,7 @@ func (b *builder) walk(objects []fyne.CanvasObject, at placement) (nodes []*Node
 		if !IsReachable(o) {
 			continue
 		}
+
 		switch o := o.(type) {
 		case *canvas.Text:
 			if paragraph != nil {
@@ -102,6 +103,7 @@ func (b *builder) walk(objects []fyne.CanvasObject, at placement) (nodes []*Node
 			paragraph = nil
 		}
 	}
+
 	return nodes
 }
 
@@ -120,6 +122,7 @@ func topToBottom(objects []fyne.CanvasObject) []fyne.CanvasObject {
 		}
 		sorted = slices.Insert(sorted, i, o)
 	}
+
 	return sorted
 }
 
@@ -139,6 +142,7 @@ func (b *builder) walkWidget(w fyne.Widget, at placement) []*Node {
 	if _, ok := w.(*widget.ShortMessage); ok {
 		b.statuses = append(b.statuses, status{withoutDigits(d.Name), d.Name})
 	}
+
 	if d.Role == "" {
 		children := b.walkChildren(w, at)
 		if _, ok := w.(*widget.Banner); ok && len(children) > 0 {
@@ -147,6 +151,7 @@ func (b *builder) walkWidget(w fyne.Widget, at placement) []*Node {
 		}
 		return children
 	}
+
 	n := newNode(d, w, at)
 	switch d.Role {
 	case RoleDialog:
@@ -167,6 +172,7 @@ func (b *builder) walkWidget(w fyne.Widget, at placement) []*Node {
 		}
 	case RoleTextBox, RolePassword:
 	}
+
 	return []*Node{n}
 }
 
@@ -176,6 +182,7 @@ func (b *builder) setDialog(n *Node, children []*Node) {
 	if n.Name != "" {
 		return
 	}
+
 	n.Name = i18n.T("a11y.dialog")
 	if h := firstHeadingOrText(children); h != nil {
 		n.Name = h.Name
@@ -203,10 +210,12 @@ func nameByContent(n *Node, children []*Node) []*Node {
 			controls = append(controls, c)
 		}
 	}
+
 	n.Name = joinNames(texts)
 	if n.Name == "" {
 		return controls
 	}
+
 	return append([]*Node{n}, controls...)
 }
 

@@ -24,6 +24,7 @@ func NewColumns(columns ...Column) *fyne.Container {
 	for _, c := range columns {
 		highest = max(highest, c.Count)
 	}
+
 	chart := &fyne.Container{Layout: l}
 	step := axisStep(highest)
 	label := func(text string, align fyne.TextAlign) *canvas.Text {
@@ -33,20 +34,24 @@ func NewColumns(columns ...Column) *fyne.Container {
 		t.Alignment = align
 		return t
 	}
+
 	box := func(color fyne.ThemeColorName) *canvas.Rectangle {
 		r := canvas.NewRectangle(theme.Color(color))
 		chart.Objects = append(chart.Objects, r)
 		return r
 	}
+
 	for n := 0; n < highest+step; n += step {
 		l.lines = append(l.lines, box(theme.SeparatorColor))
 		l.ticks = append(l.ticks, label(i18n.FormatNumber(n), fyne.TextAlignTrailing))
 		l.top = n
 	}
+
 	for _, c := range columns {
 		l.bars = append(l.bars, box(theme.AccentColor))
 		l.labels = append(l.labels, label(c.Label, fyne.TextAlignCenter))
 	}
+
 	return chart
 }
 
@@ -79,11 +84,13 @@ func (l *columnsLayout) Layout(_ []fyne.CanvasObject, size fyne.Size) {
 	base := size.Height - tick.Height - gap
 	height := base - tick.Height/2
 	slot := (size.Width - left) / float32(max(len(l.bars), 1))
+
 	for i, line := range l.lines {
 		y := base - height*float32(i)/float32(len(l.lines)-1)
 		render.Place(line, left, y, size.Width-left, 1)
 		render.Place(l.ticks[i], 0, y-tick.Height/2, tick.Width, tick.Height)
 	}
+
 	free := float32(0) // where the next label may start
 	for i, bar := range l.bars {
 		middle := left + slot*(float32(i)+0.5)
@@ -93,6 +100,7 @@ func (l *columnsLayout) Layout(_ []fyne.CanvasObject, size fyne.Size) {
 		label := l.labels[i]
 		w = label.MinSize().Width
 		render.Place(label, middle-w/2, base+gap, w, tick.Height)
+
 		label.Hidden = middle-w/2 < free || middle+w/2 > size.Width
 		if !label.Hidden {
 			free = middle + w/2 + gap/2
@@ -112,6 +120,7 @@ func NewBarRows(namesAbove bool, rows ...BarRow) *fyne.Container {
 	l := &barRowsLayout{namesAbove: namesAbove}
 	longest := 0
 	nameStyle := widget.Style{MaxLines: 1}
+
 	for _, r := range rows {
 		total := 0
 		for _, s := range r.Segments {
@@ -119,12 +128,14 @@ func NewBarRows(namesAbove bool, rows ...BarRow) *fyne.Container {
 		}
 		longest = max(longest, total)
 	}
+
 	chart := &fyne.Container{Layout: l}
 	for _, r := range rows {
 		figures := widget.NewText(r.Figures, widget.StyleSecondary)
 		l.figuresWidth = max(l.figuresWidth, figures.NaturalWidth()+1)
 		chart.Objects = append(chart.Objects, widget.NewText(r.Name, nameStyle), NewStackedBar(longest, r.Segments...), figures)
 	}
+
 	return chart
 }
 
@@ -151,10 +162,12 @@ func (l *barRowsLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	line, row := l.heights()
 	gap := theme.Scaled(8)
 	free := size.Width - l.figuresWidth
+
 	nameWidth, barX := 0.46*free, 0.46*free+gap
 	if l.namesAbove {
 		nameWidth, barX = size.Width, 0
 	}
+
 	place := func(i int, x, y, w, h float32) { render.Place(objects[i], x, float32(i/3)*row+y+(line-h)/2, w, h) }
 	for i := 0; i < len(objects); i += 3 {
 		figures := objects[i+2].(*widget.Text).NaturalWidth() + 1

@@ -40,11 +40,13 @@ func (b *ResultBar) CreateRenderer() fyne.WidgetRenderer {
 	for _, s := range b.segments {
 		total += max(s.Count, 0)
 	}
+
 	var boxes []*canvas.Rectangle
 	var marks []render.IconRaster
 	var figures []*widget.Text
 	var objects []fyne.CanvasObject
 	background := render.NewRect()
+
 	objects = append(objects, background)
 	for _, s := range b.segments {
 		box := render.NewRect()
@@ -55,6 +57,7 @@ func (b *ResultBar) CreateRenderer() fyne.WidgetRenderer {
 		figures = append(figures, figure)
 		objects = append(objects, box, mark.Raster, figure)
 	}
+
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		x := float32(0)
@@ -67,6 +70,7 @@ func (b *ResultBar) CreateRenderer() fyne.WidgetRenderer {
 			x += w
 		}
 	}
+
 	refresh := func() {
 		render.StyleRect(background, theme.DisabledBackground, theme.SeparatorColor, 1, theme.SmallCornerRadius)
 		for i, s := range b.segments {
@@ -81,6 +85,7 @@ func (b *ResultBar) CreateRenderer() fyne.WidgetRenderer {
 			figures[i].SetStyle(b.countTextStyle(ink))
 		}
 	}
+
 	minimum := func() fyne.Size { return fyne.NewSize(theme.Scaled(120), theme.Scaled(b.height)) }
 	return render.NewRenderer(b, layout, minimum, refresh, objects...)
 }
@@ -107,11 +112,13 @@ func (b *ResultBar) placeSegment(
 	fh := countText.HeightFor(fw + 1)
 	countText.Hidden = s.Count <= 0 || s.IsNonVoters || w < fw+gap // a figure without an icon would read as votes against
 	icon.Hidden = s.Count <= 0 || s.IsNonVoters || w < fw+side+3*gap
+
 	left := x + (w-fw)/2
 	if !icon.Hidden {
 		left = x + (w-fw-side-gap)/2
 		render.Place(icon, left, (height-side)/2, side, side)
 		left += side + gap
 	}
+
 	render.Place(countText, left, (height-fh)/2, fw+1, fh)
 }

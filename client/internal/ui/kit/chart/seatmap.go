@@ -110,6 +110,7 @@ func (m *SeatMap) Tapped(e *fyne.PointEvent) {
 		m.PressSeat(m.focusedSeatIndex)
 		return
 	}
+
 	c := m.computeCellLayout(m.Size())
 	for n, s := range m.seats {
 		x := (e.Position.X-c.left)/c.seatWidth - s.X
@@ -133,6 +134,7 @@ func (m *SeatMap) TypedKey(e *fyne.KeyEvent) {
 		m.Pressable.TypedKey(e)
 		return
 	}
+
 	m.Refresh()
 }
 
@@ -175,6 +177,7 @@ func (m *SeatMap) computeCellLayout(size fyne.Size) seatCellLayout {
 			c.seatHeight = max(c.seatHeight, m.headerHeight()+m.nameText(s, c).HeightFor(c.seatWidth-m.namePadding())+theme.Scaled(10))
 		}
 	}
+
 	if m.numbersOnly {
 		c.hideNames = true
 		c.seatWidth = min(c.seatWidth, 1.5*c.seatHeight)
@@ -183,6 +186,7 @@ func (m *SeatMap) computeCellLayout(size fyne.Size) seatCellLayout {
 	} else if c.hideNames {
 		c.seatWidth = c.seatHeight
 	}
+
 	c.left = (size.Width - c.seatWidth*m.columns) / 2
 	return c
 }
@@ -210,6 +214,7 @@ func (m *SeatMap) nameText(s Seat, c seatCellLayout) *widget.Text {
 	style := m.nameStyle().Colored(seatStyles[s.State].ink)
 	whole := widget.NewText(s.Name, style)
 	words := strings.Fields(s.Name)
+
 	fits := func() bool {
 		return !m.fitHeight || m.headerHeight()+whole.HeightFor(c.seatWidth-m.namePadding()) <= c.seatHeight
 	}
@@ -223,6 +228,7 @@ func (m *SeatMap) nameText(s Seat, c seatCellLayout) *widget.Text {
 			return whole
 		}
 	}
+
 	return widget.NewText(words[len(words)-1], style)
 }
 
@@ -241,6 +247,7 @@ func (m *SeatMap) CreateRenderer() fyne.WidgetRenderer {
 		return fyne.NewSize(widget.MinWrapWidth, m.HeightFor(max(widget.MinWrapWidth, m.Size().Width)))
 	}
 	d.OnRefresh = func() {}
+
 	d.OnLayout = func(size fyne.Size) {
 		c := m.computeCellLayout(size)
 		d.Children = nil
@@ -248,6 +255,7 @@ func (m *SeatMap) CreateRenderer() fyne.WidgetRenderer {
 			d.Children = append(d.Children, m.buildSeat(s, n, c)...)
 		}
 	}
+
 	return d.Init()
 }
 
@@ -256,12 +264,15 @@ func (m *SeatMap) buildSeat(s Seat, index int, c seatCellLayout) []fyne.CanvasOb
 	x := c.left + (s.X-0.5)*c.seatWidth
 	y := c.top + (s.Y-0.5)*c.seatHeight
 	w := c.seatWidth
+
 	h := c.seatHeight
 	if number := m.numberThatFits(s, c); number != nil {
 		return buildNumberedSeat(s, number, x, y, w, h)
 	}
+
 	look := seatStyles[s.State]
 	box := render.NewRect()
+
 	small := c.hideNames
 	few := len(m.seats) <= maxSeatsWithIcons
 	gap := min(theme.Scaled(4), w*0.1)
@@ -273,13 +284,16 @@ func (m *SeatMap) buildSeat(s Seat, index int, c seatCellLayout) []fyne.CanvasOb
 	case small && s.State == SeatSpeaking:
 		gap = 0
 	}
+
 	border := float32(1.5)
 	if s.Selected || m.HasFocus && index == m.focusedSeatIndex {
 		look.border = theme.AccentColor
 		border = 4
 	}
+
 	render.StyleRect(box, look.fill, look.border, border, min(theme.SmallCornerRadius, w/6))
 	render.Place(box, x+gap, y+gap, w-2*gap, h-2*gap)
+
 	sign := render.NewIconRaster()
 	if small && (s.State == SeatSpeaking || few) {
 		if s.State == SeatPresent {
@@ -289,9 +303,11 @@ func (m *SeatMap) buildSeat(s Seat, index int, c seatCellLayout) []fyne.CanvasOb
 		render.Place(sign, x+w*0.2, y+h*0.2, w*0.6, h*0.6)
 		return []fyne.CanvasObject{box, sign.Raster}
 	}
+
 	if small {
 		return []fyne.CanvasObject{box}
 	}
+
 	number := &canvas.Text{}
 	name := m.nameText(s, c)
 	widget.SetCanvasText(number, strconv.Itoa(s.Number), widget.Style{Size: theme.SmallTextSize, Color: look.ink})
@@ -301,6 +317,7 @@ func (m *SeatMap) buildSeat(s Seat, index int, c seatCellLayout) []fyne.CanvasOb
 	side := theme.Scaled(18)
 	render.Place(sign, x+w-m.namePadding()-side, y+theme.Scaled(7), side, side)
 	render.Place(name, x+m.namePadding()/2, y+m.headerHeight(), w-m.namePadding(), name.HeightFor(w-m.namePadding()))
+
 	return []fyne.CanvasObject{box, number, sign.Raster, name}
 }
 
@@ -309,15 +326,18 @@ func (m *SeatMap) numberThatFits(s Seat, c seatCellLayout) *canvas.Text {
 	if !m.numbersOnly {
 		return nil
 	}
+
 	number := &canvas.Text{}
 	widget.SetCanvasText(number, strconv.Itoa(s.Number), widget.Style{
 		Size:  theme.SmallTextSize,
 		Bold:  true,
 		Color: seatStyles[s.State].ink,
 	})
+
 	if size := number.MinSize(); size.Width > c.seatWidth || size.Height > c.seatHeight {
 		return nil
 	}
+
 	return number
 }
 

@@ -55,6 +55,7 @@ func (s *StackedBar) segmentWidths(width, gap float32) []float32 {
 			total, seen = total+p.Count, seen+1
 		}
 	}
+
 	minimum := theme.Scaled(minSegmentWidth)
 	free := width - gap*float32(max(seen-1, 0)) - minimum*float32(seen)
 	for i, p := range s.segments {
@@ -62,6 +63,7 @@ func (s *StackedBar) segmentWidths(width, gap float32) []float32 {
 			out[i] = minimum + max(free, 0)*float32(p.Count)/float32(max(s.total, total))
 		}
 	}
+
 	return out
 }
 
@@ -73,6 +75,7 @@ func (s *StackedBar) CreateRenderer() fyne.WidgetRenderer {
 		boxes[i] = render.NewRect()
 		objects[i] = boxes[i]
 	}
+
 	layout := func(size fyne.Size) {
 		x, gap := float32(0), theme.Scaled(4)
 		for i, w := range s.segmentWidths(size.Width, gap) {
@@ -83,6 +86,7 @@ func (s *StackedBar) CreateRenderer() fyne.WidgetRenderer {
 			}
 		}
 	}
+
 	refresh := func() {
 		for i, p := range s.segments {
 			fill := p.PaleFillColor
@@ -92,6 +96,7 @@ func (s *StackedBar) CreateRenderer() fyne.WidgetRenderer {
 			render.StyleRect(boxes[i], fill, p.Color, 2, 3)
 		}
 	}
+
 	minSize := func() fyne.Size { return fyne.NewSize(theme.Scaled(s.minSize.Width), theme.Scaled(s.minSize.Height)) }
 	return render.NewRenderer(s, layout, minSize, refresh, objects...)
 }

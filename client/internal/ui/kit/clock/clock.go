@@ -91,6 +91,7 @@ func schedule() {
 	if timer == nil {
 		return
 	}
+
 	wait := time.Until(updateAt)
 	isNeeded := !updateAt.IsZero()
 	for _, f := range followers {
@@ -99,6 +100,7 @@ func schedule() {
 			isNeeded = true
 		}
 	}
+
 	timer.Stop()
 	if isNeeded {
 		timer.Reset(wait)
@@ -109,10 +111,12 @@ func tick() {
 	if timer == nil {
 		return
 	}
+
 	needsUpdate := !updateAt.IsZero() && !time.Now().Before(updateAt)
 	if needsUpdate {
 		updateAt = time.Time{}
 	}
+
 	for label, f := range followers {
 		width := label.NaturalWidth()
 		render.WithoutLayout(label, func() { f.show(Now()) })
@@ -121,6 +125,7 @@ func tick() {
 			needsUpdate = true
 		}
 	}
+
 	schedule()
 	if needsUpdate {
 		update()

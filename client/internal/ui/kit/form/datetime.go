@@ -51,19 +51,23 @@ func ParseDate(s string, now time.Time) (Date, bool) {
 		y, m, d := now.AddDate(0, 0, ahead).Date()
 		return Date{y, m, d}, true
 	}
+
 	m := datePattern().FindStringSubmatch(s)
 	if m == nil {
 		return Date{}, false
 	}
+
 	d, _ := strconv.Atoi(m[1])
 	mon, _ := strconv.Atoi(m[2])
 	if m[3] == "" {
 		return nearestDate(time.Month(mon), d, now)
 	}
+
 	y, _ := strconv.Atoi(m[3])
 	if y < 100 {
 		y += 2000
 	}
+
 	return NewValidDate(y, time.Month(mon), d)
 }
 
@@ -88,6 +92,7 @@ func nearestDate(m time.Month, d int, now time.Time) (best Date, ok bool) {
 			}
 		}
 	}
+
 	return best, ok
 }
 
@@ -98,11 +103,13 @@ func ParseTimeOfDay(s string) (int, bool) {
 	if m == nil {
 		return 0, false
 	}
+
 	h, _ := strconv.Atoi(m[1])
 	minute := 0
 	if m[2] != "" {
 		minute, _ = strconv.Atoi(m[2])
 	}
+
 	return h*60 + minute, h < 24 && minute < 60
 }
 
@@ -123,12 +130,14 @@ func (f *Form) ConfigureAsDateInput(in *Input) {
 			in.Field.SetTextAndMoveToEnd(FormatDate(day))
 		}}.ShowBelow(in.Field)
 	})
+
 	in.Validate = func(text string) string {
 		if _, ok := ParseDate(text, f.Now()); !ok {
 			return i18n.T("desk.date_bad")
 		}
 		return ""
 	}
+
 	in.Normalize = func(text string) string {
 		d, _ := ParseDate(text, f.Now())
 		return FormatDate(d.AtMinuteOfDay(12 * 60))
@@ -140,6 +149,7 @@ func (f *Form) ConfigureAsTimeInput(in *Input) {
 	const first, last, step = 7 * 60, 20 * 60, 30 // minutes
 	format := func(minutes int) string { return fmt.Sprintf("%02d:%02d", minutes/60, minutes%60) }
 	in.Validate = ValidateTimeOfDay
+
 	in.Field.SetPicker(icons.Clock, func() {
 		menu := input.Menu{NoSearch: true, OnPicked: func(i int) { in.Field.SetTextAndMoveToEnd(format(first + i*step)) }}
 		current, _ := ParseTimeOfDay(in.Value())

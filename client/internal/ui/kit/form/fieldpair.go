@@ -58,6 +58,7 @@ func (r fieldPairRenderer) Layout(size fyne.Size) {
 		x = 0
 		y = r.first.HeightFor(half) + theme.Scaled(theme.Gap)
 	}
+
 	r.first.Move(fyne.NewPos(0, 0))
 	r.first.Resize(fyne.NewSize(half, r.first.HeightFor(half)))
 	r.second.Move(fyne.NewPos(x, y))

@@ -91,6 +91,7 @@ func (f *Form) trackDraft() {
 			fields = append(fields, in.Field)
 		}
 	}
+
 	if f.TextArea != nil {
 		fields = append(fields, f.TextArea)
 	}
@@ -120,10 +121,12 @@ func (f *Form) validate() bool {
 			first = in
 		}
 	}
+
 	f.Refresh() // error messages change the layout
 	if first != nil {
 		pane.Focus(first.Field, first.Field.Focusable())
 	}
+
 	return first == nil
 }
 
@@ -142,6 +145,7 @@ func (f *Form) ScheduleAutosave() {
 	if !f.isAutosaveEnabled() {
 		return
 	}
+
 	f.changeCounter++
 	seq := f.changeCounter
 	time.AfterFunc(AutosaveDelay, func() {
@@ -159,13 +163,16 @@ func (f *Form) Flush() bool {
 		f.sendChanges()
 		return true
 	}
+
 	if f.Autosave == nil {
 		return true
 	}
+
 	f.changeCounter++
 	err := f.Autosave()
 	f.ShowSaveError(err)
 	f.clearDraftIfSaved(err)
+
 	return err == nil
 }
 
@@ -184,6 +191,7 @@ func (f *Form) sendChanges() {
 		f.hasUnsentChanges = true
 		return
 	}
+
 	f.requestPending, f.hasUnsentChanges = true, false
 	if !f.AutosaveAsync(f.handleResponse) {
 		f.requestPending = false
@@ -197,11 +205,13 @@ func (f *Form) handleResponse(err error) {
 	if f.IsClosed {
 		return
 	}
+
 	f.ShowSaveError(err)
 	if err == nil && f.hasUnsentChanges {
 		f.sendChanges()
 		return
 	}
+
 	f.clearDraftIfSaved(err)
 	f.finishSave(err == nil)
 	f.host.Refresh()
@@ -235,6 +245,7 @@ func (f *Form) saveAndClose() {
 	if !f.validate() || f.ValidateAcrossFields != nil && !f.ValidateAcrossFields() {
 		return
 	}
+
 	if f.AutosaveAsync != nil {
 		f.saveThenCall(func(saved bool) {
 			if saved {
@@ -243,6 +254,7 @@ func (f *Form) saveAndClose() {
 		})
 		return
 	}
+
 	if f.Flush() {
 		f.Close()
 	}
@@ -254,9 +266,11 @@ func (f *Form) Submit() {
 		f.saveAndClose()
 		return
 	}
+
 	if !f.SubmitButton.Enabled() || !f.validate() || !f.isValid() {
 		return
 	}
+
 	f.ShowSaveError(nil)
 	f.ShowSaveError(f.Save())
 }
@@ -295,6 +309,7 @@ func (f *Form) closeOrAskToDiscard(saved bool) {
 		f.Close()
 		return
 	}
+
 	f.host.Confirm(widget.Confirmation{
 		Title:       i18n.T("desk.leave_ask"),
 		HelpText:    i18n.T("desk.leave_help"),
@@ -312,6 +327,7 @@ func (f *Form) Close() {
 	if f.host.OpenForm == f {
 		f.host.OpenForm = nil
 	}
+
 	f.host.Back()
 	if f.isAutosaveEnabled() {
 		f.host.Refresh()
@@ -326,6 +342,7 @@ func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 	f.initialValues = f.currentValues()
 	f.SubmitButton = widget.NewButton(saveLabel, widget.ButtonFilled, f.Submit)
 	f.ShowSaveError(nil)
+
 	buttons := widget.DialogButtons(
 		widget.NewButton(cmp.Or(f.DismissLabel, i18n.T("common.cancel")), widget.ButtonTinted, f.CloseAfterConfirmingUnsavedInput),
 		f.SubmitButton,
@@ -333,11 +350,13 @@ func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 	if f.isAutosaveEnabled() {
 		buttons = widget.Row(theme.Gap, 0, widget.NewText(i18n.T("desk.saves_itself"), widget.StyleSecondary), f.SubmitButton)
 	}
+
 	page := pane.Page{OnBack: f.CloseAfterConfirmingUnsavedInput, IsPanel: !f.UseFullWidth}
 	layout := pane.FormLayout
 	if f.UseFullWidth {
 		layout = pane.WideLayout
 	}
+
 	page.Object = layout(title, f.CloseAfterConfirmingUnsavedInput, widget.Column(theme.Gap, f.errorBanner.Object(), buttons), objects...)
 	f.Refresh = page.Object.Refresh
 	if f.OnModelChange != nil {
@@ -346,13 +365,16 @@ func (f *Form) Open(title, saveLabel string, objects ...fyne.CanvasObject) {
 			return true
 		}
 	}
+
 	if len(f.inputs) > 0 && !render.IsPhoneOrTablet() {
 		page.InitialFocus = f.inputs[0].Field.Focusable()
 	}
+
 	f.host.Stack.Push(page)
 	if f.isAutosaveEnabled() {
 		f.host.OpenForm = f
 	}
+
 	f.trackDraft()
 }
 
@@ -379,9 +401,11 @@ func (f *Form) beginRequest(closes bool, onSuccess func()) func(err error) {
 		case closes:
 			f.Close()
 		}
+
 		if onSuccess != nil {
 			onSuccess()
 		}
+
 		f.host.Refresh()
 	})
 }

@@ -85,6 +85,7 @@ func (in *Input) ErrorText() string {
 	case in.Validate != nil && out != "":
 		return in.Validate(out)
 	}
+
 	return ""
 }
 
@@ -99,6 +100,7 @@ func (f *Form) AddPINInput(value string) *Input {
 		}
 		return ""
 	}
+
 	return in
 }
 

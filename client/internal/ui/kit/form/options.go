@@ -28,11 +28,13 @@ func NewOptionGroup(multiple bool, labels []string, selected ...int) *OptionGrou
 	} else {
 		o.choice = input.NewChoice(labels, -1, o.Tap)
 	}
+
 	for _, i := range selected {
 		if i >= 0 && i < len(labels) {
 			o.Selected[i] = true
 		}
 	}
+
 	o.redraw()
 	return o
 }
@@ -45,6 +47,7 @@ func (o *OptionGroup) Tap(i int) {
 		clear(o.Selected)
 		o.Selected[i] = true
 	}
+
 	o.redraw()
 	if o.OnChange != nil {
 		o.OnChange()

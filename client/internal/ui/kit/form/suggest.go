@@ -75,6 +75,7 @@ func (f *Form) AddSuggestions(in *Input, list []string) {
 			f.Refresh()
 		}
 	}
+
 	in.UpdateSuggestions = show
 	in.Field.OnChanged = func(string) {
 		show()
@@ -99,9 +100,11 @@ func (in *Input) showSuggestions(list []string) bool {
 				pane.Focus(in.Field, in.Field.Focusable())
 			}))
 		}
+
 		if len(chips) == 0 {
 			return nil
 		}
+
 		return widget.NewWrappingRow(8, chips...)
 	})
 }
@@ -117,6 +120,7 @@ func (f *Form) onFocus(in *Input) {
 		}
 		f.Flush()
 	}
+
 	for _, x := range []*Input{before, in} {
 		if x != nil && x.UpdateSuggestions != nil {
 			x.UpdateSuggestions()
@@ -131,6 +135,7 @@ func matchSuggestions(list []string, typedText string) []string {
 	if slices.Contains(list, typedText) {
 		return nil
 	}
+
 	var begins, holds []string
 	for _, s := range text.FilterByName(list, typedText, func(s string) string { return s }) {
 		if strings.HasPrefix(text.LowerWithoutAccents(s), text.LowerWithoutAccents(typedText)) {
@@ -139,6 +144,7 @@ func matchSuggestions(list []string, typedText string) []string {
 			holds = append(holds, s)
 		}
 	}
+
 	all := append(begins, holds...)
 	return all[:min(len(all), MaxSuggestions)]
 }

@@ -54,15 +54,18 @@ func TestTranslationFilesAreConsistent(t *testing.T) {
 			t.Errorf("en.json lacks %s", key)
 			continue
 		}
+
 		if !slices.Equal(placeholders(text), placeholders(other)) {
 			t.Errorf("%s: placeholders differ: %q, %q", key, text, other)
 		}
+
 		for _, s := range []string{text, other} {
 			if strings.TrimSpace(s) == "" || s != strings.TrimSpace(s) || !norm.NFC.IsNormalString(s) {
 				t.Errorf("%s: empty, with spaces around, or not NFC: %q", key, s)
 			}
 		}
 	}
+
 	for key := range en {
 		if _, ok := vi[key]; !ok {
 			t.Errorf("vi.json lacks %s", key)
@@ -78,6 +81,7 @@ func TestTranslationFilesAreConsistent(t *testing.T) {
 func TestNoTranslationKeyIsMissing(t *testing.T) {
 	root := filepath.Join("..", "..", "..", "..")
 	calls := 0
+
 	err := filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
 			return err
@@ -93,6 +97,7 @@ func TestNoTranslationKeyIsMissing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	if calls == 0 {
 		t.Error("no use of a key was found: the scan is blind")
 	}
@@ -105,27 +110,33 @@ func checkTranslationKeysExist(t *testing.T, set *token.FileSet, file *ast.File)
 		if !ok || len(call.Args) == 0 {
 			return true
 		}
+
 		function := translationFuncName(file, call.Fun)
 		lit, ok := call.Args[0].(*ast.BasicLit)
 		if function == "" || !ok {
 			return true
 		}
+
 		key, err := strconv.Unquote(lit.Value)
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		calls++
 		needed := []string{key}
 		if function == "N" {
 			needed = []string{key + ".one", key + ".other"}
 		}
+
 		for _, k := range needed {
 			if _, ok := translationsByLanguage[Vietnamese]()[k]; !ok {
 				t.Errorf("%s: no text for %q", set.Position(call.Pos()), k)
 			}
 		}
+
 		return true
 	})
+
 	return calls
 }
 
@@ -141,5 +152,6 @@ func translationFuncName(file *ast.File, fun ast.Expr) string {
 			return f.Name
 		}
 	}
+
 	return ""
 }

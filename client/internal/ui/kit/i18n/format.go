@@ -52,9 +52,11 @@ func FormatNumber(n int) string {
 	if n < 0 {
 		sign, digits = "-", digits[1:]
 	}
+
 	for i := len(digits) - 3; i > 0; i -= 3 {
 		digits = digits[:i] + thousandsSeparator() + digits[i:]
 	}
+
 	return sign + digits
 }
 
@@ -104,5 +106,6 @@ func FormatQuorum(present, members, needed int) string {
 	case present >= needed:
 		return there + " · " + T("attendance.met")
 	}
+
 	return there + " · " + T("attendance.needed", needed)
 }

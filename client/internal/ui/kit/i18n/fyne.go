@@ -20,6 +20,7 @@ func InstallFyneTranslations() error {
 			strs[name] = text
 		}
 	}
+
 	data, err := json.Marshal(strs)
 	if err != nil {
 		return fmt.Errorf("i18n: cannot install Fyne translations: %w", err)
@@ -27,5 +28,6 @@ func InstallFyneTranslations() error {
 	if err := lang.AddTranslationsForLocale(data, lang.SystemLocale()); err != nil {
 		return fmt.Errorf("i18n: cannot install Fyne translations: %w", err)
 	}
+
 	return nil
 }

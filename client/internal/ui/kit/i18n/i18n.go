@@ -70,14 +70,17 @@ func SetLanguage(l Language) {
 	if l != English {
 		l = Vietnamese
 	}
+
 	state.Lock()
 	same := state.language == l
 	state.language = l
 	listeners := slices.Clone(state.listeners)
 	state.Unlock()
+
 	if same {
 		return
 	}
+
 	for _, f := range listeners {
 		(*f)()
 	}
@@ -88,6 +91,7 @@ func OnLanguageChange(f func()) (cancel func()) {
 	entry := &f
 	state.Lock()
 	defer state.Unlock()
+
 	state.listeners = append(state.listeners, entry)
 	return func() {
 		state.Lock()
@@ -113,10 +117,12 @@ func N(key string, n int, values ...any) string {
 	if n == 1 {
 		form = key + ".one"
 	}
+
 	text, ok := lookupTranslation(form)
 	if !ok {
 		return key
 	}
+
 	return substitutePlaceholders(text, append([]any{FormatNumber(n)}, values...))
 }
 
@@ -150,16 +156,19 @@ func substitutePlaceholders(text string, values []any) string {
 	if len(values) == 0 || !strings.Contains(text, "{") {
 		return text
 	}
+
 	var b strings.Builder
 	for {
 		open := strings.IndexByte(text, '{')
 		if open < 0 {
 			break
 		}
+
 		length := strings.IndexByte(text[open:], '}')
 		if length < 0 {
 			break
 		}
+
 		b.WriteString(text[:open])
 		placeholder := text[open : open+length+1]
 		if i, err := strconv.Atoi(placeholder[1:length]); err == nil && i >= 0 && i < len(values) {
@@ -167,8 +176,10 @@ func substitutePlaceholders(text string, values []any) string {
 		} else {
 			b.WriteString(placeholder)
 		}
+
 		text = text[open+length+1:]
 	}
+
 	b.WriteString(text)
 	return b.String()
 }

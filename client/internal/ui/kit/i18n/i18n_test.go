@@ -66,6 +66,7 @@ func TestDatesAndNumbers(t *testing.T) {
 			t.Errorf("%q, want %q", got, want)
 		}
 	}
+
 	equal(FormatDate(day), "Thứ Hai, 23/11/2026")
 	equal(FormatDate(day.AddDate(0, 0, -1)), "Chủ Nhật, 22/11/2026")
 	equal(datefmt.Date(day), "23/11/2026")
@@ -91,11 +92,13 @@ func TestLanguageChangeListeners(t *testing.T) {
 	first := OnLanguageChange(func() { calls = append(calls, "first "+string(CurrentLanguage())) })
 	second := OnLanguageChange(func() { calls = append(calls, "second") })
 	defer second()
+
 	SetLanguage(English)
 	SetLanguage(English)
 	first()
 	first()
 	SetLanguage("xx")
+
 	want := []string{"first en", "second", "second"}
 	if len(calls) != len(want) || calls[0] != want[0] || calls[1] != want[1] || calls[2] != want[2] {
 		t.Errorf("%q, want %q", calls, want)

@@ -13,14 +13,17 @@ func FormatTimeRange(from, to time.Time) string {
 	if from.IsZero() {
 		return ""
 	}
+
 	from = from.Local()
 	if to.IsZero() {
 		return datefmt.Time(from) + " · " + FormatDate(from)
 	}
+
 	to = to.Local()
 	if datefmt.Date(from) == datefmt.Date(to) {
 		return datefmt.Time(from) + " - " + datefmt.Time(to) + " · " + FormatDate(from)
 	}
+
 	return datefmt.Time(from) + " · " + FormatDate(from) + " -\n" + datefmt.Time(to) + " · " + FormatDate(to)
 }
 

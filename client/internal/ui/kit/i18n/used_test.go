@@ -44,6 +44,7 @@ func TestNoKeyInLookupTablesIsMissing(t *testing.T) {
 			known[key[:at]] = true // a prefix that is completed at run time
 		}
 	}
+
 	kinds := slices.Concat(meeting.CommandKinds(), meeting.EventKinds())
 	for _, found := range translationKeyPattern.FindAllStringSubmatch(readSources(t, "client"), -1) {
 		if key := strings.Trim(found[0], `"`); families[found[1]] && !known[key] && !slices.Contains(kinds, key) {
@@ -61,11 +62,13 @@ func TestNoTranslationKeyIsUnused(t *testing.T) {
 			t.Errorf("no source completes %q", prefix)
 		}
 	}
+
 	for key := range translationsByLanguage[Vietnamese]() {
 		if !isTranslationKeyUsed(src, key) {
 			t.Errorf("nothing uses %s", key)
 		}
 	}
+
 	if isTranslationKeyUsed(src, "no.such"+".key") {
 		t.Error("a key that nothing names is found: the scan is blind")
 	}
@@ -99,5 +102,6 @@ func readSources(t *testing.T, parts ...string) string {
 			t.Fatal(err)
 		}
 	}
+
 	return all.String()
 }

@@ -51,10 +51,12 @@ func TestTextsAndGuidesAvoidReplacedWording(t *testing.T) {
 			t.Errorf("%s: %q", key, text)
 		}
 	}
+
 	guides, err := fs.Glob(docs.Guides, "vi/*.md")
 	if err != nil || len(guides) == 0 {
 		t.Fatalf("found %d guides: %v", len(guides), err)
 	}
+
 	for _, name := range guides {
 		data, err := docs.Guides.ReadFile(name)
 		if err != nil {
@@ -62,6 +64,7 @@ func TestTextsAndGuidesAvoidReplacedWording(t *testing.T) {
 		}
 		texts[name] = string(data)
 	}
+
 	for pattern, want := range replacedWording {
 		old := regexp.MustCompile(pattern)
 		for name, text := range texts {

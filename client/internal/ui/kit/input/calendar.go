@@ -65,6 +65,7 @@ func (c *openCalendar) moveTo(day time.Time) {
 	if c.NoPast && day.Before(today) {
 		day = today
 	}
+
 	c.cursor = day
 	first := day.AddDate(0, 0, 1-day.Day())
 	days := make([]CalendarDayState, first.AddDate(0, 1, -1).Day())
@@ -77,20 +78,24 @@ func (c *openCalendar) moveTo(day time.Time) {
 			Disabled: c.NoPast && d.Before(today),
 		}
 	}
+
 	if c.DaysOff != nil {
 		daysOff := c.DaysOff(first)
 		for i := range min(len(days), len(daysOff)) {
 			days[i].IsDayOff = daysOff[i]
 		}
 	}
+
 	month := NewMonthCalendar(strings.Fields(i18n.T("date.week")), (int(first.Weekday())+6)%7, days, func(n int) {
 		c.pick(first.AddDate(0, 0, n-1))
 	})
 	c.title.SetText(i18n.T("search_meetings.month", first.Format("01/2006")))
+
 	c.grid.Objects = []fyne.CanvasObject{month}
 	if c.NoneLabel != "" {
 		c.grid.Objects = append(c.grid.Objects, widget.NewButton(c.NoneLabel, widget.ButtonPlain, func() { c.pick(time.Time{}) }))
 	}
+
 	c.popup.Refresh()
 	focus(c.popup.canvas, month.Day(day.Day()))
 }

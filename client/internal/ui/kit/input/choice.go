@@ -62,6 +62,7 @@ func (c *Choice) segmentWidths(width float32) []float32 {
 		out[i] = p.NaturalWidth()
 		widest, sum = max(widest, out[i]), sum+out[i]
 	}
+
 	n := float32(max(len(c.segments), 1))
 	spare := (width - sum) / n
 	switch {
@@ -76,6 +77,7 @@ func (c *Choice) segmentWidths(width float32) []float32 {
 	default:
 		return nil
 	}
+
 	return out
 }
 
@@ -101,10 +103,12 @@ func (c *Choice) HeightFor(width float32) float32 {
 	if n := c.columnCount(width); n > 1 {
 		return theme.ControlSize() * float32((len(c.segments)+n-1)/n)
 	}
+
 	height := float32(0)
 	for _, p := range c.segments {
 		height += p.HeightFor(width)
 	}
+
 	return height
 }
 
@@ -119,6 +123,7 @@ func (c *Choice) CreateRenderer() fyne.WidgetRenderer {
 			dividers = append(dividers, widget.Divider())
 		}
 	}
+
 	objects = append(objects, dividers...)
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
@@ -131,15 +136,18 @@ func (c *Choice) CreateRenderer() fyne.WidgetRenderer {
 				render.Place(p, float32(i%n)*w, float32(i/n)*h, w, h)
 				continue
 			}
+
 			if widths == nil {
 				h := p.HeightFor(size.Width)
 				render.Place(p, 0, y, size.Width, h)
 				y += h
 				continue
 			}
+
 			render.Place(p, x, 0, widths[i], size.Height)
 			x += widths[i]
 		}
+
 		for i, line := range dividers {
 			const inset = 8
 			at := c.segments[i+1].Position()
@@ -151,11 +159,13 @@ func (c *Choice) CreateRenderer() fyne.WidgetRenderer {
 			}
 		}
 	}
+
 	refresh := func() { render.StyleRect(background, theme.CardBackground, theme.BorderColor, 1.5, theme.CornerRadius) }
 	minSize := func() fyne.Size {
 		w := min(c.NaturalWidth(), widget.MinWrapWidth)
 		return fyne.NewSize(w, c.HeightFor(max(w, c.Size().Width)))
 	}
+
 	return render.NewRenderer(c, layout, minSize, refresh, objects...)
 }
 
@@ -193,6 +203,7 @@ func (p *choiceSegment) CreateRenderer() fyne.WidgetRenderer {
 	background := render.NewRect()
 	ring := render.NewRect()
 	word := widget.NewText(p.label, p.style())
+
 	layout := func(size fyne.Size) {
 		const edge = 4
 		render.Place(background, edge, edge, size.Width-2*edge, size.Height-2*edge)
@@ -200,6 +211,7 @@ func (p *choiceSegment) CreateRenderer() fyne.WidgetRenderer {
 		h := word.HeightFor(size.Width)
 		render.Place(word, 0, (size.Height-h)/2, size.Width, h)
 	}
+
 	refresh := func() {
 		var fill, border fyne.ThemeColorName
 		if p.selected {
@@ -210,6 +222,7 @@ func (p *choiceSegment) CreateRenderer() fyne.WidgetRenderer {
 		p.PaintFocusRing(ring, theme.CornerRadius)
 		word.SetStyle(p.style())
 	}
+
 	minSize := func() fyne.Size {
 		return fyne.NewSize(min(p.NaturalWidth(), widget.MinWrapWidth), theme.ControlSize())
 	}

@@ -17,6 +17,7 @@ func TestChoiceStacksOptionsThatDoNotFit(t *testing.T) {
 		c := NewChoice([]string{"Theo thiết bị", "Sáng", "Tối"}, 0, nil)
 		w := test.NewTempWindow(t, c)
 		w.SetPadded(false)
+
 		for _, width := range []float32{320, 700} {
 			c.Resize(fyne.NewSize(width, c.HeightFor(width)))
 			for _, p := range c.segments {
@@ -27,6 +28,7 @@ func TestChoiceStacksOptionsThatDoNotFit(t *testing.T) {
 				}
 			}
 		}
+
 		if m := c.MinSize().Width; m > 320 {
 			t.Errorf("asks for %.0f", m)
 		}
@@ -41,6 +43,7 @@ func TestWheelOverFieldScrollsForm(t *testing.T) {
 		widget.NewText("1", widget.StyleBody),
 		widget.NewText("2", widget.StyleBody),
 	))))
+
 	f.OnWheel(s.Scrolled)
 	w := test.NewTempWindow(t, s)
 	w.SetPadded(false)

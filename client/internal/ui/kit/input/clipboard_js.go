@@ -10,6 +10,7 @@ func CopyText(text string) {
 		copyViaTextArea(text)
 		return
 	}
+
 	var refused, done js.Func
 	end := func() {
 		refused.Release()
@@ -20,6 +21,7 @@ func CopyText(text string) {
 		end()
 		return nil
 	})
+
 	done = js.FuncOf(func(js.Value, []js.Value) any {
 		end()
 		return nil

@@ -26,11 +26,13 @@ func (l *textEntry) Describe() a11y.Description {
 		d.Role = a11y.RolePassword
 		d.Value = masked(l.Text)
 	}
+
 	if f.invalid {
 		d.Invalid = true
 		d.Help = f.message.Text()
 		d.Status = f.message.Text()
 	}
+
 	return d
 }
 
@@ -42,6 +44,7 @@ func (p *PINPad) Describe() a11y.Description {
 		Value: masked(p.digits),
 		Help:  p.message.Text(),
 	}
+
 	// While the user must wait, the message counts the seconds.
 	d.Invalid = p.message.Style().Color == theme.NegativeColor
 	if d.Invalid {
@@ -50,6 +53,7 @@ func (p *PINPad) Describe() a11y.Description {
 			d.Status = i18n.T("a11y.pin_wait")
 		}
 	}
+
 	return d
 }
 

@@ -32,6 +32,7 @@ func NewDropDown(label string, options []MenuOption, selected int, onSelected fu
 		selected:   selected,
 		label:      widget.NewText(label, widget.StyleSecondary),
 	}
+
 	d.OnPress = d.open
 	d.ExtendBaseWidget(d)
 	return d
@@ -93,6 +94,7 @@ func (d *DropDown) open() {
 		d.popup.ShowBelow(d)
 		return
 	}
+
 	Menu{Options: d.options, Selected: []int{d.selected}, OnPicked: func(index int) {
 		if index == d.selected {
 			return
@@ -138,6 +140,7 @@ func (d *DropDown) CreateRenderer() fyne.WidgetRenderer {
 	box := render.NewRect()
 	arrow := render.NewIconRaster()
 	value := widget.NewText("", widget.StyleBody)
+
 	layout := func(size fyne.Size) {
 		top := d.labelHeight(size.Width)
 		side := theme.Scaled(theme.IconSize)
@@ -149,23 +152,28 @@ func (d *DropDown) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(value, theme.Scaled(textLeft), top+(height-textHeight)/2, width, textHeight)
 		render.Place(arrow, size.Width-side-theme.Scaled(12), top+(height-side)/2, side, side)
 	}
+
 	refresh := func() {
 		style := widget.StyleBody
 		if d.selected < 0 || !d.Enabled() {
 			style.Color = theme.SecondaryTextColor
 		}
+
 		value.SetStyle(style)
 		value.SetText(d.Text())
 		arrow.Set(icons.ChevronDown, theme.SecondaryTextColor)
 		stroke, radius := theme.FieldOutline()
 		render.StyleRect(box, theme.CardBackground, theme.BorderColor, stroke, radius)
+
 		if d.HasFocus {
 			render.StyleRect(box, theme.CardBackground, theme.AccentColor, 2*stroke, radius)
 		}
 	}
+
 	minSize := func() fyne.Size {
 		width := min(d.NaturalWidth(), widget.MinWrapWidth)
 		return fyne.NewSize(width, d.HeightFor(max(width, d.Size().Width)))
 	}
+
 	return render.NewRenderer(d, layout, minSize, refresh, d.label, box, value, arrow.Raster)
 }

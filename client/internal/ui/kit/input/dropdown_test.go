@@ -53,6 +53,7 @@ func TestDropDownWithKeyboard(t *testing.T) {
 	if len(picked) != 0 || escapes != 0 || c.Overlays().Top() != nil {
 		t.Fatalf("after Escape: picked %v, the page got %d keys, overlay %v", picked, escapes, c.Overlays().Top())
 	}
+
 	press(c, fyne.KeyReturn, fyne.KeyDown, fyne.KeyDown, fyne.KeyReturn, fyne.KeyEscape)
 	if !slices.Equal(picked, []int{2}) || d.Text() != "Biểu quyết" || escapes != 1 {
 		t.Errorf("picked %v, shows %q, the page got %d keys", picked, d.Text(), escapes)
@@ -76,12 +77,14 @@ func TestMultipleMenuStaysOpenUntilTapOutside(t *testing.T) {
 	anchor := widget.NewText("Khách mời", widget.StyleBody)
 	c := show(t, 1, fyne.NewSize(800, 600), anchor)
 	var selected []int
+
 	input.Menu{
 		Options:  input.MenuLabels("A", "B", "C"),
 		Selected: []int{0},
 		Multiple: true,
 		OnClosed: func(s []int) { selected = s },
 	}.ShowBelow(anchor)
+
 	press(c, fyne.KeySpace, fyne.KeyEnd, fyne.KeySpace)
 	test.TapCanvas(c, fyne.NewPos(790, 590))
 	if !slices.Equal(selected, []int{2}) || c.Overlays().Top() != nil {

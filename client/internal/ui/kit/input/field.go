@@ -167,9 +167,11 @@ func newField(entry *textEntry, label, hint string) *TextField {
 		label:            widget.NewText(label, widget.StyleSecondary),
 		message:          widget.NewText("", widget.StyleSecondary),
 	}
+
 	entry.field = f
 	entry.PlaceHolder = hint
 	entry.Scroll = fyne.ScrollHorizontalOnly
+
 	entry.OnChanged = func(s string) {
 		if entry.hasFocus {
 			render.NoteInput()
@@ -180,11 +182,13 @@ func newField(entry *textEntry, label, hint string) *TextField {
 			f.OnChanged(s)
 		}
 	}
+
 	entry.OnSubmitted = func(s string) {
 		if f.OnSubmitted != nil {
 			f.OnSubmitted(s)
 		}
 	}
+
 	entry.onFocusLost = func() { render.CallIfSet(f.OnFocusLost) }
 	entry.onEscape = func() { render.CallIfSet(f.OnCancelled) }
 	f.ExtendBaseWidget(f)
@@ -221,10 +225,12 @@ func (f *TextField) SetError(text string) {
 	if wrong == f.invalid && !wrong {
 		return
 	}
+
 	f.invalid = wrong
 	if wrong {
 		f.message.SetText(text)
 	}
+
 	f.Refresh()
 }
 
@@ -270,6 +276,7 @@ func (f *TextField) InsertSentence(sentence string) {
 		}
 		sentence = between + sentence
 	}
+
 	insertTextIntoEntry(f.entry, len(before), sentence)
 }
 
@@ -306,6 +313,7 @@ func (f *TextField) HeightFor(width float32) float32 {
 	if f.label.Text() != "" {
 		h += f.label.HeightFor(width) + theme.Scaled(4)
 	}
+
 	message := f.message.Text()
 	if !f.invalid {
 		message = f.helpText(width)
@@ -313,6 +321,7 @@ func (f *TextField) HeightFor(width float32) float32 {
 	if message != "" {
 		h += widget.NewText(message, widget.StyleSecondary).HeightFor(width) + theme.Scaled(4)
 	}
+
 	return h
 }
 
@@ -354,19 +363,23 @@ func (f *TextField) CreateRenderer() fyne.WidgetRenderer {
 			render.Place(f.label, 0, 0, size.Width, h)
 			y = h + theme.Scaled(4)
 		}
+
 		height := f.fieldHeight(size.Width)
 		if f.grows { // the wheel scrolls the surrounding list, unless the text has to scroll
 			f.wheelInterceptor.Hidden = f.extraLinesHeight(size.Width) >= (maxGrownLines-1.5)*lineHeight()
 		}
+
 		width := size.Width - f.pickerWidth()
 		if f.picker != nil {
 			render.Place(f.picker, width, y, f.pickerWidth(), height)
 		}
+
 		render.Place(f.entry, 0, y, width, height)
 		render.Place(border, 0, y, width, height)
 		render.Place(f.wheelInterceptor, 0, y, size.Width, height)
 		render.Place(f.message, 0, y+height+theme.Scaled(4), size.Width, f.message.HeightFor(size.Width))
 	}
+
 	refresh := func() {
 		render.StyleRect(border, "", theme.NegativeColor, 2.5, 10)
 		border.Hidden = !f.invalid
@@ -377,13 +390,16 @@ func (f *TextField) CreateRenderer() fyne.WidgetRenderer {
 		f.message.SetStyle(widget.StyleSecondary)
 		f.message.SetText(f.helpText(f.Size().Width))
 	}
+
 	minSize := func() fyne.Size {
 		w := float32(widget.MinWrapWidth)
 		return fyne.NewSize(w, f.HeightFor(max(w, f.Size().Width)))
 	}
+
 	objects := []fyne.CanvasObject{f.label, f.entry, border, f.wheelInterceptor, f.message}
 	if f.picker != nil {
 		objects = append(objects, f.picker)
 	}
+
 	return render.NewRenderer(f, layout, minSize, refresh, objects...)
 }

@@ -58,10 +58,12 @@ func htmlInputFor(entry *textEntry) *htmlInput {
 	if k := htmlInputs[id]; k != nil {
 		return k
 	}
+
 	input := js.Global().Get("document").Call("getElementById", id)
 	if !input.Truthy() {
 		return nil
 	}
+
 	k := &htmlInput{element: input}
 	k.addListener("input", func(js.Value) { k.onInput() })
 	k.addListener("compositionstart", func(js.Value) { k.imeComposing = true })
@@ -71,17 +73,20 @@ func htmlInputFor(entry *textEntry) *htmlInput {
 	})
 	k.addListener("keydown", k.onKeyDown)
 	k.addListener("blur", func(js.Value) { k.onBlur() })
+
 	for _, name := range []string{
 		"keyup", "keypress", "mousedown", "mouseup", "mousemove", "click", "wheel", "contextmenu", "paste", "copy",
 		"cut",
 	} {
 		k.addListener(name, func(e js.Value) { e.Call("stopPropagation") }) // Fyne would otherwise consume them
 	}
+
 	js.Global().Get("document").Call("addEventListener", "touchend", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		k.onTouchEnd(args[0])
 		return nil
 	}), map[string]any{"capture": true, "passive": true})
 	htmlInputs[id] = k
+
 	return k
 }
 
@@ -91,10 +96,12 @@ func (k *htmlInput) onTouchEnd(touch js.Value) {
 	if k.entry == nil || k.keyboardRequested || touch.Get("target").Equal(k.element) {
 		return
 	}
+
 	fingers := touch.Get("changedTouches")
 	if fingers.Length() != 1 || !k.containsTouch(fingers.Index(0)) {
 		return
 	}
+
 	k.keyboardRequested = true
 	k.isRestoringFocus = true
 	k.element.Call("blur")
@@ -125,10 +132,12 @@ func (l *textEntry) OpenKeyboard() {
 	if k == nil || l.Disabled() || !l.hasFocus || !isInTopLayer || k.entry == l && k.hasBrowserFocus() {
 		return
 	}
+
 	k.stop()
 	k.entry = l
 	k.imeComposing = false
 	k.keyboardRequested = false
+
 	if !l.MultiLine {
 		kind := "text"
 		if l.Password {
@@ -136,6 +145,7 @@ func (l *textEntry) OpenKeyboard() {
 		}
 		k.element.Set("type", kind)
 	}
+
 	k.element.Set("value", l.Text)
 	k.element.Call("setAttribute", "aria-label", l.Describe().Name)
 	at, _ := locate(l)
@@ -165,6 +175,7 @@ func (k *htmlInput) stop() {
 	if k.entry == nil {
 		return
 	}
+
 	js.Global().Call("clearInterval", k.timer)
 	render.CallIfSet(k.entry.releaseHTMLInput)
 	k.entry.releaseHTMLInput = nil
@@ -181,6 +192,7 @@ func (k *htmlInput) onInput() {
 	if l == nil {
 		return
 	}
+
 	k.pendingChangeCount++
 	mainthread.Do(func() {
 		k.pendingChangeCount--
@@ -204,10 +216,12 @@ func (k *htmlInput) onKeyDown(e js.Value) {
 	if key == "Tab" && !k.imeComposing {
 		return // mirror.js moves the focus
 	}
+
 	e.Call("stopPropagation")
 	if k.imeComposing || e.Get("isComposing").Truthy() || k.entry == nil {
 		return
 	}
+
 	if l := k.entry; (key == "k" || key == "K") && (e.Get("ctrlKey").Truthy() || e.Get("metaKey").Truthy()) && !e.Get("altKey").Truthy() {
 		e.Call("preventDefault") // the browser would open its own search
 		mainthread.Do(func() {
@@ -215,16 +229,19 @@ func (k *htmlInput) onKeyDown(e js.Value) {
 		})
 		return
 	}
+
 	name := map[string]fyne.KeyName{"Enter": fyne.KeyReturn, "Escape": fyne.KeyEscape}[key]
 	l := k.entry
 	if name == "" || l.MultiLine && name == fyne.KeyReturn && !e.Get("shiftKey").Bool() {
 		return // Enter starts a new line
 	}
+
 	e.Call("preventDefault")
 	if l.MultiLine && name == fyne.KeyReturn {
 		mainthread.Do(func() { l.OnSubmitted(l.Text) })
 		return
 	}
+
 	mainthread.Do(func() { l.TypedKey(&fyne.KeyEvent{Name: name}) })
 }
 
@@ -260,6 +277,7 @@ func (k *htmlInput) onBlur() {
 	if l == nil || k.isRestoringFocus || !js.Global().Get("document").Call("hasFocus").Bool() {
 		return
 	}
+
 	mainthread.Do(func() {
 		if k.entry == l && !k.hasBrowserFocus() { // a tap may have focused it again meanwhile
 			k.detach(l)
@@ -285,6 +303,7 @@ type placement struct {
 func locate(entry *textEntry) (at placement, shown bool) {
 	c := browserCanvas()
 	whole := placement{bottom: c.Size().Height}
+
 	tree, isPatched := c.(interface {
 		ChildrenOf(fyne.Widget) []fyne.CanvasObject
 	})
@@ -292,18 +311,21 @@ func locate(entry *textEntry) (at placement, shown bool) {
 		whole.Position = fyne.CurrentApp().Driver().AbsolutePositionForObject(entry)
 		return whole, true
 	}
+
 	var search func(objects []fyne.CanvasObject, parent placement)
 	search = func(objects []fyne.CanvasObject, parent placement) {
 		for _, o := range objects {
 			if shown || o == nil || !o.Visible() {
 				continue
 			}
+
 			at = placement{parent.Add(o.Position()), parent.top, parent.bottom}
 			shown = o == fyne.CanvasObject(entry)
 			if _, clips := o.(fyne.Scrollable); clips {
 				at.top = max(at.top, at.Y)
 				at.bottom = min(at.bottom, at.Y+o.Size().Height)
 			}
+
 			switch o := o.(type) {
 			case *fyne.Container:
 				search(o.Objects, at)
@@ -312,6 +334,7 @@ func locate(entry *textEntry) (at placement, shown bool) {
 			}
 		}
 	}
+
 	search([]fyne.CanvasObject{cmp.Or(layer.TopObject(c), c.Content())}, whole)
 	return at, shown
 }
@@ -322,14 +345,17 @@ func (k *htmlInput) syncWithEntry(entry *textEntry) {
 	if k.entry != entry {
 		return
 	}
+
 	at, shown := locate(entry)
 	if !shown { // its screen was rebuilt, or its overlay was closed
 		k.detach(entry)
 		return
 	}
+
 	if k.pendingChangeCount == 0 && !k.imeComposing && k.element.Get("value").String() != entry.Text {
 		k.element.Set("value", entry.Text)
 	}
+
 	k.positionOverEntry(at)
 }
 
@@ -347,18 +373,22 @@ func (k *htmlInput) positionOverEntry(at placement) {
 	const border = 3
 	l := k.entry
 	size := l.Size()
+
 	button := float32(0)
 	if l.Password || l.ActionItem != nil {
 		button = size.Height
 	}
+
 	above := float32(0)
 	if l.MultiLine {
 		above = fynetheme.SizeForWidget(fynetheme.SizeNameInnerPadding, l) - border
 	}
+
 	pan := "pan-x" // a vertical drag scrolls the form, unless the text itself can scroll
 	if l.MultiLine && k.element.Get("scrollHeight").Int() > k.element.Get("clientHeight").Int() {
 		pan = "pan-y"
 	}
+
 	text := fynetheme.SizeForWidget(fynetheme.SizeNameText, l)
 	where := fmt.Sprintf(
 		"left:%.1fpx;top:%.1fpx;width:%.1fpx;height:%.1fpx;padding:%.1fpx %.1fpx;font-size:%.1fpx;background:%s;color:%s;touch-action:%s",
@@ -373,16 +403,19 @@ func (k *htmlInput) positionOverEntry(at placement) {
 		cssColor(fynetheme.ColorForWidget(fynetheme.ColorNameForeground, l)),
 		pan,
 	)
+
 	where += fmt.Sprintf(";clip-path:inset(%.1fpx 0 %.1fpx)", max(at.top-at.Y-border, 0), max(at.Y+size.Height-border-at.bottom, 0))
 	if where == k.appliedStyle {
 		return
 	}
+
 	k.appliedStyle = where
 	style := k.element.Get("style")
 	for rule := range strings.SplitSeq(where, ";") {
 		name, value, _ := strings.Cut(rule, ":")
 		style.Call("setProperty", name, value)
 	}
+
 	k.element.Set("className", "open")
 }
 

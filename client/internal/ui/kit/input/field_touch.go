@@ -68,6 +68,7 @@ func (l *textEntry) AcceptsDrag(by fyne.Delta) bool {
 	if selects {
 		l.lift()
 	}
+
 	l.press.onLift = nil
 	return selects
 }

@@ -18,15 +18,18 @@ func TestUnhandledKeysReachCanvas(t *testing.T) {
 	card := widget.NewCard(widget.CardData{Title: "Nội dung"}, func() {})
 	w := test.NewWindow(widget.Column(0, button, field, card))
 	defer w.Close()
+
 	var typed []fyne.KeyName
 	w.Canvas().SetOnTypedKey(func(e *fyne.KeyEvent) { typed = append(typed, e.Name) })
 	for _, f := range []fyne.Focusable{button, field.Focusable(), card} {
 		w.Canvas().Focus(f)
 		f.TypedKey(&fyne.KeyEvent{Name: fyne.KeyF1})
 	}
+
 	if len(typed) != 3 {
 		t.Errorf("the screen heard %v", typed)
 	}
+
 	typed = nil
 	button.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
 	w.Canvas().Focus(field.Focusable())
@@ -34,6 +37,7 @@ func TestUnhandledKeysReachCanvas(t *testing.T) {
 	if len(typed) != 0 {
 		t.Errorf("the screen heard %v, which was not for it", typed)
 	}
+
 	heard := 0
 	w.Canvas().AddShortcut(&fyne.ShortcutUndo{}, func(fyne.Shortcut) { heard++ })
 	card.OnShortcut = func(s fyne.Shortcut) bool {

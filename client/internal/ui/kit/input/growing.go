@@ -43,6 +43,7 @@ func (l *textEntry) typedVerticalKey(e *fyne.KeyEvent) {
 	row := l.CursorRow
 	hadSelection := l.SelectedText() != ""
 	l.Entry.TypedKey(e)
+
 	switch {
 	case l.CursorRow != row || hadSelection || l.SelectedText() != "":
 	case e.Name == fyne.KeyUp:

@@ -65,24 +65,29 @@ type openMenu struct {
 func (menu Menu) ShowBelow(anchor fyne.CanvasObject) {
 	m := &openMenu{Menu: menu, list: widget.Column(0)}
 	m.Selected = slices.Clone(m.Selected)
+
 	var header fyne.CanvasObject
 	if len(m.Options) > maxOptionsWithoutSearch && !m.NoSearch {
 		m.search = m.newSearchField()
 		header = m.search
 	}
+
 	m.popup = newPopup(header, m.list, m.width())
 	m.popup.onKey = m.typedKey
 	if m.OnClosed != nil {
 		m.popup.onClosed = func() { m.OnClosed(m.Selected) }
 	}
+
 	m.filter("")
 	if !m.popup.show(anchor) {
 		return
 	}
+
 	if m.search != nil && !render.IsPhoneOrTablet() { // do not open the on-screen keyboard unasked
 		m.popup.canvas.Focus(m.search.Focusable())
 		return
 	}
+
 	m.focusRow(slices.IndexFunc(m.rows, func(r *MenuRow) bool { return slices.Contains(m.Selected, r.index) }))
 }
 
@@ -102,6 +107,7 @@ func (m *openMenu) newSearchField() *TextField {
 		m.popup.scroll.ScrollToTop()
 		m.popup.Refresh()
 	}
+
 	f.OnCancelled = func() { m.popup.close() }
 	f.OnCursorLeft(func(int) { m.focusRow(0) })
 	f.OnSubmitted = func(query string) {
@@ -113,6 +119,7 @@ func (m *openMenu) newSearchField() *TextField {
 			f.SetText("")
 		}
 	}
+
 	return f
 }
 
@@ -122,6 +129,7 @@ func (m *openMenu) filter(query string) {
 	for i := range all {
 		all[i] = i
 	}
+
 	found := text.FilterByName(all, query, func(i int) string { return m.Options[i].Label + " " + m.Options[i].Detail })
 	m.rows = nil
 	m.list.Objects = nil
@@ -130,6 +138,7 @@ func (m *openMenu) filter(query string) {
 		m.rows = append(m.rows, row)
 		m.list.Objects = append(m.list.Objects, row)
 	}
+
 	var note string
 	switch {
 	case len(found) == 0:
@@ -139,6 +148,7 @@ func (m *openMenu) filter(query string) {
 	default:
 		return
 	}
+
 	m.list.Objects = append(m.list.Objects, widget.WithPadding(12, 12, widget.NewText(note, widget.StyleSecondary)))
 }
 
@@ -152,6 +162,7 @@ func (m *openMenu) pick(row *MenuRow) {
 	default:
 		m.Selected = append(m.Selected, row.index)
 	}
+
 	row.Refresh()
 	if m.OnPicked != nil {
 		m.OnPicked(row.index)
@@ -175,6 +186,7 @@ func (m *openMenu) typedKey(key fyne.KeyName) {
 		fyne.KeyHome:     -len(m.rows),
 		fyne.KeyEnd:      len(m.rows),
 	}
+
 	switch step, ok := steps[key]; {
 	case key == fyne.KeyUp && at == 0 && m.search != nil:
 		m.popup.canvas.Focus(m.search.Focusable())
@@ -197,6 +209,7 @@ func newMenuRow(m *openMenu, index int) *MenuRow {
 	if option.Detail != "" {
 		r.texts.Add(widget.NewText(option.Detail, widget.StyleSecondary))
 	}
+
 	r.OnPress = func() { m.pick(r) }
 	r.OnFocus(func() { m.popup.scroll.ScrollIntoView(r) })
 	r.ExtendBaseWidget(r)
@@ -241,6 +254,7 @@ func (r *MenuRow) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(mark, theme.Scaled(10), (size.Height-side)/2, side, side)
 		render.Place(r.texts, theme.Scaled(menuTextLeft), (size.Height-height)/2, width, height)
 	}
+
 	refresh := func() {
 		render.StyleRect(background, theme.AccentBackground, theme.AccentColor, 2, theme.SmallCornerRadius)
 		background.Hidden = !r.HasFocus
@@ -253,6 +267,7 @@ func (r *MenuRow) CreateRenderer() fyne.WidgetRenderer {
 			mark.Set("", theme.AccentColor)
 		}
 	}
+
 	minSize := func() fyne.Size { return fyne.NewSize(theme.MinTouchTarget, theme.Scaled(44)) }
 	return render.NewRenderer(r, layout, minSize, refresh, background, mark.Raster, r.texts)
 }

@@ -35,6 +35,7 @@ func NewMonthCalendar(weekdayNames []string, firstWeekday int, days []CalendarDa
 	for _, n := range weekdayNames {
 		m.weekdayNames = append(m.weekdayNames, widget.NewText(n, widget.StyleSmall.Centered()))
 	}
+
 	for i, d := range days {
 		c := &dayCell{day: d, dayNumberText: strconv.Itoa(i + 1)}
 		c.OnPress = func() { onPicked(i + 1) }
@@ -42,6 +43,7 @@ func NewMonthCalendar(weekdayNames []string, firstWeekday int, days []CalendarDa
 		c.ExtendBaseWidget(c)
 		m.days = append(m.days, c)
 	}
+
 	m.ExtendBaseWidget(m)
 	return m
 }
@@ -69,6 +71,7 @@ func (m *MonthCalendar) arrange(width float32, place func(o fyne.CanvasObject, x
 	columns := m.columnCount(width)
 	y := float32(0)
 	first := 0
+
 	// Limit the width so that the month can be read at a glance.
 	w := min(width, theme.Scaled(560)) / float32(columns)
 	h := m.rowHeight()
@@ -78,19 +81,23 @@ func (m *MonthCalendar) arrange(width float32, place func(o fyne.CanvasObject, x
 			y = max(y, n.HeightFor(w))
 		}
 	}
+
 	for i, n := range m.weekdayNames {
 		n.Hidden = columns != len(m.weekdayNames)
 		place(n, float32(i)*w, 0, w, y)
 	}
+
 	for i, d := range m.days {
 		at := first + i
 		place(d, float32(at%columns)*w, y+float32(at/columns)*h, w, h)
 	}
+
 	// All months have the same height, so that the controls around the grid stay in place.
 	cells := 31
 	if columns == len(m.weekdayNames) {
 		cells += columns - 1
 	}
+
 	return y + float32((cells+columns-1)/columns)*h
 }
 
@@ -105,9 +112,11 @@ func (m *MonthCalendar) CreateRenderer() fyne.WidgetRenderer {
 	for _, n := range m.weekdayNames {
 		objects = append(objects, n)
 	}
+
 	for _, d := range m.days {
 		objects = append(objects, d)
 	}
+
 	minSize := func() fyne.Size {
 		return fyne.NewSize(widget.MinWrapWidth, m.HeightFor(max(m.Size().Width, widget.MinWrapWidth)))
 	}
@@ -130,6 +139,7 @@ func (c *dayCell) style() widget.Style {
 		s.Bold = false
 		return s.Colored(theme.SecondaryTextColor)
 	}
+
 	return s
 }
 
@@ -137,12 +147,14 @@ func (c *dayCell) CreateRenderer() fyne.WidgetRenderer {
 	background := render.NewRect()
 	ring := render.NewRect()
 	word := widget.NewText(c.dayNumberText, c.style())
+
 	layout := func(size fyne.Size) {
 		render.Place(background, 2, 2, size.Width-4, size.Height-4)
 		render.Place(ring, 0, 0, size.Width, size.Height)
 		h := word.HeightFor(size.Width)
 		render.Place(word, 0, (size.Height-h)/2, size.Width, h)
 	}
+
 	refresh := func() {
 		switch {
 		case c.day.Selected:
@@ -154,8 +166,10 @@ func (c *dayCell) CreateRenderer() fyne.WidgetRenderer {
 		default:
 			render.StyleRect(background, theme.CardBackground, theme.SeparatorColor, 1, theme.SmallCornerRadius)
 		}
+
 		c.PaintFocusRing(ring, theme.SmallCornerRadius)
 		word.SetStyle(c.style())
 	}
+
 	return render.NewRenderer(c, layout, func() fyne.Size { return fyne.NewSquareSize(minDayCellSize) }, refresh, background, ring, word)
 }

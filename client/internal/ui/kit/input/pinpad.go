@@ -46,14 +46,17 @@ func NewPINPad(onSubmit func(pin string)) *PINPad {
 	p.digitsText = widget.NewText("", widget.Style{Size: theme.Title, Bold: true, Align: fyne.TextAlignCenter})
 	p.message = widget.NewText("", widget.StyleSecondary.Centered())
 	p.revealButton = widget.NewIconButton(icons.Eye, i18n.T("pin.show"), p.toggleDigitsVisible)
+
 	for _, d := range "123456789" {
 		p.keyButtons = append(p.keyButtons, p.newKeyButton(string(d)))
 	}
+
 	del := widget.NewButton("", widget.ButtonTinted, p.backspace).WithIcon(icons.Delete).WithHeight(widget.ButtonHeightExtraLarge)
 	p.submitButton = widget.NewButton(i18n.T("pin.enter"), widget.ButtonFilled, p.submit).WithHeight(widget.ButtonHeightExtraLarge)
 	p.keyButtons = append(p.keyButtons, del, p.newKeyButton("0"), p.submitButton)
 	p.ExtendBaseWidget(p)
 	p.update()
+
 	return p
 }
 
@@ -112,17 +115,20 @@ func (p *PINPad) SetBusy(busy bool) {
 func (p *PINPad) update() {
 	dots := strings.Repeat("•", len(p.digits))
 	icon := icons.Eye
+
 	word := i18n.T("pin.show")
 	if p.digitsVisible {
 		dots = p.digits
 		icon = icons.EyeOff
 		word = i18n.T("pin.hide")
 	}
+
 	p.digitsText.SetText(dots)
 	p.revealButton.Set(icon, word)
 	for _, k := range p.keyButtons {
 		k.SetEnabled(!p.busy)
 	}
+
 	p.submitButton.SetEnabled(!p.busy && len(p.digits) >= MinPINLength)
 	p.Refresh()
 }
@@ -180,6 +186,7 @@ func (p *PINPad) CreateRenderer() fyne.WidgetRenderer {
 	for _, k := range p.keyButtons {
 		objects = append(objects, k)
 	}
+
 	layout := func(size fyne.Size) {
 		h := theme.Scaled(64)
 		showW := p.revealButton.MinSize().Width
@@ -187,6 +194,7 @@ func (p *PINPad) CreateRenderer() fyne.WidgetRenderer {
 		inner := size.Width - showW - theme.Scaled(8+6)
 		fh := p.digitsText.HeightFor(inner)
 		render.Place(p.digitsText, theme.Scaled(8), (h-fh)/2, inner, fh)
+
 		render.Place(
 			p.revealButton,
 			size.Width-showW-theme.Scaled(2),
@@ -194,10 +202,12 @@ func (p *PINPad) CreateRenderer() fyne.WidgetRenderer {
 			showW,
 			p.revealButton.MinSize().Height,
 		)
+
 		mh := p.messageHeight(size.Width)
 		render.Place(p.message, 0, h+theme.Scaled(8), size.Width, mh)
 		p.placeKeys(size.Width, h+theme.Scaled(12)+mh)
 	}
+
 	refresh := func() {
 		border := theme.BorderColor
 		stroke := float32(1.5)
@@ -207,10 +217,12 @@ func (p *PINPad) CreateRenderer() fyne.WidgetRenderer {
 		}
 		render.StyleRect(box, theme.CardBackground, border, stroke, theme.CornerRadius)
 	}
+
 	minSize := func() fyne.Size {
 		w := p.NaturalWidth()
 		return fyne.NewSize(w, p.HeightFor(max(w, p.Size().Width)))
 	}
+
 	return render.NewRenderer(p, layout, minSize, refresh, objects...)
 }
 
@@ -218,6 +230,7 @@ func (p *PINPad) placeKeys(width, top float32) {
 	gap := theme.Scaled(pinKeyGap)
 	w := (width - 2*gap) / 3
 	h := theme.Scaled(widget.ButtonHeightExtraLarge)
+
 	// Use an icon for the submit key if its label does not fit.
 	label := i18n.T("pin.enter")
 	icon := icons.Name("")
@@ -225,6 +238,7 @@ func (p *PINPad) placeKeys(width, top float32) {
 		label = ""
 		icon = icons.Check
 	}
+
 	p.submitButton.SetLabel(label)
 	p.submitButton.SetIcon(icon)
 	for i, k := range p.keyButtons {

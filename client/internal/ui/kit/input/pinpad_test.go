@@ -22,6 +22,7 @@ func TestPINPadAcceptsKeyboardAndTouch(t *testing.T) {
 			p.TypedRune(r)
 		}
 	}
+
 	key := func(n fyne.KeyName) { p.TypedKey(&fyne.KeyEvent{Name: n}) }
 	type_("12a34 5")
 	key(fyne.KeyReturn)       // five digits are too few
@@ -37,6 +38,7 @@ func TestPINPadAcceptsKeyboardAndTouch(t *testing.T) {
 	p.Clear()
 	type_("12345678901234567890")
 	key(fyne.KeyEnter)
+
 	want := []string{"123456", "123450", "123456789012"}
 	if len(entered) != len(want) || entered[0] != want[0] || entered[1] != want[1] || entered[2] != want[2] {
 		t.Errorf("entered %q, want %q", entered, want)

@@ -47,11 +47,13 @@ func (p *popup) show(anchor fyne.CanvasObject) bool {
 	if c == nil {
 		return false
 	}
+
 	p.canvas = c
 	p.anchorAt = driver.AbsolutePositionForObject(anchor)
 	p.anchorSize = anchor.Size()
 	p.Resize(c.Size())
 	layer.Show(c, layer.Layer{Level: layer.Dialog, Object: p, OnKey: p.typedKey})
+
 	return true
 }
 
@@ -106,6 +108,7 @@ func (p *popup) panelBounds(window fyne.Size) (fyne.Position, fyne.Size) {
 	x := max(min(p.anchorAt.X, window.Width-margin-width), margin)
 	inner := width - 2*padding
 	height := min(p.headerHeight(inner)+widget.HeightFor(p.content, inner)+2*padding, theme.Scaled(maxPopupHeight))
+
 	bottom := p.anchorAt.Y + p.anchorSize.Height
 	above := p.anchorAt.Y - margin
 	below := window.Height - margin - bottom
@@ -116,6 +119,7 @@ func (p *popup) panelBounds(window fyne.Size) (fyne.Position, fyne.Size) {
 		height = min(height, above)
 		return fyne.NewPos(x, p.anchorAt.Y-height), fyne.NewSize(width, height)
 	}
+
 	return fyne.NewPos(x, margin), fyne.NewSize(width, min(height, window.Height-2*margin))
 }
 
@@ -126,6 +130,7 @@ func (p *popup) CreateRenderer() fyne.WidgetRenderer {
 	if p.header != nil {
 		objects = append(objects, p.header)
 	}
+
 	layout := func(window fyne.Size) {
 		at, size := p.panelBounds(window)
 		padding := theme.Scaled(popupPadding)
@@ -134,11 +139,14 @@ func (p *popup) CreateRenderer() fyne.WidgetRenderer {
 		width := size.Width - 2*padding
 		header := p.headerHeight(width)
 		render.Place(panel, at.X, at.Y, size.Width, size.Height)
+
 		if p.header != nil {
 			render.Place(p.header, x, y, width, header-padding)
 		}
+
 		render.Place(p.scroll, x, y+header, width, size.Height-2*padding-header)
 	}
+
 	refresh := func() { render.StyleRect(panel, theme.CardBackground, theme.BorderColor, 1.5, theme.SmallCornerRadius) }
 	return render.NewRenderer(p, layout, func() fyne.Size { return fyne.Size{} }, refresh, append(objects, p.scroll)...)
 }

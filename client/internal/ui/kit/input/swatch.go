@@ -36,6 +36,7 @@ func (s *Swatch) CreateRenderer() fyne.WidgetRenderer {
 	ring := canvas.NewCircle(color.Transparent)
 	dot := canvas.NewCircle(s.color)
 	focus := render.NewRect()
+
 	layout := func(size fyne.Size) {
 		middle := fyne.NewPos(size.Width/2, size.Height/2)
 		circle := func(c *canvas.Circle, r float32) {
@@ -46,6 +47,7 @@ func (s *Swatch) CreateRenderer() fyne.WidgetRenderer {
 		circle(ring, theme.Scaled(19))
 		widget.PlaceFocusRing(focus, size)
 	}
+
 	refresh := func() {
 		s.PaintFocusRing(focus, theme.SmallCornerRadius)
 		dot.FillColor = s.color
@@ -58,6 +60,7 @@ func (s *Swatch) CreateRenderer() fyne.WidgetRenderer {
 			ring.StrokeWidth = 3
 		}
 	}
+
 	return render.NewRenderer(
 		s,
 		layout,

@@ -19,6 +19,7 @@ func TestMobileBackKey(t *testing.T) {
 	field := NewTextField("Tên", "")
 	w := test.NewWindow(widget.Column(0, button, field))
 	defer w.Close()
+
 	heard := 0
 	w.Canvas().SetOnTypedKey(func(e *fyne.KeyEvent) { heard++ })
 	for i, f := range []fyne.Focusable{button, field.Focusable()} {
@@ -28,6 +29,7 @@ func TestMobileBackKey(t *testing.T) {
 			t.Errorf("the screen does not hear of the back key from %T", f)
 		}
 	}
+
 	w.Canvas().Unfocus()
 	dismissed := false
 	sheet := widget.NewConfirmDialog(widget.Confirmation{Title: "Bế mạc?", YesLabel: "Bế mạc", NoLabel: "Hủy"}, func() {
@@ -52,9 +54,11 @@ func TestFieldStaysAboveTheKeyboard(t *testing.T) {
 	field.OnFocus(func() { s.KeepVisible(field) })
 	w := test.NewWindow(widget.NewTopMiddleBottomLayout(other, s, nil))
 	defer w.Close()
+
 	w.SetPadded(false)
 	w.Resize(fyne.NewSize(360, 720))
 	w.Canvas().Focus(field.Focusable())
+
 	seen := func() bool {
 		d := fyne.CurrentApp().Driver()
 		top := d.AbsolutePositionForObject(field).Y
@@ -63,10 +67,12 @@ func TestFieldStaysAboveTheKeyboard(t *testing.T) {
 	if !seen() || s.Offset.Y != 0 {
 		t.Fatalf("the field is not in sight at first, or it was scrolled by %v", s.Offset.Y)
 	}
+
 	w.Resize(fyne.NewSize(360, 340))
 	if !seen() {
 		t.Error("the keyboard hides the field")
 	}
+
 	w.Resize(fyne.NewSize(360, 720))
 	w.Canvas().Focus(other.Focusable())
 	w.Resize(fyne.NewSize(360, 340))

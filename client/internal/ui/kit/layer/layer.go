@@ -88,6 +88,7 @@ func Show(c fyne.Canvas, l Layer) {
 	if field, ok := c.Focused().(keyboardOwner); ok {
 		field.CloseKeyboard()
 	}
+
 	s.layers = append(s.layers, l)
 	c.Overlays().Add(l.Object)
 }
@@ -136,6 +137,7 @@ func Remove(c fyne.Canvas, object fyne.CanvasObject) {
 		c.SetOnTypedKey(s.pageOnKey)
 		c.SetOnTypedRune(s.pageOnRune)
 	}
+
 	if field, ok := c.Focused().(keyboardOwner); ok && isTop {
 		field.OpenKeyboard()
 	}
@@ -175,6 +177,7 @@ func Back(c fyne.Canvas) bool {
 	if s != nil {
 		s.typedKey(&fyne.KeyEvent{Name: fyne.KeyEscape})
 	}
+
 	return s != nil
 }
 

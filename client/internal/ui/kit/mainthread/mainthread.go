@@ -30,6 +30,7 @@ func Do(f func()) {
 		held.work = append(held.work, f)
 	}
 	held.Unlock()
+
 	if !isHeld {
 		submit(f)
 	}
@@ -47,6 +48,7 @@ var held struct {
 func Hold() (release func()) {
 	held.Lock()
 	defer held.Unlock()
+
 	held.isActive = true
 	return func() {
 		for more := true; more; { // work that arrives meanwhile keeps its place in the order
@@ -68,6 +70,7 @@ func submit(f func()) {
 	if r := currentRunner.Load(); r != nil {
 		run = *r
 	}
+
 	run(func() {
 		// After shutdown, Fyne runs this function on the caller's goroutine instead of the UI goroutine. In that case f
 		// is skipped, because the windows that f uses are already destroyed.

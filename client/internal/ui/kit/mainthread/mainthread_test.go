@@ -13,6 +13,7 @@ func TestDoDropsWorkOffTheUIGoroutine(t *testing.T) {
 		}()
 		<-done
 	}
+
 	cases := []struct {
 		name  string
 		owned bool
@@ -23,6 +24,7 @@ func TestDoDropsWorkOffTheUIGoroutine(t *testing.T) {
 		{"on another", true, elsewhere, false},
 		{"nobody has said where the screen is", false, elsewhere, true},
 	}
+
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
 			defer ReplaceRunner(c.run)()
@@ -40,6 +42,7 @@ func TestDoDropsWorkOffTheUIGoroutine(t *testing.T) {
 
 func TestHeldWorkRunsInOrderAfterTheRelease(t *testing.T) {
 	defer ReplaceRunner(func(f func()) { f() })() // as Fyne does before its loop runs
+
 	release := Hold()
 	order := ""
 	Do(func() {

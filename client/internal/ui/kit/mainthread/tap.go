@@ -36,6 +36,7 @@ func runPostponed() {
 		time.AfterFunc(releasePollInterval, func() { Do(runPostponed) })
 		return
 	}
+
 	all := postponed
 	postponed = nil
 	for _, f := range all {
@@ -52,10 +53,12 @@ func TapStart() (latest time.Time) {
 	if app == nil {
 		return latest
 	}
+
 	for _, window := range app.Driver().AllWindows() {
 		if w, ok := window.(interface{ TapStart() time.Time }); ok && w.TapStart().After(latest) {
 			latest = w.TapStart()
 		}
 	}
+
 	return latest
 }

@@ -25,16 +25,19 @@ func WithDestructiveInMenu(objects []fyne.CanvasObject) []fyne.CanvasObject {
 	if len(destructive) == 0 {
 		return rest
 	}
+
 	var items []widget.MenuItem
 	for _, b := range destructive {
 		items = append(items, widget.MenuItem{Icon: b.Icon(), Label: b.Label(), Run: b.OnTapped})
 	}
+
 	more := widget.NewButton(i18n.T("common.more_actions"), widget.ButtonPlain, nil).WithIcon(icons.Ellipsis)
 	more.OnTapped = func() {
 		if c := CanvasOf(more); c != nil {
 			widget.ShowMenu(c, items...)
 		}
 	}
+
 	return append(rest, more)
 }
 

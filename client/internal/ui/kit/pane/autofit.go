@@ -40,6 +40,7 @@ func (m *autoSizedContent) buildLargestContentThatFits(available fyne.Size) {
 	if m.lastAvailableSize == available {
 		return
 	}
+
 	m.lastAvailableSize = available
 	for size := range m.textSizeCount {
 		content := m.build(size)

@@ -49,22 +49,26 @@ func (p *Component) RebuildIfChanged(model any, build func() fyne.CanvasObject) 
 	if reflect.DeepEqual(p.lastRebuildInputs, now) {
 		return false
 	}
+
 	p.lastRebuildInputs = now
 	at, keyboard := saveFocus(p.container)
 	p.container.Objects = nil
 	o := build()
 	p.container.Hidden = o == nil
+
 	if o != nil {
 		p.container.Objects = []fyne.CanvasObject{o}
 		if p.ParentScroll != nil {
 			connectControlsToScrollFunc(p.ParentScroll, func(interface{ SetParentScroll(*widget.Scroll) }) {}, p.container.Objects)
 		}
 	}
+
 	p.container.Refresh()
 	render.Repaint(p.container)
 	if keyboard {
 		at.restore(p.container)
 	}
+
 	return true
 }
 

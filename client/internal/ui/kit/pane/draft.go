@@ -38,19 +38,23 @@ func NewDraft(store DraftStore, name string, fields ...*input.TextField) *Draft 
 	for _, f := range fields {
 		t.initialTexts = append(t.initialTexts, f.Text())
 	}
+
 	var saved []draftField
 	if json.Unmarshal([]byte(store.LoadDraft(name)), &saved) != nil || len(saved) != len(fields) {
 		saved = nil
 	}
+
 	for i, was := range saved {
 		if was.OriginalText == t.initialTexts[i] {
 			fields[i].SetText(was.Text)
 			t.baseText = was.BaseText
 		}
 	}
+
 	for _, f := range fields {
 		f.OnEdited(t.save)
 	}
+
 	return t
 }
 
@@ -82,17 +86,20 @@ func (t *Draft) save() {
 	if t.closed {
 		return
 	}
+
 	changed := false
 	now := make([]draftField, len(t.fields))
 	for i, f := range t.fields {
 		now[i] = draftField{t.initialTexts[i], f.Text(), t.baseText}
 		changed = changed || now[i].OriginalText != now[i].Text && now[i].Text != t.prefilledText
 	}
+
 	text := ""
 	if changed {
 		data, _ := json.Marshal(now) // cannot fail for strings
 		text = string(data)
 	}
+
 	t.store.SaveDraft(t.key, text)
 }
 

@@ -37,9 +37,11 @@ func (l *equalColumnsOrStackLayout) HeightFor(objects []fyne.CanvasObject, width
 		h := widget.HeightFor(o, each)
 		total, highest = total+h, max(highest, h)
 	}
+
 	if sideBySide {
 		return highest
 	}
+
 	return total
 }
 

@@ -26,10 +26,12 @@ func (l floatingLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	if b, ok := l.toolbar.(*widget.Button); ok {
 		w = min(b.NaturalWidth(), size.Width-theme.Scaled(8))
 	}
+
 	h := widget.HeightFor(l.toolbar, w)
 	y := theme.Scaled(8)
 	if !l.isAtTop {
 		y = max(size.Height-h-y, 0)
 	}
+
 	render.Place(objects[1], (size.Width-w)/2, y, w, h)
 }

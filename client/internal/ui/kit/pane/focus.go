@@ -22,6 +22,7 @@ func tabStops(o fyne.CanvasObject) (out []tabStop) {
 	if d, ok := o.(fyne.Disableable); ok && d.Disabled() {
 		return nil
 	}
+
 	switch o := o.(type) {
 	case *fyne.Container:
 		for _, x := range o.Objects {
@@ -38,6 +39,7 @@ func tabStops(o fyne.CanvasObject) (out []tabStop) {
 	case fyne.Focusable:
 		return []tabStop{{o, labelOf(o)}}
 	}
+
 	return out
 }
 
@@ -50,6 +52,7 @@ func labelOf(o any) string {
 	case interface{ LabelText() string }:
 		return o.LabelText()
 	}
+
 	return ""
 }
 
@@ -76,6 +79,7 @@ func saveFocus(o fyne.CanvasObject) (state focusState, ok bool) {
 			}
 		}
 	}
+
 	return state, false
 }
 
@@ -90,6 +94,7 @@ func (h focusState) restore(o fyne.CanvasObject) {
 			best, far = n, d
 		}
 	}
+
 	if best < 0 {
 		best = min(h.index, len(all)-1)
 	}

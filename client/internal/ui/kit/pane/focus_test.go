@@ -30,11 +30,13 @@ func TestFocusSurvivesRebuildsBetweenTwoFrames(t *testing.T) {
 	app := fyne.CurrentApp()
 	fyne.SetCurrentApp(appBeforeFrame{app})
 	defer fyne.SetCurrentApp(app)
+
 	c.Focus(button)
 	s.SetBase(draw)
 	if c.Focused() != button {
 		t.Error("a new base page loses the focus")
 	}
+
 	s.Push(Page{Object: part.Object()})
 	part.RebuildIfChanged(1, draw)
 	c.Focus(button)

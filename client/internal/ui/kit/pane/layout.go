@@ -135,6 +135,7 @@ func (l *sidebarLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	if theme.LeftHanded() {
 		main, side = w, 0
 	}
+
 	objects[0].Move(fyne.NewPos(main, 0))
 	objects[0].Resize(fyne.NewSize(size.Width-w, size.Height))
 	objects[1].Move(fyne.NewPos(side, 0))

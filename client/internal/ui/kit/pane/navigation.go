@@ -89,6 +89,7 @@ func NewNavigation(m NavigationModel, c fyne.Canvas, open func(id string)) fyne.
 	for _, e := range shown {
 		items = append(items, newItem(e, m.Form, func() { open(e.ID) }))
 	}
+
 	if len(rest) > 0 {
 		more := moreEntry()
 		menu := []widget.MenuItem{}
@@ -98,14 +99,17 @@ func NewNavigation(m NavigationModel, c fyne.Canvas, open func(id string)) fyne.
 		}
 		items = append(items, newItem(more, m.Form, func() { widget.ShowMenu(c, menu...) }))
 	}
+
 	if m.Form == NavigationBottomBar {
 		return widget.NewBar(widget.Column(0, widget.Divider(), widget.WithPadding(margin, 4, container.NewGridWithRows(1, items...))))
 	}
+
 	top := widget.Column(0, m.buildBrand(NewProductMark(m.Emblem)), widget.Column(gap, items...))
 	bottom := widget.Column(gap)
 	for _, e := range m.lastEntries() {
 		bottom.Add(newItem(e, m.Form, func() { open(e.ID) }))
 	}
+
 	all := widget.NewTopMiddleBottomLayout(nil, top, bottom)
 	return widget.NewBar(widget.WithPadding(margin, margin, all)).WithColors(theme.NavigationBackground, "")
 }
@@ -143,20 +147,24 @@ func (m NavigationModel) split() (shown, rest []NavigationEntry) {
 		}
 		return shown, append(rest, m.Account)
 	}
+
 	height := func(e NavigationEntry) float32 {
 		return newItem(e, m.Form, nil).HeightFor(m.Form.Thickness()-theme.Scaled(2*margin)) + theme.Scaled(gap)
 	}
 	margins := theme.Scaled(2 * margin)
+
 	free := m.Size.Height - margins - widget.HeightFor(m.buildBrand(NewProductMark(nil)), m.Form.Thickness()-margins)
 	for _, e := range m.lastEntries() {
 		free -= height(e)
 	}
+
 	for i, e := range m.Entries {
 		free -= height(e)
 		if free < 0 || i < len(m.Entries)-1 && free < height(moreEntry()) {
 			return m.Entries[:i], m.Entries[i:]
 		}
 	}
+
 	return m.Entries, nil
 }
 
@@ -168,6 +176,7 @@ func NewProductMark(emblem []byte) fyne.CanvasObject {
 		mark.SetMinSize(size)
 		return mark
 	}
+
 	ring := render.NewRect()
 	render.StyleRect(ring, theme.NavigationBackground, theme.CountBackground, 2, markSize/2)
 	ring.SetMinSize(size)

@@ -28,11 +28,13 @@ func newItem(e NavigationEntry, form NavigationForm, onPress func()) *Navigation
 	if form == NavigationSidebar {
 		style = widget.StyleBody
 	}
+
 	_, style.Color = i.colors()
 	style.Bold = e.IsSelected
 	i.label = widget.NewText(e.Label, style)
 	i.OnPress = onPress
 	i.ExtendBaseWidget(i)
+
 	return i
 }
 
@@ -51,6 +53,7 @@ func (i *NavigationItem) colors() (fill, text fyne.ThemeColorName) {
 	case i.Selected():
 		return theme.PageBackground, theme.NavigationBackground
 	}
+
 	return "", theme.TextOnNavigation
 }
 
@@ -58,6 +61,7 @@ func (i *NavigationItem) colors() (fill, text fyne.ThemeColorName) {
 func (i *NavigationItem) HeightFor(width float32) float32 {
 	style := i.label.Style()
 	style.Bold = true
+
 	bold := widget.NewText(i.entry.Label, style)
 	switch i.form {
 	case NavigationBottomBar:
@@ -65,6 +69,7 @@ func (i *NavigationItem) HeightFor(width float32) float32 {
 	case NavigationSidebar:
 		return max(theme.ScaledControl(51), bold.HeightFor(width-theme.Scaled(sidebarIndent))+theme.Scaled(8))
 	}
+
 	return bold.HeightFor(width) + theme.Scaled(theme.IconSize+21)
 }
 
@@ -74,10 +79,12 @@ func (i *NavigationItem) CreateRenderer() fyne.WidgetRenderer {
 	icon := render.NewIconRaster()
 	circle := render.NewRect()
 	count := &canvas.Text{}
+
 	layout := func(size fyne.Size) {
 		background.Resize(size)
 		side := theme.Scaled(theme.IconSize)
 		countSide := theme.Scaled(countSize)
+
 		countAt := fyne.NewPos(size.Width/2+side/2, theme.Scaled(3))
 		if indent := theme.Scaled(sidebarIndent); i.form == NavigationSidebar {
 			h := i.label.HeightFor(size.Width - indent)
@@ -90,6 +97,7 @@ func (i *NavigationItem) CreateRenderer() fyne.WidgetRenderer {
 			render.Place(icon, (size.Width-side)/2, top, side, side)
 			render.Place(i.label, 0, top+side+theme.Scaled(3), size.Width, h)
 		}
+
 		render.Place(circle, countAt.X, countAt.Y, countSide, countSide)
 		render.Place(count, countAt.X, countAt.Y, countSide, countSide)
 		if w := count.MinSize().Width; i.entry.Shortcut != "" {
@@ -97,27 +105,33 @@ func (i *NavigationItem) CreateRenderer() fyne.WidgetRenderer {
 			render.Place(count, size.Width-w-countSide/2, countAt.Y, w, countSide)
 		}
 	}
+
 	refresh := func() {
 		fill, ink := i.colors()
 		var focusRing fyne.ThemeColorName
 		if i.HasFocus {
 			focusRing = map[bool]fyne.ThemeColorName{true: theme.AccentColor, false: theme.CountBackground}[i.form == NavigationBottomBar]
 		}
+
 		render.StyleRect(background, fill, focusRing, 3, 10)
 		render.StyleRect(circle, theme.CountBackground, "", 0, countSize/2)
 		icon.Set(i.entry.Icon, ink)
 		style := widget.Style{Size: theme.SmallTextSize, Bold: true, Color: theme.NavigationBackground}
+
 		mark := strconv.Itoa(min(i.entry.Count, 99))
 		if i.entry.HasAlert {
 			mark = "!"
 		}
+
 		widget.SetCanvasText(count, mark, style.Centered())
 		circle.Hidden = mark == "0"
 		count.Hidden = mark == "0" && i.entry.Shortcut == ""
+
 		if i.entry.Shortcut != "" {
 			widget.SetCanvasText(count, i.entry.Shortcut, widget.Style{Size: theme.SmallTextSize, Color: ink})
 		}
 	}
+
 	minSize := func() fyne.Size { return fyne.NewSize(theme.ControlSize(), i.HeightFor(i.Size().Width)) }
 	return render.NewRenderer(i, layout, minSize, refresh, background, icon.Raster, i.label, circle, count)
 }

@@ -51,10 +51,12 @@ func (bottomOverlayLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	gap := theme.Scaled(8)
 	bar := objects[1]
 	w := min(size.Width-2*gap, theme.Scaled(widest))
+
 	h := bar.MinSize().Height
 	if b, ok := bar.(widget.HeightForWidthProvider); ok {
 		h = b.HeightFor(w)
 	}
+
 	h = min(h, size.Height-2*gap)
 	bar.Resize(fyne.NewSize(w, h))
 	bar.Move(fyne.NewPos((size.Width-w)/2, size.Height-h-gap))

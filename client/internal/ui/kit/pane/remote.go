@@ -81,6 +81,7 @@ func (r *Remote[T]) Load(h *Host, request protocol.Request[T], done func(T, erro
 	} else if slices.ContainsFunc(r.pending, func(c *protocol.Call) bool { return reflect.DeepEqual(c, call) }) {
 		return
 	}
+
 	// Reading a value again shows no progress, because a rebuild for each poll would disturb the user.
 	showsProgress := !isRead(call) || !r.IsLoaded || r.Err != nil
 	r.host = h
@@ -88,9 +89,11 @@ func (r *Remote[T]) Load(h *Host, request protocol.Request[T], done func(T, erro
 	r.newest = call
 	r.Err = nil
 	r.Revision++
+
 	if showsProgress {
 		h.Refresh()
 	}
+
 	Fetch(h, request, func(value T, err error) { r.receive(call, value, err, done) })
 }
 
@@ -109,10 +112,12 @@ func (r *Remote[T]) receive(call *protocol.Call, value T, err error, done func(T
 	case !r.IsPending() && r.Err == nil:
 		defer r.Reload() // the server answered the newest request before it made this change
 	}
+
 	r.Revision++
 	if done != nil {
 		done(value, err)
 	}
+
 	r.host.Refresh()
 }
 
@@ -158,6 +163,7 @@ func (r *Remote[T]) Status() []fyne.CanvasObject {
 	case !r.IsLoaded:
 		return []fyne.CanvasObject{widget.NewText(i18n.T("common.loading"), widget.StyleSecondary)}
 	}
+
 	return nil
 }
 

@@ -38,6 +38,7 @@ func TestNewestReadWins(t *testing.T) {
 	if r.IsPending() {
 		t.Error("an older read counts as pending")
 	}
+
 	(*server)[0]("old", nil)
 	(*server)[1]("", errors.New("old failure"))
 	if r.Value != "new" || r.Err != nil || !r.IsLoaded {
@@ -50,13 +51,16 @@ func TestFailureKeepsTheValueAndReloadNeverRepeatsAChange(t *testing.T) {
 	changes := 0
 	r.Load(h, readName.At(), nil)
 	(*server)[0]("a", nil)
+
 	for range 2 { // a double tap
 		r.Load(h, writeName.With("b"), func(string, error) { changes++ })
 	}
+
 	(*server)[1]("", errors.New("refused"))
 	if r.Value != "a" || r.Err == nil || len(*server) != 2 {
 		t.Fatalf("got %+v after %d requests", r, len(*server))
 	}
+
 	r.Reload()
 	(*server)[2]("c", nil)
 	if r.Value != "c" || r.Err != nil || changes != 1 {

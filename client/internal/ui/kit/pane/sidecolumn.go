@@ -20,16 +20,19 @@ type sideColumnLayout struct{ minMainWidth, sideWidth float32 }
 func (l sideColumnLayout) arrange(objects []fyne.CanvasObject, width float32, place func(o fyne.CanvasObject, x, y, w, h float32)) float32 {
 	sideWidth := theme.Scaled(l.sideWidth)
 	mainWidth := width - sideWidth - theme.Scaled(20)
+
 	sideY := float32(0)
 	if mainWidth < theme.Scaled(l.minMainWidth) {
 		sideY = widget.HeightFor(objects[0], width) + theme.Scaled(theme.Gap)
 		mainWidth = width
 		sideWidth = width
 	}
+
 	mainHeight := widget.HeightFor(objects[0], mainWidth)
 	sideHeight := widget.HeightFor(objects[1], sideWidth)
 	place(objects[0], 0, 0, mainWidth, mainHeight)
 	place(objects[1], width-sideWidth, sideY, sideWidth, sideHeight)
+
 	return max(mainHeight, sideY+sideHeight)
 }
 

@@ -79,6 +79,7 @@ func (c *Covered) CreateRenderer() fyne.WidgetRenderer {
 	blocker.ExtendBaseWidget(blocker)
 	dimming := canvas.NewRectangle(nil)
 	background := canvas.NewRectangle(nil)
+
 	layout := func(size fyne.Size) {
 		if size.IsZero() { // the page must keep its scroll position and zoom
 			return
@@ -88,10 +89,12 @@ func (c *Covered) CreateRenderer() fyne.WidgetRenderer {
 		x, width := panelSpan(size.Width)
 		render.Place(background, x, 0, width, size.Height)
 	}
+
 	refresh := func() {
 		dimming.FillColor = theme.Color(theme.DialogBackdrop)
 		background.FillColor = theme.Color(fynetheme.ColorNameBackground)
 	}
+
 	return render.NewRenderer(
 		c,
 		layout,

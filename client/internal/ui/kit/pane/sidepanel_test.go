@@ -25,6 +25,7 @@ func TestSidePanelKeepsInputFromThePageBelow(t *testing.T) {
 	if below.Size().Width != 1180 || inPanel.Size().Width >= 1180 {
 		t.Errorf("sizes: page %v, panel %v", below.Size(), inPanel.Size())
 	}
+
 	c := w.Canvas()
 	for i, move := range []func(){c.FocusNext, c.FocusNext, c.FocusPrevious} {
 		move()
@@ -32,14 +33,17 @@ func TestSidePanelKeepsInputFromThePageBelow(t *testing.T) {
 			t.Errorf("move %d focuses %T outside the panel", i, c.Focused())
 		}
 	}
+
 	test.TapCanvas(c, fyne.NewPos(1100, 700))
 	if s.Depth() != 1 {
 		t.Error("a tap on the panel closes it")
 	}
+
 	test.TapCanvas(c, fyne.NewPos(100, 700))
 	if s.Depth() != 0 {
 		t.Error("a tap beside the panel does not close it")
 	}
+
 	inPanel.OnTapped = func() { s.Back() }
 	s.Push(Page{Object: inPanel})
 	screen := uitest.NewTouchscreen(c)

@@ -21,6 +21,7 @@ func SignatureSummary(signatures []protocol.Signature) string {
 	if len(signatures) == 0 {
 		return ""
 	}
+
 	last := signatures[len(signatures)-1]
 	named := []string{}
 	known := true
@@ -30,10 +31,12 @@ func SignatureSummary(signatures []protocol.Signature) string {
 		}
 		known = known && s.Trusted
 	}
+
 	who := strings.Join(named, ", ")
 	if len(named) > 2 {
 		who = i18n.T("signed.and_more", named[0], i18n.FormatNumber(len(named)-1))
 	}
+
 	by := i18n.T("signed.in_name_of", who)
 	if known {
 		by = i18n.T("signed.by", who)
@@ -41,6 +44,7 @@ func SignatureSummary(signatures []protocol.Signature) string {
 	if who == "" {
 		by = i18n.T("signed.somebody")
 	}
+
 	return i18n.JoinWithDots(by, formatSigningTime(signingTime(last)), i18n.T(verificationResultTranslationKey(signatures)))
 }
 
@@ -56,6 +60,7 @@ func signingTime(s protocol.Signature) time.Time {
 func timeLines(s protocol.Signature) (lines []string) {
 	const maxClockError = 5 * time.Minute
 	t := s.Timestamp
+
 	at := formatSigningTime(s.Timestamp.At)
 	if t.State == protocol.TimestampTrusted && !t.Later {
 		lines = []string{i18n.T("signed.at_certified", at, t.Authority)}
@@ -64,9 +69,11 @@ func timeLines(s protocol.Signature) (lines []string) {
 		}
 		return lines
 	}
+
 	if !s.At.IsZero() {
 		lines = []string{i18n.T("signed.at", formatSigningTime(s.At))}
 	}
+
 	switch t.State {
 	case protocol.TimestampTrusted:
 		return append(lines, i18n.T("signed.timestamp_later", at, t.Authority))
@@ -75,6 +82,7 @@ func timeLines(s protocol.Signature) (lines []string) {
 	case protocol.TimestampInvalid:
 		return append(lines, i18n.T("signed.timestamp_invalid"))
 	}
+
 	return lines
 }
 
@@ -97,6 +105,7 @@ func verificationResultTranslationKey(signatures []protocol.Signature) string {
 		hidesWords = hidesWords || s.HiddenOnPage > 0
 		revoked = revoked || !s.RevokedAt.IsZero() && !s.Trusted
 	}
+
 	switch {
 	case has[protocol.SignatureInvalid]:
 		return "signed.invalid"
@@ -111,6 +120,7 @@ func verificationResultTranslationKey(signatures []protocol.Signature) string {
 	case has[protocol.SignatureChanged]:
 		return "signed.whole_since_last"
 	}
+
 	return "signed.whole"
 }
 
@@ -135,29 +145,35 @@ func SignatureDetails(signatures []protocol.Signature, saveSigned func(number in
 	if slices.ContainsFunc(signatures, func(s protocol.Signature) bool { return s.State == protocol.SignatureRewritten }) {
 		out = append(out, widget.NewText(i18n.T("signed.rewritten_help"), widget.StyleBody), widget.Divider())
 	}
+
 	for i, s := range signatures {
 		if i+1 < len(signatures) && s == signatures[i+1] {
 			continue // an office signs the number and date, and then the seal
 		}
+
 		name := s.Name
 		if name == "" {
 			name = i18n.T("signed.somebody")
 		}
+
 		lines := []fyne.CanvasObject{widget.NewText(name, widget.StyleStrong)}
 		add := func(text string, style widget.Style) {
 			if text != "" {
 				lines = append(lines, widget.NewText(text, style))
 			}
 		}
+
 		add(s.Unit, widget.StyleSecondary)
 		add(i18n.T(labelKeysBySignatureState[signatureStateOrUnchecked(s)]), widget.StyleBody)
 		if s.HiddenOnPage > 0 {
 			add(i18n.T("signed.hidden_words", s.HiddenOnPage), widget.StyleBody)
 		}
+
 		add(strings.Join(timeLines(s), "\n"), widget.StyleSecondary)
 		if s.Expired {
 			add(i18n.T("signed.expired"), widget.StyleBody)
 		}
+
 		add(revocationText(s), widget.StyleBody)
 		add(issuerText(s), widget.StyleSecondary)
 		if s.HasSignedVersion && saveSigned != nil {
@@ -165,13 +181,16 @@ func SignatureDetails(signatures []protocol.Signature, saveSigned func(number in
 				widget.NewButton(i18n.T("signed.save_signed"), widget.ButtonTinted, func() { saveSigned(i + 1) }).WithIcon(icons.Download),
 			)
 		}
+
 		out = append(out, widget.Column(4, lines...), widget.Divider())
 	}
+
 	if slices.ContainsFunc(signatures, func(s protocol.Signature) bool {
 		return s.RevocationListDate.IsZero() && s.RevokedAt.IsZero() && s.State != protocol.SignatureRewritten
 	}) {
 		out = append(out, widget.NewText(i18n.T("signed.offline"), widget.StyleSecondary))
 	}
+
 	return out
 }
 
@@ -197,6 +216,7 @@ func revocationText(s protocol.Signature) string {
 	case !s.RevocationListDate.IsZero():
 		return i18n.T("signed.not_revoked", datefmt.Date(s.RevocationListDate.Local()))
 	}
+
 	return ""
 }
 

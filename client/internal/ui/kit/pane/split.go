@@ -38,6 +38,7 @@ func (l splitLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	for _, p := range l.parts {
 		rest -= theme.Scaled(p.Width)
 	}
+
 	for i, p := range l.parts {
 		if i > 0 {
 			render.Place(objects[2*i-1], x-1, 0, 1, size.Height)

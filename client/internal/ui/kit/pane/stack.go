@@ -102,12 +102,14 @@ func (s *Stack) SetBase(draw func() fyne.CanvasObject) {
 	focus, hadFocus := saveFocus(previous)
 	content := draw()
 	s.pages[s.baseIndex()].Object = content
+
 	if s.Depth() > 0 {
 		if s.covered != nil && s.covered.page.Objects[0] == previous {
 			s.covered.setPage(content)
 		}
 		return
 	}
+
 	s.container.Objects[len(s.container.Objects)-1] = content
 	s.container.Refresh()
 	if hadFocus && focus.isLostIn(s.container) {
@@ -221,11 +223,14 @@ func (s *Stack) arrange() {
 	for s.pages[full].IsPanel {
 		full--
 	}
+
 	if s.covered != nil {
 		s.covered.page.Objects = nil // Fyne keeps its renderer for a while
 	}
+
 	s.covered = nil
 	s.container.Layout = FillLayout{}
+
 	s.container.Objects = []fyne.CanvasObject{s.top().Object}
 	if s.top().IsPanel {
 		s.covered = newCovered(s.OnTappedOutside)
@@ -240,12 +245,15 @@ func (s *Stack) show() {
 	if focus, inside := saveFocus(s.container); inside {
 		focus.canvas.Unfocus()
 	}
+
 	top := s.top()
 	widget.HideTooltip()
 	s.arrange()
+
 	if s.OnTopChanged != nil {
 		s.OnTopChanged()
 	}
+
 	s.container.Refresh()
 	switch {
 	case top.hadFocus && !render.IsPhoneOrTablet(): // do not open the on-screen keyboard unasked
@@ -253,6 +261,7 @@ func (s *Stack) show() {
 	case top.InitialFocus != nil:
 		Focus(s.container, top.InitialFocus)
 	}
+
 	top.hadFocus = false
 }
 
@@ -279,6 +288,7 @@ func connectControlsToScrollFunc(
 			onList(l) // the list keeps its own rows visible
 			continue
 		}
+
 		if f, ok := o.(interface{ OnFocus(func()) }); ok {
 			f.OnFocus(func() {
 				if s := parentScroll(); s != nil {
@@ -286,6 +296,7 @@ func connectControlsToScrollFunc(
 				}
 			})
 		}
+
 		if f, ok := o.(interface {
 			OnWheel(func(*fyne.ScrollEvent))
 		}); ok {
@@ -295,6 +306,7 @@ func connectControlsToScrollFunc(
 				}
 			})
 		}
+
 		switch o := o.(type) {
 		case *fyne.Container:
 			connectControlsToScrollFunc(parentScroll, onList, o.Objects)
@@ -362,6 +374,7 @@ func PageLayout(title string, onBack func(), footer, body fyne.CanvasObject) fyn
 	if footer != nil {
 		footer = widget.Column(0, widget.Divider(), widget.WithPadding(16, 12, footer))
 	}
+
 	return widget.NewTopMiddleBottomLayout(
 		widget.PageHeader{Title: title, OnBack: onBack, IsCompact: !theme.HasMouseDensity()}.Build(nil),
 		widget.WithNotices(body, BannerStack(notices)),

@@ -31,6 +31,7 @@ func cachedIcon(name icons.Name, c color.Color, width, height int) *image.RGBA {
 	key := iconKey{name, [4]uint32{r, g, b, a}, width, height}
 	iconCache.Lock()
 	defer iconCache.Unlock()
+
 	img, ok := iconCache.images[key]
 	if !ok {
 		img = theme.DrawIcon(name, c, width, height)
@@ -41,5 +42,6 @@ func cachedIcon(name icons.Name, c color.Color, width, height int) *image.RGBA {
 		}
 		iconCache.images[key] = img
 	}
+
 	return img
 }

@@ -33,18 +33,23 @@ func (f Font) Measure(text string) fyne.Size {
 	textSizes.Lock()
 	size, ok := textSizes.known[key]
 	textSizes.Unlock()
+
 	if ok {
 		return size
 	}
+
 	size = fyne.MeasureText(text, f.Size, fyne.TextStyle{Bold: f.Bold})
 	if len(text) > maxCachedTextBytes {
 		return size
 	}
+
 	textSizes.Lock()
 	defer textSizes.Unlock()
+
 	if len(textSizes.known) >= maxCachedTexts {
 		clear(textSizes.known)
 	}
+
 	textSizes.known[key] = size
 	return size
 }

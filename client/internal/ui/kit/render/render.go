@@ -97,13 +97,16 @@ func StyleRect(r *canvas.Rectangle, fill, border fyne.ThemeColorName, strokeWidt
 	r.FillColor = color.Transparent
 	r.StrokeColor = color.Transparent
 	r.StrokeWidth = 0
+
 	if fill != "" {
 		r.FillColor = theme.Color(fill)
 	}
+
 	if border != "" {
 		r.StrokeColor = theme.Color(border)
 		r.StrokeWidth = strokeWidth
 	}
+
 	r.CornerRadius = theme.Scaled(radius)
 }
 

@@ -42,9 +42,11 @@ func (l *List) layoutHandle(i int, r Row) {
 		w = l.newRowWidgets(r)
 		l.widgetsByRowID[r.ID] = w
 	}
+
 	w.row = r
 	w.card.Hidden = true
 	w.handle.Hidden = !l.reorderable
+
 	render.Place(
 		w.handle,
 		0,

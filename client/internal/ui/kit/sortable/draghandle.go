@@ -38,11 +38,13 @@ func (g *DragHandle) Dragged(e *fyne.DragEvent) {
 	if g.cancelled {
 		return
 	}
+
 	if !g.isDragging {
 		g.isDragging = true
 		g.takeFocus()
 		g.Refresh()
 	}
+
 	if g.OnDrag != nil {
 		g.OnDrag(e.AbsolutePosition)
 	}
@@ -92,12 +94,14 @@ func (g *DragHandle) CreateRenderer() fyne.WidgetRenderer {
 	background := render.NewRect()
 	ring := render.NewRect()
 	icon := render.NewIconRaster()
+
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		widget.PlaceFocusRing(ring, size)
 		side := theme.Scaled(theme.IconSize)
 		render.Place(icon, (size.Width-side)/2, (size.Height-side)/2, side, side)
 	}
+
 	refresh := func() {
 		fill := fyne.ThemeColorName("")
 		switch {
@@ -110,6 +114,7 @@ func (g *DragHandle) CreateRenderer() fyne.WidgetRenderer {
 		g.PaintFocusRing(ring, theme.SmallCornerRadius+3)
 		icon.Set(icons.GripVertical, theme.SecondaryTextColor)
 	}
+
 	return render.NewRenderer(
 		g,
 		layout,

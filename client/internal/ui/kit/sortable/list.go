@@ -154,11 +154,13 @@ func (l *List) measure(width float32) {
 	if l.rowOffsets != nil && l.width == width && l.scale == theme.Scale() {
 		return
 	}
+
 	l.width, l.scale = width, theme.Scale()
 	if l.body != nil {
 		l.rowOffsets = l.bodyRowTops(width - l.bodyX())
 		return
 	}
+
 	l.rowOffsets = make([]float32, 0, len(l.rows)+1)
 	y := float32(0)
 	old := l.heightsByRowID
@@ -173,6 +175,7 @@ func (l *List) measure(width float32) {
 		l.heightsByRowID[r.ID] = h
 		y += h.height + theme.Scaled(rowGap)
 	}
+
 	l.rowOffsets = append(l.rowOffsets, max(y-theme.Scaled(rowGap), 0))
 }
 
@@ -188,6 +191,7 @@ func (l *List) visibleRange() (from, to float32) {
 	if s == nil || s.Size().Height <= 0 {
 		return 0, 1200
 	}
+
 	// Use the scroll offset instead of the content's position. A scroll container reports a scroll before it moves its
 	// content, so the position may be out of date.
 	d := fyne.CurrentApp().Driver()
@@ -200,11 +204,13 @@ func (l *List) UpdateVisibleRows() {
 	if l.rowOffsets == nil || l.width <= 0 {
 		return
 	}
+
 	layout := l.layoutRow
 	if l.body != nil {
 		layout = l.layoutHandle
 		l.placeBody()
 	}
+
 	from, to := l.visibleRange()
 	room := (to - from) / 2
 	keep := map[string]bool{}
@@ -216,6 +222,7 @@ func (l *List) UpdateVisibleRows() {
 		keep[r.ID] = true
 		layout(i, r)
 	}
+
 	for id, w := range l.widgetsByRowID {
 		if !keep[id] && !l.hasFocus(w) {
 			delete(l.widgetsByRowID, id)
@@ -238,6 +245,7 @@ func (l *List) layoutRow(i int, r Row) {
 	} else if !sameAppearance(w.row, r) {
 		w.card.Set(r.Card)
 	}
+
 	w.row = r
 	x := l.cardX(r)
 	h := l.heightsByRowID[r.ID].height
@@ -253,6 +261,7 @@ func (l *List) newRowWidgets(r Row) *rowWidgets {
 	if l.OnTap != nil {
 		w.card.OnTapped = func() { l.OnTap(r.ID) }
 	}
+
 	keys := func(s fyne.Shortcut) bool { return l.HandleShortcut(r.ID, s) }
 	w.card.OnShortcut = keys
 	w.handle.OnShortcut = keys
@@ -261,6 +270,7 @@ func (l *List) newRowWidgets(r Row) *rowWidgets {
 	w.handle.OnDrag = func(at fyne.Position) { l.dragTo(r.ID, at) }
 	w.handle.OnDrop = l.dropDraggedRow
 	w.handle.OnCancel = l.cancelDrag
+
 	return w
 }
 
@@ -289,11 +299,13 @@ func sameLayout(a, b Row) bool {
 		len(a.Card.Chips) != len(b.Card.Chips) {
 		return false
 	}
+
 	for i, c := range a.Card.Chips {
 		if !c.HasSameAppearance(b.Card.Chips[i]) {
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -314,6 +326,7 @@ func (l *List) dragTo(id string, pos fyne.Position) {
 	if l.drag == nil {
 		l.drag = &dragState{rowID: id, startPos: pos}
 	}
+
 	l.drag.pointerPos = pos
 	l.updateDropTarget()
 	if step := l.autoScrollStep(); step != 0 && !l.drag.autoScrolling {
@@ -328,10 +341,12 @@ func (l *List) updateDropTarget() {
 	block, rest := splitSubtree(rows, l.drag.rowID)
 	y := l.drag.pointerPos.Y - fyne.CurrentApp().Driver().AbsolutePositionForObject(l).Y
 	at, index := 0, 0
+
 	moving := map[string]bool{}
 	for _, b := range block {
 		moving[b.ID] = true
 	}
+
 	for i, r := range l.rows {
 		if moving[r.ID] {
 			continue
@@ -341,6 +356,7 @@ func (l *List) updateDropTarget() {
 		}
 		index++
 	}
+
 	level := block[0].NestingLevel
 	if l.AllowNesting {
 		switch across := l.drag.pointerPos.X - l.drag.startPos.X; {
@@ -350,6 +366,7 @@ func (l *List) updateDropTarget() {
 			level = 0
 		}
 	}
+
 	l.drag.target, l.drag.hasTarget = findDropTarget(rows, l.drag.rowID, at, level, l.ForbidParentChange)
 	l.drawDropIndicator(rest)
 }
@@ -365,13 +382,16 @@ func (l *List) drawDropIndicator(otherRows []TreeRow) {
 			}
 		}
 	}
+
 	x := theme.Scaled(dragHandleWidth) + theme.Scaled(levelIndent)*float32(to.level)
 	thick := theme.Scaled(4)
 	l.dropIndicator.FillColor = color.Transparent
 	l.dropIndicator.CornerRadius = thick / 2
+
 	if l.drag.hasTarget {
 		l.dropIndicator.FillColor = theme.Color(theme.AccentColor)
 	}
+
 	l.dropIndicator.Move(fyne.NewPos(x, max(y-theme.Scaled(rowGap)/2-thick/2, 0)))
 	l.dropIndicator.Resize(fyne.NewSize(max(l.width-x, 1), thick))
 	l.dropIndicator.Refresh()
@@ -383,6 +403,7 @@ func (l *List) autoScrollStep() float32 {
 	if s == nil {
 		return 0
 	}
+
 	top := fyne.CurrentApp().Driver().AbsolutePositionForObject(s).Y
 	zone := theme.Scaled(autoScrollMargin)
 	y := l.drag.pointerPos.Y - top
@@ -392,6 +413,7 @@ func (l *List) autoScrollStep() float32 {
 	case y > s.Size().Height-zone:
 		return max(y-s.Size().Height+zone, 4) / 4
 	}
+
 	return 0
 }
 
@@ -402,18 +424,21 @@ func (l *List) autoScroll(d *dragState) {
 			if l.drag != d {
 				return
 			}
+
 			s := l.Scroll()
 			step := l.autoScrollStep()
 			if s == nil || step == 0 {
 				d.autoScrolling = false
 				return
 			}
+
 			before := s.Offset.Y
 			s.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -step)})
 			if s.Offset.Y == before { // reached the end
 				d.autoScrolling = false
 				return
 			}
+
 			l.updateDropTarget()
 			l.autoScroll(d)
 		})
@@ -465,11 +490,13 @@ func (l *List) Parts() []fyne.CanvasObject {
 	if l.body != nil {
 		out = append(out, l.body)
 	}
+
 	for _, row := range l.rows {
 		if w, ok := l.widgetsByRowID[row.ID]; ok {
 			out = append(out, w.handle, w.card)
 		}
 	}
+
 	return out
 }
 

@@ -22,26 +22,31 @@ func findDropTarget(rows []TreeRow, id string, index, level int, keepParent bool
 	if len(block) == 0 {
 		return target, false
 	}
+
 	index = min(max(index, 0), len(rest))
 	if keepParent {
 		return findSiblingDropTarget(rows, rest, block, index)
 	}
+
 	inside := index < len(rest) && rest[index].NestingLevel == 1 // between a parent and its last child
 	if len(block) > 1 || index == 0 {
 		level = 0
 	} else if inside && level == 0 {
 		level = 1 // a top-level row cannot go between a parent and its children
 	}
+
 	if level == 0 {
 		for index < len(rest) && rest[index].NestingLevel == 1 {
 			index++
 		}
 		return DropTarget{BeforeID: rowIDAt(rest, index), index: index}, true
 	}
+
 	target = DropTarget{ParentID: parentIDForInsertionAt(rest, index), index: index, level: 1}
 	if inside {
 		target.BeforeID = rest[index].ID
 	}
+
 	return target, true
 }
 
@@ -53,21 +58,25 @@ func findSiblingDropTarget(rows, otherRows, subtree []TreeRow, index int) (DropT
 		}
 		return DropTarget{BeforeID: rowIDAt(otherRows, index), index: index}, true
 	}
+
 	parent := parentIDOf(rows, subtree[0].ID)
 	first := 0
 	for first < len(otherRows) && otherRows[first].ID != parent {
 		first++
 	}
+
 	first++
 	last := first
 	for last < len(otherRows) && otherRows[last].NestingLevel == 1 {
 		last++
 	}
+
 	index = min(max(index, first), last)
 	target := DropTarget{ParentID: parent, index: index, level: 1}
 	if index < last {
 		target.BeforeID = otherRows[index].ID
 	}
+
 	return target, true
 }
 
@@ -101,6 +110,7 @@ func parentIDOf(rows []TreeRow, id string) string {
 			parent = r.ID
 		}
 	}
+
 	return ""
 }
 
@@ -138,8 +148,10 @@ func TargetOneStepAway(rows []TreeRow, id string, dir Direction, keepParent bool
 	if len(block) == 0 {
 		return target, false
 	}
+
 	level := block[0].NestingLevel
 	parent := parentIDOf(rows, id)
+
 	var siblings []string
 	at := -1
 	above := ""
@@ -155,6 +167,7 @@ func TargetOneStepAway(rows []TreeRow, id string, dir Direction, keepParent bool
 		}
 		siblings = append(siblings, r.ID)
 	}
+
 	switch dir {
 	case Up:
 		if at == 0 {
@@ -210,5 +223,6 @@ func PositionOf(rows []TreeRow, id string) (target DropTarget) {
 			return target
 		}
 	}
+
 	return target
 }

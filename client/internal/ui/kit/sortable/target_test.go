@@ -19,6 +19,7 @@ func parseNodes(s string) []TreeRow {
 		}
 		out = append(out, b)
 	}
+
 	return out
 }
 
@@ -52,6 +53,7 @@ func TestFindDropTarget(t *testing.T) {
 			t.Errorf("%s at %d, level %d, fixed %t: %s, want %s", c.id, c.at, c.level, c.fixed, got, c.want)
 		}
 	}
+
 	if _, ok := findDropTarget(rows, "none", 0, 0, false); ok {
 		t.Error("an unknown row has a drop target")
 	}
@@ -121,6 +123,7 @@ func applyDrop(rows []TreeRow, id string, target DropTarget) []TreeRow {
 	} else if target.BeforeID != "" {
 		at = slices.IndexFunc(rest, func(b TreeRow) bool { return b.ID == target.BeforeID })
 	}
+
 	block = slices.Clone(block)
 	block[0].NestingLevel = target.level
 	return slices.Insert(slices.Clone(rest), at, block...)
@@ -137,8 +140,10 @@ func TestDropPreservesTree(t *testing.T) {
 			}
 			rows = append(rows, TreeRow{fmt.Sprint(i), level})
 		}
+
 		id := rapid.SampledFrom(rows).Draw(rt, "row").ID
 		was := PositionOf(rows, id)
+
 		target, ok := findDropTarget(
 			rows,
 			id,
@@ -149,6 +154,7 @@ func TestDropPreservesTree(t *testing.T) {
 		if !ok {
 			rt.Fatal("no drop target")
 		}
+
 		after := applyDrop(rows, id, target)
 		if got := PositionOf(after, id); got.ParentID != target.ParentID || got.BeforeID != target.BeforeID {
 			rt.Fatalf("%v: %s was dropped %s but is %s", rows, id, target, got)

@@ -38,12 +38,14 @@ func (t *Table) openEditor(c placedCell) {
 		field:      input.NewTextField("", ""),
 		background: render.NewRect(),
 	}
+
 	e.field.SetTextAndMoveToEnd(e.original)
 	e.field.OnSubmitted = func(string) { t.saveEditor(e) }
 	e.field.OnFocusLost = func() { t.saveEditor(e) }
 	e.field.OnCancelled = t.closeEditor
 	t.editor = e
 	t.Refresh()
+
 	if canvas := t.canvas(); canvas != nil {
 		canvas.Focus(e.field.Focusable())
 	}
@@ -54,12 +56,14 @@ func (t *Table) saveEditor(e *editor) {
 	if t.editor != e || e.saving {
 		return
 	}
+
 	problem := ""
 	if save := t.cell(t.indexByID[e.rowID], e.column).OnEdit; save != nil && e.field.Text() != e.original {
 		e.saving = true
 		problem = save(e.field.Text())
 		e.saving = false
 	}
+
 	if problem != "" {
 		e.field.SetError(problem)
 		t.Refresh()
@@ -85,12 +89,14 @@ func (t *Table) placeEditor(g *geometry) []fyne.CanvasObject {
 	if e == nil {
 		return nil
 	}
+
 	row := t.indexByID[e.rowID]
 	c := t.displayedCell(row, e.column)
 	y := max(g.rowTops[row]+c.y+(c.height-theme.ScaledControl(theme.FieldHeight))/2, 0)
 	render.StyleRect(e.background, theme.CardBackground, "", 0, theme.SmallCornerRadius)
 	render.Place(e.background, c.x, y, c.width, e.field.HeightFor(c.width))
 	render.Place(e.field, c.x, y, c.width, e.field.HeightFor(c.width))
+
 	return []fyne.CanvasObject{e.background, e.field}
 }
 

@@ -98,12 +98,14 @@ func (c Cell) textBounds(width float32) (x, w float32) {
 		x = x + theme.Scaled(chipPadding)
 		right = right + theme.Scaled(chipPadding)
 	}
+
 	if c.Icon != "" || c.Checkbox {
 		x += theme.Scaled(symbolSize + symbolGap)
 	}
 	if c.OnChoose != nil {
 		right += theme.Scaled(symbolSize)
 	}
+
 	return x, max(width-x-right, 1)
 }
 
@@ -111,6 +113,7 @@ func (t *Table) geometryFor(width float32) *geometry {
 	if g := t.geometry; g != nil && g.width == width && g.scale == theme.Scale() {
 		return g
 	}
+
 	g := &geometry{
 		width:               width,
 		scale:               theme.Scale(),
@@ -118,19 +121,23 @@ func (t *Table) geometryFor(width float32) *geometry {
 		textHeights:         map[shapedText]float32{},
 		previousTextHeights: t.textHeights,
 	}
+
 	t.textHeights = g.textHeights
 	if t.isSelectable() {
 		g.checkWidth = theme.Scaled(checkColumnWidth)
 	}
+
 	spare, stretch := width-g.checkWidth, float32(0)
 	for _, c := range t.columns {
 		spare = spare - theme.Scaled(c.Width)
 		stretch = stretch + c.Stretch
 	}
+
 	g.stacked = spare < 0
 	for _, c := range t.columns {
 		g.columnWidths = append(g.columnWidths, theme.Scaled(c.Width)+spare*c.Stretch/max(stretch, 1e-6))
 	}
+
 	_, g.headerHeight = g.placeCells(t.headerCells(g))
 	t.measureRows(g)
 	t.geometry = g
@@ -147,6 +154,7 @@ func (t *Table) measureRows(g *geometry) {
 	if known.layout != t.rowHeights.layout {
 		known.byRow = nil
 	}
+
 	g.rowTops = append(make([]float32, 0, len(t.rows)+1), g.headerHeight)
 	for i, row := range t.rows {
 		var key *Cell
@@ -170,6 +178,7 @@ func (t *Table) headerCells(g *geometry) []placedCell {
 		}
 		return []placedCell{{Cell: Cell{Text: i18n.T("table.select_all"), Bold: true, OnPress: func() { t.selectAll(!t.allSelected()) }}}}
 	}
+
 	cells := make([]placedCell, len(t.columns))
 	for i, c := range t.columns {
 		cells[i] = placedCell{Cell: Cell{Text: c.Title, Color: theme.SecondaryTextColor}, column: i, isClamped: theme.HasMouseDensity()}
@@ -177,6 +186,7 @@ func (t *Table) headerCells(g *geometry) []placedCell {
 			cells[i].Icon = map[int]icons.Name{1: icons.ArrowUp, -1: icons.ArrowDown}[t.order.direction]
 		}
 	}
+
 	return cells
 }
 
@@ -192,6 +202,7 @@ func (t *Table) rowCells(g *geometry, row int) []placedCell {
 			if column.WideOnly || c.Text == "" && !c.hasAction() {
 				continue
 			}
+
 			if c.Text == "" { // without a header, an empty control needs a label
 				c.Text = column.Title
 				c.Color = theme.SecondaryTextColor
@@ -199,9 +210,11 @@ func (t *Table) rowCells(g *geometry, row int) []placedCell {
 				c.Text = column.Title + ": " + c.Text
 			}
 		}
+
 		isClamped := theme.HasMouseDensity() && !g.stacked && !column.Wraps && !strings.Contains(c.Text, "\n")
 		cells = append(cells, placedCell{Cell: c, column: i, isClamped: isClamped})
 	}
+
 	return cells
 }
 
@@ -213,6 +226,7 @@ func (g *geometry) placeCells(cells []placedCell) ([]placedCell, float32) {
 	if g.stacked {
 		return cells, g.stackCells(cells)
 	}
+
 	x, height := g.checkWidth, minRowHeight()
 	for i := range cells {
 		c := &cells[i]
@@ -220,9 +234,11 @@ func (g *geometry) placeCells(cells []placedCell) ([]placedCell, float32) {
 		x += c.width
 		height = max(height, g.textHeight(c)+theme.Scaled(8))
 	}
+
 	for i := range cells {
 		cells[i].height = height
 	}
+
 	return cells, height
 }
 
@@ -239,6 +255,7 @@ func (g *geometry) stackCells(cells []placedCell) (height float32) {
 		}
 		y += c.height
 	}
+
 	return max(y+theme.Scaled(stackedPadding), minRowHeight())
 }
 
@@ -248,6 +265,7 @@ func (g *geometry) textHeight(c *placedCell) float32 {
 	if c.isClamped {
 		return 0 // it fits in the lowest row
 	}
+
 	_, width := c.textBounds(c.width)
 	estimate := theme.Scaled(4)
 	for _, r := range c.Text {
@@ -258,14 +276,17 @@ func (g *geometry) textHeight(c *placedCell) float32 {
 		}
 		estimate += w
 	}
+
 	if estimate <= width && !strings.Contains(c.Text, "\n") {
 		return c.style().Measure("Ặg").Height
 	}
+
 	key := shapedText{c.Text, width, g.scale, c.Bold}
 	height := max(g.textHeights[key], g.previousTextHeights[key])
 	if height == 0 {
 		height = widget.NewText(c.Text, c.style()).HeightFor(width)
 	}
+
 	g.textHeights[key] = height
 	return height
 }
@@ -305,11 +326,13 @@ func offsetWithin(parent, target fyne.CanvasObject) (y float32, found bool) {
 	case interface{ Parts() []fyne.CanvasObject }:
 		children = p.Parts()
 	}
+
 	for _, child := range children {
 		if y, found := offsetWithin(child, target); found {
 			return child.Position().Y + y, true
 		}
 	}
+
 	return 0, parent == target
 }
 
@@ -318,9 +341,11 @@ func (t *Table) layout(size fyne.Size) {
 	if size.Width <= 0 {
 		return
 	}
+
 	g := t.geometryFor(size.Width)
 	first := 0
 	end := len(t.rows)
+
 	headerTop := float32(0)
 	if t.scroll != nil {
 		top, height, known := t.viewport()
@@ -330,6 +355,7 @@ func (t *Table) layout(size fyne.Size) {
 			headerTop = max(min(top, g.rowTops[len(t.rows)]-g.headerHeight), 0)
 		}
 	}
+
 	views := make(map[string]*rowView, end-first)
 	children := make([]fyne.CanvasObject, 0, end-first+5)
 	for i := first; i < end; i++ {
@@ -343,6 +369,7 @@ func (t *Table) layout(size fyne.Size) {
 		views[id] = v
 		children = append(children, v)
 	}
+
 	t.views = views
 	children = append(children, t.menuAnchor)
 	if headerTop > 0 { // hides the rows that have scrolled under the header
@@ -351,11 +378,13 @@ func (t *Table) layout(size fyne.Size) {
 		render.Place(cover, 0, headerTop, size.Width, g.headerHeight)
 		children = append(children, cover)
 	}
+
 	if g.headerHeight > 0 {
 		t.header.update(g, headerRow)
 		render.Place(t.header, 0, headerTop, size.Width, g.headerHeight)
 		children = append(children, t.header)
 	}
+
 	t.renderer.Children = append(children, t.placeEditor(g)...)
 }
 
@@ -375,6 +404,7 @@ func (t *Table) scrollToCursor() {
 	if !ok || len(t.rows) == 0 || t.Size().Width <= 0 {
 		return
 	}
+
 	g := t.geometryFor(t.Size().Width)
 	above := top + g.headerHeight - g.rowTops[t.cursorRow]
 	below := g.rowTops[t.cursorRow+1] - top - height

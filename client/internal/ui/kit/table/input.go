@@ -44,21 +44,26 @@ func (t *Table) press(row, column int, modifier fyne.KeyModifier) {
 	id := t.rows[row].ID
 	t.cursorRow, t.cursorColumn = row, max(column, 0)
 	t.focus() // an open editor saves its text, which may reorder or remove rows
+
 	if t.cursorID() != id {
 		return
 	}
+
 	t.Refresh()
 	if column == checkColumn || t.isSelectable() && modifier&(fyne.KeyModifierShift|fyne.KeyModifierShortcutDefault) != 0 {
 		t.toggleRow(t.cursorRow, modifier&fyne.KeyModifierShift != 0)
 		return
 	}
+
 	isSecond := t.lastPress.id == id && taps.Made().Sub(t.lastPress.at) < doubleClickDelay
 	t.lastPress.id = id
 	t.lastPress.at = taps.Made()
+
 	if isSecond && t.OnDoubleClick != nil && !t.cell(t.cursorRow, t.cursorColumn).hasAction() {
 		t.OnDoubleClick(id)
 		return
 	}
+
 	t.activateCursorCell()
 	t.notifyCursorMoved()
 }
@@ -77,10 +82,12 @@ func (t *Table) showMenu(at fyne.Position) {
 	if t.Menu != nil {
 		items = t.Menu(t.targets())
 	}
+
 	if column := t.cursorColumn; t.IsSortable && t.columns[column].Title != "" {
 		label := i18n.T("table.sort_by", t.columns[column].Title)
 		items = append(items, widget.MenuItem{Icon: icons.ArrowDown, Label: label, Run: func() { t.sortBy(column) }})
 	}
+
 	if c := t.canvas(); c != nil {
 		widget.ShowContextMenu(c, at, items...)
 	}
@@ -176,21 +183,25 @@ func (t *Table) moveCursor(key fyne.KeyName) bool {
 	rowStep, vertical := map[fyne.KeyName]int{
 		fyne.KeyUp: -1, fyne.KeyDown: 1, fyne.KeyPageUp: -pageRows, fyne.KeyPageDown: pageRows, fyne.KeyHome: -all, fyne.KeyEnd: all,
 	}[key]
+
 	columnStep, horizontal := map[fyne.KeyName]int{fyne.KeyLeft: -1, fyne.KeyRight: 1}[key]
 	if !vertical && !horizontal {
 		return false
 	}
+
 	from := t.cursorRow
 	t.cursorRow = max(min(from+rowStep, all-1), 0)
 	if cells := t.displayedCells(t.cursorRow); len(cells) > 0 {
 		at := slices.IndexFunc(cells, func(c placedCell) bool { return c.column == t.cursorColumn })
 		t.cursorColumn = cells[max(min(at+columnStep, len(cells)-1), 0)].column
 	}
+
 	t.scrollToCursor()
 	t.Refresh()
 	if t.shiftHeld && vertical {
 		t.selectRange(from, t.cursorRow, true)
 	}
+
 	t.notifyCursorMoved()
 	return true
 }
@@ -216,6 +227,7 @@ func (t *Table) runKeyAction(key fyne.KeyName) bool {
 	default:
 		return false
 	}
+
 	return true
 }
 

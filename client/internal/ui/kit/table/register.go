@@ -53,12 +53,14 @@ func NewRegister() *Register {
 		controls: pane.NewComponent(),
 		below:    widget.Column(0),
 	}
+
 	r.scroll = widget.NewScroll(widget.Column(0, r.Table, r.below))
 	r.Table.IsSortable = true
 	r.Table.SetParentScroll(r.scroll)
 	top := widget.WithPadding(cellPadding, 8, widget.Row(theme.Gap, 0, r.controls.Object(), r.count, r.actions))
 	r.toolbar = top
 	r.content = container.NewStack(widget.NewBar(widget.NewTopMiddleBottomLayout(top, r.scroll, nil)))
+
 	return r
 }
 
@@ -73,6 +75,7 @@ func (r *Register) Set(columns []Column, rows []Row) {
 		r.search.OnChanged = func(string) { r.narrow() }
 		clear(r.filters)
 	}
+
 	r.rows = rows
 	r.folded = nil
 	r.Table.SetColumns(columns...)
@@ -121,14 +124,17 @@ func (r *Register) update() {
 	shown := r.matches()
 	r.Table.SetRows(shown)
 	r.count.SetText(i18n.T("table.count", i18n.FormatNumber(len(shown))))
+
 	if len(shown) < len(r.rows) {
 		r.count.SetText(i18n.T("table.count_of", i18n.FormatNumber(len(shown)), i18n.FormatNumber(len(r.rows))))
 	}
+
 	options := r.filterOptions()
 	r.controls.RebuildIfChanged([]any{options, maps.Clone(r.filters)}, func() fyne.CanvasObject { return r.buildControls(options) })
 	r.below.Objects = nil
 	r.Table.Hidden = len(r.rows) == 0 && r.Empty != nil
 	r.toolbar.Show()
+
 	if r.Table.Hidden {
 		r.toolbar.Hide()
 		r.below.Add(r.Empty())
@@ -140,6 +146,7 @@ func (r *Register) update() {
 			widget.NewButton(i18n.T("table.show_all"), widget.ButtonTinted, r.showAll),
 		))
 	}
+
 	r.content.Refresh()
 }
 
@@ -159,6 +166,7 @@ func (r *Register) matches() (out []Row) {
 		}
 		r.folded = append(r.folded, text.LowerWithoutAccents(all.String()))
 	}
+
 	for i, row := range r.rows {
 		isMatch := !slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(r.folded[i], w) })
 		for column, wanted := range r.filters {
@@ -168,6 +176,7 @@ func (r *Register) matches() (out []Row) {
 			out = append(out, row)
 		}
 	}
+
 	return out
 }
 
@@ -178,12 +187,14 @@ func (r *Register) filterOptions() [][]string {
 		if !column.IsFilter {
 			continue
 		}
+
 		keys := map[string]string{r.filters[i]: ""} // a filter stays although its last row has gone
 		for _, row := range r.rows {
 			if i < len(row.Cells) && keys[row.Cells[i].Text] == "" {
 				keys[row.Cells[i].Text] = row.Cells[i].sortKey()
 			}
 		}
+
 		delete(keys, "")
 		if len(keys) > 1 || r.filters[i] != "" {
 			options[i] = slices.SortedStableFunc(maps.Keys(keys), func(a, b string) int {
@@ -191,6 +202,7 @@ func (r *Register) filterOptions() [][]string {
 			})
 		}
 	}
+
 	return options
 }
 
@@ -205,6 +217,7 @@ func (r *Register) buildControls(options [][]string) fyne.CanvasObject {
 			r.SetFilter(column, append([]string{""}, texts...)[i])
 		}))
 	}
+
 	return row
 }
 
@@ -228,6 +241,7 @@ func (r *Register) Text(ids []string) string {
 			lines = append(lines, strings.Join(cells, "\t"))
 		}
 	}
+
 	return strings.Join(lines, "\n")
 }
 
@@ -250,14 +264,17 @@ func (r *Register) CSV() []byte {
 		}
 		b.WriteString("\r\n")
 	}
+
 	line(func(i int) string { return r.Table.columns[i].Title })
 	for _, row := range r.Chosen() {
 		cells := append(slices.Clip(row.Cells), make([]Cell, len(r.Table.columns))...)
 		line(func(i int) string { return cells[i].Text })
 	}
+
 	out := []byte{0xFF, 0xFE}
 	for _, unit := range utf16.Encode([]rune(b.String())) {
 		out = binary.LittleEndian.AppendUint16(out, unit)
 	}
+
 	return out
 }

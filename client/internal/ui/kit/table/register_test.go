@@ -32,6 +32,7 @@ var registerColumns = []Column{
 func showRegister(t *testing.T, n int) (r *Register, c fyne.Canvas, tooltips *fyne.Container) {
 	window := uitest.App(theme.Options{Mode: theme.Light, Mouse: true}).NewWindow("")
 	t.Cleanup(window.Close)
+
 	var rows []Row
 	for i := 1; i <= n; i++ {
 		state := ChipCell("Đã ban hành", widget.ChipPositive)
@@ -40,6 +41,7 @@ func showRegister(t *testing.T, n int) (r *Register, c fyne.Canvas, tooltips *fy
 		}
 		rows = append(rows, Row{ID: fmt.Sprint(i), Cells: []Cell{{Text: fmt.Sprint(i, "/TB")}, {Text: longSubject}, state}})
 	}
+
 	r = NewRegister()
 	tooltips = widget.NewTooltipLayer().(*fyne.Container)
 	r.Table.OnSelectionChanged = func() {}
@@ -47,6 +49,7 @@ func showRegister(t *testing.T, n int) (r *Register, c fyne.Canvas, tooltips *fy
 	window.SetPadded(false)
 	window.SetContent(container.NewStack(r.Object(), tooltips))
 	window.Resize(fyne.NewSize(1166, 676)) // 1366x768 without the sidebar and a header with tabs
+
 	return r, window.Canvas(), tooltips
 }
 
@@ -62,6 +65,7 @@ func TestRegisterShows16RowsAndScrollsToTheLastOf5000(t *testing.T) {
 	if bottom := r.Table.RowTops(r.Table.Size().Width)[16]; bottom > r.scroll.Size().Height {
 		t.Errorf("16 rows need %v, but the table has %v", bottom, r.scroll.Size().Height)
 	}
+
 	r.scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -1e7)})
 	last := r.Table.views["5000"]
 	if last == nil || len(r.Table.views) > 80 {
@@ -80,6 +84,7 @@ func TestClickOnTitleSortsNumbersByValue(t *testing.T) {
 			t.Errorf("the first rows are %v, want %v", got, want)
 		}
 	}
+
 	sorted := []string{"An", "Ân", "Dũng", "Đức", "trang 999", "trang 1.000"}
 	if !slices.IsSortedFunc(sorted, func(a, b string) int { return cmp.Compare(Cell{Text: a}.sortKey(), Cell{Text: b}.sortKey()) }) {
 		t.Errorf("the keys do not keep the order of %q", sorted)
@@ -93,10 +98,12 @@ func TestSearchAndFilterNarrowTheRowsAndTheSelection(t *testing.T) {
 	if got := idsOf(r.Chosen()); len(r.Table.Rows()) != 10 || !slices.Equal(got, []string{"21"}) {
 		t.Errorf("%d rows, chosen %v", len(r.Table.Rows()), got)
 	}
+
 	test.Type(r.search.Focusable(), "BAO CAO 4/tb")
 	if got := idsOf(r.Chosen()); !slices.Equal(got, []string{"24"}) {
 		t.Errorf("found %v", got)
 	}
+
 	r.showAll()
 	if len(r.Table.Rows()) != 30 {
 		t.Errorf("%d rows without a search", len(r.Table.Rows()))
@@ -111,6 +118,7 @@ func TestContextMenuActsOnTheSelectionOnlyFromInsideIt(t *testing.T) {
 		return nil
 	}
 	r.Table.SetSelection("1", "2")
+
 	for row, want := range map[string][]string{"2": {"1", "2"}, "4": {"4"}} {
 		test.TapSecondaryAt(r.Table.views[row], fyne.NewPos(80, 10))
 		if !slices.Equal(got, want) || c.Overlays().Top() == nil {
@@ -126,6 +134,7 @@ func TestOnlyClampedTextHasATooltip(t *testing.T) {
 		r, _, tooltips := showRegister(t, 5)
 		queued := make(chan func(), 1) // Fyne's test driver would run this work on the timer's goroutine
 		defer mainthread.ReplaceRunner(func(f func()) { queued <- f })()
+
 		for x, want := range map[float32]int{80: 0, 400: 1} {
 			r.Table.views["1"].MouseMoved(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: fyne.NewPos(x, 10)}})
 			time.Sleep(2 * widget.TooltipDelay)
@@ -136,6 +145,7 @@ func TestOnlyClampedTextHasATooltip(t *testing.T) {
 			if len(tooltips.Objects) != want {
 				t.Errorf("%d tooltips at x = %v", len(tooltips.Objects), x)
 			}
+
 			r.Table.views["1"].MouseOut()
 			if len(tooltips.Objects) != 0 {
 				t.Error("the tooltip stays after the mouse has left")

@@ -50,13 +50,16 @@ func (v *rowView) update(g *geometry, row int) {
 		state.hasCursor = true
 		state.cursorColumn = t.cursorColumn
 	}
+
 	if v.geometry == g && v.state == state {
 		return
 	}
+
 	cells := t.headerCells(g)
 	if row != headerRow {
 		cells = t.rowCells(g, row)
 	}
+
 	v.geometry = g
 	v.state = state
 	v.cells, _ = g.placeCells(cells)
@@ -87,11 +90,13 @@ func (v *rowView) Tapped(e *fyne.PointEvent) {
 	modifier := v.modifier
 	column := 0
 	v.modifier = 0
+
 	if i := v.cellAt(e.Position); i >= 0 {
 		column = v.cells[i].column
 	} else if e.Position.X < v.geometry.checkWidth {
 		column = checkColumn
 	}
+
 	if row, ok := t.indexByID[v.id]; ok {
 		t.press(row, column, modifier)
 	} else if v.id == "" && (column == checkColumn || v.geometry.stacked) {
@@ -105,6 +110,7 @@ func (v *rowView) Tapped(e *fyne.PointEvent) {
 func (v *rowView) TappedSecondary(e *fyne.PointEvent) {
 	render.NoteInput()
 	widget.HideTooltip()
+
 	t := v.table
 	if row, ok := t.indexByID[v.id]; ok && t.CommitEdit() && t.hasRow(v.id) {
 		t.cursorRow = row
@@ -132,10 +138,12 @@ func (v *rowView) MouseMoved(e *desktop.MouseEvent) {
 	if i == v.hovered {
 		return
 	}
+
 	v.setHovered(i)
 	if i < 0 {
 		return
 	}
+
 	c := v.cells[i]
 	if _, width := c.textBounds(c.width); c.Progress > 0 || widget.NewText(c.Text, c.style()).IsClamped(width) {
 		widget.ShowTooltip(c.Text, e.AbsolutePosition)
@@ -163,6 +171,7 @@ func (v *rowView) Cursor() desktop.Cursor {
 	case v.cells[v.hovered].hasAction() || v.table.OnActivated != nil:
 		return desktop.PointerCursor
 	}
+
 	return desktop.DefaultCursor
 }
 
@@ -187,15 +196,18 @@ func (v *rowView) paint(p *painter, size fyne.Size) {
 	case v.hovered >= 0 && !widget.IsTouchInput():
 		background = theme.Background
 	}
+
 	p.rect(background, "", 0, 0, 0, size.Width, size.Height)
 	p.rect(theme.SeparatorColor, "", 0, 0, size.Height-1, size.Width, 1)
 	if v.state.highlighted && theme.HighContrast() {
 		p.rect(theme.AccentColor, "", 0, 0, 0, theme.Scaled(4), size.Height)
 	}
+
 	if width := v.geometry.checkWidth; width > 0 {
 		side := theme.Scaled(symbolSize)
 		p.checkbox(v.state.selected, (width-side)/2, (size.Height-side)/2)
 	}
+
 	for i, c := range v.cells {
 		if v.state.hasCursor && v.state.cursorColumn == c.column {
 			p.rect("", theme.AccentColor, 2, c.x+1, c.y+1, c.width-2, c.height-3)
@@ -221,6 +233,7 @@ func nextObject[T fyne.CanvasObject](p *painter, create func() T) T {
 			return o
 		}
 	}
+
 	o := create()
 	p.objects = append(p.objects, o)
 	return o
@@ -254,26 +267,32 @@ func (p *painter) cell(c placedCell, showsArrow bool) {
 	pad := theme.Scaled(cellPadding)
 	side := theme.Scaled(symbolSize)
 	symbolY := c.y + (c.height-side)/2
+
 	color := c.Color
 	if color == "" {
 		color = theme.Foreground
 	}
+
 	x, width := c.textBounds(c.width)
 	if c.Progress > 0 {
 		p.bar(c.Progress, c.x+x, c.y+c.height/2, width)
 		return
 	}
+
 	if c.IsChip {
 		c.Color = p.chip(c, c.x+x, width)
 	}
+
 	if c.Checkbox {
 		p.checkbox(c.Checked, c.x+pad, symbolY)
 	} else if c.Icon != "" {
 		p.icon(c.Icon, color, c.x+x-side-theme.Scaled(symbolGap), symbolY)
 	}
+
 	if c.OnChoose != nil && (showsArrow || c.Text == "") {
 		p.icon(icons.ChevronDown, theme.SecondaryTextColor, c.x+c.width-pad-side, symbolY)
 	}
+
 	text := nextObject(p, func() *widget.Text { return widget.NewText(c.Text, c.style()) })
 	text.SetText(c.Text)
 	text.SetStyle(c.style())

@@ -22,6 +22,7 @@ func (c Cell) sortKey() string {
 	if c.SortKey != "" {
 		return c.SortKey
 	}
+
 	const digits, width = "0123456789", 12
 	var padded strings.Builder
 	rest := c.Text
@@ -35,6 +36,7 @@ func (c Cell) sortKey() string {
 		padded.WriteString(before + strings.Repeat("0", max(width-len(number), 0)) + number)
 		rest = after
 	}
+
 	return text.SortKey(padded.String() + rest)
 }
 
@@ -43,12 +45,14 @@ func (o order) apply(rows []Row) []Row {
 	if o.direction == 0 {
 		return rows
 	}
+
 	keys := make(map[string]string, len(rows))
 	for _, r := range rows {
 		if o.column < len(r.Cells) {
 			keys[r.ID] = r.Cells[o.column].sortKey()
 		}
 	}
+
 	return slices.SortedStableFunc(slices.Values(rows), func(a, b Row) int { return o.direction * cmp.Compare(keys[a.ID], keys[b.ID]) })
 }
 
@@ -62,6 +66,7 @@ func (t *Table) sortBy(column int) {
 	default:
 		t.order = order{}
 	}
+
 	t.SetRows(t.givenRows)
 }
 

@@ -153,6 +153,7 @@ func (t *Table) SetColumns(columns ...Column) {
 	if slices.Equal(t.columns, columns) {
 		return
 	}
+
 	t.columns = columns
 	t.geometry = nil
 	t.rowHeights = rowHeights{}
@@ -167,22 +168,27 @@ func (t *Table) SetRows(rows []Row) {
 	t.givenRows, rows = rows, t.order.apply(rows)
 	t.rows = rows
 	t.geometry = nil
+
 	t.indexByID = make(map[string]int, len(rows))
 	for i, r := range rows {
 		t.indexByID[r.ID] = i
 	}
+
 	for id := range t.selected {
 		if !t.hasRow(id) {
 			delete(t.selected, id)
 		}
 	}
+
 	if i, ok := t.indexByID[cursorID]; ok {
 		t.cursorRow = i
 	}
+
 	t.cursorRow = max(min(t.cursorRow, len(rows)-1), 0)
 	if t.editor != nil && !t.hasRow(t.editor.rowID) {
 		t.closeEditor()
 	}
+
 	t.Refresh()
 }
 
@@ -249,6 +255,7 @@ func (t *Table) selectRange(from, to int, selected bool) {
 	if !t.isSelectable() || len(t.rows) == 0 {
 		return
 	}
+
 	for _, r := range t.rows[min(from, to) : max(from, to)+1] {
 		if selected {
 			t.selected[r.ID] = true
@@ -256,6 +263,7 @@ func (t *Table) selectRange(from, to int, selected bool) {
 			delete(t.selected, r.ID)
 		}
 	}
+
 	t.Refresh()
 	t.OnSelectionChanged()
 }
@@ -277,6 +285,7 @@ func (t *Table) SetParentScroll(s *widget.Scroll) {
 	if t.scroll == s {
 		return
 	}
+
 	t.scroll = s
 	previous := s.OnScrolled
 	s.OnScrolled = func(offset fyne.Position) {

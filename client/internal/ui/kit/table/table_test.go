@@ -36,6 +36,7 @@ func newFixture(t *testing.T, o theme.Options, size fyne.Size, rows int) *fixtur
 		Column{Title: "Chức vụ", Width: 200, Stretch: 2},
 		Column{Title: "Vai trò", Width: 180},
 	)
+
 	f.OnSelectionChanged = func() {}
 	for i := range rows {
 		id := fmt.Sprint(i)
@@ -43,6 +44,7 @@ func newFixture(t *testing.T, o theme.Options, size fyne.Size, rows int) *fixtur
 		f.positions[id] = "Chuyên viên"
 		f.roles[id] = "Thành viên"
 	}
+
 	f.positions["1"] = "Phó Chủ tịch Thường trực Ủy ban nhân dân, kiêm Giám đốc Trung tâm Phục vụ hành chính công của xã"
 	f.fill()
 	scroll := widget.NewScroll(widget.WithPadding(16, 16, f.Table))
@@ -51,6 +53,7 @@ func newFixture(t *testing.T, o theme.Options, size fyne.Size, rows int) *fixtur
 	window.SetContent(scroll)
 	window.Resize(size)
 	f.screen = window.Canvas()
+
 	return f
 }
 
@@ -71,6 +74,7 @@ func (f *fixture) fill() {
 			{Text: f.roles[id], Options: options, OnChoose: func(i int) { f.roles[id] = options[i] }},
 		}})
 	}
+
 	f.SetRows(rows)
 }
 
@@ -132,6 +136,7 @@ func TestInlineEditing(t *testing.T) {
 			f.screen.Focused().TypedRune(r)
 		}
 	}
+
 	f.screen.Focus(f.Table)
 	f.keys(fyne.KeyRight)
 	edit(" chính")
@@ -145,12 +150,14 @@ func TestInlineEditing(t *testing.T) {
 	if !f.shows("Không hợp lệ") || f.positions["0"] != "Chuyên viên chính" {
 		t.Fatalf("position = %q; the error must be shown and only the first edit saved", f.positions["0"])
 	}
+
 	f.keys(fyne.KeyBackspace)
 	f.screen.Focused().TypedRune('.')
 	f.click("2", 20, 0)
 	if f.positions["0"] != "Chuyên viên chính." || f.editor != nil {
 		t.Errorf("position = %q; a click elsewhere must save it and close the editor", f.positions["0"])
 	}
+
 	f.wantSelection(t, "2")
 	f.keys(fyne.KeyRight, fyne.KeyRight, fyne.KeyReturn, fyne.KeyDown, fyne.KeyReturn)
 	if f.roles["2"] != "Thư ký" || f.screen.Focused() != fyne.Focusable(f.Table) {
@@ -222,12 +229,14 @@ func TestOnlyNewRowsAreMeasured(t *testing.T) {
 	if f.MinSize().Height <= height {
 		t.Error("a row with a longer text has kept its height")
 	}
+
 	if n := testing.AllocsPerRun(3, func() {
 		f.geometry = nil
 		f.HeightFor(f.Size().Width)
 	}); n > 100 {
 		t.Errorf("%v allocations for rows that were measured before", n)
 	}
+
 	if f.HeightFor(400) == f.HeightFor(700) {
 		t.Error("the heights do not follow the width")
 	}

@@ -42,12 +42,14 @@ func meaningOf(o fyne.CanvasObject) meaning {
 	if d, ok := o.(fyne.Disableable); ok {
 		m.isDisabled = d.Disabled()
 	}
+
 	switch o := o.(type) {
 	case Meaningful:
 		m.stated = o.TapMeaning()
 	case interface{ Selected() bool }:
 		m.isSelected = o.Selected()
 	}
+
 	return m
 }
 
@@ -72,10 +74,12 @@ func appendControls(controls []control, screen Screen) []control {
 		if !ok || text.Text() == "" {
 			return
 		}
+
 		if len(open) == 0 {
 			caption = text.Text()
 			return
 		}
+
 		around := &controls[open[len(open)-1]].meaning
 		if around.stated == nil { // a button's label is no caption for its neighbour
 			caption = text.Text()
@@ -84,11 +88,13 @@ func appendControls(controls []control, screen Screen) []control {
 			around.firstText = text.Text()
 		}
 	}
+
 	leave := func(o fyne.CanvasObject) {
 		if len(open) > 0 && controls[open[len(open)-1]].object == o {
 			open = open[:len(open)-1]
 		}
 	}
+
 	screen.WalkReachable(enter, leave)
 	return controls
 }

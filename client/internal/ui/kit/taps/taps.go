@@ -52,6 +52,7 @@ func Watch(c fyne.Canvas) {
 		FramePresented()
 		FilterTap(target fyne.CanvasObject, at fyne.Position, made time.Time, deliver func())
 	}
+
 	patched, ok := c.(interface {
 		Screen
 		SetTapFilter(filter tapFilter)
@@ -105,6 +106,7 @@ func (f *Filter) FramePresented() {
 	if !slices.Equal(f.scratch, f.frames[len(f.frames)-1].controls) {
 		f.frames = append(f.frames, frame{now, slices.Clone(f.scratch)})
 	}
+
 	clear(f.scratch)
 
 	for len(f.frames) > maxFrames || len(f.frames) > 1 && now.Sub(f.frames[1].presentedAt) > maxFrameAge {
@@ -143,6 +145,7 @@ func (f *Filter) FilterTap(target fyne.CanvasObject, at fyne.Position, made time
 	f.pressed = [2]fyne.CanvasObject{controlAt(f.previous.shown, at).object, target}
 	delivering = &f.previous
 	defer func() { delivering = nil }()
+
 	deliver()
 }
 
@@ -167,6 +170,7 @@ func (f *Filter) showed(earlier []control, at fyne.Position, target fyne.CanvasO
 	if slices.Contains(f.pressed[:], seen.object) { // its own action has replaced it, as when "Next" opens the next step
 		return false
 	}
+
 	hasTwins := countMeaning(earlier, seen.meaning) > 1 || countMeaning(now, seen.meaning) > 1
 	return !hasTwins || seen.caption == current.caption
 }

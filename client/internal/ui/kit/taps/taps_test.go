@@ -125,6 +125,7 @@ func TestSecondHalfDoesNothingToWhatTheFirstChanged(t *testing.T) {
 		"a change that is still to come":             func(f *fixture) { f.show(f.button("first", taps.ExpectChange)) },
 		"a guarded button before the server answers": func(f *fixture) { f.show(f.button("first").WithDoubleTapGuard()) },
 	}
+
 	for screen, build := range screens {
 		for how, doubleTap := range doubleTaps {
 			run(t, screen+"/"+how, func(f *fixture) {
@@ -151,6 +152,7 @@ func TestRepeatedTapsGetThrough(t *testing.T) {
 		}
 		f.expect("choose send")
 	})
+
 	run(t, "a triple tap", func(f *fixture) {
 		f.show(f.button("start", func() { f.put(f.button("end")) }))
 		for range 3 {
@@ -181,6 +183,7 @@ func TestTapOnOneBallotDoesNotAnswerTheNext(t *testing.T) {
 			b.Vote = vote
 			return b
 		}
+
 		f.show(answer("first"))
 		made := time.Now()
 		time.Sleep(stall)
@@ -200,6 +203,7 @@ func TestUnchangedControlsStayQuick(t *testing.T) {
 			doubleTap(f, spot)
 			f.expect("next next")
 		})
+
 		run(t, "PIN/"+how, func(f *fixture) {
 			f.show(input.NewPINPad(func(pin string) { f.ran = append(f.ran, pin) }))
 			for _, digit := range []string{"1", "1", "5"} {
@@ -208,6 +212,7 @@ func TestUnchangedControlsStayQuick(t *testing.T) {
 			f.box.Objects[0].(*input.PINPad).TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
 			f.expect("111155")
 		})
+
 		run(t, "page turn that rebuilds its bar/"+how, func(f *fixture) {
 			var rebuild func()
 			rebuild = func() { f.put(widget.NewIconButton(icons.ChevronRight, "", f.action("turn", rebuild)).Repeating()) }
@@ -253,6 +258,7 @@ func TestPressDoesNothingToWhatWasNotDrawn(t *testing.T) {
 			return func() { f.put(widget.NewText("Bình", widget.StyleBody), remove()) }
 		},
 	}
+
 	for name, build := range screens {
 		run(t, name, func(f *fixture) {
 			change := build(f)

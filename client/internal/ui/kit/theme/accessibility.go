@@ -27,9 +27,11 @@ func (t *Theme) accessibilityFlag(name fyne.ThemeSizeName) (value float32, ok bo
 	default:
 		return 0, false
 	}
+
 	if on {
 		return 1, true
 	}
+
 	return 0, true
 }
 

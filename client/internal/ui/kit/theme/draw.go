@@ -17,12 +17,15 @@ func DrawIcon(name icons.Name, c color.Color, width, height int) *image.RGBA {
 	if scale <= 0 {
 		return img
 	}
+
 	left := (float64(width) - icons.GridSize*scale) / 2
 	top := (float64(height) - icons.GridSize*scale) / 2
+
 	distances := make([]float64, width*height) // squared
 	for i := range distances {
 		distances[i] = math.Inf(1)
 	}
+
 	reach := icons.StrokeWidth / 2 * scale
 	for _, stroke := range icons.Strokes(name) {
 		for i := range stroke {
@@ -31,6 +34,7 @@ func DrawIcon(name icons.Name, c color.Color, width, height int) *image.RGBA {
 				left+from.X*scale, top+from.Y*scale, left+to.X*scale, top+to.Y*scale)
 		}
 	}
+
 	n, _ := color.NRGBAModel.Convert(c).(color.NRGBA)
 	for i, d := range distances {
 		if d < (reach+0.5)*(reach+0.5) {
@@ -41,6 +45,7 @@ func DrawIcon(name icons.Name, c color.Color, width, height int) *image.RGBA {
 			img.Pix[4*i+3] = uint8(a + 0.5)
 		}
 	}
+
 	return img
 }
 
@@ -63,6 +68,7 @@ func updatePixelDistancesToSegment(distances []float64, width, height int, maxDi
 	fromX := max(int(min(x1, x2)-maxDistance), 0)
 	toX := min(int(max(x1, x2)+maxDistance)+1, width)
 	fromY := max(int(min(y1, y2)-maxDistance), 0)
+
 	toY := min(int(max(y1, y2)+maxDistance)+1, height)
 	dx, dy := x2-x1, y2-y1
 	length := dx*dx + dy*dy
@@ -73,8 +79,10 @@ func updatePixelDistancesToSegment(distances []float64, width, height int, maxDi
 			if length > 0 {
 				t = clampToUnit((px*dx + py*dy) / length)
 			}
+
 			px, py = px-t*dx, py-t*dy
 			i := y*width + x
+
 			d := px*px + py*py
 			if d < distances[i] {
 				distances[i] = d

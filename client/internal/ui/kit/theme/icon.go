@@ -40,6 +40,7 @@ func (r iconResource) Content() []byte {
 		colorToHex(Color(r.color)),
 		icons.StrokeWidth*Scale(),
 	)
+
 	for _, stroke := range icons.Strokes(r.name) {
 		b.WriteString(`<path d="`)
 		for i, p := range stroke {
@@ -47,6 +48,7 @@ func (r iconResource) Content() []byte {
 		}
 		b.WriteString(`"/>`)
 	}
+
 	b.WriteString("</svg>")
 	return b.Bytes()
 }

@@ -86,9 +86,11 @@ func (t *Theme) Color(name fyne.ThemeColorName, variant fyne.ThemeVariant) color
 	} else if t.options.HighContrast {
 		p = lightHighContrast
 	}
+
 	if c, ok := p[name]; ok {
 		return c
 	}
+
 	if ours, ok := paletteNameByFyneColorName[name]; ok {
 		c := p[ours]
 		if a, ok := alphaByColorName[name]; ok {
@@ -96,6 +98,7 @@ func (t *Theme) Color(name fyne.ThemeColorName, variant fyne.ThemeVariant) color
 		}
 		return c
 	}
+
 	return fynetheme.DefaultTheme().Color(name, variant)
 }
 
@@ -128,6 +131,7 @@ func (t *Theme) Size(name fyne.ThemeSizeName) float32 {
 		}
 		scale *= mouseFactor
 	}
+
 	if name == scaleSizeName {
 		return scale
 	}
@@ -143,6 +147,7 @@ func (t *Theme) Size(name fyne.ThemeSizeName) float32 {
 	if v, ok := scaledSizes[name]; ok {
 		return v * scale
 	}
+
 	return fynetheme.DefaultTheme().Size(name) * scale
 }
 

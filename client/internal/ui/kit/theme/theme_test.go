@@ -44,6 +44,7 @@ func TestContrast(t *testing.T) {
 				t.Errorf("%s: %s on %s: %.2f, want %.1f", mode, text, ground, got, want)
 			}
 		}
+
 		for _, g := range grounds {
 			for _, text := range []fyne.ThemeColorName{
 				Foreground, SecondaryTextColor, AccentColor, PositiveColor, NegativeColor, AbstainColor, NoticeColor,
@@ -52,6 +53,7 @@ func TestContrast(t *testing.T) {
 				atLeast(text, g, 7)
 			}
 		}
+
 		for _, filled := range []fyne.ThemeColorName{
 			AccentColor,
 			PositiveColor,
@@ -62,6 +64,7 @@ func TestContrast(t *testing.T) {
 		} {
 			atLeast(TextOnAccent, filled, 7)
 		}
+
 		atLeast(TextOnPage, PageBackground, 7)
 		for _, g := range []fyne.ThemeColorName{Background, CardBackground} {
 			atLeast(BorderColor, g, 3)
@@ -81,6 +84,7 @@ func TestHighContrast(t *testing.T) {
 				t.Errorf("%s: %s on %s: %.2f, want %.1f", mode, text, ground, got, want)
 			}
 		}
+
 		for _, g := range grounds {
 			for _, text := range []fyne.ThemeColorName{
 				Foreground, SecondaryTextColor, AccentColor, PositiveColor, NegativeColor, AbstainColor, NoticeColor,
@@ -89,6 +93,7 @@ func TestHighContrast(t *testing.T) {
 				atLeast(text, g, 10)
 			}
 		}
+
 		for _, filled := range []fyne.ThemeColorName{
 			AccentColor,
 			PositiveColor,
@@ -99,11 +104,13 @@ func TestHighContrast(t *testing.T) {
 		} {
 			atLeast(TextOnAccent, filled, 10)
 		}
+
 		for _, g := range []fyne.ThemeColorName{Background, CardBackground} {
 			atLeast(BorderColor, g, 10)
 			atLeast(SeparatorColor, g, 4.5)
 		}
 	}
+
 	if got := New(Options{Mode: Dark, HighContrast: true}).Color(Background, fynetheme.VariantLight); got != darkHighContrast[Background] {
 		t.Errorf("paper in the dark: %v", got)
 	}
@@ -119,11 +126,13 @@ func TestEveryFyneColorMapsToPalette(t *testing.T) {
 			t.Errorf("%s leads to %s, which light does not have", from, to)
 		}
 	}
+
 	for name := range alphaByColorName {
 		if _, ok := paletteNameByFyneColorName[name]; !ok {
 			t.Errorf("%s is translucent but no toolkit colour of ours", name)
 		}
 	}
+
 	for name := range lightPalette {
 		if _, ok := darkPalette[name]; !ok {
 			t.Errorf("dark lacks %s", name)
@@ -160,6 +169,7 @@ func TestScaledUsesCurrentAppTheme(t *testing.T) {
 	if got := Scaled(MinTouchTarget); got != 72 {
 		t.Errorf("target at 150 %%: %v", got)
 	}
+
 	app.Settings().SetTheme(fynetheme.DefaultTheme())
 	if got := Scaled(MinTouchTarget); got != MinTouchTarget {
 		t.Errorf("target under a foreign theme: %v", got)
@@ -169,10 +179,12 @@ func TestScaledUsesCurrentAppTheme(t *testing.T) {
 func TestIconsAreColouredAndDrawn(t *testing.T) {
 	app := test.NewTempApp(t)
 	Apply(app, Options{Mode: Light})
+
 	before := Icon(icons.Hand, AccentColor)
 	if !bytes.Contains(before.Content(), []byte("#084c7a")) || bytes.Contains(before.Content(), []byte("currentColor")) {
 		t.Errorf("not coloured: %s", before.Content())
 	}
+
 	name := before.Name()
 	Apply(app, Options{Mode: Dark})
 	if before.Name() == name {
@@ -181,6 +193,7 @@ func TestIconsAreColouredAndDrawn(t *testing.T) {
 	if got := DrawIcon(icons.Hand, Color(Foreground), 0, 10); !got.Bounds().Empty() {
 		t.Errorf("an icon without width: %v", got.Bounds())
 	}
+
 	for _, n := range icons.Names() {
 		if !hasOpaquePixel(DrawIcon(n, Color(Foreground), 40, 30)) {
 			t.Errorf("%s: Draw leaves it empty", n)
@@ -205,5 +218,6 @@ func hasOpaquePixel(img image.Image) bool {
 			}
 		}
 	}
+
 	return false
 }

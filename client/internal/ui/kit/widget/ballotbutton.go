@@ -40,6 +40,7 @@ func (t Answer) Colors() (foreground, background fyne.ThemeColorName) {
 		return theme.Foreground, theme.CardBackground
 	case AnswerPlain:
 	}
+
 	return theme.AccentColor, theme.AccentBackground
 }
 
@@ -143,6 +144,7 @@ func (s BallotShape) metrics(hasIcon bool) metrics {
 		m.iconSize = theme.Scaled(32)
 		m.iconHeight = m.iconSize + theme.Scaled(4)
 	}
+
 	return m
 }
 
@@ -161,13 +163,16 @@ func (b *BallotButton) styles(shape BallotShape) (label, subtitle Style) {
 	if shape.Density == BallotTight {
 		label = StyleStrong
 	}
+
 	if !shape.IsListRow {
 		label = label.Centered()
 		subtitle = subtitle.Centered()
 	}
+
 	if !shape.IsListRow || b.selected {
 		label.Color, _ = b.appearance.Colors()
 	}
+
 	return label, subtitle
 }
 
@@ -220,6 +225,7 @@ func (b *BallotButton) icon() (icons.Name, fyne.ThemeColorName) {
 	case b.shape.Density == BallotRoomy:
 		return b.appearance.Icon(), color
 	}
+
 	return "", color
 }
 
@@ -239,20 +245,24 @@ func (b *BallotButton) CreateRenderer() fyne.WidgetRenderer {
 		width := m.textWidth(size.Width)
 		labelHeight := label.HeightFor(width)
 		subtitleHeight := subtitle.HeightFor(width)
+
 		top := (size.Height - m.iconHeight - labelHeight - subtitleHeight) / 2
 		if b.shape.IsListRow {
 			render.Place(icon, m.padX, (size.Height-m.iconSize)/2, m.iconSize, m.iconSize)
 		} else {
 			render.Place(icon, (size.Width-m.iconSize)/2, top, m.iconSize, m.iconSize)
 		}
+
 		render.Place(label, m.textX, top+m.iconHeight, width, labelHeight)
 		render.Place(subtitle, m.textX, top+m.iconHeight+labelHeight, width, subtitleHeight)
 	}
+
 	refresh := func() {
 		fill, border, stroke := b.colors()
 		if b.IsHovered() && b.appearance != AnswerSecret { // a mouse rests on the chosen answer
 			stroke = 3
 		}
+
 		render.StyleRect(background, fill, border, stroke, theme.CornerRadius)
 		b.PaintFocusRing(ring, theme.CornerRadius+3)
 		icon.Set(b.icon())
@@ -261,6 +271,7 @@ func (b *BallotButton) CreateRenderer() fyne.WidgetRenderer {
 		label.SetStyle(labelStyle)
 		subtitle.SetStyle(subtitleStyle)
 	}
+
 	minimum := func() fyne.Size { return fyne.NewSquareSize(theme.MinTouchTarget) } // the container measures it
 	return render.NewRenderer(b, layout, minimum, refresh, ring, background, icon.Raster, label, subtitle)
 }

@@ -43,6 +43,7 @@ func NewBanner(kind BannerKind, text, actionLabel string, onAction func()) *Bann
 			b.action.SetIcon(icons.CornerUpLeft)
 		}
 	}
+
 	b.ExtendBaseWidget(b)
 	return b
 }
@@ -81,6 +82,7 @@ func (b *Banner) measure(width float32) bannerMetrics {
 	pad := theme.Scaled(16)
 	gap := theme.Scaled(theme.Gap)
 	p := bannerMetrics{textX: pad + theme.Scaled(theme.IconSize) + gap}
+
 	p.textWidth = width - p.textX - pad
 	if b.action != nil {
 		p.actionWidth = min(b.action.NaturalWidth(), p.textWidth)
@@ -90,11 +92,13 @@ func (b *Banner) measure(width float32) bannerMetrics {
 			p.textWidth -= p.actionWidth + gap
 		}
 	}
+
 	p.textHeight = b.text.HeightFor(max(p.textWidth, 1))
 	p.height = p.textHeight + theme.Scaled(24)
 	if p.actionIsBelowText {
 		p.height += p.actionHeight + theme.Scaled(8)
 	}
+
 	p.height = max(p.height, theme.Scaled(56), p.actionHeight+theme.Scaled(16))
 	return p
 }
@@ -106,19 +110,23 @@ func (b *Banner) HeightFor(width float32) float32 { return b.measure(width).heig
 func (b *Banner) CreateRenderer() fyne.WidgetRenderer {
 	background := render.NewRect()
 	icon := render.NewIconRaster()
+
 	objects := []fyne.CanvasObject{background, icon.Raster, b.text}
 	if b.action != nil {
 		objects = append(objects, b.action)
 	}
+
 	layout := func(size fyne.Size) {
 		p := b.measure(size.Width)
 		pad := theme.Scaled(16)
 		side := theme.Scaled(theme.IconSize)
 		render.Place(background, 0, 0, size.Width, size.Height)
+
 		top := (size.Height - p.textHeight) / 2
 		if p.actionIsBelowText {
 			top = theme.Scaled(12)
 		}
+
 		render.Place(icon, pad, top+(min(p.textHeight, theme.Scaled(24))-side)/2, side, side)
 		render.Place(b.text, p.textX, top, p.textWidth, p.textHeight)
 		switch {
@@ -129,16 +137,19 @@ func (b *Banner) CreateRenderer() fyne.WidgetRenderer {
 			render.Place(b.action, size.Width-pad-p.actionWidth, (size.Height-p.actionHeight)/2, p.actionWidth, p.actionHeight)
 		}
 	}
+
 	refresh := func() {
 		fill, ink, name := b.appearance()
 		render.StyleRect(background, fill, theme.SeparatorColor, 1, theme.CornerRadius)
 		icon.Set(name, ink)
 		b.text.SetStyle(StyleBody.Colored(ink))
 	}
+
 	minSize := func() fyne.Size {
 		w := float32(MinWrapWidth)
 		return fyne.NewSize(w, b.HeightFor(max(w, b.Size().Width)))
 	}
+
 	return render.NewRenderer(b, layout, minSize, refresh, objects...)
 }
 
@@ -177,10 +188,12 @@ func (p *roundIcon) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(background, (size.Width-side)/2, 0, side, side)
 		render.Place(icon, (size.Width-inner)/2, (side-inner)/2, inner, inner)
 	}
+
 	refresh := func() {
 		render.StyleRect(background, p.fill, "", 0, 40)
 		icon.Set(p.icon, p.foreground)
 	}
 	minSize := func() fyne.Size { return fyne.NewSquareSize(theme.Scaled(80)) }
+
 	return render.NewRenderer(p, layout, minSize, refresh, background, icon.Raster)
 }

@@ -34,6 +34,7 @@ func NewBarItem(forms ...fyne.CanvasObject) BarItem {
 		}
 		return append(forms, nil)
 	}
+
 	return forms
 }
 
@@ -97,14 +98,17 @@ func (h *HeaderBar) fit(width float32) (items []BarItem, rest float32) {
 	for _, item := range items {
 		rest -= item.width()
 	}
+
 	replace := func(i int, with BarItem) {
 		rest = rest + items[i].width() - with.width()
 		items[i] = with
 	}
+
 	wanted := float32(0)
 	if h.middle != nil {
 		wanted = h.middle.UsefulWidth(width)
 	}
+
 	for rest < wanted {
 		widest := -1
 		for i, item := range items {
@@ -117,9 +121,11 @@ func (h *HeaderBar) fit(width float32) (items []BarItem, rest float32) {
 		}
 		replace(widest, items[widest][1:])
 	}
+
 	for i := 1; rest < 0 && i < len(items); i++ {
 		replace(i, BarItem{nil})
 	}
+
 	return items, rest
 }
 
@@ -131,10 +137,12 @@ func (h *HeaderBar) CreateRenderer() fyne.WidgetRenderer {
 	background := render.NewRect()
 	line := canvas.NewLine(nil)
 	d := &render.Renderer{Size: h.Size}
+
 	d.OnLayout = func(size fyne.Size) {
 		line.Position1 = fyne.NewPos(0, size.Height-0.5)
 		line.Position2 = fyne.NewPos(size.Width, size.Height-0.5)
 		background.Resize(size)
+
 		d.Children = []fyne.CanvasObject{background, line}
 		items, rest := h.fit(size.Width)
 		x := theme.Scaled(gap)
@@ -146,22 +154,28 @@ func (h *HeaderBar) CreateRenderer() fyne.WidgetRenderer {
 				d.Children = append(d.Children, o)
 				x = x + item.width()
 			}
+
 			if i != h.leadingCount {
 				continue
 			}
+
 			if w := rest - theme.Scaled(gap); h.middle != nil && w >= theme.Scaled(minTitleWidth) {
 				render.Place(h.middle, x, 0, w, size.Height)
 				d.Children = append(d.Children, h.middle)
 			}
+
 			x += rest
 		}
+
 		h.parts = d.Children
 	}
+
 	d.OnRefresh = func() {
 		render.StyleRect(background, theme.CardBackground, "", 0, 0)
 		line.StrokeColor = theme.Color(theme.SeparatorColor)
 		line.StrokeWidth = 1
 	}
+
 	d.OnMinSize = func() fyne.Size { return fyne.NewSize(MinWrapWidth, theme.Scaled(h.height)) }
 	return d.Init()
 }

@@ -29,9 +29,11 @@ func NewTopBar(backLabel string, onBack func(), title string, trailing ...fyne.C
 	b := &TopBar{title: NewText(title, style), titleButton: &titleButton{}, trailingObjects: trailing}
 	b.titleButton.OnPress = func() { ShowWholeText(b, title) }
 	b.titleButton.ExtendBaseWidget(b.titleButton)
+
 	if onBack != nil {
 		b.back = NewIconButton(icons.ChevronLeft, backLabel, onBack).WithLabelBeside()
 	}
+
 	b.ExtendBaseWidget(b)
 	return b
 }
@@ -63,6 +65,7 @@ type topBarMetrics struct {
 func (b *TopBar) measure(width float32) topBarMetrics {
 	pad := theme.Scaled(16)
 	gap := theme.Scaled(theme.Gap)
+
 	p := topBarMetrics{titleX: pad, rowHeight: theme.Scaled(64)}
 	if b.back != nil {
 		p.backWidth = min(b.back.NaturalWidth(), width-theme.Scaled(16))
@@ -70,9 +73,11 @@ func (b *TopBar) measure(width float32) topBarMetrics {
 		p.rowHeight = max(p.rowHeight, p.backHeight)
 		p.titleX = theme.Scaled(8) + p.backWidth + gap
 	}
+
 	flow := &flowLayout{gap: theme.Gap}
 	p.trailingWidth = min(naturalFlowWidth(b.trailingObjects, gap), width-2*pad)
 	p.trailingHeight = flow.HeightFor(b.trailingObjects, p.trailingWidth)
+
 	p.titleWidth = width - p.titleX - pad
 	if p.trailingWidth > 0 {
 		p.titleWidth -= p.trailingWidth + gap
@@ -80,12 +85,14 @@ func (b *TopBar) measure(width float32) topBarMetrics {
 	if p.titleWidth < min(b.title.NaturalWidth(), width*0.45) {
 		return b.measureNarrow(p, width)
 	}
+
 	p.titleHeight = b.title.HeightFor(p.titleWidth)
 	p.rowHeight = max(p.rowHeight, p.titleHeight+theme.Scaled(16), p.trailingHeight+theme.Scaled(12))
 	p.titleY = (p.rowHeight - p.titleHeight) / 2
 	p.trailingX = width - pad - p.trailingWidth
 	p.trailingY = (p.rowHeight - p.trailingHeight) / 2
 	p.height = p.rowHeight
+
 	return p
 }
 
@@ -110,13 +117,16 @@ func (b *TopBar) measureNarrow(p topBarMetrics, width float32) topBarMetrics {
 		p.trailingX, p.trailingY = pad, p.rowHeight
 		p.height += p.trailingHeight + theme.Scaled(8)
 	}
+
 	p.titleX = pad
 	p.titleY = p.height
 	p.titleWidth = max(width-2*pad, 1)
+
 	p.titleHeight = b.title.HeightFor(p.titleWidth)
 	if p.titleHeight > 0 {
 		p.height += p.titleHeight + theme.Scaled(12)
 	}
+
 	return p
 }
 
@@ -128,12 +138,14 @@ func (b *TopBar) CreateRenderer() fyne.WidgetRenderer {
 	background := render.NewRect()
 	line := canvas.NewLine(nil)
 	d := &render.Renderer{Size: b.Size}
+
 	d.OnLayout = func(size fyne.Size) {
 		p := b.measure(size.Width)
 		background.Resize(size)
 		if b.back != nil {
 			render.Place(b.back, theme.Scaled(8), (p.rowHeight-p.backHeight)/2, p.backWidth, p.backHeight)
 		}
+
 		render.Place(b.title, p.titleX, p.titleY, p.titleWidth, p.titleHeight)
 		render.Place(b.titleButton, p.titleX, p.titleY, p.titleWidth, p.titleHeight)
 		b.titleButton.Hidden = len(wrap(b.title.text, b.title.style, p.titleWidth)) <= b.title.style.MaxLines
@@ -144,6 +156,7 @@ func (b *TopBar) CreateRenderer() fyne.WidgetRenderer {
 		line.Position1 = fyne.NewPos(0, size.Height-0.5)
 		line.Position2 = fyne.NewPos(size.Width, size.Height-0.5)
 	}
+
 	d.OnRefresh = func() {
 		line.StrokeColor = theme.Color(theme.SeparatorColor)
 		line.StrokeWidth = 1
@@ -154,10 +167,12 @@ func (b *TopBar) CreateRenderer() fyne.WidgetRenderer {
 		}
 		d.Children = append(d.Children, b.trailingObjects...)
 	}
+
 	d.OnMinSize = func() fyne.Size {
 		w := float32(MinWrapWidth)
 		return fyne.NewSize(w, b.HeightFor(max(w, b.Size().Width)))
 	}
+
 	return d.Init()
 }
 

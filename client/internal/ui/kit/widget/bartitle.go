@@ -59,23 +59,28 @@ func (t *BarTitle) CreateRenderer() fyne.WidgetRenderer {
 	icon := render.NewIconRaster()
 	text := NewText(t.text, StyleBody)
 	t.parts = []fyne.CanvasObject{text}
+
 	layout := func(size fyne.Size) {
 		PlaceFocusRing(ring, size)
 		pad := theme.Scaled(titlePadding)
 		side := theme.Scaled(20)
+
 		x, w := pad, max(size.Width-2*pad, 1)
 		if t.icon != "" {
 			w = max(w-side, 1)
 			render.Place(icon, x+min(t.style(w).Measure(t.text).Width+pad, w), (size.Height-side)/2, side, side)
 		}
+
 		text.SetStyle(t.style(w))
 		h := text.HeightFor(w)
 		render.Place(text, x, (size.Height-h)/2, w, h)
 	}
+
 	refresh := func() {
 		t.PaintFocusRing(ring, theme.SmallCornerRadius+3)
 		icon.Set(t.icon, theme.Foreground)
 	}
 	minSize := func() fyne.Size { return fyne.NewSize(theme.Scaled(minTitleWidth), theme.Scaled(CompactHeight)) }
+
 	return render.NewRenderer(t, layout, minSize, refresh, ring, icon.Raster, text)
 }

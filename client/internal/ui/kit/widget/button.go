@@ -169,9 +169,11 @@ func (b *Button) colors() (fill, border, foreground fyne.ThemeColorName) {
 		fill = theme.NegativeBackground
 		foreground = theme.NegativeColor
 	}
+
 	if b.hovered || theme.HighContrast() {
 		border = foreground
 	}
+
 	return fill, border, foreground
 }
 
@@ -224,6 +226,7 @@ func (b *Button) CreateRenderer() fyne.WidgetRenderer {
 	ring := render.NewRect()
 	icon := render.NewIconRaster()
 	b.labelText = NewText(b.label, b.style())
+
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		PlaceFocusRing(ring, size)
@@ -232,14 +235,17 @@ func (b *Button) CreateRenderer() fyne.WidgetRenderer {
 		available := max(size.Width-iconWidth-2*b.paddingForButtonWidth(size.Width), 1)
 		w := min(b.labelText.NaturalWidth()+1, available)
 		h := b.labelText.HeightFor(w)
+
 		x := (size.Width - w - iconWidth) / 2
 		if b.label == "" {
 			x = (size.Width - iconWidth) / 2
 		}
+
 		side := theme.Scaled(theme.IconSize)
 		render.Place(icon, x, (size.Height-side)/2, side, side)
 		render.Place(b.labelText, x+iconWidth, (size.Height-h)/2, w, h)
 	}
+
 	refresh := func() {
 		fill, border, ink := b.colors()
 		render.StyleRect(background, fill, border, 1.5, buttonRadius)
@@ -249,6 +255,7 @@ func (b *Button) CreateRenderer() fyne.WidgetRenderer {
 		b.labelText.SetStyle(b.style())
 		b.labelText.SetText(b.label)
 	}
+
 	minSize := func() fyne.Size {
 		w := min(b.NaturalWidth(), MinWrapWidth)
 		if at := b.Size().Width; at > 0 {
@@ -256,5 +263,6 @@ func (b *Button) CreateRenderer() fyne.WidgetRenderer {
 		}
 		return fyne.NewSize(w, b.HeightFor(w))
 	}
+
 	return render.NewRenderer(b, layout, minSize, refresh, ring, background, icon.Raster, b.labelText)
 }

@@ -66,6 +66,7 @@ func NewCard(data CardData, onTapped func()) *Card {
 			c.OnTapped()
 		}
 	}
+
 	c.ExtendBaseWidget(c)
 	c.applyData()
 	return c
@@ -120,6 +121,7 @@ func (c *Card) setNeighbours(above, below fyne.CanvasObject) {
 		}
 		return 0
 	}
+
 	r := c.background
 	top := radius(areListRows(above, c))
 	bottom := radius(areListRows(c, below))
@@ -137,6 +139,7 @@ func (c *Card) applyData() {
 	if c.disabled {
 		title = title.Colored(theme.SecondaryTextColor)
 	}
+
 	c.metricsCache = [2]cachedCardMetrics{}
 	c.title.SetStyle(title)
 	c.title.SetText(c.data.Title)
@@ -176,6 +179,7 @@ func (c *Card) measure(width float32) cardMetrics {
 			return p.metrics
 		}
 	}
+
 	c.metricsCache[1] = c.metricsCache[0]
 	c.metricsCache[0] = cachedCardMetrics{width, scale, c.computeMetrics(width)}
 	return c.metricsCache[0].metrics
@@ -186,29 +190,35 @@ func (c *Card) computeMetrics(width float32) cardMetrics {
 	if c.data.Compact {
 		p.padding = theme.Scaled(12)
 	}
+
 	p.textX = p.padding
 	if c.data.Badge != (Badge{}) {
 		p.badgeSize = theme.Scaled(32)
 		p.textX += p.badgeSize + theme.Scaled(theme.Gap)
 	}
+
 	var leading fyne.Size
 	if c.data.Leading != nil {
 		leading = c.data.Leading.MinSize()
 		p.badgeSize = leading.Height
 		p.textX = p.padding + leading.Width + theme.Scaled(theme.Gap)
 	}
+
 	if c.data.ShowChevron {
 		p.chevronWidth = theme.Scaled(theme.IconSize + 8)
 	}
+
 	available := width - p.textX - p.padding - p.chevronWidth
 	if available < MinTextWidth && (p.badgeSize > 0 || p.chevronWidth > 0) {
 		p.textX = p.padding
 		p.headerHeight = max(p.badgeSize, p.chevronWidth) + theme.Scaled(8)
 		available = width - 2*p.padding
 	}
+
 	available = max(available, 1) // a card may get almost no width during layout
 	chips := theme.Scaled(8)
 	flow := &flowLayout{gap: 8}
+
 	objects := c.chips()
 	if len(objects) > 0 {
 		p.chipsWidth = naturalFlowWidth(objects, chips)
@@ -219,22 +229,27 @@ func (c *Card) computeMetrics(width float32) cardMetrics {
 		}
 		p.chipsHeight = flow.HeightFor(objects, p.chipsWidth)
 	}
+
 	p.textWidth = available
 	if p.chipsWidth > 0 && !p.chipsAreBelowText {
 		p.textWidth -= p.chipsWidth + theme.Scaled(16)
 	}
+
 	p.textWidth = max(p.textWidth, 1)
 	p.titleHeight = c.title.HeightFor(p.textWidth)
 	p.subtitleHeight = c.subtitle.HeightFor(p.textWidth)
+
 	content := p.titleHeight + p.subtitleHeight
 	if p.chipsAreBelowText {
 		content += p.chipsHeight + chips
 	}
+
 	p.height = max(
 		c.minHeight(),
 		p.headerHeight+content+theme.ScaledControl(22),
 		max(leading.Height, p.heightOfChipsBesideText())+theme.ScaledControl(16),
 	)
+
 	return p
 }
 
@@ -276,32 +291,39 @@ func (c *Card) CreateRenderer() fyne.WidgetRenderer {
 	icon := render.NewIconRaster()
 	chevron := render.NewIconRaster()
 	d := &render.Renderer{Size: c.Size}
+
 	d.OnLayout = func(size fyne.Size) {
 		p := c.measure(size.Width)
 		render.Place(background, 0, 0, size.Width, size.Height)
 		render.Place(ring, 0, 0, size.Width, size.Height-1) // inside, or the next row would cover it
+
 		middle := size.Height / 2
 		if p.headerHeight > 0 {
 			middle = theme.Scaled(12) + (p.headerHeight-theme.Scaled(8))/2
 		}
+
 		render.Place(circle, p.padding, middle-p.badgeSize/2, p.badgeSize, p.badgeSize)
 		render.Place(number, p.padding, middle-p.badgeSize/2, p.badgeSize, p.badgeSize)
 		if o := c.data.Leading; o != nil {
 			render.Place(o, p.padding, middle-p.badgeSize/2, o.MinSize().Width, p.badgeSize)
 		}
+
 		side := theme.Scaled(22)
 		render.Place(icon, p.padding+(p.badgeSize-side)/2, middle-side/2, side, side)
 		c.placeText(p, size)
 		arrow := theme.Scaled(theme.IconSize)
 		render.Place(chevron, size.Width-p.padding-arrow, middle-arrow/2, arrow, arrow)
 	}
+
 	d.OnRefresh = func() {
 		c.applyData()
 		c.paint(background, ring)
 		paintBadge(c.data.Badge, circle, number, icon)
+
 		if c.data.IsWaiting {
 			icon.Set(c.data.Badge.Icon, theme.NoticeColor)
 		}
+
 		chevron.Set(map[bool]icons.Name{true: icons.ChevronRight}[c.data.ShowChevron], theme.SecondaryTextColor)
 		d.Children = append([]fyne.CanvasObject{
 			background, ring, circle, number, icon.Raster, c.title, c.subtitle, chevron.Raster,
@@ -310,12 +332,14 @@ func (c *Card) CreateRenderer() fyne.WidgetRenderer {
 			d.Children = append(d.Children, c.data.Leading)
 		}
 	}
+
 	d.OnMinSize = func() fyne.Size {
 		if c.Size().Width <= 0 { // the parent asks for the height once it knows the width
 			return fyne.NewSize(MinWrapWidth, c.minHeight())
 		}
 		return fyne.NewSize(MinWrapWidth, c.HeightFor(max(MinWrapWidth, c.Size().Width)))
 	}
+
 	return d.Init()
 }
 
@@ -324,15 +348,18 @@ func (c *Card) placeText(p cardMetrics, size fyne.Size) {
 	if p.chipsAreBelowText {
 		content += p.chipsHeight + theme.Scaled(8)
 	}
+
 	y := (size.Height + p.headerHeight - content) / 2
 	render.Place(c.title, p.textX, y, p.textWidth, p.titleHeight)
 	render.Place(c.subtitle, p.textX, y+p.titleHeight, p.textWidth, p.subtitleHeight)
 	x := p.textX
+
 	top := y + p.titleHeight + p.subtitleHeight + theme.Scaled(8)
 	if !p.chipsAreBelowText {
 		x = size.Width - p.padding - p.chevronWidth - p.chipsWidth
 		top = (size.Height - p.chipsHeight) / 2
 	}
+
 	flow := &flowLayout{gap: 8}
 	flow.arrange(c.chips(), p.chipsWidth+1, func(o fyne.CanvasObject, cx, cy, w, h float32) { render.Place(o, x+cx, top+cy, w, h) })
 }
@@ -343,6 +370,7 @@ func (c *Card) paint(background, ring *canvas.Rectangle) {
 	if c.data.Compact {
 		fill, border = "", ""
 	}
+
 	stroke := float32(1)
 	switch {
 	case c.data.Selected && theme.HighContrast():
@@ -356,6 +384,7 @@ func (c *Card) paint(background, ring *canvas.Rectangle) {
 	case c.hovered && !c.Disabled():
 		fill = theme.DisabledBackground
 	}
+
 	render.StyleRect(background, fill, border, stroke, theme.CornerRadius)
 	c.PaintFocusRing(ring, theme.CornerRadius)
 }
@@ -376,6 +405,7 @@ func paintBadge(badge Badge, circle *canvas.Circle, number *canvas.Text, icon re
 		circle.Hidden = true
 		ink = theme.AccentColor
 	}
+
 	circle.FillColor = theme.Color(fill)
 	icon.Set(name, ink)
 	SetCanvasText(number, badge.Text, Style{
@@ -384,5 +414,6 @@ func paintBadge(badge Badge, circle *canvas.Circle, number *canvas.Text, icon re
 		Color: ink,
 		Align: fyne.TextAlignCenter,
 	})
+
 	number.Hidden = name != "" || badge.Text == ""
 }

@@ -19,6 +19,7 @@ func TestCardSurvivesTinyWidth(t *testing.T) {
 		ShowChevron: true,
 		Chips:       []*widget.Chip{widget.NewChip("Đã tải xong", widget.ChipNeutral), widget.NewChip("Đang họp", widget.ChipPositive)},
 	}, func() {})
+
 	w := test.NewTempWindow(t, c)
 	for _, width := range []float32{1, 40, 90, 600} {
 		w.Resize(fyne.NewSize(width, 300))

@@ -138,6 +138,7 @@ func (c *Chip) CreateRenderer() fyne.WidgetRenderer {
 	background := render.NewRect()
 	icon := render.NewIconRaster()
 	words := NewText(c.text, c.style())
+
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		pad := theme.Scaled(chipPadding)
@@ -147,6 +148,7 @@ func (c *Chip) CreateRenderer() fyne.WidgetRenderer {
 		h := words.HeightFor(w)
 		render.Place(words, pad+c.leadingIconWidth(), (size.Height-h)/2, w, h)
 	}
+
 	refresh := func() {
 		fill, ink := c.kind.Colors()
 		render.StyleRect(background, fill, "", 0, chipHeight/2)
@@ -154,9 +156,11 @@ func (c *Chip) CreateRenderer() fyne.WidgetRenderer {
 		words.SetStyle(c.style())
 		words.SetText(c.text)
 	}
+
 	minSize := func() fyne.Size {
 		w := c.NaturalWidth()
 		return fyne.NewSize(min(w, MinWrapWidth), c.HeightFor(max(c.Size().Width, min(w, MinWrapWidth))))
 	}
+
 	return render.NewRenderer(c, layout, minSize, refresh, background, icon.Raster, words)
 }

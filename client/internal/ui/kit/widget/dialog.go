@@ -60,18 +60,22 @@ func NewConfirmDialog(q Confirmation, onYes func()) *Dialog {
 	if q.Destructive {
 		kind = ButtonDestructive
 	}
+
 	yes := NewButton("", kind, func() {
 		s.Hide()
 		if onYes != nil {
 			onYes()
 		}
 	}).WithDoubleTapGuard()
+
 	yes.SetLabel(q.YesLabel)
 	no := NewButton(q.NoLabel, ButtonTinted, s.dismiss)
+
 	objects := []fyne.CanvasObject{NewText(q.Title, StyleHeading)}
 	if q.HelpText != "" {
 		objects = append(objects, NewText(q.HelpText, StyleBody.Colored(theme.SecondaryTextColor)))
 	}
+
 	s.content = NewScroll(Column(dialogGap, objects...))
 	s.footer = DialogButtons(no, yes)
 	s.ExtendBaseWidget(s)
@@ -182,10 +186,12 @@ func (s *Dialog) Tapped(e *fyne.PointEvent) {
 	if e.Position.X >= x && e.Position.X < x+w && e.Position.Y >= y && e.Position.Y < y+h {
 		return
 	}
+
 	if s.OnTappedOutside != nil {
 		s.OnTappedOutside()
 		return
 	}
+
 	s.dismiss()
 }
 
@@ -200,10 +206,12 @@ func (s *Dialog) TappedSecondary(e *fyne.PointEvent) {
 func (s *Dialog) panelBounds(size fyne.Size) (x, y, w, h float32) {
 	pad := s.padding(size)
 	w = min(theme.Scaled(s.width), size.Width-theme.Scaled(24))
+
 	isAtBottom := s.isSheet && w < theme.Scaled(s.width)
 	if isAtBottom {
 		w = size.Width
 	}
+
 	content, foot := s.contentHeights(w - 2*pad)
 	h = min(content+foot+2*pad, size.Height-theme.Scaled(24))
 	if isAtBottom {
@@ -212,6 +220,7 @@ func (s *Dialog) panelBounds(size fyne.Size) (x, y, w, h float32) {
 	if at := s.corner; at != nil {
 		return max(min(at.X, size.Width-w-pad), 0), max(min(at.Y+pad, size.Height-h-pad), 0), w, h
 	}
+
 	return (size.Width - w) / 2, (size.Height - h) / 2, w, h
 }
 
@@ -237,6 +246,7 @@ func (s *Dialog) CreateRenderer() fyne.WidgetRenderer {
 			render.Place(s.footer, x+pad, y+h-pad-foot+gap, w-2*pad, foot-gap)
 		}
 	}
+
 	refresh := func() {
 		scrim.FillColor = theme.Color(theme.DialogBackdrop)
 		render.StyleRect(panel, theme.CardBackground, theme.SeparatorColor, 1, theme.CornerRadius)
@@ -245,11 +255,13 @@ func (s *Dialog) CreateRenderer() fyne.WidgetRenderer {
 			render.StyleRect(panel, theme.CardBackground, theme.BorderColor, 1, theme.SmallCornerRadius)
 		}
 	}
+
 	// On the narrowest canvas the panel has a margin of 12 and a padding of 14 on each side.
 	minSize := func() fyne.Size { return s.content.MinSize().AddWidthHeight(theme.Scaled(52), theme.Scaled(80)) }
 	objects := []fyne.CanvasObject{scrim, panel, s.content}
 	if s.footer != nil {
 		objects = append(objects, s.footer)
 	}
+
 	return render.NewRenderer(s, layout, minSize, refresh, objects...)
 }

@@ -16,6 +16,7 @@ func TestDialogFitsScrollContent(t *testing.T) {
 		NewButton("Đổi hạn", ButtonTinted, func() {}),
 		NewButton("Thu hồi", ButtonTinted, func() {}),
 	)
+
 	for _, c := range []struct {
 		height float32
 		whole  bool

@@ -39,6 +39,7 @@ func NewExcerptRow(pageNumber, before, highlighted, after string, selected bool,
 		textAfter:       after,
 		selected:        selected,
 	}
+
 	e.OnPress = onTapped
 	e.ExtendBaseWidget(e)
 	return e
@@ -72,6 +73,7 @@ func (e *ExcerptRow) wrapLines(available float32) (lines [][]textSegment) {
 	if e.lines != nil && e.width == available && e.fontSize == theme.Size(theme.BodyTextSize) {
 		return e.lines
 	}
+
 	space := StyleBody.Measure(" ").Width
 	var line []textSegment
 	x := float32(0)
@@ -92,6 +94,7 @@ func (e *ExcerptRow) wrapLines(available float32) (lines [][]textSegment) {
 			}
 		}
 	}
+
 	return append(lines, line)
 }
 
@@ -107,6 +110,7 @@ func appendWord(line []textSegment, x, w, space float32, word string, highlighte
 		}
 		x += theme.Scaled(3) // space for the highlight's border
 	}
+
 	return append(line, textSegment{word, highlighted, x, w}), x + w
 }
 
@@ -121,6 +125,7 @@ func (e *ExcerptRow) CreateRenderer() fyne.WidgetRenderer {
 	ring := render.NewRect()
 	number := &canvas.Text{}
 	d := &render.Renderer{Size: e.Size}
+
 	d.OnLayout = func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		PlaceFocusRing(ring, size)
@@ -130,10 +135,12 @@ func (e *ExcerptRow) CreateRenderer() fyne.WidgetRenderer {
 			e.fontSize = theme.Size(theme.BodyTextSize)
 			d.Children = append(d.Children[:3:3], e.buildTextSegments()...)
 		}
+
 		top := (size.Height - float32(len(e.lines))*e.lineHeight()) / 2
 		render.Place(number, 0, top, e.pageNumberWidth()-theme.Scaled(8), e.lineHeight())
 		e.placeTextSegments(d.Children[3:], top)
 	}
+
 	d.OnRefresh = func() {
 		fill := fyne.ThemeColorName("")
 		switch {
@@ -142,6 +149,7 @@ func (e *ExcerptRow) CreateRenderer() fyne.WidgetRenderer {
 		case e.IsHovered():
 			fill = theme.DisabledBackground
 		}
+
 		render.StyleRect(background, fill, "", 0, theme.SmallCornerRadius)
 		e.PaintFocusRing(ring, theme.SmallCornerRadius+3)
 		SetCanvasText(number, e.pageNumber, Style{
@@ -150,12 +158,15 @@ func (e *ExcerptRow) CreateRenderer() fyne.WidgetRenderer {
 			Color: theme.AccentColor,
 			Align: fyne.TextAlignTrailing,
 		})
+
 		d.Children = append([]fyne.CanvasObject{background, ring, number}, e.buildTextSegments()...)
 	}
+
 	d.OnMinSize = func() fyne.Size {
 		w := float32(MinWrapWidth)
 		return fyne.NewSize(w, e.HeightFor(max(w, e.Size().Width)))
 	}
+
 	return d.Init()
 }
 
@@ -168,15 +179,18 @@ func (e *ExcerptRow) buildTextSegments() (out []fyne.CanvasObject) {
 				render.StyleRect(box, theme.AccentBackground, theme.AccentColor, 1, 4)
 				out = append(out, box)
 			}
+
 			t := &canvas.Text{}
 			s := e.style(p.highlighted)
 			if p.highlighted {
 				s = s.Colored(theme.AccentColor)
 			}
+
 			SetCanvasText(t, p.text, s)
 			out = append(out, t)
 		}
 	}
+
 	return out
 }
 

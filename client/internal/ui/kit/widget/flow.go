@@ -35,11 +35,13 @@ func HeightFor(o fyne.CanvasObject, width float32) float32 {
 	if w, ok := o.(HeightForWidthProvider); ok {
 		return w.HeightFor(width)
 	}
+
 	if c, ok := o.(*fyne.Container); ok {
 		if l, ok := c.Layout.(wrappingLayout); ok {
 			return l.HeightFor(c.Objects, width)
 		}
 	}
+
 	return o.MinSize().Height
 }
 
@@ -96,6 +98,7 @@ func (l *columnLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 		}
 		return m.Height
 	})
+
 	return fyne.NewSize(width, height)
 }
 
@@ -103,6 +106,7 @@ func (l *columnLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	if size.Width <= 0 { // not on screen yet
 		return
 	}
+
 	l.width = size.Width
 	var y float32
 	var above fyne.CanvasObject
@@ -110,6 +114,7 @@ func (l *columnLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 		if !o.Visible() {
 			continue
 		}
+
 		if card, ok := o.(*Card); ok {
 			var below fyne.CanvasObject
 			if at := slices.IndexFunc(objects[i+1:], fyne.CanvasObject.Visible); at >= 0 {
@@ -117,6 +122,7 @@ func (l *columnLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 			}
 			card.setNeighbours(above, below)
 		}
+
 		top := y + l.gapBetween(above, o)
 		h := HeightFor(o, size.Width)
 		render.Place(o, 0, top, size.Width, h)
@@ -151,15 +157,18 @@ func (l *flowLayout) arrange(objects []fyne.CanvasObject, width float32, place f
 		if !o.Visible() {
 			continue
 		}
+
 		w := min(naturalWidth(o), width)
 		if x > 0 && x+w > width+0.5 {
 			y += l.placeLine(line, y, width, place) + gap
 			x = 0
 			line = line[:0]
 		}
+
 		line = append(line, flowItem{o, x, w, HeightFor(o, w)})
 		x += w + gap
 	}
+
 	return y + l.placeLine(line, y, width, place)
 }
 
@@ -177,9 +186,11 @@ func (l *flowLayout) placeLine(line []flowItem, y, width float32, place func(o f
 			indent = max(width-f.x-f.w, 0)
 		}
 	}
+
 	for _, f := range line {
 		place(f.object, indent+f.x, y+(height-f.h)/2, f.w, f.h)
 	}
+
 	return height
 }
 
@@ -194,10 +205,12 @@ func (l *flowLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 			widest = max(widest, o.MinSize().Width)
 		}
 	}
+
 	width := l.width
 	if width == 0 {
 		width = naturalFlowWidth(objects, theme.Scaled(l.gap))
 	}
+
 	return fyne.NewSize(widest, l.HeightFor(objects, width))
 }
 

@@ -46,11 +46,13 @@ func (e *frameTopOrBottom) setScrollable(scrollable bool) bool {
 	if scrollable == (e.scroll != nil) {
 		return false
 	}
+
 	if !scrollable {
 		e.scroll.SetContentAndScrollToTop(Column(0)) // release the object
 		e.scroll = nil
 		return true
 	}
+
 	e.scroll = NewScroll(e.object)
 	return true
 }
@@ -85,10 +87,12 @@ const (
 func (l *frameLayout) topAndBottomHeights(size fyne.Size) (top, bottom float32) {
 	top = l.top.height(size.Width)
 	bottom = l.bottom.height(size.Width)
+
 	tight := min(theme.Scaled(minMiddleHeight), size.Height*0.3)
 	if top+bottom <= size.Height-tight {
 		return top, bottom
 	}
+
 	middle := max(min(theme.Scaled(preferredMiddleHeight), size.Height*0.45), min(minNestedMiddleHeight, size.Height/2))
 	top = min(top, max(size.Height-middle-bottom, min(theme.Scaled(minTopHeight), size.Height*0.3)))
 	return top, min(bottom, max(size.Height-tight-top, 0))
@@ -109,19 +113,23 @@ func (l *frameLayout) Layout(_ []fyne.CanvasObject, size fyne.Size) {
 	top, bottom := l.topAndBottomHeights(size)
 	// Do not shrink anything before the frame has a height.
 	high := size.Height > 0
+
 	changed := l.top.setScrollable(high && top < l.top.height(size.Width)-0.5)
 	if l.bottom.setScrollable(high && bottom < l.bottom.height(size.Width)-0.5) || changed {
 		l.updateObjects()
 	}
+
 	if !high {
 		top = l.top.height(size.Width)
 		bottom = l.bottom.height(size.Width)
 	}
+
 	if l.top.object != nil {
 		render.Place(l.top.displayedObject(), 0, 0, size.Width, top)
 	}
 	if l.bottom.object != nil {
 		render.Place(l.bottom.displayedObject(), 0, size.Height-bottom, size.Width, bottom)
 	}
+
 	render.Place(l.middle, 0, top, size.Width, max(size.Height-top-bottom, 0))
 }

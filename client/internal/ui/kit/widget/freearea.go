@@ -57,11 +57,13 @@ func (f *obstacles) add(o fyne.CanvasObject, origin fyne.Position, clip Bounds, 
 	if _, mayBeCollapsed := o.(*Floating); o == nil || !o.Visible() && !mayBeCollapsed {
 		return
 	}
+
 	origin = origin.Add(o.Position())
 	seen := clip.intersect(Bounds{origin.X, origin.Y, o.Size().Width, o.Size().Height})
 	if seen.Width*seen.Height == 0 {
 		return
 	}
+
 	var children []fyne.CanvasObject
 	switch o := o.(type) {
 	case *fyne.Container:
@@ -77,6 +79,7 @@ func (f *obstacles) add(o fyne.CanvasObject, origin fyne.Position, clip Bounds, 
 	default:
 		children = f.addWidget(o, seen, clip, controls)
 	}
+
 	for _, child := range children {
 		f.add(child, origin, clip, controls)
 	}
@@ -116,6 +119,7 @@ func (f *obstacles) addWidget(o fyne.CanvasObject, seen, clip Bounds, controls *
 			*controls = append(*controls, seen) // a large widget outside a list is a document or a layer over one
 		}
 	}
+
 	return children
 }
 
@@ -129,6 +133,7 @@ func (f *obstacles) tops(height, margin float32) []float32 {
 			tops = append(tops, c.Y, c.Y+c.Height+margin)
 		}
 	}
+
 	slices.Sort(tops)
 	return slices.DeleteFunc(slices.Compact(tops), func(y float32) bool { return y < 0 || y > lowest })
 }
@@ -138,10 +143,12 @@ func (f *obstacles) bestArea(heightFor func(width float32) float32) (best Bounds
 	const controlCost, scrolledCost = 1e5, 10 // for each square unit; content costs 1
 	margin := theme.Scaled(messageMargin)
 	lowestCost := float32(math.MaxFloat32)
+
 	distanceCost := float32(20)
 	if f.isLasting {
 		distanceCost = 2000
 	}
+
 	for _, limit := range []float32{messageWidth, narrowMessageWidth} {
 		w := min(theme.Scaled(limit), f.size.Width-2*margin)
 		h := heightFor(w)
@@ -157,6 +164,7 @@ func (f *obstacles) bestArea(heightFor func(width float32) float32) (best Bounds
 			}
 		}
 	}
+
 	return best
 }
 
@@ -167,6 +175,7 @@ func (f *obstacles) bestGap(width float32) (best Bounds) {
 	height := theme.ControlSize()
 	lowestCost := float32(math.MaxFloat32)
 	slices.SortStableFunc(f.controls, func(a, b Bounds) int { return cmp.Compare(a.X, b.X) })
+
 	for _, y := range f.tops(height, margin) {
 		x := margin
 		row := Bounds{0, y, f.size.Width + 1, height}
@@ -174,16 +183,20 @@ func (f *obstacles) bestGap(width float32) (best Bounds) {
 			if row.overlap(c) == 0 {
 				continue
 			}
+
 			w := min(c.X-2*margin-x, width)
 			b := Bounds{c.X - 2*margin - w, y, w, height}
+
 			misalignment := min(max(y-c.Y, c.Y-y), height/4) // with the control beside it
 			if cost := 2*height*(width-w) + 2*w*misalignment + b.overlap(f.content...); w > 0 && cost < lowestCost {
 				best = b
 				lowestCost = cost
 			}
+
 			x = max(x, c.X+c.Width+margin)
 		}
 	}
+
 	return best
 }
 
@@ -200,5 +213,6 @@ func NoticeArea(screen fyne.CanvasObject, size fyne.Size, heightFor func(width f
 			scroll.reserveAtEnd(b.Y + b.Height - area.Y)
 		}
 	}
+
 	return area
 }

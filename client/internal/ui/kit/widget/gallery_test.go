@@ -54,6 +54,7 @@ func TestGallery(t *testing.T) {
 			theme.Apply(app, g.options)
 			i18n.SetLanguage(g.language)
 			defer i18n.SetLanguage(i18n.Vietnamese)
+
 			w := test.NewTempWindow(t, g.content())
 			w.SetPadded(false)
 			w.Resize(g.size)
@@ -63,6 +64,7 @@ func TestGallery(t *testing.T) {
 			if !reflect.DeepEqual(w.Canvas().Capture(), before) {
 				t.Error("what was out of sight for a minute comes back as another picture")
 			}
+
 			for len(pageViewsToClose) > 0 {
 				pageViewsToClose[0].Close()
 				pageViewsToClose = pageViewsToClose[1:]
@@ -83,6 +85,7 @@ func rowsGallery() fyne.CanvasObject {
 	running.Set(widget.Running, 0.62, sampleText("Đang xử lý, trang 17/27", "Processing, page 17 of 27"))
 	done := widget.NewProgressRow(icons.FileText, "Báo cáo kinh tế - xã hội.pdf")
 	done.Set(widget.Done, 1, i18n.T("desk.pages_size", 64, i18n.FormatFileSize(4_200_000)))
+
 	return widget.NewScroll(widget.Column(0,
 		widget.NewTopBar(i18n.T("agenda.title"), tap, "Phiên họp thường kỳ tháng 11",
 			widget.NewChip(i18n.T("meetings.open"), widget.ChipPositive),
@@ -161,11 +164,13 @@ func statesGallery() fyne.CanvasObject {
 	for kind, text := range []string{"Hạn chế", "Đã xác nhận", "Mới", "Hạn 30/12", "Quá hạn 1 ngày", "Mất kết nối", "Chung"} {
 		chips.Add(widget.NewChip(text, widget.ChipKind(kind)))
 	}
+
 	out := widget.Column(
 		galleryGap,
 		widget.NewTabs([]string{"Chương trình", "Thành phần", "Ghi chú của tôi", "Văn bản"}, 0, func(int) {}),
 		chips,
 	)
+
 	for _, state := range []struct {
 		name  string
 		enter func(*widget.Pressable)
@@ -184,6 +189,7 @@ func statesGallery() fyne.CanvasObject {
 		out.Add(buttons)
 		rows.Add(row)
 	}
+
 	out.Add(rows)
 	out.Add(widget.NewCard(
 		widget.CardData{
@@ -194,6 +200,7 @@ func statesGallery() fyne.CanvasObject {
 		},
 		func() {},
 	))
+
 	out.Add(widget.NewBanner(widget.BannerInfo, i18n.T("state.restricted_now"), "", nil))
 	out.Add(widget.NewBanner(widget.BannerSuccess, "Đã gửi ý kiến", "", nil))
 	out.Add(widget.NewBanner(widget.BannerError, i18n.Refusal("pdf_encrypted"), i18n.T("common.retry"), func() {}))
@@ -207,12 +214,14 @@ func TestGalleryMenu(t *testing.T) {
 		ranAfterClosing := false
 		w.SetPadded(false)
 		w.Resize(fyne.NewSize(width, 600))
+
 		widget.ShowMenu(w.Canvas(), widget.MenuItem{Icon: icons.Bookmark, Label: "Đánh dấu trang"},
 			widget.MenuItem{
 				Icon:  icons.Download,
 				Label: "Lưu bản có ghi chú",
 				Run:   func() { ranAfterClosing = w.Canvas().Overlays().Top() == nil },
 			})
+
 		uitest.AssertSnapshot(t, "gallery/menu-"+name, w.Canvas(), nil)
 		uitest.TapText(w.Canvas(), "Lưu bản có ghi chú")
 		if !ranAfterClosing {
@@ -233,13 +242,16 @@ func controlsGallery() fyne.CanvasObject {
 	wrong.SetText("192.168.1")
 	wrong.SetError(i18n.T("join.address_bad"))
 	help := input.NewTextField(i18n.T("desk.date"), i18n.T("desk.date_hint"))
+
 	pad := input.NewPINPad(func(string) {})
 	for _, r := range "1234567" {
 		pad.TypedRune(r)
 	}
+
 	pad.SetMessage(i18n.Refusal("wrong_pin"), true)
 	bar := widget.NewProgressBar()
 	bar.Set(0.89, theme.PositiveColor)
+
 	return widget.NewScroll(widget.WithPadding(20, 20, widget.Column(18,
 		widget.NewText(i18n.T("join.title"), widget.StyleTitle),
 		widget.NewWrappingRow(12,
@@ -315,6 +327,7 @@ func readerGallery() fyne.CanvasObject {
 			},
 			tap,
 		))))
+
 	column := pane.WithSidebar(view, side, 320)
 	bar := widget.WithPadding(12, 4, widget.NewWrappingRow(4,
 		widget.NewIconButton(icons.LayoutGrid, i18n.T("reader.contents"), tap),
@@ -322,11 +335,13 @@ func readerGallery() fyne.CanvasObject {
 		widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), tap),
 		widget.NewText(i18n.T("reader.page_short", 4, 27), widget.StyleStrong),
 		widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), tap)))
+
 	frame := widget.NewTopMiddleBottomLayout(
 		widget.NewTopBar(i18n.T("agenda.title"), tap, longTitle, widget.NewChip(i18n.T("reader.presenter_on", 12), widget.ChipNeutral)),
 		column,
 		bar,
 	)
+
 	view.SetSource(blockingSource{}, 4)
 	pageViewsToClose = append(pageViewsToClose, view)
 	return frame
@@ -358,6 +373,7 @@ func TestGalleryDialog(t *testing.T) {
 	w := test.NewTempWindow(t, rowsGallery())
 	w.SetPadded(false)
 	w.Resize(fyne.NewSize(800, 520))
+
 	sheet := widget.NewConfirmDialog(widget.Confirmation{
 		Title:       i18n.T("chair.close_ask"),
 		HelpText:    i18n.T("chair.close_help"),
@@ -365,6 +381,7 @@ func TestGalleryDialog(t *testing.T) {
 		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	}, nil)
+
 	sheet.ShowOn(w.Canvas())
 	uitest.AssertSnapshot(t, "gallery/sheet", w.Canvas(), nil)
 }

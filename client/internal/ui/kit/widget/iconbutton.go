@@ -159,10 +159,12 @@ func (b *IconButton) size() fyne.Size {
 	if b.chip != nil {
 		return fyne.NewSize(max(side, b.chip.NaturalWidth()), side)
 	}
+
 	word := b.style().Measure(b.label)
 	if b.labelBesideIcon {
 		return fyne.NewSize(icon+word.Width+theme.Scaled(8+24), max(side, word.Height+theme.Scaled(12)))
 	}
+
 	return fyne.NewSize(max(theme.Scaled(64), word.Width+theme.Scaled(16)), max(theme.Scaled(64), icon+word.Height+theme.Scaled(16)))
 }
 
@@ -194,10 +196,12 @@ func (b *IconButton) newChipRenderer() fyne.WidgetRenderer {
 		h := b.chip.HeightFor(w)
 		render.Place(b.chip, (size.Width-w)/2, (size.Height-h)/2, w, h)
 	}
+
 	refresh := func() {
 		b.PaintFocusRing(ring, theme.SmallCornerRadius+3)
 		b.chip.Refresh()
 	}
+
 	return render.NewRenderer(b, layout, b.size, refresh, ring, b.chip)
 }
 
@@ -206,13 +210,16 @@ func (b *IconButton) CreateRenderer() fyne.WidgetRenderer {
 	if b.chip != nil {
 		return b.newChipRenderer()
 	}
+
 	background := render.NewRect()
 	ring := render.NewRect()
 	icon := render.NewIconRaster()
 	word := NewText(b.label, b.style())
+
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		PlaceFocusRing(ring, size)
+
 		side := theme.Scaled(theme.IconSize)
 		w := b.style().Measure(b.label)
 		switch {
@@ -233,6 +240,7 @@ func (b *IconButton) CreateRenderer() fyne.WidgetRenderer {
 			render.Place(word, 0, top+side+theme.Scaled(2), size.Width, w.Height)
 		}
 	}
+
 	refresh := func() {
 		render.StyleRect(background, b.background(), "", 0, theme.SmallCornerRadius)
 		b.PaintFocusRing(ring, theme.SmallCornerRadius+3)
@@ -240,5 +248,6 @@ func (b *IconButton) CreateRenderer() fyne.WidgetRenderer {
 		word.SetStyle(b.style())
 		word.SetText(b.label)
 	}
+
 	return render.NewRenderer(b, layout, b.size, refresh, ring, background, icon.Raster, word)
 }

@@ -27,13 +27,16 @@ func StartInertia(list fyne.CanvasObject, speed float32, scrollBy func(float32) 
 	if !ok || theme.ReduceMotion() {
 		return
 	}
+
 	now := &inertialScroll{list: list, origin: fyne.CurrentApp().Driver().AbsolutePositionForObject(list), size: list.Size()}
 	if before := activeInertialScroll.Swap(now); before != nil {
 		before.stopped.Store(true)
 	}
+
 	lasts := g.Duration()
 	gone := float32(0)
 	var run *fyne.Animation
+
 	run = fyne.NewAnimation(lasts, func(part float32) {
 		way := g.Distance(time.Duration(float64(part) * float64(lasts)))
 		step := way - gone
@@ -43,6 +46,7 @@ func StartInertia(list fyne.CanvasObject, speed float32, scrollBy func(float32) 
 			activeInertialScroll.CompareAndSwap(now, nil)
 		}
 	})
+
 	run.Curve = fyne.AnimationLinear
 	run.Start()
 }

@@ -33,14 +33,17 @@ func ShowContextMenu(c fyne.Canvas, at fyne.Position, items ...MenuItem) {
 	if len(items) == 0 {
 		return
 	}
+
 	const width = 360
 	rows := Column(0)
 	menu := NewDialog(NewScroll(rows), width)
 	menu.isSheet = true
 	menu.corner = &at
+
 	for _, item := range items {
 		rows.Add(menu.newMenuRow(item))
 	}
+
 	menu.ShowOn(c)
 }
 
@@ -59,6 +62,7 @@ func ShowMenuBelow(c fyne.Canvas, top []fyne.CanvasObject, items ...MenuItem) *D
 		rows.Add(sheet.newMenuRow(item))
 		rows.Add(Divider())
 	}
+
 	rows.Add(NewButton(i18n.T("common.close"), ButtonPlain, sheet.Hide))
 	sheet.ShowOn(c)
 	return sheet

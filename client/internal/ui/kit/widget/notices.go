@@ -28,11 +28,13 @@ func (l noticesLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	if !objects[0].Position().IsZero() { // Container.Move repaints even if nothing moves
 		objects[0].Move(fyne.Position{})
 	}
+
 	objects[0].Resize(size)
 	var b Bounds
 	if size.Width > 0 && l.notices.content.height(size.Width) > 0 {
 		b = NoticeArea(objects[0], size, l.notices.content.height)
 	}
+
 	render.Place(l.notices, b.X, b.Y, b.Width, b.Height)
 }
 
@@ -117,10 +119,12 @@ func (t *Toast) AvoidControls() {
 	if t.banner == nil || size.Width <= 0 {
 		return
 	}
+
 	f := findObstacles(screen, size, false)
 	if size == t.size && t.area.overlap(f.controls...) == 0 {
 		return
 	}
+
 	area := f.bestArea(t.banner.HeightFor)
 	message := fyne.CanvasObject(NewFloating(t.banner))
 	if area.overlap(f.controls...) > 0 || area.Height > size.Height/2 {
@@ -130,6 +134,7 @@ func (t *Toast) AvoidControls() {
 		}
 		message = t.shortMessage(area.Width)
 	}
+
 	if size != t.size || area != t.area {
 		t.area = area
 		t.size = size
@@ -144,15 +149,18 @@ func (t *Toast) shortMessage(width float32) *ShortMessage {
 	b := t.banner
 	m := newShortMessage()
 	m.set(b, b.text.text, b.text.text)
+
 	m.OnPress = func() { ShowWholeText(m, b.text.text) }
 	if b.action != nil {
 		fits := func(s string) bool {
 			return Style{Size: theme.SmallTextSize}.Measure(s).Width <= width-theme.Scaled(2*messageMargin)
 		}
+
 		short := i18n.JoinWithDots(b.text.text, b.action.label)
 		if fits(b.text.text) && !fits(short) { // the label must not be divided between the lines
 			short = b.text.text + "\n" + b.action.label
 		}
+
 		m.set(b, b.text.text, short)
 		m.OnPress = func() {
 			if c := fyne.CurrentApp().Driver().CanvasForObject(m); c != nil {
@@ -163,5 +171,6 @@ func (t *Toast) shortMessage(width float32) *ShortMessage {
 			}
 		}
 	}
+
 	return m
 }

@@ -38,6 +38,7 @@ func TestNoticeLeavesEveryControlReachable(t *testing.T) {
 	taps := 0
 	var list *widget.Scroll
 	var send *widget.Button
+
 	c := showInWindow(t, theme.Options{}, fyne.NewSize(360, 640), func(fyne.Canvas) fyne.CanvasObject {
 		for range 40 {
 			rows.Add(widget.NewCard(widget.CardData{Title: "Nội dung"}, func() { taps++ }))
@@ -46,6 +47,7 @@ func TestNoticeLeavesEveryControlReachable(t *testing.T) {
 		send = widget.NewButton("Gửi", widget.ButtonFilled, nil)
 		return widget.WithNotices(widget.NewTopMiddleBottomLayout(nil, list, send), notices)
 	})
+
 	size := list.Size()
 	notice := widget.NewBanner(widget.BannerOffline, "Mất kết nối", "", nil)
 	last := rows.Objects[39]
@@ -54,16 +56,19 @@ func TestNoticeLeavesEveryControlReachable(t *testing.T) {
 	if list.Size() != size || positionOf(notice).Y+notice.Size().Height > positionOf(send).Y {
 		t.Error("the notice resizes the list or covers the button")
 	}
+
 	list.ScrollToBottom()
 	end := positionOf(last)
 	if end.Y+last.Size().Height > positionOf(notice).Y+0.5 {
 		t.Error("the last row stays below the notice")
 	}
+
 	notices.RemoveAll()
 	c.Content().Refresh()
 	if positionOf(last) != end {
 		t.Error("the list moves when the notice goes")
 	}
+
 	test.TapCanvas(c, end.AddXY(100, 20))
 	if taps != 1 {
 		t.Error("the last row cannot be tapped")
@@ -84,6 +89,7 @@ func TestDoubleClickLeavesItsMenuOpen(t *testing.T) {
 			if c.Overlays().Top() == nil {
 				t.Errorf("the second click at %v closed the menu", at)
 			}
+
 			time.Sleep(widget.DoubleTapGuardDelay)
 			screen.Tap(at)
 			if c.Overlays().Top() != nil {
@@ -105,6 +111,7 @@ func TestGalleryPage(t *testing.T) {
 		if form == pane.NavigationBottomBar {
 			size.Width = 360
 		}
+
 		var toast *widget.Toast
 		c := showInWindow(
 			t,
@@ -119,6 +126,7 @@ func TestGalleryPage(t *testing.T) {
 					Tabs:      []string{"Chương trình", "Thành phần"},
 					IsCompact: form == pane.NavigationBottomBar,
 				}.Build(c)
+
 				bar := pane.NewNavigation(pane.NavigationModel{
 					Form:    form,
 					Size:    size,
@@ -126,6 +134,7 @@ func TestGalleryPage(t *testing.T) {
 					Entries: entries,
 					Account: pane.NavigationEntry{Icon: icons.CircleUser, Label: "Thước"},
 				}, c, nil)
+
 				page := widget.NewTopMiddleBottomLayout(header, widget.Column(0), bar)
 				if form != pane.NavigationBottomBar {
 					page = container.NewBorder(
@@ -136,10 +145,12 @@ func TestGalleryPage(t *testing.T) {
 						widget.Column(0, header),
 					)
 				}
+
 				toast = widget.NewToast(page)
 				return toast.Object()
 			},
 		)
+
 		toast.Show(widget.NewBanner(widget.BannerSuccess, "Đã gửi ý kiến", "", nil))
 		uitest.AssertSnapshot(t, "gallery-page-"+name, c, nil)
 	}
@@ -150,6 +161,7 @@ func TestSummaryStandsForNoticesOverALongList(t *testing.T) {
 	read := 0
 	var summary *widget.NoticeSummary
 	var page, notices *fyne.Container
+
 	c := showInWindow(t, theme.Options{}, fyne.NewSize(768, 640), func(c fyne.Canvas) fyne.CanvasObject {
 		notices = widget.Column(4, widget.NewBanner(widget.BannerOffline, "Mất mạng", "", nil),
 			widget.NewBanner(widget.BannerNotice, "Mời chụp ảnh", "Đã xem", func() { read++ }))
@@ -162,6 +174,7 @@ func TestSummaryStandsForNoticesOverALongList(t *testing.T) {
 			container.NewWithoutLayout(summary),
 		)
 	})
+
 	expect := func(step string, hasSummary, hasNotices bool) {
 		t.Helper()
 		c.Content().Refresh()
@@ -170,14 +183,17 @@ func TestSummaryStandsForNoticesOverALongList(t *testing.T) {
 			t.Fatalf("%s: summary %t, notices %t", step, summary.IsShown(), page.Objects[1].Visible())
 		}
 	}
+
 	expect("empty list", false, true)
 	for range 40 {
 		rows.Add(widget.NewCard(widget.CardData{Title: "Nội dung"}, func() {}))
 	}
+
 	expect("long list", true, false)
 	if !slices.ContainsFunc(uitest.VisibleElements(c), func(e uitest.Element) bool { return strings.HasSuffix(e.Text, "…") }) {
 		t.Error("the summary cuts the title instead of shortening it")
 	}
+
 	at := summary.Position().AddXY(20, 20)
 	test.TapCanvas(c, at)
 	expect("expanded", true, true)
@@ -187,6 +203,7 @@ func TestSummaryStandsForNoticesOverALongList(t *testing.T) {
 	if read != 1 {
 		t.Error("the summary lacks the button of the urgent notice")
 	}
+
 	undone := false
 	notices.Add(widget.NewBanner(widget.BannerSuccess, "Đã xóa nội dung", "Hoàn tác", func() { undone = true }))
 	expect("after an edit", true, false)
@@ -194,6 +211,7 @@ func TestSummaryStandsForNoticesOverALongList(t *testing.T) {
 	if !undone {
 		t.Error("a standing notice hides the undo button")
 	}
+
 	rows.RemoveAll()
 	expect("emptied list", false, true)
 }

@@ -35,6 +35,7 @@ func summariesOf(o fyne.CanvasObject) (all []*Banner, ok bool) {
 	if !o.Visible() {
 		return nil, true
 	}
+
 	switch o := o.(type) {
 	case Notice:
 		if b := o.Summary(); b != nil {
@@ -50,6 +51,7 @@ func summariesOf(o fyne.CanvasObject) (all []*Banner, ok bool) {
 		}
 		return all, true
 	}
+
 	return nil, false
 }
 
@@ -82,28 +84,33 @@ func (s *NoticeSummary) Update(screen fyne.CanvasObject) {
 	f := findObstacles(screen, screen.Size(), false)
 	s.Hidden = false
 	covering, banners := f.coveringNotices()
+
 	parts := s.arrange(f, banners)
 	if !slices.Equal(parts, s.box.Objects) {
 		s.box.Objects = parts
 		s.box.Refresh()
 		render.Repaint(screen)
 	}
+
 	if parts == nil {
 		covering = nil
 		banners = nil
 		s.Resize(fyne.Size{})
 	}
+
 	s.clampTitles(f.titles)
 	if len(banners) != s.count {
 		s.count = len(banners)
 		s.isExpanded = false
 	}
+
 	for _, n := range f.notices {
 		if isCollapsed := !s.isExpanded && slices.Contains(covering, n); n.Hidden != isCollapsed {
 			n.Hidden = isCollapsed
 			render.Repaint(screen) // Fyne does not know the canvas of a hidden object
 		}
 	}
+
 	s.message.OnPress = func() {
 		s.isExpanded = !s.isExpanded
 		s.Update(screen)
@@ -134,6 +141,7 @@ func (f *obstacles) coveringNotices() (covering []placedNotice, banners []*Banne
 	for _, n := range f.notices {
 		f.controls = slices.DeleteFunc(f.controls, func(b Bounds) bool { return b == n.bounds })
 	}
+
 	var fixed []Bounds
 	for scroll, b := range f.scrolls {
 		fixed = append(fixed, b)
@@ -141,6 +149,7 @@ func (f *obstacles) coveringNotices() (covering []placedNotice, banners []*Banne
 			f.controls = append(f.controls, b)
 		}
 	}
+
 	for _, n := range slices.Backward(f.notices) {
 		own, _ := summariesOf(n.content.object)
 		fixed = append(fixed, n.bounds)
@@ -149,16 +158,19 @@ func (f *obstacles) coveringNotices() (covering []placedNotice, banners []*Banne
 			banners = append(banners, own...)
 		}
 	}
+
 	f.controls = append(f.controls, fixed...)
 	var sorted []*Banner
 	for _, kind := range noticeOrder {
 		sorted = append(sorted, slices.DeleteFunc(slices.Clone(banners), func(b *Banner) bool { return b.kind != kind })...)
 	}
+
 	// A warning may stand for hours, and must not hide the few seconds in which an edit can be undone.
 	i := slices.IndexFunc(sorted, func(b *Banner) bool { return b.kind == BannerSuccess && b.action != nil })
 	if i > 0 && sorted[0].kind == BannerNotice {
 		sorted = slices.Concat(sorted[i:i+1], sorted[:i], sorted[i+1:])
 	}
+
 	return covering, sorted
 }
 
@@ -167,11 +179,13 @@ func (s *NoticeSummary) arrange(f *obstacles, banners []*Banner) []fyne.CanvasOb
 	if len(banners) == 0 {
 		return nil
 	}
+
 	const minTextWidth, minTextWidthBesideButton = 90, 220
 	var whole []string
 	for _, b := range banners {
 		whole = append(whole, b.text.text)
 	}
+
 	text := whole[0]
 	last := banners[len(banners)-1]
 	switch offline := i18n.T("state.offline_short"); {
@@ -182,8 +196,10 @@ func (s *NoticeSummary) arrange(f *obstacles, banners []*Banner) []fyne.CanvasOb
 	case len(banners) > 1:
 		text += " (+" + i18n.FormatNumber(len(banners)-1) + ")"
 	}
+
 	parts := []fyne.CanvasObject{s.message, s.action}
 	gap, buttonWidth := theme.Scaled(4), float32(0)
+
 	width := max(Style{Size: theme.SmallTextSize}.Measure(text).Width+theme.Scaled(2*messageMargin+2), theme.Scaled(minTextWidth))
 	if action := banners[0].action; action != nil {
 		s.action.SetLabel(action.label)
@@ -191,6 +207,7 @@ func (s *NoticeSummary) arrange(f *obstacles, banners []*Banner) []fyne.CanvasOb
 		buttonWidth = s.action.NaturalWidth() + gap
 		width = max(width, theme.Scaled(minTextWidthBesideButton+1)) + buttonWidth
 	}
+
 	area := f.bestGap(min(width, theme.Scaled(messageWidth)))
 	render.Place(s, area.X, area.Y, area.Width, area.Height)
 	switch compact := banners[0].Compact; {
@@ -208,6 +225,7 @@ func (s *NoticeSummary) arrange(f *obstacles, banners []*Banner) []fyne.CanvasOb
 		parts = parts[:1]
 		buttonWidth = 0
 	}
+
 	s.message.set(banners[0], i18n.JoinWithDots(whole...), text)
 	render.Place(s.message, 0, 0, area.Width-buttonWidth, area.Height)
 	render.Place(s.action, area.Width-buttonWidth+gap, 0, max(buttonWidth-gap, 0), area.Height)
@@ -223,6 +241,7 @@ func (s *NoticeSummary) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(mask, -out, -out, size.Width+2*out, size.Height+2*out)
 		s.box.Resize(size)
 	}
+
 	refresh := func() { render.StyleRect(mask, theme.CardBackground, "", 0, theme.SmallCornerRadius) }
 	return render.NewRenderer(s, layout, func() fyne.Size { return fyne.Size{} }, refresh, mask, s.box)
 }
@@ -264,10 +283,12 @@ func (m *ShortMessage) CreateRenderer() fyne.WidgetRenderer {
 		PlaceFocusRing(ring, size)
 		render.Place(m.text, pad, (size.Height-h)/2, size.Width-2*pad, h)
 	}
+
 	refresh := func() {
 		render.StyleRect(background, m.fill, theme.SeparatorColor, 1, theme.CornerRadius)
 		m.PaintFocusRing(ring, theme.CornerRadius+3)
 	}
+
 	return render.NewRenderer(m, layout, func() fyne.Size { return fyne.Size{} }, refresh, ring, background, m.text)
 }
 

@@ -45,16 +45,19 @@ func (h PageHeader) Build(c fyne.Canvas) fyne.CanvasObject {
 	var header *Panel
 	style := StyleTitle
 	padX := float32(24)
+
 	padY := float32(10)
 	if h.IsCompact {
 		style = StyleCardTitle
 		padX = 16
 		padY = 4
 	}
+
 	style.MaxLines = 2
 	if h.OneLineTitle {
 		style.MaxLines = 1
 	}
+
 	length := utf8.RuneCountInString(h.Title)
 	if length > maxWholeTitle {
 		style.Size = theme.CardTitleTextSize
@@ -62,18 +65,22 @@ func (h PageHeader) Build(c fyne.Canvas) fyne.CanvasObject {
 			style.Size = theme.BodyTextSize
 		}
 	}
+
 	if length > maxWholeTitle*style.MaxLines/2 {
 		h.Menu = append(slices.Clip(h.Menu), MenuItem{icons.Info, i18n.T("common.whole_title"), func() { ShowWholeText(header, h.Title) }})
 	}
+
 	titles := Column(0, NewText(h.Title, style), NewText(h.Subtitle, StyleSecondary))
 	if h.Chip != nil {
 		titles.Objects[0] = Row(theme.Gap, -1, titles.Objects[0], h.Chip)
 	}
+
 	if h.Context != "" {
 		context := StyleSecondary
 		context.MaxLines = 1
 		titles.Objects = slices.Insert(titles.Objects, 0, fyne.CanvasObject(NewText(h.Context, context)))
 	}
+
 	row := []fyne.CanvasObject{container.New(headerTitleLayout{}, titles)}
 	titleAt := 0
 	if h.OnBack != nil {
@@ -82,9 +89,11 @@ func (h PageHeader) Build(c fyne.Canvas) fyne.CanvasObject {
 		titleAt = 1
 		padX = padX - 12
 	}
+
 	if !h.IsCompact {
 		row = append(row, h.Actions...)
 	}
+
 	if len(h.Menu) > 0 {
 		row = append(row, NewIconButton(icons.Ellipsis, i18n.T("common.more_actions"), func() {
 			if c := cmp.Or(c, fyne.CurrentApp().Driver().CanvasForObject(header)); c != nil {
@@ -92,12 +101,14 @@ func (h PageHeader) Build(c fyne.Canvas) fyne.CanvasObject {
 			}
 		}).WithoutLabel())
 	}
+
 	top := Row(padY, titleAt, row...)
 	if len(row) > 1 && c != nil && c.Size().Width < theme.Scaled(minWidthForTitleBesideButtons) {
 		row[titleAt] = Column(0)
 		padX = 4
 		top = Column(0, Row(0, titleAt, row...), WithPadding(padX, 0, titles))
 	}
+
 	rows := []fyne.CanvasObject{WithPadding(padX, padY, top)}
 	if h.IsCompact && len(h.Actions) > 0 {
 		rows = append(rows, WithPadding(16, 6, NewWrappingRow(8, h.Actions...)))
@@ -105,6 +116,7 @@ func (h PageHeader) Build(c fyne.Canvas) fyne.CanvasObject {
 	if len(h.Tabs) > 0 {
 		rows = append(rows, WithPadding(padY, 0, newTabRow(h.Tabs, h.SelectedTab, h.OnTab)))
 	}
+
 	header = NewBar(Column(0, append(rows, Divider())...))
 	return header
 }

@@ -69,6 +69,7 @@ func (p *Passage) CreateRenderer() fyne.WidgetRenderer {
 	background := render.NewRect()
 	bar := render.NewRect()
 	ring := render.NewRect()
+
 	layout := func(size fyne.Size) {
 		side := theme.Scaled(passagePadX)
 		text, note := p.heights(size.Width)
@@ -79,6 +80,7 @@ func (p *Passage) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(p.text, side, y, size.Width-2*side, text)
 		render.Place(p.note, side, y+text, size.Width-2*side, note)
 	}
+
 	refresh := func() {
 		fill := fyne.ThemeColorName("")
 		if p.IsHovered() && !p.Disabled() {
@@ -90,11 +92,13 @@ func (p *Passage) CreateRenderer() fyne.WidgetRenderer {
 		p.note.Hidden = !p.isEdited
 		p.PaintFocusRing(ring, theme.CornerRadius+3)
 	}
+
 	minimum := func() fyne.Size {
 		if p.Size().Width <= 0 { // the parent asks for the height once it knows the width
 			return fyne.NewSize(MinWrapWidth, theme.Scaled(passageMinHeight))
 		}
 		return fyne.NewSize(MinWrapWidth, p.HeightFor(max(MinWrapWidth, p.Size().Width)))
 	}
+
 	return render.NewRenderer(p, layout, minimum, refresh, []fyne.CanvasObject{ring, background, bar, p.text, p.note}...)
 }

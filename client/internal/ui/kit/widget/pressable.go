@@ -52,6 +52,7 @@ func (p *Pressable) Tapped(e *fyne.PointEvent) {
 		lastTap.at = e.AbsolutePosition
 		lastTap.time = time.Now()
 	}
+
 	if p.canBePressed() {
 		p.OnPress()
 	}

@@ -54,12 +54,14 @@ func (b *ProgressBar) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		render.Place(part, 0, 0, size.Width*b.fraction, size.Height)
 	}
+
 	refresh := func() {
 		render.StyleRect(background, theme.SeparatorColor, "", 0, 4)
 		render.StyleRect(part, b.color, "", 0, 4)
 		background.Hidden = b.color == ""
 		part.Hidden = b.fraction == 0
 	}
+
 	minSize := func() fyne.Size { return fyne.NewSize(theme.Scaled(40), theme.Scaled(8)) }
 	return render.NewRenderer(b, layout, minSize, refresh, background, part)
 }
@@ -88,6 +90,7 @@ func NewProgressRow(icon icons.Name, title string) *ProgressRow {
 		detail: NewText("", StyleSecondary),
 		bar:    NewProgressBar(),
 	}
+
 	r.cancelButton = NewIconButton(icons.X, i18n.T("common.cancel"), func() { render.CallIfSet(r.OnCancel) })
 	r.retryButton = NewIconButton(icons.RefreshCw, i18n.T("common.retry"), func() { render.CallIfSet(r.OnRetry) })
 	r.ExtendBaseWidget(r)
@@ -101,12 +104,14 @@ func (r *ProgressRow) Set(state ProgressState, fraction float32, detail string) 
 	if same && r.button() == r.visibleButton {
 		return
 	}
+
 	color := map[ProgressState]fyne.ThemeColorName{
 		Running: theme.AccentColor,
 		Done:    theme.PositiveColor,
 		Failed:  theme.NegativeColor,
 		Warning: theme.NoticeColor,
 	}[state]
+
 	r.bar.Set(fraction, color)
 	r.detail.SetText(detail)
 	r.visibleButton = r.button()
@@ -136,23 +141,28 @@ type progressMetrics struct {
 func (r *ProgressRow) measure(width float32) progressMetrics {
 	p := progressMetrics{textX: theme.Scaled(16 + 28 + 14)}
 	p.textWidth = width - p.textX - theme.Scaled(16)
+
 	high := theme.Scaled(28)
 	if b := r.button(); b != nil {
 		p.textWidth -= b.MinSize().Width
 		high = max(high, b.MinSize().Height)
 	}
+
 	if p.textWidth < MinTextWidth {
 		p.textX = theme.Scaled(16)
 		p.textWidth = width - 2*theme.Scaled(16)
 		p.headerHeight = high + theme.Scaled(8)
 	}
+
 	p.textWidth = max(p.textWidth, 1)
 	p.titleHeight = r.title.HeightFor(p.textWidth)
 	p.detailHeight = r.detail.HeightFor(p.textWidth)
+
 	p.height = p.headerHeight + p.titleHeight + p.detailHeight + theme.Scaled(24)
 	if r.state == Running {
 		p.height += theme.Scaled(8 + 8)
 	}
+
 	p.height = max(p.height, theme.Scaled(72))
 	return p
 }
@@ -169,21 +179,25 @@ func (r *ProgressRow) CreateRenderer() fyne.WidgetRenderer {
 		p := r.measure(size.Width)
 		side, middle := theme.Scaled(28), size.Height/2
 		y := (size.Height + p.headerHeight - p.titleHeight - p.detailHeight) / 2
+
 		if p.headerHeight > 0 {
 			middle = theme.Scaled(8) + (p.headerHeight-theme.Scaled(8))/2
 		}
 		if r.state == Running {
 			y -= theme.Scaled(8)
 		}
+
 		render.Place(icon, theme.Scaled(16), middle-side/2, side, side)
 		render.Place(r.title, p.textX, y, p.textWidth, p.titleHeight)
 		render.Place(r.detail, p.textX, y+p.titleHeight, p.textWidth, p.detailHeight)
 		render.Place(r.bar, p.textX, y+p.titleHeight+p.detailHeight+theme.Scaled(6), p.textWidth, theme.Scaled(8))
+
 		for _, b := range []*IconButton{r.cancelButton, r.retryButton} {
 			m := b.MinSize()
 			render.Place(b, size.Width-m.Width-theme.Scaled(8), middle-m.Height/2, m.Width, m.Height)
 		}
 	}
+
 	refresh := func() {
 		border := theme.SeparatorColor
 		ink := theme.AccentColor
@@ -203,6 +217,7 @@ func (r *ProgressRow) CreateRenderer() fyne.WidgetRenderer {
 			name = icons.TriangleAlert
 			detail = detail.Colored(theme.NegativeColor)
 		}
+
 		render.StyleRect(background, theme.CardBackground, border, 1.5, theme.CornerRadius)
 		icon.Set(name, ink)
 		r.detail.SetStyle(detail)
@@ -210,10 +225,12 @@ func (r *ProgressRow) CreateRenderer() fyne.WidgetRenderer {
 		r.cancelButton.Hidden = r.button() != r.cancelButton
 		r.retryButton.Hidden = r.button() != r.retryButton
 	}
+
 	minSize := func() fyne.Size {
 		w := float32(MinWrapWidth)
 		return fyne.NewSize(w, r.HeightFor(max(w, r.Size().Width)))
 	}
+
 	return render.NewRenderer(r, layout, minSize, refresh, background, icon.Raster, r.title, r.detail, r.bar, r.cancelButton, r.retryButton)
 }
 

@@ -27,17 +27,20 @@ func (l *rowLayout) indexOfObjectToStretch(objects []fyne.CanvasObject, width fl
 	if l.stretchedObjectIndex >= 0 && l.stretchedObjectIndex < len(objects) && objects[l.stretchedObjectIndex].Visible() {
 		return l.stretchedObjectIndex
 	}
+
 	at := -1
 	widest := float32(0)
 	if naturalFlowWidth(objects, theme.Scaled(l.gap)) <= width+0.5 {
 		return at
 	}
+
 	for i, o := range objects {
 		if t, ok := o.(*Text); ok && t.Visible() && t.NaturalWidth() > widest {
 			at = i
 			widest = t.NaturalWidth()
 		}
 	}
+
 	return at
 }
 
@@ -56,9 +59,11 @@ func (l *rowLayout) widths(objects []fyne.CanvasObject, width float32) []float32
 			rest -= ws[i]
 		}
 	}
+
 	if stretch >= 0 {
 		ws[stretch] = max(rest-theme.Scaled(l.gap)*float32(max(visible-1, 0)), 0)
 	}
+
 	return ws
 }
 
@@ -67,10 +72,12 @@ func (l *rowLayout) mustWrap(objects []fyne.CanvasObject, width float32) bool {
 	if naturalFlowWidth(objects, theme.Scaled(l.gap)) <= width+0.5 {
 		return false
 	}
+
 	stretch := l.indexOfObjectToStretch(objects, width)
 	if stretch < 0 {
 		return true
 	}
+
 	minimum := min(naturalWidth(objects[stretch]), halfMinStretchWidth+halfMinStretchWidth*theme.Scale())
 	return l.widths(objects, width)[stretch] < min(minimum, width-1)
 }
@@ -93,17 +100,20 @@ func (l *rowLayout) arrangeWrapped(
 		top := y
 		y += gap + flow.arrange(part, width, func(o fyne.CanvasObject, x, dy, w, h float32) { place(o, x, top+dy, w, h) })
 	}
+
 	stretch := l.indexOfObjectToStretch(objects, width)
 	if stretch < 0 {
 		below(objects)
 		return y - gap
 	}
+
 	below(objects[:stretch])
 	o := objects[stretch]
 	h := HeightFor(o, width)
 	place(o, 0, y, width, h)
 	y += h + gap
 	below(objects[stretch+1:])
+
 	return y - gap
 }
 
@@ -111,12 +121,14 @@ func (l *rowLayout) HeightFor(objects []fyne.CanvasObject, width float32) float3
 	if l.mustWrap(objects, width) {
 		return l.arrangeWrapped(objects, width, func(fyne.CanvasObject, float32, float32, float32, float32) {})
 	}
+
 	height := float32(0)
 	for i, w := range l.widths(objects, width) {
 		if objects[i].Visible() {
 			height = max(height, HeightFor(objects[i], w))
 		}
 	}
+
 	return height
 }
 
@@ -136,9 +148,11 @@ func (l *rowLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 		height = max(height, o.MinSize().Height)
 		n = n + 1
 	}
+
 	if l.width > 0 {
 		height = l.HeightFor(objects, l.width)
 	}
+
 	return fyne.NewSize(width+theme.Scaled(l.gap)*float32(max(n-1, 0)), height)
 }
 
@@ -148,6 +162,7 @@ func (l *rowLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 		l.arrangeWrapped(objects, size.Width, render.Place)
 		return
 	}
+
 	x := float32(0)
 	for i, w := range l.widths(objects, size.Width) {
 		o := objects[i]

@@ -95,6 +95,7 @@ func (s *Scroll) isKeepingObjectVisible() bool {
 	if c := fyne.CurrentApp().Driver().CanvasForObject(s); c == nil || c.Focused() != s.trackedFocus {
 		return false
 	}
+
 	above, below := s.distanceOutsideViewport(s.objectToKeepVisible)
 	high := s.objectToKeepVisible.Size().Height
 	return above < high && below < high
@@ -108,6 +109,7 @@ func (s *Scroll) Resize(size fyne.Size) {
 			l.width = size.Width
 		}
 	}
+
 	s.Scroll.Resize(size)
 	if reveal {
 		s.ScrollIntoView(s.objectToKeepVisible)

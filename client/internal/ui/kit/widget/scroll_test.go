@@ -25,6 +25,7 @@ func TestWheelNotchScrollsThreeRows(t *testing.T) {
 			t.Errorf("%s reports %v: scrolled by %v, want %v", c.goos, c.reported, got, c.want)
 		}
 	}
+
 	content := canvas.NewRectangle(nil)
 	content.SetMinSize(fyne.NewSize(100, 5000))
 	s := NewScroll(content)

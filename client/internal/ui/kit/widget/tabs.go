@@ -26,6 +26,7 @@ func newTabRow(labels []string, selected int, onSelected func(int)) *fyne.Contai
 		t.ExtendBaseWidget(t)
 		row.Objects = append(row.Objects, t)
 	}
+
 	return row
 }
 
@@ -63,11 +64,13 @@ func (t *Tab) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(underline, 0, size.Height-thickness, size.Width, thickness)
 		PlaceFocusRing(ring, size)
 	}
+
 	refresh := func() {
 		render.StyleRect(underline, theme.AccentColor, "", 0, 0)
 		underline.Hidden = !t.isSelected
 		t.PaintFocusRing(ring, theme.SmallCornerRadius)
 	}
+
 	minSize := func() fyne.Size { return fyne.NewSize(min(t.NaturalWidth(), MinWrapWidth), theme.ControlSize()) }
 	return render.NewRenderer(t, layout, minSize, refresh, ring, underline, t.label)
 }

@@ -108,6 +108,7 @@ func (t *Text) WrapLines(width float32) []string {
 			return b.lines
 		}
 	}
+
 	now.lines = wrap(t.text, t.style, width)
 	if n := t.style.MaxLines; n > 0 && len(now.lines) > n {
 		last := []rune(now.lines[n-1] + " " + now.lines[n])
@@ -116,6 +117,7 @@ func (t *Text) WrapLines(width float32) []string {
 		}
 		now.lines = append(now.lines[:n-1], strings.TrimSpace(string(last))+"…")
 	}
+
 	t.wrapCache[0], t.wrapCache[1] = now, t.wrapCache[0]
 	return now.lines
 }
@@ -189,9 +191,11 @@ func (t *Text) CreateRenderer() fyne.WidgetRenderer {
 			clamped.style.MaxLines = len(wrapped)
 			wrapped = clamped.WrapLines(free)
 		}
+
 		for len(t.lines) < len(wrapped) {
 			t.lines = append(t.lines, &canvas.Text{})
 		}
+
 		t.lines = t.lines[:len(wrapped)]
 		d.Children = d.Children[:0]
 		h := t.style.Measure("Ặg").Height
@@ -201,6 +205,7 @@ func (t *Text) CreateRenderer() fyne.WidgetRenderer {
 			d.Children = append(d.Children, t.lines[i])
 		}
 	}
+
 	d.OnRefresh = func() {}
 	d.OnMinSize = func() fyne.Size {
 		width := t.Size().Width
@@ -209,6 +214,7 @@ func (t *Text) CreateRenderer() fyne.WidgetRenderer {
 		}
 		return fyne.NewSize(t.minWidth(), t.HeightFor(width))
 	}
+
 	return d.Init()
 }
 
@@ -223,6 +229,7 @@ func wrap(text string, s Style, width float32) []string {
 		}
 		lines = append(lines, wrapParagraph(paragraph, s, width+0.5)...)
 	}
+
 	return lines
 }
 
@@ -241,44 +248,53 @@ func (s Style) fits(text string, width float32) bool {
 		}
 		wide += space
 	}
+
 	return s.Measure(text).Width <= width // repeated spaces count too
 }
 
 func wrapParagraph(paragraph string, s Style, width float32) []string {
 	var lines []string
 	font := s.font()
+
 	line := ""
 	wide := float32(0)
 	space := font.Measure(" ").Width
 	for word := range strings.FieldsSeq(paragraph) {
 		alone := font.Measure(word).Width
 		candidate := word
+
 		length := alone
 		if line != "" {
 			candidate = line + " " + word
 			length = wide + space + length
 		}
+
 		if math.Abs(float64(length-width)) < maxLineWidthEstimateError {
 			length = s.Measure(candidate).Width
 		}
+
 		if length <= width {
 			line = candidate
 			wide = length
 			continue
 		}
+
 		if line != "" {
 			lines = append(lines, line)
 		}
+
 		if alone <= width {
 			line = word
 			wide = alone
 			continue
 		}
+
 		pieces := BreakWord(word, s, width)
 		lines = append(lines, pieces[:len(pieces)-1]...)
 		line = pieces[len(pieces)-1]
 		wide = s.Measure(line).Width
 	}
+
 	return append(lines, line)
 }
 
@@ -294,16 +310,20 @@ func BreakWord(word string, s Style, width float32) []string {
 			wide += font.Measure(string(rest[n])).Width
 			n++
 		}
+
 		// Because of kerning, the sum of single-character widths is only an estimate.
 		for n < len(rest) && s.Measure(string(rest[:n+1])).Width <= width {
 			n++
 		}
+
 		for n > 1 && s.Measure(string(rest[:n])).Width > width {
 			n--
 		}
+
 		pieces = append(pieces, string(rest[:n]))
 		rest = rest[n:]
 	}
+
 	return pieces
 }
 

@@ -36,6 +36,7 @@ func (t *Toolbar) VariantFor(width float32) int {
 			return i
 		}
 	}
+
 	return len(t.builders) - 1
 }
 
@@ -44,6 +45,7 @@ func (t *Toolbar) CreateRenderer() fyne.WidgetRenderer {
 	background := render.NewRect()
 	line := canvas.NewLine(nil)
 	d := &render.Renderer{Size: t.Size}
+
 	d.OnLayout = func(size fyne.Size) {
 		if size.Width <= 0 {
 			return
@@ -55,11 +57,13 @@ func (t *Toolbar) CreateRenderer() fyne.WidgetRenderer {
 		background.Resize(size)
 		d.Children = []fyne.CanvasObject{background, t.variants[index], line}
 	}
+
 	d.OnRefresh = func() {
 		render.StyleRect(background, theme.CardBackground, "", 0, 0)
 		line.StrokeColor = theme.Color(theme.SeparatorColor)
 		line.StrokeWidth = 1
 	}
+
 	d.OnMinSize = func() fyne.Size { return fyne.NewSize(MinWrapWidth, theme.Scaled(NormalHeight)) }
 	return d.Init()
 }

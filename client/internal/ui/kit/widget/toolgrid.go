@@ -36,9 +36,11 @@ func (g *ToolGrid) measure(width float32) (columns int, cell fyne.Size) {
 	if g.minColumns > 1 {
 		return columns, fyne.NewSize(cell.Width, theme.Scaled(NormalHeight))
 	}
+
 	for _, o := range g.cells {
 		cell.Height = max(cell.Height, HeightFor(o, cell.Width))
 	}
+
 	return columns, cell
 }
 
@@ -56,9 +58,11 @@ func (g *ToolGrid) CreateRenderer() fyne.WidgetRenderer {
 			render.Place(o, float32(i%columns)*cell.Width, float32(i/columns)*cell.Height, cell.Width, cell.Height)
 		}
 	}
+
 	minSize := func() fyne.Size {
 		w := theme.Scaled(g.minCellWidth) * float32(g.minColumns)
 		return fyne.NewSize(w, g.HeightFor(max(w, g.Size().Width)))
 	}
+
 	return render.NewRenderer(g, layout, minSize, func() {}, g.cells...)
 }

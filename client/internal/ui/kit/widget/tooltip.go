@@ -36,6 +36,7 @@ func ShowTooltip(text string, at fyne.Position) {
 	if text == "" || tooltip.layer == nil || IsTouchInput() || !theme.HasMouseDensity() {
 		return
 	}
+
 	var timer *time.Timer
 	timer = time.AfterFunc(TooltipDelay, func() {
 		mainthread.Do(func() {
@@ -44,27 +45,32 @@ func ShowTooltip(text string, at fyne.Position) {
 			}
 		})
 	})
+
 	tooltip.timer = timer
 }
 
 func placeTooltip(text string, at fyne.Position) {
 	const maxWidth, padX, padY, pointerHeight = 520, 10, 6, 22
 	box := tooltip.layer
+
 	driver := fyne.CurrentApp().Driver()
 	if c := driver.CanvasForObject(box); c != nil && layer.Top(c) > layer.Message {
 		return // it would be below the dialog
 	}
+
 	words := NewText(text, Style{Size: theme.SecondaryTextSize, Color: theme.TextOnNavigation})
 	panel := NewBar(WithPadding(padX, padY, words)).WithColors(theme.NavigationBackground, "")
 	window := box.Size()
 	w := min(words.NaturalWidth()+theme.Scaled(2*padX)+1, theme.Scaled(maxWidth), window.Width)
 	h := panel.HeightFor(w)
+
 	at = at.Subtract(driver.AbsolutePositionForObject(box))
 	if at.Y+pointerHeight+h <= window.Height {
 		at.Y += pointerHeight
 	} else {
 		at.Y -= h + padY
 	}
+
 	render.Place(panel, max(min(at.X, window.Width-w), 0), max(at.Y, 0), w, h)
 	box.Objects = []fyne.CanvasObject{panel}
 	render.Repaint(box)
@@ -75,6 +81,7 @@ func HideTooltip() {
 	if tooltip.timer == nil {
 		return
 	}
+
 	tooltip.timer.Stop()
 	tooltip.timer = nil
 	if len(tooltip.layer.Objects) > 0 {

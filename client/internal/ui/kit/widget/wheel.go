@@ -18,5 +18,6 @@ func WheelDistance(goos string, reported float32) float32 {
 	case size >= 10*125*25: // Fyne multiplies ten or more notches in one event by 125
 		return reported / (125 * 25) * notch
 	}
+
 	return reported / 25 * notch
 }

@@ -34,6 +34,7 @@ func TestGuardedButtonIgnoresPressAfterLabelChange(t *testing.T) {
 		if pressed != 1 {
 			t.Errorf("pressed %d times within the dead time", pressed)
 		}
+
 		time.Sleep(time.Millisecond)
 		b.Tapped(nil)
 		b.SetEnabled(false)
@@ -56,10 +57,12 @@ func TestDialogBlocksInputBehindIt(t *testing.T) {
 	if !s.IsShown() || below != 0 {
 		t.Errorf("shown %v, pressed below %d", s.IsShown(), below)
 	}
+
 	test.TapCanvas(w.Canvas(), fyne.NewPos(10, 10)) // on the scrim
 	if s.IsShown() || gone != 1 || below != 0 || yes != 0 {
 		t.Errorf("shown %v, dismissed %d, below %d, yes %d", s.IsShown(), gone, below, yes)
 	}
+
 	s.ShowOn(w.Canvas())
 	w.Canvas().OnTypedKey()(&fyne.KeyEvent{Name: fyne.KeyEscape})
 	if s.IsShown() || gone != 2 {
@@ -83,12 +86,14 @@ func TestWrapKeepsAllCharacters(t *testing.T) {
 				}
 			}
 		}
+
 		want := 0
 		for _, r := range text {
 			if r != ' ' {
 				want++
 			}
 		}
+
 		if total != want {
 			t.Errorf("at %v %d letters of %d", width, total, want)
 		}
@@ -99,10 +104,12 @@ func TestScrollContentReportsWrappedHeight(t *testing.T) {
 	long := NewText("một hai ba bốn năm sáu bảy tám chín mười mười một mười hai", StyleBody)
 	s := NewScroll(Column(0, long, NewButton("cuối", ButtonFilled, nil)))
 	showInWindow(t, s, fyne.NewSize(120, 100))
+
 	want := long.HeightFor(120) + ButtonHeightNormal
 	if got := s.Content.Size().Height; max(got-want, want-got) > 1 {
 		t.Errorf("scrolled height %v, want %v", got, want)
 	}
+
 	s.Dragged(&fyne.DragEvent{Dragged: fyne.NewDelta(0, -40)})
 	if s.Offset.Y != 40 {
 		t.Errorf("dragged to %v", s.Offset.Y)

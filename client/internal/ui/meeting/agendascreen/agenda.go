@@ -104,27 +104,33 @@ func (v *Page) Model() any {
 	if v.Shell.NeedsFullRedraw() {
 		v.list.forgetCards() // the language, scale or theme may have changed
 	}
+
 	if id := currentOrNextItem(v.view).ID; id != v.openingItem && (v.openingItem == "" || v.Shell.NeedsFullRedraw()) {
 		v.openingItem = id
 		v.list.reveal(v.SelectedItem().ID)
 	}
+
 	v.section = v.tabSection()
 	v.serviceCalls = v.ServiceCallSection(v.MeetingID)
 	v.speakingNote = v.SpeakingNoteSection(v.MeetingID, v.SelectedItem().ID)
 	m := v.view
 	m.Now = time.Time{}
+
 	m.Items = make([]agenda.ItemRow, len(v.view.Items))
 	for i, row := range v.view.Items {
 		m.Items[i] = roundItemTimeAndProgress(row)
 	}
+
 	model := []any{m, v.tab, v.chosenItem, v.showsItem, v.section.Model, v.serviceCalls.Model, v.floorControls.Model(),
 		v.speakingNote.Model, v.Requests.Announcements(v.MeetingID), v.Shell.Window.Canvas().Size().Width}
 	if v.desk != nil {
 		model = append(model, v.deskModel())
 	}
+
 	for _, item := range v.menu() {
 		model = append(model, item.Label)
 	}
+
 	return model
 }
 
@@ -134,15 +140,18 @@ func currentOrNextItem(m agenda.MeetingView) agenda.ItemRow {
 	if len(m.Items) == 0 {
 		return agenda.ItemRow{}
 	}
+
 	at := slices.IndexFunc(m.Items, func(i agenda.ItemRow) bool { return i.IsCurrent })
 	if at < 0 && m.Phase != meeting.Closed {
 		at = slices.IndexFunc(m.Items, func(i agenda.ItemRow) bool {
 			return i.CanReadDocuments && (i.State == meeting.Waiting || i.State == meeting.Suspended)
 		})
 	}
+
 	if at < 0 {
 		at = slices.IndexFunc(m.Items, func(i agenda.ItemRow) bool { return i.CanReadDocuments })
 	}
+
 	return m.Items[max(at, 0)]
 }
 
@@ -192,6 +201,7 @@ func (v *Page) buildBody() fyne.CanvasObject {
 	case v.showsItem:
 		return v.buildItem()
 	}
+
 	return v.buildList()
 }
 
@@ -214,9 +224,11 @@ func (v *Page) buildNotices() []fyne.CanvasObject {
 	case m.CurrentItemHidden:
 		state = i18n.T("state.restricted_now")
 	}
+
 	if state != "" {
 		out = append(out, widget.NewBanner(widget.BannerInfo, state, "", nil))
 	}
+
 	return slices.DeleteFunc(append(out, v.serviceCalls.Draw()...), func(o fyne.CanvasObject) bool { return o == nil })
 }
 
@@ -243,6 +255,7 @@ func (v *Page) roleLabel() string {
 	case v.view.Me.Member:
 		return i18n.T("role.member")
 	}
+
 	return i18n.T("role.delegate")
 }
 
@@ -261,5 +274,6 @@ func (v *Page) buildLoadingPlaceholder() []fyne.CanvasObject {
 	case v.view.Status.ConnState == session.ConnOffline:
 		return append(out, widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("meetings.offline_help"), nil))
 	}
+
 	return append(out, widget.EmptyState(icons.Calendar, i18n.T("common.loading"), "", nil))
 }

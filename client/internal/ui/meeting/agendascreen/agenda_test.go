@@ -23,6 +23,7 @@ func TestAgendaRebuildsOnlyChangedItem(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	v := newAgendaPage(areaUnderTest(s), "m")
 	s.Push(v)
+
 	cards := func() (out []*widget.Card) {
 		for _, i := range f.MeetingView.Items {
 			card, ok := v.list.rows[i.ID].card.(*widget.Card)
@@ -33,19 +34,23 @@ func TestAgendaRebuildsOnlyChangedItem(t *testing.T) {
 		}
 		return out
 	}
+
 	before := cards()
 	f.MeetingView.Items = slices.Clone(f.MeetingView.Items)
 	f.MeetingView.Items[1].Title = "Tên khác"
 	s.Update()
+
 	after := cards()
 	for i := range before {
 		if saved := before[i] == after[i]; saved != (i != 1) {
 			t.Errorf("item %d: card reused = %v", i+1, saved)
 		}
 	}
+
 	if got := after[1].Data().Title; got != "Tên khác" {
 		t.Errorf("item title = %q", got)
 	}
+
 	caption := after[0].Data().Subtitle
 	i18n.SetLanguage(i18n.English)
 	s.RunQueuedWork()
@@ -65,11 +70,13 @@ func TestCheckInWithOneTap(t *testing.T) {
 	if s.ShowsText(i18n.T("attendance.title")) {
 		t.Error("a delegate is offered the attendance list")
 	}
+
 	f.MeetingView.CheckIn = agenda.CheckInStatus{
 		CanCheckIn: true,
 		Presence:   attendance.Present,
 		Since:      time.Date(2026, 11, 23, 7, 52, 0, 0, time.Local),
 	}
+
 	s.Update()
 	if s.ShowsText(i18n.T("attendance.i_am_here")) || !s.ShowsText(i18n.T("attendance.noted", "07:52")) {
 		t.Error("the check-in is not confirmed")
@@ -85,6 +92,7 @@ func TestConsoleButtonHasPrimaryStyleBeforeMeetingOpens(t *testing.T) {
 		}
 		return 0, false
 	}
+
 	for _, size := range []fyne.Size{screentest.TabletSize, screentest.PhoneSize} {
 		f := screentest.SignedInFake()
 		f.MeetingView.Phase = meeting.Published
@@ -98,6 +106,7 @@ func TestConsoleButtonHasPrimaryStyleBeforeMeetingOpens(t *testing.T) {
 		if k, ok := kind(s, i18n.T("chair.title")); !ok || k != widget.ButtonFilled {
 			t.Errorf("chair's button: kind %v, found %t", k, ok)
 		}
+
 		f.MeetingView.IsChair = false
 		s.Update()
 		if k, ok := kind(s, i18n.T("desk.title")); !ok || k != widget.ButtonTinted {
@@ -115,6 +124,7 @@ func TestAgendaShowsBreakEndTime(t *testing.T) {
 	if !s.ShowsText(i18n.T("meetings.paused")) {
 		t.Error("a break without an end time is not shown")
 	}
+
 	f.MeetingView.BreakEndsAt = screentest.SampleMeetingTime.Add(15 * time.Minute)
 	s.Update()
 	if want := i18n.T("meetings.paused_until", datefmt.Time(f.MeetingView.BreakEndsAt.Local())); !s.ShowsText(want) {
@@ -133,6 +143,7 @@ func TestNoRedrawWhenModelIsUnchanged(t *testing.T) {
 	if s.LastDrawnObject() != before {
 		t.Error("an invisible change of one second caused a redraw")
 	}
+
 	f.MeetingView.Items[1].UsedTime += time.Minute
 	s.Update()
 	if s.LastDrawnObject() == before {
@@ -158,6 +169,7 @@ func TestPageDownloadProgressDoesNotRedraw(t *testing.T) {
 	f := screentest.SignedInFake()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
+
 	drawn := 0
 	before := s.LastDrawnObject()
 	for page := range 101 {
@@ -170,6 +182,7 @@ func TestPageDownloadProgressDoesNotRedraw(t *testing.T) {
 			before = s.LastDrawnObject()
 		}
 	}
+
 	if drawn < 1 || drawn > 5 {
 		t.Errorf("redrawn %d times while 100 pages loaded", drawn)
 	}

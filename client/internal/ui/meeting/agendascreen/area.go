@@ -71,13 +71,16 @@ func (a *Area) OpenItem(meetingID string, item meeting.ItemID) {
 			page = v
 		}
 	}
+
 	if page == nil {
 		page = newAgendaPage(a, meetingID)
 		a.Shell.Push(page)
 	}
+
 	for a.Shell.TopView() != shell.View(page) {
 		a.Shell.Pop()
 	}
+
 	page.selectItem(item)
 	page.list.reveal(item)
 	a.Shell.Redraw()

@@ -30,6 +30,7 @@ func fakeWithLongAgenda() *screentest.Fake {
 			Documents:           screentest.SampleDocuments(id),
 		})
 	}
+
 	return f
 }
 
@@ -40,22 +41,26 @@ func BenchmarkAgenda(b *testing.B) {
 	b.Cleanup(mainthread.ReplaceRunner(func(f func()) { f() }))
 	w := test.NewWindow(nil)
 	w.Resize(screentest.TabletSize)
+
 	f := fakeWithLongAgenda()
 	for i := len(f.MeetingView.Items); i < 200; i++ {
 		item := f.MeetingView.Items[0]
 		item.ID = meeting.ItemID(fmt.Sprint("i", i))
 		f.MeetingView.Items = append(f.MeetingView.Items, item)
 	}
+
 	f.MeetingView.Items[0].Documents = nil // covers would be delivered on another goroutine
 	s := screentest.StartAppInWindow(f, w, screentest.VietnameseOptions(1))
 	b.Cleanup(s.Close)
 	s.OpenAgenda("m")
+
 	b.Run("changed", func(b *testing.B) {
 		for b.Loop() {
 			f.MeetingView.Status.CachedDocuments++
 			s.Update()
 		}
 	})
+
 	b.Run("unchanged", func(b *testing.B) {
 		for b.Loop() {
 			s.Update()

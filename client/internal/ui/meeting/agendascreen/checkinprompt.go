@@ -16,6 +16,7 @@ func (a *Area) AddCheckInPrompt(pending func() string) {
 		checkIn := func() { a.sendCheckIn(meetingID) }
 		title := i18n.T("attendance.not_yet_me")
 		label := i18n.T(string(stepCheckIn))
+
 		return widget.NewPanel(widget.Column(10,
 			widget.NewText(title, widget.StyleStrong),
 			widget.NewWrappingRow(

@@ -31,6 +31,7 @@ func (v *Page) refreshDesk() {
 	} else if v.desk == nil {
 		v.openDesk()
 	}
+
 	if v.view.Exists && !slices.ContainsFunc(v.tabs(), func(t tabInfo) bool { return t.id == v.tab }) {
 		v.tab = TabAgenda
 	}
@@ -51,10 +52,12 @@ func (v *Page) openDesk() {
 			}
 		}
 	})
+
 	d.tabs[TabAgenda], d.tabs[TabPeople], d.tabs[TabInvitation] = d.Tabs()
 	for id, create := range v.NewDeskTab {
 		d.tabs[id] = create(v.MeetingID, func() { v.ShowTab(id) })
 	}
+
 	v.desk = d
 }
 
@@ -62,11 +65,13 @@ func (v *Page) closeDesk() {
 	if v.desk == nil {
 		return
 	}
+
 	for _, tab := range v.desk.tabs {
 		if t, ok := tab.(interface{ Close() }); ok {
 			t.Close()
 		}
 	}
+
 	v.desk.Close()
 	v.desk = nil
 }
@@ -83,6 +88,7 @@ func (v *Page) deskTab() pane.Tab {
 func (v *Page) deskModel() any {
 	m, step := v.view, v.deskStep()
 	v.serviceCalls = v.ServiceCallSection(v.MeetingID)
+
 	model := []any{
 		m.Title,
 		m.Phase,
@@ -108,9 +114,11 @@ func (v *Page) deskModel() any {
 	if m.Status.ConnState == session.ConnOffline { // the banner counts them
 		model = append(model, m.Status.PendingCommands)
 	}
+
 	for _, item := range v.menu() {
 		model = append(model, item.Label)
 	}
+
 	return model
 }
 
@@ -138,11 +146,14 @@ func (v *Page) deskStep() pane.Step {
 				return signing // issuing the invitation also sends it
 			}
 		}
+
 		if step.Run == nil {
 			step = v.proceedingsStep("attendance.title", step.Missing)
 		}
+
 		return step
 	}
+
 	return pane.Step{}
 }
 
@@ -153,12 +164,14 @@ func (v *Page) stepAfterClosing() (step pane.Step) {
 			step = t.NextStep()
 		}
 	}
+
 	reminder := func(id Tab) string {
 		if t, ok := v.desk.tabs[id].(interface{ Reminder() string }); ok {
 			return t.Reminder()
 		}
 		return ""
 	}
+
 	step.Missing = cmp.Or(reminder(TabProceedings), step.Missing, reminder(TabDocuments))
 	return step
 }
@@ -176,6 +189,7 @@ func (v *Page) proceedingsStep(labelKey, missing string) pane.Step {
 	case v.tab == TabProceedings:
 		return pane.Step{}
 	}
+
 	return pane.Step{Label: i18n.T(labelKey), Missing: missing, Run: func() { v.ShowTab(TabProceedings) }}
 }
 
@@ -187,6 +201,7 @@ func (v *Page) deskActions(step pane.Step) (out []fyne.CanvasObject) {
 		style.Align = fyne.TextAlignTrailing
 		out = append(out, widget.NewText(step.Missing, style))
 	}
+
 	if step.Run != nil {
 		out = append(out, widget.NewButton(i18n.T("desk.next_step", step.Label), widget.ButtonFilled, func() {
 			if now := v.deskStep(); now.Label == step.Label && now.Run != nil {
@@ -194,6 +209,7 @@ func (v *Page) deskActions(step pane.Step) (out []fyne.CanvasObject) {
 			}
 		}))
 	}
+
 	return out
 }
 
@@ -210,10 +226,12 @@ func (v *Page) addDeskTitle(h *widget.PageHeader) {
 	if v.desk == nil {
 		return
 	}
+
 	kind := widget.ChipNeutral
 	if v.view.Phase == meeting.Open {
 		kind = widget.ChipPositive
 	}
+
 	h.Subtitle = ""
 	h.Context = i18n.Join(" › ", i18n.T("meetings.title"), v.view.BodyName)
 	h.Chip = widget.NewChip(i18n.T(v.view.PhaseTranslationKey), kind)

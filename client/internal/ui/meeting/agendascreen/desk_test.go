@@ -34,6 +34,7 @@ func deskCase(name string, view func() desk.MeetingEditorView, tab Tab) (screent
 	o := screentest.VietnameseOptions(1)
 	d.InvitationEmails = desktest.SampleInvitations()
 	o.Preferences.Mouse = true
+
 	o.Consoles.MeetingDesk = func(
 		id string,
 		_ fyne.Window,
@@ -59,6 +60,7 @@ func deskCase(name string, view func() desk.MeetingEditorView, tab Tab) (screent
 		},
 			id, deskscreen.Options{NavigationCallbacks: nav, ShowTab: show, Files: desktest.DialogWithTwoFiles})
 	}
+
 	fake := func() *screentest.Fake {
 		f := screentest.SignedInFake()
 		f.MeetingView = d.View.MeetingView
@@ -67,6 +69,7 @@ func deskCase(name string, view func() desk.MeetingEditorView, tab Tab) (screent
 		f.MeetingView.ParticipantCount = 5
 		return f
 	}
+
 	return screentest.Case{Name: name, Fake: fake, Options: o, Size: deskSize, Setup: func(s *screentest.Harness) {
 		s.OpenAgenda("m")
 		s.TopView().(*Page).ShowTab(tab)
@@ -89,6 +92,7 @@ func TestSecretaryAlwaysHasOneNextStep(t *testing.T) {
 	d.InvitationEmails = protocol.Invitations{}
 	s := screentest.New(t, c.Fake(), c.Options, c.Size)
 	c.Setup(s)
+
 	for _, step := range []struct {
 		phase meeting.Phase
 		key   string
@@ -102,12 +106,14 @@ func TestSecretaryAlwaysHasOneNextStep(t *testing.T) {
 		s.Fake.MeetingView.Phase = step.phase
 		d.View.Phase = step.phase
 		page.ShowTab(TabAgenda)
+
 		filled := slices.DeleteFunc(screentest.FindAll[*widget.Button](s), func(b *widget.Button) bool {
 			return b.Kind() != widget.ButtonFilled
 		})
 		if len(filled) != 1 || filled[0].Label() != i18n.T("desk.next_step", i18n.T(step.key)) {
 			t.Fatalf("%s: %d filled buttons, want only %q", step.phase, len(filled), i18n.T(step.key))
 		}
+
 		filled[0].OnTapped()
 		if page.Tab() != step.tab {
 			t.Errorf("%s: the step leads to the tab %q", step.phase, page.Tab())
@@ -148,12 +154,14 @@ func TestOnlyAnAuditorIsLedFromADocumentToWhoOpenedIt(t *testing.T) {
 		c.Setup(s)
 		doc := d.View.Items[0].Documents[0]
 		menu := screentest.FindAll[*table.Table](s)[0].Menu([]string{string(d.View.Items[0].ID) + "/" + string(doc.ID)})
+
 		at := slices.IndexFunc(menu, func(item widget.MenuItem) bool { return item.Label == i18n.T("audit.who_opened") })
 		if at >= 0 != want {
 			t.Fatalf("%s is offered the log: %t", role, at >= 0)
 		} else if !want {
 			continue
 		}
+
 		menu[at].Run()
 		if d.RequestsTo(protocol.ReadAuditLog)[0].Query("text") != doc.Hash {
 			t.Errorf("the log is not limited to the file %q", doc.Hash)

@@ -43,6 +43,7 @@ func nextStep(m agenda.MeetingView) step {
 	case hasPresentedPage(m):
 		return stepFollow
 	}
+
 	return stepNone
 }
 
@@ -61,9 +62,11 @@ func (v *Page) menu() (out []widget.MenuItem) {
 			out = append(out, widget.MenuItem{Icon: icon, Label: i18n.T(string(key)), Run: func() { open(v.MeetingID) }})
 		}
 	}
+
 	for _, t := range v.tabs() {
 		add(v.Shell.IsCompact() && t.id != v.tab, t.icon, step(t.labelKey), func(string) { v.ShowTab(t.id) })
 	}
+
 	m := v.view
 	calls := v.Requests.AssistanceRequests(v.MeetingID)
 	add(m.Status.TotalDocuments > 0, icons.Search, "search.title", v.OpenSearch)
@@ -76,14 +79,17 @@ func (v *Page) menu() (out []widget.MenuItem) {
 	add(!questions.CanAsk && len(questions.Refused) > 0, icons.Send, "question.title", v.OpenQuestions)
 	add(calls.CanRequestAssistance || calls.CanHandleRequests, icons.Bell, "service.title", v.OpenServiceCalls)
 	add(m.IsChair, icons.LayoutGrid, stepChair, v.OpenChairConsole)
+
 	if v.desk != nil {
 		add(v.tab != TabNotes, notesTab.icon, step(notesTab.labelKey), func(string) { v.ShowTab(TabNotes) })
 		out = append(out, v.desk.Menu()...)
 	}
+
 	add(m.IsSecretary, icons.List, stepPrepare, v.LoadDesk)
 	add(m.IsSecretary && m.Phase != meeting.Draft, icons.Pencil, "notes.title", v.OpenMinutes)
 	add(v.RollCall.CanRecuse(v.MeetingID), icons.TriangleAlert, "recusal.title", v.OpenRecusals)
 	add(!m.IsProjector && v.desk == nil, icons.Download, "export.title", v.OpenExports)
+
 	return out
 }
 
@@ -110,9 +116,11 @@ func (v *Page) buildActions() (buttons []fyne.CanvasObject, menu []widget.MenuIt
 		}
 		return slices.Insert(actions, max(len(actions)-1, 0), buttons...), v.withSpeakAction(menu)
 	}
+
 	if next := nextStep(v.view); next != stepNone {
 		take(next, widget.ButtonFilled)
 	}
+
 	if speak := v.floorControls.Action(); speak.Run != nil {
 		if len(buttons) < v.maxButtons() {
 			buttons = append(buttons, widget.NewButton(speak.Label, widget.ButtonTinted, speak.Run).WithIcon(speak.Icon))
@@ -120,9 +128,11 @@ func (v *Page) buildActions() (buttons []fyne.CanvasObject, menu []widget.MenuIt
 			menu = slices.Insert(menu, 0, speak)
 		}
 	}
+
 	if len(buttons) < v.maxButtons() {
 		take(stepPrepare, widget.ButtonTinted)
 	}
+
 	slices.Reverse(buttons)
 	return buttons, menu
 }
@@ -153,11 +163,13 @@ func (v *Page) buildBars() (header, footer fyne.CanvasObject) {
 	if v.hasStepBack() {
 		h.OnBack = v.Shell.GoBack
 	}
+
 	v.addTabs(&h)
 	reserved := float32(v.maxButtons() * buttonSlotWidth)
 	if v.view.IsChair || v.view.IsSecretary { // their labels are longer
 		reserved = float32(v.maxButtons() * staffButtonSlotWidth)
 	}
+
 	switch {
 	case v.desk != nil && v.isWiderThan(pane.MinWidthForSidebar):
 		h.Actions = buttons
@@ -174,12 +186,14 @@ func (v *Page) buildBars() (header, footer fyne.CanvasObject) {
 				slices.Reverse(buttons)
 			}
 		}
+
 		footer = widget.NewBar(widget.Column(
 			0,
 			widget.Divider(),
 			widget.WithPadding(10, 10, pane.EqualColumnsOrStack(10, 150, buttons...)),
 		))
 	}
+
 	return v.Shell.Header(h), footer
 }
 
@@ -198,5 +212,6 @@ func scheduleText(m agenda.MeetingView) string {
 	default:
 		change = i18n.Join(": ", i18n.T("schedule.moved"), moved.Reason)
 	}
+
 	return i18n.Join("\n", display.JoinWithDots(display.FormatSchedule(m.Starts, m.Ends), m.Place, phase), change)
 }

@@ -22,10 +22,12 @@ import (
 func (v *Page) buildItem() fyne.CanvasObject {
 	i := v.SelectedItem()
 	m := v.view
+
 	padding := float32(24)
 	if v.Shell.IsCompact() {
 		padding = 16
 	}
+
 	objects := []fyne.CanvasObject{widget.Column(2,
 		widget.NewText(itemCaption(i), widget.StyleSecondary), widget.NewText(display.ItemTitle(i), widget.StyleCardTitle))}
 	if i.ReasonPostponedOrWithdrawn != "" {
@@ -34,14 +36,17 @@ func (v *Page) buildItem() fyne.CanvasObject {
 			widget.StyleBody,
 		))
 	}
+
 	objects = append(objects, v.buildDocuments(i)...)
 	objects = append(objects, v.speakingNote.Draw()...)
 	for _, vote := range i.Votes {
 		objects = append(objects, voteCard(vote, func() { v.Shell.OpenVote(vote.VoteRef) }))
 	}
+
 	if card := v.ConclusionCard(v.MeetingID, i, m.Phase == meeting.Closed && m.CancellationReason == ""); card != nil {
 		objects = append(objects, card)
 	}
+
 	if i.IsCurrent && i.CanReadDocuments {
 		data := widget.CardData{Badge: widget.Badge{Icon: icons.Clock}, Title: itemTimeLeft(i)}
 		if name := m.Presenting.PresenterName; m.Presenting.PresenterIsAbsent {
@@ -51,6 +56,7 @@ func (v *Page) buildItem() fyne.CanvasObject {
 		}
 		objects = append(objects, v.withFollowButton(widget.NewCard(data, nil)))
 	}
+
 	pane.SetScrollContent(v.scroll, widget.WithPadding(padding, 20, widget.Column(theme.Gap, append(objects, v.section.Draw()...)...)))
 	return v.scroll
 }
@@ -87,10 +93,12 @@ func (v *Page) buildDocuments(i agenda.ItemRow) []fyne.CanvasObject {
 	case len(i.Documents) == 0:
 		return []fyne.CanvasObject{widget.NewText(i18n.T("agenda.no_documents"), widget.StyleSecondary)}
 	}
+
 	size := fyne.NewSize(148, 178)
 	if v.isWiderThan(minLargeCoverWidth) {
 		size = fyne.NewSize(186, 222)
 	}
+
 	tiles := widget.NewWrappingRow(20)
 	tileSize := &fyne.Size{Width: theme.Scaled(size.Width)}
 	out := []fyne.CanvasObject{tiles}
@@ -104,6 +112,7 @@ func (v *Page) buildDocuments(i agenda.ItemRow) []fyne.CanvasObject {
 		tileSize.Height = max(tileSize.Height, tile.MinSize().Height)
 		tiles.Objects = append(tiles.Objects, container.New(tileLayout{tileSize}, tile))
 	}
+
 	return out
 }
 
@@ -113,6 +122,7 @@ func (v *Page) documentCaption(d agenda.DocumentRow) fyne.CanvasObject {
 	if d.AddedAfterClose {
 		facts = append(facts, i18n.T("agenda.afterwards"))
 	}
+
 	switch {
 	case d.IsErased:
 		facts = []string{i18n.T("erase.chip")}
@@ -125,10 +135,12 @@ func (v *Page) documentCaption(d agenda.DocumentRow) fyne.CanvasObject {
 	case d.HasOpenedLatest():
 		facts = append(facts, i18n.T("reading_list.read_to", d.LastReadPage))
 	}
+
 	line := []fyne.CanvasObject{widget.NewText(display.JoinWithDots(facts...), widget.StyleSecondary)}
 	if d.HasUnreadVersion() && !d.IsErased {
 		line = append(line, widget.NewChip(i18n.T("reading_list.version"), widget.ChipAccent))
 	}
+
 	return widget.Column(2, widget.NewText(d.Title, widget.Style{MaxLines: 2}), widget.NewWrappingRow(6, line...))
 }
 
@@ -142,6 +154,7 @@ func itemTimeLeft(item agenda.ItemRow) string {
 	case used > planned:
 		return i18n.T("overview.over", used-planned, planned)
 	}
+
 	return i18n.T("overview.left", planned-used, planned)
 }
 
@@ -155,6 +168,7 @@ func voteCard(v agenda.ItemVote, onTap func()) fyne.CanvasObject {
 		Title:       display.TruncateForPreview(v.Question),
 		ShowChevron: true,
 	}
+
 	switch {
 	case v.IsUndecided:
 		data.Title = i18n.Join(": ", i18n.T("vote.title"), data.Title)
@@ -169,9 +183,11 @@ func voteCard(v agenda.ItemVote, onTap func()) fyne.CanvasObject {
 	case v.NeedsOpinion:
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("vote.ahead.waits"), widget.ChipWaiting)}
 	}
+
 	if !v.ResultAnnounced && !v.Deadline.IsZero() {
 		end := v.Deadline.Local()
 		data.Subtitle = i18n.T("vote.ahead.until", datefmt.Time(end)+", "+i18n.FormatDate(end))
 	}
+
 	return widget.NewCard(data, onTap)
 }

@@ -18,12 +18,14 @@ func (splitLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	width := min(theme.Scaled(maxListWidth), max(theme.Scaled(minListWidth), float32(int(size.Width*0.42))))
 	list := float32(0)
 	line := width
+
 	detail := width
 	if theme.LeftHanded() {
 		list = size.Width - width
 		line = size.Width - width
 		detail = 0
 	}
+
 	render.Place(objects[0], list, 0, width, size.Height)
 	render.Place(objects[1], line, 0, 1, size.Height)
 	render.Place(objects[2], detail, 0, size.Width-width, size.Height)

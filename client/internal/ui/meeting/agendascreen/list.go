@@ -70,6 +70,7 @@ func (l *itemList) keepPosition(items []agenda.ItemRow) {
 	if l.anchor != "" || l.scroll.Offset.Y == 0 {
 		return
 	}
+
 	for _, i := range items {
 		row, ok := l.rows[i.ID]
 		if !ok {
@@ -87,6 +88,7 @@ func (l *itemList) Layout(_ []fyne.CanvasObject, size fyne.Size) {
 	if size.Width <= 0 || size.Height <= 0 {
 		return
 	}
+
 	l.scroll.Resize(size)
 	if row, ok := l.rows[l.anchor]; ok {
 		if l.isRevealing && row.card.Position().Y < size.Height/3 {
@@ -97,6 +99,7 @@ func (l *itemList) Layout(_ []fyne.CanvasObject, size fyne.Size) {
 		end := l.scroll.Content.MinSize().Height - size.Height
 		l.scroll.ScrollToOffset(fyne.NewPos(0, max(min(row.card.Position().Y-l.anchorY, end), 0)))
 	}
+
 	l.anchor = ""
 	l.isRevealing = false
 }
@@ -106,12 +109,14 @@ func (v *Page) buildList() fyne.CanvasObject {
 	l := v.list
 	l.keepPosition(m.Items)
 	var objects []fyne.CanvasObject
+
 	addLine := func(text string) {
 		objects = append(objects, widget.WithPadding(12, 4, widget.NewText(text, widget.StyleSecondary)))
 	}
 	if v.Shell.IsCompact() {
 		addLine(scheduleText(m))
 	}
+
 	rows := make(map[meeting.ItemID]listRow, len(m.Items))
 	starts := plannedStarts(m)
 	selected := v.SelectedItem().ID
@@ -119,15 +124,18 @@ func (v *Page) buildList() fyne.CanvasObject {
 		row := l.rows[i.ID]
 		model := newRowModel(i, starts[n], i.ID == selected)
 		model.badge.IsCurrent = i.IsCurrent || model.isSelected && m.CurrentItem == ""
+
 		if model != row.model {
 			row = listRow{model, model.build(func() { v.selectItem(i.ID) })}
 		}
+
 		rows[i.ID] = row
 		objects = append(objects, row.card)
 		if i.ID == v.openingItem && i.CanReadDocuments && !v.isWiderThan(minSplitWidth) {
 			objects = append(objects, v.buildDocumentLinks(i)...)
 		}
 	}
+
 	switch st := m.Status; {
 	case len(m.Items) == 0:
 		objects = append(objects, widget.EmptyState(icons.List, i18n.T("agenda.empty"), "", nil))
@@ -136,6 +144,7 @@ func (v *Page) buildList() fyne.CanvasObject {
 	case st.ConnState == session.ConnLive && st.CachedDocuments < st.TotalDocuments:
 		addLine(i18n.T("state.loading_of", st.CachedDocuments+1, st.TotalDocuments))
 	}
+
 	l.rows = rows
 	pane.SetScrollContent(l.scroll, widget.WithPadding(10, 10, widget.Column(0, objects...)))
 	return container.New(l, l.scroll)
@@ -151,6 +160,7 @@ func (v *Page) buildDocumentLinks(i agenda.ItemRow) (out []fyne.CanvasObject) {
 		}
 		out = append(out, widget.Indent(subItemIndent, widget.NewCard(data, func() { v.OpenDocument(v.MeetingID, d) })))
 	}
+
 	return out
 }
 
@@ -165,6 +175,7 @@ func newRowModel(i agenda.ItemRow, start time.Time, isSelected bool) rowModel {
 	if !start.IsZero() {
 		m.subtitle = display.JoinWithDots(datefmt.Time(start.Local()), m.subtitle)
 	}
+
 	switch {
 	case slices.ContainsFunc(i.Votes, func(v agenda.ItemVote) bool { return v.NeedsOpinion }):
 		m.chipKey = "vote.ahead.waits"
@@ -176,6 +187,7 @@ func newRowModel(i agenda.ItemRow, start time.Time, isSelected bool) rowModel {
 		m.chipKey = "reading_list.version"
 		m.chipKind = widget.ChipAccent
 	}
+
 	return m
 }
 
@@ -194,6 +206,7 @@ func (m rowModel) build(onTap func()) fyne.CanvasObject {
 	if m.isSubItem {
 		return widget.Indent(subItemIndent, widget.NewCard(data, onTap))
 	}
+
 	return widget.NewCard(data, onTap)
 }
 
@@ -210,6 +223,7 @@ func itemSummary(i agenda.ItemRow) string {
 	case i.PlannedTime > 0:
 		return i18n.T("agenda.minutes", int(i.PlannedTime/time.Minute))
 	}
+
 	return i18n.T(i.StateTranslationKey)
 }
 
@@ -221,6 +235,7 @@ func plannedStarts(m agenda.MeetingView) []time.Time {
 	if next.IsZero() || m.HasSeveralSittings {
 		return out
 	}
+
 	for n, i := range m.Items {
 		if i.State == meeting.Postponed || i.State == meeting.Withdrawn {
 			continue
@@ -230,5 +245,6 @@ func plannedStarts(m agenda.MeetingView) []time.Time {
 			break
 		}
 	}
+
 	return out
 }

@@ -22,6 +22,7 @@ import (
 func TestNextStep(t *testing.T) {
 	type view = agenda.MeetingView
 	invited := agenda.InvitationStatus{CanAnswer: true}
+
 	arrived := agenda.CheckInStatus{CanCheckIn: true}
 	answered := agenda.InvitationStatus{CanAnswer: true, Answer: meeting.RSVP{Reply: meeting.Coming}}
 	shown := screentest.SamplePresentingView()
@@ -93,12 +94,14 @@ func TestCheckInPassesTheFocusToTheNextStep(t *testing.T) {
 	f.MeetingView.Presenting = screentest.SamplePresentingView()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
+
 	for _, b := range screentest.FindAll[*widget.Button](s) {
 		if b.Label() == i18n.T(string(stepCheckIn)) {
 			s.Window.Canvas().Focus(b)
 			b.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
 		}
 	}
+
 	f.MeetingView.CheckIn.Presence = attendance.Present
 	s.Update()
 	if b, ok := s.Window.Canvas().Focused().(*widget.Button); !ok || b.Label() != i18n.T(string(stepFollow)) {
@@ -123,6 +126,7 @@ func TestCurrentItemIsVisibleAndStaysInPlace(t *testing.T) {
 			s.OpenAgenda("m")
 			list := s.TopView().(*Page).list
 			card := list.rows["i29"].card
+
 			top := topOf(card)
 			if y := top - topOf(list.scroll); y < 0 || y+card.Size().Height > list.scroll.Size().Height {
 				t.Fatalf("the current item is at %v in a list of %v", y, list.scroll.Size())
@@ -147,11 +151,13 @@ func TestDocumentOpensWithOneTap(t *testing.T) {
 		var opened meeting.ItemID
 		areaUnderTest(s).OpenDocument = func(_ string, d agenda.DocumentRow) { opened = d.Item }
 		s.OpenAgenda("m")
+
 		for _, e := range uitest.VisibleElements(s.Window.Canvas()) {
 			if e.Kind != "line" && strings.HasPrefix(e.Text, "Tờ trình về dự toán") {
 				test.TapCanvas(s.Window.Canvas(), fyne.NewPos(float32(e.X+e.W/2), float32(e.Y+e.H/2)))
 			}
 		}
+
 		if opened != "i2" {
 			t.Errorf("%v: opened a document of item %q", size, opened)
 		}
@@ -167,11 +173,13 @@ func TestOpenItemReturnsToThePageAndBackToTheList(t *testing.T) {
 	if s.TopView() != page || !s.ShowsText(i18n.T("agenda.item", "2a")) {
 		t.Fatal("the item is not shown on the open page")
 	}
+
 	s.GoBack()
 	s.TapInMenu(i18n.T("ink.my_notes"))
 	if !s.ShowsText(i18n.T("library.no_notes")) {
 		t.Error("the notes are not shown")
 	}
+
 	s.GoBack()
 	if s.TopView() != page || page.Tab() != TabAgenda {
 		t.Error("Back does not return to the list")

@@ -20,12 +20,14 @@ func (a *Area) OpenInvitationReply(meetingID string) {
 	column := widget.Column(theme.Gap, widget.NewText(i18n.T("rsvp.title"), widget.StyleHeading), widget.NewText(m.Title, widget.StyleBody),
 		widget.NewText(i18n.Join("\n", scheduleText(m), invitationHelp(m)), widget.StyleSecondary))
 	dialog := widget.NewDialog(widget.NewScroll(widget.WithPadding(4, 4, column)), 680)
+
 	buttons := a.buildReplyButtons(meetingID, m.Invitation, dialog.Hide)
 	if a.Shell.IsCompact() {
 		column.Add(widget.Column(8, buttons...))
 	} else {
 		column.Add(widget.DialogButtons(buttons...))
 	}
+
 	dialog.ShowOn(a.Shell.Window.Canvas())
 }
 
@@ -42,11 +44,13 @@ func (a *Area) buildReplyButtons(meetingID string, invitation agenda.InvitationS
 			}
 		})
 	}
+
 	out := []fyne.CanvasObject{widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, closeDialog),
 		button(meeting.Absent, widget.ButtonTinted)}
 	if !invitation.MustAttendInPerson {
 		out = append(out, button(meeting.SendsSubstitute, widget.ButtonTinted))
 	}
+
 	return append(out, button(meeting.Coming, widget.ButtonFilled))
 }
 
@@ -59,9 +63,11 @@ func invitationHelp(m agenda.MeetingView) string {
 	} else if m.Invitation.Reminded {
 		help = i18n.T("rsvp.reminded")
 	}
+
 	if before := display.JoinWithDots(display.FormatSchedule(moved.Starts, moved.Ends), moved.Place); before != "" {
 		return i18n.Join("\n", i18n.T("schedule.before", before), help)
 	}
+
 	return help
 }
 
@@ -71,6 +77,7 @@ func invitationReplyText(invitation agenda.InvitationStatus) string {
 	if answer.Reply == "" {
 		return ""
 	}
+
 	label, _ := display.InvitationReplyLabel(answer.Reply)
 	if invitation.IsUnsent {
 		return display.JoinWithDots(label, answer.Name, i18n.T("state.will_send"))
@@ -78,6 +85,7 @@ func invitationReplyText(invitation agenda.InvitationStatus) string {
 	if answer.Reply == meeting.SendsSubstitute {
 		return display.JoinWithDots(i18n.T("rsvp.said_stand_in", answer.Name), answer.Position, answer.Reason)
 	}
+
 	return display.JoinWithDots(i18n.T("rsvp.said", label), answer.Reason)
 }
 
@@ -98,25 +106,30 @@ func (a *Area) openAbsenceForm(meetingID string, reply meeting.RSVPReply) {
 	reason := field("rsvp.reason")
 	draft := pane.NewDraft(a.Shell.Drafts, "answer/"+meetingID+"/"+string(reply), name, position, reason)
 	required := reason
+
 	var objects []fyne.CanvasObject
 	if reply == meeting.SendsSubstitute {
 		required = name
 		objects = []fyne.CanvasObject{name, position, widget.NewText(i18n.T("rsvp.stand_in_help"), widget.StyleSecondary)}
 		reason.SetLabel(i18n.T("rsvp.reason_if_any"))
 	}
+
 	submit := func() bool {
 		if required.Text() == "" {
 			required.SetError(i18n.T("desk.needed"))
 			return false
 		}
+
 		answer := meeting.GiveRSVP{Reply: reply, Reason: reason.Text(), Name: name.Text(), Position: position.Text()}
 		if err := a.sendInvitationReply(meetingID, answer); err != nil {
 			required.SetError(i18n.ErrorMessage(err))
 			return false
 		}
+
 		draft.Discard()
 		return true
 	}
+
 	title, _ := display.InvitationReplyLabel(reply)
 	a.Shell.ShowForm(shell.FormDialog{
 		Title:       title,

@@ -38,6 +38,7 @@ func TestAcceptInvitation(t *testing.T) {
 		screentest.VietnameseOptions(1),
 		screentest.TabletSize,
 	)
+
 	s.OpenAgenda("m")
 	s.Fake.RecordedCommands = nil
 	s.Tap(i18n.T("rsvp.title"))
@@ -53,6 +54,7 @@ func TestInvitationReplyRequiresReasonOrStandIn(t *testing.T) {
 		screentest.VietnameseOptions(1),
 		screentest.PhoneSize,
 	)
+
 	chooseReply(s, "rsvp.absent")
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands()
@@ -63,12 +65,14 @@ func TestInvitationReplyRequiresReasonOrStandIn(t *testing.T) {
 	if fields := s.DialogFields(); fields == nil || fields[0].Text() != "Đi công tác" {
 		t.Fatalf("the typed text is lost after a refusal")
 	}
+
 	s.Fake.CommandErr = nil
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands("answer n absent|Đi công tác||")
 	if s.DialogFields() != nil {
 		t.Error("an accepted reply does not close the form")
 	}
+
 	chooseReply(s, "rsvp.stand_in")
 	s.Tap(i18n.T("common.send"))
 	s.ExpectCommands()
@@ -87,11 +91,13 @@ func TestAgendaShowsInvitationReply(t *testing.T) {
 	if s.ShowsText(i18n.T("rsvp.coming")) {
 		t.Error("the list asks again after a reply")
 	}
+
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("agenda.people"))
 	if !s.ShowsText(i18n.T("rsvp.said", i18n.T("rsvp.absent"))) {
 		t.Error("the reply is not shown")
 	}
+
 	s.TapInMenu(i18n.T("rsvp.change"))
 	s.Fake.RecordedCommands = nil
 	s.Tap(i18n.T("rsvp.coming"))
@@ -101,6 +107,7 @@ func TestAgendaShowsInvitationReply(t *testing.T) {
 	if canAnswerInvitation(f.MeetingView) || s.ShowsText(i18n.T("rsvp.title")) {
 		t.Error("a reply is requested during the sitting")
 	}
+
 	f.MeetingView.Phase = meeting.Published
 	f.MeetingView.Invitation = agenda.InvitationStatus{}
 	s.Update()
@@ -119,6 +126,7 @@ func TestInvitationReplyDraftIsKeptAfterRestart(t *testing.T) {
 	if got := s.DialogFields()[0].Text(); got != "" {
 		t.Errorf("the form of another reply contains %q", got)
 	}
+
 	s.GoBack()
 	chooseReply(s, "rsvp.stand_in")
 	s.Tap(i18n.T("common.send"))
@@ -148,6 +156,7 @@ func fakeWithCancelledMeeting() *screentest.Fake {
 	row.Phase = m.Phase
 	row.PhaseKey = m.PhaseTranslationKey
 	row.CancellationReason = m.CancellationReason
+
 	return f
 }
 
@@ -158,6 +167,7 @@ func TestInviteeSeesWhyMeetingWasMovedOrCancelled(t *testing.T) {
 	if !s.ShowsText("Chủ tọa đi công tác") || !s.DialogShowsText(i18n.T("schedule.answer_again")) {
 		t.Error("the reason or the request to reply again is missing")
 	}
+
 	s = screentest.New(t, fakeWithCancelledMeeting(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	if !s.ShowsText(i18n.T("schedule.cancelled")) {
@@ -179,12 +189,14 @@ func TestDeputyIsNotOfferedAStandIn(t *testing.T) {
 	f := fakeWithInvitation(agenda.InvitationStatus{CanAnswer: true, MustAttendInPerson: true})
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	areaUnderTest(s).OpenInvitationReply("n")
+
 	var labels []string
 	for _, o := range test.LaidOutObjects(s.Window.Canvas().Overlays().Top()) {
 		if b, ok := o.(*widget.Button); ok {
 			labels = append(labels, b.Label())
 		}
 	}
+
 	if want := []string{i18n.T("common.close"), i18n.T("rsvp.absent"), i18n.T("rsvp.coming")}; !slices.Equal(labels, want) {
 		t.Errorf("buttons = %q, want %q", labels, want)
 	}

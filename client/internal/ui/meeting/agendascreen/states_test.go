@@ -25,6 +25,7 @@ func screenCases() []screentest.Case {
 		s.OpenAgenda("m")
 	}
 	unsaid := agenda.InvitationStatus{CanAnswer: true, Reminded: true}
+
 	gone := agenda.InvitationStatus{
 		CanAnswer: true,
 		Answer: meeting.RSVP{
@@ -34,6 +35,7 @@ func screenCases() []screentest.Case {
 			Reason:   "Đi công tác",
 		},
 	}
+
 	return []screentest.Case{
 		{"agenda-news-vi", screentest.FakeWithNewDocuments, screentest.VietnameseOptions(1), screentest.TabletSize, toMeeting},
 		{"agenda-invited-vi", screentest.FakeBeforeMeeting(unsaid), screentest.VietnameseOptions(1), screentest.TabletSize, toMeeting},

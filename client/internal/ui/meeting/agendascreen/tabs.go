@@ -87,6 +87,7 @@ func (v *Page) addTabs(h *widget.PageHeader) {
 			labels[i] = i18n.JoinWithDots(labels[i], i18n.FormatNumber(v.view.ParticipantCount))
 		}
 	}
+
 	if !v.Shell.IsCompact() {
 		h.Subtitle = scheduleText(v.view)
 		h.Tabs = labels
@@ -117,11 +118,13 @@ func (v *Page) peopleTab() display.Section {
 	m := v.view
 	people := v.PeopleSection(v.MeetingID)
 	quorum := ""
+
 	seesRollCall := (m.IsSecretary || m.IsChair) && m.Phase != meeting.Draft
 	if seesRollCall {
 		q := v.RollCall.Attendance(v.MeetingID).Quorum
 		quorum = i18n.FormatQuorum(q.Present, q.Members, q.Needed)
 	}
+
 	return display.Section{Model: []any{people.Model, quorum}, Draw: func() (out []fyne.CanvasObject) {
 		own := invitationReplyText(m.Invitation)
 		if in := m.CheckIn; in.IsUnsent {
@@ -129,12 +132,14 @@ func (v *Page) peopleTab() display.Section {
 		} else if in.Presence == attendance.Present && !in.Since.IsZero() {
 			own = i18n.T("attendance.noted", datefmt.Time(in.Since.Local()))
 		}
+
 		if own != "" {
 			out = append(out, widget.NewCard(widget.CardData{Badge: widget.Badge{Icon: icons.User}, Title: own}, nil))
 		}
 		if seesRollCall {
 			out = append(out, v.linkCard(icons.UserCheck, "attendance.title", quorum, v.OpenAttendance))
 		}
+
 		return append(out, people.Draw()...)
 	}}
 }

@@ -23,6 +23,7 @@ func (a *Area) buildAbsentChairPanel(absence chair.ChairAbsence, postpone func()
 	if absence.UserCanPreside {
 		help, yes = "alone.chair_help", "alone.preside"
 	}
+
 	title := i18n.T("alone.title", absence.ChairName, datefmt.Time(absence.Since.Local()))
 	return widget.NewPanel(widget.Column(10,
 		widget.NewText(display.MeetingAndItem(absence.MeetingTitle, absence.ItemNumber), widget.StyleSecondary),

@@ -20,6 +20,7 @@ func TestAbsentChairPrompt(t *testing.T) {
 		ChairName:    "Nguyễn Văn Minh",
 		Since:        time.Date(2026, 11, 24, 9, 41, 0, 0, time.Local),
 	}
+
 	f.ChairAbsenceToReturn = a
 	o := screentest.VietnameseOptions(1)
 	o.Consoles = shell.ConsoleConstructors{}
@@ -31,6 +32,7 @@ func TestAbsentChairPrompt(t *testing.T) {
 	if s.ShowsText("mất kết nối từ") {
 		t.Error("the prompt remains after being postponed")
 	}
+
 	a.Since = a.Since.Add(time.Hour)
 	f.ChairAbsenceToReturn = a
 	s.Update()
@@ -38,6 +40,7 @@ func TestAbsentChairPrompt(t *testing.T) {
 	if !slices.Contains(f.RecordedCommands, "go on m") || s.ShowsText("mất kết nối từ") {
 		t.Errorf("commands after the tap: %q", f.RecordedCommands)
 	}
+
 	a.UserCanPreside = true
 	f.ChairAbsenceToReturn = a
 	s.Update()

@@ -27,6 +27,7 @@ func fakeWithVotes() *screentest.Fake {
 	}
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	p := poll.Poll{Method: poll.Approve, Mode: poll.Secret, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
+
 	result := poll.Result{
 		Rule:    rule,
 		Members: 19,
@@ -39,6 +40,7 @@ func fakeWithVotes() *screentest.Fake {
 		Reason:  poll.Majority,
 		Options: []poll.OptionResult{{Count: 12}, {Count: 3}, {Count: 2}},
 	}
+
 	f.MeetingView.Items = slices.Clone(f.MeetingView.Items)
 	f.MeetingView.Items[0].Votes = []agenda.ItemVote{
 		{
@@ -49,6 +51,7 @@ func fakeWithVotes() *screentest.Fake {
 			ResultText:      result.VerdictSentence(p),
 		},
 	}
+
 	f.MeetingView.Items[2].Votes = []agenda.ItemVote{
 		{
 			VoteRef:      at("asked"),
@@ -63,6 +66,7 @@ func fakeWithVotes() *screentest.Fake {
 			Deadline:        screentest.SampleMeetingTime.AddDate(0, 0, 3),
 		},
 	}
+
 	return f
 }
 
@@ -89,6 +93,7 @@ func TestTapOnVoteCardOpensVote(t *testing.T) {
 		},
 		screentest.TabletSize,
 	)
+
 	s.OpenAgenda("m")
 	for i, title := range []string{"Thông qua báo cáo", "Cho ý kiến dự thảo Nghị quyết", "Cho ý kiến dự thảo Quyết định"} {
 		areaUnderTest(s).OpenItem("m", []meeting.ItemID{"i1", "i3", "i3"}[i])
@@ -96,6 +101,7 @@ func TestTapOnVoteCardOpensVote(t *testing.T) {
 			t.Errorf("%q: %d cards", title, n)
 		}
 	}
+
 	if !slices.Equal(over.OpenedVoteIDs, []string{"past", "asked", "answered"}) {
 		t.Errorf("opened %q", over.OpenedVoteIDs)
 	}
@@ -134,6 +140,7 @@ func TestVoteScreenshots(t *testing.T) {
 			s.AssertScreenshot(p.name)
 		})
 	}
+
 	t.Run("meetings-asked-vi", func(t *testing.T) {
 		f := screentest.SignedInFake()
 		f.MeetingsView = screentest.SampleMeetings()

@@ -80,13 +80,16 @@ func (c *Cache) NewWithCaption(
 		v.title = ""
 		v.caption = widget.WithPadding(0, 4, caption) // a screen reader reads the caption
 	}
+
 	if d.Handling.IsConfidential() || d.WithheldCode != "" || d.IsErased || !c.source.HasCover(meetingID, d.Item, d.Hash) {
 		return v
 	}
+
 	x, y := c.canvas.PixelCoordinateForPosition(fyne.NewPos(theme.Scaled(size.Width)-2*inset, theme.Scaled(size.Height)-2*inset))
 	e := c.use(key{meetingID, d.Hash, d.Item, d.ID, image.Pt(max(x, 1), max(y, 1))})
 	e.view = v
 	v.picture = e.picture
+
 	return v
 }
 
@@ -97,10 +100,12 @@ func (c *Cache) use(k key) *entry {
 		c.entries = append(slices.Delete(c.entries, at, at+1), e)
 		return e
 	}
+
 	if len(c.entries) == maxEntries {
 		c.entries[0].drop()
 		c.entries = slices.Delete(c.entries, 0, 1)
 	}
+
 	e := &entry{key: k, picture: &canvas.Image{}}
 	c.entries = append(c.entries, e)
 	c.load(e)
@@ -139,11 +144,13 @@ func (c *Cache) load(e *entry) {
 	ctx, cancel := context.WithCancel(context.Background())
 	e.cancel = cancel
 	e.failedAt = time.Time{}
+
 	go func() {
 		img, err := c.fetch(ctx, e.key)
 		if ctx.Err() != nil {
 			return
 		}
+
 		mainthread.Do(func() {
 			if err != nil {
 				e.failedAt = time.Now()
@@ -160,17 +167,21 @@ func (c *Cache) load(e *entry) {
 func (c *Cache) fetch(ctx context.Context, k key) (*image.RGBA, error) {
 	c.loading <- struct{}{}
 	defer func() { <-c.loading }()
+
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
+
 	page, err := c.source.Cover(ctx, k.meetingID, k.item, k.hash)
 	if err != nil {
 		return nil, err
 	}
+
 	out := image.NewRGBA(image.Rectangle{Max: k.pixels})
 	from, to := page.Rect, out.Rect
 	from.Max.Y = min(from.Max.Y, from.Min.Y+max(from.Dx()*to.Dy()/to.Dx(), 1))
 	to.Max.Y = min(to.Max.Y, to.Dx()*from.Dy()/from.Dx()+1)
 	resample.ScaleLinear(out, to, page, from, func() bool { return ctx.Err() == nil })
+
 	return out, ctx.Err()
 }

@@ -38,6 +38,7 @@ func newView(d agenda.DocumentRow, size fyne.Size, onTap func()) *view {
 	if d.Handling.IsConfidential() {
 		v.placeholder = icons.Lock
 	}
+
 	v.OnPress = onTap
 	v.ExtendBaseWidget(v)
 	return v
@@ -55,6 +56,7 @@ func (v *view) CreateRenderer() fyne.WidgetRenderer {
 	icon := widget.NewIcon(v.placeholder, theme.SecondaryTextColor, 32)
 	pageSize := func() fyne.Size { return fyne.NewSize(theme.Scaled(v.size.Width), theme.Scaled(v.size.Height)) }
 	minSize := func() fyne.Size { return pageSize().AddWidthHeight(0, widget.HeightFor(v.caption, pageSize().Width)) }
+
 	layout := func(fyne.Size) {
 		size := pageSize()
 		side := icon.MinSize().Width
@@ -64,11 +66,13 @@ func (v *view) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(v.caption, 0, size.Height, size.Width, minSize().Height-size.Height)
 		widget.PlaceFocusRing(ring, size)
 	}
+
 	refresh := func() {
 		render.StyleRect(frame, theme.CardBackground, theme.SeparatorColor, 1, cornerRadius)
 		icon.Hidden = v.picture.Image != nil
 		v.picture.Hidden = v.picture.Image == nil
 		v.PaintFocusRing(ring, cornerRadius)
 	}
+
 	return render.NewRenderer(v, layout, minSize, refresh, frame, icon, v.picture, ring, v.caption)
 }

@@ -27,6 +27,7 @@ func (t *tab) openArchiveForm() {
 		}
 		t.Shell.Update()
 	})
+
 	t.Shell.Update()
 }
 
@@ -38,24 +39,29 @@ func (t *tab) showArchiveForm(contents protocol.ArchiveContents) {
 	number := f.AddInput(i18n.T("export.number"), "", cmp.Or(t.request.Dossier.Number, t.archive.Number), true, protocol.MaxDossierCode)
 	office.Field.SetHelp(i18n.T("common.example", "H26.12.34"))
 	number.Field.SetHelp(i18n.T("common.example", "07.VP"))
+
 	labels := []string{i18n.T("export.permanent")}
 	for _, years := range []int{70, 50, 30, 20, 10} {
 		labels = append(labels, i18n.T("export.years", years))
 	}
+
 	retention := input.NewDropDown(
 		i18n.T("export.retention"),
 		input.MenuLabels(labels...),
 		min(max(last.Retention, 1), protocol.MaxRetention)-1,
 		nil,
 	)
+
 	objects := warningBanners(contents.Warnings, "export.expect.")
 	if len(t.missing) > 0 {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("export.lacks", i18n.Join("; ", t.missing...)), "", nil))
 	}
+
 	objects = append(objects, widget.NewText(i18n.T("export.ask_clerk"), widget.StyleSecondary), office.Field, number.Field, retention)
 	if t.model.HasRestricted {
 		objects = append(objects, checkbox("export.restricted", &t.request.Restricted))
 	}
+
 	for i, d := range contents.Documents {
 		for _, typed := range t.request.Documents { // the server keeps them only after a finished export
 			if typed.Hash == d.Hash {
@@ -65,6 +71,7 @@ func (t *tab) showArchiveForm(contents protocol.ArchiveContents) {
 			}
 		}
 	}
+
 	fields, confirmed := addDocumentFields(f, contents.Documents)
 	f.Save = func() error {
 		for _, in := range []*form.Input{office, number} {
@@ -73,12 +80,15 @@ func (t *tab) showArchiveForm(contents protocol.ArchiveContents) {
 				return nil
 			}
 		}
+
 		t.request.Dossier = protocol.Dossier{Office: office.Value(), Number: number.Value(), Retention: retention.Selected() + 1}
 		t.request.Documents = confirmed()
 		f.Close()
 		t.start(protocol.ExportArchive)
+
 		return nil
 	}
+
 	f.Open(i18n.T("export.archive"), i18n.T("export.save_archive"), append(objects, fields...)...)
 }
 
@@ -93,24 +103,29 @@ func addDocumentFields(
 			objects = append(objects, widget.Divider(), widget.NewText(i18n.T("export.documents"), widget.StyleHeading),
 				widget.NewText(i18n.T("export.documents_help"), widget.StyleSecondary))
 		}
+
 		in := &inputs[i]
 		shownDate := ""
 		if day, err := time.ParseInLocation(time.DateOnly, d.Date, time.Local); err == nil {
 			shownDate = form.FormatDate(day)
 		}
+
 		in.number = f.AddInput(i18n.T("export.document_number"), "", d.Number, false, protocol.MaxDossierNumber)
 		in.date = f.AddInput(i18n.T("export.document_date"), "", shownDate, false, len("00/00/0000"))
 		in.issuer = f.AddInput(i18n.T("export.document_issuer"), "", d.Issuer, false, protocol.MaxDossierIssuer)
 		in.subject = f.AddInput(i18n.T("export.document_subject"), "", cmp.Or(d.Subject, d.Title), false, protocol.MaxDossierSubject)
+
 		in.date.Validate = func(text string) string {
 			if (protocol.DossierDocument{Hash: d.Hash, Date: isoDate(text)}).IsValid() {
 				return ""
 			}
 			return i18n.T("desk.date_bad")
 		}
+
 		if d.Version > 0 {
 			d.Title = i18n.T("export.document_version", d.Title, d.Version)
 		}
+
 		objects = append(objects,
 			widget.NewText(d.Title, widget.StyleStrong),
 			form.NewFieldPair(in.number.Field, in.date.Field),
@@ -118,6 +133,7 @@ func addDocumentFields(
 			in.subject.Field,
 		)
 	}
+
 	return objects, func() (out []protocol.DossierDocument) {
 		for i, in := range inputs {
 			out = append(out, protocol.DossierDocument{
@@ -130,6 +146,7 @@ func addDocumentFields(
 				out[i].Subject = subject
 			}
 		}
+
 		return out
 	}
 }

@@ -105,6 +105,7 @@ func (v *page) Model() any {
 	if export := v.Exports.CurrentExport(); export.ID != v.dismissedID {
 		v.model.Export = export
 	}
+
 	if v.request.Meeting != "" {
 		m := v.Agenda.Meeting(v.request.Meeting)
 		v.model.Title = m.Title
@@ -113,6 +114,7 @@ func (v *page) Model() any {
 		v.model.SittingCount = m.SittingCount
 		v.model.HasRestricted = slices.ContainsFunc(m.Items, func(i agenda.ItemRow) bool { return i.Restricted && i.CanReadDocuments })
 	}
+
 	return v.model
 }
 
@@ -124,6 +126,7 @@ func (v *page) Draw() fyne.CanvasObject {
 	if v.request.Meeting != "" {
 		objects = append([]fyne.CanvasObject{widget.NewText(v.model.Title, widget.StyleHeading)}, v.meetingSections(false)...)
 	}
+
 	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}),
 		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, append(v.warnings(), objects...)...), v.progress())
 }
@@ -136,6 +139,7 @@ func (v *page) meetingSections(offersForms bool) (out []fyne.CanvasObject) {
 	if v.model.HasRestricted {
 		options = append(options, checkbox("export.restricted", &v.request.Restricted))
 	}
+
 	out = append(out, v.section(protocol.ExportPack, "export.pack", "export.pack_help", "export.save_pack", options...))
 	if v.Agenda.Meetings().Me.IsOutsider {
 		return out
@@ -143,6 +147,7 @@ func (v *page) meetingSections(offersForms bool) (out []fyne.CanvasObject) {
 	if offersForms {
 		out = append(out, v.section(protocol.ExportForms, "export.forms", "export.forms_help", "export.save_forms"))
 	}
+
 	return append(out, v.section(protocol.ExportData, "export.data", "export.data_help", "export.save_zip"))
 }
 
@@ -176,11 +181,13 @@ func (v *page) progress() fyne.CanvasObject {
 	if isSaved := e.State == protocol.ExportDone && v.Shell.Options.DownloadURL == nil; e.ID == "" || isSaved && len(e.Warnings) == 0 {
 		return nil // a toast reports a saved file
 	}
+
 	row := widget.NewProgressRow(icons.Download, e.Name)
 	size := i18n.FormatFileSize(e.Bytes)
 	if e.CanCancel {
 		row.OnCancel = v.Exports.CancelExport
 	}
+
 	switch {
 	case e.State == protocol.ExportFailed:
 		row.Set(widget.Failed, float32(e.Percent)/100, i18n.Refusal(e.Code))
@@ -193,6 +200,7 @@ func (v *page) progress() fyne.CanvasObject {
 	default:
 		row.Set(widget.Running, float32(e.Percent)/100, i18n.JoinWithDots(strconv.Itoa(e.Percent)+"%", size))
 	}
+
 	return widget.WithPadding(theme.Gap, theme.Gap, row)
 }
 
@@ -214,9 +222,11 @@ func warningBanners(warnings []protocol.ExportWarning, prefix string) (out []fyn
 		}
 		subjects[w.Code] = append(subjects[w.Code], w.What)
 	}
+
 	for _, code := range codes {
 		out = append(out, widget.NewBanner(widget.BannerInfo, i18n.T(prefix+code, strings.Join(subjects[code], "; ")), "", nil))
 	}
+
 	return out
 }
 
@@ -225,6 +235,7 @@ func (v *page) start(kind protocol.ExportKind) {
 		v.Shell.ShowToast(i18n.T("export.cannot_save"))
 		return
 	}
+
 	v.request.Kind = kind
 	v.isCreating = true
 	v.Exports.CreateExport(v.request, func(export protocol.ExportStatus, err error) {
@@ -237,6 +248,7 @@ func (v *page) start(kind protocol.ExportKind) {
 			v.Shell.Update()
 		})
 	})
+
 	v.Shell.Update()
 }
 
@@ -246,6 +258,7 @@ func (v *page) save(export protocol.ExportStatus) {
 		v.Exports.WatchExport(export, func(url string) { mainthread.DoAfterTap(func() { download(export.Name, url) }) })
 		return
 	}
+
 	v.Shell.Options.SaveStream(
 		export.Name,
 		func(w io.WriteCloser, written func(error)) { v.Exports.SaveExport(export, w, written) },

@@ -77,6 +77,7 @@ func withDueMinutes() *screentest.Fake {
 		Sittings: make([]meeting.Sitting, 1),
 		People:   map[meeting.PersonID]meeting.Participant{"van": {Roles: []meeting.Role{meeting.Secretary}}},
 	}
+
 	return f
 }
 
@@ -99,6 +100,7 @@ func TestScreens(t *testing.T) {
 			{Code: protocol.WarningNotPDFA, What: "Tờ trình"},
 		},
 	}
+
 	failed := protocol.ExportStatus{
 		ID:      "e",
 		Name:    "du-lieu_2026-11-23.zip",
@@ -106,6 +108,7 @@ func TestScreens(t *testing.T) {
 		Percent: 60,
 		Code:    "device_disk_full",
 	}
+
 	normal := screentest.VietnameseOptions(1)
 	phone := fyne.NewSize(360, 740)
 	cases := []screentest.Case{
@@ -134,6 +137,7 @@ func TestScreens(t *testing.T) {
 		},
 		{Name: "export-all-dark", Fake: member, Options: screentest.EnglishOptions(theme.Dark), Size: phone, Setup: openWith("", failed)},
 	}
+
 	screentest.AssertScreenshots(t, cases)
 	screentest.AssertNotClipped(t, cases)
 }
@@ -145,15 +149,18 @@ func TestMemberSavesAPackWithNotesAndCancels(t *testing.T) {
 	if s.ShowsText(i18n.T("export.forms")) || s.ShowsText(i18n.T("export.archive")) {
 		t.Error("a member is offered the secretary's exports")
 	}
+
 	s.Fake.RecordedCommands = nil
 	s.TapIcon(i18n.T("export.notes"))
 	s.Tap(i18n.T("export.save_pack"))
 	s.RunQueuedWork()
 	got := s.Fake.LastExportRequest
+
 	want := (protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: "m", Notes: true})
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}
+
 	s.Fake.Export = exports.View{ExportStatus: running, CanCancel: true}
 	s.Update()
 	s.TapIcon(i18n.T("common.cancel"))
@@ -196,17 +203,20 @@ func TestNextStepArchivesOnceAndAgainAfterAnotherIssue(t *testing.T) {
 	if f.LastExportRequest.Kind != "" {
 		t.Fatal("the number of the last dossier was used again")
 	}
+
 	number := screentest.FindAll[*input.TextField](s)[1]
 	number.SetText("07/VP")
 	s.Tap(i18n.T("export.save_archive"))
 	if f.LastExportRequest.Kind != "" || !s.ShowsText(i18n.T("export.bad_code", protocol.MaxDossierCode)) {
 		t.Fatal("an invalid number is accepted, or no error is shown")
 	}
+
 	number.SetText(" 07.VP ")
 	s.Tap(i18n.T("export.save_archive"))
 	if want := (protocol.Dossier{Office: "H26.12", Number: "07.VP", Retention: 4}); f.LastExportRequest.Dossier != want {
 		t.Errorf("got %+v", f.LastExportRequest)
 	}
+
 	for i, isOutdated := range []bool{false, true} {
 		f.Archive = protocol.ArchiveStatus{At: screentest.SampleMeetingTime, Number: "07.VP", Outdated: isOutdated}
 		f.Export.ID = strconv.Itoa(i)
@@ -225,6 +235,7 @@ func TestArchiveFormNamesTheMissingDocuments(t *testing.T) {
 	if s.ShowsText(i18n.T("desk.next_step", i18n.T("export.step_archive"))) {
 		t.Error("archiving is the next step before the minutes are issued")
 	}
+
 	s.Tap(i18n.T("export.step_archive"))
 	s.RunQueuedWork()
 	if !s.ShowsText(i18n.T("export.lacks", i18n.T("official.kind.minutes"))) {
@@ -241,6 +252,7 @@ func openArchiveForm(s *screentest.Harness) {
 			{Hash: strings.Repeat("a", 64), Title: "Tờ trình về dự toán", Number: "12/TTr-STC", Date: "2026-11-02", Issuer: "SỞ TÀI CHÍNH"},
 		},
 	}
+
 	s.Options = withSaving(s.Options)
 	openTabWith(protocol.ExportStatus{})(s)
 	s.Tap(i18n.T("export.step_archive"))
@@ -256,8 +268,10 @@ func TestArchiveFormSendsTheFactsAsCorrected(t *testing.T) { // [X11]
 	if s.Fake.LastExportRequest.Kind != "" || !s.ShowsText(i18n.T("export.expect.no_timestamp", "Kết luận")) {
 		t.Fatal("an impossible date is accepted, or the warning is missing")
 	}
+
 	date.SetText("3/11/1998")
 	s.Tap(i18n.T("export.save_archive"))
+
 	got := s.Fake.LastExportRequest.Documents
 	if len(got) != 1 || got[0].Number+" "+got[0].Date+" "+got[0].Issuer != "12/TTr-STC 1998-11-03 SỞ TÀI CHÍNH" {
 		t.Errorf("got %+v", got)

@@ -51,10 +51,12 @@ func (t *tab) load() {
 	t.Model()
 	t.list, t.missing = t.documents(t.request.Meeting)
 	isOnline := !t.Agenda.Meeting(t.request.Meeting).Status.ConnState.IsDisconnected()
+
 	now := []any{t.list.Model, t.model.Export.ID, t.model.Export.IsActive(), isOnline}
 	if !t.model.IsClosed || reflect.DeepEqual(now, t.fetchedFor) {
 		return
 	}
+
 	t.fetchedFor = now
 	pane.Fetch(t.Shell.Host, protocol.GetArchiveStatus.At(t.request.Meeting), func(status protocol.ArchiveStatus, err error) {
 		if err == nil && reflect.DeepEqual(now, t.fetchedFor) {
@@ -86,13 +88,16 @@ func (t *tab) attendanceButtons() fyne.CanvasObject {
 			request = request.Query("sitting", strconv.Itoa(n))
 			column.Add(widget.NewText(i18n.T("correct.sitting", n), widget.StyleStrong))
 		}
+
 		get := func(labelKey, format string) fyne.CanvasObject {
 			return widget.NewButton(i18n.T(labelKey), widget.ButtonTinted, func() {
 				t.Shell.Download(request.Query("format", format), "")
 			}).WithIcon(icons.Download)
 		}
+
 		column.Add(widget.NewWrappingRow(theme.Gap, get("attendance.paper", "pdf"), get("attendance.table", "xlsx")))
 	}
+
 	return column
 }
 
@@ -101,11 +106,13 @@ func (t *tab) build() fyne.CanvasObject {
 	if t.model.WasHeld && t.Shell.Options.SaveFile != nil {
 		left = append(left, titledPanel("official.kind.attendance", "export.attendance_help", t.attendanceButtons()))
 	}
+
 	left = append(left, widget.Column(0))
 	right := append(t.meetingSections(!t.model.IsClosed), widget.Column(0))
 	if !t.model.IsClosed {
 		left, right = right, left
 	}
+
 	columns := pane.EqualColumnsOrStack(16, 400, widget.Column(theme.Gap, left...), widget.Column(theme.Gap, right...))
 	pane.SetScrollContent(t.scroll, widget.WithPadding(16, 16, widget.Column(theme.Gap, append(t.warnings(), columns)...)))
 	return widget.NewTopMiddleBottomLayout(nil, t.scroll, t.progress())
@@ -115,6 +122,7 @@ func (t *tab) buildArchive() fyne.CanvasObject {
 	if !t.model.IsClosed {
 		return titledPanel("export.archive", "export.archive_later")
 	}
+
 	var objects []fyne.CanvasObject
 	add := func(kind widget.BannerKind, text string) {
 		objects = append(objects, widget.NewBanner(kind, text, "", nil))
@@ -124,9 +132,11 @@ func (t *tab) buildArchive() fyne.CanvasObject {
 	} else if !last.At.IsZero() {
 		add(widget.BannerSuccess, i18n.T("export.archived", last.Number, last.By, display.FormatDateTime(last.At)))
 	}
+
 	if len(t.missing) > 0 {
 		add(widget.BannerInfo, i18n.T("export.missing", len(t.missing)))
 	}
+
 	button := widget.NewButton(i18n.T("export.step_archive"), widget.ButtonTinted, t.openArchiveForm).WithIcon(icons.FolderOpen)
 	button.SetEnabled(t.canStart())
 	return titledPanel(

@@ -36,6 +36,7 @@ func (v *page) menu() (out []widget.MenuItem) {
 			out = append(out, widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: action})
 		}
 	}
+
 	runs := (c.IsSecretary || c.IsLeader) && c.Stage == meeting.StageOpen
 	add(runs && !c.CanClose, "consultation.remind", icons.Bell, func() {
 		if err := v.Commands.Submit(v.id, meeting.RemindConsulted{}); err != nil {
@@ -44,16 +45,19 @@ func (v *page) menu() (out []widget.MenuItem) {
 		}
 		v.Shell.ShowSent(c.Status, "consultation.reminder_sent")
 	})
+
 	add(c.CanClose, "consultation.close", icons.Check, func() {
 		v.confirm("consultation.close_ask", i18n.T("consultation.close_help"), "consultation.close", func() {
 			v.send(meeting.CloseConsultation{})
 		})
 	})
+
 	add(runs, "consultation.extend", icons.Clock, func() {
 		v.confirm("consultation.extend_ask", i18n.T("consultation.extend_help"), "consultation.extend", func() {
 			v.Shell.ShowCommandResult(v.Consultations.Extend(v.id, 1))
 		})
 	})
+
 	add(managesMembers(c), "consultation.cancel", icons.Trash2, func() {
 		v.askForReason(
 			"consultation.cancel",
@@ -62,6 +66,7 @@ func (v *page) menu() (out []widget.MenuItem) {
 			func(reason string) meeting.Command { return meeting.Cancel{Reason: reason} },
 		)
 	})
+
 	return out
 }
 
@@ -88,6 +93,7 @@ func (v *page) draftButtons() []fyne.CanvasObject {
 			v.Edit(v.id)
 		}).WithIcon(icons.Undo2)}
 	}
+
 	return nil
 }
 
@@ -97,6 +103,7 @@ func (v *page) approvalButtons() []fyne.CanvasObject {
 	if !c.IsLeader || c.Stage != meeting.StageSubmitted || c.IsUnsent {
 		return nil
 	}
+
 	return []fyne.CanvasObject{
 		widget.NewButton(i18n.T("issuing.return"), widget.ButtonTinted, func() {
 			v.askForReason("issuing.return", "consultation.return_reason", meeting.MaxReason, func(reason string) meeting.Command {
@@ -154,6 +161,7 @@ func (v *reasonForm) Draw() fyne.CanvasObject {
 		v.Draft.Discard()
 		v.Shell.Pop()
 	})
+
 	return v.Shell.FormPage(v.scroll, []fyne.CanvasObject{v.Field}, send)
 }
 
@@ -182,6 +190,7 @@ func (v *memberPage) Model() any {
 func (v *memberPage) Draw() fyne.CanvasObject {
 	m := v.member
 	h := widget.PageHeader{Title: v.Title()}
+
 	objects := slices.Concat(v.buildAnswer(v.id, v.view.Questions, m.Answer), v.buildAnswer(v.id, v.view.Questions, m.LateAnswer))
 	if len(objects) == 0 {
 		objects = append(objects, secondaryText(i18n.T("consultation.not_answered")))
@@ -189,6 +198,7 @@ func (v *memberPage) Draw() fyne.CanvasObject {
 	if m.HasLeft {
 		objects = slices.Insert(objects, 0, fyne.CanvasObject(widget.NewText(i18n.T("consultation.left"), widget.StyleStrong)))
 	}
+
 	switch {
 	case !managesMembers(v.view):
 	case !m.HasLeft:
@@ -198,6 +208,7 @@ func (v *memberPage) Draw() fyne.CanvasObject {
 	default:
 		objects = append(objects, secondaryText(i18n.T("desk.not_in_roster")))
 	}
+
 	return v.Shell.ActionPage(h, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...))
 }
 
@@ -209,6 +220,7 @@ func (v *memberPage) leave() {
 		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	}
+
 	v.Shell.Confirm(ask, func() {
 		v.Shell.ShowCommandResult(v.Commands.Submit(v.id, meeting.RemoveParticipant{Person: v.person}))
 	})

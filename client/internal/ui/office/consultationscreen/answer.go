@@ -56,11 +56,13 @@ func newAnswerForm(v *page, earlier secretariat.Answer) *answerForm {
 		f.marks = append(f.marks, mark)
 		f.remarks = append(f.remarks, field)
 	}
+
 	f.savedState = input.NewTextField("", "")
 	v.newestForm = f
 	f.saveState()
 	f.draft = pane.NewDraft(v.Shell.Drafts, "consultation/answer/"+v.id, append(slices.Clip(f.remarks), f.savedState)...)
 	_ = json.Unmarshal([]byte(f.savedState.Text()), &[]any{&f.marks, &f.file}) // written by saveState
+
 	return f
 }
 
@@ -87,15 +89,18 @@ func (f *answerForm) change(apply func()) {
 func (f *answerForm) build() []fyne.CanvasObject {
 	v := f.page
 	out := []fyne.CanvasObject{heading(i18n.T("consultation.questions"))}
+
 	var labels []string
 	for _, option := range choices {
 		labels = append(labels, option.LabelPhrase().Render(i18n.T))
 	}
+
 	for n, q := range v.view.Questions {
 		out = append(out, questionText(n, q), input.NewChoice(labels, f.marks[n], func(i int) { f.change(func() { f.marks[n] = i }) }))
 		f.remarks[n].SetLabel(i18n.T("consultation.remark"))
 		out = append(out, f.remarks[n])
 	}
+
 	return append(out, f.buildFile()...)
 }
 
@@ -104,6 +109,7 @@ func (f *answerForm) buildFile() (out []fyne.CanvasObject) {
 	for _, u := range v.uploads {
 		out = append(out, display.UploadRow(v.Shell, u, v.Uploads.CancelUpload, v.Uploads.RetryUpload))
 	}
+
 	switch pick := v.Shell.Options.PickFiles; {
 	case f.file.Hash != "":
 		remove := widget.NewButton(i18n.T("consultation.remove_file"), widget.ButtonTinted, func() {
@@ -120,6 +126,7 @@ func (f *answerForm) buildFile() (out []fyne.CanvasObject) {
 			widget.NewButton(i18n.T("consultation.attach"), widget.ButtonTinted, func() { pick(false, f.upload) }).WithIcon(icons.Upload),
 		))
 	}
+
 	return out
 }
 
@@ -127,6 +134,7 @@ func (f *answerForm) upload(files []desk.File) {
 	if len(files) == 0 {
 		return
 	}
+
 	f.page.Consultations.UploadAnswerFile(f.page.id, files[0], func(file secretariat.AnswerFile, upload desk.Upload) {
 		mainthread.DoAfterTap(func() {
 			if newest := f.page.newestForm; newest.page.id == f.page.id { // the user may have left the page and come back
@@ -138,6 +146,7 @@ func (f *answerForm) upload(files []desk.File) {
 			})
 		})
 	})
+
 	f.page.Shell.Update()
 }
 
@@ -152,6 +161,7 @@ func (f *answerForm) buttons() []fyne.CanvasObject {
 			})
 		})))
 	}
+
 	return buttons
 }
 
@@ -171,11 +181,14 @@ func (f *answerForm) ballots() (ballots []poll.Ballot, problem string) {
 		case length > poll.MaxRemarkLen || total > meeting.MaxAnswerText:
 			return nil, i18n.T("consultation.too_long")
 		}
+
 		ballots = append(ballots, poll.Ballot{Marks: []int{mark}, Remark: remark})
 	}
+
 	if len(f.page.uploads) > 0 {
 		return nil, i18n.T("consultation.wait_for_file")
 	}
+
 	return ballots, ""
 }
 
@@ -189,6 +202,7 @@ func (f *answerForm) send() {
 			problem = i18n.ErrorMessage(err)
 		}
 	}
+
 	if problem != "" {
 		f.problem = problem
 		v.Shell.ShowError(problem)
@@ -207,6 +221,7 @@ func (v *page) buildOwnAnswers() []fyne.CanvasObject {
 	if !c.IsAsked || c.Stage == meeting.StageCancelled {
 		return nil
 	}
+
 	out := v.buildAnswer(v.id, c.Questions, c.LateAnswer)
 	button := func(key string, icon icons.Name, action func()) *widget.Button {
 		return widget.NewButton(i18n.T(key), widget.ButtonTinted, action).WithIcon(icon)
@@ -227,6 +242,7 @@ func (v *page) buildOwnAnswers() []fyne.CanvasObject {
 	case !c.AcceptsAnswers && len(c.Answer.Ballots)+len(c.LateAnswer.Ballots) == 0:
 		out = append(out, widget.NewWrappingRow(theme.Gap, button("consultation.answer_anyway", icons.Pencil, edit)))
 	}
+
 	return out
 }
 
@@ -245,10 +261,12 @@ func (a *Area) buildAnswer(id string, questions []consultations.Question, answer
 	if len(answer.Ballots) != len(questions) || len(questions) == 0 {
 		return nil
 	}
+
 	titleKey := "consultation.answer_of"
 	if answer.Late {
 		titleKey = "consultation.late_answer_of"
 	}
+
 	out := []fyne.CanvasObject{heading(i18n.T(titleKey, display.FormatDateTime(answer.At)))}
 	for n, q := range questions {
 		out = append(out, widget.NewPanel(widget.Column(
@@ -257,6 +275,7 @@ func (a *Area) buildAnswer(id string, questions []consultations.Question, answer
 			ballotText(i18n.T("consultation.answer"), answer.Ballots[n]),
 		)))
 	}
+
 	return append(out, a.buildAnswerFiles(id, answer)...)
 }
 
@@ -268,6 +287,7 @@ func (a *Area) buildAnswerFiles(id string, answer secretariat.Answer) (out []fyn
 			}))
 		}
 	}
+
 	add(answer.File.Hash, answer.File.Name, icons.FileText)
 	add(answer.Form.Signed.Hash, i18n.T("consultation.signed_form", answer.Form.Signature.Name), icons.ShieldCheck)
 	return out

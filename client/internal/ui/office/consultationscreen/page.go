@@ -81,9 +81,11 @@ func (v *page) Model() any {
 	v.uploads = v.Consultations.AnswerUploads(v.id)
 	v.view.Documents = display.RoundDownloadProgress(v.view.Documents)
 	v.view.AnswerDocuments = display.RoundDownloadProgress(v.view.AnswerDocuments)
+
 	for i := range v.uploads {
 		display.RoundUploadProgress(&v.uploads[i])
 	}
+
 	switch {
 	case !v.view.IsAsked || v.view.Stage == meeting.StageCancelled:
 		v.form = nil
@@ -92,6 +94,7 @@ func (v *page) Model() any {
 	case v.form == nil && v.view.AcceptsAnswers && !v.view.HasAnswered:
 		v.form = newAnswerForm(v, v.view.Answer)
 	}
+
 	return []any{v.view, v.official.Model, v.uploads, v.form.model(), i18n.CurrentLanguage()}
 }
 
@@ -102,12 +105,14 @@ func (v *page) Draw() fyne.CanvasObject {
 		h.Actions = append(h.Actions, widget.NewButton(next.Label, widget.ButtonFilled, next.Run).WithIcon(next.Icon))
 		h.Menu = h.Menu[1:]
 	}
+
 	if !v.view.Loaded {
 		return v.Shell.ActionPage(h, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildPlaceholder()))
 	}
 
 	objects := v.buildHeader()
 	documents := v.buildDocuments("consultation.documents", v.view.Documents)
+
 	notices := v.Shell.StatusBanners(v.view.Status)
 	if v.form != nil {
 		// Whatever can appear while the user answers lies over the questions, or follows them.
@@ -133,6 +138,7 @@ func (v *page) Draw() fyne.CanvasObject {
 		title := []fyne.CanvasObject{widget.NewWrappingRow(8, v.stageChip()), widget.NewText(v.view.Title, widget.StyleHeading)}
 		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, slices.Concat(title, objects, v.buildMembers())...)
 	}
+
 	return v.Shell.ActionPage(h, widget.WithNotices(v.scroll, pane.BannerStack(notices)))
 }
 
@@ -156,6 +162,7 @@ func (v *page) buildPlaceholder() fyne.CanvasObject {
 	case v.view.Status.ConnState == session.ConnOffline:
 		return widget.EmptyState(icons.CloudOff, i18n.T("state.offline_short"), i18n.T("meetings.offline_help"), nil)
 	}
+
 	return widget.EmptyState(icons.Vote, i18n.T("common.loading"), "", nil)
 }
 
@@ -176,6 +183,7 @@ func (v *page) buildHeader() (out []fyne.CanvasObject) {
 		out = append(out, widget.NewText(i18n.T("consultation.deadline", display.FormatDateTime(c.Deadline)), widget.StyleBody),
 			secondaryText(i18n.T("consultation.sent_by", c.ApproverName, display.FormatDateTime(c.Sent.At))))
 	}
+
 	if c.Rule.SilenceIsConsent {
 		out = append(out, widget.NewBanner(widget.BannerInfo, i18n.T("vote.silence.warning")+".", "", nil))
 	}
@@ -188,6 +196,7 @@ func (v *page) buildHeader() (out []fyne.CanvasObject) {
 	if c.Note != "" {
 		out = append(out, pane.Paragraphs(c.Note, widget.StyleBody))
 	}
+
 	return out
 }
 
@@ -227,6 +236,7 @@ func (v *page) buildStateBanners() []fyne.CanvasObject {
 	case c.IsAsked && c.AcceptsAnswers && !c.Reminded.IsZero():
 		return banner(widget.BannerNotice, "consultation.reminded_at", display.FormatDateTime(c.Reminded))
 	}
+
 	return nil
 }
 
@@ -234,6 +244,7 @@ func (v *page) buildDocuments(titleKey string, documents []agenda.DocumentRow) (
 	if len(documents) > 0 {
 		out = append(out, heading(i18n.T(titleKey)))
 	}
+
 	for _, d := range documents {
 		data := widget.CardData{
 			Badge:       widget.Badge{Icon: icons.FileText},
@@ -243,6 +254,7 @@ func (v *page) buildDocuments(titleKey string, documents []agenda.DocumentRow) (
 		}
 		out = append(out, widget.NewCard(data, func() { v.OpenDocument(v.id, d) }))
 	}
+
 	return out
 }
 
@@ -260,6 +272,7 @@ func (v *page) buildQuestions() []fyne.CanvasObject {
 			if r.Verdict == poll.Passed {
 				kind = widget.BannerSuccess
 			}
+
 			objects = append(objects, widget.NewBanner(kind, meeting.ConsultationVerdict(r).Render(i18n.T), "", nil),
 				secondaryText(i18n.T("consultation.counts", r.For-len(r.SilentConsent), r.Against, r.Neutral, r.Voters-r.Cast)))
 			if r.PassedBelowHalf() {
@@ -271,16 +284,20 @@ func (v *page) buildQuestions() []fyne.CanvasObject {
 		} else if own := v.view.Answer.Ballots; n < len(own) {
 			objects = append(objects, ballotText(i18n.T("consultation.your_answer"), own[n]))
 		}
+
 		for _, o := range q.Opinions {
 			objects = append(objects, ballotText(o.Name, o.Ballot))
 		}
+
 		out = append(out, widget.NewPanel(widget.Column(8, objects...)))
 	}
+
 	if r := v.view.Rule; r.IsBinding() && (r.Source != "" || r.WithoutBody) {
 		out = append(out, secondaryText(r.SourcePhrase().Render(i18n.T)))
 	} else if r.Set != "" && !r.IsBinding() {
 		out = append(out, secondaryText(i18n.T("vote.needs.nothing")))
 	}
+
 	return out
 }
 
@@ -307,6 +324,7 @@ func (v *page) buildMembers() []fyne.CanvasObject {
 			ShowChevron: open != nil,
 		}, open))
 	}
+
 	return []fyne.CanvasObject{heading(v.membersTitle()), widget.Column(theme.Gap/2, rows...)}
 }
 
@@ -324,6 +342,7 @@ func (v *page) buildMemberTable() fyne.CanvasObject {
 		}
 		rows = append(rows, table.Row{ID: string(m.ID), Cells: []table.Cell{name, {Text: m.FullPosition()}, state}})
 	}
+
 	v.members.SetColumns(table.Column{Title: i18n.T("desk.column_name"), Width: 170, Stretch: 1, Wraps: true},
 		table.Column{Title: i18n.T("desk.column_position"), Width: 120, Stretch: 2}, table.Column{Width: 185})
 	v.members.SetRows(rows)
@@ -353,12 +372,14 @@ func (v *page) memberChips(m consultations.Member) (chips []*widget.Chip) {
 			chips = append(chips, widget.NewChip(i18n.T(key), kind))
 		}
 	}
+
 	add(m.HasAnswered, "consultation.answered", widget.ChipPositive)
 	add(
 		!m.HasAnswered && !m.HasLeft && !v.view.Sent.At.IsZero() && len(m.LateAnswer.Ballots) == 0,
 		"consultation.not_answered",
 		widget.ChipNeutral,
 	)
+
 	add(m.Answer.IsSigned(), "consultation.signed", widget.ChipNeutral)
 	add(len(m.LateAnswer.Ballots) > 0, "consultation.late", widget.ChipNegative)
 	add(m.HasLeft, "consultation.left", widget.ChipNeutral)

@@ -27,6 +27,7 @@ func fakeAt(user meeting.PersonID, stage meeting.ConsultationStage) func() *scre
 		f := screentest.SignedInFake()
 		f.MeetingsView.AutoOpenID = ""
 		f.Consultation = consultationtest.Submitted(user)
+
 		h := &f.Consultation
 		if stage != meeting.StageSubmitted {
 			h.MustExecute(consultationtest.Leader, meeting.SendConsultation{Submission: 1}, meeting.AnswerConsultation{
@@ -36,9 +37,11 @@ func fakeAt(user meeting.PersonID, stage meeting.ConsultationStage) func() *scre
 				Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{2}, Remark: "Đề nghị bố trí 300 triệu đồng."}},
 			})
 		}
+
 		if stage == meeting.StageClosed {
 			reachDeadline(h)
 		}
+
 		entry := func(id, title string, status protocol.ConsultationStatus) protocol.MeetingSummary {
 			return protocol.MeetingSummary{
 				ID:           id,
@@ -49,6 +52,7 @@ func fakeAt(user meeting.PersonID, stage meeting.ConsultationStage) func() *scre
 				Consultation: status,
 			}
 		}
+
 		h.List = []protocol.MeetingSummary{
 			entry("land", "Điều chỉnh kế hoạch sử dụng đất", protocol.ConsultationStatus{
 				Stage:     "closed",
@@ -65,6 +69,7 @@ func fakeAt(user meeting.PersonID, stage meeting.ConsultationStage) func() *scre
 				Answer:    protocol.AnswerAwaited,
 			}),
 		}
+
 		return f
 	}
 }
@@ -94,6 +99,7 @@ func TestScreens(t *testing.T) {
 		choose(s, 0, 1)
 	}
 	member := fakeAt(consultationtest.Member, meeting.StageOpen)
+
 	cases := []screentest.Case{
 		{Name: "home", Fake: member, Options: vi, Size: desktop},
 		{
@@ -122,6 +128,7 @@ func TestScreens(t *testing.T) {
 			Setup:   open,
 		},
 	}
+
 	screentest.AssertScreenshots(t, cases)
 	screentest.AssertNotClipped(t, cases[1:4])
 	screentest.AssertNotClipped(t, cases[6:])
@@ -146,6 +153,7 @@ func TestMemberAnswersOffline(t *testing.T) {
 	if got := screentest.FindAll[*input.TextField](s)[1].Text(); got != "Cần thêm phụ lục" {
 		t.Errorf("the form starts with %q", got)
 	}
+
 	s.OpenPlace(shell.PlaceOpinions)
 	expectText(t, s, i18n.T("state.unsent"))
 }
@@ -207,6 +215,7 @@ func TestSecretaryWithAMouseGetsTheNextStepAndATableOfMembers(t *testing.T) {
 	if n := uitest.CountWholeTableRows(s.Window.Canvas()); n != 3 {
 		t.Errorf("%d members are listed, want 3", n)
 	}
+
 	s.Tap(i18n.T("consultation.remind"))
 	if s.Fake.Consultation.State.RemindedAt.IsZero() {
 		t.Error("the members were not reminded")
@@ -223,6 +232,7 @@ func TestRemovedLeaderCanRejoin(t *testing.T) {
 	if !s.ShowsText(i18n.T("consultation.left")) {
 		t.Error("the page does not say that the member has left")
 	}
+
 	s.Tap(i18n.T("consultation.rejoin"))
 	if p := h.State.People[consultationtest.Leader]; !p.Member || !p.HasRole(meeting.Chair) {
 		t.Errorf("%+v", p)
@@ -246,6 +256,7 @@ func TestWithdrawingReplacesThePageWithTheEditor(t *testing.T) {
 	screentest.ScreensOf[*Area](s).OpenEditor = func(id string) { edited = id }
 	open(s)
 	s.Tap(i18n.T("consultation.withdraw"))
+
 	_, stays := s.TopView().(*page)
 	if stays || edited != f.Consultation.ID || f.Consultation.State.ConsultationStage() == meeting.StageSubmitted {
 		t.Errorf("the page stays: %t; edited %q", stays, edited)
@@ -264,6 +275,7 @@ func TestOfflineSecretaryIsNotToldThatTheLeaderHasIt(t *testing.T) {
 	if err := h.Submit(h.ID, meeting.SubmitConsultation{}); err != nil {
 		t.Fatal(err)
 	}
+
 	s.Update()
 	expectText(t, s, i18n.T("consultation.submission_unsent"))
 }

@@ -55,6 +55,7 @@ func (a *Area) buildCard(r consultations.Row) fyne.CanvasObject {
 	if stage != meeting.StageOpen || !r.NeedsAction {
 		data.Chips = append(data.Chips, stageChip(stage, r.NeedsAction))
 	}
+
 	switch stage {
 	case meeting.StageOpen:
 		data.Subtitle = display.JoinWithDots(
@@ -68,6 +69,7 @@ func (a *Area) buildCard(r consultations.Row) fyne.CanvasObject {
 			data.Subtitle = display.JoinWithDots(data.Subtitle, i18n.T("consultation.passed_count", r.Passed, r.Questions))
 		}
 	}
+
 	switch {
 	case r.IsUnsent:
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("state.unsent"), widget.ChipOffline))
@@ -80,6 +82,7 @@ func (a *Area) buildCard(r consultations.Row) fyne.CanvasObject {
 	case r.NeedsAction && stage == meeting.StageOpen:
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("consultation.needs_answer"), widget.ChipWaiting))
 	}
+
 	return widget.NewCard(data, func() { a.Open(r.ID) })
 }
 
@@ -125,6 +128,7 @@ func (v *registerPage) Model() any {
 			return stages != nil && !slices.Contains(stages, meeting.ConsultationStage(r.Stage))
 		},
 	)
+
 	return []any{v.register, v.filter}
 }
 
@@ -147,24 +151,30 @@ func (v *registerPage) Draw() fyne.CanvasObject {
 			v.OpenEditor("")
 		}).WithIcon(icons.Plus))
 	}
+
 	for _, f := range registerFilters {
 		h.Tabs = append(h.Tabs, i18n.T(f.labelKey))
 	}
+
 	if !v.register.CanCreate {
 		h.Tabs = h.Tabs[:len(h.Tabs)-1]
 	}
+
 	objects := []fyne.CanvasObject{v.search}
 	rows := v.register.Rows
 	if v.Shell.ShowsTables() {
 		objects = nil // the table has its own search
 	}
+
 	if v.Shell.ShowsTables() && len(rows) > 0 {
 		v.table.Set(pollTable(rows))
 		return v.Shell.TablePage(h, v.register.Status, v.table)
 	}
+
 	for _, r := range rows[:min(len(rows), maxRegisterRows)] {
 		objects = append(objects, v.buildCard(r))
 	}
+
 	switch {
 	case len(rows) == 0:
 		objects = append(objects, widget.EmptyState(
@@ -176,6 +186,7 @@ func (v *registerPage) Draw() fyne.CanvasObject {
 	case len(rows) > maxRegisterRows:
 		objects = append(objects, secondaryText(i18n.T("consultation.more", len(rows)-maxRegisterRows)))
 	}
+
 	return v.Shell.ListPage(h, v.register.Status, v.scroll, objects...)
 }
 
@@ -185,6 +196,7 @@ func pollTable(polls []consultations.Row) ([]table.Column, []table.Row) {
 		stage := meeting.ConsultationStage(r.Stage)
 		answers := ""
 		passed := ""
+
 		state := table.ChipCell(i18n.T(consultations.StageTranslationKey(stage)), widget.ChipNeutral)
 		if r.NeedsAction {
 			state.Chip = widget.ChipWaiting
@@ -198,6 +210,7 @@ func pollTable(polls []consultations.Row) ([]table.Column, []table.Row) {
 		if stage == meeting.StageClosed && !r.IsAdvisory {
 			passed = i18n.T("table.part_of", r.Passed, r.Questions)
 		}
+
 		rows[i] = table.Row{
 			ID: r.ID,
 			Cells: []table.Cell{
@@ -210,6 +223,7 @@ func pollTable(polls []consultations.Row) ([]table.Column, []table.Row) {
 			},
 		}
 	}
+
 	return []table.Column{
 		{Title: i18n.T("consultation.title"), Width: 150, Stretch: 1},
 		{Title: i18n.T("consultation.column_sent"), Width: 130},

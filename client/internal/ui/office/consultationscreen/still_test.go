@@ -69,6 +69,7 @@ func TestErrorCoversNoButton(t *testing.T) {
 		for _, problem := range uitest.MessageProblems(s.Window.Canvas(), v.form.send) {
 			t.Error(problem)
 		}
+
 		if uitest.CountMessages(s.Window.Canvas()) != 1 || v.form.problem != i18n.T("consultation.choose", 1) {
 			t.Errorf("the error %q is not shown", v.form.problem)
 		}

@@ -42,10 +42,12 @@ func (v *copyPage) Draw() fyne.CanvasObject {
 	if v.isMove {
 		objects = append(objects, widget.NewBanner(widget.BannerInfo, i18n.T("library.move_help"), "", nil))
 	}
+
 	for _, s := range v.shelves {
 		if !s.CanEdit || v.isMove && s.ID != v.source.MeetingID {
 			continue
 		}
+
 		objects = append(objects, widget.NewText(display.ShelfTitle(s.IsPrivate), widget.StyleHeading))
 		for _, f := range s.Folders {
 			if v.isMove && f.ID == v.source.Item {
@@ -57,11 +59,14 @@ func (v *copyPage) Draw() fyne.CanvasObject {
 			}
 			objects = append(objects, widget.NewCard(data, func() { v.copyTo(library.Place{MeetingID: s.ID, Item: f.ID}) }))
 		}
+
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, v.newFolderButton(s, "")))
 	}
+
 	if len(objects) == 0 {
 		objects = append(objects, emptyShelfState(v.shelves[1]))
 	}
+
 	return v.layout(v.Title(), v.shelves[0].Status, v.scroll, objects...)
 }
 
@@ -75,10 +80,12 @@ func (v *copyPage) copyTo(to library.Place) {
 		} else {
 			_, err = v.Library.Copy(v.source, to)
 		}
+
 		if err != nil {
 			v.Shell.ShowCommandResult(err)
 			return
 		}
+
 		v.Shell.Pop()
 		v.Shell.ShowSent(v.shelves[0].Status, messageKey)
 	})

@@ -54,12 +54,15 @@ func (v *folderPage) Draw() fyne.CanvasObject {
 	if v.Shell.ShowsTables() {
 		return v.drawTable(f)
 	}
+
 	var objects []fyne.CanvasObject
 	if f.Audience.Restricted {
 		objects = append(objects, widget.NewWrappingRow(8, audienceChip(f.Audience)))
 	}
+
 	objects = slices.Concat(objects, v.controls(f), v.uploadRows(f))
 	subfolders := v.folderCards(s, f.ID)
+
 	objects = append(objects, subfolders...)
 	for _, d := range f.Documents {
 		objects = append(objects, display.DocumentCard(d, f.KeptOffline, func() { v.OpenDocument(s.ID, d) }))
@@ -71,9 +74,11 @@ func (v *folderPage) Draw() fyne.CanvasObject {
 			objects = append(objects, buttons)
 		}
 	}
+
 	if len(subfolders)+len(f.Documents)+len(f.Uploads) == 0 {
 		objects = append(objects, emptyFolderState())
 	}
+
 	return v.Shell.ListPage(
 		widget.PageHeader{Title: s.Path(f), Subtitle: v.Title(), Actions: v.headerActions()},
 		s.Status,
@@ -103,6 +108,7 @@ func (v *folderPage) headerActions() (buttons []fyne.CanvasObject) {
 		add.SetEnabled(s.CanUpload)
 		buttons = append(buttons, add)
 	}
+
 	if s.CanEdit && !v.Shell.ShowsTables() {
 		label := "common.edit"
 		icon := icons.Pencil
@@ -115,6 +121,7 @@ func (v *folderPage) headerActions() (buttons []fyne.CanvasObject) {
 			v.Shell.Update()
 		}).WithIcon(icon))
 	}
+
 	slices.Reverse(buttons) // the filled button is last
 	return buttons
 }
@@ -125,6 +132,7 @@ func (v *folderPage) controls(f library.Folder) (rows []fyne.CanvasObject) {
 	if f.Parent == "" {
 		rows = append(rows, widget.NewWrappingRow(theme.Gap, v.keepCheckbox(f)))
 	}
+
 	if v.data.IsEditing && s.CanEdit {
 		buttons := widget.NewWrappingRow(theme.Gap)
 		for _, a := range v.folderActions(f) {
@@ -132,6 +140,7 @@ func (v *folderPage) controls(f library.Folder) (rows []fyne.CanvasObject) {
 		}
 		rows = append(rows, buttons)
 	}
+
 	return rows
 }
 
@@ -152,6 +161,7 @@ func (v *folderPage) folderActions(f library.Folder) []widget.MenuItem {
 	if f.Parent == "" {
 		actions = append(actions, action(icons.Plus, "library.new_folder", func() { v.openFolderForm(s, library.Folder{Parent: f.ID}) }))
 	}
+
 	return append(actions, action(icons.Trash2, "library.remove_folder", func() {
 		err := v.Commands.Submit(s.ID, meeting.RemoveItem{ID: f.ID})
 		if err == nil {
@@ -187,6 +197,7 @@ func (v *folderPage) documentActions(d agenda.DocumentRow) []widget.MenuItem {
 	if v.data.Shelf.CanUpload && v.Shell.Options.PickFiles != nil {
 		actions = append(actions, action(icons.Upload, "library.replace", func() { v.upload(d.ID) }))
 	}
+
 	return append(actions, action(icons.Trash2, "common.delete", func() {
 		v.Shell.Confirm(widget.Confirmation{
 			Title:       i18n.T("library.remove_ask", display.TruncateForPreview(d.Title)),
@@ -223,6 +234,7 @@ func (v *folderPage) upload(replaced meeting.DocumentID) {
 				v.Documents.AttachFile(s.ID, v.place.Item, f)
 			}
 		}
+
 		v.Shell.Update()
 	})
 }

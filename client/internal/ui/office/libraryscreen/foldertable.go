@@ -39,6 +39,7 @@ func (v *folderPage) drawTable(f library.Folder) fyne.CanvasObject {
 	if s.CanEdit {
 		h.Menu = v.folderActions(f)
 	}
+
 	v.register.Set(
 		[]table.Column{
 			{Title: i18n.T("desk.document_title"), Width: 200, Stretch: 1},
@@ -50,11 +51,13 @@ func (v *folderPage) drawTable(f library.Folder) fyne.CanvasObject {
 		},
 		v.tableRows(f),
 	)
+
 	page := v.Shell.TablePage(h, s.Status, v.register)
 	uploads := v.uploadRows(f)
 	if len(uploads) == 0 {
 		return page
 	}
+
 	list := widget.WithPadding(12, 8, widget.Column(4, uploads...))
 	pane.SetScrollContent(v.scroll, list)
 	height := min(widget.HeightFor(list, v.Shell.Host.Stack.Object().Size().Width), theme.Scaled(maxUploadsHeight))
@@ -76,6 +79,7 @@ func (v *folderPage) tableRows(f library.Folder) (rows []table.Row) {
 			})
 		}
 	}
+
 	for _, d := range f.Documents {
 		cells := []table.Cell{
 			{Text: d.Title, Icon: icons.FileText},
@@ -87,8 +91,10 @@ func (v *folderPage) tableRows(f library.Folder) (rows []table.Row) {
 		if v.data.Shelf.CanEdit {
 			cells = append(cells, menuCell(v.documentActions(d)))
 		}
+
 		rows = append(rows, table.Row{ID: string(d.ID), Cells: cells})
 	}
+
 	return rows
 }
 

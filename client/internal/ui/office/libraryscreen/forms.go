@@ -46,15 +46,18 @@ func (a *Area) openFolderForm(s library.Shelf, f library.Folder) {
 	if f.ID == "" {
 		titleKey = "library.new_folder"
 	}
+
 	v := newTitleForm(a, titleKey, f.Title, nil)
 	if !s.IsPrivate && f.Parent == "" {
 		v.audience = newAudiencePicker(a, f.Audience)
 	}
+
 	v.save = func(title string) error {
 		if f.ID == "" {
 			_, err := a.Library.AddFolder(s.ID, f.Parent, title, v.audience.value())
 			return err
 		}
+
 		// Change the audience first, so that a new title does not reach those who lose access.
 		if v.audience != nil && v.audience.isChanged {
 			audience := v.audience.value()
@@ -67,8 +70,10 @@ func (a *Area) openFolderForm(s library.Shelf, f library.Folder) {
 				return err
 			}
 		}
+
 		return a.Commands.Submit(s.ID, meeting.ChangeItem{ID: f.ID, Type: meeting.ItemOther, Details: meeting.ItemDetails{Title: title}})
 	}
+
 	a.Shell.Push(v)
 	if f.ID == "" {
 		a.Shell.Window.Canvas().Focus(v.Field.Focusable())
@@ -119,9 +124,11 @@ func newAudiencePicker(a *Area, original library.Audience) *audiencePicker {
 		selected:   map[meeting.PersonID]bool{},
 		query:      input.NewSearchField("library.find_person"),
 	}
+
 	for _, id := range original.People {
 		p.selected[id] = true
 	}
+
 	var all, others []device.PersonRow
 	all, p.groups = a.Library.AudienceChoices()
 	for _, person := range all {
@@ -131,6 +138,7 @@ func newAudiencePicker(a *Area, original library.Audience) *audiencePicker {
 			others = append(others, person)
 		}
 	}
+
 	p.people = append(p.people, others...)
 	p.query.OnChanged = func(string) { a.Shell.Redraw() }
 	return p
@@ -161,18 +169,22 @@ func (p *audiencePicker) draw() []fyne.CanvasObject {
 		p.restricted = mode.SelectedIndex() == 1
 		p.set(true)
 	}
+
 	objects := []fyne.CanvasObject{mode.Object(i18n.T("library.audience"))}
 	if !p.restricted {
 		return append(objects, widget.NewText(i18n.T("library.everyone_help"), widget.StyleSecondary))
 	}
+
 	objects = append(objects, widget.NewText(i18n.T("library.chosen_help", len(p.selected)), widget.StyleSecondary))
 	var groups []fyne.CanvasObject
 	for _, g := range p.groups {
 		groups = append(groups, widget.NewButton(g.Name, widget.ButtonTinted, func() { p.set(true, g.People...) }).WithIcon(icons.Users))
 	}
+
 	if len(groups) > 0 {
 		objects = append(objects, widget.NewWrappingRow(8, groups...))
 	}
+
 	return append(append(objects, p.query), p.personCards()...)
 }
 
@@ -187,6 +199,7 @@ func (p *audiencePicker) personCards() (out []fyne.CanvasObject) {
 		if len(out) == maxListedPeople {
 			return append(out, widget.NewText(i18n.T("library.more_people"), widget.StyleSecondary))
 		}
+
 		out = append(out, widget.NewCard(widget.CardData{
 			Badge:    widget.Badge{Icon: icons.User, ShowsCheckMark: isSelected},
 			Title:    person.Name,
@@ -195,5 +208,6 @@ func (p *audiencePicker) personCards() (out []fyne.CanvasObject) {
 		},
 			func() { p.set(!isSelected, person.ID) }))
 	}
+
 	return out
 }

@@ -111,6 +111,7 @@ func TestMemberKeepsAFolderButCannotEditIt(t *testing.T) {
 	if s.ShowsText(i18n.T("common.edit")) || s.ShowsText(i18n.T("desk.add_documents")) {
 		t.Error("a member is offered to edit the shared shelf")
 	}
+
 	s.Fake.Library.Shared.Folders = nil
 	s.Update()
 	if !s.ShowsText(i18n.T("library.folder_gone")) {
@@ -129,6 +130,7 @@ func TestAddRestrictedFolder(t *testing.T) {
 	if s.ShowsText("Lê Thị Vân") {
 		t.Error("the search does not narrow the list")
 	}
+
 	tap(s, "Phạm Văn Dũng", "common.save")
 	expectActions(s, `add "Mật" to library/ {true [binh dung]}`)
 }
@@ -159,6 +161,7 @@ func TestCopyToMoreReadersNeedsConfirmation(t *testing.T) {
 	if !s.DialogShowsText(i18n.N("library.widens_names", 1, "Trần Thị Bình")) {
 		t.Fatal("the new reader is not named")
 	}
+
 	s.TapDialogButton(i18n.T("library.add_anyway"))
 	expectActions(s, "copy plan to laws")
 }

@@ -48,6 +48,7 @@ func withRoundedProgress(s library.Shelf) library.Shelf {
 			display.RoundUploadProgress(&f.Uploads[n])
 		}
 	}
+
 	return s
 }
 
@@ -70,16 +71,19 @@ func (v *Page) Draw() fyne.CanvasObject {
 		v.ShelfID = v.shelves[i].ID
 		v.Shell.Update()
 	}
+
 	if len(s.Folders) > 0 {
 		h.Actions = append(h.Actions, widget.NewButton(i18n.T("common.search"), widget.ButtonTinted, v.StartSearch).WithIcon(icons.Search))
 	}
 	if s.CanEdit {
 		h.Actions = append(h.Actions, v.newFolderButton(s, ""))
 	}
+
 	if v.Shell.ShowsTables() && len(s.Folders) > 0 {
 		v.register.Set(v.shelfTable(s))
 		return v.Shell.TablePage(h, s.Status, v.register)
 	}
+
 	objects := v.folderCards(s, "")
 	switch {
 	case len(s.Folders) == 0:
@@ -90,6 +94,7 @@ func (v *Page) Draw() fyne.CanvasObject {
 			widget.StyleSecondary,
 		))
 	}
+
 	return v.Shell.ListPage(h, s.Status, v.scroll, objects...)
 }
 
@@ -102,6 +107,7 @@ func emptyShelfState(s library.Shelf) fyne.CanvasObject {
 	case s.IsPrivate:
 		return widget.EmptyState(icons.Lock, i18n.T("library.no_folders"), i18n.T("library.private_help"), nil)
 	}
+
 	return widget.EmptyState(icons.BookOpen, i18n.T("library.no_folders"), i18n.T("library.shared_help"), nil)
 }
 
@@ -117,12 +123,14 @@ func (a *Area) folderCards(s library.Shelf, parent meeting.ItemID) (out []fyne.C
 		if f.Parent != parent {
 			continue
 		}
+
 		count := 0
 		for _, other := range s.Folders {
 			if other.ID == f.ID || other.Parent == f.ID {
 				count += len(other.Documents)
 			}
 		}
+
 		data := widget.CardData{
 			Badge:       widget.Badge{Icon: icons.FolderOpen},
 			Title:       f.Title,
@@ -135,8 +143,10 @@ func (a *Area) folderCards(s library.Shelf, parent meeting.ItemID) (out []fyne.C
 		if parent == "" && f.KeptOffline {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("library.keep"), widget.ChipNeutral).WithIcon(icons.Download))
 		}
+
 		out = append(out, widget.NewCard(data, func() { a.OpenFolder(s.ID, f.ID) }))
 	}
+
 	return out
 }
 
@@ -156,12 +166,14 @@ func (v *Page) shelfTable(s library.Shelf) (columns []table.Column, rows []table
 		if f.Audience.Restricted {
 			folder.Icon = icons.Lock
 		}
+
 		for _, d := range f.Documents {
 			rows = append(rows,
 				table.Row{ID: string(f.ID) + "/" + string(d.ID), Cells: []table.Cell{{Text: d.Title}, folder, {Text: d.Kind},
 					table.DateCell(d.UploadedAt), {Text: i18n.FormatNumber(d.PageCount)}}},
 			)
 		}
+
 		if len(f.Documents) == 0 {
 			rows = append(rows, table.Row{
 				ID:    string(f.ID) + "/",
@@ -169,6 +181,7 @@ func (v *Page) shelfTable(s library.Shelf) (columns []table.Column, rows []table
 			})
 		}
 	}
+
 	return []table.Column{{Title: i18n.T("desk.document_title"), Width: 200, Stretch: 2}, {
 		Title:    i18n.T("library.column_folder"),
 		Width:    200,

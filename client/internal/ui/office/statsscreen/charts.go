@@ -46,20 +46,24 @@ func tiles(f *protocol.Statistics, isWide bool) fyne.CanvasObject {
 		}
 		return panel(widget.NewText(value, widget.StyleTitle), widget.NewText(label, widget.StyleSecondary))
 	}
+
 	t := f.Total
 	u := f.UnitTotal
 	attendance := noFigure
+
 	attendanceNote := i18n.T("stats.no_roll_call")
 	if share := t.Attendance(); share.IsKnown() {
 		attendance = i18n.FormatNumber(share.Rounded(100)) + "%"
 		attendanceNote = countNote("stats.without_unrecorded", t.Unrecorded)
 	}
+
 	onTime := noFigure
 	onTimeNote := i18n.T(noOnTimeRateKey(u))
 	if u.OnTime().IsKnown() {
 		onTime = formatShare(u.OnTime())
 		onTimeNote = countNote("stats.without_not_due", u.TasksOpen)
 	}
+
 	pages := i18n.FormatNumber(t.PagesNotPrinted)
 	pagesNote := ""
 	switch {
@@ -71,15 +75,18 @@ func tiles(f *protocol.Statistics, isWide bool) fyne.CanvasObject {
 		pages = noFigure
 		pagesNote = i18n.T("stats.no_roll_call")
 	}
+
 	row := func(tiles ...fyne.CanvasObject) fyne.CanvasObject {
 		return pane.EqualColumnsOrStack(theme.Gap, minTileWidth, tiles...)
 	}
+
 	all := []fyne.CanvasObject{tile(i18n.FormatNumber(t.Meetings), i18n.T("stats.meetings", i18n.T(scopeKey(f))), ""),
 		tile(attendance, i18n.T("stats.attended"), attendanceNote), tile(onTime, i18n.T("stats.tasks_on_time"), onTimeNote),
 		tile(pages, i18n.T("stats.not_printed"), pagesNote)}
 	if isWide {
 		return row(all...)
 	}
+
 	return widget.Column(theme.Gap, row(all[:2]...), row(all[2:]...))
 }
 
@@ -124,11 +131,14 @@ func meetingColumns(months []protocol.MonthFigures) (titleKey string, columns []
 		} else if len(months) > monthsPerYear {
 			label = month + "/" + year
 		}
+
 		if len(columns) == 0 || columns[len(columns)-1].Label != label {
 			columns = append(columns, chart.Column{Label: label})
 		}
+
 		columns[len(columns)-1].Count += m.Meetings
 	}
+
 	return titleKey, columns
 }
 
@@ -142,19 +152,23 @@ func taskChart(units []protocol.UnitFigures, isWide bool) fyne.CanvasObject {
 			{Count: u.TasksOpen, Color: theme.AbstainColor, PaleFillColor: theme.GreyBackground},
 			{Count: u.TasksLate + u.TasksOverdue, Color: theme.NegativeColor}}
 	}
+
 	units = slices.DeleteFunc(slices.Clone(units), func(u protocol.UnitFigures) bool { return u.Tasks() == u.TasksUndated })
 	slices.SortStableFunc(units, func(a, b protocol.UnitFigures) int { return b.Tasks() - a.Tasks() })
+
 	title := i18n.T("stats.tasks")
 	if len(units) == 0 {
 		return panel(widget.NewText(title, widget.StyleStrong), widget.NewText(i18n.T("stats.no_tasks"), widget.StyleSecondary))
 	} else if len(units) > maxRows {
 		title = i18n.T("stats.tasks_of_some", maxRows, len(units))
 	}
+
 	legend := widget.NewWrappingRow(theme.Gap)
 	rows := []chart.BarRow{}
 	for i, key := range []string{"stats.in_time", "stats.not_due", "stats.late"} {
 		legend.Add(widget.Row(6, -1, chart.NewLegendSwatch(segments(units[0])[i]), widget.NewText(i18n.T(key), widget.StyleSecondary)))
 	}
+
 	for _, u := range units[:min(len(units), maxRows)] {
 		s := segments(u)
 		rows = append(rows, chart.BarRow{
@@ -163,5 +177,6 @@ func taskChart(units []protocol.UnitFigures, isWide bool) fyne.CanvasObject {
 			Figures:  i18n.JoinWithDots(i18n.FormatNumber(s[0].Count), i18n.FormatNumber(s[1].Count), i18n.FormatNumber(s[2].Count)),
 		})
 	}
+
 	return panel(widget.NewText(title, widget.StyleStrong), legend, chart.NewBarRows(!isWide, rows...))
 }

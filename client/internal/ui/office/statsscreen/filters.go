@@ -45,6 +45,7 @@ func (s *Screen) scopeFilter() *input.DropDown {
 		options = append(options, input.MenuOption{Label: body.Name})
 		queries = append(queries, protocol.StatisticsQuery{Period: period, Body: body.ID})
 	}
+
 	for _, id := range structure.Descendants("") {
 		unit := structure.Units[id]
 		options = append(options, input.MenuOption{
@@ -53,9 +54,11 @@ func (s *Screen) scopeFilter() *input.DropDown {
 		})
 		queries = append(queries, protocol.StatisticsQuery{Period: period, Unit: id})
 	}
+
 	if len(options) == 1 {
 		return nil
 	}
+
 	return input.NewDropDown("", options, slices.Index(queries, s.query), func(i int) {
 		s.query = queries[i]
 		s.fetch()
@@ -70,6 +73,7 @@ func (s *Screen) periodFilter() fyne.CanvasObject {
 		periods = append(periods, period)
 		options = append(options, input.MenuOption{Label: i18n.T(p.labelKey), Detail: formatPeriod(period)})
 	}
+
 	options = append(options, input.MenuOption{Label: i18n.T("stats.other_period")})
 	field := input.NewDropDown("", options, slices.Index(periods, s.query.Period), func(i int) {
 		if i == len(periods) {
@@ -80,6 +84,7 @@ func (s *Screen) periodFilter() fyne.CanvasObject {
 		s.query.Period = periods[i]
 		s.fetch()
 	})
+
 	field.Placeholder = formatPeriod(s.query.Period)
 	return field
 }
@@ -92,6 +97,7 @@ func (s *Screen) openPeriodForm() {
 	until := f.AddInput(i18n.T("stats.until"), "", datefmt.Day(s.query.Until), true, maxDateRunes)
 	f.ConfigureAsDateInput(from)
 	f.ConfigureAsDateInput(until)
+
 	period := func() org.Period {
 		day := func(in *form.Input) org.Date {
 			date, _ := form.ParseDate(in.Value(), f.Now()) // the field has validated it
@@ -99,6 +105,7 @@ func (s *Screen) openPeriodForm() {
 		}
 		return org.Period{From: day(from), Until: day(until)}
 	}
+
 	validateDate := until.Validate
 	until.Validate = func(typed string) string {
 		if problem := validateDate(typed); problem != "" || from.ErrorText() != "" || protocol.IsStatisticsPeriod(period()) {
@@ -106,11 +113,13 @@ func (s *Screen) openPeriodForm() {
 		}
 		return i18n.T("stats.bad_period", protocol.MaxStatisticsYears)
 	}
+
 	f.Save = func() error {
 		s.query.Period = period()
 		f.Close()
 		s.fetch()
 		return nil
 	}
+
 	f.Open(i18n.T("stats.period"), i18n.T("stats.show"), from.Object(), until.Object())
 }

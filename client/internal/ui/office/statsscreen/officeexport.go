@@ -24,15 +24,18 @@ func (s *Screen) buildApprovals() fyne.CanvasObject {
 	me := s.callbacks.CurrentUser()
 	objects := append(s.approvals.Status(), widget.NewText(i18n.T("export.whole_office_help"), widget.StyleBody))
 	var own protocol.ExportApproval
+
 	if all.SecondPerson && me.IsSecretary() {
 		objects = append(objects, widget.NewText(i18n.T("office_export.second_person"), widget.StyleBody))
 	}
+
 	for _, r := range all.Requests {
 		objects = append(objects, s.buildRequest(r, me))
 		if r.RequestedBy == string(me.ID) {
 			own = r
 		}
 	}
+
 	var footer fyne.CanvasObject
 	switch {
 	case !s.approvals.IsLoaded:
@@ -48,18 +51,21 @@ func (s *Screen) buildApprovals() fyne.CanvasObject {
 	case own.RequestedBy == "":
 		footer = widget.DialogButtons(s.sendButton("office_export.request", widget.ButtonFilled, protocol.RequestExportApproval.At()))
 	}
+
 	return pane.PageLayout(i18n.T("export.whole_office"), s.host.Back, footer, pane.ScrollColumn(objects...))
 }
 
 func (s *Screen) buildRequest(r protocol.ExportApproval, me roster.Person) fyne.CanvasObject {
 	people := s.service.Org().Room.People
 	state := i18n.T("office_export.waiting")
+
 	buttons := widget.NewWrappingRow(8)
 	if until := r.Expires.In(workday.VietnamTimeZone); r.ApprovedBy != "" {
 		state = i18n.T("office_export.approved", people[roster.PersonID(r.ApprovedBy)].Name, until.Format("15:04 ")+datefmt.Date(until))
 	} else if r.RequestedBy != string(me.ID) {
 		buttons.Add(s.sendButton("office_export.approve", widget.ButtonTinted, protocol.ApproveExport.At(r.RequestedBy)))
 	}
+
 	buttons.Add(s.sendButton("office_export.withdraw", widget.ButtonPlain, protocol.WithdrawExportApproval.At(r.RequestedBy)))
 	title := i18n.T("office_export.requested", people[roster.PersonID(r.RequestedBy)].Name)
 	return widget.NewPanel(widget.Column(

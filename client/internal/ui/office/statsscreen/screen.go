@@ -58,18 +58,21 @@ func New(stack *pane.Stack, server pane.Sender, service Service, callbacks Callb
 		component: pane.NewSpaceFillingComponent(),
 		scroll:    pane.NewScroll(),
 	}
+
 	for range tabs {
 		t := table.New(table.Column{})
 		t.IsSortable = true
 		t.SetParentScroll(s.scroll)
 		s.tables = append(s.tables, t)
 	}
+
 	s.host = pane.NewHost(server, nil, s.Refresh)
 	s.host.Stack = stack
 	s.host.Save = callbacks.Save
 	stack.SetBase(s.component.Object)
 	s.query.Period = calendarPeriod(s.host.Now(), monthsPerYear, 0)
 	s.fetch()
+
 	return s
 }
 
@@ -103,15 +106,18 @@ func (s *Screen) save(format string) {
 	if s.isSaving {
 		return
 	}
+
 	name := s.query.FileName(format)
 	finish := func(err error) {
 		s.isSaving = false
 		s.saveErr = err
 		s.redraw()
 	}
+
 	s.isSaving = true
 	s.saveErr = nil
 	s.redraw()
+
 	pane.Fetch(s.host, withQuery(protocol.ExportStatistics.At(), s.query).Query("format", format), func(file protocol.File, err error) {
 		finish(err)
 		if err == nil {
@@ -125,19 +131,23 @@ func (s *Screen) build(isWide bool) fyne.CanvasObject {
 	header := widget.PageHeader{Title: i18n.T("stats.title"), Menu: s.menu()}
 	objects := []fyne.CanvasObject{}
 	controls := []fyne.CanvasObject{s.periodFilter()}
+
 	fitHeader := isWide
 	if scope := s.scopeFilter(); scope != nil {
 		controls = append(controls, scope)
 		fitHeader = isWide && scope.NaturalWidth() <= theme.Scaled(maxScopeWidthInHeader)
 	}
+
 	if s.host.Save != nil {
 		controls = append(controls, s.exportButton())
 	}
+
 	if fitHeader {
 		header.Actions = controls
 	} else {
 		objects = append(objects, widget.NewWrappingRow(8, controls...))
 	}
+
 	switch f := &s.figures.Value; {
 	case !s.figures.IsLoaded:
 		objects = append(objects, s.figures.Status()...)
@@ -152,12 +162,14 @@ func (s *Screen) build(isWide bool) fyne.CanvasObject {
 			widget.NewText(exclusions(f), widget.StyleSecondary),
 		)
 	}
+
 	var notice fyne.CanvasObject
 	if s.saveErr != nil {
 		notice = widget.NewBanner(widget.BannerError, i18n.ErrorMessage(s.saveErr), "", nil)
 	} else if s.isSaving {
 		notice = widget.NewBanner(widget.BannerInfo, i18n.T("stats.saving"), "", nil)
 	}
+
 	pane.SetScrollContent(s.scroll, widget.WithPadding(20, theme.Gap, widget.Column(theme.Gap, objects...)))
 	return widget.NewTopMiddleBottomLayout(s.callbacks.Header(header), widget.WithNotices(s.scroll, notice), nil)
 }
@@ -178,12 +190,14 @@ func (s *Screen) tablePanel(f *protocol.Statistics) fyne.CanvasObject {
 	for _, t := range tabs {
 		labels = append(labels, i18n.T(t.titleKey))
 	}
+
 	var body fyne.CanvasObject = s.tables[s.tab]
 	if notes := tabs[s.tab].fill(s.tables[s.tab], f); len(s.tables[s.tab].Rows()) == 0 {
 		body = widget.WithPadding(theme.Gap, theme.Gap, widget.NewText(i18n.T("stats.none"), widget.StyleSecondary))
 	} else if len(notes) > 0 {
 		body = widget.Column(0, widget.WithPadding(theme.Gap, 4, widget.NewText(i18n.JoinWithDots(notes...), widget.StyleSecondary)), body)
 	}
+
 	return widget.NewTightPanel(widget.Column(0, widget.NewTabs(labels, s.tab, func(i int) {
 		s.tab = i
 		s.redraw()
@@ -212,5 +226,6 @@ func (s *Screen) menu() []widget.MenuItem {
 	} else if me.Has(roster.Leader) {
 		items = append(items, widget.MenuItem{Icon: icons.Check, Label: i18n.T("office_export.review"), Run: s.OpenOfficeExport})
 	}
+
 	return items
 }

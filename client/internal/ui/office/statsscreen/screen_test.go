@@ -36,6 +36,7 @@ var suite = desktest.Suite[*Screen](func(f *desktest.Fake) (*Screen, *pane.Host)
 		Bodies: map[org.BodyID]org.Body{"committee": {ID: "committee", Name: "Ủy ban nhân dân thành phố"}},
 		Units:  map[org.UnitID]org.Unit{"office": {ID: "office", Name: "Văn phòng HĐND và UBND"}},
 	}
+
 	s := New(pane.NewStack(widget.Column(0)), f, f, Callbacks{
 		Header:           func(h widget.PageHeader) fyne.CanvasObject { return h.Build(nil) },
 		IsCompact:        func() bool { return false },
@@ -43,6 +44,7 @@ var suite = desktest.Suite[*Screen](func(f *desktest.Fake) (*Screen, *pane.Host)
 		Save:             f.Save,
 		OpenOfficeExport: func() {},
 	})
+
 	return s, s.host
 })
 
@@ -53,6 +55,7 @@ func sampleFigures() protocol.Statistics {
 		Total:           protocol.MeetingFigures{Meetings: 46, Expected: 276, Attended: 257, Pages: 9000, PagesNotPrinted: 184_300},
 		UnitTotal:       protocol.UnitFigures{TasksOnTime: 71, TasksLate: 4, TasksOverdue: 5, TasksOpen: 18},
 	}
+
 	f.Period = org.Period{From: "2026-01-01", Until: "2026-12-31"}
 	for i, n := range []int{3, 2, 4, 3, 5, 4, 3, 3, 4, 5, 4, 6} {
 		f.Months = append(f.Months, protocol.MonthFigures{
@@ -60,6 +63,7 @@ func sampleFigures() protocol.Statistics {
 			MeetingFigures: protocol.MeetingFigures{Meetings: n},
 		})
 	}
+
 	ended := time.Date(2026, 11, 24, 4, 0, 0, 0, time.UTC)
 	f.Meetings = []protocol.MeetingStatistics{
 		{
@@ -79,12 +83,14 @@ func sampleFigures() protocol.Statistics {
 				MeetingsWithSpeeches: 1,
 			},
 		}}
+
 	f.Polls = []protocol.PollStatistics{{
 		Title:     "Dự thảo Kế hoạch cải cách hành chính năm 2027",
 		Ended:     ended,
 		Replies:   protocol.Replies{Asked: 6, Answered: 5},
 		Questions: protocol.VoteCounts{Passed: 2},
 	}}
+
 	for i, p := range [][2]string{{"Đỗ Khắc Tường", "Chủ tịch UBND thành phố"}, {"Lưu Thị Hoài Ngân", "Phó Chủ tịch Thường trực"},
 		{"Nguyễn Hữu Trạch", "Giám đốc Sở Tài chính"}, {"Lê Bá Khoát", "Giám đốc Sở Xây dựng"}, {"Trịnh Công Thước", "Giám đốc Sở Y tế"}} {
 		f.People = append(f.People, protocol.PersonFigures{
@@ -97,6 +103,7 @@ func sampleFigures() protocol.Statistics {
 			Replies:              protocol.Replies{Asked: 21, Answered: 21 - i},
 		})
 	}
+
 	f.People = append(f.People, protocol.PersonFigures{Name: "Tạ Minh Khuê", Position: "Giám đốc Sở Nội vụ", Unrecorded: 1})
 	f.Units = []protocol.UnitFigures{
 		{Unit: "Sở Công Thương", TasksOnTime: 8, TasksOpen: 2, TasksLate: 3},
@@ -106,6 +113,7 @@ func sampleFigures() protocol.Statistics {
 		{Unit: "Sở Tài chính", Documents: 30, LateDocuments: 6, TasksOnTime: 22, TasksOpen: 5, TasksLate: 1},
 		{Unit: "Sở Xây dựng", TasksOnTime: 17, TasksOpen: 6, TasksOverdue: 4},
 	}
+
 	return f
 }
 
@@ -146,6 +154,7 @@ func TestCalendarPeriod(t *testing.T) {
 		"{2028-01-01 2028-12-31}",
 		"{2027-01-01 2027-12-31}",
 	}
+
 	for i, p := range presetPeriods {
 		if got := fmt.Sprint(calendarPeriod(now, p.months, p.offset)); got != want[i] {
 			t.Errorf("%s is %s, want %s", p.labelKey, got, want[i])
@@ -159,10 +168,12 @@ func TestFiltersFetchAgainAndIgnoreOlderAnswers(t *testing.T) {
 		pick(b, i18n.T("stats.this_year"), i18n.T("stats.last_year"))
 		pick(b, "Ủy ban nhân dân thành phố", "Văn phòng HĐND và UBND")
 		f := b.Fake
+
 		year := "GET /v1/statistics?from=2025-01-01&until=2025-12-31"
 		if len(f.Requests) != 4 || f.Requests[2].String() != year+"&body=committee" || f.Requests[3].String() != year+"&unit=office" {
 			t.Fatalf("queries: %+v", f.Requests)
 		}
+
 		f.Requests[3].Respond(protocol.Statistics{}, nil)
 		f.Requests[0].Respond(sampleFigures(), nil)
 		if !b.ShowsText(i18n.T("stats.none")) {
@@ -180,6 +191,7 @@ func TestOwnPeriodIsValidated(t *testing.T) {
 		if len(b.Fake.Requests) != 1 {
 			t.Fatal("a period that ends before it starts was requested")
 		}
+
 		b.TextFieldAt(1).SetText("30/6/2026")
 		b.PressButton(i18n.T("stats.show"))
 		if q := b.Fake.Requests; len(q) != 2 || q[1].Query("from") != "2026-03-15" || q[1].Query("until") != "2026-06-30" {
@@ -199,6 +211,7 @@ func TestErrorsAreShownAndFilesAreSaved(t *testing.T) {
 		b.UI.query.Period = sampleFigures().Period
 		b.PressButton(i18n.T("common.retry"))
 		f.Requests[1].Respond(sampleFigures(), nil)
+
 		for _, fileErr := range []error{unavailable, nil} {
 			b.PressButton(i18n.T("stats.export"))
 			b.PickOption(i18n.T("stats.pdf"))
@@ -208,6 +221,7 @@ func TestErrorsAreShownAndFilesAreSaved(t *testing.T) {
 				t.Errorf("with the error %v, saved %q", fileErr, f.SavedFile)
 			}
 		}
+
 		if f.SavedFile != "thong-ke_2026-01-01_2026-12-31.pdf: pdf" {
 			t.Errorf("saved %q", f.SavedFile)
 		}
@@ -232,6 +246,7 @@ func TestUnknownFiguresShowTheirReason(t *testing.T) {
 		for _, text := range desktest.FindAll[*widget.Text](b.Canvas) {
 			shown = append(shown, text.Text())
 		}
+
 		for _, want := range []string{
 			"–|thành viên có mặt\n(chưa điểm danh)",
 			"–|nhiệm vụ hoàn thành đúng hạn\n(chưa đến hạn)",
@@ -241,6 +256,7 @@ func TestUnknownFiguresShowTheirReason(t *testing.T) {
 				t.Errorf("want %q and no percentage in %q", want, all)
 			}
 		}
+
 		if cells := b.UI.tables[0].Rows()[0].Cells; cells[2].Text != "– chưa điểm danh" || cells[4].Text != "– không ghi nhận" {
 			t.Errorf("the member's row is %+v", cells)
 		}
@@ -264,6 +280,7 @@ func TestLongPeriodHasAColumnForEachYear(t *testing.T) {
 			MeetingFigures: protocol.MeetingFigures{Meetings: 1},
 		})
 	}
+
 	if _, columns := meetingColumns(months); fmt.Sprint(columns) != "[{2024 12} {2025 12} {2026 6}]" {
 		t.Errorf("columns %v", columns)
 	}
@@ -292,12 +309,14 @@ func TestOfficeExportWaitsForTheSecondPerson(t *testing.T) {
 		b.UI.menu()[1].Run()
 		answer(b)
 		b.PressButton(i18n.T("office_export.request"))
+
 		sent := answer(b, waiting)
 		if sent != "POST /v1/export-approvals" ||
 			b.ShowsText(i18n.T("office_export.continue")) ||
 			b.ShowsText(i18n.T("office_export.approve")) {
 			t.Errorf("after %s, the secretary can go on alone", sent)
 		}
+
 		b.Host.Back()
 		b.UI.menu()[1].Run()
 		answer(b, protocol.ExportApproval{RequestedBy: "van", ApprovedBy: "tuong"})
@@ -306,6 +325,7 @@ func TestOfficeExportWaitsForTheSecondPerson(t *testing.T) {
 			t.Error("an approved export does not open")
 		}
 	})
+
 	run(t, func(b harness) {
 		showApprovalToLeader(b)
 		b.PressButton(i18n.T("office_export.approve"))

@@ -45,13 +45,16 @@ func (t tab) fill(to *table.Table, f *protocol.Statistics) (notes []string) {
 			Wraps:   key == "stats.member",
 		})
 	}
+
 	for _, key := range t.figureKeys {
 		columns = append(columns, table.Column{Title: i18n.T(key), Width: 140, Stretch: 1, IsFigure: true})
 	}
+
 	var rows []table.Row
 	for i, cells := range t.cells(f) {
 		rows = append(rows, table.Row{ID: strconv.Itoa(i), Cells: cells})
 	}
+
 	for c := len(t.nameKeys); c < len(columns) && len(rows) > 1; c++ {
 		first := rows[0].Cells[c].Text
 		reason, isUnknown := strings.CutPrefix(first, noFigure+" ")
@@ -62,6 +65,7 @@ func (t tab) fill(to *table.Table, f *protocol.Statistics) (notes []string) {
 			notes = append(notes, columns[c].Title+": "+reason)
 		}
 	}
+
 	to.SetColumns(columns...)
 	to.SetRows(rows)
 	return notes
@@ -96,6 +100,7 @@ func memberCells(f *protocol.Statistics) (rows [][]table.Cell) {
 		rows = append(rows, []table.Cell{{Text: p.Name}, {Text: p.Position}, shareCell(p.Attendance(), reasonKey), countCell(p.Unrecorded),
 			ifKnown(p.MeetingsWithSpeeches > 0, countCell(p.Speeches), "stats.not_recorded"), shareCell(p.ReplyRate(), "stats.not_asked")})
 	}
+
 	return rows
 }
 
@@ -109,6 +114,7 @@ func meetingCells(f *protocol.Statistics) (rows [][]table.Cell) {
 			ifKnown(m.TimedMeetings > 0, length, "stats.not_recorded"), shareCell(m.Attendance(), "stats.no_roll_call"),
 			countCell(m.Unrecorded), ifKnown(m.MeetingsWithSpeeches > 0, countCell(m.Speeches), "stats.not_recorded")})
 	}
+
 	return rows
 }
 

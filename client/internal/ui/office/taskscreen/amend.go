@@ -49,14 +49,17 @@ func (v *taskEditor) Draw() fyne.CanvasObject {
 		text.OnSubmitted = func(string) { v.save() }
 		return text
 	})
+
 	if v.Field != before {
 		v.Draft.Prefill(v.task.Description)
 	}
+
 	helpers := helpersField(v.possibleHelpers(), v.task.Assignee.Person, v.helpers, func(to []meeting.PersonID) {
 		v.helpers = to
 		v.Shell.Redraw()
 	})
 	save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save).WithIcon(icons.Check)
+
 	return v.Shell.FormPage(v.scroll, []fyne.CanvasObject{v.Field, helpers}, save)
 }
 
@@ -78,6 +81,7 @@ func (v *taskEditor) save() {
 		v.scroll.Refresh()
 		return
 	}
+
 	v.Draft.Discard()
 	v.Shell.Pop()
 	v.Shell.ShowSent(v.Agenda.Meetings().Status, "task.sent")

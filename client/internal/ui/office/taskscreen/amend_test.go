@@ -35,6 +35,7 @@ func taskEditScreens() map[string]taskScreenCase {
 		areaUnderTest(s).OpenTask("theirs")
 		s.Tap(i18n.T("common.more_actions"))
 	}
+
 	return map[string]taskScreenCase{
 		"task-amend":        {upright, screentest.VietnameseOptions(1), fakeWithHelper, amend},
 		"task-amend-phone":  {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithHelper, amend},
@@ -56,15 +57,18 @@ func TestEditAssignedTask(t *testing.T) {
 	f.RecordedCommands = nil
 	s.Tap(i18n.T("common.more_actions"))
 	s.Tap(i18n.T("task.do.amend"))
+
 	v := s.TopView().(*taskEditor)
 	if v.Field.Text() != "Lập danh mục dự án trọng điểm" {
 		t.Errorf("initial text = %q", v.Field.Text())
 	}
+
 	v.Field.SetText("Lập danh mục dự án")
 	s.OpenDropDown(i18n.T("task.helpers"))
 	if s.DialogShowsText("Lê Thu Hà") || !s.DialogShowsText("Trần Minh Khôi") {
 		t.Error("the assignee is offered as a helper, or others are not")
 	}
+
 	s.Window.Canvas().OnTypedKey()(&fyne.KeyEvent{Name: fyne.KeyEscape})
 	s.Choose(i18n.T("task.helpers"), "Nguyễn Hoài Nam", "Trần Minh Khôi")
 	f.CommandErr = device.NewError("bad_state")
@@ -72,6 +76,7 @@ func TestEditAssignedTask(t *testing.T) {
 	if s.TopView() != shell.View(v) || !s.ShowsText(i18n.Refusal("bad_state")) {
 		t.Error("the input is lost after a refusal")
 	}
+
 	f.CommandErr = nil
 	f.RecordedCommands = nil
 	s.Tap(i18n.T("common.save"))
@@ -109,6 +114,7 @@ func TestReminderPresetsMatchDescriptions(t *testing.T) {
 		Assigner:   currentUser,
 		Assignee:   sampleDirector,
 	}
+
 	mornings := task.NewReminderSchedule(workday.Calendar{}, 7*time.Hour, due)
 	for _, r := range reminderPresets {
 		x.Rules = r.rules
@@ -123,6 +129,7 @@ func TestReminderPresetsMatchDescriptions(t *testing.T) {
 			}
 			reported += caption
 		}
+
 		want := map[string]string{
 			"task.remind.usual": ".......x....x.x..x..", // five and two days before, and when overdue
 			"task.remind.often": "x......x...xxxx..xxx",

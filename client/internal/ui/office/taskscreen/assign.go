@@ -30,6 +30,7 @@ func (a *Area) openAssignTaskForm(draft tasks.TaskDraft) {
 	if g := v.loadCandidates(); draft.Assigner == "" && !g.CanAssignInOwnName && len(g.ChairsUserMayAssignFor) > 0 {
 		v.taskDraft.Assigner = g.ChairsUserMayAssignFor[0].ID
 	}
+
 	v.initialParse.lead, v.initialParse.helpers, v.initialParse.due = a.Assign.ParseTaskSentence(draft.Description, draft.Source)
 	a.Shell.Push(v)
 	if draft.Description == "" {
@@ -107,6 +108,7 @@ func (v *assignTaskForm) Draw() fyne.CanvasObject {
 			nil,
 		)
 	}
+
 	before := v.Field
 	v.EnsureField(v.Shell, v.draftStorageKey(), func() *input.TextField {
 		lines := commentFieldLines
@@ -119,17 +121,21 @@ func (v *assignTaskForm) Draw() fyne.CanvasObject {
 		text.OnSubmitted = func(string) { v.submit() }
 		return text
 	})
+
 	if v.Field != before && v.Field.Text() == "" {
 		v.Draft.Prefill(v.initialDraft.Description)
 	}
+
 	v.detailsComponent = pane.NewComponent()
 	give := widget.NewButton(i18n.T("task.give_now"), widget.ButtonFilled, v.submit).WithIcon(icons.Send)
+
 	objects := []fyne.CanvasObject{v.Field, v.detailsComponent.Object()}
 	if parent, exists := v.Tasks.Task(v.initialDraft.Parent); exists {
 		objects = append([]fyne.CanvasObject{
 			widget.NewText(taskTitle(parent.Task), widget.StyleStrong.Colored(theme.SecondaryTextColor)),
 		}, objects...)
 	}
+
 	if old, exists := v.Tasks.Task(v.initialDraft.Revises); exists {
 		give.SetLabel(i18n.T("common.save"))
 		help := i18n.T("desk.proposed_instead", old.Description)
@@ -138,6 +144,7 @@ func (v *assignTaskForm) Draw() fyne.CanvasObject {
 		}
 		objects = append([]fyne.CanvasObject{widget.NewText(help, widget.StyleSecondary)}, objects...)
 	}
+
 	page := v.Shell.FormPage(v.scroll, objects, give)
 	v.parseDescription()
 	return page
@@ -152,9 +159,11 @@ func (v *assignTaskForm) parseDescription() {
 		}
 		lead = v.initialDraft.Assignee
 	}
+
 	if due == v.initialParse.due && v.initialDraft.Revises != "" {
 		due = ""
 	}
+
 	if !v.fieldsSetByUser.lead {
 		isCandidate := func(id meeting.PersonID) bool { return indexOfPerson(v.candidates.People, id) >= 0 }
 		v.taskDraft.Assignee = lead
@@ -163,6 +172,7 @@ func (v *assignTaskForm) parseDescription() {
 		}
 		v.taskDraft.Helpers = slices.DeleteFunc(helpers, func(id meeting.PersonID) bool { return !isCandidate(id) })
 	}
+
 	if !v.fieldsSetByUser.due {
 		v.taskDraft.DueDate = cmp.Or(due, v.initialDraft.DueDate)
 	}
@@ -187,6 +197,7 @@ func (v *assignTaskForm) buildDetails() fyne.CanvasObject {
 		d.Helpers = slices.DeleteFunc(slices.Clone(d.Helpers), func(h meeting.PersonID) bool { return h == id })
 		v.Shell.Redraw()
 	}
+
 	objects := []fyne.CanvasObject{personField("task.lead", people, d.Assignee, choose)}
 	if d.Assignee == "" && len(v.candidates.RecentAssignees) > 0 { // shortcuts that save opening the menu
 		recent := widget.NewWrappingRow(theme.Gap)
@@ -195,6 +206,7 @@ func (v *assignTaskForm) buildDetails() fyne.CanvasObject {
 		}
 		objects = append(objects, recent)
 	}
+
 	objects = append(objects, helpersField(people, d.Assignee, d.Helpers, func(helpers []meeting.PersonID) {
 		d.Helpers = helpers
 		v.fieldsSetByUser.lead = true
@@ -207,6 +219,7 @@ func (v *assignTaskForm) buildDetails() fyne.CanvasObject {
 	if len(v.candidates.ChairsUserMayAssignFor) > 0 && d.Revises == "" {
 		objects = append(objects, v.assignerField())
 	}
+
 	return widget.Column(theme.Gap, objects...)
 }
 
@@ -217,6 +230,7 @@ func (v *assignTaskForm) assignerField() fyne.CanvasObject {
 	if v.candidates.CanAssignInOwnName {
 		people = append([]device.PersonRow{me}, people...)
 	}
+
 	return personField("task.giver", people, cmp.Or(v.taskDraft.Assigner, me.ID), func(id meeting.PersonID) {
 		v.taskDraft.Assigner = id
 		if id == me.ID {
@@ -231,6 +245,7 @@ func (v *assignTaskForm) submit() {
 		v.Shell.ShowToast(i18n.T("task.choose_lead"))
 		return
 	}
+
 	if !v.SubmitText(task.MaxText, func(text string) error {
 		v.taskDraft.Description = text
 		_, err := v.Assign.AssignTask(v.taskDraft)
@@ -239,15 +254,18 @@ func (v *assignTaskForm) submit() {
 		v.scroll.Refresh()
 		return
 	}
+
 	v.Draft.Discard()
 	v.Shell.Pop()
 	if v.taskDraft.Revises != "" {
 		v.Shell.ShowSent(v.Agenda.Meetings().Status, "task.sent")
 		return
 	}
+
 	assignee := ""
 	if at := indexOfPerson(v.candidates.People, v.taskDraft.Assignee); at >= 0 {
 		assignee = v.candidates.People[at].Name
 	}
+
 	v.Shell.ShowSent(v.Agenda.Meetings().Status, "task.given_to", assignee)
 }

@@ -33,6 +33,7 @@ func (v *taskBoard) build() []fyne.CanvasObject {
 		v.searchField.OnChanged = func(typed string) { v.updateQuery(func(a *tasks.AssignedTaskQuery) { a.Search = typed }) }
 		v.searchField.OnCancelled = v.Shell.Pop
 	}
+
 	v.list = pane.NewComponent()
 	v.refreshList()
 	return []fyne.CanvasObject{v.searchField, v.filterControls(), v.list.Object()}
@@ -52,6 +53,7 @@ func (v *taskBoard) filterControls() fyne.CanvasObject {
 			).WithIcon(icons.ChevronDown),
 		)
 	}
+
 	return widget.Column(8,
 		input.NewChoice(statuses, int(v.query.Status), func(i int) {
 			v.updateQuery(func(a *tasks.AssignedTaskQuery) { a.Status = tasks.StatusFilter(i) })
@@ -97,19 +99,23 @@ func (v *taskBoard) buildTaskGroups(groups []tasks.TaskGroup) fyne.CanvasObject 
 			if name == "" {
 				name = i18n.T("task.no_meeting")
 			}
+
 			late := ""
 			if g.OverdueCount > 0 {
 				late = i18n.N("task.late_count", g.OverdueCount)
 			}
+
 			out = append(out, widget.WithPadding(0, 6, widget.Column(
 				2,
 				widget.NewText(name, widget.StyleCardTitle),
 				widget.NewText(display.JoinWithDots(i18n.N("task.given_count", len(g.Rows)), late), widget.StyleSecondary),
 			)))
 		}
+
 		for _, r := range g.Rows[:min(left, len(g.Rows))] {
 			out = append(out, v.TaskCard(r))
 		}
+
 		left -= len(g.Rows)
 		if left < 0 {
 			return widget.Column(12, append(out, widget.NewButton(i18n.T("search_meetings.more"), widget.ButtonTinted, func() {
@@ -118,8 +124,10 @@ func (v *taskBoard) buildTaskGroups(groups []tasks.TaskGroup) fyne.CanvasObject 
 			}))...)
 		}
 	}
+
 	if len(out) == 0 {
 		return widget.EmptyState(icons.Check, i18n.T("task.none_so"), "", nil)
 	}
+
 	return widget.Column(12, out...)
 }

@@ -33,6 +33,7 @@ func taskButtons(firstIsPrimary bool, actions ...taskAction) *fyne.Container {
 		}
 		out[i] = widget.NewButton(i18n.T(w.labelTranslationKey), kind, w.run).WithIcon(w.icon)
 	}
+
 	return widget.NewWrappingRow(theme.Gap, out...)
 }
 
@@ -42,32 +43,39 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 	r := v.data.Row
 	a := v.Area
 	var files []task.File
+
 	panel := func(title, text string, actions ...taskAction) {
 		lines := []fyne.CanvasObject{widget.NewText(title, widget.StyleStrong)}
 		if text != "" {
 			lines = append(lines, pane.Paragraphs(text, widget.StyleBody))
 		}
+
 		for _, f := range files {
 			lines = append(lines, v.fileCard(f))
 		}
+
 		if len(out) == 0 {
 			next = actions
 		} else {
 			lines = append(lines, taskButtons(false, actions...))
 		}
+
 		out = append(out, widget.NewPanel(widget.Column(theme.Gap, lines...)).WithColors(theme.CardBackground, theme.AccentColor))
 	}
 	if r.CanTakeOver { // the assigner has left the room
 		takeOver := func() { v.showCommandResult(a.Commands.SubmitTask(task.TakeOver{Ref: task.Ref{Task: v.id}})) }
 		panel(i18n.T("task.giverless", r.Assigner.Name), "", taskAction{"task.do.take_over", icons.UserCheck, takeOver})
 	}
+
 	if !r.IsApprover || r.IsFinished() {
 		return out, next
 	}
+
 	if r.NeedsRevision {
 		panel(i18n.T("task.conclusion_changed"), v.conclusionText(), v.reviseAction(),
 			taskAction{"task.do.withdraw", icons.X, v.newFormOpenHandler(withdrawTaskAction)})
 	}
+
 	if r.State == task.Submitted {
 		files = r.Result.Files
 		panel(i18n.T("task.judge", v.authorName(r.Result.By)), r.Result.Text,
@@ -75,6 +83,7 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 			taskAction{"task.return", icons.Undo2, v.newFormOpenHandler(returnResultAction)})
 		files = nil
 	}
+
 	for _, w := range pendingRequests(r) {
 		switch who := v.authorName(w.By); w.eventKind {
 		case task.Asked{}.Kind():
@@ -108,6 +117,7 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 			)
 		}
 	}
+
 	if !r.Assignee.RemovedAt.IsZero() && !r.IsAssignee {
 		panel(i18n.T("task.leaderless", r.Assignee.Name), "", taskAction{
 			"task.do.change_lead",
@@ -115,6 +125,7 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 			v.newFormOpenHandler(reassignTaskAction),
 		})
 	}
+
 	return out, next
 }
 
@@ -150,6 +161,7 @@ func (v *taskPage) availableActions() (actions, more []taskAction) {
 		{"task.do.more_time", icons.Clock, v.newFormOpenHandler(changeDueDateAction)},
 		{"task.do.pass", icons.Users, v.newFormOpenHandler(reassignTaskAction)},
 	}
+
 	assignerActions := []taskAction{
 		{"task.do.amend", icons.Pencil, v.openTaskEditor},
 		{"task.do.set_due", icons.Clock, v.newFormOpenHandler(changeDueDateAction)},
@@ -157,12 +169,14 @@ func (v *taskPage) availableActions() (actions, more []taskAction) {
 		{"task.remind", icons.Bell, v.openReminders},
 		{"task.do.withdraw", icons.X, v.newFormOpenHandler(withdrawTaskAction)},
 	}
+
 	confirm := taskAction{"task.confirm", icons.Check, func() { v.showCommandResult(a.Steps.ConfirmTaskComplete(r)) }}
 	if r.CanAssignSubtasks {
 		part := taskAction{"task.do.part", icons.Users, v.assignSubtask}
 		assigneeActions = append([]taskAction{part}, assigneeActions...)
 		assignerActions = append([]taskAction{part}, assignerActions...)
 	}
+
 	switch {
 	case r.State == task.Confirmed && r.IsApprover:
 		if r.NeedsRevision {
@@ -192,6 +206,7 @@ func (v *taskPage) availableActions() (actions, more []taskAction) {
 			{"task.do.tell", icons.Pencil, v.newFormOpenHandler(answerQuestionAction)},
 		}, append([]taskAction{confirm}, assignerActions...)
 	}
+
 	return []taskAction{report, ask}, nil
 }
 

@@ -60,6 +60,7 @@ func (v *taskCalendar) buildContent() []fyne.CanvasObject {
 		b.SetEnabled(!v.feed.IsPending())
 		return b
 	}
+
 	renew := func() { v.feed.Load(v.Shell.Host, protocol.ReplaceTaskCalendar.At(), nil) }
 	feedURL := v.Tasks.CalendarURL(v.feed.Value)
 	switch {
@@ -72,6 +73,7 @@ func (v *taskCalendar) buildContent() []fyne.CanvasObject {
 				button("task.calendar_make", widget.ButtonFilled, icons.Plus, renew).WithHeight(widget.ButtonHeightLarge),
 			)}
 	}
+
 	sure := func(key string, do func()) func() {
 		return func() {
 			v.Shell.Confirm(widget.Confirmation{
@@ -83,6 +85,7 @@ func (v *taskCalendar) buildContent() []fyne.CanvasObject {
 			}, do)
 		}
 	}
+
 	return []fyne.CanvasObject{widget.NewText(i18n.T("task.calendar_how"), widget.StyleBody),
 		widget.NewPanel(widget.NewText(feedURL, widget.StyleBody)),
 		widget.NewWrappingRow(theme.Gap, button("task.calendar_copy", widget.ButtonFilled, icons.Copy, func() {

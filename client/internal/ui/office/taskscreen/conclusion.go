@@ -29,17 +29,21 @@ func (a *Area) loadConclusionTasks(meetingID string, item meeting.ItemID, revisi
 	if revision == 0 {
 		return set
 	}
+
 	b := a.Tasks.Board()
 	g := a.Assign.TaskAssignOptions()
+
 	var others []tasks.TaskRow
 	if g.CanAssign {
 		others, _ = a.Tasks.MeetingTasks(meetingID)
 	}
+
 	for _, r := range slices.Concat(b.AssignedByUser, b.AssignedToUser, others) {
 		if r.Source.Meeting == meetingID && r.Source.Item == item {
 			set.AssignedTasks = append(set.AssignedTasks, r)
 		}
 	}
+
 	if g.CanAssign {
 		set.CanAssign = true
 		set.People = g.People
@@ -47,6 +51,7 @@ func (a *Area) loadConclusionTasks(meetingID string, item meeting.ItemID, revisi
 		set.BlankDraft = a.Assign.NewConclusionTask(meetingID, item)
 		set.HasOutdated = a.HasOutdatedTasks(meetingID, item)
 	}
+
 	return set
 }
 
@@ -55,10 +60,12 @@ func (a *Area) conclusionTaskCards(set tasksFromConclusion) (out []fyne.CanvasOb
 	if !set.CanAssign && len(set.AssignedTasks) == 0 {
 		return nil
 	}
+
 	out = append(out, widget.WithPadding(0, 8, widget.NewText(i18n.T("task.from_conclusion"), widget.StyleHeading)))
 	if set.HasOutdated {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("task.outdated"), "", nil))
 	}
+
 	for _, w := range set.SuggestedTasks {
 		lead, due := "", i18n.T("task.no_due")
 		if at := slices.IndexFunc(set.People, func(p device.PersonRow) bool { return p.ID == w.Assignee }); at >= 0 {
@@ -67,17 +74,21 @@ func (a *Area) conclusionTaskCards(set tasksFromConclusion) (out []fyne.CanvasOb
 		if w.DueDate != "" {
 			due = i18n.T("task.due", display.FormatDueDate(w.DueDate))
 		}
+
 		data := widget.CardData{
 			Badge:       widget.Badge{Icon: icons.Plus},
 			Title:       display.Truncate(w.Description, maxTaskTitleRunes),
 			Subtitle:    display.JoinWithDots(lead, due),
 			ShowChevron: true,
 		}
+
 		out = append(out, widget.NewCard(data, func() { a.openAssignTaskForm(w) }))
 	}
+
 	for _, r := range set.AssignedTasks {
 		out = append(out, a.TaskCard(r))
 	}
+
 	if set.CanAssign {
 		out = append(out, widget.NewWrappingRow(
 			theme.Gap,
@@ -85,6 +96,7 @@ func (a *Area) conclusionTaskCards(set tasksFromConclusion) (out []fyne.CanvasOb
 				WithIcon(icons.Plus),
 		))
 	}
+
 	return out
 }
 

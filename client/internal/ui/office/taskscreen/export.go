@@ -35,6 +35,7 @@ func (v *taskExportPage) Draw() fyne.CanvasObject {
 	if v.includeClosed {
 		at = 1
 	}
+
 	which := input.NewChoice([]string{i18n.T("task.going"), i18n.T("task.with_over")}, at, func(i int) { v.includeClosed = i == 1 })
 	var forms []fyne.CanvasObject
 	for _, f := range []struct{ key, form string }{{"official.excel", "xlsx"}, {"official.pdf", "pdf"}, {"official.word", "docx"}} {
@@ -44,6 +45,7 @@ func (v *taskExportPage) Draw() fyne.CanvasObject {
 				WithHeight(widget.ButtonHeightLarge),
 		)
 	}
+
 	b := pane.FillScrollWithColumn(
 		v.scroll,
 		pane.ListWidth,
@@ -51,6 +53,7 @@ func (v *taskExportPage) Draw() fyne.CanvasObject {
 		widget.NewWrappingRow(theme.Gap, forms...),
 		widget.NewText(i18n.T("task.save_help"), widget.StyleSecondary),
 	)
+
 	return widget.NewTopMiddleBottomLayout(
 		v.Shell.Header(widget.PageHeader{Title: v.Title()}),
 		widget.WithNotices(b, pane.BannerStack(v.Shell.StatusBanners(v.status))),

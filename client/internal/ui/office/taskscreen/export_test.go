@@ -33,6 +33,7 @@ func taskReportScreens() map[string]struct {
 		s.Fake.Send(protocol.ReplaceTaskCalendar.At().Call, new(protocol.TaskCalendar), func(error) {})
 		calendar(s)
 	}
+
 	return map[string]struct {
 		size fyne.Size
 		look shell.Options
@@ -71,10 +72,12 @@ func TestExportTaskList(t *testing.T) {
 	s.Tap(i18n.T("official.word"))
 	s.RunQueuedWork()
 	s.ExpectCommands("GET /v1/tasks?format=xlsx", "GET /v1/tasks?format=docx")
+
 	want := []string{"danh-sach-viec.xlsx /v1/tasks?format=xlsx", "danh-sach-viec.docx /v1/tasks?format=docx"}
 	if !slices.Equal(saved, want) {
 		t.Errorf("saved files: %q", saved)
 	}
+
 	s.TopView().(*taskExportPage).includeClosed = true
 	f.CommandErr = device.NewError("network")
 	s.Tap(i18n.T("official.pdf"))
@@ -93,24 +96,29 @@ func testCalendarFeedURL(t *testing.T) {
 	f := fakeWithTasks()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Push(newTasksPage(areaUnderTest(s)))
+
 	press := func(keys ...string) {
 		for _, key := range keys {
 			s.Tap(i18n.T(key))
 			s.RunQueuedWork()
 		}
 	}
+
 	s.TapInMenu(i18n.T("task.calendar"))
 	s.RunQueuedWork()
 	press("task.calendar_make", "task.calendar_copy")
 	feedURL := func() string { return f.CalendarURL(protocol.TaskCalendar{Path: f.CalendarPath}) }
+
 	first := feedURL()
 	if got := fyne.CurrentApp().Clipboard().Content(); first == "" || got != first {
 		t.Errorf("copied %q, want %q", got, first)
 	}
+
 	press("task.calendar_renew")
 	if feedURL() != first {
 		t.Error("the URL was renewed without confirmation")
 	}
+
 	sure := func(key string) {
 		time.Sleep(2 * widget.DoubleTapGuardDelay) // advances synctest's fake clock
 		press(key)
@@ -119,12 +127,14 @@ func testCalendarFeedURL(t *testing.T) {
 	if feedURL() == first || !s.ShowsText(feedURL()) {
 		t.Errorf("the URL is still %q, or is not shown", feedURL())
 	}
+
 	f.CommandErr = device.NewError("network")
 	press("task.calendar_end")
 	sure("task.calendar_end")
 	if !s.ShowsText(feedURL()) || !s.ShowsText(i18n.Refusal("network")) {
 		t.Error("a refused revocation is shown as done")
 	}
+
 	f.CommandErr = nil
 	press("task.calendar_end")
 	sure("task.calendar_end")

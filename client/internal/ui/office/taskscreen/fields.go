@@ -58,11 +58,13 @@ func helpersField(
 			names = append(names, people[at].Name)
 		}
 	}
+
 	for _, p := range people {
 		if p.ID != assignee && !slices.Contains(helpers, p.ID) {
 			listed = append(listed, p)
 		}
 	}
+
 	return input.NewDropDownField(i18n.T("task.helpers"), strings.Join(names, ", "), i18n.T("task.no_helpers"),
 		input.Menu{Options: display.PersonOptions(listed), Selected: selected, Multiple: true, OnClosed: func(chosen []int) {
 			if slices.Equal(chosen, selected) {
@@ -82,10 +84,12 @@ func (a *Area) dueDateField(dueDate string, onPicked func(dueDate string)) fyne.
 		day, _ := time.ParseInLocation(time.DateOnly, date, workday.VietnamTimeZone) // zero for ""
 		return day
 	}
+
 	text := ""
 	if dueDate != "" {
 		text = display.FormatDueDate(dueDate)
 	}
+
 	return input.NewDropDownField(i18n.T("task.due_label"), text, i18n.T("task.no_due"), input.Calendar{
 		Today:     parse(a.Tasks.TaskMonthCalendar(time.Time{}).TodayDate),
 		Selected:  parse(dueDate),

@@ -73,10 +73,12 @@ func (v *tasksPage) Model() any {
 	v.board = v.Tasks.Board()
 	v.status = v.Agenda.Meetings().Status
 	v.canAssign = v.Assign.CanAssignTasks()
+
 	v.others = nil
 	if v.canAssign && v.Shell.ShowsTables() {
 		v.others, _ = v.Tasks.MeetingTasks("")
 	}
+
 	hasNewRows := wasLoaded && len(v.board.AssignedByUser) > assignedBefore || !hadOthers && len(v.others) > 0
 	if hasNewRows && v.assigned == nil && len(v.listedTasks()) == 0 { // rather than an empty tab
 		v.assigned = &taskBoard{Area: v.Area, scroll: v.scroll}
@@ -84,6 +86,7 @@ func (v *tasksPage) Model() any {
 	if v.assigned != nil {
 		v.assigned.refreshList()
 	}
+
 	return tasksModel{v.board, v.others, v.status, v.canAssign, v.assigned != nil, i18n.CurrentLanguage(), v.Tasks.RemovedTasks()}
 }
 
@@ -97,10 +100,12 @@ func (v *tasksPage) Draw() fyne.CanvasObject {
 	if len(removed) == 0 {
 		return v.buildPage()
 	}
+
 	banner := widget.NewBanner(widget.BannerNotice, i18n.T("task.removed", taskTitle(removed[0])), i18n.T("common.close"), func() {
 		v.Tasks.DismissRemovedTask(removed[0].ID)
 		v.Shell.Update()
 	})
+
 	return widget.NewTopMiddleBottomLayout(nil, v.buildPage(), pane.BannerStack([]fyne.CanvasObject{banner}))
 }
 
@@ -109,6 +114,7 @@ func (v *tasksPage) buildPage() fyne.CanvasObject {
 		v.register.Set(taskTable(listed))
 		return v.Shell.TablePage(v.header(), v.status, v.register)
 	}
+
 	var objects []fyne.CanvasObject
 	if v.assigned != nil {
 		objects = v.assigned.build()
@@ -118,6 +124,7 @@ func (v *tasksPage) buildPage() fyne.CanvasObject {
 			objects = append(objects, v.emptyState())
 		}
 	}
+
 	return v.Shell.ListPage(v.header(), v.status, v.scroll, objects...)
 }
 
@@ -135,16 +142,19 @@ func (v *tasksPage) header() widget.PageHeader {
 	addToMenu := func(icon icons.Name, key string, newView func() shell.View) {
 		h.Menu = append(h.Menu, widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: func() { v.Shell.Push(newView()) }})
 	}
+
 	if v.canAssign {
 		assign := widget.NewButton(i18n.T("task.give"), widget.ButtonFilled, func() { v.openAssignTaskForm(tasks.TaskDraft{}) })
 		h.Actions = append(h.Actions, assign.WithIcon(icons.Plus))
 	}
+
 	addToMenu(icons.Calendar, "task.calendar", func() shell.View { return newTaskCalendar(v.Area) })
 	if v.assigned != nil {
 		h.SelectedTab = 1
 	} else if len(v.board.AssignedByUser)+len(v.others) == 0 {
 		return h
 	}
+
 	h.Tabs = []string{i18n.T("task.mine"), i18n.T("task.given")}
 	if v.Shell.Options.SaveFile != nil {
 		addToMenu(icons.Download, "task.save", func() shell.View {
@@ -152,6 +162,7 @@ func (v *tasksPage) header() widget.PageHeader {
 			return &taskExportPage{Area: v.Area, scroll: pane.NewScroll(), includeClosed: showsFinished}
 		})
 	}
+
 	return h
 }
 
@@ -185,6 +196,7 @@ func (v *tasksPage) buildTaskGroups() []fyne.CanvasObject {
 			going = append(going, r)
 		}
 	}
+
 	var out []fyne.CanvasObject
 	group := func(key string, rows []tasks.TaskRow) {
 		if len(rows) > 0 {
@@ -194,11 +206,13 @@ func (v *tasksPage) buildTaskGroups() []fyne.CanvasObject {
 			out = append(out, v.TaskCard(r))
 		}
 	}
+
 	group("task.waiting", waiting)
 	group("task.updated", updated)
 	group("task.late", late)
 	group("task.soon", soon)
 	group("task.going", going)
+
 	if v.showClosed {
 		group("task.over", finished)
 	} else if len(finished) > 0 {
@@ -209,6 +223,7 @@ func (v *tasksPage) buildTaskGroups() []fyne.CanvasObject {
 			}).WithIcon(icons.Check)),
 		)
 	}
+
 	return out
 }
 
@@ -227,6 +242,7 @@ func (a *Area) TaskCard(r tasks.TaskRow) fyne.CanvasObject {
 	if r.IsApprover && !r.IsAssignee {
 		who = i18n.T("task.by", r.Assignee.Name)
 	}
+
 	data := widget.CardData{
 		Badge:       taskIcon(r),
 		Title:       taskTitle(r.Task),
@@ -234,6 +250,7 @@ func (a *Area) TaskCard(r tasks.TaskRow) fyne.CanvasObject {
 		Chips:       taskChips(r),
 		ShowChevron: true,
 	}
+
 	return widget.NewCard(data, func() { a.OpenTask(r.ID) })
 }
 
@@ -248,6 +265,7 @@ func taskIcon(r tasks.TaskRow) widget.Badge {
 	case r.State == task.Submitted:
 		return widget.Badge{Icon: icons.Send}
 	}
+
 	return widget.Badge{Icon: icons.Clock}
 }
 
@@ -265,13 +283,16 @@ func taskChips(r tasks.TaskRow) []*widget.Chip {
 	add := func(text string, kind widget.ChipKind, icon icons.Name) {
 		out = append(out, widget.NewChip(text, kind).WithIcon(icon))
 	}
+
 	waiting := widget.ChipNeutral
 	if r.NeedsAction {
 		waiting = widget.ChipWaiting
 	}
+
 	for _, w := range pendingRequests(r) {
 		add(i18n.T(w.chipTranslationKey), waiting, w.icon)
 	}
+
 	if _, ok := r.LastReturn(); ok {
 		add(i18n.T("task.did.returned"), widget.ChipWaiting, icons.Undo2)
 	}
@@ -281,6 +302,7 @@ func taskChips(r tasks.TaskRow) []*widget.Chip {
 	if r.CanTakeOver {
 		add(i18n.T("task.no_giver"), waiting, icons.Users)
 	}
+
 	switch {
 	case r.State == task.Confirmed:
 		add(i18n.T("task.confirmed"), widget.ChipPositive, icons.Check)
@@ -293,6 +315,7 @@ func taskChips(r tasks.TaskRow) []*widget.Chip {
 	case r.State == task.Open:
 		add(i18n.T("task.not_accepted"), widget.ChipNeutral, icons.Clock)
 	}
+
 	addDeadlineChip(r, add)
 	if r.HasUnseenChange && !r.NeedsAction {
 		add(i18n.T("reading_list.new"), widget.ChipAccent, icons.Bell)
@@ -300,6 +323,7 @@ func taskChips(r tasks.TaskRow) []*widget.Chip {
 	if r.HasUnsentCommand {
 		add(i18n.T("state.unsent"), widget.ChipOffline, icons.CloudOff)
 	}
+
 	return out
 }
 
@@ -321,6 +345,7 @@ func pendingRequests(r tasks.TaskRow) (out []requestAwaitingDecision) {
 			out = append(out, w)
 		}
 	}
+
 	return out
 }
 

@@ -22,6 +22,7 @@ func TestEveryTaskCountedAsUpdatedIsListed(t *testing.T) {
 			{IsApprover: true, HasUnseenChange: true, Task: task.Task{ID: "given", Description: "Lập dự toán", State: task.Accepted}},
 		},
 	}
+
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.Push(newTasksPage(areaUnderTest(s)))
 	for _, want := range []string{i18n.T("task.updated"), "Rà soát quỹ đất", "Lập dự toán"} {
@@ -44,6 +45,7 @@ func TestDeskShowsTheFirstAssignedTaskAndOpensItBesideTheTable(t *testing.T) {
 	if !s.ShowsText("Lập dự toán") {
 		t.Error("the task is on another tab")
 	}
+
 	areaUnderTest(s).OpenTask("given")
 	if !s.Host.Stack.Top().IsPanel {
 		t.Error("the task covers the table")
@@ -56,16 +58,19 @@ func TestDeskListsWhatTheChairAssignedInTheUsersMeetings(t *testing.T) {
 	f.TaskBoard = tasks.Board{Loaded: true}
 	f.MayAssign = true
 	f.SuggestedDrafts = []tasks.TaskDraft{{Description: "Lập dự toán năm sau"}}
+
 	s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
 	if !areaUnderTest(s).LacksTasks("m", "i1") {
 		t.Error("no task is assigned yet")
 	}
+
 	f.OthersTasks = []tasks.TaskRow{
 		{
 			IsReadOnly: true,
 			Task:       task.Task{ID: "t", Description: "Lập dự toán", State: task.Open, Source: task.Source{Meeting: "m", Item: "i1"}},
 		},
 	}
+
 	s.Push(newTasksPage(areaUnderTest(s)))
 	if !s.ShowsText("Lập dự toán") {
 		t.Error("the chair's task is not listed")

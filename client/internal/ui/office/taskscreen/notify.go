@@ -13,6 +13,7 @@ func (a *Area) NotifyUpdates() {
 	if !a.Shell.CanShowPrompts() {
 		return
 	}
+
 	w := a.Tasks.TakeTaskAlerts()
 	var caption string
 	switch {
@@ -25,14 +26,17 @@ func (a *Area) NotifyUpdates() {
 	case len(w.ChangedTasks) == 1:
 		caption = i18n.Join(": ", lastStepText(w.ChangedTasks[0].Task), taskTitle(w.ChangedTasks[0].Task))
 	}
+
 	if n := len(w.RemovedTasks); n > 1 {
 		caption = i18n.Join("\n", i18n.T("task.removed_many", n), caption)
 	} else if n == 1 {
 		caption = i18n.Join("\n", i18n.T("task.removed", taskTitle(w.RemovedTasks[0])), caption)
 	}
+
 	if caption == "" {
 		return
 	}
+
 	a.Shell.ShowToast(caption)
 	if a.Shell.Options.ShowSystemNotification != nil {
 		a.Shell.Options.ShowSystemNotification(i18n.T("app.title"), caption)
@@ -45,9 +49,11 @@ func lastStepText(t task.Task) string {
 	if n := len(t.Steps); n > 0 {
 		step = t.Steps[n-1]
 	}
+
 	text := i18n.T(cmp.Or(historyStyleByEventKind[step.Kind].word, "task.updated"))
 	if step.By == t.Assignee.Person {
 		return i18n.JoinWithDots(t.Assignee.Name, text)
 	}
+
 	return text
 }

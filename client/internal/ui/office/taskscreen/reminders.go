@@ -47,6 +47,7 @@ func (r reminderPreset) description() string {
 	case len(r.rules.Before) == 1:
 		return i18n.T("task.remind.last_help")
 	}
+
 	return ""
 }
 
@@ -86,6 +87,7 @@ func (v *reminderPage) Draw() fyne.CanvasObject {
 			data.Badge = widget.Badge{ShowsCheckMark: true}
 			data.Selected = true
 		}
+
 		objects = append(objects, widget.NewCard(data, func() {
 			err := a.Commands.SubmitTask(task.SetReminders{Ref: task.Ref{Task: v.page.id}, Rules: r.rules})
 			if err == nil {
@@ -94,6 +96,7 @@ func (v *reminderPage) Draw() fyne.CanvasObject {
 			v.page.showCommandResult(err)
 		}))
 	}
+
 	objects = append(objects, widget.NewText(i18n.T("task.remind.when"), widget.StyleSecondary))
 	return widget.NewTopMiddleBottomLayout(
 		a.Shell.Header(widget.PageHeader{Title: v.Title()}),

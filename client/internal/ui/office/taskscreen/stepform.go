@@ -82,6 +82,7 @@ func withdrawTaskAction(v *taskPage) taskFormAction {
 	if v.data.Row.NeedsRevision {
 		reason = i18n.T("task.needs_revision")
 	}
+
 	return taskFormAction{
 		labelTranslationKey: "task.do.withdraw",
 		commentIsReason:     true,
@@ -102,6 +103,7 @@ func changeDueDateAction(v *taskPage) taskFormAction {
 		s.labelTranslationKey = "task.do.set_due"
 		s.commentOptional = true
 	}
+
 	return s
 }
 
@@ -118,6 +120,7 @@ func reassignTaskAction(v *taskPage) taskFormAction {
 		s.labelTranslationKey = "task.do.change_lead"
 		s.commentOptional = true
 	}
+
 	return s
 }
 
@@ -186,23 +189,27 @@ func (f *taskForm) Draw() fyne.CanvasObject {
 		text.OnSubmitted = func(string) { f.send() }
 		return text
 	})
+
 	f.Field.OnChanged = func(string) { f.onTextChanged() } // set afterwards, so that restoring the draft does not trigger it
 	objects := []fyne.CanvasObject{widget.NewText(taskTitle(f.page.data.Row.Task), widget.StyleStrong.Colored(theme.SecondaryTextColor))}
 	if q := f.page.data.Row.Question; f.action.labelTranslationKey == "task.answer" && !q.IsZero() {
 		objects = append(objects, pane.Paragraphs(q.Text, widget.StyleCardTitle))
 	}
+
 	if f.action.needsPerson {
 		objects = append(objects, personField("task.lead", recentFirst(f.Assign.TaskAssignOptions()), f.person, func(id meeting.PersonID) {
 			f.person = id
 			f.Shell.Redraw()
 		}))
 	}
+
 	if f.action.needsDate {
 		objects = append(objects, f.dueDateField(f.dueDate, func(due string) {
 			f.dueDate = due
 			f.Shell.Redraw()
 		}))
 	}
+
 	objects = append(objects, f.Field)
 	f.attachments = nil
 	if f.action.sendWithFiles != nil && f.Shell.Options.PickFiles != nil {
@@ -210,6 +217,7 @@ func (f *taskForm) Draw() fyne.CanvasObject {
 		f.refreshAttachmentList()
 		objects = append(objects, f.attachments.Object())
 	}
+
 	return f.Shell.FormPage(f.scroll, objects, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, f.cancel),
 		widget.NewButton(i18n.T("common.send"), widget.ButtonFilled, f.send).WithIcon(icons.Send))
 }
@@ -233,10 +241,12 @@ func (f *taskForm) buildAttachmentList(attachments tasks.Attachments) fyne.Canva
 			objects = append(objects, display.UploadRow(f.Shell, u, detach, f.Admin.RetryUpload))
 			continue
 		}
+
 		remove := widget.NewIconButton(icons.X, i18n.T("common.remove"), func() {
 			detach(u.ID)
 			f.Shell.Update()
 		}).WithLabelBeside()
+
 		objects = append(objects, widget.Row(
 			10,
 			1,
@@ -244,11 +254,14 @@ func (f *taskForm) buildAttachmentList(attachments tasks.Attachments) fyne.Canva
 			widget.NewText(u.Name, widget.StyleBody),
 			remove,
 		))
+
 		objects = append(objects, display.UploadBanner(u)...)
 	}
+
 	if attachments.SendPending {
 		objects = append(objects, widget.NewBanner(widget.BannerInfo, i18n.T("task.waits_for_files"), "", nil))
 	}
+
 	if len(attachments.Files) < task.MaxFiles {
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, widget.NewButton(i18n.T("task.add_file"), widget.ButtonTinted, func() {
 			f.Shell.Options.PickFiles(true, func(files []desk.File) {
@@ -259,6 +272,7 @@ func (f *taskForm) buildAttachmentList(attachments tasks.Attachments) fyne.Canva
 			})
 		}).WithIcon(icons.Upload)))
 	}
+
 	return widget.Column(8, objects...)
 }
 
@@ -287,11 +301,13 @@ func (f *taskForm) send() {
 	default:
 		why = errorMessageOrEmpty(f.action.send(f))
 	}
+
 	if why != "" {
 		f.Field.SetError(why)
 		f.scroll.Refresh() // the error text under the field changes the layout
 		return
 	}
+
 	f.Draft.Discard()
 	f.Shell.Pop()
 	f.page.showCommandResult(nil)
@@ -324,6 +340,7 @@ func (f *taskForm) sendWithFiles() (queued bool, err error) {
 	a := f.Area
 	text := f.comment()
 	name := f.draftStorageKey()
+
 	return a.Steps.SendStep(name, func(files []task.File) error {
 		err := f.action.sendWithFiles(text, files)
 		if err == nil {

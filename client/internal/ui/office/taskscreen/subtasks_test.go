@@ -17,6 +17,7 @@ func fakeWithSubtasks() *screentest.Fake {
 	f := fakeWithTasks()
 	going := &f.TaskBoard.AssignedToUser[3]
 	going.CanAssignSubtasks = true
+
 	part := func(id, what, due string, lead task.Party, state task.State) tasks.TaskRow {
 		return tasks.TaskRow{
 			IsApprover:       true,
@@ -34,6 +35,7 @@ func fakeWithSubtasks() *screentest.Fake {
 			},
 		}
 	}
+
 	nam := task.Party{Person: "nam", Name: "Nguyễn Hoài Nam", Position: "Chánh Văn phòng"}
 	late := part("p2", "Lập dự toán kinh phí chuyển đổi số", "2026-11-19", sampleDirector, task.Accepted)
 	late.Overdue = true
@@ -43,6 +45,7 @@ func fakeWithSubtasks() *screentest.Fake {
 		part("p3", "Lấy ý kiến các sở về dự thảo kế hoạch", "2026-12-18", nam, task.Open),
 		part("p4", "Mời chuyên gia góp ý", "", sampleDirector, task.Confirmed))
 	f.History = f.History[2:]
+
 	return f
 }
 
@@ -53,6 +56,7 @@ func subtaskScreens() map[string]taskScreenCase {
 		s.TopView().(*taskPage).assignSubtask()
 		s.Window.Canvas().Unfocus()
 	}
+
 	return map[string]taskScreenCase{
 		"task-parts": {upright, screentest.VietnameseOptions(1), fakeWithSubtasks, setupThatOpensTask("going")},
 		"task-parts-phone": {screentest.PhoneSize, screentest.VietnameseOptions(1), fakeWithSubtasks, func(s *screentest.Harness) {
@@ -78,10 +82,12 @@ func TestAssignSubtask(t *testing.T) {
 	if !s.ShowsText(i18n.T("task.parts_done", "1", "4")) {
 		t.Error("the progress of the subtasks is not shown")
 	}
+
 	s.Tap(i18n.T("common.more_actions"))
 	s.Tap(i18n.T("task.do.part"))
 	s.TypeText("Sở Tài chính lập dự toán")
 	s.Tap(i18n.T("task.give_now"))
+
 	want := (tasks.TaskDraft{Description: "Sở Tài chính lập dự toán", Assignee: "ha", DueDate: "2026-12-31", Parent: "going"})
 	if len(f.AssignedDrafts) != 1 || !slices.EqualFunc(f.AssignedDrafts, []tasks.TaskDraft{want}, sameTaskDraft) {
 		t.Fatalf("%+v", f.AssignedDrafts)
@@ -89,6 +95,7 @@ func TestAssignSubtask(t *testing.T) {
 	if _, back := s.TopView().(*taskPage); !back {
 		t.Error("assigning does not return to the task")
 	}
+
 	s.Tap("Lập dự toán kinh phí chuyển đổi số")
 	s.Tap(i18n.T("task.whole"))
 	if at := s.TopView().(*taskPage); at.id != "going" {
@@ -104,10 +111,12 @@ func TestSubtaskCannotBeAssignedToParentTaskAssigner(t *testing.T) {
 	areaUnderTest(s).OpenTask("going")
 	s.TopView().(*taskPage).assignSubtask()
 	v := s.TopView().(*assignTaskForm)
+
 	p := v.candidates.People
 	if indexOfPerson(p, "khoi") >= 0 || indexOfPerson(p, screentest.SampleUser.ID) >= 0 || indexOfPerson(p, "nam") < 0 {
 		t.Errorf("candidates = %+v", v.candidates.People)
 	}
+
 	s.TypeText("Góp ý trước ngày 15/12")
 	if v.taskDraft.DueDate != "2026-12-15" {
 		t.Errorf("due date = %s", v.taskDraft.DueDate)

@@ -36,6 +36,7 @@ func taskTable(all []tasks.TaskRow) ([]table.Column, []table.Row) {
 				{Text: datefmt.Day(r.Due), SortKey: cmp.Or(r.Due, "none")}, stateCell(r)},
 		}
 	}
+
 	return []table.Column{
 		{Title: i18n.T("task.column_task"), Width: 120, Stretch: 4},
 		{Title: i18n.T("task.column_assignee"), Width: 190, Wraps: true},
@@ -53,6 +54,7 @@ func stateCell(r tasks.TaskRow) table.Cell {
 	if _, ok := r.LastReturn(); ok {
 		key = "task.did.returned"
 	}
+
 	switch {
 	case r.HasUnsentCommand:
 		key = "state.unsent"
@@ -72,5 +74,6 @@ func stateCell(r tasks.TaskRow) table.Cell {
 	case r.State == task.Open:
 		key = "task.not_accepted"
 	}
+
 	return table.ChipCell(i18n.T(key), kind)
 }

@@ -17,6 +17,7 @@ func fakeWithTaskOfRemovedAssigner() *screentest.Fake {
 	f := fakeWithTasks()
 	gone := sampleChair
 	gone.RemovedAt = screentest.SampleMeetingTime
+
 	f.TaskBoard.AssignedByUser = append(
 		[]tasks.TaskRow{{CanTakeOver: true, NeedsAction: true, IsApprover: true, DaysFromDeadline: 9, Task: task.Task{
 			ID:          "left",
@@ -31,6 +32,7 @@ func fakeWithTaskOfRemovedAssigner() *screentest.Fake {
 		}}},
 		f.TaskBoard.AssignedByUser...,
 	)
+
 	f.History = f.History[3:]
 	return f
 }
@@ -70,6 +72,7 @@ func TestSecretaryTakesOverTask(t *testing.T) {
 	if !s.ShowsText(i18n.T("task.no_giver")) {
 		t.Error("the list does not show that the assigner has left")
 	}
+
 	s.Tap(taskTitle(f.TaskBoard.AssignedByUser[0].Task))
 	s.Tap(i18n.T("task.do.take_over"))
 	s.ExpectCommands(task.TakeOver{Ref: task.Ref{Task: "left"}})

@@ -54,6 +54,7 @@ func (v *taskPage) Model() any {
 	if row.HasUnseenChange && v.Shell.TopView() == shell.View(v) {
 		a.Tasks.MarkTaskSeen(v.id)
 	}
+
 	row.HasUnseenChange = false
 	v.data = taskModel{
 		row,
@@ -64,6 +65,7 @@ func (v *taskPage) Model() any {
 		a.Agenda.Meetings().Status,
 		i18n.CurrentLanguage(),
 	}
+
 	return v.data
 }
 
@@ -78,6 +80,7 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 			nil,
 		)
 	}
+
 	r := v.data.Row
 	var objects []fyne.CanvasObject
 	if chips := taskChips(r); len(chips) > 0 {
@@ -87,23 +90,28 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 		}
 		objects = append(objects, widget.NewWrappingRow(8, all...))
 	}
+
 	asks, decision := v.buildPendingDecisionPanels()
 	objects = append(objects, pane.Paragraphs(r.Description, widget.Style{Size: theme.CardTitleTextSize}))
 	if step, ok := r.LastReturn(); ok {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.Join(": ", i18n.T("task.did.returned"), step.Text), "", nil))
 	}
+
 	objects = append(objects, v.formerAssigneeBanner()...)
 	firstPanel := len(objects)
 	objects = append(append(objects, asks...), v.detailsPanel())
+
 	buttons, menu := v.buttonsAndMenu(decision)
 	if r.IsReadOnly {
 		buttons = nil
 		menu = nil
 	}
+
 	if buttons != nil && v.Shell.IsPhoneWidth() { // a fixed footer would leave too little space for the text
 		objects = slices.Insert(objects, firstPanel+1, fyne.CanvasObject(widget.NewWrappingRow(theme.Gap, buttons...)))
 		buttons = nil
 	}
+
 	slices.Reverse(buttons) // the filled button is last
 	objects = append(objects, v.subtaskSection()...)
 	if w := v.data.Related.Parent; w.ID != "" {
@@ -114,6 +122,7 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 			ShowChevron: true,
 		}, func() { v.OpenTask(w.ID) }))
 	}
+
 	if o := v.data.Origin; o.Meeting != "" {
 		objects = append(objects, widget.NewCard(widget.CardData{
 			Badge:       widget.Badge{Icon: icons.FileText},
@@ -124,12 +133,15 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 			v.OpenTaskOrigin(o)
 		}))
 	}
+
 	if !r.IsReadOnly {
 		objects = append(objects, widget.WithPadding(0, 8, widget.NewText(i18n.T("task.history"), widget.StyleCardTitle)))
 	}
+
 	for _, p := range v.data.History {
 		objects = append(objects, v.historyRow(p))
 	}
+
 	return v.Shell.ActionPage(widget.PageHeader{Title: v.Title(), Actions: buttons, Menu: menu},
 		widget.WithNotices(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), banners))
 }
@@ -139,13 +151,16 @@ func (v *taskPage) formerAssigneeBanner() []fyne.CanvasObject {
 	r := v.data.Row
 	label := ""
 	edit := (func())(nil)
+
 	if !r.DescriptionNamesFormerAssignee() {
 		return nil
 	}
+
 	if r.IsApprover && !r.IsFinished() {
 		label = i18n.T("task.reword")
 		edit = v.openTaskEditor
 	}
+
 	return []fyne.CanvasObject{widget.NewBanner(widget.BannerInfo, i18n.T("task.names_former", r.Assignee.Name), label, edit)}
 }
 
@@ -153,6 +168,7 @@ func (v *taskPage) formerAssigneeBanner() []fyne.CanvasObject {
 func (v *taskPage) detailsPanel() fyne.CanvasObject {
 	r := v.data.Row
 	var lines []fyne.CanvasObject
+
 	add := func(key, caption string) {
 		if caption != "" {
 			lines = append(lines, widget.Column(
@@ -167,6 +183,7 @@ func (v *taskPage) detailsPanel() fyne.CanvasObject {
 	} else if !r.IsFinished() {
 		add("task.due_label", i18n.T("task.no_due"))
 	}
+
 	add("task.lead", personDescription(r.Assignee))
 	helpers := ""
 	for i, p := range r.Helpers {
@@ -175,12 +192,15 @@ func (v *taskPage) detailsPanel() fyne.CanvasObject {
 		}
 		helpers += personDescription(p)
 	}
+
 	add("task.helpers", helpers)
 	add("task.giver", personDescription(r.Assigner))
 	add("task.paper", v.data.Origin.Document)
+
 	if r.IsApprover && r.Rules != nil && !r.IsFinished() {
 		add("task.remind", reminderPresetLabel(r.Rules))
 	}
+
 	return widget.NewPanel(widget.Column(theme.Gap, lines...))
 }
 
@@ -227,14 +247,17 @@ func (v *taskPage) historyRow(p tasks.HistoryEntry) fyne.CanvasObject {
 		style.icon = icons.Info
 		style.word = "task.did.other"
 	}
+
 	who := p.AuthorName
 	if p.OnBehalfOfName != "" {
 		who = i18n.T("task.for", p.AuthorName, p.OnBehalfOfName)
 	}
+
 	lines := []fyne.CanvasObject{
 		widget.NewText(display.JoinWithDots(i18n.T(style.word), who), widget.StyleBody),
 		widget.NewText(display.FormatDateTime(p.At), widget.StyleSecondary),
 	}
+
 	about := p.To.Name
 	if p.Kind == (task.ExtensionRequested{}).Kind() || p.Kind == (task.DueSet{}).Kind() {
 		about = i18n.T("task.no_due")
@@ -242,20 +265,24 @@ func (v *taskPage) historyRow(p tasks.HistoryEntry) fyne.CanvasObject {
 			about = i18n.T("task.due", display.FormatDueDate(p.Due))
 		}
 	}
+
 	if p.Kind == (task.Assigned{}).Kind() && p.Due != "" && p.Due != v.data.Row.Due {
 		about = display.JoinWithDots(about, i18n.T("task.due", display.FormatDueDate(p.Due)))
 	} else if p.Kind == (task.Amended{}).Kind() && p.Text != "" {
 		p.Text = i18n.T("desk.proposed_instead", p.Text)
 	}
+
 	if about != "" {
 		lines = append(lines, widget.NewText(about, widget.StyleBody))
 	}
 	if p.Text != "" {
 		lines = append(lines, pane.Paragraphs(p.Text, widget.StyleBody))
 	}
+
 	for _, f := range p.Files {
 		lines = append(lines, v.fileCard(f))
 	}
+
 	return widget.HangingIndent(10, widget.NewIcon(style.icon, theme.SecondaryTextColor, 24), widget.Column(2, lines...))
 }
 
@@ -265,6 +292,7 @@ func (v *taskPage) fileCard(f task.File) fyne.CanvasObject {
 	if f.Pages > 0 {
 		size = i18n.N("task.pages", f.Pages)
 	}
+
 	return widget.NewCard(widget.CardData{
 		Badge:       widget.Badge{Icon: icons.FileText},
 		Title:       f.Name,
@@ -299,9 +327,11 @@ func (v *taskPage) subtaskSection() (out []fyne.CanvasObject) {
 	parts := v.data.Related.Subtasks
 	done := 0
 	all := 0
+
 	if len(parts) == 0 {
 		return nil
 	}
+
 	for _, r := range parts {
 		if r.State != task.Withdrawn {
 			all++
@@ -310,17 +340,20 @@ func (v *taskPage) subtaskSection() (out []fyne.CanvasObject) {
 			done++
 		}
 	}
+
 	out = append(out, widget.WithPadding(0, 8, widget.Column(2, widget.NewText(i18n.T("task.parts"), widget.StyleCardTitle),
 		widget.NewText(i18n.T("task.parts_done", i18n.FormatNumber(done), i18n.FormatNumber(all)), widget.StyleSecondary))))
 	for _, r := range parts {
 		out = append(out, v.subtaskCard(r))
 	}
+
 	if v.data.Row.CanAssignSubtasks {
 		out = append(out, widget.NewWrappingRow(
 			theme.Gap,
 			widget.NewButton(i18n.T("task.do.part"), widget.ButtonTinted, v.assignSubtask).WithIcon(icons.Plus),
 		))
 	}
+
 	return out
 }
 
@@ -336,5 +369,6 @@ func (a *Area) subtaskCard(r tasks.TaskRow) fyne.CanvasObject {
 	if len(data.Chips) == 0 {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("task.going"), widget.ChipNeutral))
 	}
+
 	return widget.NewCard(data, func() { a.OpenTask(r.ID) })
 }

@@ -56,6 +56,7 @@ func fakeWithTasks() *screentest.Fake {
 			},
 		}
 	}
+
 	fresh := mine(
 		"new",
 		"Chủ trì rà soát phương án sắp xếp, xử lý trụ sở dôi dư sau khi sắp xếp đơn vị hành chính, báo cáo Ủy ban nhân dân tỉnh",
@@ -64,6 +65,7 @@ func fakeWithTasks() *screentest.Fake {
 		14,
 		false,
 	)
+
 	fresh.NeedsAction = true
 	fresh.HasUnseenChange = true
 	given := func(id, what, due string, state task.State) tasks.TaskRow {
@@ -81,6 +83,7 @@ func fakeWithTasks() *screentest.Fake {
 			},
 		}
 	}
+
 	judge := given("judge", "Hoàn thiện dự toán ngân sách năm 2027 theo ý kiến tại phiên họp", "2026-11-24", task.Submitted)
 	judge.NeedsAction = true
 	judge.Result = task.HistoryStep{
@@ -91,9 +94,11 @@ func fakeWithTasks() *screentest.Fake {
 		At:    screentest.SampleMeetingTime,
 		Text:  "Đã tiếp thu đủ ý kiến của các thành viên, trình tại Tờ trình số 131/TTr-STC.",
 	}
+
 	asks := given("asks", "Báo cáo tình hình giải ngân vốn đầu tư công của các xã, phường", "2026-11-27", task.Accepted)
 	asks.NeedsAction = true
 	asks.DaysFromDeadline = 4
+
 	asks.Extension = task.RequestToAssigner{
 		ID:   "w1",
 		By:   "ha",
@@ -101,6 +106,7 @@ func fakeWithTasks() *screentest.Fake {
 		Due:  "2026-12-04",
 		Text: "Còn 12 xã chưa gửi số liệu.",
 	}
+
 	theirs := given("theirs", "Lập danh mục dự án trọng điểm", "2026-12-18", task.Accepted)
 	theirs.DaysFromDeadline = 19
 	f.TaskBoard = tasks.Board{
@@ -112,6 +118,7 @@ func fakeWithTasks() *screentest.Fake {
 			mine("done", "Dự lễ khởi công trường trung học phổ thông Tân Mai", "2026-11-10", task.Confirmed, 0, false)},
 		AssignedByUser: []tasks.TaskRow{judge, asks, theirs},
 	}
+
 	f.History = []tasks.HistoryEntry{
 		{
 			HistoryStep: task.HistoryStep{
@@ -150,6 +157,7 @@ func fakeWithTasks() *screentest.Fake {
 			AuthorName:     "Đỗ Thị Lan",
 			OnBehalfOfName: sampleChair.Name,
 		}}
+
 	f.Origin = tasks.Origin{Title: "Phiên họp thường kỳ tháng 11 năm 2026", Meeting: "m", Item: "i2"}
 	return f
 }
@@ -187,6 +195,7 @@ func taskScreenCases() map[string]taskScreenCase {
 		PickFiles:   screentest.StubPickFiles,
 		Consoles:    screentest.StubConsoles,
 	}
+
 	upright := fyne.NewSize(800, 1280)
 	nobody := func() *screentest.Fake {
 		f := screentest.SignedInFake()
@@ -194,11 +203,13 @@ func taskScreenCases() map[string]taskScreenCase {
 		f.MayAssign = true
 		return f
 	}
+
 	gives := func() *screentest.Fake {
 		f := fakeWithTasks()
 		f.MayAssign = true
 		return f
 	}
+
 	away := func() *screentest.Fake {
 		f := fakeWithTasks()
 		f.MeetingsView.Status.ConnState = session.ConnOffline
@@ -208,6 +219,7 @@ func taskScreenCases() map[string]taskScreenCase {
 		f.TaskBoard.AssignedToUser[0].HasUnsentCommand = true
 		return f
 	}
+
 	return map[string]taskScreenCase{
 		"tasks-home-phone":     {screentest.PhoneSize, screentest.VietnameseOptions(1), gives, func(*screentest.Harness) {}},
 		"tasks":                {upright, screentest.VietnameseOptions(1), fakeWithTasks, openTaskList},
@@ -238,6 +250,7 @@ func taskScreenCases() map[string]taskScreenCase {
 					Assigner:    "khoi",
 				},
 			}
+
 			return f
 		}, func(s *screentest.Harness) { screentest.ScreensOf[*minutesscreen.Area](s).OpenConclusion("m", "i2") }},
 		"task-write-phone": {
@@ -274,21 +287,25 @@ func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
 	s.Tap(i18n.T("task.give"))
 	s.TypeText("Sở Tài chính báo cáo phương án trước ngày 15/12")
 	s.Tap(i18n.T("task.give_now"))
+
 	if len(f.AssignedDrafts) != 1 ||
 		f.AssignedDrafts[0].Assignee != "ha" ||
 		f.AssignedDrafts[0].DueDate != "2026-12-15" ||
 		f.AssignedDrafts[0].Description != "Sở Tài chính báo cáo phương án trước ngày 15/12" {
 		t.Fatalf("%+v", f.AssignedDrafts)
 	}
+
 	if len(s.Views()) != 2 || len(f.TextsByName) != 0 {
 		t.Error("the form or its draft remains after assigning")
 	}
+
 	s.Tap(i18n.T("task.give"))
 	s.TypeText("Chuẩn bị hội nghị")
 	s.Tap(i18n.T("task.give_now"))
 	if len(f.AssignedDrafts) != 1 {
 		t.Error("a task was assigned without an assignee")
 	}
+
 	s.Tap(screentest.SamplePeople()[2].Name)
 	s.TypeText(", Sở Tài chính phối hợp") // a manual choice is kept
 	f.CommandErr = device.NewError("not_allowed")
@@ -296,6 +313,7 @@ func TestAssignTaskParsesAssigneeAndDate(t *testing.T) {
 	if len(f.TextsByName) == 0 || len(s.Views()) != 3 {
 		t.Error("the input is lost after a refusal")
 	}
+
 	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize) // simulate a restart
 	openTaskList(s)
 	s.Tap(i18n.T("task.give"))
@@ -319,6 +337,7 @@ func TestAssignTaskFromConclusion(t *testing.T) {
 	if len(f.AssignedDrafts) != 1 || !reflect.DeepEqual(f.AssignedDrafts[0], f.SuggestedDrafts[0]) {
 		t.Errorf("%+v", f.AssignedDrafts)
 	}
+
 	f.MayAssign = false
 	s.Update()
 	if s.ShowsText(i18n.T("task.from_conclusion")) {
@@ -399,10 +418,12 @@ func TestTaskActionIsSentAfterUploadsFinish(t *testing.T) {
 	if !s.ShowsText(i18n.T("task.waits_for_files")) || len(f.TextsByName) == 0 || len(f.RecordedCommands) > 0 {
 		t.Fatalf("commands: %q, drafts: %q", f.RecordedCommands, f.TextsByName)
 	}
+
 	typeComment(s, " mới") // typing again cancels the automatic send
 	if f.SendAfterUploads != nil || s.ShowsText(i18n.T("task.waits_for_files")) {
 		t.Error("editing does not cancel the automatic send")
 	}
+
 	s.Tap(i18n.T("common.send"))
 	s.Pop()
 	s.Tap(i18n.T("task.do.report")) // to see how far the upload is
@@ -428,10 +449,12 @@ func TestTaskUpdatesAreNotifiedOnce(t *testing.T) {
 	f.Alerts.ChangedTasks = f.TaskBoard.AssignedToUser[:1]
 	s.Update()
 	s.Update()
+
 	want := i18n.T("task.arrived", taskTitle(f.TaskBoard.AssignedToUser[0].Task))
 	if len(reported) != 1 || reported[0] != want || !s.ShowsText(want) {
 		t.Errorf("notifications: %q", reported)
 	}
+
 	f.Alerts.Reminders = make([]tasks.Reminder, 3)
 	s.Update()
 	if len(reported) != 2 || reported[1] != i18n.N("task.morning", 3) {
@@ -450,6 +473,7 @@ func TestTaskBoardFilters(t *testing.T) {
 		a.GroupBy = tasks.ByUnit
 		a.Status = tasks.FilterLate
 	})
+
 	want := (tasks.AssignedTaskQuery{Status: tasks.FilterLate, GroupBy: tasks.ByUnit, Search: "ngân sách"})
 	if s.Fake.Query != want || !s.ShowsText("Sở Tài chính") {
 		t.Errorf("query = %+v", s.Fake.Query)
@@ -488,10 +512,12 @@ func TestDueDateCannotBeInThePast(t *testing.T) {
 	if form.dueDate != before {
 		t.Errorf("picked %s on %s", form.dueDate, today)
 	}
+
 	s.Choose(i18n.T("task.due_label"), "30")
 	if form.dueDate != today[:8]+"30" {
 		t.Errorf("picked %s on %s", form.dueDate, today)
 	}
+
 	s.Choose(i18n.T("task.due_label"), i18n.T("task.no_due"))
 	if form.dueDate != "" {
 		t.Errorf("the due date %s stays", form.dueDate)

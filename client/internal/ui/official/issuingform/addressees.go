@@ -21,9 +21,11 @@ func namesOf(all []protocol.Addressee, matches func(protocol.Addressee) bool) (c
 			names = i18n.Join(", ", names, a.Name)
 		}
 	}
+
 	if count > maxNames {
 		names += ", …"
 	}
+
 	return count, names
 }
 
@@ -33,15 +35,18 @@ func AddresseesText(all []protocol.Addressee, mail bool) string {
 	if count == 0 {
 		return ""
 	}
+
 	text := i18n.T("issuing.addressees", count, names)
 	if !mail {
 		return text
 	}
+
 	missing, names := namesOf(all, func(a protocol.Addressee) bool { return !a.HasAddress })
 	text += "\n" + i18n.T("issuing.addressees_mailed", count-missing)
 	if missing > 0 {
 		text += "\n" + i18n.T("issuing.email_missing", missing, names)
 	}
+
 	return text
 }
 
@@ -54,9 +59,11 @@ func UnreachedText(room roster.State, value org.Issuing, day org.Date) string {
 			names = i18n.Join("; ", names, recipientName(room, r))
 		}
 	}
+
 	if names == "" {
 		return ""
 	}
+
 	return i18n.T("issuing.unreached", names)
 }
 
@@ -67,12 +74,15 @@ func DeliveryText(all []protocol.Addressee) (text string) {
 			text = i18n.Join("\n", text, i18n.T(key, count, names))
 		}
 	}
+
 	add("issuing.email_sent", func(a protocol.Addressee) bool { return a.Email == protocol.EmailSent })
 	add("issuing.email_waiting", func(a protocol.Addressee) bool { return a.Email == protocol.EmailWaiting })
 	add("issuing.email_refused", func(a protocol.Addressee) bool { return a.Email == protocol.EmailRefused })
+
 	if text != "" {
 		add("issuing.email_none", func(a protocol.Addressee) bool { return a.Email == "" && a.HasAddress })
 		add("issuing.email_missing", func(a protocol.Addressee) bool { return a.Email == "" && !a.HasAddress })
 	}
+
 	return text
 }

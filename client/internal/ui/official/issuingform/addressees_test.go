@@ -16,6 +16,7 @@ func TestOnlyRecipientsWithoutAnAccountAreUnreached(t *testing.T) {
 		},
 		RemovedPersonIDs: map[roster.PersonID]bool{"binh": true},
 	}
+
 	all := []org.Recipient{{Participants: true}, {Person: "an"}, {Unit: "a"}, {Unit: "b"}}
 	for count, want := range map[int]string{3: "", 4: i18n.T("issuing.unreached", "Sở Nội vụ")} {
 		if got := UnreachedText(room, org.Issuing{Recipients: all[:count]}, "2027-01-04"); got != want {

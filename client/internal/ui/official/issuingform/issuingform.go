@@ -76,12 +76,14 @@ func New(f *form.Form, room roster.State, kind official.Kind, value org.Issuing)
 		return e.option(org.Recipient{Unit: id})
 	})
 	e.symbol = f.AddInput(i18n.T("issuer.symbol"), i18n.T("issuer.symbol_hint"), value.Symbol, false, org.MaxSymbol)
+
 	e.signer = newChoice("issuer.signer", append([]org.PersonID{""}, e.people()...), value.Signer, func(id org.PersonID) input.MenuOption {
 		if id == "" {
 			return input.MenuOption{Label: i18n.T("issuer.no_signer")}
 		}
 		return e.option(org.Recipient{Person: id})
 	})
+
 	e.addCapacityFields(value.Capacity)
 	e.signer.field.OnSelected = func(int) { e.lines[len(e.lines)-1].title.Field.SetText("") } // it was the previous signer's
 	e.issuer.field.OnSelected = func(int) {
@@ -90,9 +92,11 @@ func New(f *form.Form, room roster.State, kind official.Kind, value org.Issuing)
 			value.Issuer = issuer
 		}
 	}
+
 	for _, r := range value.Recipients {
 		e.addRecipient(r)
 	}
+
 	e.showRecipients()
 	f.NonTextControlValues = func() any { return e.Value() }
 	f.ValidateAcrossFields = e.validate
@@ -133,10 +137,12 @@ func (e *Editor) followIssuer(ownKind official.Kind, previous, issuer org.UnitID
 			}
 		}
 	}
+
 	parts := strings.Split(e.symbol.Value(), "-")
 	if at := slices.Index(parts, suffixes[previous]); at >= 0 && parts[at] != "" && suffixes[issuer] != "" {
 		parts[at] = suffixes[issuer]
 	}
+
 	e.symbol.Field.SetText(strings.Join(slices.Compact(parts), "-"))
 	e.symbol.Field.SetHelp(i18n.T("issuer.changed"))
 	e.form.Refresh()
@@ -169,9 +175,11 @@ func (e *Editor) addCapacityFields(capacity []org.CapacityLine) {
 			authorities = []org.Authority{org.OwnOffice, org.Acting}
 			titleKey = "issuer.own_title"
 		}
+
 		if !slices.Contains(authorities, line.Authority) {
 			line.Authority = authorities[0]
 		}
+
 		e.lines = append(e.lines, capacityFields{
 			newChoice("issuer.authority", authorities, line.Authority, func(a org.Authority) input.MenuOption {
 				return input.MenuOption{Label: i18n.T(authorityKeys[a])}
@@ -208,15 +216,18 @@ func (e *Editor) showRecipients() {
 		}).WithIcon(icons.Trash2)
 		rows = append(rows, r.note.Field, widget.NewWrappingRow(0, remove))
 	}
+
 	offered := slices.DeleteFunc(e.possibleRecipients(), func(r org.Recipient) bool { return slices.Contains(chosen, r) })
 	add := newChoice("issuer.add_recipient", offered, org.Recipient{}, e.option)
 	add.field.OnSelected = func(int) {
 		e.addRecipient(add.value())
 		e.showRecipients()
 	}
+
 	if len(chosen) < org.MaxRecipients {
 		rows = append(rows, add.field)
 	}
+
 	e.recipientList.RebuildIfChanged(chosen, func() fyne.CanvasObject { return widget.Column(theme.Gap, rows...) })
 	e.form.Refresh()
 }
@@ -228,14 +239,17 @@ func (e *Editor) possibleRecipients() []org.Recipient {
 			all = append(all, org.Recipient{Body: b.ID})
 		}
 	}
+
 	for _, id := range e.room.Org.Descendants("") {
 		if !e.room.Org.Units[id].Dissolved {
 			all = append(all, org.Recipient{Unit: id})
 		}
 	}
+
 	for _, id := range e.people() {
 		all = append(all, org.Recipient{Person: id})
 	}
+
 	return all
 }
 
@@ -250,6 +264,7 @@ func (e *Editor) validate() bool {
 	default:
 		return true
 	}
+
 	return false
 }
 
@@ -266,9 +281,11 @@ func (e *Editor) ObjectsWithoutRecipients() []fyne.CanvasObject {
 		e.signer.field,
 		widget.NewText(i18n.T("issuer.capacity_help"), widget.StyleSecondary),
 	}
+
 	for _, line := range e.lines {
 		out = append(out, pane.EqualColumnsOrStack(theme.Gap, 220, line.authority.field, line.title.Field))
 	}
+
 	return out
 }
 
@@ -280,10 +297,12 @@ func (e *Editor) Value() org.Issuing {
 			out.Capacity = append(out.Capacity, org.CapacityLine{Authority: line.authority.value(), Title: line.title.Value()})
 		}
 	}
+
 	for _, r := range e.recipients {
 		r.target.Note = r.note.Value()
 		out.Recipients = append(out.Recipients, r.target)
 	}
+
 	return out
 }
 
@@ -293,9 +312,11 @@ func Summary(room roster.State, value org.Issuing) string {
 	for _, line := range value.Capacity {
 		signature = append(signature, line.String())
 	}
+
 	if value.Signer != "" {
 		signature = append(signature, recipientName(room, org.Recipient{Person: value.Signer}))
 	}
+
 	for _, r := range value.Recipients {
 		name := recipientName(room, r)
 		if r.Note != "" {
@@ -303,9 +324,11 @@ func Summary(room roster.State, value org.Issuing) string {
 		}
 		recipients = append(recipients, name)
 	}
+
 	if len(recipients) > 0 {
 		recipients[0] = i18n.T("issuer.recipients") + ": " + recipients[0]
 	}
+
 	return i18n.Join(
 		"\n",
 		i18n.JoinWithDots(room.Org.Units[value.Issuer].Name, value.Symbol),
@@ -327,5 +350,6 @@ func recipientName(room roster.State, r org.Recipient) string {
 	case room.People[r.Person].ID == "":
 		return i18n.T("desk.not_in_roster")
 	}
+
 	return room.People[r.Person].Name
 }

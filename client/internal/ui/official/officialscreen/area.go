@@ -77,13 +77,16 @@ func (a *Area) openDocument(key documentKey, page int, subscribes bool) {
 		a.openInTab(key)
 		return
 	}
+
 	if subscribes {
 		a.Device.OpenMeeting(key.meetingID)
 	}
+
 	if page == 0 && a.LoadDesk == nil && a.Shell.ShowsTables() && a.PreparesPoll(key.meetingID) {
 		a.openEditor(key, subscribes)
 		return
 	}
+
 	v := &officialPage{hasSubscribed: subscribes}
 	v.document = a.newDocument(key, func() bool { return a.Shell.TopView() == shell.View(v) })
 	v.firstPage = page

@@ -61,6 +61,7 @@ func (a *Area) autosaverFor(key documentKey) *autosaver {
 	if s := a.autosavers[key]; s != nil && s.isActive() {
 		return s
 	}
+
 	draft := a.Shell.Drafts.LoadDraft(key.draftName())
 	s := &autosaver{
 		area:        a,
@@ -71,9 +72,11 @@ func (a *Area) autosaverFor(key documentKey) *autosaver {
 		stale:       true,
 		cancelTimer: func() {},
 	}
+
 	if a.autosavers == nil {
 		a.autosavers = map[documentKey]*autosaver{}
 	}
+
 	a.autosavers[key] = s
 	return s
 }
@@ -86,6 +89,7 @@ func (a *Area) afterEditsAreSaved(key documentKey, f func()) {
 		f()
 		return
 	}
+
 	s.waiters = append(s.waiters, func(saved bool) {
 		if saved {
 			f()
@@ -93,6 +97,7 @@ func (a *Area) afterEditsAreSaved(key documentKey, f func()) {
 			a.Shell.ShowToast(i18n.T("editor.not_saved"))
 		}
 	})
+
 	s.sync()
 }
 
@@ -123,11 +128,13 @@ func (s *autosaver) schedule(delay time.Duration, f func()) {
 		s.cancelTimer = s.area.afterFunc(delay, f)
 		return
 	}
+
 	timer := time.AfterFunc(delay, func() {
 		if !s.area.Shell.IsClosed() {
 			mainthread.Do(f)
 		}
 	})
+
 	s.cancelTimer = func() { timer.Stop() }
 }
 
@@ -142,6 +149,7 @@ func (s *autosaver) sync() {
 	if s.busy || !s.isActive() {
 		return
 	}
+
 	k := s.key
 	if s.stale {
 		s.busy, s.stale = true, false
@@ -152,6 +160,7 @@ func (s *autosaver) sync() {
 		)
 		return
 	}
+
 	if c, ok := s.edits.NextChange(); ok {
 		s.busy = true
 		s.saveDraft() // it now records that the change may be on the server
@@ -159,6 +168,7 @@ func (s *autosaver) sync() {
 			s.onResponse(func(t protocol.OfficialText, err error) { s.handleSave(c, t, err) }))
 		return
 	}
+
 	s.notifyWaiters()
 	if s.editorOpen {
 		s.schedule(pollInterval, func() { // the editor fetches the text if it is shown, or when it is shown again

@@ -50,12 +50,15 @@ func (f *correctionForm) footer(submit func(reason string) error) fyne.CanvasObj
 		f.errorText = i18n.ErrorMessage(err)
 		f.Shell.Redraw()
 	}
+
 	f.reason.OnSubmitted = func(string) { save() }
 	f.reason.OnCancelled = f.Shell.Pop
+
 	var above []fyne.CanvasObject
 	if f.errorText != "" {
 		above = append(above, widget.NewBanner(widget.BannerError, f.errorText, "", nil))
 	}
+
 	button := widget.NewButton(i18n.T("correct.save"), widget.ButtonFilled, save).WithIcon(icons.Check)
 	return widget.MaxWidth(pane.ListWidth, widget.WithPadding(16, 12, widget.Column(10, append(above, widget.DialogButtons(button))...)))
 }
@@ -99,6 +102,7 @@ func newAttendanceForm(page *correctionsPage, sitting minutes.Sitting, a minutes
 		scroll:         pane.NewScroll(),
 		excuse:         input.NewTextField(i18n.T("correct.excuse"), ""),
 	}
+
 	f.excuse.SetText(a.Excuse)
 	f.excuse.SetHelp(i18n.T("correct.excuse_help"))
 	for i, option := range presenceOptions {
@@ -106,12 +110,15 @@ func newAttendanceForm(page *correctionsPage, sitting minutes.Sitting, a minutes
 			f.selected = i
 		}
 	}
+
 	for _, span := range a.Spans {
 		f.addSpan(span)
 	}
+
 	if len(f.spans) == 0 {
 		f.addSpan(attendance.Span{})
 	}
+
 	return f
 }
 
@@ -133,6 +140,7 @@ func (f *attendanceForm) Draw() fyne.CanvasObject {
 	for _, option := range presenceOptions {
 		labels = append(labels, i18n.T(option.key))
 	}
+
 	x := f.sitting
 	objects := []fyne.CanvasObject{
 		widget.NewText(
@@ -163,6 +171,7 @@ func (f *attendanceForm) Draw() fyne.CanvasObject {
 		more.SetEnabled(len(f.spans) < attendance.MaxSpans)
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, more))
 	}
+
 	return widget.NewTopMiddleBottomLayout(f.Shell.Header(widget.PageHeader{Title: f.Title()}),
 		pane.FillScrollWithColumn(f.scroll, pane.ListWidth, append(objects, f.reason)...), f.footer(f.submit))
 }
@@ -177,6 +186,7 @@ func (f *attendanceForm) submit(reason string) error {
 	if c.As == attendance.Absent {
 		c.Excuse = f.excuse.Text()
 	}
+
 	for _, fields := range f.spans {
 		from, validFrom := f.parseTime(fields.from, fields.original.From)
 		to, validTo := f.parseTime(fields.to, fields.original.To)
@@ -188,12 +198,14 @@ func (f *attendanceForm) submit(reason string) error {
 			c.Spans = append(c.Spans, attendance.Span{From: from, To: to})
 		}
 	}
+
 	if err := checkLength(reason, secretariat.MaxCorrectionReason); err != nil {
 		return err
 	}
 	if err := checkLength(c.Excuse, meeting.MaxRSVPReasonLen); err != nil {
 		return err
 	}
+
 	return f.Commands.Submit(f.meetingID, c)
 }
 
@@ -207,13 +219,16 @@ func (f *attendanceForm) parseTime(field *input.TextField, original time.Time) (
 	case "":
 		return time.Time{}, true
 	}
+
 	minute, valid := form.ParseTimeOfDay(typed)
 	field.SetError(form.ValidateTimeOfDay(typed))
 	earliest := f.sitting.Started.Add(-meeting.CheckInWindow).Local()
+
 	at = time.Date(earliest.Year(), earliest.Month(), earliest.Day(), 0, minute, 0, 0, time.Local)
 	if at.Before(earliest) {
 		at = at.AddDate(0, 0, 1)
 	}
+
 	return at, valid
 }
 
@@ -253,6 +268,7 @@ func (f *speakerForm) submit(reason string) error {
 	if err := checkLength(reason, secretariat.MaxCorrectionReason); err != nil {
 		return err
 	}
+
 	return f.Commands.Submit(f.meetingID, meeting.CorrectSpeaker{
 		Item:    f.note.Item,
 		Note:    f.note.ID,

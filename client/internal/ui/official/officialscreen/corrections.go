@@ -43,6 +43,7 @@ func (a *Area) openCorrections(meetingID string, onClose func()) {
 		table:     table.New(table.Column{}),
 		scroll:    pane.NewScroll(),
 	}
+
 	v.table.SetParentScroll(v.scroll)
 	v.table.OnActivated = v.openForm
 	a.Shell.Push(v)
@@ -67,6 +68,7 @@ func (v *correctionsPage) Draw() fyne.CanvasObject {
 	default:
 		list = widget.NewText(i18n.T("correct.no_notes"), widget.StyleBody)
 	}
+
 	body := pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildHeader(), list)
 	return widget.NewTopMiddleBottomLayout(
 		v.Shell.Header(widget.PageHeader{Title: v.Title()}),
@@ -94,6 +96,7 @@ func (v *correctionsPage) showSpeakers() {
 			Cells: []table.Cell{{Text: n.Text}, {Text: i18n.Join("\n", noteCaption(n), correctionText(n.Correction))}},
 		}
 	}
+
 	v.table.SetColumns(table.Column{Title: i18n.T("correct.note"), Width: 200, Stretch: 1},
 		table.Column{Title: i18n.T("correct.speakers"), Width: 240, Stretch: 1, Wraps: true})
 	v.table.SetRows(rows)
@@ -114,6 +117,7 @@ func (v *correctionsPage) buildHeader() fyne.CanvasObject {
 	if v.showNotes {
 		selected = 1
 	}
+
 	objects := []fyne.CanvasObject{
 		input.NewChoice([]string{i18n.T("attendance.title"), i18n.T("correct.speakers")}, selected, func(i int) {
 			v.showNotes = i == 1
@@ -132,6 +136,7 @@ func (v *correctionsPage) buildHeader() fyne.CanvasObject {
 			v.Shell.Refresh()
 		}))
 	}
+
 	return widget.Column(8, objects...)
 }
 
@@ -151,9 +156,11 @@ func stayText(a minutes.Attendee) string {
 			parts[0] = i18n.T(option.key)
 		}
 	}
+
 	if a.As == attendance.Absent {
 		parts = append(parts, a.Excuse)
 	}
+
 	for _, span := range a.Spans {
 		if !span.From.IsZero() {
 			parts = append(parts, i18n.T("correct.arrived_at", form.FormatTimeOfDay(span.From)))
@@ -162,6 +169,7 @@ func stayText(a minutes.Attendee) string {
 			parts = append(parts, i18n.T("correct.left_at", form.FormatTimeOfDay(span.To)))
 		}
 	}
+
 	return display.JoinWithDots(parts...)
 }
 

@@ -20,6 +20,7 @@ func fakeWithFactsToCorrect() *screentest.Fake {
 	at := func(day, hour, minute int) time.Time {
 		return time.Date(2026, 11, day, hour, minute, 30, 0, time.Local)
 	}
+
 	f.CorrectionsView = minutes.CorrectionsView{
 		Status: f.MeetingView.Status,
 		Sittings: []minutes.Sitting{
@@ -52,6 +53,7 @@ func fakeWithFactsToCorrect() *screentest.Fake {
 			},
 		},
 	}
+
 	return f
 }
 
@@ -96,6 +98,7 @@ func TestCorrectAttendanceFromEditor(t *testing.T) {
 	if !s.ShowsText(i18n.Refusal("person_voted")) {
 		t.Error("the refusal is not shown")
 	}
+
 	f.CommandErr = nil
 	chooseOption(s, 0)
 	fillField(s, "correct.to", "0:10")

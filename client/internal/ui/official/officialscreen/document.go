@@ -68,19 +68,23 @@ func (v *document) load() any {
 			v.Shell.ScheduleUpdate()
 		})
 	}
+
 	before := v.view
 	v.view = v.Official.Document(v.meetingID, v.ref)
 	if v.view.Hash != before.Hash || v.view.MarkedHash != before.MarkedHash || !slices.Equal(v.view.Marks, before.Marks) {
 		v.replaceFile(before)
 	}
+
 	if v.view.State != before.State { // the state and the next step are at the top
 		v.scroll.ScrollToTop()
 		v.failure = "" // the request may have succeeded although its reply was lost
 	}
+
 	var pages any
 	if v.pages != nil {
 		pages = v.pages.Model()
 	}
+
 	v.vacancies = v.Official.Vacancies(v.meetingID)
 	v.warnings = v.view.Warnings(v.Agenda.Meeting(v.meetingID).Items, v.UnsavedConclusions(v.meetingID), v.HasOutdatedTasks)
 	return []any{v.view, v.warnings, v.vacancies, pages, v.documentState, i18n.CurrentLanguage()}
@@ -94,6 +98,7 @@ func (v *document) buildStepTexts() (out []fyne.CanvasObject) {
 	if step := stepText(v.view.Row); step != "" && !v.view.Outdated {
 		out = append(out, widget.NewText(step, widget.StyleCardTitle))
 	}
+
 	help := stepHelpText(v.view)
 	if v.view.SignerRole != "" && !v.supports(officialdocs.ActionSign) {
 		help = i18n.Join(" ", i18n.T("issuing.help_sign_elsewhere"), help)
@@ -101,6 +106,7 @@ func (v *document) buildStepTexts() (out []fyne.CanvasObject) {
 	if help != "" && !v.view.Outdated {
 		out = append(out, widget.NewText(help, widget.StyleBody))
 	}
+
 	return out
 }
 
@@ -112,6 +118,7 @@ func (v *document) buildHistory() []fyne.CanvasObject {
 func (v *document) replaceFile(before officialdocs.View) {
 	v.closePages()
 	v.pages = nil
+
 	v.fileReplaced = before.State == official.Submitted && v.view.State == official.Submitted && !v.view.Viewer.IsSecretary
 	if v.fileReplaced {
 		v.failure = "" // it was about the previous file
@@ -119,6 +126,7 @@ func (v *document) replaceFile(before officialdocs.View) {
 	if v.view.Hash == "" && v.view.MarkedHash == "" {
 		return
 	}
+
 	v.pages = v.EmbedReader(v.readerOptions(v.firstPage))
 	v.showsPDF = v.firstPage > 0 || !v.view.Viewer.IsSecretary || v.view.Step == official.StepApprove
 	v.firstPage = 0
@@ -134,10 +142,12 @@ func (v *document) readerOptions(page int) display.ReaderOptions {
 	for _, s := range v.view.Marks {
 		o.Marks = o.Marks.Apply(ink.StrokeAdded{Stroke: s}, "", time.Time{})
 	}
+
 	if pages := v.view.MarkedPages(); len(pages) > 0 {
 		o.File.Hash = v.view.MarkedHash
 		o.FirstPage = cmp.Or(page, pages[0])
 	}
+
 	return o
 }
 
@@ -183,28 +193,34 @@ func (v *document) buildNotices() []fyne.CanvasObject {
 	case v.fileReplaced && v.view.State == official.Submitted:
 		add(widget.BannerNotice, i18n.T("issuing.file_replaced"))
 	}
+
 	if changed := i18n.Refusal("official_changed_since_approval"); v.view.ChangedSinceApproval && v.failure != changed {
 		add(widget.BannerNotice, changed)
 	} else if v.view.IsRescheduled {
 		add(widget.BannerNotice, i18n.T("issuing.rescheduled"))
 	}
+
 	if code := v.view.IssuerProblem; code != "" && v.failure != i18n.Refusal(string(code)) {
 		add(widget.BannerNotice, i18n.Refusal(string(code)))
 	}
+
 	for _, w := range v.warnings {
 		out = append(out, v.buildWarning(w))
 	}
+
 	if v.view.Outdated && v.view.Viewer.IsSecretary && v.failure != "" {
 		add(widget.BannerError, v.failure)
 	}
 	if warning := scanWarning(v.view); warning != "" {
 		add(widget.BannerNotice, warning)
 	}
+
 	for _, vacancy := range v.vacancies {
 		if vacancy.Ref.Item == v.ref.Item {
 			out = append(out, v.buildVacancyBanner(v.meetingID, vacancy))
 		}
 	}
+
 	return out
 }
 
@@ -240,14 +256,17 @@ func (v *document) buildRemarks() (out []fyne.CanvasObject) {
 			v.Shell.Update()
 		}))
 	}
+
 	var marked []fyne.CanvasObject
 	for _, page := range v.view.MarkedPages() {
 		marked = append(marked, widget.NewButton(i18n.T("issuing.marked_page", page), widget.ButtonTinted, func() { v.read(page) }))
 	}
+
 	if len(marked) > 0 {
 		heading := widget.NewText(i18n.T("issuing.marks"), widget.StyleStrong)
 		out = append(out, widget.NewPanel(widget.Column(6, heading, widget.NewWrappingRow(8, marked...))))
 	}
+
 	for _, r := range v.view.Remarks {
 		r.Text = cmp.Or(r.Text, i18n.T("issuing.see_marks"))
 		var objects []fyne.CanvasObject
@@ -259,6 +278,7 @@ func (v *document) buildRemarks() (out []fyne.CanvasObject) {
 			widget.NewText(milestoneText(r.Milestone), widget.StyleSecondary),
 		)...)))
 	}
+
 	return titled("issuing.remarks", out)
 }
 
@@ -268,6 +288,7 @@ func (v *document) buildProgress() (out []fyne.CanvasObject) {
 	if !m.Viewer.IsSecretary && !m.Viewer.IsChair && m.Approved.At.IsZero() {
 		return nil
 	}
+
 	stage := func(key string, done bool, detail string) {
 		icon := icons.Circle
 		color := theme.SecondaryTextColor
@@ -275,18 +296,23 @@ func (v *document) buildProgress() (out []fyne.CanvasObject) {
 			icon = icons.CircleCheck
 			color = theme.PositiveColor
 		}
+
 		lines := []fyne.CanvasObject{widget.NewText(i18n.T(key), widget.StyleBody)}
 		if detail != "" {
 			lines = append(lines, widget.NewText(detail, widget.StyleSecondary))
 		}
+
 		out = append(out, widget.Row(10, 1, widget.NewIcon(icon, color, 24), widget.Column(0, lines...)))
 	}
+
 	stage("issuing.stage_submit", !m.Submitted.At.IsZero(), milestoneText(m.Submitted))
 	stage("issuing.stage_approve", !m.Approved.At.IsZero(), milestoneText(m.Approved))
 	stage("issuing.stage_sign", len(m.MissingSignatures) == 0, signatureLines(m))
+
 	if m.Ref.Type.IsNumbered() {
 		stage("issuing.stage_number", m.Number != "", numberText(m.Row))
 	}
+
 	stage("issuing.stage_issue", !m.Issued.At.IsZero(), i18n.Join("\n", milestoneText(m.Issued), issuingform.DeliveryText(m.Addressees)))
 	return titled("issuing.progress", out)
 }
@@ -301,10 +327,12 @@ func (v *document) buildOtherVersions() (out []fyne.CanvasObject) {
 			Chips:       []*widget.Chip{stateChip(row)},
 			ShowChevron: true,
 		}
+
 		out = append(out, widget.NewCard(data, func() {
 			label, _ := display.OfficialState(row)
 			v.OpenReader(display.ReaderOptions{File: fileOf(row.Target, display.JoinWithDots(label, display.OfficialName(row)))})
 		}))
 	}
+
 	return out
 }

@@ -27,6 +27,7 @@ func fakeClosedMeeting() *screentest.Fake {
 	f.MeetingsView.CanCreate = true
 	item := f.MeetingView.Items[1]
 	f.Official.User = secretaryID
+
 	f.Official.State = meeting.State{
 		Phase:  meeting.Closed,
 		Agenda: []meeting.ItemID{item.ID},
@@ -36,6 +37,7 @@ func fakeClosedMeeting() *screentest.Fake {
 		},
 		Contents: map[meeting.ItemID]meeting.Content{item.ID: {Details: meeting.ItemDetails{Title: item.Title}}},
 	}
+
 	return f
 }
 
@@ -52,6 +54,7 @@ func installDesk(s *screentest.Harness) {
 		lastTab = create(id, show).(*tab)
 		return lastTab
 	}
+
 	for s.TopViewTypeName() == "*agendascreen.Page" { // it was opened without the desk
 		s.Pop()
 	}

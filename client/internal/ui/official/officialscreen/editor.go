@@ -61,12 +61,15 @@ func (v *editor) refresh(pendingCommands int, isCramped bool) {
 	if pendingCommands < v.pendingCommands || s.stale && s.err == nil { // a correction or a conclusion may have reached the server
 		s.reload()
 	}
+
 	v.pendingCommands = pendingCommands
 	v.isCramped = isCramped
+
 	model := "loaded"
 	if !s.loaded {
 		model = device.ErrorCode(s.err)
 	}
+
 	v.root.RebuildIfChanged([]any{model, isCramped}, v.build)
 	if s.loaded {
 		v.update()
@@ -84,20 +87,24 @@ func (v *editor) build() fyne.CanvasObject {
 	case !v.saver.loaded:
 		return pane.ScrollColumn(widget.NewText(i18n.T("common.loading"), widget.StyleSecondary), v.notices)
 	}
+
 	if v.text == nil || v.drawnWith != pane.CurrentDisplaySettings() {
 		v.text = newRowList()
 		v.open = nil
 		v.drawnWith = pane.CurrentDisplaySettings()
 	}
+
 	v.review = pane.NewComponent()
 	v.status = widget.NewText("", widget.StyleSecondary)
 	v.shownRevision = -1
 	v.footer = widget.Column(6, v.review.Object(), v.notices, v.status)
+
 	v.frame = v.text.view
 	if !v.isCramped {
 		box := widget.NewTightPanel(v.text.view).WithColors(theme.CardBackground, theme.BorderColor)
 		v.frame = widget.NewTopMiddleBottomLayout(nil, widget.WithPadding(16, 0, box), widget.WithPadding(16, 6, v.footer))
 	}
+
 	return v.frame
 }
 
@@ -115,10 +122,12 @@ func (v *editor) update() {
 	if v.shownRevision != v.saver.revision {
 		v.updateRows()
 	}
+
 	toReview := v.countToReview()
 	status := v.statusText()
 	changed := v.status.Text() != status
 	v.status.SetText(status)
+
 	if v.review.RebuildIfChanged(toReview, func() fyne.CanvasObject { return v.buildReviewBanner(toReview) }) || changed {
 		v.frame.Refresh()
 	}
@@ -140,6 +149,7 @@ func (v *editor) updateRows() {
 		v.open = nil
 		v.Shell.Window.Canvas().Unfocus()
 	}
+
 	rows := v.textRows()
 	if v.isCramped {
 		rows = slices.Insert(rows, 0, row{
@@ -149,6 +159,7 @@ func (v *editor) updateRows() {
 			build: func() fyne.CanvasObject { return v.footer },
 		})
 	}
+
 	v.text.setRows(rows, v.open.passageID())
 }
 
@@ -164,6 +175,7 @@ func (v *editor) statusText() string {
 	case v.hasSaved:
 		return i18n.T("editor.saved")
 	}
+
 	return i18n.T("official.tap")
 }
 

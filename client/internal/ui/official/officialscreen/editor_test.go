@@ -65,9 +65,11 @@ func fakeWithMinutesText() *screentest.Fake {
 		{ID: "right name", Style: "signature", Text: "Nguyễn Văn Minh"},
 		{ID: "recipients", Style: "recipients", Text: "Như thành phần tham dự\nLưu: VT"},
 	}
+
 	for i := range all {
 		all[i].ETag = "m-" + all[i].ID
 	}
+
 	f.OfficialText = protocol.OfficialText{
 		Passages: all,
 		PassagesWithDeletedSource: []protocol.Passage{
@@ -75,6 +77,7 @@ func fakeWithMinutesText() *screentest.Fake {
 		},
 		MayEdit: true,
 	}
+
 	return f
 }
 
@@ -135,10 +138,12 @@ func (r *textServer) edit(c protocol.PassageChange, done func(protocol.OfficialT
 	default:
 		r.store(c)
 	}
+
 	if r.dropReplies {
 		done(protocol.OfficialText{}, errNetwork)
 		return
 	}
+
 	done(r.snapshot(), nil)
 }
 
@@ -147,10 +152,12 @@ func (r *textServer) store(c protocol.PassageChange) {
 	if p.At.IsZero() {
 		p.GeneratedText = p.Text
 	}
+
 	r.changes++
 	p.Text = strings.TrimSpace(c.Text)
 	p.At = screentest.SampleMeetingTime
 	p.ETag = fmt.Sprint(r.changes)
+
 	p.SourceChanged = p.SourceChanged && c.Unreviewed
 	if c.Undo {
 		p.Text = p.GeneratedText
@@ -158,11 +165,13 @@ func (r *textServer) store(c protocol.PassageChange) {
 		p.At = time.Time{}
 		p.SourceChanged = false
 	}
+
 	at := slices.IndexFunc(r.text.Passages, func(x protocol.Passage) bool { return x.ID == c.ID })
 	if at < 0 {
 		at = slices.IndexFunc(r.text.Passages, func(x protocol.Passage) bool { return protocol.AppendedPassageID(x.ID) == c.ID }) + 1
 		r.text.Passages = slices.Insert(r.text.Passages, at, p)
 	}
+
 	r.text.Passages[at] = p
 }
 
@@ -184,6 +193,7 @@ func newEditorFixture(t *testing.T, f *screentest.Fake) *editorFixture {
 		return func() { s.timer = nil }
 	}
 	s.editor().saver.sync()
+
 	return s
 }
 
@@ -233,6 +243,7 @@ func TestTypingSurvivesAutosaveBetweenKeystrokes(t *testing.T) {
 	s := newEditorFixture(t, fakeWithMinutesText())
 	tapPassage(s.Harness, chairText)
 	field := s.Window.Canvas().Focused()
+
 	for _, key := range " Vie\bêt\b\bệt " {
 		if key == '\b' {
 			s.pressKey(fyne.KeyBackspace)
@@ -242,6 +253,7 @@ func TestTypingSurvivesAutosaveBetweenKeystrokes(t *testing.T) {
 		s.fireTimer()
 		s.fireTimer() // the poll
 	}
+
 	s.TypeText("Nam")
 	s.wantShown(i18n.T("editor.saving"))
 	s.fireTimer()
@@ -320,6 +332,7 @@ func TestConcurrentEditKeepsBothTextsUntilUserChooses(t *testing.T) {
 		if s.editor().open.field.Text() != chairText+" Một" {
 			t.Errorf("%s: the typed text is lost", choice)
 		}
+
 		s.tap(choice)
 		s.wantStored("chair", want)
 		if got := screentest.FindAll[*input.TextField](s.Harness)[0].Text(); got != want {
@@ -355,6 +368,7 @@ func fakeWithLongMinutes() *screentest.Fake {
 			Text:      fmt.Sprint("Đoạn ", i, ": ", strings.Repeat("Đề nghị làm rõ nguồn vốn của dự án. ", 1+i%6)),
 		})
 	}
+
 	return f
 }
 
@@ -374,22 +388,27 @@ func BenchmarkKeystroke(b *testing.B) {
 			uitest.App(theme.Options{})
 			var queue []func()
 			defer mainthread.ReplaceRunner(func(f func()) { queue = append(queue, f) })()
+
 			w := test.NewTempWindow(b, nil)
 			w.Resize(fyne.NewSize(1280, 800))
 			s := screentest.StartAppInWindow(fake(), w, screentest.VietnameseOptions(1))
 			defer s.Close()
+
 			start := time.Now()
 			installDesk(s)
 			screensUnderTest(s).Open("m")
+
 			for i := 0; i < len(queue); i++ {
 				queue[i]()
 			}
+
 			opening := time.Since(start)
 			lastTab.editor.editPassage("said")
 			for b.Loop() {
 				w.Canvas().Focused().TypedRune('a')
 				w.Canvas().Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyBackspace})
 			}
+
 			b.ReportMetric(b.Elapsed().Seconds()*1000/float64(2*b.N), "ms/key")
 			b.ReportMetric(opening.Seconds()*1000, "ms/open")
 		})
@@ -403,6 +422,7 @@ func TestTapPutsCursorWhereItHappened(t *testing.T) {
 			p.Tapped(&fyne.PointEvent{Position: fyne.NewPos(1, 20)})
 		}
 	}
+
 	s.TypeText("1. ")
 	s.fireTimer()
 	s.wantStored("chair", "1. "+chairText)

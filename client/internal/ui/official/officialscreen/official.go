@@ -69,10 +69,12 @@ func (v *officialPage) Draw() fyne.CanvasObject {
 			header.Actions = append(header.Actions, forms[0])
 		}
 	}
+
 	top := v.Shell.Header(header)
 	if !v.view.Visible {
 		return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildPlaceholder()), nil)
 	}
+
 	withStatus := func(o fyne.CanvasObject) fyne.CanvasObject { return v.Shell.WithStatus(o, v.view.Status) } // never over the toolbar
 	return widget.NewTopMiddleBottomLayout(top, pane.NewResponsive(func(wide bool) fyne.CanvasObject {
 		switch {
@@ -88,6 +90,7 @@ func (v *officialPage) Draw() fyne.CanvasObject {
 				widget.Column(0, toolbar, v.buildFooter()),
 			)
 		}
+
 		return withStatus(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, v.buildDetails(v.pages != nil)...))
 	}), nil)
 }
@@ -108,14 +111,17 @@ func (v *officialPage) buildFooter() fyne.CanvasObject {
 	if len(v.view.Remarks) > 0 {
 		label = i18n.T("issuing.details_with_remarks", len(v.view.Remarks))
 	}
+
 	details := widget.NewButton(label, widget.ButtonPlain, func() { v.showPDF(false) })
 	state, _ := display.OfficialState(v.view.Row)
+
 	rows := []fyne.CanvasObject{
 		widget.Row(8, 0, widget.NewText(display.JoinWithDots(state, stepText(v.view.Row)), widget.StyleBody), details),
 	}
 	if buttons := v.buildButtons(v.view.MainActions, v.view.Step.NeedsAction()); len(buttons) > 0 {
 		rows = append(rows, widget.NewWrappingRow(8, buttons...))
 	}
+
 	return widget.Column(0, widget.Divider(), widget.WithPadding(12, 8, widget.Column(4, rows...)))
 }
 
@@ -123,31 +129,38 @@ func (v *officialPage) buildFooter() fyne.CanvasObject {
 func (v *officialPage) buildDetails(withReadButton bool) []fyne.CanvasObject {
 	out := append(v.buildNotices(), widget.NewText(v.view.MeetingTitle, widget.StyleSecondary), v.buildNextStep(withReadButton))
 	out = slices.Concat(out, v.buildRemarks(), v.buildOpenConclusions(), v.buildHistory())
+
 	buttons := v.buildButtons(v.view.OtherActions, false)
 	for _, item := range v.fileActions() {
 		buttons = append(buttons, widget.NewButton(item.Label, widget.ButtonTinted, item.Run).WithIcon(item.Icon))
 	}
+
 	if len(buttons) > 0 {
 		out = append(out, titled("common.more_actions", []fyne.CanvasObject{widget.NewWrappingRow(8, buttons...)})...)
 	}
+
 	return out
 }
 
 func (v *officialPage) buildNextStep(withReadButton bool) fyne.CanvasObject {
 	objects := append([]fyne.CanvasObject{widget.NewWrappingRow(8, stateChip(v.view.Row))}, v.buildStepTexts()...)
 	urgent := v.isUrgent()
+
 	buttons := v.buildButtons(v.view.MainActions, urgent)
 	if withReadButton {
 		buttons = append(buttons,
 			widget.NewButton(i18n.T("issuing.read"), widget.ButtonTinted, func() { v.read(0) }).WithIcon(icons.BookOpen),
 		)
 	}
+
 	if len(buttons) > 0 {
 		objects = append(objects, widget.NewWrappingRow(8, buttons...))
 	}
+
 	panel := widget.NewPanel(widget.Column(theme.Gap, objects...))
 	if urgent {
 		panel.WithColors(theme.CardBackground, theme.AccentColor)
 	}
+
 	return panel
 }

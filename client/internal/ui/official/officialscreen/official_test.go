@@ -58,6 +58,7 @@ func fakeWithOfficialDocuments() *screentest.Fake {
 		Secretary: official.Signer{Person: secretaryID, Name: "Trần Thu Vân"},
 		Chair:     official.Signer{Person: chairID, Name: "Trần Minh Khôi"},
 	}
+
 	for _, cmd := range []meeting.Command{
 		meeting.Create{
 			Description: meeting.Description{Title: f.MeetingView.Title, Starts: screentest.SampleMeetingTime},
@@ -77,6 +78,7 @@ func fakeWithOfficialDocuments() *screentest.Fake {
 	} {
 		must(o.Execute(secretaryID, cmd))
 	}
+
 	for _, cmd := range []meeting.Command{
 		meeting.OpenSitting{},
 		meeting.SetItemState{Item: "i2", To: meeting.Running},
@@ -85,6 +87,7 @@ func fakeWithOfficialDocuments() *screentest.Fake {
 	} {
 		must(o.Execute(chairID, cmd))
 	}
+
 	return f
 }
 
@@ -216,6 +219,7 @@ func newClickCounter(t *testing.T, size fyne.Size, canSign bool) clickCounter {
 	running := &f.MeetingsView.Running[0]
 	running.Roles = []meeting.Role{meeting.Secretary}
 	f.Official.CanMail = true
+
 	if canSign {
 		// Nobody has signed on this computer before, and all three tokens are plugged in.
 		f.AvailableSigningMethods = []signing.Method{signing.Token, signing.KeyFile, signing.SignService}
@@ -226,6 +230,7 @@ func newClickCounter(t *testing.T, size fyne.Size, canSign bool) clickCounter {
 		}
 		f.Official.Roster.People = map[roster.PersonID]roster.Person{secretaryID: {Name: "Trần Thu Vân"}, chairID: {Name: "Trần Minh Khôi"}}
 	}
+
 	c := clickCounter{screentest.New(t, f, screentest.VietnameseOptions(1), size), map[meeting.PersonID]int{}}
 	c.Options.SaveFile = func(_ fyne.Window, _ string, _ []byte, done func(error)) {
 		c.count()
@@ -242,6 +247,7 @@ func newClickCounter(t *testing.T, size fyne.Size, canSign bool) clickCounter {
 	f.MeetingsView.Running = nil
 	f.MeetingsView.Past = []agenda.MeetingRow{*running}
 	c.Update()
+
 	return c
 }
 
@@ -304,6 +310,7 @@ func TestClicksFromClosingToIssued(t *testing.T) {
 			c.click("issuing.sign_on_paper", "issuing.number", "issuing.download", "issuing.attach_scan")
 		},
 	}
+
 	for name, signAndNumber := range paths {
 		for _, size := range []fyne.Size{screentest.TabletSize, portraitSize, screentest.PhoneSize} {
 			t.Run(name, func(t *testing.T) {
@@ -315,6 +322,7 @@ func TestClicksFromClosingToIssued(t *testing.T) {
 				if v := latestMinutes(c.Harness); v.State != official.Issued || !v.Mail || v.NumberText() != "07/BB-UBND" {
 					t.Errorf("the minutes are not issued with number and e-mail: %+v", v)
 				}
+
 				t.Logf("secretary: %d clicks, chair: %d", c.clicks[secretaryID], c.clicks[chairID])
 				if c.clicks[secretaryID] > 15 || c.clicks[chairID] > 5 {
 					t.Error("want at most 15 clicks for the secretary and 5 for the chair")
@@ -330,6 +338,7 @@ func TestSecretaryIsTakenToTheDocumentsOnlyOnce(t *testing.T) {
 	if page.Tab() != agendascreen.TabDocuments {
 		t.Errorf("closing leads to the tab %q", page.Tab())
 	}
+
 	page.ShowTab(agendascreen.TabAgenda)
 	c.Update()
 	if page.Tab() != agendascreen.TabAgenda {
@@ -369,6 +378,7 @@ func TestApprovingNeedsTheCurrentPDFAndTheServer(t *testing.T) {
 func TestApprovingAsksFirst(t *testing.T) {
 	s := startOnMinutes(t, fakeAfter(chairID, submitted))
 	press(s, "issuing.approve")
+
 	isExplained := slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(e uitest.Element) bool {
 		return strings.Contains(e.Text, i18n.T("issuing.approve_help")) && strings.Contains(e.Text, i18n.T("official.kind.minutes"))
 	})
@@ -433,6 +443,7 @@ func TestSubmissionWaitsForUnsavedEdits(t *testing.T) {
 	if latestMinutes(s.Harness).State != "" {
 		t.Fatal("the minutes were submitted without the edit")
 	}
+
 	s.server.offline = false
 	pressNext(s.Harness, i18n.T("issuing.submit"))
 	s.wantStored("chair", chairText+" Một")
@@ -507,10 +518,12 @@ func TestMistypedLastNumberCanBeCorrected(t *testing.T) { // [E17]
 	s.Fake.Official.StatedSerial = protocol.LastSerial{Year: 2026, Serial: 110}
 	s.Update()
 	press(s, "issuing.sign_on_paper")
+
 	last := screentest.FindAll[*input.TextField](s)[0]
 	if last.Text() != "110" {
 		t.Fatalf("the earlier answer is %q", last.Text())
 	}
+
 	last.SetText("11")
 	press(s, "issuing.number")
 	expectText(s, "12/BB-UBND")
@@ -571,6 +584,7 @@ func TestMemberKeepsTheIssuedVersionDuringACorrection(t *testing.T) {
 	if want := "bien-ban_07-BB-UBND_2026-11-23.pdf /v1/meetings/m/items/official/documents/" + first + "?handling=1"; saved != want {
 		t.Errorf("saved %q, want %q", saved, want)
 	}
+
 	advance(&s.Fake.Official, issuedOnPaper...)
 	s.Update()
 	expectText(s, "08/BB-UBND", i18n.T("issuing.state_replaced"))

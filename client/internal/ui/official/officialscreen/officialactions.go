@@ -60,15 +60,18 @@ func (v *document) buildButtons(actions []officialdocs.Action, fillFirst bool) (
 		if !v.supports(a) {
 			continue
 		}
+
 		kind := widget.ButtonTinted
 		spec := actionButtons[a]
 		if fillFirst && len(out) == 0 {
 			kind = widget.ButtonFilled
 		}
+
 		b := widget.NewButton(i18n.T(v.labelKey(a)), kind, func() { v.run(a) }).WithIcon(spec.icon)
 		b.SetEnabled(v.isEnabled(a))
 		out = append(out, b)
 	}
+
 	return out
 }
 
@@ -116,6 +119,7 @@ func (v *document) fileActions() (out []widget.MenuItem) {
 	if !m.Viewer.IsSecretary && !m.Viewer.IsChair || !m.IsGenerated || !m.Approved.At.IsZero() || v.Shell.Options.SaveFile == nil {
 		return nil
 	}
+
 	add := func(labelKey, format string, usesTemplate bool) {
 		request := protocol.GetOfficialDraft.At(v.meetingID, string(v.ref.Type)+"."+format).
 			ForDocument(v.ref).
@@ -124,11 +128,13 @@ func (v *document) fileActions() (out []widget.MenuItem) {
 			v.afterSaving(func() { v.Shell.Download(request, "") })
 		}})
 	}
+
 	add("official.draft_pdf", "pdf", false)
 	add("official.draft_word", "docx", false)
 	if m.HasTemplate && m.Ref.Key == "" {
 		add("official.word_own", "docx", true)
 	}
+
 	return out
 }
 
@@ -141,6 +147,7 @@ func (v *document) supports(a officialdocs.Action) bool {
 	case officialdocs.ActionUploadSigned, officialdocs.ActionAttachScan, officialdocs.ActionUploadText:
 		return v.Shell.Options.PickFiles != nil
 	}
+
 	return true
 }
 
@@ -160,6 +167,7 @@ func (v *document) labelKey(a officialdocs.Action) string {
 	case a == officialdocs.ActionAttachScan && m.HasScan:
 		return "issuing.replace_scan"
 	}
+
 	return actionButtons[a].labelKey
 }
 
@@ -194,10 +202,12 @@ func (v *document) beforeSubmitting(f func()) {
 		v.afterSaving(f)
 		return
 	}
+
 	help := ""
 	for _, w := range v.warnings {
 		help = i18n.Join("\n\n", help, i18n.T(w.Key, w.List))
 	}
+
 	v.Shell.Confirm(widget.Confirmation{
 		Title:    i18n.T("issuing.check_first"),
 		HelpText: help,
@@ -224,6 +234,7 @@ func (v *document) approve() {
 		YesLabel: i18n.T("issuing.approve"),
 		NoLabel:  i18n.T("common.cancel"),
 	}
+
 	v.Shell.Confirm(question, func() { v.Official.Approve(t, v.startRequest("issuing.busy")) })
 }
 
@@ -283,10 +294,12 @@ func (v *document) issueWithoutMail() { v.confirmIssue(false) }
 func (v *document) confirmIssue(mail bool) {
 	t := v.view.Target
 	label := i18n.T("issuing.issue")
+
 	mail = mail && v.view.CanMail
 	if mail {
 		label = i18n.T("issuing.issue_and_mail")
 	}
+
 	help := i18n.JoinWithDots(v.Title(), numberText(v.view.Row))
 	changed := v.view.ChangedSinceApproval
 	if v.view.HasScan {
@@ -298,6 +311,7 @@ func (v *document) confirmIssue(mail bool) {
 	if changed {
 		help = i18n.Join("\n\n", help, i18n.T("issuing.issue_changed"))
 	}
+
 	unreached := issuingform.UnreachedText(v.Official.Office(), v.view.Issuing, org.DateOf(clock.Now()))
 	help = i18n.Join(
 		"\n\n",
@@ -307,6 +321,7 @@ func (v *document) confirmIssue(mail bool) {
 		unreached,
 		i18n.T("issuing.issue_help"),
 	)
+
 	v.Shell.Confirm(widget.Confirmation{
 		Title:    i18n.T("issuing.issue_ask"),
 		HelpText: help,

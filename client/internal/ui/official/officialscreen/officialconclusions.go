@@ -38,10 +38,12 @@ func (v *document) buildOpenConclusions() (out []fyne.CanvasObject) {
 		if i.Conclusion.Text != "" {
 			data.Subtitle = i18n.T("issuing.conclusion_unapproved")
 		}
+
 		out = append(out, widget.NewCard(data, func() {
 			v.reloadWhenShown = true
 			v.OpenConclusion(v.meetingID, i.ID)
 		}))
 	}
+
 	return titled("issuing.open_conclusions", out)
 }

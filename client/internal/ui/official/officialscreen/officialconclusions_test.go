@@ -23,10 +23,12 @@ func TestSecretaryAddsConfiguresAndRemovesADocument(t *testing.T) {
 	press(s, "common.save")
 	screentest.FindAll[*input.DropDown](s)[0].Tapped(nil) // the issuer
 	press(s, "common.save")
+
 	all := s.Fake.Official.State.Official
 	if len(all) != 1 || all[0].Settings.Statistics.From == "" || all[0].Settings.Issuing.Symbol != "BC-UBND" {
 		t.Fatalf("documents: %+v", all)
 	}
+
 	choose(s, "issuing.remove")
 	press(s, "issuing.remove")
 	if len(s.Fake.Official.State.Official) > 0 || lastTab.doc.ref != minutesRef {
@@ -41,10 +43,12 @@ func TestRestrictedItemNeedsMinutesOnlyIfItWasDiscussed(t *testing.T) {
 		item.Audience = []meeting.PersonID{secretaryID}
 		o.State.Items[id] = item
 	}
+
 	steps := map[meeting.ItemID]official.Step{}
 	for _, r := range o.Rows("m") {
 		steps[r.Ref.Item] = r.Step
 	}
+
 	if step, listed := steps["i1"]; !listed || step != official.StepNone || steps["i2"] != official.StepSubmit {
 		t.Errorf("steps by item: %v", steps)
 	}
@@ -58,6 +62,7 @@ func TestNextStepIsInViewAfterTheStateChanges(t *testing.T) {
 	if scroll.Offset.Y == 0 {
 		t.Fatal("the page is too short to scroll")
 	}
+
 	advance(&s.Fake.Official, submitted, returned)
 	s.Update()
 	if scroll.Offset.Y != 0 {

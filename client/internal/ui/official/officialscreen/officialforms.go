@@ -50,6 +50,7 @@ func (v *stepForm) open(s *shell.Shell) {
 		f.OnSubmitted = func(string) { v.submit() }
 		f.OnCancelled = s.Pop
 	}
+
 	s.Push(v)
 	if !v.isTextOptional {
 		s.Window.Canvas().Focus(v.fields[0].Focusable())
@@ -65,12 +66,15 @@ func (v *stepForm) Draw() fyne.CanvasObject {
 	if v.choice != nil {
 		objects = append(objects, v.choice)
 	}
+
 	for _, f := range v.fields {
 		objects = append(objects, f)
 	}
+
 	if v.failure != "" {
 		objects = append(objects, widget.NewBanner(widget.BannerError, v.failure, "", nil))
 	}
+
 	submit := widget.NewButton(v.submitLabel, widget.ButtonFilled, v.submit)
 	submit.SetEnabled(!v.busy)
 	return v.shell.FormPage(v.scroll, objects, append(slices.Clip(v.otherButtons), submit)...)
@@ -80,9 +84,11 @@ func (v *stepForm) submit() {
 	if v.busy {
 		return
 	}
+
 	for _, f := range v.fields {
 		f.SetError("")
 	}
+
 	v.failure = ""
 	v.busy = v.send(func(err error) { mainthread.DoAfterTap(func() { v.showResult(err) }) })
 	v.shell.Redraw()
@@ -93,6 +99,7 @@ func (v *stepForm) showResult(err error) {
 	if err == nil && v.draft != nil {
 		v.draft.Discard()
 	}
+
 	switch {
 	case v.shell.TopView() != shell.View(v):
 		v.shell.ShowCommandResult(err)
@@ -123,6 +130,7 @@ func (v *document) openReturnForm() {
 	sent := marks
 	f := v.newRemarkForm("issuing.return", "issuing.return_reason", "issuing.return_help", "issuing.return",
 		func(t officialdocs.Target, reason string) error { return v.Official.Return(t, reason, sent...) })
+
 	f.isTextOptional = len(marks) > 0
 	if f.isTextOptional {
 		f.help = i18n.T("issuing.return_marks_help")
@@ -131,6 +139,7 @@ func (v *document) openReturnForm() {
 			f.isTextOptional = i == 0
 		})
 	}
+
 	f.open(v.Shell)
 }
 
@@ -147,6 +156,7 @@ func (v *document) newRemarkForm(titleKey, labelKey, helpKey, submitKey string, 
 	t := v.view.Target
 	field := input.NewTextArea(i18n.T(labelKey), "", 5)
 	draftKey := fmt.Sprintf("%s/%s/%s/%s/%s/%d", titleKey, t.Meeting, t.Ref.Type, t.Ref.Item, t.Ref.Key, t.Version)
+
 	f := &stepForm{
 		title:       i18n.T(titleKey),
 		help:        i18n.T(helpKey),
@@ -154,19 +164,23 @@ func (v *document) newRemarkForm(titleKey, labelKey, helpKey, submitKey string, 
 		fields:      []*input.TextField{field},
 		draft:       pane.NewDraft(v.Shell.Drafts, draftKey, field),
 	}
+
 	f.send = func(done func(error)) bool {
 		text := strings.TrimSpace(field.Text())
 		if !require(text != "" || f.isTextOptional, field, i18n.T("desk.needed")) ||
 			!require(len([]rune(text)) <= official.MaxRemarkText, field, i18n.Refusal("too_long")) {
 			return false
 		}
+
 		err := send(t, text)
 		if err == nil {
 			v.Shell.ShowSent(v.Official.Document(v.meetingID, v.ref).Status, "issuing.recorded")
 		}
+
 		done(err)
 		return true
 	}
+
 	return f
 }
 
@@ -184,20 +198,24 @@ func (v *document) openDeadlineForm() {
 	clock := input.NewTextField(i18n.T("issuing.deadline_time"), "")
 	date.SetText(form.FormatDate(now.AddDate(0, 0, defaultCommentDays)))
 	clock.SetText(endOfOfficeHours)
+
 	if !m.CommentsUntil.IsZero() {
 		date.SetText(form.FormatDate(m.CommentsUntil))
 		clock.SetText(form.FormatTimeOfDay(m.CommentsUntil))
 	}
+
 	f := &stepForm{
 		title:       i18n.T("issuing.request_comments"),
 		help:        i18n.T("issuing.deadline_help"),
 		submitLabel: i18n.T("common.send"),
 		fields:      []*input.TextField{date, clock},
 	}
+
 	isSubmitted := m.State == official.Submitted && !m.NeedsResubmission()
 	if !isSubmitted {
 		f.submitLabel = i18n.T("issuing.submit_and_request")
 	}
+
 	f.send = func(done func(error)) bool {
 		day, isDate := form.ParseDate(date.Text(), now)
 		minutes, isTime := form.ParseTimeOfDay(clock.Text())
@@ -209,8 +227,10 @@ func (v *document) openDeadlineForm() {
 		default:
 			v.Official.Submit(m.Target, day.AtMinuteOfDay(minutes), done)
 		}
+
 		return true
 	}
+
 	f.open(v.Shell)
 }
 
@@ -220,6 +240,7 @@ func (v *document) openNumberForm() {
 	now := v.Agenda.Meeting(v.meetingID).Now
 	f := &stepForm{title: i18n.T("issuing.number"), help: i18n.T("issuing.number_help"), submitLabel: i18n.T("issuing.number")}
 	serialHint := official.Number{Serial: m.NextSerial}.Text("")
+
 	dateHint := form.FormatDate(now)
 	if m.Number != "" {
 		f.title = i18n.T("issuing.change_number")
@@ -231,6 +252,7 @@ func (v *document) openNumberForm() {
 		f.title = i18n.T("issuing.sign_on_paper")
 		f.help = i18n.T("issuing.sign_on_paper_help") + " " + f.help
 	}
+
 	needsDate := m.Number == "" && v.Agenda.Meetings().Maintenance.Clock.Problem.IsDoubt()
 	if needsDate {
 		f.help = i18n.T("issuing.number_help_in_doubt")
@@ -238,6 +260,7 @@ func (v *document) openNumberForm() {
 		serialHint = ""
 		dateHint = ""
 	}
+
 	last, lastYear := newLastSerialField(m)
 	if lastYear != 0 {
 		advice := i18n.T("restored.number_next")
@@ -248,13 +271,16 @@ func (v *document) openNumberForm() {
 		f.fields = []*input.TextField{last}
 		serialHint = m.Number
 	}
+
 	serial := input.NewTextField(i18n.T("issuing.number_serial"), serialHint)
 	date := input.NewTextField(i18n.T("issuing.number_date"), dateHint)
 	f.fields = append(f.fields, serial, date)
+
 	if v.Agenda.Meetings().CanCreate {
 		register := widget.NewButton(i18n.T("register.title"), widget.ButtonTinted, v.OpenRegister)
 		f.otherButtons = []fyne.CanvasObject{register}
 	}
+
 	f.send = func(done func(error)) bool {
 		var n official.Number
 		lastSerial := protocol.LastSerial{Year: lastYear}
@@ -264,6 +290,7 @@ func (v *document) openNumberForm() {
 				return false
 			}
 		}
+
 		// An empty field would keep the number that came from the mistyped answer.
 		isCorrection := m.Number != "" && lastYear == m.StatedSerial.Year && lastSerial != m.StatedSerial
 		if strings.TrimSpace(serial.Text()) != "" || isCorrection {
@@ -272,6 +299,7 @@ func (v *document) openNumberForm() {
 				return false
 			}
 		}
+
 		if strings.TrimSpace(date.Text()) != "" || needsDate {
 			day, ok := form.ParseDate(date.Text(), now)
 			if !require(ok, date, i18n.T("desk.date_bad")) {
@@ -279,9 +307,11 @@ func (v *document) openNumberForm() {
 			}
 			n.Date = day.AtMinuteOfDay(12 * 60).Format(time.DateOnly)
 		}
+
 		v.Official.SetNumber(m.Target, n, lastSerial, done)
 		return true
 	}
+
 	f.open(v.Shell)
 }
 

@@ -17,6 +17,7 @@ func TestChairReturnsADraftWithMarks(t *testing.T) {
 		Colour: 1,
 		Ink:    packed,
 	}))
+
 	press(s, "issuing.return", "issuing.keep_marks")
 	form := s.TopView().(*stepForm)
 	form.submit()
@@ -34,6 +35,7 @@ func TestChairReturnsADraftWithMarks(t *testing.T) {
 	if len(v.pages.PrivateStrokes()) != 1 || s.HasIconButton(i18n.T("reader.pen")) {
 		t.Error("the secretary does not get the marks read-only")
 	}
+
 	press(s, "issuing.resubmit")
 	if len(v.pages.PrivateStrokes()) > 0 {
 		t.Error("the marks are on the next submission")

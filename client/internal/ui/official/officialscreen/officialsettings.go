@@ -35,6 +35,7 @@ func (v *document) buildSettings() []fyne.CanvasObject {
 	case period.From != "":
 		source = i18n.T("issuing.text_statistics", datefmt.Day(string(period.From)), datefmt.Day(string(period.Until)))
 	}
+
 	if m.AdoptedVersion > 0 || m.Settings.Source.Hash != "" {
 		source = i18n.Join("\n", source, i18n.T("issuing.recipients_not_printed"))
 	}
@@ -44,6 +45,7 @@ func (v *document) buildSettings() []fyne.CanvasObject {
 	if m.Ref.Type == official.Resolution {
 		source = i18n.Join("\n", source, i18n.T("issuing.listed_as", m.Subject))
 	}
+
 	summary := cmp.Or(issuingform.Summary(v.Official.Office(), m.Issuing), i18n.T("issuer.not_set"))
 	settings := titled("issuing.settings", []fyne.CanvasObject{widget.NewText(i18n.Join("\n", summary, source), widget.StyleBody)})
 	return append(display.UploadBanner(desk.Upload{}.Finished(m.Source)), settings...)
@@ -75,6 +77,7 @@ func (v *document) remove() {
 		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	}
+
 	v.Shell.Confirm(question, func() {
 		err := v.Commands.Submit(v.meetingID, meeting.RemoveOfficial{OfficialRef: v.ref})
 		v.Shell.ShowCommandResult(err)

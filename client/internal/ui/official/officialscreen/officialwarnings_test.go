@@ -21,11 +21,13 @@ func TestSecretaryIsWarnedOfAChangeAfterApproval(t *testing.T) {
 	if latestMinutes(s).State != official.Approved {
 		t.Fatal("issued without a warning")
 	}
+
 	expectText(s, i18n.Refusal("official_changed_since_approval"))
 	press(s, "issuing.issue", "issuing.issue")
 	if latestMinutes(s).State != official.Issued {
 		t.Error("not issued after the warning")
 	}
+
 	expectText(s, i18n.Refusal("official_changed_since_approval"))
 }
 
@@ -38,6 +40,7 @@ func TestOnlyTheNamedPersonIsOfferedSigning(t *testing.T) {
 	if isEnabled(s, "issuing.sign") || !isEnabled(s, "issuing.upload_signed") {
 		t.Error("another secretary must be able to upload the signed file, but not to sign")
 	}
+
 	s.Fake.Official.User = chairID
 	s.Update()
 	if !isEnabled(s, "issuing.sign") {
@@ -54,6 +57,7 @@ func TestScanWithFewerPagesIsPointedOut(t *testing.T) {
 			Version:     1,
 			File:        scan,
 		}))
+
 		s.Update()
 		warning := i18n.T("issuing.scan_too_short", pages, 3)
 		isShown := s.ShowsText(warning)
@@ -71,6 +75,7 @@ func TestIssuingNamesTheAddresseesAndThenTheirEmails(t *testing.T) {
 	fake.Addressees = []protocol.Addressee{{Name: "An", HasAddress: true}, {Name: "Bình", HasAddress: true}, {Name: "Chi"}}
 	s.Update()
 	press(s, "issuing.issue")
+
 	for _, want := range []string{
 		i18n.T("issuing.addressees", 3, "An, Bình, Chi"),
 		i18n.T("issuing.addressees_mailed", 2),
@@ -80,12 +85,14 @@ func TestIssuingNamesTheAddresseesAndThenTheirEmails(t *testing.T) {
 			t.Errorf("the question lacks %q", want)
 		}
 	}
+
 	fake.Addressees = []protocol.Addressee{
 		{Name: "An", Email: protocol.EmailSent},
 		{Name: "Bình", Email: protocol.EmailRefused},
 		{Name: "Chi"},
 		{Name: "Dũng", HasAddress: true},
 	}
+
 	press(s, "issuing.issue_and_mail")
 	expectText(s, i18n.T("issuing.email_sent", 1, "An"))
 	expectText(s, i18n.T("issuing.email_refused", 1, "Bình"))

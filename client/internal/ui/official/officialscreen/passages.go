@@ -67,6 +67,7 @@ func (v *editor) editPassage(id string) {
 	v.open = o
 	v.Shell.Window.Canvas().Unfocus()
 	v.updateRows()
+
 	if p, ok := v.openedPassage(); ok {
 		if p.Style != "table" {
 			v.Shell.Window.Canvas().Focus(o.field.Focusable())
@@ -111,10 +112,12 @@ func (o *openPassage) onTyped(text string) {
 	if o.settingText {
 		return
 	}
+
 	v := o.editor
 	v.saver.edits.SetText(o.id, text)
 	v.saver.changed(saveDelay)
 	v.update()
+
 	if p, ok := v.openedPassage(); ok {
 		v.text.reveal(p.ID)
 	}
@@ -134,11 +137,13 @@ func (o *openPassage) update(p minutes.Passage) {
 	} else if !p.Matches(o.field.Text()) {
 		o.setText(p.Text)
 	}
+
 	shown := p // without the fields that change while the user types
 	shown.Text, shown.ETag = "", ""
 	if !p.Conflict {
 		shown.ServerText = ""
 	}
+
 	o.controls.RebuildIfChanged([]any{shown, p.Text == "", p.ChangedFigures()}, func() fyne.CanvasObject {
 		return o.editor.buildControls(p)
 	})
@@ -164,6 +169,7 @@ func (v *editor) textRows() []row {
 		}
 		out = append(out, row{key: p.ID, model: p, build: func() fyne.CanvasObject { return v.buildPassage(p) }})
 	}
+
 	return out
 }
 
@@ -171,12 +177,15 @@ func (v *editor) buildPassage(p minutes.Passage) fyne.CanvasObject {
 	if p.Orphaned {
 		return widget.WithPadding(0, 6, v.buildReview(p))
 	}
+
 	text := cmp.Or(display.PassageText(p.Passage), blankPlaceholder)
 	style := widget.StyleBody
 	note := ""
+
 	if p.Style == "title" || p.Style == "heading" || p.Style == "subheading" {
 		style = widget.StyleStrong
 	}
+
 	switch {
 	case p.Edited && p.Text == "" && p.GeneratedText != "":
 		text = p.GeneratedText
@@ -187,12 +196,14 @@ func (v *editor) buildPassage(p minutes.Passage) fyne.CanvasObject {
 	case p.Edited:
 		note = i18n.T("official.changed", cmp.Or(p.By, "?"), datefmt.Time(p.At.Local()), datefmt.Date(p.At.Local()))
 	}
+
 	if figures := p.ChangedFigures(); p.Edited && len(figures) > 0 {
 		note += ". " + i18n.T("official.changed_figures", strings.Join(figures, ", "))
 	}
 	if p.Style == "table" {
 		text = tableText(text)
 	}
+
 	var passage *widget.Passage
 	passage = widget.NewPassage(text, style, note, func() {
 		v.editPassage(p.ID)
@@ -203,6 +214,7 @@ func (v *editor) buildPassage(p minutes.Passage) fyne.CanvasObject {
 	if !p.NeedsReview() {
 		return passage
 	}
+
 	return widget.WithPadding(0, 6, widget.Column(4, passage, v.buildReview(p)))
 }
 
@@ -225,14 +237,17 @@ func (v *editor) buildControls(p minutes.Passage) fyne.CanvasObject {
 			widget.NewButton(i18n.T("official.add"), widget.ButtonTinted, func() { v.appendAfter(p) }).WithIcon(icons.Plus),
 		)
 	}
+
 	if p.Edited && !p.IsAppended() && !p.NeedsReview() {
 		buttons = append(buttons, v.editButton("editor.revert", p.ID, edits.Revert).WithIcon(icons.Undo2))
 	}
+
 	if p.Text != "" {
 		buttons = append(buttons,
 			v.editButton("official.leave_out", p.ID, func(id string) { edits.SetText(id, "") }).WithIcon(icons.Trash2),
 		)
 	}
+
 	if figures := strings.Join(p.ChangedFigures(), ", "); figures != "" && !p.NeedsReview() {
 		return widget.Column(
 			8,
@@ -242,6 +257,7 @@ func (v *editor) buildControls(p minutes.Passage) fyne.CanvasObject {
 	} else if !p.NeedsReview() {
 		return widget.NewWrappingRow(8, buttons...)
 	}
+
 	return widget.Column(8, v.buildReview(p), widget.NewWrappingRow(8, buttons...))
 }
 
@@ -257,6 +273,7 @@ func (v *editor) buildReview(p minutes.Passage) fyne.CanvasObject {
 		)).
 			WithColors(theme.CardBackground, theme.AccentColor)
 	}
+
 	switch {
 	case p.Orphaned:
 		copyText := widget.NewButton(i18n.T("editor.copy"), widget.ButtonTinted, func() { input.CopyText(p.Text) }).WithIcon(icons.Copy)
@@ -285,6 +302,7 @@ func (v *editor) buildReview(p minutes.Passage) fyne.CanvasObject {
 			v.editButton("editor.discard", p.ID, edits.Discard),
 		)
 	}
+
 	return panel(
 		i18n.T("official.source_news"),
 		p.GeneratedText,

@@ -89,6 +89,7 @@ func (p *preview) fetchNext() {
 	if p.isBusy || p.isClosed || p.err != nil || p.revision == 0 || c == nil {
 		return
 	}
+
 	pixels, _ := c.PixelCoordinateForPosition(fyne.NewPos(rowWidth(p.list.Size().Width), 0))
 	wanted := sheetVersion{p.revision, min(max(pixels, protocol.WidthThumb), protocol.WidthLarge)}
 	for i, r := range p.list.rows {
@@ -107,6 +108,7 @@ func (p *preview) receive(index int, version sheetVersion, reply protocol.DraftP
 	if err == nil && index < reply.Pages {
 		img, err = decodePage(reply.Image)
 	}
+
 	if err == nil {
 		const keptAround = 3 // pages; the others give back their memory
 		p.setPageCount(reply.Pages)
@@ -118,10 +120,12 @@ func (p *preview) receive(index int, version sheetVersion, reply protocol.DraftP
 			}
 		}
 	}
+
 	p.isBusy = false
 	if version.revision == p.revision {
 		p.setError(err)
 	}
+
 	p.fetchNext()
 }
 

@@ -34,13 +34,16 @@ func (a *Area) OpenRegister() {
 		scroll:        pane.NewScroll(),
 		keepsRegister: a.Agenda.Meetings().CanCreate,
 	}
+
 	v.table = a.Shell.NewRegister(v.Title(), v.open)
 	v.table.Empty = v.buildEmpty
 	v.issued = a.Official.Issued()
 	v.waiting = a.Official.Inbox()
+
 	if v.keepsRegister {
 		v.numbers.Load(a.Shell.Host, protocol.GetNumberRegister.At().Query("year", protocol.AllYears), nil)
 	}
+
 	a.Shell.Push(v)
 }
 
@@ -75,10 +78,12 @@ func (v *registerPage) Model() any {
 	v.status = v.Agenda.Meetings().Status
 	v.issued = v.Official.Issued()
 	v.waiting = v.Official.Inbox()
+
 	now := []any{v.issued, v.waiting}
 	if !reflect.DeepEqual(before, now) { // a document has taken a step
 		v.numbers.Reload()
 	}
+
 	return append(now, v.status, v.numbers.Revision)
 }
 
@@ -94,6 +99,7 @@ func (v *registerPage) Draw() fyne.CanvasObject {
 	case len(v.issued) == 0:
 		return v.Shell.ListPage(h, v.status, v.scroll, v.buildEmpty())
 	}
+
 	h.Actions = append(h.Actions, widget.NewButton(i18n.T("common.search"), widget.ButtonTinted, v.StartSearch).WithIcon(icons.Search))
 	return v.Shell.ListPage(h, v.status, v.scroll, v.buildCards()...)
 }
@@ -115,12 +121,14 @@ func (v *registerPage) buildCards() (rows []fyne.CanvasObject) {
 		}
 		rows = append(rows, widget.NewCard(data, func() { v.OpenFromList(e.Meeting, e.Ref, 0, e.IsExternal) }))
 	}
+
 	if len(v.issued) > v.maxCards {
 		rows = append(rows, widget.NewWrappingRow(0, widget.NewButton(i18n.T("search_meetings.more"), widget.ButtonTinted, func() {
 			v.maxCards += cardsPageSize
 			v.Shell.Redraw()
 		})))
 	}
+
 	return rows
 }
 
@@ -148,6 +156,7 @@ func (v *registerPage) rows() (out []registerRow) {
 		out = append(out, registerRow{officialdocs.InboxEntry{Row: row, MeetingTitle: e.Title}, e.IssuerName})
 		indexByKey[out[len(out)-1].key()] = len(out) - 1
 	}
+
 	for _, e := range slices.Concat(v.issued, v.waiting) {
 		if at, isListed := indexByKey[registerRow{InboxEntry: e}.key()]; isListed {
 			e.Date = out[at].Date
@@ -156,6 +165,7 @@ func (v *registerPage) rows() (out []registerRow) {
 			out = append(out, registerRow{InboxEntry: e})
 		}
 	}
+
 	day := func(r registerRow) string { return map[bool]string{true: "9"}[r.Date.IsZero()] + table.TimeKey(r.Date) }
 	slices.SortStableFunc(out, func(a, b registerRow) int { return cmp.Compare(day(b), day(a)) })
 	return out
@@ -177,6 +187,7 @@ func (v *registerPage) fillTable() {
 			IsFilter: true,
 		})
 	}
+
 	var rows []table.Row
 	v.byRowID = map[string]officialdocs.InboxEntry{}
 	for _, r := range v.rows() {
@@ -191,6 +202,7 @@ func (v *registerPage) fillTable() {
 		v.byRowID[id] = r.InboxEntry
 		rows = append(rows, table.Row{ID: id, Cells: cells})
 	}
+
 	v.table.Set(columns, rows)
 }
 
@@ -204,10 +216,12 @@ func (r registerRow) cells() []table.Cell {
 	case r.Ref.Item != "":
 		subject.Text = i18n.JoinWithDots(i18n.T("state.restricted"), r.MeetingTitle)
 	}
+
 	state := table.ChipCell(display.OfficialState(r.Row))
 	if r.Step.NeedsAction() {
 		state.Chip = widget.ChipWaiting
 	}
+
 	date := table.Cell{Text: datefmt.Date(r.Date), SortKey: table.TimeKey(r.Date)}
 	return []table.Cell{{Text: r.Number}, date, {Text: i18n.T("official.kind." + string(r.Ref.Type))}, subject, {Text: r.issuer}, state}
 }

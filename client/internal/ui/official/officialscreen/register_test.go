@@ -21,6 +21,7 @@ func fakeWithRegister() *screentest.Fake {
 	f := fakeAfter(secretaryID, submitted, approved)()
 	f.MeetingsView.CanCreate = true
 	f.MeetingView.Now = screentest.SampleMeetingTime
+
 	entry := func(kind official.Kind, serial int, date, symbol string, state official.State, title string) protocol.RegisterEntry {
 		return protocol.RegisterEntry{
 			Kind:       kind,
@@ -32,6 +33,7 @@ func fakeWithRegister() *screentest.Fake {
 			Title:      title,
 		}
 	}
+
 	f.Official.Numbers = []protocol.RegisterEntry{
 		entry(official.Minutes, 41, "2025-12-20", "BB-UBND", official.Issued, "Phiên họp cuối năm"),
 		entry(official.Minutes, 4, "2026-09-25", "BB-UBND", official.Issued, ""),
@@ -39,6 +41,7 @@ func fakeWithRegister() *screentest.Fake {
 		entry(official.Minutes, 6, "2026-10-28", "BB-UBND", official.Issued, "Phiên họp thường kỳ tháng 10"),
 		entry(official.Notice, 12, "2026-10-28", "TB-UBND", official.Cancelled, "Phiên họp thường kỳ tháng 10"),
 	}
+
 	return f
 }
 
@@ -62,6 +65,7 @@ func TestDocumentIsFoundByItsNumberAndOpened(t *testing.T) {
 	if s.ShowsText("06/BB-UBND") {
 		t.Error("the search does not narrow the register")
 	}
+
 	s.Tap("12/TB-UBND")
 	if s.TopViewTypeName() != "*agendascreen.Page" || lastTab.doc.ref.Type != official.Notice {
 		t.Errorf("the row opens %s with %v", s.TopViewTypeName(), lastTab.doc.ref)
@@ -86,6 +90,7 @@ func TestRegisterJoinsTheNumbersWithTheUsersOwnDocuments(t *testing.T) {
 		Meeting: "m",
 		Title:   "Chờ duyệt",
 	})
+
 	row := func(id string, kind official.Kind) officialdocs.Row {
 		return officialdocs.Row{Target: officialdocs.Target{Meeting: id, Ref: meeting.OfficialRef{Type: kind}}}
 	}
@@ -101,10 +106,12 @@ func TestRegisterJoinsTheNumbersWithTheUsersOwnDocuments(t *testing.T) {
 	}
 	s := screentest.New(t, f, screentest.DeskOptions(), screentest.DeskSize)
 	openRegister(s)
+
 	var got []string
 	for _, r := range screentest.FindAll[*table.Table](s)[0].Rows() {
 		got = append(got, strings.TrimSpace(r.Cells[0].Text+" "+r.Cells[3].Text))
 	}
+
 	if len(got) != 7 || got[0] != "Chờ duyệt" || got[1] != "Chưa trình" || got[5] != "04/BB-UBND Gửi tới tôi" {
 		t.Errorf("rows: %q", got)
 	}

@@ -68,6 +68,7 @@ func newRowList() *rowList {
 		Size:      l.Size,
 		OnMinSize: func() fyne.Size { return fyne.NewSize(widget.MinWrapWidth, l.measure(l.Size().Width)) },
 	}
+
 	l.scroll = widget.NewScroll(l)
 	l.scroll.OnScrolled = func(fyne.Position) { l.placeRows(l.Size()) }
 	l.view = container.New(viewportLayout{l}, l.scroll)
@@ -97,6 +98,7 @@ func (l *rowList) setRows(rows []row, anchor string) {
 			fixed = r
 		}
 	}
+
 	next := make([]*builtRow, len(rows))
 	for i, r := range rows {
 		next[i] = old[r.key]
@@ -104,9 +106,11 @@ func (l *rowList) setRows(rows []row, anchor string) {
 			next[i] = &builtRow{row: r, object: r.build()}
 		}
 	}
+
 	if slices.Equal(next, l.rows) && !slices.ContainsFunc(rows, func(r row) bool { return r.live }) {
 		return
 	}
+
 	l.rows = next
 	if fixed != nil && l.scroll.Offset.Y > 0 {
 		before := fixed.top
@@ -115,6 +119,7 @@ func (l *rowList) setRows(rows []row, anchor string) {
 			l.scroll.Offset.Y += now.top - before
 		}
 	}
+
 	l.scroll.Refresh()
 }
 
@@ -136,6 +141,7 @@ func (l *rowList) reveal(key string) {
 	if r == nil || l.scroll.Size().Height <= 0 {
 		return
 	}
+
 	l.measure(l.Size().Width)
 	margin := theme.Scaled(listMarginY)
 	if y := max(0, min(max(l.scroll.Offset.Y, r.top+r.height+margin-l.scroll.Size().Height), r.top-margin)); y != l.scroll.Offset.Y {
@@ -154,11 +160,13 @@ func (l *rowList) measure(width float32) float32 {
 	if width <= 0 {
 		return 0
 	}
+
 	y := theme.Scaled(listMarginY)
 	for _, r := range l.rows {
 		r.top = y
 		y += r.heightFor(width)
 	}
+
 	return y + theme.Scaled(listMarginY)
 }
 
@@ -170,6 +178,7 @@ func (l *rowList) placeRows(size fyne.Size) {
 	if l.measure(size.Width) == 0 {
 		return
 	}
+
 	var children []fyne.CanvasObject
 	width := rowWidth(size.Width)
 	for _, r := range l.rows {
@@ -178,6 +187,7 @@ func (l *rowList) placeRows(size fyne.Size) {
 			children = append(children, r.object)
 		}
 	}
+
 	l.renderer.Children = children
 	render.Repaint(l)
 	render.CallIfSet(l.onPlaced)

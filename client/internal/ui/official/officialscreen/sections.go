@@ -35,12 +35,14 @@ func (a *Area) MeetingSection(m agenda.MeetingView) display.Section {
 		isRecord := (r.Ref.Type == official.Minutes || r.Ref.Type == official.Notice) && wasHeld(m)
 		return r.State == "" && !r.IsDue && !invites && !isRecord
 	})
+
 	offersInvitation := m.Phase == meeting.Published && !m.IsProjector && a.Shell.Options.SaveFile != nil &&
 		!slices.ContainsFunc(rows, func(r officialdocs.Row) bool { return r.Ref.Type == official.Invitation })
 	return display.Section{Model: rows, Draw: func() (out []fyne.CanvasObject) {
 		for _, r := range rows {
 			out = append(out, widget.NewCard(documentCard(r), func() { a.OpenOfficial(r.Meeting, r.Ref, 0) }))
 		}
+
 		if offersInvitation { // many offices send it without issuing it here
 			data := widget.CardData{
 				Badge:    widget.Badge{Icon: icons.Download},
@@ -51,6 +53,7 @@ func (a *Area) MeetingSection(m agenda.MeetingView) display.Section {
 				a.Shell.Download(protocol.GetOfficialDraft.At(m.ID, protocol.DraftInvitation+".pdf"), "")
 			}))
 		}
+
 		return out
 	}}
 }

@@ -44,12 +44,14 @@ func (v *document) openIssuingForm() {
 			help = "issuing.choose_issuing_restricted"
 			objects = editor.ObjectsWithoutRecipients()
 		}
+
 		objects = slices.Insert(objects, 0, fyne.CanvasObject(widget.NewText(i18n.T(help), widget.StyleSecondary)))
 		var subject *form.Input
 		if m.Ref.AcceptsSubject() {
 			subject = f.AddInput(i18n.T("issuing.listed_subject"), "", m.Subject, true, official.MaxSubject)
 			objects = slices.Insert(objects, 1, subject.Object())
 		}
+
 		f.Save = func() error {
 			if subject != nil && subject.Value() != m.Subject {
 				m.Settings.Subject = subject.Value()
@@ -59,6 +61,7 @@ func (v *document) openIssuingForm() {
 			v.Official.Configure(m.Target, m.Settings, nil, f.BeginRequest(nil))
 			return nil
 		}
+
 		return objects
 	})
 }
@@ -70,10 +73,12 @@ func (v *document) openBlanksForm() {
 		fills := make([]string, len(m.Blanks))
 		inputs := make([]*form.Input, len(m.Blanks))
 		copy(fills, m.Settings.Fills)
+
 		for n, around := range m.Blanks {
 			inputs[n] = f.AddInput(around, "", fills[n], true, official.MaxFillText)
 			objects = append(objects, inputs[n].Field)
 		}
+
 		f.Save = func() error {
 			m.Settings.Fills = nil
 			v.failure = ""
@@ -83,6 +88,7 @@ func (v *document) openBlanksForm() {
 			v.Official.Configure(m.Target, m.Settings, nil, f.BeginRequest(nil))
 			return nil
 		}
+
 		return objects
 	})
 }
@@ -113,6 +119,7 @@ func (a *Area) openOwnTextForm(meetingID string, file session.UploadFile) {
 	for _, kind := range official.AddableKinds() {
 		kinds = append(kinds, input.MenuOption{Label: i18n.T("official.kind." + string(kind))})
 	}
+
 	m := a.Agenda.Meeting(meetingID)
 	items := []meeting.ItemID{""}
 	audiences := []input.MenuOption{{Label: i18n.T("issuing.whole_meeting")}}
@@ -122,11 +129,13 @@ func (a *Area) openOwnTextForm(meetingID string, file session.UploadFile) {
 			audiences = append(audiences, input.MenuOption{Label: i18n.T("agenda.item", i.Number), Detail: i.Title})
 		}
 	}
+
 	a.openForm(i18n.T("issuing.add"), i18n.T("common.save"), func(f *form.Form) []fyne.CanvasObject {
 		kind := input.NewDropDown(i18n.T("issuing.kind"), kinds, -1, nil)
 		audience := input.NewDropDown(i18n.T("issuing.audience"), audiences, 0, nil)
 		key := uuid.NewString()
 		subject := f.AddInput(i18n.T("issuing.subject"), "", "", true, official.MaxSubject)
+
 		f.Save = func() error {
 			if kind.Selected() < 0 {
 				return device.NewError("official_no_kind")
@@ -135,10 +144,12 @@ func (a *Area) openOwnTextForm(meetingID string, file session.UploadFile) {
 			a.addDocument(f, meetingID, ref, official.Settings{Subject: subject.Value()}, &file)
 			return nil
 		}
+
 		objects := []fyne.CanvasObject{widget.NewText(file.Name, widget.StyleSecondary), kind, subject.Field}
 		if len(items) > 1 {
 			objects = append(objects, audience)
 		}
+
 		return objects
 	})
 }
@@ -159,6 +170,7 @@ func (a *Area) addStatistics(meetingID string) {
 				return org.Date(day.AtMinuteOfDay(12 * 60).Format(time.DateOnly))
 			}
 		}
+
 		from, first := addDate("issuing.statistics_from", now.AddDate(0, 0, 1-now.YearDay()))
 		until, last := addDate("issuing.statistics_until", now)
 		f.Save = func() error {
@@ -166,6 +178,7 @@ func (a *Area) addStatistics(meetingID string) {
 			a.addDocument(f, meetingID, ref, official.Settings{Subject: statisticsSubject, Statistics: period}, nil)
 			return nil
 		}
+
 		return []fyne.CanvasObject{
 			widget.NewText(i18n.T("issuing.add_statistics_what"), widget.StyleSecondary),
 			from.Object(),

@@ -23,15 +23,18 @@ func TestSecretaryUploadsATextAndFillsItsBlanks(t *testing.T) {
 	if got := o.Document("m", minutesRef).MainActions; got[0] != officialdocs.ActionFillBlanks {
 		t.Errorf("main actions %q, want the blanks first", got)
 	}
+
 	press(s, "issuing.fill_blanks")
 	for n, text := range []string{"15", "..."} {
 		screentest.FindAll[*input.TextField](s)[n].SetText(text)
 	}
+
 	press(s, "common.save")
 	got := o.State.OfficialDocument(minutesRef).Settings
 	if got.Source.Hash == "" || !slices.Equal(got.Fills, []string{"15", official.KeepDots}) {
 		t.Errorf("settings %+v", got)
 	}
+
 	expectText(s, i18n.T("issuing.text_own", 3))
 	expectText(s, i18n.T("issuing.fills", "15; "+official.KeepDots))
 	press(s, "issuing.upload_text")

@@ -22,6 +22,7 @@ func screenCases() []screentest.Case {
 	desk := screentest.DeskOptions()
 	deskSize := screentest.DeskSize
 	large := shell.Options{Preferences: shell.Preferences{Language: i18n.English, Mode: theme.Dark, Scale: 2}}
+
 	return append(officialCases(), []screentest.Case{
 		{"tab", fakeDrafting(), desk, deskSize, openReports},
 		{"tab-returned", fakeDrafting(commented, returned), desk, deskSize, showSide(sideRemarks)},
@@ -60,6 +61,7 @@ func officialCases() []screentest.Case {
 			press(s, keys...)
 		}
 	}
+
 	withInbox := func() *screentest.Fake {
 		f := fakeAfter(chairID, submitted)()
 		f.MeetingsView.Running = nil
@@ -68,6 +70,7 @@ func officialCases() []screentest.Case {
 			{Row: fakeAfter(memberID, issuedOnPaper...)().Official.Rows("m")[0], MeetingTitle: f.MeetingsView.Past[0].Title}}
 		return f
 	}
+
 	digital := []stage{
 		submitted,
 		approved,
@@ -75,6 +78,7 @@ func officialCases() []screentest.Case {
 		signedAs(secretaryID, official.SecretarySigner),
 		numbered,
 	}
+
 	return []screentest.Case{
 		{"official-home", withInbox, vi, smallDesktop, nil},
 		{"official-issued", withInbox, vi, smallDesktop, func(s *screentest.Harness) { s.OpenPlace(shell.PlaceDocuments) }},

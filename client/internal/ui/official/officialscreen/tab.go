@@ -100,17 +100,21 @@ func (t *tab) Refresh() {
 		})
 		return
 	}
+
 	t.updateSelection()
 	model := t.doc.load()
 	canEdit := t.doc.view.IsGenerated && t.doc.view.Approved.At.IsZero() && t.hasText()
 	t.setEditable(canEdit || t.saver.edits.HasUnsaved())
+
 	if t.editor != nil { // edits stay visible even if they cannot be saved
 		t.editor.refresh(t.meeting.Status.PendingCommands, t.Shell.IsCramped())
 	}
+
 	if t.textVersion != t.saver.textVersion && t.doc.view.State == official.Submitted {
 		t.Official.Reload() // the submitted file may be outdated
 		t.Shell.ScheduleUpdate()
 	}
+
 	t.textVersion = t.saver.textVersion
 	t.updateSide()
 	t.rebuildChanged(model)
@@ -151,6 +155,7 @@ func (t *tab) selectDocument(ref meeting.OfficialRef) {
 	if t.selection != nil && t.doc.ref == ref {
 		return
 	}
+
 	t.Close()
 	key := documentKey{t.meetingID, ref}
 	t.selection = &selection{
@@ -197,11 +202,13 @@ func (t *tab) rebuildChanged(model any) {
 		t.head.RebuildIfChanged([]any{m.Row, m.Issuing, t.hasList()}, t.buildHead),
 		t.foot.RebuildIfChanged([]any{model, isEditing, t.meeting.Phase, t.firstWithoutTasks().ID}, t.buildFoot),
 	}, true)
+
 	if isEditing {
 		t.body.RebuildIfChanged("editor", t.editor.root.Object)
 	} else {
 		t.body.RebuildIfChanged([]any{model, t.meeting.Phase, t.firstWithoutTasks().ID}, t.buildDetails)
 	}
+
 	t.updatePage(model)
 	layout := []any{m.Ref, t.isWide(), t.hasList(), t.side == sideText}
 	if t.hasList() {
@@ -209,6 +216,7 @@ func (t *tab) rebuildChanged(model any) {
 	} else {
 		layout = append(layout, t.rows)
 	}
+
 	if !t.root.RebuildIfChanged(layout, t.buildColumns) && changed {
 		t.root.Object().Refresh()
 	}
@@ -219,22 +227,26 @@ func (t *tab) buildColumns() fyne.CanvasObject {
 		return widget.NewBar(o).WithColors(theme.GreyBackground, "")
 	}
 	var parts []pane.Part
+
 	top := widget.Column(0, t.switcher.Object())
 	if !t.hasList() {
 		top = widget.Column(0, widget.WithPadding(16, 6, widget.Row(4, 0, t.buildPicker(), t.menuButton())), t.switcher.Object())
 	} else if !t.isSingle {
 		parts = []pane.Part{{Object: t.list.Object(), Width: 232}}
 	}
+
 	if t.isWide() {
 		text := widget.NewBar(widget.NewTopMiddleBottomLayout(t.head.Object(), t.body.Object(), nil))
 		page := onGrey(widget.NewTopMiddleBottomLayout(top, t.page.Object(), nil))
 		return pane.Split(append(parts, pane.Part{Object: text, Share: 0.52}, pane.Part{Object: page, Share: 0.48})...)
 	}
+
 	shown := onGrey(t.page.Object())
 	if t.side == sideText {
 		top.Add(t.head.Object())
 		shown = t.body.Object()
 	}
+
 	return pane.Split(append(parts, pane.Part{Object: widget.NewBar(widget.NewTopMiddleBottomLayout(top, shown, nil)), Share: 1})...)
 }
 
@@ -251,11 +263,13 @@ func (t *tab) buildList() fyne.CanvasObject {
 		}
 		objects = append(objects, widget.NewCard(data, func() { t.openInTab(documentKey{t.meetingID, r.Ref}) }))
 	}
+
 	add := widget.NewButton(i18n.T("issuing.add"), widget.ButtonPlain, func() {
 		widget.ShowMenu(t.Shell.Window.Canvas(), t.listActions()...)
 	})
 	objects = append(objects, widget.NewWrappingRow(0, add.WithIcon(icons.Plus)))
 	pane.SetScrollContent(t.listScroll, widget.WithPadding(8, 8, widget.Column(2, objects...)))
+
 	return t.listScroll
 }
 
@@ -264,6 +278,7 @@ func (t *tab) buildPicker() fyne.CanvasObject {
 	if t.isSingle {
 		return widget.Column(0)
 	}
+
 	rows := t.rows
 	options := make([]input.MenuOption, len(rows))
 	for i, r := range rows {
@@ -274,6 +289,7 @@ func (t *tab) buildPicker() fyne.CanvasObject {
 			options[i].Label = i18n.JoinWithDots(kind, i18n.T("agenda.item", r.ItemNumber))
 		}
 	}
+
 	return input.NewDropDown("", options, t.indexOf(t.doc.ref), func(i int) { t.openInTab(documentKey{t.meetingID, rows[i].Ref}) })
 }
 
@@ -311,6 +327,7 @@ func (a *Area) DossierSection(meetingID string) (section display.Section, missin
 			missing = append(missing, display.OfficialName(r))
 		}
 	}
+
 	return display.Section{Model: rows, Draw: func() (out []fyne.CanvasObject) {
 		for _, r := range rows {
 			out = append(out, widget.NewCard(documentCard(r), func() { a.OpenOfficial(meetingID, r.Ref, 0) }))

@@ -62,6 +62,7 @@ func TestPreviewFollowsTheSavedTextWithoutMovingOrTakingTheFocus(t *testing.T) {
 	if len(*requests) > 0 {
 		t.Errorf("fetched %q before the text was saved", *requests)
 	}
+
 	s.fireTimer()
 	if !slices.Contains(*requests, "minutes 2") ||
 		slices.Contains(*requests, "minutes 1") ||
@@ -69,9 +70,11 @@ func TestPreviewFollowsTheSavedTextWithoutMovingOrTakingTheFocus(t *testing.T) {
 		second.picture.Image == before {
 		t.Errorf("fetched %q, want a new image of only the visible pages", *requests)
 	}
+
 	if list.scroll.Offset != offset || offset.Y == 0 || s.Window.Canvas().Focused() != field {
 		t.Error("the preview moved, or the field lost the focus")
 	}
+
 	*requests = nil
 	s.fireTimer()
 	if len(*requests) > 0 {
@@ -101,6 +104,7 @@ func TestHiddenTabDoesNotPoll(t *testing.T) {
 	if lastTab.saver.textVersion != before {
 		t.Error("the hidden tab fetched the text")
 	}
+
 	page.ShowTab(agendascreen.TabDocuments)
 	s.RunQueuedWork()
 	s.wantShown("Chủ tọa: người khác.")
@@ -115,12 +119,14 @@ func TestNextStepLeadsFromTheMinutesToTheArchive(t *testing.T) {
 	if page.Tab() != agendascreen.TabDocuments || latestMinutes(s).State != "" {
 		t.Fatal("from another tab, the button must only show the document")
 	}
+
 	pressNext(s, i18n.T("issuing.submit"))
 	pressNext(s, "Soạn thông báo kết luận")
 	pressNext(s, i18n.T("issuing.submit"))
 	if step := lastTab.NextStep(); step.Run != nil || step.Missing != "Biên bản: "+i18n.T("issuing.wait_approval") {
 		t.Errorf("while the chair has both: %+v", step)
 	}
+
 	for _, ref := range []meeting.OfficialRef{minutesRef, noticeRef} {
 		scan := func(o *screentest.FakeOfficial, t officialdocs.Target) {
 			o.AttachScan(t, session.UploadFile{Name: string(ref.Type)}, must)
@@ -130,6 +136,7 @@ func TestNextStepLeadsFromTheMinutesToTheArchive(t *testing.T) {
 			o.User = secretaryID
 		}
 	}
+
 	s.Update()
 	s.RunQueuedWork()
 	expectText(s, i18n.T("desk.next_step", i18n.T("export.step_archive")))
@@ -145,6 +152,7 @@ func TestNextStepSaysWhatIsMissing(t *testing.T) {
 	if got := lastTab.NextStep().Missing; got != i18n.T("issuing.lacks_conclusions", "1") {
 		t.Errorf("missing: %q", got)
 	}
+
 	press(s, "conclusion.write")
 	if s.TopViewTypeName() != "*minutesscreen.conclusionEditor" {
 		t.Errorf("the banner leads to %s", s.TopViewTypeName())
@@ -157,10 +165,12 @@ func TestNoticePointsToTasksThatAreNotAssigned(t *testing.T) {
 	f.MayAssign = true
 	f.SuggestedDrafts = []tasks.TaskDraft{{Description: "Giao Sở Tài chính hoàn thiện hồ sơ."}}
 	s := startOnTab(t, f)
+
 	reminder := i18n.T("issuing.lacks_tasks", "1")
 	if s.ShowsText(reminder) {
 		t.Error("the minutes show the reminder")
 	}
+
 	press(s, "official.kind.notice")
 	expectText(s, reminder)
 	f.SuggestedDrafts = nil
@@ -222,6 +232,7 @@ func TestDocumentWithoutATabIsEditedOnItsOwnPage(t *testing.T) {
 	if len(s.Fake.Official.DraftRequests) == 0 || s.ShowsText(i18n.T("official.kind.notice")) {
 		t.Error("want the preview, and no other document")
 	}
+
 	press(s, "issuing.submit")
 	if latestMinutes(s).State != official.Submitted {
 		t.Error("not submitted")
@@ -233,10 +244,12 @@ func TestLateRollCallIsPointedOutUntilItIsCorrected(t *testing.T) {
 	state := &f.Official.State
 	warning := i18n.T("issuing.opening_quorum")
 	state.Sittings[0].Quorum.Needed = 2
+
 	s := startOnTab(t, f)
 	if s.ShowsText(warning) {
 		t.Error("the warning is shown although the member never came")
 	}
+
 	opened := state.Sittings[0].Started
 	state.Sittings[0].Ended = opened.Add(time.Hour)
 	state.Sittings[0].Attendance = state.Sittings[0].Attendance.WithEntry(
@@ -245,12 +258,14 @@ func TestLateRollCallIsPointedOutUntilItIsCorrected(t *testing.T) {
 	)
 	s.Update()
 	expectText(s, warning)
+
 	must(f.Official.Execute(secretaryID, meeting.CorrectAttendance{
 		Sitting: 1,
 		Person:  memberID,
 		As:      attendance.Present,
 		Reason:  "Điểm danh muộn",
 	}))
+
 	s.Update()
 	if s.ShowsText(warning) {
 		t.Error("the warning stays after the correction")

@@ -36,6 +36,7 @@ func (t *tab) sides() (out []side) {
 			out = append(out, side(s))
 		}
 	}
+
 	return out
 }
 
@@ -47,6 +48,7 @@ func (t *tab) updateSide() {
 			t.side = sideMarks
 		}
 	}
+
 	if sides := t.sides(); !slices.Contains(sides, t.side) {
 		t.side = sides[0]
 	}
@@ -74,10 +76,12 @@ func (t *tab) buildSwitcher() fyne.CanvasObject {
 	if len(sides) < 2 || t.Shell.IsCramped() {
 		return nil
 	}
+
 	var labels []string
 	for _, s := range sides {
 		labels = append(labels, t.sideName(s))
 	}
+
 	return widget.WithPadding(16, 6, input.NewChoice(labels, slices.Index(sides, t.side), func(i int) { t.showSide(sides[i]) }))
 }
 
@@ -117,6 +121,7 @@ func (t *tab) buildFile() fyne.CanvasObject {
 		b.SetEnabled(to >= 1 && to <= count)
 		return b
 	}
+
 	read := widget.NewButton(i18n.T("issuing.read"), widget.ButtonPlain, func() { t.OpenReader(doc.readerOptions(page)) })
 	bar := widget.NewWrappingRow(
 		4,
@@ -125,5 +130,6 @@ func (t *tab) buildFile() fyne.CanvasObject {
 		turn(icons.ChevronRight, "reader.next", page+1),
 		read.WithIcon(icons.BookOpen),
 	)
+
 	return widget.NewTopMiddleBottomLayout(nil, area, widget.NewBar(widget.WithPadding(8, 4, bar)))
 }

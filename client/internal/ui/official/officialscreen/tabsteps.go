@@ -54,6 +54,7 @@ func stageOf(r officialdocs.Row) workStage {
 	case r.State == official.Approved:
 		return stageSign
 	}
+
 	return stageDraft
 }
 
@@ -65,11 +66,13 @@ func (t *tab) NextStep() pane.Step {
 			return step
 		}
 	}
+
 	rows := t.Official.Rows(t.meetingID)
 	at := firstDue(rows)
 	if at < 0 {
 		return pane.Step{}
 	}
+
 	r := rows[at]
 	kind := i18n.T("official.kind." + string(r.Ref.Type))
 	if !r.Step.NeedsAction() {
@@ -78,6 +81,7 @@ func (t *tab) NextStep() pane.Step {
 		}
 		return pane.Step{Missing: i18n.Join(": ", kind, stepText(r))}
 	}
+
 	return pane.Step{Label: i18n.T(stages[stageOf(r)].verbKey) + " " + strings.ToLower(kind), Run: func() {
 		t.requested = documentKey{t.meetingID, r.Ref}
 		t.show()
@@ -109,6 +113,7 @@ func (t *tab) missingText() string {
 	case t.doc.view.LacksQuorumAtOpening:
 		return i18n.T("issuing.opening_quorum_short")
 	}
+
 	return ""
 }
 
@@ -152,6 +157,7 @@ func (t *tab) firstWithoutTasks() agenda.ItemRow {
 			}
 		}
 	}
+
 	return agenda.ItemRow{}
 }
 
@@ -189,23 +195,28 @@ func (t *tab) buildHead() fyne.CanvasObject {
 	if !t.hasList() {
 		return nil
 	}
+
 	m := t.doc.view
 	trail := widget.NewWrappingRow(6)
 	for s := range workStage(len(stages)) {
 		if s == stageNumber && !m.Ref.Type.IsNumbered() {
 			continue
 		}
+
 		style := widget.StyleBody.Colored(theme.SecondaryTextColor)
 		if s == stageOf(m.Row) && m.State == official.Issued {
 			style = widget.StyleStrong.Colored(theme.PositiveColor)
 		} else if s == stageOf(m.Row) {
 			style = widget.StyleStrong.Colored(theme.AccentColor)
 		}
+
 		if s > 0 {
 			trail.Add(widget.NewIcon(icons.ChevronRight, theme.SecondaryTextColor, 16))
 		}
+
 		trail.Add(widget.NewText(i18n.T(stages[s].verbKey), style))
 	}
+
 	objects := []fyne.CanvasObject{widget.Row(8, 0, trail, t.menuButton())}
 	if m.Approved.At.IsZero() {
 		office := t.Official.Office()
@@ -219,6 +230,7 @@ func (t *tab) buildHead() fyne.CanvasObject {
 			widget.Column(0),
 		)
 	}
+
 	return widget.WithPadding(16, 6, widget.Column(4, objects...))
 }
 
@@ -245,9 +257,11 @@ func (t *tab) menu() (out []widget.MenuItem) {
 			out = append(out, widget.MenuItem{Icon: icons.Eye, Label: t.sideName(s), Run: func() { t.showSide(s) }})
 		}
 	}
+
 	for _, a := range t.offered(doc.view.OtherActions) {
 		out = append(out, widget.MenuItem{Icon: actionButtons[a].icon, Label: i18n.T(doc.labelKey(a)), Run: func() { t.run(a) }})
 	}
+
 	if t.hasText() {
 		out = append(out, doc.fileActions()...)
 	}
@@ -257,6 +271,7 @@ func (t *tab) menu() (out []widget.MenuItem) {
 	if !t.hasList() && !t.isSingle {
 		out = append(out, t.listActions()...)
 	}
+
 	return out
 }
 
@@ -285,12 +300,14 @@ func (t *tab) buildFoot() fyne.CanvasObject {
 	if t.editor == nil {
 		return nil
 	}
+
 	m, objects := t.doc.view, t.doc.buildNotices()
 	at := slices.IndexFunc(m.Remarks, func(r officialdocs.Remark) bool { return r.Purpose == official.ReturnReason })
 	if m.Returned && at >= 0 {
 		reason := cmp.Or(display.TruncateForPreview(m.Remarks[at].Text), i18n.T("issuing.see_marks"))
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.Join(": ", i18n.T("issuing.state_returned"), reason), "", nil))
 	}
+
 	if m.LacksQuorumAtOpening && !t.isSingle {
 		objects = append(objects, widget.NewBanner(
 			widget.BannerNotice,
@@ -299,10 +316,12 @@ func (t *tab) buildFoot() fyne.CanvasObject {
 			t.correct,
 		))
 	}
+
 	if items := t.unconcluded(); len(items) > 0 {
 		objects = append(objects, widget.NewBanner(widget.BannerInfo, t.unconcludedText(), i18n.T("conclusion.write"),
 			func() { t.OpenConclusion(t.meetingID, items[0].ID) }))
 	}
+
 	objects = append(objects, t.buildTasksBanner()...)
 	help := stepHelpText(m)
 	if m.Step == official.StepNone && t.meeting.Phase == meeting.Draft {
@@ -317,10 +336,12 @@ func (t *tab) buildFoot() fyne.CanvasObject {
 	if help != "" {
 		objects = append(objects, widget.NewText(help, widget.StyleBody))
 	}
+
 	objects = append(objects, t.buildButtons()...)
 	if len(objects) == 0 {
 		return nil
 	}
+
 	return widget.Column(6, objects...)
 }
 
@@ -335,6 +356,7 @@ func (t *tab) buildDetails() fyne.CanvasObject {
 		doc.buildRemarks(),
 		doc.buildHistory(),
 	)
+
 	pane.SetScrollContent(doc.scroll, widget.WithPadding(16, 8, widget.Column(theme.Gap, objects...)))
 	return doc.scroll
 }

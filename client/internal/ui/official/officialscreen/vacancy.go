@@ -57,6 +57,7 @@ func (v *vacancyPage) Draw() fyne.CanvasObject {
 		}
 		objects = append(objects, widget.NewCard(card, func() { v.confirm(p) }))
 	}
+
 	return widget.NewTopMiddleBottomLayout(
 		v.Shell.Header(widget.PageHeader{Title: v.Title()}),
 		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...),
@@ -72,6 +73,7 @@ func (v *vacancyPage) confirm(p meeting.Participant) {
 		YesLabel: i18n.T("issuing.vacancy_assign"),
 		NoLabel:  i18n.T("common.cancel"),
 	}
+
 	v.Shell.Confirm(question, func() {
 		err := v.Commands.Submit(v.meetingID, meeting.SetParticipant{Participant: p.WithRole(v.vacancy.Role)})
 		v.Shell.Pop()

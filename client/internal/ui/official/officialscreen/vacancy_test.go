@@ -23,6 +23,7 @@ func TestSecretaryChoosesWhoApprovesAfterTheChairWasRemoved(t *testing.T) {
 			press(s, "issuing.vacancy_choose")
 			s.Tap("Lê Thu Hà")
 			press(s, "issuing.vacancy_assign")
+
 			step := s.Fake.Official.State.NextOfficialStep(memberID, minutesRef, screentest.SampleMeetingTime)
 			if step != official.StepApprove {
 				t.Errorf("the chosen member's step is %q", step)

@@ -32,10 +32,12 @@ func stateChip(r officialdocs.Row) *widget.Chip {
 	if r.Step.NeedsAction() {
 		kind = widget.ChipWaiting
 	}
+
 	chip := widget.NewChip(label, kind)
 	if r.State == official.Issued {
 		chip.WithIcon(icons.Check)
 	}
+
 	return chip
 }
 
@@ -50,6 +52,7 @@ func stepText(r officialdocs.Row) string {
 	if key, ok := stepKeys[r.Step]; ok {
 		return i18n.T(key)
 	}
+
 	switch {
 	case r.Step == official.StepComment:
 		return i18n.T("issuing.step_comment", timeText(r.CommentsUntil))
@@ -62,6 +65,7 @@ func stepText(r officialdocs.Row) string {
 	case r.State == official.Draft:
 		return i18n.T("issuing.wait_secretary")
 	}
+
 	return numberText(r)
 }
 
@@ -93,6 +97,7 @@ func stepHelpText(v officialdocs.View) string {
 	case v.Step != official.StepComment && !v.CommentsUntil.IsZero():
 		return i18n.T("issuing.help_comments", timeText(v.CommentsUntil))
 	}
+
 	return ""
 }
 
@@ -129,6 +134,7 @@ func signatureLines(v officialdocs.View) string {
 	if v.HasScan {
 		return i18n.T("issuing.signed_paper")
 	}
+
 	var lines []string
 	for _, s := range v.Signatures {
 		line := i18n.T(signatureKeyByRole[s.Role], s.Name)
@@ -137,11 +143,13 @@ func signatureLines(v officialdocs.View) string {
 		}
 		lines = append(lines, line)
 	}
+
 	if at := v.Extension.Timestamp; !at.IsZero() {
 		lines = append(lines, i18n.T("issuing.timestamped", timeText(at)))
 	} else if v.LacksTimestamp && v.Viewer.IsSecretary {
 		lines = append(lines, i18n.T("issuing.no_timestamp"))
 	}
+
 	for _, role := range v.MissingSignatures {
 		if name := v.Signers.Of(role).Name; name != "" && v.State == official.Approved {
 			lines = append(lines, i18n.T("issuing.to_be_signed_by", name))
@@ -149,6 +157,7 @@ func signatureLines(v officialdocs.View) string {
 			lines = append(lines, i18n.Join(": ", i18n.T("issuing.to_be_sealed"), v.IssuerName))
 		}
 	}
+
 	return i18n.Join("\n", lines...)
 }
 

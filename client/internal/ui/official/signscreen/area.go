@@ -55,6 +55,7 @@ func (a *Area) Open(doc signing.Document, title string, onPaper func()) {
 		scroll:   pane.NewScroll(),
 		secret:   input.NewPasswordField(i18n.T("sign.pin"), ""),
 	}
+
 	v.secret.OnSubmitted = func(string) { v.sign() }
 	v.secret.OnCancelled = a.Shell.GoBack
 	v.state.choice = a.Signing.LastChoice(doc.Role)

@@ -47,6 +47,7 @@ func (v *bindingsPage) Draw() fyne.CanvasObject {
 		} else if b.Certificate.Revoked {
 			stateKey = "bindings.revoked"
 		}
+
 		day, _ := time.Parse(time.DateOnly, string(b.Certificate.Day)) // the server sets it
 		ask, request := nextChange(b)
 		change := widget.NewButton(ask.YesLabel, widget.ButtonTinted, func() {
@@ -56,6 +57,7 @@ func (v *bindingsPage) Draw() fyne.CanvasObject {
 			widget.NewText(describeCertificate(b.Certificate), widget.StyleBody), helpText(i18n.T(stateKey, b.ByName, datefmt.Date(day))),
 			widget.NewWrappingRow(theme.Gap, change))))
 	}
+
 	return widget.NewTopMiddleBottomLayout(v.Shell.Header(widget.PageHeader{Title: v.Title()}),
 		pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
 }
@@ -75,6 +77,7 @@ func nextChange(b protocol.Binding) (widget.Confirmation, protocol.Request[proto
 		Unit:        c.Unit,
 		Revoked:     !b.Proposed && !c.Revoked,
 	}
+
 	ask := widget.Confirmation{
 		Title:    i18n.T("bindings.confirm_ask", b.HolderName),
 		HelpText: describeCertificate(c),
@@ -90,5 +93,6 @@ func nextChange(b protocol.Binding) (widget.Confirmation, protocol.Request[proto
 		ask.Title = i18n.T("bindings.name_differs")
 		ask.Destructive = true
 	}
+
 	return ask, protocol.SaveBinding.With(change)
 }

@@ -92,22 +92,27 @@ func (v *signPage) Draw() fyne.CanvasObject {
 	if v.state.problem != "" {
 		objects = append(objects, widget.NewBanner(widget.BannerError, v.state.problem, "", nil))
 	}
+
 	helpKey := roleTextKeys[v.document.Role]
 	if v.document.Ref.Type == official.Answer {
 		helpKey = "consultation.sign_help"
 	}
+
 	objects = append(objects, widget.NewText(v.title, widget.StyleHeading), helpText(i18n.T(helpKey)))
 	label := v.textFor("sign.sign", "sign.seal")
 	if v.state.signing {
 		label = i18n.T("sign.busy")
 	}
+
 	if v.state.signing && v.method() == signing.SignService {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("sign.service_waiting"), "", nil))
 	} else if !v.state.signing {
 		objects = append(objects, v.buildForm()...)
 	}
+
 	sign := widget.NewButton(label, widget.ButtonFilled, v.sign).WithIcon(icons.ShieldCheck)
 	sign.SetEnabled(v.canSign())
+
 	h := widget.PageHeader{Title: v.Title(), Actions: []fyne.CanvasObject{sign}}
 	if v.onPaper != nil && !v.state.signing {
 		h.Actions = slices.Insert(
@@ -119,6 +124,7 @@ func (v *signPage) Draw() fyne.CanvasObject {
 			})),
 		)
 	}
+
 	return v.Shell.ActionPage(h, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...))
 }
 
@@ -134,6 +140,7 @@ func (v *signPage) buildForm() (objects []fyne.CanvasObject) {
 		}
 		objects = append(objects, input.NewChoice(labels, slices.Index(methods, v.method()), func(i int) { v.selectMethod(methods[i]) }))
 	}
+
 	switch v.method() {
 	case signing.Token:
 		v.secret.SetLabel(i18n.T("sign.pin"))
@@ -144,6 +151,7 @@ func (v *signPage) buildForm() (objects []fyne.CanvasObject) {
 	default:
 		return append(objects, widget.NewText(i18n.T("sign.service_help"), widget.StyleBody))
 	}
+
 	return append(objects, v.secret, v.buildImage())
 }
 
@@ -151,10 +159,12 @@ func (v *signPage) buildForm() (objects []fyne.CanvasObject) {
 func (v *signPage) buildCertificates() (objects []fyne.CanvasObject) {
 	all := v.state.certificates
 	chosen := v.state.choice.Certificate
+
 	isChosen := func(c signing.Certificate) bool { return c.Fingerprint == chosen.Fingerprint }
 	if chosen.Fingerprint != "" && !slices.ContainsFunc(all, isChosen) {
 		all = append([]signing.Certificate{chosen}, all...)
 	}
+
 	for _, c := range all {
 		card := widget.CardData{
 			Badge:    widget.Badge{Icon: icons.KeyRound, IsCurrent: isChosen(c)},
@@ -162,6 +172,7 @@ func (v *signPage) buildCertificates() (objects []fyne.CanvasObject) {
 			Selected: isChosen(c),
 			Subtitle: i18n.T("sign.certificate", c.Issuer, datefmt.Date(c.NotAfter.Local())),
 		}
+
 		objects = append(objects, widget.NewCard(card, func() {
 			v.change(func() {
 				v.state.choice.Certificate = c
@@ -169,6 +180,7 @@ func (v *signPage) buildCertificates() (objects []fyne.CanvasObject) {
 			})
 		}))
 	}
+
 	switch {
 	case v.state.searching && len(all) == 0:
 		objects = append(objects, helpText(i18n.T("sign.searching")))
@@ -182,6 +194,7 @@ func (v *signPage) buildCertificates() (objects []fyne.CanvasObject) {
 			func() { v.selectMethod(signing.Token) },
 		))
 	}
+
 	return objects
 }
 
@@ -207,6 +220,7 @@ func (v *signPage) buildImage() fyne.CanvasObject {
 		remove := func() { v.change(func() { v.state.choice.Image = nil }) }
 		buttons = append(buttons, widget.NewButton(i18n.T("common.remove"), widget.ButtonTinted, remove).WithIcon(icons.Trash2))
 	}
+
 	return widget.Column(
 		theme.Gap,
 		widget.NewText(v.textFor("sign.image", "sign.seal_image"), widget.StyleStrong),
@@ -221,6 +235,7 @@ func (v *signPage) change(apply func()) {
 	if v.closed {
 		return
 	}
+
 	apply()
 	v.Shell.Update()
 	if v.Shell.TopView() == shell.View(v) && !v.state.signing && v.method() != signing.SignService {
@@ -251,16 +266,19 @@ func (v *signPage) findCertificates() {
 			v.change(func() {
 				v.state.searching = false
 				v.state.certificates = found
+
 				isWrongSeal := func(c signing.Certificate) bool { return v.Signing.IsOtherUnitsSeal(c, v.document) }
 				if isWrongSeal(v.state.choice.Certificate) {
 					v.state.choice.Image = nil // the saved image is the seal of another issuer
 				}
+
 				if chosen := &v.state.choice.Certificate; chosen.Fingerprint == "" || isWrongSeal(*chosen) {
 					*chosen = v.Signing.SuggestCertificate(slices.DeleteFunc(slices.Clone(found), isWrongSeal), v.document)
 					if chosen.Fingerprint == "" && slices.ContainsFunc(found, isWrongSeal) {
 						v.state.problem = i18n.T("issuing.other_seal")
 					}
 				}
+
 				for _, c := range found {
 					if c.Fingerprint == v.state.choice.Certificate.Fingerprint {
 						v.state.choice.Certificate = c // also if only its driver has changed
@@ -276,6 +294,7 @@ func (v *signPage) chooseImage() {
 		if len(files) == 0 {
 			return
 		}
+
 		v.Signing.LoadImage(files[0].Open, func(data []byte, err error) {
 			mainthread.DoAfterTap(func() {
 				if err != nil {
@@ -296,6 +315,7 @@ func (v *signPage) showProblem(err error) {
 	if e, ok := errors.AsType[*session.Error](err); ok && e.Code == signing.CodeSignServiceFailed && e.Detail != "" {
 		text += "\n" + e.Detail
 	}
+
 	v.change(func() {
 		v.state.signing = false
 		v.state.problem = text
@@ -316,10 +336,12 @@ func (v *signPage) sign() {
 	if !v.canSign() {
 		return
 	}
+
 	if secret == "" && v.method() == signing.Token {
 		v.change(func() { v.state.problem = i18n.T("sign.enter_pin") })
 		return
 	}
+
 	v.secret.SetText("")
 	v.signWith(secret)
 }
@@ -333,10 +355,12 @@ func (v *signPage) offerBinding(secret string, refusal error) {
 			v.showProblem(refusal)
 			return
 		}
+
 		v.change(func() { v.state.signing = false })
 		if session.CodeOf(refusal) != protocol.CodeCertificateUnbound {
 			v.showProblem(refusal) // SignService may have failed for another reason
 		}
+
 		ask, request := nextChange(all.Bindings[i])
 		v.Shell.Confirm(ask, func() {
 			v.Shell.Host.Send(request.Call, func(err error) {
@@ -356,6 +380,7 @@ func (v *signPage) signWith(secret string) {
 		v.state.signing = true
 		v.state.problem = ""
 	})
+
 	v.cancel = v.Signing.Sign(v.document, v.state.choice, secret, func(err error) {
 		mainthread.DoAfterTap(func() {
 			if code := session.CodeOf(err); code == protocol.CodeCertificateUnbound || code == signing.CodeSignServiceFailed {
@@ -365,9 +390,11 @@ func (v *signPage) signWith(secret string) {
 				v.showProblem(err)
 				return
 			}
+
 			if v.Shell.TopView() == shell.View(v) {
 				v.Shell.Pop()
 			}
+
 			v.Shell.ShowSuccess(v.textFor("sign.done", "sign.seal_done"))
 		})
 	})

@@ -120,6 +120,7 @@ func TestFailuresAreExplainedAndClearThePIN(t *testing.T) {
 			t.Errorf("%s is not explained", code)
 		}
 	}
+
 	enterSecret(s, "")
 	s.ExpectCommands()
 }
@@ -170,6 +171,7 @@ func TestSignServiceShowsItsMessageAndStopsWhenThePageCloses(t *testing.T) {
 	if !s.ShowsText("Người dùng hủy") {
 		t.Error("the program's message is not shown")
 	}
+
 	s.Fake.RecordedCommands = nil
 	s.Tap(i18n.T("sign.sign"))
 	s.Pop()
@@ -186,6 +188,7 @@ func screenCases() []screentest.Case {
 		enterSecret(s, "1")
 		finish(s, device.NewError(signing.CodeWrongPIN))
 	}
+
 	sealChoice := signing.Choice{Method: signing.Token, Certificate: officeCertificate, Image: signtest.SignatureImage()}
 	largeText := shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Scale: 2}}
 	return []screentest.Case{
@@ -226,6 +229,7 @@ func withBindings() *screentest.Fake {
 			ByName:      "Trần Thu Vân",
 		},
 	}
+
 	return f
 }
 
@@ -247,6 +251,7 @@ func TestFirstSignatureAsksForTheBindingAndSignsAgain(t *testing.T) {
 		if s.ShowsText(i18n.T("refusal.certificate_unbound")) {
 			t.Error("a normal first signature shows an error")
 		}
+
 		time.Sleep(2 * widget.DoubleTapGuardDelay)
 		s.TapDialogButton(i18n.T("bindings.confirm"))
 		s.RunQueuedWork()

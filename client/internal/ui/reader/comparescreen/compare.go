@@ -40,6 +40,7 @@ func newComparePage(a *Area, meetingID string, position agenda.Position) *compar
 		documentID: position.Place.Document,
 		pagePairs:  []pagePair{{0, max(position.Place.Page, 1)}},
 	}
+
 	_, c.versions = a.Reader.Versions(meetingID, c.item, c.documentID)
 	for i, v := range c.versions {
 		if i > 0 && (i == len(c.versions)-1 || v.Number == position.Place.Version) {
@@ -47,6 +48,7 @@ func newComparePage(a *Area, meetingID string, position agenda.Position) *compar
 			break
 		}
 	}
+
 	c.panes = panes{
 		area:      a,
 		title:     i18n.T("compare.title"),
@@ -54,6 +56,7 @@ func newComparePage(a *Area, meetingID string, position agenda.Position) *compar
 		caption:   c.versionLabel,
 		lacksPage: func(side int) bool { return c.position(side).IsZero() },
 	}
+
 	c.addReaders(meetingID, c.alignmentMenu)
 	return c
 }
@@ -102,12 +105,14 @@ func (c *comparePage) alignmentMenu() (items []widget.MenuItem) {
 			items = append(items, widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: run})
 		}
 	}
+
 	page := c.currentPairWithNearestPages().olderPage
 	i := slices.Index(c.versions, c.older)
 	add(page > 1, icons.Minus, "compare.shift_back", func() { c.shiftOlderVersionPages(-1) })
 	add(page < c.older.PageCount, icons.Plus, "compare.shift_on", func() { c.shiftOlderVersionPages(1) })
 	add(i > 0, icons.Undo2, "compare.older", func() { c.selectOlderVersion(c.versions[i-1]) })
 	add(i+1 < slices.Index(c.versions, c.newer), icons.Redo2, "compare.newer", func() { c.selectOlderVersion(c.versions[i+1]) })
+
 	return items
 }
 
@@ -151,5 +156,6 @@ func (c versionCursor) Open(at agenda.Position) error {
 		}
 		c.showPairAtIndex(c.indexOfPair(pagePair{olderPage: at.Place.Page}))
 	}
+
 	return nil
 }

@@ -25,6 +25,7 @@ func newCompareHarness(t *testing.T, o shell.Options, size fyne.Size) (*screente
 	at.Place.Version = 3
 	c := newComparePage(areaUnderTest(s), "m", at)
 	s.Push(c)
+
 	return s, c
 }
 
@@ -36,9 +37,11 @@ func TestPageTurnMovesBothVersions(t *testing.T) {
 			t.Errorf("%s: pages %d and %d, want %d and %d", what, c.readers[0].PageView().Page(), c.readers[1].PageView().Page(), old, now)
 		}
 	}
+
 	if c.older.Number != 2 || c.newer.Number != 3 {
 		t.Fatalf("versions %d and %d", c.older.Number, c.newer.Number)
 	}
+
 	want("at first", 6, 6)
 	c.TypedKey(&fyne.KeyEvent{Name: fyne.KeyRight})
 	want("turned", 7, 7)
@@ -52,19 +55,23 @@ func TestPageTurnMovesBothVersions(t *testing.T) {
 	if c.currentPair() != (pagePair{0, 1}) {
 		t.Error("the first row should have no older page")
 	}
+
 	c.shiftOlderVersionPages(-1)
 	if c.manualPageOffset != -2 {
 		t.Errorf("shifted to a page that does not exist: %d", c.manualPageOffset)
 	}
+
 	c.showPairAtIndex(99)
 	if c.currentPair() != (pagePair{12, 0}) {
 		t.Errorf("last pair = %v", c.currentPair())
 	}
+
 	c.showPairAtIndex(c.indexOfPair(pagePair{newerPage: 6}))
 	c.selectOlderVersion(c.versions[0])
 	if c.older.Number != 1 || c.manualPageOffset != 0 {
 		t.Errorf("compares with version %d, shifted by %d", c.older.Number, c.manualPageOffset)
 	}
+
 	want("with the first version", 6, 6)
 	c.readers[0].PageView().ZoomBy(2)
 	c.readers[0].PageView().OnViewportMoved(c.readers[0].PageView().VisibleRect())
@@ -80,6 +87,7 @@ func TestComparePairsPagesByText(t *testing.T) {
 	if c.currentPair() != (pagePair{6, 6}) {
 		t.Fatalf("pair before the mapping is known = %v", c.currentPair())
 	}
+
 	s.Fake.PageMappingToReturn = []int{2, 3, 4, 5, 6, 7, 0, 8, 9, 10, 11, 12} // page 7 was removed
 	s.Redraw()
 	want := func(what string, p pagePair) {
@@ -91,6 +99,7 @@ func TestComparePairsPagesByText(t *testing.T) {
 				what, c.currentPair(), c.readers[0].PageView().Page(), c.readers[1].PageView().Page(), p)
 		}
 	}
+
 	want("with the words", pagePair{5, 6})
 	c.turnPages(1)
 	want("on", pagePair{6, 7})
@@ -126,11 +135,13 @@ func TestEveryPageCanBeCompared(t *testing.T) {
 			}
 			seen[p.newerPage] = true
 		}
+
 		for n := 1; n <= now; n++ {
 			if !seen[n] {
 				t.Fatalf("page %d is missing", n)
 			}
 		}
+
 		delete(old, 0)
 		if len(old) != len(pages) {
 			t.Fatalf("%d of %d older pages", len(old), len(pages))
@@ -199,6 +210,7 @@ func TestExtremeDataIsNotClipped(t *testing.T) {
 			c.activate(side)
 		}
 	}
+
 	screentest.AssertNotClipped(t, []screentest.Case{
 		{"pages", screentest.FakeWithExtremeData, screentest.VietnameseOptions(1), screentest.TabletSize, open(1)},
 		{"older", screentest.FakeWithExtremeData, screentest.VietnameseOptions(1), screentest.TabletSize, open(0)},

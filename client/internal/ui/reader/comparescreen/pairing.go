@@ -18,6 +18,7 @@ func pairByContent(pageMapping []int, newerPageCount int) []pagePair {
 			first[to] = i + 1
 		}
 	}
+
 	behind := map[int][]pagePair{}
 	at := 0 // removed and merged pages, keyed by the preceding older page
 	for i, to := range pageMapping {
@@ -27,6 +28,7 @@ func pairByContent(pageMapping []int, newerPageCount int) []pagePair {
 		}
 		behind[at] = append(behind[at], pagePair{i + 1, min(to, newerPageCount)})
 	}
+
 	rows := behind[0]
 	for n := 1; n <= newerPageCount; n++ {
 		rows = append(rows, pagePair{first[n], n})
@@ -34,6 +36,7 @@ func pairByContent(pageMapping []int, newerPageCount int) []pagePair {
 			rows = append(rows, behind[first[n]]...)
 		}
 	}
+
 	return pairRemovedWithAddedPages(rows)
 }
 
@@ -52,6 +55,7 @@ func pairRemovedWithAddedPages(rows []pagePair) (out []pagePair) {
 			free = len(out)
 		}
 	}
+
 	return out
 }
 
@@ -68,6 +72,7 @@ func pairByOffset(olderPageCount, newerPageCount, shift int) []pagePair {
 		}
 		out = append(out, pagePair{max(p.olderPage, 0), max(p.newerPage, 0)})
 	}
+
 	return out
 }
 
@@ -82,6 +87,7 @@ func (c *comparePage) recomputePagePairs() {
 			rows = pairByContent(pages, c.newer.PageCount)
 		}
 	}
+
 	if !slices.Equal(rows, c.pagePairs) {
 		c.pagePairs = rows
 		c.currentPairIndex = c.indexOfPair(was)
@@ -117,6 +123,7 @@ func (c *comparePage) currentPairWithNearestPages() pagePair {
 			p.newerPage = c.pagePairs[i].newerPage
 		}
 	}
+
 	return p
 }
 
@@ -132,6 +139,7 @@ func (c *comparePage) showPairAtIndex(rowIndex int) {
 	if err == nil {
 		c.currentPairIndex = rowIndex
 	}
+
 	c.area.Shell.ShowCommandResult(err)
 }
 

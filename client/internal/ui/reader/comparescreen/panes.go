@@ -42,6 +42,7 @@ func (p *panes) addReaders(meetingID string, menu func() []widget.MenuItem) {
 		o.File.Meeting = meetingID
 		p.readers[side] = p.area.EmbedReader(o)
 	}
+
 	p.active = 1
 	p.Reader = p.readers[1]
 }
@@ -92,6 +93,7 @@ func (p *panes) Draw() fyne.CanvasObject {
 		}
 		tabs[side] = p.buildTab(side)
 	}
+
 	half := func(side int) fyne.CanvasObject { return widget.NewTopMiddleBottomLayout(tabs[side], areas[side], nil) }
 	var body fyne.CanvasObject
 	switch {
@@ -102,6 +104,7 @@ func (p *panes) Draw() fyne.CanvasObject {
 	default:
 		body = pane.EqualHalves(half(0), half(1))
 	}
+
 	s := p.area.Shell
 	top := widget.NewHeaderBar(widget.CompactHeight, i18n.T("common.back"), s.Pop, nil, p.FloorItems()...)
 	return widget.NewTopMiddleBottomLayout(top, s.WithStatus(body, p.views[0].Status), toolbars[p.active])

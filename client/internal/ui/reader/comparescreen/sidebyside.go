@@ -23,6 +23,7 @@ func newSideBySidePage(a *Area, meetingID string, first, second agenda.Position)
 			a.chooseDocument(meetingID, func(at agenda.Position) { a.Shell.ShowCommandResult(p.cursors[p.active].Open(at)) })
 		}}}
 	})
+
 	return p
 }
 
@@ -41,5 +42,6 @@ func (a *Area) chooseDocument(meetingID string, open func(agenda.Position)) {
 			}})
 		}
 	}
+
 	widget.ShowMenu(a.Shell.Window.Canvas(), items...)
 }

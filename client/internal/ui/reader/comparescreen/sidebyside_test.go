@@ -32,13 +32,16 @@ func TestTwoDocumentsSideBySide(t *testing.T) {
 			p := s.TopView().(*panes)
 			first, second := p.readers[0], p.readers[1]
 			second.PageView().OnPageTurn(3)
+
 			if first.PageView().Page() != 6 || second.PageView().Page() != 3 || p.views[1].Position.Place.Document != other.ID {
 				t.Errorf("pages %d and %d of %v, want 6 and 3 of %s",
 					first.PageView().Page(), second.PageView().Page(), p.views[1].Position, other.ID)
 			}
+
 			for _, problem := range uitest.LayoutProblems(s.Window.Canvas()) {
 				t.Error(problem)
 			}
+
 			s.AssertScreenshot(name)
 
 			s.Fake.ReaderView.LastAllowedPage = 6
@@ -46,6 +49,7 @@ func TestTwoDocumentsSideBySide(t *testing.T) {
 			if second.PageView().Page() != 3 {
 				t.Error("the page turns although the chair has forbidden reading ahead")
 			}
+
 			s.Fake.ReaderView.LastAllowedPage = 0
 			s.Fake.VersionRows = nil
 			s.Update()
@@ -67,6 +71,7 @@ func TestOneToolbarActsOnThePaneThatWasTouchedLast(t *testing.T) {
 	p := newSideBySidePage(areaUnderTest(s), "m", at(2), at(7))
 	s.Push(p)
 	s.TapIcon(i18n.T("reader.pen"))
+
 	for side, page := range []int{2, 7} {
 		for s.RunOneQueuedFunc(200 * time.Millisecond) {
 		}
@@ -79,9 +84,11 @@ func TestOneToolbarActsOnThePaneThatWasTouchedLast(t *testing.T) {
 			t.Errorf("side %d: %d strokes, page %d", side, strokes, view.Page())
 		}
 	}
+
 	buttons := slices.DeleteFunc(screentest.FindAll[*widget.Button](s), func(b *widget.Button) bool {
 		return b.Label() == i18n.T("common.retry") // hidden in the page
 	})
+
 	count := len(buttons) + len(screentest.FindAll[*widget.IconButton](s)) + len(screentest.FindAll[*widget.BarTitle](s))
 	if count > 15 || !s.ShowsText(i18n.T("floor.ask_short")) {
 		t.Errorf("%d controls, want at most 15 with the button for the floor", count)

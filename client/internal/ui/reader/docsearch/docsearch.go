@@ -69,6 +69,7 @@ func New(s *shell.Shell, service Service, meetingID string, hash func() string, 
 		MaxListedHits:       hitsPageSize,
 		CurrentHitIndex:     -1,
 	}
+
 	f.QueryField = input.NewSearchField("search.hint")
 	f.Model()
 	f.SearchAllDocuments = f.View.Scope.Hash == ""
@@ -79,6 +80,7 @@ func New(s *shell.Shell, service Service, meetingID string, hash func() string, 
 		s.Window.Canvas().Unfocus()
 		s.GoBack()
 	}
+
 	return f
 }
 
@@ -119,11 +121,13 @@ func (f *SearchPanel) Search() {
 	if f.QueryField.Text() == f.View.Phrase && in == f.View.Scope && f.View.ErrorCode == "" {
 		return
 	}
+
 	f.MaxListedHits = hitsPageSize
 	f.CurrentHitIndex = -1
 	if f.service.Search(f.meetingID, in, f.QueryField.Text()) != nil {
 		f.QueryField.SetError(i18n.T("search.invalid"))
 	}
+
 	f.shell.Update()
 }
 
@@ -145,10 +149,12 @@ func (f *SearchPanel) GoToAdjacentHit(delta int) {
 	if len(hits) == 0 {
 		return
 	}
+
 	n := len(hits)
 	if f.CurrentHitIndex < 0 && delta < 0 {
 		f.CurrentHitIndex = 0
 	}
+
 	f.selectHit(((f.CurrentHitIndex+delta)%n+n)%n, hits)
 }
 
@@ -179,6 +185,7 @@ func (f *SearchPanel) Draw() []fyne.CanvasObject {
 			f.Search()
 		}))
 	}
+
 	return append(out, f.BuildResultList()...)
 }
 
@@ -188,6 +195,7 @@ func (f *SearchPanel) BuildResultList() []fyne.CanvasObject {
 	if v.Phrase == "" {
 		return []fyne.CanvasObject{widget.NewText(i18n.T("search.help"), widget.StyleSecondary)}
 	}
+
 	out := append(f.statusMessages(), f.ownHitRows()...)
 	hits := v.Hits()
 	index := 0
@@ -195,17 +203,21 @@ func (f *SearchPanel) BuildResultList() []fyne.CanvasObject {
 		if index >= f.MaxListedHits {
 			break
 		}
+
 		title := g.Title
 		if g.Item != "" {
 			title = display.JoinWithDots(display.ItemLabel(g.ItemNumber), title)
 		}
+
 		out = append(out, widget.WithPadding(0, 4, widget.Column(2, widget.NewText(title, widget.StyleStrong),
 			widget.NewText(hitCountText(g.Hits), widget.StyleSecondary))))
+
 		var rows []fyne.CanvasObject
 		for _, h := range g.Hits {
 			if index >= f.MaxListedHits {
 				break
 			}
+
 			n := index
 			index++
 			rows = append(rows, widget.NewExcerptRow(
@@ -217,14 +229,17 @@ func (f *SearchPanel) BuildResultList() []fyne.CanvasObject {
 				func() { f.selectHit(n, hits) },
 			))
 		}
+
 		out = append(out, widget.Column(0, rows...))
 	}
+
 	if index < v.HitCount {
 		out = append(out, widget.NewButton(i18n.T("search.more", v.HitCount-index), widget.ButtonTinted, func() {
 			f.MaxListedHits += hitsPageSize
 			f.shell.Redraw()
 		}))
 	}
+
 	return out
 }
 
@@ -254,6 +269,7 @@ func (f *SearchPanel) ownHitRows() (out []fyne.CanvasObject) {
 		}
 		out = append(out, widget.NewExcerptRow(page, h.Before, h.Match, h.After, false, func() { f.openOwnHit(h) }))
 	}
+
 	return out
 }
 
@@ -296,6 +312,7 @@ func (f *SearchPanel) statusMessages() []fyne.CanvasObject {
 	default:
 		say(i18n.N("search.hits_in", v.HitCount, i18n.N("agenda.documents", v.DocumentCount())))
 	}
+
 	if v.SearchedCacheOnly {
 		text := i18n.T("search.kept")
 		if v.UncachedPageCount > 0 {
@@ -303,20 +320,24 @@ func (f *SearchPanel) statusMessages() []fyne.CanvasObject {
 		}
 		out = append(out, widget.NewBanner(widget.BannerOffline, text, "", nil))
 	}
+
 	if v.UnindexedPageCount > 0 {
 		say(i18n.N("search.unread", v.UnindexedPageCount))
 	}
+
 	for i, s := range v.UnsearchableDocuments {
 		if i == maxListedScannedDocuments {
 			say(i18n.N("search.more_scans", len(v.UnsearchableDocuments)-i))
 			break
 		}
+
 		text := i18n.T("search.scan", s.Title)
 		if s.IsConfidential {
 			text = i18n.T("handling.not_searched", s.Title)
 		} else if !s.AllPagesAreScans {
 			text = i18n.N("search.scanned_pages", s.ScannedPageCount, s.Title)
 		}
+
 		out = append(out, widget.Row(
 			8,
 			1,
@@ -324,6 +345,7 @@ func (f *SearchPanel) statusMessages() []fyne.CanvasObject {
 			widget.NewText(text, widget.StyleSecondary),
 		))
 	}
+
 	return out
 }
 
@@ -332,6 +354,7 @@ func (f *SearchPanel) NavigationBar(narrow bool) fyne.CanvasObject {
 	if f.View.HitCount == 0 {
 		return nil
 	}
+
 	text := i18n.T("search.at", f.CurrentHitIndex+1, f.View.HitCount)
 	if f.CurrentHitIndex < 0 {
 		text = i18n.N("search.hits", f.View.HitCount)
@@ -339,6 +362,7 @@ func (f *SearchPanel) NavigationBar(narrow bool) fyne.CanvasObject {
 	if !narrow {
 		text = "“" + f.View.Phrase + "” · " + text
 	}
+
 	button := func(icon icons.Name, key string, onTapped func()) fyne.CanvasObject {
 		b := widget.NewIconButton(icon, i18n.T(key), onTapped).WithLabelBeside()
 		if narrow {
@@ -346,6 +370,7 @@ func (f *SearchPanel) NavigationBar(narrow bool) fyne.CanvasObject {
 		}
 		return b
 	}
+
 	return widget.Row(4, 1,
 		button(icons.ArrowUp, "search.previous", func() { f.GoToAdjacentHit(-1) }), widget.NewText(text, widget.StyleBody.Centered()),
 		button(icons.ArrowDown, "search.next", func() { f.GoToAdjacentHit(1) }),

@@ -42,16 +42,20 @@ func (d *documentSearch) Search(_ string, _ reader.SearchScope, phrase string) e
 	doc, view := d.shown()
 	d.searched = doc
 	d.results = (reader.SearchView{})
+
 	if doc == nil || strings.TrimSpace(phrase) == "" {
 		return nil
 	}
+
 	query, ok := text.ParseQuery(phrase)
 	if !ok {
 		return device.NewError(protocol.CodeInvalid)
 	}
+
 	ctx, cancel := context.WithCancel(d.ctx)
 	d.cancel = cancel
 	d.results = reader.SearchView{Phrase: phrase, IsSearching: true}
+
 	go func() {
 		found := searchPages(ctx, doc, view, query)
 		found.Phrase = phrase
@@ -62,6 +66,7 @@ func (d *documentSearch) Search(_ string, _ reader.SearchScope, phrase string) e
 			}
 		})
 	}()
+
 	return nil
 }
 
@@ -77,6 +82,7 @@ func searchPages(ctx context.Context, doc display.Document, v reader.View, query
 		} else if t.Pending || t.Unreadable || !t.HasLegibleText() {
 			unread.ScannedPageCount++
 		}
+
 		for _, m := range t.Find(query, protocol.MaxHits) {
 			hits = append(hits, reader.SearchHit{
 				Position:       at,
@@ -89,14 +95,17 @@ func searchPages(ctx context.Context, doc display.Document, v reader.View, query
 			})
 		}
 	}
+
 	out.HitCount = min(len(hits), reader.MaxSearchHits)
 	out.HasMore = len(hits) > reader.MaxSearchHits
 	if len(hits) > 0 {
 		out.Groups = []reader.DocumentSearchHits{{Title: v.Document.Title, Hash: v.DocumentHash, Hits: hits[:out.HitCount]}}
 	}
+
 	unread.AllPagesAreScans = unread.ScannedPageCount == doc.Pages()
 	if unread.ScannedPageCount > 0 {
 		out.UnsearchableDocuments = []reader.UnsearchableDocument{unread}
 	}
+
 	return out
 }

@@ -45,6 +45,7 @@ func BenchmarkAddPointOnPageWith5000Strokes(b *testing.B) {
 	var all []time.Duration
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
+
 	i := 0
 	for b.Loop() {
 		if i%10_000 == 0 { // keep the page between 5,000 and 5,200 strokes
@@ -58,8 +59,10 @@ func BenchmarkAddPointOnPageWith5000Strokes(b *testing.B) {
 			d.runUntil("tiles", func() bool { return !d.tiles.jobRunning })
 			b.StartTimer()
 		}
+
 		x := 100 + float64(i%50)*6
 		y := 300 + 20*math.Sin(float64(i)/6)
+
 		phase := pointer.Move
 		switch i % 50 {
 		case 0:
@@ -67,11 +70,13 @@ func BenchmarkAddPointOnPageWith5000Strokes(b *testing.B) {
 		case 49:
 			phase = pointer.Up
 		}
+
 		before := threadCPUTime(b)
 		d.sendEvent(pointer.KindPen, phase, x, y)
 		all = append(all, threadCPUTime(b)-before)
 		i++
 	}
+
 	reportTimePerPoint(b, all)
 }
 
@@ -80,6 +85,7 @@ func BenchmarkAddPointOnPageWith5000Strokes(b *testing.B) {
 func BenchmarkAddPointAfterTwoHours(b *testing.B) {
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
+
 	var first, last []time.Duration
 	for b.Loop() {
 		d := newFixture(b, fyne.NewSize(1180, 760))
@@ -94,6 +100,7 @@ func BenchmarkAddPointAfterTwoHours(b *testing.B) {
 			}
 		})
 	}
+
 	b.ReportMetric(float64(percentile99(last))/float64(percentile99(first)), "last/first")
 	reportTimePerPoint(b, last)
 }

@@ -29,16 +29,19 @@ func (v *View) editableStrokes(target annotations.StrokeDestination, wholeStroke
 	if !target.IsShared {
 		return v.inkState.Private.StrokesOnPage(target.Page)
 	}
+
 	all := v.inkState.Shared.StrokesOnPage(target.Page)
 	if wholeStrokes && v.inkState.CanEraseOthersStrokes {
 		return all
 	}
+
 	kept := all[:0]
 	for _, s := range all {
 		if s.Author == string(v.inkState.Me) {
 			kept = append(kept, s)
 		}
 	}
+
 	return kept
 }
 
@@ -67,12 +70,14 @@ func newEraseGesture(v *View, target annotations.StrokeDestination, p ink.Point,
 		originalIDByFragmentID: map[string]string{},
 		originalStrokesByID:    map[string]ink.Stroke{},
 	}
+
 	all := v.editableStrokes(target, !partialErase)
 	r.strokeIndex = ink.NewStrokeGridIndex(all)
 	for _, s := range all {
 		r.remainingStrokesByID[s.ID] = s
 		r.originalIDByFragmentID[s.ID] = s.ID
 	}
+
 	r.move(p)
 	return r
 }
@@ -80,12 +85,14 @@ func newEraseGesture(v *View, target annotations.StrokeDestination, p ink.Point,
 func (g *eraseGesture) move(p ink.Point) {
 	v := g.view
 	v.showEraserIndicator(v.placement.ToView(p.X, p.Y))
+
 	radius := float64(v.eraserRadius() / v.placement.Zoom)
 	hit := g.strokeIndex.StrokesTouchedBy(g.lastPoint.X, g.lastPoint.Y, p.X, p.Y, radius)
 	changed := false
 	for _, id := range hit {
 		changed = g.erase(id, p, radius) || changed
 	}
+
 	g.lastPoint = p
 	if changed {
 		g.showPreview()
@@ -103,18 +110,22 @@ func (g *eraseGesture) erase(id string, p ink.Point, radius float64) bool {
 			return false
 		}
 	}
+
 	root := g.originalIDByFragmentID[id]
 	if root == id {
 		g.originalStrokesByID[id] = s
 	}
+
 	delete(g.remainingStrokesByID, id)
 	delete(g.originalIDByFragmentID, id)
 	g.strokeIndex.Remove(id)
+
 	for _, piece := range left {
 		g.remainingStrokesByID[piece.ID] = piece
 		g.originalIDByFragmentID[piece.ID] = root
 		g.strokeIndex.Add(piece)
 	}
+
 	return true
 }
 
@@ -123,12 +134,15 @@ func (g *eraseGesture) showPreview() {
 	v := g.view
 	v.erasedStrokeIDs = map[string]bool{}
 	v.erasedStrokeFragments = nil
+
 	for id := range g.originalStrokesByID {
 		v.erasedStrokeIDs[id] = true
 	}
+
 	for _, all := range g.eraseResults() {
 		v.erasedStrokeFragments = append(v.erasedStrokeFragments, all.RemainingPieces...)
 	}
+
 	v.mergeLayers(func() {})
 	v.scheduleTileRequest()
 }
@@ -142,10 +156,12 @@ func (g *eraseGesture) eraseResults() []annotations.EraseResult {
 			left[root] = append(left[root], g.remainingStrokesByID[id])
 		}
 	}
+
 	out := make([]annotations.EraseResult, 0, len(g.originalStrokesByID))
 	for id, s := range g.originalStrokesByID {
 		out = append(out, annotations.EraseResult{Stroke: s, RemainingPieces: sortByID(left[id])})
 	}
+
 	return out
 }
 

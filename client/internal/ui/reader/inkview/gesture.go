@@ -31,6 +31,7 @@ func (v *View) HandlePointer(e pointer.Event) []pointer.Event {
 	if v.IsReadOnly {
 		return []pointer.Event{e}
 	}
+
 	marks, page := v.inkRouter.RouteEvent(e)
 	for _, m := range marks {
 		if m.Phase == pointer.Down && v.callbacks.OnGesture != nil {
@@ -41,6 +42,7 @@ func (v *View) HandlePointer(e pointer.Event) []pointer.Event {
 			v.callbacks.OnGesture(m)
 		}
 	}
+
 	return page
 }
 
@@ -48,6 +50,7 @@ func (v *View) handleToolEvent(e pointer.Event) {
 	if v.pageNumber == 0 {
 		return
 	}
+
 	switch e.Phase {
 	case pointer.Hover:
 		v.handleHover(e)
@@ -106,6 +109,7 @@ func (v *View) beginGesture(e pointer.Event) gesture {
 	p := v.toPageCoordinates(e)
 	p.X = min(p.X, v.gestureArea.MaxX)
 	p.Y = min(p.Y, v.gestureArea.MaxY) // see ink.PaperFor
+
 	switch v.inkState.Pen.Tool {
 	case annotations.ToolEraser, annotations.ToolPartialEraser:
 		return newEraseGesture(v, to, p, v.inkState.Pen.Tool == annotations.ToolPartialEraser)
@@ -127,6 +131,7 @@ func (v *View) beginGesture(e pointer.Event) gesture {
 	case annotations.ToolPen:
 		return newFreehandGesture(v, to, p)
 	}
+
 	return newShapeGesture(v, to, p)
 }
 
@@ -162,6 +167,7 @@ func (v *View) newStroke() ink.Stroke {
 		Version: v.inkState.Target.Version,
 		Tool:    tool,
 	}
+
 	s.Colour, s.Width = v.inkState.Pen.Style()
 	return s
 }
@@ -178,6 +184,7 @@ func (v *View) commitStroke(target annotations.StrokeDestination, s ink.Stroke, 
 	if v.callbacks.OnStroke != nil {
 		v.callbacks.OnStroke(target, s)
 	}
+
 	if left := v.liveStrokes[s.ID]; left != nil && !v.hasStroke(s.ID) {
 		// The stroke was rejected, or its page is no longer shown.
 		delete(v.liveStrokes, s.ID)
@@ -218,10 +225,12 @@ func (g *freehandGesture) addPoint(p ink.Point) {
 			return // the pointer did not move, and a dot did not grow
 		}
 	}
+
 	g.lastRaw = p
 	g.hasPressure = g.hasPressure || p.Pressure > 0
 	g.liveStroke.addPoints(g.smoothingFilter.Next(p))
 	g.sendLivePoints()
+
 	if len(g.liveStroke.points) >= strokeSplitPointCount || p.Millis >= strokeSplitDurationMillis {
 		g.splitStroke()
 	}
@@ -259,6 +268,7 @@ func (g *freehandGesture) end(p ink.Point) {
 			return
 		}
 	}
+
 	g.finish()
 }
 
@@ -272,12 +282,14 @@ func (g *freehandGesture) finish() {
 	if points[len(points)-1] != g.lastRaw {
 		points = append(points, g.lastRaw)
 	}
+
 	tolerance := min(max(maxSimplifyPixels/pixelsPerPoint(g.liveStroke.placement), 0.5/ink.UnitsPerPoint), ink.SimplifyTolerance)
 	packed, err := ink.Pack(ink.Simplify(points, tolerance), g.hasPressure)
 	if err != nil {
 		g.cancel()
 		return
 	}
+
 	s.Ink = packed
 	g.view.commitStroke(g.target, s, g.liveStroke)
 }
@@ -324,11 +336,13 @@ const minShapeDistance = 4
 func (s *shapeGesture) end(p ink.Point) {
 	far := math.Hypot(p.X-s.startPoint.X, p.Y-s.startPoint.Y) * float64(s.view.placement.Zoom)
 	stroke := s.liveStroke.stroke
+
 	var err error
 	if stroke.Ink, err = ink.Pack(s.shapePointsEndingAt(p), false); err != nil || far < minShapeDistance {
 		s.cancel()
 		return
 	}
+
 	s.liveStroke.setPoints(s.shapePointsEndingAt(p))
 	s.view.commitStroke(s.target, stroke, s.liveStroke)
 }

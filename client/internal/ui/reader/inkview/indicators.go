@@ -68,6 +68,7 @@ func (v *View) ShowChange(change annotations.InkChange) {
 	if v.changeTimer != nil {
 		v.changeTimer.Stop()
 	}
+
 	v.shownChange = change
 	v.drawChange()
 	if len(change.Added)+len(change.Removed) > 0 {
@@ -78,15 +79,18 @@ func (v *View) ShowChange(change annotations.InkChange) {
 func (v *View) drawChange() {
 	const maxLines = 400
 	v.clearIndicator(changeIndicator)
+
 	all := slices.Concat(v.shownChange.Removed, v.shownChange.Added)
 	if len(all) == 0 || all[0].Page != v.pageNumber {
 		return
 	}
+
 	box := all[0].Bounds()
 	grey := color.NRGBA{0xA0, 0xA4, 0xAA, 0xFF}
 	for _, s := range all {
 		box = box.Union(s.Bounds())
 	}
+
 	v.addBox(changeIndicator, box.Grow(6))
 	for _, s := range v.shownChange.Removed {
 		for _, path := range s.Paths(1) {

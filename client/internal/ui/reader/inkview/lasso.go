@@ -82,6 +82,7 @@ func (v *View) selectStrokes(strokes []ink.Stroke) {
 		}
 		v.selectionBox = v.selectionBox.Union(b)
 	}
+
 	v.drawSelectionBox()
 	if v.callbacks.OnSelectionChanged != nil {
 		v.callbacks.OnSelectionChanged()
@@ -115,6 +116,7 @@ func (v *View) ClearSelection() {
 	if len(v.selectedStrokes) == 0 {
 		return
 	}
+
 	v.selectedStrokes = nil
 	v.drawSelectionBox()
 	if v.callbacks.OnSelectionChanged != nil {
@@ -160,8 +162,10 @@ func (g *moveSelectionGesture) end(p ink.Point) {
 		all = append(all, annotations.EraseResult{Stroke: s, RemainingPieces: []ink.Stroke{m}})
 		moved = append(moved, m)
 	}
+
 	if v.callbacks.OnErase != nil {
 		v.callbacks.OnErase(g.target, all)
 	}
+
 	v.selectStrokes(moved)
 }

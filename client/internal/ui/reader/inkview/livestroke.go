@@ -73,6 +73,7 @@ func (w *liveStroke) draw() {
 	if w.placement.Page == 0 || len(w.points) == 0 {
 		return
 	}
+
 	scale := pixelsPerPoint(w.placement)
 	var changed image.Rectangle
 	include := func(paths ...boundedPath) {
@@ -80,12 +81,14 @@ func (w *liveStroke) draw() {
 			changed = changed.Union(pixelBounds(p.box, scale))
 		}
 	}
+
 	include(w.openPaths...)
 	if w.stroke.Tool.IsCurved() {
 		include(w.extendCurve(curveTolerancePixels / scale))
 	} else {
 		w.openPaths = w.shapePaths(curveTolerancePixels / scale)
 	}
+
 	include(w.openPaths...)
 	if area := changed.Intersect(w.placement.VisiblePixels()).Intersect(pageBoundsInPixels(w.placement)); !area.Empty() {
 		w.surface.redraw(area, w.outlinesIn)
@@ -106,6 +109,7 @@ func (w *liveStroke) extendCurve(tolerance float64) (added boundedPath) {
 		}
 		w.finalSegments = last - 1
 	}
+
 	w.openPaths = []boundedPath{newBoundedPath(w.stroke.CurveBetween(w.points, w.finalSegments, last, tolerance))}
 	return added
 }
@@ -131,6 +135,7 @@ func (w *liveStroke) outlinesIn(area image.Rectangle) (out []ink.Polygon) {
 			}
 		}
 	}
+
 	return out
 }
 

@@ -48,6 +48,7 @@ func TestCostOfAPointDoesNotGrowWithTheStroke(t *testing.T) {
 			part.corners = max(part.corners, work.corners)
 		}
 	}
+
 	if first, second := most[0], most[1]; first.pixels > 400 || second.pixels > 400 || second.corners > first.corners*5/4 {
 		t.Errorf("the most work for a point: %+v in the first half, %+v in the second", first, second)
 	}
@@ -65,12 +66,15 @@ func (f *fixture) changeAtLift(on *tileSurface, lift func() ink.Stroke) (inked, 
 	view := f.placement.VisiblePixels()
 	live := image.NewRGBA(view)
 	saved := image.NewRGBA(view)
+
 	for _, tl := range on.tiles {
 		draw.Draw(live, tl.pixels.Rect, tl.pixels, tl.pixels.Rect.Min, draw.Src)
 	}
+
 	page := f.placement.Pixels.Read(view)
 	paper, _ := saved.SubImage(pageBoundsInPixels(f.placement)).(*image.RGBA)
 	new(brush).draw(paper, pixelsPerPoint(f.placement), lift(), page)
+
 	for y := view.Min.Y; y < view.Max.Y; y++ {
 		for x := view.Min.X; x < view.Max.X; x++ {
 			if saved.RGBAAt(x, y).A > 0 {
@@ -81,6 +85,7 @@ func (f *fixture) changeAtLift(on *tileSurface, lift func() ink.Stroke) (inked, 
 			}
 		}
 	}
+
 	return inked, different
 }
 
@@ -88,9 +93,11 @@ func TestLiveStrokeLooksLikeTheSavedOne(t *testing.T) {
 	f := newFixture(t, fyne.NewSize(1200, 800))
 	f.page.SetFitMode(pageview.FitWidth)
 	f.waitForPagePixels()
+
 	for _, tool := range []ink.Tool{ink.Pen, ink.Highlighter, ink.Line, ink.Arrow, ink.Rect, ink.Ellipse} {
 		s := ink.Stroke{Tool: tool, Width: 1}
 		on := newTileSurface(f.View)
+
 		w := newLiveStroke(s, on, f.placement)
 		for i := range 1000 {
 			if p := loopPoint(i); tool.IsCurved() {
@@ -102,6 +109,7 @@ func TestLiveStrokeLooksLikeTheSavedOne(t *testing.T) {
 				}
 			}
 		}
+
 		s.Ink, _ = ink.Pack(w.points, tool.IsCurved())
 		inked, different := f.changeAtLift(on, func() ink.Stroke { return s })
 		on.remove()
@@ -148,6 +156,7 @@ func TestHandwritingDoesNotChangeAtTheLift(t *testing.T) {
 			for i := range 240 {
 				g.move(at(i + 1))
 			}
+
 			on, _ := g.liveStroke.surface.(*tileSurface)
 			inked, different := f.changeAtLift(on, func() ink.Stroke {
 				g.end(at(240))
@@ -164,12 +173,14 @@ func TestReplacedTilesAreFreed(t *testing.T) {
 	f := newFixture(t, fyne.NewSize(600, 800))
 	f.draw(pointer.KindPen, [2]float64{280, 400}, [2]float64{320, 440})
 	f.waitUntilIdle()
+
 	var old []*tile
 	for _, tl := range f.tiles.tiles {
 		if tl.canvasImage != nil {
 			old = append(old, tl)
 		}
 	}
+
 	f.page.ZoomBy(2)
 	f.runUntil("the tiles have the new scale", func() bool { return f.tiles.scale == pixelsPerPoint(f.placement) })
 	if len(old) == 0 || old[0].canvasImage.Image != nil || old[0].pixels != nil {

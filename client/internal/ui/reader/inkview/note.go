@@ -36,6 +36,7 @@ func (v *View) drawNoteHandles() {
 	if v.inkState.Pen.Tool != annotations.ToolNote || v.pageNumber == 0 || v.IsReadOnly {
 		return
 	}
+
 	for _, s := range v.editableStrokes(v.inkState.Target, false) {
 		if s.Tool != ink.Note {
 			continue
@@ -61,20 +62,24 @@ func (v *View) beginNoteGesture(p ink.Point) gesture {
 func (g *noteGesture) move(p ink.Point) {
 	v := g.view
 	dx := p.X - g.start.X
+
 	dy := p.Y - g.start.Y
 	if g.note.ID == "" || g.changed.ID == "" && math.Hypot(dx, dy)*float64(v.placement.Zoom) <= pointer.TapSlop {
 		return
 	}
+
 	b := g.note.Bounds()
 	paper := v.PaperOf(v.TargetAt(g.start.X, g.start.Y))
 	x := b.MinX + dx
 	y := b.MinY + dy
+
 	width := b.MaxX - b.MinX
 	if v.isOnHandle(g.note, g.start.X, g.start.Y) {
 		x = b.MinX
 		y = b.MinY
 		width = width + dx
 	}
+
 	if s, err := notetext.Fit(g.note, x, y, width, paper.Sheet(paper.SheetAt(y+ink.NotePadding))); err == nil {
 		g.changed = s
 		g.reposition()

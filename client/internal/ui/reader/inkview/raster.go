@@ -33,10 +33,12 @@ func (b *brush) draw(dst *image.RGBA, scale float64, s ink.Stroke, background *i
 		b.drawNote(dst, scale, s)
 		return
 	}
+
 	var outlines []ink.Polygon
 	for _, p := range s.Paths(curveTolerancePixels / scale) {
 		outlines = append(outlines, p.OutlineIn(boxOfPixels(dst.Rect, scale), curveTolerancePixels/scale)...)
 	}
+
 	b.fill(dst, scale, s, outlines, background)
 }
 
@@ -85,9 +87,11 @@ func (b *brush) coverageMask(polygons []ink.Polygon, scale float64, clip image.R
 			maxY = max(maxY, p[1])
 		}
 	}
+
 	if minX > maxX {
 		return nil
 	}
+
 	box := image.Rect(
 		toPixelCoordinate(minX*scale),
 		toPixelCoordinate(minY*scale),
@@ -97,6 +101,7 @@ func (b *brush) coverageMask(polygons []ink.Polygon, scale float64, clip image.R
 	if box.Empty() {
 		return nil
 	}
+
 	b.raster.Reset(box.Dx(), box.Dy())
 	at := func(p [2]float64) (x, y float32) {
 		return float32(p[0]*scale - float64(box.Min.X)), float32(p[1]*scale - float64(box.Min.Y))
@@ -111,15 +116,18 @@ func (b *brush) coverageMask(polygons []ink.Polygon, scale float64, clip image.R
 		}
 		b.raster.ClosePath()
 	}
+
 	if n := box.Dx() * box.Dy(); cap(b.mask.Pix) < n {
 		b.mask.Pix = make([]uint8, n)
 	}
+
 	b.mask.Stride = box.Dx()
 	b.mask.Rect = image.Rect(0, 0, box.Dx(), box.Dy())
 	b.mask.Pix = b.mask.Pix[:box.Dx()*box.Dy()]
 	clear(b.mask.Pix)
 	b.raster.Draw(&b.mask, b.mask.Rect, image.Opaque, image.Point{})
 	b.mask.Rect = box
+
 	return &b.mask
 }
 
@@ -162,6 +170,7 @@ func blendMultiply(dst *image.RGBA, mask *image.Alpha, c ink.RGB, background *im
 			if a == 0 {
 				continue
 			}
+
 			p := dst.Pix[at+4*x : at+4*x+4 : at+4*x+4]
 			if p[3] != 255 {
 				place := image.Pt(mask.Rect.Min.X+x, y)
@@ -173,13 +182,16 @@ func blendMultiply(dst *image.RGBA, mask *image.Alpha, c ink.RGB, background *im
 					p[3] = blendChannel(p[3], 255, a)
 					continue
 				}
+
 				q := background.Pix[background.PixOffset(place.X, place.Y):]
 				rest := 255 - uint32(p[3])
 				for i := range 3 {
 					p[i] = uint8(min(uint32(p[i])+(uint32(q[i])*rest+127)/255, 255))
 				}
+
 				p[3] = 255
 			}
+
 			p[0] = multiplyChannel(p[0], c.R, a)
 			p[1] = multiplyChannel(p[1], c.G, a)
 			p[2] = multiplyChannel(p[2], c.B, a)
@@ -197,12 +209,14 @@ func (b *brush) drawNote(dst *image.RGBA, scale float64, s ink.Stroke) {
 	if mask == nil || s.Bounds() == (ink.Box{}) {
 		return
 	}
+
 	paper := ink.NoteBackground
 	c := notetext.TextColour(s)
 	size := s.Thickness()
 	paper.R, paper.G, paper.B = b.colorMode.MapColor(paper.R, paper.G, paper.B)
 	c.R, c.G, c.B = b.colorMode.MapColor(c.R, c.G, c.B)
 	blendOver(dst, mask, paper)
+
 	text := image.NewUniform(color.RGBA{c.R, c.G, c.B, 255})
 	for _, line := range notetext.Glyphs(s) {
 		for _, g := range line {
@@ -243,13 +257,16 @@ func boundingBox(s ink.Stroke) ink.Box {
 	if s.Tool == ink.Note {
 		return s.Bounds()
 	}
+
 	const coarse = 1.0 // in points
 	box := ink.Box{MinX: math.Inf(1), MinY: math.Inf(1), MaxX: math.Inf(-1), MaxY: math.Inf(-1)}
 	for _, p := range s.Paths(coarse) {
 		box = box.Union(p.Bounds())
 	}
+
 	if box.MinX > box.MaxX {
 		return ink.Box{}
 	}
+
 	return box.Grow(coarse)
 }

@@ -50,16 +50,19 @@ func TestTilesMatchFullRendering(t *testing.T) {
 	for range 40 {
 		strokes = append(strokes, handwritingStroke(t, r, 20+400*r.Float64(), 20+400*r.Float64()))
 	}
+
 	note := newTestStroke(t, ink.Note, 1, 1, newPoint(34, 54), newPoint(300, 98))
 	note.Text = "Đề nghị thẩm định lại số liệu"
 	strokes = append(strokes, newTestStroke(t, ink.Highlighter, 0, 1, newPoint(30, 100), newPoint(300, 104)), note)
 	const scale = 2.3
+
 	whole := image.NewRGBA(image.Rect(0, 0, 1100, 1100))
 	background := pageImage(whole.Rect)
 	var tip brush
 	for _, s := range strokes {
 		tip.draw(whole, scale, s, background)
 	}
+
 	for _, at := range tilesOverlapping(whole.Rect, tileSize) {
 		part := image.NewRGBA(tileArea(at, tileSize).Intersect(whole.Rect))
 		for _, s := range strokes {
@@ -67,6 +70,7 @@ func TestTilesMatchFullRendering(t *testing.T) {
 				tip.draw(part, scale, s, background)
 			}
 		}
+
 		for y := part.Rect.Min.Y; y < part.Rect.Max.Y; y++ {
 			for x := part.Rect.Min.X; x < part.Rect.Max.X; x++ {
 				if a, b := blendedPixelAt(background, part, x, y), blendedPixelAt(background, whole, x, y); colorDistance(a, b) > 3 {
@@ -110,16 +114,19 @@ func TestInkCoverageScalesWithZoom(t *testing.T) {
 		newPoint(103, 103),
 		newPoint(100, 101),
 	)
+
 	dot := newTestStroke(t, ink.Pen, 2, 1, newPoint(120, 100))
 	for name, s := range map[string]ink.Stroke{"a letter of 2 mm": letter, "a dot": dot} {
 		var first float64
 		for _, scale := range []float64{1, 1.5, 2.4, 4, 8} {
 			img := image.NewRGBA(image.Rect(0, 0, 1200, 1200))
 			new(brush).draw(img, scale, s, nil)
+
 			sum := 0.0
 			for i := 3; i < len(img.Pix); i += 4 {
 				sum += float64(img.Pix[i]) / 255
 			}
+
 			area := sum / scale / scale
 			if first == 0 {
 				first = area
@@ -146,6 +153,7 @@ func TestHighlighterColorsWhitePixelsAndKeepsBlackOnes(t *testing.T) {
 	if got := img.RGBAAt(10, 10); got.A != 0 {
 		t.Errorf("beside it: %v", got)
 	}
+
 	veiled := image.NewRGBA(img.Rect)
 	new(brush).draw(veiled, 2, s, nil)
 	if got := veiled.RGBAAt(200, 215); got.A == 0 || got.A > 140 {
@@ -165,6 +173,7 @@ func TestInvalidStrokesAreNotDrawn(t *testing.T) {
 	} {
 		tip.draw(img, 2, s, nil)
 	}
+
 	for i, v := range img.Pix {
 		if v != 0 {
 			t.Fatalf("byte %d is %d", i, v)
@@ -183,6 +192,7 @@ func BenchmarkOpenPageWith10000Strokes(b *testing.B) {
 		done := make(chan struct{})
 		begun := time.Now()
 		n := 0
+
 		bk := newRasterizer(func(got tileResult) {
 			n++
 			if n == 1 {
@@ -192,6 +202,7 @@ func BenchmarkOpenPageWith10000Strokes(b *testing.B) {
 				close(done)
 			}
 		})
+
 		bk.submit(rasterJob{
 			sequenceNumber: 1,
 			pixelsPerPoint: scale,
@@ -199,9 +210,11 @@ func BenchmarkOpenPageWith10000Strokes(b *testing.B) {
 			pageBounds:     page,
 			tiles:          tilesOverlapping(page, tileSize),
 		})
+
 		<-done
 		bk.close()
 	}
+
 	b.ReportMetric(float64(first.Milliseconds())/float64(b.N), "first-ms")
 }
 

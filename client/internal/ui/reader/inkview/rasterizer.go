@@ -83,16 +83,20 @@ func (r *rasterizer) strokeBounds(s ink.Stroke) ink.Box {
 	r.mu.Lock()
 	cached, ok := r.boundsByStrokeID[s.ID]
 	r.mu.Unlock()
+
 	if ok && cached.stroke == s {
 		return cached.box
 	}
+
 	box := boundingBox(s)
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
 	const limit = 40_000 // twice a full page on both layers
 	if len(r.boundsByStrokeID) >= limit {
 		clear(r.boundsByStrokeID)
 	}
+
 	r.boundsByStrokeID[s.ID] = cachedBounds{s, box}
 	return box
 }
@@ -105,10 +109,12 @@ func (r *rasterizer) run() {
 			return
 		case <-r.wakeSignal:
 		}
+
 		r.mu.Lock()
 		o := r.nextJob
 		r.nextJob = nil
 		r.mu.Unlock()
+
 		if o != nil {
 			r.runJob(&tip, o)
 		}
@@ -140,6 +146,7 @@ func (r *rasterizer) runJob(b *brush, job *rasterJob) {
 		}
 		return r.isJobSuperseded()
 	}
+
 	boxes := make([]image.Rectangle, len(job.strokes))
 	for i, s := range job.strokes {
 		if i%16 == 0 && mustStop() {
@@ -147,6 +154,7 @@ func (r *rasterizer) runJob(b *brush, job *rasterJob) {
 		}
 		boxes[i] = pixelBounds(r.strokeBounds(s), job.pixelsPerPoint)
 	}
+
 	for n, at := range job.tiles {
 		area := tileArea(at, tileSize).Intersect(job.pageBounds)
 		var img, background *image.RGBA
@@ -163,8 +171,10 @@ func (r *rasterizer) runJob(b *brush, job *rasterJob) {
 			if background == nil {
 				background = backgroundFor(job.page, area, s)
 			}
+
 			b.draw(img, job.pixelsPerPoint, s, background)
 		}
+
 		r.onTile(tileResult{job.sequenceNumber, at, img, n == len(job.tiles)-1})
 	}
 }
@@ -179,18 +189,21 @@ func tilesOverlapping(area image.Rectangle, size int) []image.Point {
 	if area.Empty() {
 		return nil
 	}
+
 	var out []image.Point
 	for y := tileIndex(area.Min.Y, size); y <= tileIndex(area.Max.Y-1, size); y++ {
 		for x := tileIndex(area.Min.X, size); x <= tileIndex(area.Max.X-1, size); x++ {
 			out = append(out, image.Pt(x, y))
 		}
 	}
+
 	middle := area.Min.Add(area.Max).Div(2)
 	far := func(p image.Point) int {
 		d := p.Mul(size).Add(image.Pt(size/2, size/2)).Sub(middle)
 		return d.X*d.X + d.Y*d.Y
 	}
 	slices.SortStableFunc(out, func(a, b image.Point) int { return far(a) - far(b) })
+
 	return out
 }
 

@@ -55,22 +55,27 @@ func (s *tileSurface) redraw(area image.Rectangle, outlinesIn func(image.Rectang
 	for _, at := range tilesOverlapping(area, liveTileSize) {
 		whole := tileArea(at, liveTileSize)
 		outlines := outlinesIn(area.Intersect(whole))
+
 		tl := s.tiles[at]
 		if tl == nil && len(outlines) == 0 {
 			continue
 		}
+
 		if tl == nil {
 			tl = &liveTile{tile: tile{pixels: image.NewRGBA(whole)}, background: backgroundFor(s.placement.Pixels, whole, s.stroke)}
 			s.tiles[at] = tl
 		}
+
 		part, _ := tl.pixels.SubImage(area).(*image.RGBA)
 		for y := range part.Rect.Dy() {
 			clear(part.Pix[y*part.Stride:][:4*part.Rect.Dx()])
 		}
+
 		s.brush.fill(part, scale, s.stroke, outlines, tl.background)
 		tl.show(s.container, s.placement.Rotate)
 		tl.place(s.placement, scale)
 	}
+
 	s.view.pageView.Repaint()
 }
 

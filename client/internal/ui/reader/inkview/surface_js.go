@@ -44,10 +44,12 @@ func newOwnSurface(v *View) surface {
 		s.context = s.element.Call("getContext", "2d")
 		document.Call("getElementById", "live-strokes").Call("appendChild", s.element)
 	}
+
 	if !s.context.Truthy() { // Safari limits the memory of all canvases
 		s.element.Call("remove")
 		return newTileSurface(v)
 	}
+
 	s.view = v
 	return s
 }
@@ -58,22 +60,26 @@ func (s *canvasSurface) reset(stroke ink.Stroke, p pageview.Placement) {
 		s.element.Set("hidden", true)
 		return
 	}
+
 	pixels := func(units float32) float64 { return math.Round(float64(units * p.PixelsPerUnit)) }
 	at := fyne.CurrentApp().Driver().AbsolutePositionForObject(s.view.pageView)
 	perUnit := float64(p.PixelsPerUnit)
 	left := pixels(at.X)
 	top := pixels(at.Y)
 	width := pixels(p.ViewSize.Width)
+
 	height := pixels(p.ViewSize.Height)
 	if s.element.Get("width").Float() != width || s.element.Get("height").Float() != height {
 		s.element.Set("width", width)
 		s.element.Set("height", height)
 	}
+
 	s.context.Call("resetTransform")
 	s.context.Call("clearRect", 0, 0, width, height)
 
 	c := (&brush{colorMode: p.ColorMode}).colour(stroke)
 	alpha := 1.0
+
 	blend := "normal"
 	if stroke.Tool.UsesMultiplyBlend() && p.ColorMode == pageview.ColorModeNight {
 		c = stroke.RGB()
@@ -81,6 +87,7 @@ func (s *canvasSurface) reset(stroke ink.Stroke, p pageview.Placement) {
 	} else if stroke.Tool.UsesMultiplyBlend() {
 		blend = "multiply"
 	}
+
 	s.context.Set("fillStyle", fmt.Sprintf("rgba(%d,%d,%d,%v)", c.R, c.G, c.B, alpha))
 	s.element.Get("style").Set("cssText", fmt.Sprintf("left:%vpx;top:%vpx;width:%vpx;height:%vpx;mix-blend-mode:%s",
 		left/perUnit, top/perUnit, width/perUnit, height/perUnit, blend))
@@ -104,6 +111,7 @@ func (s *canvasSurface) redraw(area image.Rectangle, outlinesIn func(image.Recta
 			}
 		}
 	}
+
 	x := area.Min.X * pathUnitsPerPixel
 	y := area.Min.Y * pathUnitsPerPixel
 	w := area.Dx() * pathUnitsPerPixel

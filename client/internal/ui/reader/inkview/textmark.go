@@ -20,6 +20,7 @@ func snapToWords(t protocol.PageText, a, b ink.Point) []ink.Point {
 	if from > to || from == to && a.X > b.X {
 		from, to, a, b = to, from, b, a
 	}
+
 	var out []ink.Point
 	for i := from; i <= to && len(out) < 2*ink.MaxHighlightLines; i++ {
 		words := lines[i]
@@ -33,9 +34,11 @@ func snapToWords(t protocol.PageText, a, b ink.Point) []ink.Point {
 		if first > last {
 			continue
 		}
+
 		box := enclosingBox(words[first : last+1])
 		out = append(out, ink.Point{X: box.MinX, Y: box.MinY}, ink.Point{X: box.MaxX, Y: box.MaxY})
 	}
+
 	return out
 }
 
@@ -54,6 +57,7 @@ func wordBoxes(t protocol.PageText) [][]ink.Box {
 			out = append(out, words)
 		}
 	}
+
 	return out
 }
 
@@ -67,6 +71,7 @@ func enclosingBox(words []ink.Box) ink.Box {
 			MaxY: max(box.MaxY, w.MaxY),
 		}
 	}
+
 	return box
 }
 
@@ -77,11 +82,13 @@ func lineAt(lines [][]ink.Box, p ink.Point) int {
 	if best < 0 {
 		return best
 	}
+
 	column := enclosingBox(lines[best])
 	least := math.Inf(1)
 	if distanceToRange(p.Y, column.MinY, column.MaxY) == 0 {
 		return best
 	}
+
 	for i, words := range lines {
 		box := enclosingBox(words)
 		isCandidate := distanceToRange(p.Y, box.MinY, box.MaxY) == 0 && box.MinX < column.MaxX && column.MinX < box.MaxX
@@ -90,6 +97,7 @@ func lineAt(lines [][]ink.Box, p ink.Point) int {
 			least = d
 		}
 	}
+
 	return best
 }
 
@@ -107,6 +115,7 @@ func nearestLine(lines [][]ink.Box, p ink.Point) int {
 			}
 		}
 	}
+
 	return best
 }
 
@@ -119,6 +128,7 @@ func nearestWord(words []ink.Box, x float64) int {
 			least = d
 		}
 	}
+
 	return best
 }
 
@@ -131,6 +141,7 @@ func NewTextHighlight(settings annotations.PenSettings, target annotations.Strok
 	for _, box := range lines {
 		corners = append(corners, ink.Point{X: box.MinX, Y: box.MinY}, ink.Point{X: box.MaxX, Y: box.MaxY})
 	}
+
 	s = ink.Stroke{
 		ID:      annotations.NewStrokeID(),
 		Page:    target.Page,
@@ -141,6 +152,7 @@ func NewTextHighlight(settings annotations.PenSettings, target annotations.Strok
 	if s.Ink, err = ink.Pack(corners, false); err != nil {
 		return s, err
 	}
+
 	return s.Normalize()
 }
 

@@ -16,6 +16,7 @@ func TestHighlightEndsOnTheLineThatThePenIsLevelWith(t *testing.T) {
 		}
 		return l
 	}
+
 	// The left column has a full line and a short one. The right column has a gap beside the short one.
 	page := protocol.PageText{Lines: []protocol.TextLine{line(50, 100, 6), line(50, 120, 2), line(320, 100, 6), line(320, 150, 6)}}
 	for name, c := range map[string]struct {

@@ -101,6 +101,7 @@ func (t *tileCache) runPendingRemovals(generation int) {
 			left = append(left, d)
 		}
 	}
+
 	t.pendingRemovals = left
 }
 
@@ -129,6 +130,7 @@ func (t *tileCache) applyChanges(added, changed []ink.Stroke, onDrawn func()) {
 		onDrawn()
 		return
 	}
+
 	t.invalidate(append(changed, added...))
 	t.pendingRemovals = append(t.pendingRemovals, pendingLiveStrokeRemoval{t.latestJobSequenceNumber + 1, onDrawn})
 }
@@ -151,13 +153,16 @@ func diffStrokes(old, current []ink.Stroke) (added, changed []ink.Stroke) {
 	for same < len(old) && same < len(current) && old[same].ID == current[same].ID && old[same].Ink == current[same].Ink {
 		same++
 	}
+
 	if same == len(old) {
 		return current[same:], nil
 	}
+
 	was := make(map[string]string, len(old)-same) // the points of each ID
 	for _, s := range old[same:] {
 		was[s.ID] = s.Ink
 	}
+
 	is := make(map[string]string, len(current)-same)
 	for _, s := range current[same:] {
 		is[s.ID] = s.Ink
@@ -165,11 +170,13 @@ func diffStrokes(old, current []ink.Stroke) (added, changed []ink.Stroke) {
 			changed = append(changed, s)
 		}
 	}
+
 	for _, s := range old[same:] {
 		if is[s.ID] != s.Ink {
 			changed = append(changed, s)
 		}
 	}
+
 	return nil, changed
 }
 
@@ -196,15 +203,18 @@ func (t *tileCache) invalidate(strokes []ink.Stroke) {
 	if len(strokes) == 0 {
 		return
 	}
+
 	t.cancelJob()
 	isTouched := func(at image.Point, scale float64) bool {
 		return len(strokes) > maxCompared || slices.ContainsFunc(strokes, func(s ink.Stroke) bool {
 			return pixelBounds(t.rasterizer.strokeBounds(s), scale).Overlaps(tileArea(at, tileSize))
 		})
 	}
+
 	for at, tl := range t.tiles {
 		tl.stale = tl.stale || isTouched(at, t.scale)
 	}
+
 	maps.DeleteFunc(t.tilesAtNextScale, func(at image.Point, _ *tile) bool { return isTouched(at, t.nextScale) })
 }
 
@@ -214,6 +224,7 @@ func (tl *tile) show(in *fyne.Container, rotate func(*image.RGBA) *image.RGBA) {
 		tl.discard()
 		return
 	}
+
 	r := tl.pixels.Rect
 	whole := rotate(&image.RGBA{Pix: tl.pixels.Pix, Stride: tl.pixels.Stride, Rect: r.Sub(r.Min)})
 	if tl.canvasImage == nil {
@@ -221,6 +232,7 @@ func (tl *tile) show(in *fyne.Container, rotate func(*image.RGBA) *image.RGBA) {
 		tl.canvasImage.ScaleMode = fastScaleMode()
 		in.Objects = append(in.Objects, tl.canvasImage)
 	}
+
 	tl.canvasImage.Image = whole
 	tl.canvasImage.Hidden = false
 	tl.canvasImage.Refresh()
@@ -258,6 +270,7 @@ func (t *tileCache) onTile(result tileResult) {
 	if result.jobSequenceNumber != t.latestJobSequenceNumber {
 		return
 	}
+
 	tl := &tile{pixels: result.img}
 	if t.tilesAtNextScale != nil {
 		t.tilesAtNextScale[result.tileCoord] = tl
@@ -268,6 +281,7 @@ func (t *tileCache) onTile(result tileResult) {
 		t.tiles[result.tileCoord] = tl
 		tl.show(t.container, t.rotateImage)
 	}
+
 	if result.isLastOfJob {
 		t.finishRasterJob()
 	}
@@ -287,6 +301,7 @@ func (t *tileCache) finishRasterJob() {
 			tl.show(t.container, t.rotateImage)
 		}
 	}
+
 	t.runPendingRemovals(t.latestJobSequenceNumber)
 }
 
@@ -303,18 +318,22 @@ func (t *tileCache) requestTiles(scale float64, pageBounds, visible image.Rectan
 		t.nextScale = scale // back to the previous scale
 		t.cancelJob()
 	}
+
 	have := t.tiles
 	if t.tilesAtNextScale != nil {
 		have = t.tilesAtNextScale
 	}
+
 	inView := tilesOverlapping(visible.Intersect(pageBounds), tileSize)
 	t.evictOffscreenTiles(inView)
+
 	var missing []image.Point
 	for _, at := range inView {
 		if tl := have[at]; tl == nil || tl.stale {
 			missing = append(missing, at)
 		}
 	}
+
 	if len(missing) == 0 {
 		if t.tilesAtNextScale != nil {
 			t.finishRasterJob()
@@ -324,12 +343,15 @@ func (t *tileCache) requestTiles(scale float64, pageBounds, visible image.Rectan
 		}
 		return
 	}
+
 	if t.jobRunning && !slices.ContainsFunc(missing, func(at image.Point) bool { return !slices.Contains(t.tilesOfJob, at) }) {
 		return
 	}
+
 	t.latestJobSequenceNumber++
 	t.jobRunning = true
 	t.tilesOfJob = missing
+
 	t.rasterizer.submit(rasterJob{
 		sequenceNumber: t.latestJobSequenceNumber,
 		pixelsPerPoint: scale,
@@ -350,17 +372,20 @@ func (t *tileCache) evictOffscreenTiles(inView []image.Point) {
 	if t.tilesAtNextScale != nil || len(inView) == 0 || len(t.tiles) <= maxOffscreenTiles+len(inView) {
 		return
 	}
+
 	middle := inView[0] // the central tile is listed first
 	far := func(p image.Point) int {
 		d := p.Sub(middle)
 		return d.X*d.X + d.Y*d.Y
 	}
+
 	var out []image.Point
 	for at := range t.tiles {
 		if !slices.Contains(inView, at) {
 			out = append(out, at)
 		}
 	}
+
 	slices.SortFunc(out, func(a, b image.Point) int { return far(b) - far(a) })
 	for _, at := range out[:max(len(out)-maxOffscreenTiles, 0)] {
 		if p := t.tiles[at].canvasImage; p != nil {

@@ -43,6 +43,7 @@ func TestTilesMatchStrokesThatHaveMoved(t *testing.T) {
 func (d *fixture) assertTilesMatchStrokes(t *testing.T) {
 	t.Helper()
 	d.waitUntilIdle()
+
 	want := append(d.model.Shared.StrokesOnPage(1), d.model.Private.StrokesOnPage(1)...)
 	scale := d.tiles.scale
 	for at, tl := range d.tiles.tiles {
@@ -50,9 +51,11 @@ func (d *fixture) assertTilesMatchStrokes(t *testing.T) {
 		for _, s := range want {
 			new(brush).draw(img, scale, s, d.tiles.page.Read(img.Rect))
 		}
+
 		if tl.pixels == nil {
 			tl.pixels = image.NewRGBA(img.Rect)
 		}
+
 		for y := img.Rect.Min.Y; y < img.Rect.Max.Y; y++ {
 			for x := img.Rect.Min.X; x < img.Rect.Max.X; x++ {
 				if colorDistance(img.RGBAAt(x, y), tl.pixels.RGBAAt(x, y)) > 3 {
@@ -75,6 +78,7 @@ func TestEmptiedTileCanBeDrawnOnAgain(t *testing.T) {
 		if !shown(image.Point{}) {
 			t.Fatal("the stroke is not to be seen")
 		}
+
 		id := d.model.Private.StrokesOnPage(1)[0].ID
 		d.model.Private = d.model.Private.Apply(ink.StrokesErased{IDs: []string{id}}, "me", time.Time{})
 		d.Show(d.model)

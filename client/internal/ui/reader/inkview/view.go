@@ -99,11 +99,13 @@ func New(page *pageview.PageView, callbacks Callbacks) *View {
 		savedLiveStrokes: map[string]*liveStroke{},
 		now:              time.Now,
 	}
+
 	v.container = container.NewWithoutLayout(v.tileLayer, v.liveLayer)
 	for i := range v.indicatorLayers {
 		v.indicatorLayers[i] = container.NewWithoutLayout()
 		v.container.Add(v.indicatorLayers[i])
 	}
+
 	v.tiles = newTileCache(v.tileLayer, v.onTilesChanged)
 	page.SetOverlay(v)
 	return v
@@ -114,16 +116,19 @@ func (v *View) Close() {
 	if v.closed {
 		return
 	}
+
 	v.closed = true
 	for _, t := range []*time.Timer{v.laserFadeTimer, v.redrawTimer, v.changeTimer} {
 		if t != nil {
 			t.Stop()
 		}
 	}
+
 	switch v.gesture.(type) {
 	case *freehandGesture, *shapeGesture:
 		v.cancelGesture() // a browser shows the stroke outside the view
 	}
+
 	v.gesture = nil
 	v.tiles.close()
 }
@@ -179,11 +184,13 @@ func (v *View) Show(state annotations.InkView) {
 	if v.closed {
 		return
 	}
+
 	tool := v.inkState.Pen.Tool
 	v.inkState = state
 	if state.Pen.Tool != tool {
 		v.ClearSelection()
 	}
+
 	v.update()
 }
 
@@ -193,6 +200,7 @@ func (v *View) update() {
 	if page == 0 || page != v.inkState.Target.Page {
 		page = 0
 	}
+
 	target := v.inkState.Target
 	target.IsShared = false
 	if page != v.pageNumber || target != v.target {
@@ -206,6 +214,7 @@ func (v *View) update() {
 		v.tiles.strokes = nil
 		v.layers = [2]ink.Layer{}
 	}
+
 	now := [2]ink.Layer{v.inkState.Shared, v.inkState.Private}
 	if page != 0 && !(now[0].IsCopyOf(v.layers[0]) && now[1].IsCopyOf(v.layers[1])) {
 		was := v.layers
@@ -214,6 +223,7 @@ func (v *View) update() {
 			v.mergeLayers(done)
 		}
 	}
+
 	v.showRemoteStrokes()
 	v.drawNoteHandles()
 	v.drawChange()
@@ -239,6 +249,7 @@ func (v *View) mergeLayers(onDrawn func()) {
 		onDrawn()
 		return
 	}
+
 	strokes := append(v.layers[0].StrokesOnPage(v.pageNumber), v.layers[1].StrokesOnPage(v.pageNumber)...)
 	if len(v.erasedStrokeIDs)+len(v.erasedStrokeFragments) > 0 {
 		kept := strokes[:0]
@@ -249,6 +260,7 @@ func (v *View) mergeLayers(onDrawn func()) {
 		}
 		strokes = append(kept, v.erasedStrokeFragments...)
 	}
+
 	v.tiles.setStrokes(strokes, onDrawn)
 }
 
@@ -258,6 +270,7 @@ func (v *View) appendNewStrokes(previous [2]ink.Layer, onDrawn func()) bool {
 	if v.pageNumber == 0 || len(v.erasedStrokeIDs)+len(v.erasedStrokeFragments) > 0 {
 		return false
 	}
+
 	var added []ink.Stroke
 	for i, l := range v.layers {
 		came, went, top := l.ChangesSince(previous[i], v.pageNumber)
@@ -266,6 +279,7 @@ func (v *View) appendNewStrokes(previous [2]ink.Layer, onDrawn func()) bool {
 		}
 		added = append(added, came...)
 	}
+
 	v.tiles.appendStrokes(added, onDrawn)
 	return true
 }
@@ -280,6 +294,7 @@ func (v *View) newLiveStrokeCleanup() func() {
 			delete(v.liveStrokes, id)
 		}
 	}
+
 	return func() {
 		for id, w := range done {
 			delete(v.savedLiveStrokes, id)
@@ -305,12 +320,14 @@ func (v *View) showRemoteStrokes() {
 		if l.Stroke.Page != v.pageNumber || v.hasStroke(id) {
 			continue
 		}
+
 		there[id] = true
 		w := v.liveStrokes[id]
 		if w == nil {
 			w = newLiveStroke(l.Stroke, newTileSurface(v), v.placement)
 			v.liveStrokes[id] = w
 		}
+
 		switch {
 		case l.Stroke.Tool.IsCurved() && len(l.Points) > len(w.points) && isPrefix(w.points, l.Points):
 			w.addPoints(l.Points[len(w.points):]...)
@@ -318,6 +335,7 @@ func (v *View) showRemoteStrokes() {
 			w.setPoints(append([]ink.Point(nil), l.Points...))
 		}
 	}
+
 	for id, w := range v.liveStrokes {
 		if !there[id] {
 			delete(v.liveStrokes, id)
@@ -339,16 +357,19 @@ func (v *View) SetPlacement(placement pageview.Placement) {
 	if v.closed {
 		return
 	}
+
 	if placement.ColorMode != v.placement.ColorMode || placement.Rotation != v.placement.Rotation || paperOf(placement) != v.Paper() {
 		v.tiles.brush.colorMode = placement.ColorMode
 		v.tiles.rotateImage = placement.Rotate
 		v.tiles.clear()
 	}
+
 	moved := placement.ColorMode != v.placement.ColorMode || placement.Rotation != v.placement.Rotation ||
 		placement.Page != v.placement.Page || placement.X != v.placement.X || placement.Y != v.placement.Y ||
 		placement.Zoom != v.placement.Zoom || placement.PixelsPerUnit != v.placement.PixelsPerUnit ||
 		placement.ViewSize != v.placement.ViewSize ||
 		placement.Pixels != v.placement.Pixels
+
 	v.placement = placement
 	v.tiles.setPage(placement.Pixels)
 	if moved {
@@ -358,12 +379,15 @@ func (v *View) SetPlacement(placement pageview.Placement) {
 				w.setPlacement(v.placement)
 			}
 		}
+
 		if v.gesture != nil {
 			v.gesture.reposition()
 		}
+
 		v.placeLaser()
 		v.drawSelectionBox()
 	}
+
 	v.update()
 }
 
@@ -391,20 +415,24 @@ func (v *View) scheduleTileRequest() {
 		v.tileLayer.Objects = nil
 		return
 	}
+
 	scale := pixelsPerPoint(v.placement)
 	if v.tiles.scale != 0 && v.tiles.scale != scale && v.tiles.nextScale != scale {
 		pause := v.placement.RenderPause
 		if v.awaitedScale == scale && v.awaitedPause == pause {
 			return
 		}
+
 		v.awaitedScale = scale
 		v.awaitedPause = pause
 		if v.redrawTimer != nil {
 			v.redrawTimer.Stop()
 		}
+
 		v.redrawTimer = time.AfterFunc(pause, func() { mainthread.Do(v.requestTiles) })
 		return
 	}
+
 	v.requestTiles()
 }
 
@@ -439,15 +467,18 @@ func (v *View) placeLaser() {
 	if v.laserFadeTimer != nil {
 		v.laserFadeTimer.Stop()
 	}
+
 	v.clearIndicator(laserIndicator)
 	if v.laser == nil || v.placement.Page == 0 || v.pageNumber == 0 {
 		return
 	}
+
 	old := v.now().Sub(v.laser.UpdatedAt)
 	left := float32(1 - float64(old-laserFadeDelay)/float64(laserFadeDuration))
 	if left <= 0 {
 		return
 	}
+
 	left = min(left, 1)
 	at := v.placement.ToView(v.laser.X, v.laser.Y)
 	for _, ring := range []struct{ r, a float32 }{{2.6, 0.18}, {1.7, 0.35}, {1, 1}} {
@@ -455,10 +486,12 @@ func (v *View) placeLaser() {
 		c.A = uint8(255 * ring.a * left)
 		v.addCircle(laserIndicator, at, theme.Scaled(laserRadius)*ring.r, c, color.Transparent, 0)
 	}
+
 	next := 60 * time.Millisecond
 	if old < laserFadeDelay {
 		next = max(laserFadeDelay-old, time.Millisecond)
 	}
+
 	v.laserFadeTimer = time.AfterFunc(next, func() { mainthread.Do(v.fadeLaser) })
 }
 

@@ -44,12 +44,14 @@ func (fakeLinedPageSource) Tile(ctx context.Context, _, width, x, y int) (*image
 func renderLinedPage(width int, part image.Rectangle) *image.RGBA {
 	out := image.NewRGBA(image.Rect(0, 0, part.Dx(), part.Dy()))
 	draw.Draw(out, out.Rect, image.White, image.Point{}, draw.Src)
+
 	s := float64(width) / 595
 	for i := range 20 {
 		y := 100 + 30*float64(i)
 		r := image.Rect(int(80*s), int(y*s), int(500*s), int((y+8)*s)).Sub(part.Min)
 		draw.Draw(out, r, image.NewUniform(color.Gray{90}), image.Point{}, draw.Src)
 	}
+
 	return out
 }
 
@@ -80,6 +82,7 @@ func newFixture(t testing.TB, size fyne.Size) *fixture {
 		Target: annotations.StrokeDestination{Layer: meeting.LayerID{Item: "i", Document: "d"}, Page: 1, Version: 1},
 		Pen:    annotations.PenSettings{Tool: annotations.ToolPen, Colour: 0, Width: 1, HighlighterWidth: 1},
 	}
+
 	d.View = New(d.page, Callbacks{
 		OnStroke: func(to annotations.StrokeDestination, s ink.Stroke) {
 			s.Page, s.Version = to.Page, to.Version
@@ -111,6 +114,7 @@ func newFixture(t testing.TB, size fyne.Size) *fixture {
 			d.laserUpdateLog = append(d.laserUpdateLog, fmt.Sprintf("%.0f %.0f %t", x, y, off))
 		},
 	})
+
 	d.window = test.NewWindow(d.page)
 	d.window.SetPadded(false)
 	d.window.Resize(size)
@@ -118,12 +122,14 @@ func newFixture(t testing.TB, size fyne.Size) *fixture {
 	d.SetFingerWrites(true)
 	d.Show(d.model)
 	d.waitUntilIdle()
+
 	t.Cleanup(func() {
 		d.Close()
 		d.page.Close()
 		d.window.Close()
 		restore()
 	})
+
 	return d
 }
 
@@ -157,6 +163,7 @@ func (f *fixture) sendEvent(kind pointer.Kind, phase pointer.EventPhase, x, y fl
 	f.eventTime += 8 * time.Millisecond
 	at := f.View.placement
 	p := fyne.NewPos(at.X+float32(x)*at.Zoom, at.Y+float32(y)*at.Zoom)
+
 	f.View.HandlePointer(pointer.Event{
 		ID:       1,
 		Kind:     kind,
@@ -177,6 +184,7 @@ func (f *fixture) draw(kind pointer.Kind, points ...[2]float64) {
 		}
 		f.sendEvent(kind, phase, p[0], p[1])
 	}
+
 	last := points[len(points)-1]
 	f.sendEvent(kind, pointer.Up, last[0], last[1])
 	f.eventTime += 500 * time.Millisecond
@@ -231,10 +239,12 @@ func (f *fixture) drawWithEveryTool() {
 	}}
 	f.draw(pointer.KindMouse, [2]float64{230, 314}, [2]float64{150, 343})
 	s := ink.Stroke{ID: "note", Page: 1, Version: 1, Tool: ink.Note, Width: 1, Text: "Đề nghị thẩm định lại số liệu quý III"}
+
 	s, err := notetext.Fit(s, 100, 370, 140, f.Paper().Bounds())
 	if err != nil {
 		f.t.Fatal("no note")
 	}
+
 	f.callbacks.OnStroke(f.model.Target, s)
 }
 
@@ -247,6 +257,7 @@ func TestGoldenImages(t *testing.T) {
 	if len(d.savedStrokes) != 9 {
 		t.Fatalf("%d strokes", len(d.savedStrokes))
 	}
+
 	d.assertGolden(t, "everything")
 	d.page.ZoomBy(2.2)
 	d.page.ScrollTo(90)
@@ -263,6 +274,7 @@ func TestLiveStrokeIsShown(t *testing.T) {
 	d := newFixture(t, fyne.NewSize(700, 560))
 	d.page.SetFitMode(pageview.FitWidth)
 	d.waitUntilIdle()
+
 	for i, p := range wavePoints(90, 150, 300, 30) {
 		phase := pointer.Move
 		if i == 0 {
@@ -270,6 +282,7 @@ func TestLiveStrokeIsShown(t *testing.T) {
 		}
 		d.sendEvent(pointer.KindMouse, phase, p[0], p[1])
 	}
+
 	d.model.LiveStrokes = []session.LiveStroke{
 		{
 			Stroke: ink.Stroke{ID: "o1", Page: 1, Version: 1, Tool: ink.Pen, Colour: 1, Width: 2},
@@ -284,6 +297,7 @@ func TestLiveStrokeIsShown(t *testing.T) {
 			Points: []ink.Point{newPoint(0, 0), newPoint(400, 400)},
 		},
 	}
+
 	d.model.Laser = &session.LaserPointer{X: 450, Y: 200, UpdatedAt: d.now()}
 	fixed := d.now()
 	d.now = func() time.Time { return fixed }
@@ -298,14 +312,17 @@ func TestTapDrawsDotAndDragKeepsEndpoints(t *testing.T) {
 	if len(d.savedStrokes) != 2 {
 		t.Fatalf("%d strokes", len(d.savedStrokes))
 	}
+
 	dot, _ := ink.Unpack(d.savedStrokes[0].Ink)
 	if len(dot) != 1 || math.Hypot(dot[0].X-100, dot[0].Y-100) > 0.1 {
 		t.Errorf("a tap became %v", dot)
 	}
+
 	line, _ := ink.Unpack(d.savedStrokes[1].Ink)
 	if a, b := line[0], line[len(line)-1]; math.Hypot(a.X-50, a.Y-300) > 0.1 || math.Hypot(b.X-400, b.Y-310) > 0.1 {
 		t.Errorf("a fast stroke goes from %v to %v", a, b)
 	}
+
 	d.runUntil("nothing wet is left", func() bool { return len(d.liveLayer.Objects) == 0 })
 }
 
@@ -323,20 +340,24 @@ func TestTwoFingersMoveThePageAndDrawNothing(t *testing.T) {
 			Time:     d.eventTime,
 		})
 	}
+
 	send(1, pointer.Down, 100, 100)
 	send(1, pointer.Move, 103, 100)
 	if len(d.liveLayer.Objects) != 1 {
 		t.Fatal("one finger does not write")
 	}
+
 	left := send(2, pointer.Down, 200, 200)
 	if len(left) != 2 || len(d.liveLayer.Objects) != 0 {
 		t.Errorf("two fingers: %d events for the page, %d strokes", len(left), len(d.liveLayer.Objects))
 	}
+
 	send(2, pointer.Up, 220, 220)
 	send(1, pointer.Up, 103, 100)
 	if len(d.savedStrokes) != 0 {
 		t.Error("something was drawn")
 	}
+
 	d.SetFingerWrites(false)
 	if left := send(3, pointer.Down, 50, 50); len(left) != 1 {
 		t.Error("while reading the page does not get the finger")
@@ -356,6 +377,7 @@ func TestPageTurnEndsStroke(t *testing.T) {
 	if len(d.savedStrokes) != 1 || d.savedTargets[0].Page != 1 {
 		t.Fatalf("%d strokes, to %v", len(d.savedStrokes), d.savedTargets)
 	}
+
 	points, _ := ink.Unpack(d.savedStrokes[0].Ink)
 	if last := points[len(points)-1]; math.Hypot(last.X-150, last.Y-120) > 0.1 {
 		t.Errorf("it ends at %v", last)
@@ -371,10 +393,12 @@ func TestLongStrokeIsSplit(t *testing.T) {
 	for i := range 9000 {
 		way = append(way, [2]float64{300 + 100*math.Cos(float64(i)/40), 400 + 100*math.Sin(float64(i)/37)})
 	}
+
 	d.draw(pointer.KindPen, way...)
 	if len(d.savedStrokes) != 3 {
 		t.Fatalf("%d strokes", len(d.savedStrokes))
 	}
+
 	for i, s := range d.savedStrokes {
 		if _, err := s.Normalize(); err != nil {
 			t.Errorf("piece %d: %v", i, err)
@@ -382,6 +406,7 @@ func TestLongStrokeIsSplit(t *testing.T) {
 		if i == 0 {
 			continue
 		}
+
 		before, _ := ink.Unpack(d.savedStrokes[i-1].Ink)
 		now, _ := ink.Unpack(s.Ink)
 		if a, b := before[len(before)-1], now[0]; math.Hypot(a.X-b.X, a.Y-b.Y) > 0.1 {
@@ -396,30 +421,37 @@ func TestErasersAndLasso(t *testing.T) {
 	d.draw(pointer.KindMouse, [2]float64{100, 200}, [2]float64{300, 200}, [2]float64{500, 200})
 	d.selectTool(annotations.ToolPartialEraser)
 	d.draw(pointer.KindMouse, [2]float64{300, 150}, [2]float64{300, 230})
+
 	page := d.model.Private.StrokesOnPage(1)
 	if len(page) != 3 {
 		t.Fatalf("after rubbing a part: %d strokes", len(page))
 	}
+
 	d.selectTool(annotations.ToolEraser)
 	d.draw(pointer.KindMouse, [2]float64{200, 60}, [2]float64{200, 130})
 	if n := len(d.model.Private.StrokesOnPage(1)); n != 2 {
 		t.Fatalf("after erasing a stroke: %d strokes", n)
 	}
+
 	d.selectTool(annotations.ToolLasso)
 	d.draw(pointer.KindMouse, [2]float64{90, 190}, [2]float64{310, 190}, [2]float64{310, 215}, [2]float64{90, 215})
 	if d.SelectedStrokeCount() != 1 {
 		t.Fatalf("the lasso holds %d", d.SelectedStrokeCount())
 	}
+
 	d.draw(pointer.KindMouse, [2]float64{200, 200}, [2]float64{200, 300})
 	moved := d.selectedStrokes[0]
+
 	points, _ := ink.Unpack(moved.Ink)
 	if math.Abs(points[0].Y-300) > 0.2 {
 		t.Errorf("moved to %v", points[0])
 	}
+
 	d.DeleteSelection()
 	if n := len(d.model.Private.StrokesOnPage(1)); n != 1 || d.SelectedStrokeCount() != 0 {
 		t.Errorf("after taking it away: %d strokes, %d held", n, d.SelectedStrokeCount())
 	}
+
 	d.selectTool(annotations.ToolNote)
 	d.draw(pointer.KindMouse, [2]float64{100, 500})
 	d.selectTool(annotations.ToolLaser)
@@ -435,6 +467,7 @@ func TestOnlySharedStrokesAreSentLive(t *testing.T) {
 	if len(d.liveStrokeUpdateLog) != 0 {
 		t.Fatalf("a private stroke was told: %v", d.liveStrokeUpdateLog)
 	}
+
 	d.model.Target.IsShared = true
 	d.Show(d.model)
 	d.draw(pointer.KindMouse, [2]float64{100, 200}, [2]float64{120, 200}, [2]float64{140, 200})
@@ -452,6 +485,7 @@ func TestLaserFades(t *testing.T) {
 	if len(d.indicatorLayers[laserIndicator].Objects) == 0 {
 		t.Fatal("not seen")
 	}
+
 	now = now.Add(2 * time.Second)
 	d.runUntil("it has faded", func() bool { return len(d.indicatorLayers[laserIndicator].Objects) == 0 })
 }

@@ -51,6 +51,7 @@ func (v *allPage) loadMore() {
 	if v.data.IsLoading {
 		return
 	}
+
 	v.data.IsLoading = true
 	v.data.ErrorCode = ""
 	v.Library.Notes(v.data.Next, func(next library.NoteList, err error) {
@@ -108,9 +109,11 @@ func (v *allPage) Draw() fyne.CanvasObject {
 	if v.data.CachedOnly {
 		objects = append(objects, widget.NewBanner(widget.BannerOffline, i18n.T("library.notes_cached"), "", nil))
 	}
+
 	for _, m := range v.data.Meetings {
 		objects = append(objects, v.buildMeeting(m))
 	}
+
 	switch {
 	case v.data.ErrorCode != "":
 		objects = append(objects, widget.NewBanner(widget.BannerError, i18n.Refusal(v.data.ErrorCode), i18n.T("common.retry"), v.loadMore))
@@ -121,6 +124,7 @@ func (v *allPage) Draw() fyne.CanvasObject {
 	case len(v.data.Meetings) == 0:
 		objects = append(objects, emptyState(nil))
 	}
+
 	return v.Shell.ListPage(widget.PageHeader{Title: v.Title()}, agenda.Status{}, v.pictures.scroll, objects...)
 }
 
@@ -131,6 +135,7 @@ func (v *allPage) buildMeeting(m protocol.MeetingNotes) fyne.CanvasObject {
 	if meeting.IsShelfID(id) {
 		title = display.ShelfTitle(id != meeting.SharedShelfID)
 	}
+
 	if l := v.opened[id]; l != nil {
 		body := secondary("common.loading")
 		if l.summary.IsLoaded {
@@ -138,6 +143,7 @@ func (v *allPage) buildMeeting(m protocol.MeetingNotes) fyne.CanvasObject {
 		}
 		return widget.WithPadding(0, 6, widget.Column(theme.Gap, widget.NewText(title, widget.StyleHeading), body))
 	}
+
 	data := widget.CardData{
 		Badge:       widget.Badge{Icon: icons.NotebookPen},
 		Title:       title,
@@ -147,6 +153,7 @@ func (v *allPage) buildMeeting(m protocol.MeetingNotes) fyne.CanvasObject {
 	if m.Pages > 0 {
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.N("agenda.pages", m.Pages), widget.ChipNeutral)}
 	}
+
 	return widget.NewCard(data, func() {
 		v.open(id)
 		v.Shell.Update()

@@ -25,6 +25,7 @@ func (l *list) saveActions() []fyne.CanvasObject {
 	if l.Shell.Options.SaveFile == nil || !slices.ContainsFunc(l.summary.Items, func(i notesummary.Item) bool { return !i.IsEmpty() }) {
 		return nil
 	}
+
 	b := widget.NewButton(i18n.T("summary.save"), widget.ButtonTinted, func() {
 		l.isSavingPDF = true
 		pane.Fetch(l.Shell.Host, protocol.GetNoteSummary.At(l.meetingID), func(file protocol.File, err error) {
@@ -36,6 +37,7 @@ func (l *list) saveActions() []fyne.CanvasObject {
 		})
 		l.Shell.Update()
 	}).WithIcon(icons.Download)
+
 	b.SetEnabled(!l.isSavingPDF)
 	return []fyne.CanvasObject{b}
 }
@@ -46,10 +48,12 @@ func (l *list) exportAllButton() fyne.CanvasObject {
 	if d := fyne.CurrentDevice(); d.IsMobile() || d.IsBrowser() {
 		return nil
 	}
+
 	label := i18n.T("ink.take_all")
 	if t := l.exportProgress; t != nil {
 		label = i18n.T("ink.taking_all", min(t.AttemptedCount+1, max(t.TotalCount, 1)), max(t.TotalCount, 1))
 	}
+
 	b := widget.NewButton(label, widget.ButtonPlain, l.chooseFolder).WithIcon(icons.Download)
 	b.SetEnabled(l.exportProgress == nil)
 	return b
@@ -69,9 +73,11 @@ func (l *list) exportAll(folder exportFolder) {
 	if l.exportProgress != nil {
 		return
 	}
+
 	a := l.Area
 	l.exportProgress = &annotations.DownloadProgress{}
 	a.Shell.Redraw()
+
 	a.Notes.DownloadAll(l.meetingID, folder, func(t annotations.DownloadProgress) {
 		mainthread.DoAfterTap(func() {
 			l.exportProgress = &t
@@ -93,11 +99,13 @@ func exportSummary(progress annotations.DownloadProgress) string {
 	if progress.TotalCount == 0 {
 		return i18n.Refusal(progress.ErrorCode)
 	}
+
 	const limit = 3
 	failed := progress.FailedTitles
 	if len(failed) > limit {
 		failed = append(failed[:limit:limit], "…")
 	}
+
 	return i18n.T(
 		"ink.taken_some",
 		progress.SavedCount(),
@@ -121,21 +129,26 @@ func (d exportFolder) Create(name string) (annotations.OutputFile, error) {
 		if n > 1 {
 			name = fmt.Sprintf("%s (%d)%s", stem, n, extension)
 		}
+
 		at, err := storage.Child(d.URI, name)
 		if err != nil {
 			return nil, err
 		}
+
 		if exists, err := storage.Exists(at); err != nil {
 			return nil, err
 		} else if exists {
 			continue
 		}
+
 		w, err := storage.Writer(at)
 		if err != nil {
 			return nil, err
 		}
+
 		return exportFile{w, at}, nil
 	}
+
 	return nil, fmt.Errorf("%d files already exist with a name like %s", maxFileNameAttempts, name)
 }
 

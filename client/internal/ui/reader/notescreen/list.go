@@ -53,6 +53,7 @@ func newList(a *Area, meetingID string, pictures *pictureLoader) *list {
 func (l *list) load() any {
 	old := l.pages
 	l.summary = l.Notes.Summary(l.meetingID)
+
 	l.pages = map[pageKey]*page{}
 	l.totalPages = 0
 	var listed []*page
@@ -63,17 +64,20 @@ func (l *list) load() any {
 				if l.totalPages > l.maxPages {
 					continue
 				}
+
 				key := pageKey{item.ID, noted.PageRef, d.IsConfidential || d.IsReplaced}
 				p := old[key]
 				if p == nil {
 					p = &page{pageKey: key}
 				}
+
 				p.setNotes(noted)
 				l.pages[key] = p
 				listed = append(listed, p)
 			}
 		}
 	}
+
 	l.loadText(listed)
 	return l.model()
 }
@@ -94,17 +98,21 @@ func (l *list) build() fyne.CanvasObject {
 		if item.IsEmpty() || listed >= l.maxPages && l.totalPages > l.maxPages {
 			continue
 		}
+
 		heading := widget.StyleCardTitle
 		heading.MaxLines = 2
+
 		objects = append(objects, widget.NewText(itemHeading(item), heading))
 		if item.SpeakingNote != "" {
 			objects = append(objects, l.speakingNoteCard(item))
 		}
+
 		for _, d := range item.Documents {
 			objects = append(objects, l.buildDocument(item.ID, d)...)
 			listed = listed + len(d.Pages)
 		}
 	}
+
 	return l.withActions(objects)
 }
 
@@ -112,27 +120,33 @@ func (l *list) build() fyne.CanvasObject {
 func (l *list) withActions(objects []fyne.CanvasObject) fyne.CanvasObject {
 	var write *widget.Button
 	above := widget.NewWrappingRow(8)
+
 	below := widget.NewWrappingRow(8)
 	if l.isPanel {
 		above = below
 	}
+
 	if l.summary.OffersSpeakingNotes && len(l.summary.Items) > 0 {
 		write = widget.NewButton(i18n.T("summary.speaking_write"), widget.ButtonTinted, l.chooseItemToSpeakOn).WithIcon(icons.Pencil)
 		above.Add(write)
 	}
+
 	if len(objects) == 0 {
 		return emptyState(write)
 	}
+
 	if !l.isPanel {
 		above.Objects = append(above.Objects, l.saveActions()...)
 		objects = slices.Insert(objects, 0, fyne.CanvasObject(above))
 	}
+
 	if l.totalPages > l.maxPages {
 		objects = append(objects, l.moreButton(func() { l.maxPages += pagesPerStep }))
 	}
 	if b := l.exportAllButton(); b != nil && l.totalPages > 0 {
 		below.Add(b)
 	}
+
 	return widget.Column(theme.Gap, append(objects, below)...)
 }
 
@@ -168,15 +182,19 @@ func (l *list) buildDocument(item meeting.ItemID, d notesummary.Document) []fyne
 			}
 		}
 	}
+
 	if len(rows) == 0 {
 		return nil
 	}
+
 	style := widget.StyleSecondary
 	style.MaxLines = 2
+
 	title := widget.Column(2, widget.NewText(cmp.Or(d.Title, i18n.T("summary.replaced")), style))
 	if d.IsConfidential {
 		title.Add(secondary("summary.confidential"))
 	}
+
 	return []fyne.CanvasObject{title, widget.NewTightPanel(widget.Column(0, rows[1:]...))}
 }
 
@@ -187,6 +205,7 @@ func (l *list) buildEntry(d notesummary.Document, p *page, e *entry) fyne.Canvas
 			parts = append(parts, secondary(key, args...))
 		}
 	}
+
 	switch {
 	case e.Kind == notesummary.Bookmark:
 		parts = append(parts, withIcon(icons.Bookmark, "summary.bookmarked"))
@@ -197,17 +216,21 @@ func (l *list) buildEntry(d notesummary.Document, p *page, e *entry) fyne.Canvas
 	case e.Kind == notesummary.Highlight:
 		parts = append(parts, withIcon(icons.Highlighter, "summary.highlighted"))
 	}
+
 	addRemark(e.IsMachineRead, "reader.machine_read")
 	if e.Note != "" {
 		parts = append(parts, pane.Paragraphs(e.Note, widget.StyleBody))
 	}
+
 	addRemark(e.IsOnBlankPage, "summary.blank_page")
 	addRemark(p.notes.IsOnOldVersion, "summary.old_version", p.at.Version)
 	addRemark(!p.failedAt.IsZero() && (e.HasPicture() || e.Kind == notesummary.Highlight), "summary.not_loaded")
+
 	r := newRow(i18n.T("summary.page", p.at.Page), widget.Column(4, parts...), func() { l.openEntry(d, e) })
 	if e.HasPicture() {
 		r.pictured = e
 	}
+
 	return r
 }
 

@@ -85,15 +85,18 @@ func (l *list) loadText(pages []*page) {
 		if l.isLoadingText || !p.needsText() {
 			continue
 		}
+
 		load := &textLoad{page: p, err: errorByHash[p.notes.Hash]}
 		if load.err == nil {
 			load.doc, load.err = l.LoadDocument(l.meetingID, p.item, p.notes.Hash)
 		}
+
 		errorByHash[p.notes.Hash] = load.err
 		if load.doc != nil || load.err != nil {
 			loads = append(loads, load)
 		}
 	}
+
 	if len(loads) > 0 {
 		l.isLoadingText = true
 		go l.fetchText(loads)
@@ -103,12 +106,14 @@ func (l *list) loadText(pages []*page) {
 func (l *list) fetchText(loads []*textLoad) {
 	ctx, cancel := context.WithTimeout(context.Background(), loadTimeout)
 	defer cancel()
+
 	for _, load := range loads {
 		if load.err == nil {
 			load.wasReplaced = load.doc.WasTextReplaced(load.page.at.Page)
 			load.text, load.err = load.doc.Text(ctx, load.page.at.Page)
 		}
 	}
+
 	mainthread.DoAfterTap(func() {
 		for _, load := range loads {
 			if load.apply() {
@@ -124,6 +129,7 @@ func (l *list) fetchText(loads []*textLoad) {
 func (t *textLoad) apply() bool {
 	p := t.page
 	hadFailed := !t.page.failedAt.IsZero()
+
 	p.failedAt = (time.Time{})
 	if t.err != nil {
 		clock.UpdateAfter(retryDelay)
@@ -132,13 +138,16 @@ func (t *textLoad) apply() bool {
 			return false
 		}
 	}
+
 	p.doc = t.doc
 	p.content = (notesummary.Content{})
 	p.wasTextReplaced = t.wasReplaced
+
 	if t.doc != nil {
 		w, h := t.doc.PageSize(p.at.Page)
 		p.content = notesummary.Content{Width: float64(w), Height: float64(h), Text: t.text}
 	}
+
 	p.deriveEntries()
 	return true
 }

@@ -48,6 +48,7 @@ func (l *pictureLoader) update() {
 	var nearest *page
 	height := max(l.scroll.Size().Height, 1)
 	least := float32(loadDistance)
+
 	visitPictures(l.scroll.Content, -l.scroll.Offset.Y, func(e *entry, top, bottom float32) {
 		switch distance := max(-bottom, top-height, 0) / height; {
 		case distance > dropDistance && e.picture.Image != nil:
@@ -61,6 +62,7 @@ func (l *pictureLoader) update() {
 			}
 		}
 	})
+
 	l.isBusy = nearest != nil
 	if l.isBusy {
 		go l.draw(*nearest, slices.DeleteFunc(missing, func(e *entry) bool { return e.page != nearest }))
@@ -80,6 +82,7 @@ func visitPictures(o fyne.CanvasObject, y float32, visit func(e *entry, top, bot
 	case *widget.Panel:
 		children = o.Parts()
 	}
+
 	for _, child := range children {
 		visitPictures(child, y+child.Position().Y, visit)
 	}
@@ -89,6 +92,7 @@ func visitPictures(o fyne.CanvasObject, y float32, visit func(e *entry, top, bot
 func (l *pictureLoader) draw(p page, entries []*entry) {
 	ctx, cancel := context.WithTimeout(context.Background(), loadTimeout)
 	defer cancel()
+
 	var background image.Image
 	var retryAt time.Time
 	if p.doc != nil {
@@ -98,10 +102,12 @@ func (l *pictureLoader) draw(p page, entries []*entry) {
 			retryAt = time.Now().Add(retryDelay)
 		}
 	}
+
 	images := make([]*image.RGBA, len(entries))
 	for i, e := range entries {
 		images[i] = e.Draw(context.WithoutCancel(ctx), p.notes, p.content, background)
 	}
+
 	mainthread.Do(func() {
 		for i, e := range entries {
 			e.picture.Image = images[i]

@@ -60,6 +60,7 @@ func (r *row) contentBounds(width float32) (x, y, w, h float32) {
 	default:
 		x += theme.Scaled(labelWidth)
 	}
+
 	w = max(width-x-padding, 1)
 	return x, y, w, widget.HeightFor(r.content, w)
 }
@@ -81,6 +82,7 @@ func (r *row) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(r.content, x, y, w, h)
 		widget.PlaceFocusRing(ring, size)
 	}
+
 	minSize := func() fyne.Size { return fyne.NewSize(widget.MinWrapWidth, theme.ControlSize()) }
 	return render.NewRenderer(r, layout, minSize, func() { r.PaintFocusRing(ring, theme.CornerRadius) }, ring, r.label, r.content)
 }
@@ -121,6 +123,7 @@ func (p *picture) CreateRenderer() fyne.WidgetRenderer {
 		render.Place(p.entry.picture, pictureInset, pictureInset, size.Width, size.Height)
 		p.onLayout()
 	}
+
 	refresh := func() { render.StyleRect(frame, theme.PageBackground, theme.SeparatorColor, 1, pictureInset) }
 	return render.NewRenderer(p, layout, func() fyne.Size { return fyne.Size{} }, refresh, frame, p.entry.picture)
 }
@@ -149,8 +152,10 @@ func (q *quote) CreateRenderer() fyne.WidgetRenderer {
 		if red, _, _, _ := fynetheme.Color(theme.CardBackground).RGBA(); red < 0x8000 {
 			fill.A = 0x30 // light text keeps its contrast
 		}
+
 		q.text.Resize(size)
 		marks.Resize(size)
+
 		marks.Objects = nil
 		for i, line := range q.text.WrapLines(size.Width) {
 			mark := canvas.NewRectangle(fill)
@@ -159,5 +164,6 @@ func (q *quote) CreateRenderer() fyne.WidgetRenderer {
 			marks.Objects = append(marks.Objects, mark)
 		}
 	}
+
 	return render.NewRenderer(q, layout, q.text.MinSize, func() {}, marks, q.text)
 }

@@ -24,22 +24,27 @@ func (a *Area) EditSpeakingNote(meetingID string, item meeting.ItemID) {
 	field := input.NewTextArea(i18n.T("summary.speaking_private"), "", 8)
 	field.SetTextAndMoveToEnd(note.Text)
 	draft := pane.NewDraft(a.Shell.Drafts, "speaking/"+meetingID+"/"+string(item), field)
+
 	submit := func() bool {
 		if len([]rune(field.Text())) > notes.MaxSpeakingNoteText {
 			field.SetError(i18n.Refusal("too_long"))
 			return false
 		}
+
 		if field.Text() == note.Text { // unchanged; saving could overwrite a newer text from another device
 			return true
 		}
+
 		if err := a.Notes.SetSpeakingNote(meetingID, item, field.Text()); err != nil {
 			field.SetError(i18n.ErrorMessage(err))
 			return false
 		}
+
 		draft.Discard()
 		a.Shell.ScheduleUpdate()
 		return true
 	}
+
 	a.Shell.ShowForm(shell.FormDialog{
 		Title:       i18n.T("summary.speaking"),
 		SubmitLabel: i18n.T("common.save"),
@@ -86,5 +91,6 @@ func (l *list) chooseItemToSpeakOn() {
 			Run:   func() { l.EditSpeakingNote(l.meetingID, item.ID) },
 		})
 	}
+
 	widget.ShowMenu(l.Shell.Window.Canvas(), menu...)
 }

@@ -52,6 +52,7 @@ func sampleFake() *screentest.Fake {
 	old.IsBookmarked = true
 	old.IsOnOldVersion = true
 	pages := []notesummary.Page{notedPage(2, stroke("mark", ink.TextHighlight, 85, 400, 200, 414), note, scribble), old}
+
 	f.NoteSummary = annotations.Summary{IsLoaded: true, OffersSpeakingNotes: true, Items: []notesummary.Item{{
 		ID:           "i2",
 		Number:       "2",
@@ -59,6 +60,7 @@ func sampleFake() *screentest.Fake {
 		SpeakingNote: speech,
 		Documents:    []notesummary.Document{{Title: "Tờ trình 12/TTr-STC", Pages: pages}},
 	}}}
+
 	f.Library.NotesByOffset = map[int]library.NoteList{0: batch(0, "Phiên họp thường kỳ tháng 11")}
 	return f
 }
@@ -103,6 +105,7 @@ func cases() []screentest.Case {
 	vi.SaveFile = func(fyne.Window, string, []byte, func(error)) {}
 	dark := vi
 	dark.Preferences.Mode = theme.Dark
+
 	return []screentest.Case{
 		{"panel", sampleFake, vi, screentest.TabletSize, open},
 		{"phone-dark", sampleFake, dark, screentest.PhoneSize, open},
@@ -145,6 +148,7 @@ func TestQuotesVanishWhenADocumentBecomesConfidential(t *testing.T) {
 	l := openPanel(s)
 	s.Fake.NoteSummary = sampleFake().NoteSummary
 	s.Fake.NoteSummary.Items[0].Documents[0].IsConfidential = true
+
 	for _, p := range finishLoading(s, l).pages {
 		if p.doc != nil || s.ShowsText(quoted) || !s.ShowsText(comment) {
 			t.Error("the list must show the user's own words, and nothing of the document")
@@ -170,15 +174,18 @@ func TestOnlyPicturesNearTheViewportAreKept(t *testing.T) {
 	for n := range 2 * pagesPerStep {
 		d.Pages = append(d.Pages, notedPage(n+1, scribble, stroke("top", ink.Line, 9, 9, 9, 200), stroke("end", ink.Line, 9, 600, 9, 800)))
 	}
+
 	s := start(t, f)
 	l := openPanel(s)
 	s.Tap(i18n.T("library.more_notes"))
+
 	hasPicture := func(n int) bool {
 		return finishLoading(s, l).pages[pageKey{item: "i2", at: notedPage(n).PageRef}].entries[0].picture.Image != nil
 	}
 	if !hasPicture(1) || hasPicture(len(d.Pages)) {
 		t.Error("wrong pictures at the top")
 	}
+
 	l.pictures.scroll.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -1e6)})
 	if hasPicture(1) || !hasPicture(len(d.Pages)) {
 		t.Error("wrong pictures at the end")
@@ -195,11 +202,13 @@ func TestMeetingsAreLoadedInBatchesAndOpenedOnDemand(t *testing.T) {
 	if s.ShowsText(i18n.T("library.more_notes")) || s.HasRecordedCommand("open older") {
 		t.Error("the second batch must be the last one, and not opened")
 	}
+
 	s.Tap("older")
 	s.Tap(quoted)
 	if s.TopViewTypeName() != "*readerscreen.Page" {
 		t.Errorf("a note opened %s", s.TopViewTypeName())
 	}
+
 	s.OpenPlace(shell.PlaceHome)
 	if !s.HasRecordedCommand("leave older") {
 		t.Error("the meeting stays open")
@@ -215,6 +224,7 @@ func TestSpeakingNoteKeepsItsDraft(t *testing.T) {
 	if s.HasRecordedCommand(`speaking note i2 "` + speech + `"`) {
 		t.Error("an unchanged note was sent")
 	}
+
 	s.Tap(i18n.T("summary.speaking"))
 	s.TypeText(" Hết.")
 	s.TapDialogButton(i18n.T("common.cancel"))

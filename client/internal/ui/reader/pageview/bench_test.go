@@ -77,6 +77,7 @@ func TestCachedPagesStayBounded(t *testing.T) {
 		d.OnPageTurn = func(page int) { d.SetPage(page) }
 		d.SetLayout(layout)
 		d.readPages(1, 9)
+
 		if len(d.adjacentViews) > maxAdjacentPageViews ||
 			len(d.prefetchedRendersByPage) > 3 ||
 			len(d.previewsByPage) > 3 ||
@@ -84,6 +85,7 @@ func TestCachedPagesStayBounded(t *testing.T) {
 			t.Errorf("layout %d: %d views, %d ready, %d small, %d handed on",
 				layout, len(d.adjacentViews), len(d.prefetchedRendersByPage), len(d.previewsByPage), len(d.reusableRendersByPage))
 		}
+
 		leaves := d.adjacentViews
 		d.Close()
 		for _, l := range append(leaves, d.PageView) {

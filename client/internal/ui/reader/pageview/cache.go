@@ -69,6 +69,7 @@ func (c *imageCache) store(k imageKey, entry *cacheEntry) {
 	if old, ok := c.entries[k]; ok {
 		c.usedBytes -= old.sizeBytes
 	}
+
 	c.accessCount++
 	entry.lastAccessSequenceNumber = c.accessCount
 	c.entries[k] = entry

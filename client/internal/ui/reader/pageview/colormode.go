@@ -32,13 +32,16 @@ func (v *PageView) SetColorMode(mode ColorMode) {
 	if v.colorMode == mode || v.closed {
 		return
 	}
+
 	v.colorMode = mode
 	for _, l := range v.adjacentViews {
 		l.colorMode = mode
 	}
+
 	if v.source == nil {
 		return
 	}
+
 	at := v.geometry
 	v.SetSource(v.source, v.page)
 	v.geometry = at
@@ -58,6 +61,7 @@ func (v *PageView) updateBackgroundColor() {
 		v.objects.background.FillColor = nightBackground
 		ink = theme.PageBackground
 	}
+
 	v.objects.loadingText.SetStyle(widget.StyleSecondary.Centered().Colored(ink))
 }
 
@@ -73,6 +77,7 @@ func (p ColorMode) applyCancellable(img *image.RGBA, shouldContinue func() bool)
 	if p == ColorModeNormal || img == nil {
 		return img, true
 	}
+
 	b := img.Bounds()
 	out := image.NewRGBA(b)
 	for y := range b.Dy() {
@@ -86,6 +91,7 @@ func (p ColorMode) applyCancellable(img *image.RGBA, shouldContinue func() bool)
 			return nil, false
 		}
 	}
+
 	return out, true
 }
 
@@ -100,6 +106,7 @@ func (p ColorMode) MapColor(r, g, b uint8) (uint8, uint8, uint8) {
 			sepiaBackground.R,
 		), multiplyColorChannels(g, sepiaBackground.G), multiplyColorChannels(b, sepiaBackground.B)
 	}
+
 	turn := 255 - int(max(r, g, b)) - int(min(r, g, b))
 	return scaleToNightModeBrightness(int(r) + turn), scaleToNightModeBrightness(int(g) + turn), scaleToNightModeBrightness(int(b) + turn)
 }

@@ -16,9 +16,11 @@ func TestColorModes(t *testing.T) {
 	for i, c := range all {
 		img.SetRGBA(5+i, 5, c)
 	}
+
 	if ColorModeNormal.Apply(img) != img {
 		t.Error("white paper makes a picture anew")
 	}
+
 	dark := ColorModeNight.Apply(img)
 	warm := ColorModeSepia.Apply(img)
 	if dark.Bounds() != img.Bounds() || warm.Bounds() != img.Bounds() {
@@ -33,12 +35,14 @@ func TestColorModes(t *testing.T) {
 	if r := dark.RGBAAt(7, 5); r.R <= r.G+60 || r.R <= r.B+60 {
 		t.Errorf("red at night is %v", r)
 	}
+
 	if w := warm.RGBAAt(5, 5); w != (color.RGBA{sepiaBackground.R, sepiaBackground.G, sepiaBackground.B, 255}) {
 		t.Errorf("white on cream is %v", w)
 	}
 	if b := warm.RGBAAt(6, 5); b != (color.RGBA{0, 0, 0, 255}) {
 		t.Errorf("black on cream is %v", b)
 	}
+
 	for i, c := range all {
 		if img.RGBAAt(5+i, 5) != c {
 			t.Errorf("the document's own picture changed at %d", i)
@@ -63,6 +67,7 @@ func TestHighlightPositions(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 3, w: 600, h: 800}, fyne.NewSize(600, 400))
 	part := PageRect{X: 100, Y: 700, W: 50, H: 12}
 	d.SetHighlights(2, []Highlight{{Rect: PageRect{X: 1, Y: 1, W: 1, H: 1}}, {Rect: part, IsCurrent: true}})
+
 	shown := func() (n int, last *canvas.Rectangle) {
 		for _, o := range d.objects.highlights.Objects {
 			if box, ok := o.(*canvas.Rectangle); ok && !box.Hidden {
@@ -75,6 +80,7 @@ func TestHighlightPositions(t *testing.T) {
 	if n, _ := shown(); n != 0 {
 		t.Errorf("%d marks on another page", n)
 	}
+
 	d.SetPage(2)
 	for _, change := range []func(){
 		func() {},
@@ -91,9 +97,11 @@ func TestHighlightPositions(t *testing.T) {
 			t.Errorf("the mark at hand is at %v, want %v", last.Position(), at)
 		}
 	}
+
 	if v := d.VisibleRect(); part.Y < v.Y || part.Y+part.H > v.Y+v.H || part.X < v.X {
 		t.Errorf("what was to be revealed is not in %v", v)
 	}
+
 	d.SetHighlights(2, nil)
 	if n, _ := shown(); n != 0 {
 		t.Errorf("%d marks stay", n)
@@ -105,6 +113,7 @@ func TestPageKeysScrollThenTurn(t *testing.T) {
 	turned := 0
 	d.OnPageTurn = func(page int) { turned = page }
 	d.SetFitMode(FitWidth)
+
 	for range 6 {
 		if turned != 0 {
 			break
@@ -115,6 +124,7 @@ func TestPageKeysScrollThenTurn(t *testing.T) {
 			t.Fatal("neither moved nor turned")
 		}
 	}
+
 	if turned != 2 || d.VisibleRect().Y == 0 {
 		t.Errorf("turned to %d from %v", turned, d.VisibleRect())
 	}

@@ -28,6 +28,7 @@ func (p *pageRenderer) renderOnDevice(request renderRequest) bool {
 	if !request.hasCurrentBitmap && !p.renderBitmap(source, request.current) {
 		return false
 	}
+
 	p.renderPreview(source, request.current)
 	for _, plan := range request.prefetch {
 		if p.isRequestSuperseded() || !p.renderBitmap(source, plan) {
@@ -35,6 +36,7 @@ func (p *pageRenderer) renderOnDevice(request renderRequest) bool {
 		}
 		p.renderPreview(source, plan)
 	}
+
 	return true
 }
 
@@ -59,23 +61,29 @@ func (p *pageRenderer) renderBitmap(source DeviceSource, plan renderPlan) bool {
 	} else if max(plan.region.Dx(), plan.region.Dy()) > maxBitmapSide {
 		plan.region = plan.visible
 	}
+
 	if plan.region.Empty() {
 		return true
 	}
+
 	bitmap, err := source.RenderPage(p.ctx, p.deviceRequest(plan.page, plan.size(), plan.region))
 	if err != nil {
 		return false
 	}
+
 	result := renderedPage{renderPlan: plan, isBestQuality: true, bitmap: bitmap}
 	p.deliver(result)
+
 	// A request that was made during the rendering may ask for the same pixels.
 	isDone := func(other renderPlan) bool { return result.covers(other, other.visible) }
 	p.mu.Lock()
 	defer p.mu.Unlock()
+
 	if next := p.pendingRequest; next != nil {
 		next.hasCurrentBitmap = next.hasCurrentBitmap || isDone(next.current)
 		next.prefetch = slices.DeleteFunc(next.prefetch, isDone)
 	}
+
 	return true
 }
 
@@ -85,20 +93,24 @@ func (p *pageRenderer) renderPreview(source DeviceSource, plan renderPlan) {
 	if plan.fitsOneBitmap() {
 		key.width = analysisImageWidth
 	}
+
 	img, ok := p.devicePreviews.get(key)
 	if !ok {
 		size := image.Pt(key.width, min(max(key.width*plan.pageHeight/plan.pageWidth, 1), maxBitmapSide))
 		if p.isRequestSuperseded() {
 			return
 		}
+
 		bitmap, err := source.RenderPage(p.ctx, p.deviceRequest(plan.page, size, image.Rectangle{Max: size}))
 		if err != nil {
 			return
 		}
+
 		img = bitmap.Read(bitmap.Bounds())
 		bitmap.Release()
 		p.devicePreviews.put(key, img)
 	}
+
 	p.deliver(renderedPage{renderPlan: plan, preview: img})
 }
 
@@ -115,6 +127,7 @@ func (p ColorMode) colorMap() pdfrender.ColorMap {
 			A: 0xFF,
 		}}
 	}
+
 	return pdfrender.ColorMap{}
 }
 
@@ -132,6 +145,7 @@ func (v *PageView) releaseUnusedBitmaps() {
 	if len(v.bitmaps) == 0 {
 		return
 	}
+
 	used := map[image.Image]bool{}
 	for _, view := range append(slices.Clip(v.adjacentViews), v) {
 		used[view.fullResolutionRender.bitmap] = true
@@ -140,6 +154,7 @@ func (v *PageView) releaseUnusedBitmaps() {
 			used[r.bitmap] = true
 		}
 	}
+
 	v.bitmaps = slices.DeleteFunc(v.bitmaps, func(b pdfrender.Bitmap) bool {
 		if !used[b] {
 			b.Release()

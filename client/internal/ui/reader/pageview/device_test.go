@@ -29,11 +29,13 @@ func (s *deviceGradientSource) RenderPage(_ context.Context, r pdfrender.Request
 	if s.unavailable.Load() {
 		return nil, pdfrender.ErrUnavailable
 	}
+
 	turn := rotation(r.QuarterTurns)
 	plan := turn.unrotatePlan(renderPlan{pageWidth: r.Size.X, pageHeight: r.Size.Y, region: r.Region})
 	b := &pdfrendertest.Bitmap{RGBA: turn.rotateImage(s.render(r.Page, plan.pageWidth, plan.region))}
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	s.bitmaps = append(s.bitmaps, b)
 	return b, nil
 }
@@ -68,10 +70,12 @@ func TestDevicePagesArePreparedAheadAndReleased(t *testing.T) {
 			t.Errorf("%d bitmaps are kept at page %d", n, page)
 		}
 	}
+
 	f.closeAndDrain()
 	if n := source.countBitmaps(func(b *pdfrendertest.Bitmap) bool { return !b.Released.Load() }); n != 0 {
 		t.Errorf("%d bitmaps were never released", n)
 	}
+
 	n := source.countBitmaps(func(b *pdfrendertest.Bitmap) bool { return b.Uploaded.Load() && b.Copied.Load() })
 	if n != 0 || len(source.requestCounts) != 0 {
 		t.Errorf("%d pages were copied to the Go heap; requests for images: %v", n, source.requestCounts)
@@ -83,6 +87,7 @@ func TestVisibleBitmapsAreNeverReleased(t *testing.T) {
 		source := newDeviceSource()
 		f := newViewFixture(t, source, fyne.NewSize(200, 500))
 		f.SetLayout(layout)
+
 		for _, page := range []int{1, 2, 3, 6, 5, 1} {
 			f.SetPage(page)
 			f.runUntil("all pages are rendered", func() bool {
@@ -97,6 +102,7 @@ func TestVisibleBitmapsAreNeverReleased(t *testing.T) {
 				return done
 			})
 		}
+
 		f.closeAndDrain()
 		if n := source.countBitmaps(func(b *pdfrendertest.Bitmap) bool { return !b.Released.Load() }); n != 0 {
 			t.Errorf("layout %d: %d bitmaps were never released", layout, n)
@@ -114,6 +120,7 @@ func TestZoomStretchesBitmapAndThenRendersRegion(t *testing.T) {
 	if f.objects.preview.Image != image.Image(whole) {
 		t.Error("the previous bitmap is not stretched")
 	}
+
 	f.runUntil("the region is rendered", f.isFullyRendered)
 	f.assertPixel(fyne.NewPos(100, 200))
 	if size := f.fullResolutionRender.bitmap.Bounds().Size(); size.X > 600 || size.Y > 600 {
@@ -135,6 +142,7 @@ func TestOverlayReadsUnrotatedPartOfPage(t *testing.T) {
 	for _, onDevice := range []bool{true, false} {
 		source := newDeviceSource()
 		source.unavailable.Store(!onDevice)
+
 		f := newViewFixture(t, source, fyne.NewSize(300, 300))
 		for turns := range 4 {
 			f.SetRotation(turns)
@@ -142,11 +150,13 @@ func TestOverlayReadsUnrotatedPartOfPage(t *testing.T) {
 			pixels := f.placement(true, 0, 0, 1).Pixels
 			area := image.Rect(10, 150, 60, 220)
 			whole := pixels.Read(image.Rect(-9, -9, 999, 999))
+
 			part := pixels.Read(area)
 			if part.Rect != area || part.RGBAAt(20, 200) != whole.RGBAAt(20, 200) || pixels.Read(area.Add(image.Pt(999, 0))) != nil {
 				t.Errorf("%d turns: got the area %v with the pixel %v, want %v",
 					turns, part.Rect, part.RGBAAt(20, 200), whole.RGBAAt(20, 200))
 			}
+
 			if got, want := part.RGBAAt(20, 200), source.render(1, whole.Rect.Dx(), whole.Rect).RGBAAt(20, 200); onDevice && got != want {
 				t.Errorf("%d turns: pixel %v, want %v", turns, got, want)
 			}
@@ -158,10 +168,12 @@ func TestBackgroundIsNotPaintedUnderBitmap(t *testing.T) {
 	f := newViewFixture(t, newDeviceSource(), fyne.NewSize(300, 300))
 	f.runUntil("the page is rendered", f.isFullyRendered)
 	background := f.objects.background
+
 	border := f.objects.border[0]
 	if background.FillColor != color.Transparent || background.StrokeWidth != 0 || border.Hidden {
 		t.Error("a rendered page must have a border and no background")
 	}
+
 	f.SetPage(5)
 	if background.FillColor == color.Transparent || !border.Hidden {
 		t.Error("a page that is still loading must have a background")

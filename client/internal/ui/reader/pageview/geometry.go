@@ -42,6 +42,7 @@ func (g pageGeometry) fitZoom(mode FitMode) float32 {
 	if g.continuous || g.blankPages > 0 {
 		h = g.pageHeight
 	}
+
 	byWidth := (g.viewWidth - 2*g.marginFor(g.viewWidth)) / w
 	whole := min(byWidth, (g.viewHeight-2*g.marginFor(g.viewHeight))/h)
 	if mode == FitText {
@@ -50,10 +51,12 @@ func (g pageGeometry) fitZoom(mode FitMode) float32 {
 	if mode != FitWidth {
 		return whole
 	}
+
 	wide := min(byWidth, maxPageWidthToViewHeightRatio*(1+g.noteMarginRatio)*g.viewHeight/w)
 	if g.continuous {
 		return wide // independent of the page's aspect ratio
 	}
+
 	return max(whole, wide)
 }
 
@@ -72,20 +75,24 @@ func (g *pageGeometry) clampZoomAndOffset() {
 	if !g.valid() {
 		return
 	}
+
 	if g.fitMode != FitFree || g.zoom <= 0 {
 		g.zoom = g.fitZoom(g.fitMode)
 	} else {
 		g.zoom = min(max(g.zoom, g.minZoom()), maxZoom)
 	}
+
 	left := g.adjacentPagesWidthLeft * g.zoom
 	above := g.adjacentPagesHeightAbove * g.zoom
 	if g.fitMode == FitText {
 		t := g.textRangeWithMargin()
 		g.offsetX = (t.from+t.to)/2*g.zoom - g.viewWidth/2
 	}
+
 	g.offsetX = clampOffset(g.offsetX+left, g.width()+left+g.adjacentPagesWidthRight*g.zoom, g.viewWidth, g.marginFor(g.viewWidth)) - left
 	wanted := g.offsetY
 	height := g.height() + g.adjacentPagesHeightBelow*g.zoom
+
 	g.offsetY = clampOffset(wanted+above, height+above, g.viewHeight, g.marginFor(g.viewHeight)) - above
 	if g.coveredHeight > 0 {
 		g.offsetY = max(g.offsetY, min(wanted, height-g.viewHeight+g.coveredHeight))
@@ -118,6 +125,7 @@ func (g *pageGeometry) zoomAt(factor, atX, atY float32) {
 	if !g.valid() || factor <= 0 {
 		return
 	}
+
 	px := (g.offsetX + atX) / g.zoom
 	py := (g.offsetY + atY) / g.zoom
 	g.fitMode = FitFree
@@ -180,6 +188,7 @@ func (g pageGeometry) newRenderPlan(page int, scale float32) renderPlan {
 	if !g.valid() || g.zoom <= 0 {
 		return renderPlan{}
 	}
+
 	p := renderPlan{page: page, pageWidth: max(round(g.width()*scale), 1), pageHeight: max(round(g.height()*scale), 1)}
 	all := image.Rect(0, 0, p.pageWidth, p.pageHeight)
 	view := image.Rect(
@@ -188,11 +197,13 @@ func (g pageGeometry) newRenderPlan(page int, scale float32) renderPlan {
 		ceil((g.offsetX+g.viewWidth)*scale),
 		ceil((g.offsetY+g.viewHeight)*scale),
 	)
+
 	p.region = view.Inset(-min(view.Dx(), view.Dy()) / 4).Intersect(all)
 	p.visible = view.Intersect(all)
 	if visible := view.Dx() * view.Dy(); p.pageWidth*p.pageHeight <= visible*3/2 {
 		p.region = all
 	}
+
 	return p
 }
 

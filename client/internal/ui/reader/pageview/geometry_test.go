@@ -19,6 +19,7 @@ func TestGeometryStaysInBounds(t *testing.T) {
 			pageHeight: size.Draw(t, "ph"),
 			margin:     rapid.Float32Range(0, 24).Draw(t, "margin"),
 		}
+
 		g.clampZoomAndOffset()
 		for range rapid.IntRange(1, 20).Draw(t, "n") {
 			d := rapid.Float32Range(-2000, 2000)
@@ -41,11 +42,13 @@ func TestGeometryStaysInBounds(t *testing.T) {
 				g.pageHeight = size.Draw(t, "ph")
 				g.scrollToTop()
 			}
+
 			v := g.visiblePageRect()
 			const e = 1
 			if v.X < -e || v.Y < -e || v.X+v.W > g.pageWidth+e || v.Y+v.H > g.pageHeight+e || v.W <= 0 || v.H <= 0 {
 				t.Fatalf("visible %v of %v x %v", v, g.pageWidth, g.pageHeight)
 			}
+
 			p := g.newRenderPlan(1, 1.5)
 			if !g.visiblePixels(1.5).In(p.region) || !p.region.In(image.Rect(0, 0, p.pageWidth, p.pageHeight)) {
 				t.Fatalf("plan %v does not cover %v", p, g.visiblePixels(1.5))

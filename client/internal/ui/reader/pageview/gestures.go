@@ -20,6 +20,7 @@ func (v *PageView) handleGesture(g pointer.Gesture) {
 	if v.handleSelectionGesture(g) {
 		return
 	}
+
 	v.isPinching = g.Kind == pointer.Pinch
 	switch g.Kind {
 	case pointer.Tap:
@@ -85,6 +86,7 @@ func (v *PageView) continuePan(g pointer.Gesture) {
 	if !d.hasScrolled && v.fitsHorizontally() && d.dx*d.dx > d.dy*d.dy {
 		return // a swipe, which is never exactly level
 	}
+
 	if x, y := v.geometry.pan(g.DX, g.DY); x*x+y*y > 0.01 {
 		d.hasScrolled = true
 		v.onUserPannedOrZoomed()
@@ -97,6 +99,7 @@ func (v *PageView) endPan(g pointer.Gesture) {
 	d := v.drag
 	distance := float32(0)
 	v.drag = dragState{}
+
 	switch {
 	case d.hasScrolled || !g.IsLifted:
 	case g.SwipeDirection != pointer.NoSwipe && v.fitsHorizontally():
@@ -104,10 +107,12 @@ func (v *PageView) endPan(g pointer.Gesture) {
 	case v.layout != Continuous && max(d.dy, -d.dy) > max(theme.Scaled(overscrollDistanceForPageTurn), d.dx, -d.dx):
 		distance = d.dy
 	}
+
 	if distance == 0 {
 		v.input.startInertialScroll(g.VX, g.VY)
 		return
 	}
+
 	v.requestPage(v.pageNumberAfterStep(cmp.Compare(0, distance)))
 }
 

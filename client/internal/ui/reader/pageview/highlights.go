@@ -46,6 +46,7 @@ func (v *PageView) ScrollIntoView(area PageRect) {
 		v.rectToScrollIntoView = &area
 		return
 	}
+
 	area = v.rotateRect(area)
 	seen := PageRect{g.offsetX / g.zoom, g.offsetY / g.zoom, g.viewWidth / g.zoom, g.viewHeight / g.zoom}
 	if area.X < seen.X || area.X+area.W > seen.X+seen.W {
@@ -54,6 +55,7 @@ func (v *PageView) ScrollIntoView(area PageRect) {
 	if area.Y < seen.Y || area.Y+area.H > seen.Y+seen.H {
 		g.offsetY = (area.Y+area.H/2)*g.zoom - g.viewHeight/3
 	}
+
 	v.geometryChanged(true)
 }
 
@@ -64,15 +66,18 @@ func (v *PageView) placeHighlights(pageShown bool) {
 	if pageShown && v.highlightPage == v.page {
 		marks = v.highlights
 	}
+
 	for len(layer.Objects) < len(marks) {
 		layer.Objects = append(layer.Objects, canvas.NewRectangle(highlightColor))
 	}
+
 	for i, o := range layer.Objects {
 		box, _ := o.(*canvas.Rectangle)
 		box.Hidden = i >= len(marks)
 		if box.Hidden {
 			continue
 		}
+
 		styleHighlight(box, marks[i])
 		const around = 1.5 // in points
 		p := v.rotateRect(marks[i].Rect)
@@ -96,10 +101,12 @@ func styleHighlight(box *canvas.Rectangle, m Highlight) {
 		box.StrokeColor = currentHighlightBorder
 		box.StrokeWidth = 2
 	}
+
 	if m.IsAdded {
 		box.FillColor = addedTextColor
 	} else if m.IsRemoved {
 		box.FillColor = removedTextColor
 	}
+
 	box.CornerRadius = theme.Scaled(3)
 }

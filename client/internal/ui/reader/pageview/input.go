@@ -46,13 +46,16 @@ func (in *pageInput) handleEvents(events []pointer.Event) {
 			render.NoteInput()
 			in.stopInertialScroll()
 		}
+
 		if e.Phase == pointer.Down && !in.turnToPageOfStroke(e) {
 			continue
 		}
+
 		left := []pointer.Event{e}
 		if in.view.overlay != nil {
 			left = in.view.overlay.HandlePointer(e)
 		}
+
 		for _, e := range left {
 			if !in.view.handleSelectionDrag(e) {
 				in.dispatch(in.recognizer.ProcessEvent(e))
@@ -85,9 +88,11 @@ func (in *pageInput) dispatch(gestures []pointer.Gesture) {
 	for _, g := range gestures {
 		in.view.handleGesture(g)
 	}
+
 	if in.timer != nil {
 		in.timer.Stop()
 	}
+
 	in.lateTimerGracePeriodUsed = false
 	if at, ok := in.recognizer.NextDeadline(); ok {
 		in.timer = time.AfterFunc(max(at-in.now(), 0), func() { mainthread.Do(in.checkTimedGestures) })
@@ -108,11 +113,13 @@ func (in *pageInput) checkTimedGestures() {
 	if !ok {
 		return
 	}
+
 	if !in.lateTimerGracePeriodUsed && in.now()-at > lateTimerThreshold {
 		in.lateTimerGracePeriodUsed = true
 		in.timer = time.AfterFunc(lateTimerGracePeriod, func() { mainthread.Do(in.checkTimedGestures) })
 		return
 	}
+
 	in.dispatch(in.recognizer.Tick(max(in.now(), at)))
 }
 
@@ -123,10 +130,12 @@ func (in *pageInput) startInertialScroll(vx, vy float32) {
 		in.view.geometryChanged(true)
 		return
 	}
+
 	seconds := float32(0.19)
 	if in.view.layout == Continuous {
 		seconds = 0.9
 	}
+
 	dx, dy := vx*seconds/2, vy*seconds/2
 	gone := float32(0)
 	in.inertiaAnimation = fyne.NewAnimation(time.Duration(float64(seconds)*float64(time.Second)), func(at float32) {
@@ -135,6 +144,7 @@ func (in *pageInput) startInertialScroll(vx, vy float32) {
 		in.view.geometry.pan(dx*step, dy*step)
 		in.view.onUserPannedOrZoomed()
 	})
+
 	in.inertiaAnimation.Curve = fyne.AnimationEaseOut
 	in.inertiaAnimation.Start()
 }
@@ -208,6 +218,7 @@ func (v *PageView) Scrolled(e *fyne.ScrollEvent) {
 	if d, ok := fyne.CurrentApp().Driver().(desktop.Driver); ok {
 		zoom = d.CurrentKeyModifiers()&(fyne.KeyModifierControl|fyne.KeyModifierSuper) != 0
 	}
+
 	v.handleWheel(pointer.WheelEvent{
 		X:      e.Position.X,
 		Y:      e.Position.Y,
@@ -230,30 +241,36 @@ func (v *PageView) handleWheel(w pointer.WheelEvent) {
 	if v.source == nil {
 		return
 	}
+
 	if w.IsZoom {
 		v.geometry.zoomAt(1+min(max(w.DY, -60), 60)/250, w.X, w.Y)
 		v.onUserPannedOrZoomed()
 		return
 	}
+
 	x, y := v.geometry.pan(w.DX, w.DY)
 	if x != 0 || y != 0 {
 		v.wheelOverscroll = 0
 		v.onUserPannedOrZoomed()
 		return
 	}
+
 	if v.wheelOverscroll*w.DY < 0 {
 		v.wheelOverscroll = 0
 	}
+
 	v.wheelOverscroll += w.DY
 	now := time.Now()
 	if v.wheelOverscroll > -wheelDistanceForPageTurn && v.wheelOverscroll < wheelDistanceForPageTurn ||
 		now.Sub(v.lastWheelPageTurnAt) < minWheelPageTurnInterval {
 		return
 	}
+
 	step := 1
 	if v.wheelOverscroll > 0 {
 		step = -1
 	}
+
 	v.wheelOverscroll = 0
 	v.lastWheelPageTurnAt = now
 	v.requestPage(v.pageNumberAfterStep(step))
@@ -277,6 +294,7 @@ func (v *PageView) TypedRune(r rune) {
 	default:
 		return
 	}
+
 	v.onUserPannedOrZoomed()
 }
 

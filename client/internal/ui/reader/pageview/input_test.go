@@ -30,6 +30,7 @@ func TestDoubleTapIsDetectedAfterUIThreadWasBlocked(t *testing.T) {
 		if tapped != 0 {
 			t.Fatal("taken for a single tap before what came meanwhile was heard")
 		}
+
 		if second {
 			touch(pointer.Down, from+80*time.Millisecond)
 			touch(pointer.Up, from+120*time.Millisecond)
@@ -38,6 +39,7 @@ func TestDoubleTapIsDetectedAfterUIThreadWasBlocked(t *testing.T) {
 			}
 			continue
 		}
+
 		d.runUntil("the single tap is told", func() bool { return tapped == 1 })
 	}
 }

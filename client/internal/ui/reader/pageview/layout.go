@@ -43,8 +43,10 @@ func (v *PageView) SetLayout(l PageLayout) {
 	if v.layout == l {
 		return
 	}
+
 	v.layout = l
 	v.closeAdjacentViews() // the new layout needs different adjacent views, or none
+
 	v.geometry.continuous = l == Continuous
 	if v.geometry.continuous && v.geometry.fitMode == FitPage {
 		v.geometry.fitMode = FitWidth
@@ -52,6 +54,7 @@ func (v *PageView) SetLayout(l PageLayout) {
 	if v.source != nil {
 		v.geometry = v.geometryFor(v.page)
 	}
+
 	v.geometryChanged(true)
 }
 
@@ -89,9 +92,11 @@ func (v *PageView) facingPagesOf(page int) (left, right int) {
 	case v.layout == TwoPagesCover && page == 1:
 		return 1, 0
 	}
+
 	if left+1 > v.lastPage() {
 		return left, 0
 	}
+
 	return left, left + 1
 }
 
@@ -113,6 +118,7 @@ func (v *PageView) pageNumberAfterStep(step int) int {
 	if v.source == nil || !v.layout.isTwoPage() {
 		return v.page + step
 	}
+
 	left, right := v.facingPagesOf(v.page)
 	if step < 0 {
 		before, _ := v.facingPagesOf(max(left-1, 1))
@@ -121,6 +127,7 @@ func (v *PageView) pageNumberAfterStep(step int) int {
 		}
 		return before
 	}
+
 	return max(left, right) + 1
 }
 
@@ -155,6 +162,7 @@ func (v *PageView) withPageSize(g pageGeometry, page int) pageGeometry {
 	g.noteMarginRatio = v.space.MarginRatio
 	g.blankPages = float32(v.space.BlankPages[page])
 	g.textHorizontalRange = v.textRanges.forPageSize(g.pageWidth, g.pageHeight)
+
 	switch {
 	case v.layout == Continuous:
 		c := v.pageOffsets()
@@ -165,14 +173,17 @@ func (v *PageView) withPageSize(g pageGeometry, page int) pageGeometry {
 		if other == 0 {
 			break
 		}
+
 		w, h := v.pageSize(other)
 		if other > page {
 			g.adjacentPagesWidthRight = pageGap*g.pageWidth + w*(1+g.noteMarginRatio)
 		} else {
 			g.adjacentPagesWidthLeft = w * (1 + pageGap + g.noteMarginRatio)
 		}
+
 		g.adjacentPagesHeightBelow = max(h*float32(1+v.space.BlankPages[other])-g.pageHeight*(1+g.blankPages), 0)
 	}
+
 	g.adjacentPagesWidthRight += g.pageWidth * g.noteMarginRatio
 	g.adjacentPagesHeightBelow += g.pageHeight * g.blankPages
 	return g
@@ -184,11 +195,13 @@ func (v *PageView) pageOffsets() []float64 {
 	if len(v.cachedPageOffsets) == v.source.Pages()+1 {
 		return v.cachedPageOffsets
 	}
+
 	v.cachedPageOffsets = make([]float64, v.source.Pages()+1)
 	for n := 1; n < len(v.cachedPageOffsets); n++ {
 		w, h := v.pageSize(n)
 		v.cachedPageOffsets[n] = v.cachedPageOffsets[n-1] + float64(h/w)*float64(1+v.space.BlankPages[n]) + pageGap
 	}
+
 	return v.cachedPageOffsets
 }
 
@@ -221,6 +234,7 @@ func (v *PageView) adjacentGeometry(page int) (g pageGeometry, ok bool) {
 		}
 		return g, true
 	}
+
 	return g, false
 }
 
@@ -236,8 +250,10 @@ func (v *PageView) adjacentPageNumbers() []int {
 	if v.layout != Continuous {
 		return nil
 	}
+
 	var out []int
 	c := v.pageOffsets()
+
 	last := v.lastPage()
 	top := func(n int) float32 { return v.geometry.width()*float32(c[n-1]-c[v.page-1]) - v.geometry.offsetY }
 	down, up := v.page+1, v.page-1
@@ -252,12 +268,14 @@ func (v *PageView) adjacentPageNumbers() []int {
 			up = up - 1
 		}
 	}
+
 	if down <= last {
 		out = append(out, down)
 	}
 	if up >= 1 {
 		out = append(out, up)
 	}
+
 	return out[:min(len(out), maxAdjacentPageViews)]
 }
 
@@ -266,8 +284,10 @@ func (v *PageView) placeAdjacentViews() {
 	if v.parent != nil || !v.objects.built {
 		return
 	}
+
 	pages := v.adjacentPageNumbers()
 	changed := false
+
 	var free []*PageView
 	at := map[int]*PageView{}
 	for _, l := range v.adjacentViews {
@@ -277,6 +297,7 @@ func (v *PageView) placeAdjacentViews() {
 			free = append(free, l)
 		}
 	}
+
 	for _, page := range pages {
 		l := at[page]
 		if l == nil {
@@ -289,6 +310,7 @@ func (v *PageView) placeAdjacentViews() {
 		}
 		v.placeAdjacentView(l, page)
 	}
+
 	for _, l := range free {
 		if !l.objects.clip.Hidden {
 			changed = true
@@ -299,6 +321,7 @@ func (v *PageView) placeAdjacentViews() {
 			l.placeObjects()
 		}
 	}
+
 	if changed && v.OnAdjacentViewsChanged != nil && !v.isRunningCallback {
 		v.isRunningCallback = true
 		v.OnAdjacentViewsChanged()
@@ -315,13 +338,16 @@ func (v *PageView) newAdjacentView() *PageView {
 	l.rotation = v.rotation
 	l.source = v.source
 	l.page = 0
+
 	if v.OnNewAdjacentView != nil {
 		v.OnNewAdjacentView(l)
 	}
+
 	l.buildObjects()
 	l.objects.clip.Hide()
 	v.adjacentViews = append(v.adjacentViews, l)
 	v.objects.adjacentViews.Add(l.objects.clip)
+
 	return l
 }
 
@@ -331,6 +357,7 @@ func (v *PageView) placeAdjacentView(adjacentView *PageView, page int) {
 		adjacentView.source = v.source
 		adjacentView.startRenderer()
 	}
+
 	if fresh {
 		adjacentView.page = page
 		adjacentView.loadErr = nil
@@ -341,10 +368,12 @@ func (v *PageView) placeAdjacentView(adjacentView *PageView, page int) {
 			adjacentView.previewsByPage[page] = small
 		}
 	}
+
 	adjacentView.geometry, _ = v.adjacentGeometry(page)
 	render.Place(adjacentView.objects.clip, 0, 0, v.geometry.viewWidth, v.geometry.viewHeight)
 	adjacentView.objects.clip.Hidden = false
 	adjacentView.placeObjects()
+
 	if adjacentView.needsRender() {
 		adjacentView.scheduleRender(fresh || adjacentView.fullResolutionRender.page != page)
 	}
@@ -410,6 +439,7 @@ func (v *PageView) updateCurrentPageAfterScroll() {
 	if v.layout != Continuous || v.source == nil || !v.geometry.valid() || v.OnPageTurn == nil {
 		return
 	}
+
 	c := v.pageOffsets()
 	last := v.lastPage()
 	line := float64(v.geometry.offsetY+0.4*v.geometry.viewHeight)/float64(v.geometry.width()) + c[v.page-1]
@@ -417,9 +447,11 @@ func (v *PageView) updateCurrentPageAfterScroll() {
 	for page < last && c[page] <= line {
 		page++
 	}
+
 	for page > 1 && c[page-1] > line {
 		page--
 	}
+
 	if page != v.page && page != v.lastScrolledToPage {
 		v.lastScrolledToPage = page
 		v.OnPageTurn(page)
@@ -436,11 +468,13 @@ func (v *PageView) adjacentPageNumberAt(pos fyne.Position) int {
 	if v.source == nil || within(v.geometry) {
 		return 0
 	}
+
 	for _, l := range v.AdjacentPageViews() {
 		if within(l.geometry) {
 			return l.page
 		}
 	}
+
 	return 0
 }
 

@@ -64,11 +64,13 @@ func positionsWithin(a, b string, tolerance float64) bool {
 			return false
 		}
 	}
+
 	for i := range p {
 		if math.Abs(p[i]-q[i]) > tolerance {
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -80,6 +82,7 @@ func TestTwoPageLayoutsTurnTwoPagesAtOnce(t *testing.T) {
 		turned = page
 		d.SetPage(page)
 	}
+
 	walk := func() (out []string) {
 		d.SetPage(1)
 		for {
@@ -93,18 +96,22 @@ func TestTwoPageLayoutsTurnTwoPagesAtOnce(t *testing.T) {
 			}
 		}
 	}
+
 	d.SetLayout(TwoPages)
 	if got := walk(); !slices.Equal(got, []string{"1 2", "3 4", "5 6"}) {
 		t.Errorf("turned %q", got)
 	}
+
 	d.TypedKey(&fyne.KeyEvent{Name: fyne.KeyLeft})
 	if d.Page() != 3 {
 		t.Errorf("back to %d", d.Page())
 	}
+
 	d.SetLayout(TwoPagesCover)
 	if got := walk(); !slices.Equal(got, []string{"1 1", "2 3", "4 5", "6 6"}) {
 		t.Errorf("turned %q", got)
 	}
+
 	d.TypedKey(&fyne.KeyEvent{Name: fyne.KeyLeft})
 	d.TypedKey(&fyne.KeyEvent{Name: fyne.KeyLeft})
 	d.TypedKey(&fyne.KeyEvent{Name: fyne.KeyLeft})
@@ -120,6 +127,7 @@ func TestSwitchingBetweenFacingPagesMovesNothing(t *testing.T) {
 		&mixedSizeSource{gradientSource: gradientSource{pages: 6}, sizes: [][2]float32{{600, 800}, {842, 595}, {300, 900}}},
 		fyne.NewSize(1200, 700),
 	)
+
 	d.SetLayout(TwoPages)
 	for range 2 {
 		for _, zoom := range []float32{1, 1.7, 2.5} {
@@ -127,18 +135,22 @@ func TestSwitchingBetweenFacingPagesMovesNothing(t *testing.T) {
 			d.ZoomBy(zoom)
 			d.geometry.pan(-90, -120)
 			d.geometryChanged(true)
+
 			before := pagePositions(d.PageView)
 			if len(before) != 2 {
 				t.Fatalf("shown: %v", before)
 			}
+
 			other := d.facingPage(d.page)
 			d.SetPage(other)
 			if after := pagePositions(d.PageView); d.page != other || fmt.Sprint(after) != fmt.Sprint(before) {
 				t.Errorf("from %v to %v", before, after)
 			}
 		}
+
 		d.SetPage(3)
 	}
+
 	d.SetLastPage(3)
 	if got := pagePositions(d.PageView); len(got) != 1 {
 		t.Errorf("beyond the last page: %v", got)
@@ -150,15 +162,18 @@ func TestSwitchingBetweenFacingPagesMovesNothing(t *testing.T) {
 func TestContinuousLayoutInvariants(t *testing.T) {
 	restore := mainthread.ReplaceRunner(func(func()) {}) // positions do not depend on images
 	defer restore()
+
 	rapid.Check(t, func(rt *rapid.T) {
 		side := rapid.Float32Range(28, 3000)
 		var sizes [][2]float32
 		for range rapid.IntRange(1, 5).Draw(rt, "sizes") {
 			sizes = append(sizes, [2]float32{side.Draw(rt, "w"), side.Draw(rt, "h")})
 		}
+
 		v := NewPageView()
 		v.buildObjects()
 		defer v.Close()
+
 		pages := rapid.IntRange(1, 40).Draw(rt, "pages")
 		v.geometry.viewWidth = 900
 		v.geometry.viewHeight = 700
@@ -166,6 +181,7 @@ func TestContinuousLayoutInvariants(t *testing.T) {
 		v.SetSource(&blockingMixedSource{mixedSizeSource{gradientSource: gradientSource{pages: pages}, sizes: sizes}}, 1)
 		var wish int
 		v.OnPageTurn = func(page int) { wish = page }
+
 		for range rapid.IntRange(1, 30).Draw(rt, "n") {
 			switch rapid.IntRange(0, 3).Draw(rt, "what") {
 			case 0:
@@ -179,6 +195,7 @@ func TestContinuousLayoutInvariants(t *testing.T) {
 				if wish == 0 {
 					break
 				}
+
 				before := pagePositions(v)
 				at := before[wish]
 				zoom := v.geometry.width()
@@ -186,11 +203,13 @@ func TestContinuousLayoutInvariants(t *testing.T) {
 				if v.page != wish {
 					rt.Fatalf("at %d, wished for %d", v.page, wish)
 				}
+
 				after := pagePositions(v)
 				if at != "" && !positionsWithin(at, after[wish], 1) && math.Abs(float64(v.geometry.width()-zoom)) < 0.01 {
 					rt.Fatalf("page %d moved from %s to %s", wish, at, after[wish])
 				}
 			}
+
 			checkContinuousLayout(rt, v)
 		}
 	})
@@ -202,6 +221,7 @@ func checkContinuousLayout(t *rapid.T, v *PageView) {
 	if len(all) > maxAdjacentPageViews+1 {
 		t.Fatalf("%d pages are shown", len(all))
 	}
+
 	for i := 1; i < len(all); i++ {
 		a, b := all[i-1].geometry, all[i].geometry
 		gap := (-b.offsetY) - (-a.offsetY + a.height())
@@ -216,6 +236,7 @@ func TestContinuousLayoutStopsAtLastPage(t *testing.T) {
 	d.OnPageTurn = func(page int) { d.SetPage(page) }
 	d.SetLayout(Continuous)
 	d.SetLastPage(3)
+
 	for range 60 {
 		d.geometry.pan(0, -300)
 		d.onUserPannedOrZoomed()
@@ -225,14 +246,17 @@ func TestContinuousLayoutStopsAtLastPage(t *testing.T) {
 			}
 		}
 	}
+
 	if d.Page() != 3 {
 		t.Errorf("scrolled to %d", d.Page())
 	}
+
 	d.SetLastPage(0)
 	for range 200 {
 		d.geometry.pan(0, -300)
 		d.onUserPannedOrZoomed()
 	}
+
 	if d.Page() != 30 {
 		t.Errorf("scrolled to %d", d.Page())
 	}
@@ -245,13 +269,16 @@ func TestContinuousLayoutShowsAllVisiblePages(t *testing.T) {
 	d.SetLayout(Continuous)
 	d.SetPage(12)
 	d.ZoomBy(0.1)
+
 	for range 40 {
 		d.geometry.pan(0, -29)
 		d.onUserPannedOrZoomed()
+
 		shown := []int{d.page}
 		for _, l := range d.AdjacentPageViews() {
 			shown = append(shown, l.page)
 		}
+
 		c := d.pageOffsets()
 		for n := 1; n <= 30; n++ {
 			top := d.geometry.width()*float32(c[n-1]-c[d.page-1]) - d.geometry.offsetY
@@ -270,12 +297,14 @@ func TestLayoutChangeReleasesAdjacentViews(t *testing.T) {
 	if len(d.AdjacentPageViews()) == 0 {
 		t.Fatal("no pages roll")
 	}
+
 	d.SetLayout(OnePage)
 	for _, l := range d.adjacentViews {
 		if l.renderer != nil || l.fullResolutionRender.img != nil || len(l.prefetchedRendersByPage) > 0 || len(l.previewsByPage) > 0 {
 			t.Errorf("the view of page %d keeps what it had", l.page)
 		}
 	}
+
 	d.SetLayout(Continuous)
 	d.geometry.pan(0, 100)
 	d.geometryChanged(true)

@@ -29,20 +29,24 @@ func (v *PageView) SetLinks(page int, areas []PageRect) {
 func (v *PageView) placeLinks(pageShown bool) {
 	l := &v.links
 	layer := v.objects.links
+
 	var parts []PageRect
 	if pageShown && l.page == v.page {
 		parts = l.rects
 	}
+
 	for len(l.underlines) < len(parts) {
 		line := render.NewRect()
 		l.underlines = append(l.underlines, line)
 		layer.Objects = append(layer.Objects, line)
 	}
+
 	for i, line := range l.underlines {
 		line.Hidden = i >= len(parts)
 		if line.Hidden {
 			continue
 		}
+
 		p := parts[i]
 		thick := theme.Scaled(1.5)
 		render.StyleRect(line, theme.AccentColor, "", 0, 0)

@@ -22,18 +22,21 @@ func (v *PageView) buildObjects() {
 	p.preview.ScaleMode = previewScaleMode()
 	p.loadingText = widget.NewText(i18n.T("reader.loading"), widget.StyleSecondary.Centered().Colored(theme.TextOnPage))
 	retry := widget.NewButton(i18n.T("common.retry"), widget.ButtonTinted, v.Retry).WithIcon(icons.RefreshCw)
+
 	p.errorPanel = container.NewStack(widget.NewPanel(widget.EmptyState(
 		icons.CloudOff,
 		i18n.T("reader.failed"),
 		i18n.T("reader.failed_help"),
 		retry,
 	)))
+
 	p.highlights = container.NewWithoutLayout()
 	p.writingSpace = container.NewWithoutLayout()
 	p.adjacentViews = newAdjacentViewLayer()
 	p.selection = container.NewWithoutLayout()
 	p.links = container.NewWithoutLayout()
 	p.border = [4]*canvas.Rectangle{render.NewRect(), render.NewRect(), render.NewRect(), render.NewRect()}
+
 	p.container = container.NewWithoutLayout(
 		p.adjacentViews, p.writingSpace, p.background, p.border[0], p.border[1], p.border[2], p.border[3],
 		p.loadingText, p.preview, p.fullResolutionImage, p.links, p.highlights, p.selection,
@@ -41,6 +44,7 @@ func (v *PageView) buildObjects() {
 	if v.overlay != nil {
 		p.container.Add(v.overlay.Object())
 	}
+
 	p.container.Add(p.errorPanel)
 	p.clip = container.NewClip(p.container)
 	p.built = true
@@ -61,6 +65,7 @@ func (v *PageView) placeBackground(shown bool, x, y, w, h float32) {
 	p := &v.objects
 	whole := v.wholePageRender.picture()
 	isCovered := whole != nil && (p.fullResolutionImage.Image == whole || p.preview.Image == whole)
+
 	// Make the background transparent instead of hiding it. The view requests repaints through the background object,
 	// and Fyne forgets which canvas a hidden object belongs to.
 	render.StyleRect(p.background, "", "", 0, 0)
@@ -68,6 +73,7 @@ func (v *PageView) placeBackground(shown bool, x, y, w, h float32) {
 		render.StyleRect(p.background, theme.PageBackground, theme.SeparatorColor, 1, 0)
 		v.updateBackgroundColor()
 	}
+
 	render.Place(p.background, x-1, y-1, w+2, h+2)
 	for i, at := range [4][4]float32{{x - 1, y - 1, w + 2, 1}, {x - 1, y + h, w + 2, 1}, {x - 1, y, 1, h}, {x + w, y, 1, h}} {
 		p.border[i].Hidden = !shown || !isCovered
@@ -85,6 +91,7 @@ func (v *PageView) placeFullResolutionImage(fits bool, x, y, scale float32) {
 		img.Image = nil
 		return
 	}
+
 	r := v.fullResolutionRender.region
 	at := fyne.NewPos(x+float32(r.Min.X)/scale, y+float32(r.Min.Y)/scale)
 	size := fyne.NewSize(float32(r.Dx())/scale, float32(r.Dy())/scale)
@@ -92,6 +99,7 @@ func (v *PageView) placeFullResolutionImage(fits bool, x, y, scale float32) {
 	img.Image = v.fullResolutionRender.picture()
 	img.Move(at)
 	img.Resize(size)
+
 	if fresh {
 		img.Refresh()
 	}
@@ -107,6 +115,7 @@ func (v *PageView) previewPicture() image.Image {
 	case r.page == v.page && r.region.Size() == r.size():
 		return r.picture()
 	}
+
 	return nil
 }
 
@@ -117,15 +126,18 @@ func (v *PageView) placePreview(wanted bool, x, y, w, h float32) {
 	if wanted {
 		picture = v.previewPicture()
 	}
+
 	img.Hidden = picture == nil
 	if picture == nil {
 		img.Image = nil
 		return
 	}
+
 	fresh := img.Image != picture
 	img.Image = picture
 	img.Move(fyne.NewPos(x, y))
 	img.Resize(fyne.NewSize(w, h))
+
 	if fresh {
 		img.Refresh()
 	}

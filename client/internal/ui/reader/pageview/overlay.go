@@ -68,6 +68,7 @@ func (v *PageView) placement(pageShown bool, x, y, scale float32) Placement {
 	if !pageShown {
 		return Placement{ViewSize: fyne.NewSize(v.geometry.viewWidth, v.geometry.viewHeight), PixelsPerUnit: scale}
 	}
+
 	w, h := v.unrotatedSize()
 	p := Placement{
 		ColorMode:     v.colorMode,
@@ -81,12 +82,15 @@ func (v *PageView) placement(pageShown bool, x, y, scale float32) Placement {
 		ViewSize:      fyne.NewSize(v.geometry.viewWidth, v.geometry.viewHeight),
 		PixelsPerUnit: scale,
 	}
+
 	p.RenderPause = renderPause(v.isPinching)
 	p.HasMargin = v.geometry.noteMarginRatio > 0
 	p.BlankPages = int(v.geometry.blankPages)
+
 	if r := v.fullResolutionRender; !v.objects.fullResolutionImage.Hidden {
 		p.Pixels = PagePixels{r.img, r.bitmap, r.renderPlan, v.rotation}
 	}
+
 	return p
 }
 
@@ -103,10 +107,12 @@ type PagePixels struct {
 func (p PagePixels) Read(area image.Rectangle) *image.RGBA {
 	back := (4 - p.rotation).normalize()
 	unrotated := p.rotation.unrotatePlan(p.plan)
+
 	area = area.Intersect(unrotated.region)
 	if area.Empty() {
 		return nil
 	}
+
 	part := back.unrotatePixels(area, unrotated.pageWidth, unrotated.pageHeight).Sub(p.plan.region.Min)
 	var img *image.RGBA
 	if p.img != nil {
@@ -117,6 +123,7 @@ func (p PagePixels) Read(area image.Rectangle) *image.RGBA {
 			return nil
 		}
 	}
+
 	return moveImage(back.rotateImage(img), area.Min)
 }
 

@@ -16,6 +16,7 @@ func textColumnAt(img *image.RGBA, x, y float32) (left, right float32, ok bool) 
 	if img == nil || img.Bounds().Empty() {
 		return 0, 0, false
 	}
+
 	b := img.Bounds()
 	w, h := b.Dx(), b.Dy()
 	ink := nonBlankPixelColumns(
@@ -23,12 +24,14 @@ func textColumnAt(img *image.RGBA, x, y float32) (left, right float32, ok bool) 
 		max(int((y-textColumnScanHeightFraction)*float32(h)), 0),
 		min(int((y+textColumnScanHeightFraction)*float32(h)), h),
 	)
+
 	at := min(max(int(x*float32(w)), 0), w-1)
 	gap := max(int(minGapBetweenTextColumns*float32(w)), 2)
 	from := findColumnEdge(ink, at, -1, gap)
 	to := findColumnEdge(ink, at, 1, gap)
 	left = float32(from) / float32(w)
 	right = float32(to+1) / float32(w)
+
 	return left, right, right-left >= minTextColumnWidth
 }
 
@@ -45,6 +48,7 @@ func nonBlankPixelColumns(img *image.RGBA, top, bottom int) []bool {
 			}
 		}
 	}
+
 	return out
 }
 
@@ -71,6 +75,7 @@ func nonBlankRange(img *image.RGBA) (from, to float32) {
 	if img == nil || img.Rect.Empty() {
 		return 0, 0
 	}
+
 	w, h := img.Rect.Dx(), img.Rect.Dy()
 	first, last := w, -1
 	for y := range h {
@@ -84,8 +89,10 @@ func nonBlankRange(img *image.RGBA) (from, to float32) {
 			}
 		}
 	}
+
 	if last < first {
 		return 0, 0
 	}
+
 	return float32(first) / float32(w), float32(last+1) / float32(w)
 }

@@ -128,6 +128,7 @@ func (v *PageView) SetSource(source Source, page int) {
 	if v.closed {
 		return
 	}
+
 	v.release()
 	v.source = source
 	v.loadErr = nil
@@ -140,10 +141,12 @@ func (v *PageView) SetSource(source Source, page int) {
 	v.prefetchedRendersByPage = map[int]renderedPage{}
 	v.previewsByPage = map[int]*image.RGBA{}
 	v.releaseUnusedBitmaps()
+
 	if source == nil {
 		v.Refresh()
 		return
 	}
+
 	v.startRenderer()
 	v.page = v.clampPage(page)
 	v.geometry = v.geometryFor(v.page)
@@ -169,9 +172,11 @@ func (v *PageView) release() {
 		v.renderer.close()
 		v.renderer = nil
 	}
+
 	if v.renderTimer != nil {
 		v.renderTimer.Stop()
 	}
+
 	v.wholePageRender = renderedPage{}
 	v.input.release()
 	v.closeAdjacentViews()
@@ -182,6 +187,7 @@ func (v *PageView) Close() {
 	if v.closed {
 		return
 	}
+
 	v.release()
 	v.closed = true
 	v.source = nil
@@ -209,10 +215,12 @@ func (v *PageView) Describe() (d a11y.Description) {
 	if v.source == nil || v.parent != nil {
 		return d
 	}
+
 	d = a11y.Description{Role: a11y.RolePage, Name: i18n.T("a11y.page", v.page, v.Pages())}
 	if v.PageText != nil {
 		d.Content = v.PageText()
 	}
+
 	d.Status = d.Name
 	return d
 }
@@ -227,6 +235,7 @@ func (v *PageView) SetPage(page int) {
 	if v.source == nil {
 		return
 	}
+
 	page = v.clampPage(page)
 	if page == v.page {
 		return
@@ -234,11 +243,13 @@ func (v *PageView) SetPage(page int) {
 	if v.fullResolutionRender.isBestQuality && v.fullResolutionRender.page == v.page {
 		v.prefetchedRendersByPage[v.page] = v.fullResolutionRender
 	}
+
 	v.saveReusableRenders()
 	g, stays := v.adjacentGeometry(page)
 	if v.layout == Continuous && page != v.lastScrolledToPage || !stays {
 		g = v.geometryFor(page)
 	}
+
 	v.page = page
 	v.loadErr = nil
 	v.wheelOverscroll = 0
@@ -260,6 +271,7 @@ func (v *PageView) evictDistantPages() {
 			delete(v.prefetchedRendersByPage, n)
 		}
 	}
+
 	for n := range v.previewsByPage {
 		if n < v.page-1 || n > v.page+1 {
 			delete(v.previewsByPage, n)
@@ -302,6 +314,7 @@ func (v *PageView) geometryChanged(immediate bool) {
 		v.ScrollIntoView(*part)
 		return
 	}
+
 	v.placeObjects()
 	if v.needsRender() {
 		v.scheduleRender(immediate)
@@ -315,6 +328,7 @@ func (v *PageView) requestRender() {
 	if v.renderer == nil || !v.geometry.valid() {
 		return
 	}
+
 	scale := v.scale()
 	v.requestedScale = scale
 	o := renderRequest{current: v.geometry.newRenderPlan(v.page, scale)}
@@ -322,6 +336,7 @@ func (v *PageView) requestRender() {
 	o.hasCurrentImage = v.fullResolutionRender.img != nil &&
 		v.fullResolutionRender.isBestQuality &&
 		v.fullResolutionRender.covers(o.current, o.current.region)
+
 	for _, n := range []int{v.page + 1, v.page - 1} {
 		if n < 1 || n > v.source.Pages() || v.parent != nil || v.layout != OnePage {
 			continue
@@ -332,6 +347,7 @@ func (v *PageView) requestRender() {
 			o.prefetch = append(o.prefetch, plan)
 		}
 	}
+
 	v.renderer.submit(o)
 }
 
@@ -340,10 +356,12 @@ func (v *PageView) scale() float32 {
 	if v.parent != nil {
 		return v.parent.scale()
 	}
+
 	c := fyne.CurrentApp().Driver().CanvasForObject(v)
 	if c == nil {
 		return 1
 	}
+
 	const far = 1000
 	x, _ := c.PixelCoordinateForPosition(fyne.NewPos(far, 0))
 	return max(float32(x)/far, 0.1)
@@ -355,22 +373,26 @@ func (v *PageView) onRendered(renderer *pageRenderer, result renderedPage) {
 		v.root().bitmaps = append(v.root().bitmaps, result.bitmap)
 		defer v.root().releaseUnusedBitmaps()
 	}
+
 	if renderer != v.renderer || v.closed || result.page < v.page-1 || result.page > v.page+1 {
 		return
 	}
 	if result.bitmap != nil {
 		result.bitmap.Upload() // now, so that turning to a prefetched page has nothing left to do
 	}
+
 	if result.preview != nil {
 		v.previewsByPage[result.page] = result.preview
 		v.updateTextSpan(result.page)
 	}
+
 	if result.page != v.page {
 		if result.isBestQuality || result.sourceWidth >= ImageWidthLarge {
 			v.prefetchedRendersByPage[result.page] = result
 		}
 		return
 	}
+
 	if result.picture() == nil {
 		if v.objects.built && v.objects.preview.Hidden && !v.needsRender() {
 			return // the preview would not be visible
@@ -379,11 +401,13 @@ func (v *PageView) onRendered(renderer *pageRenderer, result renderedPage) {
 		v.placeObjects()
 		return
 	}
+
 	plan := v.geometry.newRenderPlan(v.page, v.scale())
 	if result.pageWidth != plan.pageWidth || result.pageHeight != plan.pageHeight {
 		v.placeObjects()
 		return
 	}
+
 	v.fullResolutionRender = result
 	v.loadErr = nil
 	v.placeObjects()
@@ -396,6 +420,7 @@ func (v *PageView) onRenderFailed(renderer *pageRenderer, page int, err error) {
 	if renderer != v.renderer || page != v.page || errors.Is(err, context.Canceled) {
 		return
 	}
+
 	if v.fullResolutionRender.page != page && v.previewsByPage[page] == nil {
 		v.loadErr = err
 		v.placeObjects()
@@ -416,15 +441,18 @@ func (v *PageView) CreateRenderer() fyne.WidgetRenderer {
 		if (size.Width <= 0 || size.Height <= 0) && v.geometry.valid() {
 			return // a new parent has no size yet; losing the page for that moment would end the stroke under the pen
 		}
+
 		render.Place(v.objects.clip, 0, 0, size.Width, size.Height)
 		if v.geometry.viewWidth == size.Width && v.geometry.viewHeight == size.Height {
 			v.placeObjects()
 			return
 		}
+
 		v.geometry.viewWidth = size.Width
 		v.geometry.viewHeight = size.Height
 		v.geometryChanged(true)
 	}
+
 	return render.NewRenderer(v, layout, v.MinSize, v.placeObjects, v.objects.clip)
 }
 
@@ -442,6 +470,7 @@ func (v *PageView) placePage() {
 	if v.requestedScale != 0 && v.requestedScale != scale {
 		v.requestRender() // the window appeared, or moved to a screen with another scale
 	}
+
 	shown := v.source != nil && v.geometry.valid() && v.page > 0
 	x := snapToPixel(-v.geometry.offsetX, scale)
 	y := snapToPixel(-v.geometry.offsetY, scale)
@@ -449,12 +478,14 @@ func (v *PageView) placePage() {
 	w := float32(plan.pageWidth) / scale
 	h := float32(plan.pageHeight) / scale
 	fits := shown && v.fullResolutionRender.matches(plan)
+
 	if r := v.fullResolutionRender; r.bitmap != nil && r.region.Size() == r.size() {
 		v.wholePageRender = r
 	}
 	if v.wholePageRender.page != v.page {
 		v.wholePageRender = renderedPage{}
 	}
+
 	v.placeFullResolutionImage(fits, x, y, scale)
 	v.placePreview(shown && !(fits && v.fullResolutionRender.covers(plan, v.geometry.visiblePixels(scale))), x, y, w, h)
 	v.placeBackground(shown && v.loadErr == nil, x, y, w, h)
@@ -463,9 +494,11 @@ func (v *PageView) placePage() {
 	v.placeSelection(shown && v.loadErr == nil)
 	v.placeLinks(shown && v.loadErr == nil)
 	v.placeLoadingOrErrorMessage(shown, x, y, w, h)
+
 	if v.overlay != nil {
 		v.overlay.SetPlacement(v.placement(shown && v.loadErr == nil, x, y, scale))
 	}
+
 	render.Repaint(p.background)
 }
 
@@ -479,6 +512,7 @@ func (v *PageView) placeLoadingOrErrorMessage(pageShown bool, x, y, w, h float32
 		wh := p.loadingText.HeightFor(ww)
 		render.Place(p.loadingText, max(x, 0), max(y, 0)+(min(h, v.geometry.viewHeight)-wh)/2, ww, wh)
 	}
+
 	p.errorPanel.Hidden = v.loadErr == nil || v.source == nil
 	if !p.errorPanel.Hidden {
 		fw := min(v.geometry.viewWidth-24, theme.Scaled(560))

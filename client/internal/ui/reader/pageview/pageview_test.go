@@ -38,11 +38,13 @@ func (s *gradientSource) wait(ctx context.Context, k imageKey) error {
 	if s.requestCounts == nil {
 		s.requestCounts = map[imageKey]int{}
 	}
+
 	s.requestCounts[k]++
 	s.mu.Unlock()
 	if s.failRequests.Load() {
 		return errors.New("no network")
 	}
+
 	if s.unblockFetch != nil {
 		select {
 		case <-s.unblockFetch:
@@ -50,6 +52,7 @@ func (s *gradientSource) wait(ctx context.Context, k imageKey) error {
 			return ctx.Err()
 		}
 	}
+
 	return nil
 }
 
@@ -109,12 +112,14 @@ func newViewFixture(t testing.TB, source Source, size fyne.Size) *viewFixture {
 	d.window = test.NewWindow(d.PageView)
 	d.window.SetPadded(false)
 	d.window.Resize(size)
+
 	t.Cleanup(func() {
 		d.Close()
 		d.window.Close()
 		restore()
 		app.Quit()
 	})
+
 	d.SetSource(source, 1)
 	return d
 }
@@ -150,6 +155,7 @@ func (f *viewFixture) areAdjacentPagesPrefetched() bool {
 			}
 		}
 	}
+
 	return want > 0
 }
 
@@ -160,6 +166,7 @@ func (f *viewFixture) assertPixel(pos fyne.Position) {
 	w, h := f.source.PageSize(f.page)
 	want := new(gradientSource).colorAt(f.page, float64(x/w), float64(y/h))
 	r, g, b, _ := f.window.Canvas().Capture().At(int(pos.X), int(pos.Y)).RGBA()
+
 	near := func(a uint32, b uint8) bool {
 		d := int(a>>8) - int(b)
 		return d >= -4 && d <= 4
@@ -177,9 +184,11 @@ func TestPageIsSharpAtEveryZoom(t *testing.T) {
 	if s.requestCount(imageKey{page: 1, width: ImageWidthLarge}) != 0 {
 		t.Error("the large picture was fetched for a page that is 340 wide")
 	}
+
 	d.SetFitMode(FitWidth)
 	d.runUntil("the width is sharp", d.isFullyRendered)
 	d.assertPixel(fyne.NewPos(100, 400))
+
 	for _, zoom := range []float32{2, 3, 5} {
 		d.ZoomBy(zoom / d.Zoom())
 		d.runUntil("the zoomed page is sharp", d.isFullyRendered)
@@ -189,12 +198,14 @@ func TestPageIsSharpAtEveryZoom(t *testing.T) {
 		d.assertPixel(fyne.NewPos(350, 250))
 		d.assertPixel(fyne.NewPos(30, 30))
 	}
+
 	if d.PageView.fullResolutionRender.sourceWidth != TiledWidthLargest {
 		t.Errorf("at 500 %% painted from %d", d.PageView.fullResolutionRender.sourceWidth)
 	}
 	if part := d.VisibleRect(); part.W > 110 || part.W < 100 {
 		t.Errorf("visible %v", part)
 	}
+
 	d.ZoomBy(100)
 	if z := d.Zoom(); z < 5.99 || z > 6.01 {
 		t.Errorf("zoom %v, the bound is 6", z)
@@ -208,11 +219,13 @@ func TestPreviewIsShownFirst(t *testing.T) {
 	if d.objects.loadingText.Hidden || !d.objects.fullResolutionImage.Hidden {
 		t.Error("an empty sheet has to say that it is loading")
 	}
+
 	s.unblockFetch <- struct{}{}
 	d.runUntil("something is shown", func() bool { return d.objects.loadingText.Hidden && d.PageView.fullResolutionRender.img != nil })
 	if d.isFullyRendered() || d.PageView.fullResolutionRender.sourceWidth != ImageWidthSmall {
 		t.Errorf("first came %d", d.PageView.fullResolutionRender.sourceWidth)
 	}
+
 	s.unblockFetch <- struct{}{}
 	d.runUntil("the page is sharp", d.isFullyRendered)
 	d.assertPixel(fyne.NewPos(700, 450))
@@ -226,15 +239,18 @@ func TestPageTurnShowsPrefetchedPageAtOnce(t *testing.T) {
 	if !d.isFullyRendered() {
 		t.Fatal("page 2 was ready and is not there")
 	}
+
 	d.assertPixel(fyne.NewPos(450, 350))
 	d.SetPage(1)
 	if !d.isFullyRendered() {
 		t.Error("the page one came from is not there")
 	}
+
 	d.SetPage(99)
 	if d.Page() != 5 {
 		t.Errorf("page %d", d.Page())
 	}
+
 	d.runUntil("the last page is sharp", d.isFullyRendered)
 	d.assertPixel(fyne.NewPos(450, 350))
 }
@@ -244,12 +260,14 @@ func TestFailureIsReportedAndRetried(t *testing.T) {
 	s.failRequests.Store(true)
 	d := newViewFixture(t, s, fyne.NewSize(700, 500))
 	failed := 0
+
 	d.OnLoadFailed = func(page int, err error) {
 		if page != 1 || err == nil {
 			t.Errorf("page %d: %v", page, err)
 		}
 		failed++
 	}
+
 	d.runUntil("the failure is shown", func() bool { return !d.objects.errorPanel.Hidden })
 	if failed != 1 {
 		t.Errorf("told %d times", failed)
@@ -257,6 +275,7 @@ func TestFailureIsReportedAndRetried(t *testing.T) {
 	if sheet := d.objects.background; !sheet.Visible() || sheet.FillColor != color.Transparent || sheet.StrokeWidth != 0 {
 		t.Error("the sheet is seen, or hidden so that the window forgets it and is not told when the page comes")
 	}
+
 	s.failRequests.Store(false)
 	d.Retry()
 	d.runUntil("the page is sharp", d.isFullyRendered)
@@ -267,6 +286,7 @@ func TestFailureIsReportedAndRetried(t *testing.T) {
 
 func TestFailedPageLoadsWithoutUserAction(t *testing.T) {
 	defer func(delay time.Duration) { failedPageRetryDelay = delay }(failedPageRetryDelay)
+
 	failedPageRetryDelay = time.Millisecond
 	s := &gradientSource{pages: 2, w: 595, h: 842}
 	s.failRequests.Store(true)
@@ -287,6 +307,7 @@ func TestCloseStopsRenderer(t *testing.T) {
 		painter.close()
 		close(ended)
 	}()
+
 	select {
 	case <-ended:
 	case <-time.After(5 * time.Second):
@@ -302,12 +323,14 @@ func TestOverscrollTurnsPage(t *testing.T) {
 		requested = append(requested, page)
 		d.SetPage(page)
 	}
+
 	swipe := func(by float32) {
 		for range 10 {
 			d.handleGesture(pointer.Gesture{Kind: pointer.Pan, DY: by / 10})
 		}
 		d.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, IsLifted: true})
 	}
+
 	swipe(-200) // the whole page is in view
 	swipe(200)
 	swipe(-20) // too short to turn the page
@@ -316,6 +339,7 @@ func TestOverscrollTurnsPage(t *testing.T) {
 	if want := []int{2, 1}; !slices.Equal(requested, want) {
 		t.Fatalf("wishes %v, want %v", requested, want)
 	}
+
 	swipe(-100)
 	if want := []int{2, 1, 2}; !slices.Equal(requested, want) {
 		t.Errorf("wishes %v, want %v", requested, want)
@@ -346,10 +370,12 @@ func TestGesturesAndKeysNavigate(t *testing.T) {
 	if want := []int{2, 5, 4, 1, 2, 1}; len(requested) != len(want) {
 		t.Fatalf("wishes %v, want %v", requested, want)
 	}
+
 	d.handleGesture(pointer.Gesture{Kind: pointer.Tap, X: 350, Y: 250})
 	if taps != 1 {
 		t.Errorf("%d taps", taps)
 	}
+
 	d.TypedRune('0')
 	moves = 0
 	x, y := d.ToPageCoordinates(fyne.NewPos(400, 200))
@@ -357,11 +383,13 @@ func TestGesturesAndKeysNavigate(t *testing.T) {
 	if nx, ny := d.ToPageCoordinates(fyne.NewPos(400, 200)); abs32(nx-x) > 1 || abs32(ny-y) > 1 || d.FitMode() != FitFree || moves == 0 {
 		t.Errorf("double tap at %v,%v went to %v,%v, %d moves", x, y, nx, ny, moves)
 	}
+
 	requested = nil
 	d.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, SwipeDirection: pointer.Left, VX: -900})
 	if len(requested) != 0 {
 		t.Error("a swipe turned a page that can be moved sideways")
 	}
+
 	before := d.VisibleRect()
 	d.handleGesture(pointer.Gesture{Kind: pointer.Pinch, X: 350, Y: 250, Scale: 1.5, DX: 10})
 	if d.VisibleRect().W >= before.W {
@@ -377,21 +405,26 @@ func TestWheelScrollsThenTurnsPage(t *testing.T) {
 		d.SetPage(page)
 	}
 	d.SetFitMode(FitWidth)
+
 	for range 40 {
 		d.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, -20)})
 		if len(requested) > 0 {
 			break
 		}
 	}
+
 	if len(requested) != 1 || requested[0] != 2 || d.VisibleRect().Y > 1 {
 		t.Errorf("wishes %v, top %v", requested, d.VisibleRect().Y)
 	}
+
 	for range 5 {
 		d.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, 20)})
 	}
+
 	if len(requested) != 1 {
 		t.Error("turned twice within the pause")
 	}
+
 	x, _ := d.ToPageCoordinates(fyne.NewPos(200, 100))
 	before := d.Zoom()
 	d.handleWheel(pointer.WheelEvent{X: 200, Y: 100, DY: 50, IsZoom: true})
@@ -407,11 +440,13 @@ func TestShowRectRoundTrips(t *testing.T) {
 	if got := d.VisibleRect(); abs32(got.X-100) > 1 || abs32(got.Y-300) > 1 || abs32(got.W-200) > 1 || abs32(got.H-150) > 1 {
 		t.Errorf("visible %v", got)
 	}
+
 	d.SetFitMode(FitWidth)
 	d.ScrollTo(200)
 	if got := d.VisibleRect(); abs32(got.Y-200) > 1 || abs32(got.W-595) > 1 {
 		t.Errorf("visible %v", got)
 	}
+
 	d.ScrollTo(5000)
 	if got := d.VisibleRect(); abs32(got.Y+got.H-842) > 1 {
 		t.Errorf("scrolled out of the page: %v", got)
@@ -424,10 +459,12 @@ func TestRerendersOnScaleChange(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 1, w: 595, h: 842}, fyne.NewSize(700, 500))
 	d.runUntil("the page is sharp", d.isFullyRendered)
 	before := d.PageView.fullResolutionRender.pageWidth
+
 	canvas, ok := d.window.Canvas().(test.WindowlessCanvas)
 	if !ok {
 		t.Skip("this canvas has one scale only")
 	}
+
 	canvas.SetScale(2)
 	d.Refresh()
 	d.runUntil("the page is sharp again", d.isFullyRendered)
@@ -444,11 +481,13 @@ func BenchmarkNextPage(b *testing.B) {
 		b.Run(name, func(b *testing.B) {
 			d := newViewFixture(b, &gradientSource{pages: 60, w: 595, h: 842}, fyne.NewSize(1280, 800))
 			d.SetFitMode(FitWidth)
+
 			var turning time.Duration
 			for b.Loop() {
 				if d.Page() == 60 {
 					d.SetPage(1)
 				}
+
 				d.runUntil("the neighbours are ready", func() bool { return d.isFullyRendered() && d.areAdjacentPagesPrefetched() })
 				start := time.Now()
 				d.SetPage(d.Page() + 1)
@@ -458,8 +497,10 @@ func BenchmarkNextPage(b *testing.B) {
 				if paint {
 					d.window.Canvas().Capture()
 				}
+
 				turning += time.Since(start)
 			}
+
 			perTurn := turning.Seconds() * 1000 / float64(b.N)
 			b.ReportMetric(perTurn, "ms/turn")
 			b.ReportMetric(perTurn/50, "of-limit")

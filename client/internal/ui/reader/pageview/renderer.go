@@ -97,6 +97,7 @@ func newPageRenderer(
 		wakeSignal:     make(chan struct{}, 1),
 		devicePreviews: imageCache{maxBytes: devicePreviewCacheBytes},
 	}
+
 	go p.run()
 	return p
 }
@@ -116,6 +117,7 @@ func (p *pageRenderer) submit(request renderRequest) {
 		p.cancel()
 	}
 	p.mu.Unlock()
+
 	select {
 	case p.wakeSignal <- struct{}{}:
 	default:
@@ -130,25 +132,31 @@ func (p *pageRenderer) close() {
 
 func (p *pageRenderer) run() {
 	defer close(p.done)
+
 	for {
 		select {
 		case <-p.ctx.Done():
 			return
 		case <-p.wakeSignal:
 		}
+
 		for {
 			p.mu.Lock()
 			o := p.pendingRequest
 			p.pendingRequest = nil
+
 			if o != nil {
 				p.pageBeingRendered = o.current.page
 			}
 			p.mu.Unlock()
+
 			if o == nil {
 				break
 			}
+
 			p.handleRequest(*o)
 		}
+
 		if p.paletted != nil {
 			debug.FreeOSMemory() // each page turn discards about 30 MB, which the runtime would keep for minutes
 		}
@@ -185,26 +193,31 @@ func (p *pageRenderer) handleRequest(request renderRequest) {
 	if p.renderOnDevice(request) || request.current.region.Empty() || p.isRequestSuperseded() {
 		return
 	}
+
 	request.current = p.rotation.unrotatePlan(request.current)
 	for i := range request.prefetch {
 		request.prefetch[i] = p.rotation.unrotatePlan(request.prefetch[i])
 	}
+
 	if !request.hasCurrentImage {
 		if err := p.render(request.current); err != nil && !p.isRequestSuperseded() {
 			p.onFailed(request.current.page, err)
 			return
 		}
 	}
+
 	for _, plan := range request.prefetch {
 		if p.isRequestSuperseded() {
 			return
 		}
+
 		if isHighZoom(plan) {
 			if _, err := p.loadImage(imageKey{page: plan.page, width: ImageWidthSmall}); err == nil {
 				p.onRendered(p.preview(plan))
 			}
 			continue
 		}
+
 		// Ignore a failed prefetch. When the user turns to that page, it is fetched again and any error is reported.
 		if ready, err := p.renderFromImage(plan, p.bestImageWidth(plan)); err == nil {
 			p.onRendered(ready)
@@ -261,10 +274,12 @@ func (p *pageRenderer) renderAtHighZoom(plan renderPlan) error {
 		}
 		now = p.preview(plan)
 	}
+
 	p.onRendered(now)
 	if p.isRequestSuperseded() {
 		return nil
 	}
+
 	return p.renderFromTiles(plan)
 }
 
@@ -280,6 +295,7 @@ func (p *pageRenderer) render(plan renderPlan) error {
 	case isHighZoom(plan):
 		return p.renderAtHighZoom(plan)
 	}
+
 	if best != ImageWidthSmall && !p.images.has(imageKey{page: plan.page, width: best}) && p.cachedImageWidth(plan.page) < best {
 		small, err := p.renderFromImage(plan, ImageWidthSmall)
 		if err != nil {
@@ -290,14 +306,17 @@ func (p *pageRenderer) render(plan renderPlan) error {
 			return nil
 		}
 	}
+
 	ready, err := p.renderFromImage(plan, best)
 	if err != nil {
 		return err
 	}
+
 	p.onRendered(ready)
 	if !needsTiles(plan, best) || p.isRequestSuperseded() {
 		return nil
 	}
+
 	return p.renderFromTiles(plan)
 }
 
@@ -306,19 +325,23 @@ func (p *pageRenderer) renderFromImage(plan renderPlan, width int) (renderedPage
 	if p.loadPaletted(imageKey{page: plan.page, width: width}) {
 		return p.renderFromPaletted(plan, width)
 	}
+
 	img, err := p.loadImage(imageKey{page: plan.page, width: width})
 	if err != nil {
 		return renderedPage{}, err
 	}
+
 	scaled, ok := scaleRegion(img, plan, func() func() bool { return p.newShouldContinueFunc(plan.page) })
 	if !ok {
 		return renderedPage{}, context.Canceled
 	}
+
 	out := renderedPage{renderPlan: plan, sourceWidth: width, isBestQuality: !needsTiles(plan, width), img: scaled}
 	small := imageKey{page: plan.page, width: ImageWidthSmall}
 	if !p.images.has(small) && p.cachedImageWidth(plan.page) >= width {
 		p.images.put(small, resample.ShrinkByFactor(img, width/ImageWidthSmall))
 	}
+
 	out.preview, _ = p.images.get(small)
 	return out, nil
 }
@@ -330,6 +353,7 @@ func (p *pageRenderer) loadPaletted(k imageKey) bool {
 	if !ok || runtime.GOOS == "js" || k.width < ImageWidthLarge || p.images.has(k) {
 		return false
 	}
+
 	if p.paletted == nil || p.palettedKey != k {
 		p.paletted = nil
 		p.palettedKey = k
@@ -338,6 +362,7 @@ func (p *pageRenderer) loadPaletted(k imageKey) bool {
 			p.paletted = resample.NewPalettedRows(img, p.colorMode.MapColor)
 		}
 	}
+
 	return p.paletted != nil
 }
 
@@ -350,12 +375,14 @@ func (p *pageRenderer) renderFromPaletted(plan renderPlan, width int) (renderedP
 	}) {
 		return renderedPage{}, context.Canceled
 	}
+
 	small := imageKey{page: plan.page, width: ImageWidthSmall}
 	preview, ok := p.images.get(small)
 	if !ok {
 		preview = p.paletted.Shrink(width / ImageWidthSmall)
 		p.images.put(small, preview)
 	}
+
 	return renderedPage{
 		renderPlan:    plan,
 		sourceWidth:   width,
@@ -372,12 +399,15 @@ func (p *pageRenderer) loadImage(k imageKey) (*image.RGBA, error) {
 	if img, ok := p.images.get(k); ok {
 		return img, nil
 	}
+
 	ctx, cancel := context.WithCancel(p.ctx)
 	defer cancel()
+
 	if !p.beginFetch(k.page, cancel) {
 		return nil, context.Canceled
 	}
 	defer p.endFetch()
+
 	p.images.evictFor(bytesOfA4Image(k.width)) // first, so that two large images never coexist
 	img, err := p.source.PageImage(ctx, k.page, k.width)
 	if err == nil && (img == nil || img.Bounds().Empty()) {
@@ -386,10 +416,12 @@ func (p *pageRenderer) loadImage(k imageKey) (*image.RGBA, error) {
 	if err != nil {
 		return nil, fmt.Errorf("page %d at %d: %w", k.page, k.width, err)
 	}
+
 	img, ok := p.colorMode.applyCancellable(img, p.newShouldContinueFunc(k.page))
 	if !ok {
 		return nil, context.Canceled
 	}
+
 	p.images.put(k, img)
 	return img, nil
 }
@@ -399,6 +431,7 @@ func (p *pageRenderer) loadImage(k imageKey) (*image.RGBA, error) {
 func scaleRegion(src *image.RGBA, plan renderPlan, newContinueCheck func() func() bool) (*image.RGBA, bool) {
 	region := plan.region
 	origin := src.Rect.Min
+
 	dst := image.NewRGBA(image.Rect(0, 0, region.Dx(), region.Dy()))
 	kx := float64(src.Rect.Dx()) / float64(plan.pageWidth)
 	ky := float64(src.Rect.Dy()) / float64(plan.pageHeight)
@@ -409,12 +442,14 @@ func scaleRegion(src *image.RGBA, plan renderPlan, newContinueCheck func() func(
 	case runtime.GOOS != "js":
 		return dst, resample.ScaleRegion(resample.ImageRows{Image: src}, plan.size(), region, dst, region.Min, newContinueCheck)
 	}
+
 	// Map whole source pixels to whole pixels of dst. This stretches the region by at most half a pixel.
 	from := image.Rect(int(float64(region.Min.X)*kx), int(float64(region.Min.Y)*ky),
 		int(math.Ceil(float64(region.Max.X)*kx)), int(math.Ceil(float64(region.Max.Y)*ky))).Add(origin).Intersect(src.Bounds())
 	local := from.Sub(origin)
 	to := image.Rect(nearestInt(float64(local.Min.X)/kx), nearestInt(float64(local.Min.Y)/ky),
 		nearestInt(float64(local.Max.X)/kx), nearestInt(float64(local.Max.Y)/ky)).Sub(region.Min)
+
 	return dst, resample.ScaleLinear(dst, to, src, from, newContinueCheck())
 }
 

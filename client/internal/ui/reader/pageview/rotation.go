@@ -23,6 +23,7 @@ func (rot rotation) rotatePoint(x, y, w, h float32) (u, v float32) {
 	case 3:
 		return y, w - x
 	}
+
 	return x, y
 }
 
@@ -36,6 +37,7 @@ func (rot rotation) unrotatePoint(u, v, w, h float32) (x, y float32) {
 	case 3:
 		return w - v, u
 	}
+
 	return u, v
 }
 
@@ -73,6 +75,7 @@ func (rot rotation) unrotatePixels(r image.Rectangle, w, h int) image.Rectangle 
 	case 3:
 		return image.Rect(h-r.Max.Y, r.Min.X, h-r.Min.Y, r.Max.X)
 	}
+
 	return r
 }
 
@@ -86,12 +89,15 @@ func (rot rotation) rotateImage(img *image.RGBA) *image.RGBA {
 	if rot == 0 || img == nil {
 		return img
 	}
+
 	b := img.Bounds()
 	w, h := b.Dx(), b.Dy()
+
 	out := image.NewRGBA(image.Rect(0, 0, w, h))
 	if rot.swapsAxes() {
 		out = image.NewRGBA(image.Rect(0, 0, h, w))
 	}
+
 	for y := range h {
 		row := img.Pix[y*img.Stride : y*img.Stride+4*w]
 		for x := range w {
@@ -107,6 +113,7 @@ func (rot rotation) rotateImage(img *image.RGBA) *image.RGBA {
 			copy(out.Pix[v*out.Stride+4*u:][:4], row[4*x:4*x+4])
 		}
 	}
+
 	return out
 }
 
@@ -128,10 +135,12 @@ func (v *PageView) SetRotation(quarterTurns int) {
 	if v.rotation == q || v.closed {
 		return
 	}
+
 	v.rotation = q
 	for _, l := range v.adjacentViews {
 		l.rotation = q
 	}
+
 	if v.source != nil {
 		v.SetSource(v.source, v.page)
 	}
@@ -195,6 +204,7 @@ func (p Placement) VisiblePixels() image.Rectangle {
 	s := float64(p.Zoom * p.PixelsPerUnit)
 	x1, y1 := p.ToPage(fyne.NewPos(0, 0))
 	x2, y2 := p.ToPage(fyne.NewPos(p.ViewSize.Width, p.ViewSize.Height))
+
 	return image.Rect(
 		int(math.Floor(min(x1, x2)*s)),
 		int(math.Floor(min(y1, y2)*s)),

@@ -23,6 +23,7 @@ func TestRotationRoundTrips(t *testing.T) {
 		img := image.NewRGBA(image.Rect(0, 0, w, h))
 		img.SetRGBA(x, y, color.RGBA{1, 2, 3, 255})
 		out := q.rotateImage(img)
+
 		u, v := q.rotatePoint(float32(x)+0.5, float32(y)+0.5, float32(w), float32(h))
 		if out.RGBAAt(int(u), int(v)) != (color.RGBA{1, 2, 3, 255}) {
 			t.Fatalf("%d: the pixel is not at %v %v of %v", q, u, v, out.Rect)
@@ -30,12 +31,14 @@ func TestRotationRoundTrips(t *testing.T) {
 		if bx, by := q.unrotatePoint(u, v, float32(w), float32(h)); bx != float32(x)+0.5 || by != float32(y)+0.5 {
 			t.Fatalf("%d: back at %v %v", q, bx, by)
 		}
+
 		plan := renderPlan{
 			page:       1,
 			pageWidth:  out.Rect.Dx(),
 			pageHeight: out.Rect.Dy(),
 			region:     image.Rect(int(u), int(v), int(u)+1, int(v)+1),
 		}
+
 		plain := q.unrotatePlan(plan)
 		if plain.pageWidth != w || plain.pageHeight != h || plain.region != image.Rect(x, y, x+1, y+1) {
 			t.Fatalf("%d: %v is of the page %v, want %d %d", q, plan, plain, x, y)
@@ -58,11 +61,13 @@ func TestRotatedPages(t *testing.T) {
 		if d.Rotation() != turn || d.Page() != 1 {
 			t.Fatalf("turned %d, page %d", d.Rotation(), d.Page())
 		}
+
 		for _, zoom := range []float32{1, 3, 4} {
 			d.ZoomBy(zoom)
 			d.runUntil("it is sharp", d.isFullyRendered)
 			d.ScrollIntoView(PageRect{X: 450, Y: 100, W: 40, H: 10})
 			d.runUntil("it is sharp", d.isFullyRendered)
+
 			at := d.ToViewPosition(470, 105)
 			if at.X < 0 || at.Y < 0 || at.X > 700 || at.Y > 500 {
 				t.Fatalf("turn %d, zoom %v: what was revealed is at %v", turn, zoom, at)
@@ -70,10 +75,12 @@ func TestRotatedPages(t *testing.T) {
 			if x, y := d.ToPageCoordinates(at); abs32(x-470) > 0.1 || abs32(y-105) > 0.1 {
 				t.Errorf("turn %d: %v is %v %v", turn, at, x, y)
 			}
+
 			seen := d.VisibleRect()
 			if seen.X > 470 || seen.X+seen.W < 470 || seen.Y > 105 || seen.Y+seen.H < 105 {
 				t.Errorf("turn %d: in view is %v", turn, seen)
 			}
+
 			p := over.placement
 			if got := p.ToView(470, 105); abs32(got.X-at.X) > 1 || abs32(got.Y-at.Y) > 1 {
 				t.Errorf("turn %d: the overlay has it at %v, the view at %v", turn, got, at)
@@ -81,6 +88,7 @@ func TestRotatedPages(t *testing.T) {
 			if x, y := p.ToPage(p.ToView(123, 456)); x < 122.9 || x > 123.1 || y < 455.9 || y > 456.1 {
 				t.Errorf("turn %d: there is no way back: %v %v", turn, x, y)
 			}
+
 			d.checkPixels(t, src, turn)
 		}
 	}
@@ -102,6 +110,7 @@ func (f *viewFixture) checkPixels(t *testing.T, src *gradientSource, quarterTurn
 	if s.img == nil {
 		t.Fatalf("turn %d: nothing is painted", quarterTurns)
 	}
+
 	img := f.objects.fullResolutionImage
 	for _, share := range []float32{0.2, 0.5, 0.8} {
 		px := int(share * float32(s.img.Rect.Dx()))
@@ -126,6 +135,7 @@ func TestZoomToColumn(t *testing.T) {
 	for i := range img.Pix {
 		img.Pix[i] = 255
 	}
+
 	line := func(x0, x1, y int) {
 		for x := x0; x < x1; x++ {
 			if x%40 < 30 { // dark runs that imitate words
@@ -135,10 +145,12 @@ func TestZoomToColumn(t *testing.T) {
 			}
 		}
 	}
+
 	for y := 300; y < 1000; y += 20 {
 		line(80, 380, y)
 		line(430, 720, y)
 	}
+
 	line(80, 720, 100)
 	for _, c := range []struct {
 		name        string
@@ -154,6 +166,7 @@ func TestZoomToColumn(t *testing.T) {
 			t.Errorf("%s: %.3f to %.3f, %t", c.name, left, right, ok)
 		}
 	}
+
 	if _, _, ok := textColumnAt(nil, 0.5, 0.5); ok {
 		t.Error("no picture has a column")
 	}
@@ -172,6 +185,7 @@ func TestExtremePageSizes(t *testing.T) {
 				&mixedSizeSource{gradientSource: gradientSource{pages: 3}, sizes: [][2]float32{size}},
 				fyne.NewSize(1280, 800),
 			)
+
 			d.SetLayout(layout)
 			for _, do := range []func(){
 				func() { d.SetFitMode(FitPage) },
@@ -193,6 +207,7 @@ func TestExtremePageSizes(t *testing.T) {
 					t.Errorf("%s: zoom %v", name, d.geometry.zoom)
 				}
 			}
+
 			d.geometry.pan(-1e9, -1e9) // the offset is clamped
 			if d.geometry.offsetX > d.geometry.facingPagesWidth() ||
 				d.geometry.offsetY > d.geometry.height()+d.geometry.adjacentPagesHeightBelow*d.geometry.zoom {

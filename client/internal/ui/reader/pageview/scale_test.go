@@ -32,6 +32,7 @@ func noiseImage(w, h int) *image.RGBA {
 			img.SetRGBA(x, y, c)
 		}
 	}
+
 	return img
 }
 
@@ -45,6 +46,7 @@ func splitIntoTiles(img *image.RGBA) tiledRowSource {
 			s.tiles[image.Pt(x/TileSize, y/TileSize)] = resample.NewTile(cut)
 		}
 	}
+
 	return s
 }
 
@@ -61,12 +63,14 @@ func TestTiledRenderMatchesWholeRender(t *testing.T) {
 		resample.ScaleRegion(resample.ImageRows{Image: page}, plan.size(), plan.region, whole, image.Point{}, neverCancel)
 		x := rapid.IntRange(0, plan.pageWidth-1).Draw(t, "x")
 		y := rapid.IntRange(0, plan.pageHeight-1).Draw(t, "y")
+
 		part := image.Rect(
 			x,
 			y,
 			rapid.IntRange(x+1, plan.pageWidth).Draw(t, "right"),
 			rapid.IntRange(y+1, plan.pageHeight).Draw(t, "bottom"),
 		)
+
 		need := tiledRowSource{w: tiles.w, h: tiles.h, tiles: map[image.Point]*resample.Tile{}}
 		g := need.tilesFor(plan, part)
 		for at, tile := range tiles.tiles {
@@ -74,6 +78,7 @@ func TestTiledRenderMatchesWholeRender(t *testing.T) {
 				need.tiles[at] = tile
 			}
 		}
+
 		got := image.NewRGBA(image.Rect(0, 0, part.Dx(), part.Dy()))
 		resample.ScaleRegion(need, plan.size(), part, got, part.Min, neverCancel)
 		for y := range part.Dy() {
@@ -83,6 +88,7 @@ func TestTiledRenderMatchesWholeRender(t *testing.T) {
 			}
 		}
 	})
+
 	for _, w := range []int{400, 700, 1100} {
 		plan := renderPlan{pageWidth: w, pageHeight: w * 620 / 700}
 		plan.region = image.Rect(0, 0, plan.pageWidth, plan.pageHeight)
@@ -90,6 +96,7 @@ func TestTiledRenderMatchesWholeRender(t *testing.T) {
 		want := image.NewRGBA(plan.region)
 		resample.ScaleRegion(tiles, plan.size(), plan.region, got, image.Point{}, neverCancel)
 		ximage.CatmullRom.Scale(want, want.Rect, page, page.Rect, ximage.Src, nil)
+
 		sum := 0
 		for i := range got.Pix {
 			d := max(int(got.Pix[i])-int(want.Pix[i]), int(want.Pix[i])-int(got.Pix[i]))
@@ -98,6 +105,7 @@ func TestTiledRenderMatchesWholeRender(t *testing.T) {
 				t.Fatalf("%d wide: %d, want %d, at byte %d", w, got.Pix[i], want.Pix[i], i)
 			}
 		}
+
 		if mean := float64(sum) / float64(len(got.Pix)); mean > 1.5 {
 			t.Errorf("%d wide: other by %.2f on average", w, mean)
 		}
@@ -113,6 +121,7 @@ func TestTilesTakeLittleMemory(t *testing.T) {
 	stamp := image.NewRGBA(white.Rect)
 	copy(stamp.Pix, white.Pix)
 	stamp.SetRGBA(9, 8, color.RGBA{200, 17, 17, 255})
+
 	for _, c := range []struct {
 		img  *image.RGBA
 		most int
@@ -121,6 +130,7 @@ func TestTilesTakeLittleMemory(t *testing.T) {
 		if tile.SizeBytes() > c.most {
 			t.Errorf("%d bytes, at most %d", tile.SizeBytes(), c.most)
 		}
+
 		row := make([]uint32, 20)
 		tile.Row(8, 0, row)
 		for x, c2 := range row {
@@ -138,6 +148,7 @@ func TestRenderRegionStopsWhenCancelled(t *testing.T) {
 	src := image.NewRGBA(image.Rect(0, 0, 40, 400))
 	plan := renderPlan{page: 1, pageWidth: 40, pageHeight: 400, region: image.Rect(0, 0, 40, 400)}
 	var asked atomic.Int32
+
 	some := func() func() bool { return func() bool { return asked.Add(1) < 10 } }
 	if resample.ScaleRegion(resample.ImageRows{Image: src}, plan.size(), plan.region, image.NewRGBA(plan.region), image.Point{}, some) {
 		t.Error("it went on to the end")
@@ -145,6 +156,7 @@ func TestRenderRegionStopsWhenCancelled(t *testing.T) {
 	if n := int(asked.Load()); n > 10+runtime.GOMAXPROCS(0) {
 		t.Errorf("it asked %d times", n)
 	}
+
 	asked.Store(-1000)
 	if !resample.ScaleRegion(resample.ImageRows{Image: src}, plan.size(), plan.region, image.NewRGBA(plan.region), image.Point{}, some) {
 		t.Error("it ended without being told")
@@ -159,12 +171,14 @@ func BenchmarkWholePage(b *testing.B) {
 	src := noiseImage(1600, 2263)
 	plan := renderPlan{page: 1, pageWidth: 1100, pageHeight: 1556, region: image.Rect(0, 0, 1100, 1556)}
 	var library float64
+
 	b.Run("library", func(b *testing.B) {
 		for b.Loop() {
 			ximage.CatmullRom.Scale(image.NewRGBA(plan.region), plan.region, src, src.Rect, ximage.Src, nil)
 		}
 		library = float64(b.Elapsed()) / float64(b.N)
 	})
+
 	b.Run("ours", func(b *testing.B) {
 		for b.Loop() {
 			scaleRegion(src, plan, neverCancel)

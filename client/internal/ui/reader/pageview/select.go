@@ -64,9 +64,11 @@ func (h *mouseDetector) observe(e pointer.Event) {
 		case dx != 0 || dy != 0:
 			h.hoverMoveCount++
 		}
+
 		if dx != 0 || dy != 0 {
 			h.clicked = false
 		}
+
 		h.x = e.X
 		h.y = e.Y
 		h.hasPosition = true
@@ -84,10 +86,12 @@ func (v *PageView) SetWords(page int, words []PageWord) {
 	if c.page == page && len(c.words) == len(words) && (len(words) == 0 || &c.words[0] == &words[0]) {
 		return
 	}
+
 	had := c.active()
 	c.page = page
 	c.words = words
 	c.clear()
+
 	if had {
 		v.selectionChanged()
 	}
@@ -145,6 +149,7 @@ func (v *PageView) wordIndexAt(x, y, maxDistance float32) int {
 			at = i
 		}
 	}
+
 	return at
 }
 
@@ -154,11 +159,13 @@ func (v *PageView) extendSelection(wordIndex int) {
 	if wordIndex < 0 || c.startWordIndex < 0 {
 		return
 	}
+
 	first := min(c.startWordIndex, wordIndex)
 	last := max(c.startWordIndex, wordIndex)
 	if first == c.firstWordIndex && last == c.lastWordIndex {
 		return
 	}
+
 	c.firstWordIndex, c.lastWordIndex = first, last
 	v.selectionChanged()
 }
@@ -184,9 +191,11 @@ func (v *PageView) handleSelectionGesture(g pointer.Gesture) bool {
 		c.drag = dragNone
 		return g.Kind == pointer.PanEnd
 	}
+
 	if !v.canSelect() {
 		return false
 	}
+
 	mouse := g.PointerKind == pointer.KindMouse && c.mouseDetector.isMouse()
 	switch g.Kind {
 	case pointer.Tap:
@@ -213,6 +222,7 @@ func (v *PageView) handleSelectionGesture(g pointer.Gesture) bool {
 		c.drag = dragByMouse
 		return true
 	}
+
 	return false
 }
 
@@ -223,6 +233,7 @@ func (v *PageView) selectOnLongPress(g pointer.Gesture) bool {
 	if at < 0 {
 		return false
 	}
+
 	v.startSelection(at)
 	v.selection.drag = dragBySelectionHandle
 	v.selection.pointerID = noPointerID
@@ -238,6 +249,7 @@ func (v *PageView) handleSelectionDrag(e pointer.Event) bool {
 		c.drag = dragNone
 		return false
 	}
+
 	switch e.Phase {
 	case pointer.Down:
 		if c.drag != dragNone || !c.active() {
@@ -264,6 +276,7 @@ func (v *PageView) handleSelectionDrag(e pointer.Event) bool {
 		c.pointerID = noPointerID
 		return mine
 	}
+
 	return false
 }
 
@@ -295,6 +308,7 @@ func (v *PageView) beginSelectionHandleDrag(x, y float32) bool {
 			return true
 		}
 	}
+
 	return false
 }
 
@@ -315,6 +329,7 @@ func (c *textSelection) selectedRects() (out []PageRect) {
 	if !c.active() {
 		return nil
 	}
+
 	line := -1
 	for _, w := range c.words[c.firstWordIndex : c.lastWordIndex+1] {
 		if w.LineIndex != line {
@@ -328,6 +343,7 @@ func (c *textSelection) selectedRects() (out []PageRect) {
 		p.X, p.Y = min(p.X, w.Rect.X), min(p.Y, w.Rect.Y)
 		p.W, p.H = right-p.X, bottom-p.Y
 	}
+
 	return out
 }
 
@@ -337,15 +353,18 @@ var selectionColor = color.NRGBA{R: 0x2B, G: 0x7A, B: 0xD1, A: 0x50}
 func (v *PageView) placeSelection(pageShown bool) {
 	c := &v.selection
 	layer := v.objects.selection
+
 	var parts []PageRect
 	if pageShown && c.page == v.page {
 		parts = c.selectedRects()
 	}
+
 	for len(c.boxes) < len(parts) {
 		box := canvas.NewRectangle(selectionColor)
 		c.boxes = append(c.boxes, box)
 		layer.Objects = append([]fyne.CanvasObject{box}, layer.Objects...)
 	}
+
 	for i, box := range c.boxes {
 		box.Hidden = i >= len(parts)
 		if box.Hidden {
@@ -355,11 +374,13 @@ func (v *PageView) placeSelection(pageShown bool) {
 		box.Move(at)
 		box.Resize(size)
 	}
+
 	for i := range c.handles {
 		if c.handles[i] == nil {
 			c.handles[i] = canvas.NewCircle(theme.Color(theme.AccentColor))
 			layer.Objects = append(layer.Objects, c.handles[i])
 		}
+
 		h := c.handles[i]
 		h.Hidden = len(parts) == 0
 		if !h.Hidden {

@@ -18,6 +18,7 @@ type selectionFixture struct {
 func newSelectionFixture(t *testing.T) *selectionFixture {
 	t.Helper()
 	h := &selectionFixture{viewFixture: newViewFixture(t, &gradientSource{pages: 3, w: 600, h: 800}, fyne.NewSize(800, 800))}
+
 	var words []PageWord
 	for line := range 3 {
 		for i := range 4 {
@@ -27,6 +28,7 @@ func newSelectionFixture(t *testing.T) *selectionFixture {
 			})
 		}
 	}
+
 	h.SetWords(1, words)
 	return h
 }
@@ -69,6 +71,7 @@ func (f *selectionFixture) assertSelection(description string, first, last int) 
 		}
 		return
 	}
+
 	if !ok || a != first || b != last {
 		f.t.Errorf("%s: words %d to %d (%t), want %d to %d", description, a, b, ok, first, last)
 	}
@@ -84,6 +87,7 @@ func TestSelectWithMouse(t *testing.T) {
 	if told == 0 {
 		t.Error("nobody is told")
 	}
+
 	before := h.geometry
 	h.hoverTo(510, 340)
 	h.drag(pointer.KindMouse, 440, 310, 210, 110)
@@ -91,20 +95,25 @@ func TestSelectWithMouse(t *testing.T) {
 	if h.geometry.offsetX != before.offsetX || h.geometry.offsetY != before.offsetY {
 		t.Error("the page has moved")
 	}
+
 	h.hoverTo(300, 500)
 	h.event(pointer.KindMouse, pointer.Down, 300, 500)
 	h.event(pointer.KindMouse, pointer.Up, 300, 500)
+
 	h.eventTime += time.Second
 	for _, g := range h.input.recognizer.Tick(h.eventTime) {
 		h.handleGesture(g)
 	}
+
 	h.assertSelection("after a tap beside", -1, -1)
 	zoom := h.Zoom()
 	h.hoverTo(320, 210)
+
 	for range 2 {
 		h.event(pointer.KindMouse, pointer.Down, 320, 210)
 		h.event(pointer.KindMouse, pointer.Up, 320, 210)
 	}
+
 	h.assertSelection("a double click", 6, 6)
 	if h.Zoom() != zoom {
 		t.Error("a double click on a word changes the size")
@@ -117,6 +126,7 @@ func TestFingerDragDoesNotSelect(t *testing.T) {
 	h := newSelectionFixture(t)
 	turned := 0
 	h.OnPageTurn = func(int) { turned++ }
+
 	for _, kind := range []pointer.Kind{pointer.KindFinger, pointer.KindMouse} {
 		turned = 0
 		if kind == pointer.KindMouse { // a finger's hover positions are far apart
@@ -129,12 +139,14 @@ func TestFingerDragDoesNotSelect(t *testing.T) {
 			t.Errorf("a swipe of kind %d turned %d times", kind, turned)
 		}
 	}
+
 	zoom := h.Zoom()
 	h.eventTime += time.Second
 	for range 2 {
 		h.event(pointer.KindFinger, pointer.Down, 120, 110)
 		h.event(pointer.KindFinger, pointer.Up, 120, 110)
 	}
+
 	h.assertSelection("after a double tap", -1, -1)
 	if h.Zoom() == zoom {
 		t.Error("a double tap does not magnify any more")

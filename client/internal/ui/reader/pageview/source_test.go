@@ -25,6 +25,7 @@ func TestPageTurnsUseOnlyTheCachedWidth(t *testing.T) {
 		if !f.isFullyRendered() || f.previewsByPage[2] == nil {
 			t.Errorf("view width %v: the next page is not sharp at once, or has no preview", viewWidth)
 		}
+
 		f.Close()
 		for k := range source.requestCounts {
 			if k.width != cached {
@@ -52,12 +53,14 @@ func TestPalettedPagesAreShownInTheColorModeWithoutAnRGBACopy(t *testing.T) {
 	f := newViewFixture(t, source, fyne.NewSize(2000, 400))
 	f.SetColorMode(ColorModeNight)
 	f.runUntil("both pages are rendered", func() bool { return f.isFullyRendered() && f.areAdjacentPagesPrefetched() })
+
 	for _, img := range []*image.RGBA{f.fullResolutionRender.img, f.previewsByPage[1]} {
 		w, lastRow := img.Rect.Dx(), img.Rect.Dy()-1
 		if left, right := img.RGBAAt(w/4, lastRow).R, img.RGBAAt(w*3/4, 0).R; left != nightWhiteLevel || right != nightBlackLevel {
 			t.Errorf("the image of width %d has the levels %d and %d", w, left, right)
 		}
 	}
+
 	f.Close()
 	if len(source.requestCounts) > 0 {
 		t.Errorf("requested %v", source.requestCounts)

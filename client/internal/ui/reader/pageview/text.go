@@ -48,8 +48,10 @@ func (v *PageView) updateTextSpan(page int) {
 	if v.geometry.fitMode != FitText || v.source == nil || page < 1 || page > v.source.Pages() {
 		return
 	}
+
 	w, h := v.pageSize(page)
 	found := findNonBlankRange(v.previewsByPage[page], w)
+
 	before := v.textRanges.forPageSize(w, h)
 	if found.to <= found.from || found.from >= before.from && found.to <= before.to {
 		return
@@ -60,6 +62,7 @@ func (v *PageView) updateTextSpan(page int) {
 	if v.textRanges == nil {
 		v.textRanges = textRangesByPageSize{}
 	}
+
 	v.textRanges[[2]float32{w, h}] = found
 	top := v.geometry.offsetY / max(v.geometry.zoom, 0.01)
 	v.geometry = v.withPageSize(v.geometry, v.page)

@@ -12,13 +12,16 @@ func TestFitTextFillsView(t *testing.T) {
 	for i := range img.Pix {
 		img.Pix[i] = 0xFF
 	}
+
 	ink := func(x, y int) { img.Set(x, y, color.Black) }
 	ink(30, 40)
 	ink(189, 200)
+
 	got := findNonBlankRange(img, 595)
 	if got.from != 30*595/210. || got.to != 190*595/210. {
 		t.Errorf("from %v to %v", got.from, got.to)
 	}
+
 	g := pageGeometry{viewWidth: 1138, viewHeight: 590, pageWidth: 595, pageHeight: 842, fitMode: FitText, textHorizontalRange: got}
 	g.clampZoomAndOffset()
 	if g.zoom <= g.fitZoom(FitWidth) {
@@ -27,6 +30,7 @@ func TestFitTextFillsView(t *testing.T) {
 	if v := g.visiblePageRect(); v.X > got.from || v.X+v.W < got.to {
 		t.Errorf("text from %v to %v, seen %+v", got.from, got.to, v)
 	}
+
 	g.pageWidth, g.pageHeight = g.pageHeight, g.pageWidth
 	g.clampZoomAndOffset()
 	if g.zoom != g.fitZoom(FitPage) {
@@ -57,6 +61,7 @@ func TestShortLineIsNotEnlargedOutOfView(t *testing.T) {
 		fitMode:             FitText,
 		textHorizontalRange: horizontalRange{70, 150},
 	}
+
 	const firstLineEnds = 130 // points below the top of the page
 	if zoom := g.textFitZoom(); zoom*firstLineEnds > g.viewHeight {
 		t.Errorf("at a zoom of %v the view shows only the margin", zoom)

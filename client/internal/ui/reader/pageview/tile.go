@@ -20,6 +20,7 @@ func (s tiledRowSource) Row(y, x int, row []uint32) {
 	if s.colorMode == ColorModeNormal {
 		return
 	}
+
 	last, shown := uint32(0), uint32(0)
 	for i, c := range row {
 		if c != last || i == 0 {
@@ -36,10 +37,12 @@ func (s tiledRowSource) rawRow(y, x int, row []uint32) {
 	for len(row) > 0 {
 		n := min(TileSize-x%TileSize, len(row))
 		t := s.tiles[image.Pt(x/TileSize, y/TileSize)]
+
 		var w, h int
 		if t != nil {
 			w, h = t.Size()
 		}
+
 		if y%TileSize < h && x%TileSize+n <= w {
 			t.Row(y%TileSize, x%TileSize, row[:n])
 		} else {
@@ -47,6 +50,7 @@ func (s tiledRowSource) rawRow(y, x int, row []uint32) {
 				row[i] = 0xffffffff
 			}
 		}
+
 		row = row[n:]
 		x = x + n
 	}

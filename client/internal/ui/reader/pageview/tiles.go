@@ -37,9 +37,11 @@ func (p *pageRenderer) pageWidthForTiles(plan renderPlan) int {
 	if f, ok := p.source.(HighResSource); ok {
 		finest = max(f.MaxTileWidth(plan.page), TiledWidthLargest)
 	}
+
 	for !isWideEnough(plan.pageWidth, width) && width*2 <= finest {
 		width *= 2
 	}
+
 	return width
 }
 
@@ -78,6 +80,7 @@ func (p *pageRenderer) newTileJob(plan renderPlan, width int) *tileJob {
 	if g := j.source.tilesFor(plan, plan.region); g.Dx()*g.Dy() > maxTiles && !plan.visible.Empty() {
 		j.plan.region = plan.visible
 	}
+
 	j.reusePreviousRender()
 	for _, part := range j.pendingRegions {
 		g := j.source.tilesFor(plan, part)
@@ -87,12 +90,14 @@ func (p *pageRenderer) newTileJob(plan renderPlan, width int) *tileJob {
 			}
 		}
 	}
+
 	middle := plan.visible.Min.Add(plan.visible.Max).Div(2)
 	far := func(at image.Point) int {
 		r := j.source.tileBounds(plan, at)
 		d := r.Min.Add(r.Max).Div(2).Sub(middle)
 		return d.X*d.X + d.Y*d.Y
 	}
+
 	slices.SortFunc(j.missingTiles, func(a, b image.Point) int { return cmp.Compare(far(a), far(b)) })
 	return j
 }
@@ -103,14 +108,17 @@ func (j *tileJob) reusePreviousRender() {
 	r := j.plan.region
 	j.dst = image.NewRGBA(image.Rect(0, 0, r.Dx(), r.Dy()))
 	last := j.renderer.lastRender
+
 	same := image.Rectangle{}
 	if last.matches(j.plan) && last.sourceWidth == j.source.w {
 		same = last.region.Intersect(r)
 	}
+
 	if same.Empty() {
 		j.pendingRegions = []image.Rectangle{r}
 		return
 	}
+
 	ximage.Draw(j.dst, same.Sub(r.Min), last.img, same.Min.Sub(last.region.Min), ximage.Src)
 	for _, part := range []image.Rectangle{
 		image.Rect(r.Min.X, r.Min.Y, r.Max.X, same.Min.Y), image.Rect(r.Min.X, same.Max.Y, r.Max.X, r.Max.Y),
@@ -142,17 +150,21 @@ func (j *tileJob) run() error {
 	if err := j.fetch(); err != nil || j.renderer.isRequestSuperseded() {
 		return err
 	}
+
 	for _, part := range j.pendingRegions {
 		if !resample.ScaleRegion(j.source, j.plan.size(), part, j.dst, j.plan.region.Min, j.newShouldContinueFunc) {
 			return nil
 		}
 	}
+
 	out := j.result(j.dst)
 	out.isBestQuality = !j.hasPlaceholders
+
 	j.renderer.lastRender = renderedPage{}
 	if out.isBestQuality {
 		j.renderer.lastRender = out
 	}
+
 	j.renderer.onRendered(out)
 	return nil
 }
@@ -176,12 +188,15 @@ func (j *tileJob) fetch() error {
 	if len(j.missingTiles) == 0 {
 		return nil
 	}
+
 	ctx, cancel := context.WithCancel(j.renderer.ctx)
 	defer cancel()
+
 	if !j.renderer.beginFetch(j.plan.page, cancel) {
 		return context.Canceled
 	}
 	defer j.renderer.endFetch()
+
 	todo := make(chan image.Point)
 	results := make(chan tileResult, len(j.missingTiles))
 	var all sync.WaitGroup
@@ -193,16 +208,20 @@ func (j *tileJob) fetch() error {
 			}
 		})
 	}
+
 	err := j.collectResults(todo, results)
 	if err != nil {
 		cancel()
 	}
+
 	close(todo)
 	all.Wait()
 	close(results)
+
 	for a := range results { // tiles that were in flight may be useful for the next request
 		_ = j.addTile(a)
 	}
+
 	return err
 }
 
@@ -210,6 +229,7 @@ func (j *tileJob) fetch() error {
 func (j *tileJob) collectResults(todo chan<- image.Point, results <-chan tileResult) error {
 	show := time.NewTimer(firstPartialResultDelay)
 	defer show.Stop()
+
 	var fresh []image.Point
 	for next, missing := 0, len(j.missingTiles); missing > 0 && !j.renderer.isRequestSuperseded(); {
 		var give chan<- image.Point
@@ -218,6 +238,7 @@ func (j *tileJob) collectResults(todo chan<- image.Point, results <-chan tileRes
 			give = todo
 			at = j.missingTiles[next]
 		}
+
 		select {
 		case give <- at:
 			next++
@@ -235,6 +256,7 @@ func (j *tileJob) collectResults(todo chan<- image.Point, results <-chan tileRes
 			show.Reset(partialResultInterval)
 		}
 	}
+
 	return nil
 }
 
@@ -245,12 +267,15 @@ func (j *tileJob) addTile(result tileResult) error {
 		}
 		return fmt.Errorf("page %d at %d: %w", j.plan.page, j.source.w, result.err)
 	}
+
 	t := resample.NewTile(result.img)
 	j.source.tiles[result.tileCoord] = t
 	j.hasPlaceholders = j.hasPlaceholders || result.err != nil
+
 	if result.err == nil {
 		j.renderer.images.putTile(j.key(result.tileCoord), t)
 	}
+
 	return nil
 }
 
@@ -263,6 +288,7 @@ func (j *tileJob) showProgress(newTiles []image.Point) {
 	if !ok {
 		return
 	}
+
 	if !j.dstHasContent {
 		j.dstHasContent = true
 		newTiles = slices.Collect(maps.Keys(j.source.tiles))
@@ -272,11 +298,13 @@ func (j *tileJob) showProgress(newTiles []image.Point) {
 			}
 		}
 	}
+
 	for _, at := range newTiles {
 		if !j.renderTile(j.source, at) {
 			return
 		}
 	}
+
 	now := image.NewRGBA(j.dst.Rect)
 	copy(now.Pix, j.dst.Pix)
 	j.renderer.onRendered(j.result(now))
@@ -296,6 +324,7 @@ func (j *tileJob) renderTile(source resample.Source, tileCoord image.Point) bool
 			return false
 		}
 	}
+
 	return true
 }
 

@@ -27,11 +27,13 @@ func newPNGTileSource(b *testing.B) *pngTileSource {
 	for i := range gray {
 		gray[i] = color.Gray{Y: uint8(i * 17)}
 	}
+
 	tile := image.NewPaletted(image.Rect(0, 0, TileSize, TileSize), gray)
 	random := rand.New(rand.NewPCG(1, 1))
 	for i := range tile.Pix {
 		tile.Pix[i] = 15
 	}
+
 	for range 150 { // lines and text cover about a tenth
 		x := random.IntN(TileSize - 4)
 		y := random.IntN(TileSize - 4)
@@ -41,10 +43,12 @@ func newPNGTileSource(b *testing.B) *pngTileSource {
 			tile.Pix[min(y+n, TileSize-1)*TileSize+x] = uint8(random.IntN(16))
 		}
 	}
+
 	var out bytes.Buffer
 	if err := png.Encode(&out, tile); err != nil {
 		b.Fatal(err)
 	}
+
 	d := &pngTileSource{file: out.Bytes()}
 	d.w, d.h = 3370, 2384
 	return d
@@ -56,6 +60,7 @@ func (d *pngTileSource) Tile(context.Context, int, int, int, int) (*image.RGBA, 
 	if err != nil {
 		return nil, err
 	}
+
 	p := img.(*image.Paletted)
 	out := image.NewRGBA(p.Rect)
 	for i, v := range p.Pix {
@@ -64,6 +69,7 @@ func (d *pngTileSource) Tile(context.Context, int, int, int, int) (*image.RGBA, 
 		out.Pix[4*i+2] = v * 17
 		out.Pix[4*i+3] = 255
 	}
+
 	return out, nil
 }
 
@@ -89,6 +95,7 @@ func (f *viewFixture) averageFrameTime(steps int, dx float32, renderEvery int) t
 		f.drainQueue()
 		spent += time.Since(began)
 	}
+
 	return spent / time.Duration(steps)
 }
 
@@ -110,6 +117,7 @@ func panDrawing(b *testing.B, zoom float32) {
 	d.geometry.zoom = zoom
 	d.geometryChanged(true)
 	d.runUntil("it is sharp", d.isFullyRendered)
+
 	crisp := func(dx, dy float32) time.Duration {
 		d.geometry.pan(dx, dy)
 		began := time.Now()
@@ -117,9 +125,11 @@ func panDrawing(b *testing.B, zoom float32) {
 		d.runUntil("it is sharp", d.isFullyRendered)
 		return time.Since(began)
 	}
+
 	source := d.source.(*pngTileSource)
 	const frame = time.Second / 60
 	var coming, device, memory time.Duration
+
 	limit := 0.0
 	rests := 0
 	tiles := int64(0)
@@ -134,15 +144,19 @@ func panDrawing(b *testing.B, zoom float32) {
 			rests++
 			limit = max(limit, heapMiB()-before)
 		}
+
 		crisp(9000, 9000)
 	}
+
 	picture := float64(len(d.PageView.fullResolutionRender.img.Pix))
 	b.ReportMetric(float64(device.Milliseconds())/float64(rests), "ms-crisp-from-device")
 	b.ReportMetric(float64(memory.Milliseconds())/float64(rests), "ms-crisp-from-memory")
 	began := time.Now()
+
 	for range tiles {
 		_, _ = source.Tile(b.Context(), 1, TiledWidthLarge, 0, 0)
 	}
+
 	b.ReportMetric(float64(device)/float64(time.Since(began)), "crisp/decoding")
 	b.ReportMetric(float64(coming)/float64(rests)/float64(frame), "step/frame")
 	b.ReportMetric(limit, "MB")

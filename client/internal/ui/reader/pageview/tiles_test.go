@@ -70,22 +70,26 @@ func (s *stripedSource) Tile(ctx context.Context, page, width, x, y int) (*image
 			return nil, err
 		}
 	}
+
 	s.mu.Lock()
 	s.requestCounts[imageKey{page, width, x, y}]++
 	s.mu.Unlock()
 	if known := int(s.maxTileWidth.Load()); known > 0 && width > known {
 		return nil, errors.New("too fine")
 	}
+
 	r := image.Rect(x*TileSize, y*TileSize, (x+1)*TileSize, (y+1)*TileSize).Intersect(image.Rect(0, 0, width, s.height(width)))
 	img := image.NewRGBA(image.Rect(0, 0, r.Dx(), r.Dy()))
 	if !s.tilesAvailable.Load() {
 		return img, errTileUnavailable
 	}
+
 	for y := range r.Dy() {
 		for x := range r.Dx() {
 			img.SetRGBA(x, y, stripeColor(r.Min.X+x, r.Min.Y+y))
 		}
 	}
+
 	return img, nil
 }
 
@@ -129,6 +133,7 @@ func TestTileResolutionMatchesScreen(t *testing.T) {
 			fitMode:    FitFree,
 			zoom:       maxZoom * rapid.Float32Range(0, 1).Draw(t, "zoom"),
 		}
+
 		g.clampZoomAndOffset()
 		density := rapid.Float32Range(1, 3).Draw(t, "density")
 		plan := g.newRenderPlan(1, density)
@@ -136,6 +141,7 @@ func TestTileResolutionMatchesScreen(t *testing.T) {
 		if plan.pageWidth <= ImageWidthLarge {
 			return // whole-page images are used instead of tiles
 		}
+
 		got := p.pageWidthForTiles(plan)
 		finest := l.MaxTileWidth(1)
 		if float64(got) < float64(plan.pageWidth)/1.05-1 && got < finest {
@@ -144,6 +150,7 @@ func TestTileResolutionMatchesScreen(t *testing.T) {
 		if got > TiledWidthLarge && isWideEnough(plan.pageWidth, got/2) {
 			t.Fatalf("tiles of %d for %d pixels", got, plan.pageWidth)
 		}
+
 		if float64(plan.pageWidth)/float64(l.w) <= protocol.TileDensity &&
 			finest < protocol.TileWidthFinest &&
 			got < plan.pageWidth*100/106 &&
@@ -167,12 +174,14 @@ func TestLargeDrawingStaysSharpWhilePanning(t *testing.T) {
 	d.geometry.offsetY = 900
 	d.geometryChanged(true)
 	d.runUntil("it is sharp", d.isFullyRendered)
+
 	check := func() {
 		t.Helper()
 		s := d.PageView.fullResolutionRender
 		if s.sourceWidth != protocol.TileWidthFine || s.pageWidth != protocol.TileWidthFine {
 			t.Fatalf("%d pixels made of tiles of %d", s.pageWidth, s.sourceWidth)
 		}
+
 		for y := range s.region.Dy() {
 			for x := range s.region.Dx() {
 				if got, want := s.img.RGBAAt(x, y), stripeColor(s.region.Min.X+x, s.region.Min.Y+y); got != want {
@@ -181,6 +190,7 @@ func TestLargeDrawingStaysSharpWhilePanning(t *testing.T) {
 			}
 		}
 	}
+
 	check()
 	for range 6 {
 		d.geometry.pan(-140, 90)
@@ -188,6 +198,7 @@ func TestLargeDrawingStaysSharpWhilePanning(t *testing.T) {
 		d.runUntil("it is sharp again", d.isFullyRendered)
 		check()
 	}
+
 	if limit := l.maxRequestsForAnyTile(); limit > 1 {
 		t.Errorf("a tile was fetched %d times", limit)
 	}
@@ -226,6 +237,7 @@ func TestPlaceholderTilesAreNotCached(t *testing.T) {
 	if d.PageView.fullResolutionRender.isBestQuality || d.loadErr != nil {
 		t.Errorf("taken for the best; failure %v", d.loadErr)
 	}
+
 	l.tilesAvailable.Store(true)
 	d.geometry.pan(1, 1)
 	d.geometryChanged(true)
@@ -249,6 +261,7 @@ func TestTilesAreShownProgressively(t *testing.T) {
 	first := imageKey{page: 1, width: protocol.TileWidthFine, x: middle.X / TileSize, y: middle.Y / TileSize}
 	rest := make(chan struct{})
 	asked := make(chan imageKey, maxTiles)
+
 	l.beforeTile = func(ctx context.Context, tile imageKey) error {
 		asked <- tile
 		if tile == first {
@@ -261,23 +274,28 @@ func TestTilesAreShownProgressively(t *testing.T) {
 			return ctx.Err()
 		}
 	}
+
 	d.geometryChanged(true)
 	d.runUntil("a part is shown", func() bool {
 		s := d.PageView.fullResolutionRender
 		return s.img != nil && s.sourceWidth == protocol.TileWidthFine
 	})
+
 	s := d.PageView.fullResolutionRender
 	if s.isBestQuality {
 		t.Error("taken for all")
 	}
+
 	at := middle.Sub(s.region.Min)
 	if got, want := s.img.RGBAAt(at.X, at.Y), stripeColor(middle.X, middle.Y); got != want {
 		t.Errorf("in the middle %v, want %v", got, want)
 	}
+
 	early := []imageKey{<-asked, <-asked, <-asked, <-asked}
 	if len(early) != maxConcurrentTileFetches || !slices.Contains(early, first) {
 		t.Errorf("%v is not among %v", first, early)
 	}
+
 	close(rest)
 	d.runUntil("all is there", d.isFullyRendered)
 }

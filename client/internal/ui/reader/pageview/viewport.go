@@ -16,6 +16,7 @@ func (v *PageView) Viewport() ViewportState {
 	if v.source == nil || !v.geometry.valid() {
 		return ViewportState{}
 	}
+
 	return ViewportState{
 		Page: v.page,
 		Fit:  v.geometry.fitMode,
@@ -31,19 +32,23 @@ func (v *PageView) RestoreViewport(s ViewportState) {
 	if s.Page == 0 || v.source == nil {
 		return
 	}
+
 	if s.Width > 0 && v.geometry.pageWidth > 0 {
 		s.Fit = FitFree
 		s.Zoom = min(s.Width/v.geometry.pageWidth, maxZoom)
 	}
+
 	if s.Zoom > 0 {
 		v.geometry.fitMode = s.Fit
 		v.geometry.zoom = s.Zoom
 	}
+
 	if s.Page == v.page {
 		v.geometry.offsetX, v.geometry.offsetY = s.X, s.Y
 	} else {
 		v.geometry.scrollToTop()
 	}
+
 	v.geometryChanged(true)
 }
 

@@ -20,15 +20,18 @@ func (v *PageView) SetWritingSpace(s WritingSpace) {
 	if s.MarginRatio == v.space.MarginRatio && maps.Equal(s.BlankPages, v.space.BlankPages) {
 		return
 	}
+
 	v.space = s
 	v.cachedPageOffsets = nil
 	if v.source == nil {
 		return
 	}
+
 	v.geometry = v.withPageSize(v.geometry, v.page)
 	if g := &v.geometry; g.valid() && g.zoom > 0 && g.offsetY > 0 && g.fitMode != FitFree {
 		g.offsetY *= g.fitZoom(g.fitMode) / g.zoom
 	}
+
 	v.geometryChanged(true)
 }
 
@@ -44,9 +47,11 @@ func (v *PageView) placeWritingSpace(shown bool, x, y, w, h float32) {
 	if shown && margin > 0 {
 		areas = append(areas, PageRect{x + w, y - 1, margin, h + 2})
 	}
+
 	for n := float32(1); shown && n <= v.geometry.blankPages; n++ {
 		areas = append(areas, PageRect{x - 1, y + n*h, w + margin + 1, h + 1})
 	}
+
 	inMode := func(c color.NRGBA) color.NRGBA {
 		c.R, c.G, c.B = v.colorMode.MapColor(c.R, c.G, c.B)
 		return c
@@ -62,5 +67,6 @@ func (v *PageView) placeWritingSpace(shown bool, x, y, w, h float32) {
 		sheet.StrokeWidth = 1
 		render.Place(sheet, a.X, a.Y, a.W, a.H)
 	}
+
 	layer.Objects = layer.Objects[:len(areas)]
 }

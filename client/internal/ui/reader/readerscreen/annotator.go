@@ -67,6 +67,7 @@ func newAnnotator(r *Page) *annotator {
 	p.ctx, p.cancel = context.WithCancel(context.Background())
 	a := r.Area
 	id := r.meetingID
+
 	p.view = inkview.New(r.pageView, inkview.Callbacks{
 		OnStroke: func(to annotations.StrokeDestination, s ink.Stroke) { p.showCommandResult(a.Ink.AddStroke(id, to, s)) },
 		OnErase: func(to annotations.StrokeDestination, all []annotations.EraseResult) {
@@ -81,6 +82,7 @@ func newAnnotator(r *Page) *annotator {
 		PageText:           p.pageText,
 		OnSelectionChanged: func() { r.Shell.Refresh() },
 	})
+
 	return p
 }
 
@@ -112,10 +114,12 @@ func (p *annotator) model() annotatorState {
 	if r.doc != nil && r.documentHash == r.readerView.DocumentHash {
 		p.inkState = r.loadInk()
 	}
+
 	if p.editor != nil && !p.isTyping() { // Back and a ballot close dialogs too
 		p.editor = nil
 		p.release()
 	}
+
 	p.view.IsReadOnly = r.readerView.IsReadOnly
 	p.view.Show(p.inkState)
 	p.restoreNoteDraft()
@@ -127,12 +131,14 @@ func (p *annotator) model() annotatorState {
 	v.Laser = nil
 	v.PendingCommandCount = 0
 	v.Target.Page = 0
+
 	if r.openSidePanel == noPanel {
 		v.Authors = nil
 		v.AnnotatedPages = nil
 		v.OldestSourceVersion = 0
 		v.CanClear = false
 	}
+
 	return annotatorState{
 		v,
 		p.writingSpace(),
@@ -166,6 +172,7 @@ func (p *annotator) onGesture(e pointer.Event) {
 		p.reader.pageView.ClearSelection() // a resting hand may have selected a word
 		return
 	}
+
 	count := p.holdCount
 	time.AfterFunc(strokeGap, func() {
 		mainthread.Do(func() {
@@ -212,9 +219,11 @@ func (p *annotator) selectTool(tool annotations.Tool) {
 	r.usesPen = r.usesPen || pageview.WasPenUsedLast()
 	r.reflow.Enabled = false
 	settings.Tool = tool
+
 	if r.panelCoversPage() {
 		r.openSidePanel = noPanel
 	}
+
 	p.view.SetFingerWrites(!r.usesPen && !r.readerView.IsReadOnly)
 	p.applySettings(settings)
 }
@@ -258,6 +267,7 @@ func (p *annotator) showChange(change annotations.InkChange, err error) agenda.P
 		}
 		p.view.ShowChange(change)
 	}
+
 	p.showCommandResult(err)
 	return at
 }
@@ -296,6 +306,7 @@ func (p *annotator) exportPDF(variant session.DownloadVariant) {
 		}
 		return
 	}
+
 	dialogs := filepicker.FileDialogs{Window: r.Shell.Window, Messages: r.Shell}
 	dialogs.SaveStream(exportFileName(r.readerView.Document.Title, variant), func(to io.WriteCloser, written func(error)) {
 		r.Ink.Download(r.meetingID, variant, to, written)

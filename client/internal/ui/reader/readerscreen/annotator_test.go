@@ -49,15 +49,18 @@ func fakeWithAnnotations(t *testing.T) *screentest.Fake {
 		AnnotatedPages:      []int{6},
 		Authors:             []annotations.StrokeAuthor{{Name: "Lê Thu Hà", StrokeCount: 1}},
 	}
+
 	var loop []ink.Point
 	for i := range 40 {
 		a := float64(i) / 6
 		loop = append(loop, ink.Point{X: 300 + 60*math.Cos(a), Y: 250 + 24*math.Sin(a), Millis: 8 * i})
 	}
+
 	f.InkView.Private = f.InkView.Private.Apply(ink.StrokeAdded{Stroke: newStroke(t, "mine", 1, loop...)}, "", screentest.SampleMeetingTime)
 	mark := newStroke(t, "ours", 0, ink.Point{X: 85, Y: 167}, ink.Point{X: 400, Y: 170})
 	mark.Tool = ink.Highlighter
 	f.InkView.Shared = f.InkView.Shared.Apply(ink.StrokeAdded{Stroke: mark}, "ha", screentest.SampleMeetingTime)
+
 	return f
 }
 
@@ -77,6 +80,7 @@ func TestNotesOfAnEarlierVersion(t *testing.T) {
 	if !s.TapIcon(i18n.T("ink.left_on", 1)) || !s.HasRecordedCommand("document i2 d1 1 5") {
 		t.Errorf("commands: %q", s.Fake.RecordedCommands)
 	}
+
 	s.Fake.ReaderView.HasNewerVersion = true
 	s.Fake.ReaderView.CanTurnPageForAll = false
 	s.Redraw()
@@ -94,6 +98,7 @@ func TestAnnotationScreenshots(t *testing.T) {
 		r.annotator.selectTool(annotations.ToolPen)
 		return r
 	}
+
 	vi := func(scale float32) shell.Options {
 		return shell.Options{Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Light, Scale: scale}}
 	}
@@ -107,6 +112,7 @@ func TestAnnotationScreenshots(t *testing.T) {
 		s.Push(r)
 		r.togglePanel(pagesPanel)
 	}
+
 	shared := func(f *screentest.Fake) *screentest.Fake {
 		f.InkView.Target.IsShared = true
 		return f
@@ -215,8 +221,10 @@ func TestPenDrawsAndLayerSelectorStaysVisible(t *testing.T) {
 	s := screentest.New(t, f, shell.Options{}, fyne.NewSize(1280, 800))
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
+
 	for s.RunOneQueuedFunc(200 * time.Millisecond) {
 	}
+
 	touch := func(phase pointer.EventPhase, x, y float32, ms int) {
 		at := r.pageView.ToViewPosition(x, y)
 		r.annotator.view.HandlePointer(pointer.Event{
@@ -228,20 +236,24 @@ func TestPenDrawsAndLayerSelectorStaysVisible(t *testing.T) {
 			Time:  time.Duration(ms) * time.Millisecond,
 		})
 	}
+
 	line := func() {
 		touch(pointer.Down, 100, 300, 0)
 		touch(pointer.Move, 150, 310, 10)
 		touch(pointer.Up, 200, 300, 20)
 	}
+
 	line()
 	if f.InkView.PrivateStrokeCount() != 1 {
 		t.Fatal("a stroke was added in reading mode")
 	}
+
 	r.TypedRune('p')
 	line()
 	if f.InkView.PrivateStrokeCount() != 2 {
 		t.Fatalf("%d private strokes", f.InkView.PrivateStrokeCount())
 	}
+
 	s.TapIcon(i18n.T("reader.private_layer"))
 	line()
 	if f.InkView.PrivateStrokeCount() != 2 || f.InkView.SharedStrokeCount() != 2 {
@@ -250,6 +262,7 @@ func TestPenDrawsAndLayerSelectorStaysVisible(t *testing.T) {
 	if !r.Back() || r.annotator.view.FingerWrites() || f.InkView.Target.IsShared {
 		t.Error("Back does not return to reading mode and the private layer")
 	}
+
 	f.InkView.CanWriteSharedLayer = false
 	f.InkView.SharingDeniedTranslationKey = "ink.why_locked"
 	s.Update()
@@ -266,27 +279,32 @@ func TestEnterAddsLineToNote(t *testing.T) {
 	r.annotator.selectTool(annotations.ToolPen)
 	before := f.InkView.PrivateStrokeCount()
 	r.annotator.startNote(100, 300)
+
 	field := s.Window.Canvas().Focused()
 	if field == nil {
 		t.Fatal("no field is focused")
 	}
+
 	typed := func(text string) {
 		for _, c := range text {
 			field.TypedRune(c)
 		}
 	}
+
 	typed("Số liệu")
 	field.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
 	typed("Thời hạn")
 	if f.InkView.PrivateStrokeCount() != before {
 		t.Fatal("the Enter key has ended the note")
 	}
+
 	for _, o := range test.LaidOutObjects(s.Window.Canvas().Overlays().Top()) {
 		if b, ok := o.(*widget.Button); ok && b.Label() == i18n.T("common.save") {
 			b.Tapped(nil)
 			break
 		}
 	}
+
 	page := f.InkView.Private.StrokesOnPage(6)
 	if f.InkView.PrivateStrokeCount() != before+1 || page[len(page)-1].Text != "Số liệu\nThời hạn" {
 		t.Errorf("%d notes, the last is %q", f.InkView.PrivateStrokeCount()-before, page[len(page)-1].Text)

@@ -41,10 +41,12 @@ func (r *Page) drawBars() (top, bottom fyne.CanvasObject) {
 	if r.reuseBars() {
 		return r.cachedToolbars.top, r.cachedToolbars.bottom
 	}
+
 	r.cachedToolbars = toolbarCache{model: modelForToolbars(r.lastModel), pageNumberLength: len(r.pageNumberLabel())}
 	if !r.IsConsole() && !r.isEmbedded {
 		r.cachedToolbars.top = r.topBar()
 	}
+
 	r.cachedToolbars.bottom = r.footer()
 	return r.cachedToolbars.top, r.cachedToolbars.bottom
 }
@@ -58,9 +60,11 @@ func (r *Page) reuseBars() bool {
 		!reflect.DeepEqual(modelForToolbars(r.lastModel), c.model) {
 		return false
 	}
+
 	for _, t := range c.pageTurnControls {
 		t.update(r)
 	}
+
 	return true
 }
 
@@ -85,9 +89,11 @@ func modelForToolbars(m readerModel) readerModel {
 	v.HasNextPage = false
 	v.CanGoBack = false
 	v.CanGoForward = false
+
 	if !v.IsAwayFromPresentedPage { // the back-to-presenter button is hidden
 		v.Presenting.Position.Place.Page = min(v.Presenting.Position.Place.Page, 1)
 	}
+
 	m.TextLayer = textLayerState{HasComments: m.TextLayer.HasComments}
 	return m
 }

@@ -22,6 +22,7 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
+
 	leaf := func(page int) {
 		f.ReaderView.Page = page
 		f.ReaderView.Position.Place.Page = page
@@ -32,11 +33,13 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 		}
 		s.Update()
 	}
+
 	says := func(word string) bool {
 		return slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(x uitest.Element) bool {
 			return strings.Contains(x.Text, word)
 		})
 	}
+
 	leaf(6)
 	foot := r.cachedToolbars.bottom
 	for _, page := range []int{7, 1, 9} {
@@ -47,12 +50,14 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 		if want := i18n.T("reader.page_short", page, 27); !says(want) {
 			t.Errorf("page %d: the toolbar does not show %q", page, want)
 		}
+
 		for _, w := range r.cachedToolbars.pageTurnControls {
 			if w.previous.Enabled() != (page > 1) {
 				t.Errorf("page %d: previous button enabled = %t", page, w.previous.Enabled())
 			}
 		}
 	}
+
 	changes := map[string]func(){
 		"a longer number": func() { leaf(10) },
 		"apart": func() {
@@ -70,6 +75,7 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 			s.Redraw()
 		},
 	}
+
 	for _, name := range []string{
 		"a longer number", "apart", "presenter's page while apart", "another title", "the network", "a size",
 		"a language",
@@ -82,6 +88,7 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 			t.Errorf("%s: the bars were not rebuilt", name)
 		}
 	}
+
 	if !says("Tên khác") {
 		t.Error("the bar does not show the document's title")
 	}
@@ -97,6 +104,7 @@ func TestPageTurnDoesNotRebuildTheScreen(t *testing.T) {
 	waitForTextLayer(s, r)
 	counter := &drawCounter{Page: r}
 	s.Push(counter)
+
 	turn := func() {
 		v := &s.Fake.ReaderView
 		v.Page++
@@ -109,14 +117,17 @@ func TestPageTurnDoesNotRebuildTheScreen(t *testing.T) {
 			t.Fatalf("page %d is shown, want %d", r.pageView.Page(), v.Page)
 		}
 	}
+
 	selectWords(s, r, 9, 12)
 	if counter.draws < 2 {
 		t.Fatal("the selection's action bar was not drawn")
 	}
+
 	turn()
 	if !r.cachedToolbars.surroundOnlyPage {
 		t.Fatal("the action bar is still shown on the next page")
 	}
+
 	counter.draws = 0
 	turn()
 	if counter.draws != 0 {

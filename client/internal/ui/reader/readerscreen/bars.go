@@ -23,10 +23,12 @@ const minWideReaderWidth = 760
 func (r *Page) topBar() fyne.CanvasObject {
 	v := r.readerView
 	var middle widget.BarMiddle
+
 	back := cmp.Or(display.ItemLabel(v.ItemRow.Number), display.ReaderBackLabel(r.meetingID))
 	if v.Position.Item == meeting.ConsultationItem { // a poll shows no items
 		back = i18n.T("common.back")
 	}
+
 	if r.isIndependent() {
 		back = i18n.T("common.back")
 		middle = widget.NewBarTitle(r.Title(), r.Title())
@@ -35,6 +37,7 @@ func (r *Page) topBar() fyne.CanvasObject {
 		middle = title
 		title.OnPress = func() { widget.ShowMenu(r.Shell.Window.Canvas(), r.documentsMenu(v.Position.Item)...) }
 	}
+
 	var items []widget.BarItem
 	if name := r.lastModel.SpeakerName; name != "" {
 		items = append(items, widget.BarItem{
@@ -42,9 +45,11 @@ func (r *Page) topBar() fyne.CanvasObject {
 			nil,
 		})
 	}
+
 	for _, o := range r.statusChips() {
 		items = append(items, widget.NewBarItem(o))
 	}
+
 	return widget.NewHeaderBar(widget.CompactHeight, back, r.leaveReader, middle, append(items, r.FloorItems()...)...)
 }
 
@@ -80,9 +85,11 @@ func (r *Page) speakItem() widget.BarItem {
 		a.Label = i18n.T("floor.ask_short")
 		a.Run = func() { r.Shell.ShowToast(i18n.T(reason)) }
 	}
+
 	if r.isNarrowReader() {
 		return widget.NewBarItem(widget.NewIconButton(a.Icon, a.Label, a.Run).WithLabelBeside())
 	}
+
 	return widget.BarItem{widget.NewButton(a.Label, widget.ButtonTinted, a.Run).WithIcon(a.Icon)}
 }
 
@@ -92,6 +99,7 @@ func (r *Page) pageActions() (items []widget.MenuItem) {
 	if r.readerView.HasNewerVersion && r.hidesVersionBanner() && !r.isIndependent() {
 		items = append(items, widget.MenuItem{Icon: icons.FileDiff, Label: i18n.T("reader.open_new"), Run: r.openChanges})
 	}
+
 	if at := pen.positionOfOldVersionNotes(); !at.IsZero() {
 		items = append(items, widget.MenuItem{
 			Icon:  icons.NotebookPen,
@@ -99,6 +107,7 @@ func (r *Page) pageActions() (items []widget.MenuItem) {
 			Run:   func() { r.ShowArea(at, ink.Box{}) },
 		})
 	}
+
 	if pen.hasHiddenNotes() {
 		items = append(items, widget.MenuItem{Icon: icons.PanelRight, Label: i18n.T("ink.in_margin"), Run: func() { pen.setMargin(true) }})
 	}
@@ -111,6 +120,7 @@ func (r *Page) pageActions() (items []widget.MenuItem) {
 	if r.pageHasComments() {
 		items = append(items, r.commentsMenu()...)
 	}
+
 	return items
 }
 
@@ -126,9 +136,11 @@ func (r *Page) pageIndicator() fyne.CanvasObject {
 			Run:   func() { r.togglePanel(signaturesPanel) },
 		})
 	}
+
 	if r.annotator.view.FingerWrites() && !isFull {
 		items = []widget.MenuItem{{Icon: icons.Check, Label: i18n.T("ink.read"), Run: r.annotator.stopFingerWriting}}
 	}
+
 	takesContentsPlace := r.needsPlaceForPageAction() && !r.hasLayerSwitch(r.toolbarLayout())
 	switch {
 	case len(items) == 0 || r.panelCoversPage():
@@ -136,6 +148,7 @@ func (r *Page) pageIndicator() fyne.CanvasObject {
 	case isFull && r.isPaired(), isFull && r.hasFloorAndNotice() && !takesContentsPlace:
 		return widget.NewChip(items[0].Label, widget.ChipNeutral).WithIcon(items[0].Icon)
 	}
+
 	return widget.NewIconButton(items[0].Icon, items[0].Label, items[0].Run).WithLabelBeside()
 }
 
@@ -173,6 +186,7 @@ func (r *Page) statusChips() (out []fyne.CanvasObject) {
 			widget.ChipNeutral,
 		))
 	}
+
 	if v.CanTurnPageForAll {
 		out = append(out, r.presentingChip().WithIcon(icons.Presentation))
 	}
@@ -182,6 +196,7 @@ func (r *Page) statusChips() (out []fyne.CanvasObject) {
 	if o := cmp.Or(r.pageIndicator(), r.reflow.topBarButton()); o != nil {
 		out = append(out, o)
 	}
+
 	return out
 }
 
@@ -204,6 +219,7 @@ func (r *Page) newVersionBanner() fyne.CanvasObject {
 			func() { r.Shell.ShowCommandResult(r.Reader.PresentLatestVersion(r.meetingID)) },
 		)
 	}
+
 	return widget.NewBanner(widget.BannerNotice, i18n.T("reader.replaced"), i18n.T("reader.open_new"), r.openChanges)
 }
 
@@ -265,6 +281,7 @@ func (r *Page) buildPageMessage(low bool) fyne.CanvasObject {
 		label := i18n.T("reader.next_document", display.Truncate(r.lastModel.NextDocumentTitle, maxBarTitleRunes/2))
 		return widget.NewButton(label, widget.ButtonTinted, r.openNextDocument).WithIcon(icons.ChevronRight)
 	}
+
 	return nil
 }
 
@@ -283,6 +300,7 @@ func (r *Page) buildBackToPresenterButton() fyne.CanvasObject {
 	const maxWidth, margin = 640, 8
 	width := min(r.Shell.Window.Canvas().Size().Width-theme.Scaled(2*margin), theme.Scaled(maxWidth))
 	long, short := r.backToPresenterLabels()
+
 	labels := []string{long, short}
 	if at := r.readerView.Presenting; !r.readerView.IsInPresentedDocument {
 		labels = []string{
@@ -291,6 +309,7 @@ func (r *Page) buildBackToPresenterButton() fyne.CanvasObject {
 			short,
 		}
 	}
+
 	var back *widget.Button
 	for _, label := range labels {
 		back = r.newBackToPresenterButton(label)
@@ -298,6 +317,7 @@ func (r *Page) buildBackToPresenterButton() fyne.CanvasObject {
 			break
 		}
 	}
+
 	return back
 }
 
@@ -346,13 +366,16 @@ func (r *Page) panelHeader() fyne.CanvasObject {
 		inkPanel:        "ink.shared_title",
 		signaturesPanel: "signed.title",
 	}[r.openSidePanel]
+
 	if r.isTinyWindow {
 		return widget.WithPadding(12, 6, widget.NewButton(i18n.T("common.close"), widget.ButtonTinted, func() { r.togglePanel(noPanel) }))
 	}
+
 	title := r.changes.Title()
 	if key != "" {
 		title = i18n.T(key)
 	}
+
 	closeButton := widget.NewIconButton(icons.X, i18n.T("common.close"), func() { r.togglePanel(noPanel) }).WithLabelBeside()
 	return widget.WithPadding(12, 6, widget.Row(8, 0, widget.NewText(title, widget.StyleHeading), closeButton))
 }
@@ -377,6 +400,7 @@ func (r *Page) panelBody() fyne.CanvasObject {
 	case signaturesPanel:
 		objects = r.signaturePanelContent()
 	}
+
 	pane.SetScrollContent(r.scroll, widget.WithPadding(16, 8, widget.Column(theme.Gap, objects...)))
 	return r.scroll
 }
@@ -393,15 +417,18 @@ func (r *Page) presenterPanelContent() []fyne.CanvasObject {
 	default:
 		out = append(out, widget.NewText(i18n.T("presenter.nobody"), widget.StyleStrong))
 	}
+
 	if v.HasFollowerCounts {
 		out = append(out, widget.NewText(
 			i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing),
 			widget.StyleSecondary,
 		))
 	}
+
 	if v.CanTurnPageForAll {
 		out = append(out, widget.NewText(i18n.T("presenter.wall_help"), widget.StyleSecondary))
 	}
+
 	return append(out, r.presenterButtons()...)
 }
 
@@ -410,16 +437,20 @@ func (r *Page) presenterButtons() (out []fyne.CanvasObject) {
 	v := r.readerView
 	a := r.Area
 	id := r.meetingID
+
 	if v.CanTurnPageForAll {
 		out = append(out, r.shareViewportButton())
 	}
+
 	submit := func(cmd meeting.Command) func(string) error {
 		return func(id string) error { return a.Commands.Submit(id, cmd) }
 	}
+
 	take := "presenter.take"
 	if v.UserPresentedInCurrentItem {
 		take = "presenter.take_back"
 	}
+
 	for _, w := range []struct {
 		live bool
 		key  string
@@ -461,5 +492,6 @@ func (r *Page) presenterButtons() (out []fyne.CanvasObject) {
 			}).WithIcon(w.icon))
 		}
 	}
+
 	return out
 }

@@ -31,10 +31,12 @@ func TestToolbarIsNotClipped(t *testing.T) {
 			s := screentest.New(t, f, o, screentest.TabletSize)
 			r := newPage(screensUnderTest(s), "m")
 			s.Push(r)
+
 			for _, at := range [][2]int{{1, 9}, {11, 77}, {100, 1000}} {
 				f.ReaderView.Page = at[0]
 				f.ReaderView.Position.Place.Page = at[0]
 				f.ReaderView.PageCount = at[1]
+
 				for width := float32(320); width <= 1400; width += step {
 					s.Window.Resize(fyne.NewSize(width, 900))
 					s.Update()
@@ -73,18 +75,22 @@ func TestAtMost15ControlsAndAlwaysTheFloor(t *testing.T) {
 		f.ReaderView = view
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 		s.OpenReader("m")
+
 		for i, size := range slices.Repeat(uitest.ReferenceSizes, 4) {
 			f.InkView.CanWriteSharedLayer = i < 6
 			s.Window.Resize(size)
 			s.TypeText("p")
 			s.HideToast()
+
 			var names []string
 			for _, b := range screentest.FindAll[*widget.IconButton](s) {
 				names = append(names, b.Name())
 			}
+
 			for _, b := range screentest.FindAll[*widget.Button](s) {
 				names = append(names, b.Label())
 			}
+
 			names = slices.DeleteFunc(names, func(name string) bool { return name == i18n.T("common.retry") }) // hidden in the page
 			if len(names)+len(screentest.FindAll[*widget.BarTitle](s)) > 15 || !slices.Contains(names, i18n.T("floor.ask_short")) {
 				t.Errorf("%v: %q", size, names)

@@ -75,30 +75,37 @@ func (p *changePanel) Load(v reader.View, isOpen bool) changePanelState {
 		p.chosenVersion = 0
 		p.extraRows = 0
 	}
+
 	p.position = at
 	p.state = changePanelState{IsOn: p.state.IsOn || isOpen}
+
 	s := &p.state
 	if !s.IsOn {
 		return *s
 	}
+
 	_, all := p.Service.Versions(p.MeetingID, at.Item, at.Place.Document)
 	n := slices.IndexFunc(all, func(r reader.VersionRow) bool { return r.Number == at.Place.Version })
 	if n < 1 {
 		return *s
 	}
+
 	s.Earlier = all[:n]
 	s.Old = all[n-1]
 	s.New = all[n]
 	s.LastAllowedPage = v.LastAllowedPage
+
 	s.ReadVersion = p.Service.VersionReadBefore(p.MeetingID, layer, s.New.Number)
 	if left := p.leftPosition; agenda.LayerAt(left) == layer && left.Place.Version < s.New.Number {
 		s.ReadVersion = max(s.ReadVersion, left.Place.Version)
 	}
+
 	for _, r := range s.Earlier {
 		if r.Number == cmp.Or(p.chosenVersion, s.ReadVersion) {
 			s.Old = r
 		}
 	}
+
 	result, err := p.Service.Changes(p.MeetingID, at.Item, s.Old.Hash, s.New.Hash)
 	s.Result = result
 	s.FailureCode = device.ErrorCode(err)
@@ -139,6 +146,7 @@ func (p *changePanel) Highlights(page int) (out []pageview.Highlight) {
 		if c.Page != page {
 			continue
 		}
+
 		for _, b := range c.Boxes {
 			out = append(out, pageview.Highlight{
 				Rect:      display.PageRectOf(b),
@@ -148,6 +156,7 @@ func (p *changePanel) Highlights(page int) (out []pageview.Highlight) {
 			})
 		}
 	}
+
 	return out
 }
 
@@ -157,35 +166,43 @@ func (p *changePanel) Draw() []fyne.CanvasObject {
 	if len(s.Earlier) == 0 {
 		return []fyne.CanvasObject{note(i18n.T("changes.first_version"))}
 	}
+
 	key := "changes.between"
 	if s.Old.Number == s.ReadVersion {
 		key = "changes.since_read"
 	}
+
 	intro := i18n.T(key, s.New.Number, uploadTime(s.New), s.Old.Number)
 	if p.Count() > 0 {
 		intro += " " + i18n.T("changes.tap")
 	}
+
 	out := []fyne.CanvasObject{note(intro)}
 	if len(s.Earlier) > 1 {
 		out = append(out, widget.NewButton(i18n.T("changes.choose"), widget.ButtonPlain, p.chooseVersion).WithIcon(icons.ChevronDown))
 	}
+
 	for _, text := range p.messages() {
 		out = append(out, widget.NewBanner(widget.BannerInfo, text, "", nil))
 	}
+
 	if s.Result != nil {
 		out = append(append(out, p.rows()...), note(i18n.T("changes.text_only")))
 	}
+
 	if s.LastAllowedPage == 0 {
 		out = append(out, widget.NewButton(i18n.T("changes.side_by_side"), widget.ButtonTinted, func() {
 			p.OpenSideBySide(p.MeetingID, p.position, s.Old.Number)
 		}).WithIcon(icons.PanelLeft))
 	}
+
 	if p.Count() > 0 {
 		out = append(out, widget.NewButton(i18n.T("changes.unmark"), widget.ButtonPlain, func() {
 			p.state.IsOn = false
 			p.Close()
 		}))
 	}
+
 	return out
 }
 
@@ -207,6 +224,7 @@ func (p *changePanel) chooseVersion() {
 		}
 		items = append(items, item)
 	}
+
 	widget.ShowMenu(p.Shell.Window.Canvas(), items...)
 }
 
@@ -222,11 +240,13 @@ func (p *changePanel) messages() (out []string) {
 	case r == nil:
 		return []string{i18n.T("changes.loading")}
 	}
+
 	add := func(applies bool, key string, values ...any) {
 		if applies {
 			out = append(out, i18n.T(key, values...))
 		}
 	}
+
 	add(p.Count()+len(r.OldUnread)+len(r.NewUnread) == 0, "changes.none")
 	add(len(r.NewUnread) > 0, "changes.unread", pageRanges(r.NewUnread), s.New.Number)
 	add(len(r.OldUnread) > 0, "changes.unread", pageRanges(r.OldUnread), s.Old.Number)
@@ -234,6 +254,7 @@ func (p *changePanel) messages() (out []string) {
 	add(r.Recognized, "changes.recognized")
 	add(r.Omitted > 0, "changes.omitted", len(r.Changes))
 	add(len(p.readableChanges()) < len(r.Changes), "changes.held", s.LastAllowedPage)
+
 	return out
 }
 
@@ -247,6 +268,7 @@ func pageRanges(pages []int) string {
 			parts[len(parts)-1] += "–" + strconv.Itoa(page)
 		}
 	}
+
 	return strings.Join(parts, ", ")
 }
 
@@ -262,20 +284,24 @@ func (p *changePanel) rows() (out []fyne.CanvasObject) {
 				listed = listed + 1
 			}
 		}
+
 		if len(rows) == 0 {
 			continue
 		}
 		if isMinor {
 			out = append(out, note(i18n.T("changes.minor")))
 		}
+
 		out = append(out, widget.NewTightPanel(widget.Column(0, rows[1:]...)))
 	}
+
 	if listed < len(all) {
 		out = append(out, widget.NewButton(i18n.T("search.more", len(all)-listed), widget.ButtonTinted, func() {
 			p.extraRows += rowsPerStep
 			p.Shell.Redraw()
 		}))
 	}
+
 	return out
 }
 
@@ -286,6 +312,7 @@ func (p *changePanel) show(c *protocol.Change) {
 		b := c.Boxes[0]
 		area = ink.Box{MinX: b[0], MinY: b[1], MaxX: b[2], MaxY: max(b[3], c.Boxes[len(c.Boxes)-1][3])}
 	}
+
 	p.current = c
 	at.Place.Page = c.Page
 	p.ShowArea(at, area)

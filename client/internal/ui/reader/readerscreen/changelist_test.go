@@ -23,6 +23,7 @@ func replacedDraft() *screentest.Fake {
 	f.VersionRows = screentest.SampleVersions()
 	f.ReadVersion = 1
 	f.ReaderView.Position.Place.Version = 3
+
 	f.ChangesByOldHash = map[string]*protocol.Changes{
 		"v1": {Changes: []protocol.Change{
 			{
@@ -46,6 +47,7 @@ func replacedDraft() *screentest.Fake {
 		}},
 		"v2": {NewUnread: []int{2, 3, 4, 9}, Recognized: true},
 	}
+
 	return f
 }
 
@@ -57,6 +59,7 @@ func openList(t *testing.T, o shell.Options, size fyne.Size) *screentest.Harness
 			b.Tapped(nil)
 		}
 	}
+
 	s.Tap(i18n.T("changes.open"))
 	return s
 }
@@ -67,6 +70,7 @@ func expectTexts(t *testing.T, s *screentest.Harness, rows int, texts ...string)
 	if len(screentest.FindAll[*row](s)) != rows {
 		t.Fatalf("%d rows, want %d", len(screentest.FindAll[*row](s)), rows)
 	}
+
 	for _, text := range texts {
 		if !s.ShowsText(text) {
 			t.Errorf("%q is not shown", text)
@@ -113,6 +117,7 @@ func TestAnotherVersionCanBeChosen(t *testing.T) {
 	if s.ShowsText(i18n.T("changes.none")) {
 		t.Error("versions with unread pages are called equal")
 	}
+
 	s.Tap(i18n.T("changes.side_by_side"))
 	if s.TopViewTypeName() != "*comparescreen.comparePage" {
 		t.Errorf("opened %s", s.TopViewTypeName())
@@ -126,6 +131,7 @@ func TestListObeysRestrictions(t *testing.T) { // [H22b]
 	if s.ShowsText(i18n.T("changes.side_by_side")) {
 		t.Error("later pages can be opened side by side")
 	}
+
 	s.Fake.ChangesByOldHash = nil
 	s.Fake.ChangesError = device.NewError(protocol.CodeConfidential)
 	expectTexts(t, s, 0, i18n.T("changes.confidential"))

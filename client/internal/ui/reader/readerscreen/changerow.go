@@ -52,9 +52,11 @@ func newRow(c protocol.Change, isSelected bool, onTapped func()) *row {
 		labels = append(labels, i18n.T("changes.moved"))
 		c.Old = ""
 	}
+
 	if c.Recognized {
 		labels = append(labels, i18n.T("search.machine_read"))
 	}
+
 	r := &row{change: c, isSelected: isSelected, place: widget.NewText(display.JoinWithDots(labels...), widget.StyleSecondary)}
 	r.OnPress = onTapped
 	r.ExtendBaseWidget(r)
@@ -80,10 +82,12 @@ func (r *row) HeightFor(width float32) float32 {
 	if r.height > 0 && r.width == width {
 		return r.height
 	}
+
 	pad := theme.Scaled(rowPadding)
 	style := widget.StyleBody
 	c := r.change
 	available := max(width-2*pad, 1)
+
 	space := style.Measure(" ").Width
 	x, y := pad, pad+r.place.HeightFor(available)
 	r.runs = nil
@@ -94,16 +98,19 @@ func (r *row) HeightFor(width float32) float32 {
 				if x > pad && x+w > pad+available {
 					x, y = pad, y+lineHeight()
 				}
+
 				if last := len(r.runs) - 1; x > pad && r.runs[last].mark == part.mark {
 					r.runs[last].text = r.runs[last].text + " " + word
 					r.runs[last].w = x + w - r.runs[last].x
 				} else {
 					r.runs = append(r.runs, run{word, part.mark, x, y, w})
 				}
+
 				x += w + space
 			}
 		}
 	}
+
 	r.width, r.height = width, y+lineHeight()+pad
 	return r.height
 }
@@ -114,6 +121,7 @@ func (r *row) CreateRenderer() fyne.WidgetRenderer {
 	ring := render.NewRect()
 	drawnWidth := float32(0)
 	d := &render.Renderer{Size: r.Size, Children: []fyne.CanvasObject{background, ring, r.place}}
+
 	d.OnLayout = func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		widget.PlaceFocusRing(ring, size)
@@ -124,6 +132,7 @@ func (r *row) CreateRenderer() fyne.WidgetRenderer {
 			drawnWidth = size.Width
 		}
 	}
+
 	d.OnRefresh = func() {
 		fill := fyne.ThemeColorName("")
 		if r.isSelected {
@@ -134,12 +143,14 @@ func (r *row) CreateRenderer() fyne.WidgetRenderer {
 		render.StyleRect(background, fill, "", 0, theme.SmallCornerRadius)
 		r.PaintFocusRing(ring, theme.SmallCornerRadius+3)
 	}
+
 	d.OnMinSize = func() fyne.Size {
 		if r.Size().Width <= 0 { // the parent asks for the height once it knows the width
 			return fyne.NewSize(widget.MinWrapWidth, 2*lineHeight())
 		}
 		return fyne.NewSize(widget.MinWrapWidth, r.HeightFor(r.Size().Width))
 	}
+
 	return d.Init()
 }
 
@@ -155,10 +166,12 @@ func (r *row) drawRuns() (out []fyne.CanvasObject) {
 			render.Place(line, p.x, p.y+min(p.mark.lineAt*h, h-theme.Scaled(2)), p.w, theme.Scaled(1))
 			out = append(out, fill, line)
 		}
+
 		t := &canvas.Text{}
 		widget.SetCanvasText(t, p.text, widget.StyleBody.Colored(p.mark.color))
 		render.Place(t, p.x, p.y, p.w, h)
 		out = append(out, t)
 	}
+
 	return out
 }

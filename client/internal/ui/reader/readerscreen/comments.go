@@ -15,11 +15,13 @@ func (r *Page) commentsMenu() []widget.MenuItem {
 	if r.doc == nil || r.openSidePanel == commentsPanel {
 		return nil
 	}
+
 	if _, count := r.doc.Comments(); count > 0 {
 		return []widget.MenuItem{
 			{Icon: icons.MessageSquareText, Label: i18n.T("comments.open", count), Run: func() { r.togglePanel(commentsPanel) }},
 		}
 	}
+
 	return nil
 }
 

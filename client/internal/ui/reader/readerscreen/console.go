@@ -58,10 +58,12 @@ func (r *Page) loadView() {
 	if !r.isIndependent() && r.readerView.Waiting.Meeting == r.meetingID {
 		r.addConsole()
 	}
+
 	if r.console == nil || !r.console.Refresh() {
 		r.closeConsole()
 		return
 	}
+
 	c := &r.meetingChanges
 	c.hasNewItem = c.hasNewItem || c.initialized && previousItem != r.readerView.CurrentItem
 	if c.hasNewItem && !r.annotator.isHolding {
@@ -69,6 +71,7 @@ func (r *Page) loadView() {
 		r.Reader.BackToPresenter(r.meetingID)
 		r.readerView = r.Reader.View(r.meetingID)
 	}
+
 	if v := r.readerView; v.IsFollowingPresenter && v.Presenting.Position.IsZero() && v.Position.Item != v.CurrentItem {
 		r.showFirstDocument()
 	}
@@ -117,6 +120,7 @@ func (r *Page) consoleToolbar() fyne.CanvasObject {
 	if r.isTinyWindow {
 		return widget.NewTightPanel(widget.Row(0, -1, documents.WithoutLabel(), r.buildPageTurnButtons(false)))
 	}
+
 	present := widget.NewIconButton(icons.Presentation, i18n.T("reader.presenting"), r.showPresenterMenu)
 	present.SetSelected(r.readerView.CanTurnPageForAll)
 	return widget.NewTightPanel(widget.Row(

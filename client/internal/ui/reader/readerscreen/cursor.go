@@ -72,10 +72,12 @@ func (r *Page) fetchDocument(hash string) (doc display.Document, err error) {
 	} else {
 		doc, err = r.LoadDocument(r.meetingID, r.readerView.Position.Item, hash)
 	}
+
 	if doc != nil && file.Hash != "" {
 		file.PageCount = doc.Pages()
 		r.readerView = r.cursor.View()
 	}
+
 	return doc, err
 }
 
@@ -92,6 +94,7 @@ func (r *Page) loadInk() annotations.InkView {
 	case r.isIndependent():
 		return v.WithoutSharing()
 	}
+
 	return v
 }
 

@@ -21,15 +21,18 @@ func TestSubmittedFileCanBeRead(t *testing.T) {
 	if !s.TapIcon(i18n.T("submission.read")) {
 		t.Fatal("the submitted file has no read button")
 	}
+
 	v := s.TopView().(filePage)
 	s.TapIcon(i18n.T("reader.next"))
 	if v.Title() != "Đề án.docx" || v.pageView.Page() != 2 || !s.ShowsText(i18n.T("reader.page_short", 2, 3)) {
 		t.Errorf("%s, page %d", v.Title(), v.pageView.Page())
 	}
+
 	v.ShowPage(4)
 	if v.pageView.Page() != 3 {
 		t.Error("the viewer turned past the last page")
 	}
+
 	s.Pop()
 	f.Doc = nil
 	f.DocumentLoadErr = device.NewError("not_found")
@@ -60,12 +63,15 @@ func TestFileIsSearchedAndAnnotatedWithoutMovingTheMeetingPosition(t *testing.T)
 		screensUnderTest(s).OpenFile("Minutes", ref)
 		r := s.TopView().(filePage)
 		r.documentFinder.QueryField.SetText("budget")
+
 		for r.documentFinder.Search(); r.documentFinder.View.IsSearching && s.RunOneQueuedFunc(10*time.Second); {
 		}
+
 		r.documentFinder.GoToAdjacentHit(-1)
 		if r.pageView.Page() != 3 || s.HasRecordedCommand("page 3") {
 			t.Errorf("the last hit is on page %d; commands %q", r.pageView.Page(), f.RecordedCommands)
 		}
+
 		penWrites := r.annotator.view.StartsStroke(pointer.Event{Kind: pointer.KindPen, Phase: pointer.Down})
 		if want := ref.Task == ""; penWrites != want || s.HasIconButton(i18n.T("reader.pen")) != want {
 			t.Errorf("%+v: writing should be offered: %t", ref, want)

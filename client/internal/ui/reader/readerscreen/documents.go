@@ -25,12 +25,14 @@ func (r *Page) saveViewport() {
 	if r.recentByMeeting == nil {
 		r.recentByMeeting = map[string][]recentDocument{}
 	}
+
 	all := []recentDocument{{r.shownLayer, r.pageView.Viewport()}}
 	for _, d := range r.recentByMeeting[r.meetingID] {
 		if d.layer != r.shownLayer && len(all) < maxRecentDocuments {
 			all = append(all, d)
 		}
 	}
+
 	r.recentByMeeting[r.meetingID] = all
 	r.shownLayer = meeting.LayerID{}
 }
@@ -51,19 +53,23 @@ func (r *Page) documentsMenu(item meeting.ItemID) (items []widget.MenuItem) {
 			if _, isRecent := r.savedViewport(meeting.LayerID{Item: i.ID, Document: d.ID}); d.IsWithdrawn() || i.ID != item && !isRecent {
 				continue
 			}
+
 			entry := widget.MenuItem{Icon: icons.FileText, Label: d.Title, Run: func() { r.OpenDocument(r.meetingID, d) }}
 			if i.ID != item {
 				entry.Label = display.JoinWithDots(display.ItemLabel(i.Number), d.Title)
 			}
+
 			if d.ID == r.readerView.Document.ID {
 				entry.Icon = icons.Check
 				entry.Run = func() {}
 			} else if d.PresentedPage > 0 {
 				entry.Icon = icons.Presentation
 			}
+
 			items = append(items, entry)
 		}
 	}
+
 	return items
 }
 
@@ -74,12 +80,14 @@ func (r *Page) nextDocument() agenda.DocumentRow {
 	if _, last := r.pageView.FacingPages(); v.HasNextPage && (r.pageView.Page() != v.Page || last < v.PageCount) {
 		return agenda.DocumentRow{}
 	}
+
 	for _, d := range v.ItemRow.Documents {
 		if isAfter && !d.IsWithdrawn() {
 			return d
 		}
 		isAfter = isAfter || d.ID == v.Document.ID
 	}
+
 	return agenda.DocumentRow{}
 }
 

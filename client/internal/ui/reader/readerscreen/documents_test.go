@@ -26,6 +26,7 @@ func secondDocumentView() reader.View {
 	v.IsFollowingPresenter = false
 	v.IsAwayFromPresentedPage = true
 	v.IsInPresentedDocument = false
+
 	return v
 }
 
@@ -37,25 +38,30 @@ func TestRecentDocumentKeepsItsZoomAndItsMenuEntry(t *testing.T) {
 		s.OpenReader("m")
 		return s.TopView().(*Page)
 	}
+
 	r := open(secondDocumentView())
 	r.pageView.ZoomBy(2)
 	zoom := r.pageView.Zoom()
 	s.Pop()
 	r = open(screentest.ViewFollowingPresenter())
+
 	menu := r.documentsMenu("another item")
 	if len(menu) != 1 {
 		t.Fatalf("recent documents: %+v", menu)
 	}
+
 	s.Fake.ReaderView = secondDocumentView()
 	menu[0].Run()
 	if s.TopView() != r || r.pageView.Zoom() != zoom {
 		t.Errorf("restored zoom = %v, want %v", r.pageView.Zoom(), zoom)
 	}
+
 	s.Fake.MeetingView.Items[1].Documents[0].IsErased = true
 	menu = r.documentsMenu("another item")
 	if len(menu) != 1 {
 		t.Errorf("after the erasure of one of two: %+v", menu)
 	}
+
 	s.Fake.CurrentSignInStage = device.StageSignIn
 	s.Update()
 	if screensUnderTest(s).recentByMeeting != nil {
@@ -87,12 +93,14 @@ func TestWithdrawnDocumentDisappearsBelowAPanel(t *testing.T) {
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	s.Push(emptyPanel{})
+
 	isDrawn := func() bool {
 		return slices.Contains(test.LaidOutObjects(s.Host.Stack.Object()), fyne.CanvasObject(r.pageView))
 	}
 	if !isDrawn() {
 		t.Fatal("the panel hides the document")
 	}
+
 	s.Fake.ReaderView.DocumentHash = ""
 	s.Fake.ReaderView.Document.WithheldCode = "recalled"
 	s.Update()

@@ -29,10 +29,12 @@ func fileCommentList(doc display.Document, v reader.View, show func(protocol.Com
 			func() { show(c) },
 		))
 	}
+
 	out := []fyne.CanvasObject{widget.NewText(i18n.T("comments.help"), widget.StyleSecondary), widget.Column(0, cards...)}
 	if more := count - len(comments); more > 0 {
 		out = append(out, widget.NewText(i18n.T("comments.more", i18n.FormatNumber(more)), widget.StyleSecondary))
 	}
+
 	return out
 }
 
@@ -42,6 +44,7 @@ func fileCommentBar(c *protocol.Comment, actions []widget.MenuItem, onClose func
 	if c == nil {
 		return nil
 	}
+
 	buttons := []fyne.CanvasObject{widget.NewButton(i18n.T("common.close"), widget.ButtonTinted, onClose)}
 	for _, a := range actions {
 		buttons = append(buttons, widget.NewButton(a.Label, widget.ButtonPlain, func() {
@@ -49,6 +52,7 @@ func fileCommentBar(c *protocol.Comment, actions []widget.MenuItem, onClose func
 			a.Run()
 		}))
 	}
+
 	style := widget.StyleBody
 	style.MaxLines = 4
 	return widget.Column(8, widget.NewText(i18n.Join(": ", c.Author, c.Text), style), widget.NewWrappingRow(8, buttons...))
@@ -78,6 +82,7 @@ func showResult(s *shell.Shell, result annotations.ImportResult, err error) {
 	if result.Skipped > 0 {
 		skipped = i18n.T("ink.import_skipped", i18n.FormatNumber(result.Skipped))
 	}
+
 	switch {
 	case err != nil:
 		s.ShowErrorToast(err)

@@ -27,11 +27,13 @@ func TestPageGetsMostOfTheHeight(t *testing.T) {
 			s.Fake.ReaderView.Status.ConnState = session.ConnOffline
 		},
 	}
+
 	wantBySize := map[fyne.Size]float32{
 		{Width: 1024, Height: 768}: 0.85, {Width: 1180, Height: 820}: 0.85, {Width: 1280, Height: 800}: 0.85,
 		{Width: 768, Height: 1024}: 0.85, {Width: 820, Height: 1180}: 0.85, {Width: 800, Height: 1280}: 0.85,
 		{Width: 360, Height: 640}: 0.75, {Width: 390, Height: 844}: 0.75,
 	}
+
 	for _, options := range []shell.Options{screentest.VietnameseOptions(1), screentest.EnglishOptions(theme.Light)} {
 		for name, setUp := range states {
 			t.Run(string(options.Preferences.Language)+" "+name, func(t *testing.T) {
@@ -41,6 +43,7 @@ func TestPageGetsMostOfTheHeight(t *testing.T) {
 				s.Push(r)
 				setUp(s)
 				s.Fake.ReaderView.Page = 1 // where the signers are shown
+
 				for size, want := range wantBySize {
 					s.Window.Resize(size)
 					s.Update()
@@ -81,11 +84,13 @@ func TestPickingUpThePenDoesNotResizeThePage(t *testing.T) {
 			if page.Size() != before {
 				t.Errorf("%v: the page changes from %v to %v", size, before, page.Size())
 			}
+
 			for _, key := range []string{"reader.pen", "reader.eraser", "ink.rubber", "ink.undo"} {
 				if !s.HasIconButton(i18n.T(key)) {
 					t.Errorf("%v: the toolbar lacks %q", size, i18n.T(key))
 				}
 			}
+
 			for _, problem := range uitest.LayoutProblems(s.Window.Canvas()) {
 				t.Errorf("%v: %s", size, problem)
 			}

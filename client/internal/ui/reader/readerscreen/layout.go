@@ -29,6 +29,7 @@ func (r *Page) applyLayout() {
 	if l != pageview.Continuous && !r.fitsTwoPages() || r.isPaired() {
 		l = pageview.OnePage
 	}
+
 	r.pageView.SetLastPage(r.readerView.LastAllowedPage)
 	r.pageView.SetRotation(r.Reader.DocumentRotation(r.documentHash))
 	r.pageView.SetLayout(l)
@@ -76,12 +77,14 @@ func (r *Page) layoutSelector() fyne.CanvasObject {
 		all = append(all, pageview.TwoPages)
 		names = append(names, i18n.T("reader.layout_two"))
 	}
+
 	at := 0
 	for i, l := range all {
 		if l == r.Shell.Preferences().Layout {
 			at = i
 		}
 	}
+
 	choice := input.NewChoice(names, at, func(i int) {
 		p := r.Shell.Preferences()
 		p.Layout = all[i]
@@ -92,6 +95,7 @@ func (r *Page) layoutSelector() fyne.CanvasObject {
 		}
 		r.Shell.Redraw()
 	})
+
 	parts := []fyne.CanvasObject{pane.WithLabelAbove("reader.layout", choice)}
 	if r.Shell.Preferences().Layout == pageview.TwoPages && r.fitsTwoPages() {
 		key := "reader.cover_alone"
@@ -99,6 +103,7 @@ func (r *Page) layoutSelector() fyne.CanvasObject {
 		if r.Shell.Preferences().Cover {
 			key = "reader.cover_paired"
 		}
+
 		parts = append(parts, widget.NewButton(i18n.T(key), widget.ButtonTinted, func() {
 			p := r.Shell.Preferences()
 			p.Cover = !p.Cover
@@ -107,6 +112,7 @@ func (r *Page) layoutSelector() fyne.CanvasObject {
 			r.Shell.Redraw()
 		}).WithIcon(icon))
 	}
+
 	return widget.Column(theme.Gap, parts...)
 }
 
@@ -131,10 +137,12 @@ func (r *Page) turnPages(delta int) {
 		r.openNextDocument()
 		return
 	}
+
 	if first, last := r.pageView.FacingPages(); r.doc != nil && first < last {
 		r.ShowPage(r.pageView.PageNumberAfterStep(delta))
 		return
 	}
+
 	r.Shell.ShowCommandResult(r.cursor.TurnPage(delta))
 }
 
@@ -168,8 +176,10 @@ func (r *Page) onUserScrolledOrZoomed() {
 	if r.readerView.Presenting.UserIsPresenter || !r.readerView.IsFollowingPresenter {
 		return
 	}
+
 	was := r.showsJumpToPresenterButton
 	r.scrolledByUser = true
+
 	r.showsJumpToPresenterButton = !r.isPresenterViewportVisible()
 	if was != r.showsJumpToPresenterButton {
 		r.Shell.Refresh()
@@ -180,12 +190,14 @@ func (r *Page) onUserScrolledOrZoomed() {
 func (r *Page) jumpToPresenterViewport() {
 	r.scrolledByUser = false
 	r.showsJumpToPresenterButton = false
+
 	r.viewport = session.Viewport{}
 	if p := r.readerView.Viewport; p != nil && r.doc != nil {
 		_, h := r.doc.PageSize(r.readerView.Page)
 		r.pageView.ScrollTo(float32(p.Top) * h)
 		r.viewport = *p
 	}
+
 	r.Shell.Refresh()
 }
 
@@ -195,6 +207,7 @@ func (r *Page) shareViewportButton() fyne.CanvasObject {
 	if r.isViewportPrivate {
 		key = "presenter.show_part"
 	}
+
 	return widget.NewButton(i18n.T(key), widget.ButtonTinted, func() {
 		if !r.isViewportPrivate {
 			r.Reader.ShareViewport(r.meetingID, 0, 1) // the whole page
@@ -213,11 +226,13 @@ func (r *Page) followPresenterViewport() {
 	if p == nil || *p == r.viewport || r.doc == nil || r.readerView.Presenting.UserIsPresenter {
 		return
 	}
+
 	r.viewport = *p
 	if r.scrolledByUser || r.pageView.FitMode() == pageview.FitFree {
 		r.showsJumpToPresenterButton = !r.isPresenterViewportVisible()
 		return
 	}
+
 	if r.pageView.FitMode() == pageview.FitWidth {
 		_, h := r.doc.PageSize(r.readerView.Page)
 		r.pageView.ScrollTo(float32(p.Top) * h)

@@ -37,6 +37,7 @@ func TestExtremeDataIsNotClippedInPanels(t *testing.T) {
 			Setup:   withPanel(p),
 		})
 	}
+
 	screentest.AssertNotClipped(t, cases)
 }
 
@@ -48,6 +49,7 @@ func TestReaderFitsSmallPhone(t *testing.T) {
 	asked := following
 	asked.Waiting = screentest.SampleWaiting()
 	asked.CanWithdrawPresenterRequest = true
+
 	for name, c := range map[string]struct {
 		view  reader.View
 		panel sidePanelKind

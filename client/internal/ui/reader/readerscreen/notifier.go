@@ -46,6 +46,7 @@ func (n *notifier) Observe(now noticeState) {
 	hasPrevious := n.hasPrevious
 	n.previous = now
 	n.hasPrevious = true
+
 	if hasPrevious {
 		n.reportReturnToPresenter(before, now)
 		n.reportVersions(before, now)
@@ -53,6 +54,7 @@ func (n *notifier) Observe(now noticeState) {
 			n.offerCheckIn()
 		}
 	}
+
 	if now.LastAllowedPage > 0 && before.LastAllowedPage == 0 && !now.CanShowLockBanner {
 		n.Shell.ShowToast(i18n.T("presenter.together"))
 	}
@@ -78,6 +80,7 @@ func (n *notifier) reportVersions(before, now noticeState) {
 	} else if now.HasNewerVersion && !before.HasNewerVersion && now.HidesVersionBanner {
 		n.showVersionToast(i18n.T("reader.replaced"), i18n.T("reader.open_new"), n.OpenNewVersion)
 	}
+
 	if at := now.OldNotes; n.awaitsOldNotes && !at.IsZero() {
 		n.awaitsOldNotes = false
 		n.showVersionToast(i18n.T("ink.stayed_on", at.Place.Version), i18n.T("ink.show_old"), func() { n.ShowArea(at, ink.Box{}) })

@@ -19,12 +19,14 @@ func (r *Page) withOverlays(area, toolbar fyne.CanvasObject) fyne.CanvasObject {
 	if notice != nil && r.panelCoversPage() && !r.isTinyWindow { // there is no page to keep in place, and a panel is full of controls
 		return widget.WithNotices(widget.NewTopMiddleBottomLayout(nil, area, widget.WithPadding(8, 4, notice)), message)
 	}
+
 	l := overlayLayout{page: r.pageView}
 	if toolbar != nil {
 		floating := widget.NewFloating(toolbar)
 		area = pane.WithFloating(area, floating, toolbar, false)
 		l.overlays = []fyne.CanvasObject{floating}
 	}
+
 	if b, ok := notice.(*widget.Button); ok && r.annotator.isWritingLow() {
 		area = pane.WithFloating(area, widget.NewFloating(b), b, true)
 		notice = nil
@@ -34,11 +36,13 @@ func (r *Page) withOverlays(area, toolbar fyne.CanvasObject) fyne.CanvasObject {
 		l.overlays = append(l.overlays, floating)
 		notice = nil
 	}
+
 	for _, o := range []fyne.CanvasObject{notice, message} {
 		withNotice := widget.WithNotices(area, o)
 		area = withNotice
 		l.overlays = append(l.overlays, withNotice.Objects[1:]...)
 	}
+
 	return container.New(l, area)
 }
 

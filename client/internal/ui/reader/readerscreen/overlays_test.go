@@ -39,8 +39,10 @@ func TestNoticesLeaveThePageInPlace(t *testing.T) {
 				if bounds() != before {
 					t.Errorf("the page moves from %s to %s", before, bounds())
 				}
+
 				_, height := r.doc.PageSize(r.readerView.Page)
 				r.pageView.ScrollTo(height)
+
 				end := positionOf(r.pageView).Y + r.pageView.ToViewPosition(0, height).Y
 				for _, notice := range screentest.FindAll[*widget.Floating](s) {
 					if top := positionOf(notice).Y; notice.Size().Height > 0 && end > top+1 {

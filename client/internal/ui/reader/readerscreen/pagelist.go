@@ -64,9 +64,11 @@ func (l *pageList) draw() fyne.CanvasObject {
 		l.close()
 		return l.wrapInScroll(nil)
 	}
+
 	if l.tab == outlineTab && len(l.reader.doc.Outline()) == 0 {
 		l.tab = thumbnailsTab
 	}
+
 	top := []fyne.CanvasObject{widget.NewWrappingRow(4, l.tabButtons()...)}
 	switch l.tab {
 	case thumbnailsTab:
@@ -74,15 +76,18 @@ func (l *pageList) draw() fyne.CanvasObject {
 	case outlineTab:
 		top = append(top, l.reader.bookmarkButton())
 	}
+
 	// On tiny screens the whole panel scrolls and has no thumbnails.
 	if l.reader.isTinyWindow {
 		l.close()
 		return l.wrapInScroll(append(top, l.tabContent()...))
 	}
+
 	head := widget.WithPadding(16, 8, widget.Column(theme.Gap, top...))
 	if l.tab == thumbnailsTab {
 		return widget.NewTopMiddleBottomLayout(head, widget.WithPadding(16, 0, l.buildThumbnails()), nil)
 	}
+
 	return widget.NewTopMiddleBottomLayout(head, l.wrapInScroll(l.tabContent()), nil)
 }
 
@@ -126,6 +131,7 @@ func (l *pageList) tabButtons() []fyne.CanvasObject {
 		b.SetSelected(t.tab == l.tab)
 		out = append(out, b)
 	}
+
 	return out
 }
 
@@ -150,6 +156,7 @@ func (l *pageList) pageNumberField() fyne.CanvasObject {
 	pages := l.reader.readerView.PageCount
 	f := input.NewTextField("", i18n.T("reader.go_to_hint", i18n.FormatNumber(pages)))
 	f.OnCancelled = func() { l.reader.togglePanel(pagesPanel) }
+
 	f.OnSubmitted = func(text string) {
 		n, err := strconv.Atoi(strings.TrimSpace(text))
 		if err != nil || n < 1 || n > pages {
@@ -158,6 +165,7 @@ func (l *pageList) pageNumberField() fyne.CanvasObject {
 		}
 		l.goToPage(n)
 	}
+
 	return f
 }
 
@@ -178,6 +186,7 @@ func (l *pageList) buildThumbnails() fyne.CanvasObject {
 		l.grid.SetBadges(r.annotator.inkState.AnnotatedPages, r.readerView.BookmarkedPages)
 		return l.grid.GridWrap
 	}
+
 	l.grid.SetBadges(r.annotator.inkState.AnnotatedPages, r.readerView.BookmarkedPages)
 	l.grid.SetCurrent(r.readerView.Page)
 	return l.grid.GridWrap
@@ -189,12 +198,14 @@ func (l *pageList) buildOutlineRows() []fyne.CanvasObject {
 		return last > 0 && e.Page > last
 	})
 	var out []fyne.CanvasObject
+
 	at := -1 // the entry that contains the current page
 	for i, e := range entries {
 		if e.Page > 0 && e.Page <= l.reader.readerView.Page {
 			at = i
 		}
 	}
+
 	for i, e := range entries[:min(len(entries), l.maxListedOutlineEntries)] {
 		data := widget.CardData{Title: e.Title, Compact: true, Selected: i == at}
 		var tap func()
@@ -204,12 +215,14 @@ func (l *pageList) buildOutlineRows() []fyne.CanvasObject {
 		}
 		out = append(out, widget.Indent(float32(min(e.Level, 4)*14), widget.NewCard(data, tap)))
 	}
+
 	if left := len(entries) - l.maxListedOutlineEntries; left > 0 {
 		out = append(out, widget.NewButton(i18n.T("search.more", left), widget.ButtonTinted, func() {
 			l.maxListedOutlineEntries += outlinePageSize
 			l.reader.Shell.Redraw()
 		}))
 	}
+
 	return out
 }
 
@@ -217,10 +230,12 @@ func (l *pageList) buildOutlineRows() []fyne.CanvasObject {
 func (l *pageList) buildBookmarkRows() []fyne.CanvasObject {
 	r := l.reader
 	out := []fyne.CanvasObject{r.bookmarkButton()}
+
 	all := r.bookmarks()
 	if len(all) == 0 {
 		return append(out, widget.NewText(i18n.T("reader.no_bookmarks"), widget.StyleSecondary))
 	}
+
 	for _, b := range all {
 		at := b.Position.Place
 		data := widget.CardData{
@@ -230,6 +245,7 @@ func (l *pageList) buildBookmarkRows() []fyne.CanvasObject {
 			Compact:  true,
 			Selected: b.Position == r.readerView.Position,
 		}
+
 		out = append(out, widget.NewCard(data, func() {
 			if l.coversPage() {
 				r.openSidePanel = noPanel
@@ -238,6 +254,7 @@ func (l *pageList) buildBookmarkRows() []fyne.CanvasObject {
 			r.Shell.Redraw()
 		}))
 	}
+
 	return out
 }
 
@@ -257,9 +274,11 @@ func (r *Page) bookmarks() (out []reader.Bookmark) {
 	if !r.isIndependent() {
 		return r.Reader.Bookmarks(r.meetingID)
 	}
+
 	b := reader.Bookmark{Position: r.readerView.Position, Title: r.Title()}
 	for _, b.Position.Place.Page = range r.readerView.BookmarkedPages {
 		out = append(out, b)
 	}
+
 	return out
 }

@@ -58,6 +58,7 @@ func (p *annotator) toolButtons(tools ...penTool) (all []fyne.CanvasObject) {
 		if t.tool == annotations.ToolLaser && !p.inkState.CanUseLaser && p.inkState.Pen.Tool != t.tool {
 			continue
 		}
+
 		isSelected := p.isToolActive() && p.selectedTool() == t
 		b := widget.NewIconButton(t.icon, i18n.T(t.labelTranslationKey), func() {
 			p.selectTool(t.tool)
@@ -65,9 +66,11 @@ func (p *annotator) toolButtons(tools ...penTool) (all []fyne.CanvasObject) {
 				p.showStyleMenu()
 			}
 		})
+
 		b.SetSelected(isSelected)
 		all = append(all, b)
 	}
+
 	return all
 }
 
@@ -91,6 +94,7 @@ func (p *annotator) showStyleMenu() {
 	if r.toolbarLayout().toolCount < mainToolCount || top == nil {
 		top = slices.Insert(top, 0, fyne.CanvasObject(widget.NewToolGrid(penToolWidth, p.toolButtons(penTools[:mainToolCount]...)...)))
 	}
+
 	finger := widget.MenuItem{Icon: icons.Hand, Label: i18n.T("ink.read"), Run: p.stopFingerWriting}
 	if r.usesPen {
 		finger.Label = i18n.T("ink.finger")
@@ -100,6 +104,7 @@ func (p *annotator) showStyleMenu() {
 			r.Shell.Redraw()
 		}
 	}
+
 	p.sheet = widget.ShowMenuBelow(r.Shell.Window.Canvas(), append(top, widget.Divider()), append(p.undoMenu(), finger)...)
 }
 
@@ -118,15 +123,18 @@ func (p *annotator) layerChip() fyne.CanvasObject {
 	icon := icons.Lock
 	label := i18n.T("reader.private_layer")
 	kind := widget.ChipNeutral
+
 	isShared := p.inkState.Target.IsShared
 	if isShared {
 		icon = icons.Users
 		label = i18n.T("reader.shared_layer")
 		kind = widget.ChipSharedAnnotation
 	}
+
 	if !p.inkState.CanWriteSharedLayer {
 		return widget.NewChip(label, kind).WithIcon(icon)
 	}
+
 	return widget.NewIconButton(icon, label, func() { p.selectSharedLayer(!isShared) }).AsChip(kind)
 }
 
@@ -135,10 +143,12 @@ func (p *annotator) layerSelector() fyne.CanvasObject {
 	if !p.inkState.CanWriteSharedLayer {
 		return widget.NewText(i18n.T(cmp.Or(p.inkState.SharingDeniedTranslationKey, "ink.private_note")), widget.StyleSecondary)
 	}
+
 	chosen := 0
 	if p.inkState.Target.IsShared {
 		chosen = 1
 	}
+
 	return input.NewChoice([]string{i18n.T("ink.private_note"), i18n.T("reader.shared_note")}, chosen, func(i int) {
 		p.reader.openSidePanel = noPanel
 		p.selectSharedLayer(i == 1)
@@ -151,14 +161,17 @@ func (p *annotator) styleSwatches() (colours, widths []fyne.CanvasObject, captio
 	h := p.inkState.Pen
 	tool, draws := h.Tool.InkTool()
 	colour, width := h.Style()
+
 	if h.Tool == annotations.ToolLasso || h.Tool == annotations.ToolLaser {
 		return nil, nil, ""
 	}
+
 	if draws {
 		names := penColourLabelKeys
 		if tool.UsesMultiplyBlend() {
 			names = highlighterColourLabelKeys
 		}
+
 		for i := range ink.ColourCount {
 			c := ink.Stroke{Tool: tool, Colour: i}.RGB()
 			colours = append(colours,
@@ -166,14 +179,17 @@ func (p *annotator) styleSwatches() (colours, widths []fyne.CanvasObject, captio
 					WithName(i18n.T(names[i])),
 			)
 		}
+
 		caption = i18n.T(names[colour])
 	}
+
 	for i, r := range []float32{3, 6, 10} {
 		widths = append(widths,
 			input.NewSwatch(theme.Color(theme.Foreground), r, i == width, func() { p.applySettings(h.WithWidth(i)) }).
 				WithName(i18n.T(penWidthLabelKeys[i])),
 		)
 	}
+
 	caption = display.JoinWithDots(caption, i18n.T(penWidthLabelKeys[width]))
 	return colours, widths, caption
 }
@@ -199,6 +215,7 @@ func (p *annotator) panelContent() []fyne.CanvasObject {
 	a := p.reader.Area
 	id := p.reader.meetingID
 	v := p.inkState
+
 	add := func(enabled bool, key string, icon icons.Name, do func() error) {
 		if enabled {
 			out = append(out, widget.NewButton(i18n.T(key), widget.ButtonTinted, func() {
@@ -208,6 +225,7 @@ func (p *annotator) panelContent() []fyne.CanvasObject {
 			}).WithIcon(icon))
 		}
 	}
+
 	add(v.CanWriteSharedLayer && v.PrivateStrokeCount() > 0, "ink.copy_to_shared", icons.Copy, func() error { return copyInk(true) })
 	add(v.SharedStrokeCount() > 0, "ink.copy_to_private", icons.Copy, func() error { return copyInk(false) })
 	add(v.CanOpenToAll && !v.OpenToAll, "ink.open_common", icons.Users, func() error { return a.Ink.SetInkOpenToAll(id, true) })
@@ -216,9 +234,11 @@ func (p *annotator) panelContent() []fyne.CanvasObject {
 	add(v.CanLock && v.Locked, "ink.unlock", icons.Lock, func() error { return a.Ink.LockInk(id, false) })
 	add(v.CanHide && !v.Hidden, "ink.hide", icons.EyeOff, func() error { return a.Ink.HideInk(id, true) })
 	add(v.CanHide && v.Hidden, "ink.show", icons.Eye, func() error { return a.Ink.HideInk(id, false) })
+
 	if v.CanClear {
 		out = append(out, widget.NewButton(i18n.T("ink.clear"), widget.ButtonTinted, p.confirmClearAnnotations).WithIcon(icons.Trash2))
 	}
+
 	return append(out, p.buildLayerInfoRows()...)
 }
 
@@ -247,9 +267,11 @@ func (p *annotator) buildLayerInfoRows() []fyne.CanvasObject {
 			out = append(out, widget.NewText(i18n.T("ink.writer", w.Name, w.StrokeCount), widget.StyleBody))
 		}
 	}
+
 	if p.inkState.OldestSourceVersion > 0 {
 		out = append(out, widget.NewText(i18n.T("ink.old_version", p.inkState.OldestSourceVersion), widget.StyleSecondary))
 	}
+
 	return out
 }
 

@@ -23,29 +23,34 @@ func (p *annotator) neededPaper() map[int]ink.Paper {
 	c := &p.paper
 	doc := p.reader.doc
 	layer := p.inkState.Private
+
 	if doc == nil || c.hash != doc.Hash() {
 		*c = paperCache{}
 	}
 	if doc == nil || layer.IsCopyOf(c.layer) {
 		return c.byPage
 	}
+
 	byPage := map[int]ink.Paper{}
 	for _, page := range layer.PagesWithStrokes() {
 		if page > doc.Pages() {
 			break
 		}
+
 		old := c.byPage[page]
 		strokes, removed, _ := layer.ChangesSince(c.layer, page)
 		if len(removed) > 0 {
 			strokes = layer.StrokesOnPage(page)
 			old = ink.Paper{}
 		}
+
 		w, h := doc.PageSize(page)
 		paper := ink.PaperFor(float64(w), float64(h), strokes)
 		paper.HasMargin = paper.HasMargin || old.HasMargin
 		paper.BlankPages = max(paper.BlankPages, old.BlankPages)
 		byPage[page] = paper
 	}
+
 	*c = paperCache{doc.Hash(), layer, byPage}
 	return byPage
 }
@@ -87,11 +92,13 @@ func (p *annotator) writingSpace() pageview.WritingSpace {
 	if p.showsMargin() {
 		space.MarginRatio = ink.MarginRatio
 	}
+
 	for page, paper := range p.neededPaper() {
 		if paper.BlankPages > 0 && !p.isRotated() {
 			space.BlankPages[page] = paper.BlankPages
 		}
 	}
+
 	return space
 }
 
@@ -111,15 +118,18 @@ func (p *annotator) paperMenu() []widget.MenuItem {
 	if p.reader.doc == nil || p.reader.reflow.Enabled || p.reader.readerView.IsReadOnly {
 		return nil
 	}
+
 	items := []widget.MenuItem{{Icon: icons.PanelRight, Label: i18n.T("ink.margin_show"), Run: func() { p.setMargin(!p.showsMargin()) }}}
 	if p.showsMargin() {
 		items[0].Label = i18n.T("ink.margin_hide")
 	}
+
 	// The presenter may turn the page while the menu is open.
 	at := p.reader.readerView.Position
 	to := p.privateTarget()
 	paper := p.view.Paper()
 	paper.HasMargin = false
+
 	if paper.Height > 0 && paper.BlankPages < ink.MaxBlankPages && !p.isRotated() {
 		items = append(items, widget.MenuItem{Icon: icons.Plus, Label: i18n.T("ink.blank_add", to.Page), Run: func() {
 			s := ink.Stroke{ID: annotations.NewStrokeID(), Tool: ink.BlankPage}
@@ -129,6 +139,7 @@ func (p *annotator) paperMenu() []widget.MenuItem {
 			p.reader.ShowArea(at, box)
 		}})
 	}
+
 	if paper.BlankPages > 0 {
 		items = append(items, widget.MenuItem{
 			Icon:  icons.Trash2,
@@ -136,6 +147,7 @@ func (p *annotator) paperMenu() []widget.MenuItem {
 			Run:   func() { p.deleteBlankPage(to, paper) },
 		})
 	}
+
 	return items
 }
 
@@ -147,11 +159,13 @@ func (p *annotator) deleteBlankPage(to annotations.StrokeDestination, paper ink.
 			all = append(all, annotations.EraseResult{Stroke: s})
 		}
 	}
+
 	erase := func() { p.showCommandResult(p.reader.Ink.EraseStrokes(p.reader.meetingID, to, all)) }
 	if len(all) == 1 && all[0].Stroke.Tool == ink.BlankPage {
 		erase()
 		return
 	}
+
 	p.reader.Shell.Confirm(widget.Confirmation{
 		Title:       i18n.T("ink.blank_remove_ask"),
 		YesLabel:    i18n.T("ink.note_delete"),
@@ -173,6 +187,7 @@ func (r *Page) ShowArea(at agenda.Position, box ink.Box) {
 	if at != r.readerView.Position {
 		err = r.cursor.Open(at)
 	}
+
 	r.reflow.Enabled = false
 	r.areaToShow = pageArea{at, box}
 	r.Shell.Redraw()
@@ -186,13 +201,16 @@ func (r *Page) scrollToArea() {
 	a := r.areaToShow
 	pen := r.annotator
 	r.areaToShow = (pageArea{})
+
 	if a.position != r.readerView.Position {
 		return
 	}
+
 	if w, _ := r.doc.PageSize(r.readerView.Page); a.box.MaxX > float64(w)+1 && !pen.showsMargin() {
 		pen.inkState.Pen.TogglesMargin[r.orientation()] = r.orientation() == 0
 		r.Ink.SetPenSettings(pen.inkState.Pen)
 		r.applyLayout()
 	}
+
 	r.pageView.ScrollIntoView(display.PageRectOf([4]float64{a.box.MinX, a.box.MinY, a.box.MaxX, min(a.box.MaxY, a.box.MinY+maxHeight)}))
 }

@@ -76,10 +76,12 @@ func TestMarginIsPrivateAndSaysWhenItHidesNotes(t *testing.T) {
 	if b := w.drag(650, 100, 750, 110).Bounds(); b.MaxX < 750 || w.Fake.InkView.SharedStrokeCount() != 1 {
 		t.Fatalf("the newest private stroke is at %v", b)
 	}
+
 	w.drag(799, 200, 700, 200)
 	if w.Fake.InkView.SharedStrokeCount() != 1 {
 		t.Error("a stroke that began beyond the margin is shared")
 	}
+
 	w.choose(i18n.T("ink.margin_hide"))
 	if w.page.annotator.view.Paper().HasMargin || !w.TapIcon(i18n.T("ink.in_margin")) || !w.page.annotator.view.Paper().HasMargin {
 		t.Error("the margin does not fold and unfold")
@@ -95,6 +97,7 @@ func TestBlankPageIsAddedWrittenOnAndDeleted(t *testing.T) {
 	if b := w.drag(100, 950, 300, 1000).Bounds(); b.MaxY < 1000 {
 		t.Errorf("the stroke is at %v", b)
 	}
+
 	w.choose(i18n.T("ink.blank_add", 6))
 	w.choose(i18n.T("ink.blank_remove", 6))
 	w.choose(i18n.T("ink.blank_remove", 6))
@@ -112,6 +115,7 @@ func TestLongNoteIsEditedMovedAndResizedWithinThePage(t *testing.T) {
 	w.drag(b.MinX+9, b.MinY+9, b.MinX+12, b.MinY+12)
 	w.typeNote("!")
 	moved := w.drag(b.MinX+9, b.MinY+9, 109, -30).Bounds()
+
 	note := w.drag(moved.MaxX, moved.MaxY, moved.MaxX+200, moved.MaxY)
 	if wide := note.Bounds(); b.MaxY > 843 || b.MinX < 595 || moved.MinY != 0 || wide.MinX > 101 || wide.MaxY > moved.MaxY*0.6 {
 		t.Errorf("placed at %v, moved to %v, resized to %v", b, moved, wide)
@@ -199,6 +203,7 @@ func TestCornerIndicatorsDoNotCoverEachOther(t *testing.T) {
 		w.Fake.ReaderView.Presenting.PageTurnUnsent = true
 		w.Update()
 		w.Redraw()
+
 		var shown []image.Rectangle
 		for _, o := range screentest.FindAll[fyne.Widget](w.Harness) {
 			switch o.(type) {
@@ -212,6 +217,7 @@ func TestCornerIndicatorsDoNotCoverEachOther(t *testing.T) {
 				shown = append(shown, r)
 			}
 		}
+
 		if len(shown) < 3 {
 			t.Errorf("%s: only %d indicators and buttons", name, len(shown))
 		}

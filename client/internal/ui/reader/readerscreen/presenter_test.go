@@ -24,6 +24,7 @@ func TestPendingPresenterRequestIsShown(t *testing.T) {
 	if !s.ShowsText(i18n.T("presenter.asked")) {
 		t.Error("the request is not confirmed")
 	}
+
 	f.ReaderView.CanRequestPresenterRole = false
 	f.ReaderView.CanWithdrawPresenterRequest = true
 	s.Update()
@@ -37,15 +38,18 @@ func TestReturnToPresenterToastShowsPageNumber(t *testing.T) {
 	f.ReaderView.ReturnToPresenterCount = 3
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenReader("m")
+
 	reported := i18n.T("presenter.recalled", 6)
 	if s.ShowsText(reported) {
 		t.Fatal("an old recall is announced again")
 	}
+
 	f.ReaderView.ReturnToPresenterCount = 4
 	s.Update()
 	if !s.ShowsText(reported) {
 		t.Error("a recall is not announced")
 	}
+
 	s.ShowToast("another message")
 	f.ReaderView.CanReturnAllToPresenter = true
 	f.ReaderView.ReturnToPresenterCount = 5
@@ -66,11 +70,13 @@ func TestReaderShowsMeetingEnd(t *testing.T) {
 	if !s.ShowsText(i18n.T("projector.closed")) {
 		t.Error("the end of the meeting is not shown over a page")
 	}
+
 	f.ReaderView = reader.View{Phase: meeting.Closed}
 	s.Update()
 	if !s.ShowsText(i18n.T("projector.closed")) || s.ShowsText(i18n.T("projector.no_page")) || s.ShowsText("0/0") {
 		t.Error("the end of the meeting is not shown without a page")
 	}
+
 	s.Tap(i18n.T("agenda.title"))
 	if _, ok := s.TopView().(*Page); ok {
 		t.Error("the agenda button does not leave the reader")
@@ -85,6 +91,7 @@ func TestPresenterStatusText(t *testing.T) {
 		DocumentTitle:   "Tờ trình",
 		Position:        agenda.Position{Item: "i", Place: meeting.PageRef{Document: "d", Version: 1, Page: 3}},
 	}
+
 	for _, c := range []struct {
 		name string
 		view reader.View
@@ -128,6 +135,7 @@ func TestPresenterTapMovesProjectorViewport(t *testing.T) {
 	s.Push(r)
 	s.Update()
 	_, h := f.Doc.PageSize(1)
+
 	mark := func() float32 {
 		all := r.projectedAreaHighlight(r.readerView.Page)
 		if len(all) != 1 {
@@ -138,6 +146,7 @@ func TestPresenterTapMovesProjectorViewport(t *testing.T) {
 	if at := mark(); at != 0 {
 		t.Errorf("the marker starts at %v", at)
 	}
+
 	f.RecordedCommands = nil
 	if r.handleTapAt(300, 0.1*h) {
 		t.Error("a tap inside the projected region does not toggle the bars")
@@ -148,6 +157,7 @@ func TestPresenterTapMovesProjectorViewport(t *testing.T) {
 	if at := mark(); at < 0.64 || !s.ShowsText(i18n.T("presenter.wall_help")) {
 		t.Errorf("marker at %v, hint shown = %t", at, s.ShowsText(i18n.T("presenter.wall_help")))
 	}
+
 	f.ReaderView = screentest.ViewFollowingPresenter()
 	s.Update()
 	if r.handleTapAt(300, 0.1*h) || len(r.projectedAreaHighlight(r.readerView.Page)) != 0 {

@@ -13,11 +13,13 @@ func (r *Page) sendViewport() {
 	if !r.controlsProjector() {
 		return
 	}
+
 	top, height := r.projectorViewport()
 	if p := r.annotator.view.Paper(); p.BlankPages > 0 && height != projectedPageHeightFraction && top > 0 &&
 		r.pageView.ToViewPosition(0, float32(p.Height)).Y < r.pageView.Size().Height {
 		return // the presenter has scrolled to a private blank page
 	}
+
 	r.Reader.ShareViewport(r.meetingID, top, height)
 	r.updateHighlights()
 	if height == projectedPageHeightFraction && !r.projectorHintShown && !r.isTinyWindow { // on tiny screens only the panel shows the hint
@@ -56,12 +58,15 @@ func (r *Page) handleTapAt(x, y float32) bool {
 	if !r.controlsProjector() {
 		return false
 	}
+
 	_, h := r.doc.PageSize(r.readerView.Page)
 	top, height := r.projectorViewport()
+
 	at := float64(y / h)
 	if height != projectedPageHeightFraction || at >= top && at <= top+height {
 		return false
 	}
+
 	r.presenterScrollFraction = min(max(at-projectedPageHeightFraction/4, 0), 1-projectedPageHeightFraction)
 	r.sendViewport()
 	return true
@@ -73,10 +78,12 @@ func (r *Page) projectedAreaHighlight(page int) []pageview.Highlight {
 	if !r.controlsProjector() || page != r.readerView.Page || r.annotator.view.FingerWrites() {
 		return nil
 	}
+
 	_, h := r.doc.PageSize(page)
 	top, height := r.projectorViewport()
 	if height != projectedPageHeightFraction {
 		return nil
 	}
+
 	return []pageview.Highlight{{Rect: pageview.PageRect{X: 6, Y: float32(top) * h, W: 1, H: float32(height) * h}, DrawAsMarginLine: true}}
 }

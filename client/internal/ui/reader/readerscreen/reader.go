@@ -33,11 +33,13 @@ func (a *Area) OpenDocument(meetingID string, d agenda.DocumentRow) {
 		a.Shell.ShowCommandResult(err)
 		return
 	}
+
 	if r, ok := a.Shell.TopView().(*Page); ok && r.meetingID == meetingID {
 		r.togglePanel(noPanel)
 	} else {
 		a.Open(meetingID)
 	}
+
 	r, ok := a.Shell.TopView().(*Page)
 	switch {
 	case !d.HasUnreadVersion(), ok && r.readerView.HasNewerVersion: // the presenter may still show the old one
@@ -137,11 +139,13 @@ func newPageWith(a *Area, o display.ReaderOptions) *Page {
 		messageScroll:   pane.NewScroll(),
 		speakerControls: a.NewFloorControls(meetingID),
 	}
+
 	r.options = o
 	r.cursor = o.Cursor
 	if r.cursor == nil {
 		r.cursor = reader.NewCursor(o.File.View(o.FirstPage).Position, r.fileView)
 	}
+
 	r.pages = newPageList(r)
 	r.changes = newChangeList(r)
 	r.floorMeetingID = meetingID
@@ -158,6 +162,7 @@ func newPageWith(a *Area, o display.ReaderOptions) *Page {
 	}
 	r.pageView.OnTapped = a.Shell.Window.Canvas().Unfocus
 	r.pageView.OnViewportMoved = func(pageview.PageRect) { r.onUserScrolledOrZoomed() }
+
 	return r
 }
 
@@ -192,6 +197,7 @@ func (r *Page) Model() any {
 	if r.Shell.NeedsFullRedraw() {
 		r.cachedToolbars = toolbarCache{} // the language, scale or theme may have changed
 	}
+
 	r.loadView()
 	r.isShortWindow = r.Shell.Window.Canvas().Size().Height < theme.Scaled(shortWindowHeight)
 	r.isTinyWindow = r.Shell.IsTinyWidth()
@@ -207,6 +213,7 @@ func (r *Page) Model() any {
 	r.followPresenterViewport()
 	announcements := r.lastModel.Announcements
 	floor := r.loadFloorControls()
+
 	r.lastModel = readerModel{
 		View:                       m,
 		NextDocumentTitle:          r.nextDocument().Title,
@@ -229,14 +236,17 @@ func (r *Page) Model() any {
 		IsConsole:                  r.IsConsole(),
 		Changes:                    r.changes.Load(r.readerView, r.openSidePanel == changesPanel),
 	}
+
 	r.lastModel.Announcements = announcements
 	if !r.annotator.isHolding { // a new one must not appear under the pen
 		r.lastModel.Announcements = r.Requests.Announcements(r.meetingID)
 	}
+
 	if r.doc != nil {
 		r.lastModel.Signatures = r.doc.Signatures()
 		r.lastModel.Outline = r.doc.Outline()
 	}
+
 	r.meetingChanges.observe(r)
 	return r.lastModel
 }
@@ -251,9 +261,11 @@ func (r *Page) loadDocument() {
 		r.documentHash = ""
 		r.load = display.LoadRetry{}
 	}
+
 	if want == r.documentHash {
 		return
 	}
+
 	r.doc = r.load.Load(want, r.fetchDocument)
 	r.documentHash = ""
 	if r.doc != nil {
@@ -275,6 +287,7 @@ func (r *Page) Close() {
 		r.Reader.LeaveReader(r.meetingID)
 		_ = r.Ink.SelectSharedLayer(r.meetingID, false) // only turning it on can fail
 	}
+
 	r.meetingChanges.toasts.HideVersionToast()
 	r.closeConsole()
 	r.pages.close()
@@ -341,6 +354,7 @@ func (r *Page) Back() bool {
 	default:
 		return false
 	}
+
 	return true
 }
 
@@ -349,16 +363,20 @@ func (r *Page) togglePanel(p sidePanelKind) {
 	if r.openSidePanel == p {
 		p = noPanel
 	}
+
 	r.Shell.Window.Canvas().Unfocus() // a removed field must not keep the focus
 	if r.isTinyWindow {
 		r.Shell.HideToast() // a panel leaves no room for it
 	}
+
 	r.openSidePanel = p
 	r.scroll.Offset = fyne.Position{}
 	r.textLayer.tappedComment = nil
+
 	if p != pagesPanel {
 		r.pages.close()
 	}
+
 	r.Shell.Redraw()
 }
 
@@ -374,6 +392,7 @@ func (r *Page) Draw() fyne.CanvasObject {
 func (r *Page) drawRows() (top, middle, bottom fyne.CanvasObject) {
 	r.showPage()
 	top, bottom = r.drawBars()
+
 	middle = r.textLayer.withActionBar(r.annotator.withLayerBorder(r.pageView))
 	switch {
 	case r.readerView.IsErased:
@@ -417,6 +436,7 @@ func (r *Page) drawRows() (top, middle, bottom fyne.CanvasObject) {
 	case r.reflow.Enabled:
 		middle = r.reflow.Draw(middle)
 	}
+
 	r.cachedToolbars.surroundOnlyPage = middle == fyne.CanvasObject(r.pageView) && r.openSidePanel == noPanel
 	if indicators := r.cornerIndicators(); len(indicators) > 0 {
 		middle = pane.WithCornerObjects(middle, indicators...)
@@ -424,6 +444,7 @@ func (r *Page) drawRows() (top, middle, bottom fyne.CanvasObject) {
 	if r.openSidePanel != noPanel {
 		middle = r.withPanel(middle)
 	}
+
 	return top, middle, bottom
 }
 
@@ -435,6 +456,7 @@ func (r *Page) showPage() {
 		r.pages.shownDoc = nil
 		return
 	}
+
 	r.applyLayout()
 	switch {
 	case r.pages.shownDoc != r.doc:
@@ -442,9 +464,11 @@ func (r *Page) showPage() {
 		r.pages.shownDoc = r.doc
 		r.chooseInitialFitMode()
 		r.pageView.SetSource(r.doc, r.readerView.Page)
+
 		if !r.isIndependent() {
 			r.shownLayer = agenda.LayerAt(r.readerView.Position)
 		}
+
 		saved, _ := r.savedViewport(r.shownLayer)
 		r.pageView.RestoreViewport(saved)
 		if hits := r.documentFinder.View.Hits(); r.documentFinder.CurrentHitIndex >= 0 && r.documentFinder.CurrentHitIndex < len(hits) {
@@ -456,6 +480,7 @@ func (r *Page) showPage() {
 		r.showsJumpToPresenterButton = false
 		r.presenterScrollFraction = 0
 	}
+
 	r.scrollToArea()
 	r.selectFirstHit()
 	r.sendViewportIfMoved()
@@ -483,14 +508,17 @@ func (r *Page) emptyState() fyne.CanvasObject {
 	if r.isIndependent() {
 		return pane.FillScrollWithColumn(r.messageScroll, pane.ListWidth, widget.EmptyState(icons.Lock, i18n.Refusal("not_found"), "", nil))
 	}
+
 	if ended := display.MeetingEndedLabel(r.readerView.Phase); ended != "" {
 		agenda := widget.NewButton(display.ReaderBackLabel(r.meetingID), widget.ButtonFilled, r.leaveReader).WithIcon(icons.List)
 		return pane.FillScrollWithColumn(r.messageScroll, pane.ListWidth, widget.EmptyState(icons.CircleCheck, ended, "", agenda))
 	}
+
 	title, help := i18n.T("reader.no_document"), ""
 	if r.readerView.Presenting.Position.IsZero() {
 		title = i18n.T("projector.no_page")
 	}
+
 	return pane.FillScrollWithColumn(r.messageScroll, pane.ListWidth, widget.EmptyState(icons.BookOpen, title, help, nil))
 }
 
@@ -499,6 +527,7 @@ func (r *Page) emptyState() fyne.CanvasObject {
 func (r *Page) cornerIndicators() (out []fyne.CanvasObject) {
 	hasRoom := !r.isTinyWindow && !r.reflow.Enabled
 	isShared := r.annotator.inkState.Target.IsShared
+
 	inConsole := hasRoom && r.IsConsole() && r.isPageAlone()
 	if (inConsole || hasRoom && r.isEmbedded) && r.pageIndicator() != nil {
 		out = append(out, r.pageIndicator())
@@ -512,9 +541,11 @@ func (r *Page) cornerIndicators() (out []fyne.CanvasObject) {
 	if chip := display.ConnectionChip(r.readerView.Status); chip != nil && !r.isEmbedded {
 		out = append(out, chip)
 	}
+
 	if r.readerView.Bookmarked && !r.reflow.Enabled {
 		out = append(out, widget.NewChip(i18n.T("reader.bookmarked"), widget.ChipAccent).WithIcon(icons.Bookmark))
 	}
+
 	return out
 }
 
@@ -559,5 +590,6 @@ func (r *Page) GoBackOrForward(forward bool) bool {
 	default:
 		r.goBack()
 	}
+
 	return true
 }

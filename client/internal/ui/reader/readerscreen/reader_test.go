@@ -41,12 +41,14 @@ func TestReaderCommands(t *testing.T) {
 	s.ExpectCommands("page 5", "page 1", "turn -1")
 	f.ReaderView.CurrentItem = "i2"
 	s.Shell.Redraw()
+
 	for key, did := range map[string]any{"presenter.present_page": "present this", "presenter.take": "take",
 		"presenter.bring_back": meeting.RecallFollowers{Item: "i2"}, "presenter.ask": meeting.RequestPresenter{Item: "i2"}} {
 		r.togglePanel(presentPanel)
 		s.Tap(i18n.T(key))
 		s.ExpectCommands(did)
 	}
+
 	f.CommandErr = device.NewError("not_allowed")
 	r.turnPages(1)
 	if !s.ShowsText(i18n.Refusal("not_allowed")) {
@@ -64,6 +66,7 @@ func TestTapKeepsBars(t *testing.T) {
 	if !s.ShowsText(i18n.T("reader.page_short", 4, 27)) {
 		t.Error("a tap, which may come from a resting hand, hides the bars")
 	}
+
 	s.PressKey(fyne.KeyEscape)
 	if len(s.Views()) != 1 {
 		t.Error("Escape does not leave the reader")
@@ -78,12 +81,14 @@ func TestDocumentThatFailedToLoadAppearsByItself(t *testing.T) {
 	s.OpenReader("m")
 	frozen := clock.Now
 	defer func() { clock.Now = frozen }()
+
 	clock.Now = func() time.Time { return frozen().Add(display.LoadRetryDelay) }
 	f.DocumentLoadErr = nil
 	s.Update()
 	if !s.ShowsText(i18n.Refusal("network")) {
 		t.Error("the error disappears while the next attempt runs")
 	}
+
 	f.Doc = &screentest.FakeDocument{PageCount: 27}
 	s.Update()
 	if s.ShowsText(i18n.Refusal("network")) {
@@ -100,6 +105,7 @@ func TestUnavailableDocument(t *testing.T) {
 	if !s.ShowsText(i18n.Refusal("network")) {
 		t.Fatal("the load error is not shown")
 	}
+
 	f.Doc = &screentest.FakeDocument{PageCount: 27}
 	s.Update()
 	s.Tap(i18n.T("common.retry"))
@@ -118,6 +124,7 @@ func TestPresenterSendsViewport(t *testing.T) {
 	if len(f.RecordedCommands) == 0 || !strings.HasPrefix(f.RecordedCommands[len(f.RecordedCommands)-1], "part 0.00 0.") {
 		t.Errorf("commands: %q", f.RecordedCommands)
 	}
+
 	f.RecordedCommands = nil
 	f.ReaderView = screentest.ViewFollowingPresenter()
 	s.Update()
@@ -144,8 +151,10 @@ func TestJumpToPresenterIsOfferedAfterManualScroll(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), shell.Options{}, fyne.NewSize(1280, 800))
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
+
 	for s.RunOneQueuedFunc(100 * time.Millisecond) {
 	}
+
 	part := func(top float64) {
 		s.Fake.ReaderView.Viewport = &session.Viewport{Page: s.Fake.ReaderView.Position.Place, Top: top, Height: 0.2}
 		s.Update()
@@ -154,18 +163,21 @@ func TestJumpToPresenterIsOfferedAfterManualScroll(t *testing.T) {
 	if y := r.pageView.VisibleRect().Y; y < 200 {
 		t.Fatalf("the reader does not follow the presenter's viewport: y = %v", y)
 	}
+
 	r.pageView.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, 2000)})
 	was := r.pageView.VisibleRect()
 	part(0.7)
 	if now := r.pageView.VisibleRect(); now != was || r.pageActions() == nil {
 		t.Errorf("moved from %v to %v, offered %t", was, now, r.pageActions() != nil)
 	}
+
 	r.pageView.ZoomBy(1.5)
 	zoom := r.pageView.Zoom()
 	r.jumpToPresenterViewport()
 	if r.pageView.Zoom() != zoom || r.pageView.VisibleRect().Y < 400 || r.pageActions() != nil {
 		t.Errorf("at %v, zoom %v", r.pageView.VisibleRect(), r.pageView.Zoom())
 	}
+
 	r.scrolledByUser = true
 	r.showsJumpToPresenterButton = true
 	s.Fake.ReaderView.Page = 7
@@ -181,6 +193,7 @@ func TestReaderBookmarksAndHistory(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ReaderView.CanGoBack = true
 	f.ReaderView.CanGoForward = true
+
 	f.BookmarkRows = []reader.Bookmark{
 		{
 			Position:   agenda.Position{Item: "i1", Place: meeting.PageRef{Document: "d7", Version: 2, Page: 9}},
@@ -188,6 +201,7 @@ func TestReaderBookmarksAndHistory(t *testing.T) {
 			Title:      "Báo cáo",
 		},
 	}
+
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	s.OpenAgenda("m")
 	f.LastPageRead = 12
@@ -195,18 +209,22 @@ func TestReaderBookmarksAndHistory(t *testing.T) {
 	if !s.HasRecordedCommand("document i2 d2 0 12") {
 		t.Errorf("the document did not open at the last page read; commands: %v", f.RecordedCommands)
 	}
+
 	r, ok := s.TopView().(*Page)
 	if !ok {
 		t.Fatalf("top view = %T", s.TopView())
 	}
+
 	s.PressShortcut(fyne.KeyLeft, fyne.KeyModifierAlt)
 	s.PressShortcut(fyne.KeyRight, fyne.KeyModifierAlt)
 	r.TypedRune('B')
+
 	for _, did := range []string{"go back", "go forward", "bookmark"} {
 		if !s.HasRecordedCommand(did) {
 			t.Errorf("missing command %q in %v", did, f.RecordedCommands)
 		}
 	}
+
 	r.TypedRune('g')
 	r.pages.tab = bookmarksTab
 	s.Redraw()
@@ -214,6 +232,7 @@ func TestReaderBookmarksAndHistory(t *testing.T) {
 	if !s.HasRecordedCommand("document i1 d7 2 9") {
 		t.Errorf("the bookmark does not open its page; commands: %v", f.RecordedCommands)
 	}
+
 	f.ReaderView.CanGoBack = false
 	f.ReaderView.CanGoForward = false
 	s.Update()
@@ -221,6 +240,7 @@ func TestReaderBookmarksAndHistory(t *testing.T) {
 	if r.openSidePanel != noPanel {
 		t.Error("with an empty history, Alt+Left does not go back")
 	}
+
 	before := r.pageView.FitMode()
 	r.TypedRune('w')
 	if r.pageView.FitMode() == before {
@@ -236,6 +256,7 @@ func TestSingleVersionOffersNoComparison(t *testing.T) {
 	if r.hasVersions() {
 		t.Error("a document with one version has a compare button")
 	}
+
 	s.Fake.VersionRows = screentest.SampleVersions()
 	if !r.hasVersions() {
 		t.Error("a document with three versions has no compare button")
@@ -250,6 +271,7 @@ func TestClosingPagesPanelReleasesThumbnails(t *testing.T) {
 	if r.pages.grid == nil {
 		t.Fatal("the pages panel has no thumbnails")
 	}
+
 	r.togglePanel(noPanel)
 	if r.pages.grid != nil {
 		t.Error("the thumbnails remain after their panel is closed")

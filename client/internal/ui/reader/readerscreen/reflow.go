@@ -72,5 +72,6 @@ func (v *reflowView) topBarButton() fyne.CanvasObject {
 		v.reader.annotator.view.FingerWrites() {
 		return nil
 	}
+
 	return widget.NewIconButton(icons.ScanText, i18n.T("reader.text_short"), v.toggle).WithLabelBeside()
 }

@@ -41,6 +41,7 @@ func (p *fakeTextDocument) PageImage(ctx context.Context, _, width int) (*image.
 	scale := float64(width) / 595
 	out := image.NewRGBA(image.Rect(0, 0, width, int(842*scale)))
 	draw.Draw(out, out.Rect, image.White, image.Point{}, draw.Src)
+
 	fill := func(x0, y0, x1, y1 float64, c color.Color) {
 		draw.Draw(out, image.Rect(int(x0*scale), int(y0*scale), int(x1*scale), int(y1*scale)), image.NewUniform(c), image.Point{}, draw.Src)
 	}
@@ -51,10 +52,12 @@ func (p *fakeTextDocument) PageImage(ctx context.Context, _, width int) (*image.
 			}
 		}
 	}
+
 	for i := range 4 {
 		fill(80, 400+25*float64(i), 520, 401+25*float64(i), color.Black)
 		fill(80+146.6*float64(i), 400, 81+146.6*float64(i), 476, color.Black)
 	}
+
 	return out, ctx.Err()
 }
 
@@ -98,6 +101,7 @@ func newReflowHarness(t *testing.T, doc *fakeTextDocument, o shell.Options, size
 	}
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
+
 	return s, r
 }
 
@@ -110,6 +114,7 @@ func enableReflow(s *screentest.Harness, r *Page) {
 		}
 		s.RunOneQueuedFunc(100 * time.Millisecond)
 	}
+
 	s.T.Fatal("the text did not load")
 }
 
@@ -121,6 +126,7 @@ func TestReflowScreenshots(t *testing.T) {
 	scan.PageText.Recognized = true
 	tinted := screentest.VietnameseOptions(1)
 	tinted.Preferences.Paper = pageview.ColorModeNight
+
 	for _, c := range []struct {
 		name    string
 		paper   *fakeTextDocument
@@ -188,14 +194,17 @@ func TestOpenPageGetsRecognizedText(t *testing.T) {
 	if r.reflow.isShowing() || !s.ShowsText(i18n.T("reader.text_pending")) {
 		t.Fatal("the stamp of a pending scan is shown as its text")
 	}
+
 	doc.PageText.Pending = false
 	doc.PageText.Recognized = true
 	doc.TextReplaced = true
 	s.Update()
 	waitForTextLayer(s, r)
+
 	for i := 0; i < 200 && !r.reflow.Load().Loaded; i++ {
 		s.RunOneQueuedFunc(100 * time.Millisecond)
 	}
+
 	if got, ok := r.annotator.pageText(); !ok || !got.Recognized || !r.reflow.Load().Loaded || !s.ShowsText(i18n.T("reader.machine_read")) {
 		t.Error("the highlighter or the text view still has the pending text")
 	}
@@ -213,46 +222,57 @@ func TestReflowFollowsPage(t *testing.T) {
 	if !r.reflow.Enabled {
 		t.Fatal("the key does not enable reflow")
 	}
+
 	r.reflow.toggle()
 	enableReflow(s, r)
 	if !r.reflow.isShowing() || !s.ShowsText(i18n.T("reader.text_notice")) {
 		t.Fatal("no text is shown")
 	}
+
 	r.reflow.Scroll.Scrolled(scrollDown(100))
 	s.Fake.ReaderView.Page = 7
 	s.Fake.ReaderView.Position.Place.Page = 7
 	s.Update()
+
 	for i := 0; i < 100 && (!r.reflow.Load().Loaded); i++ {
 		s.RunOneQueuedFunc(50 * time.Millisecond)
 	}
+
 	if !r.reflow.Load().Loaded || r.reflow.Scroll.Offset.Y != 0 {
 		t.Errorf("shows page %d from %v", r.readerView.Page, r.reflow.Scroll.Offset)
 	}
+
 	for _, k := range []fyne.KeyName{fyne.KeyRight, fyne.KeyLeft} {
 		r.TypedKey(&fyne.KeyEvent{Name: k})
 	}
+
 	if !s.HasRecordedCommand("turn +1") || !s.HasRecordedCommand("turn -1") {
 		t.Errorf("commands: %v", s.Fake.RecordedCommands)
 	}
+
 	s.Fake.RecordedCommands = nil
 	for range 40 {
 		r.TypedKey(&fyne.KeyEvent{Name: fyne.KeyPageDown})
 	}
+
 	if !s.HasRecordedCommand("turn +1") {
 		t.Error("Page Down at the end of the text does not turn the page")
 	}
 	if !r.Back() || r.reflow.Enabled {
 		t.Error("Back does not return to the page")
 	}
+
 	r.reflow.toggle()
 	r.annotator.selectTool(annotations.ToolPen)
 	if r.reflow.Enabled {
 		t.Error("annotation mode does not end reflow")
 	}
+
 	r.reflow.toggle()
 	if r.annotator.view.FingerWrites() {
 		t.Error("reflow does not end annotation mode")
 	}
+
 	r.openSearchHit(0, screentest.SampleSearchResults().Hits()[0])
 	if r.reflow.Enabled {
 		t.Error("opening a hit does not end reflow")
@@ -269,14 +289,18 @@ func TestReflowLoadFailure(t *testing.T) {
 	if r.reflow.Load().ErrorCode == "" || r.reflow.isShowing() {
 		t.Fatalf("%+v", r.reflow.Load())
 	}
+
 	paper.isOffline.Store(false)
 	s.TapIcon(i18n.T("common.retry"))
 	s.Redraw()
+
 	for i := 0; i < 100 && !r.reflow.Load().Loaded; i++ {
 		s.RunOneQueuedFunc(50 * time.Millisecond)
 	}
+
 	if !r.reflow.Load().Loaded || r.reflow.Load().ErrorCode != "" {
 		t.Error("the retry did not load the text")
 	}
+
 	r.Close()
 }

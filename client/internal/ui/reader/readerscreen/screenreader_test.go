@@ -35,6 +35,7 @@ func TestTextIsDroppedWhenDocumentBecomesConfidential(t *testing.T) {
 	if strings.Contains(strings.Join(r.Lines(), "\n"), sampleSentence) || len(s.TopView().(*Page).textLayer.words) > 0 {
 		t.Fatalf("the text can still be read or selected: %q", r.Lines())
 	}
+
 	r.WaitFor(i18n.T("a11y.text_confidential"), s.RunOneQueuedFunc)
 }
 
@@ -46,6 +47,7 @@ func TestBlockedDocumentGivesWayToTheReason(t *testing.T) { // [A23]
 	s.Fake.DocumentLoadErr = device.NewError(string(meeting.ConfidentialElsewhere))
 	s.Update()
 	r.Update()
+
 	lines := strings.Join(r.Lines(), "\n")
 	if strings.Contains(lines, sampleSentence) ||
 		!strings.Contains(lines, i18n.T("reader.withheld")) ||
@@ -75,6 +77,7 @@ func TestPageTurnIsAnnouncedInReflowMode(t *testing.T) {
 	s.Fake.ReaderView.Page++
 	s.Update()
 	r.WaitFor(sampleSentence, s.RunOneQueuedFunc)
+
 	want := []string{i18n.T("a11y.page", s.Fake.ReaderView.Page, doc.PageCount)}
 	if !page.reflow.isShowing() || !slices.Equal(r.Announced, want) {
 		t.Errorf("announced %q, want %q, in %q", r.Announced, want, r.Lines())

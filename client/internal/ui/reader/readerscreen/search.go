@@ -15,14 +15,17 @@ func newSearchScreen(a *Area, meetingID string) *docsearch.Screen {
 			a.OpenOfficial(meetingID, h.Official, at.Page)
 			return
 		}
+
 		if err := a.Reader.OpenDocument(meetingID, h.Position.Item, at.Document, at.Version, at.Page); err != nil {
 			a.Shell.ShowCommandResult(err)
 			return
 		}
+
 		r := newPage(a, meetingID)
 		r.documentFinder.CurrentHitIndex = index
 		a.Shell.Push(r)
 	})
+
 	panel.SearchAllDocuments = true
 	panel.OpenItem = a.OpenItem
 	return docsearch.NewScreen(a.Shell, panel, meetingID)
@@ -53,9 +56,11 @@ func (r *Page) openSearchHit(_ int, h reader.SearchHit) {
 		a.OpenOfficial(r.meetingID, h.Official, h.Position.Place.Page)
 		return
 	}
+
 	if (r.openSidePanel == searchPanel || r.openSidePanel == commentsPanel) && r.panelCoversPage() {
 		r.openSidePanel = noPanel
 	}
+
 	r.reflow.Enabled = false // hits are highlighted only on the page image
 	at := h.Position.Place
 	var err error
@@ -65,6 +70,7 @@ func (r *Page) openSearchHit(_ int, h reader.SearchHit) {
 	case at.Page != r.readerView.Page:
 		err = r.cursor.ShowPage(at.Page)
 	}
+
 	a.Shell.ShowCommandResult(err)
 	a.Shell.Redraw()
 	r.scrollToHit(h)
@@ -109,6 +115,7 @@ func (r *Page) highlightsOnPage(page int) []pageview.Highlight {
 			marks = append(marks, pageview.Highlight{Rect: display.PageRectOf(b), IsCurrent: i == r.documentFinder.CurrentHitIndex})
 		}
 	}
+
 	return marks
 }
 

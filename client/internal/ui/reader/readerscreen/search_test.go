@@ -32,12 +32,14 @@ func TestSearchInTheReader(t *testing.T) {
 	if r.openSidePanel != searchPanel || s.Window.Canvas().Focused() != r.documentFinder.QueryField.Focusable() {
 		t.Fatal("the key does not open the search")
 	}
+
 	r.documentFinder.SearchAllDocuments = false
 	r.documentFinder.QueryField.SetText("đầu tư")
 	r.documentFinder.QueryField.OnSubmitted("đầu tư")
 	if !s.HasRecordedCommand(`search "đầu tư" in "h1"`) {
 		t.Fatalf("commands: %v", s.Fake.RecordedCommands)
 	}
+
 	s.Fake.SearchView = screentest.SampleSearchResults()
 	s.Fake.SearchView.Scope.Hash = "h1"
 	s.Update()
@@ -45,27 +47,33 @@ func TestSearchInTheReader(t *testing.T) {
 	if s.Window.Canvas().Focused() != nil {
 		t.Error("keys still go to the search after a hit was opened")
 	}
+
 	if r.documentFinder.CurrentHitIndex != 0 || s.HasRecordedCommand("page 6") {
 		t.Errorf("the first hit is on the current page, but got hit %d and commands %v",
 			r.documentFinder.CurrentHitIndex, s.Fake.RecordedCommands)
 	}
+
 	r.documentFinder.GoToAdjacentHit(1)
 	r.TypedKey(&fyne.KeyEvent{Name: fyne.KeyF3})
 	if r.documentFinder.CurrentHitIndex != 2 || !s.HasRecordedCommand("page 11") {
 		t.Errorf("hit %d, commands: %v", r.documentFinder.CurrentHitIndex, s.Fake.RecordedCommands)
 	}
+
 	r.documentFinder.GoToAdjacentHit(1)
 	if !s.HasRecordedCommand("document i2 d2 1 3") {
 		t.Errorf("commands for a hit in another document: %v", s.Fake.RecordedCommands)
 	}
+
 	r.documentFinder.GoToAdjacentHit(1)
 	if r.documentFinder.CurrentHitIndex != 0 {
 		t.Errorf("the hit after the last is %d", r.documentFinder.CurrentHitIndex)
 	}
+
 	r.documentFinder.GoToAdjacentHit(-1)
 	if r.documentFinder.CurrentHitIndex != 3 {
 		t.Errorf("the hit before the first is %d", r.documentFinder.CurrentHitIndex)
 	}
+
 	r.documentFinder.Reset()
 	if !s.HasRecordedCommand(`search "" in ""`) || r.documentFinder.QueryField.Text() != "" {
 		t.Errorf("the search was not cleared; commands: %v", s.Fake.RecordedCommands)
@@ -82,6 +90,7 @@ func TestHitInAnIssuedDocumentOpensIt(t *testing.T) {
 		HitCount: 1,
 		Groups:   []reader.DocumentSearchHits{{Title: "Biên bản số 07/BB", Hits: []reader.SearchHit{hit}}},
 	}
+
 	a := screensUnderTest(s)
 	opened := 0
 	a.OpenOfficial = func(_ string, ref meeting.OfficialRef, page int) {
@@ -89,6 +98,7 @@ func TestHitInAnIssuedDocumentOpensIt(t *testing.T) {
 			opened++
 		}
 	}
+
 	newSearchScreen(a, "m").Panel.GoToAdjacentHit(1)
 	newPage(a, "m").documentFinder.GoToAdjacentHit(1)
 	if opened != 2 {
@@ -105,6 +115,7 @@ func TestEscapeLeavesTheSearch(t *testing.T) {
 	if r.openSidePanel != noPanel || s.Window.Canvas().Focused() != nil || s.TopView() != shell.View(r) {
 		t.Errorf("panel %d, focus %v", r.openSidePanel, s.Window.Canvas().Focused())
 	}
+
 	r.StartSearch()
 	r.togglePanel(morePanel)
 	if s.Window.Canvas().Focused() != nil {
@@ -118,6 +129,7 @@ func TestSearchAllMeetingDocuments(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
 	s.OpenAgenda("m")
 	s.PressShortcut(fyne.KeyF, fyne.KeyModifierShortcutDefault)
+
 	v, ok := s.TopView().(*docsearch.Screen)
 	if !ok {
 		t.Fatalf("top view = %T", s.TopView())
@@ -125,6 +137,7 @@ func TestSearchAllMeetingDocuments(t *testing.T) {
 	if v.Panel.QueryField.Text() != "đầu tư" || !v.Panel.SearchAllDocuments {
 		t.Errorf("the running search is not restored: %q", v.Panel.QueryField.Text())
 	}
+
 	var rows []*widget.ExcerptRow
 	for _, o := range v.Panel.BuildResultList() {
 		c, ok := o.(*fyne.Container)
@@ -137,14 +150,17 @@ func TestSearchAllMeetingDocuments(t *testing.T) {
 			}
 		}
 	}
+
 	if len(rows) != 4 || rows[3].Text() != "I. Chi đầu tư phát triển" {
 		t.Fatalf("%d rows", len(rows))
 	}
+
 	rows[2].Tapped(nil)
 	r, ok := s.TopView().(*Page)
 	if !ok || !s.HasRecordedCommand("document i2 d1 1 11") || r.documentFinder.CurrentHitIndex != 2 {
 		t.Errorf("top view = %T, commands: %v", s.TopView(), s.Fake.RecordedCommands)
 	}
+
 	f.CommandErr = device.NewError("not_found")
 	s.Pop()
 	rows[0].Tapped(nil)
@@ -167,6 +183,7 @@ func TestSearchShowsErrors(t *testing.T) {
 	if n := len(v.Panel.BuildResultList()); n == 0 {
 		t.Error("a failed search shows no message")
 	}
+
 	v.Panel.Search()
 	if !s.HasRecordedCommand(`search "…" in ""`) {
 		t.Errorf("commands: %v", f.RecordedCommands)

@@ -23,6 +23,7 @@ const maxSearchedWords = 12
 func (w *textLayer) selectionBar() fyne.CanvasObject {
 	r := w.reader
 	var buttons []fyne.CanvasObject
+
 	add := func(icon icons.Name, key string, do func()) {
 		b := widget.NewIconButton(icon, i18n.T(key), do)
 		if r.isTinyWindow {
@@ -34,6 +35,7 @@ func (w *textLayer) selectionBar() fyne.CanvasObject {
 		add(icons.Highlighter, "reader.highlighter", func() { w.highlightSelection() })
 		add(icons.Type, "reader.add_note", w.addNoteToSelection)
 	}
+
 	add(icons.Search, "reader.find", w.searchSelection)
 	if r.doc.AllowsCopyingText() {
 		add(icons.Copy, "reader.copy", w.copySelection)
@@ -41,6 +43,7 @@ func (w *textLayer) selectionBar() fyne.CanvasObject {
 	if !r.Shell.IsPhoneWidth() || !r.doc.AllowsCopyingText() { // a phone has four columns; a tap on the page also clears the selection
 		add(icons.X, "reader.unchoose", r.pageView.ClearSelection)
 	}
+
 	cellWidth := float32(penToolWidth)
 	if r.isTinyWindow {
 		cellWidth = theme.MinTouchTarget
@@ -48,12 +51,14 @@ func (w *textLayer) selectionBar() fyne.CanvasObject {
 	if !r.doc.AllowsCopyingText() {
 		return widget.Column(4, widget.NewText(i18n.T("reader.no_copy"), widget.StyleSecondary), widget.NewToolGrid(cellWidth, buttons...))
 	}
+
 	if notice := i18n.T("reader.machine_read"); w.text.Recognized {
 		if r.isTinyWindow {
 			notice = i18n.T("search.machine_read")
 		}
 		return widget.Column(4, widget.NewText(notice, widget.StyleSecondary), widget.NewToolGrid(cellWidth, buttons...))
 	}
+
 	return widget.NewToolGrid(cellWidth, buttons...)
 }
 
@@ -84,9 +89,11 @@ func (w *textLayer) searchSelection() {
 	r := w.reader
 	words := strings.Fields(w.selectedText())
 	r.pageView.ClearSelection()
+
 	if r.openSidePanel != searchPanel {
 		r.togglePanel(searchPanel)
 	}
+
 	r.documentFinder.SearchAllDocuments = true
 	r.documentFinder.QueryField.SetText(strings.Trim(strings.Join(words[:min(len(words), maxSearchedWords)], " "), ".,;:"))
 	r.documentFinder.Search()
@@ -108,8 +115,10 @@ func (w *textLayer) selectedLines() (lines []ink.Box) {
 			}
 			lines = lines[:len(lines)-1]
 		}
+
 		lines = append(lines, box)
 	}
+
 	return lines
 }
 
@@ -118,6 +127,7 @@ func (w *textLayer) highlightSelection() (s ink.Stroke) {
 	r := w.reader
 	state := w.reader.annotator.inkState
 	state.Target.IsShared = false
+
 	var err error
 	for lines := range slices.Chunk(w.selectedLines(), ink.MaxHighlightLines) {
 		if s, err = inkview.NewTextHighlight(state.Pen, state.Target, lines); err == nil {
@@ -127,6 +137,7 @@ func (w *textLayer) highlightSelection() (s ink.Stroke) {
 			break
 		}
 	}
+
 	r.pageView.ClearSelection()
 	r.Shell.ShowCommandResult(err)
 	return s

@@ -20,6 +20,7 @@ func fakeWithSignedDocument() *screentest.Fake {
 	f.ReaderView.Position.Place.Page = 1
 	f.ReaderView.HasPreviousPage = false
 	at := time.Date(2026, 11, 20, 9, 30, 0, 0, time.Local)
+
 	f.Doc.SignatureList = []protocol.Signature{
 		{
 			State:   protocol.SignatureIntact,
@@ -37,6 +38,7 @@ func fakeWithSignedDocument() *screentest.Fake {
 			Trusted: true,
 		},
 	}
+
 	return f
 }
 
@@ -59,12 +61,14 @@ func TestSignatureScreenshots(t *testing.T) {
 				f.Doc.SignatureList[0].Trusted = false
 				f.Doc.SignatureList[0].Expired = true
 			}
+
 			s := screentest.New(t, f, p.options, p.size)
 			r := newPage(screensUnderTest(s), "m")
 			s.Push(r)
 			if p.open {
 				r.togglePanel(signaturesPanel)
 			}
+
 			s.AssertScreenshot(p.name)
 		})
 	}
@@ -98,12 +102,14 @@ func TestHiddenWordsAndCertifiedTime(t *testing.T) { // [H19b] [H19c]
 		At:        second.At.Add(2 * time.Hour),
 		Authority: "Máy chủ cấp dấu thời gian G2",
 	}
+
 	options := screentest.VietnameseOptions(1)
 	options.DownloadURL = func(string, string) {}
 	s := screentest.New(t, f, options, screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	r.togglePanel(signaturesPanel)
+
 	for _, text := range []string{
 		i18n.T("signed.hidden_words", 2),
 		i18n.T("signed.save_signed"),
@@ -113,6 +119,7 @@ func TestHiddenWordsAndCertifiedTime(t *testing.T) { // [H19b] [H19c]
 			t.Errorf("the panel lacks %q", text)
 		}
 	}
+
 	uitest.SkipUnderRace(t)
 	s.AssertScreenshot("signed-hidden-words-vi")
 }
@@ -124,6 +131,7 @@ func TestCommentsOfAFileAreListedWithTheirAuthors(t *testing.T) { // [H22e]
 			Page: 7,
 			Text: "Đề nghị bỏ điều này, vì nội dung đã được quy định tại khoản 2 Điều 5 của quy chế làm việc hiện hành và không cần nhắc lại",
 		}}
+
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
@@ -132,6 +140,7 @@ func TestCommentsOfAFileAreListedWithTheirAuthors(t *testing.T) { // [H22e]
 	if !s.ShowsText("Sở Tài chính · trang 1") || !s.ShowsText(f.Doc.CommentList[1].Text) {
 		t.Error("the panel lacks a comment or its author")
 	}
+
 	uitest.SkipUnderRace(t)
 	s.AssertScreenshot("comments-vi")
 }
@@ -145,16 +154,19 @@ func TestSignersShownOnFirstPageOnly(t *testing.T) {
 	if !s.HasIconButton(i18n.T("signed.title")) {
 		t.Error("the screen does not say that the document is signed")
 	}
+
 	f.ReaderView.Page = 2
 	f.ReaderView.Position.Place.Page = 2
 	s.Update()
 	if s.HasIconButton(i18n.T("signed.title")) {
 		t.Error("the signers are also shown on page 2")
 	}
+
 	r.showToolsMenu()
 	if !s.DialogShowsText(line) {
 		t.Error("the signers are missing from the tools menu")
 	}
+
 	s.Tap(line)
 	if r.openSidePanel != signaturesPanel || !s.ShowsText(i18n.T("signed.offline")) || !s.ShowsText(i18n.T("ink.take_original")) {
 		t.Error("a tap does not show the signature details")

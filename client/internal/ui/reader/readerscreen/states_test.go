@@ -31,6 +31,7 @@ func screenCases(t *testing.T) []screentest.Case {
 			return f
 		}
 	}
+
 	toReader := func(s *screentest.Harness) { s.OpenReader("m") }
 	looked := func(v reader.SearchView) func() *screentest.Fake {
 		return func() *screentest.Fake {
@@ -39,6 +40,7 @@ func screenCases(t *testing.T) []screentest.Case {
 			return f
 		}
 	}
+
 	onTab := func(tab pageListTab) func(*screentest.Harness) {
 		return func(s *screentest.Harness) {
 			r := newPage(screensUnderTest(s), "m")
@@ -47,6 +49,7 @@ func screenCases(t *testing.T) []screentest.Case {
 			r.togglePanel(pagesPanel)
 		}
 	}
+
 	marked := func() *screentest.Fake {
 		f := screentest.SignedInFake()
 		f.ReaderView.Bookmarked = true
@@ -59,23 +62,28 @@ func screenCases(t *testing.T) []screentest.Case {
 			f.BookmarkRows[i].Position.Place.Page = page
 			f.BookmarkRows[i].OnOldVersion = page > 10
 		}
+
 		return f
 	}
+
 	paper := func(p pageview.ColorMode) shell.Options {
 		o := screentest.VietnameseOptions(1)
 		o.Preferences.Paper = p
 		return o
 	}
+
 	layout := func(l pageview.PageLayout) shell.Options {
 		o := screentest.VietnameseOptions(1)
 		o.Preferences.Layout = l
 		return o
 	}
+
 	wandered := func() reader.View {
 		v := screentest.ViewFollowingPresenter()
 		v.CanGoBack = true
 		return v
 	}
+
 	return []screentest.Case{
 		{
 			"reader-left-hand-vi",

@@ -49,6 +49,7 @@ func newTextLayer(r *Page) *textLayer {
 		}
 		r.Shell.Refresh()
 	}
+
 	return w
 }
 
@@ -71,6 +72,7 @@ func (w *textLayer) snapshot() textLayerState {
 		if runtime.GOOS == "js" && want.documentHash == w.loadedPage.documentHash {
 			delay = browserTextDelay
 		}
+
 		w.loadedPage = want
 		w.loaded = false
 		w.text = protocol.PageText{}
@@ -78,13 +80,16 @@ func (w *textLayer) snapshot() textLayerState {
 		w.cancelFetch = func() {}
 		w.tappedURL = ""
 		w.tappedComment = nil
+
 		if r.doc != nil {
 			w.fetch(want, delay)
 		}
 	}
+
 	if p := r.readerView.Page; p != w.linkTargetPage && p != w.linkSourcePage {
 		w.linkSourcePage, w.linkTargetPage = 0, 0
 	}
+
 	_, _, chosen := r.pageView.Selection()
 	return textLayerState{w.loaded, w.text.Pending, chosen, r.pageHasComments(), w.tappedURL, w.linkSourcePage}
 }
@@ -95,12 +100,14 @@ func (w *textLayer) fetch(want documentPageID, delay time.Duration) {
 	w.cancelFetch = cancel
 	doc := r.doc
 	a11y.ExpectPageText(delay)
+
 	go func() {
 		time.Sleep(delay)
 		if ctx.Err() != nil {
 			return // the user has turned the page again
 		}
 		defer cancel()
+
 		t, err := display.FetchPageText(ctx, doc, want.page)
 		mainthread.DoAfterTap(func() {
 			if err == nil && w.loadedPage == want {
@@ -117,9 +124,11 @@ func (w *textLayer) setText(t protocol.PageText) {
 	w.text = t
 	w.description = nil
 	a11y.Invalidate()
+
 	if !t.HasLegibleText() {
 		return
 	}
+
 	for i, l := range t.Lines {
 		for _, word := range l.Words {
 			w.words = append(w.words, pageview.PageWord{Rect: display.PageRectOf(word.Box), LineIndex: i})
@@ -135,10 +144,12 @@ func (w *textLayer) describe() []a11y.Description {
 	if w.loadedPage.isConfidential {
 		return []a11y.Description{{Role: a11y.RoleText, Name: i18n.T("a11y.text_confidential")}}
 	}
+
 	if w.description == nil {
 		width, height := w.reader.doc.PageSize(w.loadedPage.page)
 		w.description = display.DescribePageText(w.text, width, height)
 	}
+
 	return w.description
 }
 
@@ -151,11 +162,13 @@ func (w *textLayer) show() {
 			links = append(links, display.PageRectOf(l.Box))
 		}
 	}
+
 	r.pageView.SetLinks(r.pageView.Page(), links)
 	if r.annotator.view.FingerWrites() || w.loadedPage.page != r.pageView.Page() {
 		r.pageView.SetWords(r.pageView.Page(), nil)
 		return
 	}
+
 	r.pageView.SetWords(w.loadedPage.page, w.words)
 }
 
@@ -174,6 +187,7 @@ func (w *textLayer) actionBar() fyne.CanvasObject {
 	if _, _, ok := r.pageView.Selection(); ok {
 		return w.selectionBar()
 	}
+
 	return fileCommentBar(w.tappedComment, r.commentsMenu(), func() {
 		w.tappedComment = nil
 		r.Shell.Redraw()
@@ -188,12 +202,14 @@ func (w *textLayer) linkBar() fyne.CanvasObject {
 		w.reader.Shell.Redraw()
 	}
 	address := w.tappedURL
+
 	copying := widget.NewButton(i18n.T("reader.copy_link"), widget.ButtonFilled, func() {
 		input.CopyText(address)
 		w.tappedURL = ""
 		w.reader.Shell.ShowSuccess(i18n.T("reader.copied"))
 		w.reader.Shell.Redraw()
 	}).WithIcon(icons.Copy)
+
 	return widget.Column(theme.Gap/2, widget.NewText(display.TruncateURL(address), widget.StyleBody),
 		widget.NewWrappingRow(8, copying, widget.NewIconButton(icons.X, i18n.T("common.close"), closeButton).WithLabelBeside()))
 }
@@ -205,10 +221,12 @@ func (w *textLayer) followLink(page int) {
 	if page == from {
 		return
 	}
+
 	if err := r.cursor.ShowPage(page); err != nil {
 		r.Shell.ShowCommandResult(err)
 		return
 	}
+
 	w.linkSourcePage, w.linkTargetPage = from, page
 	r.Shell.Update()
 }
@@ -238,6 +256,7 @@ func (w *textLayer) handleTap(x, y float32) bool {
 	if w.loadedPage.page != r.pageView.Page() || r.annotator.view.FingerWrites() {
 		return false
 	}
+
 	link, comment := display.FindTapped(w.text, x, y)
 	switch {
 	case link != nil && link.Page > 0:
@@ -251,6 +270,7 @@ func (w *textLayer) handleTap(x, y float32) bool {
 	default:
 		return false
 	}
+
 	r.Shell.Redraw()
 	return true
 }

@@ -31,6 +31,7 @@ func waitForTextLayer(s *screentest.Harness, r *Page) {
 		}
 		s.RunOneQueuedFunc(50 * time.Millisecond)
 	}
+
 	s.T.Fatal("the text layer did not load")
 }
 
@@ -40,6 +41,7 @@ func selectWords(s *screentest.Harness, r *Page, from, to int) {
 		p := r.textLayer.words[n].Rect
 		return r.pageView.ToViewPosition(p.X+p.W/2, p.Y+p.H/2)
 	}
+
 	a, b := place(from), place(to)
 	move := func(p fyne.Position) {
 		r.pageView.MouseMoved(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: p}})
@@ -47,11 +49,13 @@ func selectWords(s *screentest.Harness, r *Page, from, to int) {
 	for i := range 5 {
 		move(a.SubtractXY(float32(4-i), 0))
 	}
+
 	r.pageView.MouseDown(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: a}, Button: desktop.MouseButtonPrimary})
 	for i := range 8 {
 		f := float32(i+1) / 8
 		r.pageView.Dragged(&fyne.DragEvent{PointEvent: fyne.PointEvent{Position: fyne.NewPos(a.X+(b.X-a.X)*f, a.Y+(b.Y-a.Y)*f)}})
 	}
+
 	r.pageView.MouseUp(&desktop.MouseEvent{PointEvent: fyne.PointEvent{Position: b}, Button: desktop.MouseButtonPrimary})
 }
 
@@ -63,6 +67,7 @@ func TestCopyFromThePage(t *testing.T) {
 	if first, last, ok := r.pageView.Selection(); !ok || first != 9 || last != 12 {
 		t.Fatalf("selection = %d to %d, %t", first, last, ok)
 	}
+
 	s.Window.Canvas().(fyne.Shortcutable).TypedShortcut(&fyne.ShortcutCopy{})
 	if got := fyne.CurrentApp().Clipboard().Content(); got != "Tổng thu ngân sách" && !strings.Contains(got, "thu ngân sách") {
 		t.Errorf("copied %q", got)
@@ -70,6 +75,7 @@ func TestCopyFromThePage(t *testing.T) {
 	if _, _, ok := r.pageView.Selection(); ok {
 		t.Error("the selection remains after copying")
 	}
+
 	selectWords(s, r, 9, 12)
 	if !r.Back() || s.TopView() != shell.View(r) {
 		t.Error("Back does not handle the selection")
@@ -77,6 +83,7 @@ func TestCopyFromThePage(t *testing.T) {
 	if _, _, ok := r.pageView.Selection(); ok {
 		t.Error("the selection remains after Back")
 	}
+
 	r.annotator.selectTool(annotations.ToolPen)
 	s.Redraw()
 	selectWords(s, r, 9, 12)
@@ -117,24 +124,28 @@ func TestTappingLinksInDocument(t *testing.T) {
 	if !r.textLayer.handleTap(130, 215) || !s.HasRecordedCommand("page 14") {
 		t.Errorf("commands: %v", s.Fake.RecordedCommands)
 	}
+
 	s.Fake.ReaderView.Page = 14
 	s.Fake.ReaderView.Position.Place.Page = 14
 	s.Update()
 	if r.textLayer.actionBar() == nil || r.textLayer.linkSourcePage != 6 {
 		t.Errorf("no back button after following a link; source page %d", r.textLayer.linkSourcePage)
 	}
+
 	s.Fake.ReaderView.Page = 15
 	s.Fake.ReaderView.Position.Place.Page = 15
 	s.Update()
 	if r.textLayer.linkSourcePage != 0 {
 		t.Error("the back button remains after a page turn")
 	}
+
 	s.Fake.ReaderView.Page = 6
 	s.Fake.ReaderView.Position.Place.Page = 6
 	waitForTextLayer(s, r)
 	if !r.textLayer.handleTap(130, 240) || r.textLayer.tappedURL == "" || r.textLayer.actionBar() == nil {
 		t.Errorf("the address is not shown")
 	}
+
 	r.annotator.selectTool(annotations.ToolPen)
 	if r.textLayer.handleTap(130, 215) {
 		t.Error("a link is followed in annotation mode")
@@ -157,6 +168,7 @@ func TestTextSelectionScreenshots(t *testing.T) {
 	locked.CopyForbidden = true
 	scan := sampleTextDocument()
 	scan.PageText.Recognized = true
+
 	for _, c := range []struct {
 		name    string
 		paper   *fakeTextDocument
@@ -236,6 +248,7 @@ func TestSelectionOffersHighlightNoteAndSearch(t *testing.T) {
 	first := r.textLayer.words[9]
 	lines := r.textLayer.words[30].LineIndex - r.textLayer.words[9].LineIndex + 1
 	s.TapIcon(i18n.T("reader.highlighter"))
+
 	corners, _ := ink.Unpack(lastStroke().Ink)
 	if lastStroke().Tool != ink.TextHighlight || len(corners) != 2*lines || math.Abs(corners[0].X-float64(first.Rect.X)) > 1 {
 		t.Errorf("got %v with corners %v, want a highlight of %d lines from %v", lastStroke(), corners, lines, first.Rect)
@@ -248,12 +261,14 @@ func TestSelectionOffersHighlightNoteAndSearch(t *testing.T) {
 	if got := lastStroke(); got.Text != "Hỏi lại số liệu" || got.AttachedTo == "" || !got.Bounds().Contains(700, float64(first.Rect.Y)) {
 		t.Errorf("got note %q at %v, want it in the margin beside %v", got.Text, got.Bounds(), first.Rect)
 	}
+
 	uitest.DropRenderers(t, s.Window.Canvas()) // looking for a button has given the page view a second renderer
 	s.AssertScreenshot("note-on-selection-vi")
 
 	selectWords(s, r, 9, 12)
 	want := r.textLayer.selectedText()
 	s.TapIcon(i18n.T("reader.find"))
+
 	if r.openSidePanel != searchPanel ||
 		!slices.ContainsFunc(s.Fake.RecordedCommands, func(c string) bool { return strings.Contains(c, want) }) {
 		t.Errorf("no search for %q; commands: %q", want, s.Fake.RecordedCommands)
@@ -289,6 +304,7 @@ func TestTapOnAStickyNoteShowsItsWords(t *testing.T) { // [H22e]
 	if !r.handleTapAt(510, 30) || !s.ShowsText(words) || r.buildNotice() != nil {
 		t.Error("a tap on the note does not show its words, or a notice covers them")
 	}
+
 	f.ReaderView.Page = 2
 	f.ReaderView.Position.Place.Page = 2
 	s.Update()

@@ -55,12 +55,14 @@ func (p *annotator) restoreNoteDraft() {
 	if r.doc == nil || r.documentHash == p.lastDocumentHashCheckedForDraft || p.inkState.Target.Layer == (meeting.LayerID{}) {
 		return
 	}
+
 	p.lastDocumentHashCheckedForDraft = r.documentHash
 	var n noteDraft
 	if json.Unmarshal([]byte(r.Shell.Drafts.LoadDraft(p.noteDraftKey(p.inkState.Target))), &n) != nil ||
 		n.To.Layer != p.inkState.Target.Layer {
 		return
 	}
+
 	mainthread.Do(func() { // defer until the current draw has finished
 		if (r.Shell.TopView() == shell.View(r) || r.isIndependent() && p.ctx.Err() == nil && !r.readerView.IsReadOnly) &&
 			layer.Top(r.Shell.Window.Canvas()) != layer.Dialog {
@@ -101,6 +103,7 @@ func (p *annotator) editNoteOf(highlight ink.Stroke) {
 	x := paper.Width + 2*marginInset
 	y := highlight.Bounds().MinY - ink.NotePadding
 	slices.SortStableFunc(strokes, func(a, b ink.Stroke) int { return cmp.Compare(a.Bounds().MinY, b.Bounds().MinY) })
+
 	for _, s := range strokes {
 		if b := s.Bounds(); s.AttachedTo == highlight.ID {
 			note = s
@@ -108,6 +111,7 @@ func (p *annotator) editNoteOf(highlight ink.Stroke) {
 			y = b.MaxY + 2 // a note would hide what is in the margin
 		}
 	}
+
 	p.editNote(p.newDraft(p.privateTarget(), note, x, y))
 }
 
@@ -132,6 +136,7 @@ func (p *annotator) newDraft(to annotations.StrokeDestination, note ink.Stroke, 
 			paper.HasMargin = true
 		}
 	}
+
 	n.Sheet = paper.Sheet(paper.SheetAt(n.Y + ink.NotePadding))
 	return n
 }
@@ -145,6 +150,7 @@ func (p *annotator) saveNote(n noteDraft) string {
 	s.ID = annotations.NewStrokeID()
 	s.Page = n.To.Page
 	s.Version = n.To.Version
+
 	if strings.TrimSpace(s.Text) != "" {
 		s.Ink, _ = n.Sheet.Pack() // Normalize needs a box, and Fit needs the normalized text
 		if s, err = s.Normalize(); err == nil {
@@ -155,6 +161,7 @@ func (p *annotator) saveNote(n noteDraft) string {
 			return i18n.T("ink.note_long", ink.MaxText)
 		}
 	}
+
 	private, _ := p.inkState.Private.Stroke(n.Note.ID)
 	shared, _ := p.inkState.Shared.Stroke(n.Note.ID)
 	switch old := cmp.Or(private, shared); {
@@ -164,9 +171,11 @@ func (p *annotator) saveNote(n noteDraft) string {
 	default:
 		err = r.Ink.EraseStrokes(r.meetingID, n.To, []annotations.EraseResult{{Stroke: old, RemainingPieces: saved}})
 	}
+
 	if err != nil {
 		return i18n.ErrorMessage(err)
 	}
+
 	return ""
 }
 
@@ -175,6 +184,7 @@ func (p *annotator) editNote(n noteDraft) {
 	r := p.reader
 	p.hold()
 	field := input.NewTextArea(i18n.T("ink.note_text"), i18n.T("ink.note_hint"), noteFieldLineCount)
+
 	closeEditor := func() {
 		p.saveNoteDraft(noteDraft{To: n.To})
 		if p.editor != nil {
@@ -182,6 +192,7 @@ func (p *annotator) editNote(n noteDraft) {
 		}
 		p.showCommandResult(nil)
 	}
+
 	saveAs := func(text string) {
 		n.Note.Text = text
 		if problem := p.saveNote(n); problem != "" {
@@ -190,6 +201,7 @@ func (p *annotator) editNote(n noteDraft) {
 		}
 		closeEditor()
 	}
+
 	done := func() { saveAs(field.Text()) }
 	field.OnSubmitted = saveAs
 	field.OnCancelled = func() {
@@ -204,10 +216,12 @@ func (p *annotator) editNote(n noteDraft) {
 			Destructive: true,
 		}, closeEditor)
 	}
+
 	var buttons []fyne.CanvasObject
 	if n.Note.ID != "" {
 		buttons = append(buttons, widget.NewButton(i18n.T("ink.note_delete"), widget.ButtonPlain, func() { saveAs("") }))
 	}
+
 	buttons = append(buttons, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, field.OnCancelled),
 		widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, done))
 	p.editor = widget.NewDialog(widget.Column(theme.Gap, field, widget.DialogButtons(buttons...)), 520)

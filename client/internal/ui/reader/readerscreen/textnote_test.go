@@ -19,24 +19,30 @@ func TestNoteDraftSurvivesRestart(t *testing.T) {
 	s, f := openNoteDialog(t)
 	before := f.InkView.PrivateStrokeCount()
 	s.TypeText("Hỏi lại ngu")
+
 	again := func() *screentest.Harness {
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.PhoneSize)
 		s.OpenReader("m")
 		s.RunQueuedWork()
 		return s
 	}
+
 	exists := f.InkView.Target.Layer
 	f.InkView.Target.Layer.Document = "d2"
+
 	s = again()
 	if s.Window.Canvas().Overlays().Top() != nil {
 		t.Error("the draft is restored on another document")
 	}
+
 	f.InkView.Target.Layer = exists
 	s = again()
+
 	top, _ := s.Window.Canvas().Overlays().Top().(*widget.Dialog)
 	if top == nil {
 		t.Fatal("the draft is not restored")
 	}
+
 	s.AssertScreenshot("note-again-phone")
 	s.TypeText("ồn")
 	f.CommandErr = device.NewError("unavailable")
@@ -44,8 +50,10 @@ func TestNoteDraftSurvivesRestart(t *testing.T) {
 	if len(f.TextsByName) == 0 || s.Window.Canvas().Overlays().Top() == nil {
 		t.Error("the note is lost after a refusal")
 	}
+
 	f.CommandErr = nil
 	top.Tapped(&fyne.PointEvent{})
+
 	page := f.InkView.Private.StrokesOnPage(6)
 	if f.InkView.PrivateStrokeCount() != before+1 || page[len(page)-1].Text != "Hỏi lại nguồn" {
 		t.Errorf("%d notes, the last is %q", f.InkView.PrivateStrokeCount()-before, page[len(page)-1].Text)
@@ -77,10 +85,12 @@ func TestNoteDialogKeepsFocus(t *testing.T) {
 	if s.Window.Canvas().Focused() == nil {
 		t.Error("the click that placed the note removed the field's focus")
 	}
+
 	s.TypeText("Nhà")
 	s.Window.Canvas().Unfocus() // a tap on the dialog
 	s.TypeText(" phố?")
 	s.Window.Canvas().Overlays().Top().(*widget.Dialog).Tapped(&fyne.PointEvent{})
+
 	page := f.InkView.Private.StrokesOnPage(6)
 	if f.InkView.PrivateStrokeCount() != before+1 || page[len(page)-1].Text != "Nhà phố?" {
 		t.Errorf("%d notes after a tap outside the dialog, the last is %q", f.InkView.PrivateStrokeCount()-before, page[len(page)-1].Text)
@@ -94,6 +104,7 @@ func TestEscapeConfirmsBeforeDiscardingNote(t *testing.T) {
 	s, f := openNoteDialog(t)
 	before := f.InkView.PrivateStrokeCount()
 	escape := func() { s.Window.Canvas().Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape}) }
+
 	answer := func(label string) {
 		for _, o := range test.LaidOutObjects(s.Window.Canvas().Overlays().Top()) {
 			if b, ok := o.(*widget.Button); ok && b.Label() == label {
@@ -103,11 +114,13 @@ func TestEscapeConfirmsBeforeDiscardingNote(t *testing.T) {
 		}
 		t.Fatalf("no button is labelled %q", label)
 	}
+
 	s.TypeText("Nhà")
 	escape()
 	answer(i18n.T("ink.note_go_on"))
 	s.TypeText(" phố")
 	s.Window.Canvas().Overlays().Top().(*widget.Dialog).Tapped(&fyne.PointEvent{})
+
 	page := f.InkView.Private.StrokesOnPage(6)
 	if f.InkView.PrivateStrokeCount() != before+1 || page[len(page)-1].Text != "Nhà phố" {
 		t.Errorf("%d notes, the last is %q", f.InkView.PrivateStrokeCount()-before, page[len(page)-1].Text)

@@ -41,6 +41,7 @@ func (r *Page) toolbar() *widget.Toolbar {
 		}
 		c.toolbar = widget.NewToolbar(variants...)
 	}
+
 	return c.toolbar
 }
 
@@ -73,6 +74,7 @@ func (r *Page) buildToolbarRow(l toolbarLayout) fyne.CanvasObject {
 	if l.toolCount == 0 {
 		return pane.ToolbarRowForDominantHand(r.buildPageTurnButtons(false), more.WithoutLabel())
 	}
+
 	left := []fyne.CanvasObject{widget.NewToolGridRow(toolbarCellWidth, r.writingButtons(l)...)}
 	right := []fyne.CanvasObject{more}
 	if r.readerView.IsReadOnly {
@@ -80,6 +82,7 @@ func (r *Page) buildToolbarRow(l toolbarLayout) fyne.CanvasObject {
 	} else if l.hasLayerChip {
 		left = append(left, container.NewCenter(pen.layerChip()))
 	}
+
 	if l.hasSearch {
 		search := r.buildSearchButton()
 		if pen.view.FingerWrites() {
@@ -91,10 +94,12 @@ func (r *Page) buildToolbarRow(l toolbarLayout) fyne.CanvasObject {
 		}
 		right = []fyne.CanvasObject{contents, search, more}
 	}
+
 	pages := r.buildPageTurnButtons(l.hasPageNumber)
 	if l.toolCount == 1 { // a phone has no width to spare
 		return pane.ToolbarRowForDominantHand(widget.Row(0, -1, more.WithoutLabel(), pages), left...)
 	}
+
 	turn := widget.Row(0, -1, widget.NewToolGridRow(toolbarCellWidth, right...), pages)
 	return widget.WithPadding(4, 0, pane.ToolbarRowForDominantHand(turn, left...))
 }
@@ -112,6 +117,7 @@ func (r *Page) buildSearchButton() *widget.IconButton {
 		}
 		r.StartSearch()
 	})
+
 	b.SetSelected(r.openSidePanel == searchPanel)
 	return b
 }
@@ -130,11 +136,13 @@ func (r *Page) buildPageTurnButtons(withNumber bool) fyne.CanvasObject {
 	}
 	t.previous.WithoutLabel().Repeating()
 	t.next.WithoutLabel().Repeating()
+
 	row := []fyne.CanvasObject{t.previous, t.next}
 	if withNumber && r.readerView.PageCount > 0 {
 		t.pageNumberButton = widget.NewButton("", widget.ButtonPlain, func() { r.pages.toggle(thumbnailsTab) })
 		row = []fyne.CanvasObject{t.previous, t.pageNumberButton, t.next}
 	}
+
 	t.update(r)
 	r.cachedToolbars.pageTurnControls = append(r.cachedToolbars.pageTurnControls, t)
 	return widget.Row(0, -1, row...)

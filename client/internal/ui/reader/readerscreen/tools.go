@@ -44,6 +44,7 @@ func (r *Page) signaturePanelContent() []fyne.CanvasObject {
 	if r.doc == nil {
 		return nil
 	}
+
 	all := r.doc.Signatures()
 	label := r.saveFileLabel()
 	if r.documentRules.IsConfidential() || r.isIndependent() { // a watermarked copy has no signatures
@@ -52,6 +53,7 @@ func (r *Page) signaturePanelContent() []fyne.CanvasObject {
 	if slices.ContainsFunc(all, func(s protocol.Signature) bool { return s.State == protocol.SignatureRewritten }) {
 		label = i18n.T("signed.save_file") // the room does not have the signed original
 	}
+
 	original := widget.NewButton(label, widget.ButtonTinted, func() { r.annotator.exportPDF(session.OriginalDocument) }).
 		WithIcon(icons.Download)
 	return append(pane.SignatureDetails(all, func(number int) { r.annotator.exportPDF(session.SignedVersion(number)) }), original)
@@ -85,16 +87,20 @@ func (r *Page) toolsMenu() (items []widget.MenuItem) {
 			items = append(items, widget.MenuItem{Icon: icon, Label: i18n.T(key), Run: run})
 		}
 	}
+
 	open := func(p sidePanelKind) func() { return func() { r.togglePanel(p) } }
 	v := r.readerView
 	pen := r.annotator
 	isShort := !r.toolbarLayout().hasSearch
+
 	if r.options.Menu != nil {
 		items = r.options.Menu()
 	}
+
 	items = slices.Concat(items, pen.undoMenu(), r.pageActions())
 	items = append(items, menuItems(r.reflow.toggleButton(), r.bookmarkButton())...)
 	items = append(items, pen.paperMenu()...)
+
 	if !r.isIndependent() {
 		add(true, icons.NotebookPen, "ink.my_notes", func() { r.OpenNotes(r.meetingID) })
 		add(r.Ink.SpeakingNote(r.meetingID, v.Position.Item).IsOffered, icons.Mic, "summary.speaking_write",
@@ -107,19 +113,23 @@ func (r *Page) toolsMenu() (items []widget.MenuItem) {
 			func() { importComments(r.Shell, r.Ink, r.meetingID) },
 		)
 	}
+
 	add(!r.isIndependent() && !v.Position.IsZero() && v.LastAllowedPage == 0 && !r.isTinyWindow, icons.PanelRight, "compare.side_by_side",
 		func() { r.OpenSideBySide(r.meetingID, v.Position) })
 	add(r.hasVersions() && r.changes.Count() == 0, icons.FileDiff, "changes.open", r.openChanges)
+
 	items = append(items, menuItems(r.signatureButton())...)
 	if !r.pageHasComments() { // otherwise it is a page action
 		items = append(items, r.commentsMenu()...)
 	}
+
 	add(
 		isShort || pen.inkState.CanWriteSharedLayer || r.offersFloor() && len(r.pageActions()) > 0,
 		icons.List,
 		"reader.contents",
 		open(pagesPanel),
 	)
+
 	add(isShort || pen.view.FingerWrites(), icons.Search, "reader.search", r.StartSearch)
 	add(v.CurrentItem != "", icons.Presentation, "reader.presenting", open(presentPanel))
 	add(
@@ -128,12 +138,14 @@ func (r *Page) toolsMenu() (items []widget.MenuItem) {
 		"ink.shared_title",
 		open(inkPanel),
 	)
+
 	add(r.Requests.AssistanceRequests(r.meetingID).CanRequestAssistance, icons.Bell, "service.title",
 		func() { r.OpenServiceCalls(r.meetingID) })
 	add(v.CanGoBack, icons.Undo2, "reader.go_back", r.goBack)
 	add(v.CanGoForward, icons.Redo2, "reader.go_forward", r.goForward)
 	add(true, icons.Settings, "reader.display", open(morePanel))
 	add(true, icons.Info, "help.inside", r.OpenHelp)
+
 	return items
 }
 
@@ -146,12 +158,14 @@ func (r *Page) displayPanelContent() []fyne.CanvasObject {
 func (r *Page) fitModeButton() fyne.CanvasObject {
 	fit := icons.MoveHorizontal
 	key := "reader.fit_width"
+
 	mode := pageview.FitWidth
 	if r.pageView.FitMode() == pageview.FitWidth {
 		fit = icons.Minimize
 		key = "reader.fit_page"
 		mode = pageview.FitPage
 	}
+
 	return widget.NewButton(i18n.T(key), widget.ButtonTinted, func() {
 		r.openSidePanel = noPanel
 		r.setFit(mode)

@@ -18,6 +18,7 @@ func (c *meetingChangeTracker) observe(r *Page) {
 	if r.isIndependent() {
 		return
 	}
+
 	if !c.initialized {
 		c.initialized = true
 		c.toasts = notifier{
@@ -29,6 +30,7 @@ func (c *meetingChangeTracker) observe(r *Page) {
 			ShowArea:       r.ShowArea,
 		}
 	}
+
 	v := r.readerView
 	c.toasts.Observe(noticeState{
 		View:               v,
@@ -37,6 +39,7 @@ func (c *meetingChangeTracker) observe(r *Page) {
 		HidesVersionBanner: r.hidesVersionBanner(),
 		IsConsole:          r.IsConsole(),
 	})
+
 	c.meetingWasOpen = c.meetingWasOpen || v.Phase == meeting.Open || v.Phase == meeting.Paused
 }
 

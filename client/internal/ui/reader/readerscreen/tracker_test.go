@@ -29,12 +29,14 @@ func TestPhoneSaysThatTheDocumentWasReplaced(t *testing.T) {
 	if !s.ShowsText(i18n.T("reader.replaced")) {
 		t.Error("the replacement is not reported")
 	}
+
 	s.Fake.ReaderView.HasNewerVersion = false
 	s.Fake.ReaderView.Position.Place.Version++
 	s.Redraw()
 	if s.ShowsText(i18n.T("reader.replaced")) {
 		t.Error("the new version is reported as replaced")
 	}
+
 	withOldVersionNotes(s.Fake)
 	s.Redraw()
 	s.Tap(i18n.T("ink.show_old"))
@@ -69,6 +71,7 @@ func TestReaderOffersCheckInWhenAnItemStarts(t *testing.T) {
 		if !want {
 			continue
 		}
+
 		s.Tap(i18n.T("attendance.i_am_here"))
 		if !s.HasRecordedCommand(meeting.RecordPresence{As: attendance.Present, Sitting: 2}) {
 			t.Errorf("commands: %q", s.Fake.RecordedCommands)

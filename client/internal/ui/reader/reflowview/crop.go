@@ -33,15 +33,18 @@ func NewCroppedImage(
 	if page == nil || pageWidth <= 0 || pageHeight <= 0 {
 		return nil
 	}
+
 	b := page.Bounds()
 	sx := float32(b.Dx()) / pageWidth
 	sy := float32(b.Dy()) / pageHeight
+
 	area := image.Rect(floor(region.X*sx), floor(region.Y*sy), ceil((region.X+region.W)*sx), ceil((region.Y+region.H)*sy)).
 		Add(b.Min).
 		Intersect(b)
 	if area.Empty() {
 		return nil
 	}
+
 	out := image.NewRGBA(image.Rect(0, 0, area.Dx(), area.Dy()))
 	pixels.Draw(out, out.Rect, page, area.Min, pixels.Src)
 	return &CroppedImage{img: colorMode.Apply(out), W: float32(area.Dx()) / sx, H: float32(area.Dy()) / sy}
@@ -149,18 +152,21 @@ func (c *CropView) paint(p *cropViewCanvasObjects) fyne.WidgetRenderer {
 		wide := w > size.Width+0.5
 		p.scrollbarTrack.Hidden = !wide
 		p.scrollbarThumb.Hidden = !wide
+
 		if wide {
 			t := theme.Scaled(cropScrollbarHeight)
 			render.Place(p.scrollbarTrack, 0, h, size.Width, t)
 			render.Place(p.scrollbarThumb, c.offsetX/w*size.Width, h, size.Width/w*size.Width, t)
 		}
 	}
+
 	refresh := func() {
 		render.StyleRect(p.border, "", theme.SeparatorColor, 1, 0)
 		render.StyleRect(p.scrollbarTrack, theme.DisabledBackground, "", 0, cropScrollbarHeight/2)
 		render.StyleRect(p.scrollbarThumb, theme.BorderColor, "", 0, cropScrollbarHeight/2)
 		layout(c.Size())
 	}
+
 	minSize := func() fyne.Size {
 		return fyne.NewSize(widget.MinWrapWidth, c.HeightFor(max(c.Size().Width, widget.MinWrapWidth)))
 	}
@@ -172,10 +178,12 @@ func (c *CropView) paint(p *cropViewCanvasObjects) fyne.WidgetRenderer {
 func (c *CropView) showVisiblePart(w, width float32) {
 	all := c.crop.img.Rect
 	from := floor(c.offsetX / max(w, 1) * float32(all.Dx()))
+
 	to := min(ceil((c.offsetX+width)/max(w, 1)*float32(all.Dx())), all.Dx())
 	if img, ok := c.objects.image.Image.(*image.RGBA); ok && c.objects.firstVisiblePixelColumn == from && img.Rect.Dx() == to-from {
 		return
 	}
+
 	out := image.NewRGBA(image.Rect(0, 0, max(to-from, 1), all.Dy()))
 	pixels.Draw(out, out.Rect, c.crop.img, image.Pt(from, 0), pixels.Src)
 	c.objects.firstVisiblePixelColumn = from

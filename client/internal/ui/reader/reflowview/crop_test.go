@@ -25,6 +25,7 @@ func TestCropViewPansHorizontallyOnly(t *testing.T) {
 	if h := c.HeightFor(300); h < 60*1.2 || h > 60*1.2+10 {
 		t.Errorf("%v high", h)
 	}
+
 	for _, step := range []struct{ by, want float32 }{{-100, 100}, {-1000, 300}, {50, 250}, {9999, 0}} {
 		c.Dragged(&fyne.DragEvent{Dragged: fyne.NewDelta(step.by, 7)})
 		if c.offsetX < step.want-1 || c.offsetX > step.want+1 {
@@ -34,6 +35,7 @@ func TestCropViewPansHorizontallyOnly(t *testing.T) {
 			t.Errorf("%d columns are drawn", img.Rect.Dx())
 		}
 	}
+
 	// An image that is only slightly too wide is shrunk to fit.
 	if w, _ := c.size(550); w != 550 {
 		t.Errorf("%v wide", w)
@@ -50,6 +52,7 @@ func TestCroppedImageOfEmptyRegion(t *testing.T) {
 			t.Errorf("%v gives %v", part, p)
 		}
 	}
+
 	if NewCroppedImage(nil, pageview.PageRect{W: 5, H: 5}, 595, 842, pageview.ColorModeNormal) != nil ||
 		NewCroppedImage(page, pageview.PageRect{W: 5, H: 5}, 0, 842, pageview.ColorModeNormal) != nil {
 		t.Error("a picture of no page")

@@ -106,12 +106,14 @@ func (v *View) Load() State {
 		v.reset()
 		return State{TextScaleIndex: v.textScaleIndex}
 	}
+
 	l := State{Enabled: true, TextScaleIndex: v.textScaleIndex}
 	v.load()
 	if v.page != nil {
 		l.Loaded = true
 		l.ErrorCode = device.ErrorCode(v.page.err)
 	}
+
 	return l
 }
 
@@ -138,6 +140,7 @@ func (v *View) load() {
 	if r.Document == nil || want == v.loadedPage && v.colorMode == v.shell.Preferences().Paper {
 		return
 	}
+
 	v.cancelLoad()
 	ctx, cancel := context.WithCancel(context.Background())
 	v.loadedPage = want
@@ -147,6 +150,7 @@ func (v *View) load() {
 	v.content = nil
 	doc := r.Document
 	colorMode := v.colorMode
+
 	go func() {
 		defer cancel()
 		got := loadReflowedPage(ctx, doc, r.Page, colorMode)
@@ -166,6 +170,7 @@ func loadReflowedPage(ctx context.Context, doc display.Document, page int, color
 	if err == nil && reflow.CanReflow(t) {
 		img, err = doc.PageImage(ctx, page, pageview.ImageWidthLarge)
 	}
+
 	switch {
 	case ctx.Err() != nil:
 		return nil
@@ -174,6 +179,7 @@ func loadReflowedPage(ctx context.Context, doc display.Document, page int, color
 	case img == nil:
 		return &reflowedPage{isPending: t.Pending, isUnreadable: t.Unreadable}
 	}
+
 	w, h := doc.PageSize(page)
 	return reflowPage(t, img, w, h, colorMode)
 }
@@ -185,17 +191,21 @@ func reflowPage(t protocol.PageText, img *image.RGBA, w, h float32, colorMode pa
 		W:      img.Rect.Dx(),
 		H:      img.Rect.Dy(),
 	}, float64(w), float64(h))
+
 	img = &image.RGBA{Pix: upright.Pix, Stride: upright.Stride, Rect: image.Rect(0, 0, upright.W, upright.H)}
 	out := &reflowedPage{blocks: reflow.Page(t, width, height, reflow.FindFigures(upright, t, width, height)), isMachineRead: t.Recognized}
 	out.croppedImages = make([]*CroppedImage, len(out.blocks))
+
 	if out.isBlank() {
 		return out // the page is shown instead
 	}
+
 	for i, k := range out.blocks {
 		if k.Kind == reflow.ImageRegion {
 			out.croppedImages[i] = NewCroppedImage(img, display.PageRectOf(k.Box), float32(width), float32(height), colorMode)
 		}
 	}
+
 	return out
 }
 
@@ -217,19 +227,23 @@ func (v *View) Draw(page fyne.CanvasObject) fyne.CanvasObject {
 	case v.page.isBlank():
 		return widget.NewTopMiddleBottomLayout(v.header(i18n.T("reader.text_none")), page, nil)
 	}
+
 	if v.content == nil {
 		v.content = v.buildBlocks()
 	}
+
 	column := widget.MaxWidth(pane.ListWidth, widget.WithPadding(16, 16, widget.Column(theme.Gap, v.content...)))
 	notice := i18n.T("reader.text_notice")
 	if v.page.isMachineRead {
 		notice = i18n.T("reader.machine_read")
 	}
+
 	strip := v.header(notice, v.textSizeButtons()...)
 	if v.source().IsTinyWindow { // scroll the header with the text to save space
 		column = widget.Column(0, strip, column)
 		strip = nil
 	}
+
 	if v.shownPage != v.loadedPage {
 		v.shownPage = v.loadedPage
 		a11y.Announce(i18n.T("a11y.page", v.source().Page, v.source().Document.Pages()))
@@ -237,6 +251,7 @@ func (v *View) Draw(page fyne.CanvasObject) fyne.CanvasObject {
 	} else {
 		pane.SetScrollContent(v.Scroll, column)
 	}
+
 	return widget.NewTopMiddleBottomLayout(strip, v.Scroll, nil)
 }
 
@@ -250,6 +265,7 @@ func (v *View) header(caption string, more ...fyne.CanvasObject) fyne.CanvasObje
 		page := widget.NewIconButton(icons.FileText, i18n.T("reader.original_page"), v.exit).WithLabelBeside()
 		line = widget.NewWrappingRow(4, append([]fyne.CanvasObject{text, page}, more...)...)
 	}
+
 	return widget.Column(0, widget.WithPadding(16, 4, line), widget.Divider())
 }
 
@@ -278,10 +294,12 @@ func (v *View) buildBlocks() []fyne.CanvasObject {
 			out = append(out, o)
 		}
 	}
+
 	r := v.source()
 	if r.IsTinyWindow {
 		out = append(out, widget.NewWrappingRow(4, v.textSizeButtons()...))
 	}
+
 	if r.Page < r.Document.Pages() {
 		out = append(out, widget.WithPadding(
 			0,
@@ -289,6 +307,7 @@ func (v *View) buildBlocks() []fyne.CanvasObject {
 			widget.NewButton(i18n.T("reader.next"), widget.ButtonTinted, func() { v.turn(1) }).WithIcon(icons.ChevronRight),
 		))
 	}
+
 	return out
 }
 
@@ -314,6 +333,7 @@ func (v *View) buildBlock(i int, b reflow.Block, scale float32) fyne.CanvasObjec
 		}
 		return nil
 	}
+
 	return widget.NewText(b.Text, widget.StyleBody.Scaled(scale))
 }
 
@@ -346,6 +366,7 @@ func (v *View) TypedKey(e *fyne.KeyEvent) bool {
 	default:
 		return false
 	}
+
 	return true
 }
 

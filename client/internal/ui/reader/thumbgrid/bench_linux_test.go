@@ -33,6 +33,7 @@ func BenchmarkThumbsScroll(b *testing.B) {
 		b.Run(fmt.Sprint(pages), func(b *testing.B) {
 			runtime.LockOSThread()
 			defer runtime.UnlockOSThread()
+
 			app := test.NewApp()
 			b.Cleanup(app.Quit)
 			queue := make(chan func(), 1<<16)
@@ -44,6 +45,7 @@ func BenchmarkThumbsScroll(b *testing.B) {
 			f.ReaderView.PageCount = pages
 			s := screentest.StartAppInWindow(f, w, screentest.VietnameseOptions(1))
 			b.Cleanup(s.Close)
+
 			g := openGrid(b, s)
 			var all []time.Duration
 			saved := 0
@@ -59,10 +61,12 @@ func BenchmarkThumbsScroll(b *testing.B) {
 							done = true
 						}
 					}
+
 					all = append(all, threadCPUTime(b)-began)
 					saved = max(saved, len(g.imagesByPage))
 				}
 			}
+
 			slices.Sort(all)
 			late := 0
 			for _, d := range all {
@@ -70,6 +74,7 @@ func BenchmarkThumbsScroll(b *testing.B) {
 					late++
 				}
 			}
+
 			b.ReportMetric(100*float64(all[len(all)/2])/float64(frameDuration), "p50-%-of-frame")
 			b.ReportMetric(100*float64(all[(len(all)-1)*99/100])/float64(frameDuration), "p99-%-of-frame")
 			b.ReportMetric(100*float64(late)/float64(len(all)), "%-dropped")

@@ -66,6 +66,7 @@ func New(doc display.Document, current int, goTo func(int)) *Grid {
 		imagesByPage:     map[int]*image.RGBA{},
 		wakeWorkerSignal: make(chan struct{}, 1),
 	}
+
 	w, h := doc.PageSize(1)
 	g.cellHeightToWidthRatio = min(max(h/w, 0.6), 1.42)
 	g.GridWrap = fynewidget.NewGridWrap(
@@ -77,15 +78,18 @@ func New(doc display.Document, current int, goTo func(int)) *Grid {
 			}
 		},
 	)
+
 	g.OnSelected = func(i int) { // by the Space key; a cell handles taps itself
 		g.Unselect(i)
 		g.goToPage(i + 1)
 	}
+
 	var ctx context.Context
 	ctx, g.cancel = context.WithCancel(context.Background())
 	for range 2 {
 		g.workers.Go(func() { g.fetchLoop(ctx) })
 	}
+
 	return g
 }
 
@@ -100,6 +104,7 @@ func (g *Grid) SetBadges(annotated, bookmarked []int) {
 	if slices.Equal(annotated, g.annotatedPages) && slices.Equal(bookmarked, g.bookmarkedPages) {
 		return
 	}
+
 	g.annotatedPages = slices.Clone(annotated)
 	g.bookmarkedPages = slices.Clone(bookmarked)
 	for page, t := range g.cellsByPage {
@@ -115,6 +120,7 @@ func (g *Grid) SetCurrent(page int) {
 	if before := g.cellsByPage[g.currentPage]; before != nil && before.page == g.currentPage {
 		before.updateAppearance(false)
 	}
+
 	g.currentPage = page
 	if now := g.cellsByPage[page]; now != nil && now.page == page {
 		now.updateAppearance(true)
@@ -129,6 +135,7 @@ func (g *Grid) bindCellToPage(t *thumbnailCell, page int) {
 	if g.cellsByPage[t.page] == t {
 		delete(g.cellsByPage, t.page)
 	}
+
 	t.page = page
 	g.cellsByPage[page] = t
 	if len(g.cellsByPage) > maxTrackedCells {
@@ -139,6 +146,7 @@ func (g *Grid) bindCellToPage(t *thumbnailCell, page int) {
 			}
 		}
 	}
+
 	t.setImage(g.imageFor(page))
 	t.updateAppearance(page == g.currentPage)
 }
@@ -150,6 +158,7 @@ func (g *Grid) imageFor(page int) *image.RGBA {
 		g.markRecentlyUsed(page)
 		return img
 	}
+
 	g.mu.Lock()
 	for i, p := range g.fetchQueue {
 		if p == page {
@@ -157,10 +166,12 @@ func (g *Grid) imageFor(page int) *image.RGBA {
 			break
 		}
 	}
+
 	g.fetchQueue = append(g.fetchQueue, page)
 	g.fetchQueue = g.fetchQueue[max(len(g.fetchQueue)-maxQueuedThumbnails, 0):]
 	g.mu.Unlock()
 	g.wakeWorker()
+
 	return nil
 }
 
@@ -190,6 +201,7 @@ func (g *Grid) storeThumbnail(page int, img *image.RGBA) {
 		delete(g.imagesByPage, g.recentlyUsedPages[0])
 		g.recentlyUsedPages = g.recentlyUsedPages[1:]
 	}
+
 	if t := g.cellsByPage[page]; t != nil && t.page == page {
 		t.setImage(img)
 	}
@@ -198,10 +210,12 @@ func (g *Grid) storeThumbnail(page int, img *image.RGBA) {
 func (g *Grid) takeNextPageToFetch() (page int, more bool) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
+
 	last := len(g.fetchQueue) - 1
 	if last < 0 {
 		return 0, false
 	}
+
 	page = g.fetchQueue[last]
 	g.fetchQueue = g.fetchQueue[:last]
 	return page, true
@@ -215,6 +229,7 @@ func (g *Grid) fetchLoop(ctx context.Context) {
 			return
 		case <-g.wakeWorkerSignal:
 		}
+
 		for ctx.Err() == nil {
 			page, ok := g.takeNextPageToFetch()
 			if !ok {
@@ -259,6 +274,7 @@ func newThumbnailCell(g *Grid) *thumbnailCell {
 		bookmarkIconBackground:  canvas.NewRectangle(theme.Color(theme.AccentColor)),
 		bookmarkIcon:            widget.NewIcon(icons.Bookmark, theme.TextOnAccent, badgeSize*0.6),
 	}
+
 	t.picture.FillMode = canvas.ImageFillContain
 	t.pageNumberText.Alignment = fyne.TextAlignCenter
 	t.ExtendBaseWidget(t)
@@ -280,12 +296,14 @@ func (t *thumbnailCell) setImage(img *image.RGBA) {
 func (t *thumbnailCell) updateAppearance(current bool) {
 	edge := theme.SeparatorColor
 	stroke := float32(1)
+
 	ink := theme.SecondaryTextColor
 	if current {
 		edge = theme.AccentColor
 		stroke = 3
 		ink = theme.Foreground
 	}
+
 	t.frame.FillColor = theme.Color(theme.PageBackground)
 	t.frame.StrokeColor = theme.Color(edge)
 	t.frame.StrokeWidth = stroke

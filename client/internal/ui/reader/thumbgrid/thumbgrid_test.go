@@ -41,6 +41,7 @@ func TestThumbnailsOfAThousandPages(t *testing.T) {
 	if g.cellsByPage[500] == nil {
 		g.ScrollTo(499)
 	}
+
 	limit := 0
 	for offset := float32(0); offset < 60_000; offset += 400 {
 		g.ScrollToOffset(offset)
@@ -50,21 +51,25 @@ func TestThumbnailsOfAThousandPages(t *testing.T) {
 			t.Fatalf("%d thumbnails are cached", len(g.imagesByPage))
 		}
 	}
+
 	if limit > maxTrackedCells+1 {
 		t.Errorf("%d cells are bound", limit)
 	}
+
 	g.mu.Lock()
 	waiting := len(g.fetchQueue)
 	g.mu.Unlock()
 	if waiting > maxQueuedThumbnails {
 		t.Errorf("%d thumbnails are queued", waiting)
 	}
+
 	// Once scrolling stops, the visible thumbnails load. Cells out of view keep their old page.
 	clear(g.cellsByPage)
 	g.Refresh()
 	if len(g.cellsByPage) < 6 {
 		t.Fatalf("%d cells are in view", len(g.cellsByPage))
 	}
+
 	for deadline := time.Now().Add(20 * time.Second); ; {
 		missing := 0
 		for page, place := range g.cellsByPage {
@@ -72,12 +77,14 @@ func TestThumbnailsOfAThousandPages(t *testing.T) {
 				missing++
 			}
 		}
+
 		if missing == 0 {
 			break
 		}
 		if time.Now().After(deadline) {
 			t.Fatalf("%d visible thumbnails never loaded", missing)
 		}
+
 		s.RunOneQueuedFunc(30 * time.Millisecond)
 	}
 }
@@ -85,20 +92,24 @@ func TestThumbnailsOfAThousandPages(t *testing.T) {
 func TestTapOnThumbnailOpensPage(t *testing.T) {
 	s, g := openReaderWithLongDocument(t, 1000)
 	g.ScrollTo(41)
+
 	place := g.cellsByPage[42]
 	if place == nil {
 		t.Fatal("page 42 is not in view")
 	}
+
 	before := g.GetScrollOffset()
 	place.Dragged(&fyne.DragEvent{Dragged: fyne.NewDelta(0, -120)})
 	if got := g.GetScrollOffset(); got != before+120 {
 		t.Errorf("dragged from %v to %v", before, got)
 	}
+
 	place = g.cellsByPage[45]
 	place.Tapped(nil)
 	if !s.HasRecordedCommand("page 45") {
 		t.Errorf("commands: %v", s.Fake.RecordedCommands)
 	}
+
 	s.Fake.ReaderView.Page = 900
 	s.Update()
 	if g.currentPage != 900 || g.cellsByPage[900] == nil {
@@ -115,6 +126,7 @@ func TestThumbnailsMarkAnnotatedPages(t *testing.T) {
 		t.Helper()
 		s.Fake.InkView.AnnotatedPages = written
 		s.Update()
+
 		seen := 0
 		for page, place := range g.cellsByPage {
 			if place.page != page {
@@ -128,10 +140,12 @@ func TestThumbnailsMarkAnnotatedPages(t *testing.T) {
 				seen++
 			}
 		}
+
 		if len(written) > 0 && seen == 0 {
 			t.Errorf("none of the pages %v is in view", written)
 		}
 	}
+
 	check()
 	check(499, 501)
 	check(500, 501)
@@ -149,6 +163,7 @@ func BenchmarkThumbs(b *testing.B) {
 	b.Cleanup(g.Close)
 	w := test.NewWindow(g.GridWrap)
 	w.Resize(fyne.NewSize(340, 640))
+
 	offset := float32(0)
 	for b.Loop() {
 		offset += 55
@@ -157,6 +172,7 @@ func BenchmarkThumbs(b *testing.B) {
 		}
 		g.ScrollToOffset(offset)
 	}
+
 	b.ReportMetric(float64(len(g.cellsByPage)), "places")
 }
 
@@ -164,9 +180,11 @@ func TestSpaceOpensTheFocusedThumbnail(t *testing.T) {
 	_, g := openReaderWithLongDocument(t, 1000)
 	var opened []int
 	g.goToPage = func(page int) { opened = append(opened, page) }
+
 	for _, key := range []fyne.KeyName{fyne.KeyRight, fyne.KeySpace, fyne.KeySpace} {
 		g.TypedKey(&fyne.KeyEvent{Name: key})
 	}
+
 	if !slices.Equal(opened, []int{2, 2}) {
 		t.Errorf("opened the pages %v", opened)
 	}

@@ -59,10 +59,12 @@ type rowInputs struct {
 func (v *rollCallPage) updateTable() {
 	found := text.FilterByName(v.attendanceView.Rows, v.search.Text(), func(r rollcall.Attendee) string { return r.Name })
 	rows := make([]table.Row, len(found))
+
 	countByName := map[string]int{}
 	for _, r := range found {
 		countByName[r.Name]++
 	}
+
 	for i, r := range found {
 		if v.isCompact && countByName[r.Name] > 1 {
 			r.Name = i18n.Join(", ", r.Name, r.FullPosition())
@@ -75,16 +77,19 @@ func (v *rollCallPage) updateTable() {
 		}
 		rows[i] = built.row
 	}
+
 	if v.isCompact {
 		v.table.SetColumns(table.Column{Title: i18n.T("desk.person_name"), Width: 120, Stretch: 1, Wraps: true},
 			table.Column{Title: i18n.T("attendance.title"), Width: 212})
 		v.table.SetRows(rows)
 		return
 	}
+
 	v.table.OnSelectionChanged = nil
 	if v.attendanceView.CanRecordAttendance {
 		v.table.OnSelectionChanged = v.Shell.Refresh
 	}
+
 	v.table.SetColumns(attendeeColumns()...)
 	v.table.SetRows(rows)
 }
@@ -92,6 +97,7 @@ func (v *rollCallPage) updateTable() {
 func (v *rollCallPage) attendeeRow(r rollcall.Attendee) table.Row {
 	name := table.Cell{Text: r.Name}
 	presence := presenceCell(r)
+
 	column := presenceColumn
 	if v.attendanceView.CanRecordAttendance {
 		name.OnPress = func() {
@@ -101,12 +107,15 @@ func (v *rollCallPage) attendeeRow(r rollcall.Attendee) table.Row {
 			}
 			v.table.Edit(string(r.ID), column)
 		}
+
 		for _, p := range presenceOptions {
 			presence.Options = append(presence.Options, i18n.T(p.key))
 		}
+
 		if r.Presence == attendance.Absent && r.CanBeExcused {
 			presence.Options = append(presence.Options, i18n.T("attendance.give_reason"))
 		}
+
 		presence.OnChoose = func(i int) {
 			if i < len(presenceOptions) {
 				v.record(presenceOptions[i].as, r.ID)
@@ -115,6 +124,7 @@ func (v *rollCallPage) attendeeRow(r rollcall.Attendee) table.Row {
 			}
 		}
 	}
+
 	if v.isCompact {
 		column = 1
 		if r.Presence == attendance.Absent && r.InvitationResponse.Reason != "" {
@@ -122,10 +132,12 @@ func (v *rollCallPage) attendeeRow(r rollcall.Attendee) table.Row {
 		}
 		return table.Row{ID: string(r.ID), Cells: []table.Cell{name, presence}}
 	}
+
 	remark := remarkCell(r)
 	if (r.Presence == "" || r.Presence == attendance.Absent) && v.connected[string(r.ID)] {
 		remark.Text = display.JoinWithDots(remark.Text, i18n.T("attendance.connected"))
 	}
+
 	return table.Row{
 		ID:    string(r.ID),
 		Cells: []table.Cell{name, {Text: r.FullPosition(), Color: theme.SecondaryTextColor}, presence, remark},
@@ -138,9 +150,11 @@ func presenceCell(r rollcall.Attendee) table.Cell {
 			return table.Cell{Text: i18n.T(p.key), Icon: p.icon, Color: p.color}
 		}
 	}
+
 	if !r.IsExpected() {
 		return table.Cell{Text: i18n.T("attendance.said_absent"), Icon: icons.Info, Color: theme.SecondaryTextColor}
 	}
+
 	return table.Cell{Text: i18n.T("attendance.unknown"), Color: theme.SecondaryTextColor}
 }
 
@@ -151,16 +165,19 @@ func remarkCell(r rollcall.Attendee) table.Cell {
 	if r.Presence != "" && r.Presence != attendance.Absent && !r.Since.IsZero() {
 		parts = append(parts, datefmt.Time(r.Since.Local()))
 	}
+
 	if r.Presence != "" && r.ArrivedLate {
 		parts = append(parts, i18n.T("attendance.late"))
 		cell.Color = theme.NegativeColor
 	}
+
 	if r.StandInFor != "" {
 		parts = append(parts, i18n.T("rsvp.account_for", r.StandInFor))
 	}
 	if r.InvitationResponse.Reason != "" && r.Presence != attendance.Present {
 		parts = append(parts, i18n.T("rsvp.because", r.InvitationResponse.Reason))
 	}
+
 	cell.Text = display.JoinWithDots(parts...)
 	return cell
 }
@@ -184,10 +201,12 @@ func (v *rollCallPage) askForReason(r rollcall.Attendee) {
 				reply.Name = was.Name
 				reply.Position = was.Position
 			}
+
 			err := v.Commands.Submit(v.meetingID, reply)
 			if err != nil {
 				reason.SetError(i18n.ErrorMessage(err))
 			}
+
 			return err == nil
 		},
 	})
@@ -199,9 +218,11 @@ func (v *rollCallPage) selectionFooter() fyne.CanvasObject {
 	for _, id := range v.table.Selection() {
 		people = append(people, meeting.PersonID(id))
 	}
+
 	if len(people) == 0 || !v.attendanceView.CanRecordAttendance {
 		return nil
 	}
+
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("table.selected", i18n.FormatNumber(len(people))), widget.StyleStrong)}
 	for _, p := range presenceOptions {
 		objects = append(objects, widget.NewButton(i18n.T(p.key), widget.ButtonTinted, func() {
@@ -209,5 +230,6 @@ func (v *rollCallPage) selectionFooter() fyne.CanvasObject {
 			v.record(p.as, people...)
 		}))
 	}
+
 	return widget.Column(0, widget.Divider(), widget.WithPadding(16, 8, widget.NewWrappingRow(8, objects...)))
 }

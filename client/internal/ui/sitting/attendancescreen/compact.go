@@ -31,17 +31,21 @@ func (a *Area) NewCompactRollCall(meetingID string) pane.Tab {
 func (v *rollCallPage) buildCompact() fyne.CanvasObject {
 	v.updateTable()
 	m := v.attendanceView
+
 	count := i18n.T("attendance.members", m.Quorum.Present, m.Quorum.Members)
 	if m.Quorum.Members == 0 {
 		count = i18n.Join(": ", i18n.T("attendance.present"), i18n.FormatNumber(m.StandInCount+m.OtherAttendeeCount))
 	}
+
 	more := widget.NewIconButton(icons.Ellipsis, i18n.T("attendance.menu"), func() {
 		widget.ShowMenu(v.Shell.Window.Canvas(), v.compactMenu()...)
 	})
+
 	top := widget.Column(6, widget.Row(8, 0, widget.NewText(count, widget.StyleStrong), more.WithoutLabel()))
 	if m.Quorum.Needed > 0 {
 		top.Add(widget.NewWrappingRow(0, v.quorumChip()))
 	}
+
 	top.Objects = append(append(top.Objects, v.earlyNotice()...), v.search)
 	footer := widget.Column(0)
 	if m.CanRecordAttendance && v.countPeopleWithoutRecordedPresence() > 0 {
@@ -50,10 +54,12 @@ func (v *rollCallPage) buildCompact() fyne.CanvasObject {
 				v.Shell.ShowCommandResult(v.RollCall.MarkAllPresent(v.meetingID))
 			})))
 	}
+
 	if v.Shell.IsCramped() { // fixed bars would leave no space for the list
 		pane.SetScrollContent(v.scroll, widget.Column(0, widget.WithPadding(12, 8, top), footer, v.table))
 		return v.scroll
 	}
+
 	pane.SetScrollContent(v.scroll, widget.Column(0, v.table))
 	return widget.NewTopMiddleBottomLayout(widget.WithPadding(12, 8, top), v.scroll, footer)
 }

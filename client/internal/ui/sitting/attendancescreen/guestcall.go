@@ -23,6 +23,7 @@ func (a *Area) guestCallPanel(call rollcall.RequestForGuestToEnter, postpone fun
 	if call.FormOfAddress == meeting.SirMadam {
 		title = "guests.called_sir"
 	}
+
 	accept := func() { a.Shell.ShowCommandResult(a.RollCall.AcceptGuestCall(call)) }
 	summary := widget.NewBanner(widget.BannerNotice, i18n.T(title, call.ItemNumber), i18n.T("guests.i_am_in"), accept)
 	return widget.NewPanel(widget.Column(10,

@@ -25,6 +25,7 @@ func (a *Area) OpenRecusals(meetingID string) {
 		scroll:    pane.NewScroll(),
 		reason:    input.NewTextField(i18n.T("chair.reason"), ""),
 	}
+
 	v.draft = pane.NewDraft(a.Shell.Drafts, "recusal/"+meetingID, v.reason)
 	v.reason.OnCancelled = a.Shell.Pop
 	a.Shell.Push(v)
@@ -78,6 +79,7 @@ func (v *recusalsPage) Draw() fyne.CanvasObject {
 				widget.NewPanel(widget.Column(8, title, widget.NewText(p.Reason, widget.StyleBody), widget.NewWrappingRow(8, withdraw))))
 		}
 	}
+
 	top := v.Shell.Header(widget.PageHeader{Title: v.Title()})
 	return widget.NewTopMiddleBottomLayout(top, pane.FillScrollWithColumn(v.scroll, pane.ListWidth, objects...), nil)
 }
@@ -88,13 +90,16 @@ func (v *recusalsPage) formObjects() []fyne.CanvasObject {
 	for _, i := range items {
 		itemOptions = append(itemOptions, input.MenuOption{Label: i.Number + ". " + i.Title})
 	}
+
 	item, people := v.selectedItem()
 	for _, p := range people {
 		personOptions = append(personOptions, input.MenuOption{Label: p.Name, Detail: p.FullPosition()})
 	}
+
 	person := slices.IndexFunc(people, func(p rollcall.RecusalRow) bool { return p.ID == v.person })
 	declare := widget.NewButton(i18n.T("recusal.declare"), widget.ButtonFilled, v.declare)
 	declare.SetEnabled(person >= 0)
+
 	return []fyne.CanvasObject{widget.NewText(i18n.T("recusal.help"), widget.StyleSecondary),
 		input.NewDropDown(i18n.T("recusal.item"), itemOptions, item, func(i int) {
 			v.item = items[i].ID
@@ -119,6 +124,7 @@ func (v *recusalsPage) declare() {
 		v.draft.Discard()
 		v.draft = pane.NewDraft(v.Shell.Drafts, "recusal/"+v.meetingID, v.reason)
 	}
+
 	v.reason.SetError(problem)
 	v.scroll.Refresh()
 	v.Shell.Refresh()

@@ -37,10 +37,12 @@ func (a *Area) newRollCallPage(meetingID string) *rollCallPage {
 		connected: map[string]bool{},
 		builtRows: map[meeting.PersonID]*builtRow{},
 	}
+
 	v.search.OnChanged = func(string) { a.Shell.Refresh() }
 	v.search.OnCancelled = a.Shell.GoBack
 	v.search.OnWheel(v.scroll.Scrolled)
 	v.table.SetParentScroll(v.scroll)
+
 	return v
 }
 
@@ -82,6 +84,7 @@ func (v *rollCallPage) fetchConnectedIfDue() {
 	if !v.attendanceView.CanRecordAttendance || !clock.IsPollDue(&v.connectedAt, connectedPollInterval) {
 		return
 	}
+
 	pane.Fetch(v.Shell.Host, protocol.ListConnectedPeople.At(v.meetingID), func(reply protocol.ConnectedPeople, _ error) {
 		v.connected = map[string]bool{}
 		for _, id := range reply.People {
@@ -99,6 +102,7 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 	if v.Shell.IsCompact() { // a fixed button would leave too little space for the list
 		inToolbar, h.Actions = h.Actions, nil
 	}
+
 	top := v.Shell.Header(h)
 	a := v.attendanceView
 	if !a.MeetingExists {
@@ -108,11 +112,13 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 			nil,
 		)
 	}
+
 	objects := append(v.earlyNotice(), v.quorumSummary(), v.toolbar(inToolbar), v.table)
 	v.updateTable()
 	if a.CanRecordAttendance {
 		objects = append(objects, widget.NewText(i18n.T("attendance.tap"), widget.StyleSecondary))
 	}
+
 	if a.HasSitting && v.Shell.Options.SaveFile != nil {
 		get := func(key, format string) fyne.CanvasObject {
 			return widget.NewButton(i18n.T(key), widget.ButtonTinted, func() { v.exportAttendanceList(format) }).WithIcon(icons.Download)
@@ -123,6 +129,7 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 			widget.NewWrappingRow(theme.Gap, get("attendance.paper", "pdf"), get("attendance.table", "xlsx")),
 		))
 	}
+
 	pane.SetScrollContent(v.scroll, widget.WithPadding(16, 8, widget.Column(8, objects...)))
 	return widget.NewTopMiddleBottomLayout(
 		top,
@@ -143,9 +150,11 @@ func (v *rollCallPage) earlyNotice() []fyne.CanvasObject {
 			}),
 		}
 	}
+
 	if at := v.attendanceView.OpensAt; !at.IsZero() {
 		return []fyne.CanvasObject{widget.NewBanner(widget.BannerInfo, i18n.T("attendance.early", display.FormatDateTime(at)), "", nil)}
 	}
+
 	return nil
 }
 
@@ -173,6 +182,7 @@ func (v *rollCallPage) quorumSummary() fyne.CanvasObject {
 			widget.StyleHeading,
 		)
 	}
+
 	objects := []fyne.CanvasObject{widget.NewText(i18n.T("attendance.members", q.Present, q.Members), widget.StyleHeading)}
 	if q.Needed > 0 {
 		source := i18n.T("attendance.no_rule")
@@ -181,12 +191,14 @@ func (v *rollCallPage) quorumSummary() fyne.CanvasObject {
 		}
 		objects = append(objects, v.quorumChip(), widget.NewText(source, widget.StyleSecondary))
 	}
+
 	if v.attendanceView.StandInCount+v.attendanceView.OtherAttendeeCount > 0 {
 		objects = append(objects, widget.NewText(
 			i18n.T("attendance.beside", v.attendanceView.StandInCount, v.attendanceView.OtherAttendeeCount),
 			widget.StyleBody,
 		))
 	}
+
 	return widget.NewWrappingRow(theme.Gap, objects...)
 }
 

@@ -35,9 +35,11 @@ func TestRollCall(t *testing.T) {
 	s.ExpectCommands()
 	s.Tap(i18n.T("attendance.phone"))
 	s.ExpectCommands("note m chi phone")
+
 	for _, name := range []string{"Trần Thị An", "Hoàng Tiến Dũng"} {
 		uitest.TapRowCheckbox(s.Window.Canvas(), name)
 	}
+
 	s.Tap(i18n.T("attendance.left"))
 	s.ExpectCommands("note m an left", "note m dung left")
 	s.Tap(i18n.T("attendance.all"))
@@ -55,6 +57,7 @@ func TestRollCall(t *testing.T) {
 	if saved != "attendance /v1/meetings/m/attendance?format=xlsx" {
 		t.Errorf("saved file: %q", saved)
 	}
+
 	f.AttendanceView.CanRecordAttendance = false // the meeting has been closed in the meantime
 	s.Update()
 	s.Tap("Trần Thị An")
@@ -83,6 +86,7 @@ func TestAttendanceShowsSixteenRowsOnLaptop(t *testing.T) {
 	if n := uitest.CountWholeTableRows(s.Window.Canvas()); n < 16 {
 		t.Errorf("%d rows are visible, want at least 16", n)
 	}
+
 	screentest.FindAll[*input.TextField](s)[0].SetText("tien dung")
 	if n := uitest.CountWholeTableRows(s.Window.Canvas()); n != 1 || !s.ShowsText("Hoàng Tiến Dũng") {
 		t.Errorf("the search shows %d rows, want 1", n)
@@ -111,6 +115,7 @@ func TestConnectionOnlySuggestsACheckIn(t *testing.T) {
 	if !s.ShowsText(i18n.T("attendance.connected")) {
 		t.Error("no hint about the connected device")
 	}
+
 	s.ExpectCommands()
 }
 
@@ -121,6 +126,7 @@ func TestCheckInBuildsOneRowAndDrawsOnlyVisibleOnes(t *testing.T) {
 		person := device.PersonRow{ID: meeting.PersonID(fmt.Sprint("p", i)), Name: fmt.Sprint("Đại biểu ", i)}
 		f.AttendanceView.Rows = append(f.AttendanceView.Rows, rollcall.Attendee{PersonRow: person})
 	}
+
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	screentest.ScreensOf[*Area](s).Open("m")
 	list := screentest.FindAll[*table.Table](s)[0]
@@ -128,11 +134,13 @@ func TestCheckInBuildsOneRowAndDrawsOnlyVisibleOnes(t *testing.T) {
 	f.AttendanceView.Rows = slices.Clone(f.AttendanceView.Rows)
 	f.AttendanceView.Rows[3].Presence = attendance.Present
 	s.Update()
+
 	for i, row := range list.Rows() {
 		if isNew := &row.Cells[0] != &before[i].Cells[0]; isNew != (i == 3) {
 			t.Fatalf("row %d was built again: %t", i, isNew)
 		}
 	}
+
 	if got := list.Rows()[3].Cells[presenceColumn].Text; got != i18n.T("attendance.present") {
 		t.Errorf("the row says %q", got)
 	}
@@ -165,9 +173,11 @@ func TestReasonForAnAbsenceKeepsTheStandIn(t *testing.T) {
 	s.Tap(i18n.T("agenda.people"))
 	s.Tap(i18n.T("attendance.title"))
 	f.RecordedCommands = nil
+
 	for _, label := range []string{absent.Name, i18n.T("attendance.give_reason"), i18n.T("rsvp.away"), i18n.T("common.save")} {
 		s.Tap(label)
 	}
+
 	s.ExpectCommands(devicetest.Call(devicetest.Submitted{
 		Meeting: "m",
 		Command: meeting.GiveRSVP{Person: absent.ID, Reply: meeting.SendsSubstitute, Name: "Vũ Văn Hải", Reason: i18n.T("rsvp.away")},

@@ -58,6 +58,7 @@ func (a *Area) openSeatingPlan(meetingID string) {
 			v.selectPerson(people[at].Person)
 		}
 	}
+
 	a.Shell.Push(v)
 }
 
@@ -66,6 +67,7 @@ func (v *seatingPage) Model() any {
 	if v.zoomedSeatNumber > len(v.seatsView.Seats) {
 		v.zoomedSeatNumber = 0
 	}
+
 	return seatingModel{
 		v.seatsView,
 		v.selectedPerson.ID,
@@ -88,6 +90,7 @@ func (v *seatingPage) Back() bool {
 	default:
 		return false
 	}
+
 	v.Shell.Update()
 	return true
 }
@@ -95,11 +98,13 @@ func (v *seatingPage) Back() bool {
 func (v *seatingPage) Draw() fyne.CanvasObject {
 	s := v.seatsView
 	h := widget.PageHeader{Title: v.Title()}
+
 	var objects []fyne.CanvasObject
 	if s.MeetingExists && s.CanAssignSeats {
 		h.Menu = v.menu()
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, v.buildControls()...))
 	}
+
 	switch {
 	case !s.MeetingExists:
 		objects = append(objects, widget.EmptyState(icons.Calendar, i18n.T("agenda.gone"), "", nil))
@@ -110,6 +115,7 @@ func (v *seatingPage) Draw() fyne.CanvasObject {
 	default:
 		objects = slices.Concat(objects, []fyne.CanvasObject{v.buildLegend(), v.buildSeatingPlan()}, v.buildUnseated())
 	}
+
 	body := pane.FillScrollWithColumn(v.scroll, chart.SeatMapMaxWidth, objects...)
 	return widget.NewTopMiddleBottomLayout(
 		v.Shell.Header(h),
@@ -128,9 +134,11 @@ func (v *seatingPage) buildUnseated() []fyne.CanvasObject {
 			Cells:       []table.Cell{{Text: p.Name}, {Text: p.FullPosition()}},
 		})
 	}
+
 	if len(rows) == 0 {
 		return nil
 	}
+
 	v.unseated.SetColumns(table.Column{Title: i18n.T("desk.column_name"), Width: 170, Stretch: 1, Wraps: true},
 		table.Column{Title: i18n.T("desk.column_position"), Width: 120, Stretch: 3})
 	v.unseated.SetRows(rows)
@@ -163,10 +171,12 @@ func (v *seatingPage) buildControls() []fyne.CanvasObject {
 		})
 		commands = append(commands, meeting.ArrangeSeats{Shape: shape, ByPrecedence: s.Shape == seating.NoSeatingPlan})
 	}
+
 	if s.HallHasSeatMap {
 		options = append(options, input.MenuOption{Label: i18n.T("seats.hall_use")})
 		commands = append(commands, meeting.ArrangeSeats{FromHall: true})
 	}
+
 	selected := slices.Index(seating.Shapes(), s.Shape)
 	layout := input.NewDropDown("", options, selected, nil)
 	layout.Placeholder = i18n.T("seats.choose_layout")
@@ -174,17 +184,20 @@ func (v *seatingPage) buildControls() []fyne.CanvasObject {
 		layout.SetSelected(selected) // the command may be refused, or change nothing
 		v.arrange(commands[i])
 	}
+
 	out := []fyne.CanvasObject{layout}
 	if s.Shape != seating.NoSeatingPlan {
 		out = append(out, widget.NewButton(i18n.T("seats.more"), widget.ButtonTinted, func() {
 			v.arrange(meeting.ArrangeSeats{Shape: s.Shape, Seats: len(s.Seats) + max(1, len(s.PeopleWithoutSeat))})
 		}).WithIcon(icons.Plus))
 	}
+
 	if v.Shell.Options.SaveFile != nil { // the door has a QR code even without a seating plan
 		out = append(out, widget.NewButton(i18n.T("seats.cards"), widget.ButtonTinted, func() {
 			v.Shell.Download(v.RollCall.SeatCards(v.meetingID), "ma-qr-bao-co-mat.pdf")
 		}).WithIcon(icons.QRCode))
 	}
+
 	return out
 }
 
@@ -202,9 +215,11 @@ func (v *seatingPage) menu() (out []widget.MenuItem) {
 		}})
 		out = append(out, v.hallAction("seats.hall_save", icons.MapPin, s.Hall.Plan)...)
 	}
+
 	if s.HallHasSeatMap {
 		out = append(out, v.hallAction("seats.hall_delete", icons.Trash2, seating.Plan{})...)
 	}
+
 	return out
 }
 
@@ -214,12 +229,14 @@ func (v *seatingPage) hallAction(labelKey string, icon icons.Name, plan seating.
 	if hall.Name == "" {
 		return nil
 	}
+
 	ask := widget.Confirmation{
 		Title:    i18n.JoinWithDots(i18n.T(labelKey), hall.Name),
 		HelpText: i18n.T("seats.hall_help"),
 		YesLabel: i18n.T("common.yes"),
 		NoLabel:  i18n.T("common.cancel"),
 	}
+
 	return []widget.MenuItem{{Icon: icon, Label: i18n.T(labelKey), Run: func() {
 		v.Shell.Confirm(ask, func() {
 			v.Shell.Host.Send(protocol.SaveHall.With(hall).Call, func(err error) {
@@ -244,10 +261,12 @@ func (v *seatingPage) buildLegend() fyne.CanvasObject {
 		}
 		count[display.SeatState(s)]++
 	}
+
 	var chips []fyne.CanvasObject
 	if speaker != "" {
 		chips = append(chips, widget.NewChip(i18n.T("seats.speaks", speaker), widget.ChipAccent).WithIcon(chart.SeatSpeaking.Icon()))
 	}
+
 	for _, l := range []struct {
 		state chart.SeatState
 		key   string
@@ -266,9 +285,11 @@ func (v *seatingPage) buildLegend() fyne.CanvasObject {
 			chips = append(chips, chip)
 		}
 	}
+
 	if n := len(v.seatsView.PeopleWithoutSeat); n > 0 {
 		chips = append(chips, widget.NewChip(i18n.N("seats.without", n), widget.ChipWaiting))
 	}
+
 	return widget.NewWrappingRow(8, chips...)
 }
 
@@ -281,6 +302,7 @@ func (v *seatingPage) buildSeatingPlan() fyne.CanvasObject {
 		if x < 0.5-1e-6 || y < 0.5-1e-6 || x > across-0.5+1e-6 || y > down-0.5+1e-6 {
 			continue
 		}
+
 		seats = append(seats, chart.Seat{
 			X:        float32(x),
 			Y:        float32(y),
@@ -290,6 +312,7 @@ func (v *seatingPage) buildSeatingPlan() fyne.CanvasObject {
 			Selected: v.selectedPerson.ID != "" && s.Person.ID == v.selectedPerson.ID,
 		})
 	}
+
 	return chart.NewSeatMap(float32(across), float32(down), seats, v.onSeatTapped)
 }
 
@@ -300,6 +323,7 @@ func (v *seatingPage) visibleRegion() (left, top, width, height float64) {
 	if v.zoomedSeatNumber == 0 {
 		return 0, 0, width, height
 	}
+
 	wide := min(v.Shell.Host.Stack.Object().Size().Width, theme.Scaled(chart.SeatMapMaxWidth)) - theme.Scaled(32)
 	at := v.seatsView.Seats[v.zoomedSeatNumber-1].Location
 	part := func(middle, all, limit float64) (from, size float64) {
@@ -308,6 +332,7 @@ func (v *seatingPage) visibleRegion() (left, top, width, height float64) {
 	}
 	left, width = part(at.X, width, max(2, float64(int(wide/theme.Scaled(chart.SeatFullNameWidth)))))
 	top, height = part(at.Y, height, 7)
+
 	return left, top, width, height
 }
 
@@ -360,6 +385,7 @@ func (v *seatingPage) buildFooter() fyne.CanvasObject {
 			v.Shell.Update()
 		})
 	}
+
 	who := v.selectedPerson.ID
 	if who == "" {
 		if len(buttons) == 0 {
@@ -367,12 +393,14 @@ func (v *seatingPage) buildFooter() fyne.CanvasObject {
 		}
 		return widget.WithPadding(16, 12, widget.NewWrappingRow(theme.Gap, buttons...))
 	}
+
 	if slices.ContainsFunc(v.seatsView.Seats, func(s rollcall.SeatRow) bool { return s.Person.ID == who }) {
 		add("seats.take_away", icons.X, func() {
 			v.selectedPerson = device.PersonRow{}
 			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.AssignSeat{Person: who}))
 		})
 	}
+
 	add("common.cancel", icons.CornerUpLeft, func() { v.selectPerson(device.PersonRow{}) })
 	return widget.WithPadding(16, 12, widget.Column(
 		10,

@@ -50,6 +50,7 @@ func fakeWithSeating(shape seating.Shape, seats int, canSeat bool) func() *scree
 				},
 			},
 		}
+
 		for i, at := range room.Seats {
 			row := rollcall.SeatRow{Number: i + 1, Location: at}
 			if i < seats-2 {
@@ -61,8 +62,10 @@ func fakeWithSeating(shape seating.Shape, seats int, canSeat bool) func() *scree
 				row.Presence = []attendance.Presence{attendance.Present, attendance.Present, attendance.Present, "", attendance.Absent}[i%5]
 				row.IsSpeaking = i == 5
 			}
+
 			f.SeatsView.Seats = append(f.SeatsView.Seats, row)
 		}
+
 		return f
 	}
 }
@@ -85,6 +88,7 @@ func seatingCases() []screentest.Case {
 		f.SeatsView = rollcall.SeatsView{MeetingExists: true, CanAssignSeats: true}
 		return f
 	}
+
 	onWall := func(shape seating.Shape, seats int) func() *screentest.Fake {
 		return func() *screentest.Fake {
 			f := fakeWithSeating(shape, seats, false)()
@@ -97,12 +101,15 @@ func seatingCases() []screentest.Case {
 				SpeakerName: sampleAttendeeNames[5],
 				Now:         screentest.SampleMeetingTime,
 			}
+
 			return f
 		}
 	}
+
 	wall := screentest.VietnameseOptions(1)
 	wall.ShowProjectorView = true
 	upright := fyne.NewSize(800, 1280)
+
 	return []screentest.Case{
 		{"projector-seats-vi", onWall(seating.UShape, 19), wall, screentest.ProjectorSize, nil},
 		{"projector-seats-hall-vi", onWall(seating.Hall, 600), wall, screentest.ProjectorSize, nil},
@@ -139,6 +146,7 @@ func tapSeat(s *screentest.Harness, number int) {
 			}
 		}
 	}
+
 	s.T.Fatalf("there is no seat %d on the screen", number)
 }
 
@@ -183,6 +191,7 @@ func testAssignSeats(t *testing.T) {
 	if saved != "ma-qr-bao-co-mat.pdf /v1/meetings/m/seat-cards" {
 		t.Errorf("saved file: %q", saved)
 	}
+
 	s.Choose("", i18n.T("seats.hall"))
 	s.ExpectCommands(meeting.ArrangeSeats{Shape: seating.Hall})
 }
@@ -196,10 +205,12 @@ func TestLargeHallZoomsOnTap(t *testing.T) {
 	if s.ShowsText("Minh") {
 		t.Error("a large hall shows names before zooming in")
 	}
+
 	tapSeat(s, 1)
 	if !s.ShowsText("Nguyễn Văn Minh") {
 		t.Error("the zoomed plan shows no names")
 	}
+
 	f.RecordedCommands = nil
 	tapSeat(s, 1)
 	s.ExpectCommands()
@@ -213,12 +224,14 @@ func TestLegendCountsSpeakerAndUnseatedAsPresent(t *testing.T) {
 		// Of the 17 seated people, 11 are present, including the speaker. One more is present without a seat.
 		s := screentest.New(t, fakeWithSeating(seating.UShape, 19, true)(), screentest.VietnameseOptions(1), screentest.TabletSize)
 		areaUnderTest(s).openSeatingPlan("m")
+
 		var labels []string
 		for _, o := range test.LaidOutObjects(s.Window.Canvas().Content()) {
 			if text, ok := o.(*canvas.Text); ok && strings.HasPrefix(text.Text, "Có mặt") {
 				labels = append(labels, text.Text)
 			}
 		}
+
 		if len(labels) != 1 || labels[0] != "Có mặt: 12" {
 			t.Errorf("the legend shows %q, want 12 present", labels)
 		}

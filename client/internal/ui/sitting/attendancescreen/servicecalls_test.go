@@ -18,12 +18,14 @@ func TestServiceCallsAppearOnTheAttendancePage(t *testing.T) {
 	s.Tap(i18n.T("attendance.title"))
 	f.RequestsView = screentest.FakeWithServiceCalls(true).RequestsView
 	s.Update()
+
 	waiting := i18n.N("service.waiting", len(f.RequestsView.OpenRequests))
 	if !slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), func(e uitest.Element) bool {
 		return strings.Contains(e.Text, waiting)
 	}) {
 		t.Fatal("the requests are not visible")
 	}
+
 	s.Tap(i18n.T("common.open"))
 	if s.ShowsText(i18n.T("attendance.tap")) {
 		t.Error("the list of requests did not open")

@@ -65,6 +65,7 @@ func Grades(entries []Graded) *Answers {
 		a.entries = append(a.entries, container.New(&gradedLayout{buttons: e.Buttons, grid: &a.grid}, objects...))
 		a.buttons = append(a.buttons, e.Buttons)
 	}
+
 	a.box = &fyne.Container{Layout: &a.grid, Objects: a.entries}
 	return a
 }
@@ -97,6 +98,7 @@ func (a *Answers) arrangeToFit(density widget.BallotDensity, width, room float32
 			return height, true
 		}
 	}
+
 	return 0, false
 }
 
@@ -193,6 +195,7 @@ func (g *grid) arrange(entries []fyne.CanvasObject, outerWidth float32, place pl
 		bottom = y + height + ringMargin
 		y += height + g.gap()
 	}
+
 	return bottom
 }
 
@@ -223,6 +226,7 @@ func (l *gradedLayout) arrange(name fyne.CanvasObject, outer grid, width float32
 	nameWidth := nameShare * width
 	isBeside := width >= theme.Scaled(minWidthBesideName) && labelsFit(l.buttons, g.shape, g.cellWidth(width-nameWidth))
 	x := nameWidth
+
 	y := float32(0)
 	if isBeside {
 		nameWidth -= g.gap()
@@ -231,6 +235,7 @@ func (l *gradedLayout) arrange(name fyne.CanvasObject, outer grid, width float32
 		x = 0
 		y = widget.HeightFor(name, width) + g.gap()/2
 	}
+
 	if !labelsFit(l.buttons, g.shape, g.cellWidth(width-x)) {
 		g.columns = 1
 	}
@@ -239,6 +244,7 @@ func (l *gradedLayout) arrange(name fyne.CanvasObject, outer grid, width float32
 	for _, button := range l.buttons {
 		cell.Height = max(cell.Height, button.HeightIn(g.shape, cell.Width))
 	}
+
 	nameHeight := widget.HeightFor(name, nameWidth)
 	place(name, 0, 0, nameWidth, nameHeight)
 
@@ -248,6 +254,7 @@ func (l *gradedLayout) arrange(name fyne.CanvasObject, outer grid, width float32
 		place(button, x+float32(i%g.columns)*(cell.Width+g.gap()), top, cell.Width, cell.Height)
 		bottom = max(bottom, top+cell.Height)
 	}
+
 	return bottom
 }
 

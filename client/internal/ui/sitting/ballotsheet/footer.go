@@ -77,11 +77,13 @@ func (b *footer) showSeen() {
 	missing := b.page.Seen.Missing()
 	total := len(b.page.Seen.entries)
 	style := widget.Style{Size: theme.SecondaryTextSize, Color: theme.SecondaryTextColor, MaxLines: 1}
+
 	text := i18n.T("vote.entries_seen", total)
 	if missing > 0 {
 		style.Color = theme.NoticeColor
 		text = i18n.T("vote.entries_unseen", missing, total)
 	}
+
 	b.unseen.SetStyle(style)
 	b.unseen.SetText(text)
 	b.next.labelled.SetEnabled(missing > 0)
@@ -109,6 +111,7 @@ func (b *footer) place(f frame, bottom float32, scrolls bool) float32 {
 		setVisible(o, w > 0)
 		render.Place(o, f.x+x, bottom-height+f.gap+y, w, h)
 	})
+
 	return height
 }
 
@@ -131,9 +134,11 @@ func (b *footer) arrange(f frame, scrolls bool, place placeFunc) float32 {
 	for _, button := range b.page.Buttons {
 		height = max(height, button.HeightFor(width))
 	}
+
 	for i, button := range b.page.Buttons {
 		place(button, float32(i)*(width+f.gap), 0, width, height)
 	}
+
 	return height + f.gap
 }
 
@@ -158,6 +163,7 @@ func (b *footer) arrangeBelowList(f frame, scrolls bool, place placeFunc) float3
 	const countsWidth = 156 // at 100 % scale
 	b.page.Count.SetStyle(widget.Style{Size: theme.SecondaryTextSize, Bold: true, MaxLines: 1})
 	line := widget.StyleSecondary.Measure("Ặg").Height
+
 	counts := line
 	if scrolls {
 		counts += line
@@ -166,6 +172,7 @@ func (b *footer) arrangeBelowList(f frame, scrolls bool, place placeFunc) float3
 	main := b.page.Buttons[0]
 	mainWidth := min(main.NaturalWidth(), f.width)
 	height := max(main.HeightFor(mainWidth), theme.MinTouchTarget)
+
 	var label, icon float32
 	if scrolls {
 		icon = height
@@ -178,6 +185,7 @@ func (b *footer) arrangeBelowList(f frame, scrolls bool, place placeFunc) float3
 	nextX := f.width - mainWidth - f.gap - label - icon
 	textWidth := nextX - f.gap
 	textY := max(height-counts, 0) / 2
+
 	buttonY := max(counts-height, 0) / 2
 	if textWidth < theme.Scaled(countsWidth) {
 		textWidth = f.width
@@ -194,9 +202,11 @@ func (b *footer) arrangeBelowList(f frame, scrolls bool, place placeFunc) float3
 	if !scrolls {
 		textWidth = 0
 	}
+
 	place(b.unseen, 0, textY+line, textWidth, line)
 	place(b.next.labelled, nextX, buttonY, label, height)
 	place(b.next.icon, nextX, buttonY, icon, height)
 	place(main, f.width-mainWidth, buttonY, mainWidth, height)
+
 	return max(buttonY+height, counts)
 }

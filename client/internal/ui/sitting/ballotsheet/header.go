@@ -24,6 +24,7 @@ func newHeader(p Page) *header {
 	if p.LinkLabel != "" {
 		h.link = newLabelOrIcon(p.LinkLabel, p.LinkIcon, widget.ButtonPlain, p.OnLink)
 	}
+
 	return h
 }
 
@@ -47,6 +48,7 @@ func (h *header) place(f frame, y float32) float32 {
 
 	title := h.title.NaturalWidth() + 1
 	context := h.context.NaturalWidth() + 1
+
 	clock := float32(0)
 	if h.clock != nil {
 		clock = h.clock.NaturalWidth() + f.gap
@@ -64,6 +66,7 @@ func (h *header) place(f frame, y float32) float32 {
 	if isClockInLine {
 		free -= clock
 	}
+
 	title = min(title, free)
 	height := max(line, h.title.HeightFor(title))
 	placeInLine(h.title, f.x, y, title, height)
@@ -79,6 +82,7 @@ func (h *header) place(f frame, y float32) float32 {
 		render.Place(h.clock, f.x, y+height, min(clock-f.gap, f.width), own)
 		height += own
 	}
+
 	return height
 }
 

@@ -83,6 +83,7 @@ func (w *watcher) mark(s span) {
 			w.seen.entries[i].add(max(s.top-top, 0)/height, min(s.bottom-top, height)/height)
 		}
 	}
+
 	if w.seen.Missing() != before {
 		w.onChanged()
 	}
@@ -99,6 +100,7 @@ func (w *watcher) onScrolled() {
 		w.steady = span{max(w.steady.top, now.top), min(w.steady.bottom, now.bottom)}
 		return
 	}
+
 	if w.seen.Missing() == 0 {
 		return
 	}
@@ -111,6 +113,7 @@ func (w *watcher) onScrolled() {
 			}
 		})
 	})
+
 	w.timer = timer
 	w.steady = now
 }
@@ -135,6 +138,7 @@ func (w *watcher) showNext() {
 	if entry.Size().Height+ringMargin > w.scroll.Size().Height {
 		y += w.seen.entries[next].fromTop * entry.Size().Height
 	}
+
 	widget.StopInertia(w.scroll)
 	w.scroll.ScrollToOffset(fyne.NewPos(0, max(y, 0)))
 	w.stop()

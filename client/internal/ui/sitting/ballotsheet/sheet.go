@@ -107,19 +107,23 @@ func (s *Sheet) SetPage(p Page) {
 			body.Add(o)
 		}
 	}
+
 	if p.Answers != nil {
 		body = p.Answers.box
 		p.Answers.onFocus(s.onEntryFocused)
 	}
+
 	s.bottom.setContent(body, isSameStep)
 
 	s.watcher.stop()
 	s.watcher = nil
+
 	s.bottom.onScrolled = nil
 	if p.Seen != nil {
 		s.watcher = &watcher{seen: p.Seen, entries: p.Answers.entries, scroll: s.bottom.scroll, onChanged: s.onSeen}
 		s.bottom.onScrolled = s.watcher.onScrolled
 	}
+
 	s.footer = newFooter(p, func() { s.watcher.showNext() })
 
 	s.objects = slices.Concat(s.header.objects(), s.top.objects(), s.bottom.objects(), s.footer.objects())
@@ -187,6 +191,7 @@ func frameFor(size fyne.Size) frame {
 	case size.Width < theme.Scaled(560):
 		f.margin = theme.Scaled(narrowMargin)
 	}
+
 	f.width = min(size.Width-2*f.margin, theme.Scaled(maxWidth))
 	f.x = (size.Width - f.width) / 2
 	return f
@@ -229,10 +234,12 @@ func (s *Sheet) layout(size fyne.Size) {
 		render.Place(s.hint, f.x, bottom, f.width, height)
 		bottom -= f.gap
 	}
+
 	bottom -= s.footer.place(f, bottom, p.scrolls)
 
 	room := max(bottom-top, 0)
 	upper, lower := divide(room-f.gap, question, p)
+
 	free := max(room-f.gap-lower-question, 0)
 	lowerTop := bottom - lower
 	switch {
@@ -241,12 +248,14 @@ func (s *Sheet) layout(size fyne.Size) {
 	case s.page.Answers != nil && s.page.Answers.isList():
 		lowerTop -= free
 	}
+
 	s.top.place(f, 0, top, min(upper, lowerTop-top), true)
 
 	if s.page.Answers == nil {
 		s.bottom.place(f, 0, lowerTop, lower, true)
 		return
 	}
+
 	s.bottom.place(f, ringMargin, lowerTop, lower, s.watcher == nil)
 	if s.watcher != nil {
 		s.watcher.markVisible()
@@ -258,6 +267,7 @@ func (s *Sheet) plan(f frame, height, question float32) plan {
 	room := height - s.footer.height(f, false) - f.gap
 	share := min(question, max(questionShare*height, leastQuestionHeight()))
 	least := min(question, leastQuestionHeight())
+
 	hint := float32(0)
 	if s.page.Hint != "" && !f.isCramped {
 		hint = s.hint.HeightFor(f.width) + f.gap
@@ -282,6 +292,7 @@ func (s *Sheet) plan(f frame, height, question float32) plan {
 	if s.page.Answers == nil {
 		return plan{lower: s.bottom.heightFor(f.width), scrolls: true}
 	}
+
 	return plan{lower: s.page.Answers.arrangeToScroll(f), scrolls: true}
 }
 
@@ -294,6 +305,7 @@ func (s *Sheet) fitLowerPart(density widget.BallotDensity, width, room float32) 
 	if s.page.Symbol != nil {
 		setVisible(s.page.Symbol, density == widget.BallotRoomy)
 	}
+
 	height := s.bottom.heightFor(width)
 	return height, height <= room || height == 0
 }
@@ -313,6 +325,7 @@ func divide(room, question float32, p plan) (upper, lower float32) {
 	if room-upper < minViewport {
 		upper = 0
 	}
+
 	lower = min(room-upper, p.lower)
 	return room - lower, lower
 }

@@ -50,6 +50,7 @@ func (v *viewport) place(f frame, outset, y, height float32, mayShowSign bool) {
 	sign := moreSignHeight()
 	showsSign := mayShowSign && v.heightFor(f.width+2*outset) > height+0.5 && height >= minViewport+sign
 	setVisible(v.moreSign, showsSign)
+
 	if showsSign {
 		height -= sign
 		render.Place(v.moreSign, f.x+(f.width-sign)/2, y+height, sign, sign)
@@ -58,10 +59,12 @@ func (v *viewport) place(f frame, outset, y, height float32, mayShowSign bool) {
 	setVisible(v.scroll, height > 0)
 	render.Place(v.scroll, f.x-f.margin, y, f.width+2*f.margin, max(height, 0))
 	v.scroll.Refresh() // the content may have a new height at the same size
+
 	if v.offset > 0 {
 		v.scroll.ScrollToOffset(fyne.NewPos(0, v.offset))
 		v.offset = 0
 	}
+
 	v.turnSign()
 }
 

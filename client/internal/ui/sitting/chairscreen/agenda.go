@@ -33,6 +33,7 @@ func newAgendaRow(i agenda.ItemRow) agendaRow {
 		Restricted: i.Restricted,
 		IsSubItem:  i.Parent != "",
 	}
+
 	used := wholeMinutes(i.UsedTime)
 	planned := wholeMinutes(i.PlannedTime)
 	switch {
@@ -43,12 +44,14 @@ func newAgendaRow(i agenda.ItemRow) agendaRow {
 	case planned > 0:
 		r.Subtitle = i18n.T("agenda.minutes", planned)
 	}
+
 	if i.State != meeting.Waiting {
 		r.Subtitle = i18n.JoinWithDots(i18n.T(i.StateTranslationKey), r.Subtitle)
 	}
 	if i.ReasonPostponedOrWithdrawn != "" {
 		r.Subtitle += "\n" + i18n.T("chair.reason") + ": " + i.ReasonPostponedOrWithdrawn
 	}
+
 	return r
 }
 
@@ -59,10 +62,12 @@ func (s *Screen) openAgenda() {
 	if total := wholeMinutes(v.TotalPlannedTime); total > 0 {
 		head = i18n.JoinWithDots(head, i18n.T("agenda.minutes_used", wholeMinutes(v.TotalUsedTime), total))
 	}
+
 	objects := []fyne.CanvasObject{widget.NewText(head, widget.StyleStrong.Colored(theme.SecondaryTextColor))}
 	if len(v.Items) == 0 {
 		objects = append(objects, widget.NewText(i18n.T("agenda.empty"), widget.StyleSecondary))
 	}
+
 	for _, i := range v.Items {
 		r := newAgendaRow(i)
 		data := widget.CardData{
@@ -76,11 +81,14 @@ func (s *Screen) openAgenda() {
 		if r.Restricted && i.Title != "" {
 			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("state.restricted"), widget.ChipNeutral).WithIcon(icons.Lock)}
 		}
+
 		var card fyne.CanvasObject = widget.NewCard(data, s.closingSheet(func() { s.openItem(r.ID) }))
 		if r.IsSubItem {
 			card = widget.Indent(20, card)
 		}
+
 		objects = append(objects, card)
 	}
+
 	s.showSheet(widget.Column(2, objects...))
 }

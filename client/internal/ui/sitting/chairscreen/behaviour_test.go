@@ -29,6 +29,7 @@ func findAll[T fyne.CanvasObject](c fyne.Canvas) []T {
 	if top := c.Overlays().Top(); top != nil {
 		root = top
 	}
+
 	var out []T
 	var walk func(o fyne.CanvasObject)
 	walk = func(o fyne.CanvasObject) {
@@ -38,6 +39,7 @@ func findAll[T fyne.CanvasObject](c fyne.Canvas) []T {
 		if t, ok := o.(T); ok {
 			out = append(out, t)
 		}
+
 		switch o := o.(type) {
 		case *fyne.Container:
 			for _, child := range o.Objects {
@@ -49,6 +51,7 @@ func findAll[T fyne.CanvasObject](c fyne.Canvas) []T {
 			}
 		}
 	}
+
 	walk(root)
 	return out
 }
@@ -244,6 +247,7 @@ func TestTypedReasonIsKeptWhenCommandIsRefused(t *testing.T) {
 		if len(r.recordedCommands) != 0 || s.pageStack.Depth() != 2 {
 			t.Fatalf("withdrew without a reason: %q", r.recordedCommands)
 		}
+
 		r.err = device.NewError("bad_state")
 		field := findAll[*input.TextField](c)[0]
 		field.SetText("cơ quan trình xin rút")
@@ -251,8 +255,10 @@ func TestTypedReasonIsKeptWhenCommandIsRefused(t *testing.T) {
 		if field.Text() != "cơ quan trình xin rút" || s.pageStack.Depth() != 2 {
 			t.Error("what was typed is gone after a refusal")
 		}
+
 		r.err = nil
 		field.OnSubmitted(field.Text())
+
 		want := withUndo(meeting.SetItemState{Item: "i3", To: meeting.Withdrawn, Reason: "cơ quan trình xin rút"})
 		if !slices.Equal(r.recordedCommands, []string{want, want}) || s.pageStack.Depth() != 0 {
 			t.Errorf("asked %q, %d pages left", r.recordedCommands, s.pageStack.Depth())
@@ -272,6 +278,7 @@ func TestPrimaryButtonIgnoresTapAfterLabelChange(t *testing.T) {
 		if len(r.recordedCommands) != 1 {
 			t.Errorf("a press right after the change was taken: %q", r.recordedCommands)
 		}
+
 		pressButton(t, c, i18n.T("chair.next_item", 4))
 		if len(r.recordedCommands) != 2 {
 			t.Errorf("the button stayed dead: %q", r.recordedCommands)
@@ -287,6 +294,7 @@ func TestCloseMeetingNeedsConfirmation(t *testing.T) {
 		NeedsConfirmation:   true,
 		Enabled:             true,
 	}
+
 	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, _ *Screen, c fyne.Canvas) {
 		pressButton(t, c, i18n.T("chair.close_meeting"))
 		pressButton(t, c, i18n.T("common.cancel"))
@@ -335,6 +343,7 @@ func TestPageClosesOnBackOrItemRemoval(t *testing.T) {
 		if s.pageStack.Depth() != 0 || !hasExactText(c, i18n.T("common.more")) {
 			t.Error("the way back is not there, or twice")
 		}
+
 		openItemPage(t, c, longTitle)
 		r.view.Items = r.view.Items[:2]
 		s.shell.Update()

@@ -29,14 +29,17 @@ func closeMeetingConfirmation(items []agenda.ItemRow, earlierQuestions int) widg
 		case i.State == meeting.Suspended:
 			suspended = append(suspended, i)
 		}
+
 		if (i.IsCurrent || i.State == meeting.Done || i.State == meeting.Suspended) &&
 			slices.ContainsFunc(i.Votes, func(v agenda.ItemVote) bool { return v.IsUndecided }) {
 			undecided = append(undecided, i)
 		}
+
 		if i.Conclusion.Text != "" && i.Conclusion.ApprovedAt.IsZero() {
 			unapproved = append(unapproved, i)
 		}
 	}
+
 	help := i18n.Join(
 		"\n\n",
 		briefItemList(i18n.T("chair.close_not_opened"), waiting),
@@ -48,6 +51,7 @@ func closeMeetingConfirmation(items []agenda.ItemRow, earlierQuestions int) widg
 	if earlierQuestions > 0 {
 		help = i18n.Join("\n\n", i18n.T("chair.close_questions", earlierQuestions), help)
 	}
+
 	return widget.Confirmation{
 		Title:       i18n.T("chair.close_ask"),
 		HelpText:    help,
@@ -64,12 +68,14 @@ func briefItemList(heading string, items []agenda.ItemRow) string {
 		lines = append(lines, briefItemName(i))
 		numbers = append(numbers, i.Number)
 	}
+
 	switch {
 	case len(items) == 0:
 		return ""
 	case len(items) > maxItemsListedWithTitles:
 		return heading + "\n" + i18n.T("chair.close_items", strings.Join(numbers, ", "))
 	}
+
 	return heading + "\n" + strings.Join(lines, "\n")
 }
 

@@ -35,6 +35,7 @@ func TestCloseMeetingDialogListsUnfinishedItems(t *testing.T) {
 	inSubItem.Items[1].Parent = "i1"
 	long := longAgendaView()
 	long.Items = long.Items[:7]
+
 	for name, c := range map[string]struct {
 		view chair.ConsoleView
 		want string
@@ -54,6 +55,7 @@ func TestCloseMeetingDialogListsUnfinishedItems(t *testing.T) {
 			NeedsConfirmation:   true,
 			Enabled:             true,
 		}
+
 		for button, open := range map[string]func(*Screen){"main button": runNextStep, "more actions": (*Screen).confirmCloseMeeting} {
 			t.Run(name+", "+button, func(t *testing.T) {
 				runWithConsole(t, c.view, func(t *testing.T, _ *fakeConsoleServices, s *Screen, canvas fyne.Canvas) {

@@ -20,12 +20,14 @@ func viewWithConclusion() chair.ConsoleView {
 	v.Stage = chair.StageConclusion
 	v.Alternative = v.NextStep
 	v.NextStep = chair.Step{Kind: chair.StepReviewConclusion, LabelTranslationKey: "chair.review", Item: "i2", Enabled: true}
+
 	v.Items[1].Conclusion = agenda.Conclusion{
 		Revision:   3,
 		AuthorName: "Đỗ Thị Lan",
 		At:         time.Date(2026, 11, 23, 9, 10, 0, 0, time.Local),
 		Text:       "Thống nhất trình Hội đồng nhân dân dự toán ngân sách năm 2027.\nGiao Sở Tài chính hoàn thiện hồ sơ trước ngày 10/12/2026.",
 	}
+
 	return v
 }
 
@@ -39,6 +41,7 @@ func TestDraftConclusionsCanBeOpenedOrSkipped(t *testing.T) {
 		} {
 			pressButton(t, c, label)
 		}
+
 		if !slices.Equal(r.recordedCommands, []string{"conclusion i2", "conclusion i1", "do next i3"}) {
 			t.Errorf("%q", r.recordedCommands)
 		}

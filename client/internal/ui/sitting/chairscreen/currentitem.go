@@ -82,6 +82,7 @@ func (s *Screen) placeholderContent() (icon icons.Name, title, help string) {
 		help = i18n.T("chair.between_items_help")
 		icon = icons.List
 	}
+
 	return icon, title, help
 }
 
@@ -92,9 +93,11 @@ func (s *Screen) timeAndPlaceText() string {
 		at := v.Starts.Local()
 		out = datefmt.Time(at) + " · " + i18n.FormatDate(at)
 	}
+
 	if v.Place != "" && out != "" {
 		out += "\n"
 	}
+
 	return out + v.Place
 }
 
@@ -118,6 +121,7 @@ func reporterText(i agenda.ItemRow) string {
 func (s *Screen) buildPresentationPanel() fyne.CanvasObject {
 	v := s.view
 	p := v.Presenting
+
 	who := i18n.T("presenter.nobody")
 	if p.PresenterName != "" {
 		who = i18n.T("presenter.is", p.PresenterName)
@@ -125,12 +129,14 @@ func (s *Screen) buildPresentationPanel() fyne.CanvasObject {
 	if p.UserIsPresenter && v.RepresentedChairName == "" {
 		who = i18n.T("presenter.you_turn")
 	}
+
 	objects := []fyne.CanvasObject{
 		widget.NewText(i18n.T("chair.screen_shows"), widget.StyleStrong.Colored(theme.SecondaryTextColor)),
 		widget.NewText(s.projectorText(), widget.StyleCardTitle)}
 	if seen := s.restrictedAudienceText(); seen != "" {
 		objects = append(objects, widget.NewText(seen, widget.StyleBody))
 	}
+
 	objects = append(objects, widget.NewWrappingRow(8, widget.NewChip(who, widget.ChipAccent).WithIcon(icons.Presentation),
 		widget.NewChip(i18n.T("presenter.followers", v.Followers.Following, v.Followers.NotFollowing), widget.ChipNeutral).
 			WithIcon(icons.Users)))
@@ -151,6 +157,7 @@ func (s *Screen) projectorText() string {
 	case p.DocumentTitle == "":
 		return i18n.T("projector.no_page")
 	}
+
 	return i18n.T("agenda.presenting_what", p.DocumentTitle, p.Position.Place.Page, p.PageCount)
 }
 
@@ -182,6 +189,7 @@ func (s *Screen) buildPresenterRequests() fyne.CanvasObject {
 		if i > 0 {
 			objects = append(objects, widget.Divider())
 		}
+
 		give := widget.NewButton(i18n.T("chair.invite"), widget.ButtonTinted, func() {
 			s.closePagesAndShowResult(s.submit(meeting.GivePresenter{Item: s.view.CurrentItem, To: w.Person}))
 		})
@@ -192,6 +200,7 @@ func (s *Screen) buildPresenterRequests() fyne.CanvasObject {
 			widget.Column(0, widget.NewText(w.Name, widget.StyleBody), widget.NewText(w.Position, widget.StyleSecondary))),
 			widget.NewWrappingRow(8, give, decline)))
 	}
+
 	return widget.NewPanel(widget.Column(theme.Gap, objects...))
 }
 

@@ -24,9 +24,11 @@ func viewWithLongestTexts(items int) chair.ConsoleView {
 		strings.Repeat("ượng", 125),
 	}
 	name := strings.TrimSpace(strings.Repeat("Công Tằng Tôn Nữ ", 7))
+
 	for n := len(v.Items); n < items; n++ {
 		v.Items = append(v.Items, newItemRow(fmt.Sprintf("i%d", n+1), fmt.Sprint(n+1), "", meeting.Waiting, 0, 999))
 	}
+
 	for i := range v.Items {
 		if v.Items[i].TitleTranslationKey == "" {
 			v.Items[i].Title = titles[i%2]
@@ -34,22 +36,26 @@ func viewWithLongestTexts(items int) chair.ConsoleView {
 			v.Items[i].ReporterName = name
 		}
 	}
+
 	v.Title = titles[1]
 	v.Place = titles[0]
 	v.PresidingName = name
 	v.RepresentedChairName = name
 	v.Presenting.DocumentTitle = titles[1]
 	v.Presenting.PresenterName = name
+
 	for _, people := range [][]device.PersonRow{v.ChairCandidates, v.Secretaries} {
 		for i := range people {
 			people[i].Name = name
 			people[i].Position = titles[i%2]
 		}
 	}
+
 	for i := range v.PresenterRequests {
 		v.PresenterRequests[i].Name = name
 		v.PresenterRequests[i].Position = titles[i%2]
 	}
+
 	return v
 }
 

@@ -143,6 +143,7 @@ func viewOfMeetingInProgress() chair.ConsoleView {
 			Status:              agenda.Status{ConnState: session.ConnLive},
 		},
 	}
+
 	v.Items = []agenda.ItemRow{
 		newItemRow("i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", meeting.Done, 42, 40),
 		newItemRow("i2", "2", "Nội dung trình Hội đồng nhân dân về dự toán ngân sách năm 2027", meeting.Running, 18, 30),
@@ -151,6 +152,7 @@ func viewOfMeetingInProgress() chair.ConsoleView {
 		newItemRow("i5", "5", "", meeting.Waiting, 0, 20),
 		newItemRow("i6", "6", "Kết luận phiên họp", meeting.Waiting, 0, 10),
 	}
+
 	v.Items[1].ReporterName = "Lê Thu Hà"
 	v.Items[1].Unit = "Sở Tài chính"
 	v.Items[3].ReasonPostponedOrWithdrawn = "chờ bổ sung hồ sơ"
@@ -158,12 +160,14 @@ func viewOfMeetingInProgress() chair.ConsoleView {
 	v.Items[4].Restricted = true
 	v.Items[4].CanReadDocuments = false
 	v.Items[4].Documents = nil
+
 	v.Presenting = agenda.PresentationView{
 		DocumentTitle: "Tờ trình 12/TTr-STC",
 		PageCount:     27,
 		PresenterName: "Lê Thu Hà",
 		Position:      agenda.Position{Item: "i2", Place: meeting.PageRef{Document: "d1", Version: 1, Page: 4}},
 	}
+
 	v.NextStep = chair.Step{
 		Kind:                chair.StepNextItem,
 		LabelTranslationKey: "chair.next_item",
@@ -171,6 +175,7 @@ func viewOfMeetingInProgress() chair.ConsoleView {
 		Item:                "i3",
 		Enabled:             true,
 	}
+
 	v.Followers = session.FollowerCounts{Following: 15, NotFollowing: 2}
 	v.PresenterRequests = []chair.PresenterRequest{{Person: "bao", Name: "Nguyễn Quốc Bảo", Position: "Chánh Thanh tra thành phố"},
 		{Person: "anh", Name: "Phạm Thị Ngọc Ánh", Position: "Giám đốc Sở Y tế"}}
@@ -183,6 +188,7 @@ func viewOfMeetingInProgress() chair.ConsoleView {
 	v.CanSetProjectorMode = true
 	v.TotalPlannedTime = 140 * time.Minute
 	v.TotalUsedTime = 60 * time.Minute
+
 	return v
 }
 
@@ -197,6 +203,7 @@ func viewDuringBreak() chair.ConsoleView {
 	v.CanEndBreak = true
 	v.CanSetProjectorMode = false
 	v.NextStep = chair.Step{Kind: chair.StepEndBreak, LabelTranslationKey: "chair.resume", Enabled: true}
+
 	return v
 }
 
@@ -212,6 +219,7 @@ func viewOfPublishedMeeting() chair.ConsoleView {
 	v.Presenting = agenda.PresentationView{}
 	v.PresenterRequests = nil
 	v.TotalUsedTime = 0
+
 	for i := range v.Items {
 		v.Items[i].UsedTime = 0
 		v.Items[i].IsCurrent = false
@@ -219,11 +227,13 @@ func viewOfPublishedMeeting() chair.ConsoleView {
 		v.Items[i].StateTranslationKey = "agenda.planned"
 		v.Items[i].ReasonPostponedOrWithdrawn = ""
 	}
+
 	v.NextStep = chair.Step{Kind: chair.StepOpenSitting, LabelTranslationKey: "chair.open_meeting", Enabled: true}
 	v.CanStartBreak = false
 	v.CanEndSitting = false
 	v.CanCloseMeeting = false
 	v.CanHandOverChair = false
+
 	return v
 }
 
@@ -241,9 +251,11 @@ func longAgendaView() chair.ConsoleView {
 	v.Title = longTitle
 	v.Items[1].UsedTime = 47 * time.Minute
 	v.Items[1].Title = longTitle
+
 	for n := 7; n <= 40; n++ {
 		v.Items = append(v.Items, newItemRow(fmt.Sprintf("i%d", n), fmt.Sprint(n), longTitle, meeting.Waiting, 0, 15))
 	}
+
 	for n := range 12 {
 		v.PresenterRequests = append(v.PresenterRequests, chair.PresenterRequest{
 			Person:   meeting.PersonID(fmt.Sprint("p", n)),
@@ -251,6 +263,7 @@ func longAgendaView() chair.ConsoleView {
 			Position: "Phó Giám đốc Sở Nông nghiệp và Môi trường thành phố",
 		})
 	}
+
 	v.Status.ConnState = session.ConnOffline
 	return v
 }
@@ -265,6 +278,7 @@ func viewOfDeputyChair() chair.ConsoleView {
 	v.CanCloseMeeting = false
 	v.CanSetProjectorMode = false
 	v.NextStep.Enabled = false
+
 	return v
 }
 

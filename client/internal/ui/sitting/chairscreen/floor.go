@@ -103,15 +103,18 @@ func (c *floorSection) build() fyne.CanvasObject {
 	if v.Item == "" || !v.CanAddSpeakers {
 		return nil
 	}
+
 	objects := []fyne.CanvasObject{
 		widget.NewText(i18n.T("floor.waiting", v.QueueLength), widget.StyleStrong.Colored(theme.SecondaryTextColor)),
 	}
 	objects = append(objects, c.buildCurrentSpeaker()...)
 	enter := widget.NewButton(i18n.T("floor.enter"), widget.ButtonTinted, c.openAddSpeakerPage).WithIcon(icons.Plus)
+
 	more := widget.NewButton(i18n.T("floor.options"), widget.ButtonPlain, c.openQueueOptions).WithIcon(icons.Ellipsis)
 	if !v.CanGiveFloor {
 		more.Hide()
 	}
+
 	objects = append(objects, widget.NewWrappingRow(8, enter, more)) // above the queue, which may be long
 	return widget.NewPanel(widget.Column(theme.Gap, append(objects, c.buildQueue()...)...))
 }
@@ -122,6 +125,7 @@ func (c *floorSection) buildCurrentSpeaker() []fyne.CanvasObject {
 	if s.ID == "" {
 		return nil
 	}
+
 	out := []fyne.CanvasObject{
 		widget.Row(8, 0, widget.NewText(i18n.T("floor.speaks"), widget.StyleStrong.Colored(theme.AccentColor)), c.speakerTimerChip),
 		widget.Column(0, widget.NewText(s.Name, widget.StyleHeading), widget.NewText(s.FullPosition(), widget.StyleSecondary))}
@@ -138,8 +142,10 @@ func (c *floorSection) buildCurrentSpeaker() []fyne.CanvasObject {
 				func() { c.showCommandResult(c.service.ExtendSpeakingTime(c.meetingID, speechTimeExtension)) },
 			))
 		}
+
 		out = append(out, widget.NewWrappingRow(8, buttons...))
 	}
+
 	return append(out, widget.Divider())
 }
 
@@ -153,6 +159,7 @@ func (c *floorSection) buildQueue() []fyne.CanvasObject {
 	if len(v.Queue) == 0 {
 		return append(out, widget.NewText(i18n.T("floor.none"), widget.StyleSecondary))
 	}
+
 	if next := v.Queue[0]; v.CanGiveFloor && next.ID != v.Speaker.ID { // somebody raising a point of order may also be next
 		out = append(out,
 			widget.NewButton(
@@ -163,9 +170,11 @@ func (c *floorSection) buildQueue() []fyne.CanvasObject {
 				WithHeight(widget.ButtonHeightLarge).WithIcon(icons.Hand).WithDoubleTapGuard(),
 		)
 	}
+
 	for i, w := range v.Queue {
 		out = append(out, widget.NewCard(queueCardData(i, w), func() { c.OpenWaitingSpeaker(w.ID, w.Kind) }))
 	}
+
 	return out
 }
 
@@ -180,6 +189,7 @@ func queueCardData(index int, entry speakers.WaitingSpeaker) widget.CardData {
 	if entry.Kind != floor.NewPoint {
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("floor.kind."+string(entry.Kind)), widget.ChipAccent)}
 	}
+
 	return data
 }
 

@@ -93,6 +93,7 @@ func discussionView() speakers.SpeakerQueueView {
 	person := func(id, name, position string) device.PersonRow {
 		return device.PersonRow{ID: meeting.PersonID(id), Name: name, Position: position}
 	}
+
 	return speakers.SpeakerQueueView{
 		Item:           "i2",
 		QueueLength:    3,
@@ -133,11 +134,13 @@ func longQueueView() speakers.SpeakerQueueView {
 	v := discussionView()
 	v.Speaker.Since = uitest.In(-320 * time.Second)
 	v.QueueClosed = true
+
 	for n := range 20 {
 		w := v.Queue[2]
 		w.ID = meeting.PersonID(fmt.Sprint("p", n))
 		v.Queue = append(v.Queue, w)
 	}
+
 	v.QueueLength = len(v.Queue)
 	return v
 }
@@ -156,6 +159,7 @@ func showSection(t *testing.T, r *fakeSpeakerActions, o theme.Options, size fyne
 	w := test.NewTempWindow(t, stack.Object())
 	w.SetPadded(false)
 	w.Resize(size)
+
 	return c, w.Canvas()
 }
 
@@ -205,6 +209,7 @@ func visibleButtons(o fyne.CanvasObject) (out []*widget.Button) {
 	if b, ok := o.(*widget.Button); ok {
 		return []*widget.Button{b}
 	}
+
 	switch o := o.(type) {
 	case *fyne.Container:
 		for _, child := range o.Objects {
@@ -215,6 +220,7 @@ func visibleButtons(o fyne.CanvasObject) (out []*widget.Button) {
 			out = append(out, visibleButtons(child)...)
 		}
 	}
+
 	return out
 }
 
@@ -228,6 +234,7 @@ func pressFloorButton(t *testing.T, c fyne.Canvas, label string) {
 			return
 		}
 	}
+
 	t.Fatalf("no button says %q", label)
 }
 
@@ -252,9 +259,11 @@ func TestClockTickDoesNotRebuild(t *testing.T) {
 	frozen := clock.Now
 	clock.Now = func() time.Time { return later }
 	defer func() { clock.Now = frozen }()
+
 	if c.Refresh() {
 		t.Error("a second built the list anew")
 	}
+
 	text := c.speakerTimerChip.Name()
 	kind := c.speakerTimerChip.Kind()
 	if text != i18n.T("floor.left", "3:19") || kind != widget.ChipNeutral {
@@ -275,6 +284,7 @@ func TestChairCallsQuestionAndMarksItAnswered(t *testing.T) {
 		c.Refresh()
 		c.openQuestion("q1")
 		pressFloorButton(t, on, i18n.T("question.settle"))
+
 		want := devicetest.Calls("call q1", meeting.MarkQuestionAnswered{Item: "i2", Question: "q1"})
 		if !slices.Equal(r.recordedCommands, want) {
 			t.Errorf("asked %q, want %q", r.recordedCommands, want)

@@ -59,11 +59,13 @@ func (c *floorSection) OpenWaitingSpeaker(person meeting.PersonID, kind floor.Ki
 				}).WithIcon(icons.ArrowUp))
 			}
 		}
+
 		objects = append(objects,
 			widget.NewButton(i18n.T("floor.drop"), widget.ButtonTinted, func() {
 				c.closePagesAndShowResult(c.service.WithdrawRequestToSpeak(c.meetingID, person, kind))
 			}).WithIcon(icons.X),
 		)
+
 		return pane.ActionsLayout(i18n.T("floor.title"), c.closeTopPage, objects...)
 	})
 }
@@ -84,6 +86,7 @@ func (c *floorSection) openAddSpeakerPage() {
 					c.closePagesAndShowResult(c.submit(meeting.RequestFloor{Item: c.view.Item, Person: p.ID, Type: floor.NewPoint}))
 				}))
 		}
+
 		return pane.FormLayout(i18n.T("floor.enter"), c.closeTopPage, nil, objects...)
 	})
 }
@@ -108,13 +111,16 @@ func (c *floorSection) openQueueOptions() {
 	}, func() fyne.CanvasObject {
 		v := c.view
 		orders := []string{i18n.T("floor.by_turn"), i18n.T("floor.by_precedence"), i18n.T("floor.by_least")}
+
 		each := make([]string, len(speechTimeLimits))
 		for i, l := range speechTimeLimits {
 			each[i] = i18n.T("agenda.minutes", int(l/time.Minute))
 		}
+
 		each[0] = i18n.T("floor.no_limit")
 		list := input.NewChoice([]string{i18n.T("floor.list_open"), i18n.T("floor.list_closed")}, map[bool]int{true: 1}[v.QueueClosed],
 			func(i int) { c.showCommandResult(c.submit(meeting.CloseSpeakerList{Item: c.view.Item, On: i == 1})) })
+
 		return pane.FormLayout(i18n.T("floor.title"), c.closeTopPage, nil,
 			widget.NewText(i18n.T("floor.each"), widget.StyleSecondary),
 			input.NewChoice(each, slices.Index(speechTimeLimits, v.TimeLimit), func(i int) {

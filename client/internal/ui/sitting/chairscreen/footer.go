@@ -60,9 +60,11 @@ func (f *footer) bigButtonLabel() string {
 			return label
 		}
 	}
+
 	if key, ok := alternativeLabelKeys[step.Kind]; ok && step.Enabled && f.screen.shell.IsTinyWidth() {
 		return i18n.T(key)
 	}
+
 	return nextStepButtonLabel(step)
 }
 
@@ -82,10 +84,12 @@ func (f *footer) build() fyne.CanvasObject {
 	s := f.screen
 	big := f.next.button.WithHeight(widget.ButtonHeightLarge)
 	big.Hidden = s.view.NextStep.Kind == ""
+
 	if s.shell.IsTinyWidth() {
 		big.WithHeight(widget.ButtonHeightNormal) // for its smaller type; the menu is in the header
 		return widget.WithPadding(2, 2, container.NewGridWrap(f.bigButtonSize(), container.NewStack(big)))
 	}
+
 	more := widget.NewIconButton(icons.Ellipsis, i18n.T("common.more"), s.openMoreActions).WithLabelBeside()
 	row := []fyne.CanvasObject{more, widget.Column(0)}
 	if s.shell.IsCompact() {
@@ -99,6 +103,7 @@ func (f *footer) build() fyne.CanvasObject {
 		}
 		row[1] = buildStages(s.view.Stage, free)
 	}
+
 	row = append(row, container.NewGridWrap(f.bigButtonSize(), container.NewStack(big)))
 	return widget.WithPadding(footerPaddingX, footerPaddingY, widget.Row(footerGap, 1, row...))
 }
@@ -108,6 +113,7 @@ func buildStages(current chair.Stage, width float32) fyne.CanvasObject {
 	if current == chair.NoStage {
 		return widget.Column(0)
 	}
+
 	var all []fyne.CanvasObject
 	var own *widget.Text
 	for i, key := range stageLabelKeys {
@@ -118,11 +124,13 @@ func buildStages(current chair.Stage, width float32) fyne.CanvasObject {
 		}
 		all = append(all, widget.NewIcon(icons.ChevronRight, theme.SecondaryTextColor, 16), text)
 	}
+
 	if row := widget.Row(6, -1, all[1:]...); row.MinSize().Width <= width {
 		return row
 	}
 	if own.NaturalWidth() <= width {
 		return own
 	}
+
 	return widget.Column(0)
 }

@@ -59,9 +59,11 @@ func (s *Screen) buildGuestsPanel() fyne.CanvasObject {
 			objects = append(objects, s.guestButton(step, in...))
 		}
 	}
+
 	if v.CanCallIn && len(v.Rows) > 1 {
 		objects = append(objects, widget.NewButton(i18n.T("guests.each"), widget.ButtonPlain, s.openGuestListPage))
 	}
+
 	return widget.NewPanel(widget.Column(theme.Gap, objects...))
 }
 
@@ -72,10 +74,12 @@ func (s *Screen) guestButton(step guestGroupAction, guests ...rollcall.GuestRow)
 	for i, g := range guests {
 		who[i] = g.ID
 	}
+
 	item := s.view.Guests.Item
 	button := widget.NewButton(i18n.T(step.buttonTranslationKey), widget.ButtonTinted, func() {
 		s.shell.ShowCommandResult(s.submit(meeting.SetGuestPresence{Item: item, People: who, As: step.nextPresence}))
 	}).WithIcon(step.icon)
+
 	return widget.NewWrappingRow(theme.Gap, button)
 }
 
@@ -84,10 +88,12 @@ func guestNames(guests []rollcall.GuestRow) string {
 	for _, g := range guests[:min(len(guests), maxGuestNamesPerGroup)] {
 		names = append(names, g.Name)
 	}
+
 	out := strings.Join(names, ", ")
 	if n := len(guests) - len(names); n > 0 {
 		out = i18n.T("guests.and_more", out, n)
 	}
+
 	return out
 }
 

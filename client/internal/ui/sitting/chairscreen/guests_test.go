@@ -43,6 +43,7 @@ func TestGuestsAreCalledInAndDismissedByOneTap(t *testing.T) {
 		for _, label := range []string{"Mời vào", "Đã vào", "Mời ra"} {
 			pressButton(t, c, label)
 		}
+
 		want := devicetest.Calls(
 			meeting.SetGuestPresence{Item: "i2", People: []meeting.PersonID{"moi", "cho"}, As: attendance.CalledIntoRoom},
 			meeting.SetGuestPresence{Item: "i2", People: []meeting.PersonID{"den"}, As: attendance.Present},
@@ -51,6 +52,7 @@ func TestGuestsAreCalledInAndDismissedByOneTap(t *testing.T) {
 		if !slices.Equal(r.recordedCommands, want) {
 			t.Errorf("asked for %q, want %q", r.recordedCommands, want)
 		}
+
 		says := func(text string) bool {
 			return slices.ContainsFunc(uitest.VisibleElements(c), func(x uitest.Element) bool { return strings.Contains(x.Text, text) })
 		}
@@ -59,9 +61,11 @@ func TestGuestsAreCalledInAndDismissedByOneTap(t *testing.T) {
 		if says("Mời vào") || !says("Vũ Thị Mời") {
 			t.Error("who may not call guests in is offered to, or sees none")
 		}
+
 		for n := range 300 {
 			r.view.Guests.Rows = append(r.view.Guests.Rows, guestRow(fmt.Sprint(n), "Trần Thị Bích", "", ""))
 		}
+
 		s.shell.Update()
 		if !says("và 294 đại biểu khác") {
 			t.Error("hundreds of names fill the console")

@@ -22,6 +22,7 @@ func (s *Screen) refreshHeader() {
 	v := s.view
 	title := v.Title
 	long := i18n.T("agenda.title")
+
 	short := i18n.T("agenda.title")
 	if item, ok := s.currentItem(); ok {
 		count := len(slices.DeleteFunc(slices.Clone(v.Items), func(i agenda.ItemRow) bool {
@@ -30,12 +31,14 @@ func (s *Screen) refreshHeader() {
 		}))
 		title = itemTitle(item)
 		long = i18n.T("chair.item_of", item.Number, count)
+
 		short = fmt.Sprint(item.Number, "/", count)
 		if strings.Contains(item.Number, ".") { // "1.1/3" would read as a fraction
 			long = i18n.T("agenda.item", item.Number)
 			short = item.Number
 		}
 	}
+
 	s.timeChip.Set(s.timeText())
 	model := []any{title, long, v.Quorum, v.Phase, v.HiddenFromProjector, s.timeChip.NaturalWidth(), s.shell.IsTinyWidth()}
 	s.header.RebuildIfChanged(model, func() fyne.CanvasObject {
@@ -47,17 +50,21 @@ func (s *Screen) refreshHeader() {
 		} else if v.Exists && v.Phase != meeting.Draft && v.Phase != meeting.Closed {
 			items = append(items, s.attendanceChip())
 		}
+
 		if v.Exists {
 			items = append(items, widget.BarItem{s.timeChip, nil})
 		}
+
 		middle := widget.NewBarTitle(title, title)
 		if v.HiddenFromProjector {
 			middle.WithIcon(icons.Lock)
 		}
+
 		height := float32(headerHeight)
 		if s.shell.IsTinyWidth() {
 			height = widget.CompactHeight
 		}
+
 		return widget.NewHeaderBar(height, "", s.shell.Pop, middle, items...).WithLeadingItems(1)
 	})
 }
@@ -67,15 +74,18 @@ func (s *Screen) attendanceChip() widget.BarItem {
 	q := s.view.Quorum
 	icon := icons.Users
 	kind := widget.ChipPositive
+
 	labelKey := "chair.present"
 	if s.view.Phase == meeting.Published && s.view.OpeningQuorum.Present > q.Present {
 		q = s.view.OpeningQuorum
 		labelKey = "chair.present_with_chair" // who is not on the roll call yet
 	}
+
 	if !q.IsMet() {
 		icon = icons.TriangleAlert
 		kind = widget.ChipNegative
 	}
+
 	open := func() { s.links.OpenAttendance(s.meetingID) }
 	full := widget.NewIconButton(icon, i18n.T(labelKey, q.Present, q.Members), open).AsChip(kind)
 	short := widget.NewIconButton(icon, fmt.Sprint(q.Present, "/", q.Members), open).AsChip(kind)

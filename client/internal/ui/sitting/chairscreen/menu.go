@@ -16,6 +16,7 @@ func (s *Screen) openMoreActions() {
 			items = append(items, widget.MenuItem{Icon: icon, Label: label, Run: s.closingSheet(run)})
 		}
 	}
+
 	add(v.Alternative.Enabled && s.shell.IsCompact(), icons.ChevronRight, nextStepButtonLabel(v.Alternative), func() {
 		s.runStep(v.Alternative)
 	})
@@ -59,6 +60,7 @@ func (s *Screen) chairRole() (text, label string, action func()) {
 		return i18n.T("meetings.chair", v.PresidingName), i18n.T("alone.preside"),
 			func() { s.shell.ShowCommandResult(s.services.Chair.HandOverChair(s.meetingID, v.Me.Person)) }
 	}
+
 	return "", "", nil
 }
 

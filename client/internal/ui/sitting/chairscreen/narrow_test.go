@@ -21,6 +21,7 @@ func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 				t.Run(name, func(t *testing.T) {
 					i18n.SetLanguage(language)
 					defer i18n.SetLanguage(i18n.Vietnamese)
+
 					s, c := showConsole(
 						t,
 						&fakeConsoleServices{view: p.view()},
@@ -30,6 +31,7 @@ func TestNothingIsWiderThanASmallPhone(t *testing.T) {
 					if p.openPage != nil {
 						p.openPage(s)
 					}
+
 					for _, what := range uitest.HorizontalOverflows(c) {
 						t.Errorf("at %.0f %%, %s: %s", 100*scale, language, what)
 					}
@@ -50,6 +52,7 @@ func narrowScreenCases() map[string]narrowScreenCase {
 		v.HiddenFromProjector = true
 		return v
 	}
+
 	return map[string]narrowScreenCase{
 		"sitting":  {viewOfMeetingInProgress, nil},
 		"before":   {viewOfPublishedMeeting, nil},

@@ -65,6 +65,7 @@ func (s *Screen) openItem(id meeting.ItemID) {
 	}, func() fyne.CanvasObject {
 		i, _ := s.findItem(id)
 		r := newAgendaRow(i)
+
 		objects := []fyne.CanvasObject{widget.NewText(r.Title, widget.StyleHeading)}
 		if i.Restricted && i.Title != "" {
 			objects = append(objects, widget.NewWrappingRow(
@@ -72,11 +73,13 @@ func (s *Screen) openItem(id meeting.ItemID) {
 				widget.NewChip(i18n.T("state.restricted"), widget.ChipNeutral).WithIcon(icons.Lock),
 			))
 		}
+
 		for _, line := range []string{reporterText(i), r.Subtitle} {
 			if line != "" {
 				objects = append(objects, widget.NewText(line, widget.StyleSecondary))
 			}
 		}
+
 		objects = append(objects, s.itemButtons(i)...)
 		for _, d := range i.Documents {
 			objects = append(objects,
@@ -86,9 +89,11 @@ func (s *Screen) openItem(id meeting.ItemID) {
 				}),
 			)
 		}
+
 		if script := s.scriptPanel.Build(s.meetingID, i, s.shell.Refresh); script != nil {
 			objects = append(objects, script)
 		}
+
 		return pane.ActionsLayout(i18n.T("agenda.item", i.Number), s.closeTopPage, objects...)
 	})
 }
@@ -106,9 +111,11 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 	add := func(label string, kind widget.ButtonKind, icon icons.Name, do func()) {
 		out = append(out, widget.NewButton(label, kind, do).WithIcon(icon))
 	}
+
 	if !s.canRunMeeting() && v.Phase != meeting.Published {
 		return out
 	}
+
 	inSitting := v.Phase == meeting.Open
 	if inSitting && !i.IsCurrent {
 		label := i18n.T("chair.start_item", i.Number)
@@ -116,19 +123,23 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 			WithHeight(widget.ButtonHeightLarge)
 		out = slices.Insert(out, 0, fyne.CanvasObject(start))
 	}
+
 	if inSitting && i.IsCurrent {
 		label := i18n.T("chair.suspend_item")
 		add(label, widget.ButtonTinted, icons.Pause, s.itemAction(label, i, true, meeting.Suspended))
 	}
+
 	if i.State == meeting.Running || i.State == meeting.Suspended {
 		label := i18n.T("chair.end_item", i.Number)
 		add(label, widget.ButtonTinted, icons.Check, s.itemAction(label, i, i.IsCurrent, meeting.Done))
 	}
+
 	if i.State == meeting.Postponed || i.State == meeting.Withdrawn {
 		add(i18n.T("chair.hold_after_all"), widget.ButtonTinted, icons.CornerUpLeft, func() {
 			s.closePagesAndShowResult(s.services.Chair.SubmitWithUndo(s.meetingID, meeting.SetItemState{Item: i.ID, To: meeting.Waiting}))
 		})
 	}
+
 	if v.Phase != meeting.Closed && i.State != meeting.Done {
 		if i.State != meeting.Postponed {
 			add(i18n.T("chair.postpone"), widget.ButtonTinted, icons.Calendar, func() {
@@ -141,6 +152,7 @@ func (s *Screen) itemButtons(i agenda.ItemRow) []fyne.CanvasObject {
 			})
 		}
 	}
+
 	return out
 }
 
@@ -156,6 +168,7 @@ func (s *Screen) itemAction(label string, i agenda.ItemRow, leavesRunningItem bo
 	if !leavesRunningItem {
 		return do
 	}
+
 	return func() { s.confirmLeavingItem(label, do) }
 }
 
@@ -170,22 +183,27 @@ func (s *Screen) askReasonToPostponeOrWithdraw(i agenda.ItemRow, labelKey string
 			field.SetError(i18n.T("chair.reason_needed"))
 			return
 		}
+
 		if len([]rune(reason)) > meeting.MaxReason {
 			field.SetError(i18n.Refusal("too_long"))
 			return
 		}
+
 		if err := s.services.Chair.SubmitWithUndo(s.meetingID, meeting.SetItemState{Item: i.ID, To: to, Reason: reason}); err != nil {
 			field.SetError(i18n.ErrorMessage(err))
 			return
 		}
+
 		typed.Discard()
 		s.closePagesAndShowResult(nil)
 	}
+
 	field.OnSubmitted = func(string) { submit() }
 	foot := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() {
 		typed.Discard()
 		s.closeTopPage()
 	}), widget.NewButton(labelKey, widget.ButtonFilled, submit))
+
 	objects := []fyne.CanvasObject{
 		widget.NewText(i18n.T("agenda.item", i.Number)+". "+itemTitle(i), widget.StyleHeading),
 		widget.NewText(i18n.T("chair.drop_help"), widget.StyleSecondary),
@@ -194,6 +212,7 @@ func (s *Screen) askReasonToPostponeOrWithdraw(i agenda.ItemRow, labelKey string
 	if waiting := s.waitingPeopleText(); waiting != "" && s.includesRunningItem(i) { // this form already asks, so no dialog follows
 		objects = slices.Insert(objects, 1, fyne.CanvasObject(widget.NewBanner(widget.BannerNotice, waiting, "", nil)))
 	}
+
 	page := pane.FormLayout(labelKey, s.closeTopPage, foot, objects...)
 	s.pageStack.Push(pane.Page{Object: page, InitialFocus: field.Focusable()})
 }
@@ -214,6 +233,7 @@ func (s *Screen) buildActingSecretaryList() fyne.CanvasObject {
 		objects = append(objects, widget.Divider(), widget.NewWrappingRow(theme.Gap,
 			widget.NewText(i18n.JoinWithDots(p.Name, p.Position), widget.StyleBody), choice))
 	}
+
 	return widget.NewPanel(widget.Column(10, objects...))
 }
 
@@ -227,17 +247,20 @@ func (s *Screen) confirmEndSitting() {
 		}, func() { s.openItem(item.ID) })
 		return
 	}
+
 	ask := widget.Confirmation{
 		Title:    i18n.T("chair.end_sitting_ask"),
 		HelpText: i18n.T("chair.end_sitting_help"),
 		YesLabel: i18n.T("chair.end_sitting"),
 		NoLabel:  i18n.T("common.cancel"),
 	}
+
 	item, _ := s.currentItem()
 	isSettled := s.view.IsItemSettled
 	if isSettled { // an unfinished item would be resumed in the next sitting
 		ask.HelpText = i18n.T("chair.end_sitting_and_item", item.Number)
 	}
+
 	s.shell.Confirm(s.withWaitingPeople(ask), func() {
 		var err error
 		if isSettled {
@@ -275,6 +298,7 @@ func (s *Screen) pickNewChair() {
 		if at < 0 {
 			return
 		}
+
 		s.shell.Confirm(
 			widget.Confirmation{
 				Title:    i18n.T("chair.hand_over_ask", s.view.ChairCandidates[at].Name),
@@ -303,6 +327,7 @@ func (s *Screen) pickPerson(title string, reporter meeting.PersonID, people func
 			}
 			objects = append(objects, widget.NewCard(data, func() { onPicked(p.ID) }))
 		}
+
 		return pane.FormLayout(title, s.closeTopPage, nil, objects...)
 	})
 }

@@ -54,11 +54,13 @@ func newPanel(s *Screen) *panel {
 		summaryClock: widget.NewText("", widget.StyleStrong),
 		progress:     widget.NewProgressBar(),
 	}
+
 	p.scroll = widget.NewScroll(widget.WithPadding(panelPadding, panelPadding, p.side.Object()))
 	p.side.ParentScroll = func() *widget.Scroll { return p.scroll }
 	for i := range p.callButtons {
 		p.callButtons[i] = newStepButton(s, widget.ButtonPlain)
 	}
+
 	return p
 }
 
@@ -68,14 +70,17 @@ func (p *panel) refresh() {
 	queue := s.floor.View()
 	caption, name := p.activity()
 	rows, _ := s.rows()
+
 	shown, hidden := p.side, p.inSheet
 	if !s.hasSidePanel() {
 		shown, hidden = hidden, shown
 		p.refreshSummary(caption, name)
 	}
+
 	if hidden.RebuildIfChanged(nil, func() fyne.CanvasObject { return nil }) {
 		s.hideSheet() // the window has been turned
 	}
+
 	model := []any{
 		caption,
 		name,
@@ -124,10 +129,12 @@ func (p *panel) activity() (caption, name string) {
 func (p *panel) refreshClock() {
 	vote := p.screen.voteStatus()
 	speaker := p.speaker()
+
 	label := p.clock
 	if !p.screen.hasSidePanel() {
 		label = p.summaryClock
 	}
+
 	show := func(now time.Time) { p.showTime(vote, speaker, now) }
 	if origin := cmp.Or(speaker.Since, vote.ClosesAt); origin.IsZero() {
 		show(clock.Now())
@@ -140,12 +147,14 @@ func (p *panel) showTime(vote voteview.Status, speaker speakers.Speaker, now tim
 	text := ""
 	fraction := vote.Turnout
 	color := theme.AccentColor
+
 	if speaker.ID != "" {
 		text, _ = display.SpeakerTime(speaker.SpeechClock, now)
 		fraction = 0
 	} else if !vote.ClosesAt.IsZero() {
 		text = i18n.FormatDuration(vote.ClosesAt.Sub(now))
 	}
+
 	if speaker.HasTimeLimit() {
 		fraction = float32(speaker.Elapsed(now)) / float32(speaker.Limit)
 		if speaker.Remaining(now) < 0 {
@@ -154,6 +163,7 @@ func (p *panel) showTime(vote voteview.Status, speaker speakers.Speaker, now tim
 	} else if fraction == 0 {
 		color = ""
 	}
+
 	p.clock.SetText(text)
 	p.summaryClock.SetText(text)
 	p.progress.Set(fraction, color)
@@ -166,10 +176,12 @@ func (p *panel) refreshSummary(caption, name string) {
 	if stage := s.view.Stage; (stage == chair.StageVote || stage == chair.StageConclusion) && p.speaker().ID == "" {
 		line = cmp.Or(s.voteStatus().Text, line)
 	}
+
 	waiting := s.view.Waiting
 	waiting.Meeting = s.meetingID
 	waiting.DraftConclusions = len(s.view.DraftConclusions) // also outside a sitting
 	entries := WaitingEntries(waiting, len(s.announcements))
+
 	p.summary.RebuildIfChanged([]any{line, len(p.clock.Text()), entries, s.windowSize()}, func() fyne.CanvasObject {
 		open := NewWaitingBar(entries, p.openSheet)
 		if open == nil {
@@ -178,6 +190,7 @@ func (p *panel) refreshSummary(caption, name string) {
 		if s.windowSize().Height < theme.Scaled(minHeightForSummaryLine) || s.shell.IsTinyWidth() {
 			return open
 		}
+
 		return widget.WithPadding(8, 4, widget.Column(
 			4,
 			widget.Row(8, 0, widget.NewText(line, widget.Style{MaxLines: 1}), p.summaryClock),
@@ -194,11 +207,13 @@ func (p *panel) build() fyne.CanvasObject {
 	s := p.screen
 	cards := widget.Column(panelPadding, p.arrangeRows()...)
 	width := theme.Scaled(panelWidth() - 2*panelPadding)
+
 	height := s.windowSize().Height - theme.Scaled(headerHeight+2*panelPadding+1) - s.footer.height()
 	if !s.hasSidePanel() {
 		width = widget.NewSheet(widget.Column(0)).ContentWidth(s.windowSize())
 		height = min(height, theme.Scaled(sheetHeight))
 	}
+
 	for count := min(len(s.floor.View().Queue), maxQueueRows); ; count-- {
 		top := widget.Column(panelPadding, p.buildActivity(), p.buildQueue(count))
 		free := height - widget.HeightFor(top, width) - widget.HeightFor(cards, width)
@@ -218,6 +233,7 @@ func (p *panel) arrangeRows() (cards []fyne.CanvasObject) {
 			p.rowOrder = append([]icons.Name{row.Badge.Icon}, p.rowOrder...)
 		}
 	}
+
 	var order []icons.Name
 	for _, icon := range p.rowOrder {
 		if i := slices.IndexFunc(rows, func(row widget.CardData) bool { return row.Badge.Icon == icon }); i >= 0 {
@@ -225,6 +241,7 @@ func (p *panel) arrangeRows() (cards []fyne.CanvasObject) {
 			cards = append(cards, widget.NewCard(rows[i], actions[i]))
 		}
 	}
+
 	p.rowOrder = order
 	return cards
 }
@@ -241,6 +258,7 @@ func (p *panel) buildQueue(count int) fyne.CanvasObject {
 	s := p.screen
 	v := p.screen.floor.View()
 	heading := widget.CardData{Title: i18n.T("floor.waiting", v.QueueLength), Compact: true, ShowChevron: true}
+
 	rows := []fyne.CanvasObject{widget.NewCard(heading, s.closingSheet(s.openQueue))}
 	for i, w := range v.Queue[:count] {
 		const maxDetailRunes = 22 // one line beside the button
@@ -248,20 +266,25 @@ func (p *panel) buildQueue(count int) fyne.CanvasObject {
 		if w.Kind != floor.NewPoint {
 			detail = i18n.T("floor.kind." + string(w.Kind))
 		}
+
 		data := widget.CardData{
 			Badge:    widget.Badge{Text: i18n.FormatNumber(i + 1)},
 			Title:    w.Name,
 			Subtitle: display.Truncate(detail, maxDetailRunes),
 			Compact:  true,
 		}
+
 		row := widget.Row(0, 0, widget.NewCard(data, s.closingSheet(func() { s.floor.OpenWaitingSpeaker(w.ID, w.Kind) })))
 		call := chair.Step{Kind: chair.StepCallSpeaker, Item: v.Item, Person: w.ID, Enabled: w.ID != v.Speaker.ID}
 		p.callButtons[i].set(call, i18n.T("chair.call_short"))
+
 		if !call.Is(s.view.NextStep) || !s.hasSidePanel() {
 			row.Add(p.callButtons[i].button)
 		}
+
 		rows = append(rows, row)
 	}
+
 	queue := widget.NewTightPanel(widget.Column(0, rows...))
 	queue.Hidden = !v.CanGiveFloor
 	return queue

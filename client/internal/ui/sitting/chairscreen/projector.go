@@ -57,14 +57,17 @@ func (s *Screen) pickProjectorMode() {
 				c.show == meeting.ProjectorConclusion && s.currentConclusion().Revision == 0 {
 				continue
 			}
+
 			data := widget.CardData{Badge: widget.Badge{Icon: c.icon}, Title: i18n.T(c.key)}
 			if c.show == s.view.ProjectorMode {
 				data.Badge.Icon = icons.Check
 			}
+
 			objects = append(objects, widget.NewCard(data, func() {
 				s.closePagesAndShowResult(s.submit(meeting.SetProjectorView{Show: c.show}))
 			}))
 		}
+
 		return pane.FormLayout(
 			i18n.T("chair.wall_choose"),
 			s.closeTopPage,
@@ -85,6 +88,7 @@ func (s *Screen) pickBreakLength() {
 	if prolong {
 		title = i18n.T("chair.prolong")
 	}
+
 	s.pushPage(func() (any, bool) {
 		return s.view.Now.Truncate(time.Minute), s.view.CanExtendBreak == prolong && (prolong || s.view.CanStartBreak)
 	}, func() fyne.CanvasObject {
@@ -94,6 +98,7 @@ func (s *Screen) pickBreakLength() {
 				s.closePagesAndShowResult(s.services.Chair.SubmitForSitting(s.meetingID, meeting.PauseSitting{Until: until}))
 			}))
 		}
+
 		for _, n := range breakLengthsInMinutes {
 			until := roundedBreakEndTime(s.view.Now, n)
 			length := i18n.T("chair.pause_minutes", n, datefmt.Time(until.Local()))
@@ -102,9 +107,11 @@ func (s *Screen) pickBreakLength() {
 			}
 			offer(icons.Clock, length, until)
 		}
+
 		if !prolong {
 			offer(icons.Pause, i18n.T("chair.pause_open"), time.Time{})
 		}
+
 		return pane.FormLayout(title, s.closeTopPage, nil, objects...)
 	})
 }

@@ -50,6 +50,7 @@ func (c *floorSection) QuestionBeingAnswered() (origin, text string) {
 		if !slices.Contains(askers, q.Asker.Name) {
 			askers = append(askers, q.Asker.Name)
 		}
+
 		origin, text = questionOrigin(q), q.Text
 		texts = append(texts, q.Asker.Name+": "+questionPreviewText(q.Text))
 		if len(texts) > 1 {
@@ -57,6 +58,7 @@ func (c *floorSection) QuestionBeingAnswered() (origin, text string) {
 			text = strings.Join(texts, "\n")
 		}
 	}
+
 	return origin, text
 }
 
@@ -65,6 +67,7 @@ func (c *floorSection) buildQuestions() fyne.CanvasObject {
 	if len(c.questionsView.Rows) == 0 || !c.view.CanGiveFloor {
 		return nil
 	}
+
 	out := []fyne.CanvasObject{
 		widget.NewText(i18n.T("question.waiting", len(c.questionsView.Rows)), widget.StyleStrong.Colored(theme.SecondaryTextColor)),
 	}
@@ -80,6 +83,7 @@ func (c *floorSection) buildQuestions() fyne.CanvasObject {
 		}
 		out = append(out, widget.NewCard(data, func() { c.openQuestion(q.ID) }))
 	}
+
 	return widget.NewPanel(widget.Column(theme.Gap, out...))
 }
 
@@ -92,12 +96,14 @@ func (c *floorSection) openQuestion(id floor.QuestionID) {
 		}
 		return c.questionsView.Rows[at], true
 	}
+
 	c.pushPage(func() (any, bool) { return find() }, func() fyne.CanvasObject {
 		q, _ := find()
 		objects := []fyne.CanvasObject{
 			widget.NewText(questionOrigin(q), widget.StyleSecondary),
 			widget.NewText(q.Text, widget.StyleCardTitle),
 		}
+
 		settle := widget.ButtonTinted
 		if q.BeingAnswered {
 			settle = widget.ButtonFilled
@@ -112,15 +118,18 @@ func (c *floorSection) openQuestion(id floor.QuestionID) {
 					WithIcon(icons.Hand),
 			)
 		}
+
 		if q.OtherItem == "" {
 			objects = append(objects, widget.NewButton(i18n.T("question.settle"), settle, func() {
 				c.closePagesAndShowResult(c.submit(meeting.MarkQuestionAnswered{Item: c.view.Item, Question: id}))
 			}).WithIcon(icons.Check))
 		}
+
 		objects = append(objects,
 			widget.NewButton(i18n.T("floor.drop"), widget.ButtonTinted, func() {
 				c.closePagesAndShowResult(c.submit(meeting.WithdrawQuestion{Item: c.view.Item, Question: id}))
 			}).WithIcon(icons.X))
+
 		return pane.ActionsLayout(i18n.T("question.title"), c.closeTopPage, objects...)
 	})
 }

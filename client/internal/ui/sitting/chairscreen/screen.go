@@ -71,10 +71,12 @@ func New(sh *shell.Shell, services Services, links Links, meetingID string) *Scr
 		placeholder: pane.NewComponent(),
 		timeChip:    widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock),
 	}
+
 	s.panel, s.footer = newPanel(s), newFooter(s)
 	s.floor.Attach(s.pageStack)
 	s.votes.Attach(s.pageStack)
 	s.scriptPanel.Attach(s.pageStack)
+
 	return s
 }
 
@@ -86,12 +88,14 @@ func (s *Screen) Refresh() bool {
 	s.announceIfCounted()
 	s.floor.Refresh()
 	s.votes.Refresh()
+
 	if s.refreshClosingDialog != nil {
 		s.refreshClosingDialog()
 	}
 	if before.CurrentItem != s.view.CurrentItem || before.Stage != s.view.Stage {
 		s.panel.scroll.Reset()
 	}
+
 	s.refreshHeader()
 	s.footer.refresh()
 	s.panel.refresh()
@@ -99,9 +103,11 @@ func (s *Screen) Refresh() bool {
 	s.placeholder.RebuildIfChanged([]any{title, help}, func() fyne.CanvasObject {
 		return widget.EmptyState(icon, title, help, s.officialTabButton())
 	})
+
 	if s.view.Status.ConnState == session.ConnLive || s.shell.IsBallotOpen() { // the ballot has its own notice
 		s.shell.HideToastWithText(i18n.T("chair.offline"))
 	}
+
 	s.showMessages(before)
 	return !s.view.Exists || s.view.IsChair
 }
@@ -169,6 +175,7 @@ func (s *Screen) showMessages(before chair.ConsoleView) {
 	if s.view.CurrentItem != before.CurrentItem {
 		s.undoOfferedIn = ""
 	}
+
 	switch v := s.view; {
 	case v.SecretaryActingWithoutConsent.ID != "" && before.SecretaryActingWithoutConsent.ID == "":
 		s.shell.ShowToast(i18n.T("chair.covered_by", v.SecretaryActingWithoutConsent.Name))

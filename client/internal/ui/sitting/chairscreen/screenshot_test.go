@@ -30,16 +30,19 @@ func showConsole(t *testing.T, r *fakeConsoleServices, o theme.Options, size fyn
 	if r.view.CurrentItem == "" {
 		f.ReaderView = reader.View{}
 	}
+
 	h := screentest.New(t, f, options, size)
 	s := New(h.Shell, fakeServices(r), Links{
 		OpenAttendance: func(string) { r.record("roll call") },
 		OpenConclusion: func(_ string, item meeting.ItemID) { r.record("conclusion %s", item) },
 		OpenDocument:   func(_ string, d agenda.DocumentRow) { r.record("document %s", d.ID) },
 	}, "m")
+
 	area := screentest.ScreensOf[*readerscreen.Area](h)
 	area.NewConsole = func(string) readerscreen.Console { return s }
 	area.OpenConsole("m")
 	r.harness = h
+
 	return s, h.Window.Canvas()
 }
 
@@ -49,6 +52,7 @@ func runNextStep(s *Screen) { s.runStep(s.view.NextStep) }
 func TestScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	tablet := fyne.NewSize(1280, 800)
+
 	upright := fyne.NewSize(800, 1280)
 	phone := fyne.NewSize(360, 640)
 	light := theme.Options{Mode: theme.Light}

@@ -21,6 +21,7 @@ func TestPanelExplainsHiddenProjectorContent(t *testing.T) {
 	v := viewOfMeetingInProgress()
 	v.Items[1].Restricted = true
 	v.HiddenFromProjector = true
+
 	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		s.pickProjectorMode()
 		what := i18n.T("agenda.presenting_what", "Tờ trình 12/TTr-STC", 4, 27)
@@ -38,6 +39,7 @@ func TestPendingStepIsNotRepeated(t *testing.T) {
 	v := viewOfMeetingInProgress()
 	v.NextStep.AwaitingServerAnswer = true
 	v.NextStep.Enabled = false
+
 	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, _ *Screen, c fyne.Canvas) {
 		pressButton(t, c, i18n.T("chair.under_way"))
 		if len(r.recordedCommands) > 0 {
@@ -53,6 +55,7 @@ func TestChairPresentsAndWritesInTheConsole(t *testing.T) {
 		f.ReaderView.UserPresentedInCurrentItem = true
 		f.ReaderView.CanReturnAllToPresenter = true
 		s.shell.Update()
+
 		for _, key := range []string{"presenter.take_back", "presenter.bring_back"} {
 			f.RecordedCommands = nil
 			pressButton(t, c, i18n.T("reader.presenting"))
@@ -61,6 +64,7 @@ func TestChairPresentsAndWritesInTheConsole(t *testing.T) {
 				t.Errorf("%s: %q", key, f.RecordedCommands)
 			}
 		}
+
 		pressButton(t, c, i18n.T("reader.pen"))
 		if !hasExactText(c, i18n.T("ink.undo")) || !hasExactText(c, i18n.T("chair.next_item", 3)) {
 			t.Error("the pen's tools and the big button are not shown together")

@@ -84,6 +84,7 @@ func (s *Screen) confirmClosingVote(q widget.Confirmation, st chair.Step) {
 			dialog.Refresh()
 		}
 	}
+
 	button := func(label string, kind widget.ButtonKind, announces bool) fyne.CanvasObject {
 		b := widget.NewButton("", kind, func() {
 			dialog.Hide()
@@ -96,6 +97,7 @@ func (s *Screen) confirmClosingVote(q widget.Confirmation, st chair.Step) {
 		b.SetLabel(label)
 		return b
 	}
+
 	dialog.WithFooter(widget.NewButton(q.NoLabel, widget.ButtonPlain, dialog.Hide), button(q.YesLabel, widget.ButtonTinted, false),
 		button(i18n.T("vote.chair.close_and_announce"), widget.ButtonFilled, true))
 	dialog.ShowOn(s.shell.Window.Canvas())
@@ -121,6 +123,7 @@ func noQuorumConfirmation(q rollcall.Quorum) widget.Confirmation {
 	if q.RuleCitation != "" {
 		rule = i18n.T("attendance.rule", q.RuleCitation)
 	}
+
 	return widget.Confirmation{
 		Title:    i18n.T("attendance.few", q.Present, q.Members),
 		HelpText: i18n.T("attendance.needed", q.Needed) + ". " + rule + ".",
@@ -148,9 +151,11 @@ func nextStepButtonLabel(step chair.Step) string {
 	if step.AwaitingServerAnswer {
 		return i18n.T("chair.under_way")
 	}
+
 	args := make([]any, len(step.LabelArgs))
 	for i, a := range step.LabelArgs {
 		args[i] = a
 	}
+
 	return i18n.T(step.LabelTranslationKey, args...)
 }

@@ -25,16 +25,19 @@ func TestOnlyCloseMeetingIsOfferedAfterLastItem(t *testing.T) {
 		NeedsConfirmation:   true,
 		Enabled:             true,
 	}
+
 	runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, s *Screen, c fyne.Canvas) {
 		if !hasExactText(c, i18n.T("chair.all_done")) || hasExactText(c, i18n.T("chair.between_items")) {
 			t.Error("the console asks for another item")
 		}
+
 		r.view.NextStep = chair.Step{
 			Kind:                chair.StepStartItem,
 			LabelTranslationKey: "chair.start_item",
 			LabelArgs:           []string{"3"},
 			Enabled:             true,
 		}
+
 		s.shell.Update()
 		if !hasExactText(c, i18n.T("chair.between_items")) {
 			t.Error("the console calls the meeting done")

@@ -37,6 +37,7 @@ func busySitting() *fakeConsoleServices {
 		scripts:       map[meeting.ItemID]string{"i2": "Mời Sở Tài chính trình bày trong 10 phút."},
 		announcements: []requests.Announcement{{ID: "n", SenderName: "Đặng Thị Hòa", Text: "Khách đã đến.", Private: true}},
 	}
+
 	v := &r.view
 	v.Items[1].Title = longTitle
 	v.Waiting = screentest.SampleWaiting()
@@ -46,6 +47,7 @@ func busySitting() *fakeConsoleServices {
 	v.Waiting.Guests = 4
 	v.Alternative = v.NextStep
 	v.NextStep = chair.Step{Kind: chair.StepCallSpeaker, LabelTranslationKey: "floor.invite_short", Item: "i2", Person: "0", Enabled: true}
+
 	r.floor = speakers.SpeakerQueueView{Item: "i2", QueueLength: 20, CanGiveFloor: true, CanAddSpeakers: true, Speaker: speakers.Speaker{
 		PersonRow:   device.PersonRow{ID: "khoat", Name: "Lê Bá Khoát"},
 		SpeechClock: screentest.SpeechWith(200 * time.Second),
@@ -58,6 +60,7 @@ func busySitting() *fakeConsoleServices {
 		}
 		r.floor.Queue = append(r.floor.Queue, speakers.WaitingSpeaker{PersonRow: who, Kind: floor.NewPoint})
 	}
+
 	r.questions.Rows = []speakers.QuestionRow{{ID: "q", Text: "Vì sao giải ngân chậm?"}}
 	r.votes = votes.VoteListView{CurrentItem: "i2", Votes: []votes.VoteRow{{
 		VoteRef:     agenda.VoteRef{Meeting: "m", Item: "i2", Vote: "v1"},
@@ -68,6 +71,7 @@ func busySitting() *fakeConsoleServices {
 		VoterCount:  19,
 		NotYetVoted: []votes.VoterRow{{Name: "An", ConnectionKnown: true}},
 	}}}
+
 	return r
 }
 
@@ -84,6 +88,7 @@ func TestWhateverWaitsIsVisibleWithoutScrolling(t *testing.T) {
 				screentest.AssertWaitingIsVisible(t, c)
 				test.Tap(findAll[*WaitingBar](c)[0])
 			}
+
 			for _, text := range []string{"Lê Bá Khoát", "3:20", i18n.T("floor.waiting", 20), "Ngọc Ánh", i18n.T("chair.draft_of", "1"),
 				i18n.T("question.waiting", 3), i18n.T("chair.wishes", 2), i18n.T("waiting.guests", 4), i18n.T("waiting.notices", 1),
 				i18n.T("vote.turnout", 12, 19), i18n.T("script.title")} {
@@ -91,6 +96,7 @@ func TestWhateverWaitsIsVisibleWithoutScrolling(t *testing.T) {
 					t.Errorf("%q is not in view", text)
 				}
 			}
+
 			s.closingSheet(func() { s.openItem("i3") })()
 			screentest.AssertWaitingIsVisible(t, c)
 		})
@@ -131,6 +137,7 @@ func TestLiveUpdatesLeaveThePageAndTheBigButtonInPlace(t *testing.T) {
 					fyne.CurrentApp().Driver().AbsolutePositionForObject(big),
 				}
 			}
+
 			s.shell.Update() // the first draw has chosen the zoom
 			before := layout()
 			controls := findAll[fyne.Widget](c)
@@ -139,6 +146,7 @@ func TestLiveUpdatesLeaveThePageAndTheBigButtonInPlace(t *testing.T) {
 			if !isTextInView(c, "3:19") || !slices.Equal(controls, findAll[fyne.Widget](c)) {
 				t.Error("the clock is not updated in place")
 			}
+
 			r.view = viewOfMeetingInProgress()
 			r.floor = speakers.SpeakerQueueView{}
 			r.announcements = nil
@@ -158,6 +166,7 @@ func TestKeyboardCallsOnlyTheSpeakerWhoWasShown(t *testing.T) {
 		for n := 0; n < 40 && !s.footer.next.button.HasFocus; n++ {
 			c.FocusNext()
 		}
+
 		enter := func() { c.Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn}) }
 		time.Sleep(widget.DoubleTapGuardDelay)
 		enter()
@@ -237,6 +246,7 @@ func TestAttendanceIsGreenWithAQuorum(t *testing.T) {
 	r.view.Quorum.Members = 19
 	r.view.Quorum.Needed = 13
 	_, c := showConsole(t, r, theme.Options{}, screentest.TabletSize)
+
 	want := widget.NewChip(i18n.T("chair.present", 13, 19), widget.ChipPositive).WithIcon(icons.Users)
 	if !slices.ContainsFunc(findAll[*widget.Chip](c), want.HasSameAppearance) {
 		t.Error("there is no green chip")
@@ -270,10 +280,12 @@ func TestArrivalsMoveNoRow(t *testing.T) {
 			r.view.Waiting.Questions = 0
 			r.view.Waiting.Guests = 0
 			r.view.PresenterRequests = nil
+
 			s, c := showConsole(t, r, theme.Options{}, size)
 			if !s.hasSidePanel() {
 				s.panel.openSheet()
 			}
+
 			rows := func() (out []string) {
 				for _, card := range findAll[*widget.Card](c) {
 					out = append(out, fmt.Sprintf("%s %.0f",
@@ -281,10 +293,12 @@ func TestArrivalsMoveNoRow(t *testing.T) {
 				}
 				return out
 			}
+
 			before := rows()
 			r.floor.Queue = queue[:2]
 			r.view.Waiting.Questions = 1
 			s.shell.Update()
+
 			after := rows()
 			if len(after) != len(before)+2 || slices.ContainsFunc(before, func(row string) bool { return !slices.Contains(after, row) }) {
 				t.Errorf("the rows change from %q to %q", before, after)
@@ -297,6 +311,7 @@ func TestConsoleShowsTheQuestionThatIsBeingAnswered(t *testing.T) {
 	r := busySitting()
 	r.questions.Rows[0].BeingAnswered = true
 	r.questions.Rows[0].Text = "Bao giờ hoàn thành?"
+
 	s, _ := showConsole(t, r, theme.Options{Mode: theme.Light}, screentest.TabletSize)
 	if _, title, _ := s.placeholderContent(); title != r.questions.Rows[0].Text {
 		t.Errorf("the page area says %q", title)
@@ -314,6 +329,7 @@ func TestConsoleShowsAllQuestionsThatAreAnsweredTogether(t *testing.T) {
 	second.ID = "second"
 	second.Text = "Ở đâu?"
 	r.questions.Rows = append(r.questions.Rows, second)
+
 	s, _ := showConsole(t, r, theme.Options{Mode: theme.Light}, screentest.TabletSize)
 	if _, title, _ := s.placeholderContent(); !strings.Contains(title, "Bao giờ?") || !strings.Contains(title, "Ở đâu?") {
 		t.Errorf("the page area says %q", title)

@@ -28,24 +28,29 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 			actions = append(actions, s.closingSheet(action))
 		}
 	}
+
 	v := s.view
 	w := s.view.Waiting
 	vote := s.voteStatus()
 	add(len(v.DraftConclusions) > 0, true, icons.FilePenLine, s.draftsLabel(), s.openDraftConclusions)
 	add(w.Questions > 0, true, icons.MessageSquareText, i18n.T("question.waiting", w.Questions), s.openQuestions)
+
 	if _, text := s.floor.QuestionBeingAnswered(); text != "" && w.Questions > 0 && v.Presenting.DocumentTitle != "" {
 		const maxRunes = 80 // about three lines; without a document, the page area shows all of it
 		rows[len(rows)-1].Subtitle = display.Truncate(strings.Join(strings.Fields(text), " "), maxRunes)
 	}
+
 	if item, ok := s.findItem(w.QuestionItem); ok && v.Phase == meeting.Open && item.State == meeting.Done {
 		id, hint := s.itemForWaitingQuestions(item)
 		add(true, true, icons.MessageSquareText, i18n.T("question.waiting", w.QuestionsElsewhere), func() { s.openItem(id) })
 		rows[len(rows)-1].Subtitle = hint
 	}
+
 	if item, ok := s.findItem(w.CountedItem); ok && !item.IsCurrent {
 		key := map[bool]string{false: "chair.counting_item", true: "chair.counted_item"}[w.IsTallied]
 		add(true, w.IsTallied, icons.Vote, i18n.T(key, item.Number), func() { s.openItem(item.ID) })
 	}
+
 	add(len(v.PresenterRequests) > 0, true, icons.Presentation, i18n.T("chair.wishes", len(v.PresenterRequests)), s.openPresenterRequests)
 	add(w.Guests > 0, true, icons.LogIn, i18n.T("waiting.guests", w.Guests), s.openGuests)
 	add(len(s.announcements) > 0, true, icons.Bell, i18n.T("waiting.notices", len(s.announcements)), s.openAnnouncement)
@@ -53,6 +58,7 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 		s.votes.OpenVotePage(s.voteStatus().Announced)
 	})
 	add(vote.Text != "", vote.HasObstacle, icons.Vote, vote.Text, func() { s.votes.OpenVotePage(s.voteStatus().Vote) })
+
 	if vote.Text != "" &&
 		(vote.HasObstacle ||
 			v.NextStep.FollowsVoteQuestion() ||
@@ -64,9 +70,11 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 		row.ShowChevron = false // the chair reads it aloud, so it is not clamped
 		row.Subtitle = vote.Figures
 	}
+
 	if vote.Text != "" && !vote.HasObstacle && v.NextStep.Kind == chair.StepEnterTally {
 		rows[len(rows)-1].Subtitle = i18n.T("vote.chair.awaits_tally")
 	}
+
 	add(vote.HasVacantSeats, true, icons.RefreshCw, i18n.T("vote.chair.next_round"), func() {
 		s.votes.OpenVotePage(cmp.Or(s.voteStatus().Announced, s.voteStatus().Vote))
 	})
@@ -76,6 +84,7 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 		s.scriptPanel.OpenWholeText(s.meetingID, item)
 	})
 	text, label, action := s.chairRole()
+
 	add(action != nil, v.SecretaryActingWithoutConsent.ID != "", icons.UserCheck, text, func() {
 		s.shell.Confirm(widget.Confirmation{
 			Title:    label + "?",
@@ -84,6 +93,7 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 			NoLabel:  i18n.T("common.close"),
 		}, action)
 	})
+
 	return rows, actions
 }
 
@@ -113,10 +123,12 @@ func (s *Screen) openDraftConclusions() {
 			Run:   func() { s.links.OpenConclusion(s.meetingID, id) },
 		})
 	}
+
 	if len(items) == 1 {
 		items[0].Run()
 		return
 	}
+
 	widget.ShowMenu(s.shell.Window.Canvas(), items...)
 }
 
@@ -153,6 +165,7 @@ func (s *Screen) openAnnouncement() {
 	if len(s.announcements) == 0 {
 		return
 	}
+
 	n := s.announcements[0]
 	s.shell.Confirm(widget.Confirmation{
 		Title:    i18n.T("announcement.heading"),
@@ -171,6 +184,7 @@ func (s *Screen) waitingPeopleText() string {
 	if !w.HasPeople() {
 		return ""
 	}
+
 	lines := []string{i18n.T("waiting.in_item", w.ItemNumber)}
 	w.Questions -= w.QuestionsElsewhere
 	for _, e := range WaitingEntries(w, 0) {
@@ -178,6 +192,7 @@ func (s *Screen) waitingPeopleText() string {
 			lines = append(lines, e.Label())
 		}
 	}
+
 	return i18n.Join("\n", lines...)
 }
 

@@ -57,6 +57,7 @@ func TestEveryWayOfLeavingAnItemAsksOnce(t *testing.T) {
 				Enabled:             true,
 			}
 		}
+
 		t.Run(c.command, func(t *testing.T) {
 			runWithConsole(t, v, func(t *testing.T, r *fakeConsoleServices, _ *Screen, on fyne.Canvas) {
 				if c.card != "" {
@@ -65,13 +66,16 @@ func TestEveryWayOfLeavingAnItemAsksOnce(t *testing.T) {
 				if c.menu != "" {
 					pressButton(t, on, c.menu)
 				}
+
 				pressButton(t, on, c.button)
 				if len(r.recordedCommands) > 0 || !showsTextContaining(on, i18n.T("waiting.in_item", 2)) {
 					t.Fatalf("the chair was not told who waits; commands: %q", r.recordedCommands)
 				}
+
 				for _, field := range findAll[*input.TextField](on) {
 					field.SetText("hết giờ")
 				}
+
 				pressButton(t, on, c.button)
 				if !slices.Equal(r.recordedCommands, []string{c.command}) {
 					t.Errorf("commands after one confirmation: %q", r.recordedCommands)
@@ -93,6 +97,7 @@ func TestScriptIsWrittenOnTheItemPageAndShownWhileTheItemRuns(t *testing.T) {
 		if fields := findAll[*input.TextField](c); len(fields) != 1 || fields[0].Text() != script {
 			t.Fatal("the text is lost after a refusal")
 		}
+
 		r.err = nil
 		pressButton(t, c, i18n.T("common.save"))
 		s.shell.GoBack()
@@ -114,12 +119,14 @@ func TestQuestionStillWaitsWhenNoItemRuns(t *testing.T) {
 			t.Error("the chair is not told of the question")
 		}
 	})
+
 	v.NextStep = chair.Step{
 		Kind:                chair.StepStartItem,
 		LabelTranslationKey: "chair.start_item",
 		LabelArgs:           []string{"3"},
 		Item:                v.Items[2].ID,
 	}
+
 	runWithConsole(t, v, func(t *testing.T, _ *fakeConsoleServices, _ *Screen, on fyne.Canvas) {
 		if !showsTextContaining(on, i18n.T("chair.start_for_questions", v.Items[2].Number)) {
 			t.Error("the chair is sent back to a finished item")
@@ -131,6 +138,7 @@ func TestChairIsLedBackToACountedVote(t *testing.T) {
 	v := viewOfMeetingInProgress()
 	v.Waiting = agenda.WaitingForChair{Meeting: "m", CountedItem: v.Items[0].ID, IsTallied: true}
 	v.Items[0].State = meeting.Suspended
+
 	runWithConsole(t, v, func(t *testing.T, f *fakeConsoleServices, s *Screen, on fyne.Canvas) {
 		if !showsTextContaining(on, i18n.T("chair.counted_item", v.Items[0].Number)) {
 			t.Error("the chair is not told of the counts")
@@ -147,6 +155,7 @@ func TestEndingTheSittingEndsADecidedItem(t *testing.T) {
 	v := viewOfMeetingInProgress()
 	v.IsItemSettled = true
 	v.Waiting = agenda.WaitingForChair{Meeting: "m"}
+
 	runWithConsole(t, v, func(t *testing.T, f *fakeConsoleServices, s *Screen, on fyne.Canvas) {
 		s.confirmEndSitting()
 		pressButton(t, on, i18n.T("chair.end_sitting"))

@@ -52,11 +52,13 @@ func WaitingEntries(w agenda.WaitingForChair, announcements int) (out []WaitingE
 	if w.Meeting == "" {
 		return nil
 	}
+
 	add := func(kind WaitingKind, icon icons.Name, key, count string) {
 		if count != "0" {
 			out = append(out, WaitingEntry{kind, icon, [...]string{i18n.T(key, count), i18n.T(key, count), count}})
 		}
 	}
+
 	add(RequestsToSpeak, icons.Hand, "waiting.hands", strconv.Itoa(w.RequestsToSpeak))
 	if w.PointsOfOrder > 0 {
 		out[0].labels[withNames] = i18n.JoinWithDots(out[0].Label(), i18n.T("waiting.order", w.NextSpeaker))
@@ -64,14 +66,17 @@ func WaitingEntries(w agenda.WaitingForChair, announcements int) (out []WaitingE
 	} else if w.RequestsToSpeak > 0 {
 		out[0].labels[withNames] = i18n.JoinWithDots(out[0].Label(), w.NextSpeaker)
 	}
+
 	add(Questions, icons.MessageSquareText, "waiting.questions", strconv.Itoa(w.Questions))
 	add(PresenterRequests, icons.Presentation, "waiting.presenters", strconv.Itoa(w.PresenterRequests))
 	add(DraftConclusions, icons.FilePenLine, "waiting.conclusions", strconv.Itoa(w.DraftConclusions))
 	add(Guests, icons.LogIn, "waiting.guests", strconv.Itoa(w.Guests))
 	add(Announcements, icons.Bell, "waiting.notices", strconv.Itoa(announcements))
+
 	if w.VoteOpen {
 		add(Vote, icons.Vote, "waiting.vote", fmt.Sprintf("%d/%d", w.VotedCount, w.VoterCount))
 	}
+
 	return out
 }
 
@@ -114,10 +119,12 @@ func (b *WaitingBar) Summary() *widget.Banner {
 	if b.summary != nil {
 		return b.summary
 	}
+
 	var labels []string
 	for _, e := range b.entries {
 		labels = append(labels, e.Label())
 	}
+
 	b.summary = widget.NewBanner(widget.BannerNotice, i18n.JoinWithDots(labels...), i18n.T("common.open"), b.OnPress)
 	b.summary.Compact = NewWaitingBar(b.entries, b.OnPress)
 	return b.summary
@@ -135,6 +142,7 @@ func (b *WaitingBar) arrange(d detail, lines int) (cells []cell, width float32) 
 	if d == countsOnly {
 		gap = theme.Scaled(tightGap)
 	}
+
 	perLine := (len(b.entries) + lines - 1) / lines
 	x := float32(0)
 	for i, e := range b.entries {
@@ -146,6 +154,7 @@ func (b *WaitingBar) arrange(d detail, lines int) (cells []cell, width float32) 
 		width = max(width, x+c.width+theme.Scaled(padding))
 		x = x + c.width + gap
 	}
+
 	return cells, max(width, theme.ControlSize())
 }
 
@@ -160,6 +169,7 @@ func (b *WaitingBar) fit(width float32) (d detail, cells []cell) {
 			}
 		}
 	}
+
 	return countsOnly, cells
 }
 
@@ -173,6 +183,7 @@ func (b *WaitingBar) lineTop(cells []cell, line int) float32 {
 func (b *WaitingBar) CreateRenderer() fyne.WidgetRenderer {
 	background := render.NewRect()
 	ring := render.NewRect()
+
 	objects := []fyne.CanvasObject{ring, background}
 	var marks []*widget.Icon
 	var labels []*widget.Text
@@ -181,10 +192,12 @@ func (b *WaitingBar) CreateRenderer() fyne.WidgetRenderer {
 		labels = append(labels, widget.NewText("", labelStyles[withNames]))
 		objects = append(objects, marks[i], labels[i])
 	}
+
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		widget.PlaceFocusRing(ring, size)
 		d, cells := b.fit(size.Width)
+
 		side := theme.Scaled(iconSide)
 		indent := theme.Scaled(iconSide + iconGap)
 		line := theme.Scaled(lineHeight)
@@ -197,6 +210,7 @@ func (b *WaitingBar) CreateRenderer() fyne.WidgetRenderer {
 			render.Place(labels[i], c.x+indent, top+(line-height)/2, c.width-indent, height)
 		}
 	}
+
 	refresh := func() {
 		render.StyleRect(background, theme.NoticeBackground, theme.NoticeColor, 1, theme.SmallCornerRadius)
 		b.PaintFocusRing(ring, theme.SmallCornerRadius+3)
@@ -205,5 +219,6 @@ func (b *WaitingBar) CreateRenderer() fyne.WidgetRenderer {
 		_, width := b.arrange(countsOnly, 2)
 		return fyne.NewSize(width, theme.ControlSize())
 	}
+
 	return render.NewRenderer(b, layout, minSize, refresh, objects...)
 }

@@ -28,6 +28,7 @@ func (a *Area) ConclusionCard(meetingID string, i agenda.ItemRow, meetingClosed 
 	if conclusion.Revision == 0 && !(isDue && a.Conclusions.Conclusion(meetingID, i.ID).CanWrite) {
 		return nil
 	}
+
 	data := widget.CardData{Badge: widget.Badge{Icon: icons.Pencil}, Title: i18n.T("conclusion.write"), ShowChevron: true}
 	if conclusion.Revision > 0 {
 		data = widget.CardData{
@@ -40,6 +41,7 @@ func (a *Area) ConclusionCard(meetingID string, i agenda.ItemRow, meetingClosed 
 			data.Chips = []*widget.Chip{widget.NewChip(i18n.T("conclusion.open"), widget.ChipNeutral)}
 		}
 	}
+
 	return widget.NewCard(data, func() { a.OpenConclusion(meetingID, i.ID) })
 }
 
@@ -84,11 +86,13 @@ func (v *conclusionPage) Model() any {
 	if shown > 0 && shown != v.conclusionView.Item.Conclusion.Revision && !v.Shell.NeedsFullRedraw() {
 		v.revisedAt = time.Now()
 	}
+
 	m := v.conclusionView
 	m.Item.UsedTime = 0
 	m.Item.ExceedsPlannedTime = false
 	m.Item.Documents = nil
 	v.tasks = v.TaskSection(v.meetingID, v.item, m.Item.Conclusion.Revision)
+
 	return conclusionModel{m, v.tasks.Model, v.hasDraft(), i18n.CurrentLanguage()}
 }
 
@@ -114,6 +118,7 @@ func (v *conclusionPage) Draw() fyne.CanvasObject {
 			nil,
 		)
 	}
+
 	conclusion := v.conclusionView.Item.Conclusion
 	objects := []fyne.CanvasObject{
 		widget.NewText(
@@ -126,20 +131,24 @@ func (v *conclusionPage) Draw() fyne.CanvasObject {
 	} else {
 		objects = append(objects, conclusionPanel(conclusion, widget.StyleBody.Scaled(1.15), true))
 	}
+
 	// On a phone, the buttons scroll together with the text. A fixed footer would leave too little space for the text.
 	buttons := v.buttons()
 	if buttons != nil && v.Shell.IsPhoneWidth() {
 		objects = append(objects, widget.NewWrappingRow(theme.Gap, buttons...))
 		buttons = nil
 	}
+
 	slices.Reverse(buttons) // the filled button is last
 	objects = append(objects, v.tasks.Draw()...)
 	if len(v.conclusionView.EarlierRevisions) > 0 {
 		objects = append(objects, widget.WithPadding(0, 8, widget.NewText(i18n.T("conclusion.earlier"), widget.StyleHeading)))
 	}
+
 	for _, was := range v.conclusionView.EarlierRevisions {
 		objects = append(objects, conclusionPanel(was, widget.StyleBody.Colored(theme.SecondaryTextColor), false))
 	}
+
 	return v.Shell.ActionPage(widget.PageHeader{Title: v.Title(), Actions: buttons},
 		widget.WithNotices(
 			pane.FillScrollWithColumn(v.scroll, pane.LongTextWidth, objects...),
@@ -162,12 +171,14 @@ func conclusionPanel(conclusion agenda.Conclusion, style widget.Style, isCurrent
 	} else if isCurrent {
 		chips = append(chips, widget.NewChip(i18n.T("conclusion.open"), widget.ChipNeutral))
 	}
+
 	if conclusion.IsCorrection {
 		chips = append(chips, widget.NewChip(i18n.T("conclusion.corrected"), widget.ChipNeutral))
 	}
 	if len(chips) > 0 {
 		objects = append(objects, widget.NewWrappingRow(8, chips...))
 	}
+
 	return widget.NewPanel(widget.Column(10, append(objects,
 		pane.Paragraphs(conclusion.Text, style),
 		widget.NewText(about, widget.StyleSecondary),
@@ -184,10 +195,12 @@ func (v *conclusionPage) buttons() []fyne.CanvasObject {
 		}
 		out = append(out, widget.NewButton(i18n.T(key), kind, do).WithIcon(icon))
 	}
+
 	number := v.conclusionView.Item.Conclusion.Revision
 	if !v.conclusionView.Item.Conclusion.ApprovedAt.IsZero() {
 		add("common.done", icons.Check, v.Shell.GoBack)
 	}
+
 	if v.conclusionView.CanApprove {
 		add("conclusion.approve", icons.Check, func() {
 			if taps.Made().Sub(v.revisedAt) < widget.DoubleTapGuardDelay {
@@ -196,6 +209,7 @@ func (v *conclusionPage) buttons() []fyne.CanvasObject {
 			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.ApproveConclusion{Item: v.item, Number: number}))
 		})
 	}
+
 	if v.conclusionView.CanWrite {
 		key := "conclusion.write"
 		if v.hasDraft() {
@@ -205,6 +219,7 @@ func (v *conclusionPage) buttons() []fyne.CanvasObject {
 		}
 		add(key, icons.Pencil, v.openEditor)
 	}
+
 	if v.conclusionView.CanShowOnProjector {
 		key := "conclusion.show"
 		show := meeting.ProjectorConclusion
@@ -216,6 +231,7 @@ func (v *conclusionPage) buttons() []fyne.CanvasObject {
 			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.SetProjectorView{Show: show}))
 		})
 	}
+
 	return out
 }
 

@@ -28,34 +28,41 @@ func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
 	f := screentest.FakeWithConclusion("")
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	screensUnderTest(s).OpenConclusion("m", "i2")
+
 	page, ok := s.TopView().(*conclusionEditor)
 	if !ok || s.Window.Canvas().Focused() != page.Field.Focusable() {
 		t.Fatal("the text field is not focused")
 	}
+
 	s.TypeText("Thống nhất.")
 	s.Tap("Có 17/19 thành viên tán thành, đạt quá nửa tổng số thành viên Ủy ban nhân dân")
 	s.TypeText(" Giao ")
 	s.Tap("Trần Thị An")
+
 	want := "Thống nhất.\n" +
 		i18n.T("conclusion.vote", f.ConclusionView.Item.Votes[0].Question, f.ConclusionView.Item.Votes[0].ResultText.Render(i18n.T)) +
 		" Giao Trần Thị An, Giám đốc Sở Tài chính"
 	if got := page.Field.Text(); got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
+
 	f.ConclusionView.Item.Conclusion = agenda.Conclusion{
 		Revision:   1,
 		Text:       "Của người khác",
 		AuthorName: "Vũ Thu Hà",
 		At:         screentest.SampleMeetingTime,
 	}
+
 	s.Update()
 	if !s.ShowsText(i18n.T("conclusion.newer", "Vũ Thu Hà", datefmt.Time(screentest.SampleMeetingTime.Local()))) ||
 		page.Field.Text() != want {
 		t.Error("a concurrent edit shows no banner or replaces the typed text")
 	}
+
 	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize) // simulate a restart
 	screensUnderTest(s).OpenConclusion("m", "i2")
 	s.Tap(i18n.T("conclusion.go_on"))
+
 	page = s.TopView().(*conclusionEditor)
 	if got := page.Field.Text(); got != want {
 		t.Fatalf("text after a restart = %q", got)
@@ -63,11 +70,13 @@ func TestConclusionEditorInsertsSnippetsAndKeepsDraft(t *testing.T) {
 	if !s.ShowsText(i18n.T("conclusion.newer", "Vũ Thu Hà", datefmt.Time(screentest.SampleMeetingTime.Local()))) {
 		t.Error("the restored draft would replace a newer text without a warning")
 	}
+
 	f.CommandErr = device.NewError("storage_full")
 	s.Tap(i18n.T("conclusion.record"))
 	if s.TopView() != shell.View(page) || len(f.TextsByName) == 0 {
 		t.Error("the text is lost after a refusal")
 	}
+
 	f.CommandErr = nil
 	f.RecordedCommands = nil
 	s.Tap(i18n.T("conclusion.record"))
@@ -105,6 +114,7 @@ func TestDelegatesReadTheConclusion(t *testing.T) {
 	if !s.ShowsText(i18n.T("conclusion.open")) {
 		t.Error("the agenda shows a draft as the conclusion")
 	}
+
 	s.Tap(i18n.T("conclusion.title"))
 	if !s.ShowsText("Giao Sở Tài chính chủ trì, phối hợp các sở, ngành tiếp thu ý kiến") && !s.ShowsText(screentest.SampleConclusion) {
 		t.Error("the conclusion is not shown in full")
@@ -118,12 +128,14 @@ func TestConclusionScreenshots(t *testing.T) {
 		PickFiles:   screentest.StubPickFiles,
 		Consoles:    screentest.StubConsoles,
 	}
+
 	approved := func(f *screentest.Fake) {
 		is := &f.ConclusionView.Item.Conclusion
 		is.ApprovedAt = screentest.SampleMeetingTime.Add(4 * time.Minute)
 		is.ApprovedBy = "Nguyễn Văn Minh"
 		is.IsCorrection = true
 		f.ConclusionView.CanWrite = false
+
 		f.ConclusionView.EarlierRevisions = []agenda.Conclusion{
 			{
 				Revision:   1,
@@ -133,6 +145,7 @@ func TestConclusionScreenshots(t *testing.T) {
 			},
 		}
 	}
+
 	chairs := func(f *screentest.Fake) {
 		f.ConclusionView.CanApprove = true
 		f.ConclusionView.CanShowOnProjector = true
@@ -157,12 +170,14 @@ func TestConclusionScreenshots(t *testing.T) {
 			if c.is != nil {
 				c.is(f)
 			}
+
 			s := screentest.New(t, f, c.look, c.size)
 			screensUnderTest(s).OpenConclusion("m", "i2")
 			if c.write {
 				s.TopView().(*conclusionPage).openEditor()
 				s.Window.Canvas().Unfocus() // a blinking cursor would change the screenshot
 			}
+
 			s.AssertScreenshot(name)
 			s.AssertMessagesDisturbNothing()
 		})

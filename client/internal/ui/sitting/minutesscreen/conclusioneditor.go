@@ -54,6 +54,7 @@ func (a *Area) newConclusionForm(meetingID string, item meeting.ItemID, onSaved 
 		conflictBanner:  pane.NewComponent(),
 		insertableTexts: pane.NewComponent(),
 	}
+
 	v.original = v.conclusionView.Item.Conclusion
 	v.EnsureField(a.Shell, conclusionDraftKey(meetingID, item), func() *input.TextField {
 		lines := conclusionFieldLineCount
@@ -65,6 +66,7 @@ func (a *Area) newConclusionForm(meetingID string, item meeting.ItemID, onSaved 
 		text.OnSubmitted = func(string) { v.save() }
 		return text
 	})
+
 	v.Draft.Prefill(v.original.Text)
 	return v
 }
@@ -84,6 +86,7 @@ func (v *conclusionForm) refresh(notes []minutes.NoteRow) {
 			nil,
 		)
 	})
+
 	model := []any{v.conclusionView.Item.Votes, v.conclusionView.Speakers, notes}
 	if v.insertableTexts.RebuildIfChanged(model, func() fyne.CanvasObject { return v.buildInsertableTexts(notes) }) || changed {
 		v.scroll.Refresh()
@@ -120,17 +123,20 @@ func (v *conclusionEditor) Draw() fyne.CanvasObject {
 			nil,
 		)
 	}
+
 	title := widget.NewText(
 		display.JoinWithDots(i18n.T("agenda.item", v.conclusionView.Item.Number), display.ItemTitle(v.conclusionView.Item)),
 		widget.StyleSecondary,
 	)
 	save := widget.NewButton(i18n.T("conclusion.record"), widget.ButtonFilled, v.save).WithIcon(icons.Check)
 	objects := []fyne.CanvasObject{title, v.conflictBanner.Object(), v.Field}
+
 	foot := []fyne.CanvasObject{save}
 	if v.Shell.IsTinyWidth() { // a footer would leave no space for the text
 		objects = []fyne.CanvasObject{v.conflictBanner.Object(), v.Field, save}
 		foot = nil
 	}
+
 	b := pane.FillScrollWithColumn(v.scroll, pane.LongTextWidth, append(objects, v.insertableTexts.Object())...)
 	return v.Shell.ActionPage(widget.PageHeader{Title: v.Title(), Actions: foot}, b)
 }
@@ -143,6 +149,7 @@ func (v *conclusionForm) buildInsertableTexts(notes []minutes.NoteRow) fyne.Canv
 			objects = append(objects, widget.WithPadding(0, 6, widget.NewText(i18n.T(key), widget.StyleStrong)), widget.Column(4, all...))
 		}
 	}
+
 	add := func(icon icons.Name, title, subtitle, sentence string) fyne.CanvasObject {
 		return widget.NewCard(widget.CardData{
 			Badge:    widget.Badge{Icon: icon},
@@ -151,6 +158,7 @@ func (v *conclusionForm) buildInsertableTexts(notes []minutes.NoteRow) fyne.Canv
 			Compact:  true,
 		}, func() { v.insertSentence(sentence) })
 	}
+
 	var voteCards, speakerButtons, written []fyne.CanvasObject
 	for _, vote := range v.conclusionView.Item.Votes {
 		if vote.ResultAnnounced {
@@ -163,6 +171,7 @@ func (v *conclusionForm) buildInsertableTexts(notes []minutes.NoteRow) fyne.Canv
 			))
 		}
 	}
+
 	for _, p := range v.conclusionView.Speakers {
 		name := p.Name
 		if p.FullPosition() != "" {
@@ -170,17 +179,21 @@ func (v *conclusionForm) buildInsertableTexts(notes []minutes.NoteRow) fyne.Canv
 		}
 		speakerButtons = append(speakerButtons, widget.NewButton(p.Name, widget.ButtonTinted, func() { v.insertSentence(name) }))
 	}
+
 	for _, n := range notes {
 		written = append(written, add(icons.Pencil, n.Text, display.JoinWithDots(datefmt.Time(n.At.Local()), n.Speaker), n.Text))
 	}
+
 	group("conclusion.from_votes", voteCards)
 	if len(speakerButtons) > 0 {
 		group("conclusion.from_speakers", []fyne.CanvasObject{widget.NewWrappingRow(theme.Gap, speakerButtons...)})
 	}
+
 	group("conclusion.from_notes", written)
 	if len(objects) == 0 {
 		return nil
 	}
+
 	return widget.Column(6, objects...)
 }
 

@@ -33,6 +33,7 @@ func openTab(s *screentest.Harness) (out *tab) {
 	s.OpenAgenda("m")
 	s.TopView().(*agendascreen.Page).ShowTab(agendascreen.TabProceedings)
 	s.RunQueuedWork()
+
 	return out
 }
 
@@ -47,10 +48,12 @@ func TestMinutesAreWrittenLineByLine(t *testing.T) {
 	f := screentest.FakeWithSecretaryTakingMinutes()
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	page := openTab(s)
+
 	field := page.newNoteField.Focusable()
 	if isFocused := s.Window.Canvas().Focused() == field; isFocused == fyne.CurrentDevice().IsMobile() {
 		t.Fatalf("the text field is focused: %t; it must be, unless that opens an on-screen keyboard", isFocused)
 	}
+
 	s.Window.Canvas().Focus(field)
 	f.RecordedCommands = nil
 	for _, r := range "Đồng ý" {
@@ -58,25 +61,30 @@ func TestMinutesAreWrittenLineByLine(t *testing.T) {
 		f.MinutesView.Speaker += "." // a new speaker changes the header
 		s.Update()
 	}
+
 	if s.Window.Canvas().Focused() != page.newNoteField.Focusable() || page.newNoteField.Text() != "Đồng ý" {
 		t.Errorf("text while typing = %q", page.newNoteField.Text())
 	}
+
 	f.RecordedCommands = nil
 	f.CommandErr = device.NewError("storage_full")
 	page.newNoteField.OnSubmitted("")
 	if page.newNoteField.Text() != "Đồng ý" {
 		t.Error("the text is lost after a refusal")
 	}
+
 	f.CommandErr = nil
 	page.newNoteField.OnSubmitted("")
 	if !slices.Contains(f.RecordedCommands, `take "" Đồng ý`) || page.newNoteField.Text() != "" || !s.ShowsText("Đồng ý") {
 		t.Errorf("%v, in the field %q", f.RecordedCommands, page.newNoteField.Text())
 	}
+
 	f.RequestsView = screentest.FakeWithServiceCalls(true).RequestsView // somebody needs something meanwhile
 	s.Update()
 	if !s.ShowsText(i18n.N("service.waiting", 2)) {
 		t.Error("pending service calls are not shown while taking notes")
 	}
+
 	s.Tap(i18n.T("notes.all"))
 	s.Tap(i18n.T("agenda.item", "1"))
 	page.newNoteField.SetText("Bổ sung")
@@ -100,6 +108,7 @@ func TestEditAndRestoreNote(t *testing.T) {
 	s.Tap(i18n.T("notes.restore"))
 	did := slices.DeleteFunc(f.RecordedCommands, func(d string) bool { return len(d) > 7 && d[:7] == "writing" })
 	a := f.MinutesView.Rows[slices.IndexFunc(f.MinutesView.Rows, func(r minutes.NoteRow) bool { return r.ID == "a" })]
+
 	want := devicetest.Calls(meeting.EditNote{Item: "i2", Note: "c", Text: "Thống nhất tổng mức đầu tư 1.250 tỷ đồng"},
 		meeting.RemoveNote{Item: a.Item, Note: "a"}, meeting.TakeNote{Item: a.Item, Note: "a", At: a.At, Text: a.Text})
 	if !slices.Equal(did, want) {
@@ -126,6 +135,7 @@ func TestNothingMovesUnderTheTypistWhenTheSittingMovesOn(t *testing.T) {
 	if positionOf(v.newNoteField) != noteAt || positionOf(form.Field) != conclusionAt || !form.Field.HasFocus() {
 		t.Error("a field moved, or lost the focus")
 	}
+
 	s.Window.Canvas().Unfocus()
 	s.Update()
 	f.RecordedCommands = nil
@@ -142,6 +152,7 @@ func TestDraftConclusionTakesANoteAndSurvivesChoosingAnotherItem(t *testing.T) {
 	const note = "Thống nhất tổng mức đầu tư"
 	s.Tap(note)
 	s.Tap(i18n.T("notes.insert"))
+
 	for _, want := range []struct {
 		option int
 		text   string
@@ -183,12 +194,14 @@ func TestTabScreens(t *testing.T) {
 			s.Update()
 		}
 	}
+
 	cases := []screentest.Case{
 		{"proceedings", fakeSitting, screentest.DeskOptions(), screentest.DeskSize, show(partNotes)},
 		{"proceedings-dark", fakeSitting, screentest.EnglishOptions(theme.Dark), screentest.TabletSize, show(partConclusion)},
 		{"proceedings-phone", fakeSitting, screentest.VietnameseOptions(1), screentest.PhoneSize, show(partRollCall)},
 		{"proceedings-200", fakeSitting, screentest.VietnameseOptions(2), screentest.PhoneSize, show(partNotes)},
 	}
+
 	screentest.AssertScreenshots(t, cases)
 	screentest.AssertNotClipped(t, cases)
 }
@@ -204,6 +217,7 @@ func TestSavedConclusionFollowsTheSittingAndUnsavedTextIsMarked(t *testing.T) {
 	if v.conclusion.item != "i1" || v.Reminder() != "" {
 		t.Fatalf("the form stays at %s, with the reminder %q", v.conclusion.item, v.Reminder())
 	}
+
 	s.Window.Canvas().Focus(v.conclusion.Field.Focusable())
 	s.TypeText("Thêm")
 	s.RunQueuedWork()

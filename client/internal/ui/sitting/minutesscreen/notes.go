@@ -48,6 +48,7 @@ func (v *tab) refreshNotes() {
 		v.newNoteField.OnCancelled = v.Shell.Window.Canvas().Unfocus
 		v.Minutes.UpdateNoteDraft(v.meetingID, v.selectedItem, v.newNoteField.Text())
 	}
+
 	v.notesView = v.Minutes.NotesView(v.meetingID, v.selectedItem, v.maxListedNotes)
 	switch m := v.notesView; {
 	case !m.TypingSince.IsZero():
@@ -63,6 +64,7 @@ func (v *tab) refreshNotes() {
 	default:
 		v.speaker.SetText(i18n.T("notes.nobody"))
 	}
+
 	if v.notes.RebuildIfChanged(
 		[]any{v.selectedItem, v.notesView.Rows, v.notesView.Total, v.notesView.Questions, v.lastRemovedNote},
 		v.buildNoteList,
@@ -87,6 +89,7 @@ func (v *tab) addNote() {
 		v.newNoteField.SetText("")
 		v.draft.MarkSaved()
 	}
+
 	v.Shell.Update()
 	v.focusNoteField()
 }
@@ -107,6 +110,7 @@ func (v *tab) buildNoteList() fyne.CanvasObject {
 			}),
 		)
 	}
+
 	for _, q := range v.notesView.Questions {
 		objects = append(objects, widget.WithPadding(12, 4, widget.NewPanel(widget.Column(
 			4,
@@ -114,18 +118,22 @@ func (v *tab) buildNoteList() fyne.CanvasObject {
 			widget.NewText(q.Text, widget.Style{MaxLines: max(1, maxQuestionLines/len(v.notesView.Questions))}),
 		))))
 	}
+
 	if v.notesView.Total == 0 {
 		objects = append(objects, widget.WithPadding(12, 0, widget.NewText(i18n.T("notes.none"), widget.StyleSecondary)))
 	}
+
 	for _, r := range v.notesView.Rows {
 		objects = append(objects, v.noteRow(r))
 	}
+
 	if more := v.notesView.Total - len(v.notesView.Rows); more > 0 {
 		objects = append(objects, widget.NewButton(i18n.T("notes.more", more), widget.ButtonTinted, func() {
 			v.maxListedNotes += notesPageSize
 			v.Shell.Update()
 		}))
 	}
+
 	return widget.Column(4, objects...)
 }
 
@@ -133,6 +141,7 @@ func (v *tab) noteRow(r minutes.NoteRow) fyne.CanvasObject {
 	number := ""
 	by := ""
 	edited := ""
+
 	if r.ItemNumber != "" && v.selectedItem == "" {
 		number = i18n.T("agenda.item", r.ItemNumber)
 	}
@@ -142,10 +151,12 @@ func (v *tab) noteRow(r minutes.NoteRow) fyne.CanvasObject {
 	if r.Edited {
 		edited = i18n.T("notes.mended")
 	}
+
 	mark := widget.Badge{Text: text.NameInitials(r.Speaker)}
 	if r.Speaker == "" {
 		mark = widget.Badge{Icon: icons.Pencil}
 	}
+
 	return widget.NewCard(widget.CardData{
 		Badge:    mark,
 		Title:    r.Text,
@@ -176,6 +187,7 @@ func (v *noteEditor) Draw() fyne.CanvasObject {
 		text.OnSubmitted = func(string) { v.save() }
 		return text
 	})
+
 	heading := widget.NewText(display.JoinWithDots(datefmt.Time(v.row.At.Local()), v.row.Speaker), widget.StyleHeading)
 	objects := []fyne.CanvasObject{heading, v.Field}
 	if form := v.tab.conclusion; form != nil && form.item == v.row.Item {
@@ -185,6 +197,7 @@ func (v *noteEditor) Draw() fyne.CanvasObject {
 			v.tab.insertInConclusion(v.row.Item, v.Field.Text())
 		})))
 	}
+
 	return v.Shell.FormPage(
 		v.scroll,
 		objects,

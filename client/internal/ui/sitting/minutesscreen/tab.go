@@ -63,6 +63,7 @@ func (a *Area) NewTab(meetingID string, rollCall pane.Tab) pane.Tab {
 	title := widget.StyleBody
 	speaker := widget.StyleSecondary
 	title.MaxLines, speaker.MaxLines = 1, 1
+
 	return &tab{
 		Area:              a,
 		meetingID:         meetingID,
@@ -88,15 +89,18 @@ func (v *tab) Refresh() {
 	if v.newNoteField == nil && !render.IsPhoneOrTablet() { // do not open the on-screen keyboard unasked
 		v.Shell.Host.Lifecycle.RunOnMainThread(v.focusNoteField) // it is not on the canvas yet
 	}
+
 	v.rollCall.Refresh()
 	v.refreshNotes()
 	v.refreshItemPicker()
 	v.refreshConclusion()
 	isWide := v.Shell.Window.Canvas().Size().Width >= theme.Scaled(minWidthForColumns)
+
 	model := []any{v.notesView.CanTakeNotes, isWide, v.Shell.IsCramped()}
 	if !isWide {
 		model = append(model, v.part)
 	}
+
 	v.root.RebuildIfChanged(model, func() fyne.CanvasObject { return v.build(isWide) })
 }
 
@@ -104,21 +108,25 @@ func (v *tab) build(isWide bool) fyne.CanvasObject {
 	if !v.notesView.CanTakeNotes {
 		return pane.ScrollColumn(widget.EmptyState(icons.Pencil, i18n.T("notes.not_yours"), "", nil))
 	}
+
 	item := widget.Column(0, widget.WithPadding(16, 8, widget.Row(theme.Gap, 1, v.itemPicker.Object(), v.itemTitle)), widget.Divider())
 	if isWide {
 		work := pane.Split(pane.Part{Object: v.buildNotes(), Share: 0.5}, pane.Part{Object: v.conclusionPart.Object(), Share: 0.5})
 		return widget.NewBar(pane.Split(pane.Part{Object: v.rollCall.Object(), Width: 400},
 			pane.Part{Object: widget.NewTopMiddleBottomLayout(item, work, nil), Share: 1}))
 	}
+
 	labels := []string{i18n.T("attendance.title"), i18n.T("notes.heading"), i18n.T("conclusion.title")}
 	top := widget.Column(0, widget.WithPadding(16, 6, input.NewChoice(labels, v.part, func(part int) {
 		v.part = part
 		v.Shell.Refresh()
 	})))
 	body := []fyne.CanvasObject{v.rollCall.Object(), v.buildNotes(), v.conclusionPart.Object()}[v.part]
+
 	if v.part != partRollCall {
 		top.Add(item)
 	}
+
 	return widget.NewBar(widget.NewTopMiddleBottomLayout(top, body, nil))
 }
 
@@ -130,6 +138,7 @@ func (v *tab) refreshItemPicker() {
 	if v.notesView.NeedsAmendedText {
 		title = i18n.T("notes.needs_amended_text")
 	}
+
 	v.itemTitle.SetText(title)
 	items := v.Minutes.NoteTargets(v.meetingID)
 	options := []input.MenuOption{{Label: i18n.T("notes.all"), Detail: i18n.T("notes.all_help")}}
@@ -138,10 +147,12 @@ func (v *tab) refreshItemPicker() {
 		options = append(options, input.MenuOption{Label: i18n.T("agenda.item", i.Number), Detail: display.TruncateForPreview(i.Title)})
 		ids = append(ids, i.ID)
 	}
+
 	if !slices.Contains(ids, v.selectedItem) {
 		v.selectedItem = ""
 		v.Shell.ScheduleUpdate()
 	}
+
 	v.itemPicker.RebuildIfChanged([]any{options, ids, v.selectedItem}, func() fyne.CanvasObject {
 		return input.NewDropDown("", options, slices.Index(ids, v.selectedItem), func(i int) {
 			v.selectedItem = ids[i]
@@ -155,6 +166,7 @@ func (v *tab) refreshItemPicker() {
 				v.Minutes.UpdateNoteDraft(v.meetingID, ids[i], "")
 				v.Minutes.UpdateNoteDraft(v.meetingID, ids[i], text)
 			}
+
 			v.Shell.Refresh()
 		})
 	})
@@ -166,16 +178,19 @@ func (v *tab) refreshConclusion() {
 	if f := v.conclusion; f != nil {
 		f.refresh(nil)
 		now := f.conclusionView.Item.Conclusion
+
 		isEdited := f.isEdited()
 		if isEdited || f.Field.HasFocus() && now.Revision == 0 { // the cursor stays in the field after saving
 			item = f.item
 		}
+
 		isOutdated := f.editsSeen != v.editorEdits ||
 			now.Revision != f.original.Revision && (!isEdited || now.Text == strings.TrimSpace(f.Field.Text()))
 		if item != f.item || !f.conclusionView.CanWrite || f.Language != i18n.CurrentLanguage() || isOutdated {
 			v.conclusion = nil
 		}
 	}
+
 	if v.conclusion == nil && item != "" && v.Conclusions.Conclusion(v.meetingID, item).CanWrite {
 		v.conclusion = v.newConclusionForm(v.meetingID, item, func() {
 			v.conclusion = nil
@@ -187,6 +202,7 @@ func (v *tab) refreshConclusion() {
 		v.conclusion.refresh(nil)
 		v.formCount++
 	}
+
 	f := v.conclusion
 	if f == nil {
 		v.conclusionPart.RebuildIfChanged(item, func() fyne.CanvasObject {
@@ -194,6 +210,7 @@ func (v *tab) refreshConclusion() {
 		})
 		return
 	}
+
 	changed := v.conclusionActions.RebuildIfChanged(
 		[]any{v.formCount, f.conclusionView.Item.Conclusion, f.isEdited()},
 		v.buildConclusionActions,
@@ -238,6 +255,7 @@ func (v *tab) buildConclusionActions() fyne.CanvasObject {
 			row.Add(widget.NewChip(i18n.T("conclusion.approved"), widget.ChipPositive))
 		}
 	}
+
 	return row
 }
 

@@ -41,6 +41,7 @@ func (p *Page) cardFrame(title string, build func(sizeIndex int) fyne.CanvasObje
 	if title != "" {
 		top = widget.WithPadding(40, 16, p.withEmblem(widget.NewText(title, projectorTitleStyle(title).Colored(theme.SecondaryTextColor))))
 	}
+
 	return widget.NewTopMiddleBottomLayout(
 		top,
 		pane.FitToProjector(p.slideIndex(), cardTextSizeCount, func(size int) fyne.CanvasObject {
@@ -55,6 +56,7 @@ func (p *Page) messageCard(title, headline, help string) fyne.CanvasObject {
 	if title == "" && len(p.projectorView.Emblem) > 0 {
 		title = p.projectorView.RoomName // the emblem is shown beside the title
 	}
+
 	return p.cardFrame(title, func(size int) fyne.CanvasObject {
 		// Limit the width, so that a single word is not left alone on the second line.
 		objects := []fyne.CanvasObject{widget.MaxWidth(760, widget.NewText(headline, headlineStyle(size).Centered()))}
@@ -74,6 +76,7 @@ func (p *Page) buildBreakCard() fyne.CanvasObject {
 	case !v.Now.Before(v.BreakEndsAt):
 		return p.messageCard(v.Title, i18n.T("projector.come_in"), "")
 	}
+
 	return p.cardFrame(v.Title, func(size int) fyne.CanvasObject {
 		return widget.Column(4, widget.NewText(i18n.T("projector.break"), widget.StyleTitle.Centered().Colored(theme.AccentColor)),
 			widget.NewText(i18n.T("projector.resumes"), widget.StyleTitle.Centered()),
@@ -87,13 +90,16 @@ func (p *Page) agendaCard() fyne.CanvasObject {
 	if len(v.Items) == 0 {
 		return p.messageCard("", v.Title, "")
 	}
+
 	return p.cardFrame(v.Title, func(size int) fyne.CanvasObject {
 		first := v.Items[0]
 		rest := v.Items[1:]
+
 		key := "projector.next_item"
 		if first.IsCurrent {
 			key = "agenda.running"
 		}
+
 		objects := []fyne.CanvasObject{
 			widget.NewText(i18n.T(key), widget.StyleTitle.Colored(theme.AccentColor)),
 			widget.NewText(numberedTitle(first), headlineStyle(size)),
@@ -101,6 +107,7 @@ func (p *Page) agendaCard() fyne.CanvasObject {
 		if first.Unit != "" {
 			objects = append(objects, widget.NewText(first.Unit, widget.StyleHeading.Colored(theme.SecondaryTextColor)))
 		}
+
 		if limit := cardTextSizeCount - 1 - size; len(rest) > 0 && limit > 0 {
 			shown := rest[:min(limit, len(rest))]
 			objects = append(objects,
@@ -110,6 +117,7 @@ func (p *Page) agendaCard() fyne.CanvasObject {
 			for _, i := range shown {
 				objects = append(objects, widget.NewText(numberedTitle(i), widget.StyleHeading))
 			}
+
 			if more := len(rest) - len(shown); more > 0 {
 				objects = append(objects, widget.NewText(
 					i18n.T("projector.more_items", more),
@@ -117,6 +125,7 @@ func (p *Page) agendaCard() fyne.CanvasObject {
 				))
 			}
 		}
+
 		return widget.Column(14, objects...)
 	})
 }
@@ -166,6 +175,7 @@ func (p *Page) welcomeCard() fyne.CanvasObject {
 				append([]fyne.CanvasObject{p.withEmblem(widget.NewText(v.RoomName, headlineStyle(size).Centered()))}, joinObjects...)...,
 			)
 		}
+
 		name := widget.NewText(v.Title, headlineStyle(min(size+1, 2))) // always the largest text
 		objects := []fyne.CanvasObject{
 			p.withEmblem(widget.NewText(v.RoomName, widget.StyleHeading.Colored(theme.SecondaryTextColor))),
@@ -174,10 +184,12 @@ func (p *Page) welcomeCard() fyne.CanvasObject {
 		if when := p.startTimeAndVenueText(); when != "" {
 			objects = append(objects, widget.NewText(when, widget.StyleHeading.Colored(theme.AccentColor)))
 		}
+
 		objects = append(objects, expectedAttendees(v, max(maxAttendeeNames-size, 3), p.slideIndex())...)
 		if len(joinObjects) == 0 {
 			return widget.Column(12, objects...)
 		}
+
 		return widget.Row(40, 0, widget.Column(12, objects...), widget.Column(10, joinObjects...))
 	})
 }
@@ -196,11 +208,13 @@ func expectedAttendees(v chair.ProjectorView, limit, slide int) []fyne.CanvasObj
 	if len(v.ExpectedAttendees) == 0 && v.GuestCount == 0 {
 		return nil
 	}
+
 	part, from := voteview.PaginateSlide(v.ExpectedAttendees, limit, slide)
 	out := []fyne.CanvasObject{
 		widget.Divider(),
 		widget.NewText(i18n.T("projector.expected"), widget.StyleHeading.Colored(theme.SecondaryTextColor)),
 	}
+
 	var names []fyne.CanvasObject
 	for _, e := range part {
 		name := e.Name
@@ -209,12 +223,14 @@ func expectedAttendees(v chair.ProjectorView, limit, slide int) []fyne.CanvasObj
 		}
 		names = append(names, widget.NewText(display.JoinWithDots(name, e.Position), widget.StyleCardTitle))
 	}
+
 	if v.GuestCount > 0 {
 		names = append(names, widget.NewText(
 			i18n.T("projector.guests", v.GuestCount),
 			widget.StyleCardTitle.Colored(theme.SecondaryTextColor),
 		))
 	}
+
 	return append(out, widget.Column(3, append(names, voteview.SlidePageIndicator(from, len(part), len(v.ExpectedAttendees))...)...))
 }
 
@@ -227,12 +243,14 @@ func (p *Page) buildJoinInstructions() (out []fyne.CanvasObject) {
 	if v.JoinURL != "" {
 		out = append(out, widget.NewText(v.JoinURL, widget.StyleCardTitle.Centered()))
 	}
+
 	if v.ShortKeyFingerprint != "" {
 		out = append(out, widget.NewText(
 			i18n.T("projector.code")+": "+v.ShortKeyFingerprint,
 			widget.StyleCardTitle.Centered().Colored(theme.SecondaryTextColor),
 		))
 	}
+
 	return out
 }
 
@@ -244,6 +262,7 @@ func (p *Page) qrCode() fyne.CanvasObject {
 	if link == "" {
 		return nil
 	}
+
 	if link != p.joinURL {
 		img, err := discovery.QRImage(link, 8)
 		if err != nil {
@@ -252,10 +271,12 @@ func (p *Page) qrCode() fyne.CanvasObject {
 		p.joinURL = link
 		p.qrImage = img
 	}
+
 	picture := canvas.NewImageFromImage(p.qrImage)
 	picture.ScaleMode = canvas.ImageScalePixels
 	picture.FillMode = canvas.ImageFillContain
 	picture.SetMinSize(fyne.NewSquareSize(theme.Scaled(qrCodeSize)))
+
 	return picture
 }
 

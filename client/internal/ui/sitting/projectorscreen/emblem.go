@@ -23,9 +23,11 @@ func (p *Page) withEmblem(o fyne.CanvasObject) fyne.CanvasObject {
 			p.emblemImage = img
 		}
 	}
+
 	if p.emblemImage == nil {
 		return o
 	}
+
 	picture := canvas.NewImageFromImage(p.emblemImage)
 	picture.FillMode = canvas.ImageFillContain
 	picture.SetMinSize(fyne.NewSquareSize(theme.Scaled(emblemSize)))

@@ -17,6 +17,7 @@ func (p *Page) floorLine() fyne.CanvasObject {
 	if v.Phase != meeting.Open || v.Mode == meeting.ProjectorTitle {
 		return widget.Column(0)
 	}
+
 	var parts []fyne.CanvasObject
 	if v.SpeakerName != "" {
 		parts = append(parts, widget.Row(
@@ -26,15 +27,18 @@ func (p *Page) floorLine() fyne.CanvasObject {
 			widget.NewText(i18n.T("projector.speaks", v.SpeakerName), widget.StyleStrong),
 		))
 	}
+
 	if v.SpeakerClock != nil {
 		parts = append(parts, p.speakerTime)
 	}
+
 	if v.NextSpeakerName != "" {
 		parts = append(parts, widget.NewText(
 			i18n.T("projector.next_speaker", v.NextSpeakerName),
 			widget.StyleStrong.Colored(theme.AccentColor),
 		))
 	}
+
 	return widget.NewWrappingRow(20, parts...)
 }
 

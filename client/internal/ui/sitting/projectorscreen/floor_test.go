@@ -50,6 +50,7 @@ func TestNextSpeakerAndClockAreShown(t *testing.T) {
 		v.NextSpeakerName = "Phạm Thị Ngọc Ánh"
 		v.SpeakerClock = new(screentest.SpeechWith(200 * time.Second))
 	})
+
 	s.AssertScreenshot("wall-next-speaker")
 	for _, mode := range []meeting.ProjectorView{meeting.ProjectorAuto, meeting.ProjectorAgenda} {
 		s.Fake.ProjectorView.Mode = mode
@@ -86,16 +87,19 @@ func TestSeatingPlanNamesEverybodyWithoutATap(t *testing.T) {
 					Person:     device.PersonRow{ID: "p", Name: fmt.Sprintf("Nguyễn Thị Hương %02d", i+1)},
 				})
 			}
+
 			s := showProjector(t, size, func(v *chair.ProjectorView) {
 				v.Mode = meeting.ProjectorSeats
 				v.Seats = seats
 				v.SpeakerName = seats.Seats[4].Person.Name
 			})
+
 			for _, seat := range seats.Seats {
 				if !isOnScreen(s, seat.Person.Name) {
 					t.Errorf("%s at %v: %s is not shown", shape, size, seat.Person.Name)
 				}
 			}
+
 			if size.Height == 720 {
 				s.AssertScreenshot("wall-seats-" + string(shape))
 			}
@@ -106,10 +110,12 @@ func TestSeatingPlanNamesEverybodyWithoutATap(t *testing.T) {
 func TestEmblemIsShown(t *testing.T) {
 	img := image.NewNRGBA(image.Rect(0, 0, 40, 40))
 	draw.Draw(img, img.Rect, image.NewUniform(color.NRGBA{R: 0xda, G: 0x25, B: 0x1d, A: 0xff}), image.Point{}, draw.Src)
+
 	var data bytes.Buffer
 	if err := png.Encode(&data, img); err != nil {
 		t.Fatal(err)
 	}
+
 	s := showProjector(t, fyne.NewSize(1280, 720), func(v *chair.ProjectorView) { v.Emblem = data.Bytes() })
 	for _, phase := range []meeting.Phase{meeting.Published, meeting.Paused, meeting.Closed} {
 		s.Fake.ProjectorView.Phase = phase

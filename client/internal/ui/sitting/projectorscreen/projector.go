@@ -69,6 +69,7 @@ func (a *Area) NewPage() *Page {
 		speakerTime: widget.NewChip("", widget.ChipNeutral).WithIcon(icons.Clock),
 		voteTime:    widget.NewText("", widget.StyleLargeNumber),
 	}
+
 	p.inkView = inkview.New(p.pageView, inkview.Callbacks{})
 	p.pageView.SetMargin(4)
 	p.pageView.SetFitMode(pageview.FitText)
@@ -133,6 +134,7 @@ func (p *Page) Model() any {
 	m.Items = stripItemDetails(m.Items)
 	m.Document.Progress = session.DownloadProgress{}
 	m.Status = agenda.Status{ConnState: m.Status.ConnState}
+
 	return projectorModel{m, p.documentHash, scale, p.slideIndex(), p.speakerTime.NaturalWidth(), p.isWithheld()}
 }
 
@@ -159,14 +161,17 @@ func (p *Page) loadDocument() {
 		p.doc = nil
 		p.documentHash = ""
 	}
+
 	if want == "" {
 		p.doc = nil
 		p.documentHash = ""
 		return
 	}
+
 	if want == p.documentHash {
 		return
 	}
+
 	doc := p.load.Load(want, func(hash string) (display.Document, error) {
 		return p.LoadDocument(p.projectorView.Meeting, p.projectorView.Position.Item, hash)
 	})
@@ -193,11 +198,13 @@ func (p *Page) followPresenterViewport() {
 	if part == p.viewport || p.doc == nil {
 		return
 	}
+
 	p.viewport = part
 	if part.Height > 0.97 {
 		p.pageView.SetFitMode(pageview.FitPage)
 		return
 	}
+
 	_, h := p.doc.PageSize(p.projectorView.Page)
 	p.pageView.SetFitMode(pageview.FitText)
 	p.pageView.ScrollTo(float32(part.Top) * h)
@@ -243,10 +250,12 @@ func (p *Page) Draw() fyne.CanvasObject {
 	v := p.projectorView
 	p.speakerTime.Refresh() // the scale may have changed
 	p.voteTime.Refresh()
+
 	if !p.showsCurrentItem() || p.doc == nil || v.Page == 0 {
 		p.shownDoc = nil
 		p.pageView.SetSource(nil, 1)
 	}
+
 	switch {
 	case v.Meeting == "" || v.AwaitingSitting || v.Phase == meeting.Published || v.Phase == meeting.Draft:
 		return p.welcomeCard()
@@ -267,6 +276,7 @@ func (p *Page) Draw() fyne.CanvasObject {
 	case !p.showsCurrentItem():
 		return p.agendaCard()
 	}
+
 	return p.drawCurrentItem()
 }
 
@@ -285,6 +295,7 @@ func (p *Page) drawCurrentItem() fyne.CanvasObject {
 	case p.doc == nil:
 		return p.messageCard(v.Title, numberedTitle(v.Item), i18n.T("reader.loading"))
 	}
+
 	p.showPage()
 	return widget.NewTopMiddleBottomLayout(p.header(), p.pageView, p.floorLineBelowPage())
 }
@@ -295,12 +306,14 @@ func (p *Page) hideStaleVoteResult() {
 	if v == nil || v.Result == nil {
 		return
 	}
+
 	if v.VoteRef != p.lastVoteWithShownResult {
 		p.lastVoteWithShownResult = v.VoteRef
 		p.presentedPageWhenResultShown = p.projectorView.Position
 		p.questionsWhenResultShown = p.projectorView.Questions
 		p.hasMovedOn = false
 	}
+
 	isNew := func(q agenda.Question) bool { return !slices.Contains(p.questionsWhenResultShown, q) }
 	p.hasMovedOn = p.hasMovedOn ||
 		p.presentedPageWhenResultShown != p.projectorView.Position ||
@@ -319,6 +332,7 @@ func (p *Page) showPage() {
 	} else {
 		return
 	}
+
 	p.viewport = session.Viewport{} // a new page starts at the top, so apply the presenter's position again
 	p.followPresenterViewport()
 }
@@ -344,10 +358,12 @@ func projectorTitleStyle(title string) widget.Style {
 func (p *Page) header() fyne.CanvasObject {
 	v := p.projectorView
 	item := numberedTitle(v.Item)
+
 	titles := []fyne.CanvasObject{}
 	if utf8.RuneCountInString(v.Title)+utf8.RuneCountInString(item) <= maxOneLineTitleRunes {
 		titles = append(titles, widget.NewText(v.Title+"  ·", widget.StyleSecondary.Colored(theme.SecondaryTextColor)))
 	}
+
 	style := widget.StyleCardTitle
 	switch n := utf8.RuneCountInString(item); {
 	case n > maxLargeTitleRunes:
@@ -355,20 +371,24 @@ func (p *Page) header() fyne.CanvasObject {
 	case n > maxOneLineTitleRunes:
 		style = widget.StyleStrong
 	}
+
 	objects := append(titles, widget.NewText(item, style))
 	stretch := len(objects) - 1
 	if v.SpeakerName == "" && (utf8.RuneCountInString(item) <= maxOneLineTitleRunes || v.PresenterIsReporter) {
 		// a long title displaces the name of someone who only turns pages
 		objects = append(objects, p.presenterLabel()...)
 	}
+
 	objects = append(objects, widget.NewText(
 		i18n.T("projector.page", v.Page, v.PageCount),
 		widget.StyleStrong.Colored(theme.SecondaryTextColor),
 	))
+
 	// While offline, the last page stays visible with a small indicator.
 	if mark := display.ConnectionChip(v.Status); mark != nil {
 		objects = append(objects, mark)
 	}
+
 	return widget.WithPadding(24, 4, widget.Row(16, stretch, append(objects, p.buildClock())...))
 }
 
@@ -378,12 +398,14 @@ func (p *Page) presenterLabel() []fyne.CanvasObject {
 	if v.PresenterName == "" {
 		return nil
 	}
+
 	// The label says only that this person turns the pages. It does not call the person the speaker, because someone
 	// else may be giving the report on the agenda item.
 	who := "projector.turns"
 	if v.PresenterIsReporter {
 		who = "presenter.is"
 	}
+
 	return []fyne.CanvasObject{
 		widget.Row(
 			8,

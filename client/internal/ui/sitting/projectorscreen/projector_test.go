@@ -28,6 +28,7 @@ func TestProjectorShowsFullConclusion(t *testing.T) {
 	f := screentest.SignedInFake()
 	f.ProjectorView.Mode = meeting.ProjectorConclusion
 	f.ProjectorView.Item.Conclusion = agenda.Conclusion{Revision: 1, Text: screentest.SampleConclusion}
+
 	see := func(change func(*chair.ProjectorView)) string {
 		change(&f.ProjectorView)
 		s := screentest.New(
@@ -36,21 +37,26 @@ func TestProjectorShowsFullConclusion(t *testing.T) {
 			shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true},
 			projectorSizes[0],
 		)
+
 		var out []string
 		for _, x := range uitest.VisibleElements(s.Window.Canvas()) {
 			out = append(out, x.Text)
 		}
+
 		return strings.Join(out, " ")
 	}
+
 	got := see(func(*chair.ProjectorView) {})
 	if !strings.Contains(got, "10/12/2026") || !strings.Contains(got, i18n.T("conclusion.open")) {
 		t.Errorf("%s", got)
 	}
+
 	if got := see(func(v *chair.ProjectorView) {
 		v.Item.Conclusion.ApprovedAt = screentest.SampleMeetingTime
 	}); !strings.Contains(got, i18n.T("conclusion.approved")) {
 		t.Errorf("approved: %s", got)
 	}
+
 	if got := see(func(v *chair.ProjectorView) { v.CurrentItemHidden = true }); strings.Contains(got, "10/12/2026") {
 		t.Errorf("restricted: %s", got)
 	}
@@ -80,12 +86,14 @@ func TestExtremeDataFitsProjector(t *testing.T) {
 				f.ProjectorView.PresenterName = screentest.LongName
 				f.ProjectorView.RoomName = screentest.LongName
 				change(&f.ProjectorView)
+
 				s := screentest.New(
 					t,
 					f,
 					shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true},
 					size,
 				)
+
 				s.Update()
 				for _, what := range uitest.LayoutProblems(s.Window.Canvas()) {
 					t.Error(what)
@@ -104,6 +112,7 @@ func TestProjectorSaysWhyABlockedDocumentIsGone(t *testing.T) { // [A23]
 		shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true},
 		projectorSizes[0],
 	)
+
 	s.Update()
 	f.Doc.Withheld = true
 	f.Doc = nil
@@ -130,6 +139,7 @@ func projectorStates() []struct {
 		{Name: "Trịnh Công Sơn", Position: "Giám đốc Sở Tư pháp"},
 		{Name: "Ngô Bảo Anh", Position: "Chỉ huy trưởng Bộ Chỉ huy quân sự"},
 	}
+
 	rule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	p := poll.Poll{Method: poll.Approve, Mode: poll.NamesShownLive, Options: poll.StandardAnswers(poll.AnswerSetLaw, false), Rule: rule}
 	vote := func(v *chair.ProjectorView) *votes.VoteOnProjector {
@@ -141,12 +151,15 @@ func projectorStates() []struct {
 			VotedCount: 14,
 			VoterCount: 19,
 		}
+
 		for _, o := range p.Options {
 			out.Choices = append(out.Choices, votes.Choice{Label: o.LabelPhrase(), Side: o.Side})
 		}
+
 		v.Vote = out
 		return out
 	}
+
 	return []struct {
 		name   string
 		change func(*chair.ProjectorView)
@@ -176,6 +189,7 @@ func projectorStates() []struct {
 		{"result", func(v *chair.ProjectorView) {
 			shown := vote(v)
 			shown.State = meeting.Announced
+
 			roll := poll.VoterRoll{}
 			voteCards := poll.Votes{Named: map[poll.PersonID]poll.Ballot{}}
 			for i := range 19 {
@@ -184,6 +198,7 @@ func projectorStates() []struct {
 				roll.Voters = append(roll.Voters, id)
 				voteCards.Named[id] = poll.Ballot{Marks: []int{i / 16}}
 			}
+
 			t := poll.Tally(p, roll, voteCards)
 			shown.Result = &votes.VoteResult{
 				Verdict:      t.Verdict,
@@ -195,6 +210,7 @@ func projectorStates() []struct {
 				VoterCount:   t.Voters,
 				BallotCount:  t.Cast,
 			}
+
 			for i, o := range t.Options {
 				shown.Result.OptionResults = append(shown.Result.OptionResults, votes.OptionResult{
 					Choice:    shown.Choices[i],
@@ -267,11 +283,13 @@ func TestProjectorTextIsLargeEnough(t *testing.T) {
 						shell.Options{Preferences: shell.Preferences{Language: l, Mode: theme.Light, Scale: 1}, ShowProjectorView: true},
 						size,
 					)
+
 					for _, x := range uitest.VisibleElements(s.Window.Canvas()) {
 						if x.Kind == "line" && float32(x.H) < minLineHeightFraction*size.Height {
 							t.Errorf("%d of %.0f high: %q", x.H, size.Height, x.Text)
 						}
 					}
+
 					for _, what := range uitest.LayoutProblems(s.Window.Canvas()) {
 						t.Error(what)
 					}
@@ -290,6 +308,7 @@ func TestProjectorShowsChairSelection(t *testing.T) {
 			w.change(&f.ProjectorView)
 		}
 	}
+
 	f.ProjectorView.Items = screentest.SampleMeeting().Items[1:]
 	s := screentest.New(
 		t,
@@ -297,6 +316,7 @@ func TestProjectorShowsChairSelection(t *testing.T) {
 		shell.Options{Preferences: screentest.VietnameseOptions(1).Preferences, ShowProjectorView: true},
 		screentest.ProjectorSize,
 	)
+
 	question := f.ProjectorView.Vote.Question[:20]
 	see := func(w meeting.ProjectorView) string {
 		f.ProjectorView.Mode = w
@@ -310,6 +330,7 @@ func TestProjectorShowsChairSelection(t *testing.T) {
 	if !strings.Contains(see(meeting.ProjectorAuto), question) {
 		t.Error("the vote is not shown automatically")
 	}
+
 	if got := see(meeting.ProjectorPage); strings.Contains(got, question) || !strings.Contains(got, i18n.T("projector.page", 6, 27)) {
 		t.Errorf("the page: %s", got)
 	}
@@ -319,6 +340,7 @@ func TestProjectorShowsChairSelection(t *testing.T) {
 	if got := see(meeting.ProjectorTitle); strings.Contains(got, "Dự toán") || !strings.Contains(got, "Phiên họp thường kỳ") {
 		t.Errorf("the title: %s", got)
 	}
+
 	f.ProjectorView.CurrentItemHidden = true
 	for _, w := range []meeting.ProjectorView{
 		meeting.ProjectorAuto,
@@ -337,10 +359,12 @@ func TestProjectorShowsChairSelection(t *testing.T) {
 func TestProjectorFollowsPresenterViewport(t *testing.T) {
 	f := screentest.SignedInFake()
 	s := screentest.New(t, f, shell.Options{ShowProjectorView: true}, fyne.NewSize(1280, 720))
+
 	p, ok := s.TopView().(*Page)
 	if !ok {
 		t.Fatal("the projector view is not shown")
 	}
+
 	place := func(page int, top, height float64) pageview.PageRect {
 		f.ProjectorView.Page = page
 		f.ProjectorView.Position.Place.Page = page
@@ -352,6 +376,7 @@ func TestProjectorFollowsPresenterViewport(t *testing.T) {
 		s.Update()
 		return p.pageView.VisibleRect()
 	}
+
 	_, h := f.Doc.PageSize(1)
 	if v := p.pageView.VisibleRect(); p.pageView.FitMode() != pageview.FitText || v.Y > 1 || v.H > 0.6*h {
 		t.Errorf("initial region = %+v, page height %v", v, h)
@@ -362,6 +387,7 @@ func TestProjectorFollowsPresenterViewport(t *testing.T) {
 	if v := place(5, 0, 1); v.H < 0.99*h {
 		t.Errorf("the whole page was requested, but the region is %+v", v)
 	}
+
 	place(5, 0, reader.ProjectorViewportHeight)
 	f.InkView.Laser = &session.LaserPointer{X: 300, Y: 700, UpdatedAt: time.Now().Add(time.Hour)}
 	s.Update()
@@ -381,11 +407,13 @@ func TestProjectorHidesRestrictedItem(t *testing.T) {
 	if !s.ShowsText("2. Dự toán ngân sách nhà nước năm 2027") {
 		t.Fatal("the running item is not named")
 	}
+
 	f.ProjectorView.CurrentItemHidden = true
 	s.Update()
 	if s.ShowsText("Dự toán") || s.ShowsText("Lê Thu Hà") || !s.ShowsText(i18n.T("state.restricted_now")) {
 		t.Error("a restricted item must be shown only by a neutral message")
 	}
+
 	s.PressKey(fyne.KeyEscape)
 	if len(s.Views()) != 1 {
 		t.Error("Escape leaves the projector view")
@@ -416,6 +444,7 @@ func TestResultDoesNotReturnWithItsPage(t *testing.T) {
 		}
 		v.Vote.Result = &votes.VoteResult{}
 	})
+
 	for i, turn := range []int{0, 1, -1} {
 		s.Fake.ProjectorView.Position.Place.Page += turn
 		s.Update()
@@ -435,11 +464,13 @@ func TestQuestionReplacesAnEarlierResult(t *testing.T) {
 		v.Page = 0
 		v.Vote.Result = &votes.VoteResult{}
 	})
+
 	s.Fake.ProjectorView.Questions = []agenda.Question{{AskerName: "Lê Thu Hà", Text: "Bao giờ hoàn thành?"}}
 	s.Update()
 	if !isOnScreen(s, "Bao giờ hoàn thành?") {
 		t.Error("the question is not shown")
 	}
+
 	s.Fake.ProjectorView.Questions = nil
 	s.Update()
 	if !isOnScreen(s, numberedTitle(s.Fake.ProjectorView.Item)) {

@@ -37,19 +37,23 @@ func (p *Page) seatingPlan() fyne.CanvasObject {
 		if s.IsGuest {
 			seat.Name = i18n.T("role.guest")
 		}
+
 		seats = append(seats, seat)
 		if seat.Name != "" {
 			occupied = append(occupied, seat)
 		}
 	}
+
 	top := widget.WithPadding(40, 8, widget.NewText(i18n.T("seats.title"), widget.StyleHeading))
 	footer := p.footer()
 	plan := chart.NewSeatMap(float32(v.Width), float32(v.Height), seats, nil).FitHeight()
 	size := p.Shell.Window.Canvas().Size()
 	size.Height -= widget.HeightFor(top, size.Width) + widget.HeightFor(footer, size.Width)
+
 	if plan.FitsFullNames(size) {
 		return widget.NewTopMiddleBottomLayout(top, plan, footer)
 	}
+
 	names := pane.FitToProjector(p.slideIndex(), 2, func(sizeIndex int) fyne.CanvasObject {
 		return seatNames(occupied, p.slideIndex(), sizeIndex)
 	})
@@ -71,6 +75,7 @@ func seatNames(seats []chart.Seat, slide, sizeIndex int) fyne.CanvasObject {
 				widget.NewText(strconv.Itoa(s.Number)+". "+s.Name, style)),
 		)
 	}
+
 	list := pane.EqualHalves(widget.Column(2, columns[0]...), widget.Column(2, columns[1]...))
 	return widget.Column(4, append([]fyne.CanvasObject{list}, voteview.SlidePageIndicator(from, len(part), len(seats))...)...)
 }

@@ -52,6 +52,7 @@ func (a *Area) AnnouncementBanner(meetingID string) fyne.CanvasObject {
 	if len(all) == 0 {
 		return nil
 	}
+
 	n := all[0]
 	return widget.NewBanner(widget.BannerNotice, display.AnnouncementText(n), i18n.T("announcement.read"), func() {
 		a.Requests.DismissAnnouncement(meetingID, n.ID)
@@ -88,15 +89,19 @@ func (v *serviceRequestPage) Draw() fyne.CanvasObject {
 			}).WithIcon(icons.User)),
 		)
 	}
+
 	if v.requestsView.CanHandleRequests && len(v.requestsView.OpenRequests) == 0 {
 		objects = append(objects, widget.NewText(i18n.T("service.nobody"), widget.StyleSecondary))
 	}
+
 	for _, c := range v.requestsView.OpenRequests {
 		objects = append(objects, v.buildPendingRequestPanel(c))
 	}
+
 	if v.requestsView.CanRequestAssistance {
 		objects = append(objects, v.buildOwnRequestsSection()...)
 	}
+
 	return widget.NewTopMiddleBottomLayout(
 		v.Shell.Header(widget.PageHeader{Title: v.Title()}),
 		pane.FillScrollWithColumn(v.scroll, 680, objects...),
@@ -111,14 +116,17 @@ func (v *serviceRequestPage) buildPendingRequestPanel(c requests.AssistanceReque
 			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.SetServiceState{Call: c.ID, State: to}))
 		})
 	}
+
 	seat := ""
 	if c.SeatNumber > 0 {
 		seat = i18n.T("service.seat", c.SeatNumber)
 	}
+
 	seen := ""
 	if c.State == secretariat.ServiceRequestSeen {
 		seen = serviceRequestStateLabel(c.ServiceRequest)
 	}
+
 	objects := []fyne.CanvasObject{
 		widget.NewText(display.JoinWithDots(serviceRequestKindLabel(c.Kind), c.Requester.Name), widget.StyleHeading),
 		widget.NewText(
@@ -129,15 +137,18 @@ func (v *serviceRequestPage) buildPendingRequestPanel(c requests.AssistanceReque
 	if c.Text != "" {
 		objects = append(objects, widget.NewText(c.Text, widget.StyleBody))
 	}
+
 	buttons := []fyne.CanvasObject{mark("service.done", widget.ButtonTinted, secretariat.ServiceRequestDone)}
 	if c.Kind == secretariat.ServiceKindQuestion && !c.RequesterRemoved {
 		buttons = append(buttons, widget.NewButton(i18n.T("service.answer"), widget.ButtonTinted, func() {
 			(&announcementForm{Area: v.Area, meetingID: v.meetingID, recipient: c.Requester, requestBeingAnswered: c.ID}).show()
 		}))
 	}
+
 	if c.State == secretariat.ServiceRequestNew {
 		buttons = append([]fyne.CanvasObject{mark("service.seen", widget.ButtonTinted, secretariat.ServiceRequestSeen)}, buttons...)
 	}
+
 	return widget.NewPanel(widget.Column(8, append(objects, widget.NewWrappingRow(theme.Gap, buttons...))...))
 }
 
@@ -154,6 +165,7 @@ func (v *serviceRequestPage) buildOwnRequestsSection() []fyne.CanvasObject {
 			}))
 		}
 	}
+
 	objects := []fyne.CanvasObject{
 		widget.NewText(i18n.T("service.need"), widget.StyleHeading),
 		widget.NewWrappingRow(theme.Gap, buttons...),
@@ -163,11 +175,13 @@ func (v *serviceRequestPage) buildOwnRequestsSection() []fyne.CanvasObject {
 		if slices.Contains(v.requestsView.UnsentRequests, c.ID) {
 			state = i18n.T("vote.waiting")
 		}
+
 		caption := widget.NewText(display.JoinWithDots(serviceRequestKindLabel(c.Kind), state), widget.StyleBody)
 		if !c.IsPending() {
 			objects = append(objects, caption)
 			continue
 		}
+
 		objects = append(objects,
 			widget.Row(theme.Gap, 0, caption, widget.NewButton(i18n.T("service.withdraw"), widget.ButtonTinted, func() {
 				v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.SetServiceState{
@@ -177,11 +191,13 @@ func (v *serviceRequestPage) buildOwnRequestsSection() []fyne.CanvasObject {
 			})),
 		)
 	}
+
 	v.EnsureField(v.Shell, "call/"+v.meetingID, func() *input.TextField {
 		text := input.NewTextField(i18n.T("service.ask"), "")
 		text.OnSubmitted = func(string) { v.sendQuestion() }
 		return text
 	})
+
 	return append(objects, v.Field, widget.NewWrappingRow(
 		theme.Gap,
 		widget.NewButton(i18n.T("common.send"), widget.ButtonTinted, v.sendQuestion).WithIcon(icons.Send),
@@ -192,6 +208,7 @@ func (v *serviceRequestPage) sendQuestion() {
 	if v.Field.Text() == "" {
 		return // an empty question is an accidental tap
 	}
+
 	if !v.SubmitText(secretariat.MaxServiceTextLen, func(text string) error {
 		return v.Commands.Submit(v.meetingID, meeting.RequestService{
 			Call: secretariat.ServiceRequestID(uuid.NewString()),
@@ -202,6 +219,7 @@ func (v *serviceRequestPage) sendQuestion() {
 		v.scroll.Refresh()
 		return
 	}
+
 	v.Field.SetText("")
 	v.Draft.MarkSaved()
 	v.Shell.Update()
@@ -223,10 +241,12 @@ func (v *announcementForm) show() {
 	v.EnsureField(v.Shell, "notice/"+v.meetingID+"/"+string(v.recipient.ID), func() *input.TextField {
 		return input.NewTextArea(i18n.T("announcement.text"), "", 3)
 	})
+
 	objects := []fyne.CanvasObject{v.Field}
 	if v.recipient.ID != "" {
 		objects = []fyne.CanvasObject{widget.NewText(i18n.T("announcement.to", v.recipient.Name), widget.StyleBody), v.Field}
 	}
+
 	if v.item != "" {
 		at := map[bool]int{true: 1}[v.isAboutCurrentAgendaItem]
 		objects = append(objects, input.NewChoice(
@@ -235,6 +255,7 @@ func (v *announcementForm) show() {
 			func(i int) { v.isAboutCurrentAgendaItem = i == 1 },
 		))
 	}
+
 	v.Shell.ShowForm(shell.FormDialog{
 		Title:       i18n.T("announcement.title"),
 		SubmitLabel: i18n.T("common.send"),
@@ -248,6 +269,7 @@ func (v *announcementForm) send() bool {
 	if v.isAboutCurrentAgendaItem {
 		item = v.item
 	}
+
 	if !v.SubmitText(secretariat.MaxAnnouncementTextLen, func(text string) error {
 		return v.Commands.Submit(v.meetingID, meeting.Announce{
 			Notice: secretariat.AnnouncementID(uuid.NewString()),
@@ -258,10 +280,12 @@ func (v *announcementForm) send() bool {
 	}) {
 		return false
 	}
+
 	if v.requestBeingAnswered != "" {
 		// fails only if someone else has already served the call
 		_ = v.Commands.Submit(v.meetingID, meeting.SetServiceState{Call: v.requestBeingAnswered, State: secretariat.ServiceRequestDone})
 	}
+
 	v.Draft.Discard()
 	v.Shell.ShowSent(v.Agenda.Meeting(v.meetingID).Status, "announcement.sent")
 	return true
@@ -293,6 +317,7 @@ func (v *recipientPicker) Draw() fyne.CanvasObject {
 			}),
 		)
 	}
+
 	return widget.NewTopMiddleBottomLayout(
 		v.Shell.Header(widget.PageHeader{Title: v.Title()}),
 		pane.FillScrollWithColumn(v.scroll, 680, objects...),

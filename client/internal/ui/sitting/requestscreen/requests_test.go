@@ -58,6 +58,7 @@ func TestPrivateAnnouncement(t *testing.T) {
 	if s.ShowsText(i18n.T("service.answer")) {
 		t.Error("a removed participant can be answered")
 	}
+
 	s.Fake.RecordedCommands = nil
 	s.Tap(i18n.T("announcement.alone"))
 	s.Tap("Trần Thị An")
@@ -86,6 +87,7 @@ func TestServiceCallScreenshots(t *testing.T) {
 		PickFiles:   screentest.StubPickFiles,
 		Consoles:    screentest.StubConsoles,
 	}
+
 	for name, c := range map[string]struct {
 		serve bool
 		size  fyne.Size
@@ -129,6 +131,7 @@ func TestNewRequestDoesNotMoveTheButtons(t *testing.T) {
 		i := slices.IndexFunc(all, func(b *widget.Button) bool { return b.Label() == i18n.T("service.kind.pen") })
 		return fyne.CurrentApp().Driver().AbsolutePositionForObject(all[i])
 	}
+
 	before := position()
 	f.RequestsView.OwnRequests = own
 	s.Update()

@@ -58,11 +58,13 @@ func (p *Panel) Refresh(meetingID string, item agenda.ItemRow) bool {
 		if !canEdit {
 			return p.Build(meetingID, item, onSaved)
 		}
+
 		text := widget.CardData{Title: display.Truncate(script, maxPreviewRunes)}
 		if script == "" {
 			text.Title = i18n.T("script.write")
 			text.Badge.Icon = icons.Pencil
 		}
+
 		return widget.Column(
 			4,
 			widget.NewText(i18n.T("script.title"), widget.StyleCardTitle),
@@ -82,6 +84,7 @@ func (p *Panel) Build(meetingID string, item agenda.ItemRow, onSaved func()) fyn
 	case script == "":
 		return widget.NewWrappingRow(0, widget.NewButton(i18n.T("script.write"), widget.ButtonPlain, edit).WithIcon(icons.Pencil))
 	}
+
 	var buttons []fyne.CanvasObject
 	if utf8.RuneCountInString(script) > maxPreviewRunes {
 		buttons = append(buttons,
@@ -89,15 +92,18 @@ func (p *Panel) Build(meetingID string, item agenda.ItemRow, onSaved func()) fyn
 				WithIcon(icons.BookOpen),
 		)
 	}
+
 	if canEdit {
 		buttons = append(buttons, widget.NewButton(i18n.T("script.edit"), widget.ButtonPlain, edit).WithIcon(icons.Pencil))
 	}
+
 	heading := widget.Row(
 		8,
 		1,
 		widget.NewIcon(icons.Lock, theme.SecondaryTextColor, 20),
 		widget.NewText(i18n.T("script.title"), widget.StyleStrong.Colored(theme.SecondaryTextColor)),
 	)
+
 	return widget.NewPanel(widget.Column(
 		8,
 		heading,
@@ -136,6 +142,7 @@ func (p *Panel) openEditor(meetingID string, item agenda.ItemRow, onSaved func()
 	field.SetText(script)
 	field.SetHelp(i18n.T("script.help"))
 	draft := pane.NewDraft(p.drafts, "script/"+meetingID+"/"+string(item.ID), field)
+
 	save := func() {
 		if n := utf8.RuneCountInString(field.Text()); n > meeting.MaxScript {
 			field.SetError(i18n.T("script.too_long", meeting.MaxScript, n))
@@ -147,11 +154,13 @@ func (p *Panel) openEditor(meetingID string, item agenda.ItemRow, onSaved func()
 			onSaved()
 		}
 	}
+
 	footer := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() {
 		draft.Discard()
 		p.closePage()
 	}),
 		widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, save))
+
 	page := pane.FormLayout(i18n.T("script.title"), p.closePage, footer, itemHeading(item), field)
 	p.stack.Push(pane.Page{Object: page, InitialFocus: field.Focusable(), IsPanel: true})
 }

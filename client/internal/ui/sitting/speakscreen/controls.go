@@ -46,6 +46,7 @@ func (s *floorControls) Model() any {
 	if s.noteText() == "" {
 		s.note = nil
 	}
+
 	return floorControlsModel{
 		HasRequestToSpeakButton: s.hasRequestToSpeakButton(),
 		CanQueueOtherSpeakers:   s.canQueueOtherSpeakers(),
@@ -68,6 +69,7 @@ func (s *floorControls) announceSpeaker() {
 	default:
 		a11y.Announce(i18n.T("a11y.speaker", speaker.Name))
 	}
+
 	s.announcedSpeaker = speaker.ID
 }
 
@@ -100,6 +102,7 @@ func (s *floorControls) speakingTurnText() string {
 	case at.InLastMinute(now):
 		return i18n.T("floor.last_minute")
 	}
+
 	return i18n.T("floor.yours_left", int((at.Remaining(now)+time.Minute-1)/time.Minute))
 }
 
@@ -109,11 +112,13 @@ func (s *floorControls) Banner() fyne.CanvasObject {
 	if mine == "" {
 		return nil
 	}
+
 	banner := widget.NewBanner(widget.BannerNotice, display.JoinWithDots(mine, display.MeetingAndItem("", s.floorView.ItemNumber)),
 		i18n.T("floor.done"), func() { s.Shell.ShowCommandResult(s.Speakers.EndSpeech(s.meetingID, "")) })
 	if s.noteText() == "" {
 		return banner
 	}
+
 	return s.withSpeakingNote(banner)
 }
 
@@ -143,6 +148,7 @@ func (s *floorControls) Action() widget.MenuItem {
 		action.Label = i18n.T("floor.ask_short")
 		action.Run = s.onTapped
 	}
+
 	return action
 }
 
@@ -182,6 +188,7 @@ func (s *floorControls) showOptions() {
 	addWithdrawal := func(key string, kind floor.Kind) {
 		add(key, icons.X, func() { s.Shell.ShowCommandResult(s.Speakers.WithdrawRequestToSpeak(s.meetingID, "", kind)) })
 	}
+
 	openList := func() { s.OpenItem(s.meetingID, v.Item) }
 	if v.QueuePosition > 0 {
 		add("floor.list", icons.Users, openList)
@@ -189,30 +196,36 @@ func (s *floorControls) showOptions() {
 	} else {
 		add("floor.closed", icons.Users, openList)
 	}
+
 	hasOrdinaryRequest := v.QueuePosition > 0 && v.RequestKind != floor.PointOfOrder
 	for _, kind := range []floor.Kind{floor.NewPoint, floor.Reply} {
 		if kind != v.RequestKind && (hasOrdinaryRequest || !v.QueueClosed) {
 			add("floor.kind."+string(kind), icons.Hand, func() { s.requestToSpeak(kind) })
 		}
 	}
+
 	if v.HasPointOfOrder {
 		addWithdrawal("floor.withdraw_order", floor.PointOfOrder)
 	} else {
 		add("floor.kind.point_of_order", icons.TriangleAlert, func() { s.requestToSpeak(floor.PointOfOrder) })
 	}
+
 	if hasOrdinaryRequest {
 		addWithdrawal("floor.withdraw", v.RequestKind)
 	}
+
 	widget.ShowMenu(s.Shell.Window.Canvas(), items...)
 }
 
 func (s *floorControls) openTopicForm() {
 	topic := shell.TextFieldWithDraft{Field: input.NewTextField(i18n.T("floor.topic"), i18n.T("floor.topic_hint"))}
 	topic.Field.SetText(s.floorView.Topic)
+
 	title := i18n.T("floor.turn", s.floorView.QueuePosition)
 	if s.floorView.IsRequestUnsent {
 		title = i18n.T("floor.topic_add")
 	}
+
 	s.Shell.ShowForm(shell.FormDialog{
 		Title:       title,
 		SubmitLabel: i18n.T("floor.topic_send"),

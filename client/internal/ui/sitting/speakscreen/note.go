@@ -29,16 +29,19 @@ func (s *floorControls) withSpeakingNote(banner *widget.Banner) fyne.CanvasObjec
 		s.note = &noteView{scroll: pane.NewScroll(), window: s.Shell.Window.Canvas()}
 		s.note.ExtendBaseWidget(s.note)
 	}
+
 	n := s.note
 	toggle := widget.NewIconButton(icons.ChevronDown, i18n.T("summary.speaking_fold"), func() {
 		n.isFolded = !n.isFolded
 		s.Shell.Redraw()
 	}).WithoutLabel()
+
 	var body fyne.CanvasObject = n
 	if n.isFolded {
 		toggle.Set(icons.ChevronUp, i18n.T("summary.speaking"))
 		body = widget.WithPadding(12, 0, widget.NewText(i18n.T("summary.speaking"), widget.StyleSecondary))
 	}
+
 	n.text = widget.WithPadding(12, 8, pane.Paragraphs(s.noteText(), widget.StyleBody))
 	pane.SetScrollContent(n.scroll, n.text)
 	content := widget.WithPadding(0, 2, widget.Column(2, widget.Row(0, 0, body, toggle), banner))

@@ -25,6 +25,7 @@ func TestSpeakingNoteStaysInViewAndKeepsItsPosition(t *testing.T) {
 			if y := screentest.FindAll[*noteView](s)[0].scroll.Offset.Y; y != 200 {
 				t.Errorf("the note has moved to %v", y)
 			}
+
 			s.Tap(i18n.T("summary.speaking_fold"))
 			if s.ShowsText("12 trạm") || !s.ShowsText(i18n.T("floor.done")) {
 				t.Error("folding must hide only the note")

@@ -39,12 +39,14 @@ func (a *Area) DebateSection(meetingID string, item meeting.ItemID) display.Sect
 	if a.speakerClock == nil {
 		a.speakerClock = widget.NewText("", widget.StyleSecondary)
 	}
+
 	if f.Speaker.ID != "" {
 		clock.Follow(a.speakerClock, f.Speaker.Since, func(now time.Time) {
 			shown, _ := display.SpeakerTime(f.Speaker.SpeechClock, now)
 			a.speakerClock.SetText(display.JoinWithDots(i18n.T("floor.speaks"), shown))
 		})
 	}
+
 	var queue []widget.CardData
 	for i, w := range f.Queue[:min(len(f.Queue), peoplePerStep)] {
 		kind := ""
@@ -57,18 +59,22 @@ func (a *Area) DebateSection(meetingID string, item meeting.ItemID) display.Sect
 			Subtitle: display.JoinWithDots(w.FullPosition(), kind, w.Topic),
 		})
 	}
+
 	return display.Section{Model: []any{debate, f.Speaker.PersonRow, queue, f.QueueLength}, Draw: func() []fyne.CanvasObject {
 		var speaking, waiting, spoken []fyne.CanvasObject
 		if f.Speaker.ID != "" {
 			a.speakerClock.Refresh() // the theme may have changed
 			speaking = append(speaking, widget.NewPanel(widget.Column(0, widget.NewText(f.Speaker.Name, widget.StyleBody), a.speakerClock)))
 		}
+
 		for _, data := range queue {
 			waiting = append(waiting, widget.NewCard(data, nil))
 		}
+
 		if len(debate.Speakers) > 0 {
 			spoken = withHeading(i18n.T("floor.has_spoken"), widget.NewText(strings.Join(debate.Speakers, ", "), widget.StyleBody))
 		}
+
 		return slices.Concat(
 			speaking,
 			withHeading(i18n.T("floor.waiting", f.QueueLength), waiting...),
@@ -90,6 +96,7 @@ func questionCards(questions []speakers.QuestionRow) (out []fyne.CanvasObject) {
 		}
 		out = append(out, widget.NewCard(data, nil))
 	}
+
 	return withHeading(i18n.T("question.waiting", len(out)), out...)
 }
 
@@ -108,14 +115,17 @@ func (a *Area) PeopleSection(meetingID string) display.Section {
 			}
 			groups[key] = append(groups[key], p)
 		}
+
 		for _, key := range []string{"role.member", "role.delegate", "role.guest"} {
 			heading := display.JoinWithDots(i18n.T(key), i18n.FormatNumber(len(groups[key])))
 			out = append(out, withHeading(heading, a.participantCards(groups[key])...)...)
 		}
+
 		var unitCards []fyne.CanvasObject
 		for _, u := range units {
 			unitCards = append(unitCards, widget.NewCard(widget.CardData{Title: u.Name, Subtitle: strings.Join(u.Attendees, ", ")}, nil))
 		}
+
 		return append(out, withHeading(i18n.T("overview.units", len(units)), unitCards...)...)
 	}}
 }
@@ -137,9 +147,11 @@ func (a *Area) participantCards(people []speakers.Participant) (out []fyne.Canva
 				data.Chips = append(data.Chips, widget.NewChip(i18n.T(key), widget.ChipNeutral))
 			}
 		}
+
 		if p.HasSpoken {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("floor.has_spoken"), widget.ChipNeutral))
 		}
+
 		if !p.Present && mostArePresent {
 			data.Chips = append(data.Chips, widget.NewChip(
 				i18n.T(cmp.Or(absenceLabelKeys[p.RollCall], "attendance.left")),
@@ -148,13 +160,16 @@ func (a *Area) participantCards(people []speakers.Participant) (out []fyne.Canva
 		} else if p.Present && !mostArePresent {
 			data.Chips = append(data.Chips, widget.NewChip(i18n.T("attendance.present"), widget.ChipPositive))
 		}
+
 		out = append(out, widget.NewCard(data, nil))
 	}
+
 	if rest := len(people) - len(out); rest > 0 {
 		out = append(out, widget.NewButton(i18n.T("floor.others", min(rest, peoplePerStep)), widget.ButtonTinted, func() {
 			a.morePeople += peoplePerStep
 			a.Shell.Update()
 		}))
 	}
+
 	return out
 }

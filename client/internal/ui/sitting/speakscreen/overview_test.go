@@ -32,6 +32,7 @@ func fakeInDiscussion() *screentest.Fake {
 		Speakers:  []string{people[0].Name},
 		Questions: []speakers.QuestionRow{{Asker: people[2], Addressee: people[1], Text: "Vì sao chậm?", State: floor.Answered}},
 	}
+
 	return f
 }
 
@@ -43,6 +44,7 @@ func TestMemberSeesSpeakersParticipantsAndTimeLeft(t *testing.T) {
 	s.Pop()
 	s.OpenAgenda("m")
 	s.AssertScreenshot("overview-vi")
+
 	for _, want := range []string{
 		i18n.T("overview.left", 12, 30),
 		i18n.T("floor.left", "3:20"),
@@ -55,6 +57,7 @@ func TestMemberSeesSpeakersParticipantsAndTimeLeft(t *testing.T) {
 			t.Errorf("%q is not shown", want)
 		}
 	}
+
 	s.Tap(i18n.T("agenda.people"))
 	s.AssertScreenshot("people-vi")
 	for _, want := range []string{f.ParticipantRows[0].Name, i18n.T("overview.units", 1), "Thuế thành phố"} {
@@ -90,6 +93,7 @@ func TestTopicAndPointOfOrderAreAddedToARequest(t *testing.T) {
 	f.FloorView.HasPointOfOrder = true
 	openOptions()
 	s.Tap(i18n.T("floor.withdraw_order"))
+
 	for _, want := range []any{
 		"topic Vốn đầu tư công",
 		meeting.RequestFloor{Item: "i2", Type: floor.PointOfOrder},

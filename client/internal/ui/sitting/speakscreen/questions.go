@@ -49,14 +49,17 @@ func (v *questionsPage) Draw() fyne.CanvasObject {
 			objects = append(objects, v.questionPanel(q))
 		}
 	}
+
 	for _, q := range v.data.View.Refused {
 		objects = append(objects, v.refusedPanel(q))
 	}
+
 	if len(v.data.People) == 0 {
 		objects = append(objects, widget.EmptyState(icons.Send, i18n.T("question.closed"), i18n.T("question.closed_help"), nil))
 	} else {
 		objects = append(objects, widget.NewText(i18n.T("question.whom"), widget.StyleHeading))
 	}
+
 	for _, p := range v.data.People {
 		objects = append(objects, widget.NewCard(widget.CardData{
 			Badge:       widget.Badge{Icon: icons.User},
@@ -66,6 +69,7 @@ func (v *questionsPage) Draw() fyne.CanvasObject {
 		},
 			func() { v.openQuestionForm(p) }))
 	}
+
 	return widget.NewTopMiddleBottomLayout(
 		v.Shell.Header(widget.PageHeader{Title: v.Title()}),
 		pane.FillScrollWithColumn(v.scroll, 680, objects...),
@@ -83,16 +87,19 @@ func (v *questionsPage) questionPanel(q speakers.QuestionRow) fyne.CanvasObject 
 	case q.IsUnsent:
 		state = "question.unsent"
 	}
+
 	status := i18n.T(state, q.Addressee.Name)
 	if !q.AskedByUser {
 		status = i18n.JoinWithDots(i18n.T("question.of", q.Asker.Name), status)
 	}
+
 	objects := []fyne.CanvasObject{widget.NewText(status, widget.StyleSecondary), widget.NewText(q.Text, widget.StyleBody)}
 	if q.CanWithdraw {
 		objects = append(objects, widget.NewWrappingRow(8, widget.NewButton(i18n.T("question.withdraw"), widget.ButtonTinted, func() {
 			v.Shell.ShowCommandResult(v.Commands.Submit(v.meetingID, meeting.WithdrawQuestion{Item: v.data.View.Item, Question: q.ID}))
 		})))
 	}
+
 	return widget.NewPanel(widget.Column(8, objects...))
 }
 
@@ -108,6 +115,7 @@ func (v *questionsPage) refusedPanel(q speakers.QuestionRow) fyne.CanvasObject {
 			v.Shell.ShowCommandResult(err)
 		}))
 	}
+
 	buttons.Add(widget.NewButton(i18n.T("question.discard"), widget.ButtonPlain, discard))
 	status := widget.NewText(i18n.T("question.refused", q.Asker.Name, q.Addressee.Name), widget.StyleSecondary.Colored(theme.NegativeColor))
 	return widget.NewPanel(widget.Column(8, status, widget.NewText(q.Text, widget.StyleBody), buttons))
@@ -121,15 +129,18 @@ func (v *questionsPage) openQuestionForm(to device.PersonRow) {
 	question.EnsureField(v.Shell, draftPrefix+string(restricted), func() *input.TextField {
 		return input.NewTextArea(i18n.T("question.text"), "", 5)
 	})
+
 	question.Field.OnEdited(func() {
 		if item := v.Speakers.Questions(v.meetingID).RestrictedItem; restricted == "" && item != "" {
 			restricted = item
 			question.Draft.Rename(draftPrefix + string(item))
 		}
 	})
+
 	var asker meeting.PersonID
 	askerError := widget.NewText(i18n.T("question.asker_needed"), widget.StyleSecondary.Colored(theme.NegativeColor))
 	askerError.Hide()
+
 	objects := []fyne.CanvasObject{widget.NewText(to.FullPosition(), widget.StyleSecondary)}
 	if v.data.View.AsksForOthers {
 		people := slices.DeleteFunc(slices.Clone(v.data.People), func(p device.PersonRow) bool { return p.ID == to.ID })
@@ -142,25 +153,30 @@ func (v *questionsPage) openQuestionForm(to device.PersonRow) {
 			askerError.Hide()
 		}), askerError)
 	}
+
 	submit := func() bool {
 		if restricted != "" && restricted != v.Speakers.Questions(v.meetingID).Item {
 			question.Field.SetError(i18n.T("question.restricted_ended"))
 			return false
 		}
+
 		if v.data.View.AsksForOthers && asker == "" {
 			askerError.Show()
 			return false
 		}
+
 		if !question.SubmitText(floor.MaxQuestionText, func(text string) error {
 			return v.Speakers.AskQuestion(v.meetingID, asker, to.ID, text)
 		}) {
 			return false
 		}
+
 		question.Draft.Discard()
 		v.scroll.ScrollToTop() // where the question and its state are listed
 		v.Shell.ShowSent(v.Agenda.Meeting(v.meetingID).Status, "question.thanks")
 		return true
 	}
+
 	v.Shell.ShowForm(shell.FormDialog{
 		Title:       i18n.T("question.to", to.Name),
 		SubmitLabel: i18n.T("common.send"),

@@ -54,6 +54,7 @@ func (v *raisedHandsPage) Draw() fyne.CanvasObject {
 			func() { v.addToSpeakerQueue(p) },
 		))
 	}
+
 	return widget.NewTopMiddleBottomLayout(
 		v.Shell.Header(widget.PageHeader{Title: v.Title()}),
 		pane.FillScrollWithColumn(v.scroll, 680, objects...),

@@ -140,6 +140,7 @@ func TestRequestToSpeakWithOneTap(t *testing.T) {
 	if !s.HasRecordedCommand(meeting.RequestFloor{Item: "i2", Type: floor.NewPoint}) {
 		t.Errorf("commands after one tap: %q", f.RecordedCommands)
 	}
+
 	f.FloorView = viewOfQueuedSpeaker
 	f.RecordedCommands = nil
 	s.Update()
@@ -147,15 +148,18 @@ func TestRequestToSpeakWithOneTap(t *testing.T) {
 	if s.HasRecordedCommand("drop speak new_point") {
 		t.Fatal("a single tap withdrew the request")
 	}
+
 	s.Tap(i18n.T("floor.withdraw"))
 	if !s.HasRecordedCommand("drop speak new_point") {
 		t.Errorf("commands after withdrawing: %q", f.RecordedCommands)
 	}
+
 	f.FloorView = viewOfCurrentSpeaker(90 * time.Second)
 	s.Update()
 	if !s.ShowsText(i18n.T("floor.yours_left", 2)) {
 		t.Error("the speaker's banner is missing")
 	}
+
 	s.Tap(i18n.T("floor.done"))
 	if !s.HasRecordedCommand("end speech") {
 		t.Errorf("commands after finishing: %q", f.RecordedCommands)
@@ -171,6 +175,7 @@ func fakeWithQuestion() *screentest.Fake {
 		Addressee:   screentest.SamplePeople()[0],
 		Text:        "Đề nghị cho biết khi nào hoàn thành việc giải ngân vốn đầu tư công?",
 	}}}
+
 	return f
 }
 
@@ -207,6 +212,7 @@ func TestQuestionIsSentToSelectedPerson(t *testing.T) {
 	if !s.HasRecordedCommand(meeting.WithdrawQuestion{Item: "i2", Question: "q1"}) {
 		t.Errorf("commands after withdrawing: %q", f.RecordedCommands)
 	}
+
 	s.Tap(screentest.SamplePeople()[1].Name)
 	field := s.DialogFields()[0]
 	s.Tap(i18n.T("common.send"))
@@ -216,6 +222,7 @@ func TestQuestionIsSentToSelectedPerson(t *testing.T) {
 	if s.DialogFields() == nil || field.Text() == "" {
 		t.Fatal("the input is lost after a refusal")
 	}
+
 	f.CommandErr = nil
 	f.RecordedCommands = nil
 	s.Tap(i18n.T("common.send"))
@@ -231,6 +238,7 @@ func TestASecretaryEntersRaisedHands(t *testing.T) {
 	s.OpenAgenda("m")
 	s.Tap(i18n.T("floor.enter"))
 	s.AssertScreenshot("speak-raised-vi")
+
 	for _, p := range screentest.SamplePeople()[1:3] {
 		s.Tap(p.Name)
 		if !s.HasRecordedCommand(meeting.RequestFloor{Item: "i2", Type: floor.NewPoint, Person: p.ID}) {
@@ -261,6 +269,7 @@ func TestSecretaryMustSayWhoseQuestionItIs(t *testing.T) {
 	if s.DialogFields() == nil {
 		t.Fatalf("sent without an asker: %q", f.RecordedCommands)
 	}
+
 	isError := func(e uitest.Element) bool { return e.Text == i18n.T("question.asker_needed") }
 	s.DialogFields()[0].SetError("")
 	if !slices.ContainsFunc(uitest.VisibleElements(s.Window.Canvas()), isError) {
@@ -269,11 +278,13 @@ func TestSecretaryMustSayWhoseQuestionItIs(t *testing.T) {
 	if problems := uitest.LayoutProblems(s.Window.Canvas()); len(problems) > 0 {
 		t.Error(problems)
 	}
+
 	for _, o := range test.LaidOutObjects(s.Window.Canvas().Overlays().Top()) {
 		if asker, ok := o.(*input.DropDown); ok {
 			asker.OnSelected(1) // the addressee is not offered
 		}
 	}
+
 	s.Tap(i18n.T("common.send"))
 	if !s.HasRecordedCommand("question to " + string(people[1].ID) + ": Vì sao chậm? for " + string(people[2].ID)) {
 		t.Errorf("commands: %q", f.RecordedCommands)
@@ -294,6 +305,7 @@ func TestRefusedQuestionCanBeReadAndSentAgain(t *testing.T) {
 	if !s.ShowsText(text) {
 		t.Error("the text is not shown after question time")
 	}
+
 	f.QuestionsView.Refused = []speakers.QuestionRow{{Addressee: to, Text: text, CanSendAgain: true}}
 	s.Update()
 	s.Tap(i18n.T("question.send_again"))
@@ -313,10 +325,12 @@ func TestQuestionTypedInARestrictedItemIsSentOnlyThere(t *testing.T) {
 		f.QuestionsView.RestrictedItem = restricted
 		s.Update()
 	}
+
 	run("i1", "")
 	s.Tap(to.Name)
 	run("i2", "i2")
 	s.DialogFields()[0].SetText(text)
+
 	for _, restricted := range []meeting.ItemID{"", "i3"} {
 		run("i3", restricted)
 		s.Tap(i18n.T("common.send"))
@@ -324,15 +338,18 @@ func TestQuestionTypedInARestrictedItemIsSentOnlyThere(t *testing.T) {
 			t.Fatalf("sent in another item: %q", f.RecordedCommands)
 		}
 	}
+
 	if problems := uitest.LayoutProblems(s.Window.Canvas()); len(problems) > 0 {
 		t.Error(problems)
 	}
+
 	s.Window.Canvas().Overlays().Top().Hide()
 	run("i3", "")
 	s.Tap(to.Name)
 	if s.DialogFields()[0].Text() != "" {
 		t.Error("the draft is offered in another item")
 	}
+
 	s.Window.Canvas().Overlays().Top().Hide()
 	run("i2", "i2")
 	s.Tap(to.Name)

@@ -99,6 +99,7 @@ func NewBallot(c fyne.Canvas, actions BallotActions, store pane.DraftStore) *Bal
 		lifecycle:                       pane.NewLifecycle(),
 		voterList:                       newNameList(8),
 	}
+
 	b.overlay = newOverlay(c, b.back)
 	return b
 }
@@ -167,6 +168,7 @@ func (b *Ballot) dismiss() {
 		b.minimize()
 		return
 	}
+
 	b.statesOfDismissedVotes[b.view.VoteRef] = b.view.State
 	b.updates.markSeen(b.view.VoteRef)
 	delete(b.drafts, b.view.VoteRef)
@@ -193,28 +195,34 @@ func (b *Ballot) Refresh() {
 			b.setView(v)
 		}
 	}
+
 	b.updates.update(b.actions)
 	if b.isShown && b.shouldShowOtherVote() {
 		b.keepDraftInMemory()
 		b.updates.markSeen(b.view.VoteRef)
 		b.isShown, b.minimized = false, false
 	}
+
 	if b.isShown && b.minimized && waitsForEndOfSitting(b.view) {
 		b.keepDraftInMemory()
 		b.isShown = false
 	}
+
 	if !b.isShown {
 		b.showNextVote()
 	}
+
 	if !b.isShown {
 		b.lastDrawnModel = nil
 		b.overlay.showBanner(nil)
 		return
 	}
+
 	if v := b.view; b.minimized && v.UserRunsSitting && v.State == meeting.Announced && v.Item.IsCurrent && v.Mode != poll.Secret {
 		b.dismiss() // the console shows the result, but not the check of a secret vote's ballot list
 		return
 	}
+
 	if m := b.model(); !reflect.DeepEqual(m, b.lastDrawnModel) {
 		b.lastDrawnModel = m
 		b.timeLeftChip = nil
@@ -224,6 +232,7 @@ func (b *Ballot) Refresh() {
 		b.countLabel = nil
 		b.draw()
 	}
+
 	b.updateCounters()
 	b.storeDraft()
 }
@@ -255,19 +264,23 @@ func (b *Ballot) showNextVote() {
 			b.updates.track(v)
 			continue
 		}
+
 		if state, over := b.statesOfDismissedVotes[v.VoteRef]; over && state == v.State && !v.MayVote {
 			continue
 		}
 		if b.isSnoozed(v) || waitsForEndOfSitting(v) {
 			continue
 		}
+
 		b.isShown = true
 		b.minimized = opensAsBanner(v)
 		b.reminderCount = v.ReminderCount
 		b.resumeDraft(v)
 		b.setView(v)
+
 		return
 	}
+
 	if v, ok := b.actions.Ballot(b.updates.voteWithUnseenUpdate); ok && b.updates.hasUnseenUpdate() && !v.UserInOtherSitting {
 		b.isShown = true
 		b.step = stepBallotSent
@@ -283,20 +296,25 @@ func (b *Ballot) setView(v votes.BallotView) {
 	before := b.view
 	b.view = v
 	b.updates.track(v)
+
 	if v.BallotState != votes.BallotNone && b.step != stepBallotSent && before.BallotState != v.BallotState {
 		b.step = stepBallotSent
 	}
+
 	if v.UserRunsSitting && !v.IsWrittenOpinion && before.VoteRef == v.VoteRef && v.BallotState == votes.BallotCounted &&
 		before.BallotState != v.BallotState {
 		b.minimized = true // the receipt must not cover the console
 	}
+
 	if v.MayVote && !before.MayVote && before.VoteRef == v.VoteRef && b.step == stepBallotSent {
 		b.step = stepChoosing // the ballot was refused while the user did not hold the seat
 	}
+
 	if v.ReminderCount > b.reminderCount && v.MayVote {
 		b.reminderCount = v.ReminderCount
 		b.minimized = b.minimized && opensAsBanner(v)
 	}
+
 	b.reminderCount = v.ReminderCount
 }
 
@@ -306,14 +324,17 @@ func (b *Ballot) model() any {
 	v.ClosesAt = time.Time{}
 	v.VotedCount = 0
 	v.VoterCount = 0
+
 	v.Status = agenda.Status{ConnState: v.Status.ConnState}
 	if v.Status.ConnState != session.ConnOffline || b.step == stepConfirming { // a new send button would ignore a tap
 		v.Status.ConnState = session.ConnLive
 	}
+
 	model := []any{v, b.step, b.minimized, device.ErrorCode(b.lastErr), b.opinionFormSaved, i18n.CurrentLanguage(), currentScale()}
 	if b.minimized { // a page adapts to the window by itself
 		model = append(model, b.isNarrowerThan(240), b.isNarrowerThan(420), b.isNarrowerThan(600))
 	}
+
 	return model
 }
 
@@ -349,6 +370,7 @@ func (b *Ballot) castBallot() {
 	if b.remarkField != nil && b.acceptsRemark() {
 		ballot.Remark = strings.TrimSpace(b.remarkField.Text())
 	}
+
 	wrong := ""
 	switch {
 	case b.isRequiredRemarkMissing():
@@ -356,17 +378,20 @@ func (b *Ballot) castBallot() {
 	case utf8.RuneCountInString(ballot.Remark) > poll.MaxRemarkLen:
 		wrong = i18n.T("vote.remark_long", poll.MaxRemarkLen, utf8.RuneCountInString(ballot.Remark))
 	}
+
 	if wrong != "" {
 		b.remarkField.SetError(wrong)
 		b.overlay.cover.sheet.Reveal(b.remarkField)
 		return
 	}
+
 	b.lastErr = b.actions.CastBallot(b.view.VoteRef, ballot)
 	if b.lastErr == nil {
 		b.step = stepBallotSent
 		delete(b.drafts, b.view.VoteRef)
 		b.storeDraft()
 	}
+
 	b.Refresh()
 }
 

@@ -22,6 +22,7 @@ func TestBallotCastOfflineIsShownAsWaiting(t *testing.T) {
 	if !showsText(canvas, i18n.T("vote.waiting")) {
 		t.Error("not told that it waits")
 	}
+
 	switchToView(modifiedCopy(
 		ballotViewAfterVoting(votes.BallotWaitingForConnection, poll.NamesShownLive),
 		func(v *votes.BallotView) { v.UserRunsSitting = true },
@@ -29,6 +30,7 @@ func TestBallotCastOfflineIsShownAsWaiting(t *testing.T) {
 	if showsText(canvas, "báo chủ tọa") {
 		t.Error("the chair is asked to tell the chair")
 	}
+
 	switchToView(modifiedCopy(ballotViewAfterVoting(votes.BallotLate, poll.NamesShownLive), func(v *votes.BallotView) {
 		v.State = meeting.PollClosed
 	}))(b)
@@ -45,6 +47,7 @@ func TestChoiceIsKeptWhenDeviceRefusesBallot(t *testing.T) {
 	if b.step != stepConfirming || !showsText(canvas, i18n.T("vote.option.approve")) || !showsText(canvas, i18n.ErrorMessage(d.err)) {
 		t.Error("the choice is gone, or nothing says why")
 	}
+
 	switchToView(modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.Vote = "next" }))(b)
 	if b.view.Vote != "next" || b.lastErr != nil {
 		t.Errorf("the ballot of vote %s shows the error %v", b.view.Vote, b.lastErr)
@@ -57,6 +60,7 @@ func TestFiveHundredOptionsAndALongQuestion(t *testing.T) {
 	for i := range 500 {
 		v.Choices = append(v.Choices, votes.Choice{Label: poll.LiteralPhrase(fmt.Sprint("Phương án ", i))})
 	}
+
 	v.Question = strings.Repeat("Thông qua nội dung. ", 500)
 	d := &fakeBallotActions{views: []votes.BallotView{v}}
 	b, _ := showBallot(t, d, lightTheme, phoneSize)
@@ -71,6 +75,7 @@ func TestMemberChecksInFromTheBallot(t *testing.T) {
 		v.MayVote = false
 		v.Obstacle = meeting.NotPresent
 	})
+
 	synctest.Test(t, func(t *testing.T) {
 		d := &fakeBallotActions{views: []votes.BallotView{blocked}}
 		b, canvas := showBallot(t, d, lightTheme, tabletSize)
@@ -90,11 +95,13 @@ func TestNoticeOfUnsentBallotStays(t *testing.T) {
 	if showsText(canvas, i18n.T("vote.option.approve")) {
 		t.Error("the page of an unsent ballot shows the choice")
 	}
+
 	b.dismiss()
 	if b.IsModal() || !b.isShown ||
 		!showsText(canvas, i18n.T("vote.unsent_notice")) || showsText(canvas, i18n.T("vote.option.approve")) {
 		t.Error("want the document, with a notice and without the choice")
 	}
+
 	switchToView(ballotViewAfterVoting(votes.BallotCounted, poll.NamesShownLive))(b)
 	if showsText(canvas, b.view.Question) {
 		t.Error("the receipt quotes the question, which reads as a result")
@@ -102,6 +109,7 @@ func TestNoticeOfUnsentBallotStays(t *testing.T) {
 	if showsText(canvas, i18n.T("vote.unsent_notice")) || !showsText(canvas, i18n.T("vote.counted")) {
 		t.Error("the banner does not report that the ballot has arrived")
 	}
+
 	d.views = append(d.views, modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.Vote = "next" }))
 	b.Refresh()
 	if !b.IsModal() || b.view.Vote != "next" {
@@ -135,6 +143,7 @@ func TestResultLeavesWhenTheNextVoteIsPut(t *testing.T) {
 	if b.isShown {
 		t.Error("the earlier result is still shown")
 	}
+
 	b.Open(d.views[0].VoteRef)
 	b.Refresh()
 	if !b.isShown {

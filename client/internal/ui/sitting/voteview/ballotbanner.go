@@ -21,28 +21,34 @@ func (b *Ballot) buildMinimizedBanner() fyne.CanvasObject {
 	}
 	text, action, icon, color := b.bannerContent()
 	text, label := b.bannerLabel(text)
+
 	buttons := []fyne.CanvasObject{widget.NewButton(action, widget.ButtonTinted, open)}
 	if v.HasDeadline && b.isVoteOpen() && !v.IsWrittenOpinion {
 		b.timeLeftChip = followTimeLeft(newTimeLeftChip(), v.ClosesAt)
 		buttons = append([]fyne.CanvasObject{b.timeLeftChip}, buttons...)
 	}
+
 	if v.MayVote && v.IsWrittenOpinion {
 		buttons = append(buttons, widget.NewButton(i18n.T("vote.ahead.later"), widget.ButtonPlain, b.snooze))
 	}
 	if !v.MayVote && !b.isUnsent() {
 		buttons = append(buttons, widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, b.dismiss))
 	}
+
 	line := widget.Row(12, 1, widget.NewIcon(icon, color, 28), label)
 	content := widget.Column(8, line, widget.DialogButtons(buttons...))
 	fill := theme.CardBackground
+
 	if (len(buttons) == 1 || v.UserRunsSitting && v.BallotState == votes.BallotCounted) && !b.isNarrowerThan(600) {
 		content = widget.Row(theme.Gap, 0, append([]fyne.CanvasObject{line}, buttons...)...)
 	}
+
 	kind := widget.BannerInfo
 	if v.MayVote || b.isUnsent() {
 		fill = theme.NoticeBackground
 		kind = widget.BannerNotice
 	}
+
 	summary := widget.NewBanner(kind, text, action, open)
 	return widget.NewPanel(content).WithColors(fill, theme.BorderColor).WithSummary(summary)
 }
@@ -87,6 +93,7 @@ func (b *Ballot) bannerContent() (text, action string, icon icons.Name, color fy
 		text = i18n.Join(": ", ballotOutcome(v.BallotState), v.Question)
 		action = i18n.T("common.open")
 	}
+
 	return text, action, icon, color
 }
 
@@ -100,6 +107,7 @@ func ballotOutcome(s votes.BallotState) string {
 	case votes.BallotRefused:
 		return i18n.T("vote.refused")
 	}
+
 	return ""
 }
 
@@ -107,6 +115,7 @@ func ballotOutcome(s votes.BallotState) string {
 func (b *Ballot) bannerLabel(text string) (string, fyne.CanvasObject) {
 	v := b.view
 	limit := 160
+
 	isCurrentResult := v.State == meeting.Announced && v.Item.IsCurrent && !v.UserInOtherSitting // it needs no origin
 	if b.isNarrowerThan(420) && !isCurrentResult || b.isNarrowerThan(240) {
 		limit = 60
@@ -117,9 +126,11 @@ func (b *Ballot) bannerLabel(text string) (string, fyne.CanvasObject) {
 	if r := []rune(text); len(r) > limit {
 		text = string(r[:limit-1]) + "…"
 	}
+
 	label := widget.NewText(text, widget.StyleBody)
 	if isCurrentResult {
 		return text, label
 	}
+
 	return text, b.withOrigin(label)
 }

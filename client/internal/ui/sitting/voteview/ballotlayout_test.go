@@ -39,6 +39,7 @@ func forEachScreen(t *testing.T, check func(t *testing.T, o theme.Options, size 
 	t.Helper()
 	uitest.RequireScreenshots(t)
 	defer i18n.SetLanguage(i18n.Vietnamese)
+
 	for _, language := range []i18n.Language{i18n.Vietnamese, i18n.English} {
 		i18n.SetLanguage(language)
 		for _, scale := range []float32{1, 1.25, 1.5, 1.75, 2} {
@@ -71,6 +72,7 @@ func crowdedBallot() votes.BallotView {
 	v.SubjectOutdated = true
 	v.EarlierRounds = 1
 	v.ReminderCount = 1
+
 	return v
 }
 
@@ -100,6 +102,7 @@ func assertLayout(t *testing.T, c fyne.Canvas, step string) {
 func assertAnswersInView(t *testing.T, c fyne.Canvas) {
 	t.Helper()
 	buttons := findAll[*widget.BallotButton](c)
+
 	visible := visibleOfKind(c, "widget.BallotButton")
 	if len(buttons) == 0 || len(visible) != len(buttons) {
 		t.Fatalf("%d of %d answers are in view", len(visible), len(buttons))
@@ -131,6 +134,7 @@ func assertLaterSteps(t *testing.T, b *Ballot, c fyne.Canvas) {
 	if b.step != stepConfirming {
 		t.Fatal("the confirmation is not shown")
 	}
+
 	assertLayout(t, c, "confirming")
 	assertTextInView(t, c, b.selectionLines(b.selection)[0])
 	assertTextInView(t, c, i18n.T("vote.send"))
@@ -173,12 +177,14 @@ func TestAllAnswersAreInViewAndEquallyLarge(t *testing.T) {
 func TestAnswersStayInViewWhenTheDeviceIsTurned(t *testing.T) {
 	b, c := showOneBallot(t, crowdedBallot(), largeText, ballotScreens[0])
 	first := b.choiceButtons[0]
+
 	windows := fyne.CurrentApp().Driver().AllWindows()
 	for _, size := range ballotScreens {
 		windows[len(windows)-1].Resize(size)
 		b.Refresh()
 		assertAnswersInView(t, c)
 	}
+
 	if b.choiceButtons[0] != first {
 		t.Error("the answers were replaced, which loses a tap")
 	}
@@ -241,6 +247,7 @@ func TestListCannotBeSentBeforeAllWereInView(t *testing.T) {
 						shown[e.Text] = true
 					}
 				}
+
 				note()
 				if b.seen.Missing() == 0 {
 					assertAnswersInView(t, c)
@@ -250,6 +257,7 @@ func TestListCannotBeSentBeforeAllWereInView(t *testing.T) {
 				if v.Method == poll.Grade {
 					selection = []int{0, 1, 2}
 				}
+
 				for taps := 0; b.seen.Missing() > 0; taps++ {
 					assertTextInView(t, c, i18n.T("vote.entries_unseen", b.seen.Missing(), len(v.Choices)))
 					b.selectAndAskToConfirm(selection)
@@ -259,6 +267,7 @@ func TestListCannotBeSentBeforeAllWereInView(t *testing.T) {
 					showNextEntries(t, c)
 					note()
 				}
+
 				for _, choice := range v.Choices {
 					if !shown[translatePhrase(choice.Label)] {
 						t.Errorf("%q was never in view", translatePhrase(choice.Label))
@@ -328,6 +337,7 @@ func TestKeyboardAndScreenReaderCanSeeTheWholeList(t *testing.T) {
 		for range len(v.Choices) + 1 {
 			c.FocusNext()
 		}
+
 		if !b.continueButton.Enabled() {
 			t.Errorf("Tab leaves %d entries unseen", b.seen.Missing())
 		}
@@ -337,6 +347,7 @@ func TestKeyboardAndScreenReaderCanSeeTheWholeList(t *testing.T) {
 		for presses := 0; b.seen.Missing() > 0 && presses < len(v.Choices); presses++ {
 			reader.PressButton(i18n.T("vote.show_next"))
 		}
+
 		reader.Find("text " + i18n.T("vote.entries_seen", len(v.Choices)))
 	})
 }
@@ -386,6 +397,7 @@ func TestSecretBallotLooksTheSameForEveryChoice(t *testing.T) {
 			v := secretBallot()
 			v.HasDeadline = false
 			b, c := showOneBallot(t, v, theme.Options{Mode: theme.Light, Scale: 1.5}, size)
+
 			compare := func(step string, pixels []byte) {
 				if choice == 0 {
 					first[step] = pixels
@@ -398,6 +410,7 @@ func TestSecretBallotLooksTheSameForEveryChoice(t *testing.T) {
 			compare("confirming", captureWithoutText(c, i18n.T("vote.yours", "")))
 			b.back()
 			compare("choosing again", captureWithoutText(c))
+
 			for _, state := range []votes.BallotState{votes.BallotSending, votes.BallotWaitingForConnection, votes.BallotCounted} {
 				v.BallotState = state
 				v.MayVote = false
@@ -425,6 +438,7 @@ func TestSecretAnswersHaveNoColourOfTheirOwn(t *testing.T) {
 				looks[fmt.Sprint(box.FillColor, box.StrokeColor, box.StrokeWidth)] = true
 			}
 		}
+
 		if len(looks) != 1 {
 			t.Errorf("%s: the answers have the looks %v", name, looks)
 		}

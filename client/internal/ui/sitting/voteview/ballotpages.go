@@ -46,6 +46,7 @@ func (b *Ballot) draw() {
 		b.overlay.showBanner(b.buildMinimizedBanner())
 		return
 	}
+
 	b.overlay.showPage(b.buildPage())
 }
 
@@ -66,6 +67,7 @@ func (b *Ballot) buildPage() ballotsheet.Page {
 		}
 		return b.buildChoicePage()
 	}
+
 	return b.statusPage()
 }
 
@@ -89,6 +91,7 @@ func (b *Ballot) newPage(step string) ballotsheet.Page {
 	if v.MeetingTitle != "" && (!v.Item.IsCurrent || v.UserInOtherSitting) {
 		p.Below = append(p.Below, widget.NewText(display.MeetingAndItem(v.MeetingTitle, v.Item.Number), widget.StyleSecondary))
 	}
+
 	return p
 }
 
@@ -101,6 +104,7 @@ func (b *Ballot) title() string {
 	case v.IsWrittenOpinion:
 		return i18n.T("vote.ahead.answer")
 	}
+
 	return i18n.T("vote.title")
 }
 
@@ -161,6 +165,7 @@ func (b *Ballot) documentLink() (label string, open func()) {
 	if v.SubjectOutdated {
 		label += " (" + i18n.T("vote.of_version", v.SubjectPage.Place.Version) + ")"
 	}
+
 	return label, b.viewDocument
 }
 
@@ -175,6 +180,7 @@ func (b *Ballot) rules() string {
 	if v.Mode == poll.Secret {
 		return i18n.Join("\n", rules, i18n.T("vote.secret_promise"))
 	}
+
 	return i18n.JoinWithDots(i18n.T("vote.mode."+string(v.Mode)), rules)
 }
 
@@ -211,6 +217,7 @@ func (b *Ballot) buildChoicePage() ballotsheet.Page {
 	case poll.Approve, poll.ChooseOne:
 		p.Answers = ballotsheet.OneOf(b.buildChoiceButtons(func(i int) { b.selectAndAskToConfirm([]int{i}) }))
 	}
+
 	b.showSelection()
 	return p
 }
@@ -243,8 +250,10 @@ func (b *Ballot) buildGradedEntries() []ballotsheet.Graded {
 			button.Subject = entries[i].Name
 			entries[i].Buttons = append(entries[i].Buttons, button)
 		}
+
 		b.choiceButtons = append(b.choiceButtons, entries[i].Buttons...)
 	}
+
 	return entries
 }
 
@@ -255,6 +264,7 @@ func (b *Ballot) toggleChoice(i int) {
 			next = append(next, j)
 		}
 	}
+
 	switch limit := b.view.MaxSelectedOptions; {
 	case len(next) <= limit:
 	case limit == 1: // as with radio buttons
@@ -263,6 +273,7 @@ func (b *Ballot) toggleChoice(i int) {
 		b.countLabel.SetText(i18n.T("vote.pick_up_to", limit))
 		return
 	}
+
 	b.selection = next
 	b.showSelection()
 }
@@ -284,6 +295,7 @@ func (b *Ballot) showSelection() {
 
 	chosen := len(b.selection)
 	wanted := 1
+
 	//exhaustive:enforce
 	switch v.Method {
 	case poll.ChooseMany:
@@ -293,6 +305,7 @@ func (b *Ballot) showSelection() {
 		wanted = len(v.Choices)
 	case poll.Approve, poll.ChooseOne:
 	}
+
 	b.countLabel.SetText(i18n.T("vote.picked", chosen, wanted))
 
 	isComplete := chosen == wanted || v.Method == poll.ChooseMany
@@ -311,9 +324,11 @@ func (b *Ballot) selectionLines(selection []int) []string {
 			lines = append(lines, translatePhrase(v.Choices[m].Label))
 		}
 	}
+
 	if len(lines) == 0 {
 		return []string{i18n.T("vote.option.blank")}
 	}
+
 	return lines
 }
 
@@ -330,6 +345,7 @@ func (b *Ballot) buildSecretSelection() fyne.CanvasObject {
 	for _, c := range b.view.Choices {
 		others = append(others, i18n.T("vote.yours", translatePhrase(c.Label)))
 	}
+
 	return ballotsheet.TextInRoomOf(i18n.T("vote.yours", lines[0]), others, style)
 }
 
@@ -368,6 +384,7 @@ func (b *Ballot) buildConfirmationPage() ballotsheet.Page {
 	} else {
 		p.Body = b.buildOpenSelection()
 	}
+
 	if b.acceptsRemark() {
 		if b.remarkField == nil {
 			b.createRemarkField("")
@@ -421,6 +438,7 @@ func (b *Ballot) statusPage() ballotsheet.Page {
 		return b.messagePage(icons.Info, theme.NoticeColor, i18n.T("vote.away"), i18n.T("vote.away_help"))
 	case votes.BallotNone:
 	}
+
 	return b.messagePage(icons.Clock, theme.SecondaryTextColor, i18n.T("vote.ended"), i18n.T("vote.ended_none"))
 }
 
@@ -436,10 +454,12 @@ var backgroundColors = map[fyne.ThemeColorName]fyne.ThemeColorName{
 func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, help string) ballotsheet.Page {
 	v := b.view
 	b.overlay.status = title
+
 	objects := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading.Centered().Colored(color))}
 	if help != "" {
 		objects = append(objects, widget.NewText(help, widget.StyleBody.Centered()))
 	}
+
 	// The notice of an unsent ballot asks the voter to tell the chair, so others may see this page.
 	if v.OwnBallot != nil && v.BallotState != votes.BallotOnOtherDevice && v.Mode != poll.Secret && !b.isUnsent() {
 		choice := strings.Join(b.selectionLines(v.OwnBallot.Marks), "; ")
@@ -448,6 +468,7 @@ func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, 
 			objects = append(objects, widget.NewText(v.OwnBallot.Remark, widget.StyleBody.Centered()))
 		}
 	}
+
 	if v.State == meeting.AcceptingBallots && v.VoterCount > 0 && v.BallotState != votes.BallotWaitingForConnection {
 		// while offline, the turnout is only this device's prediction
 		b.turnoutText = widget.NewText(
@@ -456,11 +477,13 @@ func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, 
 		)
 		objects = append(objects, b.turnoutText)
 	}
+
 	objects = append(objects, b.buildDownloadOwnOpinionButton()...)
 
 	p := b.newPage("status/" + title)
 	p.Symbol = widget.NewRoundIcon(icon, color, backgroundColors[color])
 	p.Body = widget.Column(8, objects...)
+
 	if v.MayChangeBallot {
 		label := i18n.T("vote.change")
 		if v.IsWrittenOpinion {
@@ -468,6 +491,7 @@ func (b *Ballot) messagePage(icon icons.Name, color fyne.ThemeColorName, title, 
 		}
 		p.Buttons = append(p.Buttons, widget.NewButton(label, widget.ButtonTinted, b.changeBallot))
 	}
+
 	p.Buttons = append(p.Buttons, widget.NewButton(i18n.T("vote.dismiss"), widget.ButtonFilled, b.dismiss))
 	return p
 }
@@ -479,6 +503,7 @@ func (b *Ballot) resultPage() ballotsheet.Page {
 	if v.BallotState == votes.BallotLate || v.BallotState == votes.BallotRefused {
 		objects = append(objects, widget.NewBanner(widget.BannerError, ballotOutcome(v.BallotState), "", nil))
 	}
+
 	objects = append(objects, buildResult(*v.Result, false, false)...)
 	objects = append(objects, buildBallotListByVoter(b.voterList, *v.Result, nil)...)
 	objects = append(objects, b.buildDownloadOwnOpinionButton()...)
@@ -500,5 +525,6 @@ func (b *Ballot) resultPage() ballotsheet.Page {
 	p.Above = append(p.Above, widget.NewText(v.Question, widget.StyleCardTitle))
 	p.Below = append(p.Below, widget.Column(theme.Gap, objects...))
 	p.Buttons = []*widget.Button{widget.NewButton(i18n.T("vote.dismiss"), widget.ButtonFilled, b.dismiss)}
+
 	return p
 }

@@ -96,6 +96,7 @@ func (c *ChairPanel) Refresh() {
 	if errors.Is(c.lastErr, device.ErrCloseVoteOffline) && !c.view.Status.ConnState.IsDisconnected() {
 		c.lastErr = nil
 	}
+
 	for _, r := range c.view.Votes {
 		resultMayChange := r.State == meeting.Tallied && (r.Result == nil || r.CloseCause == meeting.ClosedByManualTally)
 		if r.State == meeting.QuestionDisplayed || r.State == meeting.AcceptingBallots || r.State == meeting.PollClosed || resultMayChange {
@@ -128,12 +129,14 @@ func (c *ChairPanel) statusBanners() (out []fyne.CanvasObject) {
 			func() { c.showCommandResult(nil) },
 		))
 	}
+
 	if c.successMessageTranslationKey != "" {
 		out = append(out, widget.NewWrappingRow(
 			8,
 			widget.NewChip(i18n.T(c.successMessageTranslationKey), widget.ChipPositive).WithIcon(icons.Check),
 		))
 	}
+
 	return out
 }
 
@@ -146,6 +149,7 @@ func voteSummary(vote votes.VoteRow) string {
 	if vote.IsManual {
 		parts = append(parts, manualMethodLabel(vote.Mode))
 	}
+
 	switch {
 	case vote.Obstacle != "":
 		parts = append(parts, obstacleText(vote))
@@ -163,6 +167,7 @@ func voteSummary(vote votes.VoteRow) string {
 	case vote.Result != nil:
 		parts = append(parts, translatePhrase(vote.Result.Sentence))
 	}
+
 	return strings.Join(parts, " · ")
 }
 
@@ -190,6 +195,7 @@ func buildVoteStatusChips(vote votes.VoteRow) []*widget.Chip {
 	case meeting.QuestionDisplayed, meeting.PollClosed, meeting.Tallied:
 		kind = widget.ChipWaiting
 	}
+
 	chips := []*widget.Chip{widget.NewChip(i18n.T("vote.state."+string(vote.State)), kind)}
 	if vote.EarlierRounds > 0 {
 		chips = append(chips, widget.NewChip(i18n.T("vote.round", vote.EarlierRounds+1), widget.ChipNeutral))
@@ -197,6 +203,7 @@ func buildVoteStatusChips(vote votes.VoteRow) []*widget.Chip {
 	if vote.IsReplaced {
 		chips = append(chips, widget.NewChip(i18n.T("vote.replaced"), widget.ChipNeutral))
 	}
+
 	return chips
 }
 
@@ -234,12 +241,15 @@ func (c *ChairPanel) OpenVotePage(vote agenda.VoteRef) {
 		}
 		return ok
 	}
+
 	c.lastErr = nil
 	c.successMessageTranslationKey = ""
+
 	c.cachedNextStepButton = widget.NewButton("", widget.ButtonFilled, nil).WithDoubleTapGuard()
 	if !c.showsTables() {
 		c.cachedNextStepButton.WithHeight(widget.ButtonHeightExtraLarge)
 	}
+
 	c.timeLeftChip = newTimeLeftChip()
 	c.voterList = newNameList(8)
 	c.eligibleList = newNameList(4)
@@ -247,6 +257,7 @@ func (c *ChairPanel) OpenVotePage(vote agenda.VoteRef) {
 	c.voterList.AllowsTable = c.isAtDesk
 	c.eligibleList.AllowsTable = c.isAtDesk
 	c.notVotedList.AllowsTable = c.isAtDesk
+
 	if refresh() {
 		c.stack.Push(pane.Page{Object: part.Object(), Refresh: refresh})
 	}
@@ -257,6 +268,7 @@ func (c *ChairPanel) buildVotePage(vote votes.VoteRow, isOffline bool) fyne.Canv
 	for _, chip := range buildVoteStatusChips(vote) {
 		chips = append(chips, chip)
 	}
+
 	chips = append(chips, modeChip(vote.Mode))
 	if isOffline { // the page covers the banner of the screen below it
 		chips = append(chips, widget.NewChip(i18n.T("state.offline_short"), widget.ChipOffline))
@@ -267,16 +279,19 @@ func (c *ChairPanel) buildVotePage(vote votes.VoteRow, isOffline bool) fyne.Canv
 	if vote.CorrectionCount > 0 {
 		chips = append(chips, widget.NewChip(upperFirst(i18n.T("vote.corrected")), widget.ChipNeutral))
 	}
+
 	objects := []fyne.CanvasObject{
 		widget.NewWrappingRow(8, chips...),
 		widget.NewText(vote.Question, widget.StyleHeading),
 		widget.NewText(translatePhrase(vote.Threshold), widget.StyleSecondary),
 	}
+
 	objects = append(objects, matterSection(vote)...)
 	objects = append(objects, buildOpinionDeadlineText(vote.IsWrittenOpinion, vote.Deadline)...)
 	if vote.DeadlineUncertain {
 		objects = append(objects, widget.NewText(i18n.T("vote.ahead.deadline_lunar"), widget.StyleSecondary))
 	}
+
 	state := c.buildSectionForVoteState(vote)
 	people := c.buildPeople(vote)
 	buttons := []fyne.CanvasObject{c.secondaryButtons(vote)}
@@ -288,6 +303,7 @@ func (c *ChairPanel) buildVotePage(vote votes.VoteRow, isOffline bool) fyne.Canv
 	default:
 		objects = slices.Concat(objects, state, people, buttons)
 	}
+
 	return pane.FormLayout(
 		i18n.T("vote.title"),
 		func() { c.stack.Back() },
@@ -306,12 +322,14 @@ func (c *ChairPanel) buildDeskPage(vote votes.VoteRow, facts, people []fyne.Canv
 	if next := c.nextStepButton(vote); next != nil {
 		h.Actions = append(h.Actions, next)
 	}
+
 	body := pane.ScrollColumn(pane.WithSideColumn(
 		widget.Column(theme.Gap, facts...),
 		widget.Column(8, people...),
 		minFactsWidth,
 		peopleWidth,
 	))
+
 	return widget.NewTopMiddleBottomLayout(h.Build(nil), widget.WithNotices(body, pane.BannerStack(c.statusBanners())), nil)
 }
 
@@ -325,6 +343,7 @@ func (c *ChairPanel) buildPeople(vote votes.VoteRow) []fyne.CanvasObject {
 	case vote.State == meeting.PollClosed, vote.State == meeting.Cancelled, vote.Result == nil:
 		return nil
 	}
+
 	return buildBallotListByVoter(c.voterList, *vote.Result, c.newOpinionFormDownloader(vote))
 }
 
@@ -349,6 +368,7 @@ func (c *ChairPanel) buildSectionForVoteState(vote votes.VoteRow) []fyne.CanvasO
 	case meeting.Cancelled:
 		return []fyne.CanvasObject{widget.NewText(i18n.T("chair.reason")+": "+vote.Reason, widget.StyleBody)}
 	}
+
 	if vote.Result == nil {
 		key := "vote.chair.wait_result"
 		if !vote.UserManagesVote {
@@ -356,10 +376,12 @@ func (c *ChairPanel) buildSectionForVoteState(vote votes.VoteRow) []fyne.CanvasO
 		}
 		return []fyne.CanvasObject{widget.NewText(i18n.T(key), widget.StyleCardTitle)}
 	}
+
 	var out []fyne.CanvasObject
 	if !vote.ResultIsPublic {
 		out = append(out, widget.NewBanner(widget.BannerInfo, i18n.T("vote.chair.only_you"), "", nil))
 	}
+
 	return append(out, buildResult(*vote.Result, false, false)...)
 }
 
@@ -370,10 +392,12 @@ func (c *ChairPanel) buildTurnout(vote votes.VoteRow) []fyne.CanvasObject {
 		chart.ResultBarSegment{Count: vote.VotedCount, Appearance: widget.AnswerPlain},
 		chart.ResultBarSegment{Count: max(vote.VoterCount-vote.VotedCount, 0), IsNonVoters: true},
 	)
+
 	out := []fyne.CanvasObject{widget.NewText(i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount), widget.StyleTitle), bar}
 	if vote.Mode == poll.Secret && vote.UserManagesVote { // others are not told
 		out = append(out, widget.NewText(i18n.T("vote.chair.in_box", vote.BallotsReceived), widget.StyleSecondary))
 	}
+
 	if len(vote.DisconnectedVoterNames) > 0 {
 		out = append(out, widget.NewBanner(
 			widget.BannerNotice,
@@ -382,6 +406,7 @@ func (c *ChairPanel) buildTurnout(vote votes.VoteRow) []fyne.CanvasObject {
 			func() { c.extendVote(vote) },
 		))
 	}
+
 	return out
 }
 
@@ -397,15 +422,18 @@ func (c *ChairPanel) buildNotYetVoted(vote votes.VoteRow) (out []fyne.CanvasObje
 	} else {
 		out = append(out, widget.NewText(i18n.T("vote.chair.not_yet", len(vote.NotYetVoted)), widget.StyleCardTitle))
 	}
+
 	if vote.CanVoteOnBehalf {
 		out = append(out, widget.NewText(i18n.T("vote.for.tap"), widget.StyleSecondary))
 	}
+
 	rows := make([]nameRow, len(vote.NotYetVoted))
 	for i, e := range vote.NotYetVoted {
 		var voteFor func()
 		if vote.CanVoteOnBehalf {
 			voteFor = func() { c.openVoteOnBehalf(vote, e) }
 		}
+
 		rows[i] = nameRow{
 			ID:      string(e.ID),
 			Name:    e.Name,
@@ -422,10 +450,12 @@ func (c *ChairPanel) buildNotYetVoted(vote votes.VoteRow) (out []fyne.CanvasObje
 				if e.ConnectionKnown && !e.Connected {
 					data.Chips = []*widget.Chip{widget.NewChip(disconnectedLabel(e), widget.ChipOffline)}
 				}
+
 				return []fyne.CanvasObject{widget.NewCard(data, voteFor)}
 			},
 		}
 	}
+
 	rows = slices.Concat(rows, c.enteredBallotRows(vote))
 	if c.showsTables() {
 		rows = c.notVotedList.KeepRows(rows, func(id string) table.Cell {
@@ -435,6 +465,7 @@ func (c *ChairPanel) buildNotYetVoted(vote votes.VoteRow) (out []fyne.CanvasObje
 			return table.Cell{Text: i18n.T("vote.desk.no_longer_awaited")}
 		})
 	}
+
 	return append(out, c.notVotedList.TableOrList(rows, positionColumn(), table.Column{Width: 190}))
 }
 
@@ -459,6 +490,7 @@ func (c *ChairPanel) nextStepButton(vote votes.VoteRow) fyne.CanvasObject {
 		c.cachedNextStepButton.SetEnabled(!vote.HasPendingCommand)
 		return c.cachedNextStepButton
 	}
+
 	switch {
 	case vote.CanShowQuestion:
 		return step("vote.chair.pose", icons.Presentation, func() {
@@ -485,6 +517,7 @@ func (c *ChairPanel) nextStepButton(vote votes.VoteRow) fyne.CanvasObject {
 			}))
 		})
 	}
+
 	return nil
 }
 
@@ -509,6 +542,7 @@ func (c *ChairPanel) afterBodyWarning(vote votes.VoteRow, begin func(votes.VoteR
 		YesLabel: i18n.T("vote.chair.open"),
 		NoLabel:  i18n.T("common.cancel"),
 	}
+
 	c.confirm(question, func() { begin(vote) })
 }
 
@@ -536,6 +570,7 @@ func (c *ChairPanel) secondaryButtons(vote votes.VoteRow) fyne.CanvasObject {
 			out = append(out, widget.NewButton(i18n.T(key), kind, do).WithIcon(icon))
 		}
 	}
+
 	add(vote.CanRemind, "vote.chair.remind", widget.ButtonTinted, icons.Bell, func() {
 		c.showCommandResult(c.commands.Submit(vote.Meeting, meeting.RemindVoters{Item: vote.Item, Vote: vote.Vote}))
 	})
@@ -548,6 +583,7 @@ func (c *ChairPanel) secondaryButtons(vote votes.VoteRow) fyne.CanvasObject {
 	add(vote.CanCorrectTally, "vote.figures.correct", widget.ButtonTinted, icons.Pencil, func() { c.OpenTallyForm(vote.VoteRef) })
 	add(vote.CanAppointTellers, "vote.chair.tellers", widget.ButtonTinted, icons.Users, func() { c.openTellersForm(vote) })
 	add(vote.CanRepeat, repeatLabelKey(vote), widget.ButtonTinted, icons.RefreshCw, func() { c.repeatVote(vote.VoteRef, false) })
+
 	add(
 		vote.CanRepeat && vote.Result != nil && vote.Result.CanRepeatAsNonSecret,
 		"vote.chair.repeat_openly",
@@ -555,12 +591,15 @@ func (c *ChairPanel) secondaryButtons(vote votes.VoteRow) fyne.CanvasObject {
 		icons.Users,
 		func() { c.repeatVote(vote.VoteRef, true) },
 	)
+
 	c.addDownloadButtons(vote, add)
 	add(vote.CanAnnul, "vote.chair.annul", widget.ButtonDestructive, icons.X, func() { c.openAnnulForm(vote) })
 	add(vote.CanCancel, "vote.chair.cancel", widget.ButtonDestructive, icons.X, func() { c.openCancelForm(vote) })
+
 	buttons := widget.NewWrappingRow(10, pane.WithDestructiveInMenu(out)...)
 	if vote.IsManual && vote.Mode == poll.Secret && (vote.State == meeting.Prepared || vote.State == meeting.QuestionDisplayed) {
 		return widget.Column(10, buttons, widget.NewText(i18n.T("vote.chair.print_ballots"), widget.StyleSecondary))
 	}
+
 	return buttons
 }

@@ -29,10 +29,12 @@ func openVoteConfirmation(vote votes.VoteRow) (q widget.Confirmation, isNeeded b
 			names = append(names, disconnectedName(v))
 		}
 	}
+
 	if len(names) > 0 { // nobody can enter a secret ballot for another person
 		q.NoLabel = i18n.T("vote.chair.use_paper")
 		q.HelpText = i18n.Join(" ", q.HelpText, i18n.T("vote.chair.secret_needs_device", strings.Join(names, ", ")))
 	}
+
 	return q, q.HelpText != ""
 }
 
@@ -44,6 +46,7 @@ func closeVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
 	if n := len(vote.NotYetVoted); n > 0 {
 		help = i18n.T("vote.chair.close_help", n)
 	}
+
 	var disconnected, others []string
 	for _, v := range vote.NotYetVoted {
 		if v.ConnectionKnown && !v.Connected && !vote.IsWrittenOpinion {
@@ -52,6 +55,7 @@ func closeVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
 			others = append(others, v.Name)
 		}
 	}
+
 	const maxNamed = 8
 	if len(others) > 0 && len(others) <= maxNamed { // the server notices a lost connection only after some time
 		help += " " + i18n.T("vote.chair.close_awaited", strings.Join(others, ", "))
@@ -59,6 +63,7 @@ func closeVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
 	if len(disconnected) > 0 {
 		help += " " + i18n.T("vote.chair.close_disconnected", strings.Join(disconnected, ", "))
 	}
+
 	return widget.Confirmation{
 		Title:    i18n.T(key) + "?",
 		HelpText: help,
@@ -81,5 +86,6 @@ func (c *ChairPanel) StepConfirmation(id meeting.VoteID) (confirmation widget.Co
 			return closeVoteConfirmation(r), true
 		}
 	}
+
 	return widget.Confirmation{}, false
 }

@@ -19,6 +19,7 @@ func TestChairConfirmationsShowNumbers(t *testing.T) {
 		r.CanOpen = true
 		r.CannotPassReason = lacks
 	})
+
 	sure := voteRow(func(r *votes.VoteRow) {
 		r.State = meeting.QuestionDisplayed
 		r.CanOpen = true
@@ -29,11 +30,13 @@ func TestChairConfirmationsShowNumbers(t *testing.T) {
 		{Name: "Bình", ConnectionKnown: true, Connected: true},
 		{Name: "Cúc"},
 	}
+
 	secret := sure
 	secret.Mode = poll.Secret
 	secret.Electors = append([]votes.VoterRow{{Name: "Dung", ConnectionKnown: true, Absent: true}}, open.NotYetVoted...)
 	loading := openVoteRow()
 	loading.NotYetVoted = []votes.VoterRow{{Name: "An", ConnectionKnown: true, IsLoading: true}}
+
 	for name, p := range map[string]struct {
 		row  votes.VoteRow
 		help string
@@ -85,15 +88,18 @@ func TestStatusHasTheResultThatWasAnnouncedLast(t *testing.T) {
 			r.Result = &votes.VoteResult{Sentence: poll.Phrase{Key: key}}
 		})
 	}
+
 	amendment := announced("amendment", 1, "common.close")
 	waiting := voteRow(func(r *votes.VoteRow) {
 		r.Vote = "resolution"
 		r.State = meeting.Prepared
 	})
+
 	c, _ := showChairPanel(t, &fakeVotePanelActions{view: votesView(waiting, amendment)}, lightTheme, tabletSize, nil)
 	if s := c.Status("resolution"); s.Text != waiting.Question || s.AnnouncedText != i18n.T("common.close") {
 		t.Errorf("before the resolution: %+v", s)
 	}
+
 	c, _ = showChairPanel(
 		t,
 		&fakeVotePanelActions{view: votesView(announced("resolution", 2, "common.done"), amendment)},

@@ -66,12 +66,14 @@ func showSecretaryPanel(t *testing.T, actions *fakeVotePanelActions, opt theme.O
 	w.SetPadded(false)
 	w.Resize(size)
 	d.Refresh("m", testItem())
+
 	return d, w.Canvas()
 }
 
 func TestConsoleScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	at := preparedVoteRow().VoteRef
+
 	open := func(c *ChairPanel) { c.OpenVotePage(at) }
 	for _, p := range []struct {
 		name     string
@@ -109,6 +111,7 @@ func TestConsoleScreenshots(t *testing.T) {
 			return canvas
 		})
 	}
+
 	election := votes.VoteForm{
 		Question:         "Bầu đại biểu dự Hội nghị",
 		Template:         meeting.TemplateElection,
@@ -117,6 +120,7 @@ func TestConsoleScreenshots(t *testing.T) {
 		Seats:            2,
 		TimeLimitSeconds: 180,
 	}
+
 	for _, p := range []struct {
 		name     string
 		size     fyne.Size
@@ -148,6 +152,7 @@ func findAll[T fyne.CanvasObject](c fyne.Canvas) []T {
 	if top := c.Overlays().Top(); top != nil {
 		root = top
 	}
+
 	var out []T
 	var walk func(o fyne.CanvasObject)
 	walk = func(o fyne.CanvasObject) {
@@ -157,6 +162,7 @@ func findAll[T fyne.CanvasObject](c fyne.Canvas) []T {
 		if t, ok := o.(T); ok {
 			out = append(out, t)
 		}
+
 		switch o := o.(type) {
 		case *fyne.Container:
 			for _, child := range o.Objects {
@@ -168,6 +174,7 @@ func findAll[T fyne.CanvasObject](c fyne.Canvas) []T {
 			}
 		}
 	}
+
 	walk(root)
 	return out
 }
@@ -181,12 +188,14 @@ func tapButton(t *testing.T, c fyne.Canvas, key string) {
 			return
 		}
 	}
+
 	for _, b := range findAll[*widget.BallotButton](c) {
 		if b.LabelText() == i18n.T(key) {
 			b.Tapped(nil)
 			return
 		}
 	}
+
 	tapLabel(t, c, i18n.T(key))
 }
 
@@ -206,6 +215,7 @@ func TestChairRunsAVote(t *testing.T) {
 		o := &fakeVotePanelActions{view: votesView(preparedVoteRow())}
 		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 		c.OpenVotePage(preparedVoteRow().VoteRef)
+
 		step := func(key string, next votes.VoteRow) {
 			t.Helper()
 			time.Sleep(widget.DoubleTapGuardDelay)
@@ -218,6 +228,7 @@ func TestChairRunsAVote(t *testing.T) {
 			c.Refresh()
 			c.stack.Refresh()
 		}
+
 		step("vote.chair.pose", voteRow(func(r *votes.VoteRow) {
 			r.State = meeting.QuestionDisplayed
 			r.CanOpen = true
@@ -231,12 +242,14 @@ func TestChairRunsAVote(t *testing.T) {
 		if !showsText(canvas, sampleNames[0]) {
 			t.Error("who has not voted is not told")
 		}
+
 		tapButton(t, canvas, "vote.chair.remind")
 		tapButton(t, canvas, "vote.chair.extend")
 		step("vote.chair.close", talliedVoteRow())
 		if !showsText(canvas, i18n.T("vote.chair.only_you")) {
 			t.Error("nothing says that only the chair sees the result")
 		}
+
 		step("vote.chair.announce", announcedVoteRow())
 		wantCalls(t, o.calls, meeting.PoseVote{Item: "i2", Vote: "v1"},
 			meeting.RecordPresence{People: []meeting.PersonID{"p2"}, As: attendance.Left}, meeting.OpenVote{Item: "i2", Vote: "v1"},
@@ -272,6 +285,7 @@ func TestChairDownloadsVoteRecord(t *testing.T) {
 	if !slices.ContainsFunc(findAll[*widget.Chip](canvas), func(*widget.Chip) bool { return true }) {
 		t.Error("nothing tells that it was saved")
 	}
+
 	o.err = device.NewError("network")
 	tapButton(t, canvas, "vote.chair.table")
 	wantCalls(t, saved, "v1/report?format=pdf data", "v1/report?format=docx data")
@@ -315,22 +329,27 @@ func TestBallotIsConfirmedAndCounted(t *testing.T) {
 		if !showsText(canvas, i18n.T("vote.sending")) {
 			t.Error("nothing says that it is on its way")
 		}
+
 		switchToView(ballotViewAfterVoting(votes.BallotCounted, poll.NamesShownLive))(b)
 		if !showsText(canvas, i18n.T("vote.counted")) {
 			t.Error("nothing says that it was counted")
 		}
+
 		tapButton(t, canvas, "vote.dismiss")
 		if b.IsModal() {
 			t.Error("it stays in the way")
 		}
+
 		b.Refresh()
 		if b.isShown {
 			t.Error("it comes back by itself")
 		}
+
 		switchToView(announcedBallot(approvalResult(12, 3, 2), votes.BallotFoundInList))(b)
 		if !b.isShown || b.IsModal() {
 			t.Error("the result is not told in a line")
 		}
+
 		tapButton(t, canvas, "common.close")
 		b.Refresh()
 		if b.isShown {
@@ -352,10 +371,12 @@ func TestOtherVotesDoNotRebuildBallot(t *testing.T) {
 	if b.choiceButtons[0] != shown || b.view.Vote != "v1" || !slices.Contains(b.selection, 1) {
 		t.Error("what was filled in is gone")
 	}
+
 	b.toggleChoice(0)
 	if len(b.selection) != 2 {
 		t.Errorf("marks %v", b.selection)
 	}
+
 	b.toggleChoice(2)
 	b.toggleChoice(3)
 	if len(b.selection) != 3 {
@@ -372,6 +393,7 @@ func TestBallotMinimizesAndReturnsOnReminder(t *testing.T) {
 	if seen != "d1" || b.IsModal() {
 		t.Errorf("read %q, in the way %t", seen, b.IsModal())
 	}
+
 	d.views[0].ReminderCount = 1
 	b.Refresh()
 	if !b.IsModal() {
@@ -380,6 +402,7 @@ func TestBallotMinimizesAndReturnsOnReminder(t *testing.T) {
 	if !layer.Back(canvas) || b.IsModal() {
 		t.Error("Escape does not make it small")
 	}
+
 	tapButton(t, canvas, "vote.return")
 	if !b.IsModal() {
 		t.Error("the line does not lead back")
@@ -393,6 +416,7 @@ func TestCloseButtonWorksWhileBallotsArrive(t *testing.T) {
 		o := &fakeVotePanelActions{view: votesView(openVoteRow())}
 		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 		c.OpenVotePage(openVoteRow().VoteRef)
+
 		for range 10 {
 			time.Sleep(widget.DoubleTapGuardDelay / 4)
 			o.view = votesView(voteRow(func(r *votes.VoteRow) {
@@ -403,9 +427,11 @@ func TestCloseButtonWorksWhileBallotsArrive(t *testing.T) {
 			c.Refresh()
 			c.stack.Refresh()
 		}
+
 		if !showsText(canvas, i18n.T("vote.left", "1:15")) || !showsText(canvas, i18n.T("vote.turnout", 15, 8)) {
 			t.Error("time and turnout are not brought up to date")
 		}
+
 		tapButton(t, canvas, "vote.chair.close")
 		if canvas.Overlays().Top() == nil {
 			t.Error("the press is ignored")
@@ -420,6 +446,7 @@ func TestListOfVotesCountsDown(t *testing.T) {
 	frozen := clock.Now
 	later := uitest.In(10 * time.Second)
 	defer func() { clock.Now = frozen }()
+
 	clock.Now = func() time.Time { return later }
 	c.stack.Refresh()
 	if !showsText(canvas, i18n.T("vote.left", "1:15")) {

@@ -52,6 +52,7 @@ func NewSecretaryPanel(actions SecretaryActions, chair *ChairPanel, rules func(m
 		component:    pane.NewComponent(),
 		timeLeftChip: newTimeLeftChip(),
 	}
+
 	chair.isAtDesk = true
 	d.committeeRules = func() admin.RulesView { return rules(d.meetingID) }
 	return d
@@ -74,18 +75,22 @@ func (d *SecretaryPanel) Refresh(meetingID string, item agenda.ItemRow) bool {
 	before := d.item.Documents
 	d.meetingID = meetingID
 	d.item = item
+
 	if f := d.lastForm; f != nil && d.stack.Top().Object == f.page {
 		f.followDocuments(before)
 	}
+
 	d.chairPanel.meetingID = meetingID
 	d.view = d.chairPanel.actions.ItemVotes(meetingID, item.ID)
 	d.chairPanel.view = d.view
+
 	rows := slices.DeleteFunc(slices.Clone(d.view.Votes), func(r votes.VoteRow) bool { return r.Item != item.ID })
 	var model []any
 	for _, r := range rows {
 		model = append(model, voteSummary(r), r.Question, r.State, r.CanEdit, r.CanRemove, r.ClosesAt, d.lacksDraft(r))
 		followTimeLeft(d.timeLeftChip, liveDeadline(r))
 	}
+
 	return d.component.RebuildIfChanged(
 		append(model, d.view.Total, item.ID, item.CanReadDocuments, d.view.CanPrepareVote, device.ErrorCode(d.lastErr)),
 		func() fyne.CanvasObject { return d.build(rows) },
@@ -102,6 +107,7 @@ func (d *SecretaryPanel) NextStep(meetingID string) pane.Step {
 			}}
 		}
 	}
+
 	return pane.Step{}
 }
 
@@ -114,6 +120,7 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 	if d.item.ID == "" || !d.item.CanReadDocuments || !d.view.CanPrepareVote && len(rows) == 0 {
 		return nil
 	}
+
 	objects := []fyne.CanvasObject{widget.Divider(), widget.NewText(i18n.T("vote.chair.votes"), widget.StyleCardTitle)}
 	for _, r := range rows {
 		card := widget.CardData{
@@ -125,25 +132,30 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 		if r.State == meeting.Prepared { // the usual state here
 			card.Chips = card.Chips[1:]
 		}
+
 		objects = append(objects, widget.NewCard(card, func() { d.openVotePage(r) }))
 		if d.lacksDraft(r) {
 			objects = append(objects, widget.NewText(i18n.T("vote.desk.no_draft"), widget.StyleSecondary.Colored(theme.NoticeColor)))
 		}
+
 		var buttons []fyne.CanvasObject
 		if r.CanEdit {
 			buttons = append(buttons,
 				widget.NewButton(i18n.T("common.edit"), widget.ButtonPlain, func() { d.editVote(r.VoteRef) }).WithIcon(icons.Pencil),
 			)
 		}
+
 		if r.CanRemove {
 			buttons = append(buttons,
 				widget.NewButton(i18n.T("common.delete"), widget.ButtonPlain, func() { d.confirmRemove(r) }).WithIcon(icons.Trash2),
 			)
 		}
+
 		if len(buttons) > 0 {
 			objects = append(objects, widget.NewWrappingRow(8, buttons...))
 		}
 	}
+
 	links := widget.NewWrappingRow(4)
 	if d.view.CanPrepareVote {
 		links.Add(widget.NewButton(i18n.T("vote.desk.add"), widget.ButtonPlain, func() {
@@ -151,11 +163,13 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 			d.openForm("", votes.VoteForm{Template: template, Mode: poll.NamesShownLive, Rule: d.defaultRule(template)})
 		}).WithIcon(icons.Plus))
 	}
+
 	if len(rows) < d.view.Total {
 		links.Add(
 			widget.NewButton(i18n.T("vote.chair.all", d.view.Total), widget.ButtonPlain, d.chairPanel.OpenAllVotes).WithIcon(icons.List),
 		)
 	}
+
 	objects = append(objects, links)
 	if d.lastErr != nil {
 		objects = append(objects, widget.NewBanner(
@@ -165,6 +179,7 @@ func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
 			func() { d.showCommandResult(nil) },
 		))
 	}
+
 	return widget.Column(4, objects...)
 }
 

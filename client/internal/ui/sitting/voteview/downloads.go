@@ -27,6 +27,7 @@ func (c *ChairPanel) saveDownload(file protocol.File, err error) {
 			c.showCommandResult(err)
 			return
 		}
+
 		c.saveFile(file.Name, file.Data, c.lifecycle.MainThreadCallback(func(err error) {
 			c.showCommandResult(err)
 			if err == nil {
@@ -48,11 +49,13 @@ func (c *ChairPanel) addDownloadButtons(
 			c.actions.Download(protocol.GetVoteRecord.At(vote.Args()...).Query("format", format), c.saveDownload)
 		}
 	}
+
 	opinionsAs := func(format string) func() {
 		return func() {
 			c.actions.Download(protocol.GetOpinionReport.At(vote.Args()...).Query("format", format), c.saveDownload)
 		}
 	}
+
 	add(
 		saves && vote.IsWrittenOpinion,
 		"vote.ahead.summary",
@@ -60,6 +63,7 @@ func (c *ChairPanel) addDownloadButtons(
 		icons.Download,
 		opinionsAs(protocol.OpinionReportSummary),
 	)
+
 	add(
 		saves && vote.IsWrittenOpinion && vote.UserManagesVote && len(vote.Result.NamedBallots) > 0,
 		"vote.ahead.forms",
@@ -67,6 +71,7 @@ func (c *ChairPanel) addDownloadButtons(
 		icons.Download,
 		opinionsAs(protocol.OpinionReportForms),
 	)
+
 	add(saves && !vote.IsWrittenOpinion, "vote.chair.paper", widget.ButtonTinted, icons.Download, protocolAs("pdf"))
 	add(saves && !vote.IsWrittenOpinion, "vote.chair.word", widget.ButtonTinted, icons.Download, protocolAs("docx"))
 	add(saves, "vote.chair.table", widget.ButtonTinted, icons.Download, protocolAs("csv"))
@@ -78,6 +83,7 @@ func buildBallotListByVoter(list *nameList, result votes.VoteResult, downloadFor
 	if len(result.NamedBallots) == 0 {
 		return nil
 	}
+
 	rows := make([]nameRow, len(result.NamedBallots))
 	for i, v := range result.NamedBallots {
 		rows[i] = nameRow{
@@ -90,6 +96,7 @@ func buildBallotListByVoter(list *nameList, result votes.VoteResult, downloadFor
 			rows[i].OnPress = func() { downloadForm(v) }
 		}
 	}
+
 	head := []fyne.CanvasObject{
 		widget.Divider(),
 		widget.NewText(i18n.T("vote.names"), widget.StyleStrong.Colored(theme.SecondaryTextColor)),
@@ -97,6 +104,7 @@ func buildBallotListByVoter(list *nameList, result votes.VoteResult, downloadFor
 	if downloadForm != nil {
 		head = append(head, widget.NewText(i18n.T("vote.ahead.tap_form"), widget.StyleSecondary))
 	}
+
 	return append(head, list.TableOrList(rows, table.Column{
 		Title:   i18n.T("vote.column_choice"),
 		Width:   170,
@@ -128,10 +136,12 @@ func buildVoterBallotRow(v votes.VoterWithChoice, downloadForm func(votes.VoterW
 			Compact:  true,
 		}, func() { downloadForm(v) })}
 	}
+
 	lines := []fyne.CanvasObject{widget.Row(12, 0, widget.NewText(v.Name, widget.StyleBody), widget.NewText(choice, widget.StyleStrong))}
 	if v.Remark != "" {
 		lines = append(lines, widget.WithPadding(16, 0, widget.NewText(v.Remark, widget.StyleSecondary)))
 	}
+
 	return lines
 }
 
@@ -152,12 +162,14 @@ func (b *Ballot) buildDownloadOwnOpinionButton() []fyne.CanvasObject {
 	if !v.IsWrittenOpinion || b.SaveFile == nil || v.BallotState != votes.BallotCounted || v.State == meeting.Cancelled {
 		return nil
 	}
+
 	out := []fyne.CanvasObject{
 		widget.NewButton(i18n.T("vote.ahead.form"), widget.ButtonTinted, b.downloadOpinionForm).WithIcon(icons.Download),
 	}
 	if b.opinionFormSaved {
 		out = append(out, widget.NewChip(i18n.T("vote.chair.saved"), widget.ChipPositive).WithIcon(icons.Check))
 	}
+
 	return []fyne.CanvasObject{widget.MaxWidth(520, widget.NewWrappingRow(10, out...))}
 }
 
@@ -170,11 +182,13 @@ func (b *Ballot) downloadOpinionForm() {
 			b.Refresh()
 		}
 	})
+
 	b.actions.Download(b.actions.OwnOpinionForm(at), func(file protocol.File, err error) {
 		if err != nil {
 			onDone(err)
 			return
 		}
+
 		b.lifecycle.RunOnMainThread(func() {
 			level := layer.Ballot
 			if b.view.VoteRef != at || !b.IsModal() {

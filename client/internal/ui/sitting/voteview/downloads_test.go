@@ -35,6 +35,7 @@ func talliedOpinionRow() votes.VoteRow {
 	r.ItemNumber = "7a"
 	p := committeePoll(poll.NamesShownAfterResult)
 	p.Options = poll.StandardAnswers(poll.AnswerSetOpinion, true)
+
 	all := map[poll.PersonID]poll.Ballot{}
 	for i, mark := range []int{0, 1, 2, 0, 0} {
 		all[poll.PersonID(fmt.Sprintf("p%02d", i))] = poll.Ballot{
@@ -42,6 +43,7 @@ func talliedOpinionRow() votes.VoteRow {
 			Remark: []string{"", "Chưa rõ nguồn vốn.\nĐề nghị giải trình.", "Bổ sung quy định về họp trực tuyến"}[mark],
 		}
 	}
+
 	r.Result = tallyResult(p, sampleVoterRoll(19, 0), poll.Votes{Named: all})
 	r.Result.IsWrittenOpinion = true
 	for i, name := range sampleNames {
@@ -53,6 +55,7 @@ func talliedOpinionRow() votes.VoteRow {
 			Remark: b.Remark,
 		})
 	}
+
 	return r
 }
 
@@ -71,11 +74,13 @@ func TestDownloadOpinionDocuments(t *testing.T) {
 	c.OpenVotePage(talliedOpinionRow().VoteRef)
 	tapButton(t, canvas, "vote.ahead.summary")
 	tapButton(t, canvas, "vote.ahead.forms")
+
 	for _, card := range findAll[*widget.Card](canvas) {
 		if card.Data().Title == sampleNames[1] {
 			card.OnTapped()
 		}
 	}
+
 	wantCalls(t, o.calls, "v1/opinions?format=summary", "v1/opinions?format=forms", "v1/opinions/p01")
 	want := []string{"v1/opinions?format=summary (4)", "v1/opinions?format=forms (4)", "v1/opinions/p01 (4)"}
 	if !slices.Equal(*stored, want) {
@@ -84,6 +89,7 @@ func TestDownloadOpinionDocuments(t *testing.T) {
 	if hasButton(canvas, "vote.chair.paper") {
 		t.Error("an opinion has the protocol of a vote")
 	}
+
 	o.err = device.NewError("not_found")
 	tapButton(t, canvas, "vote.ahead.forms")
 	if !showsText(canvas, i18n.Refusal("not_found")) || len(*stored) != 3 {
@@ -124,6 +130,7 @@ func TestDownloadOwnOpinionForm(t *testing.T) {
 	if hasButton(canvas, "vote.ahead.form") {
 		t.Error("it is offered where nothing can be saved")
 	}
+
 	b.SaveFile = stored.save
 	b.Open(answeredOpinion().VoteRef)
 	b.lastDrawnModel = nil
@@ -133,6 +140,7 @@ func TestDownloadOwnOpinionForm(t *testing.T) {
 	if len(*stored) != 1 || (*stored)[0] != "phieu-lay-y-kien-3.pdf (4)" || !showsText(canvas, i18n.T("vote.chair.saved")) {
 		t.Errorf("kept %q", *stored)
 	}
+
 	d.err = device.NewError("bad_state")
 	tapButton(t, canvas, "vote.ahead.form")
 	if !showsText(canvas, i18n.Refusal("bad_state")) || showsText(canvas, i18n.T("vote.chair.saved")) {
@@ -155,14 +163,17 @@ func largeResultRow(n int) votes.VoteRow {
 	r.CanCancel = false
 	p := committeePoll(poll.NamesShownLive)
 	all := map[poll.PersonID]poll.Ballot{}
+
 	roll := poll.VoterRoll{}
 	for i := range n {
 		roll.Members = append(roll.Members, poll.PersonID(fmt.Sprintf("p%04d", i)))
 	}
+
 	roll.Voters = roll.Members
 	for i, who := range roll.Voters {
 		all[who] = poll.Ballot{Marks: []int{i % 3}}
 	}
+
 	r.Result = tallyResult(p, roll, poll.Votes{Named: all})
 	for i := range n {
 		r.Result.NamedBallots = append(r.Result.NamedBallots, votes.VoterWithChoice{
@@ -171,6 +182,7 @@ func largeResultRow(n int) votes.VoteRow {
 			Choice: p.DescribeBallot(all[roll.Voters[i]]),
 		})
 	}
+
 	return r
 }
 
@@ -183,6 +195,7 @@ func TestLongNameListIsPaged(t *testing.T) {
 			t.Errorf("%q is not shown, or %q is", want, not)
 		}
 	}
+
 	first := sampleNames[0] + " 1"
 	later := sampleNames[0] + " 51"
 	last := sampleNames[4] + " 1000"
@@ -228,6 +241,7 @@ func TestDownloadScreenshots(t *testing.T) {
 			return canvas
 		})
 	}
+
 	t.Run("opinion-own-form", func(t *testing.T) {
 		b, canvas := showBallot(t, &fakeBallotActions{views: []votes.BallotView{answeredOpinion()}}, lightTheme, phoneSize)
 		b.SaveFile = (&fakeFileSaver{}).save
@@ -248,6 +262,7 @@ func scrollDown(canvas fyne.Canvas, by float32) {
 func BenchmarkThousandNames(b *testing.B) {
 	row := largeResultRow(1000)
 	uitest.App(lightTheme)
+
 	var show, turn []time.Duration
 	for b.Loop() {
 		fake := &fakeVotePanelActions{view: votesView(row)}
@@ -257,14 +272,17 @@ func BenchmarkThousandNames(b *testing.B) {
 		at := time.Now()
 		c.OpenVotePage(row.VoteRef)
 		show = append(show, time.Since(at))
+
 		for range 5 {
 			at = time.Now()
 			buttons := findAll[*widget.Button](w.Canvas())
 			buttons[slices.IndexFunc(buttons, func(b *widget.Button) bool { return b.Label() == i18n.T("list.next") })].OnTapped()
 			turn = append(turn, time.Since(at))
 		}
+
 		c.Close()
 	}
+
 	for name, all := range map[string][]time.Duration{"show": show, "turn": turn} {
 		slices.Sort(all)
 		median := float64(all[len(all)/2].Microseconds()) / 1000
@@ -283,6 +301,7 @@ func TestDeskListsVotersInASearchableTable(t *testing.T) {
 	if n := uitest.CountWholeTableRows(canvas); n < 16 {
 		t.Errorf("%d rows", n)
 	}
+
 	findAll[*input.TextField](canvas)[0].SetText("do van hung 1000")
 	if rows := findAll[*table.Table](canvas)[0].Rows(); len(rows) != 1 {
 		t.Errorf("%d rows match", len(rows))
@@ -302,6 +321,7 @@ func TestDeskKeepsAVotersRowAfterTheirBallot(t *testing.T) {
 	row.NotYetVoted = row.NotYetVoted[1:]
 	actions.view = votesView(row)
 	c.showCommandResult(nil)
+
 	rows := findAll[*table.Table](canvas)[0].Rows()
 	if rows[1].Cells[0].Text != second || rows[0].Cells[2].Text != i18n.T("vote.desk.voted") {
 		t.Errorf("%+v", rows)

@@ -39,6 +39,7 @@ func (b *Ballot) resumeDraft(v votes.BallotView) {
 	b.seen = cmp.Or(d.seen, ballotsheet.NewSeen(len(v.Choices)))
 	b.lastDrawnModel = nil
 	b.lastErr = nil // it was about another vote
+
 	if !here && canStoreDraft(v) {
 		b.restoreDraft(v)
 	}
@@ -71,6 +72,7 @@ func (b *Ballot) storeDraft() {
 	if !b.isShown || !canStoreDraft(b.view) {
 		return
 	}
+
 	text := ""
 	if b.step != stepBallotSent && b.view.MayVote && hasSelection(b.selection) {
 		o := storedWrittenOpinionDraft{Marks: b.selection}
@@ -81,6 +83,7 @@ func (b *Ballot) storeDraft() {
 			text = string(data)
 		}
 	}
+
 	if text != b.storedOpinionDraft {
 		b.storedOpinionDraft = text
 		b.draftStore.SaveDraft(opinionDraftStorageKey(b.view.VoteRef), text)
@@ -94,11 +97,13 @@ func (b *Ballot) restoreDraft(v votes.BallotView) {
 	if b.storedOpinionDraft == "" || json.Unmarshal([]byte(b.storedOpinionDraft), &o) != nil || !v.MayVote {
 		return
 	}
+
 	for _, m := range o.Marks {
 		if m >= max(len(v.Choices), len(v.Grades)) {
 			return // the draft belongs to a different question
 		}
 	}
+
 	b.view = v
 	b.selection = o.Marks
 	if o.Remark != "" {

@@ -84,6 +84,7 @@ func TestBallotInputIsKeptWhenMeetingEventsArrive(t *testing.T) {
 			if b.view.Vote != "v1" || !b.IsModal() {
 				t.Fatalf("%s is shown, asks %t", b.view.Vote, b.IsModal())
 			}
+
 			b.viewDocument() // open the document and return
 			simulateMeetingEvents(b, d)
 			b.minimized = false
@@ -106,6 +107,7 @@ func TestOpinionDraftIsKeptWhenLiveVoteOpens(t *testing.T) {
 	if b.view.Vote != "v1" || !b.IsModal() || !b.HasUnsentInput() {
 		t.Fatal("the room's vote waits for an opinion")
 	}
+
 	b.selectAndAskToConfirm([]int{0})
 	b.castBallot()
 	d.views[1] = ballotViewAfterVoting(votes.BallotCounted, poll.NamesShownLive)
@@ -115,12 +117,14 @@ func TestOpinionDraftIsKeptWhenLiveVoteOpens(t *testing.T) {
 	if b.view.Vote != "o1" || b.step != stepConfirming || b.remarkField == nil || b.remarkField.Text() != "Chưa rõ nguồn vốn" {
 		t.Errorf("what was written is gone: %s, step %d", b.view.Vote, b.step)
 	}
+
 	b.minimize()
 	tapButton(t, canvas, "vote.ahead.later")
 	b.Open(opinionBallot().VoteRef) // from the agenda
 	if b.remarkField == nil || b.remarkField.Text() != "Chưa rõ nguồn vốn" {
 		t.Error("what was written is gone when it was put off")
 	}
+
 	b.castBallot()
 	wantCalls(t, d.calls, `cast v1 [0] ""`, `cast o1 [1] "Chưa rõ nguồn vốn"`)
 	if b.HasUnsentInput() {
@@ -139,12 +143,14 @@ func TestRemarkIsSentOnlyIfChoiceAcceptsIt(t *testing.T) {
 	if b.remarkField.Label() != i18n.T("vote.remark_of") || b.remarkField.Text() != "Chưa rõ nguồn vốn" {
 		t.Errorf("%q has %q", b.remarkField.Label(), b.remarkField.Text())
 	}
+
 	b.remarkField.SetText(strings.Repeat("dài ", poll.MaxRemarkLen))
 	b.castBallot()
 	wantCalls(t, d.calls)
 	if !showsText(canvas, i18n.T("vote.remark_long", poll.MaxRemarkLen, 4*poll.MaxRemarkLen-1)) {
 		t.Error("nothing says that it is too long")
 	}
+
 	b.back()
 	b.selectAndAskToConfirm([]int{0})
 	b.castBallot()
@@ -158,19 +164,23 @@ func TestRemarkIsMultiline(t *testing.T) {
 	b.Open(opinionBallot().VoteRef)
 	b.selectAndAskToConfirm([]int{1})
 	canvas.Focus(b.remarkField.Focusable())
+
 	for _, line := range []string{"Một", "Hai"} {
 		for _, r := range line {
 			canvas.Focused().TypedRune(r)
 		}
 		canvas.Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
 	}
+
 	if b.remarkField.Text() != "Một\nHai\n" {
 		t.Errorf("written %q", b.remarkField.Text())
 	}
+
 	wantCalls(t, d.calls)
 	if h := b.remarkField.Size().Height; h < 3*widget.ButtonHeightNormal {
 		t.Errorf("%v high", h)
 	}
+
 	b.castBallot()
 	wantCalls(t, d.calls, `cast o1 [1] "Một\nHai"`)
 }
@@ -182,18 +192,21 @@ func TestOlderResultsDoNotReappear(t *testing.T) {
 	}
 	d := &fakeBallotActions{}
 	b, _ := showBallot(t, d, lightTheme, tabletSize)
+
 	announce := func(i int) {
 		d.views[i].State = meeting.Announced
 		d.views[i].MayVote = false
 		d.views[i].Result = approvalResult(12, 3, 2)
 		b.Refresh()
 	}
+
 	for i, id := range []meeting.VoteID{"a", "b", "c"} {
 		d.views = append(d.views, vote(id))
 		b.Refresh()
 		if b.view.Vote != id || !b.IsModal() {
 			t.Fatalf("%s does not ask: %s is shown", id, b.view.Vote)
 		}
+
 		b.selectAndAskToConfirm([]int{0})
 		b.castBallot()
 		d.views[i].BallotState = votes.BallotCounted
@@ -207,11 +220,13 @@ func TestOlderResultsDoNotReappear(t *testing.T) {
 			announce(0) // its result is visible when the next vote opens
 		}
 	}
+
 	announce(1)
 	announce(2)
 	if b.view.Vote != "c" || b.IsModal() {
 		t.Errorf("%s is told, over everything: %t", b.view.Vote, b.IsModal())
 	}
+
 	b.dismiss()
 	if b.isShown {
 		t.Errorf("%s came back", b.view.Vote)

@@ -29,6 +29,7 @@ func TestExtremeContentIsNotClipped(t *testing.T) {
 		}
 		return out
 	}
+
 	elect := modifiedCopy(electionBallot(), func(v *votes.BallotView) {
 		v.Question = longWord
 		v.Choices = choicesOf(many())
@@ -42,6 +43,7 @@ func TestExtremeContentIsNotClipped(t *testing.T) {
 		v.Mode = poll.Secret
 		v.AllowsRemarks = true
 	})
+
 	over := voteRow(func(r *votes.VoteRow) {
 		*r = announcedVoteRow()
 		r.Question = longWord
@@ -50,6 +52,7 @@ func TestExtremeContentIsNotClipped(t *testing.T) {
 		over.Result.NamedBallots[i].Name = longName
 		over.Result.NamedBallots[i].Remark = longWord
 	}
+
 	ballot := func(v votes.BallotView, then func(*Ballot)) func(*testing.T, theme.Options, fyne.Size) fyne.Canvas {
 		return func(t *testing.T, o theme.Options, size fyne.Size) fyne.Canvas {
 			b, c := showBallot(t, &fakeBallotActions{views: []votes.BallotView{v}}, o, size)
@@ -57,6 +60,7 @@ func TestExtremeContentIsNotClipped(t *testing.T) {
 			return c
 		}
 	}
+
 	for name, show := range map[string]func(*testing.T, theme.Options, fyne.Size) fyne.Canvas{
 		"asked":     ballot(asked, func(*Ballot) {}),
 		"confirmed": ballot(asked, func(b *Ballot) { b.selectAndAskToConfirm([]int{1}) }),

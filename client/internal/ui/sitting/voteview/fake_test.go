@@ -84,6 +84,7 @@ func sampleVoterRoll(members, absent int) poll.VoterRoll {
 			r.Absent = append(r.Absent, id)
 		}
 	}
+
 	return r
 }
 
@@ -149,6 +150,7 @@ func tallyResult(p poll.Poll, r poll.VoterRoll, voteData poll.Votes) *votes.Vote
 		AbsentCount:          t.Absent,
 		CanRepeatAsNonSecret: t.Reason == poll.TiedSecret,
 	}
+
 	for i, o := range p.Options {
 		out.OptionResults = append(out.OptionResults, votes.OptionResult{
 			Choice:                    votes.Choice{Label: o.LabelPhrase(), Side: o.Side},
@@ -159,9 +161,11 @@ func tallyResult(p poll.Poll, r poll.VoterRoll, voteData poll.Votes) *votes.Vote
 			ConsequenceTranslationKey: t.Options[i].Mark,
 		})
 	}
+
 	for _, g := range p.Grades {
 		out.Grades = append(out.Grades, votes.Choice{Label: g.LabelPhrase()})
 	}
+
 	return out
 }
 
@@ -259,6 +263,7 @@ func electionResult() *votes.VoteResult {
 			Seats:     3,
 		},
 	}
+
 	var all []poll.Ballot
 	for i := range 17 {
 		marks := []int{0, 1, 2}
@@ -267,5 +272,6 @@ func electionResult() *votes.VoteResult {
 		}
 		all = append(all, poll.Ballot{Marks: marks})
 	}
+
 	return tallyResult(p, sampleVoterRoll(19, 2), poll.Votes{Secret: all, BallotsIssued: len(all)})
 }

@@ -54,6 +54,7 @@ func (a *fakeVotePanelActions) Submit(meetingID string, cmd meeting.Command) err
 		}
 		return a.record("figures %s %v of %d, chairman %d", c.Vote, countsOrGrades(c.Tally), c.Tally.Cast, c.Tally.Chairman)
 	}
+
 	return a.record("%s", devicetest.Call(devicetest.Submitted{Meeting: meetingID, Command: cmd}))
 }
 
@@ -105,6 +106,7 @@ func testVoters(votedCount, offlineCount int) (out []votes.VoterRow) {
 			Voted:           i < votedCount,
 		})
 	}
+
 	return out
 }
 
@@ -174,12 +176,14 @@ func announcedVoteRow() votes.VoteRow {
 		r.ResultIsPublic = true
 		r.CanRepeat = true
 		r.CanCancel = false
+
 		for i, n := range sampleNames {
 			r.Result.NamedBallots = append(r.Result.NamedBallots, votes.VoterWithChoice{
 				Name:   n,
 				Choice: []poll.Phrase{sampleStandardChoices()[i%3].Label},
 			})
 		}
+
 		r.Result.NamedBallots[1].Remark = "Đề nghị làm rõ nguồn vốn bố trí cho công trình chuyển tiếp."
 	})
 }

@@ -37,13 +37,16 @@ func (v *voteForm) documentSection() []fyne.CanvasObject {
 		ids = append(ids, d.ID)
 		options = append(options, input.MenuOption{Label: d.Title, Detail: i18n.N("agenda.pages", d.PageCount)})
 	}
+
 	if len(ids) == 1 {
 		return nil
 	}
+
 	label := i18n.T("vote.desk.about")
 	if v.form.IsAboutDraft() {
 		label = i18n.T("vote.desk.draft")
 	}
+
 	out := []fyne.CanvasObject{input.NewDropDown(label, options, max(slices.Index(ids, v.form.Document), 0), func(i int) {
 		v.form.Document = ids[i]
 		v.pageNumberField.SetText("")
@@ -53,6 +56,7 @@ func (v *voteForm) documentSection() []fyne.CanvasObject {
 		v.pageNumberField.SetHelp(i18n.T("vote.desk.page_help", d.PageCount))
 		out = append(out, v.pageNumberField)
 	}
+
 	return append(out, v.missingDraftNotice()...)
 }
 
@@ -79,6 +83,7 @@ func (v *voteForm) settingsSummary() []fyne.CanvasObject {
 		widget.NewText(i18n.T("vote.kind_help."+kind), widget.StyleSecondary),
 		widget.NewText(v.ruleOption(v.form.Rule).Detail, widget.StyleSecondary),
 		widget.NewText(v.votersAndSettingsSummary(), widget.StyleSecondary))
+
 	return slices.Concat([]fyne.CanvasObject{summary}, v.missingDraftNotice(), []fyne.CanvasObject{widget.NewWrappingRow(8, open)})
 }
 
@@ -101,10 +106,12 @@ func (v *voteForm) conductSettings() []fyne.CanvasObject {
 	if v.form.Settings.AnswerSetName != "" {
 		out = append(out, v.buildAnswerSetSelector())
 	}
+
 	out = append(out, v.voterSection()...)
 	if len(v.allOnOffSettings()) == 0 {
 		return out
 	}
+
 	return append(out, v.buildOnOffSettings())
 }
 
@@ -118,11 +125,13 @@ func (v *voteForm) votersAndSettingsSummary() string {
 	if v.form.Mode == poll.NamesShownAfterResult && !v.form.IsManual {
 		parts = append(parts, i18n.T("vote.mode.after"))
 	}
+
 	for _, s := range v.allOnOffSettings() {
 		if *s.value && s.isSupported {
 			parts = append(parts, i18n.T(s.labelTranslationKey))
 		}
 	}
+
 	return strings.Join(parts, " · ")
 }
 
@@ -141,6 +150,7 @@ func (v *voteForm) buildAnswerSetSelector() fyne.CanvasObject {
 		}
 		labels[i] = strings.Join(parts, " / ")
 	}
+
 	return labelledChoice(i18n.T("vote.desk.answers"), labels, slices.Index(sets, v.form.Settings.AnswerSetName), func(i int) {
 		v.form.Settings.AnswerSetName = sets[i]
 		v.rebuild()
@@ -151,11 +161,13 @@ func (v *voteForm) buildAnswerSetSelector() fyne.CanvasObject {
 func (v *voteForm) voterSection() []fyne.CanvasObject {
 	c := v.form.Settings
 	people := v.eligibleVoters()
+
 	kinds := []meeting.Electors{meeting.Members, meeting.Everybody, meeting.NamedElectors}
 	labels := make([]string, len(kinds))
 	for i, k := range kinds {
 		labels[i] = i18n.T("vote.electors." + string(k))
 	}
+
 	out := []fyne.CanvasObject{labelledChoice(i18n.T("vote.desk.electors"), labels, slices.Index(kinds, c.Electors), func(i int) {
 		c.Electors = kinds[i]
 		v.rebuild()
@@ -167,6 +179,7 @@ func (v *voteForm) voterSection() []fyne.CanvasObject {
 		}
 		out = append(out, widget.Column(4, cards...))
 	}
+
 	return append(out,
 		widget.NewText(i18n.T("vote.desk.electors_count", people.CountAllowedBy(*c)), widget.StyleSecondary),
 		v.standInVotingRightsLabel(people.StandIns),
@@ -216,6 +229,7 @@ func (v *voteForm) allOnOffSettings() []onOffSetting {
 	if v.form.IsManual && !v.form.Template.IsWrittenOpinion() {
 		return nil
 	}
+
 	c := v.form.Settings
 	open := v.form.Mode != poll.Secret
 	return []onOffSetting{
@@ -233,17 +247,20 @@ func (v *voteForm) buildOnOffSettings() fyne.CanvasObject {
 		if !s.isSupported {
 			continue
 		}
+
 		icon := icons.Square
 		kind := widget.ButtonPlain
 		if *s.value {
 			icon = icons.Check
 			kind = widget.ButtonTinted
 		}
+
 		buttons = append(buttons, widget.NewButton(i18n.T(s.labelTranslationKey), kind, func() {
 			*s.value = !*s.value
 			v.rebuild()
 		}).WithIcon(icon))
 	}
+
 	return widget.Column(4, widget.NewText(i18n.T("vote.desk.switches"), widget.StyleSecondary), widget.NewWrappingRow(8, buttons...))
 }
 
@@ -256,6 +273,7 @@ func (v *voteForm) readAdvancedSettings(f *votes.VoteForm) bool {
 		v.showError(i18n.T("vote.desk.need_draft"))
 		return false
 	}
+
 	if !ok {
 		f.Document = ""
 		f.Page = 0
@@ -268,11 +286,13 @@ func (v *voteForm) readAdvancedSettings(f *votes.VoteForm) bool {
 		v.page.Refresh()
 		return false
 	}
+
 	if c := f.Settings; c.Electors == meeting.NamedElectors && v.eligibleVoters().CountAllowedBy(*c) == 0 {
 		v.showAllSettings()
 		v.showError(i18n.T("vote.desk.need_elector"))
 		return false
 	}
+
 	return true
 }
 

@@ -20,14 +20,17 @@ func (v *voteForm) ruleSection() []fyne.CanvasObject {
 	if !v.form.Template.AllowsCustomRule() {
 		return nil
 	}
+
 	ids := append([]roster.RuleID{""}, v.secretaryPanel.rulesFor(v.form.Template)...)
 	if !slices.Contains(ids, v.form.Rule) {
 		ids = append(ids, v.form.Rule)
 	}
+
 	options := make([]input.MenuOption, len(ids))
 	for i, id := range ids {
 		options[i] = v.ruleOption(id)
 	}
+
 	out := []fyne.CanvasObject{explainedDropDown(i18n.T("vote.desk.rule"), options, slices.Index(ids, v.form.Rule), func(i int) {
 		v.form.Rule = ids[i]
 		v.rebuild()
@@ -35,6 +38,7 @@ func (v *voteForm) ruleSection() []fyne.CanvasObject {
 	if len(ids) == 1 && !v.form.Template.NamesMajority() {
 		out = append(out, widget.NewText(i18n.T("vote.desk.no_rules"), widget.StyleSecondary))
 	}
+
 	return out
 }
 
@@ -49,6 +53,7 @@ func (v *voteForm) ruleOption(id roster.RuleID) (option input.MenuOption) {
 		}
 		return option
 	}
+
 	own := v.secretaryPanel.committeeRules().CustomRules
 	if i := slices.IndexFunc(own, func(r admin.RuleRow) bool { return r.Rule.ID == id }); i >= 0 {
 		r := own[i]
@@ -56,6 +61,7 @@ func (v *voteForm) ruleOption(id roster.RuleID) (option input.MenuOption) {
 		option.Detail = i18n.Join("\n", translatePhrase(r.SourceCitation), upperFirst(translatePhrase(r.Threshold)))
 		return option
 	}
+
 	// The rule was removed from the room, but the vote has its own copy.
 	f := v.form.SavedRule
 	option.Label = f.Source
@@ -71,9 +77,11 @@ func (v *voteForm) standInVotingRightsLabel(standIns []votes.StandIn) fyne.Canva
 			voteData = r.Rule.StandIns
 		}
 	}
+
 	if voteData && v.form.Rule != "" && v.form.Template.AllowsCustomRule() {
 		return widget.NewText(i18n.T("rules.stand_ins"), widget.StyleSecondary)
 	}
+
 	return buildNonVotingSubstitutesText(standIns)
 }
 

@@ -60,6 +60,7 @@ func TestVoteKeepsRemovedRule(t *testing.T) {
 		Rule:      "r-1",
 		SavedRule: frozen,
 	})
+
 	tapButton(t, canvas, "vote.desk.more")
 	tapCard(t, canvas, frozen.Source)
 	tapCard(t, canvas, frozen.Source)
@@ -79,6 +80,7 @@ func TestVoteRuleScreenshots(t *testing.T) {
 		canvas.Unfocus()
 		uitest.AssertSnapshot(t, "form-rule", canvas, nil)
 	})
+
 	t.Run("form-rules-phone-en", func(t *testing.T) {
 		i18n.SetLanguage(i18n.English)
 		defer i18n.SetLanguage(i18n.Vietnamese)

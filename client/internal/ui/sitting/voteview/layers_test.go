@@ -23,6 +23,7 @@ func typeText(c fyne.Canvas, text string) {
 			onKey = focused.TypedKey
 			onRune = focused.TypedRune
 		}
+
 		if name, ok := keys[r]; ok {
 			onKey(&fyne.KeyEvent{Name: name})
 		}
@@ -56,6 +57,7 @@ func TestBallotCoversANoteAndKeepsItsText(t *testing.T) {
 	if b.IsModal() || !showsText(c, "Xóa?") {
 		t.Fatal("the dialog that waited below the ballot is not shown")
 	}
+
 	layer.Back(c)
 	typeText(c, " xem lại")
 	if got := field.Text(); got != "Đề nghị xem lại" {

@@ -203,6 +203,7 @@ func TestManualTallyAsksForChairmanVoteOnTie(t *testing.T) {
 	if showsText(canvas, i18n.T("vote.figures.chairman")) {
 		t.Error("it asks for what decides nothing")
 	}
+
 	fillFields(canvas, "9", "7", "1")
 	tapButton(t, canvas, "vote.option.disapprove")
 	tapButton(t, canvas, "common.save")
@@ -242,12 +243,14 @@ func TestCorrectionNeedsAReason(t *testing.T) {
 	if chips := findAll[*widget.Chip](canvas); len(chips) != 3 {
 		t.Errorf("%d chips: nothing says that it was corrected", len(chips))
 	}
+
 	tapButton(t, canvas, "vote.figures.correct")
 	fillFields(canvas, "11", "4")
 	tapButton(t, canvas, "vote.figures.correct")
 	wantCalls(t, o.calls)
 	findAll[*input.TextField](canvas)[3].SetText(" Đếm lại ")
 	tapButton(t, canvas, "vote.figures.correct")
+
 	wantCalls(t, o.calls,
 		meeting.CorrectManualTally{
 			Item:   "i2",
@@ -266,6 +269,7 @@ func TestRefusedTallyKeepsInput(t *testing.T) {
 	if findAll[*input.TextField](canvas)[0].Text() != "12" {
 		t.Error("what was filled in is gone")
 	}
+
 	o.manualTally = votes.ManualTallyView{} // the vote has been opened in the meantime
 	chair.OpenTallyForm(manualTallyRow().VoteRef)
 	if chair.lastErr == nil {
@@ -278,6 +282,7 @@ func TestManualTallyScreenshots(t *testing.T) {
 	again := showOfHandsTally()
 	again.IsCorrection = true
 	again.CurrentTally = &poll.ManualTally{Counts: []int{12, 3, 2}, Cast: 17, Chairman: -1}
+
 	for _, p := range []struct {
 		name     string
 		view     votes.ManualTallyView

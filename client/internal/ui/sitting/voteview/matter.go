@@ -31,10 +31,12 @@ var templatesForPeople = map[meeting.VoteKind]votes.Template{
 func (v *voteForm) kindSection() fyne.CanvasObject {
 	all := v.form.Template.Kinds()
 	chosen := v.form.EffectiveKind()
+
 	labels := make([]string, len(all))
 	for i, k := range all {
 		labels[i] = i18n.T("vote.kind." + string(k))
 	}
+
 	choice := labelledChoice(i18n.T("vote.desk.kind"), labels, slices.Index(all, chosen), func(i int) {
 		if usual, ok := templatesForPeople[all[i]]; ok && v.form.Template == meeting.TemplateResolution {
 			v.setTemplate(usual)
@@ -44,6 +46,7 @@ func (v *voteForm) kindSection() fyne.CanvasObject {
 		v.proposeDraft()
 		v.rebuild()
 	})
+
 	return widget.Column(4, choice, widget.NewText(i18n.T("vote.kind_help."+string(chosen)), widget.StyleSecondary))
 }
 
@@ -61,6 +64,7 @@ func (d *SecretaryPanel) kindOfItem() meeting.VoteKind {
 	case d.view.IsCouncil && !isAdoptionPrepared: // a council decides by resolution
 		return meeting.Adoption
 	}
+
 	return meeting.Approval
 }
 
@@ -90,6 +94,7 @@ func (v *voteForm) followDocuments(before []agenda.DocumentRow) {
 		v.proposeKind()
 		v.proposeDraft()
 	}
+
 	if hasOtherDraft || len(now) != len(before) {
 		v.rebuild()
 	}
@@ -101,10 +106,12 @@ func onlyDraftResolution(all []agenda.DocumentRow) meeting.DocumentID {
 		name = text.FoldedForm(name)
 		return strings.HasPrefix(name, "du thao nghi quyet") || strings.HasPrefix(name, "du thao nq")
 	}
+
 	drafts := slices.DeleteFunc(slices.Clone(all), func(d agenda.DocumentRow) bool { return !isDraft(d.Kind) && !isDraft(d.Title) })
 	if len(drafts) != 1 {
 		return ""
 	}
+
 	return drafts[0].ID
 }
 
@@ -120,18 +127,21 @@ func matterSection(vote votes.VoteRow) (out []fyne.CanvasObject) {
 	if vote.TextTitle != "" {
 		facts = append(facts, vote.TextTitle+", "+i18n.T("vote.of_version", vote.TextVersion))
 	}
+
 	for _, p := range vote.Tellers {
 		if p.ID == vote.HeadTeller {
 			p.Name += " (" + i18n.T("vote.chair.head_teller") + ")"
 		}
 		tellers = append(tellers, p.Name)
 	}
+
 	if len(tellers) > 0 {
 		facts = append(facts, i18n.T("vote.chair.tellers")+": "+strings.Join(tellers, ", "))
 	}
 	if len(facts) > 0 {
 		out = append(out, widget.NewText(strings.Join(facts, " · "), widget.StyleSecondary))
 	}
+
 	if vote.Method != poll.Approve && vote.Result == nil && len(vote.Choices) > 0 {
 		labels := make([]string, len(vote.Choices))
 		for i, c := range vote.Choices {
@@ -139,9 +149,11 @@ func matterSection(vote votes.VoteRow) (out []fyne.CanvasObject) {
 		}
 		out = append(out, widget.NewText(i18n.T("vote.desk.options")+": "+strings.Join(labels, "; "), widget.StyleBody))
 	}
+
 	if len(vote.RecusedNames) > 0 {
 		out = append(out, widget.NewText(i18n.T("vote.chair.recused", strings.Join(vote.RecusedNames, ", ")), widget.StyleSecondary))
 	}
+
 	switch {
 	case vote.Obstacle != "":
 		out = append(out, widget.NewBanner(widget.BannerNotice, obstacleText(vote), "", nil))
@@ -156,6 +168,7 @@ func matterSection(vote votes.VoteRow) (out []fyne.CanvasObject) {
 	case !vote.Elected.Empty():
 		out = append(out, widget.NewText(translatePhrase(vote.Elected), widget.StyleStrong))
 	}
+
 	return out
 }
 
@@ -185,12 +198,15 @@ func (c *ChairPanel) openTellersForm(vote votes.VoteRow) {
 	command := meeting.AppointTellers{Item: vote.Item, Vote: vote.Vote, Head: vote.HeadTeller}
 	isChosen := map[meeting.PersonID]bool{}
 	headField := pane.NewComponent()
+
 	for _, p := range vote.Tellers {
 		isChosen[p.ID] = true
 	}
+
 	update := func() {
 		var names []string
 		wasEmpty := len(command.People)+len(vote.Tellers) == 0
+
 		command.People = nil
 		for _, p := range people {
 			if isChosen[p.ID] {
@@ -198,13 +214,16 @@ func (c *ChairPanel) openTellersForm(vote votes.VoteRow) {
 				names = append(names, p.Name)
 			}
 		}
+
 		if wasEmpty && len(command.People) == 1 { // the head is usually named first
 			command.Head = command.People[0]
 		}
+
 		head := slices.Index(command.People, command.Head)
 		if head < 0 {
 			command.Head = ""
 		}
+
 		headField.RebuildIfChanged(command.People, func() fyne.CanvasObject {
 			ids := append([]meeting.PersonID{""}, command.People...)
 			labels := append([]string{i18n.T("vote.chair.no_head_teller")}, names...)
@@ -213,11 +232,13 @@ func (c *ChairPanel) openTellersForm(vote votes.VoteRow) {
 			})
 		})
 	}
+
 	update()
 	rows := make([]nameRow, len(people))
 	for i, p := range people {
 		rows[i] = nameRow{Name: p.Name, Objects: func() []fyne.CanvasObject { return []fyne.CanvasObject{tellerCard(p, isChosen, update)} }}
 	}
+
 	save := widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, func() {
 		c.stack.Back()
 		c.showCommandResult(c.commands.Submit(vote.Meeting, command))
@@ -238,6 +259,7 @@ func tellerCard(p votes.EligibleVoter, isChosen map[meeting.PersonID]bool, onCha
 			Selected: isChosen[p.ID],
 		}
 	}
+
 	return widget.NewCard(data(), func() {
 		isChosen[p.ID] = !isChosen[p.ID]
 		card.Set(data())
@@ -274,20 +296,24 @@ func (c *ChairPanel) askForReason(vote votes.VoteRow, title string, command func
 	field := input.NewTextArea(i18n.T("vote.chair.cancel_reason"), i18n.T("chair.reason_hint"), 3)
 	typed := pane.NewDraft(c.draftStore, "reason/cancel/"+opinionDraftStorageKey(vote.VoteRef), field)
 	leave := func() { c.stack.Back() }
+
 	submit := func() {
 		reason := strings.TrimSpace(field.Text())
 		if reason == "" {
 			field.SetError(i18n.T("chair.reason_needed"))
 			return
 		}
+
 		if err := c.commands.Submit(vote.Meeting, command(reason)); err != nil {
 			field.SetError(i18n.ErrorMessage(err))
 			return
 		}
+
 		typed.Discard()
 		leave()
 		c.showCommandResult(nil)
 	}
+
 	field.OnSubmitted = func(string) { submit() }
 	field.OnCancelled = leave
 	buttons := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() {

@@ -15,6 +15,7 @@ func electionRoundRow() votes.VoteRow {
 	r := announcedVoteRow()
 	r.Result.NamedBallots = nil
 	r.Result.InvalidCount = 1
+
 	r.VoteInMatter = votes.VoteInMatter{
 		Kind:              meeting.Election,
 		EarlierRounds:     1,
@@ -23,6 +24,7 @@ func electionRoundRow() votes.VoteRow {
 		CanAppointTellers: true,
 		Elected:           poll.Phrase{Key: "vote.matter.elected_some", Args: []any{"Lê Văn Giáp", 1}},
 	}
+
 	return r
 }
 
@@ -72,6 +74,7 @@ func TestChairSeesTheCandidatesAndTheRecusedBeforeARound(t *testing.T) {
 	r.Choices = electionBallot().Choices[:1]
 	c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(r)}, lightTheme, tabletSize, nil)
 	c.OpenVotePage(r.VoteRef)
+
 	candidates := i18n.T("vote.desk.options") + ": " + translatePhrase(r.Choices[0].Label)
 	for _, want := range []string{candidates, i18n.T("vote.chair.recused", "Phan Thị Hiền")} {
 		if !showsText(canvas, want) {
@@ -96,10 +99,12 @@ func TestMinimizedBallotReportsAnAnnulment(t *testing.T) {
 func TestManualVoteAppearsOnDevicesOnlyWithItsResult(t *testing.T) {
 	announced := announcedBallot(largeResultRow(3).Result, votes.BallotListUnchecked)
 	d := &fakeBallotActions{views: []votes.BallotView{{VoteRef: announced.VoteRef, State: meeting.QuestionDisplayed, IsManual: true}}}
+
 	b, _ := showBallot(t, d, lightTheme, tabletSize)
 	if b.IsShown() {
 		t.Error("a ballot is shown")
 	}
+
 	d.views[0] = announced
 	b.Refresh()
 	if !b.IsShown() || b.IsModal() {

@@ -55,6 +55,7 @@ func (l *nameList) Object(rows []nameRow) fyne.CanvasObject {
 		l.firstShownRowIndex = 0
 		return widget.Column(l.gap, canvasObjectsOfRows(rows)...)
 	}
+
 	l.rows = rows
 	if l.searchField == nil || l.table != nil {
 		l.table = nil // the density has changed
@@ -65,6 +66,7 @@ func (l *nameList) Object(rows []nameRow) fyne.CanvasObject {
 			l.show()
 		}
 	}
+
 	l.show()
 	return widget.Column(theme.Gap, l.searchField, l.component.Object())
 }
@@ -74,6 +76,7 @@ func (l *nameList) TableOrList(rows []nameRow, columns ...table.Column) fyne.Can
 	if !l.AllowsTable || !theme.HasMouseDensity() {
 		return l.Object(rows)
 	}
+
 	if l.table == nil || l.searchField == nil {
 		l.table = table.New(table.Column{})
 		l.searchField = input.NewSearchField("desk.find_name")
@@ -82,12 +85,15 @@ func (l *nameList) TableOrList(rows []nameRow, columns ...table.Column) fyne.Can
 			refreshPageOf(l.table)
 		}
 	}
+
 	l.rows = rows
 	l.table.SetColumns(append([]table.Column{{Title: i18n.T("desk.column_name"), Width: 170, Stretch: 1, Wraps: true}}, columns...)...)
 	l.fillTable()
+
 	if len(rows) <= namesPerPage && l.searchField.Text() == "" {
 		return widget.NewTightPanel(l.table)
 	}
+
 	return widget.Column(8, l.searchField, widget.NewTightPanel(l.table))
 }
 
@@ -102,6 +108,7 @@ func (l *nameList) KeepRows(rows []nameRow, gone func(id string) table.Cell) []n
 		out[i] = r
 		indexByID[r.ID] = i
 	}
+
 	for _, r := range rows {
 		if i, ok := indexByID[r.ID]; ok {
 			out[i] = r
@@ -109,6 +116,7 @@ func (l *nameList) KeepRows(rows []nameRow, gone func(id string) table.Cell) []n
 			out = append(out, r)
 		}
 	}
+
 	return out
 }
 
@@ -118,6 +126,7 @@ func (l *nameList) fillTable() {
 	for i, r := range found {
 		rows[i] = table.Row{ID: r.ID, Cells: append([]table.Cell{{Text: r.Name}}, r.Cells...)}
 	}
+
 	l.table.SetRows(rows)
 	l.table.OnActivated = func(id string) {
 		if at := slices.IndexFunc(found, func(r nameRow) bool { return r.ID == id }); at >= 0 {
@@ -156,11 +165,13 @@ func (l *nameList) show() {
 	if l.firstShownRowIndex >= len(found) {
 		l.firstShownRowIndex = 0
 	}
+
 	l.rebuildCounter++
 	l.component.RebuildIfChanged(l.rebuildCounter, func() fyne.CanvasObject {
 		if len(found) == 0 {
 			return widget.NewText(i18n.T("signin.no_name"), widget.StyleSecondary)
 		}
+
 		to := min(l.firstShownRowIndex+namesPerPage, len(found))
 		objects := []fyne.CanvasObject{widget.Column(l.gap, canvasObjectsOfRows(found[l.firstShownRowIndex:to])...)}
 		if len(found) > namesPerPage {
@@ -168,8 +179,10 @@ func (l *nameList) show() {
 				append(objects, l.buildPaginationButtons(to, len(found)))...,
 			)
 		}
+
 		return widget.Column(theme.Gap, objects...)
 	})
+
 	refreshPageOf(l.component.Object())
 }
 
@@ -181,11 +194,13 @@ func (l *nameList) buildPaginationButtons(endIndex, total int) fyne.CanvasObject
 			l.show()
 		}
 	}
+
 	before := widget.NewButton(i18n.T("list.before"), widget.ButtonTinted, turn(max(0, l.firstShownRowIndex-namesPerPage))).
 		WithIcon(icons.ChevronLeft).Repeating()
 	before.SetEnabled(l.firstShownRowIndex > 0)
 	next := widget.NewButton(i18n.T("list.next"), widget.ButtonTinted, turn(endIndex)).WithIcon(icons.ChevronRight).Repeating()
 	next.SetEnabled(endIndex < total)
+
 	return widget.NewWrappingRow(
 		8,
 		widget.NewText(

@@ -37,9 +37,11 @@ func deadlineOptions(calendar workday.Calendar, now, current time.Time) []time.T
 	for _, n := range deadlineChoicesInWorkingDays {
 		out = append(out, calendar.AddWorkdays(end, n))
 	}
+
 	if !current.IsZero() && !slices.ContainsFunc(out, current.Equal) {
 		out = append([]time.Time{current.In(workday.VietnamTimeZone)}, out...)
 	}
+
 	return out
 }
 
@@ -56,18 +58,22 @@ func (v *voteForm) deadlineSection() fyne.CanvasObject {
 	if v.form.Deadline.IsZero() {
 		v.form.Deadline = all[2]
 	}
+
 	labels := make([]string, len(all))
 	for i, t := range all {
 		labels[i] = formatDeadline(t)
 	}
+
 	choice := labelledChoice(i18n.T("vote.ahead.deadline"), labels, slices.IndexFunc(all, v.form.Deadline.Equal), func(i int) {
 		v.form.Deadline = all[i]
 		v.rebuild()
 	})
+
 	help := "vote.ahead.deadline_help"
 	if !off.HasHolidaySchedule(all[len(all)-1]) {
 		help = "vote.ahead.deadline_lunar"
 	}
+
 	return widget.Column(4, choice, widget.NewText(i18n.T(help), widget.StyleSecondary))
 }
 
@@ -79,6 +85,7 @@ func buildOpinionRecipientList(list *nameList, vote votes.VoteRow) []fyne.Canvas
 			return []fyne.CanvasObject{widget.NewCard(widget.CardData{Title: e.Name, Subtitle: e.Position, Compact: true}, nil)}
 		}}
 	}
+
 	return []fyne.CanvasObject{
 		widget.NewText(i18n.T("vote.ahead.to", len(vote.Electors)), widget.StyleCardTitle),
 		list.TableOrList(rows, positionColumn()),
@@ -105,15 +112,18 @@ func (b *Ballot) Open(vote agenda.VoteRef) {
 	if b.isShown {
 		b.keepDraftInMemory()
 	}
+
 	b.isShown = true
 	b.minimized = false
 	b.lastErr = nil
 	b.resumeDraft(v)
 	b.opinionFormSaved = false
 	b.voterList = newNameList(8)
+
 	if !v.MayVote {
 		b.step = stepBallotSent
 	}
+
 	b.reminderCount = v.ReminderCount
 	b.setView(v)
 	b.Refresh()
@@ -148,6 +158,7 @@ func (b *Ballot) isRequiredRemarkMissing() bool {
 		!v.Choices[b.selection[0]].RequiresRemark {
 		return false
 	}
+
 	return strings.TrimSpace(b.remarkField.Text()) == ""
 }
 
@@ -174,6 +185,7 @@ func (b *Ballot) ballotsByPriority() []votes.BallotView {
 		}
 		return 1
 	})
+
 	return all
 }
 
@@ -184,10 +196,12 @@ func (b *Ballot) shouldShowOtherVote() bool {
 	if over && b.minimized && b.updates.hasUnseenUpdate() && b.updates.voteWithUnseenUpdate != b.view.VoteRef {
 		return true // there is a newer result
 	}
+
 	isReceipt := b.step == stepBallotSent && !b.isUnsent()
 	if mayWait := b.minimized && (opensAsBanner(b.view) || !b.view.MayVote); !over && !mayWait && !isReceipt {
 		return false
 	}
+
 	return slices.ContainsFunc(b.actions.ActiveBallots(), func(v votes.BallotView) bool {
 		return v.MayVote && !opensAsBanner(v) && v.VoteRef != b.view.VoteRef
 	})

@@ -32,6 +32,7 @@ func opinionBallot() votes.BallotView {
 		v.ClosesAt = uitest.In(72 * time.Hour)
 		v.Mode = poll.NamesShownAfterResult
 		v.Question = "Cho ý kiến dự thảo Quyết định ban hành Quy chế làm việc"
+
 		v.Choices = nil
 		for _, o := range poll.StandardAnswers(poll.AnswerSetOpinion, true) {
 			v.Choices = append(v.Choices, votes.Choice{Label: o.LabelPhrase(), Side: o.Side, RequiresRemark: o.Remark})
@@ -54,16 +55,19 @@ func TestOpinionRequestIsFirstShownMinimized(t *testing.T) {
 	if b.IsModal() || !showsText(canvas, i18n.T("vote.ahead.asked")) {
 		t.Error("it is in the way, or not told at all")
 	}
+
 	tapButton(t, canvas, "vote.ahead.later")
 	b.Refresh()
 	if b.isShown {
 		t.Error("it comes back by itself")
 	}
+
 	d.views[0].ReminderCount = 1
 	b.Refresh()
 	if !b.isShown || b.IsModal() {
 		t.Error("the reminder is not told in a line")
 	}
+
 	d.views = append(d.views, newlyOpenedBallot())
 	b.Refresh()
 	if !b.IsModal() || b.view.Vote != "v1" {
@@ -90,6 +94,7 @@ func TestOpinionDraftSurvivesRestart(t *testing.T) {
 		if b.remarkField == nil || b.remarkField.Text() != "Chưa rõ nguồn vốn, đề ng" {
 			t.Fatal("what was written is gone")
 		}
+
 		tapButton(t, canvas, "vote.option.disagree")
 		time.Sleep(widget.DoubleTapGuardDelay)
 		b.remarkField.SetText("Chưa rõ nguồn vốn, đề nghị bổ sung")
@@ -98,6 +103,7 @@ func TestOpinionDraftSurvivesRestart(t *testing.T) {
 		if len(d.TextsByName) != 0 {
 			t.Errorf("it was sent, and the device keeps %v", d.TextsByName)
 		}
+
 		secret := modifiedCopy(opinionBallot(), func(v *votes.BallotView) {
 			v.Mode = poll.Secret
 			v.Vote = "o2"
@@ -123,6 +129,7 @@ func TestDisagreeingRequiresReason(t *testing.T) {
 		if !showsText(canvas, i18n.T("vote.ahead.words_needed")) {
 			t.Error("nothing says what lacks")
 		}
+
 		b.remarkField.SetText(" Chưa rõ nguồn vốn ")
 		tapButton(t, canvas, "vote.send")
 		wantCalls(t, d.calls, `cast o1 [1] "Chưa rõ nguồn vốn"`)
@@ -150,6 +157,7 @@ func TestLiveVoteReplacesTheReceiptOfAnUnannouncedVote(t *testing.T) {
 	if b.step != stepBallotSent || !b.IsModal() {
 		t.Fatal("the receipt is not shown")
 	}
+
 	d.views = append(d.views, newlyOpenedBallot())
 	b.Refresh()
 	if b.view.Vote != "v1" || !b.IsModal() {
@@ -167,15 +175,18 @@ func TestLiveVoteReplacesDisplayedResult(t *testing.T) {
 	if b.isShown {
 		t.Error("a vote that is not there was opened")
 	}
+
 	b.Open(past.VoteRef)
 	if !b.IsModal() || !showsText(canvas, sampleNames[0]) {
 		t.Error("the figures are not shown")
 	}
+
 	d.views = append(d.views, newlyOpenedBallot())
 	b.Refresh()
 	if b.view.Vote != "v1" || !b.IsModal() {
 		t.Error("the result hides a vote that was opened")
 	}
+
 	b.Open(past.VoteRef)
 	if b.view.Vote != "v1" {
 		t.Error("what is being filled in is gone")
@@ -189,12 +200,14 @@ func TestSendOpinionRequestAndExtendByADay(t *testing.T) {
 			r.Deadline = opinionDeadline
 			r.CanOpen = true
 		})
+
 		o := &fakeVotePanelActions{view: votesView(before)}
 		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 		c.OpenVotePage(before.VoteRef)
 		if showsText(canvas, i18n.T("vote.chair.tap_absent")) {
 			t.Error("it asks who is there")
 		}
+
 		time.Sleep(widget.DoubleTapGuardDelay)
 		tapButton(t, canvas, "vote.ahead.send")
 		o.view = votesView(sentOpinionRow())
@@ -211,6 +224,7 @@ func TestSendOpinionRequestAndExtendByADay(t *testing.T) {
 func TestDeadlinesAreEndsOfWorkingDays(t *testing.T) {
 	now := time.Date(2026, 12, 30, 22, 15, 0, 0, workday.VietnamTimeZone)
 	all := deadlineOptions(nil, now, time.Time{})
+
 	want := time.Date(2026, 12, 31, 17, 0, 0, 0, workday.VietnamTimeZone)
 	if len(all) != len(deadlineChoicesInWorkingDays) || !all[0].Equal(want) {
 		t.Errorf("offered %v", all)
@@ -237,6 +251,7 @@ func TestSecretaryPreparesOpinionRequest(t *testing.T) {
 	if showsText(canvas, i18n.T("vote.desk.mode")) || showsText(canvas, i18n.T("vote.desk.limit")) {
 		t.Error("it asks for what an opinion does not have")
 	}
+
 	tapButton(t, canvas, "common.save")
 	wantCalls(t, o.calls, `prepare i2  opinion after "Cho ý kiến" [] 0 0`)
 	if !o.savedDeadline.Equal(opinionDeadline) {
@@ -272,11 +287,13 @@ func TestOpinionScreenshots(t *testing.T) {
 			return canvas
 		})
 	}
+
 	t.Run("opinion-sent-out", func(t *testing.T) {
 		c, canvas := showChairPanel(t, &fakeVotePanelActions{view: votesView(sentOpinionRow())}, lightTheme, tabletSize, nil)
 		c.OpenVotePage(sentOpinionRow().VoteRef)
 		uitest.AssertSnapshot(t, "opinion-sent-out", canvas, nil)
 	})
+
 	t.Run("opinion-form", func(t *testing.T) {
 		o := &fakeVotePanelActions{view: votesView()}
 		o.view.Now = time.Date(2026, 11, 25, 9, 0, 0, 0, workday.VietnamTimeZone)
@@ -297,10 +314,12 @@ func TestSentOpinionReplacesItsForm(t *testing.T) {
 	b.Open(opinionBallot().VoteRef)
 	d.views[0] = answeredOpinion()
 	b.Refresh()
+
 	remark := answeredOpinion().OwnBallot.Remark
 	if !showsText(canvas, i18n.T("vote.ahead.answered")) || !showsText(canvas, remark) || b.HasUnsentInput() {
 		t.Error("the opinion does not look sent")
 	}
+
 	tapButton(t, canvas, "consultation.change_answer")
 	if b.remarkField == nil || b.remarkField.Text() != remark {
 		t.Error("changing the opinion loses its remark")

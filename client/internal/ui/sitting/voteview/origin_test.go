@@ -25,10 +25,12 @@ func TestBallotNamesItsMeetingAndDoesNotInterruptAnother(t *testing.T) {
 			c.view.MeetingTitle = "Phiên họp tháng 10"
 			c.view.UserInOtherSitting = c.inOtherSitting
 			actions := &fakeBallotActions{views: []votes.BallotView{c.view}}
+
 			b, on := showBallot(t, actions, theme.Options{Mode: theme.Light}, fyne.NewSize(1024, 768))
 			if b.isShown != c.shown || b.minimized != c.asBanner {
 				t.Errorf("shown: %v, as a banner: %v", b.isShown, b.minimized)
 			}
+
 			actions.views[0].UserInOtherSitting = false
 			b.Refresh()
 			if !showsText(on, display.MeetingAndItem(c.view.MeetingTitle, c.view.Item.Number)) {

@@ -76,6 +76,7 @@ func (l *overlay) setBanner(content fyne.CanvasObject) {
 	if content != nil {
 		l.banner = widget.NewFloating(content)
 	}
+
 	l.Refresh()
 	render.CallIfSet(l.onChanged)
 }
@@ -139,6 +140,7 @@ func (c *cover) show(p ballotsheet.Page) {
 		c.fillCanvas()
 		layer.Show(c.canvas, layer.Layer{Level: layer.Ballot, Object: c, OnKey: c.onKey})
 	}
+
 	c.sheet.SetPage(p)
 	c.Refresh()
 }

@@ -17,6 +17,7 @@ func TestEmptyOverlayIsNotHidden(t *testing.T) {
 	test.NewTempApp(t)
 	c := test.NewTempWindow(t, widget.Column(0)).Canvas()
 	b := NewBallot(c, d, d)
+
 	empty := func(when string) {
 		t.Helper()
 		b.Refresh()
@@ -27,12 +28,14 @@ func TestEmptyOverlayIsNotHidden(t *testing.T) {
 			t.Errorf("%s, %d things are in the way", when, n)
 		}
 	}
+
 	empty("before the first vote")
 	d.views = []votes.BallotView{newlyOpenedBallot()}
 	b.Refresh()
 	if !b.IsModal() || layer.Top(c) != layer.Ballot {
 		t.Error("the vote does not show")
 	}
+
 	d.views = nil
 	empty("after it")
 }

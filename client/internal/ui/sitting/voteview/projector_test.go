@@ -18,6 +18,7 @@ import (
 func wordsOnProjector(t *testing.T, v votes.VoteOnProjector, slideCount int) map[string]bool {
 	t.Helper()
 	uitest.App(lightTheme)
+
 	seen := map[string]bool{}
 	for turn := range slideCount {
 		w := test.NewTempWindow(t, NewSlide(v, turn, nil))
@@ -31,6 +32,7 @@ func wordsOnProjector(t *testing.T, v votes.VoteOnProjector, slideCount int) map
 			}
 		}
 	}
+
 	return seen
 }
 
@@ -45,22 +47,27 @@ func TestProjectorShowsAllContent(t *testing.T) {
 			Won:       true,
 		})
 	}
+
 	for i := range 40 {
 		many = append(many, votes.OptionResult{Choice: votes.Choice{Label: poll.LiteralPhrase(fmt.Sprintf("Dòng%02d", i))}, VoteCount: i})
 	}
+
 	long := make([]string, 300)
 	for i := range long {
 		long[i] = fmt.Sprintf("chữ%03d", i)
 	}
+
 	result := func(o []votes.OptionResult) *votes.VoteResult {
 		r := copyElectionResult()
 		r.OptionResults = o
 		return r
 	}
+
 	var choices []votes.Choice
 	for i := range 30 {
 		choices = append(choices, votes.Choice{Label: poll.LiteralPhrase(fmt.Sprintf("Chọn%02d", i))})
 	}
+
 	for name, c := range map[string]struct {
 		view  votes.VoteOnProjector
 		turns int

@@ -37,9 +37,11 @@ func buildResult(result votes.VoteResult, largeText, onProjector bool) []fyne.Ca
 	default:
 		out = append(out, buildOptionCountLines(result, largeText)...)
 	}
+
 	if lines := uncountedBallots(result); len(lines) > 0 {
 		out = append(out, widget.NewText(i18n.JoinWithDots(lines...), widget.StyleStrong))
 	}
+
 	return append(out, buildVoteOutcomePanel(result, largeText))
 }
 
@@ -58,10 +60,12 @@ func uncountedBallots(result votes.VoteResult) (lines []string) {
 func buildApprovalResultBar(result votes.VoteResult, largeText bool) []fyne.CanvasObject {
 	var segments []chart.ResultBarSegment
 	var legend []fyne.CanvasObject
+
 	style := widget.StyleStrong
 	if largeText {
 		style = widget.StyleHeading
 	}
+
 	add := func(s chart.ResultBarSegment, word string, color fyne.ThemeColorName) {
 		segments = append(segments, s)
 		entry := []fyne.CanvasObject{widget.NewText(word+" "+strconv.Itoa(s.Count), style.Colored(color))}
@@ -70,11 +74,13 @@ func buildApprovalResultBar(result votes.VoteResult, largeText bool) []fyne.Canv
 		}
 		legend = append(legend, widget.Row(6, -1, entry...))
 	}
+
 	for _, o := range result.OptionResults {
 		tone := appearanceOf(o.Side)
 		strong, _ := tone.Colors()
 		add(chart.ResultBarSegment{Count: o.VoteCount, Appearance: tone}, o.Label.Render(i18n.T), strong)
 	}
+
 	if result.NotVotedCount > 0 {
 		silent := i18n.T("vote.silent")
 		if result.IsWrittenOpinion {
@@ -84,13 +90,16 @@ func buildApprovalResultBar(result votes.VoteResult, largeText bool) []fyne.Canv
 		}
 		add(chart.ResultBarSegment{Count: result.NotVotedCount, IsNonVoters: true}, silent, theme.SecondaryTextColor)
 	}
+
 	if result.AbsentCount > 0 {
 		add(chart.ResultBarSegment{Count: result.AbsentCount, IsNonVoters: true}, i18n.T("vote.absent"), theme.SecondaryTextColor)
 	}
+
 	height := float32(72)
 	if largeText {
 		height = 112
 	}
+
 	return []fyne.CanvasObject{chart.NewResultBar(height, segments...), widget.NewWrappingRow(24, legend...)}
 }
 
@@ -102,6 +111,7 @@ func buildOptionCountLines(result votes.VoteResult, largeText bool) []fyne.Canva
 		name = widget.StyleHeading
 		figure = widget.StyleHeading
 	}
+
 	var lines []fyne.CanvasObject
 	for _, o := range result.OptionResults {
 		bar := widget.NewProgressBar()
@@ -110,18 +120,22 @@ func buildOptionCountLines(result votes.VoteResult, largeText bool) []fyne.Canva
 			map[bool]fyne.ThemeColorName{true: theme.PositiveColor, false: theme.AbstainColor}[o.Won],
 		)
 		head := []fyne.CanvasObject{widget.NewText(o.Label.Render(i18n.T), name)}
+
 		stretch := 0
 		if o.Won {
 			head = append([]fyne.CanvasObject{widget.NewIcon(icons.CircleCheck, theme.PositiveColor, 26)}, head...)
 			stretch = 1
 		}
+
 		head = append(head, widget.NewText(strconv.Itoa(o.VoteCount), figure))
 		lines = append(lines, widget.Column(4, widget.Row(10, stretch, head...), bar))
 	}
+
 	turnoutKey := "vote.turnout"
 	if result.IsManual {
 		turnoutKey = "vote.turnout_manual"
 	}
+
 	turnout := widget.NewText(i18n.T(turnoutKey, result.BallotCount+result.InvalidCount, result.VoterCount), widget.StyleSecondary)
 	return []fyne.CanvasObject{widget.Column(12, append(lines, turnout)...)}
 }
@@ -136,6 +150,7 @@ func buildGradeResultLines(result votes.VoteResult, onProjector bool) []fyne.Can
 		}
 		return widget.AnswerPlain
 	}
+
 	var lines, legend []fyne.CanvasObject
 	for g, grade := range result.Grades {
 		strong, _ := toneAt(g).Colors()
@@ -146,9 +161,11 @@ func buildGradeResultLines(result votes.VoteResult, onProjector bool) []fyne.Can
 			widget.NewText(grade.Label.Render(i18n.T), widget.StyleStrong.Colored(strong)),
 		))
 	}
+
 	if onProjector {
 		lines = append(lines, widget.NewWrappingRow(24, legend...))
 	}
+
 	for _, o := range result.OptionResults {
 		var parts []string
 		segments := make([]chart.ResultBarSegment, 0, len(o.CountByGrade))
@@ -158,16 +175,20 @@ func buildGradeResultLines(result votes.VoteResult, onProjector bool) []fyne.Can
 				parts = append(parts, result.Grades[g].Label.Render(i18n.T)+" "+strconv.Itoa(n))
 			}
 		}
+
 		head := []fyne.CanvasObject{widget.NewText(o.Label.Render(i18n.T), widget.StyleStrong)}
 		if o.ConsequenceTranslationKey != "" {
 			head = append(head, widget.NewChip(i18n.T("vote.mark."+o.ConsequenceTranslationKey), widget.ChipNegative))
 		}
+
 		objects := []fyne.CanvasObject{widget.NewWrappingRow(12, head...), chart.NewResultBar(44, segments...)}
 		if !onProjector {
 			objects = append(objects, widget.NewText(strings.Join(parts, " · "), widget.StyleSecondary))
 		}
+
 		lines = append(lines, widget.Column(4, objects...))
 	}
+
 	return []fyne.CanvasObject{widget.Column(12, lines...)}
 }
 
@@ -191,14 +212,17 @@ func buildVoteOutcomePanel(result votes.VoteResult, largeText bool) fyne.CanvasO
 		icon = icons.TriangleAlert
 	case poll.NonBinding:
 	}
+
 	head := widget.StyleHeading
 	sentence := widget.StyleBody
+
 	side := float32(32)
 	if largeText {
 		head = widget.StyleLargeNumber
 		sentence = widget.StyleHeading
 		side = 48
 	}
+
 	objects := []fyne.CanvasObject{
 		widget.Row(
 			12,
@@ -209,6 +233,7 @@ func buildVoteOutcomePanel(result votes.VoteResult, largeText bool) fyne.CanvasO
 		widget.NewText(result.Sentence.Render(i18n.T), sentence),
 		widget.NewText(result.RuleCitation.Render(i18n.T), widget.StyleSecondary),
 	}
+
 	return widget.NewPanel(widget.Column(6, objects...)).WithColors(fill, color)
 }
 
@@ -222,6 +247,7 @@ func appearanceOf(s poll.Side) widget.Answer {
 	case poll.Neutral:
 		return widget.AnswerNeutral
 	}
+
 	return widget.AnswerPlain
 }
 

@@ -24,11 +24,13 @@ func (c *ChairPanel) buildVoterConnectionList(vote votes.VoteRow) []fyne.CanvasO
 	if len(vote.Electors) == 0 { // as in a draft, which no member can see
 		return nil
 	}
+
 	n, known := countConnectedVoters(vote)
 	title := i18n.T("vote.desk.electors")
 	if known {
 		title = i18n.T("vote.chair.ready", n, len(vote.Electors))
 	}
+
 	out := []fyne.CanvasObject{widget.NewText(title, widget.StyleCardTitle)}
 	if vote.CanRecordAttendance {
 		helpKey := "vote.chair.tap_absent"
@@ -37,6 +39,7 @@ func (c *ChairPanel) buildVoterConnectionList(vote votes.VoteRow) []fyne.CanvasO
 		}
 		out = append(out, widget.NewText(i18n.T(helpKey), widget.StyleSecondary))
 	}
+
 	rows := make([]nameRow, len(vote.Electors))
 	for i, e := range vote.Electors {
 		rows[i] = nameRow{
@@ -48,10 +51,12 @@ func (c *ChairPanel) buildVoterConnectionList(vote votes.VoteRow) []fyne.CanvasO
 			},
 		}
 	}
+
 	out = append(out, c.eligibleList.TableOrList(rows, positionColumn(), table.Column{Width: 100}, table.Column{Width: 140}))
 	if len(vote.StandIns) > 0 {
 		out = append(out, buildNonVotingSubstitutesText(vote.StandIns))
 	}
+
 	return out
 }
 
@@ -94,10 +99,12 @@ func (c *ChairPanel) voterCardData(voter votes.VoterRow) widget.CardData {
 		Subtitle: voter.Position,
 		Compact:  true,
 	}
+
 	presence := widget.NewChip(i18n.T("vote.chair.present"), widget.ChipPositive)
 	if voter.Absent {
 		presence = widget.NewChip(i18n.T("vote.chair.absent"), widget.ChipNeutral)
 	}
+
 	data.Chips = []*widget.Chip{presence}
 	if voter.ConnectionKnown {
 		device := widget.NewChip(i18n.T("vote.chair.here"), widget.ChipNeutral).WithIcon(icons.Wifi)
@@ -106,6 +113,7 @@ func (c *ChairPanel) voterCardData(voter votes.VoterRow) widget.CardData {
 		}
 		data.Chips = append(data.Chips, device)
 	}
+
 	return data
 }
 
@@ -114,6 +122,7 @@ func (c *ChairPanel) presenceToggle(vote votes.VoteRow, voter votes.VoterRow) fu
 	if !vote.CanRecordAttendance {
 		return nil
 	}
+
 	mark := func(as attendance.Presence) func() {
 		return func() {
 			taps.ExpectChange() // it would record the opposite
@@ -127,6 +136,7 @@ func (c *ChairPanel) presenceToggle(vote votes.VoteRow, voter votes.VoterRow) fu
 	if voter.Absent {
 		return mark(attendance.Present)
 	}
+
 	return func() { // the minutes list a person who has left as having attended
 		widget.ShowMenu(
 			pane.CanvasOf(c.stack.Object()),
@@ -141,6 +151,7 @@ func (b *Ballot) obstaclePage() ballotsheet.Page {
 	if b.view.Obstacle != meeting.NotPresent {
 		return b.messagePage(icons.Info, theme.NoticeColor, i18n.T("vote.obstacle.title"), i18n.Refusal(string(b.view.Obstacle)))
 	}
+
 	checkIn := widget.NewButton(i18n.T("vote.obstacle.check_in"), widget.ButtonFilled, func() {
 		b.lastErr = b.actions.CheckIn(b.view.Meeting)
 		b.Refresh()

@@ -15,25 +15,30 @@ import (
 func TestSecretChoiceIsNeverSpokenUnasked(t *testing.T) {
 	view := modifiedCopy(newlyOpenedBallot(), func(v *votes.BallotView) { v.Mode = poll.Secret })
 	b, canvas := showBallot(t, &fakeBallotActions{views: []votes.BallotView{view}}, lightTheme, tabletSize)
+
 	r := uitest.NewScreenReader(t, canvas, nil)
 	if lines := r.Lines(); lines[1] != "dialog "+view.Question {
 		t.Errorf("the ballot is not the only content: %q", lines)
 	}
+
 	choice := translatePhrase(view.Choices[0].Label)
 	r.PressButton(choice)
 	r.Find("text " + i18n.T("vote.yours", choice)) // the voter can read it
 	focused := []string{r.Focused()}
 	r.MoveTo("button " + i18n.T("vote.send"))
 	b.castBallot()
+
 	for _, state := range []votes.BallotState{votes.BallotSending, votes.BallotWaitingForConnection, votes.BallotCounted} {
 		switchToView(ballotViewAfterVoting(state, poll.Secret))(b)
 		r.Update()
 		focused = append(focused, r.Focused())
 	}
+
 	want := []string{i18n.T("vote.title") + ": " + view.Question, i18n.T("vote.sending"), i18n.T("vote.waiting"), i18n.T("vote.counted")}
 	if !slices.Equal(r.Announced, want) {
 		t.Errorf("announced %q, want %q", r.Announced, want)
 	}
+
 	for _, spoken := range focused {
 		if spoken == "" || strings.Contains(spoken, choice) {
 			t.Errorf("the focus moved to %q", spoken)

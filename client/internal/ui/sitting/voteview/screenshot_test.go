@@ -39,6 +39,7 @@ func showBallot(t *testing.T, actions *fakeBallotActions, o theme.Options, size 
 	w.SetPadded(false)
 	w.Resize(size)
 	b.Refresh()
+
 	return b, w.Canvas()
 }
 
@@ -240,9 +241,11 @@ func TestProjectorScreenshots(t *testing.T) {
 			VotedCount:  14,
 			VoterCount:  19,
 		}
+
 		f(&v)
 		return v
 	}
+
 	done := func(r *votes.VoteResult, mode poll.Mode) func(*votes.VoteOnProjector) {
 		return func(v *votes.VoteOnProjector) {
 			v.State = meeting.Announced
@@ -250,6 +253,7 @@ func TestProjectorScreenshots(t *testing.T) {
 			v.Mode = mode
 		}
 	}
+
 	for _, p := range []struct {
 		name     string
 		view     votes.VoteOnProjector

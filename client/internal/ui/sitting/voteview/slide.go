@@ -40,6 +40,7 @@ func SlidePageIndicator(startIndex, shownCount, total int) []fyne.CanvasObject {
 	if shownCount == total {
 		return nil
 	}
+
 	return []fyne.CanvasObject{
 		widget.NewText(
 			i18n.T("vote.wall_part", startIndex+1, startIndex+shownCount, total),
@@ -68,6 +69,7 @@ func projectorContent(v votes.VoteOnProjector, sizeIndex, slideIndex int, timeLe
 	case v.State != meeting.QuestionDisplayed:
 		title = i18n.T("vote.title")
 	}
+
 	chips := []fyne.CanvasObject{widget.NewText(title, widget.StyleHeading.Colored(theme.AccentColor)), modeChip(v.Mode)}
 	if v.IsManual {
 		chips = append(chips, widget.NewChip(manualMethodLabel(v.Mode), widget.ChipNeutral))
@@ -75,6 +77,7 @@ func projectorContent(v votes.VoteOnProjector, sizeIndex, slideIndex int, timeLe
 	if v.EarlierRounds > 0 {
 		chips = append(chips, widget.NewChip(i18n.T("vote.round", v.EarlierRounds+1), widget.ChipNeutral))
 	}
+
 	objects := []fyne.CanvasObject{widget.NewWrappingRow(14, chips...), widget.NewText(v.Question, questionStyle(v.Question, sizeIndex))}
 	switch {
 	case v.Result != nil:
@@ -94,6 +97,7 @@ func projectorContent(v votes.VoteOnProjector, sizeIndex, slideIndex int, timeLe
 	default:
 		objects = append(objects, widget.NewText(i18n.T("vote.wait_announce"), widget.StyleHeading))
 	}
+
 	return objects
 }
 
@@ -112,6 +116,7 @@ func projectorResult(result votes.VoteResult, sizeIndex, slideIndex int) []fyne.
 	if len(result.Grades) > 0 {
 		limit = maxProjectorGradedOptions
 	}
+
 	all := slices.Clone(result.OptionResults)
 	if len(all) > limit {
 		slices.SortStableFunc(all, func(a, b votes.OptionResult) int {
@@ -121,6 +126,7 @@ func projectorResult(result votes.VoteResult, sizeIndex, slideIndex int) []fyne.
 			return b.VoteCount - a.VoteCount
 		})
 	}
+
 	part, from := PaginateSlide(all, limit, slideIndex)
 	result.OptionResults = part
 	return append(SlidePageIndicator(from, len(part), len(all)), buildResult(result, big, true)...)
@@ -141,6 +147,7 @@ func projectorBallotChoiceObjects(v votes.VoteOnProjector, slideIndex int) []fyn
 			widget.NewText(c.Label.Render(i18n.T), widget.StyleHeading.Colored(strong)),
 		))
 	}
+
 	out = append(out, SlidePageIndicator(from, len(part), len(v.Choices))...)
 	return append(out, widget.NewWrappingRow(28, lines...))
 }
@@ -151,17 +158,20 @@ func projectorTurnout(v votes.VoteOnProjector, timeLeft *widget.Text) []fyne.Can
 	if v.HasDeadline {
 		figures = append(figures, buildLabeledNumberPanel(timeLeft, i18n.T("vote.time_left"), theme.Foreground, icons.Clock))
 	}
+
 	voted := widget.NewText(strconv.Itoa(v.VotedCount)+" / "+strconv.Itoa(v.VoterCount), widget.StyleLargeNumber.Colored(theme.AccentColor))
 	label := i18n.T("vote.have_voted")
 	if v.AbsentCount > 0 {
 		label = i18n.JoinWithDots(label, i18n.T("vote.chair.rest_absent", v.AbsentCount))
 	}
+
 	figures = append(figures, buildLabeledNumberPanel(voted, label, theme.AccentColor, icons.Vote))
 	bar := chart.NewResultBar(
 		40,
 		chart.ResultBarSegment{Count: v.VotedCount, Appearance: widget.AnswerPlain},
 		chart.ResultBarSegment{Count: max(v.VoterCount-v.VotedCount, 0), IsNonVoters: true},
 	)
+
 	return []fyne.CanvasObject{
 		pane.EqualColumnsOrStack(24, 300, figures...),
 		bar,

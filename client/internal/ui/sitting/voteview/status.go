@@ -42,15 +42,18 @@ func (c *ChairPanel) Status(id meeting.VoteID) Status {
 			latest = v
 		}
 	}
+
 	if vote.Vote == "" {
 		vote = latest
 	}
+
 	s := Status{Vote: vote.VoteRef, Text: vote.Question, HasVacantSeats: hasVacantSeats(vote)}
 	if vote.State == meeting.Prepared && latest.State == meeting.Announced && latest.Result != nil {
 		s.Announced = latest.VoteRef
 		s.AnnouncedText = translatePhrase(latest.Result.Sentence)
 		s.HasVacantSeats = hasVacantSeats(latest)
 	}
+
 	switch {
 	case vote.State.IsVoid():
 		s.Text = i18n.Join(": ", i18n.T("vote.state."+string(vote.State)), vote.Question)
@@ -58,6 +61,7 @@ func (c *ChairPanel) Status(id meeting.VoteID) Status {
 		if !vote.IsWrittenOpinion {
 			s.Turnout = float32(vote.VotedCount) / float32(max(vote.VoterCount, 1))
 		}
+
 		s.Text = i18n.T("vote.turnout", vote.VotedCount, vote.VoterCount)
 		s.ClosesAt = liveDeadline(vote)
 		if len(vote.NotYetVoted) == 0 && vote.VotedCount > 0 && vote.VotedCount < vote.VoterCount && !vote.IsWrittenOpinion {
@@ -76,6 +80,7 @@ func (c *ChairPanel) Status(id meeting.VoteID) Status {
 			s.Figures = figuresText(*vote.Result)
 		}
 	}
+
 	return s
 }
 
@@ -85,10 +90,12 @@ func figuresText(r votes.VoteResult) string {
 	if len(r.Grades) > 0 || len(r.OptionResults) > maxOptions {
 		return ""
 	}
+
 	var lines []string
 	for _, o := range r.OptionResults {
 		lines = append(lines, i18n.Join(": ", translatePhrase(o.Label), strconv.Itoa(o.VoteCount)))
 	}
+
 	lines = append(lines, uncountedBallots(r)...)
 	return i18n.Join("\n", lines...)
 }

@@ -66,20 +66,24 @@ func openTallyForm(host tallyHost, view votes.ManualTallyView) {
 	if view.CurrentTally != nil {
 		f.optionChosenByChairman = view.CurrentTally.Chairman
 	}
+
 	f.createFields()
 	title, yes := "vote.figures.enter", "common.save"
 	if view.IsCorrection {
 		title = "vote.figures.correct"
 		yes = "vote.figures.correct"
 	}
+
 	present := i18n.T("vote.figures.there", view.PresentCount-view.LeftCount)
 	if view.LeftCount > 0 {
 		present += ". " + i18n.T("vote.figures.left", view.LeftCount)
 	}
+
 	objects := []fyne.CanvasObject{widget.NewText(view.Question, widget.StyleCardTitle), widget.NewText(present, widget.StyleSecondary)}
 	if view.BodyDoubt != "" && !view.IsCorrection {
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, display.BodyDoubt(view.BodyDoubt), "", nil))
 	}
+
 	if view.Method == poll.Grade {
 		objects = slices.Concat(objects, f.ballotFields(), f.layOutGradeFields())
 	} else {
@@ -87,9 +91,11 @@ func openTallyForm(host tallyHost, view votes.ManualTallyView) {
 		for i, field := range f.countFields {
 			counts[i] = field
 		}
+
 		if view.Method == poll.Approve { // other labels, such as candidates with their posts, need a row each
 			counts = []fyne.CanvasObject{pane.EqualColumnsOrStack(theme.Gap, 180, counts...)}
 		}
+
 		objects = append(objects, counts...)
 		if f.ballotsCastField != nil {
 			objects = append(objects, f.ballotFields()...)
@@ -97,10 +103,12 @@ func openTallyForm(host tallyHost, view votes.ManualTallyView) {
 			objects = append(objects, f.sumText)
 		}
 	}
+
 	objects = append(objects, f.chairmanVoteComponent.Object())
 	if f.reasonField != nil {
 		objects = append(objects, f.reasonField)
 	}
+
 	buttons := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() {
 		f.draft.Discard()
 		f.closeForm()
@@ -108,10 +116,12 @@ func openTallyForm(host tallyHost, view votes.ManualTallyView) {
 	f.page = pane.FormLayout(i18n.T(title), f.closeForm, widget.Column(theme.Gap, f.errorBanner.Object(), buttons), objects...)
 	f.draft = pane.NewDraft(host.Drafts, host.DraftKey, f.allFields()...)
 	f.onChanged()
+
 	page := pane.Page{Object: f.page, OnBack: f.closeForm, IsPanel: host.IsPanel}
 	if !render.IsPhoneOrTablet() {
 		page.InitialFocus = f.firstField().Focusable()
 	}
+
 	host.Stack.Push(page)
 }
 
@@ -132,11 +142,13 @@ func (f *form) allFields() (out []*input.TextField) {
 	for _, row := range f.grades {
 		out = append(out, row.fields...)
 	}
+
 	for _, field := range []*input.TextField{f.ballotsCastField, f.invalidField, f.issuedField, f.reasonField, f.blankField} {
 		if field != nil {
 			out = append(out, field)
 		}
 	}
+
 	return out
 }
 
@@ -167,6 +179,7 @@ func (f *form) createFields() {
 	if b := f.view.CurrentTally; b != nil && (f.view.Method == poll.Grade || len(b.Counts) == len(f.view.Choices)) {
 		before = *b
 	}
+
 	if f.view.Method == poll.Grade {
 		f.createGradeFields(before)
 	} else {
@@ -174,11 +187,13 @@ func (f *form) createFields() {
 			f.countFields = append(f.countFields, f.newCountField(choice.Label.Render(i18n.T), before.Counts[i]))
 		}
 	}
+
 	if f.view.Method != poll.Approve || f.view.Mode == poll.Secret {
 		f.ballotsCastField = f.newCountField(i18n.T("vote.record.cast"), before.Cast)
 		f.ballotsCastField.SetHelp(i18n.T("vote.figures.cast_help"))
 		f.invalidField = f.newCountField(i18n.T("vote.record.invalid"), before.Invalid)
 	}
+
 	if f.view.Mode == poll.Secret {
 		f.issuedField = f.newCountField(i18n.T("vote.record.issued"), before.Issued)
 		if before.Issued == 0 {
@@ -189,6 +204,7 @@ func (f *form) createFields() {
 			f.blankField = f.newCountField(i18n.T("vote.record.blank"), before.Blank)
 		}
 	}
+
 	if f.view.IsCorrection {
 		f.reasonField = input.NewTextArea(i18n.T("vote.figures.reason"), i18n.T("vote.figures.reason_hint"), 2)
 		f.reasonField.OnSubmitted = func(string) { f.save() }
@@ -232,9 +248,11 @@ func (f *form) enteredTally() poll.ManualTally {
 		Invalid: enteredCount(f.invalidField),
 		Blank:   enteredCount(f.blankField),
 	}
+
 	for _, row := range f.grades {
 		out.Grades = append(out.Grades, enteredCounts(row.fields))
 	}
+
 	return out
 }
 
@@ -255,9 +273,11 @@ func (f *form) onChanged() {
 	for _, field := range f.allFields() { // an error about a sum may be under another field
 		field.SetError("")
 	}
+
 	if f.ballotsCastField != nil {
 		f.updateGradeSums()
 	}
+
 	entered := f.enteredTally()
 	f.sumText.SetText(i18n.T("vote.figures.sum", f.enteredSum(), f.view.PresentCount))
 	if f.blankText != nil {
@@ -273,6 +293,7 @@ func (f *form) onChanged() {
 		}
 		return f.buildChairmanVoteChoice()
 	})
+
 	if f.page != nil {
 		f.page.Refresh()
 	}
@@ -284,11 +305,13 @@ func (f *form) buildChairmanVoteChoice() fyne.CanvasObject {
 	for _, choice := range f.view.Choices {
 		labels = append(labels, choice.Label.Render(i18n.T))
 	}
+
 	labels = append(labels, i18n.T("vote.figures.chairman_unknown"))
 	chosen := f.optionChosenByChairman
 	if chosen < 0 {
 		chosen = len(labels) - 1
 	}
+
 	choice := input.NewChoice(labels, chosen, func(i int) {
 		f.optionChosenByChairman = i
 		if i == len(f.view.Choices) {
@@ -296,6 +319,7 @@ func (f *form) buildChairmanVoteChoice() fyne.CanvasObject {
 		}
 		f.onChanged()
 	})
+
 	return widget.Column(4, widget.NewText(i18n.T("vote.figures.chairman"), widget.StyleSecondary), choice)
 }
 
@@ -304,11 +328,13 @@ func (f *form) readBallots(out *poll.ManualTally) (invalidField *input.TextField
 	if f.ballotsCastField == nil {
 		return nil
 	}
+
 	refuse := func(field *input.TextField, key string, args ...any) *input.TextField {
 		field.SetError(i18n.T(key, args...))
 		return field
 	}
 	var ok bool
+
 	present := f.view.PresentCount
 	if out.Cast, ok = parseCount(f.ballotsCastField); !ok || out.Cast > present {
 		return refuse(f.ballotsCastField, "vote.figures.range", present)
@@ -316,16 +342,19 @@ func (f *form) readBallots(out *poll.ManualTally) (invalidField *input.TextField
 	if out.Invalid, ok = parseCount(f.invalidField); !ok && f.invalidField.Text() != "" || out.Invalid > out.Cast {
 		return refuse(f.invalidField, "vote.figures.range", out.Cast)
 	}
+
 	if f.blankField != nil && f.blankField.Text() != "" {
 		if out.Blank, ok = parseCount(f.blankField); !ok || out.Blank > out.Cast-out.Invalid {
 			return refuse(f.blankField, "vote.figures.range", out.Cast-out.Invalid)
 		}
 	}
+
 	if f.issuedField != nil && f.issuedField.Text() != "" {
 		if out.Issued, ok = parseCount(f.issuedField); !ok || out.Issued < out.Cast || out.Issued > present {
 			return refuse(f.issuedField, "vote.figures.issued_range", out.Cast, present)
 		}
 	}
+
 	return nil
 }
 
@@ -335,17 +364,20 @@ func (f *form) readTally() (out poll.ManualTally, invalidField *input.TextField)
 	if f.needsChairmanVote { // the choice is remembered, but sent only if it breaks a tie
 		out.Chairman = f.optionChosenByChairman
 	}
+
 	refuse := func(field *input.TextField, key string, values ...any) (poll.ManualTally, *input.TextField) {
 		field.SetError(i18n.T(key, values...))
 		return out, field
 	}
 	sum, there := 0, f.view.PresentCount
+
 	if field := f.readBallots(&out); field != nil {
 		return out, field
 	}
 	if f.view.Method == poll.Grade {
 		return f.readGrades(out)
 	}
+
 	for _, field := range f.countFields {
 		n, ok := parseCount(field)
 		if !ok && !f.isImpliedZero(field) || n > there {
@@ -354,6 +386,7 @@ func (f *form) readTally() (out poll.ManualTally, invalidField *input.TextField)
 		out.Counts = append(out.Counts, n)
 		sum += n
 	}
+
 	if f.ballotsCastField == nil {
 		if sum > there {
 			return refuse(f.countFields[len(f.countFields)-1], "vote.figures.more_than_there", sum, there)
@@ -368,9 +401,11 @@ func (f *form) readTally() (out poll.ManualTally, invalidField *input.TextField)
 			return refuse(f.countFields[len(f.countFields)-1], "vote.figures.too_many_marks", sum, f.view.MaxSelectedOptions*valid, valid)
 		}
 	}
+
 	if out.Chairman >= 0 && out.Counts[out.Chairman] == 0 {
 		return refuse(f.countFields[out.Chairman], "vote.figures.chairman_lacks")
 	}
+
 	return out, nil
 }
 
@@ -385,11 +420,13 @@ func (f *form) save() {
 			wrong = f.reasonField
 		}
 	}
+
 	if wrong != nil {
 		pane.Focus(wrong, wrong.Focusable())
 		f.page.Refresh()
 		return
 	}
+
 	var err error
 	if f.view.IsCorrection {
 		err = f.host.Commands.Submit(f.view.Meeting, meeting.CorrectManualTally{
@@ -406,6 +443,7 @@ func (f *form) save() {
 			PlanDigest: f.view.PlanDigest,
 		})
 	}
+
 	if err != nil {
 		f.errorBanner.RebuildIfChanged(device.ErrorCode(err), func() fyne.CanvasObject {
 			return widget.NewBanner(widget.BannerError, i18n.ErrorMessage(err), "", nil)
@@ -413,6 +451,7 @@ func (f *form) save() {
 		f.page.Refresh()
 		return
 	}
+
 	f.draft.Discard()
 	f.closeForm()
 	f.host.OnSaved()

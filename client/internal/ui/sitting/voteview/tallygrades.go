@@ -39,10 +39,12 @@ func (f *form) layOutGradeFields() (out []fyne.CanvasObject) {
 		if choice.Position != "" {
 			head = append(head, widget.NewText(choice.Position, widget.StyleSecondary))
 		}
+
 		fields := make([]fyne.CanvasObject, len(f.grades[i].fields))
 		for g, field := range f.grades[i].fields {
 			fields[g] = field
 		}
+
 		out = append(out, widget.Divider(), widget.Column(
 			8,
 			widget.Column(0, head...),
@@ -50,6 +52,7 @@ func (f *form) layOutGradeFields() (out []fyne.CanvasObject) {
 			f.grades[i].sumText,
 		))
 	}
+
 	return out
 }
 
@@ -59,6 +62,7 @@ func (f *form) updateGradeSums() {
 	if !ok || cast > poll.MaxMembers {
 		cast = 0
 	}
+
 	for _, row := range f.grades {
 		sum := 0
 		for _, field := range row.fields {
@@ -84,12 +88,15 @@ func (f *form) readGrades(out poll.ManualTally) (poll.ManualTally, *input.TextFi
 			}
 			counts[g], sum = n, sum+n
 		}
+
 		if sum > valid {
 			last := row.fields[len(row.fields)-1]
 			last.SetError(i18n.T("vote.figures.too_many_marks", sum, valid, valid))
 			return out, last
 		}
+
 		out.Grades = append(out.Grades, counts)
 	}
+
 	return out, nil
 }

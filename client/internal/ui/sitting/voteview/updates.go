@@ -43,9 +43,11 @@ func (u *voteOutcomeTracker) update(actions BallotActions) {
 		if !ok || v.State == p.state && v.BallotListCheck == p.ballotListCheck {
 			continue
 		}
+
 		ended := v.State != p.state && (v.State == meeting.Announced || v.State.IsVoid())
 		wrong := v.BallotListCheck != p.ballotListCheck && hasWrongBallotList(v)
 		u.trackedVotes[at] = trackedVote{p.firstShownOrder, v.State, v.BallotListCheck}
+
 		if (ended || wrong) && p.firstShownOrder > newest {
 			newest = p.firstShownOrder
 			u.voteWithUnseenUpdate = at

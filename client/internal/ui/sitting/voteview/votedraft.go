@@ -32,6 +32,7 @@ func (d *SecretaryPanel) loadDraft(vote meeting.VoteID, f votes.VoteForm) (out v
 			return stored
 		}
 	}
+
 	return voteDraft{Before: before, Form: f}
 }
 
@@ -47,17 +48,20 @@ func (v *voteForm) storeDraft() {
 	if v.page == nil {
 		return // the form is still being built
 	}
+
 	now := voteDraft{
 		Before: v.voteJSONBeforeEditing,
 		Form:   v.form,
 		Seats:  v.seatCountField.Text(),
 		Page:   v.pageNumberField.Text(),
 	}
+
 	now.Form.Question = v.questionField.Text()
 	now.Form.Options = nil
 	for _, o := range v.optionFields {
 		now.Form.Options = append(now.Form.Options, o.Text())
 	}
+
 	if data, err := json.Marshal(now); err == nil {
 		v.secretaryPanel.chairPanel.draftStore.SaveDraft(v.secretaryPanel.draftStorageKey(v.vote), string(data))
 	}

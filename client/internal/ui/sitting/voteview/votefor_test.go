@@ -38,12 +38,14 @@ func TestSecretaryEntersOralVote(t *testing.T) {
 		if len(o.calls) != 0 || !showsText(canvas, i18n.T("vote.for.ask", who.Name, translatePhrase(sampleStandardChoices()[1].Label))) {
 			t.Fatalf("did %q without a question", o.calls)
 		}
+
 		time.Sleep(widget.DoubleTapGuardDelay)
 		tapButton(t, canvas, "vote.for.yes")
 		wantCalls(t, o.calls, "for "+string(who.ID)+" on v1 [1] \"\"")
 		if showsText(canvas, i18n.T("vote.for.title")) {
 			t.Error("the page stays")
 		}
+
 		o.view.Votes[0].CanVoteOnBehalf = false
 		c.Refresh()
 		c.stack.Refresh()

@@ -48,6 +48,7 @@ func (d *SecretaryPanel) openForm(vote meeting.VoteID, f votes.VoteForm) {
 		choices := f.Template.DefaultSettings(f.Mode)
 		f.Settings = &choices
 	}
+
 	stored := d.loadDraft(vote, f)
 	f = stored.Form
 	v := &voteForm{
@@ -58,6 +59,7 @@ func (d *SecretaryPanel) openForm(vote meeting.VoteID, f votes.VoteForm) {
 		body:                  pane.NewComponent(),
 		errorBanner:           pane.NewComponent(),
 	}
+
 	v.isKindChosen = f.Kind != "" && (vote != "" || f.Kind != d.kindOfItem())
 	v.showAdvanced = f.Template.NeedsOptions() || f.Template.IsWrittenOpinion() // their own fields must be filled in
 	if f.Kind == "" {
@@ -69,27 +71,33 @@ func (d *SecretaryPanel) openForm(vote meeting.VoteID, f votes.VoteForm) {
 	v.questionField.OnCancelled = v.closeForm
 	v.seatCountField = input.NewTextField(i18n.T("vote.desk.seats"), "")
 	v.seatCountField.SetText(strconv.Itoa(max(1, f.Seats)))
+
 	v.pageNumberField = input.NewTextField(i18n.T("vote.desk.page"), "")
 	if f.Page > 0 {
 		v.pageNumberField.SetText(strconv.Itoa(f.Page))
 	}
+
 	if stored.Seats != "" || stored.Page != "" {
 		v.seatCountField.SetText(stored.Seats)
 		v.pageNumberField.SetText(stored.Page)
 	}
+
 	for _, o := range f.Options {
 		v.addOption(o)
 	}
+
 	v.storeDraftWhenFieldsChange(v.questionField, v.seatCountField, v.pageNumberField)
 	v.rebuild()
 	buttons := widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, func() {
 		v.deleteDraft()
 		v.closeForm()
 	}), widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, v.save))
+
 	title := i18n.T("vote.desk.add")
 	if vote != "" {
 		title = i18n.T("vote.desk.edit")
 	}
+
 	v.page = pane.WideLayout(
 		title,
 		v.closeForm,
@@ -97,10 +105,12 @@ func (d *SecretaryPanel) openForm(vote meeting.VoteID, f votes.VoteForm) {
 		v.questionField,
 		v.body.Object(),
 	)
+
 	page := pane.Page{Object: v.page, OnBack: v.closeForm}
 	if !render.IsPhoneOrTablet() {
 		page.InitialFocus = v.questionField.Focusable()
 	}
+
 	d.stack.Push(page)
 	d.lastForm = v
 }
@@ -128,10 +138,12 @@ func (v *voteForm) rebuild() {
 	for v.form.Template.NeedsOptions() && len(v.optionFields) < 2 {
 		v.addOption("")
 	}
+
 	v.body.RebuildIfChanged(v.rebuildCounter, v.buildBody)
 	if v.page != nil {
 		v.page.Refresh()
 	}
+
 	v.storeDraft()
 }
 
@@ -156,6 +168,7 @@ func (v *voteForm) buildBody() fyne.CanvasObject {
 	} else {
 		objects = append(objects, v.settingsSummary()...)
 	}
+
 	return widget.Column(theme.Gap, objects...)
 }
 
@@ -165,19 +178,23 @@ func (v *voteForm) matterSettings() []fyne.CanvasObject {
 	if v.form.Template.IsElection() { // above the candidates, whose list may fill the window
 		objects = append(objects, v.seatCountField)
 	}
+
 	if v.form.Template.NeedsOptions() {
 		objects = append(objects, widget.NewText(i18n.T("vote.desk.options"), widget.StyleSecondary))
 		if v.form.Template.IsAboutPeople() {
 			objects = append(objects, widget.NewText(i18n.T("vote.desk.person_help"), widget.StyleSecondary))
 		}
+
 		for _, o := range v.optionFields {
 			objects = append(objects, o)
 		}
+
 		objects = append(objects, widget.NewWrappingRow(8, widget.NewButton(i18n.T("vote.desk.more_options"), widget.ButtonTinted, func() {
 			v.addOption("")
 			v.rebuild()
 		}).WithIcon(icons.Plus)))
 	}
+
 	return objects
 }
 
@@ -204,6 +221,7 @@ func (v *voteForm) templateSection() fyne.CanvasObject {
 			options[i].Detail = "" // the chosen rule sets the majority
 		}
 	}
+
 	return explainedDropDown(i18n.T("vote.desk.template"), options, slices.Index(all, v.form.Template), func(i int) {
 		v.setTemplate(all[i])
 	})
@@ -214,24 +232,29 @@ func (v *voteForm) setTemplate(t votes.Template) {
 	if t == v.form.Template {
 		return
 	}
+
 	choices := t.DefaultSettings(t.DefaultMode())
 	if v.form.Settings.Electors == meeting.NamedElectors {
 		choices.Electors = meeting.NamedElectors
 		choices.NamedVoters = v.form.Settings.NamedVoters
 	}
+
 	if !slices.Contains(t.Kinds(), v.form.Kind) || t.NeedsOptions() || v.form.Template.NeedsOptions() {
 		v.isKindChosen = false
 	}
 	if t.NamesMajority() || v.form.Template.NamesMajority() {
 		v.form.Rule = v.secretaryPanel.defaultRule(t)
 	}
+
 	v.form.Template = t
 	v.form.Mode = t.DefaultMode()
 	v.form.Settings = &choices
 	v.proposeKind()
+
 	for i, o := range v.optionFields {
 		o.SetLabel(v.optionLabel(i))
 	}
+
 	v.rebuild()
 }
 
@@ -290,10 +313,12 @@ func (v *voteForm) timeLimitSection() fyne.CanvasObject {
 	if !slices.Contains(all, v.form.TimeLimitSeconds) {
 		all = append(slices.Clone(all), v.form.TimeLimitSeconds)
 	}
+
 	labels := []string{i18n.T("vote.desk.no_limit")}
 	for _, s := range all[1:] {
 		labels = append(labels, timeLimitLabel(s))
 	}
+
 	return labelledChoice(i18n.T("vote.desk.limit"), labels, slices.Index(all, v.form.TimeLimitSeconds), func(i int) {
 		v.form.TimeLimitSeconds = all[i]
 		v.rebuild()
@@ -317,6 +342,7 @@ func (v *voteForm) save() {
 		v.page.Refresh()
 		return
 	}
+
 	f.Options = nil
 	if f.Template.NeedsOptions() {
 		for _, o := range v.optionFields {
@@ -330,6 +356,7 @@ func (v *voteForm) save() {
 			return
 		}
 	}
+
 	if f.Template.IsElection() {
 		n, err := strconv.Atoi(strings.TrimSpace(v.seatCountField.Text()))
 		if err != nil || n < 1 || n > len(f.Options) {
@@ -340,14 +367,17 @@ func (v *voteForm) save() {
 		}
 		f.Seats = n
 	}
+
 	if !v.readAdvancedSettings(&f) {
 		return
 	}
+
 	err := v.secretaryPanel.actions.PrepareVote(v.secretaryPanel.meetingID, v.secretaryPanel.item.ID, v.vote, f)
 	if err != nil {
 		v.showError(i18n.ErrorMessage(err))
 		return
 	}
+
 	v.deleteDraft()
 	v.closeForm()
 	v.secretaryPanel.showCommandResult(nil)

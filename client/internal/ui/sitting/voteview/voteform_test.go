@@ -41,6 +41,7 @@ func testEligibleVoters() (e votes.EligibleVoters) {
 			IsGuest:  i == 4,
 		})
 	}
+
 	e.StandIns = []votes.StandIn{{Name: "Hoàng Thị Lan Chi", StandsInFor: "Vũ Đức Thành"}}
 	return e
 }
@@ -61,18 +62,21 @@ func tapCard(t *testing.T, c fyne.Canvas, title string) {
 			return
 		}
 	}
+
 	for _, field := range findAll[*input.DropDown](c) {
 		if field.Text() == title {
 			field.OnPress()
 			return
 		}
 	}
+
 	for _, card := range findAll[*widget.Card](c) {
 		if card.Data().Title == title && card.OnTapped != nil {
 			card.OnTapped()
 			return
 		}
 	}
+
 	t.Fatalf("no card %q", title)
 }
 
@@ -217,10 +221,12 @@ func TestSecretVoteFormHidesSettingsThatRevealVoters(t *testing.T) {
 				}
 			}
 		}
+
 		if !showsText(c, "Hoàng Thị Lan Chi (dự thay Vũ Đức Thành)") {
 			t.Error("who has no vote is not told")
 		}
 	})
+
 	_ = canvas
 }
 
@@ -243,17 +249,20 @@ func TestOpenVoteFormFollowsDocumentsThatArrive(t *testing.T) {
 		d.Refresh(d.meetingID, item)
 		return d.lastForm.form.Document
 	}
+
 	item.Documents = nil
 	d.Refresh(d.meetingID, item)
 	tapButton(t, canvas, "vote.desk.add")
 	if got := arrive(all[1]); got != all[1].ID || d.lastForm.form.Kind != meeting.Adoption {
 		t.Fatalf("the vote is about %q, want the adoption of the draft", got)
 	}
+
 	tapButton(t, canvas, "vote.desk.more")
 	pickFromList(t, canvas, all[1].Title, i18n.T("vote.desk.no_document"))
 	if got := arrive(all...); got != "" {
 		t.Errorf("another upload replaced the user's choice with %q", got)
 	}
+
 	pickFromList(t, canvas, i18n.T("vote.desk.no_document"), all[0].Title)
 }
 
@@ -264,6 +273,7 @@ func TestNewVoteShowsThreeFields(t *testing.T) {
 	if fields, lists := findAll[*input.TextField](canvas), findAll[*input.DropDown](canvas); len(fields) != 1 || len(lists) != 0 {
 		t.Errorf("%d text fields and %d drop-downs", len(fields), len(lists))
 	}
+
 	for key, want := range map[string]bool{
 		"vote.desk.mode": true, "vote.desk.method": true, "vote.kind.adoption": true,
 		"vote.desk.kind": false, "vote.desk.limit": false, "vote.desk.electors": false, "vote.without_body": false,
@@ -378,6 +388,7 @@ func tapLabel(t *testing.T, c fyne.Canvas, label string) {
 			return
 		}
 	}
+
 	if !uitest.TapText(c, label) {
 		t.Fatalf("no button or option %q", label)
 	}
@@ -394,6 +405,7 @@ func TestVoteFormScreenshots(t *testing.T) {
 	named.NamedVoters = []meeting.PersonID{"p0", "p2"}
 	chosen := about
 	chosen.Settings = &named
+
 	for _, p := range []struct {
 		name     string
 		form     votes.VoteForm

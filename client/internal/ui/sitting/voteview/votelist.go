@@ -35,6 +35,7 @@ func (c *ChairPanel) OpenAllVotes() {
 		part.RebuildIfChanged([]any{rows, device.ErrorCode(c.lastErr)}, func() fyne.CanvasObject { return c.buildVoteList(rows, timeLeft) })
 		return true
 	}
+
 	c.lastErr = nil
 	c.successMessageTranslationKey = ""
 	c.cachedVoteListButtons = map[voteListButtonCacheKey]*widget.Button{}
@@ -58,9 +59,11 @@ func (c *ChairPanel) buildVoteList(rows []votes.VoteRow, timeLeft *widget.Chip) 
 		}
 		objects = append(objects, c.buildVoteListRow(r, timeLeft))
 	}
+
 	if len(rows) == 0 {
 		objects = append(objects, widget.NewText(i18n.T("vote.desk.none"), widget.StyleSecondary))
 	}
+
 	return pane.FormLayout(
 		i18n.T("vote.chair.all", len(rows)),
 		func() { c.stack.Back() },
@@ -75,6 +78,7 @@ func itemHeader(vote votes.VoteRow, isCurrent bool) fyne.CanvasObject {
 	if isCurrent {
 		head = append(head, widget.NewChip(i18n.T("agenda.running"), widget.ChipPositive))
 	}
+
 	return widget.WithPadding(0, 6, widget.Column(
 		2,
 		widget.NewWrappingRow(8, head...),
@@ -89,10 +93,12 @@ func (c *ChairPanel) buildVoteListRow(vote votes.VoteRow, timeLeft *widget.Chip)
 	if !canStartVote(vote) {
 		return card
 	}
+
 	objects := []fyne.CanvasObject{card}
 	if away := disconnectedVotersText(vote); away != "" {
 		objects = append(objects, widget.NewText(away, widget.StyleSecondary.Colored(theme.NoticeColor)))
 	}
+
 	var buttons []fyne.CanvasObject
 	add := func(key string, kind widget.ButtonKind, icon icons.Name, do func()) {
 		b := c.cachedVoteListButton(voteListButtonCacheKey{vote.VoteRef, key, kind}, icon, do)
@@ -105,6 +111,7 @@ func (c *ChairPanel) buildVoteListRow(vote votes.VoteRow, timeLeft *widget.Chip)
 	if isTallyNext(vote) {
 		add("vote.figures.enter", widget.ButtonFilled, icons.Pencil, func() { c.OpenTallyForm(vote.VoteRef) })
 	}
+
 	if vote.CanOpen {
 		kind := widget.ButtonTinted
 		if vote.State == meeting.QuestionDisplayed {
@@ -112,6 +119,7 @@ func (c *ChairPanel) buildVoteListRow(vote votes.VoteRow, timeLeft *widget.Chip)
 		}
 		add("vote.chair.open", kind, icons.Play, func() { c.confirmOpenVote(vote) })
 	}
+
 	return widget.Column(8, append(objects, widget.DialogButtons(buttons...))...)
 }
 
@@ -143,12 +151,14 @@ func disconnectedVotersText(vote votes.VoteRow) string {
 			names = append(names, disconnectedName(e))
 		}
 	}
+
 	switch n := len(names); {
 	case n == 0:
 		return ""
 	case n > maxListedDisconnectedVoters:
 		return i18n.T("vote.chair.away_more", strings.Join(names[:maxListedDisconnectedVoters], ", "), n-maxListedDisconnectedVoters)
 	}
+
 	return i18n.T("vote.chair.away", strings.Join(names, ", "))
 }
 

@@ -36,6 +36,7 @@ func meetingVotes() []votes.VoteRow {
 		r.CanOpen = true
 		r.Question = "Thông qua Quy chế làm việc của Ủy ban nhân dân"
 	})
+
 	other := preparedVoteRow()
 	other.CanOpen = true
 	other.Question = "Thông qua kế hoạch năm 2027"
@@ -43,6 +44,7 @@ func meetingVotes() []votes.VoteRow {
 		r.Question = "Giới thiệu nhân sự bổ nhiệm"
 		r.CanEdit = true
 	})
+
 	return []votes.VoteRow{
 		copyVoteRowToAgendaItem(announcedVoteRow(), "i1", "1", "Báo cáo tình hình kinh tế - xã hội tháng 11", "v0"),
 		copyVoteRowToAgendaItem(posed, "i2", "2", budget, "v1"),
@@ -58,6 +60,7 @@ func TestVoteListOpensWithOneTap(t *testing.T) {
 		if showsText(canvas, "Giới thiệu nhân sự bổ nhiệm") {
 			t.Error("another item's vote stands among those of the running one")
 		}
+
 		c.OpenAllVotes()
 		for _, r := range meetingVotes() {
 			if !slices.ContainsFunc(findAll[*widget.Card](canvas), func(x *widget.Card) bool { return x.Data().Title == r.Question }) ||
@@ -65,9 +68,11 @@ func TestVoteListOpensWithOneTap(t *testing.T) {
 				t.Errorf("%s is not in the list", r.Question)
 			}
 		}
+
 		if !showsText(canvas, i18n.T("vote.chair.away", sampleNames[0]+", "+sampleNames[1])) {
 			t.Error("who is not ready is not told")
 		}
+
 		tapButton(t, canvas, "vote.chair.open")
 		wantCalls(t, o.calls) // a press meant for the previous page is ignored
 		time.Sleep(widget.DoubleTapGuardDelay)
@@ -80,6 +85,7 @@ func TestVoteListOpensWithOneTap(t *testing.T) {
 		if !showsText(canvas, i18n.Refusal("in_use")) && c.lastErr == nil {
 			t.Error("nothing says why it was not opened")
 		}
+
 		tapCard(t, canvas, "Giới thiệu nhân sự bổ nhiệm")
 		c.stack.Back()
 		if c.stack.Depth() != 1 {
@@ -95,6 +101,7 @@ func TestOpeningVoteThatCannotPassNeedsConfirmation(t *testing.T) {
 			r.CanOpen = true
 			r.CannotPassReason = poll.LiteralPhrase("too few")
 		}))}
+
 		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 		c.OpenAllVotes()
 		time.Sleep(widget.DoubleTapGuardDelay)
@@ -102,6 +109,7 @@ func TestOpeningVoteThatCannotPassNeedsConfirmation(t *testing.T) {
 		if len(o.calls) > 0 || !showsText(canvas, i18n.T("vote.chair.open_anyway")) {
 			t.Fatalf("no confirmation was shown; calls: %q", o.calls)
 		}
+
 		time.Sleep(widget.DoubleTapGuardDelay)
 		tapButton(t, canvas, "vote.chair.open")
 		wantCalls(t, o.calls, meeting.OpenVote{Item: "i2", Vote: "v1"})
@@ -117,11 +125,13 @@ func TestVoteListOpensWithoutCurrentItemAndFromSecretaryPanel(t *testing.T) {
 	if c.VoteCount() != 4 || c.stack.Depth() != 1 {
 		t.Error("the chair does not reach it")
 	}
+
 	d, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
 	tapLabel(t, canvas, i18n.T("vote.chair.all", 4))
 	if d.stack.Depth() != 1 {
 		t.Error("the secretary does not reach it")
 	}
+
 	o.view = votesView()
 	c.Refresh()
 	if c.VoteCount() != 0 {
@@ -159,6 +169,7 @@ func TestListButtonsWorkWhileBallotsArrive(t *testing.T) {
 		o := &fakeVotePanelActions{view: votesView(running, preparedVoteRow())}
 		c, canvas := showChairPanel(t, o, lightTheme, tabletSize, nil)
 		c.OpenAllVotes()
+
 		for range 10 {
 			time.Sleep(widget.DoubleTapGuardDelay / 4)
 			running.VotedCount++
@@ -166,6 +177,7 @@ func TestListButtonsWorkWhileBallotsArrive(t *testing.T) {
 			c.Refresh()
 			c.stack.Refresh()
 		}
+
 		tapButton(t, canvas, "vote.chair.pose")
 		wantCalls(t, o.calls, meeting.PoseVote{Item: "i2", Vote: "v1"})
 	})
@@ -182,6 +194,7 @@ func TestRepeatVoteShowsNewVote(t *testing.T) {
 	if c.stack.Depth() != 1 || !showsText(canvas, i18n.T("vote.chair.pose")) || showsText(canvas, i18n.T("vote.chair.repeat")) {
 		t.Error("the new vote is not before the chair")
 	}
+
 	o.err = device.NewError("bad_state")
 	o.view = votesView(announcedVoteRow())
 	c.stack.Clear()
@@ -198,6 +211,7 @@ func TestSecretaryIsLedToTheRunningVote(t *testing.T) {
 	if step := d.NextStep("m"); step.Run != nil {
 		t.Fatalf("without a running vote, the next step is %q", step.Label)
 	}
+
 	o.view = votesView(openVoteRow())
 	d.NextStep("m").Run()
 	if d.stack.Depth() != 1 || !showsText(canvas, openVoteRow().Question) {
@@ -209,6 +223,7 @@ func TestDeskWarnsOfAdoptionWithoutDraft(t *testing.T) {
 	row := preparedVoteRow()
 	item := testItem()
 	row.CanEdit = true
+
 	o := &fakeVotePanelActions{view: votesView(row)}
 	d, canvas := showSecretaryPanel(t, o, lightTheme, tabletSize)
 	for _, step := range []struct {

@@ -22,6 +22,7 @@ import (
 func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) {
 	leave := func() { c.stack.Back() }
 	var answers []*widget.BallotButton
+
 	remark := input.NewTextArea(i18n.T("vote.for.remark"), "", 3)
 	typed := pane.NewDraft(c.draftStore, "remark/"+opinionDraftStorageKey(vote.VoteRef)+"/"+string(voter.ID), remark)
 	remarks := false
@@ -39,6 +40,7 @@ func (c *ChairPanel) openVoteOnBehalf(vote votes.VoteRow, voter votes.VoterRow) 
 			leave() // errors are shown on the vote's page
 			c.showCommandResult(err)
 		}
+
 		answers = append(answers, widget.NewBallotButton(appearanceOf(choice.Side), translatePhrase(choice.Label), "", func() {
 			if vote.Mode == poll.NamesShownLive && len(vote.NotYetVoted) > 1 {
 				send()
@@ -96,6 +98,7 @@ func (c *ChairPanel) enteredBallotRows(vote votes.VoteRow) (rows []nameRow) {
 			},
 		})
 	}
+
 	return rows
 }
 
@@ -106,6 +109,7 @@ func (c *ChairPanel) OpenTallyForm(vote agenda.VoteRef) {
 		c.showCommandResult(device.NewError(meeting.BadState))
 		return
 	}
+
 	openTallyForm(tallyHost{
 		Stack:    c.stack,
 		IsPanel:  c.isAtDesk,

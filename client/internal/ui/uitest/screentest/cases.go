@@ -48,6 +48,7 @@ func AssertNotClipped(t *testing.T, cases []Case) {
 		if c.Options.ShowProjectorView {
 			continue // the projector has a fixed size
 		}
+
 		t.Run(c.Name+" screen reader", func(t *testing.T) { uitest.AssertAccessible(t, startCase(t, c).Window.Canvas()) })
 		t.Run(c.Name+" mouse", func(t *testing.T) {
 			c := c
@@ -55,6 +56,7 @@ func AssertNotClipped(t *testing.T, cases []Case) {
 			s := startCase(t, c)
 			uitest.Device{Sizes: []fyne.Size{{Width: 1024, Height: 768}}}.CheckLayout(t, s.Window.Canvas(), s.Update)
 		})
+
 		t.Run(c.Name+" message", func(t *testing.T) { startCase(t, c).AssertMessagesDisturbNothing() })
 		for _, d := range uitest.Devices {
 			t.Run(c.Name+" "+d.String(), func(t *testing.T) {
@@ -87,6 +89,7 @@ func (s *Harness) AssertMessagesDisturbNothing() {
 	prefs := s.Preferences()
 	prefs.Scale = 1
 	s.SetPreferences(prefs)
+
 	for _, size := range uitest.ReferenceSizes {
 		s.Window.Resize(size)
 		s.Update()
@@ -97,17 +100,21 @@ func (s *Harness) AssertMessagesDisturbNothing() {
 			}
 			s.ShowSuccessWithAction("Đã lưu tệp vào thư mục Tải xuống.", "Mở tệp", func() {})
 		}
+
 		check := func(name string, show func()) {
 			for _, problem := range uitest.MessageProblems(s.Window.Canvas(), show) {
 				t.Errorf("%v, %s: %s", size, name, problem)
 			}
 		}
+
 		check("toast", show)
 		shown := uitest.CountMessages(s.Window.Canvas())
 		s.HideToast()
+
 		if uitest.CountMessages(s.Window.Canvas()) != shown-1 {
 			t.Errorf("%v: the toast did not appear", size)
 		}
+
 		announcements := s.Fake.AnnouncementRows
 		live := liveConnections(reflect.ValueOf(s.Fake).Elem())
 		setConnections := func(state session.ConnState) {
@@ -116,12 +123,14 @@ func (s *Harness) AssertMessagesDisturbNothing() {
 			}
 			s.Update()
 		}
+
 		check("offline", func() { setConnections(session.ConnOffline) })
 		check("announcement", func() {
 			s.Fake.AnnouncementRows = make([]requests.Announcement, 1)
 			s.Fake.AnnouncementRows[0].Text = "Kính mời các đại biểu ở lại chụp ảnh lưu niệm tại sảnh tầng 1."
 			s.Update()
 		})
+
 		s.Fake.AnnouncementRows = announcements
 		setConnections(session.ConnLive)
 	}
@@ -135,8 +144,10 @@ func liveConnections(v reflect.Value) (out []*session.ConnState) {
 	if state, ok := v.Addr().Interface().(*session.ConnState); ok && *state == session.ConnLive {
 		return append(out, state)
 	}
+
 	for i := 0; v.Kind() == reflect.Struct && i < v.NumField(); i++ {
 		out = append(out, liveConnections(v.Field(i))...)
 	}
+
 	return out
 }

@@ -354,6 +354,7 @@ func (f *Fake) ViewAt(_ string, at agenda.Position) (v reader.View) {
 			v.DocumentHash = row.Hash
 		}
 	}
+
 	v.Phase = f.ReaderView.Phase
 	v.LastAllowedPage = f.ReaderView.LastAllowedPage
 	return v
@@ -453,6 +454,7 @@ func (f *Fake) AddStroke(_ string, target annotations.StrokeDestination, s ink.S
 	if f.CommandErr == nil {
 		*layer = layer.Apply(ink.StrokeAdded{Stroke: s}, string(f.InkView.Me), SampleMeetingTime)
 	}
+
 	return f.recordCommand("write %s", s.Tool)
 }
 

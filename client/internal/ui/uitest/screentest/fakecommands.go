@@ -13,6 +13,7 @@ func (f *Fake) Submit(meetingID string, cmd meeting.Command) error {
 	if err := f.recordCommand("%s", devicetest.Call(devicetest.Submitted{Meeting: meetingID, Command: cmd})); err != nil {
 		return err
 	}
+
 	if c, ok := cmd.(meeting.RecordConclusion); ok {
 		is := &f.ConclusionView.Item.Conclusion
 		*is = agenda.Conclusion{
@@ -22,9 +23,11 @@ func (f *Fake) Submit(meetingID string, cmd meeting.Command) error {
 			At:         SampleMeetingTime,
 		}
 	}
+
 	if len(f.Official.State.Sittings) > 0 { // a meeting that the real commands have built
 		return f.Official.Execute(f.Official.User, cmd)
 	}
+
 	return nil
 }
 
@@ -38,5 +41,6 @@ func (f *Fake) SubmitTask(cmd task.Command) error {
 			}
 		}
 	}
+
 	return err
 }

@@ -70,6 +70,7 @@ func (p *FakeDocument) render(page, width int, part image.Rectangle) *image.RGBA
 		draw.Draw(out, r, image.NewUniform(c), image.Point{}, draw.Src)
 	}
 	line(190, 90, 215, 14, color.Gray{60})
+
 	for i := range 26 {
 		c := color.Gray{150}
 		if i < page {
@@ -81,6 +82,7 @@ func (p *FakeDocument) render(page, width int, part image.Rectangle) *image.RGBA
 		}
 		line(85, 140+float32(i)*24, w, 9, c)
 	}
+
 	return out
 }
 

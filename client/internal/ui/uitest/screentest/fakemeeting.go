@@ -70,6 +70,7 @@ func (f *Fake) TakeNote(_ string, item meeting.ItemID, text string) error {
 			At:         time.Date(2026, 11, 23, 9, 41, 0, 0, time.Local),
 		})
 	}
+
 	return f.recordCommand("take %q %s", item, text)
 }
 

@@ -58,15 +58,18 @@ func (f *FakeOfficial) Execute(person meeting.PersonID, cmd meeting.Command) err
 		RemovedFromRoster: f.Roster.RemovedPersonIDs,
 		Roster:            f.Roster,
 	}
+
 	switch cmd.(type) {
 	case meeting.ConfigureOfficial, meeting.SubmitOfficial, meeting.ApproveOfficial, meeting.SignOfficial,
 		meeting.NumberOfficial, meeting.AttachOfficialScan, meeting.IssueOfficial:
 		actor.IsServer = true
 	}
+
 	events, err := meeting.Decide(f.State, actor, cmd, SampleMeetingTime)
 	for _, e := range events {
 		f.State = meeting.Apply(f.State, e)
 	}
+
 	return err
 }
 
@@ -100,6 +103,7 @@ func (f *FakeOfficial) Document(_ string, ref meeting.OfficialRef) officialdocs.
 		c.State = meeting.State{}
 		c.View.Received = []protocol.MeetingSummary{{ID: c.ID, Title: f.State.Title, Official: notices}}
 	}
+
 	return officialdocs.BuildView(c, ref, protocol.OfficialStatus{
 		Document:          doc,
 		Step:              f.State.NextOfficialStep(f.User, ref, c.Now),
@@ -189,6 +193,7 @@ func (f *FakeOfficial) SetNumber(t officialdocs.Target, n official.Number, last 
 	if n.Date == "" {
 		n.Date = SampleMeetingTime.Format(time.DateOnly)
 	}
+
 	done(f.Execute(f.User, meeting.NumberOfficial{OfficialRef: t.Ref, Version: t.Version, Number: n}))
 }
 
@@ -210,11 +215,13 @@ func (f *FakeOfficial) AttachSignedFile(t officialdocs.Target, role official.Sig
 		done(f.UploadErr)
 		return
 	}
+
 	v := f.State.OfficialDocument(t.Ref).Latest()
 	signature := official.Signature{Role: role, Name: f.meetingContext().PersonName(f.User), Trusted: true}
 	if role == official.Seal {
 		signature.Name = "Ủy ban nhân dân xã Tân Minh"
 	}
+
 	done(f.Execute(f.User, meeting.SignOfficial{
 		OfficialRef:  t.Ref,
 		Version:      t.Version,
@@ -237,11 +244,13 @@ func (f *FakeOfficial) draftPage(r uitest.Request) (out protocol.DraftPage, err 
 	if f.Offline {
 		return out, &session.Error{Code: session.CodeNetwork}
 	}
+
 	page, _ := strconv.Atoi(r.Query("page"))
 	width, _ := strconv.Atoi(r.Query("width"))
 	f.DraftRequests = append(f.DraftRequests, strings.Split(r.Path, "/")[5]+" "+r.Query("page"))
 	var data bytes.Buffer
 	encoder := png.Encoder{CompressionLevel: png.NoCompression}
 	err = encoder.Encode(&data, new(FakeDocument).render(page, width, image.Rect(0, 0, width, width*842/595)))
+
 	return protocol.DraftPage{Pages: 3, Image: data.Bytes()}, err
 }

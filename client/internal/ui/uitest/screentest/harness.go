@@ -49,6 +49,7 @@ func New(t *testing.T, f *Fake, o shell.Options, size fyne.Size) *Harness {
 	t.Helper()
 	uitest.App(theme.Options{Mode: o.Preferences.Mode}) // the Shell applies the other theme options
 	queue := make(chan func(), 4096)
+
 	// Registered first, so that it runs after the cleanups that cancel background work.
 	t.Cleanup(mainthread.ReplaceRunner(func(f func()) { queue <- f }))
 	w := test.NewTempWindow(t, nil)
@@ -59,6 +60,7 @@ func New(t *testing.T, f *Fake, o shell.Options, size fyne.Size) *Harness {
 		s.Close()
 		i18n.SetLanguage(i18n.Vietnamese)
 	})
+
 	return s
 }
 
@@ -154,6 +156,7 @@ func (s *Harness) RunOneQueuedFunc(wait time.Duration) bool {
 		return true
 	default:
 	}
+
 	select {
 	case f := <-s.mainQueue:
 		f()
@@ -174,6 +177,7 @@ func (s *Harness) Tap(label string) {
 	if over := s.Window.Canvas().Overlays().Top(); over != nil {
 		on = over
 	}
+
 	for _, o := range uncoveredObjects(on) {
 		switch w := o.(type) {
 		case *widget.Button:
@@ -188,15 +192,18 @@ func (s *Harness) Tap(label string) {
 			}
 		}
 	}
+
 	if uitest.TapText(s.Window.Canvas(), label) {
 		return
 	}
+
 	for _, o := range uncoveredObjects(on) {
 		if b, ok := o.(*widget.IconButton); ok && b.Name() == label { // its label is not drawn
 			b.Tapped(nil)
 			return
 		}
 	}
+
 	s.T.Fatalf("no control is labelled %q", label)
 }
 
@@ -214,6 +221,7 @@ func (s *Harness) ShowsText(text string) bool {
 			}
 		}
 	}
+
 	return false
 }
 
@@ -269,5 +277,6 @@ func uncoveredObjects(root fyne.CanvasObject) []fyne.CanvasObject {
 			}
 		}
 	}
+
 	return slices.DeleteFunc(all, func(o fyne.CanvasObject) bool { return isCovered[o] })
 }

@@ -150,6 +150,7 @@ func SampleMeeting() agenda.MeetingView {
 		r.CanReadDocuments = true
 		return r
 	}
+
 	return agenda.MeetingView{
 		Status:              agenda.Status{ConnState: session.ConnLive, TotalDocuments: 5, CachedDocuments: 3},
 		ID:                  "m",

@@ -33,10 +33,12 @@ func FakeWithAttendance(asSecretary bool) *Fake {
 			Since:     since,
 		}
 	}
+
 	f.MeetingView.Phase = meeting.Published
 	f.MeetingView.IsSecretary = asSecretary
 	f.MeetingView.IsChair = false
 	f.MeetingView.CheckIn = agenda.CheckInStatus{CanCheckIn: true}
+
 	f.AttendanceView = rollcall.AttendanceView{
 		MeetingExists:       true,
 		Title:               f.MeetingView.Title,
@@ -55,6 +57,7 @@ func FakeWithAttendance(asSecretary bool) *Fake {
 			row("dung", "Hoàng Tiến Dũng", "Giám đốc Sở Nông nghiệp và Môi trường", "", time.Time{}),
 		},
 	}
+
 	f.AttendanceView.Rows[2].ArrivedLate = true
 	f.AttendanceView.Rows[3].InvitationResponse = meeting.RSVP{Reply: meeting.Absent, Reason: "Đi công tác"}
 	f.AttendanceView.Rows[4].InvitationResponse = meeting.RSVP{Reply: meeting.Absent, Reason: "Lý do sức khỏe"}
@@ -85,13 +88,16 @@ func FakeWithConclusion(text string) *Fake {
 		Question:        "Thông qua nội dung trình Hội đồng nhân dân về kế hoạch đầu tư công",
 		ResultText:      poll.LiteralPhrase("Có 17/19 thành viên tán thành, đạt quá nửa tổng số thành viên Ủy ban nhân dân"),
 	}}
+
 	if text != "" {
 		row.Conclusion = agenda.Conclusion{Revision: 2, Text: text, AuthorName: "Đỗ Thị Lan", At: SampleMeetingTime}
 	}
+
 	f.ConclusionView = conclusions.View{ItemVisible: true, CanWrite: true, Item: row, Speakers: []device.PersonRow{
 		{ID: "an", Name: "Trần Thị An", Position: "Giám đốc Sở Tài chính"},
 		{ID: "binh", Name: "Lê Quốc Bình", Position: "Giám đốc Sở Xây dựng"},
 	}}
+
 	return f
 }
 
@@ -107,6 +113,7 @@ func FakeWithExtremeData() *Fake {
 	f := SignedInFake()
 	titles := []string{LongTitle, LongWord, "Báo cáo"}
 	who := device.PersonRow{ID: "long", Name: LongName, Position: LongTitle, Unit: LongWord}
+
 	f.RoomsView = device.RoomsView{Rooms: []device.RoomRow{
 		{
 			Key:          "a",
@@ -124,11 +131,13 @@ func FakeWithExtremeData() *Fake {
 			KeyMismatch: true,
 		},
 	}}
+
 	f.SignInView = device.SignInView{
 		Usage:    device.UsageShared,
 		RoomName: LongTitle,
 		People:   append([]device.PersonRow{who, {ID: "word", Name: LongWord}}, SamplePeople()...),
 	}
+
 	f.MeetingsView.Me = who
 	for _, list := range [][]agenda.MeetingRow{f.MeetingsView.Running, f.MeetingsView.Upcoming, f.MeetingsView.Past} {
 		for i := range list {
@@ -136,6 +145,7 @@ func FakeWithExtremeData() *Fake {
 			list[i].Place = titles[(i+1)%2]
 		}
 	}
+
 	items := make([]agenda.ItemRow, 200)
 	for i := range items {
 		items[i] = f.MeetingView.Items[i%2]
@@ -146,6 +156,7 @@ func FakeWithExtremeData() *Fake {
 		items[i].ReporterName = LongName
 		items[i].ReasonPostponedOrWithdrawn = LongWord
 		items[i].IsCurrent = i == 1
+
 		items[i].Documents = nil
 		for d := range 5 {
 			doc := SampleDocuments(items[i].ID)[d%2]
@@ -156,6 +167,7 @@ func FakeWithExtremeData() *Fake {
 			items[i].Documents = append(items[i].Documents, doc)
 		}
 	}
+
 	f.MeetingView.Items = items
 	f.MeetingView.Title = LongTitle
 	f.MeetingView.Place = LongWord
@@ -179,6 +191,7 @@ func FakeWithExtremeData() *Fake {
 	f.ReaderView.Status.ConnState = session.ConnOffline
 	f.ReaderView.CanTakePresenterRole = true
 	f.Doc.PageCount = 5000
+
 	f.SearchView = SampleSearchResults()
 	for g := range f.SearchView.Groups {
 		for h := range f.SearchView.Groups[g].Hits {
@@ -186,6 +199,7 @@ func FakeWithExtremeData() *Fake {
 			f.SearchView.Groups[g].Hits[h].TextAfter = LongWord
 		}
 	}
+
 	return f
 }
 
@@ -195,6 +209,7 @@ func FakeWithManyMeetings() *Fake {
 	f.MeetingsView.Running = nil
 	f.MeetingsView.Past = nil
 	f.OrganizationUnitNames = []string{"Sở Tài chính", "Sở Xây dựng", "Văn phòng Ủy ban nhân dân"}
+
 	for i := range 50 {
 		m := agenda.MeetingRow{
 			ID:       fmt.Sprint("o", i),
@@ -209,8 +224,10 @@ func FakeWithManyMeetings() *Fake {
 			m.Title = "Họp chuyên đề về giải phóng mặt bằng"
 			m.Kind = "Họp chuyên đề"
 		}
+
 		f.MeetingsView.Past = append(f.MeetingsView.Past, m)
 	}
+
 	return f
 }
 
@@ -228,6 +245,7 @@ func FakeWithSearchResults() *Fake {
 			Starts: m.Starts,
 		}
 	}
+
 	page := func(n int, before, match, after string) protocol.MeetingHit {
 		return protocol.MeetingHit{
 			In:       protocol.HitInPage,
@@ -242,6 +260,7 @@ func FakeWithSearchResults() *Fake {
 			After:    after,
 		}
 	}
+
 	f.MeetingSearchView = reader.MeetingSearchView{Phrase: "đầu tư", HasMore: true, Meetings: []protocol.MeetingMatch{
 		{Meeting: line(0), Pages: 14, Hits: []protocol.MeetingHit{
 			{
@@ -266,6 +285,7 @@ func FakeWithSearchResults() *Fake {
 			After:  "khu dân cư",
 		}}},
 	}}
+
 	return f
 }
 
@@ -276,6 +296,7 @@ func FakeWithSecretaryTakingMinutes() *Fake {
 	f.MeetingView.IsSecretary = true
 	f.MeetingView.IsChair = false
 	at := func(m int) time.Time { return time.Date(2026, 11, 23, 9, m, 0, 0, time.Local) }
+
 	f.MinutesView = minutes.View{CanTakeNotes: true, Target: f.NoteTargets("")[1], Speaker: "Trần Thị An", Rows: []minutes.NoteRow{
 		{
 			ID:         "d",
@@ -305,6 +326,7 @@ func FakeWithSecretaryTakingMinutes() *Fake {
 		},
 		{ID: "a", Item: "i1", ItemNumber: "1", At: at(12), Text: "Phát tài liệu bổ sung tại phòng họp"},
 	}}
+
 	return f
 }
 
@@ -315,6 +337,7 @@ func FakeWithServiceCalls(asSecretary bool) *Fake {
 	f.MeetingView.IsChair = false
 	f.MeetingView.IsSecretary = asSecretary
 	at := func(m int) time.Time { return time.Date(2026, 11, 23, 9, m, 0, 0, time.Local) }
+
 	f.RequestsView = requests.View{CanRequestAssistance: true, OwnRequests: []secretariat.ServiceRequest{{
 		ID:          "c0",
 		Kind:        secretariat.ServiceKindWater,
@@ -347,6 +370,7 @@ func FakeWithServiceCalls(asSecretary bool) *Fake {
 			},
 		}
 	}
+
 	return f
 }
 
@@ -363,6 +387,7 @@ func SampleSearchResults() reader.SearchView {
 			LineRectangles: [][4]float64{{230, y, 300, y + 14}},
 		}
 	}
+
 	return reader.SearchView{
 		Phrase:   "đầu tư",
 		HitCount: 4,
@@ -413,6 +438,7 @@ func FakeBeforeMeeting(i agenda.InvitationStatus) func() *Fake {
 		f.MeetingView.IsSecretary = false
 		f.MeetingView.Me.Roles = nil
 		f.MeetingView.Invitation = i
+
 		return f
 	}
 }
@@ -428,6 +454,7 @@ func FakeWithNewDocuments() *Fake {
 	f.MeetingView.Items[1].Documents[1].LastReadVersion = 1
 	f.MeetingView.Items[2].NotYetSeenByUser = true
 	f.MeetingView.Items[2].AddedAfterInvitation = true
+
 	return f
 }
 
@@ -439,6 +466,7 @@ func FakeWithSubmissions() *Fake {
 	f.MeetingsView.Upcoming = f.MeetingsView.Upcoming[:1]
 	f.MeetingsView.CanCreate = false
 	starts := SampleMeetingTime.AddDate(0, 0, 28)
+
 	f.Submissions = []desk.SubmissionDueRow{
 		{Overdue: true, SubmissionRequest: protocol.SubmissionRequest{
 			Meeting:      "x",
@@ -475,6 +503,7 @@ func FakeWithSubmissions() *Fake {
 			}},
 		}},
 	}
+
 	return f
 }
 
@@ -490,6 +519,7 @@ func SampleReadingList() (updates []agenda.ReadingListEntry, list agenda.Reading
 	renewed.PresentedPage = 0
 	fresh := two[1]
 	fresh.LastReadPage = 0
+
 	e := func(m, title, number string, at time.Time) agenda.ReadingListEntry {
 		return agenda.ReadingListEntry{
 			MeetingID:    m,
@@ -500,6 +530,7 @@ func SampleReadingList() (updates []agenda.ReadingListEntry, list agenda.Reading
 			ItemTitle:    "Dự toán ngân sách nhà nước năm 2027",
 		}
 	}
+
 	of := func(
 		e agenda.ReadingListEntry,
 		k agenda.UpdateKind,
@@ -511,20 +542,24 @@ func SampleReadingList() (updates []agenda.ReadingListEntry, list agenda.Reading
 		e.UserResponsibility = duty
 		return e
 	}
+
 	now := e("m", title, "2", SampleMeetingTime)
 	later := e("n", next, "1", SampleMeetingTime.Add(48*time.Hour))
 	moved := of(later, agenda.UpdateKindSchedule, agenda.DocumentRow{}, "")
 	moved.Item = ""
 	moved.ItemNumber = ""
+
 	updates = []agenda.ReadingListEntry{
 		of(now, agenda.UpdateKindVersion, renewed, ""),
 		of(now, agenda.UpdateKindDocument, fresh, ""),
 		of(later, agenda.UpdateKindItem, agenda.DocumentRow{}, ""),
 		moved,
 	}
+
 	started := of(now, "", fresh, "")
 	started.Document.LastReadPage = 4
 	started.NotedPages = 2
+
 	return updates, agenda.ReadingListView{
 		Started: []agenda.ReadingListEntry{started},
 		PriorityDocuments: []agenda.ReadingListEntry{

@@ -43,6 +43,7 @@ func AssertWaitingIsVisible(t *testing.T, c fyne.Canvas) {
 		}
 		return
 	}
+
 	t.Errorf("%v: what waits for the chair is not visible", c.Size())
 }
 

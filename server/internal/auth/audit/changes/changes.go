@@ -29,12 +29,14 @@ func (r Recorder) RosterChanged(ctx context.Context, by roster.PersonID, state r
 		entries = append(entries, rosterEntries(state, e)...)
 		state = roster.Apply(state, e)
 	}
+
 	changesRights := false
 	for i, e := range entries {
 		entries[i].Account = string(by)
 		changesRights = changesRights || e.Action == protocol.AuditRightGranted || e.Action == protocol.AuditRightRevoked ||
 			e.Action == protocol.AuditCertificateBound || e.Action == protocol.AuditCertificateUnbound
 	}
+
 	if changesRights {
 		_ = r.Log.Record(ctx, entries...) // the log tries again, and reports the error
 	} else {
@@ -48,6 +50,7 @@ func rosterEntries(before roster.State, event roster.Event) []audit.Entry {
 	if data, err := json.Marshal(event); err == nil && len(data) <= maxDetailBytes {
 		setting.Detail = string(data)
 	}
+
 	switch e := event.(type) {
 	case roster.PersonSet:
 		old, existed := before.People[e.Person.ID]
@@ -85,6 +88,7 @@ func rosterEntries(before roster.State, event roster.Event) []audit.Entry {
 	case roster.OrgChanged:
 		return append(unitAdminEntries(before, roster.Apply(before, e), e), setting)
 	}
+
 	return []audit.Entry{setting}
 }
 
@@ -115,6 +119,7 @@ func unitAdminEntries(before, after roster.State, e roster.OrgChanged) (out []au
 	for _, u := range e.Units {
 		units = append(units, u.ID)
 	}
+
 	for _, id := range units {
 		old := before.Org.Units[id]
 		now := after.Org.Units[id]
@@ -133,6 +138,7 @@ func unitAdminEntries(before, after roster.State, e roster.OrgChanged) (out []au
 			}
 		}
 	}
+
 	return out
 }
 
@@ -157,9 +163,11 @@ func (r Recorder) meetingEntry(s meeting.State, event meeting.Event) (entry audi
 		for _, role := range p.Roles {
 			roles = append(roles, "meeting_"+string(role))
 		}
+
 		if p.Member {
 			roles = append(roles, "voting_member")
 		}
+
 		return audit.Entry{
 			Action: protocol.AuditParticipantSet,
 			Object: string(p.Person),
@@ -192,6 +200,7 @@ func (r Recorder) meetingEntry(s meeting.State, event meeting.Event) (entry audi
 	case meeting.DocumentRemoved:
 		return audit.Entry{Action: protocol.AuditDetached, Object: e.Hash, Title: e.Name, Detail: s.Title}, true
 	}
+
 	entry = r.officialEntry(s, event)
 	entry.Category = protocol.AuditOfficial
 	return entry, entry.Action != ""
@@ -210,6 +219,7 @@ func (r Recorder) officialEntry(s meeting.State, event meeting.Event) audit.Entr
 			Detail: strings.Join(roles, " "),
 		}
 	}
+
 	switch e := event.Body.(type) {
 	case official.VersionApproved:
 		return step(protocol.AuditApproved, e.Target, e.Hash)
@@ -239,6 +249,7 @@ func (r Recorder) officialEntry(s meeting.State, event meeting.Event) audit.Entr
 			Detail: string(e.As),
 		}
 	}
+
 	return audit.Entry{}
 }
 
@@ -248,9 +259,11 @@ func (r Recorder) audienceEntry(s meeting.State, item meeting.ItemID, restricted
 	for i, person := range audience {
 		names[i] = r.Log.NameOf(string(person))
 	}
+
 	action := protocol.AuditAudienceSet
 	if restricted {
 		action = protocol.AuditItemRestricted
 	}
+
 	return audit.Entry{Action: action, Object: string(item), Title: s.Title, Detail: strings.Join(names, ", ")}
 }

@@ -79,6 +79,7 @@ func (f *Forwarder) Run(ctx context.Context) {
 		if text := err.Error(); f.lastError.Swap(&text) == nil {
 			f.Logger.Warn("cannot forward the audit log; the records are kept and sent later", "server", f.Address, "err", err)
 		}
+
 		select {
 		case <-ctx.Done():
 			return
@@ -102,18 +103,22 @@ func (f *Forwarder) forward(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	sentID, _ := strconv.ParseInt(string(stored.Data), 10, 64) // 0 at first: the whole log is sent
 	conn, err := f.dial(ctx)
 	if err != nil {
 		return err
 	}
+
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
+
 	context.AfterFunc(ctx, func() { _ = conn.Close() })
 	go func() { // the receiver sends nothing, so the read ends only when the connection does
 		_, err := io.Copy(io.Discard, conn)
 		cancel(fmt.Errorf("the connection was closed: %w", cmp.Or(err, io.EOF)))
 	}()
+
 	confirmedID := sentID
 	unconfirmedID := sentID
 	confirmAt := time.Now()
@@ -122,6 +127,7 @@ func (f *Forwarder) forward(ctx context.Context) error {
 		if sentID, err = f.sendBatch(ctx, conn, sentID); err != nil {
 			return cmp.Or(context.Cause(ctx), err)
 		}
+
 		if sentID == before {
 			select {
 			case <-ctx.Done():
@@ -130,6 +136,7 @@ func (f *Forwarder) forward(ctx context.Context) error {
 			}
 			f.lastError.Store(nil)
 		}
+
 		if unconfirmedID > confirmedID && !time.Now().Before(confirmAt) {
 			err := f.KV.Put(ctx, kvstore.File{Name: positionKey, At: time.Now(), Data: strconv.AppendInt(nil, unconfirmedID, 10)})
 			if err != nil {
@@ -137,6 +144,7 @@ func (f *Forwarder) forward(ctx context.Context) error {
 			}
 			confirmedID = unconfirmedID
 		}
+
 		if unconfirmedID == confirmedID {
 			unconfirmedID = sentID
 			confirmAt = time.Now().Add(confirmDelay)
@@ -150,12 +158,14 @@ func (f *Forwarder) sendBatch(ctx context.Context, conn net.Conn, afterID int64)
 	if err != nil || len(records) == 0 {
 		return afterID, err
 	}
+
 	host, _ := os.Hostname() // an unknown name is sent as "-"
 	var frames bytes.Buffer
 	for _, r := range records {
 		message := Format(r, host, f.RoomID)
 		fmt.Fprintf(&frames, "%d %s", len(message), message)
 	}
+
 	_ = conn.SetWriteDeadline(time.Now().Add(ioTimeout)) // fails only on a closed connection, as the write then does
 	_, err = conn.Write(frames.Bytes())
 	return records[len(records)-1].ID, err
@@ -171,6 +181,7 @@ func Format(r protocol.AuditRecord, host, roomID string) string {
 	if r.Category == protocol.AuditAlerts || r.Category == protocol.AuditGuessing || r.What == protocol.SignInRefused {
 		priority = priorityWarning
 	}
+
 	var out strings.Builder
 	fmt.Fprintf(&out, "<%d>1 %s %s phonghop - %s - id=%d",
 		priority, r.At.UTC().Format("2006-01-02T15:04:05.000Z"), headerField(host, 255), headerField(r.What, 32), r.ID)
@@ -179,6 +190,7 @@ func Format(r protocol.AuditRecord, host, roomID string) string {
 			out.WriteString(" " + key + "=" + strconv.QuoteToASCII(value))
 		}
 	}
+
 	add("room", roomID)
 	add("action", r.What)
 	add("category", cmp.Or(string(r.Category), protocol.AuditSignInsFilter))
@@ -189,6 +201,7 @@ func Format(r protocol.AuditRecord, host, roomID string) string {
 	add("object", r.Object)
 	add("meeting", r.Meeting)
 	add("code", r.Code)
+
 	if r.HasRoleList() {
 		add("roles", r.Detail)
 	}
@@ -198,6 +211,7 @@ func Format(r protocol.AuditRecord, host, roomID string) string {
 	if !r.DeviceTime.IsZero() {
 		add("device_time", r.DeviceTime.UTC().Format(time.RFC3339))
 	}
+
 	add("hash", r.Hash)
 	return out.String()
 }

@@ -42,9 +42,11 @@ type receiver struct {
 func (r *receiver) dial(context.Context) (net.Conn, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
 	if r.isDown {
 		return nil, errors.New("connection refused")
 	}
+
 	client, server := net.Pipe()
 	r.conn = server
 	go func() {
@@ -59,6 +61,7 @@ func (r *receiver) dial(context.Context) (net.Conn, error) {
 			r.mu.Unlock()
 		}
 	}()
+
 	return client, nil
 }
 
@@ -87,10 +90,12 @@ func TestForwardingContinuesAfterAnOutage(t *testing.T) {
 		if got := f.Status().Error; got != "connection refused" {
 			t.Errorf("error during the outage = %q", got)
 		}
+
 		server.setDown(false)
 		recordAndWait(time.Hour)
 		server.mu.Lock()
 		defer server.mu.Unlock()
+
 		if got := strings.Join(server.ids, " "); got != "1 2 2 3 4" || f.Status().Error != "" {
 			t.Errorf("received the records %s, want 1 2 2 3 4; status: %+v", got, f.Status())
 		}
@@ -111,6 +116,7 @@ func TestFormatOmitsTitlesAndEscapesValues(t *testing.T) {
 		Detail:   "detail",
 		Hash:     "6030",
 	}
+
 	want := `<110>1 2026-03-05T12:00:00.000Z myhost phonghop - opened - id=7 room="r" action="opened" category="document" account="p1" src="10.0.0.9" device="a\" x=\n1" object="9f86" hash="6030"`
 	if got := syslog.Format(r, "my host", "r"); got != want {
 		t.Errorf("got  %s\nwant %s", got, want)

@@ -36,23 +36,28 @@ func layOut(load func() (*sfnt.Font, error), text string) (glyphs []glyph, width
 	if err != nil {
 		return nil, 0, fmt.Errorf("load the watermark's font: %w", err)
 	}
+
 	var buffer sfnt.Buffer
 	for _, r := range text {
 		index, err := f.GlyphIndex(&buffer, r)
 		if err != nil {
 			return nil, 0, err
 		}
+
 		advance, err := f.GlyphAdvance(&buffer, index, fixed.I(unitsPerEm), font.HintingNone)
 		if err != nil {
 			return nil, 0, err
 		}
+
 		outline, err := f.LoadGlyph(&buffer, index, fixed.I(unitsPerEm), nil)
 		if err != nil {
 			return nil, 0, err
 		}
+
 		glyphs = append(glyphs, glyph{slices.Clone(outline), width})
 		width += toEms(advance)
 	}
+
 	return glyphs, width, nil
 }
 
@@ -86,11 +91,13 @@ func (c *canvas) addText(glyphs []glyph, x, y float64) {
 		if px < -margin || py < -margin || px > float32(c.region.Dx())+margin || py > float32(c.region.Dy())+margin {
 			continue
 		}
+
 		for _, s := range g.outline {
 			var p [3][2]float32
 			for i, point := range s.Args {
 				p[i][0], p[i][1] = c.toPixels(x+g.offset+toEms(point.X), y+toEms(point.Y))
 			}
+
 			switch s.Op {
 			case sfnt.SegmentOpMoveTo:
 				c.rasterizer.MoveTo(p[0][0], p[0][1])
@@ -134,6 +141,7 @@ func labelMask(text string, page image.Point, region image.Rectangle) (*image.Al
 	if err != nil {
 		return nil, err
 	}
+
 	c := newCanvas(region, sizePoints*pointSize(page), angle)
 	period := width + gap
 	reach := math.Hypot(float64(page.X), float64(page.Y)) / c.emPixels
@@ -142,6 +150,7 @@ func labelMask(text string, page image.Point, region image.Rectangle) (*image.Al
 			c.addText(glyphs, x, row*rowDistance)
 		}
 	}
+
 	return c.mask(), nil
 }
 
@@ -150,18 +159,22 @@ func labelMask(text string, page image.Point, region image.Rectangle) (*image.Al
 func gradeMask(number string, page image.Point, region image.Rectangle) (*image.Alpha, error) {
 	const sizePoints = 13
 	const left, top, width, height, line = 1.4, 1.2, 4.36, 1.75, 0.1 // ems
+
 	glyphs, textWidth, err := layOut(gradeFont, "MẬT")
 	if err != nil {
 		return nil, err
 	}
+
 	numberGlyphs, _, err := layOut(gradeFont, "Số đăng ký: "+number)
 	if err != nil {
 		return nil, err
 	}
+
 	c := newCanvas(region, sizePoints*pointSize(page), 0)
 	c.addText(numberGlyphs, left+width+0.5, top+1.15)
 	c.addRectangle(left, top, left+width, top+height)
 	c.addRectangle(left+width-line, top+line, left+line, top+height-line)
 	c.addText(glyphs, left+(width-textWidth)/2, top+1.15)
+
 	return c.mask(), nil
 }

@@ -53,12 +53,14 @@ func (m Mark) Apply(data []byte, page, origin image.Point) (out []byte, contentT
 	if err != nil {
 		return nil, "", err
 	}
+
 	var encoded bytes.Buffer
 	if format == "png" {
 		err = (&png.Encoder{CompressionLevel: png.BestSpeed}).Encode(&encoded, img) // it is encoded once per viewer
 	} else {
 		err = jpeg.Encode(&encoded, img, &jpeg.Options{Quality: jpegQuality})
 	}
+
 	return encoded.Bytes(), "image/" + format, err
 }
 
@@ -67,19 +69,23 @@ func (m Mark) decodeAndDraw(data []byte, page, origin image.Point) (img image.Im
 	if img, format, err = image.Decode(bytes.NewReader(data)); err != nil {
 		return nil, "", fmt.Errorf("decode the page image: %w", err)
 	}
+
 	if _, ok := img.(*image.Paletted); !ok {
 		rgba := image.NewRGBA(img.Bounds())
 		draw.Draw(rgba, rgba.Rect, img, img.Bounds().Min, draw.Src)
 		img = rgba
 	}
+
 	if page == (image.Point{}) {
 		page = img.Bounds().Size()
 	}
+
 	region := img.Bounds().Add(origin)
 	label, err := labelMask(m.Label(), page, region)
 	if err != nil {
 		return nil, "", err
 	}
+
 	blend(img, label, labelInk)
 	if m.SecretNumber != "" {
 		grade, err := gradeMask(m.SecretNumber, page, region)
@@ -88,6 +94,7 @@ func (m Mark) decodeAndDraw(data []byte, page, origin image.Point) (img image.Im
 		}
 		blend(img, grade, gradeInk)
 	}
+
 	return img, format, nil
 }
 
@@ -116,6 +123,7 @@ func blend(img image.Image, mask *image.Alpha, k ink) {
 			*pixel = uint8(blended[*pixel][level] - 1) //nolint:gosec // a palette index
 		}
 	}
+
 	for y := range mask.Rect.Dy() {
 		for x, coverage := range mask.Pix[y*mask.Stride:][:mask.Rect.Dx()] {
 			if level := coverage / (256 / coverageLevels); level > 0 {
@@ -130,10 +138,12 @@ func paletteIndex(img *image.Paletted, c color.RGBA) int {
 	const tolerance = 9 // about half the distance between the 16 grays of a rendered page
 	index := img.Palette.Index(c)
 	near := color.RGBAModel.Convert(img.Palette[index]).(color.RGBA)
+
 	distance := func(a, b uint8) uint8 { return max(a, b) - min(a, b) }
 	if max(distance(c.R, near.R), distance(c.G, near.G), distance(c.B, near.B)) <= tolerance || len(img.Palette) == 256 {
 		return index
 	}
+
 	img.Palette = append(img.Palette, c)
 	return len(img.Palette) - 1
 }

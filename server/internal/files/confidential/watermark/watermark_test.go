@@ -27,12 +27,15 @@ func plainPNG(t testing.TB, size image.Point, level int) []byte {
 	for v := range 16 {
 		grays = append(grays, color.Gray{Y: uint8(v * 17)})
 	}
+
 	img := image.NewPaletted(image.Rectangle{Max: size}, grays)
 	draw.Draw(img, img.Rect, image.NewUniform(grays[level]), image.Point{}, draw.Src)
+
 	var out bytes.Buffer
 	if err := png.Encode(&out, img); err != nil {
 		t.Fatal(err)
 	}
+
 	return out.Bytes()
 }
 
@@ -42,10 +45,12 @@ func apply(t *testing.T, m Mark, data []byte, page, origin image.Point) image.Im
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	img, _, err := image.Decode(bytes.NewReader(out))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return img
 }
 
@@ -67,10 +72,12 @@ func TestLabelIsInEveryPartOfThePageAndFaint(t *testing.T) {
 	if got := sampleMark.Label(); got != "Lưu Thị Hoài Ngân · 08:05 24/11/2026" {
 		t.Errorf("label %q", got)
 	}
+
 	var photo bytes.Buffer
 	if err := jpeg.Encode(&photo, image.NewGray(image.Rect(0, 0, 800, 450)), nil); err != nil {
 		t.Fatal(err)
 	}
+
 	for name, c := range map[string]struct {
 		data       []byte
 		background int
@@ -119,8 +126,10 @@ func TestOnlySecretsHaveTheRedMark(t *testing.T) {
 		}
 		return red
 	}
+
 	none := countRed("")
 	short := countRed("1")
+
 	long := countRed("128")
 	if none != 0 || short == 0 || short > 1200 || long <= short {
 		t.Errorf("red pixels in the corner: %d without a grade, %d with the number 1, %d with 128", none, short, long)
@@ -133,10 +142,12 @@ func TestPDFHasThePageSizesAndNoText(t *testing.T) {
 	err := sampleMark.WritePDF(&pdf, []document.Size{{W: 595, H: 842}, {W: 720, H: 405}}, func(int) ([]byte, error) {
 		return plainPNG(t, image.Pt(200, 283), 15), nil
 	})
+
 	path := filepath.Join(t.TempDir(), "copy.pdf")
 	if err != nil || os.WriteFile(path, pdf.Bytes(), 0o600) != nil {
 		t.Fatal(err)
 	}
+
 	info, err := exec.CommandContext(t.Context(), "pdfinfo", "-l", "2", path).CombinedOutput()
 	if err != nil ||
 		!strings.Contains(string(info), "595 x 842") ||
@@ -144,6 +155,7 @@ func TestPDFHasThePageSizesAndNoText(t *testing.T) {
 		strings.Contains(string(info), "Error") {
 		t.Errorf("pdfinfo: %v\n%s", err, info)
 	}
+
 	fonts, err := exec.CommandContext(t.Context(), "pdffonts", path).CombinedOutput()
 	if err != nil || strings.Count(string(fonts), "\n") != 2 {
 		t.Errorf("pdffonts: %v\n%s", err, fonts)

@@ -36,10 +36,12 @@ func (d *Document) FitPage() {
 			m.readStyleSheet(n.FirstChild.Data)
 		}
 	}
+
 	width := m.widestTable(d.root, defaultFontSize) + 2*pageMargin
 	if width <= portraitWidth+2*pageMargin {
 		return
 	}
+
 	height := a4Long
 	if width <= a4Short {
 		width = a4Short
@@ -47,6 +49,7 @@ func (d *Document) FitPage() {
 		width = min(max(width, a4Long), maxPageWidth)
 		height = width * a4Short / a4Long
 	}
+
 	style := &html.Node{Type: html.ElementNode, Data: "style"}
 	style.AppendChild(&html.Node{
 		Type: html.TextNode,
@@ -107,15 +110,18 @@ func (m measurer) tableWidth(table *html.Node, fontSize float64) float64 {
 			if tr.DataAtom != atom.Tr {
 				continue
 			}
+
 			row++
 			at := 0
 			for cell := range tr.ChildNodes() {
 				if cell.DataAtom != atom.Td && cell.DataAtom != atom.Th {
 					continue
 				}
+
 				for at < maxColumns && busyUntilRow[at] > row {
 					at++
 				}
+
 				width := max(declaredWidth(cell), m.cellWidth(cell, m.fontSize(tr, fontSize))+padding)
 				n := span(cell, "colspan")
 				for end := min(at+n, maxColumns); at < end; at++ {
@@ -125,10 +131,12 @@ func (m measurer) tableWidth(table *html.Node, fontSize float64) float64 {
 			}
 		}
 	}
+
 	sum := 0.0
 	for _, width := range columns {
 		sum += width
 	}
+
 	return max(sum, declared, declaredWidth(table))
 }
 
@@ -159,6 +167,7 @@ func (m measurer) cellWidth(cell *html.Node, fontSize float64) (width float64) {
 			}
 		}
 	}
+
 	visit(cell, fontSize)
 	return width
 }
@@ -175,6 +184,7 @@ func textWidth(text string, fontSize float64) (width float64) {
 			width += 0.58
 		}
 	}
+
 	return width * fontSize
 }
 

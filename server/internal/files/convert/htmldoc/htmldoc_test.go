@@ -52,10 +52,12 @@ func TestExportsAreRead(t *testing.T) {
 			t.Errorf("%s is not accepted: %v", name, err)
 			continue
 		}
+
 		var texts []string
 		for _, p := range d.Passages() {
 			texts = append(texts, p.Text)
 		}
+
 		out, err := d.Bytes()
 		if got := strings.Join(texts, "|"); got != c.wantText || err != nil || !strings.Contains(string(out), c.wantHTML) {
 			t.Errorf("%s: text = %q, error = %v, HTML = %s", name, got, err, out)

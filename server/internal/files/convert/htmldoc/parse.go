@@ -74,13 +74,16 @@ func Parse(data []byte) (*Document, error) {
 		}
 		text = tableHTML(rows)
 	}
+
 	if strings.Count(text, "<") > maxTags {
 		return nil, errTooManyTags
 	}
+
 	root, err := html.Parse(strings.NewReader(text))
 	if err != nil {
 		return nil, err
 	}
+
 	d := &Document{root: root}
 	d.normalize(images)
 	return d, nil
@@ -104,11 +107,13 @@ func (d *Document) normalize(images map[string]string) {
 			}
 		}
 	}
+
 	meta := &html.Node{
 		Type: html.ElementNode,
 		Data: "meta",
 		Attr: []html.Attribute{{Key: "http-equiv", Val: "Content-Type"}, {Key: "content", Val: "text/html; charset=utf-8"}},
 	}
+
 	d.head.InsertBefore(meta, d.head.FirstChild) // the parser always creates a head
 }
 
@@ -138,11 +143,13 @@ func DecodeText(data []byte, contentType string) string {
 	for len(whole) > 0 && !utf8.RuneStart(data[len(whole)]) {
 		whole = whole[:len(whole)-1]
 	}
+
 	if !utf8.Valid(whole) || strings.HasPrefix(name, "utf-16") && bytes.IndexByte(data, 0) >= 0 {
 		if decoded, err := encoding.NewDecoder().Bytes(data); err == nil {
 			data = decoded
 		}
 	}
+
 	return strings.TrimPrefix(string(data), "\ufeff")
 }
 
@@ -153,10 +160,12 @@ func readMHTML(data []byte) (page string, images map[string]string, err error) {
 	if err != nil {
 		return "", nil, err
 	}
+
 	_, params, err := mime.ParseMediaType(message.Header.Get("Content-Type"))
 	if err != nil {
 		return "", nil, err
 	}
+
 	images = map[string]string{}
 	var sheets strings.Builder
 	for parts := multipart.NewReader(message.Body, params["boundary"]); ; {
@@ -167,10 +176,12 @@ func readMHTML(data []byte) (page string, images map[string]string, err error) {
 		if err != nil {
 			return "", nil, err
 		}
+
 		content, err := readMIMEPart(part)
 		if err != nil {
 			return "", nil, err
 		}
+
 		kind := part.Header.Get("Content-Type")
 		name := path.Base(part.Header.Get("Content-Location"))
 		switch {
@@ -183,12 +194,14 @@ func readMHTML(data []byte) (page string, images map[string]string, err error) {
 			sheets.WriteString(DecodeText(content, kind))
 		}
 	}
+
 	if sheets.Len() > 0 {
 		page = sheets.String()
 	}
 	if page == "" {
 		return "", nil, errors.New("the web archive has no page")
 	}
+
 	return page, images, nil
 }
 
@@ -201,6 +214,7 @@ func readMIMEPart(part *multipart.Part) ([]byte, error) {
 	if encoding == "base64" {
 		return io.ReadAll(base64.NewDecoder(base64.StdEncoding, part))
 	}
+
 	content, err := io.ReadAll(part)
 	if encoding == "quoted-printable" {
 		content = quotedBytePattern.ReplaceAllFunc(content, func(quoted []byte) []byte {
@@ -208,6 +222,7 @@ func readMIMEPart(part *multipart.Part) ([]byte, error) {
 			return decoded
 		})
 	}
+
 	return content, err
 }
 
@@ -217,19 +232,23 @@ func readDelimited(text string) [][]string {
 	if strings.ContainsFunc(text, func(r rune) bool { return r < ' ' && r != '\t' && r != '\r' && r != '\n' }) {
 		return nil
 	}
+
 	for _, separator := range "\t;," {
 		reader := csv.NewReader(strings.NewReader(text))
 		reader.Comma = separator
 		reader.FieldsPerRecord = -1
 		reader.LazyQuotes = true
+
 		rows, err := reader.ReadAll()
 		if err != nil {
 			continue
 		}
+
 		minCells := 3 // prose has commas too
 		if separator == '\t' {
 			minCells = 2
 		}
+
 		rowsByLength := map[int]int{}
 		for _, row := range rows {
 			rowsByLength[len(row)]++
@@ -238,6 +257,7 @@ func readDelimited(text string) [][]string {
 			}
 		}
 	}
+
 	return nil
 }
 
@@ -245,6 +265,7 @@ func tableHTML(rows [][]string) string {
 	columns := len(slices.MaxFunc(rows, func(a, b []string) int { return len(a) - len(b) }))
 	var out strings.Builder
 	out.WriteString(`<table border="1" cellspacing="0" cellpadding="3">`)
+
 	for _, row := range rows {
 		out.WriteString("<tr>")
 		for _, cell := range row {
@@ -256,5 +277,6 @@ func tableHTML(rows [][]string) string {
 			out.WriteString(html.EscapeString(cell))
 		}
 	}
+
 	return out.String() + "</table>"
 }

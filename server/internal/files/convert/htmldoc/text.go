@@ -33,6 +33,7 @@ func (d *Document) Blocks() (blocks []Block) {
 	tables := 0
 	inBlock := false
 	var visit func(n *html.Node, font string, table int)
+
 	visit = func(n *html.Node, font string, table int) {
 		if n.Type == html.TextNode {
 			if !inBlock {
@@ -43,25 +44,31 @@ func (d *Document) Blocks() (blocks []Block) {
 			last.Runs = append(last.Runs, Run{&n.Data, font})
 			return
 		}
+
 		if isHidden(n) {
 			return
 		}
+
 		if n.DataAtom == atom.Table {
 			tables++
 			table = tables
 		}
+
 		if face, _, _ := strings.Cut(attr(n, "face"), ","); face != "" {
 			font = face
 		}
 		if m := fontFamilyPattern.FindStringSubmatch(attr(n, "style")); m != nil {
 			font = strings.TrimSpace(m[1])
 		}
+
 		inBlock = inBlock && isInline(n)
 		for child := range n.ChildNodes() {
 			visit(child, font, table)
 		}
+
 		inBlock = inBlock && isInline(n)
 	}
+
 	visit(d.root, "", 0)
 	return blocks
 }
@@ -86,6 +93,7 @@ func (d *Document) Passages() (out []textcheck.Passage) {
 			out = append(out, p)
 		}
 	}
+
 	return out
 }
 
@@ -97,6 +105,7 @@ func (d *Document) Generated() textcheck.Generated {
 	for _, b := range d.Blocks() {
 		out.Text = append(out.Text, b.text())
 	}
+
 	for n := range d.root.Descendants() {
 		if n.Type == html.TextNode {
 			out.Text = append(out.Text, n.Data)
@@ -109,6 +118,7 @@ func (d *Document) Generated() textcheck.Generated {
 			out.MaxCounter += 1 + min(max(start, 0), maxListStart)
 		}
 	}
+
 	return out
 }
 

@@ -32,16 +32,19 @@ type pdfImage struct {
 func encodeImage(s sourceImage) (pdfImage, error) {
 	size := s.image.Bounds().Size()
 	factor := max(1, max(size.X, size.Y)/minLongSidePixels)
+
 	passthrough := factor == 1 && s.jpegData != nil && hasPortableColors(s.image)
 	if passthrough && len(s.jpegData) <= maxUnchangedJPEGBytes {
 		return jpegImage(s.image, s.jpegData), nil
 	}
+
 	scaled := downscale(s.image, factor)
 	if s.jpegData == nil {
 		if p, ok := encodeIndexed(scaled); ok {
 			return p, nil
 		}
 	}
+
 	var out bytes.Buffer
 	if err := jpeg.Encode(&out, scaled, &jpeg.Options{Quality: jpegQuality}); err != nil {
 		return pdfImage{}, err
@@ -49,6 +52,7 @@ func encodeImage(s sourceImage) (pdfImage, error) {
 	if passthrough && out.Len() >= len(s.jpegData) {
 		return jpegImage(s.image, s.jpegData), nil
 	}
+
 	return jpegImage(scaled, out.Bytes()), nil
 }
 
@@ -60,15 +64,18 @@ func encodeRenderedPage(img image.Image) (pdfImage, error) {
 		err := jpeg.Encode(&out, img, &jpeg.Options{Quality: jpegQuality})
 		return jpegImage(img, out.Bytes()), err
 	}
+
 	var colors []byte
 	for _, c := range p.Palette {
 		rgb := color.RGBAModel.Convert(c).(color.RGBA)
 		colors = append(colors, rgb.R, rgb.G, rgb.B)
 	}
+
 	z, _ := zlib.NewWriterLevel(&out, zlib.BestSpeed) // the level is valid
 	_, err := z.Write(p.Pix)
 	err = errors.Join(err, z.Close())
 	dict := fmt.Sprintf("/ColorSpace [/Indexed /DeviceRGB %d <%x>] /BitsPerComponent 8 /Filter /FlateDecode", len(p.Palette)-1, colors)
+
 	return pdfImage{p.Rect.Dx(), p.Rect.Dy(), dict, out.Bytes()}, err
 }
 
@@ -97,6 +104,7 @@ func downscale(from image.Image, factor int) image.Image {
 	if _, gray := from.(*image.Gray); gray && factor == 1 {
 		return from
 	}
+
 	out := image.NewRGBA(image.Rect(0, 0, width, height))
 	rows := image.NewRGBA(image.Rect(0, 0, width*factor, factor))
 	for y := range height {
@@ -111,6 +119,7 @@ func downscale(from image.Image, factor int) image.Image {
 			averageBlock(to[4*x:4*x+4], rows, x*factor, factor)
 		}
 	}
+
 	return out
 }
 
@@ -122,6 +131,7 @@ func averageBlock(to []byte, rows *image.RGBA, from, factor int) {
 			sum[i&3] += int(v)
 		}
 	}
+
 	for i := range sum {
 		to[i] = byte(sum[i] / (factor * factor)) //nolint:gosec // a mean of bytes
 	}
@@ -134,18 +144,22 @@ func encodeIndexed(i image.Image) (pdfImage, bool) {
 	if !ok {
 		return pdfImage{}, false
 	}
+
 	size := i.Bounds().Size()
 	bits := 8
 	if len(colors) <= 6 {
 		bits = 1
 		indexes = packBits(indexes, size.X)
 	}
+
 	var out bytes.Buffer
 	z := zlib.NewWriter(&out)
+
 	_, err := z.Write(indexes)
 	if err != nil || z.Close() != nil || out.Len() > size.X*size.Y/8+1_000 {
 		return pdfImage{}, false
 	}
+
 	dict := fmt.Sprintf("/ColorSpace [/Indexed /DeviceRGB %d <%x>] /BitsPerComponent %d /Filter /FlateDecode",
 		len(colors)/3-1, colors, bits)
 	return pdfImage{size.X, size.Y, dict, out.Bytes()}, true
@@ -158,6 +172,7 @@ func buildPalette(i image.Image) (indexes, colors []byte, ok bool) {
 	indexOf := map[[3]byte]byte{}
 	last := [3]byte{}
 	index := byte(0)
+
 	addPixel := func(c [3]byte) bool {
 		if c != last || len(indexOf) == 0 {
 			n, known := indexOf[c]
@@ -169,12 +184,15 @@ func buildPalette(i image.Image) (indexes, colors []byte, ok bool) {
 				indexOf[c] = n
 				colors = append(colors, c[:]...)
 			}
+
 			last = c
 			index = n
 		}
+
 		indexes = append(indexes, index)
 		return true
 	}
+
 	for y := range size.Y {
 		for x := range size.X {
 			var c [3]byte
@@ -188,11 +206,13 @@ func buildPalette(i image.Image) (indexes, colors []byte, ok bool) {
 				rgba, _ := color.RGBAModel.Convert(i.At(x, y)).(color.RGBA)
 				c = [3]byte{rgba.R, rgba.G, rgba.B}
 			}
+
 			if !addPixel(c) {
 				return nil, nil, false
 			}
 		}
 	}
+
 	return indexes, colors, true
 }
 
@@ -208,5 +228,6 @@ func packBits(indexes []byte, width int) []byte {
 			out = append(out, b)
 		}
 	}
+
 	return out
 }

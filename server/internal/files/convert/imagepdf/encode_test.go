@@ -14,10 +14,12 @@ func TestEncodeImage(t *testing.T) {
 	for i := range textScan.Pix {
 		textScan.Pix[i] = 255 * byte(min(1, i/7%5)) //nolint:gosec // 0 or 255
 	}
+
 	random := rand.New(rand.NewPCG(1, 2)) //nolint:gosec // test data
 	for i := range noisy.Pix {
 		noisy.Pix[i] = byte(random.Uint32()) | 0x80
 	}
+
 	for name, c := range map[string]struct {
 		image    image.Image
 		source   []byte

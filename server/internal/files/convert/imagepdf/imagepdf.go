@@ -41,6 +41,7 @@ func DetectFormat(head []byte) Format {
 			return HEIC
 		}
 	}
+
 	return Unknown
 }
 
@@ -64,6 +65,7 @@ func Write(file io.ReaderAt, size int64, maxPages int, out io.Writer) error {
 	} else if n < len(head) {
 		return document.Refuse(document.CodeBroken, "%d bytes", n)
 	}
+
 	w := &pdfWriter{out: out}
 	switch kind := DetectFormat(head); kind {
 	case JPEG, PNG:
@@ -81,6 +83,7 @@ func Write(file io.ReaderAt, size int64, maxPages int, out io.Writer) error {
 	default:
 		return document.Refuse(document.CodeNotPDF, "no picture of a known kind")
 	}
+
 	return w.close()
 }
 
@@ -90,8 +93,10 @@ func decodeSingle(file io.ReaderAt, size int64, kind Format) (sourceImage, error
 	if _, err := file.ReadAt(data, 0); err != nil && !errors.Is(err, io.EOF) {
 		return sourceImage{}, err
 	}
+
 	s := sourceImage{}
 	decode := png.Decode
+
 	decodeConfig := png.DecodeConfig
 	if kind == JPEG {
 		decode = jpeg.Decode
@@ -99,6 +104,7 @@ func decodeSingle(file io.ReaderAt, size int64, kind Format) (sourceImage, error
 		s.jpegData = StripExif(data)
 		s.orientation = exifOrientation(data)
 	}
+
 	config, err := decodeConfig(bytes.NewReader(data))
 	if err == nil {
 		err = checkDimensions(config.Width, config.Height)
@@ -106,6 +112,7 @@ func decodeSingle(file io.ReaderAt, size int64, kind Format) (sourceImage, error
 	if err == nil {
 		s.image, err = decode(bytes.NewReader(data))
 	}
+
 	return s, toRefusal(err)
 }
 

@@ -21,16 +21,19 @@ func WriteSearchable(out io.Writer, sizes []document.Size, page func(number int)
 	if err != nil {
 		return err
 	}
+
 	number, err := font.WriteObjects(w.addObject)
 	if err != nil {
 		return err
 	}
+
 	w.fontResources = fmt.Sprintf("/Font <</F %d 0 R>>", number)
 	for i, size := range sizes {
 		rendered, lines, err := page(i + 1)
 		if err != nil {
 			return err
 		}
+
 		p, err := embedRendered(rendered)
 		if err == nil {
 			err = w.writePage(p, [2]float64{float64(size.W), float64(size.H)}, fillingMatrix(size), invisibleText(font, size, lines))
@@ -39,6 +42,7 @@ func WriteSearchable(out io.Writer, sizes []document.Size, page func(number int)
 			return err
 		}
 	}
+
 	return w.close()
 }
 
@@ -77,6 +81,7 @@ func invisibleText(font *pdffont.Subset, page document.Size, lines []document.Li
 				}
 				return '?'
 			}, w.Text)
+
 			glyphs, width := font.Encode(word)
 			space, _ := font.Encode(" ")
 			if box := w.Box; width > 0 && box.W >= 0.1 && box.H >= 0.1 {
@@ -85,6 +90,7 @@ func invisibleText(font *pdffont.Subset, page document.Size, lines []document.Li
 			}
 		}
 	}
+
 	return "\nBT 3 Tr /F 1 Tf\n" + b.String() + "ET"
 }
 

@@ -56,10 +56,12 @@ func readHeader(file io.ReaderAt) (binary.ByteOrder, int64, error) {
 	if _, err := file.ReadAt(head, 0); err != nil {
 		return nil, 0, errCorruptDirectory
 	}
+
 	var order binary.ByteOrder = binary.LittleEndian
 	if head[0] == 'M' {
 		order = binary.BigEndian
 	}
+
 	return order, int64(order.Uint32(head[4:])), nil
 }
 
@@ -70,18 +72,22 @@ func readDirectory(file io.ReaderAt, order binary.ByteOrder, offset int64) (tiff
 	if _, err := file.ReadAt(count, offset); err != nil {
 		return dir, errCorruptDirectory
 	}
+
 	n := int(order.Uint16(count))
 	if n == 0 || n > maxTags {
 		return dir, errCorruptDirectory
 	}
+
 	entries := make([]byte, 12*n+4)
 	if got, _ := file.ReadAt(entries, offset+2); got < 12*n { // some writers omit the next-directory offset
 		return dir, errCorruptDirectory
 	}
+
 	for i := range n {
 		e := entries[12*i:]
 		dir.readEntry(file, order, int(order.Uint16(e)), order.Uint16(e[2:]), int64(order.Uint32(e[4:])), e[8:12])
 	}
+
 	dir.nextOffset = int64(order.Uint32(entries[12*n:]))
 	return dir, nil
 }
@@ -92,6 +98,7 @@ func (dir tiffDirectory) readEntry(file io.ReaderAt, order binary.ByteOrder, tag
 	if size == 0 || count > maxValuesPerTag {
 		return // unused type or too many values
 	}
+
 	if size*count > int64(len(value)) {
 		offset := int64(order.Uint32(value))
 		value = make([]byte, size*count)
@@ -99,6 +106,7 @@ func (dir tiffDirectory) readEntry(file io.ReaderAt, order binary.ByteOrder, tag
 			return // offset is outside the file
 		}
 	}
+
 	value = value[:size*count]
 	switch valueType {
 	case 1, 7:
@@ -128,6 +136,7 @@ func exifOrientation(data []byte) int {
 		if kind == 0xda || length < 2 || offset+2+length > len(data) { // start of image data
 			break
 		}
+
 		if body := data[offset+4 : offset+2+length]; kind == 0xe1 && bytes.HasPrefix(body, []byte("Exif\x00\x00")) {
 			in := bytes.NewReader(body[6:])
 			if order, first, err := readHeader(in); err == nil {
@@ -136,8 +145,10 @@ func exifOrientation(data []byte) int {
 				}
 			}
 		}
+
 		offset += 2 + length
 	}
+
 	return 1
 }
 
@@ -147,6 +158,7 @@ func StripExif(data []byte) []byte {
 	if len(data) < 2 {
 		return data
 	}
+
 	out := append([]byte{}, data[:2]...)
 	offset := 2
 	for offset+4 <= len(data) && data[offset] == 0xff && data[offset+1] != 0xda { // 0xda starts the image data
@@ -159,5 +171,6 @@ func StripExif(data []byte) []byte {
 		}
 		offset = next
 	}
+
 	return append(out, data[offset:]...)
 }

@@ -27,6 +27,7 @@ func forEachPage(file io.ReaderAt, size int64, maxPages int, use func(sourceImag
 	if err != nil {
 		return toRefusal(err)
 	}
+
 	seen := map[int64]bool{}
 	pages := 0
 	for at != 0 && !seen[at] {
@@ -38,11 +39,13 @@ func forEachPage(file io.ReaderAt, size int64, maxPages int, use func(sourceImag
 		if err != nil {
 			return toRefusal(err)
 		}
+
 		if dir.get(tagSubfileType, 0)&1 == 0 { // otherwise a thumbnail of another page
 			pages++
 			if pages > maxPages {
 				return document.Refuse(document.CodeTooManyPages, "more than %d pages", maxPages)
 			}
+
 			s, err := readPage(file, size, order, at, dir)
 			if err != nil {
 				return toRefusal(fmt.Errorf("page %d: %w", pages, err))
@@ -51,11 +54,14 @@ func forEachPage(file io.ReaderAt, size int64, maxPages int, use func(sourceImag
 				return err
 			}
 		}
+
 		at = dir.nextOffset
 	}
+
 	if pages == 0 {
 		return document.Refuse(document.CodeBroken, "no page")
 	}
+
 	return nil
 }
 
@@ -63,12 +69,15 @@ func readPage(file io.ReaderAt, size int64, order binary.ByteOrder, at int64, di
 	if err := checkDimensions(dir.get(tagWidth, 0), dir.get(tagHeight, 0)); err != nil {
 		return s, err
 	}
+
 	s.orientation = dir.get(tagOrientation, 1)
 	x := dir.get(tagXResolution, 0)
+
 	y := dir.get(tagYResolution, 0)
 	if x > 0 && y > 0 && x < 5*y && y < 5*x {
 		s.pixelAspectRatio = float64(y) / float64(x) // faxes have half the vertical resolution
 	}
+
 	switch dir.get(tagCompression, 1) {
 	case compressionJPEG:
 		s.image, err = readTiles(file, dir)
@@ -79,6 +88,7 @@ func readPage(file io.ReaderAt, size int64, order binary.ByteOrder, at int64, di
 		order.PutUint32(ifdOffset, uint32(at)) //nolint:gosec // it was read from 32 bits
 		s.image, err = tiff.Decode(io.NewSectionReader(pageReader{file, ifdOffset}, 0, size))
 	}
+
 	return s, err
 }
 
@@ -108,6 +118,7 @@ func readTiles(file io.ReaderAt, dir tiffDirectory) (image.Image, error) {
 	offsets := dir.valuesByTag[tagStripOffsets]
 	lengths := dir.valuesByTag[tagStripBytes]
 	w := width
+
 	h := min(dir.get(tagRowsPerStrip, height), height)
 	if len(dir.valuesByTag[tagTileOffsets]) > 0 {
 		offsets = dir.valuesByTag[tagTileOffsets]
@@ -115,12 +126,14 @@ func readTiles(file io.ReaderAt, dir tiffDirectory) (image.Image, error) {
 		w = dir.get(tagTileWidth, 0)
 		h = dir.get(tagTileHeight, 0)
 	}
+
 	if w <= 0 || h <= 0 || len(offsets) != len(lengths) || len(offsets) < ((width+w-1)/w)*((height+h-1)/h) {
 		return nil, errCorruptTiles
 	}
 	if len(offsets) == 1 {
 		return readJPEG(file, dir, offsets[0], lengths[0])
 	}
+
 	page := image.NewRGBA(image.Rect(0, 0, width, height))
 	columns := (width + w - 1) / w
 	for i := range offsets {
@@ -131,6 +144,7 @@ func readTiles(file io.ReaderAt, dir tiffDirectory) (image.Image, error) {
 		at := image.Pt(i%columns*w, i/columns*h)
 		draw.Draw(page, tile.Bounds().Sub(tile.Bounds().Min).Add(at), tile, tile.Bounds().Min, draw.Src)
 	}
+
 	return page, nil
 }
 
@@ -139,10 +153,12 @@ func readJPEG(file io.ReaderAt, dir tiffDirectory, at, length int) (image.Image,
 	if length < 4 || length > 1<<28 {
 		return nil, errCorruptTiles
 	}
+
 	data := make([]byte, length)
 	if _, err := file.ReadAt(data, int64(at)); err != nil {
 		return nil, err
 	}
+
 	stream := []byte("\xff\xd8")
 	if dir.get(tagPhotometric, 0) == 2 { // plain RGB, signalled by an Adobe marker
 		stream = append(stream, "\xff\xee\x00\x0eAdobe\x00\x64\x00\x00\x00\x00\x00"...)
@@ -150,6 +166,7 @@ func readJPEG(file io.ReaderAt, dir tiffDirectory, at, length int) (image.Image,
 	if tables := dir.bytesByTag[tagJPEGTables]; len(tables) > 4 {
 		stream = append(stream, tables[2:len(tables)-2]...)
 	}
+
 	stream = append(stream, data[2:]...)
 	config, err := jpeg.DecodeConfig(bytes.NewReader(stream))
 	if err == nil {
@@ -158,5 +175,6 @@ func readJPEG(file io.ReaderAt, dir tiffDirectory, at, length int) (image.Image,
 	if err != nil {
 		return nil, err
 	}
+
 	return jpeg.Decode(bytes.NewReader(stream))
 }

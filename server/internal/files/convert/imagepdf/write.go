@@ -72,6 +72,7 @@ func WritePages(out io.Writer, sizes []document.Size, render func(page int) (ima
 		if err != nil {
 			return err
 		}
+
 		p, err := encodeRenderedPage(img)
 		if err == nil {
 			err = w.writePage(p, [2]float64{float64(size.W), float64(size.H)}, fillingMatrix(size), "")
@@ -80,6 +81,7 @@ func WritePages(out io.Writer, sizes []document.Size, render func(page int) (ima
 			return err
 		}
 	}
+
 	return w.close()
 }
 
@@ -98,12 +100,14 @@ func (w *pdfWriter) writePage(p pdfImage, page [2]float64, matrix, text string) 
 		len(p.data),
 		p.data,
 	)
+
 	content := fmt.Sprintf("q %s cm /P Do Q%s", matrix, text)
 	contentObject := w.beginObject()
 	w.print("<</Length %d>>\nstream\n%s\nendstream\nendobj\n", len(content), content)
 	w.pageObjectNumbers = append(w.pageObjectNumbers, w.beginObject())
 	w.print("<</Type /Page /Parent 2 0 R /MediaBox [0 0 %.2f %.2f] /Contents %d 0 R /Resources <</XObject <</P %d 0 R>>%s>>>>\nendobj\n",
 		page[0], page[1], contentObject, imageObject, w.fontResources)
+
 	return w.err
 }
 
@@ -117,6 +121,7 @@ func layoutPage(s sourceImage) (page [2]float64, matrix string) {
 	if s.orientation >= 5 && s.orientation <= 8 {
 		w, h = h, w
 	}
+
 	page = [2]float64{a4ShortSidePoints, a4LongSidePoints}
 	switch {
 	case w > h:
@@ -124,6 +129,7 @@ func layoutPage(s sourceImage) (page [2]float64, matrix string) {
 	case h > maxPageAspect*w:
 		page[1] = min(a4ShortSidePoints*h/w, 14_400)
 	}
+
 	scale := min(page[0]/w, page[1]/h, 1) // never enlarge
 	w, h = w*scale, h*scale
 	x, y := (page[0]-w)/2, (page[1]-h)/2
@@ -144,6 +150,7 @@ func layoutPage(s sourceImage) (page [2]float64, matrix string) {
 	case 8:
 		m = [6]float64{0, h, -w, 0, x + w, y}
 	}
+
 	return page, strings.Trim(fmt.Sprintf("%.2f", m), "[]")
 }
 
@@ -162,20 +169,25 @@ func (w *pdfWriter) close() error {
 		"/OutputConditionIdentifier (sRGB) /DestOutputProfile %d 0 R>>]>>\nendobj\n", metadata, profile)
 	w.objectOffsets[1] = w.offset
 	w.print("2 0 obj\n<</Type /Pages /Count %d /Kids [", len(w.pageObjectNumbers))
+
 	for _, p := range w.pageObjectNumbers {
 		w.print("%d 0 R ", p)
 	}
+
 	w.print("]>>\nendobj\n")
 	xrefOffset := w.offset
 	w.print("xref\n0 %d\n0000000000 65535 f \n", len(w.objectOffsets)+1)
+
 	for _, at := range w.objectOffsets {
 		w.print("%010d 00000 n \n", at)
 	}
+
 	w.print(
 		"trailer\n<</Size %d /Root 1 0 R /ID [<%x> <%[2]x>]>>\nstartxref\n%d\n%%%%EOF\n",
 		len(w.objectOffsets)+1,
 		w.contentSum.Sum(nil)[:16],
 		xrefOffset,
 	)
+
 	return w.err
 }

@@ -24,6 +24,7 @@ func fitColumnWidths(file string) map[string]map[int]float64 {
 		return nil // refused in a later step
 	}
 	defer func() { _ = z.Close() }() // read-only
+
 	out := map[string]map[int]float64{}
 	recalculate := asksForRecalculation(file)
 	var r *workbookTextReader
@@ -31,6 +32,7 @@ func fitColumnWidths(file string) map[string]map[int]float64 {
 		if path.Dir(f.Name) != "xl/worksheets" {
 			continue
 		}
+
 		data, err := readZipFile(f)
 		if err != nil ||
 			bytes.Contains(data, []byte("cols>")) ||
@@ -38,11 +40,14 @@ func fitColumnWidths(file string) map[string]map[int]float64 {
 			bytes.Contains(data, []byte("defaultColWidth")) {
 			continue
 		}
+
 		if r == nil {
 			r = newWorkbookTextReader(&z.Reader)
 		}
+
 		out[f.Name] = r.fitColumns(f.Name, recalculate)
 	}
+
 	return out
 }
 
@@ -56,8 +61,10 @@ func (r *workbookTextReader) fitColumns(part string, recalculate bool) map[int]f
 		if !isNumber && !hasNeighbour || widths[c.column] == maxFittedWidth || r.textBytes > maxWorkbookTextBytes {
 			continue // text continues in an empty cell
 		}
+
 		text := r.displayedText(c)
 		r.textBytes += len(text)
+
 		width := 1.3 * float64(utf8.RuneCountInString(text)) // allows for capitals and thousands separators
 		if isNumber && text == "" && c.style != "" && c.style != "0" {
 			width = dateWidth
@@ -65,10 +72,12 @@ func (r *workbookTextReader) fitColumns(part string, recalculate bool) map[int]f
 		if isNumber && recalculate && c.value == "0" {
 			width = resultWidth
 		}
+
 		if width > max(widths[c.column], defaultColumnWidth) &&
 			!slices.ContainsFunc(merged, func(m cellRange) bool { return m.contains(c.column, c.row) }) {
 			widths[c.column] = min(width, maxFittedWidth)
 		}
 	}
+
 	return widths
 }

@@ -31,6 +31,7 @@ func unwrapContentControls(data []byte) []byte {
 	var root xmlToken
 	var open []*contentControl
 	var namespaces []xml.Attr
+
 	isParsed := editor.walk(func(e xmlToken) {
 		if root.start == nil {
 			root = e
@@ -47,10 +48,12 @@ func unwrapContentControls(data []byte) []byte {
 		if e.endTagName != "sdt" {
 			return
 		}
+
 		open = open[:len(open)-1]
 		if control.isKept() {
 			return
 		}
+
 		editor.edits = append(editor.edits, control.markup...)
 		editor.replace(control.from, e.to, "")
 		namespaces = append(namespaces, control.namespaces...)
@@ -70,6 +73,7 @@ func (c *contentControl) visit(e xmlToken) {
 	if e.start == nil {
 		return
 	}
+
 	switch e.start.Name.Local {
 	case "sdtContent":
 		c.markup = append(c.markup, textEdit{from: c.from, to: e.to})
@@ -94,10 +98,12 @@ func declareNamespaces(editor *xmlEditor, root xmlToken, namespaces []xml.Attr) 
 	if len(namespaces) == 0 {
 		return
 	}
+
 	isDeclared := map[string]bool{}
 	for _, a := range namespaceDeclarations(root) {
 		isDeclared[a.Name.Local] = true
 	}
+
 	for _, a := range namespaces {
 		if !isDeclared[a.Name.Local] {
 			isDeclared[a.Name.Local] = true

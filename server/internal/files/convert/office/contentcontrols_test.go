@@ -133,6 +133,7 @@ func TestFigureThatLibreOfficeChangesIsReported(t *testing.T) {
 	if err := r.copyInputFile(file); err != nil {
 		t.Fatal(err)
 	}
+
 	r.sourceText = readSourceText(file, docx)
 	r.generatedText = readGeneratedText(file, docx, r.sourceText)
 
@@ -145,6 +146,7 @@ func TestFigureThatLibreOfficeChangesIsReported(t *testing.T) {
 	if !strings.Contains(string(text), "120.000") {
 		t.Skip("this version of LibreOffice converts the form correctly")
 	}
+
 	checkLosses(t, r.result(), []string{"added: 120.000"})
 }
 

@@ -22,18 +22,22 @@ func checkLosses(t *testing.T, result document.Conversion, want []string) {
 	if len(result.SourceText) == 0 && len(want) == 0 { // the format is not checked
 		return
 	}
+
 	text, err := exec.CommandContext(t.Context(), "pdftotext", "-raw", result.PDF, "-").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var got []string
 	pages := strings.Split(strings.TrimSuffix(string(text), "\f"), "\f")
 	for _, added := range textcheck.FindAdditions(result.SourceText, result.GeneratedText, pages) {
 		got = append(got, "added: "+added.Words)
 	}
+
 	for _, loss := range textcheck.Compare(result.SourceText, string(text)) {
 		got = append(got, loss.Ref+": "+loss.Words)
 	}
+
 	if !slices.Equal(got, want) {
 		t.Errorf("losses = %q, want %q in: %s", got, want, text)
 	}
@@ -51,16 +55,19 @@ func damageSamples(t *testing.T) []officeSample {
 		parts["xl/worksheets/sheet1.xml"] = strings.Replace(parts["xl/worksheets/sheet1.xml"], "Ngày in &amp;D", escapeXML(header), 1)
 		return writeArchive(t, "x.xlsx", parts)
 	}
+
 	wideRow := func(open string) (row string) {
 		for n := range 25 {
 			row += fmt.Sprintf("%s1.000.000.%03d", open, n)
 		}
 		return row
 	}
+
 	export := func(text string) string { return writeTempFile(t, "x.xls", []byte(text)) }
 	slideRun := func(font, text string) string {
 		return `<a:r><a:rPr><a:` + font + `/></a:rPr><a:t>` + text + `</a:t></a:r>`
 	}
+
 	symbols := writePptx(
 		t,
 		textShape(
@@ -70,6 +77,7 @@ func damageSamples(t *testing.T) []officeSample {
 		)+
 			textShape(2, slideRun(`latin typeface=".VnTime"/><a:sym typeface="Symbol"`, "Uû ban \uf0ae x·")),
 	)
+
 	return []officeSample{
 		{
 			name:          "Unicode in legacy fonts",
@@ -217,6 +225,7 @@ func compoundFile(streams ...string) []byte {
 			binary.LittleEndian.PutUint32(out[at+4*i:], v)
 		}
 	}
+
 	entry := func(n int, name string, kind byte, sibling, child, start, size uint32) {
 		at := 2*sector + 128*n
 		for i, unit := range utf16.Encode([]rune(name)) {
@@ -226,12 +235,14 @@ func compoundFile(streams ...string) []byte {
 		put(at+68, none, sibling, child)
 		put(at+116, start, size)
 	}
+
 	copy(out, "\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1")
 	copy(out[24:], "\x3e\x00\x03\x00\xfe\xff\x09\x00\x06\x00")
 	copy(out[80:2*sector], bytes.Repeat([]byte{0xff}, 2*sector))
 	put(44, 1, 1, 0, 4096, endOfChain, 0, endOfChain, 0, 0)
 	put(sector, 0xfffffffd, endOfChain)
 	entry(0, "Root Entry", 5, none, 1, endOfChain, 0)
+
 	for n := uint32(0); int(2*n) < len(streams); n++ {
 		start, sibling := 2+n*sectorsPerStream, n+2
 		if int(2*n+2) == len(streams) {
@@ -241,6 +252,7 @@ func compoundFile(streams ...string) []byte {
 		put(sector+4*int(start), start+1, start+2, start+3, start+4, start+5, start+6, start+7, endOfChain)
 		copy(out[(start+1)*sector:], streams[2*n+1])
 	}
+
 	return out
 }
 
@@ -258,6 +270,7 @@ func TestWorkbookWithPasswordIsRefusedAsEncrypted(t *testing.T) {
 	if isEncryptedWorkbook(writeTempFile(t, "x.xls", compoundFile("Workbook", bof))) {
 		t.Error("a workbook without a password is detected as encrypted")
 	}
+
 	file := writeTempFile(t, "x.xls", compoundFile("Workbook", bof+"\x2f\x00\x36\x00\x01\x00\x01\x00\x01\x00"+strings.Repeat("\x07", 48)))
 	err := newTestConverter(t).Convert(t.Context(), file, "x.xls", expectNoPDF(t))
 	if !errors.Is(err, &document.Refusal{Code: document.CodeEncrypted}) {

@@ -11,11 +11,13 @@ func mayUseCurrentDate(data []byte) bool {
 			return true
 		}
 	}
+
 	for _, name := range []string{"DATE", "TIME", "TODAY", "NOW"} {
 		if containsWholeWord(data, []byte(name)) {
 			return true
 		}
 	}
+
 	for { // any case counts before a field switch: date \@ "dd/MM"
 		before, after, found := bytes.Cut(data, []byte(`\`))
 		if !found {
@@ -38,6 +40,7 @@ func containsWholeWord(data, word []byte) bool {
 		c := data[i]
 		return c == '_' || '0' <= c && c <= '9' || 'A' <= c && c <= 'Z' || 'a' <= c && c <= 'z'
 	}
+
 	for at := 0; ; at++ {
 		next := bytes.Index(data[at:], word)
 		if next < 0 {

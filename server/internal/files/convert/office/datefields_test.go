@@ -14,6 +14,7 @@ func TestMayUseCurrentDateMatchesRegexp(t *testing.T) {
 		"DATE", "TIME", "TODAY", "NOW", "SAVE", "CREATE", "PRINT", "date", "Time", "time", `"`, `\`, " ", "\n", "s",
 		"K", "_", "1", "(", "ề",
 	})
+
 	rapid.Check(t, func(t *rapid.T) {
 		for _, pieces := range rapid.SliceOfN(rapid.SliceOfN(piece, 0, 5), 20, 20).Draw(t, "texts") {
 			text := strings.Join(pieces, "")

@@ -32,6 +32,7 @@ func makeDeterministic(file string) error {
 	if err != nil {
 		return err
 	}
+
 	data = withFixedProfileDate(data)
 	var fields [][]byte
 	for _, pattern := range volatilePDFFields {
@@ -40,9 +41,11 @@ func makeDeterministic(file string) error {
 			fields = append(fields, all[len(all)-1][1:]...)
 		}
 	}
+
 	for _, p := range fields {
 		copy(p, bytes.Repeat([]byte("0"), len(p)))
 	}
+
 	sum := sha256.Sum256(data)
 	id := bytes.ToUpper([]byte(hex.EncodeToString(sum[:16])))
 	for _, p := range fields {
@@ -56,6 +59,7 @@ func makeDeterministic(file string) error {
 			copy(p, "20000101")
 		}
 	}
+
 	return os.WriteFile(file, data, 0o600) //nolint:gosec // private work directory
 }
 
@@ -72,24 +76,29 @@ var (
 func withFixedProfileDate(data []byte) []byte {
 	const dateOffset, headerBytes, maxProfileBytes = 24, 128, 1 << 20
 	start := max(0, bytes.LastIndex(data, []byte("<</N 3/Length ")))
+
 	m := profilePattern.FindSubmatchIndex(data[start:])
 	if m == nil {
 		return data
 	}
+
 	r, err := zlib.NewReader(bytes.NewReader(data[start+m[2] : start+m[3]]))
 	if err != nil {
 		return data
 	}
+
 	profile, err := io.ReadAll(io.LimitReader(r, maxProfileBytes))
 	if err != nil || len(profile) < headerBytes || len(profile) == maxProfileBytes {
 		return data
 	}
+
 	copy(profile[dateOffset:], []byte{2000 >> 8, 2000 & 0xff, 0, 1, 0, 1, 0, 0, 0, 0, 0, 0})
 	var compressed bytes.Buffer
 	w := zlib.NewWriter(&compressed)
 	_, _ = w.Write(profile) // a buffer never fails
 	_ = w.Close()
 	data = replaceInPDF(data, start+m[4], start+m[5], []byte(strconv.Itoa(compressed.Len())))
+
 	return replaceInPDF(data, start+m[2], start+m[3], compressed.Bytes())
 }
 

@@ -88,15 +88,18 @@ func writeFonts(dir string) error {
 			return err
 		}
 	}
+
 	var rules strings.Builder
 	for _, family := range slices.Sorted(maps.Keys(fontAliases)) {
 		for _, suffix := range fontNameSuffixes {
 			rules.WriteString(aliasRule(family, suffix, fontAliases[family]))
 		}
 	}
+
 	for _, family := range slices.Sorted(maps.Keys(similarFonts)) {
 		rules.WriteString(aliasRule(family, "", similarFonts[family]))
 	}
+
 	return writeFile(
 		filepath.Join(dir, "fonts.conf"),
 		fmt.Appendf(nil, fontconfigTemplate, escapeXML(dir), escapeXML(filepath.Join(dir, "cache")), &rules),
@@ -113,6 +116,7 @@ func aliasRule(family, suffix string, replacements []string) string {
 	if strings.Contains(suffix, "Italic") {
 		edits += `<edit name="slant" mode="assign"><const>italic</const></edit>`
 	}
+
 	return `<match><test name="family" ignore-blanks="true"><string>` + family + suffix + "</string></test>" + edits + "</match>\n"
 }
 
@@ -125,6 +129,7 @@ func readThemeFonts(z *zip.Reader) map[string]string {
 	visitElements(z, "word/settings.xml", func(name string, e xmlToken) {
 		isVietnamese = isVietnamese || name == "themeFontLang" && hasAnyPrefix(e.attr("val"), "vi")
 	})
+
 	visitElements(z, findLinkedArchivePart(z, "word/document.xml", "theme"), func(name string, e xmlToken) {
 		switch face := e.attr("typeface"); {
 		case name == "majorFont", name == "minorFont":
@@ -133,6 +138,7 @@ func readThemeFonts(z *zip.Reader) map[string]string {
 			out[role] = face
 		}
 	})
+
 	return out
 }
 
@@ -151,6 +157,7 @@ func setThemeFonts(faces map[string]string) func([]byte) []byte {
 				face = ""
 			}
 		})
+
 		return editor.bytes()
 	}
 }

@@ -104,11 +104,13 @@ func detectFormat(file string) (fileFormat, error) {
 		return formatUnknown, err
 	}
 	defer func() { _ = f.Close() }() // read-only
+
 	head := make([]byte, 16<<10)
 	n, err := io.ReadFull(f, head)
 	if err != nil && !errors.Is(err, io.ErrUnexpectedEOF) && !errors.Is(err, io.EOF) {
 		return formatUnknown, err
 	}
+
 	switch imagepdf.DetectFormat(head[:n]) {
 	case imagepdf.Unknown:
 	case imagepdf.HEIC:
@@ -116,6 +118,7 @@ func detectFormat(file string) (fileFormat, error) {
 	default:
 		return formatPhoto, nil
 	}
+
 	isHTML := htmldoc.Detect(head[:n], n < len(head))
 	xmlFormat := detectXMLFormat(head[:n])
 	head = bytes.TrimLeft(bytes.TrimPrefix(head[:n], []byte("\xef\xbb\xbf")), " \t\r\n")
@@ -131,6 +134,7 @@ func detectFormat(file string) (fileFormat, error) {
 	case isHTML:
 		return formatHTML, nil
 	}
+
 	return formatUnknown, nil
 }
 
@@ -141,16 +145,20 @@ func detectZipFormat(file string) fileFormat {
 		return formatUnknown
 	}
 	defer func() { _ = z.Close() }() // read-only
+
 	types, _ := readPart(&z.Reader, "[Content_Types].xml")
 	if format := detectOOXMLFormat(types); format != formatUnknown {
 		return format
 	}
+
 	mimetype, _ := readPart(&z.Reader, "mimetype")
 	found := odfMIMETypes[strings.TrimSuffix(strings.TrimSpace(string(mimetype)), "-template")]
+
 	manifest, _ := readPart(&z.Reader, "META-INF/manifest.xml")
 	if found != formatUnknown && bytes.Contains(manifest, []byte("encryption-data")) {
 		return formatEncrypted
 	}
+
 	return found
 }
 
@@ -173,10 +181,12 @@ func detectCFBFormat(f io.ReaderAt) fileFormat {
 	if err != nil {
 		return formatUnknown
 	}
+
 	for _, e := range c.File {
 		if len(e.Path) > 0 {
 			continue // embedded document
 		}
+
 		switch e.Name {
 		case "EncryptedPackage":
 			return formatEncrypted
@@ -194,5 +204,6 @@ func detectCFBFormat(f io.ReaderAt) fileFormat {
 			return ppt
 		}
 	}
+
 	return formatUnknown
 }

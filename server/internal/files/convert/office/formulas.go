@@ -13,6 +13,7 @@ func asksForRecalculation(file string) (asks bool) {
 		return false // refused in a later step
 	}
 	defer func() { _ = z.Close() }() // read-only
+
 	visitElements(&z.Reader, "xl/workbook.xml", func(name string, e xmlToken) {
 		asks = asks || name == "calcPr" && (isTrue(e.attr("fullCalcOnLoad")) || isTrue(e.attr("forceFullCalc")))
 	})
@@ -57,6 +58,7 @@ func editFormulas(data []byte, recalculate bool, onUncomputable func(cell string
 	if !f.walk(f.visit) {
 		return data
 	}
+
 	return f.bytes()
 }
 
@@ -96,17 +98,20 @@ func (f *formulaEditor) endCell() {
 	if f.formula.to == 0 {
 		return
 	}
+
 	if f.formula.text == "" {
 		f.formula.text = f.sharedFormulas[f.sharedID]
 	} else if f.sharedID != "" {
 		f.sharedFormulas[f.sharedID] = f.formula.text
 	}
+
 	hasValue := f.value.text != "" && (!f.recalculate || f.value.text != "0")
 	isUncomputable := (f.recalculate || !hasValue) && uncomputablePattern.MatchString(f.formula.text)
 	if hasValue && (!f.recalculate || isUncomputable || mayCallMacro(f.formula.text)) {
 		f.replace(f.formula.from, f.formula.to, "")
 		return
 	}
+
 	if isUncomputable && (f.recalculate || f.value.to == 0) { // otherwise its result is an empty text
 		f.onUncomputable(f.cell)
 	}

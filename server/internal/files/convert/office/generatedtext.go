@@ -39,22 +39,27 @@ func readGeneratedText(file string, format fileFormat, source []textcheck.Passag
 	for _, f := range z.File {
 		r.readPart(f, format)
 	}
+
 	for _, p := range r.paragraphs.passages {
 		r.Text = append(r.Text, p.Text)
 	}
+
 	r.MaxCounter = r.counterStart + r.counted
 
 	if format == docx {
 		r.Text = append(r.Text, scanWordText(&z.Reader).unchecked.String())
 		return r.Generated
 	}
+
 	for _, p := range source {
 		r.Text = append(r.Text, p.Text)
 	}
+
 	if format == xlsx {
 		r.Text = append(r.Text, cellWords)
 		r.AnyFigure = r.AnyFigure || hasUnpredictableFigures(&z.Reader)
 	}
+
 	return r.Generated
 }
 
@@ -67,6 +72,7 @@ func (r *generatedTextReader) readPart(f *zip.File, format fileFormat) {
 	default:
 		return
 	}
+
 	if !strings.HasPrefix(f.Name, mainFolders[format]) || strings.Contains(f.Name, "/glossary/") || strings.Contains(f.Name, "/theme/") {
 		return
 	}
@@ -76,12 +82,14 @@ func (r *generatedTextReader) readPart(f *zip.File, format fileFormat) {
 		r.allowAnyText()
 		return
 	}
+
 	isChecked := slices.Contains(checkedWordParts, f.Name) || path.Dir(f.Name) == "xl/worksheets"
 	element := ""
 	(&xmlEditor{data: data}).walk(func(e xmlToken) {
 		if !isChecked {
 			r.paragraphs.visit(e)
 		}
+
 		switch {
 		case e.start != nil:
 			element = e.start.Name.Local
@@ -92,6 +100,7 @@ func (r *generatedTextReader) readPart(f *zip.File, format fileFormat) {
 			r.onSheetHeader(string(e.text))
 		}
 	})
+
 	r.paragraphs.endPassage()
 }
 
@@ -118,6 +127,7 @@ func (r *generatedTextReader) onStart(e xmlToken) {
 	if attribute, ok := textAttributes[name]; ok {
 		r.Text = append(r.Text, e.attr(attribute))
 	}
+
 	if attribute, ok := counterAttributes[name]; ok {
 		start, _ := strconv.Atoi(e.attr(attribute)) // absent means 0
 		r.counterStart = max(r.counterStart, min(start, maxCounterStart))
@@ -167,6 +177,7 @@ func hasUnpredictableFigures(z *zip.Reader) bool {
 			return true
 		}
 	}
+
 	return false
 }
 

@@ -26,6 +26,7 @@ func (r *conversion) prepareWrappedHTML() error {
 		return err
 	}
 	defer func() { _ = z.Close() }() // read-only
+
 	const body = "word/document.xml"
 	contents := 0
 	walkPart(&z.Reader, body, func(e xmlToken) {
@@ -37,10 +38,12 @@ func (r *conversion) prepareWrappedHTML() error {
 			contents++
 		}
 	})
+
 	data, err := readPart(&z.Reader, findLinkedArchivePart(&z.Reader, body, "aFChunk"))
 	if err != nil || contents != 1 {
 		return document.Refuse(document.CodeBroken, "some of its text is a page of HTML")
 	}
+
 	return r.rewriteHTML(data)
 }
 
@@ -56,12 +59,15 @@ func (r *conversion) rewriteHTML(data []byte) error {
 	if err != nil {
 		return document.Refuse(document.CodeBroken, "%v", err)
 	}
+
 	page.FitPage()
 	r.sourceText = page.Passages()
 	r.generatedText = page.Generated()
+
 	if data, err = page.Bytes(); err != nil {
 		return document.Refuse(document.CodeBroken, "%v", err)
 	}
+
 	return r.writeNextFile(formatHTML, data)
 }
 

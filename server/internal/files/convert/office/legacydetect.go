@@ -29,10 +29,12 @@ func (e *legacyEncoding) weigh(word string) evidence {
 	if strings.ContainsFunc(word, func(r rune) bool { return r >= utf8.RuneSelf && !e.hasCode(privateUseRuneToFontCode(r)) }) {
 		return evidence{unicode: 1}
 	}
+
 	decoded := e.decode(word)
 	if decoded == word || utf8.RuneCountInString(word) == 1 || strings.HasPrefix(word, "µ") { // ½, §, × and µm are also symbols
 		return evidence{}
 	}
+
 	asUnicode := hasRegularCase(word) && isSyllable(word)
 	asLegacy := isSyllable(decoded)
 	switch {
@@ -41,6 +43,7 @@ func (e *legacyEncoding) weigh(word string) evidence {
 	case asLegacy && !asUnicode:
 		return evidence{legacy: 1}
 	}
+
 	return evidence{}
 }
 
@@ -72,6 +75,7 @@ func isSyllable(word string) bool {
 	if utf8.RuneCountInString(tones) > 1 || !syllablePattern.MatchString(plain) {
 		return false
 	}
+
 	endsInStop := strings.HasSuffix(plain, "ch") || strings.ContainsAny(plain[len(plain)-1:], "cpt")
 	return !endsInStop || tones == "\u0301" || tones == "\u0323"
 }

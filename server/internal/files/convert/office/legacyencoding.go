@@ -70,11 +70,13 @@ func lookupLegacyFont(name string) (legacyFont, bool) {
 	default:
 		return legacyFont{}, false
 	}
+
 	for _, sansSerif := range []string{"arial", "helve", "avant", "univer", "swiss", "tahoma", "verdana"} {
 		if strings.Contains(lower, sansSerif) {
 			f.replacementFont = "Arial"
 		}
 	}
+
 	return f, true
 }
 
@@ -115,7 +117,9 @@ func decodeVNI(text string) string {
 		default:
 			out.WriteRune(r)
 		}
+
 		previous = r
 	}
+
 	return norm.NFC.String(out.String())
 }

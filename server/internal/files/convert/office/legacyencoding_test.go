@@ -18,6 +18,7 @@ const (
 func TestLegacyEncodings(t *testing.T) {
 	plain, _ := lookupLegacyFont(".VnTime")
 	capitals, _ := lookupLegacyFont(".VnArialH")
+
 	vni, _ := lookupLegacyFont("VNI-Times")
 	old := []rune(lettersTCVN3)
 	pairs := strings.Fields(lettersVNI)
@@ -38,6 +39,7 @@ func TestLegacyEncodings(t *testing.T) {
 			}
 		}
 	}
+
 	if got := plain.toUnicode(capitalsTCVN3); got != capitalsUnicode {
 		t.Errorf("toUnicode() = %q", got)
 	}
@@ -47,6 +49,7 @@ func TestLegacyEncodings(t *testing.T) {
 	if got := vni.toUnicode("UÛY BAN NHAÂN DAÂN phöôøng Ñaék Öôùc, hoäi nghò"); got != "ỦY BAN NHÂN DÂN phường Đắk Ước, hội nghị" {
 		t.Errorf("toUnicode() = %q", got)
 	}
+
 	for name, want := range map[string]string{
 		".VnArialH":          "Arial",
 		"VNI-Helve-Condense": "Arial",

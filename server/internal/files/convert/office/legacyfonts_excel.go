@@ -29,23 +29,28 @@ func (r *conversion) scanCellFonts() *cellFonts {
 		return c
 	}
 	defer func() { _ = z.Close() }() // read-only
+
 	data, _ := readPart(&z.Reader, "xl/styles.xml")
 	c.parseStyles(data)
 	if !c.hasLegacyFont && !slices.ContainsFunc(c.fontByFormat, r.converter.isFontMissing) {
 		return c
 	}
+
 	for _, f := range z.File {
 		if path.Dir(f.Name) != "xl/worksheets" {
 			continue
 		}
+
 		data, err := readZipFile(f)
 		if err != nil {
 			continue // leave the sheet unchanged
 		}
+
 		editor := &xmlEditor{data: data}
 		font := ""
 		shared := false
 		inValue := false
+
 		editor.walk(func(e xmlToken) {
 			switch {
 			case e.start != nil && e.start.Name.Local == "c":
@@ -65,6 +70,7 @@ func (r *conversion) scanCellFonts() *cellFonts {
 			}
 		})
 	}
+
 	return c
 }
 
@@ -73,10 +79,12 @@ func (c *cellFonts) parseStyles(data []byte) {
 	editor := &xmlEditor{data: data}
 	var fonts []string
 	element := ""
+
 	editor.walk(func(e xmlToken) {
 		if e.start == nil {
 			return
 		}
+
 		switch name := e.start.Name.Local; name {
 		case "fonts", "cellStyleXfs", "cellXfs", "dxfs", "cellStyles":
 			element = name
@@ -131,6 +139,7 @@ func (c *cellFonts) transcode(data []byte) []byte {
 	if !c.hasLegacyFont && !bytes.ContainsFunc(data, func(r rune) bool { return r > 0x7f }) && !bytes.Contains(data, []byte("&#")) {
 		return data // a sheet of numbers and shared strings
 	}
+
 	editor := &xmlEditor{data: data}
 	paragraph := paragraphDecoder{file: c.decoder}
 	text := -1
@@ -138,6 +147,7 @@ func (c *cellFonts) transcode(data []byte) []byte {
 	cellFont := ""
 	element := ""
 	isFormulaString := false
+
 	ok := editor.walk(func(e xmlToken) {
 		switch {
 		case e.start != nil:
@@ -173,6 +183,7 @@ func (c *cellFonts) transcode(data []byte) []byte {
 	if !ok {
 		return data
 	}
+
 	return editor.bytes()
 }
 
@@ -185,6 +196,7 @@ func (c *cellFonts) transcodeHeader(header string) string {
 	if len(c.fontByFormat) > 0 {
 		defaultFont = c.fontByFormat[0]
 	}
+
 	font := defaultFont
 	matches := headerPiecePattern.FindAllStringSubmatch(header, -1)
 	pieces := make([]string, len(matches))
@@ -203,6 +215,7 @@ func (c *cellFonts) transcodeHeader(header string) string {
 			}
 		}
 	}
+
 	paragraph.flush()
 	return strings.Join(pieces, "")
 }

@@ -21,10 +21,12 @@ func readODFStyles(file string) odfStyles {
 		return f
 	}
 	defer func() { _ = z.Close() }() // read-only
+
 	for _, name := range []string{"styles.xml", "content.xml"} {
 		data, _ := readPart(&z.Reader, name)
 		f.read(data)
 	}
+
 	return f
 }
 
@@ -32,6 +34,7 @@ func (f odfStyles) read(data []byte) {
 	editor := &xmlEditor{data: data}
 	style := ""
 	inListStyle := false
+
 	editor.walk(func(e xmlToken) {
 		if e.endTagName == "list-style" {
 			inListStyle = false
@@ -39,6 +42,7 @@ func (f odfStyles) read(data []byte) {
 		if e.start == nil {
 			return
 		}
+
 		switch e.start.Name.Local {
 		case "list-style":
 			inListStyle = true
@@ -78,6 +82,7 @@ func (f odfStyles) fontOfStyle(family, style string) string {
 			break
 		}
 	}
+
 	return ""
 }
 
@@ -90,6 +95,7 @@ func (f odfStyles) fontOfElement(token xmlToken) string {
 	case "span", "a":
 		families = []string{"text"}
 	}
+
 	for _, a := range token.start.Attr {
 		if a.Name.Local != "style-name" {
 			continue
@@ -100,6 +106,7 @@ func (f odfStyles) fontOfElement(token xmlToken) string {
 			}
 		}
 	}
+
 	return ""
 }
 
@@ -107,12 +114,15 @@ func (f odfStyles) fontOfElement(token xmlToken) string {
 func (f odfStyles) transcode(data []byte, decoder *textDecoder) []byte {
 	editor := &xmlEditor{data: data}
 	paragraph := paragraphDecoder{file: decoder}
+
 	defaultFont := f.fontByStyle["paragraph"]
 	if defaultFont == "" {
 		defaultFont = f.fontByStyle["graphic"]
 	}
+
 	fontStack := []string{defaultFont}
 	inBody := false // text outside the body holds settings
+
 	ok := editor.walk(func(e xmlToken) {
 		switch {
 		case e.start != nil:
@@ -120,11 +130,13 @@ func (f odfStyles) transcode(data []byte, decoder *textDecoder) []byte {
 			if font == "" {
 				font = fontStack[len(fontStack)-1]
 			}
+
 			fontStack = append(fontStack, font)
 			inBody = inBody || e.start.Name.Local == "body" || e.start.Name.Local == "master-styles"
 			if name := e.start.Name.Local; name != "span" && name != "a" {
 				paragraph.addSeparator()
 			}
+
 			for _, a := range e.start.Attr {
 				if legacy, isLegacy := lookupLegacyFont(unquoteFamily(a.Value)); isLegacy && a.Name.Local == "font-family" {
 					// keep the font-face name, which styles refer to
@@ -152,5 +164,6 @@ func (f odfStyles) transcode(data []byte, decoder *textDecoder) []byte {
 	if !ok {
 		return data
 	}
+
 	return editor.bytes()
 }

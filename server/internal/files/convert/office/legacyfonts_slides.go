@@ -21,7 +21,8 @@ func readSlideFonts(file string) slideFontMap {
 		return out
 	}
 	defer func() { _ = z.Close() }() // read-only
-	byMaster := slideFontMap{}       // by the master's name
+
+	byMaster := slideFontMap{} // by the master's name
 	for _, f := range z.File {
 		if path.Dir(f.Name) != "ppt/slides" {
 			continue
@@ -32,6 +33,7 @@ func readSlideFonts(file string) slideFontMap {
 		}
 		out[f.Name] = byMaster[master]
 	}
+
 	return out
 }
 
@@ -50,6 +52,7 @@ func findLinkedArchivePart(z *zip.Reader, from, relType string) (to string) {
 		}
 		to = strings.TrimPrefix(to, "/")
 	})
+
 	return to
 }
 
@@ -60,20 +63,24 @@ func readMasterFonts(z *zip.Reader, master string) slideDefaultFonts {
 		data, _ := readPart(z, name)
 		editor := &xmlEditor{data: data}
 		section := ""
+
 		editor.walk(func(e xmlToken) {
 			if e.start == nil {
 				return
 			}
+
 			for _, candidate := range in {
 				if e.start.Name.Local == candidate {
 					section = candidate
 				}
 			}
+
 			if e.start.Name.Local == "latin" && section != "" && faces[section] == "" {
 				faces[section] = e.attr("typeface")
 			}
 		})
 	}
+
 	read(findLinkedArchivePart(z, master, "theme"), "majorFont", "minorFont")
 	read(master, "titleStyle", "bodyStyle", "otherStyle")
 	named := func(style, fallback string) string {
@@ -88,6 +95,7 @@ func readMasterFonts(z *zip.Reader, master string) slideDefaultFonts {
 			return face
 		}
 	}
+
 	return slideDefaultFonts{named("titleStyle", "majorFont"), named("bodyStyle", "minorFont"), named("otherStyle", "minorFont")}
 }
 
@@ -105,6 +113,7 @@ func (t slideDefaultFonts) resolve(named, placeholder string) string {
 	case placeholder != "":
 		return t.text
 	}
+
 	return t.other
 }
 
@@ -139,6 +148,7 @@ func transcodeDrawing(data []byte, defaults slideDefaultFonts, decoder *textDeco
 	if !t.walk(t.visit) {
 		return data
 	}
+
 	return t.bytes()
 }
 
@@ -205,6 +215,7 @@ func (t *drawingTranscoder) onStart(e xmlToken) {
 		} else if isLegacy {
 			t.shapeFont = face
 		}
+
 		if isLegacy {
 			t.setAttr(e, "typeface", font.replacementFont)
 		} else if t.inRun && face == symbolFont {

@@ -14,6 +14,7 @@ func readParts(t *testing.T, file string) map[string]string {
 		t.Fatal(err)
 	}
 	defer func() { _ = z.Close() }()
+
 	out := map[string]string{}
 	for _, f := range z.File {
 		data, err := readZipFile(f)
@@ -22,6 +23,7 @@ func readParts(t *testing.T, file string) map[string]string {
 		}
 		out[f.Name] = string(data)
 	}
+
 	return out
 }
 
@@ -31,6 +33,7 @@ func TestLegacyFontsInWord(t *testing.T) {
 	run := func(properties, text string) string {
 		return `<w:r><w:rPr>` + properties + `</w:rPr><w:t xml:space="preserve">` + text + `</w:t></w:r>`
 	}
+
 	parts := readParts(t, writeDocx(t,
 		paragraph(
 			run(`<w:rFonts w:ascii=".VnTimeH" w:hAnsi=".VnTimeH"/>`, "Uû ban nh©n d©n ")+run("", "ph\u00adêng ")+
@@ -39,12 +42,14 @@ func TestLegacyFontsInWord(t *testing.T) {
 			paragraph(`<w:pPr><w:pStyle w:val="Moi"/></w:pPr>`+run("", "Giữ nguyên é à ")+run(`<w:rStyle w:val="Vni"/>`, "hoäi nghò"))+
 			paragraph(run(`<w:rFonts w:ascii=".VnAristote" w:hAnsi=".VnAristote"/>`, "KÝnh mêi"))+
 			paragraph(run(`<w:rFonts w:asciiTheme="minorHAnsi" w:hAnsiTheme="minorHAnsi"/>`, "Đã mới µ"))))
+
 	parts["[Content_Types].xml"] = strings.Replace(
 		parts["[Content_Types].xml"],
 		"</Types>",
 		`<Override PartName="/word/styles.xml" ContentType="application/vnd.openxmlformats-officedocument.wordprocessingml.styles+xml"/></Types>`,
 		1,
 	)
+
 	parts["word/_rels/document.xml.rels"] = relationshipsXML(
 		relationshipXML("r1", "settings", "settings.xml"),
 		relationshipXML("r2", "styles", "styles.xml"),
@@ -65,18 +70,21 @@ func TestLegacyFontsInWorkbook(t *testing.T) {
 		t,
 		`<row r="1"><c r="A1" s="1" t="s"><v>1</v></c></row><row r="2"><c r="A2" t="s"><v>0</v></c></row><row r="3"><c r="A3" s="1" t="inlineStr"><is><t>TØnh</t></is></c></row>`,
 	))
+
 	parts["[Content_Types].xml"] = strings.Replace(
 		parts["[Content_Types].xml"],
 		"</Types>",
 		`<Override PartName="/xl/sharedStrings.xml" ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.sharedStrings+xml"/></Types>`,
 		1,
 	)
+
 	parts["xl/_rels/workbook.xml.rels"] = strings.Replace(
 		parts["xl/_rels/workbook.xml.rels"],
 		"</Relationships>",
 		relationshipXML("r9", "sharedStrings", "sharedStrings.xml")+"</Relationships>",
 		1,
 	)
+
 	parts["xl/sharedStrings.xml"] = xmlHeader + `<sst xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main"><si><t>Đã mới µ</t></si><si><r><t>Dù to¸n </t></r><r><rPr><rFont val="Arial"/></rPr><t>năm µ</t></r></si></sst>`
 	parts["xl/styles.xml"] = strings.NewReplacer(
 		`<fonts count="1"><font/>`,
@@ -84,6 +92,7 @@ func TestLegacyFontsInWorkbook(t *testing.T) {
 		`<xf numFmtId="4"`,
 		`<xf fontId="1" applyFont="1" numFmtId="4"`,
 	).Replace(parts["xl/styles.xml"])
+
 	text, _ := convertToText(t, newTestConverter(t), writeArchive(t, "x.xlsx", parts))
 	assertText(t, text, []string{"Đã mới µ", "Dự toán năm µ", "Tỉnh"})
 }

@@ -28,6 +28,7 @@ func (s wordStyles) fontOf(style string) string {
 		}
 		style = s.parentByStyle[style]
 	}
+
 	return ""
 }
 
@@ -51,14 +52,17 @@ func readWordStyles(file string) wordStyles {
 		return s
 	}
 	defer func() { _ = z.Close() }() // read-only
+
 	s.themeFonts = readThemeFonts(&z.Reader)
 	data, _ := readPart(&z.Reader, "word/styles.xml")
 	editor := &xmlEditor{data: data}
 	current := ""
+
 	editor.walk(func(e xmlToken) {
 		if e.start == nil {
 			return
 		}
+
 		switch e.start.Name.Local {
 		case "style":
 			current = e.attr("styleId")
@@ -73,6 +77,7 @@ func readWordStyles(file string) wordStyles {
 			}
 		}
 	})
+
 	return s
 }
 
@@ -207,6 +212,7 @@ func (t *wordTranscoder) replaceLegacyFontNames(token xmlToken) {
 			tag = strings.ReplaceAll(tag, `"`+escapeXML(a.Value)+`"`, `"`+font.replacementFont+`"`)
 		}
 	}
+
 	if tag != string(t.data[token.from:token.to]) {
 		t.replace(token.from, token.to, tag)
 	}
@@ -230,6 +236,7 @@ func wordEditors(s wordStyles, name fileNameField, decoder *textDecoder) func(pa
 				return transcode(data)
 			}
 		}
+
 		return drawingEditor(part, decoder)
 	}
 }

@@ -72,6 +72,7 @@ func (p *paragraphDecoder) flush() {
 	for i, s := range p.spans {
 		fonts[i], _ = lookupLegacyFont(s.font)
 	}
+
 	if encoding := p.detectUnlabelledEncoding(fonts); encoding != nil {
 		for i := range fonts {
 			if fonts[i].encoding == nil {
@@ -79,11 +80,13 @@ func (p *paragraphDecoder) flush() {
 			}
 		}
 	}
+
 	for _, encoding := range legacyEncodings {
 		if slices.ContainsFunc(fonts, func(f legacyFont) bool { return f.encoding == encoding }) {
 			p.decode(encoding, fonts)
 		}
 	}
+
 	p.spans = p.spans[:0]
 }
 
@@ -100,9 +103,11 @@ func (p *paragraphDecoder) detectUnlabelledEncoding(fonts []legacyFont) (best *l
 		}
 		isCandidate = true
 	}
+
 	if !isCandidate {
 		return nil
 	}
+
 	words := p.splitWords(fonts, nil)
 	most := 0
 	for _, encoding := range legacyEncodings {
@@ -110,15 +115,18 @@ func (p *paragraphDecoder) detectUnlabelledEncoding(fonts []legacyFont) (best *l
 		for _, w := range words {
 			sum.add(encoding.weigh(w.text))
 		}
+
 		if sum.unicode > 0 || sum.legacy <= most {
 			continue
 		}
+
 		p.file.usedFileEvidence = p.file.usedFileEvidence || sum.legacy == 1
 		if sum.legacy > 1 || p.file.firstPassEvidence[encoding].legacy > 0 {
 			best = encoding
 			most = sum.legacy
 		}
 	}
+
 	return best
 }
 
@@ -142,11 +150,13 @@ func (p *paragraphDecoder) splitWords(fonts []legacyFont, encoding *legacyEncodi
 			inWord = false
 			continue
 		}
+
 		for at := 0; at < len(s.text); {
 			length := strings.IndexFunc(s.text[at:], func(r rune) bool { return isWordRune(r) != inWord })
 			if length < 0 {
 				length = len(s.text) - at
 			}
+
 			if inWord && length > 0 {
 				w := &words[len(words)-1]
 				w.pieces = append(w.pieces, wordPiece{i, at, at + length})
@@ -154,6 +164,7 @@ func (p *paragraphDecoder) splitWords(fonts []legacyFont, encoding *legacyEncodi
 					w.text += s.text[at : at+length]
 				}
 			}
+
 			at += length
 			if at < len(s.text) {
 				inWord = !inWord
@@ -163,6 +174,7 @@ func (p *paragraphDecoder) splitWords(fonts []legacyFont, encoding *legacyEncodi
 			}
 		}
 	}
+
 	return words
 }
 
@@ -177,6 +189,7 @@ func (p *paragraphDecoder) decode(encoding *legacyEncoding, fonts []legacyFont) 
 		ofSpan[w.pieces[0].span].add(ofWord[i])
 		ofParagraph.add(ofWord[i])
 	}
+
 	ofFile := p.file.evidence[encoding]
 	ofFile.add(ofParagraph)
 	p.file.evidence[encoding] = ofFile
@@ -187,6 +200,7 @@ func (p *paragraphDecoder) decode(encoding *legacyEncoding, fonts []legacyFont) 
 		if !p.file.isLegacy(encoding, ofWord[i], ofSpan[w.pieces[0].span], ofParagraph) {
 			continue
 		}
+
 		for _, piece := range w.pieces {
 			n := piece.span
 			source := p.spans[piece.span].text
@@ -197,6 +211,7 @@ func (p *paragraphDecoder) decode(encoding *legacyEncoding, fonts []legacyFont) 
 			copied[n] = piece.to
 		}
 	}
+
 	for n, s := range p.spans {
 		if text := string(decoded[n]) + s.text[copied[n]:]; text != s.text {
 			s.set(text)

@@ -42,8 +42,10 @@ func TestLegacyTextIsDetectedByItsCharacters(t *testing.T) {
 				p.flush()
 				paragraphs[i] = strings.Join(runs, "|")
 			}
+
 			return nil
 		})
+
 		isLegacy := c.want != ""
 		if !isLegacy {
 			c.want = c.text
@@ -76,6 +78,7 @@ func TestLegacyTextOutsideParagraphs(t *testing.T) {
 			workbookPartEditors(sampleSaveTime, "", nil, func(sheet []byte) []byte { return editFormulas(sheet, false, func(string) {}) }),
 		)
 	}
+
 	for _, c := range []struct {
 		editors         func(*textDecoder) func(string) func([]byte) []byte
 		part, xml, want string

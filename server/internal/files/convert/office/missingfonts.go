@@ -21,12 +21,14 @@ func listFontFamilies(list *exec.Cmd) map[string]bool {
 	if err != nil {
 		return nil
 	}
+
 	all := map[string]bool{}
 	for _, name := range strings.FieldsFunc(strings.ReplaceAll(string(out), `\-`, "-"), func(r rune) bool {
 		return r == '\n' || r == ','
 	}) {
 		all[strings.ToLower(strings.TrimSpace(name))] = true
 	}
+
 	return all
 }
 

@@ -20,6 +20,7 @@ func odfPartEditors(f odfStyles, decoder *textDecoder) func(name string) func([]
 func freezeODFDatesAndChanges(data []byte) []byte {
 	editor := &xmlEditor{data: data}
 	changesStart := 0
+
 	ok := editor.walk(func(e xmlToken) {
 		switch {
 		case e.endTagName == "tracked-changes":
@@ -42,5 +43,6 @@ func freezeODFDatesAndChanges(data []byte) []byte {
 	if !ok {
 		return data
 	}
+
 	return editor.bytes()
 }

@@ -54,6 +54,7 @@ func Open(dir string, photos ImageConverter, policy sandbox.Policy, log *slog.Lo
 		imageConverter:  photos,
 		log:             log,
 	}
+
 	c.prewarmer.converter = c
 	if err := removeAllWithRetry(dir); err != nil {
 		return nil, err
@@ -64,12 +65,14 @@ func Open(dir string, photos ImageConverter, policy sandbox.Policy, log *slog.Lo
 	if c.heicDecoderPath == "" {
 		log.Warn("HEIC photos will be refused because libheif's heif-convert is not installed; on Debian: apt install libheif-examples")
 	}
+
 	if c.libreOfficePath == "" {
 		log.Warn(
 			"LibreOffice is not installed: Word, Excel and PowerPoint files are rejected; PDF files still work. On Debian: " +
 				InstallCommand,
 		)
 	}
+
 	if c.libreOfficePath != "" || c.heicDecoderPath != "" {
 		c.sandbox = newRunner(dir, policy, log)
 	}
@@ -82,6 +85,7 @@ func Open(dir string, photos ImageConverter, policy sandbox.Policy, log *slog.Lo
 	if err := writeProfile(filepath.Join(dir, "profile")); err != nil {
 		return nil, fmt.Errorf("prepare LibreOffice: %w", err)
 	}
+
 	c.installedFonts = c.sandbox.listInstalledFonts()
 	return c, nil
 }
@@ -116,11 +120,13 @@ func (c *Converter) Convert(ctx context.Context, file, name string, use func(doc
 		return err
 	}
 	defer func() { _ = os.RemoveAll(work) }() // the next startup removes leftovers
+
 	if format == heic {
 		if file, err = c.heicToJPEG(ctx, file, work); err != nil {
 			return err
 		}
 	}
+
 	if format == formatPhoto || format == heic {
 		output := filepath.Join(work, "photo.pdf")
 		if err := c.imageConverter.FromImage(ctx, file, output); err != nil {
@@ -128,6 +134,7 @@ func (c *Converter) Convert(ctx context.Context, file, name string, use func(doc
 		}
 		return use(document.Conversion{PDF: output})
 	}
+
 	r := conversion{
 		decoder:         newTextDecoder(),
 		fileName:        fileNameField{name: name},
@@ -143,13 +150,16 @@ func (c *Converter) Convert(ctx context.Context, file, name string, use func(doc
 	if err := r.prepareXML(); err != nil {
 		return err
 	}
+
 	if err := r.toPDF(ctx); err != nil {
 		return err
 	}
+
 	c.prewarmer.start() // warm up while this result is inspected
 	if err := makeDeterministic(r.currentFilePath()); err != nil {
 		return err
 	}
+
 	return use(r.result())
 }
 
@@ -167,6 +177,7 @@ func (c *Converter) checkConvertible(format fileFormat) error {
 	case format != formatPhoto && c.sandbox.lacksSandbox:
 		return errNoSandbox
 	}
+
 	return nil
 }
 
@@ -220,15 +231,18 @@ func (r *conversion) copyInputFile(file string) (err error) {
 	if err != nil {
 		return err
 	}
+
 	in, err := os.Open(file) //nolint:gosec // an uploaded file
 	if err != nil {
 		return err
 	}
-	defer func() { _ = in.Close() }()                                       // read-only
+	defer func() { _ = in.Close() }() // read-only
+
 	out, err := os.OpenFile(path, os.O_CREATE|os.O_WRONLY|os.O_EXCL, 0o600) //nolint:gosec // private work directory
 	if err != nil {
 		return err
 	}
+
 	_, err = io.Copy(out, in)
 	r.advanceStep(r.format)
 	return errors.Join(err, out.Close())
@@ -256,9 +270,11 @@ func (r *conversion) toPDF(ctx context.Context) error {
 			return err
 		}
 	}
+
 	if err := r.validateAndEditBeforeConversion(); err != nil {
 		return err
 	}
+
 	return r.convert(ctx, "pdf", "pdf")
 }
 
@@ -276,10 +292,12 @@ func (r *conversion) repairEditable() error {
 	if r.format != docx {
 		return nil
 	}
+
 	path, err := r.nextPath(docx)
 	if err != nil {
 		return err
 	}
+
 	from := r.currentFilePath()
 	r.advanceStep(docx)
 	return rewriteArchive(from, path, func(part string) func([]byte) []byte {
@@ -296,22 +314,27 @@ func (r *conversion) validateAndEditBeforeConversion() error {
 	if r.format == formatHTML {
 		return r.prepareHTML()
 	}
+
 	if r.format == xlsx {
 		if err := validateWorkbook(r.currentFilePath()); err != nil {
 			return document.Refuse(document.CodeBroken, "%v", err)
 		}
 	}
+
 	if r.format == docx && hasUnsupportedAltChunk(r.currentFilePath()) {
 		return r.prepareWrappedHTML()
 	}
+
 	edit := r.partEditors()
 	if edit == nil {
 		return nil
 	}
+
 	path, err := r.nextPath(r.format)
 	if err != nil {
 		return err
 	}
+
 	found := findOmissions(r.currentFilePath(), r.format)
 	err = r.decoder.run(func() error {
 		r.omissions = slices.Clone(found) // the edits add to it
@@ -320,10 +343,12 @@ func (r *conversion) validateAndEditBeforeConversion() error {
 	if err != nil {
 		return document.Refuse(document.CodeBroken, "%v", err)
 	}
+
 	r.advanceStep(r.format)
 	r.sourceText = readSourceText(path, r.format)
 	r.generatedText = readGeneratedText(path, r.format, r.sourceText)
 	r.generatedText.Text = append(r.generatedText.Text, r.fileName.name)
+
 	return nil
 }
 
@@ -345,6 +370,7 @@ func (r *conversion) partEditors() func(part string) func([]byte) []byte {
 	case odt, odp:
 		return odfPartEditors(readODFStyles(r.currentFilePath()), r.decoder)
 	}
+
 	return nil
 }
 
@@ -355,6 +381,7 @@ func (r *conversion) convert(ctx context.Context, to fileFormat, filter string) 
 	if err != nil {
 		return err
 	}
+
 	args := append(r.format.importOptions(), "--convert-to", filter, "--outdir", filepath.Dir(path), r.currentFilePath())
 	output, err := r.converter.sandbox.run(ctx, r, args)
 	if errors.Is(err, errTimeout) {
@@ -363,6 +390,7 @@ func (r *conversion) convert(ctx context.Context, to fileFormat, filter string) 
 	if ctx.Err() != nil {
 		return context.Cause(ctx)
 	}
+
 	if info, statErr := os.Stat(path); statErr != nil || info.Size() == 0 {
 		if r.usedWarmProcess { // the pre-warmed process may be at fault; retry with a new one
 			r.usesCurrentDate = true
@@ -374,6 +402,7 @@ func (r *conversion) convert(ctx context.Context, to fileFormat, filter string) 
 		r.converter.log.Info("LibreOffice produced no output", "kind", r.format, "error", err, "output", output)
 		return document.Refuse(document.CodeBroken, "LibreOffice cannot read it")
 	}
+
 	r.advanceStep(to)
 	return nil
 }

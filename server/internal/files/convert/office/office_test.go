@@ -31,10 +31,12 @@ func newTestConverter(t testing.TB) *Converter {
 	prereq.SkipInQuickTier(t, "LibreOffice")
 	prereq.RequirePrograms(t, "soffice", "pdftotext")
 	log := slog.New(slog.NewTextHandler(t.Output(), nil))
+
 	c, err := Open(filepath.Join(t.TempDir(), "Phòng họp & 1"), &fakeImageConverter{}, sandbox.Optional, log)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	c.prewarmer.closed = true // most tests convert one file
 	return c
 }
@@ -43,16 +45,19 @@ func newTestConverter(t testing.TB) *Converter {
 func writeArchive(t testing.TB, name string, parts map[string]string) string {
 	t.Helper()
 	var out bytes.Buffer
+
 	z := zip.NewWriter(&out)
 	for _, first := range []bool{true, false} { // OpenDocument requires mimetype first and uncompressed
 		for name, text := range parts {
 			if (name == "mimetype") != first {
 				continue
 			}
+
 			h := &zip.FileHeader{Name: name, Method: zip.Deflate}
 			if first {
 				h.Method = zip.Store
 			}
+
 			w, err := z.CreateHeader(h)
 			if err == nil {
 				_, err = w.Write([]byte(text))
@@ -62,9 +67,11 @@ func writeArchive(t testing.TB, name string, parts map[string]string) string {
 			}
 		}
 	}
+
 	if err := z.Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	return writeTempFile(t, name, out.Bytes())
 }
 
@@ -147,6 +154,7 @@ func TestVietnameseInCommonOfficeFonts(t *testing.T) {
 	for _, font := range []string{"Times New Roman", "Arial", "Calibri", "Cambria"} {
 		body += paragraph(strings.ReplaceAll(plainTextRunXML("Ủy ban nhân dân phường"), "Times New Roman", font))
 	}
+
 	err := c.Convert(t.Context(), writeDocx(t, body), "Tờ trình 5.doc", func(result document.Conversion) error {
 		pdf := result.PDF
 		out, err := exec.CommandContext(t.Context(), "pdffonts", pdf).Output()
@@ -183,6 +191,7 @@ func convertToText(t testing.TB, c *Converter, from string) (text string, pages 
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return text, strings.Count(text, "\f")
 }
 
@@ -193,6 +202,7 @@ func assertText(t testing.TB, text string, want []string, unwanted ...string) {
 			t.Errorf("%q is not on the page: %s", w, text)
 		}
 	}
+
 	for _, w := range unwanted {
 		if strings.Contains(text, w) {
 			t.Errorf("%q is on the page: %s", w, text)
@@ -216,6 +226,7 @@ func TestWordFieldsKeepStoredText(t *testing.T) {
 				`<w:del w:id="1" w:author="A"><w:r><w:delText>đoạn đã xóa</w:delText></w:r></w:del><w:ins w:id="2" w:author="A">`+
 					plainTextRunXML("đoạn mới thêm")+`</w:ins>`,
 			)))
+
 	assertText(
 		t,
 		text,
@@ -244,6 +255,7 @@ func TestConversionIsDeterministic(t *testing.T) {
 			c.prewarmer.start()
 			c.waitForWarmProcess(t)
 		}
+
 		err := c.Convert(t.Context(), from, "Tờ trình 5.doc", func(result document.Conversion) (err error) {
 			pdf := result.PDF
 			outputs[i], err = os.ReadFile(pdf) //nolint:gosec // path from the converter
@@ -252,8 +264,10 @@ func TestConversionIsDeterministic(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		time.Sleep(time.Second) // so that timestamps would differ
 	}
+
 	if !bytes.Equal(outputs[0], outputs[1]) || !bytes.Contains(outputs[0], []byte("(D:20000101000000")) {
 		t.Error("two documents")
 	}
@@ -264,6 +278,7 @@ func TestLinkedResourcesAreNotLoaded(t *testing.T) {
 	var requests atomic.Int32
 	s := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { requests.Add(1) }))
 	t.Cleanup(s.Close)
+
 	link := `<Relationship Id="r9" Type="` + relationshipsNamespace + `/image" Target="` + s.URL + `/x.png" TargetMode="External"/>`
 	body := paragraph(`<w:r><w:pict><v:shape xmlns:v="urn:schemas-microsoft-com:vml" style="width:50pt;height:50pt"><v:imagedata r:link="r9"/></v:shape></w:pict></w:r>`) +
 		paragraph(plainTextRunXML("Nội dung"))
@@ -272,6 +287,7 @@ func TestLinkedResourcesAreNotLoaded(t *testing.T) {
 		text, _ := convertToText(t, c, writeDocx(t, body, link))
 		assertText(t, text, []string{"Nội dung"})
 	}
+
 	if n := requests.Load(); n != 0 {
 		t.Errorf("asked %d times", n)
 	}
@@ -286,9 +302,11 @@ func writeXlsx(t testing.TB, rows string) string {
 			rows +
 			`</sheetData><pageMargins left="0.7" right="0.7" top="0.75" bottom="0.75" header="0.3" footer="0.3"/><headerFooter><oddHeader>Ngày in &amp;D</oddHeader></headerFooter></worksheet>`
 	}
+
 	override := func(name, format string) string {
 		return `<Override PartName="/xl/` + name + `" ContentType="application/vnd.openxmlformats-officedocument.spreadsheetml.` + format + `+xml"/>`
 	}
+
 	return writeArchive(t, "x.xlsx", map[string]string{
 		"[Content_Types].xml": contentTypes(
 			"xl/workbook.xml",
@@ -329,6 +347,7 @@ func TestWorkbookKeepsValuesAndFitsPage(t *testing.T) {
 		}
 		fmt.Fprintf(&cells, `<c r="%s1" t="inlineStr"><is><t>Cột %d</t></is></c>`, name, i+1)
 	}
+
 	rows := `<row r="1">` + cells.String() + `</row><row r="2"><c r="A2" s="1"><v>1234.5</v></c><c r="B2" s="2"><f>TODAY()</f><v>46100</v></c></row>`
 	text, pages := convertToText(t, newTestConverter(t), writeXlsx(t, rows))
 	assertText(t, text, []string{"Cột 1 ", "Cột 30", "1.234,50", "19/03/2026", "Ngày in 09/05/2026"}, "số nháp")
@@ -344,6 +363,7 @@ func TestHTMLAndRTFFilesWithDocExtension(t *testing.T) {
 	c := newTestConverter(t)
 	var all sync.WaitGroup
 	defer all.Wait()
+
 	for name, tc := range map[string]struct{ text, want string }{
 		"rich text": {`{\rtf1\ansi\uc1 T\u7901? tr\'ecnh}`, "Tờ trình"},
 		"more text": {`{\rtf1\ansi\uc1 B\u225?o c\u225?o}`, "Báo cáo"},
@@ -376,6 +396,7 @@ func TestUnconvertibleFilesAreRefused(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	noMain := writeArchive(t, "x.docx", map[string]string{
 		"[Content_Types].xml": contentTypes("word/document.xml", "wordprocessingml.document"),
 	})
@@ -383,10 +404,12 @@ func TestUnconvertibleFilesAreRefused(t *testing.T) {
 		"mimetype":              "application/vnd.oasis.opendocument.text",
 		"META-INF/manifest.xml": "<manifest:encryption-data/>",
 	})
+
 	secret := filepath.Join(t.TempDir(), "x.xlsx")
 	if err := excelize.NewFile().SaveAs(secret, excelize.Options{Password: "1"}); err != nil {
 		t.Fatal(err)
 	}
+
 	page := writeDocx(t, paragraph(plainTextRunXML("x"))+`<w:altChunk r:id="r9"/>`, relationshipXML("r9", "aFChunk", "page.mht"))
 	c := newTestConverter(t)
 	for name, want := range map[string]struct {
@@ -406,6 +429,7 @@ func TestUnconvertibleFilesAreRefused(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
+
 	c.libreOfficePath = ""
 	if err := c.Convert(t.Context(), ok, "x", expectNoPDF(t)); !errors.Is(err, &document.Refusal{Code: document.CodeLibreOfficeMissing}) {
 		t.Errorf("without LibreOffice: %v", err)
@@ -433,21 +457,25 @@ func TestCancelLeavesNoProcess(t *testing.T) {
 		}
 		running := func() string { return find(c.dir) }
 		ctx, cancel := context.WithCancel(t.Context())
+
 		go func() { // wait for the main process, a grandchild
 			for ctx.Err() == nil && find(`^\S*soffice\.bin .*`+c.dir) == "" {
 				time.Sleep(10 * time.Millisecond)
 			}
 			cancel()
 		}()
+
 		err := c.Convert(ctx, writeDocx(t, strings.Repeat(paragraph(plainTextRunXML("Nội dung")), 2000)), "x", expectNoPDF(t))
 		cancel()
 		if !errors.Is(err, context.Canceled) {
 			t.Fatalf("want the process to be killed, got: %v", err)
 		}
+
 		for until := time.Now().Add(10 * time.Second); running() != "" && time.Now().Before(until); {
 			// killed processes take a moment to exit
 			time.Sleep(10 * time.Millisecond)
 		}
+
 		if left := running(); left != "" {
 			t.Errorf("still running: %s", left)
 		}

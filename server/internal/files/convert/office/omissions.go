@@ -21,6 +21,7 @@ func (l *omissionList) add(kind protocol.OmissionKind, place string) {
 		at = len(*l)
 		*l = append(*l, protocol.Omission{Kind: kind})
 	}
+
 	o := &(*l)[at]
 	o.Count++
 	if place != "" && len(o.Places) < protocol.MaxOmissionPlaces {
@@ -36,6 +37,7 @@ func findOmissions(file string, format fileFormat) (l omissionList) {
 		return nil
 	}
 	defer func() { _ = z.Close() }() // read-only
+
 	switch format {
 	case docx:
 		l.addFromWord(&z.Reader)
@@ -46,6 +48,7 @@ func findOmissions(file string, format fileFormat) (l omissionList) {
 	case odt, odp:
 		l.addFromODF(&z.Reader)
 	}
+
 	return l
 }
 
@@ -64,6 +67,7 @@ func (l *omissionList) addFromWord(z *zip.Reader) {
 		if path.Dir(f.Name) != "word" || !hasAnyPrefix(name, "document", "header", "footer", "footnotes", "endnotes") {
 			continue
 		}
+
 		visitElements(z, f.Name, func(name string, _ xmlToken) {
 			switch name {
 			case "commentReference":
@@ -81,11 +85,13 @@ func (l *omissionList) addFromWorkbook(z *zip.Reader) {
 	const workbook = "xl/workbook.xml"
 	parts := readRelationships(z, workbook)
 	seen := map[string]bool{}
+
 	visitElements(z, workbook, func(name string, sheet xmlToken) {
 		part := parts[sheet.relationshipID()]
 		if name != "sheet" || seen[part] {
 			return
 		}
+
 		seen[part] = true
 		switch sheet.attr("state") {
 		case "", "visible":
@@ -122,6 +128,7 @@ func (l *omissionList) addFromPresentation(z *zip.Reader) {
 				kinds[protocol.OmittedMedia] = true
 			}
 		})
+
 		l.addSlide(n+1, kinds)
 		l.addComments(z, findLinkedArchivePart(z, part, "comments"))
 	}
@@ -141,6 +148,7 @@ func (l *omissionList) addFromODF(z *zip.Reader) {
 	style := ""
 	slide := 0
 	kinds := map[protocol.OmissionKind]bool{}
+
 	walkPart(z, "content.xml", func(e xmlToken) {
 		if e.endTagName == "page" {
 			l.addSlide(slide, kinds)
@@ -148,6 +156,7 @@ func (l *omissionList) addFromODF(z *zip.Reader) {
 		if e.start == nil {
 			return
 		}
+
 		switch name := e.start.Name.Local; {
 		case name == "style":
 			style = e.attr("name")

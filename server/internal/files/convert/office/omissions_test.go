@@ -29,6 +29,7 @@ func describeConversion(t *testing.T, c *Converter, file string) (description st
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return description, pdf
 }
 
@@ -52,9 +53,11 @@ func TestConversionKeepsFontsAndValuesAndSaysWhatItOmits(t *testing.T) { // [H17
 		}
 		files = append(files, writeTempFile(t, "a.pdf", pdf))
 	}
+
 	if _, err := exec.LookPath("verapdf"); err != nil { // Debian has no package
 		t.Skip("verapdf is not installed")
 	}
+
 	out, err := exec.CommandContext(t.Context(), "verapdf", append([]string{"--flavour", "2b", "--format", "text"}, files...)...).Output()
 	if bytes.Count(out, []byte("PASS ")) != len(files) {
 		t.Errorf("%s, %v", out, err)
@@ -66,12 +69,14 @@ func TestVideoIsNotStoredInThePDF(t *testing.T) {
 		`<p:spPr><a:xfrm><a:off x="0" y="2000000"/><a:ext cx="3000000" cy="2000000"/></a:xfrm><a:prstGeom prst="rect"/></p:spPr></p:pic>`
 	parts := readParts(t, writePptx(t, textShape(0, slideTextRunXML("Phóng sự"))+video, textShape(0, slideTextRunXML("Ẩn"))))
 	const links = "ppt/slides/_rels/slide1.xml.rels"
+
 	parts[links] = strings.Replace(
 		parts[links],
 		"</Relationships>",
 		relationshipXML("v1", "video", "../media/media1.mp4")+"</Relationships>",
 		1,
 	)
+
 	parts["ppt/media/media1.mp4"] = strings.Repeat("moving pictures ", 20_000)
 	got, pdf := describeConversion(t, newTestConverter(t), writeArchive(t, "x.pptx", parts))
 	assertText(t, got, []string{"Phóng sự", "{media 1 [1]}"})
@@ -84,6 +89,7 @@ func TestOmissionsOfWorkbooksAndOpenDocuments(t *testing.T) {
 	sheet := func(id, name, state string) string {
 		return `<sheet r:id="` + id + `" name="` + name + `" state="` + state + `"/>`
 	}
+
 	workbook := writeArchive(t, "x.xlsx", map[string]string{
 		"xl/workbook.xml": "<workbook>" + sheet("a", "Tổng", "") + sheet("b", "Nháp", "hidden") +
 			sheet("c", "Trống", "hidden") + "</workbook>",
@@ -96,12 +102,14 @@ func TestOmissionsOfWorkbooksAndOpenDocuments(t *testing.T) {
 		"xl/notes.xml":        "<comments><comment/><comment/></comments>",
 		"xl/b.xml":            `<worksheet><row><c r="A1"><v>1</v></c></row></worksheet>`,
 	})
+
 	slides := writeArchive(
 		t,
 		"x.odp",
 		map[string]string{"content.xml": `<d><style name="h"><drawing-page-properties visibility="hidden"/></style>` +
 			`<page><par preset-class="exit"/><annotation/></page><page style-name="h"><plugin/></page><page><plugin/></page></d>`},
 	)
+
 	for got, want := range map[string]string{
 		fmt.Sprint(findOmissions(workbook, xlsx)): "[{comments 2 []} {sheets 1 [Nháp]}]",
 		fmt.Sprint(findOmissions(slides, odp)):    "[{comments 1 []} {animations 1 [1]} {slides 1 [2]} {media 1 [3]}]",

@@ -34,10 +34,12 @@ func convertBatch(t *testing.T, c *Converter, to fileFormat, filter string, runs
 	if len(runs) == 0 {
 		return
 	}
+
 	dir, err := os.MkdirTemp(c.dir, "run-")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	args := append(runs[0].format.importOptions(), "--convert-to", filter, "--outdir", filepath.Join(dir, "out"))
 	for n, r := range runs {
 		from := filepath.Join(dir, fmt.Sprintf("%02d.%s", n, r.format.extension()))
@@ -46,12 +48,15 @@ func convertBatch(t *testing.T, c *Converter, to fileFormat, filter string, runs
 		}
 		args = append(args, from)
 	}
+
 	ctx, cancel := context.WithTimeout(t.Context(), runTimeout)
 	defer cancel()
+
 	cmd, err := c.sandbox.buildLibreOfficeCommand(ctx, c.libreOfficePath, dir, c.sandbox.bwrapPrefix, at, args)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	output, err := cmd.CombinedOutput()
 	for n, r := range runs {
 		path, renameErr := r.nextPath(to)
@@ -72,10 +77,12 @@ var sampleSaveTime = time.Date(2026, 5, 8, 18, 30, 0, 0, vietnamZone)
 func TestFilesFromDifferentProducers(t *testing.T) {
 	c := newTestConverter(t)
 	prereq.RequirePrograms(t, "faketime")
+
 	samples := slices.Concat(wordSamples(t), excelSamples(t), powerPointSamples(t), damageSamples(t), xmlSamples(t), formSamples(t))
 	if len(samples) < 20 {
 		t.Errorf("%d files", len(samples))
 	}
+
 	runs := make([]*conversion, len(samples))
 	saved := map[fileFormat][]*conversion{}
 	for n, s := range samples {
@@ -83,6 +90,7 @@ func TestFilesFromDifferentProducers(t *testing.T) {
 		if err != nil || format == formatUnknown {
 			t.Fatalf("%s: %q, %v", s.name, format, err)
 		}
+
 		runs[n] = &conversion{
 			converter: c,
 			dir:       filepath.Join(c.dir, fmt.Sprintf("run-%d", n)),
@@ -97,9 +105,11 @@ func TestFilesFromDifferentProducers(t *testing.T) {
 			saved[s.saveAs] = append(saved[s.saveAs], runs[n])
 		}
 	}
+
 	for to, batch := range saved {
 		convertBatch(t, c, to, string(to), batch, sampleSaveTime)
 	}
+
 	checkPasswordDetection(t, runs[slices.IndexFunc(samples, func(s officeSample) bool { return s.saveAs == formatDOC })].currentFilePath())
 	old := map[fileFormat][]*conversion{}
 	for n, r := range runs {
@@ -114,6 +124,7 @@ func TestFilesFromDifferentProducers(t *testing.T) {
 			old[to] = append(old[to], r)
 		}
 	}
+
 	for to, batch := range old {
 		convertBatch(t, c, to, string(to)+":"+exportFilters[to], batch, sampleSaveTime)
 		for _, r := range batch {
@@ -122,29 +133,35 @@ func TestFilesFromDifferentProducers(t *testing.T) {
 			}
 		}
 	}
+
 	for n, r := range runs {
 		if err := r.validateAndEditBeforeConversion(); err != nil {
 			t.Fatalf("%s: %v", samples[n].name, err)
 		}
 	}
+
 	byIsHTML := map[bool][]*conversion{}
 	for _, r := range runs {
 		byIsHTML[r.format == formatHTML] = append(byIsHTML[r.format == formatHTML], r)
 	}
+
 	for _, batch := range byIsHTML {
 		convertBatch(t, c, "pdf", "pdf", batch, time.Time{})
 	}
+
 	for n, s := range samples {
 		t.Run(s.name, func(t *testing.T) {
 			data, err := exec.CommandContext(t.Context(), "pdftotext", "-layout", runs[n].currentFilePath(), "-").Output()
 			if err != nil {
 				t.Fatal(err)
 			}
+
 			text := strings.Join(strings.FieldsFunc(string(data), func(r rune) bool { return r == ' ' || r == '\n' }), " ")
 			result := runs[n].result()
 			for _, font := range result.ReplacedFonts {
 				text += " lacks " + font
 			}
+
 			checkLosses(t, result, s.wantLosses)
 			assertText(t, text, s.wantTexts, s.unwantedTexts...)
 			if pages := strings.Count(text, "\f"); pages != s.wantPages {
@@ -162,9 +179,11 @@ func checkPasswordDetection(t *testing.T, from string) {
 	for at+64 < len(data) && !bytes.HasPrefix(data[at:], []byte("\xec\xa5")) {
 		at += 64
 	}
+
 	if err != nil || at+64 >= len(data) {
 		t.Fatal(at, err)
 	}
+
 	data[at+11] |= 1
 	if format, err := detectFormat(writeTempFile(t, "x.doc", data)); format != formatEncrypted || err != nil {
 		t.Errorf("a document with a password is %q: %v", format, err)

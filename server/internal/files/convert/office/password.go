@@ -30,19 +30,23 @@ func isEncryptedWorkbook(file string) bool {
 		return false
 	}
 	defer func() { _ = f.Close() }() // read-only
+
 	c, err := mscfb.New(f)
 	if err != nil {
 		return false
 	}
+
 	records := readStreamHead(c, "Workbook", 64) // FilePass follows BOF and an optional WriteProtect
 	if records == nil {
 		records = readStreamHead(c, "Book", 64)
 	}
+
 	for at := 0; at+4 <= len(records); at += 4 + int(binary.LittleEndian.Uint16(records[at+2:])) {
 		if binary.LittleEndian.Uint16(records[at:]) == 0x2f {
 			return true
 		}
 	}
+
 	return false
 }
 

@@ -40,6 +40,7 @@ func TestPhotosAreConvertedWithoutLibreOffice(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	c.libreOfficePath = ""
 	for n, head := range []string{
 		"\xff\xd8\xff\xe1 and more of it",
@@ -69,10 +70,12 @@ var portraitHEIC []byte
 func TestHEICIsRotatedExactlyOnce(t *testing.T) {
 	prereq.RequirePrograms(t, cmp.Or(findHEICDecoder(), "heif-convert"))
 	a := &fakeImageConverter{}
+
 	c, err := Open(filepath.Join(t.TempDir(), "office"), a, sandbox.Optional, slog.New(slog.NewTextHandler(t.Output(), nil)))
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	c.libreOfficePath = "" // it needs no LibreOffice
 	from := writeTempFile(t, "IMG_0001.HEIC", portraitHEIC)
 	for _, bwrap := range availableSandboxes(c) {
@@ -80,10 +83,12 @@ func TestHEICIsRotatedExactlyOnce(t *testing.T) {
 		if err := c.Convert(t.Context(), from, "x", func(document.Conversion) error { return nil }); err != nil {
 			t.Fatal(err)
 		}
+
 		seen, err := jpeg.Decode(bytes.NewReader(a.lastInput))
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		_, green, _, _ := seen.At(250, 50).RGBA()
 		_, white, _, _ := seen.At(50, 50).RGBA()
 		if size := seen.Bounds().Size(); size.X != 300 || size.Y != 400 || green > 0x4000 || white < 0xc000 {
@@ -93,10 +98,12 @@ func TestHEICIsRotatedExactlyOnce(t *testing.T) {
 			t.Error("the page would be rotated twice")
 		}
 	}
+
 	err = c.Convert(t.Context(), writeTempFile(t, "x.heic", portraitHEIC[:500]), "x", expectNoPDF(t))
 	if !errors.Is(err, &document.Refusal{Code: document.CodeBroken}) {
 		t.Errorf("cut off: %v", err)
 	}
+
 	c.heicDecoderPath = ""
 	if err := c.Convert(t.Context(), from, "x", expectNoPDF(t)); !errors.Is(err, &document.Refusal{Code: document.CodeHEICDecoderMissing}) {
 		t.Errorf("without a decoder: %v", err)

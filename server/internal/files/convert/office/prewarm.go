@@ -54,13 +54,16 @@ const (
 func (s *prewarmer) start() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if s.closed || s.idleProcess != nil || len(s.converter.sandbox.bwrapPrefix) == 0 {
 		return
 	}
+
 	dir, err := os.MkdirTemp(s.converter.dir, "run-")
 	if err != nil {
 		return // the next conversion is only slower
 	}
+
 	ctx, cancel := context.WithCancel(context.Background())
 	w := &warmProcess{
 		dir:       dir,
@@ -69,24 +72,29 @@ func (s *prewarmer) start() {
 		cancel:    cancel,
 		exited:    make(chan struct{}),
 	}
+
 	bwrap := slices.Clone(s.converter.sandbox.bwrapPrefix)
 	tmpDir := filepath.Join(dir, "tmp")
 	at := slices.Index(bwrap, "--tmpfs") // replace the tmpfs with a directory that the server can see
 	bwrap = slices.Replace(bwrap, at, at+2, "--bind", tmpDir, "/tmp")
 	err = os.Mkdir(tmpDir, 0o700)
+
 	var cmd *exec.Cmd
 	if err == nil {
 		cmd, err = s.converter.sandbox.buildLibreOfficeCommand(ctx, s.converter.libreOfficePath, dir, bwrap, time.Time{}, nil)
 	}
+
 	if err == nil {
 		cmd.Stdout = io.Discard // uses a pipe, so Wait waits for all child processes, not only bubblewrap
 		err = cmd.Start()
 	}
+
 	if err != nil {
 		cancel()
 		_ = os.RemoveAll(dir) // the next startup removes leftovers
 		return
 	}
+
 	s.idleProcess = w
 	go s.waitAndCleanUp(w, cmd)
 }
@@ -132,17 +140,20 @@ func (w *warmProcess) connect(ctx context.Context) (net.Conn, error) {
 	if err != nil {
 		return nil, err
 	}
-	defer func() { _ = folder.Close() }()                                   // read-only
+	defer func() { _ = folder.Close() }() // read-only
+
 	path := fmt.Sprintf("/proc/self/fd/%d/%s", folder.Fd(), w.socketName()) // a socket path is limited to 107 bytes
 	c, err := (&net.Dialer{}).DialContext(ctx, "unix", path)
 	if err != nil {
 		return nil, err
 	}
+
 	err = errors.Join(c.SetReadDeadline(time.Now().Add(handshakeTimeout)), expectReply(c, ipcSendArguments), c.SetReadDeadline(time.Time{}))
 	if err != nil {
 		_ = c.Close() // nothing was sent
 		return nil, err
 	}
+
 	return c, nil
 }
 
@@ -154,17 +165,21 @@ func (w *warmProcess) execute(ctx context.Context, args []string) error {
 	}
 	defer func() { _ = c.Close() }() // the process is killed anyway
 	defer context.AfterFunc(ctx, func() { _ = c.Close() })()
+
 	message := ipcArguments + fileURL(w.dir)
 	for _, a := range args {
 		message += "," + strings.NewReplacer(`\`, `\\`, ",", `\,`).Replace(a)
 	}
+
 	if _, err := io.WriteString(c, message+"\x00"); err != nil {
 		return err
 	}
+
 	err = expectReply(c, ipcProcessingDone)
 	if errors.Is(context.Cause(ctx), errTimeout) {
 		return errTimeout
 	}
+
 	return err
 }
 

@@ -30,10 +30,12 @@ func writeSampleWorkbook(t *testing.T) string {
 			t.Fatal(err)
 		}
 	}
+
 	path := filepath.Join(t.TempDir(), "x.xlsx")
 	if err := f.SaveAs(path); err != nil {
 		t.Fatal(err)
 	}
+
 	return path
 }
 
@@ -43,6 +45,7 @@ func (c *Converter) waitForWarmProcess(t testing.TB) {
 	c.prewarmer.mu.Lock()
 	w := c.prewarmer.idleProcess
 	c.prewarmer.mu.Unlock()
+
 	for until := time.Now().Add(time.Minute); w != nil && time.Now().Before(until); time.Sleep(50 * time.Millisecond) {
 		if time.Since(w.startedAt) < minStartupTime || w.socketName() == "" {
 			continue
@@ -52,6 +55,7 @@ func (c *Converter) waitForWarmProcess(t testing.TB) {
 			return
 		}
 	}
+
 	t.Fatal("no prewarmed process is ready")
 }
 
@@ -62,25 +66,30 @@ func TestWarmProcessConvertsNextFile(t *testing.T) {
 	if len(c.sandbox.bwrapPrefix) == 0 {
 		prereq.SkipOrFailIfMissing(t, errors.New("bubblewrap cannot create a sandbox on this system"))
 	}
+
 	c.prewarmer.closed = false
 	t.Cleanup(c.Close)
 	c.prewarmer.start()
 	c.waitForWarmProcess(t)
 	first := c.prewarmer.idleProcess.dir
+
 	if text, _ := convertToText(t, c, writeDocx(t, paragraph(
 		`<w:fldSimple w:instr=" DATE \@ &quot;dd/MM/yyyy&quot; "/>`,
 	))); c.sandbox.faketimePath != "" {
 		assertText(t, text, []string{"09/05/2026"})
 	}
+
 	if c.prewarmer.idleProcess == nil || c.prewarmer.idleProcess.dir != first {
 		t.Error("a conversion with a date used the prewarmed process that has none")
 	}
+
 	c.libreOfficePath = "/nowhere" // no new process can start
 	text, _ := convertToText(t, c, writeDocx(t, paragraph(plainTextRunXML("Tờ trình"))))
 	assertText(t, text, []string{"Tờ trình"})
 	if _, err := os.Stat(first); !os.IsNotExist(err) {
 		t.Error("the process got no request or is still running")
 	}
+
 	c.Close()
 	if left, _ := filepath.Glob(filepath.Join(c.dir, "run-*")); len(left) > 0 {
 		t.Errorf("leftover files = %v, want none", left)
@@ -97,6 +106,7 @@ func BenchmarkConvertWord(b *testing.B) {
 		)),
 		18,
 	)
+
 	from := writeDocx(b, page+strings.Repeat(paragraph(`<w:r><w:br w:type="page"/></w:r>`)+page, 9))
 	timed := func(f func() error) time.Duration {
 		begun := time.Now()
@@ -105,6 +115,7 @@ func BenchmarkConvertWord(b *testing.B) {
 		}
 		return time.Since(begun)
 	}
+
 	ours := func() error { return c.Convert(b.Context(), from, "x", func(document.Conversion) error { return nil }) }
 	var bare, first, second time.Duration
 	for b.Loop() {
@@ -121,6 +132,7 @@ func BenchmarkConvertWord(b *testing.B) {
 				from,
 			).Run() //nolint:gosec // LibreOffice
 		})
+
 		first += timed(ours)
 		if len(c.sandbox.bwrapPrefix) > 0 {
 			c.prewarmer.closed = false
@@ -130,6 +142,7 @@ func BenchmarkConvertWord(b *testing.B) {
 			second += timed(ours)
 		}
 	}
+
 	b.ReportMetric(float64(first)/float64(bare), "x-first")
 	b.ReportMetric(float64(second)/float64(bare), "x-second")
 }

@@ -23,16 +23,19 @@ func TestNothingOutlivesTheServer(t *testing.T) {
 		cmd.Stderr = os.Stderr
 		_ = cmd.Run() // killed before it returns
 	}
+
 	dir := t.TempDir()
 	gate := filepath.Join(dir, "gate")
 	if err := syscall.Mkfifo(gate, 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	gateFile, err := os.OpenFile(gate, os.O_RDWR, 0) //nolint:gosec // test file
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = gateFile.Close() }()
+
 	shell := func(script string, args ...string) []string {
 		return append([]string{"/bin/sh", "-c", "echo here >&2; " + script, "/bin/sh"}, args...)
 	}
@@ -59,25 +62,30 @@ func killServerAndCheckForSurvivors(t *testing.T, command []string, gate *os.Fil
 		t.Fatal(err)
 	}
 	defer func() { _ = output.Close() }()
+
 	server := exec.CommandContext(t.Context(), os.Args[0], "-test.run=^TestNothingOutlivesTheServer$") //nolint:gosec // the test binary
 	server.Env = append(os.Environ(), "TMPDIR="+t.TempDir(), "PHONGHOP_TEST_COMMAND="+strings.Join(command, "\n"))
 	server.Stderr = stderr
 	if err := server.Start(); err != nil {
 		t.Fatal(err)
 	}
+
 	_ = stderr.Close() // the child has its own copy
 	lines := bufio.NewReader(output)
 	if _, err := lines.ReadString('\n'); err != nil {
 		t.Fatal(err)
 	}
+
 	_ = server.Process.Kill()
 	_ = server.Wait() // it was killed
 	if _, err := gate.WriteString("\n"); err != nil {
 		t.Fatal(err)
 	}
+
 	_ = output.SetReadDeadline(time.Now().Add(10 * time.Second)) // the pipe stays open while any process lives
 	for err == nil {
 		_, err = lines.ReadString('\n')
 	}
+
 	return os.IsTimeout(err)
 }

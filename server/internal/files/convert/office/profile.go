@@ -23,6 +23,7 @@ func writeProfile(dir string) error {
 	b.WriteString(`<?xml version="1.0" encoding="UTF-8"?>
 <oor:items xmlns:oor="http://openoffice.org/2001/registry" xmlns:xs="http://www.w3.org/2001/XMLSchema" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance">
 `)
+
 	for _, s := range profileSettings {
 		fmt.Fprintf(
 			&b,
@@ -32,6 +33,7 @@ func writeProfile(dir string) error {
 			s.value,
 		)
 	}
+
 	b.WriteString("</oor:items>\n")
 	return writeFile(filepath.Join(dir, "user", "registrymodifications.xcu"), []byte(b.String()))
 }

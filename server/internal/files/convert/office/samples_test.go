@@ -30,11 +30,13 @@ func writeDocxWithParts(t *testing.T, body string, pieces ...docxPart) string {
 		links = append(links, relationshipXML(fmt.Sprintf("x%d", n), format, p.name+".xml"))
 		types += `<Override PartName="/word/` + p.name + `.xml" ContentType="` + wordContentTypePrefix + format + `+xml"/>`
 	}
+
 	from := readParts(t, writeDocx(t, body, links...))
 	from["[Content_Types].xml"] = strings.Replace(from["[Content_Types].xml"], "</Types>", types+"</Types>", 1)
 	for _, p := range pieces {
 		from["word/"+p.name+".xml"] = xmlHeader + p.text
 	}
+
 	return writeArchive(t, "x.docx", from)
 }
 
@@ -48,6 +50,7 @@ func wordSamples(t *testing.T) []officeSample {
 	root := func(name, body string) string {
 		return "<w:" + name + wordNamespaces + ">" + body + "</w:" + name + ">"
 	}
+
 	grid := func(width int, cells ...string) string {
 		out := fmt.Sprintf(
 			`<w:tbl><w:tblPr><w:tblW w:w="0" w:type="auto"/></w:tblPr><w:tblGrid><w:gridCol w:w="%d"/><w:gridCol w:w="%[1]d"/></w:tblGrid><w:tr>`,
@@ -58,6 +61,7 @@ func wordSamples(t *testing.T) []officeSample {
 		}
 		return out + `</w:tr></w:tbl>`
 	}
+
 	changed := paragraph(
 		plainTextRunXML("Điều 1 ")+
 			`<w:del w:id="1" w:author="A"><w:r><w:delText>đã xóa </w:delText></w:r></w:del><w:ins w:id="2" w:author="A">`+
@@ -69,6 +73,7 @@ func wordSamples(t *testing.T) []officeSample {
 			`<w:commentRangeStart w:id="0"/>`+plainTextRunXML("Điều 2")+
 				`<w:commentRangeEnd w:id="0"/><w:r><w:commentReference w:id="0"/></w:r>`,
 		)
+
 	box := `<w:txbxContent>` + paragraph(plainTextRunXML("CÔNG VĂN ĐẾN số 15")) + `</w:txbxContent>`
 	shape := `<w:r><mc:AlternateContent xmlns:mc="http://schemas.openxmlformats.org/markup-compatibility/2006"><mc:Choice Requires="wps"><w:drawing><wp:inline xmlns:wp="http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing"><wp:extent cx="2000000" cy="600000"/><wp:docPr id="1" name="x"/><a:graphic xmlns:a="http://schemas.openxmlformats.org/drawingml/2006/main"><a:graphicData uri="http://schemas.microsoft.com/office/word/2010/wordprocessingShape"><wps:wsp xmlns:wps="http://schemas.microsoft.com/office/word/2010/wordprocessingShape"><wps:cNvSpPr txBox="1"/><wps:spPr><a:xfrm><a:off x="0" y="0"/><a:ext cx="2000000" cy="600000"/></a:xfrm><a:prstGeom prst="rect"><a:avLst/></a:prstGeom></wps:spPr><wps:txbx>` +
 		box + `</wps:txbx><wps:bodyPr/></wps:wsp></a:graphicData></a:graphic></wp:inline></w:drawing></mc:Choice><mc:Fallback><w:pict><v:shape xmlns:v="urn:schemas-microsoft-com:vml" style="width:150pt;height:40pt"><v:textbox>` + box + `</v:textbox></v:shape></w:pict></mc:Fallback></mc:AlternateContent></w:r>`
@@ -77,6 +82,7 @@ func wordSamples(t *testing.T) []officeSample {
 			fmt.Sprintf(`<w:pPr><w:numPr><w:ilvl w:val="%d"/><w:numId w:val="1"/></w:numPr></w:pPr>`, level) + plainTextRunXML(text),
 		)
 	}
+
 	level := func(n int, form, text string) string {
 		return fmt.Sprintf(
 			`<w:lvl w:ilvl="%d"><w:start w:val="1"/><w:numFmt w:val="%s"/><w:suff w:val="space"/><w:lvlText w:val="%s"/></w:lvl>`,
@@ -85,9 +91,11 @@ func wordSamples(t *testing.T) []officeSample {
 			text,
 		)
 	}
+
 	note := func(id, format, text string) string {
 		return `<w:footnote w:id="` + id + `"` + format + `>` + paragraph(text) + `</w:footnote>`
 	}
+
 	macros := readParts(t, writeDocx(t, paragraph(plainTextRunXML("Tờ trình về ")+complexWordFieldXML("NUMPAGES", "12"))))
 	for name, text := range macros { // other prefixes, as some programs write them, and macros
 		text = strings.ReplaceAll(
@@ -100,6 +108,7 @@ func wordSamples(t *testing.T) []officeSample {
 		}
 		macros[name] = text
 	}
+
 	strict := readParts(t, writeDocx(
 		t,
 		paragraph(plainTextRunXML("Quyết định số 12"))+changed[:strings.Index(changed, "<w:p><w:commentRange")],
@@ -112,12 +121,14 @@ func wordSamples(t *testing.T) []officeSample {
 			"http://purl.oclc.org/ooxml/wordprocessingml/main",
 		).Replace(text)
 	}
+
 	remarks := docxPart{
 		"comments",
 		root("comments", `<w:comment w:id="0" w:author="A">`+paragraph(plainTextRunXML("ý kiến riêng"))+`</w:comment>`),
 	}
 	changes := []string{"Điều 1 mới thêm và chỗ mới"}
 	hidden := []string{"đã xóa", "chỗ cũ", "ý kiến riêng"}
+
 	return []officeSample{
 		{
 			name:      "Word: header, footer and another first page",
@@ -315,6 +326,7 @@ func excelSamples(t *testing.T) []officeSample {
 	text := func(cell, text string) string {
 		return `<c r="` + cell + `" t="inlineStr"><is><t>` + text + `</t></is></c>`
 	}
+
 	named := func(name, range_ string) func(map[string]string) {
 		return func(p map[string]string) {
 			p["xl/workbook.xml"] = strings.Replace(
@@ -326,6 +338,7 @@ func excelSamples(t *testing.T) []officeSample {
 			)
 		}
 	}
+
 	book := func(rows string, change func(map[string]string)) string {
 		p := maps.Clone(readParts(t, writeXlsx(t, rows)))
 		if change != nil {
@@ -333,10 +346,12 @@ func excelSamples(t *testing.T) []officeSample {
 		}
 		return writeArchive(t, "x.xlsx", p)
 	}
+
 	long := `<row r="1">` + text("A1", "STT") + `</row>`
 	for n := 2; n <= 70; n++ {
 		long += fmt.Sprintf(`<row r="%d"><c r="A%d"><v>%d</v></c></row>`, n, n, n)
 	}
+
 	rare := singleCellWorkbook(t, "UTM Avo", "Tờ trình về dự toán")
 	return []officeSample{
 		{
@@ -393,6 +408,7 @@ func singleCellWorkbook(t *testing.T, font string, value any) string {
 	f := excelize.NewFile()
 	style, err := f.NewStyle(&excelize.Style{Font: &excelize.Font{Family: font, Size: 11}, NumFmt: 4})
 	path := filepath.Join(t.TempDir(), "x.xlsx")
+
 	err = errors.Join(
 		err,
 		f.SetCellValue("Sheet1", "A1", value),
@@ -403,5 +419,6 @@ func singleCellWorkbook(t *testing.T, font string, value any) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return path
 }

@@ -28,11 +28,13 @@ func findLibreOffice() string {
 	case "darwin":
 		candidates = append(candidates, "/Applications/LibreOffice.app/Contents/MacOS/soffice")
 	}
+
 	for _, p := range candidates {
 		if path, err := exec.LookPath(p); err == nil {
 			return path
 		}
 	}
+
 	return ""
 }
 
@@ -54,6 +56,7 @@ func newRunner(dir string, policy sandbox.Policy, log *slog.Logger) runner {
 	if path, err := exec.LookPath("faketime"); err == nil {
 		c.faketimePath = path
 	}
+
 	c.prlimitPrefix = sandbox.ResourceLimits("--as="+addressSpaceLimit, "--core=0", "--fsize=1073741824")
 
 	prefix, err := sandbox.Confine(dir, "office conversion", policy, log)
@@ -69,6 +72,7 @@ var errNoSandbox = document.Refuse(document.CodeSandboxUnavailable, "%v", sandbo
 func (c runner) run(ctx context.Context, r *conversion, args []string) (output string, err error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, runTimeout, errTimeout)
 	defer cancel()
+
 	if !r.usesCurrentDate {
 		if s := r.converter.prewarmer.takeIdleProcess(); s != nil {
 			defer s.kill()
@@ -76,16 +80,20 @@ func (c runner) run(ctx context.Context, r *conversion, args []string) (output s
 			return "", s.execute(ctx, args)
 		}
 	}
+
 	cmd, err := c.buildLibreOfficeCommand(ctx, r.converter.libreOfficePath, r.dir, c.bwrapPrefix, r.savedAt, args)
 	if err != nil {
 		return "", err
 	}
+
 	var out bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &out
+
 	err = cmd.Run()
 	if errors.Is(context.Cause(ctx), errTimeout) {
 		err = errTimeout
 	}
+
 	return strings.TrimSpace(out.String()), err
 }
 
@@ -105,10 +113,12 @@ func (c runner) buildLibreOfficeCommand(
 	if err := os.CopyFS(profile, os.DirFS(filepath.Join(c.dir, "profile"))); err != nil {
 		return nil, err
 	}
+
 	command := append(append([]string{}, bwrap...), c.prlimitPrefix...)
 	if c.faketimePath != "" && !savedAt.IsZero() {
 		command = append(command, c.faketimePath, "-f", savedAt.In(vietnamZone).Format("@2006-01-02 15:04:05"))
 	}
+
 	command = append(command, program, "-env:UserInstallation="+fileURL(profile), "--headless", "--norestore", "--nologo", "--nolockcheck")
 	command = append(command, args...)
 	return c.buildCommand(ctx, dir, command)

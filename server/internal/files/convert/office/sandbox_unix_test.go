@@ -16,12 +16,14 @@ import (
 func TestNoProgramRunsIfTheRequiredSandboxFails(t *testing.T) {
 	bin := t.TempDir()
 	trace := filepath.Join(bin, "ran")
+
 	scripts := map[string]string{"bwrap": "exit 1", "soffice": ": >" + trace, "heif-dec": ": >" + trace}
 	for name, script := range scripts {
 		if err := os.WriteFile(filepath.Join(bin, name), []byte("#!/bin/sh\n"+script+"\n"), 0o700); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	t.Setenv("PATH", bin)
 
 	c, err := Open(filepath.Join(t.TempDir(), "office"), &fakeImageConverter{}, sandbox.Required, slog.New(slog.DiscardHandler))
@@ -39,6 +41,7 @@ func TestNoProgramRunsIfTheRequiredSandboxFails(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
+
 	if _, err := c.ToDOCX(t.Context(), text); !errors.Is(err, refused) {
 		t.Errorf("a template: %v", err)
 	}

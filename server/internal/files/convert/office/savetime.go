@@ -20,15 +20,18 @@ func lastSaveTime(file string, format fileFormat) time.Time {
 			return time.Time{}
 		}
 		defer func() { _ = z.Close() }() // read-only
+
 		name := "docProps/core.xml"
 		if format == odt || format == ods || format == odp {
 			name = "meta.xml"
 		}
+
 		data, _ := readPart(&z.Reader, name)
 		return saveTimeFromXML(data)
 	case formatDOC, xls, ppt:
 		return saveTimeFromSummary(file)
 	}
+
 	return time.Time{}
 }
 
@@ -51,6 +54,7 @@ func saveTimeFromXML(data []byte) (at time.Time) {
 			}
 		}
 	})
+
 	return at
 }
 
@@ -61,18 +65,22 @@ func saveTimeFromSummary(file string) time.Time {
 		return time.Time{}
 	}
 	defer func() { _ = f.Close() }() // read-only
+
 	c, err := mscfb.New(f)
 	if err != nil {
 		return time.Time{}
 	}
+
 	for _, e := range c.File {
 		if !msoleps.IsMSOLEPS(e.Initial) {
 			continue
 		}
+
 		p, err := msoleps.NewFrom(e)
 		if err != nil {
 			continue
 		}
+
 		for _, property := range p.Property {
 			if t, ok := property.T.(types.FileTime); ok && property.Name == "LastSaveTime" && t.Time().Year() > 1980 {
 				// an earlier value means unset
@@ -80,5 +88,6 @@ func saveTimeFromSummary(file string) time.Time {
 			}
 		}
 	}
+
 	return time.Time{}
 }

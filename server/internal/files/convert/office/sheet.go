@@ -28,6 +28,7 @@ func workbookPartEditors(
 		if path.Dir(name) != "xl/worksheets" || path.Ext(name) != ".xml" {
 			return nil
 		}
+
 		return func(data []byte) []byte {
 			data = editFormulas(data)
 			s := &sheetEditor{
@@ -39,6 +40,7 @@ func workbookPartEditors(
 			if !s.walk(s.visit) {
 				return data
 			}
+
 			s.fitToPageWidth()
 			return s.bytes()
 		}
@@ -121,6 +123,7 @@ func (s *sheetEditor) onStart(token xmlToken) {
 	case "col":
 		s.recordColumnWidth(token)
 	}
+
 	if len(s.elementPath) == 2 && !s.hasPageSetupOffset && slices.Contains(elementsAfterPageSetup, name) {
 		s.pageSetupOffset = token.from
 		s.hasPageSetupOffset = true
@@ -131,10 +134,12 @@ func (s *sheetEditor) insertFittedWidths(sheetData xmlToken) {
 	if len(s.fittedWidths) == 0 {
 		return
 	}
+
 	p, columns := s.namespacePrefix(s.rootTag), ""
 	for _, c := range slices.Sorted(maps.Keys(s.fittedWidths)) {
 		columns += fmt.Sprintf(`<%scol min="%d" max="%[2]d" width="%.1f" customWidth="1"/>`, p, c, s.fittedWidths[c])
 	}
+
 	s.replace(sheetData.from, sheetData.from, "<"+p+"cols>"+columns+"</"+p+"cols>")
 	s.widthByColumn = maps.Clone(s.fittedWidths)
 	s.fittedWidths = nil
@@ -144,6 +149,7 @@ func (s *sheetEditor) insertFittedWidths(sheetData xmlToken) {
 func (s *sheetEditor) recordColumnWidth(token xmlToken) {
 	first, err := strconv.Atoi(token.attr("min"))
 	last, lastErr := strconv.Atoi(token.attr("max"))
+
 	width, widthErr := strconv.ParseFloat(token.attr("width"), 64)
 	if err != nil || lastErr != nil || widthErr != nil || first < 1 {
 		return
@@ -154,6 +160,7 @@ func (s *sheetEditor) recordColumnWidth(token xmlToken) {
 	if s.widthByColumn == nil {
 		s.widthByColumn = map[int]float64{}
 	}
+
 	for c := first; c <= min(last, excelize.MaxColumns); c++ {
 		s.widthByColumn[c] = width
 	}
@@ -168,6 +175,7 @@ func (s *sheetEditor) isWiderThanPage() bool {
 			sum += defaultColumnWidth
 		}
 	}
+
 	return sum > pageWidthChars
 }
 
@@ -179,6 +187,7 @@ func (s *sheetEditor) fitToPageWidth() {
 	if s.rootTag.to == 0 || s.hasColumnBreaks || fitted {
 		return
 	}
+
 	p := s.namespacePrefix(s.rootTag)
 	fit := "<" + p + `pageSetUpPr fitToPage="1"/>`
 	switch {
@@ -189,21 +198,25 @@ func (s *sheetEditor) fitToPageWidth() {
 	default:
 		s.prependChild(s.sheetPropertiesTag, fit)
 	}
+
 	setup := map[string]string{"fitToWidth": "1", "fitToHeight": "0"}
 	if s.isWiderThanPage() &&
 		(s.pageSetupTag.to == 0 || s.pageSetupTag.attr("orientation") == "" || s.pageSetupTag.attr("orientation") == "default") {
 		setup["orientation"] = "landscape"
 	}
+
 	if s.pageSetupTag.to > 0 {
 		s.setAttrs(s.pageSetupTag, setup)
 		return
 	}
+
 	tag := "<" + p + `pageSetup paperSize="9"`
 	for _, name := range []string{"orientation", "fitToWidth", "fitToHeight"} {
 		if v, ok := setup[name]; ok {
 			tag += " " + name + `="` + v + `"`
 		}
 	}
+
 	s.replace(s.pageSetupOffset, s.pageSetupOffset, tag+"/>")
 }
 
@@ -214,6 +227,7 @@ func (s *sheetEditor) setAttrs(token xmlToken, to map[string]string) {
 	if strings.HasSuffix(tag, "/>") {
 		end = "/>"
 	}
+
 	out := "<" + s.namespacePrefix(token) + token.start.Name.Local
 	for _, a := range token.start.Attr {
 		if _, replaced := to[a.Name.Local]; !replaced {
@@ -224,11 +238,13 @@ func (s *sheetEditor) setAttrs(token xmlToken, to map[string]string) {
 			out += " " + name + `="` + escapeXML(a.Value) + `"`
 		}
 	}
+
 	for _, name := range []string{"orientation", "fitToPage", "fitToWidth", "fitToHeight"} {
 		if v, ok := to[name]; ok {
 			out += " " + name + `="` + v + `"`
 		}
 	}
+
 	s.replace(token.from, token.to, out+end)
 }
 

@@ -18,6 +18,7 @@ func presentationPartEditors(t slideFontMap, decoder *textDecoder) func(name str
 				return transcodeDrawing(convertDateFieldsToText(withoutMedia(data)), t[name], decoder, decoder.usedFonts)
 			}
 		}
+
 		return func(data []byte) []byte {
 			return transcodeDrawing(convertDateFieldsToText(withoutMedia(data)), slideDefaultFonts{}, decoder, map[string]bool{})
 		} // layouts and masters hold only placeholder text
@@ -33,6 +34,7 @@ func convertDateFieldsToText(data []byte) []byte {
 	editor := &xmlEditor{data: data}
 	inDateField := false
 	paragraph := -1
+
 	ok := editor.walk(func(e xmlToken) {
 		switch {
 		case e.start != nil && e.start.Name.Local == "fld" && strings.HasPrefix(e.attr("type"), "datetime") && data[e.to-2] != '/':
@@ -52,5 +54,6 @@ func convertDateFieldsToText(data []byte) []byte {
 	if !ok {
 		return data
 	}
+
 	return editor.bytes()
 }

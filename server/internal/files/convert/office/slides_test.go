@@ -19,6 +19,7 @@ func textShape(below int, runs string) string {
 	if below == 0 {
 		format = `<p:ph type="title"/>`
 	}
+
 	return fmt.Sprintf(
 		`<p:sp><p:nvSpPr><p:cNvPr id="%d" name="x"/><p:cNvSpPr/><p:nvPr>%s</p:nvPr></p:nvSpPr><p:spPr><a:xfrm><a:off x="500000" y="%d"/><a:ext cx="8000000" cy="900000"/></a:xfrm><a:prstGeom prst="rect"><a:avLst/></a:prstGeom></p:spPr><p:txBody><a:bodyPr/><a:p>%s</a:p></p:txBody></p:sp>`,
 		2+below,
@@ -38,6 +39,7 @@ func writePptx(t *testing.T, slides ...string) string {
 	override := func(name, format string) string {
 		return `<Override PartName="/ppt/` + name + `" ContentType="application/vnd.openxmlformats-officedocument.` + format + `+xml"/>`
 	}
+
 	types := []string{
 		corePropertiesContentType,
 		override("slideMasters/slideMaster1.xml", "presentationml.slideMaster"),
@@ -45,11 +47,13 @@ func writePptx(t *testing.T, slides ...string) string {
 		override("theme/theme1.xml", "theme"),
 		override("notesSlides/notesSlide1.xml", "presentationml.notesSlide"),
 	}
+
 	links := []string{relationshipXML("r1", "slideMaster", "slideMasters/slideMaster1.xml")}
 	list := ""
 	face := func(name, font string) string {
 		return "<a:" + name + `><a:latin typeface="` + font + `"/><a:ea typeface=""/><a:cs typeface=""/></a:` + name + ">"
 	}
+
 	colour := ""
 	for _, name := range []string{
 		"dk1", "lt1", "dk2", "lt2", "accent1", "accent2", "accent3", "accent4", "accent5", "accent6", "hlink",
@@ -61,6 +65,7 @@ func writePptx(t *testing.T, slides ...string) string {
 		}
 		colour += "<a:" + name + `><a:srgbClr val="` + value + `"/></a:` + name + ">"
 	}
+
 	fill := strings.Repeat(`<a:solidFill><a:schemeClr val="phClr"/></a:solidFill>`, 3)
 	from := map[string]string{
 		"_rels/.rels": relationshipsXML(
@@ -91,22 +96,27 @@ func writePptx(t *testing.T, slides ...string) string {
 			slideTree(textShape(1, slideTextRunXML("lời dặn người nói"))) + `</p:notes>`,
 		"ppt/notesSlides/_rels/notesSlide1.xml.rels": relationshipsXML(relationshipXML("r1", "slide", "../slides/slide1.xml")),
 	}
+
 	for n, shapes := range slides {
 		name := fmt.Sprintf("slides/slide%d.xml", n+1)
 		hidden := ""
 		if n > 0 && n == len(slides)-1 {
 			hidden = ` show="0"`
 		}
+
 		types = append(types, override(name, "presentationml.slide"))
 		links = append(links, relationshipXML(fmt.Sprintf("s%d", n), "slide", name))
 		list += fmt.Sprintf(`<p:sldId id="%d" r:id="s%d"/>`, 256+n, n)
 		from["ppt/"+name] = xmlHeader + `<p:sld` + slideNamespaces + hidden + `>` + slideTree(shapes) + `</p:sld>`
+
 		own := []string{relationshipXML("r1", "slideLayout", "../slideLayouts/slideLayout1.xml")}
 		if n == 0 {
 			own = append(own, relationshipXML("r2", "notesSlide", "../notesSlides/notesSlide1.xml"))
 		}
+
 		from[fmt.Sprintf("ppt/slides/_rels/slide%d.xml.rels", n+1)] = relationshipsXML(own...)
 	}
+
 	from["[Content_Types].xml"] = contentTypes("ppt/presentation.xml", "presentationml.presentation", types...)
 	from["ppt/_rels/presentation.xml.rels"] = relationshipsXML(links...)
 	from["ppt/presentation.xml"] = xmlHeader + `<p:presentation` + slideNamespaces + `><p:sldMasterIdLst><p:sldMasterId id="2147483648" r:id="r1"/></p:sldMasterIdLst><p:sldIdLst>` + list + `</p:sldIdLst><p:sldSz cx="9144000" cy="6858000"/><p:notesSz cx="6858000" cy="9144000"/></p:presentation>`
@@ -122,9 +132,11 @@ func powerPointSamples(t *testing.T) []officeSample {
 			`<a:fld id="{5BCAD085-E8A6-8845-BD4E-CB4CCA059FC4}" type="datetime1"><a:rPr lang="vi-VN"/><a:pPr/><a:t>9/5/2026</a:t></a:fld>`,
 	) +
 		textShape(2, `<a:r><a:rPr lang="en-US"><a:latin typeface=".VnTimeH" pitchFamily="34"/></a:rPr><a:t>Uû ban nh©n d©n</a:t></a:r>`)
+
 	titled := textShape(0, slideTextRunXML("Tình hình quý III"))
 	unwanted := []string{"trang ẩn", "lời dặn", "mẫu"}
 	shown := []string{"ngày 9/5/2026", "UỶ BAN NHÂN DÂN"}
+
 	return []officeSample{
 		{
 			name:          "PowerPoint: dates, notes and a hidden slide",

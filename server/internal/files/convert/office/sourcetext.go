@@ -18,6 +18,7 @@ func readSourceText(file string, format fileFormat) []textcheck.Passage {
 		return nil
 	}
 	defer func() { _ = z.Close() }() // read-only
+
 	switch format {
 	case docx:
 		return scanWordText(&z.Reader).passages
@@ -26,6 +27,7 @@ func readSourceText(file string, format fileFormat) []textcheck.Passage {
 	case pptx:
 		return readPresentationText(&z.Reader)
 	}
+
 	return nil
 }
 
@@ -48,6 +50,7 @@ func readRelationships(z *zip.Reader, from string) map[string]string {
 		}
 		out[e.attr("Id")] = strings.TrimPrefix(to, "/")
 	})
+
 	return out
 }
 
@@ -155,12 +158,14 @@ func scanWordText(z *zip.Reader) *wordTextReader {
 			r.hiddenStyles[style] = true
 		}
 	})
+
 	r.place = textcheck.Paragraph
 	walkPart(z, "word/document.xml", r.visit)
 	r.place = textcheck.Footnote
 	r.ref = ""
 	walkPart(z, "word/footnotes.xml", r.visit)
 	walkPart(z, "word/endnotes.xml", r.visit)
+
 	return r
 }
 
@@ -169,6 +174,7 @@ func (r *wordTextReader) collectUnchecked(e xmlToken) {
 	if len(r.open) < r.headerRowDepth {
 		r.headerRowDepth = 0
 	}
+
 	isUnchecked := r.skipDepth > 0 || r.openFields > 0 || r.headerRowDepth > 0
 	switch {
 	case e.text != nil && isUnchecked && (r.parent(0) == "t" || r.parent(0) == "instrText"): // some fields show their instruction
@@ -185,6 +191,7 @@ func (r *wordTextReader) visit(e xmlToken) {
 	if e.text == nil || r.openFields == 0 { // the fields that were not frozen are recomputed
 		r.passageReader.visit(e)
 	}
+
 	if e.endTagName == "tbl" {
 		r.openTables--
 		if r.openTables == 0 && r.place == textcheck.Table {
@@ -192,6 +199,7 @@ func (r *wordTextReader) visit(e xmlToken) {
 			r.ref = ""
 		}
 	}
+
 	if e.start != nil {
 		r.onStart(e)
 	}
@@ -249,12 +257,14 @@ func listSlides(z *zip.Reader) (slides []string) {
 	const presentation = "ppt/presentation.xml"
 	parts := readRelationships(z, presentation)
 	seen := map[string]bool{"": true}
+
 	visitElements(z, presentation, func(name string, e xmlToken) {
 		if part := parts[e.relationshipID()]; name == "sldId" && !seen[part] {
 			seen[part] = true
 			slides = append(slides, part)
 		}
 	})
+
 	return slides
 }
 
@@ -267,6 +277,7 @@ func readPresentationText(z *zip.Reader) []textcheck.Passage {
 			if e.start == nil {
 				return
 			}
+
 			switch name := e.start.Name.Local; {
 			case name == "fld", name == "AlternateContent", name == "sld" && isFalse(e.attr("show")),
 				name == "tc" && (isTrue(e.attr("hMerge")) || isTrue(e.attr("vMerge"))):
@@ -280,6 +291,7 @@ func readPresentationText(z *zip.Reader) []textcheck.Passage {
 			}
 		})
 	}
+
 	// Authors leave copies of a text box on top of each other, and the PDF's text has their words once.
 	seen := map[textcheck.Passage]bool{}
 	return slices.DeleteFunc(r.passages, func(p textcheck.Passage) bool {

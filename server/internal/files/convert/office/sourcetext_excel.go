@@ -30,18 +30,21 @@ func parseCellRanges(text string) (out []cellRange) {
 		}
 		return fallback
 	}
+
 	row := func(name string, fallback int) int {
 		if n, err := strconv.Atoi(name); err == nil {
 			return n
 		}
 		return fallback
 	}
+
 	for _, m := range cellRangePattern.FindAllStringSubmatch(text, maxRangesPerCell) {
 		if m[3] == "" {
 			m[4], m[5] = m[1], m[2]
 		}
 		out = append(out, cellRange{column(m[1], 1), row(m[2], 1), column(m[4], excelize.MaxColumns), row(m[5], excelize.TotalRows)})
 	}
+
 	return out
 }
 
@@ -70,6 +73,7 @@ func readWorkbookText(z *zip.Reader) []textcheck.Passage {
 	var sheets []xmlToken
 	printAreas := map[string][]cellRange{}
 	areaOf := ""
+
 	walkPart(z, workbook, func(e xmlToken) {
 		switch {
 		case e.start != nil && e.start.Name.Local == "sheet":
@@ -82,6 +86,7 @@ func readWorkbookText(z *zip.Reader) []textcheck.Passage {
 			areaOf = ""
 		}
 	})
+
 	parts := readRelationships(z, workbook)
 	seen := map[string]bool{}
 	for n, sheet := range sheets {
@@ -92,6 +97,7 @@ func readWorkbookText(z *zip.Reader) []textcheck.Passage {
 			r.readSheet(part, sheet.attr("name"), printAreas[strconv.Itoa(n)])
 		}
 	}
+
 	return r.passages
 }
 
@@ -107,6 +113,7 @@ func readSharedStrings(z *zip.Reader) (out []string) {
 			r.text.Reset()
 		}
 	})
+
 	return out
 }
 
@@ -145,6 +152,7 @@ func readNumberFormats(z *zip.Reader) (out []string) {
 			out = append(out, format)
 		}
 	})
+
 	return out
 }
 
@@ -165,6 +173,7 @@ func (r *workbookTextReader) readSheet(part, name string, printArea []cellRange)
 			}
 		}
 	}
+
 	for _, c := range cells {
 		contains := func(area cellRange) bool { return area.contains(c.column, c.row) }
 		covers := func(m cellRange) bool { return contains(m) && (m.left != c.column || m.top != c.row) }
@@ -173,8 +182,10 @@ func (r *workbookTextReader) readSheet(part, name string, printArea []cellRange)
 			slices.ContainsFunc(mergedByRow[c.row], covers) {
 			continue
 		}
+
 		text := r.displayedText(c)
 		cell, err := excelize.CoordinatesToCellName(c.column, c.row)
+
 		r.textBytes += len(text)
 		if err == nil && text != "" && r.textBytes <= maxWorkbookTextBytes {
 			r.passages = append(r.passages, textcheck.Passage{Place: textcheck.Cell, Ref: name + "!" + cell, Text: text})
@@ -187,6 +198,7 @@ func readCells(z *zip.Reader, part string) (cells []sheetCell, hiddenColumns, me
 	var cell sheetCell
 	var value strings.Builder
 	isRowHidden, inValue := false, false
+
 	walkPart(z, part, func(e xmlToken) {
 		if e.start == nil {
 			inValue = inValue && e.endTagName == ""
@@ -199,6 +211,7 @@ func readCells(z *zip.Reader, part string) (cells []sheetCell, hiddenColumns, me
 			}
 			return
 		}
+
 		switch e.start.Name.Local {
 		case "col":
 			if (isTrue(e.attr("hidden")) || e.attr("width") == "0") && len(hiddenColumns) < maxRangesPerCell {
@@ -222,6 +235,7 @@ func readCells(z *zip.Reader, part string) (cells []sheetCell, hiddenColumns, me
 			merged = append(merged, parseCellRanges(e.attr("ref"))...)
 		}
 	})
+
 	return cells, hiddenColumns, merged
 }
 
@@ -233,6 +247,7 @@ func (r *workbookTextReader) displayedText(c sheetCell) string {
 	if n, _ := strconv.Atoi(c.style); n >= 0 && n < len(r.numberFormats) { // defaults to 0
 		format = r.numberFormats[n]
 	}
+
 	text := c.value
 	switch c.valueType {
 	case "", "n":
@@ -247,9 +262,11 @@ func (r *workbookTextReader) displayedText(c sheetCell) string {
 	default:
 		return ""
 	}
+
 	if format == ";;;" || r.textBytes > maxWorkbookTextBytes { // this format hides the cell
 		return ""
 	}
+
 	return escapedCharacterPattern.ReplaceAllString(text, " ")
 }
 
@@ -263,10 +280,12 @@ var (
 func formatNumber(value, format string) string {
 	number, err := strconv.ParseFloat(value, 64)
 	sections := strings.Split(formatLiteralPattern.ReplaceAllString(format, ""), ";")
+
 	format = sections[0]
 	if number < 0 && len(sections) > 1 {
 		format = sections[1]
 	}
+
 	number = math.Abs(number)
 	decimals := 0
 	if m := fixedFormatPattern.FindStringSubmatch(format); m != nil {
@@ -274,9 +293,11 @@ func formatNumber(value, format string) string {
 	} else if format != "General" || number != math.Trunc(number) || number >= 1e11 {
 		return ""
 	}
+
 	scaled := math.Round(number * math.Pow10(decimals) * (1 + 1e-15)) // 2.675 is stored as 2.67499…
 	if err != nil || number < 1 || !(scaled < 1e14) {
 		return ""
 	}
+
 	return strings.Replace(strconv.FormatFloat(scaled/math.Pow10(decimals), 'f', decimals, 64), ".", ",", 1)
 }

@@ -16,10 +16,12 @@ func (c *Converter) ToDOCX(ctx context.Context, data []byte) ([]byte, error) {
 		return nil, err
 	}
 	defer func() { _ = os.RemoveAll(work) }() // the next startup removes leftovers
+
 	file := filepath.Join(work, "upload")
 	if err := os.WriteFile(file, data, 0o600); err != nil {
 		return nil, err
 	}
+
 	format, err := detectFormat(file)
 	switch {
 	case err != nil:
@@ -31,6 +33,7 @@ func (c *Converter) ToDOCX(ctx context.Context, data []byte) ([]byte, error) {
 	case c.sandbox.lacksSandbox:
 		return nil, errNoSandbox
 	}
+
 	r := conversion{decoder: newTextDecoder(), usesCurrentDate: true, converter: c, dir: work, format: format}
 	if err := r.copyInputFile(file); err != nil {
 		return nil, err
@@ -38,6 +41,7 @@ func (c *Converter) ToDOCX(ctx context.Context, data []byte) ([]byte, error) {
 	if err := r.toDOCX(ctx); err != nil {
 		return nil, err
 	}
+
 	return os.ReadFile(r.currentFilePath())
 }
 
@@ -45,6 +49,7 @@ func (r *conversion) toDOCX(ctx context.Context) error {
 	if err := r.prepareXML(); err != nil {
 		return err
 	}
+
 	switch r.format {
 	case docx:
 		return nil
@@ -55,5 +60,6 @@ func (r *conversion) toDOCX(ctx context.Context) error {
 			return err
 		}
 	}
+
 	return r.convertToEditable(ctx, docx)
 }

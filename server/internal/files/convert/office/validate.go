@@ -18,19 +18,23 @@ func validateWorkbook(file string) error {
 		return err
 	}
 	defer func() { _ = z.Close() }() // read-only
+
 	parts := map[string]*zip.File{}
 	for _, f := range z.File {
 		parts[strings.ToLower(f.Name)] = f
 	}
+
 	sheets := 0
 	for name, f := range parts {
 		if path.Ext(name) != ".rels" {
 			continue
 		}
+
 		data, err := readZipFile(f)
 		if err != nil {
 			return fmt.Errorf("%s: %w", name, err)
 		}
+
 		for needed, sheet := range requiredWorkbookParts(name, data) {
 			f := parts[needed]
 			if f == nil {
@@ -44,9 +48,11 @@ func validateWorkbook(file string) error {
 			}
 		}
 	}
+
 	if sheets == 0 {
 		return errNoSheet
 	}
+
 	return nil
 }
 
@@ -56,10 +62,12 @@ func requiredWorkbookParts(name string, relations []byte) map[string]bool {
 	out := map[string]bool{}
 	folder := path.Dir(path.Dir(name))
 	m := &xmlEditor{data: relations}
+
 	m.walk(func(e xmlToken) {
 		if e.start == nil || e.start.Name.Local != "Relationship" || e.attr("TargetMode") == "External" {
 			return
 		}
+
 		switch relType := path.Base(e.attr("Type")); relType {
 		case "worksheet", "chartsheet", "sharedStrings", "officeDocument":
 			target := strings.ToLower(strings.ReplaceAll(e.attr("Target"), `\`, "/"))
@@ -69,6 +77,7 @@ func requiredWorkbookParts(name string, relations []byte) map[string]bool {
 			out[strings.TrimPrefix(target, "/")] = relType == "worksheet" || relType == "chartsheet"
 		}
 	})
+
 	return out
 }
 
@@ -77,6 +86,7 @@ func isBalancedXML(data []byte) bool {
 	m := &xmlEditor{data: data}
 	depth := 0
 	hasElement := false
+
 	ok := m.walk(func(e xmlToken) {
 		switch {
 		case e.start != nil:
@@ -86,5 +96,6 @@ func isBalancedXML(data []byte) bool {
 			depth--
 		}
 	})
+
 	return ok && hasElement && depth == 0
 }

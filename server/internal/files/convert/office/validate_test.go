@@ -13,6 +13,7 @@ func TestCorruptWorkbooksAreRefused(t *testing.T) {
 	if err := validateWorkbook(ok); err != nil {
 		t.Fatalf("complete file: %v", err)
 	}
+
 	parts := readParts(t, ok)
 	c := newTestConverter(t)
 	for name, damage := range map[string]func(string) string{

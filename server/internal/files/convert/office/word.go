@@ -107,6 +107,7 @@ func (f *fieldFreezer) onEnd(token xmlToken) {
 		f.markerKind = ""
 		return
 	}
+
 	top := f.openFields[len(f.openFields)-1]
 	switch token.endTagName {
 	case "fldSimple":
@@ -123,6 +124,7 @@ func (f *fieldFreezer) onEnd(token xmlToken) {
 	case "instrText":
 		top.markerEdits = append(top.markerEdits, textEdit{from: f.markerOffset, to: token.to})
 	}
+
 	f.markerKind = ""
 }
 
@@ -144,6 +146,7 @@ func (f *fieldFreezer) closeField(top *wordField, from, to int) {
 	case !top.shouldFreeze(f.data):
 		return
 	}
+
 	f.edits = append(append(f.edits, top.markerEdits...), last)
 }
 
@@ -174,6 +177,7 @@ func hideTrackedDeletions(data []byte) []byte {
 			m.replace(from, e.to, "")
 		}
 	})
+
 	return m.bytes()
 }
 

@@ -39,6 +39,7 @@ func (editor *xmlEditor) bytes() []byte {
 		out.WriteString(e.text)
 		at = e.to
 	}
+
 	out.Write(editor.data[at:])
 	return out.Bytes()
 }
@@ -87,12 +88,14 @@ func (editor *xmlEditor) walk(visit func(xmlToken)) bool {
 	d := xml.NewDecoder(bytes.NewReader(editor.data))
 	d.Strict = false
 	d.CharsetReader = func(_ string, r io.Reader) (io.Reader, error) { return r, nil } // only ASCII is inspected
+
 	for {
 		from := int(d.InputOffset())
 		t, err := d.RawToken()
 		if err != nil {
 			return err == io.EOF //nolint:errorlint // the decoder does not wrap it
 		}
+
 		e := xmlToken{from: from, to: int(d.InputOffset())}
 		switch t := t.(type) {
 		case xml.StartElement:
@@ -104,6 +107,7 @@ func (editor *xmlEditor) walk(visit func(xmlToken)) bool {
 		default:
 			continue
 		}
+
 		visit(e)
 	}
 }
@@ -128,5 +132,6 @@ func removeElements(data []byte, names ...string) []byte {
 			editor.replace(from, e.to, "")
 		}
 	})
+
 	return editor.bytes()
 }

@@ -54,6 +54,7 @@ func (r *conversion) prepareXML() error {
 	if r.format != flatOPC && r.format != wordXML && r.format != excelXML {
 		return nil
 	}
+
 	data, err := r.readTextFile()
 	if err != nil {
 		return err
@@ -61,6 +62,7 @@ func (r *conversion) prepareXML() error {
 	if r.format == flatOPC {
 		return r.unpackFlatOPC(decodeXML(data))
 	}
+
 	return r.writeNextFile(r.format, []byte(xmlDeclaration+decodeXML(data)))
 }
 
@@ -71,6 +73,7 @@ func (r *conversion) unpackFlatOPC(text string) error {
 	if err != nil {
 		return document.Refuse(document.CodeBroken, "%v", err)
 	}
+
 	format := detectOOXMLFormat(contentTypes)
 	if format == formatUnknown {
 		return document.Refuse(document.CodeNotPDF, "an XML package without an office document")
@@ -78,6 +81,7 @@ func (r *conversion) unpackFlatOPC(text string) error {
 	if err := r.writeNextFile(format, archive); err != nil {
 		return err
 	}
+
 	r.savedAt = lastSaveTime(r.currentFilePath(), format)
 	return nil
 }
@@ -121,9 +125,11 @@ func flatOPCToZip(text string) (archive, contentTypes []byte, err error) {
 			err = errors.Join(addArchivePart(w, "[Content_Types].xml", contentTypes), w.Close())
 			return out.Bytes(), contentTypes, err
 		}
+
 		if err != nil {
 			return nil, nil, err
 		}
+
 		content, err := part.content()
 		if err == nil {
 			err = addArchivePart(w, strings.TrimPrefix(part.Name, "/"), content)
@@ -131,9 +137,11 @@ func flatOPCToZip(text string) (archive, contentTypes []byte, err error) {
 		if err != nil {
 			return nil, nil, fmt.Errorf("part %.100q: %w", part.Name, err)
 		}
+
 		contentTypes = fmt.Appendf(contentTypes, `<Override PartName="%s" ContentType="%s"/>`,
 			escapeXML(part.Name), escapeXML(part.ContentType))
 	}
+
 	return nil, nil, errors.New("the package has too many parts")
 }
 
@@ -144,10 +152,12 @@ func readFlatOPCPart(decoder *xml.Decoder) (part flatOPCPart, err error) {
 		if err != nil {
 			return part, err
 		}
+
 		if start, ok := token.(xml.StartElement); ok && start.Name.Local == "part" {
 			err = decoder.DecodeElement(&part, &start)
 			return part, err
 		}
+
 		if end, ok := token.(xml.EndElement); ok && end.Name.Local == "package" {
 			return part, io.EOF
 		}

@@ -39,6 +39,7 @@ func toFlatOPC(t *testing.T, file string) string {
 			)
 		}
 	}
+
 	return out + "</pkg:package>"
 }
 
@@ -51,9 +52,11 @@ func xmlSamples(t *testing.T) []officeSample {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	sample := func(name, content, want string) officeSample {
 		return officeSample{name: name, file: writeTempFile(t, "x.doc", []byte(content)), wantPages: 1, wantTexts: []string{want}}
 	}
+
 	return []officeSample{
 		sample(
 			"Flat OPC with legacy text",

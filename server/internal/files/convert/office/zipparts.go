@@ -30,15 +30,18 @@ func readZipFile(f *zip.File) ([]byte, error) {
 	if f.UncompressedSize64 > maxPartBytes {
 		return nil, errPartTooLarge
 	}
+
 	r, err := f.Open()
 	if err != nil {
 		return nil, err
 	}
 	defer func() { _ = r.Close() }() // read-only
+
 	data, err := io.ReadAll(io.LimitReader(r, maxPartBytes+1))
 	if err == nil && len(data) > maxPartBytes {
 		err = errPartTooLarge
 	}
+
 	return data, err
 }
 
@@ -50,20 +53,24 @@ func rewriteArchive(from, to string, editFor func(name string) func([]byte) []by
 		return err
 	}
 	defer func() { _ = z.Close() }() // read-only
+
 	if len(z.File) > maxArchiveParts {
 		return fmt.Errorf("%d parts", len(z.File))
 	}
+
 	out, err := os.OpenFile(to, os.O_CREATE|os.O_WRONLY|os.O_TRUNC, 0o600) //nolint:gosec // private work directory
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, out.Close()) }()
+
 	w := zip.NewWriter(out)
 	for _, f := range z.File {
 		if err := copyPart(w, f, editFor(f.Name)); err != nil {
 			return fmt.Errorf("%s: %w", f.Name, err)
 		}
 	}
+
 	return w.Close()
 }
 
@@ -71,6 +78,7 @@ func copyPart(w *zip.Writer, f *zip.File, edit func([]byte) []byte) error {
 	if edit == nil {
 		return w.Copy(f)
 	}
+
 	data, err := readZipFile(f)
 	if errors.Is(err, errPartTooLarge) {
 		return w.Copy(f)
@@ -78,6 +86,7 @@ func copyPart(w *zip.Writer, f *zip.File, edit func([]byte) []byte) error {
 	if err != nil {
 		return err
 	}
+
 	return addArchivePart(w, f.Name, edit(data))
 }
 

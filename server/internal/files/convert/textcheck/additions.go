@@ -39,6 +39,7 @@ func FindAdditions(source []Passage, generated Generated, pages []string) []Diff
 				}
 				before = t.key
 			}
+
 			if len(words) > 0 {
 				additions = append(additions, Difference{
 					Place: Page,
@@ -49,6 +50,7 @@ func FindAdditions(source []Passage, generated Generated, pages []string) []Diff
 			}
 		}
 	}
+
 	return additions
 }
 
@@ -76,6 +78,7 @@ func newAdditionFinder(source []Passage, generated Generated, pages []string) *a
 		isGenerated: map[string]bool{},
 		isSeparated: findSeparatedFigures(source),
 	}
+
 	for _, page := range pages {
 		for _, t := range tokenize(page) {
 			f.surplus[t.key]++
@@ -105,11 +108,13 @@ func newAdditionFinder(source []Passage, generated Generated, pages []string) *a
 	for key := range f.isGenerated {
 		wholes = append(wholes, key+" "...)
 	}
+
 	for key := range f.surplus {
 		if f.isMissing(key) {
 			wholes = append(wholes, key+" "...)
 		}
 	}
+
 	f.wholes = suffixarray.New(wholes)
 	return f
 }
@@ -131,6 +136,7 @@ func findSeparatedFigures(source []Passage) map[string]bool {
 			before = tokens[len(tokens)-1].key
 		}
 	}
+
 	return keys
 }
 
@@ -156,6 +162,7 @@ func (f *additionFinder) isAdded(before string, t token) bool {
 	if f.pairs[before+" "+t.key] && f.remaining[t.key] >= f.surplus[t.key] {
 		return false
 	}
+
 	f.surplus[t.key]--
 
 	isPiece := len(f.wholes.Lookup([]byte(t.key), 1)) > 0
@@ -165,6 +172,7 @@ func (f *additionFinder) isAdded(before string, t token) bool {
 	if isFigure(t.key) {
 		return f.isAddedFigure(t)
 	}
+
 	return !f.generated.AnyWord && !f.isListLabel(t.key)
 }
 
@@ -188,6 +196,7 @@ func (f *additionFinder) isJoined(key string) bool {
 	if len(key) > maxJoinedBytes {
 		return false
 	}
+
 	isBoundary := make([]bool, len(key)+1)
 	isBoundary[0] = true
 	for from := range len(key) {
@@ -197,6 +206,7 @@ func (f *additionFinder) isJoined(key string) bool {
 			isBoundary[to] = isBoundary[to] || f.mayBeJoined(part) || isGeneratedWord
 		}
 	}
+
 	return isBoundary[len(key)]
 }
 
@@ -226,6 +236,7 @@ func (f *additionFinder) isAddedFigure(t token) bool {
 			return !f.generated.AnyFigure
 		}
 	}
+
 	return false
 }
 

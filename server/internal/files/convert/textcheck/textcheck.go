@@ -56,6 +56,7 @@ func Compare(source []Passage, result string) []Difference {
 	for _, t := range resultTokens {
 		unmatched[t.key]++
 	}
+
 	whole := suffixarray.New([]byte(joinKeys(resultTokens)))
 	missing, sourceCount := matchWholeWords(source, whole, unmatched)
 
@@ -66,6 +67,7 @@ func Compare(source []Passage, result string) []Difference {
 		return unmatched[t.key] < 0
 	}))))
 	spare := map[string]int{}
+
 	isFoundInPieces := func(t token) bool {
 		if _, counted := spare[t.key]; !counted {
 			need := sourceCount[t.key]
@@ -77,6 +79,7 @@ func Compare(source []Passage, result string) []Difference {
 		spare[t.key]--
 		return spare[t.key] >= 0
 	}
+
 	var losses []Difference
 	for i, p := range source {
 		var words []string
@@ -85,6 +88,7 @@ func Compare(source []Passage, result string) []Difference {
 				words = append(words, t.text)
 			}
 		}
+
 		if len(words) > 0 {
 			losses = append(losses, Difference{
 				Place: p.Place,
@@ -94,6 +98,7 @@ func Compare(source []Passage, result string) []Difference {
 			})
 		}
 	}
+
 	return losses
 }
 
@@ -117,6 +122,7 @@ func matchWholeWords(
 			}
 		}
 	}
+
 	var broken []int
 	for i, p := range source {
 		if tokens := tokenize(p.Text); len(result.Lookup([]byte(joinKeys(tokens)), 1)) > 0 {
@@ -125,9 +131,11 @@ func matchWholeWords(
 			broken = append(broken, i)
 		}
 	}
+
 	for _, i := range broken {
 		match(i, tokenize(source[i].Text))
 	}
+
 	return missing, sourceCount
 }
 
@@ -172,10 +180,12 @@ func tokenize(text string) []token {
 			from++
 			continue
 		}
+
 		word := string(runes[from:to])
 		out = append(out, token{word, separatorRemover.Replace(strings.ToLower(word))})
 		from = to
 	}
+
 	return out
 }
 
@@ -197,9 +207,11 @@ func excerpt(text string) string {
 	if len(runes) <= MaxExcerptRunes {
 		return string(runes)
 	}
+
 	cut := string(runes[:MaxExcerptRunes-1])
 	if space := strings.LastIndexByte(cut, ' '); space > 0 { // half a number would mislead
 		cut = cut[:space]
 	}
+
 	return cut + "…"
 }

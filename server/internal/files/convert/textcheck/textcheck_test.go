@@ -29,10 +29,12 @@ func TestCompare(t *testing.T) {
 		for i, text := range strings.Split(c.source, "|") {
 			source = append(source, Passage{Place: Table, Ref: strconv.Itoa(i), Text: text})
 		}
+
 		var got []string
 		for _, loss := range Compare(source, c.result) {
 			got = append(got, loss.Ref+": "+loss.Words)
 		}
+
 		if !slices.Equal(got, c.want) {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
 		}
@@ -66,10 +68,12 @@ func TestFindAdditions(t *testing.T) {
 		for text := range strings.SplitSeq(c.source, "|") {
 			source = append(source, Passage{Place: Paragraph, Text: text})
 		}
+
 		var got []string
 		for _, added := range FindAdditions(source, c.generated, strings.Split(c.result, "|")) {
 			got = append(got, added.Ref+": "+added.Words)
 		}
+
 		if !slices.Equal(got, c.want) {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
 		}

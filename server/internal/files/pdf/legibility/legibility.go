@@ -46,6 +46,7 @@ func HidesLetters(before, after *image.Gray) bool {
 		if s.isErased(before, after, paper) {
 			return true
 		}
+
 		if s.contrast(after, ink)/s.contrast(before, ink) < minKeptContrast {
 			obscured++
 			if obscured > maxCrossedLetters || s.isBlotted(after) {
@@ -53,6 +54,7 @@ func HidesLetters(before, after *image.Gray) bool {
 			}
 		}
 	}
+
 	return false
 }
 
@@ -61,6 +63,7 @@ func HidesLetters(before, after *image.Gray) bool {
 func KeepsInk(before, after *image.Gray) bool {
 	ink, _ := findInk(before)
 	_, paper := findInk(after)
+
 	isMarked := func(v uint8) bool { return distance(v, paper) >= maxNoise }
 	total, lost := 0, 0
 	for i, isInk := range ink {
@@ -72,6 +75,7 @@ func KeepsInk(before, after *image.Gray) bool {
 			lost++
 		}
 	}
+
 	return 10*lost <= total
 }
 
@@ -100,6 +104,7 @@ func (s shape) isBlotted(img *image.Gray) bool {
 			}
 		}
 	}
+
 	return true
 }
 
@@ -109,13 +114,16 @@ func findInk(img *image.Gray) (ink []bool, paper uint8) {
 	for _, v := range img.Pix {
 		counts[v]++
 	}
+
 	for seen := counts[0]; 2*seen < len(img.Pix); seen += counts[paper] {
 		paper++
 	}
+
 	ink = make([]bool, len(img.Pix))
 	for i, v := range img.Pix {
 		ink[i] = distance(v, paper) >= minContrast
 	}
+
 	return ink, paper
 }
 
@@ -132,6 +140,7 @@ func findShapes(ink []bool, width int) (shapes []shape) {
 		if !unseen[start] {
 			continue
 		}
+
 		s := shape{pixels: []int{start}}
 		unseen[start] = false
 		for i := 0; i < len(s.pixels); i++ {
@@ -144,8 +153,10 @@ func findShapes(ink []bool, width int) (shapes []shape) {
 				}
 			}
 		}
+
 		shapes = append(shapes, s)
 	}
+
 	return shapes
 }
 
@@ -155,6 +166,7 @@ func (s shape) contrast(img *image.Gray, ink []bool) float64 {
 	for _, i := range s.pixels {
 		inkSum += int(img.Pix[i])
 	}
+
 	around := s.box.Inset(-1)
 	for y := around.Min.Y; y < around.Max.Y; y++ {
 		for i := y*img.Stride + around.Min.X; i < y*img.Stride+around.Max.X; i++ {
@@ -164,5 +176,6 @@ func (s shape) contrast(img *image.Gray, ink []bool) float64 {
 			}
 		}
 	}
+
 	return float64(paperSum)/float64(paperCount) - float64(inkSum)/float64(len(s.pixels))
 }

@@ -53,6 +53,7 @@ func New(t testing.TB, text string) *PDF {
 		content:             stream(text),
 		font:                "<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>",
 	})
+
 	return p
 }
 
@@ -68,21 +69,25 @@ func (p *PDF) Bytes() []byte { return bytes.Clone(p.data) }
 func (p *PDF) AppendUpdate(objects map[int]string) {
 	var b bytes.Buffer
 	b.Write(p.data)
+
 	at := map[int]int{}
 	for _, n := range slices.Sorted(maps.Keys(objects)) {
 		p.objects[n] = objects[n]
 		at[n] = b.Len()
 		fmt.Fprintf(&b, "%d 0 obj\n%s\nendobj\n", n, objects[n])
 	}
+
 	before := ""
 	if p.xrefOffset > 0 {
 		before = fmt.Sprintf("/Prev %d", p.xrefOffset)
 	}
+
 	p.xrefOffset = b.Len()
 	b.WriteString("xref\n0 1\n0000000000 65535 f \n")
 	for _, n := range slices.Sorted(maps.Keys(at)) {
 		fmt.Fprintf(&b, "%d 1\n%010d 00000 n \n", n, at[n])
 	}
+
 	fmt.Fprintf(&b, "trailer\n<</Size %d/Root 1 0 R%s>>\nstartxref\n%d\n%%%%EOF\n", p.nextObjectNumber(), before, p.xrefOffset)
 	p.data = b.Bytes()
 }
@@ -138,20 +143,24 @@ func (p *PDF) SignWith(sign func(data []byte) []byte) {
 	next := p.nextObjectNumber()
 	field := p.emptyFieldNumber
 	p.emptyFieldNumber = 0
+
 	if field == 0 {
 		field = next
 		p.fieldObjectNumbers = append(p.fieldObjectNumbers, field)
 		next++
 	}
+
 	catalogObject, pageObject := p.catalogAndPage()
 	seal := fmt.Sprintf("0.8 0 0 RG 2 w 1 1 158 48 re S 0.8 0 0 rg BT /F 12 Tf 10 20 Td (Seal %d) Tj ET", len(p.fieldObjectNumbers))
 	widget := p.fieldObject(field, fmt.Sprintf("/V %d 0 R/AP<</N %d 0 R>>", next, next+1))
+
 	box := "[0 0 160 50]"
 	if a := p.Appearance; a.Rect != "" {
 		widget = fmt.Sprintf("<</Type/Annot/Subtype/Widget/FT/Sig/T(s%d)%s/Rect%s/P 3 0 R/V %d 0 R/AP<</N %d 0 R>>>>",
 			field, cmp.Or(a.Entries, "/F 132"), a.Rect, next, next+1)
 		seal, box = a.Content, a.Rect
 	}
+
 	const ranges = "/ByteRange[0 0000000000 0000000000 0000000000]"
 	p.AppendUpdate(map[int]string{
 		catalogObjectNumber: catalogObject,
@@ -166,13 +175,16 @@ func (p *PDF) SignWith(sign func(data []byte) []byte) {
 			seal,
 		),
 	})
+
 	from := bytes.LastIndex(p.data, []byte("/Contents<0000")) + len("/Contents")
 	to := from + 2*maxSignatureBytes + 2
 	said := fmt.Sprintf("/ByteRange[0 %010d %010d %010d]", from, to, len(p.data)-to)
 	copy(p.data[bytes.LastIndex(p.data, []byte(ranges)):], said)
+
 	signature := sign(slices.Concat(p.data[:from], p.data[to:]))
 	if len(signature) > maxSignatureBytes {
 		p.t.Fatalf("a signature of %d bytes", len(signature))
 	}
+
 	copy(p.data[from+1:], fmt.Sprintf("%x", signature))
 }

@@ -91,21 +91,26 @@ func issueCertificate(t testing.TB, by *Signer, c *x509.Certificate) *Signer {
 	if c.SerialNumber, err = rand.Int(rand.Reader, big.NewInt(1<<62)); err != nil {
 		t.Fatal(err)
 	}
+
 	c.SerialNumber.Add(c.SerialNumber, big.NewInt(1))
 	parent := c
+
 	parentKey := key
 	if by != nil {
 		parent = by.Certificate
 		parentKey = by.key
 	}
+
 	der, err := x509.CreateCertificate(rand.Reader, c, parent, key.Public(), parentKey)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	cert, err := x509.ParseCertificate(der)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return &Signer{Certificate: cert, key: key, issuer: by}
 }
 
@@ -116,6 +121,7 @@ func (s *Signer) sign(t testing.TB, data []byte, at time.Time) []byte {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	sum := sha256.Sum256(data)
 	said := pkcs7.SignerInfoConfig{
 		ExtraSignedAttributes: []pkcs7.Attribute{{Type: asn1.ObjectIdentifier{1, 2, 840, 113549, 1, 9, 5}, Value: at.UTC()}},
@@ -123,14 +129,17 @@ func (s *Signer) sign(t testing.TB, data []byte, at time.Time) []byte {
 	if err := message.AddSigner(s.Certificate, s.key, sum[:], pkcs7.OIDDigestAlgorithmSHA256, said); err != nil {
 		t.Fatal(err)
 	}
+
 	for ca := s.issuer; ca != nil; ca = ca.issuer {
 		if err := message.AddCertificate(ca.Certificate); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	out, err := message.Finish()
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	return out
 }

@@ -34,6 +34,7 @@ func (s *Store) keepEdition(ctx context.Context, old entry, by string, at time.T
 	if err != nil {
 		return err
 	}
+
 	return s.pruneEditions(ctx, old.ID, maxEarlierEditions)
 }
 
@@ -53,33 +54,39 @@ func (s *Store) CurrentAndAt(ctx context.Context, times []time.Time) (*Set, erro
 	if err != nil {
 		return nil, err
 	}
+
 	out := &Set{roots: current.roots, entries: slices.Clone(current.entries)}
 	totalBytes := 0
 	for _, e := range current.entries {
 		if e.list == nil || !slices.ContainsFunc(times, e.ValidFrom.After) {
 			continue
 		}
+
 		editions, err := s.kv.List(ctx, editionPrefix(e.ID))
 		if err != nil {
 			return nil, err
 		}
+
 		next := editionKey(e.ID, e.ValidFrom)
 		for _, f := range slices.Backward(editions) {
 			wasNewest := slices.ContainsFunc(times, func(t time.Time) bool {
 				return f.Name <= editionKey(e.ID, t) && editionKey(e.ID, t) < next
 			})
 			next = f.Name
+
 			if !wasNewest {
 				continue
 			}
 			if f, _, err = s.kv.Open(ctx, f.Name); err != nil {
 				return nil, err
 			}
+
 			if size := len(e.der) + len(f.Data); totalBytes+size <= maxEditionBytes {
 				totalBytes = totalBytes + size
 				out.entries = append(out.entries, parseFile(f.Data)...)
 			}
 		}
 	}
+
 	return out, nil
 }

@@ -24,18 +24,22 @@ func TestValidationDataHasTheListThatWasNewestAtTheSignature(t *testing.T) { // 
 			t.Fatal(err)
 		}
 	}
+
 	for week, want := range map[int][]int{1: {15}, 2: {15, 2}, 14: {15, 14}, 15: {15}} { // the first two editions are no longer kept
 		at := start.AddDate(0, 0, 7*week+3)
 		set, err := store.CurrentAndAt(t.Context(), []time.Time{at})
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		var data trust.ValidationData
 		var got []int
 		set.AddValidationData(&data, signer.Chain(), at)
+
 		for _, list := range data.RevocationLists {
 			got = append(got, slices.Index(lists, string(list)))
 		}
+
 		if !slices.Equal(got, want) {
 			t.Errorf("signed in week %d: got the lists of weeks %v, want %v", week, got, want)
 		}

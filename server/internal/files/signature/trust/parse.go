@@ -44,12 +44,14 @@ func (l *revocationList) isSignedBy(issuer *x509.Certificate) bool {
 	if !bytes.Equal(l.crl.RawIssuer, issuer.RawSubject) {
 		return false
 	}
+
 	key := string(issuer.RawSubjectPublicKeyInfo)
 	signed, known := l.signedByKey.Load(key)
 	if !known {
 		signed = issuer.CheckSignature(l.crl.SignatureAlgorithm, l.crl.RawTBSRevocationList, l.crl.Signature) == nil
 		l.signedByKey.Store(key, signed)
 	}
+
 	return signed == true
 }
 
@@ -65,10 +67,12 @@ func parseFile(data []byte) (out []entry) {
 			return out
 		}
 	}
+
 	data = bytes.TrimPrefix(data, []byte("\ufeff")) // added by Notepad
 	for block, rest := pem.Decode(data); block != nil; block, rest = pem.Decode(rest) {
 		out = append(out, parseEntryOrBundle(block.Bytes)...)
 	}
+
 	return out
 }
 
@@ -90,11 +94,13 @@ func parseEntryOrBundle(der []byte) (out []entry) {
 	if _, err := asn1.Unmarshal(der, &b); err == nil {
 		parts = slices.Concat(b.Content.Certificates, b.Content.Lists)
 	}
+
 	for _, part := range parts {
 		if e, ok := parseDER(part.FullBytes); ok {
 			out = append(out, e)
 		}
 	}
+
 	return out
 }
 
@@ -109,9 +115,11 @@ func parseDER(der []byte) (entry, bool) {
 			ValidUntil: c.NotAfter,
 		}}, true
 	}
+
 	if crl, err := x509.ParseRevocationList(der); err == nil {
 		return newListEntry(crl), true
 	}
+
 	return entry{}, false
 }
 
@@ -135,15 +143,18 @@ func newListEntry(crl *x509.RevocationList) entry {
 			r.ReasonCode == reasonKeyCompromise || r.ReasonCode == reasonCACompromise,
 		}
 	}
+
 	crl.RevokedCertificateEntries = nil
 	crl.RevokedCertificates = nil //nolint:staticcheck // frees the deprecated copy too
-	var scope []byte              // a CA may divide its certificates among several lists
+
+	var scope []byte // a CA may divide its certificates among several lists
 	for _, e := range crl.Extensions {
 		list.isDelta = list.isDelta || e.Id.Equal(oidDeltaIndicator)
 		if e.Id.Equal(oidDistributionPoint) {
 			scope = e.Value
 		}
 	}
+
 	return entry{der: crl.Raw, list: list, TrustEntry: protocol.TrustEntry{
 		ID:           hexDigest(crl.RawIssuer, crl.AuthorityKeyId, scope),
 		Kind:         protocol.TrustRevocationList,

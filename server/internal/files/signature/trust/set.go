@@ -54,6 +54,7 @@ func (s *Set) check(chain [][]byte, signedAt time.Time, isCertified bool) Result
 			}
 		}
 	}
+
 	return result
 }
 
@@ -71,6 +72,7 @@ func (s *Set) pathsToRoots(chain [][]byte, at time.Time) [][]*x509.Certificate {
 	if len(chain) == 0 {
 		return nil
 	}
+
 	signer, err := x509.ParseCertificate(chain[0])
 	if err != nil {
 		return nil
@@ -78,21 +80,25 @@ func (s *Set) pathsToRoots(chain [][]byte, at time.Time) [][]*x509.Certificate {
 	if at.Before(signer.NotBefore) || at.After(signer.NotAfter) {
 		at = signer.NotAfter // expiry does not change the signer's identity, and is reported separately
 	}
+
 	options := x509.VerifyOptions{
 		Roots:         s.roots,
 		Intermediates: x509.NewCertPool(),
 		CurrentTime:   at,
 		KeyUsages:     []x509.ExtKeyUsage{x509.ExtKeyUsageAny},
 	}
+
 	for _, der := range chain[1:] {
 		if c, err := x509.ParseCertificate(der); err == nil {
 			options.Intermediates.AddCert(c)
 		}
 	}
+
 	paths, _ := signer.Verify(options) // an error means that there is no path
 	if signer.SignatureAlgorithm == x509.SHA1WithRSA {
 		paths = append(paths, s.pathsWithSHA1(signer, options)...)
 	}
+
 	return paths
 }
 
@@ -111,6 +117,7 @@ func (s *Set) pathsWithSHA1(signer *x509.Certificate, options x509.VerifyOptions
 			paths = append(paths, append([]*x509.Certificate{signer}, path...))
 		}
 	}
+
 	return paths
 }
 

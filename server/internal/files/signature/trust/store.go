@@ -54,6 +54,7 @@ func (s *Store) load(ctx context.Context) (*Set, error) {
 	if s.cached != nil && s.cachedFiles == state {
 		return s.cached, nil
 	}
+
 	byID := map[string]entry{}
 	add := func(data []byte, fromFolder bool) {
 		for _, e := range parseFile(data) {
@@ -63,21 +64,25 @@ func (s *Store) load(ctx context.Context) (*Set, error) {
 			}
 		}
 	}
+
 	for _, path := range paths {
 		if data, err := os.ReadFile(path); err == nil { //nolint:gosec // in the server's own directory
 			add(data, true)
 		}
 	}
+
 	stored, err := s.kv.List(ctx, kvstore.TrustKeyPrefix)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, f := range stored {
 		if f, _, err = s.kv.Open(ctx, f.Name); err != nil {
 			return nil, err
 		}
 		add(f.Data, false)
 	}
+
 	s.cached = newSet(byID)
 	s.cachedFiles = state
 	return s.cached, nil
@@ -92,6 +97,7 @@ func newSet(byID map[string]entry) *Set {
 			set.roots.AddCert(e.certificate)
 		}
 	}
+
 	return set
 }
 
@@ -106,6 +112,7 @@ func (s *Store) listFiles() (paths []string, state string) {
 			fmt.Fprintln(&b, f.Name(), info.Size(), info.ModTime().UnixNano())
 		}
 	}
+
 	return paths, b.String()
 }
 
@@ -116,6 +123,7 @@ func (s *Store) Add(ctx context.Context, data []byte, by string, at time.Time) e
 	added := parseFile(data)
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	set, err := s.load(ctx)
 	if err != nil {
 		return err
@@ -123,6 +131,7 @@ func (s *Store) Add(ctx context.Context, data []byte, by string, at time.Time) e
 	if err := set.checkAddition(added); err != nil {
 		return err
 	}
+
 	s.cached = nil
 	slices.SortStableFunc(added, func(a, b entry) int { return a.ValidFrom.Compare(b.ValidFrom) }) // the newest edition wins
 	for _, old := range set.entries {
@@ -132,6 +141,7 @@ func (s *Store) Add(ctx context.Context, data []byte, by string, at time.Time) e
 			}
 		}
 	}
+
 	for _, e := range added {
 		if err := s.kv.Put(ctx, kvstore.File{
 			Name:  kvstore.TrustKeyPrefix + e.ID,
@@ -143,6 +153,7 @@ func (s *Store) Add(ctx context.Context, data []byte, by string, at time.Time) e
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -151,15 +162,18 @@ func (s *Set) checkAddition(added []entry) error {
 	if len(added) == 0 {
 		return RejectedError(protocol.TrustRejectedFormat)
 	}
+
 	all := slices.Concat(s.entries, added)
 	ids := map[string]map[string]bool{protocol.TrustCertificate: {}, protocol.TrustRevocationList: {}}
 	for _, e := range all {
 		ids[e.Kind][e.ID] = true
 	}
+
 	if len(ids[protocol.TrustCertificate]) > protocol.MaxTrustedCertificates ||
 		len(ids[protocol.TrustRevocationList]) > protocol.MaxRevocationLists {
 		return RejectedError(protocol.TrustRejectedLimit)
 	}
+
 	for _, e := range added {
 		switch {
 		case e.list == nil:
@@ -171,6 +185,7 @@ func (s *Set) checkAddition(added []entry) error {
 			return RejectedError(protocol.TrustRejectedOlder)
 		}
 	}
+
 	return nil
 }
 

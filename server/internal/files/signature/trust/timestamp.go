@@ -45,13 +45,16 @@ func (s *Store) Timestamp(ctx context.Context, data []byte) (token tsa.Token, de
 	} else if url == "" {
 		return token, nil, ErrNoTimestampServer
 	}
+
 	if token, der, err = tsa.Request(ctx, url, data); err != nil {
 		return token, nil, err
 	}
+
 	set, err := s.Current(ctx)
 	if err == nil && !set.TrustsToken(token) {
 		return token, nil, ErrUntrustedAuthority
 	}
+
 	return token, der, err
 }
 
@@ -74,14 +77,17 @@ func (s *Set) AddValidationData(data *ValidationData, chain [][]byte, at time.Ti
 			*list = append(*list, der)
 		}
 	}
+
 	for _, der := range chain {
 		add(&data.Certificates, der)
 	}
+
 	paths := s.pathsToRoots(chain, at)
 	if len(paths) == 0 {
 		data.Incomplete = true
 		return
 	}
+
 	path := s.withIssuers(paths[0])
 	for i, issuer := range path[1:] {
 		add(&data.Certificates, issuer.Raw)

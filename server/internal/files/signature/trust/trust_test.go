@@ -50,6 +50,7 @@ func TestCheck(t *testing.T) {
 	ca := root.IssueCA(t, "CA")
 	an := ca.Issue(t, "An", "", 2024, 2029)
 	other := ca.Issue(t, "Bình", "", 2024, 2029)
+
 	const keyCompromise, affiliationChanged = 1, 3
 	rootFile := root.Certificate.Raw
 	caFile := ca.Certificate.Raw
@@ -92,6 +93,7 @@ func TestCheck(t *testing.T) {
 			t.Errorf("%s: got %+v, want %+v", name, got, c.want)
 		}
 	}
+
 	set := current(t, newStore(t, caFile, ca.RevocationList(t, day(9), an.Revocation(day(1), 0))))
 	if set.Check([][]byte{an.Certificate.Raw}, time.Time{}).Trusted {
 		t.Error("a revoked certificate is trusted when the signing time is unknown")
@@ -110,10 +112,12 @@ func TestSHA1CertificateAndList(t *testing.T) {
 		}
 		return data
 	}
+
 	signer := read("sha1-signer.cer")
 	if got := current(t, newStore(t, read("sha1-ca.pem"))).Check([][]byte{signer}, time.Time{}); !got.Trusted {
 		t.Errorf("got %+v, want trusted", got)
 	}
+
 	set := current(t, newStore(t, read("sha1-ca.pem"), read("sha1-ca.crl")))
 	if got := set.Check([][]byte{signer}, time.Time{}); got.Trusted || got.RevokedAt.IsZero() {
 		t.Errorf("got %+v, want revoked", got)
@@ -132,12 +136,14 @@ func TestAddRejects(t *testing.T) {
 	for i := range protocol.MaxTrustedCertificates {
 		many = append(many, toPEM(signaturetest.NewCA(t, fmt.Sprint(i)).Certificate.Raw)...)
 	}
+
 	delta := ca.SignRevocationList(t, &x509.RevocationList{
 		ThisUpdate:      day(10),
 		ExtraExtensions: []pkix.Extension{{Id: []int{2, 5, 29, 27}, Value: []byte{2, 1, 1}}},
 	})
 	s := newStore(t, ca.Certificate.Raw, ca.RevocationList(t, day(9)))
 	before := current(t, s).Entries()
+
 	for want, data := range map[trust.RejectedError][]byte{
 		protocol.TrustRejectedFormat: []byte("%PDF-1.7"),
 		protocol.TrustRejectedOlder:  ca.RevocationList(t, day(8)),
@@ -149,6 +155,7 @@ func TestAddRejects(t *testing.T) {
 			t.Errorf("got %v, want %v", err, want)
 		}
 	}
+
 	if after := current(t, s).Entries(); !slices.Equal(before, after) {
 		t.Errorf("rejected files changed the entries: %+v", after)
 	}
@@ -162,6 +169,7 @@ func TestDirectoryAndStoredEntries(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "authorities")
 	kv := sqlitetest.New(t).KVStore()
 	s := trust.NewStore(kv, dir)
+
 	wantEntries := func(s *trust.Store, want string) {
 		t.Helper()
 		got := ""
@@ -172,17 +180,20 @@ func TestDirectoryAndStoredEntries(t *testing.T) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
+
 	for range 2 {
 		if err := s.Add(t.Context(), append([]byte("\ufeff"), toPEM(d.Certificate.Raw)...), "admin", signedAt); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	wantEntries(s, "D:false ")
 	line := bytes.Clone(a.Certificate.Raw)
 	line[len(line)-1] = '\n' // about one signature in 40 ends in a whitespace byte
 	if err := os.MkdirAll(filepath.Join(dir, "more"), 0o700); err != nil {
 		t.Fatal(err)
 	}
+
 	for name, data := range map[string][]byte{
 		"a.cer":      append(bytes.Clone(a.Certificate.Raw), "\r\n"...),
 		"space.cer":  line,
@@ -194,6 +205,7 @@ func TestDirectoryAndStoredEntries(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	wantEntries(s, "A:true A:true B:true C:true D:false ")
 	wantEntries(trust.NewStore(kv, ""), "D:false ") // another node of a cluster
 	for _, e := range current(t, s).Entries() {
@@ -201,5 +213,6 @@ func TestDirectoryAndStoredEntries(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	wantEntries(s, "A:true A:true B:true C:true ")
 }

@@ -48,6 +48,7 @@ func Request(ctx context.Context, address string, data []byte) (token Token, der
 	if err != nil {
 		return token, nil, err
 	}
+
 	reply, err := post(ctx, address, query)
 	if err != nil {
 		return token, nil, err
@@ -58,25 +59,30 @@ func Request(ctx context.Context, address string, data []byte) (token Token, der
 	if err != nil {
 		return token, nil, neterror.WithText(err, errNoToken.Error())
 	}
+
 	return token, der, nil
 }
 
 func post(ctx context.Context, address string, query []byte) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, Timeout)
 	defer cancel()
+
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, address, bytes.NewReader(query))
 	if err != nil {
 		return nil, err
 	}
+
 	request.Header.Set("Content-Type", "application/timestamp-query")
 	response, err := client.Do(request)
 	if err != nil {
 		return nil, neterror.Redact(err)
 	}
 	defer func() { _ = response.Body.Close() }() // read-only
+
 	if response.StatusCode != http.StatusOK {
 		return nil, errNoToken
 	}
+
 	reply, err := io.ReadAll(io.LimitReader(response.Body, MaxTokenBytes))
 	return reply, neterror.Redact(err)
 }
@@ -87,6 +93,7 @@ func tokenInReply(reply []byte, nonce *big.Int) (der []byte, err error) {
 			err = fmt.Errorf("%v", v)
 		}
 	}()
+
 	parsed, err := timestamp.ParseResponse(reply)
 	if err != nil {
 		return nil, err
@@ -94,5 +101,6 @@ func tokenInReply(reply []byte, nonce *big.Int) (der []byte, err error) {
 	if parsed.Nonce == nil || parsed.Nonce.Cmp(nonce) != 0 {
 		return nil, errors.New("the reply is for another request")
 	}
+
 	return parsed.RawToken, nil
 }

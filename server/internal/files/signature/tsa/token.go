@@ -39,6 +39,7 @@ func Verify(der []byte, data io.Reader) (Token, error) {
 	if err != nil {
 		return Token{}, fmt.Errorf("%w: %w", ErrInvalid, err)
 	}
+
 	imprint := parsed.HashAlgorithm.New()
 	if _, err := io.Copy(imprint, data); err != nil {
 		return Token{}, err
@@ -46,16 +47,19 @@ func Verify(der []byte, data io.Reader) (Token, error) {
 	if !bytes.Equal(imprint.Sum(nil), parsed.HashedMessage) {
 		return Token{}, fmt.Errorf("%w: it is for other data", ErrInvalid)
 	}
+
 	token := Token{
 		Time:         parsed.Time.UTC(),
 		Authority:    cmp.Or(signer.Subject.CommonName, strings.Join(signer.Subject.Organization, ", ")),
 		Certificates: [][]byte{signer.Raw},
 	}
+
 	for _, c := range parsed.Certificates {
 		if c.IsCA && !c.Equal(signer) && !bytes.Equal(c.RawSubject, c.RawIssuer) { // only the room's own copy of a root counts
 			token.Certificates = append(token.Certificates, c.Raw)
 		}
 	}
+
 	return token, nil
 }
 
@@ -66,10 +70,12 @@ func parse(der []byte) (token *timestamp.Timestamp, signer *x509.Certificate, er
 			err = fmt.Errorf("%v", v)
 		}
 	}()
+
 	message, err := pkcs7.Parse(der)
 	if err != nil {
 		return nil, nil, err
 	}
+
 	// timestamp.Parse accepts a token without certificates, and does not check its signature.
 	signer = message.GetOnlySigner()
 	if signer == nil {
@@ -78,11 +84,13 @@ func parse(der []byte) (token *timestamp.Timestamp, signer *x509.Certificate, er
 	if token, err = timestamp.Parse(der); err != nil {
 		return nil, nil, err
 	}
+
 	switch {
 	case !slices.Contains(signer.ExtKeyUsage, x509.ExtKeyUsageTimeStamping): // RFC 3161, 2.3; otherwise any signer could certify a time
 		return nil, nil, errors.New("its certificate is not for timestamps")
 	case token.Time.Before(signer.NotBefore), token.Time.After(signer.NotAfter):
 		return nil, nil, errors.New("its certificate was not valid at that time")
 	}
+
 	return token, signer, nil
 }

@@ -28,6 +28,7 @@ func TestVerify(t *testing.T) {
 		!bytes.Equal(got.Certificates[0], authority.Certificate.Raw) {
 		t.Errorf("got %+v, %v", got, err)
 	}
+
 	for name, token := range map[string][]byte{
 		"for other data":         authority.Timestamp([]byte("other"), at),
 		"with a changed time":    bytes.Replace(valid, []byte("20261201030000"), []byte("20251201030000"), 1),

@@ -72,13 +72,16 @@ func (s *Server) SawPlaintextAuth() bool {
 func (s *Server) Dial(context.Context, string, string) (net.Conn, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	if s.RefusesConnections {
 		return nil, &net.OpError{Op: "dial", Net: "tcp", Err: fmt.Errorf("connection refused")}
 	}
+
 	clientEnd, serverEnd := net.Pipe()
 	if s.NeverResponds {
 		return clientEnd, nil
 	}
+
 	go s.serve(serverEnd)
 	return clientEnd, nil
 }
@@ -90,6 +93,7 @@ func (s *Server) Listen(t testing.TB) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(func() { _ = l.Close() })
 	go func() {
 		for {
@@ -100,6 +104,7 @@ func (s *Server) Listen(t testing.TB) string {
 			go s.serve(c)
 		}
 	}()
+
 	return l.Addr().String()
 }
 
@@ -117,8 +122,10 @@ func (s *Server) serve(conn net.Conn) {
 	if s.ImplicitTLS {
 		conn = tls.Server(conn, s.TLS)
 	}
+
 	t := &session{Server: s, conn: conn, text: textproto.NewConn(conn), encrypted: s.ImplicitTLS}
 	defer func() { _ = t.conn.Close() }()
+
 	t.reply("220 mail.test ESMTP")
 	for {
 		line, err := t.text.ReadLine()
@@ -177,6 +184,7 @@ func (t *session) handleCommand(line string) bool {
 	default:
 		t.reply("502 5.5.2 unknown command")
 	}
+
 	return true
 }
 
@@ -196,6 +204,7 @@ func (t *session) handleAuth(rest string) {
 	t.sawPlaintextAuth = t.sawPlaintextAuth || !t.encrypted
 	t.mu.Unlock()
 	mechanism, initialResponse, _ := strings.Cut(rest, " ")
+
 	credentials := decodeBase64(initialResponse)
 	if mechanism == "LOGIN" {
 		for _, prompt := range []string{"Username:", "Password:"} {
@@ -204,6 +213,7 @@ func (t *session) handleAuth(rest string) {
 			credentials += "\x00" + decodeBase64(reply)
 		}
 	}
+
 	t.authenticated = credentials == "\x00"+t.User+"\x00"+t.Password
 	t.reply(map[bool]string{true: "235 2.7.0 welcome", false: "535 5.7.8 wrong name or password"}[t.authenticated])
 }
@@ -219,11 +229,13 @@ func (t *session) handleData() bool {
 	if err != nil {
 		return false
 	}
+
 	m, err := mail.ReadMessage(bytes.NewReader(raw))
 	if err != nil {
 		t.reply("554 5.6.0 malformed message")
 		return true
 	}
+
 	body, _ := io.ReadAll(m.Body)
 	t.mu.Lock()
 	t.messages = append(t.messages, Message{
@@ -232,11 +244,13 @@ func (t *session) handleData() bool {
 		Header: m.Header,
 		Body:   body,
 	})
+
 	onMessage := t.OnMessage
 	t.mu.Unlock()
 	if onMessage != nil && !onMessage(t.recipient) {
 		return false
 	}
+
 	t.recipient = ""
 	t.reply("250 2.0.0 taken")
 	return true

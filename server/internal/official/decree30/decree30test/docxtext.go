@@ -18,10 +18,12 @@ func DOCXText(t testing.TB, file []byte) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	part, err := z.Open("word/document.xml")
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var b strings.Builder
 	for d := xml.NewDecoder(part); ; {
 		token, err := d.Token()
@@ -31,6 +33,7 @@ func DOCXText(t testing.TB, file []byte) string {
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		switch x := token.(type) {
 		case xml.CharData:
 			b.Write(x)

@@ -86,6 +86,7 @@ func (s *Sheet) keyLines() []string {
 		groups = append(groups, rest[:4])
 		rest = rest[4:]
 	}
+
 	groups = append(groups, rest)
 	half := len(groups) / 2
 	return []string{keyPrefix, strings.Join(groups[:half], " "), strings.Join(groups[half:], " ")}
@@ -97,15 +98,18 @@ func (s *Sheet) Text(style discovery.QRStyle) (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("draw the QR code: %w", err)
 	}
+
 	var b strings.Builder
 	fmt.Fprintf(&b, "\n%s (%s): %s\nSố hiệu khóa (key ID): %s\n\n%s\n%s\n\n  %s\n\n%s\n",
 		title.Vi, title.En, s.Room, s.KeyID, warning.Vi, warning.En, s.Key, code)
+
 	for i, step := range s.steps() {
 		fmt.Fprintf(&b, "%d. %s\n   %s\n", i+1, step.Vi, step.En)
 		for _, command := range step.Commands {
 			fmt.Fprintf(&b, "     %s\n", command)
 		}
 	}
+
 	return b.String(), nil
 }
 
@@ -123,6 +127,7 @@ func (s *Sheet) HTML() (template.HTML, error) {
 	if err != nil {
 		return "", fmt.Errorf("draw the QR code: %w", err)
 	}
+
 	var path, out strings.Builder
 	side := code.Bounds().Dx()
 	for y := range side {
@@ -132,10 +137,12 @@ func (s *Sheet) HTML() (template.HTML, error) {
 			}
 		}
 	}
+
 	err = htmlTemplate.Execute(&out, map[string]any{
 		"Title": title, "Warning": warning, "Steps": s.steps(), "Room": s.Room,
 		"KeyID": s.KeyID, "Lines": s.keyLines(), "Side": side, "Path": path.String(),
 	})
+
 	return template.HTML(out.String()), err //nolint:gosec // escaped by the template
 }
 
@@ -145,6 +152,7 @@ func (s *Sheet) PDF(now time.Time) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("draw the QR code: %w", err)
 	}
+
 	const codeSide = 45 // millimetres
 	d := typeset.New(typeset.Options{Title: title.Vi, Date: now, Sans: true, BodySize: 11})
 	write := func(size float64, style string, lines ...string) {
@@ -152,6 +160,7 @@ func (s *Sheet) PDF(now time.Time) ([]byte, error) {
 			d.Paragraph(line, typeset.ParagraphStyle{Size: size, Style: style, Align: "L"})
 		}
 	}
+
 	write(18, "B", title.Vi+" ("+title.En+")")
 	write(0, "", s.Room, "Số hiệu khóa (key ID): "+s.KeyID, "Ngày in (printed): "+now.In(workday.VietnamTimeZone).Format("02/01/2006"),
 		"Người giữ (keeper): ........................................................", warning.Vi)
@@ -164,11 +173,13 @@ func (s *Sheet) PDF(now time.Time) ([]byte, error) {
 	d.DrawImage("key", d.LeftMargin(), d.Y(), codeSide, codeSide)
 	d.AddVerticalSpace(codeSide + 4)
 	write(13, "B", "Cách khôi phục (how to restore)")
+
 	for i, step := range s.steps() {
 		write(0, "", fmt.Sprintf("%d. %s", i+1, step.Vi))
 		write(9, "", step.En)
 		write(0, "B", step.Commands...)
 	}
+
 	var out bytes.Buffer
 	err = d.Write(&out)
 	return out.Bytes(), err

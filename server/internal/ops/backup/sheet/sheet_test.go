@@ -31,6 +31,7 @@ func TestSheetWithAllCommandsFitsOnePage(t *testing.T) {
 		KeyID:    "0123ABCD",
 		Commands: SystemdCommands,
 	}
+
 	pdf, err := s.PDF(time.Now())
 	if err != nil {
 		t.Fatal(err)

@@ -40,6 +40,7 @@ func newClient(address string, env func(string) string) (*client, error) {
 	if err != nil || u.Scheme != "s3" || u.Host == "" || u.User != nil {
 		return nil, ErrInvalidAddress
 	}
+
 	q := u.Query()
 	endpoint, err := url.Parse(q.Get("endpoint"))
 	switch {
@@ -50,6 +51,7 @@ func newClient(address string, env func(string) string) (*client, error) {
 	case endpoint.Scheme != "https" && endpoint.Scheme != "http" || endpoint.Host == "" || path.Clean("/"+endpoint.Path) != "/":
 		return nil, ErrInvalidAddress
 	}
+
 	creds := credentials.Value{
 		AccessKeyID:     env("AWS_ACCESS_KEY_ID"),
 		SecretAccessKey: env("AWS_SECRET_ACCESS_KEY"),
@@ -58,11 +60,13 @@ func newClient(address string, env func(string) string) (*client, error) {
 	if creds.AccessKeyID == "" || creds.SecretAccessKey == "" {
 		return nil, ErrNoCredentials
 	}
+
 	secure := endpoint.Scheme == "https"
 	transport, err := minio.DefaultTransport(secure)
 	if err != nil {
 		return nil, err
 	}
+
 	transport.ResponseHeaderTimeout = responseTimeout
 	core, err := minio.NewCore(endpoint.Host, &minio.Options{
 		Creds:      credentials.NewStaticV4(creds.AccessKeyID, creds.SecretAccessKey, creds.SessionToken),
@@ -74,6 +78,7 @@ func newClient(address string, env func(string) string) (*client, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrInvalidAddress, err)
 	}
+
 	return &client{*core, u.Host, path.Clean("/" + u.Path)[1:]}, nil
 }
 
@@ -121,16 +126,20 @@ func (c *client) claimBucket(ctx context.Context, room string) error {
 			hex.EncodeToString(sum[:]),
 			minio.PutObjectOptions{DisableContentSha256: true},
 		)
+
 		return mapError(err)
 	}
+
 	if err != nil {
 		return err
 	}
 	defer func() { _ = body.Close() }() // nothing was written
+
 	owner, err := io.ReadAll(io.LimitReader(body, maxOwnerRoomIDBytes))
 	if err == nil && string(owner) != room {
 		err = fmt.Errorf("%w: the owner is %s", ErrOtherRoom, owner)
 	}
+
 	return err
 }
 
@@ -140,6 +149,7 @@ func mapError(err error) error {
 	if !errors.As(err, &resp) {
 		return err
 	}
+
 	switch {
 	case resp.Code == minio.NoSuchKey:
 		return fmt.Errorf("%w: %w", fs.ErrNotExist, err)
@@ -148,5 +158,6 @@ func mapError(err error) error {
 	case resp.StatusCode >= 400 && resp.StatusCode < 500:
 		return fmt.Errorf("%w: %w", ErrRefused, err)
 	}
+
 	return err
 }

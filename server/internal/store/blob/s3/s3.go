@@ -37,8 +37,10 @@ func Open(ctx context.Context, address, folder, room string, onUnreachable func(
 	if err != nil {
 		return nil, err
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, bucketClaimTimeout)
 	defer cancel()
+
 	err = remote.claimBucket(ctx, room)
 	if err != nil && !errors.Is(err, ErrRefused) && !errors.Is(err, ErrOtherRoom) {
 		err = onUnreachable(err)
@@ -46,5 +48,6 @@ func Open(ctx context.Context, address, folder, room string, onUnreachable func(
 	if err != nil {
 		return nil, fmt.Errorf("open the document store: %w", err)
 	}
+
 	return blob.OpenCache(folder, remote)
 }

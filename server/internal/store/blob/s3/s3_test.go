@@ -37,13 +37,16 @@ func withEmptyCache(t *testing.T, address string) func() document.BlobStore {
 		if err := os.RemoveAll(filepath.Join(cacheDir, "aa")); err != nil {
 			t.Fatal(err)
 		}
+
 		found, err := filepath.Glob(filepath.Join(cacheDir, "??"))
 		for _, folder := range found {
 			err = errors.Join(err, os.RemoveAll(folder))
 		}
+
 		if err != nil {
 			t.Fatal(err)
 		}
+
 		return open(t, address, cacheDir)
 	}
 }
@@ -63,6 +66,7 @@ func TestAgainstRealS3Server(t *testing.T) {
 	if endpoint == "" {
 		t.Skipf("set %s=http://HOST, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY to test a real store", s3AddressEnvVar)
 	}
+
 	storetest.RunBlobStoreTests(t, func(t *testing.T) func() document.BlobStore {
 		address := fmt.Sprintf("s3://phonghop-%s/of/ours?endpoint=%s", strings.ToLower(rand.Text()), endpoint)
 		remote, err := newClient(address, os.Getenv)
@@ -98,16 +102,19 @@ func TestStoreUnavailable(t *testing.T) {
 	if _, err := s.Path(uncached); err == nil || errors.Is(err, fs.ErrNotExist) || errors.Is(err, blob.ErrDamaged) {
 		t.Errorf("Path of an uncached file: %v, want an outage error", err)
 	}
+
 	for _, content := range []string{"mới", "tờ trình"} {
 		if info, err := s.Put(t.Context(), strings.NewReader(content), 100); err == nil {
 			t.Errorf("Put(%q) = %v during an outage, want an error", content, info)
 		}
 	}
+
 	remote.SetUnavailable(false)
 	sum := sha256.Sum256([]byte("mới"))
 	if _, err := s.Path(hex.EncodeToString(sum[:])); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("Path of a failed upload: %v", err)
 	}
+
 	for _, hash := range []string{cached, uncached} {
 		if _, err := s.Path(hash); err != nil {
 			t.Errorf("Path after the outage: %v", err)
@@ -120,16 +127,19 @@ func TestCorruptCopies(t *testing.T) {
 	remote := s3test.New(t)
 	s := open(t, remote.Address, t.TempDir())
 	hash := put(t, s, "tờ trình")
+
 	path, err := s.Path(hash)
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	corruptCache := func() {
 		t.Helper()
 		if err := os.WriteFile(path, []byte("tờ"), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
+
 	corruptCache()
 	if again, err := s.Path(hash); err != nil || again != path {
 		t.Errorf("Path() = %q, %v", again, err)
@@ -137,11 +147,13 @@ func TestCorruptCopies(t *testing.T) {
 	if data, err := os.ReadFile(path); string(data) != "tờ trình" || err != nil {
 		t.Errorf("cached content = %q, %v", data, err)
 	}
+
 	remote.Corrupt(hash[:2]+"/"+hash, "tờ trìnH")
 	corruptCache()
 	if _, err := s.Path(hash); !errors.Is(err, blob.ErrDamaged) {
 		t.Errorf("damaged in both places: %v", err)
 	}
+
 	put(t, s, "tờ trình") // the same file, uploaded again
 	if _, err := open(t, remote.Address, t.TempDir()).Path(hash); err != nil {
 		t.Errorf("uploaded again: %v", err)

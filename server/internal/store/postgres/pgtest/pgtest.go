@@ -49,10 +49,12 @@ func findBinDir() string {
 			return filepath.Dir(path)
 		}
 	}
+
 	found, _ := filepath.Glob("/usr/lib/postgresql/*/bin/initdb") // the pattern is valid
 	if len(found) == 0 {
 		return ""
 	}
+
 	slices.Sort(found)
 	return filepath.Dir(found[len(found)-1])
 }
@@ -118,10 +120,12 @@ func start(settings ...string) (*Server, error) {
 	if err == nil {
 		err = s.exec("postgres", `CREATE ROLE `+testUser+` LOGIN`)
 	}
+
 	if err != nil {
 		s.cleanup()
 		return nil, err
 	}
+
 	return s, nil
 }
 
@@ -146,11 +150,13 @@ func (s *Server) create() error {
 	if err := s.createDir(); err != nil {
 		return err
 	}
+
 	init := s.command("initdb", "--pgdata", s.dataDir(), "--username", "postgres", "--auth", "trust", "--no-sync", "--encoding", "UTF8",
 		"--locale", "C", "--locale-provider", "icu", "--icu-locale", "vi")
 	if out, err := init.CombinedOutput(); err != nil {
 		return fmt.Errorf("initdb: %w\n%s", err, out)
 	}
+
 	return nil
 }
 
@@ -160,17 +166,21 @@ func (s *Server) runAsUser(names ...string) error {
 		if err != nil {
 			continue
 		}
+
 		uid, err := strconv.ParseUint(u.Uid, 10, 32)
 		if err != nil {
 			return err
 		}
+
 		gid, err := strconv.ParseUint(u.Gid, 10, 32)
 		if err != nil {
 			return err
 		}
+
 		s.runAs = &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}
 		return os.Chown(s.dir, int(uid), int(gid))
 	}
+
 	return errors.New("no user account is available to run PostgreSQL")
 }
 
@@ -187,21 +197,25 @@ func (s *Server) command(name string, args ...string) *exec.Cmd {
 func (s *Server) Run() error {
 	output := &bytes.Buffer{}
 	exited := make(chan struct{})
+
 	args := []string{"-D", s.dataDir(), "-k", s.dir, "-c", "listen_addresses=", "-c", "max_connections=40"}
 	for _, setting := range s.settings {
 		args = append(args, "-c", setting)
 	}
+
 	cmd := s.command("postgres", args...)
 	cmd.Stdout, cmd.Stderr = output, output
 	if err := cmd.Start(); err != nil {
 		return err
 	}
+
 	s.processGroupID = cmd.Process.Pid
 	s.exited = exited
 	go func() {
 		_ = cmd.Wait()
 		close(exited)
 	}() // the output is more informative
+
 	for {
 		err := s.exec("postgres", "SELECT")
 		if err == nil {
@@ -267,19 +281,23 @@ func (s *Server) ExecInDatabaseAtURL(t testing.TB, address, statements string) {
 func (s *Server) WalkDataFiles(t testing.TB, visit func(name string, content []byte)) {
 	t.Helper()
 	s.Exec(t, "postgres", `CHECKPOINT`)
+
 	err := filepath.WalkDir(s.dataDir(), func(path string, e fs.DirEntry, err error) error {
 		if errors.Is(err, fs.ErrNotExist) || err == nil && !e.Type().IsRegular() {
 			return nil
 		}
+
 		var content []byte
 		if err == nil {
 			content, err = os.ReadFile(path)
 		}
+
 		if err == nil {
 			visit(strings.TrimPrefix(path, s.dataDir()), content)
 		} else if errors.Is(err, fs.ErrNotExist) { // it was removed just now
 			err = nil
 		}
+
 		return err
 	})
 	if err != nil {
@@ -301,15 +319,19 @@ func (s *Server) DumpAndRestore(t testing.TB, from string) string {
 	to := s.Database(t)
 	dump := s.command("pg_dump", "--format", "custom", from)
 	restore := s.command("pg_restore", "--exit-on-error", "--no-owner", "--dbname", to)
+
 	var err error
 	if restore.Stdin, err = dump.StdoutPipe(); err != nil {
 		t.Fatal(err)
 	}
+
 	var dumpOutput, restoreOutput bytes.Buffer
 	dump.Stderr = &dumpOutput
 	restore.Stderr = &restoreOutput
+
 	if err := errors.Join(dump.Start(), restore.Run(), dump.Wait()); err != nil {
 		t.Fatalf("%v: %s%s", err, &dumpOutput, &restoreOutput)
 	}
+
 	return to
 }

@@ -17,6 +17,7 @@ func AcquireRoom(t testing.TB, url, name string) *cluster.Room {
 		t.Fatal(err)
 	}
 	defer registry.Close()
+
 	node := cluster.Member{Address: "test", RunID: "test", HeartbeatCount: 1}
 	find := func() (r cluster.Room, rooms int) {
 		v, err := registry.Heartbeat(t.Context(), node)
@@ -28,6 +29,7 @@ func AcquireRoom(t testing.TB, url, name string) *cluster.Room {
 		}
 		return r, len(v.Rooms)
 	}
+
 	r, rooms := find()
 	if r.Name == "" {
 		if err := registry.PrepareRoom(t.Context(), cluster.Room{Name: name, Port: rooms + 1}); err != nil {
@@ -38,9 +40,11 @@ func AcquireRoom(t testing.TB, url, name string) *cluster.Room {
 		}
 		r, _ = find()
 	}
+
 	if acquired, err := registry.Acquire(t.Context(), r, node, node); err != nil || !acquired {
 		t.Fatalf("cannot acquire the room: %v", err)
 	}
+
 	r.OwnerID = node.ID()
 	r.OwnershipTerm = r.OwnershipTerm + 1
 	return &r

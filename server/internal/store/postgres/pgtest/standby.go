@@ -20,6 +20,7 @@ func (s *Server) StartStandby(t testing.TB) *Server {
 	if err := standby.createDir(); err != nil {
 		t.Fatal(err)
 	}
+
 	t.Cleanup(standby.cleanup)
 	backup := standby.command("pg_basebackup", "--pgdata", standby.dataDir(), "--host", s.dir, "--username", "postgres",
 		"--write-recovery-conf", "--checkpoint", "fast", "--no-sync")
@@ -29,6 +30,7 @@ func (s *Server) StartStandby(t testing.TB) *Server {
 	if err := standby.Run(); err != nil {
 		t.Fatal(err)
 	}
+
 	s.SetConfig(t, "synchronous_standby_names", "*")
 	s.WaitUntilTrue(t, `EXISTS (SELECT FROM pg_stat_replication WHERE sync_state = 'sync')`)
 	return standby
@@ -66,14 +68,17 @@ func (s *Server) IsTrue(t testing.TB, condition string) (isTrue bool) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
+
 	conn, err := pgx.Connect(ctx, s.url("postgres", "postgres"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = conn.Close(ctx) }() // it only reads
+
 	if err := conn.QueryRow(ctx, `SELECT `+condition).Scan(&isTrue); err != nil {
 		t.Fatalf("%s: %v", condition, err)
 	}
+
 	return isTrue
 }
 
@@ -94,13 +99,16 @@ func MultiHostURL(t testing.TB, address string, servers ...*Server) string {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	var hosts []string
 	for _, s := range servers {
 		hosts = append(hosts, s.dir)
 	}
+
 	q := u.Query()
 	q.Set("host", strings.Join(hosts, ","))
 	q.Set("target_session_attrs", "read-write")
 	u.RawQuery = q.Encode()
+
 	return u.String()
 }

@@ -51,6 +51,7 @@ func Open(ctx context.Context, dir string) (*Store, error) {
 	if err != nil {
 		return nil, fmt.Errorf("open ballot database: %w", err)
 	}
+
 	f, err := fileowner.OpenFile(path, os.O_RDWR|os.O_CREATE)
 	if err != nil {
 		return nil, fmt.Errorf("create ballot database: %w", err)
@@ -58,15 +59,18 @@ func Open(ctx context.Context, dir string) (*Store, error) {
 	if err := f.Close(); err != nil {
 		return nil, fmt.Errorf("create ballot database: %w", err)
 	}
+
 	db, err := sql.Open("sqlite", dsn(path))
 	if err != nil {
 		return nil, fmt.Errorf("open %s: %w", path, err)
 	}
+
 	db.SetMaxOpenConns(1)
 	s := &Store{db}
 	if err := s.prepare(ctx); err != nil {
 		return nil, errors.Join(fmt.Errorf("open %s: %w", path, wrapDiskFull(err)), db.Close())
 	}
+
 	return s, nil
 }
 
@@ -77,12 +81,15 @@ func dsn(path string) string {
 	if !strings.HasPrefix(slashed, "/") { // C:/…
 		slashed = "/" + slashed
 	}
+
 	q := url.Values{"_txlock": {"immediate"}, "_dqs": {"0"}, "_error_rc": {"1"}, "_busy_timeout": {"5000"}}
 	q["_pragma"] = []string{"page_size(16384)", "auto_vacuum(0)", "journal_mode(DELETE)", "synchronous(EXTRA)", "secure_delete(ON)",
 		"temp_store(MEMORY)", "mmap_size(0)"}
+
 	if runtime.GOOS == "darwin" {
 		q.Add("_pragma", "fullfsync(1)")
 	}
+
 	u := url.URL{Scheme: "file", Path: slashed, RawQuery: q.Encode()}
 	return u.String()
 }
@@ -96,6 +103,7 @@ func (s *Store) prepare(ctx context.Context) error {
 	if err != nil {
 		return wrapCorruptionError(err)
 	}
+
 	switch {
 	case id == 0 && version == 0 && tables == 0:
 		return s.update(ctx, func(c *txn) error {
@@ -109,6 +117,7 @@ func (s *Store) prepare(ctx context.Context) error {
 	case version > schemaVersion:
 		return errors.New("written by a newer version of the program: install that version")
 	}
+
 	var found string
 	if err := s.db.QueryRowContext(ctx, "PRAGMA integrity_check(1)").Scan(&found); err != nil {
 		return wrapCorruptionError(err)
@@ -116,6 +125,7 @@ func (s *Store) prepare(ctx context.Context) error {
 	if found != "ok" {
 		return fmt.Errorf("%w: %s", ErrDamaged, found)
 	}
+
 	return nil
 }
 
@@ -140,15 +150,18 @@ func (s *Store) update(ctx context.Context, f func(*txn) error) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
+
 	tx, err := s.db.BeginTx(ctx, nil)
 	if err != nil {
 		return wrapDiskFull(err)
 	}
+
 	c := &txn{ctx: context.WithoutCancel(ctx), tx: tx}
 	if err := f(c); err != nil {
 		_ = tx.Rollback() // SQLite may have rolled back already
 		return wrapDiskFull(err)
 	}
+
 	return wrapDiskFull(tx.Commit())
 }
 
@@ -171,14 +184,17 @@ func (s *Store) Create(ctx context.Context, b ballotbox.Box) (out ballotbox.Box,
 			b.PrivateKey,
 			b.PublicKey,
 		)
+
 		if c.err != nil {
 			return c.err
 		}
+
 		var stored ballotBox
 		stored, err = findBox(c.ctx, c.tx, b.Vote)
 		out = stored.Box
 		return err
 	})
+
 	return out, err
 }
 
@@ -209,6 +225,7 @@ func findBox(ctx context.Context, q querier, vote string) (b ballotBox, err erro
 	if errors.Is(err, sql.ErrNoRows) {
 		return b, fmt.Errorf("%s: %w", vote, ballotbox.ErrNoVote)
 	}
+
 	return b, err
 }
 
@@ -219,6 +236,7 @@ func (s *Store) Allocate(ctx context.Context, vote string, poll []byte, marks, v
 		if err != nil || len(b.PollJSON) > 0 || b.Sealed {
 			return err
 		}
+
 		l := newSlotLayout(marks, voters)
 		c.exec(
 			`UPDATE ballot_box SET poll = ?, ballot_size = ?, ballots_per_slot = ?, slot_count = ? WHERE vote = ?`,
@@ -228,10 +246,12 @@ func (s *Store) Allocate(ctx context.Context, vote string, poll []byte, marks, v
 			l.slotCount,
 			vote,
 		)
+
 		empty := make([]byte, int(l.BallotBlockLayout)*l.ballotsPerSlot)
 		for n := range l.slotCount {
 			c.exec(`INSERT INTO slot (vote, number, ballots) VALUES (?, ?, ?)`, vote, n, empty)
 		}
+
 		return c.err
 	})
 }
@@ -242,6 +262,7 @@ func (s *Store) Claim(ctx context.Context, vote, person string, blinded []byte) 
 	if err == nil || !errors.Is(err, sql.ErrNoRows) {
 		return stored, err
 	}
+
 	err = s.update(ctx, func(c *txn) error {
 		b, err := findBox(c.ctx, c.tx, vote)
 		if err != nil {
@@ -250,12 +271,15 @@ func (s *Store) Claim(ctx context.Context, vote, person string, blinded []byte) 
 		if b.Sealed {
 			return ballotbox.ErrVoteEnded
 		}
+
 		c.exec(`INSERT INTO claim (vote, person, blinded) VALUES (?, ?, ?) ON CONFLICT DO NOTHING`, vote, person, blinded)
 		if c.err != nil {
 			return c.err
 		}
+
 		return c.tx.QueryRowContext(c.ctx, `SELECT blinded FROM claim WHERE vote = ? AND person = ?`, vote, person).Scan(&stored)
 	})
+
 	return stored, err
 }
 
@@ -272,6 +296,7 @@ func (s *Store) Add(ctx context.Context, ballots []ballotbox.Ballot) ([]error, e
 		}
 		return w.flush()
 	})
+
 	return results, err
 }
 
@@ -295,6 +320,7 @@ func (s *Store) Seal(ctx context.Context, vote string) ([]ballotbox.Ballot, erro
 	if err != nil {
 		return nil, err
 	}
+
 	return s.readBallots(ctx, vote)
 }
 
@@ -315,11 +341,13 @@ func (s *Store) readBallots(ctx context.Context, vote string) (out []ballotbox.B
 	if err != nil {
 		return nil, err
 	}
+
 	rows, err := s.db.QueryContext(ctx, `SELECT ballots FROM slot WHERE vote = ? ORDER BY number`, vote)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, rows.Close()) }()
+
 	for rows.Next() {
 		var data []byte
 		if err := rows.Scan(&data); err != nil {
@@ -331,6 +359,7 @@ func (s *Store) readBallots(ctx context.Context, vote string) (out []ballotbox.B
 		}
 		out = append(out, slotBallots...)
 	}
+
 	sortByToken(out)
 	return out, rows.Err()
 }
@@ -377,6 +406,7 @@ func (w *batchWriter) loadBallotBox(vote string) (*ballotBox, error) {
 		}
 		w.boxByVote[vote] = b
 	}
+
 	return b, nil
 }
 
@@ -388,10 +418,12 @@ func (w *batchWriter) add(ballot ballotbox.Ballot) (rejection, err error) {
 	if b == nil {
 		return ballotbox.ErrNoVote, nil
 	}
+
 	record, err := b.Pack(ballot)
 	if err != nil {
 		return ballotbox.ErrInvalidBallot, nil //nolint:nilerr // rejects only this ballot
 	}
+
 	key := slotKey{ballot.Vote, b.slotOf(ballot.Token)}
 	s, ok := w.slots[key]
 	if !ok {
@@ -404,12 +436,14 @@ func (w *batchWriter) add(ballot ballotbox.Ballot) (rejection, err error) {
 		w.slots[key] = s
 		w.slotOrder = append(w.slotOrder, key)
 	}
+
 	if rejection, err := b.CheckDuplicate(s.data, ballot); rejection != nil || err != nil {
 		return rejection, err
 	}
 	if b.Sealed {
 		return ballotbox.ErrVoteEnded, nil
 	}
+
 	s.data = b.Insert(s.data, record, b.ballotsPerSlot)
 	s.changed = true
 	return nil, nil

@@ -53,10 +53,12 @@ func TestCopyLeavesOutOpenVotes(t *testing.T) {
 	if _, err := s.Seal(t.Context(), closed); err != nil {
 		t.Fatal(err)
 	}
+
 	storetest.CreateBox(t, s, testVoteID, 1, 20)
 	if open, err := ballots.CopyClosedVotes(t.Context(), dir, to); err != nil || !open {
 		t.Fatalf("Copy = %t, %v", open, err)
 	}
+
 	copied, err := os.ReadFile(filepath.Join(to, ballots.FileName))
 	if err != nil || bytes.Contains(copied, []byte(testVoteID)) {
 		t.Errorf("the copy mentions the open vote (%v)", err)
@@ -73,12 +75,15 @@ func TestFileHidesCastingOrder(t *testing.T) {
 		dir := t.TempDir()
 		s := openAt(t, dir)
 		storetest.CreateBox(t, s, testVoteID, 1, len(order))
+
 		for _, n := range order {
 			storetest.AddBallots(t, s, storetest.NewBallot(testVoteID, n, n%3))
 		}
+
 		if err := s.Close(); err != nil {
 			t.Fatal(err)
 		}
+
 		data, err := os.ReadFile(filepath.Join(dir, ballots.FileName)) //nolint:gosec // a path made by the test
 		if err != nil {
 			t.Fatal(err)
@@ -86,12 +91,15 @@ func TestFileHidesCastingOrder(t *testing.T) {
 		if left, _ := filepath.Glob(filepath.Join(dir, "*")); len(left) != 1 {
 			t.Errorf("files are left: %v", left)
 		}
+
 		return data
 	}
+
 	order := make([]int, 40)
 	for i := range order {
 		order[i] = i
 	}
+
 	want := fileFor(order)
 	for range 5 {
 		rand.Shuffle(len(order), func(i, j int) { order[i], order[j] = order[j], order[i] })
@@ -110,6 +118,7 @@ func TestDeletedDataIsErased(t *testing.T) {
 	dir := t.TempDir()
 	s := openAt(t, dir)
 	ctx := t.Context()
+
 	read := func() []byte {
 		data, err := os.ReadFile(filepath.Join(dir, ballots.FileName)) //nolint:gosec // a path made by the test
 		if err != nil {
@@ -117,6 +126,7 @@ func TestDeletedDataIsErased(t *testing.T) {
 		}
 		return data
 	}
+
 	storetest.CreateBox(t, s, testVoteID, 1, 20)
 	blinded := bytes.Repeat([]byte("blinded-"), 32)
 	for i := range 30 {
@@ -124,6 +134,7 @@ func TestDeletedDataIsErased(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	ballot := storetest.NewBallot(testVoteID, 7, 1)
 	storetest.AddBallots(t, s, ballot)
 	for _, secret := range []string{"private-key-", "blinded-", "person-3"} {
@@ -131,14 +142,17 @@ func TestDeletedDataIsErased(t *testing.T) {
 			t.Fatalf("%s is not in the file before sealing", secret)
 		}
 	}
+
 	if _, err := s.Seal(ctx, testVoteID); err != nil {
 		t.Fatal(err)
 	}
+
 	for _, secret := range []string{"private-key-", "blinded-", "person-3"} {
 		if bytes.Contains(read(), []byte(secret)) {
 			t.Errorf("%s is still in the file", secret)
 		}
 	}
+
 	if err := s.Discard(ctx, testVoteID); err != nil {
 		t.Fatal(err)
 	}
@@ -168,15 +182,18 @@ func TestNewerFileIsRefused(t *testing.T) {
 	if err := openAt(t, dir).Close(); err != nil {
 		t.Fatal(err)
 	}
+
 	path := filepath.Join(dir, ballots.FileName)
 	data, err := os.ReadFile(path) //nolint:gosec // a path made by the test
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	binary.BigEndian.PutUint32(data[60:], 99) // user_version
 	if err := os.WriteFile(path, data, 0o600); err != nil {
 		t.Fatal(err)
 	}
+
 	if s, err := ballots.Open(t.Context(), dir); err == nil {
 		t.Error("Open accepted a newer schema version")
 		_ = s.Close()

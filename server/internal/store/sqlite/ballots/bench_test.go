@@ -19,26 +19,31 @@ func newUnindexedTableInserter(b *testing.B, n int, settings string) func() {
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	db.SetMaxOpenConns(1)
 	b.Cleanup(func() { _ = db.Close() })
 	if _, err := db.Exec("CREATE TABLE ballot (id INTEGER PRIMARY KEY, body BLOB)"); err != nil {
 		b.Fatal(err)
 	}
+
 	insert, err := db.Prepare("INSERT INTO ballot (body) VALUES (?)")
 	if err != nil {
 		b.Fatal(err)
 	}
+
 	row := bytes.Repeat([]byte("x"), 292)
 	return func() {
 		tx, err := db.Begin()
 		if err != nil {
 			b.Fatal(err)
 		}
+
 		for range n {
 			if _, err := tx.Stmt(insert).Exec(row); err != nil {
 				b.Fatal(err)
 			}
 		}
+
 		if err := tx.Commit(); err != nil {
 			b.Fatal(err)
 		}
@@ -57,12 +62,14 @@ func BenchmarkAdd(b *testing.B) {
 				n,
 				"_pragma=page_size(16384)&_pragma=journal_mode(DELETE)&_pragma=synchronous(EXTRA)&_pragma=secure_delete(ON)",
 			)
+
 			wal := newUnindexedTableInserter(b, n, "_journal_mode=WAL&_synchronous=FULL")
 			var storeTime, journalTime, walTime time.Duration
 			total := 0
 			next := 0
 			round := 0
 			storetest.CreateBox(b, s, testVoteID, 1, 1000)
+
 			for b.Loop() {
 				if next+n > 1000 { // a full box: the next vote
 					round++
@@ -72,10 +79,12 @@ func BenchmarkAdd(b *testing.B) {
 					storetest.CreateBox(b, s, testVoteID, 1, 1000)
 					next = 0
 				}
+
 				group := make([]ballotbox.Ballot, n)
 				for i := range group {
 					group[i] = storetest.NewBallot(testVoteID, round*1000+next+i, i%3)
 				}
+
 				next, total = next+n, total+n
 				start := time.Now()
 				for _, err := range storetest.AddBallots(b, s, group...) {
@@ -83,6 +92,7 @@ func BenchmarkAdd(b *testing.B) {
 						b.Fatal(err)
 					}
 				}
+
 				storeTime += time.Since(start)
 				start = time.Now()
 				journal()
@@ -91,6 +101,7 @@ func BenchmarkAdd(b *testing.B) {
 				wal()
 				walTime += time.Since(start)
 			}
+
 			b.ReportMetric(float64(total)/storeTime.Seconds(), "ballots/s")
 			b.ReportMetric(float64(total)/journalTime.Seconds(), "raw-rows/s")
 			b.ReportMetric(float64(storeTime)/float64(journalTime), "x-raw")

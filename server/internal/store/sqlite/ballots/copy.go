@@ -25,11 +25,13 @@ func (s *Store) ClosedVotes(ctx context.Context) (votes []string, err error) {
 	if hasOpenVote {
 		return nil, ErrVoteInProgress
 	}
+
 	rows, err := s.db.QueryContext(ctx, `SELECT vote FROM ballot_box WHERE sealed = 1`)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, rows.Close()) }()
+
 	for rows.Next() {
 		var vote string
 		if err := rows.Scan(&vote); err != nil {
@@ -37,6 +39,7 @@ func (s *Store) ClosedVotes(ctx context.Context) (votes []string, err error) {
 		}
 		votes = append(votes, vote)
 	}
+
 	return votes, rows.Err()
 }
 
@@ -53,16 +56,19 @@ func CopyClosedVotes(ctx context.Context, dir, to string) (hasOpenVote bool, err
 	if info, err := os.Stat(from); errors.Is(err, os.ErrNotExist) || err == nil && info.Size() == 0 {
 		return false, nil
 	}
+
 	s, err := Open(ctx, to)
 	if err != nil {
 		return false, err
 	}
 	defer func() { err = errors.Join(err, s.Close()) }()
+
 	conn, err := s.db.Conn(ctx)
 	if err != nil {
 		return false, err
 	}
 	defer func() { err = errors.Join(err, conn.Close()) }()
+
 	if _, err = conn.ExecContext(ctx, `ATTACH ? AS live`, from); err == nil {
 		_, err = conn.ExecContext(ctx, copyClosedVotesSQL)
 	}
@@ -72,6 +78,7 @@ func CopyClosedVotes(ctx context.Context, dir, to string) (hasOpenVote bool, err
 	if err != nil {
 		return false, fmt.Errorf("copy %s: %w", from, wrapCorruptionError(wrapDiskFull(err)))
 	}
+
 	return hasOpenVote, nil
 }
 

@@ -28,6 +28,7 @@ func RenameDamagedDatabase(dir string) (string, error) {
 		if _, err := os.Lstat(newPath); err == nil {
 			continue
 		}
+
 		// Move the journal file first. Otherwise SQLite would apply the old journal to the new database file.
 		err := os.Rename(path+"-journal", newPath+"-journal")
 		if err == nil || errors.Is(err, fs.ErrNotExist) {
@@ -36,6 +37,7 @@ func RenameDamagedDatabase(dir string) (string, error) {
 		if err != nil {
 			return "", fmt.Errorf("move damaged ballot database aside: %w", err)
 		}
+
 		return newPath, nil
 	}
 }

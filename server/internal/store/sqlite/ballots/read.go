@@ -21,10 +21,12 @@ func ReadBallotsOfClosedVote(ctx context.Context, dir, vote string) (all []ballo
 	if info, err := os.Stat(path); errors.Is(err, os.ErrNotExist) || err == nil && info.Size() == 0 {
 		return nil, ballotbox.ErrNoVote
 	}
+
 	db, err := sql.Open("sqlite", dsn(path))
 	if err != nil {
 		return nil, fmt.Errorf("open %s: %w", path, err)
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
+
 	return (&Store{db}).Ballots(ctx, vote)
 }

@@ -56,6 +56,7 @@ func (l *FaultyLog) Append(ctx context.Context, b engine.LogWriteBatch) error {
 	if err := l.Log.Append(ctx, b); err != nil {
 		return err
 	}
+
 	l.appendCount.Add(1)
 	return nil
 }

@@ -39,6 +39,7 @@ func Open(t T, dir string) *sqlite.DB {
 		check(t, err)
 		check(t, errors.Join(os.MkdirAll(dir, 0o700), os.WriteFile(path, content, 0o600)))
 	}
+
 	db, err := sqlite.OpenWithoutSync(context.Background(), dir)
 	check(t, err)
 	t.Cleanup(func() { check(t, db.Close()) })
@@ -52,14 +53,17 @@ var emptyDatabase = sync.OnceValues(func() (content []byte, err error) {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+
 	db, err := sqlite.OpenWithoutSync(context.Background(), dir)
 	if err != nil {
 		return nil, err
 	}
+
 	path := filepath.Join(dir, sqlite.FileName)
 	if err := errors.Join(db.Close(), execute(path, `DELETE FROM setting`)); err != nil {
 		return nil, err
 	}
+
 	return os.ReadFile(path) //nolint:gosec // in the temporary directory
 })
 

@@ -37,6 +37,7 @@ func TestRead(t *testing.T) {
 	if r := must(c.GetMeetingWithResponse(ctx, id)); r.JSON200 == nil || r.JSON200.Status != "closed" || len(r.JSON200.Agenda) != 2 {
 		t.Errorf("meeting: %s", r.Body)
 	}
+
 	decisions := must(c.ListDecisionsWithResponse(ctx, id))
 	if d := decisions.JSON200.Decisions; len(d) != 1 || d[0].Conclusion.Text != "Thống nhất" || d[0].Votes[0].Options[0].Count != 1 {
 		t.Errorf("decisions: %s", decisions.Body)
@@ -44,11 +45,13 @@ func TestRead(t *testing.T) {
 	if r := must(c.ListTasksWithResponse(ctx, nil)); len(r.JSON200.Tasks) != 1 || r.JSON200.Tasks[0].Due.String() != "2040-01-31" {
 		t.Errorf("tasks: %s", r.Body)
 	}
+
 	if r := must(
 		c.ListPeopleWithResponse(ctx, &ListPeopleParams{Limit: new(int64(2))}),
 	); len(r.JSON200.People) != 2 || r.JSON200.NextCursor == nil {
 		t.Errorf("people: %s", r.Body)
 	}
+
 	if r := must(c.ListUnitsWithResponse(ctx)); r.JSON200 == nil {
 		t.Errorf("units: %s", r.Body)
 	}
@@ -69,6 +72,7 @@ func TestPrepareAMeeting(t *testing.T) {
 		Participants: &[]NewParticipant{{Person: "chair", Role: new(NewParticipantRole("chair")), Member: new(true)}},
 		Agenda:       &[]NewAgendaItem{{Id: "budget", Title: "Dự toán"}, {Id: "annex", Parent: new("budget"), Title: "Phân bổ"}},
 	}
+
 	created := must(c.CreateMeetingWithResponse(ctx, params, draft))
 	m := created.JSON201
 	if m == nil ||
@@ -78,15 +82,18 @@ func TestPrepareAMeeting(t *testing.T) {
 		!m.StartsAt.Equal(*draft.StartsAt) {
 		t.Fatalf("created: %s", created.Body)
 	}
+
 	if again := must(c.CreateMeetingWithResponse(ctx, params, draft)); again.JSON200 == nil || again.JSON200.Id != m.Id {
 		t.Errorf("repeated: %s", again.Body)
 	}
+
 	upload := &UploadDocumentParams{Name: "tờ trình.pdf", Title: new("Tờ trình số 12")}
 	if r := must(
 		c.UploadDocumentWithBodyWithResponse(ctx, m.Id, "budget", "vb-12", upload, "application/pdf", bytes.NewReader(file)),
 	); r.JSON201 == nil {
 		t.Fatalf("uploaded: %s", r.Body)
 	}
+
 	d := must(c.ListDocumentsWithResponse(ctx, m.Id)).JSON200.Documents[0]
 	if r := must(c.DownloadFileWithResponse(ctx, m.Id, d.File.Sha256)); d.Title != *upload.Title || !bytes.Equal(r.Body, file) {
 		t.Errorf("document %+v, download status %d", d, r.StatusCode())

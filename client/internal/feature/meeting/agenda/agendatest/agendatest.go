@@ -31,18 +31,21 @@ func New(t testing.TB) *Meeting {
 		Description: meeting.Description{Title: "Phiên họp", Starts: CommandTime},
 		Creator:     meeting.Participant{Person: "van", Name: "Vân"},
 	})
+
 	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{
 		Person: "tuong",
 		Name:   "Tường",
 		Order:  1,
 		Roles:  []meeting.Role{meeting.Chair},
 	}})
+
 	m.MustExecute("van", meeting.SetParticipant{Participant: meeting.Participant{
 		Person: "ngan",
 		Name:   "Ngân",
 		Order:  2,
 		Member: true,
 	}})
+
 	return m
 }
 
@@ -72,6 +75,7 @@ func (m *Meeting) AddItem(id meeting.ItemID, pages int) {
 		Minutes: 10,
 		Details: meeting.ItemDetails{Title: "Mục " + string(id)},
 	})
+
 	if pages > 0 {
 		m.MustExecute("van", meeting.AttachDocument{
 			Item:     id,
@@ -97,6 +101,7 @@ func (m *Meeting) View(person meeting.PersonID) session.View {
 	for id, p := range m.State.People {
 		people[id] = roster.Person{ID: id, Name: p.Name, Admin: id == "van"}
 	}
+
 	return session.View{
 		ConnState: session.ConnLive,
 		Me:        people[person],

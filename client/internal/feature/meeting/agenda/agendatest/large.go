@@ -28,6 +28,7 @@ func Item(n int) meeting.ItemID { return meeting.ItemID(fmt.Sprint("i", n)) }
 func NewSitting(t testing.TB, size Size) *Meeting {
 	m := New(t)
 	m.earlierMeetings = size.Meetings
+
 	var present []meeting.PersonID
 	for n := range size.People {
 		name := []string{"Nguyễn Thị ", "Trần Văn ", "Lê Hữu "}[n%3] + []string{"Ánh", "Đức", "Hưởng", "Bảo", "Yến"}[n%5]
@@ -41,15 +42,18 @@ func NewSitting(t testing.TB, size Size) *Meeting {
 			present = append(present, Member(n))
 		}
 	}
+
 	plan, _ := meeting.VoteTemplate(meeting.TemplateResolution)
 	plan.Question = "Thông qua?"
 	plan.Seconds = 45
 	plan.AllowLate = true
 	plan.WaitForOffline = false
+
 	for n := range size.Items {
 		m.AddItem(Item(n), 20)
 		m.MustExecute("van", meeting.PrepareVote{Item: Item(n), Vote: "v", Plan: plan})
 	}
+
 	m.MustExecute("van", meeting.ArrangeSeats{Shape: seating.Hall, Seats: size.People + 3, ByPrecedence: true})
 	m.MustExecute("van", meeting.Publish{})
 	m.MustExecute("van", meeting.RecordPresence{People: present, As: attendance.Present})
@@ -57,6 +61,7 @@ func NewSitting(t testing.TB, size Size) *Meeting {
 	m.MustExecute("tuong", meeting.SetItemState{Item: Item(0), To: meeting.Running})
 	m.MustExecute("tuong", meeting.GivePresenter{Item: Item(0), To: "tuong"})
 	m.MustExecute("tuong", meeting.ShowPage{Item: Item(0), PageRef: meeting.PageRef{Document: "doc", Version: 1, Page: 1}})
+
 	return m
 }
 
@@ -66,6 +71,7 @@ func (m *Meeting) OfficeView(person meeting.PersonID) session.View {
 	for id, p := range m.State.People {
 		v.Roster.People["x"+id] = roster.Person{ID: "x" + id, Name: p.Name}
 	}
+
 	v.MeetingListLoaded = true
 	v.MeetingList = []protocol.MeetingSummary{{
 		ID:     "m",
@@ -74,6 +80,7 @@ func (m *Meeting) OfficeView(person meeting.PersonID) session.View {
 		Starts: CommandTime,
 		Since:  CommandTime,
 	}}
+
 	for n := range m.earlierMeetings {
 		past := protocol.MeetingSummary{
 			ID:     fmt.Sprint("m", n),
@@ -82,6 +89,7 @@ func (m *Meeting) OfficeView(person meeting.PersonID) session.View {
 			Starts: CommandTime.Add(-time.Duration(n+1) * 34 * time.Hour),
 			Roles:  []string{string(meeting.Secretary)},
 		}
+
 		v.MeetingList = append(v.MeetingList, past)
 		if n%4 == 0 {
 			past.ID = fmt.Sprint("c", n)
@@ -90,5 +98,6 @@ func (m *Meeting) OfficeView(person meeting.PersonID) session.View {
 			v.NonMeetings = append(v.NonMeetings, past)
 		}
 	}
+
 	return v
 }

@@ -56,6 +56,7 @@ func (h *Host) Execute(who meeting.PersonID, cmd meeting.Command) error {
 		p.Order = people[id].Order
 		return p
 	}
+
 	switch c := cmd.(type) {
 	case meeting.Create:
 		c.Creator = named(c.Creator, who)
@@ -63,15 +64,18 @@ func (h *Host) Execute(who meeting.PersonID, cmd meeting.Command) error {
 	case meeting.SetParticipant:
 		cmd = meeting.SetParticipant{Participant: named(c.Participant, c.Participant.Person)}
 	}
+
 	events, err := meeting.Decide(
 		h.State,
 		meeting.Actor{Person: who, IsRoomSecretary: people[who].IsSecretary(), IsServer: who == ""},
 		cmd,
 		h.Clock,
 	)
+
 	for _, e := range events {
 		h.State = meeting.Apply(h.State, e)
 	}
+
 	return err
 }
 
@@ -91,6 +95,7 @@ func (h *Host) SessionView() session.View {
 	if h.User != Secretary {
 		s.Secretariat = nil
 	}
+
 	v := session.View{
 		ConnState:   session.ConnLive,
 		Me:          people[h.User],
@@ -102,6 +107,7 @@ func (h *Host) SessionView() session.View {
 	if h.Offline {
 		v.ConnState = session.ConnOffline
 	}
+
 	return v
 }
 
@@ -154,6 +160,7 @@ func Submitted(user meeting.PersonID) Host {
 			Bytes:    1,
 		},
 		meeting.SubmitConsultation{})
+
 	return h
 }
 

@@ -35,6 +35,7 @@ func Sample() Fake {
 	law.LastReadPage = 12
 	law.LastReadVersion = 1
 	law.Progress = session.DownloadProgress{CachedPages: 54, TotalPages: 54}
+
 	return Fake{
 		Shared: library.Shelf{
 			Status:     live,

@@ -33,6 +33,7 @@ func New(t testing.TB) *Store {
 	server := httptest.NewServer(s)
 	t.Cleanup(server.Close)
 	s.Address = "s3://room?region=x&endpoint=" + server.URL
+
 	return s
 }
 
@@ -68,8 +69,10 @@ func (s *Store) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if err != nil {
 		return // the sender is gone
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
+
 	name, inBucket := strings.CutPrefix(r.URL.Path, "/room/")
 	data, exists := s.objects[name]
 	sum := sha256.Sum256(body)
