@@ -1,6 +1,4 @@
-// Package phonghop_test enforces the import rules between the project's packages. The depguard linter reports direct
-// violations early; these tests also cover transitive imports and every target platform.
-package phonghop_test
+package conventions
 
 import (
 	"bytes"

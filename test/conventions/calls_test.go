@@ -1,4 +1,4 @@
-package phonghop_test
+package conventions
 
 import (
 	"go/ast"
