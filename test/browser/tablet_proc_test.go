@@ -58,7 +58,9 @@ func processTree(pid int) []int {
 func waitUntilSteady[T ~int64](t testing.TB, period time.Duration, limit T, counter func() T) {
 	t.Helper()
 	const timeout = 30 * time.Minute // recognising the text of the scans takes minutes
-	for deadline, before := time.Now().Add(timeout), counter(); time.Now().Before(deadline); {
+	deadline := time.Now().Add(timeout)
+	before := counter()
+	for time.Now().Before(deadline) {
 		time.Sleep(period)
 		after := counter()
 		if max(after-before, before-after) < limit {

@@ -107,7 +107,9 @@ func (r *benchRun) runArrivalBurst(ctx context.Context, w *arrivalBurstResults) 
 
 // turnPagesUntil turns pages until all new devices have joined. It returns the page turn latencies and the time that
 // joining took.
-func (f *broadcastServerUnderTest) turnPagesUntil(arrivalsDone <-chan deviceJoinResult) (turns latencies, arrival time.Duration, err error) {
+func (f *broadcastServerUnderTest) turnPagesUntil(
+	arrivalsDone <-chan deviceJoinResult,
+) (turns latencies, arrival time.Duration, err error) {
 	f.latencies = nil
 	next := time.NewTicker(fastPageTurnInterval)
 	defer next.Stop()

@@ -105,7 +105,8 @@ const fontsXML = `<w:rFonts w:ascii="Times New Roman" w:hAnsi="Times New Roman" 
 // stylesXML defines named styles, so that a clerk can change the formatting.
 func (p Document) stylesXML() string {
 	style := func(id, name, paragraph, run string) string {
-		return `<w:style w:type="paragraph" w:styleId="` + id + `"><w:name w:val="` + name + `"/><w:basedOn w:val="Normal"/><w:qFormat/><w:pPr>` + paragraph + `</w:pPr><w:rPr>` + run + `</w:rPr></w:style>`
+		return `<w:style w:type="paragraph" w:styleId="` + id + `"><w:name w:val="` + name + `"/><w:basedOn w:val="Normal"/><w:qFormat/>` +
+			`<w:pPr>` + paragraph + `</w:pPr><w:rPr>` + run + `</w:rPr></w:style>`
 	}
 	body := fmt.Sprintf(`<w:spacing w:after="%d" w:line="%d" w:lineRule="auto"/><w:ind w:firstLine="%d"/><w:jc w:val="both"/>`,
 		spaceAfterParagraphTwips, lineSpacing, millimetresToTwips(12.7))

@@ -147,8 +147,9 @@ func (r goldmarkTreeConverter) blocks(parent ast.Node) (lines []string) {
 			lines = append(lines, item...)
 		case *tableast.TableRow:
 			header := parent.FirstChild().FirstChild()
-			for cell := n.FirstChild(); cell != nil; cell, header = cell.NextSibling(), header.NextSibling() {
+			for cell := n.FirstChild(); cell != nil; cell = cell.NextSibling() {
 				lines = append(lines, formatSpans(r.spans(header, Span{}))+": "+formatSpans(r.spans(cell, Span{})))
+				header = header.NextSibling()
 			}
 		case *ast.List, *tableast.Table:
 			if parent.Kind() == ast.KindListItem && n.Kind() == ast.KindList {

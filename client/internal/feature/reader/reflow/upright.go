@@ -23,7 +23,8 @@ func Upright(t protocol.PageText, img Image, width, height float64) (protocol.Pa
 			}
 			t.Lines[i].Words = words
 		}
-		img, width, height = img.rotatedLeft(), height, width
+		img = img.rotatedLeft()
+		width, height = height, width
 	}
 
 	return t, img, width, height

@@ -13,7 +13,12 @@ func TestSignatureSummary(t *testing.T) {
 	by := func(name, state string, known bool) protocol.Signature {
 		return protocol.Signature{Name: name, State: state, Trusted: known, At: at}
 	}
-	const whole, changed, invalid, unchecked = protocol.SignatureIntact, protocol.SignatureChanged, protocol.SignatureInvalid, protocol.SignatureUnchecked
+	const (
+		whole     = protocol.SignatureIntact
+		changed   = protocol.SignatureChanged
+		invalid   = protocol.SignatureInvalid
+		unchecked = protocol.SignatureUnchecked
+	)
 	for _, c := range []struct {
 		all   []protocol.Signature
 		want  string

@@ -29,7 +29,9 @@ func connect(key string) *ClientWithResponses {
 }
 
 func TestRead(t *testing.T) {
-	c, ctx, id := connect(os.Getenv("API_KEY")), t.Context(), os.Getenv("MEETING")
+	c := connect(os.Getenv("API_KEY"))
+	ctx := t.Context()
+	id := os.Getenv("MEETING")
 	list := must(c.ListMeetingsWithResponse(ctx, &ListMeetingsParams{Person: new("chair"), When: new(ListMeetingsParamsWhen("past"))}))
 	if p := list.JSON200; p == nil || len(p.Meetings) != 1 || p.Meetings[0].Id != id || p.NextCursor != nil {
 		t.Errorf("meetings: %s", list.Body)
@@ -64,7 +66,9 @@ func TestRead(t *testing.T) {
 }
 
 func TestPrepareAMeeting(t *testing.T) {
-	c, ctx, file := connect(os.Getenv("API_KEY")), t.Context(), []byte(os.Getenv("PDF"))
+	c := connect(os.Getenv("API_KEY"))
+	ctx := t.Context()
+	file := []byte(os.Getenv("PDF"))
 	params := &CreateMeetingParams{IdempotencyKey: "lịch/11"}
 	draft := NewMeeting{
 		Title:        "Phiên họp tháng 11",
