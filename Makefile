@@ -8,7 +8,7 @@ PATCHED := packaging/go.sh
 
 BIN     := bin
 DIST    := dist
-VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo unknown)
+VERSION := $(shell packaging/version.sh)
 LDFLAGS := -s -w -X main.version=$(VERSION)
 BUILD   := $(PATCHED) build -ldflags '$(LDFLAGS)'
 DEBIAN  := packaging/debian-packages.sh
@@ -63,7 +63,7 @@ help: ## list the targets
 
 .PHONY: demo
 demo: ## run a sample meeting for browsers and in three windows; without a display, save screenshots to demo-pictures
-	@VERSION='$(VERSION)' packaging/demo.sh $(DEMO)
+	@packaging/demo.sh $(DEMO)
 
 .PHONY: run
 run: ## run a server with the browser client, using DATA and LISTEN

@@ -34,10 +34,11 @@ import (
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
+	"phonghop/shared/release"
 )
 
-// version is set at link time for releases.
-var version = "0.1.0"
+// version is set at link time to the output of packaging/version.sh.
+var version = release.Version
 
 // appID identifies the app to the operating system. The app's preferences are also stored under this ID.
 const appID = "vn.phonghop.client"
@@ -106,7 +107,7 @@ func run(settings settings) {
 	fyneapp.SetMetadata(fyne.AppMetadata{
 		ID:         appID,
 		Name:       "phonghop",
-		Version:    "0.1.0",
+		Version:    release.Version,
 		Migrations: map[string]bool{"fyneDo": true},
 	})
 

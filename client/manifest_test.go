@@ -40,13 +40,6 @@ func TestAndroidManifest(t *testing.T) {
 		t.Errorf("app ID %s, manifest package %s", appID, m.Package)
 	}
 
-	described, err := os.ReadFile("../packaging/FyneApp.toml")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if release, _, _ := strings.Cut(version, "-"); !strings.Contains(string(described), `Version = "`+release+`"`) {
-		t.Errorf("version %s is not in FyneApp.toml", release)
-	}
 	if m.Application.Backup != "false" {
 		t.Errorf("backup %q", m.Application.Backup)
 	}

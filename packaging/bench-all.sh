@@ -18,7 +18,7 @@ run() {
 }
 
 {
-    git describe --tags --always --dirty
+    packaging/version.sh
     date -u +%F
     packaging/go.sh version
     echo "$(nproc) cores, $(sed -n 's/^model name[^:]*: //p' /proc/cpuinfo | head -n 1)"

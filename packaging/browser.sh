@@ -6,7 +6,7 @@
 # BROTLI sets the compression level: 11 (default) for releases, 5 for fast test builds.
 # INTO sets another output directory. Files that have not changed are not compressed again.
 set -eu
-version=${1:-unknown}
+version=${1:-$("$(dirname "$0")/version.sh")}
 cd "$(dirname "$0")/.."
 go=packaging/go.sh
 into=${INTO:-server/internal/web/webclient/files}

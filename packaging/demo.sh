@@ -14,7 +14,7 @@ fi
 
 echo "demo: the times below are for the first run on two cores; later runs take seconds"
 echo "demo: building the browser client (about 2 minutes)"
-BROTLI=${BROTLI:-5} packaging/while-installing.sh "$groups" packaging/browser.sh "${VERSION:-unknown}"
+BROTLI=${BROTLI:-5} packaging/while-installing.sh "$groups" packaging/browser.sh
 
 # Unlike a release, this server is built with cgo if there is a C compiler. It then shares its packages with the tests.
 echo "demo: building the server (about 2 minutes)"

@@ -7,7 +7,7 @@
 # clients (host, linux/arm64 and Windows), installers, packages, licence notices, an SBOM and checksums.
 # NFPM is the nfpm command. Unchanged artifacts are not rebuilt.
 set -eu
-version=${1:-unknown}
+version=${1:-$("$(dirname "$0")/version.sh")}
 cd "$(dirname "$0")/.."
 dist=${2:-./dist}
 go=${GO:-go}

@@ -25,10 +25,11 @@ import (
 	"phonghop/server/internal/ops/logbuffer"
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/sqlite"
+	"phonghop/shared/release"
 )
 
-// version is set by release builds.
-var version = "0.1.0"
+// version is set at link time to the output of packaging/version.sh.
+var version = release.Version
 
 func programVersion() string { return "phonghop-server " + version }
 

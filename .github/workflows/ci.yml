@@ -41,7 +41,7 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: make package VERSION="$GITHUB_REF_NAME"
+      - run: make package
       - uses: actions/upload-artifact@v4
         with:
           name: windows-and-linux
@@ -69,7 +69,7 @@ jobs:
           ANDROID_KEYSTORE_PASSWORD: ${{ secrets.ANDROID_KEYSTORE_PASSWORD }}
         run: |
           printf %s "$KEYSTORE_BASE64" | base64 --decode >"$ANDROID_KEYSTORE"
-          make android VERSION="$GITHUB_REF_NAME"
+          make android
       - uses: actions/upload-artifact@v4
         with:
           name: android
