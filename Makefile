@@ -196,6 +196,7 @@ window-test: build-packages ## end-to-end tests in real windows, with keyboard a
 
 .PHONY: lint
 lint: build-packages $(GOLANGCI) ## check formatting, import rules and linter findings
+	$(PATCHED) test -vet=off ./test/conventions
 	GOFLAGS="$$($(PATCHED) env GOFLAGS)" GOWORK="$$($(PATCHED) env GOWORK)" $(GOLANGCI) run ./...
 
 .PHONY: lint-workflows

@@ -1,7 +1,7 @@
 package main
 
 import (
-	"database/sql" //nolint:depguard // the test writes a database that the store refuses
+	"database/sql" // the test writes a database that the store refuses
 	"io/fs"
 	"maps"
 	"os"

@@ -1,344 +1,281 @@
 package conventions
 
 import (
-	"bytes"
-	"encoding/json"
-	"errors"
-	"go/ast"
-	"go/parser"
-	"go/token"
-	"io"
 	"maps"
-	"os"
-	"os/exec"
-	"path/filepath"
+	"path"
 	"slices"
-	"strconv"
 	"strings"
-	"sync"
 	"testing"
 )
 
-const module = "phonghop/"
+// This file is the only place that states import rules. See matches for the syntax of the patterns.
 
-// listedPackage is a package as reported by go list.
-type listedPackage struct {
-	ImportPath   string
-	Dir          string
-	Standard     bool
-	GoFiles      []string
-	CgoFiles     []string
-	Imports      []string
-	TestImports  []string
-	XTestImports []string
-	Deps         []string
+const (
+	featureFolder = "client/internal/feature"
+	uiFolder      = "client/internal/ui"
+)
+
+// importScope selects the imports of a package to which a rule applies.
+type importScope func(listedPackage) []string
+
+func direct(p listedPackage) []string     { return p.Imports }
+func transitive(p listedPackage) []string { return p.Deps }
+func inTests(p listedPackage) []string    { return slices.Concat(p.TestImports, p.XTestImports) }
+func anywhere(p listedPackage) []string   { return slices.Concat(p.Imports, inTests(p)) }
+
+// importRule forbids imports. Each string is a list of patterns, separated by spaces.
+type importRule struct {
+	reason    string
+	packages  string
+	exempt    string // those of packages to which the rule does not apply
+	scope     importScope
+	forbidden string
+	allowed   string // exceptions to forbidden
 }
 
-// platforms are the targets that have platform-specific files.
-var platforms = []string{"linux/amd64", "windows/amd64", "darwin/arm64", "js/wasm", "android/arm64"}
+// pureFolders have no clock, randomness or I/O.
+var pureFolders = []string{
+	"shared/domain", "shared/protocol", "shared/text", "shared/datefmt", "client/replica", featureFolder + "/reader/reflow",
+}
 
-// listPackages returns the project's packages for each platform, without building or using the network.
-var listPackages = sync.OnceValues(func() (map[string][]listedPackage, error) {
-	all := map[string][]listedPackage{}
-	for _, system := range platforms {
-		goos, goarch, _ := strings.Cut(system, "/")
-		cmd := exec.Command(
-			"go",
-			"list",
-			"-e",
-			"-deps",
-			"-json=ImportPath,Dir,Standard,GoFiles,CgoFiles,Imports,TestImports,XTestImports,Deps",
-			"./...",
-		)
+// pureLibraries only compute.
+const pureLibraries = `bytes cmp container encoding errors fmt hash iter maps math$ math/big math/bits net/url reflect regexp
+	slices sort strconv strings time unicode crypto/sha256 crypto/subtle golang.org/x/text`
 
-		cmd.Env = append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch, "CGO_ENABLED=1", "GOPROXY=off")
-		var stderr bytes.Buffer
-		cmd.Stderr = &stderr
+var importRules = []importRule{
+	{
+		reason:    "the domain is pure",
+		packages:  strings.Join(pureFolders, " "),
+		scope:     direct,
+		forbidden: "*",
+		allowed:   pureLibraries + " " + strings.Join(pureFolders, " "),
+	},
+	{
+		reason:    "shared code depends on neither program",
+		packages:  "shared",
+		scope:     transitive,
+		forbidden: "server client fyne.io",
+	},
+	{
+		reason:    "the tests of shared code use neither program",
+		packages:  "shared",
+		scope:     inTests,
+		forbidden: "server client",
+	},
+	{
+		reason:    "assets are only data",
+		packages:  "assets",
+		scope:     transitive,
+		forbidden: "server client shared net",
+	},
+	{
+		reason:    "the client reaches the server only over the network",
+		packages:  "client",
+		exempt:    "client/tools",
+		scope:     transitive,
+		forbidden: "server modernc.org github.com/klippa-app/go-pdfium github.com/tetratelabs/wazero",
+	},
+	{
+		reason:    "the client's tools run the server as a process, and only typeset their sample documents",
+		packages:  "client/tools",
+		scope:     transitive,
+		forbidden: "server modernc.org github.com/klippa-app/go-pdfium github.com/tetratelabs/wazero",
+		allowed:   "server/typeset",
+	},
+	{
+		reason:    "the client's tests start a whole server",
+		packages:  "client",
+		scope:     inTests,
+		forbidden: "server",
+		allowed:   "server/servertest",
+	},
+	{
+		reason:    "the server contains no part of the client",
+		packages:  "server",
+		scope:     transitive,
+		forbidden: "client fyne.io",
+	},
+	{
+		reason:    "the server's tests need only the replica, to check that devices converge",
+		packages:  "server",
+		scope:     inTests,
+		forbidden: "client",
+		allowed:   "client/replica",
+	},
+	{
+		reason:    "the client's logic does not depend on its screens",
+		packages:  "client/internal/core client/internal/controller " + featureFolder,
+		scope:     transitive,
+		forbidden: "fyne.io " + uiFolder,
+	},
+	{
+		reason:    "the core knows no feature",
+		packages:  "client/internal/core client/internal/platform",
+		scope:     direct,
+		forbidden: "client/internal/controller " + featureFolder,
+	},
+	{
+		reason:    "screens are independent; declare an interface or a callback, and connect it in package app",
+		packages:  uiFolder + " " + featureFolder,
+		exempt:    uiFolder + "/app",
+		scope:     direct,
+		forbidden: "client/internal/controller " + uiFolder + "/app " + uiFolder + "/*/*screen",
+	},
+	{
+		reason:    "the kit knows nothing about meetings",
+		packages:  uiFolder + "/kit",
+		scope:     direct,
+		forbidden: uiFolder + " " + featureFolder,
+		allowed:   uiFolder + "/kit",
+	},
+	{
+		reason:    "the parts of the HTTP server share code through httpx; only the API uses the WebSocket hub",
+		packages:  "server/internal/web/httpx server/internal/web/ws server/internal/web/pages",
+		scope:     transitive,
+		forbidden: "server/internal/web/api server/internal/web/pages server/internal/web/ws",
+	},
+	{
+		reason:    "the API does not use the HTML pages",
+		packages:  "server/internal/web/api",
+		scope:     transitive,
+		forbidden: "server/internal/web/pages",
+	},
+	{
+		reason:    "the ledger is independent of the code that it checks",
+		packages:  "client/tools/chaos/ledger",
+		scope:     transitive,
+		forbidden: "server shared assets client",
+	},
+	{
+		reason:    "use io, os, errors and math/rand/v2",
+		packages:  "*",
+		scope:     anywhere,
+		forbidden: "io/ioutil github.com/pkg/errors math/rand$",
+	},
+}
 
-		out, err := cmd.Output()
-		if err != nil {
-			return nil, errors.Join(err, errors.New(system+": "+stderr.String()))
-		}
-
-		for d := json.NewDecoder(bytes.NewReader(out)); ; {
-			var p listedPackage
-			if err := d.Decode(&p); errors.Is(err, io.EOF) {
-				break
-			} else if err != nil {
-				return nil, err
-			}
-			if strings.HasPrefix(p.ImportPath, module) {
-				all[system] = append(all[system], p)
-			}
-		}
-	}
-
-	return all, nil
-})
-
-// forEachPackage calls check for every package under the folders, on every platform. It fails if there is none,
-// because such a rule would always pass.
-func forEachPackage(t *testing.T, check func(t *testing.T, system string, p listedPackage), folders ...string) {
+func (r importRule) check(t *testing.T) {
 	t.Helper()
-	all, err := listPackages()
-	if err != nil {
-		t.Fatal(err)
-	}
+	forbidden := strings.Fields(r.forbidden)
+	allowed := strings.Fields(r.allowed)
 
-	seen := 0
-	for _, system := range platforms {
-		for _, p := range all[system] {
-			if slices.ContainsFunc(folders, func(f string) bool { return isUnder(p.ImportPath, module+f) }) {
-				seen++
-				check(t, system, p)
-			}
-		}
-	}
-
-	if seen == 0 {
-		t.Fatalf("there is no package below %v", folders)
-	}
-}
-
-// isUnder reports whether path is folder or a package below it.
-func isUnder(path, folder string) bool {
-	folder = strings.TrimSuffix(folder, "/")
-	return path == folder || strings.HasPrefix(path, folder+"/")
-}
-
-// isUnderAny reports whether path is one of the folders or below one.
-func isUnderAny(path string, folders ...string) bool {
-	return slices.ContainsFunc(folders, func(f string) bool { return isUnder(path, f) })
-}
-
-var domainPackages = []string{
-	"shared/domain/meeting", "shared/domain/attendance", "shared/domain/floor", "shared/domain/seating",
-	"shared/domain/secretariat", "shared/domain/official", "shared/domain/search", "shared/domain/ink",
-	"shared/domain/reanchor", "shared/domain/notes", "shared/domain/poll", "shared/protocol", "client/replica",
-	"shared/domain/roster", "shared/domain/org", "shared/domain/task", "shared/text", "shared/datefmt",
-	"shared/domain/workday", "shared/domain/security",
-	"client/internal/feature/reader/reflow",
-}
-
-// pureStdlib lists the standard packages that the domain may import: those that only compute, without I/O or
-// randomness.
-var pureStdlib = []string{
-	"bytes", "cmp", "container", "encoding", "errors", "fmt", "hash", "iter", "maps", "math", "net/url", "reflect", "regexp", "slices",
-	"sort", "strconv", "strings", "time", "unicode", "crypto/sha256", "crypto/subtle",
-}
-
-func TestDomainIsPure(t *testing.T) {
 	forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
-		for _, i := range p.Imports {
-			switch {
-			case isUnderAny(i, "math/rand"):
-				t.Errorf("%s, %s: the domain must be deterministic, but imports %s", p.ImportPath, system, i)
-			case isUnderAny(i, pureStdlib...), isUnderAny(i, "golang.org/x/text"):
-			case isUnderAny(i, withModulePrefix(domainPackages)...):
-			default:
-				t.Errorf("%s, %s: the domain imports %s", p.ImportPath, system, i)
-			}
-		}
-	}, domainPackages...)
-}
-
-func withModulePrefix(folders []string) []string {
-	var out []string
-	for _, f := range folders {
-		out = append(out, module+f)
-	}
-	return out
-}
-
-// clockFuncs are the functions of package time that use the clock.
-var clockFuncs = []string{"Now", "Since", "Until", "Sleep", "After", "AfterFunc", "NewTimer", "NewTicker", "Tick"}
-
-func TestDomainHasNoClock(t *testing.T) {
-	forEachPackage(t, func(t *testing.T, _ string, p listedPackage) {
-		for _, name := range p.GoFiles {
-			path := filepath.Join(p.Dir, name)
-			file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)
-			if err != nil {
-				t.Fatal(err)
-			}
-			for _, use := range usedSymbols(file, "time") {
-				if slices.Contains(clockFuncs, use) {
-					t.Errorf("%s uses time.%s: pass the time in as a parameter", path, use)
-				}
-			}
-		}
-	}, domainPackages...)
-}
-
-// Servers often run in UTC. Times shown to users must be in the room's time zone, never the machine's.
-func TestServerNeverUsesLocalTimeZone(t *testing.T) {
-	forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
-		if system != platforms[0] {
+		if matches(p.ImportPath, strings.Fields(r.exempt)...) {
 			return
 		}
-
-		for _, name := range p.GoFiles {
-			file, err := parser.ParseFile(token.NewFileSet(), filepath.Join(p.Dir, name), nil, 0)
-			if err != nil {
-				t.Fatal(err)
+		for _, imported := range r.scope(p) {
+			if matches(imported, forbidden...) && !matches(imported, allowed...) {
+				t.Errorf("%s (%s) uses %s, but %s", p.ImportPath, system, imported, r.reason)
 			}
-
-			ast.Inspect(file, func(n ast.Node) bool {
-				s, ok := n.(*ast.SelectorExpr)
-				if !ok || s.Sel.Name != "Local" {
-					return true
-				}
-				if of, ok := s.X.(*ast.SelectorExpr); !ok || of.Sel.Name != "Name" { // xml.Name.Local is unrelated
-					t.Errorf("%s/%s uses the machine's time zone", p.ImportPath, name)
-				}
-				return true
-			})
 		}
-	}, "server", "shared")
+	}, strings.Fields(r.packages)...)
 }
 
-// usedSymbols returns the symbols that a file uses from the package with the given import path.
-func usedSymbols(file *ast.File, path string) []string {
-	name := ""
-	for _, i := range file.Imports {
-		if p, err := strconv.Unquote(i.Path.Value); err == nil && p == path {
-			name = path[strings.LastIndexByte(path, '/')+1:]
-			if i.Name != nil {
-				name = i.Name.Name
-			}
-		}
-	}
-
-	if name == "" {
-		return nil
-	}
-
-	var all []string
-	ast.Inspect(file, func(n ast.Node) bool {
-		if s, ok := n.(*ast.SelectorExpr); ok {
-			if x, ok := s.X.(*ast.Ident); ok && x.Name == name {
-				all = append(all, s.Sel.Name)
-			}
-		}
-		return true
-	})
-
-	return all
-}
-
-// Uses must be found even if the import is renamed.
-func TestUsedSymbols(t *testing.T) {
-	for src, want := range map[string][]string{
-		"package p; import \"time\"; var _ = time.Now()":             {"Now"},
-		"package p; import c \"time\"; func f() { c.Sleep(c.Hour) }": {"Sleep", "Hour"},
-		"package p; import \"fmt\"; var _ = fmt.Sprint()":            nil,
-	} {
-		file, err := parser.ParseFile(token.NewFileSet(), "p.go", src, 0)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got := usedSymbols(file, "time"); !slices.Equal(got, want) {
-			t.Errorf("%s: %v, want %v", src, got, want)
-		}
+func TestImportRules(t *testing.T) {
+	for _, rule := range importRules {
+		rule.check(t)
 	}
 }
 
-// Transitive imports count too.
-func TestClientServerAndSharedAreIndependent(t *testing.T) {
-	for _, rule := range []struct {
-		folders   []string
-		forbidden []string
-	}{
-		{[]string{"shared"}, []string{module + "server", module + "client", "fyne.io"}},
-		{
-			[]string{"client"},
-			[]string{module + "server", "modernc.org", "github.com/klippa-app/go-pdfium", "github.com/tetratelabs/wazero"},
-		},
-		{[]string{"server"}, []string{module + "client", "fyne.io"}},
-		{
-			append(slices.Collect(maps.Keys(featureImports)), "client/internal/core/session", "client/internal/core/cache"),
-			[]string{"fyne.io", module + "client/internal/ui"},
-		},
-		// The parts of the HTTP server share code only through httpx, except that the API uses the WebSocket hub.
-		{
-			[]string{"server/internal/web/httpx", "server/internal/web/ws"},
-			withModulePrefix([]string{"server/internal/web/api", "server/internal/web/pages"}),
-		},
-		{[]string{"server/internal/web/pages"}, withModulePrefix([]string{"server/internal/web/api", "server/internal/web/ws"})},
-		{[]string{"server/internal/web/api"}, []string{module + "server/internal/web/pages"}},
-		// The ledger must be independent of the code that it checks.
-		{
-			[]string{"client/tools/chaos/ledger"},
-			[]string{module + "server", module + "shared", module + "assets", module + "client/internal"},
-		},
-		{[]string{"assets"}, []string{module + "server", module + "client", module + "shared", "net"}},
-	} {
-		forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
-			for _, d := range p.Deps {
-				if isUnderAny(d, rule.forbidden...) {
-					t.Errorf("%s, %s: depends on %s", p.ImportPath, system, d)
-				}
-			}
-		}, rule.folders...)
+// areaImports maps each area of the client to the other areas whose features its own features may import.
+var areaImports = map[string][]string{
+	"account":  nil,
+	"meeting":  nil,
+	"reader":   {"meeting"},
+	"official": {"meeting"},
+	"desk":     {"meeting"},
+	"sitting":  {"meeting", "reader"},
+	"admin":    {"meeting", "desk"},
+	"office":   {"meeting", "desk", "admin"},
+	"home":     {"*"}, // the inbox lists what waits in every area
+}
+
+func TestFeaturesImportOnlyTheAreasBelowThem(t *testing.T) {
+	for area, others := range areaImports {
+		allowed := path.Join(featureFolder, area)
+		for _, other := range others {
+			allowed += " " + path.Join(featureFolder, other)
+		}
+
+		importRule{
+			reason:    "areaImports does not allow it",
+			packages:  path.Join(featureFolder, area),
+			scope:     direct,
+			forbidden: featureFolder,
+			allowed:   allowed,
+		}.check(t)
 	}
 }
 
-// featureImports maps each of the client's feature packages to the others that it may import. Add a new feature as a
-// new package here.
-var featureImports = map[string][]string{
-	"client/internal/core/device":            nil,
-	"client/internal/feature/meeting/agenda": {"client/internal/core/device"},
-	"client/internal/feature/reader":         {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
-	"client/internal/feature/reader/annotations": {
-		"client/internal/core/device",
-		"client/internal/feature/meeting/agenda",
-		"client/internal/feature/reader",
-	},
-	"client/internal/feature/sitting/votes":    {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
-	"client/internal/feature/home/drafts":      {"client/internal/core/device"},
-	"client/internal/feature/meeting/exports":  {"client/internal/core/device"},
-	"client/internal/feature/official/signing": {"client/internal/core/device"},
-	"client/internal/feature/office/tasks":     {"client/internal/core/device", "client/internal/feature/admin"},
-	"client/internal/feature/office/library": {
-		"client/internal/core/device",
-		"client/internal/feature/meeting/agenda",
-		"client/internal/feature/admin",
-	},
-	"client/internal/feature/sitting/rollcall":    {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
-	"client/internal/feature/sitting/requests":    {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
-	"client/internal/feature/sitting/conclusions": {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
-	"client/internal/feature/sitting/minutes":     {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
-	"client/internal/feature/sitting/speakers":    {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
-	"client/internal/feature/sitting/chair": {
-		"client/internal/core/device",
-		"client/internal/feature/meeting/agenda",
-		"client/internal/feature/reader/annotations",
-		"client/internal/feature/sitting/votes",
-		"client/internal/feature/sitting/rollcall",
-	},
-	"client/internal/feature/admin":                 {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
-	"client/internal/feature/official/officialdocs": {"client/internal/core/device", "client/internal/feature/meeting/agenda"},
+func TestFeaturesAndScreensHaveTheSameAreas(t *testing.T) {
+	areas := slices.Sorted(maps.Keys(areaImports))
+	if got := subfolders(t, featureFolder); !slices.Equal(got, areas) {
+		t.Errorf("%s has the folders %v, and the areas are %v", featureFolder, got, areas)
+	}
 
-	"client/internal/feature/office/consultations": {
-		"client/internal/core/device",
-		"client/internal/feature/meeting/agenda",
-		"client/internal/feature/admin",
-	},
-
-	"client/internal/feature/home/inbox": {"client/internal/feature"},
-	"client/internal/controller":         {"client/internal"},
+	common := []string{"app", "display", "filepicker", "kit", "shell", "uitest"}
+	got := slices.DeleteFunc(subfolders(t, uiFolder), func(name string) bool { return slices.Contains(common, name) })
+	if !slices.Equal(got, areas) {
+		t.Errorf("%s has the folders %v, and the areas are %v", uiFolder, got, areas)
+	}
 }
 
-func TestFeatureImportsAreAllowed(t *testing.T) {
-	all := withModulePrefix(slices.Collect(maps.Keys(featureImports)))
-	forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
-		allowed, listed := featureImports[strings.TrimPrefix(p.ImportPath, module)]
-		for _, i := range p.Imports {
-			if listed && isUnderAny(i, all...) && !isUnderAny(i, withModulePrefix(allowed)...) {
-				t.Errorf("%s, %s: imports %s, which featureImports does not allow", p.ImportPath, system, i)
-			}
+// libraryUsers maps each replaceable library to the packages that may import it, also in their tests.
+var libraryUsers = map[string]string{
+	"fyne.io":                          "client$ " + uiFolder + " client/internal/platform/pointer client/internal/platform/android",
+	"modernc.org":                      "server/internal/store/sqlite",
+	"database/sql":                     "server/internal/store/sqlite",
+	"github.com/jackc":                 "server/internal/store/postgres",
+	"github.com/minio/minio-go":        "server/internal/store/blob/s3",
+	"github.com/klippa-app/go-pdfium":  "server/internal/files/pdf$",
+	"github.com/tetratelabs/wazero":    "server/internal/files/pdf$",
+	"github.com/aymanbagabas/go-udiff": "server/internal/files/versiondiff",
+	"github.com/ebitengine/purego":     "client/internal/platform/signkey",
+	"github.com/arran4/golang-ical":    "server/internal/notify/invite",
+	"github.com/wneessen/go-mail":      "server/internal/notify/mailqueue",
+	"github.com/go-ldap/ldap":          "server/internal/auth/identity",
+	"github.com/coreos/go-oidc":        "server/internal/auth/identity",
+	"github.com/danielgtaylor/huma":    "server/internal/web/openapi",
+	"github.com/cloudflare/circl":      "shared/ballot server/internal/engine/ballotbox",
+	"github.com/grandcat/zeroconf":     "shared/discovery",
+	"github.com/miekg/dns":             "shared/discovery",
+	"rsc.io/qr":                        "shared/discovery",
+	"codeberg.org/go-pdf/fpdf":         "server/typeset",
+	"github.com/pdfcpu/pdfcpu": `server/internal/files/annotate server/internal/files/pdffont server/internal/files/pdfjoin
+		server/internal/files/signature$ server/internal/files/signature/signaturetest server/internal/official/pades`,
+}
+
+// libraryUsersInTests adds the packages that use a library only to make or check test data.
+var libraryUsersInTests = map[string]string{
+	"database/sql":                "server$ server/internal/web$",
+	"github.com/cloudflare/circl": "server$ client/internal/feature/sitting/votes",
+	"codeberg.org/go-pdf/fpdf":    "server/internal/files/document server/internal/files/pdf$",
+	"github.com/miekg/dns":        "server/internal/auth/pki", // the test CA needs a DNS server
+}
+
+func TestLibrariesStayInTheirPackages(t *testing.T) {
+	for library, users := range libraryUsers {
+		rule := importRule{
+			reason:    "only these may: " + users,
+			packages:  "*",
+			exempt:    users + " test/fixtures", // makes sample documents
+			scope:     direct,
+			forbidden: library,
 		}
-	}, slices.Collect(maps.Keys(featureImports))...)
+		rule.check(t)
+
+		rule.scope = inTests
+		rule.exempt += " " + libraryUsersInTests[library]
+		rule.check(t)
+
+		isUsed := false
+		forEachPackage(t, func(_ *testing.T, _ string, p listedPackage) {
+			isUsed = isUsed || slices.ContainsFunc(p.Imports, func(imported string) bool { return matches(imported, library) })
+		}, strings.Fields(users)...)
+		if !isUsed {
+			t.Errorf("no package imports %s: remove it from libraryUsers", library)
+		}
+	}
 }
 
 // A browser downloads the whole client on its first visit, so code that cannot run there must stay out.
@@ -355,8 +292,8 @@ func TestWebClientHasNoUnneededDependencies(t *testing.T) {
 		"github.com/pdfcpu/pdfcpu",
 		"github.com/ebitengine/purego",
 		"software.sslmate.com/src/go-pkcs12",
-		module + "server/typeset",
-		module + "server/internal/app/demodata",
+		"server/typeset",
+		"server/internal/app/demodata",
 		"os/exec",
 		"go/doc",
 		"net/http/pprof",
@@ -375,7 +312,7 @@ func TestWebClientHasNoUnneededDependencies(t *testing.T) {
 			switch {
 			case system != "js/wasm":
 				natively[d] = true
-			case isUnderAny(d, forbidden...):
+			case matches(d, forbidden...):
 				t.Errorf("the browser client depends on %s", d)
 			default:
 				seen = true
@@ -400,73 +337,9 @@ func TestWebClientImportsNoTLS(t *testing.T) {
 
 	forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
 		for _, i := range p.Imports {
-			if system == "js/wasm" && slices.Contains(linked, p.ImportPath) && isUnderAny(i, "net/http", "crypto/tls", "crypto/x509") {
+			if system == "js/wasm" && slices.Contains(linked, p.ImportPath) && matches(i, "net/http", "crypto/tls", "crypto/x509") {
 				t.Errorf("%s imports %s in the browser", p.ImportPath, i)
 			}
 		}
 	}, "client", "shared")
-}
-
-// Client tests may start a whole server, but must not import its internals.
-func TestClientTestsImportOnlyServertest(t *testing.T) {
-	forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
-		for _, i := range slices.Concat(p.TestImports, p.XTestImports) {
-			if isUnderAny(i, module+"server") && !isUnderAny(i, module+"server/servertest") {
-				t.Errorf("%s, %s: a test imports %s", p.ImportPath, system, i)
-			}
-		}
-	}, "client")
-}
-
-// Each replaceable library is imported by only one package.
-func TestLibrariesHaveOneImporter(t *testing.T) {
-	importers := map[string][]string{
-		"modernc.org":                     {"server/internal/store/sqlite"},
-		"database/sql":                    {"server/internal/store/sqlite"},
-		"github.com/jackc":                {"server/internal/store/postgres"},
-		"github.com/minio/minio-go":       {"server/internal/store/blob/s3"},
-		"github.com/klippa-app/go-pdfium": {"server/internal/files/pdf"},
-		"github.com/tetratelabs/wazero":   {"server/internal/files/pdf"},
-		"github.com/pdfcpu/pdfcpu": {
-			"server/internal/files/annotate",
-			"server/internal/files/signature",
-			"server/internal/official/pades",
-			"server/internal/files/pdffont",
-			"server/internal/files/pdfjoin",
-		},
-		"github.com/ebitengine/purego":     {"client/internal/platform/signkey"},
-		"github.com/arran4/golang-ical":    {"server/internal/notify/invite"},
-		"github.com/wneessen/go-mail":      {"server/internal/notify/mailqueue"},
-		"github.com/go-ldap/ldap":          {"server/internal/auth/identity"},
-		"github.com/coreos/go-oidc":        {"server/internal/auth/identity"},
-		"github.com/grandcat/zeroconf":     {"shared/discovery"},
-		"github.com/danielgtaylor/huma":    {"server/internal/web/openapi"},
-		"github.com/aymanbagabas/go-udiff": {"server/internal/files/versiondiff"},
-		"rsc.io/qr":                        {"shared/discovery"},
-		"codeberg.org/go-pdf/fpdf":         {"server/typeset"},
-		"github.com/cloudflare/circl":      {"shared/ballot", "server/internal/engine/ballotbox"},
-		"fyne.io":                          {"client/internal/ui", "client/internal/platform/pointer", "client/internal/platform/android"},
-	}
-
-	found := map[string]bool{}
-	forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
-		for library, folders := range importers {
-			for _, i := range p.Imports {
-				if !isUnderAny(i, library) {
-					continue
-				}
-				found[library] = true
-				// The client's main package wires everything together.
-				if p.ImportPath != module+"client" && !isUnderAny(p.ImportPath, withModulePrefix(folders)...) {
-					t.Errorf("%s, %s: imports %s, which only %v may import", p.ImportPath, system, i, folders)
-				}
-			}
-		}
-	}, "shared", "server", "client", "assets")
-
-	for library := range importers {
-		if !found[library] {
-			t.Errorf("no package imports %s: remove it from the list", library)
-		}
-	}
 }

@@ -193,7 +193,7 @@ func TestKindsMatchTheirTypes(t *testing.T) {
 	for name, file := range parseSources(t) {
 		for _, decl := range file.Decls {
 			method, ok := decl.(*ast.FuncDecl)
-			if !ok || !isUnder(name, "shared/domain") || method.Name.Name != "Kind" || method.Recv == nil {
+			if !ok || !matches(name, "shared/domain") || method.Name.Name != "Kind" || method.Recv == nil {
 				continue
 			}
 
@@ -257,7 +257,7 @@ func TestEnumeratedValuesMatchTheirConstants(t *testing.T) {
 	for name, file := range parseSources(t) {
 		ast.Inspect(file, func(n ast.Node) bool {
 			spec, ok := n.(*ast.ValueSpec)
-			if !ok || !isUnder(name, "shared") || len(spec.Values) != 1 || !spec.Names[0].IsExported() {
+			if !ok || !matches(name, "shared") || len(spec.Values) != 1 || !spec.Names[0].IsExported() {
 				return true
 			}
 

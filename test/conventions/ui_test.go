@@ -13,36 +13,8 @@ import (
 	"testing"
 )
 
-const uiFolder = "client/internal/ui"
-
 // maxUIInterfaceMethods includes the methods of embedded interfaces from UI packages.
 const maxUIInterfaceMethods = 20
-
-// areaPackages are the parts of the participant's UI. Only package app may import them, and connects them.
-var areaPackages = []string{
-	"agendascreen", "attendancescreen", "comparescreen", "consultationscreen", "exportscreen", "homescreen",
-	"libraryscreen", "minutesscreen", "projectorscreen", "readerscreen",
-	"notescreen", "officialscreen", "requestscreen", "settingsscreen", "signinscreen", "signscreen", "speakscreen",
-	"taskscreen",
-}
-
-func TestOnlyAppImportsAreasAndController(t *testing.T) {
-	reserved := []string{module + "client/internal/controller", module + uiFolder + "/app"}
-	for _, area := range areaPackages {
-		if _, err := os.Stat(filepath.Join(uiFolder, area)); err != nil {
-			t.Error(err)
-		}
-		reserved = append(reserved, module+uiFolder+"/"+area)
-	}
-
-	forEachPackage(t, func(t *testing.T, system string, p listedPackage) {
-		for _, i := range p.Imports {
-			if isUnderAny(i, reserved...) && !isUnder(p.ImportPath, module+uiFolder+"/app") {
-				t.Errorf("%s, %s: imports %s; declare an interface or a callback, and connect it in package app", p.ImportPath, system, i)
-			}
-		}
-	}, uiFolder)
-}
 
 // uiSources returns the non-test files of all UI packages, for all platforms, keyed by folder.
 func uiSources(t *testing.T) map[string][][]byte {

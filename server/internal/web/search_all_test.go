@@ -1,7 +1,7 @@
 package web_test
 
 import (
-	"database/sql" //nolint:depguard // the benchmark compares with a raw query
+	"database/sql" // the benchmark compares with a raw query
 	"fmt"
 	"net/http"
 	"net/url"
