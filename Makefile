@@ -1,4 +1,4 @@
-# Build, run and test phonghop. `make` lists the targets.
+# Build, run and test phonghop. `make` lists the main targets, and `make help-all` all of them.
 
 GO      ?= go
 export GO
@@ -54,25 +54,24 @@ VULNDB ?=
 
 .DEFAULT_GOAL := help
 
+# A target's description follows ### if a newcomer needs it, and otherwise ##.
 .PHONY: help
-help: ## list the targets
+help:
 	@echo 'phonghop $(VERSION)'
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
-	@echo
-	@echo 'Settings: DATA=$(DATA) LISTEN=$(LISTEN) FUZZTIME=$(FUZZTIME) BENCH=$(BENCH) BENCHTIME=$(BENCHTIME) SOAK=$(SOAK) VULNDB=$(VULNDB)'
+	@awk -F ':.* ### ' '/^[a-z-]+:.* ### / { printf "  make %-10s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 .PHONY: demo
-demo: ## run a sample meeting for browsers and in three windows; without a display, save screenshots to demo-pictures
+demo: ### run a sample meeting for browsers and in three windows; without a display, save screenshots to demo-pictures
 	@packaging/demo.sh $(DEMO)
 
 .PHONY: run
-run: ## run a server with the browser client, using DATA and LISTEN
+run: ### run a server with the browser client, using DATA and LISTEN
 	@echo 'building the browser client and the server (the first time, about 4 minutes on two cores)'
 	@packaging/while-installing.sh documents $(MAKE) --no-print-directory browser BROTLI=5
 	$(BIN)/phonghop-server serve --data '$(DATA)' --listen '$(LISTEN)'
 
 .PHONY: build
-build: browser client-program ## build the server (with the browser client) and the native client into bin
+build: browser client-program ### build the server (with the browser client) and the native client into bin
 
 .PHONY: server-program
 server-program:
@@ -122,7 +121,7 @@ TIER ?= quick
 TEST_JOBS ?= $(shell echo $$(($$(getconf _NPROCESSORS_ONLN) + 1)))
 
 .PHONY: test
-test: build-packages ## run the tests of every package, except those that need root or outside servers
+test: build-packages ### run the tests of every package, except those that need root or outside servers
 	PHONGHOP_TEST_TIER=$(TIER) $(PATCHED) test -vet=off -p $(TEST_JOBS) -timeout 30m $(TESTFLAGS) $(TESTED)
 ifeq ($(TIER),quick)
 	@echo 'Skipped, and run by make test-all:'
@@ -137,7 +136,7 @@ spec: ## generate the tables of the protocol specification from the declarations
 	UPDATE_SPEC=1 $(PATCHED) test -vet=off -count=1 -p 1 -run '^TestSpecTable' ./shared/protocol ./server/internal/web
 
 .PHONY: snapshots
-snapshots: ui-snapshots browser-snapshots ## update all screen snapshots and golden images
+snapshots: ui-snapshots browser-snapshots ### update all screen snapshots and golden images
 
 # The tests write every golden file that they use, so a file that is older than the run is stale.
 .PHONY: ui-snapshots
@@ -168,7 +167,7 @@ gallery: build-packages ## save the components of the UI kit, in their states an
 	SCREENSHOT_DIR='$(abspath $(BIN))/gallery' $(PATCHED) test -vet=off -count=1 -run '^TestGallery' ./client/internal/ui/kit/widget
 
 .PHONY: test-all
-test-all: ## run every check (over two hours on two cores; needs root)
+test-all: ### run every check (about an hour on two cores; needs root)
 	.ci/run all
 
 # These CPU-bound dependencies run up to 50 times slower under the race detector, so they are not instrumented; their callers are.
@@ -195,7 +194,7 @@ window-test: build-packages ## end-to-end tests in real windows, with keyboard a
 	$(PATCHED) test -count=1 -timeout 20m ./test/window
 
 .PHONY: lint
-lint: build-packages $(GOLANGCI) ## check formatting, import rules and linter findings
+lint: build-packages $(GOLANGCI) ### check formatting, import rules and linter findings
 	$(PATCHED) test -vet=off ./test/conventions
 	GOFLAGS="$$($(PATCHED) env GOFLAGS)" GOWORK="$$($(PATCHED) env GOWORK)" $(GOLANGCI) run ./...
 
@@ -272,7 +271,7 @@ fuzz: build-packages ## run every fuzz target for FUZZTIME
 	@packaging/fuzz.sh '$(FUZZTIME)'
 
 .PHONY: package
-package: build-packages $(NFPM) ## build packages and installers for all platforms into dist
+package: build-packages $(NFPM) ### build packages and installers for all platforms into dist
 	@$(DEBIAN) package
 	@NFPM='$(NFPM)' packaging/package.sh '$(VERSION)' '$(DIST)'
 
@@ -292,6 +291,12 @@ package-test: $(NFPM) ## test the server's .deb, .rpm and install.sh under syste
 	@$(DEBIAN) service
 	CGO_ENABLED=0 $(PATCHED) build -ldflags '-s -w' -o $(BIN)/phonghop-server-packed ./server
 	@NFPM='$(NFPM)' packaging/linux/test/run.sh $(BIN)/phonghop-server-packed $(SCENARIOS)
+
+.PHONY: help-all
+help-all: ### list all targets and their settings
+	@awk -F ':.* ###? ' '/^[a-z-]+:.* ###? / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@echo
+	@echo 'Settings: DATA=$(DATA) LISTEN=$(LISTEN) FUZZTIME=$(FUZZTIME) BENCH=$(BENCH) BENCHTIME=$(BENCHTIME) SOAK=$(SOAK) VULNDB=$(VULNDB)'
 
 # The tools are built outside the module, so they stay out of go.mod.
 $(GOLANGCI):
