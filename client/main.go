@@ -1,5 +1,3 @@
-// Command phonghop is the client of the paperless meeting system. It runs on delegates' tablets, the chair's and
-// secretary's computers, the projector, and in a browser.
 package main
 
 import (

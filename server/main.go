@@ -1,5 +1,3 @@
-// Command phonghop-server is the server of the paperless meeting system. By default it serves one room from one data
-// folder on the local network; it can also run as a node of a PostgreSQL-backed cluster.
 package main
 
 import (

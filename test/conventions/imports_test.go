@@ -129,6 +129,25 @@ var importRules = []importRule{
 		allowed:   uiFolder + "/kit",
 	},
 	{
+		reason:    "only package app connects the server's parts, and only it knows the HTTP server",
+		packages:  "server/internal",
+		exempt:    "server/internal/app server/internal/web",
+		scope:     direct,
+		forbidden: "server/internal/app server/internal/web",
+	},
+	{
+		reason:    "the engine and the cluster declare their storage as interfaces",
+		packages:  "server/internal/engine server/internal/cluster",
+		scope:     direct,
+		forbidden: "server/internal/store",
+	},
+	{
+		reason:    "official documents are made from the record alone",
+		packages:  "server/internal/official",
+		scope:     direct,
+		forbidden: "server/internal/engine",
+	},
+	{
 		reason:    "the parts of the HTTP server share code through httpx; only the API uses the WebSocket hub",
 		packages:  "server/internal/web/httpx server/internal/web/ws server/internal/web/pages",
 		scope:     transitive,

@@ -1,5 +1,3 @@
-// Package app wires up a room's server. DataDir opens the stores and services, Server adds TLS, the HTTP handlers,
-// background jobs and mDNS, and Tenant combines both for a cluster node.
 package app
 
 import (

@@ -1,6 +1,3 @@
-// Package engine runs the meetings, roster and tasks of one room (tenant). A Registry starts one MeetingActor goroutine
-// per meeting. The actor turns commands into events, appends the events to a Log, and only then delivers them to
-// Subscribers. The package has no storage of its own.
 package engine
 
 import (

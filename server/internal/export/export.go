@@ -1,6 +1,3 @@
-// Package export takes a person's data out of a room: a meeting pack, paper forms, an archive package, or everything
-// in open formats. A [Job] checks the request and then streams one file, holding one document or meeting at a time.
-// [Verify] checks an exported ZIP file offline.
 package export
 
 import (

@@ -1,5 +1,3 @@
-// Package neterror describes a failed connection without quoting the peer. An administrator can enter any address for
-// a webhook, a mail server or an identity provider, and must not be able to read other services through the errors.
 package neterror
 
 import (

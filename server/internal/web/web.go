@@ -1,6 +1,3 @@
-// Package web is the HTTP server of one room. Server joins the REST API (package api), the WebSocket endpoint (package
-// ws) and the HTML pages (package pages) behind one router and one middleware chain. Package httpx holds what they
-// share. The tests here exercise all of them through a running server.
 package web
 
 import (

@@ -1,6 +1,3 @@
-// Package app assembles the user interface. It creates the shell and the areas (one package each, such as
-// agendascreen), gives each area its feature services, and connects the areas with callbacks, so that they need not
-// import each other. Navigation that spans several areas, such as restoring the last route, also lives here.
 package app
 
 import (

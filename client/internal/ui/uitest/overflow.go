@@ -1,5 +1,3 @@
-// Package uitest provides UI test helpers: screenshot comparison, a list of visible elements, and checks that a screen
-// is usable on a small phone. It is for tests only.
 package uitest
 
 import (

@@ -1,14 +1,8 @@
-// Package deskscreen connects the parts of the secretary's desk, which are in the packages below it:
+// Package deskscreen connects the tabs of the secretary's desk (package editor) and the forms for a meeting's details
+// (package meetingform) to the shell. The parts of the editor share a meetingedit.Session.
 //
-//   - editor: the tabs with which a meeting is prepared. Its parts are documents, participants and invitations, which share
-//     a meetingedit.Session.
-//   - meetingform: creating and copying a meeting, and editing its details.
-//   - consultation: preparing a poll.
-//   - administration: the office's settings. Each of the remaining packages is one of its sections.
-//   - statsscreen: the statistics.
-//
-// Each package declares the methods that it needs from the feature services. Their done callbacks are called later, on
-// any goroutine. Requests without logic of their own are sent through a pane.Host.
+// Each package of the desk declares the methods that it needs from the feature services. Their done callbacks are called
+// later, on any goroutine. Requests without logic of their own are sent through a pane.Host.
 package deskscreen
 
 import (

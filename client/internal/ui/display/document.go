@@ -1,0 +1,68 @@
+package display
+
+import (
+	"context"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/reader"
+	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/reader/pageview"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/protocol"
+)
+
+// Section is content that one screen package supplies for a screen of another package.
+type Section struct {
+	// Model is the data that the section shows. The screen that contains the section includes Model in the screen's
+	// model, so that a change causes a redraw.
+	Model any
+	// Draw builds the section's canvas objects. It may return an empty list.
+	Draw func() []fyne.CanvasObject
+}
+
+// RequestToSpeakControls are the controls with which the user asks to speak in one meeting.
+type RequestToSpeakControls interface {
+	// IsSpeaking reports whether the user had the floor at the last call of Model.
+	IsSpeaking() bool
+	// Model loads and returns the state that the controls display. The other methods use the state from the last call
+	// of Model.
+	Model() any
+	// Button returns a button that asks to speak or shows the user's queue position. It returns nil if the user cannot ask.
+	Button() fyne.CanvasObject
+	// SpeakerName returns who has the floor, or "" if that is nobody or the user.
+	SpeakerName() string
+	// Action returns what Button does. Its Run is nil if the user cannot ask.
+	Action() widget.MenuItem
+	// Banner returns a banner that says it is the user's turn to speak, or nil at other times.
+	Banner() fyne.CanvasObject
+}
+
+// DocumentLoader returns a version of a document. While the document is loading, it returns nil and no error. If
+// loading fails, it returns nil and the error.
+type DocumentLoader func(meetingID string, item meeting.ItemID, hash string) (d Document, err error)
+
+// SearchDebounceDelay is how long typing must pause before a search runs.
+const SearchDebounceDelay = 450 * time.Millisecond
+
+// Document provides the pages that a page view displays. It also provides the document's outline, signatures and text.
+type Document interface {
+	pageview.Source
+	Hash() string
+	// IsWithheld reports whether the document may no longer be shown. Loading it again gives the reason.
+	IsWithheld() bool
+	Outline() []protocol.OutlineEntry
+	// AllowsCopyingText reports whether the author of the document allows copying its text.
+	AllowsCopyingText() bool
+	// Signatures returns the digital signatures, earliest first.
+	Signatures() []protocol.Signature
+	// Comments returns the first comments that came with the file, and the number of all.
+	Comments() (first []protocol.Comment, count int)
+	// Text returns the words of a page with their positions. It may block on the network.
+	Text(ctx context.Context, page int) (protocol.PageText, error)
+	// WasTextReplaced changes from false to true when Text has the recognised text of a page that was pending.
+	WasTextReplaced(page int) bool
+}
+
+var _ pageview.HighResSource = (*reader.Document)(nil)
