@@ -277,7 +277,7 @@ func TestLibrariesStayInTheirPackages(t *testing.T) {
 		rule := importRule{
 			reason:    "only these may: " + users,
 			packages:  "*",
-			exempt:    users + " test/fixtures", // makes sample documents
+			exempt:    users + " test/fixtures packaging/patches", // sample documents, and parts of the patched Fyne
 			scope:     direct,
 			forbidden: library,
 		}
