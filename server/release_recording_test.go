@@ -130,7 +130,7 @@ func record(t *testing.T, room *servertest.Room, at time.Time) recording {
 		Device: protocol.Device{ID: "tablet"},
 	})))
 
-	state, err := room.Services().Registry.UnfilteredState(t.Context(), "m")
+	state, err := room.Services().Registry.Meetings().UnfilteredState(t.Context(), "m")
 	noError(t, err)
 
 	hash := state.Contents["i"].Documents[0].LatestVersion().Hash

@@ -217,7 +217,7 @@ func (f *verifyLogFixture) numberInvitation(hash string) {
 			Hash:        hash,
 			TextDigest:  hash,
 		}),
-		f.Registry.NumberOfficial(ctx, "m", firstSecretaryID, meeting.NumberOfficial{
+		f.Registry.Register().NumberOfficial(ctx, "m", firstSecretaryID, meeting.NumberOfficial{
 			OfficialRef: ref,
 			Version:     1,
 			Number:      official.Number{Serial: 7},
@@ -250,7 +250,7 @@ func (f *verifyLogFixture) runSecretVote() {
 	defer cancel()
 
 	for ; ; time.Sleep(10 * time.Millisecond) {
-		view, _, err := f.Registry.Vote(ctx, firstSecretaryID, "m", "i", "secret")
+		view, _, err := f.Registry.Meetings().Vote(ctx, firstSecretaryID, "m", "i", "secret")
 		noError(f.t, err)
 		if view.Voting.HasResult() {
 			break

@@ -69,7 +69,7 @@ func TestVerifyLogFindsTamperingInAClusterRoom(t *testing.T) {
 	noError(t, app.MoveToPostgres(t.Context(), newRoomWithAllDataKinds(t, ""), at, slog.New(slog.DiscardHandler)))
 	f := &verifyLogFixture{t: t}
 	f.open(at)
-	_, err = f.Registry.View(t.Context(), firstSecretaryID, "m") // closing then stores its snapshots
+	_, err = f.Registry.Meetings().View(t.Context(), firstSecretaryID, "m") // closing then stores its snapshots
 	noError(t, errors.Join(err, f.Close()))
 	registry.Close()
 

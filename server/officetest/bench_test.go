@@ -120,7 +120,7 @@ func BenchmarkFiveYears(b *testing.B) {
 
 	fmt.Print("\n| Request | Answer | Ours | Bare SQL | Ratio | Target met | Our CPU | SQL CPU |\n|---|---|---|---|---|---|---|---|\n")
 	measure("statistics of a year, once, with an empty cache", "/v1/statistics?"+lastYear, countEventsSQL, true, 1)
-	room.Services().Registry.WarmSearchCache(b.Context()) // as the real server does after a start
+	room.Services().Registry.SearchIndex().WarmSearchCache(b.Context()) // as the real server does after a start
 
 	for _, r := range timedRequests {
 		measure(r.name, r.path, r.sql, r.hasTarget, map[bool]int{true: 5, false: 1}[r.hasTarget])

@@ -77,7 +77,7 @@ func writeHistory(b *testing.B, room *servertest.Room) {
 		h.addOrganization()
 	}
 
-	for n := len(h.registry.Meetings(secretary)); n < historyMeetings; n++ {
+	for n := len(h.registry.Catalog().Meetings(secretary)); n < historyMeetings; n++ {
 		starts := historyStart.AddDate(n/meetingsPerYear, 0, 1+n%meetingsPerYear*360/meetingsPerYear)
 		h.holdMeeting(n, starts)
 	}

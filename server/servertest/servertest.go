@@ -266,7 +266,7 @@ func (r *Room) Start() {
 	mailQueue.CheckBeforeSending(mailings.IsCurrent)
 	mailings.QueueIssued(ctx)
 	mailings.QueueRequests(ctx)
-	jobs.Go(func() { r.services.Documents.RunRecognition(ctx, r.services.Registry.UrgentFiles) })
+	jobs.Go(func() { r.services.Documents.RunRecognition(ctx, r.services.Registry.Meetings().UrgentFiles) })
 
 	apiKeys, webhooks, err := r.services.OpenIntegrations(ctx, r.ID, r.deps.Logger)
 	if err != nil {

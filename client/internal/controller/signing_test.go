@@ -54,7 +54,7 @@ func newSigningFixture(t *testing.T) *signingFixture {
 }
 
 func (f *signingFixture) latest() official.Version {
-	state, err := f.room.Services().Registry.UnfilteredState(f.t.Context(), f.meetingID)
+	state, err := f.room.Services().Registry.Meetings().UnfilteredState(f.t.Context(), f.meetingID)
 	f.secretary.mustSucceed(err)
 	return state.OfficialDocument(minutesToSign).Latest()
 }

@@ -198,7 +198,7 @@ func (s *Services) lockAccountsUnusedSince(ctx context.Context, cutoff time.Time
 		if err != nil {
 			return err
 		}
-		if !details.LastUsedAt.After(cutoff) && !slices.ContainsFunc(s.Registry.Meetings(string(id)), isInSession) {
+		if !details.LastUsedAt.After(cutoff) && !slices.ContainsFunc(s.Registry.Catalog().Meetings(string(id)), isInSession) {
 			lastUsed[id] = details.LastUsedAt
 		}
 	}

@@ -54,7 +54,7 @@ func (f *DataDir) setUpMaintenance(reg prometheus.Registerer, backups *backup.Sc
 	backups.Activity = f.activity
 	backups.Now = f.Clock.Now
 	f.Erasure.ListBackups = backups.ListContents
-	backups.OnChange = f.Registry.NotifyListChanged
+	backups.OnChange = f.Registry.Roster().NotifyMeetingListChanged
 	backups.OnDamaged = f.Documents.Reverify
 	gauge("phonghop_backup_last_timestamp_seconds", "Unix time of the last successful backup, or 0 if there is none.", func() float64 {
 		last, _ := backups.Status()
@@ -74,7 +74,7 @@ func (f *DataDir) setUpMaintenance(reg prometheus.Registerer, backups *backup.Sc
 }
 
 func (f *DataDir) activity() backup.Activity {
-	a := backup.Activity{InSitting: f.Registry.HasActiveSitting(), UrgentChanges: f.Registry.UrgentChangeCount()}
+	a := backup.Activity{InSitting: f.Registry.Catalog().HasActiveSitting(), UrgentChanges: f.Registry.Signals().UrgentChangeCount()}
 	if db, ok := f.db.(*sqlite.DB); ok { // PostgreSQL has no scheduled backups
 		a.Changes = db.CommitCount()
 	}

@@ -56,7 +56,7 @@ func (s *Server) watchCertificate(ctx context.Context) {
 				"names", c.DNSNames,
 				"ends", c.NotAfter,
 			)
-			s.dataDir.Registry.NotifyListChanged() // so that administrators fetch the alert
+			s.dataDir.Registry.Roster().NotifyMeetingListChanged() // so that administrators fetch the alert
 		}
 
 		select {

@@ -92,5 +92,5 @@ func (s *Services) followClock(change roomclock.Change) {
 	}
 
 	s.Registry.FollowClock(ctx)
-	s.Registry.NotifyListChanged()
+	s.Registry.Roster().NotifyMeetingListChanged()
 }

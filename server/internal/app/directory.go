@@ -226,7 +226,7 @@ func (s *Server) pollCluster(ctx context.Context) {
 
 		changed, refreshErr := s.dataDir.directory.Refresh(poll)
 		if changed {
-			s.dataDir.Registry.NotifyListChanged()
+			s.dataDir.Registry.Roster().NotifyMeetingListChanged()
 		}
 		if refreshErr == nil {
 			refreshErr = s.dataDir.addConsentingGuests(poll, s.options.Log)

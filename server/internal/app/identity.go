@@ -21,6 +21,6 @@ func (s *Services) OpenIdentityProvider(ctx context.Context, now func() time.Tim
 		Now:         now,
 		Log:         log,
 		EarliestFor: s.Clock.EarliestFor,
-		IsInSitting: s.Registry.IsInSitting,
+		IsInSitting: s.Registry.Catalog().IsInSitting,
 	})
 }

@@ -64,8 +64,8 @@ func (f *DataDir) newLogChecker(location RoomStorageLocation, log *slog.Logger) 
 
 	return &logChecker{
 		verify:      verify,
-		isInSitting: f.Registry.HasActiveSitting,
-		onChange:    f.Registry.NotifyListChanged,
+		isInSitting: f.Registry.Catalog().HasActiveSitting,
+		onChange:    f.Registry.Roster().NotifyMeetingListChanged,
 		log:         log,
 	}
 }

@@ -307,11 +307,11 @@ func takeRoomSnapshot(t *testing.T, dataDir *app.DataDir, viewer roster.PersonID
 	s.roomID = dataDir.RoomID
 	s.key = key.String()
 
-	s.meetings = dataDir.Registry.Meetings(string(viewer))
+	s.meetings = dataDir.Registry.Catalog().Meetings(string(viewer))
 	if len(s.meetings) == 0 {
 		t.Fatal("there is no meeting")
 	}
-	if s.streams, err = dataDir.Registry.View(t.Context(), string(viewer), s.meetings[0].ID); err != nil {
+	if s.streams, err = dataDir.Registry.Meetings().View(t.Context(), string(viewer), s.meetings[0].ID); err != nil {
 		t.Fatal(err)
 	}
 

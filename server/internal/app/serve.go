@@ -342,7 +342,7 @@ func (s *Server) Run(ctx context.Context) error {
 	}
 
 	wait.Go(func() {
-		s.dataDir.Registry.WarmSearchCache(ctx)
+		s.dataDir.Registry.SearchIndex().WarmSearchCache(ctx)
 		s.statistics.Run(ctx)
 	})
 	wait.Go(func() { s.maintainAccounts(ctx) })
@@ -356,7 +356,7 @@ func (s *Server) Run(ctx context.Context) error {
 	wait.Go(func() { s.mail.Run(ctx) })
 	wait.Go(func() { mailings.Run(ctx) })
 	wait.Go(func() { mailings.RunRequests(ctx) })
-	wait.Go(func() { s.dataDir.Documents.RunRecognition(ctx, s.dataDir.Registry.UrgentFiles) })
+	wait.Go(func() { s.dataDir.Documents.RunRecognition(ctx, s.dataDir.Registry.Meetings().UrgentFiles) })
 	wait.Go(func() { s.watchCertificate(ctx) })
 
 	if s.acmeRenewer != nil {

@@ -168,10 +168,10 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 	}
 
 	auditLog.NameOf = func(id string) string { return registry.Roster().State().People[roster.PersonID(id)].Name }
-	auditLog.OnAlert = registry.NotifyListChanged
+	auditLog.OnAlert = registry.Roster().NotifyMeetingListChanged
 	notes := privatenotes.New(privatenotes.Config{
 		Store:    deps.Notes,
-		Meetings: registry,
+		Meetings: registry.Meetings(),
 		Epoch:    registry.Epoch(),
 		Now:      deps.Now,
 		Log:      deps.Logger,

@@ -111,6 +111,17 @@ func loadActor(ctx context.Context, id string, epoch *LogEpochTracker, options O
 	return actor, nil
 }
 
+// discard stops the timers of an actor that was loaded but not started, and returns its state.
+func (a *MeetingActor) discard() meeting.State {
+	a.presence.stop()
+	a.voteScheduler.stop()
+	a.idleTracker.timer.Stop()
+	return a.state
+}
+
+// committedState returns the state as of the last commit. It may be called from any goroutine.
+func (a *MeetingActor) committedState() meeting.State { return a.lastCommittedState.get() }
+
 func logOwnerOf(id string) string { return protocol.MeetingStream(id) }
 
 func (a *MeetingActor) restoreStateFromLog(ctx context.Context, saved LoadResult) error {
@@ -334,4 +345,24 @@ type runFunctionRequest func()
 func (q runFunctionRequest) handle(actor *MeetingActor) {
 	actor.commit()
 	q()
+}
+
+// committedState is a meeting's state as of its last commit. Access checks read it outside the actor's goroutine,
+// so that users can keep reading while a write waits for a slow disk or database.
+type committedState struct {
+	mu    sync.Mutex
+	state meeting.State
+}
+
+// set stores the meeting's state after a commit. Call it before the committed events are sent to subscribers.
+func (c *committedState) set(s meeting.State) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.state = s
+}
+
+func (c *committedState) get() meeting.State {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.state
 }

@@ -10,7 +10,7 @@ import (
 // PageBounds returns the limits of private strokes on a document's versions: a page's size includes its margin and blank pages.
 // It also reports whether the person may
 // see the meeting. If the person may not see the document, the result is the same as for a missing document.
-func (reg *Registry) PageBounds(
+func (r *MeetingReader) PageBounds(
 	ctx context.Context,
 	person, id, item, document string,
 ) (bounds ink.PageBounds, isParticipant bool, err error) {
@@ -18,7 +18,7 @@ func (reg *Registry) PageBounds(
 	var canSeeMeeting bool
 	sizes := map[int][][2]float64{}
 
-	err = reg.queryActor(ctx, id, func(actor *MeetingActor) {
+	err = r.actors.queryActor(ctx, id, func(actor *MeetingActor) {
 		canSeeMeeting = actor.state.MaySeeMeeting(meeting.PersonID(person))
 		if !actor.state.MaySeeItem(meeting.PersonID(person), meeting.ItemID(item)) {
 			return
@@ -72,8 +72,8 @@ type SharedAnnotations struct {
 }
 
 // SharedAnnotations returns the shared annotations on a file of an item. ok is false if person may not see the file.
-func (reg *Registry) SharedAnnotations(ctx context.Context, person, id, item, hash string) (out SharedAnnotations, ok bool, err error) {
-	s, err := reg.committedStateOf(ctx, id)
+func (r *MeetingReader) SharedAnnotations(ctx context.Context, person, id, item, hash string) (out SharedAnnotations, ok bool, err error) {
+	s, err := r.actors.committedStateOf(ctx, id)
 	who := meeting.PersonID(person)
 	if err != nil || !s.MaySeeItem(who, meeting.ItemID(item)) {
 		return SharedAnnotations{}, false, err

@@ -38,7 +38,7 @@ func TestDraftIsVisibleToSecretaries(t *testing.T) { // [A2]
 		if v := fx.view("head", "m1"); len(v) != 0 {
 			t.Errorf("chair's view of a draft = %v, want none", v)
 		}
-		if _, ok, err := fx.registry.MayReadFile(context.Background(), "head", "m1", "i1", fakeHash("a")); ok || err != nil {
+		if _, ok, err := fx.registry.FileAccess().MayReadFile(context.Background(), "head", "m1", "i1", fakeHash("a")); ok || err != nil {
 			t.Errorf("the head may read a draft's document: %v %v", ok, err)
 		}
 
@@ -75,14 +75,14 @@ func TestStreamAccess(t *testing.T) { // [A3] [A4] [S5]
 		}
 
 		for who, want := range map[string]bool{"deputy": true, "desk": true, "head": false, "guest": false, "nobody": false} {
-			name, ok, err := fx.registry.MayReadFile(context.Background(), who, "m1", "i2", fakeHash("b"))
+			name, ok, err := fx.registry.FileAccess().MayReadFile(context.Background(), who, "m1", "i2", fakeHash("b"))
 			if ok != want || err != nil || ok && name != "kin.pdf" {
 				t.Errorf("%s may read: %q %v %v", who, name, ok, err)
 			}
 		}
 
 		for _, c := range [][3]string{{"m1", "i1", fakeHash("b")}, {"m1", "i9", fakeHash("a")}} {
-			if _, ok, err := fx.registry.MayReadFile(context.Background(), "desk", c[0], c[1], c[2]); ok || err != nil {
+			if _, ok, err := fx.registry.FileAccess().MayReadFile(context.Background(), "desk", c[0], c[1], c[2]); ok || err != nil {
 				t.Errorf("%v: %v %v", c, ok, err)
 			}
 		}

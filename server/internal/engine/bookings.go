@@ -14,17 +14,15 @@ const maxBookings = 500
 
 // Bookings lists the time, venue and chairs of the unfinished meetings that have not ended, earliest first. It returns
 // nil unless the person prepares meetings. Only room secretaries get the titles of meetings that they may not see.
-func (reg *Registry) Bookings(person string) (out []protocol.Booking) {
-	if !reg.MayPrepareMeetings(person) {
+func (c *Catalog) Bookings(person string) (out []protocol.Booking) {
+	if !c.MayPrepareMeetings(person) {
 		return nil
 	}
 
-	now := reg.Now()
-	isRoomSecretary := reg.rosterActor.State().People[roster.PersonID(person)].IsSecretary()
-	reg.mu.Lock()
-	defer reg.mu.Unlock()
+	now := c.clock.Now()
+	isRoomSecretary := c.room().People[roster.PersonID(person)].IsSecretary()
 
-	for id, s := range reg.summaryByMeeting {
+	for id, s := range c.all() {
 		b := protocol.Booking{Meeting: id, Place: s.body.Place, Starts: s.body.Starts, Ends: s.body.Ends}
 		if !s.body.isMeeting() || isClosed(s.body.Phase) || s.body.Discarded != "" || b.EndOrDefault().Before(now) {
 			continue

@@ -24,16 +24,14 @@ func (reg *Registry) Now() time.Time { return reg.options.Clock.Now() }
 // doubt, and checks the deadlines of their votes. A meeting that fails here does that with its next command.
 func (reg *Registry) FollowClock(ctx context.Context) {
 	var ids []string
-	reg.mu.Lock()
-	for id, s := range reg.summaryByMeeting {
+	for id, s := range reg.catalog.all() {
 		if s.body.HasPendingVote || s.body.HasDoubtfulTimes {
 			ids = append(ids, id)
 		}
 	}
-	reg.mu.Unlock()
 
 	for _, id := range ids {
-		if err := reg.queryActor(ctx, id, (*MeetingActor).checkVotes); err != nil && !errors.Is(err, ErrClosed) {
+		if err := reg.actors.queryActor(ctx, id, (*MeetingActor).checkVotes); err != nil && !errors.Is(err, ErrClosed) {
 			slog.Error("cannot start a meeting that has a vote in progress or times to correct", "meeting", id, "err", err)
 		}
 	}

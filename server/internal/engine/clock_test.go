@@ -70,7 +70,7 @@ func (h *fakeHost) correct(tellMeetings bool) {
 // checkTimesAreTrue checks that the meeting's events are in order, and between from and the present.
 func (fx *fixture) checkTimesAreTrue(from time.Time) {
 	fx.t.Helper()
-	events, err := fx.registry.Events(context.Background(), "m1")
+	events, err := fx.registry.Meetings().Events(context.Background(), "m1")
 	if err != nil {
 		fx.t.Fatal(err)
 	}

@@ -91,8 +91,8 @@ func TestRequestsAfterClose(t *testing.T) { // [C10]
 		r.takeMessages(t)
 
 		result := func(engine.CommandResult) { t.Error("answered after the close") }
-		_, view := closed.View(ctx, "head", "m1")
-		_, _, read := closed.MayReadFile(ctx, "head", "m1", "i1", fakeHash("a"))
+		_, view := closed.Meetings().View(ctx, "head", "m1")
+		_, _, read := closed.FileAccess().MayReadFile(ctx, "head", "m1", "i1", fakeHash("a"))
 		for name, err := range map[string]error{
 			"submit": closed.Submit(ctx, "m1", engine.Command{
 				Key:      fx.nextCommandKey("head"),

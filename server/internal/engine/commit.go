@@ -132,7 +132,7 @@ func (a *MeetingActor) addRoomFacts(to *meeting.Actor) {
 	to.RoomName = room.Name
 	to.Roster.ErasedFiles = room.ErasedFiles
 	to.IsClockInDoubt = a.isInDoubt()
-	to.NextSecret = meeting.SecretPosition{Order: int(a.options.highestSecretOrder.Load()) + 1, Series: a.options.SecretSeries}
+	to.NextSecret = meeting.SecretPosition{Order: a.options.nextSecretOrder(), Series: a.options.SecretSeries}
 }
 
 // retryWithReceiptLookup executes a batch again after its commit found a duplicate command. This time it looks up the

@@ -1,11 +1,10 @@
 package engine
 
 import (
-	"encoding/json"
-	"fmt"
 	"iter"
 	"maps"
 	"slices"
+	"sync"
 
 	"phonghop/shared/domain/meeting"
 )
@@ -92,36 +91,43 @@ func officialFilesOf(s meeting.State) (out [][]string) {
 	return out
 }
 
-// confidentialIndex finds the rules of a file. Its slices are never modified. It is not safe for concurrent use.
-type confidentialIndex struct {
+// ConfidentialFiles finds the handling rules that a file has anywhere in the room. It is safe for concurrent use.
+type ConfidentialFiles struct {
+	mu sync.Mutex
+	// The slices in these maps are never modified.
 	usesByHash map[string][]ConfidentialFile
 	// versionsByHash has the files of each official version that a file belongs to. They have the same text, apart from filled blanks.
-	versionsByHash map[string][][]string
+	versionsByHash     map[string][][]string
+	highestSecretOrder int // see meeting.SecretPosition.Order
 }
 
-func newConfidentialIndex() confidentialIndex {
-	return confidentialIndex{map[string][]ConfidentialFile{}, map[string][][]string{}}
+func newConfidentialFiles() *ConfidentialFiles {
+	return &ConfidentialFiles{usesByHash: map[string][]ConfidentialFile{}, versionsByHash: map[string][][]string{}}
 }
 
 // replace replaces the entries of one meeting.
-func (x confidentialIndex) replace(old, current meetingSummaryBody) {
+func (c *ConfidentialFiles) replace(old, current meetingSummaryBody) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+
 	for _, f := range old.Confidential {
-		removeFromIndex(x.usesByHash, f.Hash, func(o ConfidentialFile) bool { return o.Meeting == f.Meeting })
+		removeFromIndex(c.usesByHash, f.Hash, func(o ConfidentialFile) bool { return o.Meeting == f.Meeting })
 	}
 
 	for _, f := range current.Confidential {
-		x.usesByHash[f.Hash] = append(slices.Clip(x.usesByHash[f.Hash]), f)
+		c.usesByHash[f.Hash] = append(slices.Clip(c.usesByHash[f.Hash]), f)
+		c.highestSecretOrder = max(c.highestSecretOrder, f.Secret.Order)
 	}
 
 	for _, version := range old.OfficialFiles {
 		for _, hash := range version {
-			removeFromIndex(x.versionsByHash, hash, func(o []string) bool { return slices.Equal(o, version) })
+			removeFromIndex(c.versionsByHash, hash, func(o []string) bool { return slices.Equal(o, version) })
 		}
 	}
 
 	for _, version := range current.OfficialFiles {
 		for _, hash := range version {
-			x.versionsByHash[hash] = append(slices.Clip(x.versionsByHash[hash]), version)
+			c.versionsByHash[hash] = append(slices.Clip(c.versionsByHash[hash]), version)
 		}
 	}
 }
@@ -136,16 +142,28 @@ func removeFromIndex[T any](index map[string][]T, key string, matches func(T) bo
 	}
 }
 
-// uses follows official versions transitively, because a correction may be made from the same draft.
-func (x confidentialIndex) uses(hash string) []ConfidentialFile {
-	uses := slices.Clip(x.usesByHash[hash])
+// nextSecretOrder returns the meeting.SecretPosition.Order of the next state secret.
+func (c *ConfidentialFiles) nextSecretOrder() int {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.highestSecretOrder + 1
+}
+
+// ConfidentialUses lists the agenda items, in all meetings, in which a file, or a file that official versions link to it, is
+// confidential. The caller must not modify the result. See [A23].
+func (c *ConfidentialFiles) ConfidentialUses(hash string) []ConfidentialFile {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+
+	// The links are followed transitively, because a correction may be made from the same draft.
+	uses := slices.Clip(c.usesByHash[hash])
 	linked := []string{hash}
 	seen := map[string]bool{hash: true}
 	for n := 0; n < len(linked); n++ {
-		for _, other := range slices.Concat(x.versionsByHash[linked[n]]...) {
+		for _, other := range slices.Concat(c.versionsByHash[linked[n]]...) {
 			if !seen[other] {
 				seen[other] = true
-				uses = append(uses, x.usesByHash[other]...)
+				uses = append(uses, c.usesByHash[other]...)
 				linked = append(linked, other)
 			}
 		}
@@ -154,39 +172,33 @@ func (x confidentialIndex) uses(hash string) []ConfidentialFile {
 	return uses
 }
 
-// ConfidentialIn returns a function like Registry.IsConfidential for a stored meeting list.
+// ConfidentialIn returns a function like ConfidentialFiles.IsConfidential for a stored meeting list.
 func ConfidentialIn(list iter.Seq[StoredMeetingSummary]) (func(hash string) bool, error) {
-	index := newConfidentialIndex()
+	files := newConfidentialFiles()
 	for s := range list {
-		var body meetingSummaryBody
-		if err := json.Unmarshal(s.Body, &body); err != nil {
-			return nil, fmt.Errorf("summary of %s: %w", s.MeetingID, err)
+		entry, err := decodeSummary(s)
+		if err != nil {
+			return nil, err
 		}
-		index.replace(meetingSummaryBody{}, body)
+		files.replace(meetingSummaryBody{}, entry.body)
 	}
 
-	return func(hash string) bool { return len(index.uses(hash)) > 0 }, nil
-}
-
-// ConfidentialUses lists the agenda items, in all meetings, in which a file, or a file that official versions link to it, is
-// confidential. The caller must not modify the result. See [A23].
-func (reg *Registry) ConfidentialUses(hash string) []ConfidentialFile {
-	reg.mu.Lock()
-	defer reg.mu.Unlock()
-	return reg.confidential.uses(hash)
+	return files.IsConfidential, nil
 }
 
 // IsConfidential reports whether a file has handling rules anywhere in the room. Neither such a file nor its text may
 // leave the server. The answer may be older or newer than a meeting state that the caller holds, so a caller that finds
 // the file in such a state must also check the rules of its document there.
-func (reg *Registry) IsConfidential(hash string) bool { return len(reg.ConfidentialUses(hash)) > 0 }
+func (c *ConfidentialFiles) IsConfidential(hash string) bool {
+	return len(c.ConfidentialUses(hash)) > 0
+}
 
 // SecretFiles lists the files that have a grade, in no particular order.
-func (reg *Registry) SecretFiles() (out []ConfidentialFile) {
-	reg.mu.Lock()
-	defer reg.mu.Unlock()
+func (c *ConfidentialFiles) SecretFiles() (out []ConfidentialFile) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
 
-	for _, uses := range reg.confidential.usesByHash {
+	for _, uses := range c.usesByHash {
 		for _, f := range uses {
 			if f.Secret.Hash != "" {
 				out = append(out, f)
@@ -198,19 +210,9 @@ func (reg *Registry) SecretFiles() (out []ConfidentialFile) {
 }
 
 // inheritHandling adds to h the rules that a file has anywhere in the room.
-func (reg *Registry) inheritHandling(h meeting.Handling, hash string) meeting.Handling {
-	for _, f := range reg.ConfidentialUses(hash) {
+func (c *ConfidentialFiles) inheritHandling(h meeting.Handling, hash string) meeting.Handling {
+	for _, f := range c.ConfidentialUses(hash) {
 		h = h.Merge(f.Handling)
 	}
 	return h
-}
-
-// mayCopyFrom reports whether a person who may read a file in a meeting may also add it to another one. Only the
-// meeting's secretaries may do so with a confidential file, because a copy has its own audience and recall.
-func (reg *Registry) mayCopyFrom(person, id, hash string) bool {
-	reg.mu.Lock()
-	defer reg.mu.Unlock()
-	uses := reg.confidential.uses(hash)
-	return len(uses) == 0 || slices.ContainsFunc(uses, func(f ConfidentialFile) bool { return f.Meeting == id }) &&
-		slices.Contains(reg.summaryByMeeting[id].body.RolesByPerson[person], string(meeting.Secretary))
 }

@@ -65,11 +65,8 @@ func (b *meetingSummaryBody) addConsultation(s meeting.State) {
 
 // AwaitingAction returns the sorted IDs of the consultations that wait for answers. It adds the meetings and consultations
 // that wait for an approval or a signature, if they changed after the given time. It checks no permissions.
-func (reg *Registry) AwaitingAction(changedAfter time.Time) (ids []string) {
-	reg.mu.Lock()
-	defer reg.mu.Unlock()
-
-	for id, s := range reg.summaryByMeeting {
+func (c *Catalog) AwaitingAction(changedAfter time.Time) (ids []string) {
+	for id, s := range c.all() {
 		stage := meeting.ConsultationStage(s.body.Consultation.Stage)
 		awaitsLeader := stage == meeting.StageSubmitted || slices.ContainsFunc(s.body.OfficialNotices, officialNotices.awaitsLeader)
 		if stage == meeting.StageOpen || awaitsLeader && s.ChangedAt.After(changedAfter) {
@@ -82,12 +79,10 @@ func (reg *Registry) AwaitingAction(changedAfter time.Time) (ids []string) {
 }
 
 // AwaitsAnswerFile reports whether the person may upload a file for an answer to any consultation.
-func (reg *Registry) AwaitsAnswerFile(person string) bool {
-	now := reg.Now()
-	reg.mu.Lock()
-	defer reg.mu.Unlock()
+func (c *Catalog) AwaitsAnswerFile(person string) bool {
+	now := c.clock.Now()
 
-	for _, s := range reg.summaryByMeeting {
+	for _, s := range c.all() {
 		_, takesPart := s.body.RolesByPerson[person]
 		if takesPart && s.body.AnswerByPerson[person] != "" && now.Sub(s.body.Ends) < lateAnswerUploadPeriod {
 			return true
@@ -98,10 +93,8 @@ func (reg *Registry) AwaitsAnswerFile(person string) bool {
 }
 
 // isIssuedSummaryOf reports whether a file is the issued summary of a consultation in which the person takes part.
-func (reg *Registry) isIssuedSummaryOf(person, hash string) bool {
-	reg.mu.Lock()
-	defer reg.mu.Unlock()
-	for _, s := range reg.summaryByMeeting {
+func (c *Catalog) isIssuedSummaryOf(person, hash string) bool {
+	for _, s := range c.all() {
 		if _, takesPart := s.body.RolesByPerson[person]; takesPart && s.body.Consultation.SummaryHash == hash {
 			return true
 		}

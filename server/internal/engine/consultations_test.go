@@ -29,7 +29,7 @@ func TestConsultationEndsAtDeadline(t *testing.T) { // [Y4] [Y8]
 				answer := meeting.AnswerConsultation{Ballots: []poll.Ballot{{Marks: []int{0}}, {Marks: []int{0}}}, Late: true}
 				entry := func() protocol.MeetingSummary {
 					synctest.Wait()
-					return fx.registry.List("member", meeting.ForOpinions)[0]
+					return fx.registry.Catalog().List("member", meeting.ForOpinions)[0]
 				}
 				fx.mustSubmit("head", "m1", meeting.SendConsultation{Submission: 1})
 				fx.mustSubmit("head", "m1", answer)
@@ -49,7 +49,7 @@ func TestConsultationEndsAtDeadline(t *testing.T) { // [Y4] [Y8]
 
 				fx.mustSubmit("member", "m1", answer)
 				time.Sleep(opinionPollGracePeriod + time.Minute)
-				if got := entry().Consultation; got != want || len(fx.registry.Meetings("member")) > 0 {
+				if got := entry().Consultation; got != want || len(fx.registry.Catalog().Meetings("member")) > 0 {
 					t.Errorf("got %+v, want %+v, and no meeting", got, want)
 				}
 			})

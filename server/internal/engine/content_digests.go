@@ -77,9 +77,3 @@ func (b meetingSummaryBody) differsForDevices(other meetingSummaryBody) bool {
 	other.OfficialFiles = b.OfficialFiles
 	return !reflect.DeepEqual(b, other)
 }
-
-func (reg *Registry) summaryBody(id string) meetingSummaryBody {
-	reg.mu.Lock()
-	defer reg.mu.Unlock()
-	return reg.summaryByMeeting[id].body
-}

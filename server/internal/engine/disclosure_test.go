@@ -102,19 +102,19 @@ func TestHiddenDraftLooksMissing(t *testing.T) { // [H4]
 		fx.createDraft()
 		ctx := context.Background()
 		for _, id := range []string{"m1", "m9", "no id"} {
-			if v, err := fx.registry.View(ctx, "head", id); len(v) != 0 || err != nil {
+			if v, err := fx.registry.Meetings().View(ctx, "head", id); len(v) != 0 || err != nil {
 				t.Errorf("view of %s: %v %v", id, v, err)
 			}
-			if _, ok, err := fx.registry.MayReadFile(ctx, "head", id, "i1", fakeHash("a")); ok || err != nil {
+			if _, ok, err := fx.registry.FileAccess().MayReadFile(ctx, "head", id, "i1", fakeHash("a")); ok || err != nil {
 				t.Errorf("a document of %s: %v %v", id, ok, err)
 			}
-			if _, ok, err := fx.registry.ReadableFiles(ctx, "head", id, "", ""); ok || err != nil {
+			if _, ok, err := fx.registry.FileAccess().ReadableFiles(ctx, "head", id, "", ""); ok || err != nil {
 				t.Errorf("a search in %s: %v %v", id, ok, err)
 			}
-			if _, ok, err := fx.registry.SharedAnnotations(ctx, "head", id, "i1", fakeHash("a")); ok || err != nil {
+			if _, ok, err := fx.registry.Meetings().SharedAnnotations(ctx, "head", id, "i1", fakeHash("a")); ok || err != nil {
 				t.Errorf("the ink of %s: %v %v", id, ok, err)
 			}
-			if _, ok, err := fx.registry.PageBounds(ctx, "head", id, "i1", "d1"); ok || err != nil {
+			if _, ok, err := fx.registry.Meetings().PageBounds(ctx, "head", id, "i1", "d1"); ok || err != nil {
 				t.Errorf("PageBounds(%s) = %v, %v, want false, nil", id, ok, err)
 			}
 		}

@@ -55,13 +55,13 @@ func TestReadsDoNotWaitForCommit(t *testing.T) { // [C5] [A1]
 			ctx, cancel := context.WithTimeout(context.Background(), time.Millisecond)
 			defer cancel()
 
-			_, page, err := fx.registry.MayReadFile(ctx, "member", "m1", "i1", fakeHash("a"))
+			_, page, err := fx.registry.FileAccess().MayReadFile(ctx, "member", "m1", "i1", fakeHash("a"))
 			must(t, err)
-			_, search, err := fx.registry.ReadableFiles(ctx, "member", "m1", "i1", "")
+			_, search, err := fx.registry.FileAccess().ReadableFiles(ctx, "member", "m1", "i1", "")
 			must(t, err)
-			_, annotations, err := fx.registry.SharedAnnotations(ctx, "member", "m1", "i1", fakeHash("a"))
+			_, annotations, err := fx.registry.Meetings().SharedAnnotations(ctx, "member", "m1", "i1", fakeHash("a"))
 			must(t, err)
-			seen, _, err := fx.registry.VisibleState(ctx, "member", "m1")
+			seen, _, err := fx.registry.Meetings().VisibleState(ctx, "member", "m1")
 			must(t, err)
 
 			return [4]bool{page, search, annotations, len(seen.Contents["i1"].Documents) > 0}
@@ -102,14 +102,14 @@ func TestFailedCommitHasNoEffect(t *testing.T) { // [C6]
 				fx.openSitting()
 				r := fx.newSubscriberTo("member", "meeting/m1", "item/m1/i1")
 				before := fx.view("desk", "m1")
-				list := fx.registry.Meetings("desk")
+				list := fx.registry.Catalog().Meetings("desk")
 				r.takeMessages(t)
 				c.fail(fx)
 				key := fx.nextCommandKey("head")
 				assertEqual(t, "answer", <-fx.send(key, "m1", showPageCommand(2)), engine.CommandResult{Code: c.code})
 				expectMessages(t, "the reader", withoutPresence(r.takeMessages(t)))
 				assertEqual(t, "state", fx.view("desk", "m1"), before)
-				assertEqual(t, "list", fx.registry.Meetings("desk"), list)
+				assertEqual(t, "list", fx.registry.Catalog().Meetings("desk"), list)
 				time.Sleep(20 * time.Second)
 
 				// The write failed, so the client can retry the command with its original command ID.
@@ -384,7 +384,7 @@ func TestStateIsVisibleBeforeItsSummary(t *testing.T) {
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		var titles []string
 		fx.registry.AfterSummaryChange(func() {
-			state, err := fx.registry.UnfilteredState(t.Context(), "m1")
+			state, err := fx.registry.Meetings().UnfilteredState(t.Context(), "m1")
 			if err != nil {
 				t.Error(err)
 			}

@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"context"
 	"errors"
 	"sync/atomic"
 	"time"
@@ -23,7 +22,7 @@ const (
 )
 
 // errEvicted is returned by a meeting's actor after the meeting was removed from memory. The caller should get a new
-// actor from the registry.
+// actor from the pool.
 var errEvicted = errors.New("the meeting was evicted")
 
 // idleTracker tracks whether a meeting is in use.
@@ -31,6 +30,12 @@ type idleTracker struct {
 	timer          *time.Timer
 	usedSinceCheck atomic.Bool // since the last check; set from any goroutine
 }
+
+// markUsed postpones the meeting's eviction. It may be called from any goroutine.
+func (a *MeetingActor) markUsed() { a.idleTracker.usedSinceCheck.Store(true) }
+
+// checkIdleNow brings the next idle check forward. It may be called from any goroutine.
+func (a *MeetingActor) checkIdleNow() { a.idleTracker.timer.Reset(0) }
 
 // disconnectRequest removes a closed connection from a meeting. Every actor receives the request, but only the meetings
 // to which the connection was subscribed are marked as recently used.
@@ -43,7 +48,7 @@ func (f disconnectRequest) handle(actor *MeetingActor) {
 	actor.commit()
 	for _, feed := range actor.feedByStream {
 		if feed.subscribers.has(f.subscriber) {
-			actor.idleTracker.usedSinceCheck.Store(true)
+			actor.markUsed()
 		}
 	}
 	(&unsubscribeRequest{f.subscriber, ""}).handle(actor)
@@ -53,33 +58,9 @@ func (f disconnectRequest) handle(actor *MeetingActor) {
 // handleRequestAndMarkUsed handles a request and marks the meeting as used.
 func (a *MeetingActor) handleRequestAndMarkUsed(r request) {
 	if _, isDisconnect := r.(disconnectRequest); !isDisconnect {
-		a.idleTracker.usedSinceCheck.Store(true)
+		a.markUsed()
 	}
 	r.handle(a)
-}
-
-// triggerEviction triggers an idle check in a few arbitrary actors when too many are loaded. An actor is evicted after
-// two checks with no use between them. The caller must hold reg.mu.
-func (reg *Registry) triggerEviction() {
-	if len(reg.actorByMeeting) <= maxMeetingsInMemory {
-		return
-	}
-
-	remaining := evictionSampleSize
-	for _, slot := range reg.actorByMeeting {
-		select {
-		case <-slot.ready:
-			if slot.actor != nil {
-				slot.actor.idleTracker.timer.Reset(0)
-			}
-		default: // still loading
-		}
-
-		remaining--
-		if remaining == 0 {
-			return
-		}
-	}
 }
 
 // canEvict reports whether the meeting has no subscribers and no work in progress that a reload would lose.
@@ -132,42 +113,4 @@ func (a *MeetingActor) shutDownAfterEviction() {
 	a.finishBeforeStop()
 	a.voteScheduler.stop()
 	a.options.onEvicted(a)
-}
-
-// removeEvicted removes an evicted actor from the registry.
-func (reg *Registry) removeEvicted(actor *MeetingActor) {
-	if entry := reg.searchCache.get(actor.id); entry != nil && entry.stateVersion != actor.stateVersion {
-		reg.searchCache.remove(actor.id) // stale
-	}
-	reg.mu.Lock()
-	defer reg.mu.Unlock()
-	delete(reg.actorByMeeting, actor.id)
-}
-
-// withActor calls f with a meeting's actor. If the actor was evicted from memory before it accepted the request,
-// withActor calls f again with a new actor.
-func (reg *Registry) withActor(ctx context.Context, id string, create bool, f func(*MeetingActor) error) error {
-	for {
-		actor, err := reg.getOrStartActor(ctx, id, create)
-		if err != nil {
-			return err
-		}
-		if err = f(actor); !errors.Is(err, errEvicted) {
-			return err
-		}
-		<-actor.done
-	}
-}
-
-// withRunningActor calls f with a meeting's actor, if the actor is running. A meeting without a running actor has no
-// subscribers, so withRunningActor does nothing in that case.
-func (reg *Registry) withRunningActor(id string, f func(*MeetingActor) error) error {
-	actor := reg.runningActor(id)
-	if actor == nil {
-		return nil
-	}
-	if err := f(actor); !errors.Is(err, errEvicted) {
-		return err
-	}
-	return nil
 }

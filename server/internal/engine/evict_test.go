@@ -28,13 +28,13 @@ func TestIdleMeetingIsEvicted(t *testing.T) {
 		key := fx.nextCommandKey("head")
 		first := <-fx.send(key, "m1", showPageCommand(3))
 		before := fx.view("desk", "m1")
-		list := fx.registry.Meetings("desk")
+		list := fx.registry.Catalog().Meetings("desk")
 		time.Sleep(3 * engine.IdleCheckInterval)
 		if got := fx.registry.LoadedMeetingIDs(); len(got) > 0 {
 			t.Fatalf("still in memory: %q", got)
 		}
 
-		assertEqual(t, "the list", fx.registry.Meetings("desk"), list)
+		assertEqual(t, "the list", fx.registry.Catalog().Meetings("desk"), list)
 		assertEqual(t, "view", fx.view("desk", "m1"), before)
 		assertEqual(t, "the same command again", <-fx.send(key, "m1", showPageCommand(3)), first)
 		assertEqual(t, "view after the retry", fx.view("desk", "m1"), before)

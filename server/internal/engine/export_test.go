@@ -2,8 +2,6 @@ package engine
 
 import (
 	"context"
-	"maps"
-	"slices"
 	"time"
 )
 
@@ -17,16 +15,12 @@ const IdleCheckInterval = idleCheckInterval
 const MaxMeetingsInMemory = maxMeetingsInMemory
 
 // LoadedMeetingIDs lists the meetings that are in memory.
-func (reg *Registry) LoadedMeetingIDs() []string {
-	reg.mu.Lock()
-	defer reg.mu.Unlock()
-	return slices.Sorted(maps.Keys(reg.actorByMeeting))
-}
+func (reg *Registry) LoadedMeetingIDs() []string { return reg.actors.loadedIDs() }
 
 // EvictIdle evicts every meeting that can be evicted, as if it had long been idle.
 func (reg *Registry) EvictIdle() {
 	for _, id := range reg.LoadedMeetingIDs() {
-		for actor := reg.runningActor(id); actor.evictNow(); {
+		for actor := reg.actors.runningActor(id); actor.evictNow(); {
 		}
 	}
 }
@@ -43,7 +37,7 @@ func (a *MeetingActor) evictNow() (retry bool) {
 		return false
 	}
 
-	a.idleTracker.timer.Reset(0) // no request is pending now
+	a.checkIdleNow() // no request is pending now
 	select {
 	case <-a.done:
 		return false
@@ -55,7 +49,7 @@ func (a *MeetingActor) evictNow() (retry bool) {
 // AfterSummaryChange calls f on a meeting's goroutine right after its new summary is visible. Call it before the meeting
 // is loaded.
 func (reg *Registry) AfterSummaryChange(f func()) {
-	reg.options.onSummary = func(s StoredMeetingSummary) {
+	reg.actors.options.onSummary = func(s StoredMeetingSummary) {
 		reg.onSummary(s)
 		f()
 	}

@@ -39,7 +39,7 @@ func (c *fileAccessProof) isValid(s meeting.State, person meeting.PersonID) bool
 // findReasonsPersonMayUseFile collects the evidence that the person may use the file that a command refers to. It does
 // not check the person's access to the file in the command's target meeting. That meeting's actor checks this later,
 // when it executes the command.
-func (reg *Registry) findReasonsPersonMayUseFile(
+func (a *FileAccess) findReasonsPersonMayUseFile(
 	ctx context.Context,
 	person meeting.PersonID,
 	id string,
@@ -50,28 +50,28 @@ func (reg *Registry) findReasonsPersonMayUseFile(
 		return nil, nil //nolint:nilnil // the command names no file
 	}
 
-	c := &fileAccessProof{hash: hash, isConfidential: reg.IsConfidential(hash)}
+	proof := &fileAccessProof{hash: hash, isConfidential: a.confidential.IsConfidential(hash)}
 	attach, ok := cmd.(meeting.AttachDocument)
-	if ok && reg.isParticipant(string(person), attach.Source) && reg.mayCopyFrom(string(person), attach.Source, hash) {
-		_, ok, err := reg.MayReadFile(ctx, string(person), attach.Source, "", hash)
-		c.isUploadedOrReadableElsewhere = ok
+	if ok && a.catalog.isParticipant(string(person), attach.Source) && a.mayCopyFrom(string(person), attach.Source, hash) {
+		_, ok, err := a.MayReadFile(ctx, string(person), attach.Source, "", hash)
+		proof.isUploadedOrReadableElsewhere = ok
 		if ok || err != nil {
-			return c, err
+			return proof, err
 		}
 	}
 
-	c.isUploadedOrReadableElsewhere = !c.isConfidential && reg.isIssuedSummaryOf(string(person), c.hash)
-	if c.isUploadedOrReadableElsewhere {
-		return c, nil
+	proof.isUploadedOrReadableElsewhere = !proof.isConfidential && a.catalog.isIssuedSummaryOf(string(person), proof.hash)
+	if proof.isUploadedOrReadableElsewhere {
+		return proof, nil
 	}
 
 	var err error
-	c.isUploadedOrReadableElsewhere, err = reg.options.Files.WasUploadedBy(ctx, c.hash, string(person))
-	if err != nil || c.isUploadedOrReadableElsewhere {
-		return c, err
+	proof.isUploadedOrReadableElsewhere, err = a.files.WasUploadedBy(ctx, proof.hash, string(person))
+	if err != nil || proof.isUploadedOrReadableElsewhere {
+		return proof, err
 	}
 
-	streams, err := reg.options.Log.StreamsWithFile(ctx, c.hash)
+	streams, err := a.log.StreamsWithFile(ctx, proof.hash)
 	if err != nil {
 		return nil, err
 	}
@@ -79,21 +79,21 @@ func (reg *Registry) findReasonsPersonMayUseFile(
 	for _, stream := range streams {
 		name, _ := protocol.ParseStream(stream)
 		if name.Meeting == id {
-			c.itemsWithFile = append(c.itemsWithFile, name.Item)
+			proof.itemsWithFile = append(proof.itemsWithFile, name.Item)
 			continue
 		}
 
-		if !reg.isSharedShelfOrParticipant(string(person), name.Meeting) || !reg.mayCopyFrom(string(person), name.Meeting, c.hash) {
+		if !a.catalog.isSharedShelfOrParticipant(string(person), name.Meeting) || !a.mayCopyFrom(string(person), name.Meeting, proof.hash) {
 			continue
 		}
 
-		_, c.isUploadedOrReadableElsewhere, err = reg.MayReadFile(ctx, string(person), name.Meeting, string(name.Item), c.hash)
-		if err != nil || c.isUploadedOrReadableElsewhere {
-			return c, err
+		_, proof.isUploadedOrReadableElsewhere, err = a.MayReadFile(ctx, string(person), name.Meeting, string(name.Item), proof.hash)
+		if err != nil || proof.isUploadedOrReadableElsewhere {
+			return proof, err
 		}
 	}
 
-	return c, nil
+	return proof, nil
 }
 
 // hashOfAddedFile returns the hash of the file that a command adds to a meeting, or "".
@@ -112,14 +112,10 @@ func hashOfAddedFile(cmd meeting.Command) string {
 	return ""
 }
 
-func (reg *Registry) isSharedShelfOrParticipant(person, id string) bool {
-	return id == meeting.SharedShelfID || reg.isParticipant(person, id)
-}
-
-// isParticipant reports whether a person is in a meeting, without loading the meeting.
-func (reg *Registry) isParticipant(person, id string) bool {
-	reg.mu.Lock()
-	defer reg.mu.Unlock()
-	_, ok := reg.summaryByMeeting[id].body.RolesByPerson[person]
-	return ok
+// mayCopyFrom reports whether a person who may read a file in a meeting may also add it to another one. Only the
+// meeting's secretaries may do so with a confidential file, because a copy has its own audience and recall.
+func (a *FileAccess) mayCopyFrom(person, id, hash string) bool {
+	uses := a.confidential.ConfidentialUses(hash)
+	return len(uses) == 0 || slices.ContainsFunc(uses, func(f ConfidentialFile) bool { return f.Meeting == id }) &&
+		slices.Contains(a.catalog.entry(id).body.RolesByPerson[person], string(meeting.Secretary))
 }

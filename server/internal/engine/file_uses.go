@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -15,6 +14,15 @@ import (
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
 )
+
+// FileUsage finds where uploaded files are used, so that a file is erased only if it may be. It is safe for concurrent use.
+type FileUsage struct {
+	log          Log
+	actors       *actorPool
+	catalog      *Catalog
+	confidential *ConfidentialFiles
+	tasks        *Tasks
+}
 
 // FileUse is an event that added a file to a meeting, a shelf or a task. The file may have been removed since.
 type FileUse struct {
@@ -33,8 +41,8 @@ type FileUse struct {
 }
 
 // FileUses returns the uses of all files, oldest first.
-func (reg *Registry) FileUses(ctx context.Context) (uses []FileUse, err error) {
-	entries, err := reg.options.Log.EntriesWithFiles(ctx)
+func (u *FileUsage) FileUses(ctx context.Context) (uses []FileUse, err error) {
+	entries, err := u.log.EntriesWithFiles(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -107,23 +115,23 @@ func forEachFile(value any, visit func(hash, name string)) {
 }
 
 // IsMentioned reports whether any event contains a text, in whatever field. It reads the whole log.
-func (reg *Registry) IsMentioned(ctx context.Context, text string) (bool, error) {
-	entries, err := reg.options.Log.EntriesContaining(ctx, text)
+func (u *FileUsage) IsMentioned(ctx context.Context, text string) (bool, error) {
+	entries, err := u.log.EntriesContaining(ctx, text)
 	return len(entries) > 0, err
 }
 
 // ManagesFileUse reports whether a person is a secretary of the meeting of a use, or edits its shelf, and sees its item, or is
 // involved in its task. Of a removed item, only the person who added the file counts. title is that of the meeting.
-func (reg *Registry) ManagesFileUse(ctx context.Context, person roster.Person, use FileUse) (title string, ok bool, err error) {
+func (u *FileUsage) ManagesFileUse(ctx context.Context, person roster.Person, use FileUse) (title string, ok bool, err error) {
 	id := use.Stream.Meeting
 	if use.IsTask || id == "" {
 		return "", use.Stream.Kind == protocol.StreamTasks && use.Stream.Person == person.ID, nil
 	}
-	if id != meeting.SharedShelfID && !reg.isParticipant(string(person.ID), id) {
+	if id != meeting.SharedShelfID && !u.catalog.isParticipant(string(person.ID), id) {
 		return "", false, nil
 	}
 
-	s, err := reg.committedStateOf(ctx, id)
+	s, err := u.actors.committedStateOf(ctx, id)
 	item := use.Stream.Item
 	_, itemExists := s.Items[item]
 	isSecretary := s.People[person.ID].HasRole(meeting.Secretary) || id == meeting.SharedShelfID && person.IsSecretary() ||
@@ -134,20 +142,20 @@ func (reg *Registry) ManagesFileUse(ctx context.Context, person roster.Person, u
 
 // IsProtected reports whether a file with these uses must be kept: it has a secrecy grade, belongs to an official
 // document or to the submitted result of a task, or see meeting.State.IsDecidedOn. It loads their meetings.
-func (reg *Registry) IsProtected(ctx context.Context, uses []FileUse) (bool, error) {
+func (u *FileUsage) IsProtected(ctx context.Context, uses []FileUse) (bool, error) {
 	for _, use := range uses {
 		switch {
 		case use.IsRecord ||
-			slices.ContainsFunc(reg.ConfidentialUses(use.Hash), func(f ConfidentialFile) bool { return f.Secret.Hash != "" }):
+			slices.ContainsFunc(u.confidential.ConfidentialUses(use.Hash), func(f ConfidentialFile) bool { return f.Secret.Hash != "" }):
 			return true, nil
 		case use.Task != "" && use.Stream.Kind == protocol.StreamTasks:
-			t, err := reg.Tasks().findTask(ctx, "", use.Task)
+			t, err := u.tasks.findTask(ctx, "", use.Task)
 			if err != nil || (t.State == task.Submitted || t.State == task.Confirmed) &&
 				slices.ContainsFunc(t.Result.Files, func(f task.File) bool { return f.Hash == use.Hash }) {
 				return err == nil, err
 			}
 		case !use.IsTask && use.Stream.Meeting != "":
-			if s, err := reg.committedStateOf(ctx, use.Stream.Meeting); err != nil || s.IsDecidedOn(use.Hash) {
+			if s, err := u.actors.committedStateOf(ctx, use.Stream.Meeting); err != nil || s.IsDecidedOn(use.Hash) {
 				return err == nil, err
 			}
 		}
@@ -159,31 +167,12 @@ func (reg *Registry) IsProtected(ctx context.Context, uses []FileUse) (bool, err
 // WaitForCommits returns when every meeting or task command that was decided before the call is committed or has failed. Commands
 // are decided against the current roster.State.ErasedFiles, so after an erasure's event and this call, FileUses and IsProtected
 // include every command that did not know of the erasure.
-func (reg *Registry) WaitForCommits(ctx context.Context) error {
-	reg.mu.Lock()
-	ids := slices.Collect(maps.Keys(reg.actorByMeeting))
-	reg.mu.Unlock()
-
-	for _, id := range ids {
-		if err := reg.queryActor(ctx, id, func(*MeetingActor) {}); err != nil {
+func (u *FileUsage) WaitForCommits(ctx context.Context) error {
+	for _, id := range u.actors.loadedIDs() {
+		if err := u.actors.queryActor(ctx, id, func(*MeetingActor) {}); err != nil {
 			return err
 		}
 	}
 
-	return reg.tasks.store.exclusively(ctx, func() error { return nil })
-}
-
-// RemovalTimes returns when each person who is no longer on the roster was removed. It reads the whole log.
-func (reg *Registry) RemovalTimes(ctx context.Context) (map[roster.PersonID]time.Time, error) {
-	entries, err := reg.options.Log.EntriesContaining(ctx, `"`+roster.PersonRemoved{}.Kind()+`"`)
-	times := map[roster.PersonID]time.Time{}
-	removed := reg.rosterActor.State().RemovedPersonIDs
-	for _, e := range entries {
-		event, _ := roster.DecodeEvent(e.Body) // other streams may contain the same text
-		if r, ok := event.(roster.PersonRemoved); ok && e.Stream == protocol.RoomStream && removed[r.Person] {
-			times[r.Person] = e.At
-		}
-	}
-
-	return times, err
+	return u.tasks.waitForCommits(ctx)
 }

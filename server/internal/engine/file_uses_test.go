@@ -72,13 +72,13 @@ func TestWaitForCommitsIncludesDecidedCommands(t *testing.T) { // [H60]
 		t.Run(name, func(t *testing.T) {
 			withFixture(t, func(t *testing.T, fx *fixture) {
 				fx.submitFileAndAssignTask()
-				before, err := fx.registry.FileUses(t.Context())
+				before, err := fx.registry.FileUsage().FileUses(t.Context())
 				must(t, err)
 				release := fx.log.blockAppends()
 				waited := make(chan error, 1)
 				go run(fx)
 				synctest.Wait()
-				go func() { waited <- fx.registry.WaitForCommits(t.Context()) }()
+				go func() { waited <- fx.registry.FileUsage().WaitForCommits(t.Context()) }()
 				synctest.Wait()
 				if len(waited) > 0 {
 					t.Error("WaitForCommits returned during a commit")
@@ -86,7 +86,7 @@ func TestWaitForCommitsIncludesDecidedCommands(t *testing.T) { // [H60]
 
 				release()
 				must(t, <-waited)
-				if after, err := fx.registry.FileUses(t.Context()); err != nil || len(after) <= len(before) {
+				if after, err := fx.registry.FileUsage().FileUses(t.Context()); err != nil || len(after) <= len(before) {
 					t.Errorf("%d uses after the commit, %d before: %v", len(after), len(before), err)
 				}
 			})

@@ -440,7 +440,7 @@ func withoutPresence(messages []protocol.Message) []protocol.Message {
 
 func (fx *fixture) view(person, id string) map[string]protocol.StreamView {
 	fx.t.Helper()
-	all, err := fx.registry.View(context.Background(), person, id)
+	all, err := fx.registry.Meetings().View(context.Background(), person, id)
 	if err != nil {
 		fx.t.Fatal(err)
 	}
@@ -472,7 +472,7 @@ func assertEqual(t testingT, description string, got, want any) {
 // waitIdle waits until a meeting has handled all queued requests.
 func (fx *fixture) waitIdle(id string) {
 	fx.t.Helper()
-	if _, err := fx.registry.View(context.Background(), "desk", id); err != nil && !errors.As(err, new(*meeting.Refusal)) {
+	if _, err := fx.registry.Meetings().View(context.Background(), "desk", id); err != nil && !errors.As(err, new(*meeting.Refusal)) {
 		fx.t.Fatal(err)
 	}
 }

@@ -49,8 +49,8 @@ type History struct {
 // those of the meeting stream before an item was hidden from the person; those of an item that was restricted
 // without the person at the time and is open now, except from secretaries; and those from before a hidden annotation
 // layer was shown, except from chairs.
-func (reg *Registry) History(ctx context.Context, person, id string) (h History, ok bool, err error) {
-	saved, err := reg.options.Log.Load(ctx, logOwnerOf(id), noSnapshots)
+func (r *MeetingReader) History(ctx context.Context, person, id string) (h History, ok bool, err error) {
+	saved, err := r.log.Load(ctx, logOwnerOf(id), noSnapshots)
 	if err != nil {
 		return h, false, err
 	}
@@ -148,7 +148,7 @@ func readableSnapshots(s, stored meeting.State, id string, who meeting.PersonID)
 
 // History returns the events of a person's task stream, and all tasks that result from them.
 func (t *Tasks) History(ctx context.Context, person string) ([]LogEntry, []task.Task, error) {
-	saved, err := t.registry.options.Log.Load(ctx, protocol.TasksStream(person), noSnapshots)
+	saved, err := t.log.Load(ctx, protocol.TasksStream(person), noSnapshots)
 	replay := taskModel.replayer(protocol.TasksStream(person))
 	replay.state = replay.state.WithoutSizeLimit()
 	for i := 0; i < len(saved.Entries) && err == nil; i++ {

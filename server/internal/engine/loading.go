@@ -6,33 +6,34 @@ import (
 	"sync"
 	"time"
 
+	"phonghop/server/internal/roomclock"
 	"phonghop/shared/domain/meeting"
 )
 
 // loadingTimeout is how long a browser counts as loading after its last request. It sends one every few seconds.
 const loadingTimeout = 10 * time.Second
 
-// loadingBrowsers holds when each person's browser last showed an HTML page while it was downloading the client.
-type loadingBrowsers struct {
+// LoadingBrowsers knows whose browser is still downloading the client. It is safe for concurrent use.
+type LoadingBrowsers struct {
+	clock *roomclock.Clock
+
 	mu       sync.Mutex
-	lastSeen map[meeting.PersonID]time.Time
+	lastSeen map[meeting.PersonID]time.Time // when the browser last showed an HTML page
 }
 
 // RecordLoading records that a person's browser is still downloading the client. This is presence, and is not stored.
-func (reg *Registry) RecordLoading(person meeting.PersonID) {
-	l := &reg.loading
+func (l *LoadingBrowsers) RecordLoading(person meeting.PersonID) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.lastSeen == nil {
 		l.lastSeen = map[meeting.PersonID]time.Time{}
 	}
-	l.lastSeen[person] = reg.Now()
+	l.lastSeen[person] = l.clock.Now()
 }
 
 // loadingParticipants returns the participants of a meeting whose browser is loading, and who are not among connected.
-func (reg *Registry) loadingParticipants(s meeting.State, connected map[meeting.PersonID]bool) (out []meeting.PersonID) {
-	l := &reg.loading
-	now := reg.Now()
+func (l *LoadingBrowsers) loadingParticipants(s meeting.State, connected map[meeting.PersonID]bool) (out []meeting.PersonID) {
+	now := l.clock.Now()
 	l.mu.Lock()
 	defer l.mu.Unlock()
 

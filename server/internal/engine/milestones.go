@@ -23,11 +23,8 @@ type Milestones struct {
 
 // MilestonesChangedSince lists, in no order, the published meetings whose list entry changed at or after a time. It
 // omits a meeting until its times are corrected, and checks no permissions.
-func (reg *Registry) MilestonesChangedSince(since time.Time) (out []Milestones) {
-	reg.mu.Lock()
-	defer reg.mu.Unlock()
-
-	for id, s := range reg.summaryByMeeting {
+func (c *Catalog) MilestonesChangedSince(since time.Time) (out []Milestones) {
+	for id, s := range c.all() {
 		if !s.body.isMeeting() || s.body.Phase == string(meeting.Draft) || s.ChangedAt.Before(since) || s.body.HasDoubtfulTimes {
 			continue
 		}
@@ -43,33 +40,24 @@ func (reg *Registry) MilestonesChangedSince(since time.Time) (out []Milestones) 
 	return out
 }
 
-// SummaryChanged receives a value after a commit has changed a meeting's list entry. Several changes may give one
-// value. Only one goroutine may receive from it.
-func (reg *Registry) SummaryChanged() <-chan struct{} { return reg.summaryChanged }
-
 // ClosedMeetings returns the IDs of the closed meetings and consultations, the most recently changed first. It checks no
 // permissions.
-func (reg *Registry) ClosedMeetings() (ids []string) {
-	reg.mu.Lock()
+func (c *Catalog) ClosedMeetings() (ids []string) {
 	changedAt := map[string]time.Time{}
-	for id, s := range reg.summaryByMeeting {
+	for id, s := range c.all() {
 		if isClosed(s.body.Phase) {
 			ids = append(ids, id)
 			changedAt[id] = s.ChangedAt
 		}
 	}
-	reg.mu.Unlock()
 	slices.SortFunc(ids, func(a, b string) int { return changedAt[b].Compare(changedAt[a]) })
 
 	return ids
 }
 
 // PublishedMeetings lists all meetings and consultations that are not drafts, the earliest first. It checks no permissions.
-func (reg *Registry) PublishedMeetings() (out []protocol.MeetingSummary) {
-	reg.mu.Lock()
-	defer reg.mu.Unlock()
-
-	for _, s := range reg.summaryByMeeting {
+func (c *Catalog) PublishedMeetings() (out []protocol.MeetingSummary) {
+	for _, s := range c.all() {
 		if m := s.body.MeetingSummary; !s.body.isShelf() && m.Phase != string(meeting.Draft) {
 			m.Changed = s.ChangedAt
 			out = append(out, m)
@@ -82,10 +70,7 @@ func (reg *Registry) PublishedMeetings() (out []protocol.MeetingSummary) {
 	return out
 }
 
-// ClosedMeetingChanged is like SummaryChanged, but only for meetings and consultations that are closed after the commit.
-func (reg *Registry) ClosedMeetingChanged() <-chan struct{} { return reg.closedMeetingChanged }
-
 // UnfilteredRows returns the stored rows of the tasks that match filter. It checks no permissions.
 func (t *Tasks) UnfilteredRows(ctx context.Context, filter TaskFilter) ([]TaskRow, error) {
-	return t.registry.options.Log.Tasks(ctx, filter)
+	return t.log.Tasks(ctx, filter)
 }

@@ -27,9 +27,3 @@ func (a *MeetingActor) observeAfterCommit(c *Command, events []meeting.Event) {
 	}
 	a.batch.onSuccess = append(a.batch.onSuccess, func() { a.options.Observer.MeetingChanged(ctx, a.id, a.state, events) })
 }
-
-// MeetingTitle returns a meeting's title, or "" if it cannot be loaded. It checks no permissions.
-func (reg *Registry) MeetingTitle(ctx context.Context, id string) string {
-	s, _ := reg.committedStateOf(ctx, id)
-	return s.Title
-}

@@ -148,11 +148,8 @@ func (b meetingSummaryBody) officialNoticesFor(person string, now time.Time) (ou
 }
 
 // Received returns the value of protocol.Meetings.Received for a person.
-func (reg *Registry) Received(person string) (out []protocol.MeetingSummary) {
-	reg.mu.Lock()
-	defer reg.mu.Unlock()
-
-	for id, s := range reg.summaryByMeeting {
+func (c *Catalog) Received(person string) (out []protocol.MeetingSummary) {
+	for id, s := range c.all() {
 		if _, takesPart := s.body.RolesByPerson[person]; takesPart {
 			continue
 		}

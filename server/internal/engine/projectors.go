@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"context"
 	"slices"
 	"time"
 
@@ -38,30 +37,6 @@ func (a *MeetingActor) refreshAccounts() {
 		a.isSummaryStale = true
 		a.unsubscribeThoseWithoutAccess()
 	}
-}
-
-// refreshAccounts asynchronously refreshes the accountLists of all running meetings.
-func (reg *Registry) refreshAccounts() {
-	reg.mu.Lock()
-	slots := make([]*loadingActor, 0, len(reg.actorByMeeting))
-	for _, slot := range reg.actorByMeeting {
-		slots = append(slots, slot)
-	}
-	reg.mu.Unlock()
-
-	if len(slots) == 0 {
-		return
-	}
-
-	go func() {
-		for _, slot := range slots {
-			<-slot.ready
-			if slot.actor != nil {
-				// a stopping actor needs no refresh
-				_ = slot.actor.enqueueRequest(context.Background(), runFunctionRequest(slot.actor.refreshAccounts))
-			}
-		}
-	}()
 }
 
 // summaryForProjector returns the list entry for a projector that is not a participant of the meeting.

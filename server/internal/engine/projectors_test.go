@@ -23,7 +23,7 @@ func (fx *fixture) addAccount(who string, kind roster.Kind) {
 
 // listedMeetings returns the IDs in a person's meeting list.
 func (fx *fixture) listedMeetings(person string) (ids []string) {
-	for _, m := range fx.registry.Meetings(person) {
+	for _, m := range fx.registry.Catalog().Meetings(person) {
 		ids = append(ids, m.ID)
 	}
 	return ids
@@ -59,7 +59,7 @@ func TestProjectorReceivesPublicStreams(t *testing.T) { // [A1a]
 			expectMessages(t, r.personID, withoutPresence(r.takeMessages(t)), "event item/m1/i1 page.shown")
 		}
 
-		if _, ok, err := fx.registry.MayReadFile(context.Background(), "left", "m1", "i1", fakeHash("a")); !ok || err != nil {
+		if _, ok, err := fx.registry.FileAccess().MayReadFile(context.Background(), "left", "m1", "i1", fakeHash("a")); !ok || err != nil {
 			t.Errorf("the presented document: %v, %v", ok, err)
 		}
 
@@ -94,7 +94,7 @@ func TestProjectorReceivesNoRestrictedItem(t *testing.T) { // [A1a] [A4]
 			}
 		}
 
-		if _, ok, err := fx.registry.MayReadFile(context.Background(), "left", "m1", "i2", fakeHash("b")); ok || err != nil {
+		if _, ok, err := fx.registry.FileAccess().MayReadFile(context.Background(), "left", "m1", "i2", fakeHash("b")); ok || err != nil {
 			t.Errorf("the restricted document: %v, %v", ok, err)
 		}
 

@@ -4,8 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
-	"slices"
 	"sync"
 	"sync/atomic"
 
@@ -55,20 +53,23 @@ type Options struct {
 	// Observer is told about committed changes. It may be nil.
 	Observer ChangeObserver
 
-	onSummary     func(StoredMeetingSummary)
-	storedSummary func(id string) []byte // returns the stored summary body
-	// room returns the committed roster, and accounts its accountLists. onAccountsChanged must not block.
-	room              func() roster.State
-	accounts          func() accountLists
+	// Open sets the fields below. room returns the committed roster, and accounts its accountLists.
+	room            func() roster.State
+	accounts        func() accountLists
+	nextSecretOrder func() int // see meeting.SecretPosition.Order
+	onSummary       func(StoredMeetingSummary)
+	// onAccountsChanged must not block.
 	onAccountsChanged func()
 	// onOfficeChanged is called after a command that may have changed what meetings copy from the roster.
 	onOfficeChanged func(context.Context, roster.PersonID)
 	// onPersonRemoved is called when a person is removed from the roster.
-	onPersonRemoved     func(roster.PersonID)
-	onEvicted           func(*MeetingActor) // called after an actor was evicted
-	stateVersionCounter *atomic.Uint64      // version counter shared by all meetings
-	highestSecretOrder  *atomic.Int64       // see meeting.SecretPosition.Order
-	revisionByMeeting   *sync.Map           // see Registry.Revision
+	onPersonRemoved func(roster.PersonID)
+
+	// The actorPool sets the fields below for its actors.
+	storedSummary       func(id string) []byte // returns the stored summary body
+	onEvicted           func(*MeetingActor)    // called after an actor was evicted
+	stateVersionCounter *atomic.Uint64         // version counter shared by all meetings
+	revisionByMeeting   *sync.Map              // see MeetingReader.Revision
 }
 
 // Stats holds counters since the server started.
@@ -76,40 +77,24 @@ type Stats struct {
 	CommittedEvents atomic.Int64 // events committed
 }
 
-// Registry holds the meeting actors, roster and tasks of one room. It loads meetings from the log on demand and evicts
-// idle ones. It is safe for concurrent use.
+// Registry routes the commands and subscriptions of one room to its meetings, roster and tasks. Its parts, such as
+// Catalog and Meetings, answer queries. It is safe for concurrent use.
 type Registry struct {
 	options     Options
 	epoch       *LogEpochTracker
+	actors      *actorPool
 	rosterActor *RosterActor
 	tasks       *Tasks
 
-	summaryChanged       chan struct{} // see SummaryChanged
-	scheduleChanged      chan struct{} // see ScheduleChanged
-	closedMeetingChanged chan struct{} // see ClosedMeetingChanged
-
-	searchCache searchCache
-	loading     loadingBrowsers
-	numberMu    sync.Mutex // held while a document number is chosen and committed; taken before mu
-
-	mu                sync.Mutex
-	actorByMeeting    map[string]*loadingActor
-	summaryByMeeting  map[string]cachedMeetingSummary
-	confidential      confidentialIndex
-	urgentChangeCount uint64 // see UrgentChangeCount
-	closed            bool
-}
-
-// loadingActor is a meeting actor that may still be loading. actor and err are valid once ready is closed.
-type loadingActor struct {
-	ready chan struct{}
-	actor *MeetingActor
-	err   error
-}
-
-type cachedMeetingSummary struct {
-	StoredMeetingSummary
-	body meetingSummaryBody
+	catalog      *Catalog
+	confidential *ConfidentialFiles
+	signals      *ChangeSignals
+	meetings     *MeetingReader
+	fileAccess   *FileAccess
+	fileUsage    *FileUsage
+	search       *SearchIndex
+	register     *Register
+	loading      *LoadingBrowsers
 }
 
 // Open loads a room from the log and starts it.
@@ -117,53 +102,20 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 	if options.Stats == nil {
 		options.Stats = &Stats{}
 	}
-
-	reg := &Registry{
-		actorByMeeting:   map[string]*loadingActor{},
-		summaryByMeeting: map[string]cachedMeetingSummary{},
-		searchCache:      newSearchCache(),
-	}
-
-	reg.summaryChanged = make(chan struct{}, 1)
-	reg.scheduleChanged = make(chan struct{}, 1)
-	reg.closedMeetingChanged = make(chan struct{}, 1)
-	reg.confidential = newConfidentialIndex()
-	options.onSummary = reg.onSummary
-	options.room = func() roster.State { return reg.rosterActor.State() }
-
 	if options.LastSerial == nil {
 		options.LastSerial = func(org.UnitID, official.Kind, int) (int, bool) { return 0, true }
 	}
 
-	options.accounts = func() accountLists { return *reg.rosterActor.accounts.Load() }
-	options.onAccountsChanged = reg.refreshAccounts
-	options.onOfficeChanged = reg.followOffice
-	options.onPersonRemoved = func(who roster.PersonID) { reg.tasks.onPersonRemoved(who) }
-	options.storedSummary = reg.storedSummary
-	options.onEvicted = reg.removeEvicted
-	options.stateVersionCounter = &atomic.Uint64{}
-	options.revisionByMeeting = &sync.Map{}
-	options.highestSecretOrder = &atomic.Int64{}
-	reg.options = options
-
-	var err error
-	if reg.epoch, err = openEpoch(ctx, options.Log); err != nil {
+	epoch, err := openEpoch(ctx, options.Log)
+	if err != nil {
 		return nil, err
 	}
 
-	summaries, err := options.Log.Summaries(ctx)
-	if err != nil {
-		return nil, fmt.Errorf("summaries: %w", err)
+	reg := newRegistry(options, epoch)
+	if err := reg.loadSummaries(ctx); err != nil {
+		return nil, err
 	}
-
-	for _, s := range summaries {
-		if err := reg.cacheSummary(s); err != nil {
-			return nil, err
-		}
-	}
-
-	reg.tasks = newTaskService(reg)
-	if reg.rosterActor, err = openRosterActor(ctx, reg.epoch, options); err != nil {
+	if reg.rosterActor, err = openRosterActor(ctx, epoch, reg.options); err != nil {
 		return nil, err
 	}
 
@@ -173,30 +125,92 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 	return reg, nil
 }
 
+// newRegistry connects all parts except the roster's actor. It reads nothing from the log.
+func newRegistry(options Options, epoch *LogEpochTracker) *Registry {
+	reg := &Registry{
+		epoch:        epoch,
+		confidential: newConfidentialFiles(),
+		signals:      newChangeSignals(),
+		loading:      &LoadingBrowsers{clock: options.Clock},
+	}
+
+	options.room = func() roster.State { return reg.rosterActor.State() }
+	options.accounts = func() accountLists { return reg.rosterActor.accountLists() }
+	options.nextSecretOrder = reg.confidential.nextSecretOrder
+	options.onSummary = reg.onSummary
+	options.onAccountsChanged = func() { reg.actors.refreshAccounts() }
+	options.onOfficeChanged = reg.followOffice
+	options.onPersonRemoved = func(who roster.PersonID) { reg.tasks.onPersonRemoved(who) }
+	reg.options = options
+
+	cache := newSearchCache()
+	reg.catalog = newCatalog(options.Clock, options.room, options.accounts)
+	reg.actors = newActorPool(options, epoch, reg.catalog, cache.removeIfStale)
+	reg.search = &SearchIndex{room: options.room, actors: reg.actors, catalog: reg.catalog, cache: cache}
+	reg.tasks = newTasks(options, epoch, reg.actors, reg.catalog, reg.search)
+	reg.meetings = &MeetingReader{log: options.Log, actors: reg.actors, catalog: reg.catalog, loading: reg.loading}
+	reg.register = &Register{room: options.room, lastSerial: options.LastSerial, actors: reg.actors, catalog: reg.catalog}
+	reg.fileAccess = &FileAccess{
+		log:          options.Log,
+		files:        options.Files,
+		actors:       reg.actors,
+		catalog:      reg.catalog,
+		confidential: reg.confidential,
+	}
+	reg.fileUsage = &FileUsage{
+		log:          options.Log,
+		actors:       reg.actors,
+		catalog:      reg.catalog,
+		confidential: reg.confidential,
+		tasks:        reg.tasks,
+	}
+
+	return reg
+}
+
+func (reg *Registry) loadSummaries(ctx context.Context) error {
+	summaries, err := reg.options.Log.Summaries(ctx)
+	if err != nil {
+		return fmt.Errorf("summaries: %w", err)
+	}
+
+	for _, s := range summaries {
+		entry, err := decodeSummary(s)
+		if err != nil {
+			return err
+		}
+		reg.confidential.replace(meetingSummaryBody{}, entry.body)
+		reg.catalog.put(entry)
+		reg.signals.entryLoaded(entry.body)
+	}
+
+	return nil
+}
+
+// onSummary is called by an actor after a commit that changed its summary.
+func (reg *Registry) onSummary(s StoredMeetingSummary) {
+	entry, err := decodeSummary(s)
+	if err != nil {
+		return // the actor has just encoded it
+	}
+
+	// The rules come first, so that whoever sees the new entry also finds its rules.
+	previous := reg.catalog.entry(s.MeetingID).body
+	reg.confidential.replace(previous, entry.body)
+	reg.catalog.put(entry)
+
+	reg.signals.entryChanged(previous, entry.body)
+	if previous.differsForDevices(entry.body) {
+		reg.rosterActor.NotifyMeetingListChanged()
+	}
+}
+
 // Close executes and answers all queued commands, and then stops the room. It is idempotent.
 func (reg *Registry) Close() {
-	reg.mu.Lock()
-	if reg.closed {
-		reg.mu.Unlock()
-		return
+	if reg.actors.close() {
+		reg.tasks.close()
+		reg.rosterActor.close()
 	}
-
-	reg.closed = true
-	slots := make([]*loadingActor, 0, len(reg.actorByMeeting))
-	for _, slot := range reg.actorByMeeting {
-		slots = append(slots, slot)
-	}
-	reg.mu.Unlock()
-
-	for _, slot := range slots {
-		<-slot.ready
-		if slot.actor != nil {
-			slot.actor.close()
-		}
-	}
-
-	reg.tasks.close()
-	reg.rosterActor.close()
 }
 
 // Epoch returns the identifier of the current history of the room's event log.
@@ -208,64 +222,32 @@ func (reg *Registry) Tasks() *Tasks { return reg.tasks }
 // Roster returns the room's roster actor.
 func (reg *Registry) Roster() *RosterActor { return reg.rosterActor }
 
-// getOrStartActor returns a meeting's actor, starting it if needed. For an unknown meeting it returns errNotFound
-// unless create is set.
-func (reg *Registry) getOrStartActor(ctx context.Context, id string, create bool) (*MeetingActor, error) {
-	if !text.ValidID(id) {
-		return nil, errNotFound
-	}
+// Catalog returns the list of all meetings.
+func (reg *Registry) Catalog() *Catalog { return reg.catalog }
 
-	reg.mu.Lock()
-	if reg.closed {
-		reg.mu.Unlock()
-		return nil, ErrClosed
-	}
+// Meetings returns the reader of single meetings.
+func (reg *Registry) Meetings() *MeetingReader { return reg.meetings }
 
-	if _, exists := reg.summaryByMeeting[id]; !exists && !create && reg.actorByMeeting[id] == nil {
-		reg.mu.Unlock()
-		return nil, errNotFound
-	}
+// Confidential returns the index of the files that have handling rules.
+func (reg *Registry) Confidential() *ConfidentialFiles { return reg.confidential }
 
-	slot, ok := reg.actorByMeeting[id]
-	if !ok {
-		reg.triggerEviction()
-		slot = &loadingActor{ready: make(chan struct{})}
-		reg.actorByMeeting[id] = slot
-	}
-	reg.mu.Unlock()
+// FileAccess returns the access checks for files.
+func (reg *Registry) FileAccess() *FileAccess { return reg.fileAccess }
 
-	if ok {
-		select {
-		case <-slot.ready:
-			return slot.actor, slot.err
-		case <-ctx.Done():
-			return nil, ctx.Err()
-		}
-	}
+// FileUsage returns the queries for the uses of files.
+func (reg *Registry) FileUsage() *FileUsage { return reg.fileUsage }
 
-	slot.actor, slot.err = startActor(context.WithoutCancel(ctx), id, reg.epoch, reg.options)
-	if slot.err != nil {
-		reg.mu.Lock()
-		delete(reg.actorByMeeting, id) // so that the next caller retries
-		reg.mu.Unlock()
-	}
+// SearchIndex returns the search over the room's meetings.
+func (reg *Registry) SearchIndex() *SearchIndex { return reg.search }
 
-	close(slot.ready)
-	return slot.actor, slot.err
-}
+// Register returns the register of document numbers.
+func (reg *Registry) Register() *Register { return reg.register }
 
-var errNotFound = &meeting.Refusal{Code: meeting.NotFound, What: "meeting"}
+// Signals returns the signals of changed list entries.
+func (reg *Registry) Signals() *ChangeSignals { return reg.signals }
 
-// queryActor runs f on a meeting's goroutine. For an unknown meeting, it skips f and returns nil, so users cannot
-// distinguish a missing meeting from a forbidden one. If queryActor returns an error, f may still run later, so the
-// caller must not read what f writes.
-func (reg *Registry) queryActor(ctx context.Context, id string, f func(*MeetingActor)) error {
-	err := reg.withActor(ctx, id, false, func(actor *MeetingActor) error { return actor.runOnActorGoroutine(ctx, func() { f(actor) }) })
-	if errors.Is(err, errNotFound) {
-		return nil
-	}
-	return err
-}
+// LoadingBrowsers returns the record of the browsers that are downloading the client.
+func (reg *Registry) LoadingBrowsers() *LoadingBrowsers { return reg.loading }
 
 // Submit queues a command for its meeting. The result arrives through c.OnResult. An error means that the command was
 // not accepted and may be sent again.
@@ -288,7 +270,7 @@ func (reg *Registry) Submit(ctx context.Context, id string, c Command) error {
 		return nil
 	}
 
-	err := reg.withActor(ctx, id, mayStart, func(actor *MeetingActor) error { return reg.submit(ctx, actor, c, who) })
+	err := reg.actors.withActor(ctx, id, mayStart, func(actor *MeetingActor) error { return reg.submit(ctx, actor, c, who) })
 	if err == error(errNotFound) { //nolint:errorlint // sentinel, never wrapped
 		res := CommandResult{Code: protocol.CodeNotFound, RefusalSubject: errNotFound.What}
 		if create && text.ValidID(id) {
@@ -303,7 +285,7 @@ func (reg *Registry) Submit(ctx context.Context, id string, c Command) error {
 
 // submit fills in the command's fields that only the server may set, and queues the command.
 func (reg *Registry) submit(ctx context.Context, actor *MeetingActor, c Command, person roster.Person) error {
-	cmd, err := reg.fillTrustedFields(ctx, c.Payload, person, actor.lastCommittedState.get().Description)
+	cmd, err := reg.fillTrustedFields(ctx, c.Payload, person, actor.committedState().Description)
 	if open, ok := cmd.(meeting.OpenVote); ok {
 		cmd, err = reg.fillSecretVoteKey(ctx, actor, open, person.ID)
 	}
@@ -315,7 +297,7 @@ func (reg *Registry) submit(ctx context.Context, actor *MeetingActor, c Command,
 	}
 
 	if err == nil {
-		c.fileAccessProof, err = reg.findReasonsPersonMayUseFile(ctx, person.ID, actor.id, cmd)
+		c.fileAccessProof, err = reg.fileAccess.findReasonsPersonMayUseFile(ctx, person.ID, actor.id, cmd)
 	}
 	if err != nil {
 		return err
@@ -355,25 +337,25 @@ func (reg *Registry) fillTrustedFields(
 		c.Participant = c.Participant.WithDetailsOf(p)
 		return c, nil
 	case meeting.AttachDocument:
-		f, err := reg.lookUpFileInfo(ctx, c.Hash)
+		f, err := lookUpFileInfo(ctx, reg.options.Files, c.Hash)
 		c.Pages = f.PageCount
 		c.Bytes = f.SizeBytes
-		c.Handling = reg.inheritHandling(c.Handling, c.Hash)
+		c.Handling = reg.confidential.inheritHandling(c.Handling, c.Hash)
 		return c, err
 	case meeting.ReplaceDocument:
-		f, err := reg.lookUpFileInfo(ctx, c.Hash)
+		f, err := lookUpFileInfo(ctx, reg.options.Files, c.Hash)
 		c.Pages = f.PageCount
 		c.Bytes = f.SizeBytes
 		return c, err
 	case meeting.AnswerConsultation:
 		if c.File.Hash != "" {
-			f, err := reg.lookUpFileInfo(ctx, c.File.Hash)
+			f, err := lookUpFileInfo(ctx, reg.options.Files, c.File.Hash)
 			c.File.Pages = f.PageCount
 			c.File.Bytes = f.SizeBytes
 			return c, err
 		}
 	case meeting.Submit:
-		f, err := reg.lookUpFileInfo(ctx, c.Hash)
+		f, err := lookUpFileInfo(ctx, reg.options.Files, c.Hash)
 		c.Pages = f.PageCount
 		c.Bytes = f.SizeBytes
 		return c, err
@@ -382,8 +364,9 @@ func (reg *Registry) fillTrustedFields(
 	return c, nil
 }
 
-func (reg *Registry) lookUpFileInfo(ctx context.Context, hash string) (FileInfo, error) {
-	f, ok, err := reg.options.Files.File(ctx, hash)
+// lookUpFileInfo returns a refusal if there is no such file.
+func lookUpFileInfo(ctx context.Context, files FileStore, hash string) (FileInfo, error) {
+	f, ok, err := files.File(ctx, hash)
 	if err == nil && !ok {
 		err = &meeting.Refusal{Code: meeting.NotFound, What: "hash"}
 	}
@@ -396,14 +379,14 @@ func (reg *Registry) Subscribe(ctx context.Context, sub Subscriber, position pro
 	name, ok := protocol.ParseStream(position.Stream)
 	ok = ok && name.Kind != protocol.StreamPrivateNotes
 	if ok && name.Kind == protocol.StreamTasks && string(name.Person) == sub.Person() {
-		return reg.tasks.store.subscribe(ctx, sub, position)
+		return reg.tasks.subscribe(ctx, sub, position)
 	}
 	if name.Kind == protocol.StreamRoom {
 		return reg.rosterActor.subscribe(ctx, sub, position)
 	}
 
 	if ok && name.Meeting != "" {
-		err := reg.withActor(ctx, name.Meeting, false, func(actor *MeetingActor) error {
+		err := reg.actors.withActor(ctx, name.Meeting, false, func(actor *MeetingActor) error {
 			return actor.enqueueRequest(ctx, &subscribeRequest{sub, name, position})
 		})
 		if err != error(errNotFound) { //nolint:errorlint // sentinel, never wrapped
@@ -424,13 +407,13 @@ func (reg *Registry) Unsubscribe(ctx context.Context, sub Subscriber, stream str
 		return nil
 	}
 	if name.Kind == protocol.StreamTasks {
-		return reg.tasks.store.unsubscribe(ctx, sub, protocol.TasksStream(sub.Person()))
+		return reg.tasks.unsubscribe(ctx, sub)
 	}
 	if name.Meeting == "" {
 		return reg.rosterActor.unsubscribe(ctx, sub)
 	}
 
-	return reg.withRunningActor(name.Meeting, func(actor *MeetingActor) error {
+	return reg.actors.withRunningActor(name.Meeting, func(actor *MeetingActor) error {
 		return actor.enqueueRequest(ctx, &unsubscribeRequest{sub, stream})
 	})
 }
@@ -438,21 +421,8 @@ func (reg *Registry) Unsubscribe(ctx context.Context, sub Subscriber, stream str
 // UnsubscribeAll removes a closed connection from all streams. No frame is delivered to sub after it returns.
 func (reg *Registry) UnsubscribeAll(sub Subscriber) {
 	ctx := context.Background()
-	reg.mu.Lock()
-	ids := slices.Collect(maps.Keys(reg.actorByMeeting))
-	reg.mu.Unlock()
-
-	for _, id := range ids {
-		if actor := reg.runningActor(id); actor != nil {
-			req := disconnectRequest{sub, make(chan struct{})}
-			if actor.enqueueRequest(ctx, req) != nil {
-				req.done = actor.done // the actor is stopping; wait until it has
-			}
-			<-req.done
-		}
-	}
-
-	_ = reg.tasks.store.unsubscribe(ctx, sub, protocol.TasksStream(sub.Person()))
+	reg.actors.disconnect(sub)
+	_ = reg.tasks.unsubscribe(ctx, sub)
 	_ = reg.rosterActor.unsubscribe(ctx, sub)
 }
 
@@ -462,54 +432,7 @@ func (reg *Registry) SendPresence(ctx context.Context, sub Subscriber, stream st
 	if !ok || name.Kind != meeting.StreamItem && name.Kind != meeting.StreamInk {
 		return nil
 	}
-	return reg.withRunningActor(name.Meeting, func(actor *MeetingActor) error {
+	return reg.actors.withRunningActor(name.Meeting, func(actor *MeetingActor) error {
 		return actor.enqueueRequest(ctx, &presenceRequest{sub, name, p})
 	})
-}
-
-// runningActor returns a meeting's actor, or nil if it is not running.
-func (reg *Registry) runningActor(id string) *MeetingActor {
-	reg.mu.Lock()
-	slot := reg.actorByMeeting[id]
-	reg.mu.Unlock()
-
-	if slot == nil {
-		return nil
-	}
-
-	select {
-	case <-slot.ready:
-		return slot.actor
-	default:
-		return nil
-	}
-}
-
-// View returns the snapshots of all streams of a meeting that person may read. It returns none if they may not see the
-// meeting.
-func (reg *Registry) View(ctx context.Context, person, id string) ([]protocol.StreamView, error) {
-	var views []protocol.StreamView
-	var snapshots []func() ([]byte, error)
-	if err := reg.queryActor(ctx, id, func(actor *MeetingActor) { views, snapshots = actor.readableStreamViews(person) }); err != nil {
-		return nil, err
-	}
-
-	for i, snapshot := range snapshots {
-		var err error
-		if views[i].Snapshot, err = snapshot(); err != nil {
-			return nil, err
-		}
-	}
-
-	return views, nil
-}
-
-// readableStreamViews lists the streams that person may read, with a snapshot encoder for each.
-func (a *MeetingActor) readableStreamViews(person string) (out []protocol.StreamView, snapshots []func() ([]byte, error)) {
-	for _, n := range readableStreams(a.state, a.id, meeting.PersonID(person)) {
-		f := a.feedFor(n.String())
-		out = append(out, protocol.StreamView{Stream: f.name, Epoch: a.epoch.Name(), Seq: f.seq})
-		snapshots = append(snapshots, f.cachedSnapshot(a.snapshotEncoder(f.name)))
-	}
-	return out, snapshots
 }

@@ -56,7 +56,7 @@ func TestReplayedStateEqualsLiveState(t *testing.T) { // [R3] [C4] [C6]
 				}
 
 				// No receipts are stored for a meeting that does not exist, also not for a refused attempt to create it.
-				s, err := fx.registry.UnfilteredState(context.Background(), g.meeting)
+				s, err := fx.registry.Meetings().UnfilteredState(context.Background(), g.meeting)
 				answered = append(answered, g)
 				if err == nil && s.Exists() && g.result.RefusalSubject != "meeting" {
 					all = append(all, g)
@@ -102,9 +102,9 @@ type observedState struct {
 func (fx *fixture) captureObservedState() observedState {
 	o := observedState{map[string]map[string]protocol.StreamView{}, map[string][]protocol.MeetingSummary{}, fx.registry.Roster().State()}
 	for _, who := range allTestPeople {
-		o.meetingListsByPerson[who] = fx.registry.Meetings(who)
+		o.meetingListsByPerson[who] = fx.registry.Catalog().Meetings(who)
 		for _, id := range []string{"m1", "m2"} {
-			all, err := fx.registry.View(context.Background(), who, id)
+			all, err := fx.registry.Meetings().View(context.Background(), who, id)
 			if err != nil && !errors.As(err, new(*meeting.Refusal)) {
 				fx.t.Fatal(err)
 			}

@@ -301,7 +301,7 @@ func checkConverged(fx *fixture, all []*testClient) {
 }
 
 func (s *testClient) checkReplicaMatchesServer(id string) {
-	views, err := s.fixture.registry.View(context.Background(), s.personID, id)
+	views, err := s.fixture.registry.Meetings().View(context.Background(), s.personID, id)
 	if err != nil && !errors.As(err, new(*meeting.Refusal)) {
 		s.fixture.t.Fatal(err)
 	}

@@ -79,12 +79,14 @@ func (ra *RosterActor) publishState(s roster.State) {
 	lists := accountLists{s.Projectors(), s.ExcludedFromLibrary()}
 	if old := ra.accounts.Swap(&lists); old == nil || !lists.equal(*old) {
 		ra.options.onAccountsChanged()
-		ra.notifyMeetingListChanged()
+		ra.NotifyMeetingListChanged()
 	}
 }
 
 // Projectors returns the room's projector accounts. The caller must not modify the slice.
 func (ra *RosterActor) Projectors() []roster.PersonID { return ra.accounts.Load().projectors }
+
+func (ra *RosterActor) accountLists() accountLists { return *ra.accounts.Load() }
 
 // State returns the committed roster. The caller must not modify its maps.
 func (ra *RosterActor) State() roster.State { return *ra.lastCommittedState.Load() }
@@ -230,9 +232,9 @@ func (ra *RosterActor) execute(ctx context.Context, by roster.Actor, c roster.Co
 	return nil
 }
 
-// notifyMeetingListChanged schedules a notification that the meeting list changed. It does not reveal which meetings
+// NotifyMeetingListChanged schedules a notification that the meeting list changed. It does not reveal which meetings
 // changed.
-func (ra *RosterActor) notifyMeetingListChanged() {
+func (ra *RosterActor) NotifyMeetingListChanged() {
 	select {
 	case ra.meetingListChanged <- struct{}{}:
 	default:
@@ -252,4 +254,19 @@ func (ra *RosterActor) broadcastMeetingsChanged() {
 		}
 		return nil
 	})
+}
+
+// RemovalTimes returns when each person who is no longer on the roster was removed. It reads the whole log.
+func (ra *RosterActor) RemovalTimes(ctx context.Context) (map[roster.PersonID]time.Time, error) {
+	entries, err := ra.options.Log.EntriesContaining(ctx, `"`+roster.PersonRemoved{}.Kind()+`"`)
+	times := map[roster.PersonID]time.Time{}
+	removed := ra.State().RemovedPersonIDs
+	for _, e := range entries {
+		event, _ := roster.DecodeEvent(e.Body) // other streams may contain the same text
+		if r, ok := event.(roster.PersonRemoved); ok && e.Stream == protocol.RoomStream && removed[r.Person] {
+			times[r.Person] = e.At
+		}
+	}
+
+	return times, err
 }

@@ -137,11 +137,11 @@ func TestCancelledCallerDoesNotRaceWithActor(t *testing.T) {
 		done := make(chan error, 3)
 		go func() { done <- fx.registry.Roster().Do(ctx, ownerActor, setPersonByIDCommand("new", true)) }()
 		go func() {
-			_, err := fx.registry.View(ctx, "head", "m1")
+			_, err := fx.registry.Meetings().View(ctx, "head", "m1")
 			done <- err
 		}()
 		go func() {
-			_, _, err := fx.registry.PageBounds(ctx, "head", "m1", "i1", "d1")
+			_, _, err := fx.registry.Meetings().PageBounds(ctx, "head", "m1", "i1", "d1")
 			done <- err
 		}()
 
@@ -160,7 +160,7 @@ func TestMeetingListHasSittingTimes(t *testing.T) { // [H14]
 	withFixture(t, func(t *testing.T, fx *fixture) {
 		fx.createDraft()
 		fx.mustSubmit("desk", "m1", meeting.Publish{})
-		since := func() time.Time { return fx.registry.Meetings("member")[0].Since }
+		since := func() time.Time { return fx.registry.Catalog().Meetings("member")[0].Since }
 		assertEqual(t, "before the first", since(), time.Time{})
 
 		for _, c := range []meeting.Command{meeting.OpenSitting{}, meeting.EndSitting{}} {
@@ -188,7 +188,7 @@ func TestMeetingList(t *testing.T) { // [H14] [N4]
 		expectMessages(t, "many changes", r.takeMessages(t), "presence room meeting_list_changed")
 
 		ids := func(who string) (out []string) {
-			for _, m := range fx.registry.Meetings(who) {
+			for _, m := range fx.registry.Catalog().Meetings(who) {
 				out = append(out, m.ID)
 			}
 			return out
@@ -200,7 +200,7 @@ func TestMeetingList(t *testing.T) { // [H14] [N4]
 		fx.mustSubmit("desk", "m1", meeting.Publish{})
 		assertEqual(t, "member", ids("member"), []string{"m1"})
 		assertEqual(t, "outsider", ids("outsider"), []string(nil))
-		row := fx.registry.Meetings("head")[0]
+		row := fx.registry.Catalog().Meetings("head")[0]
 
 		want := protocol.MeetingSummary{
 			ID:      "m1",
@@ -213,12 +213,12 @@ func TestMeetingList(t *testing.T) { // [H14] [N4]
 		}
 
 		assertEqual(t, "line", row, want)
-		list := fx.registry.Meetings("desk")
+		list := fx.registry.Catalog().Meetings("desk")
 		fx.reopen()
-		assertEqual(t, "after a restart", fx.registry.Meetings("desk"), list)
+		assertEqual(t, "after a restart", fx.registry.Catalog().Meetings("desk"), list)
 
 		for who, may := range map[string]bool{"desk": true, "clerk": true, "head": false, "outsider": false, "nobody": false} {
-			if fx.registry.MayUpload(who) != may || fx.registry.MayPrepareMeetings(who) != may {
+			if fx.registry.MayUpload(who) != may || fx.registry.Catalog().MayPrepareMeetings(who) != may {
 				t.Errorf("%s may upload: %v", who, !may)
 			}
 		}

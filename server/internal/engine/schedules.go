@@ -22,13 +22,11 @@ const recentChangePeriod = 30 * 24 * time.Hour
 
 // Schedules returns, by meeting ID, the schedules of the meetings that are cancelled or await a sitting. It omits
 // meetings that have not changed for 30 days.
-func (reg *Registry) Schedules() map[string]Schedule {
-	now := reg.Now()
-	reg.mu.Lock()
-	defer reg.mu.Unlock()
+func (c *Catalog) Schedules() map[string]Schedule {
+	now := c.clock.Now()
 
 	out := map[string]Schedule{}
-	for id, s := range reg.summaryByMeeting {
+	for id, s := range c.all() {
 		awaitsSitting := s.body.Phase == string(meeting.Published) || s.body.Phase == string(meeting.Adjourned)
 		if s.body.isMeeting() && (awaitsSitting || s.body.Cancelled != "") && now.Sub(s.ChangedAt) < recentChangePeriod {
 			out[id] = s.body.schedule()
@@ -37,7 +35,3 @@ func (reg *Registry) Schedules() map[string]Schedule {
 
 	return out
 }
-
-// ScheduleChanged returns a channel that receives a value after the schedule of a meeting has changed. Several changes
-// may result in one value. There must be only one receiver.
-func (reg *Registry) ScheduleChanged() <-chan struct{} { return reg.scheduleChanged }

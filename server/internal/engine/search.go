@@ -11,11 +11,20 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
 	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/search"
 	"phonghop/shared/notesummary"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
+
+// SearchIndex finds text in the meetings that a person may see. It is safe for concurrent use.
+type SearchIndex struct {
+	room    func() roster.State
+	actors  *actorPool
+	catalog *Catalog
+	cache   *searchCache
+}
 
 // MeetingFilter selects meetings to search. The zero value matches all meetings, and for Search all consultations.
 type MeetingFilter struct {
@@ -50,15 +59,15 @@ type SearchableMeeting struct {
 
 // Search calls visit for each meeting and consultation that matches filter and that person may see, latest first, until
 // visit returns false. Meetings that cannot be loaded are logged and skipped.
-func (reg *Registry) Search(ctx context.Context, person string, filter MeetingFilter, visit func(SearchableMeeting) bool) error {
-	candidates := reg.List(person, meeting.ForMeeting, meeting.ForOpinions)
+func (x *SearchIndex) Search(ctx context.Context, person string, filter MeetingFilter, visit func(SearchableMeeting) bool) error {
+	candidates := x.catalog.List(person, meeting.ForMeeting, meeting.ForOpinions)
 	if filter.WithReceived {
-		candidates = append(candidates, reg.Received(person)...)
+		candidates = append(candidates, x.catalog.Received(person)...)
 		slices.SortStableFunc(candidates, func(a, b protocol.MeetingSummary) int { return b.Starts.Compare(a.Starts) })
 	}
 
 	if filter.WithShelves {
-		candidates = append(reg.Shelves(person), candidates...)
+		candidates = append(x.catalog.Shelves(person), candidates...)
 	}
 
 	for _, summary := range candidates {
@@ -66,7 +75,7 @@ func (reg *Registry) Search(ctx context.Context, person string, filter MeetingFi
 			continue
 		}
 
-		entry, err := reg.indexedMeetingFor(ctx, summary.ID)
+		entry, err := x.indexedMeetingFor(ctx, summary.ID)
 		switch {
 		case err != nil && (ctx.Err() != nil || errors.Is(err, ErrClosed)):
 			return err
@@ -75,7 +84,7 @@ func (reg *Registry) Search(ctx context.Context, person string, filter MeetingFi
 			continue
 		}
 
-		m := SearchableMeeting{summary, reg.rosterActor.State().ErasedFiles, meeting.PersonID(person), entry}
+		m := SearchableMeeting{summary, x.room().ErasedFiles, meeting.PersonID(person), entry}
 		if (filter.WithReceived || !m.IsExternal()) && m.matchesUnit(filter.Unit) && !visit(m) {
 			return nil
 		}
@@ -86,9 +95,9 @@ func (reg *Registry) Search(ctx context.Context, person string, filter MeetingFi
 
 // Searchable returns one meeting for a search, without its Summary. The caller must have checked that the person may
 // see the meeting.
-func (reg *Registry) Searchable(ctx context.Context, person, meetingID string) (SearchableMeeting, error) {
-	entry, err := reg.indexedMeetingFor(ctx, meetingID)
-	return SearchableMeeting{erased: reg.rosterActor.State().ErasedFiles, viewer: meeting.PersonID(person), indexedMeeting: entry}, err
+func (x *SearchIndex) Searchable(ctx context.Context, person, meetingID string) (SearchableMeeting, error) {
+	entry, err := x.indexedMeetingFor(ctx, meetingID)
+	return SearchableMeeting{erased: x.room().ErasedFiles, viewer: meeting.PersonID(person), indexedMeeting: entry}, err
 }
 
 // IsExternal reports whether the person may not see the meeting, and so finds only the documents that were issued to them.
@@ -179,8 +188,8 @@ type searchCache struct {
 	loadSemaphore chan struct{} // allows one load at a time, as many users search right after a start
 }
 
-func newSearchCache() searchCache {
-	return searchCache{entries: map[string]*indexedMeeting{}, loadSemaphore: make(chan struct{}, 1)}
+func newSearchCache() *searchCache {
+	return &searchCache{entries: map[string]*indexedMeeting{}, loadSemaphore: make(chan struct{}, 1)}
 }
 
 func (s *searchCache) get(id string) *indexedMeeting {
@@ -189,10 +198,41 @@ func (s *searchCache) get(id string) *indexedMeeting {
 	return s.entries[id]
 }
 
-func (s *searchCache) remove(id string) {
+// removeIfStale removes a meeting's entry unless it has the given state version.
+func (s *searchCache) removeIfStale(id string, stateVersion uint64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	delete(s.entries, id)
+	if entry := s.entries[id]; entry != nil && entry.stateVersion != stateVersion {
+		delete(s.entries, id)
+	}
+}
+
+// getOrLoad returns a meeting's entry. If it has none, it indexes the state that load returns.
+func (s *searchCache) getOrLoad(
+	ctx context.Context,
+	id string,
+	load func(context.Context, string) (meeting.State, error),
+) (*indexedMeeting, error) {
+	if entry := s.get(id); entry != nil {
+		return entry, nil
+	}
+
+	select {
+	case s.loadSemaphore <- struct{}{}:
+		defer func() { <-s.loadSemaphore }()
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+
+	if entry := s.get(id); entry != nil {
+		return entry, nil
+	}
+
+	state, err := load(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	return s.put(id, newIndexedMeeting(state, 0)), nil
 }
 
 func (s *searchCache) put(id string, entry *indexedMeeting) *indexedMeeting {
@@ -205,8 +245,8 @@ func (s *searchCache) put(id string, entry *indexedMeeting) *indexedMeeting {
 // indexedMeetingFor returns the up-to-date search entry of a meeting. If the meeting's actor is running, the entry
 // comes from the actor, so that revoked access takes effect immediately. A meeting without a running actor cannot
 // change. In that case indexedMeetingFor reads the log once and does not start an actor.
-func (reg *Registry) indexedMeetingFor(ctx context.Context, id string) (*indexedMeeting, error) {
-	if actor := reg.runningActor(id); actor != nil {
+func (x *SearchIndex) indexedMeetingFor(ctx context.Context, id string) (*indexedMeeting, error) {
+	if actor := x.actors.runningActor(id); actor != nil {
 		var state meeting.State
 		var stateVersion uint64
 
@@ -216,57 +256,46 @@ func (reg *Registry) indexedMeetingFor(ctx context.Context, id string) (*indexed
 		})
 		if errors.Is(err, errEvicted) {
 			<-actor.done
-			return reg.indexedMeetingFor(ctx, id)
+			return x.indexedMeetingFor(ctx, id)
 		}
 
 		if err != nil {
 			return nil, err
 		}
-		if entry := reg.searchCache.get(id); entry != nil && entry.stateVersion == stateVersion {
+		if entry := x.cache.get(id); entry != nil && entry.stateVersion == stateVersion {
 			return entry, nil
 		}
 
-		return reg.searchCache.put(id, newIndexedMeeting(state, stateVersion)), nil
+		return x.cache.put(id, newIndexedMeeting(state, stateVersion)), nil
 	}
 
-	if entry := reg.searchCache.get(id); entry != nil {
-		return entry, nil
-	}
-
-	select {
-	case reg.searchCache.loadSemaphore <- struct{}{}:
-		defer func() { <-reg.searchCache.loadSemaphore }()
-	case <-ctx.Done():
-		return nil, ctx.Err()
-	}
-
-	if entry := reg.searchCache.get(id); entry != nil {
-		return entry, nil
-	}
-
-	actor, err := loadActor(ctx, id, reg.epoch, reg.options)
-	if err != nil {
-		return nil, err
-	}
-
-	actor.presence.stop()
-	actor.voteScheduler.stop()
-	actor.idleTracker.timer.Stop()
-	return reg.searchCache.put(id, newIndexedMeeting(actor.state, 0)), nil
+	return x.cache.getOrLoad(ctx, id, x.actors.loadState)
 }
 
 // WarmSearchCache indexes all meetings, so that the first search after a start is fast.
-func (reg *Registry) WarmSearchCache(ctx context.Context) {
-	reg.mu.Lock()
-	ids := make([]string, 0, len(reg.summaryByMeeting))
-	for id := range reg.summaryByMeeting {
+func (x *SearchIndex) WarmSearchCache(ctx context.Context) {
+	var ids []string
+	for id := range x.catalog.all() {
 		ids = append(ids, id)
 	}
-	reg.mu.Unlock()
 
 	for _, id := range ids {
-		if _, err := reg.indexedMeetingFor(ctx, id); err != nil && (ctx.Err() != nil || errors.Is(err, ErrClosed)) {
+		if _, err := x.indexedMeetingFor(ctx, id); err != nil && (ctx.Err() != nil || errors.Is(err, ErrClosed)) {
 			return
 		}
 	}
+}
+
+// UnfilteredOutline returns the description, phase, people and agenda of a meeting. It checks no permissions, and the
+// state of an unknown meeting is empty. It uses the search cache, because a list may have tasks from a thousand
+// meetings, and starting an actor for each of them would take seconds.
+func (x *SearchIndex) UnfilteredOutline(ctx context.Context, id string) (meeting.State, error) {
+	if !x.catalog.has(id) {
+		return meeting.State{}, nil
+	}
+	entry, err := x.indexedMeetingFor(ctx, id)
+	if err != nil {
+		return meeting.State{}, err
+	}
+	return entry.state, nil
 }

@@ -18,7 +18,7 @@ func (fx *fixture) search(person, phrase string, filter engine.MeetingFilter) (o
 	fx.t.Helper()
 	q, _ := text.ParseQuery(phrase)
 
-	err := fx.registry.Search(context.Background(), person, filter, func(m engine.SearchableMeeting) bool {
+	err := fx.registry.SearchIndex().Search(context.Background(), person, filter, func(m engine.SearchableMeeting) bool {
 		for _, at := range m.FindText(q, 9) {
 			out = append(out, fmt.Sprintf("%s: %s %s", m.Summary.ID, at.In, at.Item))
 		}
@@ -36,14 +36,15 @@ func (fx *fixture) checkSearchMatchesAccess(when string) {
 	fx.t.Helper()
 	for _, who := range allTestPeople {
 		found := map[string][]engine.ReadableFile{}
-		if err := fx.registry.Search(context.Background(), who, engine.MeetingFilter{}, func(m engine.SearchableMeeting) bool {
+		index := fx.registry.SearchIndex()
+		if err := index.Search(context.Background(), who, engine.MeetingFilter{}, func(m engine.SearchableMeeting) bool {
 			found[m.Summary.ID] = m.Documents()
 			return true
 		}); err != nil {
 			fx.t.Fatal(err)
 		}
 
-		want, ok, err := fx.registry.ReadableFiles(context.Background(), who, "m1", "", "")
+		want, ok, err := fx.registry.FileAccess().ReadableFiles(context.Background(), who, "m1", "", "")
 		if _, listed := found["m1"]; err != nil || listed != ok {
 			fx.t.Errorf("%s: %s finds the meeting: %v, may read it: %v, %v", when, who, listed, ok, err)
 		}
@@ -83,7 +84,7 @@ func TestSearchRespectsAccess(t *testing.T) { // [H24a] [A1] [A2]
 		}
 
 		fx.crash()
-		fx.registry.WarmSearchCache(context.Background())
+		fx.registry.SearchIndex().WarmSearchCache(context.Background())
 		fx.checkSearchMatchesAccess("at the end")
 	})
 }
@@ -134,7 +135,7 @@ func TestSearchFindsMeetingText(t *testing.T) { // [H24a]
 		}
 
 		q := query("chu truong")
-		_ = fx.registry.Search(context.Background(), "member", engine.MeetingFilter{}, func(m engine.SearchableMeeting) bool {
+		_ = fx.registry.SearchIndex().Search(context.Background(), "member", engine.MeetingFilter{}, func(m engine.SearchableMeeting) bool {
 			assertEqual(t, "the place", m.FindText(q, 9), []protocol.MeetingHit{{
 				In:     protocol.HitInConclusion,
 				Item:   "i1",

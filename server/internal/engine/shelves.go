@@ -9,17 +9,17 @@ import (
 )
 
 // Shelves lists the library shelves that exist and that person may read: the shared one, then their own.
-func (reg *Registry) Shelves(person string) (out []protocol.MeetingSummary) {
+func (c *Catalog) Shelves(person string) (out []protocol.MeetingSummary) {
 	ids := []string{meeting.SharedShelfID, meeting.PrivateShelfID(meeting.PersonID(person))}
-	if slices.Contains(reg.options.accounts().excludedFromLibrary, roster.PersonID(person)) {
+	if slices.Contains(c.accounts().excludedFromLibrary, roster.PersonID(person)) {
 		ids = ids[1:]
 	}
 
-	reg.mu.Lock()
-	defer reg.mu.Unlock()
+	c.mu.Lock()
+	defer c.mu.Unlock()
 
 	for _, id := range ids {
-		if s := reg.summaryByMeeting[id].body; s.isShelf() {
+		if s := c.summaryByMeeting[id].body; s.isShelf() {
 			out = append(out, s.MeetingSummary)
 		}
 	}
@@ -28,8 +28,8 @@ func (reg *Registry) Shelves(person string) (out []protocol.MeetingSummary) {
 }
 
 // HasPrivateShelf reports whether person has created their private shelf.
-func (reg *Registry) HasPrivateShelf(person string) bool {
-	return slices.ContainsFunc(reg.Shelves(person), func(s protocol.MeetingSummary) bool { return s.ID != meeting.SharedShelfID })
+func (c *Catalog) HasPrivateShelf(person string) bool {
+	return slices.ContainsFunc(c.Shelves(person), func(s protocol.MeetingSummary) bool { return s.ID != meeting.SharedShelfID })
 }
 
 func (b meetingSummaryBody) isShelf() bool { return meeting.Purpose(b.Purpose).IsShelf() }

@@ -56,12 +56,9 @@ func submissionRequests(id string, s meeting.State) map[string][]protocol.Submis
 }
 
 // SubmissionRequests lists the items for which person is asked to submit documents, earliest due date first.
-func (reg *Registry) SubmissionRequests(person string) []protocol.SubmissionRequest {
-	reg.mu.Lock()
-	defer reg.mu.Unlock()
-
+func (c *Catalog) SubmissionRequests(person string) []protocol.SubmissionRequest {
 	var out []protocol.SubmissionRequest
-	for _, s := range reg.summaryByMeeting {
+	for _, s := range c.all() {
 		out = append(out, s.body.SubmissionRequests[person]...)
 	}
 
@@ -74,32 +71,26 @@ func (reg *Registry) SubmissionRequests(person string) []protocol.SubmissionRequ
 // MayUpload reports whether person may upload files: they prepare a meeting, are asked to submit documents, or have
 // an open task.
 func (reg *Registry) MayUpload(person string) bool {
-	if reg.MayPrepareMeetings(person) {
+	if reg.catalog.MayPrepareMeetings(person) {
 		return true
 	}
 
-	reg.mu.Lock()
-	for _, s := range reg.summaryByMeeting {
+	for _, s := range reg.catalog.all() {
 		if len(s.body.SubmissionRequests[person]) > 0 || slices.Contains(s.body.RolesByPerson[person], string(meeting.Secretary)) {
-			reg.mu.Unlock()
 			return true
 		}
 	}
-	reg.mu.Unlock()
 
 	return reg.tasks.hasOpenTask(person)
 }
 
 // MayPrepareMeetings reports whether person is a room secretary, or a secretary of any meeting but a unit's draft.
-func (reg *Registry) MayPrepareMeetings(person string) bool {
-	if reg.rosterActor.State().People[roster.PersonID(person)].IsSecretary() {
+func (c *Catalog) MayPrepareMeetings(person string) bool {
+	if c.room().People[roster.PersonID(person)].IsSecretary() {
 		return true
 	}
 
-	reg.mu.Lock()
-	defer reg.mu.Unlock()
-
-	for _, s := range reg.summaryByMeeting {
+	for _, s := range c.all() {
 		if !s.body.IsUnitDraft && slices.Contains(s.body.RolesByPerson[person], string(meeting.Secretary)) {
 			return true
 		}

@@ -24,10 +24,11 @@ func TestSubmissionToDraftMeeting(t *testing.T) { // [C34] [A8a] [H14]
 
 		fx.mustSubmit("desk", "m1", meeting.RequestSubmission{Item: "i2", From: "member", Due: "2026-11-20"})
 		fx.mustSubmit("desk", "m1", meeting.RequestSubmission{Item: "i3", From: "guest", Due: "2026-11-19"})
-		assertEqual(t, "submission requests", fx.registry.SubmissionRequests("member"), []protocol.SubmissionRequest{
+		assertEqual(t, "submission requests", fx.registry.Catalog().SubmissionRequests("member"), []protocol.SubmissionRequest{
 			{Meeting: "m1", Item: "i2", Title: "Kín", MeetingTitle: "Phiên họp thường kỳ", Due: "2026-11-20", Awaited: true},
 		})
-		if !fx.registry.MayUpload("member") || fx.registry.MayPrepareMeetings("member") || len(fx.registry.Meetings("member")) != 0 {
+		catalog := fx.registry.Catalog()
+		if !fx.registry.MayUpload("member") || catalog.MayPrepareMeetings("member") || len(catalog.Meetings("member")) != 0 {
 			t.Error("submitter must be allowed to upload, and nothing more")
 		}
 		if r := fx.mustSubmit("member", "m1", submit); len(r.Positions) != 0 {
@@ -42,7 +43,7 @@ func TestSubmissionToDraftMeeting(t *testing.T) { // [C34] [A8a] [H14]
 
 		readers := func() (out []string) {
 			for _, who := range allTestPeople {
-				name, ok, err := fx.registry.MayReadFile(context.Background(), who, "m1", "i2", fakeHash("e"))
+				name, ok, err := fx.registry.FileAccess().MayReadFile(context.Background(), who, "m1", "i2", fakeHash("e"))
 				if ok && err == nil && name == "to-trinh.docx" {
 					out = append(out, who)
 				}
@@ -54,7 +55,7 @@ func TestSubmissionToDraftMeeting(t *testing.T) { // [C34] [A8a] [H14]
 		assertEqual(t, "its stream", fx.allowedReaders("secretariat/m1/i2"), []string{"desk"})
 		fx.reopen()
 
-		row := fx.registry.SubmissionRequests("member")[0]
+		row := fx.registry.Catalog().SubmissionRequests("member")[0]
 		if row.Awaited || len(row.Submissions) != 1 || row.Submissions[0].Pages != 3 || row.Submissions[0].State != "" {
 			t.Errorf("after a restart: %+v", row)
 		}
@@ -67,13 +68,13 @@ func TestSubmissionToDraftMeeting(t *testing.T) { // [C34] [A8a] [H14]
 		fx.mustSubmit("desk", "m1", meeting.AcceptSubmission{Item: "i2", Submission: "h1", Document: "d9"})
 		assertEqual(t, "approved", readers(), []string{"desk", "deputy", "member"})
 		fx.mustSubmit("desk", "m1", meeting.RemoveParticipant{Person: "member"})
-		if len(fx.registry.SubmissionRequests("member")) != 0 || fx.registry.MayUpload("member") {
+		if len(fx.registry.Catalog().SubmissionRequests("member")) != 0 || fx.registry.MayUpload("member") {
 			t.Error("removed participant can still submit")
 		}
 
 		fx.mustSubmit("head", "m1", meeting.OpenSitting{})
 		fx.mustSubmit("head", "m1", meeting.Close{})
-		if len(fx.registry.SubmissionRequests("guest")) != 0 {
+		if len(fx.registry.Catalog().SubmissionRequests("guest")) != 0 {
 			t.Error("closed meeting still has submission requests")
 		}
 	})

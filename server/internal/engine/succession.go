@@ -86,9 +86,8 @@ func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, remover roste
 	successor := candidates[i]
 	people := room.People
 	removedByMeeting := map[string][]meeting.PersonID{}
-	reg.mu.Lock()
 
-	for id, s := range reg.summaryByMeeting {
+	for id, s := range reg.catalog.all() {
 		if s.body.Purpose == string(meeting.ForPrivateLibrary) {
 			continue
 		}
@@ -107,10 +106,9 @@ func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, remover roste
 			removedByMeeting[id] = removed
 		}
 	}
-	reg.mu.Unlock()
 
 	for id, removed := range removedByMeeting {
-		err := reg.withActor(ctx, id, false, func(actor *MeetingActor) error {
+		err := reg.actors.withActor(ctx, id, false, func(actor *MeetingActor) error {
 			return actor.runOnActorGoroutine(ctx, func() {
 				actor.issueServerCommand(
 					fmt.Sprintf("inherit-%d", actor.eventTime().UnixMilli()),

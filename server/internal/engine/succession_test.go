@@ -113,7 +113,7 @@ func TestAMeetingIsNeverWithoutSecretary(t *testing.T) {
 			}
 		}
 
-		if err := fx.registry.ReassignOrphanedMeetings(ctx, successor); err != nil || len(fx.registry.Meetings("heir")) != 0 {
+		if err := fx.registry.ReassignOrphanedMeetings(ctx, successor); err != nil || len(fx.registry.Catalog().Meetings("heir")) != 0 {
 			t.Fatalf("meeting was reassigned although it has a secretary (error %v)", err)
 		}
 		if err := fx.registry.Roster().Do(ctx, owner, roster.RemovePerson{Person: "clerk"}); err != nil {
@@ -121,7 +121,7 @@ func TestAMeetingIsNeverWithoutSecretary(t *testing.T) {
 		}
 
 		fx.reopen() // the server stopped before the reassignment
-		if all := fx.registry.Meetings("heir"); len(all) != 1 || all[0].ID != "m1" {
+		if all := fx.registry.Catalog().Meetings("heir"); len(all) != 1 || all[0].ID != "m1" {
 			t.Fatalf("successor's meetings = %+v, want m1", all)
 		}
 
@@ -174,7 +174,7 @@ func TestARestrictedItemIsNeverWithoutAReader(t *testing.T) {
 		if !reads("clerk", "i2") || !reads("clerk", "i4") {
 			t.Error("nobody can read the item any more")
 		}
-		if len(fx.registry.Meetings("heir")) != 0 {
+		if len(fx.registry.Catalog().Meetings("heir")) != 0 {
 			t.Error("meeting was reassigned although it has a secretary")
 		}
 	})

@@ -22,7 +22,7 @@ func TestAdminTakesOverMeeting(t *testing.T) { // [C35] [H14]
 			t.Fatal(err)
 		}
 
-		assertEqual(t, "takeover candidates", fx.registry.TakeoverCandidates("outsider"), []protocol.TakeoverCandidate{
+		assertEqual(t, "takeover candidates", fx.registry.Catalog().TakeoverCandidates("outsider"), []protocol.TakeoverCandidate{
 			{ID: "m1", Title: "Phiên họp thường kỳ", Phase: "draft", Secretaries: []string{"clerk", "desk"}},
 		})
 		if r := fx.submitAndWait("member", "m1", meeting.TakeOver{}); r.Code != protocol.CodeNotFound {
@@ -30,7 +30,7 @@ func TestAdminTakesOverMeeting(t *testing.T) { // [C35] [H14]
 		}
 
 		fx.mustSubmit("outsider", "m1", meeting.TakeOver{By: meeting.Participant{Name: "Người khác"}})
-		if len(fx.registry.TakeoverCandidates("outsider")) != 0 || len(fx.registry.Meetings("outsider")) != 1 {
+		if len(fx.registry.Catalog().TakeoverCandidates("outsider")) != 0 || len(fx.registry.Catalog().Meetings("outsider")) != 1 {
 			t.Error("meeting was not taken over")
 		}
 
@@ -41,7 +41,7 @@ func TestAdminTakesOverMeeting(t *testing.T) { // [C35] [H14]
 
 		fx.mustSubmit("outsider", "m1", meeting.Publish{})
 		for who, want := range map[string]string{"desk": "outsider", "clerk": "outsider", "outsider": "outsider", "member": ""} {
-			if got := fx.registry.Meetings(who)[0].TakenOver; got.By != want || got.At.IsZero() != (want == "") {
+			if got := fx.registry.Catalog().Meetings(who)[0].TakenOver; got.By != want || got.At.IsZero() != (want == "") {
 				t.Errorf("%s: unexpected TakenOver %+v", who, got)
 			}
 		}
@@ -49,7 +49,7 @@ func TestAdminTakesOverMeeting(t *testing.T) { // [C35] [H14]
 		assertEqual(
 			t,
 			"takeover candidates of the meeting's secretary",
-			fx.registry.TakeoverCandidates("desk"),
+			fx.registry.Catalog().TakeoverCandidates("desk"),
 			[]protocol.TakeoverCandidate(nil),
 		)
 	})
@@ -72,7 +72,7 @@ func TestFinishedMeetingCanBeTakenOver(t *testing.T) { // [C35] [H14]
 		})
 
 		offered := func() (ids []string) {
-			for _, m := range fx.registry.TakeoverCandidates("outsider") {
+			for _, m := range fx.registry.Catalog().TakeoverCandidates("outsider") {
 				ids = append(ids, m.ID+" "+m.Phase)
 			}
 			return ids

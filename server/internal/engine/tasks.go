@@ -25,7 +25,14 @@ const (
 // which only the server reads. Each event is also copied to the task stream of every person involved, in the
 // transaction that stores the event.
 type Tasks struct {
-	registry   *Registry
+	log      Log
+	clock    *roomclock.Clock
+	room     func() roster.State
+	epoch    *LogEpochTracker
+	catalog  *Catalog
+	search   *SearchIndex
+	resolver *taskResolver
+
 	store      *streamStore[task.List, task.Event]
 	background sync.WaitGroup // background work
 }
@@ -50,8 +57,17 @@ var taskModel = streamModel[task.List, task.Event]{
 	apply: task.Apply,
 }
 
-func newTaskService(reg *Registry) *Tasks {
-	return &Tasks{registry: reg, store: newStreamStore(taskModel, reg.options, reg.epoch)}
+func newTasks(options Options, epoch *LogEpochTracker, actors *actorPool, catalog *Catalog, search *SearchIndex) *Tasks {
+	return &Tasks{
+		log:      options.Log,
+		clock:    options.Clock,
+		room:     options.room,
+		epoch:    epoch,
+		catalog:  catalog,
+		search:   search,
+		resolver: &taskResolver{log: options.Log, files: options.Files, room: options.room, actors: actors, catalog: catalog},
+		store:    newStreamStore(taskModel, options, epoch),
+	}
 }
 
 // TaskCommand is a task command with its idempotency key.
@@ -66,15 +82,15 @@ type TaskCommand struct {
 // Do executes a task command. If the result contains stream positions, the change is durable and visible to readers. An
 // error means that the room is closed or ctx is done; the command may then be retried.
 func (t *Tasks) Do(ctx context.Context, c TaskCommand) (CommandResult, error) {
-	who := t.registry.rosterActor.State().People[roster.PersonID(c.Key.PersonID)]
+	who := t.room().People[roster.PersonID(c.Key.PersonID)]
 	if who.ID == "" {
 		return CommandResult{Code: protocol.CodeNotAllowed, RefusalSubject: "person"}, nil
 	}
 
 	resolved := resolvedTaskCommand{commandID: c.Key.CommandID, commandAsReceived: c.Payload}
 	var err error
-	if resolved.actor, err = t.registry.taskActor(ctx, who, c.Payload); err == nil {
-		resolved.commandWithServerData, err = t.registry.fillTrustedTaskFields(ctx, who, c.Payload)
+	if resolved.actor, err = t.resolver.taskActor(ctx, who, c.Payload); err == nil {
+		resolved.commandWithServerData, err = t.resolver.fillTrustedTaskFields(ctx, who, c.Payload)
 	}
 	if err != nil && !errors.As(err, &resolved.refusal) {
 		return CommandResult{}, err
@@ -89,7 +105,7 @@ func (t *Tasks) Do(ctx context.Context, c TaskCommand) (CommandResult, error) {
 	case errors.Is(err, ErrClosed):
 		return CommandResult{}, ErrClosed
 	case err == nil:
-		return r.result(t.registry.epoch.Name()), nil
+		return r.result(t.epoch.Name()), nil
 	case errors.Is(err, ErrStorageFull):
 		return CommandResult{Code: protocol.CodeStorageFull}, nil
 	case ctx.Err() != nil:
@@ -149,8 +165,8 @@ func (t *Tasks) execute(ctx context.Context, k CommandKey, cmd resolvedTaskComma
 		return r, err
 	}
 
-	cmd.actor.IsClockInDoubt = t.registry.Clock().IsInDoubt()
-	erased := t.registry.rosterActor.State().ErasedFiles
+	cmd.actor.IsClockInDoubt = t.clock.IsInDoubt()
+	erased := t.room().ErasedFiles
 	if slices.ContainsFunc(filesOf(cmd.commandAsReceived), func(f task.File) bool { return erased[f.Hash] }) {
 		cmd.refusal = &meeting.Refusal{Code: meeting.NotFound, What: "hash"}
 	}
@@ -184,7 +200,7 @@ func (t *Tasks) execute(ctx context.Context, k CommandKey, cmd resolvedTaskComma
 
 // now returns the room's time, never earlier than the newest event.
 func (t *Tasks) now() time.Time {
-	return roomclock.NotBefore(t.registry.Now().UTC().Truncate(time.Millisecond), t.store.lastEventAt)
+	return roomclock.NotBefore(t.clock.Now().UTC().Truncate(time.Millisecond), t.store.lastEventAt)
 }
 
 // rootTaskStreamOf returns the event stream that stores the task of command c. One stream stores a top-level task and
@@ -199,7 +215,7 @@ func (t *Tasks) rootTaskStreamOf(ctx context.Context, c task.Command) (*taskStre
 		if id == "" {
 			continue
 		}
-		rows, err := t.registry.options.Log.Tasks(ctx, TaskFilter{Task: string(id)})
+		rows, err := t.log.Tasks(ctx, TaskFilter{Task: string(id)})
 		if err != nil {
 			return nil, err
 		}
@@ -209,6 +225,21 @@ func (t *Tasks) rootTaskStreamOf(ctx context.Context, c task.Command) (*taskStre
 	}
 
 	return t.store.emptyStream(rootTaskStreamPrefix + string(c.TaskID()))
+}
+
+// subscribe subscribes sub to the task stream that position names. The caller checks that it is the subscriber's own.
+func (t *Tasks) subscribe(ctx context.Context, sub Subscriber, position protocol.Position) error {
+	return t.store.subscribe(ctx, sub, position)
+}
+
+// unsubscribe removes sub from its own task stream.
+func (t *Tasks) unsubscribe(ctx context.Context, sub Subscriber) error {
+	return t.store.unsubscribe(ctx, sub, protocol.TasksStream(sub.Person()))
+}
+
+// waitForCommits returns when the command that is being executed, if any, is committed or has failed.
+func (t *Tasks) waitForCommits(ctx context.Context) error {
+	return t.store.exclusively(ctx, func() error { return nil })
 }
 
 func (t *Tasks) close() {

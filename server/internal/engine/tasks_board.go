@@ -43,7 +43,7 @@ func (t *Tasks) ListForBoard(ctx context.Context, person roster.PersonID, query 
 	found := map[string]TaskRow{}
 
 	add := func(f TaskFilter, accept func(task.Source) bool) error {
-		rows, err := t.registry.options.Log.Tasks(ctx, f)
+		rows, err := t.log.Tasks(ctx, f)
 		for _, row := range rows {
 			var body struct {
 				Source task.Source `json:"source"`
@@ -64,9 +64,9 @@ func (t *Tasks) ListForBoard(ctx context.Context, person roster.PersonID, query 
 	}
 
 	visible := map[string]func(task.Source) bool{}
-	for _, id := range t.registry.meetingsManagedBy(person) {
+	for _, id := range t.catalog.meetingsManagedBy(person) {
 		if !query.OnlyOwn && (query.MeetingID == "" || id == query.MeetingID) {
-			visible[id] = t.registry.visibleTaskSourceFilter(ctx, person, id)
+			visible[id] = t.visibleTaskSourceFilter(ctx, person, id)
 		}
 	}
 
@@ -85,7 +85,7 @@ func (t *Tasks) ListForBoard(ctx context.Context, person roster.PersonID, query 
 	}
 
 	tasks, err := DecodeTasks(slices.Collect(maps.Values(found)))
-	structure := t.registry.rosterActor.State().Org
+	structure := t.room().Org
 	for i := range tasks {
 		tasks[i] = tasks[i].WithUnitNames(structure)
 	}
@@ -99,16 +99,16 @@ func (t *Tasks) ListForBoard(ctx context.Context, person roster.PersonID, query 
 
 // keepForPublicReview keeps the top-level tasks from unrestricted items that are open or were finished recently.
 func (t *Tasks) keepForPublicReview(ctx context.Context, tasks []task.Task, query TaskQuery) []task.Task {
-	since := t.registry.Now().Add(-finishedTaskReviewPeriod)
+	since := t.clock.Now().Add(-finishedTaskReviewPeriod)
 	return slices.DeleteFunc(tasks, func(candidate task.Task) bool {
 		old := candidate.IsFinished() && (candidate.State == task.Withdrawn || candidate.Since.Before(since))
-		return old || candidate.Parent != "" || !t.registry.isUnrestrictedTaskSource(ctx, candidate.Source, query.MeetingKind)
+		return old || candidate.Parent != "" || !t.isUnrestrictedTaskSource(ctx, candidate.Source, query.MeetingKind)
 	})
 }
 
 // OfMeeting lists the tasks that come from a meeting, without their progress history. It checks no permissions.
 func (t *Tasks) OfMeeting(ctx context.Context, id string) ([]task.Task, error) {
-	rows, err := t.registry.options.Log.Tasks(ctx, TaskFilter{Meeting: id})
+	rows, err := t.log.Tasks(ctx, TaskFilter{Meeting: id})
 	if err != nil {
 		return nil, err
 	}
@@ -140,7 +140,7 @@ func (t *Tasks) AssignedAtMeeting(ctx context.Context, id string, at time.Time) 
 // rootTaskAt replays a top-level task up to the given time. It returns the zero Task if it was assigned later.
 func (t *Tasks) rootTaskAt(ctx context.Context, id task.ID, at time.Time) (task.Task, error) {
 	name := rootTaskStreamPrefix + string(id)
-	saved, err := t.registry.options.Log.Load(ctx, name, noSnapshots)
+	saved, err := t.log.Load(ctx, name, noSnapshots)
 	replay := taskModel.replayer(name)
 	for i := 0; i < len(saved.Entries) && err == nil && !saved.Entries[i].At.After(at); i++ {
 		err = replay.Apply(saved.Entries[i])
@@ -154,36 +154,22 @@ func (t *Tasks) IsRestricted(ctx context.Context, source task.Source) bool {
 	if source.Item == "" {
 		return false
 	}
-	item, exists := t.registry.stateForTaskList(ctx, source.Meeting).Items[source.Item]
+	item, exists := t.stateForTaskList(ctx, source.Meeting).Items[source.Item]
 	return !exists || item.Restricted
 }
 
-// UnfilteredOutline returns the description, phase, people and agenda of a meeting. It checks no permissions, and the
-// state of an unknown meeting is empty. It uses the search cache, because a list may have tasks from a thousand
-// meetings, and starting an actor for each of them would take seconds.
-func (reg *Registry) UnfilteredOutline(ctx context.Context, id string) (meeting.State, error) {
-	if reg.storedSummary(id) == nil {
-		return meeting.State{}, nil
-	}
-	entry, err := reg.indexedMeetingFor(ctx, id)
-	if err != nil {
-		return meeting.State{}, err
-	}
-	return entry.state, nil
-}
-
 // stateForTaskList is like UnfilteredOutline, but a meeting that cannot be loaded has an empty state.
-func (reg *Registry) stateForTaskList(ctx context.Context, id string) meeting.State {
-	s, _ := reg.UnfilteredOutline(ctx, id) // its tasks are then left out
+func (t *Tasks) stateForTaskList(ctx context.Context, id string) meeting.State {
+	s, _ := t.search.UnfilteredOutline(ctx, id) // its tasks are then left out
 	return s
 }
 
 // isUnrestrictedTaskSource reports whether a task comes from an unrestricted part of a meeting of this kind.
-func (reg *Registry) isUnrestrictedTaskSource(ctx context.Context, source task.Source, kind string) bool {
+func (t *Tasks) isUnrestrictedTaskSource(ctx context.Context, source task.Source, kind string) bool {
 	if source.Meeting == "" {
 		return false
 	}
-	s := reg.stateForTaskList(ctx, source.Meeting)
+	s := t.stateForTaskList(ctx, source.Meeting)
 	item, exists := s.Items[source.Item]
 	return s.Exists() && s.Kind == kind && (source.Item == "" || exists && !item.Restricted)
 }
@@ -212,11 +198,8 @@ func DecodeTasks(rows []TaskRow) ([]task.Task, error) {
 }
 
 // meetingsManagedBy lists the meetings in which person is a secretary or chair.
-func (reg *Registry) meetingsManagedBy(person roster.PersonID) (out []string) {
-	reg.mu.Lock()
-	defer reg.mu.Unlock()
-
-	for id, s := range reg.summaryByMeeting {
+func (c *Catalog) meetingsManagedBy(person roster.PersonID) (out []string) {
+	for id, s := range c.all() {
 		ownRoles := s.body.RolesByPerson[string(person)]
 		if slices.Contains(ownRoles, string(meeting.Chair)) || slices.Contains(ownRoles, string(meeting.Secretary)) {
 			out = append(out, id)
@@ -228,8 +211,8 @@ func (reg *Registry) meetingsManagedBy(person roster.PersonID) (out []string) {
 
 // visibleTaskSourceFilter returns a function that reports whether the person may see the part of a meeting that a task
 // comes from. The meeting is loaded only on the first call, because most meetings have no tasks.
-func (reg *Registry) visibleTaskSourceFilter(ctx context.Context, person roster.PersonID, id string) func(task.Source) bool {
-	state := sync.OnceValue(func() meeting.State { return reg.stateForTaskList(ctx, id) })
+func (t *Tasks) visibleTaskSourceFilter(ctx context.Context, person roster.PersonID, id string) func(task.Source) bool {
+	state := sync.OnceValue(func() meeting.State { return t.stateForTaskList(ctx, id) })
 	return func(source task.Source) bool {
 		return state().MaySeeMeeting(person) && (source.Item == "" || state().MaySeeItem(person, source.Item))
 	}

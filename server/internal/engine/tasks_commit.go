@@ -113,7 +113,7 @@ func (t *Tasks) findTask(ctx context.Context, person string, id task.ID) (task.T
 	if id == "" {
 		return task.Task{}, nil // the filter would select all tasks
 	}
-	rows, err := t.registry.options.Log.Tasks(ctx, TaskFilter{Task: string(id), Person: person})
+	rows, err := t.log.Tasks(ctx, TaskFilter{Task: string(id), Person: person})
 	if err != nil || len(rows) == 0 {
 		return task.Task{}, err
 	}
@@ -139,6 +139,6 @@ func (t *Tasks) MayReadFile(ctx context.Context, person string, id task.ID, hash
 func (t *Tasks) hasOpenTask(person string) bool {
 	ctx, cancel := context.WithTimeout(context.Background(), commitTimeout)
 	defer cancel()
-	rows, err := t.registry.options.Log.Tasks(ctx, TaskFilter{Person: person, OnlyOpen: true})
+	rows, err := t.log.Tasks(ctx, TaskFilter{Person: person, OnlyOpen: true})
 	return err == nil && len(rows) > 0
 }

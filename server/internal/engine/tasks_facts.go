@@ -13,17 +13,25 @@ import (
 	"phonghop/shared/domain/workday"
 )
 
+// taskResolver adds to a task command the facts that only the server may state.
+type taskResolver struct {
+	log     Log
+	files   FileStore
+	room    func() roster.State
+	actors  *actorPool
+	catalog *Catalog
+}
+
 // taskActor returns a person's task permissions. Chairs and room secretaries may assign tasks on their own behalf. A
 // meeting's secretary may assign tasks on behalf of that meeting's chairs.
-func (reg *Registry) taskActor(ctx context.Context, person roster.Person, c task.Command) (task.Actor, error) {
+func (r *taskResolver) taskActor(ctx context.Context, person roster.Person, c task.Command) (task.Actor, error) {
 	a := task.Actor{Person: person.ID, IsRoomSecretary: person.IsSecretary(), MayAssign: person.IsSecretary()}
 	assign, ok := c.(task.Assign)
 	if !ok {
 		return a, nil
 	}
 
-	reg.mu.Lock()
-	for _, s := range reg.summaryByMeeting {
+	for _, s := range r.catalog.all() {
 		if !s.body.isMeeting() || s.body.IsUnitDraft {
 			continue
 		}
@@ -40,14 +48,13 @@ func (reg *Registry) taskActor(ctx context.Context, person roster.Person, c task
 			}
 		}
 	}
-	reg.mu.Unlock()
 
 	assigner := person.ID
 	if !assign.Assigner.IsZero() {
 		assigner = assign.Assigner.Person
 	}
 
-	open, err := reg.options.Log.Tasks(ctx, TaskFilter{Assigner: string(assigner), OnlyOpen: true})
+	open, err := r.log.Tasks(ctx, TaskFilter{Assigner: string(assigner), OnlyOpen: true})
 	a.OpenTasks = len(open)
 	return a, err
 }
@@ -55,41 +62,41 @@ func (reg *Registry) taskActor(ctx context.Context, person roster.Person, c task
 // fillTrustedTaskFields overwrites the command fields for which the server does not trust the client's values. It takes
 // names from the roster, and page counts and file sizes from files that the user uploaded. The user must be allowed to
 // see the meeting or item that the task comes from.
-func (reg *Registry) fillTrustedTaskFields(ctx context.Context, person roster.Person, c task.Command) (task.Command, error) {
+func (r *taskResolver) fillTrustedTaskFields(ctx context.Context, person roster.Person, c task.Command) (task.Command, error) {
 	var err error
 	switch c := c.(type) {
 	case task.Assign:
 		if c.Assigner.IsZero() {
 			c.Assigner.Person = person.ID
 		}
-		if err = reg.fillPartiesFromRoster("people", &c.Assigner, &c.Assignee); err == nil {
-			c.Helpers, err = reg.fillHelpersFromRoster(c.Helpers)
+		if err = r.fillPartiesFromRoster("people", &c.Assigner, &c.Assignee); err == nil {
+			c.Helpers, err = r.fillHelpersFromRoster(c.Helpers)
 		}
 		if err == nil {
-			err = reg.checkTaskSourceVisible(ctx, person.ID, c.Source)
+			err = r.checkTaskSourceVisible(ctx, person.ID, c.Source)
 		}
 		return c, err
 	case task.Reassign:
-		err = reg.fillPartiesFromRoster("to", &c.To)
+		err = r.fillPartiesFromRoster("to", &c.To)
 		return c, err
 	case task.Amend:
-		c.Helpers, err = reg.fillHelpersFromRoster(c.Helpers)
+		c.Helpers, err = r.fillHelpersFromRoster(c.Helpers)
 		return c, err
 	case task.TakeOver:
 		c.By.Person = person.ID
-		err = reg.fillPartiesFromRoster("by", &c.By)
+		err = r.fillPartiesFromRoster("by", &c.By)
 		return c, err
 	case task.Report:
-		c.Files, err = reg.fillTaskFileMetadata(ctx, person.ID, c.Files)
+		c.Files, err = r.fillTaskFileMetadata(ctx, person.ID, c.Files)
 		return c, err
 	case task.Ask:
-		c.Files, err = reg.fillTaskFileMetadata(ctx, person.ID, c.Files)
+		c.Files, err = r.fillTaskFileMetadata(ctx, person.ID, c.Files)
 		return c, err
 	case task.Answer:
-		c.Files, err = reg.fillTaskFileMetadata(ctx, person.ID, c.Files)
+		c.Files, err = r.fillTaskFileMetadata(ctx, person.ID, c.Files)
 		return c, err
 	case task.Submit:
-		c.Files, err = reg.fillTaskFileMetadata(ctx, person.ID, c.Files)
+		c.Files, err = r.fillTaskFileMetadata(ctx, person.ID, c.Files)
 		return c, err
 	}
 
@@ -113,8 +120,8 @@ func filesOf(c task.Command) []task.File {
 }
 
 // fillPartiesFromRoster fills in people's details from the roster. It returns an error for a projector or an outsider.
-func (reg *Registry) fillPartiesFromRoster(field string, parties ...*task.Party) error {
-	room := reg.rosterActor.State()
+func (r *taskResolver) fillPartiesFromRoster(field string, parties ...*task.Party) error {
+	room := r.room()
 	for _, p := range parties {
 		person, inRoster := room.People[p.Person]
 		if !inRoster || person.Kind == roster.KindProjector || person.IsOutsider() {
@@ -126,14 +133,14 @@ func (reg *Registry) fillPartiesFromRoster(field string, parties ...*task.Party)
 	return nil
 }
 
-func (reg *Registry) fillHelpersFromRoster(helpers []task.Party) ([]task.Party, error) {
+func (r *taskResolver) fillHelpersFromRoster(helpers []task.Party) ([]task.Party, error) {
 	if len(helpers) > task.MaxHelpers {
 		return helpers, &meeting.Refusal{Code: meeting.TooMany, What: "helpers"}
 	}
 
 	helpers = slices.Clone(helpers)
 	for i := range helpers {
-		if err := reg.fillPartiesFromRoster("helpers", &helpers[i]); err != nil {
+		if err := r.fillPartiesFromRoster("helpers", &helpers[i]); err != nil {
 			return helpers, err
 		}
 	}
@@ -142,12 +149,12 @@ func (reg *Registry) fillHelpersFromRoster(helpers []task.Party) ([]task.Party, 
 }
 
 // checkTaskSourceVisible returns an error if person may not see the meeting or item that a task comes from.
-func (reg *Registry) checkTaskSourceVisible(ctx context.Context, person roster.PersonID, source task.Source) error {
+func (r *taskResolver) checkTaskSourceVisible(ctx context.Context, person roster.PersonID, source task.Source) error {
 	if source.Meeting == "" {
 		return nil
 	}
 
-	s, err := reg.committedStateOf(ctx, source.Meeting)
+	s, err := r.actors.committedStateOf(ctx, source.Meeting)
 	visible := s.MaySeeMeeting(person) && (source.Item == "" || s.MaySeeItem(person, source.Item))
 	if err == nil && !visible {
 		err = &meeting.Refusal{Code: meeting.NotFound, What: "source"}
@@ -157,19 +164,19 @@ func (reg *Registry) checkTaskSourceVisible(ctx context.Context, person roster.P
 }
 
 // fillTaskFileMetadata fills in file metadata. Knowing a hash is not enough: person must have uploaded the file.
-func (reg *Registry) fillTaskFileMetadata(ctx context.Context, person roster.PersonID, files []task.File) ([]task.File, error) {
+func (r *taskResolver) fillTaskFileMetadata(ctx context.Context, person roster.PersonID, files []task.File) ([]task.File, error) {
 	if len(files) > task.MaxFiles {
 		return files, &meeting.Refusal{Code: meeting.TooMany, What: "files"}
 	}
 
 	files = slices.Clone(files)
 	for i := range files {
-		f, err := reg.lookUpFileInfo(ctx, files[i].Hash)
+		f, err := lookUpFileInfo(ctx, r.files, files[i].Hash)
 		if err != nil {
 			return files, err
 		}
 
-		sent, err := reg.options.Files.WasUploadedBy(ctx, files[i].Hash, string(person))
+		sent, err := r.files.WasUploadedBy(ctx, files[i].Hash, string(person))
 		if err == nil && !sent {
 			err = &meeting.Refusal{Code: meeting.NotFound, What: "hash"}
 		}
@@ -188,7 +195,7 @@ func (reg *Registry) fillTaskFileMetadata(ctx context.Context, person roster.Per
 // open tasks, in the background. If a shutdown interrupts this work, the work resumes at the next start.
 func (t *Tasks) onPersonRemoved(person roster.PersonID) {
 	t.runInBackground(func() {
-		rows, err := t.registry.options.Log.Tasks(context.Background(), TaskFilter{Person: string(person), OnlyOpen: true})
+		rows, err := t.log.Tasks(context.Background(), TaskFilter{Person: string(person), OnlyOpen: true})
 		for _, row := range rows {
 			if err == nil {
 				err = t.markPersonRemoved(task.RemovePerson{Ref: task.Ref{Task: task.ID(row.TaskID)}, Person: person})
@@ -221,13 +228,13 @@ func (t *Tasks) markPersonRemoved(c task.RemovePerson) error {
 // shutdown. It records the removal on those tasks.
 func (t *Tasks) reconcileRemovedPeople() {
 	t.runInBackground(func() {
-		rows, err := t.registry.options.Log.Tasks(context.Background(), TaskFilter{OnlyOpen: true})
+		rows, err := t.log.Tasks(context.Background(), TaskFilter{OnlyOpen: true})
 		if err != nil {
 			slog.Warn("cannot list open tasks", "err", err)
 			return
 		}
 
-		people := t.registry.rosterActor.State().People
+		people := t.room().People
 		removed := map[roster.PersonID]bool{}
 		for _, row := range rows {
 			for _, id := range row.People {
@@ -255,7 +262,7 @@ func hasActiveRoleInTask(row TaskRow, person roster.PersonID) bool {
 
 // ListOpen returns all unfinished tasks, without their steps.
 func (t *Tasks) ListOpen(ctx context.Context) ([]task.Task, error) {
-	rows, err := t.registry.options.Log.Tasks(ctx, TaskFilter{OnlyOpen: true})
+	rows, err := t.log.Tasks(ctx, TaskFilter{OnlyOpen: true})
 	if err != nil {
 		return nil, err
 	}
@@ -263,4 +270,4 @@ func (t *Tasks) ListOpen(ctx context.Context) ([]task.Task, error) {
 }
 
 // DaysOff returns the room's holiday calendar, used to count working days.
-func (t *Tasks) DaysOff() workday.Calendar { return t.registry.rosterActor.State().DaysOff }
+func (t *Tasks) DaysOff() workday.Calendar { return t.room().DaysOff }

@@ -53,12 +53,12 @@ func unitInvitationsOf(s meeting.State) map[org.UnitID][]roster.PersonID {
 // FindMeetings lists the meetings that match filter, latest first, without deleted drafts. It ignores filter.Unit. It
 // checks no permissions and includes drafts: Visible tells whether viewer may open each meeting, and only then does the
 // summary have the viewer's roles.
-func (reg *Registry) FindMeetings(viewer string, filter MeetingFilter) []protocol.UnitMeeting {
-	reg.mu.Lock()
-	summaries := slices.Collect(maps.Values(reg.summaryByMeeting))
-	reg.mu.Unlock()
+func (c *Catalog) FindMeetings(viewer string, filter MeetingFilter) []protocol.UnitMeeting {
+	c.mu.Lock()
+	summaries := slices.Collect(maps.Values(c.summaryByMeeting))
+	c.mu.Unlock()
 
-	structure := reg.rosterActor.State().Org
+	structure := c.room().Org
 	out := []protocol.UnitMeeting{}
 	for _, s := range summaries {
 		_, takesPart := s.body.RolesByPerson[filter.Person]
@@ -125,10 +125,10 @@ func (f MeetingFilter) matchesUnits(structure org.State, m protocol.UnitMeeting)
 // UnitMeetings is like FindMeetings, but lists only what viewer may know: their own meetings and, for a room secretary
 // or an administrator of filter.UnitID, all published ones. Only the invitations within filter.UnitID are included, and only
 // for those people.
-func (reg *Registry) UnitMeetings(viewer string, filter MeetingFilter) []protocol.UnitMeeting {
-	room := reg.rosterActor.State()
+func (c *Catalog) UnitMeetings(viewer string, filter MeetingFilter) []protocol.UnitMeeting {
+	room := c.room()
 	seesAll := room.People[roster.PersonID(viewer)].IsSecretary() || room.Org.Administers(roster.PersonID(viewer), filter.UnitID)
-	out := slices.DeleteFunc(reg.FindMeetings(viewer, filter), func(m protocol.UnitMeeting) bool {
+	out := slices.DeleteFunc(c.FindMeetings(viewer, filter), func(m protocol.UnitMeeting) bool {
 		return !m.Visible && (!seesAll || m.Phase == string(meeting.Draft))
 	})
 	for _, m := range out {
@@ -147,12 +147,10 @@ type OpenUnitInvitation struct {
 }
 
 // OpenUnitInvitations lists the invitations of all units, in no particular order. It checks no permissions.
-func (reg *Registry) OpenUnitInvitations() (out []OpenUnitInvitation) {
-	today := org.DateOf(reg.Now())
-	reg.mu.Lock()
-	defer reg.mu.Unlock()
+func (c *Catalog) OpenUnitInvitations() (out []OpenUnitInvitation) {
+	today := org.DateOf(c.clock.Now())
 
-	for _, s := range reg.summaryByMeeting {
+	for _, s := range c.all() {
 		for unit, named := range s.body.UnitInvitations {
 			if len(named) == 0 &&
 				s.body.Phase == string(meeting.Published) &&
@@ -166,9 +164,9 @@ func (reg *Registry) OpenUnitInvitations() (out []OpenUnitInvitation) {
 }
 
 // UnansweredUnitInvitations counts the open invitations to the units that person administers.
-func (reg *Registry) UnansweredUnitInvitations(person string) int {
-	structure := reg.rosterActor.State().Org
-	return len(slices.DeleteFunc(reg.OpenUnitInvitations(), func(i OpenUnitInvitation) bool {
+func (c *Catalog) UnansweredUnitInvitations(person string) int {
+	structure := c.room().Org
+	return len(slices.DeleteFunc(c.OpenUnitInvitations(), func(i OpenUnitInvitation) bool {
 		return !structure.Administers(roster.PersonID(person), i.Unit)
 	}))
 }
@@ -178,9 +176,8 @@ func (reg *Registry) UnansweredUnitInvitations(person string) int {
 func (reg *Registry) HasMeetingRights(ctx context.Context, person roster.PersonID) (bool, error) {
 	ids := []string{meeting.SharedShelfID}
 	hasRights := false
-	reg.mu.Lock()
 
-	for id, s := range reg.summaryByMeeting {
+	for id, s := range reg.catalog.all() {
 		roles, takesPart := s.body.RolesByPerson[string(person)]
 		if takesPart && !s.body.isShelf() && (!s.body.IsUnitDraft || slices.Contains(roles, string(meeting.Secretary))) {
 			named := slices.Concat(slices.Collect(maps.Values(s.body.UnitInvitations))...)
@@ -188,10 +185,9 @@ func (reg *Registry) HasMeetingRights(ctx context.Context, person roster.PersonI
 			hasRights = hasRights || !slices.Contains(named, person)
 		}
 	}
-	reg.mu.Unlock()
 
 	for i := 0; i < len(ids) && !hasRights; i++ {
-		s, err := reg.committedStateOf(ctx, ids[i])
+		s, err := reg.actors.committedStateOf(ctx, ids[i])
 		if err != nil {
 			return false, err
 		}
@@ -206,23 +202,21 @@ func (reg *Registry) HasMeetingRights(ctx context.Context, person roster.PersonI
 }
 
 // NewOrgChange returns the roster command for a change, with the units and bodies that meetings refer to.
-func (reg *Registry) NewOrgChange(change org.Change) roster.ChangeOrg {
-	c := roster.ChangeOrg{Change: change, UsedUnits: map[org.UnitID]bool{}, UsedBodies: map[org.BodyID]bool{}}
-	reg.mu.Lock()
-	defer reg.mu.Unlock()
+func (c *Catalog) NewOrgChange(change org.Change) roster.ChangeOrg {
+	cmd := roster.ChangeOrg{Change: change, UsedUnits: map[org.UnitID]bool{}, UsedBodies: map[org.BodyID]bool{}}
 
-	for _, s := range reg.summaryByMeeting {
-		c.UsedUnits[s.body.HostUnit] = true
-		c.UsedBodies[s.body.Body] = true
+	for _, s := range c.all() {
+		cmd.UsedUnits[s.body.HostUnit] = true
+		cmd.UsedBodies[s.body.Body] = true
 		for _, unit := range slices.AppendSeq(slices.Clone(s.body.Preparers.Units), maps.Keys(s.body.UnitInvitations)) {
-			c.UsedUnits[unit] = true
+			cmd.UsedUnits[unit] = true
 		}
 		for _, v := range s.body.OfficialVersions {
-			c.UsedUnits[v.Issuer] = true
+			cmd.UsedUnits[v.Issuer] = true
 		}
 	}
 
-	return c
+	return cmd
 }
 
 // followOffice sends meeting.FollowOffice to the drafts, and to the published meetings whose day has not passed. A meeting
@@ -230,9 +224,8 @@ func (reg *Registry) NewOrgChange(change org.Change) roster.ChangeOrg {
 func (reg *Registry) followOffice(ctx context.Context, by roster.PersonID) {
 	var ids []string
 	now := reg.Now()
-	reg.mu.Lock()
 
-	for id, s := range reg.summaryByMeeting {
+	for id, s := range reg.catalog.all() {
 		phase := meeting.Phase(s.body.Phase)
 		isPast := meeting.Description{Starts: s.body.Starts}.Day(now) < org.DateOf(now)
 		if (phase == meeting.Draft || phase == meeting.Published && !isPast) &&
@@ -241,10 +234,9 @@ func (reg *Registry) followOffice(ctx context.Context, by roster.PersonID) {
 			ids = append(ids, id)
 		}
 	}
-	reg.mu.Unlock()
 
 	for _, id := range ids {
-		err := reg.withActor(ctx, id, false, func(actor *MeetingActor) error {
+		err := reg.actors.withActor(ctx, id, false, func(actor *MeetingActor) error {
 			return actor.runOnActorGoroutine(ctx, func() {
 				room := reg.rosterActor.State()
 				sender := meeting.Actor{

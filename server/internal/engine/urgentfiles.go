@@ -15,9 +15,9 @@ const maxUrgentMeetings = 5
 
 // UrgentFiles returns the hashes of the documents that will be read soonest: first those of the meetings in progress,
 // from the current item on, and then those of the next meetings. It skips meetings that cannot be loaded.
-func (reg *Registry) UrgentFiles(ctx context.Context) (hashes []string) {
-	for _, id := range reg.urgentMeetingIDs() {
-		s, err := reg.committedStateOf(ctx, id)
+func (r *MeetingReader) UrgentFiles(ctx context.Context) (hashes []string) {
+	for _, id := range r.catalog.urgentMeetingIDs() {
+		s, err := r.actors.committedStateOf(ctx, id)
 		if err != nil {
 			continue
 		}
@@ -32,12 +32,11 @@ func (reg *Registry) UrgentFiles(ctx context.Context) (hashes []string) {
 	return hashes
 }
 
-func (reg *Registry) urgentMeetingIDs() (ids []string) {
-	yesterday := reg.Now().Add(-24 * time.Hour) // a meeting may start late, or continue the next day
+func (c *Catalog) urgentMeetingIDs() (ids []string) {
+	yesterday := c.clock.Now().Add(-24 * time.Hour) // a meeting may start late, or continue the next day
 	var running, upcoming []protocol.MeetingSummary
-	reg.mu.Lock()
 
-	for _, s := range reg.summaryByMeeting {
+	for _, s := range c.all() {
 		switch m := s.body.MeetingSummary; {
 		case m.Phase == string(meeting.Open) || m.Phase == string(meeting.Paused):
 			running = append(running, m)
@@ -45,7 +44,6 @@ func (reg *Registry) urgentMeetingIDs() (ids []string) {
 			upcoming = append(upcoming, m)
 		}
 	}
-	reg.mu.Unlock()
 	slices.SortFunc(running, func(a, b protocol.MeetingSummary) int {
 		return cmp.Or(b.Since.Compare(a.Since), cmp.Compare(a.ID, b.ID))
 	})

@@ -21,6 +21,7 @@ func TestUrgentFilesStartWithTheCurrentItem(t *testing.T) {
 
 		fx.openSitting()
 		fx.mustSubmit("head", "m1", meeting.SetItemState{Item: "i2", To: meeting.Running})
-		assertEqual(t, "files", fx.registry.UrgentFiles(t.Context()), []string{fakeHash("b"), fakeHash("a"), fakeHash("d"), fakeHash("c")})
+		want := []string{fakeHash("b"), fakeHash("a"), fakeHash("d"), fakeHash("c")}
+		assertEqual(t, "files", fx.registry.Meetings().UrgentFiles(t.Context()), want)
 	})
 }

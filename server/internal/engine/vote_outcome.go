@@ -16,11 +16,11 @@ type VoteOutcome struct {
 }
 
 // VoteOutcome returns the data for a vote's documents. ok is false if the vote does not exist or is hidden from person.
-func (reg *Registry) VoteOutcome(ctx context.Context, person, id, item, vote string) (report VoteOutcome, ok bool, err error) {
+func (r *MeetingReader) VoteOutcome(ctx context.Context, person, id, item, vote string) (report VoteOutcome, ok bool, err error) {
 	var out VoteOutcome
 	var found bool
 
-	err = reg.queryActor(ctx, id, func(actor *MeetingActor) {
+	err = r.actors.queryActor(ctx, id, func(actor *MeetingActor) {
 		itemID := meeting.ItemID(item)
 		out.VoteView, found = voteViewFor(actor.state, meeting.PersonID(person), itemID, meeting.VoteID(vote))
 		if !found {

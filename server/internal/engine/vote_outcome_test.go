@@ -22,7 +22,7 @@ func TestBallotTimesAreRevealedWithChoices(t *testing.T) {
 		checkTimes := func(when string, want map[string][]meeting.PersonID) {
 			t.Helper()
 			for who, people := range want {
-				s, ok, err := fx.registry.VoteOutcome(context.Background(), who, "m1", "i1", "v1")
+				s, ok, err := fx.registry.Meetings().VoteOutcome(context.Background(), who, "m1", "i1", "v1")
 				if err != nil || !ok {
 					t.Fatalf("%s, %s: %t, %v", when, who, ok, err)
 				}

@@ -187,11 +187,11 @@ func (a *MeetingActor) connectedPeople(stream string) map[meeting.PersonID]bool 
 
 // ConnectedPeople returns the sorted IDs of the people who are subscribed to a meeting, or whose browser is still
 // downloading the client. The caller checks access.
-func (reg *Registry) ConnectedPeople(ctx context.Context, id string) ([]string, error) {
+func (r *MeetingReader) ConnectedPeople(ctx context.Context, id string) ([]string, error) {
 	var out []string
-	err := reg.queryActor(ctx, id, func(actor *MeetingActor) {
+	err := r.actors.queryActor(ctx, id, func(actor *MeetingActor) {
 		connected := actor.connectedPeople(protocol.MeetingStream(id))
-		for _, who := range slices.AppendSeq(reg.loadingParticipants(actor.state, connected), maps.Keys(connected)) {
+		for _, who := range slices.AppendSeq(r.loading.loadingParticipants(actor.state, connected), maps.Keys(connected)) {
 			out = append(out, string(who))
 		}
 	})
@@ -341,16 +341,16 @@ type VoteView struct {
 }
 
 // Vote returns a vote as person may see it. ok is false if it does not exist or is hidden from them.
-func (reg *Registry) Vote(ctx context.Context, person, id, item, vote string) (s VoteView, ok bool, err error) {
+func (r *MeetingReader) Vote(ctx context.Context, person, id, item, vote string) (s VoteView, ok bool, err error) {
 	var view VoteView
 	var found bool
 
-	err = reg.queryActor(ctx, id, func(actor *MeetingActor) {
+	err = r.actors.queryActor(ctx, id, func(actor *MeetingActor) {
 		view, found = voteViewFor(actor.state, meeting.PersonID(person), meeting.ItemID(item), meeting.VoteID(vote))
 		if view.CanManage {
 			connected := actor.connectedPeople(protocol.ItemStream(id, item))
 			view.ConnectedPeople = slices.Sorted(maps.Keys(connected))
-			view.LoadingPeople = reg.loadingParticipants(actor.state, connected)
+			view.LoadingPeople = r.loading.loadingParticipants(actor.state, connected)
 		}
 	})
 	if err != nil {
@@ -390,7 +390,7 @@ func voteViewFor(s meeting.State, person meeting.PersonID, item meeting.ItemID, 
 // NotifyBallotCast tells a meeting that an anonymous ballot has arrived in the ballot box. A vote that closes
 // automatically can then close as soon as its last ballot arrives.
 func (reg *Registry) NotifyBallotCast(ctx context.Context, id, item, vote string) error {
-	return reg.withActor(ctx, id, false, func(actor *MeetingActor) error { return reg.closeIfAllVoted(ctx, actor, item, vote) })
+	return reg.actors.withActor(ctx, id, false, func(actor *MeetingActor) error { return reg.closeIfAllVoted(ctx, actor, item, vote) })
 }
 
 func (reg *Registry) closeIfAllVoted(ctx context.Context, actor *MeetingActor, item, vote string) error {

@@ -109,7 +109,7 @@ func (fx *fixture) castBallot(person string, mark int) {
 
 func (fx *fixture) voteView(person string) engine.VoteView {
 	fx.t.Helper()
-	s, ok, err := fx.registry.Vote(context.Background(), person, "m1", "i1", "v1")
+	s, ok, err := fx.registry.Meetings().Vote(context.Background(), person, "m1", "i1", "v1")
 	if err != nil || !ok {
 		fx.t.Fatalf("the vote is not there for %s: %v", person, err)
 	}
@@ -350,7 +350,7 @@ func TestVotesOfSimilarNamesAreAllCounted(t *testing.T) {
 			fx.mustSubmit("head", "m1", meeting.CloseVote{Item: at.item, Vote: at.vote})
 			synctest.Wait()
 
-			s, _, err := fx.registry.Vote(context.Background(), "head", "m1", string(at.item), string(at.vote))
+			s, _, err := fx.registry.Meetings().Vote(context.Background(), "head", "m1", string(at.item), string(at.vote))
 			if err != nil || s.Voting.State != meeting.Tallied {
 				t.Fatalf("the vote %s of %s is %s: %v", at.vote, at.item, s.Voting.State, err)
 			}
@@ -503,13 +503,13 @@ func TestOnlyAudienceReadsVote(t *testing.T) {
 		fx.openSitting()
 		fx.openVote(poll.NamesShownLive, nil)
 		for who, want := range map[string]bool{"head": true, "guest": true, "outsider": false, "nobody": false} {
-			if _, ok, err := fx.registry.Vote(context.Background(), who, "m1", "i1", "v1"); ok != want || err != nil {
+			if _, ok, err := fx.registry.Meetings().Vote(context.Background(), who, "m1", "i1", "v1"); ok != want || err != nil {
 				t.Errorf("%s: %v, %v", who, ok, err)
 			}
 		}
 
 		for _, at := range [][3]string{{"m1", "i1", "none"}, {"m1", "none", "v1"}, {"none", "i1", "v1"}, {"m 1", "i1", "v1"}} {
-			if _, ok, err := fx.registry.Vote(context.Background(), "head", at[0], at[1], at[2]); ok || err != nil {
+			if _, ok, err := fx.registry.Meetings().Vote(context.Background(), "head", at[0], at[1], at[2]); ok || err != nil {
 				t.Errorf("%v: %v, %v", at, ok, err)
 			}
 		}

@@ -79,7 +79,7 @@ func (j *Job) listArchive(s meeting.State, data generator.MeetingData) ([]dossie
 	}
 
 	return slices.DeleteFunc(entries, func(e dossierEntry) bool {
-		isOmitted := e.hasRules || j.Registry.IsConfidential(e.hash)
+		isOmitted := e.hasRules || j.Registry.Confidential().IsConfidential(e.hash)
 		if isOmitted {
 			j.Warn(protocol.WarningConfidentialOmitted, e.Subject)
 		}

@@ -89,7 +89,7 @@ func (a *archiveWriter) addStored(ctx context.Context, e dossierEntry) error {
 
 // checkMayArchive fails if the person has lost access to a file, or it has become confidential, since the export started.
 func (a *archiveWriter) checkMayArchive(ctx context.Context, e dossierEntry) error {
-	if a.Registry.IsConfidential(e.hash) {
+	if a.Registry.Confidential().IsConfidential(e.hash) {
 		return refuse(meeting.ChangedSinceRead, "document")
 	}
 	return a.checkStillReadable(ctx, e.item, e.hash)

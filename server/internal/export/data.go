@@ -46,7 +46,7 @@ func (j *Job) writeData(ctx context.Context, w io.Writer) error {
 		ExportedAt: j.Now,
 	})}
 
-	d.withOriginals = j.Registry.MayPrepareMeetings(string(j.Person.ID))
+	d.withOriginals = j.Registry.Catalog().MayPrepareMeetings(string(j.Person.ID))
 	d.reader = j.Person.ID
 	if j.Kind == protocol.ExportOffice {
 		d.reader = engine.OfficeReader
@@ -82,11 +82,11 @@ func (j *Job) writeData(ctx context.Context, w io.Writer) error {
 
 // allMeetings returns the IDs of the reader's meetings, consultations and shelves.
 func (d *dataWriter) allMeetings() (ids []string) {
-	list := d.Registry.List(string(d.reader), meeting.ForMeeting, meeting.ForOpinions)
+	list := d.Registry.Catalog().List(string(d.reader), meeting.ForMeeting, meeting.ForOpinions)
 	if d.reader == engine.OfficeReader {
-		list = d.Registry.PublishedMeetings()
+		list = d.Registry.Catalog().PublishedMeetings()
 	}
-	for _, m := range append(list, d.Registry.Shelves(string(d.reader))...) {
+	for _, m := range append(list, d.Registry.Catalog().Shelves(string(d.reader))...) {
 		ids = append(ids, m.ID)
 	}
 	return ids
@@ -97,7 +97,7 @@ func (d *dataWriter) addMeeting(ctx context.Context, id string) error {
 		return err
 	}
 
-	h, ok, err := d.Registry.History(ctx, string(d.reader), id)
+	h, ok, err := d.Registry.Meetings().History(ctx, string(d.reader), id)
 	if err != nil || !ok { // the person may have been removed from it meanwhile
 		return err
 	}
@@ -286,7 +286,7 @@ func (d *dataWriter) addFiles(ctx context.Context, folder string, files []stored
 			return err
 		}
 
-		if file.hasRules || d.Registry.IsConfidential(file.hash) {
+		if file.hasRules || d.Registry.Confidential().IsConfidential(file.hash) {
 			d.omit(protocol.WarningConfidentialOmitted, path.Join(folder, file.folder, file.name+".pdf"))
 			continue
 		}

@@ -135,7 +135,7 @@ func (j *Job) authorize(ctx context.Context) (s meeting.State, err error) {
 }
 
 func (j *Job) authorizeMeeting(ctx context.Context) (meeting.State, error) {
-	s, ok, err := j.Registry.VisibleState(ctx, string(j.Person.ID), j.Meeting)
+	s, ok, err := j.Registry.Meetings().VisibleState(ctx, string(j.Person.ID), j.Meeting)
 	me := s.People[j.Person.ID]
 	needsRole := j.Forms || j.Kind == protocol.ExportForms || j.Kind == protocol.ExportArchive
 	switch {
@@ -159,7 +159,7 @@ func (j *Job) includesItem(s meeting.State, id meeting.ItemID) bool {
 
 // checkStillReadable fails if the person has lost access to a file since the export started.
 func (j *Job) checkStillReadable(ctx context.Context, item meeting.ItemID, hash string) error {
-	_, ok, err := j.Registry.MayReadFile(ctx, string(j.Person.ID), j.Meeting, string(item), hash)
+	_, ok, err := j.Registry.FileAccess().MayReadFile(ctx, string(j.Person.ID), j.Meeting, string(item), hash)
 	if err == nil && !ok {
 		return refuse(meeting.ChangedSinceRead, "document")
 	}

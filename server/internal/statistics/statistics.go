@@ -28,7 +28,7 @@ type Service struct {
 
 type cachedFigures struct {
 	*figures
-	revision uint64 // see engine.Registry.Revision
+	revision uint64 // see engine.MeetingReader.Revision
 }
 
 // New returns a Service with an empty cache. It ignores the figures in kv that another program version stored. Call Run
@@ -72,9 +72,10 @@ func (s *Service) Compute(ctx context.Context, person string, q protocol.Statist
 
 func (s *Service) meetingsOf(person string, isLeader bool) []protocol.MeetingSummary {
 	if isLeader {
-		return s.registry.PublishedMeetings()
+		return s.registry.Catalog().PublishedMeetings()
 	}
-	return slices.DeleteFunc(s.registry.List(person, meeting.ForMeeting, meeting.ForOpinions), func(m protocol.MeetingSummary) bool {
+	all := s.registry.Catalog().List(person, meeting.ForMeeting, meeting.ForOpinions)
+	return slices.DeleteFunc(all, func(m protocol.MeetingSummary) bool {
 		manages := slices.Contains(m.Roles, string(meeting.Secretary)) || slices.Contains(m.Roles, string(meeting.Chair))
 		return !manages || m.Phase == string(meeting.Draft)
 	})
@@ -128,7 +129,7 @@ func (s *Service) addIfInPeriod(ctx context.Context, total *sum, m protocol.Meet
 
 // figuresOf returns the current figures of a meeting, from the cache if possible.
 func (s *Service) figuresOf(ctx context.Context, id string) (*figures, error) {
-	revision := s.registry.Revision(id)
+	revision := s.registry.Meetings().Revision(id)
 	s.mu.Lock()
 	entry := s.cache[id]
 	s.mu.Unlock()

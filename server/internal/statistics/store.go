@@ -16,7 +16,7 @@ import (
 // load returns a meeting's stored figures, or nil if they are missing or outdated. version names everything that the
 // current figures depend on, and is the title of their entry in the key-value store.
 func (s *Service) load(ctx context.Context, id string) (f *figures, version string, err error) {
-	count, err := s.registry.EventCount(ctx, id)
+	count, err := s.registry.Meetings().EventCount(ctx, id)
 	if err != nil {
 		return nil, "", err
 	}
@@ -48,7 +48,7 @@ func (s *Service) loadOrBuild(ctx context.Context, id string) (*figures, error) 
 		return f, err
 	}
 
-	events, err := s.registry.Events(ctx, id)
+	events, err := s.registry.Meetings().Events(ctx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -80,7 +80,7 @@ func (s *Service) Run(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 			return
-		case <-s.registry.ClosedMeetingChanged():
+		case <-s.registry.Signals().ClosedMeetingChanged():
 		}
 	}
 }
@@ -88,8 +88,8 @@ func (s *Service) Run(ctx context.Context) {
 // storeChanged updates the stored figures of the closed meetings whose revision is not in checkedRevisions, and adds it.
 // A meeting that cannot be read is skipped; Compute reports it.
 func (s *Service) storeChanged(ctx context.Context, checkedRevisions map[string]uint64) {
-	for _, id := range s.registry.ClosedMeetings() {
-		revision := s.registry.Revision(id)
+	for _, id := range s.registry.Catalog().ClosedMeetings() {
+		revision := s.registry.Meetings().Revision(id)
 		if checked, ok := checkedRevisions[id]; ok && checked == revision {
 			continue
 		}

@@ -135,7 +135,7 @@ func (f *officialFixture) draftPoll(id string) {
 
 func (f *officialFixture) state(id string) meeting.State {
 	f.t.Helper()
-	s, err := f.room.Services().Registry.UnfilteredState(f.t.Context(), id)
+	s, err := f.room.Services().Registry.Meetings().UnfilteredState(f.t.Context(), id)
 	if err != nil {
 		f.t.Fatal(err)
 	}

@@ -162,7 +162,7 @@ func TestFileIsRefusedWhileItsRulesAreNotIndexed(t *testing.T) { // [A20]
 	secretary, _, _ := prepareMeeting(t, r)
 	hash := secretary.attachMarked(meeting.Handling{NoDownload: true})
 
-	found, _, err := r.Services().Registry.FindFile(t.Context(), servertest.Delegate, testMeetingID, "open", hash)
+	found, _, err := r.Services().Registry.FileAccess().FindFile(t.Context(), servertest.Delegate, testMeetingID, "open", hash)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -55,7 +55,7 @@ func TestConsultationIsMailedOncePerOccasion(t *testing.T) { // [Y2]
 	}
 
 	entry := func() protocol.MeetingSummary {
-		return r.Services().Registry.List(servertest.Delegate, meeting.ForOpinions)[0]
+		return r.Services().Registry.Catalog().List(servertest.Delegate, meeting.ForOpinions)[0]
 	}
 	restartAt := func(at time.Time) {
 		r.Stop()

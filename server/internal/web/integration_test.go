@@ -228,7 +228,8 @@ func TestInvalidNewMeetingCreatesNothing(t *testing.T) { // [I8]
 	}
 
 	wantProblem(t, s.create("", sampleNewMeeting()).problem, protocol.CodeInvalid, "Idempotency-Key")
-	if left := r.Services().Registry.Meetings(servertest.Secretary); len(left) > 0 || s.create("k", sampleNewMeeting()).created == nil {
+	left := r.Services().Registry.Catalog().Meetings(servertest.Secretary)
+	if len(left) > 0 || s.create("k", sampleNewMeeting()).created == nil {
 		t.Errorf("refused requests left %v, or used up their key", left)
 	}
 }
@@ -263,7 +264,7 @@ func TestNewMeetingStartsFromABody(t *testing.T) { // [I8]
 		},
 	}
 
-	err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, r.Services().Registry.NewOrgChange(change))
+	err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, r.Services().Registry.Catalog().NewOrgChange(change))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -322,7 +323,7 @@ func TestMeetingListFiltersAndPages(t *testing.T) { // [I6]
 		Positions: []org.Position{{Person: servertest.Delegate, Unit: "records"}},
 	}
 
-	err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, r.Services().Registry.NewOrgChange(change))
+	err := r.Services().Registry.Roster().Do(t.Context(), roster.Actor{IsOwner: true}, r.Services().Registry.Catalog().NewOrgChange(change))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -465,7 +466,7 @@ func holdMeetingWithSecrets(t *testing.T, r *servertest.Room) (f *officialFixtur
 	r.AddOffice()
 	f = &officialFixture{t: t, room: r, meetingID: testMeetingID, secretary: secretary, chair: chair}
 
-	state, err := r.Services().Registry.UnfilteredState(t.Context(), testMeetingID)
+	state, err := r.Services().Registry.Meetings().UnfilteredState(t.Context(), testMeetingID)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -80,7 +80,7 @@ func TestPrivateShelfIsHiddenFromAdministrators(t *testing.T) { // [C41a] [C41b]
 
 	hash := owner.fillShelf(id, meeting.ForPrivateLibrary, "diary")
 	owner.expectShelfAccess(true, id, hash, "diary")
-	if r.Services().Registry.MayPrepareMeetings(servertest.Delegate) {
+	if r.Services().Registry.Catalog().MayPrepareMeetings(servertest.Delegate) {
 		t.Error("a private shelf makes its owner a secretary")
 	}
 

@@ -121,7 +121,7 @@ func TestDocumentsNameTheirOwnBody(t *testing.T) { // [O6] [O14] [O15]
 	}
 
 	f.secretary.expectError("GET", council.path(meeting.OfficialRef{Type: official.Resolution, Key: "i0.v"}, ""), nil, 404, "not_found")
-	state, err := f.room.Services().Registry.UnfilteredState(t.Context(), council.meetingID)
+	state, err := f.room.Services().Registry.Meetings().UnfilteredState(t.Context(), council.meetingID)
 	if c, _ := state.Contents["i1"].Conclusion(); err != nil || c.ApprovedBy != servertest.Delegate {
 		t.Errorf("approving the minutes did not approve %+v: %v", c, err)
 	}

@@ -414,7 +414,7 @@ func TestIssuedDocumentSurvivesBackupAndRestore(t *testing.T) {
 
 func TestNumberingAndIssuingNeedABackupAtOnce(t *testing.T) {
 	f := newOfficialFixture(t, servertest.New(t))
-	count := f.room.Services().Registry.UrgentChangeCount
+	count := f.room.Services().Registry.Signals().UrgentChangeCount
 	before := count()
 	v := f.scan(minutesRef, 1)
 	numbered := count()

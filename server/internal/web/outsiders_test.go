@@ -36,7 +36,7 @@ func TestOutsiderIsOnlyEverAGuest(t *testing.T) { // [U15]
 		Participant: meeting.Participant{Person: outsider, Roles: []meeting.Role{meeting.Chair}, Member: true},
 	})
 
-	state, _ := r.Services().Registry.UnfilteredState(t.Context(), testMeetingID)
+	state, _ := r.Services().Registry.Meetings().UnfilteredState(t.Context(), testMeetingID)
 	if got := state.People[outsider]; got.Member || len(got.Roles) != 1 || !got.HasRole(meeting.Guest) {
 		t.Errorf("participant: %+v", got)
 	}

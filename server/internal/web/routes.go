@@ -65,7 +65,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 	c.Mail.OnQueued(func(ctx context.Context, m mailqueue.Mailing) {
 		trail.RecordMailing(ctx, m)
 		if c.Restore.HoldsMail() {
-			c.Registry.NotifyListChanged() // the administrators are asked
+			c.Registry.Roster().NotifyMeetingListChanged() // the administrators are asked
 		}
 	})
 

@@ -364,7 +364,7 @@ func TestRecipientDoesNotGetSubjectOfUnissuedCorrection(t *testing.T) { // [H24a
 		t.Helper()
 		f.guest.wantFound(want, "m2 0: official//0")
 		f.guest.wantFound(hidden, "")
-		if got := f.room.Services().Registry.Received(servertest.Guest)[0].Official[0].Subject; got != want {
+		if got := f.room.Services().Registry.Catalog().Received(servertest.Guest)[0].Official[0].Subject; got != want {
 			t.Errorf("the meeting list has the subject %q, want %q", got, want)
 		}
 	}

@@ -339,7 +339,7 @@ func TestOnlyMeetingsStillToBeHeldFollowTheOffice(t *testing.T) { // [U2] [U7]
 	)
 
 	for id, want := range map[string]string{"past": "Phòng A|Thanh tra||Thanh tra", "next": "Phòng B|Kiểm tra|bà|Giám đốc Sở Mới"} {
-		s, err := r.Services().Registry.UnfilteredOutline(t.Context(), id)
+		s, err := r.Services().Registry.SearchIndex().UnfilteredOutline(t.Context(), id)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -375,14 +375,14 @@ func TestUnitDraftGivesNoRightsOutsideIt(t *testing.T) { // [U14]
 		return slices.ContainsFunc(status.People, func(p protocol.Invitee) bool { return p.Mail != "" })
 	}
 
-	isAsked := func() bool { return len(r.Services().Registry.SubmissionRequests(servertest.Chair)) > 0 }
+	isAsked := func() bool { return len(r.Services().Registry.Catalog().SubmissionRequests(servertest.Chair)) > 0 }
 	if knowsAddress(head) || isAsked() {
 		t.Errorf("the draft reveals an address: %t, or asks for a document: %t", knowsAddress(head), isAsked())
 	}
 
 	restrict := meeting.SetDocumentHandling{Item: "i", Document: "d", Handling: meeting.Handling{NoDownload: true}}
 	head.expectCommandRefused("own", restrict, http.StatusConflict, meeting.BadState)
-	if r.Services().Registry.IsConfidential(file.Hash) {
+	if r.Services().Registry.Confidential().IsConfidential(file.Hash) {
 		t.Error("the draft restricts a file in all meetings")
 	}
 

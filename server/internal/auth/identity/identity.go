@@ -58,7 +58,7 @@ type Config struct {
 	Cluster  Cluster // nil on a single server
 	AuditLog *audit.Log
 	Now      func() time.Time
-	// EarliestFor is roomclock.Clock.EarliestFor, and IsInSitting engine.Registry.IsInSitting.
+	// EarliestFor is roomclock.Clock.EarliestFor, and IsInSitting engine.Catalog.IsInSitting.
 	EarliestFor func(recorded time.Time) time.Time
 	IsInSitting func(person string) bool
 	Log         *slog.Logger

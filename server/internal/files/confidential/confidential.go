@@ -48,7 +48,7 @@ type Form int
 // Forms.
 const (
 	// FormExact is the stored file, its original or its text. A confidential file is never available in this form, so
-	// search, the API, e-mail, data exports and archive packages need only ask Registry.IsConfidential.
+	// search, the API, e-mail, data exports and archive packages need only ask engine.ConfidentialFiles.
 	FormExact Form = iota
 	// FormCopy is a PDF to save or print, alone or in a meeting pack.
 	FormCopy
@@ -73,7 +73,7 @@ type Request struct {
 // zero value for an ordinary file. Otherwise the caller must send only what MarkImage or WriteMarkedCopy return. The error
 // is a *meeting.Refusal.
 func (s *Service) Check(r Request) (rules meeting.Handling, err error) {
-	uses := s.registry.ConfidentialUses(r.Hash)
+	uses := s.registry.Confidential().ConfidentialUses(r.Hash)
 	if len(uses) == 0 && r.HasRules { // it is being added or has just been removed
 		return rules, &meeting.Refusal{Code: meeting.ChangedSinceRead, What: "document"}
 	} else if len(uses) == 0 {
@@ -110,7 +110,7 @@ func (s *Service) Check(r Request) (rules meeting.Handling, err error) {
 
 // isReadable reports whether a file is still confidential, and not recalled, in an agenda item.
 func (s *Service) isReadable(at place) bool {
-	return slices.ContainsFunc(s.registry.ConfidentialUses(at.Hash), func(f engine.ConfidentialFile) bool {
+	return slices.ContainsFunc(s.registry.Confidential().ConfidentialUses(at.Hash), func(f engine.ConfidentialFile) bool {
 		return f.Meeting == at.Meeting && f.Item == at.Item && f.Hash == at.Hash && !f.Recalled
 	})
 }

@@ -204,7 +204,7 @@ func (s *Service) Deliveries(meetingID string, item meeting.ItemID, hashes ...st
 
 // registeredFiles lists the state secrets in the order of their numbers.
 func (s *Service) registeredFiles() []engine.ConfidentialFile {
-	files := s.registry.SecretFiles()
+	files := s.registry.Confidential().SecretFiles()
 	slices.SortFunc(files, func(a, b engine.ConfidentialFile) int {
 		return cmp.Or(cmp.Compare(a.Secret.Order, b.Secret.Order), a.Secret.At.Compare(b.Secret.At),
 			cmp.Compare(a.Meeting, b.Meeting), cmp.Compare(a.Item, b.Item), cmp.Compare(a.Hash, b.Hash))
@@ -232,7 +232,7 @@ func (s *Service) registerNumber(at place) string {
 func (s *Service) Register(ctx context.Context, person string) (protocol.SecretRegister, error) {
 	out := protocol.SecretRegister{Entries: []protocol.SecretRegisterEntry{}}
 	for i, f := range s.registeredFiles() {
-		state, err := s.registry.UnfilteredState(ctx, f.Meeting)
+		state, err := s.registry.Meetings().UnfilteredState(ctx, f.Meeting)
 		if err != nil {
 			return out, err
 		}

@@ -193,7 +193,7 @@ func (s *Service) newRequest(ctx context.Context, by roster.Person, hash string,
 	if err != nil || !ok {
 		return r, cmp.Or(err, refuse(protocol.CodeNotFound, "hash"))
 	}
-	if isProtected, err := s.config.Registry.IsProtected(ctx, uses); err != nil || isProtected {
+	if isProtected, err := s.config.Registry.FileUsage().IsProtected(ctx, uses); err != nil || isProtected {
 		return r, cmp.Or(err, refuse(protocol.CodeOfficialRecord, "hash"))
 	}
 	if file.Places > confirmedPlaces {
@@ -322,7 +322,7 @@ func (s *Service) commit(ctx context.Context, by roster.Person, r request) error
 // checkAgain completes an erasure after its event, or takes it back: the file may have been accepted or voted on since the request
 // was checked. Later commands cannot add the file anywhere, or put it to a vote. The caller holds workMu.
 func (s *Service) checkAgain(ctx context.Context, r request) error {
-	if err := s.config.Registry.WaitForCommits(ctx); err != nil {
+	if err := s.config.Registry.FileUsage().WaitForCommits(ctx); err != nil {
 		return err
 	}
 

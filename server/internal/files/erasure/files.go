@@ -20,7 +20,7 @@ const maxDescribedUses, maxCheckedUses = 5, 20
 
 // usesByHash returns the uses of each file, oldest first.
 func (s *Service) usesByHash(ctx context.Context) (map[string][]engine.FileUse, error) {
-	uses, err := s.config.Registry.FileUses(ctx)
+	uses, err := s.config.Registry.FileUsage().FileUses(ctx)
 	byHash := map[string][]engine.FileUse{}
 	for _, use := range uses {
 		byHash[use.Hash] = append(byHash[use.Hash], use)
@@ -38,7 +38,7 @@ func (s *Service) describe(ctx context.Context, p roster.Person, uses []engine.F
 
 	described := 0
 	for _, use := range slices.Backward(uses) {
-		title, manages, err := s.config.Registry.ManagesFileUse(ctx, p, use)
+		title, manages, err := s.config.Registry.FileUsage().ManagesFileUse(ctx, p, use)
 		if err != nil {
 			return file, false, err
 		} else if !manages && !isOwn {
@@ -89,10 +89,10 @@ func (s *Service) isOwnFile(ctx context.Context, p roster.Person, uses []engine.
 		if !use.IsDocument {
 			continue
 		}
-		if _, manages, err := s.config.Registry.ManagesFileUse(ctx, p, use); err != nil || !manages {
+		if _, manages, err := s.config.Registry.FileUsage().ManagesFileUse(ctx, p, use); err != nil || !manages {
 			return false, err
 		}
-		if m, err := s.config.Registry.UnfilteredState(ctx, use.Stream.Meeting); err != nil || m.Phase == meeting.Closed {
+		if m, err := s.config.Registry.Meetings().UnfilteredState(ctx, use.Stream.Meeting); err != nil || m.Phase == meeting.Closed {
 			return false, err
 		}
 	}
@@ -150,7 +150,7 @@ func (s *Service) FindFiles(ctx context.Context, viewer roster.Person, query str
 			continue
 		}
 
-		if isProtected, err := s.config.Registry.IsProtected(ctx, uses[max(0, len(uses)-maxCheckedUses):]); err != nil {
+		if isProtected, err := s.config.Registry.FileUsage().IsProtected(ctx, uses[max(0, len(uses)-maxCheckedUses):]); err != nil {
 			return out, err
 		} else if !isProtected {
 			out.Files = append(out.Files, file)

@@ -44,7 +44,8 @@ func (s *Service) Run(ctx context.Context) {
 	for done := make(chan struct{}); ; {
 		err := s.Finish(ctx)
 		close(done)
-		if !s.config.Registry.HasActiveSitting() && time.Now().After(nextCollection) && s.config.Registry.Clock().AllowsDeletion() {
+		registry := s.config.Registry
+		if !registry.Catalog().HasActiveSitting() && time.Now().After(nextCollection) && registry.Clock().AllowsDeletion() {
 			err = errors.Join(err, s.Collect(ctx))
 			nextCollection = time.Now().Add(collectInterval)
 		}
@@ -132,7 +133,7 @@ func (s *Service) purge(ctx context.Context) error {
 
 // scrub removes purged files' remaining data from the database, and marks their erasures as finished.
 func (s *Service) scrub(ctx context.Context, purged []request) error {
-	inSitting := s.config.Registry.HasActiveSitting()
+	inSitting := s.config.Registry.Catalog().HasActiveSitting()
 	now := s.config.Now()
 	if !slices.ContainsFunc(purged, func(r request) bool {
 		return (!inSitting || now.Sub(r.ErasedAt) > maxScrubDelay) && (!r.IsOwnFile || now.Sub(s.lastScrubAt).Abs() >= ownScrubInterval)
@@ -206,7 +207,7 @@ func (s *Service) collectUploads(ctx context.Context, usesByHash map[string][]en
 }
 
 func (s *Service) deleteUpload(ctx context.Context, hash string) error {
-	if mentioned, err := s.config.Registry.IsMentioned(ctx, hash); err != nil || mentioned {
+	if mentioned, err := s.config.Registry.FileUsage().IsMentioned(ctx, hash); err != nil || mentioned {
 		return err
 	}
 	if deleted, err := s.config.Documents.DeleteIfUnused(ctx, hash); err != nil || !deleted {
@@ -230,7 +231,7 @@ func (s *Service) expirePersonalData(ctx context.Context, usesByHash map[string]
 		return nil
 	}
 
-	removedAt, err := s.config.Registry.RemovalTimes(ctx)
+	removedAt, err := s.config.Registry.Roster().RemovalTimes(ctx)
 	if err != nil {
 		return err
 	}

@@ -72,7 +72,7 @@ func lastOccasion(state meeting.State, now time.Time) time.Time {
 // documents, so the result is empty if one of them is confidential.
 func (s Service) title(state meeting.State) string {
 	isConfidential := func(d meeting.Document) bool {
-		return d.Handling.IsConfidential() || s.Registry.IsConfidential(d.LatestVersion().Hash)
+		return d.Handling.IsConfidential() || s.Registry.Confidential().IsConfidential(d.LatestVersion().Hash)
 	}
 	if state.Purpose == meeting.ForOpinions && slices.ContainsFunc(state.Contents[meeting.ConsultationItem].Documents, isConfidential) {
 		return ""

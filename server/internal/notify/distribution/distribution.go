@@ -67,7 +67,7 @@ func (s Service) QueueIssued(ctx context.Context) {
 		return
 	}
 
-	for _, issued := range s.Registry.IssuedForMail(s.Registry.Now().Add(-deliveryPeriod)) {
+	for _, issued := range s.Registry.Register().IssuedForMail(s.Registry.Now().Add(-deliveryPeriod)) {
 		if err := s.queue(ctx, issued); err != nil && ctx.Err() == nil && !errors.Is(err, engine.ErrClosed) {
 			slog.Error("cannot queue e-mails for an issued document; will retry",
 				"meeting", issued.Meeting,
@@ -149,7 +149,7 @@ func (s Service) queue(ctx context.Context, issued engine.IssuedVersion) error {
 		return err
 	}
 
-	state, err := s.Registry.UnfilteredState(ctx, issued.Meeting)
+	state, err := s.Registry.Meetings().UnfilteredState(ctx, issued.Meeting)
 	if err != nil {
 		return err
 	}
@@ -197,7 +197,7 @@ func (s Service) drop(ctx context.Context, unsent []mailqueue.Delivery) error {
 // isAttached is false for the minutes of a restricted item and for a confidential file, because e-mail passes through
 // external servers.
 func (s Service) isAttached(v meeting.OfficialVersion) bool {
-	return v.Ref.Item == "" && v.LatestFile().Bytes <= maxAttachmentBytes && !s.Registry.IsConfidential(v.LatestFile().Hash)
+	return v.Ref.Item == "" && v.LatestFile().Bytes <= maxAttachmentBytes && !s.Registry.Confidential().IsConfidential(v.LatestFile().Hash)
 }
 
 // Attachment returns the latest file of a version, or nil if it is restricted or too large for e-mail.
@@ -272,7 +272,7 @@ func (s Service) isOfConfidentialDraft(state meeting.State, ref meeting.Official
 	return exists && slices.ContainsFunc(content.MatterOf(vote).Votes, func(v meeting.Voting) bool {
 		draft, _ := content.Document(v.Plan.About.Document)
 		version, _ := draft.Version(v.TextVersion)
-		return draft.Handling.IsConfidential() || s.Registry.IsConfidential(version.Hash)
+		return draft.Handling.IsConfidential() || s.Registry.Confidential().IsConfidential(version.Hash)
 	})
 }
 

@@ -64,7 +64,7 @@ func (s Service) QueueRequests(ctx context.Context) {
 	}
 
 	s.queueUnitInvitations(ctx)
-	for _, id := range s.Registry.AwaitingAction(s.Registry.Now().Add(-deliveryPeriod)) {
+	for _, id := range s.Registry.Catalog().AwaitingAction(s.Registry.Now().Add(-deliveryPeriod)) {
 		requests, err := s.requestsOf(ctx, id)
 		for _, r := range requests {
 			err = errors.Join(err, s.sendOnce(ctx, r))
@@ -77,7 +77,7 @@ func (s Service) QueueRequests(ctx context.Context) {
 
 // requestsOf returns the current requests of a meeting or consultation.
 func (s Service) requestsOf(ctx context.Context, id string) ([]request, error) {
-	state, err := s.Registry.UnfilteredState(ctx, id)
+	state, err := s.Registry.Meetings().UnfilteredState(ctx, id)
 	if err != nil {
 		return nil, err
 	}

@@ -15,7 +15,7 @@ const unitInvitationDeliveryPeriod = 24 * time.Hour
 
 // queueUnitInvitations asks the administrators of each invited unit, once per meeting and date, to name who attends.
 func (s Service) queueUnitInvitations(ctx context.Context) {
-	for _, invitation := range s.Registry.OpenUnitInvitations() {
+	for _, invitation := range s.Registry.Catalog().OpenUnitInvitations() {
 		if err := s.queueUnitInvitation(ctx, invitation); err != nil && ctx.Err() == nil {
 			slog.Error("cannot queue e-mails for an invited unit; will retry", "meeting", invitation.Meeting.ID, "err", err)
 		}

@@ -24,7 +24,7 @@ func (h *OfficialHandler) createAnswerForm(r httpx.Request) (out protocol.Signin
 	o, err := h.findOfficial(r.Context(), r.Caller, id, meeting.AnswerRef)
 	if err == nil && len(o.document.Versions) == 0 {
 		if err = h.storeAnswerForm(r, o); err == nil {
-			o.state, err = h.Registry.UnfilteredState(r.Context(), id)
+			o.state, err = h.Registry.Meetings().UnfilteredState(r.Context(), id)
 		}
 	}
 

@@ -132,7 +132,7 @@ func (h *AuditHandler) addAlerts(r httpx.Request, page *protocol.AuditLog) error
 func (h *AuditHandler) findWithoutSecretNames(ctx context.Context, q audit.Query) (found []protocol.AuditRecord, err error) {
 	isSecret := map[string]bool{}
 	words := q.SearchWords()
-	for _, f := range h.Registry.SecretFiles() {
+	for _, f := range h.Registry.Confidential().SecretFiles() {
 		isSecret[f.Hash] = true
 	}
 

@@ -120,6 +120,6 @@ func (h *BackupHandler) confirmSheet(r httpx.Request, body protocol.RecoveryConf
 		return httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeInvalid, "code")
 	}
 
-	h.Registry.NotifyListChanged() // clears the administrators' warning
+	h.Registry.Roster().NotifyMeetingListChanged() // clears the administrators' warning
 	return h.AuditLog.Record(r.Context(), audit.Entry{Action: protocol.AuditRecoveryKeyStored, Object: pending.KeyID})
 }

@@ -60,7 +60,7 @@ func (h *DocumentHandler) isStaff(caller httpx.Caller) bool {
 }
 
 func (h *DocumentHandler) mayPrepareMeetings(caller httpx.Caller) bool {
-	return h.Registry.MayPrepareMeetings(caller.ID())
+	return h.Registry.Catalog().MayPrepareMeetings(caller.ID())
 }
 
 func (h *DocumentHandler) serveSecretRegister(r httpx.Request) (protocol.SecretRegister, error) {

@@ -164,7 +164,7 @@ func (h *DocumentHandler) strokesForExport(
 	caller httpx.Caller,
 	meetingID, item, hash, layer string,
 ) ([]annotate.Stroke, error) {
-	annotations, ok, err := h.Registry.SharedAnnotations(ctx, caller.ID(), meetingID, item, hash)
+	annotations, ok, err := h.Registry.Meetings().SharedAnnotations(ctx, caller.ID(), meetingID, item, hash)
 	if err != nil {
 		return nil, err
 	}

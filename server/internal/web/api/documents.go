@@ -98,7 +98,7 @@ func (h *DocumentHandler) authorizeFile(r httpx.Request, hash string, form confi
 	if id := r.PathValue("task"); id != "" {
 		found.Name, ok, err = h.Registry.Tasks().MayReadFile(r.Context(), r.Caller.ID(), task.ID(id), f.hash)
 	} else {
-		found, ok, err = h.Registry.FindFile(r.Context(), r.Caller.ID(), r.PathValue("meeting"), r.PathValue("item"), f.hash)
+		found, ok, err = h.Registry.FileAccess().FindFile(r.Context(), r.Caller.ID(), r.PathValue("meeting"), r.PathValue("item"), f.hash)
 	}
 
 	if err != nil || !ok {
@@ -437,7 +437,7 @@ func (h *DocumentHandler) servePositionMap(r httpx.Request) (out reanchor.Map, e
 	}
 
 	from := r.Query("from")
-	_, ok, err := h.Registry.MayReadFile(r.Context(), r.Caller.ID(), r.PathValue("meeting"), r.PathValue("item"), from)
+	_, ok, err := h.Registry.FileAccess().MayReadFile(r.Context(), r.Caller.ID(), r.PathValue("meeting"), r.PathValue("item"), from)
 	if err == nil && !ok {
 		err = httpx.ErrNotFound
 	}

@@ -75,7 +75,7 @@ func (h *ExportHandler) registerApprovals(r *httpx.Router) {
 			if err := change(r); err != nil {
 				return protocol.ExportApprovals{}, err
 			}
-			a.Registry.NotifyListChanged()
+			a.Registry.Roster().NotifyMeetingListChanged()
 			return a.List(r.Context())
 		}
 	}
@@ -117,7 +117,7 @@ func (h *ExportHandler) newJob(caller httpx.Caller, request protocol.ExportReque
 		Worker:        d.Annotator,
 		Approvals:     h.Approvals,
 		Record: func(ctx context.Context) (generator.MeetingData, error) {
-			events, err := d.Registry.Events(ctx, request.Meeting)
+			events, err := d.Registry.Meetings().Events(ctx, request.Meeting)
 			return h.Official.toMeetingData(record.Build(events)), err
 		},
 		Extend: func(ctx context.Context, v meeting.OfficialVersion) (official.File, signing.Extension, error) {
@@ -313,7 +313,7 @@ func (h *ExportHandler) recordExport(ctx context.Context, job *export.Job, fileN
 		Object:  string(job.Kind),
 		Title:   fileName,
 		Meeting: job.Meeting,
-		Detail:  job.Registry.MeetingTitle(ctx, job.Meeting),
+		Detail:  job.Registry.Meetings().MeetingTitle(ctx, job.Meeting),
 	})
 
 	job.OnFile = func(hash, name string) {

@@ -27,7 +27,7 @@ func (h *RoomHandler) registerMail(r *httpx.Router) {
 }
 
 func (h *RoomHandler) releaseMail(r httpx.Request, body protocol.MailRelease) error {
-	defer h.Registry.NotifyListChanged()
+	defer h.Registry.Roster().NotifyMeetingListChanged()
 	return h.Mail.Release(r.Context(), body.Send)
 }
 

@@ -70,18 +70,18 @@ func (h *MeetingHandler) addPINGuessingAlerts(alerts *protocol.MaintenanceAlerts
 
 func (h *MeetingHandler) listMeetings(r httpx.Request) (protocol.Meetings, error) {
 	out := protocol.Meetings{
-		Meetings:           h.Registry.Meetings(r.Caller.ID()),
-		SubmissionRequests: h.Registry.SubmissionRequests(r.Caller.ID()),
+		Meetings:           h.Registry.Catalog().Meetings(r.Caller.ID()),
+		SubmissionRequests: h.Registry.Catalog().SubmissionRequests(r.Caller.ID()),
 		Epoch:              h.Registry.Epoch().Name(),
 	}
 
-	out.Bookings = h.Registry.Bookings(r.Caller.ID())
-	out.UnitInvitations = h.Registry.UnansweredUnitInvitations(r.Caller.ID())
-	out.Received = h.Registry.Received(r.Caller.ID())
+	out.Bookings = h.Registry.Catalog().Bookings(r.Caller.ID())
+	out.UnitInvitations = h.Registry.Catalog().UnansweredUnitInvitations(r.Caller.ID())
+	out.Received = h.Registry.Catalog().Received(r.Caller.ID())
 	out.ClockInDoubt = h.Registry.Clock().IsInDoubt()
 	out.RestoredTo = h.Restore.RecentBackupAt(h.Registry.Now())
 	out.ExportRequests, _ = h.Approvals.CountWaiting(r.Context(), r.Caller.Person) // the list matters more than this count
-	out.NonMeetings = append(h.Registry.List(r.Caller.ID(), meeting.ForOpinions), h.Registry.Shelves(r.Caller.ID())...)
+	out.NonMeetings = append(h.Registry.Catalog().List(r.Caller.ID(), meeting.ForOpinions), h.Registry.Catalog().Shelves(r.Caller.ID())...)
 	out.Recalled = h.Confidential.RecalledFiles(r.Caller.ID(), r.Caller.Session.Device.ID)
 
 	if h.Directory != nil {
@@ -90,8 +90,8 @@ func (h *MeetingHandler) listMeetings(r httpx.Request) (protocol.Meetings, error
 	}
 
 	if r.Caller.Person.IsSecretary() {
-		out.TakeoverCandidates = h.Registry.TakeoverCandidates(r.Caller.ID())
-		out.OthersConsultations = h.Registry.ConsultationTakeoverCandidates(r.Caller.ID())
+		out.TakeoverCandidates = h.Registry.Catalog().TakeoverCandidates(r.Caller.ID())
+		out.OthersConsultations = h.Registry.Catalog().ConsultationTakeoverCandidates(r.Caller.ID())
 	}
 
 	if r.Caller.Person.Admin {
@@ -135,7 +135,7 @@ func (h *MeetingHandler) clockProblemFor(p roster.Person, meetings []protocol.Me
 }
 
 func (h *MeetingHandler) serveMeetingView(r httpx.Request) (out protocol.MeetingView, err error) {
-	streams, err := h.Registry.View(r.Context(), r.Caller.ID(), r.PathValue("meeting"))
+	streams, err := h.Registry.Meetings().View(r.Context(), r.Caller.ID(), r.PathValue("meeting"))
 	if err != nil {
 		return out, err
 	}

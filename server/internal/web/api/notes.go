@@ -33,7 +33,8 @@ func (h *DocumentHandler) listNotes(r httpx.Request) (out protocol.NoteList, err
 		return out, err
 	}
 
-	all := slices.Concat(h.Registry.Shelves(r.Caller.ID()), h.Registry.List(r.Caller.ID(), meeting.ForMeeting, meeting.ForOpinions))
+	catalog := h.Registry.Catalog()
+	all := slices.Concat(catalog.Shelves(r.Caller.ID()), catalog.List(r.Caller.ID(), meeting.ForMeeting, meeting.ForOpinions))
 	out.Meetings = []protocol.MeetingNotes{}
 	for i := offset; i < len(all); i++ {
 		if len(out.Meetings) == protocol.NotedMeetingsPerResponse {
@@ -49,7 +50,7 @@ func (h *DocumentHandler) listNotes(r httpx.Request) (out protocol.NoteList, err
 			continue
 		}
 
-		m, err := h.Registry.Searchable(r.Context(), r.Caller.ID(), all[i].ID)
+		m, err := h.Registry.SearchIndex().Searchable(r.Context(), r.Caller.ID(), all[i].ID)
 		if err != nil {
 			return out, err
 		}
@@ -91,11 +92,11 @@ func (h *DocumentHandler) exportNoteSummary(r httpx.Request) error {
 func (h *DocumentHandler) collectNotes(ctx context.Context, r httpx.Request) (out notespdf.Summary, err error) {
 	id := r.PathValue("meeting")
 	person := r.Caller.ID()
-	if _, ok, err := h.Registry.VisibleState(ctx, person, id); err != nil || !ok {
+	if _, ok, err := h.Registry.Meetings().VisibleState(ctx, person, id); err != nil || !ok {
 		return out, cmp.Or(err, error(httpx.ErrNotFound))
 	}
 
-	m, err := h.Registry.Searchable(ctx, person, id)
+	m, err := h.Registry.SearchIndex().Searchable(ctx, person, id)
 	if err != nil {
 		return out, err
 	}
@@ -129,7 +130,7 @@ func (f *notedFiles) Access(ctx context.Context, item meeting.ItemID, hash strin
 }
 
 func (f *notedFiles) currentAccess(ctx context.Context, file audittrail.File) notespdf.Access {
-	found, ok, err := f.Registry.FindFile(ctx, f.request.Caller.ID(), file.Meeting, file.Item, file.Hash)
+	found, ok, err := f.Registry.FileAccess().FindFile(ctx, f.request.Caller.ID(), file.Meeting, file.Item, file.Hash)
 	rules, refusal := f.Confidential.Check(confidential.Request{
 		Meeting:  file.Meeting,
 		Item:     meeting.ItemID(file.Item),

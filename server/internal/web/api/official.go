@@ -58,7 +58,7 @@ func (h *OfficialHandler) findOfficial(
 	meetingID string,
 	ref meeting.OfficialRef,
 ) (officialRequest, error) {
-	state, err := h.Registry.UnfilteredState(ctx, meetingID)
+	state, err := h.Registry.Meetings().UnfilteredState(ctx, meetingID)
 	if err != nil {
 		return officialRequest{}, err
 	}
@@ -237,7 +237,7 @@ func (h *OfficialHandler) numberOfficial(r httpx.Request, o officialRequest, bod
 			return err
 		}
 	}
-	return h.Registry.NumberOfficial(r.Context(), o.meetingID, r.Caller.Person.ID,
+	return h.Registry.Register().NumberOfficial(r.Context(), o.meetingID, r.Caller.Person.ID,
 		meeting.NumberOfficial{OfficialRef: o.ref, Version: body.Version, Number: official.Number{Serial: body.Serial, Date: body.Date}})
 }
 
@@ -326,7 +326,7 @@ func (h *OfficialHandler) issueOfficial(r httpx.Request, o officialRequest, body
 
 // serveNumberRegister lists the document numbers of a year to those who prepare meetings.
 func (h *OfficialHandler) serveNumberRegister(r httpx.Request) (out protocol.NumberRegister, err error) {
-	if !h.Registry.MayPrepareMeetings(r.Caller.ID()) {
+	if !h.Registry.Catalog().MayPrepareMeetings(r.Caller.ID()) {
 		return out, httpx.ErrNotAllowed
 	}
 
@@ -343,13 +343,13 @@ func (h *OfficialHandler) serveNumberRegister(r httpx.Request) (out protocol.Num
 
 	takesPart := map[string]bool{}
 	seesDrafts := map[string]bool{}
-	for _, m := range h.Registry.List(r.Caller.ID(), meeting.ForMeeting, meeting.ForOpinions) {
+	for _, m := range h.Registry.Catalog().List(r.Caller.ID(), meeting.ForMeeting, meeting.ForOpinions) {
 		takesPart[m.ID] = true
 		seesDrafts[m.ID] = slices.Contains(m.Roles, string(meeting.Secretary)) || slices.Contains(m.Roles, string(meeting.Chair))
 	}
 
 	out = protocol.NumberRegister{Year: year, Entries: []protocol.RegisterEntry{}}
-	for _, e := range h.Registry.NumberRegister(year) {
+	for _, e := range h.Registry.Register().NumberRegister(year) {
 		if e.Serial == 0 && !seesDrafts[e.Meeting] {
 			continue
 		}

@@ -68,7 +68,7 @@ var generators = map[official.Kind]func(generator.MeetingData) (decree30.Documen
 // Register initializes h and adds its routes.
 func (h *OfficialHandler) Register(r *httpx.Router) {
 	h.schedules = &scheduleAnnouncer{handler: h}
-	h.Mail.UpdateBeforeSending(h.schedules.announceChanges, h.Registry.ScheduleChanged())
+	h.Mail.UpdateBeforeSending(h.schedules.announceChanges, h.Registry.Signals().ScheduleChanged())
 	h.registerAnswerForm(r)
 	h.registerInvitations(r)
 	h.registerOfficial(r)
@@ -194,7 +194,7 @@ var errMeetingCancelled = httpx.NewError(http.StatusConflict, string(meeting.Bad
 func (h *OfficialHandler) serveMeetingDraft(r httpx.Request) error {
 	kind, format, _ := strings.Cut(r.PathValue("kind"), ".")
 	if kind == protocol.DraftInvitation && format == "pdf" {
-		state, err := h.Registry.UnfilteredState(r.Context(), r.PathValue("meeting"))
+		state, err := h.Registry.Meetings().UnfilteredState(r.Context(), r.PathValue("meeting"))
 		if err != nil {
 			return err
 		}
@@ -357,7 +357,7 @@ func (h *OfficialHandler) deleteTemplate(r httpx.Request) error {
 // meetingStateFromMainStream returns the meeting state that is built from the meeting's main event stream. It fails if
 // the caller may not read the meeting, or if it has another purpose.
 func (h *OfficialHandler) meetingStateFromMainStream(r httpx.Request, id string) (meeting.State, error) {
-	views, err := h.Registry.View(r.Context(), r.Caller.ID(), id)
+	views, err := h.Registry.Meetings().View(r.Context(), r.Caller.ID(), id)
 	if err != nil {
 		return meeting.State{}, err
 	}
@@ -377,7 +377,7 @@ func (h *OfficialHandler) meetingStateFromMainStream(r httpx.Request, id string)
 // loadMeetingData builds the input for a meeting's generated documents from the meeting's whole event log. The
 // result includes data that some users may not see, so the calling code must check permissions first.
 func (h *OfficialHandler) loadMeetingData(r httpx.Request) (generator.MeetingData, error) {
-	events, err := h.Registry.Events(r.Context(), r.PathValue("meeting"))
+	events, err := h.Registry.Meetings().Events(r.Context(), r.PathValue("meeting"))
 	return h.toMeetingData(record.Build(events)), err
 }
 

@@ -78,7 +78,7 @@ func (h *OfficialHandler) newExtender(ticket *admission.Ticket) *signing.Extende
 func (h *OfficialHandler) extendOfficial(ctx context.Context, x *signing.Extender, meetingID string, by meeting.PersonID,
 	v meeting.OfficialVersion,
 ) (file official.File, result signing.Extension, err error) {
-	state, err := h.Registry.UnfilteredState(ctx, meetingID)
+	state, err := h.Registry.Meetings().UnfilteredState(ctx, meetingID)
 	if err != nil {
 		return file, result, err
 	}
@@ -96,7 +96,7 @@ func (h *OfficialHandler) extendOfficial(ctx context.Context, x *signing.Extende
 	if _, err := meeting.Decide(state, meeting.Actor{Person: by, IsServer: true}, cmd, h.Registry.Now()); err != nil {
 		return file, result, err
 	}
-	if h.Registry.IsConfidential(file.Hash) { // a longer copy has no rules until it is recorded
+	if h.Registry.Confidential().IsConfidential(file.Hash) { // a longer copy has no rules until it is recorded
 		return file, result, &meeting.Refusal{Code: meeting.ConfidentialElsewhere, What: "document"}
 	}
 

@@ -84,7 +84,7 @@ func (h *OfficialHandler) storeFilledTemplate(ctx context.Context, t officialTex
 
 // readOwnText analyses a stored file. It refuses a confidential one, because a copy would have no handling rules.
 func (h *OfficialHandler) readOwnText(ctx context.Context, t officialText, hash string) (*faircopy.Text, error) {
-	if h.Registry.IsConfidential(hash) {
+	if h.Registry.Confidential().IsConfidential(hash) {
 		return nil, &meeting.Refusal{Code: meeting.ConfidentialElsewhere, What: "document"}
 	}
 

@@ -48,7 +48,7 @@ func (h *OfficialHandler) serveDraftPage(r httpx.Request) (out protocol.DraftPag
 func (h *OfficialHandler) draftPDF(r httpx.Request, t officialText) ([]byte, error) {
 	switch {
 	case t.source.Hash == "":
-	case h.Registry.IsConfidential(t.source.Hash), h.Registry.IsConfidential(t.adopted.Hash):
+	case h.Registry.Confidential().IsConfidential(t.source.Hash), h.Registry.Confidential().IsConfidential(t.adopted.Hash):
 		return nil, &meeting.Refusal{Code: meeting.ConfidentialElsewhere, What: "document"}
 	case t.source.Bytes > protocol.MaxOwnText:
 		return nil, httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeTextUnusable, "")

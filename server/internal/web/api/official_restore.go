@@ -17,7 +17,7 @@ import (
 func (h *OfficialHandler) addSerials(r httpx.Request, o officialRequest, now time.Time, out *protocol.OfficialStatus) {
 	issuer := h.issuingOf(o.state, o.ref).Issuer
 	year := now.In(workday.VietnamTimeZone).Year()
-	out.NextSerial = h.Registry.NextSerial(issuer, o.ref.Type, year)
+	out.NextSerial = h.Registry.Register().NextSerial(issuer, o.ref.Type, year)
 
 	out.UnknownSerialYear = h.unknownSerialYear(
 		issuer,

@@ -27,7 +27,7 @@ func (h *OfficialHandler) registerVoteRecords(r *httpx.Router) {
 // serveVoteRecord sends the official record of a vote as PDF, DOCX, CSV or JSON. The caller must be allowed to see the
 // vote's result. The record is in Vietnamese.
 func (h *OfficialHandler) serveVoteRecord(r httpx.Request) error {
-	outcome, ok, err := h.Registry.VoteOutcome(r.Context(), r.Caller.ID(), r.PathValue("meeting"), r.PathValue("item"), r.PathValue("vote"))
+	outcome, ok, err := h.findVoteOutcome(r)
 	if err != nil {
 		return err
 	}
@@ -83,7 +83,7 @@ var errPollNotOpened = httpx.NewError(http.StatusConflict, string(meeting.BadSta
 
 // loadOpinionPoll returns the data for the documents of a written opinion poll.
 func (h *OfficialHandler) loadOpinionPoll(r httpx.Request) (engine.VoteOutcome, error) {
-	outcome, ok, err := h.Registry.VoteOutcome(r.Context(), r.Caller.ID(), r.PathValue("meeting"), r.PathValue("item"), r.PathValue("vote"))
+	outcome, ok, err := h.findVoteOutcome(r)
 	if err != nil {
 		return outcome, err
 	}
@@ -168,4 +168,9 @@ func (h *OfficialHandler) serveOpinionPollForm(r httpx.Request) error {
 	file := voteFile("Phiếu lấy ý kiến", opinions.Vote)
 	file.Part += " " + opinions.People[person].Name
 	return sendGenerated(r, file.Name("pdf"), func(w io.Writer) error { return opinions.Form(w, person) })
+}
+
+// findVoteOutcome returns the vote that the request's path names, as the caller may see it.
+func (h *OfficialHandler) findVoteOutcome(r httpx.Request) (outcome engine.VoteOutcome, ok bool, err error) {
+	return h.Registry.Meetings().VoteOutcome(r.Context(), r.Caller.ID(), r.PathValue("meeting"), r.PathValue("item"), r.PathValue("vote"))
 }

@@ -35,7 +35,7 @@ func (a *scheduleAnnouncer) announceChanges(ctx context.Context) (ok bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 
-	schedules := a.handler.Registry.Schedules()
+	schedules := a.handler.Registry.Catalog().Schedules()
 	ok = true
 	for id, schedule := range schedules {
 		if old, known := a.handled[id]; known && old == schedule {
@@ -74,7 +74,7 @@ func (a *scheduleAnnouncer) announceChange(ctx context.Context, meetingID string
 	h := a.handler
 	key := scheduleNoticeKeyPrefix + meetingID
 
-	state, err := h.Registry.UnfilteredState(ctx, meetingID)
+	state, err := h.Registry.Meetings().UnfilteredState(ctx, meetingID)
 	if err != nil || scheduleChangeID(meetingID, state) == "" {
 		return err
 	}
@@ -90,7 +90,7 @@ func (a *scheduleAnnouncer) announceChange(ctx context.Context, meetingID string
 	}
 	defer ticket.Close()
 
-	if state, err = h.Registry.UnfilteredState(ctx, meetingID); err != nil || scheduleChangeID(meetingID, state) == "" {
+	if state, err = h.Registry.Meetings().UnfilteredState(ctx, meetingID); err != nil || scheduleChangeID(meetingID, state) == "" {
 		return err
 	}
 

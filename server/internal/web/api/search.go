@@ -44,7 +44,8 @@ func (h *DocumentHandler) search(r httpx.Request) (out protocol.SearchResponse, 
 		return out, err
 	}
 
-	files, ok, err := h.Registry.ReadableFiles(r.Context(), r.Caller.ID(), r.PathValue("meeting"), query.Get("item"), query.Get("hash"))
+	meetingID := r.PathValue("meeting")
+	files, ok, err := h.Registry.FileAccess().ReadableFiles(r.Context(), r.Caller.ID(), meetingID, query.Get("item"), query.Get("hash"))
 	if err == nil && !ok {
 		err = httpx.ErrNotFound
 	}
@@ -84,7 +85,7 @@ func (h *DocumentHandler) withoutConfidential(files []engine.ReadableFile) []eng
 }
 
 func (h *DocumentHandler) isConfidential(f engine.ReadableFile) bool {
-	return f.HasRules || h.Registry.IsConfidential(f.Hash)
+	return f.HasRules || h.Registry.Confidential().IsConfidential(f.Hash)
 }
 
 // addHits adds the hits from the given offset on, and sets out.Next when the response is full. It adds only exact
@@ -147,7 +148,7 @@ func fileWithHash(files []engine.ReadableFile, hash string) engine.ReadableFile 
 // findOwnInMeeting searches the caller's notes, questions and opinions within the scope of the request.
 func (h *DocumentHandler) findOwnInMeeting(r httpx.Request, q text.Query) ([]protocol.MeetingHit, error) {
 	id := r.PathValue("meeting")
-	m, err := h.Registry.Searchable(r.Context(), r.Caller.ID(), id)
+	m, err := h.Registry.SearchIndex().Searchable(r.Context(), r.Caller.ID(), id)
 	if err != nil {
 		return nil, err
 	}
@@ -277,7 +278,7 @@ func (h *DocumentHandler) findMeetings(
 ) ([]foundMeeting, error) {
 	var exact, near []foundMeeting
 	if q.Phrase() == "" {
-		err := h.Registry.Search(ctx, person, filter, func(m engine.SearchableMeeting) bool {
+		err := h.Registry.SearchIndex().Search(ctx, person, filter, func(m engine.SearchableMeeting) bool {
 			exact = append(exact, foundMeeting{SearchableMeeting: m})
 			return len(exact) < enough
 		})
@@ -297,7 +298,7 @@ func (h *DocumentHandler) findMeetings(
 
 	var notesErr error
 	filter.WithReceived = true
-	err = h.Registry.Search(ctx, person, filter, func(m engine.SearchableMeeting) bool {
+	err = h.Registry.SearchIndex().Search(ctx, person, filter, func(m engine.SearchableMeeting) bool {
 		var author search.Author
 		author.Notes, notesErr = h.Notes.TypedNotes(ctx, person, m.Summary.ID)
 

@@ -67,7 +67,7 @@ func (h *SecurityHandler) setProfile(r httpx.Request, body roster.SetProfile) (o
 
 	old := state.Profile.Policy()
 	next := body.Profile.Policy()
-	if h.Registry.HasActiveSitting() && next.AdminSecondFactor {
+	if h.Registry.Catalog().HasActiveSitting() && next.AdminSecondFactor {
 		return out, httpx.NewError(http.StatusConflict, protocol.CodeSittingInProgress, "")
 	}
 	if next.AdminSecondFactor && !r.Caller.Session.HasSecondFactor() {

@@ -113,7 +113,7 @@ func (h *PeopleHandler) ReportPINGuessing(person roster.PersonID) {
 		h.Log.Error("cannot write a guessing alert to the sign-in log", "err", err)
 	}
 
-	h.Registry.NotifyListChanged()
+	h.Registry.Roster().NotifyMeetingListChanged()
 }
 
 // issueAdmissionCode gives a secretary a code for a person who is blocked after too many wrong PINs. With the code,

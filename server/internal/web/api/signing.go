@@ -157,7 +157,7 @@ func (h *SigningHandler) checkAttempt(o officialRequest, a *signingAttempt) erro
 	if err := h.checkCommand(o, a.command(official.Signature{Role: a.Role})); err != nil {
 		return err
 	}
-	if h.Official.Registry.IsConfidential(a.Hash) { // SignService gets the file, and a signed copy would have no rules
+	if h.Official.Registry.Confidential().IsConfidential(a.Hash) { // SignService gets the file, and a signed copy would have no rules
 		return &meeting.Refusal{Code: meeting.ConfidentialElsewhere, What: "document"}
 	}
 

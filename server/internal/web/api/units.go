@@ -94,7 +94,7 @@ func (h *PeopleHandler) checkPINReset(r httpx.Request, person roster.PersonID) e
 
 // changeOrg edits the units, positions and standing bodies.
 func (h *PeopleHandler) changeOrg(r httpx.Request, change org.Change) error {
-	return h.Registry.Roster().Do(r.Context(), h.rosterActor(r.Caller), h.Registry.NewOrgChange(change))
+	return h.Registry.Roster().Do(r.Context(), h.rosterActor(r.Caller), h.Registry.Catalog().NewOrgChange(change))
 }
 
 // lockPerson locks or unlocks an account. Locking closes the person's connections.
@@ -210,7 +210,7 @@ func (h *MeetingHandler) listUnitMeetings(r httpx.Request) (out protocol.UnitMee
 		filter.Before = filter.Before.AddDate(0, 0, 1)
 	}
 
-	return protocol.UnitMeetings{Meetings: h.Registry.UnitMeetings(r.Caller.ID(), filter)}, nil
+	return protocol.UnitMeetings{Meetings: h.Registry.Catalog().UnitMeetings(r.Caller.ID(), filter)}, nil
 }
 
 // setHall saves or deletes the seat map of a hall.

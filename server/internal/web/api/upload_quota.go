@@ -22,11 +22,11 @@ const (
 // uploadQuota returns how many bytes the caller may upload per day. It is 0 if they have no reason to upload.
 func (h *DocumentHandler) uploadQuota(caller httpx.Caller) int64 {
 	switch id := caller.ID(); {
-	case h.Registry.MayPrepareMeetings(id):
+	case h.Registry.Catalog().MayPrepareMeetings(id):
 		return secretaryUploadQuota
 	case h.Registry.MayUpload(id):
 		return contributorUploadQuota
-	case h.Registry.HasPrivateShelf(id) || h.Registry.AwaitsAnswerFile(id):
+	case h.Registry.Catalog().HasPrivateShelf(id) || h.Registry.Catalog().AwaitsAnswerFile(id):
 		return memberUploadQuota
 	}
 

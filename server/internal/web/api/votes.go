@@ -37,7 +37,8 @@ func (h *MeetingHandler) registerVotes(r *httpx.Router) {
 // voteFromURLPath returns the vote that the URL path identifies. The result contains only the data that the caller may
 // see.
 func (h *MeetingHandler) voteFromURLPath(r httpx.Request) (engine.VoteView, error) {
-	view, ok, err := h.Registry.Vote(r.Context(), r.Caller.ID(), r.PathValue("meeting"), r.PathValue("item"), r.PathValue("vote"))
+	meetingID := r.PathValue("meeting")
+	view, ok, err := h.Registry.Meetings().Vote(r.Context(), r.Caller.ID(), meetingID, r.PathValue("item"), r.PathValue("vote"))
 	if err == nil && !ok {
 		err = httpx.ErrNotFound
 	}

@@ -50,9 +50,9 @@ func (t *Trail) FileEntry(ctx context.Context, action, person string, f File) au
 	// After an error the names stay empty. The hash still identifies the file.
 	if f.Task != "" {
 		e.Title, _, _ = t.Registry.Tasks().MayReadFile(ctx, person, task.ID(f.Task), f.Hash)
-	} else if name, ok, _ := t.Registry.MayReadFile(ctx, person, f.Meeting, f.Item, f.Hash); ok {
+	} else if name, ok, _ := t.Registry.FileAccess().MayReadFile(ctx, person, f.Meeting, f.Item, f.Hash); ok {
 		e.Title = name
-		e.Detail = t.Registry.MeetingTitle(ctx, f.Meeting)
+		e.Detail = t.Registry.Meetings().MeetingTitle(ctx, f.Meeting)
 	}
 
 	return e
@@ -183,7 +183,7 @@ func (t *Trail) recordFileResponse(r *http.Request, file File, disposition strin
 		e = t.FileEntry(r.Context(), protocol.AuditDownloaded, audit.SourceOf(r.Context()).Account, file)
 	}
 	if e.Detail == "" && file.Meeting != "" {
-		e.Detail = t.Registry.MeetingTitle(r.Context(), file.Meeting)
+		e.Detail = t.Registry.Meetings().MeetingTitle(r.Context(), file.Meeting)
 	}
 
 	_, params, _ := mime.ParseMediaType(disposition)

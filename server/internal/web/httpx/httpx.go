@@ -37,7 +37,7 @@ func AllowSlowDownload(w http.ResponseWriter, r *http.Request) {
 
 // LoadMeetingVisibleToCaller returns the part of a meeting that the caller may see, or ErrNotFound.
 func LoadMeetingVisibleToCaller(ctx context.Context, registry *engine.Registry, caller Caller, id string) (meeting.State, error) {
-	state, ok, err := registry.VisibleState(ctx, caller.ID(), id)
+	state, ok, err := registry.Meetings().VisibleState(ctx, caller.ID(), id)
 	if err == nil && !ok {
 		err = ErrNotFound
 	}

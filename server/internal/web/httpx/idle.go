@@ -112,7 +112,7 @@ func (a *Authenticator) CheckIdleLock(ctx context.Context, c Caller) error {
 	}
 
 	countedUntil := steady
-	if start, ok := a.Registry.SittingStart(c.ID()); ok {
+	if start, ok := a.Registry.Catalog().SittingStart(c.ID()); ok {
 		countedUntil = steady.Add(min(start.Sub(clock.Now()), 0))
 	}
 	if cached.deadline.After(countedUntil) {
@@ -182,7 +182,7 @@ func (a *Authenticator) extendIdleLock(ctx context.Context, c Caller, d time.Dur
 	interval := idleSaveInterval
 	mustSave := false
 
-	if a.Registry.IsInSitting(c.ID()) {
+	if a.Registry.Catalog().IsInSitting(c.ID()) {
 		interval = idleSaveIntervalSitting
 	}
 
@@ -225,7 +225,7 @@ func (a *Authenticator) AuthenticatePage(r *http.Request, isInput bool) (Caller,
 	if errors.Is(err, ErrSessionLocked) {
 		return Caller{}, errSignInRequired
 	}
-	if usual, _ := a.idleLimits(caller); err == nil && usual > 0 && (isInput || a.Registry.IsInSitting(caller.ID())) {
+	if usual, _ := a.idleLimits(caller); err == nil && usual > 0 && (isInput || a.Registry.Catalog().IsInSitting(caller.ID())) {
 		a.extendIdleLock(r.Context(), caller, usual, "")
 	}
 	return caller, err
@@ -233,7 +233,7 @@ func (a *Authenticator) AuthenticatePage(r *http.Request, isInput bool) (Caller,
 
 // PageIdleLimit returns the time without input after which the pages ask the caller to sign in again, or 0 if they do not.
 func (a *Authenticator) PageIdleLimit(c Caller) time.Duration {
-	if usual, _ := a.idleLimits(c); usual > 0 && !a.Registry.IsInSitting(c.ID()) {
+	if usual, _ := a.idleLimits(c); usual > 0 && !a.Registry.Catalog().IsInSitting(c.ID()) {
 		return usual
 	}
 	return 0

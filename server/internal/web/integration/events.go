@@ -31,13 +31,13 @@ type cachedEvents struct {
 }
 
 // Changed implements webhook.Source.
-func (s *EventSource) Changed() <-chan struct{} { return s.Registry.SummaryChanged() }
+func (s *EventSource) Changed() <-chan struct{} { return s.Registry.Signals().SummaryChanged() }
 
 // EventsSince implements webhook.Source.
 func (s *EventSource) EventsSince(ctx context.Context, since time.Time) (out []webhook.Event, errs error) {
 	previous := s.cacheByMeeting
 	s.cacheByMeeting = map[string]cachedEvents{}
-	for _, m := range s.Registry.MilestonesChangedSince(since) {
+	for _, m := range s.Registry.Catalog().MilestonesChangedSince(since) {
 		cached, ok := previous[m.MeetingID]
 		if !ok || cached.milestones != m {
 			events, err := s.replay(ctx, m.MeetingID)
@@ -57,7 +57,7 @@ func (s *EventSource) EventsSince(ctx context.Context, since time.Time) (out []w
 
 // replay returns all webhook events of a meeting.
 func (s *EventSource) replay(ctx context.Context, id string) (out []webhook.Event, err error) {
-	log, err := s.Registry.Events(ctx, id)
+	log, err := s.Registry.Meetings().Events(ctx, id)
 	if err != nil {
 		return nil, err
 	}

@@ -57,7 +57,7 @@ type visibleMeeting struct {
 
 // visibleState loads the part of a meeting that the caller may see.
 func (s *Service) visibleState(ctx context.Context, caller apikey.Caller, id string) (visibleMeeting, error) {
-	all, err := s.Registry.UnfilteredState(ctx, id)
+	all, err := s.Registry.Meetings().UnfilteredState(ctx, id)
 	if err != nil {
 		return visibleMeeting{}, err
 	}
@@ -168,7 +168,7 @@ func (s *Service) ListMeetings(_ context.Context, caller apikey.Caller, q Meetin
 				(q.When == "" || isUpcoming(m.MeetingSummary, now) == (q.When == "upcoming"))
 			return entry, matches && !entry.UpdatedAt.Before(q.UpdatedSince) && maySee(caller, m.ID, meeting.Phase(m.Phase)), nil
 		},
-	}.page(s.Registry.FindMeetings("", filter), q.PageQuery)
+	}.page(s.Registry.Catalog().FindMeetings("", filter), q.PageQuery)
 
 	return out, err
 }
@@ -243,7 +243,7 @@ func (m visibleMeeting) document(item meeting.ItemID, d meeting.Document) Docume
 
 // isConfidential reports whether a document has handling rules, or its latest file has them in another document.
 func isConfidential(registry *engine.Registry, d meeting.Document) bool {
-	return d.Handling.IsConfidential() || registry.IsConfidential(d.LatestVersion().Hash)
+	return d.Handling.IsConfidential() || registry.Confidential().IsConfidential(d.LatestVersion().Hash)
 }
 
 // issuedDocuments lists the issued versions of the documents of the whole meeting. The minutes of a restricted item are
@@ -309,7 +309,7 @@ func (s *Service) File(ctx context.Context, caller apikey.Caller, id, hash strin
 	}
 
 	for _, d := range list.Issued {
-		if d.File.SHA256 == hash && !s.Registry.IsConfidential(hash) {
+		if d.File.SHA256 == hash && !s.Registry.Confidential().IsConfidential(hash) {
 			return d.File, nil
 		}
 	}
@@ -439,7 +439,7 @@ func (s *Service) ListTasks(ctx context.Context, caller apikey.Caller, q TaskQue
 }
 
 func (s *Service) maySeeTaskSource(ctx context.Context, caller apikey.Caller, source task.Source) (bool, error) {
-	outline, err := s.Registry.UnfilteredOutline(ctx, source.Meeting)
+	outline, err := s.Registry.SearchIndex().UnfilteredOutline(ctx, source.Meeting)
 	if err != nil {
 		return false, err
 	}

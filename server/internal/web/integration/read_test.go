@@ -78,7 +78,7 @@ func TestListingTasksStartsNoActor(t *testing.T) {
 	s.Registry.Close()
 
 	s = open()
-	s.Registry.WarmSearchCache(ctx)
+	s.Registry.SearchIndex().WarmSearchCache(ctx)
 	log.loads.Store(0)
 	if page, err := s.ListTasks(ctx, caller, TaskQuery{}); err != nil || len(page.Tasks) != 1 || log.loads.Load() != 0 {
 		t.Errorf("got %d tasks and %v after loading %d meetings", len(page.Tasks), err, log.loads.Load())

@@ -89,7 +89,7 @@ func (s *Service) CreateMeeting(
 		return "", false, err
 	}
 
-	state, err := s.Registry.UnfilteredState(ctx, id)
+	state, err := s.Registry.Meetings().UnfilteredState(ctx, id)
 	switch {
 	case err != nil:
 		return "", false, err

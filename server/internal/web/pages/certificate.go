@@ -207,7 +207,7 @@ func (h *Handler) installCertificate(w http.ResponseWriter, r *http.Request, _ h
 		return err
 	}
 
-	h.Registry.NotifyListChanged() // clears the administrators' certificate warning
+	h.Registry.Roster().NotifyMeetingListChanged() // clears the administrators' certificate warning
 	h.Log.Info("institution certificate installed", "names", bundle.Chain[0].DNSNames, "ends", bundle.Chain[0].NotAfter)
 
 	successText := h.commonPageDataFor(r).T("certificate.taken")
@@ -245,7 +245,7 @@ func (h *Handler) removeCertificate(w http.ResponseWriter, r *http.Request, _ ht
 		return err
 	}
 
-	h.Registry.NotifyListChanged()
+	h.Registry.Roster().NotifyMeetingListChanged()
 	h.Log.Info("institution certificate removed")
 	http.Redirect(w, r, certificatePath, http.StatusSeeOther)
 	return nil

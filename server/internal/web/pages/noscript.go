@@ -63,7 +63,7 @@ func (h *Handler) requireSignInForPage(handle signedInPageFunc) http.HandlerFunc
 			return
 		case err == nil:
 			if isStart(r) {
-				h.Registry.RecordLoading(caller.Person.ID)
+				h.Registry.LoadingBrowsers().RecordLoading(caller.Person.ID)
 				w.Header().Set(idleLimitHeader, strconv.Itoa(int(h.Auth.PageIdleLimit(caller).Seconds())))
 			}
 			err = handle(w, r, caller)
@@ -118,7 +118,7 @@ func (h *Handler) showNoScriptMeetingList(w http.ResponseWriter, r *http.Request
 		data.PINResets = append(data.PINResets, fill.Replace(data.T("signin.reset_by")))
 	}
 
-	for _, m := range h.Registry.Meetings(caller.ID()) {
+	for _, m := range h.Registry.Catalog().Meetings(caller.ID()) {
 		row := meetingRow{
 			ID:                 m.ID,
 			Title:              m.Title,
