@@ -53,8 +53,8 @@ var vietnameseRestoreErrors = []struct {
 	text string
 }{
 	{
-		backup.ErrTargetExists,
-		"Thư mục dữ liệu không trống, có thể vì máy chủ đã chạy một lần. Hãy chuyển thư mục đó đi nơi khác, hoặc chọn thư mục trống.",
+		err:  backup.ErrTargetExists,
+		text: "Thư mục dữ liệu không trống, có thể vì máy chủ đã chạy một lần. Hãy chuyển thư mục đó đi nơi khác, hoặc chọn thư mục trống.",
 	},
 	{backup.ErrKeyRequired, "Cần khóa trên phiếu khôi phục. Hãy nhập khóa khi được hỏi, hoặc dùng --recovery-key."},
 	{backup.ErrMalformedKey, "Khóa khôi phục chưa đúng. Khóa bắt đầu bằng AGE-SECRET-KEY-1; hãy dò lại từng ký tự."},
@@ -64,8 +64,8 @@ var vietnameseRestoreErrors = []struct {
 	{backup.ErrPreReleaseFormat, "Bản sao lưu do một phiên bản thử nghiệm tạo ra; phiên bản này không đọc được."},
 	{backup.ErrNoBackup, "Thư mục này không có bản sao lưu nào, hoặc không có bản nào dùng khóa này."},
 	{
-		backup.ErrSeveralServers,
-		"Thư mục này có bản sao lưu của nhiều máy chủ, hoặc của trước và sau một lần khôi phục. Hãy chọn một trong các thư mục dưới đây (giờ ghi theo UTC).",
+		err:  backup.ErrSeveralServers,
+		text: "Thư mục này có bản sao lưu của nhiều máy chủ, hoặc của trước và sau một lần khôi phục. Hãy chọn một trong các thư mục dưới đây (giờ ghi theo UTC).",
 	},
 	{fs.ErrNotExist, "Không tìm thấy tệp hoặc thư mục. Hãy kiểm tra đường dẫn và ổ đĩa."},
 	{fs.ErrPermission, "Không đủ quyền. Hãy chạy lại với quyền quản trị của máy."},

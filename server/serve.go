@@ -351,29 +351,29 @@ var errorHints = []struct {
 	{sqlite.ErrForeignDatabase, "phonghop.db in this folder belongs to another program: use another folder"},
 	{sqlite.ErrNewerSchema, "a newer server has used this folder: update this program"},
 	{
-		sqlite.ErrDamaged,
-		"the database is damaged: move the data folder's contents away, and restore the last backup with phonghop-server restore",
+		err:  sqlite.ErrDamaged,
+		text: "the database is damaged: move the data folder's contents away, and restore the last backup with phonghop-server restore",
 	},
 	{postgres.ErrLocked, "another server is serving this room: stop it, or use another database"},
 	{postgres.ErrUnavailable, "check that PostgreSQL is running, and check the host, name, user and password in --database"},
 	{cluster.ErrNodeReplaced, "each server needs an address of its own for --cluster"},
 	{
-		secretkey.ErrTooShort,
-		"create one with openssl rand -hex 32, set it as PHONGHOP_SECRET_KEY on every node, and keep a copy with your backups",
+		err:  secretkey.ErrTooShort,
+		text: "create one with openssl rand -hex 32, set it as PHONGHOP_SECRET_KEY on every node, and keep a copy with your backups",
 	},
 	{postgres.ErrOtherSecretKey, "set PHONGHOP_SECRET_KEY as on the other nodes; if the key is lost, see docs/admin/secret-key.md"},
 	{postgres.ErrRoomExists, "choose a name, a port and a host name that no other room has"},
 	{postgres.ErrForeignDatabase, "create an empty database for the room, and give it with --database"},
 	{
-		postgres.ErrOwnershipLost,
-		"another server may be serving the room now. To serve it here, restart this server; clients reconnect automatically",
+		err:  postgres.ErrOwnershipLost,
+		text: "another server may be serving the room now. To serve it here, restart this server; clients reconnect automatically",
 	},
 	{postgres.ErrDataDirOfOtherDatabase, useOriginalStoresHint},
 	{app.ErrDocumentStoreMismatch, useOriginalStoresHint},
 	{s3.ErrRefused, "check that the bucket exists, and that the credentials may read, write, delete and list in it"},
 	{
-		app.ErrNoDatabase,
-		"this folder had a room before. If its disk or share is not mounted, mount it. Otherwise move the data folder's contents away, " +
+		err: app.ErrNoDatabase,
+		text: "this folder had a room before. If its disk or share is not mounted, mount it. Otherwise move the data folder's contents away, " +
 			"and restore the last backup with phonghop-server restore. For a new room, use an empty folder",
 	},
 	{backup.ErrKeyRequired, "give the key from the recovery sheet with --recovery-key, or run this command in a terminal"},

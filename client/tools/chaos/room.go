@@ -236,17 +236,17 @@ func (tr *testRoom) prepareMeeting() error {
 
 	for _, id := range []string{runningItemID, restrictedItemID, advanceVoteItemID, secretVoteItemID} {
 		steps = append(steps, step{
-			tr.secretary(),
-			"item.add",
-			jsonObject{"id": id, "type": "vote", "details": jsonObject{"title": "Nội dung " + id}},
+			by:   tr.secretary(),
+			kind: "item.add",
+			data: jsonObject{"id": id, "type": "vote", "details": jsonObject{"title": "Nội dung " + id}},
 		})
 	}
 
 	for _, id := range []string{sharedDocumentID, clearedDocumentID} {
 		steps = append(steps, step{
-			tr.secretary(),
-			"document.attach",
-			jsonObject{"item": runningItemID, "document": id, "title": id, "hash": file.Hash, "name": "a.pdf"},
+			by:   tr.secretary(),
+			kind: "document.attach",
+			data: jsonObject{"item": runningItemID, "document": id, "title": id, "hash": file.Hash, "name": "a.pdf"},
 		})
 	}
 

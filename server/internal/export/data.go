@@ -224,10 +224,10 @@ func readableFiles(s meeting.State, who meeting.PersonID) (files []storedFile) {
 		for i, p := range s.Secretariat[id].Submissions {
 			if readable, ok := s.FindSubmission(who, id, p.Hash); ok && readable.ID == p.ID {
 				files = append(files, storedFile{
-					"submissions",
-					fmt.Sprintf("%s/s%02d_%s", item, i+1, nameWithoutExtension(p.Name)),
-					p.Hash,
-					false,
+					folder:   "submissions",
+					name:     fmt.Sprintf("%s/s%02d_%s", item, i+1, nameWithoutExtension(p.Name)),
+					hash:     p.Hash,
+					hasRules: false,
 				})
 			}
 		}
@@ -368,10 +368,10 @@ func taskFiles(t task.Task) (files []storedFile) {
 		for _, f := range step.Files {
 			if !slices.ContainsFunc(files, func(old storedFile) bool { return old.hash == f.Hash }) {
 				files = append(files, storedFile{
-					"files",
-					fmt.Sprintf("%s/%02d_%s", t.ID, len(files)+1, nameWithoutExtension(f.Name)),
-					f.Hash,
-					false,
+					folder:   "files",
+					name:     fmt.Sprintf("%s/%02d_%s", t.ID, len(files)+1, nameWithoutExtension(f.Name)),
+					hash:     f.Hash,
+					hasRules: false,
 				})
 			}
 		}

@@ -124,8 +124,8 @@ func (f *figures) addReplies(members []record.ConsultedMember) {
 func (f *figures) person(p record.Person) *personFigures {
 	if f.People[p.Person] == nil {
 		f.People[p.Person] = &personFigures{
-			protocol.PersonFigures{Person: string(p.Person), Name: p.Name, Position: p.FullPosition()},
-			p.Order,
+			PersonFigures: protocol.PersonFigures{Person: string(p.Person), Name: p.Name, Position: p.FullPosition()},
+			Order:         p.Order,
 		}
 	}
 	return f.People[p.Person]

@@ -115,9 +115,9 @@ func (c *comparison) compareConversion(
 
 		if len(theirs.pages) == len(ours.pages) {
 			out = append(out, difference{
-				kindPages,
-				fmt.Sprintf("%d, reference %d", len(ours.pages), before),
-				"with the server's fonts, LibreOffice has the same page count",
+				kind:   kindPages,
+				detail: fmt.Sprintf("%d, reference %d", len(ours.pages), before),
+				reason: "with the server's fonts, LibreOffice has the same page count",
 			})
 		}
 	}

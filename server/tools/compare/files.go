@@ -92,9 +92,9 @@ func withoutScannedPages(ours uploadResult, theirs referenceText) (_ referenceTe
 
 	if len(dropped) > 0 {
 		out = append(out, difference{
-			kindWords,
-			"all on pages " + formatFirstWords(dropped),
-			"the server drops the garbled text of a scan, and recognises it again",
+			kind:   kindWords,
+			detail: "all on pages " + formatFirstWords(dropped),
+			reason: "the server drops the garbled text of a scan, and recognises it again",
 		})
 	}
 
@@ -168,9 +168,9 @@ func compareSignatures(ours []document.Signature, theirs []referenceSignature) (
 
 	if n := len(localAsUTC); n > 0 {
 		out = append(out, difference{
-			kindSigningTime,
-			fmt.Sprintf("%s (%d such signatures)", localAsUTC[0], n),
-			"the signing tool labelled Vietnamese time as UTC",
+			kind:   kindSigningTime,
+			detail: fmt.Sprintf("%s (%d such signatures)", localAsUTC[0], n),
+			reason: "the signing tool labelled Vietnamese time as UTC",
 		})
 	}
 

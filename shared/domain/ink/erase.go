@@ -56,10 +56,10 @@ func addPointsNearEraser(line []Point, toolPath Path, reach float64) []Point {
 			for k := 1; k < n; k++ {
 				u := float64(k) / float64(n)
 				out = append(out, Point{
-					a.X + u*(b.X-a.X),
-					a.Y + u*(b.Y-a.Y),
-					a.Millis + int(u*float64(b.Millis-a.Millis)),
-					a.Pressure + u*(b.Pressure-a.Pressure),
+					X:        a.X + u*(b.X-a.X),
+					Y:        a.Y + u*(b.Y-a.Y),
+					Millis:   a.Millis + int(u*float64(b.Millis-a.Millis)),
+					Pressure: a.Pressure + u*(b.Pressure-a.Pressure),
 				})
 			}
 		}

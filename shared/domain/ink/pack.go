@@ -77,10 +77,10 @@ func quantise(points []Point) ([]packedPoint, error) {
 
 		last = p.Millis
 		out[i] = packedPoint{
-			int(math.Round(p.X * UnitsPerPoint)),
-			int(math.Round(p.Y * UnitsPerPoint)),
-			p.Millis / timeUnitMillis,
-			int(math.Round(p.Pressure * pressureLevels)),
+			x: int(math.Round(p.X * UnitsPerPoint)),
+			y: int(math.Round(p.Y * UnitsPerPoint)),
+			t: p.Millis / timeUnitMillis,
+			p: int(math.Round(p.Pressure * pressureLevels)),
 		}
 	}
 

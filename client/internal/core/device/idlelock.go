@@ -215,11 +215,11 @@ func (d *Device) IdleLock() LockView {
 	user := d.login.room.LastUser
 	lock := d.login.idle
 	return LockView{
-		user.Name,
-		lock.Method.ProviderURL == "" && (user.IsAdmin() || lock.Method.External),
-		lock.Method.ProviderURL,
-		lock.busy,
-		lock.errorCode,
+		Name:        user.Name,
+		HasPassword: lock.Method.ProviderURL == "" && (user.IsAdmin() || lock.Method.External),
+		ProviderURL: lock.Method.ProviderURL,
+		Busy:        lock.busy,
+		ErrorCode:   lock.errorCode,
 	}
 }
 

@@ -206,10 +206,10 @@ func (svc *RoomService) UnitMeetings(unit org.UnitID, role protocol.UnitRole, do
 		list, err := session.Fetch(ctx, s, protocol.ListUnitMeetings.At(string(unit)).Query("role", string(role)))
 		for _, m := range list.Meetings {
 			out = append(out, UnitMeeting{
-				agenda.NewMeetingRow(m.MeetingSummary, svc.device.Now()),
-				m.AttendingUnits,
-				m.PreparingUnits,
-				m.Invitations,
+				MeetingRow:     agenda.NewMeetingRow(m.MeetingSummary, svc.device.Now()),
+				AttendingUnits: m.AttendingUnits,
+				PreparingUnits: m.PreparingUnits,
+				Invitations:    m.Invitations,
 			})
 		}
 		return out, err

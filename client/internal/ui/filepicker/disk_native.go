@@ -132,9 +132,9 @@ func (d diskBrowser) List(folder string) (FolderListing, error) {
 			l.Folders = append(l.Folders, Folder{e.Name(), path})
 		case info.Mode().IsRegular() && d.filter.matchesName(e.Name()):
 			l.Files = append(l.Files, FileEntry{
-				desk.File{Name: e.Name(), Size: info.Size(), Open: func() (io.ReadCloser, error) { return os.Open(path) }},
-				path,
-				info.ModTime(),
+				File:       desk.File{Name: e.Name(), Size: info.Size(), Open: func() (io.ReadCloser, error) { return os.Open(path) }},
+				Path:       path,
+				ModifiedAt: info.ModTime(),
 			})
 		}
 	}

@@ -90,10 +90,10 @@ func (l *Ledger) checkEvents() {
 			for _, p := range at {
 				if before := latest[p.stream]; before != nil && before != w && p.seq < reached[p.stream] {
 					l.violations = append(l.violations, Violation{
-						ViolationReordered,
-						"executed after " + w.id + ", which was sent later",
-						before,
-						before.indexInSendOrder,
+						Kind:              ViolationReordered,
+						Description:       "executed after " + w.id + ", which was sent later",
+						command:           before,
+						historyStartIndex: before.indexInSendOrder,
 					})
 				}
 
@@ -171,10 +171,10 @@ func (l *Ledger) checkCommandEffects(current *State) {
 		}
 
 		f := Violation{
-			ViolationLost,
-			fmt.Sprintf("%s is %q, but the last command set it to %q", key, is, value),
-			by[key],
-			by[key].indexInSendOrder,
+			Kind:              ViolationLost,
+			Description:       fmt.Sprintf("%s is %q, but the last command set it to %q", key, is, value),
+			command:           by[key],
+			historyStartIndex: by[key].indexInSendOrder,
 		}
 
 		for _, w := range all {

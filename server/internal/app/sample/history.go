@@ -95,14 +95,14 @@ func (h *history) plan(n int, past demodata.PastMeeting, start time.Time, docume
 
 	at := func(minute int, by *commandSubmitter, commands ...meeting.Command) {
 		h.steps = append(h.steps, step{
-			start.Add(time.Duration(minute) * time.Minute),
-			func(ctx context.Context) error { return by.submit(ctx, commands...) },
+			at:  start.Add(time.Duration(minute) * time.Minute),
+			run: func(ctx context.Context) error { return by.submit(ctx, commands...) },
 		})
 	}
 
 	h.steps = append(h.steps, step{
-		start.AddDate(0, 0, -7),
-		func(ctx context.Context) error { return createMeeting(ctx, h.services, m, h.files) },
+		at:  start.AddDate(0, 0, -7),
+		run: func(ctx context.Context) error { return createMeeting(ctx, h.services, m, h.files) },
 	})
 
 	reporter := meeting.PersonID(past.ReporterKey)

@@ -41,9 +41,9 @@ func (s *Service) CacheKey(ctx context.Context, session Session) (key []byte, er
 
 		st.deleteCacheKey(session.Device.ID)
 		st.CacheKeys = append(st.CacheKeys[max(len(st.CacheKeys)+1-maxKnownDevices, 0):], cacheKey{
-			session.Device.ID,
-			key,
-			now.Add(protocol.CacheKeyTTL),
+			DeviceID:  session.Device.ID,
+			Key:       key,
+			ExpiresAt: now.Add(protocol.CacheKeyTTL),
 		})
 
 		return nil

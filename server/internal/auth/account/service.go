@@ -318,10 +318,10 @@ func (s *Service) SignInWithRules(
 
 	req.Device = device
 	a := signInAttempt{
-		personIDOrEmptyIfInvalid(roster.PersonID(req.Person)),
-		deviceIdentity{device.ID, DeviceKeyDigest(req.DeviceKey)},
-		cmp.Or(address, "unknown"),
-		req.External,
+		person:   personIDOrEmptyIfInvalid(roster.PersonID(req.Person)),
+		device:   deviceIdentity{device.ID, DeviceKeyDigest(req.DeviceKey)},
+		address:  cmp.Or(address, "unknown"),
+		external: req.External,
 	}
 	if err := s.redeemAdmissionCode(ctx, a, req.PIN); err != nil {
 		return SignInResult{}, err

@@ -28,28 +28,28 @@ func (p Document) DOCX(w io.Writer) error {
 			contentTypeOverrideXML("header1", "header") + contentTypeOverrideXML("header2", "header") +
 			`<Override PartName="/docProps/core.xml" ContentType="application/vnd.openxmlformats-package.core-properties+xml"/></Types>`},
 		{
-			"_rels/.rels",
-			relationshipsXML(relationship{officeRelsNS + "/officeDocument", "word/document.xml"}, relationship{
-				packageNS + "/relationships/metadata/core-properties",
-				"docProps/core.xml",
+			name: "_rels/.rels",
+			text: relationshipsXML(relationship{officeRelsNS + "/officeDocument", "word/document.xml"}, relationship{
+				kind:   packageNS + "/relationships/metadata/core-properties",
+				target: "docProps/core.xml",
 			}),
 		},
 		{"docProps/core.xml", p.corePropertiesXML()},
 		{
-			"word/_rels/document.xml.rels",
-			relationshipsXML(relationship{officeRelsNS + "/styles", "styles.xml"}, relationship{officeRelsNS + "/settings", "settings.xml"},
+			name: "word/_rels/document.xml.rels",
+			text: relationshipsXML(relationship{officeRelsNS + "/styles", "styles.xml"}, relationship{officeRelsNS + "/settings", "settings.xml"},
 				relationship{officeRelsNS + "/header", "header1.xml"}, relationship{officeRelsNS + "/header", "header2.xml"}),
 		},
 		{"word/styles.xml", p.stylesXML()},
 		{
-			"word/settings.xml",
-			xmlDeclaration + `<w:settings ` + wordNamespaces + `><w:zoom w:percent="100"/><w:defaultTabStop w:val="720"/>` +
+			name: "word/settings.xml",
+			text: xmlDeclaration + `<w:settings ` + wordNamespaces + `><w:zoom w:percent="100"/><w:defaultTabStop w:val="720"/>` +
 				`<w:characterSpacingControl w:val="doNotCompress"/><w:compat><w:doNotExpandShiftReturn/>` +
 				`<w:compatSetting w:name="compatibilityMode" w:uri="http://schemas.microsoft.com/office/word" w:val="15"/></w:compat><w:themeFontLang w:val="vi-VN"/></w:settings>`,
 		},
 		{
-			"word/header1.xml",
-			headerXML(
+			name: "word/header1.xml",
+			text: headerXML(
 				paragraphFormat{align: "center"},
 				`<w:r><w:fldChar w:fldCharType="begin"/></w:r><w:r><w:instrText xml:space="preserve"> PAGE </w:instrText></w:r>`+
 					`<w:r><w:fldChar w:fldCharType="separate"/></w:r><w:r><w:t>2</w:t></w:r><w:r><w:fldChar w:fldCharType="end"/></w:r>`,

@@ -217,11 +217,11 @@ func (l *layout) placeSignatures() error {
 	}
 
 	seal := area{
-		right.page,
-		right.left + right.width/3 - sealDiameter,
-		right.top + (right.height-sealDiameter)/2,
-		sealDiameter,
-		sealDiameter,
+		page:   right.page,
+		left:   right.left + right.width/3 - sealDiameter,
+		top:    right.top + (right.height-sealDiameter)/2,
+		width:  sealDiameter,
+		height: sealDiameter,
 	}
 
 	l.anchors.Chair = l.anchor(right)

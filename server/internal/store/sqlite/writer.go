@@ -62,8 +62,8 @@ func newWriter(ctx context.Context, db *sql.Conn, interruptReaders func()) (*wri
 		{&w.putSummaryStmt, `INSERT INTO meeting_summary (meeting, changed_at, body) VALUES (?, ?, ?)
 			ON CONFLICT (meeting) DO UPDATE SET changed_at = excluded.changed_at, body = excluded.body`},
 		{
-			&w.putTextStmt,
-			`INSERT INTO page (document, number, text, encoded_text, renderer_version, scan_state) SELECT id, ?, ?, ?, ?, ? FROM document WHERE hash = ?
+			to: &w.putTextStmt,
+			text: `INSERT INTO page (document, number, text, encoded_text, renderer_version, scan_state) SELECT id, ?, ?, ?, ?, ? FROM document WHERE hash = ?
 			ON CONFLICT (document, number) DO UPDATE SET text = excluded.text, encoded_text = excluded.encoded_text, renderer_version = excluded.renderer_version, scan_state = excluded.scan_state`,
 		},
 	} {

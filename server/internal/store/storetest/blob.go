@@ -152,9 +152,9 @@ func testBlobsFailures(t *testing.T, open func() document.BlobStore) {
 		"one byte too many": {t.Context(), strings.NewReader("12345678901"), blob.ErrTooLarge},
 		"cut off":           {t.Context(), readerFailingAfter([]byte("12345")), errConnectionLost},
 		"cut off by HTTP": {
-			t.Context(),
-			io.MultiReader(strings.NewReader("12345"), iotest.ErrReader(io.ErrUnexpectedEOF)),
-			io.ErrUnexpectedEOF,
+			ctx:  t.Context(),
+			r:    io.MultiReader(strings.NewReader("12345"), iotest.ErrReader(io.ErrUnexpectedEOF)),
+			want: io.ErrUnexpectedEOF,
 		},
 		"cancelled context": {cancelled, strings.NewReader("12345"), errConnectionLost},
 	} {

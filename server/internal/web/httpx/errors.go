@@ -50,13 +50,21 @@ var (
 	errSignInRequired = NewError(http.StatusUnauthorized, protocol.CodeSignInRequired, "")
 	// errPersonRemoved tells the device of a removed person to wipe the room's data.
 	errPersonRemoved = &Error{
-		http.StatusUnauthorized,
-		protocol.Problem{Code: protocol.CodeSignInRequired, What: protocol.RemovedFromRoom, Wipe: protocol.WipeModeKeepUnsentCommands},
+		Status: http.StatusUnauthorized,
+		Problem: protocol.Problem{
+			Code: protocol.CodeSignInRequired,
+			What: protocol.RemovedFromRoom,
+			Wipe: protocol.WipeModeKeepUnsentCommands,
+		},
 	}
 	// errSessionOfLockedAccount does the same for a locked account. errAccountLocked refuses its sign-in.
 	errSessionOfLockedAccount = &Error{
-		http.StatusUnauthorized,
-		protocol.Problem{Code: protocol.CodeSignInRequired, What: protocol.CodeAccountLocked, Wipe: protocol.WipeModeKeepUnsentCommands},
+		Status: http.StatusUnauthorized,
+		Problem: protocol.Problem{
+			Code: protocol.CodeSignInRequired,
+			What: protocol.CodeAccountLocked,
+			Wipe: protocol.WipeModeKeepUnsentCommands,
+		},
 	}
 	errAccountLocked = NewError(http.StatusUnauthorized, protocol.CodeAccountLocked, "")
 	// ErrSocketTicketUnavailable means that the one-time ticket for opening a WebSocket is unknown or expired. This

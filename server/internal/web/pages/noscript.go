@@ -83,8 +83,8 @@ type errorPageData struct {
 func (h *Handler) showErrorPage(w http.ResponseWriter, r *http.Request, err error) {
 	p := h.ToClientError(r, err)
 	h.renderPage(w, r, p.Status, errorPage, errorPageData{
-		h.commonPageDataFor(r),
-		h.Translator.RefusalText(r.Header.Get("Accept-Language"), p.Code),
+		commonPageData: h.commonPageDataFor(r),
+		Message:        h.Translator.RefusalText(r.Header.Get("Accept-Language"), p.Code),
 	})
 }
 

@@ -45,9 +45,9 @@ func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 	for id := range v.Meetings {
 		if c := NewMeetingContext(v, id, deviceTime); c.State.Exists() {
 			in.Loaded[id] = loadedMeeting{
-				c.pendingOpinions(),
-				c.invitation(),
-				v.NotesLoaded[id] && c.isUpcoming() && c.lastViewedAt().IsZero(),
+				PendingOpinions: c.pendingOpinions(),
+				Invitation:      c.invitation(),
+				Unseen:          v.NotesLoaded[id] && c.isUpcoming() && c.lastViewedAt().IsZero(),
 			}
 		}
 	}

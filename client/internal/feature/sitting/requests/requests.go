@@ -95,10 +95,10 @@ func buildView(c agenda.MeetingContext) View {
 				p, _ := s.Person(request.Person)
 				_, there := s.People[request.Person]
 				out.OpenRequests = append(out.OpenRequests, AssistanceRequest{
-					request,
-					agenda.PersonRowOf(p),
-					s.Seating.SeatOf(request.Person),
-					!there,
+					ServiceRequest:   request,
+					Requester:        agenda.PersonRowOf(p),
+					SeatNumber:       s.Seating.SeatOf(request.Person),
+					RequesterRemoved: !there,
 				})
 			}
 		}

@@ -100,9 +100,9 @@ func QuorumForAttendanceList(c agenda.MeetingContext) Quorum {
 	if showsAttendanceOfEndedSitting(c) {
 		rule := poll.SittingQuorumRule(c.View.Roster.SortedRulesFor(c.State.Body))
 		out.Quorum = countedQuorum.Get(c.View.Memo, c.ID+"/ended", quorumInput{
-			c.State.People,
-			c.State.RollCall(len(c.State.Sittings)),
-			rule,
+			People:   c.State.People,
+			Register: c.State.RollCall(len(c.State.Sittings)),
+			Rule:     rule,
 		})
 	}
 

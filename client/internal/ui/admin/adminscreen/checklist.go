@@ -80,12 +80,12 @@ func checklist(f facts) []row {
 
 	if lost := f.alerts.LostTitles; len(lost) > 0 {
 		rows = append(rows, row{
-			toDo,
-			i18n.T("restored.server"),
-			i18n.T("restored.lacks", strings.Join(lost, "; ")),
-			"restored.understood",
-			dismissRestore,
-			"",
+			state:     toDo,
+			title:     i18n.T("restored.server"),
+			detail:    i18n.T("restored.lacks", strings.Join(lost, "; ")),
+			buttonKey: "restored.understood",
+			remedy:    dismissRestore,
+			advice:    "",
 		})
 	}
 
@@ -181,12 +181,12 @@ func (f facts) backupRows() (out []row) {
 	switch c := f.check("backup"); {
 	case f.alerts.BackupMessageKey != "":
 		return append(out, row{
-			failed,
-			i18n.T(f.alerts.BackupMessageKey),
-			serverstatus.DescribeLastBackup(f.alerts.LastBackup),
-			"admin.advice",
-			"backups",
-			"",
+			state:     failed,
+			title:     i18n.T(f.alerts.BackupMessageKey),
+			detail:    serverstatus.DescribeLastBackup(f.alerts.LastBackup),
+			buttonKey: "admin.advice",
+			remedy:    "backups",
+			advice:    "",
 		})
 	case needsAttention(c):
 		return append(out, healthRow(c))
@@ -206,12 +206,12 @@ func (f facts) deviceRows() (out []row) {
 		n := len(slices.DeleteFunc(slices.Clone(f.security.Devices), func(d protocol.DeviceApproval) bool { return d.Approved }))
 		if n > 0 {
 			out = append(out, row{
-				toDo,
-				i18n.JoinWithDots(i18n.T("security.pending"), i18n.FormatNumber(n)),
-				i18n.T("security.pending_help"),
-				"common.open",
-				"approvals",
-				"",
+				state:     toDo,
+				title:     i18n.JoinWithDots(i18n.T("security.pending"), i18n.FormatNumber(n)),
+				detail:    i18n.T("security.pending_help"),
+				buttonKey: "common.open",
+				remedy:    "approvals",
+				advice:    "",
 			})
 		}
 	}

@@ -72,23 +72,23 @@ func (p *Pages) buildOverview() []fyne.CanvasObject {
 
 	now := p.state.Value.Settings
 	ldap := provider{
-		"identity.ldap",
-		"identity.ldap_help",
-		now.LDAP.URL,
-		p.state.Value.LDAPCheck,
-		p.openLDAPForm,
-		now,
-		protocol.IdentitySettings{OIDC: now.OIDC},
+		titleKey: "identity.ldap",
+		helpKey:  "identity.ldap_help",
+		address:  now.LDAP.URL,
+		check:    p.state.Value.LDAPCheck,
+		edit:     p.openLDAPForm,
+		trusting: now,
+		without:  protocol.IdentitySettings{OIDC: now.OIDC},
 	}
 
 	oidc := provider{
-		"identity.oidc",
-		"identity.oidc_help",
-		now.OIDC.Issuer,
-		p.state.Value.OIDCCheck,
-		p.openOIDCForm,
-		now,
-		protocol.IdentitySettings{LDAP: now.LDAP},
+		titleKey: "identity.oidc",
+		helpKey:  "identity.oidc_help",
+		address:  now.OIDC.Issuer,
+		check:    p.state.Value.OIDCCheck,
+		edit:     p.openOIDCForm,
+		trusting: now,
+		without:  protocol.IdentitySettings{LDAP: now.LDAP},
 	}
 
 	ldap.trusting.LDAP.Certificate = ldap.check.Certificate

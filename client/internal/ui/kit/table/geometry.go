@@ -148,8 +148,8 @@ func (t *Table) geometryFor(width float32) *geometry {
 func (t *Table) measureRows(g *geometry) {
 	known := t.rowHeights
 	t.rowHeights = rowHeights{
-		rowLayout{g.width, g.scale, g.checkWidth, minRowHeight(), t.OnActivated != nil},
-		make(map[*Cell]float32, len(t.rows)),
+		layout: rowLayout{g.width, g.scale, g.checkWidth, minRowHeight(), t.OnActivated != nil},
+		byRow:  make(map[*Cell]float32, len(t.rows)),
 	}
 	if known.layout != t.rowHeights.layout {
 		known.byRow = nil

@@ -88,9 +88,9 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 		switch who := v.authorName(w.By); w.eventKind {
 		case task.Asked{}.Kind():
 			panel(i18n.T(w.messageTranslationKey, who), w.Text, taskAction{
-				"task.answer",
-				icons.Pencil,
-				v.newFormOpenHandler(answerQuestionAction),
+				labelTranslationKey: "task.answer",
+				icon:                icons.Pencil,
+				run:                 v.newFormOpenHandler(answerQuestionAction),
 			})
 		case task.ExtensionRequested{}.Kind():
 			until := i18n.T("task.no_due")
@@ -120,9 +120,9 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 
 	if !r.Assignee.RemovedAt.IsZero() && !r.IsAssignee {
 		panel(i18n.T("task.leaderless", r.Assignee.Name), "", taskAction{
-			"task.do.change_lead",
-			icons.Users,
-			v.newFormOpenHandler(reassignTaskAction),
+			labelTranslationKey: "task.do.change_lead",
+			icon:                icons.Users,
+			run:                 v.newFormOpenHandler(reassignTaskAction),
 		})
 	}
 

@@ -57,13 +57,13 @@ func (v *taskPage) Model() any {
 
 	row.HasUnseenChange = false
 	v.data = taskModel{
-		row,
-		exists,
-		a.Tasks.TaskHistory(v.id),
-		v.relatedTasks(row),
-		a.Tasks.TaskOrigin(v.id),
-		a.Agenda.Meetings().Status,
-		i18n.CurrentLanguage(),
+		Row:      row,
+		Exists:   exists,
+		History:  a.Tasks.TaskHistory(v.id),
+		Related:  v.relatedTasks(row),
+		Origin:   a.Tasks.TaskOrigin(v.id),
+		Status:   a.Agenda.Meetings().Status,
+		Language: i18n.CurrentLanguage(),
 	}
 
 	return v.data

@@ -181,10 +181,10 @@ func (e *Editor) addCapacityFields(capacity []org.CapacityLine) {
 		}
 
 		e.lines = append(e.lines, capacityFields{
-			newChoice("issuer.authority", authorities, line.Authority, func(a org.Authority) input.MenuOption {
+			authority: newChoice("issuer.authority", authorities, line.Authority, func(a org.Authority) input.MenuOption {
 				return input.MenuOption{Label: i18n.T(authorityKeys[a])}
 			}),
-			e.form.AddInput(i18n.T(titleKey), "", line.Title, false, org.MaxText),
+			title: e.form.AddInput(i18n.T(titleKey), "", line.Title, false, org.MaxText),
 		})
 	}
 }

@@ -69,11 +69,11 @@ func (v *seatingPage) Model() any {
 	}
 
 	return seatingModel{
-		v.seatsView,
-		v.selectedPerson.ID,
-		v.zoomedSeatNumber,
-		v.Shell.Host.Stack.Object().Size().Width,
-		i18n.CurrentLanguage(),
+		View:             v.seatsView,
+		SelectedPerson:   v.selectedPerson.ID,
+		ZoomedSeatNumber: v.zoomedSeatNumber,
+		Width:            v.Shell.Host.Stack.Object().Size().Width,
+		Language:         i18n.CurrentLanguage(),
 	}
 }
 

@@ -61,8 +61,8 @@ var ooxmlContentTypes = []struct {
 	types  []string
 }{
 	{
-		docx,
-		[]string{
+		format: docx,
+		types: []string{
 			"wordprocessingml.document.main+xml",
 			"wordprocessingml.template.main+xml",
 			"ms-word.document.macroEnabled.main+xml",
@@ -70,8 +70,8 @@ var ooxmlContentTypes = []struct {
 		},
 	},
 	{
-		xlsx,
-		[]string{
+		format: xlsx,
+		types: []string{
 			"spreadsheetml.sheet.main+xml",
 			"spreadsheetml.template.main+xml",
 			"ms-excel.sheet.macroEnabled.main+xml",
@@ -79,8 +79,8 @@ var ooxmlContentTypes = []struct {
 		},
 	},
 	{
-		pptx,
-		[]string{
+		format: pptx,
+		types: []string{
 			"presentationml.presentation.main+xml",
 			"presentationml.slideshow.main+xml",
 			"presentationml.template.main+xml",

@@ -139,8 +139,8 @@ func newListEntry(crl *x509.RevocationList) entry {
 	list := &revocationList{crl: crl, revocations: map[string]revocation{}}
 	for _, r := range crl.RevokedCertificateEntries {
 		list.revocations[r.SerialNumber.String()] = revocation{
-			r.RevocationTime,
-			r.ReasonCode == reasonKeyCompromise || r.ReasonCode == reasonCACompromise,
+			at:             r.RevocationTime,
+			keyCompromised: r.ReasonCode == reasonKeyCompromise || r.ReasonCode == reasonCACompromise,
 		}
 	}
 
