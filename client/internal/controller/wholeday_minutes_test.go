@@ -14,7 +14,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-var updateGolden = flag.Bool("update", false, "write the minutes anew: read them before they are kept")
+var updateGolden = flag.Bool("update", false, "update the golden minutes; review them before committing")
 
 // verifyMinutes downloads the minutes and compares them with the golden file.
 func (d *sessionScenario) verifyMinutes() {

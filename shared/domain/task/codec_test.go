@@ -13,7 +13,7 @@ import (
 	"phonghop/shared/domain/task"
 )
 
-var update = flag.Bool("update", false, "write the golden files anew")
+var update = flag.Bool("update", false, "update the golden files")
 
 // sampleValue returns a value of the type with every field non-zero.
 func sampleValue(typ reflect.Type, field string) reflect.Value {

@@ -12,7 +12,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// guestOnlyStore says that everybody belongs to another room. Its Store is nil, so any other use of it panics.
+// guestOnlyStore reports that everybody belongs to another room. Its Store is nil, so any other use of it panics.
 type guestOnlyStore struct{ fakeSharedStore }
 
 func (*guestOnlyStore) HomeRoom(context.Context, roster.PersonID) (string, bool, error) {

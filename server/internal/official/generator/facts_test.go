@@ -411,7 +411,7 @@ func TestDocumentsStateProgressOfAgendaItem(t *testing.T) {
 			s.mustExecute(deputy, setItem("road", meeting.Running))
 			s.conclude("fee", "Đồng ý.", false)
 		}, []string{"minutes: Kết luận của đồng chí Nguyễn Văn Hùng", "notice! Kết luận của đồng chí Trần Thị An"}},
-		"the new chair concludes the running item anew": {func(s *meetingScript) {
+		"the new chair concludes the running item again": {func(s *meetingScript) {
 			s.open(sevenMembers...).conclude("fee", "Đồng ý.", false)
 			s.mustExecute(chairman, meeting.PassChair{To: deputy})
 			s.conclude("fee", "Chưa đồng ý.", false)

@@ -1,4 +1,4 @@
-// Package layer decides what covers what in a window. It is the only package that changes a canvas's overlays.
+// Package layer defines the stacking order (z-order) in a window. It is the only package that changes a canvas's overlays.
 //
 // A higher Level covers a lower one, whichever was shown first. Within a level, the later layer is on top. Only the top
 // layer gets the pointer, the keys, the on-screen keyboard and the screen reader. Use the package only on the main goroutine.

@@ -11,7 +11,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// NavigationItem is the button of an NavigationEntry.
+// NavigationItem is the button of a NavigationEntry.
 type NavigationItem struct {
 	widget.Pressable
 	entry NavigationEntry

@@ -163,7 +163,7 @@ func TestCostPerPointIsConstantAfterTwoHours(t *testing.T) {
 
 	t.Logf("99 of 100 points allocate at most %d bytes in the first minute, %d in the last", a, b)
 	if d.tiles.latestJobSequenceNumber != orders[0] {
-		t.Errorf("tiles were drawn anew %d times while strokes came on top", d.tiles.latestJobSequenceNumber-orders[0])
+		t.Errorf("tiles were drawn again %d times while strokes came on top", d.tiles.latestJobSequenceNumber-orders[0])
 	}
 }
 

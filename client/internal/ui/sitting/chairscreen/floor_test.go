@@ -261,7 +261,7 @@ func TestClockTickDoesNotRebuild(t *testing.T) {
 	defer func() { clock.Now = frozen }()
 
 	if c.Refresh() {
-		t.Error("a second built the list anew")
+		t.Error("a second built the list again")
 	}
 
 	text := c.speakerTimerChip.Name()

@@ -14,7 +14,7 @@ import (
 	"phonghop/client/internal/ui/kit/widget"
 )
 
-// WaitingKind is the subject of an WaitingEntry.
+// WaitingKind is the subject of a WaitingEntry.
 type WaitingKind int
 
 // Kinds of entry, in display order.

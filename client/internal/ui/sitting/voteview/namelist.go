@@ -98,7 +98,7 @@ func (l *nameList) TableOrList(rows []nameRow, columns ...table.Column) fyne.Can
 }
 
 // KeepRows returns rows in the order of the last table, so that none moves under the pointer. A person who is no longer in
-// rows stays, without an action and with gone as the last cell. newNameList people are appended. Rows need at least one cell.
+// rows stays, without an action and with gone as the last cell. New people are appended. Rows need at least one cell.
 func (l *nameList) KeepRows(rows []nameRow, gone func(id string) table.Cell) []nameRow {
 	out := slices.Clone(l.rows)
 	indexByID := map[string]int{}

@@ -172,7 +172,7 @@ func (v *voteForm) buildBody() fyne.CanvasObject {
 	return widget.Column(theme.Gap, objects...)
 }
 
-// matterSettings returns the fields that say what is decided, and by which rule.
+// matterSettings returns the fields for the subject of the vote and its decision rule.
 func (v *voteForm) matterSettings() []fyne.CanvasObject {
 	objects := append([]fyne.CanvasObject{v.templateSection(), v.kindSection()}, v.ruleSection()...)
 	if v.form.Template.IsElection() { // above the candidates, whose list may fill the window
