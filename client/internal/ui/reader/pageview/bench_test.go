@@ -34,15 +34,15 @@ func heapMiB() float64 {
 // readPages turns or scrolls through a range of pages. It waits until each page is rendered at full resolution.
 func (f *viewFixture) readPages(from, to int) {
 	for page := from; page <= to; page++ {
-		if f.layout == Continuous {
-			for f.page < page {
-				f.geometry.pan(0, -200)
-				f.onUserPannedOrZoomed()
+		if f.Layout() == Continuous {
+			for f.Page() < page {
+				f.viewport.pan(0, -200)
+				f.pageNavigator.onUserPannedOrZoomed()
 			}
 		} else {
 			f.SetPage(page)
 		}
-		f.geometryChanged(true)
+		f.viewport.commit(true)
 		f.runUntil("it is sharp", f.isFullyRendered)
 	}
 }
@@ -78,18 +78,18 @@ func TestCachedPagesStayBounded(t *testing.T) {
 		d.SetLayout(layout)
 		d.readPages(1, 9)
 
-		if len(d.adjacentViews) > maxAdjacentPageViews ||
-			len(d.prefetchedRendersByPage) > 3 ||
-			len(d.previewsByPage) > 3 ||
-			len(d.reusableRendersByPage) > 0 {
-			t.Errorf("layout %d: %d views, %d ready, %d small, %d handed on",
-				layout, len(d.adjacentViews), len(d.prefetchedRendersByPage), len(d.previewsByPage), len(d.reusableRendersByPage))
+		views := len(d.adjacentPages.views)
+		prefetched := len(d.images.prefetchedRendersByPage)
+		previews := len(d.images.previewsByPage)
+		reusable := len(d.images.reusableRendersByPage)
+		if views > maxAdjacentPageViews || prefetched > 3 || previews > 3 || reusable > 0 {
+			t.Errorf("layout %d: %d views, %d ready, %d small, %d handed on", layout, views, prefetched, previews, reusable)
 		}
 
-		leaves := d.adjacentViews
+		leaves := d.adjacentPages.views
 		d.Close()
 		for _, l := range append(leaves, d.PageView) {
-			if l.renderer != nil {
+			if l.scheduler.renderer != nil {
 				t.Error("a painter goes on")
 			}
 		}

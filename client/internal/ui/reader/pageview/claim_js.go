@@ -9,20 +9,20 @@ import (
 )
 
 // captureBrowserPointer routes the browser's events for the pointer that just went down directly to the view.
-func captureBrowserPointer(v *PageView, pos fyne.Position) bool {
+func (in *pageInput) captureBrowserPointer(view fyne.CanvasObject, pos fyne.Position) bool {
 	var origin fyne.Position
 	var size fyne.Size
 	return widget.BrowserPointers().AttachReceiver(pos.X, pos.Y, func(e pointer.Event) {
 		mainthread.Do(func() {
 			if e.Phase == pointer.Down {
-				v.input.startTime = v.input.startTime.Add(v.input.now() - e.Time)
+				in.startTime = in.startTime.Add(in.now() - e.Time)
 			}
-			if e.Phase == pointer.Down || v.Size() != size { // finding the position traverses all widgets
-				origin = fyne.CurrentApp().Driver().AbsolutePositionForObject(v)
-				size = v.Size()
+			if e.Phase == pointer.Down || view.Size() != size { // finding the position traverses all widgets
+				origin = fyne.CurrentApp().Driver().AbsolutePositionForObject(view)
+				size = view.Size()
 			}
 			e.X, e.Y = e.X-origin.X, e.Y-origin.Y
-			v.input.handleEvents([]pointer.Event{e})
+			in.handleEvents([]pointer.Event{e})
 		})
 	})
 }

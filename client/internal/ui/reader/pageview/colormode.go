@@ -3,9 +3,6 @@ package pageview
 import (
 	"image"
 	"image/color"
-
-	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
 )
 
 // ColorMode is a colour transformation applied to displayed pages.
@@ -26,44 +23,6 @@ var (
 
 // Night mode avoids pure black and pure white.
 const nightBlackLevel, nightWhiteLevel = 24, 226
-
-// SetColorMode changes the colour mode. The document is not modified.
-func (v *PageView) SetColorMode(mode ColorMode) {
-	if v.colorMode == mode || v.closed {
-		return
-	}
-
-	v.colorMode = mode
-	for _, l := range v.adjacentViews {
-		l.colorMode = mode
-	}
-
-	if v.source == nil {
-		return
-	}
-
-	at := v.geometry
-	v.SetSource(v.source, v.page)
-	v.geometry = at
-	v.geometryChanged(true)
-}
-
-// ColorMode returns the colour mode.
-func (v *PageView) ColorMode() ColorMode { return v.colorMode }
-
-// updateBackgroundColor colours the blank page for the current colour mode.
-func (v *PageView) updateBackgroundColor() {
-	ink := theme.TextOnPage
-	switch v.colorMode {
-	case ColorModeSepia:
-		v.objects.background.FillColor = sepiaBackground
-	case ColorModeNight:
-		v.objects.background.FillColor = nightBackground
-		ink = theme.PageBackground
-	}
-
-	v.objects.loadingText.SetStyle(widget.StyleSecondary.Centered().Colored(ink))
-}
 
 // Apply converts img to this colour mode. In normal mode it returns img unchanged, and in the other modes it returns a
 // converted copy. Night mode inverts the lightness but keeps the hue, so a red stamp stays red.

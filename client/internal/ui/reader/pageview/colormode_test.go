@@ -69,7 +69,7 @@ func TestHighlightPositions(t *testing.T) {
 	d.SetHighlights(2, []Highlight{{Rect: PageRect{X: 1, Y: 1, W: 1, H: 1}}, {Rect: part, IsCurrent: true}})
 
 	shown := func() (n int, last *canvas.Rectangle) {
-		for _, o := range d.objects.highlights.Objects {
+		for _, o := range d.pageHighlights.layer.Objects {
 			if box, ok := o.(*canvas.Rectangle); ok && !box.Hidden {
 				n = n + 1
 				last = box

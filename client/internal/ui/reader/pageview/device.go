@@ -130,35 +130,3 @@ func (p ColorMode) colorMap() pdfrender.ColorMap {
 
 	return pdfrender.ColorMap{}
 }
-
-// root returns the view that owns the bitmaps of v, because views pass bitmaps to each other.
-func (v *PageView) root() *PageView {
-	if v.parent != nil {
-		return v.parent
-	}
-	return v
-}
-
-// releaseUnusedBitmaps frees the bitmaps that neither v nor its adjacent views can show again. The garbage collector
-// cannot do this, because it does not manage the GPU's memory.
-func (v *PageView) releaseUnusedBitmaps() {
-	if len(v.bitmaps) == 0 {
-		return
-	}
-
-	used := map[image.Image]bool{}
-	for _, view := range append(slices.Clip(v.adjacentViews), v) {
-		used[view.fullResolutionRender.bitmap] = true
-		used[view.wholePageRender.bitmap] = true
-		for _, r := range view.prefetchedRendersByPage {
-			used[r.bitmap] = true
-		}
-	}
-
-	v.bitmaps = slices.DeleteFunc(v.bitmaps, func(b pdfrender.Bitmap) bool {
-		if !used[b] {
-			b.Release()
-		}
-		return !used[b]
-	})
-}

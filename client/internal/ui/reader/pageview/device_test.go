@@ -60,7 +60,7 @@ func TestDevicePagesArePreparedAheadAndReleased(t *testing.T) {
 	source := newDeviceSource()
 	f := newViewFixture(t, source, fyne.NewSize(300, 300))
 	for page := 2; page <= source.pages; page++ {
-		f.runUntil("the next page is rendered", func() bool { return f.prefetchedRendersByPage[page].bitmap != nil })
+		f.runUntil("the next page is rendered", func() bool { return f.images.prefetchedRendersByPage[page].bitmap != nil })
 		f.SetPage(page)
 		if !f.isFullyRendered() {
 			t.Fatalf("page %d is not sharp at once", page)
@@ -93,9 +93,9 @@ func TestVisibleBitmapsAreNeverReleased(t *testing.T) {
 			f.runUntil("all pages are rendered", func() bool {
 				done := true
 				for _, v := range append(f.AdjacentPageViews(), f.PageView) {
-					b, ok := v.objects.fullResolutionImage.Image.(*pdfrendertest.Bitmap)
+					b, ok := v.pageCanvas.fullResolutionImage.Image.(*pdfrendertest.Bitmap)
 					if ok && b.Released.Load() {
-						t.Fatalf("layout %d: page %d shows a released bitmap", layout, v.page)
+						t.Fatalf("layout %d: page %d shows a released bitmap", layout, v.Page())
 					}
 					done = done && ok
 				}
@@ -115,15 +115,15 @@ func TestZoomStretchesBitmapAndThenRendersRegion(t *testing.T) {
 	source.w, source.h = 2000, 2000
 	f := newViewFixture(t, source, fyne.NewSize(300, 300))
 	f.runUntil("the page is rendered", f.isFullyRendered)
-	whole := f.fullResolutionRender.bitmap
+	whole := f.images.fullResolutionRender.bitmap
 	f.ZoomBy(30)
-	if f.objects.preview.Image != image.Image(whole) {
+	if f.pageCanvas.preview.Image != image.Image(whole) {
 		t.Error("the previous bitmap is not stretched")
 	}
 
 	f.runUntil("the region is rendered", f.isFullyRendered)
 	f.assertPixel(fyne.NewPos(100, 200))
-	if size := f.fullResolutionRender.bitmap.Bounds().Size(); size.X > 600 || size.Y > 600 {
+	if size := f.images.fullResolutionRender.bitmap.Bounds().Size(); size.X > 600 || size.Y > 600 {
 		t.Errorf("rendered %v pixels for a view of 300 x 300", size)
 	}
 }
@@ -132,10 +132,12 @@ func TestPageImagesAreUsedUntilDeviceCanRender(t *testing.T) {
 	source := newDeviceSource()
 	source.unavailable.Store(true)
 	f := newViewFixture(t, source, fyne.NewSize(300, 300))
-	f.runUntil("the page is made from an image", func() bool { return f.isFullyRendered() && f.fullResolutionRender.img != nil })
+	f.runUntil("the page is made from an image", func() bool { return f.isFullyRendered() && f.images.fullResolutionRender.img != nil })
 	source.unavailable.Store(false)
 	f.SetPage(5)
-	f.runUntil("the page is rendered on the device", func() bool { return f.isFullyRendered() && f.fullResolutionRender.bitmap != nil })
+	f.runUntil("the page is rendered on the device", func() bool {
+		return f.isFullyRendered() && f.images.fullResolutionRender.bitmap != nil
+	})
 }
 
 func TestOverlayReadsUnrotatedPartOfPage(t *testing.T) {
@@ -147,7 +149,7 @@ func TestOverlayReadsUnrotatedPartOfPage(t *testing.T) {
 		for turns := range 4 {
 			f.SetRotation(turns)
 			f.runUntil("the page is rendered", f.isFullyRendered)
-			pixels := f.placement(true, 0, 0, 1).Pixels
+			pixels := f.placement(true, 1).Pixels
 			area := image.Rect(10, 150, 60, 220)
 			whole := pixels.Read(image.Rect(-9, -9, 999, 999))
 
@@ -167,9 +169,9 @@ func TestOverlayReadsUnrotatedPartOfPage(t *testing.T) {
 func TestBackgroundIsNotPaintedUnderBitmap(t *testing.T) {
 	f := newViewFixture(t, newDeviceSource(), fyne.NewSize(300, 300))
 	f.runUntil("the page is rendered", f.isFullyRendered)
-	background := f.objects.background
+	background := f.pageCanvas.background
 
-	border := f.objects.border[0]
+	border := f.pageCanvas.border[0]
 	if background.FillColor != color.Transparent || background.StrokeWidth != 0 || border.Hidden {
 		t.Error("a rendered page must have a border and no background")
 	}

@@ -3,6 +3,8 @@ package pageview
 import (
 	"image"
 	"math"
+
+	"fyne.io/fyne/v2"
 )
 
 // maxZoom is 600 %, where 100 % is the printed size at 96 canvas units per inch.
@@ -14,8 +16,8 @@ type pageGeometry struct {
 	viewWidth, viewHeight       float32
 	pageWidth, pageHeight       float32
 	margin                      float32 // free space around the page
-	noteMarginRatio, blankPages float32 // see PageView.SetWritingSpace
-	coveredHeight               float32 // see PageView.SetCoveredHeight
+	noteMarginRatio, blankPages float32 // see viewport.SetWritingSpace
+	coveredHeight               float32 // see viewport.SetCoveredHeight
 	// These fields say how far the adjacent pages and the writing space extend on each side of the current page, in the current page's
 	// points.
 	adjacentPagesWidthLeft, adjacentPagesWidthRight, adjacentPagesHeightAbove, adjacentPagesHeightBelow float32
@@ -35,6 +37,22 @@ func (g pageGeometry) valid() bool {
 
 func (g pageGeometry) width() float32  { return g.pageWidth * g.zoom }
 func (g pageGeometry) height() float32 { return g.pageHeight * g.zoom }
+
+func (g pageGeometry) viewSize() fyne.Size    { return fyne.NewSize(g.viewWidth, g.viewHeight) }
+func (g pageGeometry) unitsPerPoint() float32 { return g.zoom }
+
+// pageOrigin returns the position of the page's top-left corner in the view, on a whole pixel.
+func (g pageGeometry) pageOrigin(scale float32) (x, y float32) {
+	return snapToPixel(-g.offsetX, scale), snapToPixel(-g.offsetY, scale)
+}
+
+func snapToPixel(coordinate, scale float32) float32 { return float32(round(coordinate*scale)) / scale }
+
+// contains reports whether a view position is on the page or its writing space.
+func (g pageGeometry) contains(pos fyne.Position) bool {
+	return pos.X >= -g.offsetX && pos.Y >= -g.offsetY &&
+		pos.X < -g.offsetX+g.width()*(1+g.noteMarginRatio) && pos.Y < -g.offsetY+g.height()*(1+g.blankPages)
+}
 
 func (g pageGeometry) fitZoom(mode FitMode) float32 {
 	w := g.adjacentPagesWidthLeft + g.pageWidth + g.adjacentPagesWidthRight
@@ -146,6 +164,45 @@ func (g *pageGeometry) snapToFit() {
 	}
 }
 
+// toggleZoom zooms to the text column at a view position, which it finds in a small image of the page. If there is no
+// column, it zooms in on that position. If the view is already zoomed in, it shows the whole page again.
+func (g *pageGeometry) toggleZoom(preview *image.RGBA, x, y float32) {
+	if g.fitMode == FitFree {
+		g.fitMode = FitPage
+		g.scrollToTop() // a floating button leaves room to scroll even a whole page
+	} else if !g.zoomToColumn(preview, x, y) {
+		g.zoomAt(max(2*g.fitZoom(FitWidth)/g.zoom, 1.2), x, y)
+	}
+}
+
+// zoomToColumn zooms so that the text column at a view position fills the width, keeping the vertical position. It
+// returns false if there is no column or the zoom would barely change.
+func (g *pageGeometry) zoomToColumn(preview *image.RGBA, x, y float32) bool {
+	const margin, minimum = 0.012, 1.15 // fraction of the page width; minimum zoom gain
+	px := (x + g.offsetX) / g.zoom
+	py := (y + g.offsetY) / g.zoom
+
+	left, right, ok := textColumnAt(preview, px/g.pageWidth, py/g.pageHeight)
+	if !ok {
+		return false
+	}
+
+	left = max(left-margin, 0)
+	right = min(right+margin, 1)
+
+	zoom := min(g.viewWidth/((right-left)*g.pageWidth), maxZoom)
+	if zoom < g.zoom*minimum {
+		return false
+	}
+
+	g.fitMode = FitFree
+	g.zoom = zoom
+	g.offsetX = left*g.pageWidth*zoom - (g.viewWidth-(right-left)*g.pageWidth*zoom)/2
+	g.offsetY = py*zoom - y
+
+	return true
+}
+
 // visiblePageRect returns the visible part of the page, clipped to the page bounds.
 func (g pageGeometry) visiblePageRect() PageRect {
 	if !g.valid() || g.zoom <= 0 {
@@ -171,6 +228,10 @@ func (g *pageGeometry) showRect(p PageRect) {
 // facingPagesWidth returns the total width of the pages shown side by side.
 func (g pageGeometry) facingPagesWidth() float32 {
 	return (g.adjacentPagesWidthLeft + g.pageWidth + g.adjacentPagesWidthRight) * g.zoom
+}
+
+func (g pageGeometry) fitsHorizontally() bool {
+	return g.facingPagesWidth()+2*g.marginFor(g.viewWidth) <= g.viewWidth+1
 }
 
 // renderPlan describes a render job: the page's size in pixels and the region to render.

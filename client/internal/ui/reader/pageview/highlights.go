@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
 
 	"phonghop/client/internal/ui/kit/theme"
 )
@@ -29,42 +30,41 @@ var (
 	currentHighlightBorder = color.NRGBA{R: 0xB5, G: 0x4A, B: 0x00, A: 0xFF}
 )
 
+// pageHighlights draws the highlights of one page.
+type pageHighlights struct {
+	viewport  *viewport
+	onChanged func()
+
+	page  int
+	marks []Highlight
+	layer *fyne.Container
+}
+
+func newPageHighlights(viewport *viewport, onChanged func()) pageHighlights {
+	return pageHighlights{viewport: viewport, onChanged: onChanged}
+}
+
 // SetHighlights replaces all highlights. The new highlights are visible only while the view shows the given page.
-func (v *PageView) SetHighlights(page int, highlights []Highlight) {
-	if len(v.highlights) == 0 && len(highlights) == 0 {
+func (h *pageHighlights) SetHighlights(page int, highlights []Highlight) {
+	if len(h.marks) == 0 && len(highlights) == 0 {
 		return
 	}
-	v.highlightPage = page
-	v.highlights = highlights[:min(len(highlights), maxHighlights)]
-	v.placeObjects()
+	h.page = page
+	h.marks = highlights[:min(len(highlights), maxHighlights)]
+	h.onChanged()
 }
 
-// ScrollIntoView scrolls, without zooming, until area is visible. It does nothing if area is already visible.
-func (v *PageView) ScrollIntoView(area PageRect) {
-	g := &v.geometry
-	if !g.valid() || g.zoom <= 0 {
-		v.rectToScrollIntoView = &area
-		return
-	}
-
-	area = v.rotateRect(area)
-	seen := PageRect{g.offsetX / g.zoom, g.offsetY / g.zoom, g.viewWidth / g.zoom, g.viewHeight / g.zoom}
-	if area.X < seen.X || area.X+area.W > seen.X+seen.W {
-		g.offsetX = (area.X+area.W/2)*g.zoom - g.viewWidth/2
-	}
-	if area.Y < seen.Y || area.Y+area.H > seen.Y+seen.H {
-		g.offsetY = (area.Y+area.H/2)*g.zoom - g.viewHeight/3
-	}
-
-	v.geometryChanged(true)
+func (h *pageHighlights) buildLayer() fyne.CanvasObject {
+	h.layer = container.NewWithoutLayout()
+	return h.layer
 }
 
-// placeHighlights positions the highlights on the page.
-func (v *PageView) placeHighlights(pageShown bool) {
-	layer := v.objects.highlights
+// place positions the highlights on the page.
+func (h *pageHighlights) place(pageShown bool) {
+	layer := h.layer
 	var marks []Highlight
-	if pageShown && v.highlightPage == v.page {
-		marks = v.highlights
+	if pageShown && h.viewport.isOnPage(h.page) {
+		marks = h.marks
 	}
 
 	for len(layer.Objects) < len(marks) {
@@ -80,9 +80,9 @@ func (v *PageView) placeHighlights(pageShown bool) {
 
 		styleHighlight(box, marks[i])
 		const around = 1.5 // in points
-		p := v.rotateRect(marks[i].Rect)
-		box.Move(fyne.NewPos((p.X-around)*v.geometry.zoom-v.geometry.offsetX, (p.Y-around)*v.geometry.zoom-v.geometry.offsetY))
-		box.Resize(fyne.NewSize((p.W+2*around)*v.geometry.zoom, (p.H+2*around)*v.geometry.zoom))
+		at, size := h.viewport.viewRect(marks[i].Rect, around)
+		box.Move(at)
+		box.Resize(size)
 		canvas.Refresh(box)
 	}
 }

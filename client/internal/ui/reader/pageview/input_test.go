@@ -15,7 +15,7 @@ import (
 func TestDoubleTapIsDetectedAfterUIThreadWasBlocked(t *testing.T) {
 	for _, second := range []bool{true, false} {
 		d := newViewFixture(t, newStripedSource(800, 600), fyne.NewSize(400, 300))
-		in := &d.input
+		in := &d.pageInput
 		tapped := 0
 		d.OnTapped = func() { tapped++ }
 		touch := func(phase pointer.EventPhase, at time.Duration) {
@@ -34,8 +34,8 @@ func TestDoubleTapIsDetectedAfterUIThreadWasBlocked(t *testing.T) {
 		if second {
 			touch(pointer.Down, from+80*time.Millisecond)
 			touch(pointer.Up, from+120*time.Millisecond)
-			if tapped != 0 || d.geometry.fitMode != FitFree {
-				t.Errorf("%d taps, fit %v", tapped, d.geometry.fitMode)
+			if tapped != 0 || d.viewport.fitMode != FitFree {
+				t.Errorf("%d taps, fit %v", tapped, d.viewport.fitMode)
 			}
 			continue
 		}
@@ -48,7 +48,7 @@ func TestDoubleTapIsDetectedAfterUIThreadWasBlocked(t *testing.T) {
 // keyboard.
 func TestTapOnPageDoesNotOpenKeyboard(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 3, w: 600, h: 800}, fyne.NewSize(800, 800))
-	d.handleGesture(pointer.Gesture{Kind: pointer.Tap, X: 400, Y: 400})
+	d.pageInput.handleGesture(pointer.Gesture{Kind: pointer.Tap, X: 400, Y: 400})
 	if focused := d.window.Canvas().Focused() != nil; focused == render.IsMobileDriver() {
 		t.Errorf("on a tablet %t, the keyboard %t", render.IsMobileDriver(), focused)
 	}

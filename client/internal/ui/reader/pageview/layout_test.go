@@ -48,9 +48,9 @@ func pagePositions(v *PageView) map[int]string {
 	at := func(g pageGeometry) string {
 		return fmt.Sprintf("%.0f %.0f %.0fx%.0f", -g.offsetX, -g.offsetY, g.width(), g.height())
 	}
-	out := map[int]string{v.page: at(v.geometry)}
+	out := map[int]string{v.Page(): at(v.viewport.geometry())}
 	for _, l := range v.AdjacentPageViews() {
-		out[l.page] = at(l.geometry)
+		out[l.Page()] = at(l.viewport.geometry())
 	}
 	return out
 }
@@ -133,17 +133,17 @@ func TestSwitchingBetweenFacingPagesMovesNothing(t *testing.T) {
 		for _, zoom := range []float32{1, 1.7, 2.5} {
 			d.SetFitMode(FitPage)
 			d.ZoomBy(zoom)
-			d.geometry.pan(-90, -120)
-			d.geometryChanged(true)
+			d.viewport.pan(-90, -120)
+			d.viewport.commit(true)
 
 			before := pagePositions(d.PageView)
 			if len(before) != 2 {
 				t.Fatalf("shown: %v", before)
 			}
 
-			other := d.facingPage(d.page)
+			other := d.pageArrangement.facingPage(d.Page())
 			d.SetPage(other)
-			if after := pagePositions(d.PageView); d.page != other || fmt.Sprint(after) != fmt.Sprint(before) {
+			if after := pagePositions(d.PageView); d.Page() != other || fmt.Sprint(after) != fmt.Sprint(before) {
 				t.Errorf("from %v to %v", before, after)
 			}
 		}
@@ -175,8 +175,8 @@ func TestContinuousLayoutInvariants(t *testing.T) {
 		defer v.Close()
 
 		pages := rapid.IntRange(1, 40).Draw(rt, "pages")
-		v.geometry.viewWidth = 900
-		v.geometry.viewHeight = 700
+		v.viewport.viewWidth = 900
+		v.viewport.viewHeight = 700
 		v.SetLayout(Continuous)
 		v.SetSource(&blockingMixedSource{mixedSizeSource{gradientSource: gradientSource{pages: pages}, sizes: sizes}}, 1)
 		var wish int
@@ -189,23 +189,23 @@ func TestContinuousLayoutInvariants(t *testing.T) {
 			case 1:
 				v.SetPage(rapid.IntRange(1, pages).Draw(rt, "page"))
 			default:
-				v.geometry.pan(0, rapid.Float32Range(-1500, 1500).Draw(rt, "dy"))
+				v.viewport.pan(0, rapid.Float32Range(-1500, 1500).Draw(rt, "dy"))
 				wish = 0
-				v.onUserPannedOrZoomed()
+				v.pageNavigator.onUserPannedOrZoomed()
 				if wish == 0 {
 					break
 				}
 
 				before := pagePositions(v)
 				at := before[wish]
-				zoom := v.geometry.width()
+				zoom := v.viewport.width()
 				v.SetPage(wish)
-				if v.page != wish {
-					rt.Fatalf("at %d, wished for %d", v.page, wish)
+				if v.Page() != wish {
+					rt.Fatalf("at %d, wished for %d", v.Page(), wish)
 				}
 
 				after := pagePositions(v)
-				if at != "" && !positionsWithin(at, after[wish], 1) && math.Abs(float64(v.geometry.width()-zoom)) < 0.01 {
+				if at != "" && !positionsWithin(at, after[wish], 1) && math.Abs(float64(v.viewport.width()-zoom)) < 0.01 {
 					rt.Fatalf("page %d moved from %s to %s", wish, at, after[wish])
 				}
 			}
@@ -217,16 +217,16 @@ func TestContinuousLayoutInvariants(t *testing.T) {
 
 func checkContinuousLayout(t *rapid.T, v *PageView) {
 	all := append(v.AdjacentPageViews(), v)
-	slices.SortFunc(all, func(a, b *PageView) int { return a.page - b.page })
+	slices.SortFunc(all, func(a, b *PageView) int { return a.Page() - b.Page() })
 	if len(all) > maxAdjacentPageViews+1 {
 		t.Fatalf("%d pages are shown", len(all))
 	}
 
 	for i := 1; i < len(all); i++ {
-		a, b := all[i-1].geometry, all[i].geometry
+		a, b := all[i-1].viewport.geometry(), all[i].viewport.geometry()
 		gap := (-b.offsetY) - (-a.offsetY + a.height())
-		if b.pageWidth > 0 && all[i].page == all[i-1].page+1 && (gap < 0 || gap > 0.05*a.width()+1) {
-			t.Fatalf("between page %d and %d are %.1f", all[i-1].page, all[i].page, gap)
+		if b.pageWidth > 0 && all[i].Page() == all[i-1].Page()+1 && (gap < 0 || gap > 0.05*a.width()+1) {
+			t.Fatalf("between page %d and %d are %.1f", all[i-1].Page(), all[i].Page(), gap)
 		}
 	}
 }
@@ -238,11 +238,11 @@ func TestContinuousLayoutStopsAtLastPage(t *testing.T) {
 	d.SetLastPage(3)
 
 	for range 60 {
-		d.geometry.pan(0, -300)
-		d.onUserPannedOrZoomed()
+		d.viewport.pan(0, -300)
+		d.pageNavigator.onUserPannedOrZoomed()
 		for _, l := range d.AdjacentPageViews() {
-			if l.page > 3 {
-				t.Fatalf("page %d is shown", l.page)
+			if l.Page() > 3 {
+				t.Fatalf("page %d is shown", l.Page())
 			}
 		}
 	}
@@ -253,8 +253,8 @@ func TestContinuousLayoutStopsAtLastPage(t *testing.T) {
 
 	d.SetLastPage(0)
 	for range 200 {
-		d.geometry.pan(0, -300)
-		d.onUserPannedOrZoomed()
+		d.viewport.pan(0, -300)
+		d.pageNavigator.onUserPannedOrZoomed()
 	}
 
 	if d.Page() != 30 {
@@ -271,18 +271,18 @@ func TestContinuousLayoutShowsAllVisiblePages(t *testing.T) {
 	d.ZoomBy(0.1)
 
 	for range 40 {
-		d.geometry.pan(0, -29)
-		d.onUserPannedOrZoomed()
+		d.viewport.pan(0, -29)
+		d.pageNavigator.onUserPannedOrZoomed()
 
-		shown := []int{d.page}
+		shown := []int{d.Page()}
 		for _, l := range d.AdjacentPageViews() {
-			shown = append(shown, l.page)
+			shown = append(shown, l.Page())
 		}
 
-		c := d.pageOffsets()
+		c := d.pageArrangement.pageOffsets()
 		for n := 1; n <= 30; n++ {
-			top := d.geometry.width()*float32(c[n-1]-c[d.page-1]) - d.geometry.offsetY
-			if top < 520 && top+d.geometry.height() > 0 && !slices.Contains(shown, n) {
+			top := d.viewport.width()*float32(c[n-1]-c[d.Page()-1]) - d.viewport.offsetY
+			if top < 520 && top+d.viewport.height() > 0 && !slices.Contains(shown, n) {
 				t.Fatalf("page %d is in view and not among %v", n, shown)
 			}
 		}
@@ -299,18 +299,21 @@ func TestLayoutChangeReleasesAdjacentViews(t *testing.T) {
 	}
 
 	d.SetLayout(OnePage)
-	for _, l := range d.adjacentViews {
-		if l.renderer != nil || l.fullResolutionRender.img != nil || len(l.prefetchedRendersByPage) > 0 || len(l.previewsByPage) > 0 {
-			t.Errorf("the view of page %d keeps what it had", l.page)
+	for _, l := range d.adjacentPages.views {
+		if l.scheduler.renderer != nil ||
+			l.images.fullResolutionRender.img != nil ||
+			len(l.images.prefetchedRendersByPage) > 0 ||
+			len(l.images.previewsByPage) > 0 {
+			t.Errorf("the view of page %d keeps what it had", l.Page())
 		}
 	}
 
 	d.SetLayout(Continuous)
-	d.geometry.pan(0, 100)
-	d.geometryChanged(true)
+	d.viewport.pan(0, 100)
+	d.viewport.commit(true)
 	d.runUntil("the page before is seen again", func() bool {
 		return slices.ContainsFunc(d.AdjacentPageViews(), func(l *PageView) bool {
-			return l.page == d.page-1 && l.fullResolutionRender.img != nil
+			return l.Page() == d.Page()-1 && l.images.fullResolutionRender.img != nil
 		})
 	})
 }
@@ -396,14 +399,14 @@ func TestDrawingOnAdjacentPageTurnsToThatPageFirst(t *testing.T) {
 			p := &fakeDrawingOverlay{}
 			p.FingerWrites = true
 			d := newViewFixture(t, blankSource{6}, fyne.NewSize(1200, 700))
-			d.overlay = p
+			d.SetOverlay(p)
 			d.SetLayout(TwoPages)
 			var turns []int
 			d.OnPageTurn = func(page int) {
 				turns = append(turns, page)
 				d.SetPage(page)
 			}
-			d.input.handleEvents(c.events)
+			d.pageInput.handleEvents(c.events)
 			if !slices.Equal(turns, c.turns) || p.strokeCount != c.strokes || p.IsWriting() && len(c.events) != 3 {
 				t.Errorf("turned to %v, %d strokes, one under way %t", turns, p.strokeCount, p.IsWriting())
 			}

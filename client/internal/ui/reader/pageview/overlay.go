@@ -8,7 +8,6 @@ import (
 
 	"phonghop/client/internal/platform/pdfrender"
 	"phonghop/client/internal/platform/pointer"
-	"phonghop/client/internal/ui/kit/render"
 )
 
 // Placement is the position, zoom and rotation of a page in its view.
@@ -46,52 +45,11 @@ type Overlay interface {
 	HandlePointer(e pointer.Event) []pointer.Event
 }
 
-// SetOverlay sets the overlay. Call it before the view is first drawn.
-func (v *PageView) SetOverlay(o Overlay) { v.overlay = o }
-
-// InterruptOverlay ends what the user is drawing, as if the pen had lifted.
-func (v *PageView) InterruptOverlay() {
-	if o, ok := v.overlay.(drawingOverlay); ok {
-		o.InterruptGesture()
-	}
-}
-
-// Repaint repaints the view so that changes to the overlay become visible. Refreshing a new overlay object is not
-// enough, because Fyne cannot find the window of an object that it has not painted yet.
-func (v *PageView) Repaint() {
-	if v.objects.built {
-		render.Repaint(v.objects.background)
-	}
-}
-
-func (v *PageView) placement(pageShown bool, x, y, scale float32) Placement {
-	if !pageShown {
-		return Placement{ViewSize: fyne.NewSize(v.geometry.viewWidth, v.geometry.viewHeight), PixelsPerUnit: scale}
-	}
-
-	w, h := v.unrotatedSize()
-	p := Placement{
-		ColorMode:     v.colorMode,
-		Page:          v.page,
-		X:             x,
-		Y:             y,
-		Zoom:          v.geometry.zoom,
-		W:             w,
-		H:             h,
-		Rotation:      int(v.rotation),
-		ViewSize:      fyne.NewSize(v.geometry.viewWidth, v.geometry.viewHeight),
-		PixelsPerUnit: scale,
-	}
-
-	p.RenderPause = renderPause(v.isPinching)
-	p.HasMargin = v.geometry.noteMarginRatio > 0
-	p.BlankPages = int(v.geometry.blankPages)
-
-	if r := v.fullResolutionRender; !v.objects.fullResolutionImage.Hidden {
-		p.Pixels = PagePixels{r.img, r.bitmap, r.renderPlan, v.rotation}
-	}
-
-	return p
+// drawingOverlay is an overlay that accepts drawing.
+type drawingOverlay interface {
+	// StartsStroke reports whether a pointer-down event starts a stroke.
+	StartsStroke(e pointer.Event) bool
+	InterruptGesture()
 }
 
 // PagePixels is a rendering of a page. Two values are equal if they are the same rendering.

@@ -4,20 +4,18 @@ import (
 	"context"
 	"errors"
 	"image"
+	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/canvas"
-	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/driver/desktop"
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/client/internal/platform/pdfrender"
 	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/render"
 	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
 )
 
 // PageView displays a document page, sharp at any zoom, and handles gestures, keys and the mouse wheel. It never
@@ -28,96 +26,63 @@ import (
 // Close stops the background work; a closed view stays blank.
 type PageView struct {
 	fynewidget.BaseWidget
-	// OnPageTurn is called to request a turn to the given page. That page always exists and is never the current page.
-	OnPageTurn func(page int)
-	// OnTapped is called on a single tap.
-	OnTapped func()
-	// OnTappedAt receives a single tap before OnTapped, in page points. Returning true consumes the tap.
-	OnTappedAt func(x, y float32) bool
-	// OnViewportMoved is called when the user has changed the visible area. It is not called when the program changes
-	// the area through a method.
-	OnViewportMoved func(visible PageRect)
-	// OnSelectionChanged is called when the text selection changes or is cleared.
-	OnSelectionChanged func()
 	// OnLoadFailed is called each time a page cannot be fetched and nothing is shown. The view itself displays an
 	// error and a retry button.
 	OnLoadFailed func(page int, err error)
 	// PageText returns the text of the current page for screen readers. It may be nil.
 	PageText func() []a11y.Description
 
-	source   Source
-	renderer *pageRenderer
-	closed   bool
-	page     int
-	geometry pageGeometry
+	// The exported methods and callbacks of these parts belong to the view's API.
+	pageArrangement
+	viewport
+	pageCanvas
+	pageHighlights
+	pageLinks
+	textSelection // OnSelectionChanged
+	pageNavigator // OnPageTurn, OnViewportMoved
+	pageInput     // OnTapped, OnTappedAt
+	adjacentPages // OnNewAdjacentView, OnAdjacentViewsChanged
 
-	fullResolutionRender    renderedPage         // rendering of the current page; empty until it is ready
-	wholePageRender         renderedPage         // last bitmap of the whole current page, stretched while zooming
-	bitmaps                 []pdfrender.Bitmap   // received by this view and its adjacent views, and not yet released
-	prefetchedRendersByPage map[int]renderedPage // neighbouring pages, best quality only
-	previewsByPage          map[int]*image.RGBA  // small images of the current page and its neighbours
-	textRanges              textRangesByPageSize
-	loadErr                 error
-
-	space                WritingSpace
-	colorMode            ColorMode
-	rotation             rotation
-	highlightPage        int
-	highlights           []Highlight
-	rectToScrollIntoView *PageRect // revealed as soon as the view has a size
-
-	selection           textSelection
-	links               pageLinks
-	input               pageInput
-	requestedScale      float32     // pixels per canvas unit of the last render request
-	renderTimer         *time.Timer // delays re-rendering after a zoom
-	lastWheelPageTurnAt time.Time   // when the wheel last turned the page
-	wheelOverscroll     float32     // wheel distance past the page's edge
-	drag                dragState
-	isPinching          bool
-
-	overlay Overlay
-	objects pageObjects
-
-	// OnNewAdjacentView is called for each new view of a neighbouring page, before that view is first drawn.
-	// OnAdjacentViewsChanged is called when the set of neighbouring pages on display changes.
-	OnNewAdjacentView      func(*PageView)
-	OnAdjacentViewsChanged func()
-	layout                 PageLayout
-	maxPageNumberToShow    int         // last page to show, 0 for no limit
-	parent                 *PageView   // set in adjacent views
-	adjacentViews          []*PageView // views of the other pages
-	reusableRendersByPage  map[int]renderedPage
-	cachedPageOffsets      []float64
-	lastScrolledToPage     int // page requested by scrolling
-	isRunningCallback      bool
+	images    pageImages
+	scheduler renderScheduler
+	bitmaps   []pdfrender.Bitmap // received by this view and its adjacent views, and not yet released
+	loadErr   error
+	colorMode ColorMode
+	overlay   Overlay
+	parent    *PageView // set in adjacent views
+	closed    bool
 }
 
-// pageObjects holds the view's canvas objects, from bottom to top: page background, loading text, stretched preview,
-// sharp image, highlights and error panel.
-type pageObjects struct {
-	built               bool
-	background          *canvas.Rectangle
-	border              [4]*canvas.Rectangle
-	loadingText         *widget.Text
-	preview             *canvas.Image
-	fullResolutionImage *canvas.Image
-	writingSpace        *fyne.Container
-	highlights          *fyne.Container
-	selection           *fyne.Container
-	links               *fyne.Container
-	errorPanel          *fyne.Container
-	container           *fyne.Container
-	clip                *container.Clip
-	adjacentViews       *fyne.Container // the adjacent views' clips
-}
+// Fyne finds these methods by type assertion, so it would silently ignore one that two embedded parts declare.
+var (
+	_ fyne.Focusable    = (*PageView)(nil)
+	_ fyne.Scrollable   = (*PageView)(nil)
+	_ fyne.Draggable    = (*PageView)(nil)
+	_ desktop.Mouseable = (*PageView)(nil)
+	_ desktop.Hoverable = (*PageView)(nil)
+)
 
 // NewPageView creates an empty view that fits whole pages with a margin of 12.
 func NewPageView() *PageView {
-	v := &PageView{page: 1, prefetchedRendersByPage: map[int]renderedPage{}, previewsByPage: map[int]*image.RGBA{}}
-	v.geometry = pageGeometry{margin: theme.Scaled(theme.Gap), fitMode: FitPage}
-	v.selection.clear()
-	v.input.init(v)
+	v := &PageView{pageArrangement: newPageArrangement(), images: newPageImages()}
+	pages := &v.pageArrangement
+
+	v.viewport = newViewport(pages, theme.Scaled(theme.Gap), v.onViewportChanged)
+	v.scheduler = newRenderScheduler(pages, &v.viewport, &v.images, v.scale)
+	v.adjacentPages = newAdjacentPages(pages, &v.viewport, v.newAdjacentView)
+	v.pageHighlights = newPageHighlights(&v.viewport, v.placeObjects)
+	v.pageLinks = newPageLinks(&v.viewport, v.placeObjects)
+	v.textSelection = newTextSelection(&v.viewport, v.redrawSelection, v.takeFocus)
+	v.pageNavigator = newPageNavigator(pages, &v.viewport, &v.images)
+	v.pageInput = newPageInput(inputTargets{
+		pages:          pages,
+		viewport:       &v.viewport,
+		selection:      &v.textSelection,
+		navigator:      &v.pageNavigator,
+		adjacentPageAt: v.adjacentPages.pageAt,
+		focus:          v.takeFocus,
+	})
+
 	v.ExtendBaseWidget(v)
 	return v
 }
@@ -130,16 +95,11 @@ func (v *PageView) SetSource(source Source, page int) {
 	}
 
 	v.release()
-	v.source = source
 	v.loadErr = nil
-	v.fullResolutionRender = renderedPage{}
-	v.rectToScrollIntoView = nil
-	v.cachedPageOffsets = nil
-	v.reusableRendersByPage = nil
-	v.lastScrolledToPage = 0
-	v.textRanges = nil
-	v.prefetchedRendersByPage = map[int]renderedPage{}
-	v.previewsByPage = map[int]*image.RGBA{}
+	v.pageArrangement.setSource(source)
+	v.pageArrangement.clearMeasurements()
+	v.viewport.cancelScrollIntoView()
+	v.images.dropAll()
 	v.releaseUnusedBitmaps()
 
 	if source == nil {
@@ -148,38 +108,22 @@ func (v *PageView) SetSource(source Source, page int) {
 	}
 
 	v.startRenderer()
-	v.page = v.clampPage(page)
-	v.geometry = v.geometryFor(v.page)
-	v.requestRender()
+	v.pageArrangement.setPage(v.pageArrangement.clampPage(page))
+	v.viewport.scrollToPageTop()
+	v.scheduler.request()
 	v.Refresh()
 }
 
-// startRenderer starts a background renderer. The renderer's results are delivered on the main goroutine. They are
-// ignored if the view has started a newer renderer in the meantime.
 func (v *PageView) startRenderer() {
-	var p *pageRenderer
-	p = newPageRenderer(v.source, v.colorMode, v.rotation,
-		func(done renderedPage) { mainthread.Do(func() { v.onRendered(p, done) }) },
-		func(page int, err error) { mainthread.Do(func() { v.onRenderFailed(p, page, err) }) })
-	if v.parent != nil {
-		p.setCacheLimit(adjacentViewCacheBytes)
-	}
-	v.renderer = p
+	v.scheduler.start(v.colorMode, v.parent != nil, v.onRendered, v.onRenderFailed)
 }
 
+// release stops all work on the current document.
 func (v *PageView) release() {
-	if v.renderer != nil {
-		v.renderer.close()
-		v.renderer = nil
-	}
-
-	if v.renderTimer != nil {
-		v.renderTimer.Stop()
-	}
-
-	v.wholePageRender = renderedPage{}
-	v.input.release()
-	v.closeAdjacentViews()
+	v.scheduler.stop()
+	v.pageInput.release()
+	v.pageNavigator.release()
+	v.adjacentPages.release()
 }
 
 // Close cancels the background work and waits until all running calls to the Source have returned.
@@ -190,33 +134,115 @@ func (v *PageView) Close() {
 
 	v.release()
 	v.closed = true
-	v.source = nil
-	v.fullResolutionRender = renderedPage{}
-	clear(v.prefetchedRendersByPage)
+	v.pageArrangement.setSource(nil)
+	v.images.dropRenders()
 	v.releaseUnusedBitmaps()
 	v.Refresh()
 }
 
-func (v *PageView) clampPage(page int) int { return min(max(page, 1), v.source.Pages()) }
-
-// Page returns the current page number, starting at 1.
-func (v *PageView) Page() int { return v.page }
-
-// Pages returns the document's page count, or 0 if there is no document.
-func (v *PageView) Pages() int {
-	if v.source == nil {
-		return 0
+// SetPage shows a page from its top, keeping the fit or zoom. The page number is clamped to the valid range.
+func (v *PageView) SetPage(page int) {
+	if !v.pageArrangement.hasSource() {
+		return
 	}
-	return v.source.Pages()
+
+	page = v.pageArrangement.clampPage(page)
+	if page == v.Page() {
+		return
+	}
+
+	v.images.beginTurn(v.Page())
+	for _, l := range append(v.AdjacentPageViews(), v) {
+		v.images.saveForReuse(&l.images, l.Page())
+	}
+
+	v.loadErr = nil
+	v.viewport.turnTo(page, v.pageNavigator.keepsPosition(page))
+	v.pageNavigator.onPageTurned()
+	v.images.turnTo(page)
+
+	v.scheduler.request()
+	v.placeObjects()
+
+	v.images.endTurn()
+	v.releaseUnusedBitmaps()
+}
+
+// Retry fetches the page again after a failure.
+func (v *PageView) Retry() {
+	v.loadErr = nil
+	v.scheduler.request()
+	v.placeObjects()
+}
+
+// SetLayout changes the page layout and keeps the current page.
+func (v *PageView) SetLayout(l PageLayout) {
+	if v.Layout() == l {
+		return
+	}
+
+	v.pageArrangement.setLayout(l)
+	v.adjacentPages.release() // the new layout needs different adjacent views, or none
+	v.viewport.adaptToLayout()
+	v.viewport.commit(true)
+}
+
+// SetRotation rotates all pages for display, in clockwise quarter turns. The document is not modified, and page
+// coordinates in the API stay unrotated.
+func (v *PageView) SetRotation(quarterTurns int) {
+	q := rotation(quarterTurns).normalize()
+	if v.pageArrangement.pageRotation() == q || v.closed {
+		return
+	}
+
+	v.pageArrangement.setRotation(q)
+	for _, l := range v.adjacentPages.allViews() {
+		l.pageArrangement.setRotation(q)
+	}
+
+	if source := v.pageArrangement.currentSource(); source != nil {
+		v.SetSource(source, v.Page())
+	}
+}
+
+// SetColorMode changes the colour mode. The document is not modified.
+func (v *PageView) SetColorMode(mode ColorMode) {
+	if v.colorMode == mode || v.closed {
+		return
+	}
+
+	v.colorMode = mode
+	for _, l := range v.adjacentPages.allViews() {
+		l.colorMode = mode
+	}
+
+	source := v.pageArrangement.currentSource()
+	if source == nil {
+		return
+	}
+
+	at := v.viewport.geometry()
+	v.SetSource(source, v.Page())
+	v.viewport.setGeometry(at)
+	v.viewport.commit(true)
+}
+
+// ColorMode returns the colour mode.
+func (v *PageView) ColorMode() ColorMode { return v.colorMode }
+
+// SetOverlay sets the overlay. Call it before the view is first drawn.
+func (v *PageView) SetOverlay(o Overlay) {
+	v.overlay = o
+	v.pageInput.setOverlay(o)
 }
 
 // Describe implements a11y.Describer.
 func (v *PageView) Describe() (d a11y.Description) {
-	if v.source == nil || v.parent != nil {
+	if !v.pageArrangement.hasSource() || v.parent != nil {
 		return d
 	}
 
-	d = a11y.Description{Role: a11y.RolePage, Name: i18n.T("a11y.page", v.page, v.Pages())}
+	d = a11y.Description{Role: a11y.RolePage, Name: i18n.T("a11y.page", v.Page(), v.Pages())}
 	if v.PageText != nil {
 		d.Content = v.PageText()
 	}
@@ -227,128 +253,26 @@ func (v *PageView) Describe() (d a11y.Description) {
 
 // IsLoading implements a11y.Loader.
 func (v *PageView) IsLoading() bool {
-	return v.source != nil && v.loadErr == nil && v.fullResolutionRender.picture() == nil
+	return v.pageArrangement.hasSource() && v.loadErr == nil && v.images.current().picture() == nil
 }
 
-// SetPage shows a page from its top, keeping the fit or zoom. The page number is clamped to the valid range.
-func (v *PageView) SetPage(page int) {
-	if v.source == nil {
+// MouseDown implements desktop.Mouseable. Unlike the other mouse events it needs the widget, to find it in a browser's window.
+func (v *PageView) MouseDown(e *desktop.MouseEvent) {
+	if e.Button != desktop.MouseButtonPrimary || v.pageInput.captureBrowserPointer(v, e.AbsolutePosition) {
 		return
 	}
+	v.pageInput.pressMouse(e.Position)
+}
 
-	page = v.clampPage(page)
-	if page == v.page {
+// takeFocus gives the keyboard focus to the view. It does nothing on tablets, because the focus would open the
+// on-screen keyboard. On tablets, the enclosing screen forwards unhandled keys to the view instead.
+func (v *PageView) takeFocus() {
+	if render.IsMobileDriver() {
 		return
 	}
-	if v.fullResolutionRender.isBestQuality && v.fullResolutionRender.page == v.page {
-		v.prefetchedRendersByPage[v.page] = v.fullResolutionRender
+	if c := fyne.CurrentApp().Driver().CanvasForObject(v); c != nil && c.Focused() != fyne.Focusable(v) {
+		c.Focus(v)
 	}
-
-	v.saveReusableRenders()
-	g, stays := v.adjacentGeometry(page)
-	if v.layout == Continuous && page != v.lastScrolledToPage || !stays {
-		g = v.geometryFor(page)
-	}
-
-	v.page = page
-	v.loadErr = nil
-	v.wheelOverscroll = 0
-	v.lastScrolledToPage = 0
-	v.geometry = g
-	v.geometry.clampZoomAndOffset()
-	v.fullResolutionRender = v.cachedRender(page)
-	v.evictDistantPages()
-	v.requestRender()
-	v.placeObjects()
-	v.reusableRendersByPage = nil
-	v.releaseUnusedBitmaps()
-}
-
-// evictDistantPages drops the images of pages that are not adjacent to the current one.
-func (v *PageView) evictDistantPages() {
-	for n := range v.prefetchedRendersByPage {
-		if n < v.page-1 || n > v.page+1 {
-			delete(v.prefetchedRendersByPage, n)
-		}
-	}
-
-	for n := range v.previewsByPage {
-		if n < v.page-1 || n > v.page+1 {
-			delete(v.previewsByPage, n)
-		}
-	}
-}
-
-// Retry fetches the page again after a failure.
-func (v *PageView) Retry() {
-	v.loadErr = nil
-	v.requestRender()
-	v.placeObjects()
-}
-
-// FitMode returns the fit mode.
-func (v *PageView) FitMode() FitMode { return v.geometry.fitMode }
-
-// SetFitMode sets the fit mode; FitFree keeps the current zoom. Switching to FitWidth or FitText scrolls to the top.
-func (v *PageView) SetFitMode(mode FitMode) {
-	changed := v.geometry.fitMode != mode
-	v.geometry.fitMode = mode
-	if changed && (mode == FitWidth || mode == FitText) {
-		v.geometry.offsetY = -v.geometry.margin
-	}
-	v.geometryChanged(true)
-}
-
-// SetMargin sets the margin around the page, at 100 % scale. The projector view uses 0.
-func (v *PageView) SetMargin(margin float32) {
-	v.geometry.margin = theme.Scaled(margin)
-	v.geometryChanged(true)
-}
-
-// geometryChanged handles a change of the zoom or scroll position. It moves the existing image at once and requests a
-// rendering of the missing area. If immediate is false, the request waits until the user pauses.
-func (v *PageView) geometryChanged(immediate bool) {
-	v.geometry.clampZoomAndOffset()
-	if part := v.rectToScrollIntoView; part != nil && v.geometry.valid() {
-		v.rectToScrollIntoView = nil
-		v.ScrollIntoView(*part)
-		return
-	}
-
-	v.placeObjects()
-	if v.needsRender() {
-		v.scheduleRender(immediate)
-	}
-}
-
-func (v *PageView) requestRenderAsync() { mainthread.Do(v.requestRender) }
-
-// requestRender asks the renderer for the current page and its neighbours.
-func (v *PageView) requestRender() {
-	if v.renderer == nil || !v.geometry.valid() {
-		return
-	}
-
-	scale := v.scale()
-	v.requestedScale = scale
-	o := renderRequest{current: v.geometry.newRenderPlan(v.page, scale)}
-	o.hasCurrentBitmap = v.fullResolutionRender.bitmap != nil && v.fullResolutionRender.covers(o.current, o.current.visible)
-	o.hasCurrentImage = v.fullResolutionRender.img != nil &&
-		v.fullResolutionRender.isBestQuality &&
-		v.fullResolutionRender.covers(o.current, o.current.region)
-
-	for _, n := range []int{v.page + 1, v.page - 1} {
-		if n < 1 || n > v.source.Pages() || v.parent != nil || v.layout != OnePage {
-			continue
-		}
-		g := v.geometryFor(n)
-		plan := g.newRenderPlan(n, scale)
-		if r, ok := v.prefetchedRendersByPage[n]; !ok || !r.covers(plan, g.visiblePixels(scale)) {
-			o.prefetch = append(o.prefetch, plan)
-		}
-	}
-
-	v.renderer.submit(o)
 }
 
 // scale returns pixels per canvas unit.
@@ -367,14 +291,36 @@ func (v *PageView) scale() float32 {
 	return max(float32(x)/far, 0.1)
 }
 
+// onViewportChanged handles a change of the zoom or scroll position. It moves the existing image at once and requests a
+// rendering of the missing area.
+func (v *PageView) onViewportChanged(immediate bool) {
+	v.placeObjects()
+	v.renderMissingArea(immediate)
+}
+
+// renderMissingArea requests a new rendering if one is needed. If immediate is false, the request waits until the user
+// stops moving or zooming the page.
+func (v *PageView) renderMissingArea(immediate bool) {
+	if !v.scheduler.needsRender() {
+		return
+	}
+
+	if immediate {
+		v.scheduler.request()
+		return
+	}
+
+	v.scheduler.requestAfter(v.pageNavigator.renderPause())
+}
+
 // onRendered receives a result from a renderer.
-func (v *PageView) onRendered(renderer *pageRenderer, result renderedPage) {
+func (v *PageView) onRendered(result renderedPage, isStale bool) {
 	if result.bitmap != nil {
 		v.root().bitmaps = append(v.root().bitmaps, result.bitmap)
 		defer v.root().releaseUnusedBitmaps()
 	}
 
-	if renderer != v.renderer || v.closed || result.page < v.page-1 || result.page > v.page+1 {
+	if isStale || v.closed || !isNear(result.page, v.Page()) {
 		return
 	}
 	if result.bitmap != nil {
@@ -382,19 +328,17 @@ func (v *PageView) onRendered(renderer *pageRenderer, result renderedPage) {
 	}
 
 	if result.preview != nil {
-		v.previewsByPage[result.page] = result.preview
-		v.updateTextSpan(result.page)
+		v.images.setPreview(result.page, result.preview)
+		v.viewport.adaptToText(result.page, result.preview)
 	}
 
-	if result.page != v.page {
-		if result.isBestQuality || result.sourceWidth >= ImageWidthLarge {
-			v.prefetchedRendersByPage[result.page] = result
-		}
+	if result.page != v.Page() {
+		v.images.addPrefetched(result)
 		return
 	}
 
 	if result.picture() == nil {
-		if v.objects.built && v.objects.preview.Hidden && !v.needsRender() {
+		if v.pageCanvas.isPreviewHidden() && !v.scheduler.needsRender() {
 			return // the preview would not be visible
 		}
 		v.loadErr = nil
@@ -402,13 +346,12 @@ func (v *PageView) onRendered(renderer *pageRenderer, result renderedPage) {
 		return
 	}
 
-	plan := v.geometry.newRenderPlan(v.page, v.scale())
-	if result.pageWidth != plan.pageWidth || result.pageHeight != plan.pageHeight {
+	if result.size() != v.scheduler.currentPlan(v.scale()).size() {
 		v.placeObjects()
 		return
 	}
 
-	v.fullResolutionRender = result
+	v.images.setCurrent(result)
 	v.loadErr = nil
 	v.placeObjects()
 }
@@ -416,19 +359,48 @@ func (v *PageView) onRendered(renderer *pageRenderer, result renderedPage) {
 // failedPageRetryDelay is the pause between attempts to load a page while its error is shown.
 var failedPageRetryDelay = 3 * time.Second
 
-func (v *PageView) onRenderFailed(renderer *pageRenderer, page int, err error) {
-	if renderer != v.renderer || page != v.page || errors.Is(err, context.Canceled) {
+func (v *PageView) onRenderFailed(page int, err error) {
+	if page != v.Page() || errors.Is(err, context.Canceled) {
 		return
 	}
 
-	if v.fullResolutionRender.page != page && v.previewsByPage[page] == nil {
+	if !v.images.hasRenderOf(page) && v.images.preview(page) == nil {
 		v.loadErr = err
 		v.placeObjects()
-		v.requestRenderAfter(failedPageRetryDelay) // the network may return, or the PDF may arrive
+		v.scheduler.requestAfter(failedPageRetryDelay) // the network may return, or the PDF may arrive
 		if v.OnLoadFailed != nil {
 			v.OnLoadFailed(page, err)
 		}
 	}
+}
+
+// root returns the view that owns the bitmaps of v, because views pass bitmaps to each other.
+func (v *PageView) root() *PageView {
+	if v.parent != nil {
+		return v.parent
+	}
+	return v
+}
+
+// releaseUnusedBitmaps frees the bitmaps that neither v nor its adjacent views can show again. The garbage collector
+// cannot do this, because it does not manage the GPU's memory.
+func (v *PageView) releaseUnusedBitmaps() {
+	if len(v.bitmaps) == 0 {
+		return
+	}
+
+	used := map[image.Image]bool{}
+	v.images.markBitmaps(used)
+	for _, l := range v.adjacentPages.allViews() {
+		l.images.markBitmaps(used)
+	}
+
+	v.bitmaps = slices.DeleteFunc(v.bitmaps, func(b pdfrender.Bitmap) bool {
+		if !used[b] {
+			b.Release()
+		}
+		return !used[b]
+	})
 }
 
 // MinSize implements fyne.CanvasObject. The page adapts to any size.
@@ -436,89 +408,140 @@ func (v *PageView) MinSize() fyne.Size { return fyne.NewSize(120, 120) }
 
 // CreateRenderer implements fyne.Widget.
 func (v *PageView) CreateRenderer() fyne.WidgetRenderer {
-	v.buildObjects()
+	objects := v.buildObjects()
 	layout := func(size fyne.Size) {
-		if (size.Width <= 0 || size.Height <= 0) && v.geometry.valid() {
+		if (size.Width <= 0 || size.Height <= 0) && v.viewport.valid() {
 			return // a new parent has no size yet; losing the page for that moment would end the stroke under the pen
 		}
 
-		render.Place(v.objects.clip, 0, 0, size.Width, size.Height)
-		if v.geometry.viewWidth == size.Width && v.geometry.viewHeight == size.Height {
+		v.pageCanvas.setCanvasSize(size)
+		if v.viewport.viewSize() == size {
 			v.placeObjects()
 			return
 		}
 
-		v.geometry.viewWidth = size.Width
-		v.geometry.viewHeight = size.Height
-		v.geometryChanged(true)
+		v.viewport.setViewSize(size)
+		v.viewport.commit(true)
 	}
 
-	return render.NewRenderer(v, layout, v.MinSize, v.placeObjects, v.objects.clip)
+	return render.NewRenderer(v, layout, v.MinSize, v.placeObjects, objects)
+}
+
+// buildObjects creates all canvas objects and returns their root.
+func (v *PageView) buildObjects() fyne.CanvasObject {
+	above := []fyne.CanvasObject{v.pageLinks.buildLayer(), v.pageHighlights.buildLayer(), v.textSelection.buildLayer()}
+	if v.overlay != nil {
+		above = append(above, v.overlay.Object())
+	}
+	return v.pageCanvas.build(v.adjacentPages.buildLayer(), above, v.Retry)
 }
 
 // placeObjects positions all canvas objects according to the geometry.
 func (v *PageView) placeObjects() {
-	if v.objects.built {
-		render.WithoutLayout(v.root(), v.placePage)
-		v.placeAdjacentViews()
+	if !v.pageCanvas.isBuilt() {
+		return
+	}
+
+	render.WithoutLayout(v.root(), v.placePage)
+	if v.parent == nil {
+		v.adjacentPages.place()
 	}
 }
 
 func (v *PageView) placePage() {
-	p := &v.objects
 	scale := v.scale()
-	if v.requestedScale != 0 && v.requestedScale != scale {
-		v.requestRender() // the window appeared, or moved to a screen with another scale
-	}
+	v.scheduler.requestIfScaleChanged(scale)
+	v.images.updateWholePage(v.Page())
 
-	shown := v.source != nil && v.geometry.valid() && v.page > 0
-	x := snapToPixel(-v.geometry.offsetX, scale)
-	y := snapToPixel(-v.geometry.offsetY, scale)
-	plan := v.geometry.newRenderPlan(v.page, scale)
-	w := float32(plan.pageWidth) / scale
-	h := float32(plan.pageHeight) / scale
-	fits := shown && v.fullResolutionRender.matches(plan)
+	frame := newPageFrame(v.viewport.geometry(), v.Page(), scale)
+	frame.hasPage = v.pageArrangement.hasSource() && v.viewport.valid() && v.Page() > 0
+	frame.hasFailed = v.pageArrangement.hasSource() && v.loadErr != nil
+	frame.colorMode = v.colorMode
+	shown := frame.showsPaper()
 
-	if r := v.fullResolutionRender; r.bitmap != nil && r.region.Size() == r.size() {
-		v.wholePageRender = r
-	}
-	if v.wholePageRender.page != v.page {
-		v.wholePageRender = renderedPage{}
-	}
-
-	v.placeFullResolutionImage(fits, x, y, scale)
-	v.placePreview(shown && !(fits && v.fullResolutionRender.covers(plan, v.geometry.visiblePixels(scale))), x, y, w, h)
-	v.placeBackground(shown && v.loadErr == nil, x, y, w, h)
-	v.placeWritingSpace(shown && v.loadErr == nil, x, y, w, h)
-	v.placeHighlights(shown && v.loadErr == nil)
-	v.placeSelection(shown && v.loadErr == nil)
-	v.placeLinks(shown && v.loadErr == nil)
-	v.placeLoadingOrErrorMessage(shown, x, y, w, h)
+	v.pageCanvas.placePaper(&frame, &v.images)
+	v.pageHighlights.place(shown)
+	v.textSelection.place(shown)
+	v.pageLinks.place(shown)
+	v.pageCanvas.placeLoadingOrErrorMessage(&frame)
 
 	if v.overlay != nil {
-		v.overlay.SetPlacement(v.placement(shown && v.loadErr == nil, x, y, scale))
+		v.overlay.SetPlacement(v.placement(shown, scale))
 	}
 
-	render.Repaint(p.background)
+	v.Repaint()
 }
 
-// placeLoadingOrErrorMessage shows the loading text or the error panel.
-func (v *PageView) placeLoadingOrErrorMessage(pageShown bool, x, y, w, h float32) {
-	p := &v.objects
-	p.loadingText.Hidden = !pageShown || !p.preview.Hidden || !p.fullResolutionImage.Hidden || v.loadErr != nil
-	if !p.loadingText.Hidden {
-		p.loadingText.SetText(i18n.T("reader.loading"))
-		ww := min(w, v.geometry.viewWidth)
-		wh := p.loadingText.HeightFor(ww)
-		render.Place(p.loadingText, max(x, 0), max(y, 0)+(min(h, v.geometry.viewHeight)-wh)/2, ww, wh)
+func (v *PageView) placement(pageShown bool, scale float32) Placement {
+	if !pageShown {
+		return Placement{ViewSize: v.viewport.viewSize(), PixelsPerUnit: scale}
 	}
 
-	p.errorPanel.Hidden = v.loadErr == nil || v.source == nil
-	if !p.errorPanel.Hidden {
-		fw := min(v.geometry.viewWidth-24, theme.Scaled(560))
-		fh := widget.HeightFor(p.errorPanel.Objects[0], fw)
-		render.Place(p.errorPanel, (v.geometry.viewWidth-fw)/2, max((v.geometry.viewHeight-fh)/2, 0), fw, fh)
+	p := v.viewport.pagePlacement(scale)
+	p.ColorMode = v.colorMode
+	p.RenderPause = v.pageNavigator.renderPause()
+
+	if v.pageCanvas.showsSharpImage() {
+		r := v.images.current()
+		p.Pixels = PagePixels{r.img, r.bitmap, r.renderPlan, v.pageArrangement.pageRotation()}
 	}
+
+	return p
 }
 
-func snapToPixel(coordinate, scale float32) float32 { return float32(round(coordinate*scale)) / scale }
+func (v *PageView) redrawSelection() {
+	v.placeObjects()
+	v.Repaint()
+}
+
+// newAdjacentView creates a view for a page next to the current page of v.
+func (v *PageView) newAdjacentView() *PageView {
+	l := NewPageView()
+	l.parent = v
+	l.colorMode = v.colorMode
+	l.pageArrangement.setRotation(v.pageArrangement.pageRotation())
+	l.pageArrangement.setSource(v.pageArrangement.currentSource())
+	l.pageArrangement.setPage(0)
+
+	return l
+}
+
+// showAsAdjacent makes the adjacent view v show a page, at the position that the page has in the parent's layout.
+func (v *PageView) showAsAdjacent(page int) {
+	parent := v.parent
+	fresh := v.Page() != page || v.pageCanvas.isCanvasHidden()
+	if !v.scheduler.isRunning() {
+		v.pageArrangement.setSource(parent.pageArrangement.currentSource())
+		v.startRenderer()
+	}
+
+	if fresh {
+		v.loadErr = nil
+		v.pageArrangement.setPage(page)
+		v.images.copyPage(&parent.images, page)
+	}
+
+	g, _ := parent.pageArrangement.adjacentGeometry(parent.viewport.geometry(), page)
+	v.viewport.setGeometry(g)
+	v.pageCanvas.setCanvasSize(parent.viewport.viewSize())
+	v.pageCanvas.showCanvas()
+
+	v.placeObjects()
+	v.renderMissingArea(fresh || !v.images.hasRenderOf(page))
+}
+
+// hideAsAdjacent hides the adjacent view v until it is needed for another page.
+func (v *PageView) hideAsAdjacent() {
+	v.pageCanvas.hideCanvas()
+	v.pageArrangement.setPage(0)
+	v.images.dropRenders()
+	v.placeObjects()
+}
+
+// releaseAsAdjacent is like hideAsAdjacent, but also stops the background work and frees all images.
+func (v *PageView) releaseAsAdjacent() {
+	v.release()
+	v.pageArrangement.setSource(nil)
+	v.images.dropAll()
+	v.hideAsAdjacent()
+}

@@ -139,18 +139,18 @@ func (f *viewFixture) runUntil(description string, done func() bool) {
 }
 
 func (f *viewFixture) isFullyRendered() bool {
-	s := f.PageView.fullResolutionRender
+	s := f.images.fullResolutionRender
 	return s.isBestQuality &&
-		s.covers(f.geometry.newRenderPlan(f.page, f.scale()), f.geometry.visiblePixels(f.scale())) &&
-		!f.objects.fullResolutionImage.Hidden
+		s.covers(f.viewport.newRenderPlan(f.Page(), f.scale()), f.viewport.visiblePixels(f.scale())) &&
+		!f.pageCanvas.fullResolutionImage.Hidden
 }
 
 func (f *viewFixture) areAdjacentPagesPrefetched() bool {
 	want := 0
-	for _, n := range []int{f.page - 1, f.page + 1} {
+	for _, n := range []int{f.Page() - 1, f.Page() + 1} {
 		if n >= 1 && n <= f.Pages() {
 			want++
-			if f.prefetchedRendersByPage[n].img == nil {
+			if f.images.prefetchedRendersByPage[n].img == nil {
 				return false
 			}
 		}
@@ -163,8 +163,8 @@ func (f *viewFixture) areAdjacentPagesPrefetched() bool {
 func (f *viewFixture) assertPixel(pos fyne.Position) {
 	f.t.Helper()
 	x, y := f.ToPageCoordinates(pos)
-	w, h := f.source.PageSize(f.page)
-	want := new(gradientSource).colorAt(f.page, float64(x/w), float64(y/h))
+	w, h := f.pageArrangement.source.PageSize(f.Page())
+	want := new(gradientSource).colorAt(f.Page(), float64(x/w), float64(y/h))
 	r, g, b, _ := f.window.Canvas().Capture().At(int(pos.X), int(pos.Y)).RGBA()
 
 	near := func(a uint32, b uint8) bool {
@@ -172,7 +172,7 @@ func (f *viewFixture) assertPixel(pos fyne.Position) {
 		return d >= -4 && d <= 4
 	}
 	if !near(r, want.R) || !near(g, want.G) || !near(b, want.B) {
-		f.t.Errorf("at %v of page %d: %d %d %d, want %v", pos, f.page, r>>8, g>>8, b>>8, want)
+		f.t.Errorf("at %v of page %d: %d %d %d, want %v", pos, f.Page(), r>>8, g>>8, b>>8, want)
 	}
 }
 
@@ -192,15 +192,15 @@ func TestPageIsSharpAtEveryZoom(t *testing.T) {
 	for _, zoom := range []float32{2, 3, 5} {
 		d.ZoomBy(zoom / d.Zoom())
 		d.runUntil("the zoomed page is sharp", d.isFullyRendered)
-		if got := d.PageView.fullResolutionRender.img.Bounds().Size(); got != d.PageView.fullResolutionRender.region.Size() {
-			t.Errorf("picture of %v for %v", got, d.PageView.fullResolutionRender.region)
+		if got := d.images.fullResolutionRender.img.Bounds().Size(); got != d.images.fullResolutionRender.region.Size() {
+			t.Errorf("picture of %v for %v", got, d.images.fullResolutionRender.region)
 		}
 		d.assertPixel(fyne.NewPos(350, 250))
 		d.assertPixel(fyne.NewPos(30, 30))
 	}
 
-	if d.PageView.fullResolutionRender.sourceWidth != TiledWidthLargest {
-		t.Errorf("at 500 %% painted from %d", d.PageView.fullResolutionRender.sourceWidth)
+	if d.images.fullResolutionRender.sourceWidth != TiledWidthLargest {
+		t.Errorf("at 500 %% painted from %d", d.images.fullResolutionRender.sourceWidth)
 	}
 	if part := d.VisibleRect(); part.W > 110 || part.W < 100 {
 		t.Errorf("visible %v", part)
@@ -216,14 +216,14 @@ func TestPreviewIsShownFirst(t *testing.T) {
 	s := &gradientSource{pages: 1, w: 595, h: 842, unblockFetch: make(chan struct{})}
 	d := newViewFixture(t, s, fyne.NewSize(1400, 900))
 	d.SetFitMode(FitWidth)
-	if d.objects.loadingText.Hidden || !d.objects.fullResolutionImage.Hidden {
+	if d.pageCanvas.loadingText.Hidden || !d.pageCanvas.fullResolutionImage.Hidden {
 		t.Error("an empty sheet has to say that it is loading")
 	}
 
 	s.unblockFetch <- struct{}{}
-	d.runUntil("something is shown", func() bool { return d.objects.loadingText.Hidden && d.PageView.fullResolutionRender.img != nil })
-	if d.isFullyRendered() || d.PageView.fullResolutionRender.sourceWidth != ImageWidthSmall {
-		t.Errorf("first came %d", d.PageView.fullResolutionRender.sourceWidth)
+	d.runUntil("something is shown", func() bool { return d.pageCanvas.loadingText.Hidden && d.images.fullResolutionRender.img != nil })
+	if d.isFullyRendered() || d.images.fullResolutionRender.sourceWidth != ImageWidthSmall {
+		t.Errorf("first came %d", d.images.fullResolutionRender.sourceWidth)
 	}
 
 	s.unblockFetch <- struct{}{}
@@ -268,18 +268,18 @@ func TestFailureIsReportedAndRetried(t *testing.T) {
 		failed++
 	}
 
-	d.runUntil("the failure is shown", func() bool { return !d.objects.errorPanel.Hidden })
+	d.runUntil("the failure is shown", func() bool { return !d.pageCanvas.errorPanel.Hidden })
 	if failed != 1 {
 		t.Errorf("told %d times", failed)
 	}
-	if sheet := d.objects.background; !sheet.Visible() || sheet.FillColor != color.Transparent || sheet.StrokeWidth != 0 {
+	if sheet := d.pageCanvas.background; !sheet.Visible() || sheet.FillColor != color.Transparent || sheet.StrokeWidth != 0 {
 		t.Error("the sheet is seen, or hidden so that the window forgets it and is not told when the page comes")
 	}
 
 	s.failRequests.Store(false)
 	d.Retry()
 	d.runUntil("the page is sharp", d.isFullyRendered)
-	if !d.objects.errorPanel.Hidden {
+	if !d.pageCanvas.errorPanel.Hidden {
 		t.Error("the failure is still shown")
 	}
 }
@@ -295,13 +295,13 @@ func TestFailedPageLoadsWithoutUserAction(t *testing.T) {
 	d.OnLoadFailed = func(int, error) { failures++ }
 	d.runUntil("several attempts have failed", func() bool { return failures >= 5 })
 	s.failRequests.Store(false)
-	d.runUntil("the page replaces the error", func() bool { return d.isFullyRendered() && d.objects.errorPanel.Hidden })
+	d.runUntil("the page replaces the error", func() bool { return d.isFullyRendered() && d.pageCanvas.errorPanel.Hidden })
 }
 
 func TestCloseStopsRenderer(t *testing.T) {
 	s := &gradientSource{pages: 2, w: 595, h: 842, unblockFetch: make(chan struct{})}
 	d := newViewFixture(t, s, fyne.NewSize(700, 500))
-	painter := d.renderer
+	painter := d.scheduler.renderer
 	ended := make(chan struct{})
 	go func() {
 		painter.close()
@@ -326,9 +326,9 @@ func TestOverscrollTurnsPage(t *testing.T) {
 
 	swipe := func(by float32) {
 		for range 10 {
-			d.handleGesture(pointer.Gesture{Kind: pointer.Pan, DY: by / 10})
+			d.pageInput.handleGesture(pointer.Gesture{Kind: pointer.Pan, DY: by / 10})
 		}
-		d.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, IsLifted: true})
+		d.pageInput.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, IsLifted: true})
 	}
 
 	swipe(-200) // the whole page is in view
@@ -363,15 +363,15 @@ func TestGesturesAndKeysNavigate(t *testing.T) {
 	key(fyne.KeyPageDown)
 	key(fyne.KeyPageUp)
 	key(fyne.KeyHome)
-	d.handleGesture(pointer.Gesture{Kind: pointer.Pan, DX: -300, DY: 40})
-	d.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, SwipeDirection: pointer.Left, IsLifted: true})
-	d.handleGesture(pointer.Gesture{Kind: pointer.Pan, DX: 300})
-	d.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, SwipeDirection: pointer.Right, IsLifted: true})
+	d.pageInput.handleGesture(pointer.Gesture{Kind: pointer.Pan, DX: -300, DY: 40})
+	d.pageInput.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, SwipeDirection: pointer.Left, IsLifted: true})
+	d.pageInput.handleGesture(pointer.Gesture{Kind: pointer.Pan, DX: 300})
+	d.pageInput.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, SwipeDirection: pointer.Right, IsLifted: true})
 	if want := []int{2, 5, 4, 1, 2, 1}; len(requested) != len(want) {
 		t.Fatalf("wishes %v, want %v", requested, want)
 	}
 
-	d.handleGesture(pointer.Gesture{Kind: pointer.Tap, X: 350, Y: 250})
+	d.pageInput.handleGesture(pointer.Gesture{Kind: pointer.Tap, X: 350, Y: 250})
 	if taps != 1 {
 		t.Errorf("%d taps", taps)
 	}
@@ -379,19 +379,19 @@ func TestGesturesAndKeysNavigate(t *testing.T) {
 	d.TypedRune('0')
 	moves = 0
 	x, y := d.ToPageCoordinates(fyne.NewPos(400, 200))
-	d.handleGesture(pointer.Gesture{Kind: pointer.DoubleTap, X: 400, Y: 200})
+	d.pageInput.handleGesture(pointer.Gesture{Kind: pointer.DoubleTap, X: 400, Y: 200})
 	if nx, ny := d.ToPageCoordinates(fyne.NewPos(400, 200)); abs32(nx-x) > 1 || abs32(ny-y) > 1 || d.FitMode() != FitFree || moves == 0 {
 		t.Errorf("double tap at %v,%v went to %v,%v, %d moves", x, y, nx, ny, moves)
 	}
 
 	requested = nil
-	d.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, SwipeDirection: pointer.Left, VX: -900})
+	d.pageInput.handleGesture(pointer.Gesture{Kind: pointer.PanEnd, SwipeDirection: pointer.Left, VX: -900})
 	if len(requested) != 0 {
 		t.Error("a swipe turned a page that can be moved sideways")
 	}
 
 	before := d.VisibleRect()
-	d.handleGesture(pointer.Gesture{Kind: pointer.Pinch, X: 350, Y: 250, Scale: 1.5, DX: 10})
+	d.pageInput.handleGesture(pointer.Gesture{Kind: pointer.Pinch, X: 350, Y: 250, Scale: 1.5, DX: 10})
 	if d.VisibleRect().W >= before.W {
 		t.Errorf("pinching out shows %v after %v", d.VisibleRect(), before)
 	}
@@ -427,7 +427,7 @@ func TestWheelScrollsThenTurnsPage(t *testing.T) {
 
 	x, _ := d.ToPageCoordinates(fyne.NewPos(200, 100))
 	before := d.Zoom()
-	d.handleWheel(pointer.WheelEvent{X: 200, Y: 100, DY: 50, IsZoom: true})
+	d.pageNavigator.handleWheel(pointer.WheelEvent{X: 200, Y: 100, DY: 50, IsZoom: true})
 	if nx, _ := d.ToPageCoordinates(fyne.NewPos(200, 100)); abs32(nx-x) > 0.5 || d.Zoom() <= before {
 		t.Errorf("zoom %v after %v, the point below the cursor went from %v to %v", d.Zoom(), before, x, nx)
 	}
@@ -458,7 +458,7 @@ func abs32(v float32) float32 { return max(v, -v) }
 func TestRerendersOnScaleChange(t *testing.T) {
 	d := newViewFixture(t, &gradientSource{pages: 1, w: 595, h: 842}, fyne.NewSize(700, 500))
 	d.runUntil("the page is sharp", d.isFullyRendered)
-	before := d.PageView.fullResolutionRender.pageWidth
+	before := d.images.fullResolutionRender.pageWidth
 
 	canvas, ok := d.window.Canvas().(test.WindowlessCanvas)
 	if !ok {
@@ -468,7 +468,7 @@ func TestRerendersOnScaleChange(t *testing.T) {
 	canvas.SetScale(2)
 	d.Refresh()
 	d.runUntil("the page is sharp again", d.isFullyRendered)
-	if got := d.PageView.fullResolutionRender.pageWidth; got < 2*before-1 || got > 2*before+1 {
+	if got := d.images.fullResolutionRender.pageWidth; got < 2*before-1 || got > 2*before+1 {
 		t.Errorf("%d pixels wide after %d", got, before)
 	}
 }

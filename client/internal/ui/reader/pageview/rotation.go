@@ -128,55 +128,6 @@ func (rot rotation) rotateResult(p renderedPage) renderedPage {
 	return p
 }
 
-// SetRotation rotates all pages for display, in clockwise quarter turns. The document is not modified, and page
-// coordinates in the API stay unrotated.
-func (v *PageView) SetRotation(quarterTurns int) {
-	q := rotation(quarterTurns).normalize()
-	if v.rotation == q || v.closed {
-		return
-	}
-
-	v.rotation = q
-	for _, l := range v.adjacentViews {
-		l.rotation = q
-	}
-
-	if v.source != nil {
-		v.SetSource(v.source, v.page)
-	}
-}
-
-// Rotation returns the rotation in clockwise quarter turns.
-func (v *PageView) Rotation() int { return int(v.rotation) }
-
-// unrotatedSize returns the current page's size before rotation.
-func (v *PageView) unrotatedSize() (w, h float32) {
-	if v.rotation.swapsAxes() {
-		return v.geometry.pageHeight, v.geometry.pageWidth
-	}
-	return v.geometry.pageWidth, v.geometry.pageHeight
-}
-
-// rotateRect maps a rectangle of the current page to the rotated page; unrotateRect is the inverse.
-func (v *PageView) rotateRect(p PageRect) PageRect {
-	w, h := v.unrotatedSize()
-	return v.rotation.rotateRect(p, w, h)
-}
-
-// viewRect maps a rectangle of the current page to the view.
-func (v *PageView) viewRect(p PageRect) (fyne.Position, fyne.Size) {
-	p = v.rotateRect(p)
-	return fyne.NewPos(
-		p.X*v.geometry.zoom-v.geometry.offsetX,
-		p.Y*v.geometry.zoom-v.geometry.offsetY,
-	), fyne.NewSize(p.W*v.geometry.zoom, p.H*v.geometry.zoom)
-}
-
-func (v *PageView) unrotateRect(p PageRect) PageRect {
-	w, h := v.unrotatedSize()
-	return v.rotation.unrotateRect(p, w, h)
-}
-
 // ToView converts page coordinates, in points, to a view position.
 func (p Placement) ToView(x, y float64) fyne.Position {
 	u, v := rotation(p.Rotation).rotatePoint(float32(x), float32(y), p.W, p.H)

@@ -99,19 +99,19 @@ type recordingOverlay struct {
 	placement Placement
 }
 
-func (*recordingOverlay) Object() fyne.CanvasObject                     { return newAdjacentViewLayer() }
+func (*recordingOverlay) Object() fyne.CanvasObject                     { return &fyne.Container{} }
 func (p *recordingOverlay) SetPlacement(placement Placement)            { p.placement = placement }
 func (*recordingOverlay) HandlePointer(e pointer.Event) []pointer.Event { return []pointer.Event{e} }
 
 // checkPixels compares the rendered pixels with the source.
 func (f *viewFixture) checkPixels(t *testing.T, src *gradientSource, quarterTurns int) {
 	t.Helper()
-	s := f.fullResolutionRender
+	s := f.images.fullResolutionRender
 	if s.img == nil {
 		t.Fatalf("turn %d: nothing is painted", quarterTurns)
 	}
 
-	img := f.objects.fullResolutionImage
+	img := f.pageCanvas.fullResolutionImage
 	for _, share := range []float32{0.2, 0.5, 0.8} {
 		px := int(share * float32(s.img.Rect.Dx()))
 		py := int(share * float32(s.img.Rect.Dy()))
@@ -196,22 +196,22 @@ func TestExtremePageSizes(t *testing.T) {
 			} {
 				do()
 				seen := d.VisibleRect()
-				plan := d.geometry.newRenderPlan(1, 2)
+				plan := d.viewport.newRenderPlan(1, 2)
 				if layout == OnePage && (seen.W <= 0 || seen.H <= 0) {
 					t.Errorf("%s, layout %d: nothing is in view", name, layout)
 				}
 				if px := plan.region.Dx() * plan.region.Dy(); px > 1280*800*4*3 {
 					t.Errorf("%s, layout %d: %d pixels are painted at once", name, layout, px)
 				}
-				if d.geometry.fitMode == FitFree && d.geometry.zoom > maxZoom+0.01 {
-					t.Errorf("%s: zoom %v", name, d.geometry.zoom)
+				if d.viewport.fitMode == FitFree && d.viewport.zoom > maxZoom+0.01 {
+					t.Errorf("%s: zoom %v", name, d.viewport.zoom)
 				}
 			}
 
-			d.geometry.pan(-1e9, -1e9) // the offset is clamped
-			if d.geometry.offsetX > d.geometry.facingPagesWidth() ||
-				d.geometry.offsetY > d.geometry.height()+d.geometry.adjacentPagesHeightBelow*d.geometry.zoom {
-				t.Errorf("%s: pushed out to %v %v", name, d.geometry.offsetX, d.geometry.offsetY)
+			d.viewport.pan(-1e9, -1e9) // the offset is clamped
+			if d.viewport.offsetX > d.viewport.facingPagesWidth() ||
+				d.viewport.offsetY > d.viewport.height()+d.viewport.adjacentPagesHeightBelow*d.viewport.zoom {
+				t.Errorf("%s: pushed out to %v %v", name, d.viewport.offsetX, d.viewport.offsetY)
 			}
 		}
 	}

@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
+	"fyne.io/fyne/v2/container"
 
 	"phonghop/client/internal/platform/pointer"
 	"phonghop/client/internal/ui/kit/render"
@@ -20,6 +21,13 @@ type PageWord struct {
 // textSelection is the word selection on a page. It is made by a long press, a mouse drag from a word or a double
 // click, and adjusted with handles. Words are in reading order; firstWordIndex to lastWordIndex are selected.
 type textSelection struct {
+	// OnSelectionChanged is called when the text selection changes or is cleared.
+	OnSelectionChanged func()
+
+	viewport *viewport
+	redraw   func()
+	focus    func() // gives the keyboard focus to the view
+
 	page                          int
 	words                         []PageWord
 	firstWordIndex, lastWordIndex int // both -1 if nothing is selected
@@ -28,8 +36,15 @@ type textSelection struct {
 	pointerID                     int // the pointer that drags a handle or continues after a long press
 
 	mouseDetector mouseDetector
+	layer         *fyne.Container
 	boxes         []*canvas.Rectangle
 	handles       [2]*canvas.Circle
+}
+
+func newTextSelection(viewport *viewport, redraw, focus func()) textSelection {
+	c := textSelection{viewport: viewport, redraw: redraw, focus: focus}
+	c.clear()
+	return c
 }
 
 // selectionDrag is the kind of drag that is extending the selection.
@@ -81,8 +96,7 @@ func (h *mouseDetector) observe(e pointer.Event) {
 func (h *mouseDetector) isMouse() bool { return h.hoverMoveCount >= minMouseHoverMoveCount }
 
 // SetWords replaces the selectable words of a page, in reading order. nil means none.
-func (v *PageView) SetWords(page int, words []PageWord) {
-	c := &v.selection
+func (c *textSelection) SetWords(page int, words []PageWord) {
 	if c.page == page && len(c.words) == len(words) && (len(words) == 0 || &c.words[0] == &words[0]) {
 		return
 	}
@@ -93,20 +107,20 @@ func (v *PageView) SetWords(page int, words []PageWord) {
 	c.clear()
 
 	if had {
-		v.selectionChanged()
+		c.selectionChanged()
 	}
 }
 
 // Selection returns the indexes of the first and last selected word; ok is false if nothing is selected.
-func (v *PageView) Selection() (first, last int, ok bool) {
-	return v.selection.firstWordIndex, v.selection.lastWordIndex, v.selection.active()
+func (c *textSelection) Selection() (first, last int, ok bool) {
+	return c.firstWordIndex, c.lastWordIndex, c.active()
 }
 
 // ClearSelection deselects all words.
-func (v *PageView) ClearSelection() {
-	if v.selection.active() {
-		v.selection.clear()
-		v.selectionChanged()
+func (c *textSelection) ClearSelection() {
+	if c.active() {
+		c.clear()
+		c.selectionChanged()
 	}
 }
 
@@ -122,26 +136,25 @@ func (c *textSelection) clear() {
 	c.pointerID = noPointerID
 }
 
-func (v *PageView) selectionChanged() {
-	v.placeObjects()
-	v.Repaint()
-	render.CallIfSet(v.OnSelectionChanged)
+func (c *textSelection) selectionChanged() {
+	c.redraw()
+	render.CallIfSet(c.OnSelectionChanged)
 }
 
 // canSelect reports whether the current page has selectable words.
-func (v *PageView) canSelect() bool { return v.selection.page == v.page && len(v.selection.words) > 0 }
+func (c *textSelection) canSelect() bool { return c.viewport.isOnPage(c.page) && len(c.words) > 0 }
 
 // wordIndexAt returns the word nearest to a view position, or -1 if none is within maxDistance canvas units. A
 // negative maxDistance means no limit.
-func (v *PageView) wordIndexAt(x, y, maxDistance float32) int {
-	px, py := v.ToPageCoordinates(fyne.NewPos(x, y))
+func (c *textSelection) wordIndexAt(x, y, maxDistance float32) int {
+	px, py := c.viewport.ToPageCoordinates(fyne.NewPos(x, y))
 	best := float32(-1)
 	at := -1
-	for i, w := range v.selection.words {
+	for i, w := range c.words {
 		dx := max(w.Rect.X-px, px-w.Rect.X-w.Rect.W, 0)
 		dy := max(w.Rect.Y-py, py-w.Rect.Y-w.Rect.H, 0)
 		d := dx*dx + 16*dy*dy // prefer the same line over a closer word on another line
-		if maxDistance >= 0 && max(dx, dy)*v.geometry.zoom > maxDistance {
+		if maxDistance >= 0 && max(dx, dy)*c.viewport.unitsPerPoint() > maxDistance {
 			continue
 		}
 		if at < 0 || d < best {
@@ -154,8 +167,7 @@ func (v *PageView) wordIndexAt(x, y, maxDistance float32) int {
 }
 
 // extendSelection selects all words from the word where the selection started to the word at wordIndex.
-func (v *PageView) extendSelection(wordIndex int) {
-	c := &v.selection
+func (c *textSelection) extendSelection(wordIndex int) {
 	if wordIndex < 0 || c.startWordIndex < 0 {
 		return
 	}
@@ -166,33 +178,33 @@ func (v *PageView) extendSelection(wordIndex int) {
 		return
 	}
 
-	c.firstWordIndex, c.lastWordIndex = first, last
-	v.selectionChanged()
+	c.firstWordIndex = first
+	c.lastWordIndex = last
+	c.selectionChanged()
 }
 
-func (v *PageView) startSelection(wordIndex int) {
-	v.selection.startWordIndex = wordIndex
-	v.selection.firstWordIndex = -1
-	v.selection.lastWordIndex = -1
-	v.extendSelection(wordIndex)
+func (c *textSelection) startSelection(wordIndex int) {
+	c.startWordIndex = wordIndex
+	c.firstWordIndex = -1
+	c.lastWordIndex = -1
+	c.extendSelection(wordIndex)
 }
 
 // wordHitTolerance is how far from a word a press still hits it, in canvas units.
 const wordHitTolerance = 6
 
-// handleSelectionGesture reports whether it consumed the gesture for text selection.
-func (v *PageView) handleSelectionGesture(g pointer.Gesture) bool {
-	c := &v.selection
+// handleGesture reports whether it consumed the gesture for text selection.
+func (c *textSelection) handleGesture(g pointer.Gesture) bool {
 	if c.drag == dragByMouse {
 		if g.Kind == pointer.Pan {
-			v.extendSelection(v.wordIndexAt(g.X, g.Y, -1))
+			c.extendSelection(c.wordIndexAt(g.X, g.Y, -1))
 			return true
 		}
 		c.drag = dragNone
 		return g.Kind == pointer.PanEnd
 	}
 
-	if !v.canSelect() {
+	if !c.canSelect() {
 		return false
 	}
 
@@ -200,25 +212,25 @@ func (v *PageView) handleSelectionGesture(g pointer.Gesture) bool {
 	switch g.Kind {
 	case pointer.Tap:
 		had := c.active()
-		v.ClearSelection()
+		c.ClearSelection()
 		return had
 	case pointer.LongPress:
-		return v.selectOnLongPress(g)
+		return c.selectOnLongPress(g)
 	case pointer.DoubleTap:
-		at := v.wordIndexAt(g.X, g.Y, wordHitTolerance)
+		at := c.wordIndexAt(g.X, g.Y, wordHitTolerance)
 		if !mouse && !c.mouseDetector.clicked || at < 0 {
 			return false
 		}
-		v.startSelection(at)
-		v.focus()
+		c.startSelection(at)
+		c.focus()
 		return true
 	case pointer.PanStart:
-		at := v.wordIndexAt(g.X, g.Y, wordHitTolerance)
+		at := c.wordIndexAt(g.X, g.Y, wordHitTolerance)
 		if !mouse || at < 0 {
 			return false
 		}
-		v.startSelection(at)
-		v.focus()
+		c.startSelection(at)
+		c.focus()
 		c.drag = dragByMouse
 		return true
 	}
@@ -227,25 +239,24 @@ func (v *PageView) handleSelectionGesture(g pointer.Gesture) bool {
 }
 
 // selectOnLongPress starts a selection under a long press and lets that pointer extend it.
-func (v *PageView) selectOnLongPress(g pointer.Gesture) bool {
+func (c *textSelection) selectOnLongPress(g pointer.Gesture) bool {
 	const fingertip = 16
-	at := v.wordIndexAt(g.X, g.Y, fingertip)
+	at := c.wordIndexAt(g.X, g.Y, fingertip)
 	if at < 0 {
 		return false
 	}
 
-	v.startSelection(at)
-	v.selection.drag = dragBySelectionHandle
-	v.selection.pointerID = noPointerID
+	c.startSelection(at)
+	c.drag = dragBySelectionHandle
+	c.pointerID = noPointerID
 	return true
 }
 
-// handleSelectionDrag handles a pointer that moves one end of the selection. It returns false if the gesture
+// handleDrag handles a pointer that moves one end of the selection. It returns false if the gesture
 // recogniser should get the event.
-func (v *PageView) handleSelectionDrag(e pointer.Event) bool {
-	c := &v.selection
+func (c *textSelection) handleDrag(e pointer.Event) bool {
 	c.mouseDetector.observe(e)
-	if !v.canSelect() {
+	if !c.canSelect() {
 		c.drag = dragNone
 		return false
 	}
@@ -255,7 +266,7 @@ func (v *PageView) handleSelectionDrag(e pointer.Event) bool {
 		if c.drag != dragNone || !c.active() {
 			return false
 		}
-		if !v.beginSelectionHandleDrag(e.X, e.Y) {
+		if !c.beginSelectionHandleDrag(e.X, e.Y) {
 			return false
 		}
 		c.drag = dragBySelectionHandle
@@ -265,7 +276,7 @@ func (v *PageView) handleSelectionDrag(e pointer.Event) bool {
 		if c.drag != dragBySelectionHandle {
 			return false
 		}
-		v.extendSelection(v.wordIndexAt(e.X, e.Y-c.selectionHandleOffset(e, v), -1))
+		c.extendSelection(c.wordIndexAt(e.X, e.Y-c.selectionHandleOffset(e), -1))
 		return c.pointerID == e.ID
 	case pointer.Up, pointer.Cancel:
 		if c.drag != dragBySelectionHandle {
@@ -285,20 +296,19 @@ func (v *PageView) handleSelectionDrag(e pointer.Event) bool {
 const noPointerID = -1 << 31
 
 // selectionHandleOffset returns the vertical distance from a dragged handle up to its word.
-func (c *textSelection) selectionHandleOffset(e pointer.Event, v *PageView) float32 {
+func (c *textSelection) selectionHandleOffset(e pointer.Event) float32 {
 	if c.pointerID != e.ID || len(c.words) == 0 {
 		return 0
 	}
-	return theme.Scaled(selectionHandleSize)/2 + c.words[c.firstWordIndex].Rect.H*v.geometry.zoom/2
+	return theme.Scaled(selectionHandleSize)/2 + c.words[c.firstWordIndex].Rect.H*c.viewport.unitsPerPoint()/2
 }
 
 const selectionHandleSize = 20 // at 100 % scale
 
 // beginSelectionHandleDrag starts dragging the handle at a view position and reports whether there is one.
-func (v *PageView) beginSelectionHandleDrag(x, y float32) bool {
-	c := &v.selection
+func (c *textSelection) beginSelectionHandleDrag(x, y float32) bool {
 	reach := theme.Scaled(24)
-	ends := v.selectionHandlePositions()
+	ends := c.selectionHandlePositions()
 	for i, end := range ends {
 		if dx, dy := x-end.X, y-end.Y; dx*dx+dy*dy <= reach*reach {
 			c.startWordIndex = c.lastWordIndex
@@ -314,13 +324,12 @@ func (v *PageView) beginSelectionHandleDrag(x, y float32) bool {
 
 // selectionHandlePositions returns the handle centres in the view: below the start of the first word and below the end
 // of the last.
-func (v *PageView) selectionHandlePositions() [2]fyne.Position {
-	c := &v.selection
+func (c *textSelection) selectionHandlePositions() [2]fyne.Position {
 	a := c.words[c.firstWordIndex].Rect
 	b := c.words[c.lastWordIndex].Rect
 	half := theme.Scaled(selectionHandleSize) / 2
-	from := v.ToViewPosition(a.X, a.Y+a.H)
-	to := v.ToViewPosition(b.X+b.W, b.Y+b.H)
+	from := c.viewport.ToViewPosition(a.X, a.Y+a.H)
+	to := c.viewport.ToViewPosition(b.X+b.W, b.Y+b.H)
 	return [2]fyne.Position{fyne.NewPos(from.X-half/2, from.Y+half), fyne.NewPos(to.X+half/2, to.Y+half)}
 }
 
@@ -349,20 +358,22 @@ func (c *textSelection) selectedRects() (out []PageRect) {
 
 var selectionColor = color.NRGBA{R: 0x2B, G: 0x7A, B: 0xD1, A: 0x50}
 
-// placeSelection positions the selection and its handles on the page.
-func (v *PageView) placeSelection(pageShown bool) {
-	c := &v.selection
-	layer := v.objects.selection
+func (c *textSelection) buildLayer() fyne.CanvasObject {
+	c.layer = container.NewWithoutLayout()
+	return c.layer
+}
 
+// place positions the selection and its handles on the page.
+func (c *textSelection) place(pageShown bool) {
 	var parts []PageRect
-	if pageShown && c.page == v.page {
+	if pageShown && c.viewport.isOnPage(c.page) {
 		parts = c.selectedRects()
 	}
 
 	for len(c.boxes) < len(parts) {
 		box := canvas.NewRectangle(selectionColor)
 		c.boxes = append(c.boxes, box)
-		layer.Objects = append([]fyne.CanvasObject{box}, layer.Objects...)
+		c.layer.Objects = append([]fyne.CanvasObject{box}, c.layer.Objects...)
 	}
 
 	for i, box := range c.boxes {
@@ -370,7 +381,7 @@ func (v *PageView) placeSelection(pageShown bool) {
 		if box.Hidden {
 			continue
 		}
-		at, size := v.viewRect(parts[i])
+		at, size := c.viewport.viewRect(parts[i], 0)
 		box.Move(at)
 		box.Resize(size)
 	}
@@ -378,7 +389,7 @@ func (v *PageView) placeSelection(pageShown bool) {
 	for i := range c.handles {
 		if c.handles[i] == nil {
 			c.handles[i] = canvas.NewCircle(theme.Color(theme.AccentColor))
-			layer.Objects = append(layer.Objects, c.handles[i])
+			c.layer.Objects = append(c.layer.Objects, c.handles[i])
 		}
 
 		h := c.handles[i]
@@ -387,7 +398,7 @@ func (v *PageView) placeSelection(pageShown bool) {
 			h.FillColor = theme.Color(theme.AccentColor)
 			h.StrokeColor = color.White
 			h.StrokeWidth = 2
-			at := v.selectionHandlePositions()[i]
+			at := c.selectionHandlePositions()[i]
 			side := theme.Scaled(selectionHandleSize)
 			h.Move(at.SubtractXY(side/2, side/2))
 			h.Resize(fyne.NewSquareSize(side))

@@ -36,7 +36,7 @@ func newSelectionFixture(t *testing.T) *selectionFixture {
 func (f *selectionFixture) event(kind pointer.Kind, phase pointer.EventPhase, x, y float32) {
 	f.eventTime += 20 * time.Millisecond
 	p := f.ToViewPosition(x, y)
-	f.input.handleEvents([]pointer.Event{{ID: 1, Kind: kind, Phase: phase, X: p.X, Y: p.Y, Time: f.eventTime}})
+	f.pageInput.handleEvents([]pointer.Event{{ID: 1, Kind: kind, Phase: phase, X: p.X, Y: p.Y, Time: f.eventTime}})
 }
 
 // hoverTo approaches a point in small steps, like a real mouse.
@@ -57,8 +57,8 @@ func (f *selectionFixture) drag(kind pointer.Kind, x0, y0, x1, y1 float32) {
 func (f *selectionFixture) longPress(kind pointer.Kind, x, y float32) {
 	f.event(kind, pointer.Down, x, y)
 	f.eventTime += time.Second
-	for _, g := range f.input.recognizer.Tick(f.eventTime) {
-		f.handleGesture(g)
+	for _, g := range f.pageInput.recognizer.Tick(f.eventTime) {
+		f.pageInput.handleGesture(g)
 	}
 }
 
@@ -88,11 +88,11 @@ func TestSelectWithMouse(t *testing.T) {
 		t.Error("nobody is told")
 	}
 
-	before := h.geometry
+	before := h.viewport.geometry()
 	h.hoverTo(510, 340)
 	h.drag(pointer.KindMouse, 440, 310, 210, 110)
 	h.assertSelection("dragged backwards", 1, 11)
-	if h.geometry.offsetX != before.offsetX || h.geometry.offsetY != before.offsetY {
+	if h.viewport.offsetX != before.offsetX || h.viewport.offsetY != before.offsetY {
 		t.Error("the page has moved")
 	}
 
@@ -101,8 +101,8 @@ func TestSelectWithMouse(t *testing.T) {
 	h.event(pointer.KindMouse, pointer.Up, 300, 500)
 
 	h.eventTime += time.Second
-	for _, g := range h.input.recognizer.Tick(h.eventTime) {
-		h.handleGesture(g)
+	for _, g := range h.pageInput.recognizer.Tick(h.eventTime) {
+		h.pageInput.handleGesture(g)
 	}
 
 	h.assertSelection("after a tap beside", -1, -1)
@@ -163,11 +163,11 @@ func TestSelectWithFinger(t *testing.T) {
 	h.event(pointer.KindFinger, pointer.Move, 110, 110)
 	h.assertSelection("let go", 1, 6)
 
-	end := h.selectionHandlePositions()[1]
+	end := h.textSelection.selectionHandlePositions()[1]
 	x, y := h.ToPageCoordinates(end)
 	h.drag(pointer.KindFinger, x, y, 180+(x-380), y+100)
 	h.assertSelection("the end's handle", 1, 8)
-	end = h.selectionHandlePositions()[0]
+	end = h.textSelection.selectionHandlePositions()[0]
 	x, y = h.ToPageCoordinates(end)
 	h.drag(pointer.KindFinger, x, y, x+100, y)
 	h.assertSelection("the beginning's handle", 2, 8)
@@ -190,7 +190,7 @@ func TestSelectionDragEndsOnCancel(t *testing.T) {
 	h.event(pointer.KindFinger, pointer.Move, 330, 210)
 	h.event(pointer.KindFinger, pointer.Up, 330, 210)
 	h.assertSelection("words that are gone", -1, -1)
-	if h.selection.drag != dragNone {
+	if h.textSelection.drag != dragNone {
 		t.Error("the finger still chooses")
 	}
 }

@@ -22,7 +22,7 @@ func TestPageTurnsUseOnlyTheCachedWidth(t *testing.T) {
 		f := newViewFixture(t, source, fyne.NewSize(viewWidth, 400))
 		f.runUntil("both pages are rendered", func() bool { return f.isFullyRendered() && f.areAdjacentPagesPrefetched() })
 		f.SetPage(2)
-		if !f.isFullyRendered() || f.previewsByPage[2] == nil {
+		if !f.isFullyRendered() || f.images.previewsByPage[2] == nil {
 			t.Errorf("view width %v: the next page is not sharp at once, or has no preview", viewWidth)
 		}
 
@@ -54,7 +54,7 @@ func TestPalettedPagesAreShownInTheColorModeWithoutAnRGBACopy(t *testing.T) {
 	f.SetColorMode(ColorModeNight)
 	f.runUntil("both pages are rendered", func() bool { return f.isFullyRendered() && f.areAdjacentPagesPrefetched() })
 
-	for _, img := range []*image.RGBA{f.fullResolutionRender.img, f.previewsByPage[1]} {
+	for _, img := range []*image.RGBA{f.images.fullResolutionRender.img, f.images.previewsByPage[1]} {
 		w, lastRow := img.Rect.Dx(), img.Rect.Dy()-1
 		if left, right := img.RGBAAt(w/4, lastRow).R, img.RGBAAt(w*3/4, 0).R; left != nightWhiteLevel || right != nightBlackLevel {
 			t.Errorf("the image of width %d has the levels %d and %d", w, left, right)

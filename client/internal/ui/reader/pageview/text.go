@@ -43,34 +43,6 @@ type textRangesByPageSize map[[2]float32]horizontalRange
 
 func (t textRangesByPageSize) forPageSize(w, h float32) horizontalRange { return t[[2]float32{w, h}] }
 
-// updateTextSpan measures the text extent of a page from its small image.
-func (v *PageView) updateTextSpan(page int) {
-	if v.geometry.fitMode != FitText || v.source == nil || page < 1 || page > v.source.Pages() {
-		return
-	}
-
-	w, h := v.pageSize(page)
-	found := findNonBlankRange(v.previewsByPage[page], w)
-
-	before := v.textRanges.forPageSize(w, h)
-	if found.to <= found.from || found.from >= before.from && found.to <= before.to {
-		return
-	}
-	if before.to > before.from {
-		found = horizontalRange{min(found.from, before.from), max(found.to, before.to)}
-	}
-	if v.textRanges == nil {
-		v.textRanges = textRangesByPageSize{}
-	}
-
-	v.textRanges[[2]float32{w, h}] = found
-	top := v.geometry.offsetY / max(v.geometry.zoom, 0.01)
-	v.geometry = v.withPageSize(v.geometry, v.page)
-	v.geometry.zoom = v.geometry.fitZoom(FitText)
-	v.geometry.offsetY = top * v.geometry.zoom
-	v.geometryChanged(true)
-}
-
 // findNonBlankRange returns the horizontal range that is not blank on a page of the given width.
 func findNonBlankRange(img *image.RGBA, width float32) horizontalRange {
 	from, to := nonBlankRange(img)

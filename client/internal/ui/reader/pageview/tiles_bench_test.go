@@ -90,8 +90,8 @@ func (f *viewFixture) averageFrameTime(steps int, dx float32, renderEvery int) t
 	var spent time.Duration
 	for n := range steps {
 		began := time.Now()
-		f.geometry.pan(dx, dx/3)
-		f.geometryChanged(n%renderEvery == 0)
+		f.viewport.pan(dx, dx/3)
+		f.viewport.commit(n%renderEvery == 0)
 		f.drainQueue()
 		spent += time.Since(began)
 	}
@@ -113,20 +113,20 @@ func panDrawing(b *testing.B, zoom float32) {
 	before := heapMiB()
 	d := newViewFixture(b, newPNGTileSource(b), fyne.NewSize(1180, 820))
 	d.setScale(2)
-	d.geometry.fitMode = FitFree
-	d.geometry.zoom = zoom
-	d.geometryChanged(true)
+	d.viewport.fitMode = FitFree
+	d.viewport.zoom = zoom
+	d.viewport.commit(true)
 	d.runUntil("it is sharp", d.isFullyRendered)
 
 	crisp := func(dx, dy float32) time.Duration {
-		d.geometry.pan(dx, dy)
+		d.viewport.pan(dx, dy)
 		began := time.Now()
-		d.geometryChanged(true)
+		d.viewport.commit(true)
 		d.runUntil("it is sharp", d.isFullyRendered)
 		return time.Since(began)
 	}
 
-	source := d.source.(*pngTileSource)
+	source := d.pageArrangement.source.(*pngTileSource)
 	const frame = time.Second / 60
 	var coming, device, memory time.Duration
 
@@ -148,7 +148,7 @@ func panDrawing(b *testing.B, zoom float32) {
 		crisp(9000, 9000)
 	}
 
-	picture := float64(len(d.PageView.fullResolutionRender.img.Pix))
+	picture := float64(len(d.images.fullResolutionRender.img.Pix))
 	b.ReportMetric(float64(device.Milliseconds())/float64(rests), "ms-crisp-from-device")
 	b.ReportMetric(float64(memory.Milliseconds())/float64(rests), "ms-crisp-from-memory")
 	began := time.Now()

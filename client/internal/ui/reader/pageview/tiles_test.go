@@ -168,16 +168,16 @@ func TestLargeDrawingStaysSharpWhilePanning(t *testing.T) {
 	d := newViewFixture(t, l, fyne.NewSize(400, 300))
 	d.setScale(2)
 	d.SetMargin(0)
-	d.geometry.fitMode = FitFree
-	d.geometry.zoom = maxZoom
-	d.geometry.offsetX = 1000
-	d.geometry.offsetY = 900
-	d.geometryChanged(true)
+	d.viewport.fitMode = FitFree
+	d.viewport.zoom = maxZoom
+	d.viewport.offsetX = 1000
+	d.viewport.offsetY = 900
+	d.viewport.commit(true)
 	d.runUntil("it is sharp", d.isFullyRendered)
 
 	check := func() {
 		t.Helper()
-		s := d.PageView.fullResolutionRender
+		s := d.images.fullResolutionRender
 		if s.sourceWidth != protocol.TileWidthFine || s.pageWidth != protocol.TileWidthFine {
 			t.Fatalf("%d pixels made of tiles of %d", s.pageWidth, s.sourceWidth)
 		}
@@ -193,8 +193,8 @@ func TestLargeDrawingStaysSharpWhilePanning(t *testing.T) {
 
 	check()
 	for range 6 {
-		d.geometry.pan(-140, 90)
-		d.geometryChanged(true)
+		d.viewport.pan(-140, 90)
+		d.viewport.commit(true)
 		d.runUntil("it is sharp again", d.isFullyRendered)
 		check()
 	}
@@ -211,13 +211,13 @@ func TestUsesLowerResolutionTilesIfFinerOnesAreRefused(t *testing.T) {
 	d := newViewFixture(t, l, fyne.NewSize(400, 300))
 	d.setScale(2)
 	d.OnLoadFailed = func(_ int, err error) { t.Errorf("failed: %v", err) }
-	d.geometry.fitMode = FitFree
-	d.geometry.zoom = maxZoom
-	d.geometry.offsetX = 1000
-	d.geometry.offsetY = 900
-	d.geometryChanged(true)
+	d.viewport.fitMode = FitFree
+	d.viewport.zoom = maxZoom
+	d.viewport.offsetX = 1000
+	d.viewport.offsetY = 900
+	d.viewport.commit(true)
 	d.runUntil("it is as sharp as it can be", d.isFullyRendered)
-	if got := d.PageView.fullResolutionRender.sourceWidth; got != TiledWidthLargest {
+	if got := d.images.fullResolutionRender.sourceWidth; got != TiledWidthLargest {
 		t.Errorf("painted from %d", got)
 	}
 }
@@ -228,21 +228,21 @@ func TestPlaceholderTilesAreNotCached(t *testing.T) {
 	l.tilesAvailable.Store(false)
 	d := newViewFixture(t, l, fyne.NewSize(400, 300))
 	d.setScale(2)
-	d.geometry.fitMode = FitFree
-	d.geometry.zoom = maxZoom
-	d.geometry.offsetX = 1000
-	d.geometry.offsetY = 900
-	d.geometryChanged(true)
-	d.runUntil("something stands in", func() bool { return d.PageView.fullResolutionRender.sourceWidth == protocol.TileWidthFine })
-	if d.PageView.fullResolutionRender.isBestQuality || d.loadErr != nil {
+	d.viewport.fitMode = FitFree
+	d.viewport.zoom = maxZoom
+	d.viewport.offsetX = 1000
+	d.viewport.offsetY = 900
+	d.viewport.commit(true)
+	d.runUntil("something stands in", func() bool { return d.images.fullResolutionRender.sourceWidth == protocol.TileWidthFine })
+	if d.images.fullResolutionRender.isBestQuality || d.loadErr != nil {
 		t.Errorf("taken for the best; failure %v", d.loadErr)
 	}
 
 	l.tilesAvailable.Store(true)
-	d.geometry.pan(1, 1)
-	d.geometryChanged(true)
+	d.viewport.pan(1, 1)
+	d.viewport.commit(true)
 	d.runUntil("the tiles are there", d.isFullyRendered)
-	if s := d.PageView.fullResolutionRender; s.img.RGBAAt(0, 0) != stripeColor(s.region.Min.X, s.region.Min.Y) {
+	if s := d.images.fullResolutionRender; s.img.RGBAAt(0, 0) != stripeColor(s.region.Min.X, s.region.Min.Y) {
 		t.Error("not the page's own pixels")
 	}
 }
@@ -252,11 +252,11 @@ func TestTilesAreShownProgressively(t *testing.T) {
 	l := newStripedSource(800, 600)
 	d := newViewFixture(t, l, fyne.NewSize(400, 300))
 	d.setScale(2)
-	d.geometry.fitMode = FitFree
-	d.geometry.zoom = maxZoom
-	d.geometry.offsetX = 1000
-	d.geometry.offsetY = 900
-	seen := d.geometry.newRenderPlan(1, d.scale()).visible
+	d.viewport.fitMode = FitFree
+	d.viewport.zoom = maxZoom
+	d.viewport.offsetX = 1000
+	d.viewport.offsetY = 900
+	seen := d.viewport.newRenderPlan(1, d.scale()).visible
 	middle := seen.Min.Add(seen.Max).Div(2)
 	first := imageKey{page: 1, width: protocol.TileWidthFine, x: middle.X / TileSize, y: middle.Y / TileSize}
 	rest := make(chan struct{})
@@ -275,13 +275,13 @@ func TestTilesAreShownProgressively(t *testing.T) {
 		}
 	}
 
-	d.geometryChanged(true)
+	d.viewport.commit(true)
 	d.runUntil("a part is shown", func() bool {
-		s := d.PageView.fullResolutionRender
+		s := d.images.fullResolutionRender
 		return s.img != nil && s.sourceWidth == protocol.TileWidthFine
 	})
 
-	s := d.PageView.fullResolutionRender
+	s := d.images.fullResolutionRender
 	if s.isBestQuality {
 		t.Error("taken for all")
 	}

@@ -2,7 +2,6 @@ package pageview
 
 import (
 	"image/color"
-	"maps"
 
 	"fyne.io/fyne/v2/canvas"
 
@@ -15,48 +14,29 @@ type WritingSpace struct {
 	BlankPages  map[int]int // the number of blank pages below each page
 }
 
-// SetWritingSpace changes the writing space, and keeps the line at the top of the view in place. A rotated view must have none.
-func (v *PageView) SetWritingSpace(s WritingSpace) {
-	if s.MarginRatio == v.space.MarginRatio && maps.Equal(s.BlankPages, v.space.BlankPages) {
-		return
-	}
-
-	v.space = s
-	v.cachedPageOffsets = nil
-	if v.source == nil {
-		return
-	}
-
-	v.geometry = v.withPageSize(v.geometry, v.page)
-	if g := &v.geometry; g.valid() && g.zoom > 0 && g.offsetY > 0 && g.fitMode != FitFree {
-		g.offsetY *= g.fitZoom(g.fitMode) / g.zoom
-	}
-
-	v.geometryChanged(true)
-}
-
 var (
 	writingSpaceColor = color.NRGBA{R: 0xFD, G: 0xFB, B: 0xF3, A: 0xFF}
 	sheetEdgeColor    = color.NRGBA{R: 0xDD, G: 0xDA, B: 0xD2, A: 0xFF}
 )
 
-// placeWritingSpace places the margin and the blank pages of the page at (x, y).
-func (v *PageView) placeWritingSpace(shown bool, x, y, w, h float32) {
+// placeWritingSpace places the margin and the blank pages.
+func (c *pageCanvas) placeWritingSpace(f *pageFrame) {
+	shown := f.showsPaper()
 	var areas []PageRect
-	margin := w * v.geometry.noteMarginRatio
+	margin := f.w * f.noteMarginRatio
 	if shown && margin > 0 {
-		areas = append(areas, PageRect{x + w, y - 1, margin, h + 2})
+		areas = append(areas, PageRect{f.x + f.w, f.y - 1, margin, f.h + 2})
 	}
 
-	for n := float32(1); shown && n <= v.geometry.blankPages; n++ {
-		areas = append(areas, PageRect{x - 1, y + n*h, w + margin + 1, h + 1})
+	for n := float32(1); shown && n <= f.blankPages; n++ {
+		areas = append(areas, PageRect{f.x - 1, f.y + n*f.h, f.w + margin + 1, f.h + 1})
 	}
 
-	inMode := func(c color.NRGBA) color.NRGBA {
-		c.R, c.G, c.B = v.colorMode.MapColor(c.R, c.G, c.B)
-		return c
+	inMode := func(rgb color.NRGBA) color.NRGBA {
+		rgb.R, rgb.G, rgb.B = f.colorMode.MapColor(rgb.R, rgb.G, rgb.B)
+		return rgb
 	}
-	layer := v.objects.writingSpace
+	layer := c.writingSpace
 	for i, a := range areas {
 		if i == len(layer.Objects) {
 			layer.Objects = append(layer.Objects, render.NewRect())
