@@ -53,3 +53,33 @@ func TestTapOnPageDoesNotOpenKeyboard(t *testing.T) {
 		t.Errorf("on a tablet %t, the keyboard %t", render.IsMobileDriver(), focused)
 	}
 }
+
+// A tap clears the selection and does nothing else. Only the next tap reaches the owner.
+func TestInputOffersGesturesToSelectionFirst(t *testing.T) {
+	pages := newTestArrangement(OnePage, 1)
+	navigator := newTestNavigator(pages)
+	selection := newTextSelection(navigator.viewport, func() {}, func() {})
+	selection.SetWords(1, []PageWord{{Rect: PageRect{X: 100, Y: 100, W: 80, H: 20}}})
+
+	in := newPageInput(inputTargets{
+		pages:     pages,
+		viewport:  navigator.viewport,
+		selection: &selection,
+		navigator: navigator,
+		focus:     func() {},
+	})
+	taps := 0
+	in.OnTapped = func() { taps++ }
+
+	in.handleGesture(pointer.Gesture{Kind: pointer.LongPress, X: 110, Y: 110})
+	if !selection.active() {
+		t.Fatal("a long press on a word selects nothing")
+	}
+
+	for want := range 2 {
+		in.handleGesture(pointer.Gesture{Kind: pointer.Tap, X: 300, Y: 300})
+		if selection.active() || taps != want {
+			t.Errorf("selected %t, %d taps, want no selection and %d", selection.active(), taps, want)
+		}
+	}
+}
