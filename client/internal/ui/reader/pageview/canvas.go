@@ -110,6 +110,9 @@ func previewScaleMode() canvas.ImageScale {
 
 func (c *pageCanvas) isBuilt() bool { return c.clip != nil }
 
+// rootObject returns the result of build.
+func (c *pageCanvas) rootObject() fyne.CanvasObject { return c.clip }
+
 func (c *pageCanvas) setCanvasSize(size fyne.Size) {
 	render.Place(c.clip, 0, 0, size.Width, size.Height)
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
 	"pgregory.net/rapid"
 
 	"phonghop/client/internal/platform/pointer"
@@ -286,6 +287,38 @@ func TestContinuousLayoutShowsAllVisiblePages(t *testing.T) {
 				t.Fatalf("page %d is in view and not among %v", n, shown)
 			}
 		}
+	}
+}
+
+// Fyne discards the renderer of a widget that was not drawn for a minute, and creates another when it is shown again.
+func TestSecondRendererShowsLinksAndAdjacentPages(t *testing.T) {
+	d := newViewFixture(t, &gradientSource{pages: 30, w: 960, h: 540}, fyne.NewSize(360, 520))
+	d.SetLayout(Continuous)
+	d.SetLinks(1, []PageRect{{}})
+
+	renderer := d.CreateRenderer()
+	renderer.Layout(d.Size())
+
+	shown := map[fyne.CanvasObject]bool{}
+	var visit func(objects ...fyne.CanvasObject)
+	visit = func(objects ...fyne.CanvasObject) {
+		for _, o := range objects {
+			shown[o] = true
+			switch o := o.(type) {
+			case *fyne.Container:
+				visit(o.Objects...)
+			case *container.Clip:
+				visit(o.Content)
+			}
+		}
+	}
+	visit(renderer.Objects()...)
+
+	if !shown[d.pageLinks.underlines[0]] {
+		t.Error("the link's underline is missing")
+	}
+	if !shown[d.AdjacentPageViews()[0].pageCanvas.clip] {
+		t.Error("the next page is missing")
 	}
 }
 

@@ -408,7 +408,11 @@ func (v *PageView) MinSize() fyne.Size { return fyne.NewSize(120, 120) }
 
 // CreateRenderer implements fyne.Widget.
 func (v *PageView) CreateRenderer() fyne.WidgetRenderer {
-	objects := v.buildObjects()
+	// Fyne calls this again after the view was hidden for a minute. The parts still use the first objects then.
+	if !v.pageCanvas.isBuilt() {
+		v.buildObjects()
+	}
+
 	layout := func(size fyne.Size) {
 		if (size.Width <= 0 || size.Height <= 0) && v.viewport.valid() {
 			return // a new parent has no size yet; losing the page for that moment would end the stroke under the pen
@@ -424,7 +428,7 @@ func (v *PageView) CreateRenderer() fyne.WidgetRenderer {
 		v.viewport.commit(true)
 	}
 
-	return render.NewRenderer(v, layout, v.MinSize, v.placeObjects, objects)
+	return render.NewRenderer(v, layout, v.MinSize, v.placeObjects, v.pageCanvas.rootObject())
 }
 
 // buildObjects creates all canvas objects and returns their root.
