@@ -23,14 +23,14 @@ type noticeState struct {
 	IsConsole          bool
 }
 
-// notifier shows one toast for each change of a reader's state. All exported fields are required.
+// notifier shows one toast for each change of a reader's state.
 type notifier struct {
-	Shell          *shell.Shell
-	Commands       device.Submitter
-	MeetingID      string
-	LoadMeeting    func(meetingID string) agenda.MeetingView
-	OpenNewVersion func()
-	ShowArea       func(agenda.Position, ink.Box)
+	shell          *shell.Shell
+	commands       device.Submitter
+	meetingID      string
+	loadMeeting    func(meetingID string) agenda.MeetingView
+	openNewVersion func()
+	showArea       func(agenda.Position, ink.Box)
 
 	previous    noticeState
 	hasPrevious bool
@@ -40,8 +40,8 @@ type notifier struct {
 	versionToast string
 }
 
-// Observe compares now with the state of the previous call. If several things changed, the last toast replaces the others.
-func (n *notifier) Observe(now noticeState) {
+// observe compares now with the state of the previous call. If several things changed, the last toast replaces the others.
+func (n *notifier) observe(now noticeState) {
 	before := n.previous
 	hasPrevious := n.hasPrevious
 	n.previous = now
@@ -56,7 +56,7 @@ func (n *notifier) Observe(now noticeState) {
 	}
 
 	if now.LastAllowedPage > 0 && before.LastAllowedPage == 0 && !now.CanShowLockBanner {
-		n.Shell.ShowToast(i18n.T("presenter.together"))
+		n.shell.ShowToast(i18n.T("presenter.together"))
 	}
 }
 
@@ -65,7 +65,7 @@ func (n *notifier) reportReturnToPresenter(before, now noticeState) {
 	at := now.Presenting.Position
 	wasMoved := at.Item != "" && at.Item == before.Presenting.Position.Item && now.ReturnToPresenterCount > before.ReturnToPresenterCount
 	if wasMoved && !now.Presenting.UserIsPresenter && !now.CanReturnAllToPresenter {
-		n.Shell.ShowToast(i18n.T("presenter.recalled", at.Place.Page))
+		n.shell.ShowToast(i18n.T("presenter.recalled", at.Place.Page))
 	}
 }
 
@@ -76,38 +76,38 @@ func (n *notifier) reportVersions(before, now noticeState) {
 	to := now.Position.Place
 	if from.Document != to.Document || from.Version != to.Version {
 		n.awaitsOldNotes = from.Document == to.Document && to.Version > from.Version
-		n.HideVersionToast()
+		n.hideVersionToast()
 	} else if now.HasNewerVersion && !before.HasNewerVersion && now.HidesVersionBanner {
-		n.showVersionToast(i18n.T("reader.replaced"), i18n.T("reader.open_new"), n.OpenNewVersion)
+		n.showVersionToast(i18n.T("reader.replaced"), i18n.T("reader.open_new"), n.openNewVersion)
 	}
 
 	if at := now.OldNotes; n.awaitsOldNotes && !at.IsZero() {
 		n.awaitsOldNotes = false
-		n.showVersionToast(i18n.T("ink.stayed_on", at.Place.Version), i18n.T("ink.show_old"), func() { n.ShowArea(at, ink.Box{}) })
+		n.showVersionToast(i18n.T("ink.stayed_on", at.Place.Version), i18n.T("ink.show_old"), func() { n.showArea(at, ink.Box{}) })
 	}
 }
 
 func (n *notifier) showVersionToast(text, actionLabel string, action func()) {
 	n.versionToast = text
-	n.Shell.ShowToastWithAction(text, actionLabel, action)
+	n.shell.ShowToastWithAction(text, actionLabel, action)
 }
 
-// HideVersionToast removes a toast about the versions of the open document. Call it when the reader closes. It does nothing on
+// hideVersionToast removes a toast about the versions of the open document. Call it when the reader closes. It does nothing on
 // the zero value.
-func (n *notifier) HideVersionToast() {
+func (n *notifier) hideVersionToast() {
 	if n.versionToast != "" {
-		n.Shell.HideToastWithText(n.versionToast)
+		n.shell.HideToastWithText(n.versionToast)
 	}
 }
 
 // offerCheckIn reminds a person without recorded attendance, who cannot see the meeting page's button while reading.
 func (n *notifier) offerCheckIn() {
-	if m := n.LoadMeeting(n.MeetingID); m.CheckIn.CanCheckIn && m.CheckIn.Presence == "" {
-		n.Shell.ShowToastWithAction(i18n.T("attendance.not_yet_me"), i18n.T("attendance.i_am_here"), func() {
-			err := n.Commands.Submit(n.MeetingID, meeting.RecordPresence{As: attendance.Present, Sitting: m.SittingCount})
-			n.Shell.ShowCommandResult(err)
+	if m := n.loadMeeting(n.meetingID); m.CheckIn.CanCheckIn && m.CheckIn.Presence == "" {
+		n.shell.ShowToastWithAction(i18n.T("attendance.not_yet_me"), i18n.T("attendance.i_am_here"), func() {
+			err := n.commands.Submit(n.meetingID, meeting.RecordPresence{As: attendance.Present, Sitting: m.SittingCount})
+			n.shell.ShowCommandResult(err)
 			if err == nil {
-				n.Shell.ShowSent(n.LoadMeeting(n.MeetingID).Status, "attendance.checked_in")
+				n.shell.ShowSent(n.loadMeeting(n.meetingID).Status, "attendance.checked_in")
 			}
 		})
 	}

@@ -288,7 +288,7 @@ func (r *Page) Close() {
 		_ = r.Ink.SelectSharedLayer(r.meetingID, false) // only turning it on can fail
 	}
 
-	r.meetingChanges.toasts.HideVersionToast()
+	r.meetingChanges.toasts.hideVersionToast()
 	r.closeConsole()
 	r.pages.close()
 	r.documentFinder.Close()

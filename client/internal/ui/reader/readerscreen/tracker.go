@@ -22,17 +22,17 @@ func (c *meetingChangeTracker) observe(r *Page) {
 	if !c.initialized {
 		c.initialized = true
 		c.toasts = notifier{
-			Shell:          r.Shell,
-			Commands:       r.Commands,
-			MeetingID:      r.meetingID,
-			LoadMeeting:    r.Agenda.Meeting,
-			OpenNewVersion: r.openChanges,
-			ShowArea:       r.ShowArea,
+			shell:          r.Shell,
+			commands:       r.Commands,
+			meetingID:      r.meetingID,
+			loadMeeting:    r.Agenda.Meeting,
+			openNewVersion: r.openChanges,
+			showArea:       r.ShowArea,
 		}
 	}
 
 	v := r.readerView
-	c.toasts.Observe(noticeState{
+	c.toasts.observe(noticeState{
 		View:               v,
 		OldNotes:           r.annotator.positionOfOldVersionNotes(),
 		CanShowLockBanner:  r.canShowLockBanner(),
