@@ -95,7 +95,7 @@ func TestAnnotationScreenshots(t *testing.T) {
 	write := func(s *screentest.Harness) *Page {
 		r := newPage(screensUnderTest(s), "m")
 		s.Push(r)
-		r.annotator.selectTool(annotations.ToolPen)
+		r.palette.selectTool(annotations.ToolPen)
 		return r
 	}
 
@@ -110,7 +110,7 @@ func TestAnnotationScreenshots(t *testing.T) {
 	pages := func(s *screentest.Harness) {
 		r := newPage(screensUnderTest(s), "m")
 		s.Push(r)
-		r.togglePanel(pagesPanel)
+		r.panels.toggle(pagesPanel)
 	}
 
 	shared := func(f *screentest.Fake) *screentest.Fake {
@@ -165,14 +165,14 @@ func TestAnnotationScreenshots(t *testing.T) {
 			func() *screentest.Fake { return fakeWithAnnotations(t) },
 			en(theme.Light),
 			phone,
-			func(s *screentest.Harness) { write(s).annotator.showStyleMenu() },
+			func(s *screentest.Harness) { write(s).palette.showStyleMenu() },
 		},
 		{
 			"pen-more-vi",
 			func() *screentest.Fake { return fakeWithAnnotations(t) },
 			vi(1),
 			tablet,
-			func(s *screentest.Harness) { write(s).showToolsMenu() },
+			func(s *screentest.Harness) { write(s).bars.toolbar.showToolsMenu() },
 		},
 		{
 			"notes-left-vi",
@@ -197,7 +197,7 @@ func TestAnnotationScreenshots(t *testing.T) {
 		{"notes-pages-en-dark", func() *screentest.Fake { return fakeWithAnnotations(t) }, en(theme.Dark), phone, pages},
 		{"pen-text-vi", func() *screentest.Fake { return fakeWithAnnotations(t) }, vi(1), tablet, func(s *screentest.Harness) {
 			r := write(s)
-			r.annotator.startNote(100, 300)
+			r.annotator.notes.startNote(100, 300)
 		}},
 		{"projector-ink-vi", func() *screentest.Fake {
 			f := fakeWithAnnotations(t)
@@ -227,7 +227,7 @@ func TestPenDrawsAndLayerSelectorStaysVisible(t *testing.T) {
 
 	touch := func(phase pointer.EventPhase, x, y float32, ms int) {
 		at := r.pageView.ToViewPosition(x, y)
-		r.annotator.view.HandlePointer(pointer.Event{
+		r.ink.HandlePointer(pointer.Event{
 			ID:    1,
 			Kind:  pointer.KindMouse,
 			Phase: phase,
@@ -259,7 +259,7 @@ func TestPenDrawsAndLayerSelectorStaysVisible(t *testing.T) {
 	if f.InkView.PrivateStrokeCount() != 2 || f.InkView.SharedStrokeCount() != 2 {
 		t.Errorf("%d private and %d shared strokes", f.InkView.PrivateStrokeCount(), f.InkView.SharedStrokeCount())
 	}
-	if !r.Back() || r.annotator.view.FingerWrites() || f.InkView.Target.IsShared {
+	if !r.Back() || r.ink.FingerWrites() || f.InkView.Target.IsShared {
 		t.Error("Back does not return to reading mode and the private layer")
 	}
 
@@ -276,9 +276,9 @@ func TestEnterAddsLineToNote(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
-	r.annotator.selectTool(annotations.ToolPen)
+	r.palette.selectTool(annotations.ToolPen)
 	before := f.InkView.PrivateStrokeCount()
-	r.annotator.startNote(100, 300)
+	r.annotator.notes.startNote(100, 300)
 
 	field := s.Window.Canvas().Focused()
 	if field == nil {

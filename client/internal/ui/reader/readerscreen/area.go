@@ -40,8 +40,8 @@ type Area struct {
 	AnnouncementBanner    func(meetingID string) fyne.CanvasObject
 	NewFloorControls      func(meetingID string) display.RequestToSpeakControls
 
-	recentByMeeting map[string][]recentDocument
-	usesPen         bool // a pen has been used, so choosing a tool does not make fingers write
+	recent  recentDocuments
+	usesPen bool // a pen has been used, so choosing a tool does not make fingers write
 }
 
 // Open shows the reader at the user's current position in a meeting.
@@ -59,7 +59,7 @@ func (a *Area) OpenSearchResults(meetingID string) { a.Shell.Push(newSearchScree
 
 // ForgetUser forgets the recently read documents, and whether a pen was used.
 func (a *Area) ForgetUser() {
-	a.recentByMeeting = nil
+	a.recent = recentDocuments{}
 	a.usesPen = false
 }
 

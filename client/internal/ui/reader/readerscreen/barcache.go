@@ -4,79 +4,57 @@ import (
 	"reflect"
 
 	"fyne.io/fyne/v2"
-
-	"phonghop/client/internal/ui/kit/widget"
 )
 
-// toolbarCache stores the reader's top and bottom bars and the model they were built from. It lets a page turn reuse
+// barCache stores the reader's top and bottom bars and the model they were built from. It lets a page turn reuse
 // the bars and update only the page number. Rebuilding the bars would take longer than drawing the page, and Fyne would
 // keep the old bars in memory for a minute.
-type toolbarCache struct {
+type barCache struct {
+	*readerCore
+	turner  *pageTurner
+	toolbar *toolbar
+	topBar  *topBar
+
 	model            readerModel
 	pageNumberLength int // length of the page number text, which affects the row width
 	top, bottom      fyne.CanvasObject
-	toolbar          *widget.Toolbar // part of bottom; built on first use
-	pageTurnControls []pageTurnButtons
-	surroundOnlyPage bool // the last Draw put nothing but the page view between the bars
 }
 
-// pageTurnButtons contains the page buttons of one toolbar variant. pageNumberButton shows the page number. It is nil
-// if the variant has no space for it.
-type pageTurnButtons struct {
-	previous, next   *widget.IconButton
-	pageNumberButton *widget.Button
+// reset makes the next draw build new bars.
+func (c *barCache) reset() {
+	c.top = nil
+	c.bottom = nil
+	c.toolbar.reset()
 }
 
-func (t pageTurnButtons) update(r *Page) {
-	t.previous.SetEnabled(r.readerView.HasPreviousPage)
-	t.next.SetEnabled(r.readerView.HasNextPage || r.turnsToNextDocument())
-	if t.pageNumberButton != nil {
-		t.pageNumberButton.SetLabel(r.pageNumberLabel())
-	}
-}
-
-// drawBars returns the top and bottom bars, either of which may be nil. It reuses the cached bars if only the page has
-// changed.
-func (r *Page) drawBars() (top, bottom fyne.CanvasObject) {
-	if r.reuseBars() {
-		return r.cachedToolbars.top, r.cachedToolbars.bottom
+// draw returns the top and bottom bars for a model, either of which may be nil. It reuses the cached bars if only the page
+// has changed.
+func (c *barCache) draw(m *readerModel) (top, bottom fyne.CanvasObject) {
+	if c.reuse(m) {
+		return c.top, c.bottom
 	}
 
-	r.cachedToolbars = toolbarCache{model: modelForToolbars(r.lastModel), pageNumberLength: len(r.pageNumberLabel())}
-	if !r.IsConsole() && !r.isEmbedded {
-		r.cachedToolbars.top = r.topBar()
+	c.reset()
+	c.model = modelForToolbars(*m)
+	c.pageNumberLength = len(c.turner.pageNumberLabel())
+	if !c.console.isOpen() && !c.window.isEmbedded() {
+		c.top = c.topBar.build()
 	}
 
-	r.cachedToolbars.bottom = r.footer()
-	return r.cachedToolbars.top, r.cachedToolbars.bottom
+	c.bottom = c.toolbar.build()
+	return c.top, c.bottom
 }
 
-// reuseBars updates the cached bars and returns true if nothing but the page has changed since they were built.
-func (r *Page) reuseBars() bool {
-	c := &r.cachedToolbars
-	if r.openSidePanel != noPanel ||
-		len(r.pageNumberLabel()) != c.pageNumberLength ||
-		len(c.pageTurnControls) == 0 ||
-		!reflect.DeepEqual(modelForToolbars(r.lastModel), c.model) {
+// reuse updates the cached bars and returns true if nothing but the page has changed since they were built.
+func (c *barCache) reuse(m *readerModel) bool {
+	if c.bottom == nil ||
+		c.panels.isOpen() ||
+		len(c.turner.pageNumberLabel()) != c.pageNumberLength ||
+		!reflect.DeepEqual(modelForToolbars(*m), c.model) {
 		return false
 	}
 
-	for _, t := range c.pageTurnControls {
-		t.update(r)
-	}
-
-	return true
-}
-
-// UpdateInPlace implements shell.InPlaceUpdater for page turns.
-func (r *Page) UpdateInPlace() bool {
-	text := r.lastModel.TextLayer
-	hasActionBar := text != textLayerState{Loaded: text.Loaded}
-	if !r.cachedToolbars.surroundOnlyPage || hasActionBar || !r.reuseBars() {
-		return false
-	}
-	r.showPage()
-	return true
+	return c.toolbar.updatePage()
 }
 
 // modelForToolbars returns a copy of m with only the state that requires the toolbars to be rebuilt. The page number

@@ -41,17 +41,17 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 	}
 
 	leaf(6)
-	foot := r.cachedToolbars.bottom
+	foot := r.bars.bottom
 	for _, page := range []int{7, 1, 9} {
 		leaf(page)
-		if r.cachedToolbars.bottom != foot {
+		if r.bars.bottom != foot {
 			t.Errorf("page %d: the toolbar was rebuilt", page)
 		}
 		if want := i18n.T("reader.page_short", page, 27); !says(want) {
 			t.Errorf("page %d: the toolbar does not show %q", page, want)
 		}
 
-		for _, w := range r.cachedToolbars.pageTurnControls {
+		for _, w := range r.bars.toolbar.pageTurnControls {
 			if w.previous.Enabled() != (page > 1) {
 				t.Errorf("page %d: previous button enabled = %t", page, w.previous.Enabled())
 			}
@@ -80,11 +80,11 @@ func TestBarsAreReusedOnPageTurn(t *testing.T) {
 		"a longer number", "apart", "presenter's page while apart", "another title", "the network", "a size",
 		"a language",
 	} {
-		top := r.cachedToolbars.top
-		bottom := r.cachedToolbars.bottom
+		top := r.bars.top
+		bottom := r.bars.bottom
 		changes[name]()
 		s.Update()
-		if r.cachedToolbars.top == top || r.cachedToolbars.bottom == bottom {
+		if r.bars.top == top || r.bars.bottom == bottom {
 			t.Errorf("%s: the bars were not rebuilt", name)
 		}
 	}
@@ -124,7 +124,7 @@ func TestPageTurnDoesNotRebuildTheScreen(t *testing.T) {
 	}
 
 	turn()
-	if !r.cachedToolbars.surroundOnlyPage {
+	if !r.showsOnlyPage {
 		t.Fatal("the action bar is still shown on the next page")
 	}
 

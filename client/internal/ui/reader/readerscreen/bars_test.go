@@ -44,7 +44,7 @@ func TestToolbarIsNotClipped(t *testing.T) {
 					for _, what := range uitest.HorizontalOverflows(s.Window.Canvas()) {
 						t.Errorf("%s: %s", where, what)
 					}
-					if has := s.HasIconButton(i18n.T("reader.find")); has != r.toolbarLayout().hasSearch {
+					if has := s.HasIconButton(i18n.T("reader.find")); has != r.bars.toolbar.currentLayout().hasSearch {
 						t.Errorf("%s: the search is in both the row and the menu, or in neither", where)
 					}
 				}

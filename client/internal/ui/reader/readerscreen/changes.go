@@ -1,38 +1,65 @@
 package readerscreen
 
 import (
+	"fyne.io/fyne/v2"
+
 	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/shared/domain/ink"
 )
 
-func newChangeList(r *Page) *changePanel {
+func newChangeList(core *readerCore, a *Area, navigator *areaNavigator) *changePanel {
 	return &changePanel{
-		Shell:          r.Shell,
-		Service:        r.Changes,
-		MeetingID:      r.meetingID,
-		OpenSideBySide: r.OpenVersionComparison,
-		Close:          func() { r.togglePanel(noPanel) },
+		Shell:          core.shell,
+		Service:        a.Changes,
+		MeetingID:      core.meetingID,
+		OpenSideBySide: a.OpenVersionComparison,
+		Close:          core.panels.close,
 		ShowArea: func(at agenda.Position, box ink.Box) {
-			if r.panelCoversPage() {
-				r.openSidePanel = noPanel
+			if core.panels.coversPage() {
+				core.panels.dismiss()
 			}
-			r.ShowArea(at, box)
+			navigator.ShowArea(at, box)
 		},
 	}
 }
 
-func (r *Page) hasVersions() bool {
-	_, all := r.Changes.Versions(r.meetingID, r.readerView.Position.Item, r.readerView.Position.Place.Document)
-	return len(all) > 1 && !r.isIndependent()
+// documentVersions leads from the shown document to its latest version.
+type documentVersions struct {
+	*readerCore
+	readerService ReaderService
+	changeService changeService
+	changes       *changePanel
+}
+
+func (v *documentVersions) hasVersions() bool {
+	at := v.position.current().Position
+	_, all := v.changeService.Versions(v.meetingID, at.Item, at.Place.Document)
+	return len(all) > 1 && !v.position.isIndependent()
 }
 
 // openChanges shows the latest version with the list of its changes.
-func (r *Page) openChanges() {
-	if r.readerView.HasNewerVersion {
-		r.changes.StartFrom(r.readerView.Position)
-		r.Shell.ShowCommandResult(r.Reader.OpenLatestVersion(r.meetingID))
+func (v *documentVersions) openChanges() {
+	if v.position.current().HasNewerVersion {
+		v.changes.StartFrom(v.position.current().Position)
+		v.shell.ShowCommandResult(v.readerService.OpenLatestVersion(v.meetingID))
 	}
-	if r.openSidePanel != changesPanel && r.hasVersions() {
-		r.togglePanel(changesPanel)
+	if v.panels.current() != changesPanel && v.hasVersions() {
+		v.panels.toggle(changesPanel)
 	}
+}
+
+// newVersionBanner announces a newer version of the document. The presenter decides when everybody switches to it.
+func (v *documentVersions) newVersionBanner() fyne.CanvasObject {
+	if v.position.current().CanTurnPageForAll {
+		return widget.NewBanner(
+			widget.BannerNotice,
+			i18n.T("presenter.replaced"),
+			i18n.T("presenter.present_new"),
+			func() { v.shell.ShowCommandResult(v.readerService.PresentLatestVersion(v.meetingID)) },
+		)
+	}
+
+	return widget.NewBanner(widget.BannerNotice, i18n.T("reader.replaced"), i18n.T("reader.open_new"), v.openChanges)
 }

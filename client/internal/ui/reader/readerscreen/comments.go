@@ -10,33 +10,38 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// commentsMenu returns the entry that opens the comments which came with the file, if it has any.
-func (r *Page) commentsMenu() []widget.MenuItem {
-	if r.doc == nil || r.openSidePanel == commentsPanel {
+// fileComments lists the comments that came with the file.
+type fileComments struct {
+	*readerCore
+	search *searchHighlights
+}
+
+// menuItems returns the entry that opens the comments which came with the file, if it has any.
+func (f *fileComments) menuItems() []widget.MenuItem {
+	if f.documents.current() == nil || f.panels.current() == commentsPanel {
 		return nil
 	}
 
-	if _, count := r.doc.Comments(); count > 0 {
+	if _, count := f.documents.current().Comments(); count > 0 {
 		return []widget.MenuItem{
-			{Icon: icons.MessageSquareText, Label: i18n.T("comments.open", count), Run: func() { r.togglePanel(commentsPanel) }},
+			{Icon: icons.MessageSquareText, Label: i18n.T("comments.open", count), Run: func() { f.panels.toggle(commentsPanel) }},
 		}
 	}
 
 	return nil
 }
 
-// pageHasComments reports whether the shown page has comments whose words are not drawn on it.
-func (r *Page) pageHasComments() bool {
-	return r.textLayer.loaded && len(r.textLayer.text.Comments) > 0
-}
-
-func (r *Page) commentsPanelContent() []fyne.CanvasObject {
-	if r.doc == nil {
+func (f *fileComments) panelContent() []fyne.CanvasObject {
+	if f.documents.current() == nil {
 		return nil
 	}
-	return fileCommentList(r.doc, r.readerView, func(c protocol.Comment) {
-		hit := reader.SearchHit{Position: r.readerView.Position, Hash: r.doc.Hash(), LineRectangles: [][4]float64{c.Box}}
+	return fileCommentList(f.documents.current(), *f.position.current(), func(c protocol.Comment) {
+		hit := reader.SearchHit{
+			Position:       f.position.current().Position,
+			Hash:           f.documents.current().Hash(),
+			LineRectangles: [][4]float64{c.Box},
+		}
 		hit.Position.Place.Page = c.Page
-		r.openSearchHit(-1, hit)
+		f.search.openHit(-1, hit)
 	})
 }

@@ -62,17 +62,17 @@ func TestFileIsSearchedAndAnnotatedWithoutMovingTheMeetingPosition(t *testing.T)
 		s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 		screensUnderTest(s).OpenFile("Minutes", ref)
 		r := s.TopView().(filePage)
-		r.documentFinder.QueryField.SetText("budget")
+		r.searchPanel().QueryField.SetText("budget")
 
-		for r.documentFinder.Search(); r.documentFinder.View.IsSearching && s.RunOneQueuedFunc(10*time.Second); {
+		for r.searchPanel().Search(); r.searchPanel().View.IsSearching && s.RunOneQueuedFunc(10*time.Second); {
 		}
 
-		r.documentFinder.GoToAdjacentHit(-1)
+		r.searchPanel().GoToAdjacentHit(-1)
 		if r.pageView.Page() != 3 || s.HasRecordedCommand("page 3") {
 			t.Errorf("the last hit is on page %d; commands %q", r.pageView.Page(), f.RecordedCommands)
 		}
 
-		penWrites := r.annotator.view.StartsStroke(pointer.Event{Kind: pointer.KindPen, Phase: pointer.Down})
+		penWrites := r.ink.StartsStroke(pointer.Event{Kind: pointer.KindPen, Phase: pointer.Down})
 		if want := ref.Task == ""; penWrites != want || s.HasIconButton(i18n.T("reader.pen")) != want {
 			t.Errorf("%+v: writing should be offered: %t", ref, want)
 		}

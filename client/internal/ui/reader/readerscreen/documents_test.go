@@ -45,7 +45,7 @@ func TestRecentDocumentKeepsItsZoomAndItsMenuEntry(t *testing.T) {
 	s.Pop()
 	r = open(screentest.ViewFollowingPresenter())
 
-	menu := r.documentsMenu("another item")
+	menu := r.bars.topBar.documentMenu.items("another item")
 	if len(menu) != 1 {
 		t.Fatalf("recent documents: %+v", menu)
 	}
@@ -57,14 +57,14 @@ func TestRecentDocumentKeepsItsZoomAndItsMenuEntry(t *testing.T) {
 	}
 
 	s.Fake.MeetingView.Items[1].Documents[0].IsErased = true
-	menu = r.documentsMenu("another item")
+	menu = r.bars.topBar.documentMenu.items("another item")
 	if len(menu) != 1 {
 		t.Errorf("after the erasure of one of two: %+v", menu)
 	}
 
 	s.Fake.CurrentSignInStage = device.StageSignIn
 	s.Update()
-	if screensUnderTest(s).recentByMeeting != nil {
+	if screensUnderTest(s).recent.byMeeting != nil {
 		t.Error("the list survives a sign-out")
 	}
 }
@@ -75,7 +75,7 @@ func TestLastPageLeadsToTheNextDocument(t *testing.T) {
 		v.HasNextPage = false
 		s.Fake.ReaderView = v
 		s.OpenReader("m")
-		s.TopView().(*Page).turnPages(1)
+		s.TopView().(*Page).bars.turner.turnPages(1)
 		if s.HasRecordedCommand("document i2 d2 0 1") == v.CanTurnPageForAll {
 			t.Errorf("presenting %t: commands %q", v.CanTurnPageForAll, s.Fake.RecordedCommands)
 		}

@@ -39,7 +39,7 @@ func TestPageGetsMostOfTheHeight(t *testing.T) {
 			t.Run(string(options.Preferences.Language)+" "+name, func(t *testing.T) {
 				s := screentest.New(t, fakeWithSignedDocument(), options, screentest.TabletSize)
 				r := newPage(screensUnderTest(s), "m")
-				r.projectorHintShown = true
+				r.projector.projectorHintShown = true
 				s.Push(r)
 				setUp(s)
 				s.Fake.ReaderView.Page = 1 // where the signers are shown
@@ -80,7 +80,7 @@ func TestPickingUpThePenDoesNotResizeThePage(t *testing.T) {
 			s.OpenReader("m")
 			page := s.TopView().(*Page).pageView
 			before := page.Size()
-			s.TopView().(*Page).annotator.selectTool(annotations.ToolPartialEraser)
+			s.TopView().(*Page).palette.selectTool(annotations.ToolPartialEraser)
 			if page.Size() != before {
 				t.Errorf("%v: the page changes from %v to %v", size, before, page.Size())
 			}

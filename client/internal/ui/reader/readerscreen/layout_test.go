@@ -16,7 +16,7 @@ func withPanel(p sidePanelKind) func(*screentest.Harness) {
 		r := newPage(screensUnderTest(s), "m")
 		s.Push(r)
 		if p != noPanel {
-			r.togglePanel(p)
+			r.panels.toggle(p)
 		}
 	}
 }

@@ -4,30 +4,66 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"phonghop/client/internal/feature/sitting/requests"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/reader/pageview"
 )
 
+// messageBar places messages over the lower end of the page area.
+type messageBar struct {
+	*readerCore
+	screens   *Area
+	annotator *annotator
+	floor     *floorControls
+	notices   *documentNotices
+
+	announcements []requests.Announcement
+	hidesMessages bool // see DrawParts
+}
+
+// loadAnnouncements returns the announcements to show.
+func (m *messageBar) loadAnnouncements() []requests.Announcement {
+	if !m.position.isHeld() { // a new one must not appear under the pen
+		m.announcements = m.screens.Requests.Announcements(m.meetingID)
+	}
+	return m.announcements
+}
+
+// showSittingMessages sets whether announcements and the user's turn to speak are shown.
+func (m *messageBar) showSittingMessages(isShown bool) { m.hidesMessages = !isShown }
+
+// buildSittingMessage returns the notice about the user's speaking turn or an announcement, or nil.
+func (m *messageBar) buildSittingMessage() fyne.CanvasObject {
+	if m.hidesMessages {
+		return nil
+	}
+	if mine := m.floor.turnBanner(); mine != nil || m.console.isOpen() || len(m.announcements) == 0 {
+		return mine
+	}
+	return m.screens.AnnouncementBanner(m.meetingID)
+}
+
 // withOverlays puts the current notices, and toolbar unless it is nil, over the lower end of the page area.
-func (r *Page) withOverlays(area, toolbar fyne.CanvasObject) fyne.CanvasObject {
-	message := r.buildSittingMessage()
-	notice := r.buildNotice()
-	if message != nil && r.isTinyWindow {
+func (m *messageBar) withOverlays(area, toolbar fyne.CanvasObject) fyne.CanvasObject {
+	message := m.buildSittingMessage()
+	notice := m.notices.build()
+	if message != nil && m.window.isTiny() {
 		notice = nil
 	}
-	if notice != nil && r.panelCoversPage() && !r.isTinyWindow { // there is no page to keep in place, and a panel is full of controls
+	if notice != nil && m.panels.coversPage() && !m.window.isTiny() {
+		// There is no page to keep in place, and a panel is full of controls.
 		return widget.WithNotices(widget.NewTopMiddleBottomLayout(nil, area, widget.WithPadding(8, 4, notice)), message)
 	}
 
-	l := overlayLayout{page: r.pageView}
+	l := overlayLayout{page: m.pageView}
 	if toolbar != nil {
 		floating := widget.NewFloating(toolbar)
 		area = pane.WithFloating(area, floating, toolbar, false)
 		l.overlays = []fyne.CanvasObject{floating}
 	}
 
-	if b, ok := notice.(*widget.Button); ok && r.annotator.isWritingLow() {
+	if b, ok := notice.(*widget.Button); ok && m.annotator.isWritingLow() {
 		area = pane.WithFloating(area, widget.NewFloating(b), b, true)
 		notice = nil
 	} else if ok && toolbar == nil {

@@ -40,7 +40,7 @@ func TestNoticesLeaveThePageInPlace(t *testing.T) {
 					t.Errorf("the page moves from %s to %s", before, bounds())
 				}
 
-				_, height := r.doc.PageSize(r.readerView.Page)
+				_, height := r.documents.current().PageSize(r.position.current().Page)
 				r.pageView.ScrollTo(height)
 
 				end := positionOf(r.pageView).Y + r.pageView.ToViewPosition(0, height).Y

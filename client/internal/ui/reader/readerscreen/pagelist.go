@@ -12,7 +12,6 @@ import (
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
-	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/reader/thumbgrid"
@@ -33,21 +32,19 @@ const (
 
 // pageList is the reader's navigation panel. It offers a page number field, thumbnails, the outline and bookmarks.
 type pageList struct {
-	reader                  *Page
-	shownDoc                display.Document // current source of the page view
+	*readerCore
+	ink       *inkLayer
+	bookmarks *bookmarkList
+
 	tab                     pageListTab
 	maxListedOutlineEntries int // number of outline entries listed
 	grid                    *thumbgrid.Grid
 }
 
-func newPageList(r *Page) *pageList {
-	return &pageList{reader: r, maxListedOutlineEntries: outlinePageSize}
-}
-
 // toggle opens the panel at a tab, or closes it.
 func (l *pageList) toggle(tab pageListTab) {
 	l.tab = tab
-	l.reader.togglePanel(pagesPanel)
+	l.panels.toggle(pagesPanel)
 }
 
 // close stops loading thumbnails.
@@ -60,12 +57,12 @@ func (l *pageList) close() {
 
 // draw builds the body of the panel.
 func (l *pageList) draw() fyne.CanvasObject {
-	if l.reader.doc == nil {
+	if l.documents.current() == nil {
 		l.close()
-		return l.wrapInScroll(nil)
+		return l.panels.wrapInScroll(nil)
 	}
 
-	if l.tab == outlineTab && len(l.reader.doc.Outline()) == 0 {
+	if l.tab == outlineTab && len(l.documents.current().Outline()) == 0 {
 		l.tab = thumbnailsTab
 	}
 
@@ -74,13 +71,13 @@ func (l *pageList) draw() fyne.CanvasObject {
 	case thumbnailsTab:
 		top = append(top, widget.Row(8, 0, l.pageNumberField(), l.bookmarkToggle()))
 	case outlineTab:
-		top = append(top, l.reader.bookmarkButton())
+		top = append(top, l.bookmarks.button())
 	}
 
 	// On tiny screens the whole panel scrolls and has no thumbnails.
-	if l.reader.isTinyWindow {
+	if l.window.isTiny() {
 		l.close()
-		return l.wrapInScroll(append(top, l.tabContent()...))
+		return l.panels.wrapInScroll(append(top, l.tabContent()...))
 	}
 
 	head := widget.WithPadding(16, 8, widget.Column(theme.Gap, top...))
@@ -88,7 +85,7 @@ func (l *pageList) draw() fyne.CanvasObject {
 		return widget.NewTopMiddleBottomLayout(head, widget.WithPadding(16, 0, l.buildThumbnails()), nil)
 	}
 
-	return widget.NewTopMiddleBottomLayout(head, l.wrapInScroll(l.tabContent()), nil)
+	return widget.NewTopMiddleBottomLayout(head, l.panels.wrapInScroll(l.tabContent()), nil)
 }
 
 // tabContent returns the list of the selected tab.
@@ -102,11 +99,6 @@ func (l *pageList) tabContent() []fyne.CanvasObject {
 	return nil
 }
 
-func (l *pageList) wrapInScroll(objects []fyne.CanvasObject) fyne.CanvasObject {
-	pane.SetScrollContent(l.reader.scroll, widget.WithPadding(16, 8, widget.Column(theme.Gap, objects...)))
-	return l.reader.scroll
-}
-
 // tabButtons returns the buttons of the available tabs.
 func (l *pageList) tabButtons() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
@@ -117,16 +109,16 @@ func (l *pageList) tabButtons() []fyne.CanvasObject {
 		live bool
 	}{
 		{thumbnailsTab, icons.LayoutGrid, "reader.tab_pages", true},
-		{outlineTab, icons.List, "reader.tab_outline", len(l.reader.doc.Outline()) > 0},
-		{bookmarksTab, icons.Bookmark, "reader.bookmarks", !l.reader.readerView.IsReadOnly},
+		{outlineTab, icons.List, "reader.tab_outline", len(l.documents.current().Outline()) > 0},
+		{bookmarksTab, icons.Bookmark, "reader.bookmarks", !l.position.current().IsReadOnly},
 	} {
 		if !t.live {
 			continue
 		}
 		b := widget.NewIconButton(t.icon, i18n.T(t.key), func() {
 			l.tab = t.tab
-			l.reader.scroll.Offset = fyne.NewPos(0, 0)
-			l.reader.Shell.Redraw()
+			l.panels.scrollToTop()
+			l.shell.Redraw()
 		})
 		b.SetSelected(t.tab == l.tab)
 		out = append(out, b)
@@ -135,27 +127,19 @@ func (l *pageList) tabButtons() []fyne.CanvasObject {
 	return out
 }
 
-// coversPage reports whether the panel replaces the page, as in the console and in a narrow window.
-func (l *pageList) coversPage() bool {
-	return l.reader.IsConsole() ||
-		l.reader.isEmbedded ||
-		l.reader.Shell.Window.Canvas().Size().Width < theme.Scaled(pane.MinWidthForSidebar)
-}
-
 func (l *pageList) goToPage(page int) {
-	r := l.reader
-	if l.coversPage() {
-		r.openSidePanel = noPanel
+	if !l.window.fitsSidebar() {
+		l.panels.dismiss()
 		l.close()
 	}
-	r.ShowPage(page)
-	r.Shell.Redraw()
+	l.ShowPage(page)
+	l.shell.Redraw()
 }
 
 func (l *pageList) pageNumberField() fyne.CanvasObject {
-	pages := l.reader.readerView.PageCount
+	pages := l.position.current().PageCount
 	f := input.NewTextField("", i18n.T("reader.go_to_hint", i18n.FormatNumber(pages)))
-	f.OnCancelled = func() { l.reader.togglePanel(pagesPanel) }
+	f.OnCancelled = func() { l.panels.toggle(pagesPanel) }
 
 	f.OnSubmitted = func(text string) {
 		n, err := strconv.Atoi(strings.TrimSpace(text))
@@ -171,37 +155,37 @@ func (l *pageList) pageNumberField() fyne.CanvasObject {
 
 // bookmarkToggle returns the icon button that toggles the bookmark of the current page.
 func (l *pageList) bookmarkToggle() fyne.CanvasObject {
-	b := widget.NewIconButton(icons.Bookmark, i18n.T("reader.mark_page", l.reader.readerView.Page), l.reader.toggleBookmark).WithoutLabel()
-	b.SetSelected(l.reader.readerView.Bookmarked)
-	b.SetEnabled(!l.reader.readerView.IsReadOnly)
+	v := l.position.current()
+	b := widget.NewIconButton(icons.Bookmark, i18n.T("reader.mark_page", v.Page), l.bookmarks.toggle).WithoutLabel()
+	b.SetSelected(v.Bookmarked)
+	b.SetEnabled(!v.IsReadOnly)
 	return b
 }
 
 // buildThumbnails returns the thumbnail grid. It keeps its scroll position unless the current page has changed.
 func (l *pageList) buildThumbnails() fyne.CanvasObject {
-	r := l.reader
-	if l.grid == nil || l.grid.Document != r.doc {
+	if l.grid == nil || l.grid.Document != l.documents.current() {
 		l.close()
-		l.grid = thumbgrid.New(r.doc, r.readerView.Page, l.goToPage)
-		l.grid.SetBadges(r.annotator.inkState.AnnotatedPages, r.readerView.BookmarkedPages)
+		l.grid = thumbgrid.New(l.documents.current(), l.position.current().Page, l.goToPage)
+		l.grid.SetBadges(l.ink.current().AnnotatedPages, l.position.current().BookmarkedPages)
 		return l.grid.GridWrap
 	}
 
-	l.grid.SetBadges(r.annotator.inkState.AnnotatedPages, r.readerView.BookmarkedPages)
-	l.grid.SetCurrent(r.readerView.Page)
+	l.grid.SetBadges(l.ink.current().AnnotatedPages, l.position.current().BookmarkedPages)
+	l.grid.SetCurrent(l.position.current().Page)
 	return l.grid.GridWrap
 }
 
 func (l *pageList) buildOutlineRows() []fyne.CanvasObject {
-	last := l.reader.readerView.LastAllowedPage
-	entries := slices.DeleteFunc(slices.Clone(l.reader.doc.Outline()), func(e protocol.OutlineEntry) bool {
+	last := l.position.current().LastAllowedPage
+	entries := slices.DeleteFunc(slices.Clone(l.documents.current().Outline()), func(e protocol.OutlineEntry) bool {
 		return last > 0 && e.Page > last
 	})
 	var out []fyne.CanvasObject
 
 	at := -1 // the entry that contains the current page
 	for i, e := range entries {
-		if e.Page > 0 && e.Page <= l.reader.readerView.Page {
+		if e.Page > 0 && e.Page <= l.position.current().Page {
 			at = i
 		}
 	}
@@ -219,7 +203,7 @@ func (l *pageList) buildOutlineRows() []fyne.CanvasObject {
 	if left := len(entries) - l.maxListedOutlineEntries; left > 0 {
 		out = append(out, widget.NewButton(i18n.T("search.more", left), widget.ButtonTinted, func() {
 			l.maxListedOutlineEntries += outlinePageSize
-			l.reader.Shell.Redraw()
+			l.shell.Redraw()
 		}))
 	}
 
@@ -228,10 +212,9 @@ func (l *pageList) buildOutlineRows() []fyne.CanvasObject {
 
 // buildBookmarkRows lists the user's bookmarks in the meeting.
 func (l *pageList) buildBookmarkRows() []fyne.CanvasObject {
-	r := l.reader
-	out := []fyne.CanvasObject{r.bookmarkButton()}
+	out := []fyne.CanvasObject{l.bookmarks.button()}
 
-	all := r.bookmarks()
+	all := l.bookmarks.list()
 	if len(all) == 0 {
 		return append(out, widget.NewText(i18n.T("reader.no_bookmarks"), widget.StyleSecondary))
 	}
@@ -243,15 +226,15 @@ func (l *pageList) buildBookmarkRows() []fyne.CanvasObject {
 			Title:    b.Title,
 			Subtitle: bookmarkSubtitle(b),
 			Compact:  true,
-			Selected: b.Position == r.readerView.Position,
+			Selected: b.Position == l.position.current().Position,
 		}
 
 		out = append(out, widget.NewCard(data, func() {
-			if l.coversPage() {
-				r.openSidePanel = noPanel
+			if !l.window.fitsSidebar() {
+				l.panels.dismiss()
 			}
-			r.Shell.ShowCommandResult(r.cursor.Open(b.Position))
-			r.Shell.Redraw()
+			l.shell.ShowCommandResult(l.position.Open(b.Position))
+			l.shell.Redraw()
 		}))
 	}
 
@@ -264,21 +247,4 @@ func bookmarkSubtitle(b reader.Bookmark) string {
 		return display.JoinWithDots(display.ItemLabel(b.ItemNumber), i18n.T("reader.marked_old", b.Position.Place.Version))
 	}
 	return display.ItemLabel(b.ItemNumber)
-}
-
-// bookmarks returns the bookmarks to which the reader can go while the pages panel is open, otherwise nil.
-func (r *Page) bookmarks() (out []reader.Bookmark) {
-	if r.openSidePanel != pagesPanel {
-		return nil
-	}
-	if !r.isIndependent() {
-		return r.Reader.Bookmarks(r.meetingID)
-	}
-
-	b := reader.Bookmark{Position: r.readerView.Position, Title: r.Title()}
-	for _, b.Position.Place.Page = range r.readerView.BookmarkedPages {
-		out = append(out, b)
-	}
-
-	return out
 }

@@ -1,20 +1,19 @@
 package readerscreen
 
 import (
-	"cmp"
 	"image/color"
 	"slices"
 
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/reader/annotations"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
+	"phonghop/client/internal/ui/reader/pageview"
 	"phonghop/shared/domain/ink"
 )
 
@@ -52,10 +51,63 @@ var highlighterColourLabelKeys = [ink.ColourCount]string{"ink.yellow", "ink.pink
 
 var penWidthLabelKeys = [ink.WidthCount]string{"ink.thin", "ink.medium", "ink.thick"}
 
+// toolPalette lets the user choose the annotation tool and its style.
+type toolPalette struct {
+	*readerCore
+	inkService    InkService
+	ink           *inkLayer
+	reflow        *reflowView
+	history       *inkHistory
+	usesPen       *bool // shared by all readers; see Area
+	toolbarLayout func() toolbarLayout
+
+	sheet *widget.Dialog // the last menu with tools
+}
+
+// notePen records that a pen was used, if isPen is true.
+func (p *toolPalette) notePen(isPen bool) { *p.usesPen = *p.usesPen || isPen }
+
+func (p *toolPalette) hasSeenPen() bool { return *p.usesPen }
+
+// isToolActive reports whether the user has a pointer that uses the selected tool.
+func (p *toolPalette) isToolActive() bool {
+	return (p.hasSeenPen() || p.ink.FingerWrites()) && !p.reflow.isEnabled()
+}
+
+// selectTool chooses the tool of the r.annotator. Without a pen, it lets a finger use the tool.
+func (p *toolPalette) selectTool(tool annotations.Tool) {
+	settings := p.ink.current().Pen
+	p.notePen(pageview.WasPenUsedLast())
+	p.reflow.disable()
+	settings.Tool = tool
+
+	if p.panels.coversPage() {
+		p.panels.dismiss()
+	}
+
+	p.ink.SetFingerWrites(!p.hasSeenPen() && !p.position.current().IsReadOnly)
+	p.applySettings(settings)
+}
+
+func (p *toolPalette) applySettings(settings annotations.PenSettings) {
+	if p.sheet != nil {
+		p.sheet.Hide()
+	}
+	if p.documents.current() != nil { // otherwise the saved settings are not loaded
+		p.inkService.SetPenSettings(settings)
+	}
+	p.shell.Redraw()
+}
+
+// showSheet shows a menu below the objects in top. Choosing a tool or a style closes it.
+func (p *toolPalette) showSheet(top []fyne.CanvasObject, items []widget.MenuItem) {
+	p.sheet = widget.ShowMenuBelow(p.shell.Window.Canvas(), top, items...)
+}
+
 // toolButtons returns a button for each available tool. A tap on the selected one opens its colours and widths.
-func (p *annotator) toolButtons(tools ...penTool) (all []fyne.CanvasObject) {
+func (p *toolPalette) toolButtons(tools ...penTool) (all []fyne.CanvasObject) {
 	for _, t := range tools {
-		if t.tool == annotations.ToolLaser && !p.inkState.CanUseLaser && p.inkState.Pen.Tool != t.tool {
+		if t.tool == annotations.ToolLaser && !p.ink.current().CanUseLaser && p.ink.current().Pen.Tool != t.tool {
 			continue
 		}
 
@@ -74,12 +126,12 @@ func (p *annotator) toolButtons(tools ...penTool) (all []fyne.CanvasObject) {
 	return all
 }
 
-func (p *annotator) selectedTool() penTool {
-	return penTools[max(slices.IndexFunc(penTools, func(t penTool) bool { return t.tool == p.inkState.Pen.Tool }), 0)]
+func (p *toolPalette) selectedTool() penTool {
+	return penTools[max(slices.IndexFunc(penTools, func(t penTool) bool { return t.tool == p.ink.current().Pen.Tool }), 0)]
 }
 
 // toolbarTools returns the first count tools. The selected tool replaces the last one if it is not among them.
-func (p *annotator) toolbarTools(count int) []penTool {
+func (p *toolPalette) toolbarTools(count int) []penTool {
 	tools := slices.Clone(penTools[:count])
 	if count > 0 && p.isToolActive() && !slices.Contains(tools, p.selectedTool()) {
 		tools[count-1] = p.selectedTool()
@@ -88,77 +140,29 @@ func (p *annotator) toolbarTools(count int) []penTool {
 }
 
 // showStyleMenu offers the colours and widths of the selected tool, and what a narrow toolbar lacks.
-func (p *annotator) showStyleMenu() {
-	r := p.reader
+func (p *toolPalette) showStyleMenu() {
 	top := p.styleControls()
-	if r.toolbarLayout().toolCount < mainToolCount || top == nil {
+	if p.toolbarLayout().toolCount < mainToolCount || top == nil {
 		top = slices.Insert(top, 0, fyne.CanvasObject(widget.NewToolGrid(penToolWidth, p.toolButtons(penTools[:mainToolCount]...)...)))
 	}
 
-	finger := widget.MenuItem{Icon: icons.Hand, Label: i18n.T("ink.read"), Run: p.stopFingerWriting}
-	if r.usesPen {
+	finger := widget.MenuItem{Icon: icons.Hand, Label: i18n.T("ink.read"), Run: p.ink.stopFingerWriting}
+	if p.hasSeenPen() {
 		finger.Label = i18n.T("ink.finger")
 		finger.Run = func() {
-			r.usesPen = false
-			p.view.SetFingerWrites(true)
-			r.Shell.Redraw()
+			*p.usesPen = false
+			p.ink.SetFingerWrites(true)
+			p.shell.Redraw()
 		}
 	}
 
-	p.sheet = widget.ShowMenuBelow(r.Shell.Window.Canvas(), append(top, widget.Divider()), append(p.undoMenu(), finger)...)
-}
-
-func (p *annotator) undoMenu() (items []widget.MenuItem) {
-	if p.inkState.CanUndo && !p.reader.toolbarLayout().hasUndo {
-		items = append(items, widget.MenuItem{Icon: icons.Undo2, Label: i18n.T("ink.undo"), Run: p.undo})
-	}
-	if p.inkState.CanRedo {
-		items = append(items, widget.MenuItem{Icon: icons.Redo2, Label: i18n.T("ink.redo"), Run: p.redo})
-	}
-	return items
-}
-
-// layerChip names the layer on which the user writes. A user who may write on both switches with it.
-func (p *annotator) layerChip() fyne.CanvasObject {
-	icon := icons.Lock
-	label := i18n.T("reader.private_layer")
-	kind := widget.ChipNeutral
-
-	isShared := p.inkState.Target.IsShared
-	if isShared {
-		icon = icons.Users
-		label = i18n.T("reader.shared_layer")
-		kind = widget.ChipSharedAnnotation
-	}
-
-	if !p.inkState.CanWriteSharedLayer {
-		return widget.NewChip(label, kind).WithIcon(icon)
-	}
-
-	return widget.NewIconButton(icon, label, func() { p.selectSharedLayer(!isShared) }).AsChip(kind)
-}
-
-// layerSelector returns the choice of the layer, or the reason why there is none.
-func (p *annotator) layerSelector() fyne.CanvasObject {
-	if !p.inkState.CanWriteSharedLayer {
-		return widget.NewText(i18n.T(cmp.Or(p.inkState.SharingDeniedTranslationKey, "ink.private_note")), widget.StyleSecondary)
-	}
-
-	chosen := 0
-	if p.inkState.Target.IsShared {
-		chosen = 1
-	}
-
-	return input.NewChoice([]string{i18n.T("ink.private_note"), i18n.T("reader.shared_note")}, chosen, func(i int) {
-		p.reader.openSidePanel = noPanel
-		p.selectSharedLayer(i == 1)
-	})
+	p.showSheet(append(top, widget.Divider()), append(p.history.menuItems(p.toolbarLayout()), finger))
 }
 
 // styleSwatches returns the colour and width choices of the selected tool, and the names of the chosen ones. An eraser
 // has only widths, and the lasso and the laser have neither.
-func (p *annotator) styleSwatches() (colours, widths []fyne.CanvasObject, caption string) {
-	h := p.inkState.Pen
+func (p *toolPalette) styleSwatches() (colours, widths []fyne.CanvasObject, caption string) {
+	h := p.ink.current().Pen
 	tool, draws := h.Tool.InkTool()
 	colour, width := h.Style()
 
@@ -195,7 +199,7 @@ func (p *annotator) styleSwatches() (colours, widths []fyne.CanvasObject, captio
 }
 
 // styleControls returns the colour and width choices.
-func (p *annotator) styleControls() []fyne.CanvasObject {
+func (p *toolPalette) styleControls() []fyne.CanvasObject {
 	colours, widths, caption := p.styleSwatches()
 	if caption == "" {
 		return nil
@@ -204,82 +208,4 @@ func (p *annotator) styleControls() []fyne.CanvasObject {
 		widget.NewWrappingRow(2, colours...),
 		widget.Row(8, 1, widget.Row(2, -1, widths...), widget.NewText(caption, widget.StyleSecondary)),
 	}
-}
-
-// panelContent returns the actions for the shared layer.
-func (p *annotator) panelContent() []fyne.CanvasObject {
-	out := []fyne.CanvasObject{p.layerSelector()}
-	copyInk := func(toShared bool) error {
-		return p.reader.Ink.CopyInk(p.reader.meetingID, toShared, p.view.PaperOf(annotations.StrokeDestination{IsShared: true}))
-	}
-	a := p.reader.Area
-	id := p.reader.meetingID
-	v := p.inkState
-
-	add := func(enabled bool, key string, icon icons.Name, do func() error) {
-		if enabled {
-			out = append(out, widget.NewButton(i18n.T(key), widget.ButtonTinted, func() {
-				p.reader.openSidePanel = noPanel
-				p.showCommandResult(do())
-				p.reader.Shell.Redraw()
-			}).WithIcon(icon))
-		}
-	}
-
-	add(v.CanWriteSharedLayer && v.PrivateStrokeCount() > 0, "ink.copy_to_shared", icons.Copy, func() error { return copyInk(true) })
-	add(v.SharedStrokeCount() > 0, "ink.copy_to_private", icons.Copy, func() error { return copyInk(false) })
-	add(v.CanOpenToAll && !v.OpenToAll, "ink.open_common", icons.Users, func() error { return a.Ink.SetInkOpenToAll(id, true) })
-	add(v.CanOpenToAll && v.OpenToAll, "ink.close_common", icons.Users, func() error { return a.Ink.SetInkOpenToAll(id, false) })
-	add(v.CanLock && !v.Locked, "ink.lock", icons.Lock, func() error { return a.Ink.LockInk(id, true) })
-	add(v.CanLock && v.Locked, "ink.unlock", icons.Lock, func() error { return a.Ink.LockInk(id, false) })
-	add(v.CanHide && !v.Hidden, "ink.hide", icons.EyeOff, func() error { return a.Ink.HideInk(id, true) })
-	add(v.CanHide && v.Hidden, "ink.show", icons.Eye, func() error { return a.Ink.HideInk(id, false) })
-
-	if v.CanClear {
-		out = append(out, widget.NewButton(i18n.T("ink.clear"), widget.ButtonTinted, p.confirmClearAnnotations).WithIcon(icons.Trash2))
-	}
-
-	return append(out, p.buildLayerInfoRows()...)
-}
-
-func (p *annotator) confirmClearAnnotations() {
-	r := p.reader
-	r.Shell.Confirm(widget.Confirmation{
-		Title:       i18n.T("ink.clear_ask"),
-		HelpText:    i18n.T("ink.clear_help"),
-		YesLabel:    i18n.T("ink.clear"),
-		NoLabel:     i18n.T("common.cancel"),
-		Destructive: true,
-	},
-		func() {
-			r.openSidePanel = noPanel
-			p.showCommandResult(r.Ink.ClearInk(r.meetingID))
-			r.Shell.Redraw()
-		})
-}
-
-// buildLayerInfoRows lists the authors of the annotations, and the version they were made on.
-func (p *annotator) buildLayerInfoRows() []fyne.CanvasObject {
-	var out []fyne.CanvasObject
-	if len(p.inkState.Authors) > 0 {
-		out = append(out, widget.NewText(i18n.T("ink.writers"), widget.StyleStrong))
-		for _, w := range p.inkState.Authors {
-			out = append(out, widget.NewText(i18n.T("ink.writer", w.Name, w.StrokeCount), widget.StyleBody))
-		}
-	}
-
-	if p.inkState.OldestSourceVersion > 0 {
-		out = append(out, widget.NewText(i18n.T("ink.old_version", p.inkState.OldestSourceVersion), widget.StyleSecondary))
-	}
-
-	return out
-}
-
-// showSaveMenu offers the ways to save the open document.
-func (p *annotator) showSaveMenu() {
-	item := func(label string, variant session.DownloadVariant) widget.MenuItem {
-		return widget.MenuItem{Icon: icons.Download, Label: label, Run: func() { p.exportPDF(variant) }}
-	}
-	widget.ShowMenu(p.reader.Shell.Window.Canvas(), item(i18n.T("ink.take_mine"), session.WithPrivateNotes),
-		item(i18n.T("ink.take_shared"), session.WithSharedNotes), item(p.reader.saveFileLabel(), session.OriginalDocument))
 }

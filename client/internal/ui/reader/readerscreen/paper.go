@@ -2,9 +2,7 @@ package readerscreen
 
 import (
 	"phonghop/assets/icons"
-	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/reader/annotations"
-	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/reader/pageview"
@@ -18,11 +16,24 @@ type paperCache struct {
 	byPage map[int]ink.Paper
 }
 
+// writingSpace manages the space for notes around a page: its margin and its blank pages.
+type writingSpace struct {
+	*readerCore
+	readerService ReaderService
+	inkService    InkService
+	ink           *inkLayer
+	reflow        *reflowView
+	navigator     *areaNavigator
+	palette       *toolPalette
+
+	cache paperCache
+}
+
 // neededPaper returns the paper of each annotated page. It reads only the strokes that have changed.
-func (p *annotator) neededPaper() map[int]ink.Paper {
-	c := &p.paper
-	doc := p.reader.doc
-	layer := p.inkState.Private
+func (ws *writingSpace) neededPaper() map[int]ink.Paper {
+	c := &ws.cache
+	doc := ws.documents.current()
+	layer := ws.ink.current().Private
 
 	if doc == nil || c.hash != doc.Hash() {
 		*c = paperCache{}
@@ -55,46 +66,37 @@ func (p *annotator) neededPaper() map[int]ink.Paper {
 	return byPage
 }
 
-// orientation returns 1 for a wide landscape window, where the margin is shown by default, and otherwise 0.
-func (r *Page) orientation() int {
-	if size := r.Shell.Window.Canvas().Size(); size.Width > size.Height && !r.isNarrowReader() && !r.IsConsole() && !r.isEmbedded &&
-		r.Shell.Preferences().Layout != pageview.TwoPages {
-		return 1
-	}
-	return 0
+func (ws *writingSpace) isRotated() bool {
+	return ws.readerService.DocumentRotation(ws.documents.hash()) != 0
 }
 
-func (p *annotator) isRotated() bool {
-	return p.reader.Reader.DocumentRotation(p.reader.documentHash) != 0
-}
-
-func (p *annotator) showsMargin() bool {
-	if p.reader.readerView.IsReadOnly {
-		return p.neededPaper()[p.reader.readerView.Page].HasMargin && !p.isRotated()
+func (ws *writingSpace) showsMargin() bool {
+	if ws.position.current().IsReadOnly {
+		return ws.neededPaper()[ws.position.current().Page].HasMargin && !ws.isRotated()
 	}
-	o := p.reader.orientation()
-	return (o == 1) != p.inkState.Pen.TogglesMargin[o] && !p.isRotated()
+	o := ws.window.orientation()
+	return (o == 1) != ws.ink.current().Pen.TogglesMargin[o] && !ws.isRotated()
 }
 
 // setMargin shows or folds the margin. Showing it ends a rotation, because a rotated page has no writing space.
-func (p *annotator) setMargin(isShown bool) {
-	r := p.reader
-	settings := p.inkState.Pen
-	for turns := 0; isShown && p.isRotated() && turns < 3; turns++ {
-		r.Reader.RotateDocument(r.documentHash)
+func (ws *writingSpace) setMargin(isShown bool) {
+	settings := ws.ink.current().Pen
+	for turns := 0; isShown && ws.isRotated() && turns < 3; turns++ {
+		ws.readerService.RotateDocument(ws.documents.hash())
 	}
-	settings.TogglesMargin[r.orientation()] = isShown != (r.orientation() == 1)
-	p.applySettings(settings)
+	settings.TogglesMargin[ws.window.orientation()] = isShown != (ws.window.orientation() == 1)
+	ws.palette.applySettings(settings)
 }
 
-func (p *annotator) writingSpace() pageview.WritingSpace {
+// shownSpace returns the space that the page view should show.
+func (ws *writingSpace) shownSpace() pageview.WritingSpace {
 	space := pageview.WritingSpace{BlankPages: map[int]int{}}
-	if p.showsMargin() {
+	if ws.showsMargin() {
 		space.MarginRatio = ink.MarginRatio
 	}
 
-	for page, paper := range p.neededPaper() {
-		if paper.BlankPages > 0 && !p.isRotated() {
+	for page, paper := range ws.neededPaper() {
+		if paper.BlankPages > 0 && !ws.isRotated() {
 			space.BlankPages[page] = paper.BlankPages
 		}
 	}
@@ -103,40 +105,34 @@ func (p *annotator) writingSpace() pageview.WritingSpace {
 }
 
 // hasHiddenNotes reports whether the current page has notes in writing space that is not shown.
-func (p *annotator) hasHiddenNotes() bool {
-	paper := p.neededPaper()[p.inkState.Target.Page]
-	return paper.HasMargin && !p.showsMargin() || paper.BlankPages > 0 && p.isRotated()
+func (ws *writingSpace) hasHiddenNotes() bool {
+	paper := ws.neededPaper()[ws.ink.current().Target.Page]
+	return paper.HasMargin && !ws.showsMargin() || paper.BlankPages > 0 && ws.isRotated()
 }
 
-func (p *annotator) privateTarget() annotations.StrokeDestination {
-	to := p.inkState.Target
-	to.IsShared = false
-	return to
-}
-
-func (p *annotator) paperMenu() []widget.MenuItem {
-	if p.reader.doc == nil || p.reader.reflow.Enabled || p.reader.readerView.IsReadOnly {
+func (ws *writingSpace) menuItems() []widget.MenuItem {
+	if ws.documents.current() == nil || ws.reflow.isEnabled() || ws.position.current().IsReadOnly {
 		return nil
 	}
 
-	items := []widget.MenuItem{{Icon: icons.PanelRight, Label: i18n.T("ink.margin_show"), Run: func() { p.setMargin(!p.showsMargin()) }}}
-	if p.showsMargin() {
+	items := []widget.MenuItem{{Icon: icons.PanelRight, Label: i18n.T("ink.margin_show"), Run: func() { ws.setMargin(!ws.showsMargin()) }}}
+	if ws.showsMargin() {
 		items[0].Label = i18n.T("ink.margin_hide")
 	}
 
 	// The presenter may turn the page while the menu is open.
-	at := p.reader.readerView.Position
-	to := p.privateTarget()
-	paper := p.view.Paper()
+	at := ws.position.current().Position
+	to := ws.ink.privateTarget()
+	paper := ws.ink.Paper()
 	paper.HasMargin = false
 
-	if paper.Height > 0 && paper.BlankPages < ink.MaxBlankPages && !p.isRotated() {
+	if paper.Height > 0 && paper.BlankPages < ink.MaxBlankPages && !ws.isRotated() {
 		items = append(items, widget.MenuItem{Icon: icons.Plus, Label: i18n.T("ink.blank_add", to.Page), Run: func() {
 			s := ink.Stroke{ID: annotations.NewStrokeID(), Tool: ink.BlankPage}
 			box := paper.Sheet(paper.BlankPages + 1)
 			s.Ink, _ = box.Pack() // AddStroke refuses a stroke without points
-			p.showCommandResult(p.reader.Ink.AddStroke(p.reader.meetingID, to, s))
-			p.reader.ShowArea(at, box)
+			ws.shell.ShowCommandResult(ws.inkService.AddStroke(ws.meetingID, to, s))
+			ws.navigator.ShowArea(at, box)
 		}})
 	}
 
@@ -144,7 +140,7 @@ func (p *annotator) paperMenu() []widget.MenuItem {
 		items = append(items, widget.MenuItem{
 			Icon:  icons.Trash2,
 			Label: i18n.T("ink.blank_remove", to.Page),
-			Run:   func() { p.deleteBlankPage(to, paper) },
+			Run:   func() { ws.deleteBlankPage(to, paper) },
 		})
 	}
 
@@ -152,65 +148,24 @@ func (p *annotator) paperMenu() []widget.MenuItem {
 }
 
 // deleteBlankPage erases the last blank page of paper, and what reaches onto it.
-func (p *annotator) deleteBlankPage(to annotations.StrokeDestination, paper ink.Paper) {
+func (ws *writingSpace) deleteBlankPage(to annotations.StrokeDestination, paper ink.Paper) {
 	var all []annotations.EraseResult
-	for _, s := range p.inkState.Private.StrokesOnPage(to.Page) {
+	for _, s := range ws.ink.current().Private.StrokesOnPage(to.Page) {
 		if ink.PaperFor(paper.Width, paper.Height, []ink.Stroke{s}).BlankPages == paper.BlankPages {
 			all = append(all, annotations.EraseResult{Stroke: s})
 		}
 	}
 
-	erase := func() { p.showCommandResult(p.reader.Ink.EraseStrokes(p.reader.meetingID, to, all)) }
+	erase := func() { ws.shell.ShowCommandResult(ws.inkService.EraseStrokes(ws.meetingID, to, all)) }
 	if len(all) == 1 && all[0].Stroke.Tool == ink.BlankPage {
 		erase()
 		return
 	}
 
-	p.reader.Shell.Confirm(widget.Confirmation{
+	ws.shell.Confirm(widget.Confirmation{
 		Title:       i18n.T("ink.blank_remove_ask"),
 		YesLabel:    i18n.T("ink.note_delete"),
 		NoLabel:     i18n.T("common.cancel"),
 		Destructive: true,
 	}, erase)
-}
-
-// pageArea is a box on a page or on its writing space.
-type pageArea struct {
-	position agenda.Position
-	box      ink.Box
-}
-
-// ShowArea opens a page for this user only, and scrolls to the top of box once it has loaded. It unfolds the margin if the
-// box is there.
-func (r *Page) ShowArea(at agenda.Position, box ink.Box) {
-	var err error
-	if at != r.readerView.Position {
-		err = r.cursor.Open(at)
-	}
-
-	r.reflow.Enabled = false
-	r.areaToShow = pageArea{at, box}
-	r.Shell.Redraw()
-	r.annotator.pauseFollowing()
-	r.Shell.ShowCommandResult(err)
-}
-
-// scrollToArea completes ShowArea.
-func (r *Page) scrollToArea() {
-	const maxHeight = 200 // points
-	a := r.areaToShow
-	pen := r.annotator
-	r.areaToShow = (pageArea{})
-
-	if a.position != r.readerView.Position {
-		return
-	}
-
-	if w, _ := r.doc.PageSize(r.readerView.Page); a.box.MaxX > float64(w)+1 && !pen.showsMargin() {
-		pen.inkState.Pen.TogglesMargin[r.orientation()] = r.orientation() == 0
-		r.Ink.SetPenSettings(pen.inkState.Pen)
-		r.applyLayout()
-	}
-
-	r.pageView.ScrollIntoView(display.PageRectOf([4]float64{a.box.MinX, a.box.MinY, a.box.MaxX, min(a.box.MaxY, a.box.MinY+maxHeight)}))
 }

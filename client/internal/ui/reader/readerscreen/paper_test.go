@@ -37,7 +37,7 @@ func newWriter(t *testing.T) writer {
 func (w writer) drag(x, y, toX, toY float64) ink.Stroke {
 	for _, phase := range []pointer.EventPhase{pointer.Down, pointer.Move, pointer.Up} {
 		at := w.page.pageView.ToViewPosition(float32(x), float32(y))
-		w.page.annotator.view.HandlePointer(pointer.Event{Kind: pointer.KindPen, Phase: phase, X: at.X, Y: at.Y})
+		w.page.ink.HandlePointer(pointer.Event{Kind: pointer.KindPen, Phase: phase, X: at.X, Y: at.Y})
 		x, y = toX, toY
 	}
 	return w.newest()
@@ -61,7 +61,7 @@ func clipboardWith(text string) fyne.Clipboard {
 }
 
 func (w writer) choose(label string) {
-	for _, item := range w.page.toolsMenu() {
+	for _, item := range w.page.bars.toolbar.menu.items(w.page.bars.toolbar.currentLayout()) {
 		if item.Label == label {
 			item.Run()
 			return
@@ -72,7 +72,7 @@ func (w writer) choose(label string) {
 
 func TestMarginIsPrivateAndSaysWhenItHidesNotes(t *testing.T) {
 	w := newWriter(t)
-	w.page.annotator.selectSharedLayer(true)
+	w.page.ink.selectSharedLayer(true)
 	if b := w.drag(650, 100, 750, 110).Bounds(); b.MaxX < 750 || w.Fake.InkView.SharedStrokeCount() != 1 {
 		t.Fatalf("the newest private stroke is at %v", b)
 	}
@@ -83,7 +83,7 @@ func TestMarginIsPrivateAndSaysWhenItHidesNotes(t *testing.T) {
 	}
 
 	w.choose(i18n.T("ink.margin_hide"))
-	if w.page.annotator.view.Paper().HasMargin || !w.TapIcon(i18n.T("ink.in_margin")) || !w.page.annotator.view.Paper().HasMargin {
+	if w.page.ink.Paper().HasMargin || !w.TapIcon(i18n.T("ink.in_margin")) || !w.page.ink.Paper().HasMargin {
 		t.Error("the margin does not fold and unfold")
 	}
 }
@@ -101,7 +101,7 @@ func TestBlankPageIsAddedWrittenOnAndDeleted(t *testing.T) {
 	w.choose(i18n.T("ink.blank_add", 6))
 	w.choose(i18n.T("ink.blank_remove", 6))
 	w.choose(i18n.T("ink.blank_remove", 6))
-	if !w.DialogShowsText(i18n.T("ink.blank_remove_ask")) || w.page.annotator.view.Paper().BlankPages != 1 {
+	if !w.DialogShowsText(i18n.T("ink.blank_remove_ask")) || w.page.ink.Paper().BlankPages != 1 {
 		t.Error("want the empty page deleted, and a question about the other")
 	}
 }
@@ -109,7 +109,7 @@ func TestBlankPageIsAddedWrittenOnAndDeleted(t *testing.T) {
 func TestLongNoteIsEditedMovedAndResizedWithinThePage(t *testing.T) {
 	w := newWriter(t)
 	text := strings.Repeat("Đề nghị làm rõ số liệu thu. ", 32) + "Hết"
-	w.page.annotator.selectTool(annotations.ToolNote)
+	w.page.palette.selectTool(annotations.ToolNote)
 	w.drag(700, 800, 700, 800)
 	b := w.typeNote(text).Bounds()
 	w.drag(b.MinX+9, b.MinY+9, b.MinX+12, b.MinY+12)
@@ -146,11 +146,11 @@ func (plainConsole) Close()                                         {}
 func TestRedrawDoesNotEndAStroke(t *testing.T) {
 	for name, console := range map[string]Console{"reader": nil, "console": plainConsole{}} {
 		w := newWriter(t)
-		w.page.console = console
+		w.page.console.console = console
 		for i, phase := range []pointer.EventPhase{pointer.Down, pointer.Move, pointer.Move, pointer.Up} {
 			w.Redraw()
 			at := w.page.pageView.ToViewPosition(float32(100+100*i), 100)
-			w.page.annotator.view.HandlePointer(pointer.Event{Kind: pointer.KindPen, Phase: phase, X: at.X, Y: at.Y})
+			w.page.ink.HandlePointer(pointer.Event{Kind: pointer.KindPen, Phase: phase, X: at.X, Y: at.Y})
 		}
 		if b := w.newest().Bounds(); b.MinX > 101 || b.MaxX < 299 {
 			t.Errorf("%s: the stroke is at %v", name, b)
@@ -177,7 +177,7 @@ func TestFloorOfTheSittingIsOfferedInAnotherDocument(t *testing.T) {
 func TestNoteOnAHighlightDoesNotHideInkInTheMargin(t *testing.T) {
 	w := newWriter(t)
 	writing := w.drag(620, 300, 750, 330)
-	w.page.annotator.editNoteOf(w.drag(100, 300, 300, 302))
+	w.page.annotator.notes.editNoteOf(w.drag(100, 300, 300, 302))
 	if note := w.typeNote("Hỏi lại").Bounds(); note.MinY < writing.Bounds().MaxY {
 		t.Errorf("the note at %v hides %v", note, writing.Bounds())
 	}
@@ -188,7 +188,7 @@ func TestHitOfTheHomeSearchIsSelectedWhenTheResultsArrive(t *testing.T) {
 	w.page.OpenAtHit("m")
 	w.Fake.SearchView = screentest.SampleSearchResults()
 	w.Update()
-	if got := w.TopView().(*Page).documentFinder.CurrentHitIndex; got != 0 {
+	if got := w.TopView().(*Page).searchPanel().CurrentHitIndex; got != 0 {
 		t.Errorf("hit %d is selected", got)
 	}
 }
@@ -196,10 +196,10 @@ func TestHitOfTheHomeSearchIsSelectedWhenTheResultsArrive(t *testing.T) {
 func TestCornerIndicatorsDoNotCoverEachOther(t *testing.T) {
 	for name, console := range map[string]Console{"reader": nil, "console": plainConsole{}} {
 		w := newWriter(t)
-		w.page.console = console
+		w.page.console.console = console
 		w.Fake.ReaderView.Bookmarked = true
 		w.Fake.ReaderView.Status.ConnState = session.ConnOffline
-		w.page.annotator.view.SetFingerWrites(true)
+		w.page.ink.SetFingerWrites(true)
 		w.Fake.ReaderView.Presenting.PageTurnUnsent = true
 		w.Update()
 		w.Redraw()

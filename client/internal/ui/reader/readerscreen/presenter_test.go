@@ -19,7 +19,7 @@ func TestPendingPresenterRequestIsShown(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
-	r.togglePanel(presentPanel)
+	r.panels.toggle(presentPanel)
 	s.Tap(i18n.T("presenter.ask"))
 	if !s.ShowsText(i18n.T("presenter.asked")) {
 		t.Error("the request is not confirmed")
@@ -137,7 +137,7 @@ func TestPresenterTapMovesProjectorViewport(t *testing.T) {
 	_, h := f.Doc.PageSize(1)
 
 	mark := func() float32 {
-		all := r.projectedAreaHighlight(r.readerView.Page)
+		all := r.projector.highlights(r.position.current().Page)
 		if len(all) != 1 {
 			t.Fatalf("%d projector markers", len(all))
 		}
@@ -160,7 +160,7 @@ func TestPresenterTapMovesProjectorViewport(t *testing.T) {
 
 	f.ReaderView = screentest.ViewFollowingPresenter()
 	s.Update()
-	if r.handleTapAt(300, 0.1*h) || len(r.projectedAreaHighlight(r.readerView.Page)) != 0 {
+	if r.handleTapAt(300, 0.1*h) || len(r.projector.highlights(r.position.current().Page)) != 0 {
 		t.Error("a follower can move the projected region")
 	}
 }

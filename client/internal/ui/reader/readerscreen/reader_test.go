@@ -37,20 +37,20 @@ func TestReaderCommands(t *testing.T) {
 	s.ExpectCommands("back to presenter", "newest")
 	s.PressKey(fyne.KeyRight)
 	s.PressKey(fyne.KeyHome)
-	r.turnPages(-1)
+	r.bars.turner.turnPages(-1)
 	s.ExpectCommands("page 5", "page 1", "turn -1")
 	f.ReaderView.CurrentItem = "i2"
 	s.Shell.Redraw()
 
 	for key, did := range map[string]any{"presenter.present_page": "present this", "presenter.take": "take",
 		"presenter.bring_back": meeting.RecallFollowers{Item: "i2"}, "presenter.ask": meeting.RequestPresenter{Item: "i2"}} {
-		r.togglePanel(presentPanel)
+		r.panels.toggle(presentPanel)
 		s.Tap(i18n.T(key))
 		s.ExpectCommands(did)
 	}
 
 	f.CommandErr = device.NewError("not_allowed")
-	r.turnPages(1)
+	r.bars.turner.turnPages(1)
 	if !s.ShowsText(i18n.Refusal("not_allowed")) {
 		t.Error("a refusal is not shown")
 	}
@@ -120,7 +120,7 @@ func TestPresenterSendsViewport(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
-	r.setFit(pageview.FitWidth)
+	r.layout.setFit(pageview.FitWidth)
 	if len(f.RecordedCommands) == 0 || !strings.HasPrefix(f.RecordedCommands[len(f.RecordedCommands)-1], "part 0.00 0.") {
 		t.Errorf("commands: %q", f.RecordedCommands)
 	}
@@ -128,7 +128,7 @@ func TestPresenterSendsViewport(t *testing.T) {
 	f.RecordedCommands = nil
 	f.ReaderView = screentest.ViewFollowingPresenter()
 	s.Update()
-	r.setFit(pageview.FitPage)
+	r.layout.setFit(pageview.FitPage)
 	s.ExpectCommands()
 }
 
@@ -137,7 +137,7 @@ func TestFollowersScrollWithPresenter(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
-	r.setFit(pageview.FitWidth)
+	r.layout.setFit(pageview.FitWidth)
 	f.ReaderView.Viewport = &session.Viewport{Page: f.ReaderView.Position.Place, Top: 0.4, Height: 0.3}
 	s.Update()
 	if y := r.pageView.VisibleRect().Y; y < 300 || y > 370 {
@@ -167,24 +167,24 @@ func TestJumpToPresenterIsOfferedAfterManualScroll(t *testing.T) {
 	r.pageView.Scrolled(&fyne.ScrollEvent{Scrolled: fyne.NewDelta(0, 2000)})
 	was := r.pageView.VisibleRect()
 	part(0.7)
-	if now := r.pageView.VisibleRect(); now != was || r.pageActions() == nil {
-		t.Errorf("moved from %v to %v, offered %t", was, now, r.pageActions() != nil)
+	if now := r.pageView.VisibleRect(); now != was || r.indicators.actions.list() == nil {
+		t.Errorf("moved from %v to %v, offered %t", was, now, r.indicators.actions.list() != nil)
 	}
 
 	r.pageView.ZoomBy(1.5)
 	zoom := r.pageView.Zoom()
-	r.jumpToPresenterViewport()
-	if r.pageView.Zoom() != zoom || r.pageView.VisibleRect().Y < 400 || r.pageActions() != nil {
+	r.follower.jumpToPresenter()
+	if r.pageView.Zoom() != zoom || r.pageView.VisibleRect().Y < 400 || r.indicators.actions.list() != nil {
 		t.Errorf("at %v, zoom %v", r.pageView.VisibleRect(), r.pageView.Zoom())
 	}
 
-	r.scrolledByUser = true
-	r.showsJumpToPresenterButton = true
+	r.follower.scrolledByUser = true
+	r.follower.showsJumpToPresenterButton = true
 	s.Fake.ReaderView.Page = 7
 	s.Fake.ReaderView.Position.Place.Page = 7
 	s.Fake.ReaderView.Viewport = nil
 	s.Update()
-	if r.scrolledByUser || r.showsJumpToPresenterButton {
+	if r.follower.scrolledByUser || r.follower.showsJumpToPresenterButton {
 		t.Error("a page turn does not resume following")
 	}
 }
@@ -237,7 +237,7 @@ func TestReaderBookmarksAndHistory(t *testing.T) {
 	f.ReaderView.CanGoForward = false
 	s.Update()
 	s.PressShortcut(fyne.KeyLeft, fyne.KeyModifierAlt)
-	if r.openSidePanel != noPanel {
+	if r.panels.current() != noPanel {
 		t.Error("with an empty history, Alt+Left does not go back")
 	}
 
@@ -253,12 +253,12 @@ func TestSingleVersionOffersNoComparison(t *testing.T) {
 	s.Fake.VersionRows = screentest.SampleVersions()[:1]
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
-	if r.hasVersions() {
+	if r.versions.hasVersions() {
 		t.Error("a document with one version has a compare button")
 	}
 
 	s.Fake.VersionRows = screentest.SampleVersions()
-	if !r.hasVersions() {
+	if !r.versions.hasVersions() {
 		t.Error("a document with three versions has no compare button")
 	}
 }
@@ -267,12 +267,12 @@ func TestClosingPagesPanelReleasesThumbnails(t *testing.T) {
 	s := screentest.New(t, screentest.SignedInFake(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
-	r.togglePanel(pagesPanel)
+	r.panels.toggle(pagesPanel)
 	if r.pages.grid == nil {
 		t.Fatal("the pages panel has no thumbnails")
 	}
 
-	r.togglePanel(noPanel)
+	r.panels.toggle(noPanel)
 	if r.pages.grid != nil {
 		t.Error("the thumbnails remain after their panel is closed")
 	}

@@ -12,36 +12,41 @@ import (
 // reflowView connects a reflowview.View to the reader.
 type reflowView struct {
 	*reflowview.View
-	reader *Page
+	core *readerCore
+	ink  *inkLayer
 }
 
-func newReflowView(r *Page) *reflowView {
-	v := &reflowView{reader: r}
-	v.View = reflowview.New(r.Shell, v.source, r.turnPages, v.exitReflowMode)
+func newReflowView(core *readerCore, ink *inkLayer, turnPages func(delta int)) *reflowView {
+	v := &reflowView{core: core, ink: ink}
+	v.View = reflowview.New(core.shell, v.source, turnPages, v.exitReflowMode)
 	return v
 }
 
 func (v *reflowView) source() reflowview.Source {
-	r := v.reader
-	id := r.currentPageID()
-	return reflowview.Source{Document: r.doc, Page: id.page, Key: id, IsTinyWindow: r.isTinyWindow}
+	id := v.core.documents.pageID()
+	return reflowview.Source{Document: v.core.documents.current(), Page: id.page, Key: id, IsTinyWindow: v.core.window.isTiny()}
 }
+
+// isEnabled reports whether the user has chosen the reflowed text, even if the page has none.
+func (v *reflowView) isEnabled() bool { return v.Enabled }
+
+// disable switches back to the page, for an action that updates the screen itself.
+func (v *reflowView) disable() { v.Enabled = false }
 
 // isShowing reports whether the reflowed text is shown instead of the page.
 func (v *reflowView) isShowing() bool {
-	return v.Enabled && v.reader.doc != nil && v.reader.load.Err == nil && v.HasText()
+	return v.Enabled && v.core.documents.current() != nil && v.core.documents.err() == nil && v.HasText()
 }
 
 // toggle switches between the page and its reflowed text.
 func (v *reflowView) toggle() {
-	r := v.reader
 	v.Enabled = !v.Enabled
-	r.annotator.view.SetFingerWrites(false)
-	if r.openSidePanel != noPanel {
-		r.togglePanel(noPanel)
+	v.ink.SetFingerWrites(false)
+	if v.core.panels.isOpen() {
+		v.core.panels.close()
 		return
 	}
-	r.Shell.Redraw()
+	v.core.shell.Redraw()
 }
 
 // exitReflowMode switches back to the page.
@@ -57,7 +62,7 @@ func (v *reflowView) toggleButton() fyne.CanvasObject {
 		return widget.NewButton(i18n.T("reader.original_page"), widget.ButtonTinted, v.toggle).WithIcon(icons.FileText)
 	}
 	b := widget.NewButton(i18n.T("reader.text"), widget.ButtonTinted, v.toggle).WithIcon(icons.ScanText)
-	b.SetEnabled(v.reader.doc != nil)
+	b.SetEnabled(v.core.documents.current() != nil)
 	return b
 }
 
@@ -65,11 +70,11 @@ func (v *reflowView) toggleButton() fyne.CanvasObject {
 // because the original page is hardest to read on them.
 func (v *reflowView) topBarButton() fyne.CanvasObject {
 	if v.Enabled ||
-		v.reader.doc == nil ||
-		v.reader.openSidePanel != noPanel ||
-		v.reader.isTinyWindow ||
-		!v.reader.isNarrowReader() ||
-		v.reader.annotator.view.FingerWrites() {
+		v.core.documents.current() == nil ||
+		v.core.panels.isOpen() ||
+		v.core.window.isTiny() ||
+		!v.core.window.isNarrow() ||
+		v.ink.FingerWrites() {
 		return nil
 	}
 

@@ -176,10 +176,10 @@ func TestTappedLinkHidesNoNoticeInTheTextView(t *testing.T) {
 	s, r := newReflowHarness(t, sampleTextDocument(), screentest.VietnameseOptions(1), screentest.PhoneSize)
 	s.Fake.ReaderView.IsAwayFromPresentedPage = true
 	waitForTextLayer(s, r)
-	r.textLayer.tappedURL = "https://example.org"
+	r.textActions.tappedURL = "https://example.org"
 	enableReflow(s, r)
 	s.Update()
-	if r.textLayer.tappedURL == "" || r.buildNotice() == nil {
+	if r.textActions.tappedURL == "" || r.notices.build() == nil {
 		t.Error("the way back to the presenter is missing")
 	}
 }
@@ -205,7 +205,7 @@ func TestOpenPageGetsRecognizedText(t *testing.T) {
 		s.RunOneQueuedFunc(100 * time.Millisecond)
 	}
 
-	if got, ok := r.annotator.pageText(); !ok || !got.Recognized || !r.reflow.Load().Loaded || !s.ShowsText(i18n.T("reader.machine_read")) {
+	if got, ok := r.text.pageText(); !ok || !got.Recognized || !r.reflow.Load().Loaded || !s.ShowsText(i18n.T("reader.machine_read")) {
 		t.Error("the highlighter or the text view still has the pending text")
 	}
 }
@@ -239,7 +239,7 @@ func TestReflowFollowsPage(t *testing.T) {
 	}
 
 	if !r.reflow.Load().Loaded || r.reflow.Scroll.Offset.Y != 0 {
-		t.Errorf("shows page %d from %v", r.readerView.Page, r.reflow.Scroll.Offset)
+		t.Errorf("shows page %d from %v", r.position.current().Page, r.reflow.Scroll.Offset)
 	}
 
 	for _, k := range []fyne.KeyName{fyne.KeyRight, fyne.KeyLeft} {
@@ -263,17 +263,17 @@ func TestReflowFollowsPage(t *testing.T) {
 	}
 
 	r.reflow.toggle()
-	r.annotator.selectTool(annotations.ToolPen)
+	r.palette.selectTool(annotations.ToolPen)
 	if r.reflow.Enabled {
 		t.Error("annotation mode does not end reflow")
 	}
 
 	r.reflow.toggle()
-	if r.annotator.view.FingerWrites() {
+	if r.ink.FingerWrites() {
 		t.Error("reflow does not end annotation mode")
 	}
 
-	r.openSearchHit(0, screentest.SampleSearchResults().Hits()[0])
+	r.openHit(0, screentest.SampleSearchResults().Hits()[0])
 	if r.reflow.Enabled {
 		t.Error("opening a hit does not end reflow")
 	}

@@ -32,7 +32,7 @@ func TestTextIsDroppedWhenDocumentBecomesConfidential(t *testing.T) {
 	s.Fake.ReaderView.Document.Handling.Watermark = true
 	s.Update()
 	r.Update()
-	if strings.Contains(strings.Join(r.Lines(), "\n"), sampleSentence) || len(s.TopView().(*Page).textLayer.words) > 0 {
+	if strings.Contains(strings.Join(r.Lines(), "\n"), sampleSentence) || len(s.TopView().(*Page).text.words) > 0 {
 		t.Fatalf("the text can still be read or selected: %q", r.Lines())
 	}
 
@@ -41,7 +41,7 @@ func TestTextIsDroppedWhenDocumentBecomesConfidential(t *testing.T) {
 
 func TestBlockedDocumentGivesWayToTheReason(t *testing.T) { // [A23]
 	s, r := openWithScreenReader(t)
-	s.TopView().(*Page).openSidePanel = pagesPanel // it has its own scroll container
+	s.TopView().(*Page).panels.kind = pagesPanel // it has its own scroll container
 	s.Fake.Doc.Withheld = true
 	s.Fake.Doc = nil
 	s.Fake.DocumentLoadErr = device.NewError(string(meeting.ConfidentialElsewhere))

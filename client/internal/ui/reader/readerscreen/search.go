@@ -1,6 +1,8 @@
 package readerscreen
 
 import (
+	"context"
+
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/display"
@@ -8,120 +10,127 @@ import (
 	"phonghop/client/internal/ui/reader/pageview"
 )
 
-func newSearchScreen(a *Area, meetingID string) *docsearch.Screen {
-	panel := docsearch.New(a.Shell, a.Search, meetingID, func() string { return "" }, func(index int, h reader.SearchHit) {
-		at := h.Position.Place
-		if h.Official.Type != "" {
-			a.OpenOfficial(meetingID, h.Official, at.Page)
-			return
-		}
+// searchHighlights shows the hits of a search on the page.
+type searchHighlights struct {
+	*readerCore
+	screens *Area
+	reflow  *reflowView
 
-		if err := a.Reader.OpenDocument(meetingID, h.Position.Item, at.Document, at.Version, at.Page); err != nil {
-			a.Shell.ShowCommandResult(err)
-			return
-		}
-
-		r := newPage(a, meetingID)
-		r.documentFinder.CurrentHitIndex = index
-		a.Shell.Push(r)
-	})
-
-	panel.SearchAllDocuments = true
-	panel.OpenItem = a.OpenItem
-	return docsearch.NewScreen(a.Shell, panel, meetingID)
+	finder  *docsearch.SearchPanel
+	hitPage agenda.Position // see OpenAtHit
 }
 
-func (r *Page) newFinder() *docsearch.SearchPanel {
-	if r.isIndependent() {
-		shown := func() (display.Document, reader.View) { return r.doc, r.readerView }
-		return docsearch.NewForDocument(r.annotator.ctx, r.Shell, shown, r.openSearchHit)
+// newSearchHighlights returns the search of a reader. ctx ends with the reader.
+func newSearchHighlights(ctx context.Context, core *readerCore, a *Area, reflow *reflowView) *searchHighlights {
+	s := &searchHighlights{readerCore: core, screens: a, reflow: reflow}
+	if s.position.isIndependent() {
+		shown := func() (display.Document, reader.View) { return s.documents.current(), *s.position.current() }
+		s.finder = docsearch.NewForDocument(ctx, s.shell, shown, s.openHit)
+		return s
 	}
-	f := docsearch.New(r.Shell, r.Search, r.meetingID, func() string { return r.readerView.DocumentHash }, r.openSearchHit)
-	f.OpenItem = r.OpenItem
-	return f
+
+	s.finder = docsearch.New(s.shell, a.Search, s.meetingID, func() string { return s.position.current().DocumentHash }, s.openHit)
+	s.finder.OpenItem = a.OpenItem
+	return s
+}
+
+// searchPanel returns the panel with the query and the list of hits.
+func (s *searchHighlights) searchPanel() *docsearch.SearchPanel { return s.finder }
+
+// searchState is the visible state of the search.
+type searchState struct {
+	Results                        reader.SearchView
+	CurrentHitIndex, MaxListedHits int
+}
+
+// loadHits loads the results so far, and returns the visible state.
+func (s *searchHighlights) loadHits() searchState {
+	results := s.finder.Model()
+	return searchState{results, s.finder.CurrentHitIndex, s.finder.MaxListedHits}
 }
 
 // StartSearch opens the search panel and focuses its field.
-func (r *Page) StartSearch() {
-	if r.openSidePanel != searchPanel {
-		r.togglePanel(searchPanel)
-	}
-	r.documentFinder.FocusQueryField()
+func (s *searchHighlights) StartSearch() {
+	s.panels.open(searchPanel)
+	s.finder.FocusQueryField()
 }
 
-// openSearchHit navigates to a search hit. In a narrow window it closes the panel to show the page.
-func (r *Page) openSearchHit(_ int, h reader.SearchHit) {
-	a := r.Area
+// searchAllDocuments opens the search panel and searches all documents of the meeting for phrase.
+func (s *searchHighlights) searchAllDocuments(phrase string) {
+	s.panels.open(searchPanel)
+	s.finder.SearchAllDocuments = true
+	s.finder.QueryField.SetText(phrase)
+	s.finder.Search()
+}
+
+// openHit navigates to a search hit. In a narrow window it closes the panel to show the page.
+func (s *searchHighlights) openHit(_ int, h reader.SearchHit) {
 	if h.Official.Type != "" {
-		a.OpenOfficial(r.meetingID, h.Official, h.Position.Place.Page)
+		s.screens.OpenOfficial(s.meetingID, h.Official, h.Position.Place.Page)
 		return
 	}
 
-	if (r.openSidePanel == searchPanel || r.openSidePanel == commentsPanel) && r.panelCoversPage() {
-		r.openSidePanel = noPanel
+	if (s.panels.current() == searchPanel || s.panels.current() == commentsPanel) && s.panels.coversPage() {
+		s.panels.dismiss()
 	}
 
-	r.reflow.Enabled = false // hits are highlighted only on the page image
+	s.reflow.disable() // hits are highlighted only on the page image
 	at := h.Position.Place
 	var err error
 	switch {
-	case h.Hash != r.readerView.DocumentHash:
-		err = r.cursor.Open(h.Position)
-	case at.Page != r.readerView.Page:
-		err = r.cursor.ShowPage(at.Page)
+	case h.Hash != s.position.current().DocumentHash:
+		err = s.position.Open(h.Position)
+	case at.Page != s.position.current().Page:
+		err = s.position.ShowPage(at.Page)
 	}
 
-	a.Shell.ShowCommandResult(err)
-	a.Shell.Redraw()
-	r.scrollToHit(h)
+	s.shell.ShowCommandResult(err)
+	s.shell.Redraw()
+	s.scrollToHit(h)
 }
 
-// OpenAtHit is like Open, and scrolls to the first hit on that page once the running search has found it.
-func (a *Area) OpenAtHit(meetingID string) {
-	r := newPage(a, meetingID)
-	r.hitPage = r.cursor.View().Position
-	a.Shell.Push(r)
-}
+// selectHit makes a hit the current one without going to its page.
+func (s *searchHighlights) selectHit(index int) { s.finder.CurrentHitIndex = index }
+
+// awaitHit makes selectFirstHit look for a hit on the cursor's page.
+func (s *searchHighlights) awaitHit() { s.hitPage = s.position.View().Position }
 
 // selectFirstHit completes OpenAtHit, unless the user has left the page or begun to write.
-func (r *Page) selectFirstHit() {
-	if r.hitPage != r.readerView.Position || r.annotator.isHolding {
-		r.hitPage = agenda.Position{}
+func (s *searchHighlights) selectFirstHit() {
+	if s.hitPage != s.position.current().Position || s.position.isHeld() {
+		s.hitPage = agenda.Position{}
 		return
 	}
-	if h, ok := r.documentFinder.SelectFirstHitOn(r.documentHash, r.readerView.Page); ok {
-		r.hitPage = agenda.Position{}
-		r.scrollToHit(h)
+	if h, ok := s.finder.SelectFirstHitOn(s.documents.hash(), s.position.current().Page); ok {
+		s.hitPage = agenda.Position{}
+		s.scrollToHit(h)
 	}
 }
 
-// updateHighlights highlights the search hits on the visible pages.
-func (r *Page) updateHighlights() {
-	r.pageView.SetHighlights(r.readerView.Page, r.highlightsOnPage(r.readerView.Page))
-	for _, l := range r.pageView.AdjacentPageViews() {
-		l.SetHighlights(l.Page(), r.highlightsOnPage(l.Page()))
-	}
-}
-
-// highlightsOnPage returns the highlights for a page: changes, search hits, and the marker that shows the presenter which
-// part of the page is on the projector.
-func (r *Page) highlightsOnPage(page int) []pageview.Highlight {
-	marks := append(r.projectedAreaHighlight(page), r.changes.Highlights(page)...)
-	for i, h := range r.documentFinder.View.Hits() {
-		if h.Hash != r.documentHash || h.Position.Place.Page != page {
+// highlights returns the marks for the hits on a page.
+func (s *searchHighlights) highlights(page int) (marks []pageview.Highlight) {
+	for i, h := range s.finder.View.Hits() {
+		if h.Hash != s.documents.hash() || h.Position.Place.Page != page {
 			continue
 		}
 		for _, b := range h.LineRectangles {
-			marks = append(marks, pageview.Highlight{Rect: display.PageRectOf(b), IsCurrent: i == r.documentFinder.CurrentHitIndex})
+			marks = append(marks, pageview.Highlight{Rect: display.PageRectOf(b), IsCurrent: i == s.finder.CurrentHitIndex})
 		}
 	}
 
 	return marks
 }
 
+func (s *searchHighlights) scrollToCurrentHit() {
+	hits := s.finder.View.Hits()
+	if i := s.finder.CurrentHitIndex; i >= 0 && i < len(hits) {
+		s.scrollToHit(hits[i])
+	}
+}
+
 // scrollToHit scrolls a hit into view if its page is shown.
-func (r *Page) scrollToHit(h reader.SearchHit) {
-	if h.Hash == r.documentHash && h.Position.Place.Page == r.pageView.Page() && len(h.LineRectangles) > 0 {
-		r.pageView.ScrollIntoView(display.PageRectOf(h.LineRectangles[0]))
+func (s *searchHighlights) scrollToHit(h reader.SearchHit) {
+	if h.Hash == s.documents.hash() && h.Position.Place.Page == s.pageView.Page() && len(h.LineRectangles) > 0 {
+		s.pageView.ScrollIntoView(display.PageRectOf(h.LineRectangles[0]))
 	}
 }

@@ -29,13 +29,13 @@ func TestSearchInTheReader(t *testing.T) {
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	s.Window.Canvas().OnTypedRune()('/')
-	if r.openSidePanel != searchPanel || s.Window.Canvas().Focused() != r.documentFinder.QueryField.Focusable() {
+	if r.panels.current() != searchPanel || s.Window.Canvas().Focused() != r.searchPanel().QueryField.Focusable() {
 		t.Fatal("the key does not open the search")
 	}
 
-	r.documentFinder.SearchAllDocuments = false
-	r.documentFinder.QueryField.SetText("đầu tư")
-	r.documentFinder.QueryField.OnSubmitted("đầu tư")
+	r.searchPanel().SearchAllDocuments = false
+	r.searchPanel().QueryField.SetText("đầu tư")
+	r.searchPanel().QueryField.OnSubmitted("đầu tư")
 	if !s.HasRecordedCommand(`search "đầu tư" in "h1"`) {
 		t.Fatalf("commands: %v", s.Fake.RecordedCommands)
 	}
@@ -43,39 +43,39 @@ func TestSearchInTheReader(t *testing.T) {
 	s.Fake.SearchView = screentest.SampleSearchResults()
 	s.Fake.SearchView.Scope.Hash = "h1"
 	s.Update()
-	r.documentFinder.GoToAdjacentHit(1)
+	r.searchPanel().GoToAdjacentHit(1)
 	if s.Window.Canvas().Focused() != nil {
 		t.Error("keys still go to the search after a hit was opened")
 	}
 
-	if r.documentFinder.CurrentHitIndex != 0 || s.HasRecordedCommand("page 6") {
+	if r.searchPanel().CurrentHitIndex != 0 || s.HasRecordedCommand("page 6") {
 		t.Errorf("the first hit is on the current page, but got hit %d and commands %v",
-			r.documentFinder.CurrentHitIndex, s.Fake.RecordedCommands)
+			r.searchPanel().CurrentHitIndex, s.Fake.RecordedCommands)
 	}
 
-	r.documentFinder.GoToAdjacentHit(1)
+	r.searchPanel().GoToAdjacentHit(1)
 	r.TypedKey(&fyne.KeyEvent{Name: fyne.KeyF3})
-	if r.documentFinder.CurrentHitIndex != 2 || !s.HasRecordedCommand("page 11") {
-		t.Errorf("hit %d, commands: %v", r.documentFinder.CurrentHitIndex, s.Fake.RecordedCommands)
+	if r.searchPanel().CurrentHitIndex != 2 || !s.HasRecordedCommand("page 11") {
+		t.Errorf("hit %d, commands: %v", r.searchPanel().CurrentHitIndex, s.Fake.RecordedCommands)
 	}
 
-	r.documentFinder.GoToAdjacentHit(1)
+	r.searchPanel().GoToAdjacentHit(1)
 	if !s.HasRecordedCommand("document i2 d2 1 3") {
 		t.Errorf("commands for a hit in another document: %v", s.Fake.RecordedCommands)
 	}
 
-	r.documentFinder.GoToAdjacentHit(1)
-	if r.documentFinder.CurrentHitIndex != 0 {
-		t.Errorf("the hit after the last is %d", r.documentFinder.CurrentHitIndex)
+	r.searchPanel().GoToAdjacentHit(1)
+	if r.searchPanel().CurrentHitIndex != 0 {
+		t.Errorf("the hit after the last is %d", r.searchPanel().CurrentHitIndex)
 	}
 
-	r.documentFinder.GoToAdjacentHit(-1)
-	if r.documentFinder.CurrentHitIndex != 3 {
-		t.Errorf("the hit before the first is %d", r.documentFinder.CurrentHitIndex)
+	r.searchPanel().GoToAdjacentHit(-1)
+	if r.searchPanel().CurrentHitIndex != 3 {
+		t.Errorf("the hit before the first is %d", r.searchPanel().CurrentHitIndex)
 	}
 
-	r.documentFinder.Reset()
-	if !s.HasRecordedCommand(`search "" in ""`) || r.documentFinder.QueryField.Text() != "" {
+	r.searchPanel().Reset()
+	if !s.HasRecordedCommand(`search "" in ""`) || r.searchPanel().QueryField.Text() != "" {
 		t.Errorf("the search was not cleared; commands: %v", s.Fake.RecordedCommands)
 	}
 }
@@ -100,7 +100,7 @@ func TestHitInAnIssuedDocumentOpensIt(t *testing.T) {
 	}
 
 	newSearchScreen(a, "m").Panel.GoToAdjacentHit(1)
-	newPage(a, "m").documentFinder.GoToAdjacentHit(1)
+	newPage(a, "m").searchPanel().GoToAdjacentHit(1)
 	if opened != 2 {
 		t.Errorf("opened %d times, want once from the search screen and once from the reader", opened)
 	}
@@ -111,13 +111,13 @@ func TestEscapeLeavesTheSearch(t *testing.T) {
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	r.StartSearch()
-	r.documentFinder.QueryField.Focusable().TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape})
-	if r.openSidePanel != noPanel || s.Window.Canvas().Focused() != nil || s.TopView() != shell.View(r) {
-		t.Errorf("panel %d, focus %v", r.openSidePanel, s.Window.Canvas().Focused())
+	r.searchPanel().QueryField.Focusable().TypedKey(&fyne.KeyEvent{Name: fyne.KeyEscape})
+	if r.panels.current() != noPanel || s.Window.Canvas().Focused() != nil || s.TopView() != shell.View(r) {
+		t.Errorf("panel %d, focus %v", r.panels.current(), s.Window.Canvas().Focused())
 	}
 
 	r.StartSearch()
-	r.togglePanel(morePanel)
+	r.panels.toggle(morePanel)
 	if s.Window.Canvas().Focused() != nil {
 		t.Error("a removed field keeps the focus")
 	}
@@ -157,7 +157,7 @@ func TestSearchAllMeetingDocuments(t *testing.T) {
 
 	rows[2].Tapped(nil)
 	r, ok := s.TopView().(*Page)
-	if !ok || !s.HasRecordedCommand("document i2 d1 1 11") || r.documentFinder.CurrentHitIndex != 2 {
+	if !ok || !s.HasRecordedCommand("document i2 d1 1 11") || r.searchPanel().CurrentHitIndex != 2 {
 		t.Errorf("top view = %T, commands: %v", s.TopView(), s.Fake.RecordedCommands)
 	}
 

@@ -7,7 +7,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/feature/reader/reflow"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/theme"
@@ -19,41 +18,59 @@ import (
 // maxSearchedWords limits the selected words that become a search phrase.
 const maxSearchedWords = 12
 
+// textSelection offers the actions for the selected words.
+type textSelection struct {
+	*readerCore
+	inkService InkService
+	ink        *inkLayer
+	search     *searchHighlights
+	notes      *noteEditor
+	text       *textLayer
+}
+
+func (ts *textSelection) onSelectionChanged() {
+	if _, _, isSelected := ts.pageView.Selection(); isSelected {
+		ts.window.noteTouch()
+		ts.position.pauseFollowing()
+	}
+	ts.shell.Refresh()
+}
+
 // selectionBar returns the actions for the selected text.
-func (w *textLayer) selectionBar() fyne.CanvasObject {
-	r := w.reader
+func (ts *textSelection) selectionBar() fyne.CanvasObject {
+	canCopy := ts.documents.current().AllowsCopyingText()
 	var buttons []fyne.CanvasObject
 
 	add := func(icon icons.Name, key string, do func()) {
 		b := widget.NewIconButton(icon, i18n.T(key), do)
-		if r.isTinyWindow {
+		if ts.window.isTiny() {
 			b = b.WithoutLabel()
 		}
 		buttons = append(buttons, b)
 	}
-	if !r.readerView.IsReadOnly {
-		add(icons.Highlighter, "reader.highlighter", func() { w.highlightSelection() })
-		add(icons.Type, "reader.add_note", w.addNoteToSelection)
+	if !ts.position.current().IsReadOnly {
+		add(icons.Highlighter, "reader.highlighter", func() { ts.highlightSelection() })
+		add(icons.Type, "reader.add_note", ts.addNoteToSelection)
 	}
 
-	add(icons.Search, "reader.find", w.searchSelection)
-	if r.doc.AllowsCopyingText() {
-		add(icons.Copy, "reader.copy", w.copySelection)
+	add(icons.Search, "reader.find", ts.searchSelection)
+	if canCopy {
+		add(icons.Copy, "reader.copy", ts.CopySelection)
 	}
-	if !r.Shell.IsPhoneWidth() || !r.doc.AllowsCopyingText() { // a phone has four columns; a tap on the page also clears the selection
-		add(icons.X, "reader.unchoose", r.pageView.ClearSelection)
+	if !ts.shell.IsPhoneWidth() || !canCopy { // a phone has four columns; a tap on the page also clears the selection
+		add(icons.X, "reader.unchoose", ts.pageView.ClearSelection)
 	}
 
 	cellWidth := float32(penToolWidth)
-	if r.isTinyWindow {
+	if ts.window.isTiny() {
 		cellWidth = theme.MinTouchTarget
 	}
-	if !r.doc.AllowsCopyingText() {
+	if !canCopy {
 		return widget.Column(4, widget.NewText(i18n.T("reader.no_copy"), widget.StyleSecondary), widget.NewToolGrid(cellWidth, buttons...))
 	}
 
-	if notice := i18n.T("reader.machine_read"); w.text.Recognized {
-		if r.isTinyWindow {
+	if notice := i18n.T("reader.machine_read"); ts.text.content().Recognized {
+		if ts.window.isTiny() {
 			notice = i18n.T("search.machine_read")
 		}
 		return widget.Column(4, widget.NewText(notice, widget.StyleSecondary), widget.NewToolGrid(cellWidth, buttons...))
@@ -62,90 +79,47 @@ func (w *textLayer) selectionBar() fyne.CanvasObject {
 	return widget.NewToolGrid(cellWidth, buttons...)
 }
 
-// selectedText returns the selected words, or "" if there are none.
-func (w *textLayer) selectedText() string {
-	r := w.reader
-	first, last, ok := r.pageView.Selection()
-	if !ok || r.doc == nil {
-		return ""
-	}
-	width, height := r.doc.PageSize(w.loadedPage.page)
-	return reflow.SelectedText(w.text, float64(width), float64(height), first, last)
-}
-
-// copySelection copies the selected words to the clipboard if the document allows copying.
-func (w *textLayer) copySelection() {
-	r := w.reader
-	selected := w.selectedText()
-	if selected != "" && r.doc.AllowsCopyingText() {
+// CopySelection copies the selected words to the clipboard if the document allows copying. It implements
+// shell.CopyShortcutHandler.
+func (ts *textSelection) CopySelection() {
+	selected := ts.text.selectedText()
+	if selected != "" && ts.documents.current().AllowsCopyingText() {
 		input.CopyText(selected)
-		r.pageView.ClearSelection()
-		r.Shell.ShowSuccess(i18n.T("reader.copied"))
+		ts.pageView.ClearSelection()
+		ts.shell.ShowSuccess(i18n.T("reader.copied"))
 	}
 }
 
 // searchSelection searches all documents of the meeting for the first selected words.
-func (w *textLayer) searchSelection() {
-	r := w.reader
-	words := strings.Fields(w.selectedText())
-	r.pageView.ClearSelection()
-
-	if r.openSidePanel != searchPanel {
-		r.togglePanel(searchPanel)
-	}
-
-	r.documentFinder.SearchAllDocuments = true
-	r.documentFinder.QueryField.SetText(strings.Trim(strings.Join(words[:min(len(words), maxSearchedWords)], " "), ".,;:"))
-	r.documentFinder.Search()
-}
-
-// selectedLines returns the box of the selected words on each line.
-func (w *textLayer) selectedLines() (lines []ink.Box) {
-	first, last, ok := w.reader.pageView.Selection()
-	for i := first; ok && i <= last && i < len(w.words); i++ {
-		r := w.words[i].Rect
-		box := ink.Box{MinX: float64(r.X), MinY: float64(r.Y), MaxX: float64(r.X + r.W), MaxY: float64(r.Y + r.H)}
-		if i > first && w.words[i].LineIndex == w.words[i-1].LineIndex {
-			was := lines[len(lines)-1]
-			box = ink.Box{
-				MinX: min(box.MinX, was.MinX),
-				MinY: min(box.MinY, was.MinY),
-				MaxX: max(box.MaxX, was.MaxX),
-				MaxY: max(box.MaxY, was.MaxY),
-			}
-			lines = lines[:len(lines)-1]
-		}
-
-		lines = append(lines, box)
-	}
-
-	return lines
+func (ts *textSelection) searchSelection() {
+	words := strings.Fields(ts.text.selectedText())
+	ts.pageView.ClearSelection()
+	ts.search.searchAllDocuments(strings.Trim(strings.Join(words[:min(len(words), maxSearchedWords)], " "), ".,;:"))
 }
 
 // highlightSelection highlights the selected words in the private layer, and returns the last stroke that it made.
-func (w *textLayer) highlightSelection() (s ink.Stroke) {
-	r := w.reader
-	state := w.reader.annotator.inkState
-	state.Target.IsShared = false
+func (ts *textSelection) highlightSelection() (s ink.Stroke) {
+	settings := ts.ink.current().Pen
+	to := ts.ink.privateTarget()
 
 	var err error
-	for lines := range slices.Chunk(w.selectedLines(), ink.MaxHighlightLines) {
-		if s, err = inkview.NewTextHighlight(state.Pen, state.Target, lines); err == nil {
-			err = r.Ink.AddStroke(r.meetingID, state.Target, s)
+	for lines := range slices.Chunk(ts.text.selectedLines(), ink.MaxHighlightLines) {
+		if s, err = inkview.NewTextHighlight(settings, to, lines); err == nil {
+			err = ts.inkService.AddStroke(ts.meetingID, to, s)
 		}
 		if err != nil {
 			break
 		}
 	}
 
-	r.pageView.ClearSelection()
-	r.Shell.ShowCommandResult(err)
+	ts.pageView.ClearSelection()
+	ts.shell.ShowCommandResult(err)
 	return s
 }
 
 // addNoteToSelection highlights the selected words and opens the editor for a note on them.
-func (w *textLayer) addNoteToSelection() {
-	if s := w.highlightSelection(); s.ID != "" {
-		w.reader.annotator.editNoteOf(s)
+func (ts *textSelection) addNoteToSelection() {
+	if s := ts.highlightSelection(); s.ID != "" {
+		ts.notes.editNoteOf(s)
 	}
 }

@@ -66,7 +66,7 @@ func TestSignatureScreenshots(t *testing.T) {
 			r := newPage(screensUnderTest(s), "m")
 			s.Push(r)
 			if p.open {
-				r.togglePanel(signaturesPanel)
+				r.panels.toggle(signaturesPanel)
 			}
 
 			s.AssertScreenshot(p.name)
@@ -86,7 +86,7 @@ func TestRewrittenAndRevokedScreenshot(t *testing.T) {
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
-	r.togglePanel(signaturesPanel)
+	r.panels.toggle(signaturesPanel)
 	s.AssertScreenshot("signed-rewritten-vi")
 }
 
@@ -108,7 +108,7 @@ func TestHiddenWordsAndCertifiedTime(t *testing.T) { // [H19b] [H19c]
 	s := screentest.New(t, f, options, screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
-	r.togglePanel(signaturesPanel)
+	r.panels.toggle(signaturesPanel)
 
 	for _, text := range []string{
 		i18n.T("signed.hidden_words", 2),
@@ -135,7 +135,7 @@ func TestCommentsOfAFileAreListedWithTheirAuthors(t *testing.T) { // [H22e]
 	s := screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
-	r.showToolsMenu()
+	r.bars.toolbar.showToolsMenu()
 	s.Tap(i18n.T("comments.open", 2))
 	if !s.ShowsText("Sở Tài chính · trang 1") || !s.ShowsText(f.Doc.CommentList[1].Text) {
 		t.Error("the panel lacks a comment or its author")
@@ -162,13 +162,13 @@ func TestSignersShownOnFirstPageOnly(t *testing.T) {
 		t.Error("the signers are also shown on page 2")
 	}
 
-	r.showToolsMenu()
+	r.bars.toolbar.showToolsMenu()
 	if !s.DialogShowsText(line) {
 		t.Error("the signers are missing from the tools menu")
 	}
 
 	s.Tap(line)
-	if r.openSidePanel != signaturesPanel || !s.ShowsText(i18n.T("signed.offline")) || !s.ShowsText(i18n.T("ink.take_original")) {
+	if r.panels.current() != signaturesPanel || !s.ShowsText(i18n.T("signed.offline")) || !s.ShowsText(i18n.T("ink.take_original")) {
 		t.Error("a tap does not show the signature details")
 	}
 }

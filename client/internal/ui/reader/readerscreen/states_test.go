@@ -46,7 +46,7 @@ func screenCases(t *testing.T) []screentest.Case {
 			r := newPage(screensUnderTest(s), "m")
 			s.Push(r)
 			r.pages.tab = tab
-			r.togglePanel(pagesPanel)
+			r.panels.toggle(pagesPanel)
 		}
 	}
 
@@ -143,8 +143,8 @@ func screenCases(t *testing.T) []screentest.Case {
 			func(s *screentest.Harness) {
 				r := newPage(screensUnderTest(s), "m")
 				s.Push(r)
-				r.togglePanel(searchPanel)
-				r.documentFinder.GoToAdjacentHit(1)
+				r.panels.toggle(searchPanel)
+				r.searchPanel().GoToAdjacentHit(1)
 			},
 		},
 		{
@@ -155,7 +155,7 @@ func screenCases(t *testing.T) []screentest.Case {
 			func(s *screentest.Harness) {
 				r := newPage(screensUnderTest(s), "m")
 				s.Push(r)
-				r.documentFinder.GoToAdjacentHit(1)
+				r.searchPanel().GoToAdjacentHit(1)
 			},
 		},
 		{"reader-outline-en", screentest.SignedInFake, screentest.EnglishOptions(theme.Light), screentest.TabletSize, onTab(outlineTab)},
@@ -200,9 +200,9 @@ func screenCases(t *testing.T) []screentest.Case {
 			return f
 		}, layout(pageview.TwoPages), fyne.NewSize(1280, 800), func(s *screentest.Harness) {
 			r := newPage(screensUnderTest(s), "m")
-			r.projectorHintShown = true // the toast would disappear after a while
+			r.projector.projectorHintShown = true // the toast would disappear after a while
 			s.Push(r)
-			r.setFit(pageview.FitPage)
+			r.layout.setFit(pageview.FitPage)
 		}},
 		{"reader-turned-vi", func() *screentest.Fake {
 			f := fakeWithAnnotations(t)
@@ -220,7 +220,7 @@ func screenCases(t *testing.T) []screentest.Case {
 				for s.RunOneQueuedFunc(100 * time.Millisecond) {
 				}
 				s.Fake.ReaderView.Viewport = &session.Viewport{Page: s.Fake.ReaderView.Position.Place, Top: 0.6, Height: 0.3}
-				r.scrolledByUser = true
+				r.follower.scrolledByUser = true
 				s.Refresh()
 			},
 		},

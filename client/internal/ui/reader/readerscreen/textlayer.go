@@ -5,18 +5,13 @@ import (
 	"runtime"
 	"time"
 
-	"fyne.io/fyne/v2"
-
-	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/reader/reflow"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/a11y"
 	"phonghop/client/internal/ui/kit/i18n"
-	"phonghop/client/internal/ui/kit/input"
 	"phonghop/client/internal/ui/kit/mainthread"
-	"phonghop/client/internal/ui/kit/pane"
-	"phonghop/client/internal/ui/kit/theme"
-	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/reader/pageview"
+	"phonghop/shared/domain/ink"
 	"phonghop/shared/protocol"
 )
 
@@ -26,79 +21,51 @@ const browserTextDelay = 300 * time.Millisecond
 
 // textLayer holds the words and links of the current page, for text selection, copying and link navigation.
 type textLayer struct {
-	reader      *Page
+	*readerCore
+	ink *inkLayer
+	ctx context.Context // ends with the reader
+
 	loadedPage  documentPageID
 	loaded      bool
 	text        protocol.PageText
 	words       []pageview.PageWord
 	description []a11y.Description // of text; built on first use
 	cancelFetch context.CancelFunc
-
-	tappedURL                      string            // URL of the tapped link, or "" if none is shown
-	tappedComment                  *protocol.Comment // nil if none is shown
-	linkSourcePage, linkTargetPage int               // source and target pages of the followed link, or 0
 }
 
-func newTextLayer(r *Page) *textLayer {
-	w := &textLayer{reader: r, cancelFetch: func() {}}
-	r.pageView.PageText = w.describe
-	r.pageView.OnSelectionChanged = func() {
-		if _, _, isSelected := r.pageView.Selection(); isSelected {
-			r.noteTouch()
-			r.annotator.pauseFollowing()
-		}
-		r.Shell.Refresh()
+// load starts fetching the text of the current page, and reports whether that is another page than before.
+func (w *textLayer) load() bool {
+	want := w.documents.pageID()
+	if want == w.loadedPage {
+		return false
 	}
 
-	return w
-}
-
-func (w *textLayer) close() { w.cancelFetch() }
-
-// textLayerState is the visible state of the text layer.
-type textLayerState struct {
-	Loaded, IsPending, HasSelection, HasComments bool
-	TappedURL                                    string
-	LinkSourcePage                               int
-}
-
-// snapshot starts fetching the text of the current page and returns the state that the screen shows.
-func (w *textLayer) snapshot() textLayerState {
-	r := w.reader
-	want := r.currentPageID()
-	if want != w.loadedPage {
+	if w.cancelFetch != nil {
 		w.cancelFetch()
-		var delay time.Duration
-		if runtime.GOOS == "js" && want.documentHash == w.loadedPage.documentHash {
-			delay = browserTextDelay
-		}
-
-		w.loadedPage = want
-		w.loaded = false
-		w.text = protocol.PageText{}
-		w.words = nil
-		w.cancelFetch = func() {}
-		w.tappedURL = ""
-		w.tappedComment = nil
-
-		if r.doc != nil {
-			w.fetch(want, delay)
-		}
 	}
 
-	if p := r.readerView.Page; p != w.linkTargetPage && p != w.linkSourcePage {
-		w.linkSourcePage, w.linkTargetPage = 0, 0
+	var delay time.Duration
+	if runtime.GOOS == "js" && want.documentHash == w.loadedPage.documentHash {
+		delay = browserTextDelay
 	}
 
-	_, _, chosen := r.pageView.Selection()
-	return textLayerState{w.loaded, w.text.Pending, chosen, r.pageHasComments(), w.tappedURL, w.linkSourcePage}
+	w.loadedPage = want
+	w.loaded = false
+	w.text = protocol.PageText{}
+	w.words = nil
+	w.cancelFetch = nil
+
+	if w.documents.current() != nil {
+		w.fetch(want, delay)
+	}
+
+	return true
 }
 
 func (w *textLayer) fetch(want documentPageID, delay time.Duration) {
-	r := w.reader
-	ctx, cancel := context.WithCancel(r.annotator.ctx)
+	ctx, cancel := context.WithCancel(w.ctx)
 	w.cancelFetch = cancel
-	doc := r.doc
+	doc := w.documents.current()
 	a11y.ExpectPageText(delay)
 
 	go func() {
@@ -112,7 +79,7 @@ func (w *textLayer) fetch(want documentPageID, delay time.Duration) {
 		mainthread.DoAfterTap(func() {
 			if err == nil && w.loadedPage == want {
 				w.setText(t)
-				r.Shell.Refresh()
+				w.shell.Refresh()
 			}
 		})
 	}()
@@ -136,9 +103,25 @@ func (w *textLayer) setText(t protocol.PageText) {
 	}
 }
 
+func (w *textLayer) isLoaded() bool { return w.loaded }
+
+// content returns the text, which is empty while it is loading. Callers must not change it.
+func (w *textLayer) content() *protocol.PageText { return &w.text }
+
+// isForShownPage reports whether the text belongs to the page in the page view.
+func (w *textLayer) isForShownPage() bool { return w.loadedPage.page == w.pageView.Page() }
+
+// pageText returns the text of the current page, or false if it has none or is not loaded yet.
+func (w *textLayer) pageText() (protocol.PageText, bool) {
+	return w.text, w.loadedPage == w.documents.pageID() && len(w.words) > 0
+}
+
+// hasComments reports whether the shown page has comments whose words are not drawn on it.
+func (w *textLayer) hasComments() bool { return w.loaded && len(w.text.Comments) > 0 }
+
 // describe returns the text of the current page for screen readers, or nil while it is loading.
 func (w *textLayer) describe() []a11y.Description {
-	if !w.loaded || w.reader.doc == nil {
+	if !w.loaded || w.documents.current() == nil {
 		return nil
 	}
 	if w.loadedPage.isConfidential {
@@ -146,7 +129,7 @@ func (w *textLayer) describe() []a11y.Description {
 	}
 
 	if w.description == nil {
-		width, height := w.reader.doc.PageSize(w.loadedPage.page)
+		width, height := w.documents.current().PageSize(w.loadedPage.page)
 		w.description = display.DescribePageText(w.text, width, height)
 	}
 
@@ -155,122 +138,51 @@ func (w *textLayer) describe() []a11y.Description {
 
 // show passes the words and links to the page view. Selection is disabled while a finger writes.
 func (w *textLayer) show() {
-	r := w.reader
 	var links []pageview.PageRect
-	if w.loadedPage.page == r.pageView.Page() {
+	if w.isForShownPage() {
 		for _, l := range w.text.Links {
 			links = append(links, display.PageRectOf(l.Box))
 		}
 	}
 
-	r.pageView.SetLinks(r.pageView.Page(), links)
-	if r.annotator.view.FingerWrites() || w.loadedPage.page != r.pageView.Page() {
-		r.pageView.SetWords(r.pageView.Page(), nil)
+	w.pageView.SetLinks(w.pageView.Page(), links)
+	if w.ink.FingerWrites() || !w.isForShownPage() {
+		w.pageView.SetWords(w.pageView.Page(), nil)
 		return
 	}
 
-	r.pageView.SetWords(w.loadedPage.page, w.words)
+	w.pageView.SetWords(w.loadedPage.page, w.words)
 }
 
-// actionBar returns the actions for the selection or the tapped link, or the tapped comment, or nil if there are none.
-func (w *textLayer) actionBar() fyne.CanvasObject {
-	r := w.reader
-	if r.reflow.isShowing() || r.doc == nil {
-		return nil
+// selectedText returns the selected words, or "" if there are none.
+func (w *textLayer) selectedText() string {
+	first, last, ok := w.pageView.Selection()
+	if !ok || w.documents.current() == nil {
+		return ""
 	}
-	if w.tappedURL != "" {
-		return w.linkBar()
-	}
-	if w.linkSourcePage > 0 && w.linkTargetPage == r.readerView.Page && w.tappedComment == nil {
-		return w.backButton()
-	}
-	if _, _, ok := r.pageView.Selection(); ok {
-		return w.selectionBar()
-	}
-
-	return fileCommentBar(w.tappedComment, r.commentsMenu(), func() {
-		w.tappedComment = nil
-		r.Shell.Redraw()
-	})
+	width, height := w.documents.current().PageSize(w.loadedPage.page)
+	return reflow.SelectedText(w.text, float64(width), float64(height), first, last)
 }
 
-// linkBar shows the URL of an external link. The app never opens such a link, because the device may have no Internet
-// access and an accidental tap must not take the user out of the app during a meeting.
-func (w *textLayer) linkBar() fyne.CanvasObject {
-	closeButton := func() {
-		w.tappedURL = ""
-		w.reader.Shell.Redraw()
-	}
-	address := w.tappedURL
+// selectedLines returns the box of the selected words on each line.
+func (w *textLayer) selectedLines() (lines []ink.Box) {
+	first, last, ok := w.pageView.Selection()
+	for i := first; ok && i <= last && i < len(w.words); i++ {
+		b := w.words[i].Rect
+		box := ink.Box{MinX: float64(b.X), MinY: float64(b.Y), MaxX: float64(b.X + b.W), MaxY: float64(b.Y + b.H)}
+		if i > first && w.words[i].LineIndex == w.words[i-1].LineIndex {
+			was := lines[len(lines)-1]
+			box = ink.Box{
+				MinX: min(box.MinX, was.MinX),
+				MinY: min(box.MinY, was.MinY),
+				MaxX: max(box.MaxX, was.MaxX),
+				MaxY: max(box.MaxY, was.MaxY),
+			}
+			lines = lines[:len(lines)-1]
+		}
 
-	copying := widget.NewButton(i18n.T("reader.copy_link"), widget.ButtonFilled, func() {
-		input.CopyText(address)
-		w.tappedURL = ""
-		w.reader.Shell.ShowSuccess(i18n.T("reader.copied"))
-		w.reader.Shell.Redraw()
-	}).WithIcon(icons.Copy)
-
-	return widget.Column(theme.Gap/2, widget.NewText(display.TruncateURL(address), widget.StyleBody),
-		widget.NewWrappingRow(8, copying, widget.NewIconButton(icons.X, i18n.T("common.close"), closeButton).WithLabelBeside()))
-}
-
-// followLink goes to the target page of a link. A back button stays visible until the user turns to another page.
-func (w *textLayer) followLink(page int) {
-	r := w.reader
-	from := r.readerView.Page
-	if page == from {
-		return
+		lines = append(lines, box)
 	}
 
-	if err := r.cursor.ShowPage(page); err != nil {
-		r.Shell.ShowCommandResult(err)
-		return
-	}
-
-	w.linkSourcePage, w.linkTargetPage = from, page
-	r.Shell.Update()
-}
-
-// backButton returns the button that goes back to the page with the followed link.
-func (w *textLayer) backButton() fyne.CanvasObject {
-	r := w.reader
-	from := w.linkSourcePage
-	return widget.NewButton(i18n.T("reader.back_from_link", from), widget.ButtonTinted, func() {
-		w.linkSourcePage, w.linkTargetPage = 0, 0
-		r.ShowPage(from)
-	}).WithIcon(icons.Undo2)
-}
-
-// withActionBar places the action bar over the bottom of the page. If the bar took its own space, the page would move
-// when the bar appears, while the user is still selecting text.
-func (w *textLayer) withActionBar(page fyne.CanvasObject) fyne.CanvasObject {
-	if bar := w.actionBar(); bar != nil {
-		return pane.WithBottomPanel(page, bar)
-	}
-	return page
-}
-
-// handleTap handles a tap on a link or on a comment that came with the file, and reports whether there was one.
-func (w *textLayer) handleTap(x, y float32) bool {
-	r := w.reader
-	if w.loadedPage.page != r.pageView.Page() || r.annotator.view.FingerWrites() {
-		return false
-	}
-
-	link, comment := display.FindTapped(w.text, x, y)
-	switch {
-	case link != nil && link.Page > 0:
-		w.followLink(link.Page)
-		return true
-	case link != nil:
-		w.tappedURL = link.URI
-	case comment != nil && !r.controlsProjector(): // the presenter's taps move the projected region
-		w.tappedComment = comment
-		w.tappedURL = ""
-	default:
-		return false
-	}
-
-	r.Shell.Redraw()
-	return true
+	return lines
 }

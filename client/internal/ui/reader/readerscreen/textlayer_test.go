@@ -26,7 +26,7 @@ func waitForTextLayer(s *screentest.Harness, r *Page) {
 	s.T.Helper()
 	for range 200 {
 		s.Update()
-		if r.textLayer.loaded {
+		if r.text.loaded {
 			return
 		}
 		s.RunOneQueuedFunc(50 * time.Millisecond)
@@ -38,7 +38,7 @@ func waitForTextLayer(s *screentest.Harness, r *Page) {
 // selectWords drags the mouse from the centre of one word to another, given by index.
 func selectWords(s *screentest.Harness, r *Page, from, to int) {
 	place := func(n int) fyne.Position {
-		p := r.textLayer.words[n].Rect
+		p := r.text.words[n].Rect
 		return r.pageView.ToViewPosition(p.X+p.W/2, p.Y+p.H/2)
 	}
 
@@ -84,7 +84,7 @@ func TestCopyFromThePage(t *testing.T) {
 		t.Error("the selection remains after Back")
 	}
 
-	r.annotator.selectTool(annotations.ToolPen)
+	r.palette.selectTool(annotations.ToolPen)
 	s.Redraw()
 	selectWords(s, r, 9, 12)
 	if _, _, ok := r.pageView.Selection(); ok {
@@ -99,7 +99,7 @@ func TestNothingIsCopiedFromALockedDocument(t *testing.T) {
 	waitForTextLayer(s, r)
 	fyne.CurrentApp().Clipboard().SetContent("before")
 	selectWords(s, r, 9, 12)
-	r.textLayer.copySelection()
+	r.CopySelection()
 	s.Window.Canvas().(fyne.Shortcutable).TypedShortcut(&fyne.ShortcutCopy{})
 	if got := fyne.CurrentApp().Clipboard().Content(); got != "before" {
 		t.Errorf("copied %q", got)
@@ -118,36 +118,36 @@ func documentWithLinks() *fakeTextDocument {
 func TestTappingLinksInDocument(t *testing.T) {
 	s, r := newReflowHarness(t, documentWithLinks(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	waitForTextLayer(s, r)
-	if r.textLayer.handleTap(130, 600) {
+	if r.textActions.handleTap(130, 600) {
 		t.Error("a tap outside any link is handled as a link")
 	}
-	if !r.textLayer.handleTap(130, 215) || !s.HasRecordedCommand("page 14") {
+	if !r.textActions.handleTap(130, 215) || !s.HasRecordedCommand("page 14") {
 		t.Errorf("commands: %v", s.Fake.RecordedCommands)
 	}
 
 	s.Fake.ReaderView.Page = 14
 	s.Fake.ReaderView.Position.Place.Page = 14
 	s.Update()
-	if r.textLayer.actionBar() == nil || r.textLayer.linkSourcePage != 6 {
-		t.Errorf("no back button after following a link; source page %d", r.textLayer.linkSourcePage)
+	if r.textActions.actionBar() == nil || r.textActions.linkSourcePage != 6 {
+		t.Errorf("no back button after following a link; source page %d", r.textActions.linkSourcePage)
 	}
 
 	s.Fake.ReaderView.Page = 15
 	s.Fake.ReaderView.Position.Place.Page = 15
 	s.Update()
-	if r.textLayer.linkSourcePage != 0 {
+	if r.textActions.linkSourcePage != 0 {
 		t.Error("the back button remains after a page turn")
 	}
 
 	s.Fake.ReaderView.Page = 6
 	s.Fake.ReaderView.Position.Place.Page = 6
 	waitForTextLayer(s, r)
-	if !r.textLayer.handleTap(130, 240) || r.textLayer.tappedURL == "" || r.textLayer.actionBar() == nil {
+	if !r.textActions.handleTap(130, 240) || r.textActions.tappedURL == "" || r.textActions.actionBar() == nil {
 		t.Errorf("the address is not shown")
 	}
 
-	r.annotator.selectTool(annotations.ToolPen)
-	if r.textLayer.handleTap(130, 215) {
+	r.palette.selectTool(annotations.ToolPen)
+	if r.textActions.handleTap(130, 215) {
 		t.Error("a link is followed in annotation mode")
 	}
 }
@@ -209,7 +209,7 @@ func TestTextSelectionScreenshots(t *testing.T) {
 			documentWithLinks(),
 			screentest.VietnameseOptions(1),
 			screentest.TabletSize,
-			func(_ *screentest.Harness, r *Page) { r.textLayer.handleTap(130, 240) },
+			func(_ *screentest.Harness, r *Page) { r.textActions.handleTap(130, 240) },
 		},
 		{
 			"link-followed-vi-phone",
@@ -217,7 +217,7 @@ func TestTextSelectionScreenshots(t *testing.T) {
 			screentest.VietnameseOptions(1),
 			screentest.PhoneSize,
 			func(s *screentest.Harness, r *Page) {
-				r.textLayer.handleTap(130, 215)
+				r.textActions.handleTap(130, 215)
 				s.Fake.ReaderView.Page = 14
 				s.Fake.ReaderView.Position.Place.Page = 14
 				s.Update()
@@ -245,8 +245,8 @@ func TestSelectionOffersHighlightNoteAndSearch(t *testing.T) {
 	}
 
 	selectWords(s, r, 9, 30)
-	first := r.textLayer.words[9]
-	lines := r.textLayer.words[30].LineIndex - r.textLayer.words[9].LineIndex + 1
+	first := r.text.words[9]
+	lines := r.text.words[30].LineIndex - r.text.words[9].LineIndex + 1
 	s.TapIcon(i18n.T("reader.highlighter"))
 
 	corners, _ := ink.Unpack(lastStroke().Ink)
@@ -266,10 +266,10 @@ func TestSelectionOffersHighlightNoteAndSearch(t *testing.T) {
 	s.AssertScreenshot("note-on-selection-vi")
 
 	selectWords(s, r, 9, 12)
-	want := r.textLayer.selectedText()
+	want := r.text.selectedText()
 	s.TapIcon(i18n.T("reader.find"))
 
-	if r.openSidePanel != searchPanel ||
+	if r.panels.current() != searchPanel ||
 		!slices.ContainsFunc(s.Fake.RecordedCommands, func(c string) bool { return strings.Contains(c, want) }) {
 		t.Errorf("no search for %q; commands: %q", want, s.Fake.RecordedCommands)
 	}
@@ -298,10 +298,10 @@ func TestTapOnAStickyNoteShowsItsWords(t *testing.T) { // [H22e]
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
 	waitForTextLayer(s, r)
-	if r.handleTapAt(480, 30) || s.ShowsText(words) || r.buildNotice() == nil {
+	if r.handleTapAt(480, 30) || s.ShowsText(words) || r.notices.build() == nil {
 		t.Error("a tap beside the note opens it")
 	}
-	if !r.handleTapAt(510, 30) || !s.ShowsText(words) || r.buildNotice() != nil {
+	if !r.handleTapAt(510, 30) || !s.ShowsText(words) || r.notices.build() != nil {
 		t.Error("a tap on the note does not show its words, or a notice covers them")
 	}
 

@@ -2,6 +2,7 @@ package readerscreen
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -15,7 +16,6 @@ import (
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/theme"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/shell"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/notetext"
@@ -33,72 +33,93 @@ type noteDraft struct {
 	Sheet       ink.Box
 }
 
+// noteEditor edits typed notes in a dialog.
+type noteEditor struct {
+	*readerCore
+	inkService InkService
+	ink        *inkLayer
+	palette    *toolPalette
+	ctx        context.Context // ends with the reader
+	isOnTop    func() bool     // reports whether the reader is the top view
+
+	editor                          *widget.Dialog // the last editor of a typed note
+	lastDocumentHashCheckedForDraft string         // hash of the document last checked for a note draft
+}
+
 // noteDraftKey returns the storage key of the note draft. There is one draft per document.
-func (p *annotator) noteDraftKey(to annotations.StrokeDestination) string {
-	return "note/" + p.reader.meetingID + "/" + string(to.Layer.Document)
+func (e *noteEditor) noteDraftKey(to annotations.StrokeDestination) string {
+	return "note/" + e.meetingID + "/" + string(to.Layer.Document)
 }
 
 // saveNoteDraft stores the note as a draft, or clears the draft if the note is blank.
-func (p *annotator) saveNoteDraft(n noteDraft) {
+func (e *noteEditor) saveNoteDraft(n noteDraft) {
 	text := ""
 	if strings.TrimSpace(n.Note.Text) != "" {
 		data, _ := json.Marshal(n) // cannot fail for numbers and strings
 		text = string(data)
 	}
-	p.reader.Shell.Drafts.SaveDraft(p.noteDraftKey(n.To), text)
+	e.shell.Drafts.SaveDraft(e.noteDraftKey(n.To), text)
 }
 
 // restoreNoteDraft reopens an unfinished text note that was saved before the app last closed. It waits until the reader
 // shows the document that the note belongs to.
-func (p *annotator) restoreNoteDraft() {
-	r := p.reader
-	if r.doc == nil || r.documentHash == p.lastDocumentHashCheckedForDraft || p.inkState.Target.Layer == (meeting.LayerID{}) {
+func (e *noteEditor) restoreNoteDraft() {
+	target := e.ink.current().Target
+	if e.documents.current() == nil || e.documents.hash() == e.lastDocumentHashCheckedForDraft || target.Layer == (meeting.LayerID{}) {
 		return
 	}
 
-	p.lastDocumentHashCheckedForDraft = r.documentHash
+	e.lastDocumentHashCheckedForDraft = e.documents.hash()
 	var n noteDraft
-	if json.Unmarshal([]byte(r.Shell.Drafts.LoadDraft(p.noteDraftKey(p.inkState.Target))), &n) != nil ||
-		n.To.Layer != p.inkState.Target.Layer {
+	if json.Unmarshal([]byte(e.shell.Drafts.LoadDraft(e.noteDraftKey(target))), &n) != nil || n.To.Layer != target.Layer {
 		return
 	}
 
 	mainthread.Do(func() { // defer until the current draw has finished
-		if (r.Shell.TopView() == shell.View(r) || r.isIndependent() && p.ctx.Err() == nil && !r.readerView.IsReadOnly) &&
-			layer.Top(r.Shell.Window.Canvas()) != layer.Dialog {
-			p.editNote(n)
+		isShown := e.isOnTop() || e.position.isIndependent() && e.ctx.Err() == nil && !e.position.current().IsReadOnly
+		if isShown && layer.Top(e.shell.Window.Canvas()) != layer.Dialog {
+			e.editNote(n)
 		}
 	})
 }
 
-func (p *annotator) isTyping() bool { return p.editor != nil && p.editor.IsShown() }
+func (e *noteEditor) isTyping() bool { return e.editor != nil && e.editor.IsShown() }
+
+// releaseIfClosed releases the reading position once the editor is gone. Back and a ballot close dialogs too.
+func (e *noteEditor) releaseIfClosed() {
+	if e.editor != nil && !e.isTyping() {
+		e.editor = nil
+		e.position.release()
+	}
+}
 
 // handleTap opens the editor for a tap on a typed note, or anywhere while the text tool is selected.
-func (p *annotator) handleTap(x, y float64) bool {
-	_, isOnNote := p.view.StrokeAt(ink.Note, x, y)
-	if !isOnNote && !(p.isToolActive() && p.inkState.Pen.Tool == annotations.ToolNote) || !p.view.Paper().Bounds().Contains(x, y) {
+func (e *noteEditor) handleTap(x, y float64) bool {
+	_, isOnNote := e.ink.StrokeAt(ink.Note, x, y)
+	usesTextTool := e.palette.isToolActive() && e.ink.current().Pen.Tool == annotations.ToolNote
+	if !isOnNote && !usesTextTool || !e.ink.Paper().Bounds().Contains(x, y) {
 		return false
 	}
-	p.startNote(x, y)
+	e.startNote(x, y)
 	return true
 }
 
 // startNote opens the editor for the note or the highlight at a page position, or else for a new note there.
-func (p *annotator) startNote(x, y float64) {
-	to := p.view.TargetAt(x, y)
-	note, isOnNote := p.view.StrokeAt(ink.Note, x, y)
-	if highlight, ok := p.view.StrokeAt(ink.TextHighlight, x, y); ok && !isOnNote && !to.IsShared {
-		p.editNoteOf(highlight)
+func (e *noteEditor) startNote(x, y float64) {
+	to := e.ink.TargetAt(x, y)
+	note, isOnNote := e.ink.StrokeAt(ink.Note, x, y)
+	if highlight, ok := e.ink.StrokeAt(ink.TextHighlight, x, y); ok && !isOnNote && !to.IsShared {
+		e.editNoteOf(highlight)
 		return
 	}
-	p.editNote(p.newDraft(to, note, x, y))
+	e.editNote(e.newDraft(to, note, x, y))
 }
 
 // editNoteOf opens the editor for the note that is attached to a private highlight. A new one goes in the margin.
-func (p *annotator) editNoteOf(highlight ink.Stroke) {
+func (e *noteEditor) editNoteOf(highlight ink.Stroke) {
 	const usualHeight = 45 // points
-	paper := p.view.Paper()
-	strokes := p.inkState.Private.StrokesOnPage(highlight.Page)
+	paper := e.ink.Paper()
+	strokes := e.ink.current().Private.StrokesOnPage(highlight.Page)
 	note := ink.Stroke{AttachedTo: highlight.ID}
 	x := paper.Width + 2*marginInset
 	y := highlight.Bounds().MinY - ink.NotePadding
@@ -112,15 +133,15 @@ func (p *annotator) editNoteOf(highlight ink.Stroke) {
 		}
 	}
 
-	p.editNote(p.newDraft(p.privateTarget(), note, x, y))
+	e.editNote(e.newDraft(e.ink.privateTarget(), note, x, y))
 }
 
 // marginInset is the space on each side of a new note in the margin, in points.
 const marginInset = 8
 
 // newDraft returns the draft for an existing note or, if it has no ID, for a new one at (x, y).
-func (p *annotator) newDraft(to annotations.StrokeDestination, note ink.Stroke, x, y float64) noteDraft {
-	paper := p.view.PaperOf(to)
+func (e *noteEditor) newDraft(to annotations.StrokeDestination, note ink.Stroke, x, y float64) noteDraft {
+	paper := e.ink.PaperOf(to)
 	n := noteDraft{To: to, Note: note, X: x, Y: y, Width: paper.Width*ink.MarginRatio - 2*marginInset}
 	if b := note.Bounds(); note.ID != "" {
 		n.X = b.MinX
@@ -129,8 +150,8 @@ func (p *annotator) newDraft(to annotations.StrokeDestination, note ink.Stroke, 
 		paper.HasMargin = paper.HasMargin || b.MaxX > paper.Width+1
 	} else {
 		n.Note.Tool = ink.Note
-		n.Note.Colour = p.inkState.Pen.Colour
-		n.Note.Width = p.inkState.Pen.Width
+		n.Note.Colour = e.ink.current().Pen.Colour
+		n.Note.Width = e.ink.current().Pen.Width
 		if x > paper.Width {
 			n.X = paper.Width + marginInset
 			paper.HasMargin = true
@@ -142,8 +163,7 @@ func (p *annotator) newDraft(to annotations.StrokeDestination, note ink.Stroke, 
 }
 
 // saveNote adds, replaces or, if its text is blank, erases a note. It returns the message for a failure, or "".
-func (p *annotator) saveNote(n noteDraft) string {
-	r := p.reader
+func (e *noteEditor) saveNote(n noteDraft) string {
 	s := n.Note
 	var saved []ink.Stroke
 	var err error
@@ -162,14 +182,14 @@ func (p *annotator) saveNote(n noteDraft) string {
 		}
 	}
 
-	private, _ := p.inkState.Private.Stroke(n.Note.ID)
-	shared, _ := p.inkState.Shared.Stroke(n.Note.ID)
+	private, _ := e.ink.current().Private.Stroke(n.Note.ID)
+	shared, _ := e.ink.current().Shared.Stroke(n.Note.ID)
 	switch old := cmp.Or(private, shared); {
 	case old.Text == strings.TrimSpace(s.Text):
 	case old.ID == "":
-		err = r.Ink.AddStroke(r.meetingID, n.To, s)
+		err = e.inkService.AddStroke(e.meetingID, n.To, s)
 	default:
-		err = r.Ink.EraseStrokes(r.meetingID, n.To, []annotations.EraseResult{{Stroke: old, RemainingPieces: saved}})
+		err = e.inkService.EraseStrokes(e.meetingID, n.To, []annotations.EraseResult{{Stroke: old, RemainingPieces: saved}})
 	}
 
 	if err != nil {
@@ -180,22 +200,21 @@ func (p *annotator) saveNote(n noteDraft) string {
 }
 
 // editNote opens the dialog for writing or continuing a text note.
-func (p *annotator) editNote(n noteDraft) {
-	r := p.reader
-	p.hold()
+func (e *noteEditor) editNote(n noteDraft) {
+	e.position.hold()
 	field := input.NewTextArea(i18n.T("ink.note_text"), i18n.T("ink.note_hint"), noteFieldLineCount)
 
 	closeEditor := func() {
-		p.saveNoteDraft(noteDraft{To: n.To})
-		if p.editor != nil {
-			p.editor.Hide()
+		e.saveNoteDraft(noteDraft{To: n.To})
+		if e.editor != nil {
+			e.editor.Hide()
 		}
-		p.showCommandResult(nil)
+		e.shell.ShowCommandResult(nil)
 	}
 
 	saveAs := func(text string) {
 		n.Note.Text = text
-		if problem := p.saveNote(n); problem != "" {
+		if problem := e.saveNote(n); problem != "" {
 			field.SetError(problem)
 			return
 		}
@@ -205,11 +224,11 @@ func (p *annotator) editNote(n noteDraft) {
 	done := func() { saveAs(field.Text()) }
 	field.OnSubmitted = saveAs
 	field.OnCancelled = func() {
-		if old, _ := p.inkState.Private.Stroke(n.Note.ID); strings.TrimSpace(field.Text()) == old.Text {
+		if old, _ := e.ink.current().Private.Stroke(n.Note.ID); strings.TrimSpace(field.Text()) == old.Text {
 			closeEditor()
 			return
 		}
-		r.Shell.Confirm(widget.Confirmation{
+		e.shell.Confirm(widget.Confirmation{
 			Title:       i18n.T("ink.note_drop_ask"),
 			YesLabel:    i18n.T("ink.note_drop"),
 			NoLabel:     i18n.T("ink.note_go_on"),
@@ -224,12 +243,12 @@ func (p *annotator) editNote(n noteDraft) {
 
 	buttons = append(buttons, widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, field.OnCancelled),
 		widget.NewButton(i18n.T("common.save"), widget.ButtonFilled, done))
-	p.editor = widget.NewDialog(widget.Column(theme.Gap, field, widget.DialogButtons(buttons...)), 520)
-	p.editor.OnTappedOutside = done // a tap outside the dialog saves the note
-	p.editor.WithFocus(field).ShowOn(r.Shell.Window.Canvas())
+	e.editor = widget.NewDialog(widget.Column(theme.Gap, field, widget.DialogButtons(buttons...)), 520)
+	e.editor.OnTappedOutside = done // a tap outside the dialog saves the note
+	e.editor.WithFocus(field).ShowOn(e.shell.Window.Canvas())
 	field.SetTextAndMoveToEnd(n.Note.Text)
 	field.OnEdited(func() {
 		n.Note.Text = field.Text()
-		p.saveNoteDraft(n)
+		e.saveNoteDraft(n)
 	})
 }

@@ -70,8 +70,8 @@ func openNoteDialog(t *testing.T) (s *screentest.Harness, f *screentest.Fake) {
 	s = screentest.New(t, f, screentest.VietnameseOptions(1), screentest.TabletSize)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
-	r.annotator.selectTool(annotations.ToolPen)
-	r.annotator.startNote(100, 300)
+	r.palette.selectTool(annotations.ToolPen)
+	r.annotator.notes.startNote(100, 300)
 	return s, f
 }
 

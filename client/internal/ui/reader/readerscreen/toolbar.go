@@ -1,6 +1,8 @@
 package readerscreen
 
 import (
+	"cmp"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
@@ -8,7 +10,6 @@ import (
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
-	"phonghop/client/internal/ui/reader/pageview"
 )
 
 // toolbarLayout describes one variant of the bottom toolbar. What it lacks is in the menu.
@@ -31,71 +32,106 @@ var toolbarLayouts = []toolbarLayout{
 // toolbarCellWidth is the width of a toolbar's button at 100 % scale. It is fixed, so that a new label moves nothing.
 const toolbarCellWidth = 70
 
-// toolbar returns the bottom toolbar for the current model, with as many tools as fit.
-func (r *Page) toolbar() *widget.Toolbar {
-	c := &r.cachedToolbars
-	if c.toolbar == nil {
+// toolbar builds the row of buttons below the page, or over it in the console.
+type toolbar struct {
+	*readerCore
+	turner       *pageTurner
+	ink          *inkLayer
+	search       *searchHighlights
+	pages        *pageList
+	documentMenu *documentMenu
+	history      *inkHistory
+	palette      *toolPalette
+	presenter    *presenterActions
+	actions      *pageActions
+	menu         *toolsMenu
+
+	variants         *widget.Toolbar // built on first use
+	pageTurnControls []pageTurnButtons
+}
+
+// pageTurnButtons contains the page buttons of one toolbar variant. pageNumberButton shows the page number. It is nil
+// if the variant has no space for it.
+type pageTurnButtons struct {
+	previous, next   *widget.IconButton
+	pageNumberButton *widget.Button
+}
+
+// reset forgets the widgets that were built.
+func (tb *toolbar) reset() {
+	tb.variants = nil
+	tb.pageTurnControls = nil
+}
+
+func (tb *toolbar) build() fyne.CanvasObject {
+	if tb.console.isOpen() {
+		return tb.consoleToolbar()
+	}
+	return tb.memberToolbar()
+}
+
+// memberToolbar returns the bottom toolbar for the current model, with as many tools as fit.
+func (tb *toolbar) memberToolbar() *widget.Toolbar {
+	if tb.variants == nil {
 		var variants []func() fyne.CanvasObject
 		for _, l := range toolbarLayouts {
-			variants = append(variants, func() fyne.CanvasObject { return r.buildToolbarRow(l) })
+			variants = append(variants, func() fyne.CanvasObject { return tb.buildRow(l) })
 		}
-		c.toolbar = widget.NewToolbar(variants...)
+		tb.variants = widget.NewToolbar(variants...)
 	}
 
-	return c.toolbar
+	return tb.variants
 }
 
-// toolbarLayout returns the variant of the toolbar that fits the window.
-func (r *Page) toolbarLayout() toolbarLayout {
+// currentLayout returns the variant of the toolbar that fits the window.
+func (tb *toolbar) currentLayout() toolbarLayout {
 	switch {
-	case r.IsConsole() && r.isTinyWindow:
+	case tb.console.isOpen() && tb.window.isTiny():
 		return toolbarLayout{}
-	case r.IsConsole():
-		return toolbarLayout{toolCount: 1, hasUndo: !r.Shell.IsCompact(), hasPageNumber: !r.Shell.IsCompact()}
+	case tb.console.isOpen():
+		return toolbarLayout{toolCount: 1, hasUndo: !tb.shell.IsCompact(), hasPageNumber: !tb.shell.IsCompact()}
 	}
-	return toolbarLayouts[r.toolbar().VariantFor(r.Shell.Window.Canvas().Size().Width)]
+	return toolbarLayouts[tb.memberToolbar().VariantFor(tb.window.size().Width)]
 }
 
-func (r *Page) writingButtons(l toolbarLayout) []fyne.CanvasObject {
-	pen := r.annotator
-	buttons := pen.toolButtons(pen.toolbarTools(l.toolCount)...)
+func (tb *toolbar) writingButtons(l toolbarLayout) []fyne.CanvasObject {
+	buttons := tb.palette.toolButtons(tb.palette.toolbarTools(l.toolCount)...)
 	if l.hasUndo {
-		undo := widget.NewIconButton(icons.Undo2, i18n.T("ink.undo"), pen.undo).Repeating()
-		undo.SetEnabled(pen.inkState.CanUndo)
+		undo := widget.NewIconButton(icons.Undo2, i18n.T("ink.undo"), tb.history.undo).Repeating()
+		undo.SetEnabled(tb.ink.current().CanUndo)
 		buttons = append(buttons, undo)
 	}
 	return buttons
 }
 
-// buildToolbarRow builds at most 11 controls: one that is needed only at times takes the place of another.
-func (r *Page) buildToolbarRow(l toolbarLayout) fyne.CanvasObject {
-	pen := r.annotator
-	more := widget.NewIconButton(icons.Ellipsis, i18n.T("common.more"), r.showToolsMenu)
+// buildRow builds at most 11 controls: one that is needed only at times takes the place of another.
+func (tb *toolbar) buildRow(l toolbarLayout) fyne.CanvasObject {
+	more := widget.NewIconButton(icons.Ellipsis, i18n.T("common.more"), tb.showToolsMenu)
 	if l.toolCount == 0 {
-		return pane.ToolbarRowForDominantHand(r.buildPageTurnButtons(false), more.WithoutLabel())
+		return pane.ToolbarRowForDominantHand(tb.buildPageTurnButtons(false), more.WithoutLabel())
 	}
 
-	left := []fyne.CanvasObject{widget.NewToolGridRow(toolbarCellWidth, r.writingButtons(l)...)}
+	left := []fyne.CanvasObject{widget.NewToolGridRow(toolbarCellWidth, tb.writingButtons(l)...)}
 	right := []fyne.CanvasObject{more}
-	if r.readerView.IsReadOnly {
+	if tb.position.current().IsReadOnly {
 		left = nil
 	} else if l.hasLayerChip {
-		left = append(left, container.NewCenter(pen.layerChip()))
+		left = append(left, container.NewCenter(tb.ink.layerChip()))
 	}
 
 	if l.hasSearch {
-		search := r.buildSearchButton()
-		if pen.view.FingerWrites() {
-			search = widget.NewIconButton(icons.Check, i18n.T("ink.read"), pen.stopFingerWriting)
+		search := tb.buildSearchButton()
+		if tb.ink.FingerWrites() {
+			search = widget.NewIconButton(icons.Check, i18n.T("ink.read"), tb.ink.stopFingerWriting)
 		}
 		var contents fyne.CanvasObject = widget.Column(0)
-		if !r.hasLayerSwitch(l) && !r.needsPlaceForPageAction() {
-			contents = widget.NewIconButton(icons.List, i18n.T("reader.contents"), func() { r.pages.toggle(outlineTab) })
+		if !tb.hasLayerSwitch(l) && !tb.actions.needsPlaceInToolbar() {
+			contents = widget.NewIconButton(icons.List, i18n.T("reader.contents"), func() { tb.pages.toggle(outlineTab) })
 		}
 		right = []fyne.CanvasObject{contents, search, more}
 	}
 
-	pages := r.buildPageTurnButtons(l.hasPageNumber)
+	pages := tb.buildPageTurnButtons(l.hasPageNumber)
 	if l.toolCount == 1 { // a phone has no width to spare
 		return pane.ToolbarRowForDominantHand(widget.Row(0, -1, more.WithoutLabel(), pages), left...)
 	}
@@ -105,45 +141,81 @@ func (r *Page) buildToolbarRow(l toolbarLayout) fyne.CanvasObject {
 }
 
 // hasLayerSwitch reports whether the toolbar has the switch between private and shared notes.
-func (r *Page) hasLayerSwitch(l toolbarLayout) bool {
-	return l.hasLayerChip && r.annotator.inkState.CanWriteSharedLayer
+func (tb *toolbar) hasLayerSwitch(l toolbarLayout) bool {
+	return l.hasLayerChip && tb.ink.current().CanWriteSharedLayer
 }
 
-func (r *Page) buildSearchButton() *widget.IconButton {
+func (tb *toolbar) buildSearchButton() *widget.IconButton {
 	b := widget.NewIconButton(icons.Search, i18n.T("reader.find"), func() {
-		if r.openSidePanel == searchPanel {
-			r.togglePanel(noPanel)
+		if tb.panels.current() == searchPanel {
+			tb.panels.close()
 			return
 		}
-		r.StartSearch()
+		tb.search.StartSearch()
 	})
 
-	b.SetSelected(r.openSidePanel == searchPanel)
+	b.SetSelected(tb.panels.current() == searchPanel)
 	return b
 }
 
-func (r *Page) setFit(mode pageview.FitMode) {
-	r.pageView.SetFitMode(mode)
-	r.sendViewport()
-	r.Shell.Redraw()
-}
-
 // buildPageTurnButtons builds the previous and next buttons, optionally with the page number between them.
-func (r *Page) buildPageTurnButtons(withNumber bool) fyne.CanvasObject {
+func (tb *toolbar) buildPageTurnButtons(withNumber bool) fyne.CanvasObject {
 	t := pageTurnButtons{
-		previous: widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), func() { r.turnPages(-1) }),
-		next:     widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), func() { r.turnPages(1) }),
+		previous: widget.NewIconButton(icons.ChevronLeft, i18n.T("reader.previous"), func() { tb.turner.turnPages(-1) }),
+		next:     widget.NewIconButton(icons.ChevronRight, i18n.T("reader.next"), func() { tb.turner.turnPages(1) }),
 	}
 	t.previous.WithoutLabel().Repeating()
 	t.next.WithoutLabel().Repeating()
 
 	row := []fyne.CanvasObject{t.previous, t.next}
-	if withNumber && r.readerView.PageCount > 0 {
-		t.pageNumberButton = widget.NewButton("", widget.ButtonPlain, func() { r.pages.toggle(thumbnailsTab) })
+	if withNumber && tb.position.current().PageCount > 0 {
+		t.pageNumberButton = widget.NewButton("", widget.ButtonPlain, func() { tb.pages.toggle(thumbnailsTab) })
 		row = []fyne.CanvasObject{t.previous, t.pageNumberButton, t.next}
 	}
 
-	t.update(r)
-	r.cachedToolbars.pageTurnControls = append(r.cachedToolbars.pageTurnControls, t)
+	tb.updatePageTurnButtons(t)
+	tb.pageTurnControls = append(tb.pageTurnControls, t)
 	return widget.Row(0, -1, row...)
+}
+
+func (tb *toolbar) updatePageTurnButtons(t pageTurnButtons) {
+	t.previous.SetEnabled(tb.position.current().HasPreviousPage)
+	t.next.SetEnabled(tb.position.current().HasNextPage || tb.turner.turnsToNextDocument())
+	if t.pageNumberButton != nil {
+		t.pageNumberButton.SetLabel(tb.turner.pageNumberLabel())
+	}
+}
+
+// updatePage shows the current page in the page buttons that were built. It returns false if there are none.
+func (tb *toolbar) updatePage() bool {
+	for _, t := range tb.pageTurnControls {
+		tb.updatePageTurnButtons(t)
+	}
+	return len(tb.pageTurnControls) > 0
+}
+
+func (tb *toolbar) showToolsMenu() { tb.menu.show(tb.currentLayout()) }
+
+// consoleToolbar builds the toolbar that floats over the page.
+func (tb *toolbar) consoleToolbar() fyne.CanvasObject {
+	l := tb.currentLayout()
+	documents := widget.NewIconButton(icons.Files, i18n.T("reader.tab_documents"), tb.showDocumentsMenu)
+	if tb.window.isTiny() {
+		return widget.NewTightPanel(widget.Row(0, -1, documents.WithoutLabel(), tb.buildPageTurnButtons(false)))
+	}
+
+	present := widget.NewIconButton(icons.Presentation, i18n.T("reader.presenting"), tb.presenter.showMenu)
+	present.SetSelected(tb.position.current().CanTurnPageForAll)
+	return widget.NewTightPanel(widget.Row(
+		0,
+		-1,
+		append(tb.writingButtons(l), documents, present, tb.buildPageTurnButtons(l.hasPageNumber))...,
+	))
+}
+
+// showDocumentsMenu lists the documents of the running item, and leads to the reader's other tools.
+func (tb *toolbar) showDocumentsMenu() {
+	items := tb.documentMenu.items(cmp.Or(tb.position.current().CurrentItem, tb.position.current().Position.Item))
+	tools := widget.MenuItem{Icon: icons.Ellipsis, Label: i18n.T("common.more"), Run: tb.showToolsMenu}
+	widget.ShowMenu(tb.shell.Window.Canvas(), append(items, tools)...)
 }

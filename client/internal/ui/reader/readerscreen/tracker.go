@@ -7,47 +7,44 @@ import (
 
 // meetingChangeTracker remembers the meeting state that the reader last saw, in order to detect changes.
 type meetingChangeTracker struct {
-	initialized    bool
-	hasNewItem     bool // the console has not moved to the running item yet
+	*readerCore
+	ink    *inkLayer
+	toasts notifier
+
 	meetingWasOpen bool // the meeting was in progress while the reader was open
-	toasts         notifier
 }
 
 // observe records the current meeting state, and reports its changes to the user.
-func (c *meetingChangeTracker) observe(r *Page) {
-	if r.isIndependent() {
+func (t *meetingChangeTracker) observe() {
+	if t.position.isIndependent() {
 		return
 	}
 
-	if !c.initialized {
-		c.initialized = true
-		c.toasts = notifier{
-			shell:          r.Shell,
-			commands:       r.Commands,
-			meetingID:      r.meetingID,
-			loadMeeting:    r.Agenda.Meeting,
-			openNewVersion: r.openChanges,
-			showArea:       r.ShowArea,
-		}
-	}
-
-	v := r.readerView
-	c.toasts.observe(noticeState{
-		View:               v,
-		OldNotes:           r.annotator.positionOfOldVersionNotes(),
-		CanShowLockBanner:  r.canShowLockBanner(),
-		HidesVersionBanner: r.hidesVersionBanner(),
-		IsConsole:          r.IsConsole(),
+	v := t.position.current()
+	t.toasts.observe(noticeState{
+		View:               *v,
+		OldNotes:           t.ink.positionOfOldVersionNotes(),
+		CanShowLockBanner:  t.window.canShowLockBanner(),
+		HidesVersionBanner: t.hidesVersionBanner(),
+		IsConsole:          t.console.isOpen(),
 	})
 
-	c.meetingWasOpen = c.meetingWasOpen || v.Phase == meeting.Open || v.Phase == meeting.Paused
+	t.meetingWasOpen = t.meetingWasOpen || v.Phase == meeting.Open || v.Phase == meeting.Paused
 }
 
-// canShowLockBanner reports whether the toolbars have space for the lock banner. This banner says that all participants
-// must stay on the presenter's page.
-func (r *Page) canShowLockBanner() bool { return !(r.isShortWindow || r.isTinyWindow) }
+// close removes the toasts that act on the open document.
+func (t *meetingChangeTracker) close() { t.toasts.hideVersionToast() }
 
 // hasMeetingEnded reports whether the meeting ended while the reader was open.
-func (c *meetingChangeTracker) hasMeetingEnded(phase meeting.Phase) bool {
-	return c.meetingWasOpen && display.MeetingEndedLabel(phase) != ""
+func (t *meetingChangeTracker) hasMeetingEnded() bool {
+	return t.meetingWasOpen && display.MeetingEndedLabel(t.position.current().Phase) != ""
+}
+
+func (t *meetingChangeTracker) isLeftBehind() bool {
+	return t.position.current().ItemMovedOnTo != "" && !t.console.isOpen() && !t.position.isIndependent()
+}
+
+// hidesVersionBanner reports whether a lasting notice about the meeting has the place of the banner for a new version.
+func (t *meetingChangeTracker) hidesVersionBanner() bool {
+	return t.position.current().IsAwayFromPresentedPage || t.isLeftBehind() || t.hasMeetingEnded()
 }

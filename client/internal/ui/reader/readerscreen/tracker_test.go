@@ -109,9 +109,9 @@ func TestReturnToPresenterClosesAPanelThatCoversThePage(t *testing.T) {
 	s := readingAloneOnPhone(t)
 	r := newPage(screensUnderTest(s), "m")
 	s.Push(r)
-	r.togglePanel(morePanel)
-	r.backToPresenter()
-	if r.openSidePanel != noPanel {
+	r.panels.toggle(morePanel)
+	r.notices.backToPresenter()
+	if r.panels.current() != noPanel {
 		t.Error("the panel hides the presented page")
 	}
 }

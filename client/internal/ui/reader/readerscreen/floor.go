@@ -1,0 +1,86 @@
+package readerscreen
+
+import (
+	"cmp"
+
+	"fyne.io/fyne/v2"
+
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/i18n"
+	"phonghop/client/internal/ui/kit/widget"
+)
+
+// floorControls lets the user ask for the floor in the sitting that they attend, whatever they are reading.
+type floorControls struct {
+	*readerCore
+	screens *Area
+
+	speakerControls display.RequestToSpeakControls
+	floorMeetingID  string // the meeting of speakerControls
+	speaker         string
+}
+
+func newFloorControls(core *readerCore, a *Area) *floorControls {
+	return &floorControls{
+		readerCore:      core,
+		screens:         a,
+		speakerControls: a.NewFloorControls(core.meetingID),
+		floorMeetingID:  core.meetingID,
+	}
+}
+
+// floorState is the visible state of the floor controls.
+type floorState struct {
+	Controls    any
+	SpeakerName string
+}
+
+// loadFloor updates the controls, and returns their visible state.
+func (f *floorControls) loadFloor() floorState {
+	if id := cmp.Or(f.position.current().OtherSitting, f.meetingID); id != f.floorMeetingID {
+		f.floorMeetingID = id
+		f.speakerControls = f.screens.NewFloorControls(id)
+	}
+
+	controls := f.speakerControls.Model()
+	f.speaker = f.speakerControls.SpeakerName()
+	return floorState{controls, f.speaker}
+}
+
+// speakerName returns the name of the person who has the floor, or "".
+func (f *floorControls) speakerName() string { return f.speaker }
+
+// turnBanner returns the notice about the user's speaking turn, or nil.
+func (f *floorControls) turnBanner() fyne.CanvasObject { return f.speakerControls.Banner() }
+
+// FloorItems implements display.Reader.
+func (f *floorControls) FloorItems() []widget.BarItem {
+	if !f.offersFloor() {
+		return nil
+	}
+	return []widget.BarItem{f.speakItem()}
+}
+
+func (f *floorControls) offersFloor() bool {
+	return agenda.IsSittingInProgress(f.position.current().Phase) || f.position.current().OtherSitting != ""
+}
+
+// speakItem returns the button that asks for the floor. It stays while that is not possible, and then says why.
+func (f *floorControls) speakItem() widget.BarItem {
+	a := f.speakerControls.Action()
+	if a.Run == nil {
+		reason := "floor.not_now"
+		if f.speakerControls.IsSpeaking() {
+			reason = "floor.yours"
+		}
+		a.Label = i18n.T("floor.ask_short")
+		a.Run = func() { f.shell.ShowToast(i18n.T(reason)) }
+	}
+
+	if f.window.isNarrow() {
+		return widget.NewBarItem(widget.NewIconButton(a.Icon, a.Label, a.Run).WithLabelBeside())
+	}
+
+	return widget.BarItem{widget.NewButton(a.Label, widget.ButtonTinted, a.Run).WithIcon(a.Icon)}
+}

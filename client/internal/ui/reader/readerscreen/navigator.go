@@ -1,0 +1,40 @@
+package readerscreen
+
+import (
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/shared/domain/ink"
+)
+
+// areaNavigator takes the user to a box on a page or on its writing space.
+type areaNavigator struct {
+	*readerCore
+	reflow *reflowView
+
+	requestedPage agenda.Position
+	requestedBox  ink.Box
+}
+
+// ShowArea opens a page for this user only, and scrolls to the top of box once it has loaded. It unfolds the margin if the
+// box is there.
+func (n *areaNavigator) ShowArea(at agenda.Position, box ink.Box) {
+	var err error
+	if at != n.position.current().Position {
+		err = n.position.Open(at)
+	}
+
+	n.reflow.disable()
+	n.requestedPage = at
+	n.requestedBox = box
+	n.shell.Redraw()
+	n.position.pauseFollowing()
+	n.shell.ShowCommandResult(err)
+}
+
+// takeRequest returns the box of the last ShowArea, once. It returns false if another page is shown.
+func (n *areaNavigator) takeRequest() (box ink.Box, ok bool) {
+	box = n.requestedBox
+	ok = n.requestedPage == n.position.current().Position
+	n.requestedPage = agenda.Position{}
+	n.requestedBox = ink.Box{}
+	return box, ok
+}

@@ -1,0 +1,270 @@
+package readerscreen
+
+import (
+	"context"
+
+	"phonghop/client/internal/ui/display"
+	"phonghop/client/internal/ui/kit/pane"
+	"phonghop/client/internal/ui/reader/inkview"
+	"phonghop/client/internal/ui/shell"
+)
+
+func newPage(a *Area, meetingID string) *Page {
+	o := display.ReaderOptions{Cursor: meetingCursor{a.Reader, meetingID}}
+	o.File.Meeting = meetingID
+	return newPageWith(a, o)
+}
+
+// newPageWith creates the parts of a reader. Each part uses only those that are created before it, apart from the callbacks
+// that are set at the end.
+func newPageWith(a *Area, o display.ReaderOptions) *Page {
+	ctx, cancel := context.WithCancel(context.Background())
+	core := newReaderCore(a, o)
+
+	// Moving through the document.
+	ink := &inkLayer{core: core, inkService: a.Ink, marks: o.Marks}
+	turner := &pageTurner{readerCore: core, readerService: a.Reader}
+	reflow := newReflowView(core, ink, turner.turnPages)
+	navigator := &areaNavigator{readerCore: core, reflow: reflow}
+	search := newSearchHighlights(ctx, core, a, reflow)
+	bookmarks := &bookmarkList{readerCore: core, readerService: a.Reader}
+	pages := &pageList{readerCore: core, ink: ink, bookmarks: bookmarks, maxListedOutlineEntries: outlinePageSize}
+	documentMenu := &documentMenu{readerCore: core, screens: a, recent: &a.recent}
+
+	// Annotating.
+	history := &inkHistory{readerCore: core, inkService: a.Ink, ink: ink, navigator: navigator}
+	palette := &toolPalette{
+		readerCore: core,
+		inkService: a.Ink,
+		ink:        ink,
+		reflow:     reflow,
+		history:    history,
+		usesPen:    &a.usesPen,
+	}
+	paper := &writingSpace{
+		readerCore:    core,
+		readerService: a.Reader,
+		inkService:    a.Ink,
+		ink:           ink,
+		reflow:        reflow,
+		navigator:     navigator,
+		palette:       palette,
+	}
+	notes := &noteEditor{readerCore: core, inkService: a.Ink, ink: ink, palette: palette, ctx: ctx}
+	annotator := &annotator{readerCore: core, ink: ink, palette: palette, paper: paper, notes: notes}
+	layerActions := &sharedLayerActions{readerCore: core, inkService: a.Ink, ink: ink}
+
+	// The sitting.
+	follower := &viewportFollower{readerCore: core}
+	projector := &viewportSender{readerCore: core, readerService: a.Reader, ink: ink, reflow: reflow}
+	presenter := &presenterActions{
+		readerCore:    core,
+		readerService: a.Reader,
+		chairService:  a.Chair,
+		commands:      a.Commands,
+		projector:     projector,
+	}
+	floor := newFloorControls(core, a)
+
+	// The content of the document.
+	text := &textLayer{readerCore: core, ink: ink, ctx: ctx}
+	selection := &textSelection{
+		readerCore: core,
+		inkService: a.Ink,
+		ink:        ink,
+		search:     search,
+		notes:      notes,
+		text:       text,
+	}
+	comments := &fileComments{readerCore: core, search: search}
+	textActions := &textActions{
+		readerCore: core,
+		ink:        ink,
+		reflow:     reflow,
+		projector:  projector,
+		text:       text,
+		selection:  selection,
+		comments:   comments,
+	}
+	exporter := &documentExporter{readerCore: core, inkService: a.Ink}
+	signatures := &signatureInfo{readerCore: core, exporter: exporter}
+	changes := newChangeList(core, a, navigator)
+	versions := &documentVersions{readerCore: core, readerService: a.Reader, changeService: a.Changes, changes: changes}
+	toasts := notifier{
+		shell:          a.Shell,
+		commands:       a.Commands,
+		meetingID:      core.meetingID,
+		loadMeeting:    a.Agenda.Meeting,
+		openNewVersion: versions.openChanges,
+		showArea:       navigator.ShowArea,
+	}
+	tracker := &meetingChangeTracker{readerCore: core, ink: ink, toasts: toasts}
+
+	// The page view.
+	layout := &pageLayout{readerCore: core, readerService: a.Reader, paper: paper, projector: projector}
+	pageDisplay := &pageDisplay{
+		readerCore: core,
+		recent:     &a.recent,
+		ink:        ink,
+		navigator:  navigator,
+		search:     search,
+		paper:      paper,
+		follower:   follower,
+		projector:  projector,
+		text:       text,
+		changes:    changes,
+		layout:     layout,
+	}
+	input := &inputHandler{
+		readerCore:  core,
+		ink:         ink,
+		reflow:      reflow,
+		search:      search,
+		bookmarks:   bookmarks,
+		palette:     palette,
+		notes:       notes,
+		follower:    follower,
+		projector:   projector,
+		textActions: textActions,
+		layout:      layout,
+	}
+
+	// The widgets around the page.
+	panelContent := &panelContent{
+		readerCore:   core,
+		search:       search,
+		bookmarks:    bookmarks,
+		pages:        pages,
+		layerActions: layerActions,
+		presenter:    presenter,
+		comments:     comments,
+		signatures:   signatures,
+		changes:      changes,
+		layout:       layout,
+	}
+	notices := &documentNotices{
+		readerCore:    core,
+		readerService: a.Reader,
+		turner:        turner,
+		ink:           ink,
+		reflow:        reflow,
+		search:        search,
+		textActions:   textActions,
+		signatures:    signatures,
+		versions:      versions,
+		tracker:       tracker,
+	}
+	messages := &messageBar{readerCore: core, screens: a, annotator: annotator, floor: floor, notices: notices}
+	actions := &pageActions{
+		readerCore: core,
+		ink:        ink,
+		navigator:  navigator,
+		paper:      paper,
+		follower:   follower,
+		floor:      floor,
+		text:       text,
+		comments:   comments,
+		changes:    changes,
+		versions:   versions,
+		tracker:    tracker,
+		notices:    notices,
+	}
+	menu := &toolsMenu{
+		readerCore:  core,
+		screens:     a,
+		inkService:  a.Ink,
+		ink:         ink,
+		reflow:      reflow,
+		search:      search,
+		bookmarks:   bookmarks,
+		history:     history,
+		palette:     palette,
+		paper:       paper,
+		floor:       floor,
+		text:        text,
+		comments:    comments,
+		exporter:    exporter,
+		signatures:  signatures,
+		changes:     changes,
+		versions:    versions,
+		actions:     actions,
+		screenItems: o.Menu,
+	}
+	toolbar := &toolbar{
+		readerCore:   core,
+		turner:       turner,
+		ink:          ink,
+		search:       search,
+		pages:        pages,
+		documentMenu: documentMenu,
+		history:      history,
+		palette:      palette,
+		presenter:    presenter,
+		actions:      actions,
+		menu:         menu,
+	}
+	indicators := &statusIndicators{
+		readerCore:  core,
+		ink:         ink,
+		reflow:      reflow,
+		palette:     palette,
+		textActions: textActions,
+		signatures:  signatures,
+		actions:     actions,
+		toolbar:     toolbar,
+	}
+	topBar := &topBar{readerCore: core, documentMenu: documentMenu, floor: floor, indicators: indicators}
+	bars := &barCache{readerCore: core, turner: turner, toolbar: toolbar, topBar: topBar}
+
+	r := &Page{
+		Area:             a,
+		readerCore:       core,
+		inputHandler:     input,
+		areaNavigator:    navigator,
+		searchHighlights: search,
+		textSelection:    selection,
+		floorControls:    floor,
+		ink:              ink,
+		annotator:        annotator,
+		reflow:           reflow,
+		textActions:      textActions,
+		follower:         follower,
+		pageDisplay:      pageDisplay,
+		versions:         versions,
+		tracker:          tracker,
+		pages:            pages,
+		panelContent:     panelContent,
+		placeholder:      &pagePlaceholder{readerCore: core, scroll: pane.NewScroll()},
+		notices:          notices,
+		messages:         messages,
+		indicators:       indicators,
+		bars:             bars,
+		cancel:           cancel,
+	}
+
+	ink.attach(inkview.Callbacks{OnGesture: annotator.onGesture, OnNote: notes.startNote, PageText: text.pageText})
+	palette.toolbarLayout = toolbar.currentLayout
+	notes.isOnTop = func() bool { return a.Shell.TopView() == shell.View(r) }
+	projector.onSent = pageDisplay.updateHighlights
+	core.panels.onToggled = func(open sidePanelKind) {
+		textActions.hideComment()
+		if open != pagesPanel {
+			pages.close()
+		}
+	}
+
+	view := core.pageView
+	view.PageText = text.describe
+	view.OnSelectionChanged = selection.onSelectionChanged
+	view.OnTappedAt = input.handleTapAt
+	view.SetColorMode(a.Shell.Preferences().Paper)
+	view.OnAdjacentViewsChanged = func() {
+		pageDisplay.updateHighlights()
+		ink.showOnAdjacentPages()
+	}
+	view.OnPageTurn = input.handlePageTurn
+	view.OnTapped = a.Shell.Window.Canvas().Unfocus
+	view.OnViewportMoved = input.handleScrollOrZoom
+
+	return r
+}
