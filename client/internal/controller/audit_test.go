@@ -91,7 +91,7 @@ func TestUnsentPrintReportHidesFileNameOnSharedDevice(t *testing.T) {
 	room := d.Device.SessionView().RoomID
 	key := login.Session.Server().Fingerprint()
 	r.Stop()
-	login.Session.ReportPrinted(name, []byte("%PDF"))
+	login.Session.ActivityLog.ReportPrinted(name, []byte("%PDF"))
 	d.Device.Close()
 
 	area := cache.Open(dir, 0).Area("person", room, key.String(), string(servertest.Delegate))

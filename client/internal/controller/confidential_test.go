@@ -55,7 +55,7 @@ func TestDeviceReplacesCleanPagesAndObeysRecall(t *testing.T) {
 	ref := session.DocumentRef{Meeting: m.id, Item: m.item, Hash: m.documentHash}
 	var clean []byte
 	reader.waitFor("the info, and the image and text of both pages", func() bool { // the presented page may also have a small image
-		clean, _ = s.CachedPageImage(ref, 1, protocol.WidthLarge)
+		clean, _ = s.Documents.CachedPageImage(ref, 1, protocol.WidthLarge)
 		return clean != nil && cachedParts(t, dir) >= 5
 	})
 
@@ -71,12 +71,12 @@ func TestDeviceReplacesCleanPagesAndObeysRecall(t *testing.T) {
 	}))
 
 	reader.waitFor("only watermarked pages", func() bool {
-		marked, ok := s.CachedPageImage(ref, 1, protocol.WidthLarge)
+		marked, ok := s.Documents.CachedPageImage(ref, 1, protocol.WidthLarge)
 		// with the small image of the presented page
-		return ok && !bytes.Equal(marked, clean) && s.CachedImageWidth(ref, 2) > 0 && cachedParts(t, dir) <= 4
+		return ok && !bytes.Equal(marked, clean) && s.Documents.CachedImageWidth(ref, 2) > 0 && cachedParts(t, dir) <= 4
 	})
 
-	if _, ok := s.CachedPageText(ref, 1); ok || reader.Reader.SearchResults(m.id).HitCount > 0 {
+	if _, ok := s.Documents.CachedPageText(ref, 1); ok || reader.Reader.SearchResults(m.id).HitCount > 0 {
 		t.Error("the device still has the text")
 	}
 	if _, ok := reader.Device.MayStorePicture(m.documentHash); ok {
@@ -153,7 +153,7 @@ func TestStoredCopyClosesWhenItsFileGetsRulesElsewhere(t *testing.T) { // [A23]
 			d.waitFor("the open document to close", open.IsWithheld)
 			if seesRules {
 				d.waitFor("the watermarked copy", func() bool {
-					_, err := d.Device.CurrentLogin().Session.DocumentInfo(t.Context(), session.DocumentRef{
+					_, err := d.Device.CurrentLogin().Session.Documents.DocumentInfo(t.Context(), session.DocumentRef{
 						Meeting: m.id,
 						Item:    m.item,
 						Hash:    hash,
@@ -244,7 +244,7 @@ func TestOnlineOnlyDocumentIsNeverStored(t *testing.T) {
 		return v.DocumentHash == "" && v.Document.WithheldCode == session.CodeOnlineOnly
 	})
 	r.Start()
-	reader.Device.CurrentLogin().Session.Redial()
+	reader.Device.CurrentLogin().Session.Connection.Redial()
 	reader.waitFor("the document to return", func() bool { return reader.Reader.View(m.id).DocumentHash != "" })
 }
 

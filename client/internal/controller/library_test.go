@@ -127,7 +127,9 @@ func TestLibraryWorksOffline(t *testing.T) {
 	secretary.Device.CurrentLogin().Session.CheckConnection()
 	d.Device.CurrentLogin().Session.CheckConnection()
 	ref := session.DocumentRef{Meeting: kept.MeetingID, Item: kept.Item, Hash: secretary.waitForOnlyDocument(kept.Place).Hash}
-	d.waitFor("the deletion of the cached pages", func() bool { return d.Device.CurrentLogin().Session.CachedImageWidth(ref, 1) == 0 })
+	d.waitFor("the deletion of the cached pages", func() bool {
+		return d.Device.CurrentLogin().Session.Documents.CachedImageWidth(ref, 1) == 0
+	})
 }
 
 func TestCopyingBetweenLibraryAndMeeting(t *testing.T) {

@@ -138,7 +138,7 @@ func TestSearchFindsPollsOnlineAndOffline(t *testing.T) { // [H24a]
 	doc := d.Device.SessionView().Meetings[id].Contents[meeting.ConsultationItem].Documents[0]
 	d.waitFor("its text", func() bool {
 		ref := session.DocumentRef{Meeting: id, Item: meeting.ConsultationItem, Hash: doc.LatestVersion().Hash}
-		_, ok := d.Device.CurrentLogin().Session.CachedPageText(ref, 2)
+		_, ok := d.Device.CurrentLogin().Session.Documents.CachedPageText(ref, 2)
 		return ok
 	})
 

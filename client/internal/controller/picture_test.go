@@ -28,7 +28,7 @@ func BenchmarkNextPage(b *testing.B) {
 			})
 			var data []byte
 			secretary.waitFor("on the device", func() (ok bool) {
-				data, ok = secretary.Device.CurrentLogin().Session.CachedPageImage(m.documentRef(), 1, c.width)
+				data, ok = secretary.Device.CurrentLogin().Session.Documents.CachedPageImage(m.documentRef(), 1, c.width)
 				return ok
 			})
 

@@ -158,7 +158,7 @@ func TestAnnotationsMoveToNewDocumentVersionOffline(t *testing.T) {
 	_, all := d.Reader.Versions(id, b.meeting.item, b.meeting.doc)
 	at.Hash = all[2].Hash
 	d.waitFor("fetched ahead", func() bool {
-		_, ok := d.Device.CurrentLogin().Session.CachedAnchorMap(at, all[1].Hash)
+		_, ok := d.Device.CurrentLogin().Session.Documents.CachedAnchorMap(at, all[1].Hash)
 		return ok
 	})
 	d.Device.Close()

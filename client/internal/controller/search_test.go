@@ -28,7 +28,8 @@ func (d *testDevice) searchAndWait(meetingID string, scope reader.SearchScope, p
 // countPagesWithCachedText counts a document's pages whose text is cached.
 func (d *testDevice) countPagesWithCachedText(m testMeeting, row agenda.DocumentRow) (n int) {
 	for page := 1; page <= row.PageCount; page++ {
-		_, ok := d.Device.CurrentLogin().Session.CachedPageText(session.DocumentRef{Meeting: m.id, Item: m.item, Hash: row.Hash}, page)
+		ref := session.DocumentRef{Meeting: m.id, Item: m.item, Hash: row.Hash}
+		_, ok := d.Device.CurrentLogin().Session.Documents.CachedPageText(ref, page)
 		if ok {
 			n++
 		}

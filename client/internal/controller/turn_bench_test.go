@@ -77,7 +77,7 @@ func BenchmarkTapToPage(b *testing.B) {
 	}
 
 	kept := func(page int) []byte {
-		data, ok := secretary.Device.CurrentLogin().Session.CachedPageImage(m.documentRef(), page, 1600)
+		data, ok := secretary.Device.CurrentLogin().Session.Documents.CachedPageImage(m.documentRef(), page, 1600)
 		if !ok {
 			b.Fatalf("page %d is not on the device", page)
 		}
@@ -135,7 +135,7 @@ func BenchmarkTapToPage(b *testing.B) {
 
 // hasPageCached reports whether a page image is cached.
 func (d *testDevice) hasPageCached(m testMeeting, page int) bool {
-	_, ok := d.Device.CurrentLogin().Session.CachedPageImage(m.documentRef(), page, 1600)
+	_, ok := d.Device.CurrentLogin().Session.Documents.CachedPageImage(m.documentRef(), page, 1600)
 	return ok
 }
 

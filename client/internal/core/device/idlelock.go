@@ -112,7 +112,7 @@ func (d *Device) CheckIdle(hadInput, isPhoneOrTablet bool) (locked bool) {
 	}
 
 	switch {
-	case lock.isRefused || limit == 0 && d.login.Session.IsLocked(): // the cached profile may be out of date
+	case lock.isRefused || limit == 0 && d.login.Session.Connection.IsLocked(): // the cached profile may be out of date
 		lock.Locked = true
 	case me.ID == "": // the roster has not loaded
 		return false
@@ -161,7 +161,8 @@ func (login *Login) reportDeadline(now time.Time, limit time.Duration) {
 	gain := deadline.Sub(lock.reportedDeadline).Abs()
 
 	isDue := d.view.ConnState == session.ConnLive && (gain >= step || gain > 0 && lock.reportedDeadline.Sub(now) < step)
-	if d.closed || lock.isReporting || now.Sub(lock.reportedAt).Abs() < idleReportRetryDelay || !isDue && !login.Session.IsLocked() {
+	if d.closed || lock.isReporting || now.Sub(lock.reportedAt).Abs() < idleReportRetryDelay ||
+		!isDue && !login.Session.Connection.IsLocked() {
 		return
 	}
 
@@ -172,7 +173,7 @@ func (login *Login) reportDeadline(now time.Time, limit time.Duration) {
 	d.wg.Go(func() {
 		err := login.Send(protocol.PostponeIdleLock.With(request).Call)
 		if err == nil {
-			login.Session.NoteUnlocked()
+			login.Session.Connection.NoteUnlocked()
 		}
 
 		d.mu.Lock()
@@ -236,7 +237,7 @@ func (d *Device) Unlock(pin string) {
 	login.idle.busy = true
 	login.idle.errorCode = ""
 	lock := login.idle
-	online := d.view.ConnState == session.ConnLive || login.Session.IsLocked()
+	online := d.view.ConnState == session.ConnLive || login.Session.Connection.IsLocked()
 
 	d.wg.Go(func() {
 		lock = login.checkPIN(lock, pin, online)
@@ -262,7 +263,7 @@ func (login *Login) checkPIN(lock idleLock, pin string, online bool) idleLock {
 	}
 
 	if code == "" {
-		login.Session.NoteUnlocked()
+		login.Session.Connection.NoteUnlocked()
 	} else if !mayCheckHere || code != session.CodeNetwork && code != protocol.CodeUnavailable && code != protocol.CodeProviderUnavailable {
 		lock.errorCode = code
 		return lock

@@ -264,7 +264,7 @@ func TestLockedAppLosesItsSessionUntilItIsUnlockedOffline(t *testing.T) { // [G3
 	d.waitFor("being offline", func() bool { return d.SessionView().ConnState == session.ConnOffline })
 	d.unlock("493817", "")
 	r.Start()
-	d.waitFor("the server's refusal", d.CurrentLogin().Session.IsLocked)
+	d.waitFor("the server's refusal", d.CurrentLogin().Session.Connection.IsLocked)
 	if wait(1, true) {
 		t.Fatal("the app asks for the PIN a second time")
 	}
@@ -280,7 +280,7 @@ func TestAppWithoutKeyAsksForThePINWhenTheServerHasLocked(t *testing.T) { // [G3
 	r.AdvanceClock(time.Hour) // but not the device's clock
 	d = startSecuredDevice(t, dir, d.clockOffset)
 	d.waitFor("the server's refusal", func() bool {
-		return d.CurrentLogin() != nil && d.CurrentLogin().Session.IsLocked() && len(d.SessionView().Roster.People) > 0
+		return d.CurrentLogin() != nil && d.CurrentLogin().Session.Connection.IsLocked() && len(d.SessionView().Roster.People) > 0
 	})
 	d.CheckIdle(true, true)
 	d.waitForReport()
@@ -318,8 +318,8 @@ func TestSittingThatEndedDuringSleepDoesNotUnlock(t *testing.T) { // [G35]
 	d.CheckIdle(true, true)
 	d.waitForReport()
 	r.AdvanceClock(time.Hour)
-	d.CurrentLogin().Session.Redial()
-	d.waitFor("the server's refusal", d.CurrentLogin().Session.IsLocked)
+	d.CurrentLogin().Session.Connection.Redial()
+	d.waitFor("the server's refusal", d.CurrentLogin().Session.Connection.IsLocked)
 	d.waitFor("being offline", func() bool { return d.SessionView().ConnState == session.ConnOffline })
 	d.mu.Lock()
 	d.view.MeetingList = []protocol.MeetingSummary{{Phase: string(meeting.Open)}}

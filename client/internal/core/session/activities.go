@@ -1,14 +1,17 @@
 package session
 
 import (
+	"context"
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"slices"
+	"sync"
 	"time"
 
+	"phonghop/client/internal/core/cache"
 	"phonghop/shared/protocol"
 )
 
@@ -26,10 +29,26 @@ const (
 	activityRetryDelay   = 10 * time.Second
 )
 
+// ActivityLog delivers what the user did with documents to the server's audit log, also after a time offline.
+type ActivityLog struct {
+	area   *cache.Area
+	server *Server
+	now    func() time.Time
+	isLive func() bool // reports whether the server has accepted the connection
+	wake   signal
+
+	mu      sync.Mutex
+	unsaved []protocol.DocumentActivity // those that the cache could not store
+}
+
+func newActivityLog(area *cache.Area, server *Server, now func() time.Time, isLive func() bool) *ActivityLog {
+	return &ActivityLog{area: area, server: server, now: now, isLive: isLive, wake: newSignal()}
+}
+
 // ReportOpened reports to the audit log that the device showed a document to the user. It saves the report before it
 // returns, and sends it when the server is reachable.
-func (s *Session) ReportOpened(r DocumentRef) {
-	s.saveActivity(protocol.DocumentActivity{
+func (l *ActivityLog) ReportOpened(r DocumentRef) {
+	l.saveActivity(protocol.DocumentActivity{
 		Action:  protocol.AuditOpened,
 		Hash:    r.Hash,
 		Meeting: r.Meeting,
@@ -39,52 +58,52 @@ func (s *Session) ReportOpened(r DocumentRef) {
 }
 
 // ReportPrinted is like ReportOpened, for a file that the user sent to a printer.
-func (s *Session) ReportPrinted(name string, file []byte) {
+func (l *ActivityLog) ReportPrinted(name string, file []byte) {
 	const maxNameRunes = 200
 	hash := sha256.Sum256(file)
 	runes := []rune(name)
-	s.saveActivity(protocol.DocumentActivity{
+	l.saveActivity(protocol.DocumentActivity{
 		Action: protocol.AuditPrinted,
 		Hash:   hex.EncodeToString(hash[:]),
 		Name:   string(runes[:min(len(runes), maxNameRunes)]),
 	})
 }
 
-func (s *Session) saveActivity(a protocol.DocumentActivity) {
+func (l *ActivityLog) saveActivity(a protocol.DocumentActivity) {
 	a.ID = rand.Text()
-	a.At = s.opt.Now()
+	a.At = l.now()
 	record := ActivityRecordPrefix + a.ID
 	withoutName := a
 	withoutName.Name = ""
 
 	data, err := json.Marshal(withoutName)
 	if err == nil && a.Name != "" {
-		err = s.opt.UserCache.SaveRecord(fileNameRecordPrefix+record, []byte(a.Name))
+		err = l.area.SaveRecord(fileNameRecordPrefix+record, []byte(a.Name))
 	}
 	if err == nil {
-		err = s.opt.UserCache.SaveRecord(record, data)
+		err = l.area.SaveRecord(record, data)
 	}
 
 	if err != nil { // the disk is full, which the session reports elsewhere
-		s.mu.Lock()
-		s.unsavedActivities = append(s.unsavedActivities, a)
-		s.mu.Unlock()
+		l.mu.Lock()
+		l.unsaved = append(l.unsaved, a)
+		l.mu.Unlock()
 	}
 
-	trySignal(s.wakeActivityLoop)
+	l.wake.send()
 }
 
-// activityLoop sends the saved activities whenever there are some and the session is connected.
-func (s *Session) activityLoop() {
+// run sends the saved activities whenever there are some and the session is connected.
+func (l *ActivityLog) run(ctx context.Context) {
 	for {
 		var retry <-chan time.Time
-		if delay := s.sendActivities(); delay > 0 {
+		if delay := l.sendActivities(ctx); delay > 0 {
 			retry = time.After(delay)
 		}
 		select {
-		case <-s.ctx.Done():
+		case <-ctx.Done():
 			return
-		case <-s.wakeActivityLoop:
+		case <-l.wake:
 		case <-retry:
 		}
 	}
@@ -92,45 +111,44 @@ func (s *Session) activityLoop() {
 
 // sendActivities sends all activities and deletes them. It returns the delay before the next attempt, or 0 if none is
 // needed.
-func (s *Session) sendActivities() time.Duration {
+func (l *ActivityLog) sendActivities(ctx context.Context) time.Duration {
 	for {
-		names := s.opt.UserCache.RecordNames(ActivityRecordPrefix)
-		s.mu.Lock()
-		batch := slices.Clone(s.unsavedActivities[:min(len(s.unsavedActivities), protocol.MaxDocumentActivities)])
-		isLive := s.replica.IsReady()
-		s.mu.Unlock()
+		names := l.area.RecordNames(ActivityRecordPrefix)
+		l.mu.Lock()
+		batch := slices.Clone(l.unsaved[:min(len(l.unsaved), protocol.MaxDocumentActivities)])
+		l.mu.Unlock()
 		unsavedCount := len(batch)
 
 		names = names[:min(len(names), protocol.MaxDocumentActivities-unsavedCount)]
 		if len(names)+unsavedCount == 0 {
 			return 0
 		}
-		if !isLive {
+		if !l.isLive() {
 			return activityOfflineDelay
 		}
 
 		for _, name := range names {
 			var a protocol.DocumentActivity
-			if data, ok := s.opt.UserCache.LoadRecord(name); ok && json.Unmarshal(data, &a) == nil {
-				if fileName, ok := s.opt.UserCache.LoadRecord(fileNameRecordPrefix + name); ok {
+			if data, ok := l.area.LoadRecord(name); ok && json.Unmarshal(data, &a) == nil {
+				if fileName, ok := l.area.LoadRecord(fileNameRecordPrefix + name); ok {
 					a.Name = string(fileName)
 				}
 				batch = append(batch, a)
 			}
 		}
 
-		err := s.opt.Server.Send(s.ctx, protocol.ReportActivities.With(protocol.DocumentActivities{Activities: batch}).Call, nil)
+		err := l.server.Send(ctx, protocol.ReportActivities.With(protocol.DocumentActivities{Activities: batch}).Call, nil)
 		// Sending an invalid batch again would only block the later ones.
 		if err != nil && CodeOf(err) != protocol.CodeInvalid {
 			return activityRetryDelay
 		}
 
-		s.mu.Lock()
-		s.unsavedActivities = s.unsavedActivities[unsavedCount:]
-		s.mu.Unlock()
+		l.mu.Lock()
+		l.unsaved = l.unsaved[unsavedCount:]
+		l.mu.Unlock()
 
 		for _, name := range names {
-			if errors.Join(s.opt.UserCache.DeleteRecord(fileNameRecordPrefix+name), s.opt.UserCache.DeleteRecord(name)) != nil {
+			if errors.Join(l.area.DeleteRecord(fileNameRecordPrefix+name), l.area.DeleteRecord(name)) != nil {
 				return activityRetryDelay // the server ignores a repeated activity
 			}
 		}

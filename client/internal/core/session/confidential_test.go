@@ -47,19 +47,19 @@ func TestUnansweredCheckOfRulesIsDueAgainAfterADelay(t *testing.T) { // [A23]
 		f := newFakeServer(1)
 		s, ref := startWithStoredDocument(t, f, t.TempDir())
 		f.configure(func() { f.infoErrorCode = protocol.CodeUnavailable })
-		before := s.MeetingListFetchCount()
+		before := s.MeetingList.FetchCount()
 
 		for range 3 {
-			s.CheckRules(t.Context(), ref)
+			s.AccessRules.CheckRules(t.Context(), ref)
 		}
 
 		synctest.Wait()
-		if s.MeetingListFetchCount() != before {
+		if s.MeetingList.FetchCount() != before {
 			t.Error("the check is due again without a delay")
 		}
 
 		time.Sleep(time.Minute)
-		if n := s.MeetingListFetchCount() - before; n != 1 {
+		if n := s.MeetingList.FetchCount() - before; n != 1 {
 			t.Errorf("the check became due %d times, want 1", n)
 		}
 	})
@@ -70,10 +70,10 @@ func TestBlockEndsAfterAnUnansweredCheck(t *testing.T) { // [A23]
 		f := newFakeServer(1)
 		s, ref := startWithStoredDocument(t, f, t.TempDir())
 		f.configure(func() { f.infoErrorCode = string(meeting.ConfidentialElsewhere) })
-		s.CheckRules(t.Context(), ref)
+		s.AccessRules.CheckRules(t.Context(), ref)
 		time.Sleep(time.Minute)
 		f.configure(func() { f.infoErrorCode = protocol.CodeUnavailable })
-		s.RefreshMeetingList()
+		s.MeetingList.Refresh()
 		time.Sleep(time.Minute)
 		if !s.View().WithheldDocuments[ref] {
 			t.Fatal("the block ended without an answer")
@@ -94,16 +94,16 @@ func TestFailedDeletionOfBlockedFileIsRetried(t *testing.T) { // [A23]
 		s, ref := startWithStoredDocument(t, f, dir)
 		part, allow := preventDeletion(t, dir)
 		f.configure(func() { f.infoErrorCode = string(meeting.ConfidentialElsewhere) })
-		s.CheckRules(t.Context(), ref)
+		s.AccessRules.CheckRules(t.Context(), ref)
 		time.Sleep(time.Minute)
 		if !s.View().WithheldDocuments[ref] {
 			t.Error("the document is not blocked")
 		}
 
-		lists := s.MeetingListFetchCount()
+		lists := s.MeetingList.FetchCount()
 		allow()
 		time.Sleep(time.Minute)
-		if s.MeetingListFetchCount() != lists {
+		if s.MeetingList.FetchCount() != lists {
 			t.Error("the retry asked the server")
 		}
 		if _, err := os.Stat(part); err == nil {
@@ -131,7 +131,7 @@ func TestRecallIsNotConfirmedWhileAPartRemains(t *testing.T) {
 				}
 
 				f.configure(func() { f.recalledHashes = []string{ref.Hash, fakeHash(2)} })
-				s.RefreshMeetingList()
+				s.MeetingList.Refresh()
 				wantUnconfirmed := func(want ...string) {
 					t.Helper()
 					time.Sleep(time.Minute)
@@ -155,13 +155,13 @@ func TestRecallDoesNotWaitForChecksOfBlockedDocuments(t *testing.T) {
 		f := newFakeServer(1)
 		s, ref := startWithStoredDocument(t, f, t.TempDir())
 		f.configure(func() { f.infoErrorCode = string(meeting.ConfidentialElsewhere) })
-		s.CheckRules(t.Context(), ref)
+		s.AccessRules.CheckRules(t.Context(), ref)
 		time.Sleep(time.Minute)
 		f.configure(func() {
 			f.recalledHashes = []string{fakeHash(2)}
 			f.requestedPaths = nil
 		})
-		s.RefreshMeetingList()
+		s.MeetingList.Refresh()
 		time.Sleep(time.Minute)
 		if got := f.requestedDocumentPaths(); !slices.Equal(got, []string{"recall", "info"}) {
 			t.Errorf("requests: %q", got)

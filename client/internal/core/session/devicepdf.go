@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"strconv"
+	"sync"
 
 	"phonghop/client/internal/platform/pdfrender"
 	"phonghop/shared/domain/meeting"
@@ -56,15 +57,43 @@ func pdfChunkPart(r DocumentRef, sizeBytes int64, number int) documentPart {
 // pdfCheckPart returns the empty cache entry which records that the engine can render all pages of a document.
 func pdfCheckPart(r DocumentRef) documentPart { return documentPart{ref: r, cacheBaseName: "checked"} }
 
+// DevicePDFs renders documents on the device from their PDFs.
+type DevicePDFs struct {
+	ctx        context.Context  // done when the session is closed
+	engine     pdfrender.Engine // nil if the device has none
+	conn       *Connection
+	replica    *localReplica
+	rules      *fileRuleTable
+	parts      *partCache
+	downloader *partDownloader
+	downloads  *downloadCoordinator
+
+	mu *sync.Mutex // the session lock
+	// failedHashes is the set of hashes of the documents that could not be downloaded or rendered as a PDF.
+	failedHashes map[string]bool
+}
+
+// loadEngine starts loading the engine, and returns a channel that is closed when that has ended. It returns nil if
+// there is no engine.
+func (dp *DevicePDFs) loadEngine() <-chan struct{} {
+	if dp.engine == nil {
+		return nil
+	}
+	return dp.engine.Load()
+}
+
+// isEngineReady reports whether the engine has loaded. There must be an engine.
+func (dp *DevicePDFs) isEngineReady() bool { return dp.engine.State() == pdfrender.Ready }
+
 // renderableVersion returns a document's version if this device may render it. Restricted agenda items and confidential
-// documents are excluded, so that their files are not stored on devices. The caller holds s.mu.
-func (s *Session) renderableVersion(r DocumentRef) (meeting.Version, bool) {
-	if s.opt.PDFEngine == nil || s.opt.PDFEngine.State() == pdfrender.Unsupported {
+// documents are excluded, so that their files are not stored on devices. The caller holds the session lock.
+func (dp *DevicePDFs) renderableVersion(r DocumentRef) (meeting.Version, bool) {
+	if dp.engine == nil || dp.engine.State() == pdfrender.Unsupported {
 		return meeting.Version{}, false
 	}
 
-	m, ok := s.replica.ConfirmedMeeting(r.Meeting)
-	if !ok || m.Items[r.Item].Restricted || s.rulesOf(r.Hash).isConfidential {
+	m, ok := dp.replica.ConfirmedMeeting(r.Meeting)
+	if !ok || m.Items[r.Item].Restricted || dp.rules.of(r.Hash).isConfidential {
 		return meeting.Version{}, false
 	}
 
@@ -79,15 +108,16 @@ func (s *Session) renderableVersion(r DocumentRef) (meeting.Version, bool) {
 	return meeting.Version{}, false
 }
 
-// prefetchedPDF is like renderableVersion, but also excludes a document that failed. The caller holds s.mu.
-func (s *Session) prefetchedPDF(r DocumentRef) (meeting.Version, bool) {
-	v, ok := s.renderableVersion(r)
-	return v, ok && !s.documentDownloads.failedPDFs[r.Hash]
+// prefetchedVersion is like renderableVersion, but also excludes a document that failed. The caller holds the
+// session lock.
+func (dp *DevicePDFs) prefetchedVersion(r DocumentRef) (meeting.Version, bool) {
+	v, ok := dp.renderableVersion(r)
+	return v, ok && !dp.failedHashes[r.Hash]
 }
 
-func (s *Session) missingChunkCount(r DocumentRef, v meeting.Version) (missing int) {
+func (dp *DevicePDFs) missingChunkCount(r DocumentRef, v meeting.Version) (missing int) {
 	for number := range pdfChunkCount(v.Bytes) {
-		if !s.isDocumentPartCached(pdfChunkPart(r, v.Bytes, number+1)) {
+		if !dp.parts.hasPart(pdfChunkPart(r, v.Bytes, number+1)) {
 			missing++
 		}
 	}
@@ -96,69 +126,72 @@ func (s *Session) missingChunkCount(r DocumentRef, v meeting.Version) (missing i
 
 // RenderPage renders part of a page on the device. After any error, the caller uses the server's page images; the
 // error is pdfrender.ErrUnavailable if rendering was not tried. The caller must release the result.
-func (s *Session) RenderPage(ctx context.Context, r DocumentRef, request pdfrender.Request) (pdfrender.Bitmap, error) {
-	s.mu.Lock()
-	v, ok := s.renderableVersion(r)
-	failed := s.documentDownloads.failedPDFs[r.Hash]
-	online := s.connState == ConnLive
-	s.mu.Unlock()
+func (dp *DevicePDFs) RenderPage(ctx context.Context, r DocumentRef, request pdfrender.Request) (pdfrender.Bitmap, error) {
+	dp.mu.Lock()
+	v, ok := dp.renderableVersion(r)
+	failed := dp.failedHashes[r.Hash]
+	online := dp.conn.currentState() == ConnLive
+	dp.mu.Unlock()
 
 	switch {
 	case !ok:
 	case online:
-		ok = !failed && s.opt.PDFEngine.State() == pdfrender.Ready && s.missingChunkCount(r, v) <= maxForegroundChunks
+		ok = !failed && dp.isEngineReady() && dp.missingChunkCount(r, v) <= maxForegroundChunks
 	default: // without the server, waiting for the engine or trying again is better than no page
-		ok = s.missingChunkCount(r, v) == 0 && (!failed || s.CachedImageWidth(r, request.Page) == 0)
+		ok = dp.missingChunkCount(r, v) == 0 && (!failed || dp.parts.CachedImageWidth(r, request.Page) == 0)
 	}
 
-	if !ok || s.ctx.Err() != nil {
+	if !ok || dp.ctx.Err() != nil {
 		return nil, pdfrender.ErrUnavailable
 	}
 
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	defer context.AfterFunc(s.ctx, cancel)()
+	defer context.AfterFunc(dp.ctx, cancel)()
 
-	bitmap, err := s.opt.PDFEngine.Render(ctx, s.pdfDocument(ctx, r, v), request)
-	s.recordPDFError(r, err)
+	bitmap, err := dp.engine.Render(ctx, dp.document(ctx, r, v), request)
+	dp.recordError(r, err)
 	return bitmap, err
 }
 
 // ShouldRenderCover reports whether a cover should come from the PDF, which the device downloads anyway. That is so if
 // no image is cached, and the PDF is small enough not to delay the reader. It waits until the engine has loaded.
-func (s *Session) ShouldRenderCover(ctx context.Context, r DocumentRef) bool {
-	s.mu.Lock()
-	v, ok := s.prefetchedPDF(r)
-	s.mu.Unlock()
+func (dp *DevicePDFs) ShouldRenderCover(ctx context.Context, r DocumentRef) bool {
+	dp.mu.Lock()
+	v, ok := dp.prefetchedVersion(r)
+	dp.mu.Unlock()
 
-	if !ok || pdfChunkCount(v.Bytes) > maxForegroundChunks || s.CachedImageWidth(r, 1) > 0 {
+	if !ok || pdfChunkCount(v.Bytes) > maxForegroundChunks || dp.parts.CachedImageWidth(r, 1) > 0 {
 		return false
 	}
 
 	select {
-	case <-s.opt.PDFEngine.Load():
+	case <-dp.engine.Load():
 	case <-ctx.Done():
-	case <-s.ctx.Done():
+	case <-dp.ctx.Done():
 	}
 
-	return s.opt.PDFEngine.State() == pdfrender.Ready
+	return dp.isEngineReady()
 }
 
-// recordPDFError switches a document to page images for the rest of the session, unless err is nil or temporary.
-func (s *Session) recordPDFError(r DocumentRef, err error) {
+// recordError switches a document to page images for the rest of the session, unless err is nil or temporary.
+func (dp *DevicePDFs) recordError(r DocumentRef, err error) {
 	if err == nil || isTemporary(err) || CodeOf(err) == CodeNotCached || errors.Is(err, pdfrender.ErrUnavailable) {
 		return
 	}
-	s.mu.Lock()
-	s.documentDownloads.failedPDFs[r.Hash] = true
-	s.mu.Unlock()
-	trySignal(s.wakePrefetchLoop)
+	dp.mu.Lock()
+	dp.failedHashes[r.Hash] = true
+	dp.mu.Unlock()
+	dp.downloads.wakePrefetcher()
 }
 
-func (s *Session) pdfDocument(ctx context.Context, r DocumentRef, v meeting.Version) pdfrender.Document {
+// forgetFailure allows another attempt to use a file's PDF. The caller holds the session lock.
+func (dp *DevicePDFs) forgetFailure(hash string) { delete(dp.failedHashes, hash) }
+
+func (dp *DevicePDFs) document(ctx context.Context, r DocumentRef, v meeting.Version) pdfrender.Document {
 	return pdfrender.Document{ID: r.Hash, SizeBytes: v.Bytes, Open: func() io.Reader {
 		return &chunkReader{count: pdfChunkCount(v.Bytes), load: func(number int) ([]byte, error) {
-			return s.loadDocumentPart(ctx, pdfChunkPart(r, v.Bytes, number))
+			return dp.downloader.load(ctx, pdfChunkPart(r, v.Bytes, number))
 		}}
 	}}
 }
@@ -187,42 +220,29 @@ func (c *chunkReader) Read(p []byte) (n int, err error) {
 	return n, nil
 }
 
-// yieldPDF yields the pieces of a PDF, and then its check if the engine is ready. The caller holds s.mu.
-func (s *Session) yieldPDF(r DocumentRef, v meeting.Version, yield func(prefetchItem) bool) bool {
-	withVersion := func(item prefetchItem) bool {
-		item.version = v
-		return yield(item)
-	}
-	if !yieldDocumentPages(r, s.documentDownloads.firstUntriedPage(r, pdfChunks), pdfChunkCount(v.Bytes), pdfChunks, withVersion) {
-		return false
-	}
-
-	return s.opt.PDFEngine.State() != pdfrender.Ready ||
-		yieldDocumentPages(r, s.documentDownloads.firstUntriedPage(r, pdfCheck), 1, pdfCheck, withVersion)
-}
-
-// checkPDF lets the engine try every page of a downloaded PDF. That downloads the fonts which it needs, and finds a
+// check lets the engine try every page of a downloaded PDF. That downloads the fonts which it needs, and finds a
 // document that needs the server while its page images can still be downloaded.
-func (s *Session) checkPDF(r DocumentRef, v meeting.Version) error {
-	if s.missingChunkCount(r, v) > 0 { // the cache is full or failing
+func (dp *DevicePDFs) check(r DocumentRef, v meeting.Version) error {
+	if dp.missingChunkCount(r, v) > 0 { // the cache is full or failing
 		return nil
 	}
 
-	err := s.opt.PDFEngine.Check(s.ctx, s.pdfDocument(s.ctx, r, v), v.Pages)
+	err := dp.engine.Check(dp.ctx, dp.document(dp.ctx, r, v), v.Pages)
 	if errors.Is(err, pdfrender.ErrUnavailable) {
 		return &Error{Code: protocol.CodeUnavailable, Err: err}
 	}
 	if err == nil {
-		s.onDocumentPartStored(pdfCheckPart(r), s.cacheDocumentPart(pdfCheckPart(r), s.rendererVersions.current.Load(), nil))
+		_ = dp.parts.putPart(pdfCheckPart(r), dp.parts.rendererVersion(), nil) // putPart records a failure
 	}
 
 	return err
 }
 
-// pdfProgress expresses the download of a PDF as a number of pages. It reaches the page count only when the device can
-// render all pages. wasComplete means that it could before, and that nothing was evicted since. The caller holds s.mu.
-func (s *Session) pdfProgress(r DocumentRef, wasComplete bool) int {
-	v, ok := s.prefetchedPDF(r)
+// progress expresses the download of a PDF as a number of pages. It reaches the page count only when the device can
+// render all pages. wasComplete means that it could before, and that nothing was evicted since. The caller holds the
+// session lock.
+func (dp *DevicePDFs) progress(r DocumentRef, wasComplete bool) int {
+	v, ok := dp.prefetchedVersion(r)
 	if !ok {
 		return 0
 	}
@@ -231,27 +251,27 @@ func (s *Session) pdfProgress(r DocumentRef, wasComplete bool) int {
 	}
 
 	count := pdfChunkCount(v.Bytes)
-	missing := s.missingChunkCount(r, v)
-	if missing == 0 && s.opt.PDFEngine.State() == pdfrender.Ready && s.isDocumentPartCached(pdfCheckPart(r)) {
+	missing := dp.missingChunkCount(r, v)
+	if missing == 0 && dp.isEngineReady() && dp.parts.hasPart(pdfCheckPart(r)) {
 		return v.Pages
 	}
 
 	return min(v.Pages*(count-missing)/count, v.Pages-1)
 }
 
-// deleteRestrictedPDFs deletes the PDFs of agenda items that became restricted after their download, unless an
+// deleteRestricted deletes the PDFs of agenda items that became restricted after their download, unless an
 // unrestricted item has the same file.
-func (s *Session) deleteRestrictedPDFs() {
-	if s.opt.PDFEngine == nil {
+func (dp *DevicePDFs) deleteRestricted() {
+	if dp.engine == nil {
 		return
 	}
 
 	sizeByHash := map[string]int64{}
 	unrestricted := map[string]bool{}
-	s.mu.Lock()
+	dp.mu.Lock()
 
-	for id := range s.knownMeetingIDs {
-		m, _ := s.replica.ConfirmedMeeting(id)
+	for id := range dp.replica.knownMeetingIDs() {
+		m, _ := dp.replica.ConfirmedMeeting(id)
 		for item, content := range m.Contents {
 			for _, d := range content.Documents {
 				for _, v := range d.Versions {
@@ -261,24 +281,24 @@ func (s *Session) deleteRestrictedPDFs() {
 			}
 		}
 	}
-	s.mu.Unlock()
+	dp.mu.Unlock()
 
 	for hash, size := range sizeByHash {
 		for number := 1; !unrestricted[hash] && number <= pdfChunkCount(size); number++ {
-			if part := pdfChunkPart(DocumentRef{Hash: hash}, size, number); s.isDocumentPartCached(part) {
-				s.evictDocumentPart(part)
-				s.closePDFs()
-				s.mu.Lock()
-				s.documentDownloads.removeDocument(hash) // it is prefetched again if the restriction ends
-				s.mu.Unlock()
+			if part := pdfChunkPart(DocumentRef{Hash: hash}, size, number); dp.parts.hasPart(part) {
+				dp.parts.evictPart(part)
+				dp.closeAll()
+				dp.mu.Lock()
+				dp.downloads.forgetFile(hash) // it is prefetched again if the restriction ends
+				dp.mu.Unlock()
 			}
 		}
 	}
 }
 
-// closePDFs drops all documents from the engine's memory.
-func (s *Session) closePDFs() {
-	if s.opt.PDFEngine != nil {
-		s.opt.PDFEngine.CloseDocuments()
+// closeAll drops all documents from the engine's memory.
+func (dp *DevicePDFs) closeAll() {
+	if dp.engine != nil {
+		dp.engine.CloseDocuments()
 	}
 }

@@ -122,7 +122,7 @@ func startWithEngine(t *testing.T, f *fakeServer, area *cache.Area, engine *fake
 }
 
 func renderFirstPage(s *Session) error {
-	_, err := s.RenderPage(context.Background(), pdfRef, pdfrender.Request{Page: 1})
+	_, err := s.DevicePDFs.RenderPage(context.Background(), pdfRef, pdfrender.Request{Page: 1})
 	return err
 }
 

@@ -1,13 +1,11 @@
 package session
 
 import (
-	"errors"
+	"context"
 	"slices"
+	"sync"
 	"time"
 
-	"github.com/google/uuid"
-
-	"phonghop/client/replica"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -21,14 +19,6 @@ type LiveStroke struct {
 	Points []ink.Point
 	// UpdatedAt is when the last segment arrived, by the device's clock.
 	UpdatedAt time.Time
-}
-
-// LaserPointer is the presenter's laser pointer position on the presented page, in page points.
-type LaserPointer struct {
-	Page      meeting.PageRef
-	X, Y      float64
-	Hidden    bool
-	UpdatedAt time.Time // by the device's clock
 }
 
 // StrokeSegment is a piece of a stroke that the local user is drawing on a shared layer.
@@ -47,196 +37,47 @@ const (
 	maxRememberedOwnStrokeIDs = 16
 )
 
-// liveAnnotationState is the session's temporary annotation state, such as strokes that are still being drawn. It is
-// separate from the replica (the device's copy of the server's state).
-type liveAnnotationState struct {
-	subscribedLayerByMeeting map[string]meeting.LayerID // subscribed layer, by meeting
-	liveStrokesByStream      map[string][]LiveStroke    // by layer stream
-	laserPointerByStream     map[string]LaserPointer    // by item stream
-	unsentSegmentByStream    map[string]*StrokeSegment  // by layer stream
-	ownStrokeIDs             []string                   // IDs of the user's recently sent strokes
-	isPruningScheduled       bool
-}
+// LiveInk exchanges the strokes that are still being drawn with the other devices. Such strokes are not part of the
+// replica (the device's copy of the server's state).
+type LiveInk struct {
+	ctx     context.Context // done when the session is closed
+	conn    *Connection
+	replica *localReplica
+	now     func() time.Time
+	update  updateFunc
 
-func newLiveAnnotationState() liveAnnotationState {
-	return liveAnnotationState{
-		subscribedLayerByMeeting: map[string]meeting.LayerID{},
-		liveStrokesByStream:      map[string][]LiveStroke{},
-		laserPointerByStream:     map[string]LaserPointer{},
-		unsentSegmentByStream:    map[string]*StrokeSegment{},
-	}
+	mu                 *sync.Mutex             // the session lock
+	strokesByStream    map[string][]LiveStroke // of other users, by layer stream
+	ownStrokeIDs       []string                // IDs of the user's recently sent strokes
+	isPruningScheduled bool
 }
 
 func inkStreamName(meetingID string, layerID meeting.LayerID) string {
 	return protocol.InkStream(meetingID, string(layerID.Item), string(layerID.Document))
 }
 
-// SubscribeLayer subscribes to the shared annotation layer of the displayed document, replacing the previous
-// subscription. A zero layerID only unsubscribes.
-func (s *Session) SubscribeLayer(meetingID string, layerID meeting.LayerID) {
-	s.update(func(e *followUpActions) {
-		was, ok := s.ink.subscribedLayerByMeeting[meetingID]
-		if was == layerID && ok {
-			return
-		}
-
-		if ok {
-			delete(s.ink.subscribedLayerByMeeting, meetingID)
-			delete(s.ink.liveStrokesByStream, inkStreamName(meetingID, was))
-			e.add(s.replica.CloseLayer(meetingID, was))
-		}
-
-		if layerID != (meeting.LayerID{}) {
-			s.ink.subscribedLayerByMeeting[meetingID] = layerID
-			e.add(s.replica.OpenLayer(meetingID, layerID))
-		}
-	})
-}
-
-// PreferItem loads the secretaries' data and the chair's script of an item that is on screen, also in a meeting that is
-// too large to load them for all items. It is cheap to repeat.
-func (s *Session) PreferItem(meetingID string, item meeting.ItemID) {
-	s.mu.Lock()
-	needed := s.replica.NeedsPreferItem(meetingID, item)
-	s.mu.Unlock()
-	if needed {
-		s.update(func(e *followUpActions) { e.add(s.replica.PreferItem(meetingID, item)) })
-	}
-}
-
-// SubmitInk is like Submit for an annotation command. The command applies to the document's shared annotation layer or,
-// if private is set, to the user's private notes.
-func (s *Session) SubmitInk(meetingID string, layerID meeting.LayerID, private bool, c meeting.Command) error {
-	stream := inkStreamName(meetingID, layerID)
-	if private {
-		stream = protocol.PrivateStream(meetingID)
-	}
-
-	var failure error
-	s.update(func(e *followUpActions) {
-		now := s.opt.Now()
-		if private {
-			failure = s.replica.CheckNotesCommand(now, meetingID, c)
-		} else {
-			failure = s.replica.CheckCommand(now, meetingID, c)
-		}
-		if failure == nil {
-			failure = s.enqueueCommand(e, meetingID, stream, c)
-		}
-	})
-
-	return failure
-}
-
-// enqueueCommand adds a command to the pending commands of the replica (the device's copy of the server's state). The
-// command is then saved and sent. The caller holds s.mu.
-func (s *Session) enqueueCommand(e *followUpActions, meetingID, stream string, c meeting.Command) error {
-	got, err := s.replica.Submit(s.opt.Now(), uuid.NewString(), stream, c)
-	if err == nil {
-		s.knownMeetingIDs[meetingID] = true
-	}
-	return s.handleEnqueueResult(e, got, err)
-}
-
-// handleEnqueueResult handles the replica's response to a submitted command. The caller holds s.mu.
-func (s *Session) handleEnqueueResult(e *followUpActions, result replica.Effects, err error) error {
-	switch {
-	case errors.Is(err, replica.ErrOutboxFull):
-		return &Error{Code: protocol.CodeTooMany, Detail: "commands that wait"}
-	case err != nil:
-		return &Error{Code: protocol.CodeInvalid, Err: err}
-	}
-
-	s.cacheSaveState.markOutboxDirty()
-	e.add(result)
-	trySignal(s.wakePersistLoop)
-	return nil
-}
-
 // SendStrokeSegment broadcasts part of an in-progress stroke to the layer's other subscribers. It never blocks: on a
 // slow network, segments are merged.
-func (s *Session) SendStrokeSegment(meetingID string, layerID meeting.LayerID, segment StrokeSegment) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
+func (li *LiveInk) SendStrokeSegment(meetingID string, layerID meeting.LayerID, segment StrokeSegment) {
+	li.mu.Lock()
+	defer li.mu.Unlock()
 
-	if s.conn == nil || !s.replica.IsReady() || len(segment.Points) == 0 {
+	if len(segment.Points) == 0 {
 		return
 	}
 
-	stream := inkStreamName(meetingID, layerID)
-	if !slices.Contains(s.ink.ownStrokeIDs, segment.Stroke.ID) {
-		s.ink.ownStrokeIDs = append(s.ink.ownStrokeIDs[max(0, len(s.ink.ownStrokeIDs)-maxRememberedOwnStrokeIDs+1):], segment.Stroke.ID)
+	isQueued := li.conn.sendStrokeSegment(inkStreamName(meetingID, layerID), segment)
+	if isQueued && !slices.Contains(li.ownStrokeIDs, segment.Stroke.ID) {
+		li.ownStrokeIDs = append(li.ownStrokeIDs[max(0, len(li.ownStrokeIDs)-maxRememberedOwnStrokeIDs+1):], segment.Stroke.ID)
 	}
-
-	out := s.ink.unsentSegmentByStream[stream]
-	if out != nil &&
-		out.Stroke.ID == segment.Stroke.ID &&
-		segment.FirstIndex >= out.FirstIndex &&
-		segment.FirstIndex <= out.FirstIndex+len(out.Points) {
-		out.Points = append(out.Points[:segment.FirstIndex-out.FirstIndex], segment.Points...)
-	} else {
-		segment.Points = slices.Clone(segment.Points)
-		s.ink.unsentSegmentByStream[stream] = &segment
-	}
-
-	trySignal(s.conn.messageQueued)
 }
 
-// nextStrokeSegment dequeues the next stroke segment to send. The caller holds s.mu.
-func (s *Session) nextStrokeSegment() (stream string, p protocol.Presence, ok bool) {
-	for stream, out := range s.ink.unsentSegmentByStream {
-		n := min(len(out.Points), protocol.MaxLivePoints)
-		packed, err := ink.Pack(out.Points[:n], slices.ContainsFunc(out.Points[:n], func(p ink.Point) bool { return p.Pressure > 0 }))
-		o := out.Stroke
-
-		part := protocol.LiveStroke{
-			ID:              o.ID,
-			Page:            o.Page,
-			Version:         o.Version,
-			Tool:            string(o.Tool),
-			Colour:          o.Colour,
-			Width:           o.Width,
-			FirstPointIndex: out.FirstIndex,
-			PackedPoints:    packed,
-		}
-
-		out.FirstIndex = out.FirstIndex + n
-		out.Points = out.Points[n:]
-		if len(out.Points) == 0 {
-			delete(s.ink.unsentSegmentByStream, stream)
-		}
-		if err != nil {
-			continue // off the page; others see the stroke once it is finished
-		}
-
-		return stream, protocol.Presence{Kind: protocol.PresenceKindLiveStrokes, Strokes: []protocol.LiveStroke{part}}, true
-	}
-
-	return "", p, false
-}
-
-// SendLaser broadcasts the presenter's laser pointer to the item's subscribers. laser.Hidden hides the pointer.
-func (s *Session) SendLaser(meetingID string, item meeting.ItemID, laser LaserPointer) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-
-	s.sendPresence(protocol.ItemStream(meetingID, string(item)), protocol.Presence{
-		Kind:            protocol.PresenceKindLaserPointer,
-		Document:        string(laser.Page.Document),
-		Version:         laser.Page.Version,
-		Page:            laser.Page.Page,
-		X:               laser.X,
-		Y:               laser.Y,
-		PointerLeftPage: laser.Hidden,
-	})
-}
-
-// receiveStrokeSegments merges stroke segments from other users. The caller holds s.mu.
-func (s *Session) receiveStrokeSegments(stream string, segments []protocol.LiveStroke) {
-	all := slices.Clone(s.ink.liveStrokesByStream[stream])
+// receive merges stroke segments from other users. The caller holds the session lock.
+func (li *LiveInk) receive(stream string, segments []protocol.LiveStroke) {
+	all := slices.Clone(li.strokesByStream[stream])
 	for _, p := range segments[:min(len(segments), maxLiveStrokes)] {
 		points, err := ink.Unpack(p.PackedPoints)
-		if err != nil || slices.Contains(s.ink.ownStrokeIDs, p.ID) || p.FirstPointIndex < 0 {
+		if err != nil || slices.Contains(li.ownStrokeIDs, p.ID) || p.FirstPointIndex < 0 {
 			continue
 		}
 
@@ -263,22 +104,25 @@ func (s *Session) receiveStrokeSegments(stream string, segments []protocol.LiveS
 			l.Points = append(l.Points, points...)
 		}
 
-		l.UpdatedAt = s.opt.Now()
+		l.UpdatedAt = li.now()
 	}
 
-	s.ink.liveStrokesByStream[stream] = all[max(0, len(all)-maxLiveStrokes):]
+	li.strokesByStream[stream] = all[max(0, len(all)-maxLiveStrokes):]
 }
+
+// discardLayer drops the strokes of a layer's stream. The caller holds the session lock.
+func (li *LiveInk) discardLayer(stream string) { delete(li.strokesByStream, stream) }
 
 // liveStrokeTimeout is how long another user's unfinished stroke stays visible after its last segment arrived. Such a
 // stroke may never be finished, because its author may have disconnected or cancelled the stroke.
 const liveStrokeTimeout = 5 * time.Second
 
-// pruneLiveStrokes removes finished and abandoned strokes and returns a copy of the rest. The caller holds s.mu.
-func (s *Session) pruneLiveStrokes() map[string][]LiveStroke {
-	now := s.opt.Now()
-	for stream, all := range s.ink.liveStrokesByStream {
+// prune removes finished and abandoned strokes and returns a copy of the rest. The caller holds the session lock.
+func (li *LiveInk) prune() map[string][]LiveStroke {
+	now := li.now()
+	for stream, all := range li.strokesByStream {
 		name, _ := protocol.ParseStream(stream)
-		layer, _ := s.replica.Layer(name.Meeting, name.Layer())
+		layer, _ := li.replica.Layer(name.Meeting, name.Layer())
 
 		over := func(l LiveStroke) bool {
 			_, exists := layer.Stroke(l.Stroke.ID)
@@ -289,17 +133,17 @@ func (s *Session) pruneLiveStrokes() map[string][]LiveStroke {
 		}
 
 		if len(all) == 0 {
-			delete(s.ink.liveStrokesByStream, stream)
+			delete(li.strokesByStream, stream)
 		} else {
-			s.ink.liveStrokesByStream[stream] = all
+			li.strokesByStream[stream] = all
 		}
 	}
 
-	out := make(map[string][]LiveStroke, len(s.ink.liveStrokesByStream))
-	for stream, all := range s.ink.liveStrokesByStream {
+	out := make(map[string][]LiveStroke, len(li.strokesByStream))
+	for stream, all := range li.strokesByStream {
 		out[stream] = all
 		for _, l := range all {
-			s.schedulePruning(l.UpdatedAt.Add(liveStrokeTimeout).Sub(now))
+			li.schedulePruning(l.UpdatedAt.Add(liveStrokeTimeout).Sub(now))
 		}
 	}
 
@@ -307,16 +151,16 @@ func (s *Session) pruneLiveStrokes() map[string][]LiveStroke {
 }
 
 // schedulePruning rebuilds the view after a delay, unless that is already scheduled, because nothing else may happen in
-// a quiet meeting. The caller holds s.mu.
-func (s *Session) schedulePruning(delay time.Duration) {
-	if s.ink.isPruningScheduled {
+// a quiet meeting. The caller holds the session lock.
+func (li *LiveInk) schedulePruning(delay time.Duration) {
+	if li.isPruningScheduled {
 		return
 	}
 
-	s.ink.isPruningScheduled = true
+	li.isPruningScheduled = true
 	time.AfterFunc(min(delay, liveStrokeTimeout), func() {
-		if s.ctx.Err() == nil {
-			s.update(func(*followUpActions) { s.ink.isPruningScheduled = false })
+		if li.ctx.Err() == nil {
+			li.update(func(*followUpActions) { li.isPruningScheduled = false })
 		}
 	})
 }

@@ -23,7 +23,7 @@ func TestAbandonedStrokeDisappearsInAQuietMeeting(t *testing.T) {
 		stream := protocol.InkStream(testMeetingID, "item-1", "doc")
 		for range 2 { // the second segment extends the stroke's life
 			s.update(func(*followUpActions) {
-				s.receiveStrokeSegments(stream, []protocol.LiveStroke{{ID: "s", PackedPoints: points}})
+				s.LiveInk.receive(stream, []protocol.LiveStroke{{ID: "s", PackedPoints: points}})
 			})
 			time.Sleep(liveStrokeTimeout - time.Second)
 		}

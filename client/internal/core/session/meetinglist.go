@@ -2,26 +2,72 @@ package session
 
 import (
 	"context"
-	"errors"
+	"encoding/json"
 	"slices"
+	"sync/atomic"
 	"time"
 
+	"phonghop/client/internal/core/cache"
 	"phonghop/shared/protocol"
 )
 
 // meetingListRetryDelay is the delay before retrying a failed fetch of the meeting list.
 const meetingListRetryDelay = 5 * time.Second
 
-// meetingListLoop fetches the meeting list whenever it may have changed.
-func (s *Session) meetingListLoop() {
+// Cache records of the meeting list.
+const (
+	meetingListRecordName    = "meeting-list"
+	submissionsDueRecordName = "submissions-due"
+	nonMeetingsRecordName    = "non-meetings"
+	otherRoomsRecordName     = "other-rooms"
+)
+
+// MeetingList keeps the list of the user's meetings up to date.
+type MeetingList struct {
+	server *Server
+	conn   *Connection
+	// onFetched applies a new list, which includes calling set. After an error, the list is fetched again.
+	onFetched func(context.Context, protocol.Meetings) error
+
+	wake       signal
+	wakeLater  signal // wakes run after meetingListRetryDelay
+	fetchCount atomic.Int64
+
+	// The session lock guards the following fields.
+	list               protocol.Meetings
+	takeoverCandidates []protocol.TakeoverCandidate // includes the consultations of others
+	isLoaded           bool
+}
+
+func newMeetingList(server *Server, conn *Connection, onFetched func(context.Context, protocol.Meetings) error) *MeetingList {
+	return &MeetingList{server: server, conn: conn, onFetched: onFetched, wake: newSignal(), wakeLater: newSignal()}
+}
+
+// Refresh triggers a reload of the meeting list.
+func (l *MeetingList) Refresh() { l.wake.send() }
+
+// refreshLater triggers a reload after meetingListRetryDelay. While disconnected it does nothing, because the list is
+// fetched after each connection.
+func (l *MeetingList) refreshLater() {
+	if l.conn.isConnected() {
+		l.wakeLater.send()
+	}
+}
+
+// FetchCount returns how often the server has sent the meeting list. It does so after each connection, and
+// after each change of handling rules anywhere in the room. It does not block.
+func (l *MeetingList) FetchCount() int64 { return l.fetchCount.Load() }
+
+// run fetches the meeting list whenever it may have changed.
+func (l *MeetingList) run(ctx context.Context) {
 	var again <-chan time.Time
 	for {
 		select {
-		case <-s.ctx.Done():
+		case <-ctx.Done():
 			return
-		case <-s.wakeMeetingListLoop:
+		case <-l.wake:
 		case <-again:
-		case <-s.retryMeetingList:
+		case <-l.wakeLater:
 			if again == nil {
 				again = time.After(meetingListRetryDelay)
 			}
@@ -29,68 +75,83 @@ func (s *Session) meetingListLoop() {
 		}
 
 		again = nil
-		if err := s.fetchMeetingList(s.ctx); err != nil && s.isConnected() {
+		if err := l.fetch(ctx); err != nil && l.conn.isConnected() {
 			again = time.After(meetingListRetryDelay)
 		}
 	}
 }
 
-func (s *Session) isConnected() bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.conn != nil
-}
-
-// RefreshMeetingList triggers a reload of the meeting list.
-func (s *Session) RefreshMeetingList() { trySignal(s.wakeMeetingListLoop) }
-
-func (s *Session) fetchMeetingList(ctx context.Context) error {
-	list, err := Fetch(ctx, s.opt.Server, protocol.ListMeetings.At())
+func (l *MeetingList) fetch(ctx context.Context) error {
+	list, err := Fetch(ctx, l.server, protocol.ListMeetings.At())
 	if err != nil {
 		if CodeOf(err) == protocol.CodeSignInRequired {
-			s.onUnauthorized()
+			l.conn.handleUnauthorized()
 		}
 		return err
 	}
 
-	exists := map[string]bool{}
-	for _, m := range slices.Concat(list.Meetings, list.NonMeetings) {
-		exists[m.ID] = true
-	}
+	l.fetchCount.Add(1)
+	return l.onFetched(ctx, list)
+}
 
-	s.meetingListFetchCount.Add(1)
-	s.update(func(e *followUpActions) {
-		s.recordLostMeetings(list)
-		s.meetingList = list.Meetings
-		s.meetingListLoaded = true
-		s.cacheSaveState.meetingListDirty = true
-		s.maintenanceAlerts = list.Maintenance
-		s.isClockInDoubt = list.ClockInDoubt
-		s.submissionsDue = list.SubmissionRequests
-		s.takeoverCandidates = slices.Concat(list.TakeoverCandidates, list.OthersConsultations)
-		s.otherRoomMeetings = list.OtherRooms
-		s.bookings = list.Bookings
-		s.nonMeetings = list.NonMeetings
-		s.received = list.Received
-		s.unitInvitations = list.UnitInvitations
-		s.exportRequests = list.ExportRequests
-		s.roomRequests = list.RoomRequests
-		trySignal(s.wakePersistLoop)
+// set replaces the list, and returns the previous one. The caller holds the session lock.
+func (l *MeetingList) set(list protocol.Meetings) (previous protocol.Meetings) {
+	previous = l.list
+	l.list = list
+	l.takeoverCandidates = slices.Concat(list.TakeoverCandidates, list.OthersConsultations)
+	l.isLoaded = true
+	return previous
+}
 
-		for id := range s.knownMeetingIDs {
-			// Skip subscribed meetings here, because the server sends their changes through the subscription.
-			if !exists[id] && !s.subscribedMeetingIDs[id] {
-				e.add(s.replica.CloseAndForgetMeeting(id))
-				s.cacheSaveState.markDirty(protocol.MeetingStream(id))
-				s.cacheSaveState.saveImmediately = true
-			}
-		}
-	})
+// addToView fills in the list. The caller holds the session lock.
+func (l *MeetingList) addToView(v *View) {
+	v.MeetingList = l.list.Meetings
+	v.MeetingListLoaded = l.isLoaded
+	v.NonMeetings = l.list.NonMeetings
+	v.Received = l.list.Received
+	v.SubmissionsDue = l.list.SubmissionRequests
+	v.TakeoverCandidates = l.takeoverCandidates
+	v.Bookings = l.list.Bookings
+	v.UnitInvitations = l.list.UnitInvitations
+	v.RoomRequests = l.list.RoomRequests
+	v.ExportRequests = l.list.ExportRequests
+	v.OtherRoomMeetings = l.list.OtherRooms
+	v.Maintenance = l.list.Maintenance
+	v.IsClockInDoubt = l.list.ClockInDoubt
+}
 
-	err = s.deleteRecalledFiles(ctx, list.Recalled) // first, because the checks take one request each
-	for r := range s.View().WithheldDocuments {
-		err = errors.Join(err, s.checkRulesOnce(ctx, r))
-	}
+// loadRecords loads what encodeRecords saved. The server sends these lists again, so an unreadable record does no harm.
+func (l *MeetingList) loadRecords(area *cache.Area) {
+	l.isLoaded = area.LoadJSON(meetingListRecordName, &l.list.Meetings)
+	area.LoadJSON(submissionsDueRecordName, &l.list.SubmissionRequests)
+	area.LoadJSON(nonMeetingsRecordName, &l.list.NonMeetings)
+	area.LoadJSON(otherRoomsRecordName, &l.list.OtherRooms)
+}
 
+// encodeRecords adds the list's cache records to records. A nil record is to be deleted. The caller holds the
+// session lock.
+func (l *MeetingList) encodeRecords(records map[string][]byte) (err error) {
+	records[meetingListRecordName], err = json.Marshal(l.list.Meetings)
+	records[submissionsDueRecordName] = encodeUnlessEmpty(l.list.SubmissionRequests)
+	records[nonMeetingsRecordName] = encodeUnlessEmpty(l.list.NonMeetings)
+	records[otherRoomsRecordName] = encodeUnlessEmpty(l.list.OtherRooms)
 	return err
+}
+
+func encodeUnlessEmpty[T any](list []T) []byte {
+	if len(list) == 0 {
+		return nil
+	}
+
+	data, _ := json.Marshal(list) // only strings and times, so it cannot fail
+	return data
+}
+
+// listedMeetingIDs returns the set of the IDs of a list's meetings and non-meetings.
+func listedMeetingIDs(list protocol.Meetings) map[string]bool {
+	ids := map[string]bool{}
+	for _, m := range slices.Concat(list.Meetings, list.NonMeetings) {
+		ids[m.ID] = true
+	}
+	return ids
 }

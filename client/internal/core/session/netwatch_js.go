@@ -1,6 +1,7 @@
 package session
 
 import (
+	"context"
 	"syscall/js"
 	"time"
 )
@@ -13,9 +14,9 @@ const (
 	suspendedPageThreshold = 75 * time.Second
 )
 
-// watchNetwork wakes the session when the browser goes online or offline, or when the page is shown again or resumes
-// after being frozen.
-func (s *Session) watchNetwork() {
+// watchNetwork calls check when the browser goes offline or the page is shown again. It calls redial when the browser
+// goes online or the page resumes after being frozen.
+func watchNetwork(ctx context.Context, check, redial func()) {
 	at := make(chan bool, 1) // true if the page was frozen
 	listen := func(target js.Value, event string, frozen bool) (end func()) {
 		f := js.FuncOf(func(js.Value, []js.Value) any {
@@ -47,7 +48,7 @@ func (s *Session) watchNetwork() {
 	for {
 		frozen := false
 		select {
-		case <-s.ctx.Done():
+		case <-ctx.Done():
 			return
 		case frozen = <-at:
 		case <-t.C:
@@ -59,9 +60,9 @@ func (s *Session) watchNetwork() {
 		}
 
 		if frozen || now().Sub(last) >= suspendedPageThreshold {
-			s.Redial()
+			redial()
 		} else {
-			s.CheckConnection()
+			check()
 		}
 
 		last = now()

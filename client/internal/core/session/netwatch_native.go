@@ -3,6 +3,7 @@
 package session
 
 import (
+	"context"
 	"fmt"
 	"net"
 	"time"
@@ -11,23 +12,23 @@ import (
 // addressPollInterval is how often the device's network addresses are checked.
 const addressPollInterval = time.Second
 
-// watchNetwork wakes the session when the device's IP addresses change, so that the session notices a lost or new
+// watchNetwork calls check when the device's IP addresses change, so that the session notices a lost or new
 // network immediately. If the operating system does not reveal the addresses, the session notices a network change only
 // through its pings.
-func (s *Session) watchNetwork() {
+func watchNetwork(ctx context.Context, check, _ func()) {
 	t := time.NewTicker(addressPollInterval)
 	defer t.Stop()
 
 	before := localAddresses()
 	for {
 		select {
-		case <-s.ctx.Done():
+		case <-ctx.Done():
 			return
 		case <-t.C:
 		}
 		if now := localAddresses(); now != before {
 			before = now
-			s.CheckConnection()
+			check()
 		}
 	}
 }

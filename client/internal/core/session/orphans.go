@@ -1,10 +1,13 @@
 package session
 
 import (
+	"context"
 	"errors"
+	"slices"
+	"sync"
 
+	"phonghop/client/internal/core/cache"
 	"phonghop/client/replica"
-	"phonghop/shared/protocol"
 )
 
 // Each client instance (browser tab) of a user has its own outbox of pending commands, so no instance sends another's
@@ -24,113 +27,107 @@ const (
 	outboxAdoptionDone                         // deleted, or not usable by this session
 )
 
-// orphanedOutboxLoop looks for the outboxes (saved lists of unanswered commands) of closed tabs whenever it is woken.
+// orphanAdopter takes over the pending commands of client instances that have exited.
+type orphanAdopter struct {
+	background    *background
+	area          *cache.Area
+	ownOutboxName string
+	claimOutbox   func(ctx context.Context, outbox string, wait bool) bool // see Options.ClaimOutbox; may be nil
+	conn          *Connection
+	replica       *localReplica
+	wake          signal
+
+	claimMu sync.Mutex // lock it before mu
+
+	mu            *sync.Mutex                    // the session lock
+	stateByOutbox map[string]outboxAdoptionState // outboxes of other client instances, by name
+}
+
+// check makes run look for orphaned outboxes.
+func (a *orphanAdopter) check() { a.wake.send() }
+
+// run looks for the outboxes (saved lists of unanswered commands) of closed tabs whenever it is woken.
 // If it finds one, it forces a reconnect, because the session can import those commands only while disconnected.
-func (s *Session) orphanedOutboxLoop() {
+func (a *orphanAdopter) run(ctx context.Context) {
 	for {
 		select {
-		case <-s.ctx.Done():
+		case <-ctx.Done():
 			return
-		case <-s.wakeOrphanedOutboxLoop:
+		case <-a.wake:
 		}
-		if s.claimOrphanedOutboxes() {
-			s.Redial()
+		if a.claim(ctx) {
+			a.conn.Redial()
 		}
 	}
 }
 
-// claimOrphanedOutboxes locks the outboxes of closed tabs and reports whether it found any. For each tab that is still
+// claim locks the outboxes of closed tabs and reports whether it found any. For each tab that is still
 // open, it starts waiting for the tab to close.
-func (s *Session) claimOrphanedOutboxes() (found bool) {
-	s.claimMu.Lock()
-	defer s.claimMu.Unlock()
+func (a *orphanAdopter) claim(ctx context.Context) (found bool) {
+	a.claimMu.Lock()
+	defer a.claimMu.Unlock()
 
-	s.opt.UserCache.ReloadRecords()
-	for _, name := range s.opt.UserCache.RecordNames(OutboxRecordName) {
-		s.mu.Lock()
-		known := name == s.opt.OutboxName || s.cacheSaveState.adoptionStateByOutbox[name] != 0
-		s.mu.Unlock()
+	a.area.ReloadRecords()
+	for _, name := range a.area.RecordNames(OutboxRecordName) {
+		a.mu.Lock()
+		known := name == a.ownOutboxName || a.stateByOutbox[name] != 0
+		a.mu.Unlock()
 
 		if known {
 			continue
 		}
 
 		now := outboxOwnerRunning
-		if s.opt.ClaimOutbox(s.ctx, name, false) {
+		if a.claimOutbox(ctx, name, false) {
 			now = outboxClaimed
 			found = true
 		}
 
-		s.mu.Lock()
-		s.cacheSaveState.adoptionStateByOutbox[name] = now
-		s.mu.Unlock()
+		a.mu.Lock()
+		a.stateByOutbox[name] = now
+		a.mu.Unlock()
 
 		if now == outboxOwnerRunning {
-			s.wg.Go(func() { s.awaitOutboxOwnerExit(name) })
+			a.background.Go(func(ctx context.Context) { a.awaitOwnerExit(ctx, name) })
 		}
 	}
 
 	return found
 }
 
-// awaitOutboxOwnerExit waits until the browser tab that uses the given outbox (a saved list of unanswered commands)
+// awaitOwnerExit waits until the browser tab that uses the given outbox (a saved list of unanswered commands)
 // closes. Usually the outbox no longer exists by then. If it still exists, this session locks it.
-func (s *Session) awaitOutboxOwnerExit(name string) {
-	if !s.opt.ClaimOutbox(s.ctx, name, true) {
+func (a *orphanAdopter) awaitOwnerExit(ctx context.Context, name string) {
+	if !a.claimOutbox(ctx, name, true) {
 		return
 	}
 
-	s.opt.UserCache.ReloadRecords()
-	_, exists := s.opt.UserCache.LoadRecord(name)
-	s.mu.Lock()
+	a.area.ReloadRecords()
+	_, exists := a.area.LoadRecord(name)
+	a.mu.Lock()
 
-	s.cacheSaveState.adoptionStateByOutbox[name] = outboxAdoptionDone
+	a.stateByOutbox[name] = outboxAdoptionDone
 	if exists {
-		s.cacheSaveState.adoptionStateByOutbox[name] = outboxClaimed
+		a.stateByOutbox[name] = outboxClaimed
 	}
-	s.mu.Unlock()
+	a.mu.Unlock()
 
 	if exists {
-		s.Redial()
+		a.conn.Redial()
 	}
 }
 
-var errNoOutbox = errors.New("outbox not found")
-
-// importOutbox adds the commands of a saved outbox to the session's pending commands. An unreadable outbox stays in the
-// cache, because another client version may be able to read it. An outbox with too many commands also stays in the
-// cache, until the session has room for them.
-func (s *Session) importOutbox(name string) error {
-	data, ok := s.opt.UserCache.LoadRecord(name)
-	if !ok {
-		return errNoOutbox
+// adopt takes over the unanswered commands of closed browser tabs, and reports whether it imported an outbox. It must be
+// called while the session is disconnected.
+func (a *orphanAdopter) adopt(ctx context.Context) (changed bool) {
+	if a.claimOutbox == nil {
+		return false
 	}
 
-	s.mu.Lock()
-	_, err := s.replica.ImportOutbox(data)
-	if err == nil {
-		for _, p := range s.replica.PendingCommands() {
-			if name, ok := protocol.ParseStream(p.Stream); ok && name.Kind != protocol.StreamTasks {
-				s.knownMeetingIDs[name.Meeting] = true
-			}
-		}
-	}
-	s.mu.Unlock()
-
-	if errors.Is(err, replica.ErrOtherRoom) {
-		_ = s.opt.UserCache.DeleteRecord(name)
-	}
-
-	return err
-}
-
-// adoptOrphanedOutboxes takes over the unanswered commands of closed browser tabs. It imports each outbox of such a tab
-// that this session has locked. It must be called while the session is disconnected.
-func (s *Session) adoptOrphanedOutboxes() {
-	changed := false
-	for _, name := range s.claimedOutboxNames() {
+	a.claim(ctx)
+	for _, name := range a.claimedOutboxNames() {
 		now := outboxAdoptionDone
-		switch err := s.importOutbox(name); {
+		switch err := importOutbox(a.mu, a.replica, a.area, name); {
 		case err == nil:
 			now = outboxAdopted
 			changed = true
@@ -138,36 +135,51 @@ func (s *Session) adoptOrphanedOutboxes() {
 			now = outboxAdoptionDeferred
 		}
 
-		s.mu.Lock()
-		s.cacheSaveState.adoptionStateByOutbox[name] = now
-		s.mu.Unlock()
+		a.mu.Lock()
+		a.stateByOutbox[name] = now
+		a.mu.Unlock()
 	}
 
-	if !changed {
-		return
-	}
-
-	s.mu.Lock()
-	s.cacheSaveState.markOutboxDirty()
-	trySignal(s.wakePersistLoop)
-	s.rebuildView()
-	s.mu.Unlock()
-	s.notifyChanged()
+	return changed
 }
 
 // claimedOutboxNames lists the outboxes of closed tabs that this session has locked but not imported yet.
-func (s *Session) claimedOutboxNames() []string {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return append(s.cacheSaveState.outboxNamesInState(outboxClaimed), s.cacheSaveState.outboxNamesInState(outboxAdoptionDeferred)...)
+func (a *orphanAdopter) claimedOutboxNames() []string {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return append(a.namesInState(outboxClaimed), a.namesInState(outboxAdoptionDeferred)...)
 }
 
-// deleteAdoptedOutboxes deletes the outboxes of closed tabs, after their commands were saved in this session's outbox.
-// Only persistLoop calls it.
-func (s *Session) deleteAdoptedOutboxes(names []string) error {
+// hasClaimedOutbox reports whether an outbox waits for the next connection. The caller holds the session lock.
+func (a *orphanAdopter) hasClaimedOutbox() bool { return len(a.namesInState(outboxClaimed)) > 0 }
+
+// adoptedOutboxNames lists the outboxes that are imported but not deleted yet. The caller holds the session lock.
+func (a *orphanAdopter) adoptedOutboxNames() []string { return a.namesInState(outboxAdopted) }
+
+// deleteOutboxes deletes the outboxes of closed tabs, after their commands were saved in this session's outbox.
+func (a *orphanAdopter) deleteOutboxes(names []string) error {
 	var errs []error
 	for _, name := range names {
-		errs = append(errs, s.opt.UserCache.DeleteRecord(name))
+		errs = append(errs, a.area.DeleteRecord(name))
 	}
 	return errors.Join(errs...)
+}
+
+// markDeleted records that deleteOutboxes succeeded. The caller holds the session lock.
+func (a *orphanAdopter) markDeleted(names []string) {
+	for _, name := range names {
+		a.stateByOutbox[name] = outboxAdoptionDone
+	}
+}
+
+// namesInState returns the sorted names of the outboxes of other browser tabs that are in the given adoption
+// state. The caller holds the session lock.
+func (a *orphanAdopter) namesInState(state outboxAdoptionState) (names []string) {
+	for name, now := range a.stateByOutbox {
+		if now == state {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names
 }

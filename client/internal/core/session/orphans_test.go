@@ -192,7 +192,7 @@ func TestCommandsOfClosedTabWaitWhileOutboxIsFull(t *testing.T) {
 			t.Errorf("the outbox that did not fit was deleted; remaining: %v", got)
 		}
 
-		s.Redial()
+		s.Connection.Redial()
 		time.Sleep(maxBackoff)
 		synctest.Wait()
 		if got := f.receivedCommands(); len(got) != replica.MaxPendingCommands+1 || got[len(got)-1].Command != "command-1" {
@@ -291,7 +291,7 @@ func TestRedialReplacesConnection(t *testing.T) {
 		s.SubscribeMeetings(testMeetingID)
 		synctest.Wait()
 		before := f.dialCount()
-		s.Redial()
+		s.Connection.Redial()
 		synctest.Wait()
 		if v := s.View(); v.ConnState != ConnLive || f.dialCount() != before+1 {
 			t.Errorf("%s after %d tries", v.ConnState, f.dialCount()-before)
@@ -343,7 +343,7 @@ func TestAckedCommandSurvivesOfflineRestart(t *testing.T) {
 			f.configure(func() { f.unreachable = true })
 			next := l.openTab(t, f, area, f.dial, "next")
 			l.release("outbox/mine")
-			next.Redial()
+			next.Connection.Redial()
 			synctest.Wait()
 			if m := next.View().Meetings[testMeetingID]; m.Phase != s.View().Meetings[testMeetingID].Phase {
 				t.Errorf("%v after the answer: %q, not %q", after, m.Phase, s.View().Meetings[testMeetingID].Phase)
@@ -364,7 +364,7 @@ func TestAckedCommandSurvivesRestartWithPendingCommand(t *testing.T) {
 		before, _ := area.LoadRecord("outbox/mine")
 		next := l.openTab(t, f, area, f.dial, "next")
 		l.release("outbox/mine")
-		next.Redial()
+		next.Connection.Redial()
 		synctest.Wait()
 
 		v := next.View()
@@ -376,7 +376,7 @@ func TestAckedCommandSurvivesRestartWithPendingCommand(t *testing.T) {
 		}
 
 		f.configure(func() { f.unreachable, f.ignoreCommands = false, false })
-		next.Redial()
+		next.Connection.Redial()
 		time.Sleep(2 * stateSaveDelay)
 		if n := next.View().PendingCommandCount; n != 0 {
 			t.Errorf("%d commands are pending while online", n)
@@ -426,7 +426,7 @@ func TestRefusedCommandIsRemovedImmediately(t *testing.T) {
 		f.configure(func() { f.errorCodeForAllCommands = "" })
 		next := l.openTab(t, f, area, f.dial, "next")
 		l.release("outbox/mine")
-		next.Redial()
+		next.Connection.Redial()
 		synctest.Wait()
 		if n := len(f.receivedCommands()); n != 1 {
 			t.Errorf("the server received %d commands", n)

@@ -106,7 +106,7 @@ func TestPrefetchResumesAfterReconnect(t *testing.T) {
 		s.SubscribeMeetings(testMeetingID)
 		time.Sleep(time.Minute)
 
-		_, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}, 1, 800)
+		_, err := s.Documents.PageImage(t.Context(), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}, 1, 800)
 		if CodeOf(err) != CodeNotCached {
 			t.Errorf("without a network: %v", err)
 		}
@@ -117,7 +117,7 @@ func TestPrefetchResumesAfterReconnect(t *testing.T) {
 			t.Errorf("with one corrupt page: %v", got)
 		}
 
-		data, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}, 2, 800)
+		data, err := s.Documents.PageImage(t.Context(), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}, 2, 800)
 		if err != nil || len(data) == 0 {
 			t.Errorf("requested again: %v", err)
 		}
@@ -197,12 +197,12 @@ func TestSharedDownloadIsCancelledWhenLastCallerLeaves(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
 		impatient := make(chan error, 1)
 		go func() {
-			_, err := s.PageImage(ctx, ref, 1, 1600)
+			_, err := s.Documents.PageImage(ctx, ref, 1, 1600)
 			impatient <- err
 		}()
 		slow := make(chan error, 1)
 		go func() {
-			_, err := s.PageImage(t.Context(), ref, 1, 1600)
+			_, err := s.Documents.PageImage(t.Context(), ref, 1, 1600)
 			slow <- err
 		}()
 		time.Sleep(time.Millisecond)
@@ -229,7 +229,7 @@ func TestPrefetchPausesForForegroundFetch(t *testing.T) {
 		synctest.Wait()
 		done := make(chan error, 1)
 		go func() {
-			_, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}, 2, 1600)
+			_, err := s.Documents.PageImage(t.Context(), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}, 2, 1600)
 			done <- err
 		}()
 		synctest.Wait()
@@ -255,7 +255,7 @@ func TestPrefetchPausesForForegroundFetch(t *testing.T) {
 // the scans would take longer than the downloads.
 func TestPrefetchVisitsEachPageOnce(t *testing.T) {
 	const pages = 5000
-	f := newDocumentDownloadState()
+	f := newPrefetchAttempts()
 	ref := DocumentRef{Meeting: "m", Item: "i", Hash: fakeHash(1)}
 	looked := 0
 	got := []int{}
@@ -266,13 +266,13 @@ func TestPrefetchVisitsEachPageOnce(t *testing.T) {
 		yieldDocumentPages(ref, f.firstUntriedPage(ref, 800), pages, 800, func(w prefetchItem) bool {
 			looked++
 			found = w
-			ok = f.markPrefetchAttempted(w)
+			ok = f.mark(w)
 			return !ok
 		})
 		return found, ok
 	}
 
-	f.markPrefetchAttempted(prefetchItem{ref: ref, page: 7, width: 800}) // near the presented page
+	f.mark(prefetchItem{ref: ref, page: 7, width: 800}) // near the presented page
 	for w, ok := next(); ok; w, ok = next() {
 		got = append(got, w.page)
 	}
@@ -284,8 +284,8 @@ func TestPrefetchVisitsEachPageOnce(t *testing.T) {
 		t.Errorf("visited %d parts for %d", looked, pages)
 	}
 
-	f.unmarkPrefetchAttempted(prefetchItem{ref: ref, page: 9, width: 800})
-	f.unmarkPrefetchAttempted(prefetchItem{ref: ref, page: 4, width: 800})
+	f.unmark(prefetchItem{ref: ref, page: 9, width: 800})
+	f.unmark(prefetchItem{ref: ref, page: 4, width: 800})
 	if w, ok := next(); !ok || w.page != 4 {
 		t.Errorf("tried again: page %d, %t", w.page, ok)
 	}
@@ -296,7 +296,7 @@ func TestPrefetchVisitsEachPageOnce(t *testing.T) {
 		t.Errorf("and page %d", w.page)
 	}
 
-	f.resetPrefetchAttempts()
+	f.reset()
 	if w, ok := next(); !ok || w.page != 0 {
 		t.Errorf("afresh: page %d, %t", w.page, ok)
 	}
@@ -305,7 +305,7 @@ func TestPrefetchVisitsEachPageOnce(t *testing.T) {
 // When the server's renderer version changes, the session counts its cached pages again. A page that arrives before the
 // recount must not make the document look counted.
 func TestPageDownloadedRightAfterRendererVersionChange(t *testing.T) {
-	f := newDocumentDownloadState()
+	f := &partCache{cachedPagesByHash: map[string]map[int]bool{}}
 	f.recordCachedPage("a", pageImageCacheName(1, protocol.WidthSmall))
 	if f.cachedPagesByHash["a"] != nil {
 		t.Error("the recount is skipped")

@@ -5,18 +5,30 @@ import (
 	"iter"
 	"slices"
 
-	"phonghop/client/internal/platform/pdfrender"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/protocol"
 )
+
+// prefetchPlanner decides in which order document parts are prefetched. Callers hold the session lock.
+type prefetchPlanner struct {
+	me         meeting.PersonID
+	windowSize func() (width, height int) // see Options.WindowSize; may be nil
+	replica    *localReplica
+	shelves    *ShelfSelection
+	pdfs       *DevicePDFs
+	attempts   *prefetchAttempts
+
+	// needsWidthXL is set once the window has been too large for images of protocol.WidthLarge.
+	needsWidthXL bool
+}
 
 // meetingLookup returns a meeting's state as confirmed by the server, without the device's pending commands. A pending
 // command may add a document, and the server cannot serve that document until it has executed the command.
 type meetingLookup func(id string) (meeting.State, bool)
 
 // meetingsByPriority lists the subscribed meetings: those in progress first, then by start time, then the shelves.
-func meetingsByPriority(lookup meetingLookup, subscribed map[string]bool) []string {
+func meetingsByPriority(lookup meetingLookup, subscribed iter.Seq[string]) []string {
 	rank := func(id string) int {
 		m, _ := lookup(id)
 		if m.Phase == meeting.Open || m.Phase == meeting.Paused {
@@ -28,11 +40,7 @@ func meetingsByPriority(lookup meetingLookup, subscribed map[string]bool) []stri
 		return 1
 	}
 
-	ids := make([]string, 0, len(subscribed))
-	for id := range subscribed {
-		ids = append(ids, id)
-	}
-
+	ids := slices.Collect(subscribed)
 	slices.SortStableFunc(ids, func(a, b string) int {
 		x, _ := lookup(a)
 		y, _ := lookup(b)
@@ -52,7 +60,7 @@ func itemsByPriority(m meeting.State) []meeting.ItemID {
 // documentsByPriority yields the document version that is being presented and the latest version of every document. The
 // documents come in the order in which the user will need them. In each result, the page field holds the document's
 // page count, not a page number.
-func documentsByPriority(lookup meetingLookup, me meeting.PersonID, subscribed map[string]bool) iter.Seq[prefetchItem] {
+func documentsByPriority(lookup meetingLookup, me meeting.PersonID, subscribed iter.Seq[string]) iter.Seq[prefetchItem] {
 	return func(yield func(prefetchItem) bool) {
 		for _, id := range meetingsByPriority(lookup, subscribed) {
 			m, ok := lookup(id)
@@ -103,33 +111,36 @@ func presentedPage(meetingID string, m meeting.State) (ref DocumentRef, page, pa
 	return DocumentRef{Meeting: meetingID, Item: m.Current, Hash: v.Hash}, min(max(content.Shown.Page, 1), v.Pages), v.Pages, true
 }
 
-// prefetchPlan yields the parts to prefetch, in this order:
+// documents yields the documents to prefetch, as documentsByPriority does.
+func (pl *prefetchPlanner) documents() iter.Seq[prefetchItem] {
+	return documentsByPriority(pl.shelves.prefetchLookup(), pl.me, pl.replica.subscribedMeetingIDs())
+}
+
+// plan yields the parts to prefetch, in this order:
 //   - a small image of the presented page, then its PDF, or else that page and its neighbours
 //   - all documents, each as its PDF if the device renders it, and otherwise as page images
 //   - anchor maps, for annotations on earlier versions
 //   - page texts in runs, for offline search
-//
-// The caller holds s.mu.
-func (s *Session) prefetchPlan() iter.Seq[prefetchItem] {
-	lookup := s.prefetchLookup()
-	subscribed := s.subscribedMeetingIDs
-	imageWidth := s.prefetchImageWidth()
+func (pl *prefetchPlanner) plan() iter.Seq[prefetchItem] {
+	lookup := pl.shelves.prefetchLookup()
+	subscribed := pl.replica.subscribedMeetingIDs()
+	imageWidth := pl.imageWidth()
 
 	return func(yield func(prefetchItem) bool) {
 		for _, id := range meetingsByPriority(lookup, subscribed) {
 			m, _ := lookup(id)
-			if !s.yieldPresentedPages(id, m, imageWidth, yield) {
+			if !pl.yieldPresentedPages(id, m, imageWidth, yield) {
 				return
 			}
 		}
 
-		documents := documentsByPriority(lookup, s.opt.Me.ID, subscribed)
+		documents := documentsByPriority(lookup, pl.me, subscribed)
 		yieldSeries := func(ref DocumentRef, count, width int) bool {
-			return yieldDocumentPages(ref, s.documentDownloads.firstUntriedPage(ref, width), count, width, yield)
+			return yieldDocumentPages(ref, pl.attempts.firstUntriedPage(ref, width), count, width, yield)
 		}
 		for d := range documents {
-			v, asPDF := s.prefetchedPDF(d.ref)
-			if asPDF && !s.yieldPDF(d.ref, v, yield) || !asPDF && !yieldSeries(d.ref, d.page, imageWidth) {
+			v, asPDF := pl.pdfs.prefetchedVersion(d.ref)
+			if asPDF && !pl.yieldPDF(d.ref, v, yield) || !asPDF && !yieldSeries(d.ref, d.page, imageWidth) {
 				return
 			}
 		}
@@ -146,11 +157,27 @@ func (s *Session) prefetchPlan() iter.Seq[prefetchItem] {
 	}
 }
 
+// imageWidth returns the only width in which page images are prefetched.
+func (pl *prefetchPlanner) imageWidth() int {
+	if pl.windowSize != nil {
+		// The reader makes a page as wide as the window, but at most 1.6 times the height between its bars. The device
+		// may be turned either way. Enlarging an image by 5 % is not noticeable.
+		w, h := pl.windowSize()
+		pl.needsWidthXL = pl.needsWidthXL || min(max(w, h), min(w, h)*7/5) > protocol.WidthLarge*21/20
+	}
+
+	if pl.needsWidthXL {
+		return protocol.WidthXL
+	}
+
+	return protocol.WidthLarge
+}
+
 // maxPrefetchedAnchorMaps is the number of earlier versions of a document for which the page mapping to the latest
 // version is prefetched. Mappings for older versions are fetched on demand.
 const maxPrefetchedAnchorMaps = 5
 
-func yieldAnchorMaps(lookup meetingLookup, subscribed map[string]bool, yield func(prefetchItem) bool) bool {
+func yieldAnchorMaps(lookup meetingLookup, subscribed iter.Seq[string], yield func(prefetchItem) bool) bool {
 	for _, id := range meetingsByPriority(lookup, subscribed) {
 		m, _ := lookup(id)
 		for _, item := range itemsByPriority(m) {
@@ -171,21 +198,21 @@ func yieldAnchorMaps(lookup meetingLookup, subscribed map[string]bool, yield fun
 	return true
 }
 
-func (s *Session) yieldPresentedPages(meetingID string, m meeting.State, width int, yield func(prefetchItem) bool) bool {
+func (pl *prefetchPlanner) yieldPresentedPages(meetingID string, m meeting.State, width int, yield func(prefetchItem) bool) bool {
 	ref, page, pages, ok := presentedPage(meetingID, m)
 	if !ok {
 		return true
 	}
 
-	v, asPDF := s.prefetchedPDF(ref)
+	v, asPDF := pl.pdfs.prefetchedVersion(ref)
 	needsImage := !asPDF ||
-		s.opt.PDFEngine.State() != pdfrender.Ready ||
-		pdfChunkCount(v.Bytes) > maxForegroundChunks && s.missingChunkCount(ref, v) > maxForegroundChunks
+		!pl.pdfs.isEngineReady() ||
+		pdfChunkCount(v.Bytes) > maxForegroundChunks && pl.pdfs.missingChunkCount(ref, v) > maxForegroundChunks
 	if !yield(prefetchItem{ref: ref}) || needsImage && !yield(prefetchItem{ref: ref, page: page, width: protocol.WidthSmall}) {
 		return false
 	}
 	if asPDF {
-		return s.yieldPDF(ref, v, yield)
+		return pl.yieldPDF(ref, v, yield)
 	}
 
 	for _, near := range []int{page, page + 1, page - 1, page + 2} {
@@ -195,6 +222,20 @@ func (s *Session) yieldPresentedPages(meetingID string, m meeting.State, width i
 	}
 
 	return true
+}
+
+// yieldPDF yields the pieces of a PDF, and then its check if the engine is ready.
+func (pl *prefetchPlanner) yieldPDF(r DocumentRef, v meeting.Version, yield func(prefetchItem) bool) bool {
+	withVersion := func(item prefetchItem) bool {
+		item.version = v
+		return yield(item)
+	}
+	if !yieldDocumentPages(r, pl.attempts.firstUntriedPage(r, pdfChunks), pdfChunkCount(v.Bytes), pdfChunks, withVersion) {
+		return false
+	}
+
+	return !pl.pdfs.isEngineReady() ||
+		yieldDocumentPages(r, pl.attempts.firstUntriedPage(r, pdfCheck), 1, pdfCheck, withVersion)
 }
 
 func yieldDocumentPages(ref DocumentRef, firstPage, pages, width int, yield func(prefetchItem) bool) bool {

@@ -65,7 +65,7 @@ func TestTextIsPrefetchedInRunsAndReadOffline(t *testing.T) {
 		readAll := func(when string) {
 			time.Sleep(time.Minute)
 			for page := 1; page <= pages; page++ {
-				if got, err := s.PageText(t.Context(), ref, page); err != nil || got.Page != page {
+				if got, err := s.Documents.PageText(t.Context(), ref, page); err != nil || got.Page != page {
 					t.Fatalf("%s, page %d: %+v, %v", when, page, got, err)
 				}
 			}
@@ -90,7 +90,7 @@ func TestTextIsPrefetchedInRunsAndReadOffline(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		if _, ok := s.CachedPageText(ref, pages); ok {
+		if _, ok := s.Documents.CachedPageText(ref, pages); ok {
 			t.Error("the run that was read last outlives its document")
 		}
 	})
@@ -119,7 +119,7 @@ func TestPendingTextIsReplacedInTheCache(t *testing.T) {
 			time.Sleep(time.Minute + time.Second)
 			got := ""
 			for page := 1; page <= 3; page++ {
-				data, ok := s.CachedPageText(ref, page)
+				data, ok := s.Documents.CachedPageText(ref, page)
 				got += map[bool]string{true: "r", false: "p"}[ok && strings.Contains(string(data), "recognized")] +
 					map[bool]string{false: "?"}[ok]
 			}
@@ -140,13 +140,13 @@ func TestPendingTextIsReplacedInTheCache(t *testing.T) {
 		f.dropConnections(0)
 		step("after the server restarted", protocol.Recognition{Pending: []int{1, 3}, Running: true}, "prp", 1)
 		step("while it runs", protocol.Recognition{Pending: []int{3}, Running: true}, "rrp", 1)
-		if !s.WasPageTextReplaced(ref, 1) || s.WasPageTextReplaced(ref, 3) {
+		if !s.Documents.WasPageTextReplaced(ref, 1) || s.Documents.WasPageTextReplaced(ref, 3) {
 			t.Error("want the text of page 1 reported as replaced, and not that of page 3")
 		}
 
 		f.configure(func() { f.unreachable = true })
 		f.dropConnections(0)
-		if got, err := s.PageText(t.Context(), ref, 3); err != nil || !got.Pending {
+		if got, err := s.Documents.PageText(t.Context(), ref, 3); err != nil || !got.Pending {
 			t.Errorf("offline: %+v, %v", got, err)
 		}
 
@@ -171,7 +171,8 @@ func TestProvisionalOutlineIsReplacedInTheCache(t *testing.T) {
 		for _, isRunning := range []bool{true, false} {
 			f.configure(func() { f.recognition.Running = isRunning })
 			time.Sleep(time.Minute + time.Second)
-			if info, ok := s.CachedDocumentInfo(ref); !ok || info.Provisional != isRunning || s.HasFinalDocumentInfo(ref) == isRunning {
+			info, ok := s.Documents.CachedDocumentInfo(ref)
+			if !ok || info.Provisional != isRunning || s.Documents.HasFinalDocumentInfo(ref) == isRunning {
 				t.Errorf("running %v: cached %v, provisional %v", isRunning, ok, info.Provisional)
 			}
 		}

@@ -25,6 +25,13 @@ func (e *rendererVersions) restore(data []byte) {
 	}
 }
 
+// encode returns the cache record that restore reads.
+func (e *rendererVersions) encode() []byte { return fmt.Appendln(nil, e.latest(), e.beforeLatest()) }
+
+func (e *rendererVersions) latest() int64 { return e.current.Load() }
+
+func (e *rendererVersions) beforeLatest() int64 { return e.previous.Load() }
+
 // update records the server's renderer version and reports whether it changed.
 func (e *rendererVersions) update(renderVersion int) bool {
 	before := e.current.Load()
@@ -34,26 +41,6 @@ func (e *rendererVersions) update(renderVersion int) bool {
 	e.previous.Store(before)
 	e.current.Store(int64(renderVersion))
 	return true
-}
-
-// updateRendererVersion saves the renderer version that the server announced in its welcome message.
-func (s *Session) updateRendererVersion(m protocol.Message) {
-	if m.Type != protocol.TypeWelcome || !s.rendererVersions.update(m.RenderVersion) {
-		return
-	}
-
-	err := s.opt.UserCache.SaveRecord(
-		rendererVersionRecordName,
-		fmt.Appendln(nil, s.rendererVersions.current.Load(), s.rendererVersions.previous.Load()),
-	)
-	s.mu.Lock()
-	s.recordSaveResult(rendererVersionRecordName, err)
-	clear(s.documentDownloads.cachedPagesByHash) // forces a recount
-
-	// Since the welcome message, prefetching may have found the parts of the previous version and skipped them.
-	s.documentDownloads.resetPrefetchAttempts()
-	s.mu.Unlock()
-	trySignal(s.wakePrefetchLoop)
 }
 
 // cacheName returns the name under which the part is cached for a renderer version. Version 0 means that no welcome
@@ -75,37 +62,4 @@ func (p documentPart) callFor(renderVersion int64) protocol.Call {
 		return call
 	}
 	return call.WithQuery("render_version", strconv.FormatInt(renderVersion, 10))
-}
-
-// isDocumentPartCached reports whether the cache has the document part from the current renderer version.
-func (s *Session) isDocumentPartCached(p documentPart) bool {
-	return s.opt.UserCache.HasDocumentPart(s.cacheKey(p.ref.Hash), p.cacheName(s.rendererVersions.current.Load()))
-}
-
-// readDocumentPartOfCurrentRenderer reads a document part from the cache, if the current renderer version produced it.
-func (s *Session) readDocumentPartOfCurrentRenderer(p documentPart) ([]byte, bool) {
-	return s.opt.UserCache.GetDocumentPart(s.cacheKey(p.ref.Hash), p.cacheName(s.rendererVersions.current.Load()))
-}
-
-// readCachedDocumentPart reads a document part from the cache. If the part is not cached for the current version of
-// the server's page renderer, it reads the provisional copy or the copy from the previous renderer version.
-func (s *Session) readCachedDocumentPart(p documentPart) ([]byte, bool) {
-	if data, ok := s.readDocumentPartOfCurrentRenderer(p); ok {
-		return data, true
-	}
-
-	if p.mayBeProvisional {
-		if data, ok := s.readDocumentPartOfCurrentRenderer(p.provisionalCopy()); ok {
-			return data, true
-		}
-	}
-
-	return s.opt.UserCache.GetDocumentPart(s.cacheKey(p.ref.Hash), p.cacheName(s.rendererVersions.previous.Load()))
-}
-
-// evictDocumentPart removes a corrupt part from the cache.
-func (s *Session) evictDocumentPart(p documentPart) {
-	for _, e := range []int64{s.rendererVersions.current.Load(), s.rendererVersions.previous.Load()} {
-		_ = s.opt.UserCache.DeleteDocumentPart(s.cacheKey(p.ref.Hash), p.cacheName(e))
-	}
 }

@@ -24,7 +24,7 @@ func TestPagesAreRefetchedForNewRendererVersion(t *testing.T) {
 
 		width := func(s *Session, when string, want int) {
 			t.Helper()
-			data, err := s.PageImage(t.Context(), ref, 1, 1600)
+			data, err := s.Documents.PageImage(t.Context(), ref, 1, 1600)
 			if err != nil {
 				t.Fatalf("%s: %v", when, err)
 			}

@@ -1,6 +1,8 @@
 package session
 
 import (
+	"context"
+	"sync"
 	"time"
 
 	"phonghop/shared/protocol"
@@ -9,9 +11,17 @@ import (
 // minDeviceReportInterval is the minimum time between two device reports.
 const minDeviceReportInterval = 10 * time.Second
 
-// deviceReportLoop reports changes in download progress to the server, so that staff can check the devices before a
-// meeting.
-func (s *Session) deviceReportLoop() {
+// deviceReporter reports the download progress to the server, so that staff can check the devices before a meeting.
+type deviceReporter struct {
+	mu       *sync.Mutex // the session lock
+	server   *Server
+	replica  *localReplica
+	progress *progressTracker
+	failures *saveFailures
+}
+
+// run sends a report whenever it differs from the last one on this connection.
+func (d *deviceReporter) run(ctx context.Context) {
 	tick := time.NewTicker(minDeviceReportInterval)
 	defer tick.Stop()
 
@@ -19,12 +29,12 @@ func (s *Session) deviceReportLoop() {
 	var estimator downloadEstimator
 	for {
 		select {
-		case <-s.ctx.Done():
+		case <-ctx.Done():
 			return
 		case <-tick.C:
 		}
 
-		r, pages, live := s.buildDeviceReport()
+		r, pages, live := d.buildReport()
 		if !live {
 			reported = nil
 			estimator = downloadEstimator{}
@@ -35,19 +45,19 @@ func (s *Session) deviceReportLoop() {
 		if reported != nil && r == *reported {
 			continue
 		}
-		if err := s.opt.Server.Send(s.ctx, protocol.SendDeviceReport.With(r).Call, nil); err == nil {
+		if err := d.server.Send(ctx, protocol.SendDeviceReport.With(r).Call, nil); err == nil {
 			reported = &r
 		}
 	}
 }
 
-// buildDeviceReport counts the documents of the subscribed meetings and how many of them are fully cached. It also
+// buildReport counts the documents of the subscribed meetings and how many of them are fully cached. It also
 // counts their pages.
-func (s *Session) buildDeviceReport() (r protocol.DeviceReport, pages DownloadProgress, live bool) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
+func (d *deviceReporter) buildReport() (r protocol.DeviceReport, pages DownloadProgress, live bool) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
 
-	for _, l := range s.documentDownloads.progressByHash {
+	for _, l := range d.progress.byHash() {
 		r.Documents++
 		pages.CachedPages = pages.CachedPages + l.CachedPages
 		pages.TotalPages = pages.TotalPages + l.TotalPages
@@ -56,8 +66,8 @@ func (s *Session) buildDeviceReport() (r protocol.DeviceReport, pages DownloadPr
 		}
 	}
 
-	r.Full = len(s.cacheSaveState.saveFailedByDataKind) > 0
-	return r, pages, s.replica.IsReady()
+	r.Full = d.failures.isFailing()
+	return r, pages, d.replica.IsReady()
 }
 
 // estimatorSamples is the number of samples from which the download speed is calculated: one minute.

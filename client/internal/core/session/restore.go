@@ -1,10 +1,11 @@
 package session
 
 import (
+	"encoding/json"
 	"slices"
 	"time"
 
-	"phonghop/client/replica"
+	"phonghop/client/internal/core/cache"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -23,87 +24,91 @@ type RestoreReport struct {
 // maxLostTitlesInReport limits the number of titles in a restore report.
 const maxLostTitlesInReport = 100
 
-// recordLostTitles adds titles to the restore report. The caller holds s.mu.
-func (s *Session) recordLostTitles(titles ...string) {
+const restoreReportRecordName = "restore-report"
+
+// savedRestoreReport is the cache record that stores two values: the report of data lost in a restore from backup, and
+// the server's epoch. The epoch is an ID that changes whenever the server is restored from a backup.
+type savedRestoreReport struct {
+	Epoch string `json:"epoch"`
+	RestoreReport
+}
+
+// RestoreTracker builds the RestoreReport.
+type RestoreTracker struct {
+	replica   *localReplica
+	update    updateFunc
+	onChanged func() // called with the session lock held, when the report needs saving
+
+	// The session lock guards the following fields.
+	report RestoreReport
+	epoch  string // of the meeting list; changes when the server is restored from a backup
+}
+
+// DismissReport clears the restore report after the user has read it.
+func (rt *RestoreTracker) DismissReport() {
+	rt.update(func(*followUpActions) {
+		rt.report = RestoreReport{}
+		rt.onChanged()
+	})
+}
+
+// recordLostTitles adds titles to the restore report. The caller holds the session lock.
+func (rt *RestoreTracker) recordLostTitles(titles ...string) {
 	for _, t := range titles {
-		if t == "" || slices.Contains(s.restoreReport.MissingTitles, t) || len(s.restoreReport.MissingTitles) >= maxLostTitlesInReport {
+		if t == "" || slices.Contains(rt.report.MissingTitles, t) || len(rt.report.MissingTitles) >= maxLostTitlesInReport {
 			continue
 		}
-		s.restoreReport.MissingTitles = append(slices.Clip(s.restoreReport.MissingTitles), t)
-		s.cacheSaveState.meetingListDirty = true
-		trySignal(s.wakePersistLoop)
+		rt.report.MissingTitles = append(slices.Clip(rt.report.MissingTitles), t)
+		rt.onChanged()
 	}
 }
 
 // recordLostMeetings adds to the restore report the time of a restored backup, and the meetings that it
-// lacks. The caller holds s.mu.
-func (s *Session) recordLostMeetings(current protocol.Meetings) {
-	if s.meetingListEpoch != "" && current.Epoch != "" && s.meetingListEpoch != current.Epoch {
-		exists := map[string]bool{}
-		for _, m := range slices.Concat(current.Meetings, current.NonMeetings) {
-			exists[m.ID] = true
-		}
-
-		for _, m := range slices.Concat(s.meetingList, s.nonMeetings) {
+// lacks. The caller holds the session lock.
+func (rt *RestoreTracker) recordLostMeetings(previous, current protocol.Meetings) {
+	if rt.epoch != "" && current.Epoch != "" && rt.epoch != current.Epoch {
+		exists := listedMeetingIDs(current)
+		for _, m := range slices.Concat(previous.Meetings, previous.NonMeetings) {
 			if !exists[m.ID] && slices.Contains(m.Roles, string(meeting.Secretary)) {
-				s.recordLostTitles(m.Title)
+				rt.recordLostTitles(m.Title)
 			}
 		}
 
-		for id := range s.knownMeetingIDs {
+		for id := range rt.replica.knownMeetingIDs() {
 			// The meeting's state may already be gone, if the server denied its stream before the list arrived.
-			if written, _ := s.replica.Notes(id); !exists[id] && written.HasWriting() {
-				s.recordLostTitles(s.replica.MeetingTitle(id))
+			if written, _ := rt.replica.Notes(id); !exists[id] && written.HasWriting() {
+				rt.recordLostTitles(rt.replica.MeetingTitle(id))
 			}
 		}
 	}
 
-	if s.meetingListEpoch != current.Epoch && !current.RestoredTo.IsZero() {
-		s.restoreReport.BackupAt = current.RestoredTo
+	if rt.epoch != current.Epoch && !current.RestoredTo.IsZero() {
+		rt.report.BackupAt = current.RestoredTo
 	}
 
-	s.meetingListEpoch = current.Epoch
+	rt.epoch = current.Epoch
 }
 
-// DismissRestoreReport clears the restore report after the user has read it.
-func (s *Session) DismissRestoreReport() {
-	s.update(func(*followUpActions) {
-		s.restoreReport = RestoreReport{}
-		s.cacheSaveState.meetingListDirty = true
-		trySignal(s.wakePersistLoop)
-	})
+// recordResentNote counts a note that the session has sent again. The caller holds the session lock.
+func (rt *RestoreTracker) recordResentNote() {
+	rt.report.ResentNoteCount++
+	rt.onChanged()
 }
 
-// reservedOutboxSlots is the number of places in the queue of pending commands that stay free for the user's new
-// commands. The limit applies while the session resends notes that the server lost in a restore from backup.
-const reservedOutboxSlots = replica.MaxPendingCommands / 2
+// addToView fills in the report. The caller holds the session lock.
+func (rt *RestoreTracker) addToView(v *View) { v.RestoreReport = rt.report }
 
-// resendLostNotes resubmits the notes that the server lost in a restore from backup. The caller holds s.mu.
-func (s *Session) resendLostNotes(e *followUpActions) {
-	for id := range s.subscribedMeetingIDs {
-		all := s.replica.TakeCommandsToResubmit(id, reservedOutboxSlots-s.replica.PendingCount())
-		if len(all) == 0 {
-			continue
-		}
-
-		stream := protocol.PrivateStream(id)
-		for _, c := range all {
-			to := stream
-			if _, ofDesk := c.(meeting.TakeNote); ofDesk {
-				to = protocol.MeetingStream(id)
-			}
-			if err := s.enqueueCommand(e, id, to, c); err != nil {
-				continue // it was valid before, so only another client version can reject it
-			}
-
-			if _, place := c.(meeting.SaveReadingPosition); !place {
-				s.restoreReport.ResentNoteCount++
-				s.cacheSaveState.meetingListDirty = true
-			}
-		}
-
-		if !slices.Contains(e.ChangedStreams, stream) {
-			e.ChangedStreams = append(e.ChangedStreams, stream) // save the remaining notes again
-		}
+// loadRecords loads what encodeRecords saved.
+func (rt *RestoreTracker) loadRecords(area *cache.Area) {
+	var saved savedRestoreReport
+	if area.LoadJSON(restoreReportRecordName, &saved) {
+		rt.epoch = saved.Epoch
+		rt.report = saved.RestoreReport
 	}
+}
+
+// encodeRecords adds the report's cache record to records. The caller holds the session lock.
+func (rt *RestoreTracker) encodeRecords(records map[string][]byte) (err error) {
+	records[restoreReportRecordName], err = json.Marshal(savedRestoreReport{rt.epoch, rt.report})
+	return err
 }

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"context"
 	"math/rand/v2"
 	"time"
 )
@@ -12,35 +13,42 @@ const (
 	maxRetryDelay = 10 * time.Second
 )
 
-// commandRetryState is the backoff state for commands that the server deferred.
-type commandRetryState struct {
+// commandRetrier resends the commands that the server deferred, with backoff. Callers hold the session lock.
+type commandRetrier struct {
+	background *background
+	replica    *localReplica
+	update     updateFunc
+
 	scheduled bool
 	attempts  int
 }
 
-// scheduleRetry schedules a resend of the commands that the server could not execute yet. It returns true only for the
-// first of several consecutive failures. The caller holds s.mu.
-func (s *Session) scheduleRetry(code string) (changed bool) {
-	if code == "" || s.retry.scheduled {
+// schedule schedules a resend of the commands that the server could not execute yet. It returns true only for the
+// first of several consecutive failures.
+func (r *commandRetrier) schedule(code string) (isFirst bool) {
+	if code == "" || r.scheduled {
 		return false
 	}
 
-	wait := min(minRetryDelay<<min(s.retry.attempts, 10), maxRetryDelay)
+	wait := min(minRetryDelay<<min(r.attempts, 10), maxRetryDelay)
 	wait = wait/2 + rand.N(wait/2+1) //nolint:gosec // jitter, not security-sensitive
-	s.retry.scheduled = true
-	s.retry.attempts++
+	r.scheduled = true
+	r.attempts++
 
-	s.wg.Go(func() {
+	r.background.Go(func(ctx context.Context) {
 		select {
-		case <-s.ctx.Done():
+		case <-ctx.Done():
 			return
 		case <-time.After(wait):
 		}
-		s.update(func(e *followUpActions) {
-			s.retry.scheduled = false
-			e.add(s.replica.Retry())
+		r.update(func(e *followUpActions) {
+			r.scheduled = false
+			e.add(r.replica.Retry())
 		})
 	})
 
-	return s.retry.attempts == 1
+	return r.attempts == 1
 }
+
+// resetBackoff shortens the next delay after the server has executed a command.
+func (r *commandRetrier) resetBackoff() { r.attempts = 0 }

@@ -333,7 +333,7 @@ func TestCacheFailureIsReportedAndNotFatal(t *testing.T) {
 			t.Errorf("unkept %v, %d pending, %s", v.CacheFailing, v.PendingCommandCount, v.Meetings[testMeetingID].Phase)
 		}
 
-		data, err := s.PageImage(t.Context(), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}, 1, 800)
+		data, err := s.Documents.PageImage(t.Context(), DocumentRef{Meeting: testMeetingID, Item: "item-1", Hash: fakeHash(1)}, 1, 800)
 		if err != nil || len(data) == 0 {
 			t.Errorf("a page: %v", err)
 		}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"phonghop/client/internal/core/cache"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )
@@ -19,8 +20,22 @@ const (
 	recentShelfDocuments = 10
 )
 
+// ShelfSelection selects which documents of the library shelves are prefetched.
+type ShelfSelection struct {
+	area        *cache.Area
+	replica     *localReplica
+	update      updateFunc
+	prefetchDue signal
+	saveDue     signal
+
+	offlineFolders map[string]bool // guarded by the session lock, and never modified; see View.OfflineFolders
+}
+
+// load loads the folders that the user chose in earlier sessions. If they are unreadable, the user can choose again.
+func (s *ShelfSelection) load() { s.area.LoadJSON(offlineFoldersRecordName, &s.offlineFolders) }
+
 // KeepFolderOffline sets whether this device downloads all documents of a library folder and its subfolders.
-func (s *Session) KeepFolderOffline(shelfID string, folder meeting.ItemID, keep bool) error {
+func (s *ShelfSelection) KeepFolderOffline(shelfID string, folder meeting.ItemID, keep bool) error {
 	var folders map[string]bool
 	s.update(func(*followUpActions) {
 		folders = copyMapWithEntry(s.offlineFolders, protocol.ItemStream(shelfID, string(folder)), keep)
@@ -28,23 +43,24 @@ func (s *Session) KeepFolderOffline(shelfID string, folder meeting.ItemID, keep 
 		s.offlineFolders = folders
 	})
 
-	trySignal(s.wakePrefetchLoop)
-	trySignal(s.wakePersistLoop) // protects the documents from eviction
+	s.prefetchDue.send()
+	s.saveDue.send() // protects the documents from eviction
 
 	data, err := json.Marshal(folders)
 	if err != nil {
 		return err
 	}
 
-	return s.opt.UserCache.SaveRecord(offlineFoldersRecordName, data)
+	return s.area.SaveRecord(offlineFoldersRecordName, data)
 }
 
-// prefetchLookup returns a lookup in which the shelves have only the documents to prefetch. The caller holds s.mu.
-func (s *Session) prefetchLookup() meetingLookup {
+// prefetchLookup returns a lookup in which the shelves have only the documents to prefetch. The caller holds the
+// session lock.
+func (s *ShelfSelection) prefetchLookup() meetingLookup {
 	shelves := map[string]meeting.State{}
-	for id := range s.subscribedMeetingIDs {
+	for id := range s.replica.subscribedMeetingIDs() {
 		if meeting.IsShelfID(id) {
-			shelves[id] = s.prefetchedPartOfShelf(id)
+			shelves[id] = s.prefetchedPart(id)
 		}
 	}
 
@@ -56,8 +72,8 @@ func (s *Session) prefetchLookup() meetingLookup {
 	}
 }
 
-// prefetchedPartOfShelf returns a shelf without the documents that are not prefetched. The caller holds s.mu.
-func (s *Session) prefetchedPartOfShelf(id string) meeting.State {
+// prefetchedPart returns a shelf without the documents that are not prefetched. The caller holds the session lock.
+func (s *ShelfSelection) prefetchedPart(id string) meeting.State {
 	shelf, _ := s.replica.ConfirmedMeeting(id)
 	own, _ := s.replica.Notes(id)
 	contents := make(map[meeting.ItemID]meeting.Content, len(shelf.Contents))
@@ -89,6 +105,9 @@ func (s *Session) prefetchedPartOfShelf(id string) meeting.State {
 	shelf.Contents = contents
 	return shelf
 }
+
+// addToView fills in the offline folders. The caller holds the session lock.
+func (s *ShelfSelection) addToView(v *View) { v.OfflineFolders = s.offlineFolders }
 
 // Shelves lists the library shelves that exist and that the user may read.
 func (v View) Shelves() []protocol.MeetingSummary {

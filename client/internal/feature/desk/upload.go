@@ -268,7 +268,7 @@ func (svc *MeetingService) finishUpload(login *device.Login, u *uploadJob, respo
 	case (code == session.CodeNetwork || code == protocol.CodeUnavailable) && u.failedAttempts < maxUploadRetries:
 		u.Stage = UploadWaiting
 		u.waitingToRetry = true
-		if !session.IsLocked(err) && !login.Session.IsLocked() { // it waits for the unlock, however long that takes
+		if !session.IsLocked(err) && !login.Session.Connection.IsLocked() { // it waits for the unlock, however long that takes
 			u.failedAttempts++
 		}
 		login.Session.CheckConnection() // check whether the socket is still alive
@@ -315,7 +315,7 @@ func (svc *MeetingService) warnOfStampOnScan(login *device.Login, u *uploadJob, 
 
 // retryAfterDelay waits for uploadRetryDelay, and while the session is locked. It then makes the upload eligible again.
 func (svc *MeetingService) retryAfterDelay(login *device.Login, u *uploadJob) {
-	for waits := true; waits; waits = login.Session.IsLocked() {
+	for waits := true; waits; waits = login.Session.Connection.IsLocked() {
 		select {
 		case <-login.Context.Done():
 			return

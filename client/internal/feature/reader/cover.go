@@ -30,17 +30,17 @@ func (svc *Service) Cover(ctx context.Context, meetingID string, item meeting.It
 		return nil, device.NewError(protocol.CodeNotFound)
 	}
 
-	if login.Session.ShouldRenderCover(ctx, ref) {
-		if info, err := login.Session.DocumentInfo(ctx, ref); err == nil {
+	if login.Session.DevicePDFs.ShouldRenderCover(ctx, ref) {
+		if info, err := login.Session.Documents.DocumentInfo(ctx, ref); err == nil {
 			if img, err := svc.newDocument(login, ref, info).renderImage(ctx, 1, protocol.WidthSmall); err == nil {
 				return img, nil
 			}
 		}
 	}
 
-	data, err := login.Session.CoverImage(ctx, ref)
+	data, err := login.Session.Documents.CoverImage(ctx, ref)
 	if err != nil {
-		if info, ok := login.Session.CachedDocumentInfo(ref); ok && ctx.Err() == nil {
+		if info, ok := login.Session.Documents.CachedDocumentInfo(ref); ok && ctx.Err() == nil {
 			return svc.newDocument(login, ref, info).renderImage(ctx, 1, protocol.WidthSmall)
 		}
 		return nil, err

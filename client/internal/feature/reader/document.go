@@ -31,7 +31,7 @@ type Document struct {
 	maxTileWidthByPage map[int]int // by page; set after the server rejected finer tiles
 	lastShownAt        time.Time   // when a screen last asked for a page
 	signaturesAskedAt  time.Time   // when the server was last asked for the signatures
-	rulesAskedAt       int64       // the session's MeetingListFetchCount when the server was last asked about the rules
+	rulesAskedAt       int64       // the session's MeetingList.FetchCount when the server was last asked about the rules
 }
 
 // documentLoadResult is the state of loading a document's info. doc and err are nil while it is in progress.
@@ -106,7 +106,7 @@ func (svc *Service) getOrLoadDocument(ref session.DocumentRef, rules meeting.Han
 
 	o = &documentLoadResult{rules: rules}
 	svc.documentLoads[key] = o
-	if info, cached := login.Session.CachedDocumentInfo(ref); cached {
+	if info, cached := login.Session.Documents.CachedDocumentInfo(ref); cached {
 		o.doc = svc.newDocument(login, ref, info)
 		return o.doc, nil
 	}
@@ -130,7 +130,7 @@ func (svc *Service) newDocument(login *device.Login, ref session.DocumentRef, in
 }
 
 func (svc *Service) loadDocumentInfo(login *device.Login, ref session.DocumentRef, load *documentLoadResult) {
-	info, err := login.Session.DocumentInfo(login.Context, ref)
+	info, err := login.Session.Documents.DocumentInfo(login.Context, ref)
 	svc.mu.Lock()
 	if err != nil {
 		load.err = err
@@ -192,8 +192,8 @@ func (d *Document) Outline() []protocol.OutlineEntry {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 
-	if d.info.Provisional && d.session.HasFinalDocumentInfo(d.ref) {
-		if info, ok := d.session.CachedDocumentInfo(d.ref); ok {
+	if d.info.Provisional && d.session.Documents.HasFinalDocumentInfo(d.ref) {
+		if info, ok := d.session.Documents.CachedDocumentInfo(d.ref); ok {
 			d.info.Outline = info.Outline
 			d.info.Provisional = info.Provisional
 		}
@@ -234,7 +234,7 @@ func (d *Document) Signatures() []protocol.Signature {
 }
 
 func (d *Document) refreshSignatures() {
-	info, err := d.session.RefreshDocumentInfo(d.login.Context, d.ref)
+	info, err := d.session.Documents.RefreshDocumentInfo(d.login.Context, d.ref)
 	if err != nil {
 		return // the device keeps showing what it has
 	}
@@ -253,12 +253,12 @@ func (d *Document) IsWithheld() bool {
 
 func (d *Document) checkRulesIfDue() {
 	d.mu.Lock()
-	count := d.session.MeetingListFetchCount()
+	count := d.session.MeetingList.FetchCount()
 	isDue := d.rulesAskedAt != count
 	d.rulesAskedAt = count
 	d.mu.Unlock()
 	if isDue {
-		d.device.Go(func() { d.session.CheckRules(d.login.Context, d.ref) })
+		d.device.Go(func() { d.session.AccessRules.CheckRules(d.login.Context, d.ref) })
 	}
 }
 
@@ -274,27 +274,31 @@ func (d *Document) noteShown() {
 	d.lastShownAt = now
 	d.mu.Unlock()
 	if isOpening {
-		d.device.Go(func() { d.session.ReportOpened(d.ref) })
+		d.device.Go(func() { d.session.ActivityLog.ReportOpened(d.ref) })
 	}
 }
 
 // Text returns a page's words and their positions.
 func (d *Document) Text(ctx context.Context, page int) (Text, error) {
 	d.noteShown()
-	return d.session.PageText(ctx, d.ref, page)
+	return d.session.Documents.PageText(ctx, d.ref, page)
 }
 
 // WasTextReplaced reports whether recognised text has replaced a page's pending text since the user signed in. When
 // the result changes, the device notifies its subscribers, and Text returns the new text.
-func (d *Document) WasTextReplaced(page int) bool { return d.session.WasPageTextReplaced(d.ref, page) }
+func (d *Document) WasTextReplaced(page int) bool {
+	return d.session.Documents.WasPageTextReplaced(d.ref, page)
+}
 
 // CachedImageWidth returns the width in pixels of the largest image of a page that needs no download, or 0.
-func (d *Document) CachedImageWidth(page int) int { return d.session.CachedImageWidth(d.ref, page) }
+func (d *Document) CachedImageWidth(page int) int {
+	return d.session.Documents.CachedImageWidth(d.ref, page)
+}
 
 // RenderPage renders part of a page on the device. After an error, use PageImage and Tile instead.
 func (d *Document) RenderPage(ctx context.Context, request pdfrender.Request) (pdfrender.Bitmap, error) {
 	d.noteShown()
-	return d.session.RenderPage(ctx, d.ref, request)
+	return d.session.DevicePDFs.RenderPage(ctx, d.ref, request)
 }
 
 // maxImageHeightRatio limits the height of a page image that is rendered on the device, as a multiple of its width.
@@ -306,7 +310,8 @@ func (d *Document) renderImage(ctx context.Context, page, width int) (*image.RGB
 	scale := float32(width) / max(w, h/maxImageHeightRatio)
 	size := image.Pt(max(int(w*scale+0.5), 1), max(int(h*scale+0.5), 1))
 
-	bitmap, err := d.session.RenderPage(ctx, d.ref, pdfrender.Request{Page: page, Size: size, Region: image.Rectangle{Max: size}})
+	request := pdfrender.Request{Page: page, Size: size, Region: image.Rectangle{Max: size}}
+	bitmap, err := d.session.DevicePDFs.RenderPage(ctx, d.ref, request)
 	if err != nil {
 		return nil, err
 	}
@@ -325,13 +330,13 @@ func (d *Document) PageImage(ctx context.Context, page, width int) (*image.RGBA,
 	}
 
 	sourceWidth := max(width, d.CachedImageWidth(page))
-	data, err := d.session.PageImage(ctx, d.ref, page, sourceWidth)
+	data, err := d.session.Documents.PageImage(ctx, d.ref, page, sourceWidth)
 	if err == nil {
 		img, bad := decodeImage(data)
 		if bad == nil {
 			return shrinkToWidth(img, width), nil
 		}
-		d.session.EvictPageImage(d.ref, page, sourceWidth)
+		d.session.Documents.EvictPageImage(d.ref, page, sourceWidth)
 		err = &session.Error{Code: session.CodeBadResponse, Detail: "picture", Err: bad}
 	}
 
@@ -347,7 +352,7 @@ func (d *Document) PageImage(ctx context.Context, page, width int) (*image.RGBA,
 // PalettedImage returns the cached image of a page in a width, or nil if there is none or it is not a paletted PNG.
 func (d *Document) PalettedImage(page, width int) *image.Paletted {
 	d.noteShown()
-	data, _ := d.session.CachedPageImage(d.ref, page, width)
+	data, _ := d.session.Documents.CachedPageImage(d.ref, page, width)
 
 	config, err := png.DecodeConfig(bytes.NewReader(data))
 	if _, hasPalette := config.ColorModel.(color.Palette); err != nil || !hasPalette {
@@ -365,7 +370,7 @@ func (d *Document) bestCachedImage(page, width int) (*image.RGBA, bool) {
 		if w == width {
 			continue
 		}
-		if data, ok := d.session.CachedPageImage(d.ref, page, w); ok {
+		if data, ok := d.session.Documents.CachedPageImage(d.ref, page, w); ok {
 			if img, err := decodeImage(data); err == nil {
 				return img, true
 			}

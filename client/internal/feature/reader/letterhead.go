@@ -37,7 +37,7 @@ func (svc *Service) Letterhead(meetingID string, item meeting.ItemID, hash strin
 	load := &letterheadLoad{}
 	svc.letterheadsByHash[hash] = load
 	svc.device.Go(func() {
-		page, err := login.Session.PageText(login.Context, session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}, 1)
+		page, err := login.Session.Documents.PageText(login.Context, session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}, 1)
 		loaded := letterheadLoad{failedAt: svc.device.Now()}
 		if err == nil {
 			loaded = letterheadLoad{result: letterhead.Read(page)}

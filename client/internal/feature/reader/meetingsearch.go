@@ -377,7 +377,7 @@ func addCachedPageHits(ctx context.Context, s *session.Session, files []searchab
 	var hits []protocol.MeetingHit
 	for _, file := range files {
 		for page := 1; page <= file.pages && ctx.Err() == nil; page++ {
-			data, ok := s.CachedPageText(file.ref, page)
+			data, ok := s.Documents.CachedPageText(file.ref, page)
 			if !ok {
 				continue
 			}

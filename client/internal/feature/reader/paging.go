@@ -134,7 +134,7 @@ func (svc *Service) PresentLatestVersion(meetingID string) error {
 func (svc *Service) ShareViewport(meetingID string, top, height float64) {
 	v := svc.place(meetingID)
 	if login := svc.device.CurrentLogin(); login != nil && v.CanTurnPageForAll && top == top && height == height {
-		login.Session.SendViewport(meetingID, v.Position.Item, session.Viewport{
+		login.Session.Presence.SendViewport(meetingID, v.Position.Item, session.Viewport{
 			Page:   v.Position.Place,
 			Top:    min(max(top, 0), 1),
 			Height: min(max(height, 0), 1),

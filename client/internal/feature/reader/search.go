@@ -376,7 +376,7 @@ func (svc *Service) searchCachedDocument(
 			return false
 		}
 
-		data, ok := s.CachedPageText(ref, page)
+		data, ok := s.Documents.CachedPageText(ref, page)
 		if !ok {
 			missing++
 			continue

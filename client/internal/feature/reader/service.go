@@ -94,7 +94,7 @@ func (svc *Service) onChange(login *device.Login) {
 	}
 
 	for _, p := range reports {
-		login.Session.SetFollowing(p.id, p.item, p.following)
+		login.Session.Presence.SetFollowing(p.id, p.item, p.following)
 	}
 }
 

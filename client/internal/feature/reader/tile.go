@@ -15,13 +15,13 @@ import (
 // failure, Tile may return a low-resolution substitute image together with the error.
 func (d *Document) Tile(ctx context.Context, page, width, x, y int) (*image.RGBA, error) {
 	d.noteShown()
-	data, err := d.session.Tile(ctx, d.ref, page, width, x, y)
+	data, err := d.session.Documents.Tile(ctx, d.ref, page, width, x, y)
 	if err == nil {
 		img, bad := decodeImage(data)
 		if bad == nil {
 			return img, nil
 		}
-		d.session.EvictTile(d.ref, page, width, x, y)
+		d.session.Documents.EvictTile(d.ref, page, width, x, y)
 		err = &session.Error{Code: session.CodeBadResponse, Detail: "tile", Err: bad}
 	}
 
@@ -77,14 +77,14 @@ func (d *Document) reduceMaxTileWidth(page, width int) {
 // enlarges part of a cached page image.
 func (d *Document) fallbackTile(page, width, x, y int) (*image.RGBA, bool) {
 	for n := 1; width>>n >= protocol.TileWidth; n++ {
-		data, ok := d.session.CachedTile(d.ref, page, width>>n, x>>n, y>>n)
+		data, ok := d.session.Documents.CachedTile(d.ref, page, width>>n, x>>n, y>>n)
 		if !ok {
 			continue
 		}
 
 		img, err := decodeImage(data)
 		if err != nil {
-			d.session.EvictTile(d.ref, page, width>>n, x>>n, y>>n)
+			d.session.Documents.EvictTile(d.ref, page, width>>n, x>>n, y>>n)
 			continue
 		}
 

@@ -77,7 +77,7 @@ func (svc *Service) ListedMeeting(id string) MeetingRow {
 // DismissRestoreReport clears the report of data lost in a server restore.
 func (svc *Service) DismissRestoreReport() {
 	if login := svc.device.CurrentLogin(); login != nil {
-		login.Session.DismissRestoreReport()
+		login.Session.Restore.DismissReport()
 	}
 }
 

@@ -44,8 +44,8 @@ func (svc *Service) AnchorMap(meetingID string, layerID meeting.LayerID, oldVers
 		svc.anchorMapsByVersionHashes[key] = k
 	}
 
-	if isNew || k.Provisional && login.Session.HasFinalAnchorMap(ref, old.Hash) {
-		k.Map, k.loaded = login.Session.CachedAnchorMap(ref, old.Hash)
+	if isNew || k.Provisional && login.Session.Documents.HasFinalAnchorMap(ref, old.Hash) {
+		k.Map, k.loaded = login.Session.Documents.CachedAnchorMap(ref, old.Hash)
 		if k.loaded {
 			svc.anchorMapCount++
 		}
@@ -60,7 +60,7 @@ func (svc *Service) AnchorMap(meetingID string, layerID meeting.LayerID, oldVers
 }
 
 func (svc *Service) fetchAnchorMap(login *device.Login, ref session.DocumentRef, oldHash string, entry *cachedAnchorMap) {
-	m, err := login.Session.AnchorMap(login.Context, ref, oldHash)
+	m, err := login.Session.Documents.AnchorMap(login.Context, ref, oldHash)
 	svc.mu.Lock()
 	entry.fetching = false
 

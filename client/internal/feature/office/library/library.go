@@ -217,7 +217,7 @@ func (svc *Service) KeepOffline(shelfID string, folder meeting.ItemID, keep bool
 	if login == nil {
 		return device.ErrSignedOut
 	}
-	return login.Session.KeepFolderOffline(shelfID, folder, keep)
+	return login.Session.Shelves.KeepFolderOffline(shelfID, folder, keep)
 }
 
 // FreeBytes returns the size of the largest file that still fits on the shelf after its unfinished uploads.

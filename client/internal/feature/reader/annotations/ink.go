@@ -235,7 +235,8 @@ func (svc *Service) SendLiveStroke(meetingID string, target StrokeDestination, s
 		return
 	}
 	s.Page, s.Version = target.Page, target.Version
-	login.Session.SendStrokeSegment(meetingID, target.Layer, session.StrokeSegment{Stroke: s, FirstIndex: firstIndex, Points: points})
+	segment := session.StrokeSegment{Stroke: s, FirstIndex: firstIndex, Points: points}
+	login.Session.LiveInk.SendStrokeSegment(meetingID, target.Layer, segment)
 }
 
 // MoveLaser broadcasts the laser pointer's position in page points, or hides the pointer. It does nothing unless the
@@ -248,7 +249,7 @@ func (svc *Service) MoveLaser(meetingID string, x, y float64, hide bool) {
 	}
 
 	t := v.Target
-	login.Session.SendLaser(meetingID, t.Layer.Item, session.LaserPointer{
+	login.Session.Presence.SendLaser(meetingID, t.Layer.Item, session.LaserPointer{
 		Page:   meeting.PageRef{Document: t.Layer.Document, Version: t.Version, Page: t.Page},
 		X:      x,
 		Y:      y,

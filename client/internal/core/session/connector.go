@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"sync"
 	"time"
 
 	"phonghop/client/replica"
@@ -61,14 +62,32 @@ var errOrphanedOutboxPending = errors.New("session: another program's outbox mus
 // retryWhenServerBusy is the retry policy for a server that cannot accept this device right now.
 const retryWhenServerBusy protocol.ReconnectPolicy = -1
 
-// connectLoop keeps reconnecting until the session is closed.
-func (s *Session) connectLoop() {
+// connector keeps the session connected to the server, with one socket after another.
+type connector struct {
+	mu         *sync.Mutex // the session lock
+	background *background
+	server     *Server
+	now        func() time.Time
+	conn       *Connection
+	replica    *localReplica
+	outbox     *outboxStore
+	orphans    *orphanAdopter
+	presence   *Presence
+
+	// onMessage handles a message from the server. An error ends the connection.
+	onMessage     func(protocol.Message) error
+	rebuildView   func() // called with the session lock held
+	notifyChanged func()
+}
+
+// run keeps reconnecting until the session is closed.
+func (c *connector) run(ctx context.Context) {
 	var wait backoff
 	broken := 0
-	for s.ctx.Err() == nil {
+	for ctx.Err() == nil {
 		start := time.Now()
-		welcome, err := s.connectAndServe()
-		if s.ctx.Err() != nil {
+		welcome, err := c.connectAndServe(ctx)
+		if ctx.Err() != nil {
 			return
 		}
 
@@ -78,7 +97,7 @@ func (s *Session) connectLoop() {
 			// the pending commands.
 			broken++
 			if broken >= 3 {
-				s.resetReplica()
+				c.resetReplica()
 				broken = 0
 			}
 		} else if welcome {
@@ -87,15 +106,15 @@ func (s *Session) connectLoop() {
 
 		retry, problem := classifyDisconnect(err)
 		if hasCode(problem, protocol.CodeSignInRequired) && errors.As(err, new(*CloseError)) {
-			problem = s.fetchSignOutReason()
+			problem = c.fetchSignOutReason(ctx)
 		}
 
 		if problem != nil {
-			s.stopReconnecting(problem)
-			if !s.waitToRetry(-1) {
+			c.setEndReason(problem)
+			if !c.conn.waitToRetry(ctx, -1) {
 				return
 			}
-			s.allowReconnecting()
+			c.setEndReason(nil)
 			continue
 		}
 
@@ -104,8 +123,8 @@ func (s *Session) connectLoop() {
 			delay = lockedRetryDelay
 		}
 
-		s.setOffline(IsLocked(err))
-		if !s.waitToRetry(delay) {
+		c.setOffline(IsLocked(err))
+		if !c.conn.waitToRetry(ctx, delay) {
 			return
 		}
 	}
@@ -115,8 +134,8 @@ func hasCode(e *Error, code string) bool { return e != nil && e.Code == code }
 
 // fetchSignOutReason asks the server whether the device must wipe its data; the WebSocket close code does not say so.
 // It returns nil if the server did not confirm the sign-out, and the caller then retries.
-func (s *Session) fetchSignOutReason() *Error {
-	err := s.opt.Server.Send(s.ctx, protocol.GetMe.At().Call, nil)
+func (c *connector) fetchSignOutReason(ctx context.Context) *Error {
+	err := c.server.Send(ctx, protocol.GetMe.At().Call, nil)
 	var e *Error
 	if errors.As(err, &e) && e.Code == protocol.CodeSignInRequired {
 		return e
@@ -154,188 +173,107 @@ func classifyDisconnect(err error) (protocol.ReconnectPolicy, *Error) {
 	return protocol.RetryLater, nil
 }
 
-// waitToRetry sleeps for the given duration and reports whether the session is still open. If wait is negative, it
-// sleeps until CheckConnection is called.
-func (s *Session) waitToRetry(wait time.Duration) bool {
-	if wait == 0 {
-		return s.ctx.Err() == nil
-	}
+func (c *connector) setOffline(isLocked bool) {
+	c.mu.Lock()
+	c.conn.setOffline(isLocked)
+	c.rebuildView()
+	c.mu.Unlock()
 
-	var timer <-chan time.Time
-	if wait > 0 {
-		t := time.NewTimer(wait)
-		defer t.Stop()
-		timer = t.C
-	}
-
-	select {
-	case <-s.ctx.Done():
-		return false
-	case <-timer:
-	case <-s.wakeConnectLoop:
-	}
-
-	return true
+	c.server.closeIdleConnections()
+	c.notifyChanged()
 }
 
-func (s *Session) setOffline(isLocked bool) {
-	s.mu.Lock()
-	s.isLocked = isLocked
-	if s.connState != ConnEnded {
-		s.connState = ConnOffline
-	}
+// setEndReason publishes why the session waits for CheckConnection, or with nil that it no longer does.
+func (c *connector) setEndReason(reason *Error) {
+	c.mu.Lock()
+	c.conn.setEndReason(reason)
+	c.rebuildView()
+	c.mu.Unlock()
 
-	s.rebuildView()
-	s.mu.Unlock()
-	s.opt.Server.closeIdleConnections()
-	s.notifyChanged()
+	c.notifyChanged()
 }
 
-// IsLocked reports whether the last attempt to connect found the session locked as idle.
-func (s *Session) IsLocked() bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.isLocked
-}
-
-// NoteUnlocked makes a locked session connect at once. Call it when the server has lifted the lock.
-func (s *Session) NoteUnlocked() {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.isLocked {
-		s.isLocked = false
-		trySignal(s.wakeConnectLoop)
+func (c *connector) resetReplica() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.replica.reset() == nil {
+		c.rebuildView()
 	}
 }
 
-// stopReconnecting stops automatic reconnection until CheckConnection is called.
-func (s *Session) stopReconnecting(e *Error) {
-	s.mu.Lock()
-	s.connState = ConnEnded
-	s.sessionEndReason = e
-	s.rebuildView()
-	s.mu.Unlock()
-	s.notifyChanged()
-}
-
-func (s *Session) allowReconnecting() {
-	s.mu.Lock()
-	s.connState = ConnOffline
-	s.sessionEndReason = nil
-	s.rebuildView()
-	s.mu.Unlock()
-	s.notifyChanged()
-}
-
-// onUnauthorized closes the socket after an HTTP request found that the sign-in has ended. The connect loop then
-// handles the sign-out.
-func (s *Session) onUnauthorized() {
-	s.mu.Lock()
-	if s.conn != nil {
-		s.conn.socket.Close()
+// adoptOrphanedOutboxes adds the commands of closed tabs to those that the next connection sends.
+func (c *connector) adoptOrphanedOutboxes(ctx context.Context) {
+	if !c.orphans.adopt(ctx) {
+		return
 	}
-	s.mu.Unlock()
-	trySignal(s.wakeConnectLoop)
+
+	c.mu.Lock()
+	c.outbox.requestSave()
+	c.rebuildView()
+	c.mu.Unlock()
+
+	c.notifyChanged()
 }
 
 // connectAndServe opens one connection and serves it until it ends. accepted reports whether the server sent its
 // welcome message.
-func (s *Session) connectAndServe() (accepted bool, err error) {
-	if s.opt.ClaimOutbox != nil {
-		s.claimOrphanedOutboxes()
-		s.adoptOrphanedOutboxes()
-	}
+func (c *connector) connectAndServe(ctx context.Context) (accepted bool, err error) {
+	c.adoptOrphanedOutboxes(ctx)
 
-	socket, err := s.dial()
+	socket, err := c.conn.dial(ctx)
 	if err != nil {
 		return false, err
 	}
 
-	c := newServerConnection(socket)
-	s.mu.Lock()
-	if s.ctx.Err() != nil { // closed while dialing, so nothing else will close this socket
-		s.mu.Unlock()
+	queue, err := c.attach(ctx, socket)
+	if err != nil {
 		socket.Close()
-		return false, s.ctx.Err()
+		return false, err
 	}
 
-	if len(s.cacheSaveState.outboxNamesInState(outboxClaimed)) > 0 { // claimed while dialing, when Redial had no socket to close
-		s.mu.Unlock()
-		socket.Close()
-		return false, errOrphanedOutboxPending
-	}
-
-	s.conn = c
-	s.isLocked = false
-	for _, m := range s.replica.HandleConnected(s.opt.Now()) {
-		c.queue = append(c.queue, queuedMessage{message: m})
-	}
-	s.mu.Unlock()
-	s.wg.Go(func() { s.writeLoop(c) })
+	writer := newSocketWriter(c.mu, socket, queue, c.outbox)
+	c.background.Go(func(context.Context) { writer.run() })
 
 	for err == nil {
-		err = s.readOneMessage(c)
+		err = c.readOneMessage(socket, writer)
 	}
 
-	s.mu.Lock()
-	accepted = s.replica.IsReady()
-	s.conn = nil
-	s.replica.HandleDisconnected()
-	s.followerCountsByStream = map[string]FollowerCounts{}
-	clear(s.ink.unsentSegmentByStream)
-	close(c.done)
-	s.mu.Unlock()
+	c.mu.Lock()
+	accepted = c.conn.detach()
+	c.presence.clearFollowerCounts()
+	writer.stop()
+	c.mu.Unlock()
 	socket.Close()
 
 	return accepted, err
 }
 
-// dial opens a socket to the server. A call to Redial cancels an attempt that is still in progress.
-func (s *Session) dial() (Socket, error) {
-	ctx, cancel := context.WithCancel(s.ctx)
-	defer cancel()
+// attach starts to use a new socket. After an error, the caller closes the socket.
+func (c *connector) attach(ctx context.Context, socket Socket) (*sendQueue, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
 
-	s.mu.Lock()
-	s.cancelDial = cancel
-	s.mu.Unlock()
-	socket, err := s.opt.Dial(ctx)
-	s.mu.Lock()
-	s.cancelDial = nil
-	s.mu.Unlock()
+	if ctx.Err() != nil { // closed while dialing, so nothing else will close this socket
+		return nil, ctx.Err()
+	}
+	if c.orphans.hasClaimedOutbox() { // claimed while dialing, when Redial had no socket to close
+		return nil, errOrphanedOutboxPending
+	}
 
-	return socket, err
+	return c.conn.attach(socket, c.now()), nil
 }
 
-func (s *Session) readOneMessage(c *serverConnection) error {
-	data, err := c.socket.Read()
+func (c *connector) readOneMessage(socket Socket, writer *socketWriter) error {
+	data, err := socket.Read()
 	if err != nil {
 		return err
 	}
 
-	c.receivedCount.Add(1)
+	writer.recordReply()
 	var m protocol.Message
 	if err := json.Unmarshal(data, &m); err != nil {
 		return fmt.Errorf("%w: %w", replica.ErrProtocol, err)
 	}
 
-	s.update(func(e *followUpActions) {
-		var got replica.Effects
-		got, err = s.replica.Receive(s.opt.Now(), m)
-		e.add(got)
-
-		if err == nil && m.Type == protocol.TypeWelcome {
-			s.address = m.Address
-			s.standbyAddress = m.StandbyAddress
-			s.documentDownloads.resetPrefetchAttempts() // parts that failed earlier may be available now
-			s.resumeRecognitionPolling()
-			trySignal(s.wakeMeetingListLoop)
-			trySignal(s.wakePrefetchLoop)
-		}
-	})
-
-	if err == nil {
-		s.updateRendererVersion(m)
-	}
-
-	return err
+	return c.onMessage(m)
 }
