@@ -64,7 +64,7 @@ func (o *office) attach(name string, file []byte) string {
 
 func (o *office) readTestFile(name string) []byte {
 	o.t.Helper()
-	data, err := os.ReadFile("../internal/files/document/" + name) //nolint:gosec // a test file
+	data, err := os.ReadFile("../internal/files/" + name) //nolint:gosec // a test file
 	o.must(err)
 	return data
 }
@@ -127,7 +127,7 @@ func TestArchivePackageOfRealFiles(t *testing.T) { // [X5] [X11] [O19]
 	var word bytes.Buffer
 	o.must(draft.DOCX(&word))
 	o.attach("nghi-quyet.docx", word.Bytes())
-	scan := o.attach("ban-quet.pdf", o.readTestFile("testdata/handwriting.pdf"))
+	scan := o.attach("ban-quet.pdf", o.readTestFile("document/testdata/handwriting.pdf"))
 	o.send(dossierChair, dossierMeeting, meeting.OpenSitting{}, meeting.Close{})
 
 	for progress := (protocol.Recognition{}); progress.Recognized == 0; time.Sleep(20 * time.Millisecond) {
