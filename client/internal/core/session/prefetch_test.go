@@ -149,6 +149,26 @@ func TestOfflineStartCountsCachedPages(t *testing.T) {
 	})
 }
 
+func TestWatermarkedPagesSurviveAnOfflineRestart(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFakeServer(2)
+		f.executeAsSecretary(meeting.SetDocumentHandling{Item: "item-1", Document: "doc", Handling: meeting.Handling{Watermark: true}})
+		area := cache.NewMemory(1 << 20).Area("a")
+
+		for _, unreachable := range []bool{false, true} {
+			f.configure(func() { f.unreachable = unreachable })
+			s := startSession(t, f, area, nil)
+			s.SubscribeMeetings(testMeetingID)
+			time.Sleep(time.Minute)
+
+			if got := s.View().DownloadProgressByHash[fakeHash(1)]; got != (DownloadProgress{2, 2}) {
+				t.Errorf("unreachable %t: on the device: %v", unreachable, got)
+			}
+			s.Close()
+		}
+	})
+}
+
 func TestRevokedDocumentsAreDeleted(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFakeServer(1, 1)

@@ -45,6 +45,10 @@ func Start(o Options) *Session {
 
 	s.mu.Lock()
 	s.AccessRules.deriveFromReplica()
+	s.mu.Unlock()
+	s.store.pruneAfterLoad()
+
+	s.mu.Lock()
 	s.rebuildView()
 	s.mu.Unlock()
 

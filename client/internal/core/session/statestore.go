@@ -75,7 +75,11 @@ func (s *stateStore) load() {
 	s.outbox.load()
 	s.meetingList.loadRecords(s.area)
 	s.restore.loadRecords(s.area)
+}
 
+// pruneAfterLoad deletes the cached documents that the loaded state does not allow. Derive the rules of the files first,
+// because a watermarked file is cached under another name.
+func (s *stateStore) pruneAfterLoad() {
 	if !s.deferDocumentDeletion {
 		s.retention.prune()
 	}
