@@ -103,8 +103,8 @@ func (p *Presence) receive(m replica.Presence) {
 	switch m.Kind {
 	case protocol.PresenceKindFollowerCount:
 		p.followerCountsByStream = copyMapWithEntry(p.followerCountsByStream, m.Stream, FollowerCounts{
-			max(m.FollowerCount, 0),
-			max(m.IndependentReaderCount, 0),
+			Following:    max(m.FollowerCount, 0),
+			NotFollowing: max(m.IndependentReaderCount, 0),
 		})
 	case protocol.PresenceKindPresenterViewport:
 		top := min(max(m.ViewportTop, 0), 1)

@@ -55,13 +55,13 @@ func (a *annotator) model() annotatorState {
 	}
 
 	return annotatorState{
-		v,
-		a.paper.shownSpace(),
-		a.ink.FingerWrites(),
-		a.palette.hasSeenPen(),
-		a.paper.hasHiddenNotes(),
-		a.isWritingLow(),
-		a.ink.SelectedStrokeCount(),
+		Ink:                 v,
+		Space:               a.paper.shownSpace(),
+		FingerWrites:        a.ink.FingerWrites(),
+		UsesPen:             a.palette.hasSeenPen(),
+		HasHiddenNotes:      a.paper.hasHiddenNotes(),
+		IsWritingLow:        a.isWritingLow(),
+		SelectedStrokeCount: a.ink.SelectedStrokeCount(),
 	}
 }
 
