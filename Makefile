@@ -135,21 +135,12 @@ endif
 spec: ## generate the tables of the protocol specification from the declarations
 	UPDATE_SPEC=1 $(PATCHED) test -vet=off -count=1 -p 1 -run '^TestSpecTable' ./shared/protocol ./server/internal/web
 
+# The tests write every snapshot that they use, so a file that is older than the run is stale.
 .PHONY: snapshots
-snapshots: ui-snapshots browser-snapshots ### update all screen snapshots and golden images
-
-# The tests write every golden file that they use, so a file that is older than the run is stale.
-.PHONY: ui-snapshots
-ui-snapshots: build-packages ## the part of make snapshots that needs no browser
+snapshots: build-packages ### update the text snapshots of all screens
 	@mkdir -p $(BIN) && touch $(BIN)/snapshots-started
 	UPDATE_SNAPSHOTS=1 $(PATCHED) test -count=1 -p 4 -timeout 30m ./client/internal/ui/...
-	@find client/internal/ui '(' -name '*.snap' -o -name '*.png' ')' ! -newer $(BIN)/snapshots-started \
-		-exec echo 'removing unused' {} ';' -delete
-
-.PHONY: browser-snapshots
-browser-snapshots: browser
-	@$(DEBIAN) browser
-	UPDATE_SNAPSHOTS=1 $(PATCHED) test -count=1 -timeout 20m -run 'Match(es)?Golden' ./test/browser
+	@find client/internal/ui -name '*.snap' ! -newer $(BIN)/snapshots-started -exec echo 'removing unused' {} ';' -delete
 
 .PHONY: pictures
 pictures: build-packages ## take the pictures of the README and the guides from the running sample room

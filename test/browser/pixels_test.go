@@ -3,7 +3,9 @@ package browser
 import (
 	"image"
 	"image/color"
+	"image/draw"
 	"math"
+	"time"
 )
 
 // These helpers recognise pages by their pixels, and find the primary button for the benchmarks, which also measure
@@ -185,4 +187,24 @@ func (b *browserTab) findPrimaryButton(img image.Image) (point, bool) {
 	}
 
 	return point{float64(at.X) / b.scale, float64(at.Y)/b.scale + 8}, true
+}
+
+// toRGBA converts an image to RGBA with its origin at 0,0, for fast pixel access.
+func toRGBA(img image.Image) *image.RGBA {
+	if p, ok := img.(*image.RGBA); ok && p.Rect.Min == (image.Point{}) {
+		return p
+	}
+	out := image.NewRGBA(image.Rectangle{Max: img.Bounds().Size()})
+	draw.Draw(out, out.Rect, img, img.Bounds().Min, draw.Src)
+	return out
+}
+
+// waitStableThreeSeconds waits until the screen has not changed for three seconds.
+func (b *browserTab) waitStableThreeSeconds() {
+	b.t.Helper()
+	b.waitFor("the screen is stable for 3 s", func() bool {
+		before := b.waitUntilScreenIsStable()
+		time.Sleep(3 * time.Second)
+		return changedPixelRatio(before, b.screenshot()) == 0
+	})
 }

@@ -1,12 +1,15 @@
 package conventions
 
 import (
+	"io/fs"
 	"maps"
 	"os"
 	"os/exec"
 	"path"
+	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"phonghop/shared/release"
@@ -68,6 +71,24 @@ func TestSharedPackagesAreUsedByBothPrograms(t *testing.T) {
 	for name, programs := range users {
 		if len(programs) < 2 {
 			t.Errorf("%s is used only by %v; move it there", name, slices.Collect(maps.Keys(programs)))
+		}
+	}
+}
+
+// Every version of a picture stays in the history for ever. Tests compare text, or pictures that they make themselves.
+func TestPicturesAreOnlyInTheDocumentation(t *testing.T) {
+	for _, top := range []string{"client", "server", "shared", "test"} {
+		err := filepath.WalkDir(top, func(name string, _ fs.DirEntry, err error) error {
+			name = filepath.ToSlash(name)
+			isIcon := matches(name, "server/internal/web/webclient")
+			isIgnored := strings.Contains(name, "/testdata/failed/")
+			if path.Ext(name) == ".png" && !isIcon && !isIgnored {
+				t.Errorf("%s: do not commit pictures for tests", name)
+			}
+			return err
+		})
+		if err != nil {
+			t.Fatal(err)
 		}
 	}
 }

@@ -1,11 +1,7 @@
 package uitest
 
 import (
-	"errors"
 	"testing"
-
-	"phonghop/client/internal/ui/kit/render"
-	"phonghop/test/prereq"
 )
 
 // RaceDetectorEnabled reports whether the race detector is on. The detector makes drawing fifty times slower, and the
@@ -13,7 +9,7 @@ import (
 const RaceDetectorEnabled = raceDetectorEnabled
 
 // OnTablet reports whether the tests are built with -tags mobile. The mobile build lacks some tools and does not focus
-// a field until the user touches it. Its screens therefore differ from the golden images and are not compared with
+// a field until the user touches it. Its screens therefore differ from the snapshots and are not compared with
 // them.
 const OnTablet = onTablet
 
@@ -24,15 +20,7 @@ const ComparesScreenshots = !RaceDetectorEnabled && !OnTablet
 func RequireScreenshots(t testing.TB) {
 	t.Helper()
 	if !ComparesScreenshots {
-		t.Skip("pictures are compared on desktops, without the race detector")
-	}
-}
-
-// RequirePatchedFyne skips the test under plain go test. See docs/dev/patches.md.
-func RequirePatchedFyne(t testing.TB) {
-	t.Helper()
-	if !render.FyneIsPatched() {
-		prereq.SkipOrFailIfMissing(t, errors.New("the patched Fyne; use make test or packaging/go.sh test"))
+		t.Skip("screens are compared on desktops, without the race detector")
 	}
 }
 

@@ -15,8 +15,6 @@ import (
 	"time"
 
 	"fyne.io/fyne/v2"
-
-	"phonghop/client/internal/ui/kit/render"
 )
 
 // Environment variables, set by `make snapshots` and `make screenshots`.
@@ -25,8 +23,7 @@ const (
 	screenshotDirEnvVar   = "SCREENSHOT_DIR"   // an existing folder that receives a PNG of every screen
 )
 
-// positionsHeader is the first line of a snapshot that holds positions, sizes and colours. A snapshot with an image
-// holds them too.
+// positionsHeader is the first line of a snapshot that holds positions, sizes and colours.
 const positionsHeader = "# positions\n"
 
 // These constants limit how long a test waits for background work. The limits apply only to time in which no work is
@@ -42,8 +39,8 @@ const (
 // for such a function. The result reports whether a function was run.
 type RunQueuedFunc func(wait time.Duration) bool
 
-// AssertSnapshot compares c with the text snapshot testdata/NAME.snap. With the patched Fyne, it also compares the
-// pixels if testdata/NAME.png exists. A mismatch prints a diff and saves testdata/failed/NAME.png.
+// AssertSnapshot compares c with the text snapshot testdata/NAME.snap. A mismatch prints a diff and saves the screen as
+// testdata/failed/NAME.png.
 //
 // For a screen that loads in the background, pump must run its queued work; otherwise it is nil. If screenshots are not
 // compared in this run, AssertSnapshot only drains that queue. Call it on the UI goroutine.
@@ -60,7 +57,7 @@ func AssertSnapshot(t testing.TB, name string, c fyne.Canvas, pump RunQueuedFunc
 
 	renderDir := os.Getenv(screenshotDirEnvVar)
 	if update || renderDir != "" {
-		waitUntilIdle(pump)
+		WaitUntilIdle(pump)
 	}
 
 	var err error
@@ -85,45 +82,23 @@ func AssertSnapshot(t testing.TB, name string, c fyne.Canvas, pump RunQueuedFunc
 
 // goldenSnapshot holds the expected state of one screen.
 type goldenSnapshot struct {
-	path, header, text string
-	imagePath          string       // empty if pixels are not compared
-	image              *image.NRGBA // nil if the file is missing or invalid
+	path         string
+	text         string // without the header
+	hasPositions bool
 }
 
-// readGolden loads the golden files of a screen. A file that cannot be read is treated as empty, so a comparison with
-// that file fails.
+// readGolden loads the snapshot of a screen. A file that cannot be read is treated as empty, so a comparison with it fails.
 func readGolden(name string) goldenSnapshot {
 	g := goldenSnapshot{path: filepath.Join("testdata", name+".snap")}
 	data, _ := os.ReadFile(g.path)
-	g.text = string(data)
-
-	sibling := filepath.Join("testdata", name+".png")
-	if _, err := os.Stat(sibling); err == nil {
-		g.imagePath = sibling
-	} else if rest, ok := strings.CutPrefix(g.text, positionsHeader); ok {
-		g.header, g.text = positionsHeader, rest
-	}
-
-	data, _ = os.ReadFile(g.imagePath)
-	if img, err := png.Decode(bytes.NewReader(data)); err == nil {
-		g.image = toNRGBA(img)
-	}
-
+	g.text, g.hasPositions = strings.CutPrefix(string(data), positionsHeader)
 	return g
-}
-
-func (g goldenSnapshot) outline(c fyne.Canvas) string {
-	return outline(c, g.header != "" || g.imagePath != "")
 }
 
 // diff describes how c differs from g, or returns "" if it does not.
 func (g goldenSnapshot) diff(c fyne.Canvas) string {
-	if got := g.outline(c); got != g.text {
+	if got := outline(c, g.hasPositions); got != g.text {
 		return fmt.Sprintf("the screen differs from %s (- expected, + actual):\n%s", g.path, diffLines(g.text, got))
-	}
-	// The published Fyne draws the edges of letters differently.
-	if g.imagePath != "" && render.FyneIsPatched() && !samePixels(g.image, toNRGBA(c.Capture())) {
-		return "the screen's pixels differ from " + g.imagePath
 	}
 	return ""
 }
@@ -153,20 +128,17 @@ func (g goldenSnapshot) waitForMatch(c fyne.Canvas, pump RunQueuedFunc) string {
 	}
 }
 
-// update rewrites the golden files. It also updates the modification time of an unchanged image, because `make
-// snapshots` deletes the files that no test has written.
+// update rewrites the snapshot, even if it is unchanged: `make snapshots` deletes the files that no test has written.
 func (g goldenSnapshot) update(c fyne.Canvas) error {
-	if err := writeFile(".", g.path, []byte(g.header+g.outline(c))); err != nil || g.imagePath == "" || !render.FyneIsPatched() {
-		return err
+	text := outline(c, g.hasPositions)
+	if g.hasPositions {
+		text = positionsHeader + text
 	}
-	if got := toNRGBA(c.Capture()); !samePixels(g.image, got) {
-		return writePNG(".", g.imagePath, got)
-	}
-	return os.Chtimes(g.imagePath, time.Now(), time.Now())
+	return writeFile(".", g.path, []byte(text))
 }
 
-// waitUntilIdle runs background work until no new work has arrived for the duration idleTimeBeforeCompare.
-func waitUntilIdle(pump RunQueuedFunc) {
+// WaitUntilIdle runs background work until no new work has arrived for the duration idleTimeBeforeCompare.
+func WaitUntilIdle(pump RunQueuedFunc) {
 	var idle time.Duration
 	for deadline := time.Now().Add(maxWaitForIdleScreen); pump != nil && idle < idleTimeBeforeCompare && time.Now().Before(deadline); {
 		idle += pollInterval
@@ -219,26 +191,6 @@ func diffLines(want, got string) string {
 	}
 
 	return strings.TrimSuffix(out.String(), "\n")
-}
-
-// samePixels reports whether two images match. The golden images are made on amd64. Other processors round differently
-// when anti-aliasing, so on those processors 1 % of the bytes may differ.
-func samePixels(want, got *image.NRGBA) bool {
-	if want == nil || want.Rect != got.Rect {
-		return false
-	}
-	if runtime.GOARCH == "amd64" {
-		return bytes.Equal(want.Pix, got.Pix)
-	}
-
-	different := 0
-	for i, v := range want.Pix {
-		if v != got.Pix[i] {
-			different++
-		}
-	}
-
-	return different <= len(want.Pix)/100
 }
 
 func toNRGBA(img image.Image) *image.NRGBA {

@@ -34,7 +34,6 @@ type sampleScreen struct {
 	text   *canvas.Text
 	icon   *widget.Icon
 	button *widget.Button
-	pixels *image.NRGBA
 }
 
 // newSampleScreen shows a screen and saves its golden files in an empty Go module, which is the test's working
@@ -57,10 +56,9 @@ func newSampleScreen(t *testing.T, files map[string]string) *sampleScreen {
 		text:   canvas.NewText("Agenda", color.Black),
 		icon:   widget.NewIcon(icons.Check, theme.AccentColor, 24),
 		button: widget.NewButton("Save", widget.ButtonTinted, func() {}),
-		pixels: image.NewNRGBA(image.Rect(0, 0, 1, 1)),
 	}
 
-	picture := canvas.NewImageFromImage(s.pixels)
+	picture := canvas.NewImageFromImage(image.NewNRGBA(image.Rect(0, 0, 1, 1)))
 	picture.SetMinSize(fyne.NewSquareSize(40))
 	w := test.NewTempWindow(t, container.NewVBox(s.text, s.icon, s.button, picture))
 	w.Resize(fyne.NewSize(200, 200))
@@ -85,10 +83,6 @@ func TestSnapshotWithoutPositionsIgnoresThem(t *testing.T) {
 }
 
 func TestSnapshotReportsChanges(t *testing.T) {
-	repaint := func(s *sampleScreen) {
-		s.pixels.Set(0, 0, color.Black)
-		s.canvas.Content().Refresh()
-	}
 	for name, c := range map[string]struct {
 		files  map[string]string
 		change func(*sampleScreen)
@@ -99,13 +93,8 @@ func TestSnapshotReportsChanges(t *testing.T) {
 		"colour":   {withPositions(), func(s *sampleScreen) { s.text.Color = color.NRGBA{R: 0xff, A: 0xff} }, "#ff0000"},
 		"icon":     {map[string]string{}, func(s *sampleScreen) { s.icon.Set(icons.Eye, theme.AccentColor) }, "icon eye"},
 		"state":    {map[string]string{}, func(s *sampleScreen) { s.button.Disable() }, "disabled"},
-		"pixels":   {map[string]string{"testdata/sample.png": ""}, repaint, "pixels differ"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if name == "pixels" {
-				RequirePatchedFyne(t)
-			}
-
 			s := newSampleScreen(t, c.files)
 			c.change(s)
 			r := &failureRecorder{TB: t}

@@ -366,7 +366,7 @@ func (s blockingSource) Tile(ctx context.Context, page, width, _, _ int) (*image
 	return s.PageImage(ctx, page, width)
 }
 
-// The golden image shows the dark backdrop, the panel and the red button of a destructive confirmation.
+// The snapshot shows the dark backdrop, the panel and the red button of a destructive confirmation.
 func TestGalleryDialog(t *testing.T) {
 	app := test.NewTempApp(t)
 	theme.Apply(app, theme.Options{Mode: theme.Light})

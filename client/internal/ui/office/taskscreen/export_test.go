@@ -19,7 +19,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// taskReportScreens returns the cases that have a golden image.
+// taskReportScreens returns the cases that have a snapshot.
 func taskReportScreens() map[string]struct {
 	size fyne.Size
 	look shell.Options

@@ -188,7 +188,7 @@ type taskScreenCase struct {
 	setup   func(*screentest.Harness)
 }
 
-// taskScreenCases returns the cases that have a golden image.
+// taskScreenCases returns the cases that have a snapshot.
 func taskScreenCases() map[string]taskScreenCase {
 	dark := shell.Options{
 		Preferences: shell.Preferences{Language: i18n.Vietnamese, Mode: theme.Dark, Scale: 1},

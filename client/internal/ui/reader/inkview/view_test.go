@@ -204,17 +204,53 @@ func wavePoints(x, y, length, height float64) [][2]float64 {
 	return out
 }
 
-func (f *fixture) assertGolden(t *testing.T, name string) {
-	t.Helper()
-	uitest.AssertSnapshot(t, name, f.window.Canvas(), func(wait time.Duration) bool {
+// capture returns the window's pixels once all rendering has finished.
+func (f *fixture) capture() image.Image {
+	uitest.WaitUntilIdle(func(wait time.Duration) bool {
 		select {
-		case f := <-f.mainQueue:
-			f()
+		case work := <-f.mainQueue:
+			work()
 			return true
 		case <-time.After(wait):
 			return false
 		}
 	})
+	return f.window.Canvas().Capture()
+}
+
+// hasInkAt reports whether two captures of the current view differ within three points of a position on the page.
+func (f *fixture) hasInkAt(blank, inked image.Image, at [2]float32) bool {
+	toPixel := func(offset float32) image.Point {
+		return image.Pt(f.window.Canvas().PixelCoordinateForPosition(f.page.ToViewPosition(at[0]+offset, at[1]+offset)))
+	}
+
+	area := image.Rectangle{Min: toPixel(-3), Max: toPixel(3)}
+	if !area.In(inked.Bounds()) {
+		f.t.Fatalf("%v is out of view", at)
+	}
+	return differ(blank, inked, area)
+}
+
+func differ(a, b image.Image, area image.Rectangle) bool {
+	for y := area.Min.Y; y < area.Max.Y; y++ {
+		for x := area.Min.X; x < area.Max.X; x++ {
+			if a.At(x, y) != b.At(x, y) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// assertInk checks, for each named position on the page, whether ink was added there since blank was captured.
+func (f *fixture) assertInk(blank image.Image, want bool, positions map[string][2]float32) {
+	f.t.Helper()
+	inked := f.capture()
+	for name, at := range positions {
+		if got := f.hasInkAt(blank, inked, at); got != want {
+			f.t.Errorf("zoom %.2f, %s: has ink is %v", f.page.Zoom(), name, got)
+		}
+	}
 }
 
 func (f *fixture) drawWithEveryTool() {
@@ -248,32 +284,64 @@ func (f *fixture) drawWithEveryTool() {
 	f.callbacks.OnStroke(f.model.Target, s)
 }
 
-func TestGoldenImages(t *testing.T) {
+func TestEveryToolLeavesInkWhereItWasUsed(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	d := newFixture(t, fyne.NewSize(700, 560))
+	zoomIn := func() {
+		d.page.SetFitMode(pageview.FitWidth)
+		d.page.ShowRect(pageview.PageRect{X: 80, Y: 100, W: 240, H: 170})
+	}
+
+	d.page.SetPage(2)
+	d.page.SetFitMode(pageview.FitPage)
+	blankSecondPage := d.capture()
+	d.page.SetPage(1)
+	blankSmall := d.capture()
+	zoomIn()
+	blankLarge := d.capture()
 	d.page.SetFitMode(pageview.FitWidth)
-	d.waitUntilIdle()
+	d.page.ScrollTo(0)
+	blank := d.capture()
+
 	d.drawWithEveryTool()
 	if len(d.savedStrokes) != 9 {
 		t.Fatalf("%d strokes", len(d.savedStrokes))
 	}
 
-	d.assertGolden(t, "everything")
-	d.page.ZoomBy(2.2)
-	d.page.ScrollTo(90)
-	d.assertGolden(t, "everything-large")
+	topLeft := map[string][2]float32{"pen": {90, 120}, "dot": {270, 120}, "ellipse": {160, 180}, "line": {90, 250}}
+	others := map[string][2]float32{
+		"arrow":             {360, 145},
+		"rectangle":         {370, 180},
+		"highlighter":       {240, 285},
+		"highlighted words": {400, 314},
+		"note":              {104, 374},
+	}
+	untouched := map[string][2]float32{"inside the ellipse": {160, 205}, "between the shapes": {260, 205}}
+
+	d.assertInk(blank, true, topLeft)
+	d.assertInk(blank, true, others)
+	d.assertInk(blank, false, untouched)
+
+	zoomIn()
+	d.assertInk(blankLarge, true, topLeft)
+	d.assertInk(blankLarge, false, untouched)
+
 	d.page.SetFitMode(pageview.FitPage)
-	d.assertGolden(t, "everything-small")
+	d.assertInk(blankSmall, true, topLeft)
+	d.assertInk(blankSmall, true, others)
+	d.assertInk(blankSmall, false, untouched)
+
 	d.page.SetPage(2)
 	d.model.Target.Page = 2
 	d.Show(d.model)
-	d.assertGolden(t, "another-page")
+	d.assertInk(blankSecondPage, false, topLeft)
+	d.assertInk(blankSecondPage, false, others)
 }
 
 func TestLiveStrokeIsShown(t *testing.T) {
 	d := newFixture(t, fyne.NewSize(700, 560))
 	d.page.SetFitMode(pageview.FitWidth)
-	d.waitUntilIdle()
+	blank := d.capture()
 
 	for i, p := range wavePoints(90, 150, 300, 30) {
 		phase := pointer.Move
@@ -302,7 +370,14 @@ func TestLiveStrokeIsShown(t *testing.T) {
 	fixed := d.now()
 	d.now = func() time.Time { return fixed }
 	d.Show(d.model)
-	d.assertGolden(t, "wet")
+
+	d.assertInk(blank, true, map[string][2]float32{
+		"own stroke":           {90, 150},
+		"another person's pen": {100, 300},
+		"their highlighter":    {240, 224},
+		"their laser pointer":  {450, 200},
+	})
+	d.assertInk(blank, false, map[string][2]float32{"a stroke on another page": {350, 350}})
 }
 
 func TestTapDrawsDotAndDragKeepsEndpoints(t *testing.T) {

@@ -163,7 +163,6 @@ func showSection(t *testing.T, r *fakeSpeakerActions, o theme.Options, size fyne
 	return c, w.Canvas()
 }
 
-// The golden images in testdata have been reviewed by a person.
 func TestFloorScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	column := fyne.NewSize(360, 800)

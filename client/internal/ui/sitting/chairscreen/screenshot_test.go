@@ -48,7 +48,6 @@ func showConsole(t *testing.T, r *fakeConsoleServices, o theme.Options, size fyn
 
 func runNextStep(s *Screen) { s.runStep(s.view.NextStep) }
 
-// The golden images in testdata have been reviewed by a person.
 func TestScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	tablet := fyne.NewSize(1280, 800)

@@ -243,7 +243,7 @@ func projectorStates() []struct {
 
 var projectorSizes = []fyne.Size{{Width: 1280, Height: 720}, {Width: 3840, Height: 2160}}
 
-// Each state is compared with a golden image at both resolutions.
+// Each state is compared with a snapshot at both resolutions.
 func TestProjectorScreenshots(t *testing.T) {
 	uitest.SkipUnderRace(t)
 	for _, size := range projectorSizes {

@@ -43,7 +43,6 @@ func showBallot(t *testing.T, actions *fakeBallotActions, o theme.Options, size 
 	return b, w.Canvas()
 }
 
-// The golden images in testdata were reviewed by a person.
 func TestBallotScreenshots(t *testing.T) {
 	uitest.RequireScreenshots(t)
 	one := func(v votes.BallotView) *fakeBallotActions { return &fakeBallotActions{views: []votes.BallotView{v}} }

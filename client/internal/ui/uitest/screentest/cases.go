@@ -31,7 +31,7 @@ func startCase(t *testing.T, c Case) *Harness {
 	return s
 }
 
-// AssertScreenshots takes screenshots of each case and compares them with the golden images that are named after the
+// AssertScreenshots takes screenshots of each case and compares them with the snapshots that are named after the
 // case.
 func AssertScreenshots(t *testing.T, cases []Case) {
 	uitest.SkipUnderRace(t)

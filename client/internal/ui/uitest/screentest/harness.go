@@ -87,7 +87,7 @@ func ScreensOf[A any](s *Harness) A {
 	panic(fmt.Sprintf("screentest: no area of type %T", *new(A)))
 }
 
-// AssertScreenshot waits for background work and compares a screenshot of the window with the golden images stored
+// AssertScreenshot waits for background work and compares a screenshot of the window with the snapshots stored
 // under the given name.
 func (s *Harness) AssertScreenshot(name string) {
 	s.T.Helper()
