@@ -37,8 +37,12 @@ func (p Document) DOCX(w io.Writer) error {
 		{"docProps/core.xml", p.corePropertiesXML()},
 		{
 			name: "word/_rels/document.xml.rels",
-			text: relationshipsXML(relationship{officeRelsNS + "/styles", "styles.xml"}, relationship{officeRelsNS + "/settings", "settings.xml"},
-				relationship{officeRelsNS + "/header", "header1.xml"}, relationship{officeRelsNS + "/header", "header2.xml"}),
+			text: relationshipsXML(
+				relationship{officeRelsNS + "/styles", "styles.xml"},
+				relationship{officeRelsNS + "/settings", "settings.xml"},
+				relationship{officeRelsNS + "/header", "header1.xml"},
+				relationship{officeRelsNS + "/header", "header2.xml"},
+			),
 		},
 		{"word/styles.xml", p.stylesXML()},
 		{

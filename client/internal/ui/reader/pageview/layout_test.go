@@ -224,7 +224,8 @@ func checkContinuousLayout(t *rapid.T, v *PageView) {
 	}
 
 	for i := 1; i < len(all); i++ {
-		a, b := all[i-1].viewport.geometry(), all[i].viewport.geometry()
+		a := all[i-1].viewport.geometry()
+		b := all[i].viewport.geometry()
 		gap := (-b.offsetY) - (-a.offsetY + a.height())
 		if b.pageWidth > 0 && all[i].Page() == all[i-1].Page()+1 && (gap < 0 || gap > 0.05*a.width()+1) {
 			t.Fatalf("between page %d and %d are %.1f", all[i-1].Page(), all[i].Page(), gap)
