@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -9,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"time"
 )
@@ -38,8 +38,8 @@ func skewed(now func() time.Time) func() time.Time {
 }
 `
 
-// systemClockUse is the place in roomclock.Host where the server takes the system clock.
-const systemClockUse = "System: time.Now,"
+// systemClockUse matches the place in roomclock.Host where the server takes the system clock.
+var systemClockUse = regexp.MustCompile(`System: +time\.Now,`)
 
 // buildServer builds the server from the working directory, with an overlay that adds the skewed clock.
 func buildServer(ctx context.Context, dir string) (binaryPath string, clock *skewedClock, err error) {
@@ -56,11 +56,11 @@ func buildServer(ctx context.Context, dir string) (binaryPath string, clock *ske
 	if err != nil {
 		return "", nil, fmt.Errorf("cannot read the server's sources (run from the repository root, or pass -server): %w", err)
 	}
-	if !bytes.Contains(source, []byte(systemClockUse)) {
+	if !systemClockUse.Match(source) {
 		return "", nil, errors.New("roomclock takes the system clock in another way: update systemClockUse")
 	}
 
-	put(filepath.Base(clockFile), bytes.Replace(source, []byte(systemClockUse), []byte("System: skewed(time.Now),"), 1))
+	put(filepath.Base(clockFile), systemClockUse.ReplaceAll(source, []byte("System: skewed(time.Now),")))
 	put("skewedclock.go", []byte(skewedClockSource))
 	overlay, failed := json.Marshal(map[string]any{"Replace": replace})
 
