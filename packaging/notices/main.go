@@ -91,6 +91,7 @@ func allLinkedPackages() ([]goListPackage, error) {
 // listDeps returns a program's dependencies for a GOOS/GOARCH pair.
 func listDeps(platform, program string) (all []goListPackage, err error) {
 	goos, goarch, _ := strings.Cut(platform, "/")
+	//nolint:gosec // fixed arguments
 	cmd := exec.CommandContext(
 		context.Background(),
 		"go",
@@ -98,7 +99,7 @@ func listDeps(platform, program string) (all []goListPackage, err error) {
 		"-deps",
 		"-json=ImportPath,Dir,Standard,CgoFiles,EmbedFiles,Module",
 		program,
-	) //nolint:gosec // fixed arguments
+	)
 
 	cmd.Env = append(os.Environ(), "GOOS="+goos, "GOARCH="+goarch, "CGO_ENABLED=1")
 	var stderr bytes.Buffer

@@ -429,8 +429,9 @@ func (t *comparisonServerSet) measureSQLite(ctx context.Context, ballots, people
 	folder := filepath.Join(t.dir, "sqlite")
 	defer func() { _ = os.Remove(filepath.Join(folder, "rows.db")) }()
 
+	//nolint:gosec // built by this program
 	out, err := exec.CommandContext(ctx, filepath.Join(folder, "peer"), folder, strconv.Itoa(ballots), strconv.Itoa(people)).
-		Output() //nolint:gosec // built by this program
+		Output()
 	withKeys.Unit, withoutKeys.Unit = "ms", "ms"
 
 	if err == nil {

@@ -186,6 +186,7 @@ func (c *clusterBench) startCluster(ctx context.Context) (meetings []*liveMeetin
 	logf("creating %d rooms", c.roomCount)
 	server := filepath.Join(c.env.BinDir, "phonghop-server")
 	for i, port := range c.ports[1:] {
+		//nolint:gosec // our own program
 		add := exec.CommandContext(
 			ctx,
 			server,
@@ -195,7 +196,7 @@ func (c *clusterBench) startCluster(ctx context.Context) (meetings []*liveMeetin
 			strconv.Itoa(port),
 			"--name",
 			nodeHosts[0],
-		) //nolint:gosec // our own program
+		)
 
 		add.Env = c.storage.env
 		if out, err := add.CombinedOutput(); err != nil {

@@ -197,8 +197,9 @@ func (e *clusterStorage) postgresCommandLine(program string, args ...string) []s
 
 // query runs a statement as the superuser and returns its output, one row per line.
 func (e *clusterStorage) query(ctx context.Context, database, text string) (string, error) {
+	//nolint:gosec // statements of this program
 	out, err := exec.CommandContext(ctx, "psql", "-XAtq", "-h", e.postgresDataDir, "-U", "postgres", "-d", database, "-c", text).
-		CombinedOutput() //nolint:gosec // statements of this program
+		CombinedOutput()
 	if err != nil {
 		return "", fmt.Errorf("%s: %w: %s", text, err, lastLine(out))
 	}

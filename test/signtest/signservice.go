@@ -60,8 +60,9 @@ func NewSignService(t testing.TB, sign func(r SignServiceRequest, file []byte) [
 //nolint:noctx // the test's server ends the requests
 func signAndUpload(r SignServiceRequest, sign func(SignServiceRequest, []byte) []byte) (stored string, err error) {
 	client := &http.Client{
+		//nolint:gosec // a test server
 		Transport: &http.Transport{TLSClientConfig: &tls.Config{InsecureSkipVerify: true}, DisableKeepAlives: true},
-	} //nolint:gosec // a test server
+	}
 
 	download, err := client.Get(r.FileName)
 	if err != nil {

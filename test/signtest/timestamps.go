@@ -83,8 +83,9 @@ func (id Identity) ServeWithOpenSSL(t testing.TB) *httptest.Server {
 		if err := os.WriteFile(path, query, 0o600); err != nil {
 			t.Error(err)
 		}
+		//nolint:gosec // test files
 		reply, err := exec.CommandContext(t.Context(), "openssl", "ts", "-reply", "-config", config, "-queryfile", path).
-			Output() //nolint:gosec // test files
+			Output()
 		if err != nil {
 			t.Errorf("openssl ts: %v", err)
 		}

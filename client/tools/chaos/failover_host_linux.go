@@ -122,6 +122,7 @@ func (h *testHost) boot(ctx context.Context, program string) error {
 		echo ready
 		sleep infinity & wait`
 
+	//nolint:gosec // the test's own
 	cmd := exec.CommandContext(
 		context.WithoutCancel(ctx),
 		"nsenter",
@@ -132,7 +133,7 @@ func (h *testHost) boot(ctx context.Context, program string) error {
 		"init",
 		h.rootDir,
 		filepath.Join(h.logDir, h.name+"-postgresql"),
-	) //nolint:gosec // the test's own
+	)
 
 	cmd.SysProcAttr = &syscall.SysProcAttr{Cloneflags: syscall.CLONE_NEWPID | syscall.CLONE_NEWIPC | syscall.CLONE_NEWNS}
 	cmd.Stderr = os.Stderr

@@ -79,11 +79,12 @@ func (s *server) start() error {
 		return err
 	}
 
+	//nolint:gosec // the program under test
 	cmd := exec.CommandContext(
 		context.Background(),
 		s.binaryPath,
 		append([]string{"serve", "--data", s.dataDir, "--no-mdns"}, s.args...)...,
-	) //nolint:gosec // the program under test
+	)
 
 	cmd.Env = s.environment()
 	cmd.Stdout, cmd.Stderr = out, out

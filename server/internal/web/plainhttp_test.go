@@ -122,9 +122,10 @@ func TestPlainHTTPRejectsCrossSiteRequests(t *testing.T) {
 			}
 		}
 
+		//nolint:bodyclose // gorilla has read it
 		ws, _, err := websocket.DefaultDialer.DialContext(
 			t.Context(),
-			"ws"+strings.TrimPrefix(s.URL, "http")+"/v1/socket", //nolint:bodyclose // gorilla has read it
+			"ws"+strings.TrimPrefix(s.URL, "http")+"/v1/socket",
 			http.Header{"Cookie": {cookie}, "Origin": {origin}},
 		)
 		if err == nil {

@@ -36,6 +36,7 @@ func convertWithLibreOffice(ctx context.Context, dir, file string, env ...string
 	defer cancel()
 
 	profile := url.URL{Scheme: "file", Path: filepath.ToSlash(filepath.Join(dir, "profile"))}
+	//nolint:gosec // a tool for developers
 	cmd := exec.CommandContext(
 		ctx,
 		"soffice",
@@ -46,7 +47,7 @@ func convertWithLibreOffice(ctx context.Context, dir, file string, env ...string
 		"--outdir",
 		out,
 		file,
-	) //nolint:gosec // a tool for developers
+	)
 
 	cmd.Env = append(os.Environ(), env...)
 	if err := cmd.Run(); errors.Is(err, exec.ErrNotFound) {

@@ -203,8 +203,8 @@ func (k *tokenKey) signWith(mechanism ulong, data []byte) ([]byte, error) {
 		cSignInit,
 		k.handle,
 		pin(k.driver, &k.attribute(mechanism, nil)[0]),
-		uintptr(k.object),
-	); err != nil { //nolint:unconvert // ulong is uint32 on Windows
+		uintptr(k.object), //nolint:unconvert // ulong is uint32 on Windows
+	); err != nil {
 		return nil, err
 	}
 

@@ -151,7 +151,7 @@ func newTLSConfig(host, pin string) *tls.Config {
 	return &tls.Config{
 		ServerName:         host,
 		MinVersion:         tls.VersionTLS12,
-		InsecureSkipVerify: true,
+		InsecureSkipVerify: true, //nolint:gosec // verify checks the certificate
 		VerifyConnection:   verify,
-	} //nolint:gosec // verify checks the certificate
+	}
 }

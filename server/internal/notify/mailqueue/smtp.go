@@ -77,9 +77,9 @@ func (s *SMTP) handshake(ctx context.Context, c *Conn) (err error) {
 	conf := &tls.Config{
 		ServerName:         s.Host,
 		MinVersion:         tls.VersionTLS12,
-		InsecureSkipVerify: true,
+		InsecureSkipVerify: true, //nolint:gosec // verifyCertificate checks it
 		VerifyConnection:   s.verifyCertificate,
-	} //nolint:gosec // verifyCertificate checks it
+	}
 
 	conn := c.conn
 	if s.Port == implicitTLSPort {
