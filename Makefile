@@ -177,7 +177,7 @@ race: build-packages ## run the race detector on every package that uses gorouti
 .PHONY: race-core
 race-core: build-packages ## run the race detector on the most concurrent packages
 	$(RACE_TEST) ./server/internal/engine ./server/internal/web/... ./server/internal/cluster ./server/internal/auth/account \
-		./server/internal/engine/keyring ./server/internal/ops/backup ./client/internal/core/session ./client/internal/core/cache ./client/internal/controller
+		./server/internal/engine/keyring ./server/internal/ops/backup ./client/internal/core/session ./client/internal/core/cache ./client/internal/feature/controller
 
 .PHONY: window-test
 window-test: build-packages ## end-to-end tests in real windows, with keyboard and mouse

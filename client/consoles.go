@@ -3,7 +3,7 @@ package main
 import (
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/controller"
+	"phonghop/client/internal/feature/controller"
 	"phonghop/client/internal/feature/sitting/votes"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/shell"

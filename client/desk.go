@@ -7,8 +7,8 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/controller"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/controller"
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/office/consultations"
 	"phonghop/client/internal/ui/admin/adminscreen"

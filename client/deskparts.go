@@ -3,7 +3,7 @@
 package main
 
 import (
-	"phonghop/client/internal/controller"
+	"phonghop/client/internal/feature/controller"
 	"phonghop/client/internal/ui/desk/editor"
 	"phonghop/client/internal/ui/sitting/scriptview"
 	"phonghop/client/internal/ui/sitting/voteview"

@@ -14,9 +14,9 @@ import (
 	"fyne.io/fyne/v2"
 	fyneapp "fyne.io/fyne/v2/app"
 
-	"phonghop/client/internal/controller"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/watchdog"
+	"phonghop/client/internal/feature/controller"
 	"phonghop/client/internal/platform/android"
 	"phonghop/client/internal/platform/osfile"
 	"phonghop/client/internal/platform/pdfrender"

@@ -5,7 +5,7 @@ package main
 import (
 	"syscall/js"
 
-	"phonghop/client/internal/controller"
+	"phonghop/client/internal/feature/controller"
 	"phonghop/client/internal/ui/filepicker"
 	"phonghop/client/internal/ui/shell"
 )

@@ -9,9 +9,9 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"phonghop/client/internal/controller"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/controller"
 	"phonghop/client/internal/platform/history"
 	"phonghop/client/internal/ui/app"
 	"phonghop/client/internal/ui/kit/mainthread"

@@ -3,8 +3,8 @@
 package main
 
 import (
-	"phonghop/client/internal/controller"
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/controller"
 	"phonghop/client/internal/ui/app"
 	"phonghop/client/internal/ui/shell"
 )

@@ -18,7 +18,7 @@ import (
 	"phonghop/server/internal/export/orgsheet"
 	"phonghop/server/internal/files/ocr"
 	"phonghop/server/internal/files/pdf"
-	"phonghop/server/internal/official/signing"
+	"phonghop/server/internal/officialdocs/signing"
 	"phonghop/server/internal/ops/fileowner"
 	"phonghop/server/internal/ops/logbuffer"
 	"phonghop/server/internal/store/postgres"

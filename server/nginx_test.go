@@ -23,10 +23,10 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/shared/ballot"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
+	"phonghop/shared/secretballot"
 	"phonghop/test/prereq"
 )
 
@@ -198,7 +198,7 @@ func (a *apiClient) obtainSignedBallot(t *testing.T) protocol.SecretBallot {
 	vote, _ := state.Contents["i"].FindVote("v")
 	key, _ := base64.StdEncoding.DecodeString(vote.Key)
 
-	request, err := ballot.NewBlindSignatureRequest("m/i/v", key, bytes.Repeat([]byte{1}, ballot.SeedSize))
+	request, err := secretballot.NewBlindSignatureRequest("m/i/v", key, bytes.Repeat([]byte{1}, secretballot.SeedSize))
 	if err != nil {
 		t.Fatal(err)
 	}

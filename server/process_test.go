@@ -22,7 +22,7 @@ import (
 	"phonghop/server/internal/export/orgsheet"
 	"phonghop/server/internal/files/ocr"
 	"phonghop/server/internal/files/pdf"
-	"phonghop/server/internal/official/signing"
+	"phonghop/server/internal/officialdocs/signing"
 	"phonghop/server/internal/store/postgres/pgtest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/keypin"

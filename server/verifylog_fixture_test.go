@@ -21,7 +21,6 @@ import (
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/store/sqlite"
-	"phonghop/shared/ballot"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -29,6 +28,7 @@ import (
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
+	"phonghop/shared/secretballot"
 )
 
 const editedPassagesKey = kvstore.EditedPassageKeyPrefix + "m/minutes/"
@@ -236,7 +236,7 @@ func (f *verifyLogFixture) runSecretVote() {
 	f.mustDo(meeting.OpenVote{Item: "i", Vote: "secret"}, meeting.TakeBallot{Item: "i", Vote: "secret"})
 	key, err := f.Ballots.PublicKey(ctx, name)
 	noError(f.t, err)
-	request, err := ballot.NewBlindSignatureRequest(name, key, make([]byte, ballot.SeedSize))
+	request, err := secretballot.NewBlindSignatureRequest(name, key, make([]byte, secretballot.SeedSize))
 	noError(f.t, err)
 	noError(f.t, f.Ballots.Claim(ctx, name, votePlan(poll.Secret).Poll, 2, firstSecretaryID, request.BlindedToken()))
 	blind, err := f.Ballots.Sign(ctx, name, firstSecretaryID, request.BlindedToken())

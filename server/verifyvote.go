@@ -6,10 +6,10 @@ import (
 	"io"
 	"os"
 
-	"phonghop/shared/ballot"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
+	"phonghop/shared/secretballot"
 	"phonghop/shared/text"
 )
 
@@ -41,7 +41,7 @@ func (c verifyVoteCommand) Run(out io.Writer) (err error) {
 		return fmt.Errorf("%s is not a ballot list: %w", c.BallotListFile, err)
 	}
 
-	r, err := ballot.Recount(l)
+	r, err := secretballot.Recount(l)
 	if err != nil {
 		return fmt.Errorf("the ballot list is NOT valid: %w", err)
 	}

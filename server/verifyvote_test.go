@@ -14,9 +14,9 @@ import (
 
 	"github.com/cloudflare/circl/blindsign/blindrsa"
 
-	"phonghop/shared/ballot"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
+	"phonghop/shared/secretballot"
 )
 
 // secretBallotList returns the ballot list of a vote with one ballot in favour.
@@ -41,7 +41,7 @@ func secretBallotList(t *testing.T) protocol.BallotList {
 		t.Fatal(err)
 	}
 
-	r, err := ballot.NewBlindSignatureRequest(l.Vote, l.Key, make([]byte, ballot.SeedSize))
+	r, err := secretballot.NewBlindSignatureRequest(l.Vote, l.Key, make([]byte, secretballot.SeedSize))
 	if err != nil {
 		t.Fatal(err)
 	}

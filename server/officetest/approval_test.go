@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"phonghop/server/internal/official/decree30"
+	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"

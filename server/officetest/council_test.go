@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/server/internal/official/decree30"
+	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"

@@ -21,7 +21,7 @@ import (
 	"phonghop/server/internal/files/pdf"
 	"phonghop/server/internal/files/pdf/pdftest"
 	"phonghop/server/internal/files/sandbox"
-	"phonghop/server/internal/official/signing"
+	"phonghop/server/internal/officialdocs/signing"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"

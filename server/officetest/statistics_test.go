@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"phonghop/server/internal/official/decree30/decree30test"
+	"phonghop/server/internal/officialdocs/decree30/decree30test"
 	"phonghop/shared/protocol"
 )
 

@@ -3,7 +3,7 @@ package servertest
 import (
 	"testing"
 
-	"phonghop/server/internal/official/decree30/decree30test"
+	"phonghop/server/internal/officialdocs/decree30/decree30test"
 )
 
 // DOCXText returns the text of a DOCX file, one paragraph per line.

@@ -24,7 +24,7 @@ import (
 	"phonghop/server/internal/files/pdfjoin"
 	"phonghop/server/internal/files/signature"
 	"phonghop/server/internal/files/signature/signaturetest"
-	"phonghop/server/internal/official/signing"
+	"phonghop/server/internal/officialdocs/signing"
 	"phonghop/server/typeset"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/protocol"

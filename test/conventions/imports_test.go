@@ -104,7 +104,7 @@ var importRules = []importRule{
 	},
 	{
 		reason:    "the client's logic does not depend on its screens",
-		packages:  "client/internal/core client/internal/controller " + featureFolder,
+		packages:  "client/internal/core " + featureFolder,
 		scope:     transitive,
 		forbidden: "fyne.io " + uiFolder,
 	},
@@ -112,14 +112,14 @@ var importRules = []importRule{
 		reason:    "the core knows no feature",
 		packages:  "client/internal/core client/internal/platform",
 		scope:     direct,
-		forbidden: "client/internal/controller " + featureFolder,
+		forbidden: featureFolder,
 	},
 	{
 		reason:    "screens are independent; declare an interface or a callback, and connect it in package app",
 		packages:  uiFolder + " " + featureFolder,
 		exempt:    uiFolder + "/app",
 		scope:     direct,
-		forbidden: "client/internal/controller " + uiFolder + "/app " + uiFolder + "/*/*screen",
+		forbidden: featureFolder + "/controller " + uiFolder + "/app " + uiFolder + "/*/*screen",
 	},
 	{
 		reason:    "the kit knows nothing about meetings",
@@ -143,7 +143,7 @@ var importRules = []importRule{
 	},
 	{
 		reason:    "official documents are made from the record alone",
-		packages:  "server/internal/official",
+		packages:  "server/internal/officialdocs",
 		scope:     direct,
 		forbidden: "server/internal/engine",
 	},
@@ -228,8 +228,9 @@ func TestFeaturesImportOnlyTheAreasBelowThem(t *testing.T) {
 
 func TestFeaturesAndScreensHaveTheSameAreas(t *testing.T) {
 	areas := slices.Sorted(maps.Keys(areaImports))
-	if got := subfolders(t, featureFolder); !slices.Equal(got, areas) {
-		t.Errorf("%s has the folders %v, and the areas are %v", featureFolder, got, areas)
+	featureAreas := slices.DeleteFunc(subfolders(t, featureFolder), func(name string) bool { return name == "controller" })
+	if !slices.Equal(featureAreas, areas) {
+		t.Errorf("%s has the folders %v, and the areas are %v", featureFolder, featureAreas, areas)
 	}
 
 	common := []string{"app", "display", "filepicker", "kit", "shell", "uitest"}
@@ -255,13 +256,13 @@ var libraryUsers = map[string]string{
 	"github.com/go-ldap/ldap":          "server/internal/auth/identity",
 	"github.com/coreos/go-oidc":        "server/internal/auth/identity",
 	"github.com/danielgtaylor/huma":    "server/internal/web/openapi",
-	"github.com/cloudflare/circl":      "shared/ballot server/internal/engine/ballotbox",
+	"github.com/cloudflare/circl":      "shared/secretballot server/internal/engine/ballotbox",
 	"github.com/grandcat/zeroconf":     "shared/discovery",
 	"github.com/miekg/dns":             "shared/discovery",
 	"rsc.io/qr":                        "shared/discovery",
 	"codeberg.org/go-pdf/fpdf":         "server/typeset",
 	"github.com/pdfcpu/pdfcpu": `server/internal/files/annotate server/internal/files/pdffont server/internal/files/pdfjoin
-		server/internal/files/signature$ server/internal/files/signature/signaturetest server/internal/official/pades`,
+		server/internal/files/signature$ server/internal/files/signature/signaturetest server/internal/officialdocs/pades`,
 }
 
 // libraryUsersInTests adds the packages that use a library only to make or check test data.

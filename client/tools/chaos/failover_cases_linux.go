@@ -13,7 +13,7 @@ import (
 
 	"phonghop/client/tools/chaos/ledger"
 	"phonghop/server/typeset"
-	"phonghop/shared/ballot"
+	"phonghop/shared/secretballot"
 )
 
 // failoverCase is one failover scenario. Its inject function causes the fault and returns once devices can write again.
@@ -280,7 +280,7 @@ func (t *failoverRun) failOverDuringSecretVote(ctx context.Context) error {
 	voters := t.room.people[1:] // the secretary is not a member
 
 	cast := func(voter int) error {
-		seed := make([]byte, ballot.SeedSize)
+		seed := make([]byte, secretballot.SeedSize)
 		_, _ = rand.Read(seed) // never fails
 		if err := vote.castBallot(ctx, voters[voter], key, seed, voter%2); err != nil {
 			return fmt.Errorf("the secret ballot of %s: %w", voters[voter].id, err)

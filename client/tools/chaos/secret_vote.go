@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/session"
-	"phonghop/shared/ballot"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
+	"phonghop/shared/secretballot"
 )
 
 // secretVote is a secret vote in which every member votes while faults are injected.
@@ -41,7 +41,7 @@ func (tr *testRoom) startSecretVote(ctx context.Context, period time.Duration, r
 		wait := time.Duration(random.Int64N(int64(period)))
 		mark := random.IntN(2)
 
-		seed := make([]byte, ballot.SeedSize)
+		seed := make([]byte, secretballot.SeedSize)
 		for i := range seed {
 			seed[i] = byte(random.Uint32()) //nolint:gosec // any bits
 		}
@@ -88,7 +88,7 @@ func (v *secretVote) castBallot(ctx context.Context, p person, key, seed []byte,
 	server := session.NewServer(v.room.proxy.url(), v.room.serverKeyPin)
 	server.SetToken(p.token)
 
-	request, err := ballot.NewBlindSignatureRequest(secretVoteRef.Name(), key, seed)
+	request, err := secretballot.NewBlindSignatureRequest(secretVoteRef.Name(), key, seed)
 	if err != nil {
 		return err
 	}

@@ -19,8 +19,8 @@ import (
 	"phonghop/server/internal/store/postgres/pgtest"
 	"phonghop/server/internal/store/sqlite"
 	"phonghop/server/internal/store/sqlite/ballots"
-	"phonghop/shared/ballot"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/secretballot"
 )
 
 // A room in PostgreSQL behaves like one in SQLite, and its data directory cannot be used for another room.
@@ -163,7 +163,7 @@ func obtainSignedBallot(t *testing.T, dataDir *app.DataDir, person string, seed 
 		t.Fatal(err)
 	}
 
-	r, err := ballot.NewBlindSignatureRequest(testVoteName, key, append(make([]byte, ballot.SeedSize-1), seed))
+	r, err := secretballot.NewBlindSignatureRequest(testVoteName, key, append(make([]byte, secretballot.SeedSize-1), seed))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"phonghop/server/internal/export/sip"
-	"phonghop/server/internal/official/decree30"
-	"phonghop/server/internal/official/generator"
+	"phonghop/server/internal/officialdocs/decree30"
+	"phonghop/server/internal/officialdocs/generator"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"phonghop/server/internal/files/document"
-	"phonghop/server/internal/official/signing"
+	"phonghop/server/internal/officialdocs/signing"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/letterhead"
 	"phonghop/shared/protocol"

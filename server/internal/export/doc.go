@@ -3,5 +3,5 @@
 // [Verify] checks an exported ZIP file offline.
 //
 // Below it are the formats of the exports, the PDF of a person's notes, and the workbook of units and people. They may
-// import engine, files and official, but not web or app.
+// import engine, files and officialdocs, but not web or app.
 package export

@@ -13,7 +13,7 @@ import (
 	"phonghop/server/internal/files/confidential"
 	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/files/pdfjoin"
-	"phonghop/server/internal/official/generator"
+	"phonghop/server/internal/officialdocs/generator"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )

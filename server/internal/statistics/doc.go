@@ -5,5 +5,5 @@
 // nothing from restricted items, and of secret ballots only their number, so they are the same for every person who may
 // request them.
 //
-// It may import engine, official and store, but not web or app.
+// It may import engine, officialdocs and store, but not web or app.
 package statistics

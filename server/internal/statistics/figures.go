@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"phonghop/server/internal/official/record"
+	"phonghop/server/internal/officialdocs/record"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/poll"

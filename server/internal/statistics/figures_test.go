@@ -3,7 +3,7 @@ package statistics
 import (
 	"testing"
 
-	"phonghop/server/internal/official/record"
+	"phonghop/server/internal/officialdocs/record"
 )
 
 func TestIssuedMinutesMakeAnUnmarkedMemberAbsent(t *testing.T) { // [H41]

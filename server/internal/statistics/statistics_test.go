@@ -8,7 +8,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"phonghop/server/internal/official/record"
+	"phonghop/server/internal/officialdocs/record"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"

@@ -8,7 +8,7 @@ import (
 	"log/slog"
 
 	"phonghop/server/internal/engine"
-	"phonghop/server/internal/official/record"
+	"phonghop/server/internal/officialdocs/record"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/domain/meeting"
 )

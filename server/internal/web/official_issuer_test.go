@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"phonghop/server/internal/official/decree30"
+	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"

@@ -15,10 +15,10 @@ import (
 	"testing"
 
 	"phonghop/server/servertest"
-	"phonghop/shared/ballot"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
+	"phonghop/shared/secretballot"
 )
 
 // logCapture captures the server's log output.
@@ -99,7 +99,7 @@ func TestDataDirDoesNotLinkVoterToChoice(t *testing.T) {
 		}
 
 		for i := range h.members {
-			if bytes.Contains(data, bytes.Repeat([]byte{byte(i + 1)}, ballot.SeedSize)) {
+			if bytes.Contains(data, bytes.Repeat([]byte{byte(i + 1)}, secretballot.SeedSize)) {
 				t.Errorf("%s has the seed of voter %d", name, i)
 			}
 		}

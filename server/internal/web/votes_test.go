@@ -14,12 +14,12 @@ import (
 	"time"
 
 	"phonghop/server/servertest"
-	"phonghop/shared/ballot"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
+	"phonghop/shared/secretballot"
 )
 
 const votesPath = "/v1/meetings/m1/items/open/votes/"
@@ -127,9 +127,9 @@ func (h *voteFixture) votePublicKey(id meeting.VoteID) []byte {
 }
 
 // newBallotRequest creates a ballot request from a one-byte seed.
-func (h *voteFixture) newBallotRequest(id meeting.VoteID, key []byte, seed byte) *ballot.BlindSignatureRequest {
+func (h *voteFixture) newBallotRequest(id meeting.VoteID, key []byte, seed byte) *secretballot.BlindSignatureRequest {
 	h.t.Helper()
-	r, err := ballot.NewBlindSignatureRequest("m1/open/"+string(id), key, bytes.Repeat([]byte{seed}, ballot.SeedSize))
+	r, err := secretballot.NewBlindSignatureRequest("m1/open/"+string(id), key, bytes.Repeat([]byte{seed}, secretballot.SeedSize))
 	if err != nil {
 		h.t.Fatal(err)
 	}
@@ -257,7 +257,7 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 		t.Fatalf("list: %d", status)
 	}
 
-	result, err := ballot.Recount(list)
+	result, err := secretballot.Recount(list)
 	if err != nil || result.Cast != 2 || result.Reason != poll.TooFewVotes {
 		t.Errorf("%+v, %v", result, err)
 	}
@@ -267,9 +267,9 @@ func TestSecretVote(t *testing.T) { // [Q8] [Q9] [Q10] [Q11]
 		t.Error("the list is not that of the vote")
 	}
 
-	var token ballot.Token
+	var token secretballot.Token
 	raw, err := hex.DecodeString(mine.Token)
-	if err != nil || copy(token[:], raw) != len(token) || !ballot.ListContainsBallot(list, token, []int{1}) {
+	if err != nil || copy(token[:], raw) != len(token) || !secretballot.ListContainsBallot(list, token, []int{1}) {
 		t.Error("voter's ballot is missing from the list")
 	}
 }

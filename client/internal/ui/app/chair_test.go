@@ -12,9 +12,9 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
-	"phonghop/client/internal/controller"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/controller"
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/sitting/votes"
 	"phonghop/client/internal/ui/app"

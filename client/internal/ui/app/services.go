@@ -3,8 +3,8 @@ package app
 import (
 	"time"
 
-	"phonghop/client/internal/controller"
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/feature/controller"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/reader"
 	"phonghop/client/internal/ui/account/settingsscreen"

@@ -20,8 +20,8 @@ import (
 
 	"github.com/cloudflare/circl/blindsign/blindrsa"
 
-	"phonghop/shared/ballot"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/secretballot"
 )
 
 // Errors returned by a Service or Store.
@@ -76,7 +76,7 @@ type Box struct {
 // Ballot is one cast ballot.
 type Ballot struct {
 	Vote      string
-	Token     ballot.Token
+	Token     secretballot.Token
 	Signature []byte
 	Marks     []int
 }
@@ -86,7 +86,7 @@ type Ballot struct {
 // A key is used only during its vote. An attacker who broke the key could add ballots while the vote is open, but the
 // participant count would reveal them. The attacker could not link a ballot to a voter, because blinding does not
 // depend on the key size. 2048 bits are considered safe until 2030 even for long-lived keys. Signing is three times
-// faster than with 3072 bits and seven times faster than with 4096 (BenchmarkKeySizes in shared/ballot).
+// faster than with 3072 bits and seven times faster than with 4096 (BenchmarkKeySizes in shared/secretballot).
 const RSAKeyBits = 2048
 
 // pregeneratedKeyCount is the number of RSA keys that are generated in advance. Generating a key on demand would take
@@ -115,7 +115,7 @@ type Service struct {
 
 // ballotVerifier holds what is needed to check the ballots of one vote.
 type ballotVerifier struct {
-	signatureVerifier *ballot.Verifier
+	signatureVerifier *secretballot.Verifier
 	poll              poll.Poll
 }
 

@@ -21,8 +21,8 @@ import (
 
 	"phonghop/server/internal/engine/ballotbox"
 	"phonghop/server/internal/store/sqlite/ballots"
-	"phonghop/shared/ballot"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/secretballot"
 )
 
 const testVoteName = "m/i/v"
@@ -67,7 +67,7 @@ func voteKey(t testing.TB, fx *fixture, name string) []byte {
 // obtainSignedBallot obtains a signed token as a device does.
 func obtainSignedBallot(t testing.TB, fx *fixture, name, person string, seed byte) ballotbox.Ballot {
 	t.Helper()
-	r, err := ballot.NewBlindSignatureRequest(name, voteKey(t, fx, name), append(make([]byte, ballot.SeedSize-1), seed))
+	r, err := secretballot.NewBlindSignatureRequest(name, voteKey(t, fx, name), append(make([]byte, secretballot.SeedSize-1), seed))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -116,10 +116,10 @@ func TestSecretBallots(t *testing.T) {
 	castAndCheck(t, fx, withMarks(binh, 0, 1), false, ballotbox.ErrInvalidBallot)
 	forged := binh
 	forged.Token[3] ^= 1
-	castAndCheck(t, fx, withMarks(forged, 0), false, ballot.ErrForgedSignature)
+	castAndCheck(t, fx, withMarks(forged, 0), false, secretballot.ErrForgedSignature)
 	moved := other
 	moved.Vote = testVoteName
-	castAndCheck(t, fx, withMarks(moved, 0), false, ballot.ErrForgedSignature)
+	castAndCheck(t, fx, withMarks(moved, 0), false, secretballot.ErrForgedSignature)
 	nowhere := binh
 	nowhere.Vote = "m/i/none"
 	castAndCheck(t, fx, withMarks(nowhere, 0), false, ballotbox.ErrNoVote)
@@ -134,7 +134,7 @@ func TestSecretBallots(t *testing.T) {
 		t.Error("the same request was signed differently")
 	}
 
-	r, err := ballot.NewBlindSignatureRequest(testVoteName, voteKey(t, fx, testVoteName), make([]byte, ballot.SeedSize))
+	r, err := secretballot.NewBlindSignatureRequest(testVoteName, voteKey(t, fx, testVoteName), make([]byte, secretballot.SeedSize))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -155,7 +155,7 @@ func TestSecretBallots(t *testing.T) {
 	castAndCheck(t, fx, withMarks(binh, 2), true, nil)
 	late := withMarks(obtainSignedBallot(t, fx, "m/i/w", "chi", 9), 0)
 	late.Vote = testVoteName
-	castAndCheck(t, fx, late, false, ballot.ErrForgedSignature)
+	castAndCheck(t, fx, late, false, secretballot.ErrForgedSignature)
 	if err := fx.Claim(ctx, testVoteName, secretPoll(), 20, "dung", r.BlindedToken()); !errors.Is(err, ballotbox.ErrVoteEnded) {
 		t.Errorf("a claim after the close: %v", err)
 	}
@@ -369,9 +369,9 @@ func BenchmarkIssueBallotSignature(b *testing.B) {
 	defer fx.close(b)
 
 	pub := voteKey(b, fx, testVoteName)
-	var requests []*ballot.BlindSignatureRequest
+	var requests []*secretballot.BlindSignatureRequest
 	for i := range 64 {
-		r, err := ballot.NewBlindSignatureRequest(testVoteName, pub, append(make([]byte, ballot.SeedSize-1), byte(i)))
+		r, err := secretballot.NewBlindSignatureRequest(testVoteName, pub, append(make([]byte, secretballot.SeedSize-1), byte(i)))
 		if err != nil {
 			b.Fatal(err)
 		}

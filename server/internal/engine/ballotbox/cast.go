@@ -7,8 +7,8 @@ import (
 	"fmt"
 	"time"
 
-	"phonghop/shared/ballot"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/secretballot"
 )
 
 const (
@@ -82,7 +82,7 @@ func (s *Service) verifierFor(ctx context.Context, vote string) (*ballotVerifier
 	if err := json.Unmarshal(b.PollJSON, &verifier.poll); err != nil {
 		return nil, fmt.Errorf("parse poll of %s: %w", vote, err)
 	}
-	if verifier.signatureVerifier, err = ballot.NewVerifier(vote, b.PublicKey); err != nil {
+	if verifier.signatureVerifier, err = secretballot.NewVerifier(vote, b.PublicKey); err != nil {
 		return nil, err
 	}
 	if b.Sealed {

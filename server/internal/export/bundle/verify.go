@@ -13,9 +13,9 @@ import (
 
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/export/hashzip"
-	"phonghop/shared/ballot"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
+	"phonghop/shared/secretballot"
 )
 
 type verifier struct {
@@ -345,7 +345,7 @@ func (v *verifier) checkBallots(folder, meetingID string, votes map[string]secre
 		}
 
 		list.Result = vote.Result
-		if _, err := ballot.Recount(list); err != nil {
+		if _, err := secretballot.Recount(list); err != nil {
 			v.AddProblem("%q: %q", name, err)
 		}
 	}

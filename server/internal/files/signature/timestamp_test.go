@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/server/internal/official/pades"
+	"phonghop/server/internal/officialdocs/pades"
 	"phonghop/test/signtest"
 )
 

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/notify/mailqueue"
-	"phonghop/server/internal/official/generator"
+	"phonghop/server/internal/officialdocs/generator"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"

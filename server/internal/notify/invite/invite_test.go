@@ -11,8 +11,8 @@ import (
 	ics "github.com/arran4/golang-ical"
 
 	"phonghop/server/internal/notify/mailqueue"
-	"phonghop/server/internal/official/generator"
-	"phonghop/server/internal/official/record"
+	"phonghop/server/internal/officialdocs/generator"
+	"phonghop/server/internal/officialdocs/record"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"

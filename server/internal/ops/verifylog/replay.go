@@ -10,10 +10,10 @@ import (
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/engine/ballotbox"
 	"phonghop/server/internal/store/codec"
-	"phonghop/shared/ballot"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/secretballot"
 )
 
 // uncheckedMeetingAndTaskRows holds the stored rows of the meeting list and the task list that have not yet been
@@ -200,7 +200,7 @@ func recountBallots(name string, v meeting.Voting, stored []ballotbox.Ballot) er
 	if err != nil {
 		return err
 	}
-	_, err = ballot.Recount(list)
+	_, err = secretballot.Recount(list)
 	return err
 }
 

@@ -14,7 +14,7 @@ import (
 	"golang.org/x/time/rate"
 
 	"phonghop/server/internal/auth/audit"
-	"phonghop/server/internal/official/generator"
+	"phonghop/server/internal/officialdocs/generator"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/workday"

@@ -19,7 +19,7 @@ import (
 	"phonghop/server/internal/files/annotate"
 	"phonghop/server/internal/files/confidential"
 	"phonghop/server/internal/files/document"
-	"phonghop/server/internal/official/signing"
+	"phonghop/server/internal/officialdocs/signing"
 	"phonghop/server/internal/web/admission"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/ink"

@@ -9,7 +9,7 @@ import (
 	"phonghop/server/internal/notify/distribution"
 	"phonghop/server/internal/notify/invite"
 	"phonghop/server/internal/notify/mailqueue"
-	"phonghop/server/internal/official/generator"
+	"phonghop/server/internal/officialdocs/generator"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/web/admission"
 	"phonghop/server/internal/web/httpx"

@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"strconv"
 
-	"phonghop/server/internal/official/record"
+	"phonghop/server/internal/officialdocs/record"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"phonghop/server/internal/official/decree30"
+	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"

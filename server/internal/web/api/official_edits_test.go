@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"phonghop/server/internal/official/decree30"
+	"phonghop/server/internal/officialdocs/decree30"
 )
 
 func TestOutdatedEditsAreOmittedFromEmails(t *testing.T) {

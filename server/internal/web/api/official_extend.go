@@ -8,7 +8,7 @@ import (
 	"net/http"
 
 	"phonghop/server/internal/files/signature/trust"
-	"phonghop/server/internal/official/signing"
+	"phonghop/server/internal/officialdocs/signing"
 	"phonghop/server/internal/web/admission"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"phonghop/server/internal/notify/mailqueue"
-	"phonghop/server/internal/official/decree30"
-	"phonghop/server/internal/official/generator"
+	"phonghop/server/internal/officialdocs/decree30"
+	"phonghop/server/internal/officialdocs/generator"
 	"phonghop/server/internal/web/admission"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"

@@ -8,7 +8,7 @@ import (
 	"slices"
 
 	"phonghop/server/internal/engine"
-	"phonghop/server/internal/official/generator"
+	"phonghop/server/internal/officialdocs/generator"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"

@@ -9,7 +9,7 @@ import (
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/apikey"
 	"phonghop/server/internal/auth/deviceapproval"
-	"phonghop/server/internal/official/generator"
+	"phonghop/server/internal/officialdocs/generator"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"

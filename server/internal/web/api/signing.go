@@ -19,7 +19,7 @@ import (
 
 	"phonghop/server/internal/files/signature"
 	"phonghop/server/internal/files/signature/trust"
-	"phonghop/server/internal/official/signing"
+	"phonghop/server/internal/officialdocs/signing"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"

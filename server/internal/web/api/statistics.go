@@ -1,8 +1,8 @@
 package api
 
 import (
-	"phonghop/server/internal/official/generator"
-	"phonghop/server/internal/official/record"
+	"phonghop/server/internal/officialdocs/generator"
+	"phonghop/server/internal/officialdocs/record"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"

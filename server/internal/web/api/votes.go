@@ -11,10 +11,10 @@ import (
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/engine/ballotbox"
 	"phonghop/server/internal/web/httpx"
-	"phonghop/shared/ballot"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
+	"phonghop/shared/secretballot"
 	"phonghop/shared/text"
 )
 
@@ -241,7 +241,7 @@ func mapBallotBoxError(err error) error {
 		return httpx.NewError(http.StatusConflict, string(meeting.IDAlreadyUsed), "token")
 	case errors.Is(err, ballotbox.ErrInvalidBallot):
 		return httpx.NewBadRequestError("ballot")
-	case errors.Is(err, ballot.ErrForgedSignature):
+	case errors.Is(err, secretballot.ErrForgedSignature):
 		return httpx.NewError(http.StatusForbidden, protocol.CodeNotAllowed, "signature")
 	}
 

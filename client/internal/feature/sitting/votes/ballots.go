@@ -15,10 +15,10 @@ import (
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/shared/ballot"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
+	"phonghop/shared/secretballot"
 )
 
 // ballotStage is the progress of a ballot cast on this device.
@@ -153,7 +153,7 @@ func (svc *Service) CastBallot(ref agenda.VoteRef, b poll.Ballot) error {
 		return device.NewError(meeting.BadState)
 	}
 
-	seed := make([]byte, ballot.SeedSize)
+	seed := make([]byte, secretballot.SeedSize)
 	_, _ = rand.Read(seed) // documented never to fail
 
 	r := ballotRecord{
@@ -290,16 +290,16 @@ func isRetryable(err error) bool {
 	case string(meeting.BadState), string(meeting.IDAlreadyUsed), protocol.CodeNotAllowed, protocol.CodeNotFound, protocol.CodeInvalid:
 		return false
 	}
-	return !errors.Is(err, ballot.ErrForgedSignature)
+	return !errors.Is(err, secretballot.ErrForgedSignature)
 }
 
 // blindingRequest derives the request for a blind signature from the ballot's saved seed, so that the ballot token is
 // the same after a restart.
-func (r ballotRecord) blindingRequest() (*ballot.BlindSignatureRequest, error) {
+func (r ballotRecord) blindingRequest() (*secretballot.BlindSignatureRequest, error) {
 	key, err := base64.StdEncoding.DecodeString(r.PublicKey)
 	if err == nil {
-		var req *ballot.BlindSignatureRequest
-		if req, err = ballot.NewBlindSignatureRequest(r.Name(), key, r.Seed); err == nil {
+		var req *secretballot.BlindSignatureRequest
+		if req, err = secretballot.NewBlindSignatureRequest(r.Name(), key, r.Seed); err == nil {
 			return req, nil
 		}
 	}
@@ -458,7 +458,7 @@ func (r ballotRecord) verifyPublishedList(list protocol.BallotList, v meeting.Vo
 		return BallotListInvalid
 	}
 
-	again, err := ballot.Recount(list)
+	again, err := secretballot.Recount(list)
 	if err != nil ||
 		list.Vote != r.Name() ||
 		list.Digest != v.Digest ||
@@ -467,7 +467,7 @@ func (r ballotRecord) verifyPublishedList(list protocol.BallotList, v meeting.Vo
 		return BallotListInvalid
 	}
 
-	if !ballot.ListContainsBallot(list, req.Token(), r.Ballot.Marks) {
+	if !secretballot.ListContainsBallot(list, req.Token(), r.Ballot.Marks) {
 		return BallotMissingFromList
 	}
 

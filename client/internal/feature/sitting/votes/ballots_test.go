@@ -14,10 +14,10 @@ import (
 	"github.com/cloudflare/circl/blindsign/blindrsa"
 
 	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/shared/ballot"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/poll"
 	"phonghop/shared/protocol"
+	"phonghop/shared/secretballot"
 )
 
 func TestTamperedBallotListIsDetected(t *testing.T) {
@@ -47,13 +47,13 @@ func TestTamperedBallotListIsDetected(t *testing.T) {
 
 	var mine ballotRecord
 	var listed []poll.ListedBallot
-	signatures := map[ballot.Token][]byte{}
+	signatures := map[secretballot.Token][]byte{}
 	for i := range members {
 		mine = ballotRecord{
 			VoteRef:   at,
 			IsSecret:  true,
 			PublicKey: base64.StdEncoding.EncodeToString(key),
-			Seed:      bytes.Repeat([]byte{byte(i + 1)}, ballot.SeedSize),
+			Seed:      bytes.Repeat([]byte{byte(i + 1)}, secretballot.SeedSize),
 			Ballot:    poll.Ballot{Marks: []int{1}},
 		}
 
@@ -99,7 +99,7 @@ func TestTamperedBallotListIsDetected(t *testing.T) {
 	}
 
 	other = mine
-	other.Seed = bytes.Repeat([]byte("x"), ballot.SeedSize)
+	other.Seed = bytes.Repeat([]byte("x"), secretballot.SeedSize)
 	if got := other.verifyPublishedList(list, v); got != BallotMissingFromList {
 		t.Errorf("without the ballot: %q", got)
 	}

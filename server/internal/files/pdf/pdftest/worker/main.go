@@ -6,7 +6,7 @@ import (
 
 	"phonghop/server/internal/export/orgsheet"
 	"phonghop/server/internal/files/pdf"
-	"phonghop/server/internal/official/signing"
+	"phonghop/server/internal/officialdocs/signing"
 )
 
 func main() {

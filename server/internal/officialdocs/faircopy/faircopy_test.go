@@ -1,0 +1,143 @@
+package faircopy
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/officialdocs/decree30"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/protocol"
+)
+
+// twoColumnPage lays out rows of the form "left|right", each part centred in its column.
+func twoColumnPage(rows ...string) Page {
+	const wordWidth = 30
+	p := Page{Size: document.Size{W: 595, H: 842}}
+	for y, row := range rows {
+		for column, cell := range strings.Split(row, "|") {
+			var line document.Line
+			words := strings.Fields(cell)
+			for i, w := range words {
+				x := 170 + 250*column + (2*i-len(words))*wordWidth/2
+				line.Words = append(line.Words, document.Word{
+					Text: w,
+					Box:  document.Box{X: float32(x), Y: float32(60 + 18*y), W: wordWidth - 3, H: 14},
+				})
+			}
+			p.Text.Lines = append(p.Text.Lines, line)
+		}
+	}
+
+	return p
+}
+
+// A Word file that is converted with other fonts breaks its lines and pages in other places.
+func TestFormIsFoundAcrossBreaks(t *testing.T) { // [O16]
+	form := Form{
+		Letterhead: org.Letterhead{Name: []string{"ỦY BAN NHÂN DÂN", "XÃ TÂN MINH"}, Place: "Tân Minh"},
+		Symbol:     "UBND-VP",
+		Right:      decree30.Signature{Lines: []string{"CHỦ TỊCH"}, Name: "Lê Minh"},
+	}
+
+	for _, c := range []struct{ symbolEnd, name, want string }{
+		{"VP", "Lê Minh", "<nil>"}, {"KT", "Lê Minh", protocol.CodeTextIssuer}, {"VP", "Trần Sơn", protocol.CodeTextSigner},
+	} {
+		overlays, anchors, err := Read([]Page{
+			twoColumnPage(
+				"ỦY BAN NHÂN DÂN|CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT",
+				"XÃ TÂN MINH|NAM",
+				"Số: /UBND-|Tân Minh, ngày tháng năm",
+				c.symbolEnd,
+				"Đồng ý./.",
+				"Nơi nhận:|CHỦ TỊCH",
+			),
+			twoColumnPage("- Lưu: VT.", "|"+c.name),
+		}, form).Complete(nil)
+		if !strings.HasPrefix(fmt.Sprint(err), c.want) {
+			t.Errorf("%v: %v", c, err)
+		}
+
+		if err == nil && (len(overlays) != 2 || len(overlays[0].Covers) != 3 || anchors.Chair.Page != 1) {
+			t.Errorf("the symbol's end or the name is printed twice: %+v", overlays)
+		}
+	}
+}
+
+// A wide blank splits a line in two, and accents move the middle of each part. The other column may be at any height.
+func TestLineStaysInOneRowBesideAnOffsetColumn(t *testing.T) { // [O16]
+	line := func(text string, x, y float32) (l document.Line) {
+		for i, w := range strings.Fields(text) {
+			l.Words = append(l.Words, document.Word{Text: w, Box: document.Box{X: x + 30*float32(i), Y: y, W: 27, H: 14}})
+		}
+		return l
+	}
+
+	for _, step := range []float32{-1.2, 1.2} {
+		for offset := float32(-12); offset <= 12; offset += 0.25 {
+			text := Read([]Page{{Size: document.Size{W: 595, H: 842}, Text: document.Text{Lines: []document.Line{
+				line("Số:", 100, 100),
+				line("/NQ-UBND", 160, 100+step),
+				line("Hải Lam, ngày tháng năm", 340, 100+offset),
+				line("Đồng ý./.", 100, 200),
+			}}}}, Form{})
+			if text.number.String() != "Số: … /NQ-UBND" || text.date == nil || text.body.String() != "Đồng ý./." {
+				t.Errorf("step %v, offset %v: number %q, date %q, body %q", step, offset, text.number, text.date, text.body)
+			}
+		}
+	}
+}
+
+func TestFillsFinishAnAdoptedTextWithoutChangingIt(t *testing.T) { // [O15] [O16]
+	read := func(line string) *Text { return Read([]Page{twoColumnPage(line)}, Form{IsAdopted: true}) }
+	for _, c := range []struct{ line, fill, want string }{
+		{"Từ ngày … tháng 12", "10", "<nil>"},
+		{"Từ ngày … tháng 12", "…", protocol.CodeTextUnfinished},
+		{"Từ ngày … tháng 12", "1 đến 9", protocol.CodeTextNotAdopted},
+		{"Theo số …/TTr của xã", "…", protocol.CodeTextUnfinished},
+		{"Theo số 1/… của xã", "TTr", "<nil>"},
+		{"Thu … đồng một tháng", "500", protocol.CodeTextNotAdopted},
+		{"Có …% tán thành", "90", "<nil>"},
+		{"Chuyển đổi số… đồng thời", "…", "<nil>"},
+		{"Giao ông (bà): … làm", "", protocol.CodeTextUnfinished},
+	} {
+		if _, _, err := read(c.line).Complete([]string{c.fill}); !strings.HasPrefix(fmt.Sprint(err), c.want) {
+			t.Errorf("%v: %v", c, err)
+		}
+		err := read(strings.Replace(c.line, "…", c.fill, 1)).CheckSameWords(read(c.line))
+		if (err != nil) != (c.want == protocol.CodeTextNotAdopted) {
+			t.Errorf("%v in a filled copy: %v", c, err)
+		}
+	}
+}
+
+func TestDraftLabelIsFoundInEveryHeader(t *testing.T) { // [O16]
+	page := twoColumnPage("DỰ THẢO", "Cho ý kiến về", "dự thảo này")
+	if labels := Read([]Page{page, page}, Form{}).labels; len(labels) != 2 {
+		t.Errorf("labels %v", labels)
+	}
+}
+
+func TestQuotedDotsAreNoBlank(t *testing.T) { // [O15]
+	for text, want := range map[string]bool{"Ý kiến: “Sửa điện, đường.....”": true, "Về “phí”: giao ..... làm": false} {
+		if err := CheckFinished(decree30.Document{Body: decree30.Paragraphs(text)}); (err == nil) != want {
+			t.Errorf("%s: %v", text, err)
+		}
+	}
+}
+
+func TestBlockWithoutSpaceToSignIsNotPrintedTwice(t *testing.T) { // [O16]
+	form := Form{Right: decree30.Signature{Lines: []string{"CHỦ TỊCH"}, Name: "Lê Minh"}}
+	overlays, anchors, err := Read([]Page{twoColumnPage("Đồng ý./.", "Nơi nhận:|CHỦ TỊCH", "- Như trên;", "- Lưu: VT.|Lê Minh")}, form).
+		Complete(nil)
+	if err != nil || len(overlays[0].Covers) != 1 || len(overlays[0].Texts) != 1 || anchors.Chair.Height < signatureSpace {
+		t.Errorf("want only the name moved down: %+v, %+v, %v", overlays, anchors.Chair, err)
+	}
+
+	_, _, err = Read([]Page{twoColumnPage("Đồng ý./.", "Nơi nhận:|CHỦ TỊCH", "- Lưu: VT.|Lê Minh", "", "|Phụ lục kèm theo")}, form).
+		Complete(nil)
+	if !strings.HasPrefix(fmt.Sprint(err), protocol.CodeTextSignatureSpace) {
+		t.Errorf("with text below the name: %v", err)
+	}
+}

@@ -1,0 +1,219 @@
+package faircopy
+
+import (
+	"cmp"
+	"math"
+	"regexp"
+	"slices"
+	"strings"
+
+	"phonghop/server/internal/officialdocs/decree30"
+	"phonghop/shared/domain/org"
+)
+
+// headShare is the part of the first page's height in which the letterhead and the draft label are.
+const headShare = 0.35
+
+var (
+	draftLabel = regexp.MustCompile(`^(?:bản )?dự ?thảo(?: lần \S+)?(?: ngày)?[ \d]*$`)
+	numberLine = regexp.MustCompile(`^(?i:(?:nghị quyết )?số) ?:?[ .…_\d]*(?:/ ?(.*))?$`)
+	dateLine   = regexp.MustCompile(`^[^,]{1,50}, ?ngày[ .…_\d]*tháng[ .…_\d]*năm[ .…_\d]*$`)
+	// notIssuer matches the end of a key that is the national heading, the motto or the council's term.
+	notIssuer     = regexp.MustCompile("(" + org.UnitKey("Cộng hòa") + " ?xã|độc ?lập ?tự|" + org.UnitKey("khóa") + " ).*")
+	authorityLine = regexp.MustCompile(`^(TM|KT|TL|TUQ|Q)\.`)
+	// signingHint matches a placeholder for a signature or a name.
+	signingHint = regexp.MustCompile(`^\(.*|.*\)$|^[.…_ ]+$|^(?i:họ và tên)$`)
+)
+
+// findHead finds the draft label, the number, the date and the issuer.
+func (t *Text) findHead() {
+	var cells []span
+	for _, row := range t.rows {
+		if row[0].page == 1 && row[0].top < headShare*float64(t.pages[0].Size.H) {
+			cells = append(cells, row.cells()...)
+		}
+	}
+
+	end := 0
+	for i, c := range cells {
+		switch {
+		case draftLabel.MatchString(c.key()):
+			t.labels = append(t.labels, c)
+			c.markAsForm()
+		case strings.HasPrefix(c.String(), "DỰ THẢO ") && c.isUpperCase() && t.draftTitle == nil:
+			t.draftTitle = c
+			c[:2].markAsForm()
+		case t.number == nil && numberLine.MatchString(c.String()) && strings.ContainsAny(c.String(), ":/"):
+			t.number = c
+			end = i
+			c.markAsForm()
+		case t.date == nil && dateLine.MatchString(c.String()) && c.center() > 0.55*float64(t.pages[0].Size.W):
+			t.date = c
+			end = cmp.Or(end, i)
+			c.markAsForm()
+		}
+	}
+
+	t.findIssuer(cells[:end])
+	t.findSymbolEnd(cells)
+}
+
+// findRepeatedLabels finds a draft label in the header of later pages. An annex keeps its label, because it may be a draft.
+func (t *Text) findRepeatedLabels() {
+	for _, row := range t.rows {
+		for _, c := range row.cells() {
+			repeats := func(l span) bool { return math.Abs(l.middle()-c.middle()) < rowTolerance && l.String() == c.String() }
+			if c[0].page > 1 && slices.ContainsFunc(t.labels, repeats) && !t.isAfterSignatures(c[0]) {
+				t.labels = append(t.labels, c)
+				c.markAsForm()
+			}
+		}
+	}
+}
+
+func (t *Text) findSymbolEnd(cells []span) {
+	if strings.HasSuffix(t.number.String(), "-") {
+		isBelow := func(c span) bool {
+			return c[0].top > t.number.middle() && math.Abs(c.center()-t.number.center()) < maxOffCenter
+		}
+		if at := slices.IndexFunc(cells, isBelow); at >= 0 && len(cells[at]) == 1 && cells[at].isUpperCase() {
+			t.symbolEnd = cells[at]
+			t.symbolEnd.markAsForm()
+		}
+	}
+}
+
+// findIssuer reads the left column of the cells above the number.
+func (t *Text) findIssuer(cells []span) {
+	for _, c := range cells {
+		isLeft := c[0].left < float64(t.pages[0].Size.W)/2
+		if key := strings.TrimSpace(notIssuer.ReplaceAllString(c.key(), "")); isLeft && !c[0].isForm && key != "o0o" {
+			t.issuer = strings.TrimSpace(t.issuer + " " + key)
+		}
+		c.markAsForm()
+	}
+}
+
+// block is a column of upper-case lines with empty space below, and perhaps a name below that.
+type block struct {
+	lines, hints []span
+	name         span
+}
+
+// Distances of a signature block, in points.
+const (
+	maxLineGap        = 12
+	maxOffCenter      = 45
+	minSignatureSpace = 22
+	maxSignatureSpace = 170
+)
+
+// blockAt returns the block that begins with cells[0], if there is one. The cells are in reading order.
+func blockAt(cells []span) (b block, ok bool) {
+	first := cells[0]
+	b.lines = []span{first}
+	for i, c := range cells[1:] {
+		gap := c[0].top - b.lines[len(b.lines)-1][0].bottom
+		switch {
+		case c[0].page != first[0].page || gap > maxSignatureSpace:
+			b.name = distantName(first, cells[1+i:])
+			return b, true
+		case c[0].isForm || c[0].left > first.center() || c.last().right < first.center():
+		case math.Abs(c.center()-first.center()) > maxOffCenter:
+			return b, gap > signatureSpace
+		case signingHint.MatchString(c.String()):
+			b.hints = append(b.hints, c)
+		case gap < maxLineGap && c.isUpperCase():
+			b.lines = append(b.lines, c)
+		default:
+			b.name = c
+			return b, gap > minSignatureSpace
+		}
+	}
+
+	return b, true
+}
+
+// distantName returns the name that is the next text below a title, far down or after a page break, or nil.
+func distantName(title span, cells []span) span {
+	for _, c := range cells {
+		if c[0].isForm || c[0].left > title.center() || c.last().right < title.center() {
+			continue
+		}
+		if c[0].page <= title[0].page+1 && personName.MatchString(c.String()) {
+			return c
+		}
+		break
+	}
+
+	return nil
+}
+
+// matches reports whether the block has the title or the name of one of the signers, and whether it has both.
+func (b block) matches(signers ...decree30.Signature) (either, both bool) {
+	for _, s := range signers {
+		either = either || b.names(s) || b.states(s)
+		both = both || b.names(s) && b.states(s)
+	}
+	return either, both
+}
+
+func (b block) names(s decree30.Signature) bool {
+	return s.Name != "" && strings.HasSuffix(letters(b.name.String()), letters(s.Name))
+}
+
+// states reports whether the block has the signature's lines. A line may go on, as in "TM. ỦY BAN NHÂN DÂN XÃ".
+func (b block) states(s decree30.Signature) bool {
+	return letters(slices.Concat(b.lines...).String()) == letters(s.Lines...) ||
+		slices.EqualFunc(b.lines, s.Lines, func(a span, line string) bool { return strings.HasPrefix(letters(a.String()), letters(line)) })
+}
+
+// findBlocks finds the signature blocks on the first page that has any. Later ones belong to annexes.
+func (t *Text) findBlocks() {
+	var cells []span
+	recipientsTop := map[int]float64{} // by page
+	for _, row := range t.rows {
+		cells = append(cells, row.cells()...)
+		if strings.HasPrefix(strings.ToLower(row.String()), "nơi nhận") {
+			recipientsTop[row[0].page] = row[0].top
+		}
+	}
+
+	for i, c := range cells {
+		offCenter := c.center()/float64(t.pages[c[0].page-1].Size.W) - 0.5
+		if c[0].isForm || !c.isUpperCase() || math.Abs(offCenter) < 0.08 || len(t.blocks) > 0 && c[0].page != t.blocks[0].lines[0][0].page {
+			continue
+		}
+
+		b, ok := blockAt(cells[i:])
+		top, hasRecipients := recipientsTop[c[0].page]
+		isBesideRecipients := hasRecipients && offCenter > 0 && math.Abs(c[0].top-top) < signatureSpace/2
+
+		isExpected, isExact := b.matches(t.form.Right, t.form.Left) // an exact block counts even if it has no space to sign
+		if isExact ||
+			ok &&
+				(isExpected ||
+					isBesideRecipients ||
+					authorityLine.MatchString(c.String()) ||
+					offCenter > 0 && personName.MatchString(b.name.String())) {
+			t.blocks = append(t.blocks, b)
+			slices.Concat(slices.Concat(b.lines...), slices.Concat(b.hints...), b.name).markAsForm()
+		}
+	}
+}
+
+var personName = regexp.MustCompile(`^\p{Lu}\p{Ll}*( \p{Lu}\p{Ll}+){1,4}$`)
+
+// isAfterSignatures reports whether a word comes after the signature blocks. An annex may be a form with blanks.
+func (t *Text) isAfterSignatures(w *word) bool {
+	if len(t.blocks) == 0 {
+		return false
+	}
+	first := t.blocks[0].lines[0][0]
+	return w.page > first.page || w.page == first.page && w.top > first.bottom+maxSignatureSpace
+}
+
+// letters returns the key of lines without spaces. Text extraction loses the space after a letter from a fallback font.
+func letters(lines ...string) string {
+	return strings.ReplaceAll(org.UnitKey(strings.Join(lines, " ")), " ", "")
+}

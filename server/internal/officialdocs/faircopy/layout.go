@@ -1,0 +1,313 @@
+package faircopy
+
+import (
+	"cmp"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+
+	"phonghop/server/internal/officialdocs/decree30"
+	"phonghop/server/internal/officialdocs/pades"
+	"phonghop/server/typeset"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/protocol"
+)
+
+// Sizes in points. They match the documents that package typeset lays out.
+const (
+	pointsPerMillimetre = 72 / 25.4
+	fontSize            = 13
+	lineHeight          = 18
+	margin              = 20 * pointsPerMillimetre
+	signatureSpace      = 26 * pointsPerMillimetre
+	signatureWidth      = 45 * pointsPerMillimetre
+	sealDiameter        = 36 * pointsPerMillimetre
+	blockWidth          = 230
+)
+
+// Centres of the two columns of the letterhead and the signatures, as shares of the page's width.
+const leftColumn, rightColumn = 0.3, 0.7
+
+// area is a rectangle on a page, in points from the top left corner.
+type area struct {
+	page                     int
+	left, top, width, height float64
+}
+
+func (s span) area() area {
+	return area{s[0].page, s[0].left, s[0].top, s.last().right - s[0].left, s[0].bottom - s[0].top}
+}
+
+func (a area) padded(x, y float64) area {
+	return area{a.page, a.left - x, a.top - y, a.width + 2*x, a.height + 2*y}
+}
+
+func (a area) touches(w *word) bool {
+	return w.page == a.page && w.right > a.left && w.left < a.left+a.width && w.bottom > a.top && w.top < a.top+a.height
+}
+
+// layout collects the overlays and anchors of a text.
+type layout struct {
+	*Text
+	overlays map[int]pades.Overlay
+	anchors  official.Anchors
+	metrics  *typeset.Doc
+}
+
+func (l *layout) size(page int) (width, height float64) {
+	if page > len(l.pages) {
+		return pades.A4Width, pades.A4Height
+	}
+	return float64(l.pages[page-1].Size.W), float64(l.pages[page-1].Size.H)
+}
+
+func (l *layout) rect(a area) pades.Rect {
+	_, height := l.size(a.page)
+	return pades.Rect{X: a.left, Y: height - a.top - a.height, Width: a.width, Height: a.height}
+}
+
+func (l *layout) draw(page int, covers []pades.Rect, texts ...pades.Text) {
+	o := l.overlays[page]
+	l.overlays[page] = pades.Overlay{Page: page, Covers: append(o.Covers, covers...), Texts: append(o.Texts, texts...)}
+}
+
+func (l *layout) anchor(a area) official.Anchor {
+	l.draw(a.page, nil) // so that a page on which no signature can be placed is refused now
+	r := l.rect(a)
+	return official.Anchor{Page: a.page, X: r.X, Y: r.Y, Width: r.Width, Height: r.Height}
+}
+
+func (l *layout) cover(a area) { l.draw(a.page, []pades.Rect{l.rect(a)}) }
+
+// write draws one line of text in the middle of an area.
+func (l *layout) write(a area, t pades.Text) {
+	t.Rect = l.rect(a.padded(0, (lineHeight-a.height)/2))
+	t.Size = cmp.Or(t.Size, fontSize)
+	l.draw(a.page, nil, t)
+}
+
+// hideDraftLabels covers as much around a label as is free, because it usually has a frame.
+func (l *layout) hideDraftLabels() {
+	all := slices.Concat(l.rows...)
+	for _, label := range l.labels {
+		a := label.area().padded(1, 1)
+		const steps = 16
+		for range steps {
+			for _, step := range []area{{top: -1, height: 1}, {height: 1}, {left: -2, width: 2}, {width: 2}} {
+				grown := area{a.page, a.left + step.left, a.top + step.top, a.width + step.width, a.height + step.height}
+				if !slices.ContainsFunc(all, func(w *word) bool { return grown.touches(w) && !slices.Contains(label, w) }) {
+					a = grown
+				}
+			}
+		}
+
+		l.cover(a)
+	}
+
+	if title := l.draftTitle; title != nil {
+		l.cover(title.area().padded(1, 1))
+		l.write(title.area(), pades.Text{Text: title[2:].String(), Bold: true})
+	}
+}
+
+// placeNumberAndDate rewrites both lines, because drafts leave too little space or state a month that has passed. A line that
+// the text lacks goes into the top margin.
+func (l *layout) placeNumberAndDate() {
+	a := &l.anchors
+	if l.symbolEnd != nil {
+		l.cover(l.symbolEnd.area().padded(1, 0))
+	}
+
+	l.placeLine(l.number, leftColumn, "", []string{"Số:", "0000", "/" + l.form.Symbol}, &a.Number)
+	l.placeLine(
+		l.date,
+		rightColumn,
+		"I",
+		[]string{l.form.Letterhead.Place + ", ngày", " 00 ", "tháng", " 00 ", "năm", " 0000 "},
+		&a.Day,
+		&a.Month,
+		&a.Year,
+	)
+
+	if l.issuer == "" && l.number == nil {
+		width, _ := l.size(1)
+		l.write(area{1, leftColumn*width - blockWidth/2, margin - 2.2*lineHeight, blockWidth, lineHeight},
+			pades.Text{Text: strings.Join(l.form.Letterhead.Name, " "), Bold: true})
+	}
+}
+
+// placeLine replaces a line of the letterhead. Every second part is not written, and gives an anchor its width.
+func (l *layout) placeLine(old span, column float64, style string, parts []string, anchors ...*official.Anchor) {
+	pageWidth, _ := l.size(1)
+	center := column * pageWidth
+
+	middle := margin - 0.8*lineHeight
+	if old != nil {
+		l.cover(old.area().padded(2, 1))
+		center, middle = old.center(), old.middle()
+	}
+
+	widthOf := func(s string) float64 { return l.metrics.TextWidth(s, style, fontSize) * pointsPerMillimetre }
+	a := area{
+		page:   1,
+		left:   center - widthOf(strings.Join(parts, ""))/2,
+		top:    middle - lineHeight/2,
+		height: lineHeight,
+	}
+
+	for i, part := range parts {
+		a.left, a.width = a.left+a.width, widthOf(part)
+		if i%2 == 1 {
+			*anchors[i/2] = l.anchor(a)
+		} else {
+			l.write(a.padded(1, 0), pades.Text{Text: part, Italic: style == "I"})
+		}
+	}
+}
+
+func (l *layout) fillBlanks(fills []string) error {
+	for i, b := range l.blanks {
+		switch needsValue := b.isNumber || b.isAmount; {
+		case i >= len(fills), fills[i] == "", (needsValue || fills[i] != official.KeepDots) && dots.MatchString(fills[i]):
+			return &Refusal{protocol.CodeTextUnfinished, l.around(b)}
+		case l.form.IsAdopted && b.changesDecision(fills[i]):
+			return &Refusal{protocol.CodeTextNotAdopted, l.around(b)}
+		}
+	}
+
+	filled := map[int]string{}
+	for i, b := range slices.Backward(l.blanks) {
+		if old := cmp.Or(filled[b.word], l.body[b.word].text); fills[i] != official.KeepDots {
+			filled[b.word] = old[:b.from] + fills[i] + old[b.to:]
+		}
+	}
+
+	for _, i := range slices.Sorted(maps.Keys(filled)) {
+		a := l.body[i:i+1].area().padded(1, 0)
+		const smallestLegible = 8 // points
+		if l.metrics.TextWidth(filled[i], "", smallestLegible)*pointsPerMillimetre > a.width {
+			return &Refusal{protocol.CodeTextNoSpace, excerpt("", filled[i])}
+		}
+
+		l.cover(a)
+		l.write(a, pades.Text{
+			Text:   filled[i],
+			Size:   l.body[i].fontSize(),
+			Bold:   l.body[i].isBold,
+			Italic: l.body[i].isItalic,
+		})
+	}
+
+	return nil
+}
+
+// fontSize returns the size in points, of the two that Decree 30/2020 allows for the body, that is closer to the word's own.
+func (w *word) fontSize() float64 {
+	const heightPerPoint = 1.107 // the ascent and descent of Times New Roman
+	return min(max(math.Round((w.bottom-w.top)/heightPerPoint), fontSize), fontSize+1)
+}
+
+// placeSignatures finds each signer's block. A text without any block gets them after its end.
+func (l *layout) placeSignatures() error {
+	right, err := l.placeSignature(l.form.Right, rightColumn)
+	if err != nil {
+		return err
+	}
+
+	seal := area{
+		page:   right.page,
+		left:   right.left + right.width/3 - sealDiameter,
+		top:    right.top + (right.height-sealDiameter)/2,
+		width:  sealDiameter,
+		height: sealDiameter,
+	}
+
+	l.anchors.Chair = l.anchor(right)
+	l.anchors.Seal = l.anchor(seal)
+	if l.form.Left.Name == "" {
+		return nil
+	}
+
+	left, err := l.placeSignature(l.form.Left, leftColumn)
+	if err == nil {
+		l.anchors.Secretary = l.anchor(left)
+	}
+
+	return err
+}
+
+// placeSignature returns the empty space of a signer's block.
+func (l *layout) placeSignature(s decree30.Signature, column float64) (area, error) {
+	if len(l.blocks) == 0 {
+		return l.addBlock(s, column), nil
+	}
+
+	// Minutes state no signing authority, so an office may call the two roles as it likes.
+	at := slices.IndexFunc(l.blocks, func(b block) bool { return b.states(s) && (b.name == nil || b.names(s)) })
+	if at < 0 && l.form.Left.Name != "" {
+		at = slices.IndexFunc(l.blocks, func(b block) bool { return b.names(s) })
+	}
+
+	if at < 0 {
+		b := l.blocks[len(l.blocks)-1]
+		return area{}, &Refusal{protocol.CodeTextSigner, excerpt(slices.Concat(b.lines...).String(), b.name.String())}
+	}
+
+	b := l.blocks[at]
+	for _, hint := range b.hints {
+		l.cover(hint.area().padded(1, 0))
+	}
+
+	title := b.lines[len(b.lines)-1]
+	isCramped := b.name != nil && b.name[0].page == title[0].page && b.name[0].top-title[0].bottom <= minSignatureSpace
+	if isCramped && !l.isEmptyBelow(b.name) {
+		return area{}, &Refusal{protocol.CodeTextSignatureSpace, excerpt(title.String(), b.name.String())}
+	}
+
+	if isCramped || b.name != nil && b.name[0].page != title[0].page {
+		l.cover(b.name.area().padded(1, 1))
+		b.name = nil
+	}
+
+	if b.name == nil {
+		return l.addName(s.Name, title[0].page, title.center(), title[0].bottom), nil
+	}
+
+	return area{title[0].page, title.center() - signatureWidth/2, title[0].bottom, signatureWidth, b.name[0].top - title[0].bottom}, nil
+}
+
+// isEmptyBelow reports whether a signer's name can be moved down to make space for the signature.
+func (l *layout) isEmptyBelow(name span) bool {
+	below := area{name[0].page, name.center() - blockWidth/2, name[0].bottom + 1, blockWidth, signatureSpace + lineHeight}
+	return !slices.ContainsFunc(slices.Concat(l.rows...), below.touches)
+}
+
+// addBlock draws a signature block below the last line, or on a new page if there is no space or the last page is a scan.
+func (l *layout) addBlock(s decree30.Signature, column float64) area {
+	page := len(l.pages) + 1
+	top := margin
+	if _, height := l.size(len(l.pages)); len(l.body) > 0 && l.body.last().page == len(l.pages) {
+		if end := l.body.last().bottom + lineHeight; end+(org.MaxCapacityLines+1)*lineHeight+signatureSpace < height-margin {
+			page = len(l.pages)
+			top = end
+		}
+	}
+
+	width, _ := l.size(page)
+	for _, line := range s.Lines {
+		l.write(area{page, column*width - blockWidth/2, top, blockWidth, lineHeight}, pades.Text{Text: line, Bold: true})
+		top += lineHeight
+	}
+
+	return l.addName(s.Name, page, column*width, top)
+}
+
+// addName writes a name below the space for a signature that starts at top, and returns that space.
+func (l *layout) addName(name string, page int, center, top float64) area {
+	_, height := l.size(page)
+	space := max(minSignatureSpace, min(signatureSpace, height-top-2*lineHeight))
+	l.write(area{page, center - blockWidth/2, top + space, blockWidth, lineHeight}, pades.Text{Text: name, Bold: true})
+	return area{page, center - signatureWidth/2, top, signatureWidth, space}
+}

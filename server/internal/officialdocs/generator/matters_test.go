@@ -1,0 +1,268 @@
+package generator
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"phonghop/server/internal/officialdocs/decree30"
+	"phonghop/server/internal/officialdocs/record"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/org"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/roster"
+	"phonghop/shared/domain/task"
+)
+
+// planOfKind returns an election of two among three candidates, or else a vote on the draft.
+func planOfKind(kind meeting.VoteKind, question string, draft meeting.DocumentID) meeting.VotePlan {
+	p, _ := meeting.VoteTemplate(meeting.TemplateResolution)
+	if kind == meeting.Election {
+		p, _ = meeting.VoteTemplate(meeting.TemplateElection)
+		p.Poll.MaxChoices, p.Poll.Rule.Seats = 2, 2
+		p.Poll.Options = []poll.Option{{Label: "Ông Giáp"}, {Label: "Bà Ất"}, {Label: "Ông Bính"}}
+	}
+
+	p.Kind = kind
+	p.Question = question
+	p.About.Document = draft
+	return p
+}
+
+// uploadDraft attaches a document to the running item, or adds a version to it.
+func (s *meetingScript) uploadDraft(id meeting.DocumentID, title string) error {
+	item := s.state.Current
+	hash := fmt.Sprintf("%064x", len(s.events))
+	if _, exists := s.state.Contents[item].Document(id); exists {
+		return s.tryCommand(secretary, meeting.ReplaceDocument{Item: item, Document: id, Hash: hash, Name: "a.pdf", Pages: 1, Bytes: 1})
+	}
+
+	return s.tryCommand(secretary, meeting.AttachDocument{
+		Item:     item,
+		Document: id,
+		Title:    title,
+		Hash:     hash,
+		Name:     "a.pdf",
+		Pages:    1,
+		Bytes:    1,
+	})
+}
+
+func (s *meetingScript) countPaperBallots(id meeting.VoteID, cast, invalid int, counts ...int) {
+	s.t.Helper()
+	tally := poll.ManualTally{Counts: counts, Cast: cast, Invalid: invalid, Chairman: -1}
+	s.mustExecute(chairman, meeting.EnterManualTally{Item: "fee", Vote: id, Tally: tally}, meeting.AnnounceVote{Item: "fee", Vote: id})
+}
+
+func TestDocumentsStateTheOutcomeOfAMatter(t *testing.T) {
+	prepare := func(id meeting.VoteID, p meeting.VotePlan) meeting.Command {
+		return meeting.PrepareVote{Item: "fee", Vote: id, Plan: p}
+	}
+
+	runFactCases(t, map[string]documentContentTestCase{
+		"only the second round elects": {func(s *meetingScript) {
+			s.open(sevenMembers...).mustExecute(secretary, prepare("v", planOfKind(meeting.Election, "Bầu tổ thẩm định", "")))
+			s.countPaperBallots("v", 7, 0, 3, 3, 3)
+			s.mustExecute(secretary, meeting.RepeatVote{Item: "fee", Vote: "v", NewID: "second"})
+			s.countPaperBallots("second", 7, 0, 6, 5, 1)
+		}, []string{"minutes: Trúng cử: Ông Giáp", "minutes! Kết quả sau 2 vòng", "protocols! Kết quả sau 2 vòng"}},
+		"two seats and 6:4:4": {
+			func(s *meetingScript) {
+				s.open(sevenMembers...).mustExecute(secretary, prepare("v", planOfKind(meeting.Election, "Bầu tổ thẩm định", "")),
+					meeting.AppointTellers{Item: "fee", Vote: "v", People: []meeting.PersonID{"m4", "m3"}})
+				s.countPaperBallots("v", 7, 0, 6, 4, 4)
+				first := s.documentTextsByKind()["protocols"]
+				s.mustExecute(secretary, meeting.RepeatVote{Item: "fee", Vote: "v", NewID: "second"})
+				s.countPaperBallots("second", 6, 1, 1, 4)
+				if !strings.HasPrefix(s.documentTextsByKind()["protocols"], first) {
+					s.t.Errorf("the second round changed the protocol of the first")
+				}
+			},
+			[]string{
+				"protocols: Ban kiểm phiếu: đồng chí Lê Văn D.",
+				"protocols: Số người cần bầu: 2",
+				"protocols: Trúng cử: Ông Giáp; còn thiếu 1 người.",
+				"protocols: (vòng 2)",
+				"protocols: Lê Văn E.",
+				"protocols: Số người cần bầu: 1. Số phiếu thu được: 6.",
+				"protocols: Số phiếu hợp lệ: 5. Số phiếu không hợp lệ: 1. Có mặt không tham gia: 1.\n",
+				"protocols: Trúng cử: Ông Giáp, Ông Bính.",
+				"protocols: Xác nhận của Ban kiểm phiếu",
+				"protocols: Lê Văn D.",
+				"minutes: Bầu cử (vòng 2)",
+				"minutes: không hợp lệ 01",
+				"minutes! biểu quyết lại",
+				"notice: Bầu cử: “Bầu tổ thẩm định”. Trúng cử: Ông Giáp, Ông Bính.",
+				"notice! Bà Ất",
+			},
+		},
+		"an amended draft that is replaced after its adoption": {
+			func(s *meetingScript) {
+				s.open(sevenMembers...)
+				for _, p := range []meeting.VotePlan{
+					planOfKind(meeting.Amendment, "Bỏ Điều 3", "d"),
+					planOfKind(meeting.Adoption, "Thông qua toàn văn", "d"),
+					planOfKind(meeting.Procedural, "Thông qua chương trình kỳ họp", ""),
+				} {
+					if err := s.uploadDraft("d", "Dự thảo về phí"); err != nil {
+						s.t.Fatal(err)
+					}
+					s.mustExecute(secretary, prepare(meeting.VoteID(p.Kind), p))
+					s.cast("fee", meeting.VoteID(p.Kind), "0000011")
+				}
+			},
+			[]string{
+				"minutes: sửa đổi dự thảo: “Bỏ Điều 3”. Văn bản được biểu quyết: “Dự thảo về phí”, bản 1.",
+				"minutes: bản 2.",
+				"minutes! bản 3",
+				"minutes: chương trình kỳ họp",
+				"protocols: phí”, bản 1.",
+				"protocols: phí”, bản 2.",
+				"notice: phí”, bản 2. Thông qua: 5/7",
+				"notice! Điều 3",
+				"notice! chương trình kỳ họp",
+			},
+		},
+		"a failed vote that is repeated": {
+			func(s *meetingScript) {
+				s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0001111")
+				s.mustExecute(chairman, meeting.RepeatVote{Item: "fee", Vote: "v", NewID: "again"})
+				s.cast("fee", "again", "0000111")
+			},
+			[]string{
+				"minutes: Không thông qua",
+				"minutes: biểu quyết lại",
+				"minutes: (vòng 2)",
+				"notice: Thông qua: 4/7",
+				"notice! Không thông qua",
+			},
+		},
+		"an annulled result": {func(s *meetingScript) {
+			s.open(sevenMembers...).vote("fee", "v", meeting.TemplateResolution, "Thông qua mức phí mới", "0000111")
+			s.mustExecute(chairman, meeting.AnnulVote{Item: "fee", Vote: "v", Reason: "Sai số liệu"})
+		}, []string{"minutes: Kết quả đã bị hủy bỏ: “Thông qua: 4/7", "minutes: Lý do: Sai số liệu.", "protocols: (kết quả đã bị hủy bỏ)",
+			"protocols: Lý do: Sai số liệu.", "notice! mức phí mới", "notice! như sau"}},
+	})
+}
+
+func TestNoticeAssignsTasksToTheAudienceOfTheirItem(t *testing.T) {
+	s := newCommune(t).open(sevenMembers...)
+	s.conclude("fee", "Kết luận kín.", true)
+	s.mustExecute(secretary, meeting.SetAudience{ID: "fee", Restricted: true, Audience: sevenMembers})
+
+	data := s.data()
+	for item, text := range map[meeting.ItemID]string{"fee": "Việc kín", "road": "Lập dự toán.", "": "Việc chung"} {
+		data.Tasks = append(data.Tasks, task.Task{
+			ID:          "t" + task.ID(item),
+			Description: text,
+			Due:         "2026-12-15",
+			Source:      task.Source{Item: item},
+			Assignee:    task.Party{Name: "Lê Văn D.", Unit: "Phòng Kinh tế"},
+			Helpers:     []task.Party{{Name: "Trần Thị An"}},
+		})
+	}
+
+	itemByText := map[string]meeting.ItemID{
+		"(nội dung 1 của chương trình)": "fee",
+		"Kết luận kín":                  "fee",
+		"Việc kín":                      "fee",
+		"Việc chung":                    "",
+		"1. Đường liên thôn (nội dung 2 của chương trình)":                                                     "",
+		"- Lập dự toán. Chủ trì: Phòng Kinh tế (Lê Văn D.). Phối hợp: Trần Thị An. Thời hạn: ngày 15/12/2026.": "",
+	}
+
+	for _, data.Item = range []meeting.ItemID{"", "fee"} {
+		doc, err := data.ConclusionNotice()
+		if err != nil {
+			t.Fatal(err)
+		}
+		for text, item := range itemByText {
+			if want := item == data.Item; strings.Contains(plainText(doc), text) != want {
+				t.Errorf("%q should be in the notice of %q: %t\n%s", text, data.Item, want, plainText(doc))
+			}
+		}
+	}
+}
+
+func TestNoticeRepeatsATaskOnlyIfItSaysMoreThanTheConclusion(t *testing.T) {
+	const order = "Giao Phòng Kinh tế chủ trì, phối hợp với Công an xã lập dự toán, hoàn thành trước ngày 15/12."
+	economy := task.Party{Name: "Lê Văn D.", Unit: "Phòng Kinh tế"}
+	police := task.Party{Name: "Trần Thị An", Unit: "Công an xã"}
+	for _, c := range []struct {
+		lead, helper          task.Party
+		due, conclusion, want string
+	}{
+		{economy, police, "2026-12-15", "Thống nhất.\n" + order, ""},
+		{economy, police, "2026-12-15", "Thống nhất.", "- " + order},
+		{economy, police, "2026-12-20", order, "- " + order + " Thời hạn: ngày 20/12/2026."},
+		{police, economy, "2026-12-15", order, "- " + order + " Chủ trì: Công an xã (Trần Thị An). Phối hợp: Phòng Kinh tế (Lê Văn D.)."},
+		{economy, task.Party{Name: "Vũ Hà"}, "2026-12-15", order, "- " + order + " Chủ trì: Phòng Kinh tế (Lê Văn D.). Phối hợp: Vũ Hà."},
+	} {
+		data := MeetingData{Tasks: []task.Task{{Description: order, Assignee: c.lead, Helpers: []task.Party{c.helper}, Due: c.due}}}
+		_, got, _ := strings.Cut(plainText(decree30.Document{Body: data.taskBlocks("", c.conclusion)}), " được giao:")
+		got = strings.TrimSpace(got)
+		if got != c.want {
+			t.Errorf("got %q, want %q", got, c.want)
+		}
+	}
+}
+
+func TestNoticeMarksWhatChangedAfterTheConclusion(t *testing.T) {
+	changed := task.Task{Description: "Lập dự toán", Assignee: task.Party{Name: "Vũ Hà"}, Due: "2026-12-20"}
+	if got := taskDetails(changed); got != " Chủ trì: Vũ Hà. Thời hạn: ngày 20/12/2026." {
+		t.Errorf("as assigned: %q", got)
+	}
+
+	changed.DueChanged = true
+	changed.FormerAssignees = []task.PersonID{"an"}
+
+	got := plainText(decree30.Document{Body: MeetingData{Tasks: []task.Task{changed}}.taskBlocks("", "Lập dự toán.")})
+	if !strings.Contains(got, "“Lập dự toán”, sau khi giao, đã được chuyển cho đồng chí Vũ Hà chủ trì. Thời hạn (đã điều chỉnh") {
+		t.Errorf("extended and reassigned: %q", got)
+	}
+
+	guest := record.Person{Person: "ha", Name: "Vũ Hà", WholeMeetingGuest: true}
+	withGuest := MeetingData{Meeting: record.Meeting{People: []record.Person{guest}}}
+	if got := withGuest.assigneeName(task.Party{Person: "ha", Name: "Vũ Hà"}); got != "Vũ Hà" {
+		t.Errorf("a guest is named %q", got)
+	}
+
+	guest.Honorific = roster.Comrade
+	if withGuest.nameWithHonorific(guest) != "đồng chí Vũ Hà" {
+		t.Errorf("a guest who is recorded as a comrade is named %q", withGuest.nameWithHonorific(guest))
+	}
+}
+
+func TestDocumentsSayThatAVoteWasOfNoBody(t *testing.T) {
+	s := newCommune(t).open(sevenMembers...)
+	s.room.Org.Bodies = map[org.BodyID]org.Body{"committee": {ID: "committee"}}
+	s.vote("fee", "v", meeting.TemplateResolution, "Thông qua đề án", "0000011")
+	s.conclude("fee", "Thống nhất.", true)
+	s.mustExecute(chairman, meeting.Close{})
+
+	documents := s.documentTextsByKind()
+	for _, kind := range []string{"minutes", "notice"} {
+		wantInDocument(t, documents[kind], true, "không phải quyết định của một cơ quan")
+		wantInDocument(t, documents[kind], false, "72/2025")
+	}
+}
+
+func TestNoticeHasNoSectionForAParentWithNothingOfItsOwn(t *testing.T) {
+	s := newCommune(t)
+	s.mustExecute(secretary, meeting.AddItem{ID: "group", Type: meeting.ItemReport, Details: meeting.ItemDetails{Title: "Các báo cáo"}})
+	for _, id := range []meeting.ItemID{"first", "second"} {
+		s.mustExecute(secretary, meeting.AddItem{
+			ID:      id,
+			Parent:  "group",
+			Type:    meeting.ItemReport,
+			Details: meeting.ItemDetails{Title: "Báo cáo"},
+		})
+	}
+
+	s.open(sevenMembers...).mustExecute(chairman, setItem("first", meeting.Running))
+	s.conclude("first", "Thống nhất báo cáo.", true)
+	s.mustExecute(chairman, meeting.Close{})
+	notice := s.documentTextsByKind()["notice"]
+	wantInDocument(t, notice, true, "Báo cáo (nội dung 3.1 của chương trình)")
+	wantInDocument(t, notice, false, "Các báo cáo")
+}

@@ -1,0 +1,259 @@
+package generator
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"phonghop/server/internal/officialdocs/decree30"
+	"phonghop/server/internal/officialdocs/record"
+	"phonghop/shared/datefmt"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/domain/poll"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/text"
+)
+
+// ConclusionNotice returns the official notice of the meeting's conclusions. The notice omits restricted items.
+func (s MeetingData) ConclusionNotice() (decree30.Document, error) {
+	m := s.Meeting
+	if len(m.Sittings) == 0 {
+		return decree30.Document{}, ErrNotHeld
+	}
+
+	chairs := chairsOf(m.Sittings...)
+	subject := "Kết luận của chủ tọa"
+	if len(chairs) == 1 {
+		subject = "Kết luận của " + s.nameWithHonorific(m.Sittings[len(m.Sittings)-1].LastChair())
+	}
+
+	out := decree30.Document{
+		Title:   "Thông báo kết luận " + m.Title,
+		Author:  s.Room,
+		Created: s.documentTime(),
+		Kind:    "THÔNG BÁO",
+		Subject: []string{subject, "tại " + titleAsNoun(m.Title)},
+		Body:    s.noticeBody(),
+	}
+
+	out.Head.Draft = s.hasUnapprovedConclusion()
+	return s.issue(official.Notice, out, time.Time{}), nil
+}
+
+// titleAsNoun returns a meeting's title for use within a sentence. Many titles begin with a verb, as "Họp giao ban" does.
+func titleAsNoun(title string) string {
+	title = lowerFirst(title)
+	for verb, noun := range map[string]string{"họp ": "cuộc ", "giao ban ": "cuộc họp ", "làm việc ": "buổi "} {
+		if strings.HasPrefix(title, verb) {
+			return noun + title
+		}
+	}
+	return title
+}
+
+var numberedLine = regexp.MustCompile(`(?m)^\d+\. `)
+
+// noticeBody returns the text of the notice of s.Item, or else of all items that are not restricted.
+func (s MeetingData) noticeBody() []decree30.Block {
+	sittings := s.coveredSittings()
+	out := []decree30.Block{decree30.Paragraph(s.noticeIntroText(sittings[0]))}
+	for i, sitting := range sittings[1:] {
+		text := s.noticeIntroText(sitting)
+		before := sittings[i]
+		if sitting.Place == before.Place && s.joinPeople(chairsOf(sitting), "") == s.joinPeople(chairsOf(before), "") {
+			text = fmt.Sprintf("Buổi %d họp %s%s.",
+				sitting.Number, datefmt.LongDate(sitting.Started.In(s.Zone)), s.noticeAttendanceText(sitting))
+		}
+		out = append(out, paragraphPart(fmt.Sprint("sitting ", sitting.Number), text))
+	}
+
+	number := strconv.Itoa
+	if slices.ContainsFunc(s.Meeting.Items, func(i record.Item) bool {
+		return !i.Restricted && numberedLine.MatchString(i.Conclusion.Text)
+	}) {
+		number = romanNumeral
+	}
+
+	var parts []decree30.Block
+	add := func(id, heading string, blocks []decree30.Block) {
+		if len(blocks) > 0 {
+			if s.Item == "" { // the agenda's numbers would have gaps, because many items have no conclusion
+				heading = number(len(parts)+1) + ". " + heading
+			}
+			parts = append(parts, decree30.BlockGroup{
+				ID:     id,
+				Blocks: append([]decree30.Block{decree30.Heading{Text: heading, Level: 1}}, blocks...),
+			})
+		}
+	}
+
+	for _, item := range s.Meeting.Items {
+		if s.Item == item.ID || s.Item == "" && !item.Restricted {
+			heading := item.Title
+			if s.Item != "" || item.Number != strconv.Itoa(len(parts)+1) {
+				heading += " (nội dung " + item.Number + " của chương trình)"
+			}
+			add("item "+string(item.ID), heading, s.noticeBlocks(item, len(chairsOf(s.Meeting.Sittings...)) > 1))
+		}
+	}
+
+	if s.Item == "" {
+		add("other tasks", "Nội dung khác", s.taskBlocks("", ""))
+	}
+	if len(parts) > 0 {
+		out = append(out, paragraphPart("lead-in", "Kết luận và kết quả xem xét các nội dung như sau:"))
+	}
+
+	return append(append(out, parts...), decree30.Paragraph("Thông báo để các cơ quan, đơn vị liên quan biết, thực hiện./."))
+}
+
+// noticeIntroText states when and where a sitting was held, who presided and how many members attended.
+func (s MeetingData) noticeIntroText(sitting record.Sitting) string {
+	text := capitalize(datefmt.LongDate(sitting.Started.In(s.Zone))) + ", "
+	if sitting.Place != "" {
+		text += "tại " + sitting.Place + ", "
+	}
+
+	text += s.joinPeople(chairsOf(sitting), " và ") + " chủ trì " + titleAsNoun(s.Meeting.Title)
+	if len(s.Meeting.Sittings) > 1 {
+		text += fmt.Sprintf(" (buổi %d)", sitting.Number)
+	}
+
+	return text + s.noticeAttendanceText(sitting) + "."
+}
+
+// noticeAttendanceText is empty for a restricted item, because some attendees were not in its audience.
+func (s MeetingData) noticeAttendanceText(sitting record.Sitting) string {
+	if sitting.MemberCount == 0 || s.Item != "" {
+		return ""
+	}
+	return fmt.Sprintf(s.terms(". Dự họp có %d/%d thành viên"), sitting.MembersAttending, sitting.MemberCount)
+}
+
+// noticeBlocks returns an item's conclusion, the outcomes of its matters, its tasks, and why it was not finished. It is empty
+// if there is nothing to say. If nameChair is true, the text names the chair who gave the conclusion.
+func (s MeetingData) noticeBlocks(item record.Item, nameChair bool) (out []decree30.Block) {
+	if c := item.Conclusion; !nameChair {
+		out = decree30.Paragraphs(c.Text)
+	} else {
+		out = s.conclusionBlocks(c)
+	}
+
+	for _, v := range item.Votes() {
+		if m := v.Matter; m.Kind != meeting.Procedural && len(m.Deciding) > 0 && m.Deciding[len(m.Deciding)-1].ID == v.ID {
+			out = append(out, s.matterPart(v))
+		}
+	}
+
+	out = append(out, s.taskBlocks(item.ID, item.Conclusion.Text)...)
+	// A parent's outcome follows from those of its sub-items, which have their own sections.
+	if text := s.outcomeText(item); text != "" && (len(out) > 0 || item.Outcome != record.NotOpened && !s.hasSubItems(item)) {
+		out = append(out, paragraphPart("outcome", text))
+	}
+
+	return out
+}
+
+// matterPart states the outcome of the matter whose last deciding vote is v.
+func (s MeetingData) matterPart(v record.Vote) decree30.Block {
+	v.EarlierRounds = 0 // the outcome is that of all rounds
+	outcome := v.Matter.ElectedAfter(v.ID).Render(s.translate)
+	if outcome == "" {
+		var rounds []string
+		for _, round := range v.Matter.Deciding {
+			if round.ID == v.ID || slices.ContainsFunc(round.Result.Options, func(o poll.OptionResult) bool { return o.Won }) {
+				rounds = append(rounds, round.VerdictSentence(round.Result).Render(s.translate))
+			}
+		}
+		outcome = strings.Join(rounds, ". ")
+	}
+
+	if rule := v.Result.Rule; rule.WithoutBody {
+		outcome += ". " + rule.SourcePhrase().Render(s.translate)
+	}
+
+	part := paragraphPart("vote "+string(v.ID), voteIntro(v)+" "+outcome+".")
+	if len(v.Plan.Poll.Grades) > 0 { // the sentence has no figures
+		part.Blocks = append(part.Blocks, gradesTable(s.voteOutcomeFor(v), true))
+	}
+
+	return part
+}
+
+// taskBlocks states who has to do what, and by when, for an item or, if it is "", for the meeting as a whole. It omits the
+// tasks that the item's conclusion already states in full.
+func (s MeetingData) taskBlocks(item meeting.ItemID, conclusion string) (out []decree30.Block) {
+	label := "Nhiệm vụ được giao:"
+	for _, t := range s.Tasks {
+		if t.Source.Item != item {
+			continue
+		}
+
+		work := strings.TrimRight(strings.Join(strings.Fields(t.Description), " "), ".;")
+		details := taskDetails(t)
+		if t.IsStatedIn(conclusion) {
+			label = "Bổ sung về nhiệm vụ được giao:"
+			if details == "" && !isReassignedWithOldWording(t) {
+				continue
+			}
+		}
+
+		if isReassignedWithOldWording(t) { // quoted, so that it does not read as another order
+			work = "Nhiệm vụ “" + work + "”, sau khi giao, đã được chuyển cho " + s.assigneeName(t.Assignee) + " chủ trì"
+		}
+
+		out = append(out, paragraphPart("task "+string(t.ID), "- "+work+"."+details))
+	}
+
+	if len(out) == 0 {
+		return nil
+	}
+
+	return append([]decree30.Block{paragraphPart("tasks", label)}, out...)
+}
+
+// isReassignedWithOldWording reports whether a task was reassigned and its description has not been updated since.
+func isReassignedWithOldWording(t task.Task) bool {
+	return len(t.FormerAssignees) > 0 && !t.RewordedSinceReassignment
+}
+
+// assigneeName names a person as the rest of the document does, whether or not they take part in the meeting.
+func (s MeetingData) assigneeName(p task.Party) string {
+	if p.Unit == p.Name {
+		return p.Name
+	}
+	if at := slices.IndexFunc(s.Meeting.People, func(o record.Person) bool { return o.Person == p.Person }); at >= 0 {
+		return s.nameWithHonorific(s.Meeting.People[at])
+	}
+	return s.nameWithHonorific(record.Person{Name: p.Name, Position: p.Position, Unit: p.Unit})
+}
+
+// taskDetails returns the sentences about the task's people and deadline, where its description does not state them. It
+// marks values that changed after the assignment, because readers take the notice as the decision of the meeting.
+func taskDetails(t task.Task) (out string) {
+	adjusted := map[bool]string{true: " (đã điều chỉnh sau khi giao)"}
+	if !t.DescriptionNamesParties() {
+		if !isReassignedWithOldWording(t) {
+			out = " Chủ trì" + adjusted[len(t.FormerAssignees) > 0] + ": " + partyName(t.Assignee) + "."
+		}
+		var helpers []string
+		for _, p := range t.Helpers {
+			helpers = append(helpers, partyName(p))
+		}
+		if len(helpers) > 0 {
+			out += " Phối hợp: " + text.JoinList(helpers) + "."
+		}
+	}
+
+	if t.Due != "" && !t.DescriptionStatesDue() {
+		out += " Thời hạn" + adjusted[t.DueChanged] + ": ngày " + datefmt.Day(t.Due) + "."
+	} else if t.Due == "" && t.DueChanged {
+		out += " Thời hạn đã được bỏ sau khi giao."
+	}
+
+	return out
+}

@@ -1,0 +1,224 @@
+package generator
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"phonghop/server/internal/officialdocs/decree30"
+	"phonghop/server/internal/officialdocs/record"
+)
+
+// listEntry is one line of a list in a document. id identifies the person or thing that the line describes.
+type listEntry struct{ id, text string }
+
+// attendancePart lists the members present, the members absent, the stand-ins and the guests of a sitting. The minutes
+// of a restricted item list only its audience, and give no totals.
+func (s MeetingData) attendancePart(sitting record.Sitting) decree30.BlockGroup {
+	out := decree30.BlockGroup{ID: "present"}
+	if sitting.Number > 1 {
+		out.ID = fmt.Sprint("present ", sitting.Number)
+	}
+
+	if len(s.Meeting.Sittings) > 1 {
+		out.Blocks = append(out.Blocks, decree30.BlockGroup{
+			ID:     "sitting",
+			Blocks: []decree30.Block{decree30.Heading{Text: fmt.Sprint("Buổi ", sitting.Number), Level: 2}},
+		})
+	}
+
+	members, absent, standIns, others := s.attendeeLists(sitting)
+	count := fmt.Sprintf("%d/%d", sitting.MembersAttending, sitting.MemberCount)
+	if item, _ := s.Meeting.Item(s.Item); item.Restricted {
+		count = fmt.Sprint(len(members), " (thuộc thành phần của nội dung này)")
+	} else {
+		if text := s.attendanceAtOpeningText(sitting); text != "" {
+			out.Blocks = append(out.Blocks, decree30.Paragraph(text))
+		}
+		if sitting.MemberCount > maxMembersListedByName {
+			out.Blocks = append(out.Blocks, s.attendanceAsCount(sitting)...)
+			members = nil
+			absent = nil
+		}
+	}
+
+	for _, list := range []struct {
+		title   string
+		entries []listEntry
+	}{
+		{s.terms("Thành viên dự họp: ") + count, members},
+		{fmt.Sprint(s.terms("Thành viên vắng mặt: "), len(absent)), absent},
+		{fmt.Sprint("Dự thay: ", len(standIns)), standIns},
+		{fmt.Sprint(s.terms("Đại biểu mời và đại biểu khác: "), len(others)), others},
+	} {
+		for n, line := range list.entries {
+			if n == 0 {
+				out.Blocks = append(out.Blocks, decree30.Heading{Text: list.title, Level: 2})
+			}
+			out.Blocks = append(out.Blocks, paragraphPart(line.id, fmt.Sprintf("%d. %s%s",
+				n+1, line.text, listPunctuation(n, len(list.entries)))))
+		}
+	}
+
+	return out
+}
+
+// maxMembersListedByName is the size of the largest body whose minutes list every member.
+const maxMembersListedByName = 10
+
+// attendanceAsCount gives the members' attendance as "12/15 (vắng: …)", and names those who attended only in part.
+func (s MeetingData) attendanceAsCount(sitting record.Sitting) []decree30.Block {
+	var absent, partial []string
+	for _, a := range sitting.Attendees {
+		notes := s.attendanceNotes(a)
+		text := strings.Join(append([]string{s.nameWithHonorific(a.Participant)}, notes...), ", ")
+		if a.Member && !a.Attended {
+			absent = append(absent, text)
+		} else if a.Member && len(notes) > 0 {
+			partial = append(partial, text)
+		}
+	}
+
+	text := fmt.Sprintf(s.terms("Thành viên dự họp: %d/%d"), sitting.MembersAttending, sitting.MemberCount)
+	if len(absent) > 0 {
+		text += " (vắng: " + strings.Join(absent, "; ") + ")"
+	}
+
+	out := []decree30.Block{decree30.Paragraph(text + ".")}
+	if len(partial) > 0 {
+		out = append(out, decree30.Paragraph(s.terms("Trong số thành viên dự họp: ")+strings.Join(partial, "; ")+"."))
+	}
+
+	return out
+}
+
+func (s MeetingData) attendeeLists(sitting record.Sitting) (members, absent, standIns, others []listEntry) {
+	inAudience := s.nameablePersonFilter()
+	for _, a := range sitting.Attendees {
+		line := listEntry{"person " + string(a.Person), s.capitalizedNameWithHonorific(a.Participant)}
+		if a.StandInFor != "" {
+			line.text += ", dự thay " + s.nameWithHonorific(a.Represents)
+		}
+		if notes := s.attendanceNotes(a); len(notes) > 0 {
+			line.text += " (" + strings.Join(notes, "; ") + ")"
+		}
+
+		switch {
+		case !inAudience(a.Participant), !a.Member && !a.Attended:
+		case !a.Attended:
+			absent = append(absent, line)
+		case a.Member:
+			members = append(members, line)
+		case a.StandInFor != "":
+			standIns = append(standIns, line)
+		case a.Person != sitting.Secretary.Person:
+			others = append(others, line)
+		}
+	}
+
+	return members, absent, standIns, others
+}
+
+// attendanceNotes returns remarks on a person's attendance, such as an absence, a late arrival or attendance by
+// telephone. A person who was in the room from start to end needs no such remark.
+func (s MeetingData) attendanceNotes(a record.Attendee) (notes []string) {
+	add := func(applies bool, text string) {
+		if applies {
+			notes = append(notes, text)
+		}
+	}
+
+	add(a.AbsenceReason != "", "vắng có lý do")
+	add(a.Unrecorded && !a.SpokeWithoutCheckIn, "không điểm danh")
+	add(a.SpokeWithoutCheckIn, "có phát biểu nhưng không được điểm danh có mặt")
+	add(a.NamedStandIn.Name != "", "cử người dự thay: "+withPosition(a.NamedStandIn.Name, a.NamedStandIn.Position))
+	add(a.Late || a.MissedFirstItem || s.arrivedAfterAVote(a), "đến lúc "+s.formatTime(a.Arrived))
+	add(a.ByPhone, phoneNote(a))
+
+	for _, away := range a.Away {
+		add(away.To.IsZero(), "vắng một lúc từ "+s.formatTime(away.From))
+		add(!away.To.IsZero(), "vắng từ "+s.formatTime(away.From)+" đến "+s.formatTime(away.To))
+	}
+
+	leftWithItem := false
+	for _, v := range a.Visits {
+		text := "dự nội dung " + v.ItemNumber + " từ " + s.formatTime(v.Entered)
+		if !v.Left.IsZero() {
+			text += " đến " + s.formatTime(v.Left)
+		}
+		add(!v.Entered.IsZero(), text)
+		leftWithItem = leftWithItem || v.Left.Equal(a.Left)
+	}
+
+	add(!a.Left.IsZero() && !leftWithItem, "về lúc "+s.formatTime(a.Left))
+	return append(notes, s.membershipNotes(a)...)
+}
+
+func (s MeetingData) membershipNotes(a record.Attendee) (notes []string) {
+	if !a.MemberFrom.IsZero() {
+		notes = append(notes, s.terms("có tên trong danh sách thành viên từ ")+s.formatTime(a.MemberFrom))
+	}
+	if !a.MemberUntil.IsZero() {
+		notes = append(notes, s.terms("có tên trong danh sách thành viên đến ")+s.formatTime(a.MemberUntil))
+	}
+	return notes
+}
+
+func phoneNote(a record.Attendee) string {
+	if !a.InRoom {
+		return "dự qua điện thoại"
+	}
+	return "dự một phần qua điện thoại"
+}
+
+// attendanceAtOpeningText states how many members were present at the opening, or returns "" if the body has no
+// members.
+func (s MeetingData) attendanceAtOpeningText(sitting record.Sitting) string {
+	q := sitting.Opening
+	verb := "có"
+	if q.Members == 0 {
+		return ""
+	}
+	if sitting.OpeningIsLowerBound {
+		verb = "đã ghi nhận"
+	}
+
+	when := "khai mạc"
+	if sitting.Number > 1 { // only the first sitting opens the meeting
+		when = "bắt đầu buổi họp"
+	}
+
+	text := fmt.Sprintf(s.terms("Khi %s %s %d/%d thành viên có mặt"), when, verb, q.Present, q.Members)
+	if sitting.OpeningStandIns > 0 {
+		text += fmt.Sprintf(" (kể cả %d người dự thay)", sitting.OpeningStandIns)
+	}
+
+	switch {
+	case q.Needed == 0:
+		return text + "."
+	case q.IsMet() && q.Members <= 10: // "tối thiểu 3/4" would read as three quarters
+		return text + fmt.Sprintf(s.terms(", đủ điều kiện tiến hành phiên họp (tối thiểu %d trong %d thành viên)."), q.Needed, q.Members)
+	case q.IsMet():
+		return text + fmt.Sprintf(s.terms(", đủ điều kiện tiến hành phiên họp (tối thiểu %d/%d thành viên)."), q.Needed, q.Members)
+	}
+
+	return text + fmt.Sprintf("; cần ít nhất %d.", q.Needed)
+}
+
+func listPunctuation(n, of int) string {
+	if n == of-1 {
+		return "."
+	}
+	return ";"
+}
+
+// arrivedAfterAVote reports whether a member missed a vote of the same day by arriving after the opening. The member need
+// not be late, because a sitting may open early.
+func (s MeetingData) arrivedAfterAVote(a record.Attendee) bool {
+	wasMissed := func(v record.Vote) bool {
+		return v.Opened.Before(a.Arrived) && sameDay(v.Opened.In(s.Zone), a.Arrived.In(s.Zone)) && slices.Contains(v.Roll.Absent, a.Person)
+	}
+	return !a.AtOpening && slices.ContainsFunc(s.Meeting.Items, func(i record.Item) bool {
+		return !i.Restricted && slices.ContainsFunc(i.Votes(), wasMissed)
+	})
+}

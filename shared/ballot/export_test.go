@@ -1,4 +1,0 @@
-package ballot
-
-// SignatureSize returns the length in bytes of a signature and of a blinded message.
-func (c *Verifier) SignatureSize() int { return c.signatureSize }
