@@ -1,5 +1,4 @@
-// Package minutes lets a meeting's secretaries take notes on who said what, correct attendance and speakers, and edit
-// the text of generated documents. Its main types are Service and TextEdits.
+// Package minutes lets a meeting's secretaries take notes on who said what, and correct attendance and speakers.
 package minutes
 
 import (

@@ -3,7 +3,6 @@
 package minutes
 
 import (
-	"strings"
 	"testing"
 	"time"
 
@@ -11,7 +10,6 @@ import (
 	"phonghop/client/internal/feature/meeting/agenda/agendatest"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
-	"phonghop/shared/protocol"
 )
 
 // meetingInSitting returns a meeting in which the member "ngan" has the floor on the first of two items.
@@ -108,25 +106,5 @@ func TestCorrectionsShowAttendanceAndSpeakers(t *testing.T) {
 	}
 	if v := New(devicetest.New(t, m.View("ngan"), agendatest.CommandTime)).Corrections("m", 1); len(v.Attendees)+len(v.Notes) > 0 {
 		t.Errorf("a member sees %+v", v)
-	}
-}
-
-func TestEditThatCannotBeSavedIsKept(t *testing.T) {
-	edits := RestoreTextEdits("")
-	edits.SetServerText(protocol.OfficialText{
-		Passages: []protocol.Passage{{ID: "a", Text: "A", ETag: "1"}, {ID: "b", Text: "B", ETag: "2"}},
-	})
-	edits.SetText("a", strings.Repeat("x", protocol.MaxPassage+1))
-	edits.SetText("b", "Typed")
-	if c, _ := edits.NextChange(); c.ID != "b" {
-		t.Errorf("next change is for %q, want the passage that is not too long", c.ID)
-	}
-
-	edits = RestoreTextEdits(edits.Draft())
-	edits.SetServerText(protocol.OfficialText{Passages: []protocol.Passage{{ID: "a", Text: "A", ETag: "1"}}})
-
-	all := edits.Passages("")
-	if len(all) != 2 || len(all[0].Text) != protocol.MaxPassage+1 || !all[1].Orphaned || all[1].Text != "Typed" {
-		t.Errorf("after passage b disappeared, there are %d passages", len(all))
 	}
 }

@@ -9,6 +9,7 @@ import (
 	fynewidget "fyne.io/fyne/v2/widget"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/admin/stafflist"
 	"phonghop/client/internal/ui/admin/section"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -29,8 +30,8 @@ type pastePage struct {
 	addButton *widget.Button
 	skipped   *widget.Text
 	object    fyne.CanvasObject
-	rows      []importRow
-	// The user's decisions: whom a row names, by importRow.key, and which rows they have ticked or unticked, by index.
+	rows      []stafflist.Row
+	// The user's decisions: whom a row names, by stafflist.Row.key, and which rows they have ticked or unticked, by index.
 	choices map[string]roster.PersonID
 	ticks   map[int]bool
 }
@@ -71,7 +72,7 @@ func (rp *Pages) OpenPeopleImportPage() {
 	rp.host.Stack.Push(pane.Page{Object: p.object, InitialFocus: p.entry, Refresh: p.refresh})
 
 	// Take a table from the clipboard only if it has a header, because any text parses as a list of names.
-	if copied := readSheet(input.ClipboardText()); copied.hasHeader && len(copied.rows) > 0 {
+	if stafflist.Detect(input.ClipboardText()) {
 		p.entry.SetText(input.ClipboardText())
 		p.entry.TypedShortcut(&fyne.ShortcutSelectAll{}) // pasting again replaces it
 	}
@@ -79,7 +80,7 @@ func (rp *Pages) OpenPeopleImportPage() {
 
 func (p *pastePage) isTicked(n int) bool {
 	isTicked, isDecided := p.ticks[n]
-	return p.rows[n].errorTranslationKey == "" && (isTicked || !isDecided && !p.rows[n].isDoubtful)
+	return p.rows[n].ErrorTranslationKey == "" && (isTicked || !isDecided && !p.rows[n].IsDoubtful)
 }
 
 func (p *pastePage) readTicks() {
@@ -89,7 +90,7 @@ func (p *pastePage) readTicks() {
 	}
 
 	for n, r := range p.rows {
-		if r.errorTranslationKey == "" {
+		if r.ErrorTranslationKey == "" {
 			p.ticks[n] = selected[strconv.Itoa(n)]
 		}
 	}
@@ -98,7 +99,7 @@ func (p *pastePage) readTicks() {
 }
 
 func (p *pastePage) refresh() bool {
-	p.rows = parseTable(p.entry.Text, p.roster(), p.choices)
+	p.rows = stafflist.Parse(p.entry.Text, p.roster(), p.choices)
 	changed := p.list.RebuildIfChanged(p.rows, func() fyne.CanvasObject {
 		p.preview.SetRows(previewRows(p.rows, func(row string, who roster.PersonID) {
 			p.choices[row] = who
@@ -108,7 +109,7 @@ func (p *pastePage) refresh() bool {
 		return nil
 	})
 
-	var ticked []importRow
+	var ticked []stafflist.Row
 	var ids []string
 	for n, r := range p.rows {
 		if p.isTicked(n) {
@@ -128,7 +129,7 @@ func (p *pastePage) refresh() bool {
 }
 
 // updateButton reports whether a text has changed.
-func (p *pastePage) updateButton(ticked []importRow) bool {
+func (p *pastePage) updateButton(ticked []stafflist.Row) bool {
 	label := i18n.N("desk.paste_add", len(ticked)-countUpdates(ticked))
 	skipped := ""
 	if n := countUpdates(ticked); n > 0 && n == len(ticked) {
@@ -148,20 +149,20 @@ func (p *pastePage) updateButton(ticked []importRow) bool {
 }
 
 // confirmAndImport asks first if a namesake, for whom the user has not chosen, would be left out.
-func (p *pastePage) confirmAndImport(label string, ticked []importRow) {
+func (p *pastePage) confirmAndImport(label string, ticked []stafflist.Row) {
 	run := func() {
 		p.host.Back()
 		p.importPeople(ticked)
 	}
 
-	at := slices.IndexFunc(p.rows, func(r importRow) bool { return r.errorTranslationKey == "desk.paste_choose" })
+	at := slices.IndexFunc(p.rows, func(r stafflist.Row) bool { return r.ErrorTranslationKey == "desk.paste_choose" })
 	if at < 0 {
 		run()
 		return
 	}
 
 	p.host.Confirm(widget.Confirmation{
-		Title:    i18n.T("desk.paste_unchosen", p.rows[at].person.Name),
+		Title:    i18n.T("desk.paste_unchosen", p.rows[at].Person.Name),
 		HelpText: i18n.T("desk.paste_unchosen_help"),
 		YesLabel: label,
 		NoLabel:  i18n.T("common.back"),
@@ -169,9 +170,9 @@ func (p *pastePage) confirmAndImport(label string, ticked []importRow) {
 }
 
 // countUpdates returns the number of imported rows that describe people already on the roster.
-func countUpdates(rows []importRow) (n int) {
+func countUpdates(rows []stafflist.Row) (n int) {
 	for _, r := range rows {
-		if r.person.ID != "" {
+		if r.Person.ID != "" {
 			n++
 		}
 	}
@@ -179,31 +180,31 @@ func countUpdates(rows []importRow) (n int) {
 }
 
 // previewRows shows the rows parsed from a pasted table, with what will happen to each.
-func previewRows(rows []importRow, choose func(row string, who roster.PersonID)) (out []table.Row) {
+func previewRows(rows []stafflist.Row, choose func(row string, who roster.PersonID)) (out []table.Row) {
 	for n, r := range rows {
 		note := table.Cell{}
 		switch {
-		case r.errorTranslationKey != "":
-			note = table.Cell{Text: i18n.T(r.errorTranslationKey), Color: theme.NoticeColor, Icon: icons.TriangleAlert}
-		case r.unitOfGroup != "":
+		case r.ErrorTranslationKey != "":
+			note = table.Cell{Text: i18n.T(r.ErrorTranslationKey), Color: theme.NoticeColor, Icon: icons.TriangleAlert}
+		case r.UnitOfGroup != "":
 			note = table.Cell{Text: i18n.T("desk.paste_unit"), Color: theme.SecondaryTextColor}
-		case r.isDoubtful:
+		case r.IsDoubtful:
 			note = table.Cell{Text: i18n.T("desk.paste_not_a_person"), Color: theme.SecondaryTextColor}
-		case r.unreadContact != "":
-			note = table.Cell{Text: i18n.T("desk.paste_contact", display.Truncate(r.unreadContact, 40)), Color: theme.NoticeColor}
-		case r.person.ID != "":
+		case r.UnreadContact != "":
+			note = table.Cell{Text: i18n.T("desk.paste_contact", display.Truncate(r.UnreadContact, 40)), Color: theme.NoticeColor}
+		case r.Person.ID != "":
 			note = table.Cell{Text: i18n.T("desk.paste_contact_new"), Color: theme.AccentColor}
-		case r.hasUnitFromAbove:
+		case r.HasUnitFromAbove:
 			note = table.Cell{Text: i18n.T("desk.paste_unit_above"), Color: theme.SecondaryTextColor}
 		}
 
-		order := i18n.FormatNumber(r.person.Order)
-		if r.isDoubtful {
+		order := i18n.FormatNumber(r.Person.Order)
+		if r.IsDoubtful {
 			order = ""
 		}
 
-		out = append(out, table.Row{ID: strconv.Itoa(n), Cells: []table.Cell{{Text: r.person.Honorific.Before(r.person.Name)},
-			{Text: r.person.FullPosition()}, {Text: order}, {Text: i18n.JoinWithDots(r.contact.Mail, r.contact.Phone)},
+		out = append(out, table.Row{ID: strconv.Itoa(n), Cells: []table.Cell{{Text: r.Person.Honorific.Before(r.Person.Name)},
+			{Text: r.Person.FullPosition()}, {Text: order}, {Text: i18n.JoinWithDots(r.Contact.Mail, r.Contact.Phone)},
 			withCandidates(note, r, choose)}})
 	}
 
@@ -211,18 +212,18 @@ func previewRows(rows []importRow, choose func(row string, who roster.PersonID))
 }
 
 // withCandidates makes a row's note the choice between the people whom the row may name, and a new namesake.
-func withCandidates(note table.Cell, r importRow, choose func(row string, who roster.PersonID)) table.Cell {
-	if len(r.candidates) == 0 {
+func withCandidates(note table.Cell, r stafflist.Row, choose func(row string, who roster.PersonID)) table.Cell {
+	if len(r.Candidates) == 0 {
 		return note
 	}
 
-	people := append(slices.Clone(r.candidates), roster.Person{ID: namesake, Name: i18n.T("desk.paste_namesake")})
+	people := append(slices.Clone(r.Candidates), roster.Person{ID: stafflist.Namesake, Name: i18n.T("desk.paste_namesake")})
 	for _, p := range people {
 		note.Options = append(note.Options, p.Name)
 		note.OptionDetails = append(note.OptionDetails, p.FullPosition())
 	}
 
 	note.Text = cmp.Or(note.Text, i18n.T("desk.paste_namesake"))
-	note.OnChoose = func(i int) { choose(r.key, people[i].ID) }
+	note.OnChoose = func(i int) { choose(r.Key, people[i].ID) }
 	return note
 }

@@ -10,6 +10,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
 	"phonghop/client/internal/feature/admin"
+	"phonghop/client/internal/feature/admin/stafflist"
 	"phonghop/client/internal/ui/admin/section"
 	"phonghop/client/internal/ui/desk/deskui"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -24,7 +25,7 @@ import (
 // importedPerson is a person being imported, with a generated PIN. The PIN is not used for people already on the
 // roster.
 type importedPerson struct {
-	importRow
+	stafflist.Row
 	pin             string
 	alreadyOnRoster bool
 	positions       []org.Position
@@ -43,10 +44,10 @@ type rosterImport struct {
 }
 
 // importPeople adds people with generated PINs and shows the PINs.
-func (rp *Pages) importPeople(rows []importRow) {
+func (rp *Pages) importPeople(rows []stafflist.Row) {
 	x := &rosterImport{pages: rp}
 	for _, r := range rows {
-		x.people = append(x.people, importedPerson{importRow: r, pin: deskui.GeneratePIN(), alreadyOnRoster: r.person.ID != ""})
+		x.people = append(x.people, importedPerson{Row: r, pin: deskui.GeneratePIN(), alreadyOnRoster: r.Person.ID != ""})
 	}
 	x.start()
 }
@@ -56,7 +57,7 @@ func (rp *Pages) AddPeople(people []protocol.CreatePersonRequest) {
 	x := &rosterImport{pages: rp}
 	for _, p := range people {
 		x.people = append(x.people, importedPerson{
-			importRow: importRow{person: p.Person, contact: p.Contact},
+			Row:       stafflist.Row{Person: p.Person, Contact: p.Contact},
 			pin:       deskui.GeneratePIN(),
 			positions: p.Positions,
 		})
@@ -103,10 +104,10 @@ func (x *rosterImport) importNext() {
 	p := &x.people[x.importedCount]
 	switch {
 	case !p.alreadyOnRoster: // a retry reuses the ID, because the response may have been lost
-		p.person.ID = rp.services.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{
-			Person:    p.person,
+		p.Person.ID = rp.services.RoomAdmin.CreatePerson(protocol.CreatePersonRequest{
+			Person:    p.Person,
 			PIN:       p.pin,
-			Contact:   p.contact,
+			Contact:   p.Contact,
 			Positions: p.positions,
 		}, onResult)
 	case rp.contactsByPerson == nil:
@@ -117,9 +118,9 @@ func (x *rosterImport) importNext() {
 			}
 		})
 	default: // keep the details that the table leaves empty
-		had := rp.contactsByPerson[p.person.ID]
+		had := rp.contactsByPerson[p.Person.ID]
 		rp.saveProfile(
-			profile{p.person, roster.Contact{Mail: cmp.Or(p.contact.Mail, had.Mail), Phone: cmp.Or(p.contact.Phone, had.Phone)}},
+			profile{p.Person, roster.Contact{Mail: cmp.Or(p.Contact.Mail, had.Mail), Phone: cmp.Or(p.Contact.Phone, had.Phone)}},
 			onResult,
 		)
 	}
@@ -140,7 +141,7 @@ func (x *rosterImport) build() fyne.CanvasObject {
 		objects = append(objects,
 			widget.NewBanner(
 				widget.BannerError,
-				i18n.T("desk.paste_stopped", x.people[x.importedCount].person.Name, i18n.ErrorMessage(x.lastErr)),
+				i18n.T("desk.paste_stopped", x.people[x.importedCount].Person.Name, i18n.ErrorMessage(x.lastErr)),
 				i18n.T("desk.paste_go_on"),
 				func() {
 					x.lastErr = nil
@@ -163,8 +164,8 @@ func (x *rosterImport) build() fyne.CanvasObject {
 	var rows []table.Row
 	for _, p := range x.addedPeople() {
 		rows = append(rows, table.Row{
-			ID:    string(p.person.ID),
-			Cells: []table.Cell{{Text: p.person.Name}, {Text: deskui.FormatPIN(p.pin)}, {Text: p.person.FullPosition()}},
+			ID:    string(p.Person.ID),
+			Cells: []table.Cell{{Text: p.Person.Name}, {Text: deskui.FormatPIN(p.pin)}, {Text: p.Person.FullPosition()}},
 		})
 	}
 
@@ -216,7 +217,7 @@ func (x *rosterImport) outputSlips(output func(name string, pdf []byte, done fun
 	host := x.pages.host
 	batch := admin.BulkPINChangeProgress{DoneCount: len(x.addedPeople())}
 	for _, p := range x.addedPeople() {
-		batch.Handouts = append(batch.Handouts, protocol.PINHandout{Person: string(p.person.ID), PIN: p.pin})
+		batch.Handouts = append(batch.Handouts, protocol.PINHandout{Person: string(p.Person.ID), PIN: p.pin})
 	}
 
 	done := host.Lifecycle.MainThreadCallback(func(err error) {
@@ -239,7 +240,7 @@ func (x *rosterImport) outputSlips(output func(name string, pdf []byte, done fun
 func (x *rosterImport) namesAndPINsAsText() string {
 	var b strings.Builder
 	for _, p := range x.addedPeople() {
-		b.WriteString(strings.Join([]string{p.person.Name, p.person.Position, p.person.Unit, deskui.FormatPIN(p.pin)}, "\t") + "\n")
+		b.WriteString(strings.Join([]string{p.Person.Name, p.Person.Position, p.Person.Unit, deskui.FormatPIN(p.pin)}, "\t") + "\n")
 	}
 	return b.String()
 }

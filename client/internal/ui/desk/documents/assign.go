@@ -10,6 +10,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/feature/desk"
+	"phonghop/client/internal/feature/desk/filematch"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/desk/meetingedit"
 	"phonghop/client/internal/ui/filepicker"
@@ -96,17 +97,17 @@ func (d *Section) openFileAssignmentPage(files []desk.File, fallbackItem meeting
 // matchFiles finds the agenda item for each file. If two files have equal names and sizes, the second file is uploaded
 // only if the user assigns it to an item by hand.
 func (x *fileAssignmentPage) matchFiles(files []desk.File, fallbackItem meeting.ItemID) {
-	find := newFileToItemMatcher(
+	find := filematch.New(
 		x.section.meeting.View.Items,
 		x.section.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds),
 	)
-	renumbered := find.withoutFormalities(files)
+	renumbered := find.WithoutFormalities(files)
 	sizes := map[string][]int64{}
 	for _, f := range files {
-		p := fileAssignment{file: f, item: find.itemForFile(f)}
-		isRestricted := slices.ContainsFunc(find.items, func(i agenda.ItemRow) bool { return i.ID == p.item && i.Restricted })
+		p := fileAssignment{file: f, item: find.ItemForFile(f)}
+		isRestricted := slices.ContainsFunc(find.Items(), func(i agenda.ItemRow) bool { return i.ID == p.item && i.Restricted })
 		if renumbered != nil { // a file that is numbered for a restricted item is not moved to where more people read it
-			other := renumbered.itemForFile(f)
+			other := renumbered.ItemForFile(f)
 			p.contradictsNumber = other != p.item && other != ""
 			if p.contradictsNumber && !isRestricted {
 				p.item = other
@@ -133,8 +134,8 @@ func (x *fileAssignmentPage) matchFiles(files []desk.File, fallbackItem meeting.
 		}
 
 		sizes[name] = append(sizes[name], f.Size)
-		p.file.Title = titleFromFileName(f.Name)
-		p.file.Kind = find.guessDocumentKind(f.Name)
+		p.file.Title = filematch.TitleFromFileName(f.Name)
+		p.file.Kind = find.GuessDocumentKind(f.Name)
 		x.files = append(x.files, p)
 	}
 }

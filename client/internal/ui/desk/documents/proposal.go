@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
+	"phonghop/client/internal/feature/desk/filematch"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/desk/meetingedit"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -41,7 +42,7 @@ func (d *Section) nameProposals(item meeting.ItemID) (out []nameProposal) {
 	i, _ := d.meeting.FindItem(item)
 	for _, doc := range i.Documents {
 		// A title that is part of the file name covers every way in which uploads derive titles.
-		if !strings.Contains(baseName(doc.FileName+"."), baseName(doc.Title+".")) {
+		if !strings.Contains(filematch.BaseName(doc.FileName+"."), filematch.BaseName(doc.Title+".")) {
 			continue
 		}
 		if p, ok := d.proposeName(item, doc); ok {

@@ -12,6 +12,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/admin"
 	"phonghop/client/internal/feature/desk"
+	"phonghop/client/internal/feature/desk/filematch"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/desk/meetingedit"
 	"phonghop/client/internal/ui/filepicker"
@@ -174,9 +175,9 @@ func (d *Section) attachFolder(item meeting.ItemID) {
 
 // anyNamesAnotherItem reports whether the name of a file points to an agenda item other than the given one.
 func (d *Section) anyNamesAnotherItem(files []desk.File, item meeting.ItemID) bool {
-	matcher := newFileToItemMatcher(d.meeting.View.Items, nil)
+	matcher := filematch.New(d.meeting.View.Items, nil)
 	return slices.ContainsFunc(files, func(f desk.File) bool {
-		named := matcher.itemForFileName(f.Name)
+		named := matcher.ItemForFileName(f.Name)
 		return named != "" && named != item
 	})
 }

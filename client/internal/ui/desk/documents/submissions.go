@@ -9,6 +9,7 @@ import (
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/desk"
+	"phonghop/client/internal/feature/desk/filematch"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/desk/deskui"
 	"phonghop/client/internal/ui/desk/meetingedit"
@@ -112,10 +113,10 @@ func (d *Section) submissionPanel(item meeting.ItemID, submission desk.Submissio
 }
 
 func (d *Section) acceptSubmission(item meeting.ItemID, submission desk.SubmissionRow) {
-	kind := newFileToItemMatcher(nil, d.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds)).
-		guessDocumentKind(submission.FileName)
+	kind := filematch.New(nil, d.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds)).
+		GuessDocumentKind(submission.FileName)
 	d.meeting.ShowCommandResult(
-		d.services.MeetingAdmin.AcceptSubmission(d.meeting.ID, item, submission.ID, titleFromFileName(submission.FileName), kind),
+		d.services.MeetingAdmin.AcceptSubmission(d.meeting.ID, item, submission.ID, filematch.TitleFromFileName(submission.FileName), kind),
 	)
 }
 

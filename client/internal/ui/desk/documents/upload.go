@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/client/internal/feature/desk"
+	"phonghop/client/internal/feature/desk/filematch"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/ui/desk/meetingedit"
 	"phonghop/client/internal/ui/filepicker"
@@ -223,10 +224,10 @@ func (d *Section) attachFiles(item meeting.ItemID, files []desk.File) {
 	}
 
 	all := make([]fileAssignment, len(files))
-	find := newFileToItemMatcher(nil, d.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
+	find := filematch.New(nil, d.services.RoomAdmin.People().SuggestionEntries(roster.ListOfDocumentKinds))
 	for n, f := range files {
-		f.Title = titleFromFileName(f.Name)
-		f.Kind = find.guessDocumentKind(f.Name)
+		f.Title = filematch.TitleFromFileName(f.Name)
+		f.Kind = find.GuessDocumentKind(f.Name)
 		all[n] = fileAssignment{file: f, item: item}
 	}
 

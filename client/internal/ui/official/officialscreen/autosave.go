@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/sitting/minutes"
+	"phonghop/client/internal/feature/official/textedits"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
 	"phonghop/client/internal/ui/kit/pane"
@@ -35,7 +35,7 @@ type autosaver struct {
 	area  *Area
 	key   documentKey
 	owner string // see Area.currentUser
-	edits *minutes.TextEdits
+	edits *textedits.Edits
 	draft string // what the device has stored
 
 	editorOpen  bool
@@ -67,7 +67,7 @@ func (a *Area) autosaverFor(key documentKey) *autosaver {
 		area:        a,
 		key:         key,
 		owner:       a.currentUser(),
-		edits:       minutes.RestoreTextEdits(draft),
+		edits:       textedits.Restore(draft),
 		draft:       draft,
 		stale:       true,
 		cancelTimer: func() {},

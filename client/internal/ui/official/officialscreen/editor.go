@@ -9,7 +9,7 @@ import (
 
 	"phonghop/assets/icons"
 	"phonghop/client/internal/core/device"
-	"phonghop/client/internal/feature/sitting/minutes"
+	"phonghop/client/internal/feature/official/textedits"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/theme"
@@ -26,7 +26,7 @@ type editor struct {
 	notices   fyne.CanvasObject
 	isCramped bool
 
-	passages        []minutes.Passage
+	passages        []textedits.Passage
 	shownRevision   int
 	pendingCommands int
 	hasSaved        bool         // the status no longer explains how to edit
@@ -168,7 +168,7 @@ func (v *editor) statusText() string {
 	v.hasSaved = v.hasSaved || unsaved
 	switch {
 	case unsaved &&
-		(v.saver.err != nil || slices.ContainsFunc(v.passages, func(p minutes.Passage) bool { return p.Conflict || p.ErrorCode != "" })):
+		(v.saver.err != nil || slices.ContainsFunc(v.passages, func(p textedits.Passage) bool { return p.Conflict || p.ErrorCode != "" })):
 		return i18n.T("editor.kept")
 	case unsaved:
 		return i18n.T("editor.saving")
@@ -182,11 +182,11 @@ func (v *editor) statusText() string {
 // showNextToReview scrolls to the first passage below the viewport that needs a choice, or else to the first of all.
 func (v *editor) showNextToReview() {
 	v.closePassage()
-	at := slices.IndexFunc(v.passages, func(p minutes.Passage) bool {
+	at := slices.IndexFunc(v.passages, func(p textedits.Passage) bool {
 		return p.NeedsReview() && v.text.find(p.ID).top >= v.text.scroll.Offset.Y+v.text.scroll.Size().Height
 	})
 	if at < 0 {
-		at = slices.IndexFunc(v.passages, minutes.Passage.NeedsReview)
+		at = slices.IndexFunc(v.passages, textedits.Passage.NeedsReview)
 	}
 	if at >= 0 {
 		v.text.reveal(v.passages[at].ID)

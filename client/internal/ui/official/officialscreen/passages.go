@@ -10,7 +10,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"phonghop/assets/icons"
-	"phonghop/client/internal/feature/sitting/minutes"
+	"phonghop/client/internal/feature/official/textedits"
 	"phonghop/client/internal/ui/display"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/input"
@@ -45,14 +45,14 @@ func (o *openPassage) passageID() string {
 }
 
 func (v *editor) indexOf(id string) int {
-	return slices.IndexFunc(v.passages, func(p minutes.Passage) bool { return p.ID == id })
+	return slices.IndexFunc(v.passages, func(p textedits.Passage) bool { return p.ID == id })
 }
 
-func (v *editor) openedPassage() (minutes.Passage, bool) {
+func (v *editor) openedPassage() (textedits.Passage, bool) {
 	if at := v.indexOf(v.open.passageID()); at >= 0 {
 		return v.passages[at], true
 	}
-	return minutes.Passage{}, false
+	return textedits.Passage{}, false
 }
 
 // editPassage puts the cursor at the end of a passage.
@@ -101,7 +101,7 @@ func (v *editor) closePassage() {
 }
 
 // appendAfter starts a new paragraph after a passage.
-func (v *editor) appendAfter(p minutes.Passage) {
+func (v *editor) appendAfter(p textedits.Passage) {
 	v.editPassage(protocol.AppendedPassageID(p.ID))
 	if added, ok := v.openedPassage(); ok && added.Text != "" {
 		v.open.field.SetTextAndMoveToEnd(added.Text + "\n")
@@ -129,7 +129,7 @@ func (o *openPassage) setText(text string) {
 	o.settingText = false
 }
 
-func (o *openPassage) update(p minutes.Passage) {
+func (o *openPassage) update(p textedits.Passage) {
 	o.content = o.field
 	if p.Style == "table" {
 		o.content = widget.NewPanel(widget.Column(8, widget.NewText(tableText(cmp.Or(p.Text, p.GeneratedText)), widget.StyleBody),
@@ -150,7 +150,7 @@ func (o *openPassage) update(p minutes.Passage) {
 }
 
 // isInEditor is false for recorded data, which is chosen above the text or set by a later step.
-func isInEditor(p minutes.Passage) bool {
+func isInEditor(p textedits.Passage) bool {
 	return !slices.Contains([]string{"issuer", "number", "place_and_date", "signature", "recipients"}, p.Style)
 }
 
@@ -173,7 +173,7 @@ func (v *editor) textRows() []row {
 	return out
 }
 
-func (v *editor) buildPassage(p minutes.Passage) fyne.CanvasObject {
+func (v *editor) buildPassage(p textedits.Passage) fyne.CanvasObject {
 	if p.Orphaned {
 		return widget.WithPadding(0, 6, v.buildReview(p))
 	}
@@ -229,7 +229,7 @@ func (v *editor) editButton(labelKey, id string, edit func(id string)) *widget.B
 }
 
 // buildControls returns what is shown below the passage that is being edited.
-func (v *editor) buildControls(p minutes.Passage) fyne.CanvasObject {
+func (v *editor) buildControls(p textedits.Passage) fyne.CanvasObject {
 	edits := v.saver.edits
 	var buttons []fyne.CanvasObject
 	if p.CanAppend {
@@ -262,7 +262,7 @@ func (v *editor) buildControls(p minutes.Passage) fyne.CanvasObject {
 }
 
 // buildReview explains why a passage needs review, and offers the choices.
-func (v *editor) buildReview(p minutes.Passage) fyne.CanvasObject {
+func (v *editor) buildReview(p textedits.Passage) fyne.CanvasObject {
 	edits := v.saver.edits
 	panel := func(caption, text string, choices ...fyne.CanvasObject) fyne.CanvasObject {
 		return widget.NewPanel(widget.Column(

@@ -1,4 +1,5 @@
-package documents
+// Package filematch proposes an uploaded file's agenda item, kind and title from its name and its first page.
+package filematch
 
 import (
 	"path/filepath"
@@ -47,14 +48,14 @@ var (
 	separatorPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`[\s_]+`) })
 )
 
-// baseName returns a file name without its extension, with underscores and runs of white space replaced by one space.
-func baseName(name string) string {
+// BaseName returns a file name without its extension, with underscores and runs of white space replaced by one space.
+func BaseName(name string) string {
 	return strings.TrimSpace(separatorPattern().ReplaceAllString(norm.NFC.String(strings.TrimSuffix(name, filepath.Ext(name))), " "))
 }
 
 // splitItemNumber splits a file name into the leading item number ("" if none) and the rest.
 func splitItemNumber(name string) (number, rest string) {
-	all := baseName(name)
+	all := BaseName(name)
 	p := text.LowerWithoutAccents(all)
 	if documentNumberPattern().MatchString(p) {
 		return "", all
@@ -69,9 +70,9 @@ func splitItemNumber(name string) (number, rest string) {
 	return m[1], strings.TrimLeft(rest, " .-–:)")
 }
 
-// fileToItemMatcher matches files to agenda items. It builds an index of the item titles once, because comparing each
+// Matcher matches files to agenda items. It builds an index of the item titles once, because comparing each
 // of many files with many long titles would be slow.
-type fileToItemMatcher struct {
+type Matcher struct {
 	items []agenda.ItemRow
 	// A bigram is a pair of adjacent syllables. bigramCountPerItem holds the number of bigrams in each agenda item's
 	// title. occurrencesByBigram maps a bigram to the titles that contain it and its count in each title.
@@ -86,8 +87,9 @@ type bigramOccurrence struct{ itemIndex, count int }
 // names.
 type documentKind struct{ name, foldedName string }
 
-func newFileToItemMatcher(items []agenda.ItemRow, kinds []string) *fileToItemMatcher {
-	f := &fileToItemMatcher{items: items, bigramCountPerItem: make([]int, len(items)), occurrencesByBigram: map[string][]bigramOccurrence{}}
+// New returns a matcher for the items of an agenda, and the names of the kinds of document. Either may be nil.
+func New(items []agenda.ItemRow, kinds []string) *Matcher {
+	f := &Matcher{items: items, bigramCountPerItem: make([]int, len(items)), occurrencesByBigram: map[string][]bigramOccurrence{}}
 	for n, i := range items {
 		if !i.CanReadDocuments {
 			continue
@@ -108,9 +110,12 @@ func newFileToItemMatcher(items []agenda.ItemRow, kinds []string) *fileToItemMat
 	return f
 }
 
-// itemForFileName returns the item that a file name refers to, by its leading number or else by similarity to a title.
+// Items returns the agenda items that files can be matched to.
+func (f *Matcher) Items() []agenda.ItemRow { return f.items }
+
+// ItemForFileName returns the item that a file name refers to, by its leading number or else by similarity to a title.
 // It returns "" if neither matches.
-func (f *fileToItemMatcher) itemForFileName(name string) meeting.ItemID {
+func (f *Matcher) ItemForFileName(name string) meeting.ItemID {
 	number, rest := splitItemNumber(name)
 	if number != "" {
 		at := slices.IndexFunc(f.items, func(i agenda.ItemRow) bool { return i.Number == number })
@@ -128,9 +133,9 @@ func (f *fileToItemMatcher) itemForFileName(name string) meeting.ItemID {
 	return f.mostSimilarItem(rest)
 }
 
-// withoutFormalities returns a matcher for an office that does not count the opening words when it numbers its files, or nil
+// WithoutFormalities returns a matcher for an office that does not count the opening words when it numbers its files, or nil
 // unless the words of the files' names fit that numbering better.
-func (f *fileToItemMatcher) withoutFormalities(files []desk.File) *fileToItemMatcher {
+func (f *Matcher) WithoutFormalities(files []desk.File) *Matcher {
 	other := *f
 	skipped := 0
 	isOpening := true
@@ -158,10 +163,10 @@ func (f *fileToItemMatcher) withoutFormalities(files []desk.File) *fileToItemMat
 }
 
 // countSharedBigrams returns how many bigrams the names of files share with the titles of the items that they go to.
-func (f *fileToItemMatcher) countSharedBigrams(files []desk.File) (count int) {
+func (f *Matcher) countSharedBigrams(files []desk.File) (count int) {
 	for _, file := range files {
-		item := f.itemForFile(file)
-		own, _ := countBigrams(baseName(file.Name))
+		item := f.ItemForFile(file)
+		own, _ := countBigrams(BaseName(file.Name))
 		for pair := range own {
 			if slices.ContainsFunc(f.occurrencesByBigram[pair], func(o bigramOccurrence) bool { return f.items[o.itemIndex].ID == item }) {
 				count++
@@ -172,22 +177,22 @@ func (f *fileToItemMatcher) countSharedBigrams(files []desk.File) (count int) {
 	return count
 }
 
-// itemForFile returns the agenda item that a file belongs to. For a file from an archive, it first looks for an item
+// ItemForFile returns the agenda item that a file belongs to. For a file from an archive, it first looks for an item
 // number in the names of the file's folders. It then matches the file name, and finally the folder names.
-func (f *fileToItemMatcher) itemForFile(file desk.File) meeting.ItemID {
+func (f *Matcher) ItemForFile(file desk.File) meeting.ItemID {
 	folders := strings.Split(file.FolderInArchive, "/")
 	slices.Reverse(folders)
 	for _, folder := range folders {
 		if number, _ := splitItemNumber(folder + "."); number != "" {
-			if item := f.itemForFileName(folder + "."); item != "" {
+			if item := f.ItemForFileName(folder + "."); item != "" {
 				return item
 			}
 		}
 	}
 
-	item := f.itemForFileName(file.Name)
+	item := f.ItemForFileName(file.Name)
 	for i := 0; item == "" && i < len(folders); i++ {
-		item = f.itemForFileName(folders[i] + ".")
+		item = f.ItemForFileName(folders[i] + ".")
 	}
 
 	return item
@@ -196,7 +201,7 @@ func (f *fileToItemMatcher) itemForFile(file desk.File) meeting.ItemID {
 // mostSimilarItem returns the item whose title is clearly the most similar to name, or "". Similarity (0 to 1) is the
 // mean of the Dice and overlap coefficients over unaccented syllable bigrams. Bigrams are used because Vietnamese
 // words often have two syllables.
-func (f *fileToItemMatcher) mostSimilarItem(name string) meeting.ItemID {
+func (f *Matcher) mostSimilarItem(name string) meeting.ItemID {
 	own, size := countBigrams(name)
 	common := map[int]int{}
 	for p, count := range own {
@@ -247,9 +252,9 @@ func splitSyllables(s string) []string {
 	return strings.FieldsFunc(text.LowerWithoutAccents(s), func(r rune) bool { return (r < 'a' || r > 'z') && (r < '0' || r > '9') })
 }
 
-// guessDocumentKind guesses the kind of a document from its file name, or returns "". If the name mentions several
+// GuessDocumentKind guesses the kind of a document from its file name, or returns "". If the name mentions several
 // kinds, it returns the first one mentioned.
-func (f *fileToItemMatcher) guessDocumentKind(name string) string {
+func (f *Matcher) GuessDocumentKind(name string) string {
 	_, rest := splitItemNumber(name)
 	words := splitSyllables(rest)
 
@@ -277,11 +282,11 @@ func (f *fileToItemMatcher) guessDocumentKind(name string) string {
 	return ""
 }
 
-// titleFromFileName returns a file name without the item number and extension, for use as a document title.
-func titleFromFileName(name string) string {
+// TitleFromFileName returns a file name without the item number and extension, for use as a document title.
+func TitleFromFileName(name string) string {
 	_, rest := splitItemNumber(name)
 	if rest == "" {
-		rest = baseName(name)
+		rest = BaseName(name)
 	}
 	return string([]rune(rest)[:min(len([]rune(rest)), meeting.MaxTitle)])
 }

@@ -1,4 +1,5 @@
-package minutes
+// Package textedits keeps the edits that a secretary makes to the text of a generated document until the server has them.
+package textedits
 
 import (
 	"encoding/json"
@@ -65,16 +66,16 @@ func (e *pendingEdit) rebase(p protocol.Passage) {
 	e.conflict = false
 }
 
-// TextEdits merges the server's text of a generated document with the user's unsaved edits, and decides what to send
+// Edits merges the server's text of a generated document with the user's unsaved edits, and decides what to send
 // next. It does no I/O and is not safe for concurrent use. At most one request may be in progress at a time.
-type TextEdits struct {
+type Edits struct {
 	text    protocol.OfficialText
 	pending []*pendingEdit
 }
 
-// RestoreTextEdits returns the edits in a result of Draft. The text is empty until SetServerText is called.
-func RestoreTextEdits(draft string) *TextEdits {
-	t := &TextEdits{}
+// Restore returns the edits in a result of Draft. The text is empty until SetServerText is called.
+func Restore(draft string) *Edits {
+	t := &Edits{}
 	if json.Unmarshal([]byte(draft), &t.pending) != nil || slices.Contains(t.pending, nil) {
 		t.pending = nil
 	}
@@ -82,7 +83,7 @@ func RestoreTextEdits(draft string) *TextEdits {
 }
 
 // Draft encodes the unsaved edits for storage on the device. It returns "" if there are none.
-func (t *TextEdits) Draft() string {
+func (t *Edits) Draft() string {
 	if !t.HasUnsaved() {
 		return ""
 	}
@@ -91,12 +92,12 @@ func (t *TextEdits) Draft() string {
 }
 
 // HasUnsaved reports whether the server lacks any edit.
-func (t *TextEdits) HasUnsaved() bool { return len(t.pending) > 0 }
+func (t *Edits) HasUnsaved() bool { return len(t.pending) > 0 }
 
 // MayEdit reports whether the server accepts edits from the user.
-func (t *TextEdits) MayEdit() bool { return t.text.MayEdit }
+func (t *Edits) MayEdit() bool { return t.text.MayEdit }
 
-func (t *TextEdits) pendingEdit(id string) *pendingEdit {
+func (t *Edits) pendingEdit(id string) *pendingEdit {
 	if i := slices.IndexFunc(t.pending, func(e *pendingEdit) bool { return e.ID == id }); i >= 0 {
 		return t.pending[i]
 	}
@@ -105,7 +106,7 @@ func (t *TextEdits) pendingEdit(id string) *pendingEdit {
 
 // Passages returns the document in order, followed by the orphaned passages. The result includes the appended passage
 // with the ID openID even while it is empty.
-func (t *TextEdits) Passages(openID string) []Passage {
+func (t *Edits) Passages(openID string) []Passage {
 	out := make([]Passage, 0, len(t.text.Passages)+1)
 	shown := map[*pendingEdit]bool{}
 	add := func(p protocol.Passage, orphaned bool) {
@@ -158,7 +159,7 @@ func merge(p protocol.Passage, e *pendingEdit, orphaned bool) Passage {
 }
 
 // edit returns the pending edit of a passage, which it creates if necessary.
-func (t *TextEdits) edit(id string) *pendingEdit {
+func (t *Edits) edit(id string) *pendingEdit {
 	e := t.pendingEdit(id)
 	if e == nil {
 		p, _ := t.text.Passage(id)
@@ -170,7 +171,7 @@ func (t *TextEdits) edit(id string) *pendingEdit {
 }
 
 // SetText records typed text. An empty text omits the passage from the document.
-func (t *TextEdits) SetText(id, typed string) {
+func (t *Edits) SetText(id, typed string) {
 	e := t.edit(id)
 	e.Text = typed
 	e.Undo = false
@@ -180,7 +181,7 @@ func (t *TextEdits) SetText(id, typed string) {
 }
 
 // Revert restores the generated text of a passage. It deletes an appended or orphaned passage.
-func (t *TextEdits) Revert(id string) {
+func (t *Edits) Revert(id string) {
 	p, _ := t.text.Passage(id)
 	e := t.edit(id)
 	e.rebase(p)
@@ -193,7 +194,7 @@ func (t *TextEdits) Revert(id string) {
 
 // KeepMine resolves a conflict in favour of the user's text, or retries an edit that was refused. Otherwise it confirms
 // that the edited text stays although the generated text has changed.
-func (t *TextEdits) KeepMine(id string) {
+func (t *Edits) KeepMine(id string) {
 	p, _ := t.text.Passage(id)
 	old := t.pendingEdit(id)
 	wasWithheld := old != nil && (old.conflict || old.errorCode != "")
@@ -203,12 +204,12 @@ func (t *TextEdits) KeepMine(id string) {
 }
 
 // Discard drops the unsaved edit of a passage, so that the server's text is shown.
-func (t *TextEdits) Discard(id string) {
+func (t *Edits) Discard(id string) {
 	t.pending = slices.DeleteFunc(t.pending, func(e *pendingEdit) bool { return e.ID == id })
 }
 
 // SetServerText takes the server's current text, and marks the unsaved edits that conflict with it.
-func (t *TextEdits) SetServerText(now protocol.OfficialText) {
+func (t *Edits) SetServerText(now protocol.OfficialText) {
 	t.text = now
 	t.pending = slices.DeleteFunc(t.pending, func(e *pendingEdit) bool {
 		p, exists := now.Passage(e.ID)
@@ -233,7 +234,7 @@ func (t *TextEdits) SetServerText(now protocol.OfficialText) {
 
 // NextChange returns the change to send next, if there is one. Report the response with Acknowledge or Reject. If
 // there is no response, the change is returned again.
-func (t *TextEdits) NextChange() (protocol.PassageChange, bool) {
+func (t *Edits) NextChange() (protocol.PassageChange, bool) {
 	for _, e := range t.pending {
 		if e.conflict || e.errorCode != "" {
 			continue
@@ -257,7 +258,7 @@ func (e *pendingEdit) change() protocol.PassageChange {
 
 // Acknowledge records that the server stored the change and responded with the given text. Anything typed since the
 // change was sent stays unsaved.
-func (t *TextEdits) Acknowledge(c protocol.PassageChange, now protocol.OfficialText) {
+func (t *Edits) Acknowledge(c protocol.PassageChange, now protocol.OfficialText) {
 	if e := t.pendingEdit(c.ID); e != nil && e.change() == c {
 		t.Discard(c.ID)
 	} else if e != nil {
@@ -270,7 +271,7 @@ func (t *TextEdits) Acknowledge(c protocol.PassageChange, now protocol.OfficialT
 
 // Reject records that the server will not accept the change. The edit is kept, and is sent again when the user changes
 // it or calls KeepMine.
-func (t *TextEdits) Reject(c protocol.PassageChange, errorCode string) {
+func (t *Edits) Reject(c protocol.PassageChange, errorCode string) {
 	if e := t.pendingEdit(c.ID); e != nil && e.change() == c {
 		e.errorCode = errorCode
 	}

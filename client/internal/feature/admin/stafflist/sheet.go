@@ -1,4 +1,4 @@
-package roomadmin
+package stafflist
 
 import (
 	"cmp"
@@ -241,18 +241,18 @@ func (s sheet) cell(row []string, f field) string {
 }
 
 // parseRow returns a row without a name if the row holds nobody.
-func (s sheet) parseRow(row []string) importRow {
-	x := importRow{person: roster.Person{Kind: roster.KindPerson}}
+func (s sheet) parseRow(row []string) Row {
+	x := Row{Person: roster.Person{Kind: roster.KindPerson}}
 	clean := func(cell string, limit int) string {
 		line, ok := text.CleanLine(cell, 0, limit)
 		if !ok {
-			x.errorTranslationKey = "desk.paste_too_long"
+			x.ErrorTranslationKey = "desk.paste_too_long"
 			line = string([]rune(cell)[:min(40, len([]rune(cell)))])
 		}
 		return line
 	}
 
-	p := &x.person
+	p := &x.Person
 	name := strings.TrimSpace(s.cell(row, fieldFamilyName) + " " + s.cell(row, fieldName))
 	if !hasLetter(name) { // such as the row that numbers the columns
 		return x
@@ -268,9 +268,9 @@ func (s sheet) parseRow(row []string) importRow {
 	}
 
 	s.parseContact(row, &x)
-	isBare := p.Position == "" && p.Unit == "" && x.contact == roster.Contact{} && order == 0
+	isBare := p.Position == "" && p.Unit == "" && x.Contact == roster.Contact{} && order == 0
 	if isBare && (s.isNumbered || groupPattern.MatchString(name)) {
-		x.isDoubtful = true
+		x.IsDoubtful = true
 	} else {
 		p.Name = properName(p.Name)
 	}
@@ -280,7 +280,7 @@ func (s sheet) parseRow(row []string) importRow {
 
 // parseContact takes the first valid address and number of a row. Without a header the columns may hold something else, so
 // their invalid values are not reported.
-func (s sheet) parseContact(row []string, x *importRow) {
+func (s sheet) parseContact(row []string, x *Row) {
 	first := func(f field, separators string, normalize func(string) (string, error)) string {
 		cell := strings.TrimPrefix(s.cell(row, f), "'") // typed to keep a leading zero
 		for part := range strings.FieldsFuncSeq(cell, func(r rune) bool { return strings.ContainsRune(separators, r) }) {
@@ -289,16 +289,16 @@ func (s sheet) parseContact(row []string, x *importRow) {
 			}
 		}
 		if s.hasHeader && strings.ContainsAny(cell, "0123456789@.") { // not "-" or "chưa có"
-			x.unreadContact = cell
+			x.UnreadContact = cell
 		}
 		return ""
 	}
 
-	x.contact.Mail = first(fieldMail, " ,;/", func(part string) (string, error) {
+	x.Contact.Mail = first(fieldMail, " ,;/", func(part string) (string, error) {
 		c, err := roster.Contact{Mail: part}.Normalize()
 		return c.Mail, err
 	})
-	x.contact.Phone = first(fieldPhone, ",;/", func(part string) (string, error) {
+	x.Contact.Phone = first(fieldPhone, ",;/", func(part string) (string, error) {
 		c, err := roster.Contact{Phone: part}.Normalize()
 		return c.Phone, err
 	})

@@ -1,4 +1,4 @@
-package documents
+package filematch
 
 import (
 	"strconv"
@@ -41,13 +41,13 @@ func TestMatchFileNamesToItems(t *testing.T) {
 		".pdf":                                       "",
 		"":                                           "",
 	} {
-		if got := newFileToItemMatcher(items, nil).itemForFileName(name); got != want {
+		if got := New(items, nil).ItemForFileName(name); got != want {
 			t.Errorf("%q matches %q, want %q", name, got, want)
 		}
 	}
 
 	items[2].CanReadDocuments = false
-	if got := newFileToItemMatcher(items, nil).itemForFileName("3. Báo cáo.pdf"); got != "" {
+	if got := New(items, nil).ItemForFileName("3. Báo cáo.pdf"); got != "" {
 		t.Errorf("a file matches an unreadable item: %q", got)
 	}
 }
@@ -63,8 +63,8 @@ func TestGuessKindAndTitleFromFileName(t *testing.T) {
 		"Nội dung 4.pdf":                        {"", "Nội dung 4"},
 		"Danh sách.pdf":                         {"", "Danh sách"},
 	} {
-		kind := newFileToItemMatcher(nil, lists.Documents()).guessDocumentKind(name)
-		title := titleFromFileName(name)
+		kind := New(nil, lists.Documents()).GuessDocumentKind(name)
+		title := TitleFromFileName(name)
 		if kind != want[0] || title != want[1] {
 			t.Errorf("%q: kind %q, title %q, want %q", name, kind, title, want)
 		}
@@ -81,7 +81,7 @@ func FuzzFileNames(f *testing.F) {
 	f.Add(norm.NFD.String("Mục 12a) Đề án.pdf"))
 	items := desktest.DraftMeetingView().Items
 	f.Fuzz(func(t *testing.T, name string) {
-		if id := newFileToItemMatcher(items, nil).itemForFileName(name); id != "" && !func() bool {
+		if id := New(items, nil).ItemForFileName(name); id != "" && !func() bool {
 			for _, i := range items {
 				if i.ID == id {
 					return true
@@ -92,11 +92,11 @@ func FuzzFileNames(f *testing.F) {
 			t.Errorf("%q matches %q", name, id)
 		}
 
-		if title := titleFromFileName(name); utf8.RuneCountInString(title) > meeting.MaxTitle {
+		if title := TitleFromFileName(name); utf8.RuneCountInString(title) > meeting.MaxTitle {
 			t.Errorf("the title has %d characters", utf8.RuneCountInString(title))
 		}
 
-		newFileToItemMatcher(nil, lists.Documents()).guessDocumentKind(name)
+		New(nil, lists.Documents()).GuessDocumentKind(name)
 	})
 }
 
@@ -152,9 +152,9 @@ func TestFilesThatAreNumberedWithoutTheOpeningWords(t *testing.T) {
 		}
 
 		got := ""
-		if f := newFileToItemMatcher(items, nil).withoutFormalities(files); f != nil {
+		if f := New(items, nil).WithoutFormalities(files); f != nil {
 			for _, file := range files {
-				got += string(f.itemForFile(file))
+				got += string(f.ItemForFile(file))
 			}
 		}
 
