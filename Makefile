@@ -139,7 +139,7 @@ spec: ## generate the tables of the protocol specification from the declarations
 .PHONY: snapshots
 snapshots: build-packages ### update the text snapshots of all screens
 	@mkdir -p $(BIN) && touch $(BIN)/snapshots-started
-	UPDATE_SNAPSHOTS=1 $(PATCHED) test -count=1 -p 4 -timeout 30m ./client/internal/ui/...
+	UPDATE_SNAPSHOTS=1 $(PATCHED) test -vet=off -count=1 -p 4 -timeout 30m ./client/internal/ui/...
 	@find client/internal/ui -name '*.snap' ! -newer $(BIN)/snapshots-started -exec echo 'removing unused' {} ';' -delete
 
 .PHONY: pictures
