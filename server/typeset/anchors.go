@@ -100,7 +100,7 @@ func (d *Doc) drawLetterheadLine(x, y, width float64, text, style string, leaveB
 		x += d.DrawTextAt(x, y, text[from:m[3]]+" ", style, letterheadFontSize)
 		blankWidth := measure(strings.Repeat("0", blank.digits))
 		*blank.anchor = d.anchorAt(x, y, blankWidth, LineHeight(letterheadFontSize))
-		x = x + blankWidth
+		x += blankWidth
 		from = m[1]
 	}
 

@@ -94,8 +94,8 @@ func wrap(paragraphs [][]cluster, fontSize, boxWidth float64) (lines [][]cluster
 				lineWidth = wordWidth
 			}
 
-			lineWidth = lineWidth + c.width
-			wordWidth = wordWidth + c.width
+			lineWidth += c.width
+			wordWidth += c.width
 			if isSpace {
 				wordStart = i + 1
 				wordWidth = 0

@@ -156,9 +156,9 @@ func TestTabletDownloadsLittleMoreThanThePDFs(t *testing.T) {
 	for item, content := range state.Contents {
 		for _, d := range content.Documents {
 			if v := d.LatestVersion(); state.MaySeeItem(meeting.PersonID(delegate.ID), item) {
-				pdfBytes = pdfBytes + v.Bytes
-				pages = pages + v.Pages
-				runs = runs + countTextRuns(v.Pages)
+				pdfBytes += v.Bytes
+				pages += v.Pages
+				runs += countTextRuns(v.Pages)
 			}
 		}
 	}

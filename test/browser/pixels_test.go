@@ -108,7 +108,7 @@ func (b *browserTab) findPage(img image.Image, aspectRatio float64) (rect, bool)
 		left = min(left, first)
 		right = max(right, last)
 		top = min(top, y)
-		count = count + 1
+		count++
 	}
 
 	if count < size.Y/10 {

@@ -173,8 +173,8 @@ func frameDifference(t testing.TB, a, b []byte) float64 {
 		for x := size.X * 15 / 100; x < size.X*85/100; x++ {
 			_, one, _ := colourAt(first, x, y)
 			_, other, _ := colourAt(second, x, y)
-			sum = sum + math.Abs(float64(one-other))
-			count = count + 1
+			sum += math.Abs(float64(one - other))
+			count++
 		}
 	}
 

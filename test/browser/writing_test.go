@@ -132,7 +132,7 @@ func (u penUser) checkFingerTapsBesideAHandThatGrew() {
 		u.waitFrames()
 	}
 	touch(input.DispatchTouchEventTypeTouchStart, hand)
-	hand.X = hand.X + 2
+	hand.X += 2
 	hand.RadiusX = new(46.0)
 	hand.RadiusY = new(46.0)
 	touch(input.DispatchTouchEventTypeTouchMove, hand)

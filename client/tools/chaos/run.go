@@ -231,7 +231,7 @@ func (r *testRun) audit(v *violationSummary) error {
 func (r *testRun) resendAnsweredCommands(backupTime time.Time) (count int, err error) {
 	each := func(p simulatedUser, client string) {
 		n, failed := r.room.resendAnsweredCommands(p.user, client, backupTime)
-		count = count + n
+		count += n
 		err = errors.Join(err, failed)
 	}
 

@@ -170,7 +170,7 @@ func (r *simRegistry) Acquire(ctx context.Context, room Room, lastSeen, owner Me
 		for i, o := range v.Rooms {
 			if o.Name == room.Name && o.OwnershipTerm == room.OwnershipTerm {
 				o.OwnerID = owner.ID()
-				o.OwnershipTerm = o.OwnershipTerm + 1
+				o.OwnershipTerm++
 				o.LeaseDuration = owner.LeaseDuration
 				v.Rooms[i] = o
 				ok = true

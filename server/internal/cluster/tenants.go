@@ -100,7 +100,7 @@ func (n *Node) acquireRoom(ctx context.Context, r Room, lastSeen Member) error {
 	}
 
 	r.OwnerID = n.self.ID()
-	r.OwnershipTerm = r.OwnershipTerm + 1
+	r.OwnershipTerm++
 	r.LeaseDuration = n.self.LeaseDuration
 
 	if !n.startTenant(ctx, r, until) {

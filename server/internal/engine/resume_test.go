@@ -306,7 +306,7 @@ func TestMissedEventsFitIntoAMessage(t *testing.T) { // [R2]
 				s.Stroke.Ink = long
 				fx.mustSubmit("head", "m1", s)
 				ids = append(ids, s.Stroke.ID)
-				size = size + len(long)
+				size += len(long)
 			}
 			fx.mustSubmit("head", "m1", meeting.EraseStrokes{Item: "i1", Document: "d1", IDs: ids})
 		}

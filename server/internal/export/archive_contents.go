@@ -27,7 +27,7 @@ func (j *Job) ArchiveContents(ctx context.Context) (out protocol.ArchiveContents
 	}
 
 	j.Warn = func(code, what string) {
-		w := (protocol.ExportWarning{Code: code, What: what})
+		w := protocol.ExportWarning{Code: code, What: what}
 		if len(out.Warnings) < protocol.MaxDossierDocuments && !slices.Contains(out.Warnings, w) {
 			out.Warnings = append(out.Warnings, w)
 		}

@@ -231,7 +231,7 @@ func (c *Clock) trust(origin time.Time, isAutomatic bool) {
 	}
 
 	if by != 0 {
-		c.pending.Step = c.pending.Step + by
+		c.pending.Step += by
 		c.pending.IsAutomatic = isAutomatic
 		c.pending.DevicesMustReconnect = true
 	}

@@ -138,7 +138,7 @@ func (f *figures) addSittings(sittings []record.Sitting, hasIssuedMinutes bool) 
 	isTimed := true
 	for _, s := range sittings {
 		d := s.Ended.Sub(s.Started) - s.Breaks
-		length = length + d
+		length += d
 		isTimed = isTimed && d >= minSittingLength && d <= maxSittingLength
 		f.Totals.Attended += s.MembersAttending
 

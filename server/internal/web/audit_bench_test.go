@@ -45,8 +45,8 @@ func BenchmarkAuditOverhead(b *testing.B) {
 		with += time.Since(start)
 		without := (before + plain()) / 2
 		ratios = append(ratios, float64(with)/float64(without))
-		totalWith = totalWith + with
-		totalWithout = totalWithout + without
+		totalWith += with
+		totalWithout += without
 	}
 
 	found, err := r.Services().AuditLog.Find(b.Context(), audit.Query{

@@ -87,9 +87,9 @@ func meanTileColour(img image.Image, x, y, columns, rows int) (sum [3]uint64) {
 	for py := y0; py < max(y1, y0+1); py++ {
 		for px := x0; px < max(x1, x0+1); px++ {
 			r, g, b, _ := img.At(px, py).RGBA()
-			sum[0] = sum[0] + uint64(r)
-			sum[1] = sum[1] + uint64(g)
-			sum[2] = sum[2] + uint64(b)
+			sum[0] += uint64(r)
+			sum[1] += uint64(g)
+			sum[2] += uint64(b)
 			n++
 		}
 	}

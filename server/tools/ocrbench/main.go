@@ -211,10 +211,10 @@ func (b *benchmark) measure(ctx context.Context, scans []scan, score scorer) (ou
 		ours.cpu = ours.cpu + middle - start
 		plain.cpu = plain.cpu + cpuTime() - middle
 		ourErrors, plainErrors, words := score(s.words, splitWords(document.Text{Lines: lines}.String()), splitWords(plainText))
-		ours.errors = ours.errors + len(ourErrors)
-		plain.errors = plain.errors + len(plainErrors)
-		ours.words = ours.words + words
-		plain.words = plain.words + words
+		ours.errors += len(ourErrors)
+		plain.errors += len(plainErrors)
+		ours.words += words
+		plain.words += words
 
 		if b.verbose {
 			fmt.Printf("    %s: %d words, %d errors, plain Tesseract %d: %s\n",

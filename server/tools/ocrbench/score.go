@@ -56,14 +56,14 @@ func align(correct, read []string, anywhere bool) (start, end int, edits []strin
 			i, j = i-1, j-1
 		case i > 0 && j > 0 && cost[i][j] == cost[i-1][j-1]+1:
 			edits = append(edits, correct[j-1]+">"+read[i-1])
-			i = i - 1
-			j = j - 1
+			i--
+			j--
 		case i > 0 && cost[i][j] == cost[i-1][j]+1:
 			edits = append(edits, ">"+read[i-1])
-			i = i - 1
+			i--
 		default:
 			edits = append(edits, correct[j-1]+">")
-			j = j - 1
+			j--
 		}
 	}
 

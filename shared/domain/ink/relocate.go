@@ -30,8 +30,8 @@ func (l Layer) MapStrokes(move func(Stroke) (placed Stroke, there bool)) Layer {
 
 			if there {
 				fresh = append(fresh, k)
-				out.strokeCount = out.strokeCount + 1
-				out.sizeBytes = out.sizeBytes + k.sizeBytes
+				out.strokeCount++
+				out.sizeBytes += k.sizeBytes
 				out.strokeCountByPage[k.Page]++
 				out.strokeCountByAuthor[k.Author]++
 			}

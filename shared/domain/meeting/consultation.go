@@ -79,7 +79,7 @@ func (c Consultation) apply(e Event) Consultation {
 		c.Note = b.Note
 		c.Workdays = b.Workdays
 	case ConsultationSubmitted:
-		c.Submissions = c.Submissions + 1
+		c.Submissions++
 		c.IsSubmitted = true
 		c.ReturnReason = ""
 	case ConsultationReturned:

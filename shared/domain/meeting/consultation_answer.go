@@ -153,7 +153,7 @@ func (d *decision) normalizeAnswer(c AnswerConsultation) (secretariat.Answer, er
 			return out, newRefusal(NeedsReason, "remark") // another opinion must be stated somewhere
 		}
 		out.Ballots = append(out.Ballots, ballot)
-		textLength = textLength + utf8.RuneCountInString(ballot.Remark)
+		textLength += utf8.RuneCountInString(ballot.Remark)
 	}
 
 	if textLength > MaxAnswerText {

@@ -36,7 +36,7 @@ type DraftDeletionRecord struct {
 func (s State) IsDiscarded() bool { return !s.Discarded.At.IsZero() }
 
 func (s State) applyMeetingDiscarded(e Event, b MeetingDiscarded) State {
-	s.Discarded = (DraftDeletionRecord{})
+	s.Discarded = DraftDeletionRecord{}
 	if !b.Undo {
 		s.Discarded = DraftDeletionRecord{b.Reason, e.By, e.At}
 	}

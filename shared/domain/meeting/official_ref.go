@@ -81,7 +81,7 @@ func (s State) OfficialRefs() []OfficialRef {
 
 	for _, id := range s.Agenda {
 		if s.Purpose == ForMeeting && s.Items[id].Restricted {
-			minutes := (OfficialRef{Type: official.Minutes, Item: id})
+			minutes := OfficialRef{Type: official.Minutes, Item: id}
 			if !s.isUnusedHeading(id) || len(s.OfficialDocument(minutes).Versions) > 0 {
 				out = append(out, minutes)
 			}

@@ -261,7 +261,7 @@ func (o officialDecision) addMarks(marks []ink.Stroke) error {
 		} else if o.version.State == official.Draft { // otherwise they belong to the previous return
 			for _, s := range r.Marks {
 				isKnown[s.ID] = true
-				size = size + official.MarksSize(s)
+				size += official.MarksSize(s)
 			}
 		}
 	}
@@ -278,7 +278,7 @@ func (o officialDecision) addMarks(marks []ink.Stroke) error {
 
 		if !isKnown[s.ID] {
 			isKnown[s.ID] = true
-			size = size + official.MarksSize(s)
+			size += official.MarksSize(s)
 			added = append(added, s)
 		}
 	}

@@ -38,7 +38,7 @@ func (s sitting) tryTrusted(who meeting.PersonID, c meeting.Command) meeting.Cod
 func TestVoteWithoutABodyMakesNoResolution(t *testing.T) { // [O20]
 	forEachWayOfVoting(t, func(t *testing.T, way wayOfVoting) {
 		s := newSitting(t, 3, "")
-		unopened := (meeting.Voting{Plan: way.plan(), State: meeting.Prepared})
+		unopened := meeting.Voting{Plan: way.plan(), State: meeting.Prepared}
 		if !unopened.WithCurrentRule(*s.room, "").Plan.DecidesWithoutBody() {
 			t.Error("nothing warns before the vote")
 		}

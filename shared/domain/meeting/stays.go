@@ -94,7 +94,7 @@ func (a *Attendance) add(e attendance.PresenceChange, beforeOpening, isExact boo
 	}
 
 	if e.As == attendance.Absent || beforeOpening && e.As != attendance.Present { // cancels the earlier entries
-		*a = (Attendance{MarkedAbsent: true})
+		*a = Attendance{MarkedAbsent: true}
 		if e.As != attendance.AttendsByPhone {
 			return
 		}

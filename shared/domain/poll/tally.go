@@ -300,7 +300,7 @@ func Tally(p Poll, roll VoterRoll, votes Votes) Result {
 	r.computeThresholds(roll)
 
 	if f := votes.Manual; f != nil { // spoilt papers count in the base of ballots cast
-		r.Cast = r.Cast - f.Invalid
+		r.Cast -= f.Invalid
 		r.InvalidBallots = f.Invalid
 		r.IssuedBallots = f.Issued
 	}

@@ -44,7 +44,7 @@ func (t Task) autoAccept(at time.Time) Task {
 // apply applies one event to the task.
 func (t Task) apply(e Event) Task {
 	t.UpdatedAt = e.At
-	t.Revision = t.Revision + 1
+	t.Revision++
 
 	step := historyStepOf(e)
 	switch b := e.Body.(type) {

@@ -59,8 +59,8 @@ func (d *deviceReporter) buildReport() (r protocol.DeviceReport, pages DownloadP
 
 	for _, l := range d.progress.byHash() {
 		r.Documents++
-		pages.CachedPages = pages.CachedPages + l.CachedPages
-		pages.TotalPages = pages.TotalPages + l.TotalPages
+		pages.CachedPages += l.CachedPages
+		pages.TotalPages += l.TotalPages
 		if l.IsComplete() {
 			r.Ready++
 		}

@@ -125,7 +125,7 @@ func (q *sendQueue) nextStrokeSegment() (stream string, p protocol.Presence, ok 
 			PackedPoints:    packed,
 		}
 
-		out.FirstIndex = out.FirstIndex + n
+		out.FirstIndex += n
 		out.Points = out.Points[n:]
 		if len(out.Points) == 0 {
 			delete(q.segmentByStream, stream)

@@ -40,8 +40,8 @@ func ListZip(archive File) (files []File, err error) {
 
 	total, packed := uint64(0), uint64(0)
 	for _, f := range z.File {
-		total = total + f.UncompressedSize64
-		packed = packed + f.CompressedSize64
+		total += f.UncompressedSize64
+		packed += f.CompressedSize64
 	}
 
 	if len(z.File) > maxZipEntries || total > maxUnzippedBytes || total > minBytesForRatioCheck && total/maxCompressionRatio > packed {

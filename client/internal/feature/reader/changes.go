@@ -48,7 +48,7 @@ func (svc *Service) Changes(meetingID string, item meeting.ItemID, oldHash, newH
 	login := svc.device.CurrentLogin()
 	load := svc.changes
 
-	ref := (session.DocumentRef{Meeting: meetingID, Item: item, Hash: newHash})
+	ref := session.DocumentRef{Meeting: meetingID, Item: item, Hash: newHash}
 	if load == nil || load.ref != ref || load.oldHash != oldHash {
 		load = &changesLoad{ref: ref, oldHash: oldHash, isDue: true}
 	}

@@ -55,7 +55,7 @@ func (b *fakeTab) settle() {
 		if len(b.moves) == 0 {
 			return
 		}
-		b.at = b.at + b.moves[0]
+		b.at += b.moves[0]
 		b.moves = b.moves[1:]
 		if b.at >= 0 {
 			b.tracker.Moved(b.entries[b.at], b.goBack)

@@ -37,7 +37,7 @@ func (s *fakeRouteStore) Load() (shell.SavedScreenLocation, bool) { return s.rou
 
 func (s *fakeRouteStore) Save(route shell.SavedScreenLocation) {
 	s.route = route
-	s.saveCount = s.saveCount + 1
+	s.saveCount++
 }
 
 func withRouteStore(s shell.Tab) shell.Options {

@@ -157,7 +157,7 @@ func (r *blobReader) readChunk() error {
 	}
 
 	r.chunk = b
-	r.offset = r.offset + int64(len(b))
+	r.offset += int64(len(b))
 	return nil
 }
 

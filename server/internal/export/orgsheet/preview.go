@@ -170,7 +170,7 @@ func (p *planner) resolveUnit(path string) (unit org.Unit, added []org.Unit, pro
 		default:
 			unit = org.Unit{ID: org.UnitID(uuid.NewString()), Parent: unit.ID, Name: name}
 			added = append(added, unit)
-			depth = depth + 1
+			depth++
 		}
 	}
 

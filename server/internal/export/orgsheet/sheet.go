@@ -231,7 +231,7 @@ func readSheet(f *excelize.File, sheet string) (out []Row, err error) {
 		for column, i := range indexByColumn {
 			if i < len(cells) {
 				row.Cells[column] = strings.Join(strings.Fields(cells[i]), " ")
-				textBytes = textBytes + len(cells[i])
+				textBytes += len(cells[i])
 			}
 		}
 

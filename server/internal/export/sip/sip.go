@@ -177,7 +177,7 @@ func (w *Writer) dossierFields() fieldList {
 	mode := modeOpen
 	confidence := ""
 	for _, doc := range w.documents {
-		pages = pages + doc.Pages
+		pages += doc.Pages
 		mode = max(mode, doc.mode())
 		confidence = cmp.Or(confidence, doc.confidence())
 		if confidence != doc.confidence() {

@@ -103,7 +103,7 @@ func linesForPageMatching(t Text) []reanchor.Line {
 
 		b := l.Box()
 		if t.Scan == ScanRecognized && len(l.Words) > 0 && b.W > b.H { // the box of a skewed line overlaps its neighbours
-			b.Y = b.Y + (b.H-l.Words[0].Box.H)/2
+			b.Y += (b.H - l.Words[0].Box.H) / 2
 			b.H = l.Words[0].Box.H
 		}
 

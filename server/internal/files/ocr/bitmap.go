@@ -55,8 +55,8 @@ func newRotation(source image.Point, angle float64) rotation {
 
 // toSource converts a position in the rotated image to the source.
 func (r rotation) toSource(x, y float64) (sourceX, sourceY float64) {
-	x = x - float64(r.target.X)/2
-	y = y - float64(r.target.Y)/2
+	x -= float64(r.target.X) / 2
+	y -= float64(r.target.Y) / 2
 	return x*r.cos - y*r.sin + float64(r.source.X)/2, x*r.sin + y*r.cos + float64(r.source.Y)/2
 }
 

@@ -188,8 +188,8 @@ func (t *textLine) measure(pageLetterHeight int) {
 		bottoms = append(bottoms, c.Max.Y)
 		tops = append(tops, c.Min.Y)
 		for _, r := range c.runs {
-			ink = ink + min(int(r.x1-r.x0), pageLetterHeight/2)
-			runs = runs + 1
+			ink += min(int(r.x1-r.x0), pageLetterHeight/2)
+			runs++
 		}
 	}
 
@@ -276,7 +276,7 @@ func (l *layout) inReadingOrder(lines []*textLine) (out []*textLine) {
 		for _, b := range lines[i+1:] {
 			if l.isDirectlyBelow(a, b) {
 				below[a] = append(below[a], b)
-				above[b] = above[b] + 1
+				above[b]++
 			}
 		}
 	}

@@ -185,8 +185,8 @@ func meanConfidence(words []word) (mean float64, runes int) {
 	for _, w := range words {
 		for _, r := range w.text {
 			if unicode.IsLetter(r) || unicode.IsDigit(r) {
-				mean = mean + w.confidence
-				runes = runes + 1
+				mean += w.confidence
+				runes++
 			}
 		}
 	}
@@ -209,8 +209,8 @@ func (l *layout) result(size document.Size) (out []document.Line) {
 	for _, line := range l.inReadingOrder(lines) {
 		converted := document.Line{Bold: line.strokeWidth > boldStrokeRatio*usualStroke}
 		for _, w := range line.words {
-			words = words + 1
-			runes = runes + utf8.RuneCountInString(w.text)
+			words++
+			runes += utf8.RuneCountInString(w.text)
 			converted.Words = append(converted.Words, document.Word{Text: w.text, Box: l.boxOnPage(line, w, size)})
 		}
 		if words > document.MaxWordsPerPage || runes > document.MaxRunesPerPage {

@@ -17,7 +17,7 @@ func pageOf(content string) Page {
 			y := float64(80 + 16*n)
 			for w := range strings.FieldsSeq(cell) {
 				l.Words = append(l.Words, protocol.TextWord{Text: w, Box: [4]float64{x, y, x + 20, y + 15}})
-				x = x + 23
+				x += 23
 			}
 
 			if strings.HasSuffix(row, ">") {

@@ -28,7 +28,7 @@ func pagesOf(content string) (out []outline.Page) {
 				x := float64(85 + 100*column)
 				for w := range strings.FieldsSeq(cell) {
 					l.Words = append(l.Words, protocol.TextWord{Text: w, Box: [4]float64{x, y, x + 20, y + 15}})
-					x = x + 23
+					x += 23
 				}
 				p.Lines = append(p.Lines, l)
 			}

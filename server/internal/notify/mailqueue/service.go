@@ -369,7 +369,7 @@ func (s *Service) scheduleRetry(k emailKey, f *SendFailure) time.Duration {
 		delay = 0 // the server backoff applies instead
 	}
 
-	retry.attempts = retry.attempts + 1
+	retry.attempts++
 	retry.nextAttempt = s.Now().Add(delay)
 	retry.lastFailure = f
 	return delay

@@ -154,7 +154,7 @@ func (t *Text) CheckSameWords(adopted *Text) error {
 			ok = ok && match(piece+w.text[from:blanks[0].from])
 			piece = ""
 			from = blanks[0].to
-			slack = slack + official.MaxFillText
+			slack += official.MaxFillText
 			open = blanks[0]
 		}
 

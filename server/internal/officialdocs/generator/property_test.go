@@ -412,8 +412,8 @@ func BenchmarkMinutesOfLargeMeeting(b *testing.B) {
 			b.Fatal(err)
 		}
 
-		full = full + middle.Sub(start)
-		baseline = baseline + time.Since(middle)
+		full += middle.Sub(start)
+		baseline += time.Since(middle)
 	}
 
 	b.ReportMetric(float64(full)/float64(baseline), "x-baseline")

@@ -308,8 +308,8 @@ func (s Statistics) speechSection() statisticsSection {
 	speeches, seconds := 0, 0
 	for _, p := range s.People {
 		if p.Speeches > 0 {
-			speeches = speeches + p.Speeches
-			seconds = seconds + p.SpeakingSeconds
+			speeches += p.Speeches
+			seconds += p.SpeakingSeconds
 			out.rows = append(out.rows, []any{p.Name, p.Position, p.Speeches, (p.SpeakingSeconds + 30) / 60})
 		}
 	}

@@ -99,7 +99,7 @@ func (u *update) drawTexts(content *bytes.Buffer, fontRefs types.Dict, name stri
 		if t.fontName() == name {
 			t.Text = norm.NFC.String(t.Text)
 			selected = append(selected, t)
-			all = all + t.Text
+			all += t.Text
 		}
 	}
 

@@ -176,7 +176,7 @@ func (e *eraser) show(operands []string) string {
 	isChanged := false
 	for _, operand := range operands {
 		if gap, err := strconv.ParseFloat(operand, 64); err == nil {
-			e.x = e.x - gap/1000*e.size*e.scale
+			e.x -= gap / 1000 * e.size * e.scale
 			out = fmt.Appendf(out, " %s ", operand)
 			continue
 		}

@@ -55,7 +55,7 @@ func (h *sittingHistory) started() time.Time {
 
 func (h *sittingHistory) endBreak(at time.Time) {
 	if !h.pausedAt.IsZero() {
-		h.breaks = h.breaks + at.Sub(h.pausedAt)
+		h.breaks += at.Sub(h.pausedAt)
 		h.pausedAt = time.Time{}
 	}
 }

@@ -205,7 +205,7 @@ func (s *Scheduler) runAndRecordResult(ctx context.Context, do func(context.Cont
 		s.mu.Lock()
 		defer s.mu.Unlock()
 
-		s.lastProgressAt = (time.Time{})
+		s.lastProgressAt = time.Time{}
 		if ctx.Err() == nil {
 			s.lastErr = err
 		}

@@ -181,7 +181,7 @@ func testMailQueueContacts(t *testing.T, open func() mailqueue.Store) {
 	s = open()
 	got, err := s.Contacts(t.Context())
 
-	want := (map[roster.PersonID]roster.Contact{"a": {Mail: "a2@hailam.gov.vn", Phone: "113"}})
+	want := map[roster.PersonID]roster.Contact{"a": {Mail: "a2@hailam.gov.vn", Phone: "113"}}
 	if err != nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("Contacts() = %v, %v", got, err)
 	}

@@ -200,10 +200,10 @@ func (q *queue) grantFreeSlots(limit limits) {
 
 		t := q.waiting[next]
 		q.waiting = slices.Delete(q.waiting, next, next+1)
-		q.usedSlots = q.usedSlots + 1
-		q.turnCount = q.turnCount + 1
+		q.usedSlots++
+		q.turnCount++
 		t.hasSlot = true
-		t.share.usedSlots = t.share.usedSlots + 1
+		t.share.usedSlots++
 		t.share.lastTurn = q.turnCount
 		close(t.granted)
 	}

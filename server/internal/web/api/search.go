@@ -309,8 +309,8 @@ func (h *DocumentHandler) findMeetings(
 		for _, d := range m.Documents() {
 			if n := pagesByHash[d.Hash]; n > 0 && !h.isConfidential(d) {
 				f.files = append(f.files, d)
-				f.pages = f.pages + n
-				f.exactPages = f.exactPages + exactPagesByHash[d.Hash]
+				f.pages += n
+				f.exactPages += exactPagesByHash[d.Hash]
 			}
 		}
 

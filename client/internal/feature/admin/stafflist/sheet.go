@@ -100,7 +100,7 @@ func readSheet(pasted string) (s sheet) {
 	seen := map[int]bool{}
 	for _, row := range s.rows {
 		if n := parseOrder(s.cell(row, fieldOrder)); n > 0 && hasLetter(s.cell(row, fieldName)) {
-			numbered = numbered + 1
+			numbered++
 			seen[n] = true
 		}
 	}
@@ -141,7 +141,7 @@ func (s sheet) hasMergedUnits() bool {
 			return false
 		}
 
-		people = people + 1
+		people++
 		above = unit
 		if unit == "" {
 			blank++

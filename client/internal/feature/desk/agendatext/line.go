@@ -145,7 +145,7 @@ func (e *entry) setPresenterOrUnit(s string, isUnit bool) {
 		case startsAsPerson().MatchString(bare) || fullName().MatchString(bare):
 			isUnit = false
 		}
-		texts[isUnit] = texts[isUnit] + part
+		texts[isUnit] += part
 		start = at[2]
 	}
 

@@ -147,7 +147,7 @@ func (f *Matcher) WithoutFormalities(files []desk.File) *Matcher {
 		isOpening = isOpening && i.Kind == meeting.ItemOther && i.SubItemCount == 0
 		if isOpening {
 			other.items[n].Number = ""
-			skipped = skipped + 1
+			skipped++
 		} else if err == nil && isSubItem {
 			other.items[n].Number = strconv.Itoa(number-skipped) + "." + sub
 		} else if err == nil {

@@ -243,7 +243,7 @@ func (svc *Service) Return(t Target, reason string, marks ...ink.Stroke) error {
 			size = 0
 		}
 		cmd.Marks = append(cmd.Marks, s)
-		size = size + official.MarksSize(s)
+		size += official.MarksSize(s)
 	}
 
 	return svc.submitCommand(t, cmd)

@@ -68,7 +68,7 @@ func (svc *Service) addImported(
 	words := func(s string) string { return strings.Join(strings.Fields(s), " ") }
 	if old := own.SpeakingNote(at.Item); err == nil && !strings.Contains(words(old), words(marks.SpeakingNote)) {
 		// either may be the newer one
-		out.Added = out.Added + 1
+		out.Added++
 		err = svc.SetSpeakingNote(meetingID, at.Item, strings.TrimSpace(old+"\n\n"+marks.SpeakingNote))
 	}
 

@@ -107,7 +107,7 @@ func (p *page) joinListMarkersWithText() {
 				m.box = union(m.box, l.box)
 				m.height = l.height
 				m.bold = l.bold
-				m.runeCount = m.runeCount + l.runeCount
+				m.runeCount += l.runeCount
 				continue
 			}
 		}

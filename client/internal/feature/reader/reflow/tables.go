@@ -60,7 +60,7 @@ func (p *page) markTextColumns() {
 		words := 0
 		for _, l := range run {
 			box = union(box, l.box)
-			words = words + len(l.words)
+			words += len(l.words)
 		}
 
 		full := 0

@@ -53,7 +53,7 @@ func linearFilterWeights(srcLen, dstLen, from, until int) []sourcePixelWeights {
 		}
 
 		for len(t.weights) > 1 && t.weights[0] == 0 {
-			t.firstSourcePixel = t.firstSourcePixel + 1
+			t.firstSourcePixel++
 			t.weights = t.weights[1:]
 		}
 

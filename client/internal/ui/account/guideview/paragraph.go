@@ -71,7 +71,7 @@ func (p *paragraph) wrap(width float32) []textRun {
 		gap := widget.StyleBody.Measure(space).Width
 		if x > 0 && x+gap+totalWidth(parts) > width {
 			x = 0
-			y = y + lineHeight
+			y += lineHeight
 			gap = 0
 		}
 

@@ -129,7 +129,7 @@ func (o *overview) build() []fyne.CanvasObject {
 func (o *overview) buildRows(rows []row) fyne.CanvasObject {
 	out := make([]section.Status, len(rows))
 	for i, r := range rows {
-		out[i] = (section.Status{Severity: r.state, Title: r.title, Detail: r.detail})
+		out[i] = section.Status{Severity: r.state, Title: r.title, Detail: r.detail}
 		if r.remedy != "" {
 			out[i].Button = i18n.T(r.buttonKey)
 			out[i].Run = func() { o.apply(r) }

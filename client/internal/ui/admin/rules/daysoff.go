@@ -147,7 +147,7 @@ func formatDays(days []string) string {
 		n := 1
 		for i+n < len(days) && days[i+n] == last.AddDate(0, 0, 1).Format(time.DateOnly) {
 			last = last.AddDate(0, 0, 1)
-			n = n + 1
+			n++
 		}
 
 		span := datefmt.DayAndMonth(first)
@@ -156,7 +156,7 @@ func formatDays(days []string) string {
 		}
 
 		spans = append(spans, span)
-		i = i + n
+		i += n
 	}
 
 	return strings.Join(spans, ", ")

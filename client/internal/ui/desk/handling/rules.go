@@ -86,7 +86,7 @@ func (p *rulesPage) build() fyne.CanvasObject {
 
 	if !p.isNew() && p.rules.Grade == "" {
 		objects = append(objects, p.checkBox("handling.protect", p.rules.Watermark, func(on bool) {
-			p.rules = (meeting.Handling{})
+			p.rules = meeting.Handling{}
 			if on {
 				p.rules = strictRules
 			}

@@ -95,8 +95,8 @@ func (c Cell) textBounds(width float32) (x, w float32) {
 	x = theme.Scaled(cellPadding + float32(c.Indent*indentWidth))
 	right := theme.Scaled(cellPadding)
 	if c.IsChip {
-		x = x + theme.Scaled(chipPadding)
-		right = right + theme.Scaled(chipPadding)
+		x += theme.Scaled(chipPadding)
+		right += theme.Scaled(chipPadding)
 	}
 
 	if c.Icon != "" || c.Checkbox {
@@ -129,8 +129,8 @@ func (t *Table) geometryFor(width float32) *geometry {
 
 	spare, stretch := width-g.checkWidth, float32(0)
 	for _, c := range t.columns {
-		spare = spare - theme.Scaled(c.Width)
-		stretch = stretch + c.Stretch
+		spare -= theme.Scaled(c.Width)
+		stretch += c.Stretch
 	}
 
 	g.stacked = spare < 0

@@ -152,7 +152,7 @@ func (h *HeaderBar) CreateRenderer() fyne.WidgetRenderer {
 				high := min(HeightFor(o, w), size.Height)
 				render.Place(o, x, (size.Height-high)/2, w, high)
 				d.Children = append(d.Children, o)
-				x = x + item.width()
+				x += item.width()
 			}
 
 			if i != h.leadingCount {

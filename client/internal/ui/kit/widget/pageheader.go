@@ -87,7 +87,7 @@ func (h PageHeader) Build(c fyne.Canvas) fyne.CanvasObject {
 		back := NewIconButton(icons.ChevronLeft, i18n.T("common.back"), h.OnBack).WithoutLabel()
 		row = slices.Insert(row, 0, fyne.CanvasObject(back))
 		titleAt = 1
-		padX = padX - 12
+		padX -= 12
 	}
 
 	if !h.IsCompact {

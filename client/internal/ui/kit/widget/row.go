@@ -144,9 +144,9 @@ func (l *rowLayout) MinSize(objects []fyne.CanvasObject) fyne.Size {
 		if i != l.stretchedObjectIndex {
 			w = naturalWidth(o)
 		}
-		width = width + w
+		width += w
 		height = max(height, o.MinSize().Height)
-		n = n + 1
+		n++
 	}
 
 	if l.width > 0 {

@@ -156,7 +156,7 @@ func TestMemberSavesAPackWithNotesAndCancels(t *testing.T) {
 	s.RunQueuedWork()
 	got := s.Fake.LastExportRequest
 
-	want := (protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: "m", Notes: true})
+	want := protocol.ExportRequest{Kind: protocol.ExportPack, Meeting: "m", Notes: true}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("got %+v, want %+v", got, want)
 	}

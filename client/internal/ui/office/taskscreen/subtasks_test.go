@@ -88,7 +88,7 @@ func TestAssignSubtask(t *testing.T) {
 	s.TypeText("Sở Tài chính lập dự toán")
 	s.Tap(i18n.T("task.give_now"))
 
-	want := (tasks.TaskDraft{Description: "Sở Tài chính lập dự toán", Assignee: "ha", DueDate: "2026-12-31", Parent: "going"})
+	want := tasks.TaskDraft{Description: "Sở Tài chính lập dự toán", Assignee: "ha", DueDate: "2026-12-31", Parent: "going"}
 	if len(f.AssignedDrafts) != 1 || !slices.EqualFunc(f.AssignedDrafts, []tasks.TaskDraft{want}, sameTaskDraft) {
 		t.Fatalf("%+v", f.AssignedDrafts)
 	}

@@ -474,7 +474,7 @@ func TestTaskBoardFilters(t *testing.T) {
 		a.Status = tasks.FilterLate
 	})
 
-	want := (tasks.AssignedTaskQuery{Status: tasks.FilterLate, GroupBy: tasks.ByUnit, Search: "ngân sách"})
+	want := tasks.AssignedTaskQuery{Status: tasks.FilterLate, GroupBy: tasks.ByUnit, Search: "ngân sách"}
 	if s.Fake.Query != want || !s.ShowsText("Sở Tài chính") {
 		t.Errorf("query = %+v", s.Fake.Query)
 	}

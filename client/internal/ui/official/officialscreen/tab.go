@@ -151,7 +151,7 @@ func firstDue(rows []officialdocs.Row) int {
 }
 
 func (t *tab) selectDocument(ref meeting.OfficialRef) {
-	t.requested = (documentKey{})
+	t.requested = documentKey{}
 	if t.selection != nil && t.doc.ref == ref {
 		return
 	}

@@ -41,7 +41,7 @@ func (d *documentSearch) Search(_ string, _ reader.SearchScope, phrase string) e
 	d.cancel()
 	doc, view := d.shown()
 	d.searched = doc
-	d.results = (reader.SearchView{})
+	d.results = reader.SearchView{}
 
 	if doc == nil || strings.TrimSpace(phrase) == "" {
 		return nil
@@ -78,7 +78,7 @@ func searchPages(ctx context.Context, doc display.Document, v reader.View, query
 		t, err := doc.Text(ctx, at.Place.Page)
 		if err != nil {
 			out.SearchedCacheOnly = true
-			out.UncachedPageCount = out.UncachedPageCount + 1
+			out.UncachedPageCount++
 		} else if t.Pending || t.Unreadable || !t.HasLegibleText() {
 			unread.ScannedPageCount++
 		}

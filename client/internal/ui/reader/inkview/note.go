@@ -77,7 +77,7 @@ func (g *noteGesture) move(p ink.Point) {
 	if v.isOnHandle(g.note, g.start.X, g.start.Y) {
 		x = b.MinX
 		y = b.MinY
-		width = width + dx
+		width += dx
 	}
 
 	if s, err := notetext.Fit(g.note, x, y, width, paper.Sheet(paper.SheetAt(y+ink.NotePadding))); err == nil {

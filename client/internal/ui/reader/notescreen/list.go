@@ -109,7 +109,7 @@ func (l *list) build() fyne.CanvasObject {
 
 		for _, d := range item.Documents {
 			objects = append(objects, l.buildDocument(item.ID, d)...)
-			listed = listed + len(d.Pages)
+			listed += len(d.Pages)
 		}
 	}
 

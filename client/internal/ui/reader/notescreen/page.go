@@ -130,7 +130,7 @@ func (t *textLoad) apply() bool {
 	p := t.page
 	hadFailed := !t.page.failedAt.IsZero()
 
-	p.failedAt = (time.Time{})
+	p.failedAt = time.Time{}
 	if t.err != nil {
 		clock.UpdateAfter(retryDelay)
 		p.failedAt = time.Now()
@@ -140,7 +140,7 @@ func (t *textLoad) apply() bool {
 	}
 
 	p.doc = t.doc
-	p.content = (notesummary.Content{})
+	p.content = notesummary.Content{}
 	p.wasTextReplaced = t.wasReplaced
 
 	if t.doc != nil {

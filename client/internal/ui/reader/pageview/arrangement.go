@@ -280,11 +280,11 @@ func (a *pageArrangement) adjacentPageNumbers(g pageGeometry) []int {
 		before = len(out)
 		if down <= last && top(down) < g.viewHeight {
 			out = append(out, down)
-			down = down + 1
+			down++
 		}
 		if up >= 1 && top(up+1) > 0 {
 			out = append(out, up)
-			up = up - 1
+			up--
 		}
 	}
 

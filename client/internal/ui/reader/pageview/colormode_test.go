@@ -71,7 +71,7 @@ func TestHighlightPositions(t *testing.T) {
 	shown := func() (n int, last *canvas.Rectangle) {
 		for _, o := range d.pageHighlights.layer.Objects {
 			if box, ok := o.(*canvas.Rectangle); ok && !box.Hidden {
-				n = n + 1
+				n++
 				last = box
 			}
 		}

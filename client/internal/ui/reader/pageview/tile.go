@@ -52,7 +52,7 @@ func (s tiledRowSource) rawRow(y, x int, row []uint32) {
 		}
 
 		row = row[n:]
-		x = x + n
+		x += n
 	}
 }
 

@@ -281,7 +281,7 @@ func (p *changePanel) rows() (out []fyne.CanvasObject) {
 		for _, c := range all {
 			if c.Minor == isMinor && listed < rowsPerStep+p.extraRows {
 				rows = append(rows, widget.Divider(), newRow(*c, c == p.current, func() { p.show(c) }))
-				listed = listed + 1
+				listed++
 			}
 		}
 

@@ -99,7 +99,7 @@ func (f *footer) build() fyne.CanvasObject {
 		if other := f.alternative.button; other.Label() != "" {
 			width := min(other.NaturalWidth(), free)
 			row = append(row, container.NewGridWrap(fyne.NewSize(width, other.HeightFor(width)), other))
-			free = free - width
+			free -= width
 		}
 		row[1] = buildStages(s.view.Stage, free)
 	}

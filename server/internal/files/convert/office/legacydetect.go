@@ -16,8 +16,8 @@ import (
 type evidence struct{ legacy, unicode int }
 
 func (e *evidence) add(other evidence) {
-	e.legacy = e.legacy + other.legacy
-	e.unicode = e.unicode + other.unicode
+	e.legacy += other.legacy
+	e.unicode += other.unicode
 }
 
 // weigh returns the evidence of one word. It is zero if both readings are possible, as for "Công" (TCVN3 for "Cụng"),

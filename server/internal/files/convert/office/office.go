@@ -221,7 +221,7 @@ func (r *conversion) nextPath(format fileFormat) (string, error) {
 }
 
 func (r *conversion) advanceStep(format fileFormat) {
-	r.stepNumber = r.stepNumber + 1
+	r.stepNumber++
 	r.format = format
 }
 

@@ -163,7 +163,7 @@ func (l *omissionList) addFromODF(z *zip.Reader) {
 		case name == "drawing-page-properties":
 			hiddenStyles[style] = e.attr("visibility") == "hidden"
 		case name == "page":
-			slide = slide + 1
+			slide++
 			kinds = map[protocol.OmissionKind]bool{protocol.OmittedSlides: hiddenStyles[e.attr("style-name")]}
 		case name == "annotation":
 			l.add(protocol.OmittedComments, "")

@@ -221,7 +221,7 @@ func readCells(z *zip.Reader, part string) (cells []sheetCell, hiddenColumns, me
 			}
 		case "row":
 			cell.column = 0
-			cell.row = cell.row + 1
+			cell.row++
 			isRowHidden = isTrue(e.attr("hidden")) || e.attr("ht") == "0"
 		case "c":
 			cell = sheetCell{column: cell.column + 1, row: cell.row, valueType: e.attr("t"), style: e.attr("s")}

@@ -90,7 +90,7 @@ func isBalancedXML(data []byte) bool {
 	ok := m.walk(func(e xmlToken) {
 		switch {
 		case e.start != nil:
-			depth = depth + 1
+			depth++
 			hasElement = true
 		case e.endTagName != "":
 			depth--

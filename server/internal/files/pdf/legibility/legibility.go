@@ -171,8 +171,8 @@ func (s shape) contrast(img *image.Gray, ink []bool) float64 {
 	for y := around.Min.Y; y < around.Max.Y; y++ {
 		for i := y*img.Stride + around.Min.X; i < y*img.Stride+around.Max.X; i++ {
 			if !ink[i] {
-				paperSum = paperSum + int(img.Pix[i])
-				paperCount = paperCount + 1
+				paperSum += int(img.Pix[i])
+				paperCount++
 			}
 		}
 	}

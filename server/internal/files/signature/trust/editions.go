@@ -82,7 +82,7 @@ func (s *Store) CurrentAndAt(ctx context.Context, times []time.Time) (*Set, erro
 			}
 
 			if size := len(e.der) + len(f.Data); totalBytes+size <= maxEditionBytes {
-				totalBytes = totalBytes + size
+				totalBytes += size
 				out.entries = append(out.entries, parseFile(f.Data)...)
 			}
 		}

@@ -46,6 +46,6 @@ func AcquireRoom(t testing.TB, url, name string) *cluster.Room {
 	}
 
 	r.OwnerID = node.ID()
-	r.OwnershipTerm = r.OwnershipTerm + 1
+	r.OwnershipTerm++
 	return &r
 }
