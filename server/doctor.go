@@ -94,7 +94,7 @@ func terminalWidth(out io.Writer) int {
 // environment file of the installed systemd service. It applies to the doctor and backup-key commands.
 func flagValueFromServiceEnvFile(c *kong.Context, _ *kong.Path, f *kong.Flag) (any, error) {
 	if c.Selected() == nil ||
-		c.Selected().Name != "doctor" && !strings.HasPrefix(c.Command(), "backup-key") ||
+		(c.Selected().Name != "doctor" && !strings.HasPrefix(c.Command(), "backup-key")) ||
 		slices.ContainsFunc(f.Envs, func(name string) bool { return os.Getenv(name) != "" }) {
 		return nil, nil
 	}

@@ -303,7 +303,7 @@ func compareJSON(path string, got, want any) (difference string) {
 			return difference
 		}
 	default:
-		if got == want || isTime(got) && isTime(want) {
+		if got == want || (isTime(got) && isTime(want)) {
 			return ""
 		}
 	}

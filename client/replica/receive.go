@@ -50,7 +50,7 @@ func (r *Replica) handleWelcome(localNow time.Time, m protocol.Message, effects 
 	if r.phase != awaitingWelcome {
 		return protocolError("welcome without hello")
 	}
-	if m.Person != string(r.options.Person) || r.roomID != "" && m.Room != r.roomID {
+	if m.Person != string(r.options.Person) || (r.roomID != "" && m.Room != r.roomID) {
 		return ErrOtherRoom
 	}
 
@@ -383,7 +383,7 @@ func (r *Replica) markStreamDenied(streamSub *subscription, sub *meetingSubscrip
 	effects.LostStreams = append(effects.LostStreams, LostStream{m.Stream, m.Code})
 	streamSub.refusalCode = m.Code
 
-	if sub == nil || m.Code != protocol.CodeNotFound && m.Code != protocol.CodeNotAllowed {
+	if sub == nil || (m.Code != protocol.CodeNotFound && m.Code != protocol.CodeNotAllowed) {
 		return
 	}
 

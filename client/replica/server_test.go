@@ -340,7 +340,7 @@ func (s *fakeServer) handleCommand(c *conn, m protocol.Message, b *unsentBatch) 
 		return
 	}
 
-	if s.refusals[key] == nil && (m.PreviousCommandID != "" && !s.decidedCommands[m.PreviousCommandID] || s.rnd.IntN(50) == 0) {
+	if s.refusals[key] == nil && ((m.PreviousCommandID != "" && !s.decidedCommands[m.PreviousCommandID]) || s.rnd.IntN(50) == 0) {
 		answer(protocol.Message{Type: protocol.TypeCommandRefused, Code: protocol.CodeUnavailable})
 		return
 	}

@@ -40,7 +40,7 @@ func (sim *simulation) checkDoneCommandIsVisible(d *device, command string) {
 	for _, want := range sim.server.resultsByCommandID[d.name+"/"+command].positions {
 		status, _ := d.replica.Status(want.Stream)
 		at, _ := d.replica.Position(want.Stream)
-		if status == replica.Subscribing || status == replica.Live && at.Epoch == sim.server.epoch && at.Seq < want.Seq {
+		if status == replica.Subscribing || (status == replica.Live && at.Epoch == sim.server.epoch && at.Seq < want.Seq) {
 			sim.failf("%s: %s is done, but %s is at %d of %d", d.name, command, want.Stream, at.Seq, want.Seq)
 		}
 	}
@@ -63,8 +63,8 @@ func (sim *simulation) check() {
 			done := n == 1 || sim.server.noOpCommands[id] || sim.server.rolledBackCommands[id]
 			if d.commandOutcomes[id] == "" ||
 				n > 1 ||
-				n > 0 && d.commandOutcomes[id] != "done" ||
-				d.commandOutcomes[id] == "done" && !done {
+				(n > 0 && d.commandOutcomes[id] != "done") ||
+				(d.commandOutcomes[id] == "done" && !done) {
 				sim.failf("%s: %s applied %d times, answered %q", d.name, id, n, d.commandOutcomes[id])
 			}
 		}

@@ -194,7 +194,7 @@ func TestTasksLostByServerRestoreAreReported(t *testing.T) { // [R9]
 		back := tasksSnapshotMessage(t, "f", 1, taskList())
 		back.PreviousEpochEnd = c.before
 		x.receive(back)
-		if len(x.lastEffects.LostByServerRestore) != c.want || c.want > 0 && x.lastEffects.LostByServerRestore[1] != "Việc khác" {
+		if len(x.lastEffects.LostByServerRestore) != c.want || (c.want > 0 && x.lastEffects.LostByServerRestore[1] != "Việc khác") {
 			t.Errorf("%s: missing %q", name, x.lastEffects.LostByServerRestore)
 		}
 	}

@@ -213,7 +213,7 @@ func isValidHostName(s string) bool {
 }
 
 func isAlphanumeric(c byte) bool {
-	return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9'
+	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9')
 }
 
 // parsePathAndQuery parses the optional path and query of a join link. Query keys other than fp and id are ignored for

@@ -79,7 +79,7 @@ func issuerOf(left []row) string {
 	var names []string
 	for i, r := range left {
 		name := strings.Trim(r.text(), " _-–—*")
-		if name == "" || !isUpper(name) || strings.HasPrefix(text.FoldedForm(name), "so ") && strings.Contains(name, "/") {
+		if name == "" || !isUpper(name) || (strings.HasPrefix(text.FoldedForm(name), "so ") && strings.Contains(name, "/")) {
 			break
 		}
 		if i > 0 && r.bold && !left[i-1].bold && !slices.Contains(namesWithoutPlace, text.FoldedForm(names[len(names)-1])) {

@@ -180,7 +180,7 @@ func parseHeading(line string) (kind, rest string, ok bool) {
 			continue
 		}
 		rest = strings.Join(words[n:], " ")
-		return prefix + kind, rest, isUpper(line) || kind == annex && (rest == "" || annexNumberPattern().FindString(rest) == rest)
+		return prefix + kind, rest, isUpper(line) || (kind == annex && (rest == "" || annexNumberPattern().FindString(rest) == rest))
 	}
 
 	return "", "", false
@@ -236,12 +236,12 @@ func subjectBelow(heading row, rows []row) string {
 			maxDistance *= 2
 		}
 
-		isPlaced := r.isBoldOrCentredUnder(heading) || i == 0 && letterSubjectPattern().MatchString(line)
+		isPlaced := r.isBoldOrCentredUnder(heading) || (i == 0 && letterSubjectPattern().MatchString(line))
 		if folded == "" ||
 			!isPlaced ||
 			startsNewBlock(r, lines) ||
 			r.middle()-previous.middle() > maxDistance ||
-			i > 0 && previous.bold && !r.bold ||
+			(i > 0 && previous.bold && !r.bold) ||
 			len(r.columns()) > 1 {
 			break
 		}
@@ -291,7 +291,7 @@ func letterSubject(rows []row) string {
 		if folded == "" ||
 			strings.HasPrefix(folded, "kinh gui") ||
 			c.middle()-previous.middle() > maxSubjectRowDistance ||
-			math.Abs(c.centre()-first.centre()) > maxCentreOffset && math.Abs(c.left()-first.left()) > maxCentreOffset {
+			(math.Abs(c.centre()-first.centre()) > maxCentreOffset && math.Abs(c.left()-first.left()) > maxCentreOffset) {
 			break
 		}
 
@@ -306,7 +306,7 @@ func letterSubject(rows []row) string {
 func startsNewBlock(r row, lines []string) bool {
 	line := r.text()
 	return line != strings.ToLower(line) &&
-		(bodyPattern().MatchString(text.FoldedForm(line)) && startsUpperOrDigit(line) ||
+		((bodyPattern().MatchString(text.FoldedForm(line)) && startsUpperOrDigit(line)) ||
 			line[0] == '(' ||
-			len(lines) > 0 && isUpper(line) && !isUpper(lines[0]) && len(r.words) > 1)
+			(len(lines) > 0 && isUpper(line) && !isUpper(lines[0]) && len(r.words) > 1))
 }

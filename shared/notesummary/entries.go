@@ -71,7 +71,7 @@ func Entries(p Page, c Content) (out []Entry) {
 	for _, s := range p.Strokes {
 		switch quote := c.wordsUnder(s); {
 		case s.Tool == ink.Note || s.Tool == ink.BlankPage:
-		case quote != "" || s.Tool == ink.TextHighlight || s.Tool == ink.Highlighter && isCommented[s.ID]:
+		case quote != "" || s.Tool == ink.TextHighlight || (s.Tool == ink.Highlighter && isCommented[s.ID]):
 			highlights[s.ID] = len(out)
 			out = append(out, c.highlight(s, quote))
 		default:

@@ -220,7 +220,7 @@ func TestParsePublicKeyAcceptsOnlyWhatX509Accepts(t *testing.T) {
 
 	for i, der := range inputs {
 		got, err := secretballot.ParsePublicKey(der)
-		if want, _ := x509.ParsePKIXPublicKey(der); err == nil && !got.Equal(want) || err != nil && i == 0 {
+		if want, _ := x509.ParsePKIXPublicKey(der); (err == nil && !got.Equal(want)) || (err != nil && i == 0) {
 			t.Errorf("%x: got %v, %v, want %v", der, got, err, want)
 		}
 	}

@@ -13,7 +13,7 @@ func looseTokens(s string) (out []string) {
 			return append(out, Tokens(s)...)
 		}
 		end := start
-		for end < len(s) && (isDigit(rune(s[end])) || isNumberSeparator(rune(s[end])) && end+1 < len(s) && isDigit(rune(s[end+1]))) {
+		for end < len(s) && (isDigit(rune(s[end])) || (isNumberSeparator(rune(s[end])) && end+1 < len(s) && isDigit(rune(s[end+1])))) {
 			end++
 		}
 		out = append(append(out, Tokens(s[:start])...), numberTokens(s[start:end])...)

@@ -184,7 +184,7 @@ func TestMatchesAgreesWithFind(t *testing.T) {
 		}
 
 		page := strings.Join(words, " ")
-		if in, found := q.Matches(text.SearchableForms(page)), len(q.Find(words, 1)) > 0; in != found || found && !q.MayOccurIn(page) {
+		if in, found := q.Matches(text.SearchableForms(page)), len(q.Find(words, 1)) > 0; in != found || (found && !q.MayOccurIn(page)) {
 			t.Fatalf("%q in %q: %v, found: %v", q.Phrase(), words, in, found)
 		}
 	})

@@ -116,7 +116,7 @@ func (b *browserTab) accessibilityTree() (nodes []axNode) {
 
 			n := axNode{role: fmt.Sprint(all[i].Role.Value), name: fmt.Sprint(all[i].Name.Value)}
 			for _, p := range all[i].Properties {
-				n.focused = n.focused || p.Name == "focused" && p.Value.Value == true
+				n.focused = n.focused || (p.Name == "focused" && p.Value.Value == true)
 			}
 
 			if !all[i].Ignored && n.role != "InlineTextBox" {

@@ -282,7 +282,7 @@ func (r *readerBench) measureScanJumps() {
 
 // nextKey returns the key that turns the page, forwards until the end of the document and then backwards.
 func nextKey(position *int, backwards *bool) string {
-	*backwards = *position == typedDocument.Pages || *backwards && *position > 1
+	*backwards = *position == typedDocument.Pages || (*backwards && *position > 1)
 	if *backwards {
 		*position--
 		return kb.ArrowLeft

@@ -103,7 +103,7 @@ func matches(name string, patterns ...string) bool {
 	return slices.ContainsFunc(patterns, func(pattern string) bool {
 		pattern, isExact := strings.CutSuffix(pattern, "$")
 		depth := strings.Count(pattern, "/") + 1
-		if len(elements) < depth || isExact && len(elements) > depth {
+		if len(elements) < depth || (isExact && len(elements) > depth) {
 			return false
 		}
 

@@ -90,7 +90,7 @@ func hidesStatement(s *ast.IfStmt) bool {
 
 // isPacked reports whether an assignment joins independent steps. In a swap, a later value reads the first target.
 func isPacked(s *ast.AssignStmt) bool {
-	if len(s.Rhs) < 2 || len(s.Rhs) == 2 && s.End()-s.Pos() <= maxPairBytes {
+	if len(s.Rhs) < 2 || (len(s.Rhs) == 2 && s.End()-s.Pos() <= maxPairBytes) {
 		return false
 	}
 	return !slices.ContainsFunc(s.Rhs[1:], func(value ast.Expr) bool { return mentionsAny(value, s.Lhs[:1]) })

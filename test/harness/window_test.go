@@ -23,7 +23,7 @@ func TestBestMatchPrefersExactSmallestOfKind(t *testing.T) {
 		{"Open", nil, -1},
 	} {
 		got, ok := bestMatchingElement(elements, c.words, c.kind)
-		if ok != (c.want >= 0) || ok && got != elements[c.want] {
+		if ok != (c.want >= 0) || (ok && got != elements[c.want]) {
 			t.Errorf("%q %q: %+v, %t", c.words, c.kind, got, ok)
 		}
 	}

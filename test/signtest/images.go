@@ -34,7 +34,7 @@ func SealImage() []byte {
 		y := float64(i/side - side/2)
 		r := math.Hypot(x, y)
 		c := color.RGBA{R: 244, G: 242, B: 235, A: 255}
-		if r > 172 && r < 180 || r > 112 && r < 116 || r > 130 && r < 158 && math.Sin(math.Atan2(y, x)*30) > 0.5 || r < 30 {
+		if (r > 172 && r < 180) || (r > 112 && r < 116) || (r > 130 && r < 158 && math.Sin(math.Atan2(y, x)*30) > 0.5) || r < 30 {
 			c = color.RGBA{R: 215, G: 25, B: 30, A: 255}
 		}
 		picture.SetRGBA(i%side, i/side, c)

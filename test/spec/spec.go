@@ -95,7 +95,7 @@ func (c chapter) rowIndexes(heading string) (indexes []int) {
 		if isInTable && strings.HasPrefix(line, "| ") {
 			indexes = append(indexes, i)
 		}
-		isInTable = isInTable && strings.HasPrefix(line, "|") || strings.HasPrefix(line, "| "+heading+" |")
+		isInTable = (isInTable && strings.HasPrefix(line, "|")) || strings.HasPrefix(line, "| "+heading+" |")
 	}
 	return indexes
 }

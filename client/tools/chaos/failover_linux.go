@@ -74,7 +74,7 @@ func (cfg config) runInSandbox() error {
 	}
 
 	err = cmd.Run()
-	if cfg.keepFiles || err != nil && ctx.Err() == nil {
+	if cfg.keepFiles || (err != nil && ctx.Err() == nil) {
 		fmt.Println("the logs are in", logs)
 		return err
 	}
@@ -448,7 +448,7 @@ const splitBrain ledger.Kind = "split brain"
 // client selects the writes of all clients.
 func acksBetween(acks []ledger.AcknowledgedCommand, from, to time.Time, client string) []ledger.AcknowledgedCommand {
 	return slices.DeleteFunc(acks, func(a ledger.AcknowledgedCommand) bool {
-		return a.SentAt.Before(from) || a.ReceivedAt.After(to) || client != "" && a.Client != client
+		return a.SentAt.Before(from) || a.ReceivedAt.After(to) || (client != "" && a.Client != client)
 	})
 }
 

@@ -172,7 +172,7 @@ func (rc *minimalProtocolClient) readLoop(ws *websocket.Conn, welcome, ignoreAns
 		default:
 		}
 
-		if m.Type == "done" || m.Type == "refused" && m.Code != "unavailable" && m.Code != "storage_full" {
+		if m.Type == "done" || (m.Type == "refused" && m.Code != "unavailable" && m.Code != "storage_full") {
 			rc.mu.Lock()
 			rc.pendingCommands = slices.DeleteFunc(rc.pendingCommands, func(w pendingCommand) bool { return w.id == m.Command })
 			rc.mu.Unlock()

@@ -156,7 +156,7 @@ func openSQLite(ctx context.Context, folder string) (*sqlite.DB, error) {
 		return nil, errors.Join(err, fmt.Errorf("%w: in PostgreSQL", postgres.ErrDataDirOfOtherDatabase))
 	}
 
-	if info, err := os.Stat(filepath.Join(folder, sqlite.FileName)); errors.Is(err, fs.ErrNotExist) || err == nil && info.Size() == 0 {
+	if info, err := os.Stat(filepath.Join(folder, sqlite.FileName)); errors.Is(err, fs.ErrNotExist) || (err == nil && info.Size() == 0) {
 		if err := checkDataDirHasNoDocuments(folder); err != nil {
 			return nil, err
 		}

@@ -70,7 +70,7 @@ func (d *directory) Refresh(ctx context.Context) (changed bool, err error) {
 	}
 
 	before := d.remoteMeetings.Swap(&now)
-	changed = before == nil && len(now) > 0 || before != nil && !reflect.DeepEqual(*before, now)
+	changed = (before == nil && len(now) > 0) || (before != nil && !reflect.DeepEqual(*before, now))
 
 	requests, err := d.RoomRequests(ctx)
 	if err != nil {

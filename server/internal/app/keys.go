@@ -84,7 +84,7 @@ func (h *postgresDB) saveKeys() error {
 	ctx, cancel := context.WithTimeout(context.Background(), keySaveTimeout)
 	defer cancel()
 
-	if was, ok, err := h.Setting(ctx, tlsKeysSettingName); err != nil || ok && was == string(value) {
+	if was, ok, err := h.Setting(ctx, tlsKeysSettingName); err != nil || (ok && was == string(value)) {
 		return err
 	}
 

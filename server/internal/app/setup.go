@@ -89,7 +89,7 @@ func personIDFromName(name string) roster.PersonID {
 
 	plain = strings.NewReplacer("đ", "d", "Đ", "d").Replace(plain)
 	words := strings.FieldsFunc(strings.ToLower(plain), func(r rune) bool {
-		return r > unicode.MaxASCII || !unicode.IsLetter(r) && !unicode.IsDigit(r)
+		return r > unicode.MaxASCII || (!unicode.IsLetter(r) && !unicode.IsDigit(r))
 	})
 
 	id := strings.Join(words, "-")

@@ -76,7 +76,7 @@ func TestStreamAccess(t *testing.T) { // [A3] [A4] [S5]
 
 		for who, want := range map[string]bool{"deputy": true, "desk": true, "head": false, "guest": false, "nobody": false} {
 			name, ok, err := fx.registry.FileAccess().MayReadFile(context.Background(), who, "m1", "i2", fakeHash("b"))
-			if ok != want || err != nil || ok && name != "kin.pdf" {
+			if ok != want || err != nil || (ok && name != "kin.pdf") {
 				t.Errorf("%s may read: %q %v %v", who, name, ok, err)
 			}
 		}

@@ -158,7 +158,7 @@ func (c *Catalog) takeoverCandidates(person string, purpose meeting.Purpose) (ou
 	for id, s := range c.all() {
 		if s.body.Purpose != string(purpose) ||
 			s.body.Discarded != "" ||
-			isClosed(s.body.Phase) && now.Sub(s.ChangedAt) >= closedMeetingTakeoverPeriod {
+			(isClosed(s.body.Phase) && now.Sub(s.ChangedAt) >= closedMeetingTakeoverPeriod) {
 			continue
 		}
 

@@ -69,7 +69,7 @@ func (c *Catalog) AwaitingAction(changedAfter time.Time) (ids []string) {
 	for id, s := range c.all() {
 		stage := meeting.ConsultationStage(s.body.Consultation.Stage)
 		awaitsLeader := stage == meeting.StageSubmitted || slices.ContainsFunc(s.body.OfficialNotices, officialNotices.awaitsLeader)
-		if stage == meeting.StageOpen || awaitsLeader && s.ChangedAt.After(changedAfter) {
+		if stage == meeting.StageOpen || (awaitsLeader && s.ChangedAt.After(changedAfter)) {
 			ids = append(ids, id)
 		}
 	}

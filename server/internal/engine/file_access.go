@@ -103,7 +103,7 @@ type ReadableFile struct {
 func (a *FileAccess) ReadableFiles(ctx context.Context, person, id, item, hash string) (files []ReadableFile, ok bool, err error) {
 	s, err := a.actors.committedStateOf(ctx, id)
 	who := meeting.PersonID(person)
-	if err != nil || !s.MaySeeMeeting(who) || item != "" && item != official.RouteItem && !s.MaySeeItem(who, meeting.ItemID(item)) {
+	if err != nil || !s.MaySeeMeeting(who) || (item != "" && item != official.RouteItem && !s.MaySeeItem(who, meeting.ItemID(item))) {
 		return nil, false, err
 	}
 	files = readableFiles(s, who, meeting.ItemID(item), hash)
@@ -126,7 +126,7 @@ func readableFiles(s meeting.State, person meeting.PersonID, item meeting.ItemID
 	}
 
 	for _, i := range s.Agenda {
-		if item != "" && i != item || !s.MaySeeItem(person, i) {
+		if (item != "" && i != item) || !s.MaySeeItem(person, i) {
 			continue
 		}
 

@@ -29,7 +29,7 @@ func (c *fileAccessProof) isValid(s meeting.State, person meeting.PersonID) bool
 	isSecretary := s.People[person].HasRole(meeting.Secretary)
 	for _, i := range s.Agenda {
 		if s.MaySeeItem(person, i) && findDocumentVersionByHash(s.Contents[i], c.hash).Hash != "" {
-			return isSecretary || !c.isConfidential && !hasRules(s.Contents[i], c.hash)
+			return isSecretary || (!c.isConfidential && !hasRules(s.Contents[i], c.hash))
 		}
 	}
 
@@ -116,6 +116,6 @@ func hashOfAddedFile(cmd meeting.Command) string {
 // meeting's secretaries may do so with a confidential file, because a copy has its own audience and recall.
 func (a *FileAccess) mayCopyFrom(person, id, hash string) bool {
 	uses := a.confidential.ConfidentialUses(hash)
-	return len(uses) == 0 || slices.ContainsFunc(uses, func(f ConfidentialFile) bool { return f.Meeting == id }) &&
-		slices.Contains(a.catalog.entry(id).body.RolesByPerson[person], string(meeting.Secretary))
+	return len(uses) == 0 || (slices.ContainsFunc(uses, func(f ConfidentialFile) bool { return f.Meeting == id }) &&
+		slices.Contains(a.catalog.entry(id).body.RolesByPerson[person], string(meeting.Secretary)))
 }

@@ -134,10 +134,10 @@ func (u *FileUsage) ManagesFileUse(ctx context.Context, person roster.Person, us
 	s, err := u.actors.committedStateOf(ctx, id)
 	item := use.Stream.Item
 	_, itemExists := s.Items[item]
-	isSecretary := s.People[person.ID].HasRole(meeting.Secretary) || id == meeting.SharedShelfID && person.IsSecretary() ||
+	isSecretary := s.People[person.ID].HasRole(meeting.Secretary) || (id == meeting.SharedShelfID && person.IsSecretary()) ||
 		id == meeting.PrivateShelfID(person.ID)
 
-	return s.Title, isSecretary && (s.MaySeeItem(person.ID, item) || !itemExists && use.By == string(person.ID)), err
+	return s.Title, isSecretary && (s.MaySeeItem(person.ID, item) || (!itemExists && use.By == string(person.ID))), err
 }
 
 // IsProtected reports whether a file with these uses must be kept: it has a secrecy grade, belongs to an official
@@ -150,8 +150,8 @@ func (u *FileUsage) IsProtected(ctx context.Context, uses []FileUse) (bool, erro
 			return true, nil
 		case use.Task != "" && use.Stream.Kind == protocol.StreamTasks:
 			t, err := u.tasks.findTask(ctx, "", use.Task)
-			if err != nil || (t.State == task.Submitted || t.State == task.Confirmed) &&
-				slices.ContainsFunc(t.Result.Files, func(f task.File) bool { return f.Hash == use.Hash }) {
+			if err != nil || ((t.State == task.Submitted || t.State == task.Confirmed) &&
+				slices.ContainsFunc(t.Result.Files, func(f task.File) bool { return f.Hash == use.Hash })) {
 				return err == nil, err
 			}
 		case !use.IsTask && use.Stream.Meeting != "":

@@ -135,7 +135,7 @@ func (a fakeFiles) File(_ context.Context, hash string) (engine.FileInfo, bool, 
 
 // WasUploadedBy reports that "desk" uploaded every file and "member" uploaded file e.
 func (a fakeFiles) WasUploadedBy(_ context.Context, fileHash, person string) (bool, error) {
-	return person == "desk" || person == "member" && fileHash == fakeHash("e"), nil
+	return person == "desk" || (person == "member" && fileHash == fakeHash("e")), nil
 }
 
 func fakeHash(c string) string { return strings.Repeat(c, 64) }

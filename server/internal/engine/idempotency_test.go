@@ -156,7 +156,7 @@ func TestCommandWithoutReceiptLookupIsIdempotent(t *testing.T) { // [C4]
 		release()
 		for i, want := range []uint64{at + 1, at + 2, 0, first.Positions[0].Seq, at + 3} {
 			r := <-results[i]
-			if want == 0 && r.Code == "" || want > 0 && (len(r.Positions) != 1 || r.Positions[0].Seq != want) {
+			if (want == 0 && r.Code == "") || (want > 0 && (len(r.Positions) != 1 || r.Positions[0].Seq != want)) {
 				t.Errorf("answer %d: %+v, want %d", i, r, want)
 			}
 		}

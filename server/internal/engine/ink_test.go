@@ -174,7 +174,7 @@ func TestStrokesSurviveRestart(t *testing.T) {
 				fx.subscribe(resumed, at)
 
 				m := resumed.takeMessages(t)[0]
-				if got := len(m.Events); m.Seq != 31 || got != 6 && len(m.Snapshot) == 0 {
+				if got := len(m.Events); m.Seq != 31 || (got != 6 && len(m.Snapshot) == 0) {
 					t.Errorf("resumed with %d events to %d", got, m.Seq)
 				}
 			})

@@ -76,7 +76,7 @@ func TestNoticeOfConclusionsWaitsAfterTheMinutesAreIssued(t *testing.T) {
 	for conclusions, want := range []int{0, 1} {
 		s.Contents = map[meeting.ItemID]meeting.Content{"road": {Conclusions: make([]meeting.Conclusion, conclusions)}}
 		got := unsubmittedNoticesOf(s, closed)
-		if len(got) != want || want == 1 && (got[0].Type != official.Notice || len(got[0].Groups[0].People) != 1) {
+		if len(got) != want || (want == 1 && (got[0].Type != official.Notice || len(got[0].Groups[0].People) != 1)) {
 			t.Errorf("with %d conclusions: %+v", conclusions, got)
 		}
 	}

@@ -90,7 +90,8 @@ func (r *Register) NumberRegister(year int) []protocol.RegisterEntry {
 	out := []protocol.RegisterEntry{}
 	for id, s := range r.catalog.all() {
 		for _, v := range s.body.OfficialVersions {
-			if isNumbered := v.Number.Serial > 0; year == 0 && (isNumbered || v.Item == "") || isNumbered && v.Number.Day().Year() == year {
+			if isNumbered := v.Number.Serial > 0; (year == 0 && (isNumbered || v.Item == "")) ||
+				(isNumbered && v.Number.Day().Year() == year) {
 				out = append(out, protocol.RegisterEntry{
 					Issuer:  v.Issuer,
 					Kind:    v.Type,

@@ -429,7 +429,7 @@ func (reg *Registry) UnsubscribeAll(sub Subscriber) {
 // SendPresence forwards a presence update from sub to the stream's meeting.
 func (reg *Registry) SendPresence(ctx context.Context, sub Subscriber, stream string, p protocol.Presence) error {
 	name, ok := protocol.ParseStream(stream)
-	if !ok || name.Kind != meeting.StreamItem && name.Kind != meeting.StreamInk {
+	if !ok || (name.Kind != meeting.StreamItem && name.Kind != meeting.StreamInk) {
 		return nil
 	}
 	return reg.actors.withRunningActor(name.Meeting, func(actor *MeetingActor) error {

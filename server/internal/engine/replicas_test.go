@@ -288,7 +288,7 @@ func checkConverged(fx *fixture, all []*testClient) {
 		}
 
 		for id, how := range s.results {
-			if how == "" || how != "done" && traces[id] {
+			if how == "" || (how != "done" && traces[id]) {
 				fx.t.Errorf("%s: %s was answered %q, and left a trace: %v", s.personID, id, how, traces[id])
 			}
 		}

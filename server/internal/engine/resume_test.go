@@ -130,7 +130,7 @@ func TestClientAheadOfLogRenewsEpoch(t *testing.T) { // [R1]
 			subscribe("outsider", item, fx.firstEpoch, seq+1),
 			subscribe("member", item, fx.firstEpoch, seq),
 		} {
-			if m.Epoch == "" && m.Code == "" || renewals > 0 || fx.registry.Epoch().Name() != fx.firstEpoch {
+			if (m.Epoch == "" && m.Code == "") || renewals > 0 || fx.registry.Epoch().Name() != fx.firstEpoch {
 				t.Errorf("epoch was renewed by %+v, want no renewal", m)
 			}
 		}

@@ -36,6 +36,6 @@ func (b meetingSummaryBody) isShelf() bool { return meeting.Purpose(b.Purpose).I
 
 // mayCreate reports whether a person may create a meeting or shelf with this purpose and ID.
 func (reg *Registry) mayCreate(who roster.Person, purpose meeting.Purpose, id string) bool {
-	return purpose.FitsID(id, who.ID) && (who.IsSecretary() || purpose == meeting.ForPrivateLibrary && who.Kind == roster.KindPerson ||
-		purpose == meeting.ForMeeting && reg.rosterActor.State().Org.AdministersAny(who.ID))
+	return purpose.FitsID(id, who.ID) && (who.IsSecretary() || (purpose == meeting.ForPrivateLibrary && who.Kind == roster.KindPerson) ||
+		(purpose == meeting.ForMeeting && reg.rosterActor.State().Org.AdministersAny(who.ID)))
 }

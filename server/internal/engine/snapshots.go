@@ -90,7 +90,7 @@ type pendingSnapshot struct {
 func (a *MeetingActor) snapshotsToSave(divisor int64) (out []pendingSnapshot) {
 	for name, f := range a.feedByStream {
 		if f.seq == f.storedSnapshot.seq ||
-			f.storedSnapshot.seq > 0 && f.storedSnapshot.eventBytesSinceSnapshot*divisor < f.snapshotBytes.Load() && divisor > 0 {
+			(f.storedSnapshot.seq > 0 && f.storedSnapshot.eventBytesSinceSnapshot*divisor < f.snapshotBytes.Load() && divisor > 0) {
 			continue
 		}
 		out = append(out, pendingSnapshot{name, f.seq, f.cachedSnapshot(a.snapshotEncoder(name))})

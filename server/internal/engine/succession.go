@@ -52,7 +52,7 @@ func (a *MeetingActor) checkChairPresence() (checkAgain, issued bool) {
 	}
 
 	timedOut := !a.voteScheduler.chairAbsentSince.IsZero() && time.Since(a.voteScheduler.chairAbsentSince) >= chairAbsenceTimeout
-	if reportedAway && chairConnected || !reportedAway && timedOut {
+	if (reportedAway && chairConnected) || (!reportedAway && timedOut) {
 		a.issueServerCommand(
 			fmt.Sprintf("chair-%d", a.eventTime().UnixMilli()),
 			meeting.Actor{IsServer: true},
@@ -102,7 +102,7 @@ func (reg *Registry) reassignOrphanedMeetings(ctx context.Context, remover roste
 			}
 		}
 
-		if !hasSecretary || len(removed) > 0 && include(s.body) {
+		if !hasSecretary || (len(removed) > 0 && include(s.body)) {
 			removedByMeeting[id] = removed
 		}
 	}

@@ -157,7 +157,7 @@ func (b meetingSummaryBody) summaryForPerson(person string, stored StoredMeeting
 	}
 
 	out.TakenOver = protocol.TakenOver{}
-	return out, out.Phase != string(meeting.Draft) || b.WasSubmitted && slices.Contains(roles, string(meeting.Chair))
+	return out, out.Phase != string(meeting.Draft) || (b.WasSubmitted && slices.Contains(roles, string(meeting.Chair)))
 }
 
 func isClosed(phase string) bool { return phase == string(meeting.Closed) }

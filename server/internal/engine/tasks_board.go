@@ -171,7 +171,7 @@ func (t *Tasks) isUnrestrictedTaskSource(ctx context.Context, source task.Source
 	}
 	s := t.stateForTaskList(ctx, source.Meeting)
 	item, exists := s.Items[source.Item]
-	return s.Exists() && s.Kind == kind && (source.Item == "" || exists && !item.Restricted)
+	return s.Exists() && s.Kind == kind && (source.Item == "" || (exists && !item.Restricted))
 }
 
 // taskRowsPerGoroutine is how many task rows one goroutine decodes.
@@ -228,7 +228,7 @@ func (t *Tasks) LatestReports(ctx context.Context, tasks []task.Task) (map[task.
 			return nil, err
 		}
 		for _, step := range append([]task.HistoryStep{full.Result}, full.Steps...) {
-			isReport := step.Kind == (task.Reported{}).Kind() || step.Kind == (task.TaskSubmitted{}).Kind() && step.ID == full.Result.ID
+			isReport := step.Kind == (task.Reported{}).Kind() || (step.Kind == (task.TaskSubmitted{}).Kind() && step.ID == full.Result.ID)
 			if isReport && (step.Text != "" || len(step.Files) > 0) && !step.At.Before(out[row.ID].At) {
 				out[row.ID] = step
 			}

@@ -65,7 +65,7 @@ func (c *Catalog) FindMeetings(viewer string, filter MeetingFilter) []protocol.U
 		if s.body.Discarded != "" ||
 			s.body.Purpose != string(filter.Purpose) ||
 			!filter.matches(s.body.MeetingSummary) ||
-			filter.Person != "" && !takesPart {
+			(filter.Person != "" && !takesPart) {
 			continue
 		}
 
@@ -192,7 +192,7 @@ func (reg *Registry) HasMeetingRights(ctx context.Context, person roster.PersonI
 			return false, err
 		}
 		p, takesPart := s.People[person]
-		hasRights = takesPart && (!p.WholeMeetingGuest || p.StandInFor != "") ||
+		hasRights = (takesPart && (!p.WholeMeetingGuest || p.StandInFor != "")) ||
 			slices.ContainsFunc(s.Agenda, func(id meeting.ItemID) bool {
 				return s.Items[id].Restricted && slices.Contains(s.Items[id].Audience, person)
 			})
@@ -228,7 +228,7 @@ func (reg *Registry) followOffice(ctx context.Context, by roster.PersonID) {
 	for id, s := range reg.catalog.all() {
 		phase := meeting.Phase(s.body.Phase)
 		isPast := meeting.Description{Starts: s.body.Starts}.Day(now) < org.DateOf(now)
-		if (phase == meeting.Draft || phase == meeting.Published && !isPast) &&
+		if (phase == meeting.Draft || (phase == meeting.Published && !isPast)) &&
 			s.body.Discarded == "" &&
 			!meeting.Purpose(s.body.Purpose).IsShelf() {
 			ids = append(ids, id)

@@ -313,8 +313,8 @@ func (a *MeetingActor) logAndRetry(message, name string, err error) {
 func hasPendingVote(s meeting.State) bool {
 	for _, c := range s.Contents {
 		for _, v := range c.Votes {
-			if v.State == meeting.AcceptingBallots && !v.Deadline.IsZero() && len(v.OfflineVoters) == 0 ||
-				v.State == meeting.PollClosed && v.Plan.Poll.Mode == poll.Secret {
+			if (v.State == meeting.AcceptingBallots && !v.Deadline.IsZero() && len(v.OfflineVoters) == 0) ||
+				(v.State == meeting.PollClosed && v.Plan.Poll.Mode == poll.Secret) {
 				return true
 			}
 		}
@@ -369,7 +369,7 @@ func voteViewFor(s meeting.State, person meeting.PersonID, item meeting.ItemID, 
 	}
 
 	out.WhyMayNotVote = s.WhyMayNotVote(person, item, out.Voting)
-	out.CanManage = s.MayChair(person) || out.Voting.Plan.InAdvance && s.People[person].HasRole(meeting.Secretary)
+	out.CanManage = s.MayChair(person) || (out.Voting.Plan.InAdvance && s.People[person].HasRole(meeting.Secretary))
 	if b, voted := s.BallotOf(item, vote, person); voted {
 		out.OwnBallot = &b
 	}
@@ -379,7 +379,7 @@ func voteViewFor(s meeting.State, person meeting.PersonID, item meeting.ItemID, 
 		out.Voting = s.Sealed[item].Votes[vote].Preview(out.Voting)
 	}
 
-	if v := out.Voting; v.WasAnnounced() || v.HasResult() && mayPreview {
+	if v := out.Voting; v.WasAnnounced() || (v.HasResult() && mayPreview) {
 		out.Result = &v.Result
 		out.Digest = v.Digest
 	}
@@ -423,7 +423,7 @@ func (a *MeetingActor) refuseSecretVoteWithoutKey(c meeting.Command) *meeting.Re
 	}
 
 	v, ok := a.batch.state.Contents[open.Item].FindVote(open.Vote)
-	if !ok || v.Plan.Poll.Mode != poll.Secret || v.State != meeting.Prepared && v.State != meeting.QuestionDisplayed {
+	if !ok || v.Plan.Poll.Mode != poll.Secret || (v.State != meeting.Prepared && v.State != meeting.QuestionDisplayed) {
 		return nil
 	}
 

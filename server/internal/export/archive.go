@@ -177,7 +177,7 @@ func (j *Job) issuedDocuments(s meeting.State, office org.State) (out []dossierE
 			a.Number.Day().Year()-b.Number.Day().Year(), a.Number.Serial-b.Number.Serial)
 	}
 	for _, v := range slices.SortedStableFunc(slices.Values(s.ReadableOfficialVersions(j.Person.ID)), bySeriesAndNumber) {
-		if !v.WasIssued() || v.Ref.Item != "" && !j.includesItem(s, v.Ref.Item) {
+		if !v.WasIssued() || (v.Ref.Item != "" && !j.includesItem(s, v.Ref.Item)) {
 			continue
 		}
 

@@ -55,7 +55,7 @@ func (s *Service) Compute(ctx context.Context, person string, q protocol.Statist
 
 	isLeader := room.People[roster.PersonID(person)].Has(roster.Leader)
 	list := slices.DeleteFunc(s.meetingsOf(person, isLeader), func(m protocol.MeetingSummary) bool {
-		return q.Body != "" && m.Body != q.Body || q.Unit != "" && !room.Org.IsWithin(m.HostUnit, q.Unit)
+		return (q.Body != "" && m.Body != q.Body) || (q.Unit != "" && !room.Org.IsWithin(m.HostUnit, q.Unit))
 	})
 	slices.SortStableFunc(list, func(a, b protocol.MeetingSummary) int { return a.Since.Compare(b.Since) })
 	total := newSum(q, room, s.registry.Now())
@@ -115,7 +115,7 @@ func (s *Service) addIfInPeriod(ctx context.Context, total *sum, m protocol.Meet
 	}
 
 	f, err := s.figuresOf(ctx, m.ID)
-	if err != nil || isOpinion && !inPeriod(f.LastVoteClosed) {
+	if err != nil || (isOpinion && !inPeriod(f.LastVoteClosed)) {
 		return err
 	}
 

@@ -19,7 +19,7 @@ func TestEachRouteNeedsTheScopeThatOpenAPINames(t *testing.T) { // [I2] [I3]
 		s := newOtherSystem(admin, commandID(i), scope)
 		for _, route := range serverRoutes(admin.room) {
 			method, path, _ := strings.Cut(route.Template.Pattern(), " ")
-			if route.Public || !strings.Contains(path, "/v1/") || path == "/v1/socket" || route.Scope == "" && i > 0 {
+			if route.Public || !strings.Contains(path, "/v1/") || path == "/v1/socket" || (route.Scope == "" && i > 0) {
 				continue
 			}
 

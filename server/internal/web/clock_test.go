@@ -212,7 +212,7 @@ func holdSittingWithWrongClock(t *testing.T, systemError time.Duration, isFixedB
 
 	runJobs(t, r)
 	if after := auditActions(t, r); !slices.Equal(after[:len(before)], before) || slices.Contains(after, protocol.AuditLogPruned) ||
-		!isFixedByRestart && !slices.Contains(after, protocol.AuditClockSet) {
+		(!isFixedByRestart && !slices.Contains(after, protocol.AuditClockSet)) {
 		t.Errorf("the audit log was %q and is %q", before, after)
 	}
 

@@ -42,7 +42,7 @@ func TestExportsStatisticsAndAPIInPostgreSQL(t *testing.T) {
 
 		if request.Kind != protocol.ExportPack {
 			report := verifyExport(t, data)
-			if len(report.Problems) > 0 || len(report.Unchecked) > 0 && request.Kind != protocol.ExportArchive {
+			if len(report.Problems) > 0 || (len(report.Unchecked) > 0 && request.Kind != protocol.ExportArchive) {
 				t.Errorf("the %s export: %+v", request.Kind, report)
 			}
 		}

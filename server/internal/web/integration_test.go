@@ -82,7 +82,7 @@ func getAPI[T any](s otherSystem, path string) apiResponse[T] {
 
 func wantProblem(t *testing.T, got *protocol.Problem, code, what string) {
 	t.Helper()
-	if got == nil || got.Code != code || what != "" && got.What != what {
+	if got == nil || got.Code != code || (what != "" && got.What != what) {
 		t.Errorf("got the error %+v, want %s (%s)", got, code, what)
 	}
 }
@@ -542,7 +542,7 @@ func TestOtherSystemsSeeNothingRestricted(t *testing.T) { // [I5]
 	} {
 		var page api.TaskPage
 		s.callJSON("GET", "/api/v1/tasks?"+query, nil, &page)
-		if len(page.Tasks) != want || want > 0 && page.Tasks[0].Due != "2040-01-31" {
+		if len(page.Tasks) != want || (want > 0 && page.Tasks[0].Due != "2040-01-31") {
 			t.Errorf("tasks for %q: %+v", query, page)
 		}
 	}

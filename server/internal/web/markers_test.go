@@ -195,7 +195,7 @@ func (s *markerSweep) textOf(data []byte) string {
 // exceptedMarkers returns the markers that a route may give to a role beyond readersByMarker.
 func exceptedMarkers(route, role string) []string {
 	getsSignInPage := strings.HasSuffix(route, "/read/sign-in") ||
-		!strings.Contains(route, "/v1/") && (role == anonymousRole || role == removedPerson)
+		(!strings.Contains(route, "/v1/") && (role == anonymousRole || role == removedPerson))
 	switch {
 	case route == protocol.GetRoom.Pattern(), getsSignInPage: // the default profile lists the names before sign-in [G1]
 		return []string{"colleague"}

@@ -181,7 +181,7 @@ func TestNoScriptPagesHideRestrictedItems(t *testing.T) {
 	b.signIn(servertest.Delegate)
 	for _, path := range []string{base, base + "/closed/" + closed, base + "/open/" + closed} {
 		status, page := b.open(path)
-		if strings.Contains(page, "Nhân sự") || strings.Contains(page, "Tờ trình") || status == http.StatusOK && path != base {
+		if strings.Contains(page, "Nhân sự") || strings.Contains(page, "Tờ trình") || (status == http.StatusOK && path != base) {
 			t.Errorf("%s: %d shows a restricted item to a delegate", path, status)
 		}
 	}

@@ -86,7 +86,7 @@ func TestNotesSyncAcrossDevices(t *testing.T) { // [W7]
 	again := d.connect(protocol.Position{Stream: notesStream, Epoch: at.Epoch, Seq: 1})
 
 	m := again.readUntil(protocol.TypeStream)
-	if len(m.Events) != 1 && len(m.Snapshot) == 0 || m.Seq != 2 || m.Epoch != at.Epoch {
+	if (len(m.Events) != 1 && len(m.Snapshot) == 0) || m.Seq != 2 || m.Epoch != at.Epoch {
 		t.Errorf("resumed: %+v", m)
 	}
 

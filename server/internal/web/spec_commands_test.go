@@ -487,7 +487,7 @@ func TestServerAcceptsSpecCommands(t *testing.T) { // [C1] [H16]
 		}
 
 		m := s.mustSendCommand(id, f.who, e.body)
-		if m.Type != protocol.TypeCommandDone || len(m.PositionsAfterCommand) == 0 && !commandsWithEventsHiddenFromSender[e.key] {
+		if m.Type != protocol.TypeCommandDone || (len(m.PositionsAfterCommand) == 0 && !commandsWithEventsHiddenFromSender[e.key]) {
 			t.Errorf("%s: the server answers %s with %s %s %s", e.position, e.body, m.Type, m.Code, m.What)
 		}
 		if e.key == "document.set_handling" { // the rules would apply to the same file in the other examples

@@ -415,7 +415,7 @@ func TestVoterSeesOnlyOwnBallotBeforeAnnouncement(t *testing.T) { // [Q4] [Q7]
 	for i, want := range []bool{true, false} {
 		var seen protocol.VoteView
 		h.members[i].callJSON("GET", votesPath+"v1", nil, &seen)
-		if (seen.Mine != nil) != want || want && seen.Mine.Marks[0] != 1 {
+		if (seen.Mine != nil) != want || (want && seen.Mine.Marks[0] != 1) {
 			t.Errorf("member %d sees %+v", i, seen.Mine)
 		}
 	}

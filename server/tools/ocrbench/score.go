@@ -50,7 +50,7 @@ func align(correct, read []string, anywhere bool) (start, end int, edits []strin
 	}
 
 	i, j := len(read), end
-	for i > 0 || j > 0 && !anywhere {
+	for i > 0 || (j > 0 && !anywhere) {
 		switch {
 		case i > 0 && j > 0 && read[i-1] == correct[j-1] && cost[i][j] == cost[i-1][j-1]:
 			i, j = i-1, j-1

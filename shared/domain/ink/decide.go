@@ -166,7 +166,7 @@ func (l Layer) Clear(page int) (Body, error) {
 	if page < 0 || page > MaxPageNumber {
 		return nil, &Refusal{codeInvalid, "page"}
 	}
-	if l.strokeCount == 0 || page > 0 && l.strokeCountByPage[page] == 0 {
+	if l.strokeCount == 0 || (page > 0 && l.strokeCountByPage[page] == 0) {
 		return nil, nil //nolint:nilnil // already satisfied
 	}
 	return LayerCleared{page}, nil

@@ -139,7 +139,7 @@ func TestDotAndToneMarkKeepTheirPressure(t *testing.T) {
 			points = append(points, ink.Point{X: 50 + step*float64(i), Y: 60, Millis: 8 * i, Pressure: pressure})
 		}
 		if kept := ink.Simplify(smooth(points), ink.SimplifyTolerance); len(kept) < 3 || kept[1].Pressure != 0.9 ||
-			step == 1 && kept[len(kept)-2].X-kept[1].X < 3 {
+			(step == 1 && kept[len(kept)-2].X-kept[1].X < 3) {
 			t.Errorf("%s: %v", name, kept)
 		}
 	}
@@ -241,7 +241,7 @@ func TestNormalizeRejectsInvalidStrokes(t *testing.T) {
 
 	note := newStroke("n", ink.Note, pt(1, 1), pt(99, 30))
 	note.Text = "  Đề nghị\u0301  \r\nlàm rõ " // NFD, with extra spaces
-	if got, err := note.Normalize(); err != nil || got.Text != "Đề nghị\u0301\nlàm rõ" && got.Text != "Đề nghị́\nlàm rõ" {
+	if got, err := note.Normalize(); err != nil || (got.Text != "Đề nghị\u0301\nlàm rõ" && got.Text != "Đề nghị́\nlàm rõ") {
 		t.Errorf("note: %q, %v", got.Text, err)
 	}
 }

@@ -89,7 +89,7 @@ func (s State) canBeParent(parent, id ItemID) bool {
 // item is placed in front of a sub-item, it goes in front of that sub-item's parent.
 func (s State) agendaWithItemPlaced(id, parent, before ItemID) []ItemID {
 	block := s.itemWithSubItems(id)
-	if before == id || parent == "" && slices.Contains(block, before) {
+	if before == id || (parent == "" && slices.Contains(block, before)) {
 		return s.Agenda
 	}
 
@@ -180,7 +180,7 @@ func (d *decision) checkPlacement(parent, id, before ItemID) error {
 		}
 	}
 
-	if before != "" && (!slices.Contains(d.state.Agenda, before) || parent != "" && d.state.Items[before].Parent != parent) {
+	if before != "" && (!slices.Contains(d.state.Agenda, before) || (parent != "" && d.state.Items[before].Parent != parent)) {
 		return newRefusal(NotFound, "before")
 	}
 
@@ -340,7 +340,7 @@ func (d *decision) restoreItem(c RestoreItem) error {
 	}
 
 	item, ok := d.state.findRemovedItem(c.ID)
-	if !ok || item.Restricted && !slices.Contains(item.Audience, d.actor.Person) {
+	if !ok || (item.Restricted && !slices.Contains(item.Audience, d.actor.Person)) {
 		return newRefusal(NotFound, "item")
 	}
 	if d.state.Phase != Draft {
@@ -375,7 +375,7 @@ func (d *decision) restoreItem(c RestoreItem) error {
 
 func (s State) applyItemMoved(b ItemMoved) State {
 	item, ok := s.Items[b.ID]
-	if !ok || b.Parent != "" && !s.canBeParent(b.Parent, b.ID) {
+	if !ok || (b.Parent != "" && !s.canBeParent(b.Parent, b.ID)) {
 		return s
 	}
 

@@ -198,7 +198,7 @@ func (d *decision) filterPresenceChanges(register attendance.Register, people []
 			why = newRefusal(NotFound, "person")
 		case p.HasRole(Projector):
 			why = newRefusal(NotAllowed, "person")
-		case register.LatestEntry(who).As == c.As || c.OnlyUnrecorded && len(register[who]) > 0:
+		case register.LatestEntry(who).As == c.As || (c.OnlyUnrecorded && len(register[who]) > 0):
 			continue
 		case !d.state.People[d.actor.Person].HasRole(Secretary) && register.IsMarkedAwayByOther(who):
 			why = newRefusal(MarkedAway, "as")

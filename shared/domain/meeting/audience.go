@@ -15,7 +15,7 @@ func (s State) MaySeeMeeting(who PersonID) bool {
 	if !ok {
 		return s.isRoomProjector(who) && s.Exists() && s.Phase != Draft && s.Purpose == ForMeeting
 	}
-	return s.Phase != Draft || p.HasRole(Secretary) || p.HasRole(Chair) && s.Consultation.Submissions > 0
+	return s.Phase != Draft || p.HasRole(Secretary) || (p.HasRole(Chair) && s.Consultation.Submissions > 0)
 }
 
 // isRoomProjector reports whether who is one of the room's projectors and not a participant.

@@ -357,7 +357,7 @@ func TestOnlyAudienceSeesRestrictedItem(t *testing.T) {
 			for _, who := range allPeople {
 				_, takesPart := w.state.People[who]
 				sees := w.state.MaySeeItem(who, id)
-				if sees && (!takesPart && who != roomProjector || i.Restricted && !slices.Contains(i.Audience, who)) {
+				if sees && ((!takesPart && who != roomProjector) || (i.Restricted && !slices.Contains(i.Audience, who))) {
 					rt.Fatalf("%s sees %s", who, id)
 				}
 			}

@@ -242,8 +242,8 @@ func (d *decision) rightsToActForChair(c AllowActing) (mayConsent, mayActWithout
 	me := d.state.People[d.actor.Person]
 	_, chairs := d.state.mayActAsChair(d.actor.Person)
 	mayConsent = me.HasRole(Chair) ||
-		chairs && !slices.Contains(d.state.ActingWithoutConsent, d.actor.Person) ||
-		me.HasRole(Secretary) && len(d.state.Sittings) == 0
+		(chairs && !slices.Contains(d.state.ActingWithoutConsent, d.actor.Person)) ||
+		(me.HasRole(Secretary) && len(d.state.Sittings) == 0)
 	mayActWithoutConsent = me.HasRole(Secretary) &&
 		c.Person == d.actor.Person &&
 		(!d.state.ChairAwaySince.IsZero() || d.state.Phase == Adjourned)

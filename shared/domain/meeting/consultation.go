@@ -149,8 +149,8 @@ func (s State) DiffersFromBody(room roster.State, now time.Time) bool {
 		return false
 	}
 	asked := slices.DeleteFunc(s.ConsultedMembers(), func(who PersonID) bool { return room.RemovedPersonIDs[who] })
-	return hasMemberList(members) && len(asked) != len(members) || slices.ContainsFunc(members, func(m org.Membership) bool {
-		return !s.People[m.Person].Member || m.Role == org.Chairman && !s.People[m.Person].Chairman
+	return (hasMemberList(members) && len(asked) != len(members)) || slices.ContainsFunc(members, func(m org.Membership) bool {
+		return !s.People[m.Person].Member || (m.Role == org.Chairman && !s.People[m.Person].Chairman)
 	})
 }
 
@@ -182,7 +182,7 @@ func ConsultationDeadline(daysOff workday.Calendar, from time.Time, n int) time.
 func ConsultationVerdict(r poll.Result) poll.Phrase {
 	phrase := func(key string, args ...any) poll.Phrase { return poll.Phrase{Key: key, Args: args} }
 	figures := phrase("consultation.figures.sides", r.For, r.Against)
-	isDecidedByMajority := r.Needed > 0 && (r.Verdict == poll.Passed || r.Verdict == poll.Failed && r.For < r.Needed)
+	isDecidedByMajority := r.Needed > 0 && (r.Verdict == poll.Passed || (r.Verdict == poll.Failed && r.For < r.Needed))
 
 	tie := phrase("consultation.tie.level", r.For)
 	if r.For != r.Against {

@@ -77,7 +77,7 @@ func (d *decision) checkConsultationEdit(c Command) error {
 		case isAllowed && p.Member && !wasAsked && len(members) >= MaxConsultationMembers:
 			return newRefusal(TooMany, "members")
 		}
-		isAllowed = isAllowed || p.Member == wasAsked && (isSent || p.Chairman == d.state.People[p.Person].Chairman)
+		isAllowed = isAllowed || (p.Member == wasAsked && (isSent || p.Chairman == d.state.People[p.Person].Chairman))
 	}
 
 	if !isAllowed {

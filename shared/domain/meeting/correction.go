@@ -184,9 +184,9 @@ func (c CorrectAttendance) stay(sitting Sitting, now time.Time) (attendance.Stay
 	end := sitting.endOr(now)
 	for i, span := range c.Spans {
 		span = attendance.Span{From: span.From.UTC().Truncate(time.Millisecond), To: span.To.UTC().Truncate(time.Millisecond)}
-		validFrom := span.From.IsZero() && i == 0 || span.From.After(previous) && span.From.Before(end)
-		validTo := span.To.IsZero() && i == len(c.Spans)-1 ||
-			span.To.After(span.From) && span.To.After(sitting.Started) && span.To.Before(end)
+		validFrom := (span.From.IsZero() && i == 0) || (span.From.After(previous) && span.From.Before(end))
+		validTo := (span.To.IsZero() && i == len(c.Spans)-1) ||
+			(span.To.After(span.From) && span.To.After(sitting.Started) && span.To.Before(end))
 		if !validFrom || !validTo {
 			return out, newRefusal(OutsideSitting, "spans")
 		}
@@ -211,7 +211,7 @@ func (d *decision) correctSpeaker(c CorrectSpeaker) error {
 		return nil
 	}
 
-	hasNote := func(of ItemID) bool { return of == c.Item || of == "" && !d.state.Items[c.Item].Restricted }
+	hasNote := func(of ItemID) bool { return of == c.Item || (of == "" && !d.state.Items[c.Item].Restricted) }
 	if err := d.checkRecordIsOpen(c.Item, hasNote); err != nil {
 		return err
 	}
@@ -249,7 +249,7 @@ func (s State) checkSpeaker(item ItemID, note secretariat.Note) error {
 func (s State) MayBeNamedAsSpeaker(who PersonID, id ItemID) bool {
 	p, known := s.Person(who)
 	item := s.Items[id]
-	return known && !p.HasRole(Projector) && (id == "" || slices.Contains(item.Audience, who) || !item.Restricted && !p.HasRole(Guest))
+	return known && !p.HasRole(Projector) && (id == "" || slices.Contains(item.Audience, who) || (!item.Restricted && !p.HasRole(Guest)))
 }
 
 // speakerOfNewNote returns who had the floor at the note's time. A deleted note that is restored keeps its corrected

@@ -307,7 +307,7 @@ func (d *decision) requestFloor(c RequestFloor) error {
 		return newRefusal(NotAllowed, c.Kind())
 	case !d.state.maySpeak(who, c.Item):
 		return newRefusal(NotFound, "person")
-	case f.Speech.Person == who || old.Kind == c.Type && old.Topic == topic:
+	case f.Speech.Person == who || (old.Kind == c.Type && old.Topic == topic):
 		return nil
 	case f.Closed && turn == 0 && c.Type != floor.PointOfOrder && !d.state.MayChair(d.actor.Person):
 		return newRefusal(SpeakerListIsClosed, "floor")
@@ -458,7 +458,7 @@ func (d *decision) endSpeech(c EndSpeech) error {
 func (s State) maySpeak(who PersonID, id ItemID) bool {
 	p, ok := s.People[who]
 	i := s.Items[id]
-	return ok && !p.HasRole(Projector) && (slices.Contains(i.Audience, who) || !i.Restricted && !p.HasRole(Guest))
+	return ok && !p.HasRole(Projector) && (slices.Contains(i.Audience, who) || (!i.Restricted && !p.HasRole(Guest)))
 }
 
 // speakerComparator returns a function that compares two people by the given sorting.

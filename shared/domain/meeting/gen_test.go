@@ -222,7 +222,7 @@ func genEventOfKind(t *rapid.T, kind string) meeting.Event {
 	}
 
 	e.Stream = generalStream(item)
-	if slices.Contains(secretariatEventKinds, kind) || slices.Contains(serviceEventKinds, kind) && item == "" {
+	if slices.Contains(secretariatEventKinds, kind) || (slices.Contains(serviceEventKinds, kind) && item == "") {
 		e.Stream = meeting.SecretariatStream(item)
 	} else if item == "" && rapid.IntRange(0, 5).Draw(t, "to one") == 0 {
 		e.Stream = meeting.InboxStream(rapid.SampledFrom(allPeople).Draw(t, "to"))

@@ -171,7 +171,7 @@ func (d *decision) dismissGuestsNoLongerNeeded() {
 	next := after.GuestsOf(after.Current)
 	for who := range d.state.Items[cur].Guests {
 		as := d.state.Items[cur].Guests.LatestEntry(who).As
-		if !isCalledOrPresent(as) || after.Current == cur && slices.Contains(still, who) {
+		if !isCalledOrPresent(as) || (after.Current == cur && slices.Contains(still, who)) {
 			continue
 		}
 		leave = append(leave, who)

@@ -163,7 +163,7 @@ func findBrokenGuestInvariant(s meeting.State) string {
 			case len(marks) > attendance.MaxPresences+1:
 				return "a guest comes and goes for ever"
 			case last == attendance.Left:
-			case s.Current != id || s.Phase != meeting.Open && s.Phase != meeting.Paused:
+			case s.Current != id || (s.Phase != meeting.Open && s.Phase != meeting.Paused):
 				return "a guest is in while the item does not run"
 			case !slices.Contains(s.GuestsOf(id), who):
 				return "somebody is in who is no guest of the item"

@@ -239,7 +239,7 @@ func (s State) IsBareHeading(id ItemID) bool {
 // another item.
 func (d *decision) finishParentItem(current, next ItemID) {
 	p := d.state.Items[current].Parent
-	if p == "" || next != "" && (next == p || d.state.Items[next].Parent == p) || d.state.Items[p].State != Suspended {
+	if p == "" || (next != "" && (next == p || d.state.Items[next].Parent == p)) || d.state.Items[p].State != Suspended {
 		return
 	}
 

@@ -44,7 +44,7 @@ func (k VoteKind) Fits(p poll.Poll) bool {
 	case Amendment, Removal:
 		return isBinding && p.Method == poll.Approve
 	case Confidence:
-		return p.Method == poll.Grade || isBinding && p.Method == poll.Approve
+		return p.Method == poll.Grade || (isBinding && p.Method == poll.Approve)
 	}
 
 	return false
@@ -57,7 +57,7 @@ func (p VotePlan) fillsSeats() bool {
 
 // draft returns the document that the vote adopts or amends, or "".
 func (p VotePlan) draft() DocumentID {
-	if p.Kind == Amendment || p.Kind == Adoption && p.Poll.Method == poll.Approve {
+	if p.Kind == Amendment || (p.Kind == Adoption && p.Poll.Method == poll.Approve) {
 		return p.About.Document
 	}
 	return ""
@@ -103,7 +103,7 @@ func (m Matter) NeedsResolution() bool {
 func (m Matter) ResolutionSubject() string {
 	plan := m.Deciding[0].Plan
 	question := strings.TrimRight(strings.Join(strings.Fields(plan.Question), " "), ".?! ")
-	if len(m.Winners) > 0 && m.Kind == Election || len(plan.Poll.Grades) > 0 {
+	if (len(m.Winners) > 0 && m.Kind == Election) || len(plan.Poll.Grades) > 0 {
 		return "Về việc xác nhận kết quả " + text.LowerFirst(question)
 	}
 
@@ -118,7 +118,7 @@ func (m Matter) ResolutionSubject() string {
 
 // IsSettled reports whether the matter can be voted on again only after an annulment.
 func (m Matter) IsSettled() bool {
-	return m.Verdict == poll.Passed || m.Kind == Confidence && m.Verdict == poll.NonBinding
+	return m.Verdict == poll.Passed || (m.Kind == Confidence && m.Verdict == poll.NonBinding)
 }
 
 // Counts reports whether the vote's result stands: it is announced, and neither annulled nor replaced by a further round.
@@ -289,7 +289,7 @@ func (c Content) adoptionFile(v Voting) string {
 func (s State) AdoptsFile(hash string) bool {
 	for _, c := range s.Contents {
 		for _, v := range c.Votes {
-			if (v.isUnfinished() || v.State == Announced && v.Result.Verdict == poll.Passed) && c.adoptionFile(v) == hash {
+			if (v.isUnfinished() || (v.State == Announced && v.Result.Verdict == poll.Passed)) && c.adoptionFile(v) == hash {
 				return true
 			}
 		}
@@ -309,7 +309,7 @@ func (s State) IsDecidedOn(hash string) bool {
 		}
 	}
 
-	if stage := s.ConsultationStage(); s.Purpose != ForOpinions || stage != StageOpen && stage != StageClosed {
+	if stage := s.ConsultationStage(); s.Purpose != ForOpinions || (stage != StageOpen && stage != StageClosed) {
 		return false
 	}
 
@@ -358,7 +358,7 @@ func (c Content) checkNotBeingVotedOn(id DocumentID) error {
 // checkNoVoteNeeds refuses to remove a document that is or was voted on, or is the draft of a prepared vote.
 func (c Content) checkNoVoteNeeds(id DocumentID) error {
 	for _, v := range c.Votes {
-		if v.Plan.About.Document == id && v.WasAnnounced() || v.Plan.draft() == id && v.isUnopened() {
+		if (v.Plan.About.Document == id && v.WasAnnounced()) || (v.Plan.draft() == id && v.isUnopened()) {
 			return newRefusal(DocumentInVote, "document")
 		}
 	}

@@ -108,12 +108,12 @@ func (s State) VotesStatedIn(ref OfficialRef) map[ItemID][]Voting {
 
 // ItemsConcludedIn lists, in agenda order, the items whose conclusions a document prints if they have one.
 func (s State) ItemsConcludedIn(ref OfficialRef) (out []ItemID) {
-	if ref.Type != official.Minutes && ref.Type != official.Notice || ref.Key != "" {
+	if (ref.Type != official.Minutes && ref.Type != official.Notice) || ref.Key != "" {
 		return nil
 	}
 
 	for _, id := range s.Agenda {
-		if id == ref.Item || ref.Item == "" && !s.Items[id].Restricted {
+		if id == ref.Item || (ref.Item == "" && !s.Items[id].Restricted) {
 			out = append(out, id)
 		}
 	}
@@ -135,7 +135,7 @@ func (s State) OfficialRemarks(who PersonID, ref OfficialRef) (out []official.Re
 		if v, _ := s.OfficialDocument(ref).Version(r.Version); r.Purpose == official.ReturnMarks && v.Returned.At.IsZero() {
 			continue // the marked file has been replaced
 		}
-		if r.Type == ref.Type && r.Key == ref.Key && (w.IsSecretary || w.IsChair || w.IsMember && r.By == who) {
+		if r.Type == ref.Type && r.Key == ref.Key && (w.IsSecretary || w.IsChair || (w.IsMember && r.By == who)) {
 			out = append(out, r)
 		}
 	}

@@ -22,7 +22,7 @@ func TestMarksOfAReturn(t *testing.T) { // [O3]
 			c.Marks = append(c.Marks, ink.Stroke{ID: strconv.Itoa(i), Page: page, Version: 1, Tool: ink.Pen, Ink: packed})
 		}
 		refusal := &meeting.Refusal{}
-		if _, err := w.do(who, c); err != nil && !errors.As(err, &refusal) || refusal.Code != want {
+		if _, err := w.do(who, c); (err != nil && !errors.As(err, &refusal)) || refusal.Code != want {
 			t.Fatalf("%d marks of %s: %v, want %q", count, who, err, want)
 		}
 	}

@@ -213,7 +213,7 @@ func adoptedTitle(draft string) string {
 // NeedsOfficial reports whether the dossier is incomplete without a document. Many meetings do without the other kinds.
 // A council decides by resolution, and needs no notice of conclusions.
 func (s State) NeedsOfficial(ref OfficialRef) bool {
-	if ref.Item != "" && !s.Items[ref.Item].WasDiscussed() || ref.Type == official.Notice && !ref.IsAdded() && s.Address == Deputy {
+	if (ref.Item != "" && !s.Items[ref.Item].WasDiscussed()) || (ref.Type == official.Notice && !ref.IsAdded() && s.Address == Deputy) {
 		return false
 	}
 	return ref.Type == official.Minutes || ref.Type == official.Resolution || ref.Type == official.OpinionSummary || ref.IsAdded() ||

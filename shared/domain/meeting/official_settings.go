@@ -57,7 +57,7 @@ func (c ConfigureOfficial) decide(o officialDecision) error {
 func (o officialDecision) normalizeSettings(s official.Settings) (_ official.Settings, err error) {
 	var ok bool
 	s.Subject, ok = text.CleanLine(s.Subject, 0, official.MaxSubject)
-	if !ok || o.ref.IsAdded() && s.Subject == "" || !o.ref.AcceptsSubject() && s.Subject != "" {
+	if !ok || (o.ref.IsAdded() && s.Subject == "") || (!o.ref.AcceptsSubject() && s.Subject != "") {
 		return s, newRefusal(Invalid, "subject")
 	}
 	if len(s.Fills) > official.MaxFills {

@@ -277,7 +277,7 @@ func brokenOfficialInvariant(s meeting.State, ref meeting.OfficialRef, before of
 		}
 	}
 
-	if _, was := before.InForce(); inForce > 1 || was && inForce == 0 {
+	if _, was := before.InForce(); inForce > 1 || (was && inForce == 0) {
 		return "not exactly one version is in force"
 	}
 
@@ -286,7 +286,7 @@ func brokenOfficialInvariant(s meeting.State, ref meeting.OfficialRef, before of
 			prepares := s.People[who].HasRole(meeting.Secretary) || s.People[who].HasRole(meeting.Chair)
 			if !s.MaySeeItem(who, cmp.Or(ref.Item, "gamma")) ||
 				s.IsProjector(who) ||
-				!prepares && !v.WasIssued() && v.CommentsUntil.IsZero() {
+				(!prepares && !v.WasIssued() && v.CommentsUntil.IsZero()) {
 				return string(who) + " may read it"
 			}
 		}

@@ -196,7 +196,7 @@ func (p Participant) checkRoles() error {
 		}
 	}
 
-	if len(p.Roles) > 1 && (p.HasRole(Projector) || p.HasRole(Guest) && (p.HasRole(Chair) || p.HasRole(Secretary))) {
+	if len(p.Roles) > 1 && (p.HasRole(Projector) || (p.HasRole(Guest) && (p.HasRole(Chair) || p.HasRole(Secretary)))) {
 		return newRefusal(Invalid, "roles")
 	}
 	if p.Member && (p.HasRole(Projector) || p.HasRole(Guest) || p.StandInFor != "") {

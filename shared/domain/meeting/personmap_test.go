@@ -34,7 +34,7 @@ func TestPersonMapIsImmutable(t *testing.T) {
 		}
 
 		for _, v := range append(all, version{m, want}) {
-			if got := v.m.Map(); len(got)+len(v.want) > 0 && !maps.Equal(got, v.want) || v.m.Len() != len(v.want) {
+			if got := v.m.Map(); (len(got)+len(v.want) > 0 && !maps.Equal(got, v.want)) || v.m.Len() != len(v.want) {
 				t.Fatalf("got %v, want %v", got, v.want)
 			}
 		}

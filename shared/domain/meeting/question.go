@@ -92,7 +92,7 @@ const (
 
 // AcceptsQuestions reports whether the meeting accepts questions.
 func (s State) AcceptsQuestions() bool {
-	return s.Questions == ToggleOn || s.Questions == "" && s.Address == Deputy
+	return s.Questions == ToggleOn || (s.Questions == "" && s.Address == Deputy)
 }
 
 // IsForQuestions reports whether an item or its parent has the kind ItemQuestions.
@@ -142,7 +142,7 @@ func (s State) OpenQuestions(who PersonID) (out []ItemQuestion) {
 			continue
 		}
 		for _, q := range questions {
-			if item == s.Current && q.IsOpen() || q.State == floor.Asked && !s.Items[item].Restricted {
+			if (item == s.Current && q.IsOpen()) || (q.State == floor.Asked && !s.Items[item].Restricted) {
 				out = append(out, ItemQuestion{q, item})
 			}
 		}
@@ -189,7 +189,7 @@ func (d *decision) decideQuestionCommand(c Command) error {
 // command may have waited on a device.
 func (d *decision) requireItemOpenToQuestions(id ItemID) error {
 	item, err := d.findItemVisibleToActor(id)
-	if err != nil || d.state.isSittingInProgress() && (item.WasDiscussed() || d.state.IsForQuestions(id)) && !item.Restricted {
+	if err != nil || (d.state.isSittingInProgress() && (item.WasDiscussed() || d.state.IsForQuestions(id)) && !item.Restricted) {
 		return err
 	}
 	return d.requireRunningItem(id)

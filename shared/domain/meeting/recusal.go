@@ -157,7 +157,7 @@ func (s State) MayBeRecused(who PersonID, item ItemID) bool {
 
 func (d *decision) requireMayRecuse(c Command, item ItemID, who PersonID) error {
 	all := d.state.Contents[item].Recusals
-	if at := recusalIndex(all, who); who != d.actor.Person || at >= 0 && all[at].ByOther {
+	if at := recusalIndex(all, who); who != d.actor.Person || (at >= 0 && all[at].ByOther) {
 		return d.requireMayPrepareVote(c, item)
 	}
 	_, err := d.findItemVisibleToActor(item)

@@ -52,7 +52,7 @@ func (s State) WasRescheduledBeforeOpening() bool {
 func (s State) IsPostponed() bool { return s.Phase == Published && !s.Rescheduled.PostponedAt.IsZero() }
 
 func (desc Description) hasSameSchedule(o Description) bool {
-	return desc.Starts.Equal(o.Starts) && desc.Ends.Equal(o.Ends) && (desc.Place == o.Place || desc.Hall != "" && desc.Hall == o.Hall)
+	return desc.Starts.Equal(o.Starts) && desc.Ends.Equal(o.Ends) && (desc.Place == o.Place || (desc.Hall != "" && desc.Hall == o.Hall))
 }
 
 func (d *decision) reschedule(c Reschedule) error {
@@ -109,7 +109,7 @@ func (d *decision) releaseStandIns(of PersonID) {
 
 	for _, who := range slices.Sorted(maps.Keys(d.state.People)) {
 		p := d.state.People[who]
-		if p.StandInFor == "" || of != "" && p.StandInFor != of {
+		if p.StandInFor == "" || (of != "" && p.StandInFor != of) {
 			continue
 		}
 		if d.state.hasOwnInvitation(p) || d.removeParticipant(who) != nil {
@@ -123,9 +123,9 @@ func (d *decision) releaseStandIns(of PersonID) {
 func (s State) hasOwnInvitation(p Participant) bool {
 	hasOwnItem := slices.ContainsFunc(s.Agenda, func(id ItemID) bool {
 		audience := s.Items[id].Audience
-		return s.ItemDetails(id).Reporter == p.Person || slices.Contains(audience, p.Person) && !slices.Contains(audience, p.StandInFor)
+		return s.ItemDetails(id).Reporter == p.Person || (slices.Contains(audience, p.Person) && !slices.Contains(audience, p.StandInFor))
 	})
-	return hasOwnItem || p.WholeMeetingGuest && !s.People[p.StandInFor].WholeMeetingGuest ||
+	return hasOwnItem || (p.WholeMeetingGuest && !s.People[p.StandInFor].WholeMeetingGuest) ||
 		slices.ContainsFunc(p.Roles, func(r Role) bool { return r != Guest })
 }
 
@@ -151,7 +151,7 @@ func (d *decision) moveSubmissionDeadlines(newStart time.Time) {
 		}
 
 		due, err := time.Parse(time.DateOnly, request.Due)
-		if err != nil || !d.state.AwaitsSubmission(id) || shift == 0 || shift < 0 && !due.After(today) {
+		if err != nil || !d.state.AwaitsSubmission(id) || shift == 0 || (shift < 0 && !due.After(today)) {
 			continue
 		}
 

@@ -38,7 +38,8 @@ func PrivateShelfID(owner PersonID) string {
 
 // IsShelfID reports whether a meeting ID is reserved for a shelf.
 func IsShelfID(id string) bool {
-	return id == SharedShelfID || strings.HasPrefix(id, privateShelfIDPrefix) && len(id) == len(privateShelfIDPrefix)+2*privateShelfIDBytes
+	return id == SharedShelfID ||
+		(strings.HasPrefix(id, privateShelfIDPrefix) && len(id) == len(privateShelfIDPrefix)+2*privateShelfIDBytes)
 }
 
 // FitsID reports whether the actor may create an entry with this purpose under the meeting ID. The server checks it,

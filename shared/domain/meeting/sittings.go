@@ -180,7 +180,7 @@ func (d *decision) openSitting(c OpenSitting) error {
 	}
 
 	if to != d.actor.Person &&
-		(instructed != "" || acting && len(d.state.Sittings) == 0 && !slices.Contains(d.state.ActingWithoutConsent, d.actor.Person)) {
+		(instructed != "" || (acting && len(d.state.Sittings) == 0 && !slices.Contains(d.state.ActingWithoutConsent, d.actor.Person))) {
 		d.onBehalfOf = to
 	}
 

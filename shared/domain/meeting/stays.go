@@ -78,7 +78,7 @@ func (x Sitting) AttendanceFrom(register attendance.Register) map[PersonID]Atten
 			beforeOpening := !e.At.After(x.Started)
 			afterEnd := !x.Ended.IsZero() && !e.At.Before(x.Ended)
 			isRollCall := e.As == attendance.Present && !beforeOpening && markedTogether[e] > 1
-			a.add(e, beforeOpening, e.Corrected || !afterEnd && !isRollCall)
+			a.add(e, beforeOpening, e.Corrected || (!afterEnd && !isRollCall))
 		}
 		out[who] = a
 	}
@@ -93,7 +93,7 @@ func (a *Attendance) add(e attendance.PresenceChange, beforeOpening, isExact boo
 		at = e.At
 	}
 
-	if e.As == attendance.Absent || beforeOpening && e.As != attendance.Present { // cancels the earlier entries
+	if e.As == attendance.Absent || (beforeOpening && e.As != attendance.Present) { // cancels the earlier entries
 		*a = Attendance{MarkedAbsent: true}
 		if e.As != attendance.AttendsByPhone {
 			return
@@ -144,7 +144,7 @@ func (a Attendance) withVisits(visits []Visit, correctedAt time.Time) Attendance
 		}
 	}
 
-	if !a.Arrived.IsZero() || a.Attended && !correctedAt.IsZero() {
+	if !a.Arrived.IsZero() || (a.Attended && !correctedAt.IsZero()) {
 		return a
 	}
 

@@ -187,8 +187,8 @@ func NewStream(kind StreamKind, ids []string) (st Stream, ok bool) {
 // rules returns the rules of the stream's kind. ok is false unless the kind is known and the stream has exactly its IDs.
 func (st Stream) rules() (r streamRules, ok bool) {
 	r, ok = streams[st.Kind]
-	has := func(id string, wanted bool) bool { return wanted && text.ValidID(id) || !wanted && id == "" }
-	wantsItem := r.ids == itemID || r.ids == itemAndDocumentID || r.ids == optionalItemID && st.Item != ""
+	has := func(id string, wanted bool) bool { return (wanted && text.ValidID(id)) || (!wanted && id == "") }
+	wantsItem := r.ids == itemID || r.ids == itemAndDocumentID || (r.ids == optionalItemID && st.Item != "")
 	return r, ok && has(string(st.Item), wantsItem) && has(string(st.Document), r.ids == itemAndDocumentID) &&
 		has(string(st.Person), r.ids == personID)
 }

@@ -132,7 +132,7 @@ func TestEveryStreamCanBeDroppedAndRestored(t *testing.T) {
 
 		for other := range written {
 			want := snapshotOf(t, w.state, other)
-			if snapshotOf(t, restored, other) != want || other != stream && snapshotOf(t, dropped, other) != want {
+			if snapshotOf(t, restored, other) != want || (other != stream && snapshotOf(t, dropped, other) != want) {
 				t.Errorf("dropping and restoring %v changes %v", stream, other)
 			}
 		}

@@ -124,7 +124,7 @@ func (s State) AwaitsSubmission(id ItemID) bool {
 func (s State) FindSubmission(who PersonID, id ItemID, hash string) (secretariat.Submission, bool) {
 	at := slices.IndexFunc(s.Secretariat[id].Submissions, func(p secretariat.Submission) bool {
 		mine := p.By == who && s.IsSubmitter(who, id)
-		return p.Hash == hash && (mine || p.State != secretariat.Retracted && s.MayRead(who, SecretariatStream(id)))
+		return p.Hash == hash && (mine || (p.State != secretariat.Retracted && s.MayRead(who, SecretariatStream(id))))
 	})
 	if at < 0 {
 		return secretariat.Submission{}, false
@@ -312,7 +312,7 @@ func (d *decision) resolveSubmission(c Command, item ItemID, resolution Submissi
 
 	submission, there := d.state.Secretariat[item].Submissions.Find(resolution.Submission)
 	switch {
-	case !there || resolution.State == secretariat.Retracted && submission.By != d.actor.Person:
+	case !there || (resolution.State == secretariat.Retracted && submission.By != d.actor.Person):
 		return newRefusal(NotFound, "submission")
 	case submission.State == resolution.State:
 		return nil

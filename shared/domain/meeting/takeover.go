@@ -33,7 +33,7 @@ type AdminTakeoverRecord struct {
 // Secretary role. This also works after the meeting is closed, because conclusions and documents can still be added
 // then.
 func (d *decision) takeOver(c TakeOver) error {
-	if !d.state.Exists() || !d.actor.IsRoomSecretary && !d.state.MaySeeMeeting(d.actor.Person) {
+	if !d.state.Exists() || (!d.actor.IsRoomSecretary && !d.state.MaySeeMeeting(d.actor.Person)) {
 		return newRefusal(NotFound, "meeting")
 	}
 	if !d.actor.IsRoomSecretary {

@@ -101,7 +101,7 @@ func (d *decision) normalizeDescription(desc Description) (Description, error) {
 func (d *decision) mayChooseOrganizers(desc Description) bool {
 	s := d.state
 	structure := d.actor.Roster.Org
-	if d.actor.IsRoomSecretary || s.Exists() && (!s.IsUnitDraft || desc.HostUnit == s.HostUnit && desc.Body == s.Body) {
+	if d.actor.IsRoomSecretary || (s.Exists() && (!s.IsUnitDraft || (desc.HostUnit == s.HostUnit && desc.Body == s.Body))) {
 		return true
 	}
 	return structure.Administers(d.actor.Person, desc.HostUnit) &&

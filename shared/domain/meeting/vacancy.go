@@ -22,7 +22,7 @@ type Vacancy struct {
 // were removed from the roster.
 func (s State) Vacancies(removed map[PersonID]bool) (out []Vacancy) {
 	for _, ref := range s.OfficialRefs() {
-		if ref.Type != official.Minutes && ref.Type != official.OpinionSummary || !s.AcceptsOfficialSubmission(ref) {
+		if (ref.Type != official.Minutes && ref.Type != official.OpinionSummary) || !s.AcceptsOfficialSubmission(ref) {
 			continue
 		}
 

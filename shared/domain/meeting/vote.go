@@ -181,7 +181,7 @@ func (v Voting) isUnfinished() bool {
 func (v Voting) VerdictSentence(r poll.Result) poll.Phrase {
 	r.NeedsConfirmation = r.NeedsConfirmation && !v.WasAnnounced()
 	noChairman := r.Reason == poll.TiedChairmanAbsent && !containsSorted(v.Roll.Absent, v.Roll.Chairman)
-	if noChairman || r.Reason == poll.TiedChairmanDidNotVote && v.Cause == ClosedByManualTally {
+	if noChairman || (r.Reason == poll.TiedChairmanDidNotVote && v.Cause == ClosedByManualTally) {
 		r.Reason = poll.Tied // the Chairman's vote is unknown, but not because they were absent or did not vote
 	}
 

@@ -30,14 +30,14 @@ func (s State) contradictsMembership(roll poll.VoterRoll, room roster.State, day
 	current := room.Org.MembersOn(s.Body, day)
 	for _, m := range current {
 		isCurrent[m.Person] = true
-		if room.People[m.Person].ID != "" && (!s.People[m.Person].Member || m.Role == org.Chairman && roll.Chairman != m.Person) {
+		if room.People[m.Person].ID != "" && (!s.People[m.Person].Member || (m.Role == org.Chairman && roll.Chairman != m.Person)) {
 			return true
 		}
 	}
 
 	isOutOfTerm := func(m org.Membership) bool { return s.People[m.Person].Member && !isCurrent[m.Person] }
 	return slices.ContainsFunc(room.Org.Bodies[s.Body].Members, isOutOfTerm) ||
-		hasMemberList(current) && slices.ContainsFunc(roll.Members, func(who PersonID) bool { return !isCurrent[who] }) ||
+		(hasMemberList(current) && slices.ContainsFunc(roll.Members, func(who PersonID) bool { return !isCurrent[who] })) ||
 		slices.ContainsFunc(roll.Voters, func(who PersonID) bool { return !s.People[who].Member })
 }
 

@@ -129,7 +129,7 @@ func (d *decision) castVote(c CastVote) error {
 
 func (d *decision) recordBallot(item ItemID, v Voting, who PersonID, ballot poll.Ballot) error {
 	isEntered := who != d.actor.Person
-	mayReplace := v.Entered.Has(who) || !isEntered && v.Plan.Poll.AllowChanges
+	mayReplace := v.Entered.Has(who) || (!isEntered && v.Plan.Poll.AllowChanges)
 	if v.Voted.Has(who) && !mayReplace {
 		return newRefusal(IDAlreadyUsed, "ballot")
 	}

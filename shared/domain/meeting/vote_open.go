@@ -99,7 +99,7 @@ func (d *decision) checkVoteCanOpen(item ItemID, v Voting) error {
 	}
 
 	attends := func(who PersonID) bool { // a teller may leave between the count and its entry
-		return d.state.IsPresent(who) || v.Plan.Manual && slices.Contains(d.state.leftDuringPaperVote(v), who) ||
+		return d.state.IsPresent(who) || (v.Plan.Manual && slices.Contains(d.state.leftDuringPaperVote(v), who)) ||
 			d.state.withAttendanceAtSuspension(item, v).IsPresent(who)
 	}
 

@@ -31,7 +31,7 @@ func TestExtendVoteChecksTheNewDeadline(t *testing.T) {
 			meeting.ExtendVote{Item: "alpha", Vote: liveResultsVoteID, Until: c.until},
 			c.at,
 		)
-		if (err == nil) != (c.code == "") || err != nil && refusalCode(err) != c.code || len(events) != c.events {
+		if (err == nil) != (c.code == "") || (err != nil && refusalCode(err) != c.code) || len(events) != c.events {
 			t.Errorf("%s: got %d events, error %v; want %d events, code %q", name, len(events), err, c.events, c.code)
 			continue
 		}

@@ -136,7 +136,7 @@ func (d *decision) normalizeVotePlan(item ItemID, p VotePlan) (VotePlan, error) 
 	p.Poll.Rule.WithoutBody = lacksBody(p.Poll.Rule, d.actor.Roster, d.state.Body)
 	p.KeepDefaultRule = p.Poll.Rule.Set == poll.RuleSetCommittee && len(d.actor.Roster.RulesFor(d.state.Body)) > 0
 
-	if p.Seconds < 0 || p.Seconds > int(MaxVoteDuration.Seconds()) || !isPlausibleTime(p.Until) || p.Seconds > 0 && !p.Until.IsZero() {
+	if p.Seconds < 0 || p.Seconds > int(MaxVoteDuration.Seconds()) || !isPlausibleTime(p.Until) || (p.Seconds > 0 && !p.Until.IsZero()) {
 		return p, newRefusal(Invalid, "seconds")
 	}
 
@@ -228,7 +228,7 @@ func (s State) MayBeTeller(who PersonID, item ItemID, p VotePlan) bool {
 	person, ok := s.People[who]
 	isCandidate := slices.ContainsFunc(p.Poll.Options, func(o poll.Option) bool {
 		name, _, _ := strings.Cut(strings.NewReplacer("(", ",", " - ", ",", " – ", ",").Replace(o.Label), ",")
-		return o.Person == who || o.Person == "" && roster.PersonKey(name) == roster.PersonKey(person.Name)
+		return o.Person == who || (o.Person == "" && roster.PersonKey(name) == roster.PersonKey(person.Name))
 	})
 	return ok && !person.HasRole(Projector) && s.MaySeeItem(who, item) && !isCandidate
 }
@@ -236,7 +236,7 @@ func (s State) MayBeTeller(who PersonID, item ItemID, p VotePlan) bool {
 // checkTellers refuses people who may not be tellers or, unless the vote is in writing, do not attend.
 func (s State) checkTellers(item ItemID, p VotePlan, people []PersonID, attends func(PersonID) bool) error {
 	for _, who := range people {
-		if !s.MayBeTeller(who, item, p) || !p.InAdvance && !attends(who) {
+		if !s.MayBeTeller(who, item, p) || (!p.InAdvance && !attends(who)) {
 			return newRefusal(TellerIneligible, "people")
 		}
 	}
@@ -270,7 +270,7 @@ func (d *decision) appointTellers(c AppointTellers) error {
 		return newRefusal(Invalid, "head")
 	case slices.Equal(people, v.Tellers) && c.Head == v.HeadTeller:
 		return nil
-	case v.State.IsVoid() || v.State == Announced && len(v.Tellers) > 0:
+	case v.State.IsVoid() || (v.State == Announced && len(v.Tellers) > 0):
 		return newRefusal(BadState, string(v.State))
 	}
 

@@ -47,7 +47,7 @@ func (s State) WhyMayNotVote(who PersonID, item ItemID, v Voting) Code {
 		return SeatTaken
 	case v.isClosedToLateArrival(seat):
 		return ArrivedTooLate
-	case holder != who || !v.Plan.InAdvance && !s.IsPresent(who):
+	case holder != who || (!v.Plan.InAdvance && !s.IsPresent(who)):
 		return NotPresent
 	}
 
@@ -132,8 +132,8 @@ func (s State) mayHoldSeat(who, seat PersonID, item ItemID, v Voting) bool {
 		return false
 	}
 	hasOtherSeat := containsSorted(v.Roll.Members, who) || containsSorted(v.Roll.Voters, who) ||
-		v.Voted.Has(who) && v.Roll.StandIns[seat] != who
-	return who == seat || s.People[seat].Member && !hasOtherSeat && recusalIndex(s.RecusalsFor(item, v.Plan), who) < 0
+		(v.Voted.Has(who) && v.Roll.StandIns[seat] != who)
+	return who == seat || (s.People[seat].Member && !hasOtherSeat && recusalIndex(s.RecusalsFor(item, v.Plan), who) < 0)
 }
 
 // withCurrentHolders returns the vote's roll with the holders that the roll call gives now. A seat stays with the

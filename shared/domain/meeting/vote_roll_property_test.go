@@ -52,7 +52,7 @@ func (o *rollOracle) currentBase() map[meeting.PersonID]bool {
 		votes := map[meeting.Electors]bool{meeting.Members: p.Member, meeting.NamedElectors: slices.Contains(o.plan.Named, who),
 			meeting.Everybody: !p.IsGuest() && !p.HasRole(meeting.Projector)}[o.plan.Electors]
 		votes = votes && p.StandInFor == "" && !o.recused[who]
-		if votes || p.Member && !(o.recused[who] && o.plan.Poll.Rule.RecusedLeaveBase) {
+		if votes || (p.Member && !(o.recused[who] && o.plan.Poll.Rule.RecusedLeaveBase)) {
 			out[who] = votes
 		}
 	}
@@ -190,7 +190,7 @@ func (o *rollOracle) hasVoted(who meeting.PersonID) bool {
 func (o *rollOracle) isAttended(seat meeting.PersonID) bool {
 	for who, p := range o.people {
 		if o.present[who] &&
-			(who == seat || o.plan.Poll.Rule.StandIns && p.StandInFor == seat && o.people[seat].Member && !o.hasVoted(who)) {
+			(who == seat || (o.plan.Poll.Rule.StandIns && p.StandInFor == seat && o.people[seat].Member && !o.hasVoted(who))) {
 			return true
 		}
 	}
@@ -216,8 +216,8 @@ func (o *rollOracle) cast() {
 		return
 	}
 
-	isOwnBallot := o.voterBySeat[seat] == who || o.voterBySeat[seat] == "" && !o.hasVoted(who)
-	if !mayUseSeat || !isOwnBallot || who != seat && !o.plan.Poll.Rule.StandIns {
+	isOwnBallot := o.voterBySeat[seat] == who || (o.voterBySeat[seat] == "" && !o.hasVoted(who))
+	if !mayUseSeat || !isOwnBallot || (who != seat && !o.plan.Poll.Rule.StandIns) {
 		o.t.Fatalf("%s voted for seat %s; present %v, base %v, voters %v", who, seat, o.present, o.base, o.voterBySeat)
 	}
 
@@ -232,7 +232,7 @@ func (o *rollOracle) closeAndCompare() {
 	present := 0
 	for seat := range o.base {
 		who := o.voterBySeat[seat]
-		if o.people[seat].Member && (who != "" || o.isAttended(seat) && (o.plan.AllowLate || o.heldAtOpen[seat])) {
+		if o.people[seat].Member && (who != "" || (o.isAttended(seat) && (o.plan.AllowLate || o.heldAtOpen[seat]))) {
 			present++
 		}
 		if who == "" {
@@ -251,7 +251,7 @@ func (o *rollOracle) closeAndCompare() {
 	o.w.doAsServer(o.t, count)
 
 	r := o.w.castAndAnnounce(o.t, o.vote)
-	if r.Cast != len(o.voterBySeat) || r.Cast > r.Base || r.Present != present || r.Rule.Base == poll.OfMembers && r.Base != len(o.base) {
+	if r.Cast != len(o.voterBySeat) || r.Cast > r.Base || r.Present != present || (r.Rule.Base == poll.OfMembers && r.Base != len(o.base)) {
 		o.t.Fatalf("result %+v; want %d present, base %v, voters %v", r, present, o.base, o.voterBySeat)
 	}
 

@@ -84,7 +84,7 @@ func (c Content) checkRepeatable(v Voting) error {
 	switch {
 	case v.isUnopened() || v.isUnfinished():
 		return newRefusal(BadState, string(v.State))
-	case c.MatterOf(v).IsSettled() || v.Plan.Kind == Amendment && slices.ContainsFunc(c.announcedRounds(v), hasPassed):
+	case c.MatterOf(v).IsSettled() || (v.Plan.Kind == Amendment && slices.ContainsFunc(c.announcedRounds(v), hasPassed)):
 		return newRefusal(MatterSettled, "vote")
 	case c.hasLaterRound(v):
 		return newRefusal(LaterVoteExists, "vote")

@@ -59,8 +59,8 @@ func UsualRule(rules map[roster.RuleID]roster.Rule) (best roster.Rule) {
 	defaultRule, _ := poll.BuiltinRule(poll.RuleSetCommittee)
 	for _, r := range rules {
 		own := poll.RuleFromRoster(r)
-		fits := len(rules) == 1 || own.Base == defaultRule.Base && own.Need == defaultRule.Need
-		if fits && (best.ID == "" || r.Date > best.Date || r.Date == best.Date && r.ID < best.ID) {
+		fits := len(rules) == 1 || (own.Base == defaultRule.Base && own.Need == defaultRule.Need)
+		if fits && (best.ID == "" || r.Date > best.Date || (r.Date == best.Date && r.ID < best.ID)) {
 			best = r
 		}
 	}

@@ -14,7 +14,7 @@ func (p VotePlan) DescribeRequiredVotes(roll poll.VoterRoll) poll.Phrase {
 	if seats := p.DescribeSeats(); !seats.Empty() {
 		needs = poll.Phrase{Key: "vote.seats.needs", Args: []any{seats, needs}}
 	}
-	if !p.CountsSilenceAsConsent() || p.Until.IsZero() && p.Seconds == 0 {
+	if !p.CountsSilenceAsConsent() || (p.Until.IsZero() && p.Seconds == 0) {
 		return needs
 	}
 	return poll.Phrase{Key: "vote.silence.needs", Args: []any{needs, poll.Phrase{Key: "vote.silence.warning"}}}

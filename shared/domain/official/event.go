@@ -173,7 +173,7 @@ func (all Documents) Apply(e Event, action Action) Documents {
 	_, submits := e.(VersionSubmitted)
 
 	_, corrects := e.(CorrectionStarted)
-	if t.Version == len(d.Versions)+1 && (submits && t.Version == 1 || corrects && t.Version > 1) {
+	if t.Version == len(d.Versions)+1 && ((submits && t.Version == 1) || (corrects && t.Version > 1)) {
 		d.changeStates(Approved, Cancelled)
 		d.Versions = append(d.Versions, Version{Version: t.Version, State: Draft})
 	}

@@ -41,7 +41,7 @@ type Viewer struct {
 // MayRead reports whether the viewer may read the files of a version.
 func (w Viewer) MayRead(v Version) bool {
 	wasAskedForComments := !v.CommentsUntil.IsZero() && v.State != Cancelled
-	return w.IsSecretary || w.IsChair || w.IsMember && wasAskedForComments || w.Signs(v) || w.Receives(v)
+	return w.IsSecretary || w.IsChair || (w.IsMember && wasAskedForComments) || w.Signs(v) || w.Receives(v)
 }
 
 // Signs reports whether the viewer is a signer of a version that has a current file.

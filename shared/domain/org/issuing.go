@@ -163,14 +163,15 @@ func (s State) HasLeftOffice(i Issuing, body BodyID, day Date) bool {
 	leads := false
 	for _, m := range s.IssuingBody(body).Members {
 		if m.Person == signer {
-			wasChairman = wasChairman || m.Role == Chairman && m.EndedBefore(day)
-			leads = leads || m.Role != OrdinaryMember && m.Contains(day)
+			wasChairman = wasChairman || (m.Role == Chairman && m.EndedBefore(day))
+			leads = leads || (m.Role != OrdinaryMember && m.Contains(day))
 		}
 	}
 
 	positions := s.PositionsOf(signer)
 	hasRetired := len(positions) > 0 && !slices.ContainsFunc(positions, func(p Position) bool { return !p.EndedBefore(day) })
-	return !leads && (wasChairman || hasRetired) || len(i.Capacity) > 0 && hasLostTitle(positions, i.Capacity[len(i.Capacity)-1].Title, day)
+	return (!leads && (wasChairman || hasRetired)) ||
+		(len(i.Capacity) > 0 && hasLostTitle(positions, i.Capacity[len(i.Capacity)-1].Title, day))
 }
 
 // hasLostTitle reports whether some positions contain a title, other than as its deputy, and all of those have ended.

@@ -94,7 +94,7 @@ func TitleWithUnit(title, unit string) string {
 		}
 	}
 
-	namesDepartment := has("phòng") || has("sở") || has("ban") && !has("uỷ", "ban")
+	namesDepartment := has("phòng") || has("sở") || (has("ban") && !has("uỷ", "ban"))
 	if name := withoutLocality(unitKey); !namesDepartment && len(name) > 2 && has(name[len(name)-2:]...) {
 		return title // as in "Chỉ huy trưởng Quân sự" of "Ban Chỉ huy Quân sự xã"
 	}
@@ -117,7 +117,7 @@ func abbreviatesUnit(title string, unitKey []string) bool {
 	isSeparator := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
 	standsFor := func(part, word string) bool {
 		initial, _ := utf8.DecodeRuneInString(word)
-		return part == word || part == string(initial) && unicode.IsLetter(initial)
+		return part == word || (part == string(initial) && unicode.IsLetter(initial))
 	}
 	isConjunction := func(word string) bool { return word == "và" }
 	name := slices.DeleteFunc(strings.FieldsFunc(strings.Join(unitKey, " "), isSeparator), isConjunction)
@@ -167,7 +167,7 @@ func isLocality(words []string) bool {
 // withoutLocality returns the words of a UnitKey that precede its commune or ward.
 func withoutLocality(words []string) []string {
 	for i, w := range words {
-		if w == "phường" || w == "xã" && (i+1 == len(words) || words[i+1] != "hội") {
+		if w == "phường" || (w == "xã" && (i+1 == len(words) || words[i+1] != "hội")) {
 			return words[:i]
 		}
 	}

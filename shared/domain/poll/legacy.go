@@ -23,7 +23,7 @@ func (r Result) WithoutPassBelowHalf() Result {
 // two agree on whether the motion passed.
 func (r Result) LegacySecretResult(p Poll) Result {
 	r.BlankBallots = 0
-	if p.Method != Approve || r.Reason != TooFewVotes && !r.IsTie() {
+	if p.Method != Approve || (r.Reason != TooFewVotes && !r.IsTie()) {
 		return r
 	}
 

@@ -147,7 +147,7 @@ func TestEveryBallotCountsOnce(t *testing.T) {
 				}
 			}
 
-			if o.Count != want || p.Method == poll.Grade && !slices.Equal(o.Grades, grades) {
+			if o.Count != want || (p.Method == poll.Grade && !slices.Equal(o.Grades, grades)) {
 				rt.Fatalf("option %d: %+v, want %d %v", i, o, want, grades)
 			}
 		}

@@ -41,7 +41,7 @@ func (s RequiredFraction) isZero() bool { return s == RequiredFraction{} }
 // valid reports whether the share is either unset or a fraction above 0 and at most 1. A share that requires more than
 // 100% is invalid.
 func (s RequiredFraction) valid() bool {
-	return s.isZero() || s.Num > 0 && s.Den > 0 && s.Num <= s.Den && s.Den <= maxShareDenominator && (!s.More || s.Num < s.Den)
+	return s.isZero() || (s.Num > 0 && s.Den > 0 && s.Num <= s.Den && s.Den <= maxShareDenominator && (!s.More || s.Num < s.Den))
 }
 
 // TieRule determines the outcome of a tie; see Result.IsTie.

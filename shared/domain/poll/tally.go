@@ -45,7 +45,7 @@ func (f ManualTally) Check(p Poll, roll VoterRoll) (invalidField string) {
 	if field := f.checkBallots(roll.CountVotersPresent()); field != "" {
 		return field
 	}
-	if f.Blank < 0 || f.Blank > f.Cast-f.Invalid || f.Blank > 0 && p.Mode != Secret {
+	if f.Blank < 0 || f.Blank > f.Cast-f.Invalid || (f.Blank > 0 && p.Mode != Secret) {
 		return "blank"
 	}
 
@@ -62,12 +62,12 @@ func (f ManualTally) Check(p Poll, roll VoterRoll) (invalidField string) {
 
 	sum, ok := sumCounts(f.Counts, f.Cast)
 	// In a show of hands every voter picks an answer; paper ballots may be blank or spoilt.
-	if limit := max(1, p.MaxChoices) * f.Cast; !ok || sum > limit || p.Method == Approve && p.Mode != Secret && sum != f.Cast {
+	if limit := max(1, p.MaxChoices) * f.Cast; !ok || sum > limit || (p.Method == Approve && p.Mode != Secret && sum != f.Cast) {
 		return "counts"
 	}
 
 	isChairmanKnown := p.Mode != Secret && roll.MayVote(roll.Chairman)
-	if f.Chairman < -1 || f.Chairman >= len(p.Options) || f.Chairman >= 0 && (!isChairmanKnown || f.Counts[f.Chairman] == 0) {
+	if f.Chairman < -1 || f.Chairman >= len(p.Options) || (f.Chairman >= 0 && (!isChairmanKnown || f.Counts[f.Chairman] == 0)) {
 		return "chairman"
 	}
 
@@ -468,9 +468,9 @@ func (r *Result) decideApproval(p Poll, roll VoterRoll, votes Votes) {
 	switch {
 	case enough:
 		r.setVerdict(Passed, Majority)
-	case r.Rule.ChairmanBreaksTie() && (isHalf && r.For > 0 || r.Base == 0 && isLevel):
+	case r.Rule.ChairmanBreaksTie() && ((isHalf && r.For > 0) || (r.Base == 0 && isLevel)):
 		r.breakTieByChairman(p, roll, votes)
-	case !isLevel || !isHalf && !r.Rule.Plurality:
+	case !isLevel || (!isHalf && !r.Rule.Plurality):
 		r.setVerdict(Failed, TooFewVotes)
 	case r.Rule.Tie == TieFails || !r.Rule.Plurality:
 		r.setVerdict(Failed, Tied)

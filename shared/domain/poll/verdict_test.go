@@ -89,7 +89,7 @@ func stepsTowardsAgainst(answers []int, rule poll.Rule) (out [][]int) {
 
 	for i, answer := range answers {
 		moved, ok := next[answer]
-		if !ok || i > 1 && answers[i-1] == answer {
+		if !ok || (i > 1 && answers[i-1] == answer) {
 			continue
 		}
 		changed := slices.Clone(answers)

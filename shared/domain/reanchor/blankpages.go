@@ -39,7 +39,8 @@ func (p *placer) placeBlankPages(marks []mark, from ink.Paper) {
 	moved := make([]ink.Stroke, len(marks))
 	for i, k := range marks {
 		use := p.sheets[sheetKey{page, k.sheet(from)}]
-		if moved[i], ok = p.moveToSheet(k, page, from, to); !ok || use.lastVersion == k.Version || use.isAdded && k.Tool == ink.BlankPage {
+		if moved[i], ok = p.moveToSheet(k, page, from, to); !ok || use.lastVersion == k.Version ||
+			(use.isAdded && k.Tool == ink.BlankPage) {
 			p.hasConflict[page] = true
 			return
 		}

@@ -90,7 +90,7 @@ func (m Map) MapStroke(s ink.Stroke, version int) (moved ink.Stroke, ok bool) {
 	still := true
 	place := func(box ink.Box, points []ink.Point) bool {
 		a, found := m.areaContaining(s.Page, box)
-		if !found || page != 0 && a.TargetPage != page {
+		if !found || (page != 0 && a.TargetPage != page) {
 			return false
 		}
 

@@ -61,9 +61,9 @@ func (c Certificate) IsHeldBy(person PersonID, unit org.UnitID) bool {
 func (s State) MayBind(by PersonID, c Certificate) bool {
 	p := s.People[by]
 	if c.Unit != "" {
-		return p.IsSecretary() || p.IsAdmin() && c.Revoked
+		return p.IsSecretary() || (p.IsAdmin() && c.Revoked)
 	}
-	return p.IsAdmin() || p.Kind == KindPerson && c.Person == by
+	return p.IsAdmin() || (p.Kind == KindPerson && c.Person == by)
 }
 
 func decideSetCertificate(s State, a Actor, c Certificate) ([]Event, error) {
@@ -103,7 +103,7 @@ func (c Certificate) isWellFormed() bool {
 }
 
 func (s State) hasNoSpaceFor(c Certificate, isAdmin bool) bool {
-	return len(s.Certificates) >= MaxCertificates || !isAdmin && s.countCertificatesLike(c) >= MaxCertificatesPerHolder
+	return len(s.Certificates) >= MaxCertificates || (!isAdmin && s.countCertificatesLike(c) >= MaxCertificatesPerHolder)
 }
 
 func (s State) countCertificatesLike(c Certificate) (n int) {

@@ -89,5 +89,5 @@ func normalizePhone(s string) (string, bool) {
 		out = "0" + out // a mobile number whose leading 0 a spreadsheet dropped
 	}
 
-	return out, out == "" || len(out) >= 3 && out != "+" // the shortest numbers have three digits, such as 113
+	return out, out == "" || (len(out) >= 3 && out != "+") // the shortest numbers have three digits, such as 113
 }

@@ -30,8 +30,8 @@ func (s State) IsNameReserved(p Person) bool {
 
 	for id, other := range s.People {
 		taken := nameLetters(other.Name)
-		isTaken = isTaken || id != p.ID && taken != "" &&
-			(taken == letters || slices.Contains(parts, taken) || strings.Contains(letters, taken) && s.isInAnyBody(id))
+		isTaken = isTaken || (id != p.ID && taken != "" &&
+			(taken == letters || slices.Contains(parts, taken) || (strings.Contains(letters, taken) && s.isInAnyBody(id))))
 	}
 
 	return isTaken

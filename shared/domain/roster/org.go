@@ -240,7 +240,7 @@ func (s State) RulesFor(body org.BodyID) map[RuleID]Rule {
 	own := s.Org.Bodies[body].Rules
 	out := map[RuleID]Rule{}
 	for id, r := range s.VotingRules {
-		if slices.Contains(own, string(id)) || len(own) == 0 && !s.Org.Bodies[body].IsCouncil && !s.belongsToBody(id) {
+		if slices.Contains(own, string(id)) || (len(own) == 0 && !s.Org.Bodies[body].IsCouncil && !s.belongsToBody(id)) {
 			out[id] = r
 		}
 	}

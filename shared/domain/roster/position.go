@@ -85,7 +85,7 @@ func decidePositions(s State, a Actor, c SetPerson) (events []Event, err error) 
 	old, exists := s.People[p.ID]
 	var change org.Change
 	switch {
-	case exists && (len(c.Positions) > 0 || p.Position == old.Position && p.Unit == old.Unit):
+	case exists && (len(c.Positions) > 0 || (p.Position == old.Position && p.Unit == old.Unit)):
 		return nil, nil
 	case len(c.Positions) > 0 && !p.IsOutsider():
 		for _, x := range c.Positions {

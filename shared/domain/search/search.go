@@ -110,7 +110,7 @@ func IsWithdrawn(s meeting.State, erased map[string]bool, h protocol.MeetingHit)
 	item := meeting.ItemID(h.Item)
 	d, _ := s.Contents[item].Document(meeting.DocumentID(h.Document))
 	v, _ := d.Version(h.Version)
-	return erased[h.Hash] || erased[v.Hash] || s.IsRecalled(item, d.Handling) || h.In == protocol.HitInPage && d.Handling.IsConfidential()
+	return erased[h.Hash] || erased[v.Hash] || s.IsRecalled(item, d.Handling) || (h.In == protocol.HitInPage && d.Handling.IsConfidential())
 }
 
 func newEntry(at protocol.MeetingHit, content string) entry {

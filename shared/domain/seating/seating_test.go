@@ -67,7 +67,7 @@ func TestPlanInvariants(t *testing.T) {
 
 			p = p.Assign(who, seat)
 			if p.SeatOf(who) != seat ||
-				was.SeatOf(who) > 0 && seat > 0 && p.Occupant(was.SeatOf(who)) != was.Occupant(seat) && was.SeatOf(who) != seat {
+				(was.SeatOf(who) > 0 && seat > 0 && p.Occupant(was.SeatOf(who)) != was.Occupant(seat) && was.SeatOf(who) != seat) {
 				rt.Fatalf("%s to %d: %v became %v", who, seat, was, p)
 			}
 
@@ -77,7 +77,7 @@ func TestPlanInvariants(t *testing.T) {
 		}
 
 		for i, who := range p.People {
-			if who != "" && p.SeatOf(who) != i+1 || len(p.People) > seats || p.Occupant(len(p.People)) == "" {
+			if (who != "" && p.SeatOf(who) != i+1) || len(p.People) > seats || p.Occupant(len(p.People)) == "" {
 				rt.Fatalf("%s sits twice, or the plan is too long: %v", who, p)
 			}
 		}

@@ -100,7 +100,7 @@ func (t Task) applyRequestEvent(e Event) Task {
 	case ExtensionRequested:
 		t.Extension = RequestToAssigner{ID: b.Step, By: e.By, At: e.At, Text: b.Text, Due: b.Due}
 	case DueSet:
-		t.DueChanged = t.DueChanged || t.Due != "" && t.Due != b.Due
+		t.DueChanged = t.DueChanged || (t.Due != "" && t.Due != b.Due)
 		t.Due = b.Due
 		t.Extension = RequestToAssigner{}
 	case ReassignRequested:

@@ -173,7 +173,7 @@ func (d *decision) submit(c Submit) error {
 	case d.task.State == Submitted && c.matches(last):
 		return nil
 	case d.task.IsFinished(), d.task.State != Submitted && c.Last != last.ID:
-		if c.Text == "" && len(c.Files) == 0 || last.ID != "" && c.matches(last) {
+		if (c.Text == "" && len(c.Files) == 0) || (last.ID != "" && c.matches(last)) {
 			return nil // nothing new
 		}
 		return d.emitMessage(Reported{c.Ref, c.Message})
@@ -221,7 +221,7 @@ func (d *decision) decline(c Decline) error {
 		return err
 	}
 
-	if c.Request == "" || c.Request != d.task.Extension.ID && c.Request != d.task.Reassignment.ID {
+	if c.Request == "" || (c.Request != d.task.Extension.ID && c.Request != d.task.Reassignment.ID) {
 		if slices.ContainsFunc(d.task.Steps, func(s HistoryStep) bool { return s.Kind == (Declined{}).Kind() && s.ID == c.Request }) {
 			return nil
 		}
@@ -234,7 +234,7 @@ func (d *decision) decline(c Decline) error {
 
 func (d *decision) confirm(c Confirm) error {
 	text, err := cleanText("text", c.Text, 0)
-	read := d.task.State == Submitted && c.Result == d.task.Result.ID || d.task.State != Submitted && c.Result == ""
+	read := (d.task.State == Submitted && c.Result == d.task.Result.ID) || (d.task.State != Submitted && c.Result == "")
 	switch {
 	case err != nil:
 		return err
@@ -316,7 +316,7 @@ func (d *decision) amend(c Amend) error {
 		return err
 	case d.task.State == Withdrawn, d.task.IsFinished() && c.Conclusion == 0: // the notice also prints completed tasks
 		return newRefusal(meeting.BadState, string(d.task.State))
-	case c.Conclusion < 0 || c.Conclusion > meeting.MaxConclusions || c.Conclusion > 0 && d.task.Source.Conclusion == 0:
+	case c.Conclusion < 0 || c.Conclusion > meeting.MaxConclusions || (c.Conclusion > 0 && d.task.Source.Conclusion == 0):
 		return newRefusal(meeting.Invalid, "conclusion")
 	case what == d.task.Description && c.Conclusion <= d.task.Source.Conclusion && slices.EqualFunc(helpers, d.task.Helpers, samePerson):
 		return nil

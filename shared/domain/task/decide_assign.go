@@ -83,7 +83,7 @@ func (d *decision) normalizeAssign(c Assign) (assigned Assigned, err error) {
 func (d *decision) checkAssign(c Assign, assigned Assigned) error {
 	if c.Parent == "" {
 		own := assigned.Assigner.Person == d.actor.Person
-		if own && !d.actor.MayAssign || !own && !slices.Contains(d.actor.MayAssignFor, assigned.Assigner.Person) {
+		if (own && !d.actor.MayAssign) || (!own && !slices.Contains(d.actor.MayAssignFor, assigned.Assigner.Person)) {
 			return newRefusal(meeting.NotAllowed, c.Kind())
 		}
 	} else if err := d.checkSubtask(c, assigned); err != nil {

@@ -19,7 +19,7 @@ func cleanText(field, s string, minLen int) (string, error) {
 }
 
 func (p Party) normalize(field string) (Party, error) {
-	if !validID(string(p.Person)) || p.UnitID != "" && !validID(string(p.UnitID)) {
+	if !validID(string(p.Person)) || (p.UnitID != "" && !validID(string(p.UnitID))) {
 		return p, newRefusal(meeting.Invalid, field)
 	}
 
@@ -68,7 +68,7 @@ func (s Source) normalize() (Source, error) {
 	}
 
 	ofItem := s.Document != "" || s.Vote != "" || s.Conclusion != 0
-	if s.Meeting == "" && s.Item != "" || s.Item == "" && ofItem || s.Document == "" && (s.Version != 0 || s.Page != 0) ||
+	if (s.Meeting == "" && s.Item != "") || (s.Item == "" && ofItem) || (s.Document == "" && (s.Version != 0 || s.Page != 0)) ||
 		s.Version < 0 || s.Version > meeting.MaxVersions || s.Page < 0 || s.Page > meeting.MaxPages ||
 		s.Conclusion < 0 || s.Conclusion > meeting.MaxConclusions {
 		return s, newRefusal(meeting.Invalid, "source")

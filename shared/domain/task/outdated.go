@@ -33,7 +33,7 @@ func (t Task) quotedPassage(conclusion string) (out []string) {
 		isInside = isInside && !listNumber.MatchString(strings.TrimSpace(line))
 		for _, s := range Sentences(line) {
 			isQuoted := slices.ContainsFunc(quoted, func(part string) bool { return strings.Contains(s, part) })
-			isInside = isQuoted || isInside && !assignmentToAName.MatchString(s)
+			isInside = isQuoted || (isInside && !assignmentToAName.MatchString(s))
 			if isInside {
 				out = append(out, s)
 			}

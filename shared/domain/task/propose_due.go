@@ -52,7 +52,7 @@ func parseDueDate(sentence, today string) string {
 
 	s := subjectDate.ReplaceAllString(text.LowerWithAccents(sentence), "$1")
 	for _, m := range datePattern.FindAllStringSubmatchIndex(s, -1) {
-		if !introducesDeadline(s[:m[0]]) || m[6] < 0 && quantityUnit.MatchString(s[m[1]:]) {
+		if !introducesDeadline(s[:m[0]]) || (m[6] < 0 && quantityUnit.MatchString(s[m[1]:])) {
 			continue
 		}
 		day := regexpGroupAsInt(s, m, 1)

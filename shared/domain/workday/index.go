@@ -21,7 +21,7 @@ func (c Calendar) Index(from, to time.Time) Index {
 			off = c.workdayOverridesByDate(year)
 		}
 		is, said := off[day.Format(time.DateOnly)]
-		if said && !is || !said && !isWeekend(day) {
+		if (said && !is) || (!said && !isWeekend(day)) {
 			n++
 		}
 		out.cumulativeWorkdays = append(out.cumulativeWorkdays, n)

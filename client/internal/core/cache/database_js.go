@@ -435,7 +435,7 @@ func (d *database) finishBatch(batch []*queuedOperation, err error) {
 		if s.kind == opWrite && !isHeldInMemory(s.name) {
 			d.lastWriteFailed = err != nil
 			d.queuedBytes -= len(s.data)
-			if p, ok := d.unwrittenPages[s.name]; ok && (len(p) == 0 || len(s.data) > 0 && &p[0] == &s.data[0]) {
+			if p, ok := d.unwrittenPages[s.name]; ok && (len(p) == 0 || (len(s.data) > 0 && &p[0] == &s.data[0])) {
 				delete(d.unwrittenPages, s.name)
 				if err == nil {
 					d.pageCache.put(s.name, s.data)

@@ -54,10 +54,10 @@ func restoreFiles(t *testing.T, dir string, files map[string][]byte, except stri
 
 func assertReadable(t *testing.T, a *Area, wantRecord, wantPage bool) {
 	t.Helper()
-	if got, ok := a.LoadRecord("r"); ok != wantRecord || ok && string(got) != secretText {
+	if got, ok := a.LoadRecord("r"); ok != wantRecord || (ok && string(got) != secretText) {
 		t.Errorf("the record: %q %v, want it: %v", got, ok, wantRecord)
 	}
-	if got, ok := a.GetDocumentPart("doc", "p1"); ok != wantPage || ok && string(got) != secretText {
+	if got, ok := a.GetDocumentPart("doc", "p1"); ok != wantPage || (ok && string(got) != secretText) {
 		t.Errorf("the page: %q %v, want it: %v", got, ok, wantPage)
 	}
 }

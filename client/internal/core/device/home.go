@@ -78,7 +78,7 @@ func (d *Device) resumeCookieLogin(
 
 	me, err := session.Fetch(ctx, server, protocol.GetMe.At())
 	switch code := session.CodeOf(err); {
-	case code == session.CodeNetwork && !session.IsLocked(err) || code == protocol.CodeUnavailable:
+	case (code == session.CodeNetwork && !session.IsLocked(err)) || code == protocol.CodeUnavailable:
 		return false, err
 	case code != "", room.SignOutPending && me.ID != page.Person:
 		return false, nil
@@ -92,7 +92,7 @@ func (d *Device) resumeCookieLogin(
 	room.Name = info.Name
 	room.Address = target.baseURL
 	room.LastUser = me.Person
-	room.SharedDevice = me.SharedDevice || room.SharedDevice && me.ID != page.Person
+	room.SharedDevice = me.SharedDevice || (room.SharedDevice && me.ID != page.Person)
 
 	if me.ID == page.Person {
 		d.rememberUsage(room)

@@ -112,7 +112,7 @@ func (d *Device) CheckIdle(hadInput, isPhoneOrTablet bool) (locked bool) {
 	}
 
 	switch {
-	case lock.isRefused || limit == 0 && d.login.Session.Connection.IsLocked(): // the cached profile may be out of date
+	case lock.isRefused || (limit == 0 && d.login.Session.Connection.IsLocked()): // the cached profile may be out of date
 		lock.Locked = true
 	case me.ID == "": // the roster has not loaded
 		return false
@@ -160,9 +160,9 @@ func (login *Login) reportDeadline(now time.Time, limit time.Duration) {
 	deadline := lock.LastInput.Add(limit)
 	gain := deadline.Sub(lock.reportedDeadline).Abs()
 
-	isDue := d.view.ConnState == session.ConnLive && (gain >= step || gain > 0 && lock.reportedDeadline.Sub(now) < step)
+	isDue := d.view.ConnState == session.ConnLive && (gain >= step || (gain > 0 && lock.reportedDeadline.Sub(now) < step))
 	if d.closed || lock.isReporting || now.Sub(lock.reportedAt).Abs() < idleReportRetryDelay ||
-		!isDue && !login.Session.Connection.IsLocked() {
+		(!isDue && !login.Session.Connection.IsLocked()) {
 		return
 	}
 
@@ -264,7 +264,8 @@ func (login *Login) checkPIN(lock idleLock, pin string, online bool) idleLock {
 
 	if code == "" {
 		login.Session.Connection.NoteUnlocked()
-	} else if !mayCheckHere || code != session.CodeNetwork && code != protocol.CodeUnavailable && code != protocol.CodeProviderUnavailable {
+	} else if !mayCheckHere ||
+		(code != session.CodeNetwork && code != protocol.CodeUnavailable && code != protocol.CodeProviderUnavailable) {
 		lock.errorCode = code
 		return lock
 	}

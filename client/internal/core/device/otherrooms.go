@@ -137,7 +137,7 @@ func (d *Device) wipeSiblingRooms(room knownRoom, token string) (err error) {
 	d.mu.Lock()
 	var others []knownRoom
 	for i, r := range d.knownRooms {
-		near := token != "" && r.Token == token || hostOf(r.Address) == hostOf(room.Address)
+		near := (token != "" && r.Token == token) || hostOf(r.Address) == hostOf(room.Address)
 		if !near || isSameRoom(r, room.ID, room.ServerKeyFingerprint) {
 			continue
 		}

@@ -131,7 +131,7 @@ func (d *Device) openUserCache(room knownRoom) *cache.Area {
 	record, encrypted := loadCacheKeyRecord(area)
 
 	secret := room.cacheKey.secret
-	if encrypted != room.SharedDevice || encrypted && !record.matches(secret[:]) {
+	if encrypted != room.SharedDevice || (encrypted && !record.matches(secret[:])) {
 		_ = d.wipeAllButUnsentData(room) // what remains is treated as missing or corrupt
 	}
 	if !room.SharedDevice {
@@ -166,7 +166,7 @@ func (d *Device) cleanSharedDeviceData() {
 			case person == last && room.UsesCookie && d.opt.IsResumedTab:
 			case encrypted && d.Now().Before(record.Expires):
 				d.deleteSentRecords(room, area)
-			case encrypted || person == last && room.SharedDevice:
+			case encrypted || (person == last && room.SharedDevice):
 				_ = d.wipeAllButUnsentData(room)
 			}
 		}

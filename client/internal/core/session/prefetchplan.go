@@ -140,7 +140,7 @@ func (pl *prefetchPlanner) plan() iter.Seq[prefetchItem] {
 		}
 		for d := range documents {
 			v, asPDF := pl.pdfs.prefetchedVersion(d.ref)
-			if asPDF && !pl.yieldPDF(d.ref, v, yield) || !asPDF && !yieldSeries(d.ref, d.page, imageWidth) {
+			if (asPDF && !pl.yieldPDF(d.ref, v, yield)) || (!asPDF && !yieldSeries(d.ref, d.page, imageWidth)) {
 				return
 			}
 		}
@@ -207,8 +207,8 @@ func (pl *prefetchPlanner) yieldPresentedPages(meetingID string, m meeting.State
 	v, asPDF := pl.pdfs.prefetchedVersion(ref)
 	needsImage := !asPDF ||
 		!pl.pdfs.isEngineReady() ||
-		pdfChunkCount(v.Bytes) > maxForegroundChunks && pl.pdfs.missingChunkCount(ref, v) > maxForegroundChunks
-	if !yield(prefetchItem{ref: ref}) || needsImage && !yield(prefetchItem{ref: ref, page: page, width: protocol.WidthSmall}) {
+		(pdfChunkCount(v.Bytes) > maxForegroundChunks && pl.pdfs.missingChunkCount(ref, v) > maxForegroundChunks)
+	if !yield(prefetchItem{ref: ref}) || (needsImage && !yield(prefetchItem{ref: ref, page: page, width: protocol.WidthSmall})) {
 		return false
 	}
 	if asPDF {

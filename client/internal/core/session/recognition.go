@@ -100,7 +100,7 @@ func (rp *recognitionPoller) replaceProvisionalParts(ctx context.Context, ref Do
 		}
 	}
 
-	if pollAgain && err == nil || isTemporary(err) {
+	if (pollAgain && err == nil) || isTemporary(err) {
 		rp.setPaused(ref, false)
 	}
 }

@@ -164,7 +164,7 @@ func TestCloseCodeDeterminesRetry(t *testing.T) {
 				synctest.Wait()
 
 				v := s.View()
-				if v.ConnState != c.link || v.EndErr == nil != (c.why == "") || v.EndErr != nil && v.EndErr.Code != c.why {
+				if v.ConnState != c.link || v.EndErr == nil != (c.why == "") || (v.EndErr != nil && v.EndErr.Code != c.why) {
 					t.Fatalf("%s %v, want %s %q", v.ConnState, v.EndErr, c.link, c.why)
 				}
 				if strings.HasSuffix(v.UpdateURL, "/join") != (c.why == protocol.CodeVersionMismatch) {
@@ -173,7 +173,8 @@ func TestCloseCodeDeterminesRetry(t *testing.T) {
 
 				before := f.dialCount()
 				time.Sleep(time.Hour)
-				if after := f.dialCount(); c.link == ConnEnded && after != before || c.link != ConnEnded && s.View().ConnState != ConnLive {
+				if after := f.dialCount(); (c.link == ConnEnded && after != before) ||
+					(c.link != ConnEnded && s.View().ConnState != ConnLive) {
 					t.Errorf("an hour later: %s, %d more attempts", s.View().ConnState, after-before)
 				}
 			})

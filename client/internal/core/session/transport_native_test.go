@@ -151,7 +151,7 @@ func TestCloseCodesAndInvalidMessages(t *testing.T) {
 			s := dialPipe(t, c.serve)
 			_, err := s.Read()
 			var closed *CloseError
-			if err == nil || errors.As(err, &closed) != (c.code != 0) || closed != nil && closed.Code != c.code {
+			if err == nil || errors.As(err, &closed) != (c.code != 0) || (closed != nil && closed.Code != c.code) {
 				t.Errorf("read: %v", err)
 			}
 		})

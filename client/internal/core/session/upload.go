@@ -107,7 +107,7 @@ func (s *Server) openForResume(ctx context.Context, f UploadFile) (body io.ReadC
 	if err != nil {
 		return nil, 0, &Error{Code: CodeFileUnreadable, Err: err}
 	}
-	if part.Bytes <= 0 || f.Size >= 0 && part.Bytes >= f.Size {
+	if part.Bytes <= 0 || (f.Size >= 0 && part.Bytes >= f.Size) {
 		return body, 0, nil
 	}
 
@@ -162,7 +162,7 @@ func (c *progressReader) Read(p []byte) (int, error) {
 	}
 
 	c.mu.Lock()
-	if c.size >= 0 && (sent > c.size || extra > 0 || errors.Is(err, io.EOF) && sent < c.size) {
+	if c.size >= 0 && (sent > c.size || extra > 0 || (errors.Is(err, io.EOF) && sent < c.size)) {
 		n = 0
 		err = errSizeChanged
 	}

@@ -21,7 +21,7 @@ func TestAnyImageIsShrunkToAValidEmblem(t *testing.T) {
 		if _, err := roster.Decide(roster.State{}, roster.Actor{IsOwner: true}, roster.SetEmblem{PNG: data}); err != nil {
 			t.Errorf("%s: %v", name, err)
 		}
-		if size, err := png.DecodeConfig(bytes.NewReader(data)); err != nil || name == "noise" && size.Width/size.Height != 2 {
+		if size, err := png.DecodeConfig(bytes.NewReader(data)); err != nil || (name == "noise" && size.Width/size.Height != 2) {
 			t.Errorf("%s: %dx%d, %v", name, size.Width, size.Height, err)
 		}
 	}

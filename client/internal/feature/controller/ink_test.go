@@ -262,7 +262,7 @@ func TestInkOfAKilledDeviceIsNotLost(t *testing.T) {
 		meeting := false
 		for _, name := range area.RecordNames("") {
 			data, _ := area.LoadRecord(name)
-			meeting = meeting || strings.Contains(string(data), string(b.meeting.item)) && !strings.Contains(string(data), ids[0])
+			meeting = meeting || (strings.Contains(string(data), string(b.meeting.item)) && !strings.Contains(string(data), ids[0]))
 			for _, id := range ids {
 				if strings.Contains(string(data), id) {
 					found++

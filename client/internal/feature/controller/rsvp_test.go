@@ -68,7 +68,7 @@ func TestRSVPFromMeetingListIsCounted(t *testing.T) {
 	if v.UnansweredCount != 1 ||
 		v.InviteeCount() != 2 ||
 		!v.CanRecordResponses ||
-		v.Rows[1].RecordedByName != "" && v.Rows[0].RecordedByName != "" {
+		(v.Rows[1].RecordedByName != "" && v.Rows[0].RecordedByName != "") {
 		t.Errorf("answers: %+v", v)
 	}
 

@@ -38,7 +38,7 @@ func (c *taskScenario) advanceClockToMorning(day int) func(who string) string {
 
 func (c *taskScenario) assertEmail(email, want string) {
 	c.Helper()
-	if !strings.Contains(email, want) || want == "" && email != "" {
+	if !strings.Contains(email, want) || (want == "" && email != "") {
 		c.Errorf("the text is %q, want it to contain %q", email, want)
 	}
 }

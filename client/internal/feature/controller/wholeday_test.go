@@ -251,7 +251,7 @@ func (d *sessionScenario) performChairStep(kind chair.StepKind) {
 	d.mustSucceed(d.chair.Chair.PerformStep(d.meetingID, d.chair.Chair.ConsoleView(d.meetingID).NextStep))
 	d.chair.waitFor("it is done", func() bool {
 		v := d.chair.Chair.ConsoleView(d.meetingID)
-		return v.Status.PendingCommands == 0 && (v.NextStep.Kind != kind || kind == chair.StepNextItem && v.CurrentItem != before)
+		return v.Status.PendingCommands == 0 && (v.NextStep.Kind != kind || (kind == chair.StepNextItem && v.CurrentItem != before))
 	})
 }
 

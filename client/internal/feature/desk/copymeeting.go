@@ -46,7 +46,7 @@ type CopyOptions struct {
 
 func isUnfinished(s meeting.State, id meeting.ItemID) bool {
 	state := s.Items[id].State
-	return state == meeting.Postponed || s.Phase == meeting.Closed && (state == meeting.Waiting || state == meeting.Suspended)
+	return state == meeting.Postponed || (s.Phase == meeting.Closed && (state == meeting.Waiting || state == meeting.Suspended))
 }
 
 // isNeverCopied is true for withdrawn items, and for the review of tasks, whose list is out of date.
@@ -103,7 +103,7 @@ func (svc *MeetingService) CopyMeeting(sourceID string, f MeetingForm, options C
 
 	items := slices.DeleteFunc(slices.Clone(s.Agenda), func(item meeting.ItemID) bool {
 		_, readable := itemDetails(s, item)
-		chosen := slices.Contains(options.Unfinished, item) || options.OtherItems && !isUnfinished(s, item)
+		chosen := slices.Contains(options.Unfinished, item) || (options.OtherItems && !isUnfinished(s, item))
 		return !chosen || !readable || isNeverCopied(s, item)
 	})
 

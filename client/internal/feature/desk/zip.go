@@ -44,7 +44,7 @@ func ListZip(archive File) (files []File, err error) {
 		packed += f.CompressedSize64
 	}
 
-	if len(z.File) > maxZipEntries || total > maxUnzippedBytes || total > minBytesForRatioCheck && total/maxCompressionRatio > packed {
+	if len(z.File) > maxZipEntries || total > maxUnzippedBytes || (total > minBytesForRatioCheck && total/maxCompressionRatio > packed) {
 		return nil, device.NewError("pdf_too_large")
 	}
 

@@ -34,7 +34,7 @@ func (a MeetingFilter) timeRange() (after, before time.Time) {
 // Matches reports whether a meeting matches the filter's Kind and Year fields. It ignores the Unit field, because the
 // entries of the meeting list contain no units.
 func (a MeetingFilter) Matches(kind string, starts time.Time) bool {
-	return (a.Kind == "" || a.Kind == kind) && (a.Year == 0 || !starts.IsZero() && starts.Local().Year() == a.Year)
+	return (a.Kind == "" || a.Kind == kind) && (a.Year == 0 || (!starts.IsZero() && starts.Local().Year() == a.Year))
 }
 
 // MeetingSearchView holds the results so far of a search across all meetings.
@@ -93,7 +93,7 @@ func (svc *Service) FindMeetings(filter MeetingFilter, phrase string) error {
 		svc.meetingSearch = nil
 	}
 
-	if !ok && (phrase != "" || filter.Unit == "") || svc.device.CurrentLogin() == nil {
+	if (!ok && (phrase != "" || filter.Unit == "")) || svc.device.CurrentLogin() == nil {
 		if phrase == "" {
 			return nil
 		}
@@ -153,7 +153,7 @@ func (svc *Service) MeetingSearchResults() MeetingSearchView {
 		}
 
 		m = removeWithdrawnHits(s, view, m)
-		if len(m.Hits) > 0 || v.Phrase == "" && (!here || matchesUnit(s, view.Me.ID, v.Filter)) {
+		if len(m.Hits) > 0 || (v.Phrase == "" && (!here || matchesUnit(s, view.Me.ID, v.Filter))) {
 			left = append(left, m)
 		}
 	}
@@ -186,7 +186,7 @@ func removeHiddenHits(atSearch, current meeting.State, person meeting.PersonID, 
 	}
 
 	for _, i := range atSearch.Agenda {
-		closed = closed || !current.MaySeeItem(person, i) && (!atSearch.Exists() || atSearch.MaySeeItem(person, i))
+		closed = closed || (!current.MaySeeItem(person, i) && (!atSearch.Exists() || atSearch.MaySeeItem(person, i)))
 	}
 
 	m.Hits = left
@@ -203,7 +203,8 @@ func removeWithdrawnHits(s meeting.State, view session.View, m protocol.MeetingM
 	left := slices.DeleteFunc(slices.Clone(m.Hits), func(h protocol.MeetingHit) bool {
 		d, _ := s.Contents[meeting.ItemID(h.Item)].Document(meeting.DocumentID(h.Document))
 		v, _ := d.Version(h.Version)
-		return index.IsWithdrawn(s, view.Roster.ErasedFiles, h) || h.In == protocol.HitInPage && view.IsFileWithheld(cmp.Or(h.Hash, v.Hash))
+		return index.IsWithdrawn(s, view.Roster.ErasedFiles, h) ||
+			(h.In == protocol.HitInPage && view.IsFileWithheld(cmp.Or(h.Hash, v.Hash)))
 	})
 	if len(left) < len(m.Hits) {
 		m.Hits = left

@@ -289,7 +289,7 @@ func (svc *Service) searchServer(ctx context.Context, s *session.Session, meetin
 				}
 			}
 
-			search.view.HasMore = search.view.HasMore || found.Next > 0 && total >= MaxSearchHits
+			search.view.HasMore = search.view.HasMore || (found.Next > 0 && total >= MaxSearchHits)
 		})
 
 		if found.Next <= from || total >= MaxSearchHits {
@@ -327,7 +327,7 @@ func (svc *Service) searchCache(ctx context.Context, s *session.Session, meeting
 			for _, v := range d.Versions {
 				scope := search.view.Scope
 				newest := v.Number == d.LatestVersion().Number && (scope.Item == "" || scope.Item == item)
-				if wanted := v.Hash == scope.Hash || scope.Hash == "" && newest; !wanted || seen[v.Hash] {
+				if wanted := v.Hash == scope.Hash || (scope.Hash == "" && newest); !wanted || seen[v.Hash] {
 					continue
 				}
 

@@ -42,7 +42,7 @@ func (d *Document) Tile(ctx context.Context, page, width, x, y int) (*image.RGBA
 // three cases: the server does not support the resolution, the page has no more detail, or rendering was too expensive.
 func isResolutionError(err error) bool {
 	code := session.CodeOf(err)
-	return code == protocol.CodeInvalid || strings.HasPrefix(code, "pdf_") && code != "pdf_no_such_page"
+	return code == protocol.CodeInvalid || (strings.HasPrefix(code, "pdf_") && code != "pdf_no_such_page")
 }
 
 // MaxTileWidth returns the largest page width in pixels for which tiles exist. It decreases after the server rejects a

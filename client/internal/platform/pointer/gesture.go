@@ -172,7 +172,7 @@ func (r *GestureRecognizer) handleDown(e Event) []Gesture {
 		return nil
 	}
 
-	if len(r.touches) == 2 || len(r.touches) == 1 && (r.touches[0].kind == KindPen || e.Kind == KindPen) {
+	if len(r.touches) == 2 || (len(r.touches) == 1 && (r.touches[0].kind == KindPen || e.Kind == KindPen)) {
 		if r.ignoredIDs == nil {
 			r.ignoredIDs = map[int]bool{}
 		}

@@ -58,7 +58,7 @@ func (r *InkRouter) StartsStroke(e Event) bool {
 	}
 
 	isFree := writer == nil ||
-		writer.first.Kind == KindFinger && e.Time-writer.first.Time > strokeCancelWindow && writer.reach <= maxRestingReach
+		(writer.first.Kind == KindFinger && e.Time-writer.first.Time > strokeCancelWindow && writer.reach <= maxRestingReach)
 	return r.FingerWrites && isFree && r.find(rolePage) == nil && !r.isPalm(e)
 }
 
@@ -184,7 +184,7 @@ func (r *InkRouter) indexOf(e Event) int {
 }
 
 func (r *InkRouter) isPalm(e Event) bool {
-	return e.Kind == KindFinger && (r.isLarge(e) || r.hasSeenPen && e.Time-r.lastPenTime < palmRejectionPeriod)
+	return e.Kind == KindFinger && (r.isLarge(e) || (r.hasSeenPen && e.Time-r.lastPenTime < palmRejectionPeriod))
 }
 
 func distance(a, b Event) float32 { return max(abs(a.X-b.X), abs(a.Y-b.Y)) }

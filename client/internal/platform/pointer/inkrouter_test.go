@@ -144,7 +144,7 @@ func TestInkRouterInvariants(t *testing.T) {
 				switch {
 				case i.Phase == Hover:
 				case i.Phase == Down:
-					if open != nil || seen && i.Kind == KindFinger {
+					if open != nil || (seen && i.Kind == KindFinger) {
 						t.Fatalf("%v begins (open %v, stylus %v)", i, open, seen)
 					}
 					open = &i

@@ -29,7 +29,7 @@ func (p *penUse) isPenInUse(at time.Duration) bool {
 }
 
 func (p *penUse) isLarge(e Event) bool {
-	return e.ContactSize >= minPalmSize || e.ContactSize >= minPalmSizeWithPen && p.isPenInUse(e.Time)
+	return e.ContactSize >= minPalmSize || (e.ContactSize >= minPalmSizeWithPen && p.isPenInUse(e.Time))
 }
 
 // palmFilter finds the touches of a writing hand anywhere in the window, so that they press no button. Unlike InkRouter, it

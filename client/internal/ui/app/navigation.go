@@ -68,7 +68,7 @@ func (a *App) openOfficialTabAfterClosing() {
 		a.servedMeetingID = page.MeetingID
 	case a.servedMeetingID == page.MeetingID && m.Phase == meeting.Closed && (top == shell.View(page) || isConsoleOf(top, page.MeetingID)):
 		a.servedMeetingID = ""
-		if top != shell.View(page) || page.Tab() != agendascreen.TabProceedings && a.Shell.Host.Stack.Depth() == 0 {
+		if top != shell.View(page) || (page.Tab() != agendascreen.TabProceedings && a.Shell.Host.Stack.Depth() == 0) {
 			a.Official.Open(page.MeetingID)
 		}
 	}

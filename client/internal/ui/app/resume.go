@@ -31,7 +31,7 @@ func (a *App) finishResuming() {
 			a.restoredViewport = at.Viewport // an HTML page can be scrolled until it is removed
 			view.RestoreViewport(at.Viewport)
 		}
-		isOpening = tab.IsCovered() && (view.IsLoading() || view.Pages() == 0 && a.reader.View(r.MeetingID()).DocumentHash != "")
+		isOpening = tab.IsCovered() && (view.IsLoading() || (view.Pages() == 0 && a.reader.View(r.MeetingID()).DocumentHash != ""))
 	}
 
 	switch {

@@ -104,7 +104,7 @@ func (a *App) restoreRoute() {
 		) == nil
 	} else {
 		v := a.reader.View(at.Meeting)
-		exists = !v.Position.IsZero() || !isConnecting && agenda.IsSittingInProgress(v.Phase) // the reader waits for the next page
+		exists = !v.Position.IsZero() || (!isConnecting && agenda.IsSittingInProgress(v.Phase)) // the reader waits for the next page
 	}
 
 	// Keep trying while the client is still connecting: the data may yet arrive.

@@ -41,7 +41,7 @@ func TestDelegateScreensNameEveryControl(t *testing.T) {
 				for n := range r.Tree.All() {
 					// A button with an unknown icon gets the icon's identifier, such as "chevron-up".
 					if n.Name == "" ||
-						n.Role == a11y.RoleButton && strings.Trim(n.Name, "abcdefghijklmnopqrstuvwxyz-2") == "" && n.Name != "2" {
+						(n.Role == a11y.RoleButton && strings.Trim(n.Name, "abcdefghijklmnopqrstuvwxyz-2") == "" && n.Name != "2") {
 						t.Errorf("a %s is named %q in %q", n.Role, n.Name, r.Lines())
 					}
 				}

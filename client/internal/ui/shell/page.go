@@ -113,7 +113,7 @@ func (s *Shell) fullWindowView() View {
 // refreshCoveredView updates a document below a panel, because it must disappear when the user loses access to it.
 func (s *Shell) refreshCoveredView() {
 	v := s.viewBelowPanels()
-	if _, isLive := v.(interface{ updatesBelowPanel() }); !isLive && s.fullWindowView() == nil || v == s.TopView() {
+	if _, isLive := v.(interface{ updatesBelowPanel() }); (!isLive && s.fullWindowView() == nil) || v == s.TopView() {
 		s.coveredModel = nil
 		return
 	}

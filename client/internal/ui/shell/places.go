@@ -130,7 +130,7 @@ func (s *Shell) CurrentPlace() PlaceID {
 
 // isAtPlace reports whether the top view is the first one of a place.
 func (s *Shell) isAtPlace() bool {
-	return len(s.viewStack) == 1 || len(s.viewStack) == 2 && s.openedPlace != ""
+	return len(s.viewStack) == 1 || (len(s.viewStack) == 2 && s.openedPlace != "")
 }
 
 // Header builds the header of the top view. It chooses the form for the window, and adds a back button unless the
@@ -152,7 +152,7 @@ func (s *Shell) navigationForm() pane.NavigationForm {
 
 func (s *Shell) showsNavigation() bool {
 	fillsWindow := s.fullWindowView() != nil
-	return s.signInStage == device.StageSignedIn && !fillsWindow && (!s.IsCompact() || s.isAtPlace() && s.Host.Stack.Depth() == 0)
+	return s.signInStage == device.StageSignedIn && !fillsWindow && (!s.IsCompact() || (s.isAtPlace() && s.Host.Stack.Depth() == 0))
 }
 
 // helpEntryID is that of the navigation's entry for the help, which is no place: it opens over the page that it explains.

@@ -238,7 +238,7 @@ func (s *Shell) GoBack() { s.TryGoBack() }
 
 // TryGoBack is like GoBack, and reports whether there was a step.
 func (s *Shell) TryGoBack() bool {
-	if layer.Back(s.Window.Canvas()) || s.Host.Stack.HandleEscape() || len(s.viewStack) > 0 && s.TopView().Back() {
+	if layer.Back(s.Window.Canvas()) || s.Host.Stack.HandleEscape() || (len(s.viewStack) > 0 && s.TopView().Back()) {
 		return true
 	}
 	hadPrevious := len(s.viewStack) > 1

@@ -35,7 +35,7 @@ func AssertAccessible(t *testing.T, c fyne.Canvas) {
 			root = n.Object()
 		}
 		b, isIcon := n.Object().(interface{ Icon() icons.Name })
-		if n.Name == "" || isIcon && n.Name == string(b.Icon()) {
+		if n.Name == "" || (isIcon && n.Name == string(b.Icon())) {
 			t.Errorf("a %s is named %q in %q", n.Role, n.Name, r.Lines())
 		}
 	}

@@ -319,8 +319,8 @@ func (l *layoutChecker) checkOverlaps() {
 		if strings.HasPrefix(a.name, "table.rowView") && strings.HasPrefix(b.name, "table.rowView") {
 			return // rows scroll under their table's header
 		}
-		if b.paintOrder > a.lastDescendantPaintOrder && !l.isHiddenByOpaqueBackground(a, b.paintOrder, both) ||
-			a.paintOrder < b.paintOrder && b.paintOrder <= a.lastDescendantPaintOrder && !a.bounds.contains(both, 1) {
+		if (b.paintOrder > a.lastDescendantPaintOrder && !l.isHiddenByOpaqueBackground(a, b.paintOrder, both)) ||
+			(a.paintOrder < b.paintOrder && b.paintOrder <= a.lastDescendantPaintOrder && !a.bounds.contains(both, 1)) {
 			l.report("%s lies over %s at %v", b.name, a.name, both)
 		}
 	})

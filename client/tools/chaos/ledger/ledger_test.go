@@ -145,7 +145,7 @@ func TestCheckReadFindsStaleReads(t *testing.T) {
 		known := l.NewestSeqs()
 		l.RecordReceived("p", []byte(`{"type":"event","stream":"item/m/i","seq":9,"body":{}}`)) // arrives after the request
 		l.CheckReadIsNotStale("a server", known, []Position{{"item/m/i", seq}, {"meeting/m", 1}})
-		if got := l.Audit(NewMeetingState()); len(got) != want || want > 0 && got[0].Kind != ViolationReordered {
+		if got := l.Audit(NewMeetingState()); len(got) != want || (want > 0 && got[0].Kind != ViolationReordered) {
 			t.Errorf("read at position %d: violations %+v, want %d", seq, got, want)
 		}
 	}

@@ -93,7 +93,7 @@ func (s *Service) redeemAdmissionCode(ctx context.Context, attempt signInAttempt
 		pending := &st.Admission
 		if pending.CodeDigest != sha256Hex(input) ||
 			!s.now().Before(pending.Expires) ||
-			pending.Device.ID != "" && pending.Device != attempt.device {
+			(pending.Device.ID != "" && pending.Device != attempt.device) {
 			return ErrInvalidCredentials
 		}
 		pending.Device = attempt.device

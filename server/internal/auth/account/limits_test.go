@@ -278,7 +278,7 @@ func TestPINResetNoticeSurvivesSignInsAndMoreResets(t *testing.T) {
 		fx.advanceClock(time.Duration(step.days) * 24 * time.Hour)
 		fx.signIn("p1")
 		got, err := fx.PINResets(t.Context(), "p1")
-		if err != nil || len(got) != step.want || step.want > 0 && (got[0].SecretaryID != "admin0" || got[9].SecretaryID != "admin29") {
+		if err != nil || len(got) != step.want || (step.want > 0 && (got[0].SecretaryID != "admin0" || got[9].SecretaryID != "admin29")) {
 			t.Fatalf("%d days later: %+v, %v", step.days, got, err)
 		}
 	}

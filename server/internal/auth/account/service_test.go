@@ -209,7 +209,7 @@ func (fx *fixture) checkPendingWipe(token, want string) {
 	var ended *account.SessionRevokedError
 	if !errors.Is(err, account.ErrNoSession) ||
 		errors.As(err, &ended) != (want != "") ||
-		ended != nil && ended.Session.PendingWipe != want {
+		(ended != nil && ended.Session.PendingWipe != want) {
 		fx.t.Errorf("Authenticate() error = %v, want wipe order %q", err, want)
 	}
 }

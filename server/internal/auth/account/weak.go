@@ -58,7 +58,7 @@ func normaliseAndValidate(secret string) (string, error) {
 	switch {
 	case !ok && secret != "":
 		return "", &WeakSecretError{TooLong}
-	case n < minPINDigits || n < minPasswordRunes && IsPassword(out):
+	case n < minPINDigits || (n < minPasswordRunes && IsPassword(out)):
 		return "", &WeakSecretError{TooShort}
 	case commonPINsAndPasswords[strings.ToLower(out)] ||
 		hasConstantStep([]rune(out), 1) ||

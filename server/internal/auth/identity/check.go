@@ -169,7 +169,7 @@ func (s *Service) applyLocks(ctx context.Context, entries []entry) (err error) {
 		}
 	}
 
-	ignoreMissing := missing > 0 && len(entries) == 0 || missing >= minMissingForAlarm && 2*missing > active
+	ignoreMissing := (missing > 0 && len(entries) == 0) || (missing >= minMissingForAlarm && 2*missing > active)
 	if ignoreMissing {
 		err = fmt.Errorf("%w: %d of %d", errManyMissing, missing, active)
 	}

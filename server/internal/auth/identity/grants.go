@@ -177,7 +177,7 @@ func isServerError(err error) bool {
 func isGrantRefused(err error) bool {
 	refusal, ok := errors.AsType[*oauth2.RetrieveError](err)
 	return ok && (refusal.ErrorCode == "invalid_grant" ||
-		refusal.Response.StatusCode == http.StatusBadRequest && (refusal.ErrorCode == "" || refusal.ErrorCode == "invalid_request"))
+		(refusal.Response.StatusCode == http.StatusBadRequest && (refusal.ErrorCode == "" || refusal.ErrorCode == "invalid_request")))
 }
 
 func (s *Service) grantOf(person roster.PersonID) grant {

@@ -260,7 +260,7 @@ func (s *Service) CanVerify(person roster.PersonID) bool {
 	}
 
 	// A person from the directory gets a subject at the first sign-in. The subject of a former issuer is useless.
-	isLinked := strings.HasPrefix(l.Subject, s.settings.OIDC.Issuer+" ") || l.Subject == "" && l.Account != ""
+	isLinked := strings.HasPrefix(l.Subject, s.settings.OIDC.Issuer+" ") || (l.Subject == "" && l.Account != "")
 	return isLinked && s.oidcCheck.Problem == ""
 }
 

@@ -172,7 +172,7 @@ func TestPasswordAndPINAreNotInterchangeable(t *testing.T) { // [G20]
 	}{{"an", password, true, true}, {"an", pin, false, true}, {"an", pin, true, false}, {"an", password, false, false},
 		{"an", "", true, false}, {"binh", password, true, false}, {"binh", pin, false, true}, {"nobody", password, true, false}} {
 		_, err := f.signIn(c.person, c.secret, c.external)
-		if c.ok && err != nil || !c.ok && !errors.Is(err, account.ErrInvalidCredentials) {
+		if (c.ok && err != nil) || (!c.ok && !errors.Is(err, account.ErrInvalidCredentials)) {
 			t.Errorf("%+v: %v", c, err)
 		}
 	}
@@ -345,7 +345,7 @@ func TestStoredSecretsStayWithTheirServer(t *testing.T) { // [G22]
 		in.LDAP.Password, in.OIDC.ClientSecret = "", ""
 		change(&in)
 		got, err := normalizeSettings(in, old)
-		if want == "" && (err != nil || got != old) || want != "" && (err == nil || err.Error() != invalid(want).Error()) {
+		if (want == "" && (err != nil || got != old)) || (want != "" && (err == nil || err.Error() != invalid(want).Error())) {
 			t.Errorf("got %+v and %v, want the invalid field %q", got, err, want)
 		}
 	}

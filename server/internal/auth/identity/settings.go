@@ -91,7 +91,7 @@ func isDN(s string) bool {
 
 // isPin reports whether s is empty or a SHA-256 in lower-case hexadecimal.
 func isPin(s string) bool {
-	return s == "" || len(s) == 2*sha256.Size && strings.Trim(s, "0123456789abcdef") == ""
+	return s == "" || (len(s) == 2*sha256.Size && strings.Trim(s, "0123456789abcdef") == "")
 }
 
 // parseURL returns nil unless s has one of the schemes and a host, and no user, query or fragment.

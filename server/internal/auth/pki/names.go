@@ -195,7 +195,7 @@ func compareFalseBeforeTrue(a, b bool) int {
 
 // isReachableByOtherDevices reports whether other devices can reach a machine at ip.
 func isReachableByOtherDevices(ip netip.Addr) bool {
-	return ip.IsGlobalUnicast() || ip.Is4() && ip.IsLinkLocalUnicast()
+	return ip.IsGlobalUnicast() || (ip.Is4() && ip.IsLinkLocalUnicast())
 }
 
 func addressDisplayOrder(ip netip.Addr) int {

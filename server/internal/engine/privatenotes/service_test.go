@@ -142,7 +142,8 @@ func TestSubscriptionResumesFromPosition(t *testing.T) {
 			{protocol.Position{Epoch: "e1", Seq: 1 << 63}, -1},
 		} {
 			m := subscribe(t, s, &fakeSubscriber{person: "an"}, c.at)
-			if m.Seq != all || c.events >= 0 && (len(m.Events) != c.events || len(m.Snapshot) > 0) || c.events < 0 && len(m.Snapshot) == 0 {
+			if m.Seq != all || (c.events >= 0 && (len(m.Events) != c.events || len(m.Snapshot) > 0)) ||
+				(c.events < 0 && len(m.Snapshot) == 0) {
 				t.Errorf("%s, from %+v: %d events to %d, snapshot of %d bytes", name, c.at, len(m.Events), m.Seq, len(m.Snapshot))
 			}
 		}
@@ -190,7 +191,8 @@ func TestMissedNotesFitIntoAMessage(t *testing.T) {
 
 	for from, wantSnapshot := range map[int]bool{1: true, last - 10: false} {
 		m := subscribe(t, s, &fakeSubscriber{person: "an"}, protocol.Position{Epoch: "e1", Seq: uint64(from)}) //nolint:gosec // small test value
-		if (len(m.Snapshot) > 0) != wantSnapshot || int(m.Seq) != last {                                       //nolint:gosec // small test value
+		if (len(m.Snapshot) > 0) != wantSnapshot ||
+			int(m.Seq) != last { //nolint:gosec // small test value
 			t.Errorf("from %d: %d events to %d of %d, snapshot of %d bytes", from, len(m.Events), m.Seq, last, len(m.Snapshot))
 		}
 	}

@@ -131,7 +131,7 @@ func (v *verifier) compareWithRoom(folder, id string, entries []engine.LogEntry,
 
 	isExpected := func(item meeting.ItemID) bool {
 		_, isExported := exported[item]
-		return item == "" || isExported || !s.Items[item].Restricted && (!takesPart || s.MaySeeItem(who, item))
+		return item == "" || isExported || (!s.Items[item].Restricted && (!takesPart || s.MaySeeItem(who, item)))
 	}
 	contents := map[meeting.ItemID]meeting.Content{}
 	for _, item := range slices.DeleteFunc(slices.Clone(s.Agenda), func(item meeting.ItemID) bool { return !isExpected(item) }) {

@@ -111,7 +111,7 @@ func (v *verifier) readLog(log Log) (entries []engine.LogEntry, ok bool) {
 			return nil, false
 		}
 
-		if e.Seq <= lastSeq[e.Stream] || log.Withheld == 0 && e.Seq != lastSeq[e.Stream]+1 {
+		if e.Seq <= lastSeq[e.Stream] || (log.Withheld == 0 && e.Seq != lastSeq[e.Stream]+1) {
 			v.AddProblem("%q: line %d does not continue its stream", name, len(entries)+1)
 			return nil, false
 		}
@@ -332,7 +332,7 @@ func secretVotes(log Log, contents map[meeting.ItemID]meeting.Content, entries [
 func (v *verifier) checkBallots(folder, meetingID string, votes map[string]secretVote) {
 	for _, name := range slices.Sorted(maps.Keys(votes)) {
 		var list protocol.BallotList
-		if slices.Contains(v.manifest.Omitted, name) && v.Entries[name].Path == "" || !v.readJSON(name, &list) {
+		if (slices.Contains(v.manifest.Omitted, name) && v.Entries[name].Path == "") || !v.readJSON(name, &list) {
 			continue
 		}
 

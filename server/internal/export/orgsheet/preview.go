@@ -357,8 +357,8 @@ func (p *planner) planPosition(want org.Position, onRoster bool) (add, replaced 
 	held := p.positions[want.Person]
 	path := structure.PathText(want.Unit)
 	for _, x := range held {
-		sameUnit := x.Unit == want.Unit || want.Unit == "" || path != "" && structure.PathText(x.Unit) == path // it may be dissolved
-		samePeriod := x.Period == want.Period || want.Period == org.Period{} && x.Contains(p.Scope.Today)
+		sameUnit := x.Unit == want.Unit || want.Unit == "" || (path != "" && structure.PathText(x.Unit) == path) // it may be dissolved
+		samePeriod := x.Period == want.Period || (want.Period == org.Period{} && x.Contains(p.Scope.Today))
 		if sameUnit && samePeriod && roster.Agrees(org.Post{Title: want.Title}, org.Post{Title: x.Title, Unit: structure.Units[x.Unit]}) {
 			p.isListed[x] = true
 			return add, replaced, ""

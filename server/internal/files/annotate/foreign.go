@@ -213,7 +213,7 @@ func cornersOf(b ink.Box) []vec {
 
 // isHighlighter reports whether ink must not hide the text under it. PDF.js says so only by the intent.
 func (f *File) isHighlighter(a *annotation) bool {
-	return f.name(a.dict["IT"]) == "InkHighlight" || f.name(a.dict["BM"]) == "Multiply" || a.opacity < 0.8 && a.width >= 5
+	return f.name(a.dict["IT"]) == "InkHighlight" || f.name(a.dict["BM"]) == "Multiply" || (a.opacity < 0.8 && a.width >= 5)
 }
 
 func (f *File) lineEndings(a *annotation) (endings [2]string) {

@@ -167,7 +167,7 @@ func (im *importer) importAnnotation(a *annotation, at place) {
 		shapes = im.shapesOf(a, at)
 	}
 
-	if len(shapes) == 0 && a.text == "" && a.subtype != "Text" && a.subtype != "FreeText" ||
+	if (len(shapes) == 0 && a.text == "" && a.subtype != "Text" && a.subtype != "FreeText") ||
 		a.subtype == "FileAttachment" ||
 		a.subtype == "Sound" {
 		im.out.Skipped++

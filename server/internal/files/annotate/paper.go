@@ -53,7 +53,7 @@ func (w *annotationWriter) annotatePage(number int, strokes []Stroke) error {
 		b := s.Bounds().Grow(-0.1) // packing may round a note's edge over that of its sheet
 		for n := paper.SheetAt(b.MinY); n <= paper.SheetAt(b.MaxY) && s.Tool != ink.BlankPage; n++ {
 			bySheet[n] = append(bySheet[n], s)
-			usesMargin[n] = usesMargin[n] || b.MaxX > width+2 && !s.StaysOnPage
+			usesMargin[n] = usesMargin[n] || (b.MaxX > width+2 && !s.StaysOnPage)
 		}
 	}
 
@@ -128,7 +128,7 @@ func (w *annotationWriter) hideCroppedAnnotations(page *sheet, visible, margin i
 		var b ink.Box
 		b.MinX, b.MinY, b.MaxX, b.MaxY = normalizeRect(rect)
 		isInMargin := b.Overlaps(margin.Grow(-1))
-		needsCover = needsCover || isInMargin && b.Overlaps(visible)
+		needsCover = needsCover || (isInMargin && b.Overlaps(visible))
 
 		return isInMargin && !b.Overlaps(visible)
 	})

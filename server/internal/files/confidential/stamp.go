@@ -45,7 +45,7 @@ func stampInLine(words []document.Word, isRecognized bool) meeting.Grade {
 		}
 
 		stamp := strings.Join(phrase, " ")
-		if grade, ok := strings.CutPrefix(strings.ToUpper(stamp), "ĐỘ MẬT:"); ok || isRecognized && stamp != strings.ToLower(stamp) {
+		if grade, ok := strings.CutPrefix(strings.ToUpper(stamp), "ĐỘ MẬT:"); ok || (isRecognized && stamp != strings.ToLower(stamp)) {
 			stamp = grade
 		}
 		if grade := gradeByStamp[strings.Trim(stamp, " .()[]")]; grade != "" {

@@ -84,7 +84,7 @@ func (s *Service) MkdirTemp() (string, error) {
 // CheckTempSpace returns a *Refusal with CodeNoSpace unless a directory from MkdirTemp has space for sizeBytes. It may share a disk
 // with the event log, which must keep its reserve.
 func CheckTempSpace(dir string, sizeBytes int64) error {
-	if free, _, known := blob.DiskSpace(dir); !blob.HasFreeSpace(dir) || known && free < uint64(sizeBytes) { //nolint:gosec // a size is not negative
+	if free, _, known := blob.DiskSpace(dir); !blob.HasFreeSpace(dir) || (known && free < uint64(sizeBytes)) { //nolint:gosec // a size is not negative
 		return Refuse(CodeNoSpace, "%s", dir)
 	}
 	return nil

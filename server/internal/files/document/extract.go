@@ -73,7 +73,7 @@ func (s *Service) findText(ctx context.Context, hash string, page int, backgroun
 
 	previous, err := s.config.Store.Text(ctx, hash, page)
 	stored := err == nil
-	if stored && previous.RendererVersion >= RendererVersion || !stored && !errors.Is(err, ErrNotFound) {
+	if (stored && previous.RendererVersion >= RendererVersion) || (!stored && !errors.Is(err, ErrNotFound)) {
 		return storedText(previous), err
 	}
 

@@ -63,7 +63,7 @@ func (s *Service) loadPageLayouts(ctx context.Context, hash string) (out pageLay
 			return out, err
 		}
 
-		out.hasPendingScans = out.hasPendingScans || pageText.Scan == ScanPending && (wasRecognizing || s.IsRecognizing(hash))
+		out.hasPendingScans = out.hasPendingScans || (pageText.Scan == ScanPending && (wasRecognizing || s.IsRecognizing(hash)))
 		page := reanchor.Page{
 			Width:  float64(size.W),
 			Height: float64(size.H),
@@ -90,7 +90,7 @@ const minPageTextBytes = 100
 // nil if the page's text is too short or illegible, or only that of a stamp.
 func linesForPageMatching(t Text) []reanchor.Line {
 	content := t.String()
-	if len(content) < minPageTextBytes || !text.IsLegible(content) || t.Scan == ScanPending && !isMostlyLegacyEncoded(t.Lines) {
+	if len(content) < minPageTextBytes || !text.IsLegible(content) || (t.Scan == ScanPending && !isMostlyLegacyEncoded(t.Lines)) {
 		return nil
 	}
 

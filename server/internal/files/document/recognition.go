@@ -239,6 +239,6 @@ func (s *Service) RecognitionProgress(ctx context.Context, hash string) (p Recog
 	isExtracting := s.prefetcher.isExtracting(hash)
 	isRecognizing := s.IsRecognizing(hash)
 	p.Scans, err = s.config.Store.ScannedPages(ctx, hash)
-	p.IsRunning = isExtracting || len(p.PendingPages) > 0 && isRecognizing
+	p.IsRunning = isExtracting || (len(p.PendingPages) > 0 && isRecognizing)
 	return p, err
 }

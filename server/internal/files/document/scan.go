@@ -126,11 +126,11 @@ func isGarbage(words []string, invisible bool) bool {
 	}
 
 	const minMalformed = 4 // a stamp may have an address or a file name
-	return invisible || malformed >= minMalformed && 100*malformed >= 10*total
+	return invisible || (malformed >= minMalformed && 100*malformed >= 10*total)
 }
 
 func isVietnameseLetter(r rune) bool {
-	return r >= 'Ạ' && r <= 'ỹ' || strings.ContainsRune("đăơưĐĂƠƯ", r)
+	return (r >= 'Ạ' && r <= 'ỹ') || strings.ContainsRune("đăơưĐĂƠƯ", r)
 }
 
 // isMalformed reports whether a short word has a digit, symbol or capital after its first letter and next to a small
@@ -143,7 +143,7 @@ func isMalformed(word string) bool {
 	}
 
 	for i, r := range runes[1:] {
-		besideSmall := unicode.IsLower(runes[i]) || i+2 < len(runes) && unicode.IsLower(runes[i+2])
+		besideSmall := unicode.IsLower(runes[i]) || (i+2 < len(runes) && unicode.IsLower(runes[i+2]))
 		if besideSmall && (unicode.IsDigit(r) || unicode.IsUpper(r) || unicode.IsSymbol(r) || strings.ContainsRune("@§!{}", r)) {
 			return true
 		}
@@ -197,5 +197,5 @@ func overlapArea(a, b Box) float32 {
 
 // IsRecognized reports whether the page has words that a machine has read.
 func (t Text) IsRecognized() bool {
-	return t.Scan == ScanRecognized || t.Scan == ScanUnreadable && len(t.Lines) > 0
+	return t.Scan == ScanRecognized || (t.Scan == ScanUnreadable && len(t.Lines) > 0)
 }

@@ -71,7 +71,7 @@ func (s *Signature) CheckTrust(set *trust.Set) {
 		}
 		s.Certified = t
 		s.Result = set.CheckCertified(s.Certificates, t.Time)
-		if !t.OfDocument || !s.IsExpired() && (s.RevokedAt.IsZero() || s.RevokedAt.After(t.Time)) {
+		if !t.OfDocument || (!s.IsExpired() && (s.RevokedAt.IsZero() || s.RevokedAt.After(t.Time))) {
 			return
 		}
 	}

@@ -112,7 +112,7 @@ func (s *Service) Request(ctx context.Context, by roster.Person, hash string, bo
 	if s.room().ErasedFiles[hash] {
 		return s.answerRepeat(ctx, by, hash) // the server may no longer know the file's uploaders
 	}
-	if isUploader, err := s.config.Documents.UploadedBy(ctx, hash, string(by.ID)); err != nil || !isUploader && !by.IsSecretary() {
+	if isUploader, err := s.config.Documents.UploadedBy(ctx, hash, string(by.ID)); err != nil || (!isUploader && !by.IsSecretary()) {
 		return cmp.Or(err, refuse(protocol.CodeNotFound, "hash")) // before the costly checks
 	}
 
@@ -416,7 +416,7 @@ func (s *Service) List(ctx context.Context, viewer roster.Person) (out protocol.
 func (r request) isIn(b backup.Contents) bool {
 	return b.Has[r.Hash] ||
 		b.Has[r.Original] ||
-		!b.Created.Before(r.FirstUsedAt) && (r.FinishedAt.IsZero() || b.Created.Before(r.FinishedAt))
+		(!b.Created.Before(r.FirstUsedAt) && (r.FinishedAt.IsZero() || b.Created.Before(r.FinishedAt)))
 }
 
 func (s *Service) backupsOf(requests []request) (backups []backup.Contents, ok bool) {
@@ -461,7 +461,7 @@ func (s *Service) load(ctx context.Context, key string) (r request, ok bool, err
 	}
 
 	switch erased := s.room().ErasedFiles; {
-	case !r.UploadAllowedAt.IsZero() && (!erased[r.Hash] || r.Original != "" && !erased[r.Original]):
+	case !r.UploadAllowedAt.IsZero() && (!erased[r.Hash] || (r.Original != "" && !erased[r.Original])):
 		r.State = protocol.ErasureRestored
 	case !erased[r.Hash]:
 		r.State = protocol.ErasureWaiting

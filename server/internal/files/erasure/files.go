@@ -32,7 +32,7 @@ func (s *Service) usesByHash(ctx context.Context) (map[string][]engine.FileUse, 
 // secretary who manages a use, or the file is their own.
 func (s *Service) describe(ctx context.Context, p roster.Person, uses []engine.FileUse) (file protocol.ErasableFile, ok bool, err error) {
 	isOwn, err := s.isOwnFile(ctx, p, uses)
-	if err != nil || !isOwn && !p.IsSecretary() {
+	if err != nil || (!isOwn && !p.IsSecretary()) {
 		return file, false, err
 	}
 

@@ -45,13 +45,13 @@ func (s *Service) AllowUpload(ctx context.Context, by roster.Person, hash string
 }
 
 func (r request) mayAllowUpload(p roster.Person) bool {
-	return r.IsOwnFile && (r.RequestedBy == string(p.ID) || p.IsSecretary()) || p.IsSecretary() && slices.Contains(r.Viewers, p.ID)
+	return (r.IsOwnFile && (r.RequestedBy == string(p.ID) || p.IsSecretary())) || (p.IsSecretary() && slices.Contains(r.Viewers, p.ID))
 }
 
 // isErased reports whether a request's PDF or its original is erased. An upload restores only the one that it has.
 func (s *Service) isErased(r request) bool {
 	erased := s.room().ErasedFiles
-	return erased[r.Hash] || erased[r.Original] && !r.ErasedAt.IsZero()
+	return erased[r.Hash] || (erased[r.Original] && !r.ErasedAt.IsZero())
 }
 
 func (r request) isUploadAllowed(now time.Time) bool {

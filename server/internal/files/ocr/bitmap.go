@@ -141,7 +141,7 @@ func findComponents(g *image.Gray, threshold uint8) (out []*component) {
 	above := 0 // the first run that may touch the current run
 	for i, r := range runs {
 		parent[i] = i
-		for runs[above].y < r.y-1 || runs[above].y < r.y && runs[above].x1 < r.x0 {
+		for runs[above].y < r.y-1 || (runs[above].y < r.y && runs[above].x1 < r.x0) {
 			above++
 		}
 		for k := above; runs[k].y < r.y && runs[k].x0 <= r.x1; k++ {

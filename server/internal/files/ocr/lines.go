@@ -108,7 +108,7 @@ func (l *layout) lineContinuedBy(c *component, open []*textLine) (best *textLine
 	y := c.center().Y
 	for _, line := range open {
 		reach := 0.45 * float64(max(l.letterHeight*5/4, min(c.Dy(), line.letters[len(line.letters)-1].Dy())))
-		if d := float64(y) - line.middle; max(d, -d) > reach || best != nil && len(best.letters) >= len(line.letters) {
+		if d := float64(y) - line.middle; max(d, -d) > reach || (best != nil && len(best.letters) >= len(line.letters)) {
 			continue
 		}
 		if !hasInk(l.rules, image.Rect(line.right, y, c.Min.X, y+1)) {

@@ -66,7 +66,7 @@ func linesOf(pages []Page) (out []line) {
 
 		for i := range lines {
 			lines[i].isFull = lines[i].box[2] > min(right, 0.92*p.Width)-0.07*p.Width
-			lines[i].isInContents = lines[i].isInContents || leaders >= 3 && i < lastLeader
+			lines[i].isInContents = lines[i].isInContents || (leaders >= 3 && i < lastLeader)
 		}
 
 		out = append(out, lines...)
@@ -117,7 +117,7 @@ func continuesSentence(lines []line, i int) bool {
 	}
 
 	last, l := lines[i-1], lines[i]
-	if endsSentence(last.text) || l.isBold && !last.isBold || isCapitals(last.text) || last.isInContents {
+	if endsSentence(last.text) || (l.isBold && !last.isBold) || isCapitals(last.text) || last.isInContents {
 		return false
 	}
 	if slices.Contains(referenceWords, last.text[strings.LastIndex(last.text, " ")+1:]) {

@@ -129,19 +129,19 @@ func splitKeyword(l line) (h Heading, separator, rest string, ok bool) {
 	}
 
 	h.Label = strings.TrimSpace(keywords[h.rank] + " " + number)
-	isKeyword := strings.EqualFold(keyword, keywords[h.rank]) || l.isRecognized && !strings.EqualFold(keyword, "mức")
+	isKeyword := strings.EqualFold(keyword, keywords[h.rank]) || (l.isRecognized && !strings.EqualFold(keyword, "mức"))
 	return h, strings.TrimSpace(m[3]), string(runes[end:]), isKeyword && (number != "" || h.rank == appendix)
 }
 
 func keywordHeading(lines []line, i int) (Heading, bool) {
 	l := lines[i]
 	h, separator, rest, ok := splitKeyword(l)
-	if !ok || rest != "" && !startsUpper(rest) {
+	if !ok || (rest != "" && !startsUpper(rest)) {
 		return h, false
 	}
 
 	_, _, _, isList := splitKeyword(line{text: rest}) // "Điều 5, Điều 6"
-	isReference := rest != "" && !isCapitals(rest) && (separator == "" && !l.isBold || separator == "," && !l.isRecognized)
+	isReference := rest != "" && !isCapitals(rest) && ((separator == "" && !l.isBold) || (separator == "," && !l.isRecognized))
 	if isList || isReference || continuesSentence(lines, i) {
 		return h, false
 	}
@@ -175,7 +175,7 @@ func numberedHeading(lines []line, i int, parents []Heading) (h Heading, ok bool
 		h.rank = subnumbered
 		ok = l.isBold
 	default:
-		ok = l.isBold || isBelow(roman) && standsAlone(lines, i)
+		ok = l.isBold || (isBelow(roman) && standsAlone(lines, i))
 		h.rank = numbered
 	}
 
@@ -222,8 +222,8 @@ func continuesTitle(title string, last, next line) bool {
 	case isCapitals(title):
 		return isCapitals(next.text)
 	case last.isBold:
-		return next.isBold && (last.isFull || !startsUpper(next.text) && !itemPattern.MatchString(next.text))
+		return next.isBold && (last.isFull || (!startsUpper(next.text) && !itemPattern.MatchString(next.text)))
 	}
 
-	return last.isFull && (next.box[0] < last.box[0]-last.height() || !startsUpper(next.text) && !itemPattern.MatchString(next.text))
+	return last.isFull && (next.box[0] < last.box[0]-last.height() || (!startsUpper(next.text) && !itemPattern.MatchString(next.text)))
 }

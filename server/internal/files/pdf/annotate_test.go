@@ -347,7 +347,7 @@ func TestExportLooksTheSameInAllRenderers(t *testing.T) {
 
 			for a, one := range pictures {
 				for b, other := range pictures {
-					if a == b || name == "user units" && (a == "poppler" || b == "poppler") {
+					if a == b || (name == "user units" && (a == "poppler" || b == "poppler")) {
 						continue // poppler shows such a page larger
 					}
 					if share := mismatchRatio(one, other); share > tolerance {

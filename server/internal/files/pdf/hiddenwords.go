@@ -109,7 +109,7 @@ func (o *openFile) hidesWords(w signature.Widget, bare *image.Gray, flags enums.
 		legibility.Fill(after, inner)
 	}
 
-	return legibility.HidesLetters(before, after) || bare != nil && legibility.HidesLetters(bare, after), nil
+	return legibility.HidesLetters(before, after) || (bare != nil && legibility.HidesLetters(bare, after)), nil
 }
 
 // surroundings returns the region of a widget with a margin, so that the letters at its edge are whole. inner is the widget's

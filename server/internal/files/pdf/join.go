@@ -76,7 +76,7 @@ func (p *textRun) fitsInGaps(other *textRun) bool {
 		next, _ := slices.BinarySearchFunc(p.glyphs, g.centerAlongLine(), func(e lineGlyph, at float64) int {
 			return cmp.Compare(e.centerAlongLine(), at)
 		})
-		if next > 0 && p.glyphs[next-1].u1 > g.u0+slack || next < len(p.glyphs) && p.glyphs[next].u0 < g.u1-slack {
+		if (next > 0 && p.glyphs[next-1].u1 > g.u0+slack) || (next < len(p.glyphs) && p.glyphs[next].u0 < g.u1-slack) {
 			return false
 		}
 	}

@@ -225,7 +225,7 @@ func startsNewWord(last, next lineGlyph, height, tracking float64) bool {
 
 	return next.spaceBefore ||
 		gap > minWordGap*height ||
-		next.inferredSpace && (gap > minGapWithInferredSpace*height || hasGapAfterHorn(last, next))
+		(next.inferredSpace && (gap > minGapWithInferredSpace*height || hasGapAfterHorn(last, next)))
 }
 
 // hasGapAfterHorn reports whether a gap follows a letter such as ư. A glyph's box includes its horn, which may cover most

@@ -143,7 +143,7 @@ func (e *engine) addComments(o *openFile, info *document.Info) error {
 // wantsComments, it returns the page's comments.
 func (e *engine) prepareMarkup(o *openFile, number int, wantsComments bool) ([]document.Comment, error) {
 	hasMarkup, lacksAppearance, err := o.surveyMarkup(number)
-	if err != nil || !lacksAppearance && (!hasMarkup || !wantsComments) {
+	if err != nil || (!lacksAppearance && (!hasMarkup || !wantsComments)) {
 		return nil, err
 	}
 

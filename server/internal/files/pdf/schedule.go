@@ -73,7 +73,7 @@ func (p *Pool) bestIdleSlot(file string) *workerSlot {
 		if s.busy {
 			continue
 		}
-		if best == nil || rank(s) > rank(best) || rank(s) == rank(best) && s.lastUsed.Before(best.lastUsed) {
+		if best == nil || rank(s) > rank(best) || (rank(s) == rank(best) && s.lastUsed.Before(best.lastUsed)) {
 			best = s
 		}
 	}

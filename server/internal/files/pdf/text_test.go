@@ -279,7 +279,7 @@ func FuzzLayOut(f *testing.F) {
 			}
 		}
 
-		if letters > len(glyphs) || len(glyphs) > 0 && letters == 0 {
+		if letters > len(glyphs) || (len(glyphs) > 0 && letters == 0) {
 			t.Fatalf("%d letters of %d glyphs", letters, len(glyphs))
 		}
 	})

@@ -95,7 +95,7 @@ func (c *copier) read(src io.ReadSeeker, pages int) (f Fragment, err error) {
 	if c.ctx, err = api.ReadContext(context.Background(), src, conf); err != nil { // the server kills a slow worker
 		return f, err
 	}
-	if err := c.ctx.EnsurePageCount(); err != nil || pages > 0 && c.ctx.PageCount != pages {
+	if err := c.ctx.EnsurePageCount(); err != nil || (pages > 0 && c.ctx.PageCount != pages) {
 		return f, errors.Join(err, fmt.Errorf("found %d pages instead of %d", c.ctx.PageCount, pages))
 	}
 	if c.font, err = pdffont.New(fonts.NotoSansRegular, c.part.Footer+footerPageFormat+"0123456789"); err != nil {

@@ -42,7 +42,7 @@ func (f signatureField) isVisible() bool {
 // keepsEarlierSignaturesValid reports whether adding this field leaves earlier signatures valid. Only a signature by a
 // person may draw on a page. See also maxSignatureStampArea.
 func (f signatureField) keepsEarlierSignaturesValid() bool {
-	return !f.isVisible() || f.value != nil && !isTimestamp(f.value)
+	return !f.isVisible() || (f.value != nil && !isTimestamp(f.value))
 }
 
 // openRevision parses the first size bytes of a file.
@@ -186,7 +186,7 @@ func (r *revision) splitWidgetsAndFields(d types.Dict) (widgets []int, fields ty
 			continue
 		}
 
-		if kid["T"] != nil || kid["FT"] != nil && kid["FT"] != types.Name("Sig") {
+		if kid["T"] != nil || (kid["FT"] != nil && kid["FT"] != types.Name("Sig")) {
 			fields = append(fields, ref)
 		} else {
 			widgets = append(widgets, ref.ObjectNumber.Value())
@@ -248,7 +248,7 @@ func compareRevisions(
 			if err != nil {
 				return nil, err
 			}
-			if !same || i == len(ends) && !hasNoDataAfterEOFMarker(file, size) {
+			if !same || (i == len(ends) && !hasNoDataAfterEOFMarker(file, size)) {
 				changed = ends[i-1]
 			}
 		}
@@ -285,7 +285,7 @@ func isUnchanged(previous, current *revision) (bool, error) {
 	// annotation, and so remove that annotation unnoticed.
 	placeholders := previous.unsignedOrNewFields(signedBefore, func(number int, f signatureField) bool {
 		now := current.fieldsByObjectNumber[number]
-		return !f.isVisible() || now.value != nil && now.isVisible() && now.keepsEarlierSignaturesValid()
+		return !f.isVisible() || (now.value != nil && now.isVisible() && now.keepsEarlierSignaturesValid())
 	})
 	before, err := previous.hashObjects(signedBefore, placeholders)
 

@@ -309,7 +309,7 @@ func claimedSigningTime(c *signerCert, value types.Dict) time.Time {
 
 	_, offset := entry.Zone()
 	localAsUTC := entry.Add(time.Duration(offset) * time.Second)
-	if c.signedAt.IsZero() || offset != 0 && c.signedAt.Sub(localAsUTC).Abs() < maxSigningDelay {
+	if c.signedAt.IsZero() || (offset != 0 && c.signedAt.Sub(localAsUTC).Abs() < maxSigningDelay) {
 		return entry
 	}
 

@@ -125,7 +125,7 @@ func joinNearby(hunks []hunk, newer []word) (out []hunk) {
 			last := out[len(out)-1]
 			gap := h.b0 - last.b1
 			if gap > maxGap || gap > min(h.size(), last.size())+1 || h.isMove || last.isMove ||
-				gap > min(h.size(), last.size())/4 && slices.ContainsFunc(newer[last.b1:min(h.b0+1, len(newer))], word.isBoundary) {
+				(gap > min(h.size(), last.size())/4 && slices.ContainsFunc(newer[last.b1:min(h.b0+1, len(newer))], word.isBoundary)) {
 				break
 			}
 			h.a0 = last.a0

@@ -39,13 +39,13 @@ func unchangedCells(hunks []hunk, older, newer []word) (tables [][]cellPair) {
 	for _, h := range append(slices.Clip(hunks), hunk{a0: len(older)}) {
 		for ; i < h.a0; i, j = i+1, j+1 {
 			a, b := older[i].span, newer[j].span
-			if len(table) > 0 && (b.article != table[0].newer.article || !b.isCell && b.box[2]-b.box[0] > maxCellWidth) {
+			if len(table) > 0 && (b.article != table[0].newer.article || (!b.isCell && b.box[2]-b.box[0] > maxCellWidth)) {
 				tables = append(tables, table)
 				table = nil
 			}
 			if n := len(a.words); older[i].startsSpan && newer[j].startsSpan && i+n <= h.a0 && a.text == b.text &&
-				(a.isValue || a.isCell && b.isCell) {
-				isLabel := !a.isValue || len(table) < headCells && headValuePattern.MatchString(a.text)
+				(a.isValue || (a.isCell && b.isCell)) {
+				isLabel := !a.isValue || (len(table) < headCells && headValuePattern.MatchString(a.text))
 				table = append(table, cellPair{a, b, hunk{i, i + n, j, j + n, true}, isLabel})
 			}
 		}
@@ -80,7 +80,7 @@ func (p cellPair) hasMoved(head, around []cellPair) bool {
 	}
 
 	if isResized {
-		return passesText || leavesText && joinsText || votes > 0
+		return passesText || (leavesText && joinsText) || votes > 0
 	}
 
 	return p.older.box.offset(p.newer.box) > p.newer.box.height()/2

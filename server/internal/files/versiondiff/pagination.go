@@ -36,7 +36,7 @@ func pageNumberOf(s *span, all []*span, p outline.Page) int {
 	}
 
 	if !hasLetter(s.text) && (s.isCell || slices.ContainsFunc(all, func(o *span) bool {
-		return !isInMargin(o, p) && (isTop && o.box[1] < s.box[1] || !isTop && o.box[3] > s.box[3])
+		return !isInMargin(o, p) && ((isTop && o.box[1] < s.box[1]) || (!isTop && o.box[3] > s.box[3]))
 	})) {
 		return 0
 	}
@@ -65,12 +65,12 @@ func removePageNumbers(spans [][]*span, pages []outline.Page) {
 
 	isPageNumber := map[*span]bool{}
 	for key, all := range found {
-		countsPages := key.skippedPages == 0 || key.skippedPages > 0 && all[0].page-key.skippedPages <= 2
+		countsPages := key.skippedPages == 0 || (key.skippedPages > 0 && all[0].page-key.skippedPages <= 2)
 		for _, s := range all {
 			p := pages[s.page-1]
-			isCertain := len(all) > 2 || (len(all) > 1 || s.page-key.skippedPages == 2) && isSetApart(s, spans[s.page-1], p)
-			isPageNumber[s] = hasLetter(s.text) && (isInMargin(s, p) || len(all) > 1 && !s.isCell) ||
-				countsPages && (isCertain || key.skippedPages == 0 && isInMargin(s, p))
+			isCertain := len(all) > 2 || ((len(all) > 1 || s.page-key.skippedPages == 2) && isSetApart(s, spans[s.page-1], p))
+			isPageNumber[s] = (hasLetter(s.text) && (isInMargin(s, p) || (len(all) > 1 && !s.isCell))) ||
+				(countsPages && (isCertain || (key.skippedPages == 0 && isInMargin(s, p))))
 		}
 	}
 
@@ -81,9 +81,9 @@ func removePageNumbers(spans [][]*span, pages []outline.Page) {
 
 // isSetApart reports whether a number is in the margin, or is centred and does not continue a column.
 func isSetApart(s *span, all []*span, p outline.Page) bool {
-	return isInMargin(s, p) || math.Abs(s.box.centre()-p.Width/2) < 0.05*p.Width && !slices.ContainsFunc(all, func(o *span) bool {
+	return isInMargin(s, p) || (math.Abs(s.box.centre()-p.Width/2) < 0.05*p.Width && !slices.ContainsFunc(all, func(o *span) bool {
 		return o != s && o.isValue && o.box.isAlignedWith(s.box)
-	})
+	}))
 }
 
 // takeRunningText removes the headers and footers that most pages have, and returns one copy of each.
@@ -146,7 +146,7 @@ func repeatedHeadLength(earlier, page []*span) (length int) {
 		}
 
 		bottom = max(bottom, s.box[3])
-		hasTitles = hasTitles || s.isCell && hasLetter(s.text)
+		hasTitles = hasTitles || (s.isCell && hasLetter(s.text))
 		if hasTitles && i+1 >= minSpans && next.box[1] > bottom-1 && next.box[2] < s.box[0] {
 			length = i + 1
 		}

@@ -133,7 +133,7 @@ func describe(h hunk, older, newer []word) protocol.Change {
 	}
 	if len(added) == 0 {
 		x := at.Box[0] - 2
-		if h.b0 == len(newer) || h.b0 > 0 && !removed[0].startsParagraph {
+		if h.b0 == len(newer) || (h.b0 > 0 && !removed[0].startsParagraph) {
 			at = newer[h.b0-1]
 			x = at.Box[2] + 1
 		}

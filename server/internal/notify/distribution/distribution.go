@@ -145,7 +145,7 @@ func (s Service) queue(ctx context.Context, issued engine.IssuedVersion) error {
 	wasQueued := slices.ContainsFunc(queued, func(d mailqueue.Delivery) bool { return d.MailingID == out.ID })
 
 	unsent := slices.DeleteFunc(queued, func(d mailqueue.Delivery) bool { return d.MailingID != out.ID || d.State != mailqueue.Waiting })
-	if err != nil || wasQueued && len(unsent) == 0 {
+	if err != nil || (wasQueued && len(unsent) == 0) {
 		return err
 	}
 

@@ -26,7 +26,7 @@ func (all Copies) With(inv Invitation, form string, person roster.PersonID) Copi
 		revision.Items = itemsDigest(inv.State, inv.State.People[person])
 	}
 	all = slices.DeleteFunc(slices.Clone(all), func(c Copy) bool {
-		return c.Person == person && (c.Form == form || form == protocol.InvitationAsIssued && c.Form == protocol.InvitationAsDocument)
+		return c.Person == person && (c.Form == form || (form == protocol.InvitationAsIssued && c.Form == protocol.InvitationAsDocument))
 	})
 	return append(all, Copy{Form: form, Person: person, At: inv.At, Revision: revision.inForm(form)})
 }

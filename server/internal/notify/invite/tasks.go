@@ -24,7 +24,7 @@ func DeadlineCalendar(room string, person task.PersonID, tasks []task.Task, minS
 
 	for _, t := range tasks {
 		day, err := time.Parse(time.DateOnly, t.Due)
-		if err != nil || t.IsFinished() || t.State == task.Submitted || t.Assignee.Person != person && !t.IsHelper(person) {
+		if err != nil || t.IsFinished() || t.State == task.Submitted || (t.Assignee.Person != person && !t.IsHelper(person)) {
 			continue
 		}
 

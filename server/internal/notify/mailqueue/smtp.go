@@ -120,7 +120,7 @@ func (s *SMTP) handshake(ctx context.Context, c *Conn) (err error) {
 // e-mail would also go to a server that offers no encryption (opportunistic TLS, RFC 7435).
 func (s *SMTP) verifyCertificate(state tls.ConnectionState) error {
 	chain := state.PeerCertificates
-	if s.User == "" && s.Port != implicitTLSPort || fingerprint(chain[0]) == s.Certificate {
+	if (s.User == "" && s.Port != implicitTLSPort) || fingerprint(chain[0]) == s.Certificate {
 		return nil
 	}
 

@@ -33,7 +33,7 @@ func IsAllowedURL(address string) bool {
 		return false
 	}
 	ip, err := netip.ParseAddr(u.Hostname())
-	return u.Scheme == "https" || u.Scheme == "http" && (u.Hostname() == "localhost" || err == nil && ip.IsLoopback())
+	return u.Scheme == "https" || (u.Scheme == "http" && (u.Hostname() == "localhost" || (err == nil && ip.IsLoopback())))
 }
 
 // NewClient returns a client with a timeout. It follows no redirects, because data must go only to the configured URL.

@@ -171,7 +171,7 @@ func (s *Service) sendPending(ctx context.Context, id string) {
 	s.mu.Unlock()
 
 	wait := before.nextAttempt.Sub(s.config.Now())
-	if len(pending) == 0 || wait > 0 && wait <= maxRetryDelay { // a longer wait means that the clock was set back
+	if len(pending) == 0 || (wait > 0 && wait <= maxRetryDelay) { // a longer wait means that the clock was set back
 		return
 	}
 

@@ -227,7 +227,7 @@ func (t Table) write(b *strings.Builder, keepLastRow bool) {
 	for i, cells := range t.Rows {
 		const maxUnbrokenRows = 8
 		isLast := i == len(t.Rows)-1
-		t.row(b, widths, cells, false, isLast && keepLastRow || !isLast && t.IsForSigning && len(t.Rows) <= maxUnbrokenRows)
+		t.row(b, widths, cells, false, (isLast && keepLastRow) || (!isLast && t.IsForSigning && len(t.Rows) <= maxUnbrokenRows))
 	}
 
 	b.WriteString(`</w:tbl><w:p><w:pPr>` + keepNextXML(keepLastRow) + `<w:spacing w:line="200" w:lineRule="exact"/></w:pPr></w:p>`)

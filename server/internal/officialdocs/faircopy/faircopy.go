@@ -209,7 +209,7 @@ func (t *Text) checkHead() error {
 	}
 
 	symbol := numberLine.FindStringSubmatch(t.number.String())[1] + t.symbolEnd.String()
-	isUnfinished := symbol == "" || dots.MatchString(symbol) || strings.HasSuffix(symbol, "-") && strings.HasPrefix(t.form.Symbol, symbol)
+	isUnfinished := symbol == "" || dots.MatchString(symbol) || (strings.HasSuffix(symbol, "-") && strings.HasPrefix(t.form.Symbol, symbol))
 	if !isUnfinished && org.NameKey(symbol) != org.NameKey(t.form.Symbol) {
 		return &Refusal{protocol.CodeTextIssuer, excerpt("", t.number.String())}
 	}

@@ -153,7 +153,7 @@ func distantName(title span, cells []span) span {
 func (b block) matches(signers ...decree30.Signature) (either, both bool) {
 	for _, s := range signers {
 		either = either || b.names(s) || b.states(s)
-		both = both || b.names(s) && b.states(s)
+		both = both || (b.names(s) && b.states(s))
 	}
 	return either, both
 }
@@ -181,7 +181,8 @@ func (t *Text) findBlocks() {
 
 	for i, c := range cells {
 		offCenter := c.center()/float64(t.pages[c[0].page-1].Size.W) - 0.5
-		if c[0].isForm || !c.isUpperCase() || math.Abs(offCenter) < 0.08 || len(t.blocks) > 0 && c[0].page != t.blocks[0].lines[0][0].page {
+		if c[0].isForm || !c.isUpperCase() || math.Abs(offCenter) < 0.08 ||
+			(len(t.blocks) > 0 && c[0].page != t.blocks[0].lines[0][0].page) {
 			continue
 		}
 
@@ -191,11 +192,11 @@ func (t *Text) findBlocks() {
 
 		isExpected, isExact := b.matches(t.form.Right, t.form.Left) // an exact block counts even if it has no space to sign
 		if isExact ||
-			ok &&
+			(ok &&
 				(isExpected ||
 					isBesideRecipients ||
 					authorityLine.MatchString(c.String()) ||
-					offCenter > 0 && personName.MatchString(b.name.String())) {
+					(offCenter > 0 && personName.MatchString(b.name.String())))) {
 			t.blocks = append(t.blocks, b)
 			slices.Concat(slices.Concat(b.lines...), slices.Concat(b.hints...), b.name).markAsForm()
 		}
@@ -210,7 +211,7 @@ func (t *Text) isAfterSignatures(w *word) bool {
 		return false
 	}
 	first := t.blocks[0].lines[0][0]
-	return w.page > first.page || w.page == first.page && w.top > first.bottom+maxSignatureSpace
+	return w.page > first.page || (w.page == first.page && w.top > first.bottom+maxSignatureSpace)
 }
 
 // letters returns the key of lines without spaces. Text extraction loses the space after a letter from a fallback font.

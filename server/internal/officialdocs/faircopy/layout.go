@@ -266,7 +266,7 @@ func (l *layout) placeSignature(s decree30.Signature, column float64) (area, err
 		return area{}, &Refusal{protocol.CodeTextSignatureSpace, excerpt(title.String(), b.name.String())}
 	}
 
-	if isCramped || b.name != nil && b.name[0].page != title[0].page {
+	if isCramped || (b.name != nil && b.name[0].page != title[0].page) {
 		l.cover(b.name.area().padded(1, 1))
 		b.name = nil
 	}

@@ -180,7 +180,7 @@ func (s MeetingData) questionResult(n int, v meeting.Voting) []decree30.Block {
 
 	for _, m := range members {
 		b, ok := v.Choices.Get(m.Person)
-		if !ok || b.Remark == "" && v.Plan.Poll.Options[b.Marks[0]].Side == poll.For {
+		if !ok || (b.Remark == "" && v.Plan.Poll.Options[b.Marks[0]].Side == poll.For) {
 			continue
 		}
 		text := "- " + s.capitalizedNameWithHonorific(m.Participant) + ": " + lowerFirst(s.choiceLabel(v, b)) + "."

@@ -126,7 +126,7 @@ func (m *randomMeeting) correctAtRandom() {
 
 	a := after.Sittings[number-1].Attendee(c.Person)
 	if a.Attended != (c.As != attendance.Absent) || a.InRoom != (c.As == attendance.Present) || len(a.Away) != max(len(c.Spans)-1, 0) ||
-		len(c.Spans) > 0 && (!a.Arrived.Equal(c.Spans[0].From) || !a.Left.Equal(c.Spans[len(c.Spans)-1].To)) {
+		(len(c.Spans) > 0 && (!a.Arrived.Equal(c.Spans[0].From) || !a.Left.Equal(c.Spans[len(c.Spans)-1].To))) {
 		m.t.Fatalf("after %+v, the record has %+v", c, a)
 	}
 

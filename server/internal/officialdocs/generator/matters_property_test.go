@@ -85,7 +85,7 @@ func (m *randomMeeting) debateDraft() {
 		_ = m.tryCommand(secretary, meeting.PrepareVote{Item: played.item, Vote: id, Plan: planOfKind(kind, string(id), draft)})
 		switch result := m.countRound(id, pick(m, []int{5, 0, 0}, []int{1, 4, 0})); {
 		case result.Verdict != poll.Passed:
-		case played.outcome != "" || kind == meeting.Adoption && version == amended:
+		case played.outcome != "" || (kind == meeting.Adoption && version == amended):
 			m.t.Fatalf("%s passed after the adoption, or without its amendment", id)
 		case kind == meeting.Amendment:
 			amended = version

@@ -58,7 +58,7 @@ func (s MeetingData) Minutes() (decree30.Document, error) {
 	}
 
 	what := s.terms("Phiên họp")
-	if last.Number < len(m.Sittings) || !m.IsClosed && !last.Ended.IsZero() {
+	if last.Number < len(m.Sittings) || (!m.IsClosed && !last.Ended.IsZero()) {
 		what = fmt.Sprint("Buổi ", last.Number)
 	}
 
@@ -69,7 +69,7 @@ func (s MeetingData) Minutes() (decree30.Document, error) {
 // hasUnapprovedConclusion reports whether the minutes and the notice print a conclusion that no chair has approved yet.
 func (s MeetingData) hasUnapprovedConclusion() bool {
 	return slices.ContainsFunc(s.Meeting.Items, func(i record.Item) bool {
-		return (i.ID == s.Item || s.Item == "" && !i.Restricted) && i.Conclusion.Text != "" && !i.Conclusion.IsApproved
+		return (i.ID == s.Item || (s.Item == "" && !i.Restricted)) && i.Conclusion.Text != "" && !i.Conclusion.IsApproved
 	})
 }
 

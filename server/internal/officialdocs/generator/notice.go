@@ -92,7 +92,7 @@ func (s MeetingData) noticeBody() []decree30.Block {
 	}
 
 	for _, item := range s.Meeting.Items {
-		if s.Item == item.ID || s.Item == "" && !item.Restricted {
+		if s.Item == item.ID || (s.Item == "" && !item.Restricted) {
 			heading := item.Title
 			if s.Item != "" || item.Number != strconv.Itoa(len(parts)+1) {
 				heading += " (nội dung " + item.Number + " của chương trình)"
@@ -151,7 +151,7 @@ func (s MeetingData) noticeBlocks(item record.Item, nameChair bool) (out []decre
 
 	out = append(out, s.taskBlocks(item.ID, item.Conclusion.Text)...)
 	// A parent's outcome follows from those of its sub-items, which have their own sections.
-	if text := s.outcomeText(item); text != "" && (len(out) > 0 || item.Outcome != record.NotOpened && !s.hasSubItems(item)) {
+	if text := s.outcomeText(item); text != "" && (len(out) > 0 || (item.Outcome != record.NotOpened && !s.hasSubItems(item))) {
 		out = append(out, paragraphPart("outcome", text))
 	}
 

@@ -92,7 +92,7 @@ func (m *randomMeeting) checkRolls(documents map[string]string) {
 			if v.State != meeting.Announced {
 				continue
 			}
-			if r := v.Result; r.Rule.Base != "" && r.Cast > r.Base || r.Cast < v.Voted.Len() {
+			if r := v.Result; (r.Rule.Base != "" && r.Cast > r.Base) || r.Cast < v.Voted.Len() {
 				m.t.Fatalf("%d people voted, and the result is %+v", v.Voted.Len(), r)
 			}
 

@@ -143,8 +143,8 @@ func (b *meetingRecordBuilder) vote(item meeting.ItemID, e itemEvent, sittings [
 	out.CountsStandIns = len(v.Roll.StandIns) > 0
 	for _, who := range v.Roll.Present() {
 		c := corrections[who]
-		tookPart := v.Voted.Has(who) || c.wasInRoom(v.Closed) || v.Cause == meeting.ClosedByManualTally && c.wasInRoom(v.Opened)
-		if !attended[who] || c.at.After(v.Closed) && !tookPart {
+		tookPart := v.Voted.Has(who) || c.wasInRoom(v.Closed) || (v.Cause == meeting.ClosedByManualTally && c.wasInRoom(v.Opened))
+		if !attended[who] || (c.at.After(v.Closed) && !tookPart) {
 			out.FoundAbsent = append(out.FoundAbsent, people[who])
 		}
 	}

@@ -95,7 +95,7 @@ func (b *meetingRecordBuilder) trackItem(e meeting.Event) {
 		b.placeQuestion(e.Item, body.Question, next)
 	case meeting.QuestionStateSet:
 		if body.State == floor.CalledForAnswer ||
-			body.State == floor.Answered && !b.isQuestionInPlace(e.Item, body.Question, next.sitting) {
+			(body.State == floor.Answered && !b.isQuestionInPlace(e.Item, body.Question, next.sitting)) {
 			b.placeQuestion(e.Item, body.Question, next)
 		}
 	case meeting.ConclusionApproved:
@@ -221,7 +221,8 @@ func (h *itemHistory) ranDuringStayOf(a Attendee, sitting int) bool {
 	opened := h.openedAtBySitting[sitting]
 	stopped, hasStopped := h.stoppedAtBySitting[sitting]
 	wasAway := slices.ContainsFunc(a.Away, func(p attendance.Span) bool { return !p.From.After(opened) && p.To.After(stopped) })
-	return a.Attended && (a.Left.IsZero() || a.Left.After(opened)) && (!hasStopped || !wasAway && (a.ByPhone || !a.Arrived.After(stopped)))
+	return a.Attended && (a.Left.IsZero() ||
+		a.Left.After(opened)) && (!hasStopped || (!wasAway && (a.ByPhone || !a.Arrived.After(stopped))))
 }
 
 // isQuestionInPlace reports whether the sitting's history has a question, and not before one that was asked earlier and
@@ -335,7 +336,7 @@ func (b *meetingRecordBuilder) finishItem(id meeting.ItemID, number string, sitt
 		}
 	}
 
-	if out.Outcome == NotOpened || (out.Outcome == Postponed || out.Outcome == Withdrawn) && !b.wasTreated(id) {
+	if out.Outcome == NotOpened || ((out.Outcome == Postponed || out.Outcome == Withdrawn) && !b.wasTreated(id)) {
 		out.Sittings = nil
 		out.Chair = Person{}
 	}

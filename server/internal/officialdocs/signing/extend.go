@@ -63,8 +63,8 @@ func (x *Extender) Extend(ctx context.Context, old Extension, signatures []docum
 		out.LacksValidationData = data.Incomplete
 		file, err := x.Worker.RunJob(ctx, ValidationDataJob, out.File, data)
 
-		isDue := x.Now.Sub(out.Timestamp) >= renewalAge || needsBothRounds || wasInterrupted && round == 0
-		if err != nil || len(file) == len(out.File) && !isDue {
+		isDue := x.Now.Sub(out.Timestamp) >= renewalAge || needsBothRounds || (wasInterrupted && round == 0)
+		if err != nil || (len(file) == len(out.File) && !isDue) {
 			return out, err
 		}
 
@@ -112,13 +112,13 @@ func ValidationDataOf(set *trust.Set, signatures []document.Signature, now time.
 	for _, s := range signatures {
 		at := cmp.Or(s.Certified.Time, now)
 		set.AddValidationData(&data, s.Certificates, at)
-		isInvalid = isInvalid || at.After(s.ValidUntil) || !s.RevokedAt.IsZero() && !s.RevokedAt.After(at)
+		isInvalid = isInvalid || at.After(s.ValidUntil) || (!s.RevokedAt.IsZero() && !s.RevokedAt.After(at))
 		for _, t := range s.Timestamps {
 			set.AddValidationData(&data, t.Certificates, t.Time)
 		}
 	}
 
-	data.Incomplete = isInvalid || data.Incomplete && !isComplete
+	data.Incomplete = isInvalid || (data.Incomplete && !isComplete)
 	return data
 }
 

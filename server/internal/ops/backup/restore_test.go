@@ -235,7 +235,7 @@ func wantRefused(t *testing.T, path string, key *RecoveryKey, want error) {
 	}
 
 	data := filepath.Join(t.TempDir(), "data")
-	if err := b.Restore(t.Context(), data); err == nil || key != nil && !errors.Is(err, want) {
+	if err := b.Restore(t.Context(), data); err == nil || (key != nil && !errors.Is(err, want)) {
 		t.Errorf("Restore: %v, want %v", err, want)
 	}
 	if left, _ := os.ReadDir(data); len(left) > 0 {

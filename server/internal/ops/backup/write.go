@@ -100,7 +100,7 @@ func (j *backupJob) run(ctx context.Context, temp string) error {
 func (j *backupJob) copyDatabases(ctx context.Context, temp string) (c sqlite.Contents, err error) {
 	if info, err := os.Stat(filepath.Join(j.dataDir, sqlite.FileName)); err == nil {
 		// The temporary copy of the database must leave enough free disk space for a meeting in progress.
-		if free, _, known := blob.DiskSpace(temp); !blob.HasFreeSpace(temp) || known && free < 2*uint64(info.Size()) { //nolint:gosec // not negative
+		if free, _, known := blob.DiskSpace(temp); !blob.HasFreeSpace(temp) || (known && free < 2*uint64(info.Size())) { //nolint:gosec // not negative
 			return c, fmt.Errorf("copy the database within %s: %w", j.dataDir, blob.ErrNoSpace)
 		}
 	}
@@ -147,7 +147,7 @@ func belongsInSnapshot(name string) bool {
 	return name == sqlite.FileName ||
 		name == ballots.FileName ||
 		name == secretkey.FileName ||
-		certificatePathPattern.MatchString(name) && fs.ValidPath(name)
+		(certificatePathPattern.MatchString(name) && fs.ValidPath(name))
 }
 
 func pathOfDocument(dataDir, hash string) string {
@@ -265,7 +265,7 @@ func (j *backupJob) writeSnapshot(ctx context.Context, temp string, w io.Writer)
 // certificates that it has no permission to read; signature verification skips them too.
 func addToTar(ctx context.Context, archive *tar.Writer, root, name string) error {
 	f, err := os.Open(filepath.Join(root, filepath.FromSlash(name))) //nolint:gosec // in the data folder
-	if errors.Is(err, fs.ErrNotExist) || err != nil && filepath.Dir(name) == "authorities" {
+	if errors.Is(err, fs.ErrNotExist) || (err != nil && filepath.Dir(name) == "authorities") {
 		return nil
 	} else if err != nil {
 		return err

@@ -240,7 +240,7 @@ func TestEveryFindingIsTranslated(t *testing.T) {
 		for _, lang := range []Language{Vietnamese, English} {
 			summary := lang.translate(f, "")
 			advice := lang.translate(f, ".do")
-			if summary == "" || advice == "" && f.State != stateGood && f.messageKey != "none" || strings.Contains(summary+advice, "{") {
+			if summary == "" || (advice == "" && f.State != stateGood && f.messageKey != "none") || strings.Contains(summary+advice, "{") {
 				t.Errorf("%s, %s in %s: %q, %q", f.CheckID, f.messageKey, lang.name, summary, advice)
 			}
 		}

@@ -35,7 +35,7 @@ const probeTimeout = 3 * time.Second
 // localAddr converts a listen address to one that local programs can dial.
 func localAddr(listen string) (string, error) {
 	host, port, err := net.SplitHostPort(listen)
-	if ip := net.ParseIP(host); host == "" || ip != nil && ip.IsUnspecified() {
+	if ip := net.ParseIP(host); host == "" || (ip != nil && ip.IsUnspecified()) {
 		host = "127.0.0.1"
 	}
 	if err != nil {

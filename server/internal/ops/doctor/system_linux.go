@@ -36,7 +36,7 @@ func isDHCPAddress(a netip.Addr) bool {
 				}
 			case unix.IFA_LOCAL:
 				ip, ok := netip.AddrFromSlice(attr.Value)
-				found = found || ok && ip == a
+				found = found || (ok && ip == a)
 			}
 		}
 

@@ -308,7 +308,7 @@ func (c *Cache) evict(now time.Time) {
 	})
 
 	for _, hash := range oldest {
-		if e := c.entries[hash]; total <= c.maxBytes && c.local.hasFreeSpace() || now.Sub(e.lastUsed) < minAgeBeforeEviction {
+		if e := c.entries[hash]; (total <= c.maxBytes && c.local.hasFreeSpace()) || now.Sub(e.lastUsed) < minAgeBeforeEviction {
 			return
 		}
 		total -= c.entries[hash].sizeBytes

@@ -153,7 +153,7 @@ func (s *Store) ResumeUpload(
 // finishUpload checks the length of an upload and stores it if it is complete.
 func (s *Store) finishUpload(ctx context.Context, key string, f *os.File, received, size, limit int64) (HashAndSize, error) {
 	switch {
-	case received > limit || size >= 0 && received > size:
+	case received > limit || (size >= 0 && received > size):
 		discardPartialUpload(f)
 		return HashAndSize{}, fmt.Errorf("%w: more than %d bytes", ErrTooLarge, limit)
 	case received < size:

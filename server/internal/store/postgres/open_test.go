@@ -238,7 +238,7 @@ func TestChainReportsTamperedEntry(t *testing.T) {
 		}
 
 		b := found.Events.FirstBreak
-		if wantIndex == 0 && (b != nil || found.Events.EntryCount != 6) || wantIndex != 0 && (b == nil || b.Index != wantIndex) {
+		if (wantIndex == 0 && (b != nil || found.Events.EntryCount != 6)) || (wantIndex != 0 && (b == nil || b.Index != wantIndex)) {
 			t.Errorf("%s: %+v, want line %d", statement, found.Events, wantIndex)
 		}
 	}

@@ -214,7 +214,7 @@ func (r *Registry) PrepareRoom(ctx context.Context, room cluster.Room) error {
 	if !roomNamePattern.MatchString(room.Name) {
 		return fmt.Errorf("%w: %q", ErrInvalidRoomName, room.Name)
 	}
-	if room.Port == 0 && room.Host == "" || !validHost(room.Host) {
+	if (room.Port == 0 && room.Host == "") || !validHost(room.Host) {
 		return fmt.Errorf("%w: %.100q", ErrInvalidRoomAddress, room.Host)
 	}
 
@@ -285,5 +285,5 @@ const sqlStateCheckViolation = "23514"
 var hostNamePattern = regexp.MustCompile(`^([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.)*[a-z]([a-z0-9-]{0,61}[a-z0-9])?$`)
 
 func validHost(host string) bool {
-	return host == "" || len(host) <= 253 && hostNamePattern.MatchString(host)
+	return host == "" || (len(host) <= 253 && hostNamePattern.MatchString(host))
 }

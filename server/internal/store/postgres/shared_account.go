@@ -189,7 +189,7 @@ func (a SharedAccounts) Session(ctx context.Context, token account.TokenHash) (a
 	const find = `SELECT ` + codec.SessionColumns + `, $2 = ANY(rooms) FROM session WHERE token_hash = $1`
 
 	err := a.pool.QueryRow(ctx, find, token[:], a.room).Scan(append(s.ScanDestinations(), &usedHere)...)
-	if errors.Is(err, pgx.ErrNoRows) || err == nil && (!usedHere || s.Record().PendingWipe != "") {
+	if errors.Is(err, pgx.ErrNoRows) || (err == nil && (!usedHere || s.Record().PendingWipe != "")) {
 		err = a.withPersonLock(ctx, s.Record().Person, func(ctx context.Context, tx pgx.Tx) error {
 			s = codec.SessionRow{}
 			_, err := tx.Exec(

@@ -51,7 +51,7 @@ func findEntriesWithWrongFileHash(ctx context.Context, tx pgx.Tx) (bad []string,
 	)
 
 	_, err = pgx.ForEachRow(rows, []any{&id, &body, &file}, func() error {
-		if want := attachedDocumentHash(body); (want == nil) != (file == nil) || want != nil && *want != *file {
+		if want := attachedDocumentHash(body); (want == nil) != (file == nil) || (want != nil && *want != *file) {
 			bad = append(bad, fmt.Sprintf("entry %d is indexed under the wrong file", id))
 		}
 		return nil

@@ -222,7 +222,7 @@ func testBallotWithManyMarks(t *testing.T, open func() ballotbox.Store) {
 	}
 
 	for _, got := range list {
-		if want := b.Marks; got.Token == b.Token && !slices.Equal(got.Marks, want) || got.Token == blank.Token && len(got.Marks) > 0 {
+		if want := b.Marks; (got.Token == b.Token && !slices.Equal(got.Marks, want)) || (got.Token == blank.Token && len(got.Marks) > 0) {
 			t.Errorf("got.Marks = %v", got.Marks)
 		}
 	}

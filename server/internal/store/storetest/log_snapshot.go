@@ -296,7 +296,7 @@ func (m *inMemoryLogModel) append(r *rapid.T, ctx context.Context, l engine.Log)
 	}
 
 	err := l.Append(ctx, b)
-	if valid != (err == nil) || err != nil && !errors.Is(err, engine.ErrConflict) {
+	if valid != (err == nil) || (err != nil && !errors.Is(err, engine.ErrConflict)) {
 		r.Fatalf("Append (valid batch: %t): %v", valid, err)
 	}
 

@@ -50,7 +50,7 @@ func (h *SigningHandler) listBindings(r httpx.Request) (protocol.Bindings, error
 	h.mu.Lock()
 	for _, c := range h.proposedBySender {
 		old, known := room.Certificates[c.Fingerprint]
-		if room.MayBind(me, c) && (!known || old.Revoked && (old.Person != c.Person || old.Unit != c.Unit)) {
+		if room.MayBind(me, c) && (!known || (old.Revoked && (old.Person != c.Person || old.Unit != c.Unit))) {
 			b := describe(c)
 			b.Proposed = true
 			b.Own = c.By == me && cmp.Or(c.Person, me) == me
@@ -77,7 +77,7 @@ func withoutRepeatedProposals(all []protocol.Binding) (out []protocol.Binding) {
 		})
 		if at < 0 {
 			out = append(out, b)
-		} else if b.Own || !out[at].Own && c.By < out[at].Certificate.By {
+		} else if b.Own || (!out[at].Own && c.By < out[at].Certificate.By) {
 			out[at] = b
 		}
 	}

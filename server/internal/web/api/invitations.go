@@ -294,7 +294,7 @@ func (h *OfficialHandler) mailIssuedInvitation(r httpx.Request) error {
 
 	var recipients []roster.PersonID
 	for _, p := range inv.people { // a queued e-mail has an older file, and is replaced
-		if p.NeedsEmail(inv.Revision) || p.LastDelivery.State == mailqueue.Waiting && p.OnGuestList && p.Address != "" {
+		if p.NeedsEmail(inv.Revision) || (p.LastDelivery.State == mailqueue.Waiting && p.OnGuestList && p.Address != "") {
 			recipients = append(recipients, p.Person)
 		}
 	}
@@ -310,7 +310,7 @@ func (h *OfficialHandler) mailIssuedInvitation(r httpx.Request) error {
 // selected is empty, they are all participants who have not been sent the current version of the invitation.
 func (inv invitationWithDeliveries) recipients(selected []roster.PersonID) (recipients []invite.Status, err error) {
 	for _, p := range inv.people {
-		if len(selected) == 0 && p.NeedsEmail(inv.Revision) || slices.Contains(selected, p.Person) && p.AddressFor(inv.Revision) != "" {
+		if (len(selected) == 0 && p.NeedsEmail(inv.Revision)) || (slices.Contains(selected, p.Person) && p.AddressFor(inv.Revision) != "") {
 			recipients = append(recipients, p)
 		}
 	}

@@ -70,7 +70,7 @@ func (h *OfficialHandler) findOfficial(
 
 	viewer := state.OfficialViewer(who, ref)
 	canExist := !state.Purpose.IsShelf() && (ref.IsAdded() || slices.Contains(state.OfficialRefs(), ref))
-	if !state.MaySeeMeeting(who) && viewer.Person == "" || !canExist || ref.Item != "" && !state.MaySeeItem(who, ref.Item) {
+	if (!state.MaySeeMeeting(who) && viewer.Person == "") || !canExist || (ref.Item != "" && !state.MaySeeItem(who, ref.Item)) {
 		return officialRequest{}, httpx.ErrNotFound
 	}
 

@@ -140,7 +140,7 @@ func (h *OfficialHandler) loadDraft(r httpx.Request, ref meeting.OfficialRef) (o
 	if ref.Type == official.Minutes && !state.Items[ref.Item].Restricted {
 		issued.Item = "" // an extract, which is not issued by itself
 	}
-	if !slices.Contains(state.OfficialRefs(), issued) || ref.Item != "" && !state.MaySeeItem(r.Caller.Person.ID, ref.Item) {
+	if !slices.Contains(state.OfficialRefs(), issued) || (ref.Item != "" && !state.MaySeeItem(r.Caller.Person.ID, ref.Item)) {
 		return out, httpx.ErrNotFound
 	}
 

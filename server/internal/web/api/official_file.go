@@ -177,7 +177,7 @@ func (h *OfficialHandler) addDraftFacts(r httpx.Request, o officialRequest, stat
 	if err == nil {
 		status.SkippedItems, err = h.skippedItems(r, o)
 	}
-	if _, _, isAdopted := o.state.AdoptedText(o.ref); err != nil || !isAdopted && o.document.Settings.Source.Hash == "" {
+	if _, _, isAdopted := o.state.AdoptedText(o.ref); err != nil || (!isAdopted && o.document.Settings.Source.Hash == "") {
 		return err
 	}
 

@@ -147,7 +147,7 @@ func (h *OfficialHandler) serveOpinionPollForm(r httpx.Request) error {
 	isOwn := string(person) == r.Caller.ID()
 
 	wasAsked := slices.Contains(outcome.Voting.Roll.Voters, person)
-	if !wasAsked || !isOwn && !outcome.CanManage {
+	if !wasAsked || (!isOwn && !outcome.CanManage) {
 		return httpx.ErrNotFound
 	}
 

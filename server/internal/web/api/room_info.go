@@ -72,7 +72,7 @@ func acceptsGzip(r httpx.Request) bool {
 		if strings.EqualFold(strings.TrimSpace(name), "gzip") {
 			value, weighted := strings.CutPrefix(strings.ReplaceAll(strings.ToLower(weight), " ", ""), "q=")
 			q, err := strconv.ParseFloat(value, 64)
-			return !weighted || err == nil && q > 0
+			return !weighted || (err == nil && q > 0)
 		}
 	}
 

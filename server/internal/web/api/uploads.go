@@ -115,7 +115,7 @@ func (h *DocumentHandler) receiveUpload(r httpx.Request, body *uploadBody) (docu
 	if q.Has("size") {
 		size, sizeErr = strconv.ParseInt(q.Get("size"), 10, 64)
 	}
-	if !text.ValidID(id) || errors.Join(err, sizeErr) != nil || offset < 0 || size < -1 || size >= 0 && offset > size {
+	if !text.ValidID(id) || errors.Join(err, sizeErr) != nil || offset < 0 || size < -1 || (size >= 0 && offset > size) {
 		return document.Document{}, httpx.NewError(http.StatusBadRequest, protocol.CodeInvalid, "upload, from, size")
 	}
 

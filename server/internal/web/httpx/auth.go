@@ -135,7 +135,7 @@ func (a *Authenticator) callerFor(token string, session account.Session) (Caller
 	if room.Locked[p.ID] || a.HasAccountExpired(p.ID) {
 		return Caller{}, errSessionOfLockedAccount
 	}
-	if a.Directory != nil && a.Directory.HasIDConflict(session.Person) || !a.meetsPolicy(room.Profile.Policy(), p, session) {
+	if (a.Directory != nil && a.Directory.HasIDConflict(session.Person)) || !a.meetsPolicy(room.Profile.Policy(), p, session) {
 		return Caller{}, errSignInRequired
 	}
 

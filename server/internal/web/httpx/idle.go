@@ -191,7 +191,7 @@ func (a *Authenticator) extendIdleLock(ctx context.Context, c Caller, d time.Dur
 	lock := a.idleLocks.update(c.Session.ID, steady, func(l *idleLock) {
 		l.extendTo(steady.Add(d))
 		at := now.Add(l.deadline.Sub(steady))
-		mustSave = keyDigest != "" && keyDigest != l.keyDigest || at.Sub(l.stored).Abs() >= interval
+		mustSave = (keyDigest != "" && keyDigest != l.keyDigest) || at.Sub(l.stored).Abs() >= interval
 		if mustSave {
 			l.stored = at
 			l.keyDigest = cmp.Or(keyDigest, l.keyDigest)

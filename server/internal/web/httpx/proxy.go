@@ -88,7 +88,7 @@ func IsLocal(r *http.Request) bool {
 func IsFromServerHost(r *http.Request) bool {
 	client := parseAddress(r.RemoteAddr)
 	local, _ := r.Context().Value(http.LocalAddrContextKey).(net.Addr)
-	isOwnAddress := client.IsLoopback() || local != nil && client == parseAddress(local.String())
+	isOwnAddress := client.IsLoopback() || (local != nil && client == parseAddress(local.String()))
 	return isOwnAddress && (CameThroughTrustedProxy(r) || !hasForwardingHeader(r))
 }
 
@@ -118,5 +118,5 @@ func seemsToComeThroughProxy(r *http.Request) bool {
 	// connection. Local tools may also ask to close. To tell them apart, check ALPN (TLS protocol negotiation): local
 	// tools normally use it, and nginx does not.
 	alpn := r.TLS != nil && r.TLS.NegotiatedProtocol != ""
-	return hasForwardingHeader(r) || r.Close && !alpn || strings.EqualFold(r.Header.Get("Connection"), "upgrade")
+	return hasForwardingHeader(r) || (r.Close && !alpn) || strings.EqualFold(r.Header.Get("Connection"), "upgrade")
 }

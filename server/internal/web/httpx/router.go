@@ -184,7 +184,7 @@ func (rt *Router) authorize(r *Request, route Route) (err error) {
 	if r.Caller.Person.IsOutsider() && !isOpenToOutsiders(r.Pattern) {
 		return ErrNotAllowed
 	}
-	if route.Role != "" && !r.Caller.Person.Has(route.Role) || route.Allow != nil && !route.Allow(r.Caller) {
+	if (route.Role != "" && !r.Caller.Person.Has(route.Role)) || (route.Allow != nil && !route.Allow(r.Caller)) {
 		return ErrNotAllowed
 	}
 

@@ -27,7 +27,7 @@ func TestIdentify(t *testing.T) {
 		{"report.pdf", "%PDF-1.7", "", ""},
 	} {
 		in, ok := identify(c.name, []byte(c.head))
-		if ok != (c.wantID != "") || ok && (in.ID != c.wantID || in.Name != c.wantName) {
+		if ok != (c.wantID != "") || (ok && (in.ID != c.wantID || in.Name != c.wantName)) {
 			t.Errorf("%s: got %+v, %v", c.name, in, ok)
 		}
 	}

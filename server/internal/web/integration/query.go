@@ -120,7 +120,7 @@ const cursorPrefix = "after:"
 func (p pagination[E, R]) page(entries []E, q PageQuery) (out []R, next NextPage, err error) {
 	decoded, err := base64.RawURLEncoding.DecodeString(q.Cursor)
 	after, hasCursor := strings.CutPrefix(string(decoded), cursorPrefix)
-	if err != nil || q.Cursor != "" && !hasCursor {
+	if err != nil || (q.Cursor != "" && !hasCursor) {
 		return nil, next, invalid("cursor")
 	}
 	if q.Limit > maxPageSize {
@@ -130,7 +130,7 @@ func (p pagination[E, R]) page(entries []E, q PageQuery) (out []R, next NextPage
 	entryByKey := map[string]E{}
 	keys := []string{}
 	for _, e := range entries {
-		if key := p.sortKey(e); !hasCursor || key != after && key < after == p.descending {
+		if key := p.sortKey(e); !hasCursor || (key != after && key < after == p.descending) {
 			entryByKey[key] = e
 			keys = append(keys, key)
 		}

@@ -72,8 +72,8 @@ func TestReferencePageIsCompleteAndSelfContained(t *testing.T) { // [I12]
 
 	for _, m := range regexp.MustCompile(`(?:href|src)="([^"]*)"`).FindAllStringSubmatch(page, -1) {
 		anchor, isAnchor := strings.CutPrefix(m[1], "#")
-		if isAnchor && !strings.Contains(page, `id="`+anchor+`"`) ||
-			!isAnchor && !slices.Contains([]string{"/api/openapi.json", "/api/v1/openapi.json"}, m[1]) {
+		if (isAnchor && !strings.Contains(page, `id="`+anchor+`"`)) ||
+			(!isAnchor && !slices.Contains([]string{"/api/openapi.json", "/api/v1/openapi.json"}, m[1])) {
 			t.Errorf("the link %s is broken or leaves the server", m[1])
 		}
 	}

@@ -136,7 +136,7 @@ func (c *conn) queueFrame(f *engine.Frame, urgent bool) {
 
 	size := f.QueuedSizeBytes()
 	queued := c.queue.len()
-	if c.addQueuedBytesToQuota(size) > maxQueuedBytes && queued > 0 || queued >= protocol.MaxQueuedMessages {
+	if (c.addQueuedBytesToQuota(size) > maxQueuedBytes && queued > 0) || queued >= protocol.MaxQueuedMessages {
 		c.subtractFrameFromQuota(f)
 		c.closeWithLocked(protocol.CloseClientTooSlow)
 		return

@@ -57,7 +57,7 @@ func (h *Hub) addConn(c *conn) (code int) {
 	switch {
 	case h.closed:
 		return protocol.CloseServerRestart
-	case len(h.conns) >= h.maxConns || quota != nil && quota.socketCount >= maxSocketsPerPerson:
+	case len(h.conns) >= h.maxConns || (quota != nil && quota.socketCount >= maxSocketsPerPerson):
 		return protocol.CloseServerBusy
 	case quota == nil:
 		quota = &personQuota{}

@@ -161,7 +161,7 @@ func (s *socketSession) handleCommand(ctx context.Context, m protocol.Message) e
 		})
 	}
 
-	if !text.ValidID(m.Command) || m.PreviousCommandID != "" && !text.ValidID(m.PreviousCommandID) {
+	if !text.ValidID(m.Command) || (m.PreviousCommandID != "" && !text.ValidID(m.PreviousCommandID)) {
 		return closeError(protocol.CloseInvalidMessage)
 	}
 

@@ -37,7 +37,7 @@ func (s *ticketStore) issue(person, token string) (id string) {
 
 	now := s.now()
 	ids := s.idsByPerson[person]
-	for len(ids) >= maxSocketsPerPerson || len(ids) > 0 && now.After(s.ticketsByID[ids[0]].expiresAt) {
+	for len(ids) >= maxSocketsPerPerson || (len(ids) > 0 && now.After(s.ticketsByID[ids[0]].expiresAt)) {
 		delete(s.ticketsByID, ids[0])
 		ids = ids[1:]
 	}

@@ -137,7 +137,7 @@ func joinWrappedLines(source string) (lines []string) {
 // cutListMarker splits off the "##", "-" or "2." that starts a heading or list item. marker is empty for other lines.
 func cutListMarker(line string) (marker, rest string) {
 	word, rest, _ := strings.Cut(line, " ")
-	if word == "-" || word != "" && strings.Trim(word, "#") == "" || strings.TrimLeft(word, "0123456789") == "." {
+	if word == "-" || (word != "" && strings.Trim(word, "#") == "") || strings.TrimLeft(word, "0123456789") == "." {
 		return word, rest
 	}
 	return "", line

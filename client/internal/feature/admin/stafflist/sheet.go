@@ -137,7 +137,7 @@ func (s sheet) hasMergedUnits() bool {
 		}
 
 		unit := s.cell(row, fieldUnit)
-		if unit != "" && unit == above || unit == "" && (people == 0 || headTitle.MatchString(s.cell(row, fieldPosition))) {
+		if (unit != "" && unit == above) || (unit == "" && (people == 0 || headTitle.MatchString(s.cell(row, fieldPosition)))) {
 			return false
 		}
 
@@ -162,7 +162,7 @@ func (s sheet) unitOfGroup(row []string) (unit string, isHeading bool) {
 	}
 
 	line := headCount.ReplaceAllString(norm.NFC.String(strings.Join(cells, " ")), "")
-	if len(cells) > 2 || len(cells) == 2 && len(cells[0]) > len("VIII.") { // more than a numeral and a name
+	if len(cells) > 2 || (len(cells) == 2 && len(cells[0]) > len("VIII.")) { // more than a numeral and a name
 		return "", false
 	}
 

@@ -243,10 +243,10 @@ func FuzzParse(f *testing.F) {
 		for _, i := range items {
 			_, titleOK := text.CleanLine(i.Title, 1, meeting.MaxTitle)
 			_, unitOK := text.CleanLine(i.Unit, 0, roster.MaxUnit)
-			if !titleOK || !unitOK || i.Minutes < 0 || i.Minutes > meeting.MaxMinutes || i.IsSubItem && !hasParent {
+			if !titleOK || !unitOK || i.Minutes < 0 || i.Minutes > meeting.MaxMinutes || (i.IsSubItem && !hasParent) {
 				t.Fatalf("invalid item %+v", i)
 			}
-			hasParent = hasParent || !i.Doubtful && !i.IsSubItem
+			hasParent = hasParent || (!i.Doubtful && !i.IsSubItem)
 			FindPresenter(i, committee)
 		}
 	})

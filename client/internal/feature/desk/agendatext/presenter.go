@@ -90,7 +90,7 @@ func presenterScore(item Item, p meeting.Participant) int {
 		return 30 + details
 	case item.Unit != "" && !isOfUnit && headOfAnyUnit().MatchString(bare):
 		return 0
-	case holdsTitle(p, bare) || headOfAnyUnit().MatchString(position) && namesTitleAndUnit(bare, p):
+	case holdsTitle(p, bare) || (headOfAnyUnit().MatchString(position) && namesTitleAndUnit(bare, p)):
 		return 20 + oneIf(isOfUnit)
 	case p.Position != "" && bare == words(p.Position+" "+p.Unit):
 		return 20

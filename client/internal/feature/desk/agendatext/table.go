@@ -92,7 +92,7 @@ func parseTable(lines []string) (entries []entry, ok bool) {
 func startsRow(line string) bool {
 	first, _, hasCells := strings.Cut(line, "\t")
 	style, rest := cutMarker(first)
-	return hasCells && (style != noMarker && style != bullet && strings.TrimSpace(rest) == "" || wholeTime().MatchString(first))
+	return hasCells && ((style != noMarker && style != bullet && strings.TrimSpace(rest) == "") || wholeTime().MatchString(first))
 }
 
 // bulletWithTab matches an automatic bullet in a cell. Its tab does not end the cell.
@@ -144,7 +144,7 @@ func continuesRow(line string, cellCount, columnCount int) bool {
 	rest = strings.TrimLeft(rest, " (")
 	return cellCount < columnCount ||
 		style == bullet ||
-		tabs == 0 && style == noMarker && (namesPresenter(rest) || fullName().MatchString(rest))
+		(tabs == 0 && style == noMarker && (namesPresenter(rest) || fullName().MatchString(rest)))
 }
 
 // parseRow reads a row by its columns. If cells are merged or missing, it goes by their content instead.

@@ -263,7 +263,7 @@ func (f *Matcher) GuessDocumentKind(name string) string {
 	at := len(all)
 	for _, k := range f.documentKinds {
 		i := strings.Index(all, k.foldedName)
-		if i >= 0 && (i < at || i == at && len(k.name) > len(kind)) {
+		if i >= 0 && (i < at || (i == at && len(k.name) > len(kind))) {
 			kind = k.name
 			at = i
 		}

@@ -44,7 +44,7 @@ func (svc *Service) AnchorMap(meetingID string, layerID meeting.LayerID, oldVers
 		svc.anchorMapsByVersionHashes[key] = k
 	}
 
-	if isNew || k.Provisional && login.Session.Documents.HasFinalAnchorMap(ref, old.Hash) {
+	if isNew || (k.Provisional && login.Session.Documents.HasFinalAnchorMap(ref, old.Hash)) {
 		k.Map, k.loaded = login.Session.Documents.CachedAnchorMap(ref, old.Hash)
 		if k.loaded {
 			svc.anchorMapCount++

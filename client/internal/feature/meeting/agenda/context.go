@@ -99,7 +99,7 @@ func (c MeetingContext) Status() Status {
 			}
 
 			progress, isPrefetched := c.View.DownloadProgressByHash[hash]
-			if isPrefetched || !c.State.Purpose.IsShelf() && !d.Handling.IsConfidential() {
+			if isPrefetched || (!c.State.Purpose.IsShelf() && !d.Handling.IsConfidential()) {
 				st.TotalDocuments++
 			}
 			if progress.IsComplete() {

@@ -190,7 +190,7 @@ func (c MeetingContext) updatesSinceLastView() []ReadingListEntry {
 
 		for _, d := range c.State.Contents[id].Documents {
 			row := c.BuildDocumentRow(id, d)
-			if row.HasOpenedLatest() || !row.UploadedAt.After(firstView) && !row.HasUnreadVersion() {
+			if row.HasOpenedLatest() || (!row.UploadedAt.After(firstView) && !row.HasUnreadVersion()) {
 				continue
 			}
 
@@ -229,7 +229,7 @@ func (c MeetingContext) priorityDocuments() []ReadingListEntry {
 		duty := c.userResponsibilityForItem(id)
 		if duty == "" ||
 			!c.State.MaySeeItem(c.Me, id) ||
-			i.State != meeting.Waiting && i.State != meeting.Running && i.State != meeting.Suspended {
+			(i.State != meeting.Waiting && i.State != meeting.Running && i.State != meeting.Suspended) {
 			continue
 		}
 

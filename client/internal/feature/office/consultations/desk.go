@@ -147,7 +147,7 @@ func (d Desk) changePeople(id string, added []meeting.PersonID, change func(meet
 		old := people[who]
 		old.Person = who
 		switch p := change(old); {
-		case who == "" || p.Member == old.Member && p.Chairman == old.Chairman && slices.Equal(p.Roles, old.Roles):
+		case who == "" || (p.Member == old.Member && p.Chairman == old.Chairman && slices.Equal(p.Roles, old.Roles)):
 		case !p.Member && len(p.Roles) == 0:
 			commands = slices.Insert(commands, 0, meeting.Command(meeting.RemoveParticipant{Person: who}))
 		case p.Chairman: // after the previous Chairman has lost the title

@@ -104,7 +104,7 @@ func (svc *Service) Exposure(from Source, to Place) (out Exposure) {
 		}
 	}
 
-	out.Widens = len(out.Names) > 0 || target.Purpose != meeting.ForPrivateLibrary && !target.Items[to.Item].Restricted
+	out.Widens = len(out.Names) > 0 || (target.Purpose != meeting.ForPrivateLibrary && !target.Items[to.Item].Restricted)
 	return out
 }
 

@@ -126,7 +126,7 @@ func (svc *Service) buildShelf(v session.View, id string, purpose meeting.Purpos
 		Status:     agenda.SyncStatusOf(v),
 		ID:         id,
 		IsPrivate:  purpose == meeting.ForPrivateLibrary,
-		Loaded:     c.State.Exists() || v.MeetingListLoaded && !isListed,
+		Loaded:     c.State.Exists() || (v.MeetingListLoaded && !isListed),
 		UsedBytes:  c.State.UsedBytes(),
 		QuotaBytes: purpose.QuotaBytes(),
 	}

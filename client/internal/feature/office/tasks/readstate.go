@@ -67,7 +67,7 @@ func (m *seenTaskTracker) newSeenPredicate(login *device.Login, v session.View, 
 			return true
 		}
 		mark, ok := saved.Tasks[x.ID]
-		return !x.UpdatedAt.After(saved.Since) || ok && !x.UpdatedAt.After(mark)
+		return !x.UpdatedAt.After(saved.Since) || (ok && !x.UpdatedAt.After(mark))
 	}
 }
 

@@ -53,7 +53,7 @@ func TestCanTakeOver(t *testing.T) {
 				task.TakeOver{Ref: task.Ref{Task: x.ID}, By: me},
 				now.Add(time.Hour),
 			)
-			if r.CanTakeOver != (err == nil) || r.CanTakeOver && !r.NeedsAction {
+			if r.CanTakeOver != (err == nil) || (r.CanTakeOver && !r.NeedsAction) {
 				t.Errorf("%s, admin %t: offered %t, needs action %t, %v", x.ID, desk, r.CanTakeOver, r.NeedsAction, err)
 			}
 		}

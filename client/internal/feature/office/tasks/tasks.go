@@ -233,8 +233,8 @@ func (s taskRowContext) buildRow(t task.Task) TaskRow {
 	r.CanAssignSubtasks = canAssignSubtasks(t, me)
 	r.CanTakeOver = canTakeOver(t, s.view.Me)
 	asked := !t.Question.IsZero() || !t.Extension.IsZero() || !t.Reassignment.IsZero()
-	r.NeedsAction = r.IsApprover && (t.State == task.Submitted || asked || r.NeedsRevision || !t.Assignee.RemovedAt.IsZero()) ||
-		r.IsAssignee && t.State == task.Open ||
+	r.NeedsAction = (r.IsApprover && (t.State == task.Submitted || asked || r.NeedsRevision || !t.Assignee.RemovedAt.IsZero())) ||
+		(r.IsAssignee && t.State == task.Open) ||
 		r.CanTakeOver
 
 	if left, due := task.WorkdaysLeft(t, s.workdays, s.today); due {

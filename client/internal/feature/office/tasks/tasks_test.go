@@ -210,7 +210,7 @@ func TestRestrictedConclusionSuggestsOnlyPeopleWhoMaySeeIt(t *testing.T) {
 	}
 
 	lead, helpers, _ := a.ParseTaskSentence("Giao Sở Tài chính phối hợp với Sở Nội vụ rà soát", all[0].Source)
-	if lead == "tc" || len(helpers) > 0 && helpers[0] != "ngan" {
+	if lead == "tc" || (len(helpers) > 0 && helpers[0] != "ngan") {
 		t.Errorf("%q, %q", lead, helpers)
 	}
 }

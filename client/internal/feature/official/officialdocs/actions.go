@@ -96,7 +96,7 @@ func (v View) allowedActions(acceptsSubmission bool) (out []Action) {
 	sealed := slices.ContainsFunc(v.Signatures, func(s official.Signature) bool { return s.Role == official.Seal })
 	allow(ActionEdit, secretary, !frozen, v.IsGenerated)
 	allow(ActionSubmit, secretary, !frozen, acceptsSubmission)
-	allow(ActionRequestComments, (secretary || chair) && submitted || slices.Contains(out, ActionSubmit))
+	allow(ActionRequestComments, ((secretary || chair) && submitted) || slices.Contains(out, ActionSubmit))
 	allow(ActionComment, v.Viewer.IsMember, !secretary, !chair, !v.CommentsUntil.IsZero())
 	allow(ActionApprove, chair, submitted, !v.Outdated)
 	allow(ActionReturn, chair, submitted)
@@ -106,7 +106,7 @@ func (v View) allowedActions(acceptsSubmission bool) (out []Action) {
 	// A secretary may also upload a file that another person has signed.
 	allow(
 		ActionUploadSigned,
-		v.SignerRole != "" || secretary && approved && len(v.MissingSignatures) > 0 && v.MissingSignatures[0] != official.Seal,
+		v.SignerRole != "" || (secretary && approved && len(v.MissingSignatures) > 0 && v.MissingSignatures[0] != official.Seal),
 	)
 	allow(ActionNumber, secretary, approved, v.Ref.Type.IsNumbered(), !sealed)
 	allow(ActionAttachScan, secretary, approved, !needsNumber, v.HasScan || len(v.MissingSignatures) > 0)
@@ -132,7 +132,7 @@ func (v View) signerRole(version official.Version) official.SignerRole {
 	}
 
 	for _, role := range v.MissingSignatures {
-		if v.Viewer.IsSigner(version, role) && (role != official.Seal || len(v.MissingSignatures) == 1 && v.Number != "") {
+		if v.Viewer.IsSigner(version, role) && (role != official.Seal || (len(v.MissingSignatures) == 1 && v.Number != "")) {
 			return role
 		}
 	}

@@ -82,7 +82,7 @@ func buildEntries(v session.View, now time.Time, needAction bool) (out []InboxEn
 		for _, m := range list {
 			for _, n := range m.Official {
 				// The list is not fetched again when a deadline passes or a file is erased.
-				if n.Step.NeedsAction() != needAction || needAction && n.HasExpired(now) || v.Roster.ErasedFiles[n.Hash] {
+				if n.Step.NeedsAction() != needAction || (needAction && n.HasExpired(now)) || v.Roster.ErasedFiles[n.Hash] {
 					continue
 				}
 

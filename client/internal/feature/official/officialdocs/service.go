@@ -162,7 +162,7 @@ func (svc *Service) lookUpStatus(c agenda.MeetingContext, ref meeting.OfficialRe
 	remarks := len(c.State.Secretariat[ref.Item].Remarks)
 	notice, _, isReceived := receivedNotice(c, ref)
 	switch {
-	case !isInSync(c.View) || !isReceived && c.State.OfficialViewer(c.Me, ref) == official.Viewer{}:
+	case !isInSync(c.View) || (!isReceived && c.State.OfficialViewer(c.Me, ref) == official.Viewer{}):
 		svc.cached.stale = true
 	case svc.cached.stale ||
 		notice != svc.cached.notice ||

@@ -173,7 +173,7 @@ func shownVersion(c agenda.MeetingContext, ref meeting.OfficialRef) (v official.
 	if viewer.IsSecretary ||
 		viewer.IsChair ||
 		viewer.Signs(doc.Latest()) ||
-		viewer.IsMember && doc.Latest().AcceptsComments(c.CalendarTime()) {
+		(viewer.IsMember && doc.Latest().AcceptsComments(c.CalendarTime())) {
 		return doc.Latest(), true
 	}
 
@@ -326,7 +326,7 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 
 func (v *View) markOutdated(isOutdated, acceptsSubmission bool) {
 	v.Outdated = isOutdated && v.State == official.Submitted
-	v.ChangedSinceApproval = isOutdated && (v.State == official.Approved || v.State == official.Issued && acceptsSubmission)
+	v.ChangedSinceApproval = isOutdated && (v.State == official.Approved || (v.State == official.Issued && acceptsSubmission))
 	if v.Outdated && v.Viewer.IsSecretary {
 		v.Step = official.StepSubmit
 	}

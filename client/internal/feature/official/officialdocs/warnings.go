@@ -119,7 +119,7 @@ func (v View) Warnings(items, unsaved []agenda.ItemRow, hasOutdatedTasks func(me
 
 	var withUnsavedText, neverOpened []string
 	for _, i := range items {
-		if isPrinted := i.ID == v.Ref.Item || v.Ref.Item == "" && !i.Restricted; !isPrinted || !v.isOpenRecord() {
+		if isPrinted := i.ID == v.Ref.Item || (v.Ref.Item == "" && !i.Restricted); !isPrinted || !v.isOpenRecord() {
 			continue
 		}
 		if slices.ContainsFunc(unsaved, func(u agenda.ItemRow) bool { return u.ID == i.ID }) {

@@ -255,7 +255,8 @@ func findStruckThroughOrHiddenWords(img Image, background [3]uint8, t protocol.P
 	for _, l := range t.Lines {
 		for _, w := range l.Words {
 			n := countAlphanumeric(w.Text)
-			if n >= 3 && isStruckThrough(img, background, w.Box, width, height) || n > 0 && isBlank(img, background, w.Box, width, height) {
+			if (n >= 3 && isStruckThrough(img, background, w.Box, width, height)) ||
+				(n > 0 && isBlank(img, background, w.Box, width, height)) {
 				out = append(out, w.Box)
 			}
 		}

@@ -215,7 +215,8 @@ func (p *page) isHeading(para paragraph, text string) bool {
 	if runes > longest || !strings.ContainsFunc(text, unicode.IsLetter) {
 		return false
 	}
-	return first.height > 1.18*p.bodyLineHeight && runes > 1 || first.bold && !p.bodyTextIsBold || len(para.lines) <= 3 && isAllCaps(text)
+	return (first.height > 1.18*p.bodyLineHeight && runes > 1) || (first.bold && !p.bodyTextIsBold) ||
+		(len(para.lines) <= 3 && isAllCaps(text))
 }
 
 func isAllCaps(s string) bool {
@@ -250,7 +251,7 @@ const bulletCharacters = "-–—+*•●▪◦○■□▫‣·➢✓❖"
 func classifyListMarker(word string) listMarkerLikelihood {
 	r, size := utf8.DecodeRuneInString(word)
 	switch {
-	case size > 0 && size == len(word) && (strings.ContainsRune(bulletCharacters, r) || r >= 0xF000 && r <= 0xF0FF), isListNumber(word):
+	case size > 0 && size == len(word) && (strings.ContainsRune(bulletCharacters, r) || (r >= 0xF000 && r <= 0xF0FF)), isListNumber(word):
 		return definiteMarker
 	case isDottedNumber(word):
 		return maybeMarker
@@ -271,7 +272,7 @@ func isListNumber(word string) bool {
 	case consistsOf(word, 3, isDigit), consistsOf(word, 5, func(r rune) bool { return strings.ContainsRune("ivxIVX", r) }):
 		return true
 	case size > 0 && size == len(word):
-		return consistsOf(word, 2, func(r rune) bool { return r == 'đ' || r == 'Đ' || r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' })
+		return consistsOf(word, 2, func(r rune) bool { return r == 'đ' || r == 'Đ' || (r >= 'a' && r <= 'z') || (r >= 'A' && r <= 'Z') })
 	}
 
 	return false

@@ -178,7 +178,7 @@ func hasUnreliableText(l line) bool {
 
 	w, h := l.box[2]-l.box[0], l.box[3]-l.box[1]
 	slants := all >= 5 && l.height*float64(all) > 4*w // rotated text has boxes that are too tall for their width
-	return all >= 3 && h > 1.5*w || slants
+	return (all >= 3 && h > 1.5*w) || slants
 }
 
 // markHeadersAndFooters marks the header and footer lines.
@@ -203,7 +203,7 @@ func (p *page) markHeadersAndFooters() {
 			continue
 		}
 		gap := max(top-l.box[3], l.box[1]-bottom)
-		l.isHeaderOrFooter = gap > 0.8*l.height || gap > -0.2*l.height && isPageNumber(l.text())
+		l.isHeaderOrFooter = gap > 0.8*l.height || (gap > -0.2*l.height && isPageNumber(l.text()))
 	}
 }
 

@@ -16,7 +16,7 @@ func (p *page) markTableCells() {
 			if a.isHeaderOrFooter ||
 				b.isHeaderOrFooter ||
 				!onSameLine(a.box, b.box) ||
-				a.inTextColumn && b.inTextColumn && !overlapsHorizontally(a.box, b.box) {
+				(a.inTextColumn && b.inTextColumn && !overlapsHorizontally(a.box, b.box)) {
 				continue
 			}
 			a.inTable, b.inTable = true, true
@@ -176,7 +176,7 @@ func (p *page) areOneChart(a, b imageRegion) bool {
 	between[1] = min(a.box[3], b.box[3])
 
 	between[3] = max(a.box[1], b.box[1])
-	if !a.isFigure && !b.isFigure || !overlapsHorizontally(a.box, b.box) || between[3]-between[1] > maxGapInChart {
+	if (!a.isFigure && !b.isFigure) || !overlapsHorizontally(a.box, b.box) || between[3]-between[1] > maxGapInChart {
 		return false
 	}
 

@@ -185,7 +185,7 @@ func (c meetingContext) itemAfter(after meeting.ItemID) meeting.ItemID {
 			slices.ContainsFunc(c.State.SubItems(id), func(x meeting.ItemID) bool { return c.State.Items[x].State != meeting.Waiting })
 		return id != after &&
 			!c.isSkippedHeading(id) &&
-			(st == meeting.Waiting || st == meeting.Suspended && !goesOnInSubItem && !c.parentEndsWithSubItem(id, after))
+			(st == meeting.Waiting || (st == meeting.Suspended && !goesOnInSubItem && !c.parentEndsWithSubItem(id, after)))
 	}
 
 	at := slices.Index(c.State.Agenda, after)

@@ -37,7 +37,7 @@ func (svc *Service) ChairAbsence() ChairAbsence {
 		presides := s.People[me].HasRole(meeting.Chair)
 		if s.ChairAwaySince.IsZero() ||
 			s.MayChair(me) ||
-			!presides && !s.People[me].HasRole(meeting.Secretary) ||
+			(!presides && !s.People[me].HasRole(meeting.Secretary)) ||
 			svc.agenda.IsInOtherSitting(id) {
 			continue
 		}

@@ -125,7 +125,7 @@ func (c meetingContext) itemProgress() itemProgress {
 
 	p.isDecided = p.isConcluded
 	for _, v := range content.Votes {
-		p.isDecided = p.isDecided || v.WasAnnounced() && !v.Plan.InAdvance
+		p.isDecided = p.isDecided || (v.WasAnnounced() && !v.Plan.InAdvance)
 	}
 
 	return p
@@ -165,5 +165,5 @@ func isSettled(c meeting.Content) bool {
 		return m.Kind == meeting.Procedural || !slices.ContainsFunc(m.Votes, func(v meeting.Voting) bool { return !v.Plan.InAdvance })
 	})
 	return !conclusion.ApprovedAt.IsZero() ||
-		len(matters) > 0 && !slices.ContainsFunc(matters, func(m meeting.Matter) bool { return !m.IsSettled() })
+		(len(matters) > 0 && !slices.ContainsFunc(matters, func(m meeting.Matter) bool { return !m.IsSettled() }))
 }

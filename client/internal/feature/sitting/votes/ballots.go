@@ -400,7 +400,7 @@ func (svc *Service) onBallotRefused(meetingID string, cast meeting.CastVote, cod
 	}
 	svc.mu.Unlock()
 
-	if login == nil || r.IsSecret || cast.Person != "" && cast.Person != svc.device.SessionView().Me.ID {
+	if login == nil || r.IsSecret || (cast.Person != "" && cast.Person != svc.device.SessionView().Me.ID) {
 		return
 	}
 

@@ -49,7 +49,7 @@ func (v ManualTallyView) NeedsChairmanVote(counts []int) bool {
 func (svc *Service) ManualTally(ref agenda.VoteRef) (form ManualTallyView, ok bool) {
 	mc := newMeetingContext(svc.device.SessionView(), ref.Meeting, svc.device.Now())
 	v, ok := mc.findVote(ref)
-	if !ok || !mc.canEnterTally(ref.Item, v) && !mc.canCorrectTally(ref.Item, v) {
+	if !ok || (!mc.canEnterTally(ref.Item, v) && !mc.canCorrectTally(ref.Item, v)) {
 		return form, false
 	}
 

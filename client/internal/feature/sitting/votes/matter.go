@@ -97,7 +97,8 @@ func (c meetingContext) fillMatter(item meeting.ItemID, v meeting.Voting, roll p
 func (c meetingContext) needsItemRestart(item meeting.ItemID, v meeting.Voting) bool {
 	state := c.State.Items[item].State
 	isBeingCounted := v.State == meeting.QuestionDisplayed && v.Plan.Manual // its counts can be entered during another item
-	return !v.Plan.InAdvance && c.State.Phase != meeting.Closed && (state == meeting.Done || state == meeting.Suspended && !isBeingCounted)
+	return !v.Plan.InAdvance && c.State.Phase != meeting.Closed && (state == meeting.Done ||
+		(state == meeting.Suspended && !isBeingCounted))
 }
 
 func (c meetingContext) awaitsAmendedText(item meeting.ItemID, plan meeting.VotePlan) bool {
@@ -140,7 +141,7 @@ func (f VoteForm) EffectiveKind() meeting.VoteKind {
 
 // IsAboutDraft reports whether Document is the draft that the vote amends or adopts.
 func (f VoteForm) IsAboutDraft() bool {
-	return f.EffectiveKind() == meeting.Amendment || f.EffectiveKind() == meeting.Adoption && !f.Template.NeedsOptions()
+	return f.EffectiveKind() == meeting.Amendment || (f.EffectiveKind() == meeting.Adoption && !f.Template.NeedsOptions())
 }
 
 // PossibleTellers lists, by precedence, the people who can be appointed to count a vote's ballots.
@@ -149,7 +150,7 @@ func (svc *Service) PossibleTellers(ref agenda.VoteRef) []EligibleVoter {
 	v, _ := c.findVote(ref)
 	mustBePresent := c.State.Current == ref.Item && v.Opened.IsZero() && !v.Plan.InAdvance
 	return slices.DeleteFunc(slices.Clone(c.eligibleVoters(ref.Item).People), func(p EligibleVoter) bool {
-		return mustBePresent && !c.State.IsPresent(p.ID) ||
+		return (mustBePresent && !c.State.IsPresent(p.ID)) ||
 			!c.WouldAcceptCommand(meeting.AppointTellers{Item: ref.Item, Vote: ref.Vote, People: []meeting.PersonID{p.ID}})
 	})
 }

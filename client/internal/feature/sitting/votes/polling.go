@@ -51,7 +51,7 @@ func (svc *Service) wakeSenderAndFetchResults(_ *device.Login, v session.View) {
 	login.connState = v.ConnState
 
 	for _, r := range login.ballots {
-		open = open || r.Stage == ballotStageSubmitted || r.Stage == ballotStageCounted && r.IsSecret && r.PublishedListCheck == ""
+		open = open || r.Stage == ballotStageSubmitted || (r.Stage == ballotStageCounted && r.IsSecret && r.PublishedListCheck == "")
 	}
 	svc.mu.Unlock()
 
@@ -82,7 +82,7 @@ func (svc *Service) wakeSenderAndFetchResults(_ *device.Login, v session.View) {
 // userManagesVote reports whether the user manages the vote. The chair manages all votes. A secretary manages only
 // advance votes, which are held while their agenda item is not running, such as a written vote before the meeting.
 func (c meetingContext) userManagesVote(v meeting.Voting) bool {
-	return c.State.MayChair(c.Me) || v.Plan.InAdvance && c.State.People[c.Me].HasRole(meeting.Secretary)
+	return c.State.MayChair(c.Me) || (v.Plan.InAdvance && c.State.People[c.Me].HasRole(meeting.Secretary))
 }
 
 // RefreshVoteStatus fetches a vote's connected voters and progress in the background. Requests are limited to one per
@@ -103,7 +103,7 @@ func (svc *Service) RefreshVoteStatus(ref agenda.VoteRef) {
 	if !status.fetching && status.recounts != vote.Recounts {
 		status = fetchedVoteStatus{recounts: vote.Recounts}
 	}
-	if status.fetching || status.state == vote.State && now.Sub(status.fetchedAt) < statusPollInterval && now.After(status.fetchedAt) {
+	if status.fetching || (status.state == vote.State && now.Sub(status.fetchedAt) < statusPollInterval && now.After(status.fetchedAt)) {
 		return
 	}
 
@@ -343,7 +343,7 @@ func (c meetingContext) isDeadlineUncertain(v meeting.Voting) bool {
 		return false
 	}
 	return !off.HasHolidaySchedule(end) ||
-		v.State == meeting.AcceptingBallots && !off.HasHolidaySchedule(off.NextWorkday(end.AddDate(0, 0, 1)))
+		(v.State == meeting.AcceptingBallots && !off.HasHolidaySchedule(off.NextWorkday(end.AddDate(0, 0, 1))))
 }
 
 func (c meetingContext) fillAllowedActions(item meeting.ItemID, v meeting.Voting, out *VoteRow) {
@@ -473,7 +473,7 @@ func wasShownAfter(v, other meeting.Voting) bool {
 		return order > 0
 	}
 
-	return !v.WasAnnounced() || other.WasAnnounced() && v.Order >= other.Order
+	return !v.WasAnnounced() || (other.WasAnnounced() && v.Order >= other.Order)
 }
 
 func (c meetingContext) buildVoteOnProjector(item meeting.ItemID, v meeting.Voting) *VoteOnProjector {

@@ -225,7 +225,7 @@ func (t Template) NamesMajority() bool {
 func (t Template) FitsRule(r roster.Rule) bool {
 	p, _ := meeting.VoteTemplate(string(t))
 	own := poll.RuleFromRoster(r)
-	return !t.NamesMajority() || own.Base == p.Poll.Rule.Base && own.Need == p.Poll.Rule.Need
+	return !t.NamesMajority() || (own.Base == p.Poll.Rule.Base && own.Need == p.Poll.Rule.Need)
 }
 
 // RuleCitation returns the citation of the voting rule that the template uses. The citation is empty if the vote is not

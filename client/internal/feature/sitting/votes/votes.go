@@ -53,8 +53,8 @@ func (svc *Service) ActiveBallots() []BallotView {
 
 // awaitsManualResult is false for those who run the sitting, because their console shows the result.
 func (c meetingContext) awaitsManualResult(v meeting.Voting) bool {
-	isUnderWay := v.State == meeting.Tallied && v.Cause == meeting.ClosedByManualTally ||
-		v.State == meeting.QuestionDisplayed && v.Plan.Manual
+	isUnderWay := (v.State == meeting.Tallied && v.Cause == meeting.ClosedByManualTally) ||
+		(v.State == meeting.QuestionDisplayed && v.Plan.Manual)
 	return isUnderWay && c.State.People[c.Me].Member && !c.State.MayChair(c.Me)
 }
 
@@ -170,7 +170,7 @@ func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ba
 
 func (c meetingContext) hasLaterVote(item meeting.ItemID, v meeting.Voting) bool {
 	return v.Order > 0 && slices.ContainsFunc(c.State.Contents[item].Votes, func(other meeting.Voting) bool {
-		return other.State == meeting.QuestionDisplayed || other.Order > v.Order && !other.Plan.InAdvance
+		return other.State == meeting.QuestionDisplayed || (other.Order > v.Order && !other.Plan.InAdvance)
 	})
 }
 
@@ -178,8 +178,8 @@ func (c meetingContext) hasLaterVote(item meeting.ItemID, v meeting.Voting) bool
 func (c meetingContext) fillBallotState(item meeting.ItemID, v meeting.Voting, rec ballotRecord, out *BallotView) {
 	c.fillUserChoice(item, v, rec, out)
 	taken := v.Voted.Has(c.Me)
-	waiting := rec.IsSecret && (rec.Stage == ballotStageChosen || rec.Stage == ballotStageSigned) ||
-		!rec.IsSecret && c.HasPendingBallot(item, v.ID)
+	waiting := (rec.IsSecret && (rec.Stage == ballotStageChosen || rec.Stage == ballotStageSigned)) ||
+		(!rec.IsSecret && c.HasPendingBallot(item, v.ID))
 	switch {
 	case waiting && c.View.ConnState == session.ConnLive:
 		out.BallotState = BallotSending

@@ -27,7 +27,7 @@ type officeAccountForm struct {
 // identity provider, it returns only the pad.
 func (v *signInPage) withOfficeAccount(p device.PersonRow, pad fyne.CanvasObject) fyne.CanvasObject {
 	kind := v.signInView.Identity.Kind
-	if p.IsProjector || kind != protocol.IdentityLDAP && kind != protocol.IdentityOIDC {
+	if p.IsProjector || (kind != protocol.IdentityLDAP && kind != protocol.IdentityOIDC) {
 		return pad
 	}
 

@@ -287,7 +287,7 @@ func (l splitLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 // isViewOnTop reports whether no panel or page covers the section.
 func (s *Screen) isViewOnTop() bool {
 	top := s.host.Stack.Top().Object
-	return s.view != nil && (top == s.page || top == s.base && s.base.Objects[1].Visible())
+	return s.view != nil && (top == s.page || (top == s.base && s.base.Objects[1].Visible()))
 }
 
 // Undo implements shell.UndoRedoHandler.

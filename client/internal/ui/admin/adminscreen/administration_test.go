@@ -171,7 +171,7 @@ func TestChecklistButtonsLeadToTheirCures(t *testing.T) {
 			"identity.set_up": i18n.T("mail.host"), "integrations.log": i18n.T("audit.topic.refused"), "backups.start": "/srv/sao-luu"} {
 			b.UI.Show("overview")
 			b.PressButton(i18n.T(button))
-			if !b.ShowsText(text) || b.UI.Section() == "overview" && b.Host.Stack.Depth() == 0 {
+			if !b.ShowsText(text) || (b.UI.Section() == "overview" && b.Host.Stack.Depth() == 0) {
 				t.Errorf("%s does not lead to %q", button, text)
 			}
 		}

@@ -284,7 +284,7 @@ func (f facts) healthRows() (out []row) {
 		isCovered := c.ID == "mail" ||
 			c.ID == "backup" ||
 			c.ID == "recovery_sheet" ||
-			c.ID == "certificate" && !f.alerts.CertificateDeadline.IsZero()
+			(c.ID == "certificate" && !f.alerts.CertificateDeadline.IsZero())
 		if c.State == protocol.HealthCheckGood {
 			passed++
 		} else if needsAttention(c) && !isCovered {

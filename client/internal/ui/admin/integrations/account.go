@@ -25,7 +25,7 @@ func (p *Pages) needsOwner(a protocol.ServiceAccount) bool {
 	owner, _ := p.service.People().Person(roster.PersonID(a.Owner))
 	return !owner.Has(roster.Secretary) &&
 		(slices.Contains(a.Scopes, protocol.ScopeMeetingsWrite) ||
-			owner.ID == "" && slices.Contains(a.Scopes, protocol.ScopeDocumentsWrite))
+			(owner.ID == "" && slices.Contains(a.Scopes, protocol.ScopeDocumentsWrite)))
 }
 
 // Accounts returns the table of service accounts.

@@ -80,7 +80,7 @@ func (rp *Pages) OpenPeopleImportPage() {
 
 func (p *pastePage) isTicked(n int) bool {
 	isTicked, isDecided := p.ticks[n]
-	return p.rows[n].ErrorTranslationKey == "" && (isTicked || !isDecided && !p.rows[n].IsDoubtful)
+	return p.rows[n].ErrorTranslationKey == "" && (isTicked || (!isDecided && !p.rows[n].IsDoubtful))
 }
 
 func (p *pastePage) readTicks() {

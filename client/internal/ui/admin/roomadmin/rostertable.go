@@ -209,7 +209,7 @@ func setPhone(p *profile, text string) string {
 func setSortOrder(p *profile, text string) string {
 	n, err := strconv.Atoi(text)
 	p.person.Order = n
-	if text != "" && err != nil || n < 0 || n > roster.MaxOrder {
+	if (text != "" && err != nil) || n < 0 || n > roster.MaxOrder {
 		return i18n.T("desk.order_bad")
 	}
 	return ""

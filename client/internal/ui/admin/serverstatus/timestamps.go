@@ -51,7 +51,7 @@ func (p *trustPage) openTimestampForm() {
 	address.Field.SetHelp(i18n.T("common.example", "http://tsa.example.vn"))
 
 	address.Validate = func(text string) string {
-		if u, err := url.Parse(text); err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Hostname() == "" || u.User != nil {
+		if u, err := url.Parse(text); err != nil || (u.Scheme != "http" && u.Scheme != "https") || u.Hostname() == "" || u.User != nil {
 			return i18n.T("trust.timestamps_bad_address")
 		}
 		return ""

@@ -129,7 +129,8 @@ func (r *Fake) sendInvitations(request protocol.SendInvitations) {
 			r.InvitationEmails.People[i].State = protocol.EmailWithdrawn
 			r.InvitationEmails.People[i].Outdated = false
 		case !request.Withdraw &&
-			(p.Mail != "" && (p.State == "" || p.State == protocol.EmailSent && p.Outdated) || slices.Contains(request.People, p.Person)):
+			((p.Mail != "" && (p.State == "" || (p.State == protocol.EmailSent && p.Outdated))) ||
+				slices.Contains(request.People, p.Person)):
 			r.InvitationEmails.People[i] = protocol.Invitee{
 				Person: p.Person,
 				Name:   p.Name,

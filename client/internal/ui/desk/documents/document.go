@@ -125,7 +125,7 @@ func (d *Section) Menu(item meeting.ItemID, id meeting.DocumentID) (out []widget
 
 	v := d.meeting.View
 	isOpenToAll := !doc.Handling.IsConfidential()
-	mayChange := v.CanEdit || v.CanAttachDocuments && doc.AddedAfterClose
+	mayChange := v.CanEdit || (v.CanAttachDocuments && doc.AddedAfterClose)
 	add(d.options.OnOpenDocument != nil, icons.BookOpen, i18n.T("chair.read"), func() { d.options.OnOpenDocument(d.meeting.ID, item, id) })
 	add(v.CanEdit, icons.Upload, i18n.T("desk.replace"), func() { d.pickNewVersion(item, doc) })
 	add(mayChange, icons.Pencil, i18n.T("desk.rename"), func() { d.renameDocument(item, doc) })

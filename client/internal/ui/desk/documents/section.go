@@ -155,7 +155,7 @@ func (d *Section) attachPicked(i agenda.ItemRow, files []desk.File) {
 	case len(files) > 0 &&
 		d.meeting.View.CanEdit &&
 		!i.Restricted &&
-		(i.Kind == meeting.ItemOther || len(files) > 1 && d.anyNamesAnotherItem(files, i.ID)):
+		(i.Kind == meeting.ItemOther || (len(files) > 1 && d.anyNamesAnotherItem(files, i.ID))):
 		d.openFileAssignmentPage(files, i.ID, nil)
 	default:
 		d.attachFiles(i.ID, files)

@@ -78,7 +78,7 @@ func (r *taskReviewControl) model() any {
 // button returns the button that adds the review item or updates its task list.
 func (r *taskReviewControl) button() []fyne.CanvasObject {
 	exists := r.isOnAgenda()
-	if !r.isAvailable() || r.openTaskCount == 0 && !exists {
+	if !r.isAvailable() || (r.openTaskCount == 0 && !exists) {
 		return nil
 	}
 

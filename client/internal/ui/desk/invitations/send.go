@@ -36,7 +36,7 @@ func (inv *Pages) NextStep() (step pane.Step) {
 	switch {
 	case v.Phase == meeting.Draft && v.CanEdit:
 		return pane.Step{Label: i18n.N("desk.step_send_to", len(inv.invitees())), Run: inv.confirmSending}
-	case !inv.isAvailable() || inv.mailsAfterPublishing || inv.status.IsPending() && !inv.status.IsLoaded:
+	case !inv.isAvailable() || inv.mailsAfterPublishing || (inv.status.IsPending() && !inv.status.IsLoaded):
 	case status.Due > 0 && inv.isCancelled():
 		step = pane.Step{Label: i18n.N("emails.send_cancel", status.Due), Run: inv.sendDueEmails}
 	case status.Due > 0 && !status.Withdrawn:

@@ -184,7 +184,7 @@ func receivesCell(items []agenda.ItemRow, p meeting.Participant) table.Cell {
 	var included, excluded []string
 	for _, i := range items {
 		switch {
-		case slices.Contains(i.Audience, p.Person) || !i.Restricted && !p.HasRole(meeting.Guest):
+		case slices.Contains(i.Audience, p.Person) || (!i.Restricted && !p.HasRole(meeting.Guest)):
 			included = append(included, i.Number)
 		case i.CanReadDocuments:
 			excluded = append(excluded, i.Number)
@@ -219,7 +219,7 @@ var chipsByDeliveryState = map[string]widget.ChipKind{protocol.EmailRefused: wid
 
 func (inv *Pages) deliveryCell(p protocol.Invitee) table.Cell {
 	state := inv.deliveryState(p)
-	if p.Person == "" || state == "due" && !inv.status.Value.Mail { // no e-mail is due without a mail server
+	if p.Person == "" || (state == "due" && !inv.status.Value.Mail) { // no e-mail is due without a mail server
 		return table.Cell{}
 	}
 	return table.ChipCell(inv.stateLabel(state), chipsByDeliveryState[state])

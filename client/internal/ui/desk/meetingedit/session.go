@@ -110,7 +110,7 @@ func (m *Session) Participant(id meeting.PersonID) (desk.ParticipantRow, bool) {
 func (m *Session) PresenterOrAudienceCandidates(onlyGuests bool) []device.PersonRow {
 	var out []device.PersonRow
 	for _, p := range m.View.People {
-		if p.HasRole(meeting.Projector) || onlyGuests && !p.HasRole(meeting.Guest) {
+		if p.HasRole(meeting.Projector) || (onlyGuests && !p.HasRole(meeting.Guest)) {
 			continue
 		}
 		out = append(out, device.PersonRow{ID: p.Person, Name: p.Name, Position: p.Position, Unit: p.Unit})

@@ -48,7 +48,7 @@ func (x *meetingFields) addOrganizerFields(v admin.OrgView, m desk.MeetingForm, 
 	}
 
 	for _, b := range structure.SortedBodies() {
-		if !b.Dissolved && !isForeign(b.Unit) || b.ID == m.Body {
+		if (!b.Dissolved && !isForeign(b.Unit)) || b.ID == m.Body {
 			bodies = append(bodies, b.ID)
 		}
 	}

@@ -56,7 +56,7 @@ func (l *listTab) Object() fyne.CanvasObject { return l.content.Object() }
 
 func (l *listTab) Refresh() {
 	l.content.RebuildIfChanged(l.meeting.View.CanEdit, func() fyne.CanvasObject { return pane.NewResponsive(l.build) })
-	if changed := l.refreshList(); l.roster != nil && l.roster.refresh() || changed {
+	if changed := l.refreshList(); (l.roster != nil && l.roster.refresh()) || changed {
 		l.content.Object().Refresh()
 	}
 }

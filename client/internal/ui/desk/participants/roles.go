@@ -114,7 +114,7 @@ func (pp *Pages) editParticipant(p desk.ParticipantRow) {
 // stores a copy of these details, and the copy changes only when the user asks for this update.
 func (pp *Pages) buildUpdateFromRosterPanel(f *form.Form, p desk.ParticipantRow) []fyne.CanvasObject {
 	now, ok := pp.services.RoomAdmin.People().Person(p.Person)
-	if !ok || now.Name == p.Name && now.Position == p.Position && now.Unit == p.Unit {
+	if !ok || (now.Name == p.Name && now.Position == p.Position && now.Unit == p.Unit) {
 		return nil
 	}
 

@@ -150,9 +150,9 @@ func (a *Area) Inbox(meetings agenda.MeetingsView) []inbox.Row {
 	})
 
 	return slices.DeleteFunc(rows, func(r inbox.Row) bool {
-		return (r.Kind == inbox.NameAttendees || r.Kind == inbox.ReadAuditAlert || r.Kind == inbox.SetUpOffice) &&
-			a.OpenAdministration == nil ||
-			r.Kind == inbox.ApproveExport && a.OpenExportRequests == nil
+		return ((r.Kind == inbox.NameAttendees || r.Kind == inbox.ReadAuditAlert || r.Kind == inbox.SetUpOffice) &&
+			a.OpenAdministration == nil) ||
+			(r.Kind == inbox.ApproveExport && a.OpenExportRequests == nil)
 	})
 }
 

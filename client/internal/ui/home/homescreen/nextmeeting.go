@@ -139,7 +139,7 @@ func (v *Page) buildNextMeeting() fyne.CanvasObject {
 	}
 
 	content := widget.Column(16, texts, actions)
-	if len(m.Covers) == 0 || isCompact && isRunning {
+	if len(m.Covers) == 0 || (isCompact && isRunning) {
 		return widget.NewPanel(content)
 	}
 

@@ -38,7 +38,7 @@ func (d *debouncer) checkLater() {
 
 func (d *debouncer) check() {
 	waited := time.Since(d.first)
-	if waited < maxDelayWhenPainting && time.Since(d.last) < settleDelay || waited < maxDelayWhenBusy && d.isBusy() {
+	if (waited < maxDelayWhenPainting && time.Since(d.last) < settleDelay) || (waited < maxDelayWhenBusy && d.isBusy()) {
 		d.checkLater()
 		return
 	}

@@ -218,7 +218,7 @@ func (m *SeatMap) nameText(s Seat, c seatCellLayout) *widget.Text {
 	fits := func() bool {
 		return !m.fitHeight || m.headerHeight()+whole.HeightFor(c.seatWidth-m.namePadding()) <= c.seatHeight
 	}
-	if len(words) == 0 || c.seatWidth >= theme.Scaled(SeatFullNameWidth) && len([]rune(s.Name)) <= maxFullNameRunes {
+	if len(words) == 0 || (c.seatWidth >= theme.Scaled(SeatFullNameWidth) && len([]rune(s.Name)) <= maxFullNameRunes) {
 		if !fits() { // prefer a smaller font to shortening the name
 			smaller := style
 			smaller.Size = theme.SmallTextSize
@@ -286,7 +286,7 @@ func (m *SeatMap) buildSeat(s Seat, index int, c seatCellLayout) []fyne.CanvasOb
 	}
 
 	border := float32(1.5)
-	if s.Selected || m.HasFocus && index == m.focusedSeatIndex {
+	if s.Selected || (m.HasFocus && index == m.focusedSeatIndex) {
 		look.border = theme.AccentColor
 		border = 4
 	}

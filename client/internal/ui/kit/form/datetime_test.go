@@ -56,7 +56,7 @@ func TestParseTimeOfDay(t *testing.T) {
 		"108:00": -1,
 	} {
 		got, ok := ParseTimeOfDay(text)
-		if want < 0 && ok || want >= 0 && (!ok || got != want) {
+		if (want < 0 && ok) || (want >= 0 && (!ok || got != want)) {
 			t.Errorf("%q: %d, %t", text, got, ok)
 		}
 	}

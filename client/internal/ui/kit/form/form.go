@@ -242,7 +242,7 @@ func (f *Form) isValid() bool {
 
 // saveAndClose closes an autosaving form once everything is saved.
 func (f *Form) saveAndClose() {
-	if !f.validate() || f.ValidateAcrossFields != nil && !f.ValidateAcrossFields() {
+	if !f.validate() || (f.ValidateAcrossFields != nil && !f.ValidateAcrossFields()) {
 		return
 	}
 
@@ -305,7 +305,7 @@ func (f *Form) CloseAfterConfirmingUnsavedInput() {
 
 // closeOrAskToDiscard closes the form if nothing would be lost, and asks for confirmation otherwise.
 func (f *Form) closeOrAskToDiscard(saved bool) {
-	if saved && f.isValid() || reflect.DeepEqual(f.initialValues, f.currentValues()) {
+	if (saved && f.isValid()) || reflect.DeepEqual(f.initialValues, f.currentValues()) {
 		f.Close()
 		return
 	}

@@ -47,7 +47,8 @@ func TestTextsAndGuidesAvoidReplacedWording(t *testing.T) {
 	for key, text := range translationsByLanguage[Vietnamese]() {
 		texts[key] = text
 		// The form of address is a setting of the meeting.
-		if strings.Contains(text, "đồng chí") && !strings.HasSuffix(key, "comrade") || strings.Contains(text, "Mục ") && text != "Mục lục" {
+		if (strings.Contains(text, "đồng chí") && !strings.HasSuffix(key, "comrade")) ||
+			(strings.Contains(text, "Mục ") && text != "Mục lục") {
 			t.Errorf("%s: %q", key, text)
 		}
 	}

@@ -129,7 +129,7 @@ func (k *htmlInput) addListener(name string, f func(event js.Value)) {
 func (l *textEntry) OpenKeyboard() {
 	k := htmlInputFor(l)
 	isInTopLayer := browserCanvas().Focused() == fyne.Focusable(l) // each layer has a focus of its own
-	if k == nil || l.Disabled() || !l.hasFocus || !isInTopLayer || k.entry == l && k.hasBrowserFocus() {
+	if k == nil || l.Disabled() || !l.hasFocus || !isInTopLayer || (k.entry == l && k.hasBrowserFocus()) {
 		return
 	}
 
@@ -203,7 +203,7 @@ func (k *htmlInput) onInput() {
 // normalizeInput converts text to NFC and removes the emoji that our font lacks. It has some, such as the check mark.
 func normalizeInput(text string) string {
 	return norm.NFC.String(strings.Map(func(r rune) rune {
-		if r >= 0x1F000 || r == 0xFE0F || r == 0x200D || r >= 0x2600 && r <= 0x27BF && !notetext.HasGlyph(r) {
+		if r >= 0x1F000 || r == 0xFE0F || r == 0x200D || (r >= 0x2600 && r <= 0x27BF && !notetext.HasGlyph(r)) {
 			return -1
 		}
 		return r
@@ -232,7 +232,7 @@ func (k *htmlInput) onKeyDown(e js.Value) {
 
 	name := map[string]fyne.KeyName{"Enter": fyne.KeyReturn, "Escape": fyne.KeyEscape}[key]
 	l := k.entry
-	if name == "" || l.MultiLine && name == fyne.KeyReturn && !e.Get("shiftKey").Bool() {
+	if name == "" || (l.MultiLine && name == fyne.KeyReturn && !e.Get("shiftKey").Bool()) {
 		return // Enter starts a new line
 	}
 

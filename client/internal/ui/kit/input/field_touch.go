@@ -61,7 +61,7 @@ func (l *textEntry) TapSlop(standard fyne.Size) fyne.Size {
 // reports a touch screen as a mouse, so the direction decides there.
 func (l *textEntry) AcceptsDrag(by fyne.Delta) bool {
 	isHorizontal := by.DX*by.DX > by.DY*by.DY
-	selects := isHorizontal || l.MultiLine && l.press.hadFocus
+	selects := isHorizontal || (l.MultiLine && l.press.hadFocus)
 	if widget.IsTouchInput() {
 		selects = isHorizontal && l.press.hadFocus
 	}

@@ -113,7 +113,7 @@ func (p *popup) panelBounds(window fyne.Size) (fyne.Position, fyne.Size) {
 	above := p.anchorAt.Y - margin
 	below := window.Height - margin - bottom
 	switch {
-	case below >= height || below >= above && below >= theme.Scaled(minPopupHeight):
+	case below >= height || (below >= above && below >= theme.Scaled(minPopupHeight)):
 		return fyne.NewPos(x, bottom), fyne.NewSize(width, min(height, below))
 	case above >= min(height, theme.Scaled(minPopupHeight)) && p.anchorAt.Y <= window.Height:
 		height = min(height, above)

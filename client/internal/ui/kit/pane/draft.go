@@ -91,7 +91,7 @@ func (t *Draft) save() {
 	now := make([]draftField, len(t.fields))
 	for i, f := range t.fields {
 		now[i] = draftField{t.initialTexts[i], f.Text(), t.baseText}
-		changed = changed || now[i].OriginalText != now[i].Text && now[i].Text != t.prefilledText
+		changed = changed || (now[i].OriginalText != now[i].Text && now[i].Text != t.prefilledText)
 	}
 
 	text := ""

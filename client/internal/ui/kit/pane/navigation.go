@@ -160,7 +160,7 @@ func (m NavigationModel) split() (shown, rest []NavigationEntry) {
 
 	for i, e := range m.Entries {
 		free -= height(e)
-		if free < 0 || i < len(m.Entries)-1 && free < height(moreEntry()) {
+		if free < 0 || (i < len(m.Entries)-1 && free < height(moreEntry())) {
 			return m.Entries[:i], m.Entries[i:]
 		}
 	}

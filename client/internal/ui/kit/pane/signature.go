@@ -103,7 +103,7 @@ func verificationResultTranslationKey(signatures []protocol.Signature) string {
 	for _, s := range signatures {
 		has[signatureStateOrUnchecked(s)] = true
 		hidesWords = hidesWords || s.HiddenOnPage > 0
-		revoked = revoked || !s.RevokedAt.IsZero() && !s.Trusted
+		revoked = revoked || (!s.RevokedAt.IsZero() && !s.Trusted)
 	}
 
 	switch {

@@ -65,7 +65,7 @@ func TestSignatureSummary(t *testing.T) {
 		{[]protocol.Signature{by("An", "of later", true)}, "Đã ký số: An · 20/11/2026 09:30 · chưa kiểm tra được", false},
 	} {
 		got := SignatureSummary(c.all)
-		if got != c.want || len(c.all) > 0 && (SignatureIcon(c.all) == icons.TriangleAlert) != c.wrong {
+		if got != c.want || (len(c.all) > 0 && (SignatureIcon(c.all) == icons.TriangleAlert) != c.wrong) {
 			t.Errorf("%q, want %q, warned %t", got, c.want, c.wrong)
 		}
 	}

@@ -312,7 +312,7 @@ func sameLayout(a, b Row) bool {
 // HandleShortcut moves a row on Alt and an arrow key, and reports whether it handled the shortcut.
 func (l *List) HandleShortcut(id string, s fyne.Shortcut) bool {
 	dir, ok := DirectionOf(s)
-	if !ok || !l.reorderable || !l.AllowNesting && (dir == Indent || dir == Outdent) {
+	if !ok || !l.reorderable || (!l.AllowNesting && (dir == Indent || dir == Outdent)) {
 		return false
 	}
 	if to, ok := TargetOneStepAway(l.Nodes(), id, dir, l.ForbidParentChange); ok {

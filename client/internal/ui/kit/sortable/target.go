@@ -83,7 +83,7 @@ func findSiblingDropTarget(rows, otherRows, subtree []TreeRow, index int) (DropT
 // splitSubtree separates a row and its children from the other rows.
 func splitSubtree(rows []TreeRow, id string) (subtree, otherRows []TreeRow) {
 	for _, r := range rows {
-		if r.ID == id || len(subtree) > 0 && isChildInSubtree(subtree, r, rows) {
+		if r.ID == id || (len(subtree) > 0 && isChildInSubtree(subtree, r, rows)) {
 			subtree = append(subtree, r)
 		} else {
 			otherRows = append(otherRows, r)
@@ -159,7 +159,7 @@ func TargetOneStepAway(rows []TreeRow, id string, dir Direction, keepParent bool
 		if r.NestingLevel == 0 {
 			above = r.ID
 		}
-		if r.NestingLevel != level || level == 1 && above != parent {
+		if r.NestingLevel != level || (level == 1 && above != parent) {
 			continue
 		}
 		if r.ID == id {

@@ -199,7 +199,7 @@ func (t *Table) rowCells(g *geometry, row int) []placedCell {
 			if t.OnActivated != nil {
 				c.OnEdit = nil
 			}
-			if column.WideOnly || c.Text == "" && !c.hasAction() {
+			if column.WideOnly || (c.Text == "" && !c.hasAction()) {
 				continue
 			}
 

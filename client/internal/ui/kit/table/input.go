@@ -50,7 +50,7 @@ func (t *Table) press(row, column int, modifier fyne.KeyModifier) {
 	}
 
 	t.Refresh()
-	if column == checkColumn || t.isSelectable() && modifier&(fyne.KeyModifierShift|fyne.KeyModifierShortcutDefault) != 0 {
+	if column == checkColumn || (t.isSelectable() && modifier&(fyne.KeyModifierShift|fyne.KeyModifierShortcutDefault) != 0) {
 		t.toggleRow(t.cursorRow, modifier&fyne.KeyModifierShift != 0)
 		return
 	}
@@ -172,7 +172,7 @@ func (t *Table) TypedRune(rune) {}
 // TypedKey implements fyne.Focusable. Keys that the table does not use go to the canvas.
 func (t *Table) TypedKey(e *fyne.KeyEvent) {
 	render.NoteInput()
-	if len(t.rows) == 0 || !t.moveCursor(e.Name) && !t.runKeyAction(e.Name) {
+	if len(t.rows) == 0 || (!t.moveCursor(e.Name) && !t.runKeyAction(e.Name)) {
 		widget.ForwardKey(t, e)
 	}
 }

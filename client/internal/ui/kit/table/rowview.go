@@ -164,7 +164,7 @@ func (v *rowView) setHovered(cell int) {
 // Cursor implements desktop.Cursorable.
 func (v *rowView) Cursor() desktop.Cursor {
 	switch {
-	case v.hovered < 0 || v.hovered >= len(v.cells) || v.id == "" && !v.table.IsSortable:
+	case v.hovered < 0 || v.hovered >= len(v.cells) || (v.id == "" && !v.table.IsSortable):
 		return desktop.DefaultCursor
 	case v.cells[v.hovered].OnEdit != nil:
 		return desktop.TextCursor

@@ -109,7 +109,7 @@ func (f *Filter) FramePresented() {
 
 	clear(f.scratch)
 
-	for len(f.frames) > maxFrames || len(f.frames) > 1 && now.Sub(f.frames[1].presentedAt) > maxFrameAge {
+	for len(f.frames) > maxFrames || (len(f.frames) > 1 && now.Sub(f.frames[1].presentedAt) > maxFrameAge) {
 		f.frames = slices.Delete(f.frames, 0, 1)
 	}
 }
@@ -133,7 +133,7 @@ func (f *Filter) FilterTap(target fyne.CanvasObject, at fyne.Position, made time
 
 	// A dropped second half begins no double tap of its own, or somebody who keeps tapping would never get through.
 	now := appendControls(nil, f.screen)
-	if isSecond && (first.expectsChange && !repeatsTaps(target) || !f.showed(first.shown, at, target, now)) {
+	if isSecond && ((first.expectsChange && !repeatsTaps(target)) || !f.showed(first.shown, at, target, now)) {
 		return
 	}
 

@@ -78,7 +78,7 @@ func (t *Theme) Options() Options { return t.options }
 // Color implements fyne.Theme. Unknown names get Fyne's default colour.
 func (t *Theme) Color(name fyne.ThemeColorName, variant fyne.ThemeVariant) color.Color {
 	p := lightPalette
-	if t.options.Mode == Dark || t.options.Mode == System && variant == fynetheme.VariantDark {
+	if t.options.Mode == Dark || (t.options.Mode == System && variant == fynetheme.VariantDark) {
 		p = darkPalette
 		if t.options.HighContrast {
 			p = darkHighContrast

@@ -54,7 +54,7 @@ func findObstacles(screen fyne.CanvasObject, size fyne.Size, isLasting bool) *ob
 }
 
 func (f *obstacles) add(o fyne.CanvasObject, origin fyne.Position, clip Bounds, controls *[]Bounds) {
-	if _, mayBeCollapsed := o.(*Floating); o == nil || !o.Visible() && !mayBeCollapsed {
+	if _, mayBeCollapsed := o.(*Floating); o == nil || (!o.Visible() && !mayBeCollapsed) {
 		return
 	}
 
@@ -115,7 +115,7 @@ func (f *obstacles) addWidget(o fyne.CanvasObject, seen, clip Bounds, controls *
 	case interface{ Parts() []fyne.CanvasObject }:
 		children = o.Parts()
 	case fyne.Widget:
-		if _, isPage := o.(fyne.Draggable); seen.Height < f.size.Height/3 || !isPage && clip.Height < f.size.Height {
+		if _, isPage := o.(fyne.Draggable); seen.Height < f.size.Height/3 || (!isPage && clip.Height < f.size.Height) {
 			*controls = append(*controls, seen) // a large widget outside a list is a document or a layer over one
 		}
 	}

@@ -184,7 +184,7 @@ func (t *Text) CreateRenderer() fyne.WidgetRenderer {
 	d := &render.Renderer{Size: t.Size}
 	d.OnLayout = func(size fyne.Size) {
 		wrapped := t.WrapLines(size.Width)
-		if free := size.Width - t.coveredWidth; t.text == "" || t.coveredWidth > 0 && free < 2*theme.ControlSize() {
+		if free := size.Width - t.coveredWidth; t.text == "" || (t.coveredWidth > 0 && free < 2*theme.ControlSize()) {
 			wrapped = nil
 		} else if t.coveredWidth > 0 {
 			clamped := NewText(t.text, t.style)
@@ -223,7 +223,7 @@ func wrap(text string, s Style, width float32) []string {
 	var lines []string
 	for paragraph := range strings.SplitSeq(text, "\n") {
 		// A paragraph of several hundred characters never fits on one line, so skip measuring it.
-		if width <= 0 || len(paragraph) < 600 && s.fits(paragraph, width+0.5) {
+		if width <= 0 || (len(paragraph) < 600 && s.fits(paragraph, width+0.5)) {
 			lines = append(lines, paragraph)
 			continue
 		}

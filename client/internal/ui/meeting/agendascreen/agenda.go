@@ -86,7 +86,7 @@ func (v *Page) Back() bool {
 }
 
 func (v *Page) hasStepBack() bool {
-	return v.showsItem && !v.isWiderThan(minSplitWidth) || v.tab != TabAgenda && v.Shell.IsCompact()
+	return (v.showsItem && !v.isWiderThan(minSplitWidth)) || (v.tab != TabAgenda && v.Shell.IsCompact())
 }
 
 func (v *Page) isWiderThan(width float32) bool {

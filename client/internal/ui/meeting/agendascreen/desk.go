@@ -142,7 +142,7 @@ func (v *Page) deskStep() pane.Step {
 		step := v.desk.NextStep()
 		t, ok := v.desk.tabs[TabDocuments].(stepProvider)
 		if ok && m.Phase == meeting.Published && (step.Run != nil || v.tab == TabDocuments) {
-			if signing := t.NextStep(); signing.Run != nil || signing.Missing != "" && v.tab == TabDocuments {
+			if signing := t.NextStep(); signing.Run != nil || (signing.Missing != "" && v.tab == TabDocuments) {
 				return signing // issuing the invitation also sends it
 			}
 		}

@@ -163,7 +163,7 @@ func voteCard(v agenda.ItemVote, onTap func()) fyne.CanvasObject {
 	data := widget.CardData{
 		Badge: widget.Badge{
 			Icon:           icons.Vote,
-			ShowsCheckMark: v.ResultAnnounced && !v.Verdict.IsNotAdopted() || v.UserGaveOpinion && !v.IsUnsent,
+			ShowsCheckMark: (v.ResultAnnounced && !v.Verdict.IsNotAdopted()) || (v.UserGaveOpinion && !v.IsUnsent),
 		},
 		Title:       display.TruncateForPreview(v.Question),
 		ShowChevron: true,

@@ -123,7 +123,7 @@ func (v *Page) buildList() fyne.CanvasObject {
 	for n, i := range m.Items {
 		row := l.rows[i.ID]
 		model := newRowModel(i, starts[n], i.ID == selected)
-		model.badge.IsCurrent = i.IsCurrent || model.isSelected && m.CurrentItem == ""
+		model.badge.IsCurrent = i.IsCurrent || (model.isSelected && m.CurrentItem == "")
 
 		if model != row.model {
 			row = listRow{model, model.build(func() { v.selectItem(i.ID) })}

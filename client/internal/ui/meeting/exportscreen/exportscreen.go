@@ -178,7 +178,7 @@ func titledPanel(titleKey, helpKey string, objects ...fyne.CanvasObject) fyne.Ca
 // progress returns the bar at the foot of the page, or nil if there is no export.
 func (v *page) progress() fyne.CanvasObject {
 	e := v.model.Export
-	if isSaved := e.State == protocol.ExportDone && v.Shell.Options.DownloadURL == nil; e.ID == "" || isSaved && len(e.Warnings) == 0 {
+	if isSaved := e.State == protocol.ExportDone && v.Shell.Options.DownloadURL == nil; e.ID == "" || (isSaved && len(e.Warnings) == 0) {
 		return nil // a toast reports a saved file
 	}
 

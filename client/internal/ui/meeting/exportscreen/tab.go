@@ -70,7 +70,7 @@ func (t *tab) load() {
 // NextStep offers archiving once the documents are issued, until there is a package that has them all.
 func (t *tab) NextStep() pane.Step {
 	t.load()
-	if !t.isLoaded || len(t.missing) > 0 || !t.canStart() || !t.archive.At.IsZero() && !t.archive.Outdated {
+	if !t.isLoaded || len(t.missing) > 0 || !t.canStart() || (!t.archive.At.IsZero() && !t.archive.Outdated) {
 		return pane.Step{}
 	}
 	return pane.Step{Label: i18n.T("export.step_archive"), Run: func() {

@@ -44,7 +44,7 @@ func (v *copyPage) Draw() fyne.CanvasObject {
 	}
 
 	for _, s := range v.shelves {
-		if !s.CanEdit || v.isMove && s.ID != v.source.MeetingID {
+		if !s.CanEdit || (v.isMove && s.ID != v.source.MeetingID) {
 			continue
 		}
 

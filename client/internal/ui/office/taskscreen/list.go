@@ -27,7 +27,7 @@ const dueSoonWorkingDays = 5
 func (a *Area) Open() {
 	v := newTasksPage(a)
 	b := a.Tasks.Board()
-	concernsUser := func(r tasks.TaskRow) bool { return r.NeedsAction || r.HasUnseenChange && !a.Shell.ShowsTables() }
+	concernsUser := func(r tasks.TaskRow) bool { return r.NeedsAction || (r.HasUnseenChange && !a.Shell.ShowsTables()) }
 	if len(b.AssignedToUser) == 0 && len(b.AssignedByUser) > 0 && !slices.ContainsFunc(b.AssignedByUser, concernsUser) {
 		v.assigned = &taskBoard{Area: a, scroll: v.scroll}
 	}
@@ -79,7 +79,7 @@ func (v *tasksPage) Model() any {
 		v.others, _ = v.Tasks.MeetingTasks("")
 	}
 
-	hasNewRows := wasLoaded && len(v.board.AssignedByUser) > assignedBefore || !hadOthers && len(v.others) > 0
+	hasNewRows := (wasLoaded && len(v.board.AssignedByUser) > assignedBefore) || (!hadOthers && len(v.others) > 0)
 	if hasNewRows && v.assigned == nil && len(v.listedTasks()) == 0 { // rather than an empty tab
 		v.assigned = &taskBoard{Area: v.Area, scroll: v.scroll}
 	}
@@ -183,7 +183,7 @@ func (v *tasksPage) buildTaskGroups() []fyne.CanvasObject {
 		switch {
 		case r.NeedsAction:
 			waiting = append(waiting, r)
-		case r.HasUnseenChange && (r.IsFinished() || r.IsApprover && !r.IsAssignee): // the cases below would hide the update
+		case r.HasUnseenChange && (r.IsFinished() || (r.IsApprover && !r.IsAssignee)): // the cases below would hide the update
 			updated = append(updated, r)
 		case r.IsApprover && !r.IsAssignee: // other tasks assigned by the user are on the task board
 		case r.IsFinished():

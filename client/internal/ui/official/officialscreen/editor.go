@@ -58,7 +58,7 @@ func (v *editor) close() {
 // refresh fetches the text if it may have changed, and shows it. pendingCommands is the number of the device's unanswered commands.
 func (v *editor) refresh(pendingCommands int, isCramped bool) {
 	s := v.saver
-	if pendingCommands < v.pendingCommands || s.stale && s.err == nil { // a correction or a conclusion may have reached the server
+	if pendingCommands < v.pendingCommands || (s.stale && s.err == nil) { // a correction or a conclusion may have reached the server
 		s.reload()
 	}
 

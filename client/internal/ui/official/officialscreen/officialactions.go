@@ -116,7 +116,7 @@ func (v *document) fileActions() (out []widget.MenuItem) {
 	if m.State == official.Issued && !m.IsExternal && !v.Agenda.Meetings().Me.IsOutsider {
 		return []widget.MenuItem{{Icon: icons.FolderOpen, Label: i18n.T("library.add_official"), Run: func() { v.AddToLibrary(m.Target) }}}
 	}
-	if !m.Viewer.IsSecretary && !m.Viewer.IsChair || !m.IsGenerated || !m.Approved.At.IsZero() || v.Shell.Options.SaveFile == nil {
+	if (!m.Viewer.IsSecretary && !m.Viewer.IsChair) || !m.IsGenerated || !m.Approved.At.IsZero() || v.Shell.Options.SaveFile == nil {
 		return nil
 	}
 

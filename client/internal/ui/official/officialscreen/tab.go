@@ -94,7 +94,7 @@ func (t *tab) Close() {
 func (t *tab) Refresh() {
 	t.meeting = t.Agenda.Meeting(t.meetingID)
 	t.rows = t.Official.Rows(t.meetingID)
-	if len(t.rows) == 0 || t.isSingle && t.indexOf(t.doc.ref) < 0 {
+	if len(t.rows) == 0 || (t.isSingle && t.indexOf(t.doc.ref) < 0) {
 		t.root.RebuildIfChanged("", func() fyne.CanvasObject {
 			return widget.EmptyState(icons.FileText, i18n.T("common.loading"), "", nil)
 		})

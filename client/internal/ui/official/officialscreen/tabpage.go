@@ -30,7 +30,7 @@ func (t *tab) sides() (out []side) {
 	m := t.doc.view
 	for s, isOffered := range []bool{
 		sideText: !t.isWide(), sidePage: true, sideMarks: m.MarkedHash != "",
-		sideRemarks: t.editor != nil && (len(m.Remarks) > 0 || m.State != "" && m.InSync && m.StatusErrorCode != ""),
+		sideRemarks: t.editor != nil && (len(m.Remarks) > 0 || (m.State != "" && m.InSync && m.StatusErrorCode != "")),
 	} {
 		if isOffered {
 			out = append(out, side(s))
@@ -89,7 +89,8 @@ func (t *tab) buildSwitcher() fyne.CanvasObject {
 func (t *tab) updatePage(model any) {
 	doc := t.doc
 	m := t.doc.view
-	isFinal := !m.Approved.At.IsZero() || !m.Outdated && (m.Step == official.StepApprove || m.State == official.Submitted && !m.IsGenerated)
+	isFinal := !m.Approved.At.IsZero() ||
+		(!m.Outdated && (m.Step == official.StepApprove || (m.State == official.Submitted && !m.IsGenerated)))
 	switch {
 	case t.side == sideText:
 	case t.side == sideRemarks:

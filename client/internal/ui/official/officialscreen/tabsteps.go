@@ -151,7 +151,7 @@ func (t *tab) unconcluded() []agenda.ItemRow {
 func (t *tab) firstWithoutTasks() agenda.ItemRow {
 	if ref := t.doc.ref; ref.Type == official.Notice && ref.Key == "" {
 		for _, i := range t.meeting.Items {
-			isInNotice := i.ID == ref.Item || ref.Item == "" && !i.Restricted
+			isInNotice := i.ID == ref.Item || (ref.Item == "" && !i.Restricted)
 			if isInNotice && i.Conclusion.Text != "" && t.LacksTasks(t.meetingID, i.ID) {
 				return i
 			}

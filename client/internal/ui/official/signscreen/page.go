@@ -327,8 +327,8 @@ func (v *signPage) canSign() bool {
 	c := v.state.choice
 	return !v.state.signing &&
 		(c.Method == signing.SignService ||
-			c.Method == signing.Token && c.Certificate.Fingerprint != "" ||
-			c.Method == signing.KeyFile && c.FilePath != "")
+			(c.Method == signing.Token && c.Certificate.Fingerprint != "") ||
+			(c.Method == signing.KeyFile && c.FilePath != ""))
 }
 
 func (v *signPage) sign() {

@@ -93,8 +93,8 @@ func TestComparePairsPagesByText(t *testing.T) {
 	want := func(what string, p pagePair) {
 		t.Helper()
 		if c.currentPair() != p ||
-			p.olderPage > 0 && c.readers[0].PageView().Page() != p.olderPage ||
-			p.newerPage > 0 && c.readers[1].PageView().Page() != p.newerPage {
+			(p.olderPage > 0 && c.readers[0].PageView().Page() != p.olderPage) ||
+			(p.newerPage > 0 && c.readers[1].PageView().Page() != p.newerPage) {
 			t.Errorf("%s: %v, pages %d and %d, want %v",
 				what, c.currentPair(), c.readers[0].PageView().Page(), c.readers[1].PageView().Page(), p)
 		}
@@ -130,7 +130,7 @@ func TestEveryPageCanBeCompared(t *testing.T) {
 		seen := map[int]bool{}
 		for _, p := range pairByContent(pages, now) {
 			old[p.olderPage]++
-			if p.olderPage > 0 && (old[p.olderPage] > 1 || pages[p.olderPage-1] != p.newerPage && pages[p.olderPage-1] > 0) {
+			if p.olderPage > 0 && (old[p.olderPage] > 1 || (pages[p.olderPage-1] != p.newerPage && pages[p.olderPage-1] > 0)) {
 				t.Fatalf("%v of %v", p, pages)
 			}
 			seen[p.newerPage] = true

@@ -18,7 +18,7 @@ const noteHandleReach = 24
 // StrokeAt returns the user's topmost stroke of a tool at a page position, in the layer of TargetAt.
 func (v *View) StrokeAt(tool ink.Tool, x, y float64) (ink.Stroke, bool) {
 	for _, s := range slices.Backward(v.editableStrokes(v.TargetAt(x, y), false)) {
-		if s.Tool == tool && (s.Bounds().Contains(x, y) || tool == ink.Note && v.isOnHandle(s, x, y)) {
+		if s.Tool == tool && (s.Bounds().Contains(x, y) || (tool == ink.Note && v.isOnHandle(s, x, y))) {
 			return s, true
 		}
 	}
@@ -64,7 +64,7 @@ func (g *noteGesture) move(p ink.Point) {
 	dx := p.X - g.start.X
 
 	dy := p.Y - g.start.Y
-	if g.note.ID == "" || g.changed.ID == "" && math.Hypot(dx, dy)*float64(v.placement.Zoom) <= pointer.TapSlop {
+	if g.note.ID == "" || (g.changed.ID == "" && math.Hypot(dx, dy)*float64(v.placement.Zoom) <= pointer.TapSlop) {
 		return
 	}
 

@@ -17,7 +17,7 @@ func snapToWords(t protocol.PageText, a, b ink.Point) []ink.Point {
 	if from < 0 || to < 0 {
 		return nil
 	}
-	if from > to || from == to && a.X > b.X {
+	if from > to || (from == to && a.X > b.X) {
 		from, to, a, b = to, from, b, a
 	}
 

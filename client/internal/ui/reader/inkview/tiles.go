@@ -285,7 +285,7 @@ func (t *tileCache) onTile(result tileResult) {
 	if result.isLastOfJob {
 		t.finishRasterJob()
 	}
-	if result.isLastOfJob || t.tilesAtNextScale == nil && tl.canvasImage != nil {
+	if result.isLastOfJob || (t.tilesAtNextScale == nil && tl.canvasImage != nil) {
 		t.onChanged()
 	}
 }

@@ -170,7 +170,7 @@ func (v *View) PaperOf(target annotations.StrokeDestination) ink.Paper {
 // TargetAt returns the layer for writing at a page position. The margin and blank pages are always private.
 func (v *View) TargetAt(x, y float64) annotations.StrokeDestination {
 	to := v.inkState.Target
-	if p := v.Paper(); p.HasMargin && x > p.Width || p.BlankPages > 0 && y > p.Height {
+	if p := v.Paper(); (p.HasMargin && x > p.Width) || (p.BlankPages > 0 && y > p.Height) {
 		to.IsShared = false
 	}
 	return to
@@ -274,7 +274,7 @@ func (v *View) appendNewStrokes(previous [2]ink.Layer, onDrawn func()) bool {
 	var added []ink.Stroke
 	for i, l := range v.layers {
 		came, went, top := l.ChangesSince(previous[i], v.pageNumber)
-		if len(went) > 0 || !top || i == 0 && len(came) > 0 && previous[1].CountOnPage(v.pageNumber) > 0 {
+		if len(went) > 0 || !top || (i == 0 && len(came) > 0 && previous[1].CountOnPage(v.pageNumber) > 0) {
 			return false
 		}
 		added = append(added, came...)
@@ -349,7 +349,7 @@ func isPrefix(short, long []ink.Point) bool {
 		return false
 	}
 	n := len(short)
-	return n == 0 || short[n-1] == long[n-1] && short[0] == long[0]
+	return n == 0 || (short[n-1] == long[n-1] && short[0] == long[0])
 }
 
 // SetPlacement implements pageview.Overlay.
@@ -456,7 +456,7 @@ var laserRed = color.NRGBA{0xe5, 0x1c, 0x23, 0xff}
 
 // showLaser shows the presenter's laser pointer, which fades when it is not updated.
 func (v *View) showLaser(l *session.LaserPointer) {
-	if l == nil && v.laser == nil || l != nil && v.laser != nil && *l == *v.laser {
+	if (l == nil && v.laser == nil) || (l != nil && v.laser != nil && *l == *v.laser) {
 		return
 	}
 	v.laser = l

@@ -95,7 +95,7 @@ func (l *list) build() fyne.CanvasObject {
 	var objects []fyne.CanvasObject
 	listed := 0
 	for _, item := range l.summary.Items {
-		if item.IsEmpty() || listed >= l.maxPages && l.totalPages > l.maxPages {
+		if item.IsEmpty() || (listed >= l.maxPages && l.totalPages > l.maxPages) {
 			continue
 		}
 

@@ -54,7 +54,7 @@ func (l *pictureLoader) update() {
 		case distance > dropDistance && e.picture.Image != nil:
 			e.picture.Image = nil
 			e.picture.Refresh()
-		case distance < loadDistance && (e.picture.Image == nil || !e.retryAt.IsZero() && l.startedAt.After(e.retryAt)):
+		case distance < loadDistance && (e.picture.Image == nil || (!e.retryAt.IsZero() && l.startedAt.After(e.retryAt))):
 			missing = append(missing, e)
 			if distance < least {
 				nearest = e.page

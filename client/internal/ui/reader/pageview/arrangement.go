@@ -327,7 +327,7 @@ func (a *pageArrangement) measureText(page int, preview *image.RGBA) bool {
 	found := findNonBlankRange(preview, w)
 
 	before := a.textRanges.forPageSize(w, h)
-	if found.to <= found.from || found.from >= before.from && found.to <= before.to {
+	if found.to <= found.from || (found.from >= before.from && found.to <= before.to) {
 		return false
 	}
 	if before.to > before.from {

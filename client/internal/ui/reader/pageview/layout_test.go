@@ -441,7 +441,7 @@ func TestDrawingOnAdjacentPageTurnsToThatPageFirst(t *testing.T) {
 				d.SetPage(page)
 			}
 			d.pageInput.handleEvents(c.events)
-			if !slices.Equal(turns, c.turns) || p.strokeCount != c.strokes || p.IsWriting() && len(c.events) != 3 {
+			if !slices.Equal(turns, c.turns) || p.strokeCount != c.strokes || (p.IsWriting() && len(c.events) != 3) {
 				t.Errorf("turned to %v, %d strokes, one under way %t", turns, p.strokeCount, p.IsWriting())
 			}
 		})

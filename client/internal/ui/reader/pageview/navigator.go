@@ -252,7 +252,7 @@ func (n *pageNavigator) handleWheel(w pointer.WheelEvent) {
 
 	n.wheelOverscroll += w.DY
 	now := time.Now()
-	if n.wheelOverscroll > -wheelDistanceForPageTurn && n.wheelOverscroll < wheelDistanceForPageTurn ||
+	if (n.wheelOverscroll > -wheelDistanceForPageTurn && n.wheelOverscroll < wheelDistanceForPageTurn) ||
 		now.Sub(n.lastWheelPageTurnAt) < minWheelPageTurnInterval {
 		return
 	}

@@ -162,7 +162,7 @@ func TestZoomToColumn(t *testing.T) {
 		{"below all", 0.5, 0.99, 0, 0, false},
 	} {
 		left, right, ok := textColumnAt(img, c.x, c.y)
-		if ok != c.ok || ok && (abs32(left-c.left) > 0.02 || abs32(right-c.right) > 0.02) {
+		if ok != c.ok || (ok && (abs32(left-c.left) > 0.02 || abs32(right-c.right) > 0.02)) {
 			t.Errorf("%s: %.3f to %.3f, %t", c.name, left, right, ok)
 		}
 	}

@@ -218,7 +218,7 @@ func (c *textSelection) handleGesture(g pointer.Gesture) bool {
 		return c.selectOnLongPress(g)
 	case pointer.DoubleTap:
 		at := c.wordIndexAt(g.X, g.Y, wordHitTolerance)
-		if !mouse && !c.mouseDetector.clicked || at < 0 {
+		if (!mouse && !c.mouseDetector.clicked) || at < 0 {
 			return false
 		}
 		c.startSelection(at)

@@ -28,7 +28,7 @@ func (pl *pageLayout) apply() {
 	if l == pageview.TwoPages && pl.shell.Preferences().Cover {
 		l = pageview.TwoPagesCover
 	}
-	if l != pageview.Continuous && !pl.window.fitsTwoPages() || pl.window.isPaired() {
+	if (l != pageview.Continuous && !pl.window.fitsTwoPages()) || pl.window.isPaired() {
 		l = pageview.OnePage
 	}
 

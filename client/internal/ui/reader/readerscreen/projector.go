@@ -97,7 +97,7 @@ func (s *viewportSender) handleTap(y float32) bool {
 	top, height := s.projectorViewport()
 
 	at := float64(y / h)
-	if height != projectedPageHeightFraction || at >= top && at <= top+height {
+	if height != projectedPageHeightFraction || (at >= top && at <= top+height) {
 		return false
 	}
 

@@ -76,7 +76,7 @@ func (e *noteEditor) restoreNoteDraft() {
 	}
 
 	mainthread.Do(func() { // defer until the current draw has finished
-		isShown := e.isOnTop() || e.position.isIndependent() && e.ctx.Err() == nil && !e.position.current().IsReadOnly
+		isShown := e.isOnTop() || (e.position.isIndependent() && e.ctx.Err() == nil && !e.position.current().IsReadOnly)
 		if isShown && layer.Top(e.shell.Window.Canvas()) != layer.Dialog {
 			e.editNote(n)
 		}
@@ -97,7 +97,7 @@ func (e *noteEditor) releaseIfClosed() {
 func (e *noteEditor) handleTap(x, y float64) bool {
 	_, isOnNote := e.ink.StrokeAt(ink.Note, x, y)
 	usesTextTool := e.palette.isToolActive() && e.ink.current().Pen.Tool == annotations.ToolNote
-	if !isOnNote && !usesTextTool || !e.ink.Paper().Bounds().Contains(x, y) {
+	if (!isOnNote && !usesTextTool) || !e.ink.Paper().Bounds().Contains(x, y) {
 		return false
 	}
 	e.startNote(x, y)

@@ -90,7 +90,7 @@ func (m *toolsMenu) items(l toolbarLayout) (items []widget.MenuItem) {
 	}
 
 	add(
-		isShort || layers.CanWriteSharedLayer || m.floor.offersFloor() && len(m.actions.list()) > 0,
+		isShort || layers.CanWriteSharedLayer || (m.floor.offersFloor() && len(m.actions.list()) > 0),
 		icons.List,
 		"reader.contents",
 		open(pagesPanel),

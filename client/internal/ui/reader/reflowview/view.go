@@ -88,7 +88,7 @@ func New(s *shell.Shell, source func() Source, turn func(int), exit func()) *Vie
 }
 
 // HasText reports whether the page has text to show, or is still loading.
-func (v *View) HasText() bool { return v.page == nil || v.page.err == nil && !v.page.isBlank() }
+func (v *View) HasText() bool { return v.page == nil || (v.page.err == nil && !v.page.isBlank()) }
 
 // Close cancels loading.
 func (v *View) Close() { v.cancelLoad() }
@@ -137,7 +137,7 @@ func (v *View) ChangeTextSize(delta int) {
 func (v *View) load() {
 	r := v.source()
 	want := r.Key
-	if r.Document == nil || want == v.loadedPage && v.colorMode == v.shell.Preferences().Paper {
+	if r.Document == nil || (want == v.loadedPage && v.colorMode == v.shell.Preferences().Paper) {
 		return
 	}
 

@@ -131,7 +131,7 @@ func (a *Answers) labelsFit(g grid, width float32) bool {
 func labelsFit(buttons []*widget.BallotButton, shape widget.BallotShape, width float32) bool {
 	return !slices.ContainsFunc(buttons, func(b *widget.BallotButton) bool {
 		wholeWords, oneLine := b.WidthsIn(shape)
-		return wholeWords > width || oneLine > width && shape.Density == widget.BallotRoomy
+		return wholeWords > width || (oneLine > width && shape.Density == widget.BallotRoomy)
 	})
 }
 

@@ -62,7 +62,7 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 	if vote.Text != "" &&
 		(vote.HasObstacle ||
 			v.NextStep.FollowsVoteQuestion() ||
-			vote.HasResult && w.RequestsToSpeak == 0 ||
+			(vote.HasResult && w.RequestsToSpeak == 0) ||
 			v.NextStep.Kind == chair.StepAnnounceResult) {
 		const maxRunes = 200 // about seven lines
 		row := &rows[len(rows)-1]

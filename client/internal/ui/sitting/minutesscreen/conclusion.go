@@ -24,7 +24,7 @@ import (
 // was discussed.
 func (a *Area) ConclusionCard(meetingID string, i agenda.ItemRow, meetingClosed bool) fyne.CanvasObject {
 	conclusion := i.Conclusion
-	isDue := i.IsCurrent || meetingClosed && (i.State == meeting.Done || i.UsedTime > 0)
+	isDue := i.IsCurrent || (meetingClosed && (i.State == meeting.Done || i.UsedTime > 0))
 	if conclusion.Revision == 0 && !(isDue && a.Conclusions.Conclusion(meetingID, i.ID).CanWrite) {
 		return nil
 	}

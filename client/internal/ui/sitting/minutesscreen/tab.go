@@ -180,12 +180,12 @@ func (v *tab) refreshConclusion() {
 		now := f.conclusionView.Item.Conclusion
 
 		isEdited := f.isEdited()
-		if isEdited || f.Field.HasFocus() && now.Revision == 0 { // the cursor stays in the field after saving
+		if isEdited || (f.Field.HasFocus() && now.Revision == 0) { // the cursor stays in the field after saving
 			item = f.item
 		}
 
 		isOutdated := f.editsSeen != v.editorEdits ||
-			now.Revision != f.original.Revision && (!isEdited || now.Text == strings.TrimSpace(f.Field.Text()))
+			(now.Revision != f.original.Revision && (!isEdited || now.Text == strings.TrimSpace(f.Field.Text())))
 		if item != f.item || !f.conclusionView.CanWrite || f.Language != i18n.CurrentLanguage() || isOutdated {
 			v.conclusion = nil
 		}

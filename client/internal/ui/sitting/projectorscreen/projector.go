@@ -91,7 +91,7 @@ const slideInterval = 8 * time.Second
 
 // slideIndex returns a counter that advances every slideInterval, or 0 while a document page is shown.
 func (p *Page) slideIndex() int {
-	if p.projectorView.Now.IsZero() || p.projectorView.Vote == nil && p.showsCurrentItem() && p.projectorView.Page > 0 {
+	if p.projectorView.Now.IsZero() || (p.projectorView.Vote == nil && p.showsCurrentItem() && p.projectorView.Page > 0) {
 		return 0
 	}
 	return int(p.projectorView.Now.Unix() / int64(slideInterval/time.Second))
@@ -156,7 +156,7 @@ func (p *Page) followClocks() {
 // new one is ready or has failed.
 func (p *Page) loadDocument() {
 	want := p.projectorView.DocumentHash
-	if rules := p.projectorView.Document.Handling; rules != p.documentRules || p.doc != nil && p.doc.IsWithheld() {
+	if rules := p.projectorView.Document.Handling; rules != p.documentRules || (p.doc != nil && p.doc.IsWithheld()) {
 		p.documentRules = rules
 		p.doc = nil
 		p.documentHash = ""

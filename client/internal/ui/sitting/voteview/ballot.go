@@ -240,7 +240,7 @@ func (b *Ballot) Refresh() {
 // isResultOutdated reports whether the sitting has just left the item of a result that was already shown, or has
 // gone on to the item's next vote. A result whose ballot list is wrong is never outdated.
 func isResultOutdated(shown, latest votes.BallotView) bool {
-	hasMovedOn := shown.Item.IsCurrent && !latest.Item.IsCurrent || !shown.HasLaterVote && latest.HasLaterVote
+	hasMovedOn := (shown.Item.IsCurrent && !latest.Item.IsCurrent) || (!shown.HasLaterVote && latest.HasLaterVote)
 	return shown.State == meeting.Announced && latest.State == meeting.Announced && hasMovedOn && !hasWrongBallotList(latest)
 }
 

@@ -39,7 +39,7 @@ func (b *Ballot) buildMinimizedBanner() fyne.CanvasObject {
 	content := widget.Column(8, line, widget.DialogButtons(buttons...))
 	fill := theme.CardBackground
 
-	if (len(buttons) == 1 || v.UserRunsSitting && v.BallotState == votes.BallotCounted) && !b.isNarrowerThan(600) {
+	if (len(buttons) == 1 || (v.UserRunsSitting && v.BallotState == votes.BallotCounted)) && !b.isNarrowerThan(600) {
 		content = widget.Row(theme.Gap, 0, append([]fyne.CanvasObject{line}, buttons...)...)
 	}
 
@@ -117,7 +117,7 @@ func (b *Ballot) bannerLabel(text string) (string, fyne.CanvasObject) {
 	limit := 160
 
 	isCurrentResult := v.State == meeting.Announced && v.Item.IsCurrent && !v.UserInOtherSitting // it needs no origin
-	if b.isNarrowerThan(420) && !isCurrentResult || b.isNarrowerThan(240) {
+	if (b.isNarrowerThan(420) && !isCurrentResult) || b.isNarrowerThan(240) {
 		limit = 60
 	}
 	if b.isNarrowerThan(240) && v.MayVote && !v.IsWrittenOpinion {

@@ -405,7 +405,7 @@ func (b *Ballot) acceptsRemark() bool {
 		return false
 	}
 	one := (v.Method == poll.Approve || v.Method == poll.ChooseOne) && b.selection[0] < len(v.Choices)
-	return v.AllowsRemarks || one && v.Choices[b.selection[0]].RequiresRemark
+	return v.AllowsRemarks || (one && v.Choices[b.selection[0]].RequiresRemark)
 }
 
 // statusPage shows the delivery status of the ballot, so that the user knows whether it was counted.

@@ -339,7 +339,7 @@ func (f *form) readBallots(out *poll.ManualTally) (invalidField *input.TextField
 	if out.Cast, ok = parseCount(f.ballotsCastField); !ok || out.Cast > present {
 		return refuse(f.ballotsCastField, "vote.figures.range", present)
 	}
-	if out.Invalid, ok = parseCount(f.invalidField); !ok && f.invalidField.Text() != "" || out.Invalid > out.Cast {
+	if out.Invalid, ok = parseCount(f.invalidField); (!ok && f.invalidField.Text() != "") || out.Invalid > out.Cast {
 		return refuse(f.invalidField, "vote.figures.range", out.Cast)
 	}
 
@@ -380,7 +380,7 @@ func (f *form) readTally() (out poll.ManualTally, invalidField *input.TextField)
 
 	for _, field := range f.countFields {
 		n, ok := parseCount(field)
-		if !ok && !f.isImpliedZero(field) || n > there {
+		if (!ok && !f.isImpliedZero(field)) || n > there {
 			return refuse(field, "vote.figures.range", there)
 		}
 		out.Counts = append(out.Counts, n)

@@ -40,7 +40,7 @@ func (u *voteOutcomeTracker) update(actions BallotActions) {
 	newest := -1
 	for at, p := range u.trackedVotes {
 		v, ok := actions.Ballot(at)
-		if !ok || v.State == p.state && v.BallotListCheck == p.ballotListCheck {
+		if !ok || (v.State == p.state && v.BallotListCheck == p.ballotListCheck) {
 			continue
 		}
 

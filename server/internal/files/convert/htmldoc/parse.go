@@ -144,7 +144,7 @@ func DecodeText(data []byte, contentType string) string {
 		whole = whole[:len(whole)-1]
 	}
 
-	if !utf8.Valid(whole) || strings.HasPrefix(name, "utf-16") && bytes.IndexByte(data, 0) >= 0 {
+	if !utf8.Valid(whole) || (strings.HasPrefix(name, "utf-16") && bytes.IndexByte(data, 0) >= 0) {
 		if decoded, err := encoding.NewDecoder().Bytes(data); err == nil {
 			data = decoded
 		}

@@ -202,7 +202,7 @@ func TestDOCXThatWrapsHTMLIsConverted(t *testing.T) {
 		parts["word/page.mht"] = archive
 		r := &conversion{dir: t.TempDir(), format: docx, decoder: newTextDecoder()}
 		err := errors.Join(r.copyInputFile(writeArchive(t, "x.docx", parts)), r.validateAndEditBeforeConversion())
-		if (err == nil) != accepted || accepted && (r.format != formatHTML || len(r.sourceText) != 1 || r.sourceText[0].Text != line) {
+		if (err == nil) != accepted || (accepted && (r.format != formatHTML || len(r.sourceText) != 1 || r.sourceText[0].Text != line)) {
 			t.Errorf("%q: error = %v, format %s, %d passages", body, err, r.format, len(r.sourceText))
 		}
 	}

@@ -127,7 +127,7 @@ func readThemeFonts(z *zip.Reader) map[string]string {
 	isVietnamese := false
 	role := ""
 	visitElements(z, "word/settings.xml", func(name string, e xmlToken) {
-		isVietnamese = isVietnamese || name == "themeFontLang" && hasAnyPrefix(e.attr("val"), "vi")
+		isVietnamese = isVietnamese || (name == "themeFontLang" && hasAnyPrefix(e.attr("val"), "vi"))
 	})
 
 	visitElements(z, findLinkedArchivePart(z, "word/document.xml", "theme"), func(name string, e xmlToken) {

@@ -15,7 +15,7 @@ func asksForRecalculation(file string) (asks bool) {
 	defer func() { _ = z.Close() }() // read-only
 
 	visitElements(&z.Reader, "xl/workbook.xml", func(name string, e xmlToken) {
-		asks = asks || name == "calcPr" && (isTrue(e.attr("fullCalcOnLoad")) || isTrue(e.attr("forceFullCalc")))
+		asks = asks || (name == "calcPr" && (isTrue(e.attr("fullCalcOnLoad")) || isTrue(e.attr("forceFullCalc"))))
 	})
 	return asks
 }

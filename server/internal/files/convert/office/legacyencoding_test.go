@@ -57,7 +57,7 @@ func TestLegacyEncodings(t *testing.T) {
 		"Times New Roman":    "",
 		"Vnitour":            "",
 	} {
-		if f, old := lookupLegacyFont(name); old != (want != "") || old && f.replacementFont != want {
+		if f, old := lookupLegacyFont(name); old != (want != "") || (old && f.replacementFont != want) {
 			t.Errorf("%s: %+v", name, f)
 		}
 	}

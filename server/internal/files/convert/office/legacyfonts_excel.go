@@ -174,7 +174,7 @@ func (c *cellFonts) transcode(data []byte) []byte {
 			if e.endTagName == "si" || e.endTagName == "c" {
 				paragraph.flush()
 			}
-		case element == "t" || element == "v" && isFormulaString:
+		case element == "t" || (element == "v" && isFormulaString):
 			paragraph.addToken(editor, e, cmp.Or(runFont, cellFont))
 		case strings.HasSuffix(element, "Header") || strings.HasSuffix(element, "Footer"):
 			editor.replace(e.from, e.to, escapeXML(c.transcodeHeader(string(e.text))))

@@ -119,7 +119,8 @@ func (t slideDefaultFonts) resolve(named, placeholder string) string {
 
 // drawingEditor returns the edit for a chart, a SmartArt diagram or the shapes of a sheet, or nil for other parts.
 func drawingEditor(part string, decoder *textDecoder) func([]byte) []byte {
-	if folder := path.Base(path.Dir(part)); path.Ext(part) != ".xml" || folder != "charts" && folder != "diagrams" && folder != "drawings" {
+	if folder := path.Base(path.Dir(part)); path.Ext(part) != ".xml" ||
+		(folder != "charts" && folder != "diagrams" && folder != "drawings") {
 		return nil
 	}
 	return func(data []byte) []byte {
@@ -206,7 +207,7 @@ func (t *drawingTranscoder) onStart(e xmlToken) {
 		t.shapeFont = ""
 		t.hasSymbols = false
 	case "sym":
-		t.hasSymbols = t.hasSymbols || t.inRun && e.attr("typeface") == symbolFont
+		t.hasSymbols = t.hasSymbols || (t.inRun && e.attr("typeface") == symbolFont)
 	case "latin":
 		face := e.attr("typeface")
 		font, isLegacy := lookupLegacyFont(face)

@@ -25,7 +25,7 @@ func newTextDecoder() *textDecoder {
 // run calls pass, which must decode the whole original file. It calls pass again if the evidence of the whole file may
 // change the result.
 func (d *textDecoder) run(pass func() error) error {
-	if err := pass(); err != nil || !d.usedFileEvidence || d.evidence[tcvn3] == (evidence{}) && d.evidence[vni] == (evidence{}) {
+	if err := pass(); err != nil || !d.usedFileEvidence || (d.evidence[tcvn3] == (evidence{}) && d.evidence[vni] == (evidence{})) {
 		return err
 	}
 	d.firstPassEvidence = d.evidence
@@ -206,7 +206,7 @@ func (p *paragraphDecoder) decode(encoding *legacyEncoding, fonts []legacyFont) 
 			source := p.spans[piece.span].text
 			before := source[piece.from:piece.to]
 			after := fonts[n].toUnicode(before)
-			p.file.converted = p.file.converted || !isASCII(before) && after != before
+			p.file.converted = p.file.converted || (!isASCII(before) && after != before)
 			decoded[n] = append(append(decoded[n], source[copied[n]:piece.from]...), after...)
 			copied[n] = piece.to
 		}

@@ -220,7 +220,7 @@ func (r *wordTextReader) onStart(e xmlToken) {
 	case "Fallback", "moveFrom", "del", "fldSimple", "oMath":
 		r.skipEnclosing(name)
 	case "vanish", "rStyle":
-		if isRunProperty && (name == "vanish" && !isFalse(e.attr("val")) || name == "rStyle" && r.hiddenStyles[e.attr("val")]) {
+		if isRunProperty && ((name == "vanish" && !isFalse(e.attr("val"))) || (name == "rStyle" && r.hiddenStyles[e.attr("val")])) {
 			r.skipEnclosing("r")
 		}
 	case "rFonts":

@@ -40,7 +40,7 @@ func validateWorkbook(file string) error {
 			if f == nil {
 				return fmt.Errorf("%s is missing", needed)
 			}
-			if data, err := readZipFile(f); err != nil && !errors.Is(err, errPartTooLarge) || err == nil && !isBalancedXML(data) {
+			if data, err := readZipFile(f); (err != nil && !errors.Is(err, errPartTooLarge)) || (err == nil && !isBalancedXML(data)) {
 				return fmt.Errorf("%s is damaged: %w", needed, err)
 			}
 			if sheet {

@@ -99,8 +99,8 @@ func TestUnpackFlatOPC(t *testing.T) {
 	} {
 		r := &conversion{dir: t.TempDir(), format: flatOPC}
 		err := errors.Join(r.copyInputFile(writeTempFile(t, "x.doc", []byte(c.content))), r.toDOCX(t.Context()))
-		if c.want != "" && !errors.Is(err, &document.Refusal{Code: c.want}) ||
-			c.want == "" && (err != nil || r.format != docx || r.savedAt.IsZero()) {
+		if (c.want != "" && !errors.Is(err, &document.Refusal{Code: c.want})) ||
+			(c.want == "" && (err != nil || r.format != docx || r.savedAt.IsZero())) {
 			t.Errorf("%s: format %s, saved at %v, error %v, want %q", name, r.format, r.savedAt, err, c.want)
 		}
 	}

@@ -169,7 +169,7 @@ func tokenize(text string) []token {
 		case unicode.IsDigit(runes[from]):
 			for to < len(runes) &&
 				(unicode.IsDigit(runes[to]) ||
-					(runes[to] == '.' || runes[to] == ',') && to+1 < len(runes) && unicode.IsDigit(runes[to+1])) {
+					((runes[to] == '.' || runes[to] == ',') && to+1 < len(runes) && unicode.IsDigit(runes[to+1]))) {
 				to++
 			}
 		case isComparableLetter(runes[from]):

@@ -67,7 +67,7 @@ func KeepsInk(before, after *image.Gray) bool {
 	isMarked := func(v uint8) bool { return distance(v, paper) >= maxNoise }
 	total, lost := 0, 0
 	for i, isInk := range ink {
-		if !isInk || i > 0 && i+1 < len(ink) && ink[i-1] && ink[i+1] {
+		if !isInk || (i > 0 && i+1 < len(ink) && ink[i-1] && ink[i+1]) {
 			continue
 		}
 		total++
@@ -86,7 +86,7 @@ func (s shape) isErased(before, after *image.Gray, paper uint8) bool {
 	erased := 0
 	for _, i := range s.pixels {
 		left := distance(after.Pix[i], paper)
-		if left < maxNoise || left < minContrast && distance(before.Pix[i], after.Pix[i]) >= minContrast {
+		if left < maxNoise || (left < minContrast && distance(before.Pix[i], after.Pix[i]) >= minContrast) {
 			erased++
 		}
 	}

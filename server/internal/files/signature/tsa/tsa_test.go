@@ -49,7 +49,7 @@ func FuzzVerify(f *testing.F) {
 	f.Add(authority.Timestamp(data, at))
 	f.Fuzz(func(t *testing.T, token []byte) {
 		got, err := Verify(token, bytes.NewReader(data))
-		if err == nil && !got.Time.Equal(at) || err != nil && !errors.Is(err, ErrInvalid) {
+		if (err == nil && !got.Time.Equal(at)) || (err != nil && !errors.Is(err, ErrInvalid)) {
 			t.Errorf("got %+v, %v", got, err)
 		}
 	})

@@ -48,7 +48,7 @@ func newClient(address string, env func(string) string) (*client, error) {
 		return nil, ErrInvalidAddress
 	case *endpoint == url.URL{}:
 		endpoint = &url.URL{Scheme: "https", Host: "s3.amazonaws.com"}
-	case endpoint.Scheme != "https" && endpoint.Scheme != "http" || endpoint.Host == "" || path.Clean("/"+endpoint.Path) != "/":
+	case (endpoint.Scheme != "https" && endpoint.Scheme != "http") || endpoint.Host == "" || path.Clean("/"+endpoint.Path) != "/":
 		return nil, ErrInvalidAddress
 	}
 

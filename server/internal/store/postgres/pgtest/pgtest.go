@@ -283,7 +283,7 @@ func (s *Server) WalkDataFiles(t testing.TB, visit func(name string, content []b
 	s.Exec(t, "postgres", `CHECKPOINT`)
 
 	err := filepath.WalkDir(s.dataDir(), func(path string, e fs.DirEntry, err error) error {
-		if errors.Is(err, fs.ErrNotExist) || err == nil && !e.Type().IsRegular() {
+		if errors.Is(err, fs.ErrNotExist) || (err == nil && !e.Type().IsRegular()) {
 			return nil
 		}
 

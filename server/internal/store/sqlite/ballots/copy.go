@@ -53,7 +53,7 @@ func CopyClosedVotes(ctx context.Context, dir, to string) (hasOpenVote bool, err
 	if err != nil {
 		return false, fmt.Errorf("find the ballot boxes: %w", err)
 	}
-	if info, err := os.Stat(from); errors.Is(err, os.ErrNotExist) || err == nil && info.Size() == 0 {
+	if info, err := os.Stat(from); errors.Is(err, os.ErrNotExist) || (err == nil && info.Size() == 0) {
 		return false, nil
 	}
 

@@ -18,7 +18,7 @@ func ReadBallotsOfClosedVote(ctx context.Context, dir, vote string) (all []ballo
 	if err != nil {
 		return nil, err
 	}
-	if info, err := os.Stat(path); errors.Is(err, os.ErrNotExist) || err == nil && info.Size() == 0 {
+	if info, err := os.Stat(path); errors.Is(err, os.ErrNotExist) || (err == nil && info.Size() == 0) {
 		return nil, ballotbox.ErrNoVote
 	}
 
