@@ -84,11 +84,12 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
+          fetch-depth: 0 # for packaging/version.sh
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:
           go-version-file: go.mod
-      - run: packaging/macos/client.sh "$GITHUB_REF_NAME" dist/phonghop-macos.dmg
+      - run: packaging/macos/client.sh "$(packaging/version.sh)" dist/phonghop-macos.dmg
       - uses: actions/upload-artifact@v4
         with:
           name: macos
