@@ -48,7 +48,7 @@ func (n *documentNotices) load() noticesState {
 // build returns the most important notice about the document, or nil. The order is: search hits, meeting ended,
 // back to presenter, newer version, everybody locked to one page, a bad signature, the next document.
 func (n *documentNotices) build() fyne.CanvasObject {
-	if !n.panels.coversPage() && !n.reflow.isShowing() && n.textActions.hasTapped() {
+	if !n.panels.coversPage() && !n.reflow.isShowing() && n.textActions.hasOpenBar() {
 		return nil // their bar has the same place
 	}
 	if hits := n.search.searchPanel().NavigationBar(n.window.isEmbedded() || n.window.isNarrow()); hits != nil {
@@ -69,9 +69,10 @@ func (n *documentNotices) buildPageMessage(low bool) fyne.CanvasObject {
 		return notice(display.MeetingEndedLabel(v.Phase), i18n.T("agenda.title"), n.leaveReader)
 	case n.ink.SelectedStrokeCount() > 0:
 		return widget.NewButton(i18n.T("ink.delete_caught"), widget.ButtonTinted, n.ink.DeleteSelection).WithIcon(icons.Trash2)
+	case !over && n.textActions.actionBar() != nil: // the button back from a link has the same place
 	case v.IsAwayFromPresentedPage && !(over && low):
 		return n.buildBackToPresenterButton()
-	case over, n.textActions.actionBar() != nil:
+	case over:
 	case n.tracker.isLeftBehind():
 		return notice(i18n.T("reader.moved_on", v.ItemMovedOnTo), i18n.T("agenda.title"), n.leaveReader)
 	case v.HasNewerVersion && !n.position.isIndependent():

@@ -50,8 +50,11 @@ func (t *textActions) load() textLayerState {
 	return textLayerState{t.text.isLoaded(), t.text.content().Pending, chosen, t.text.hasComments(), t.tappedURL, t.linkSourcePage}
 }
 
-// hasTapped reports whether the user has tapped an external link or a comment, and not closed its bar.
-func (t *textActions) hasTapped() bool { return t.tappedComment != nil || t.tappedURL != "" }
+// hasOpenBar reports whether the user has selected text, or tapped an external link or a comment, and not closed its bar.
+func (t *textActions) hasOpenBar() bool {
+	_, _, hasSelection := t.pageView.Selection()
+	return hasSelection || t.tappedComment != nil || t.tappedURL != ""
+}
 
 func (t *textActions) hideComment() { t.tappedComment = nil }
 

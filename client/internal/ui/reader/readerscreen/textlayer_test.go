@@ -234,6 +234,31 @@ func TestTextSelectionScreenshots(t *testing.T) {
 	}
 }
 
+// Selecting text pauses following, and the button that resumes it has the same place as the selection's bar.
+func TestSelectionBarIsNotCoveredByTheButtonBackToThePresenter(t *testing.T) {
+	uitest.RequireDesktop(t)
+	s, r := newReflowHarness(t, sampleTextDocument(), screentest.VietnameseOptions(1), screentest.TabletSize)
+	waitForTextLayer(s, r)
+	s.Fake.ReaderView.IsAwayFromPresentedPage = true
+	s.Update()
+
+	back, _ := r.notices.backToPresenterLabels()
+	if !s.ShowsText(back) {
+		t.Fatalf("without a selection, %q is missing", back)
+	}
+
+	selectWords(s, r, 9, 12)
+	if s.ShowsText(back) || !s.HasIconButton(i18n.T("reader.highlighter")) {
+		t.Error("with a selection, its bar must be alone")
+	}
+
+	r.pageView.ClearSelection()
+	s.Update()
+	if !s.ShowsText(back) {
+		t.Errorf("after the selection, %q is missing", back)
+	}
+}
+
 func TestSelectionOffersHighlightNoteAndSearch(t *testing.T) {
 	uitest.RequireDesktop(t)
 	s, r := newReflowHarness(t, sampleTextDocument(), screentest.VietnameseOptions(1), screentest.TabletSize)
