@@ -160,7 +160,7 @@ func (f *fileDrops) add(window fyne.Window, isOnTop func() bool, desk *deskscree
 			f.desks[n-1].DropFiles(files)
 		}
 	})
-	f.desks = append(f.desks, &dropTarget{desk, f, isOnTop})
+	f.desks = append(f.desks, &dropTarget{Desk: desk, drops: f, isOnTop: isOnTop})
 	return f.desks[len(f.desks)-1]
 }
 

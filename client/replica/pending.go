@@ -50,7 +50,14 @@ type OutboxCommand struct {
 func (r *Replica) PendingCommands() []OutboxCommand {
 	out := make([]OutboxCommand, len(r.pendingCommands))
 	for i, p := range r.pendingCommands {
-		out[i] = OutboxCommand{p.id, p.stream, p.command, p.submittedAt, p.acked, p.reportedAsDone}
+		out[i] = OutboxCommand{
+			ID:           p.id,
+			Stream:       p.stream,
+			Command:      p.command,
+			At:           p.submittedAt,
+			Acknowledged: p.acked,
+			Settled:      p.reportedAsDone,
+		}
 	}
 	return out
 }
@@ -221,7 +228,13 @@ func (r *Replica) handleRefused(m protocol.Message, effects *Effects) {
 	}
 
 	r.pendingCommands = slices.Delete(r.pendingCommands, i, i+1)
-	effects.RefusedCommands = append(effects.RefusedCommands, RefusedCommand{p.id, p.stream, p.command, m.Code, m.What})
+	effects.RefusedCommands = append(effects.RefusedCommands, RefusedCommand{
+		ID:      p.id,
+		Stream:  p.stream,
+		Command: p.command,
+		Code:    m.Code,
+		What:    m.What,
+	})
 	effects.SaveOutbox = true
 	r.recomputePredictionFor(p, effects)
 }

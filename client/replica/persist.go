@@ -63,7 +63,13 @@ func (r *Replica) ExportOutbox() ([]byte, error) {
 	free := max(0, MaxPendingCommands-len(r.pendingCommands)) // settled commands must not crowd out pending ones
 	for _, p := range slices.Concat(r.completedCommands[max(0, len(r.completedCommands)-free):], r.pendingCommands) {
 		out.Pending = append(out.Pending, savedCommand{
-			p.id, p.stream, p.submittedAt, p.body, p.acked, p.positionsAfterCommand, p.reportedAsDone,
+			ID:        p.id,
+			Stream:    p.stream,
+			At:        p.submittedAt,
+			Body:      p.body,
+			Acked:     p.acked,
+			Positions: p.positionsAfterCommand,
+			Completed: p.reportedAsDone,
 		})
 	}
 

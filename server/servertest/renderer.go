@@ -262,7 +262,12 @@ func (Renderer) Draw(_ context.Context, file string, page, width int, tile docum
 		w, h = tile.W, tile.H
 	}
 
-	data, err := imageCacheKey{w, h, page, strings.HasPrefix(title, TitlePrefixLargeImages)}.encodeImage()
+	data, err := imageCacheKey{
+		width:        w,
+		height:       h,
+		page:         page,
+		isLargeImage: strings.HasPrefix(title, TitlePrefixLargeImages),
+	}.encodeImage()
 	return document.Image{ContentType: "image/png", Width: w, Height: h, Data: data}, err
 }
 

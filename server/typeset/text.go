@@ -41,7 +41,7 @@ func widthInEms(family, style, text string) float64 {
 
 // width returns the width of text in millimetres.
 func (m *textMeasurer) width(family, style, text string, size float64) float64 {
-	key := measureKey{family, style, text}
+	key := measureKey{family: family, style: style, text: text}
 	unit, ok := m.cachedWidths[key]
 	if !ok {
 		unit = widthInEms(family, style, text)
@@ -197,7 +197,12 @@ func (d *Doc) parseWords(text, style string, size float64) []word {
 		for i, w := range strings.Fields(strings.ReplaceAll(part, "\u00a0", "\ue000")) {
 			w = strings.ReplaceAll(w, "\ue000", "\u00a0")
 			st := styleOf(bold, italic)
-			out = append(out, word{w, st, d.TextWidth(w, st, size), i == 0 && glue && !strings.HasPrefix(part, " ")})
+			out = append(out, word{
+				text:          w,
+				style:         st,
+				width:         d.TextWidth(w, st, size),
+				noSpaceBefore: i == 0 && glue && !strings.HasPrefix(part, " "),
+			})
 		}
 
 		if part != "" {
@@ -294,8 +299,13 @@ func (d *Doc) splitWord(w word, size, width float64) (head, tail word) {
 	}
 
 	end = cmp.Or(preferredEnd, end)
-	head = word{w.text[:end], w.style, d.TextWidth(w.text[:end], w.style, size), w.noSpaceBefore}
-	return head, word{w.text[end:], w.style, w.width - head.width, false}
+	head = word{
+		text:          w.text[:end],
+		style:         w.style,
+		width:         d.TextWidth(w.text[:end], w.style, size),
+		noSpaceBefore: w.noSpaceBefore,
+	}
+	return head, word{text: w.text[end:], style: w.style, width: w.width - head.width, noSpaceBefore: false}
 }
 
 // drawLine draws one line at d.y.

@@ -56,12 +56,12 @@ func listenUDP(group, local *net.UDPAddr) (mdnsSocket, error) {
 	if network == "udp4" {
 		options := ipv4.NewPacketConn(conn)
 		_ = options.SetMulticastTTL(ipTTL)
-		return mdnsSocket{conn, options, group}, nil
+		return mdnsSocket{UDPConn: conn, options: options, group: group}, nil
 	}
 
 	options := ipv6.NewPacketConn(conn)
 	_ = options.SetMulticastHopLimit(ipTTL)
-	return mdnsSocket{conn, options, group}, nil
+	return mdnsSocket{UDPConn: conn, options: options, group: group}, nil
 }
 
 // multicast sends a packet to the mDNS group on one interface.

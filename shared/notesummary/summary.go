@@ -113,7 +113,13 @@ func (s Source) Pages(id meeting.LayerID, d meeting.Document, toLatest func(meet
 	add := func(version, page int, isBookmarked bool, strokes ...ink.Stroke) {
 		if v, ok := d.Version(version); ok && page <= v.Pages {
 			at := meeting.PageRef{Document: d.ID, Version: version, Page: page}
-			pages[at] = Page{at, v.Hash, append(pages[at].Strokes, strokes...), isBookmarked, version != latest}
+			pages[at] = Page{
+				PageRef:        at,
+				Hash:           v.Hash,
+				Strokes:        append(pages[at].Strokes, strokes...),
+				IsBookmarked:   isBookmarked,
+				IsOnOldVersion: version != latest,
+			}
 		}
 	}
 

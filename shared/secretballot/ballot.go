@@ -158,7 +158,7 @@ func NewVerifier(voteName string, key []byte) (*Verifier, error) {
 		return nil, fmt.Errorf("ballot: %w", err)
 	}
 
-	return &Verifier{voteName, pub.Size(), v}, nil
+	return &Verifier{voteName: voteName, signatureSize: pub.Size(), verifier: v}, nil
 }
 
 // Verify returns an error that wraps ErrForgedSignature if the signature does not match the token.

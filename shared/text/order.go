@@ -119,7 +119,7 @@ func SortPeople[T any](people []T, sortFields func(T) (precedence int, name, id 
 	unsorted := slices.Clone(people)
 	for i, one := range people {
 		order, name, id := sortFields(one)
-		keys[i] = personKey{i, order, NameSortKey(name), name + "\x00" + id}
+		keys[i] = personKey{index: i, order: order, name: NameSortKey(name), raw: name + "\x00" + id}
 	}
 
 	slices.SortStableFunc(keys, func(a, b personKey) int {

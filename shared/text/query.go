@@ -57,7 +57,9 @@ func (q Query) LoosePhrase() string {
 type Forms struct{ Exact, Folded, Loose string }
 
 // SearchableForms returns all forms of a text.
-func SearchableForms(s string) Forms { return Forms{ExactForm(s), FoldedForm(s), LooseForm(s)} }
+func SearchableForms(s string) Forms {
+	return Forms{Exact: ExactForm(s), Folded: FoldedForm(s), Loose: LooseForm(s)}
+}
 
 // ExactForm returns the tokens of s in lower case, joined by spaces.
 func ExactForm(s string) string { return strings.Join(exactTokens(s), " ") }

@@ -322,7 +322,7 @@ func (t *failoverRun) injectLossOfOnlyStandby(ctx context.Context) error {
 
 	t.reportAcksAsViolations(since, "", "", "the only standby was off")
 	t.logEvent("two-hosts.sh alone")
-	if err := runSteps(ctx, scriptStep{t.primary, "alone", ""}); err != nil {
+	if err := runSteps(ctx, scriptStep{host: t.primary, command: "alone", wantError: ""}); err != nil {
 		return err
 	}
 
@@ -348,7 +348,15 @@ func (t *failoverRun) promoteManually(ctx context.Context) error {
 	old := t.primary
 	standby := t.otherHosts(t.primary)[0]
 
-	err := runSteps(ctx, scriptStep{standby, "promote --fenced", "still running"}, scriptStep{old, "standby", "not a running primary"})
+	err := runSteps(ctx, scriptStep{
+		host:      standby,
+		command:   "promote --fenced",
+		wantError: "still running",
+	}, scriptStep{
+		host:      old,
+		command:   "standby",
+		wantError: "not a running primary",
+	})
 	if err = errors.Join(err, t.powerOff(ctx, old)); err != nil {
 		return err
 	}
@@ -361,5 +369,17 @@ func (t *failoverRun) promoteManually(ctx context.Context) error {
 		return err
 	}
 
-	return runSteps(ctx, scriptStep{old, "start", "is the primary now"}, scriptStep{old, "standby", ""}, scriptStep{standby, "sync", ""})
+	return runSteps(ctx, scriptStep{
+		host:      old,
+		command:   "start",
+		wantError: "is the primary now",
+	}, scriptStep{
+		host:      old,
+		command:   "standby",
+		wantError: "",
+	}, scriptStep{
+		host:      standby,
+		command:   "sync",
+		wantError: "",
+	})
 }

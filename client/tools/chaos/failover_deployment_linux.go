@@ -70,7 +70,19 @@ func (d *deployment) install(ctx context.Context) error {
 	installDatabase := d.installPatroni
 	if len(d.hosts) == 2 {
 		installDatabase = func(ctx context.Context) error {
-			return runSteps(ctx, scriptStep{first, "primary", ""}, scriptStep{d.hosts[1], "standby", ""}, scriptStep{first, "sync", ""})
+			return runSteps(ctx, scriptStep{
+				host:      first,
+				command:   "primary",
+				wantError: "",
+			}, scriptStep{
+				host:      d.hosts[1],
+				command:   "standby",
+				wantError: "",
+			}, scriptStep{
+				host:      first,
+				command:   "sync",
+				wantError: "",
+			})
 		}
 	}
 

@@ -231,7 +231,7 @@ func (tr *testRoom) prepareMeeting() error {
 		if i == 0 {
 			part["roles"] = []string{"chair"}
 		}
-		steps = append(steps, step{tr.secretary(), "participant.set", jsonObject{"participant": part}})
+		steps = append(steps, step{by: tr.secretary(), kind: "participant.set", data: jsonObject{"participant": part}})
 	}
 
 	for _, id := range []string{runningItemID, restrictedItemID, advanceVoteItemID, secretVoteItemID} {
@@ -258,18 +258,30 @@ func (tr *testRoom) prepareMeeting() error {
 	}
 
 	steps = append(steps,
-		step{tr.secretary(), "vote.prepare", jsonObject{"item": runningItemID, "vote": "v-1", "plan": plan(false, "live")}},
-		step{tr.secretary(), "vote.prepare", jsonObject{"item": advanceVoteItemID, "vote": "v-1", "plan": plan(true, "live")}},
-		step{tr.secretary(), "vote.prepare", jsonObject{"item": secretVoteItemID, "vote": "v-1", "plan": plan(true, "secret")}},
-		step{tr.secretary(), "meeting.publish", nil},
-		step{tr.secretary(), "vote.open", jsonObject{"item": advanceVoteItemID, "vote": "v-1"}},
-		step{tr.secretary(), "vote.open", jsonObject{"item": secretVoteItemID, "vote": "v-1"}},
-		step{tr.chair(), "sitting.open", jsonObject{}},
-		step{tr.secretary(), "presence.record", jsonObject{"people": members, "as": "present"}},
-		step{tr.chair(), "item.set_state", jsonObject{"item": runningItemID, "to": "running"}},
-		step{tr.chair(), "presenter.give", jsonObject{"item": runningItemID, "to": tr.presenter().id}},
-		step{tr.chair(), "ink.open", jsonObject{"item": runningItemID}},
-		step{tr.chair(), "vote.open", jsonObject{"item": runningItemID, "vote": "v-1"}},
+		step{
+			by:   tr.secretary(),
+			kind: "vote.prepare",
+			data: jsonObject{"item": runningItemID, "vote": "v-1", "plan": plan(false, "live")},
+		},
+		step{
+			by:   tr.secretary(),
+			kind: "vote.prepare",
+			data: jsonObject{"item": advanceVoteItemID, "vote": "v-1", "plan": plan(true, "live")},
+		},
+		step{
+			by:   tr.secretary(),
+			kind: "vote.prepare",
+			data: jsonObject{"item": secretVoteItemID, "vote": "v-1", "plan": plan(true, "secret")},
+		},
+		step{by: tr.secretary(), kind: "meeting.publish", data: nil},
+		step{by: tr.secretary(), kind: "vote.open", data: jsonObject{"item": advanceVoteItemID, "vote": "v-1"}},
+		step{by: tr.secretary(), kind: "vote.open", data: jsonObject{"item": secretVoteItemID, "vote": "v-1"}},
+		step{by: tr.chair(), kind: "sitting.open", data: jsonObject{}},
+		step{by: tr.secretary(), kind: "presence.record", data: jsonObject{"people": members, "as": "present"}},
+		step{by: tr.chair(), kind: "item.set_state", data: jsonObject{"item": runningItemID, "to": "running"}},
+		step{by: tr.chair(), kind: "presenter.give", data: jsonObject{"item": runningItemID, "to": tr.presenter().id}},
+		step{by: tr.chair(), kind: "ink.open", data: jsonObject{"item": runningItemID}},
+		step{by: tr.chair(), kind: "vote.open", data: jsonObject{"item": runningItemID, "vote": "v-1"}},
 	)
 
 	for _, s := range steps {

@@ -46,7 +46,11 @@ func (a *FileAccess) FindFile(ctx context.Context, person, id, item, hash string
 	itemID := meeting.ItemID(item)
 	if s.MaySeeItem(who, itemID) {
 		if v := findDocumentVersionByHash(s.Contents[itemID], hash); v.Hash != "" {
-			return FoundFile{v.Name, titleOfFile(s.Contents[itemID], hash), hasRules(s.Contents[itemID], hash)}, true, nil
+			return FoundFile{
+				Name:     v.Name,
+				Title:    titleOfFile(s.Contents[itemID], hash),
+				HasRules: hasRules(s.Contents[itemID], hash),
+			}, true, nil
 		}
 	}
 

@@ -133,7 +133,7 @@ func (r *Register) IssuedForMail(after time.Time) (out []IssuedVersion) {
 	for id, s := range r.catalog.all() {
 		for _, v := range s.body.OfficialVersions {
 			if v.State == official.Issued && v.MailedAt.After(after) {
-				out = append(out, IssuedVersion{id, v.OfficialRef, v.Version})
+				out = append(out, IssuedVersion{Meeting: id, OfficialRef: v.OfficialRef, Version: v.Version})
 			}
 		}
 	}

@@ -387,7 +387,7 @@ func (reg *Registry) Subscribe(ctx context.Context, sub Subscriber, position pro
 
 	if ok && name.Meeting != "" {
 		err := reg.actors.withActor(ctx, name.Meeting, false, func(actor *MeetingActor) error {
-			return actor.enqueueRequest(ctx, &subscribeRequest{sub, name, position})
+			return actor.enqueueRequest(ctx, &subscribeRequest{subscriber: sub, name: name, position: position})
 		})
 		if err != error(errNotFound) { //nolint:errorlint // sentinel, never wrapped
 			return err
@@ -433,6 +433,6 @@ func (reg *Registry) SendPresence(ctx context.Context, sub Subscriber, stream st
 		return nil
 	}
 	return reg.actors.withRunningActor(name.Meeting, func(actor *MeetingActor) error {
-		return actor.enqueueRequest(ctx, &presenceRequest{sub, name, p})
+		return actor.enqueueRequest(ctx, &presenceRequest{subscriber: sub, name: name, body: p})
 	})
 }

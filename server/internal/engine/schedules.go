@@ -14,7 +14,7 @@ type Schedule struct {
 }
 
 func (b meetingSummaryBody) schedule() Schedule {
-	return Schedule{b.Starts.Unix(), b.Ends.Unix(), b.Place, b.Cancelled != ""}
+	return Schedule{starts: b.Starts.Unix(), ends: b.Ends.Unix(), place: b.Place, cancelled: b.Cancelled != ""}
 }
 
 // recentChangePeriod limits Schedules, so that its caller need not load years of meetings after each restart.

@@ -84,7 +84,12 @@ func (x *SearchIndex) Search(ctx context.Context, person string, filter MeetingF
 			continue
 		}
 
-		m := SearchableMeeting{summary, x.room().ErasedFiles, meeting.PersonID(person), entry}
+		m := SearchableMeeting{
+			Summary:        summary,
+			erased:         x.room().ErasedFiles,
+			viewer:         meeting.PersonID(person),
+			indexedMeeting: entry,
+		}
 		if (filter.WithReceived || !m.IsExternal()) && m.matchesUnit(filter.Unit) && !visit(m) {
 			return nil
 		}
@@ -178,7 +183,7 @@ func newIndexedMeeting(s meeting.State, stateVersion uint64) *indexedMeeting {
 		trimmed.Contents[id] = meeting.Content{Details: c.Details, Documents: c.Documents, Official: c.Official}
 	}
 
-	return &indexedMeeting{stateVersion, trimmed, search.New(s)}
+	return &indexedMeeting{stateVersion: stateVersion, state: trimmed, index: search.New(s)}
 }
 
 // searchCache caches search entries by meeting ID.

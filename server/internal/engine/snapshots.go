@@ -93,7 +93,7 @@ func (a *MeetingActor) snapshotsToSave(divisor int64) (out []pendingSnapshot) {
 			(f.storedSnapshot.seq > 0 && f.storedSnapshot.eventBytesSinceSnapshot*divisor < f.snapshotBytes.Load() && divisor > 0) {
 			continue
 		}
-		out = append(out, pendingSnapshot{name, f.seq, f.cachedSnapshot(a.snapshotEncoder(name))})
+		out = append(out, pendingSnapshot{stream: name, seq: f.seq, encode: f.cachedSnapshot(a.snapshotEncoder(name))})
 		f.storedSnapshot = storedSnapshot{seq: f.seq}
 	}
 

@@ -216,7 +216,12 @@ func readableFiles(s meeting.State, who meeting.PersonID) (files []storedFile) {
 			for i, doc := range s.Contents[id].Documents {
 				for _, v := range doc.Versions {
 					name := fmt.Sprintf("%s/%02d_%s_v%d", item, i+1, protocol.FileNamePart(doc.Title), v.Number)
-					files = append(files, storedFile{bundle.DocumentsFolder, name, v.Hash, doc.Handling.IsConfidential()})
+					files = append(files, storedFile{
+						folder:   bundle.DocumentsFolder,
+						name:     name,
+						hash:     v.Hash,
+						hasRules: doc.Handling.IsConfidential(),
+					})
 				}
 			}
 		}
@@ -239,12 +244,22 @@ func readableFiles(s meeting.State, who meeting.PersonID) (files []storedFile) {
 			name += "_" + v.File.Hash[:8]
 		}
 
-		files = append(files, storedFile{bundle.OfficialFolder, name, v.LatestFile().Hash, false})
+		files = append(files, storedFile{folder: bundle.OfficialFolder, name: name, hash: v.LatestFile().Hash, hasRules: false})
 		if extended := v.Extension.File.Hash; extended != "" {
-			files = append(files, storedFile{bundle.OfficialFolder, name + "_luu-tru", extended, false})
+			files = append(files, storedFile{
+				folder:   bundle.OfficialFolder,
+				name:     name + "_luu-tru",
+				hash:     extended,
+				hasRules: false,
+			})
 		}
 		if v.Scan.Hash != "" && v.SearchableFile().Hash != v.Scan.Hash {
-			files = append(files, storedFile{bundle.OfficialFolder, name + "_ban-dien-tu", v.SearchableFile().Hash, false})
+			files = append(files, storedFile{
+				folder:   bundle.OfficialFolder,
+				name:     name + "_ban-dien-tu",
+				hash:     v.SearchableFile().Hash,
+				hasRules: false,
+			})
 		}
 	}
 

@@ -199,7 +199,7 @@ func (f *figures) addDocuments(item record.Item, attendees map[meeting.PersonID]
 
 	for _, d := range item.Documents {
 		if first, ok := d.Version(1); ok && !d.AddedAfterClose {
-			f.Documents = append(f.Documents, document{item.Unit, item.UnitID, first.At})
+			f.Documents = append(f.Documents, document{Unit: item.Unit, UnitID: item.UnitID, Attached: first.At})
 			f.Totals.Pages += d.LatestVersion().Pages
 			f.Totals.PagesNotPrinted += d.LatestVersion().Pages * readers
 		}

@@ -281,7 +281,13 @@ func (f Floor) EndSpeech(at time.Time) Floor {
 		at = f.Speech.Since
 	}
 
-	f.History = append(slices.Clip(f.History), PastSpeech{f.Speech.Person, f.Speech.Kind, f.Speech.Since, at, f.Speech.Seconds})
+	f.History = append(slices.Clip(f.History), PastSpeech{
+		Person:  f.Speech.Person,
+		Kind:    f.Speech.Kind,
+		From:    f.Speech.Since,
+		To:      at,
+		Seconds: f.Speech.Seconds,
+	})
 	if len(f.History) > MaxPastSpeeches {
 		f.History = slices.Clone(f.History[len(f.History)-MaxPastSpeeches:])
 	}

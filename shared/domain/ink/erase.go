@@ -122,7 +122,12 @@ func partsOutsideEraser(line []Point, distanceToEraser func(Point) float64) [][]
 }
 
 func midpoint(a, b Point) Point {
-	return Point{(a.X + b.X) / 2, (a.Y + b.Y) / 2, (a.Millis + b.Millis) / 2, (a.Pressure + b.Pressure) / 2}
+	return Point{
+		X:        (a.X + b.X) / 2,
+		Y:        (a.Y + b.Y) / 2,
+		Millis:   (a.Millis + b.Millis) / 2,
+		Pressure: (a.Pressure + b.Pressure) / 2,
+	}
 }
 
 // findEraserEdgeCrossing finds by bisection where the line crosses the eraser's edge between a point outside and one

@@ -62,7 +62,12 @@ func (x *StrokeGridIndex) Add(s Stroke) {
 		if b := boundingBox(p.Vertices).Grow(hitTolerance); i == 0 {
 			e.bounds = b
 		} else {
-			e.bounds = Box{min(e.bounds.MinX, b.MinX), min(e.bounds.MinY, b.MinY), max(e.bounds.MaxX, b.MaxX), max(e.bounds.MaxY, b.MaxY)}
+			e.bounds = Box{
+				MinX: min(e.bounds.MinX, b.MinX),
+				MinY: min(e.bounds.MinY, b.MinY),
+				MaxX: max(e.bounds.MaxX, b.MaxX),
+				MaxY: max(e.bounds.MaxY, b.MaxY),
+			}
 		}
 		if !p.addCoveredCells(&cells) {
 			x.oversizedStrokes = append(x.oversizedStrokes, e)
@@ -171,9 +176,9 @@ func (p Path) addCoveredCells(cells *cellSet) bool {
 }
 
 func boundingBox(v []Vertex) Box {
-	b := Box{math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)}
+	b := Box{MinX: math.Inf(1), MinY: math.Inf(1), MaxX: math.Inf(-1), MaxY: math.Inf(-1)}
 	for _, c := range v {
-		b = Box{min(b.MinX, c.X-c.R), min(b.MinY, c.Y-c.R), max(b.MaxX, c.X+c.R), max(b.MaxY, c.Y+c.R)}
+		b = Box{MinX: min(b.MinX, c.X-c.R), MinY: min(b.MinY, c.Y-c.R), MaxX: max(b.MaxX, c.X+c.R), MaxY: max(b.MaxY, c.Y+c.R)}
 	}
 	return b
 }

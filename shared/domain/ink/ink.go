@@ -251,7 +251,7 @@ func (b Box) Overlaps(o Box) bool {
 
 // Grow returns the box enlarged by the given amount on every side.
 func (b Box) Grow(margin float64) Box {
-	return Box{b.MinX - margin, b.MinY - margin, b.MaxX + margin, b.MaxY + margin}
+	return Box{MinX: b.MinX - margin, MinY: b.MinY - margin, MaxX: b.MaxX + margin, MaxY: b.MaxY + margin}
 }
 
 // Bounds returns the bounding box of the drawn stroke.
@@ -261,10 +261,10 @@ func (s Stroke) Bounds() Box {
 		if err != nil || len(p) != 2 {
 			return Box{}
 		}
-		return Box{min(p[0].X, p[1].X), min(p[0].Y, p[1].Y), max(p[0].X, p[1].X), max(p[0].Y, p[1].Y)}
+		return Box{MinX: min(p[0].X, p[1].X), MinY: min(p[0].Y, p[1].Y), MaxX: max(p[0].X, p[1].X), MaxY: max(p[0].Y, p[1].Y)}
 	}
 
-	box := Box{math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)}
+	box := Box{MinX: math.Inf(1), MinY: math.Inf(1), MaxX: math.Inf(-1), MaxY: math.Inf(-1)}
 	for _, path := range s.Paths(DrawTolerance) {
 		box = box.Union(path.Bounds())
 	}
@@ -278,11 +278,11 @@ func (s Stroke) Bounds() Box {
 
 // Union returns the smallest box that contains b and o.
 func (b Box) Union(o Box) Box {
-	return Box{min(b.MinX, o.MinX), min(b.MinY, o.MinY), max(b.MaxX, o.MaxX), max(b.MaxY, o.MaxY)}
+	return Box{MinX: min(b.MinX, o.MinX), MinY: min(b.MinY, o.MinY), MaxX: max(b.MaxX, o.MaxX), MaxY: max(b.MaxY, o.MaxY)}
 }
 
 // Contains reports whether a point is inside b or on its edge.
-func (b Box) Contains(x, y float64) bool { return b.Overlaps(Box{x, y, x, y}) }
+func (b Box) Contains(x, y float64) bool { return b.Overlaps(Box{MinX: x, MinY: y, MaxX: x, MaxY: y}) }
 
 // Pack encodes the top left and bottom right corners, like the function Pack.
 func (b Box) Pack() (string, error) {

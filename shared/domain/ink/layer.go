@@ -171,7 +171,7 @@ func (l Layer) cloneForWrite() Layer {
 // insertStroke adds a stroke to a layer returned by cloneForWrite.
 func (l Layer) insertStroke(s Stroke) Layer {
 	l.nextZOrder++
-	k := &storedStroke{s, l.nextZOrder, estimateSize(s)}
+	k := &storedStroke{Stroke: s, zOrder: l.nextZOrder, sizeBytes: estimateSize(s)}
 	b := bucketIndex(s.ID)
 	l.strokeBuckets[b] = append(slices.Clip(l.strokeBuckets[b]), k)
 	l.strokeCount++
@@ -329,7 +329,7 @@ type snapshot struct {
 
 // MarshalJSON implements json.Marshaler.
 func (l Layer) MarshalJSON() ([]byte, error) {
-	return json.Marshal(snapshot{l.Locked, l.Hidden, l.StrokesOnPage(0)})
+	return json.Marshal(snapshot{Locked: l.Locked, Hidden: l.Hidden, Strokes: l.StrokesOnPage(0)})
 }
 
 // UnmarshalJSON implements json.Unmarshaler. If several strokes in the data share an ID, only the first one is kept.

@@ -205,7 +205,7 @@ func (p Path) OutlineIn(clip Box, tolerance float64) (out []Polygon) {
 // mayReach reports false only if the segment from a to b, with its width, lies outside box.
 func mayReach(a, b Vertex, box Box) bool {
 	box = box.Grow(max(a.R, b.R))
-	if !box.Overlaps(Box{min(a.X, b.X), min(a.Y, b.Y), max(a.X, b.X), max(a.Y, b.Y)}) {
+	if !box.Overlaps(Box{MinX: min(a.X, b.X), MinY: min(a.Y, b.Y), MaxX: max(a.X, b.X), MaxY: max(a.Y, b.Y)}) {
 		return false
 	}
 	// The separating axis test, with the segment's normal.
@@ -216,9 +216,9 @@ func mayReach(a, b Vertex, box Box) bool {
 
 // Bounds returns the bounding box of the drawn path, which must have a vertex.
 func (p Path) Bounds() Box {
-	box := Box{math.Inf(1), math.Inf(1), math.Inf(-1), math.Inf(-1)}
+	box := Box{MinX: math.Inf(1), MinY: math.Inf(1), MaxX: math.Inf(-1), MaxY: math.Inf(-1)}
 	for _, v := range p.Vertices {
-		box = box.Union(Box{v.X, v.Y, v.X, v.Y}.Grow(v.R))
+		box = box.Union(Box{MinX: v.X, MinY: v.Y, MaxX: v.X, MaxY: v.Y}.Grow(v.R))
 	}
 	return box
 }

@@ -206,7 +206,12 @@ func (q packedPoint) inRange() bool {
 func toPoints(q []packedPoint) []Point {
 	out := make([]Point, len(q))
 	for i, p := range q {
-		out[i] = Point{float64(p.x) / UnitsPerPoint, float64(p.y) / UnitsPerPoint, p.t * timeUnitMillis, float64(p.p) / pressureLevels}
+		out[i] = Point{
+			X:        float64(p.x) / UnitsPerPoint,
+			Y:        float64(p.y) / UnitsPerPoint,
+			Millis:   p.t * timeUnitMillis,
+			Pressure: float64(p.p) / pressureLevels,
+		}
 	}
 	return out
 }

@@ -23,7 +23,7 @@ func (p Paper) Bounds() Box { return p.Sheet(0).Union(p.Sheet(p.BlankPages)) }
 
 // Sheet returns the area of the page (n is 0) or of its nth blank page, including the margin.
 func (p Paper) Sheet(n int) Box {
-	b := Box{0, float64(n) * p.Height, p.Width, float64(n+1) * p.Height}
+	b := Box{MinX: 0, MinY: float64(n) * p.Height, MaxX: p.Width, MaxY: float64(n+1) * p.Height}
 	if p.HasMargin {
 		b.MaxX *= 1 + MarginRatio
 	}

@@ -25,7 +25,7 @@ func (l Layer) MapStrokes(move func(Stroke) (placed Stroke, there bool)) Layer {
 			s, there := move(k.Stroke)
 			if !there || s != k.Stroke {
 				changed = true
-				k = &storedStroke{s, k.zOrder, estimateSize(s)}
+				k = &storedStroke{Stroke: s, zOrder: k.zOrder, sizeBytes: estimateSize(s)}
 			}
 
 			if there {

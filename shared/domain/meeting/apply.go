@@ -62,7 +62,7 @@ func (s State) applyMeetingStreamEvent(e Event) State {
 	case MeetingDiscarded:
 		return s.applyMeetingDiscarded(e, b)
 	case MeetingCancelled:
-		s.Cancelled = CancellationRecord{b.Reason, e.By, e.At}
+		s.Cancelled = CancellationRecord{Reason: b.Reason, By: e.By, At: e.At}
 	case MeetingPublished, SittingStarted, SittingPaused, SittingResumed, SittingEnded, MeetingClosed, ChairPassed:
 		return s.applyPhaseEvent(e)
 	default:

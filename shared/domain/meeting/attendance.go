@@ -136,7 +136,7 @@ func (d *decision) recordPresence(c RecordPresence) error {
 		return d.markAbsent(changed, sitting)
 	}
 
-	d.emit("", PresenceRecorded{changed, c.As, sitting})
+	d.emit("", PresenceRecorded{People: changed, As: c.As, Sitting: sitting})
 	return nil
 }
 
@@ -160,7 +160,7 @@ func (d *decision) markAbsent(people []PersonID, sitting int) error {
 	}
 
 	for _, as := range slices.Sorted(maps.Keys(marks)) {
-		d.emit("", PresenceRecorded{marks[as], as, sitting})
+		d.emit("", PresenceRecorded{People: marks[as], As: as, Sitting: sitting})
 	}
 
 	return nil

@@ -171,7 +171,7 @@ func (d *decision) requestService(c RequestService) error {
 		return newRefusal(TooMany, "service_requests")
 	}
 
-	d.emitServiceEvent(who, ServiceRequested{c.Call, who, c.Type, body})
+	d.emitServiceEvent(who, ServiceRequested{Call: c.Call, Person: who, Type: c.Type, Text: body})
 	return nil
 }
 

@@ -262,7 +262,7 @@ func (d *decision) decideConsultationServerCommand(c Command) (handled bool, err
 		return true, nil
 	case ExtendVote:
 		for _, v := range d.state.ConsultationQuestions() {
-			d.extendAfterOutage(ExtendVote{ConsultationItem, v.ID, c.Until})
+			d.extendAfterOutage(ExtendVote{Item: ConsultationItem, Vote: v.ID, Until: c.Until})
 		}
 		return true, nil
 	case AttachAnswerForm:

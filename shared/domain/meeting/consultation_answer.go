@@ -129,7 +129,7 @@ func (d *decision) answerConsultation(c AnswerConsultation) error {
 		if !v.Voted.Has(who) {
 			d.emit(ConsultationItem, VoterParticipated{v.ID, who})
 		}
-		d.emitTo(SealedStream(ConsultationItem), BallotSealed{v.ID, who, answer.Ballots[n]})
+		d.emitTo(SealedStream(ConsultationItem), BallotSealed{Vote: v.ID, Person: who, Ballot: answer.Ballots[n]})
 	}
 
 	return nil

@@ -149,8 +149,13 @@ func (d *decision) correctAttendance(c CorrectAttendance) error {
 		return err
 	}
 
-	d.emit("", AttendanceCorrected{c.Sitting, c.Person, stay.As, stay.Spans})
-	d.emitTo(SecretariatStream(""), AttendanceCorrectionExplained{c.Sitting, c.Person, excuse, reason})
+	d.emit("", AttendanceCorrected{Sitting: c.Sitting, Person: c.Person, As: stay.As, Spans: stay.Spans})
+	d.emitTo(SecretariatStream(""), AttendanceCorrectionExplained{
+		Sitting: c.Sitting,
+		Person:  c.Person,
+		Excuse:  excuse,
+		Reason:  reason,
+	})
 	return nil
 }
 
@@ -224,7 +229,7 @@ func (d *decision) correctSpeaker(c CorrectSpeaker) error {
 		return newRefusal(TooMany, "notes")
 	}
 
-	d.emitTo(SecretariatStream(c.Item), SpeakerCorrected{c.Note, c.Speaker, reason})
+	d.emitTo(SecretariatStream(c.Item), SpeakerCorrected{Note: c.Note, Speaker: c.Speaker, Reason: reason})
 	return nil
 }
 

@@ -38,7 +38,7 @@ func (s State) IsDiscarded() bool { return !s.Discarded.At.IsZero() }
 func (s State) applyMeetingDiscarded(e Event, b MeetingDiscarded) State {
 	s.Discarded = DraftDeletionRecord{}
 	if !b.Undo {
-		s.Discarded = DraftDeletionRecord{b.Reason, e.By, e.At}
+		s.Discarded = DraftDeletionRecord{Reason: b.Reason, By: e.By, At: e.At}
 	}
 	return s
 }

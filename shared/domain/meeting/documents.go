@@ -313,7 +313,16 @@ func (d *decision) attachDocument(c AttachDocument) error {
 		return err
 	}
 
-	d.emit(c.Item, DocumentAttached{c.Document, c.Title, c.Type, c.Hash, name, c.Pages, c.Bytes, d.state.Phase == Closed})
+	d.emit(c.Item, DocumentAttached{
+		Document:        c.Document,
+		Title:           c.Title,
+		Type:            c.Type,
+		Hash:            c.Hash,
+		Name:            name,
+		Pages:           c.Pages,
+		Bytes:           c.Bytes,
+		AddedAfterClose: d.state.Phase == Closed,
+	})
 	d.moveSubmissionBeforeAnnex(c.Item, append(slices.Clip(content.Documents), Document{ID: c.Document, Kind: c.Type}), c.Document)
 	return d.changeHandling(c.Item, Document{ID: c.Document}, c.Handling)
 }
@@ -370,7 +379,14 @@ func (d *decision) replaceDocument(c ReplaceDocument) error {
 		return newRefusal(NeedsIndependentLAN, "grade")
 	}
 
-	d.emit(c.Item, DocumentReplaced{c.Document, c.Hash, name, c.Pages, c.Bytes, d.secretPosition(doc.Handling)})
+	d.emit(c.Item, DocumentReplaced{
+		Document: c.Document,
+		Hash:     c.Hash,
+		Name:     name,
+		Pages:    c.Pages,
+		Bytes:    c.Bytes,
+		Secret:   d.secretPosition(doc.Handling),
+	})
 	return nil
 }
 
@@ -389,7 +405,7 @@ func (d *decision) retitleDocument(c RetitleDocument, content Content, doc Docum
 		if err := content.checkNotBeingVotedOn(doc.ID); err != nil {
 			return err
 		}
-		d.emit(c.Item, DocumentRetitled{c.Document, title, kind})
+		d.emit(c.Item, DocumentRetitled{Document: c.Document, Title: title, Type: kind})
 	}
 
 	if doc.Kind != kind {

@@ -403,7 +403,7 @@ func (d *decision) giveFloor(c GiveFloor) error {
 		if turn := content.Floor.QueuePosition(c.To); turn > 0 {
 			kind = content.Floor.Requests[turn-1].Kind
 		}
-		d.emit(c.Item, FloorGiven{c.To, kind, c.Seconds})
+		d.emit(c.Item, FloorGiven{Person: c.To, Type: kind, Seconds: c.Seconds})
 	}
 
 	if c.Present && content.Presenter != c.To {

@@ -83,7 +83,7 @@ func (d *decision) setGuestPresence(c SetGuestPresence) error {
 		return newRefusal(BadState, "not called")
 	}
 
-	d.emit("", GuestPresenceSet{c.Item, changed, c.As})
+	d.emit("", GuestPresenceSet{ID: c.Item, People: changed, As: c.As})
 	return nil
 }
 
@@ -147,7 +147,7 @@ func (d *decision) admitGuestWhoGetsFloor() {
 			continue
 		}
 		if item.Guests.LatestEntry(b.Person).As != attendance.Present && len(item.Guests[b.Person]) < attendance.MaxPresences {
-			d.emit("", GuestPresenceSet{item.ID, []PersonID{b.Person}, attendance.Present})
+			d.emit("", GuestPresenceSet{ID: item.ID, People: []PersonID{b.Person}, As: attendance.Present})
 		}
 	}
 }
@@ -182,12 +182,12 @@ func (d *decision) dismissGuestsNoLongerNeeded() {
 	}
 
 	if len(leave) > 0 {
-		d.emit("", GuestPresenceSet{cur, sortedPeople(leave), attendance.Left})
+		d.emit("", GuestPresenceSet{ID: cur, People: sortedPeople(leave), As: attendance.Left})
 	}
 
 	for _, as := range []attendance.Presence{attendance.CalledIntoRoom, attendance.Present} {
 		if len(stay[as]) > 0 {
-			d.emit("", GuestPresenceSet{after.Current, sortedPeople(stay[as]), as})
+			d.emit("", GuestPresenceSet{ID: after.Current, People: sortedPeople(stay[as]), As: as})
 		}
 	}
 }

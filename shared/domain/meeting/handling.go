@@ -154,7 +154,7 @@ func (d *decision) changeHandling(item ItemID, doc Document, h Handling) error {
 		return newRefusal(NeedsIndependentLAN, "grade")
 	}
 
-	d.emit(item, DocumentHandlingSet{doc.ID, h, d.secretPosition(h)})
+	d.emit(item, DocumentHandlingSet{Document: doc.ID, Handling: h, Secret: d.secretPosition(h)})
 	return nil
 }
 

@@ -221,7 +221,7 @@ func (d *decision) startItem(c SetItemState) error {
 
 	if known && content.Shown.Page == 0 && len(content.Documents) > 0 {
 		first := content.Documents[0]
-		d.emit(c.Item, PageShown{PageRef{first.ID, first.LatestVersion().Number, 1}})
+		d.emit(c.Item, PageShown{PageRef{Document: first.ID, Version: first.LatestVersion().Number, Page: 1}})
 	} else {
 		d.presentLatestVersion(c.Item, content.Shown.Document)
 	}

@@ -220,7 +220,7 @@ func (d *decision) takeNote(c TakeNote) error {
 		return newRefusal(IDAlreadyUsed, "note")
 	}
 
-	taken := NoteTaken{c.Note, at, d.state.speakerOfNewNote(c.Item, c.Note, at), body}
+	taken := NoteTaken{Note: c.Note, At: at, Speaker: d.state.speakerOfNewNote(c.Item, c.Note, at), Text: body}
 	if d.state.countNotes() >= secretariat.MaxNotes || !d.state.Secretariat[c.Item].HasSpaceForNote(secretariat.Note{
 		ID:      c.Note,
 		At:      at,

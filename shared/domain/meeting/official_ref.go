@@ -64,7 +64,7 @@ func (s State) OfficialDocument(ref OfficialRef) official.Document {
 func (s State) RecordedOfficialRefs() (out []OfficialRef) {
 	for _, item := range append([]ItemID{""}, s.Agenda...) {
 		for _, d := range s.officialDocumentsOf(item) {
-			out = append(out, OfficialRef{d.Kind, item, d.Key})
+			out = append(out, OfficialRef{Type: d.Kind, Item: item, Key: d.Key})
 		}
 	}
 	return out

@@ -202,7 +202,7 @@ func (d *decision) showPage(c ShowPage) error {
 		return newRefusal(Invalid, "page")
 	}
 
-	place := PageRef{doc.ID, v.Number, c.Page}
+	place := PageRef{Document: doc.ID, Version: v.Number, Page: c.Page}
 	if place != content.Shown {
 		d.emit(c.Item, PageShown{place})
 	}

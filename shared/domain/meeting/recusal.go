@@ -183,7 +183,7 @@ func (d *decision) declareRecusal(c DeclareRecusal) error {
 		return err
 	}
 
-	return d.setRecusal(c.Item, RecusalSet{c.Person, reason, c.Person != d.actor.Person})
+	return d.setRecusal(c.Item, RecusalSet{Person: c.Person, Reason: reason, ByOther: c.Person != d.actor.Person})
 }
 
 func (d *decision) withdrawRecusal(c WithdrawRecusal) error {

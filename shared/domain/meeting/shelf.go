@@ -266,7 +266,14 @@ func (d *decision) moveToFolder(c MoveDocument) error {
 				Bytes:    v.Bytes,
 			})
 		} else {
-			d.emit(c.To, DocumentReplaced{doc.ID, v.Hash, v.Name, v.Pages, v.Bytes, SecretPosition{}})
+			d.emit(c.To, DocumentReplaced{
+				Document: doc.ID,
+				Hash:     v.Hash,
+				Name:     v.Name,
+				Pages:    v.Pages,
+				Bytes:    v.Bytes,
+				Secret:   SecretPosition{},
+			})
 		}
 	}
 

@@ -297,7 +297,13 @@ func (d *decision) submit(c Submit) error {
 		return newRefusal(TooMany, "submissions")
 	}
 
-	d.emitTo(SecretariatStream(c.Item), Submitted{c.Submission, c.Hash, name, c.Pages, c.Bytes})
+	d.emitTo(SecretariatStream(c.Item), Submitted{
+		Submission: c.Submission,
+		Hash:       c.Hash,
+		Name:       name,
+		Pages:      c.Pages,
+		Bytes:      c.Bytes,
+	})
 	return nil
 }
 

@@ -249,7 +249,11 @@ func (s State) withoutUnitAttendee(who PersonID) State {
 	}
 	for id, u := range s.InvitedUnits {
 		if slices.Contains(u.Attendees, who) {
-			s = s.applyUnitInvitation(UnitInvited{id, UnitInvitation{u.Name, without(u.Attendees), without(u.Added)}})
+			s = s.applyUnitInvitation(UnitInvited{id, UnitInvitation{
+				Name:      u.Name,
+				Attendees: without(u.Attendees),
+				Added:     without(u.Added),
+			}})
 		}
 	}
 

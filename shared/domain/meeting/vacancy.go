@@ -44,7 +44,7 @@ func (s State) Vacancies(removed map[PersonID]bool) (out []Vacancy) {
 
 		for _, role := range []Role{Secretary, Chair} {
 			if len(candidates) > 0 && !slices.ContainsFunc(readers, func(p Participant) bool { return p.HasRole(role) }) {
-				out = append(out, Vacancy{ref, role, candidates})
+				out = append(out, Vacancy{Ref: ref, Role: role, Candidates: candidates})
 			}
 		}
 	}

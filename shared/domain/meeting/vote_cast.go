@@ -135,12 +135,12 @@ func (d *decision) recordBallot(item ItemID, v Voting, who PersonID, ballot poll
 	}
 
 	if v.Plan.Poll.Mode == poll.NamesShownLive {
-		d.emit(item, VoteCast{v.ID, who, ballot})
+		d.emit(item, VoteCast{Vote: v.ID, Person: who, Ballot: ballot})
 	} else {
 		if !v.Voted.Has(who) || v.Entered.Has(who) != isEntered {
 			d.emit(item, VoterParticipated{v.ID, who})
 		}
-		d.emitTo(SealedStream(item), BallotSealed{v.ID, who, ballot})
+		d.emitTo(SealedStream(item), BallotSealed{Vote: v.ID, Person: who, Ballot: ballot})
 	}
 
 	if v.Plan.AutoClose && !v.hasOtherPendingVoter(who) {

@@ -261,7 +261,7 @@ func (c Content) applyVoteEnd(e Event) (Content, bool) {
 		})
 	case VoteCorrected:
 		return c.withVote(b.Vote, func(v *Voting) {
-			v.Corrections = append(slices.Clip(v.Corrections), ResultCorrection{v.Result, b.Reason, e.At})
+			v.Corrections = append(slices.Clip(v.Corrections), ResultCorrection{Result: v.Result, Reason: b.Reason, At: e.At})
 			v.Result = b.Result
 		})
 	case VoteAnnounced:

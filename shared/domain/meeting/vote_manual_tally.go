@@ -165,7 +165,7 @@ func (d *decision) correctManualTally(c CorrectManualTally) error {
 		return err
 	}
 	if !result.Equal(v.Result) {
-		d.emit(c.Item, VoteCorrected{c.Vote, result, reason})
+		d.emit(c.Item, VoteCorrected{Vote: c.Vote, Result: result, Reason: reason})
 	}
 
 	return nil

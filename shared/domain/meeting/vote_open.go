@@ -149,7 +149,7 @@ func (d *decision) presentLatestVersion(item ItemID, id DocumentID) {
 	shown := d.state.Contents[item].Shown
 	doc, ok := d.state.Contents[item].Document(id)
 	if latest := doc.LatestVersion(); ok && shown.Document == doc.ID && shown.Version != latest.Number {
-		d.emit(item, PageShown{PageRef{doc.ID, latest.Number, min(shown.Page, latest.Pages)}})
+		d.emit(item, PageShown{PageRef{Document: doc.ID, Version: latest.Number, Page: min(shown.Page, latest.Pages)}})
 	}
 }
 

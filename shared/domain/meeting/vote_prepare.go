@@ -279,7 +279,7 @@ func (d *decision) appointTellers(c AppointTellers) error {
 		return err
 	}
 
-	d.emit(c.Item, TellersAppointed{c.Vote, people, c.Head})
+	d.emit(c.Item, TellersAppointed{Vote: c.Vote, People: people, Head: c.Head})
 	return nil
 }
 

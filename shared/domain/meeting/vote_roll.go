@@ -203,7 +203,7 @@ func (d *decision) updateRollOfOpenVote(c Command) error {
 	roll := after.withCurrentHolders(item, v)
 	for _, seat := range roll.Seats() {
 		if holder := roll.Holder(seat); holder != v.Roll.Holder(seat) {
-			d.emit(item, VoteSeatChanged{v.ID, seat, holder})
+			d.emit(item, VoteSeatChanged{Vote: v.ID, Seat: seat, Holder: holder})
 		}
 	}
 

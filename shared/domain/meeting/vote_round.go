@@ -73,7 +73,7 @@ func (d *decision) repeatVote(c RepeatVote) error {
 		v.HeadTeller = ""
 	}
 	if len(tellers) > 0 {
-		d.emit(c.Item, TellersAppointed{c.NewID, tellers, v.HeadTeller})
+		d.emit(c.Item, TellersAppointed{Vote: c.NewID, People: tellers, Head: v.HeadTeller})
 	}
 
 	return nil

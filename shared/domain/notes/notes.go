@@ -278,7 +278,7 @@ type savedLayer struct {
 func (s State) Snapshot() ([]byte, error) {
 	out := savedState{Layers: []savedLayer{}, SpeakingNotes: s.speakingNotes}
 	for _, id := range s.LayerIDs() {
-		out.Layers = append(out.Layers, savedLayer{id.Item, id.Document, s.layers[id]})
+		out.Layers = append(out.Layers, savedLayer{Item: id.Item, Document: id.Document, Layer: s.layers[id]})
 	}
 	out.Positions, out.Bookmarks = s.savedPositions()
 	out.FirstSeen = s.firstSeenAt

@@ -159,7 +159,7 @@ func (s State) applyReadingEvent(e Event) State {
 	switch b := e.Body.(type) {
 	case PositionSaved:
 		if isValidPageNumber(b.Page) {
-			return s.withPosition(e.Layer, Position{b.Version, b.Page, e.At, b.OtherVersions})
+			return s.withPosition(e.Layer, Position{Version: b.Version, Page: b.Page, At: e.At, OtherVersions: b.OtherVersions})
 		}
 	case BookmarkSet:
 		switch {
@@ -233,12 +233,26 @@ func (k savedPosition) layerID() meeting.LayerID {
 func (s State) savedPositions() (positions, bookmarks []savedPosition) {
 	for _, id := range slices.SortedStableFunc(maps.Keys(s.readingPositionByLayer), compareLayerIDs) {
 		p := s.readingPositionByLayer[id]
-		positions = append(positions, savedPosition{id.Item, id.Document, p.Version, p.Page, p.At, p.OtherVersions})
+		positions = append(positions, savedPosition{
+			Item:          id.Item,
+			Document:      id.Document,
+			Version:       p.Version,
+			Page:          p.Page,
+			At:            p.At,
+			OtherVersions: p.OtherVersions,
+		})
 	}
 
 	for _, id := range slices.SortedStableFunc(maps.Keys(s.bookmarks), compareLayerIDs) {
 		for _, p := range s.Bookmarks(id) {
-			bookmarks = append(bookmarks, savedPosition{id.Item, id.Document, p.Version, p.Page, p.At, p.OtherVersions})
+			bookmarks = append(bookmarks, savedPosition{
+				Item:          id.Item,
+				Document:      id.Document,
+				Version:       p.Version,
+				Page:          p.Page,
+				At:            p.At,
+				OtherVersions: p.OtherVersions,
+			})
 		}
 	}
 
@@ -251,7 +265,12 @@ func (s State) restorePositions(positions, bookmarks []savedPosition) State {
 	s.bookmarks = map[meeting.LayerID]map[pageKey]Position{}
 	for _, k := range positions[:min(len(positions), MaxReadingPositions)] {
 		if isValidPageNumber(k.Page) {
-			s.readingPositionByLayer[k.layerID()] = Position{k.Version, k.Page, k.At, k.OtherVersions}
+			s.readingPositionByLayer[k.layerID()] = Position{
+				Version:       k.Version,
+				Page:          k.Page,
+				At:            k.At,
+				OtherVersions: k.OtherVersions,
+			}
 		}
 	}
 
@@ -262,7 +281,12 @@ func (s State) restorePositions(positions, bookmarks []savedPosition) State {
 		if s.bookmarks[k.layerID()] == nil {
 			s.bookmarks[k.layerID()] = map[pageKey]Position{}
 		}
-		s.bookmarks[k.layerID()][pageKey{k.Version, k.Page}] = Position{k.Version, k.Page, k.At, k.OtherVersions}
+		s.bookmarks[k.layerID()][pageKey{k.Version, k.Page}] = Position{
+			Version:       k.Version,
+			Page:          k.Page,
+			At:            k.At,
+			OtherVersions: k.OtherVersions,
+		}
 	}
 
 	return s

@@ -18,7 +18,7 @@ func (s State) TypedNotes() (out []TypedNote) {
 	for _, id := range s.LayerIDs() {
 		for _, stroke := range s.layers[id].StrokesOnPage(0) {
 			if stroke.Text != "" {
-				out = append(out, TypedNote{id, stroke.Version, stroke.Page, stroke.Text})
+				out = append(out, TypedNote{Layer: id, Version: stroke.Version, Page: stroke.Page, Text: stroke.Text})
 			}
 		}
 	}

@@ -251,7 +251,7 @@ func (v Version) apply(e Event, action Action) Version {
 		v.State = Approved
 		v.Approved = action
 	case VersionSigned:
-		v.Revisions = append(slices.Clip(v.Revisions), Revision{e.File, e.Signatures, action})
+		v.Revisions = append(slices.Clip(v.Revisions), Revision{File: e.File, Signatures: e.Signatures, Action: action})
 	case VersionScanned:
 		v.Scan = e.File
 	case VersionNumbered:

@@ -418,7 +418,7 @@ func groupRows(lines []line, firstLine int) []row {
 		}
 
 		lines[i].rowIndex = len(out)
-		out = append(out, row{[]int{firstLine + i}, box.MinY, box.MaxY})
+		out = append(out, row{lines: []int{firstLine + i}, top: box.MinY, bottom: box.MaxY})
 	}
 
 	return out
@@ -436,7 +436,7 @@ func (shift displacement) approxEqual(o displacement) bool {
 }
 
 func displacementOf(a, b line) displacement {
-	shift := displacement{b.page, b.Box.MinX - a.Box.MinX, b.Box.MinY - a.Box.MinY, tolerancePoints}
+	shift := displacement{page: b.page, x: b.Box.MinX - a.Box.MinX, y: b.Box.MinY - a.Box.MinY, tolerance: tolerancePoints}
 	if a.isScanned || b.isScanned {
 		shift.tolerance = scanTolerancePoints
 	}

@@ -227,7 +227,7 @@ func (p *placer) moveRemark(marks []mark, box ink.Box, a Area, from ink.Paper) {
 		}
 	}
 
-	p.remarks[a.TargetPage] = append(others, placedRemark{shifted(box, dx, dy), marks[0].Page, dy})
+	p.remarks[a.TargetPage] = append(others, placedRemark{box: shifted(box, dx, dy), sourcePage: marks[0].Page, offsetY: dy})
 	for _, k := range marks {
 		if s, ok := p.transform(k.Stroke, a.TargetPage, 1, dx, dy); ok {
 			p.placed[s.ID] = s

@@ -85,7 +85,7 @@ func decideSetHall(s State, c SetHall) ([]Event, error) {
 		return nil, &Refusal{"too_many", "halls"}
 	}
 
-	return []Event{HallSet{c.ID, name, plan}}, nil
+	return []Event{HallSet{ID: c.ID, Name: name, Plan: plan}}, nil
 }
 
 func (s State) withHall(e HallSet) State {

@@ -130,5 +130,5 @@ func layoutFromPositions(positions []Point) Layout {
 		positions[i].Y += 0.5 - top
 	}
 
-	return Layout{right - left + 1, bottom - top + 1, positions}
+	return Layout{Width: right - left + 1, Height: bottom - top + 1, Seats: positions}
 }

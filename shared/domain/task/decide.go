@@ -228,7 +228,7 @@ func (d *decision) decline(c Decline) error {
 		return newRefusal(meeting.ChangedSinceRead, "request")
 	}
 
-	d.emit(Declined{c.Ref, c.Request, text})
+	d.emit(Declined{Ref: c.Ref, Request: c.Request, Text: text})
 	return nil
 }
 
@@ -324,7 +324,7 @@ func (d *decision) amend(c Amend) error {
 		return newRefusal(meeting.BadState, string(d.task.State))
 	}
 
-	d.emit(Amended{c.Ref, what, helpers, c.Conclusion})
+	d.emit(Amended{Ref: c.Ref, Description: what, Helpers: helpers, Conclusion: c.Conclusion})
 	return nil
 }
 

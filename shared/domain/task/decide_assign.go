@@ -36,7 +36,7 @@ func (d *decision) assign(c Assign) error {
 		given.Assigner = parent.Assignee
 		given.Source = parent.Source
 		d.emit(given)
-		d.emit(SubtaskAssigned{Ref{c.Parent}, c.Task, given.Assignee})
+		d.emit(SubtaskAssigned{Ref: Ref{c.Parent}, Part: c.Task, To: given.Assignee})
 		return nil
 	}
 
@@ -145,7 +145,7 @@ func (d *decision) setDue(c SetDue) error {
 		return err
 	case decides:
 		d.actForAssigner()
-		d.emit(DueSet{c.Ref, due, text})
+		d.emit(DueSet{Ref: c.Ref, Due: due, Text: text})
 		return nil
 	case d.task.State == Submitted:
 		return newRefusal(meeting.BadState, string(d.task.State))
@@ -157,7 +157,7 @@ func (d *decision) setDue(c SetDue) error {
 		return nil
 	}
 
-	d.emit(ExtensionRequested{c.Ref, c.Step, due, text})
+	d.emit(ExtensionRequested{Ref: c.Ref, Step: c.Step, Due: due, Text: text})
 	return nil
 }
 
@@ -187,7 +187,7 @@ func (d *decision) reassign(c Reassign) error {
 		return newRefusal(meeting.TooMany, "former_assignees")
 	case decides:
 		d.actForAssigner()
-		d.emit(Reassigned{c.Ref, to, text})
+		d.emit(Reassigned{Ref: c.Ref, To: to, Text: text})
 		d.transferSubtasks(to)
 		return nil
 	case d.task.State == Submitted:
@@ -202,7 +202,7 @@ func (d *decision) reassign(c Reassign) error {
 		return nil
 	}
 
-	d.emit(ReassignRequested{c.Ref, c.Step, to, text})
+	d.emit(ReassignRequested{Ref: c.Ref, Step: c.Step, To: to, Text: text})
 	return nil
 }
 

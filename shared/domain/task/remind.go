@@ -165,7 +165,7 @@ func (r *reminderBuilder) add(who Party, reason ReminderReason, days int) {
 		return
 	}
 
-	next := Reminder{who.Person, r.task.ID, reason, days}
+	next := Reminder{To: who.Person, Task: r.task.ID, Reason: reason, Days: days}
 	at := slices.IndexFunc(r.reminders, func(o Reminder) bool { return o.To == who.Person })
 	switch {
 	case at < 0:

@@ -470,7 +470,7 @@ func (s *Store) evictionCandidates(neededBytes int64, includeProtected bool) []s
 		}
 		area, doc := splitPageFileName(name)
 		if safe := s.protectedDocsByNamespace[area][doc] && !isTileFileName(name); includeProtected || !safe {
-			all = append(all, candidate{name, f, safe})
+			all = append(all, candidate{name: name, fileIndexEntry: f, safe: safe})
 		}
 	}
 

@@ -67,7 +67,7 @@ func (d disk) list() ([]fileInfo, error) {
 		info, err := e.Info()
 		rel, relErr := filepath.Rel(d.dir, path)
 		if err == nil && relErr == nil && info.Mode().IsRegular() {
-			out = append(out, fileInfo{filepath.ToSlash(rel), info.Size(), info.ModTime()})
+			out = append(out, fileInfo{name: filepath.ToSlash(rel), size: info.Size(), lastUsed: info.ModTime()})
 		}
 
 		return nil

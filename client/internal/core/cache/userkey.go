@@ -28,7 +28,7 @@ type userKey struct {
 func (a *Area) WithUserKey(key [UserKeySize]byte, plainPrefixes ...string) *Area {
 	block, _ := aes.NewCipher(key[:]) // cannot fail for this key size
 	aead, _ := cipher.NewGCM(block)   // cannot fail for AES
-	return &Area{store: a.store, dir: a.dir, key: &userKey{key[:], aead, plainPrefixes}}
+	return &Area{store: a.store, dir: a.dir, key: &userKey{secret: key[:], aead: aead, plainPrefixes: plainPrefixes}}
 }
 
 // keyForRecord returns the key of a record, or nil if the record is not encrypted with a user key.

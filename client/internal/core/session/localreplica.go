@@ -115,7 +115,7 @@ func (r *localReplica) confirmedVoters(outbox []replica.OutboxCommand) map[VoteK
 			stream, _ := protocol.ParseStream(p.Stream)
 			m, _ := r.ConfirmedMeeting(stream.Meeting)
 			vote, _ := m.Contents[cast.Item].FindVote(cast.Vote)
-			voters[VoteKey{stream.Meeting, cast.Item, cast.Vote}] = vote.Voted
+			voters[VoteKey{Meeting: stream.Meeting, Item: cast.Item, Vote: cast.Vote}] = vote.Voted
 		}
 	}
 

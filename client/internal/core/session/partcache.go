@@ -137,7 +137,7 @@ func (c *partCache) cachedTextRun(p documentPart, renderVersion int64) textrun.R
 
 		data, _ := c.area.GetDocumentPart(document, name)
 		if pages, err := textrun.Parse(data); err == nil {
-			c.lastTextRun.Store(&openTextRun{document, name, pages})
+			c.lastTextRun.Store(&openTextRun{document: document, name: name, pages: pages})
 			return pages
 		}
 	}

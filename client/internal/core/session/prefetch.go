@@ -53,7 +53,7 @@ type prefetchKey struct {
 }
 
 func (w prefetchItem) key() prefetchKey {
-	return prefetchKey{w.ref.Hash, w.earlierVersionHash, w.page, w.width}
+	return prefetchKey{hash: w.ref.Hash, earlierVersionHash: w.earlierVersionHash, page: w.page, width: w.width}
 }
 
 // prefetcher downloads the documents of the subscribed meetings in advance.

@@ -92,7 +92,7 @@ func (s *ShelfSelection) prefetchedPart(id string) meeting.State {
 		}
 		for _, d := range shelf.Contents[folder].Documents {
 			if p, ok := own.ReadingPosition(meeting.LayerID{Item: folder, Document: d.ID}); ok {
-				read = append(read, readDocument{folder, d, p.At})
+				read = append(read, readDocument{folder: folder, document: d, at: p.At})
 			}
 		}
 	}

@@ -77,7 +77,11 @@ func (svc *MeetingService) PreviewCopy(sourceID string) (summary CopySummary, ok
 		case !readable:
 			summary.SkippedCount++
 		case isUnfinished(s, id):
-			summary.Unfinished = append(summary.Unfinished, UnfinishedItem{id, details.Title, len(s.Contents[id].Documents)})
+			summary.Unfinished = append(summary.Unfinished, UnfinishedItem{
+				ID:            id,
+				Title:         details.Title,
+				DocumentCount: len(s.Contents[id].Documents),
+			})
 		default:
 			summary.ItemCount++
 			summary.DocumentCount += len(s.Contents[id].Documents)

@@ -35,7 +35,12 @@ func invitedUnitRows(invited map[org.UnitID]meeting.UnitInvitation, room roster.
 	}
 
 	for id, invitation := range invited {
-		out = append(out, InvitedUnitRow{id, invitation.Name, names(room.UnitRecipients(id)), names(invitation.Attendees)})
+		out = append(out, InvitedUnitRow{
+			ID:            id,
+			Name:          invitation.Name,
+			AdminNames:    names(room.UnitRecipients(id)),
+			AttendeeNames: names(invitation.Attendees),
+		})
 	}
 
 	slices.SortStableFunc(out, func(a, b InvitedUnitRow) int {

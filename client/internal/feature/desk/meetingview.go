@@ -39,7 +39,7 @@ func buildEditorView(v session.View, meetingID string, uploads []Upload, deviceT
 	out.addScheduleActionsAndConflicts(v, s)
 
 	if d := s.Discarded; s.IsDiscarded() {
-		out.DraftDeletion = DraftDeletion{d.Reason, c.PersonName(d.By), d.At}
+		out.DraftDeletion = DraftDeletion{Reason: d.Reason, DeletedBy: c.PersonName(d.By), At: d.At}
 	}
 
 	for _, i := range out.Items {

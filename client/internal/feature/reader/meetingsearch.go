@@ -347,7 +347,11 @@ func searchableFiles(m meeting.State, view session.View, meetingID string) (out 
 	add := func(item meeting.ItemID, hash string, pages int, at protocol.MeetingHit) {
 		at.In = protocol.HitInPage
 		if !seen[hash] && !index.IsWithdrawn(m, view.Roster.ErasedFiles, at) {
-			out = append(out, searchableFile{session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}, pages, at})
+			out = append(out, searchableFile{
+				ref:      session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash},
+				pages:    pages,
+				location: at,
+			})
 		}
 		seen[hash] = true
 	}

@@ -84,7 +84,7 @@ func (svc *Service) onChange(login *device.Login) {
 			layers[id] = at
 		}
 		if login.IsMeetingDisplayed(id) && m.Current != "" && m.MaySeeItem(v.Me.ID, m.Current) {
-			reports = append(reports, place{id, m.Current, f.IsFollowing()})
+			reports = append(reports, place{id: id, item: m.Current, following: f.IsFollowing()})
 		}
 	}
 	svc.mu.Unlock()

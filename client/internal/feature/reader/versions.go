@@ -24,7 +24,7 @@ func (svc *Service) Versions(meetingID string, item meeting.ItemID, doc meeting.
 
 	for _, v := range d.Versions {
 		if v.Pages > 0 {
-			out = append(out, VersionRow{v.Number, v.Hash, v.Pages, v.At})
+			out = append(out, VersionRow{Number: v.Number, Hash: v.Hash, PageCount: v.Pages, UploadedAt: v.At})
 		}
 	}
 

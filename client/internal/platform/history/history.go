@@ -84,7 +84,7 @@ func (t *Tracker) Show(depth int, address string) {
 
 	for t.lastIndex < depth {
 		t.lastIndex++
-		t.current = Entry{t.lastIndex, want.Address, want.IsRequest}
+		t.current = Entry{Index: t.lastIndex, Address: want.Address, IsRequest: want.IsRequest}
 		t.browser.Push(t.current)
 	}
 
@@ -122,7 +122,7 @@ func (t *Tracker) Moved(to Entry, goBack func() bool) {
 	case to.Index < 0: // a bookmark or an edited address; the browser has dropped the later entries
 		t.request = to.Address
 		t.lastIndex = from + 1
-		t.replace(Entry{from + 1, to.Address, true})
+		t.replace(Entry{Index: from + 1, Address: to.Address, IsRequest: true})
 	case wasOwnMove:
 	case to.Index > from:
 		t.request = to.Address

@@ -178,7 +178,7 @@ func (a *App) openAddress(address string) {
 	case console == "reports" && meetingID != "":
 		a.Official.Open(meetingID)
 	case at.Item != "":
-		a.pendingSearchHit = &selectedSearchHit{meetingID, at, time.Now().Add(searchHitLoadTimeout)}
+		a.pendingSearchHit = &selectedSearchHit{meetingID: meetingID, hit: at, deadline: time.Now().Add(searchHitLoadTimeout)}
 	}
 }
 

@@ -174,7 +174,7 @@ func (a *App) openSearchHit(meetingID string, hit protocol.MeetingHit, phrase st
 
 // openPage opens the agenda or the shelf, and then the page or item on top of it.
 func (a *App) openPage(meetingID string, at protocol.MeetingHit) {
-	a.pendingSearchHit = &selectedSearchHit{meetingID, at, time.Now().Add(searchHitLoadTimeout)}
+	a.pendingSearchHit = &selectedSearchHit{meetingID: meetingID, hit: at, deadline: time.Now().Add(searchHitLoadTimeout)}
 	a.openMeetingOrShelf(meetingID)
 	a.openPendingSearchHit()
 }

@@ -109,7 +109,12 @@ func (l *Ledger) checkEvents() {
 // checkExactlyOnce checks that a command's events have exactly the stream positions that the server's answer listed.
 func (l *Ledger) checkExactlyOnce(cmd *command, positions []eventPosition) {
 	add := func(kind Kind, format string, a ...any) {
-		l.violations = append(l.violations, Violation{kind, fmt.Sprintf(format, a...), cmd, cmd.indexInSendOrder})
+		l.violations = append(l.violations, Violation{
+			Kind:              kind,
+			Description:       fmt.Sprintf(format, a...),
+			command:           cmd,
+			historyStartIndex: cmd.indexInSendOrder,
+		})
 	}
 
 	if !cmd.answered {

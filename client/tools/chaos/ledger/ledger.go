@@ -151,7 +151,7 @@ func (l *Ledger) RecordReceived(person string, data []byte) {
 	case "done", "refused":
 		l.recordAnswer(m)
 	case "event":
-		l.recordEvent(streamNameForPerson(m.Stream, person), event{m.Seq, m.Command, m.Body})
+		l.recordEvent(streamNameForPerson(m.Stream, person), event{Seq: m.Seq, Command: m.Command, Body: m.Body})
 	case "stream", "events":
 		for _, e := range m.Events {
 			l.recordEvent(streamNameForPerson(m.Stream, person), e)
@@ -208,7 +208,7 @@ func (l *Ledger) recordEvent(stream string, e event) {
 
 	was, known := all[e.Seq]
 	if !known {
-		all[e.Seq] = event{e.Seq, e.Command, bytes.Clone(e.Body)}
+		all[e.Seq] = event{Seq: e.Seq, Command: e.Command, Body: bytes.Clone(e.Body)}
 		return
 	}
 

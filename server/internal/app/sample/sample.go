@@ -103,7 +103,13 @@ func addPeople(ctx context.Context, s *app.Services) ([]Person, error) {
 		}
 
 		position := strings.TrimPrefix(p.PartyTitle+", "+org.TitleWithUnit(p.Position, p.Unit), ", ")
-		out = append(out, Person{p.Key, p.Name, position, string(p.Role), p.PIN})
+		out = append(out, Person{
+			ID:       p.Key,
+			Name:     p.Name,
+			Position: position,
+			Role:     string(p.Role),
+			PIN:      p.PIN,
+		})
 	}
 
 	return out, nil

@@ -28,7 +28,11 @@ func (s *Service) IdleLock(ctx context.Context, session Session) (IdleLock, erro
 func (s *Service) SaveIdleLock(ctx context.Context, session Session, deadline time.Time, keyDigest string) error {
 	return s.updateState(ctx, session.Person, func(st *accountSignInState) error {
 		others := slices.DeleteFunc(st.IdleLocks, func(l IdleLock) bool { return l.SessionID == session.ID })
-		st.IdleLocks = append(others[max(0, len(others)-MaxSessionsPerPerson+1):], IdleLock{session.ID, deadline.UTC(), keyDigest})
+		st.IdleLocks = append(others[max(0, len(others)-MaxSessionsPerPerson+1):], IdleLock{
+			SessionID: session.ID,
+			Deadline:  deadline.UTC(),
+			KeyDigest: keyDigest,
+		})
 		return nil
 	})
 }

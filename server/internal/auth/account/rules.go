@@ -210,7 +210,14 @@ func (s *Service) Details(ctx context.Context, person roster.PersonID) (Details,
 		return Details{}, nil
 	}
 
-	d := Details{st.CreatedAt, st.LastUsedAt, st.SecretSetAt, st.TOTP.Secret != nil, len(st.TOTP.RecoveryDigests), map[string]string{}}
+	d := Details{
+		CreatedAt:           st.CreatedAt,
+		LastUsedAt:          st.LastUsedAt,
+		SecretSetAt:         st.SecretSetAt,
+		HasTOTP:             st.TOTP.Secret != nil,
+		RecoveryCodesLeft:   len(st.TOTP.RecoveryDigests),
+		KeyDigestByDeviceID: map[string]string{},
+	}
 	for _, device := range st.Devices {
 		d.KeyDigestByDeviceID[device.ID] = device.Key
 	}

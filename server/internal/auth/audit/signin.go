@@ -56,7 +56,12 @@ func (l *Log) RecordRefusal(ctx context.Context, entry protocol.SignInRecord, re
 	entry.At = l.timestamp()
 	entry.Times = 1
 	setAddress(&entry, address)
-	return l.writeOrAggregate(ctx, similarEntryKey{entry.What, entry.Person, entry.Code, networkPrefixOf(address)}, entry, 1)
+	return l.writeOrAggregate(ctx, similarEntryKey{
+		kind:    entry.What,
+		person:  entry.Person,
+		code:    entry.Code,
+		network: networkPrefixOf(address),
+	}, entry, 1)
 }
 
 // writeOrAggregate writes the entry if its group of similar entries has had only a few entries in the current time

@@ -64,7 +64,7 @@ type snapshot struct {
 }
 
 func newSnapshot(entries []entry) *snapshot {
-	s := &snapshot{entries, map[string]bool{}, map[string]bool{}}
+	s := &snapshot{entries: entries, approvedIDs: map[string]bool{}, approvedKeys: map[string]bool{}}
 	for _, e := range entries {
 		if e.Approved {
 			s.approvedIDs[e.ID] = true

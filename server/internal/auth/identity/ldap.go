@@ -119,7 +119,7 @@ func (d *ldapDirectory) withSession(ctx context.Context, use func(*ldapSession) 
 	}
 
 	isAD := len(root.Entries) == 1 && slices.Contains(root.Entries[0].GetAttributeValues("supportedCapabilities"), activeDirectoryOID)
-	return use(&ldapSession{conn, d.settings, isAD})
+	return use(&ldapSession{Conn: conn, settings: d.settings, isActiveDirectory: isAD})
 }
 
 // redactLDAPError keeps the text of a well-formed LDAP result. Other errors may quote a service of another kind.

@@ -242,7 +242,7 @@ func (r *Ring) distributeKeys(nodes []Node, copies []EncryptedKeyCopy, hasEnough
 				return nil, err
 			}
 
-			toStore = append(toStore, EncryptedKeyCopy{name, node.ID, ciphertext})
+			toStore = append(toStore, EncryptedKeyCopy{KeyName: name, NodeID: node.ID, Ciphertext: ciphertext})
 		}
 
 		if allHaveIt && hasEnoughNodes {

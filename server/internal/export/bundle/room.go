@@ -64,7 +64,12 @@ func IssuedFiles(entries []engine.LogEntry) (files []IssuedFile) {
 		}
 		switch body, _ := meeting.DecodeBody(e.Body); body := body.(type) {
 		case official.VersionIssued:
-			files = append(files, IssuedFile{refOf(body.Target), body.Version, e.At, []string{body.Hash}})
+			files = append(files, IssuedFile{
+				Ref:     refOf(body.Target),
+				Version: body.Version,
+				At:      e.At,
+				Hashes:  []string{body.Hash},
+			})
 		case official.VersionExtended:
 			i := slices.IndexFunc(files, func(f IssuedFile) bool { return f.Ref == refOf(body.Target) && f.Version == body.Version })
 			if i >= 0 {

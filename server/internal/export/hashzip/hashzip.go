@@ -56,7 +56,7 @@ func (w *Writer) Add(path string, write func(io.Writer) error) (File, error) {
 		return File{}, err
 	}
 
-	file := File{path, hex.EncodeToString(sum.Sum(nil)), int64(size)}
+	file := File{Path: path, SHA256: hex.EncodeToString(sum.Sum(nil)), Bytes: int64(size)}
 	w.Files = append(w.Files, file)
 	return file, nil
 }
@@ -162,7 +162,7 @@ func hashEntry(f *zip.File, limit int64) (File, error) {
 	defer func() { _ = in.Close() }() // read-only
 	sum := sha256.New()
 	n, err := io.Copy(sum, io.LimitReader(in, limit))
-	return File{f.Name, hex.EncodeToString(sum.Sum(nil)), n}, err
+	return File{Path: f.Name, SHA256: hex.EncodeToString(sum.Sum(nil)), Bytes: n}, err
 }
 
 // Read returns the content of an entry. It reports a problem and returns false if that is not possible.

@@ -42,7 +42,7 @@ func (w *annotationWriter) annotatePage(number int, strokes []Stroke) error {
 		return err
 	}
 
-	on := &sheet{dict, *ref, newPageTransform(inherited), slices.Clone(annots)}
+	on := &sheet{dict: dict, ref: *ref, view: newPageTransform(inherited), annots: slices.Clone(annots)}
 	w.changedPages = append(w.changedPages, ref.ObjectNumber.Value())
 	_, width, height := PageMatrix(inherited)
 

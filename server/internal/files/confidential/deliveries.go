@@ -113,7 +113,7 @@ func (l *deliveryLog) update(ctx context.Context, h holder, at place, change fun
 
 // RecordDelivery durably records that a device gets a confidential file. Call it before any content is sent.
 func (s *Service) RecordDelivery(ctx context.Context, r Request, to roster.Person, device protocol.Device) error {
-	at := place{r.Meeting, r.Item, r.Hash}
+	at := place{Meeting: r.Meeting, Item: r.Item, Hash: r.Hash}
 	return s.deliveries.update(ctx, holder{string(to.ID), device.ID}, at, func(d delivery) delivery {
 		if d.At.IsZero() {
 			d = delivery{at, protocol.Delivery{
@@ -175,7 +175,7 @@ func (s *Service) Deliveries(meetingID string, item meeting.ItemID, hashes ...st
 	for _, held := range s.deliveries.byHolder {
 		var all protocol.Delivery
 		for _, hash := range hashes {
-			d, ok := held[place{meetingID, item, hash}]
+			d, ok := held[place{Meeting: meetingID, Item: item, Hash: hash}]
 			if ok && all.At.IsZero() {
 				all = d.Delivery
 			}
@@ -220,7 +220,7 @@ func numberAt(index int, f engine.ConfidentialFile) string {
 // registerNumber returns the number of a state secret, or "" for any other file.
 func (s *Service) registerNumber(at place) string {
 	for i, f := range s.registeredFiles() {
-		if (place{f.Meeting, f.Item, f.Hash}) == at {
+		if (place{Meeting: f.Meeting, Item: f.Item, Hash: f.Hash}) == at {
 			return numberAt(i, f)
 		}
 	}

@@ -30,7 +30,11 @@ func (s *Service) MarkImage(
 		return out, ctx.Err()
 	}
 
-	mark := watermark.Mark{Viewer: viewer, At: s.now(), SecretNumber: s.registerNumber(place{r.Meeting, r.Item, r.Hash})}
+	mark := watermark.Mark{Viewer: viewer, At: s.now(), SecretNumber: s.registerNumber(place{
+		Meeting: r.Meeting,
+		Item:    r.Item,
+		Hash:    r.Hash,
+	})}
 	out.Data, out.ContentType, err = mark.Apply(img.Data, tile.PageSize, tile.Origin)
 	return out, err
 }

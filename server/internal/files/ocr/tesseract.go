@@ -160,7 +160,12 @@ func parseTSV(output string, pages int) [][]word {
 				content = "-"
 			}
 			left := int(number(leftColumn))
-			out[page-1] = append(out[page-1], word{content, left, left + int(number(widthColumn)), number(confidenceColumn)})
+			out[page-1] = append(out[page-1], word{
+				text:       content,
+				left:       left,
+				right:      left + int(number(widthColumn)),
+				confidence: number(confidenceColumn),
+			})
 		}
 	}
 

@@ -67,19 +67,49 @@ type lineGlyph struct {
 func (g glyph) toLineCoordinates() lineGlyph {
 	b := g.box
 	if s := g.slantedBounds; s != nil {
-		return lineGlyph{g, s.u0, s.v0, s.u1, s.v1}
+		return lineGlyph{
+			glyph: g,
+			u0:    s.u0,
+			v0:    s.v0,
+			u1:    s.u1,
+			v1:    s.v1,
+		}
 	}
 
 	switch g.direction {
 	case 1:
-		return lineGlyph{g, b.y0, -b.x1, b.y1, -b.x0}
+		return lineGlyph{
+			glyph: g,
+			u0:    b.y0,
+			v0:    -b.x1,
+			u1:    b.y1,
+			v1:    -b.x0,
+		}
 	case 2:
-		return lineGlyph{g, -b.x1, -b.y1, -b.x0, -b.y0}
+		return lineGlyph{
+			glyph: g,
+			u0:    -b.x1,
+			v0:    -b.y1,
+			u1:    -b.x0,
+			v1:    -b.y0,
+		}
 	case 3:
-		return lineGlyph{g, -b.y1, b.x0, -b.y0, b.x1}
+		return lineGlyph{
+			glyph: g,
+			u0:    -b.y1,
+			v0:    b.x0,
+			u1:    -b.y0,
+			v1:    b.x1,
+		}
 	}
 
-	return lineGlyph{g, b.x0, b.y0, b.x1, b.y1}
+	return lineGlyph{
+		glyph: g,
+		u0:    b.x0,
+		v0:    b.y0,
+		u1:    b.x1,
+		v1:    b.y1,
+	}
 }
 
 // textRun is a sequence of adjacent glyphs on one baseline.

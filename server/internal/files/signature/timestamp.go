@@ -46,7 +46,7 @@ func (r *revision) addDocumentTimestamps(file io.ReaderAt, size int64, all []*fo
 			t.Invalid = err != nil
 		}
 
-		timestamps = append(timestamps, found{t, start, end})
+		timestamps = append(timestamps, found{Timestamp: t, start: start, end: end})
 	}
 
 	slices.SortFunc(timestamps, func(a, b found) int { return cmp.Compare(a.end, b.end) })

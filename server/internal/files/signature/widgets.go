@@ -66,7 +66,12 @@ func (r *revision) findHiddenWords(renderer Renderer, all []*foundSignature, fir
 			ref, _ := o.(types.IndirectRef) // an annotation that is not an object of its own counts as content
 			if i, ok := signatureByObjectNumber[ref.ObjectNumber.Value()]; ok {
 				d := r.resolveDict(ref)
-				widgets = append(widgets, Widget{n + 1, index, i, d["AP"] == nil && r.resolveDict(d["MK"])["BG"] != nil})
+				widgets = append(widgets, Widget{
+					Page:      n + 1,
+					Index:     index,
+					Signature: i,
+					IsFilled:  d["AP"] == nil && r.resolveDict(d["MK"])["BG"] != nil,
+				})
 			}
 		}
 	}

@@ -46,7 +46,13 @@ func unchangedCells(hunks []hunk, older, newer []word) (tables [][]cellPair) {
 			if n := len(a.words); older[i].startsSpan && newer[j].startsSpan && i+n <= h.a0 && a.text == b.text &&
 				(a.isValue || (a.isCell && b.isCell)) {
 				isLabel := !a.isValue || (len(table) < headCells && headValuePattern.MatchString(a.text))
-				table = append(table, cellPair{a, b, hunk{i, i + n, j, j + n, true}, isLabel})
+				table = append(table, cellPair{older: a, newer: b, words: hunk{
+					a0:     i,
+					a1:     i + n,
+					b0:     j,
+					b1:     j + n,
+					isMove: true,
+				}, isLabel: isLabel})
 			}
 		}
 

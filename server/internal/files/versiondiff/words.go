@@ -64,7 +64,7 @@ func wordsOf(pages []outline.Page) (out []word) {
 	for _, s := range append(slices.Concat(spans...), running...) {
 		starts := last == nil || startsParagraph(last, s, pages[last.page-1].Width)
 		for i := range s.words {
-			out = append(out, word{&s.words[i], s, i == 0, i == 0 && starts})
+			out = append(out, word{TextWord: &s.words[i], span: s, startsSpan: i == 0, startsParagraph: i == 0 && starts})
 		}
 		last = s
 	}

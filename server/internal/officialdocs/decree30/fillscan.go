@@ -83,7 +83,12 @@ func attachToAncestor(ancestors []openElement, e openElement, to int) {
 	case e.is("t") && ancestors[parent].is("r"):
 		for i := parent; i > 0; i-- {
 			if p := &ancestors[i]; p.is("p") {
-				p.texts = append(p.texts, templateText{span{e.from, to}, string(e.text), ancestors[parent].properties, i != parent-1})
+				p.texts = append(p.texts, templateText{
+					span:          span{e.from, to},
+					text:          string(e.text),
+					runProperties: ancestors[parent].properties,
+					isRunNested:   i != parent-1,
+				})
 				return
 			}
 		}

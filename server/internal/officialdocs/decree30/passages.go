@@ -194,7 +194,7 @@ func (p Document) Passages() []Passage {
 	before, after := p.textFieldsOutsideBody()
 	out := make([]Passage, 0, len(before)+len(p.Body)+len(after))
 	for _, s := range before {
-		out = append(out, Passage{s.id, s.kind, s.text()})
+		out = append(out, Passage{ID: s.id, Kind: s.kind, Text: s.text()})
 	}
 
 	for _, b := range flattenBlockGroups("", p.Body) {
@@ -202,11 +202,11 @@ func (p Document) Passages() []Passage {
 		if kind := kindOf(b.Block); kind != KindBlank {
 			content = strings.Join(plainLines(b.Block), "\n")
 		}
-		out = append(out, Passage{b.id, kindOf(b.Block), content})
+		out = append(out, Passage{ID: b.id, Kind: kindOf(b.Block), Text: content})
 	}
 
 	for _, s := range after {
-		out = append(out, Passage{s.id, s.kind, s.text()})
+		out = append(out, Passage{ID: s.id, Kind: s.kind, Text: s.text()})
 	}
 
 	return out
@@ -264,5 +264,5 @@ func reuseRunStyles(runs []Run, content string) (out []Run) {
 		runs = runs[1:]
 	}
 	last := runs[len(runs)-1]
-	return append(out, Run{content, last.Bold, last.Italic})
+	return append(out, Run{Text: content, Bold: last.Bold, Italic: last.Italic})
 }

@@ -192,7 +192,13 @@ func (t *Text) Complete(fills []string) ([]pades.Overlay, official.Anchors, erro
 
 	if size := t.pages[0].Size; t.form.Note != "" {
 		l.write(
-			area{1, margin, float64(size.H) - 2*lineHeight, float64(size.W) - 2*margin, lineHeight},
+			area{
+				page:   1,
+				left:   margin,
+				top:    float64(size.H) - 2*lineHeight,
+				width:  float64(size.W) - 2*margin,
+				height: lineHeight,
+			},
 			pades.Text{Text: t.form.Note, Italic: true},
 		)
 	}

@@ -37,11 +37,23 @@ type area struct {
 }
 
 func (s span) area() area {
-	return area{s[0].page, s[0].left, s[0].top, s.last().right - s[0].left, s[0].bottom - s[0].top}
+	return area{
+		page:   s[0].page,
+		left:   s[0].left,
+		top:    s[0].top,
+		width:  s.last().right - s[0].left,
+		height: s[0].bottom - s[0].top,
+	}
 }
 
 func (a area) padded(x, y float64) area {
-	return area{a.page, a.left - x, a.top - y, a.width + 2*x, a.height + 2*y}
+	return area{
+		page:   a.page,
+		left:   a.left - x,
+		top:    a.top - y,
+		width:  a.width + 2*x,
+		height: a.height + 2*y,
+	}
 }
 
 func (a area) touches(w *word) bool {
@@ -96,7 +108,13 @@ func (l *layout) hideDraftLabels() {
 		const steps = 16
 		for range steps {
 			for _, step := range []area{{top: -1, height: 1}, {height: 1}, {left: -2, width: 2}, {width: 2}} {
-				grown := area{a.page, a.left + step.left, a.top + step.top, a.width + step.width, a.height + step.height}
+				grown := area{
+					page:   a.page,
+					left:   a.left + step.left,
+					top:    a.top + step.top,
+					width:  a.width + step.width,
+					height: a.height + step.height,
+				}
 				if !slices.ContainsFunc(all, func(w *word) bool { return grown.touches(w) && !slices.Contains(label, w) }) {
 					a = grown
 				}
@@ -133,7 +151,13 @@ func (l *layout) placeNumberAndDate() {
 
 	if l.issuer == "" && l.number == nil {
 		width, _ := l.size(1)
-		l.write(area{1, leftColumn*width - blockWidth/2, margin - 2.2*lineHeight, blockWidth, lineHeight},
+		l.write(area{
+			page:   1,
+			left:   leftColumn*width - blockWidth/2,
+			top:    margin - 2.2*lineHeight,
+			width:  blockWidth,
+			height: lineHeight,
+		},
 			pades.Text{Text: strings.Join(l.form.Letterhead.Name, " "), Bold: true})
 	}
 }
@@ -275,12 +299,24 @@ func (l *layout) placeSignature(s decree30.Signature, column float64) (area, err
 		return l.addName(s.Name, title[0].page, title.center(), title[0].bottom), nil
 	}
 
-	return area{title[0].page, title.center() - signatureWidth/2, title[0].bottom, signatureWidth, b.name[0].top - title[0].bottom}, nil
+	return area{
+		page:   title[0].page,
+		left:   title.center() - signatureWidth/2,
+		top:    title[0].bottom,
+		width:  signatureWidth,
+		height: b.name[0].top - title[0].bottom,
+	}, nil
 }
 
 // isEmptyBelow reports whether a signer's name can be moved down to make space for the signature.
 func (l *layout) isEmptyBelow(name span) bool {
-	below := area{name[0].page, name.center() - blockWidth/2, name[0].bottom + 1, blockWidth, signatureSpace + lineHeight}
+	below := area{
+		page:   name[0].page,
+		left:   name.center() - blockWidth/2,
+		top:    name[0].bottom + 1,
+		width:  blockWidth,
+		height: signatureSpace + lineHeight,
+	}
 	return !slices.ContainsFunc(slices.Concat(l.rows...), below.touches)
 }
 
@@ -297,7 +333,13 @@ func (l *layout) addBlock(s decree30.Signature, column float64) area {
 
 	width, _ := l.size(page)
 	for _, line := range s.Lines {
-		l.write(area{page, column*width - blockWidth/2, top, blockWidth, lineHeight}, pades.Text{Text: line, Bold: true})
+		l.write(area{
+			page:   page,
+			left:   column*width - blockWidth/2,
+			top:    top,
+			width:  blockWidth,
+			height: lineHeight,
+		}, pades.Text{Text: line, Bold: true})
 		top += lineHeight
 	}
 
@@ -308,6 +350,18 @@ func (l *layout) addBlock(s decree30.Signature, column float64) area {
 func (l *layout) addName(name string, page int, center, top float64) area {
 	_, height := l.size(page)
 	space := max(minSignatureSpace, min(signatureSpace, height-top-2*lineHeight))
-	l.write(area{page, center - blockWidth/2, top + space, blockWidth, lineHeight}, pades.Text{Text: name, Bold: true})
-	return area{page, center - signatureWidth/2, top, signatureWidth, space}
+	l.write(area{
+		page:   page,
+		left:   center - blockWidth/2,
+		top:    top + space,
+		width:  blockWidth,
+		height: lineHeight,
+	}, pades.Text{Text: name, Bold: true})
+	return area{
+		page:   page,
+		left:   center - signatureWidth/2,
+		top:    top,
+		width:  signatureWidth,
+		height: space,
+	}
 }

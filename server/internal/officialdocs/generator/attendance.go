@@ -60,7 +60,13 @@ func (a Attendance) rows() (out []attendanceRow) {
 		for i := range notes {
 			notes[i] = capitalize(notes[i])
 		}
-		out = append(out, attendanceRow{p.Name, p.FullPosition(), a.formatTime(p.Arrived), a.formatTime(p.Left), strings.Join(notes, "; ")})
+		out = append(out, attendanceRow{
+			name:     p.Name,
+			position: p.FullPosition(),
+			arrived:  a.formatTime(p.Arrived),
+			left:     a.formatTime(p.Left),
+			note:     strings.Join(notes, "; "),
+		})
 	}
 	return out
 }

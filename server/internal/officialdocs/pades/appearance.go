@@ -185,7 +185,7 @@ func fit(size image.Point, area Rect) Rect {
 	scale := min(area.Width/float64(size.X), area.Height/float64(size.Y))
 	w := float64(size.X) * scale
 	h := float64(size.Y) * scale
-	return Rect{area.X + (area.Width-w)/2, area.Y + (area.Height-h)/2, w, h}
+	return Rect{X: area.X + (area.Width-w)/2, Y: area.Y + (area.Height-h)/2, Width: w, Height: h}
 }
 
 // decodeInk decodes the image of a signature or seal, and removes its empty margins. The paper of a scan becomes

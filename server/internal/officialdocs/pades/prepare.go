@@ -41,7 +41,7 @@ func (r Rect) union(o Rect) Rect {
 		return o
 	}
 	x, y := min(r.X, o.X), min(r.Y, o.Y)
-	return Rect{x, y, max(r.X+r.Width, o.X+o.Width) - x, max(r.Y+r.Height, o.Y+o.Height) - y}
+	return Rect{X: x, Y: y, Width: max(r.X+r.Width, o.X+o.Width) - x, Height: max(r.Y+r.Height, o.Y+o.Height) - y}
 }
 
 func (r Rect) containsCenterOf(o Rect) bool {

@@ -88,7 +88,7 @@ func (b *meetingRecordBuilder) finishConsultation() Consultation {
 
 	for _, who := range s.ConsultedMembers() {
 		answer, _ := s.Secretariat[meeting.ConsultationItem].Answers.Find(who, false)
-		out.Members = append(out.Members, ConsultedMember{h.people[who], answer, h.left[who]})
+		out.Members = append(out.Members, ConsultedMember{Participant: h.people[who], Answer: answer, Left: h.left[who]})
 	}
 
 	text.SortPeople(out.Members, func(m ConsultedMember) (int, string, string) { return m.Order, m.Name, string(m.Person) })

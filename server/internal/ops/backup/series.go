@@ -151,7 +151,7 @@ func (s *backupSeries) readHeader(e fs.DirEntry) (cachedHeader, error) {
 		return cachedHeader{}, err
 	}
 
-	return cachedHeader{m.manifestHeader, info.Size(), info.ModTime()}, nil
+	return cachedHeader{manifestHeader: m.manifestHeader, size: info.Size(), modified: info.ModTime()}, nil
 }
 
 // readOwnManifest reads the manifest with the given name. It accepts the manifest only if this room's server signed it

@@ -32,8 +32,8 @@ type Language struct {
 
 // The supported languages.
 var (
-	Vietnamese = Language{"vi", mustParseCatalog(vietnameseCatalogJSON), "02/01/2006"}
-	English    = Language{"en", mustParseCatalog(englishCatalogJSON), "2 January 2006"}
+	Vietnamese = Language{name: "vi", messages: mustParseCatalog(vietnameseCatalogJSON), dateLayout: "02/01/2006"}
+	English    = Language{name: "en", messages: mustParseCatalog(englishCatalogJSON), dateLayout: "2 January 2006"}
 )
 
 func mustParseCatalog(file []byte) map[string]string {

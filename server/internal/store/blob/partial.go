@@ -271,7 +271,7 @@ func (s *Store) removeStalePartialUploads(keep string) {
 		}
 
 		sender, _, _ := strings.Cut(e.Name(), "-")
-		remaining = append(remaining, part{file, sender, info.ModTime()})
+		remaining = append(remaining, part{path: file, sender: sender, modTime: info.ModTime()})
 		countBySender[sender]++
 	}
 

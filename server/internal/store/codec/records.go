@@ -170,7 +170,7 @@ func DiffRecordDigests(before, after RecordDigests) (out []RecordChange) {
 	slices.Sort(keys)
 	for _, key := range slices.Compact(keys) {
 		if before[key] != after[key] {
-			out = append(out, RecordChange{key, before[key], after[key]})
+			out = append(out, RecordChange{Key: key, OldDigest: before[key], NewDigest: after[key]})
 		}
 	}
 	return out
@@ -199,7 +199,7 @@ type recordChangesEventBody struct {
 
 // NewChangesEntry returns the log entry for changes, dated now.
 func NewChangesEntry(seq uint64, changes []RecordChange) (engine.LogEntry, error) {
-	body, err := json.Marshal(recordChangesEventBody{"records.changed", 1, changes})
+	body, err := json.Marshal(recordChangesEventBody{Kind: "records.changed", V: 1, Data: changes})
 	return engine.LogEntry{
 		Stream: RecordChangesStream,
 		Seq:    seq,

@@ -25,8 +25,8 @@ type migrationSet struct {
 }
 
 var (
-	roomMigrations     = migrationSet{migrations, "migrations/room", "write_fence"}
-	registryMigrations = migrationSet{migrations, "migrations/registry", "node"}
+	roomMigrations     = migrationSet{files: migrations, dir: "migrations/room", identifyingTableName: "write_fence"}
+	registryMigrations = migrationSet{files: migrations, dir: "migrations/registry", identifyingTableName: "node"}
 )
 
 // migrate applies the pending migrations, each in its own transaction.

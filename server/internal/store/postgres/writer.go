@@ -315,7 +315,7 @@ func (w *writer) runJob(ctx context.Context, tx pgx.Tx, j *writeJob, useSavepoin
 	}()
 
 	if !useSavepoint {
-		return j.run(&txn{ctx, tx, w})
+		return j.run(&txn{ctx: ctx, tx: tx, writer: w})
 	}
 
 	savepoint, err := tx.Begin(ctx)
@@ -323,7 +323,7 @@ func (w *writer) runJob(ctx context.Context, tx pgx.Tx, j *writeJob, useSavepoin
 		return err
 	}
 
-	if err := j.run(&txn{ctx, savepoint, w}); err != nil {
+	if err := j.run(&txn{ctx: ctx, tx: savepoint, writer: w}); err != nil {
 		if rollbackErr := savepoint.Rollback(ctx); rollbackErr != nil && !w.conn.IsClosed() {
 			err = errors.Join(err, rollbackErr, w.close()) // its changes cannot be separated from the others
 		}

@@ -49,7 +49,7 @@ func lockDir(dir string) (*dirLock, error) {
 	_, fingerprint, _ := strings.Cut(string(b[:n]), "\n")
 	fingerprint, needsFullCheck := strings.CutSuffix(strings.TrimSpace(fingerprint), corruptionFoundSuffix)
 
-	return &dirLock{f, fingerprint, needsFullCheck}, nil
+	return &dirLock{f: f, prevFingerprint: fingerprint, needsFullCheck: needsFullCheck}, nil
 }
 
 // LockDir creates and locks a data directory whose database is stored elsewhere. The lock is held until release is

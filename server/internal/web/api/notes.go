@@ -79,7 +79,7 @@ func (h *DocumentHandler) exportNoteSummary(r httpx.Request) error {
 	}
 	defer ticket.Close()
 
-	files := &notedFiles{h, r, ticket, map[audittrail.File]notespdf.Access{}}
+	files := &notedFiles{DocumentHandler: h, request: r, ticket: ticket, granted: map[audittrail.File]notespdf.Access{}}
 	return sendGenerated(r, summary.FileName(), func(w io.Writer) error {
 		defer ticket.Release()
 		if err := summary.Write(ctx, w, files); err != nil {

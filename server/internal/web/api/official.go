@@ -65,7 +65,13 @@ func (h *OfficialHandler) findOfficial(
 
 	who := caller.Person.ID
 	if ref == meeting.AnswerRef && state.Purpose == meeting.ForOpinions && state.MaySeeMeeting(who) {
-		return officialRequest{meetingID, ref, state.AnswerDocument(who), official.Viewer{Person: who}, state}, nil
+		return officialRequest{
+			meetingID: meetingID,
+			ref:       ref,
+			document:  state.AnswerDocument(who),
+			viewer:    official.Viewer{Person: who},
+			state:     state,
+		}, nil
 	}
 
 	viewer := state.OfficialViewer(who, ref)
@@ -74,7 +80,13 @@ func (h *OfficialHandler) findOfficial(
 		return officialRequest{}, httpx.ErrNotFound
 	}
 
-	return officialRequest{meetingID, ref, state.OfficialDocument(ref), viewer, state}, nil
+	return officialRequest{
+		meetingID: meetingID,
+		ref:       ref,
+		document:  state.OfficialDocument(ref),
+		viewer:    viewer,
+		state:     state,
+	}, nil
 }
 
 // serveOfficialStatus returns a protocol.OfficialStatus. Every step responds with it.

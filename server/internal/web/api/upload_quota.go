@@ -49,7 +49,11 @@ func (h *DocumentHandler) openUpload(r httpx.Request, account string, quota int6
 		return nil, err
 	}
 	ticket, err := h.Admission.Open(admission.Upload, account)
-	return &uploadBody{&idleTimeoutReader{body: body, controller: http.NewResponseController(r.Writer)}, r, ticket}, err
+	return &uploadBody{
+		idleTimeoutReader: &idleTimeoutReader{body: body, controller: http.NewResponseController(r.Writer)},
+		request:           r,
+		ticket:            ticket,
+	}, err
 }
 
 // Read implements io.Reader.

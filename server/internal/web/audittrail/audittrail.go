@@ -157,7 +157,7 @@ func (t *Trail) observe(r *http.Request, status int, header http.Header) {
 		return
 	}
 
-	file := File{r.PathValue("meeting"), r.PathValue("item"), r.PathValue("task"), r.PathValue("hash")}
+	file := File{Meeting: r.PathValue("meeting"), Item: r.PathValue("item"), Task: r.PathValue("task"), Hash: r.PathValue("hash")}
 	disposition := header.Get("Content-Disposition")
 	isRead := r.Method == http.MethodGet
 	isPrefetch := strings.HasPrefix(disposition, "inline") && r.URL.Query().Has(protocol.PrefetchParam)

@@ -238,5 +238,5 @@ func (s *Store) Open(ctx context.Context, id string) (File, error) {
 		return File{}, fmt.Errorf("open installer %s: %w", in.Name, err)
 	}
 
-	return File{in, io.NewSectionReader(f, saltBytes, in.SizeBytes), f}, nil
+	return File{Installer: in, ReadSeeker: io.NewSectionReader(f, saltBytes, in.SizeBytes), Closer: f}, nil
 }

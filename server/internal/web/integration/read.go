@@ -89,7 +89,7 @@ func visiblePart(caller apikey.Caller, id string, all meeting.State) (visibleMee
 		}
 	}
 
-	return visibleMeeting{out, id, all.ItemNumbers()}, nil
+	return visibleMeeting{State: out, id: id, itemNumbers: all.ItemNumbers()}, nil
 }
 
 func meetingFromSummary(m protocol.MeetingSummary) Meeting {
@@ -198,7 +198,16 @@ func (s *Service) Meeting(ctx context.Context, caller apikey.Caller, id string) 
 			roles = append(roles, string(meeting.Guest))
 		}
 
-		out.Participants = append(out.Participants, Participant{Person{string(p.Person), p.Name, p.Position, p.Unit}, roles, p.Member})
+		out.Participants = append(out.Participants, Participant{
+			Person: Person{
+				ID:       string(p.Person),
+				Name:     p.Name,
+				Position: p.Position,
+				Unit:     p.Unit,
+			},
+			Roles:  roles,
+			Member: p.Member,
+		})
 	}
 
 	for _, item := range m.Agenda {
@@ -449,7 +458,9 @@ func (s *Service) maySeeTaskSource(ctx context.Context, caller apikey.Caller, so
 }
 
 func taskResource(t task.Task) Task {
-	person := func(p task.Party) Person { return Person{string(p.Person), p.Name, p.Position, p.Unit} }
+	person := func(p task.Party) Person {
+		return Person{ID: string(p.Person), Name: p.Name, Position: p.Position, Unit: p.Unit}
+	}
 	out := Task{
 		ID:          string(t.ID),
 		Meeting:     t.Source.Meeting,
@@ -476,7 +487,7 @@ func (s *Service) ListPeople(_ context.Context, _ apikey.Caller, q PageQuery) (o
 	out.People, out.NextPage, err = pagination[roster.Person, Person]{
 		sortKey: func(p roster.Person) string { return string(p.ID) },
 		convert: func(p roster.Person) (Person, bool, error) {
-			return Person{string(p.ID), p.Name, p.Position, p.Unit}, p.Kind == roster.KindPerson, nil
+			return Person{ID: string(p.ID), Name: p.Name, Position: p.Position, Unit: p.Unit}, p.Kind == roster.KindPerson, nil
 		},
 	}.page(slices.Collect(maps.Values(s.Registry.Roster().State().People)), q)
 	return out, err
@@ -488,11 +499,11 @@ func (s *Service) Units(context.Context, apikey.Caller, struct{}) (UnitList, err
 	out := UnitList{Units: []Unit{}, Bodies: []Unit{}}
 	for _, id := range structure.Descendants("") {
 		u := structure.Units[id]
-		out.Units = append(out.Units, Unit{string(u.ID), u.Name, string(u.Parent), u.Dissolved})
+		out.Units = append(out.Units, Unit{ID: string(u.ID), Name: u.Name, Parent: string(u.Parent), Dissolved: u.Dissolved})
 	}
 
 	for _, b := range structure.SortedBodies() {
-		out.Bodies = append(out.Bodies, Unit{string(b.ID), b.Name, string(b.Unit), b.Dissolved})
+		out.Bodies = append(out.Bodies, Unit{ID: string(b.ID), Name: b.Name, Parent: string(b.Unit), Dissolved: b.Dissolved})
 	}
 
 	return out, nil

@@ -195,7 +195,7 @@ func (h *Handler) showNoScriptAgenda(w http.ResponseWriter, r *http.Request, cal
 		for _, d := range content.Documents {
 			v := d.LatestVersion()
 			if v.Hash != "" && !state.IsRecalled(i, d.Handling) && !h.Registry.Roster().State().ErasedFiles[v.Hash] {
-				item.Documents = append(item.Documents, documentRow{v.Hash, d.Title, v.Pages})
+				item.Documents = append(item.Documents, documentRow{Hash: v.Hash, Title: d.Title, Pages: v.Pages})
 			}
 		}
 		data.Items = append(data.Items, item)

@@ -106,7 +106,7 @@ type programLink struct {
 }
 
 func newProgramLink(f *asset) programLink {
-	return programLink{f.url, f.hash, f.uncompressedSize, int(f.brotliContent.Size())}
+	return programLink{URL: f.url, Hash: f.hash, Bytes: f.uncompressedSize, CompressedBytes: int(f.brotliContent.Size())}
 }
 
 // safeHostPattern matches a Host header that is safe to embed in a content security policy.
@@ -133,7 +133,7 @@ func contentSecurityPolicy(host, styleSource string) string {
 // inline CSS of the HTML pages that start.js shows.
 func (c *Client) Page(w http.ResponseWriter, r *http.Request, room string, texts []map[string]string, styleSource string) {
 	var out bytes.Buffer
-	if err := indexTemplate.Execute(&out, pageData{room, assetLinks{c}, texts}); err != nil {
+	if err := indexTemplate.Execute(&out, pageData{Room: room, Assets: assetLinks{c}, texts: texts}); err != nil {
 		http.Error(w, "cannot render the page", http.StatusInternalServerError)
 		return
 	}

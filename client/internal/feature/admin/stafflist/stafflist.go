@@ -50,7 +50,14 @@ func Parse(pasted string, room admin.PeopleView, choices map[string]roster.Perso
 		}
 	}
 
-	matcher := rowMatcher{room.Matcher(), room, choices, map[string]org.Unit{}, map[roster.PersonID]bool{}, map[roster.PersonID]string{}}
+	matcher := rowMatcher{
+		Matcher: room.Matcher(),
+		room:    room,
+		choices: choices,
+		units:   map[string]org.Unit{},
+		isTaken: map[roster.PersonID]bool{},
+		mails:   map[roster.PersonID]string{},
+	}
 	sheet := readSheet(pasted)
 	accepted := 0
 	group := ""

@@ -32,7 +32,11 @@ func (svc *Service) TaskHistory(id task.ID) []HistoryEntry {
 		if s.Kind == (task.PersonRemoved{}).Kind() {
 			s.To.Name = personName(v, x, s.To.Person)
 		}
-		out = append(out, HistoryEntry{s, personName(v, x, s.By), personName(v, x, s.For)})
+		out = append(out, HistoryEntry{
+			HistoryStep:    s,
+			AuthorName:     personName(v, x, s.By),
+			OnBehalfOfName: personName(v, x, s.For),
+		})
 	}
 
 	return out

@@ -325,7 +325,7 @@ func (svc *Service) matchConclusionTasks(meetingID string, item meeting.ItemID) 
 	v := svc.device.SessionView()
 	m := v.Meetings[meetingID]
 	conclusion, number := m.Contents[item].Conclusion()
-	in := proposalInput{conclusion.Text, svc.today(), v.Roster.People, m.Items[item]}
+	in := proposalInput{Text: conclusion.Text, Today: svc.today(), People: v.Roster.People, Item: m.Items[item]}
 
 	proposed := proposals.Get(v.Memo, meetingID+"/"+string(item), in)
 	if len(proposed) == 0 {

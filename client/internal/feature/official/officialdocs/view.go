@@ -284,7 +284,7 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 
 	for _, r := range slices.Backward(status.Remarks) {
 		if r.Version == v.Version && r.Purpose != official.ReturnMarks {
-			out.Remarks = append(out.Remarks, Remark{milestone(r.Action), r.Purpose, r.Text})
+			out.Remarks = append(out.Remarks, Remark{Milestone: milestone(r.Action), Purpose: r.Purpose, Text: r.Text})
 		}
 	}
 

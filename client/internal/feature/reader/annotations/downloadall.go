@@ -72,7 +72,7 @@ func (svc *Service) annotatedDocuments(meetingID string) []documentToDownload {
 				if p.IsOnOldVersion {
 					name += fmt.Sprintf(" (bản %d)", p.Version)
 				}
-				out = append(out, documentToDownload{ref, name, annotatedCopyFileName(item.Number, name)})
+				out = append(out, documentToDownload{ref: ref, title: name, fileName: annotatedCopyFileName(item.Number, name)})
 			}
 		}
 	}

@@ -54,7 +54,7 @@ func (svc *Service) remapLayerToVersion(
 	svc.mu.Lock()
 	defer svc.mu.Unlock()
 
-	key := remappedLayerKey{meetingID, layerID, version, shared}
+	key := remappedLayerKey{meeting: meetingID, layer: layerID, version: version, isShared: shared}
 	was := svc.remappedLayers[key]
 	if was != nil && was.source.IsCopyOf(layer) {
 		for _, l := range was.unmatchedPages { // triggers the download of missing maps

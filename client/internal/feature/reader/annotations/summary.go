@@ -55,7 +55,7 @@ func (svc *Service) Summary(meetingID string) Summary {
 		}
 	}
 
-	return Summary{s.State.Exists(), offersSpeakingNotes(s.State), items}
+	return Summary{IsLoaded: s.State.Exists(), OffersSpeakingNotes: offersSpeakingNotes(s.State), Items: items}
 }
 
 func (svc *Service) pagesOf(meetingID string, s notesummary.Source, id meeting.LayerID, d meeting.Document) []notesummary.Page {
@@ -98,7 +98,7 @@ func (svc *Service) SpeakingNote(meetingID string, item meeting.ItemID) Speaking
 	if item == "" || !s.MaySeeItem(v.Me.ID, item) {
 		return SpeakingNote{}
 	}
-	return SpeakingNote{text != "" || offersSpeakingNotes(s), s.ItemDetails(item).Title, text}
+	return SpeakingNote{IsOffered: text != "" || offersSpeakingNotes(s), ItemTitle: s.ItemDetails(item).Title, Text: text}
 }
 
 // SetSpeakingNote replaces the user's speaking note on an item, or deletes it if text is empty. It works offline.

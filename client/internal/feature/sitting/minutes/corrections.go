@@ -59,7 +59,7 @@ func (svc *Service) Corrections(meetingID string, sitting int) CorrectionsView {
 	}
 
 	for i, x := range c.State.Sittings {
-		out.Sittings = append(out.Sittings, Sitting{i + 1, x.Started, x.Ended})
+		out.Sittings = append(out.Sittings, Sitting{Number: i + 1, Started: x.Started, Ended: x.Ended})
 	}
 
 	if sitting >= 1 && sitting <= len(out.Sittings) {
@@ -78,7 +78,11 @@ func (svc *Service) Corrections(meetingID string, sitting int) CorrectionsView {
 				Speaker:    c.PersonName(n.Speaker),
 				Text:       n.Text,
 			}
-			out.Notes = append(out.Notes, SpokenNote{row, n.Speaker, c.correction(corrections[n.ID])})
+			out.Notes = append(out.Notes, SpokenNote{
+				NoteRow:    row,
+				SpeakerID:  n.Speaker,
+				Correction: c.correction(corrections[n.ID]),
+			})
 		}
 	}
 

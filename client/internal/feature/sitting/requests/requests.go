@@ -130,7 +130,14 @@ func (svc *Service) Announcements(meetingID string) []Announcement {
 	add := func(all secretariat.Announcements, item meeting.ItemID, private bool) {
 		for _, n := range all {
 			if n.By != s.Me && s.Now.Sub(n.At) < announcementLifetime && !slices.Contains(dismissed(), string(n.ID)) {
-				out = append(out, Announcement{n.ID, s.PersonName(n.By), n.Text, n.At, s.State.ItemNumber(item), private})
+				out = append(out, Announcement{
+					ID:         n.ID,
+					SenderName: s.PersonName(n.By),
+					Text:       n.Text,
+					At:         n.At,
+					ItemNumber: s.State.ItemNumber(item),
+					Private:    private,
+				})
 			}
 		}
 	}

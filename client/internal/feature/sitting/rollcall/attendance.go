@@ -78,7 +78,11 @@ func New(d device.Host) *Service { return &Service{d} }
 // QuorumOf returns the quorum of the current or next sitting.
 func QuorumOf(c agenda.MeetingContext) Quorum {
 	rule := poll.SittingQuorumRule(c.View.Roster.SortedRulesFor(c.State.Body))
-	out := Quorum{Quorum: countedQuorum.Get(c.View.Memo, c.ID, quorumInput{c.State.People, c.State.Attendance, rule})}
+	out := Quorum{Quorum: countedQuorum.Get(c.View.Memo, c.ID, quorumInput{
+		People:   c.State.People,
+		Register: c.State.Attendance,
+		Rule:     rule,
+	})}
 	if rule.Confirmed {
 		out.RuleCitation = rule.Source
 	}
@@ -164,7 +168,13 @@ func attendanceView(c agenda.MeetingContext) AttendanceView {
 	}
 
 	people := invitees.Get(c.View.Memo, c.ID, inviteesInput{c.ForPeople(), isSecretary})
-	list := attendees.Get(c.View.Memo, c.ID, attendeesInput{people, sheet, due, sitting.Started, sitting.Ended})
+	list := attendees.Get(c.View.Memo, c.ID, attendeesInput{
+		Invitees: people,
+		Register: sheet,
+		Due:      due,
+		Started:  sitting.Started,
+		Ended:    sitting.Ended,
+	})
 	out.Rows = list.Rows
 	out.StandInCount = list.StandInCount
 	out.OtherAttendeeCount = list.OtherAttendeeCount

@@ -64,7 +64,11 @@ func (svc *Service) Seats(meetingID string) SeatsView {
 // BuildSeatsView builds the seating plan from a meeting context.
 func BuildSeatsView(c agenda.MeetingContext) SeatsView {
 	list := attendanceView(c)
-	out := seats.Get(c.View.Memo, c.ID, seatsInput{list.Rows, c.State.Seating, c.State.Contents[c.State.Current].Floor.Speech.Person})
+	out := seats.Get(c.View.Memo, c.ID, seatsInput{
+		Rows:    list.Rows,
+		Plan:    c.State.Seating,
+		Speaker: c.State.Contents[c.State.Current].Floor.Speech.Person,
+	})
 	out.Status = list.Status
 	out.MeetingExists = list.MeetingExists
 	out.CanAssignSeats = c.State.People[c.Me].HasRole(meeting.Secretary) && c.State.Phase != meeting.Closed

@@ -47,8 +47,14 @@ var participants = memo.New("people tab", func(c agenda.MeetingContext) (out []P
 			p.Roles = slices.DeleteFunc(slices.Clone(p.Roles), func(r meeting.Role) bool { return r == meeting.Chair })
 		}
 		if !p.HasRole(meeting.Projector) {
-			out = append(out, Participant{agenda.PersonRowOf(p), p.Roles, p.Member, s.IsPresent(p.Person),
-				s.Attendance.LatestEntry(p.Person).As, hasSpoken[p.Person]})
+			out = append(out, Participant{
+				PersonRow: agenda.PersonRowOf(p),
+				Roles:     p.Roles,
+				IsMember:  p.Member,
+				Present:   s.IsPresent(p.Person),
+				RollCall:  s.Attendance.LatestEntry(p.Person).As,
+				HasSpoken: hasSpoken[p.Person],
+			})
 		}
 	}
 

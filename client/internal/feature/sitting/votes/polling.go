@@ -224,7 +224,13 @@ func (c meetingContext) memoisedVoteRow(item meeting.ItemID, v meeting.Voting, s
 	}
 
 	isCurrent := status.loaded && c.View.ConnState == session.ConnLive
-	in := voteRowInput{c.ForDecisions(), item, v.ID, fetchedVoteStatus{view: status.view, loaded: isCurrent}, c.Voted(item, v)}
+	in := voteRowInput{
+		MeetingContext: c.ForDecisions(),
+		Item:           item,
+		Vote:           v.ID,
+		Status:         fetchedVoteStatus{view: status.view, loaded: isCurrent},
+		Voted:          c.Voted(item, v),
+	}
 	if v.State != meeting.AcceptingBallots {
 		in.MeetingContext = c.WithoutBallots()
 	}

@@ -225,7 +225,11 @@ func (c meetingContext) voterRollOf(item meeting.ItemID, v meeting.Voting) poll.
 	if v.State != meeting.Prepared && v.State != meeting.QuestionDisplayed {
 		return v.Roll
 	}
-	return currentRoll.Get(c.View.Memo, c.VoteRef(item, v).Name(), rollInput{c.WithoutBallots(), item, v.Plan})
+	return currentRoll.Get(c.View.Memo, c.VoteRef(item, v).Name(), rollInput{
+		MeetingContext: c.WithoutBallots(),
+		Item:           item,
+		Plan:           v.Plan,
+	})
 }
 
 type rollInput struct {
@@ -306,7 +310,11 @@ func (c meetingContext) buildVoteResult(v meeting.Voting, r poll.Result, digest 
 		out.OptionResults = append(out.OptionResults, line)
 	}
 
-	out.NamedBallots = namedBallots.Get(c.View.Memo, c.ID+"/"+string(v.ID), ballotsInput{c.ForPeople(), p, v.Choices})
+	out.NamedBallots = namedBallots.Get(c.View.Memo, c.ID+"/"+string(v.ID), ballotsInput{
+		MeetingContext: c.ForPeople(),
+		Poll:           p,
+		Choices:        v.Choices,
+	})
 	return out
 }
 

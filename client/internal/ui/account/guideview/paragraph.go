@@ -84,7 +84,7 @@ func (p *paragraph) wrap(width float32) []textRun {
 				} else {
 					gap = 0
 				}
-				p.wrappedRuns = append(p.wrappedRuns, textRun{part.text, part.style, x + gap, y})
+				p.wrappedRuns = append(p.wrappedRuns, textRun{text: part.text, style: part.style, x: x + gap, y: y})
 			}
 
 			x = x + gap + part.width()

@@ -39,7 +39,7 @@ type changePINModel struct {
 }
 
 func (v *changePINPage) Model() any {
-	return changePINModel{v.busy, device.ErrorCode(v.err), i18n.CurrentLanguage()}
+	return changePINModel{Busy: v.busy, ErrorCode: device.ErrorCode(v.err), Language: i18n.CurrentLanguage()}
 }
 
 func (v *changePINPage) Title() string { return i18n.T("signin.change_pin") }

@@ -44,7 +44,7 @@ func (v *settingsPage) Model() any {
 		v.roomName = v.Device.SignIn().RoomName
 	}
 
-	return settingsModel{v.currentUser, v.roomName, v.Shell.Preferences()}
+	return settingsModel{CurrentUser: v.currentUser, Room: v.roomName, Preferences: v.Shell.Preferences()}
 }
 
 func (v *settingsPage) Title() string { return i18n.T("common.settings") }

@@ -39,7 +39,11 @@ func (j *joinPage) Model() any {
 	if j.roomsView.ErrorCode == "" {
 		j.serverKeyWarningDismissed = false
 	}
-	return joinModel{j.roomsView, j.lastChosenRoomIDOrAddress, j.serverKeyWarningDismissed}
+	return joinModel{
+		Rooms:                     j.roomsView,
+		LastChosenRoomIDOrAddress: j.lastChosenRoomIDOrAddress,
+		ServerKeyWarningDismissed: j.serverKeyWarningDismissed,
+	}
 }
 
 func (j *joinPage) Title() string { return i18n.T("join.title") }

@@ -84,7 +84,13 @@ func (v *signInPage) Model() any {
 		v.selectedPersonID = ""
 	}
 
-	return signInModel{v.signInView, v.selectedPersonID, v.query, v.lockoutTimeText(), v.usage}
+	return signInModel{
+		View:            v.signInView,
+		SelectedID:      v.selectedPersonID,
+		Query:           v.query,
+		LockoutTimeText: v.lockoutTimeText(),
+		Usage:           v.usage,
+	}
 }
 
 // lockoutTimeText formats the time until the next attempt is allowed. It returns "" if there is no wait.

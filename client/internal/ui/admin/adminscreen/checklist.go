@@ -191,11 +191,25 @@ func (f facts) backupRows() (out []row) {
 	case needsAttention(c):
 		return append(out, healthRow(c))
 	case c.State == protocol.HealthCheckGood && f.backups != nil && f.backups.Folder != "" && f.backups.Last.IsZero():
-		return append(out, row{toDo, i18n.T("backups.title"), withoutTechnicalDetails(c).Summary, "backups.start", backUpNow, ""})
+		return append(out, row{
+			state:     toDo,
+			title:     i18n.T("backups.title"),
+			detail:    withoutTechnicalDetails(c).Summary,
+			buttonKey: "backups.start",
+			remedy:    backUpNow,
+			advice:    "",
+		})
 	case c.State == protocol.HealthCheckGood && f.backups != nil && f.backups.Postgres:
 		return append(out, done("backups.title", c.Summary, "backups"))
 	case c.State == protocol.HealthCheckGood:
-		return append(out, row{good, i18n.T("backups.title"), withoutTechnicalDetails(c).Summary, "backups.start", backUpNow, ""})
+		return append(out, row{
+			state:     good,
+			title:     i18n.T("backups.title"),
+			detail:    withoutTechnicalDetails(c).Summary,
+			buttonKey: "backups.start",
+			remedy:    backUpNow,
+			advice:    "",
+		})
 	}
 
 	return out
@@ -224,7 +238,14 @@ func (f facts) deviceRows() (out []row) {
 	counts := i18n.T("server_status.devices_now", i18n.FormatNumber(online), i18n.FormatNumber(signedIn))
 	switch {
 	case withProblems > 0:
-		return append(out, row{toDo, i18n.T("admin.devices_to_see", i18n.FormatNumber(withProblems)), counts, "common.open", "devices", ""})
+		return append(out, row{
+			state:     toDo,
+			title:     i18n.T("admin.devices_to_see", i18n.FormatNumber(withProblems)),
+			detail:    counts,
+			buttonKey: "common.open",
+			remedy:    "devices",
+			advice:    "",
+		})
 	case signedIn < 2:
 		return append(out, step("admin.connect", "admin.connect_help", "admin.print_instructions", printInstructions))
 	}
@@ -243,35 +264,81 @@ func (f facts) alertRows() (out []row) {
 	a := f.alerts
 	if a.PINGuessing {
 		detail := i18n.Join(" ", names("maintenance.guessing_names", a.PINGuessingTargets), i18n.T("maintenance.guessing_help"))
-		out = append(out, row{failed, i18n.T("maintenance.guessing"), detail, "integrations.log", readSignIns, ""})
+		out = append(out, row{
+			state:     failed,
+			title:     i18n.T("maintenance.guessing"),
+			detail:    detail,
+			buttonKey: "integrations.log",
+			remedy:    readSignIns,
+			advice:    "",
+		})
 	}
 
 	if p := a.Clock.Problem; p.IsDoubt() {
-		out = append(out, row{failed, display.ClockTitle(p), display.ClockHelp(p), "clock.check", checkClock, ""})
+		out = append(out, row{
+			state:     failed,
+			title:     display.ClockTitle(p),
+			detail:    display.ClockHelp(p),
+			buttonKey: "clock.check",
+			remedy:    checkClock,
+			advice:    "",
+		})
 	} else if p != "" {
-		out = append(out, row{toDo, display.ClockTitle(p), display.ClockHelp(p), "clock.check", checkClock, ""})
+		out = append(out, row{
+			state:     toDo,
+			title:     display.ClockTitle(p),
+			detail:    display.ClockHelp(p),
+			buttonKey: "clock.check",
+			remedy:    checkClock,
+			advice:    "",
+		})
 	}
 
 	if a.LogMismatch {
 		out = append(out,
-			row{failed, i18n.T("maintenance.log_mismatch"), i18n.T("maintenance.log_mismatch_detail"), "admin.advice", readAdvice,
-				i18n.T("maintenance.log_mismatch_help")},
+			row{
+				state:     failed,
+				title:     i18n.T("maintenance.log_mismatch"),
+				detail:    i18n.T("maintenance.log_mismatch_detail"),
+				buttonKey: "admin.advice",
+				remedy:    readAdvice,
+				advice:    i18n.T("maintenance.log_mismatch_help"),
+			},
 		)
 	}
 
 	if a.BallotsLost {
-		out = append(out, row{failed, i18n.T("maintenance.ballots"), "", "admin.advice", readAdvice, i18n.T("maintenance.ballots_help")})
+		out = append(out, row{
+			state:     failed,
+			title:     i18n.T("maintenance.ballots"),
+			detail:    "",
+			buttonKey: "admin.advice",
+			remedy:    readAdvice,
+			advice:    i18n.T("maintenance.ballots_help"),
+		})
 	}
 
 	if a.DamagedDocuments > 0 {
 		titles := names("maintenance.damaged_names", a.DamagedTitles)
-		out = append(out, row{failed, i18n.N("maintenance.damaged", a.DamagedDocuments), titles, "admin.advice", readAdvice,
-			i18n.Join("\n", titles, i18n.T("maintenance.damaged_help"))})
+		out = append(out, row{
+			state:     failed,
+			title:     i18n.N("maintenance.damaged", a.DamagedDocuments),
+			detail:    titles,
+			buttonKey: "admin.advice",
+			remedy:    readAdvice,
+			advice:    i18n.Join("\n", titles, i18n.T("maintenance.damaged_help")),
+		})
 	}
 
 	if !a.CertificateDeadline.IsZero() {
-		out = append(out, row{toDo, i18n.T("maintenance.certificate", i18n.FormatDate(a.CertificateDeadline.Local())), "",
-			"maintenance.certificate_upload", uploadCertificate, ""})
+		out = append(out, row{
+			state:     toDo,
+			title:     i18n.T("maintenance.certificate", i18n.FormatDate(a.CertificateDeadline.Local())),
+			detail:    "",
+			buttonKey: "maintenance.certificate_upload",
+			remedy:    uploadCertificate,
+			advice:    "",
+		})
 	}
 
 	return out
@@ -305,7 +372,14 @@ func (f facts) healthRows() (out []row) {
 
 func healthRow(c protocol.HealthCheck) row {
 	plain := withoutTechnicalDetails(c)
-	r := row{toDo, plain.Summary, plain.Advice, "admin.advice", readAdvice, i18n.Join("\n", c.Summary, c.Advice)}
+	r := row{
+		state:     toDo,
+		title:     plain.Summary,
+		detail:    plain.Advice,
+		buttonKey: "admin.advice",
+		remedy:    readAdvice,
+		advice:    i18n.Join("\n", c.Summary, c.Advice),
+	}
 	if c.State == protocol.HealthCheckBad {
 		r.state = failed
 	}

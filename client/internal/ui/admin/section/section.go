@@ -158,7 +158,7 @@ func NewColumn(model func() any, build func() []fyne.CanvasObject) *View {
 	scroll := widget.NewScroll(pane.EqualColumnsOrStack(0, 0, widget.WithPadding(16, 16, part.Object())))
 	part.ParentScroll = func() *widget.Scroll { return scroll }
 	column := func() fyne.CanvasObject { return widget.Column(theme.Gap, build()...) }
-	return &View{Tab: body{scroll, part, model, column}, model: model, buildInline: column}
+	return &View{Tab: body{object: scroll, part: part, model: model, build: column}, model: model, buildInline: column}
 }
 
 // Listing is the content of a table.
@@ -196,15 +196,20 @@ func NewTable(model func() any, list func() Listing, open func(id string)) *View
 	object := widget.NewTopMiddleBottomLayout(nil, register.Object(), notes.Object())
 	inline := func() fyne.CanvasObject { return list().Inline(open) }
 
-	return &View{Register: register, model: model, buildInline: inline, Tab: body{object, notes, model, func() fyne.CanvasObject {
-		l := list()
-		register.Empty = nil
-		if l.Empty != nil {
-			register.Empty = func() fyne.CanvasObject { return l.Empty }
-		}
-		register.Set(l.Columns, l.Rows)
-		return Footer(l.Notes...)
-	}}}
+	return &View{Register: register, model: model, buildInline: inline, Tab: body{
+		object: object,
+		part:   notes,
+		model:  model,
+		build: func() fyne.CanvasObject {
+			l := list()
+			register.Empty = nil
+			if l.Empty != nil {
+				register.Empty = func() fyne.CanvasObject { return l.Empty }
+			}
+			register.Set(l.Columns, l.Rows)
+			return Footer(l.Notes...)
+		},
+	}}
 }
 
 // NewRemoteTable is NewTable for a value from the server. It shows the state of the requests, and Listing.Empty only once

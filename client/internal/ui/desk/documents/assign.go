@@ -344,7 +344,13 @@ type agendaItemSummary struct {
 func agendaItemSummaries(v desk.MeetingEditorView) []agendaItemSummary {
 	out := make([]agendaItemSummary, len(v.Items))
 	for n, i := range v.Items {
-		out[n] = agendaItemSummary{i.ID, i.Number, meetingedit.ItemTitle(i), i.CanReadDocuments, len(i.Documents)}
+		out[n] = agendaItemSummary{
+			id:            i.ID,
+			number:        i.Number,
+			title:         meetingedit.ItemTitle(i),
+			userMayRead:   i.CanReadDocuments,
+			documentCount: len(i.Documents),
+		}
 	}
 	return out
 }

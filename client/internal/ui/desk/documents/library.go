@@ -80,8 +80,12 @@ func (d *Section) libraryChoices(phrase string) (out []libraryChoice) {
 		for _, f := range s.Folders {
 			for _, doc := range f.Documents {
 				if strings.Contains(text.FoldedForm(doc.Title+" "+s.Path(f)), phrase) {
-					out = append(out, libraryChoice{library.Source{Place: library.Place{MeetingID: s.ID, Item: f.ID}, Document: doc.ID},
-						doc.Title, i18n.JoinWithDots(display.ShelfTitle(s.IsPrivate), s.Path(f)), s.IsPrivate || f.Audience.Restricted})
+					out = append(out, libraryChoice{
+						Source:    library.Source{Place: library.Place{MeetingID: s.ID, Item: f.ID}, Document: doc.ID},
+						Title:     doc.Title,
+						Location:  i18n.JoinWithDots(display.ShelfTitle(s.IsPrivate), s.Path(f)),
+						IsLimited: s.IsPrivate || f.Audience.Restricted,
+					})
 				}
 			}
 		}

@@ -233,7 +233,7 @@ func (u *uploadTracker) model(item meeting.ItemID) []uploadModel {
 	var out []uploadModel
 	list, more := u.visibleUploads(item)
 	for _, x := range list {
-		out = append(out, uploadModel{x.ID, isFinished(x), x.ErrorCode})
+		out = append(out, uploadModel{ID: x.ID, Finished: isFinished(x), ErrorCode: x.ErrorCode})
 	}
 
 	if more > 0 {

@@ -29,7 +29,11 @@ func (d *Section) proposeName(item meeting.ItemID, doc agenda.DocumentRow) (p na
 	}
 
 	head := d.services.Reader.Letterhead(d.meeting.ID, item, doc.Hash)
-	p = nameProposal{doc.ID, documentTitleAndKind{doc.Title, doc.Kind}, documentTitleAndKind{head.Title(), head.Kind}}
+	p = nameProposal{
+		document: doc.ID,
+		current:  documentTitleAndKind{doc.Title, doc.Kind},
+		proposed: documentTitleAndKind{head.Title(), head.Kind},
+	}
 	if strings.Contains(doc.Kind, head.Kind) { // more specific, such as "Dự thảo Nghị quyết"
 		p.proposed.kind = doc.Kind
 	}

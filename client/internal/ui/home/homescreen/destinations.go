@@ -25,7 +25,13 @@ type destination struct {
 func (a *Area) findDestinations(phrase string) (out []destination) {
 	const maxDocuments = 8
 	goTo := func(icon icons.Name, labelKey, subtitle string, open func()) {
-		out = append(out, destination{icon, i18n.T("search_meetings.go_to", i18n.T(labelKey)), subtitle, open, ""})
+		out = append(out, destination{
+			icon:      icon,
+			title:     i18n.T("search_meetings.go_to", i18n.T(labelKey)),
+			subtitle:  subtitle,
+			open:      open,
+			meetingID: "",
+		})
 	}
 	for _, p := range a.Shell.FindPlaces(phrase) {
 		goTo(p.Icon, p.LabelKey, "", func() { a.Shell.OpenPlace(p.ID) })
@@ -41,8 +47,13 @@ func (a *Area) findDestinations(phrase string) (out []destination) {
 
 	for _, e := range a.Official.Issued() {
 		if len(out) < maxDocuments && hasNumber(e.Number, phrase) {
-			out = append(out, destination{icons.FileText, i18n.JoinWithDots(e.Number, display.OfficialName(e.Row)), e.MeetingTitle,
-				func() { a.OpenOfficial(e.Meeting, e.Ref, 0, e.IsExternal) }, e.Meeting})
+			out = append(out, destination{
+				icon:      icons.FileText,
+				title:     i18n.JoinWithDots(e.Number, display.OfficialName(e.Row)),
+				subtitle:  e.MeetingTitle,
+				open:      func() { a.OpenOfficial(e.Meeting, e.Ref, 0, e.IsExternal) },
+				meetingID: e.Meeting,
+			})
 		}
 	}
 

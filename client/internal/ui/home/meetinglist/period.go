@@ -29,10 +29,10 @@ func mondayOf(day time.Time) time.Time {
 // periodAround returns the week or month that contains day, which must be a local midnight.
 func periodAround(day time.Time, v view) period {
 	if v == weekView {
-		return period{mondayOf(day), mondayOf(day).AddDate(0, 0, daysPerWeek), true}
+		return period{first: mondayOf(day), end: mondayOf(day).AddDate(0, 0, daysPerWeek), isWeek: true}
 	}
 	first := day.AddDate(0, 0, 1-day.Day())
-	return period{first, first.AddDate(0, 1, 0), false}
+	return period{first: first, end: first.AddDate(0, 1, 0), isWeek: false}
 }
 
 func (p period) contains(day time.Time) bool { return !day.Before(p.first) && day.Before(p.end) }

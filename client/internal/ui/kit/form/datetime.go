@@ -49,7 +49,7 @@ func ParseDate(s string, now time.Time) (Date, bool) {
 	now = now.Local()
 	if ahead, ok := dayOffsetsByWord[text.LowerWithoutAccents(strings.Join(strings.Fields(s), " "))]; ok {
 		y, m, d := now.AddDate(0, 0, ahead).Date()
-		return Date{y, m, d}, true
+		return Date{year: y, month: m, day: d}, true
 	}
 
 	m := datePattern().FindStringSubmatch(s)
@@ -77,7 +77,7 @@ func NewValidDate(y int, m time.Month, d int) (Date, bool) {
 	if t.Day() != d || t.Month() != m || y < 2000 || y > 2199 {
 		return Date{}, false
 	}
-	return Date{y, m, d}, true
+	return Date{year: y, month: m, day: d}, true
 }
 
 // nearestDate returns the date with the given month and day that is closest to now.

@@ -45,7 +45,7 @@ func (p *Component) Object() fyne.CanvasObject { return p.container }
 // RebuildIfChanged rebuilds the component if the model, language or text scale has changed, and reports whether it
 // did. The model must contain everything that build uses. If build returns nil, the component is hidden.
 func (p *Component) RebuildIfChanged(model any, build func() fyne.CanvasObject) bool {
-	now := rebuildInputs{model, i18n.CurrentLanguage(), theme.Scale()}
+	now := rebuildInputs{model: model, language: i18n.CurrentLanguage(), scale: theme.Scale()}
 	if reflect.DeepEqual(p.lastRebuildInputs, now) {
 		return false
 	}

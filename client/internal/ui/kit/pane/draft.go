@@ -90,7 +90,7 @@ func (t *Draft) save() {
 	changed := false
 	now := make([]draftField, len(t.fields))
 	for i, f := range t.fields {
-		now[i] = draftField{t.initialTexts[i], f.Text(), t.baseText}
+		now[i] = draftField{OriginalText: t.initialTexts[i], Text: f.Text(), BaseText: t.baseText}
 		changed = changed || (now[i].OriginalText != now[i].Text && now[i].Text != t.prefilledText)
 	}
 

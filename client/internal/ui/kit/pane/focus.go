@@ -75,7 +75,7 @@ func saveFocus(o fyne.CanvasObject) (state focusState, ok bool) {
 		}
 		for n, s := range tabStops(o) {
 			if s.target == c.Focused() {
-				return focusState{c, s.target, s.label, n}, true
+				return focusState{canvas: c, target: s.target, label: s.label, index: n}, true
 			}
 		}
 	}

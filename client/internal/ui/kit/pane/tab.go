@@ -15,7 +15,7 @@ type Tab interface {
 
 // NewTab returns a Tab that calls build whenever the result of model changes; see Component.RebuildIfChanged.
 func NewTab(model func() any, build func() fyne.CanvasObject) Tab {
-	return modelTab{NewSpaceFillingComponent(), model, build}
+	return modelTab{Component: NewSpaceFillingComponent(), model: model, build: build}
 }
 
 type modelTab struct {

@@ -28,7 +28,7 @@ var iconCache = struct {
 // cachedIcon is like theme.DrawIcon, but the result is shared and must not be modified.
 func cachedIcon(name icons.Name, c color.Color, width, height int) *image.RGBA {
 	r, g, b, a := c.RGBA()
-	key := iconKey{name, [4]uint32{r, g, b, a}, width, height}
+	key := iconKey{name: name, rgba: [4]uint32{r, g, b, a}, width: width, height: height}
 	iconCache.Lock()
 	defer iconCache.Unlock()
 

@@ -170,7 +170,7 @@ func (l *List) measure(width float32) {
 		h := old[r.ID]
 		wide := max(width-l.cardX(r), 1)
 		if h.width != wide || h.scale != l.scale || !sameLayout(h.row, r) {
-			h = cachedRowHeight{r, wide, l.scale, r.Card.HeightFor(wide)}
+			h = cachedRowHeight{row: r, width: wide, scale: l.scale, height: r.Card.HeightFor(wide)}
 		}
 		l.heightsByRowID[r.ID] = h
 		y += h.height + theme.Scaled(rowGap)

@@ -148,8 +148,14 @@ func (t *Table) geometryFor(width float32) *geometry {
 func (t *Table) measureRows(g *geometry) {
 	known := t.rowHeights
 	t.rowHeights = rowHeights{
-		layout: rowLayout{g.width, g.scale, g.checkWidth, minRowHeight(), t.OnActivated != nil},
-		byRow:  make(map[*Cell]float32, len(t.rows)),
+		layout: rowLayout{
+			width:         g.width,
+			scale:         g.scale,
+			checkWidth:    g.checkWidth,
+			minHeight:     minRowHeight(),
+			isActivatable: t.OnActivated != nil,
+		},
+		byRow: make(map[*Cell]float32, len(t.rows)),
 	}
 	if known.layout != t.rowHeights.layout {
 		known.byRow = nil
@@ -281,7 +287,7 @@ func (g *geometry) textHeight(c *placedCell) float32 {
 		return c.style().Measure("Ặg").Height
 	}
 
-	key := shapedText{c.Text, width, g.scale, c.Bold}
+	key := shapedText{text: c.Text, width: width, scale: g.scale, bold: c.Bold}
 	height := max(g.textHeights[key], g.previousTextHeights[key])
 	if height == 0 {
 		height = widget.NewText(c.Text, c.style()).HeightFor(width)

@@ -181,7 +181,7 @@ func (c *Card) measure(width float32) cardMetrics {
 	}
 
 	c.metricsCache[1] = c.metricsCache[0]
-	c.metricsCache[0] = cachedCardMetrics{width, scale, c.computeMetrics(width)}
+	c.metricsCache[0] = cachedCardMetrics{width: width, scale: scale, metrics: c.computeMetrics(width)}
 	return c.metricsCache[0].metrics
 }
 

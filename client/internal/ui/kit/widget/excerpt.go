@@ -111,7 +111,7 @@ func appendWord(line []textSegment, x, w, space float32, word string, highlighte
 		x += theme.Scaled(3) // space for the highlight's border
 	}
 
-	return append(line, textSegment{word, highlighted, x, w}), x + w
+	return append(line, textSegment{text: word, highlighted: highlighted, x: x, w: w}), x + w
 }
 
 // HeightFor implements Wrapping.

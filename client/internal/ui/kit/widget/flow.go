@@ -165,7 +165,7 @@ func (l *flowLayout) arrange(objects []fyne.CanvasObject, width float32, place f
 			line = line[:0]
 		}
 
-		line = append(line, flowItem{o, x, w, HeightFor(o, w)})
+		line = append(line, flowItem{object: o, x: x, w: w, h: HeightFor(o, w)})
 		x += w + gap
 	}
 

@@ -16,7 +16,7 @@ type Bounds struct{ X, Y, Width, Height float32 }
 
 func (b Bounds) intersect(o Bounds) Bounds {
 	x, y := max(b.X, o.X), max(b.Y, o.Y)
-	return Bounds{x, y, max(min(b.X+b.Width, o.X+o.Width)-x, 0), max(min(b.Y+b.Height, o.Y+o.Height)-y, 0)}
+	return Bounds{X: x, Y: y, Width: max(min(b.X+b.Width, o.X+o.Width)-x, 0), Height: max(min(b.Y+b.Height, o.Y+o.Height)-y, 0)}
 }
 
 func (b Bounds) overlap(others ...Bounds) (area float32) {
@@ -49,7 +49,7 @@ type placedNotice struct {
 
 func findObstacles(screen fyne.CanvasObject, size fyne.Size, isLasting bool) *obstacles {
 	f := &obstacles{size: size, isLasting: isLasting, scrolls: map[*Scroll]Bounds{}, titles: map[*Text]Bounds{}}
-	f.add(screen, fyne.Position{}, Bounds{0, 0, size.Width, size.Height}, &f.controls)
+	f.add(screen, fyne.Position{}, Bounds{X: 0, Y: 0, Width: size.Width, Height: size.Height}, &f.controls)
 	return f
 }
 
@@ -59,7 +59,7 @@ func (f *obstacles) add(o fyne.CanvasObject, origin fyne.Position, clip Bounds, 
 	}
 
 	origin = origin.Add(o.Position())
-	seen := clip.intersect(Bounds{origin.X, origin.Y, o.Size().Width, o.Size().Height})
+	seen := clip.intersect(Bounds{X: origin.X, Y: origin.Y, Width: o.Size().Width, Height: o.Size().Height})
 	if seen.Width*seen.Height == 0 {
 		return
 	}
@@ -109,7 +109,7 @@ func (f *obstacles) addWidget(o fyne.CanvasObject, seen, clip Bounds, controls *
 		}
 	case interface{ PanelSpan() (x, width float32) }: // a message belongs beside a side panel
 		x, width := o.PanelSpan()
-		f.scrolled = append(f.scrolled, Bounds{seen.X + x, seen.Y, width, seen.Height})
+		f.scrolled = append(f.scrolled, Bounds{X: seen.X + x, Y: seen.Y, Width: width, Height: seen.Height})
 	case *Card, *fynewidget.GridWrap:
 		*controls = append(*controls, seen)
 	case interface{ Parts() []fyne.CanvasObject }:
@@ -154,7 +154,7 @@ func (f *obstacles) bestArea(heightFor func(width float32) float32) (best Bounds
 		h := heightFor(w)
 		for _, y := range f.tops(h, margin) {
 			for _, x := range []float32{(f.size.Width - w) / 2, f.size.Width - w - margin, margin} {
-				b := Bounds{x, y, w, h}
+				b := Bounds{X: x, Y: y, Width: w, Height: h}
 				cost := controlCost*b.overlap(f.controls...) + scrolledCost*b.overlap(f.scrolled...) + b.overlap(f.content...)
 				cost += distanceCost*(f.size.Height-y-h) + h
 				if cost < lowestCost {
@@ -178,14 +178,14 @@ func (f *obstacles) bestGap(width float32) (best Bounds) {
 
 	for _, y := range f.tops(height, margin) {
 		x := margin
-		row := Bounds{0, y, f.size.Width + 1, height}
-		for _, c := range append(f.controls, Bounds{f.size.Width, y, 1, height}) {
+		row := Bounds{X: 0, Y: y, Width: f.size.Width + 1, Height: height}
+		for _, c := range append(f.controls, Bounds{X: f.size.Width, Y: y, Width: 1, Height: height}) {
 			if row.overlap(c) == 0 {
 				continue
 			}
 
 			w := min(c.X-2*margin-x, width)
-			b := Bounds{c.X - 2*margin - w, y, w, height}
+			b := Bounds{X: c.X - 2*margin - w, Y: y, Width: w, Height: height}
 
 			misalignment := min(max(y-c.Y, c.Y-y), height/4) // with the control beside it
 			if cost := 2*height*(width-w) + 2*w*misalignment + b.overlap(f.content...); w > 0 && cost < lowestCost {

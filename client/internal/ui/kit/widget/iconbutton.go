@@ -50,7 +50,7 @@ func (b *IconButton) TapMeaning() any {
 		name     string
 		selected bool
 	}
-	return meaning{b.icon, b.Name(), b.selected}
+	return meaning{icon: b.icon, name: b.Name(), selected: b.selected}
 }
 
 // WithLabelBeside puts the label beside the icon and returns the button.

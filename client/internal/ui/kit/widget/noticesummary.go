@@ -119,7 +119,7 @@ func (s *NoticeSummary) Update(screen fyne.CanvasObject) {
 
 // clampTitles shortens the titles that s overlaps, and restores the others.
 func (s *NoticeSummary) clampTitles(titles map[*Text]Bounds) {
-	area := Bounds{s.Position().X, s.Position().Y, s.Size().Width, s.Size().Height}
+	area := Bounds{X: s.Position().X, Y: s.Position().Y, Width: s.Size().Width, Height: s.Size().Height}
 	for title, b := range titles {
 		covered := float32(0)
 		if area.overlap(b) > 0 {

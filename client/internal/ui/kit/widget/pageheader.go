@@ -67,7 +67,11 @@ func (h PageHeader) Build(c fyne.Canvas) fyne.CanvasObject {
 	}
 
 	if length > maxWholeTitle*style.MaxLines/2 {
-		h.Menu = append(slices.Clip(h.Menu), MenuItem{icons.Info, i18n.T("common.whole_title"), func() { ShowWholeText(header, h.Title) }})
+		h.Menu = append(slices.Clip(h.Menu), MenuItem{
+			Icon:  icons.Info,
+			Label: i18n.T("common.whole_title"),
+			Run:   func() { ShowWholeText(header, h.Title) },
+		})
 	}
 
 	titles := Column(0, NewText(h.Title, style), NewText(h.Subtitle, StyleSecondary))

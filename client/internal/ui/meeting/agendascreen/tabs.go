@@ -36,10 +36,10 @@ type tabInfo struct {
 }
 
 var (
-	agendaTab    = tabInfo{TabAgenda, icons.List, "agenda.title"}
-	peopleTab    = tabInfo{TabPeople, icons.Users, "agenda.people"}
-	notesTab     = tabInfo{TabNotes, icons.Pencil, "ink.my_notes"}
-	documentsTab = tabInfo{TabDocuments, icons.FileText, "place.documents"}
+	agendaTab    = tabInfo{id: TabAgenda, icon: icons.List, labelKey: "agenda.title"}
+	peopleTab    = tabInfo{id: TabPeople, icon: icons.Users, labelKey: "agenda.people"}
+	notesTab     = tabInfo{id: TabNotes, icon: icons.Pencil, labelKey: "ink.my_notes"}
+	documentsTab = tabInfo{id: TabDocuments, icon: icons.FileText, labelKey: "place.documents"}
 
 	memberTabs = []tabInfo{agendaTab, peopleTab, notesTab, documentsTab}
 	// deskTabs are in working order.

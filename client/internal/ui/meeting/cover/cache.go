@@ -86,7 +86,13 @@ func (c *Cache) NewWithCaption(
 	}
 
 	x, y := c.canvas.PixelCoordinateForPosition(fyne.NewPos(theme.Scaled(size.Width)-2*inset, theme.Scaled(size.Height)-2*inset))
-	e := c.use(key{meetingID, d.Hash, d.Item, d.ID, image.Pt(max(x, 1), max(y, 1))})
+	e := c.use(key{
+		meetingID: meetingID,
+		hash:      d.Hash,
+		item:      d.Item,
+		document:  d.ID,
+		pixels:    image.Pt(max(x, 1), max(y, 1)),
+	})
 	e.view = v
 	v.picture = e.picture
 

@@ -64,7 +64,11 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 	}
 	if r.CanTakeOver { // the assigner has left the room
 		takeOver := func() { v.showCommandResult(a.Commands.SubmitTask(task.TakeOver{Ref: task.Ref{Task: v.id}})) }
-		panel(i18n.T("task.giverless", r.Assigner.Name), "", taskAction{"task.do.take_over", icons.UserCheck, takeOver})
+		panel(i18n.T("task.giverless", r.Assigner.Name), "", taskAction{
+			labelTranslationKey: "task.do.take_over",
+			icon:                icons.UserCheck,
+			run:                 takeOver,
+		})
 	}
 
 	if !r.IsApprover || r.IsFinished() {
@@ -73,14 +77,18 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 
 	if r.NeedsRevision {
 		panel(i18n.T("task.conclusion_changed"), v.conclusionText(), v.reviseAction(),
-			taskAction{"task.do.withdraw", icons.X, v.newFormOpenHandler(withdrawTaskAction)})
+			taskAction{labelTranslationKey: "task.do.withdraw", icon: icons.X, run: v.newFormOpenHandler(withdrawTaskAction)})
 	}
 
 	if r.State == task.Submitted {
 		files = r.Result.Files
 		panel(i18n.T("task.judge", v.authorName(r.Result.By)), r.Result.Text,
-			taskAction{"task.confirm", icons.Check, func() { v.showCommandResult(a.Steps.ConfirmTaskComplete(r)) }},
-			taskAction{"task.return", icons.Undo2, v.newFormOpenHandler(returnResultAction)})
+			taskAction{
+				labelTranslationKey: "task.confirm",
+				icon:                icons.Check,
+				run:                 func() { v.showCommandResult(a.Steps.ConfirmTaskComplete(r)) },
+			},
+			taskAction{labelTranslationKey: "task.return", icon: icons.Undo2, run: v.newFormOpenHandler(returnResultAction)})
 		files = nil
 	}
 
@@ -97,22 +105,34 @@ func (v *taskPage) buildPendingDecisionPanels() (out []fyne.CanvasObject, next [
 			if w.Due != "" {
 				until = display.FormatDueDate(w.Due)
 			}
-			grant := taskAction{"task.grant", icons.Check, func() { v.showCommandResult(a.Steps.SetTaskDeadline(v.id, w.Due, "")) }}
+			grant := taskAction{
+				labelTranslationKey: "task.grant",
+				icon:                icons.Check,
+				run:                 func() { v.showCommandResult(a.Steps.SetTaskDeadline(v.id, w.Due, "")) },
+			}
 			if w.Due != "" && w.Due < a.Tasks.TaskMonthCalendar(time.Time{}).TodayDate { // a deadline cannot be extended to a past date
-				grant = taskAction{"task.do.set_due", icons.Clock, v.newFormOpenHandler(changeDueDateAction)}
+				grant = taskAction{
+					labelTranslationKey: "task.do.set_due",
+					icon:                icons.Clock,
+					run:                 v.newFormOpenHandler(changeDueDateAction),
+				}
 			}
 			panel(i18n.T(w.messageTranslationKey, who, until), w.Text, grant, v.declineAction(w))
 		case task.ReassignRequested{}.Kind():
 			panel(
 				i18n.T(w.messageTranslationKey, who, display.JoinWithDots(w.To.Name, w.To.Position)),
 				w.Text,
-				taskAction{"task.grant", icons.Check, func() {
-					v.showCommandResult(a.Commands.SubmitTask(task.Reassign{
-						Ref:  task.Ref{Task: v.id},
-						Step: tasks.NewStepID(),
-						To:   task.Party{Person: w.To.Person},
-					}))
-				}},
+				taskAction{
+					labelTranslationKey: "task.grant",
+					icon:                icons.Check,
+					run: func() {
+						v.showCommandResult(a.Commands.SubmitTask(task.Reassign{
+							Ref:  task.Ref{Task: v.id},
+							Step: tasks.NewStepID(),
+							To:   task.Party{Person: w.To.Person},
+						}))
+					},
+				},
 				v.declineAction(w),
 			)
 		}
@@ -155,8 +175,12 @@ func (v *taskPage) buttonsAndMenu(decision []taskAction) (buttons []fyne.CanvasO
 func (v *taskPage) availableActions() (actions, more []taskAction) {
 	r := v.data.Row
 	a := v.Area
-	report := taskAction{"task.do.report", icons.FileText, v.newFormOpenHandler(reportProgressAction)}
-	ask := taskAction{"task.do.ask", icons.Info, v.newFormOpenHandler(askQuestionAction)}
+	report := taskAction{
+		labelTranslationKey: "task.do.report",
+		icon:                icons.FileText,
+		run:                 v.newFormOpenHandler(reportProgressAction),
+	}
+	ask := taskAction{labelTranslationKey: "task.do.ask", icon: icons.Info, run: v.newFormOpenHandler(askQuestionAction)}
 	assigneeActions := []taskAction{
 		{"task.do.more_time", icons.Clock, v.newFormOpenHandler(changeDueDateAction)},
 		{"task.do.pass", icons.Users, v.newFormOpenHandler(reassignTaskAction)},
@@ -170,9 +194,13 @@ func (v *taskPage) availableActions() (actions, more []taskAction) {
 		{"task.do.withdraw", icons.X, v.newFormOpenHandler(withdrawTaskAction)},
 	}
 
-	confirm := taskAction{"task.confirm", icons.Check, func() { v.showCommandResult(a.Steps.ConfirmTaskComplete(r)) }}
+	confirm := taskAction{
+		labelTranslationKey: "task.confirm",
+		icon:                icons.Check,
+		run:                 func() { v.showCommandResult(a.Steps.ConfirmTaskComplete(r)) },
+	}
 	if r.CanAssignSubtasks {
-		part := taskAction{"task.do.part", icons.Users, v.assignSubtask}
+		part := taskAction{labelTranslationKey: "task.do.part", icon: icons.Users, run: v.assignSubtask}
 		assigneeActions = append([]taskAction{part}, assigneeActions...)
 		assignerActions = append([]taskAction{part}, assignerActions...)
 	}
@@ -220,9 +248,13 @@ func (v *taskPage) showCommandResult(err error) {
 }
 
 func (v *taskPage) declineAction(w requestAwaitingDecision) taskAction {
-	return taskAction{"task.decline", icons.X, func() {
-		v.openForm(taskFormAction{labelTranslationKey: "task.decline", commentOptional: true, send: func(f *taskForm) error {
-			return v.Commands.SubmitTask(task.Decline{Ref: task.Ref{Task: v.id}, Request: w.ID, Text: f.comment()})
-		}})
-	}}
+	return taskAction{
+		labelTranslationKey: "task.decline",
+		icon:                icons.X,
+		run: func() {
+			v.openForm(taskFormAction{labelTranslationKey: "task.decline", commentOptional: true, send: func(f *taskForm) error {
+				return v.Commands.SubmitTask(task.Decline{Ref: task.Ref{Task: v.id}, Request: w.ID, Text: f.comment()})
+			}})
+		},
+	}
 }

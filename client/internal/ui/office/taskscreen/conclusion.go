@@ -111,5 +111,9 @@ func (v *taskPage) conclusionText() string {
 }
 
 func (v *taskPage) reviseAction() taskAction {
-	return taskAction{"task.revise", icons.Pencil, func() { v.openAssignTaskForm(v.Assign.RevisionOf(v.data.Row.Task)) }}
+	return taskAction{
+		labelTranslationKey: "task.revise",
+		icon:                icons.Pencil,
+		run:                 func() { v.openAssignTaskForm(v.Assign.RevisionOf(v.data.Row.Task)) },
+	}
 }

@@ -87,7 +87,15 @@ func (v *tasksPage) Model() any {
 		v.assigned.refreshList()
 	}
 
-	return tasksModel{v.board, v.others, v.status, v.canAssign, v.assigned != nil, i18n.CurrentLanguage(), v.Tasks.RemovedTasks()}
+	return tasksModel{
+		Board:       v.board,
+		Others:      v.others,
+		Status:      v.status,
+		CanAssign:   v.canAssign,
+		AssignedTab: v.assigned != nil,
+		Language:    i18n.CurrentLanguage(),
+		Removed:     v.Tasks.RemovedTasks(),
+	}
 }
 
 func (v *tasksPage) Title() string { return i18n.T("place.tasks") }

@@ -123,7 +123,11 @@ func newAttendanceForm(page *correctionsPage, sitting minutes.Sitting, a minutes
 }
 
 func (f *attendanceForm) addSpan(span attendance.Span) {
-	fields := spanFields{span, input.NewTextField(i18n.T("correct.from"), ""), input.NewTextField(i18n.T("correct.to"), "")}
+	fields := spanFields{
+		original: span,
+		from:     input.NewTextField(i18n.T("correct.from"), ""),
+		to:       input.NewTextField(i18n.T("correct.to"), ""),
+	}
 	fields.from.SetText(form.FormatTimeOfDay(span.From))
 	fields.to.SetText(form.FormatTimeOfDay(span.To))
 	f.spans = append(f.spans, fields)

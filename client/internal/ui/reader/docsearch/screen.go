@@ -33,7 +33,7 @@ type screenModel struct {
 
 // Model implements shell.View.
 func (v *Screen) Model() any {
-	return screenModel{v.Panel.Model(), v.Panel.CurrentHitIndex, v.Panel.MaxListedHits}
+	return screenModel{View: v.Panel.Model(), CurrentHitIndex: v.Panel.CurrentHitIndex, MaxListedHits: v.Panel.MaxListedHits}
 }
 
 // Title implements shell.View.

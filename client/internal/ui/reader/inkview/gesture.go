@@ -125,7 +125,13 @@ func (v *View) beginGesture(e pointer.Event) gesture {
 		if text, ok := v.textAt(p); ok {
 			stroke := v.newStroke()
 			stroke.Tool = ink.TextHighlight
-			return &shapeGesture{v, to, v.startLiveStroke(stroke), p, text}
+			return &shapeGesture{
+				view:       v,
+				target:     to,
+				liveStroke: v.startLiveStroke(stroke),
+				startPoint: p,
+				text:       text,
+			}
 		}
 		return newFreehandGesture(v, to, p)
 	case annotations.ToolPen:
@@ -264,7 +270,13 @@ func (g *freehandGesture) end(p ink.Point) {
 	if points := g.liveStroke.points; g.liveStroke.stroke.Tool == ink.Highlighter && len(points) > 1 {
 		if text, ok := g.view.textAt(points[0]); ok { // the text was still loading when the stroke began
 			g.liveStroke.stroke.Tool = ink.TextHighlight
-			(&shapeGesture{g.view, g.target, g.liveStroke, points[0], text}).end(p)
+			(&shapeGesture{
+				view:       g.view,
+				target:     g.target,
+				liveStroke: g.liveStroke,
+				startPoint: points[0],
+				text:       text,
+			}).end(p)
 			return
 		}
 	}
@@ -309,7 +321,13 @@ type shapeGesture struct {
 func newShapeGesture(v *View, target annotations.StrokeDestination, p ink.Point) *shapeGesture {
 	p.Millis = 0
 	p.Pressure = 0
-	return &shapeGesture{v, target, v.startLiveStroke(v.newStroke()), p, protocol.PageText{}}
+	return &shapeGesture{
+		view:       v,
+		target:     target,
+		liveStroke: v.startLiveStroke(v.newStroke()),
+		startPoint: p,
+		text:       protocol.PageText{},
+	}
 }
 
 // shapePointsEndingAt returns the points of the shape from its start to p.

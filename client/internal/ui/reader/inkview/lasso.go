@@ -33,7 +33,7 @@ type moveSelectionGesture struct {
 // beginLasso starts a new selection, or starts moving the existing one if p is inside it.
 func (v *View) beginLasso(target annotations.StrokeDestination, p ink.Point) gesture {
 	if b := v.selectionBox.Grow(8); len(v.selectedStrokes) > 0 && p.X >= b.MinX && p.X <= b.MaxX && p.Y >= b.MinY && p.Y <= b.MaxY {
-		return &moveSelectionGesture{v, v.selectionTarget, p, p}
+		return &moveSelectionGesture{view: v, target: v.selectionTarget, startPoint: p, currentPoint: p}
 	}
 	v.ClearSelection()
 	return &lassoGesture{view: v, target: target, path: [][2]float64{{p.X, p.Y}}}

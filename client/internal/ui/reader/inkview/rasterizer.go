@@ -175,7 +175,7 @@ func (r *rasterizer) runJob(b *brush, job *rasterJob) {
 			b.draw(img, job.pixelsPerPoint, s, background)
 		}
 
-		r.onTile(tileResult{job.sequenceNumber, at, img, n == len(job.tiles)-1})
+		r.onTile(tileResult{jobSequenceNumber: job.sequenceNumber, tileCoord: at, img: img, isLastOfJob: n == len(job.tiles)-1})
 	}
 }
 

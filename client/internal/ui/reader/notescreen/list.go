@@ -65,7 +65,7 @@ func (l *list) load() any {
 					continue
 				}
 
-				key := pageKey{item.ID, noted.PageRef, d.IsConfidential || d.IsReplaced}
+				key := pageKey{item: item.ID, at: noted.PageRef, hidesContent: d.IsConfidential || d.IsReplaced}
 				p := old[key]
 				if p == nil {
 					p = &page{pageKey: key}
@@ -176,7 +176,7 @@ func secondary(key string, args ...any) fyne.CanvasObject {
 func (l *list) buildDocument(item meeting.ItemID, d notesummary.Document) []fyne.CanvasObject {
 	var rows []fyne.CanvasObject
 	for _, noted := range d.Pages {
-		if p := l.pages[pageKey{item, noted.PageRef, d.IsConfidential || d.IsReplaced}]; p != nil {
+		if p := l.pages[pageKey{item: item, at: noted.PageRef, hidesContent: d.IsConfidential || d.IsReplaced}]; p != nil {
 			for _, e := range p.entries {
 				rows = append(rows, widget.Divider(), l.buildEntry(d, p, e))
 			}

@@ -487,7 +487,7 @@ func (v *PageView) placement(pageShown bool, scale float32) Placement {
 
 	if v.pageCanvas.showsSharpImage() {
 		r := v.images.current()
-		p.Pixels = PagePixels{r.img, r.bitmap, r.renderPlan, v.pageArrangement.pageRotation()}
+		p.Pixels = PagePixels{img: r.img, bitmap: r.bitmap, plan: r.renderPlan, rotation: v.pageArrangement.pageRotation()}
 	}
 
 	return p

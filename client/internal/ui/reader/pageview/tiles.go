@@ -204,7 +204,7 @@ func (j *tileJob) fetch() error {
 		all.Go(func() {
 			for at := range todo {
 				img, err := j.renderer.source.Tile(ctx, j.plan.page, j.source.w, at.X, at.Y)
-				results <- tileResult{at, img, err}
+				results <- tileResult{tileCoord: at, img: img, err: err}
 			}
 		})
 	}

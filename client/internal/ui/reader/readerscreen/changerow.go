@@ -24,8 +24,8 @@ type mark struct {
 }
 
 var (
-	removed = mark{theme.NegativeColor, theme.NegativeBackground, 0.55}
-	added   = mark{theme.PositiveColor, theme.PositiveBackground, 0.98} // below the dot of the nặng tone
+	removed = mark{color: theme.NegativeColor, fill: theme.NegativeBackground, lineAt: 0.55}
+	added   = mark{color: theme.PositiveColor, fill: theme.PositiveBackground, lineAt: 0.98} // below the dot of the nặng tone
 )
 
 // run is a sequence of words on one line with one mark.
@@ -103,7 +103,13 @@ func (r *row) HeightFor(width float32) float32 {
 					r.runs[last].text = r.runs[last].text + " " + word
 					r.runs[last].w = x + w - r.runs[last].x
 				} else {
-					r.runs = append(r.runs, run{word, part.mark, x, y, w})
+					r.runs = append(r.runs, run{
+						text: word,
+						mark: part.mark,
+						x:    x,
+						y:    y,
+						w:    w,
+					})
 				}
 
 				x += w + space

@@ -87,5 +87,10 @@ func (l *documentLoader) pageID() documentPageID {
 		return documentPageID{}
 	}
 	page := l.position.current().Page
-	return documentPageID{l.loadedHash, page, l.doc.WasTextReplaced(page), l.loadedRules.IsConfidential()}
+	return documentPageID{
+		documentHash:   l.loadedHash,
+		page:           page,
+		textReplaced:   l.doc.WasTextReplaced(page),
+		isConfidential: l.loadedRules.IsConfidential(),
+	}
 }

@@ -34,7 +34,11 @@ type panelState struct {
 // load returns the visible state.
 func (c *panelContent) load() panelState {
 	kind := c.panels.current()
-	return panelState{kind, c.bookmarks.list(), c.changes.Load(*c.position.current(), kind == changesPanel)}
+	return panelState{
+		Kind:      kind,
+		Bookmarks: c.bookmarks.list(),
+		Changes:   c.changes.Load(*c.position.current(), kind == changesPanel),
+	}
 }
 
 // withPanel shows the open panel beside the page, or instead of it in a narrow window.

@@ -62,7 +62,7 @@ func (ws *writingSpace) neededPaper() map[int]ink.Paper {
 		byPage[page] = paper
 	}
 
-	*c = paperCache{doc.Hash(), layer, byPage}
+	*c = paperCache{hash: doc.Hash(), layer: layer, byPage: byPage}
 	return byPage
 }
 

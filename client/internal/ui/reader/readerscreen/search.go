@@ -46,7 +46,7 @@ type searchState struct {
 // loadHits loads the results so far, and returns the visible state.
 func (s *searchHighlights) loadHits() searchState {
 	results := s.finder.Model()
-	return searchState{results, s.finder.CurrentHitIndex, s.finder.MaxListedHits}
+	return searchState{Results: results, CurrentHitIndex: s.finder.CurrentHitIndex, MaxListedHits: s.finder.MaxListedHits}
 }
 
 // StartSearch opens the search panel and focuses its field.

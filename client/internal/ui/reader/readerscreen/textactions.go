@@ -47,7 +47,14 @@ func (t *textActions) load() textLayerState {
 	}
 
 	_, _, chosen := t.pageView.Selection()
-	return textLayerState{t.text.isLoaded(), t.text.content().Pending, chosen, t.text.hasComments(), t.tappedURL, t.linkSourcePage}
+	return textLayerState{
+		Loaded:         t.text.isLoaded(),
+		IsPending:      t.text.content().Pending,
+		HasSelection:   chosen,
+		HasComments:    t.text.hasComments(),
+		TappedURL:      t.tappedURL,
+		LinkSourcePage: t.linkSourcePage,
+	}
 }
 
 // hasOpenBar reports whether the user has selected text, or tapped an external link or a comment, and not closed its bar.

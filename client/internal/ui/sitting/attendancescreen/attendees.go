@@ -69,7 +69,12 @@ func (v *rollCallPage) updateTable() {
 		if v.isCompact && countByName[r.Name] > 1 {
 			r.Name = i18n.Join(", ", r.Name, r.FullPosition())
 		}
-		in := rowInputs{r, v.connected[string(r.ID)], v.attendanceView.CanRecordAttendance, i18n.CurrentLanguage()}
+		in := rowInputs{
+			attendee:    r,
+			isConnected: v.connected[string(r.ID)],
+			canRecord:   v.attendanceView.CanRecordAttendance,
+			language:    i18n.CurrentLanguage(),
+		}
 		built := v.builtRows[r.ID]
 		if built == nil || built.inputs != in {
 			built = &builtRow{in, v.attendeeRow(r)}

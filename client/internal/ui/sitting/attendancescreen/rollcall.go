@@ -73,7 +73,13 @@ type rollCallModel struct {
 func (v *rollCallPage) Model() any {
 	v.attendanceView = v.RollCall.Attendance(v.meetingID)
 	v.fetchConnectedIfDue()
-	return rollCallModel{v.attendanceView, i18n.CurrentLanguage(), v.search.Text(), v.table.Selection(), v.connected}
+	return rollCallModel{
+		View:      v.attendanceView,
+		Language:  i18n.CurrentLanguage(),
+		Query:     v.search.Text(),
+		Selection: v.table.Selection(),
+		Connected: v.connected,
+	}
 }
 
 // connectedPollInterval is the minimum time between two requests for the connected people.

@@ -35,7 +35,12 @@ type footer struct {
 }
 
 func newFooter(s *Screen) *footer {
-	return &footer{s, pane.NewComponent(), newStepButton(s, widget.ButtonFilled), newStepButton(s, widget.ButtonTinted)}
+	return &footer{
+		screen:      s,
+		content:     pane.NewComponent(),
+		next:        newStepButton(s, widget.ButtonFilled),
+		alternative: newStepButton(s, widget.ButtonTinted),
+	}
 }
 
 func (f *footer) refresh() {

@@ -55,7 +55,11 @@ func WaitingEntries(w agenda.WaitingForChair, announcements int) (out []WaitingE
 
 	add := func(kind WaitingKind, icon icons.Name, key, count string) {
 		if count != "0" {
-			out = append(out, WaitingEntry{kind, icon, [...]string{i18n.T(key, count), i18n.T(key, count), count}})
+			out = append(out, WaitingEntry{
+				Kind:   kind,
+				icon:   icon,
+				labels: [...]string{i18n.T(key, count), i18n.T(key, count), count},
+			})
 		}
 	}
 
@@ -149,7 +153,7 @@ func (b *WaitingBar) arrange(d detail, lines int) (cells []cell, width float32) 
 		if i%perLine == 0 {
 			x = theme.Scaled(padding)
 		}
-		c := cell{i / perLine, x, theme.Scaled(iconSide+iconGap) + labelStyles[d].Measure(e.labels[d]).Width + 1}
+		c := cell{line: i / perLine, x: x, width: theme.Scaled(iconSide+iconGap) + labelStyles[d].Measure(e.labels[d]).Width + 1}
 		cells = append(cells, c)
 		width = max(width, x+c.width+theme.Scaled(padding))
 		x = x + c.width + gap

@@ -93,7 +93,7 @@ func (v *conclusionPage) Model() any {
 	m.Item.Documents = nil
 	v.tasks = v.TaskSection(v.meetingID, v.item, m.Item.Conclusion.Revision)
 
-	return conclusionModel{m, v.tasks.Model, v.hasDraft(), i18n.CurrentLanguage()}
+	return conclusionModel{View: m, Tasks: v.tasks.Model, HasDraft: v.hasDraft(), Language: i18n.CurrentLanguage()}
 }
 
 // hasDraft reports whether this device has an unsaved draft of the conclusion.

@@ -135,7 +135,14 @@ func (p *Page) Model() any {
 	m.Document.Progress = session.DownloadProgress{}
 	m.Status = agenda.Status{ConnState: m.Status.ConnState}
 
-	return projectorModel{m, p.documentHash, scale, p.slideIndex(), p.speakerTime.NaturalWidth(), p.isWithheld()}
+	return projectorModel{
+		View:         m,
+		DocumentHash: p.documentHash,
+		Scale:        scale,
+		SlideIndex:   p.slideIndex(),
+		ClockWidth:   p.speakerTime.NaturalWidth(),
+		IsWithheld:   p.isWithheld(),
+	}
 }
 
 // followClocks runs the timers of the speaker and the vote, and requests an update for the next slide.

@@ -25,7 +25,7 @@ type ballotDrafts map[agenda.VoteRef]ballotDraft
 // keepDraftInMemory keeps the input of the shown vote in memory until it is shown again.
 func (b *Ballot) keepDraftInMemory() {
 	if b.step != stepBallotSent && hasSelection(b.selection) {
-		b.drafts[b.view.VoteRef] = ballotDraft{b.step, b.selection, b.remarkField, b.seen}
+		b.drafts[b.view.VoteRef] = ballotDraft{step: b.step, selection: b.selection, remarkField: b.remarkField, seen: b.seen}
 	}
 }
 

@@ -30,7 +30,11 @@ func (u *voteOutcomeTracker) track(v votes.BallotView) {
 		u.trackedVotes = map[agenda.VoteRef]trackedVote{}
 	}
 	if _, ok := u.trackedVotes[v.VoteRef]; !ok {
-		u.trackedVotes[v.VoteRef] = trackedVote{len(u.trackedVotes), v.State, v.BallotListCheck}
+		u.trackedVotes[v.VoteRef] = trackedVote{
+			firstShownOrder: len(u.trackedVotes),
+			state:           v.State,
+			ballotListCheck: v.BallotListCheck,
+		}
 	}
 }
 
@@ -46,7 +50,7 @@ func (u *voteOutcomeTracker) update(actions BallotActions) {
 
 		ended := v.State != p.state && (v.State == meeting.Announced || v.State.IsVoid())
 		wrong := v.BallotListCheck != p.ballotListCheck && hasWrongBallotList(v)
-		u.trackedVotes[at] = trackedVote{p.firstShownOrder, v.State, v.BallotListCheck}
+		u.trackedVotes[at] = trackedVote{firstShownOrder: p.firstShownOrder, state: v.State, ballotListCheck: v.BallotListCheck}
 
 		if (ended || wrong) && p.firstShownOrder > newest {
 			newest = p.firstShownOrder

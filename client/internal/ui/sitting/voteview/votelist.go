@@ -101,7 +101,7 @@ func (c *ChairPanel) buildVoteListRow(vote votes.VoteRow, timeLeft *widget.Chip)
 
 	var buttons []fyne.CanvasObject
 	add := func(key string, kind widget.ButtonKind, icon icons.Name, do func()) {
-		b := c.cachedVoteListButton(voteListButtonCacheKey{vote.VoteRef, key, kind}, icon, do)
+		b := c.cachedVoteListButton(voteListButtonCacheKey{vote: vote.VoteRef, labelTranslationKey: key, kind: kind}, icon, do)
 		b.SetEnabled(!vote.HasPendingCommand)
 		buttons = append(buttons, b)
 	}

@@ -74,7 +74,13 @@ func AssertNotClipped(t *testing.T, cases []Case) {
 func AssertFitsSmallPhone(t *testing.T, name string, fake func() *Fake, setup func(*Harness)) {
 	for _, scale := range []float32{1, 2} {
 		t.Run(name, func(t *testing.T) {
-			s := startCase(t, Case{name, fake, VietnameseOptions(scale), PhoneSize, setup})
+			s := startCase(t, Case{
+				Name:    name,
+				Fake:    fake,
+				Options: VietnameseOptions(scale),
+				Size:    PhoneSize,
+				Setup:   setup,
+			})
 			for _, problem := range uitest.HorizontalOverflows(s.Window.Canvas()) {
 				t.Errorf("at %.0f %%: %s", 100*scale, problem)
 			}

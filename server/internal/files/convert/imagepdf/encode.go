@@ -76,7 +76,7 @@ func encodeRenderedPage(img image.Image) (pdfImage, error) {
 	err = errors.Join(err, z.Close())
 	dict := fmt.Sprintf("/ColorSpace [/Indexed /DeviceRGB %d <%x>] /BitsPerComponent 8 /Filter /FlateDecode", len(p.Palette)-1, colors)
 
-	return pdfImage{p.Rect.Dx(), p.Rect.Dy(), dict, out.Bytes()}, err
+	return pdfImage{width: p.Rect.Dx(), height: p.Rect.Dy(), extraDictEntries: dict, data: out.Bytes()}, err
 }
 
 // hasPortableColors reports whether a JPEG with the colour model of i shows the same colours in every PDF viewer.
@@ -94,7 +94,12 @@ func jpegImage(i image.Image, data []byte) pdfImage {
 		colors = "/DeviceGray"
 	}
 	size := i.Bounds().Size()
-	return pdfImage{size.X, size.Y, "/ColorSpace " + colors + " /BitsPerComponent 8 /Filter /DCTDecode", data}
+	return pdfImage{
+		width:            size.X,
+		height:           size.Y,
+		extraDictEntries: "/ColorSpace " + colors + " /BitsPerComponent 8 /Filter /DCTDecode",
+		data:             data,
+	}
 }
 
 // downscale averages blocks of factor x factor pixels, on a white background.
@@ -162,7 +167,7 @@ func encodeIndexed(i image.Image) (pdfImage, bool) {
 
 	dict := fmt.Sprintf("/ColorSpace [/Indexed /DeviceRGB %d <%x>] /BitsPerComponent %d /Filter /FlateDecode",
 		len(colors)/3-1, colors, bits)
-	return pdfImage{size.X, size.Y, dict, out.Bytes()}, true
+	return pdfImage{width: size.X, height: size.Y, extraDictEntries: dict, data: out.Bytes()}, true
 }
 
 // buildPalette returns the palette index of each pixel and the RGB palette. ok is false for more than 256 colours.

@@ -96,7 +96,11 @@ func readMasterFonts(z *zip.Reader, master string) slideDefaultFonts {
 		}
 	}
 
-	return slideDefaultFonts{named("titleStyle", "majorFont"), named("bodyStyle", "minorFont"), named("otherStyle", "minorFont")}
+	return slideDefaultFonts{
+		title: named("titleStyle", "majorFont"),
+		text:  named("bodyStyle", "minorFont"),
+		other: named("otherStyle", "minorFont"),
+	}
 }
 
 // resolve returns the font for text, given its explicit font name and placeholder type.

@@ -48,7 +48,7 @@ type paragraphDecoder struct {
 }
 
 func (p *paragraphDecoder) add(text, font string, set func(string)) {
-	p.spans = append(p.spans, textSpan{text, font, set})
+	p.spans = append(p.spans, textSpan{text: text, font: font, set: set})
 }
 
 // addToken adds a text token of an XML part.
@@ -159,7 +159,7 @@ func (p *paragraphDecoder) splitWords(fonts []legacyFont, encoding *legacyEncodi
 
 			if inWord && length > 0 {
 				w := &words[len(words)-1]
-				w.pieces = append(w.pieces, wordPiece{i, at, at + length})
+				w.pieces = append(w.pieces, wordPiece{span: i, from: at, to: at + length})
 				if len(w.text) < maxWeighedBytes {
 					w.text += s.text[at : at+length]
 				}

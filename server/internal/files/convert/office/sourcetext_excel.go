@@ -42,7 +42,12 @@ func parseCellRanges(text string) (out []cellRange) {
 		if m[3] == "" {
 			m[4], m[5] = m[1], m[2]
 		}
-		out = append(out, cellRange{column(m[1], 1), row(m[2], 1), column(m[4], excelize.MaxColumns), row(m[5], excelize.TotalRows)})
+		out = append(out, cellRange{
+			left:   column(m[1], 1),
+			top:    row(m[2], 1),
+			right:  column(m[4], excelize.MaxColumns),
+			bottom: row(m[5], excelize.TotalRows),
+		})
 	}
 
 	return out
@@ -217,7 +222,7 @@ func readCells(z *zip.Reader, part string) (cells []sheetCell, hiddenColumns, me
 			if (isTrue(e.attr("hidden")) || e.attr("width") == "0") && len(hiddenColumns) < maxRangesPerCell {
 				first, _ := strconv.Atoi(e.attr("min")) // an invalid range is empty
 				last, _ := strconv.Atoi(e.attr("max"))
-				hiddenColumns = append(hiddenColumns, cellRange{first, 1, last, excelize.TotalRows})
+				hiddenColumns = append(hiddenColumns, cellRange{left: first, top: 1, right: last, bottom: excelize.TotalRows})
 			}
 		case "row":
 			cell.column = 0

@@ -23,7 +23,7 @@ type textEdit struct {
 }
 
 func (editor *xmlEditor) replace(from, to int, text string) {
-	editor.edits = append(editor.edits, textEdit{from, to, text})
+	editor.edits = append(editor.edits, textEdit{from: from, to: to, text: text})
 }
 
 // bytes returns the edited XML. If two edits overlap, the first wins.

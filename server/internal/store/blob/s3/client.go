@@ -79,7 +79,7 @@ func newClient(address string, env func(string) string) (*client, error) {
 		return nil, fmt.Errorf("%w: %w", ErrInvalidAddress, err)
 	}
 
-	return &client{*core, u.Host, path.Clean("/" + u.Path)[1:]}, nil
+	return &client{Core: *core, bucket: u.Host, prefix: path.Clean("/" + u.Path)[1:]}, nil
 }
 
 func (c *client) objectName(hash string) string { return path.Join(c.prefix, hash[:2], hash) }
