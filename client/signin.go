@@ -55,7 +55,8 @@ func (a *autoSignIn) performNextStep(flow signInFlow) {
 		a.addressEntered = true
 		a.signIn(flow)
 	case device.StageSignedIn:
-		a.addressEntered, a.signInAttempted = true, true
+		a.addressEntered = true
+		a.signInAttempted = true
 	}
 }
 

@@ -417,7 +417,8 @@ func (r *Room) StopBackgroundJobs() { r.stopJobs() }
 func (r *Room) RestartAtFallbackAddress() {
 	r.t.Helper()
 	r.Stop()
-	r.address, r.FallbackAddr = r.FallbackAddr, ""
+	r.address = r.FallbackAddr
+	r.FallbackAddr = ""
 	r.Start()
 }
 

@@ -36,7 +36,8 @@ const (
 // DrawLetterhead draws the header of an official document.
 func (d *Doc) DrawLetterhead(h Letterhead) {
 	d.drawDeferredContent()
-	top, lh := d.y, LineHeight(letterheadFontSize)-0.4
+	top := d.y
+	lh := LineHeight(letterheadFontSize) - 0.4
 	leftW := d.ContentWidth() * issuerWidthFraction
 	left := d.drawIssuerColumn(d.drawIssuerColumn(top, h.Superior, ""), h.Issuer, "B")
 	d.drawHorizontalLine(d.LeftMargin()+leftW*0.34, left+0.4, leftW*0.32)

@@ -80,7 +80,8 @@ func (s *tableWriter) headerHeight() float64 {
 }
 
 func (s *tableWriter) drawHead() {
-	x, height := s.d.LeftMargin(), s.headerHeight()
+	x := s.d.LeftMargin()
+	height := s.headerHeight()
 	for i, c := range s.t.Columns {
 		s.drawCellBox(x, s.d.y, s.widths[i], height, !s.t.PlainHeader)
 		s.drawCell(s.wrap(c.Title, "B", s.widths[i]), x, s.d.y, s.widths[i], height, "C")

@@ -145,7 +145,8 @@ func (d *Doc) Paragraph(text string, p ParagraphStyle) {
 func (d *Doc) drawLines(lines [][]word, from, to int, p ParagraphStyle) {
 	lh := d.lineSpacing(p.Size)
 	for i := from; i < to; i++ {
-		indent, needed := p.Hang, lh
+		indent := p.Hang
+		needed := lh
 		if i == 0 {
 			indent = p.Hang + p.Indent
 			needed = lh * float64(min(2, len(lines)))
@@ -237,7 +238,8 @@ func styleOf(bold, italic bool) string {
 func (d *Doc) breakLines(words []word, p ParagraphStyle, width float64) [][]word {
 	var lines [][]word
 	var line []word
-	used, available := 0.0, width-p.Hang-p.Indent
+	used := 0.0
+	available := width - p.Hang - p.Indent
 	for _, w := range words {
 		gap := 0.0
 		if len(line) > 0 && !w.noSpaceBefore {

@@ -101,7 +101,8 @@ func (t *roomTable) recordProbe(k roomKey, addr netip.AddrPort, reachable bool, 
 	o.nextProbeAt = nextProbeAt
 
 	if reachable {
-		o.lastSeen, e.lastSeen = now, now
+		o.lastSeen = now
+		e.lastSeen = now
 	}
 
 	t.chooseAddr(e)

@@ -140,7 +140,8 @@ func (s Source) Pages(id meeting.LayerID, d meeting.Document, toLatest func(meet
 
 	for _, b := range s.Notes.Bookmarks(id) {
 		if page := mapFrom(b.Version).MapPage(b.Page); page > 0 {
-			b.Version, b.Page = latest, page
+			b.Version = latest
+			b.Page = page
 		}
 		add(b.Version, b.Page, true)
 	}

@@ -108,7 +108,8 @@ func (g Glyph) Outline(size float64) (edges []ink.Polygon) {
 	}
 	for _, segment := range outline.Segments {
 		args := segment.ArgsSlice()
-		control, to := args[0], args[len(args)-1]
+		control := args[0]
+		to := args[len(args)-1]
 		if segment.Op == opentype.SegmentOpMoveTo {
 			edges = append(edges, nil)
 		}

@@ -117,7 +117,8 @@ func (p PageText) findInLines(q text.Query, limit int) []PageMatch {
 }
 
 func (p PageText) matchAt(s text.WordRange) (out PageMatch) {
-	out.Near, out.Recognized = s.Near, p.Recognized
+	out.Near = s.Near
+	out.Recognized = p.Recognized
 	begin := 0 // page-wide index of the line's first word
 	for _, line := range p.Lines {
 		end := begin + len(line.Words)

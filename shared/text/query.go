@@ -89,7 +89,8 @@ func containsPhrase(form, phrase string) bool {
 		if i < 0 {
 			return false
 		}
-		from, to := at+i, at+i+len(phrase)
+		from := at + i
+		to := at + i + len(phrase)
 		if (from == 0 || form[from-1] == ' ') && (to == len(form) || form[to] == ' ') {
 			return true
 		}

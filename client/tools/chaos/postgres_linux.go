@@ -148,7 +148,8 @@ func (p *postgres) start(ctx context.Context) error {
 	for until := time.Now().Add(time.Minute); time.Now().Before(until); {
 		cmd := p.newCommand(context.Background(), "postgres", "-D", filepath.Join(p.dir, "data"), "-k", p.dir,
 			"-c", "listen_addresses=", "-c", "max_connections=200", "-c", "fsync=off") // the test kills processes, never the machine
-		cmd.Stdout, cmd.Stderr = output, output
+		cmd.Stdout = output
+		cmd.Stderr = output
 
 		if err := cmd.Start(); err != nil {
 			return err

@@ -87,7 +87,8 @@ func (s *server) start() error {
 	)
 
 	cmd.Env = s.environment()
-	cmd.Stdout, cmd.Stderr = out, out
+	cmd.Stdout = out
+	cmd.Stderr = out
 
 	err = cmd.Start()
 	if err = errors.Join(err, out.Close()); err != nil {
@@ -132,7 +133,8 @@ func (s *server) kill() {
 
 // describeAvailableFaults describes which disk and clock faults are available on this machine.
 func (s *server) describeAvailableFaults() string {
-	disk, clock := "none (Linux only)", "enabled"
+	disk := "none (Linux only)"
+	clock := "enabled"
 	if s.disk != nil {
 		disk = fmt.Sprint(s.disk)
 	}

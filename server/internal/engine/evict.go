@@ -104,7 +104,8 @@ func (a *MeetingActor) tryEvict() bool {
 		return false
 	}
 
-	a.closed, a.evicted = true, true
+	a.closed = true
+	a.evicted = true
 	return true
 }
 

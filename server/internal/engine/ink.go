@@ -65,7 +65,8 @@ func (req *presenceRequest) handleLiveStroke(actor *MeetingActor, feed *streamFe
 
 	s.AuthorID = string(who)
 	segments := actor.presence.liveStrokesByStream[feed.name]
-	ownCount, oldest := 0, -1
+	ownCount := 0
+	oldest := -1
 	for i, o := range segments {
 		if o.AuthorID == s.AuthorID {
 			ownCount++

@@ -263,7 +263,8 @@ func (c *Clock) lockAndObserve() (elapsed time.Duration) {
 	case jump.Abs() <= maxIgnoredDrift:
 	case c.doubt == "" && agree(system, c.origin):
 		if c.holdCount == 0 {
-			c.origin, c.systemOrigin = system, system
+			c.origin = system
+			c.systemOrigin = system
 			c.wake() // this may end ClockSystemDiffers
 		}
 	case jump.Abs() > Tolerance:

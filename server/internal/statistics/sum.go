@@ -65,7 +65,8 @@ func (s *sum) add(m protocol.MeetingSummary, f *figures, tasks []task.Task) {
 	}
 
 	if f.isRestricted() {
-		m.ID, m.Title = "", ""
+		m.ID = ""
+		m.Title = ""
 	} else if m.Purpose == string(meeting.ForOpinions) {
 		s.out.Polls = append(s.out.Polls,
 			protocol.PollStatistics{

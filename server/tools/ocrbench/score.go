@@ -24,7 +24,8 @@ func splitWords(s string) (words []string) {
 // countWordErrors is a scorer that counts wrong, missing and extra words. The correct text may cover more than the
 // page, so it is cut to the passage that either program read.
 func countWordErrors(correct, ours, plain []string) (ourErrors, plainErrors []string, words int) {
-	from, to := len(correct), 0
+	from := len(correct)
+	to := 0
 	for _, read := range [][]string{ours, plain} {
 		if start, end, edits := align(correct, read, true); len(edits) < len(read)/2 {
 			from, to = min(from, start), max(to, end)

@@ -7,7 +7,8 @@ import "slices"
 // unchanged strokes. The cost depends on the size of the change, not of the layer.
 func (l Layer) ChangesSince(old Layer, page int) (added, removed []Stroke, addedOnTop bool) {
 	var none [bucketCount][]*storedStroke
-	now, was := l.strokeBuckets, old.strokeBuckets
+	now := l.strokeBuckets
+	was := old.strokeBuckets
 	if now == nil {
 		now = &none
 	}
@@ -34,7 +35,8 @@ func diffBucket(current, previous []*storedStroke, page int, added, removed []*s
 	}
 
 	for len(current) > 0 && len(previous) > 0 && sameAppearance(current[0], previous[0]) {
-		current, previous = current[1:], previous[1:]
+		current = current[1:]
+		previous = previous[1:]
 	}
 
 	for _, k := range current {

@@ -84,7 +84,8 @@ func restoreDeviatingPoints(points []Point, keep []bool, maxError float64) bool 
 	changed := false
 	var pieces []Point
 	for s := range len(kept) - 1 {
-		from, to := index[s], index[s+1]
+		from := index[s]
+		to := index[s+1]
 		if to-from < 2 {
 			continue
 		}

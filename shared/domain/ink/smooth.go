@@ -89,7 +89,8 @@ func appendCurveSegment(out, points []Point, i int, tolerance float64) []Point {
 // controlPoints returns the two inner Bézier control points of the curve from point i to point i+1.
 func controlPoints(points []Point, i int) (c1, c2 Point) {
 	a, b := points[i], points[i+1]
-	before, after := a, b
+	before := a
+	after := b
 	if i > 0 {
 		before = points[i-1]
 	}

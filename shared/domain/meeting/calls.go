@@ -138,7 +138,8 @@ func (d *decision) requestService(c RequestService) error {
 
 	minLen, maxLen := 0, 0
 	if c.Type == secretariat.ServiceKindQuestion {
-		minLen, maxLen = 1, secretariat.MaxServiceTextLen
+		minLen = 1
+		maxLen = secretariat.MaxServiceTextLen
 	}
 
 	body, ok := text.CleanParagraphs(c.Text, minLen, maxLen)

@@ -144,7 +144,8 @@ func (d *decision) publishMeeting() error {
 func (desc Description) equal(o Description) bool {
 	starts := desc.Starts.Equal(o.Starts)
 	ends := desc.Ends.Equal(o.Ends)
-	o.Starts, o.Ends = desc.Starts, desc.Ends
+	o.Starts = desc.Starts
+	o.Ends = desc.Ends
 	return starts && ends && desc == o
 }
 

@@ -203,7 +203,8 @@ func (c GiveRSVP) normalize() (GiveRSVP, error) {
 		c.Position = ""
 		return c, nil
 	case Absent:
-		c.Name, c.Position = "", ""
+		c.Name = ""
+		c.Position = ""
 	case SendsSubstitute:
 		if c.Name, err = cleanLine("name", c.Name, 1, MaxName); err != nil {
 			return c, err

@@ -93,7 +93,8 @@ func (d *decision) castVote(c CastVote) error {
 		if !d.state.People[who].HasRole(Secretary) {
 			return newRefusal(NotAllowed, "person")
 		}
-		who, d.onBehalfOf = c.Person, c.Person
+		who = c.Person
+		d.onBehalfOf = c.Person
 	}
 
 	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
@@ -159,10 +160,13 @@ func (d *decision) autoCloseVote(item ItemID, id VoteID) {
 
 	v, _ := next.Contents[item].FindVote(id)
 	// Attribute the closing to the server, not to the last voter.
-	by, onBehalf := d.actor.Person, d.onBehalfOf
-	d.actor.Person, d.onBehalfOf = "", ""
+	by := d.actor.Person
+	onBehalf := d.onBehalfOf
+	d.actor.Person = ""
+	d.onBehalfOf = ""
 	d.closeVote(next, item, v, ClosedAllVoted)
-	d.actor.Person, d.onBehalfOf = by, onBehalf
+	d.actor.Person = by
+	d.onBehalfOf = onBehalf
 }
 
 // recordSecretBallotIssued records that the actor was issued a ballot for a secret vote. The server cannot know

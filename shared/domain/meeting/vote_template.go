@@ -70,7 +70,8 @@ func VoteTemplates() []VotePlan {
 	opinion.WaitForOffline = false // the deadline ends it even if voters are offline
 	straw := approve(TemplateStrawPoll, poll.NamesShownAfterResult, poll.AnswerSetLaw, rule(poll.RuleSetStrawPoll))
 	straw.Electors = Everybody
-	straw.Kind, opinion.Kind = Procedural, Procedural
+	straw.Kind = Procedural
+	opinion.Kind = Procedural
 
 	return []VotePlan{
 		approve(TemplateResolution, poll.NamesShownLive, poll.AnswerSetLaw, rule(poll.RuleSetCommittee)),

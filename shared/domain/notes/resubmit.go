@@ -9,7 +9,8 @@ import (
 // speaking note replaces an older one.
 func (s State) CommandsToRestoreLostNotes(earlier State) (out []meeting.Command) {
 	for _, id := range earlier.LayerIDs() {
-		was, now := earlier.Layer(id), s.Layer(id)
+		was := earlier.Layer(id)
+		now := s.Layer(id)
 		for _, page := range was.PagesWithStrokes() {
 			for _, stroke := range was.StrokesOnPage(page) {
 				if _, there := now.Stroke(stroke.ID); !there {

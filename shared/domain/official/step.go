@@ -61,7 +61,8 @@ func (d Document) ReadableBy(w Viewer) Document {
 		if !w.MayRead(v) {
 			v = Version{Version: v.Version, State: v.State}
 		} else {
-			v.Commenters, v.Readers = nil, nil
+			v.Commenters = nil
+			v.Readers = nil
 			if v.WasIssued() {
 				v.Readers = []roster.PersonID{w.Person}
 			}

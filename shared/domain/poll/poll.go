@@ -126,12 +126,14 @@ func (p Poll) Equal(q Poll) bool {
 func (p Poll) Normalize() (out Poll, invalidField string) {
 	p.Options = slices.Clone(p.Options)
 	p.Grades = slices.Clone(p.Grades)
-	minCount, limit := 1, MaxOptions
+	minCount := 1
+	limit := MaxOptions
 
 	//exhaustive:enforce
 	switch p.Method {
 	case Approve:
-		minCount, limit = 2, MaxAnswers
+		minCount = 2
+		limit = MaxAnswers
 	case ChooseOne, ChooseMany:
 	case Grade:
 		limit = MaxGradedOptions

@@ -337,7 +337,8 @@ func dropWeakMatches(oldDoc, newDoc document, matches []int) {
 			continue
 		}
 
-		end, letters := f+1, oldDoc.lines[i].letterCount
+		end := f + 1
+		letters := oldDoc.lines[i].letterCount
 		for end < len(oldDoc.bodyLineIndexes) &&
 			matches[oldDoc.bodyLineIndexes[end]] >= 0 &&
 			newDoc.bodyLineAt(

@@ -248,7 +248,8 @@ func offsetInside(b ink.Box, dx, dy float64, sheet ink.Box) (x, y float64, fits 
 
 // transform scales and then moves a stroke, onto a page of the new version.
 func (p *placer) transform(s ink.Stroke, page int, scale, dx, dy float64) (ink.Stroke, bool) {
-	s.Page, s.Version = page, p.version
+	s.Page = page
+	s.Version = p.version
 	if scale == 1 && dx == 0 && dy == 0 {
 		return s, true
 	}

@@ -119,7 +119,8 @@ func (m Map) MapStroke(s ink.Stroke, version int) (moved ink.Stroke, ok bool) {
 		return s, false
 	}
 
-	s.Page, s.Version = page, version
+	s.Page = page
+	s.Version = version
 	if !still {
 		s.Ink, err = ink.Pack(points, ink.HasPressure(s.Ink))
 	}

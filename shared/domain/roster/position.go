@@ -24,7 +24,8 @@ func (DayBegun) Kind() string { return "day.begun" }
 func (s State) PersonOn(person PersonID, day org.Date) Person {
 	p := s.People[person]
 	post := s.Org.PostOn(p.ID, day)
-	p.Position, p.Unit = post.Title, post.Unit.Name
+	p.Position = post.Title
+	p.Unit = post.Unit.Name
 	return p
 }
 
@@ -33,7 +34,8 @@ func (p Person) FullPosition() string { return org.TitleWithUnit(p.Position, p.U
 
 // WithoutPosition returns the person without the derived fields, as events and snapshots have it.
 func (p Person) WithoutPosition() Person {
-	p.Position, p.Unit = "", ""
+	p.Position = ""
+	p.Unit = ""
 	return p
 }
 

@@ -16,7 +16,8 @@ func IsDate(pin string) bool {
 	}
 
 	// Day and month may lack their leading zeros: 291975 is 2 September 1975.
-	head, year := pin[:len(pin)-4], pin[len(pin)-4:]
+	head := pin[:len(pin)-4]
+	year := pin[len(pin)-4:]
 	for at := 1; at < len(head); at++ {
 		if matchesDateLayout("2/1/2006", head[:at]+"/"+head[at:]+"/"+year) {
 			return true

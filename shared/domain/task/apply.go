@@ -172,7 +172,8 @@ func withoutPerson(parties []Party, who PersonID) []Party {
 // appendHistoryStep adds a step to the history and drops the oldest steps beyond the limits.
 func (t Task) appendHistoryStep(step HistoryStep) Task {
 	t.Steps = append(slices.Clip(t.Steps), step)
-	size, from := 0, len(t.Steps)
+	size := 0
+	from := len(t.Steps)
 	for from > 0 && len(t.Steps)-from < MaxSteps {
 		size += t.Steps[from-1].size()
 		if size > MaxStepsSize {
@@ -212,7 +213,8 @@ func historyStepOf(e Event) HistoryStep {
 		s.Text = b.Text
 		s.Due = b.Due
 	case DueSet:
-		s.Text, s.Due = b.Text, b.Due
+		s.Text = b.Text
+		s.Due = b.Due
 	case ReassignRequested:
 		s.ID = b.Step
 		s.Text = b.Text

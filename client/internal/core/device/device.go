@@ -182,7 +182,8 @@ func New(opt Options) *Device {
 	d.store = cache.Open(opt.CacheDir, opt.CacheBytes)
 	d.deviceCache = d.store.Area()
 
-	d.id, d.secretKey = opt.ID, opt.Key
+	d.id = opt.ID
+	d.secretKey = opt.Key
 	if !text.ValidID(d.id) || !text.ValidID(d.secretKey) {
 		d.id = loadOrCreateDeviceID(d.deviceCache, deviceIDRecordName)
 		d.secretKey = loadOrCreateDeviceID(d.deviceCache, deviceKeyRecordName)
@@ -351,7 +352,8 @@ func (d *Device) dispatchLoop() {
 			d.mu.Lock()
 			var all []UserNotice
 			if len(d.noticeHandlers) > 0 { // a refusal can arrive before the screens exist
-				all, d.notices = d.notices, nil
+				all = d.notices
+				d.notices = nil
 			}
 			d.mu.Unlock()
 

@@ -143,7 +143,8 @@ func (d *Device) loadRoomInfo(ctx context.Context, t connectionTarget, server *s
 		room = knownRoom{ID: info.Room, ServerKeyFingerprint: key}
 	}
 
-	room.Name, room.Address = info.Name, t.baseURL
+	room.Name = info.Name
+	room.Address = t.baseURL
 	e.roomInfoReceived = true
 	e.info = info
 	e.room = room
@@ -243,7 +244,8 @@ func (d *Device) SignInWithName(name, pin string, sharedDevice bool) {
 func (d *Device) SignInWithOfficeAccount(person meeting.PersonID, secret string, sharedDevice bool) {
 	request := protocol.SignInRequest{Name: string(person), PIN: secret, External: true}
 	if slices.ContainsFunc(d.SignIn().People, func(p PersonRow) bool { return p.ID == person }) {
-		request.Person, request.Name = request.Name, ""
+		request.Person = request.Name
+		request.Name = ""
 	}
 	d.startSignIn(request, sharedDevice)
 }
@@ -343,7 +345,8 @@ func (d *Device) performSignIn(ctx context.Context, server *session.Server, logi
 func (d *Device) TakePINResetNotices() (resets []protocol.PINReset) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
-	resets, d.pinResets = d.pinResets, nil
+	resets = d.pinResets
+	d.pinResets = nil
 	return resets
 }
 

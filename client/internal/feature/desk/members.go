@@ -43,7 +43,8 @@ func memberUpdates(s meeting.State, room roster.State, day org.Date) (out []meet
 }
 
 func withoutMembership(p meeting.Participant) meeting.Participant {
-	p.Member, p.Chairman = false, false
+	p.Member = false
+	p.Chairman = false
 	p.Roles = slices.DeleteFunc(slices.Clone(p.Roles), func(r meeting.Role) bool { return r == meeting.Chair })
 	return p
 }

@@ -109,7 +109,8 @@ func (f PresenterFollowState) Release() PresenterFollowState {
 
 // ResumeFollowing resumes following the presenter.
 func (f PresenterFollowState) ResumeFollowing() PresenterFollowState {
-	f.stoppedFollowing, f.isHeld = false, false
+	f.stoppedFollowing = false
+	f.isHeld = false
 	if !f.presentedPosition.IsZero() {
 		f.position = f.presentedPosition
 	}

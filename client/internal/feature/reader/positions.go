@@ -170,7 +170,8 @@ func (svc *Service) LastReadPage(meetingID string, item meeting.ItemID, doc meet
 	at, ok := svc.navigationOf(meetingID).unsyncedPositions[layerID]
 	if !ok {
 		last, _ := svc.device.SessionView().Notes[meetingID].ReadingPosition(layerID)
-		at.Version, at.Page = last.Version, last.Page
+		at.Version = last.Version
+		at.Page = last.Page
 	}
 
 	if at.Page == 0 {

@@ -62,7 +62,8 @@ func (t *Tracker) replace(e Entry) {
 // TakeRequest returns the address that the user has asked for, once, or "". Until it is taken, it stays in the
 // address bar and survives a reload.
 func (t *Tracker) TakeRequest() (address string) {
-	address, t.request = t.request, ""
+	address = t.request
+	t.request = ""
 	return address
 }
 

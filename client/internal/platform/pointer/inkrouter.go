@@ -117,7 +117,8 @@ func (r *InkRouter) down(e Event) (inkEvents, pageEvents []Event) {
 		if e.Time-writer.first.Time <= strokeCancelWindow && writer.first.Kind == KindFinger && e.Kind == KindFinger {
 			inkEvents = []Event{writer.event(Cancel, e.Time)}
 			pageEvents = []Event{writer.event(Down, e.Time), e}
-			writer.role, c.role = rolePage, rolePage
+			writer.role = rolePage
+			c.role = rolePage
 		}
 	case other == nil || !r.isPenInUse(e.Time):
 		c.role = rolePage

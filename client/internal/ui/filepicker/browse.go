@@ -109,7 +109,8 @@ func newFileTable() *table.Table {
 // and taps on its entries are ignored.
 func (x *fileBrowserPage) openFolder(folder string) {
 	taps.ExpectChange()
-	x.loading, x.loadFailed = true, false
+	x.loading = true
+	x.loadFailed = false
 	x.latestFolderRequestNumber++
 	seq := x.latestFolderRequestNumber
 
@@ -120,7 +121,8 @@ func (x *fileBrowserPage) openFolder(folder string) {
 				return // another folder was opened meanwhile
 			}
 
-			x.loading, x.loadFailed = false, err != nil
+			x.loading = false
+			x.loadFailed = err != nil
 			if err == nil {
 				x.listing = l
 				x.selectedFileIndexes = map[int]bool{}

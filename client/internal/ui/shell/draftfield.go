@@ -29,7 +29,8 @@ func (c *TextFieldWithDraft) EnsureField(s *Shell, draftKey string, build func()
 // SubmitText checks that the field's text has at most maxRunes runes and then passes the text to submit. It reports
 // whether the text was accepted. Any error is shown under the field.
 func (c *TextFieldWithDraft) SubmitText(maxRunes int, submit func(text string) error) bool {
-	text, why := c.Field.Text(), ""
+	text := c.Field.Text()
+	why := ""
 	if text == "" {
 		why = i18n.T("desk.needed")
 	} else if len([]rune(text)) > maxRunes {

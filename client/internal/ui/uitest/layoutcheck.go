@@ -330,7 +330,8 @@ func (l *layoutChecker) checkOverlaps() {
 func forEachOverlap(items []paintedItem, tolerance float32, f func(a, b paintedItem, overlap rect)) {
 	for i, a := range items {
 		for _, b := range items[i+1:] {
-			first, second := a, b
+			first := a
+			second := b
 			if second.paintOrder < first.paintOrder {
 				first, second = second, first
 			}

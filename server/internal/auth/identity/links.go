@@ -175,7 +175,8 @@ func (s *Service) link(ctx context.Context, c protocol.IdentityLink, by roster.P
 
 	// The link is stored before a new person, so that no imported person escapes being disabled. A link without a person
 	// has no effect, and the next check deletes it.
-	l.Account, l.Login = e.ID, e.Login
+	l.Account = e.ID
+	l.Login = e.Login
 	if err := s.storeNewLink(ctx, person, l, by); err != nil {
 		return err
 	}

@@ -193,7 +193,8 @@ func (s *Service) BeginOIDC(ctx context.Context) (page, browserSecret string, er
 		return "", "", err
 	}
 
-	secret, prompt := rand.Text(), "login"
+	secret := rand.Text()
+	prompt := "login"
 	if f.settings.OfflineAccess {
 		prompt += " consent" // OpenID Connect Core 1.0, section 11
 	}

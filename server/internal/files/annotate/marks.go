@@ -203,7 +203,8 @@ func hashID(parts ...any) string {
 
 // add appends a stroke, and returns its ID. A stroke that is not valid counts as skipped.
 func (im *importer) add(s ink.Stroke, at place) string {
-	s.Page, s.Version = at.original.number, 1
+	s.Page = at.original.number
+	s.Version = 1
 	if s.ID == "" {
 		s.ID = hashID(s.Page, s.Tool, s.Ink, s.Text)
 	}

@@ -65,7 +65,8 @@ func newPageTransform(p *model.InheritedPageAttrs) pageTransform {
 func PageMatrix(p *model.InheritedPageAttrs) (matrix [6]float64, width, height float64) {
 	v := newPageTransform(p)
 	x0, y0, x1, y1 := visibleBox(p)
-	width, height = x1-x0, y1-y0
+	width = x1 - x0
+	height = y1 - y0
 	if v.a == 0 {
 		width, height = height, width
 	}

@@ -68,7 +68,8 @@ func (l *layout) cropWithNeighbours(r wordRef) *image.Gray {
 	whole := l.crop(r.line)
 	words := r.line.words
 
-	left, right := 0, whole.Rect.Dx()
+	left := 0
+	right := whole.Rect.Dx()
 	if i := r.index - 1; i > 0 {
 		left = min(max((words[i-1].right+words[i].left)/2, left), right)
 	}

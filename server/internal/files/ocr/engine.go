@@ -138,7 +138,8 @@ func (e *Engine) callWorker(ctx context.Context, request workerRequest) (lines [
 	}
 
 	var stdout, stderr bytes.Buffer
-	cmd.Stdout, cmd.Stderr = &stdout, &stderr
+	cmd.Stdout = &stdout
+	cmd.Stderr = &stderr
 	if err := e.runWorker(cmd); cmd.ProcessState.ExitCode() == exitIllegible {
 		err = cmp.Or(json.Unmarshal(stdout.Bytes(), &lines), document.ErrIllegible)
 		return lines, err

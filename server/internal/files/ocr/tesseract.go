@@ -90,7 +90,8 @@ func (t tesseract) run(ctx context.Context, args ...string) (string, error) {
 	}
 
 	var stdout, stderr bytes.Buffer
-	cmd.Stdout, cmd.Stderr = &stdout, &stderr
+	cmd.Stdout = &stdout
+	cmd.Stderr = &stderr
 	if err := cmd.Run(); err != nil {
 		return "", fmt.Errorf("run Tesseract: %w: %s", err, stderr.Bytes()[max(stderr.Len()-300, 0):])
 	}

@@ -59,7 +59,8 @@ func linesOf(pages []Page) (out []line) {
 
 			right = max(right, l.box[2])
 			if leaderPattern.MatchString(l.text[max(len(l.text)-20, 0):]) {
-				lastLeader, leaders = len(lines)-1, leaders+1
+				lastLeader = len(lines) - 1
+				leaders = leaders + 1
 				lines[lastLeader].isInContents = true
 			}
 		}
@@ -116,7 +117,8 @@ func continuesSentence(lines []line, i int) bool {
 		return false
 	}
 
-	last, l := lines[i-1], lines[i]
+	last := lines[i-1]
+	l := lines[i]
 	if endsSentence(last.text) || (l.isBold && !last.isBold) || isCapitals(last.text) || last.isInContents {
 		return false
 	}

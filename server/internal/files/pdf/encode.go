@@ -125,7 +125,8 @@ func quantise(p rgbxBitmap) quantisedBitmap {
 	colors := newPalette()
 	mid := 0
 	for y := range p.h {
-		row, out := p.row(y), img.Pix[y*p.w:(y+1)*p.w]
+		row := p.row(y)
+		out := img.Pix[y*p.w : (y+1)*p.w]
 		var last [3]byte
 		var index uint8 // black, the zero value of last
 		for x := range out {

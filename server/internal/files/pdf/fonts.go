@@ -23,7 +23,8 @@ func (o *openFile) detectLineFonts(page references.FPDF_TEXTPAGE, lines []docume
 			}
 
 			if err != nil { // a font without a name
-				bold, italic = false, false
+				bold = false
+				italic = false
 				continue
 			}
 

@@ -16,7 +16,8 @@ import (
 // WorkerMain runs a worker process. It serves requests from standard input until that is closed, and returns the exit
 // status. jobs are those that Pool.RunJob may ask for.
 func WorkerMain(jobs ...document.Job) int {
-	in, out := os.Stdin, os.Stdout
+	in := os.Stdin
+	out := os.Stdout
 	os.Stdout = os.Stderr // keep stray output out of the frame stream
 	raiseOOMScore()
 	if err := serve(context.Background(), bufio.NewReader(in), out, jobs); err != nil {

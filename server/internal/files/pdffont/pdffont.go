@@ -348,9 +348,11 @@ func assembleFont(tables map[string][]byte) []byte {
 	out := []byte{0, 1, 0, 0}
 
 	n := uint16(len(names)) //nolint:gosec // at most nine
-	search, log := uint16(1), uint16(0)
+	search := uint16(1)
+	log := uint16(0)
 	for search*2 <= n {
-		search, log = search*2, log+1
+		search = search * 2
+		log = log + 1
 	}
 
 	for _, v := range []uint16{n, search * 16, log, n*16 - search*16} {

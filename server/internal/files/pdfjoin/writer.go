@@ -123,7 +123,8 @@ func (j *Writer) writeOutline(bookmarks []Bookmark) (root int) {
 	path := []int{0}
 	for i, b := range bookmarks {
 		path = path[:min(len(path), max(b.Level, 0)+1)]
-		node, parent := i+1, path[len(path)-1]
+		node := i + 1
+		parent := path[len(path)-1]
 		entries[node] = fmt.Sprintf("/Title%s/Parent %d 0 R/Dest[%d 0 R/Fit]", textString(b.Title), root+parent, b.Page)
 		if siblings := children[parent]; len(siblings) > 0 {
 			previous := siblings[len(siblings)-1]

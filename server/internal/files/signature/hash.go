@@ -39,7 +39,8 @@ func (r *revision) hashObjects(signedBefore map[int]bool, excluded map[int]float
 		pendingObjectNumbers: slices.Sorted(maps.Keys(signedBefore)),
 	}
 
-	root, form := maps.Clone(r.root), r.acroForm()
+	root := maps.Clone(r.root)
+	form := r.acroForm()
 	for _, name := range []string{"DSS", "Extensions", "MarkInfo", "Metadata", "Perms", "StructTreeRoot", "Version"} {
 		delete(root, name)
 	}

@@ -142,7 +142,8 @@ func (r *revision) collectFields(list types.Object, kind types.Object, seen map[
 // isFieldOrWidget reports whether d is a form field or a widget and nothing else. In a forged file, a page object could
 // also be listed as a field.
 func isFieldOrWidget(d types.Dict) bool {
-	kind, subtype := d["Type"], d["Subtype"]
+	kind := d["Type"]
+	subtype := d["Subtype"]
 	return d != nil && (kind == nil || kind == types.Name("Annot")) && (subtype == nil || subtype == types.Name("Widget"))
 }
 

@@ -134,7 +134,8 @@ func repeatedHeadLength(earlier, page []*span) (length int) {
 	column := 1
 	hasTitles := false
 	for i := range min(len(earlier), len(page)-1, maxSpans) {
-		s, next := page[i], page[i+1]
+		s := page[i]
+		next := page[i+1]
 		if s.text != earlier[i].text || !s.box.isAlignedWith(earlier[i].box) {
 			break
 		}

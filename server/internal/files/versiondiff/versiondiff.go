@@ -195,7 +195,8 @@ func separator(words []word, i int) string {
 	if i == 0 {
 		return ""
 	}
-	last, s := words[i-1].span, words[i].span
+	last := words[i-1].span
+	s := words[i].span
 	if !words[i].startsParagraph && s.box[0] >= last.box[2] && (s.isValue || last.isValue) && !s.isRecognized {
 		return " | "
 	}

@@ -112,7 +112,8 @@ func spansOf(pages []outline.Page) [][]*span {
 				s.isValue = valuePattern.MatchString(s.text)
 				for _, o := range spans[max(len(spans)-reach, 0):] {
 					if o.box.isLevelWith(s.box) {
-						o.isCell, s.isCell = true, true
+						o.isCell = true
+						s.isCell = true
 					}
 				}
 

@@ -102,9 +102,11 @@ func itemsDigest(m meeting.State, p meeting.Participant) string {
 func (e Revision) inForm(form string) Revision {
 	switch form {
 	case protocol.InvitationAsText:
-		e.Agenda, e.Wording = "", ""
+		e.Agenda = ""
+		e.Wording = ""
 	case protocol.InvitationAsCalendar:
-		e.Items, e.Wording = "", ""
+		e.Items = ""
+		e.Wording = ""
 	default:
 		e.Items = ""
 	}

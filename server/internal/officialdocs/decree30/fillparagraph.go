@@ -97,7 +97,8 @@ func (f *templateFiller) fillParagraph(p templateParagraph) {
 	for _, t := range p.texts {
 		var out strings.Builder
 		for end += len(t.text); len(fields) > 0 && fields[0][0] < end && f.writtenBytes <= maxFilledPartBytes; fields = fields[1:] {
-			from, to := fields[0][0], fields[0][1]
+			from := fields[0][0]
+			to := fields[0][1]
 			lines := f.fieldValueLines(content[from:to], content[:from], content[to:], strings.Contains(properties, "<w:numPr"))
 			if !canSplit(t, properties) {
 				lines = withoutTables(lines)

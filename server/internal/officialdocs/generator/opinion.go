@@ -292,7 +292,8 @@ func (o WrittenOpinionReport) drawTable(d *typeset.Doc) {
 		when := ""
 
 		if b, given := o.Voting.Choices.Get(who); given {
-			choice, remark = o.choiceText(who), b.Remark
+			choice = o.choiceText(who)
+			remark = b.Remark
 		}
 		if at, known := o.Times[who]; known {
 			when = datefmt.Stamp(at.In(o.Zone))

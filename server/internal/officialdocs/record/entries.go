@@ -78,7 +78,8 @@ func withUnansweredLast(entries []Entry) (out []Entry) {
 		} else {
 			out = append(out, e)
 			if i == lastAnswer[e.Sitting] {
-				out, unanswered = append(out, unanswered...), nil
+				out = append(out, unanswered...)
+				unanswered = nil
 			}
 		}
 	}

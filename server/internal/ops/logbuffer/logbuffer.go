@@ -153,7 +153,8 @@ func (b *buffer) dropExcessSimilarEntries(entry protocol.LogEntry) {
 	oldest, n := 0, 0
 	for i, l := range slices.Backward(b.entries) {
 		if l.Message == entry.Message && l.Error == entry.Error {
-			oldest, n = i, n+1
+			oldest = i
+			n = n + 1
 		}
 	}
 

@@ -107,7 +107,8 @@ func (s *State) HoldsMail() bool { return s.get().HoldsMail }
 // ReleaseMail ends HoldsMail.
 func (s *State) ReleaseMail(ctx context.Context) error {
 	return s.update(ctx, func(r *record) (changed bool) {
-		changed, r.HoldsMail = r.HoldsMail, false
+		changed = r.HoldsMail
+		r.HoldsMail = false
 		return changed
 	})
 }

@@ -61,7 +61,8 @@ func wantNotes(t *testing.T, s privatenotes.Store, notebook privatenotes.Noteboo
 		t.Fatal(err)
 	}
 	if len(got.Entries)+len(want.Entries) == 0 {
-		got.Entries, want.Entries = nil, nil
+		got.Entries = nil
+		want.Entries = nil
 	}
 	if !reflect.DeepEqual(got, want) {
 		t.Fatalf("notes:\n got %+v\nwant %+v", got, want)

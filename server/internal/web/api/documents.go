@@ -108,7 +108,8 @@ func (h *DocumentHandler) authorizeFile(r httpx.Request, hash string, form confi
 		return f, err
 	}
 
-	f.name, f.title = found.Name, found.Title
+	f.name = found.Name
+	f.title = found.Title
 	f.request = confidential.Request{
 		Meeting:            r.PathValue("meeting"),
 		Item:               meeting.ItemID(r.PathValue("item")),

@@ -257,7 +257,8 @@ func (h *OfficialHandler) splitEditsByVisibility(r httpx.Request, doc requestedD
 }
 
 func (d requestedDraft) splitEdits(edits passageEdits) (visible, hidden passageEdits) {
-	visible, hidden = passageEdits{}, passageEdits{}
+	visible = passageEdits{}
+	hidden = passageEdits{}
 	for id, edit := range edits {
 		if d.isPassageVisible(id) {
 			visible[id] = edit

@@ -62,7 +62,8 @@ func (h *DocumentHandler) upload(r httpx.Request) (out protocol.UploadResponse, 
 
 	if page, err := h.Documents.Text(r.Context(), d.Hash, 1); err == nil && stamp == "" && !isStampPending {
 		head := letterhead.Read(page.PageText(1))
-		out.Title, out.Kind = head.Title(), head.Kind
+		out.Title = head.Title()
+		out.Kind = head.Kind
 	}
 
 	return out, nil

@@ -240,7 +240,8 @@ func (a *Authenticator) LogRefusedSignIn(r *http.Request, person string, device 
 	record := protocol.SignInRecord{Device: device, Unencrypted: IsPlainHTTP(r)}
 	record.Device.Name, _ = text.CleanLine(device.Name, 0, account.MaxDeviceNameRunes)
 	if p, ok := a.Registry.Roster().State().People[roster.PersonID(person)]; ok {
-		record.Person, record.Name = person, p.Name
+		record.Person = person
+		record.Name = p.Name
 	}
 
 	// Log the attempt even if the client has disconnected.

@@ -62,10 +62,12 @@ func (c *Client) File(w http.ResponseWriter, r *http.Request) bool {
 	}
 
 	h.Set("Accept-Ranges", "bytes")
-	from, length := 0, int(body.Size())
+	from := 0
+	length := int(body.Size())
 	if first, last, ok := parseRange(r, etag, length); ok {
 		h.Set("Content-Range", fmt.Sprintf("bytes %d-%d/%d", first, last, length))
-		from, length = first, last+1-first
+		from = first
+		length = last + 1 - first
 		h.Set("Content-Length", strconv.Itoa(length))
 		w.WriteHeader(http.StatusPartialContent)
 	} else {

@@ -264,7 +264,8 @@ func (c *conn) beginWrite() bool {
 	defer c.mu.Unlock()
 	first := c.writeScheduled
 	if first {
-		c.writeScheduled, c.isWriting = false, true
+		c.writeScheduled = false
+		c.isWriting = true
 	}
 	return first
 }

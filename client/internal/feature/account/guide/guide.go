@@ -183,7 +183,8 @@ func parseSpans(file, line string) (spans []Span) {
 			line = rest
 		default:
 			end := 1 + strings.IndexAny(line[1:]+"*", "*`[")
-			span.Text, line = line[:end], line[end:]
+			span.Text = line[:end]
+			line = line[end:]
 		}
 
 		spans = append(spans, span)

@@ -38,7 +38,8 @@ var columnHeadings = []struct {
 // parseHeader returns the columns of a header row, or nil if the line is not one.
 func parseHeader(line string) []column {
 	var columns []column
-	known, chair := 0, -1
+	known := 0
+	chair := -1
 	for cell := range strings.SplitSeq(strings.TrimRight(line, " \t"), "\t") {
 		c := otherColumn
 		name := text.LowerWithoutAccents(strings.Join(strings.Fields(cell), " "))

@@ -121,7 +121,8 @@ func (svc *Service) PositionInVersionAt(meetingID string, pos Position, when tim
 	}
 
 	if page, _ := svc.MapPageToVersion(meetingID, LayerAt(pos), pos.Place.Version, pos.Place.Page, newest); page > 0 {
-		pos.Place.Version, pos.Place.Page = newest, page
+		pos.Place.Version = newest
+		pos.Place.Page = page
 	}
 
 	return pos

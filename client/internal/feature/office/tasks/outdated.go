@@ -43,7 +43,8 @@ func revisionOf(t task.Task, revisions []meeting.Conclusion, parse sentenceParse
 		origin := mostSimilar(before, t.Description, 0.2)
 		revised := mostSimilar(after, origin, 0.5)
 		if revised != "" && mostSimilar(before, revised, 0.5) == origin && revised != origin && len(task.Sentences(t.Description)) == 1 {
-			t.Description, d.Description = origin, revised
+			t.Description = origin
+			d.Description = revised
 		}
 	}
 

@@ -201,7 +201,8 @@ func (svc *Service) revert(meetingID string, at agenda.Position, isRedo bool) (I
 	svc.mu.Lock()
 	h := cmp.Or(svc.undoHistories[undoHistoryKeyOf(meetingID, before.Target)], &undoHistory{})
 
-	from, to := &h.undoStack, &h.redoStack
+	from := &h.undoStack
+	to := &h.redoStack
 	if isRedo {
 		from, to = to, from
 	}

@@ -234,7 +234,8 @@ func (svc *Service) SendLiveStroke(meetingID string, target StrokeDestination, s
 	if login == nil || !target.IsShared {
 		return
 	}
-	s.Page, s.Version = target.Page, target.Version
+	s.Page = target.Page
+	s.Version = target.Version
 	segment := session.StrokeSegment{Stroke: s, FirstIndex: firstIndex, Points: points}
 	login.Session.LiveInk.SendStrokeSegment(meetingID, target.Layer, segment)
 }

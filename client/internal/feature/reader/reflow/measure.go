@@ -184,7 +184,8 @@ func hasUnreliableText(l line) bool {
 // markHeadersAndFooters marks the header and footer lines.
 func (p *page) markHeadersAndFooters() {
 	const zone = 0.08 // fraction of the page height
-	top, bottom := math.Inf(1), math.Inf(-1)
+	top := math.Inf(1)
+	bottom := math.Inf(-1)
 	inside := func(l line) bool { return l.box[3] > zone*p.height && l.box[1] < (1-zone)*p.height }
 	for _, l := range p.lines {
 		if inside(l) {

@@ -22,7 +22,8 @@ func SelectedText(t protocol.PageText, width, height float64, first, last int) s
 	}
 
 	var b strings.Builder
-	at, before := 0, -1
+	at := 0
+	before := -1
 	for i, l := range t.Lines {
 		for _, w := range l.Words {
 			if at >= first && at <= last {

@@ -19,7 +19,8 @@ func (p *page) markTableCells() {
 				(a.inTextColumn && b.inTextColumn && !overlapsHorizontally(a.box, b.box)) {
 				continue
 			}
-			a.inTable, b.inTable = true, true
+			a.inTable = true
+			b.inTable = true
 		}
 	}
 

@@ -78,7 +78,8 @@ func ScaleLinear(dst *image.RGBA, dstRect image.Rectangle, src *image.RGBA, srcR
 	across := linearFilterWeights(srcRect.Dx(), dstRect.Dx(), seen.Min.X-dstRect.Min.X, seen.Max.X-dstRect.Min.X)
 	down := linearFilterWeights(srcRect.Dy(), dstRect.Dy(), seen.Min.Y-dstRect.Min.Y, seen.Max.Y-dstRect.Min.Y)
 
-	left, right := across[0].firstSourcePixel, 0
+	left := across[0].firstSourcePixel
+	right := 0
 	for _, t := range across {
 		right = max(right, t.firstSourcePixel+len(t.weights))
 	}

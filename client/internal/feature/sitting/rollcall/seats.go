@@ -86,7 +86,8 @@ var seats = memo.New("seats", func(list seatsInput) SeatsView {
 	speaker := list.Speaker
 	out := SeatsView{Shape: plan.Shape}
 	room := seating.NewLayout(plan.Shape, plan.Seats)
-	out.Width, out.Height = room.Width, room.Height
+	out.Width = room.Width
+	out.Height = room.Height
 
 	people := make(map[meeting.PersonID]Attendee, len(list.Rows))
 	for _, r := range list.Rows {

@@ -43,7 +43,8 @@ func (t Template) DefaultSettings(mode poll.Mode) VoteSettings {
 func (s VoteSettings) ForMode(mode, oldMode poll.Mode) VoteSettings {
 	switch {
 	case mode == poll.Secret:
-		s.AllowChanges, s.AllowRemarks = false, false
+		s.AllowChanges = false
+		s.AllowRemarks = false
 	case oldMode == poll.Secret:
 		s.AllowChanges = true
 	}

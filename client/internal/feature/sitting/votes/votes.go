@@ -83,7 +83,8 @@ func (svc *Service) CheckIn(meetingID string) error {
 func (svc *Service) fillPageBeingVotedOn(b *BallotView, v meeting.Voting) {
 	b.SubjectPage = svc.agenda.PositionInVersionAt(b.Meeting, b.SubjectPage, v.Opened)
 	if place := &b.SubjectPage.Place; v.TextVersion > 0 && place.Version != v.TextVersion { // the page has no match there
-		place.Version, place.Page = v.TextVersion, 0
+		place.Version = v.TextVersion
+		place.Page = 0
 	}
 	d, ok := svc.device.SessionView().Meetings[b.Meeting].Contents[b.SubjectPage.Item].Document(b.SubjectPage.Place.Document)
 	b.SubjectOutdated = ok && b.SubjectPage.Place.Version > 0 && b.SubjectPage.Place.Version < d.LatestVersion().Number

@@ -107,7 +107,8 @@ func (v *erasePage) actionOf(e protocol.Erasure) func() {
 
 func (v *erasePage) askForReason(f protocol.ErasableFile) {
 	reason := input.NewTextField(i18n.T("erase.reason"), i18n.T("erase.reason_hint"))
-	label, help := "erase.continue", "erase.ask_help"
+	label := "erase.continue"
+	help := "erase.ask_help"
 	if v.files.Value.SecondPerson {
 		label = "erase.send_request"
 		help = "erase.waiting_help"

@@ -359,7 +359,8 @@ func (f facts) healthRows() (out []row) {
 		}
 	}
 
-	office, scans := f.check("office"), f.check("ocr")
+	office := f.check("office")
+	scans := f.check("ocr")
 	if office.State == protocol.HealthCheckGood && scans.State == protocol.HealthCheckGood {
 		out = append(out, done("admin.files", i18n.Join(" ", office.Summary, scans.Summary), readAllChecks))
 	}

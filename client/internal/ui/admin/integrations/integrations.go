@@ -54,7 +54,8 @@ func (p *Pages) submit(f *form.Form, r protocol.Request[protocol.Integrations], 
 	done := f.BeginRequest(func() { onSuccess(secret) })
 	pane.Fetch(p.host, r, func(all protocol.Integrations, err error) {
 		if err == nil {
-			secret, all.Secret = all.Secret, ""
+			secret = all.Secret
+			all.Secret = ""
 			p.all.Set(all)
 		}
 		if err == nil || onFailure == nil || !onFailure(err) {

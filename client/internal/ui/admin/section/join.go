@@ -38,7 +38,8 @@ func Join(groups ...Group) *View {
 
 	for _, g := range groups {
 		if g.Undo != nil {
-			joined.Undo, joined.Redo = g.Undo, g.Redo
+			joined.Undo = g.Undo
+			joined.Redo = g.Redo
 		}
 		if g.withNotices != nil {
 			g.withNotices(joined)

@@ -66,7 +66,8 @@ func SampleBooking() protocol.Booking {
 // ReschedulableMeetingView returns a published meeting that can be rescheduled and cancelled.
 func ReschedulableMeetingView() desk.MeetingEditorView {
 	v := PublishedMeetingView()
-	v.CanCancel, v.CanReschedule = true, true
+	v.CanCancel = true
+	v.CanReschedule = true
 	return v
 }
 

@@ -57,7 +57,8 @@ func (m *Session) RecordUndoStep(s UndoStep) *UndoStep {
 // ShowUndoNotice shows a message in the editor's footer for NoticeDuration.
 func (m *Session) ShowUndoNotice(message string) {
 	h := &m.History
-	h.FooterMessage, h.unsentNotice = message, ""
+	h.FooterMessage = message
+	h.unsentNotice = ""
 	h.latestMessageNumber++
 	m.expireNotice(h.latestMessageNumber, h.stepWithOwnNotice() != nil)
 }

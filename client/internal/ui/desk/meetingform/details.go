@@ -55,7 +55,8 @@ func mergeMeeting(current, from, to desk.MeetingForm, ifUnchanged bool) desk.Mee
 	// Treat the start and end times as one field. If the edit changed either time, both times are copied together.
 	times := !from.Starts.Equal(to.Starts) || !from.Ends.Equal(to.Ends)
 	if times && (!ifUnchanged || (current.Starts.Equal(from.Starts) && current.Ends.Equal(from.Ends))) {
-		current.Starts, current.Ends = to.Starts, to.Ends
+		current.Starts = to.Starts
+		current.Ends = to.Ends
 	}
 
 	return current

@@ -46,7 +46,8 @@ func newMeetingFields(mf *Forms, draftID string, m desk.MeetingForm) *meetingFie
 	kind := f.AddInput(i18n.T("desk.kind"), i18n.T("desk.kind_hint"), m.Kind, false, meeting.MaxKind)
 	f.AddSuggestions(kind, mf.services.RoomAdmin.People().SuggestionEntries(roster.ListOfMeetingKinds))
 	x := addScheduleInputs(mf, f, m)
-	x.title, x.kind = title, kind
+	x.title = title
+	x.kind = kind
 	x.formOfAddress = form.NewOptionGroup(false, formOfAddressLabels(), max(slices.Index(formsOfAddress, m.FormOfAddress), 0))
 	x.addOrganizerFields(mf.services.RoomAdmin.Org(), m, true, true)
 	f.NonTextControlValues = func() any { return []any{x.formOfAddress.SelectedIndex(), x.body.Selected(), x.hostUnit.Selected()} }
@@ -177,7 +178,8 @@ func (x *meetingFields) readValidValues(base desk.MeetingForm) desk.MeetingForm 
 
 	from, to, _, message := parseTimeRange(x.form.Now(), x.firstDay.Value(), x.startTime.Value(), x.lastDay.Value(), x.endTime.Value())
 	if message == "" {
-		m.Starts, m.Ends = from, to
+		m.Starts = from
+		m.Ends = to
 	}
 
 	return m

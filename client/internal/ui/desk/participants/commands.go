@@ -43,7 +43,8 @@ func (pp *Pages) withPreset(ids []string, preset rolePreset) (out []meeting.Part
 		}
 
 		if p.Member && !hasChairman && pp.isChairman(person) {
-			p.Chairman, hasChairman = true, true
+			p.Chairman = true
+			hasChairman = true
 			if !hasChair {
 				p.Roles = []meeting.Role{meeting.Chair}
 			}
@@ -104,7 +105,8 @@ func (pp *Pages) setRoles(people []desk.ParticipantRow, preset rolePreset) {
 	pp.meeting.ShowCommandResult(meetingedit.DoEach(pp.meeting, people, "desk.did_roles", func(p desk.ParticipantRow) error {
 		next := preset.applyTo(p.Participant)
 		if next.HasRole(meeting.Secretary) && pp.meeting.View.Form.Body != "" { // a body's member who takes the minutes still votes
-			next.Member, next.Chairman = p.Member, p.Chairman
+			next.Member = p.Member
+			next.Chairman = p.Chairman
 		}
 		return pp.newEditTracker(p).Save(next)
 	}))

@@ -163,9 +163,11 @@ func (l *barRowsLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	gap := theme.Scaled(8)
 	free := size.Width - l.figuresWidth
 
-	nameWidth, barX := 0.46*free, 0.46*free+gap
+	nameWidth := 0.46 * free
+	barX := 0.46*free + gap
 	if l.namesAbove {
-		nameWidth, barX = size.Width, 0
+		nameWidth = size.Width
+		barX = 0
 	}
 
 	place := func(i int, x, y, w, h float32) { render.Place(objects[i], x, float32(i/3)*row+y+(line-h)/2, w, h) }

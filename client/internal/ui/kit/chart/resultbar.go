@@ -107,7 +107,8 @@ func (b *ResultBar) placeSegment(
 ) {
 	render.Place(box, x, 0, w, height)
 	box.Hidden = s.Count <= 0
-	side, gap := height*0.34, height*0.12
+	side := height * 0.34
+	gap := height * 0.12
 	fw := countText.NaturalWidth()
 	fh := countText.HeightFor(fw + 1)
 	countText.Hidden = s.Count <= 0 || s.IsNonVoters || w < fw+gap // a figure without an icon would read as votes against

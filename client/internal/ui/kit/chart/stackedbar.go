@@ -52,7 +52,8 @@ func (s *StackedBar) segmentWidths(width, gap float32) []float32 {
 	seen := 0
 	for _, p := range s.segments {
 		if p.Count > 0 {
-			total, seen = total+p.Count, seen+1
+			total = total + p.Count
+			seen = seen + 1
 		}
 	}
 
@@ -77,7 +78,8 @@ func (s *StackedBar) CreateRenderer() fyne.WidgetRenderer {
 	}
 
 	layout := func(size fyne.Size) {
-		x, gap := float32(0), theme.Scaled(4)
+		x := float32(0)
+		gap := theme.Scaled(4)
 		for i, w := range s.segmentWidths(size.Width, gap) {
 			render.Place(boxes[i], x, 0, w, size.Height)
 			boxes[i].Hidden = w == 0

@@ -192,7 +192,8 @@ func (f *Form) sendChanges() {
 		return
 	}
 
-	f.requestPending, f.hasUnsentChanges = true, false
+	f.requestPending = true
+	f.hasUnsentChanges = false
 	if !f.AutosaveAsync(f.handleResponse) {
 		f.requestPending = false
 		f.finishSave(true)

@@ -50,7 +50,8 @@ func FormatNumber(n int) string {
 	digits := strconv.Itoa(n)
 	sign := ""
 	if n < 0 {
-		sign, digits = "-", digits[1:]
+		sign = "-"
+		digits = digits[1:]
 	}
 
 	for i := len(digits) - 3; i > 0; i -= 3 {

@@ -87,11 +87,13 @@ func saveFocus(o fyne.CanvasObject) (state focusState, ok bool) {
 // closest to the saved index in Tab order. If none matches, it picks the control at the saved index.
 func (h focusState) restore(o fyne.CanvasObject) {
 	all := tabStops(o)
-	best, far := -1, 0
+	best := -1
+	far := 0
 	for n, s := range all {
 		d := max(n-h.index, h.index-n)
 		if s.label == h.label && reflect.TypeOf(s.target) == reflect.TypeOf(h.target) && (best < 0 || d < far) {
-			best, far = n, d
+			best = n
+			far = d
 		}
 	}
 

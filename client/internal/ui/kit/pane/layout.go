@@ -131,9 +131,11 @@ func (l *sidebarLayout) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.New
 
 func (l *sidebarLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	w := min(theme.Scaled(l.width), size.Width/2)
-	main, side := float32(0), size.Width-w
+	main := float32(0)
+	side := size.Width - w
 	if theme.LeftHanded() {
-		main, side = w, 0
+		main = w
+		side = 0
 	}
 
 	objects[0].Move(fyne.NewPos(main, 0))

@@ -64,7 +64,8 @@ func (g *DragHandle) takeFocus() {
 // DragEnd implements fyne.Draggable.
 func (g *DragHandle) DragEnd() {
 	dropped := g.isDragging
-	g.isDragging, g.cancelled = false, false
+	g.isDragging = false
+	g.cancelled = false
 	g.Refresh()
 	if dropped {
 		render.CallIfSet(g.OnDrop)
@@ -74,7 +75,8 @@ func (g *DragHandle) DragEnd() {
 // TypedKey implements fyne.Focusable.
 func (g *DragHandle) TypedKey(e *fyne.KeyEvent) {
 	if e.Name == fyne.KeyEscape && g.isDragging {
-		g.isDragging, g.cancelled = false, true
+		g.isDragging = false
+		g.cancelled = true
 		g.Refresh()
 		render.CallIfSet(g.OnCancel)
 		return

@@ -127,7 +127,8 @@ func (t *Table) geometryFor(width float32) *geometry {
 		g.checkWidth = theme.Scaled(checkColumnWidth)
 	}
 
-	spare, stretch := width-g.checkWidth, float32(0)
+	spare := width - g.checkWidth
+	stretch := float32(0)
 	for _, c := range t.columns {
 		spare -= theme.Scaled(c.Width)
 		stretch += c.Stretch
@@ -233,7 +234,8 @@ func (g *geometry) placeCells(cells []placedCell) ([]placedCell, float32) {
 		return cells, g.stackCells(cells)
 	}
 
-	x, height := g.checkWidth, minRowHeight()
+	x := g.checkWidth
+	height := minRowHeight()
 	for i := range cells {
 		c := &cells[i]
 		c.x, c.width = x, g.columnWidths[c.column]

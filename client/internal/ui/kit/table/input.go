@@ -140,7 +140,8 @@ func (t *Table) FocusGained() {
 
 // FocusLost implements fyne.Focusable.
 func (t *Table) FocusLost() {
-	t.hasFocus, t.shiftHeld = false, false
+	t.hasFocus = false
+	t.shiftHeld = false
 	t.Refresh()
 }
 

@@ -31,7 +31,8 @@ func (c Cell) sortKey() string {
 		after := strings.TrimLeft(rest[at:], digits)
 		number := rest[at : len(rest)-len(after)]
 		for len(after) > 3 && (after[0] == '.' || after[0] == ',') && len(strings.TrimLeft(after[1:], digits)) == len(after)-4 {
-			number, after = number+after[1:4], after[4:]
+			number = number + after[1:4]
+			after = after[4:]
 		}
 		padded.WriteString(before + strings.Repeat("0", max(width-len(number), 0)) + number)
 		rest = after

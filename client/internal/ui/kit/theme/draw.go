@@ -29,7 +29,8 @@ func DrawIcon(name icons.Name, c color.Color, width, height int) *image.RGBA {
 	reach := icons.StrokeWidth / 2 * scale
 	for _, stroke := range icons.Strokes(name) {
 		for i := range stroke {
-			from, to := stroke[max(i-1, 0)], stroke[i]
+			from := stroke[max(i-1, 0)]
+			to := stroke[i]
 			updatePixelDistancesToSegment(distances, width, height, reach+1,
 				left+from.X*scale, top+from.Y*scale, left+to.X*scale, top+to.Y*scale)
 		}

@@ -184,7 +184,8 @@ func (p *roundIcon) CreateRenderer() fyne.WidgetRenderer {
 	background := render.NewRect()
 	icon := render.NewIconRaster()
 	layout := func(size fyne.Size) {
-		side, inner := theme.Scaled(80), theme.Scaled(42)
+		side := theme.Scaled(80)
+		inner := theme.Scaled(42)
 		render.Place(background, (size.Width-side)/2, 0, side, side)
 		render.Place(icon, (size.Width-inner)/2, (side-inner)/2, inner, inner)
 	}

@@ -217,7 +217,8 @@ func NewBar(content fyne.CanvasObject) *Panel {
 
 // WithColors sets the background and border colours and returns the panel. An empty border name omits the border.
 func (p *Panel) WithColors(fill, border fyne.ThemeColorName) *Panel {
-	p.fill, p.border = fill, border
+	p.fill = fill
+	p.border = border
 	p.Refresh()
 	return p
 }

@@ -285,7 +285,8 @@ func (c *Card) TapMeaning() any {
 
 // CreateRenderer implements fyne.Widget.
 func (c *Card) CreateRenderer() fyne.WidgetRenderer {
-	background, ring := c.background, render.NewRect()
+	background := c.background
+	ring := render.NewRect()
 	circle := canvas.NewCircle(nil)
 	number := &canvas.Text{}
 	icon := render.NewIconRaster()
@@ -368,7 +369,8 @@ func (c *Card) paint(background, ring *canvas.Rectangle) {
 	fill := theme.CardBackground
 	border := theme.SeparatorColor
 	if c.data.Compact {
-		fill, border = "", ""
+		fill = ""
+		border = ""
 	}
 
 	stroke := float32(1)
@@ -400,7 +402,8 @@ func paintBadge(badge Badge, circle *canvas.Circle, number *canvas.Text, icon re
 		ink = theme.PositiveColor
 		name = icons.Check
 	case badge.IsCurrent:
-		fill, ink = theme.AccentColor, theme.TextOnAccent
+		fill = theme.AccentColor
+		ink = theme.TextOnAccent
 	case badge.Icon != "":
 		circle.Hidden = true
 		ink = theme.AccentColor

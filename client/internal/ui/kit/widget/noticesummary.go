@@ -198,7 +198,8 @@ func (s *NoticeSummary) arrange(f *obstacles, banners []*Banner) []fyne.CanvasOb
 	}
 
 	parts := []fyne.CanvasObject{s.message, s.action}
-	gap, buttonWidth := theme.Scaled(4), float32(0)
+	gap := theme.Scaled(4)
+	buttonWidth := float32(0)
 
 	width := max(Style{Size: theme.SmallTextSize}.Measure(text).Width+theme.Scaled(2*messageMargin+2), theme.Scaled(minTextWidth))
 	if action := banners[0].action; action != nil {
@@ -265,7 +266,8 @@ func (m *ShortMessage) set(b *Banner, whole, short string) {
 	fill, ink, _ := b.appearance()
 	m.whole = whole
 	if fill != m.fill || short != m.text.text {
-		m.fill, m.ink = fill, ink
+		m.fill = fill
+		m.ink = ink
 		m.text.SetStyle(Style{Size: theme.SmallTextSize, Color: ink, MaxLines: 2}.Centered())
 		m.text.SetText(short)
 		m.Refresh()

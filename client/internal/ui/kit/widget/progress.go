@@ -177,7 +177,8 @@ func (r *ProgressRow) CreateRenderer() fyne.WidgetRenderer {
 	layout := func(size fyne.Size) {
 		render.Place(background, 0, 0, size.Width, size.Height)
 		p := r.measure(size.Width)
-		side, middle := theme.Scaled(28), size.Height/2
+		side := theme.Scaled(28)
+		middle := size.Height / 2
 		y := (size.Height + p.headerHeight - p.titleHeight - p.detailHeight) / 2
 
 		if p.headerHeight > 0 {

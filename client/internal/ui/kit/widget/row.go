@@ -91,7 +91,8 @@ func (l *rowLayout) arrangeWrapped(
 	width float32,
 	place func(o fyne.CanvasObject, x, y, w, h float32),
 ) float32 {
-	gap, y := theme.Scaled(min(l.gap, 8)), float32(0)
+	gap := theme.Scaled(min(l.gap, 8))
+	y := float32(0)
 	below := func(part []fyne.CanvasObject) {
 		if naturalFlowWidth(part, 0) == 0 {
 			return

@@ -240,7 +240,8 @@ const maxLineWidthEstimateError = 4
 // fits reports whether text fits on one line.
 func (s Style) fits(text string, width float32) bool {
 	font := s.font()
-	space, wide := font.Measure(" ").Width, float32(0)
+	space := font.Measure(" ").Width
+	wide := float32(0)
 	for word := range strings.FieldsSeq(text) {
 		wide += font.Measure(word).Width
 		if wide > width+maxLineWidthEstimateError {

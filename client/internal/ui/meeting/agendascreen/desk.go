@@ -86,7 +86,8 @@ func (v *Page) deskTab() pane.Tab {
 
 // deskModel returns what the header and the notices show. The tabs redraw themselves.
 func (v *Page) deskModel() any {
-	m, step := v.view, v.deskStep()
+	m := v.view
+	step := v.deskStep()
 	v.serviceCalls = v.ServiceCallSection(v.MeetingID)
 
 	model := []any{

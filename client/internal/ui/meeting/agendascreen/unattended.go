@@ -19,9 +19,11 @@ func (a *Area) AddAbsentChairPrompt() {
 }
 
 func (a *Area) buildAbsentChairPanel(absence chair.ChairAbsence, postpone func()) fyne.CanvasObject {
-	help, yes := "alone.secretary_help", "alone.cover"
+	help := "alone.secretary_help"
+	yes := "alone.cover"
 	if absence.UserCanPreside {
-		help, yes = "alone.chair_help", "alone.preside"
+		help = "alone.chair_help"
+		yes = "alone.preside"
 	}
 
 	title := i18n.T("alone.title", absence.ChairName, datefmt.Time(absence.Since.Local()))

@@ -184,7 +184,8 @@ func (c *Cache) fetch(ctx context.Context, k key) (*image.RGBA, error) {
 	}
 
 	out := image.NewRGBA(image.Rectangle{Max: k.pixels})
-	from, to := page.Rect, out.Rect
+	from := page.Rect
+	to := out.Rect
 	from.Max.Y = min(from.Max.Y, from.Min.Y+max(from.Dx()*to.Dy()/to.Dx(), 1))
 	to.Max.Y = min(to.Max.Y, to.Dx()*from.Dy()/from.Dx()+1)
 	resample.ScaleLinear(out, to, page, from, func() bool { return ctx.Err() == nil })

@@ -127,7 +127,8 @@ func meetingColumns(months []protocol.MonthFigures) (titleKey string, columns []
 		year, month, _ := strings.Cut(m.Month, "-")
 		label := i18n.T("stats.short_month", strings.TrimPrefix(month, "0"))
 		if len(months) > 2*monthsPerYear {
-			titleKey, label = "stats.by_year", year
+			titleKey = "stats.by_year"
+			label = year
 		} else if len(months) > monthsPerYear {
 			label = month + "/" + year
 		}

@@ -67,7 +67,8 @@ func (a *Area) conclusionTaskCards(set tasksFromConclusion) (out []fyne.CanvasOb
 	}
 
 	for _, w := range set.SuggestedTasks {
-		lead, due := "", i18n.T("task.no_due")
+		lead := ""
+		due := i18n.T("task.no_due")
 		if at := slices.IndexFunc(set.People, func(p device.PersonRow) bool { return p.ID == w.Assignee }); at >= 0 {
 			lead = set.People[at].Name
 		}

@@ -152,7 +152,8 @@ func (s *autosaver) sync() {
 
 	k := s.key
 	if s.stale {
-		s.busy, s.stale = true, false
+		s.busy = true
+		s.stale = false
 		pane.Fetch(
 			s.area.Shell.Host,
 			protocol.GetOfficialText.At(k.meetingID, string(k.ref.Type)).ForDocument(k.ref),

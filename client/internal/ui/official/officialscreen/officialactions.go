@@ -174,7 +174,8 @@ func (v *document) labelKey(a officialdocs.Action) string {
 // startRequest disables the buttons and shows the text with the given key. It returns the callback for the request's
 // result, which is safe to call from any goroutine.
 func (v *document) startRequest(busyKey string) func(error) {
-	v.busyKey, v.failure = busyKey, ""
+	v.busyKey = busyKey
+	v.failure = ""
 	v.Shell.Update()
 	return func(err error) {
 		mainthread.DoAfterTap(func() {

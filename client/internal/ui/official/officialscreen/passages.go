@@ -139,7 +139,8 @@ func (o *openPassage) update(p textedits.Passage) {
 	}
 
 	shown := p // without the fields that change while the user types
-	shown.Text, shown.ETag = "", ""
+	shown.Text = ""
+	shown.ETag = ""
 	if !p.Conflict {
 		shown.ServerText = ""
 	}

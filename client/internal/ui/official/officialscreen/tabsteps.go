@@ -301,7 +301,8 @@ func (t *tab) buildFoot() fyne.CanvasObject {
 		return nil
 	}
 
-	m, objects := t.doc.view, t.doc.buildNotices()
+	m := t.doc.view
+	objects := t.doc.buildNotices()
 	at := slices.IndexFunc(m.Remarks, func(r officialdocs.Remark) bool { return r.Purpose == official.ReturnReason })
 	if m.Returned && at >= 0 {
 		reason := cmp.Or(display.TruncateForPreview(m.Remarks[at].Text), i18n.T("issuing.see_marks"))

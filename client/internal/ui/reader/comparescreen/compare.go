@@ -44,7 +44,8 @@ func newComparePage(a *Area, meetingID string, position agenda.Position) *compar
 	_, c.versions = a.Reader.Versions(meetingID, c.item, c.documentID)
 	for i, v := range c.versions {
 		if i > 0 && (i == len(c.versions)-1 || v.Number == position.Place.Version) {
-			c.older, c.newer = c.versions[i-1], v
+			c.older = c.versions[i-1]
+			c.newer = v
 			break
 		}
 	}

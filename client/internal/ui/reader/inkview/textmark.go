@@ -13,7 +13,8 @@ import (
 // selection. It returns nil if there are no words.
 func snapToWords(t protocol.PageText, a, b ink.Point) []ink.Point {
 	lines := wordBoxes(t)
-	from, to := lineAt(lines, a), lineAt(lines, b)
+	from := lineAt(lines, a)
+	to := lineAt(lines, b)
 	if from < 0 || to < 0 {
 		return nil
 	}
@@ -24,7 +25,8 @@ func snapToWords(t protocol.PageText, a, b ink.Point) []ink.Point {
 	var out []ink.Point
 	for i := from; i <= to && len(out) < 2*ink.MaxHighlightLines; i++ {
 		words := lines[i]
-		first, last := 0, len(words)-1
+		first := 0
+		last := len(words) - 1
 		if i == from {
 			first = nearestWord(words, a.X)
 		}

@@ -275,7 +275,8 @@ func (a *pageArrangement) adjacentPageNumbers(g pageGeometry) []int {
 
 	last := a.lastPage()
 	top := func(n int) float32 { return g.width()*float32(c[n-1]-c[a.page-1]) - g.offsetY }
-	down, up := a.page+1, a.page-1
+	down := a.page + 1
+	up := a.page - 1
 	for before := -1; len(out) != before && len(out) < maxAdjacentPageViews; { // alternate between the sides, so that neither stays blank
 		before = len(out)
 		if down <= last && top(down) < g.viewHeight {

@@ -208,7 +208,8 @@ func (g pageGeometry) visiblePageRect() PageRect {
 	if !g.valid() || g.zoom <= 0 {
 		return PageRect{}
 	}
-	left, top := max(g.offsetX, 0), max(g.offsetY, 0)
+	left := max(g.offsetX, 0)
+	top := max(g.offsetY, 0)
 	right := min(g.offsetX+g.viewWidth, g.width())
 	bottom := min(g.offsetY+g.viewHeight, g.height())
 	return PageRect{left / g.zoom, top / g.zoom, max(right-left, 0) / g.zoom, max(bottom-top, 0) / g.zoom}

@@ -55,11 +55,13 @@ func nonBlankPixelColumns(img *image.RGBA, top, bottom int) []bool {
 // findColumnEdge scans from start in the direction of step and returns the last non-blank pixel column. It stops after
 // gap blank columns in a row.
 func findColumnEdge(hasInk []bool, start, step, gap int) int {
-	last, white := start, 0
+	last := start
+	white := 0
 	for x := start; x >= 0 && x < len(hasInk) && white < gap; x += step {
 		white++
 		if hasInk[x] {
-			last, white = x, 0
+			last = x
+			white = 0
 		}
 	}
 	return last
@@ -77,7 +79,8 @@ func nonBlankRange(img *image.RGBA) (from, to float32) {
 	}
 
 	w, h := img.Rect.Dx(), img.Rect.Dy()
-	first, last := w, -1
+	first := w
+	last := -1
 	for y := range h {
 		row := img.Pix[y*img.Stride : y*img.Stride+4*w]
 		for x := range w {

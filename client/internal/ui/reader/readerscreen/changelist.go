@@ -216,7 +216,8 @@ func (p *changePanel) chooseVersion() {
 	var items []widget.MenuItem
 	for _, v := range slices.Backward(p.state.Earlier) {
 		item := widget.MenuItem{Icon: icons.FileText, Label: i18n.T("compare.version_short", v.Number, uploadTime(v)), Run: func() {
-			p.chosenVersion, p.extraRows = v.Number, 0
+			p.chosenVersion = v.Number
+			p.extraRows = 0
 			p.Shell.Redraw()
 		}}
 		if v.Number == p.state.Old.Number {

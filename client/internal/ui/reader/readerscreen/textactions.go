@@ -43,7 +43,8 @@ func (t *textActions) load() textLayerState {
 	}
 
 	if p := t.position.current().Page; p != t.linkTargetPage && p != t.linkSourcePage {
-		t.linkSourcePage, t.linkTargetPage = 0, 0
+		t.linkSourcePage = 0
+		t.linkTargetPage = 0
 	}
 
 	_, _, chosen := t.pageView.Selection()
@@ -132,7 +133,8 @@ func (t *textActions) followLink(page int) {
 func (t *textActions) backButton() fyne.CanvasObject {
 	from := t.linkSourcePage
 	return widget.NewButton(i18n.T("reader.back_from_link", from), widget.ButtonTinted, func() {
-		t.linkSourcePage, t.linkTargetPage = 0, 0
+		t.linkSourcePage = 0
+		t.linkTargetPage = 0
 		t.ShowPage(from)
 	}).WithIcon(icons.Undo2)
 }

@@ -106,7 +106,8 @@ func (v *rollCallPage) Draw() fyne.CanvasObject {
 	h := widget.PageHeader{Title: v.Title(), Actions: v.headerActions()}
 	var inToolbar []fyne.CanvasObject
 	if v.Shell.IsCompact() { // a fixed button would leave too little space for the list
-		inToolbar, h.Actions = h.Actions, nil
+		inToolbar = h.Actions
+		h.Actions = nil
 	}
 
 	top := v.Shell.Header(h)

@@ -67,7 +67,8 @@ func (s *Screen) placeholderContent() (icon icons.Name, title, help string) {
 			help = origin
 			icon = icons.MessageSquareText
 			if utf8.RuneCountInString(text) > maxHeadingRunes {
-				title, help = origin, text
+				title = origin
+				help = text
 			}
 		}
 	case len(v.Items) == 0:

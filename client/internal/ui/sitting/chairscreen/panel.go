@@ -71,7 +71,8 @@ func (p *panel) refresh() {
 	caption, name := p.activity()
 	rows, _ := s.rows()
 
-	shown, hidden := p.side, p.inSheet
+	shown := p.side
+	hidden := p.inSheet
 	if !s.hasSidePanel() {
 		shown, hidden = hidden, shown
 		p.refreshSummary(caption, name)

@@ -51,7 +51,8 @@ func (c *floorSection) QuestionBeingAnswered() (origin, text string) {
 			askers = append(askers, q.Asker.Name)
 		}
 
-		origin, text = questionOrigin(q), q.Text
+		origin = questionOrigin(q)
+		text = q.Text
 		texts = append(texts, q.Asker.Name+": "+questionPreviewText(q.Text))
 		if len(texts) > 1 {
 			origin = i18n.T("question.from_to", strings.Join(askers, ", "), q.Addressee.Name)

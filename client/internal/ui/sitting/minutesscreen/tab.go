@@ -62,7 +62,8 @@ type tab struct {
 func (a *Area) NewTab(meetingID string, rollCall pane.Tab) pane.Tab {
 	title := widget.StyleBody
 	speaker := widget.StyleSecondary
-	title.MaxLines, speaker.MaxLines = 1, 1
+	title.MaxLines = 1
+	speaker.MaxLines = 1
 
 	return &tab{
 		Area:              a,

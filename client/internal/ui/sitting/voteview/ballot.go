@@ -200,7 +200,8 @@ func (b *Ballot) Refresh() {
 	if b.isShown && b.shouldShowOtherVote() {
 		b.keepDraftInMemory()
 		b.updates.markSeen(b.view.VoteRef)
-		b.isShown, b.minimized = false, false
+		b.isShown = false
+		b.minimized = false
 	}
 
 	if b.isShown && b.minimized && waitsForEndOfSitting(b.view) {

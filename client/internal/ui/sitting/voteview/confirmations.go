@@ -39,7 +39,8 @@ func openVoteConfirmation(vote votes.VoteRow) (q widget.Confirmation, isNeeded b
 }
 
 func closeVoteConfirmation(vote votes.VoteRow) widget.Confirmation {
-	help, key := "", "vote.chair.close"
+	help := ""
+	key := "vote.chair.close"
 	if vote.IsWrittenOpinion {
 		key = "vote.ahead.close"
 	}

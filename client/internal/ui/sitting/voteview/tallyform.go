@@ -68,7 +68,8 @@ func openTallyForm(host tallyHost, view votes.ManualTallyView) {
 	}
 
 	f.createFields()
-	title, yes := "vote.figures.enter", "common.save"
+	title := "vote.figures.enter"
+	yes := "common.save"
 	if view.IsCorrection {
 		title = "vote.figures.correct"
 		yes = "vote.figures.correct"
@@ -369,7 +370,8 @@ func (f *form) readTally() (out poll.ManualTally, invalidField *input.TextField)
 		field.SetError(i18n.T(key, values...))
 		return out, field
 	}
-	sum, there := 0, f.view.PresentCount
+	sum := 0
+	there := f.view.PresentCount
 
 	if field := f.readBallots(&out); field != nil {
 		return out, field

@@ -261,7 +261,8 @@ func (f *Fake) ShareViewport(_ string, top, height float64) {
 }
 
 func (f *Fake) TakePINResetNotices() (out []protocol.PINReset) {
-	out, f.PINResets = f.PINResets, nil
+	out = f.PINResets
+	f.PINResets = nil
 	return out
 }
 
@@ -446,7 +447,8 @@ func (f *Fake) SelectSharedLayer(_ string, enabled bool) error {
 }
 
 func (f *Fake) AddStroke(_ string, target annotations.StrokeDestination, s ink.Stroke) error {
-	s.Page, s.Version = target.Page, target.Version
+	s.Page = target.Page
+	s.Version = target.Version
 	layer := &f.InkView.Private
 	if target.IsShared {
 		layer = &f.InkView.Shared

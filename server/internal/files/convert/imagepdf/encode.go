@@ -105,7 +105,8 @@ func jpegImage(i image.Image, data []byte) pdfImage {
 // downscale averages blocks of factor x factor pixels, on a white background.
 func downscale(from image.Image, factor int) image.Image {
 	b := from.Bounds()
-	width, height := b.Dx()/factor, b.Dy()/factor
+	width := b.Dx() / factor
+	height := b.Dy() / factor
 	if _, gray := from.(*image.Gray); gray && factor == 1 {
 		return from
 	}

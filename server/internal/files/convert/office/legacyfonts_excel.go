@@ -155,9 +155,11 @@ func (c *cellFonts) transcode(data []byte) []byte {
 			switch element {
 			case "si":
 				text++
-				cellFont, runFont = c.fontBySharedString[text], ""
+				cellFont = c.fontBySharedString[text]
+				runFont = ""
 			case "c":
-				cellFont, runFont = c.fontOfCell(e), ""
+				cellFont = c.fontOfCell(e)
+				runFont = ""
 				isFormulaString = e.attr("t") == "str"
 			case "r":
 				runFont = ""

@@ -194,7 +194,8 @@ func (t *drawingTranscoder) addSymbols(e xmlToken, font string) {
 func (t *drawingTranscoder) onStart(e xmlToken) {
 	switch e.start.Name.Local {
 	case "sp", "graphicFrame", "tx":
-		t.placeholder, t.shapeFont = "", ""
+		t.placeholder = ""
+		t.shapeFont = ""
 	case "ph":
 		t.placeholder = cmp.Or(e.attr("type"), "body")
 	case "r":

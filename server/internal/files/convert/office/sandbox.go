@@ -87,7 +87,8 @@ func (c runner) run(ctx context.Context, r *conversion, args []string) (output s
 	}
 
 	var out bytes.Buffer
-	cmd.Stdout, cmd.Stderr = &out, &out
+	cmd.Stdout = &out
+	cmd.Stderr = &out
 
 	err = cmd.Run()
 	if errors.Is(context.Cause(ctx), errTimeout) {

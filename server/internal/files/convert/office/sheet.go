@@ -135,7 +135,8 @@ func (s *sheetEditor) insertFittedWidths(sheetData xmlToken) {
 		return
 	}
 
-	p, columns := s.namespacePrefix(s.rootTag), ""
+	p := s.namespacePrefix(s.rootTag)
+	columns := ""
 	for _, c := range slices.Sorted(maps.Keys(s.fittedWidths)) {
 		columns += fmt.Sprintf(`<%scol min="%d" max="%[2]d" width="%.1f" customWidth="1"/>`, p, c, s.fittedWidths[c])
 	}

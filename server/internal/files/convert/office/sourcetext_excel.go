@@ -231,7 +231,8 @@ func readCells(z *zip.Reader, part string) (cells []sheetCell, hiddenColumns, me
 		case "c":
 			cell = sheetCell{column: cell.column + 1, row: cell.row, valueType: e.attr("t"), style: e.attr("s")}
 			if column, row, err := excelize.CellNameToCoordinates(e.attr("r")); err == nil {
-				cell.column, cell.row = column, row
+				cell.column = column
+				cell.row = row
 			}
 			value.Reset()
 		case "v", "t":

@@ -158,7 +158,8 @@ func (p *PDF) SignWith(sign func(data []byte) []byte) {
 	if a := p.Appearance; a.Rect != "" {
 		widget = fmt.Sprintf("<</Type/Annot/Subtype/Widget/FT/Sig/T(s%d)%s/Rect%s/P 3 0 R/V %d 0 R/AP<</N %d 0 R>>>>",
 			field, cmp.Or(a.Entries, "/F 132"), a.Rect, next, next+1)
-		seal, box = a.Content, a.Rect
+		seal = a.Content
+		box = a.Rect
 	}
 
 	const ranges = "/ByteRange[0 0000000000 0000000000 0000000000]"

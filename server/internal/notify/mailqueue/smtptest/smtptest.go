@@ -170,7 +170,8 @@ func (t *session) handleCommand(line string) bool {
 		reply := t.RcptReplies[to]
 		t.mu.Unlock()
 		if reply == "" {
-			t.recipient, reply = to, "250 ok"
+			t.recipient = to
+			reply = "250 ok"
 		}
 		t.reply(reply)
 	case "DATA":

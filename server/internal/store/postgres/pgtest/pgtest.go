@@ -204,7 +204,8 @@ func (s *Server) Run() error {
 	}
 
 	cmd := s.command("postgres", args...)
-	cmd.Stdout, cmd.Stderr = output, output
+	cmd.Stdout = output
+	cmd.Stderr = output
 	if err := cmd.Start(); err != nil {
 		return err
 	}
