@@ -3,5 +3,5 @@
 // ones are never stale.
 //
 // A feature may import core, its own area, and the areas that areaImports in test/conventions lists. It never imports
-// Fyne.
+// Fyne. Package controller creates the features, and so imports all of them.
 package feature

@@ -10,14 +10,14 @@ import (
 // cast.
 type MajorityBase string
 
-// Values of Base.
+// Values of MajorityBase.
 const (
 	OfMembers     MajorityBase = "members" // all members on the committee's roll
 	OfPresent     MajorityBase = "present" // the members who voted, or were present when the vote closed
 	OfBallotsCast MajorityBase = "cast"    // the ballots cast, including blank and neutral ones
 )
 
-// RequiredFraction is a required fraction of votes or members, such as 2/3. The zero Share requires nothing.
+// RequiredFraction is a required fraction of votes or members, such as 2/3. The zero value requires nothing.
 type RequiredFraction struct {
 	Num  int  `json:"num,omitempty"`
 	Den  int  `json:"den,omitempty"`

@@ -30,7 +30,7 @@ const (
 	TieFails               = "fails"
 )
 
-// Fraction is a fraction above 0 and at most 1. The zero Share may be used as a quorum; it means that no minimum
+// Fraction is a fraction above 0 and at most 1. The zero value may be used as a quorum; it means that no minimum
 // attendance is required.
 type Fraction struct {
 	Num  int  `json:"num,omitempty"`

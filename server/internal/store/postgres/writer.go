@@ -60,7 +60,7 @@ type streamHead struct {
 	seq uint64
 }
 
-// maxCachedStreams bounds writer.streams.
+// maxCachedStreams bounds writer.headByStream.
 const maxCachedStreams = 10_000
 
 // txn is an open transaction.

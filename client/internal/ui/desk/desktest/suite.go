@@ -1,4 +1,4 @@
-// Package desktest is the test harness for deskscreen and the packages below it. Fake implements all their service
+// Package desktest is the test harness for the packages in ui/desk and ui/admin. Fake implements all their service
 // interfaces, the View functions return sample meetings, and a Suite shows the UI under test on a canvas that a Driver
 // operates.
 package desktest
