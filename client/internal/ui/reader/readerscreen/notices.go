@@ -69,17 +69,16 @@ func (n *documentNotices) buildPageMessage(low bool) fyne.CanvasObject {
 		return notice(display.MeetingEndedLabel(v.Phase), i18n.T("agenda.title"), n.leaveReader)
 	case n.ink.SelectedStrokeCount() > 0:
 		return widget.NewButton(i18n.T("ink.delete_caught"), widget.ButtonTinted, n.ink.DeleteSelection).WithIcon(icons.Trash2)
-	case !over && n.textActions.actionBar() != nil: // the button back from a link has the same place
 	case v.IsAwayFromPresentedPage && !(over && low):
 		return n.buildBackToPresenterButton()
-	case over:
+	case over, n.textActions.actionBar() != nil: // the place is taken
 	case n.tracker.isLeftBehind():
 		return notice(i18n.T("reader.moved_on", v.ItemMovedOnTo), i18n.T("agenda.title"), n.leaveReader)
 	case v.HasNewerVersion && !n.position.isIndependent():
 		return n.versions.newVersionBanner()
 	case v.ReadingAheadForbidden && v.LastAllowedPage > 0 && n.window.canShowLockBanner():
 		return notice(i18n.T("presenter.together"), "", nil)
-	case low:
+	case low: // no room for the lesser notices
 	case n.signatures.isShown() && n.signatures.icon() == icons.TriangleAlert:
 		return widget.NewTightPanel(n.signatures.button())
 	case n.nextDocumentTitle != "" && (v.CanTurnPageForAll || v.Presenting.Position.IsZero()):

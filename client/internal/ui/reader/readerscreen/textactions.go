@@ -79,11 +79,14 @@ func (t *textActions) actionBar() fyne.CanvasObject {
 	if t.tappedURL != "" {
 		return t.linkBar()
 	}
-	if t.linkSourcePage > 0 && t.linkTargetPage == t.position.current().Page && t.tappedComment == nil {
-		return t.backButton()
-	}
 	if _, _, ok := t.pageView.Selection(); ok {
 		return t.selection.selectionBar()
+	}
+
+	view := t.position.current()
+	isAtLinkTarget := t.linkSourcePage > 0 && t.linkTargetPage == view.Page
+	if isAtLinkTarget && t.tappedComment == nil && !view.IsAwayFromPresentedPage { // the button back to the presenter has the same place
+		return t.backButton()
 	}
 
 	return fileCommentBar(t.tappedComment, t.comments.menuItems(), func() {

@@ -115,6 +115,32 @@ func documentWithLinks() *fakeTextDocument {
 	return p
 }
 
+func TestButtonBackFromALinkGivesWayToOtherBars(t *testing.T) {
+	uitest.RequireDesktop(t)
+	s, r := newReflowHarness(t, documentWithLinks(), screentest.VietnameseOptions(1), screentest.TabletSize)
+	waitForTextLayer(s, r)
+	r.textActions.linkSourcePage = 2
+	r.textActions.linkTargetPage = s.Fake.ReaderView.Page
+	s.Redraw()
+
+	backFromLink := i18n.T("reader.back_from_link", 2)
+	if !s.ShowsText(backFromLink) {
+		t.Fatalf("%q is missing", backFromLink)
+	}
+
+	selectWords(s, r, 0, 1)
+	if s.ShowsText(backFromLink) || !s.HasIconButton(i18n.T("reader.find")) {
+		t.Error("selected text has no bar")
+	}
+
+	r.pageView.ClearSelection()
+	s.Fake.ReaderView.IsAwayFromPresentedPage = true
+	s.Update()
+	if backToPresenter, _ := r.notices.backToPresenterLabels(); s.ShowsText(backFromLink) || !s.ShowsText(backToPresenter) {
+		t.Error("the button back to the presenter is not alone")
+	}
+}
+
 func TestTappingLinksInDocument(t *testing.T) {
 	s, r := newReflowHarness(t, documentWithLinks(), screentest.VietnameseOptions(1), screentest.TabletSize)
 	waitForTextLayer(s, r)
