@@ -116,9 +116,13 @@ func (j *Job) writeArchive(ctx context.Context, w io.Writer, s meeting.State, da
 	a := &archiveWriter{Job: j, out: sip.NewWriter(w, dossier)}
 	for n, e := range entries {
 		a.share = float64(n) / float64(len(entries))
-		if err = j.Progress(a.share); err == nil && e.hash == "" {
+		if err := j.Progress(a.share); err != nil {
+			return err
+		}
+
+		if e.hash == "" {
 			err = a.addGenerated(e)
-		} else if err == nil {
+		} else {
 			err = a.addStored(ctx, e)
 		}
 		if err != nil {

@@ -103,7 +103,8 @@ func isScan(scans document.Scans, pages int) bool { return 2*scans.Count() > pag
 // needsSearchableCopy is also true for a typed document with a scanned annex. Without text recognition, a blank page stays
 // pending, and is not taken for an annex.
 func needsSearchableCopy(p document.RecognitionProgress, pages int) bool {
-	return isScan(p.Scans, pages) || p.RecognizedCount > 0 || (p.IsRunning && len(p.PendingPages) > 0)
+	awaitsRecognition := p.IsRunning && len(p.PendingPages) > 0
+	return isScan(p.Scans, pages) || p.RecognizedCount > 0 || awaitsRecognition
 }
 
 // checkSignatureSupport warns of what the room lacks to extend the signatures of an issued document.

@@ -31,9 +31,12 @@ func (a *archiveWriter) add(e dossierEntry, write func(io.Writer) error) (isPDFA
 
 func (a *archiveWriter) addGenerated(e dossierEntry) (err error) {
 	var pdf bytes.Buffer
-	if e.Pages, err = e.generated.PDFWithPageCount(&pdf); err == nil {
-		_, err = a.add(e, copyFrom(&pdf))
+	e.Pages, err = e.generated.PDFWithPageCount(&pdf)
+	if err != nil {
+		return err
 	}
+
+	_, err = a.add(e, copyFrom(&pdf))
 	return err
 }
 

@@ -90,6 +90,7 @@ func comparePackage(a *hashzip.Archive, header sip.Header, room Room) {
 		case isPresent(v.Scan.Hash) && !isPresent(v.SearchableFile().Hash):
 			a.AddProblem("the package lacks the approved text of %s", f)
 		case isPresent(f.Hashes[len(f.Hashes)-1]):
+			// The package has the latest file.
 		case slices.ContainsFunc(f.Hashes, isPresent):
 			a.AddUnchecked("%s: the room has a newer timestamp or newer validation data for it", f)
 		case room.IsConfidential(f.Hashes[0]):
@@ -105,20 +106,26 @@ func comparePackage(a *hashzip.Archive, header sip.Header, room Room) {
 		return room.IsConfidential(hash) ||
 			slices.ContainsFunc(roomEntries, func(e engine.LogEntry) bool { return bytes.Contains(e.Body, []byte(hash)) })
 	})
-	checkGeneratedCount(a, s, len(slices.DeleteFunc(slices.Clone(header.Files), func(hash string) bool {
+
+	isInLog := func(hash string) bool {
 		return slices.ContainsFunc(entries, func(e engine.LogEntry) bool { return bytes.Contains(e.Body, []byte(hash)) })
-	})))
+	}
+	generated := slices.DeleteFunc(slices.Clone(header.Files), isInLog)
+	checkGeneratedCount(a, s, len(generated))
 }
 
 func checkMeetingDocuments(a *hashzip.Archive, s meeting.State, isPresent, mayBeOmitted func(hash string) bool) {
 	for _, id := range s.Agenda {
 		for _, d := range s.Contents[id].Documents {
 			for _, v := range d.Versions {
-				switch _, isArchived := versionRemark(s.Contents[id], d, v); {
-				case !isArchived, isPresent(v.Hash):
-				case s.Items[id].Restricted, mayBeOmitted(v.Hash):
+				_, isArchived := versionRemark(s.Contents[id], d, v)
+				if !isArchived || isPresent(v.Hash) {
+					continue
+				}
+
+				if s.Items[id].Restricted || mayBeOmitted(v.Hash) {
 					a.AddUnchecked("a document of item %s: it is restricted, confidential or erased, and was left out", s.ItemNumber(id))
-				default:
+				} else {
 					a.AddProblem("the package lacks %q of item %s, version %d", d.Title, s.ItemNumber(id), v.Number)
 				}
 			}

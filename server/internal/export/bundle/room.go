@@ -96,6 +96,7 @@ func (v *verifier) checkIssuedFiles(folder string, s meeting.State, entries []en
 
 		switch {
 		case present[f.Hashes[0]] && (!version.WasIssued() || present[version.SearchableFile().Hash]):
+			// The export has the file, and the approved text if it needs one.
 		case takesPart && isKnown && version.WasIssued() && !s.OfficialViewer(who, f.Ref).MayRead(version):
 			v.AddUnchecked("%q: %s: the exporter may not read it", folder, f)
 		default:
@@ -125,9 +126,8 @@ func (v *verifier) compareWithRoom(folder, id string, entries []engine.LogEntry,
 		bodies[key(e)], _ = json.Marshal(json.RawMessage(e.Body)) // as AddLog writes it
 	}
 
-	if at := slices.IndexFunc(entries, func(e engine.LogEntry) bool {
-		return !bytes.Equal(bodies[key(e)], e.Body)
-	}); at >= 0 {
+	differsFromRoom := func(e engine.LogEntry) bool { return !bytes.Equal(bodies[key(e)], e.Body) }
+	if at := slices.IndexFunc(entries, differsFromRoom); at >= 0 {
 		v.AddProblem("%q: line %d is not in the room's log", folder+"/"+eventsName, at+1)
 	}
 
@@ -135,8 +135,10 @@ func (v *verifier) compareWithRoom(folder, id string, entries []engine.LogEntry,
 	_, takesPart := s.People[who]
 
 	isExpected := func(item meeting.ItemID) bool {
-		_, isExported := exported[item]
-		return item == "" || isExported || (!s.Items[item].Restricted && (!takesPart || s.MaySeeItem(who, item)))
+		if _, isExported := exported[item]; item == "" || isExported {
+			return true
+		}
+		return !s.Items[item].Restricted && (!takesPart || s.MaySeeItem(who, item))
 	}
 	contents := map[meeting.ItemID]meeting.Content{}
 	for _, item := range slices.DeleteFunc(slices.Clone(s.Agenda), func(item meeting.ItemID) bool { return !isExpected(item) }) {

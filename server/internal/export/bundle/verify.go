@@ -91,7 +91,9 @@ func (v *verifier) checkLogs() {
 	}
 
 	for _, name := range v.paths {
-		if base := path.Base(name); (base == StateName || base == eventsName) && strings.Count(name, "/") <= 2 && !listed[path.Dir(name)] {
+		base := path.Base(name)
+		isLogFile := (base == StateName || base == eventsName) && strings.Count(name, "/") <= 2
+		if isLogFile && !listed[path.Dir(name)] {
 			v.AddProblem("%q belongs to no log in the manifest", name)
 		}
 	}

@@ -357,7 +357,8 @@ func (p *planner) planPosition(want org.Position, onRoster bool) (add, replaced 
 	held := p.positions[want.Person]
 	path := structure.PathText(want.Unit)
 	for _, x := range held {
-		sameUnit := x.Unit == want.Unit || want.Unit == "" || (path != "" && structure.PathText(x.Unit) == path) // it may be dissolved
+		samePath := path != "" && structure.PathText(x.Unit) == path // the unit may be dissolved
+		sameUnit := x.Unit == want.Unit || want.Unit == "" || samePath
 		samePeriod := x.Period == want.Period || (want.Period == org.Period{} && x.Contains(p.Scope.Today))
 		if sameUnit && samePeriod && roster.Agrees(org.Post{Title: want.Title}, org.Post{Title: x.Title, Unit: structure.Units[x.Unit]}) {
 			p.isListed[x] = true
@@ -366,14 +367,17 @@ func (p *planner) planPosition(want org.Position, onRoster bool) (add, replaced 
 	}
 
 	for _, x := range held {
-		switch {
-		case !x.ConflictsWith(want):
-		case x.From == want.From && want.Until != "" && slices.Contains(p.Roster.Org.PositionsOf(want.Person), x):
-			replaced = x
-			p.isListed[x] = true
-		default:
+		if !x.ConflictsWith(want) {
+			continue
+		}
+
+		setsEndDate := x.From == want.From && want.Until != "" && slices.Contains(p.Roster.Org.PositionsOf(want.Person), x)
+		if !setsEndDate {
 			return add, replaced, "overlap"
 		}
+
+		replaced = x
+		p.isListed[x] = true
 	}
 
 	switch {

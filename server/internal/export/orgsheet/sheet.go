@@ -98,11 +98,13 @@ func (o Office) exportRows() (rows [][]any) {
 	}
 
 	for _, unit := range o.Roster.Org.Descendants("") {
-		switch {
-		case !o.Roster.Org.MayManage(o.Scope, unit):
-		case len(rowsByUnit[unit]) == 0:
+		if !o.Roster.Org.MayManage(o.Scope, unit) {
+			continue
+		}
+
+		if len(rowsByUnit[unit]) == 0 {
 			rows = append(rows, []any{nil, nil, o.Roster.Org.PathText(unit)})
-		default:
+		} else {
 			rows = append(rows, rowsByUnit[unit]...)
 		}
 	}
@@ -215,7 +217,11 @@ func readSheet(f *excelize.File, sheet string) (out []Row, err error) {
 
 	var indexByColumn map[int]int
 	textBytes := 0
-	for number := 1; rows.Next() && number <= excelize.TotalRows && (indexByColumn != nil || number <= maxHeaderRow); number++ {
+	for number := 1; rows.Next() && number <= excelize.TotalRows; number++ {
+		if indexByColumn == nil && number > maxHeaderRow {
+			break
+		}
+
 		cells, err := rows.Columns(excelize.Options{RawCellValue: true})
 		switch {
 		case err != nil:

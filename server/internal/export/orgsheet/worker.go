@@ -29,10 +29,10 @@ func ReadInWorker(ctx context.Context, worker document.JobRunner, data []byte) (
 		}
 		return sheet, fmt.Errorf("%w: %w", ErrUnreadable, err)
 	}
-
-	if err == nil {
-		err = json.Unmarshal(body, &sheet)
+	if err != nil {
+		return sheet, err
 	}
 
+	err = json.Unmarshal(body, &sheet)
 	return sheet, err
 }

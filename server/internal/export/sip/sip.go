@@ -94,9 +94,10 @@ func (w *Writer) Add(d Document, write func(io.Writer) error) (isPDFA bool, err 
 // Close writes the dossier's description, the schemas and the METS files, and ends the ZIP file.
 func (w *Writer) Close() (err error) {
 	add := func(path string, data []byte) (file hashzip.File) {
-		if err == nil {
-			file, err = w.zip.AddBytes(w.id+"/"+path, data)
+		if err != nil { // the first error is kept
+			return file
 		}
+		file, err = w.zip.AddBytes(w.id+"/"+path, data)
 		return file
 	}
 
