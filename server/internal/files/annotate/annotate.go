@@ -59,10 +59,10 @@ func parsePDF(src io.ReadSeeker) (ctx *model.Context, err error) {
 	conf.ValidationMode = model.ValidationRelaxed
 
 	ctx, err = api.ReadContext(noDeadline, src, conf)
-	if err == nil {
-		err = ctx.EnsurePageCount()
-	}
 	if err != nil {
+		return nil, fmt.Errorf("%w: %w", ErrCannotAnnotate, err)
+	}
+	if err := ctx.EnsurePageCount(); err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrCannotAnnotate, err)
 	}
 

@@ -229,12 +229,15 @@ var wordStartPattern = regexp.MustCompile(`([a-z])([A-Z])`)
 
 // drawStamp draws the name of a standard stamp, such as "NotApproved", in a frame.
 func (d *drawing) drawStamp(name string) {
-	name = strings.ToUpper(wordStartPattern.ReplaceAllString(cmp.Or(cleanText(name), "Draft"), "$1 $2"))
+	name = cmp.Or(cleanText(name), "Draft")
+	name = strings.ToUpper(wordStartPattern.ReplaceAllString(name, "$1 $2"))
+
 	b := d.box
 	colour := *cmp.Or(d.colour, &red)
 	const widthOfCapital = 0.68 // in em
 	width := widthOfCapital * float64(len([]rune(name)))
 	size := max(1, min((b.MaxY-b.MinY)/2, 0.85*(b.MaxX-b.MinX)/width))
+
 	d.printf("%s RG 2 w %s S ", formatRGB(colour), formatRectangle(b.Grow(-1)))
 	height := d.layOut(name, ink.Box{MaxX: 2 * width * size}, size)
 	d.drawWords(vec{(b.MinX + b.MaxX - width*size) / 2, (b.MinY + b.MaxY - height) / 2}, size, colour)

@@ -150,7 +150,9 @@ func (f *File) readAnnotation(page *filePage, index int) *annotation {
 
 	a.text = f.text(d["Contents"])
 	if a.text == "" {
-		a.text = cleanText(html.UnescapeString(tagPattern.ReplaceAllString(strings.ReplaceAll(f.text(d["RC"]), "</p>", "\n"), "")))
+		richText := strings.ReplaceAll(f.text(d["RC"]), "</p>", "\n")
+		withoutTags := tagPattern.ReplaceAllString(richText, "")
+		a.text = cleanText(html.UnescapeString(withoutTags))
 	}
 
 	a.colour = f.colour(d["C"])
@@ -213,7 +215,8 @@ func cornersOf(b ink.Box) []vec {
 
 // isHighlighter reports whether ink must not hide the text under it. PDF.js says so only by the intent.
 func (f *File) isHighlighter(a *annotation) bool {
-	return f.name(a.dict["IT"]) == "InkHighlight" || f.name(a.dict["BM"]) == "Multiply" || (a.opacity < 0.8 && a.width >= 5)
+	isWideAndTranslucent := a.opacity < 0.8 && a.width >= 5
+	return f.name(a.dict["IT"]) == "InkHighlight" || f.name(a.dict["BM"]) == "Multiply" || isWideAndTranslucent
 }
 
 func (f *File) lineEndings(a *annotation) (endings [2]string) {
@@ -232,7 +235,9 @@ func (f *File) textStyle(a *annotation) (size float64, colour ink.RGB) {
 			operands = append(operands, n)
 			continue
 		}
-		if c := toRGB(operands); c != nil && (word == "g" || word == "rg" || word == "k") {
+
+		setsFillColour := word == "g" || word == "rg" || word == "k"
+		if c := toRGB(operands); c != nil && setsFillColour {
 			colour = *c
 		} else if word == "Tf" && len(operands) == 1 {
 			size = operands[0]

@@ -101,11 +101,14 @@ func (f *File) removeRepeatedTexts() {
 
 	for _, a := range f.annotations {
 		ref, _ := a.dict["IRT"].(types.IndirectRef)
-		switch first := byReference[ref]; {
-		case first == nil || first == a || first.text != a.text || f.name(a.dict["RT"]) != "Group":
-		case a.subtype == "FreeText":
+		first := byReference[ref]
+		if first == nil || first == a || first.text != a.text || f.name(a.dict["RT"]) != "Group" {
+			continue
+		}
+
+		if a.subtype == "FreeText" {
 			first.text = ""
-		default:
+		} else {
 			a.text = ""
 		}
 	}
@@ -167,9 +170,10 @@ func (im *importer) importAnnotation(a *annotation, at place) {
 		shapes = im.shapesOf(a, at)
 	}
 
-	if (len(shapes) == 0 && a.text == "" && a.subtype != "Text" && a.subtype != "FreeText") ||
-		a.subtype == "FileAttachment" ||
-		a.subtype == "Sound" {
+	isNote := a.subtype == "Text" || a.subtype == "FreeText"
+	hasNothingToImport := len(shapes) == 0 && a.text == "" && !isNote
+	hasEmbeddedFile := a.subtype == "FileAttachment" || a.subtype == "Sound"
+	if hasNothingToImport || hasEmbeddedFile {
 		im.out.Skipped++
 	}
 
@@ -190,9 +194,12 @@ func (im *importer) uneditedStroke(a *annotation, at place) ([]ink.Stroke, bool)
 	const tolerance = 3 // points
 	s, ok := im.ownStroke(a)
 	b := s.Bounds()
-	b.MinY, b.MaxY = b.MinY-at.top(), b.MaxY-at.top()
+	b.MinY -= at.top()
+	b.MaxY -= at.top()
+
 	isMoved := boxDistance(b, a.box) > tolerance
-	return []ink.Stroke{s.Stroke}, ok && !isMoved && (s.Tool != ink.Note || cleanText(s.Text) == a.text)
+	isRewritten := s.Tool == ink.Note && cleanText(s.Text) != a.text
+	return []ink.Stroke{s.Stroke}, ok && !isMoved && !isRewritten
 }
 
 func (p place) top() float64 { return float64(p.sheet) * p.original.height }

@@ -105,15 +105,19 @@ func (l *LAN) Declare(ctx context.Context, declared bool, by string) (protocol.I
 	defer l.mu.Unlock()
 
 	status := protocol.IndependentLAN{Declared: declared, By: by, At: l.now().UTC().Truncate(time.Second)}
-	data, err := json.Marshal(status)
-	if err == nil {
-		err = l.kv.Put(ctx, kvstore.File{Name: lanKey, At: status.At, Data: data})
-	}
-	if err != nil {
+	if err := l.save(ctx, status); err != nil {
 		return status, fmt.Errorf("save the independent LAN declaration: %w", err)
 	}
 
 	return l.checkAndPublish(ctx, status), nil
+}
+
+func (l *LAN) save(ctx context.Context, status protocol.IndependentLAN) error {
+	data, err := json.Marshal(status)
+	if err != nil {
+		return err
+	}
+	return l.kv.Put(ctx, kvstore.File{Name: lanKey, At: status.At, Data: data})
 }
 
 func (l *LAN) checkAndPublish(ctx context.Context, status protocol.IndependentLAN) protocol.IndependentLAN {

@@ -83,7 +83,8 @@ func (c *imageCache) removeOldVersions() error {
 	all, err := os.ReadDir(root)
 	for _, d := range all {
 		if d.Name() != filepath.Base(c.dir) && strings.HasPrefix(d.Name(), "v") {
-			err = errors.Join(err, os.RemoveAll(filepath.Join(root, d.Name())))
+			oldDir := filepath.Join(root, d.Name())
+			err = errors.Join(err, os.RemoveAll(oldDir))
 		}
 	}
 	return err

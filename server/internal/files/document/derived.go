@@ -69,7 +69,9 @@ func (c *derivedCache[V]) get(a, b string) (V, bool) {
 	c.mu.Lock()
 	e, ok := c.entries[[2]string{a, b}]
 	c.mu.Unlock()
-	return e.value, ok && (!e.isProvisional || c.service.IsRecognizing(a) || c.service.IsRecognizing(b))
+
+	isStale := e.isProvisional && !c.service.IsRecognizing(a) && !c.service.IsRecognizing(b)
+	return e.value, ok && !isStale
 }
 
 func (c *derivedCache[V]) put(a, b string, e derivedEntry[V]) {

@@ -55,12 +55,17 @@ func (s *Service) withoutErased(hashes []string) []string {
 // idempotent, and a repeated call completes an interrupted one. Deleted text may stay in the database until Scrub.
 func (s *Service) Purge(ctx context.Context, hash string) error {
 	converted, err := s.ConvertedFrom(ctx, hash)
+	if err != nil {
+		return err
+	}
+
 	for _, h := range append(converted, hash) {
-		if err == nil {
-			err = s.Delete(ctx, h)
+		if err := s.Delete(ctx, h); err != nil {
+			return err
 		}
 	}
-	return err
+
+	return nil
 }
 
 // ConvertedFrom returns the hashes of the documents that were converted from a file, newest first. A file is converted again if

@@ -72,9 +72,13 @@ func (s *Service) findText(ctx context.Context, hash string, page int, backgroun
 	}
 
 	previous, err := s.config.Store.Text(ctx, hash, page)
-	stored := err == nil
-	if (stored && previous.RendererVersion >= RendererVersion) || (!stored && !errors.Is(err, ErrNotFound)) {
+	if err != nil && !errors.Is(err, ErrNotFound) {
 		return storedText(previous), err
+	}
+
+	stored := err == nil
+	if stored && previous.RendererVersion >= RendererVersion {
+		return storedText(previous), nil
 	}
 
 	found, err := runJob(ctx, s.jobs, fmt.Sprintf("%s/p%d-text", hash, page), background, func(ctx context.Context) (foundText, error) {

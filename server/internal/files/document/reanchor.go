@@ -63,7 +63,10 @@ func (s *Service) loadPageLayouts(ctx context.Context, hash string) (out pageLay
 			return out, err
 		}
 
-		out.hasPendingScans = out.hasPendingScans || (pageText.Scan == ScanPending && (wasRecognizing || s.IsRecognizing(hash)))
+		if pageText.Scan == ScanPending {
+			out.hasPendingScans = out.hasPendingScans || wasRecognizing || s.IsRecognizing(hash)
+		}
+
 		page := reanchor.Page{
 			Width:  float64(size.W),
 			Height: float64(size.H),
@@ -90,7 +93,10 @@ const minPageTextBytes = 100
 // nil if the page's text is too short or illegible, or only that of a stamp.
 func linesForPageMatching(t Text) []reanchor.Line {
 	content := t.String()
-	if len(content) < minPageTextBytes || !text.IsLegible(content) || (t.Scan == ScanPending && !isMostlyLegacyEncoded(t.Lines)) {
+	if len(content) < minPageTextBytes || !text.IsLegible(content) {
+		return nil
+	}
+	if t.Scan == ScanPending && !isMostlyLegacyEncoded(t.Lines) { // the text is at most that of a stamp
 		return nil
 	}
 

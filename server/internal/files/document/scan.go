@@ -48,6 +48,7 @@ func classifyPage(t Text, size Size) Text {
 	case len(words) == 0 && !t.Truncated, isMostlyLegacyEncoded(t.Lines):
 		t.Scan = ScanPending
 	case content.ImageCoverage < minScanImageCoverage:
+		// Not a scan, so the text stays as it is.
 	case isGarbage(words, content.HasInvisibleText):
 		t.Lines = nil
 		t.Scan = ScanPending
@@ -144,7 +145,10 @@ func isMalformed(word string) bool {
 
 	for i, r := range runes[1:] {
 		besideSmall := unicode.IsLower(runes[i]) || (i+2 < len(runes) && unicode.IsLower(runes[i+2]))
-		if besideSmall && (unicode.IsDigit(r) || unicode.IsUpper(r) || unicode.IsSymbol(r) || strings.ContainsRune("@§!{}", r)) {
+		if !besideSmall {
+			continue
+		}
+		if unicode.IsDigit(r) || unicode.IsUpper(r) || unicode.IsSymbol(r) || strings.ContainsRune("@§!{}", r) {
 			return true
 		}
 	}

@@ -59,7 +59,10 @@ func (s Signature) Time() time.Time { return cmp.Or(s.Certified.Time, s.SignedAt
 // IsExpired reports whether Time is outside the certificate's validity period.
 func (s Signature) IsExpired() bool {
 	at := s.Time()
-	return !at.IsZero() && !s.ValidUntil.IsZero() && (at.Before(s.ValidFrom) || at.After(s.ValidUntil))
+	if at.IsZero() || s.ValidUntil.IsZero() {
+		return false
+	}
+	return at.Before(s.ValidFrom) || at.After(s.ValidUntil)
 }
 
 // CheckTrust fills in Result and Certified. A document timestamp from after the certificate's expiry or revocation proves
@@ -69,9 +72,13 @@ func (s *Signature) CheckTrust(set *trust.Set) {
 		if t.Invalid || !set.TrustsToken(t.Token) {
 			continue
 		}
+
 		s.Certified = t
 		s.Result = set.CheckCertified(s.Certificates, t.Time)
-		if !t.OfDocument || (!s.IsExpired() && (s.RevokedAt.IsZero() || s.RevokedAt.After(t.Time))) {
+
+		wasRevoked := !s.RevokedAt.IsZero() && !s.RevokedAt.After(t.Time)
+		wasValid := !s.IsExpired() && !wasRevoked
+		if !t.OfDocument || wasValid {
 			return
 		}
 	}
@@ -163,23 +170,29 @@ func (s *Service) withCurrentSignatures(ctx context.Context, record Record) Reco
 		return record
 	}
 
-	var info Info
-	path, err := s.config.Blobs.Path(record.Hash)
-	if err == nil {
-		info, err = s.config.Renderer.Inspect(ctx, path)
-	}
-
-	if err == nil {
-		record.Info.Signatures = info.Signatures
-		record.Info.SignatureVersion = signatureVersion
-		err = s.replaceRecord(ctx, record)
-	}
-
+	err := s.updateSignatures(ctx, &record)
 	if err != nil && !errors.Is(err, ErrNotFound) && ctx.Err() == nil {
 		s.config.Log.Warn("cannot update the signatures of a document", "hash", record.Hash, "error", err)
 	}
 
 	return record
+}
+
+// updateSignatures verifies the signatures of a file again, and saves its record. It updates record even if saving fails.
+func (s *Service) updateSignatures(ctx context.Context, record *Record) error {
+	path, err := s.config.Blobs.Path(record.Hash)
+	if err != nil {
+		return err
+	}
+
+	info, err := s.config.Renderer.Inspect(ctx, path)
+	if err != nil {
+		return err
+	}
+
+	record.Info.Signatures = info.Signatures
+	record.Info.SignatureVersion = signatureVersion
+	return s.replaceRecord(ctx, *record)
 }
 
 // replaceRecord saves a changed record. It returns ErrNotFound if the document was deleted meanwhile.

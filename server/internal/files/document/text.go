@@ -116,7 +116,9 @@ func (s *Service) loadPageTexts(ctx context.Context, hash string) (pages []outli
 
 		t.Links = nil
 		t.Comments = nil
-		isProvisional = isProvisional || (t.Scan == ScanPending && (wasRecognizing || s.IsRecognizing(hash)))
+		if t.Scan == ScanPending {
+			isProvisional = isProvisional || wasRecognizing || s.IsRecognizing(hash)
+		}
 
 		pages = append(pages, outline.Page{
 			PageText:     t.PageText(i + 1),

@@ -60,7 +60,8 @@ type Service struct {
 // New creates a Service. From then on, the document service refuses the files that were erased earlier.
 func New(config Config) *Service {
 	s := &Service{config: config, wake: make(chan chan struct{}), purgedHashes: map[string]bool{}}
-	config.Documents.MarkErased(slices.Collect(maps.Keys(s.room().ErasedFiles))...)
+	erased := slices.Collect(maps.Keys(s.room().ErasedFiles))
+	config.Documents.MarkErased(erased...)
 	config.Documents.OnErasedUpload(s.admitUpload)
 	return s
 }
@@ -112,8 +113,13 @@ func (s *Service) Request(ctx context.Context, by roster.Person, hash string, bo
 	if s.room().ErasedFiles[hash] {
 		return s.answerRepeat(ctx, by, hash) // the server may no longer know the file's uploaders
 	}
-	if isUploader, err := s.config.Documents.UploadedBy(ctx, hash, string(by.ID)); err != nil || (!isUploader && !by.IsSecretary()) {
-		return cmp.Or(err, refuse(protocol.CodeNotFound, "hash")) // before the costly checks
+
+	isUploader, err := s.config.Documents.UploadedBy(ctx, hash, string(by.ID))
+	if err != nil {
+		return err
+	}
+	if !isUploader && !by.IsSecretary() {
+		return refuse(protocol.CodeNotFound, "hash") // before the costly checks
 	}
 
 	s.requestMu.Lock()
@@ -124,10 +130,10 @@ func (s *Service) Request(ctx context.Context, by roster.Person, hash string, bo
 	}
 
 	r, err := s.newRequest(ctx, by, hash, max(body.Places, 1))
-	if err == nil {
-		err = s.checkLimits(ctx, r)
-	}
 	if err != nil {
+		return err
+	}
+	if err := s.checkLimits(ctx, r); err != nil {
 		return err
 	}
 
@@ -327,8 +333,12 @@ func (s *Service) checkAgain(ctx context.Context, r request) error {
 	}
 
 	current, err := s.newRequest(ctx, s.room().People[roster.PersonID(r.RequestedBy)], r.Hash, r.Places)
-	if err == nil && r.Original != "" && (current.Original == "" || !s.room().ErasedFiles[r.Original]) {
-		err = refuse(protocol.CodeUsedElsewhere, "places") // another conversion has come into use, or takeBack was interrupted
+	if err == nil && r.Original != "" {
+		isOriginalInUse := current.Original == ""            // by another conversion
+		isHalfTakenBack := !s.room().ErasedFiles[r.Original] // takeBack was interrupted
+		if isOriginalInUse || isHalfTakenBack {
+			err = refuse(protocol.CodeUsedElsewhere, "places")
+		}
 	}
 
 	by := roster.Person{ID: roster.PersonID(cmp.Or(r.ApprovedBy, r.RequestedBy))}
@@ -414,9 +424,8 @@ func (s *Service) List(ctx context.Context, viewer roster.Person) (out protocol.
 // isIn reports whether a backup holds the file or its text. The text is in the database, which is encrypted in a
 // backup, so the times decide that.
 func (r request) isIn(b backup.Contents) bool {
-	return b.Has[r.Hash] ||
-		b.Has[r.Original] ||
-		(!b.Created.Before(r.FirstUsedAt) && (r.FinishedAt.IsZero() || b.Created.Before(r.FinishedAt)))
+	mayHoldText := !b.Created.Before(r.FirstUsedAt) && (r.FinishedAt.IsZero() || b.Created.Before(r.FinishedAt))
+	return b.Has[r.Hash] || b.Has[r.Original] || mayHoldText
 }
 
 func (s *Service) backupsOf(requests []request) (backups []backup.Contents, ok bool) {
@@ -460,8 +469,10 @@ func (s *Service) load(ctx context.Context, key string) (r request, ok bool, err
 		return r, false, err
 	}
 
-	switch erased := s.room().ErasedFiles; {
-	case !r.UploadAllowedAt.IsZero() && (!erased[r.Hash] || (r.Original != "" && !erased[r.Original])):
+	erased := s.room().ErasedFiles
+	isFullyErased := erased[r.Hash] && (r.Original == "" || erased[r.Original])
+	switch {
+	case !r.UploadAllowedAt.IsZero() && !isFullyErased:
 		r.State = protocol.ErasureRestored
 	case !erased[r.Hash]:
 		r.State = protocol.ErasureWaiting

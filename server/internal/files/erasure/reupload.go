@@ -45,7 +45,10 @@ func (s *Service) AllowUpload(ctx context.Context, by roster.Person, hash string
 }
 
 func (r request) mayAllowUpload(p roster.Person) bool {
-	return (r.IsOwnFile && (r.RequestedBy == string(p.ID) || p.IsSecretary())) || (p.IsSecretary() && slices.Contains(r.Viewers, p.ID))
+	if r.IsOwnFile {
+		return r.RequestedBy == string(p.ID) || p.IsSecretary()
+	}
+	return p.IsSecretary() && slices.Contains(r.Viewers, p.ID)
 }
 
 // isErased reports whether a request's PDF or its original is erased. An upload restores only the one that it has.

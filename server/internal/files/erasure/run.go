@@ -91,8 +91,8 @@ func (s *Service) Finish(ctx context.Context) error {
 	purgeErr := s.purge(ctx)
 	all, err := s.loadRequests(ctx)
 	purged := slices.DeleteFunc(all, func(r request) bool {
-		isPurged := r.State == protocol.ErasureErasing && s.purgedHashes[r.Hash] && (r.Original == "" || s.purgedHashes[r.Original])
-		return !isPurged
+		isPurged := s.purgedHashes[r.Hash] && (r.Original == "" || s.purgedHashes[r.Original])
+		return r.State != protocol.ErasureErasing || !isPurged
 	})
 
 	return errors.Join(purgeErr, err, s.scrub(ctx, purged))
@@ -135,22 +135,28 @@ func (s *Service) purge(ctx context.Context) error {
 func (s *Service) scrub(ctx context.Context, purged []request) error {
 	inSitting := s.config.Registry.Catalog().HasActiveSitting()
 	now := s.config.Now()
-	if !slices.ContainsFunc(purged, func(r request) bool {
-		return (!inSitting || now.Sub(r.ErasedAt) > maxScrubDelay) && (!r.IsOwnFile || now.Sub(s.lastScrubAt).Abs() >= ownScrubInterval)
-	}) {
+	isDue := func(r request) bool {
+		waitsForSitting := inSitting && now.Sub(r.ErasedAt) <= maxScrubDelay
+		isThrottled := r.IsOwnFile && now.Sub(s.lastScrubAt).Abs() < ownScrubInterval
+		return !waitsForSitting && !isThrottled
+	}
+	if !slices.ContainsFunc(purged, isDue) {
 		return nil
 	}
 
 	s.lastScrubAt = now
-	err := s.config.Documents.Scrub(ctx)
+	if err := s.config.Documents.Scrub(ctx); err != nil {
+		return err
+	}
+
 	for _, r := range purged {
 		r.FinishedAt = s.config.Now().UTC()
-		if err == nil {
-			err = s.save(ctx, r)
+		if err := s.save(ctx, r); err != nil {
+			return err
 		}
 	}
 
-	return err
+	return nil
 }
 
 // Collect deletes the uploads that nothing has referred to or used for UnusedUploadLifetime, and the personal data of
@@ -253,24 +259,28 @@ func (s *Service) expirePersonalData(ctx context.Context, usesByHash map[string]
 		}
 	}
 
-	if len(cleared) > 0 {
-		err = s.config.Documents.Scrub(ctx)
+	if len(cleared) == 0 {
+		return nil
+	}
+	if err := s.config.Documents.Scrub(ctx); err != nil {
+		return err
 	}
 
 	for _, person := range cleared {
-		if err == nil {
-			err = errors.Join(
-				s.config.AuditLog.Record(ctx, audit.Entry{
-					Action:   actionPersonalData,
-					Category: protocol.AuditRights,
-					Object:   string(person),
-				}),
-				s.config.KV.Put(ctx, kvstore.File{Name: personalDataKeyPrefix + string(person), At: s.config.Now()}),
-			)
+		err := errors.Join(
+			s.config.AuditLog.Record(ctx, audit.Entry{
+				Action:   actionPersonalData,
+				Category: protocol.AuditRights,
+				Object:   string(person),
+			}),
+			s.config.KV.Put(ctx, kvstore.File{Name: personalDataKeyPrefix + string(person), At: s.config.Now()}),
+		)
+		if err != nil {
+			return err
 		}
 	}
 
-	return err
+	return nil
 }
 
 // deletePersonalData deletes a former person's private notes, their addresses in the mail log, and the files that only

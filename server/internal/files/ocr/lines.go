@@ -250,7 +250,13 @@ func (l *layout) crop(line *textLine) *image.Gray {
 
 	for _, c := range l.componentsNear(r) {
 		touchesLetters := c.Max.Y > line.baseline-line.capHeight/2 && c.Min.Y < line.baseline-line.capHeight/4
-		if y := c.center().Y; c.Overlaps(r) && c.line != line && !touchesLetters && (c.line != nil || y < r.Min.Y || y >= r.Max.Y) {
+		if !c.Overlaps(r) || c.line == line || touchesLetters {
+			continue
+		}
+
+		y := c.center().Y
+		belongsElsewhere := c.line != nil || y < r.Min.Y || y >= r.Max.Y
+		if belongsElsewhere {
 			for _, part := range c.runs {
 				fill(out, part.rect().Inset(-1).Sub(origin), white)
 			}

@@ -83,7 +83,12 @@ func (t tesseract) rereadNumbers(ctx context.Context, l *layout) error {
 func (l *layout) takeSecondReading(line *textLine, words []word) {
 	before, _ := meanConfidence(line.words)
 	after, digits := meanConfidence(words)
-	if digits == 0 || (after < before && !isDoubtfulNumber(line, minLikelyNumberConfidence) && !l.lacksSeparator(line)) {
+	if digits == 0 {
+		return
+	}
+
+	isFirstBetter := after < before && !isDoubtfulNumber(line, minLikelyNumberConfidence) && !l.lacksSeparator(line)
+	if isFirstBetter {
 		return
 	}
 

@@ -24,8 +24,10 @@ type line struct {
 func (l line) height() float64 { return l.box[3] - l.box[1] }
 
 func (l line) isBeside(o line) bool {
-	return l.page == o.page && min(l.box[3], o.box[3])-max(l.box[1], o.box[1]) > min(l.height(), o.height())/3 &&
-		(l.box[2] <= o.box[0] || o.box[2] <= l.box[0])
+	verticalOverlap := min(l.box[3], o.box[3]) - max(l.box[1], o.box[1])
+	isInSameRow := l.page == o.page && verticalOverlap > min(l.height(), o.height())/3
+	isLeftOrRight := l.box[2] <= o.box[0] || o.box[2] <= l.box[0]
+	return isInSameRow && isLeftOrRight
 }
 
 var (
@@ -119,10 +121,13 @@ func continuesSentence(lines []line, i int) bool {
 
 	last := lines[i-1]
 	l := lines[i]
-	if endsSentence(last.text) || (l.isBold && !last.isBold) || isCapitals(last.text) || last.isInContents {
+	startsBold := l.isBold && !last.isBold
+	if endsSentence(last.text) || startsBold || isCapitals(last.text) || last.isInContents {
 		return false
 	}
-	if slices.Contains(referenceWords, last.text[strings.LastIndex(last.text, " ")+1:]) {
+
+	lastWord := last.text[strings.LastIndex(last.text, " ")+1:]
+	if slices.Contains(referenceWords, lastWord) {
 		return true
 	}
 

@@ -141,7 +141,9 @@ func keywordHeading(lines []line, i int) (Heading, bool) {
 	}
 
 	_, _, _, isList := splitKeyword(line{text: rest}) // "Điều 5, Điều 6"
-	isReference := rest != "" && !isCapitals(rest) && ((separator == "" && !l.isBold) || (separator == "," && !l.isRecognized))
+	runsOnInPlainType := separator == "" && !l.isBold
+	hasTypedComma := separator == "," && !l.isRecognized
+	isReference := rest != "" && !isCapitals(rest) && (runsOnInPlainType || hasTypedComma)
 	if isList || isReference || continuesSentence(lines, i) {
 		return h, false
 	}
@@ -157,7 +159,10 @@ func numberedHeading(lines []line, i int, parents []Heading) (h Heading, ok bool
 		return h, false
 	}
 
-	isBelow := func(r rank) bool { return slices.ContainsFunc(parents, func(p Heading) bool { return p.rank == r }) }
+	isBelow := func(r rank) bool {
+		return slices.ContainsFunc(parents, func(p Heading) bool { return p.rank == r })
+	}
+
 	h.Label = m[1] + m[2]
 	if l.isRecognized && m[1] == "" && isCapitals(m[3]) {
 		h.Label = romanRepairer.Replace(h.Label)
@@ -222,8 +227,14 @@ func continuesTitle(title string, last, next line) bool {
 	case isCapitals(title):
 		return isCapitals(next.text)
 	case last.isBold:
-		return next.isBold && (last.isFull || (!startsUpper(next.text) && !itemPattern.MatchString(next.text)))
+		return next.isBold && (last.isFull || startsMidSentence(next.text))
 	}
 
-	return last.isFull && (next.box[0] < last.box[0]-last.height() || (!startsUpper(next.text) && !itemPattern.MatchString(next.text)))
+	isOutdented := next.box[0] < last.box[0]-last.height()
+	return last.isFull && (isOutdented || startsMidSentence(next.text))
+}
+
+// startsMidSentence reports whether a line starts with neither a capital nor the label of a list item.
+func startsMidSentence(s string) bool {
+	return !startsUpper(s) && !itemPattern.MatchString(s)
 }

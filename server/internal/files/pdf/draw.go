@@ -88,8 +88,9 @@ func (o *openFile) newRenderRegion(number, width int, tile document.Rect) (rende
 	}
 
 	w, h := document.PixelSize(size, width)
-	if tile.Empty() || tile.X < 0 || tile.Y < 0 || tile.W > MaxTileSide || tile.H > MaxTileSide ||
-		tile.X > w-tile.W || tile.Y > h-tile.H {
+	isTooLarge := tile.W > MaxTileSide || tile.H > MaxTileSide
+	isOutsidePage := tile.X < 0 || tile.Y < 0 || tile.X > w-tile.W || tile.Y > h-tile.H
+	if tile.Empty() || isTooLarge || isOutsidePage {
 		return renderRegion{}, document.Refuse(document.CodeBadRequest, "tile %+v is not within a page of %dx%d px", tile, w, h)
 	}
 

@@ -37,8 +37,11 @@ func (p *textRun) readingOrderIndex(others []*textRun) int {
 	left, above := -1, -1
 	farthest, lowest := math.Inf(-1), math.Inf(-1)
 	for i, o := range others {
+		if !isParallel(o.glyphs[0], p.glyphs[0]) {
+			continue
+		}
+
 		switch {
-		case !isParallel(o.glyphs[0], p.glyphs[0]):
 		case sameBaseline(o.v0, o.v1, p.v0, p.v1):
 			if o.u0 < p.u0 && o.u1 > farthest {
 				left = i

@@ -130,11 +130,12 @@ func (o *openFile) countChars(page requests.Page) (int, error) {
 	}
 
 	count, err := o.pdfium.FPDFText_CountChars(&requests.FPDFText_CountChars{TextPage: loaded.TextPage})
-	if _, closeErr := o.pdfium.FPDFText_ClosePage(&requests.FPDFText_ClosePage{TextPage: loaded.TextPage}); err == nil {
-		err = closeErr
-	}
+	_, closeErr := o.pdfium.FPDFText_ClosePage(&requests.FPDFText_ClosePage{TextPage: loaded.TextPage})
 	if err != nil {
 		return 0, err
+	}
+	if closeErr != nil {
+		return 0, closeErr
 	}
 
 	return count.Count, nil

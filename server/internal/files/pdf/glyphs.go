@@ -1,6 +1,7 @@
 package pdf
 
 import (
+	"cmp"
 	"math"
 
 	"github.com/klippa-app/go-pdfium/references"
@@ -56,15 +57,12 @@ func (e *engine) extractText(path string, number int) (*document.Text, error) {
 		var truncated bool
 		text, truncated, err = o.extractLines(loaded.TextPage, frame, contentChars)
 		text.Truncated = text.Truncated || truncated
-
-		if _, closeErr := o.pdfium.FPDFText_ClosePage(&requests.FPDFText_ClosePage{TextPage: loaded.TextPage}); err == nil {
-			err = closeErr
-		}
+		_, closeErr := o.pdfium.FPDFText_ClosePage(&requests.FPDFText_ClosePage{TextPage: loaded.TextPage})
 
 		text.Links = links
 		text.Content = content
 		text.AddComments(comments)
-		return err
+		return cmp.Or(err, closeErr)
 	})
 
 	if merged {

@@ -164,10 +164,12 @@ func (o *openFile) renderGray(v renderRegion) (gray *image.Gray, err error) {
 func (o *openFile) swapFlags(w signature.Widget, flags enums.FPDF_ANNOT_FLAG) (previous enums.FPDF_ANNOT_FLAG, err error) {
 	err = o.withAnnotation(w.Page, w.Index, func(_ requests.Page, a references.FPDF_ANNOTATION) error {
 		got, err := o.pdfium.FPDFAnnot_GetFlags(&requests.FPDFAnnot_GetFlags{Annotation: a})
-		if err == nil {
-			previous = got.Flags
-			_, err = o.pdfium.FPDFAnnot_SetFlags(&requests.FPDFAnnot_SetFlags{Annotation: a, Flags: flags})
+		if err != nil {
+			return err
 		}
+
+		previous = got.Flags
+		_, err = o.pdfium.FPDFAnnot_SetFlags(&requests.FPDFAnnot_SetFlags{Annotation: a, Flags: flags})
 		return err
 	})
 

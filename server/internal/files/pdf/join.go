@@ -76,7 +76,9 @@ func (p *textRun) fitsInGaps(other *textRun) bool {
 		next, _ := slices.BinarySearchFunc(p.glyphs, g.centerAlongLine(), func(e lineGlyph, at float64) int {
 			return cmp.Compare(e.centerAlongLine(), at)
 		})
-		if (next > 0 && p.glyphs[next-1].u1 > g.u0+slack) || (next < len(p.glyphs) && p.glyphs[next].u0 < g.u1-slack) {
+		overlapsPrevious := next > 0 && p.glyphs[next-1].u1 > g.u0+slack
+		overlapsNext := next < len(p.glyphs) && p.glyphs[next].u0 < g.u1-slack
+		if overlapsPrevious || overlapsNext {
 			return false
 		}
 	}
@@ -115,8 +117,11 @@ func (p *textRun) merge(other *textRun) {
 func (p *textRun) reassignSpaces() {
 	for i := range p.glyphs {
 		g := &p.glyphs[i]
-		g.inferredSpace = g.inferredSpace && i > 0 &&
-			(gapBetweenGlyphs(p.glyphs[i-1], *g) > minGapAfterMerge*(g.v1-g.v0) || hasGapAfterHorn(p.glyphs[i-1], *g))
+		if i == 0 {
+			g.inferredSpace = false
+		} else if g.inferredSpace {
+			g.inferredSpace = gapBetweenGlyphs(p.glyphs[i-1], *g) > minGapAfterMerge*(g.v1-g.v0) || hasGapAfterHorn(p.glyphs[i-1], *g)
+		}
 
 		if !g.spaceBefore {
 			continue

@@ -139,7 +139,10 @@ func (p *textRun) lastGlyph() lineGlyph { return p.glyphs[len(p.glyphs)-1] }
 // groupGlyphsIntoLines groups glyphs into lines and words. Lines keep their order in the file, but the value of a form
 // field is moved after its label. For each line, samples lists the glyphs that are used to detect its font.
 func groupGlyphsIntoLines(glyphs []glyph) (text document.Text, samples [][]int) {
-	runs := reorderFields(withoutWatermarks(joinRuns(splitGlyphsIntoRuns(glyphs))))
+	runs := joinRuns(splitGlyphsIntoRuns(glyphs))
+	runs = withoutWatermarks(runs)
+	runs = reorderFields(runs)
+
 	words, runes := 0, 0
 	for _, p := range runs {
 		line := p.toLine()
@@ -253,9 +256,11 @@ func startsNewWord(last, next lineGlyph, height, tracking float64) bool {
 		return gap-tracking > minCondensedWordGap*height
 	}
 
-	return next.spaceBefore ||
-		gap > minWordGap*height ||
-		(next.inferredSpace && (gap > minGapWithInferredSpace*height || hasGapAfterHorn(last, next)))
+	if next.spaceBefore || gap > minWordGap*height {
+		return true
+	}
+
+	return next.inferredSpace && (gap > minGapWithInferredSpace*height || hasGapAfterHorn(last, next))
 }
 
 // hasGapAfterHorn reports whether a gap follows a letter such as ư. A glyph's box includes its horn, which may cover most

@@ -143,8 +143,13 @@ func (e *engine) addComments(o *openFile, info *document.Info) error {
 // wantsComments, it returns the page's comments.
 func (e *engine) prepareMarkup(o *openFile, number int, wantsComments bool) ([]document.Comment, error) {
 	hasMarkup, lacksAppearance, err := o.surveyMarkup(number)
-	if err != nil || (!lacksAppearance && (!hasMarkup || !wantsComments)) {
+	if err != nil {
 		return nil, err
+	}
+
+	needsComments := hasMarkup && wantsComments
+	if !lacksAppearance && !needsComments {
+		return nil, nil
 	}
 
 	m, err := e.readMarkup(o)
@@ -310,9 +315,10 @@ func (o *openFile) cropUnrotated(page requests.Page, box *structs.FPDF_FS_RECTF)
 		Right:  box.Right,
 		Top:    box.Top,
 	})
-	if err == nil {
-		_, err = o.pdfium.FPDFPage_SetRotation(&requests.FPDFPage_SetRotation{Page: page})
+	if err != nil {
+		return box, err
 	}
 
+	_, err = o.pdfium.FPDFPage_SetRotation(&requests.FPDFPage_SetRotation{Page: page})
 	return box, err
 }

@@ -83,6 +83,7 @@ func (o *openFile) collectObjectFonts(count, depth int, m *unembeddedFonts, get 
 		kind, err := o.pdfium.FPDFPageObj_GetType(&requests.FPDFPageObj_GetType{PageObject: object})
 		switch {
 		case err != nil:
+			// The object is skipped, unless the error is a trap.
 		case kind.Type == enums.FPDF_PAGEOBJ_TEXT:
 			err = o.collectTextFont(object, m)
 		case kind.Type == enums.FPDF_PAGEOBJ_FORM && depth < maxFormXObjectDepth:

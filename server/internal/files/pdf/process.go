@@ -92,10 +92,7 @@ func workerEnvironment() []string {
 // process has been stopped.
 func (p *workerProcess) sendAndReceive(message any, reply *response, limit processLimits) (body []byte, err error) {
 	watch := p.startWatchdog(limit)
-	err = writeFrame(p.stdin, message, nil)
-	if err == nil {
-		body, err = readFrame(p.stdout, reply)
-	}
+	body, err = p.roundTrip(message, reply)
 
 	if killed := watch.stop(); killed != nil {
 		err = killed
@@ -109,6 +106,14 @@ func (p *workerProcess) sendAndReceive(message any, reply *response, limit proce
 	}
 
 	return body, nil
+}
+
+// roundTrip writes a message to the worker and reads its reply, without any limits.
+func (p *workerProcess) roundTrip(message any, reply *response) (body []byte, err error) {
+	if err := writeFrame(p.stdin, message, nil); err != nil {
+		return nil, err
+	}
+	return readFrame(p.stdout, reply)
 }
 
 // stop kills the process and waits for it to exit.

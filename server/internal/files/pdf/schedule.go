@@ -69,11 +69,18 @@ func (p *Pool) bestIdleSlot(file string) *workerSlot {
 		return 0
 	}
 
+	isBetter := func(a, b *workerSlot) bool {
+		if rank(a) != rank(b) {
+			return rank(a) > rank(b)
+		}
+		return a.lastUsed.Before(b.lastUsed)
+	}
+
 	for _, s := range p.slots {
 		if s.busy {
 			continue
 		}
-		if best == nil || rank(s) > rank(best) || (rank(s) == rank(best) && s.lastUsed.Before(best.lastUsed)) {
+		if best == nil || isBetter(s, best) {
 			best = s
 		}
 	}

@@ -144,7 +144,9 @@ func (r *revision) collectFields(list types.Object, kind types.Object, seen map[
 func isFieldOrWidget(d types.Dict) bool {
 	kind := d["Type"]
 	subtype := d["Subtype"]
-	return d != nil && (kind == nil || kind == types.Name("Annot")) && (subtype == nil || subtype == types.Name("Widget"))
+	hasOtherKind := kind != nil && kind != types.Name("Annot")
+	hasOtherSubtype := subtype != nil && subtype != types.Name("Widget")
+	return d != nil && !hasOtherKind && !hasOtherSubtype
 }
 
 // drawnArea returns the page area that a widget draws on, in square points.
@@ -285,8 +287,11 @@ func isUnchanged(previous, current *revision) (bool, error) {
 	// Each revision excludes only its own signature fields. Otherwise a new field could take the object number of an
 	// annotation, and so remove that annotation unnoticed.
 	placeholders := previous.unsignedOrNewFields(signedBefore, func(number int, f signatureField) bool {
+		if !f.isVisible() {
+			return true
+		}
 		now := current.fieldsByObjectNumber[number]
-		return !f.isVisible() || (now.value != nil && now.isVisible() && now.keepsEarlierSignaturesValid())
+		return now.value != nil && now.isVisible() && now.keepsEarlierSignaturesValid()
 	})
 	before, err := previous.hashObjects(signedBefore, placeholders)
 

@@ -42,10 +42,10 @@ func Verify(file io.ReaderAt, size int64, renderer Renderer) (out []document.Sig
 	}()
 
 	current, all, err := verifyContent(file, size)
-	if err == nil {
-		err = current.markHiddenWords(renderer, all)
-	}
 	if err != nil {
+		return nil, err
+	}
+	if err := current.markHiddenWords(renderer, all); err != nil {
 		return nil, err
 	}
 
@@ -254,7 +254,9 @@ func (s *foundSignature) verify(file io.ReaderAt, ctx *model.Context, value type
 			s.State = signatureStateFromValidation(evidence)
 			authentic = evidence.SignatureAuthenticated == model.True
 		}
-		if (!authentic || s.State == document.SignatureUnchecked) && presetState == "" && c != nil && isValidRSAVariant(file, value, c) {
+
+		isUnconfirmed := !authentic || s.State == document.SignatureUnchecked
+		if isUnconfirmed && presetState == "" && c != nil && isValidRSAVariant(file, value, c) {
 			s.State = document.SignatureIntact
 			authentic = true
 		}

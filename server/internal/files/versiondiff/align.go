@@ -124,10 +124,14 @@ func joinNearby(hunks []hunk, newer []word) (out []hunk) {
 		for len(out) > 0 {
 			last := out[len(out)-1]
 			gap := h.b0 - last.b1
-			if gap > maxGap || gap > min(h.size(), last.size())+1 || h.isMove || last.isMove ||
-				(gap > min(h.size(), last.size())/4 && slices.ContainsFunc(newer[last.b1:min(h.b0+1, len(newer))], word.isBoundary)) {
+			smaller := min(h.size(), last.size())
+			if gap > maxGap || gap > smaller+1 || h.isMove || last.isMove {
 				break
 			}
+			if gap > smaller/4 && slices.ContainsFunc(newer[last.b1:min(h.b0+1, len(newer))], word.isBoundary) {
+				break
+			}
+
 			h.a0 = last.a0
 			h.b0 = last.b0
 			out = out[:len(out)-1]

@@ -38,13 +38,18 @@ func unchangedCells(hunks []hunk, older, newer []word) (tables [][]cellPair) {
 	i, j := 0, 0
 	for _, h := range append(slices.Clip(hunks), hunk{a0: len(older)}) {
 		for ; i < h.a0; i, j = i+1, j+1 {
-			a, b := older[i].span, newer[j].span
-			if len(table) > 0 && (b.article != table[0].newer.article || (!b.isCell && b.box[2]-b.box[0] > maxCellWidth)) {
+			a := older[i].span
+			b := newer[j].span
+			isWideText := !b.isCell && b.box[2]-b.box[0] > maxCellWidth
+			if len(table) > 0 && (b.article != table[0].newer.article || isWideText) {
 				tables = append(tables, table)
 				table = nil
 			}
-			if n := len(a.words); older[i].startsSpan && newer[j].startsSpan && i+n <= h.a0 && a.text == b.text &&
-				(a.isValue || (a.isCell && b.isCell)) {
+
+			n := len(a.words)
+			isUnchanged := older[i].startsSpan && newer[j].startsSpan && i+n <= h.a0 && a.text == b.text
+			isInTable := a.isValue || (a.isCell && b.isCell)
+			if isUnchanged && isInTable {
 				isLabel := !a.isValue || (len(table) < headCells && headValuePattern.MatchString(a.text))
 				table = append(table, cellPair{older: a, newer: b, words: hunk{
 					a0:     i,
@@ -67,10 +72,13 @@ func (p cellPair) hasMoved(head, around []cellPair) bool {
 	var isResized, passesText, leavesText, joinsText bool
 	votes := 0 // the values that are above or below it in one version, less those that are in both
 	for _, o := range slices.Concat(head, around) {
+		if o == p {
+			continue
+		}
+
 		was := side(p.older.box, o.older.box)
 		is := side(p.newer.box, o.newer.box)
 		switch {
-		case o == p:
 		case o.isLabel:
 			isResized = isResized || !o.older.box.isAlignedWith(o.newer.box)
 			passesText = passesText || was*is < 0
@@ -86,7 +94,8 @@ func (p cellPair) hasMoved(head, around []cellPair) bool {
 	}
 
 	if isResized {
-		return passesText || (leavesText && joinsText) || votes > 0
+		movesToOtherLabel := leavesText && joinsText
+		return passesText || movesToOtherLabel || votes > 0
 	}
 
 	return p.older.box.offset(p.newer.box) > p.newer.box.height()/2
@@ -124,7 +133,12 @@ func splitRowLength(hunks []hunk, older, newer []word) int {
 		if len(a) > maxRowWords || slices.ContainsFunc(older[h.a0:h.a1], isValue) || slices.ContainsFunc(newer[h.b0:h.b1], isValue) {
 			break
 		}
-		if len(a) == len(b) && (hasBreak(a) || hasBreak(b)) && slices.Equal(columnTexts(a), columnTexts(b)) {
+		if len(a) != len(b) {
+			continue
+		}
+
+		crossesPages := hasBreak(a) || hasBreak(b)
+		if crossesPages && slices.Equal(columnTexts(a), columnTexts(b)) {
 			return n + 1
 		}
 	}

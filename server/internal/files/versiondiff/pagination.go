@@ -35,9 +35,16 @@ func pageNumberOf(s *span, all []*span, p outline.Page) int {
 		return 0
 	}
 
-	if !hasLetter(s.text) && (s.isCell || slices.ContainsFunc(all, func(o *span) bool {
-		return !isInMargin(o, p) && ((isTop && o.box[1] < s.box[1]) || (!isTop && o.box[3] > s.box[3]))
-	})) {
+	isTextNearerEdge := func(o *span) bool {
+		if isInMargin(o, p) {
+			return false
+		}
+		if isTop {
+			return o.box[1] < s.box[1]
+		}
+		return o.box[3] > s.box[3]
+	}
+	if !hasLetter(s.text) && (s.isCell || slices.ContainsFunc(all, isTextNearerEdge)) {
 		return 0
 	}
 
@@ -68,9 +75,17 @@ func removePageNumbers(spans [][]*span, pages []outline.Page) {
 		countsPages := key.skippedPages == 0 || (key.skippedPages > 0 && all[0].page-key.skippedPages <= 2)
 		for _, s := range all {
 			p := pages[s.page-1]
-			isCertain := len(all) > 2 || ((len(all) > 1 || s.page-key.skippedPages == 2) && isSetApart(s, spans[s.page-1], p))
-			isPageNumber[s] = (hasLetter(s.text) && (isInMargin(s, p) || (len(all) > 1 && !s.isCell))) ||
-				(countsPages && (isCertain || (key.skippedPages == 0 && isInMargin(s, p))))
+			inMargin := isInMargin(s, p)
+			isRepeated := len(all) > 1
+
+			isLikely := isRepeated || s.page-key.skippedPages == 2
+			isCertain := len(all) > 2 || (isLikely && isSetApart(s, spans[s.page-1], p))
+			isOwnNumberInMargin := key.skippedPages == 0 && inMargin
+			isInSequence := countsPages && (isCertain || isOwnNumberInMargin)
+
+			isRepeatedOutsideTable := isRepeated && !s.isCell
+			isLabeled := hasLetter(s.text) && (inMargin || isRepeatedOutsideTable)
+			isPageNumber[s] = isLabeled || isInSequence
 		}
 	}
 

@@ -195,11 +195,15 @@ func separator(words []word, i int) string {
 	if i == 0 {
 		return ""
 	}
+
 	last := words[i-1].span
 	s := words[i].span
-	if !words[i].startsParagraph && s.box[0] >= last.box[2] && (s.isValue || last.isValue) && !s.isRecognized {
+	continuesRow := !words[i].startsParagraph && s.box[0] >= last.box[2]
+	bordersValue := s.isValue || last.isValue
+	if continuesRow && bordersValue && !s.isRecognized {
 		return " | "
 	}
+
 	return " "
 }
 

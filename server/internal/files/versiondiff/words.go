@@ -79,8 +79,11 @@ func startsParagraph(last, s *span, pageWidth float64) bool {
 	if last.isCell && s.isCell {
 		return s.box[2] < last.box[0]
 	}
+
 	first, _ := utf8.DecodeRuneInString(s.text)
-	return strings.TrimRight(last.text, ".:;") != last.text || last.isValue || (last.box[2] < 0.8*pageWidth && !unicode.IsLower(first))
+	followsPunctuation := strings.TrimRight(last.text, ".:;") != last.text
+	startsAfterShortLine := last.box[2] < 0.8*pageWidth && !unicode.IsLower(first)
+	return followsPunctuation || last.isValue || startsAfterShortLine
 }
 
 // valuePattern does not match the "1." or "1)" of a list.
@@ -147,7 +150,8 @@ func splitCells(words []protocol.TextWord) (out [][]protocol.TextWord) {
 	space := spaces[len(spaces)/2]
 	for i := 1; i < len(words); i++ {
 		first, _ := utf8.DecodeRuneInString(words[i].Text)
-		endsValue := isNumber(words[i-1].Text) && (isNumber(words[i].Text) || (i-1 == start && unicode.IsUpper(first)))
+		mayFollowRowNumber := i-1 == start && unicode.IsUpper(first)
+		endsValue := isNumber(words[i-1].Text) && (isNumber(words[i].Text) || mayFollowRowNumber)
 		if endsValue || words[i].Box[0]-words[i-1].Box[2] > max(height/3, 2.2*space) {
 			out = append(out, words[start:i])
 			start = i

@@ -156,7 +156,8 @@ func DecodeText(data []byte, contentType string) string {
 // readMHTML returns the page of a web archive (RFC 2557), and its images as data URLs by file name. If the page is the
 // frameset of a workbook, it returns all sheets instead.
 func readMHTML(data []byte) (page string, images map[string]string, err error) {
-	message, err := mail.ReadMessage(bytes.NewReader(bytes.TrimPrefix(data, []byte("\ufeff"))))
+	data = bytes.TrimPrefix(data, []byte("\ufeff"))
+	message, err := mail.ReadMessage(bytes.NewReader(data))
 	if err != nil {
 		return "", nil, err
 	}
@@ -188,6 +189,7 @@ func readMHTML(data []byte) (page string, images map[string]string, err error) {
 		case strings.HasPrefix(kind, "image/"):
 			images[name] = "data:" + kind + ";base64," + base64.StdEncoding.EncodeToString(content)
 		case !strings.HasPrefix(kind, "text/html"):
+			// Style sheets and other parts are not used.
 		case page == "":
 			page = DecodeText(content, kind)
 		case strings.HasPrefix(name, "sheet"):

@@ -70,10 +70,10 @@ func Write(file io.ReaderAt, size int64, maxPages int, out io.Writer) error {
 	switch kind := DetectFormat(head); kind {
 	case JPEG, PNG:
 		s, err := decodeSingle(file, size, kind)
-		if err == nil {
-			err = w.addPage(s)
-		}
 		if err != nil {
+			return err
+		}
+		if err := w.addPage(s); err != nil {
 			return err
 		}
 	case TIFF:
@@ -106,13 +106,14 @@ func decodeSingle(file io.ReaderAt, size int64, kind Format) (sourceImage, error
 	}
 
 	config, err := decodeConfig(bytes.NewReader(data))
-	if err == nil {
-		err = checkDimensions(config.Width, config.Height)
+	if err != nil {
+		return s, toRefusal(err)
 	}
-	if err == nil {
-		s.image, err = decode(bytes.NewReader(data))
+	if err := checkDimensions(config.Width, config.Height); err != nil {
+		return s, toRefusal(err)
 	}
 
+	s.image, err = decode(bytes.NewReader(data))
 	return s, toRefusal(err)
 }
 

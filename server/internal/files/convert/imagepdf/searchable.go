@@ -35,10 +35,12 @@ func WriteSearchable(out io.Writer, sizes []document.Size, page func(number int)
 		}
 
 		p, err := embedRendered(rendered)
-		if err == nil {
-			err = w.writePage(p, [2]float64{float64(size.W), float64(size.H)}, fillingMatrix(size), invisibleText(font, size, lines))
-		}
 		if err != nil {
+			return err
+		}
+
+		pageSize := [2]float64{float64(size.W), float64(size.H)}
+		if err := w.writePage(p, pageSize, fillingMatrix(size), invisibleText(font, size, lines)); err != nil {
 			return err
 		}
 	}

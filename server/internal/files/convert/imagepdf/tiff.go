@@ -169,10 +169,10 @@ func readJPEG(file io.ReaderAt, dir tiffDirectory, at, length int) (image.Image,
 
 	stream = append(stream, data[2:]...)
 	config, err := jpeg.DecodeConfig(bytes.NewReader(stream))
-	if err == nil {
-		err = checkDimensions(config.Width, config.Height)
-	}
 	if err != nil {
+		return nil, err
+	}
+	if err := checkDimensions(config.Width, config.Height); err != nil {
 		return nil, err
 	}
 

@@ -74,10 +74,12 @@ func WritePages(out io.Writer, sizes []document.Size, render func(page int) (ima
 		}
 
 		p, err := encodeRenderedPage(img)
-		if err == nil {
-			err = w.writePage(p, [2]float64{float64(size.W), float64(size.H)}, fillingMatrix(size), "")
-		}
 		if err != nil {
+			return err
+		}
+
+		pageSize := [2]float64{float64(size.W), float64(size.H)}
+		if err := w.writePage(p, pageSize, fillingMatrix(size), ""); err != nil {
 			return err
 		}
 	}

@@ -58,8 +58,9 @@ func (r *workbookTextReader) fitColumns(part string, recalculate bool) map[int]f
 	for i, c := range cells {
 		isNumber := c.valueType == "" || c.valueType == "n"
 		hasNeighbour := i+1 < len(cells) && cells[i+1].row == c.row && cells[i+1].column == c.column+1
-		if (!isNumber && !hasNeighbour) || widths[c.column] == maxFittedWidth || r.textBytes > maxWorkbookTextBytes {
-			continue // text continues in an empty cell
+		mayOverflow := !isNumber && !hasNeighbour // text continues in an empty cell
+		if mayOverflow || widths[c.column] == maxFittedWidth || r.textBytes > maxWorkbookTextBytes {
+			continue
 		}
 
 		text := r.displayedText(c)

@@ -38,7 +38,9 @@ func containsWholeWord(data, word []byte) bool {
 			return false
 		}
 		c := data[i]
-		return c == '_' || ('0' <= c && c <= '9') || ('A' <= c && c <= 'Z') || ('a' <= c && c <= 'z')
+		isDigit := '0' <= c && c <= '9'
+		isLetter := ('A' <= c && c <= 'Z') || ('a' <= c && c <= 'z')
+		return c == '_' || isDigit || isLetter
 	}
 
 	for at := 0; ; at++ {

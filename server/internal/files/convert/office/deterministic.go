@@ -97,7 +97,9 @@ func withFixedProfileDate(data []byte) []byte {
 	w := zlib.NewWriter(&compressed)
 	_, _ = w.Write(profile) // a buffer never fails
 	_ = w.Close()
-	data = replaceInPDF(data, start+m[4], start+m[5], []byte(strconv.Itoa(compressed.Len())))
+
+	length := strconv.Itoa(compressed.Len())
+	data = replaceInPDF(data, start+m[4], start+m[5], []byte(length))
 
 	return replaceInPDF(data, start+m[2], start+m[3], compressed.Bytes())
 }

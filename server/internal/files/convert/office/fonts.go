@@ -148,8 +148,11 @@ func setThemeFonts(faces map[string]string) func([]byte) []byte {
 		editor := &xmlEditor{data: data}
 		face := ""
 		editor.walk(func(e xmlToken) {
+			if e.start == nil {
+				return
+			}
+
 			switch {
-			case e.start == nil:
 			case e.start.Name.Local == "majorFont", e.start.Name.Local == "minorFont":
 				face = faces[strings.TrimSuffix(e.start.Name.Local, "Font")]
 			case e.start.Name.Local == "latin" && face != "":

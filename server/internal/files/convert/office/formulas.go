@@ -15,7 +15,9 @@ func asksForRecalculation(file string) (asks bool) {
 	defer func() { _ = z.Close() }() // read-only
 
 	visitElements(&z.Reader, "xl/workbook.xml", func(name string, e xmlToken) {
-		asks = asks || (name == "calcPr" && (isTrue(e.attr("fullCalcOnLoad")) || isTrue(e.attr("forceFullCalc"))))
+		if name == "calcPr" {
+			asks = asks || isTrue(e.attr("fullCalcOnLoad")) || isTrue(e.attr("forceFullCalc"))
+		}
 	})
 	return asks
 }
@@ -107,7 +109,8 @@ func (f *formulaEditor) endCell() {
 
 	hasValue := f.value.text != "" && (!f.recalculate || f.value.text != "0")
 	isUncomputable := (f.recalculate || !hasValue) && uncomputablePattern.MatchString(f.formula.text)
-	if hasValue && (!f.recalculate || isUncomputable || mayCallMacro(f.formula.text)) {
+	keepsValue := hasValue && (!f.recalculate || isUncomputable || mayCallMacro(f.formula.text))
+	if keepsValue {
 		f.replace(f.formula.from, f.formula.to, "")
 		return
 	}

@@ -83,5 +83,6 @@ func isSyllable(word string) bool {
 // isWordRune reports whether r can be part of a word in Unicode or in a legacy encoding.
 func isWordRune(r rune) bool {
 	r = privateUseRuneToFontCode(r)
-	return unicode.IsLetter(r) || unicode.IsMark(r) || (r > 0xa0 && r <= 0xff && !strings.ContainsRune("°±²³", r))
+	mayBeLegacyLetter := r > 0xa0 && r <= 0xff && !strings.ContainsRune("°±²³", r)
+	return unicode.IsLetter(r) || unicode.IsMark(r) || mayBeLegacyLetter
 }

@@ -123,10 +123,12 @@ func (t slideDefaultFonts) resolve(named, placeholder string) string {
 
 // drawingEditor returns the edit for a chart, a SmartArt diagram or the shapes of a sheet, or nil for other parts.
 func drawingEditor(part string, decoder *textDecoder) func([]byte) []byte {
-	if folder := path.Base(path.Dir(part)); path.Ext(part) != ".xml" ||
-		(folder != "charts" && folder != "diagrams" && folder != "drawings") {
+	folder := path.Base(path.Dir(part))
+	holdsDrawings := folder == "charts" || folder == "diagrams" || folder == "drawings"
+	if path.Ext(part) != ".xml" || !holdsDrawings {
 		return nil
 	}
+
 	return func(data []byte) []byte {
 		return transcodeDrawing(data, slideDefaultFonts{}, decoder, map[string]bool{})
 	}

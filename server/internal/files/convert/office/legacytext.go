@@ -25,9 +25,15 @@ func newTextDecoder() *textDecoder {
 // run calls pass, which must decode the whole original file. It calls pass again if the evidence of the whole file may
 // change the result.
 func (d *textDecoder) run(pass func() error) error {
-	if err := pass(); err != nil || !d.usedFileEvidence || (d.evidence[tcvn3] == (evidence{}) && d.evidence[vni] == (evidence{})) {
+	if err := pass(); err != nil {
 		return err
 	}
+
+	hasEvidence := d.evidence[tcvn3] != (evidence{}) || d.evidence[vni] != (evidence{})
+	if !d.usedFileEvidence || !hasEvidence {
+		return nil
+	}
+
 	d.firstPassEvidence = d.evidence
 	d.evidence = map[*legacyEncoding]evidence{}
 	d.converted = false

@@ -22,22 +22,26 @@ func freezeODFDatesAndChanges(data []byte) []byte {
 	changesStart := 0
 
 	ok := editor.walk(func(e xmlToken) {
-		switch {
-		case e.endTagName == "tracked-changes":
+		if e.endTagName == "tracked-changes" {
 			editor.replace(changesStart, e.to, "")
-		case e.start == nil || e.start.Name.Space != "text":
-		case e.start.Name.Local == "tracked-changes":
+			return
+		}
+		if e.start == nil || e.start.Name.Space != "text" {
+			return
+		}
+
+		switch name := e.start.Name.Local; name {
+		case "tracked-changes":
 			changesStart = e.from
-		case (e.start.Name.Local == "date" || e.start.Name.Local == "time" || e.start.Name.Local == "file-name") &&
-			e.attr("fixed") != "true":
+		case "date", "time", "file-name":
+			if e.attr("fixed") == "true" {
+				return
+			}
+
 			tag := string(data[e.from:e.to])
 			tag = strings.Replace(tag, ` text:fixed="false"`, "", 1)
-			editor.replace(e.from, e.to, strings.Replace(
-				tag,
-				"<text:"+e.start.Name.Local,
-				"<text:"+e.start.Name.Local+` text:fixed="true"`,
-				1,
-			))
+			tag = strings.Replace(tag, "<text:"+name, "<text:"+name+` text:fixed="true"`, 1)
+			editor.replace(e.from, e.to, tag)
 		}
 	})
 	if !ok {

@@ -73,22 +73,7 @@ func (s *prewarmer) start() {
 		exited:    make(chan struct{}),
 	}
 
-	bwrap := slices.Clone(s.converter.sandbox.bwrapPrefix)
-	tmpDir := filepath.Join(dir, "tmp")
-	at := slices.Index(bwrap, "--tmpfs") // replace the tmpfs with a directory that the server can see
-	bwrap = slices.Replace(bwrap, at, at+2, "--bind", tmpDir, "/tmp")
-	err = os.Mkdir(tmpDir, 0o700)
-
-	var cmd *exec.Cmd
-	if err == nil {
-		cmd, err = s.converter.sandbox.buildLibreOfficeCommand(ctx, s.converter.libreOfficePath, dir, bwrap, time.Time{}, nil)
-	}
-
-	if err == nil {
-		cmd.Stdout = io.Discard // uses a pipe, so Wait waits for all child processes, not only bubblewrap
-		err = cmd.Start()
-	}
-
+	cmd, err := s.startLibreOffice(ctx, dir)
 	if err != nil {
 		cancel()
 		_ = os.RemoveAll(dir) // the next startup removes leftovers
@@ -97,6 +82,25 @@ func (s *prewarmer) start() {
 
 	s.idleProcess = w
 	go s.waitAndCleanUp(w, cmd)
+}
+
+// startLibreOffice starts a sandboxed LibreOffice without a document, which keeps its files in dir.
+func (s *prewarmer) startLibreOffice(ctx context.Context, dir string) (*exec.Cmd, error) {
+	bwrap := slices.Clone(s.converter.sandbox.bwrapPrefix)
+	tmpDir := filepath.Join(dir, "tmp")
+	at := slices.Index(bwrap, "--tmpfs") // replace the tmpfs with a directory that the server can see
+	bwrap = slices.Replace(bwrap, at, at+2, "--bind", tmpDir, "/tmp")
+	if err := os.Mkdir(tmpDir, 0o700); err != nil {
+		return nil, err
+	}
+
+	cmd, err := s.converter.sandbox.buildLibreOfficeCommand(ctx, s.converter.libreOfficePath, dir, bwrap, time.Time{}, nil)
+	if err != nil {
+		return nil, err
+	}
+
+	cmd.Stdout = io.Discard // uses a pipe, so Wait waits for all child processes, not only bubblewrap
+	return cmd, cmd.Start()
 }
 
 // waitAndCleanUp waits for the process to exit and cleans up after it.

@@ -201,8 +201,8 @@ func (s *sheetEditor) fitToPageWidth() {
 	}
 
 	setup := map[string]string{"fitToWidth": "1", "fitToHeight": "0"}
-	if s.isWiderThanPage() &&
-		(s.pageSetupTag.to == 0 || s.pageSetupTag.attr("orientation") == "" || s.pageSetupTag.attr("orientation") == "default") {
+	hasOrientation := s.pageSetupTag.to != 0 && s.pageSetupTag.attr("orientation") != "" && s.pageSetupTag.attr("orientation") != "default"
+	if s.isWiderThanPage() && !hasOrientation {
 		setup["orientation"] = "landscape"
 	}
 

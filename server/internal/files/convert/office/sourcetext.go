@@ -150,8 +150,11 @@ func scanWordText(z *zip.Reader) *wordTextReader {
 	r := &wordTextReader{hiddenStyles: map[string]bool{}, usedNotes: map[string]bool{}}
 	style := ""
 	walkPart(z, "word/styles.xml", func(e xmlToken) {
+		if e.start == nil {
+			return
+		}
+
 		switch {
-		case e.start == nil:
 		case e.start.Name.Local == "style":
 			style = e.attr("styleId")
 		case e.start.Name.Local == "vanish" && !isFalse(e.attr("val")):
@@ -176,8 +179,9 @@ func (r *wordTextReader) collectUnchecked(e xmlToken) {
 	}
 
 	isUnchecked := r.skipDepth > 0 || r.openFields > 0 || r.headerRowDepth > 0
+	isInText := r.parent(0) == "t" || r.parent(0) == "instrText" // some fields show their instruction
 	switch {
-	case e.text != nil && isUnchecked && (r.parent(0) == "t" || r.parent(0) == "instrText"): // some fields show their instruction
+	case e.text != nil && isUnchecked && isInText:
 		r.unchecked.Write(e.text)
 	case e.start != nil && e.start.Name.Local == "tblHeader" && r.headerRowDepth == 0:
 		r.headerRowDepth = len(r.open) - 1
@@ -219,8 +223,12 @@ func (r *wordTextReader) onStart(e xmlToken) {
 		r.openFields = max(0, r.openFields+map[string]int{"begin": 1, "end": -1}[e.attr("fldCharType")])
 	case "Fallback", "moveFrom", "del", "fldSimple", "oMath":
 		r.skipEnclosing(name)
-	case "vanish", "rStyle":
-		if isRunProperty && ((name == "vanish" && !isFalse(e.attr("val"))) || (name == "rStyle" && r.hiddenStyles[e.attr("val")])) {
+	case "vanish":
+		if isRunProperty && !isFalse(e.attr("val")) {
+			r.skipEnclosing("r")
+		}
+	case "rStyle":
+		if isRunProperty && r.hiddenStyles[e.attr("val")] {
 			r.skipEnclosing("r")
 		}
 	case "rFonts":

@@ -182,9 +182,8 @@ func (r *workbookTextReader) readSheet(part, name string, printArea []cellRange)
 	for _, c := range cells {
 		contains := func(area cellRange) bool { return area.contains(c.column, c.row) }
 		covers := func(m cellRange) bool { return contains(m) && (m.left != c.column || m.top != c.row) }
-		if (len(printArea) > 0 && !slices.ContainsFunc(printArea, contains)) ||
-			slices.ContainsFunc(hidden, contains) ||
-			slices.ContainsFunc(mergedByRow[c.row], covers) {
+		isOutsidePrintArea := len(printArea) > 0 && !slices.ContainsFunc(printArea, contains)
+		if isOutsidePrintArea || slices.ContainsFunc(hidden, contains) || slices.ContainsFunc(mergedByRow[c.row], covers) {
 			continue
 		}
 

@@ -18,6 +18,7 @@ func decodeSymbols(text string, wholeText bool) string {
 	return strings.Map(func(r rune) rune {
 		switch code := int(privateUseRuneToFontCode(r)); {
 		case code == int(r) && !wholeText:
+			return r // not in the private use area
 		case code >= 0x20 && code-0x20 < len(lowerSymbols):
 			return lowerSymbols[code-0x20]
 		case code >= 0xa0 && r != '\u00a0' && code-0xa0 < len(upperSymbols):

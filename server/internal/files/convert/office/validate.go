@@ -40,7 +40,11 @@ func validateWorkbook(file string) error {
 			if f == nil {
 				return fmt.Errorf("%s is missing", needed)
 			}
-			if data, err := readZipFile(f); (err != nil && !errors.Is(err, errPartTooLarge)) || (err == nil && !isBalancedXML(data)) {
+
+			content, err := readZipFile(f)
+			isUnreadable := err != nil && !errors.Is(err, errPartTooLarge)
+			isMalformed := err == nil && !isBalancedXML(content)
+			if isUnreadable || isMalformed {
 				return fmt.Errorf("%s is damaged: %w", needed, err)
 			}
 			if sheet {

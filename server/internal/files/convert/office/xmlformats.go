@@ -131,10 +131,10 @@ func flatOPCToZip(text string) (archive, contentTypes []byte, err error) {
 		}
 
 		content, err := part.content()
-		if err == nil {
-			err = addArchivePart(w, strings.TrimPrefix(part.Name, "/"), content)
-		}
 		if err != nil {
+			return nil, nil, fmt.Errorf("part %.100q: %w", part.Name, err)
+		}
+		if err := addArchivePart(w, strings.TrimPrefix(part.Name, "/"), content); err != nil {
 			return nil, nil, fmt.Errorf("part %.100q: %w", part.Name, err)
 		}
 

@@ -92,8 +92,10 @@ func copyPart(w *zip.Writer, f *zip.File, edit func([]byte) []byte) error {
 
 func addArchivePart(w *zip.Writer, name string, data []byte) error {
 	part, err := w.Create(name)
-	if err == nil {
-		_, err = part.Write(data)
+	if err != nil {
+		return err
 	}
+
+	_, err = part.Write(data)
 	return err
 }

@@ -243,5 +243,8 @@ func (f *additionFinder) isAddedFigure(t token) bool {
 // isCounter reports whether text is a number from 1 to limit. One leading zero is allowed, as in "01".
 func isCounter(text string, limit int) bool {
 	n, err := strconv.Atoi(text)
-	return err == nil && n >= 1 && n <= limit && (text[0] != '0' || len(text) == 2)
+	if err != nil || n < 1 || n > limit {
+		return false
+	}
+	return text[0] != '0' || len(text) == 2
 }

@@ -167,9 +167,7 @@ func tokenize(text string) []token {
 		to := from + 1
 		switch {
 		case unicode.IsDigit(runes[from]):
-			for to < len(runes) &&
-				(unicode.IsDigit(runes[to]) ||
-					((runes[to] == '.' || runes[to] == ',') && to+1 < len(runes) && unicode.IsDigit(runes[to+1]))) {
+			for to < len(runes) && continuesNumber(runes[to:]) {
 				to++
 			}
 		case isComparableLetter(runes[from]):
@@ -187,6 +185,14 @@ func tokenize(text string) []token {
 	}
 
 	return out
+}
+
+// continuesNumber reports whether rest, which must not be empty, starts with a digit, or with a separator and a digit.
+func continuesNumber(rest []rune) bool {
+	if rest[0] == '.' || rest[0] == ',' {
+		return len(rest) > 1 && unicode.IsDigit(rest[1])
+	}
+	return unicode.IsDigit(rest[0])
 }
 
 // isComparableLetter excludes the scripts whose letters are reordered or merged in the text of a PDF.

@@ -67,9 +67,15 @@ func KeepsInk(before, after *image.Gray) bool {
 	isMarked := func(v uint8) bool { return distance(v, paper) >= maxNoise }
 	total, lost := 0, 0
 	for i, isInk := range ink {
-		if !isInk || (i > 0 && i+1 < len(ink) && ink[i-1] && ink[i+1]) {
+		if !isInk {
 			continue
 		}
+
+		isInsideRun := i > 0 && i+1 < len(ink) && ink[i-1] && ink[i+1]
+		if isInsideRun {
+			continue
+		}
+
 		total++
 		if !slices.ContainsFunc(after.Pix[max(i-1, 0):min(i+2, len(ink))], isMarked) { // rounding may shift it by a pixel
 			lost++

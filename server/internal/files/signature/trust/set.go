@@ -62,7 +62,10 @@ func (r *Result) addRevocation(v revocation, signedAt time.Time, isCertified boo
 	if r.RevokedAt.IsZero() || v.at.Before(r.RevokedAt) {
 		r.RevokedAt = v.at
 	}
-	if (v.keyCompromised && !isCertified) || signedAt.IsZero() || !signedAt.Before(v.at) {
+
+	mayBeBackdated := v.keyCompromised && !isCertified
+	isSignedBeforeRevocation := !signedAt.IsZero() && signedAt.Before(v.at)
+	if mayBeBackdated || !isSignedBeforeRevocation {
 		r.Trusted = false
 	}
 }

@@ -59,7 +59,10 @@ func (s *Store) load(ctx context.Context) (*Set, error) {
 	add := func(data []byte, fromFolder bool) {
 		for _, e := range parseFile(data) {
 			e.FromFolder = fromFolder
-			if other, ok := byID[e.ID]; (!ok || e.ValidFrom.After(other.ValidFrom)) && (e.list == nil || !e.list.isDelta) {
+			other, ok := byID[e.ID]
+			isNewest := !ok || e.ValidFrom.After(other.ValidFrom)
+			isDelta := e.list != nil && e.list.isDelta
+			if isNewest && !isDelta {
 				byID[e.ID] = e
 			}
 		}
@@ -175,8 +178,11 @@ func (s *Set) checkAddition(added []entry) error {
 	}
 
 	for _, e := range added {
+		if e.list == nil {
+			continue
+		}
+
 		switch {
-		case e.list == nil:
 		case e.list.isDelta:
 			return RejectedError(protocol.TrustRejectedDelta)
 		case !slices.ContainsFunc(all, func(ca entry) bool { return ca.certificate != nil && e.list.isSignedBy(ca.certificate) }):

@@ -27,11 +27,12 @@ var errNoToken = errors.New("the server sent no valid timestamp; check the addre
 // IsURL reports whether address is an HTTP or HTTPS URL without credentials, of at most protocol.MaxTimestampURL bytes.
 func IsURL(address string) bool {
 	u, err := url.Parse(address)
-	return err == nil &&
-		len(address) <= protocol.MaxTimestampURL &&
-		(u.Scheme == "http" || u.Scheme == "https") &&
-		u.Hostname() != "" &&
-		u.User == nil
+	if err != nil || len(address) > protocol.MaxTimestampURL {
+		return false
+	}
+
+	isHTTP := u.Scheme == "http" || u.Scheme == "https"
+	return isHTTP && u.Hostname() != "" && u.User == nil
 }
 
 var client = &http.Client{CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
@@ -53,9 +54,13 @@ func Request(ctx context.Context, address string, data []byte) (token Token, der
 	if err != nil {
 		return token, nil, err
 	}
-	if der, err = tokenInReply(reply, nonce); err == nil {
-		token, err = Verify(der, bytes.NewReader(data))
+
+	der, err = tokenInReply(reply, nonce)
+	if err != nil {
+		return token, nil, neterror.WithText(err, errNoToken.Error())
 	}
+
+	token, err = Verify(der, bytes.NewReader(data))
 	if err != nil {
 		return token, nil, neterror.WithText(err, errNoToken.Error())
 	}
