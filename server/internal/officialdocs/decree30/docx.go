@@ -63,10 +63,10 @@ func (p Document) DOCX(w io.Writer) error {
 		{"word/document.xml", p.documentXML()},
 	} {
 		f, err := z.CreateHeader(&zip.FileHeader{Name: part.name, Method: zip.Deflate})
-		if err == nil {
-			_, err = io.WriteString(f, part.text)
-		}
 		if err != nil {
+			return fmt.Errorf("write %s of %q: %w", part.name, p.Title, err)
+		}
+		if _, err := io.WriteString(f, part.text); err != nil {
 			return fmt.Errorf("write %s of %q: %w", part.name, p.Title, err)
 		}
 	}

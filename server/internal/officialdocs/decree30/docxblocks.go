@@ -226,8 +226,11 @@ func (t Table) write(b *strings.Builder, keepLastRow bool) {
 	t.row(b, widths, titles, true, true)
 	for i, cells := range t.Rows {
 		const maxUnbrokenRows = 8
-		isLast := i == len(t.Rows)-1
-		t.row(b, widths, cells, false, (isLast && keepLastRow) || (!isLast && t.IsForSigning && len(t.Rows) <= maxUnbrokenRows))
+		keepWithNext := t.IsForSigning && len(t.Rows) <= maxUnbrokenRows
+		if i == len(t.Rows)-1 {
+			keepWithNext = keepLastRow
+		}
+		t.row(b, widths, cells, false, keepWithNext)
 	}
 
 	b.WriteString(`</w:tbl><w:p><w:pPr>` + keepNextXML(keepLastRow) + `<w:spacing w:line="200" w:lineRule="exact"/></w:pPr></w:p>`)

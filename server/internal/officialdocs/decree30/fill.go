@@ -55,10 +55,11 @@ func UnknownFields(template []byte, known []string) (unknown []string, err error
 		}
 		return []Line{plainLine(name)}
 	})
-	if err == nil {
-		err = findFieldsInGraphics(template, report)
+	if err != nil {
+		return unknown, err
 	}
 
+	err = findFieldsInGraphics(template, report)
 	return unknown, err
 }
 
@@ -157,10 +158,10 @@ func fill(w io.Writer, template []byte, lookup fieldLookup) error {
 
 		filled += f.filledFieldCount
 		to, err := out.CreateHeader(&zip.FileHeader{Name: part.Name, Method: zip.Deflate, Modified: part.Modified})
-		if err == nil {
-			_, err = to.Write(f.result())
-		}
 		if err != nil {
+			return fmt.Errorf("fill in %s: %w", part.Name, err)
+		}
+		if _, err := to.Write(f.result()); err != nil {
 			return fmt.Errorf("fill in %s: %w", part.Name, err)
 		}
 	}

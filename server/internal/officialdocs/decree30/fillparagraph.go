@@ -127,7 +127,8 @@ func (f *templateFiller) fillProperties() {
 	for _, at := range fieldPattern.FindAllIndex(f.templateXML, maxPropertyFields) {
 		field := span{at[0], at[1]}
 		if written := f.templateXMLInRange(field); !strings.ContainsAny(written, "<>") {
-			value := fmt.Sprintf("%.200s", joinLines(f.lookup(fieldName(written), "")))
+			lines := f.lookup(fieldName(written), "")
+			value := fmt.Sprintf("%.200s", joinLines(lines))
 			f.replacements = append(f.replacements, replacement{field, escapeXML(value)})
 		}
 	}
@@ -135,7 +136,8 @@ func (f *templateFiller) fillProperties() {
 
 // fieldName returns the name in a field such as "{{ Địa điểm }}", in lower case and without accents.
 func fieldName(field string) string {
-	return text.LowerWithoutAccents(strings.Join(strings.Fields(strings.Trim(field, "{}")), " "))
+	words := strings.Fields(strings.Trim(field, "{}"))
+	return text.LowerWithoutAccents(strings.Join(words, " "))
 }
 
 // fieldValueLines returns the lines of a field, adapted to the text before and after it. bulleted is true if Word

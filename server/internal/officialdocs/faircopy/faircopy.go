@@ -215,7 +215,8 @@ func (t *Text) checkHead() error {
 	}
 
 	symbol := numberLine.FindStringSubmatch(t.number.String())[1] + t.symbolEnd.String()
-	isUnfinished := symbol == "" || dots.MatchString(symbol) || (strings.HasSuffix(symbol, "-") && strings.HasPrefix(t.form.Symbol, symbol))
+	endsEarly := strings.HasSuffix(symbol, "-") && strings.HasPrefix(t.form.Symbol, symbol)
+	isUnfinished := symbol == "" || dots.MatchString(symbol) || endsEarly
 	if !isUnfinished && org.NameKey(symbol) != org.NameKey(t.form.Symbol) {
 		return &Refusal{protocol.CodeTextIssuer, excerpt("", t.number.String())}
 	}

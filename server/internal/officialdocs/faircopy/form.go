@@ -119,6 +119,7 @@ func blockAt(cells []span) (b block, ok bool) {
 			b.name = distantName(first, cells[1+i:])
 			return b, true
 		case c[0].isForm || c[0].left > first.center() || c.last().right < first.center():
+			// The cell is already part of the form, or stands beside the block.
 		case math.Abs(c.center()-first.center()) > maxOffCenter:
 			return b, gap > signatureSpace
 		case signingHint.MatchString(c.String()):
@@ -181,8 +182,8 @@ func (t *Text) findBlocks() {
 
 	for i, c := range cells {
 		offCenter := c.center()/float64(t.pages[c[0].page-1].Size.W) - 0.5
-		if c[0].isForm || !c.isUpperCase() || math.Abs(offCenter) < 0.08 ||
-			(len(t.blocks) > 0 && c[0].page != t.blocks[0].lines[0][0].page) {
+		isOnLaterPage := len(t.blocks) > 0 && c[0].page != t.blocks[0].lines[0][0].page
+		if c[0].isForm || !c.isUpperCase() || math.Abs(offCenter) < 0.08 || isOnLaterPage {
 			continue
 		}
 
@@ -191,12 +192,12 @@ func (t *Text) findBlocks() {
 		isBesideRecipients := hasRecipients && offCenter > 0 && math.Abs(c[0].top-top) < signatureSpace/2
 
 		isExpected, isExact := b.matches(t.form.Right, t.form.Left) // an exact block counts even if it has no space to sign
-		if isExact ||
-			(ok &&
-				(isExpected ||
-					isBesideRecipients ||
-					authorityLine.MatchString(c.String()) ||
-					(offCenter > 0 && personName.MatchString(b.name.String())))) {
+		if !isExact && !ok {
+			continue
+		}
+
+		isNamedOnRight := offCenter > 0 && personName.MatchString(b.name.String())
+		if isExact || isExpected || isBesideRecipients || isNamedOnRight || authorityLine.MatchString(c.String()) {
 			t.blocks = append(t.blocks, b)
 			slices.Concat(slices.Concat(b.lines...), slices.Concat(b.hints...), b.name).markAsForm()
 		}

@@ -209,6 +209,7 @@ func (v Vote) resultRows() []resultRow {
 
 			switch {
 			case v.Voting.State == meeting.Annulled:
+				// An annulled vote has no winner.
 			case got.Won && v.Voting.Plan.Kind == meeting.Election:
 				l.note = "Trúng cử"
 			case got.Won:

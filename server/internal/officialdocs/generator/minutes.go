@@ -69,7 +69,8 @@ func (s MeetingData) Minutes() (decree30.Document, error) {
 // hasUnapprovedConclusion reports whether the minutes and the notice print a conclusion that no chair has approved yet.
 func (s MeetingData) hasUnapprovedConclusion() bool {
 	return slices.ContainsFunc(s.Meeting.Items, func(i record.Item) bool {
-		return (i.ID == s.Item || (s.Item == "" && !i.Restricted)) && i.Conclusion.Text != "" && !i.Conclusion.IsApproved
+		isPrinted := i.ID == s.Item || (s.Item == "" && !i.Restricted)
+		return isPrinted && i.Conclusion.Text != "" && !i.Conclusion.IsApproved
 	})
 }
 
@@ -137,7 +138,8 @@ func labeledValuePerSittingBlock(label string, sittings []record.Sitting, valueO
 	var numbered []string
 	differ := false
 	for _, x := range sittings {
-		numbered = append(numbered, fmt.Sprintf("Buổi %d: %s.", x.Number, textOrFillInBlank(valueOf(x))))
+		value := textOrFillInBlank(valueOf(x))
+		numbered = append(numbered, fmt.Sprintf("Buổi %d: %s.", x.Number, value))
 		differ = differ || valueOf(x) != valueOf(sittings[0])
 	}
 

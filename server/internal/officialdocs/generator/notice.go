@@ -150,8 +150,10 @@ func (s MeetingData) noticeBlocks(item record.Item, nameChair bool) (out []decre
 	}
 
 	out = append(out, s.taskBlocks(item.ID, item.Conclusion.Text)...)
+
 	// A parent's outcome follows from those of its sub-items, which have their own sections.
-	if text := s.outcomeText(item); text != "" && (len(out) > 0 || (item.Outcome != record.NotOpened && !s.hasSubItems(item))) {
+	hasOwnOutcome := item.Outcome != record.NotOpened && !s.hasSubItems(item)
+	if text := s.outcomeText(item); text != "" && (len(out) > 0 || hasOwnOutcome) {
 		out = append(out, paragraphPart("outcome", text))
 	}
 

@@ -132,7 +132,8 @@ func (o WrittenOpinionReport) drawAnswer(d *typeset.Doc, who meeting.PersonID) {
 	remarkDrawn := false
 	for i, option := range p.Options {
 		ticked := given && len(b.Marks) == 1 && b.Marks[0] == i
-		d.Checkbox(typeset.Sanitize(o.translatePhrase(option.LabelPhrase())), ticked)
+		label := o.translatePhrase(option.LabelPhrase())
+		d.Checkbox(typeset.Sanitize(label), ticked)
 		switch {
 		case ticked && b.Remark != "":
 			remarkDrawn = true
@@ -153,7 +154,8 @@ func (o WrittenOpinionReport) drawAnswer(d *typeset.Doc, who meeting.PersonID) {
 func (o WrittenOpinionReport) drawComplexAnswer(d *typeset.Doc, who meeting.PersonID, given bool) {
 	if !given {
 		for _, option := range o.Voting.Plan.Poll.Options {
-			d.Checkbox(typeset.Sanitize(o.translatePhrase(option.LabelPhrase())), false)
+			label := o.translatePhrase(option.LabelPhrase())
+			d.Checkbox(typeset.Sanitize(label), false)
 		}
 		return
 	}
@@ -244,7 +246,8 @@ func (o WrittenOpinionReport) Summary(w io.Writer) error {
 	)
 	d.Text(o.countsSentence())
 	d.Paragraph(typeset.Sanitize(o.resultSentence(o.Result))+".", typeset.ParagraphStyle{Style: "B", Indent: 12.7})
-	d.Text(typeset.Sanitize(o.translatePhrase(o.Result.Rule.SourcePhrase())) + ".")
+	ruleSource := o.translatePhrase(o.Result.Rule.SourcePhrase())
+	d.Text(typeset.Sanitize(ruleSource) + ".")
 
 	for _, text := range append(o.correctionTexts(), o.remarks...) {
 		d.Text(typeset.Sanitize(text))

@@ -103,8 +103,12 @@ func (s MeetingData) attendeeLists(sitting record.Sitting) (members, absent, sta
 			line.text += " (" + strings.Join(notes, "; ") + ")"
 		}
 
+		isAbsentNonMember := !a.Member && !a.Attended
+		if !inAudience(a.Participant) || isAbsentNonMember {
+			continue
+		}
+
 		switch {
-		case !inAudience(a.Participant), !a.Member && !a.Attended:
 		case !a.Attended:
 			absent = append(absent, line)
 		case a.Member:

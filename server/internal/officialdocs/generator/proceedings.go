@@ -323,7 +323,8 @@ func (s MeetingData) voteBlocks(v record.Vote) []decree30.Block {
 	out := []decree30.Block{decree30.Paragraph(voteIntro(v) + " " + how + ". " + w.translatePhrase(v.Result.Rule.SourcePhrase()) + ".")}
 	out = append(out, decree30.Paragraphs(s.tellersText(v.Setting))...)
 
-	out = append(out, decree30.Paragraph("Kết quả: "+strings.Join(s.voteCounts(v), "; ")+"."))
+	counts := strings.Join(s.voteCounts(v), "; ")
+	out = append(out, decree30.Paragraph("Kết quả: "+counts+"."))
 	if len(v.Plan.Poll.Grades) > 0 {
 		out = append(out, gradesTable(w, true))
 	}

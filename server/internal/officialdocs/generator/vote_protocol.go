@@ -336,7 +336,8 @@ func (v Vote) earlierResultText(earlier poll.Result) string {
 		if len(grades) > 0 {
 			counts = nil
 			for g, n := range was.Grades {
-				counts = append(counts, fmt.Sprintf("%s %d", lowerFirst(v.translatePhrase(grades[g].LabelPhrase())), n))
+				grade := v.translatePhrase(grades[g].LabelPhrase())
+				counts = append(counts, fmt.Sprintf("%s %d", lowerFirst(grade), n))
 			}
 		}
 

@@ -131,10 +131,13 @@ var (
 // in the signature dictionary.
 func signedAttributes(contentHash []byte, signer *x509.Certificate) []byte {
 	certificateHash := sha256.Sum256(signer.Raw)
+	certificateID := sequence(encode(certificateHash[:]))   // ESSCertIDv2 of RFC 5035
+	signingCertificate := sequence(sequence(certificateID)) // SigningCertificateV2, with a list of one ID
+
 	return set(
 		sequence(encode(oidContentType), set(encode(oidData))),
 		sequence(encode(oidMessageDigest), set(encode(contentHash))),
-		sequence(encode(oidSigningCertificate), set(sequence(sequence(sequence(encode(certificateHash[:])))))),
+		sequence(encode(oidSigningCertificate), set(signingCertificate)),
 	)
 }
 

@@ -54,6 +54,7 @@ func eraseText(content string, areas []Rect, widths func(fontName string) fontWi
 		case token == "BI":
 			at = len(content)
 		case strings.Contains(whiteSpace+"%", token[:1]):
+			// White space and comments are copied with the next operator.
 		case strings.Contains(delimiters+"+-.0123456789", token[:1]):
 			operands = append(operands, token)
 		default:
@@ -236,7 +237,8 @@ func stringBytes(token string) ([]byte, error) {
 	case '(':
 		return types.Unescape(strings.TrimSuffix(token[1:], ")"))
 	case '<':
-		return hex.DecodeString(strings.Join(strings.Fields(strings.Trim(token, "<>")), ""))
+		digitGroups := strings.Fields(strings.Trim(token, "<>"))
+		return hex.DecodeString(strings.Join(digitGroups, ""))
 	}
 	return nil, nil
 }

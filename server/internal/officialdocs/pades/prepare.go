@@ -91,10 +91,10 @@ func appendUpdate(file []byte, change func(*update) error) (out []byte, err erro
 
 	// The file is not validated, because pdfcpu then drops page entries that it does not know, which is a change.
 	ctx, err := api.ReadContext(noDeadline, bytes.NewReader(file), model.NewStatelessConfiguration())
-	if err == nil {
-		err = ctx.EnsurePageCount()
-	}
 	if err != nil {
+		return nil, fmt.Errorf("pades: %w", err)
+	}
+	if err := ctx.EnsurePageCount(); err != nil {
 		return nil, fmt.Errorf("pades: %w", err)
 	}
 	if head, ok := ctx.FindTableEntryLight(0); ok {

@@ -144,7 +144,8 @@ func (b *meetingRecordBuilder) vote(item meeting.ItemID, e itemEvent, sittings [
 	out.CountsStandIns = len(v.Roll.StandIns) > 0
 	for _, who := range v.Roll.Present() {
 		c := corrections[who]
-		tookPart := v.Voted.Has(who) || c.wasInRoom(v.Closed) || (v.Cause == meeting.ClosedByManualTally && c.wasInRoom(v.Opened))
+		mayBeInManualTally := v.Cause == meeting.ClosedByManualTally && c.wasInRoom(v.Opened)
+		tookPart := v.Voted.Has(who) || c.wasInRoom(v.Closed) || mayBeInManualTally
 		if !attended[who] || (c.at.After(v.Closed) && !tookPart) {
 			out.FoundAbsent = append(out.FoundAbsent, people[who])
 		}

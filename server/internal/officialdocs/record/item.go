@@ -220,9 +220,17 @@ func (h *itemHistory) trackStop(to meeting.ItemState, e itemEvent) {
 func (h *itemHistory) ranDuringStayOf(a Attendee, sitting int) bool {
 	opened := h.openedAtBySitting[sitting]
 	stopped, hasStopped := h.stoppedAtBySitting[sitting]
+	leftBeforeOpening := !a.Left.IsZero() && !a.Left.After(opened)
+	if !a.Attended || leftBeforeOpening {
+		return false
+	}
+	if !hasStopped {
+		return true
+	}
+
 	wasAway := slices.ContainsFunc(a.Away, func(p attendance.Span) bool { return !p.From.After(opened) && p.To.After(stopped) })
-	return a.Attended && (a.Left.IsZero() ||
-		a.Left.After(opened)) && (!hasStopped || (!wasAway && (a.ByPhone || !a.Arrived.After(stopped))))
+	arrivedTooLate := !a.ByPhone && a.Arrived.After(stopped)
+	return !wasAway && !arrivedTooLate
 }
 
 // isQuestionInPlace reports whether the sitting's history has a question, and not before one that was asked earlier and
@@ -336,7 +344,8 @@ func (b *meetingRecordBuilder) finishItem(id meeting.ItemID, number string, sitt
 		}
 	}
 
-	if out.Outcome == NotOpened || ((out.Outcome == Postponed || out.Outcome == Withdrawn) && !b.wasTreated(id)) {
+	isSetAside := out.Outcome == Postponed || out.Outcome == Withdrawn
+	if out.Outcome == NotOpened || (isSetAside && !b.wasTreated(id)) {
 		out.Sittings = nil
 		out.Chair = Person{}
 	}
@@ -351,7 +360,8 @@ func (b *meetingRecordBuilder) reporterOf(h *itemHistory, numbers []int, sitting
 	for _, who := range append([]meeting.PersonID{h.reporter}, h.presenters...) {
 		for _, n := range numbers {
 			a := sittings[n-1].Attendee(who)
-			if h.reporter != "" && (who == h.reporter || a.StandInFor == h.reporter) && h.ranDuringStayOf(a, n) {
+			isReporterOrStandIn := who == h.reporter || a.StandInFor == h.reporter
+			if h.reporter != "" && isReporterOrStandIn && h.ranDuringStayOf(a, n) {
 				return b.personAt(n, who)
 			}
 		}

@@ -101,7 +101,9 @@ func (h *sittingHistory) finish(number int, attended map[meeting.PersonID]meetin
 	for _, p := range sortPeopleByPrecedence(people) {
 		a := h.attendee(p, attended[p.Person])
 		_, stillListed := h.atEnd.People[p.Person]
-		if !a.Member && !a.Attended && (!stillListed || (a.Unrecorded && len(a.Visits) == 0 && p.StandInFor == "")) {
+		isAbsentNonMember := !a.Member && !a.Attended
+		hasNoRecord := a.Unrecorded && len(a.Visits) == 0 && p.StandInFor == ""
+		if isAbsentNonMember && (!stillListed || hasNoRecord) {
 			continue
 		}
 		if a.AtOpening {
@@ -124,7 +126,8 @@ func (s *Sitting) add(a Attendee) {
 	s.MemberCount++
 	if a.Attended {
 		s.MembersAttending++
-		s.OpeningIsLowerBound = s.OpeningIsLowerBound || (!a.AtOpening && a.Arrived.IsZero() && a.InRoom && a.MemberFrom.IsZero())
+		mayHaveBeenAtOpening := !a.AtOpening && a.Arrived.IsZero() && a.InRoom && a.MemberFrom.IsZero()
+		s.OpeningIsLowerBound = s.OpeningIsLowerBound || mayHaveBeenAtOpening
 	}
 }
 

@@ -62,10 +62,14 @@ func (x *Extender) Extend(ctx context.Context, old Extension, signatures []docum
 	for round := range 2 {
 		out.LacksValidationData = data.Incomplete
 		file, err := x.Worker.RunJob(ctx, ValidationDataJob, out.File, data)
-
-		isDue := x.Now.Sub(out.Timestamp) >= renewalAge || needsBothRounds || (wasInterrupted && round == 0)
-		if err != nil || (len(file) == len(out.File) && !isDue) {
+		if err != nil {
 			return out, err
+		}
+
+		isResuming := wasInterrupted && round == 0
+		isDue := x.Now.Sub(out.Timestamp) >= renewalAge || needsBothRounds || isResuming
+		if len(file) == len(out.File) && !isDue {
+			return out, nil
 		}
 
 		stamped, token, err := x.addTimestamp(ctx, file)
@@ -112,7 +116,8 @@ func ValidationDataOf(set *trust.Set, signatures []document.Signature, now time.
 	for _, s := range signatures {
 		at := cmp.Or(s.Certified.Time, now)
 		set.AddValidationData(&data, s.Certificates, at)
-		isInvalid = isInvalid || at.After(s.ValidUntil) || (!s.RevokedAt.IsZero() && !s.RevokedAt.After(at))
+		wasRevoked := !s.RevokedAt.IsZero() && !s.RevokedAt.After(at)
+		isInvalid = isInvalid || at.After(s.ValidUntil) || wasRevoked
 		for _, t := range s.Timestamps {
 			set.AddValidationData(&data, t.Certificates, t.Time)
 		}
