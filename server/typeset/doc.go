@@ -203,10 +203,10 @@ func (d *Doc) Write(w io.Writer) error {
 	}
 
 	file, err := d.outputPDFA()
-	if err == nil {
-		_, err = w.Write(file)
-	}
 	if err != nil {
+		return fmt.Errorf("write %q: %w", d.opt.Title, err)
+	}
+	if _, err := w.Write(file); err != nil {
 		return fmt.Errorf("write %q: %w", d.opt.Title, err)
 	}
 

@@ -295,7 +295,8 @@ func (d *Doc) splitWord(w word, size, width float64) (head, tail word) {
 			break
 		}
 		end = i
-		if i > 1 && (w.text[i-1] == '/' || w.text[i-1] == '-') && !strings.HasSuffix(strings.TrimRight(w.text[:i], "/"), ":") {
+		followsSeparator := i > 1 && (w.text[i-1] == '/' || w.text[i-1] == '-')
+		if followsSeparator && !strings.HasSuffix(strings.TrimRight(w.text[:i], "/"), ":") {
 			preferredEnd = i
 		}
 	}

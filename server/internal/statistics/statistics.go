@@ -55,7 +55,9 @@ func (s *Service) Compute(ctx context.Context, person string, q protocol.Statist
 
 	isLeader := room.People[roster.PersonID(person)].Has(roster.Leader)
 	list := slices.DeleteFunc(s.meetingsOf(person, isLeader), func(m protocol.MeetingSummary) bool {
-		return (q.Body != "" && m.Body != q.Body) || (q.Unit != "" && !room.Org.IsWithin(m.HostUnit, q.Unit))
+		isOfOtherBody := q.Body != "" && m.Body != q.Body
+		isOfOtherUnit := q.Unit != "" && !room.Org.IsWithin(m.HostUnit, q.Unit)
+		return isOfOtherBody || isOfOtherUnit
 	})
 	slices.SortStableFunc(list, func(a, b protocol.MeetingSummary) int { return a.Since.Compare(b.Since) })
 	total := newSum(q, room, s.registry.Now())

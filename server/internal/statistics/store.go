@@ -54,21 +54,26 @@ func (s *Service) loadOrBuild(ctx context.Context, id string) (*figures, error) 
 	}
 
 	f = figuresOf(record.Build(events))
-	data, err := json.Marshal(f)
-	if err == nil {
-		err = s.kv.Put(ctx, kvstore.File{
-			Name:  kvstore.StatisticsKeyPrefix + id,
-			Title: version,
-			At:    s.registry.Now(),
-			Data:  data,
-		})
-	}
-
+	err = s.save(ctx, id, version, f)
 	if err != nil && ctx.Err() == nil { // statistics must work with a full disk too
 		slog.Warn("cannot store the statistics of a meeting", "meeting", id, "err", err)
 	}
 
 	return f, nil
+}
+
+func (s *Service) save(ctx context.Context, id, version string, f *figures) error {
+	data, err := json.Marshal(f)
+	if err != nil {
+		return err
+	}
+
+	return s.kv.Put(ctx, kvstore.File{
+		Name:  kvstore.StatisticsKeyPrefix + id,
+		Title: version,
+		At:    s.registry.Now(),
+		Data:  data,
+	})
 }
 
 // Run stores the figures of all closed meetings, and then those of each meeting that closes, until ctx is done. Requests

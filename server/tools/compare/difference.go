@@ -46,7 +46,8 @@ var lineEndHyphenRemover = strings.NewReplacer("-\n", "", "\u00ad\n", "", "\u00a
 
 // splitWords splits the text of a page into words, using the same rules as the server's document search.
 func splitWords(page string) []string {
-	return text.Tokens(text.LowerWithAccents(norm.NFKC.String(lineEndHyphenRemover.Replace(page))))
+	normalized := norm.NFKC.String(lineEndHyphenRemover.Replace(page))
+	return text.Tokens(text.LowerWithAccents(normalized))
 }
 
 // tileSizePixels is the width and height, in pixels, of the square tiles into which page images are divided for

@@ -98,10 +98,10 @@ func run(ctx context.Context, out io.Writer, maxPages int, imageDir string, args
 
 	for _, f := range files {
 		differences, err := c.compareFile(ctx, f)
-		if err == nil {
-			err = c.report.addFile(f, differences)
-		}
 		if err != nil {
+			return 0, fmt.Errorf("%s: %w", f, err)
+		}
+		if err := c.report.addFile(f, differences); err != nil {
 			return 0, fmt.Errorf("%s: %w", f, err)
 		}
 	}
@@ -149,11 +149,15 @@ var officeExtensions = []string{".doc", ".docx", ".odp", ".ods", ".odt", ".ppt",
 func findFiles(args []string) (files []string, err error) {
 	for _, a := range args {
 		err := filepath.WalkDir(a, func(path string, d fs.DirEntry, err error) error {
+			if err != nil || d.IsDir() {
+				return err
+			}
+
 			extension := strings.ToLower(filepath.Ext(path))
-			if err == nil && !d.IsDir() && (path == a || extension == ".pdf" || slices.Contains(officeExtensions, extension)) {
+			if path == a || extension == ".pdf" || slices.Contains(officeExtensions, extension) {
 				files = append(files, path)
 			}
-			return err
+			return nil
 		})
 		if err != nil {
 			return nil, err

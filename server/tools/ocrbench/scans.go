@@ -61,7 +61,8 @@ func loadScans(ctx context.Context, dir string, pages int, seed uint64, folder s
 
 	for i := range pages {
 		skew := 2 * float64(i+1) / float64(pages) * float64(1-i%2*2)
-		sets.tables = append(sets.tables, s.simulateScan(s.render(s.writePDF("table", s.writeTable), 1), skew))
+		page := s.render(s.writePDF("table", s.writeTable), 1)
+		sets.tables = append(sets.tables, s.simulateScan(page, skew))
 	}
 
 	return sets, errors.Join(s.err, pool.Close())

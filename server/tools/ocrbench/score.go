@@ -80,6 +80,7 @@ func editCosts(correct, read []string, anywhere bool) [][]int {
 		for j := range cost[i] {
 			switch {
 			case i == 0 && anywhere:
+				// Skipping the first words of correct costs nothing.
 			case i == 0 || j == 0:
 				cost[i][j] = i + j
 			case read[i-1] == correct[j-1]:
