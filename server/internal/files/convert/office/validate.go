@@ -42,10 +42,11 @@ func validateWorkbook(file string) error {
 			}
 
 			content, err := readZipFile(f)
-			isUnreadable := err != nil && !errors.Is(err, errPartTooLarge)
-			isMalformed := err == nil && !isBalancedXML(content)
-			if isUnreadable || isMalformed {
+			if err != nil && !errors.Is(err, errPartTooLarge) {
 				return fmt.Errorf("%s is damaged: %w", needed, err)
+			}
+			if err == nil && !isBalancedXML(content) {
+				return fmt.Errorf("%s is damaged: its XML tags are not balanced", needed)
 			}
 			if sheet {
 				sheets++
