@@ -82,7 +82,8 @@ func buildServer(ctx context.Context, dir string) (binaryPath string, clock *ske
 
 // setOffset sets the offset from the system clock.
 func (c *skewedClock) setOffset(offset time.Duration) error {
-	if err := os.WriteFile(c.offsetFile+".new", []byte(strconv.Itoa(int(offset.Seconds()))), 0o600); err != nil {
+	seconds := strconv.Itoa(int(offset.Seconds()))
+	if err := os.WriteFile(c.offsetFile+".new", []byte(seconds), 0o600); err != nil {
 		return err
 	}
 	return os.Rename(c.offsetFile+".new", c.offsetFile)

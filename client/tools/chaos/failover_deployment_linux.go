@@ -31,10 +31,10 @@ func newDeployment(ctx context.Context, program, logDir string, hostCount int) (
 	d := &deployment{serverBinary: program}
 	for i := 1; i <= hostCount; i++ {
 		h, err := newTestHost(ctx, fmt.Sprintf("host%d%d", hostCount, i), fmt.Sprintf("10.77.0.%d%d", hostCount, i), logDir)
-		if err == nil {
-			err = h.boot(ctx, program)
-		}
 		if err != nil {
+			return nil, err
+		}
+		if err := h.boot(ctx, program); err != nil {
 			return nil, err
 		}
 		d.hosts = append(d.hosts, h)

@@ -232,19 +232,18 @@ func (t *failoverRun) run(ctx context.Context, p config, baseRoom *testRoom, c f
 		ended = time.Now()
 		return err
 	})
-	if err == nil && t.finalCheck != nil {
-		err = t.finalCheck(ctx)
-	}
-
-	if err == nil {
-		err = t.checkNoDataWasLost(ctx, r)
-	}
-
 	if err != nil {
-		return caseResult{}, errors.Join(err, errors.New(strings.Join(
-			t.violations.reports[:min(len(t.violations.reports), maxPrintedViolations)],
-			"\n",
-		)))
+		return caseResult{}, t.withViolationReports(err)
+	}
+
+	if t.finalCheck != nil {
+		if err := t.finalCheck(ctx); err != nil {
+			return caseResult{}, t.withViolationReports(err)
+		}
+	}
+
+	if err := t.checkNoDataWasLost(ctx, r); err != nil {
+		return caseResult{}, t.withViolationReports(err)
 	}
 
 	acks := t.room.ledger.Acks()
@@ -259,6 +258,12 @@ func (t *failoverRun) run(ctx context.Context, p config, baseRoom *testRoom, c f
 	acks = slices.DeleteFunc(acks, func(a ledger.AcknowledgedCommand) bool { return !strings.HasPrefix(a.Client, "device-") })
 	result.deviceOutage = longestGapBetweenAcks(acks, began, ended)
 	return result, nil
+}
+
+// withViolationReports adds the first reports of violations to the error of a failed case.
+func (t *failoverRun) withViolationReports(err error) error {
+	reports := t.violations.reports[:min(len(t.violations.reports), maxPrintedViolations)]
+	return errors.Join(err, errors.New(strings.Join(reports, "\n")))
 }
 
 // connectDevices starts the devices of one case, with a new ledger.
@@ -448,7 +453,8 @@ const splitBrain ledger.Kind = "split brain"
 // client selects the writes of all clients.
 func acksBetween(acks []ledger.AcknowledgedCommand, from, to time.Time, client string) []ledger.AcknowledgedCommand {
 	return slices.DeleteFunc(acks, func(a ledger.AcknowledgedCommand) bool {
-		return a.SentAt.Before(from) || a.ReceivedAt.After(to) || (client != "" && a.Client != client)
+		isOfOtherClient := client != "" && a.Client != client
+		return a.SentAt.Before(from) || a.ReceivedAt.After(to) || isOfOtherClient
 	})
 }
 

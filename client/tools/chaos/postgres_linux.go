@@ -60,36 +60,39 @@ func newPostgres(ctx context.Context) (*postgres, error) {
 		}
 	}
 
-	err = p.run(
-		ctx,
-		"initdb",
-		"--pgdata",
-		filepath.Join(p.dir, "data"),
-		"--username",
-		"postgres",
-		"--auth",
-		"trust",
-		"--no-sync",
-		"--encoding",
-		"UTF8",
-		"--locale",
-		"C",
-	)
-	if err == nil {
-		err = p.start(ctx)
-	}
-
-	if err == nil {
-		_, err = p.query(ctx, "postgres", "CREATE ROLE phonghop LOGIN")
-	}
-	if err == nil {
-		_, err = p.query(ctx, "postgres", "CREATE DATABASE city OWNER phonghop")
-	}
-	if err != nil {
+	if err := p.initAndStart(ctx); err != nil {
 		return nil, errors.Join(err, p.close())
 	}
 
 	return p, nil
+}
+
+// initAndStart creates the data directory, starts PostgreSQL, and creates the role and the database that the servers use.
+func (p *postgres) initAndStart(ctx context.Context) error {
+	err := p.run(
+		ctx,
+		"initdb",
+		"--pgdata", filepath.Join(p.dir, "data"),
+		"--username", "postgres",
+		"--auth", "trust",
+		"--no-sync",
+		"--encoding", "UTF8",
+		"--locale", "C",
+	)
+	if err != nil {
+		return err
+	}
+
+	if err := p.start(ctx); err != nil {
+		return err
+	}
+
+	if _, err := p.query(ctx, "postgres", "CREATE ROLE phonghop LOGIN"); err != nil {
+		return err
+	}
+
+	_, err = p.query(ctx, "postgres", "CREATE DATABASE city OWNER phonghop")
+	return err
 }
 
 func (p *postgres) setSystemUser(userName string) error {

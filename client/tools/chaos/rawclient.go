@@ -159,7 +159,7 @@ func (rc *minimalProtocolClient) readLoop(ws *websocket.Conn, welcome, ignoreAns
 
 		rc.room.ledger.RecordReceived(rc.user.id, data)
 		var m struct{ Type, Command, Code string }
-		if json.Unmarshal(data, &m) != nil {
+		if err := json.Unmarshal(data, &m); err != nil {
 			continue
 		}
 		if m.Type == "welcome" {
@@ -172,7 +172,8 @@ func (rc *minimalProtocolClient) readLoop(ws *websocket.Conn, welcome, ignoreAns
 		default:
 		}
 
-		if m.Type == "done" || (m.Type == "refused" && m.Code != "unavailable" && m.Code != "storage_full") {
+		isFinalRefusal := m.Type == "refused" && m.Code != "unavailable" && m.Code != "storage_full"
+		if m.Type == "done" || isFinalRefusal {
 			rc.mu.Lock()
 			rc.pendingCommands = slices.DeleteFunc(rc.pendingCommands, func(w pendingCommand) bool { return w.id == m.Command })
 			rc.mu.Unlock()

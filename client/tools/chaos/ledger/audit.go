@@ -134,8 +134,10 @@ func (l *Ledger) checkExactlyOnce(cmd *command, positions []eventPosition) {
 		})
 		// The server's answer lists positions only for streams that the sender may read. Few people may read the stream
 		// of absence reasons, so an answer may correctly omit that stream.
-		unexpected := (told < 0 && !strings.HasPrefix(p.stream, "absence/")) || (told >= 0 && p.seq > cmd.streamPositions[told].Seq)
-		if unexpected || (i > 0 && positions[i-1].stream == p.stream && positions[i-1].seq+1 != p.seq) {
+		isMissingFromAnswer := told < 0 && !strings.HasPrefix(p.stream, "absence/")
+		isAfterAnswer := told >= 0 && p.seq > cmd.streamPositions[told].Seq
+		followsGap := i > 0 && positions[i-1].stream == p.stream && positions[i-1].seq+1 != p.seq
+		if isMissingFromAnswer || isAfterAnswer || followsGap {
 			add(ViolationDuplicated, "also executed at %s %d", p.stream, p.seq)
 			return
 		}

@@ -338,7 +338,7 @@ func (l *Ledger) CommandCounts() (succeeded, changed, refused int) {
 
 	for _, w := range l.commandsByID {
 		switch {
-		case !w.answered:
+		case !w.answered: // the outcome is unknown
 		case w.answerCode != "":
 			refused++
 		default:

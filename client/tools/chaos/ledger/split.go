@@ -66,7 +66,12 @@ func FindSplitBrain(acks []AcknowledgedCommand) (descriptions []string) {
 func findConflict(earlier, later AcknowledgedCommand) (Position, bool) {
 	for _, p := range later.Positions {
 		for _, q := range earlier.Positions {
-			if p.Stream == q.Stream && (p.Seq == q.Seq || (p.Seq < q.Seq && later.SentAt.After(earlier.ReceivedAt))) {
+			if p.Stream != q.Stream {
+				continue
+			}
+
+			wentBackwards := p.Seq < q.Seq && later.SentAt.After(earlier.ReceivedAt)
+			if p.Seq == q.Seq || wentBackwards {
 				return p, true
 			}
 		}
