@@ -91,9 +91,8 @@ func (s *Service) redeemAdmissionCode(ctx context.Context, attempt signInAttempt
 
 	err := s.updateState(ctx, attempt.person, func(st *accountSignInState) error {
 		pending := &st.Admission
-		if pending.CodeDigest != sha256Hex(input) ||
-			!s.now().Before(pending.Expires) ||
-			(pending.Device.ID != "" && pending.Device != attempt.device) {
+		isUsedByOtherDevice := pending.Device.ID != "" && pending.Device != attempt.device
+		if pending.CodeDigest != sha256Hex(input) || !s.now().Before(pending.Expires) || isUsedByOtherDevice {
 			return ErrInvalidCredentials
 		}
 		pending.Device = attempt.device

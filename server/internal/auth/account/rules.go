@@ -116,8 +116,10 @@ func (s *Service) completeSignIn(
 
 // replacementSecret returns the normalised new secret of the request, or "" if the current one may stay.
 func (r SignInRules) replacementSecret(req protocol.SignInRequest, st accountSignInState, now time.Time) (string, error) {
-	mustReplace := (r.OwnSecret && !st.OwnSecret) ||
-		(r.SecondFactor && (!IsPassword(req.PIN) || now.Sub(st.SecretSetAt) >= r.PasswordLifetime))
+	needsOwnSecret := r.OwnSecret && !st.OwnSecret
+	needsNewPassword := r.SecondFactor && (!IsPassword(req.PIN) || now.Sub(st.SecretSetAt) >= r.PasswordLifetime)
+	mustReplace := needsOwnSecret || needsNewPassword
+
 	switch {
 	case !mustReplace, req.External: // an identity provider has its own rules
 		return "", nil

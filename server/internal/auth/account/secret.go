@@ -59,8 +59,9 @@ func (p HashParams) withDefaults() HashParams {
 }
 
 func (p HashParams) validate() error {
-	if p.MemoryKiB > maxMemoryKiB || p.Iterations < 1 || p.Iterations > maxIterations || p.Threads < 1 || p.Threads > maxThreads ||
-		p.MemoryKiB < 8*uint32(p.Threads) {
+	isTooLow := p.Iterations < 1 || p.Threads < 1 || p.MemoryKiB < 8*uint32(p.Threads)
+	isTooHigh := p.Iterations > maxIterations || p.Threads > maxThreads || p.MemoryKiB > maxMemoryKiB
+	if isTooLow || isTooHigh {
 		return fmt.Errorf("invalid argon2id parameters m=%d,t=%d,p=%d", p.MemoryKiB, p.Iterations, p.Threads)
 	}
 	return nil

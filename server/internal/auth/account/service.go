@@ -380,10 +380,11 @@ func (s *Service) loadSecret(ctx context.Context, person roster.PersonID) (strin
 		return "", s.hasher.dummyHash, nil
 	}
 
-	var want argon2Hash
-	if err == nil {
-		want, err = parseHash(stored)
+	if err != nil {
+		return "", argon2Hash{}, fmt.Errorf("read a PIN: %w", err)
 	}
+
+	want, err := parseHash(stored)
 	if err != nil {
 		return "", argon2Hash{}, fmt.Errorf("read a PIN: %w", err)
 	}

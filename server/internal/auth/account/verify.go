@@ -60,14 +60,14 @@ func (s *Service) verifyPIN(
 		}
 		return nil
 	})
-	if err == nil && errors.Is(refundErr, ErrNoPINOrPassword) {
+	if err != nil {
+		return storedHash, err
+	}
+	if errors.Is(refundErr, ErrNoPINOrPassword) {
 		return "", ErrInvalidCredentials // removed meanwhile
 	}
-	if err == nil {
-		err = refundErr
-	}
 
-	return storedHash, err
+	return storedHash, refundErr
 }
 
 // comparePIN hashes the PIN and returns the stored hash if it matches. It counts the attempt against the device and

@@ -267,20 +267,22 @@ func (a storedAccount) withEditableKey(id string) (storedAccount, *protocol.APIK
 // disconnected. The caller must hold s.mu.
 func (s *Service) store(ctx context.Context, a storedAccount) error {
 	data, err := json.Marshal(a)
-	if err == nil {
-		err = s.kv.Put(context.WithoutCancel(ctx), kvstore.File{
-			Name: storagePrefix + a.ID,
-			By:   a.Owner,
-			At:   s.now(),
-			Data: data,
-		})
+	if err != nil {
+		return err
 	}
 
-	if err == nil {
-		s.accountByID[a.ID] = a
+	err = s.kv.Put(context.WithoutCancel(ctx), kvstore.File{
+		Name: storagePrefix + a.ID,
+		By:   a.Owner,
+		At:   s.now(),
+		Data: data,
+	})
+	if err != nil {
+		return err
 	}
 
-	return err
+	s.accountByID[a.ID] = a
+	return nil
 }
 
 func (s *Service) timestamp() time.Time { return s.now().UTC().Truncate(time.Second) }

@@ -218,10 +218,12 @@ func (l *List) update(ctx context.Context, change func([]entry) ([]entry, error)
 	}
 
 	data, err := json.Marshal(entries)
-	if err == nil {
-		err = l.store.Put(ctx, kvstore.File{Name: storeKey, At: l.now().UTC().Truncate(time.Second), Data: data})
-	}
 	if err != nil {
+		return fmt.Errorf("save the approved devices: %w", err)
+	}
+
+	file := kvstore.File{Name: storeKey, At: l.now().UTC().Truncate(time.Second), Data: data}
+	if err := l.store.Put(ctx, file); err != nil {
 		return fmt.Errorf("save the approved devices: %w", err)
 	}
 

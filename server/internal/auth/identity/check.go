@@ -169,7 +169,9 @@ func (s *Service) applyLocks(ctx context.Context, entries []entry) (err error) {
 		}
 	}
 
-	ignoreMissing := (missing > 0 && len(entries) == 0) || (missing >= minMissingForAlarm && 2*missing > active)
+	areAllMissing := missing > 0 && len(entries) == 0
+	areMostMissing := missing >= minMissingForAlarm && 2*missing > active
+	ignoreMissing := areAllMissing || areMostMissing
 	if ignoreMissing {
 		err = fmt.Errorf("%w: %d of %d", errManyMissing, missing, active)
 	}

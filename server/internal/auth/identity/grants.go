@@ -118,9 +118,10 @@ func (s *Service) checkGrant(ctx context.Context, f oidcFlow, person roster.Pers
 }
 
 func (s *Service) hasLapsed(person roster.PersonID, g grant) bool {
-	lifetime := lifetimeWithToken
+	var lifetime time.Duration
 	switch {
 	case g.RefreshToken != "":
+		lifetime = lifetimeWithToken
 	case s.config.IsInSitting(string(person)):
 		lifetime = lifetimeInSitting
 	case g.Refused:
@@ -176,8 +177,14 @@ func isServerError(err error) bool {
 // invalid_grant, but providers also send invalid_request or no code.
 func isGrantRefused(err error) bool {
 	refusal, ok := errors.AsType[*oauth2.RetrieveError](err)
-	return ok && (refusal.ErrorCode == "invalid_grant" ||
-		(refusal.Response.StatusCode == http.StatusBadRequest && (refusal.ErrorCode == "" || refusal.ErrorCode == "invalid_request")))
+	if !ok {
+		return false
+	}
+	if refusal.ErrorCode == "invalid_grant" {
+		return true
+	}
+
+	return refusal.Response.StatusCode == http.StatusBadRequest && (refusal.ErrorCode == "" || refusal.ErrorCode == "invalid_request")
 }
 
 func (s *Service) grantOf(person roster.PersonID) grant {

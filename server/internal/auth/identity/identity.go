@@ -200,10 +200,10 @@ func (s *Service) currentSettings() protocol.IdentitySettings {
 
 func (s *Service) put(ctx context.Context, key string, value any) error {
 	data, err := json.Marshal(value)
-	if err == nil {
-		err = s.config.KV.Put(ctx, kvstore.File{Name: key, At: s.config.Now(), Data: data})
-	}
 	if err != nil {
+		return fmt.Errorf("save %s: %w", key, err)
+	}
+	if err := s.config.KV.Put(ctx, kvstore.File{Name: key, At: s.config.Now(), Data: data}); err != nil {
 		return fmt.Errorf("save %s: %w", key, err)
 	}
 	return nil
@@ -256,7 +256,8 @@ func (s *Service) CanVerify(person roster.PersonID) bool {
 
 	l := s.links[person]
 	if s.oidc == nil {
-		return s.directory != nil && l.Account != "" && (s.ldapCheck.Problem == "" || s.ldapCheck.Problem == protocol.IdentityNotLocked)
+		isDirectoryUsable := s.ldapCheck.Problem == "" || s.ldapCheck.Problem == protocol.IdentityNotLocked
+		return s.directory != nil && l.Account != "" && isDirectoryUsable
 	}
 
 	// A person from the directory gets a subject at the first sign-in. The subject of a former issuer is useless.

@@ -89,7 +89,8 @@ func (d *ldapDirectory) withSession(ctx context.Context, use func(*ldapSession) 
 		port = ldap.DefaultLdapsPort
 	}
 
-	raw, err := new(net.Dialer).DialContext(ctx, "tcp", net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), port)))
+	address := net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), port))
+	raw, err := new(net.Dialer).DialContext(ctx, "tcp", address)
 	if err != nil {
 		return err
 	}
@@ -321,7 +322,11 @@ func organizationalUnits(entryDN, baseDN string) (names []string) {
 func isDisabled(e *ldap.Entry, now time.Time) bool {
 	flags, _ := strconv.ParseInt(e.GetEqualFoldAttributeValue("userAccountControl"), 10, 64)
 	expires, _ := strconv.ParseInt(e.GetEqualFoldAttributeValue("accountExpires"), 10, 64) // in 100 ns since 1601; 0 means never
-	return flags&accountDisabledFlag != 0 || (expires > 0 && expires/1e7-windowsEpochToUnixSec <= now.Unix()) ||
-		e.GetEqualFoldAttributeValue("pwdAccountLockedTime") == "000001010000Z" || // OpenLDAP's permanent lock
+	hasExpired := expires > 0 && expires/1e7-windowsEpochToUnixSec <= now.Unix()
+	if flags&accountDisabledFlag != 0 || hasExpired {
+		return true
+	}
+
+	return e.GetEqualFoldAttributeValue("pwdAccountLockedTime") == "000001010000Z" || // OpenLDAP's permanent lock
 		strings.EqualFold(e.GetEqualFoldAttributeValue("nsAccountLock"), "true") // 389 Directory Server
 }

@@ -255,15 +255,17 @@ func (s *Service) FinishOIDC(ctx context.Context, browserSecret string, response
 	}
 
 	person, err := s.personOfSubject(ctx, subject, mail)
-	if now := s.config.Now(); err == nil {
-		err = s.saveGrant(ctx, person, grant{
-			Client:       f.name(),
-			RefreshToken: token.RefreshToken,
-			ConfirmedAt:  now,
-			triedAt:      now,
-		})
+	if err != nil {
+		return roster.Person{}, "", err
 	}
 
+	now := s.config.Now()
+	err = s.saveGrant(ctx, person, grant{
+		Client:       f.name(),
+		RefreshToken: token.RefreshToken,
+		ConfirmedAt:  now,
+		triedAt:      now,
+	})
 	if err != nil {
 		return roster.Person{}, "", err
 	}

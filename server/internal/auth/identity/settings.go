@@ -97,12 +97,12 @@ func isPin(s string) bool {
 // parseURL returns nil unless s has one of the schemes and a host, and no user, query or fragment.
 func parseURL(s string, schemes ...string) *url.URL {
 	u, err := url.Parse(s)
-	if err != nil ||
-		!isSet(s) ||
-		!slices.Contains(schemes, u.Scheme) ||
-		u.Hostname() == "" ||
-		u.User != nil ||
-		strings.ContainsAny(s, "?#") {
+	if err != nil || !isSet(s) {
+		return nil
+	}
+
+	hasExtraParts := u.User != nil || strings.ContainsAny(s, "?#")
+	if !slices.Contains(schemes, u.Scheme) || u.Hostname() == "" || hasExtraParts {
 		return nil
 	}
 

@@ -30,10 +30,11 @@ func (a *Authority) loadInstitutionCert(now time.Time) error {
 	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, errInvalidKeyPair) {
 		return nil
 	}
-	if err == nil {
-		err = restrictPermissions(path, 0o600)
-	}
 	if err != nil {
+		return fmt.Errorf("read the institution's certificate: %w", err)
+	}
+
+	if err := restrictPermissions(path, 0o600); err != nil {
 		return fmt.Errorf("read the institution's certificate: %w", err)
 	}
 

@@ -66,14 +66,18 @@ func readFile(path string) ([]byte, error) {
 	}
 
 	b, err := io.ReadAll(io.LimitReader(f, maxFileBytes+1))
-	if e := f.Close(); err == nil {
-		err = e
-	}
-	if err == nil && len(b) > maxFileBytes {
-		err = fmt.Errorf("%s: %w: it is larger than %d bytes", path, errInvalidKeyPair, maxFileBytes)
+	closeErr := f.Close()
+
+	switch {
+	case err != nil:
+		return b, err
+	case closeErr != nil:
+		return b, closeErr
+	case len(b) > maxFileBytes:
+		return b, fmt.Errorf("%s: %w: it is larger than %d bytes", path, errInvalidKeyPair, maxFileBytes)
 	}
 
-	return b, err
+	return b, nil
 }
 
 // writeKeyPair saves a key and its certificate as PEM.

@@ -179,7 +179,8 @@ func (p *parsedFiles) buildBundle(now time.Time) (*CertificateBundle, error) {
 	for _, key := range p.keys {
 		for _, c := range p.certs {
 			public, ok := key.Public().(interface{ Equal(crypto.PublicKey) bool })
-			if ok && public.Equal(c.PublicKey) && (bundle == nil || isBetterServerCertificate(c, bundle.Chain[0])) {
+			matchesKey := ok && public.Equal(c.PublicKey)
+			if matchesKey && (bundle == nil || isBetterServerCertificate(c, bundle.Chain[0])) {
 				bundle = &CertificateBundle{Key: key, Chain: []*x509.Certificate{c}}
 			}
 		}

@@ -107,7 +107,8 @@ func rightAction(granted bool) string {
 func roleEntries(before, after, subject roster.Person) (out []audit.Entry) {
 	for _, role := range roster.AllRoles() {
 		if before.Has(role) != after.Has(role) {
-			out = append(out, personEntry(rightAction(after.Has(role)), subject, string(role)))
+			action := rightAction(after.Has(role))
+			out = append(out, personEntry(action, subject, string(role)))
 		}
 	}
 	return out
