@@ -202,7 +202,9 @@ func (p *actorPool) withRunningActor(id string, f func(*MeetingActor) error) err
 // distinguish a missing meeting from a forbidden one. If queryActor returns an error, f may still run later, so the
 // caller must not read what f writes.
 func (p *actorPool) queryActor(ctx context.Context, id string, f func(*MeetingActor)) error {
-	err := p.withActor(ctx, id, false, func(actor *MeetingActor) error { return actor.runOnActorGoroutine(ctx, func() { f(actor) }) })
+	err := p.withActor(ctx, id, false, func(actor *MeetingActor) error {
+		return actor.runOnActorGoroutine(ctx, func() { f(actor) })
+	})
 	if errors.Is(err, errNotFound) {
 		return nil
 	}

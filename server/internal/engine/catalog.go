@@ -156,9 +156,8 @@ func (c *Catalog) takeoverCandidates(person string, purpose meeting.Purpose) (ou
 	now := c.clock.Now()
 
 	for id, s := range c.all() {
-		if s.body.Purpose != string(purpose) ||
-			s.body.Discarded != "" ||
-			(isClosed(s.body.Phase) && now.Sub(s.ChangedAt) >= closedMeetingTakeoverPeriod) {
+		wasClosedLongAgo := isClosed(s.body.Phase) && now.Sub(s.ChangedAt) >= closedMeetingTakeoverPeriod
+		if s.body.Purpose != string(purpose) || s.body.Discarded != "" || wasClosedLongAgo {
 			continue
 		}
 

@@ -200,8 +200,8 @@ func (a *MeetingActor) appendEvents(
 	entries := make([]LogEntry, len(events))
 	for i, e := range events {
 		if entries[i], err = a.encodeEvent(command, e); err != nil {
-			err = fmt.Errorf("%s: %w", e.Body.Kind(), err)
-			break
+			b.lastSeqByStream = lastSeqByStream
+			return nil, fmt.Errorf("%s: %w", e.Body.Kind(), err)
 		}
 		state = meeting.Apply(state, e)
 		if !e.HasLimitedReaders() || state.MayRead(sender, e.Stream) { // or the client would wait for it in vain
@@ -209,11 +209,7 @@ func (a *MeetingActor) appendEvents(
 		}
 	}
 
-	if err == nil {
-		err = a.checkSnapshotSizes(sender, events, entries, state)
-	}
-
-	if err != nil {
+	if err := a.checkSnapshotSizes(sender, events, entries, state); err != nil {
 		b.lastSeqByStream = lastSeqByStream
 		return nil, err
 	}
@@ -234,9 +230,13 @@ func (a *MeetingActor) checkAgainstServerData(c *Command, at time.Time) *meeting
 	}
 
 	proof := c.fileAccessProof
-	if refusal == nil && proof != nil && (a.options.room().ErasedFiles[proof.hash] || !proof.isValid(a.batch.state, c.Actor.Person)) {
-		refusal = &meeting.Refusal{Code: meeting.NotFound, What: "hash"} // indistinguishable from a missing file
+	if refusal == nil && proof != nil {
+		isErased := a.options.room().ErasedFiles[proof.hash]
+		if isErased || !proof.isValid(a.batch.state, c.Actor.Person) {
+			refusal = &meeting.Refusal{Code: meeting.NotFound, What: "hash"} // indistinguishable from a missing file
+		}
 	}
+
 	if refusal == nil {
 		return a.checkStrokeBounds(c.Actor.Person, c.Payload)
 	}
@@ -245,11 +245,8 @@ func (a *MeetingActor) checkAgainstServerData(c *Command, at time.Time) *meeting
 	_, err := meeting.Decide(a.batch.state, c.Actor, c.Payload, at)
 
 	// Ignore refusals that depend on facts about the file, because they would reveal that it exists.
-	if errors.As(err, &earlier) &&
-		!slices.Contains(
-			[]meeting.Code{meeting.Invalid, meeting.QuotaExceeded, meeting.ConfidentialElsewhere, meeting.NeedsIndependentLAN},
-			earlier.Code,
-		) {
+	revealingCodes := []meeting.Code{meeting.Invalid, meeting.QuotaExceeded, meeting.ConfidentialElsewhere, meeting.NeedsIndependentLAN}
+	if errors.As(err, &earlier) && !slices.Contains(revealingCodes, earlier.Code) {
 		return earlier
 	}
 

@@ -88,9 +88,11 @@ func (a *MeetingActor) extendVotesAfterStall() (extended bool) {
 // because it may be a sleep that the monotonic clock missed, and so does the end of a doubt.
 func (t *voteScheduler) detectStall(steady, now time.Time, isInDoubt bool) bool {
 	lead := now.Sub(steady)
-	stalled := (!t.nextCheckAt.IsZero() && steady.Sub(t.nextCheckAt) >= serverStallThreshold) ||
-		(lead-t.clockLead).Abs() >= serverStallThreshold || (t.wasInDoubt && !isInDoubt)
+	isCheckLate := !t.nextCheckAt.IsZero() && steady.Sub(t.nextCheckAt) >= serverStallThreshold
+	hasClockStepped := (lead - t.clockLead).Abs() >= serverStallThreshold
+	hasDoubtEnded := t.wasInDoubt && !isInDoubt
+
 	t.clockLead = lead
 	t.wasInDoubt = isInDoubt
-	return stalled
+	return isCheckLate || hasClockStepped || hasDoubtEnded
 }

@@ -106,10 +106,16 @@ type ReadableFile struct {
 // empty, only that agenda item's files are listed. ok is false if the person may not see the meeting, item or file.
 func (a *FileAccess) ReadableFiles(ctx context.Context, person, id, item, hash string) (files []ReadableFile, ok bool, err error) {
 	s, err := a.actors.committedStateOf(ctx, id)
-	who := meeting.PersonID(person)
-	if err != nil || !s.MaySeeMeeting(who) || (item != "" && item != official.RouteItem && !s.MaySeeItem(who, meeting.ItemID(item))) {
+	if err != nil {
 		return nil, false, err
 	}
+
+	who := meeting.PersonID(person)
+	isAgendaItem := item != "" && item != official.RouteItem
+	if !s.MaySeeMeeting(who) || (isAgendaItem && !s.MaySeeItem(who, meeting.ItemID(item))) {
+		return nil, false, nil
+	}
+
 	files = readableFiles(s, who, meeting.ItemID(item), hash)
 	return files, hash == "" || len(files) > 0, nil
 }

@@ -134,10 +134,11 @@ func (u *FileUsage) ManagesFileUse(ctx context.Context, person roster.Person, us
 	s, err := u.actors.committedStateOf(ctx, id)
 	item := use.Stream.Item
 	_, itemExists := s.Items[item]
-	isSecretary := s.People[person.ID].HasRole(meeting.Secretary) || (id == meeting.SharedShelfID && person.IsSecretary()) ||
-		id == meeting.PrivateShelfID(person.ID)
+	addedToRemovedItem := !itemExists && use.By == string(person.ID)
+	editsShelf := (id == meeting.SharedShelfID && person.IsSecretary()) || id == meeting.PrivateShelfID(person.ID)
+	isSecretary := s.People[person.ID].HasRole(meeting.Secretary) || editsShelf
 
-	return s.Title, isSecretary && (s.MaySeeItem(person.ID, item) || (!itemExists && use.By == string(person.ID))), err
+	return s.Title, isSecretary && (s.MaySeeItem(person.ID, item) || addedToRemovedItem), err
 }
 
 // IsProtected reports whether a file with these uses must be kept: it has a secrecy grade, belongs to an official
@@ -150,13 +151,21 @@ func (u *FileUsage) IsProtected(ctx context.Context, uses []FileUse) (bool, erro
 			return true, nil
 		case use.Task != "" && use.Stream.Kind == protocol.StreamTasks:
 			t, err := u.tasks.findTask(ctx, "", use.Task)
-			if err != nil || ((t.State == task.Submitted || t.State == task.Confirmed) &&
-				slices.ContainsFunc(t.Result.Files, func(f task.File) bool { return f.Hash == use.Hash })) {
-				return err == nil, err
+			if err != nil {
+				return false, err
+			}
+
+			isHandedIn := t.State == task.Submitted || t.State == task.Confirmed
+			if isHandedIn && slices.ContainsFunc(t.Result.Files, func(f task.File) bool { return f.Hash == use.Hash }) {
+				return true, nil
 			}
 		case !use.IsTask && use.Stream.Meeting != "":
-			if s, err := u.actors.committedStateOf(ctx, use.Stream.Meeting); err != nil || s.IsDecidedOn(use.Hash) {
-				return err == nil, err
+			s, err := u.actors.committedStateOf(ctx, use.Stream.Meeting)
+			if err != nil {
+				return false, err
+			}
+			if s.IsDecidedOn(use.Hash) {
+				return true, nil
 			}
 		}
 	}

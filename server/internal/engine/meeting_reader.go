@@ -36,9 +36,11 @@ func (r *MeetingReader) VisibleState(ctx context.Context, person, id string) (vi
 		}
 
 		snapshot, err := s.Snapshot(name.Stream)
-		if err == nil {
-			visible, err = visible.Restore(name.Stream, snapshot)
+		if err != nil {
+			return meeting.State{}, false, fmt.Errorf("%s: %w", name, err)
 		}
+
+		visible, err = visible.Restore(name.Stream, snapshot)
 		if err != nil {
 			return meeting.State{}, false, fmt.Errorf("%s: %w", name, err)
 		}

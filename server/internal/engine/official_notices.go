@@ -54,7 +54,8 @@ func officialNoticesOf(s meeting.State) (out []officialNotices) {
 		slices.Sort(people)
 		for _, who := range slices.Compact(people) {
 			step := s.NextOfficialStep(who, ref, time.Time{})
-			if step.NeedsAction() || step == official.StepRead || (step == official.StepWait && !s.MaySeeMeeting(who)) {
+			waitsOutsideMeeting := step == official.StepWait && !s.MaySeeMeeting(who)
+			if step.NeedsAction() || step == official.StepRead || waitsOutsideMeeting {
 				peopleByStep[step] = append(peopleByStep[step], who)
 			}
 		}

@@ -87,9 +87,13 @@ func (p *presence) removeSubscriber(item meeting.ItemID, sub Subscriber) {
 func (p *presence) clearOutdatedViewports(s meeting.State) {
 	for id, i := range p.byItem {
 		shown := s.Contents[id].Shown
-		if v := i.viewport; v != nil && (v.Document != string(shown.Document) || v.Version != shown.Version || v.Page != shown.Page) {
-			i.viewport = nil
+		if v := i.viewport; v != nil {
+			isOnShownPage := v.Document == string(shown.Document) && v.Version == shown.Version && v.Page == shown.Page
+			if !isOnShownPage {
+				i.viewport = nil
+			}
 		}
+
 		if s.Current == id {
 			i.followerCountsChanged = true
 			p.armTimer()

@@ -90,8 +90,10 @@ func (r *Register) NumberRegister(year int) []protocol.RegisterEntry {
 	out := []protocol.RegisterEntry{}
 	for id, s := range r.catalog.all() {
 		for _, v := range s.body.OfficialVersions {
-			if isNumbered := v.Number.Serial > 0; (year == 0 && (isNumbered || v.Item == "")) ||
-				(isNumbered && v.Number.Day().Year() == year) {
+			isNumbered := v.Number.Serial > 0
+			isInFullList := year == 0 && (isNumbered || v.Item == "")
+			isOfYear := isNumbered && v.Number.Day().Year() == year
+			if isInFullList || isOfYear {
 				out = append(out, protocol.RegisterEntry{
 					Issuer:  v.Issuer,
 					Kind:    v.Type,

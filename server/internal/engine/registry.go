@@ -265,7 +265,8 @@ func (reg *Registry) Submit(ctx context.Context, id string, c Command) error {
 	creation, create := c.Payload.(meeting.Create)
 
 	mayStart := create && reg.mayCreate(who, creation.Purpose, id)
-	if create && !mayStart && (creation.Purpose.IsShelf() || meeting.IsShelfID(id)) { // the actor may be running already
+	createsShelf := create && (creation.Purpose.IsShelf() || meeting.IsShelfID(id))
+	if createsShelf && !mayStart { // the actor may be running already
 		c.OnResult(CommandResult{Code: protocol.CodeNotAllowed, RefusalSubject: c.Payload.Kind()})
 		return nil
 	}
@@ -296,9 +297,11 @@ func (reg *Registry) submit(ctx context.Context, actor *MeetingActor, c Command,
 		return actor.enqueueRequest(ctx, &c)
 	}
 
-	if err == nil {
-		c.fileAccessProof, err = reg.fileAccess.findReasonsPersonMayUseFile(ctx, person.ID, actor.id, cmd)
+	if err != nil {
+		return err
 	}
+
+	c.fileAccessProof, err = reg.fileAccess.findReasonsPersonMayUseFile(ctx, person.ID, actor.id, cmd)
 	if err != nil {
 		return err
 	}
@@ -321,7 +324,8 @@ func (reg *Registry) fillTrustedFields(
 ) (meeting.Command, error) {
 	switch c := c.(type) {
 	case meeting.Create:
-		c.Creator = c.Creator.WithDetailsOf(reg.rosterActor.State().PersonOn(actor.ID, c.Day(reg.Now())))
+		creator := reg.rosterActor.State().PersonOn(actor.ID, c.Day(reg.Now()))
+		c.Creator = c.Creator.WithDetailsOf(creator)
 		return c, nil
 	case meeting.TakeOver:
 		c.By = c.By.WithDetailsOf(actor)

@@ -177,9 +177,16 @@ func (ra *RosterActor) affectsMeetings(c roster.Command) bool {
 		return true
 	case roster.SetPerson:
 		old, exists := ra.State().People[c.Person.ID]
+		if !exists {
+			return false
+		}
+
 		p := c.Person
-		return exists &&
-			(old.Name != p.Name || old.Order != p.Order || old.Honorific != p.Honorific || old.Position != p.Position || old.Unit != p.Unit)
+		return old.Name != p.Name ||
+			old.Order != p.Order ||
+			old.Honorific != p.Honorific ||
+			old.Position != p.Position ||
+			old.Unit != p.Unit
 	}
 
 	return false

@@ -28,7 +28,8 @@ func (c *Catalog) Schedules() map[string]Schedule {
 	out := map[string]Schedule{}
 	for id, s := range c.all() {
 		awaitsSitting := s.body.Phase == string(meeting.Published) || s.body.Phase == string(meeting.Adjourned)
-		if s.body.isMeeting() && (awaitsSitting || s.body.Cancelled != "") && now.Sub(s.ChangedAt) < recentChangePeriod {
+		isRecentMeeting := s.body.isMeeting() && now.Sub(s.ChangedAt) < recentChangePeriod
+		if isRecentMeeting && (awaitsSitting || s.body.Cancelled != "") {
 			out[id] = s.body.schedule()
 		}
 	}

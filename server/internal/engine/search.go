@@ -43,10 +43,11 @@ type MeetingFilter struct {
 }
 
 func (f MeetingFilter) matches(m protocol.MeetingSummary) bool {
-	return (f.After.IsZero() || !m.Starts.Before(f.After)) &&
-		(f.Before.IsZero() || m.Starts.Before(f.Before)) &&
-		(f.Kind == "" || f.Kind == m.Kind) &&
-		(f.Body == "" || f.Body == m.Body)
+	isTooEarly := !f.After.IsZero() && m.Starts.Before(f.After)
+	isTooLate := !f.Before.IsZero() && !m.Starts.Before(f.Before)
+	matchesKind := f.Kind == "" || f.Kind == m.Kind
+	matchesBody := f.Body == "" || f.Body == m.Body
+	return !isTooEarly && !isTooLate && matchesKind && matchesBody
 }
 
 // SearchableMeeting is the part of a meeting that one person is currently allowed to search.
@@ -90,7 +91,8 @@ func (x *SearchIndex) Search(ctx context.Context, person string, filter MeetingF
 			viewer:         meeting.PersonID(person),
 			indexedMeeting: entry,
 		}
-		if (filter.WithReceived || !m.IsExternal()) && m.matchesUnit(filter.Unit) && !visit(m) {
+		isWanted := (filter.WithReceived || !m.IsExternal()) && m.matchesUnit(filter.Unit)
+		if isWanted && !visit(m) {
 			return nil
 		}
 	}

@@ -36,6 +36,16 @@ func (b meetingSummaryBody) isShelf() bool { return meeting.Purpose(b.Purpose).I
 
 // mayCreate reports whether a person may create a meeting or shelf with this purpose and ID.
 func (reg *Registry) mayCreate(who roster.Person, purpose meeting.Purpose, id string) bool {
-	return purpose.FitsID(id, who.ID) && (who.IsSecretary() || (purpose == meeting.ForPrivateLibrary && who.Kind == roster.KindPerson) ||
-		(purpose == meeting.ForMeeting && reg.rosterActor.State().Org.AdministersAny(who.ID)))
+	switch {
+	case !purpose.FitsID(id, who.ID):
+		return false
+	case who.IsSecretary():
+		return true
+	case purpose == meeting.ForPrivateLibrary:
+		return who.Kind == roster.KindPerson
+	case purpose == meeting.ForMeeting:
+		return reg.rosterActor.State().Org.AdministersAny(who.ID)
+	}
+
+	return false
 }

@@ -89,10 +89,16 @@ type pendingSnapshot struct {
 // divisor is 0, it lists every stream that has changed.
 func (a *MeetingActor) snapshotsToSave(divisor int64) (out []pendingSnapshot) {
 	for name, f := range a.feedByStream {
-		if f.seq == f.storedSnapshot.seq ||
-			(f.storedSnapshot.seq > 0 && f.storedSnapshot.eventBytesSinceSnapshot*divisor < f.snapshotBytes.Load() && divisor > 0) {
+		stored := f.storedSnapshot
+		if f.seq == stored.seq {
 			continue
 		}
+
+		hasChangedLittle := stored.seq > 0 && stored.eventBytesSinceSnapshot*divisor < f.snapshotBytes.Load()
+		if divisor > 0 && hasChangedLittle {
+			continue
+		}
+
 		out = append(out, pendingSnapshot{stream: name, seq: f.seq, encode: f.cachedSnapshot(a.snapshotEncoder(name))})
 		f.storedSnapshot = storedSnapshot{seq: f.seq}
 	}

@@ -230,11 +230,13 @@ func (s *streamStore[S, E]) broadcast(feed *streamFeed, msg protocol.Message) {
 func (s *streamStore[S, E]) saveSnapshot(ctx context.Context, stream *storedStream[S]) {
 	name := stream.feed.name
 	state, err := stream.state.Snapshot()
-	if err == nil {
-		err = s.options.Log.SaveSnapshots(ctx, name, s.model.reducerVersion, []Snapshot{{Stream: name, Seq: stream.feed.seq, State: state}})
+	if err != nil {
+		slog.Warn("cannot save snapshot", "owner", name, "err", err)
+		return
 	}
 
-	if err != nil {
+	snapshot := Snapshot{Stream: name, Seq: stream.feed.seq, State: state}
+	if err := s.options.Log.SaveSnapshots(ctx, name, s.model.reducerVersion, []Snapshot{snapshot}); err != nil {
 		slog.Warn("cannot save snapshot", "owner", name, "err", err)
 		return
 	}

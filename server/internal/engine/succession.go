@@ -52,7 +52,9 @@ func (a *MeetingActor) checkChairPresence() (checkAgain, issued bool) {
 	}
 
 	timedOut := !a.voteScheduler.chairAbsentSince.IsZero() && time.Since(a.voteScheduler.chairAbsentSince) >= chairAbsenceTimeout
-	if (reportedAway && chairConnected) || (!reportedAway && timedOut) {
+	hasReturned := reportedAway && chairConnected
+	hasLeft := !reportedAway && timedOut
+	if hasReturned || hasLeft {
 		a.issueServerCommand(
 			fmt.Sprintf("chair-%d", a.eventTime().UnixMilli()),
 			meeting.Actor{IsServer: true},

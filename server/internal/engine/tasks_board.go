@@ -169,9 +169,14 @@ func (t *Tasks) isUnrestrictedTaskSource(ctx context.Context, source task.Source
 	if source.Meeting == "" {
 		return false
 	}
+
 	s := t.stateForTaskList(ctx, source.Meeting)
+	if !s.Exists() || s.Kind != kind {
+		return false
+	}
+
 	item, exists := s.Items[source.Item]
-	return s.Exists() && s.Kind == kind && (source.Item == "" || (exists && !item.Restricted))
+	return source.Item == "" || (exists && !item.Restricted)
 }
 
 // taskRowsPerGoroutine is how many task rows one goroutine decodes.
@@ -229,7 +234,8 @@ func (t *Tasks) LatestReports(ctx context.Context, tasks []task.Task) (map[task.
 		}
 		for _, step := range append([]task.HistoryStep{full.Result}, full.Steps...) {
 			isReport := step.Kind == (task.Reported{}).Kind() || (step.Kind == (task.TaskSubmitted{}).Kind() && step.ID == full.Result.ID)
-			if isReport && (step.Text != "" || len(step.Files) > 0) && !step.At.Before(out[row.ID].At) {
+			hasContent := step.Text != "" || len(step.Files) > 0
+			if isReport && hasContent && !step.At.Before(out[row.ID].At) {
 				out[row.ID] = step
 			}
 		}

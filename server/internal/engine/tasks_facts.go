@@ -69,13 +69,13 @@ func (r *taskResolver) fillTrustedTaskFields(ctx context.Context, person roster.
 		if c.Assigner.IsZero() {
 			c.Assigner.Person = person.ID
 		}
-		if err = r.fillPartiesFromRoster("people", &c.Assigner, &c.Assignee); err == nil {
-			c.Helpers, err = r.fillHelpersFromRoster(c.Helpers)
+		if err := r.fillPartiesFromRoster("people", &c.Assigner, &c.Assignee); err != nil {
+			return c, err
 		}
-		if err == nil {
-			err = r.checkTaskSourceVisible(ctx, person.ID, c.Source)
+		if c.Helpers, err = r.fillHelpersFromRoster(c.Helpers); err != nil {
+			return c, err
 		}
-		return c, err
+		return c, r.checkTaskSourceVisible(ctx, person.ID, c.Source)
 	case task.Reassign:
 		err = r.fillPartiesFromRoster("to", &c.To)
 		return c, err
@@ -195,16 +195,27 @@ func (r *taskResolver) fillTaskFileMetadata(ctx context.Context, person roster.P
 // open tasks, in the background. If a shutdown interrupts this work, the work resumes at the next start.
 func (t *Tasks) onPersonRemoved(person roster.PersonID) {
 	t.runInBackground(func() {
-		rows, err := t.log.Tasks(context.Background(), TaskFilter{Person: string(person), OnlyOpen: true})
-		for _, row := range rows {
-			if err == nil {
-				err = t.markPersonRemoved(task.RemovePerson{Ref: task.Ref{Task: task.ID(row.TaskID)}, Person: person})
-			}
-		}
+		err := t.markPersonRemovedInOpenTasks(person)
 		if err != nil && !errors.Is(err, ErrClosed) {
 			slog.Warn("cannot update the tasks of a person removed from the room", "err", err)
 		}
 	})
+}
+
+// markPersonRemovedInOpenTasks stops at the first task that cannot be updated.
+func (t *Tasks) markPersonRemovedInOpenTasks(person roster.PersonID) error {
+	rows, err := t.log.Tasks(context.Background(), TaskFilter{Person: string(person), OnlyOpen: true})
+	if err != nil {
+		return err
+	}
+
+	for _, row := range rows {
+		if err := t.markPersonRemoved(task.RemovePerson{Ref: task.Ref{Task: task.ID(row.TaskID)}, Person: person}); err != nil {
+			return err
+		}
+	}
+
+	return nil
 }
 
 // runInBackground runs f in a goroutine that close waits for. It does nothing after close.

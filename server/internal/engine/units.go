@@ -61,11 +61,12 @@ func (c *Catalog) FindMeetings(viewer string, filter MeetingFilter) []protocol.U
 	structure := c.room().Org
 	out := []protocol.UnitMeeting{}
 	for _, s := range summaries {
+		if s.body.Discarded != "" || s.body.Purpose != string(filter.Purpose) || !filter.matches(s.body.MeetingSummary) {
+			continue
+		}
+
 		_, takesPart := s.body.RolesByPerson[filter.Person]
-		if s.body.Discarded != "" ||
-			s.body.Purpose != string(filter.Purpose) ||
-			!filter.matches(s.body.MeetingSummary) ||
-			(filter.Person != "" && !takesPart) {
+		if filter.Person != "" && !takesPart {
 			continue
 		}
 
@@ -152,9 +153,8 @@ func (c *Catalog) OpenUnitInvitations() (out []OpenUnitInvitation) {
 
 	for _, s := range c.all() {
 		for unit, named := range s.body.UnitInvitations {
-			if len(named) == 0 &&
-				s.body.Phase == string(meeting.Published) &&
-				(s.body.Starts.IsZero() || org.DateOf(s.body.Starts) >= today) {
+			awaitsNames := len(named) == 0 && s.body.Phase == string(meeting.Published)
+			if awaitsNames && (s.body.Starts.IsZero() || org.DateOf(s.body.Starts) >= today) {
 				out = append(out, OpenUnitInvitation{s.body.MeetingSummary, unit})
 			}
 		}
@@ -179,7 +179,8 @@ func (reg *Registry) HasMeetingRights(ctx context.Context, person roster.PersonI
 
 	for id, s := range reg.catalog.all() {
 		roles, takesPart := s.body.RolesByPerson[string(person)]
-		if takesPart && !s.body.isShelf() && (!s.body.IsUnitDraft || slices.Contains(roles, string(meeting.Secretary))) {
+		isUnitDraftOfOthers := s.body.IsUnitDraft && !slices.Contains(roles, string(meeting.Secretary))
+		if takesPart && !s.body.isShelf() && !isUnitDraftOfOthers {
 			named := slices.Concat(slices.Collect(maps.Values(s.body.UnitInvitations))...)
 			ids = append(ids, id)
 			hasRights = hasRights || !slices.Contains(named, person)
@@ -191,11 +192,12 @@ func (reg *Registry) HasMeetingRights(ctx context.Context, person roster.PersonI
 		if err != nil {
 			return false, err
 		}
+
 		p, takesPart := s.People[person]
-		hasRights = (takesPart && (!p.WholeMeetingGuest || p.StandInFor != "")) ||
-			slices.ContainsFunc(s.Agenda, func(id meeting.ItemID) bool {
-				return s.Items[id].Restricted && slices.Contains(s.Items[id].Audience, person)
-			})
+		isMoreThanGuest := takesPart && (!p.WholeMeetingGuest || p.StandInFor != "")
+		hasRights = isMoreThanGuest || slices.ContainsFunc(s.Agenda, func(id meeting.ItemID) bool {
+			return s.Items[id].Restricted && slices.Contains(s.Items[id].Audience, person)
+		})
 	}
 
 	return hasRights, nil
@@ -228,9 +230,8 @@ func (reg *Registry) followOffice(ctx context.Context, by roster.PersonID) {
 	for id, s := range reg.catalog.all() {
 		phase := meeting.Phase(s.body.Phase)
 		isPast := meeting.Description{Starts: s.body.Starts}.Day(now) < org.DateOf(now)
-		if (phase == meeting.Draft || (phase == meeting.Published && !isPast)) &&
-			s.body.Discarded == "" &&
-			!meeting.Purpose(s.body.Purpose).IsShelf() {
+		isInPreparation := phase == meeting.Draft || (phase == meeting.Published && !isPast)
+		if isInPreparation && s.body.Discarded == "" && !s.body.isShelf() {
 			ids = append(ids, id)
 		}
 	}

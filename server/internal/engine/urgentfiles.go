@@ -37,13 +37,16 @@ func (c *Catalog) urgentMeetingIDs() (ids []string) {
 	var running, upcoming []protocol.MeetingSummary
 
 	for _, s := range c.all() {
-		switch m := s.body.MeetingSummary; {
+		m := s.body.MeetingSummary
+		isCurrent := m.Starts.After(yesterday) || m.Since.After(yesterday)
+		switch {
 		case m.Phase == string(meeting.Open) || m.Phase == string(meeting.Paused):
 			running = append(running, m)
-		case m.Phase != string(meeting.Closed) && m.Discarded == "" && (m.Starts.After(yesterday) || m.Since.After(yesterday)):
+		case m.Phase != string(meeting.Closed) && m.Discarded == "" && isCurrent:
 			upcoming = append(upcoming, m)
 		}
 	}
+
 	slices.SortFunc(running, func(a, b protocol.MeetingSummary) int {
 		return cmp.Or(b.Since.Compare(a.Since), cmp.Compare(a.ID, b.ID))
 	})

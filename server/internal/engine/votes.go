@@ -313,8 +313,9 @@ func (a *MeetingActor) logAndRetry(message, name string, err error) {
 func hasPendingVote(s meeting.State) bool {
 	for _, c := range s.Contents {
 		for _, v := range c.Votes {
-			if (v.State == meeting.AcceptingBallots && !v.Deadline.IsZero() && len(v.OfflineVoters) == 0) ||
-				(v.State == meeting.PollClosed && v.Plan.Poll.Mode == poll.Secret) {
+			awaitsDeadline := v.State == meeting.AcceptingBallots && !v.Deadline.IsZero() && len(v.OfflineVoters) == 0
+			awaitsSecretTally := v.State == meeting.PollClosed && v.Plan.Poll.Mode == poll.Secret
+			if awaitsDeadline || awaitsSecretTally {
 				return true
 			}
 		}
@@ -423,11 +424,16 @@ func (a *MeetingActor) refuseSecretVoteWithoutKey(c meeting.Command) *meeting.Re
 	}
 
 	v, ok := a.batch.state.Contents[open.Item].FindVote(open.Vote)
-	if !ok || v.Plan.Poll.Mode != poll.Secret || (v.State != meeting.Prepared && v.State != meeting.QuestionDisplayed) {
+	if !ok || !isUnopenedSecretVote(v) {
 		return nil
 	}
 
 	return &meeting.Refusal{Code: protocol.CodeUnavailable, What: "key"}
+}
+
+// isUnopenedSecretVote reports whether a vote is secret and can still be opened, which needs a key.
+func isUnopenedSecretVote(v meeting.Voting) bool {
+	return v.Plan.Poll.Mode == poll.Secret && (v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed)
 }
 
 // fillSecretVoteKey fills in the key of a secret vote that is being opened. A client-supplied key is ignored.
@@ -442,8 +448,7 @@ func (reg *Registry) fillSecretVoteKey(
 
 	err := actor.runOnActorGoroutine(ctx, func() {
 		s, _ := voteViewFor(actor.state, person, c.Item, c.Vote)
-		v := s.Voting
-		secret = s.CanManage && v.Plan.Poll.Mode == poll.Secret && (v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed)
+		secret = s.CanManage && isUnopenedSecretVote(s.Voting)
 	})
 	if err != nil || !secret {
 		return c, err

@@ -117,10 +117,10 @@ func Open(path string, exchange KeyExchange, log *slog.Logger) (*Ring, error) {
 	}
 
 	found, err := r.dir.load()
-	if err == nil {
-		err = r.rotateKeyPair()
-	}
 	if err != nil {
+		return nil, fmt.Errorf("load the keys of secret votes: %w", err)
+	}
+	if err := r.rotateKeyPair(); err != nil {
 		return nil, fmt.Errorf("load the keys of secret votes: %w", err)
 	}
 
