@@ -210,7 +210,9 @@ func ValidHash(s string) bool {
 	}
 
 	for i := range len(s) {
-		if c := s[i]; (c < '0' || c > '9') && (c < 'a' || c > 'f') {
+		isDigit := '0' <= s[i] && s[i] <= '9'
+		isHexLetter := 'a' <= s[i] && s[i] <= 'f'
+		if !isDigit && !isHexLetter {
 			return false
 		}
 	}

@@ -57,7 +57,10 @@ func EncodePageText(text document.Text) ([]byte, error) {
 
 	raw = binary.AppendUvarint(raw, uint64(len(text.Comments)))
 	for _, c := range text.Comments {
-		raw = appendBox(appendString(appendString(binary.AppendUvarint(raw, uint64(max(c.Page, 0))), c.Author), c.Text), c.Box)
+		raw = binary.AppendUvarint(raw, uint64(max(c.Page, 0)))
+		raw = appendString(raw, c.Author)
+		raw = appendString(raw, c.Text)
+		raw = appendBox(raw, c.Box)
 	}
 
 	var out bytes.Buffer

@@ -111,17 +111,21 @@ func (s *BallotStore) findAndDecrypt(
 	if b, err = s.find(ctx, q, vote, ballots); err != nil || b.Sealed {
 		return b, key, err
 	}
-	if key, err = s.keys.Key(b.keyName); err == nil {
-		b.PrivateKey, err = key.Decrypt(encryptionPurposePrivateKey, b.privateKey)
+
+	if key, err = s.keys.Key(b.keyName); err != nil {
+		return b, key, fmt.Errorf("%s: %w", vote, err)
 	}
-	if err == nil && len(b.ballots) > 0 {
-		b.ballots, err = key.Decrypt(encryptionPurposeBallots, b.ballots)
-	}
-	if err != nil {
-		err = fmt.Errorf("%s: %w", vote, err)
+	if b.PrivateKey, err = key.Decrypt(encryptionPurposePrivateKey, b.privateKey); err != nil {
+		return b, key, fmt.Errorf("%s: %w", vote, err)
 	}
 
-	return b, key, err
+	if len(b.ballots) > 0 {
+		if b.ballots, err = key.Decrypt(encryptionPurposeBallots, b.ballots); err != nil {
+			return b, key, fmt.Errorf("%s: %w", vote, err)
+		}
+	}
+
+	return b, key, nil
 }
 
 // Create implements ballotbox.Store.
@@ -147,10 +151,11 @@ func (s *BallotStore) Create(ctx context.Context, b ballotbox.Box) (ballotbox.Bo
 			private,
 			b.PublicKey,
 		)
-		if err == nil {
-			out, _, err = s.findAndDecrypt(ctx, tx, b.Vote, false)
+		if err != nil {
+			return err
 		}
 
+		out, _, err = s.findAndDecrypt(ctx, tx, b.Vote, false)
 		return err
 	})
 
@@ -343,10 +348,10 @@ func (w *ballotBatchWriter) flush(ctx context.Context) (written int, err error) 
 		}
 
 		ciphertext, err := b.key.Encrypt(encryptionPurposeBallots, b.ballots)
-		if err == nil {
-			_, err = w.tx.Exec(ctx, `UPDATE ballot_box SET ballots = $2 WHERE vote = $1`, vote, ciphertext)
-		}
 		if err != nil {
+			return written, err
+		}
+		if _, err := w.tx.Exec(ctx, `UPDATE ballot_box SET ballots = $2 WHERE vote = $1`, vote, ciphertext); err != nil {
 			return written, err
 		}
 

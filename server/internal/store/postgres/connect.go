@@ -59,18 +59,7 @@ func (w *writer) connect(ctx context.Context) error {
 		return err
 	}
 
-	_, err = conn.Exec(ctx, `SET lock_timeout = '3s'`)
-	if err == nil && w.pid != 0 {
-		err = w.verifyOwnershipAfterReconnect(ctx, conn)
-	} else if err == nil && w.db.room.Claim != nil {
-		err = w.blockWritesOfPreviousOwner(ctx, conn)
-	}
-
-	if err == nil {
-		w.pid = conn.PgConn().PID() // it may get the lock even if the answer is lost
-		_, err = conn.Exec(ctx, `SELECT pg_advisory_lock($1)`, w.db.room.lockID())
-	}
-
+	err = w.takeRoomLock(ctx, conn)
 	if sqlState(err) == sqlStateLockNotAvailable {
 		err = ErrLocked
 	}
@@ -80,6 +69,28 @@ func (w *writer) connect(ctx context.Context) error {
 
 	w.conn = conn
 	return nil
+}
+
+// takeRoomLock takes the room's advisory lock on a new connection. Before that, it checks that a reconnecting writer still
+// owns the room, or blocks the writes of the previous owner.
+func (w *writer) takeRoomLock(ctx context.Context, conn *pgx.Conn) error {
+	_, err := conn.Exec(ctx, `SET lock_timeout = '3s'`)
+	if err != nil {
+		return err
+	}
+
+	if w.pid != 0 {
+		err = w.verifyOwnershipAfterReconnect(ctx, conn)
+	} else if w.db.room.Claim != nil {
+		err = w.blockWritesOfPreviousOwner(ctx, conn)
+	}
+	if err != nil {
+		return err
+	}
+
+	w.pid = conn.PgConn().PID() // it may get the lock even if the answer is lost
+	_, err = conn.Exec(ctx, `SELECT pg_advisory_lock($1)`, w.db.room.lockID())
+	return err
 }
 
 // verifyOwnershipAfterReconnect checks after a reconnect that this server still owns the room. It also terminates the
@@ -121,20 +132,23 @@ func (w *writer) blockWritesOfPreviousOwner(ctx context.Context, conn *pgx.Conn)
 		if errors.Is(err, pgx.ErrNoRows) {
 			return errRoomTaken
 		}
-		if err == nil {
-			err = tx.QueryRow(ctx, `SELECT to_regclass('write_fence') IS NOT NULL`).Scan(&hasTables)
+		if err != nil {
+			return err
 		}
+
+		err = tx.QueryRow(ctx, `SELECT to_regclass('write_fence') IS NOT NULL`).Scan(&hasTables)
 		if err != nil || !hasTables {
 			return err
 		}
-		if _, err = tx.Exec(ctx, terminateLockHolderSQL, lock); err == nil {
-			_, err = tx.Exec(ctx, `UPDATE write_fence SET fencing_token = $1`, w.db.fencingToken)
+
+		if _, err := tx.Exec(ctx, terminateLockHolderSQL, lock); err != nil {
+			return err
+		}
+		if _, err := tx.Exec(ctx, `UPDATE write_fence SET fencing_token = $1`, w.db.fencingToken); err != nil {
+			return err
 		}
 
-		if err == nil { // it may have reconnected meanwhile
-			_, err = tx.Exec(ctx, terminateLockHolderSQL, lock)
-		}
-
+		_, err = tx.Exec(ctx, terminateLockHolderSQL, lock) // it may have reconnected meanwhile
 		return err
 	})
 }

@@ -66,9 +66,11 @@ func isDuplicateKey(err error) bool { return sqlState(err) == sqlStateUniqueViol
 
 // mapError converts a database error to one of this package's errors. Other errors are returned unchanged.
 func (db *DB) mapError(err error) error {
-	if !needsNoMapping(err) && db.isClosed() && (isConnectionError(err) || strings.HasSuffix(err.Error(), "closed pool")) {
-		// pgx exports no sentinel for it
-		return ErrClosed
+	if !needsNoMapping(err) && db.isClosed() {
+		isPoolClosed := strings.HasSuffix(err.Error(), "closed pool") // pgx exports no sentinel for it
+		if isConnectionError(err) || isPoolClosed {
+			return ErrClosed
+		}
 	}
 	return mapPgError(err)
 }
@@ -99,6 +101,11 @@ func mapPgError(err error) error {
 func isConnectionError(err error) bool {
 	var connectErr *pgconn.ConnectError
 	var netErr net.Error
-	return errors.As(err, &connectErr) || errors.As(err, &netErr) || errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) ||
-		errors.Is(err, net.ErrClosed) || errors.Is(err, pgconn.ErrConnClosed) || pgconn.SafeToRetry(err)
+	return errors.As(err, &connectErr) ||
+		errors.As(err, &netErr) ||
+		errors.Is(err, io.EOF) ||
+		errors.Is(err, io.ErrUnexpectedEOF) ||
+		errors.Is(err, net.ErrClosed) ||
+		errors.Is(err, pgconn.ErrConnClosed) ||
+		pgconn.SafeToRetry(err)
 }

@@ -202,11 +202,11 @@ func prepareImport(ctx context.Context, tx pgx.Tx) error {
 	var hasRoom bool
 	err := tx.QueryRow(ctx, `SELECT EXISTS (SELECT 1 FROM entry) AND NOT EXISTS (SELECT 1 FROM setting WHERE name = $1)`,
 		settingImportInProgress).Scan(&hasRoom)
-	if err == nil && hasRoom {
-		err = errDatabaseHasRoom
-	}
 	if err != nil {
 		return err
+	}
+	if hasRoom {
+		return errDatabaseHasRoom
 	}
 
 	names := map[string]bool{"snapshot": true, "note_snapshot": true}
@@ -225,11 +225,11 @@ func prepareImport(ctx context.Context, tx pgx.Tx) error {
 		return err
 	}
 
-	_, err = tx.Exec(ctx, `DELETE FROM setting WHERE name <> $1`, settingInstanceFingerprint)
-	if err == nil {
-		_, err = tx.Exec(ctx, `INSERT INTO setting (name, value) VALUES ($1, '')`, settingImportInProgress)
+	if _, err := tx.Exec(ctx, `DELETE FROM setting WHERE name <> $1`, settingInstanceFingerprint); err != nil {
+		return err
 	}
 
+	_, err = tx.Exec(ctx, `INSERT INTO setting (name, value) VALUES ($1, '')`, settingImportInProgress)
 	return err
 }
 

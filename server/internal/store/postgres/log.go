@@ -259,24 +259,29 @@ func (l *Log) Load(ctx context.Context, owner string, reducerVersion int) (engin
 
 // readLoadResults reads and closes the results of the queries of Load.
 func readLoadResults(results pgx.BatchResults) (saved engine.LoadResult, err error) {
+	defer func() { err = errors.Join(err, results.Close()) }()
+
 	rows, _ := results.Query() // rows carries the error
 	saved.Snapshots, err = sqlcommon.Collect(rows, func(s *engine.Snapshot) []any { return []any{&s.Stream, &s.Seq, &s.State} })
-	if err == nil {
-		rows, _ = results.Query()
-		saved.Entries, err = sqlcommon.Collect(rows, func(e *engine.LogEntry) []any {
-			return []any{&e.Stream, &e.Seq, &e.CommandID, (*sqlcommon.UnixMillisTime)(&e.At), &e.By, &e.For, &e.Body}
-		})
+	if err != nil {
+		return saved, err
 	}
 
-	if err == nil {
-		var tail *int64
-		err = results.QueryRow().Scan(&tail)
-		if tail != nil {
-			saved.LastEntryAt = time.UnixMilli(*tail).UTC()
-		}
+	rows, _ = results.Query()
+	saved.Entries, err = sqlcommon.Collect(rows, func(e *engine.LogEntry) []any {
+		return []any{&e.Stream, &e.Seq, &e.CommandID, (*sqlcommon.UnixMillisTime)(&e.At), &e.By, &e.For, &e.Body}
+	})
+	if err != nil {
+		return saved, err
 	}
 
-	return saved, errors.Join(err, results.Close())
+	var tail *int64
+	err = results.QueryRow().Scan(&tail)
+	if tail != nil {
+		saved.LastEntryAt = time.UnixMilli(*tail).UTC()
+	}
+
+	return saved, err
 }
 
 const loadSnapshotsSQL = `

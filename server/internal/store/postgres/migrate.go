@@ -54,10 +54,10 @@ func (m migrationSet) migrate(ctx context.Context, conn *pgx.Conn) error {
 		}
 
 		script, err := fs.ReadFile(m.files, file)
-		if err == nil {
-			err = applyMigration(ctx, conn, name, string(script))
-		}
 		if err != nil {
+			return fmt.Errorf("apply migration %s: %w", name, err)
+		}
+		if err := applyMigration(ctx, conn, name, string(script)); err != nil {
 			return fmt.Errorf("apply migration %s: %w", name, err)
 		}
 	}

@@ -231,7 +231,7 @@ func (t *primaryTracker) recordProbeResult(round *hostProbingPeriod, host int, a
 
 	isCurrent := t.currentPrimary != nil && t.currentPrimary.hostIndex == host
 	switch {
-	case err != nil:
+	case err != nil: // the error is only recorded, below
 	case timeline == 0 || timeline < t.walTimeline:
 		err = fmt.Errorf("%s is a standby or a former primary", address)
 		if isCurrent {

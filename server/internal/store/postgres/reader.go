@@ -67,13 +67,13 @@ func (r *reader) acquire(ctx context.Context) (*pgxpool.Conn, func(error) error,
 		err := conn.QueryRow(ctx, `SELECT fencing_token, last_write_number FROM write_fence`).Scan(&holder, &visible)
 		conn.Release()
 
-		if err == nil && holder != r.db.fencingToken {
-			err = errRoomTaken
-		}
-		if err == nil {
-			err = r.waitUntilReplicated(ctx, atStart, visible)
-		}
 		if err != nil {
+			return err
+		}
+		if holder != r.db.fencingToken {
+			return errRoomTaken
+		}
+		if err := r.waitUntilReplicated(ctx, atStart, visible); err != nil {
 			return err
 		}
 

@@ -57,20 +57,7 @@ func OpenRegistry(ctx context.Context, url string) (*Registry, error) {
 		return nil, fmt.Errorf("open the cluster registry: %w: %w", ErrUnavailable, err)
 	}
 
-	_, err = conn.Exec(ctx, `SELECT pg_advisory_lock($1)`, Room{Schema: registrySchema}.lockID()) // only one node migrates at a time
-	if err == nil {
-		err = checkNotPreRelease(ctx, conn)
-	}
-	if err == nil {
-		_, err = conn.Exec(ctx, `CREATE SCHEMA IF NOT EXISTS `+registrySchema)
-	}
-	if err == nil {
-		err = registryMigrations.migrate(ctx, conn)
-	}
-	if err == nil {
-		_, err = conn.Exec(ctx, `INSERT INTO setting (name, value) VALUES ('peer_secret', $1) ON CONFLICT DO NOTHING`, rand.Text())
-	}
-
+	err = setUpRegistrySchema(ctx, conn)
 	if err = errors.Join(err, conn.Close(ctx)); err != nil {
 		return nil, fmt.Errorf("open the cluster registry: %w", err)
 	}
@@ -86,6 +73,27 @@ func OpenRegistry(ctx context.Context, url string) (*Registry, error) {
 	}
 
 	return r, nil
+}
+
+// setUpRegistrySchema creates or migrates the registry's tables. The lock that it takes is held until conn is closed.
+func setUpRegistrySchema(ctx context.Context, conn *pgx.Conn) error {
+	_, err := conn.Exec(ctx, `SELECT pg_advisory_lock($1)`, Room{Schema: registrySchema}.lockID()) // only one node migrates at a time
+	if err != nil {
+		return err
+	}
+
+	if err := checkNotPreRelease(ctx, conn); err != nil {
+		return err
+	}
+	if _, err := conn.Exec(ctx, `CREATE SCHEMA IF NOT EXISTS `+registrySchema); err != nil {
+		return err
+	}
+	if err := registryMigrations.migrate(ctx, conn); err != nil {
+		return err
+	}
+
+	_, err = conn.Exec(ctx, `INSERT INTO setting (name, value) VALUES ('peer_secret', $1) ON CONFLICT DO NOTHING`, rand.Text())
+	return err
 }
 
 // registryConfig returns connection settings with which every registry call needs only one network round trip, even on

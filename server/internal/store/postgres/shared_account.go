@@ -189,7 +189,8 @@ func (a SharedAccounts) Session(ctx context.Context, token account.TokenHash) (a
 	const find = `SELECT ` + codec.SessionColumns + `, $2 = ANY(rooms) FROM session WHERE token_hash = $1`
 
 	err := a.pool.QueryRow(ctx, find, token[:], a.room).Scan(append(s.ScanDestinations(), &usedHere)...)
-	if errors.Is(err, pgx.ErrNoRows) || (err == nil && (!usedHere || s.Record().PendingWipe != "")) {
+	needsLockedRead := err == nil && (!usedHere || s.Record().PendingWipe != "")
+	if errors.Is(err, pgx.ErrNoRows) || needsLockedRead {
 		err = a.withPersonLock(ctx, s.Record().Person, func(ctx context.Context, tx pgx.Tx) error {
 			s = codec.SessionRow{}
 			_, err := tx.Exec(
@@ -245,10 +246,11 @@ func (a SharedAccounts) EndSession(ctx context.Context, token account.TokenHash)
 				token[:],
 				a.room,
 			)
-			if err == nil {
-				_, err = tx.Exec(ctx, `DELETE FROM session WHERE token_hash = $1 AND (pending_wipe = '' OR rooms = '{}')`, token[:])
+			if err != nil {
+				return ended, err
 			}
 
+			_, err = tx.Exec(ctx, `DELETE FROM session WHERE token_hash = $1 AND (pending_wipe = '' OR rooms = '{}')`, token[:])
 			return ended, err
 		}),
 	)

@@ -68,12 +68,15 @@ func (c *SharedDirectory) AdmitGuest(ctx context.Context, person roster.PersonID
 		if errors.Is(err, pgx.ErrNoRows) {
 			return nil
 		}
-		if err == nil {
-			err = json.Unmarshal([]byte(entryJSON), &p)
+		if err != nil {
+			return err
 		}
 
-		if err != nil || p.Kind != roster.KindPerson {
+		if err := json.Unmarshal([]byte(entryJSON), &p); err != nil {
 			return err
+		}
+		if p.Kind != roster.KindPerson {
+			return nil
 		}
 
 		ok = true

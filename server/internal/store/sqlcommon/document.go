@@ -18,12 +18,14 @@ func NewDocuments(db Backend) Documents { return Documents{db} }
 // PutDocument implements document.Store.
 func (d Documents) PutDocument(ctx context.Context, r document.Record) error {
 	info, err := json.Marshal(r.Info)
-	if err == nil {
-		err = updateRecords(ctx, d.db, codec.SelectDocumentMetadata(r.Hash), nil, statement(`
+	if err != nil {
+		return wrapError("save document "+r.Hash, err)
+	}
+
+	err = updateRecords(ctx, d.db, codec.SelectDocumentMetadata(r.Hash), nil, statement(`
 			INSERT INTO document (hash, size_bytes, pages, info) VALUES ($1, $2, $3, $4)
 			ON CONFLICT (hash) DO UPDATE SET size_bytes = excluded.size_bytes, pages = excluded.pages, info = excluded.info`,
-			r.Hash, r.SizeBytes, r.Info.PageCount(), info))
-	}
+		r.Hash, r.SizeBytes, r.Info.PageCount(), info))
 	return wrapError("save document "+r.Hash, err)
 }
 
@@ -38,10 +40,11 @@ func (d Documents) Document(ctx context.Context, hash string) (document.Record, 
 		&r.SizeBytes,
 		&info,
 	)
-	if err == nil {
-		err = json.Unmarshal(info, &r.Info)
-	}
 	if err != nil {
+		return document.Record{}, wrapError("document "+hash, err)
+	}
+
+	if err := json.Unmarshal(info, &r.Info); err != nil {
 		return document.Record{}, wrapError("document "+hash, err)
 	}
 
@@ -135,9 +138,11 @@ func (d Documents) Text(ctx context.Context, hash string, page int) (text docume
 		hash,
 		page,
 	)
-	if err = scanRequiredRow(rows, document.ErrNotFound, &encoded, &rendererVersion); err == nil {
-		text, err = codec.DecodePageText(encoded)
+	if err := scanRequiredRow(rows, document.ErrNotFound, &encoded, &rendererVersion); err != nil {
+		return document.Text{}, fmt.Errorf("text of page %d of %s: %w", page, hash, err)
 	}
+
+	text, err = codec.DecodePageText(encoded)
 	if err != nil {
 		return document.Text{}, fmt.Errorf("text of page %d of %s: %w", page, hash, err)
 	}

@@ -65,7 +65,8 @@ func addSession(t *testing.T, s account.Store, r account.StoredSession, secret s
 
 func wantSameSessions(t *testing.T, op string, got []account.StoredSession, err error, want ...account.StoredSession) {
 	t.Helper()
-	if err != nil || len(got) != len(want) || (len(want) > 0 && !reflect.DeepEqual(got, want)) {
+	areBothEmpty := len(got) == 0 && len(want) == 0 // DeepEqual tells nil from empty
+	if err != nil || (!areBothEmpty && !reflect.DeepEqual(got, want)) {
 		t.Errorf("%s ended %v (error %v), want %v", op, got, err, want)
 	}
 }

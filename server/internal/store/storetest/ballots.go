@@ -222,7 +222,9 @@ func testBallotWithManyMarks(t *testing.T, open func() ballotbox.Store) {
 	}
 
 	for _, got := range list {
-		if want := b.Marks; (got.Token == b.Token && !slices.Equal(got.Marks, want)) || (got.Token == blank.Token && len(got.Marks) > 0) {
+		hasWrongMarks := got.Token == b.Token && !slices.Equal(got.Marks, b.Marks)
+		isNoLongerBlank := got.Token == blank.Token && len(got.Marks) > 0
+		if hasWrongMarks || isNoLongerBlank {
 			t.Errorf("got.Marks = %v", got.Marks)
 		}
 	}

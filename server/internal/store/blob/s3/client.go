@@ -48,7 +48,7 @@ func newClient(address string, env func(string) string) (*client, error) {
 		return nil, ErrInvalidAddress
 	case *endpoint == url.URL{}:
 		endpoint = &url.URL{Scheme: "https", Host: "s3.amazonaws.com"}
-	case (endpoint.Scheme != "https" && endpoint.Scheme != "http") || endpoint.Host == "" || path.Clean("/"+endpoint.Path) != "/":
+	case !isHTTPOrigin(endpoint):
 		return nil, ErrInvalidAddress
 	}
 
@@ -80,6 +80,12 @@ func newClient(address string, env func(string) string) (*client, error) {
 	}
 
 	return &client{Core: *core, bucket: u.Host, prefix: path.Clean("/" + u.Path)[1:]}, nil
+}
+
+// isHTTPOrigin reports whether u is an HTTP or HTTPS address with a host and no path.
+func isHTTPOrigin(u *url.URL) bool {
+	isHTTP := u.Scheme == "https" || u.Scheme == "http"
+	return isHTTP && u.Host != "" && path.Clean("/"+u.Path) == "/"
 }
 
 func (c *client) objectName(hash string) string { return path.Join(c.prefix, hash[:2], hash) }

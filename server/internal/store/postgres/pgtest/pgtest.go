@@ -113,20 +113,22 @@ const disableFsyncSetting = "fsync=off"
 
 func start(settings ...string) (*Server, error) {
 	s := &Server{binDir: findBinDir(), settings: append([]string{disableFsyncSetting}, settings...)}
-	err := s.create()
-	if err == nil {
-		err = s.Run()
-	}
-	if err == nil {
-		err = s.exec("postgres", `CREATE ROLE `+testUser+` LOGIN`)
-	}
-
-	if err != nil {
+	if err := s.createAndRun(); err != nil {
 		s.cleanup()
 		return nil, err
 	}
 
 	return s, nil
+}
+
+func (s *Server) createAndRun() error {
+	if err := s.create(); err != nil {
+		return err
+	}
+	if err := s.Run(); err != nil {
+		return err
+	}
+	return s.exec("postgres", `CREATE ROLE `+testUser+` LOGIN`)
 }
 
 func (s *Server) cleanup() {
@@ -288,18 +290,20 @@ func (s *Server) WalkDataFiles(t testing.TB, visit func(name string, content []b
 			return nil
 		}
 
-		var content []byte
-		if err == nil {
-			content, err = os.ReadFile(path)
+		if err != nil {
+			return err
 		}
 
-		if err == nil {
-			visit(strings.TrimPrefix(path, s.dataDir()), content)
-		} else if errors.Is(err, fs.ErrNotExist) { // it was removed just now
-			err = nil
+		content, err := os.ReadFile(path)
+		if errors.Is(err, fs.ErrNotExist) { // it was removed just now
+			return nil
+		}
+		if err != nil {
+			return err
 		}
 
-		return err
+		visit(strings.TrimPrefix(path, s.dataDir()), content)
+		return nil
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -2,6 +2,7 @@ package ballots
 
 import (
 	"context"
+	"database/sql"
 	"errors"
 	"fmt"
 	"os"
@@ -69,17 +70,26 @@ func CopyClosedVotes(ctx context.Context, dir, to string) (hasOpenVote bool, err
 	}
 	defer func() { err = errors.Join(err, conn.Close()) }()
 
-	if _, err = conn.ExecContext(ctx, `ATTACH ? AS live`, from); err == nil {
-		_, err = conn.ExecContext(ctx, copyClosedVotesSQL)
-	}
-	if err == nil {
-		err = conn.QueryRowContext(ctx, strings.Replace(voteInProgressSQL, "ballot_box", "live.ballot_box", 1)).Scan(&hasOpenVote)
-	}
+	hasOpenVote, err = attachAndCopyClosedVotes(ctx, conn, from)
 	if err != nil {
 		return false, fmt.Errorf("copy %s: %w", from, wrapCorruptionError(wrapDiskFull(err)))
 	}
 
 	return hasOpenVote, nil
+}
+
+// attachAndCopyClosedVotes copies the closed votes in the file from to the database of conn.
+func attachAndCopyClosedVotes(ctx context.Context, conn *sql.Conn, from string) (hasOpenVote bool, err error) {
+	if _, err := conn.ExecContext(ctx, `ATTACH ? AS live`, from); err != nil {
+		return false, err
+	}
+	if _, err := conn.ExecContext(ctx, copyClosedVotesSQL); err != nil {
+		return false, err
+	}
+
+	liveVoteInProgressSQL := strings.Replace(voteInProgressSQL, "ballot_box", "live.ballot_box", 1)
+	err = conn.QueryRowContext(ctx, liveVoteInProgressSQL).Scan(&hasOpenVote)
+	return hasOpenVote, err
 }
 
 // copyClosedVotesSQL copies the closed votes to another database. It uses a deferred transaction, which takes only a
