@@ -227,5 +227,6 @@ func NewSetupHandler(setup *pages.Setup, c Config) (http.Handler, error) {
 // RecheckSessions closes the WebSocket connections whose session is no longer valid. Rooms can share sessions, so a
 // session may have been ended through another room.
 func (s *Server) RecheckSessions(ctx context.Context) error {
-	return s.accounts.RevokeSessionsEndedElsewhere(ctx, slices.Collect(maps.Keys(s.hub.ConnectedSessionIDs())))
+	connected := slices.Collect(maps.Keys(s.hub.ConnectedSessionIDs()))
+	return s.accounts.RevokeSessionsEndedElsewhere(ctx, connected)
 }

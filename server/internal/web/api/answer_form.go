@@ -22,14 +22,17 @@ func (h *OfficialHandler) createAnswerForm(r httpx.Request) (out protocol.Signin
 	who := r.Caller.Person.ID
 
 	o, err := h.findOfficial(r.Context(), r.Caller, id, meeting.AnswerRef)
-	if err == nil && len(o.document.Versions) == 0 {
-		if err = h.storeAnswerForm(r, o); err == nil {
-			o.state, err = h.Registry.Meetings().UnfilteredState(r.Context(), id)
-		}
-	}
-
 	if err != nil {
 		return out, err
+	}
+
+	if len(o.document.Versions) == 0 {
+		if err := h.storeAnswerForm(r, o); err != nil {
+			return out, err
+		}
+		if o.state, err = h.Registry.Meetings().UnfilteredState(r.Context(), id); err != nil {
+			return out, err
+		}
 	}
 
 	return protocol.SigningTarget{Version: 1, Hash: o.state.AnswerDocument(who).Latest().File.Hash, Role: official.ChairSigner}, nil

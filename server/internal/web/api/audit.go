@@ -270,10 +270,8 @@ func (h *AuditHandler) activityEntry(ctx context.Context, caller httpx.Caller, a
 func isValidActivity(a protocol.DocumentActivity) bool {
 	const hashBytes, maxNameBytes = 32, 1000
 	hash, err := hex.DecodeString(a.Hash)
-	return (a.Action == protocol.AuditOpened || a.Action == protocol.AuditPrinted) &&
-		text.ValidID(a.ID) &&
-		err == nil &&
-		len(hash) == hashBytes &&
-		max(len(a.Meeting), len(a.Item), len(a.Task)) <= 2*text.MaxID &&
-		len(a.Name) <= maxNameBytes
+	isValidHash := err == nil && len(hash) == hashBytes
+	isKnownAction := a.Action == protocol.AuditOpened || a.Action == protocol.AuditPrinted
+	fitsLimits := max(len(a.Meeting), len(a.Item), len(a.Task)) <= 2*text.MaxID && len(a.Name) <= maxNameBytes
+	return isKnownAction && text.ValidID(a.ID) && isValidHash && fitsLimits
 }

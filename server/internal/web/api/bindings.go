@@ -50,7 +50,8 @@ func (h *SigningHandler) listBindings(r httpx.Request) (protocol.Bindings, error
 	h.mu.Lock()
 	for _, c := range h.proposedBySender {
 		old, known := room.Certificates[c.Fingerprint]
-		if room.MayBind(me, c) && (!known || (old.Revoked && (old.Person != c.Person || old.Unit != c.Unit))) {
+		wasRevokedForOtherHolder := old.Revoked && (old.Person != c.Person || old.Unit != c.Unit)
+		if room.MayBind(me, c) && (!known || wasRevokedForOtherHolder) {
 			b := describe(c)
 			b.Proposed = true
 			b.Own = c.By == me && cmp.Or(c.Person, me) == me

@@ -77,11 +77,15 @@ func (h *PeopleHandler) reportLostDevice(r httpx.Request) error {
 	if errors.Is(err, account.ErrNoSession) {
 		return httpx.ErrNotFound
 	}
-	if err == nil {
-		err = h.Auth.Approvals.Remove(r.Context(), session.Device.ID)
-	}
-	if err != nil || session.PendingWipe == protocol.WipeModeAll {
+	if err != nil {
 		return err
+	}
+
+	if err := h.Auth.Approvals.Remove(r.Context(), session.Device.ID); err != nil {
+		return err
+	}
+	if session.PendingWipe == protocol.WipeModeAll {
+		return nil
 	}
 
 	record := protocol.SignInRecord{

@@ -291,7 +291,7 @@ func toProtocolTimestamp(s document.Signature) protocol.Timestamp {
 	t := s.Certified
 	state := protocol.TimestampTrusted
 	switch {
-	case s.IsCertified():
+	case s.IsCertified(): // the certified timestamp is reported as trusted
 	case len(s.Timestamps) == 0:
 		return protocol.Timestamp{}
 	case s.Timestamps[0].Invalid:

@@ -14,8 +14,10 @@ import (
 
 // sendDownload sends data as an attachment that must not be cached. The extension of name decides the media type.
 func sendDownload(r httpx.Request, name string, data []byte) {
+	extension := strings.TrimPrefix(path.Ext(name), ".")
+
 	h := r.Writer.Header()
-	h.Set("Content-Type", httpx.MediaType(strings.TrimPrefix(path.Ext(name), ".")))
+	h.Set("Content-Type", httpx.MediaType(extension))
 	h.Set("Content-Length", strconv.Itoa(len(data)))
 	h.Set("Content-Disposition", "attachment; filename*=UTF-8''"+url.PathEscape(name))
 	h.Set("Cache-Control", "no-store")

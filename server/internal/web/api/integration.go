@@ -294,10 +294,10 @@ func (h *IntegrationHandler) putDocument(r httpx.Request) error {
 	}
 
 	q, err := integration.ParseQuery[integration.UploadQuery](r.URL.RawQuery)
-	if err == nil {
-		err = h.Service.CheckUpload(r.Context(), r.Key, ref)
-	}
 	if err != nil {
+		return err
+	}
+	if err := h.Service.CheckUpload(r.Context(), r.Key, ref); err != nil {
 		return err
 	}
 
@@ -328,14 +328,16 @@ func (h *IntegrationHandler) putDocument(r httpx.Request) error {
 	q.Name = d.Name
 
 	stored, created, err := h.Service.PutDocument(ctx, r.Key, ref, q, d.Hash)
-	if err == nil {
-		r.WriteJSON(statusForCreation(created), integration.UploadResult{
-			Document:         stored,
-			MissingGlyphs:    d.Info.MissingGlyphs,
-			MissingTextCount: d.Info.MissingTextCount,
-			Omissions:        d.Info.Omissions,
-		})
+	if err != nil {
+		return err
 	}
 
-	return err
+	r.WriteJSON(statusForCreation(created), integration.UploadResult{
+		Document:         stored,
+		MissingGlyphs:    d.Info.MissingGlyphs,
+		MissingTextCount: d.Info.MissingTextCount,
+		Omissions:        d.Info.Omissions,
+	})
+
+	return nil
 }

@@ -244,13 +244,13 @@ func (h *OfficialHandler) sendInvitations(r httpx.Request, body protocol.SendInv
 
 func (inv invitationWithDeliveries) hasCurrentEmailWaiting(id roster.PersonID) bool {
 	return slices.ContainsFunc(inv.people, func(p invite.Status) bool {
-		return p.Person == id &&
-			p.OnGuestList &&
-			p.LastDelivery.State == mailqueue.Waiting &&
-			p.LastDelivery.Address == p.Address &&
-			p.LastRevision.Cancelled == inv.Revision.Cancelled &&
-			len(inv.Revision.ChangesSince(p.LastRevision)) == 0 &&
-			!p.NeedsEmail(inv.Revision)
+		if p.Person != id || !p.OnGuestList {
+			return false
+		}
+
+		isWaiting := p.LastDelivery.State == mailqueue.Waiting && p.LastDelivery.Address == p.Address
+		isCurrent := p.LastRevision.Cancelled == inv.Revision.Cancelled && len(inv.Revision.ChangesSince(p.LastRevision)) == 0
+		return isWaiting && isCurrent && !p.NeedsEmail(inv.Revision)
 	})
 }
 
@@ -294,7 +294,8 @@ func (h *OfficialHandler) mailIssuedInvitation(r httpx.Request) error {
 
 	var recipients []roster.PersonID
 	for _, p := range inv.people { // a queued e-mail has an older file, and is replaced
-		if p.NeedsEmail(inv.Revision) || (p.LastDelivery.State == mailqueue.Waiting && p.OnGuestList && p.Address != "") {
+		hasQueuedInvitation := p.LastDelivery.State == mailqueue.Waiting && p.OnGuestList && p.Address != ""
+		if p.NeedsEmail(inv.Revision) || hasQueuedInvitation {
 			recipients = append(recipients, p.Person)
 		}
 	}
@@ -310,7 +311,9 @@ func (h *OfficialHandler) mailIssuedInvitation(r httpx.Request) error {
 // selected is empty, they are all participants who have not been sent the current version of the invitation.
 func (inv invitationWithDeliveries) recipients(selected []roster.PersonID) (recipients []invite.Status, err error) {
 	for _, p := range inv.people {
-		if (len(selected) == 0 && p.NeedsEmail(inv.Revision)) || (slices.Contains(selected, p.Person) && p.AddressFor(inv.Revision) != "") {
+		isDefaultRecipient := len(selected) == 0 && p.NeedsEmail(inv.Revision)
+		isSelectedRecipient := slices.Contains(selected, p.Person) && p.AddressFor(inv.Revision) != ""
+		if isDefaultRecipient || isSelectedRecipient {
 			recipients = append(recipients, p)
 		}
 	}

@@ -128,7 +128,10 @@ func (h *MeetingHandler) listMeetings(r httpx.Request) (protocol.Meetings, error
 func (h *MeetingHandler) clockProblemFor(p roster.Person, meetings []protocol.MeetingSummary) protocol.ClockProblem {
 	problem := h.Registry.Clock().Problem()
 	isSecretaryOf := func(m protocol.MeetingSummary) bool { return slices.Contains(m.Roles, string(meeting.Secretary)) }
-	if p.Admin || (problem.IsDoubt() && (p.IsSecretary() || slices.ContainsFunc(meetings, isSecretaryOf))) {
+	if p.Admin {
+		return problem
+	}
+	if problem.IsDoubt() && (p.IsSecretary() || slices.ContainsFunc(meetings, isSecretaryOf)) {
 		return problem
 	}
 	return ""

@@ -76,7 +76,9 @@ func (h *OfficialHandler) findOfficial(
 
 	viewer := state.OfficialViewer(who, ref)
 	canExist := !state.Purpose.IsShelf() && (ref.IsAdded() || slices.Contains(state.OfficialRefs(), ref))
-	if (!state.MaySeeMeeting(who) && viewer.Person == "") || !canExist || (ref.Item != "" && !state.MaySeeItem(who, ref.Item)) {
+	hasAccess := state.MaySeeMeeting(who) || viewer.Person != ""
+	isItemHidden := ref.Item != "" && !state.MaySeeItem(who, ref.Item)
+	if !hasAccess || !canExist || isItemHidden {
 		return officialRequest{}, httpx.ErrNotFound
 	}
 

@@ -17,9 +17,11 @@ func (h *OfficialHandler) registerAttendance(r *httpx.Router) {
 }
 
 func (h *OfficialHandler) listConnectedPeople(r httpx.Request) (out protocol.ConnectedPeople, err error) {
-	if _, err = h.loadMeetingForSecretaryOrChair(r); err == nil {
-		out.People, err = h.Registry.Meetings().ConnectedPeople(r.Context(), r.PathValue("meeting"))
+	if _, err := h.loadMeetingForSecretaryOrChair(r); err != nil {
+		return out, err
 	}
+
+	out.People, err = h.Registry.Meetings().ConnectedPeople(r.Context(), r.PathValue("meeting"))
 	return out, err
 }
 

@@ -168,7 +168,8 @@ func (h *OfficialHandler) loadDraft(r httpx.Request, ref meeting.OfficialRef) (o
 }
 
 func (h *OfficialHandler) issuingOf(state meeting.State, ref meeting.OfficialRef) *org.Issuing {
-	return new(state.OfficialIssuing(ref, h.Registry.Roster().State(), org.DateOf(h.Now())))
+	issuing := state.OfficialIssuing(ref, h.Registry.Roster().State(), org.DateOf(h.Now()))
+	return &issuing
 }
 
 func (d requestedDraft) generate() (decree30.Document, error) {

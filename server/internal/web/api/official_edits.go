@@ -275,7 +275,8 @@ func (d requestedDraft) splitEdits(edits passageEdits) (visible, hidden passageE
 func (d requestedDraft) isPassageVisible(id string) bool {
 	for item, details := range d.meetingState.Items {
 		prefix := "item " + string(item) + "/"
-		if details.Restricted && item != d.ref.Item && (strings.HasPrefix(id, prefix) || strings.HasPrefix(id, "programme/"+prefix)) {
+		isOtherRestrictedItem := details.Restricted && item != d.ref.Item
+		if isOtherRestrictedItem && (strings.HasPrefix(id, prefix) || strings.HasPrefix(id, "programme/"+prefix)) {
 			return false
 		}
 	}

@@ -130,19 +130,20 @@ func (h *OfficialHandler) storeFairCopy(
 
 	if t.adopted.Hash != "" && t.adopted.Hash != hash {
 		adopted, err := h.readOwnText(ctx, t, t.adopted.Hash)
-		if err == nil {
-			err = own.CheckSameWords(adopted)
-		}
 		if err != nil {
+			return file, anchors, err
+		}
+		if err := own.CheckSameWords(adopted); err != nil {
 			return file, anchors, err
 		}
 	}
 
 	overlays, anchors, err := own.Complete(t.history.Settings.Fills)
-	if err == nil {
-		file, err = h.storeWithOverlays(ctx, hash, overlays)
+	if err != nil {
+		return file, anchors, err
 	}
 
+	file, err = h.storeWithOverlays(ctx, hash, overlays)
 	return file, anchors, err
 }
 
@@ -156,9 +157,11 @@ func (h *OfficialHandler) storeWithOverlays(ctx context.Context, hash string, ov
 	}
 
 	content, err := h.readFile(ctx, hash)
-	if err == nil {
-		content, err = h.Worker.RunJob(ctx, signing.OverlayJob, content, overlays)
+	if err != nil {
+		return file, err
 	}
+
+	content, err = h.Worker.RunJob(ctx, signing.OverlayJob, content, overlays)
 	if err != nil {
 		return file, err
 	}
@@ -171,14 +174,22 @@ func (h *OfficialHandler) storeWithOverlays(ctx context.Context, hash string, ov
 func (h *OfficialHandler) addDraftFacts(r httpx.Request, o officialRequest, status *protocol.OfficialStatus) error {
 	templates, err := h.KV.List(r.Context(), templateKeyPrefix+string(o.ref.Type))
 	status.HasTemplate = len(templates) > 0
-	if err == nil && o.ref == (meeting.OfficialRef{Type: official.Notice}) {
-		status.OmittedAssignees, err = h.omittedAssignees(r.Context(), o)
-	}
-	if err == nil {
-		status.SkippedItems, err = h.skippedItems(r, o)
-	}
-	if _, _, isAdopted := o.state.AdoptedText(o.ref); err != nil || (!isAdopted && o.document.Settings.Source.Hash == "") {
+	if err != nil {
 		return err
+	}
+
+	if o.ref == (meeting.OfficialRef{Type: official.Notice}) {
+		if status.OmittedAssignees, err = h.omittedAssignees(r.Context(), o); err != nil {
+			return err
+		}
+	}
+	if status.SkippedItems, err = h.skippedItems(r, o); err != nil {
+		return err
+	}
+
+	_, _, isAdopted := o.state.AdoptedText(o.ref)
+	if !isAdopted && o.document.Settings.Source.Hash == "" {
+		return nil
 	}
 
 	if t, err := h.buildOfficialText(r, o); err == nil {

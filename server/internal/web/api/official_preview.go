@@ -47,7 +47,7 @@ func (h *OfficialHandler) serveDraftPage(r httpx.Request) (out protocol.DraftPag
 // would have no watermark.
 func (h *OfficialHandler) draftPDF(r httpx.Request, t officialText) ([]byte, error) {
 	switch {
-	case t.source.Hash == "":
+	case t.source.Hash == "": // there is no uploaded text, so the PDF is generated below
 	case h.Registry.Confidential().IsConfidential(t.source.Hash), h.Registry.Confidential().IsConfidential(t.adopted.Hash):
 		return nil, &meeting.Refusal{Code: meeting.ConfidentialElsewhere, What: "document"}
 	case t.source.Bytes > protocol.MaxOwnText:

@@ -27,7 +27,8 @@ func (h *OfficialHandler) addSerials(r httpx.Request, o officialRequest, now tim
 	)
 
 	stated, _ := h.Restore.LastSerial(issuer, o.ref.Type, year)
-	if stated > 0 && r.Caller.Person.IsSecretary() && (stated+1 == out.NextSerial || stated+1 == o.document.Latest().Number.Serial) {
+	followsStatedSerial := stated+1 == out.NextSerial || stated+1 == o.document.Latest().Number.Serial
+	if stated > 0 && r.Caller.Person.IsSecretary() && followsStatedSerial {
 		out.StatedSerial = protocol.LastSerial{Year: year, Serial: stated}
 	}
 }

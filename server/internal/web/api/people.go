@@ -67,10 +67,10 @@ func (h *PeopleHandler) addPerson(r httpx.Request, body protocol.CreatePersonReq
 	add := roster.SetPerson{Person: body.Person, Positions: body.Positions}
 
 	events, err := roster.Decide(state, h.rosterActor(r.Caller), add)
-	if err == nil {
-		err = h.checkAccountProtection(r, body.Person.ID)
-	}
 	if err != nil {
+		return out, err
+	}
+	if err := h.checkAccountProtection(r, body.Person.ID); err != nil {
 		return out, err
 	}
 
@@ -89,11 +89,11 @@ func (h *PeopleHandler) addPerson(r httpx.Request, body protocol.CreatePersonReq
 	}
 
 	added, err := h.savePerson(r, add)
-	if err == nil {
-		err = h.saveNewContact(r, body)
+	if err != nil {
+		return added, err
 	}
 
-	return added, err
+	return added, h.saveNewContact(r, body)
 }
 
 // completeRetriedAddition stores the contact details that an interrupted addPerson may have missed. A unit's administrator must
@@ -214,9 +214,8 @@ func (h *PeopleHandler) setPIN(r httpx.Request) error {
 }
 
 func (h *PeopleHandler) changeOwnPIN(r httpx.Request, body protocol.ChangePINRequest) error {
-	if r.Caller.Person.Admin &&
-		h.Registry.Roster().State().Profile.Policy().AdminSecondFactor &&
-		(!account.IsPassword(body.New) || account.ValidateSecret(body.New) != nil) {
+	needsPassword := r.Caller.Person.Admin && h.Registry.Roster().State().Profile.Policy().AdminSecondFactor
+	if needsPassword && (!account.IsPassword(body.New) || account.ValidateSecret(body.New) != nil) {
 		return &account.StepError{Code: protocol.CodeWeakPassword}
 	}
 

@@ -110,13 +110,16 @@ func (h *DocumentHandler) receiveUpload(r httpx.Request, body *uploadBody) (docu
 	}
 
 	offset, err := strconv.ParseInt(q.Get("from"), 10, 64)
-	size := int64(-1)
 
-	sizeErr := error(nil)
+	size := int64(-1)
+	var sizeErr error
 	if q.Has("size") {
 		size, sizeErr = strconv.ParseInt(q.Get("size"), 10, 64)
 	}
-	if !text.ValidID(id) || errors.Join(err, sizeErr) != nil || offset < 0 || size < -1 || (size >= 0 && offset > size) {
+
+	isValidOffset := err == nil && offset >= 0
+	isValidSize := sizeErr == nil && (size == -1 || size >= offset)
+	if !text.ValidID(id) || !isValidOffset || !isValidSize {
 		return document.Document{}, httpx.NewError(http.StatusBadRequest, protocol.CodeInvalid, "upload, from, size")
 	}
 

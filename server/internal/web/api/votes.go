@@ -69,10 +69,8 @@ func (h *MeetingHandler) serveVoteView(r httpx.Request) (out protocol.VoteView, 
 		out.Choices = v.Choices.Map()
 	}
 
-	if view.CanManage &&
-		v.Plan.Poll.Mode == poll.Secret &&
-		(v.State == meeting.AcceptingBallots || v.State == meeting.PollClosed) &&
-		h.Ballots != nil {
+	isSecretVoteInProgress := v.Plan.Poll.Mode == poll.Secret && (v.State == meeting.AcceptingBallots || v.State == meeting.PollClosed)
+	if view.CanManage && isSecretVoteInProgress && h.Ballots != nil {
 		if out.BallotsReceived, err = h.Ballots.Count(r.Context(), voteNameFromURLPath(r)); err != nil {
 			return out, mapBallotBoxError(err)
 		}

@@ -97,7 +97,9 @@ func (t *Trail) RecordMailing(ctx context.Context, m mailqueue.Mailing) {
 
 func (t *Trail) enqueueUnlessRepeated(r *http.Request, action string, f File, window time.Duration) {
 	if !t.isRepeat(r, action, f.Meeting, f.Hash, window) {
-		t.Log.Enqueue(r.Context(), t.FileEntry(r.Context(), action, audit.SourceOf(r.Context()).Account, f))
+		ctx := r.Context()
+		entry := t.FileEntry(ctx, action, audit.SourceOf(ctx).Account, f)
+		t.Log.Enqueue(ctx, entry)
 	}
 }
 
@@ -161,9 +163,11 @@ func (t *Trail) observe(r *http.Request, status int, header http.Header) {
 	disposition := header.Get("Content-Disposition")
 	isRead := r.Method == http.MethodGet
 	isPrefetch := strings.HasPrefix(disposition, "inline") && r.URL.Query().Has(protocol.PrefetchParam)
+	isDelivery := isRead && (disposition == "" || isPrefetch)
+
 	switch {
 	case strings.HasPrefix(r.URL.Path, "/read/"): // see RecordOpened
-	case isRead && file.Hash != "" && (disposition == "" || isPrefetch):
+	case isDelivery && file.Hash != "":
 		t.enqueueUnlessRepeated(r, protocol.AuditDelivered, file, deliveryRepeatWindow)
 	case disposition != "" && (file.Hash != "" || !source.WasRecorded()):
 		t.recordFileResponse(r, file, disposition)

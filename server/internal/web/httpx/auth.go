@@ -191,7 +191,7 @@ func (a *Authenticator) SignIn(r *http.Request, req protocol.SignInRequest) (Cal
 	var caller Caller
 	if err == nil {
 		if caller, err = a.callerFor(token, session); errors.Is(err, errSessionOfLockedAccount) {
-			err = errors.Join(errAccountLocked, a.Accounts.SignOut(context.WithoutCancel(r.Context()), token))
+			err = errors.Join(errAccountLocked, a.undoSignIn(r, token))
 		} else if err != nil {
 			err = account.ErrInvalidCredentials // the PIN of a removed person
 		}
@@ -211,12 +211,17 @@ func (a *Authenticator) SignIn(r *http.Request, req protocol.SignInRequest) (Cal
 			Unencrypted: IsPlainHTTP(r),
 		}
 		if err := a.AuditLog.RecordSignIn(r.Context(), record, r.RemoteAddr); err != nil {
-			return Caller{}, errors.Join(err, a.Accounts.SignOut(context.WithoutCancel(r.Context()), token))
+			return Caller{}, errors.Join(err, a.undoSignIn(r, token))
 		}
 	}
 
 	caller.RecoveryCodes = result.RecoveryCodes
 	return caller, nil
+}
+
+// undoSignIn ends the session of a sign-in that failed at a later step, even if the client has disconnected.
+func (a *Authenticator) undoSignIn(r *http.Request, token string) error {
+	return a.Accounts.SignOut(context.WithoutCancel(r.Context()), token)
 }
 
 // signInActions returns what the sign-in log records for a successful sign-in.

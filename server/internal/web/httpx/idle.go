@@ -225,10 +225,16 @@ func (a *Authenticator) AuthenticatePage(r *http.Request, isInput bool) (Caller,
 	if errors.Is(err, ErrSessionLocked) {
 		return Caller{}, errSignInRequired
 	}
-	if usual, _ := a.idleLimits(caller); err == nil && usual > 0 && (isInput || a.Registry.Catalog().IsInSitting(caller.ID())) {
+	if err != nil {
+		return caller, err
+	}
+
+	usual, _ := a.idleLimits(caller)
+	if usual > 0 && (isInput || a.Registry.Catalog().IsInSitting(caller.ID())) {
 		a.extendIdleLock(r.Context(), caller, usual, "")
 	}
-	return caller, err
+
+	return caller, nil
 }
 
 // PageIdleLimit returns the time without input after which the pages ask the caller to sign in again, or 0 if they do not.

@@ -17,7 +17,8 @@ type plainHTTPContextKey struct{}
 // MarkPlainHTTP wraps the handler of the unencrypted port, so that IsPlainHTTP is true for its requests.
 func MarkPlainHTTP(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		next.ServeHTTP(w, r.WithContext(context.WithValue(r.Context(), plainHTTPContextKey{}, true)))
+		ctx := context.WithValue(r.Context(), plainHTTPContextKey{}, true)
+		next.ServeHTTP(w, r.WithContext(ctx))
 	})
 }
 

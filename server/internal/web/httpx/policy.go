@@ -63,7 +63,7 @@ func (a *Authenticator) signInUnderPolicy(r *http.Request, req *protocol.SignInR
 
 	if err == nil && room.Profile.Policy().HideNames && !room.People[result.Session.Person].IsOutsider() {
 		if err = a.Approvals.Add(r.Context(), deviceOf(*req)); err != nil {
-			err = errors.Join(err, a.Accounts.SignOut(context.WithoutCancel(r.Context()), result.Token))
+			err = errors.Join(err, a.undoSignIn(r, result.Token))
 		}
 	}
 

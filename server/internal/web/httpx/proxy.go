@@ -51,7 +51,8 @@ func isTrustedProxy(proxies []netip.Prefix, addr netip.Addr) bool {
 // forwardedClientAddr returns the rightmost address in X-Forwarded-For that is not a trusted proxy, or the zero Addr.
 // The client can forge all addresses to the left of that one.
 func forwardedClientAddr(proxies []netip.Prefix, h http.Header) (client netip.Addr) {
-	for _, hop := range slices.Backward(strings.Split(strings.Join(h.Values("X-Forwarded-For"), ","), ",")) {
+	forwardedFor := strings.Join(h.Values("X-Forwarded-For"), ",")
+	for _, hop := range slices.Backward(strings.Split(forwardedFor, ",")) {
 		client = parseAddress(strings.TrimSpace(hop))
 		if !isTrustedProxy(proxies, client) {
 			break
@@ -79,8 +80,9 @@ func proxyAddress(r *http.Request) string {
 // headers and returns false.
 func IsLocal(r *http.Request) bool {
 	host := strings.Trim(HostWithoutPort(r.Host), "[]")
-	return parseAddress(r.RemoteAddr).IsLoopback() && (host == "localhost" || parseAddress(host).IsLoopback()) &&
-		!CameThroughTrustedProxy(r) && !seemsToComeThroughProxy(r)
+	isToLoopback := host == "localhost" || parseAddress(host).IsLoopback()
+	isFromLoopback := parseAddress(r.RemoteAddr).IsLoopback()
+	return isFromLoopback && isToLoopback && !CameThroughTrustedProxy(r) && !seemsToComeThroughProxy(r)
 }
 
 // IsFromServerHost reports whether the client probably runs on the server's own host, under any of its addresses. Unlike
@@ -118,5 +120,6 @@ func seemsToComeThroughProxy(r *http.Request) bool {
 	// connection. Local tools may also ask to close. To tell them apart, check ALPN (TLS protocol negotiation): local
 	// tools normally use it, and nginx does not.
 	alpn := r.TLS != nil && r.TLS.NegotiatedProtocol != ""
-	return hasForwardingHeader(r) || (r.Close && !alpn) || strings.EqualFold(r.Header.Get("Connection"), "upgrade")
+	looksLikeNginx := (r.Close && !alpn) || strings.EqualFold(r.Header.Get("Connection"), "upgrade")
+	return hasForwardingHeader(r) || looksLikeNginx
 }

@@ -119,13 +119,15 @@ func Handle[Body, Reply any, H Handler[Body, Reply]](rt *Router, e protocol.Endp
 		case func(Request) (Reply, error):
 			reply, err = handle(r)
 		case func(Request, Body) error:
-			if body, err = ReadJSON[Body](r); err == nil {
-				err = handle(r, body)
+			if body, err = ReadJSON[Body](r); err != nil {
+				return nil, err
 			}
+			err = handle(r, body)
 		case func(Request, Body) (Reply, error):
-			if body, err = ReadJSON[Body](r); err == nil {
-				reply, err = handle(r, body)
+			if body, err = ReadJSON[Body](r); err != nil {
+				return nil, err
 			}
+			reply, err = handle(r, body)
 		}
 
 		return reply, err
@@ -150,13 +152,12 @@ func (rt *Router) handle(template protocol.Template, route Route, handle func(Re
 		}
 
 		request := Request{Request: r, Writer: w, responder: rt.Responder}
-		var reply any
-
-		err := rt.authorize(&request, route)
-		if err == nil {
-			reply, err = handle(request)
+		if err := rt.authorize(&request, route); err != nil {
+			rt.WriteError(w, r, err)
+			return
 		}
 
+		reply, err := handle(request)
 		switch {
 		case err != nil:
 			rt.WriteError(w, r, err)
@@ -184,7 +185,10 @@ func (rt *Router) authorize(r *Request, route Route) (err error) {
 	if r.Caller.Person.IsOutsider() && !isOpenToOutsiders(r.Pattern) {
 		return ErrNotAllowed
 	}
-	if (route.Role != "" && !r.Caller.Person.Has(route.Role)) || (route.Allow != nil && !route.Allow(r.Caller)) {
+	if route.Role != "" && !r.Caller.Person.Has(route.Role) {
+		return ErrNotAllowed
+	}
+	if route.Allow != nil && !route.Allow(r.Caller) {
 		return ErrNotAllowed
 	}
 

@@ -72,7 +72,7 @@ func ParseQuery[T any](rawQuery string) (out T, err error) {
 		switch {
 		case len(params[name]) > 1, value == "" && field.Tag.Get("required") != "":
 			return out, invalid(name)
-		case value == "":
+		case value == "": // an optional parameter keeps its zero value
 		case enum != "" && !slices.Contains(strings.Split(enum, ","), value),
 			!parseValue(value, reflect.ValueOf(&out).Elem().FieldByIndex(field.Index).Addr().Interface()):
 			return out, invalid(name)

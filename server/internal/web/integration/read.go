@@ -164,9 +164,10 @@ func (s *Service) ListMeetings(_ context.Context, caller apikey.Caller, q Meetin
 		descending: q.When != "upcoming",
 		convert: func(m protocol.UnitMeeting) (Meeting, bool, error) {
 			entry := meetingFromSummary(m.MeetingSummary)
-			matches := (q.Status == "" || q.Status == entry.Status) &&
-				(q.When == "" || isUpcoming(m.MeetingSummary, now) == (q.When == "upcoming"))
-			return entry, matches && !entry.UpdatedAt.Before(q.UpdatedSince) && maySee(caller, m.ID, meeting.Phase(m.Phase)), nil
+			matchesStatus := q.Status == "" || q.Status == entry.Status
+			matchesWhen := q.When == "" || isUpcoming(m.MeetingSummary, now) == (q.When == "upcoming")
+			matches := matchesStatus && matchesWhen && !entry.UpdatedAt.Before(q.UpdatedSince)
+			return entry, matches && maySee(caller, m.ID, meeting.Phase(m.Phase)), nil
 		},
 	}.page(s.Registry.Catalog().FindMeetings("", filter), q.PageQuery)
 

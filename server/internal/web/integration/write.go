@@ -100,18 +100,20 @@ func (s *Service) CreateMeeting(
 	}
 
 	steps, err := s.plan(caller, request)
-	if err == nil {
-		err = s.KV.Put(ctx, record)
+	if err != nil {
+		return "", false, err
+	}
+	if err := s.KV.Put(ctx, record); err != nil {
+		return "", false, err
 	}
 
 	for _, st := range steps {
-		if err == nil && !st.isDoneIn(state) {
-			err = st.describeRefusal(s.execute(ctx, caller, id, st.command))
+		if st.isDoneIn(state) {
+			continue
 		}
-	}
-
-	if err != nil {
-		return "", false, err
+		if err := st.describeRefusal(s.execute(ctx, caller, id, st.command)); err != nil {
+			return "", false, err
+		}
 	}
 
 	record.Data = []byte(requestComplete)

@@ -120,13 +120,16 @@ var (
 
 func operation(r httpx.Route, registry huma.Registry) *huma.Operation {
 	method, urlPath, _ := strings.Cut(strings.TrimSuffix(r.Template.Pattern(), "{$}"), " ")
+	words := word.FindAllString(r.Template.Pattern(), -1)
+	defaultID := strings.ToLower(strings.Join(words, "-"))
+
 	op := &huma.Operation{
 		Method:      method,
 		Path:        urlPath,
 		Summary:     r.Summary,
 		Description: r.Description,
 		Tags:        []string{deviceTag},
-		OperationID: cmp.Or(r.ID, strings.ToLower(strings.Join(word.FindAllString(r.Template.Pattern(), -1), "-"))),
+		OperationID: cmp.Or(r.ID, defaultID),
 	}
 
 	for _, match := range pathParameter.FindAllStringSubmatch(urlPath, -1) {

@@ -35,7 +35,8 @@ const notices = `<div class="notices">{{if .Unencrypted}}<p class="open">{{.T "p
 
 func (h *Handler) checkInPromptFor(id string, s meeting.State, who meeting.PersonID) (out checkInPrompt) {
 	out.Meeting = id
-	if (s.Phase == meeting.Open || s.Phase == meeting.Paused) && s.MayCheckIn(who, h.Now()) && !s.IsPresent(who) {
+	isInSitting := s.Phase == meeting.Open || s.Phase == meeting.Paused
+	if isInSitting && s.MayCheckIn(who, h.Now()) && !s.IsPresent(who) {
 		out.Sitting = len(s.Sittings)
 		out.NeedsSecretary = s.Attendance.IsMarkedAwayByOther(who) && !s.People[who].HasRole(meeting.Secretary)
 	}

@@ -123,7 +123,8 @@ func (t *DeviceTracker) save(ctx context.Context, force bool) error {
 	now := t.now()
 	t.mu.Lock()
 
-	due := t.hasUnsavedChanges && (force || now.Sub(t.savedAt) >= deviceSaveInterval || now.Before(t.savedAt))
+	isTimeToSave := now.Sub(t.savedAt) >= deviceSaveInterval || now.Before(t.savedAt) // the clock may have been set back
+	due := t.hasUnsavedChanges && (force || isTimeToSave)
 	if due {
 		t.savedAt = now
 		t.hasUnsavedChanges = false

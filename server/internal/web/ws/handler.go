@@ -213,19 +213,23 @@ func (h *Handler) readLoop(c *conn, source *audit.Source) {
 	_ = c.ws.SetReadDeadline(time.Now().Add(protocol.HelloTimeout))
 
 	for {
-		m, err := c.readMessage()
-		if err == nil {
-			err = limit.Wait(ctx)
-		}
-		if err == nil {
-			err = session.handle(ctx, m)
-		}
-
-		if err != nil {
+		if err := handleNextMessage(ctx, c, session, limit); err != nil {
 			c.closeWith(closeCode(err))
 			return
 		}
 	}
+}
+
+// handleNextMessage reads one message, waits for the rate limit, and passes the message to the session.
+func handleNextMessage(ctx context.Context, c *conn, session *socketSession, limit *rate.Limiter) error {
+	m, err := c.readMessage()
+	if err != nil {
+		return err
+	}
+	if err := limit.Wait(ctx); err != nil {
+		return err
+	}
+	return session.handle(ctx, m)
 }
 
 // closeError is an error that closes the connection with a protocol close code.
