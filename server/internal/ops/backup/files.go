@@ -138,9 +138,11 @@ func (f *encryptedFile) encrypt(key serverKey, plain contentWriter) contentWrite
 func (f *encryptedFile) verifyAfterWrite(ctx context.Context, fsys fs.FS) error {
 	return readVerified(ctx, fsys, f.encryptedFileInfo, func(r io.Reader) error {
 		plain, err := age.Decrypt(r, age.NewInjectedFileKeyIdentity(f.fileKey))
-		if err == nil {
-			_, err = io.Copy(io.Discard, plain)
+		if err != nil {
+			return err
 		}
+
+		_, err = io.Copy(io.Discard, plain)
 		return err
 	})
 }

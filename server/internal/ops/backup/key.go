@@ -87,7 +87,8 @@ func ReadKey(path string) (*RecoveryKey, error) {
 // normalizeKeyText converts typed key text to its canonical form. It replaces O with 0 and B with 8, because keys
 // never contain O or B.
 func normalizeKeyText(text string) string {
-	return strings.NewReplacer("O", "0", "B", "8").Replace(strings.ToUpper(strings.Join(strings.Fields(text), "")))
+	withoutSpaces := strings.Join(strings.Fields(text), "")
+	return strings.NewReplacer("O", "0", "B", "8").Replace(strings.ToUpper(withoutSpaces))
 }
 
 // Sheet returns the printable recovery sheet, which shows this key, the room's name, and how to restore dataDir.
@@ -237,11 +238,12 @@ func ReplaceKey(dataDir string) (*RecoveryKey, error) {
 
 func createKey(dataDir string) (*RecoveryKey, error) {
 	identity, err := age.GenerateX25519Identity()
-	key := &RecoveryKey{identity: identity, isUnconfirmed: true}
-	if err == nil {
-		err = key.saveUnconfirmed(dataDir)
-	}
 	if err != nil {
+		return nil, fmt.Errorf("create the backup key: %w", err)
+	}
+
+	key := &RecoveryKey{identity: identity, isUnconfirmed: true}
+	if err := key.saveUnconfirmed(dataDir); err != nil {
 		return nil, fmt.Errorf("create the backup key: %w", err)
 	}
 
@@ -285,13 +287,19 @@ func overwriteAndRemove(path string) error {
 		return errors.Join(err, os.Rename(renamed, path))
 	}
 
-	f, err := fileowner.OpenFile(renamed, os.O_WRONLY)
-	if err == nil {
-		_, err = f.Write(make([]byte, 512))
-		err = errors.Join(err, f.Sync(), f.Close())
+	err := overwriteWithZeros(renamed) // the file is removed even if this fails
+	return errors.Join(err, os.Remove(renamed), atomicfile.SyncDir(filepath.Dir(path)))
+}
+
+// overwriteWithZeros overwrites the first 512 bytes of a key file, and flushes them to the disk.
+func overwriteWithZeros(path string) error {
+	f, err := fileowner.OpenFile(path, os.O_WRONLY)
+	if err != nil {
+		return err
 	}
 
-	return errors.Join(err, os.Remove(renamed), atomicfile.SyncDir(filepath.Dir(path)))
+	_, err = f.Write(make([]byte, 512))
+	return errors.Join(err, f.Sync(), f.Close())
 }
 
 // writeStateFile atomically replaces a file in StateDir.

@@ -296,11 +296,14 @@ func newestManifest(fsys fs.FS, signer string) (newest *manifest) {
 		if !strings.HasSuffix(e.Name(), manifestSuffix) {
 			continue
 		}
+
 		m, err := readManifest(fsys, e.Name())
-		if err == nil &&
-			e.Name() == m.Name+manifestSuffix &&
-			(signer == "" || m.SignerPublicKey == signer) &&
-			(newest == nil || m.Seq > newest.Seq) {
+		if err != nil || e.Name() != m.Name+manifestSuffix {
+			continue
+		}
+
+		matchesSigner := signer == "" || m.SignerPublicKey == signer
+		if matchesSigner && (newest == nil || m.Seq > newest.Seq) {
 			newest = m
 		}
 	}

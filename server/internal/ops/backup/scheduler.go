@@ -489,7 +489,8 @@ func (s *Scheduler) removeStaleTemp() error {
 			continue
 		}
 		if info, statErr := e.Info(); statErr == nil && s.now().Sub(info.ModTime()) > maxBackupAge {
-			err = errors.Join(err, os.RemoveAll(filepath.Join(s.DataDir, e.Name())))
+			stale := filepath.Join(s.DataDir, e.Name())
+			err = errors.Join(err, os.RemoveAll(stale))
 		}
 	}
 

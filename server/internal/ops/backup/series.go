@@ -55,10 +55,10 @@ func loadScheduleState(dataDir string) *scheduleState {
 
 func (s *scheduleState) save(dataDir string) error {
 	text, err := json.Marshal(s)
-	if err == nil {
-		err = writeStateFile(dataDir, scheduleStateFileName, text)
-	}
 	if err != nil {
+		return fmt.Errorf("save the state of the backup schedule: %w", err)
+	}
+	if err := writeStateFile(dataDir, scheduleStateFileName, text); err != nil {
 		return fmt.Errorf("save the state of the backup schedule: %w", err)
 	}
 	return nil
@@ -270,11 +270,15 @@ func (s *backupSeries) put(ctx context.Context, f *encryptedFile, write contentW
 
 	// The backups may be on the same disk as the database, so they must not fill it.
 	err := writeAtomic(path, func(w io.Writer) error { return write(io.MultiWriter(blob.NewFreeSpaceCheckingWriter(s.folder), w)) })
-	if err == nil {
-		err = f.verifyAfterWrite(ctx, s.fs())
-	}
-	if err != nil || !documentFilePattern.MatchString(f.Name) {
+	if err != nil {
 		return err
+	}
+	if err := f.verifyAfterWrite(ctx, s.fs()); err != nil {
+		return err
+	}
+
+	if !documentFilePattern.MatchString(f.Name) {
+		return nil
 	}
 
 	info, err := os.Stat(path)

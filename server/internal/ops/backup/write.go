@@ -144,10 +144,11 @@ var (
 
 // belongsInSnapshot reports whether a snapshot may hold a file of this name.
 func belongsInSnapshot(name string) bool {
-	return name == sqlite.FileName ||
-		name == ballots.FileName ||
-		name == secretkey.FileName ||
-		(certificatePathPattern.MatchString(name) && fs.ValidPath(name))
+	switch name {
+	case sqlite.FileName, ballots.FileName, secretkey.FileName:
+		return true
+	}
+	return certificatePathPattern.MatchString(name) && fs.ValidPath(name)
 }
 
 func pathOfDocument(dataDir, hash string) string {
@@ -316,7 +317,8 @@ func WriteFile(ctx context.Context, dataDir, file string) (r Report, err error) 
 	j.manifest.Created = time.Now().UTC().Truncate(time.Second)
 
 	part, err := writeTempFile(file, func(w io.Writer) error {
-		to.zip = zip.NewWriter(io.MultiWriter(blob.NewFreeSpaceCheckingWriter(filepath.Dir(file)), w))
+		freeSpaceCheck := blob.NewFreeSpaceCheckingWriter(filepath.Dir(file))
+		to.zip = zip.NewWriter(io.MultiWriter(freeSpaceCheck, w))
 		if err := j.run(ctx, temp); err != nil {
 			return err
 		}

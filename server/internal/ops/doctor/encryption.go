@@ -34,11 +34,12 @@ func checkEncryption(state diskEncryption) Finding {
 
 // detectEncryption reports whether a folder is on a LUKS or BitLocker volume. It needs no privileges.
 func detectEncryption(ctx context.Context, folder string) diskEncryption {
-	resolved, err := filepath.Abs(folder)
-	if err == nil {
-		resolved, err = filepath.EvalSymlinks(resolved)
+	absolute, err := filepath.Abs(folder)
+	if err != nil {
+		return encryptionUnknown
 	}
 
+	resolved, err := filepath.EvalSymlinks(absolute)
 	switch {
 	case folder == "" || err != nil:
 		return encryptionUnknown

@@ -42,7 +42,8 @@ func Diagnose(ctx context.Context, c Config, lang Language) (protocol.HealthRepo
 	for _, one := range all {
 		check, ranLocally := local[one.id]
 		reported, ok := remote[one.id]
-		if ok && (!ranLocally || (check.State == protocol.HealthCheckUnknown && reported.State != protocol.HealthCheckUnknown)) {
+		onlyServerKnows := check.State == protocol.HealthCheckUnknown && reported.State != protocol.HealthCheckUnknown
+		if ok && (!ranLocally || onlyServerKnows) {
 			check = reported
 		}
 		if check.ID != "" { // a check may have nothing to report

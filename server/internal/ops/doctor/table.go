@@ -52,7 +52,7 @@ func wrapText(text, margin string, width int) string {
 	for i, word := range strings.Fields(text) {
 		n := utf8.RuneCountInString(word)
 		switch {
-		case i == 0:
+		case i == 0: // the first word needs no separator
 		case column+1+n > width:
 			b.WriteString("\n" + margin)
 			column = len(margin)

@@ -185,10 +185,12 @@ func (a *verifier) checkBallots(r *engine.MeetingReplayer) {
 			}
 
 			a.BallotLists++
-			if err == nil {
-				err = recountBallots(name, v, stored)
-			}
 			if err != nil {
+				a.addProblem("ballots of %q: %v", name, err)
+				continue
+			}
+
+			if err := recountBallots(name, v, stored); err != nil {
 				a.addProblem("ballots of %q: %v", name, err)
 			}
 		}
