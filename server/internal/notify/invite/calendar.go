@@ -56,7 +56,9 @@ func (inv Invitation) buildCalendarFor(from, to mail.Address, lastSent Revision,
 	if withdrawn {
 		event.SetStatus(ics.ObjectStatusCancelled)
 	} else {
-		event.SetDescription(sanitizeText(strings.Join(append(append(inv.detailLines(), inv.agendaLines()...), inv.Data.Issuer()), "\n")))
+		lines := append(inv.detailLines(), inv.agendaLines()...)
+		lines = append(lines, inv.Data.Issuer())
+		event.SetDescription(sanitizeText(strings.Join(lines, "\n")))
 	}
 
 	event.SetOrganizer(from.Address, ics.WithCN(sanitizeParam(from.Name)))

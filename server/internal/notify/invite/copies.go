@@ -25,8 +25,10 @@ func (all Copies) With(inv Invitation, form string, person roster.PersonID) Copi
 	if person != "" {
 		revision.Items = itemsDigest(inv.State, inv.State.People[person])
 	}
+
 	all = slices.DeleteFunc(slices.Clone(all), func(c Copy) bool {
-		return c.Person == person && (c.Form == form || (form == protocol.InvitationAsIssued && c.Form == protocol.InvitationAsDocument))
+		isSupersededByIssued := form == protocol.InvitationAsIssued && c.Form == protocol.InvitationAsDocument
+		return c.Person == person && (c.Form == form || isSupersededByIssued)
 	})
 	return append(all, Copy{Form: form, Person: person, At: inv.At, Revision: revision.inForm(form)})
 }

@@ -105,7 +105,8 @@ func RecipientStatuses(
 // HasValidInvitation reports whether a valid invitation was sent to the person or is queued for sending. If the mail
 // server refused a newer e-mail, the earlier invitation is still treated as valid.
 func (s Status) HasValidInvitation() bool {
-	return !s.LastRevision.Cancelled && (s.LastDelivery.State == mailqueue.Waiting || (s.LastSent.Sequence > 0 && !s.LastSent.Cancelled))
+	wasInvited := s.LastSent.Sequence > 0 && !s.LastSent.Cancelled
+	return !s.LastRevision.Cancelled && (s.LastDelivery.State == mailqueue.Waiting || wasInvited)
 }
 
 // AddressFor returns the address to which the e-mail about this revision of the invitation goes, or "" if there is

@@ -23,8 +23,13 @@ func DeadlineCalendar(room string, person task.PersonID, tasks []task.Task, minS
 	calendar.SetXWRCalName(sanitizeText("Hạn việc, " + room))
 
 	for _, t := range tasks {
+		worksOnTask := t.Assignee.Person == person || t.IsHelper(person)
+		if !worksOnTask || t.IsFinished() || t.State == task.Submitted {
+			continue
+		}
+
 		day, err := time.Parse(time.DateOnly, t.Due)
-		if err != nil || t.IsFinished() || t.State == task.Submitted || (t.Assignee.Person != person && !t.IsHelper(person)) {
+		if err != nil {
 			continue
 		}
 

@@ -71,6 +71,8 @@ func newMessageFailure(err error, defaultCode, to string) *SendFailure {
 	f := &SendFailure{Code: defaultCode, ServerReply: replyText(err), Temporary: reply.Code < 500}
 	detail := statusDetail(reply)
 	fault := ownFault(reply)
+	hasOnlyMailboxCode := detail == "" && reply.Code >= 550 && reply.Code <= 553
+
 	switch {
 	case reply.Code == 421: // the server closes the connection
 		f.Code = protocol.MailTryAgainLater
@@ -93,7 +95,7 @@ func newMessageFailure(err error, defaultCode, to string) *SendFailure {
 		}
 	case f.Temporary:
 		f.Code = protocol.MailTryAgainLater
-	case !strings.HasPrefix(detail, "1.") && (detail != "" || reply.Code > 553 || reply.Code < 550):
+	case !strings.HasPrefix(detail, "1.") && !hasOnlyMailboxCode:
 		f.Code = protocol.MailRefused
 	}
 

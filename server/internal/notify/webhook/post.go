@@ -32,8 +32,10 @@ func IsAllowedURL(address string) bool {
 	if err != nil || u.Hostname() == "" || u.User != nil {
 		return false
 	}
+
 	ip, err := netip.ParseAddr(u.Hostname())
-	return u.Scheme == "https" || (u.Scheme == "http" && (u.Hostname() == "localhost" || (err == nil && ip.IsLoopback())))
+	isLoopback := u.Hostname() == "localhost" || (err == nil && ip.IsLoopback())
+	return u.Scheme == "https" || (u.Scheme == "http" && isLoopback)
 }
 
 // NewClient returns a client with a timeout. It follows no redirects, because data must go only to the configured URL.
