@@ -41,10 +41,11 @@ func printRecoverySheet(out io.Writer, key *backup.RecoveryKey, room, dataDir st
 	}
 
 	text, err := key.Sheet(room, dataDir).Text(style)
-	if err == nil {
-		_, err = io.WriteString(out, text)
+	if err != nil {
+		return err
 	}
 
+	_, err = io.WriteString(out, text)
 	return err
 }
 

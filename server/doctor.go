@@ -93,13 +93,18 @@ func terminalWidth(out io.Writer) int {
 // flagValueFromServiceEnvFile supplies a value for a flag that the user did not set. It reads the value from the
 // environment file of the installed systemd service. It applies to the doctor and backup-key commands.
 func flagValueFromServiceEnvFile(c *kong.Context, _ *kong.Path, f *kong.Flag) (any, error) {
-	if c.Selected() == nil ||
-		(c.Selected().Name != "doctor" && !strings.HasPrefix(c.Command(), "backup-key")) ||
-		slices.ContainsFunc(f.Envs, func(name string) bool { return os.Getenv(name) != "" }) {
+	if c.Selected() == nil {
 		return nil, nil
 	}
 
-	file, err := os.Open(filepath.Join(filepath.Dir(service.DefaultSettingsPath()), "server.env"))
+	usesServiceSettings := c.Selected().Name == "doctor" || strings.HasPrefix(c.Command(), "backup-key")
+	isSetInEnvironment := slices.ContainsFunc(f.Envs, func(name string) bool { return os.Getenv(name) != "" })
+	if !usesServiceSettings || isSetInEnvironment {
+		return nil, nil
+	}
+
+	settingsDir := filepath.Dir(service.DefaultSettingsPath())
+	file, err := os.Open(filepath.Join(settingsDir, "server.env"))
 	if err != nil {
 		return nil, nil //nolint:nilerr // missing, or readable only by root
 	}

@@ -117,12 +117,10 @@ func runWithContext(ctx context.Context, args []string, out, errOut io.Writer) (
 	}
 
 	parsed.BindTo(ctx, (*context.Context)(nil))
-	parsed.Bind(slog.New(logbuffer.New(slog.NewTextHandler(errOut, nil))))
-	if err = checkDataDirFlags(parsed); err == nil {
-		err = parsed.Run()
-		err = errors.Join(err, returnFilesToService(parsed))
-	}
+	logHandler := logbuffer.New(slog.NewTextHandler(errOut, nil))
+	parsed.Bind(slog.New(logHandler))
 
+	err = runSelectedCommand(parsed)
 	if errors.Is(err, errChecksFailed) {
 		return 1
 	} else if err != nil {
@@ -131,6 +129,15 @@ func runWithContext(ctx context.Context, args []string, out, errOut io.Writer) (
 	}
 
 	return 0
+}
+
+func runSelectedCommand(parsed *kong.Context) error {
+	if err := checkDataDirFlags(parsed); err != nil {
+		return err
+	}
+
+	err := parsed.Run()
+	return errors.Join(err, returnFilesToService(parsed))
 }
 
 // returnFilesToService gives the installed service the files that a command of root has created in its data folder. It

@@ -94,8 +94,12 @@ func (c restoreCommand) Run(ctx context.Context, out io.Writer) error {
 		return errors.New(c.say("đã hủy; chưa ghi gì", "cancelled; nothing was written"))
 	}
 
+	if err == nil || c.Lang == "en" {
+		return err
+	}
+
 	for _, known := range vietnameseRestoreErrors {
-		if err != nil && c.Lang != "en" && (known.err == nil || errors.Is(err, known.err)) {
+		if known.err == nil || errors.Is(err, known.err) {
 			return fmt.Errorf("%s\nChi tiết: %w", known.text, err)
 		}
 	}

@@ -202,7 +202,8 @@ func (c serveCommand) serve(ctx context.Context, options app.Options, out io.Wri
 // setUpRoom creates the room, using values from the flags, terminal prompts or the setup page. If ctx is canceled
 // first, setUpRoom may return a nil error although no room was created.
 func (c serveCommand) setUpRoom(ctx context.Context, f *app.DataDir, options app.Options, out io.Writer) error {
-	if c.ServeSetupPage && (c.RoomName == "" || c.SecretaryName == "" || c.PIN == "") {
+	isSetupIncomplete := c.RoomName == "" || c.SecretaryName == "" || c.PIN == ""
+	if c.ServeSetupPage && isSetupIncomplete {
 		return app.RunSetupPage(ctx, f, options, func(url string) {
 			_, _ = fmt.Fprintf(
 				out,

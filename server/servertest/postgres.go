@@ -40,9 +40,11 @@ func NewWithPostgreSQL(t testing.TB, url string) *Room {
 
 	r.Stop()
 	remote, err := db.Blobs(ctx)
-	if err == nil {
-		r.deps.Blobs, err = blob.OpenCache(filepath.Join(r.dir, DocumentCacheDir), remote)
+	if err != nil {
+		t.Fatal(err)
 	}
+
+	r.deps.Blobs, err = blob.OpenCache(filepath.Join(r.dir, DocumentCacheDir), remote)
 	if err != nil {
 		t.Fatal(err)
 	}

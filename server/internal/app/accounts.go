@@ -211,20 +211,18 @@ func (s *Services) lockAccountsUnusedSince(ctx context.Context, cutoff time.Time
 			continue
 		}
 
-		if err == nil {
-			delete(countFrom, id)
-			err = s.AuditLog.RecordSignIn(
-				ctx,
-				protocol.SignInRecord{
-					What:   protocol.AccountLockedAsUnused,
-					Person: string(id),
-					Name:   s.Registry.Roster().State().People[id].Name,
-				},
-				"",
-			)
+		if err != nil {
+			return err
 		}
 
-		if err != nil {
+		delete(countFrom, id)
+
+		record := protocol.SignInRecord{
+			What:   protocol.AccountLockedAsUnused,
+			Person: string(id),
+			Name:   s.Registry.Roster().State().People[id].Name,
+		}
+		if err := s.AuditLog.RecordSignIn(ctx, record, ""); err != nil {
 			return err
 		}
 	}

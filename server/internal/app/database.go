@@ -90,14 +90,7 @@ func openDatabase(ctx context.Context, location RoomStorageLocation) (database, 
 	}
 
 	pg := &postgresDB{DB: db, unlockDir: release}
-	id, err := db.RoomID(ctx)
-	if err == nil {
-		err = postgres.WriteRoomMarkerFile(location.Dir, id)
-	}
-	if err == nil && location.Room.Schema != "" {
-		err = errors.Join(checkRoomImportIsComplete(ctx, db), pg.restoreKeys(ctx, location.Dir))
-	}
-	if err != nil {
+	if err := pg.prepareDataDir(ctx, location); err != nil {
 		return nil, Dependencies{}, errors.Join(err, pg.Close())
 	}
 
@@ -129,6 +122,25 @@ func openDatabase(ctx context.Context, location RoomStorageLocation) (database, 
 	}
 
 	return pg, deps, nil
+}
+
+// prepareDataDir marks the data directory as this room's. For a room with its own schema, it also checks that the import is
+// complete and restores the keys.
+func (h *postgresDB) prepareDataDir(ctx context.Context, location RoomStorageLocation) error {
+	id, err := h.RoomID(ctx)
+	if err != nil {
+		return err
+	}
+
+	if err := postgres.WriteRoomMarkerFile(location.Dir, id); err != nil {
+		return err
+	}
+
+	if location.Room.Schema == "" {
+		return nil
+	}
+
+	return errors.Join(checkRoomImportIsComplete(ctx, h.DB), h.restoreKeys(ctx, location.Dir))
 }
 
 // postgresDB is a PostgreSQL database together with the lock on its data directory.

@@ -70,7 +70,11 @@ func (d *directory) Refresh(ctx context.Context) (changed bool, err error) {
 	}
 
 	before := d.remoteMeetings.Swap(&now)
-	changed = (before == nil && len(now) > 0) || (before != nil && !reflect.DeepEqual(*before, now))
+	if before == nil {
+		changed = len(now) > 0
+	} else {
+		changed = !reflect.DeepEqual(*before, now)
+	}
 
 	requests, err := d.RoomRequests(ctx)
 	if err != nil {

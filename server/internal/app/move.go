@@ -90,14 +90,14 @@ func MoveToPostgres(ctx context.Context, folder string, to RoomStorageLocation, 
 		return fmt.Errorf("%w: in PostgreSQL", postgres.ErrDataDirOfOtherDatabase)
 	}
 
-	if err = db.Import(ctx, old); err == nil {
-		err = copyBallotsToPostgres(ctx, votes, ballotStore, db.BallotStore(nil))
+	if err := db.Import(ctx, old); err != nil {
+		return err
 	}
-	if err == nil {
-		err = copyFilesAndFinishImport(ctx, folder, id, db, to, log)
+	if err := copyBallotsToPostgres(ctx, votes, ballotStore, db.BallotStore(nil)); err != nil {
+		return err
 	}
 
-	return err
+	return copyFilesAndFinishImport(ctx, folder, id, db, to, log)
 }
 
 // copyFilesAndFinishImport copies the documents and keys, then marks the move as complete.
@@ -145,10 +145,11 @@ func copyBallotsToPostgres(ctx context.Context, votes []string, from *ballots.St
 		}
 
 		all, err := from.Ballots(ctx, vote)
-		if err == nil {
-			err = to.ImportClosed(ctx, b, all)
-		}
 		if err != nil {
+			return fmt.Errorf("copy ballots of %s: %w", vote, err)
+		}
+
+		if err := to.ImportClosed(ctx, b, all); err != nil {
 			return fmt.Errorf("copy ballots of %s: %w", vote, err)
 		}
 	}

@@ -73,7 +73,8 @@ func (c *httpDetectingConn) servePlainHTTP(request io.Reader) {
 
 	r.RemoteAddr = c.RemoteAddr().String()
 	a := &bufferedResponse{header: http.Header{}, status: http.StatusOK}
-	c.handler.ServeHTTP(a, r.WithContext(context.WithValue(r.Context(), http.LocalAddrContextKey, c.LocalAddr())))
+	ctx := context.WithValue(r.Context(), http.LocalAddrContextKey, c.LocalAddr())
+	c.handler.ServeHTTP(a, r.WithContext(ctx))
 
 	resp := http.Response{
 		StatusCode:    a.status,

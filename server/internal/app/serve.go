@@ -305,10 +305,11 @@ func (s *Server) loadTLSIdentity() (err error) {
 		s.tlsIdentity = own
 	}
 
-	if err == nil {
-		err = s.dataDir.saveKeys()
-	}
 	if err != nil {
+		return err
+	}
+
+	if err := s.dataDir.saveKeys(); err != nil {
 		return err
 	}
 

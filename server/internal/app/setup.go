@@ -82,7 +82,8 @@ func (s *Services) AddPerson(ctx context.Context, p roster.Person, pin string) e
 
 // personIDFromName derives a readable ID from a name: "Nguyễn Thị Vân" becomes "nguyen-thi-van".
 func personIDFromName(name string) roster.PersonID {
-	plain, _, err := transform.String(transform.Chain(norm.NFD, runes.Remove(runes.In(unicode.Mn)), norm.NFC), name)
+	removeAccents := transform.Chain(norm.NFD, runes.Remove(runes.In(unicode.Mn)), norm.NFC)
+	plain, _, err := transform.String(removeAccents, name)
 	if err != nil {
 		plain = ""
 	}

@@ -89,7 +89,9 @@ func (d *failureDetector) observeMembers(v RegistrySnapshot, elapsed time.Durati
 		if known {
 			o.uptimeWhenFirstSeen = before.uptimeWhenFirstSeen
 		}
-		if known && before.heartbeatCount == o.heartbeatCount && (!outage || before.isLeaseExpired()) {
+
+		isSilent := known && before.heartbeatCount == o.heartbeatCount
+		if isSilent && (!outage || before.isLeaseExpired()) {
 			o.timeWithoutHeartbeat = before.timeWithoutHeartbeat + elapsed
 		}
 		current[id] = o

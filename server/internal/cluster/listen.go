@@ -92,7 +92,8 @@ func (n *Node) openPort(ctx context.Context, port int) {
 	}
 
 	n.listenerByPort[port] = l
-	n.backgroundWaitGroup.Go(func() { acceptLoop(ctx, l, func(c net.Conn) { n.serveClient(ctx, c, port) }) })
+	serveClient := func(c net.Conn) { n.serveClient(ctx, c, port) }
+	n.backgroundWaitGroup.Go(func() { acceptLoop(ctx, l, serveClient) })
 }
 
 func (n *Node) closeListeners() {

@@ -115,13 +115,17 @@ func (n *Node) Run(ctx context.Context) error {
 	serving, stop := context.WithCancel(context.WithoutCancel(ctx)) // rooms shut down gracefully
 	defer stop()
 
-	n.backgroundWaitGroup.Go(func() { acceptLoop(serving, n.PeerListener, func(c net.Conn) { n.servePeer(serving, c) }) })
+	servePeer := func(c net.Conn) { n.servePeer(serving, c) }
+	n.backgroundWaitGroup.Go(func() { acceptLoop(serving, n.PeerListener, servePeer) })
+
 	reconciled := make(chan struct{})
 	go func() {
 		defer close(reconciled)
 		n.applyRegistrySnapshotsLoop(serving)
 	}()
+
 	err := n.heartbeatLoop(serving, ctx.Done())
+
 	close(n.newestSnapshot)
 	<-reconciled
 	n.closeListeners()

@@ -39,7 +39,7 @@ func (n *Node) checkForNetworkPartition(ctx context.Context) {
 		defer n.mu.Unlock()
 
 		switch {
-		case n.lastHeartbeat.After(started):
+		case n.lastHeartbeat.After(started): // a heartbeat succeeded meanwhile, so the probe is out of date
 		case peer == "":
 			n.partitionStartedAt = time.Time{}
 			n.setRelayPeer("")

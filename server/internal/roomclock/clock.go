@@ -260,7 +260,7 @@ func (c *Clock) lockAndObserve() (elapsed time.Duration) {
 	}
 
 	switch jump := system.Sub(c.systemOrigin); {
-	case jump.Abs() <= maxIgnoredDrift:
+	case jump.Abs() <= maxIgnoredDrift: // too small to act on
 	case c.doubt == "" && agree(system, c.origin):
 		if c.holdCount == 0 {
 			c.origin = system

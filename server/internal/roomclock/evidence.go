@@ -107,7 +107,7 @@ func (c *Clock) weighEvidence() {
 	}
 
 	switch {
-	case c.doubt == "":
+	case c.doubt == "": // the time is trusted already
 	case c.isSupported(c.systemOrigin):
 		c.trust(c.systemOrigin, true)
 	case c.isSupported(c.origin):
@@ -283,8 +283,10 @@ func (p period) estimateCorrection(next period) time.Duration {
 	isWrong := p.WasBehind || !isPossible(0)
 	isQuickRestart := !p.EndedByJump && next.From.Sub(p.To).Abs() <= maxRestartGap
 	agreesWithNext := (p.DeviceCorrection - next.Correction).Abs() <= Tolerance
+	areDevicesCredible := p.DeviceCount > 1 || isWrong || agreesWithNext
+
 	switch {
-	case p.DeviceCount > 0 && isPossible(p.DeviceCorrection) && (p.DeviceCount > 1 || isWrong || agreesWithNext):
+	case p.DeviceCount > 0 && isPossible(p.DeviceCorrection) && areDevicesCredible:
 		if p.DeviceCorrection.Abs() <= Tolerance {
 			return 0
 		}

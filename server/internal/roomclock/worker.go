@@ -217,14 +217,19 @@ func (c *Clock) save() {
 	r.Periods = slices.Clone(c.periods)
 	c.mu.Unlock()
 
-	data, err := json.Marshal(r)
-	if err == nil {
-		ctx, cancel := context.WithTimeout(context.Background(), saveTimeout)
-		defer cancel()
-		err = c.store.Put(ctx, kvstore.File{Name: recordKey, At: r.LastGood, Data: data})
-	}
-
-	if err != nil {
+	if err := c.putRecord(r); err != nil {
 		c.log.Warn("cannot save the last good time", "err", err)
 	}
+}
+
+func (c *Clock) putRecord(r record) error {
+	data, err := json.Marshal(r)
+	if err != nil {
+		return err
+	}
+
+	ctx, cancel := context.WithTimeout(context.Background(), saveTimeout)
+	defer cancel()
+
+	return c.store.Put(ctx, kvstore.File{Name: recordKey, At: r.LastGood, Data: data})
 }

@@ -11,9 +11,11 @@ var files embed.FS
 // WritePDF writes the document's file.
 func (d Document) WritePDF(w io.Writer) error {
 	data, err := files.ReadFile("documents/" + d.Key + ".pdf")
-	if err == nil {
-		_, err = w.Write(data)
+	if err != nil {
+		return err
 	}
+
+	_, err = w.Write(data)
 	return err
 }
 

@@ -14,12 +14,17 @@ import (
 func (h *history) fillLibrary(ctx context.Context) error {
 	w := h.submitter(meeting.SharedShelfID, secretaryID)
 	err := w.submit(ctx, meeting.Create{Description: meeting.Description{Title: "Thư viện chung", Purpose: meeting.ForLibrary}})
+	if err != nil {
+		return err
+	}
+
 	for n, folder := range demodata.LibraryFolders() {
-		if err == nil {
-			err = addItem(ctx, w, fmt.Sprintf("folder-%d", n+1), demodata.Meeting{}, folder, h.files)
+		if err := addItem(ctx, w, fmt.Sprintf("folder-%d", n+1), demodata.Meeting{}, folder, h.files); err != nil {
+			return err
 		}
 	}
-	return err
+
+	return nil
 }
 
 // openConsultation asks the committee for written opinions. The chairman and the deputy chairs have not answered yet.
@@ -55,16 +60,19 @@ func (h *history) openConsultation(ctx context.Context) error {
 		return err
 	}
 
-	err := h.submitter(id, chairID).submit(ctx, meeting.SendConsultation{Submission: 1})
+	if err := h.submitter(id, chairID).submit(ctx, meeting.SendConsultation{Submission: 1}); err != nil {
+		return err
+	}
+
 	for _, p := range members[leaders : leaders+9] {
 		ballot := poll.Ballot{Marks: []int{0}}
 		if p == "khoat" {
 			ballot = poll.Ballot{Marks: []int{2}, Remark: "Đề nghị lùi thời hạn trình các nội dung của Sở Xây dựng thêm một tuần."}
 		}
-		if err == nil {
-			err = h.submitter(id, p).submit(ctx, meeting.AnswerConsultation{Ballots: []poll.Ballot{ballot}})
+		if err := h.submitter(id, p).submit(ctx, meeting.AnswerConsultation{Ballots: []poll.Ballot{ballot}}); err != nil {
+			return err
 		}
 	}
 
-	return err
+	return nil
 }
