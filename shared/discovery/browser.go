@@ -127,7 +127,8 @@ func (b *Browser) search(ctx context.Context) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 
-	running.Go(func() { b.source(ctx, func(a announcement) { b.handleAnnouncement(ctx, a) }, b.setError) })
+	onAnnouncement := func(a announcement) { b.handleAnnouncement(ctx, a) }
+	running.Go(func() { b.source(ctx, onAnnouncement, b.setError) })
 	b.run(ctx, &running)
 }
 

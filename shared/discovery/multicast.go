@@ -129,8 +129,11 @@ func multicastInterfaces() []net.Interface {
 
 	var out, loopback []net.Interface
 	for _, ifi := range all {
+		if ifi.Flags&net.FlagUp == 0 {
+			continue
+		}
+
 		switch {
-		case ifi.Flags&net.FlagUp == 0:
 		case ifi.Flags&net.FlagLoopback != 0:
 			loopback = append(loopback, ifi)
 		case ifi.Flags&net.FlagMulticast != 0 && hasAddress(ifi):

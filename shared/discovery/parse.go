@@ -213,7 +213,10 @@ func isValidHostName(s string) bool {
 }
 
 func isAlphanumeric(c byte) bool {
-	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9')
+	isLower := c >= 'a' && c <= 'z'
+	isUpper := c >= 'A' && c <= 'Z'
+	isDigit := c >= '0' && c <= '9'
+	return isLower || isUpper || isDigit
 }
 
 // parsePathAndQuery parses the optional path and query of a join link. Query keys other than fp and id are ignored for

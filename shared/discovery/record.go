@@ -88,10 +88,7 @@ func isValidAPIPath(p string) bool {
 	}
 
 	for i := range len(p) {
-		c := p[i]
-		switch {
-		case c >= 'a' && c <= 'z', c >= 'A' && c <= 'Z', c >= '0' && c <= '9', strings.IndexByte("/-_.~", c) >= 0:
-		default:
+		if !isAlphanumeric(p[i]) && strings.IndexByte("/-_.~", p[i]) < 0 {
 			return false
 		}
 	}

@@ -81,8 +81,11 @@ func (r *responder) serve(conn mdnsSocket) {
 		}
 
 		packet, err := response.Pack()
+		if err != nil {
+			return
+		}
+
 		switch {
-		case err != nil:
 		case unicast:
 			_, _ = conn.WriteToUDP(packet, from)
 		case time.Since(lastMulticast[l.Index]) >= minMulticastInterval:

@@ -110,8 +110,11 @@ func (n network) candidateAddrs(addrs []netip.Addr, port uint16) []netip.AddrPor
 
 	for _, a := range addrs {
 		a = a.Unmap()
+		if !a.IsValid() || a.IsUnspecified() || a.IsMulticast() {
+			continue
+		}
+
 		switch {
-		case !a.IsValid() || a.IsUnspecified() || a.IsMulticast():
 		case a.Is6() && a.IsLinkLocalUnicast():
 			for _, zone := range n.ipv6Zones[:min(len(n.ipv6Zones), 4)] {
 				add(a.WithZone(zone))

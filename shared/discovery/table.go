@@ -181,8 +181,10 @@ func (t *roomTable) sortedAddrs(e *trackedRoom) []netip.AddrPort {
 	for ap := range e.addrs {
 		out = append(out, ap)
 	}
+
 	slices.SortStableFunc(out, func(a, b netip.AddrPort) int {
-		return cmp.Or(cmp.Compare(t.localNetwork.addressRank(a.Addr()), t.localNetwork.addressRank(b.Addr())), a.Compare(b))
+		byRank := cmp.Compare(t.localNetwork.addressRank(a.Addr()), t.localNetwork.addressRank(b.Addr()))
+		return cmp.Or(byRank, a.Compare(b))
 	})
 	return out
 }

@@ -79,9 +79,13 @@ func issuerOf(left []row) string {
 	var names []string
 	for i, r := range left {
 		name := strings.Trim(r.text(), " _-–—*")
-		if name == "" || !isUpper(name) || (strings.HasPrefix(text.FoldedForm(name), "so ") && strings.Contains(name, "/")) {
+		if name == "" || !isUpper(name) {
 			break
 		}
+		if strings.HasPrefix(text.FoldedForm(name), "so ") && strings.Contains(name, "/") {
+			break // the document's number
+		}
+
 		if i > 0 && r.bold && !left[i-1].bold && !slices.Contains(namesWithoutPlace, text.FoldedForm(names[len(names)-1])) {
 			names = nil
 		}

@@ -180,7 +180,12 @@ func parseHeading(line string) (kind, rest string, ok bool) {
 			continue
 		}
 		rest = strings.Join(words[n:], " ")
-		return prefix + kind, rest, isUpper(line) || (kind == annex && (rest == "" || annexNumberPattern().FindString(rest) == rest))
+		if isUpper(line) {
+			return prefix + kind, rest, true
+		}
+
+		isAnnexHeading := kind == annex && (rest == "" || annexNumberPattern().FindString(rest) == rest)
+		return prefix + kind, rest, isAnnexHeading
 	}
 
 	return "", "", false
@@ -237,12 +242,13 @@ func subjectBelow(heading row, rows []row) string {
 		}
 
 		isPlaced := r.isBoldOrCentredUnder(heading) || (i == 0 && letterSubjectPattern().MatchString(line))
-		if folded == "" ||
-			!isPlaced ||
-			startsNewBlock(r, lines) ||
-			r.middle()-previous.middle() > maxDistance ||
-			(i > 0 && previous.bold && !r.bold) ||
-			len(r.columns()) > 1 {
+		if folded == "" || !isPlaced || startsNewBlock(r, lines) {
+			break
+		}
+
+		isFarBelow := r.middle()-previous.middle() > maxDistance
+		endsBoldText := i > 0 && previous.bold && !r.bold
+		if isFarBelow || endsBoldText || len(r.columns()) > 1 {
 			break
 		}
 
@@ -288,10 +294,13 @@ func letterSubject(rows []row) string {
 		}
 
 		folded := text.FoldedForm(c.text())
-		if folded == "" ||
-			strings.HasPrefix(folded, "kinh gui") ||
-			c.middle()-previous.middle() > maxSubjectRowDistance ||
-			(math.Abs(c.centre()-first.centre()) > maxCentreOffset && math.Abs(c.left()-first.left()) > maxCentreOffset) {
+		if folded == "" || strings.HasPrefix(folded, "kinh gui") {
+			break
+		}
+
+		isFarBelow := c.middle()-previous.middle() > maxSubjectRowDistance
+		isMisaligned := math.Abs(c.centre()-first.centre()) > maxCentreOffset && math.Abs(c.left()-first.left()) > maxCentreOffset
+		if isFarBelow || isMisaligned {
 			break
 		}
 
@@ -305,8 +314,15 @@ func letterSubject(rows []row) string {
 // startsNewBlock reports whether a row begins something other than the subject, whose lines so far are given.
 func startsNewBlock(r row, lines []string) bool {
 	line := r.text()
-	return line != strings.ToLower(line) &&
-		((bodyPattern().MatchString(text.FoldedForm(line)) && startsUpperOrDigit(line)) ||
-			line[0] == '(' ||
-			(len(lines) > 0 && isUpper(line) && !isUpper(lines[0]) && len(r.words) > 1))
+	if line == strings.ToLower(line) {
+		return false
+	}
+
+	startsBody := bodyPattern().MatchString(text.FoldedForm(line)) && startsUpperOrDigit(line)
+	if startsBody || line[0] == '(' {
+		return true
+	}
+
+	changesToCapitals := len(lines) > 0 && isUpper(line) && !isUpper(lines[0])
+	return changesToCapitals && len(r.words) > 1
 }

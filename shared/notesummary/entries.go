@@ -69,12 +69,16 @@ func Entries(p Page, c Content) (out []Entry) {
 	}
 
 	for _, s := range p.Strokes {
-		switch quote := c.wordsUnder(s); {
-		case s.Tool == ink.Note || s.Tool == ink.BlankPage:
-		case quote != "" || s.Tool == ink.TextHighlight || (s.Tool == ink.Highlighter && isCommented[s.ID]):
+		if s.Tool == ink.Note || s.Tool == ink.BlankPage {
+			continue
+		}
+
+		quote := c.wordsUnder(s)
+		isCommentedHighlight := s.Tool == ink.Highlighter && isCommented[s.ID]
+		if quote != "" || s.Tool == ink.TextHighlight || isCommentedHighlight {
 			highlights[s.ID] = len(out)
 			out = append(out, c.highlight(s, quote))
-		default:
+		} else {
 			handwriting = append(handwriting, s.Bounds())
 		}
 	}

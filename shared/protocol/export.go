@@ -90,7 +90,8 @@ func (d DossierDocument) IsValid() bool {
 	_, isIssuer := text.CleanLine(d.Issuer, 0, MaxDossierIssuer)
 	_, isSubject := text.CleanLine(d.Subject, 0, MaxDossierSubject)
 	day, _ := time.Parse(time.DateOnly, d.Date)
-	return len(d.Hash) == 64 && isNumber && isIssuer && isSubject && (d.Date == "" || (day.Year() >= 1945 && day.Year() <= 2200))
+	isDate := d.Date == "" || (day.Year() >= 1945 && day.Year() <= 2200)
+	return len(d.Hash) == 64 && isNumber && isIssuer && isSubject && isDate
 }
 
 // ArchiveContents is what the caller checks before an archive package is made. It includes the restricted items that they may see.

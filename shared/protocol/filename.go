@@ -44,7 +44,11 @@ func (f FileNameParts) Name(extension string) string {
 // FileNamePart returns the words of s in lower case, without accents and joined by hyphens, in at most 80 bytes.
 func FileNamePart(s string) string {
 	const maxBytes = 80
-	words := strings.FieldsFunc(text.LowerWithoutAccents(s), func(r rune) bool { return (r < 'a' || r > 'z') && (r < '0' || r > '9') })
+	words := strings.FieldsFunc(text.LowerWithoutAccents(s), func(r rune) bool {
+		isLetter := r >= 'a' && r <= 'z'
+		isDigit := r >= '0' && r <= '9'
+		return !isLetter && !isDigit
+	})
 	name := strings.Join(words, "-")
 	return name[:min(len(name), maxBytes)]
 }

@@ -50,6 +50,7 @@ func ParseStoredStream(name string) (s StreamName, ok bool) {
 	case len(ids) == 0:
 		ok = s.Kind == StreamRoom
 	case !text.ValidID(ids[0]):
+		return StreamName{}, false
 	case s.Kind == StreamTasks:
 		s.Person = meeting.PersonID(ids[0])
 		ok = len(ids) == 1

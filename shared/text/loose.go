@@ -12,10 +12,13 @@ func looseTokens(s string) (out []string) {
 		if start < 0 {
 			return append(out, Tokens(s)...)
 		}
+
+		isDigitAt := func(i int) bool { return i < len(s) && isDigit(rune(s[i])) }
 		end := start
-		for end < len(s) && (isDigit(rune(s[end])) || (isNumberSeparator(rune(s[end])) && end+1 < len(s) && isDigit(rune(s[end+1])))) {
+		for isDigitAt(end) || (isDigitAt(end+1) && isNumberSeparator(rune(s[end]))) {
 			end++
 		}
+
 		out = append(append(out, Tokens(s[:start])...), numberTokens(s[start:end])...)
 		s = s[end:]
 	}

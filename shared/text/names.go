@@ -26,7 +26,8 @@ func FilterByName[T any](list []T, input string, name func(T) string) []T {
 
 	var found []T
 	for _, x := range list {
-		if allPrefixesMatch(Tokens(LowerWithoutAccents(name(x))), words, strings.HasPrefix) {
+		nameWords := Tokens(LowerWithoutAccents(name(x)))
+		if allPrefixesMatch(nameWords, words, strings.HasPrefix) {
 			found = append(found, x)
 		}
 	}
@@ -55,7 +56,8 @@ func filterByAccents[T any](list []T, words []string, name func(T) string, parti
 					return true
 				}
 			case partial && i == last:
-				if !allPrefixesMatch(append(exact, Tokens(lowerCaseNFC(name(x)))...), words[i:], matchesPartlyTypedWord) {
+				asWritten := Tokens(lowerCaseNFC(name(x)))
+				if !allPrefixesMatch(append(exact, asWritten...), words[i:], matchesPartlyTypedWord) {
 					return true
 				}
 			case !allPrefixesMatch(exact, []string{LowerWithAccents(w)}, strings.HasPrefix):

@@ -89,9 +89,12 @@ func containsPhrase(form, phrase string) bool {
 		if i < 0 {
 			return false
 		}
+
 		from := at + i
 		to := at + i + len(phrase)
-		if (from == 0 || form[from-1] == ' ') && (to == len(form) || form[to] == ' ') {
+		startsWord := from == 0 || form[from-1] == ' '
+		endsWord := to == len(form) || form[to] == ' '
+		if startsWord && endsWord {
 			return true
 		}
 		at = from + 1

@@ -23,6 +23,7 @@ func ValidID(s string) bool {
 		c := s[i]
 		switch {
 		case c >= 'a' && c <= 'z', c >= 'A' && c <= 'Z', c >= '0' && c <= '9', c == '-', c == '_':
+			// allowed
 		default:
 			return false
 		}

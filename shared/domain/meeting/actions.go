@@ -147,7 +147,8 @@ func (s State) actionsIn(number int) map[PersonID][]action {
 // corrected unless the counts include everybody.
 func (s State) isRollFinal(item ItemID, v Voting) bool {
 	sealed := s.Sealed[item].Votes[v.ID]
-	return v.State == Announced || (v.State == Tallied && sealed.Counted && sealed.Result.NotVoted == 0)
+	countsIncludeEverybody := sealed.Counted && sealed.Result.NotVoted == 0
+	return v.State == Announced || (v.State == Tallied && countsIncludeEverybody)
 }
 
 // addVoters adds the people who took part in a vote. A manual tally does not record who voted, so everyone whom it

@@ -343,8 +343,10 @@ func (d *decision) changeItem(c ChangeItem) error {
 	d.emit(c.ID, ItemDetailsSet{details})
 
 	// If the reporter cannot see the item, add the reporter to the item's audience.
-	if r := details.Reporter; r != "" && !slices.Contains(item.Audience, r) && (item.Restricted || d.state.People[r].HasRole(Guest)) {
-		audience := sortedPeople(append(slices.Clone(item.Audience), r))
+	reporter := details.Reporter
+	mustBeInAudience := item.Restricted || d.state.People[reporter].HasRole(Guest)
+	if reporter != "" && mustBeInAudience && !slices.Contains(item.Audience, reporter) {
+		audience := sortedPeople(append(slices.Clone(item.Audience), reporter))
 		return d.emitAudience(AudienceSet{
 			ID:         c.ID,
 			Restricted: item.Restricted,

@@ -180,7 +180,12 @@ func (d *decision) checkPlacement(parent, id, before ItemID) error {
 		}
 	}
 
-	if before != "" && (!slices.Contains(d.state.Agenda, before) || (parent != "" && d.state.Items[before].Parent != parent)) {
+	if before == "" {
+		return nil
+	}
+
+	hasOtherParent := parent != "" && d.state.Items[before].Parent != parent
+	if !slices.Contains(d.state.Agenda, before) || hasOtherParent {
 		return newRefusal(NotFound, "before")
 	}
 

@@ -119,7 +119,8 @@ func (d *decision) recordPresence(c RecordPresence) error {
 
 	sheet := d.state.Attendance
 	sitting := c.Sitting
-	if sitting > 0 && sitting <= len(d.state.Sittings) && (sitting < len(d.state.Sittings) || !d.state.isSittingInProgress()) {
+	hasEnded := sitting < len(d.state.Sittings) || !d.state.isSittingInProgress()
+	if sitting > 0 && sitting <= len(d.state.Sittings) && hasEnded {
 		sheet = d.state.Sittings[sitting-1].Attendance
 	} else {
 		sitting = 0
@@ -249,13 +250,14 @@ func (s State) isMarkedAway(register attendance.Register, who PersonID) bool {
 // checkInPresiding records the presence of the person who begins to preside. Only that person can overrule a mark that
 // they are away.
 func (d *decision) checkInPresiding(register attendance.Register, who PersonID) error {
-	switch {
-	case register.LatestEntry(who).As == attendance.Present:
-	case who != d.actor.Person && d.state.isMarkedAway(register, who):
-		return newRefusal(NotPresent, "presiding")
-	default:
-		d.emit("", PresenceRecorded{People: []PersonID{who}, As: attendance.Present})
+	if register.LatestEntry(who).As == attendance.Present {
+		return nil
 	}
+	if who != d.actor.Person && d.state.isMarkedAway(register, who) {
+		return newRefusal(NotPresent, "presiding")
+	}
+
+	d.emit("", PresenceRecorded{People: []PersonID{who}, As: attendance.Present})
 	return nil
 }
 

@@ -11,11 +11,17 @@ func (s State) MaySeeMeeting(who PersonID) bool {
 	if s.Purpose.IsShelf() {
 		return s.maySeeShelf(who)
 	}
+
 	p, ok := s.People[who]
 	if !ok {
 		return s.isRoomProjector(who) && s.Exists() && s.Phase != Draft && s.Purpose == ForMeeting
 	}
-	return s.Phase != Draft || p.HasRole(Secretary) || (p.HasRole(Chair) && s.Consultation.Submissions > 0)
+	if s.Phase != Draft {
+		return true
+	}
+
+	wasSubmittedToChair := s.Consultation.Submissions > 0
+	return p.HasRole(Secretary) || (p.HasRole(Chair) && wasSubmittedToChair)
 }
 
 // isRoomProjector reports whether who is one of the room's projectors and not a participant.

@@ -150,6 +150,10 @@ func (d *decision) requestService(c RequestService) error {
 		return err
 	}
 
+	isDuplicate := func(o secretariat.ServiceRequest) bool {
+		asksForSame := o.Kind == c.Type && o.Text == body
+		return asksForSame && (o.IsPending() || o.ID == c.Call)
+	}
 	switch {
 	case !slices.Contains(secretariat.ServiceKinds, c.Type):
 		return newRefusal(Invalid, "type")
@@ -157,9 +161,7 @@ func (d *decision) requestService(c RequestService) error {
 		return newRefusal(Invalid, "text")
 	case !text.ValidID(string(c.Call)):
 		return newRefusal(Invalid, "call")
-	case slices.ContainsFunc(mine, func(o secretariat.ServiceRequest) bool {
-		return (o.IsPending() || o.ID == c.Call) && o.Kind == c.Type && o.Text == body
-	}):
+	case slices.ContainsFunc(mine, isDuplicate):
 		return nil
 	}
 

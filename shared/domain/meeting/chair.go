@@ -119,7 +119,8 @@ func (d *decision) requireChair(c Command) error {
 func (d *decision) passChair(c PassChair) error {
 	me := d.state.People[d.actor.Person]
 	onBehalf, chairs := d.state.mayActAsChair(d.actor.Person)
-	if !chairs && !me.HasRole(Secretary) && (c.To != d.actor.Person || !me.HasRole(Chair)) {
+	takesOverAsChair := c.To == d.actor.Person && me.HasRole(Chair)
+	if !chairs && !me.HasRole(Secretary) && !takesOverAsChair {
 		return newRefusal(NotAllowed, c.Kind())
 	}
 	if !d.state.isSittingInProgress() {
@@ -241,12 +242,14 @@ func (d *decision) reassignMeeting(c Reassign) error {
 func (d *decision) rightsToActForChair(c AllowActing) (mayConsent, mayActWithoutConsent, mayRevoke bool) {
 	me := d.state.People[d.actor.Person]
 	_, chairs := d.state.mayActAsChair(d.actor.Person)
-	mayConsent = me.HasRole(Chair) ||
-		(chairs && !slices.Contains(d.state.ActingWithoutConsent, d.actor.Person)) ||
-		(me.HasRole(Secretary) && len(d.state.Sittings) == 0)
-	mayActWithoutConsent = me.HasRole(Secretary) &&
-		c.Person == d.actor.Person &&
-		(!d.state.ChairAwaySince.IsZero() || d.state.Phase == Adjourned)
+
+	chairsWithConsent := chairs && !slices.Contains(d.state.ActingWithoutConsent, d.actor.Person)
+	isSecretaryBeforeFirstSitting := me.HasRole(Secretary) && len(d.state.Sittings) == 0
+	mayConsent = me.HasRole(Chair) || chairsWithConsent || isSecretaryBeforeFirstSitting
+
+	isChairUnreachable := !d.state.ChairAwaySince.IsZero() || d.state.Phase == Adjourned
+	mayActWithoutConsent = me.HasRole(Secretary) && c.Person == d.actor.Person && isChairUnreachable
+
 	mayRevoke = !c.On && (c.Person == d.actor.Person || chairs)
 
 	return mayConsent, mayActWithoutConsent, mayRevoke

@@ -143,7 +143,10 @@ func (s State) shiftBody(e Event, shift func(time.Time) time.Time) Body {
 // isPastDeadline reports whether the time of an open vote has run out. The deadline of a written poll is a date, so it
 // does not pass while the clock is in doubt.
 func (d *decision) isPastDeadline(v Voting) bool {
-	return !v.Deadline.IsZero() && !d.now.Before(v.Deadline) && (!v.Plan.InAdvance || !d.actor.IsClockInDoubt)
+	if v.Plan.InAdvance && d.actor.IsClockInDoubt {
+		return false
+	}
+	return !v.Deadline.IsZero() && !d.now.Before(v.Deadline)
 }
 
 // earliestNow returns the time against which a date is judged to have passed. In doubt, none has.

@@ -96,7 +96,8 @@ func (c Content) applyConclusion(e Event) (Content, bool) {
 // MayRecordConclusion reports whether the person may record the agenda item's conclusion. The person must be a
 // secretary or the chair and must be able to see the item. The meeting's first sitting must have started.
 func (s State) MayRecordConclusion(who PersonID, item ItemID) bool {
-	return (s.People[who].HasRole(Secretary) || s.MayChair(who)) && s.MaySeeItem(who, item) && len(s.Sittings) > 0
+	hasRecordingRole := s.People[who].HasRole(Secretary) || s.MayChair(who)
+	return hasRecordingRole && s.MaySeeItem(who, item) && len(s.Sittings) > 0
 }
 
 func (d *decision) decideConclusionCommand(c Command) error {

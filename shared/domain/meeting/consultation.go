@@ -182,7 +182,8 @@ func ConsultationDeadline(daysOff workday.Calendar, from time.Time, n int) time.
 func ConsultationVerdict(r poll.Result) poll.Phrase {
 	phrase := func(key string, args ...any) poll.Phrase { return poll.Phrase{Key: key, Args: args} }
 	figures := phrase("consultation.figures.sides", r.For, r.Against)
-	isDecidedByMajority := r.Needed > 0 && (r.Verdict == poll.Passed || (r.Verdict == poll.Failed && r.For < r.Needed))
+	missedMajority := r.Verdict == poll.Failed && r.For < r.Needed
+	isDecidedByMajority := r.Needed > 0 && (r.Verdict == poll.Passed || missedMajority)
 
 	tie := phrase("consultation.tie.level", r.For)
 	if r.For != r.Against {

@@ -77,7 +77,12 @@ func (d *decision) checkConsultationEdit(c Command) error {
 		case isAllowed && p.Member && !wasAsked && len(members) >= MaxConsultationMembers:
 			return newRefusal(TooMany, "members")
 		}
-		isAllowed = isAllowed || (p.Member == wasAsked && (isSent || p.Chairman == d.state.People[p.Person].Chairman))
+
+		keepsMembership := p.Member == wasAsked
+		keepsChairman := p.Chairman == d.state.People[p.Person].Chairman
+		if keepsMembership && (isSent || keepsChairman) {
+			isAllowed = true
+		}
 	}
 
 	if !isAllowed {

@@ -189,9 +189,12 @@ func (c CorrectAttendance) stay(sitting Sitting, now time.Time) (attendance.Stay
 	end := sitting.endOr(now)
 	for i, span := range c.Spans {
 		span = attendance.Span{From: span.From.UTC().Truncate(time.Millisecond), To: span.To.UTC().Truncate(time.Millisecond)}
-		validFrom := (span.From.IsZero() && i == 0) || (span.From.After(previous) && span.From.Before(end))
-		validTo := (span.To.IsZero() && i == len(c.Spans)-1) ||
-			(span.To.After(span.From) && span.To.After(sitting.Started) && span.To.Before(end))
+		isFromInRange := span.From.After(previous) && span.From.Before(end)
+		isToInRange := span.To.After(span.From) && span.To.After(sitting.Started) && span.To.Before(end)
+
+		// Only the first span may lack a start, and only the last one an end.
+		validFrom := isFromInRange || (span.From.IsZero() && i == 0)
+		validTo := isToInRange || (span.To.IsZero() && i == len(c.Spans)-1)
 		if !validFrom || !validTo {
 			return out, newRefusal(OutsideSitting, "spans")
 		}
@@ -253,8 +256,13 @@ func (s State) checkSpeaker(item ItemID, note secretariat.Note) error {
 // MayBeNamedAsSpeaker reports whether a note on the item may be attributed to a current or former participant.
 func (s State) MayBeNamedAsSpeaker(who PersonID, id ItemID) bool {
 	p, known := s.Person(who)
+	if !known || p.HasRole(Projector) {
+		return false
+	}
+
 	item := s.Items[id]
-	return known && !p.HasRole(Projector) && (id == "" || slices.Contains(item.Audience, who) || (!item.Restricted && !p.HasRole(Guest)))
+	needsNoInvitation := !item.Restricted && !p.HasRole(Guest)
+	return id == "" || needsNoInvitation || slices.Contains(item.Audience, who)
 }
 
 // speakerOfNewNote returns who had the floor at the note's time. A deleted note that is restored keeps its corrected

@@ -173,7 +173,10 @@ func (d *decision) checkPreconditions(c Command) (handled bool, err error) {
 
 // isHiddenFromActor reports whether the meeting does not exist or the actor may not see it.
 func (d *decision) isHiddenFromActor(c Command) bool {
-	return !d.state.Exists() || (!d.state.MaySeeMeeting(d.actor.Person) && !d.isSubmitterCommand(c) && !d.isInvitedUnitCommand(c))
+	if !d.state.Exists() {
+		return true
+	}
+	return !d.state.MaySeeMeeting(d.actor.Person) && !d.isSubmitterCommand(c) && !d.isInvitedUnitCommand(c)
 }
 
 // decideIfMeetingClosed refuses commands on a closed meeting, except commands on conclusions, on official documents and

@@ -339,10 +339,12 @@ func (d *decision) moveSubmissionBeforeAnnex(item ItemID, documents []Document, 
 
 	submission := firstOfKind("to trinh")
 	annex := firstOfKind("phu luc")
-	if d.state.Phase != Closed &&
-		annex >= 0 &&
-		submission > annex &&
-		(documents[submission].ID == changed || documents[annex].ID == changed) {
+	isAnnexFirst := annex >= 0 && submission > annex
+	if d.state.Phase == Closed || !isAnnexFirst {
+		return
+	}
+
+	if documents[submission].ID == changed || documents[annex].ID == changed {
 		d.emit(item, DocumentMoved{documents[submission].ID, documents[annex].ID})
 	}
 }
@@ -453,12 +455,7 @@ func checkFile(hash, name string, pages int, bytes int64) (string, error) {
 }
 
 func validHash(s string) bool {
-	if len(s) != 64 {
-		return false
-	}
-	return !slices.ContainsFunc([]byte(s), func(c byte) bool {
-		return (c < '0' || c > '9') && (c < 'a' || c > 'f')
-	})
+	return len(s) == 64 && strings.Trim(s, "0123456789abcdef") == ""
 }
 
 func (c Content) applyDocument(e Event) (Content, bool) {

@@ -457,8 +457,13 @@ func (d *decision) endSpeech(c EndSpeech) error {
 // maySpeak reports whether the person is eligible to speak on the item, regardless of its state.
 func (s State) maySpeak(who PersonID, id ItemID) bool {
 	p, ok := s.People[who]
-	i := s.Items[id]
-	return ok && !p.HasRole(Projector) && (slices.Contains(i.Audience, who) || (!i.Restricted && !p.HasRole(Guest)))
+	if !ok || p.HasRole(Projector) {
+		return false
+	}
+
+	item := s.Items[id]
+	needsNoInvitation := !item.Restricted && !p.HasRole(Guest)
+	return needsNoInvitation || slices.Contains(item.Audience, who)
 }
 
 // speakerComparator returns a function that compares two people by the given sorting.
@@ -501,7 +506,8 @@ func (d *decision) updateSpeakerQueuesAfterCommand() {
 			continue
 		}
 
-		if who := f.Speech.Person; who != "" && (after.Phase != Open || after.Current != id || !after.maySpeak(who, id)) {
+		isUnderDiscussion := after.Phase == Open && after.Current == id
+		if who := f.Speech.Person; who != "" && (!isUnderDiscussion || !after.maySpeak(who, id)) {
 			d.emit(id, SpeechEnded{})
 		}
 

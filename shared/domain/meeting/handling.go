@@ -70,7 +70,16 @@ func (h Handling) Merge(other Handling) Handling {
 
 // IsRecalled reports whether a document of the item that has these rules is recalled now.
 func (s State) IsRecalled(item ItemID, h Handling) bool {
-	return h.Recall == RecallNow || (h.Recall != "" && s.Phase == Closed) || (h.Recall == RecallAfterItem && s.Items[item].State.hasEnded())
+	switch h.Recall {
+	case "":
+		return false
+	case RecallNow:
+		return true
+	case RecallAfterItem:
+		return s.Phase == Closed || s.Items[item].State.hasEnded()
+	default:
+		return s.Phase == Closed
+	}
 }
 
 // SecretRecord is an entry in the register of state secrets: one graded file. It remains when the document is removed.

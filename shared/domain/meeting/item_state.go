@@ -239,7 +239,8 @@ func (s State) IsBareHeading(id ItemID) bool {
 // another item.
 func (d *decision) finishParentItem(current, next ItemID) {
 	p := d.state.Items[current].Parent
-	if p == "" || (next != "" && (next == p || d.state.Items[next].Parent == p)) || d.state.Items[p].State != Suspended {
+	staysInParent := next != "" && (next == p || d.state.Items[next].Parent == p)
+	if p == "" || staysInParent || d.state.Items[p].State != Suspended {
 		return
 	}
 

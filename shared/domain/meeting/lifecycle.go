@@ -161,8 +161,8 @@ func (desc Description) normalize() (Description, error) {
 		return desc, err
 	}
 
-	if !isPlausibleTime(desc.Starts) || !isPlausibleTime(desc.Ends) ||
-		(!desc.Ends.IsZero() && desc.Ends.Before(desc.Starts)) {
+	endsBeforeStart := !desc.Ends.IsZero() && desc.Ends.Before(desc.Starts)
+	if !isPlausibleTime(desc.Starts) || !isPlausibleTime(desc.Ends) || endsBeforeStart {
 		return desc, newRefusal(Invalid, "starts, ends")
 	}
 

@@ -96,7 +96,10 @@ func (m Matter) NeedsResolution() bool {
 	if slices.ContainsFunc(m.Deciding, func(v Voting) bool { return v.Plan.DecidesWithoutBody() }) {
 		return false
 	}
-	return m.Kind != Procedural && m.Kind != Approval && (m.IsSettled() || len(m.Winners) > 0)
+	if m.Kind == Procedural || m.Kind == Approval {
+		return false
+	}
+	return m.IsSettled() || len(m.Winners) > 0
 }
 
 // ResolutionSubject returns the subject (trích yếu) of a resolution that has no adopted text. The matter must need a resolution.
@@ -289,7 +292,8 @@ func (c Content) adoptionFile(v Voting) string {
 func (s State) AdoptsFile(hash string) bool {
 	for _, c := range s.Contents {
 		for _, v := range c.Votes {
-			if (v.isUnfinished() || (v.State == Announced && v.Result.Verdict == poll.Passed)) && c.adoptionFile(v) == hash {
+			hasPassed := v.State == Announced && v.Result.Verdict == poll.Passed
+			if (v.isUnfinished() || hasPassed) && c.adoptionFile(v) == hash {
 				return true
 			}
 		}
@@ -358,7 +362,9 @@ func (c Content) checkNotBeingVotedOn(id DocumentID) error {
 // checkNoVoteNeeds refuses to remove a document that is or was voted on, or is the draft of a prepared vote.
 func (c Content) checkNoVoteNeeds(id DocumentID) error {
 	for _, v := range c.Votes {
-		if (v.Plan.About.Document == id && v.WasAnnounced()) || (v.Plan.draft() == id && v.isUnopened()) {
+		wasVotedOn := v.Plan.About.Document == id && v.WasAnnounced()
+		awaitsVote := v.Plan.draft() == id && v.isUnopened()
+		if wasVotedOn || awaitsVote {
 			return newRefusal(DocumentInVote, "document")
 		}
 	}

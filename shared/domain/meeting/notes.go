@@ -108,7 +108,13 @@ func secretariatCommands() []Command {
 // mayReadSecretariat reports whether the person may read a secretariat stream. A secretary may read that of an item that
 // they can see, and that of the meeting once it is published.
 func (s State) mayReadSecretariat(who PersonID, st Stream) bool {
-	return s.People[who].HasRole(Secretary) && ((st.Item == "" && s.Phase != Draft) || (st.Item != "" && s.MaySeeItem(who, st.Item)))
+	if !s.People[who].HasRole(Secretary) {
+		return false
+	}
+	if st.Item == "" {
+		return s.Phase != Draft
+	}
+	return s.MaySeeItem(who, st.Item)
 }
 
 // applySecretariatEvent applies an event from a stream that only secretaries can read.

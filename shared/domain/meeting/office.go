@@ -49,7 +49,8 @@ func (d *decision) followOffice() {
 	room := d.actor.Roster
 	day := d.state.Day(d.now)
 
-	if (s.Phase != Draft && (s.Phase != Published || s.Purpose == ForOpinions)) || s.IsCancelled() {
+	isBeingPrepared := s.Phase == Draft || (s.Phase == Published && s.Purpose != ForOpinions)
+	if !isBeingPrepared || s.IsCancelled() {
 		return
 	}
 	if desc := d.withHall(s.Description); !desc.equal(s.Description) {

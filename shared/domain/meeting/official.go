@@ -23,10 +23,14 @@ func (e Event) action() official.Action { return official.Action{By: e.By, At: e
 // OfficialViewer returns a person's relation to a document. Guests read the invitation. Guests and people outside the
 // meeting read another document only as its signers or recipients, and never one about a restricted item that they may not see.
 func (s State) OfficialViewer(who PersonID, ref OfficialRef) official.Viewer {
-	p, takesPart := s.People[who]
-	switch outsider := (official.Viewer{Person: who}); {
-	case s.IsProjector(who), !slices.Contains(official.AllKinds(), ref.Type), ref.Item != "" && !s.MaySeeItem(who, ref.Item):
-	case takesPart && s.MaySeeMeeting(who):
+	if s.IsProjector(who) || !slices.Contains(official.AllKinds(), ref.Type) {
+		return official.Viewer{}
+	}
+	if ref.Item != "" && !s.MaySeeItem(who, ref.Item) {
+		return official.Viewer{}
+	}
+
+	if p, takesPart := s.People[who]; takesPart && s.MaySeeMeeting(who) {
 		return official.Viewer{
 			Person:      who,
 			IsSecretary: p.HasRole(Secretary),
@@ -34,7 +38,10 @@ func (s State) OfficialViewer(who PersonID, ref OfficialRef) official.Viewer {
 			IsMember:    !p.IsGuest(),
 			IsReader:    !p.IsGuest() || ref.Type == official.Invitation,
 		}
-	case slices.ContainsFunc(s.OfficialDocument(ref).Versions, outsider.MayRead):
+	}
+
+	outsider := official.Viewer{Person: who}
+	if slices.ContainsFunc(s.OfficialDocument(ref).Versions, outsider.MayRead) {
 		return outsider
 	}
 
@@ -88,15 +95,24 @@ func (s State) VotesStatedIn(ref OfficialRef) map[ItemID][]Voting {
 		items = []ItemID{ConsultationItem}
 	}
 
+	isStated := func(m Matter, v Voting) bool {
+		switch ref.Type {
+		case official.Resolution:
+			return m.ID == ownID
+		case official.VoteProtocol:
+			return v.ID == ownID
+		case official.Notice:
+			return m.Kind != Procedural
+		default:
+			return true
+		}
+	}
+
 	out := map[ItemID][]Voting{}
 	for _, item := range items {
 		for _, m := range s.Contents[item].Matters() {
 			for _, v := range slices.Concat(m.Amendments, m.Deciding) {
-				switch {
-				case ref.Type == official.Resolution && m.ID != ownID:
-				case ref.Type == official.VoteProtocol && v.ID != ownID:
-				case ref.Type == official.Notice && m.Kind == Procedural:
-				default:
+				if isStated(m, v) {
 					out[item] = append(out[item], v)
 				}
 			}
@@ -135,7 +151,11 @@ func (s State) OfficialRemarks(who PersonID, ref OfficialRef) (out []official.Re
 		if v, _ := s.OfficialDocument(ref).Version(r.Version); r.Purpose == official.ReturnMarks && v.Returned.At.IsZero() {
 			continue // the marked file has been replaced
 		}
-		if r.Type == ref.Type && r.Key == ref.Key && (w.IsSecretary || w.IsChair || (w.IsMember && r.By == who)) {
+
+		isOnDocument := r.Type == ref.Type && r.Key == ref.Key
+		isOwnRemark := w.IsMember && r.By == who
+		mayRead := w.IsSecretary || w.IsChair || isOwnRemark
+		if isOnDocument && mayRead {
 			out = append(out, r)
 		}
 	}

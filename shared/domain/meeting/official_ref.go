@@ -213,9 +213,13 @@ func adoptedTitle(draft string) string {
 // NeedsOfficial reports whether the dossier is incomplete without a document. Many meetings do without the other kinds.
 // A council decides by resolution, and needs no notice of conclusions.
 func (s State) NeedsOfficial(ref OfficialRef) bool {
-	if (ref.Item != "" && !s.Items[ref.Item].WasDiscussed()) || (ref.Type == official.Notice && !ref.IsAdded() && s.Address == Deputy) {
+	if ref.Item != "" && !s.Items[ref.Item].WasDiscussed() {
 		return false
 	}
+	if ref.Type == official.Notice && !ref.IsAdded() && s.Address == Deputy {
+		return false
+	}
+
 	return ref.Type == official.Minutes || ref.Type == official.Resolution || ref.Type == official.OpinionSummary || ref.IsAdded() ||
 		slices.ContainsFunc(s.ItemsConcludedIn(ref), func(id ItemID) bool { return len(s.Contents[id].Conclusions) > 0 })
 }

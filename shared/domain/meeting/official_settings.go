@@ -39,6 +39,7 @@ func (c ConfigureOfficial) decide(o officialDecision) error {
 	settings, err := o.normalizeSettings(c.Settings)
 	added := slices.DeleteFunc(o.state.RecordedOfficialRefs(), func(r OfficialRef) bool { return !r.IsAdded() || r.Item != c.Item })
 	isNew := c.IsAdded() && !slices.Contains(added, o.ref)
+	hasFinalAudience := o.state.Items[c.Item].Restricted && o.state.Phase == Closed
 	switch {
 	case err != nil || settings.Equal(o.document.Settings):
 		return err
@@ -46,7 +47,7 @@ func (c ConfigureOfficial) decide(o officialDecision) error {
 		return o.badState()
 	case isNew && len(added) >= official.MaxAdded:
 		return newRefusal(TooMany, "documents")
-	case isNew && c.Item != "" && (!o.state.Items[c.Item].Restricted || o.state.Phase != Closed): // the audience is final then
+	case isNew && c.Item != "" && !hasFinalAudience:
 		return newRefusal(BadState, "item")
 	}
 
@@ -57,7 +58,9 @@ func (c ConfigureOfficial) decide(o officialDecision) error {
 func (o officialDecision) normalizeSettings(s official.Settings) (_ official.Settings, err error) {
 	var ok bool
 	s.Subject, ok = text.CleanLine(s.Subject, 0, official.MaxSubject)
-	if !ok || (o.ref.IsAdded() && s.Subject == "") || (!o.ref.AcceptsSubject() && s.Subject != "") {
+	isSubjectMissing := o.ref.IsAdded() && s.Subject == ""
+	isSubjectUnwanted := !o.ref.AcceptsSubject() && s.Subject != ""
+	if !ok || isSubjectMissing || isSubjectUnwanted {
 		return s, newRefusal(Invalid, "subject")
 	}
 	if len(s.Fills) > official.MaxFills {
@@ -86,10 +89,11 @@ func (o officialDecision) checkTextChoice(s official.Settings) error {
 	hasSource := s.Source != official.File{}
 	isStatistics := s.Statistics != org.Period{}
 	isBounded := s.Statistics.IsValid() && s.Statistics.From != "" && s.Statistics.Until != ""
+	hasOtherText := hasSource || isAdopted || isStatistics
 	switch {
 	case isStatistics && (o.ref.Type != official.Report || !isBounded):
 		return newRefusal(Invalid, "statistics")
-	case o.ref.IsAdded() && hasSource == isStatistics, s.UseTemplate && (hasSource || isAdopted || isStatistics):
+	case o.ref.IsAdded() && hasSource == isStatistics, s.UseTemplate && hasOtherText:
 		return newRefusal(Invalid, "source")
 	case hasSource:
 		return checkOfficialFile(s.Source)

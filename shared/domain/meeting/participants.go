@@ -196,10 +196,15 @@ func (p Participant) checkRoles() error {
 		}
 	}
 
-	if len(p.Roles) > 1 && (p.HasRole(Projector) || (p.HasRole(Guest) && (p.HasRole(Chair) || p.HasRole(Secretary)))) {
+	if p.HasRole(Projector) && len(p.Roles) > 1 {
 		return newRefusal(Invalid, "roles")
 	}
-	if p.Member && (p.HasRole(Projector) || p.HasRole(Guest) || p.StandInFor != "") {
+	if p.HasRole(Guest) && (p.HasRole(Chair) || p.HasRole(Secretary)) {
+		return newRefusal(Invalid, "roles")
+	}
+
+	mayBeMember := !p.HasRole(Projector) && !p.HasRole(Guest) && p.StandInFor == ""
+	if p.Member && !mayBeMember {
 		return newRefusal(Invalid, "member")
 	}
 	if p.Chairman && !p.Member {
@@ -210,9 +215,17 @@ func (p Participant) checkRoles() error {
 }
 
 func (p Participant) equal(q Participant) bool {
-	return p.Person == q.Person && p.Name == q.Name && p.Honorific == q.Honorific && p.Position == q.Position && p.Unit == q.Unit &&
-		p.Order == q.Order && p.Member == q.Member && p.Chairman == q.Chairman &&
-		p.StandInFor == q.StandInFor && p.WholeMeetingGuest == q.WholeMeetingGuest && slices.Equal(p.Roles, q.Roles)
+	return p.Person == q.Person &&
+		p.Name == q.Name &&
+		p.Honorific == q.Honorific &&
+		p.Position == q.Position &&
+		p.Unit == q.Unit &&
+		p.Order == q.Order &&
+		p.Member == q.Member &&
+		p.Chairman == q.Chairman &&
+		p.StandInFor == q.StandInFor &&
+		p.WholeMeetingGuest == q.WholeMeetingGuest &&
+		slices.Equal(p.Roles, q.Roles)
 }
 
 // firstByPrecedence returns the matching participant with the highest precedence, or "" if none matches.

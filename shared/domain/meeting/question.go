@@ -110,13 +110,16 @@ func (s State) ItemForQuestion(asker, addressee PersonID) ItemID {
 
 	var first ItemID
 	for _, id := range s.Agenda {
-		if item := s.Items[id]; s.IsForQuestions(id) && !item.Restricted && !item.State.hasEnded() && !s.IsBareHeading(id) &&
-			s.maySpeak(asker, id) && s.maySpeak(addressee, id) {
-			if item.Details.Reporter == addressee {
-				return id
-			}
-			first = cmp.Or(first, id)
+		item := s.Items[id]
+		takesQuestions := s.IsForQuestions(id) && !item.Restricted && !item.State.hasEnded() && !s.IsBareHeading(id)
+		if !takesQuestions || !s.maySpeak(asker, id) || !s.maySpeak(addressee, id) {
+			continue
 		}
+
+		if item.Details.Reporter == addressee {
+			return id
+		}
+		first = cmp.Or(first, id)
 	}
 
 	return cmp.Or(first, s.Current)
@@ -142,7 +145,9 @@ func (s State) OpenQuestions(who PersonID) (out []ItemQuestion) {
 			continue
 		}
 		for _, q := range questions {
-			if (item == s.Current && q.IsOpen()) || (q.State == floor.Asked && !s.Items[item].Restricted) {
+			isOpenInCurrentItem := item == s.Current && q.IsOpen()
+			awaitsPublicAnswer := q.State == floor.Asked && !s.Items[item].Restricted
+			if isOpenInCurrentItem || awaitsPublicAnswer {
 				out = append(out, ItemQuestion{q, item})
 			}
 		}
@@ -189,9 +194,15 @@ func (d *decision) decideQuestionCommand(c Command) error {
 // command may have waited on a device.
 func (d *decision) requireItemOpenToQuestions(id ItemID) error {
 	item, err := d.findItemVisibleToActor(id)
-	if err != nil || (d.state.isSittingInProgress() && (item.WasDiscussed() || d.state.IsForQuestions(id)) && !item.Restricted) {
+	if err != nil {
 		return err
 	}
+
+	takesQuestionsAnyTime := !item.Restricted && (item.WasDiscussed() || d.state.IsForQuestions(id))
+	if takesQuestionsAnyTime && d.state.isSittingInProgress() {
+		return nil
+	}
+
 	return d.requireRunningItem(id)
 }
 

@@ -52,7 +52,8 @@ func (s State) WasRescheduledBeforeOpening() bool {
 func (s State) IsPostponed() bool { return s.Phase == Published && !s.Rescheduled.PostponedAt.IsZero() }
 
 func (desc Description) hasSameSchedule(o Description) bool {
-	return desc.Starts.Equal(o.Starts) && desc.Ends.Equal(o.Ends) && (desc.Place == o.Place || (desc.Hall != "" && desc.Hall == o.Hall))
+	isSamePlace := desc.Place == o.Place || (desc.Hall != "" && desc.Hall == o.Hall)
+	return desc.Starts.Equal(o.Starts) && desc.Ends.Equal(o.Ends) && isSamePlace
 }
 
 func (d *decision) reschedule(c Reschedule) error {
@@ -125,8 +126,9 @@ func (s State) hasOwnInvitation(p Participant) bool {
 		audience := s.Items[id].Audience
 		return s.ItemDetails(id).Reporter == p.Person || (slices.Contains(audience, p.Person) && !slices.Contains(audience, p.StandInFor))
 	})
-	return hasOwnItem || (p.WholeMeetingGuest && !s.People[p.StandInFor].WholeMeetingGuest) ||
-		slices.ContainsFunc(p.Roles, func(r Role) bool { return r != Guest })
+	isOwnWholeMeetingGuest := p.WholeMeetingGuest && !s.People[p.StandInFor].WholeMeetingGuest
+	hasOwnRole := slices.ContainsFunc(p.Roles, func(r Role) bool { return r != Guest })
+	return hasOwnItem || isOwnWholeMeetingGuest || hasOwnRole
 }
 
 // moveSubmissionDeadlines moves the deadline of each awaited submission by as many days as the meeting moved, but not
@@ -151,8 +153,11 @@ func (d *decision) moveSubmissionDeadlines(newStart time.Time) {
 		}
 
 		due, err := time.Parse(time.DateOnly, request.Due)
-		if err != nil || !d.state.AwaitsSubmission(id) || shift == 0 || (shift < 0 && !due.After(today)) {
+		if err != nil || !d.state.AwaitsSubmission(id) || shift == 0 {
 			continue
+		}
+		if shift < 0 && !due.After(today) {
+			continue // it cannot become any earlier
 		}
 
 		due = due.Add(shift)
@@ -183,8 +188,11 @@ func (d *decision) moveAdvanceVoteDeadlines(newStart time.Time) {
 	}
 	for _, id := range d.state.Agenda {
 		for _, v := range d.state.Contents[id].Votes {
+			if !v.Plan.InAdvance {
+				continue
+			}
+
 			switch {
-			case !v.Plan.InAdvance:
 			case v.State == Prepared && canMove(v.Plan.Until):
 				v.Plan.Until = v.Plan.Until.Add(shift)
 				d.emit(id, VotePrepared{Vote: v.ID, Plan: v.Plan})

@@ -88,7 +88,8 @@ func (p Participant) GetsInvitation() bool { return p.ExpectsRSVP() || p.StandIn
 // ExpectsRSVP reports whether the participant is expected to respond to the invitation. Everyone is, except
 // projectors, stand-ins, and secretaries who are neither members nor chairs.
 func (p Participant) ExpectsRSVP() bool {
-	return !p.HasRole(Projector) && p.StandInFor == "" && (p.Member || !p.HasRole(Secretary) || p.HasRole(Chair))
+	isOnlySecretary := p.HasRole(Secretary) && !p.Member && !p.HasRole(Chair)
+	return !p.HasRole(Projector) && p.StandInFor == "" && !isOnlySecretary
 }
 
 // MayRSVP reports whether the person can respond to their own invitation now.
@@ -100,7 +101,8 @@ func (s State) MayRSVP(who PersonID) bool {
 // MayBeRepresented reports whether an invitee may send a stand-in. A deputy of a council may not.
 func (s State) MayBeRepresented(who PersonID, room roster.State) bool {
 	p, ok := s.People[who]
-	return ok && p.ExpectsRSVP() && (!p.Member || !room.Org.Bodies[s.Body].IsCouncil)
+	isDeputy := p.Member && room.Org.Bodies[s.Body].IsCouncil
+	return ok && p.ExpectsRSVP() && !isDeputy
 }
 
 // PendingRSVPs returns the sorted IDs of the invitees who have not responded.

@@ -179,8 +179,8 @@ func (d *decision) openSitting(c OpenSitting) error {
 		return newRefusal(NoChair, "presiding")
 	}
 
-	if to != d.actor.Person &&
-		(instructed != "" || (acting && len(d.state.Sittings) == 0 && !slices.Contains(d.state.ActingWithoutConsent, d.actor.Person))) {
+	opensFirstSittingWithConsent := acting && len(d.state.Sittings) == 0 && !slices.Contains(d.state.ActingWithoutConsent, d.actor.Person)
+	if to != d.actor.Person && (instructed != "" || opensFirstSittingWithConsent) {
 		d.onBehalfOf = to
 	}
 

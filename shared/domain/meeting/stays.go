@@ -193,7 +193,8 @@ func visitsByGuestInSitting(state State, s Sitting) map[PersonID][]Visit {
 	out := map[PersonID][]Visit{}
 	for _, id := range state.Agenda {
 		for who, entries := range state.Items[id].Guests {
-			out[who] = append(out[who], mergeVisits(visitsToAgendaItem(state.ItemNumber(id), entries, s))...)
+			visits := visitsToAgendaItem(state.ItemNumber(id), entries, s)
+			out[who] = append(out[who], mergeVisits(visits)...)
 		}
 	}
 

@@ -187,10 +187,18 @@ func NewStream(kind StreamKind, ids []string) (st Stream, ok bool) {
 // rules returns the rules of the stream's kind. ok is false unless the kind is known and the stream has exactly its IDs.
 func (st Stream) rules() (r streamRules, ok bool) {
 	r, ok = streams[st.Kind]
-	has := func(id string, wanted bool) bool { return (wanted && text.ValidID(id)) || (!wanted && id == "") }
-	wantsItem := r.ids == itemID || r.ids == itemAndDocumentID || (r.ids == optionalItemID && st.Item != "")
-	return r, ok && has(string(st.Item), wantsItem) && has(string(st.Document), r.ids == itemAndDocumentID) &&
-		has(string(st.Person), r.ids == personID)
+	has := func(id string, wanted bool) bool {
+		if wanted {
+			return text.ValidID(id)
+		}
+		return id == ""
+	}
+
+	wantsDocument := r.ids == itemAndDocumentID
+	namesOptionalItem := r.ids == optionalItemID && st.Item != ""
+	wantsItem := r.ids == itemID || wantsDocument || namesOptionalItem
+	wantsPerson := r.ids == personID
+	return r, ok && has(string(st.Item), wantsItem) && has(string(st.Document), wantsDocument) && has(string(st.Person), wantsPerson)
 }
 
 // HasLimitedReaders reports whether seeing the meeting or the item is not enough to read the stream.

@@ -123,8 +123,12 @@ func (s State) AwaitsSubmission(id ItemID) bool {
 // secretaries may read it. Its author may read it while they are still the item's submitter.
 func (s State) FindSubmission(who PersonID, id ItemID, hash string) (secretariat.Submission, bool) {
 	at := slices.IndexFunc(s.Secretariat[id].Submissions, func(p secretariat.Submission) bool {
+		if p.Hash != hash {
+			return false
+		}
+
 		mine := p.By == who && s.IsSubmitter(who, id)
-		return p.Hash == hash && (mine || (p.State != secretariat.Retracted && s.MayRead(who, SecretariatStream(id))))
+		return mine || (p.State != secretariat.Retracted && s.MayRead(who, SecretariatStream(id)))
 	})
 	if at < 0 {
 		return secretariat.Submission{}, false

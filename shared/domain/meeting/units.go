@@ -100,10 +100,16 @@ func (d *decision) normalizeDescription(desc Description) (Description, error) {
 // draft, both must belong to the units that the actor administers (SPEC U14).
 func (d *decision) mayChooseOrganizers(desc Description) bool {
 	s := d.state
-	structure := d.actor.Roster.Org
-	if d.actor.IsRoomSecretary || (s.Exists() && (!s.IsUnitDraft || (desc.HostUnit == s.HostUnit && desc.Body == s.Body))) {
+	if d.actor.IsRoomSecretary {
 		return true
 	}
+
+	keepsOrganizers := desc.HostUnit == s.HostUnit && desc.Body == s.Body
+	if s.Exists() && (!s.IsUnitDraft || keepsOrganizers) {
+		return true
+	}
+
+	structure := d.actor.Roster.Org
 	return structure.Administers(d.actor.Person, desc.HostUnit) &&
 		(desc.Body == "" || structure.Administers(d.actor.Person, structure.Bodies[desc.Body].Unit))
 }
@@ -144,9 +150,12 @@ func (d *decision) addBodyMembers(desc Description, creator Participant) {
 
 func (d *decision) inviteUnit(c InviteUnit) error {
 	_, isInvited := d.state.InvitedUnits[c.Unit]
+	if c.Withdraw != isInvited {
+		return nil // already as requested
+	}
+
 	unit, exists := d.actor.Roster.Org.Units[c.Unit]
 	switch {
-	case c.Withdraw != isInvited:
 	case c.Withdraw:
 		d.emit("", UnitInvited{Unit: c.Unit})
 	case !exists || unit.Dissolved:
@@ -164,10 +173,10 @@ func (d *decision) inviteUnit(c InviteUnit) error {
 func (d *decision) isInvitedUnitCommand(c Command) bool {
 	name, ok := c.(NameAttendees)
 	_, isInvited := d.state.InvitedUnits[name.Unit]
-	return ok &&
-		isInvited &&
-		d.state.Phase != Draft &&
-		(d.actor.IsRoomSecretary || d.actor.Roster.Org.Administers(d.actor.Person, name.Unit))
+	if !ok || !isInvited || d.state.Phase == Draft {
+		return false
+	}
+	return d.actor.IsRoomSecretary || d.actor.Roster.Org.Administers(d.actor.Person, name.Unit)
 }
 
 func (d *decision) nameAttendees(c NameAttendees) error {

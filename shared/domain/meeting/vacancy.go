@@ -54,7 +54,9 @@ func (s State) Vacancies(removed map[PersonID]bool) (out []Vacancy) {
 
 // WithRole returns the participant with one more role.
 func (p Participant) WithRole(role Role) Participant {
-	p.Roles = slices.Compact(slices.Sorted(slices.Values(append(slices.Clone(p.Roles), role))))
+	roles := append(slices.Clone(p.Roles), role)
+	slices.Sort(roles)
+	p.Roles = slices.Compact(roles)
 	return p
 }
 

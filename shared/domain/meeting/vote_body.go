@@ -11,9 +11,13 @@ import (
 // checkVoteFitsBody refuses a vote whose result would not be a decision of the meeting's body.
 func (d *decision) checkVoteFitsBody(item ItemID, p VotePlan) error {
 	s := d.state
+	if s.Body == "" {
+		return nil
+	}
+
 	room := d.actor.Roster
-	switch day := max(s.Day(d.now), org.DateOf(d.now)); {
-	case s.Body == "":
+	day := max(s.Day(d.now), org.DateOf(d.now))
+	switch {
 	case isRuleOfOtherBody(p.Poll.Rule, room, s.Body):
 		return newRefusal(RuleOfOtherBody, "rule")
 	case p.Kind != Procedural && s.contradictsMembership(s.voteBase(item, p), room, day):
@@ -30,15 +34,22 @@ func (s State) contradictsMembership(roll poll.VoterRoll, room roster.State, day
 	current := room.Org.MembersOn(s.Body, day)
 	for _, m := range current {
 		isCurrent[m.Person] = true
-		if room.People[m.Person].ID != "" && (!s.People[m.Person].Member || (m.Role == org.Chairman && roll.Chairman != m.Person)) {
+		isOnRoster := room.People[m.Person].ID != ""
+		lacksChairmanship := m.Role == org.Chairman && roll.Chairman != m.Person
+		if isOnRoster && (!s.People[m.Person].Member || lacksChairmanship) {
 			return true
 		}
 	}
 
 	isOutOfTerm := func(m org.Membership) bool { return s.People[m.Person].Member && !isCurrent[m.Person] }
-	return slices.ContainsFunc(room.Org.Bodies[s.Body].Members, isOutOfTerm) ||
-		(hasMemberList(current) && slices.ContainsFunc(roll.Members, func(who PersonID) bool { return !isCurrent[who] })) ||
-		slices.ContainsFunc(roll.Voters, func(who PersonID) bool { return !s.People[who].Member })
+	if slices.ContainsFunc(room.Org.Bodies[s.Body].Members, isOutOfTerm) {
+		return true
+	}
+	if hasMemberList(current) && slices.ContainsFunc(roll.Members, func(who PersonID) bool { return !isCurrent[who] }) {
+		return true
+	}
+
+	return slices.ContainsFunc(roll.Voters, func(who PersonID) bool { return !s.People[who].Member })
 }
 
 // hasMemberList reports whether more than the leaders are recorded. The first setup records only the Chairman.
@@ -54,7 +65,8 @@ func (s State) hasVote(match func(Voting) bool) bool {
 // isBodyFixed reports whether the body has voted. A procedural vote of a meeting decides nothing in the body's name.
 func (s State) isBodyFixed() bool {
 	return s.hasVote(func(v Voting) bool {
-		return (v.isUnfinished() || v.WasAnnounced()) && (v.Plan.Kind != Procedural || s.Purpose != ForMeeting)
+		decidesForBody := v.Plan.Kind != Procedural || s.Purpose != ForMeeting
+		return decidesForBody && (v.isUnfinished() || v.WasAnnounced())
 	})
 }
 

@@ -194,8 +194,10 @@ func (s State) wasSuspendedSincePosed(item ItemID, v Voting) bool {
 // wasHeldBeforeSuspension reports whether the voters are those who were present when the item was suspended. That is not
 // assumed for a show of hands that is first entered after the item has resumed, because it may have been held only then.
 func (s State) wasHeldBeforeSuspension(item ItemID, v Voting) bool {
-	return s.wasSuspendedSincePosed(item, v) &&
-		(v.Plan.Poll.Mode == poll.Secret || s.Items[item].State == Suspended || v.Opened.Equal(v.Posed))
+	if !s.wasSuspendedSincePosed(item, v) {
+		return false
+	}
+	return v.Plan.Poll.Mode == poll.Secret || s.Items[item].State == Suspended || v.Opened.Equal(v.Posed)
 }
 
 func (s State) wasPosedInThisSitting(v Voting) bool {
@@ -253,8 +255,11 @@ func (s State) leftDuringPaperVote(v Voting) (out []PersonID) {
 func (s State) ItemBeingCounted() (item ItemID, isTallied bool) {
 	for _, id := range s.Agenda {
 		for _, v := range s.Contents[id].Votes {
+			if !v.IsManual() || v.Plan.InAdvance {
+				continue
+			}
+
 			switch {
-			case !v.IsManual() || v.Plan.InAdvance:
 			case v.State == Tallied:
 				return id, true
 			case v.State == QuestionDisplayed && item == "":

@@ -99,8 +99,12 @@ func (d *decision) checkVoteCanOpen(item ItemID, v Voting) error {
 	}
 
 	attends := func(who PersonID) bool { // a teller may leave between the count and its entry
-		return d.state.IsPresent(who) || (v.Plan.Manual && slices.Contains(d.state.leftDuringPaperVote(v), who)) ||
-			d.state.withAttendanceAtSuspension(item, v).IsPresent(who)
+		if d.state.IsPresent(who) {
+			return true
+		}
+
+		leftAfterCount := v.Plan.Manual && slices.Contains(d.state.leftDuringPaperVote(v), who)
+		return leftAfterCount || d.state.withAttendanceAtSuspension(item, v).IsPresent(who)
 	}
 
 	return cmp.Or(d.state.Contents[item].CheckMatter(v), d.checkFileCanBeAdopted(item, v), d.checkVoteFitsBody(item, v.Plan),
@@ -187,7 +191,7 @@ func (d *decision) openVote(c OpenVote) error {
 
 	if v.Plan.Seconds > 0 {
 		e.Deadline = d.now.Add(secondsToDuration(v.Plan.Seconds)).UTC()
-	} else if !e.Deadline.IsZero() && !d.now.Before(e.Deadline) && (!v.Plan.InAdvance || !d.actor.IsClockInDoubt) {
+	} else if d.isPastDeadline(Voting{Plan: v.Plan, Deadline: e.Deadline}) {
 		return newRefusal(BadState, "until")
 	}
 

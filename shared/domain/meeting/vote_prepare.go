@@ -136,7 +136,8 @@ func (d *decision) normalizeVotePlan(item ItemID, p VotePlan) (VotePlan, error) 
 	p.Poll.Rule.WithoutBody = lacksBody(p.Poll.Rule, d.actor.Roster, d.state.Body)
 	p.KeepDefaultRule = p.Poll.Rule.Set == poll.RuleSetCommittee && len(d.actor.Roster.RulesFor(d.state.Body)) > 0
 
-	if p.Seconds < 0 || p.Seconds > int(MaxVoteDuration.Seconds()) || !isPlausibleTime(p.Until) || (p.Seconds > 0 && !p.Until.IsZero()) {
+	hasTwoLimits := p.Seconds > 0 && !p.Until.IsZero()
+	if p.Seconds < 0 || p.Seconds > int(MaxVoteDuration.Seconds()) || !isPlausibleTime(p.Until) || hasTwoLimits {
 		return p, newRefusal(Invalid, "seconds")
 	}
 
@@ -284,10 +285,21 @@ func (d *decision) appointTellers(c AppointTellers) error {
 }
 
 func (p VotePlan) equal(q VotePlan) bool {
-	same := p.Question == q.Question && p.Kind == q.Kind && p.About == q.About && p.Template == q.Template && p.Electors == q.Electors &&
-		p.Seconds == q.Seconds && p.Until.Equal(q.Until) && p.InAdvance == q.InAdvance && p.AllowLate == q.AllowLate &&
-		p.AutoClose == q.AutoClose && p.WaitForOffline == q.WaitForOffline && p.KeepDefaultRule == q.KeepDefaultRule
-	return same && p.Manual == q.Manual && slices.Equal(p.Named, q.Named) && p.Poll.Equal(q.Poll)
+	return p.Question == q.Question &&
+		p.Kind == q.Kind &&
+		p.About == q.About &&
+		p.Template == q.Template &&
+		p.Electors == q.Electors &&
+		p.Seconds == q.Seconds &&
+		p.Until.Equal(q.Until) &&
+		p.InAdvance == q.InAdvance &&
+		p.AllowLate == q.AllowLate &&
+		p.AutoClose == q.AutoClose &&
+		p.WaitForOffline == q.WaitForOffline &&
+		p.KeepDefaultRule == q.KeepDefaultRule &&
+		p.Manual == q.Manual &&
+		slices.Equal(p.Named, q.Named) &&
+		p.Poll.Equal(q.Poll)
 }
 
 // cancelPreparedVotes cancels the unopened votes of an item that will not take place.

@@ -36,6 +36,7 @@ func (s State) WhyMayNotVote(who PersonID, item ItemID, v Voting) Code {
 	}
 
 	holder := v.Roll.Holder(seat)
+	isHeldByOther := holder != who && holder != ""
 	switch {
 	case !s.MaySeeItem(who, item):
 		return NotAllowed
@@ -43,7 +44,7 @@ func (s State) WhyMayNotVote(who PersonID, item ItemID, v Voting) Code {
 		return Recused
 	case !containsSorted(v.Roll.Voters, seat) || !v.Plan.isElector(s.People[seat]) || !s.mayHoldSeat(who, seat, item, v):
 		return NotAllowed
-	case holder != who && holder != "" && (who != seat || v.Voted.Has(holder)):
+	case isHeldByOther && (who != seat || v.Voted.Has(holder)):
 		return SeatTaken
 	case v.isClosedToLateArrival(seat):
 		return ArrivedTooLate
@@ -131,9 +132,17 @@ func (s State) mayHoldSeat(who, seat PersonID, item ItemID, v Voting) bool {
 	if containsSorted(v.Roll.Voters, seat) && !s.MaySeeItem(who, item) {
 		return false
 	}
-	hasOtherSeat := containsSorted(v.Roll.Members, who) || containsSorted(v.Roll.Voters, who) ||
-		(v.Voted.Has(who) && v.Roll.StandIns[seat] != who)
-	return who == seat || (s.People[seat].Member && !hasOtherSeat && recusalIndex(s.RecusalsFor(item, v.Plan), who) < 0)
+	if who == seat {
+		return true
+	}
+
+	hasOwnSeat := containsSorted(v.Roll.Members, who) || containsSorted(v.Roll.Voters, who)
+	votedForOtherSeat := v.Voted.Has(who) && v.Roll.StandIns[seat] != who
+	if !s.People[seat].Member || hasOwnSeat || votedForOtherSeat {
+		return false
+	}
+
+	return recusalIndex(s.RecusalsFor(item, v.Plan), who) < 0
 }
 
 // withCurrentHolders returns the vote's roll with the holders that the roll call gives now. A seat stays with the

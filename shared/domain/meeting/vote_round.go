@@ -114,7 +114,8 @@ func (c Content) hasLaterRound(v Voting) bool {
 // hasDependentVote reports whether a later vote builds on the outcome of v. Different amendments are independent.
 func (c Content) hasDependentVote(v Voting) bool {
 	return c.hasLaterRound(v) || slices.ContainsFunc(c.MatterOf(v).Votes, func(other Voting) bool {
-		return other.Order > v.Order && !other.State.IsVoid() && (v.Plan.Kind != Amendment || other.Plan.Kind != Amendment)
+		areBothAmendments := v.Plan.Kind == Amendment && other.Plan.Kind == Amendment
+		return other.Order > v.Order && !other.State.IsVoid() && !areBothAmendments
 	})
 }
 
@@ -152,10 +153,12 @@ func (c Content) planAfter(v Voting) VotePlan {
 func (c Content) fitsRound(v Voting, p VotePlan) bool {
 	old := v.Plan
 	m := c.MatterOf(v)
+	isQuestionAllowed := v.EarlierRounds == 0 || p.Question == old.Question
 	isSameMatter := p.Kind == old.Kind && p.draft() == old.draft() && p.Poll.Method == old.Poll.Method &&
-		p.Poll.Rule.IsBinding() == old.Poll.Rule.IsBinding() && (v.EarlierRounds == 0 || p.Question == old.Question)
+		p.Poll.Rule.IsBinding() == old.Poll.Rule.IsBinding() && isQuestionAllowed
 	offersWinner := slices.ContainsFunc(p.Poll.Options, func(o poll.Option) bool { return o.IsAmong(m.Winners) })
-	return isSameMatter && !offersWinner && (m.Seats == 0 || p.Poll.Rule.Seats <= m.Seats-len(m.Winners))
+	fitsOpenSeats := m.Seats == 0 || p.Poll.Rule.Seats <= m.Seats-len(m.Winners)
+	return isSameMatter && !offersWinner && fitsOpenSeats
 }
 
 func (d *decision) annulVote(c AnnulVote) error {

@@ -60,7 +60,8 @@ func UsualRule(rules map[roster.RuleID]roster.Rule) (best roster.Rule) {
 	for _, r := range rules {
 		own := poll.RuleFromRoster(r)
 		fits := len(rules) == 1 || (own.Base == defaultRule.Base && own.Need == defaultRule.Need)
-		if fits && (best.ID == "" || r.Date > best.Date || (r.Date == best.Date && r.ID < best.ID)) {
+		ranksHigher := r.Date > best.Date || (r.Date == best.Date && r.ID < best.ID)
+		if fits && (best.ID == "" || ranksHigher) {
 			best = r
 		}
 	}

@@ -74,7 +74,8 @@ func (s State) withSealedVote(item ItemID, vote VoteID, change func(*SealedVote)
 // MayPreviewResult reports whether a person who sees the vote's item may see its result before the announcement. A secretary
 // may for a vote that secretaries run, and for counts that they may enter.
 func (s State) MayPreviewResult(who PersonID, v Voting) bool {
-	return s.MayChair(who) || (s.People[who].HasRole(Secretary) && (v.Plan.InAdvance || v.Cause == ClosedByManualTally))
+	isOpenToSecretaries := v.Plan.InAdvance || v.Cause == ClosedByManualTally
+	return s.MayChair(who) || (s.People[who].HasRole(Secretary) && isOpenToSecretaries)
 }
 
 // Preview adds to a tallied vote what MayPreviewResult allows to be seen before the announcement: the result and, for the summary

@@ -164,6 +164,7 @@ func (s State) applyReadingEvent(e Event) State {
 	case BookmarkSet:
 		switch {
 		case !isValidPageNumber(b.Page):
+			return s
 		case b.On:
 			return s.withBookmark(e.Layer, Position{Version: b.Version, Page: b.Page, At: e.At})
 		case len(s.bookmarks[e.Layer]) > 0:

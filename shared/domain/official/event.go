@@ -171,9 +171,10 @@ func (all Documents) Apply(e Event, action Action) Documents {
 
 	d.Versions = slices.Clone(d.Versions)
 	_, submits := e.(VersionSubmitted)
-
 	_, corrects := e.(CorrectionStarted)
-	if t.Version == len(d.Versions)+1 && ((submits && t.Version == 1) || (corrects && t.Version > 1)) {
+	startsFirst := submits && t.Version == 1
+	startsCorrection := corrects && t.Version > 1
+	if t.Version == len(d.Versions)+1 && (startsFirst || startsCorrection) {
 		d.changeStates(Approved, Cancelled)
 		d.Versions = append(d.Versions, Version{Version: t.Version, State: Draft})
 	}

@@ -2,7 +2,6 @@ package official
 
 import (
 	"cmp"
-	"slices"
 
 	"phonghop/shared/domain/org"
 )
@@ -58,8 +57,13 @@ func (o Office) Propose(s org.State) org.Change {
 		u := s.Units[id]
 		for _, known := range append([]string{name}, o.shortNames(id)...) {
 			found := s.UnitsNamed(known)
-			if u.ID == "" && len(found) == 1 && (known == name || slices.Contains([]org.UnitID{"", parent}, s.Units[found[0]].Parent)) {
-				u = s.Units[found[0]]
+			if u.ID != "" || len(found) != 1 {
+				continue
+			}
+
+			match := s.Units[found[0]]
+			if known == name || match.Parent == "" || match.Parent == parent { // a short name may also be that of a unit elsewhere
+				u = match
 			}
 		}
 

@@ -37,6 +37,10 @@ const KeepDots = "…"
 
 // Equal reports whether two normalized values are the same.
 func (s Settings) Equal(o Settings) bool {
-	return s.Subject == o.Subject && s.Issuing.Equal(o.Issuing) && s.Source == o.Source && s.UseTemplate == o.UseTemplate &&
-		s.Statistics == o.Statistics && slices.Equal(s.Fills, o.Fills)
+	return s.Subject == o.Subject &&
+		s.Issuing.Equal(o.Issuing) &&
+		s.Source == o.Source &&
+		s.UseTemplate == o.UseTemplate &&
+		s.Statistics == o.Statistics &&
+		slices.Equal(s.Fills, o.Fills)
 }

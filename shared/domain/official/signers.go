@@ -32,5 +32,8 @@ func (s Signers) Has(who roster.PersonID) bool {
 
 // IsSigner reports whether the viewer signs a version in the role. Any secretary of the meeting applies the seal.
 func (w Viewer) IsSigner(v Version, role SignerRole) bool {
-	return (role == Seal && w.IsSecretary) || (w.Person != "" && v.Signers.Of(role).Person == w.Person)
+	if role == Seal && w.IsSecretary {
+		return true
+	}
+	return w.Person != "" && v.Signers.Of(role).Person == w.Person
 }

@@ -41,7 +41,8 @@ type Viewer struct {
 // MayRead reports whether the viewer may read the files of a version.
 func (w Viewer) MayRead(v Version) bool {
 	wasAskedForComments := !v.CommentsUntil.IsZero() && v.State != Cancelled
-	return w.IsSecretary || w.IsChair || (w.IsMember && wasAskedForComments) || w.Signs(v) || w.Receives(v)
+	readsAsCommenter := w.IsMember && wasAskedForComments
+	return w.IsSecretary || w.IsChair || readsAsCommenter || w.Signs(v) || w.Receives(v)
 }
 
 // Signs reports whether the viewer is a signer of a version that has a current file.
@@ -49,8 +50,12 @@ func (w Viewer) Signs(v Version) bool { return v.State != Draft && v.Signers.Has
 
 // Receives reports whether a version was issued to the viewer.
 func (w Viewer) Receives(v Version) bool {
+	if !v.WasIssued() {
+		return false
+	}
+
 	_, isRecipient := slices.BinarySearch(v.Readers, w.Person)
-	return v.WasIssued() && (w.IsReader || isRecipient || w.Signs(v))
+	return w.IsReader || isRecipient || w.Signs(v)
 }
 
 // ReadableBy returns the document as a person outside its meeting gets it: without its settings, the other readers, and the
@@ -77,6 +82,7 @@ func (d Document) ReadableBy(w Viewer) Document {
 func (d Document) NextStep(w Viewer, now time.Time) Step {
 	v := d.Latest()
 	inForce, _ := d.InForce()
+	isInProgress := v.State != "" && v.State != Issued
 	switch {
 	case w.IsSecretary && (v.State == "" || v.State == Draft):
 		return StepSubmit
@@ -86,7 +92,7 @@ func (d Document) NextStep(w Viewer, now time.Time) Step {
 		return v.nextStepOfSecretary(d.Kind, w.IsSigner(v, ChairSigner))
 	case v.awaitsSignatureOf(d.Kind, w):
 		return StepSign
-	case (w.IsSecretary || w.IsChair) && v.State != "" && v.State != Issued:
+	case (w.IsSecretary || w.IsChair) && isInProgress:
 		return StepWait
 	case w.IsMember && v.AcceptsComments(now):
 		return v.nextStepOfCommenter(w)

@@ -162,7 +162,10 @@ func (s State) permits(by Scope, c Change, next State) bool {
 		return true
 	}
 
-	ok := len(c.Bodies)+len(c.RemovedBodies) == 0 && s.AdministersAny(by.Person)
+	if len(c.Bodies)+len(c.RemovedBodies) > 0 || !s.AdministersAny(by.Person) {
+		return false
+	}
+
 	// manages accepts a unit that this change adds, if its closest existing ancestor is in the scope.
 	manages := func(unit UnitID) bool {
 		for _, u := range slices.Backward(next.Path(unit)) {
@@ -175,22 +178,33 @@ func (s State) permits(by Scope, c Change, next State) bool {
 
 	for _, u := range c.Units {
 		old, exists := s.Units[u.ID]
-		ok = ok && manages(u.Parent) && (!exists || s.MayManage(by, old.Parent)) && reflect.DeepEqual(u.Letterhead, old.Letterhead)
+		if !manages(u.Parent) || !reflect.DeepEqual(u.Letterhead, old.Letterhead) {
+			return false
+		}
+		if exists && !s.MayManage(by, old.Parent) {
+			return false
+		}
 	}
 
 	for _, id := range c.RemovedUnits {
-		ok = ok && s.MayManage(by, s.Units[id].Parent)
+		if !s.MayManage(by, s.Units[id].Parent) {
+			return false
+		}
 	}
 
 	for _, p := range c.Positions {
-		ok = ok && manages(p.Unit) && s.MayPlace(by, p.Person)
+		if !manages(p.Unit) || !s.MayPlace(by, p.Person) {
+			return false
+		}
 	}
 
 	for _, p := range c.RemovedPositions {
-		ok = ok && s.MayManage(by, p.Unit)
+		if !s.MayManage(by, p.Unit) {
+			return false
+		}
 	}
 
-	return ok
+	return true
 }
 
 // checkUnits checks the tree after a change.
@@ -229,6 +243,7 @@ func (s State) checkUnits(c Change) error {
 		case len(s.Path(id)) > MaxUnitDepth:
 			return &Refusal{"too_many", "unit.levels"}
 		case u.Dissolved:
+			// its name may be used again
 		case names[name]:
 			return &Refusal{"id_already_used", "unit.name"}
 		default:
@@ -313,8 +328,11 @@ func (m Membership) check(others []Membership) error {
 	}
 
 	for _, other := range others {
+		if !m.Overlaps(other.Period) {
+			continue
+		}
+
 		switch {
-		case !m.Overlaps(other.Period):
 		case m.Person == other.Person:
 			return &Refusal{"id_already_used", "member"}
 		case m.Role == Chairman && other.Role == Chairman:

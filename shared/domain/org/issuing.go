@@ -170,8 +170,11 @@ func (s State) HasLeftOffice(i Issuing, body BodyID, day Date) bool {
 
 	positions := s.PositionsOf(signer)
 	hasRetired := len(positions) > 0 && !slices.ContainsFunc(positions, func(p Position) bool { return !p.EndedBefore(day) })
-	return (!leads && (wasChairman || hasRetired)) ||
-		(len(i.Capacity) > 0 && hasLostTitle(positions, i.Capacity[len(i.Capacity)-1].Title, day))
+	if !leads && (wasChairman || hasRetired) {
+		return true
+	}
+
+	return len(i.Capacity) > 0 && hasLostTitle(positions, i.Capacity[len(i.Capacity)-1].Title, day)
 }
 
 // hasLostTitle reports whether some positions contain a title, other than as its deputy, and all of those have ended.

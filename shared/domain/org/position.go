@@ -94,7 +94,8 @@ func TitleWithUnit(title, unit string) string {
 		}
 	}
 
-	namesDepartment := has("phòng") || has("sở") || (has("ban") && !has("uỷ", "ban"))
+	namesBoard := has("ban") && !has("uỷ", "ban")
+	namesDepartment := has("phòng") || has("sở") || namesBoard
 	if name := withoutLocality(unitKey); !namesDepartment && len(name) > 2 && has(name[len(name)-2:]...) {
 		return title // as in "Chỉ huy trưởng Quân sự" of "Ban Chỉ huy Quân sự xã"
 	}
@@ -167,7 +168,8 @@ func isLocality(words []string) bool {
 // withoutLocality returns the words of a UnitKey that precede its commune or ward.
 func withoutLocality(words []string) []string {
 	for i, w := range words {
-		if w == "phường" || (w == "xã" && (i+1 == len(words) || words[i+1] != "hội")) {
+		namesCommune := w == "xã" && (i+1 == len(words) || words[i+1] != "hội") // "xã hội" means society
+		if w == "phường" || namesCommune {
 			return words[:i]
 		}
 	}
@@ -214,6 +216,7 @@ func (s State) withoutKept(next Position, held []Position, shownUnit UnitID) (Po
 		moves := p.Unit == shownUnit && p.Unit != asked.Unit
 		switch {
 		case p.Title == "" && p.Unit != shownUnit:
+			// it is not part of the joined title, and stays
 		case moves || !strings.Contains(rest, part):
 			rest = strings.Replace(rest, part, ", "+p.Title+", ", 1)
 			ended = append(ended, p)
@@ -250,9 +253,9 @@ func (s State) succeed(ended []Position, next Position, today Date) Change {
 	c := Change{RemovedPositions: ended}
 	if len(ended) == 1 {
 		old := ended[0]
-		if (old.Unit == "" || old.Unit == next.Unit) &&
-			(old.Title == "" || NameKey(old.Title) == NameKey(next.Title)) &&
-			old.From != today {
+		keepsUnit := old.Unit == "" || old.Unit == next.Unit
+		keepsTitle := old.Title == "" || NameKey(old.Title) == NameKey(next.Title)
+		if keepsUnit && keepsTitle && old.From != today {
 			next.Period = old.Period
 			next.Main = old.Main
 			return Change{RemovedPositions: ended, Positions: []Position{next}}

@@ -117,9 +117,14 @@ func (b Ballot) Equal(c Ballot) bool { return b.Remark == c.Remark && slices.Equ
 
 // Equal reports whether two polls are the same.
 func (p Poll) Equal(q Poll) bool {
-	return p.Method == q.Method && p.Mode == q.Mode && p.MaxChoices == q.MaxChoices && p.AllowRemarks == q.AllowRemarks &&
+	return p.Method == q.Method &&
+		p.Mode == q.Mode &&
+		p.MaxChoices == q.MaxChoices &&
+		p.AllowRemarks == q.AllowRemarks &&
 		p.AllowChanges == q.AllowChanges &&
-		slices.Equal(p.Options, q.Options) && slices.Equal(p.Grades, q.Grades) && p.Rule.Equal(q.Rule)
+		slices.Equal(p.Options, q.Options) &&
+		slices.Equal(p.Grades, q.Grades) &&
+		p.Rule.Equal(q.Rule)
 }
 
 // Normalize validates the poll and normalizes its texts. It returns the name of the first invalid field, or "".

@@ -41,7 +41,12 @@ func (s RequiredFraction) isZero() bool { return s == RequiredFraction{} }
 // valid reports whether the share is either unset or a fraction above 0 and at most 1. A share that requires more than
 // 100% is invalid.
 func (s RequiredFraction) valid() bool {
-	return s.isZero() || (s.Num > 0 && s.Den > 0 && s.Num <= s.Den && s.Den <= maxShareDenominator && (!s.More || s.Num < s.Den))
+	if s.isZero() {
+		return true
+	}
+
+	isReachable := !s.More || s.Num < s.Den
+	return s.Num > 0 && s.Den > 0 && s.Num <= s.Den && s.Den <= maxShareDenominator && isReachable
 }
 
 // TieRule determines the outcome of a tie; see Result.IsTie.
@@ -103,11 +108,22 @@ type Rule struct {
 
 // Equal reports whether two rules are the same.
 func (r Rule) Equal(q Rule) bool {
-	return r.Set == q.Set && r.Source == q.Source && r.Date == q.Date && r.Confirmed == q.Confirmed &&
-		r.Version == q.Version && r.StandIns == q.StandIns && r.Base == q.Base &&
-		r.Need == q.Need && r.Plurality == q.Plurality && r.Seats == q.Seats && r.Quorum == q.Quorum && r.Tie == q.Tie &&
+	return r.Set == q.Set &&
+		r.Source == q.Source &&
+		r.Date == q.Date &&
+		r.Confirmed == q.Confirmed &&
+		r.Version == q.Version &&
+		r.StandIns == q.StandIns &&
+		r.Base == q.Base &&
+		r.Need == q.Need &&
+		r.Plurality == q.Plurality &&
+		r.Seats == q.Seats &&
+		r.Quorum == q.Quorum &&
+		r.Tie == q.Tie &&
 		r.WithoutBody == q.WithoutBody &&
-		r.RecusedLeaveBase == q.RecusedLeaveBase && r.SilenceIsConsent == q.SilenceIsConsent && slices.Equal(r.Thresholds, q.Thresholds)
+		r.RecusedLeaveBase == q.RecusedLeaveBase &&
+		r.SilenceIsConsent == q.SilenceIsConsent &&
+		slices.Equal(r.Thresholds, q.Thresholds)
 }
 
 // IsBinding reports whether a vote under the rule can pass or fail.
@@ -144,7 +160,9 @@ func (p Poll) normalizeRule() (Poll, string) {
 	if !slices.Contains([]TieRule{TieUndecided, TieChairmanDecides, TieFails}, r.Tie) || (r.Tie != TieUndecided && p.Method != Approve) {
 		return p, "rule.tie"
 	}
-	if r.Seats < 0 || r.Seats > len(p.Options) || (r.Seats > 1 && p.Method != ChooseMany) {
+
+	methodFitsSeats := r.Seats <= 1 || p.Method == ChooseMany
+	if r.Seats < 0 || r.Seats > len(p.Options) || !methodFitsSeats {
 		return p, "rule.seats"
 	}
 
@@ -157,8 +175,10 @@ func (p Poll) checkThresholds() string {
 	}
 
 	for _, m := range p.Rule.Thresholds {
-		if p.Method != Grade || m.Grade < 0 || m.Grade >= len(p.Grades) || m.Share.isZero() || !m.Share.valid() ||
-			!text.ValidID(m.Key) || len(m.Key) > MaxOptionKeyLen {
+		isValidGrade := p.Method == Grade && m.Grade >= 0 && m.Grade < len(p.Grades)
+		isValidShare := !m.Share.isZero() && m.Share.valid()
+		isValidKey := text.ValidID(m.Key) && len(m.Key) <= MaxOptionKeyLen
+		if !isValidGrade || !isValidShare || !isValidKey {
 			return "rule.thresholds"
 		}
 	}
@@ -173,7 +193,8 @@ func validDate(s string) bool {
 	}
 
 	for i := range len(s) {
-		if i != 4 && i != 7 && (s[i] < '0' || s[i] > '9') {
+		isSeparator := i == 4 || i == 7
+		if !isSeparator && (s[i] < '0' || s[i] > '9') {
 			return false
 		}
 	}

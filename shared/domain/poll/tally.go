@@ -45,7 +45,9 @@ func (f ManualTally) Check(p Poll, roll VoterRoll) (invalidField string) {
 	if field := f.checkBallots(roll.CountVotersPresent()); field != "" {
 		return field
 	}
-	if f.Blank < 0 || f.Blank > f.Cast-f.Invalid || (f.Blank > 0 && p.Mode != Secret) {
+
+	isBlankInOpenVote := f.Blank > 0 && p.Mode != Secret
+	if f.Blank < 0 || f.Blank > f.Cast-f.Invalid || isBlankInOpenVote {
 		return "blank"
 	}
 
@@ -61,17 +63,34 @@ func (f ManualTally) Check(p Poll, roll VoterRoll) (invalidField string) {
 	}
 
 	sum, ok := sumCounts(f.Counts, f.Cast)
-	// In a show of hands every voter picks an answer; paper ballots may be blank or spoilt.
-	if limit := max(1, p.MaxChoices) * f.Cast; !ok || sum > limit || (p.Method == Approve && p.Mode != Secret && sum != f.Cast) {
+	if limit := max(1, p.MaxChoices) * f.Cast; !ok || sum > limit {
 		return "counts"
 	}
 
-	isChairmanKnown := p.Mode != Secret && roll.MayVote(roll.Chairman)
-	if f.Chairman < -1 || f.Chairman >= len(p.Options) || (f.Chairman >= 0 && (!isChairmanKnown || f.Counts[f.Chairman] == 0)) {
+	// In a show of hands every voter picks an answer; paper ballots may be blank or spoilt.
+	if p.Method == Approve && p.Mode != Secret && sum != f.Cast {
+		return "counts"
+	}
+
+	if !f.hasValidChairmanChoice(p, roll) {
 		return "chairman"
 	}
 
 	return ""
+}
+
+// hasValidChairmanChoice reports whether the Chairman's choice is either not given (-1) or could have been seen and was
+// counted. Counts must have one entry for each option.
+func (f ManualTally) hasValidChairmanChoice(p Poll, roll VoterRoll) bool {
+	if f.Chairman == -1 {
+		return true
+	}
+	if f.Chairman < 0 || f.Chairman >= len(p.Options) {
+		return false
+	}
+
+	isChairmanKnown := p.Mode != Secret && roll.MayVote(roll.Chairman)
+	return isChairmanKnown && f.Counts[f.Chairman] != 0
 }
 
 // BlankBallots returns Blank, or the number of ballots that are left if each mark is on another ballot, whichever is greater.
@@ -465,10 +484,12 @@ func (r *Result) decideApproval(p Poll, roll VoterRoll, votes Votes) {
 
 	isHalf := 2*r.For == r.Base
 	isLevel := r.For == r.Against && r.For > 0
+	isHalfInFavour := isHalf && r.For > 0
+	isLevelWithoutBase := isLevel && r.Base == 0
 	switch {
 	case enough:
 		r.setVerdict(Passed, Majority)
-	case r.Rule.ChairmanBreaksTie() && ((isHalf && r.For > 0) || (r.Base == 0 && isLevel)):
+	case r.Rule.ChairmanBreaksTie() && (isHalfInFavour || isLevelWithoutBase):
 		r.breakTieByChairman(p, roll, votes)
 	case !isLevel || (!isHalf && !r.Rule.Plurality):
 		r.setVerdict(Failed, TooFewVotes)

@@ -224,13 +224,8 @@ func matchLines(oldDoc, newDoc document) []int {
 	}
 
 	pair := func(i, j int) {
-		if i >= 0 &&
-			j >= 0 &&
-			i < len(to) &&
-			j < len(taken) &&
-			to[i] < 0 &&
-			!taken[j] &&
-			sameTextAndSize(oldDoc.lines[i], newDoc.lines[j]) {
+		isInRange := i >= 0 && j >= 0 && i < len(to) && j < len(taken)
+		if isInRange && to[i] < 0 && !taken[j] && sameTextAndSize(oldDoc.lines[i], newDoc.lines[j]) {
 			to[i] = j
 			taken[j] = true
 		}

@@ -39,8 +39,9 @@ func (p *placer) placeBlankPages(marks []mark, from ink.Paper) {
 	moved := make([]ink.Stroke, len(marks))
 	for i, k := range marks {
 		use := p.sheets[sheetKey{page, k.sheet(from)}]
-		if moved[i], ok = p.moveToSheet(k, page, from, to); !ok || use.lastVersion == k.Version ||
-			(use.isAdded && k.Tool == ink.BlankPage) {
+		isAddedTwice := use.isAdded && k.Tool == ink.BlankPage
+		moved[i], ok = p.moveToSheet(k, page, from, to)
+		if !ok || use.lastVersion == k.Version || isAddedTwice {
 			p.hasConflict[page] = true
 			return
 		}
@@ -63,6 +64,7 @@ func (p *placer) moveToSheet(k mark, page int, from, to ink.Paper) (ink.Stroke, 
 	ok := true
 	switch {
 	case from == to:
+		// the stroke already fits the paper
 	case k.Tool == ink.BlankPage:
 		var err error
 		to.HasMargin = false

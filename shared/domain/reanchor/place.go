@@ -135,7 +135,12 @@ func (p *placer) placePage(marks []mark) {
 func (p *placer) placeOnText(k mark, from ink.Paper) {
 	s, ok := p.m.MapStroke(k.Stroke, p.version)
 	to, isKnown := paperOf(p.m.TargetSizes, s.Page)
-	if ok && isKnown && ((s.Ink == k.Ink && to == from) || ink.PaperFor(to.Width, to.Height, []ink.Stroke{s}).BlankPages == 0) {
+	if !ok || !isKnown {
+		return
+	}
+
+	isUnchanged := s.Ink == k.Ink && to == from
+	if isUnchanged || ink.PaperFor(to.Width, to.Height, []ink.Stroke{s}).BlankPages == 0 {
 		p.placed[s.ID] = s
 	}
 }

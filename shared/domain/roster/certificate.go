@@ -81,6 +81,7 @@ func decideSetCertificate(s State, a Actor, c Certificate) ([]Event, error) {
 	case c.Revoked && !sameHolder:
 		return nil, &Refusal{"not_found", "certificate"}
 	case c.Revoked:
+		// the remaining checks are for binding a certificate, not for revoking it
 	case exists && !old.Revoked:
 		return nil, &Refusal{"certificate_reused", "certificate"}
 	case exists && !isAdmin && old.By != a.Person:

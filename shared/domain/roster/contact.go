@@ -57,7 +57,8 @@ func isDotAtom(s, allowedSymbols string) bool {
 			return false
 		}
 		for i := range len(word) {
-			if !isDigit(word[i]) && (word[i]|0x20 < 'a' || word[i]|0x20 > 'z') && strings.IndexByte(allowedSymbols, word[i]) < 0 {
+			isLetter := word[i]|0x20 >= 'a' && word[i]|0x20 <= 'z'
+			if !isDigit(word[i]) && !isLetter && strings.IndexByte(allowedSymbols, word[i]) < 0 {
 				return false
 			}
 		}
@@ -76,6 +77,7 @@ func normalizePhone(s string) (string, bool) {
 		case '0' <= r && r <= '9', r == '+' && b.Len() == 0:
 			b.WriteRune(r)
 		case strings.ContainsRune(" .-/()\u00a0", r):
+			// separators are dropped
 		default:
 			return "", false
 		}

@@ -43,7 +43,9 @@ func ParseName(nameCell, honorificCell string) (string, Honorific) {
 		"dong chi": Comrade}[cell]
 	words := strings.Fields(nameCell)
 	for n := min(2, len(words)-1); n > 0; n-- {
-		if h, ok := namePrefixes[org.NameKey(strings.Join(words[:n], " "))]; ok && (h != Sir || given == "" || cell == "nam") {
+		h, ok := namePrefixes[org.NameKey(strings.Join(words[:n], " "))]
+		isFamilyName := h == Sir && given != "" && cell != "nam"
+		if ok && !isFamilyName {
 			return strings.Join(words[n:], " "), cmp.Or(given, h)
 		}
 	}

@@ -118,8 +118,12 @@ func (m *Matcher) HasHeld(person PersonID, post org.Post) bool {
 // Agrees reports whether a row's post says nothing other than a held one. The row may leave out the title or the unit,
 // and either title may include the unit.
 func Agrees(row, held org.Post) bool {
+	if row.Unit.Name != "" && !isSameUnit(row.Unit, held.Unit) {
+		return false
+	}
+
 	full := func(title string) string { return org.UnitKey(org.TitleWithUnit(title, held.Unit.Name)) }
-	return (row.Unit.Name == "" || isSameUnit(row.Unit, held.Unit)) && (row.Title == "" || full(row.Title) == full(held.Title))
+	return row.Title == "" || full(row.Title) == full(held.Title)
 }
 
 func isSameUnit(a, b org.Unit) bool {

@@ -21,7 +21,9 @@ func (s State) checkNamesake(a Actor, p Person) error {
 // IsNameReserved reports whether a person's name could be taken for that of somebody else on the roster.
 func (s State) IsNameReserved(p Person) bool {
 	letters := nameLetters(p.Name)
-	isTaken := strings.ContainsFunc(letters, func(r rune) bool { return r > unicode.MaxASCII }) // it may look like another letter
+	if strings.ContainsFunc(letters, func(r rune) bool { return r > unicode.MaxASCII }) {
+		return true // it may look like another letter
+	}
 
 	parts := strings.FieldsFunc(p.Name, func(r rune) bool { return unicode.IsPunct(r) || unicode.IsSymbol(r) })
 	for i, part := range parts {
@@ -30,11 +32,19 @@ func (s State) IsNameReserved(p Person) bool {
 
 	for id, other := range s.People {
 		taken := nameLetters(other.Name)
-		isTaken = isTaken || (id != p.ID && taken != "" &&
-			(taken == letters || slices.Contains(parts, taken) || (strings.Contains(letters, taken) && s.isInAnyBody(id))))
+		if id == p.ID || taken == "" {
+			continue
+		}
+
+		if taken == letters || slices.Contains(parts, taken) {
+			return true
+		}
+		if strings.Contains(letters, taken) && s.isInAnyBody(id) {
+			return true
+		}
 	}
 
-	return isTaken
+	return false
 }
 
 func (s State) isInAnyBody(person PersonID) bool {

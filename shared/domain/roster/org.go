@@ -132,14 +132,21 @@ func (s State) joinsMeetings(sender PersonID, c org.Change) bool {
 	}
 
 	next := org.Apply(s.Org, c)
-	return slices.ContainsFunc(c.Units, func(u org.Unit) bool {
+	gainsUnit := func(u org.Unit) bool {
+		if !next.Administers(sender, u.ID) || s.Org.Administers(sender, u.ID) {
+			return false
+		}
+
 		_, existed := s.Org.Units[u.ID]
-		return next.Administers(sender, u.ID) && !s.Org.Administers(sender, u.ID) && (existed || !s.Org.Administers(sender, u.Parent))
-	}) || slices.ContainsFunc(c.Bodies, func(b org.Body) bool {
+		return existed || !s.Org.Administers(sender, u.Parent)
+	}
+	joinsBody := func(b org.Body) bool {
 		return slices.ContainsFunc(b.Members, func(m org.Membership) bool {
 			return m.Person == sender && !slices.Contains(s.Org.Bodies[b.ID].Members, m)
 		})
-	})
+	}
+
+	return slices.ContainsFunc(c.Units, gainsUnit) || slices.ContainsFunc(c.Bodies, joinsBody)
 }
 
 func asRefusal(err error) error {
@@ -238,9 +245,10 @@ func (s State) RulesFor(body org.BodyID) map[RuleID]Rule {
 	}
 
 	own := s.Org.Bodies[body].Rules
+	usesGeneralRules := len(own) == 0 && !s.Org.Bodies[body].IsCouncil
 	out := map[RuleID]Rule{}
 	for id, r := range s.VotingRules {
-		if slices.Contains(own, string(id)) || (len(own) == 0 && !s.Org.Bodies[body].IsCouncil && !s.belongsToBody(id)) {
+		if slices.Contains(own, string(id)) || (usesGeneralRules && !s.belongsToBody(id)) {
 			out[id] = r
 		}
 	}

@@ -60,7 +60,8 @@ func EventForOutsider(e Event, person PersonID) Event {
 
 // ReadsLibrary reports whether the account may read the shared shelf. An administrator needs a role for the office's own work.
 func (p Person) ReadsLibrary() bool {
-	return p.Kind == KindPerson && (!p.IsAdmin() || p.IsSecretary() || p.Has(Leader))
+	isOnlyAdmin := p.IsAdmin() && !p.IsSecretary() && !p.Has(Leader)
+	return p.Kind == KindPerson && !isOnlyAdmin
 }
 
 // ExcludedFromLibrary returns the sorted IDs of the accounts that may not read the shared shelf.

@@ -85,9 +85,11 @@ func decidePositions(s State, a Actor, c SetPerson) (events []Event, err error) 
 	by := s.ScopeOf(a)
 
 	old, exists := s.People[p.ID]
+	keepsPosition := p.Position == old.Position && p.Unit == old.Unit
+
 	var change org.Change
 	switch {
-	case exists && (len(c.Positions) > 0 || (p.Position == old.Position && p.Unit == old.Unit)):
+	case exists && (len(c.Positions) > 0 || keepsPosition):
 		return nil, nil
 	case len(c.Positions) > 0 && !p.IsOutsider():
 		for _, x := range c.Positions {

@@ -87,7 +87,8 @@ func listOf(roles []Role) RoleList {
 
 // normalizeRoles validates Roles and returns the person in the stored form.
 func (p Person) normalizeRoles() (Person, error) {
-	if p.Roles != "" && p.Roles != RolesNone && (!p.HasAnyRole() || len(strings.Fields(string(p.Roles))) != len(p.HeldRoles())) {
+	listsRoles := p.Roles != "" && p.Roles != RolesNone
+	if listsRoles && (!p.HasAnyRole() || len(strings.Fields(string(p.Roles))) != len(p.HeldRoles())) {
 		return p, &Refusal{"invalid", "person.roles"}
 	}
 	if p.Kind != KindPerson {

@@ -166,7 +166,8 @@ func (r Rule) normalize() (Rule, error) {
 
 // valid reports whether the fraction is above 0 and at most 1. "More than all" is invalid.
 func (s Fraction) valid() bool {
-	return s.Num > 0 && s.Num <= s.Den && s.Den <= maxFractionDenominator && (!s.More || s.Num < s.Den)
+	isReachable := !s.More || s.Num < s.Den
+	return s.Num > 0 && s.Num <= s.Den && s.Den <= maxFractionDenominator && isReachable
 }
 
 // isValidDate reports whether s is a date such as 2026-11-24. It does not check the length of the month.
@@ -176,7 +177,8 @@ func isValidDate(s string) bool {
 	}
 
 	for i := range len(s) {
-		if i != 4 && i != 7 && (s[i] < '0' || s[i] > '9') {
+		isSeparator := i == 4 || i == 7
+		if !isSeparator && !isDigit(s[i]) {
 			return false
 		}
 	}

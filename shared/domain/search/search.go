@@ -110,7 +110,9 @@ func IsWithdrawn(s meeting.State, erased map[string]bool, h protocol.MeetingHit)
 	item := meeting.ItemID(h.Item)
 	d, _ := s.Contents[item].Document(meeting.DocumentID(h.Document))
 	v, _ := d.Version(h.Version)
-	return erased[h.Hash] || erased[v.Hash] || s.IsRecalled(item, d.Handling) || (h.In == protocol.HitInPage && d.Handling.IsConfidential())
+	isErased := erased[h.Hash] || erased[v.Hash]
+	quotesConfidentialPage := h.In == protocol.HitInPage && d.Handling.IsConfidential()
+	return isErased || s.IsRecalled(item, d.Handling) || quotesConfidentialPage
 }
 
 func newEntry(at protocol.MeetingHit, content string) entry {

@@ -173,7 +173,8 @@ func (d *decision) submit(c Submit) error {
 	case d.task.State == Submitted && c.matches(last):
 		return nil
 	case d.task.IsFinished(), d.task.State != Submitted && c.Last != last.ID:
-		if (c.Text == "" && len(c.Files) == 0) || (last.ID != "" && c.matches(last)) {
+		isEmpty := c.Text == "" && len(c.Files) == 0
+		if isEmpty || (last.ID != "" && c.matches(last)) {
 			return nil // nothing new
 		}
 		return d.emitMessage(Reported{c.Ref, c.Message})
@@ -234,7 +235,12 @@ func (d *decision) decline(c Decline) error {
 
 func (d *decision) confirm(c Confirm) error {
 	text, err := cleanText("text", c.Text, 0)
-	read := (d.task.State == Submitted && c.Result == d.task.Result.ID) || (d.task.State != Submitted && c.Result == "")
+
+	var pendingResult StepID
+	if d.task.State == Submitted {
+		pendingResult = d.task.Result.ID
+	}
+
 	switch {
 	case err != nil:
 		return err
@@ -242,7 +248,7 @@ func (d *decision) confirm(c Confirm) error {
 		return nil
 	case d.task.State == Withdrawn:
 		return newRefusal(meeting.BadState, string(d.task.State))
-	case !read:
+	case c.Result != pendingResult:
 		return newRefusal(meeting.ChangedSinceRead, "result")
 	}
 
@@ -311,12 +317,13 @@ func (d *decision) amend(c Amend) error {
 	}
 
 	helpers, err := normalizeHelpers(c.Helpers, d.task.Assignee.Person)
+	isConclusionInRange := c.Conclusion >= 0 && c.Conclusion <= meeting.MaxConclusions
 	switch {
 	case err != nil:
 		return err
 	case d.task.State == Withdrawn, d.task.IsFinished() && c.Conclusion == 0: // the notice also prints completed tasks
 		return newRefusal(meeting.BadState, string(d.task.State))
-	case c.Conclusion < 0 || c.Conclusion > meeting.MaxConclusions || (c.Conclusion > 0 && d.task.Source.Conclusion == 0):
+	case !isConclusionInRange || (c.Conclusion > 0 && d.task.Source.Conclusion == 0):
 		return newRefusal(meeting.Invalid, "conclusion")
 	case what == d.task.Description && c.Conclusion <= d.task.Source.Conclusion && slices.EqualFunc(helpers, d.task.Helpers, samePerson):
 		return nil
@@ -345,10 +352,12 @@ func (d *decision) takeOver(c TakeOver) error {
 }
 
 func (d *decision) removePerson(c RemovePerson) error {
+	if d.task.ID == "" || c.Person == "" {
+		return nil
+	}
+
 	gone := func(p Party) bool { return p.Person == c.Person && p.RemovedAt.IsZero() }
-	if d.task.ID != "" &&
-		c.Person != "" &&
-		(gone(d.task.Assigner) || gone(d.task.Assignee) || d.task.Clerk == c.Person || d.task.IsHelper(c.Person)) {
+	if gone(d.task.Assigner) || gone(d.task.Assignee) || d.task.Clerk == c.Person || d.task.IsHelper(c.Person) {
 		d.emit(PersonRemoved(c))
 	}
 	return nil

@@ -82,8 +82,11 @@ func (d *decision) normalizeAssign(c Assign) (assigned Assigned, err error) {
 // checkAssign checks that the actor may assign the task or subtask.
 func (d *decision) checkAssign(c Assign, assigned Assigned) error {
 	if c.Parent == "" {
-		own := assigned.Assigner.Person == d.actor.Person
-		if (own && !d.actor.MayAssign) || (!own && !slices.Contains(d.actor.MayAssignFor, assigned.Assigner.Person)) {
+		mayAssign := d.actor.MayAssign
+		if assigner := assigned.Assigner.Person; assigner != d.actor.Person {
+			mayAssign = slices.Contains(d.actor.MayAssignFor, assigner)
+		}
+		if !mayAssign {
 			return newRefusal(meeting.NotAllowed, c.Kind())
 		}
 	} else if err := d.checkSubtask(c, assigned); err != nil {

@@ -2,6 +2,7 @@ package task
 
 import (
 	"slices"
+	"strings"
 
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -67,10 +68,7 @@ func (s Source) normalize() (Source, error) {
 		}
 	}
 
-	ofItem := s.Document != "" || s.Vote != "" || s.Conclusion != 0
-	if (s.Meeting == "" && s.Item != "") || (s.Item == "" && ofItem) || (s.Document == "" && (s.Version != 0 || s.Page != 0)) ||
-		s.Version < 0 || s.Version > meeting.MaxVersions || s.Page < 0 || s.Page > meeting.MaxPages ||
-		s.Conclusion < 0 || s.Conclusion > meeting.MaxConclusions {
+	if !s.namesEnclosingParts() || !s.hasNumbersInRange() {
 		return s, newRefusal(meeting.Invalid, "source")
 	}
 
@@ -80,6 +78,25 @@ func (s Source) normalize() (Source, error) {
 	}
 
 	return s, nil
+}
+
+// namesEnclosingParts reports whether the source names the meeting of its item, the item of its document, vote or
+// conclusion, and the document of its version or page.
+func (s Source) namesEnclosingParts() bool {
+	needsMeeting := s.Item != ""
+	needsItem := s.Document != "" || s.Vote != "" || s.Conclusion != 0
+	needsDocument := s.Version != 0 || s.Page != 0
+	switch {
+	case needsMeeting && s.Meeting == "", needsItem && s.Item == "", needsDocument && s.Document == "":
+		return false
+	default:
+		return true
+	}
+}
+
+func (s Source) hasNumbersInRange() bool {
+	inRange := func(n, limit int) bool { return n >= 0 && n <= limit }
+	return inRange(s.Version, meeting.MaxVersions) && inRange(s.Page, meeting.MaxPages) && inRange(s.Conclusion, meeting.MaxConclusions)
 }
 
 // normalize validates and normalizes the message in place.
@@ -111,7 +128,8 @@ func (msg *Message) normalize() error {
 }
 
 func (f *File) normalize() error {
-	if len(f.Hash) != 64 || slices.ContainsFunc([]byte(f.Hash), func(c byte) bool { return (c < '0' || c > '9') && (c < 'a' || c > 'f') }) {
+	isHex := strings.Trim(f.Hash, "0123456789abcdef") == ""
+	if len(f.Hash) != 64 || !isHex {
 		return newRefusal(meeting.Invalid, "hash")
 	}
 	if f.Pages < 0 || f.Pages > meeting.MaxPages || f.Bytes < 0 || f.Bytes > meeting.MaxBytes {

@@ -47,7 +47,8 @@ func (t Task) quotedPassage(conclusion string) (out []string) {
 func Sentences(conclusion string) []string {
 	out := splitSentences(conclusion)
 	for i, s := range out {
-		out[i] = strings.TrimRight(listNumber.ReplaceAllString(strings.Join(strings.Fields(s), " "), ""), ".")
+		singleSpaced := strings.Join(strings.Fields(s), " ")
+		out[i] = strings.TrimRight(listNumber.ReplaceAllString(singleSpaced, ""), ".")
 	}
 	return out
 }

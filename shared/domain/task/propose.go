@@ -309,7 +309,8 @@ func endsSentence(runes []rune, i int) bool {
 	word := string(runes[from:i])
 	length := len([]rune(word))
 	isYearOrAcronym := length > 3 && !strings.Contains(word, ".")
-	return (length > 1 && strings.ToUpper(word) != word) || isYearOrAcronym || strings.ContainsRune(word, '/')
+	isOrdinaryWord := length > 1 && strings.ToUpper(word) != word
+	return isOrdinaryWord || isYearOrAcronym || strings.ContainsRune(word, '/')
 }
 
 // DescriptionNamesParties reports whether the description gives the work to exactly the task's assignee and helpers, by their

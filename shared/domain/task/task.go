@@ -197,12 +197,14 @@ func (t Task) IsHelper(who PersonID) bool {
 // MayActAsAssigner reports whether the person has the assigner's rights for the task. The assigner has them. The clerk
 // who entered the task also has them, unless the clerk is the assignee.
 func (t Task) MayActAsAssigner(who PersonID) bool {
-	return who != "" && (who == t.Assigner.Person || (who == t.Clerk && who != t.Assignee.Person))
+	actsAsClerk := who == t.Clerk && who != t.Assignee.Person
+	return who != "" && (who == t.Assigner.Person || actsAsClerk)
 }
 
 // Involves reports whether the task belongs in the person's list.
 func (t Task) Involves(who PersonID) bool {
-	return t.MayActAsAssigner(who) || (who != "" && t.Assignee.Person == who) || t.IsHelper(who)
+	isAssignee := who != "" && t.Assignee.Person == who
+	return t.MayActAsAssigner(who) || isAssignee || t.IsHelper(who)
 }
 
 // InvolvedPeople returns the sorted IDs of everyone involved in the task.

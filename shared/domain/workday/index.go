@@ -20,8 +20,12 @@ func (c Calendar) Index(from, to time.Time) Index {
 			year = day.Year()
 			off = c.workdayOverridesByDate(year)
 		}
-		is, said := off[day.Format(time.DateOnly)]
-		if (said && !is) || (!said && !isWeekend(day)) {
+
+		isOff, isOverridden := off[day.Format(time.DateOnly)]
+		if !isOverridden {
+			isOff = isWeekend(day)
+		}
+		if !isOff {
 			n++
 		}
 		out.cumulativeWorkdays = append(out.cumulativeWorkdays, n)
