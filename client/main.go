@@ -167,7 +167,9 @@ func run(settings settings) {
 	a11y.Start(window.Canvas(), ui.AccessibleScreen)
 	stop := forwardControllerUpdatesToUI(ctrl, ui.Shell, settings)
 	defer stop()
-	defer ctrl.Device.Subscribe(func() { mainthread.Do(func() { size.update(window) }) })()
+
+	updateSize := func() { size.update(window) }
+	defer ctrl.Device.Subscribe(func() { mainthread.Do(updateSize) })()
 	defer serveUIInspector(window)()
 
 	defer followAppLifecycle(a, ctrl.Device, &inBackground, settings.Projector)()

@@ -49,10 +49,14 @@ func (r *Replica) OpenLayer(meetingID string, layerID meeting.LayerID) Effects {
 // subscribeLayer subscribes to a document's shared annotation layer, if OpenLayer was called for the layer and the user
 // may see it.
 func (r *Replica) subscribeLayer(sub *meetingSubscription, layerID meeting.LayerID, l *layerSubscription, effects *Effects) {
-	if !l.isOpen || r.phase == offline || !sub.isLive || l.isLive || l.isAwaitingResponse() || l.refusalCode != "" ||
-		!sub.confirmedState.MaySeeItem(r.options.Person, layerID.Item) || r.subscriptionCount() >= protocol.MaxStreams {
+	needsSubscription := l.isOpen && !l.isLive && !l.isAwaitingResponse() && l.refusalCode == ""
+	if !needsSubscription || r.phase == offline || !sub.isLive {
 		return
 	}
+	if !sub.confirmedState.MaySeeItem(r.options.Person, layerID.Item) || r.subscriptionCount() >= protocol.MaxStreams {
+		return
+	}
+
 	effects.subscribe(markSubscriptionRequested(&l.subscription, inkStream(sub.id, layerID)))
 }
 

@@ -310,11 +310,13 @@ func (r *Replica) hasReachedPositions(positions []protocol.Position) bool {
 		}
 
 		l, _ := r.findSubscription(name)
-		switch {
-		case l == nil:
-		case l.isAwaitingResponse():
-			return false
-		case l.isLive && l.seq < at.Seq && (at.Epoch == "" || at.Epoch == l.epoch):
+		if l == nil {
+			continue
+		}
+
+		isSameEpoch := at.Epoch == "" || at.Epoch == l.epoch
+		isBehind := l.isLive && isSameEpoch && l.seq < at.Seq
+		if l.isAwaitingResponse() || isBehind {
 			return false
 		}
 	}

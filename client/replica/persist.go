@@ -118,7 +118,8 @@ func (r *Replica) ImportOutbox(data []byte) (Effects, error) {
 			continue
 		}
 
-		if (p.reportedAsDone && (free <= 0 || len(p.positionsAfterCommand) == 0)) || len(all)+len(r.pendingCommands) >= MaxPendingCommands {
+		isDispensable := p.reportedAsDone && (free <= 0 || len(p.positionsAfterCommand) == 0)
+		if isDispensable || len(all)+len(r.pendingCommands) >= MaxPendingCommands {
 			continue
 		}
 		if p.reportedAsDone {
@@ -146,7 +147,8 @@ func (r *Replica) addMeetingsOfPendingCommands() {
 
 func (k savedCommand) decode() (*pendingCommand, error) {
 	name, ok := protocol.ParseStream(k.Stream)
-	if !ok || (name.Meeting == "" && name.Kind != protocol.StreamTasks) || len(k.Body) == 0 || len(k.Body) > MaxCommandSize {
+	acceptsCommands := name.Meeting != "" || name.Kind == protocol.StreamTasks
+	if !ok || !acceptsCommands || len(k.Body) == 0 || len(k.Body) > MaxCommandSize {
 		return nil, fmt.Errorf("%w: command %q", ErrUnreadableSavedState, k.ID)
 	}
 
@@ -200,8 +202,14 @@ func (r *Replica) cacheHasReachedPositions(positions []protocol.Position) bool {
 		if !ok {
 			return false
 		}
+
 		l, _ := r.findSubscription(name)
-		if l == nil || !l.hasCachedState || l.seq < at.Seq || (at.Epoch != "" && at.Epoch != l.epoch) {
+		if l == nil || !l.hasCachedState {
+			return false
+		}
+
+		isSameEpoch := at.Epoch == "" || at.Epoch == l.epoch
+		if !isSameEpoch || l.seq < at.Seq {
 			return false
 		}
 	}
@@ -306,15 +314,18 @@ func (r *Replica) Import(data []byte) (Effects, error) {
 	if err != nil || in.FormatVersion != storageFormatVersion || in.ReducerVersions != r.newSavedState().ReducerVersions {
 		return e, fmt.Errorf("%w: state", ErrUnreadableSavedState)
 	}
-	if in.Person != r.options.Person || (r.roomID != "" && in.Room != "" && in.Room != r.roomID) {
+
+	isOtherRoom := r.roomID != "" && in.Room != "" && in.Room != r.roomID
+	if in.Person != r.options.Person || isOtherRoom {
 		return e, ErrOtherRoom
 	}
 
 	trial := New(r.options) // import into a scratch replica, so that corrupt data has no effect
 	for _, k := range in.Streams {
 		name, _ := protocol.ParseStream(k.Stream)
-		if (name.Kind == protocol.StreamPrivateNotes && in.NotesReducerVersion != notes.ReducerVersion) ||
-			(name.Kind == protocol.StreamTasks && in.TasksReducerVersion != task.ReducerVersion) {
+		isOutdatedNotes := name.Kind == protocol.StreamPrivateNotes && in.NotesReducerVersion != notes.ReducerVersion
+		isOutdatedTasks := name.Kind == protocol.StreamTasks && in.TasksReducerVersion != task.ReducerVersion
+		if isOutdatedNotes || isOutdatedTasks {
 			continue
 		}
 		if err := trial.importStream(k); err != nil {

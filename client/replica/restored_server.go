@@ -43,6 +43,7 @@ func (r *Replica) applyRollback(name protocol.StreamName, sub *meetingSubscripti
 			r.commandsToRestoreLostNotes(id, was.Secretariat[id], sub.confirmedState.Secretariat[id])...,
 		)
 	case name.HasLimitedReaders() || name.Kind == meeting.StreamInk || !was.People[r.options.Person].HasRole(meeting.Secretary):
+		// losses are reported only to secretaries, and only for the meeting and its items
 	case name.Kind == meeting.StreamMeeting:
 		effects.LostByServerRestore = append(effects.LostByServerRestore, lostMeetingChanges(was, sub.confirmedState)...)
 	default:

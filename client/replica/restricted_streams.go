@@ -51,7 +51,9 @@ func (sub *meetingSubscription) splitItemsByPriority(items []meeting.ItemID) (fi
 		if isPostponed {
 			postponed++
 		}
-		if id == s.Current || slices.Contains(sub.preferredItems, id) || (isPostponed && postponed <= maxPreferredItems) {
+
+		isEarlyPostponed := isPostponed && postponed <= maxPreferredItems
+		if id == s.Current || slices.Contains(sub.preferredItems, id) || isEarlyPostponed {
 			first = append(first, id)
 		} else {
 			others = append(others, id)

@@ -435,7 +435,7 @@ func (d *database) finishBatch(batch []*queuedOperation, err error) {
 		if s.kind == opWrite && !isHeldInMemory(s.name) {
 			d.lastWriteFailed = err != nil
 			d.queuedBytes -= len(s.data)
-			if p, ok := d.unwrittenPages[s.name]; ok && (len(p) == 0 || (len(s.data) > 0 && &p[0] == &s.data[0])) {
+			if p, ok := d.unwrittenPages[s.name]; ok && (len(p) == 0 || startsAtSameByte(p, s.data)) {
 				delete(d.unwrittenPages, s.name)
 				if err == nil {
 					d.pageCache.put(s.name, s.data)
@@ -462,6 +462,11 @@ func (d *database) finishBatch(batch []*queuedOperation, err error) {
 			s.result <- err
 		}
 	}
+}
+
+// startsAtSameByte reports whether two slices begin at the same address.
+func startsAtSameByte(a, b []byte) bool {
+	return len(a) > 0 && len(b) > 0 && &a[0] == &b[0]
 }
 
 // recordCommitted updates the in-memory state after a committed operation. The caller holds d.mu.

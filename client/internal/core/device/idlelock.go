@@ -160,9 +160,13 @@ func (login *Login) reportDeadline(now time.Time, limit time.Duration) {
 	deadline := lock.LastInput.Add(limit)
 	gain := deadline.Sub(lock.reportedDeadline).Abs()
 
-	isDue := d.view.ConnState == session.ConnLive && (gain >= step || (gain > 0 && lock.reportedDeadline.Sub(now) < step))
-	if d.closed || lock.isReporting || now.Sub(lock.reportedAt).Abs() < idleReportRetryDelay ||
-		(!isDue && !login.Session.Connection.IsLocked()) {
+	if d.closed || lock.isReporting || now.Sub(lock.reportedAt).Abs() < idleReportRetryDelay {
+		return
+	}
+
+	expiresSoon := gain > 0 && lock.reportedDeadline.Sub(now) < step
+	isDue := d.view.ConnState == session.ConnLive && (gain >= step || expiresSoon)
+	if !isDue && !login.Session.Connection.IsLocked() {
 		return
 	}
 
@@ -256,16 +260,17 @@ func (d *Device) Unlock(pin string) {
 
 // checkPIN returns the state of the lock after an attempt. The server decides, unless it is unreachable.
 func (login *Login) checkPIN(lock idleLock, pin string, online bool) idleLock {
-	mayCheckHere := len(lock.PIN.Hash) > 0 && lock.OfflineFailures < maxOfflineUnlocks && (!online || !lock.isRefused)
+	needsServer := online && lock.isRefused
+	mayCheckHere := len(lock.PIN.Hash) > 0 && lock.OfflineFailures < maxOfflineUnlocks && !needsServer
 	code := session.CodeNetwork
 	if online || !mayCheckHere {
 		code = ErrorCode(login.Send(protocol.Unlock.With(protocol.UnlockRequest{PIN: pin, External: lock.Method.External}).Call))
 	}
 
+	isUnreachable := code == session.CodeNetwork || code == protocol.CodeUnavailable || code == protocol.CodeProviderUnavailable
 	if code == "" {
 		login.Session.Connection.NoteUnlocked()
-	} else if !mayCheckHere ||
-		(code != session.CodeNetwork && code != protocol.CodeUnavailable && code != protocol.CodeProviderUnavailable) {
+	} else if !mayCheckHere || !isUnreachable {
 		lock.errorCode = code
 		return lock
 	}

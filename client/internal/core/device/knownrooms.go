@@ -95,9 +95,8 @@ func (d *Device) rememberRoom(r knownRoom) {
 func (d *Device) saveRoomAddresses(login *Login) {
 	at := login.Session.Server().BaseURL()
 	for i, r := range d.knownRooms {
-		if isSameRoom(r, login.room.ID, login.room.ServerKeyFingerprint) &&
-			d.view.ConnState == session.ConnLive &&
-			(r.Address != at || r.StandbyAddress != d.view.StandbyAddress) {
+		hasMoved := r.Address != at || r.StandbyAddress != d.view.StandbyAddress
+		if isSameRoom(r, login.room.ID, login.room.ServerKeyFingerprint) && d.view.ConnState == session.ConnLive && hasMoved {
 			d.knownRooms[i].Address = at
 			d.knownRooms[i].StandbyAddress = d.view.StandbyAddress
 			d.saveRooms()

@@ -321,8 +321,11 @@ func (d *Device) JoinRoomAtAddress(text string) error {
 	for _, r := range d.knownRooms {
 		// If the device has saved a server key for this address, require that key. The user is then warned if a
 		// different server responds at the address.
-		if (r.Address == t.baseURL && (t.keyFingerprint.IsZero() || t.keyFingerprint.Equal(r.ServerKeyFingerprint))) ||
-			(t.keyTrusted && t.keyFingerprint.Equal(r.ServerKeyFingerprint) && (t.id == "" || t.id == r.ID)) {
+		hasSameKey := t.keyFingerprint.Equal(r.ServerKeyFingerprint)
+		matchesByAddress := r.Address == t.baseURL && (t.keyFingerprint.IsZero() || hasSameKey)
+		fitsID := t.id == "" || t.id == r.ID
+		matchesByKey := t.keyTrusted && hasSameKey && fitsID
+		if matchesByAddress || matchesByKey {
 			r.Address = t.baseURL
 			t.id = r.ID
 			t.keyFingerprint = r.ServerKeyFingerprint

@@ -164,6 +164,7 @@ func (d *Device) cleanSharedDeviceData() {
 			// Failed deletions are retried at the next start.
 			switch {
 			case person == last && room.UsesCookie && d.opt.IsResumedTab:
+				// the tab was only reloaded, and its user continues
 			case encrypted && d.Now().Before(record.Expires):
 				d.deleteSentRecords(room, area)
 			case encrypted || (person == last && room.SharedDevice):

@@ -188,6 +188,7 @@ func (v View) IsFileWithheld(hash string) bool {
 func (v View) WithheldCode(meetingID string, item meeting.ItemID, rules meeting.Handling) string {
 	switch {
 	case !rules.IsConfidential():
+		return ""
 	case v.Meetings[meetingID].IsRecalled(item, rules):
 		return protocol.CodeRecalled
 	case rules.NoOffline && (v.ConnState == ConnOffline || v.ConnState == ConnEnded):

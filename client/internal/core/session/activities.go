@@ -72,25 +72,32 @@ func (l *ActivityLog) ReportPrinted(name string, file []byte) {
 func (l *ActivityLog) saveActivity(a protocol.DocumentActivity) {
 	a.ID = rand.Text()
 	a.At = l.now()
-	record := ActivityRecordPrefix + a.ID
-	withoutName := a
-	withoutName.Name = ""
-
-	data, err := json.Marshal(withoutName)
-	if err == nil && a.Name != "" {
-		err = l.area.SaveRecord(fileNameRecordPrefix+record, []byte(a.Name))
-	}
-	if err == nil {
-		err = l.area.SaveRecord(record, data)
-	}
-
-	if err != nil { // the disk is full, which the session reports elsewhere
+	if err := l.writeActivity(a); err != nil { // the disk is full, which the session reports elsewhere
 		l.mu.Lock()
 		l.unsaved = append(l.unsaved, a)
 		l.mu.Unlock()
 	}
 
 	l.wake.send()
+}
+
+// writeActivity stores an activity, with its file name in a separate record.
+func (l *ActivityLog) writeActivity(a protocol.DocumentActivity) error {
+	withoutName := a
+	withoutName.Name = ""
+	data, err := json.Marshal(withoutName)
+	if err != nil {
+		return err
+	}
+
+	record := ActivityRecordPrefix + a.ID
+	if a.Name != "" {
+		if err := l.area.SaveRecord(fileNameRecordPrefix+record, []byte(a.Name)); err != nil {
+			return err
+		}
+	}
+
+	return l.area.SaveRecord(record, data)
 }
 
 // run sends the saved activities whenever there are some and the session is connected.

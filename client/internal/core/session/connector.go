@@ -45,9 +45,12 @@ func (b *backoff) nextDelay(retry protocol.ReconnectPolicy) time.Duration {
 // recordConnection adjusts the reconnect delay after a connection ends. A long-lived connection resets the delay. After
 // a short connection, the delay is reduced if the network failed, but not if the server closed the connection.
 func (b *backoff) recordConnection(accepted bool, duration time.Duration, err error) {
+	if !accepted {
+		return
+	}
+
 	var closed *CloseError
 	switch {
-	case !accepted:
 	case duration >= minStableConnDuration:
 		b.attempts = 0
 	case !errors.As(err, &closed):

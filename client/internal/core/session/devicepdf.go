@@ -135,6 +135,7 @@ func (dp *DevicePDFs) RenderPage(ctx context.Context, r DocumentRef, request pdf
 
 	switch {
 	case !ok:
+		return nil, pdfrender.ErrUnavailable
 	case online:
 		ok = !failed && dp.isEngineReady() && dp.missingChunkCount(r, v) <= maxForegroundChunks
 	default: // without the server, waiting for the engine or trying again is better than no page

@@ -122,8 +122,11 @@ func anchorMapPart(r DocumentRef, oldHash string) documentPart {
 
 func validateImage(data []byte) error {
 	c, _, err := image.DecodeConfig(bytes.NewReader(data))
-	if err == nil && (c.Width < 1 || c.Height < 1 || c.Width > maxImageSidePixels || c.Height > maxImageSidePixels) {
-		err = fmt.Errorf("invalid image size %d x %d", c.Width, c.Height)
+	if err != nil {
+		return err
 	}
-	return err
+	if c.Width < 1 || c.Height < 1 || c.Width > maxImageSidePixels || c.Height > maxImageSidePixels {
+		return fmt.Errorf("invalid image size %d x %d", c.Width, c.Height)
+	}
+	return nil
 }

@@ -139,8 +139,13 @@ func (pl *prefetchPlanner) plan() iter.Seq[prefetchItem] {
 			return yieldDocumentPages(ref, pl.attempts.firstUntriedPage(ref, width), count, width, yield)
 		}
 		for d := range documents {
-			v, asPDF := pl.pdfs.prefetchedVersion(d.ref)
-			if (asPDF && !pl.yieldPDF(d.ref, v, yield)) || (!asPDF && !yieldSeries(d.ref, d.page, imageWidth)) {
+			var goesOn bool
+			if v, asPDF := pl.pdfs.prefetchedVersion(d.ref); asPDF {
+				goesOn = pl.yieldPDF(d.ref, v, yield)
+			} else {
+				goesOn = yieldSeries(d.ref, d.page, imageWidth)
+			}
+			if !goesOn {
 				return
 			}
 		}
@@ -205,10 +210,15 @@ func (pl *prefetchPlanner) yieldPresentedPages(meetingID string, m meeting.State
 	}
 
 	v, asPDF := pl.pdfs.prefetchedVersion(ref)
-	needsImage := !asPDF ||
-		!pl.pdfs.isEngineReady() ||
-		(pdfChunkCount(v.Bytes) > maxForegroundChunks && pl.pdfs.missingChunkCount(ref, v) > maxForegroundChunks)
-	if !yield(prefetchItem{ref: ref}) || (needsImage && !yield(prefetchItem{ref: ref, page: page, width: protocol.WidthSmall})) {
+	needsImage := !asPDF || !pl.pdfs.isEngineReady()
+	if !needsImage && pdfChunkCount(v.Bytes) > maxForegroundChunks {
+		needsImage = pl.pdfs.missingChunkCount(ref, v) > maxForegroundChunks
+	}
+
+	if !yield(prefetchItem{ref: ref}) {
+		return false
+	}
+	if needsImage && !yield(prefetchItem{ref: ref, page: page, width: protocol.WidthSmall}) {
 		return false
 	}
 	if asPDF {

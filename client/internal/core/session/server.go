@@ -120,15 +120,18 @@ func (s *Server) closeIdleConnections() {
 // from the client's.
 func (s *Server) RoomInfo(ctx context.Context) (protocol.RoomInfo, error) {
 	info, err := Fetch(ctx, s, protocol.GetRoom.At())
-	switch what := strconv.Itoa(info.Protocol); {
-	case err != nil:
-	case info.Protocol > protocol.Version:
-		err = &Error{Code: CodeClientTooOld, Detail: what}
-	case info.Protocol < protocol.Version:
-		err = &Error{Code: CodeServerTooOld, Detail: what}
+	if err != nil {
+		return info, err
 	}
 
-	return info, err
+	switch version := strconv.Itoa(info.Protocol); {
+	case info.Protocol > protocol.Version:
+		return info, &Error{Code: CodeClientTooOld, Detail: version}
+	case info.Protocol < protocol.Version:
+		return info, &Error{Code: CodeServerTooOld, Detail: version}
+	}
+
+	return info, nil
 }
 
 // SignIn authenticates a user and uses the returned token for later requests.

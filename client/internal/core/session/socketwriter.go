@@ -48,12 +48,7 @@ func (w *socketWriter) run() {
 			continue
 		}
 
-		data, err := json.Marshal(m)
-		if err == nil {
-			err = w.socket.Write(data)
-		}
-
-		if err != nil {
+		if err := w.write(m); err != nil {
 			w.socket.Close() // the read loop handles the failure
 			return
 		}
@@ -65,6 +60,14 @@ func (w *socketWriter) run() {
 			w.startReplyTimer()
 		}
 	}
+}
+
+func (w *socketWriter) write(m protocol.Message) error {
+	data, err := json.Marshal(m)
+	if err != nil {
+		return err
+	}
+	return w.socket.Write(data)
 }
 
 // stop makes run return when it has nothing more to write.

@@ -162,7 +162,9 @@ func (c *progressReader) Read(p []byte) (int, error) {
 	}
 
 	c.mu.Lock()
-	if c.size >= 0 && (sent > c.size || extra > 0 || (errors.Is(err, io.EOF) && sent < c.size)) {
+	hasGrown := sent > c.size || extra > 0
+	hasShrunk := errors.Is(err, io.EOF) && sent < c.size
+	if c.size >= 0 && (hasGrown || hasShrunk) {
 		n = 0
 		err = errSizeChanged
 	}

@@ -46,7 +46,8 @@ type CopyOptions struct {
 
 func isUnfinished(s meeting.State, id meeting.ItemID) bool {
 	state := s.Items[id].State
-	return state == meeting.Postponed || (s.Phase == meeting.Closed && (state == meeting.Waiting || state == meeting.Suspended))
+	isPending := state == meeting.Waiting || state == meeting.Suspended
+	return state == meeting.Postponed || (s.Phase == meeting.Closed && isPending)
 }
 
 // isNeverCopied is true for withdrawn items, and for the review of tasks, whose list is out of date.
@@ -72,8 +73,11 @@ func (svc *MeetingService) PreviewCopy(sourceID string) (summary CopySummary, ok
 	}
 
 	for _, id := range s.Agenda {
+		if isNeverCopied(s, id) {
+			continue
+		}
+
 		switch details, readable := itemDetails(s, id); {
-		case isNeverCopied(s, id):
 		case !readable:
 			summary.SkippedCount++
 		case isUnfinished(s, id):
@@ -235,17 +239,23 @@ func (svc *MeetingService) copyItem(
 		Audience:   audience,
 		Wider:      i.Wider,
 	})
-	if script := s.Scripts[original]; err == nil && script != "" && isUnfinished(s, original) {
-		err = svc.device.Submit(meetingID, meeting.SetScript{Item: item, Text: script})
-	}
-
-	if err != nil || !withDocuments {
+	if err != nil {
 		return item, err
 	}
 
+	if script := s.Scripts[original]; script != "" && isUnfinished(s, original) {
+		if err := svc.device.Submit(meetingID, meeting.SetScript{Item: item, Text: script}); err != nil {
+			return item, err
+		}
+	}
+
+	if !withDocuments {
+		return item, nil
+	}
+
 	for _, d := range s.Contents[original].Documents {
-		err := svc.device.Submit(meetingID, d.AttachCopy(item, meeting.DocumentID(uuid.NewString())))
-		if err != nil {
+		copyID := meeting.DocumentID(uuid.NewString())
+		if err := svc.device.Submit(meetingID, d.AttachCopy(item, copyID)); err != nil {
 			return item, err
 		}
 	}

@@ -112,15 +112,12 @@ func (svc *MeetingService) RotatePages(
 
 		rotation := protocol.RotatePagesRequest{Degrees: degrees, Pages: pages}
 		got, err := session.Fetch(ctx, s, protocol.RotatePages.With(rotation, meetingID, string(item), d.LatestVersion().Hash))
-		if err == nil {
-			err = svc.device.Submit(meetingID, NewVersionCommand(item, doc, meeting.Version{
-				Hash:  got.Hash,
-				Name:  got.Name,
-				Pages: got.Pages,
-				Bytes: got.Bytes,
-			}))
+		if err != nil {
+			done(err)
+			return
 		}
 
-		done(err)
+		rotated := meeting.Version{Hash: got.Hash, Name: got.Name, Pages: got.Pages, Bytes: got.Bytes}
+		done(svc.device.Submit(meetingID, NewVersionCommand(item, doc, rotated)))
 	}, done)
 }

@@ -334,6 +334,7 @@ func (svc *MeetingService) MeetingEditorView(meetingID string) MeetingEditorView
 func (out *MeetingEditorView) countParticipant(p meeting.Participant) {
 	switch {
 	case p.HasRole(meeting.Projector):
+		// a projector is not a person
 	case p.IsGuest():
 		out.GuestCount++
 	case p.Member:

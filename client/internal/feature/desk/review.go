@@ -40,13 +40,13 @@ func (svc *MeetingService) AddTaskReviewItem(meetingID string, done func(item me
 // attachTaskReview attaches the task list to the review item, creating the item or replacing the old list as needed.
 func (svc *MeetingService) attachTaskReview(meetingID string, taskList File) (item meeting.ItemID, err error) {
 	for _, u := range svc.uploadsOf(meetingID, false) { // check uploads first: a finished one is already in the agenda
-		switch {
-		case u.Name != taskList.Name:
-		case u.Stage == UploadSending, u.Stage == UploadProcessing:
-			return u.Item, nil // the running upload is recent, so do not start another
-		default:
-			svc.CancelUpload(u.ID)
+		if u.Name != taskList.Name {
+			continue
 		}
+		if u.Stage == UploadSending || u.Stage == UploadProcessing {
+			return u.Item, nil // the running upload is recent, so do not start another
+		}
+		svc.CancelUpload(u.ID)
 	}
 
 	state := svc.device.SessionView().Meetings[meetingID]

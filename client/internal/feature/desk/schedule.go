@@ -36,7 +36,8 @@ func lateAdvanceVotes(s meeting.State) (out []LateAdvanceVote) {
 			if v.State == meeting.Prepared {
 				deadline = v.Plan.Until
 			}
-			if v.Plan.InAdvance && (v.State == meeting.Prepared || v.State == meeting.AcceptingBallots) && deadline.After(s.Starts) {
+			canStillRun := v.State == meeting.Prepared || v.State == meeting.AcceptingBallots
+			if v.Plan.InAdvance && canStillRun && deadline.After(s.Starts) {
 				out = append(out, LateAdvanceVote{s.ItemNumber(id), deadline})
 			}
 		}

@@ -307,7 +307,8 @@ func (svc *MeetingService) warnOfStampOnScan(login *device.Login, u *uploadJob, 
 		}
 
 		// An error is no reason to stop: the device may be offline, or the document not attached yet.
-		if err == nil && (!progress.Running || len(progress.Pending) == 0 || progress.Pending[0] > protocol.StampPages) {
+		awaitsStampPages := progress.Running && len(progress.Pending) > 0 && progress.Pending[0] <= protocol.StampPages
+		if err == nil && !awaitsStampPages {
 			return
 		}
 	}

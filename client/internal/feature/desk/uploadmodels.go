@@ -53,8 +53,8 @@ func (u *Upload) finish(r protocol.UploadResponse) {
 
 // HasWarnings reports whether a successful upload has warnings for the user.
 func (u Upload) HasWarnings() bool {
-	return u.SecrecyStamp != "" || u.MissingGlyphs || len(u.SubstitutedFonts) > 0 || u.LegacyTextConverted || len(u.MissingText) > 0 ||
-		len(u.Omissions) > 0 || u.CommentsUnread
+	hasTextProblems := u.MissingGlyphs || len(u.SubstitutedFonts) > 0 || u.LegacyTextConverted || len(u.MissingText) > 0
+	return hasTextProblems || u.SecrecyStamp != "" || len(u.Omissions) > 0 || u.CommentsUnread
 }
 
 // UploadStage is the state of an upload.

@@ -44,7 +44,8 @@ func ListZip(archive File) (files []File, err error) {
 		packed += f.CompressedSize64
 	}
 
-	if len(z.File) > maxZipEntries || total > maxUnzippedBytes || (total > minBytesForRatioCheck && total/maxCompressionRatio > packed) {
+	isOverCompressed := total > minBytesForRatioCheck && total/maxCompressionRatio > packed
+	if len(z.File) > maxZipEntries || total > maxUnzippedBytes || isOverCompressed {
 		return nil, device.NewError("pdf_too_large")
 	}
 

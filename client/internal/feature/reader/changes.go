@@ -82,7 +82,8 @@ func (svc *Service) fetchChanges(login *device.Login, load *changesLoad) {
 	})
 
 	if err != nil || got.Provisional {
-		time.AfterFunc(changesRetryDelay, func() { svc.update(func() { load.isDue = true }) })
+		markDue := func() { load.isDue = true }
+		time.AfterFunc(changesRetryDelay, func() { svc.update(markDue) })
 	}
 }
 

@@ -51,16 +51,26 @@ func (svc *Service) Document(meetingID string, item meeting.ItemID, hash string)
 		return nil, device.NewError(code)
 	}
 
-	_, isAnswer := view.Meetings[meetingID].AnswerFileName(view.Me.ID, hash)
-	_, isSubmission := view.Meetings[meetingID].FindSubmission(view.Me.ID, item, hash)
-	allowed := isAnswer || isSubmission ||
-		hasVersion(view.Meetings[meetingID], item, hash) || isOwnSubmission(view.SubmissionsDue, meetingID, item, hash) ||
-		slices.ContainsFunc(view.Received, func(m protocol.MeetingSummary) bool { return m.ID == meetingID }) ||
-		slices.ContainsFunc(view.Meetings[meetingID].ReadableOfficialVersions(view.Me.ID), func(v meeting.OfficialVersion) bool {
-			return v.Ref.RouteItem() == item && v.LatestFile().Hash == hash
-		})
-
+	allowed := isKnownFile(view, meetingID, item, hash)
 	return svc.getOrLoadDocument(session.DocumentRef{Meeting: meetingID, Item: item, Hash: hash}, rules, allowed)
+}
+
+// isKnownFile reports whether the view offers a file to the user. For a meeting whose documents the user has only
+// received, it accepts any file.
+func isKnownFile(view session.View, meetingID string, item meeting.ItemID, hash string) bool {
+	s := view.Meetings[meetingID]
+	_, isAnswer := s.AnswerFileName(view.Me.ID, hash)
+	_, isSubmission := s.FindSubmission(view.Me.ID, item, hash)
+	if isAnswer || isSubmission || hasVersion(s, item, hash) || isOwnSubmission(view.SubmissionsDue, meetingID, item, hash) {
+		return true
+	}
+	if slices.ContainsFunc(view.Received, func(m protocol.MeetingSummary) bool { return m.ID == meetingID }) {
+		return true
+	}
+
+	return slices.ContainsFunc(s.ReadableOfficialVersions(view.Me.ID), func(v meeting.OfficialVersion) bool {
+		return v.Ref.RouteItem() == item && v.LatestFile().Hash == hash
+	})
 }
 
 // TaskDocument is like Document for a file attached to a task step.
@@ -330,14 +340,9 @@ func (d *Document) PageImage(ctx context.Context, page, width int) (*image.RGBA,
 	}
 
 	sourceWidth := max(width, d.CachedImageWidth(page))
-	data, err := d.session.Documents.PageImage(ctx, d.ref, page, sourceWidth)
+	img, err := d.fetchPageImage(ctx, page, sourceWidth)
 	if err == nil {
-		img, bad := decodeImage(data)
-		if bad == nil {
-			return shrinkToWidth(img, width), nil
-		}
-		d.session.Documents.EvictPageImage(d.ref, page, sourceWidth)
-		err = &session.Error{Code: session.CodeBadResponse, Detail: "picture", Err: bad}
+		return shrinkToWidth(img, width), nil
 	}
 
 	if ctx.Err() == nil {
@@ -347,6 +352,22 @@ func (d *Document) PageImage(ctx context.Context, page, width int) (*image.RGBA,
 	}
 
 	return nil, err
+}
+
+// fetchPageImage loads and decodes the server's picture of a page. It evicts a picture that cannot be decoded.
+func (d *Document) fetchPageImage(ctx context.Context, page, width int) (*image.RGBA, error) {
+	data, err := d.session.Documents.PageImage(ctx, d.ref, page, width)
+	if err != nil {
+		return nil, err
+	}
+
+	img, err := decodeImage(data)
+	if err != nil {
+		d.session.Documents.EvictPageImage(d.ref, page, width)
+		return nil, &session.Error{Code: session.CodeBadResponse, Detail: "picture", Err: err}
+	}
+
+	return img, nil
 }
 
 // PalettedImage returns the cached image of a page in a width, or nil if there is none or it is not a paletted PNG.

@@ -33,7 +33,10 @@ func (f PresenterFollowState) PresentedPosition() agenda.Position { return f.pre
 // IsAwayFromPresentedPage reports whether the reader is on another page than the presenter, or has paused, so that "back to the
 // presented page" should be offered.
 func (f PresenterFollowState) IsAwayFromPresentedPage() bool {
-	return f.stoppedFollowing && !f.presentedPosition.IsZero() && (f.isPaused || f.position != f.presentedPosition)
+	if !f.stoppedFollowing || f.presentedPosition.IsZero() {
+		return false
+	}
+	return f.isPaused || f.position != f.presentedPosition
 }
 
 // Update returns the follow state that results from the meeting's current state. The result does not depend on meeting

@@ -34,7 +34,9 @@ func (a MeetingFilter) timeRange() (after, before time.Time) {
 // Matches reports whether a meeting matches the filter's Kind and Year fields. It ignores the Unit field, because the
 // entries of the meeting list contain no units.
 func (a MeetingFilter) Matches(kind string, starts time.Time) bool {
-	return (a.Kind == "" || a.Kind == kind) && (a.Year == 0 || (!starts.IsZero() && starts.Local().Year() == a.Year))
+	matchesKind := a.Kind == "" || a.Kind == kind
+	matchesYear := a.Year == 0 || (!starts.IsZero() && starts.Local().Year() == a.Year)
+	return matchesKind && matchesYear
 }
 
 // MeetingSearchView holds the results so far of a search across all meetings.
@@ -93,7 +95,8 @@ func (svc *Service) FindMeetings(filter MeetingFilter, phrase string) error {
 		svc.meetingSearch = nil
 	}
 
-	if (!ok && (phrase != "" || filter.Unit == "")) || svc.device.CurrentLogin() == nil {
+	searchesByUnitOnly := phrase == "" && filter.Unit != ""
+	if (!ok && !searchesByUnitOnly) || svc.device.CurrentLogin() == nil {
 		if phrase == "" {
 			return nil
 		}
@@ -153,7 +156,11 @@ func (svc *Service) MeetingSearchResults() MeetingSearchView {
 		}
 
 		m = removeWithdrawnHits(s, view, m)
-		if len(m.Hits) > 0 || (v.Phrase == "" && (!here || matchesUnit(s, view.Me.ID, v.Filter))) {
+		isMatch := len(m.Hits) > 0
+		if !isMatch && v.Phrase == "" { // a search without a phrase matches by unit
+			isMatch = !here || matchesUnit(s, view.Me.ID, v.Filter)
+		}
+		if isMatch {
 			left = append(left, m)
 		}
 	}
@@ -180,17 +187,17 @@ func removeHiddenHits(atSearch, current meeting.State, person meeting.PersonID, 
 		}
 	}
 
-	closed := len(left) < len(m.Hits)
+	hasLostItems := len(left) < len(m.Hits)
 	if !atSearch.Exists() {
 		atSearch.Agenda = current.Agenda // unknown which items were already hidden
 	}
 
-	for _, i := range atSearch.Agenda {
-		closed = closed || (!current.MaySeeItem(person, i) && (!atSearch.Exists() || atSearch.MaySeeItem(person, i)))
+	hasBecomeHidden := func(i meeting.ItemID) bool {
+		return !current.MaySeeItem(person, i) && (!atSearch.Exists() || atSearch.MaySeeItem(person, i))
 	}
 
 	m.Hits = left
-	if closed {
+	if hasLostItems || slices.ContainsFunc(atSearch.Agenda, hasBecomeHidden) {
 		m.Pages = countPageHits(left)
 	}
 

@@ -78,9 +78,10 @@ func (c meetingContext) fillPresenterActions(out *View) {
 }
 
 func (c meetingContext) hasFollowerCounts() bool {
-	return c.State.Current != "" &&
-		!c.IsCurrentItemHidden() &&
-		(c.ControlsPresentation(c.State.Contents[c.State.Current]) || c.State.MayChair(c.Me))
+	if c.State.Current == "" || c.IsCurrentItemHidden() {
+		return false
+	}
+	return c.ControlsPresentation(c.State.Contents[c.State.Current]) || c.State.MayChair(c.Me)
 }
 
 // fillDocument describes the document at out.Position.

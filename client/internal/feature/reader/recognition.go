@@ -63,5 +63,6 @@ func (svc *Service) onRecognitionLoaded(load *recognitionLoad, progress protocol
 		return
 	}
 
-	time.AfterFunc(delay, func() { svc.update(func() { load.isDue = true }) })
+	markDue := func() { load.isDue = true }
+	time.AfterFunc(delay, func() { svc.update(markDue) })
 }

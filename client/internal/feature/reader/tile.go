@@ -15,14 +15,9 @@ import (
 // failure, Tile may return a low-resolution substitute image together with the error.
 func (d *Document) Tile(ctx context.Context, page, width, x, y int) (*image.RGBA, error) {
 	d.noteShown()
-	data, err := d.session.Documents.Tile(ctx, d.ref, page, width, x, y)
+	img, err := d.fetchTile(ctx, page, width, x, y)
 	if err == nil {
-		img, bad := decodeImage(data)
-		if bad == nil {
-			return img, nil
-		}
-		d.session.Documents.EvictTile(d.ref, page, width, x, y)
-		err = &session.Error{Code: session.CodeBadResponse, Detail: "tile", Err: bad}
+		return img, nil
 	}
 
 	if ctx.Err() != nil {
@@ -34,8 +29,24 @@ func (d *Document) Tile(ctx context.Context, page, width, x, y int) (*image.RGBA
 		return nil, err
 	}
 
-	img, _ := d.fallbackTile(page, width, x, y)
+	img, _ = d.fallbackTile(page, width, x, y)
 	return img, err
+}
+
+// fetchTile loads and decodes a tile. It evicts a tile that cannot be decoded.
+func (d *Document) fetchTile(ctx context.Context, page, width, x, y int) (*image.RGBA, error) {
+	data, err := d.session.Documents.Tile(ctx, d.ref, page, width, x, y)
+	if err != nil {
+		return nil, err
+	}
+
+	img, err := decodeImage(data)
+	if err != nil {
+		d.session.Documents.EvictTile(d.ref, page, width, x, y)
+		return nil, &session.Error{Code: session.CodeBadResponse, Detail: "tile", Err: err}
+	}
+
+	return img, nil
 }
 
 // isResolutionError reports whether a tile request failed in a way that a lower resolution might avoid. This covers

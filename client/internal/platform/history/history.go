@@ -125,6 +125,7 @@ func (t *Tracker) Moved(to Entry, goBack func() bool) {
 		t.lastIndex = from + 1
 		t.replace(Entry{Index: from + 1, Address: to.Address, IsRequest: true})
 	case wasOwnMove:
+		// the app is already where it asked the browser to go
 	case to.Index > from:
 		t.request = to.Address
 	case !goBack():

@@ -193,13 +193,16 @@ func (e *workerEngine) callWithDocument(ctx context.Context, doc Document, messa
 	message["id"] = doc.ID
 
 	reply, err := e.call(ctx, message)
-	if err == nil && reply.Get("needsFile").Truthy() {
-		if message["file"], err = readIntoArray(doc); err == nil {
-			reply, err = e.call(ctx, message)
-		}
+	if err != nil || !reply.Get("needsFile").Truthy() {
+		return reply, err
 	}
 
-	return reply, err
+	message["file"], err = readIntoArray(doc)
+	if err != nil {
+		return reply, err
+	}
+
+	return e.call(ctx, message)
 }
 
 // readIntoArray copies the file to a Uint8Array piece by piece, because the Go heap never shrinks.

@@ -240,6 +240,7 @@ func (b *Browser) pointerDown(event js.Value) {
 	case claimed:
 		event.Call("stopPropagation")
 	case e.Kind == KindMouse:
+		// Fyne gets the browser's own mouse events
 	case b.stopFling(e.X, e.Y):
 		c.dragsOnly = true
 	default:
@@ -359,6 +360,7 @@ func (b *Browser) pointerUp(event js.Value) {
 
 	switch {
 	case c == nil:
+		// not a tracked contact, such as a palm
 	case c.sendToReceiver != nil:
 		c.sendToReceiver(e)
 	default:

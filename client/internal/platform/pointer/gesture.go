@@ -172,7 +172,8 @@ func (r *GestureRecognizer) handleDown(e Event) []Gesture {
 		return nil
 	}
 
-	if len(r.touches) == 2 || (len(r.touches) == 1 && (r.touches[0].kind == KindPen || e.Kind == KindPen)) {
+	wouldPairWithPen := len(r.touches) == 1 && (r.touches[0].kind == KindPen || e.Kind == KindPen)
+	if len(r.touches) == 2 || wouldPairWithPen {
 		if r.ignoredIDs == nil {
 			r.ignoredIDs = map[int]bool{}
 		}

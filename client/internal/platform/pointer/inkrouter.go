@@ -57,8 +57,9 @@ func (r *InkRouter) StartsStroke(e Event) bool {
 		return writer == nil || writer.first.Kind != KindPen
 	}
 
-	isFree := writer == nil ||
-		(writer.first.Kind == KindFinger && e.Time-writer.first.Time > strokeCancelWindow && writer.reach <= maxRestingReach)
+	isWriterResting := writer != nil && writer.first.Kind == KindFinger &&
+		e.Time-writer.first.Time > strokeCancelWindow && writer.reach <= maxRestingReach
+	isFree := writer == nil || isWriterResting
 	return r.FingerWrites && isFree && r.find(rolePage) == nil && !r.isPalm(e)
 }
 
@@ -113,6 +114,7 @@ func (r *InkRouter) down(e Event) (inkEvents, pageEvents []Event) {
 		inkEvents = append(inkEvents, e)
 		r.FingerWrites = r.FingerWrites && e.Kind != KindPen
 	case e.Kind == KindPen || r.isPalm(e):
+		// a second pen or a palm is ignored
 	case writer != nil:
 		if e.Time-writer.first.Time <= strokeCancelWindow && writer.first.Kind == KindFinger && e.Kind == KindFinger {
 			inkEvents = []Event{writer.event(Cancel, e.Time)}
@@ -139,7 +141,9 @@ func (r *InkRouter) move(c *contact, e Event) (inkEvents, pageEvents []Event) {
 		return role.route(c.event(Cancel, e.Time))
 	}
 
-	if second := r.find(roleWaiting); second != nil && (c == second || c.role == rolePage) && distance(c.first, e) > TapSlop {
+	second := r.find(roleWaiting)
+	isOneOfPair := second != nil && (c == second || c.role == rolePage)
+	if isOneOfPair && distance(c.first, e) > TapSlop {
 		second.role = rolePage
 		if second == c {
 			return nil, []Event{c.event(Down, e.Time)}
@@ -185,7 +189,8 @@ func (r *InkRouter) indexOf(e Event) int {
 }
 
 func (r *InkRouter) isPalm(e Event) bool {
-	return e.Kind == KindFinger && (r.isLarge(e) || (r.hasSeenPen && e.Time-r.lastPenTime < palmRejectionPeriod))
+	followsPen := r.hasSeenPen && e.Time-r.lastPenTime < palmRejectionPeriod
+	return e.Kind == KindFinger && (r.isLarge(e) || followsPen)
 }
 
 func distance(a, b Event) float32 { return max(abs(a.X-b.X), abs(a.Y-b.Y)) }

@@ -132,14 +132,16 @@ func bytesOf[T uint32 | uintptr](value T) []byte {
 
 // valueAt reads a value from memory that may be unaligned.
 func valueAt[T uint32 | uintptr](memory []byte) (value T) {
-	copy(unsafe.Slice((*byte)(unsafe.Pointer(&value)), unsafe.Sizeof(value)), memory) //nolint:gosec // the value's own size
+	target := unsafe.Slice((*byte)(unsafe.Pointer(&value)), unsafe.Sizeof(value)) //nolint:gosec // the value's own size
+	copy(target, memory)
 	return value
 }
 
 const pointerSize = unsafe.Sizeof(uintptr(0))
 
 func (d *driver) call(f function, args ...uintptr) error {
-	entry := unsafe.Slice((*byte)(unsafe.Add(d.functions, firstFunctionOffset+uintptr(f)*pointerSize)), pointerSize) //nolint:gosec // within CK_FUNCTION_LIST
+	offset := firstFunctionOffset + uintptr(f)*pointerSize
+	entry := unsafe.Slice((*byte)(unsafe.Add(d.functions, offset)), pointerSize) //nolint:gosec // within CK_FUNCTION_LIST
 	result := callFunction(valueAt[uintptr](entry), args...)
 	if err, known := errorByResult[result]; known {
 		return err

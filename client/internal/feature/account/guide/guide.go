@@ -101,6 +101,7 @@ func parse(file, source string) Guide {
 			caption, target, _ := strings.Cut(strings.Trim(line, "![)"), "](")
 			g.Blocks = append(g.Blocks, Block{Picture: path.Base(target), Text: []Span{{Text: caption}}})
 		case strings.HasPrefix(line, "|-"):
+			// the rule under a table's headers
 		case line[0] != '|':
 			g.Blocks = append(g.Blocks, Block{ListMarker: strings.Replace(marker, "-", "•", 1), Text: parseSpans(file, rest)})
 		case headers == nil:
@@ -124,7 +125,10 @@ func joinWrappedLines(source string) (lines []string) {
 	for line := range strings.Lines(source) {
 		line = strings.TrimSpace(line)
 		marker, _ := cutListMarker(line)
-		if last := len(lines) - 1; line != "" && marker == "" && line[0] != '|' && last >= 0 && lines[last] != "" && lines[last][0] != '#' {
+		last := len(lines) - 1
+		isPlainText := line != "" && marker == "" && line[0] != '|'
+		followsText := last >= 0 && lines[last] != "" && lines[last][0] != '#'
+		if isPlainText && followsText {
 			lines[last] += " " + line
 		} else {
 			lines = append(lines, line)
@@ -137,7 +141,9 @@ func joinWrappedLines(source string) (lines []string) {
 // cutListMarker splits off the "##", "-" or "2." that starts a heading or list item. marker is empty for other lines.
 func cutListMarker(line string) (marker, rest string) {
 	word, rest, _ := strings.Cut(line, " ")
-	if word == "-" || (word != "" && strings.Trim(word, "#") == "") || strings.TrimLeft(word, "0123456789") == "." {
+	isHeading := word != "" && strings.Trim(word, "#") == ""
+	isNumber := strings.TrimLeft(word, "0123456789") == "."
+	if word == "-" || isHeading || isNumber {
 		return word, rest
 	}
 	return "", line

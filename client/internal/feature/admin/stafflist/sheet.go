@@ -137,7 +137,10 @@ func (s sheet) hasMergedUnits() bool {
 		}
 
 		unit := s.cell(row, fieldUnit)
-		if (unit != "" && unit == above) || (unit == "" && (people == 0 || headTitle.MatchString(s.cell(row, fieldPosition)))) {
+		if unit != "" && unit == above {
+			return false
+		}
+		if unit == "" && (people == 0 || headTitle.MatchString(s.cell(row, fieldPosition))) {
 			return false
 		}
 
@@ -185,6 +188,7 @@ func usualUnitName(kind, rest string) string {
 		case w == "ubnd", w == "hđnd":
 			words[i] = strings.ToUpper(w)
 		case w == "xã" && i == len(words)-1, w == "phường", w == "tỉnh", w == "thành" && i+1 < len(words) && words[i+1] == "phố":
+			// kinds of locality stay in lower case
 		case i == 0, i == len(strings.Fields(kind)), words[i-1] == "-", words[i-1] == "và", strings.HasSuffix(words[i-1], ","):
 			words[i] = properName(strings.ToUpper(w))
 		}
@@ -344,8 +348,8 @@ func cellAt(row []string, n int) string {
 func joinBrokenRows(rows [][]string, width int) (out [][]string) {
 	for _, row := range rows {
 		n := len(out) - 1
-		if n >= 0 && len(row) > 1 && len(out[n])+len(row)-1 == width && parseOrder(cellAt(out[n], 0)) > 0 &&
-			parseOrder(row[0]) == 0 && !groupPattern.MatchString(row[0]+" ") {
+		completesPrevious := n >= 0 && len(row) > 1 && len(out[n])+len(row)-1 == width && parseOrder(cellAt(out[n], 0)) > 0
+		if completesPrevious && parseOrder(row[0]) == 0 && !groupPattern.MatchString(row[0]+" ") {
 			out[n][len(out[n])-1] += " " + row[0]
 			out[n] = append(out[n], row[1:]...)
 			continue

@@ -72,8 +72,9 @@ func Parse(pasted string, room admin.PeopleView, choices map[string]roster.Perso
 			x.IsDoubtful = true
 			x.UnitOfGroup = group
 			above = ""
-		} else if line := strings.Join(row, ""); (x.IsDoubtful || x.Person.Name == "") && hasLetter(line) && line == strings.ToUpper(line) {
-			group, above = "", "" // a heading that names no known kind of unit
+		} else if (x.IsDoubtful || x.Person.Name == "") && isInCapitals(row) { // a heading that names no known kind of unit
+			group = ""
+			above = ""
 		} else if !x.IsDoubtful {
 			if isMerged {
 				x.HasUnitFromAbove = x.Person.Unit == "" && above != ""
@@ -102,6 +103,12 @@ func Parse(pasted string, room admin.PeopleView, choices map[string]roster.Perso
 	}
 
 	return out
+}
+
+// isInCapitals reports whether a row has letters, and none of them in lower case.
+func isInCapitals(row []string) bool {
+	line := strings.Join(row, "")
+	return hasLetter(line) && line == strings.ToUpper(line)
 }
 
 // Detect reports whether pasted text is a staff list: a table with a known header, and at least one more row.

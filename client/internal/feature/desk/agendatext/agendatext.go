@@ -211,7 +211,8 @@ func setLevels(entries []entry) {
 
 		for depth, a := range ancestors {
 			isUnnumberedFormality := e.marker == noMarker && e.Kind == meeting.ItemOther // such as the closing words
-			if a.marker == e.marker || e.marker == roman || isUnnumberedFormality || (a.marker == noMarker && e.marker == arabic) {
+			isNumberAfterUnmarked := a.marker == noMarker && e.marker == arabic
+			if a.marker == e.marker || e.marker == roman || isUnnumberedFormality || isNumberAfterUnmarked {
 				ancestors = ancestors[:depth]
 				break
 			}

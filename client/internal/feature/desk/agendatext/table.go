@@ -93,7 +93,8 @@ func parseTable(lines []string) (entries []entry, ok bool) {
 func startsRow(line string) bool {
 	first, _, hasCells := strings.Cut(line, "\t")
 	style, rest := cutMarker(first)
-	return hasCells && ((style != noMarker && style != bullet && strings.TrimSpace(rest) == "") || wholeTime().MatchString(first))
+	isOnlyNumber := style != noMarker && style != bullet && strings.TrimSpace(rest) == ""
+	return hasCells && (isOnlyNumber || wholeTime().MatchString(first))
 }
 
 // bulletWithTab matches an automatic bullet in a cell. Its tab does not end the cell.
@@ -142,10 +143,15 @@ func continuesRow(line string, cellCount, columnCount int) bool {
 	}
 
 	style, rest := cutMarker(line)
+	if cellCount < columnCount || style == bullet {
+		return true
+	}
+	if tabs > 0 || style != noMarker {
+		return false
+	}
+
 	rest = strings.TrimLeft(rest, " (")
-	return cellCount < columnCount ||
-		style == bullet ||
-		(tabs == 0 && style == noMarker && (namesPresenter(rest) || fullName().MatchString(rest)))
+	return namesPresenter(rest) || fullName().MatchString(rest)
 }
 
 // parseRow reads a row by its columns. If cells are merged or missing, it goes by their content instead.

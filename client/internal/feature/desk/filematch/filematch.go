@@ -50,7 +50,8 @@ var (
 
 // BaseName returns a file name without its extension, with underscores and runs of white space replaced by one space.
 func BaseName(name string) string {
-	return strings.TrimSpace(separatorPattern().ReplaceAllString(norm.NFC.String(strings.TrimSuffix(name, filepath.Ext(name))), " "))
+	stem := norm.NFC.String(strings.TrimSuffix(name, filepath.Ext(name)))
+	return strings.TrimSpace(separatorPattern().ReplaceAllString(stem, " "))
 }
 
 // splitItemNumber splits a file name into the leading item number ("" if none) and the rest.
@@ -249,7 +250,11 @@ func countBigrams(s string) (pairs map[string]int, size int) {
 }
 
 func splitSyllables(s string) []string {
-	return strings.FieldsFunc(text.LowerWithoutAccents(s), func(r rune) bool { return (r < 'a' || r > 'z') && (r < '0' || r > '9') })
+	return strings.FieldsFunc(text.LowerWithoutAccents(s), func(r rune) bool {
+		isLetter := r >= 'a' && r <= 'z'
+		isDigit := r >= '0' && r <= '9'
+		return !isLetter && !isDigit
+	})
 }
 
 // GuessDocumentKind guesses the kind of a document from its file name, or returns "". If the name mentions several
@@ -263,7 +268,8 @@ func (f *Matcher) GuessDocumentKind(name string) string {
 	at := len(all)
 	for _, k := range f.documentKinds {
 		i := strings.Index(all, k.foldedName)
-		if i >= 0 && (i < at || (i == at && len(k.name) > len(kind))) {
+		isLongerAtSamePlace := i == at && len(k.name) > len(kind)
+		if i >= 0 && (i < at || isLongerAtSamePlace) {
 			kind = k.name
 			at = i
 		}

@@ -244,10 +244,15 @@ func (s Sources) taskRows() (out []Row) {
 // needsReport reports whether the user's task is due or late, and they have neither reported today nor asked for more time.
 func needsReport(t *tasks.TaskRow, today time.Time) bool {
 	isDue := t.Overdue || (t.Due != "" && t.DaysFromDeadline == 0)
-	return isDue && t.IsAssignee && !t.IsFinished() && t.State != task.Submitted && t.Extension.IsZero() &&
-		!slices.ContainsFunc(t.Steps, func(s task.HistoryStep) bool {
-			return s.Kind == task.Reported{}.Kind() && s.By == t.Assignee.Person && !s.At.Before(today)
-		})
+	awaitsAssignee := !t.IsFinished() && t.State != task.Submitted && t.Extension.IsZero()
+	if !isDue || !t.IsAssignee || !awaitsAssignee {
+		return false
+	}
+
+	hasReportedToday := slices.ContainsFunc(t.Steps, func(s task.HistoryStep) bool {
+		return s.Kind == task.Reported{}.Kind() && s.By == t.Assignee.Person && !s.At.Before(today)
+	})
+	return !hasReportedToday
 }
 
 func taskRow(t *tasks.TaskRow) Row {

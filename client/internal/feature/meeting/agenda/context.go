@@ -315,10 +315,16 @@ func HasDelayed[T meeting.Command](c MeetingContext, matches func(T) bool) bool 
 
 func firstUnsent[T meeting.Command](c MeetingContext, matches func(T) bool) (queuedAt time.Time, ok bool) {
 	for _, p := range c.View.Outbox {
-		if cmd, ok := p.Command.(T); ok && !p.Acknowledged && (matches == nil || matches(cmd)) {
-			if name, _ := protocol.ParseStream(p.Stream); name.Meeting == c.ID {
-				return p.At, true
-			}
+		cmd, ok := p.Command.(T)
+		if !ok || p.Acknowledged {
+			continue
+		}
+		if matches != nil && !matches(cmd) {
+			continue
+		}
+
+		if name, _ := protocol.ParseStream(p.Stream); name.Meeting == c.ID {
+			return p.At, true
 		}
 	}
 	return time.Time{}, false

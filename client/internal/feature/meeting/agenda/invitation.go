@@ -34,7 +34,9 @@ func (c MeetingContext) invitation() InvitationStatus {
 	if IsSittingInProgress(c.State.Phase) && c.State.Attendance.LatestEntry(c.Me).As == attendance.Left {
 		out.CanAnswer = false
 	}
-	if c.State.Phase == meeting.Adjourned && (c.State.Starts.Before(c.Now) || c.State.Rescheduled.At.IsZero()) && out.Answer.Reply == "" {
+
+	hasNewDate := !c.State.Starts.Before(c.Now) && !c.State.Rescheduled.At.IsZero()
+	if c.State.Phase == meeting.Adjourned && !hasNewDate && out.Answer.Reply == "" {
 		out.CanAnswer = false // the invitation was for the sitting that has ended
 	}
 

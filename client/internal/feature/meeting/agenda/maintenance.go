@@ -70,8 +70,14 @@ func BackupMessageKey(problem string) string {
 
 // NeedsAdministrator reports whether there is an alert that an administrator must act on.
 func (a MaintenanceAlerts) NeedsAdministrator() bool {
-	return a.BackupMessageKey != "" || a.DamagedDocuments > 0 || a.BallotsLost || !a.CertificateDeadline.IsZero() || a.RecoverySheet ||
-		a.PINGuessing || a.LogMismatch || a.Clock.Problem != ""
+	return a.BackupMessageKey != "" ||
+		a.DamagedDocuments > 0 ||
+		a.BallotsLost ||
+		!a.CertificateDeadline.IsZero() ||
+		a.RecoverySheet ||
+		a.PINGuessing ||
+		a.LogMismatch ||
+		a.Clock.Problem != ""
 }
 
 func maintenanceAlerts(v session.View) (out MaintenanceAlerts) {

@@ -227,9 +227,8 @@ func (c MeetingContext) priorityDocuments() []ReadingListEntry {
 	for _, id := range c.State.Agenda {
 		i := c.State.Items[id]
 		duty := c.userResponsibilityForItem(id)
-		if duty == "" ||
-			!c.State.MaySeeItem(c.Me, id) ||
-			(i.State != meeting.Waiting && i.State != meeting.Running && i.State != meeting.Suspended) {
+		isUnfinished := i.State == meeting.Waiting || i.State == meeting.Running || i.State == meeting.Suspended
+		if duty == "" || !c.State.MaySeeItem(c.Me, id) || !isUnfinished {
 			continue
 		}
 

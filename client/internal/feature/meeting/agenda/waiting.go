@@ -121,7 +121,10 @@ func isInOtherSitting(c MeetingContext, isDisplayed func(meetingID string) bool)
 
 	inThisSitting := IsSittingInProgress(c.State.Phase) && c.attends(c.State)
 	for id, s := range c.View.Meetings {
-		if id != c.ID && IsSittingInProgress(s.Phase) && (isDisplayed(id) || (c.attends(s) && !inThisSitting)) {
+		if id == c.ID || !IsSittingInProgress(s.Phase) {
+			continue
+		}
+		if isDisplayed(id) || (c.attends(s) && !inThisSitting) {
 			return true
 		}
 	}

@@ -142,12 +142,20 @@ func (d Desk) UseBodyMembers(id string) error {
 // has a role is removed.
 func (d Desk) changePeople(id string, added []meeting.PersonID, change func(meeting.Participant) meeting.Participant) error {
 	people := d.device.SessionView().Meetings[id].People
+	everybody := slices.AppendSeq(slices.Clone(added), maps.Keys(people))
+	slices.Sort(everybody)
+
 	var commands []meeting.Command
-	for _, who := range slices.Compact(slices.Sorted(slices.Values(slices.AppendSeq(slices.Clone(added), maps.Keys(people))))) {
+	for _, who := range slices.Compact(everybody) {
 		old := people[who]
 		old.Person = who
-		switch p := change(old); {
-		case who == "" || (p.Member == old.Member && p.Chairman == old.Chairman && slices.Equal(p.Roles, old.Roles)):
+		p := change(old)
+		isUnchanged := p.Member == old.Member && p.Chairman == old.Chairman && slices.Equal(p.Roles, old.Roles)
+		if who == "" || isUnchanged {
+			continue
+		}
+
+		switch {
 		case !p.Member && len(p.Roles) == 0:
 			commands = slices.Insert(commands, 0, meeting.Command(meeting.RemoveParticipant{Person: who}))
 		case p.Chairman: // after the previous Chairman has lost the title
@@ -181,14 +189,12 @@ func (d Desk) Offers(meetingID string) (out []Row) {
 			return target.ItemDetails(item).Title == announcementTitle(m.Title)
 		})
 		wasTakenOff := status.ReportedIn == meetingID && !slices.ContainsFunc(target.Agenda, isAnnouncement)
+		needsReport := status.ReportedIn == "" || isCalledOff || wasTakenOff
 
 		isOfOtherBody := m.Body != "" && target.Body != "" && m.Body != target.Body
-		if !isOfOtherBody &&
-			status.Stage == string(meeting.StageClosed) &&
-			slices.Contains(m.Roles, string(meeting.Secretary)) &&
-			now.Sub(m.Since) < offerPeriod &&
-			!isOnAgenda &&
-			(status.ReportedIn == "" || isCalledOff || wasTakenOff) {
+		isRecentlyClosed := status.Stage == string(meeting.StageClosed) && now.Sub(m.Since) < offerPeriod
+		isSecretary := slices.Contains(m.Roles, string(meeting.Secretary))
+		if needsReport && isRecentlyClosed && isSecretary && !isOfOtherBody && !isOnAgenda {
 			out = append(out, buildRow(m, false, now))
 		}
 	}
@@ -226,36 +232,43 @@ func (r Row) NotPassed() int {
 func (d Desk) AddToAgenda(meetingID string, offer Row, done func(error)) {
 	item := meeting.ItemID(announcementItemPrefix + uuid.NewString())
 	d.device.RunRequest(func(ctx context.Context, s *session.Server) {
-		err := s.Send(
-			ctx,
-			session.Command(meetingID, meeting.AddItem{
-				ID:      item,
-				Type:    meeting.ItemReport,
-				Details: meeting.ItemDetails{Title: announcementTitle(offer.Title)},
-			}),
-			nil,
-		)
-		if err == nil {
-			err = s.Send(ctx, session.Command(offer.ID, meeting.ReportConsultation{Meeting: meetingID}), nil)
-		}
-
-		if err == nil && offer.SummaryHash != "" {
-			err = s.Send(ctx, session.Command(meetingID, meeting.AttachDocument{
-				Item:     item,
-				Document: "summary",
-				Title:    offer.SummaryTitle,
-				Type:     "Báo cáo",
-				Hash:     offer.SummaryHash,
-				Name:     protocol.FileNameParts{Kind: protocol.DraftOpinions}.Name("pdf"),
-			}), nil)
-		}
-
-		if err == nil && offer.NotPassed() > 0 {
-			err = d.referToMeeting(ctx, s, offer.ID, meetingID)
-		}
-
-		done(err)
+		done(d.sendAnnouncement(ctx, s, meetingID, item, offer))
 	}, done)
+}
+
+// sendAnnouncement sends the commands of AddToAgenda, and stops at the first that fails.
+func (d Desk) sendAnnouncement(ctx context.Context, s *session.Server, meetingID string, item meeting.ItemID, offer Row) error {
+	add := meeting.AddItem{
+		ID:      item,
+		Type:    meeting.ItemReport,
+		Details: meeting.ItemDetails{Title: announcementTitle(offer.Title)},
+	}
+	if err := s.Send(ctx, session.Command(meetingID, add), nil); err != nil {
+		return err
+	}
+	if err := s.Send(ctx, session.Command(offer.ID, meeting.ReportConsultation{Meeting: meetingID}), nil); err != nil {
+		return err
+	}
+
+	if offer.SummaryHash != "" {
+		attach := meeting.AttachDocument{
+			Item:     item,
+			Document: "summary",
+			Title:    offer.SummaryTitle,
+			Type:     "Báo cáo",
+			Hash:     offer.SummaryHash,
+			Name:     protocol.FileNameParts{Kind: protocol.DraftOpinions}.Name("pdf"),
+		}
+		if err := s.Send(ctx, session.Command(meetingID, attach), nil); err != nil {
+			return err
+		}
+	}
+
+	if offer.NotPassed() > 0 {
+		return d.referToMeeting(ctx, s, offer.ID, meetingID)
+	}
+
+	return nil
 }
 
 // referToMeeting adds an item with a vote on each question of a consultation that did not pass, and with its recusals and

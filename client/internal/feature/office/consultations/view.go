@@ -198,9 +198,8 @@ func BuildView(c agenda.MeetingContext) View {
 		out.TakenOverAt = s.TakenOver.At
 	}
 
-	out.CanClose = (out.IsSecretary || out.IsLeader) &&
-		out.Stage == meeting.StageOpen &&
-		len(s.AwaitedMembers(c.View.Roster.RemovedPersonIDs)) == 0
+	hasClosingRole := out.IsSecretary || out.IsLeader
+	out.CanClose = hasClosingRole && out.Stage == meeting.StageOpen && len(s.AwaitedMembers(c.View.Roster.RemovedPersonIDs)) == 0
 
 	for _, d := range content.Documents {
 		if row := c.BuildDocumentRow(meeting.ConsultationItem, d); d.AddedAfterClose {

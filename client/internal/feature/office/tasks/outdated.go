@@ -107,7 +107,9 @@ func (d *TaskDraft) keepUnchangedFields(t task.Task, parse sentenceParser) {
 // wordSimilarity returns the Jaccard index, from 0 to 1, of the words of two texts.
 func wordSimilarity(a, b string) float64 {
 	count := func(s string) int {
-		return len(slices.Compact(slices.Sorted(slices.Values(text.Tokens(text.LowerWithAccents(s))))))
+		words := text.Tokens(text.LowerWithAccents(s))
+		slices.Sort(words)
+		return len(slices.Compact(words))
 	}
 	union := count(a + " " + b)
 	return float64(count(a)+count(b)-union) / float64(max(union, 1))

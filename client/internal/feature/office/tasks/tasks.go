@@ -233,9 +233,10 @@ func (s taskRowContext) buildRow(t task.Task) TaskRow {
 	r.CanAssignSubtasks = canAssignSubtasks(t, me)
 	r.CanTakeOver = canTakeOver(t, s.view.Me)
 	asked := !t.Question.IsZero() || !t.Extension.IsZero() || !t.Reassignment.IsZero()
-	r.NeedsAction = (r.IsApprover && (t.State == task.Submitted || asked || r.NeedsRevision || !t.Assignee.RemovedAt.IsZero())) ||
-		(r.IsAssignee && t.State == task.Open) ||
-		r.CanTakeOver
+	awaitsApprover := t.State == task.Submitted || asked || r.NeedsRevision || !t.Assignee.RemovedAt.IsZero()
+	mustDecide := r.IsApprover && awaitsApprover
+	mustRespond := r.IsAssignee && t.State == task.Open
+	r.NeedsAction = mustDecide || mustRespond || r.CanTakeOver
 
 	if left, due := task.WorkdaysLeft(t, s.workdays, s.today); due {
 		r.DaysFromDeadline = max(left, -left)

@@ -94,9 +94,11 @@ func (v View) allowedActions(acceptsSubmission bool) (out []Action) {
 	approved := v.State == official.Approved
 	needsNumber := v.Ref.Type.IsNumbered() && v.Number == ""
 	sealed := slices.ContainsFunc(v.Signatures, func(s official.Signature) bool { return s.Role == official.Seal })
+	managesSubmitted := (secretary || chair) && submitted
+
 	allow(ActionEdit, secretary, !frozen, v.IsGenerated)
 	allow(ActionSubmit, secretary, !frozen, acceptsSubmission)
-	allow(ActionRequestComments, ((secretary || chair) && submitted) || slices.Contains(out, ActionSubmit))
+	allow(ActionRequestComments, managesSubmitted || slices.Contains(out, ActionSubmit))
 	allow(ActionComment, v.Viewer.IsMember, !secretary, !chair, !v.CommentsUntil.IsZero())
 	allow(ActionApprove, chair, submitted, !v.Outdated)
 	allow(ActionReturn, chair, submitted)
@@ -104,10 +106,8 @@ func (v View) allowedActions(acceptsSubmission bool) (out []Action) {
 	allow(ActionDownload, v.Hash != "")
 
 	// A secretary may also upload a file that another person has signed.
-	allow(
-		ActionUploadSigned,
-		v.SignerRole != "" || (secretary && approved && len(v.MissingSignatures) > 0 && v.MissingSignatures[0] != official.Seal),
-	)
+	awaitsPersonalSignature := approved && len(v.MissingSignatures) > 0 && v.MissingSignatures[0] != official.Seal
+	allow(ActionUploadSigned, v.SignerRole != "" || (secretary && awaitsPersonalSignature))
 	allow(ActionNumber, secretary, approved, v.Ref.Type.IsNumbered(), !sealed)
 	allow(ActionAttachScan, secretary, approved, !needsNumber, v.HasScan || len(v.MissingSignatures) > 0)
 	allow(ActionIssue, secretary, approved, len(v.MissingSignatures) == 0)
@@ -131,8 +131,9 @@ func (v View) signerRole(version official.Version) official.SignerRole {
 		return ""
 	}
 
+	isReadyForSeal := len(v.MissingSignatures) == 1 && v.Number != ""
 	for _, role := range v.MissingSignatures {
-		if v.Viewer.IsSigner(version, role) && (role != official.Seal || (len(v.MissingSignatures) == 1 && v.Number != "")) {
+		if v.Viewer.IsSigner(version, role) && (role != official.Seal || isReadyForSeal) {
 			return role
 		}
 	}

@@ -81,8 +81,12 @@ func buildEntries(v session.View, now time.Time, needAction bool) (out []InboxEn
 	for i, list := range [][]protocol.MeetingSummary{v.Received, v.MeetingList, v.NonMeetings} {
 		for _, m := range list {
 			for _, n := range m.Official {
+				if n.Step.NeedsAction() != needAction {
+					continue
+				}
+
 				// The list is not fetched again when a deadline passes or a file is erased.
-				if n.Step.NeedsAction() != needAction || (needAction && n.HasExpired(now)) || v.Roster.ErasedFiles[n.Hash] {
+				if (needAction && n.HasExpired(now)) || v.Roster.ErasedFiles[n.Hash] {
 					continue
 				}
 

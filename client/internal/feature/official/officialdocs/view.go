@@ -158,8 +158,8 @@ func BuildRows(c agenda.MeetingContext) (out []Row) {
 			row.Step = official.StepNone // an item that was never discussed needs no minutes of its own
 		}
 
-		row.IsDue = row.State != official.Issued && row.Step != official.StepNone && row.Step != official.StepRead &&
-			(row.State != "" || c.State.NeedsOfficial(ref))
+		hasOpenStep := row.State != official.Issued && row.Step != official.StepNone && row.Step != official.StepRead
+		row.IsDue = hasOpenStep && (row.State != "" || c.State.NeedsOfficial(ref))
 		out = append(out, row)
 	}
 
@@ -170,10 +170,8 @@ func BuildRows(c agenda.MeetingContext) (out []Row) {
 func shownVersion(c agenda.MeetingContext, ref meeting.OfficialRef) (v official.Version, visible bool) {
 	doc := c.State.OfficialDocument(ref)
 	viewer := c.State.OfficialViewer(c.Me, ref)
-	if viewer.IsSecretary ||
-		viewer.IsChair ||
-		viewer.Signs(doc.Latest()) ||
-		(viewer.IsMember && doc.Latest().AcceptsComments(c.CalendarTime())) {
+	mayComment := viewer.IsMember && doc.Latest().AcceptsComments(c.CalendarTime())
+	if viewer.IsSecretary || viewer.IsChair || viewer.Signs(doc.Latest()) || mayComment {
 		return doc.Latest(), true
 	}
 
@@ -303,7 +301,8 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 	out.AdoptedVersion = adopted.Number
 	out.Issuing = c.State.OfficialIssuing(ref, c.View.Roster, org.DateOf(c.Now))
 
-	if (out.Viewer.IsSecretary || out.Viewer.IsChair) && !v.IsFrozen() && out.IsGenerated {
+	isEditor := out.Viewer.IsSecretary || out.Viewer.IsChair
+	if isEditor && !v.IsFrozen() && out.IsGenerated {
 		out.OpenConclusions = openConclusions(c, ref)
 		out.LacksQuorumAtOpening = reachedQuorumLate(c.State, ref)
 	}
@@ -326,7 +325,8 @@ func buildView(c agenda.MeetingContext, ref meeting.OfficialRef, status protocol
 
 func (v *View) markOutdated(isOutdated, acceptsSubmission bool) {
 	v.Outdated = isOutdated && v.State == official.Submitted
-	v.ChangedSinceApproval = isOutdated && (v.State == official.Approved || (v.State == official.Issued && acceptsSubmission))
+	canBeCorrected := v.State == official.Issued && acceptsSubmission
+	v.ChangedSinceApproval = isOutdated && (v.State == official.Approved || canBeCorrected)
 	if v.Outdated && v.Viewer.IsSecretary {
 		v.Step = official.StepSubmit
 	}

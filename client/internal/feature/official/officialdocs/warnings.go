@@ -100,7 +100,8 @@ func issuerProblem(c agenda.MeetingContext, ref meeting.OfficialRef, version off
 
 // isOpenToChange reports whether the document is generated, and the user can still have it changed.
 func (v View) isOpenToChange() bool {
-	return v.IsGenerated && v.Approved.At.IsZero() && (v.Viewer.IsSecretary || v.Viewer.IsChair)
+	isEditor := v.Viewer.IsSecretary || v.Viewer.IsChair
+	return isEditor && v.IsGenerated && v.Approved.At.IsZero()
 }
 
 // isOpenRecord is like isOpenToChange, but only for the minutes and the notice.

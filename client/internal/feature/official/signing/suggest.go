@@ -40,7 +40,10 @@ func MatchCertificate(
 ) Certificate {
 	matches := slices.DeleteFunc(slices.Clone(found), func(c Certificate) bool {
 		if b, ok := people.Certificates[c.Fingerprint]; ok {
-			return b.Revoked || (role == official.Seal && b.Unit == "") || (role != official.Seal && b.Person != signer)
+			if role == official.Seal {
+				return b.Revoked || b.Unit == ""
+			}
+			return b.Revoked || b.Person != signer
 		}
 		if role != official.Seal {
 			return !roster.SubjectResembles(c.Subject, people.People[signer].Name)

@@ -121,7 +121,10 @@ func (t *Edits) Passages(openID string) []Passage {
 		add(p, false)
 		id := protocol.AppendedPassageID(p.ID)
 		onServer := i+1 < len(t.text.Passages) && t.text.Passages[i+1].ID == id
-		if p.CanAppend && !onServer && (id == openID || t.pendingEdit(id) != nil) {
+		if !p.CanAppend || onServer {
+			continue
+		}
+		if id == openID || t.pendingEdit(id) != nil {
 			add(protocol.Passage{ID: id, Style: "text"}, false)
 		}
 	}
@@ -215,6 +218,7 @@ func (t *Edits) SetServerText(now protocol.OfficialText) {
 		p, exists := now.Passage(e.ID)
 		switch {
 		case !exists && e.Undo:
+			// undoing an edit does not need its passage
 		case !exists:
 			e.errorCode = string(meeting.NotFound)
 		case p.ETag == e.ETag:

@@ -272,9 +272,13 @@ func (svc *Service) CopyInk(meetingID string, toShared bool, page ink.Paper) (er
 
 	var edit inkEdit
 	for _, s := range from.StrokesOnPage(to.Page) {
-		if (!toShared && s.Author != string(v.Me)) || (toShared && ink.PaperFor(page.Width, page.Height, []ink.Stroke{s}) != page) {
+		if !toShared && s.Author != string(v.Me) {
 			continue
 		}
+		if toShared && ink.PaperFor(page.Width, page.Height, []ink.Stroke{s}) != page {
+			continue
+		}
+
 		s = withoutServerFields(s)
 		s.ID = NewStrokeID()
 		if err = svc.submitAddStroke(meetingID, to, s); err != nil {

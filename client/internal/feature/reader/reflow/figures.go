@@ -47,9 +47,12 @@ func FindFigures(img Image, t protocol.PageText, width, height float64) []Box {
 
 	var out []Box
 	for _, s := range g.findConnectedInkAreas() {
+		if g.isPageBorder(s) {
+			continue
+		}
+
 		w, h := s.box[2]-s.box[0], s.box[3]-s.box[1]
 		switch {
-		case g.isPageBorder(s):
 		case w >= minFigureSidePoints && h >= minFigureSidePoints:
 			out = append(out, s.box)
 		case w >= minSymbolSidePoints && h >= minSymbolSidePoints:
@@ -255,8 +258,8 @@ func findStruckThroughOrHiddenWords(img Image, background [3]uint8, t protocol.P
 	for _, l := range t.Lines {
 		for _, w := range l.Words {
 			n := countAlphanumeric(w.Text)
-			if (n >= 3 && isStruckThrough(img, background, w.Box, width, height)) ||
-				(n > 0 && isBlank(img, background, w.Box, width, height)) {
+			isStruck := n >= 3 && isStruckThrough(img, background, w.Box, width, height)
+			if isStruck || (n > 0 && isBlank(img, background, w.Box, width, height)) {
 				out = append(out, w.Box)
 			}
 		}

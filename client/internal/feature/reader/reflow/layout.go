@@ -120,19 +120,20 @@ func (p *page) nextWordWouldFit(para paragraph, next line) bool {
 		right = max(right, l.box[2])
 	}
 
+	last := para.lastLine()
 	for _, l := range p.lines { // extend to the right edge of the nearby column
-		if l.imageRegionNumber == 0 &&
-			!l.isHeaderOrFooter &&
-			l.inTextColumn &&
-			overlapsHorizontally(l.box, para.lastLine().box) &&
-			abs(l.box[1]-para.lastLine().box[1]) < 40*p.bodyLineHeight &&
-			l.box[0] < para.lastLine().box[2] {
+		isColumnText := l.imageRegionNumber == 0 && !l.isHeaderOrFooter && l.inTextColumn
+		if !isColumnText {
+			continue
+		}
+
+		isNear := abs(l.box[1]-last.box[1]) < 40*p.bodyLineHeight
+		if isNear && overlapsHorizontally(l.box, last.box) && l.box[0] < last.box[2] {
 			right = max(right, l.box[2])
 		}
 	}
 
 	const slack = 1.2 // in line heights
-	last := para.lastLine()
 	return last.box[2]+0.3*last.height+next.wordWidths[0]+slack*last.height < right
 }
 
@@ -215,8 +216,14 @@ func (p *page) isHeading(para paragraph, text string) bool {
 	if runes > longest || !strings.ContainsFunc(text, unicode.IsLetter) {
 		return false
 	}
-	return (first.height > 1.18*p.bodyLineHeight && runes > 1) || (first.bold && !p.bodyTextIsBold) ||
-		(len(para.lines) <= 3 && isAllCaps(text))
+
+	isLarger := first.height > 1.18*p.bodyLineHeight && runes > 1
+	isBolder := first.bold && !p.bodyTextIsBold
+	if isLarger || isBolder {
+		return true
+	}
+
+	return len(para.lines) <= 3 && isAllCaps(text)
 }
 
 func isAllCaps(s string) bool {
@@ -250,8 +257,10 @@ const bulletCharacters = "-–—+*•●▪◦○■□▫‣·➢✓❖"
 // number.
 func classifyListMarker(word string) listMarkerLikelihood {
 	r, size := utf8.DecodeRuneInString(word)
+	isOneRune := size > 0 && size == len(word)
+	isSymbolFontGlyph := r >= 0xF000 && r <= 0xF0FF
 	switch {
-	case size > 0 && size == len(word) && (strings.ContainsRune(bulletCharacters, r) || (r >= 0xF000 && r <= 0xF0FF)), isListNumber(word):
+	case isOneRune && (isSymbolFontGlyph || strings.ContainsRune(bulletCharacters, r)), isListNumber(word):
 		return definiteMarker
 	case isDottedNumber(word):
 		return maybeMarker
@@ -272,10 +281,17 @@ func isListNumber(word string) bool {
 	case consistsOf(word, 3, isDigit), consistsOf(word, 5, func(r rune) bool { return strings.ContainsRune("ivxIVX", r) }):
 		return true
 	case size > 0 && size == len(word):
-		return consistsOf(word, 2, func(r rune) bool { return r == 'đ' || r == 'Đ' || (r >= 'a' && r <= 'z') || (r >= 'A' && r <= 'Z') })
+		return consistsOf(word, 2, isListLetter)
 	}
 
 	return false
+}
+
+// isListLetter reports whether r can number an entry of a list.
+func isListLetter(r rune) bool {
+	isLower := r >= 'a' && r <= 'z'
+	isUpper := r >= 'A' && r <= 'Z'
+	return isLower || isUpper || r == 'đ' || r == 'Đ'
 }
 
 // isDottedNumber matches two to four parts of one or two digits, such as "1.2" or "3.1.4.".

@@ -13,12 +13,13 @@ func (p *page) markTableCells() {
 	for i := range p.lines {
 		for k := range i {
 			a, b := &p.lines[i], &p.lines[k]
-			if a.isHeaderOrFooter ||
-				b.isHeaderOrFooter ||
-				!onSameLine(a.box, b.box) ||
-				(a.inTextColumn && b.inTextColumn && !overlapsHorizontally(a.box, b.box)) {
+			if a.isHeaderOrFooter || b.isHeaderOrFooter || !onSameLine(a.box, b.box) {
 				continue
 			}
+			if a.inTextColumn && b.inTextColumn && !overlapsHorizontally(a.box, b.box) {
+				continue // two columns of running text
+			}
+
 			a.inTable = true
 			b.inTable = true
 		}
@@ -175,9 +176,10 @@ const maxGapInChart = 160
 func (p *page) areOneChart(a, b imageRegion) bool {
 	between := union(a.box, b.box)
 	between[1] = min(a.box[3], b.box[3])
-
 	between[3] = max(a.box[1], b.box[1])
-	if (!a.isFigure && !b.isFigure) || !overlapsHorizontally(a.box, b.box) || between[3]-between[1] > maxGapInChart {
+
+	hasFigure := a.isFigure || b.isFigure
+	if !hasFigure || !overlapsHorizontally(a.box, b.box) || between[3]-between[1] > maxGapInChart {
 		return false
 	}
 

@@ -180,12 +180,16 @@ func (c meetingContext) nextAgendaStep() Step {
 // parent item is not returned if the given item is its last unfinished sub-item. A skipped heading is never returned.
 func (c meetingContext) itemAfter(after meeting.ItemID) meeting.ItemID {
 	open := func(id meeting.ItemID) bool {
-		st := c.State.Items[id].State
+		if id == after || c.isSkippedHeading(id) {
+			return false
+		}
+		if state := c.State.Items[id].State; state != meeting.Suspended {
+			return state == meeting.Waiting
+		}
+
 		goesOnInSubItem := after == "" && c.hasOpenSubItem(id, "") &&
 			slices.ContainsFunc(c.State.SubItems(id), func(x meeting.ItemID) bool { return c.State.Items[x].State != meeting.Waiting })
-		return id != after &&
-			!c.isSkippedHeading(id) &&
-			(st == meeting.Waiting || (st == meeting.Suspended && !goesOnInSubItem && !c.parentEndsWithSubItem(id, after)))
+		return !goesOnInSubItem && !c.parentEndsWithSubItem(id, after)
 	}
 
 	at := slices.Index(c.State.Agenda, after)
@@ -268,7 +272,10 @@ func (c meetingContext) nextVoteStep(item meeting.ItemID) Step {
 			}
 			posed = st
 			posedAt = v.Posed
-		case v.State == meeting.Prepared && !isUrgent && (prepared.Kind == "" || comesFirst(v)):
+		case v.State == meeting.Prepared && !isUrgent:
+			if prepared.Kind != "" && !comesFirst(v) {
+				continue
+			}
 			st.Kind = StepShowVoteQuestion
 			st.LabelTranslationKey = "vote.chair.pose"
 			st.command = meeting.PoseVote{Item: item, Vote: v.ID, PlanDigest: v.Plan.Digest()}

@@ -35,10 +35,8 @@ func (svc *Service) ChairAbsence() ChairAbsence {
 		me := v.Me.ID
 
 		presides := s.People[me].HasRole(meeting.Chair)
-		if s.ChairAwaySince.IsZero() ||
-			s.MayChair(me) ||
-			(!presides && !s.People[me].HasRole(meeting.Secretary)) ||
-			svc.agenda.IsInOtherSitting(id) {
+		canStepIn := presides || s.People[me].HasRole(meeting.Secretary)
+		if s.ChairAwaySince.IsZero() || s.MayChair(me) || !canStepIn || svc.agenda.IsInOtherSitting(id) {
 			continue
 		}
 

@@ -108,8 +108,9 @@ func (svc *Service) undoableItem(v session.View, meetingID string) meeting.ItemI
 	now := svc.device.Now()
 
 	s := newMeetingContext(v, meetingID, now)
-	if undo.meetingID != meetingID || undo.leftByPerson != v.Me.ID || now.Sub(undo.leftAt) >= itemChangeUndoWindow ||
-		undo.sitting != len(s.State.Sittings) || s.State.Current == undo.item || !s.WouldAcceptCommand(resumeItemCommand(undo.item)) {
+	isOwnChange := undo.meetingID == meetingID && undo.leftByPerson == v.Me.ID
+	isRecent := now.Sub(undo.leftAt) < itemChangeUndoWindow && undo.sitting == len(s.State.Sittings)
+	if !isOwnChange || !isRecent || s.State.Current == undo.item || !s.WouldAcceptCommand(resumeItemCommand(undo.item)) {
 		return ""
 	}
 

@@ -72,9 +72,9 @@ func buildView(c agenda.MeetingContext) View {
 		CanRequestAssistance: s.MayRead(c.Me, meeting.InboxStream(c.Me)) && s.MayCheckIn(c.Me, c.CalendarTime()),
 		CanHandleRequests:    s.MayRead(c.Me, meeting.SecretariatStream("")) && s.Phase != meeting.Closed,
 	}
-	out.CanSendAnnouncements = s.Phase != meeting.Draft &&
-		s.Phase != meeting.Closed &&
-		(s.People[c.Me].HasRole(meeting.Secretary) || s.MayChair(c.Me))
+
+	runsMeeting := s.People[c.Me].HasRole(meeting.Secretary) || s.MayChair(c.Me)
+	out.CanSendAnnouncements = runsMeeting && s.Phase != meeting.Draft && s.Phase != meeting.Closed
 
 	if s.MaySeeItem(c.Me, s.Current) {
 		out.Item = s.Current

@@ -41,8 +41,12 @@ func offersRecusal(c agenda.MeetingContext, id meeting.ItemID) bool {
 	}
 	isVotedOn := isToBeDecided(id) || slices.ContainsFunc(s.SubItems(id), isToBeDecided) || len(s.Contents[id].Recusals) > 0 ||
 		s.HasVoteCoveredBy(id, func(meeting.Voting) bool { return true })
-	return isVotedOn && s.Phase != meeting.Closed && !s.IsCancelled() && s.MaySeeItem(c.Me, id) &&
-		(mayRecuseOthers(c) || s.MayBeRecused(c.Me, id))
+	isOver := s.Phase == meeting.Closed || s.IsCancelled()
+	if !isVotedOn || isOver || !s.MaySeeItem(c.Me, id) {
+		return false
+	}
+
+	return mayRecuseOthers(c) || s.MayBeRecused(c.Me, id)
 }
 
 // Recusals lists the items whose matter is to be decided or has a vote, in agenda order.

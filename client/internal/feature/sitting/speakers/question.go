@@ -137,9 +137,8 @@ func (svc *Service) QuestionAddressees(meetingID string) []device.PersonRow {
 	s := c.State
 	var out []device.PersonRow
 	for _, p := range c.Participants() {
-		if !p.HasRole(meeting.Projector) &&
-			(p.Person != c.Me || p.HasRole(meeting.Secretary)) &&
-			s.MaySeeItem(p.Person, s.ItemForQuestion(c.Me, p.Person)) {
+		wouldAskSelf := p.Person == c.Me && !p.HasRole(meeting.Secretary) // a secretary also enters the questions of others
+		if !p.HasRole(meeting.Projector) && !wouldAskSelf && s.MaySeeItem(p.Person, s.ItemForQuestion(c.Me, p.Person)) {
 			out = append(out, agenda.PersonRowOf(p))
 		}
 	}

@@ -400,8 +400,11 @@ func (svc *Service) onBallotRefused(meetingID string, cast meeting.CastVote, cod
 	}
 	svc.mu.Unlock()
 
-	if login == nil || r.IsSecret || (cast.Person != "" && cast.Person != svc.device.SessionView().Me.ID) {
+	if login == nil || r.IsSecret {
 		return
+	}
+	if cast.Person != "" && cast.Person != svc.device.SessionView().Me.ID {
+		return // entered for somebody else
 	}
 
 	r.VoteRef = ref
@@ -483,7 +486,9 @@ func (svc *Service) pruneBallots(login *userVotingState) {
 	}
 
 	for ref, r := range known {
-		if r.Stage != ballotStageDone && r.Stage != ballotStageRefused && (r.IsSecret || r.Stage != ballotStageCounted) {
+		isCountedOpenly := !r.IsSecret && r.Stage == ballotStageCounted
+		isFinal := r.Stage == ballotStageDone || r.Stage == ballotStageRefused || isCountedOpenly
+		if !isFinal {
 			continue
 		}
 		svc.mu.Lock()

@@ -72,8 +72,9 @@ func (c meetingContext) fillMatter(item meeting.ItemID, v meeting.Voting, roll p
 		AdoptsWithoutDraft: v.Plan.AdoptsWithoutDraft(),
 	}
 
-	out.CanAppointTellers = (v.Plan.Poll.Mode == poll.Secret || v.Plan.Kind == meeting.Election || out.IsManual) &&
-		!v.State.IsVoid() && c.State.Phase != meeting.Draft && c.WouldAcceptCommand(meeting.AppointTellers{Item: item, Vote: v.ID})
+	mayHaveTellers := v.Plan.Poll.Mode == poll.Secret || v.Plan.Kind == meeting.Election || out.IsManual
+	out.CanAppointTellers = mayHaveTellers && !v.State.IsVoid() && c.State.Phase != meeting.Draft &&
+		c.WouldAcceptCommand(meeting.AppointTellers{Item: item, Vote: v.ID})
 	out.AwaitsAmendedText = isAnnounced && c.awaitsAmendedText(item, v.Plan)
 
 	if v.State == meeting.Prepared || v.State == meeting.QuestionDisplayed {
@@ -95,10 +96,13 @@ func (c meetingContext) fillMatter(item meeting.ItemID, v meeting.Voting, roll p
 }
 
 func (c meetingContext) needsItemRestart(item meeting.ItemID, v meeting.Voting) bool {
+	if v.Plan.InAdvance || c.State.Phase == meeting.Closed {
+		return false
+	}
+
 	state := c.State.Items[item].State
 	isBeingCounted := v.State == meeting.QuestionDisplayed && v.Plan.Manual // its counts can be entered during another item
-	return !v.Plan.InAdvance && c.State.Phase != meeting.Closed && (state == meeting.Done ||
-		(state == meeting.Suspended && !isBeingCounted))
+	return state == meeting.Done || (state == meeting.Suspended && !isBeingCounted)
 }
 
 func (c meetingContext) awaitsAmendedText(item meeting.ItemID, plan meeting.VotePlan) bool {

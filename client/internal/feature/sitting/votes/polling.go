@@ -47,18 +47,19 @@ func (svc *Service) wakeSenderAndFetchResults(_ *device.Login, v session.View) {
 
 	begins := !login.senderStarted
 	login.senderStarted = true
-	open := v.ConnState == session.ConnLive && login.connState != session.ConnLive // just reconnected
+	hasWork := v.ConnState == session.ConnLive && login.connState != session.ConnLive // just reconnected
 	login.connState = v.ConnState
 
 	for _, r := range login.ballots {
-		open = open || r.Stage == ballotStageSubmitted || (r.Stage == ballotStageCounted && r.IsSecret && r.PublishedListCheck == "")
+		awaitsListCheck := r.Stage == ballotStageCounted && r.IsSecret && r.PublishedListCheck == ""
+		hasWork = hasWork || r.Stage == ballotStageSubmitted || awaitsListCheck
 	}
 	svc.mu.Unlock()
 
 	if begins {
 		svc.device.Go(func() { svc.ballotSendLoop(login) })
 	}
-	if open {
+	if hasWork {
 		login.wakeBallotSender()
 	}
 
@@ -103,7 +104,9 @@ func (svc *Service) RefreshVoteStatus(ref agenda.VoteRef) {
 	if !status.fetching && status.recounts != vote.Recounts {
 		status = fetchedVoteStatus{recounts: vote.Recounts}
 	}
-	if status.fetching || (status.state == vote.State && now.Sub(status.fetchedAt) < statusPollInterval && now.After(status.fetchedAt)) {
+
+	isFresh := status.state == vote.State && now.Sub(status.fetchedAt) < statusPollInterval && now.After(status.fetchedAt)
+	if status.fetching || isFresh {
 		return
 	}
 
@@ -185,9 +188,9 @@ func (svc *Service) listVotes(meetingID string, isListed func(meeting.ItemID) bo
 	out.Sitting = len(mc.State.Sittings)
 	out.BodyDoubt = mc.BodyDoubt()
 	out.IsCouncil = mc.View.Roster.Org.Bodies[mc.State.Body].IsCouncil
-	out.CanPrepareVote = mc.State.Exists() &&
-		mc.State.Phase != meeting.Closed &&
-		(mc.State.People[mc.Me].HasRole(meeting.Secretary) || mc.State.MayChair(mc.Me))
+
+	runsMeeting := mc.State.People[mc.Me].HasRole(meeting.Secretary) || mc.State.MayChair(mc.Me)
+	out.CanPrepareVote = runsMeeting && mc.State.Exists() && mc.State.Phase != meeting.Closed
 
 	for _, item := range mc.State.Agenda {
 		if !mc.State.MaySeeItem(mc.Me, item) {
@@ -195,7 +198,8 @@ func (svc *Service) listVotes(meetingID string, isListed func(meeting.ItemID) bo
 		}
 		votes := mc.State.Contents[item].Votes
 		for i := 0; i < len(votes) && isListed(item); i++ {
-			out.Votes = append(out.Votes, mc.memoisedVoteRow(item, votes[i], svc.fetchedStatus(mc.VoteRef(item, votes[i]))))
+			status := svc.fetchedStatus(mc.VoteRef(item, votes[i]))
+			out.Votes = append(out.Votes, mc.memoisedVoteRow(item, votes[i], status))
 		}
 		out.Total += len(votes)
 	}
@@ -301,7 +305,8 @@ func (c meetingContext) voteRow(item meeting.ItemID, v meeting.Voting, status fe
 
 	out.Electors = c.voterRows(v, sortedVoters.Get(c.View.Memo, c.ID, votersInput{c.ForPeople(), roll.Electors()}), here, isKnown, absent)
 	if v.State == meeting.AcceptingBallots {
-		out.NotYetVoted = c.voterRows(v, c.sortByPrecedence(slices.Clone(v.PendingVoters())), here, isKnown, absent)
+		pending := c.sortByPrecedence(slices.Clone(v.PendingVoters()))
+		out.NotYetVoted = c.voterRows(v, pending, here, isKnown, absent)
 		for _, voter := range out.NotYetVoted {
 			if voter.IsLoading && !v.Plan.InAdvance {
 				out.LoadingCount++
@@ -416,8 +421,11 @@ func (svc *Service) RepeatVote(ref agenda.VoteRef, nonSecret bool) (repeat agend
 	}
 
 	for _, other := range mc.State.Contents[ref.Item].Votes {
+		if other.RepeatOf != ref.Vote {
+			continue
+		}
+
 		switch {
-		case other.RepeatOf != ref.Vote:
 		case other.State != meeting.Prepared && other.State != meeting.QuestionDisplayed:
 			before++
 		case other.Plan.Poll.Mode == mode:

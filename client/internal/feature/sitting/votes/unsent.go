@@ -15,11 +15,13 @@ type UnsentCounts struct {
 func (svc *Service) CountUnsent() (counts UnsentCounts) {
 	v := svc.device.SessionView()
 	for _, p := range v.Outbox {
-		switch {
-		case p.Acknowledged:
-		case isBallot(p.Command):
+		if p.Acknowledged {
+			continue
+		}
+
+		if isBallot(p.Command) {
 			counts.BallotCount++
-		default:
+		} else {
 			counts.OtherCommandCount++
 		}
 	}

@@ -53,8 +53,9 @@ func (svc *Service) ActiveBallots() []BallotView {
 
 // awaitsManualResult is false for those who run the sitting, because their console shows the result.
 func (c meetingContext) awaitsManualResult(v meeting.Voting) bool {
-	isUnderWay := (v.State == meeting.Tallied && v.Cause == meeting.ClosedByManualTally) ||
-		(v.State == meeting.QuestionDisplayed && v.Plan.Manual)
+	isBeingCounted := v.State == meeting.QuestionDisplayed && v.Plan.Manual
+	awaitsAnnouncement := v.State == meeting.Tallied && v.Cause == meeting.ClosedByManualTally
+	isUnderWay := isBeingCounted || awaitsAnnouncement
 	return isUnderWay && c.State.People[c.Me].Member && !c.State.MayChair(c.Me)
 }
 
@@ -148,8 +149,10 @@ func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ba
 	}
 
 	c.fillBallotState(item, v, rec, &out)
-	open := v.State == meeting.AcceptingBallots && (!out.HasDeadline || c.Now.Before(v.Deadline) || v.Plan.WaitForOffline)
-	open = open && (p.Mode != poll.Secret || v.Key != "") // without a key, the opening is only applied optimistically
+
+	isInTime := !out.HasDeadline || c.Now.Before(v.Deadline) || v.Plan.WaitForOffline
+	lacksKey := p.Mode == poll.Secret && v.Key == "" // the opening is only applied optimistically
+	open := v.State == meeting.AcceptingBallots && isInTime && !lacksKey
 	why := c.State.WhyMayNotVote(c.Me, item, v)
 	allowed := open && why == ""
 
@@ -159,7 +162,8 @@ func (c meetingContext) ballotView(item meeting.ItemID, v meeting.Voting, rec ba
 
 	out.AllowsChanges = p.AllowChanges && p.Mode != poll.Secret
 	out.MayVote = allowed && out.BallotState == BallotNone
-	out.MayChangeBallot = allowed && (out.AllowsChanges || v.Entered.Has(c.Me)) && out.BallotState != BallotNone
+	isChangeable := out.AllowsChanges || v.Entered.Has(c.Me)
+	out.MayChangeBallot = allowed && isChangeable && out.BallotState != BallotNone
 
 	if v.State == meeting.Announced {
 		r := c.buildVoteResult(v, v.Result, v.Digest)
@@ -179,8 +183,12 @@ func (c meetingContext) hasLaterVote(item meeting.ItemID, v meeting.Voting) bool
 func (c meetingContext) fillBallotState(item meeting.ItemID, v meeting.Voting, rec ballotRecord, out *BallotView) {
 	c.fillUserChoice(item, v, rec, out)
 	taken := v.Voted.Has(c.Me)
-	waiting := (rec.IsSecret && (rec.Stage == ballotStageChosen || rec.Stage == ballotStageSigned)) ||
-		(!rec.IsSecret && c.HasPendingBallot(item, v.ID))
+
+	waiting := rec.Stage == ballotStageChosen || rec.Stage == ballotStageSigned
+	if !rec.IsSecret {
+		waiting = c.HasPendingBallot(item, v.ID)
+	}
+
 	switch {
 	case waiting && c.View.ConnState == session.ConnLive:
 		out.BallotState = BallotSending
