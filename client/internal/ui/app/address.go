@@ -144,8 +144,10 @@ func (a *App) openAddress(address string) {
 	console, meetingID, at := parseAddress(address)
 	place, id := parsePlace(address, meetingID)
 	isLoading := !a.agenda.Meetings().Loaded && len(a.Shell.Views()) == 1 // the user's roles are not known yet
+	awaitsRoles := isLoading && place == shell.PlaceMeetings && id != ""
+
 	a.requestedSection = id
-	isOpen := (!isLoading || place != shell.PlaceMeetings || id == "") && a.Shell.OpenPlace(place)
+	isOpen := !awaitsRoles && a.Shell.OpenPlace(place)
 	a.requestedSection = ""
 
 	if !isOpen {
@@ -160,7 +162,7 @@ func (a *App) openAddress(address string) {
 	a.skipAutoOpen = true
 
 	switch {
-	case id == "":
+	case id == "": // the address names only the place
 	case place == shell.PlaceMeetings && a.Shell.Options.Consoles.NewMeeting != nil && a.agenda.Meetings().CanDraft():
 		a.Home.OpenNewMeeting(address == newMeetingAddresses[true])
 	case place == shell.PlaceOpinions:

@@ -25,18 +25,14 @@ import (
 // autoOpenMeeting opens the current meeting automatically. It does so only once; otherwise the user could never go back
 // to the meeting list.
 func (a *App) autoOpenMeeting() {
-	if _, list := a.Shell.TopView().(*homescreen.Page); !list {
-		for _, v := range a.Shell.Views() { // the user may have entered the meeting before it began
-			if p, ok := v.(*agendascreen.Page); ok && !a.skipAutoOpen && p.MeetingID != a.autoOpenedMeetingID {
-				a.skipAutoOpen = agenda.IsSittingInProgress(a.agenda.ListedMeeting(p.MeetingID).Phase)
-			}
-		}
+	if _, isHome := a.Shell.TopView().(*homescreen.Page); !isHome {
+		a.skipAutoOpenIfAttending()
 		return
 	}
 
 	if a.skipAutoOpen {
 		a.skipAutoOpen = false
-		a.autoOpenedMeetingID = a.meetingIDToAutoOpen()
+		a.autoOpenedMeetingID = a.meetingIDToAutoOpen() // counts as opened, so the user stays at home
 	}
 
 	if id := a.meetingIDToAutoOpen(); id != "" && id != a.autoOpenedMeetingID {
@@ -45,33 +41,70 @@ func (a *App) autoOpenMeeting() {
 	}
 }
 
+// skipAutoOpenIfAttending sets skipAutoOpen if a meeting that the user opened by hand is in session. The user may have
+// entered that meeting before it began.
+func (a *App) skipAutoOpenIfAttending() {
+	if a.skipAutoOpen {
+		return
+	}
+
+	for _, v := range a.Shell.Views() {
+		page, ok := v.(*agendascreen.Page)
+		if !ok || page.MeetingID == a.autoOpenedMeetingID {
+			continue
+		}
+		if agenda.IsSittingInProgress(a.agenda.ListedMeeting(page.MeetingID).Phase) {
+			a.skipAutoOpen = true
+			return
+		}
+	}
+}
+
 // openOfficialTabAfterClosing takes a secretary to the meeting's documents when the meeting closes in front of them. On a
 // screen where they may be reading or typing, it waits until they return to the meeting's page. It leaves them
 // at their notes or in a form, where the page's button leads to the documents.
 func (a *App) openOfficialTabAfterClosing() {
-	var page *agendascreen.Page
-	for _, v := range a.Shell.Views() {
-		if p, ok := v.(*agendascreen.Page); ok {
-			page = p
-		}
-	}
-
+	page := a.topMeetingPage()
 	if page == nil {
 		a.servedMeetingID = ""
 		return
 	}
 
 	m := a.agenda.ListedMeeting(page.MeetingID)
-	switch top := a.Shell.TopView(); {
-	case !slices.Contains(m.Roles, meeting.Secretary):
-	case agenda.IsSittingInProgress(m.Phase):
+	if !slices.Contains(m.Roles, meeting.Secretary) {
+		return
+	}
+	if agenda.IsSittingInProgress(m.Phase) {
 		a.servedMeetingID = page.MeetingID
-	case a.servedMeetingID == page.MeetingID && m.Phase == meeting.Closed && (top == shell.View(page) || isConsoleOf(top, page.MeetingID)):
-		a.servedMeetingID = ""
-		if top != shell.View(page) || (page.Tab() != agendascreen.TabProceedings && a.Shell.Host.Stack.Depth() == 0) {
-			a.Official.Open(page.MeetingID)
+		return
+	}
+
+	hasJustClosed := a.servedMeetingID == page.MeetingID && m.Phase == meeting.Closed
+	if !hasJustClosed {
+		return
+	}
+
+	top := a.Shell.TopView()
+	isOnMeetingPage := top == shell.View(page)
+	if !isOnMeetingPage && !isConsoleOf(top, page.MeetingID) {
+		return // servedMeetingID stays set, so a later call tries again
+	}
+
+	a.servedMeetingID = ""
+	isAtNotesOrForm := isOnMeetingPage && (page.Tab() == agendascreen.TabProceedings || a.Shell.Host.Stack.Depth() != 0)
+	if !isAtNotesOrForm {
+		a.Official.Open(page.MeetingID)
+	}
+}
+
+// topMeetingPage returns the topmost page of any meeting, or nil.
+func (a *App) topMeetingPage() *agendascreen.Page {
+	for _, v := range slices.Backward(a.Shell.Views()) {
+		if page, ok := v.(*agendascreen.Page); ok {
+			return page
 		}
 	}
+	return nil
 }
 
 // meetingPage returns the topmost page of a meeting, or nil.
@@ -101,20 +134,19 @@ func (a *App) openDocumentsTab(meetingID string) {
 
 // hasDocumentsTab reports whether the meeting's page gives the user the secretary's tabs. The meeting need not be loaded.
 func (a *App) hasDocumentsTab(meetingID string) bool {
-	return a.Agenda.NewDesk != nil && !a.Consultations.IsConsultation(meetingID) &&
-		(a.agenda.Meeting(meetingID).IsSecretary || slices.Contains(a.agenda.ListedMeeting(meetingID).Roles, meeting.Secretary))
+	if a.Agenda.NewDesk == nil || a.Consultations.IsConsultation(meetingID) {
+		return false
+	}
+	return a.agenda.Meeting(meetingID).IsSecretary || slices.Contains(a.agenda.ListedMeeting(meetingID).Roles, meeting.Secretary)
 }
 
 func (a *App) openSignDialog(t officialdocs.Target, role official.SignerRole, title string, onPaper func()) {
-	a.Signing.Open(
-		signing.Document{
-			MeetingID:     t.Meeting,
-			Ref:           t.Ref,
-			SigningTarget: protocol.SigningTarget{Version: t.Version, Hash: t.Hash, Role: role},
-		},
-		title,
-		onPaper,
-	)
+	doc := signing.Document{
+		MeetingID:     t.Meeting,
+		Ref:           t.Ref,
+		SigningTarget: protocol.SigningTarget{Version: t.Version, Hash: t.Hash, Role: role},
+	}
+	a.Signing.Open(doc, title, onPaper)
 }
 
 // findItem returns an agenda item as the user sees it, or the zero value if there is none.
@@ -130,15 +162,20 @@ func (a *App) findItem(meetingID string, item meeting.ItemID) agenda.ItemRow {
 // openDocumentOrItem opens the agenda, and on top of it the document, or else the item. Both may be empty.
 func (a *App) openDocumentOrItem(meetingID string, item meeting.ItemID, doc meeting.DocumentID) {
 	a.Agenda.Open(meetingID)
+
 	row := a.findItem(meetingID, item)
-	if at := slices.IndexFunc(row.Documents, func(d agenda.DocumentRow) bool { return d.ID == doc }); at >= 0 {
-		if !a.Shell.IsCompact() { // on a phone, the item would be one more step back
+	at := slices.IndexFunc(row.Documents, func(d agenda.DocumentRow) bool { return d.ID == doc })
+	if at < 0 {
+		if row.CanReadDocuments {
 			a.Agenda.OpenItem(meetingID, item)
 		}
-		a.Reader.OpenDocument(meetingID, row.Documents[at])
-	} else if row.CanReadDocuments {
+		return
+	}
+
+	if !a.Shell.IsCompact() { // on a phone, the item would be one more step back
 		a.Agenda.OpenItem(meetingID, item)
 	}
+	a.Reader.OpenDocument(meetingID, row.Documents[at])
 }
 
 // openTaskOrigin opens the conclusion or the meeting from which a task originated.
@@ -197,51 +234,69 @@ func (a *App) showInReader(meetingID string, at agenda.Position, box ink.Box) {
 // openPendingSearchHit opens the search result that the user selected, as soon as the result's data has loaded. It
 // gives up after a timeout, which runs only while connected, or if the user navigates elsewhere.
 func (a *App) openPendingSearchHit() {
-	t := a.pendingSearchHit
-	if t == nil {
+	pending := a.pendingSearchHit
+	if pending == nil {
+		return
+	}
+	if meetingOrShelfOf(a.Shell.TopView()) != pending.meetingID {
+		a.pendingSearchHit = nil
 		return
 	}
 
-	item := meeting.ItemID(t.hit.Item)
-	doc := meeting.DocumentID(t.hit.Document)
+	hit := pending.hit
+	item := meeting.ItemID(hit.Item)
+	if hit.Document == "" {
+		if !a.findItem(pending.meetingID, item).CanReadDocuments {
+			a.waitForSearchHit(pending)
+			return
+		}
+		a.pendingSearchHit = nil
+		a.openItemOrFolder(pending.meetingID, item)
+		return
+	}
+
+	if err := a.reader.OpenDocument(pending.meetingID, item, meeting.DocumentID(hit.Document), hit.Version, hit.Page); err != nil {
+		a.waitForSearchHit(pending)
+		return
+	}
+	a.pendingSearchHit = nil
+	a.Reader.OpenAtHit(pending.meetingID)
+}
+
+// waitForSearchHit runs the timeout of a search hit whose data has not loaded, and drops the hit when the time is up.
+func (a *App) waitForSearchHit(pending *selectedSearchHit) {
 	switch {
-	case meetingOrShelfOf(a.Shell.TopView()) != t.meetingID:
-		a.pendingSearchHit = nil
-	case doc != "" && a.reader.OpenDocument(t.meetingID, item, doc, t.hit.Version, t.hit.Page) == nil:
-		a.pendingSearchHit = nil
-		a.Reader.OpenAtHit(t.meetingID)
-	case doc == "" && a.findItem(t.meetingID, item).CanReadDocuments:
-		a.pendingSearchHit = nil
-		a.openItemOrFolder(t.meetingID, item)
-	case a.agenda.Meeting(t.meetingID).Status.ConnState != session.ConnLive:
-		t.deadline = time.Time{}
-	case t.deadline.IsZero():
-		t.deadline = time.Now().Add(searchHitLoadTimeout)
+	case a.agenda.Meeting(pending.meetingID).Status.ConnState != session.ConnLive:
+		pending.deadline = time.Time{}
+	case pending.deadline.IsZero():
+		pending.deadline = time.Now().Add(searchHitLoadTimeout)
 		clock.UpdateAfter(searchHitLoadTimeout)
-	case time.Now().After(t.deadline):
+	case time.Now().After(pending.deadline):
 		a.pendingSearchHit = nil
 		a.Shell.ShowToast(i18n.Refusal(protocol.CodeNotFound))
 	default:
-		clock.UpdateAfter(time.Until(t.deadline))
+		clock.UpdateAfter(time.Until(pending.deadline))
 	}
 }
 
 // meetingIDToAutoOpen returns the meeting to open automatically. A meeting whose QR code was scanned has priority, if
 // the user can access it.
 func (a *App) meetingIDToAutoOpen() string {
-	v := a.agenda.Meetings()
-	to := a.Shell.Options.QRCodeTarget
-	if to.MeetingID == "" {
-		return v.AutoOpenID
+	meetings := a.agenda.Meetings()
+	scanned := a.Shell.Options.QRCodeTarget
+	if scanned.MeetingID == "" {
+		return meetings.AutoOpenID
 	}
 
-	among := slices.Concat(v.Running, v.Upcoming)
-	if to.OpenEvenIfEnded {
-		among = append(among, v.Past...)
-	}
-	if slices.ContainsFunc(among, func(m agenda.MeetingRow) bool { return m.ID == to.MeetingID && m.IsInCurrentRoom() }) {
-		return to.MeetingID
+	candidates := slices.Concat(meetings.Running, meetings.Upcoming)
+	if scanned.OpenEvenIfEnded {
+		candidates = append(candidates, meetings.Past...)
 	}
 
-	return v.AutoOpenID
+	isScanned := func(m agenda.MeetingRow) bool { return m.ID == scanned.MeetingID && m.IsInCurrentRoom() }
+	if slices.ContainsFunc(candidates, isScanned) {
+		return scanned.MeetingID
+	}
+
+	return meetings.AutoOpenID
 }

@@ -51,7 +51,8 @@ func (a *App) placesOfRoles(v agenda.MeetingsView) (out []shell.Place) {
 		})
 	}
 
-	if a.openAdministration != nil && (v.CanCreate || v.CanAdminister || v.AdministersUnit || v.Me.Has(roster.Auditor)) {
+	seesAdministration := v.CanCreate || v.CanAdminister || v.AdministersUnit || v.Me.Has(roster.Auditor)
+	if a.openAdministration != nil && seesAdministration {
 		out = append(out, shell.Place{
 			ID:       shell.PlaceAdministration,
 			Icon:     icons.Settings,

@@ -31,7 +31,7 @@ func (a *App) finishResuming() {
 			a.restoredViewport = at.Viewport // an HTML page can be scrolled until it is removed
 			view.RestoreViewport(at.Viewport)
 		}
-		isOpening = tab.IsCovered() && (view.IsLoading() || (view.Pages() == 0 && a.reader.View(r.MeetingID()).DocumentHash != ""))
+		isOpening = tab.IsCovered() && a.isLoadingDocument(r)
 	}
 
 	switch {
@@ -46,6 +46,15 @@ func (a *App) finishResuming() {
 			})
 		})
 	}
+}
+
+// isLoadingDocument reports whether a reader still waits for its document or for a page of it.
+func (a *App) isLoadingDocument(r *readerscreen.Page) bool {
+	view := r.PageView()
+	if view.IsLoading() {
+		return true
+	}
+	return view.Pages() == 0 && a.reader.View(r.MeetingID()).DocumentHash != ""
 }
 
 // pendingCheckIn returns the meeting for which the reader must go on asking the user to check in, or "". The start page leads to

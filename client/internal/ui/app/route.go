@@ -11,13 +11,15 @@ import (
 // saveRoute saves the user's current location in the app (the route), if it has changed. The next run of the app
 // restores that location.
 func (a *App) saveRoute() {
-	if a.Shell.Options.Tab == nil || a.isResuming || a.routeToRestore != nil || a.pendingAddress != "" {
+	isRestoring := a.isResuming || a.routeToRestore != nil || a.pendingAddress != ""
+	if a.Shell.Options.Tab == nil || isRestoring {
 		return
 	}
-	now := a.currentRoute()
-	if now != a.savedRoute {
-		a.savedRoute = now
-		a.Shell.Options.Tab.Save(now)
+
+	route := a.currentRoute()
+	if route != a.savedRoute {
+		a.savedRoute = route
+		a.Shell.Options.Tab.Save(route)
 	}
 }
 
@@ -26,14 +28,18 @@ func (a *App) saveRoute() {
 func (a *App) currentRoute() (route shell.SavedScreenLocation) {
 	route.Person = a.agenda.CurrentUser().ID
 	route.CheckIn = a.checkInMeetingID
+
 	for _, v := range a.Shell.Views() {
-		if v, ok := v.(*readerscreen.Page); ok && !a.Consultations.IsConsultation(v.MeetingID()) { // a poll has no agenda
-			route.Meeting = v.MeetingID()
-			route.Viewport = v.PageView().Viewport()
-			if own := v.OwnPosition(); !own.IsZero() {
-				route.IsReadingIndependently = true
-				route.Position = own
-			}
+		page, isReader := v.(*readerscreen.Page)
+		if !isReader || a.Consultations.IsConsultation(page.MeetingID()) { // a poll has no agenda
+			continue
+		}
+
+		route.Meeting = page.MeetingID()
+		route.Viewport = page.PageView().Viewport()
+		if own := page.OwnPosition(); !own.IsZero() {
+			route.IsReadingIndependently = true
+			route.Position = own
 		}
 	}
 
@@ -51,21 +57,25 @@ func (a *App) loadRoute() {
 	}
 
 	a.routeLoaded = true
-	_, isHome := a.Shell.Views()[0].(*homescreen.Page)
-	at, ok := a.Shell.Options.Tab.Load()
-
 	a.checkInMeetingID = ""
-	if ok && at.Person == a.agenda.CurrentUser().ID {
-		a.checkInMeetingID = at.CheckIn
+
+	saved, ok := a.Shell.Options.Tab.Load()
+	if !ok || saved.Person != a.agenda.CurrentUser().ID {
+		return
+	}
+	a.checkInMeetingID = saved.CheckIn
+
+	_, isHome := a.Shell.Views()[0].(*homescreen.Page)
+	if !isHome || a.pendingAddress != "" {
+		return
 	}
 
 	switch {
-	case !ok || !isHome || at.Person != a.agenda.CurrentUser().ID || a.pendingAddress != "":
-	case at.Address != "":
-		a.openAddress(at.Address)
-	case at.Meeting != "":
-		a.routeToRestore = &at
-		a.autoOpenedMeetingID = at.Meeting // prevents autoOpenMeeting from opening it too
+	case saved.Address != "":
+		a.openAddress(saved.Address)
+	case saved.Meeting != "":
+		a.routeToRestore = &saved
+		a.autoOpenedMeetingID = saved.Meeting // prevents autoOpenMeeting from opening it too
 	}
 }
 
@@ -73,8 +83,8 @@ func (a *App) loadRoute() {
 // gives up if the user navigates elsewhere.
 func (a *App) restoreRoute() {
 	a.loadRoute()
-	at := a.routeToRestore
-	if at == nil {
+	route := a.routeToRestore
+	if route == nil {
 		return
 	}
 
@@ -84,34 +94,36 @@ func (a *App) restoreRoute() {
 			return
 		}
 		a.isAgendaRestored = true
-		a.openMeetingOrShelf(at.Meeting)
+		a.openMeetingOrShelf(route.Meeting)
 	}
 
-	if meetingOrShelfOf(a.Shell.TopView()) != at.Meeting {
+	if meetingOrShelfOf(a.Shell.TopView()) != route.Meeting {
 		a.routeToRestore = nil
 		return
 	}
 
-	var exists bool
-	isConnecting := a.agenda.Meeting(at.Meeting).Status.ConnState == session.ConnConnecting
-	if at.IsReadingIndependently {
-		exists = a.reader.OpenDocument(
-			at.Meeting,
-			at.Position.Item,
-			at.Position.Place.Document,
-			at.Position.Place.Version,
-			at.Position.Place.Page,
-		) == nil
-	} else {
-		v := a.reader.View(at.Meeting)
-		exists = !v.Position.IsZero() || (!isConnecting && agenda.IsSittingInProgress(v.Phase)) // the reader waits for the next page
+	isConnecting := a.agenda.Meeting(route.Meeting).Status.ConnState == session.ConnConnecting
+	isRestored := a.restoreReadingPosition(route, isConnecting)
+	if !isRestored && isConnecting {
+		return // the data may yet arrive, so a later call tries again
 	}
 
-	// Keep trying while the client is still connecting: the data may yet arrive.
-	if exists || !isConnecting {
-		a.routeToRestore = nil
+	a.routeToRestore = nil
+	if isRestored {
+		a.Reader.Open(route.Meeting)
 	}
-	if exists {
-		a.Reader.Open(at.Meeting)
+}
+
+// restoreReadingPosition returns to the saved page if the user was reading independently. It reports whether the reader
+// has a page to show, or can wait for the presenter's next one.
+func (a *App) restoreReadingPosition(route *shell.SavedScreenLocation, isConnecting bool) bool {
+	if route.IsReadingIndependently {
+		place := route.Position.Place
+		err := a.reader.OpenDocument(route.Meeting, route.Position.Item, place.Document, place.Version, place.Page)
+		return err == nil
 	}
+
+	v := a.reader.View(route.Meeting)
+	awaitsNextPage := !isConnecting && agenda.IsSittingInProgress(v.Phase)
+	return !v.Position.IsZero() || awaitsNextPage
 }
