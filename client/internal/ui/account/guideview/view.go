@@ -48,7 +48,8 @@ func New(link guide.Link, onOpen func(guide.Link)) *View {
 	}
 
 	objects = append(objects, widget.Divider(), widget.NewText(i18n.T("help.guide_omissions"), widget.StyleSecondary))
-	v.scroll = widget.NewScroll(widget.MaxWidth(maxTextWidth, widget.WithPadding(16, theme.Gap, widget.Column(theme.Gap, objects...))))
+	content := widget.WithPadding(16, theme.Gap, widget.Column(theme.Gap, objects...))
+	v.scroll = widget.NewScroll(widget.MaxWidth(maxTextWidth, content))
 	v.ExtendBaseWidget(v)
 	return v
 }

@@ -102,7 +102,8 @@ func (v *erasePage) actionOf(e protocol.Erasure) func() {
 		return nil
 	}
 
-	return func() { v.Shell.Confirm(question, func() { v.send(request) }) }
+	send := func() { v.send(request) }
+	return func() { v.Shell.Confirm(question, send) }
 }
 
 func (v *erasePage) askForReason(f protocol.ErasableFile) {

@@ -106,7 +106,8 @@ func (v *helpPage) Draw() fyne.CanvasObject {
 	return widget.NewTopMiddleBottomLayout(top, pane.NewResponsive(func(wide bool) fyne.CanvasObject {
 		sections := append(v.guideSection(), v.roleSections()...)
 		if wide {
-			keys := widget.NewScroll(widget.WithPadding(16, 20, widget.Column(theme.Gap, v.shortcutSection()...)))
+			shortcuts := widget.Column(theme.Gap, v.shortcutSection()...)
+			keys := widget.NewScroll(widget.WithPadding(16, 20, shortcuts))
 			return pane.WithSidebar(pane.FillScrollWithColumn(v.scroll, pane.ListWidth, sections...), keys, 440)
 		}
 		return pane.FillScrollWithColumn(v.scroll, pane.ListWidth, append(sections, v.shortcutSection()...)...)
@@ -144,7 +145,8 @@ func (v *helpPage) guideSection() []fyne.CanvasObject {
 func (v *helpPage) roleSections() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	for _, role := range v.roles() {
-		out = append(out, widget.WithPadding(0, 4, widget.NewText(i18n.T(role), widget.StyleHeading)))
+		heading := widget.NewText(i18n.T(role), widget.StyleHeading)
+		out = append(out, widget.WithPadding(0, 4, heading))
 		for _, line := range helpTranslationKeysByRole[role] {
 			out = append(out, widget.Row(
 				10,
@@ -161,7 +163,9 @@ func (v *helpPage) roleSections() []fyne.CanvasObject {
 func (v *helpPage) shortcutSection() []fyne.CanvasObject {
 	out := []fyne.CanvasObject{widget.NewText(i18n.T("help.keys"), widget.StyleHeading)}
 	for _, k := range keyboardShortcutHelpRows {
-		out = append(out, widget.Row(12, 1, widget.NewChip(k[0], widget.ChipNeutral), widget.NewText(i18n.T(k[1]), widget.StyleSecondary)))
+		key := widget.NewChip(k[0], widget.ChipNeutral)
+		action := widget.NewText(i18n.T(k[1]), widget.StyleSecondary)
+		out = append(out, widget.Row(12, 1, key, action))
 	}
 	return out
 }

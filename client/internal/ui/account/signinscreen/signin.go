@@ -265,10 +265,10 @@ func (v *signInPage) drawNameList() fyne.CanvasObject {
 	}
 	head = append(head, v.errorBanner()...)
 	head = append(head, v.searchField)
-	pane.SetScrollContent(v.namesScroll, widget.MaxWidth(
-		pane.ListWidth,
-		widget.WithPadding(16, 12, widget.Column(theme.Gap, append(shell.UpdateBanners(v.signInView.UpdateURL), v.nameCards()...)...)),
-	))
+
+	cards := append(shell.UpdateBanners(v.signInView.UpdateURL), v.nameCards()...)
+	list := widget.WithPadding(16, 12, widget.Column(theme.Gap, cards...))
+	pane.SetScrollContent(v.namesScroll, widget.MaxWidth(pane.ListWidth, list))
 
 	return widget.NewTopMiddleBottomLayout(
 		widget.MaxWidth(pane.ListWidth, widget.WithPadding(16, 16, widget.Column(theme.Gap, head...))),

@@ -45,10 +45,13 @@ func (f *entryForm) build(
 
 	fields := f.fields
 	submit := func() {
+		if busy {
+			return
+		}
+
 		value := fields[0].Text()
 		last := fields[len(fields)-1]
 		switch {
-		case busy:
 		case strings.TrimSpace(value) == "":
 			fields[0].SetError(i18n.T("desk.needed"))
 		case last.Text() != value:

@@ -286,8 +286,11 @@ func (l splitLayout) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 
 // isViewOnTop reports whether no panel or page covers the section.
 func (s *Screen) isViewOnTop() bool {
+	if s.view == nil {
+		return false
+	}
 	top := s.host.Stack.Top().Object
-	return s.view != nil && (top == s.page || (top == s.base && s.base.Objects[1].Visible()))
+	return top == s.page || (top == s.base && s.base.Objects[1].Visible())
 }
 
 // Undo implements shell.UndoRedoHandler.

@@ -348,13 +348,11 @@ func (f facts) alertRows() (out []row) {
 func (f facts) healthRows() (out []row) {
 	passed := 0
 	for _, c := range f.checks {
-		isCovered := c.ID == "mail" ||
-			c.ID == "backup" ||
-			c.ID == "recovery_sheet" ||
-			(c.ID == "certificate" && !f.alerts.CertificateDeadline.IsZero())
+		hasOwnRow := c.ID == "mail" || c.ID == "backup" || c.ID == "recovery_sheet"
+		hasAlertRow := c.ID == "certificate" && !f.alerts.CertificateDeadline.IsZero()
 		if c.State == protocol.HealthCheckGood {
 			passed++
-		} else if needsAttention(c) && !isCovered {
+		} else if needsAttention(c) && !hasOwnRow && !hasAlertRow {
 			out = append(out, healthRow(c))
 		}
 	}

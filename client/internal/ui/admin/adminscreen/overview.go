@@ -120,7 +120,8 @@ func (o *overview) build() []fyne.CanvasObject {
 	}
 
 	if open < len(o.rows) {
-		main.Add(widget.Column(8, section.Heading(i18n.T("admin.working")), o.buildRows(o.rows[open:])))
+		heading := section.Heading(i18n.T("admin.working"))
+		main.Add(widget.Column(8, heading, o.buildRows(o.rows[open:])))
 	}
 
 	return []fyne.CanvasObject{pane.WithSideColumn(main, o.buildJoinCard(), minChecklistWidth, joinWidth)}

@@ -117,15 +117,15 @@ func (p *pages) openErasure(hash string) {
 			section.Note(p.requestedBy(e)),
 		}
 		if e.State == protocol.ErasureWaiting {
-			return p.layout(
-				i18n.T("erase.title"),
-				p.reviewButtons(e),
-				append(append(objects, placesWarning(e.Places)...), section.Note(i18n.T("erase.waiting_help")))...,
-			)
+			buttons := p.reviewButtons(e)
+			objects = append(objects, placesWarning(e.Places)...)
+			objects = append(objects, section.Note(i18n.T("erase.waiting_help")))
+			return p.layout(i18n.T("erase.title"), buttons, objects...)
 		}
 
 		if e.ApprovedBy != "" {
-			objects = append(objects, section.Note(i18n.T("erase.approved_by", p.nameOf(e.ApprovedBy))))
+			approval := i18n.T("erase.approved_by", p.nameOf(e.ApprovedBy))
+			objects = append(objects, section.Note(approval))
 		}
 		if e.State == protocol.ErasureErasing {
 			objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("erase.running_help"), "", nil))

@@ -133,9 +133,10 @@ func (p *Pages) buildAccount(a protocol.DirectoryAccount) fyne.CanvasObject {
 		}
 
 		for _, c := range a.Candidates {
+			candidate := i18n.JoinWithDots(c.Name, c.FullPosition())
 			objects = append(objects,
 				widget.Divider(),
-				widget.NewText(i18n.T("identity.candidate", i18n.JoinWithDots(c.Name, c.FullPosition())), widget.StyleBody),
+				widget.NewText(i18n.T("identity.candidate", candidate), widget.StyleBody),
 				section.Row(section.Button("identity.link", icons.Check, func() {
 					p.changeLinks(protocol.IdentityLink{Account: a.ID, Person: c.ID})
 				})),

@@ -107,7 +107,7 @@ func (p *Pages) buildProvider(v provider) []fyne.CanvasObject {
 
 	out := []fyne.CanvasObject{about, widget.NewText(v.address, widget.StyleBody)}
 	switch key, known := textKeyByProblem[v.check.Problem]; {
-	case v.check.At.IsZero():
+	case v.check.At.IsZero(): // not checked yet
 	case v.check.Problem == "":
 		out = append(out, widget.NewBanner(
 			widget.BannerSuccess,

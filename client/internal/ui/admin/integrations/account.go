@@ -23,9 +23,13 @@ const scopeKeyPrefix = "integrations.scope."
 // needsOwner reports whether an account may write, but its owner no longer may.
 func (p *Pages) needsOwner(a protocol.ServiceAccount) bool {
 	owner, _ := p.service.People().Person(roster.PersonID(a.Owner))
-	return !owner.Has(roster.Secretary) &&
-		(slices.Contains(a.Scopes, protocol.ScopeMeetingsWrite) ||
-			(owner.ID == "" && slices.Contains(a.Scopes, protocol.ScopeDocumentsWrite)))
+	if owner.Has(roster.Secretary) {
+		return false
+	}
+
+	writesMeetings := slices.Contains(a.Scopes, protocol.ScopeMeetingsWrite)
+	writesDocuments := slices.Contains(a.Scopes, protocol.ScopeDocumentsWrite)
+	return writesMeetings || (writesDocuments && owner.ID == "")
 }
 
 // Accounts returns the table of service accounts.

@@ -79,8 +79,13 @@ func (rp *Pages) OpenPeopleImportPage() {
 }
 
 func (p *pastePage) isTicked(n int) bool {
-	isTicked, isDecided := p.ticks[n]
-	return p.rows[n].ErrorTranslationKey == "" && (isTicked || (!isDecided && !p.rows[n].IsDoubtful))
+	if p.rows[n].ErrorTranslationKey != "" {
+		return false
+	}
+	if isTicked, isDecided := p.ticks[n]; isDecided {
+		return isTicked
+	}
+	return !p.rows[n].IsDoubtful
 }
 
 func (p *pastePage) readTicks() {

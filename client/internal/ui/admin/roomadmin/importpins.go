@@ -247,16 +247,19 @@ func (x *rosterImport) namesAndPINsAsText() string {
 
 // closePage closes the page, asking first if it shows PINs that were not copied, printed or saved.
 func (x *rosterImport) closePage() {
-	switch {
-	case x.isBusy():
-	case x.pinsCopied || x.slipsDone || len(x.addedPeople()) == 0:
-		x.pages.host.Back()
-	default:
-		x.pages.host.Confirm(widget.Confirmation{
-			Title:    i18n.T("desk.paste_leave_ask"),
-			HelpText: i18n.T("desk.pin_once"),
-			YesLabel: i18n.T("common.yes"),
-			NoLabel:  i18n.T("common.no"),
-		}, func() { x.pages.host.Back() })
+	if x.isBusy() {
+		return
 	}
+
+	if x.pinsCopied || x.slipsDone || len(x.addedPeople()) == 0 {
+		x.pages.host.Back()
+		return
+	}
+
+	x.pages.host.Confirm(widget.Confirmation{
+		Title:    i18n.T("desk.paste_leave_ask"),
+		HelpText: i18n.T("desk.pin_once"),
+		YesLabel: i18n.T("common.yes"),
+		NoLabel:  i18n.T("common.no"),
+	}, func() { x.pages.host.Back() })
 }

@@ -103,7 +103,8 @@ func (rp *Pages) openSuggestionList(list roster.ListName) {
 						WithIcon(icons.List),
 				)
 			}
-			objects = append(objects, widget.NewWrappingRow(theme.Gap, append(buttons, rp.history.buttons()...)...))
+			buttons = append(buttons, rp.history.buttons()...)
+			objects = append(objects, widget.NewWrappingRow(theme.Gap, buttons...))
 		}
 
 		if len(entries) == 0 {
@@ -156,7 +157,8 @@ func (rp *Pages) changeSuggestionList(
 ) {
 	set := func(change func([]string) []string) func(func(error)) {
 		return func(done func(error)) {
-			rp.setList(list, protocol.SuggestionList{Entries: change(slices.Clone(rp.roster().SuggestionEntries(list)))}, done)
+			entries := slices.Clone(rp.roster().SuggestionEntries(list))
+			rp.setList(list, protocol.SuggestionList{Entries: change(entries)}, done)
 		}
 	}
 	rp.runUndoableStep(&undoStep{description: description, redo: set(apply), undo: set(revert)}, onResult)

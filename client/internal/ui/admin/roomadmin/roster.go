@@ -65,7 +65,9 @@ func (rp *Pages) openPerson(id meeting.PersonID) {
 				NoLabel:     i18n.T("common.cancel"),
 				Destructive: true,
 			}
-			rp.host.Confirm(ask, func() { rp.host.Send(protocol.RemovePerson.At(string(id)).Call, onResult(func() {})) })
+			rp.host.Confirm(ask, func() {
+				rp.host.Send(protocol.RemovePerson.At(string(id)).Call, onResult(func() {}))
+			})
 		}).WithIcon(icons.Trash2)
 
 		edit := widget.NewButton(i18n.T("common.edit"), widget.ButtonFilled, func() { rp.editPerson(p) }).WithIcon(icons.Pencil)

@@ -163,7 +163,9 @@ func (x *rosterPage) rightsCell(p roster.Person, canEdit bool) table.Cell {
 		for _, roles := range choices {
 			cell.Options = append(cell.Options, describeRoles(roles))
 		}
-		cell.OnChoose = func(i int) { x.edit(p.ID, func(p *profile) { p.person = p.person.WithRoles(choices[i]...) }) }
+		cell.OnChoose = func(i int) {
+			x.edit(p.ID, func(p *profile) { p.person = p.person.WithRoles(choices[i]...) })
+		}
 	}
 
 	return cell
@@ -209,7 +211,8 @@ func setPhone(p *profile, text string) string {
 func setSortOrder(p *profile, text string) string {
 	n, err := strconv.Atoi(text)
 	p.person.Order = n
-	if (text != "" && err != nil) || n < 0 || n > roster.MaxOrder {
+	isMalformed := text != "" && err != nil
+	if isMalformed || n < 0 || n > roster.MaxOrder {
 		return i18n.T("desk.order_bad")
 	}
 	return ""

@@ -75,7 +75,8 @@ func (rp *Pages) editDaysOff(y admin.YearDaysOffRow) {
 	}
 
 	tell := func(string) {
-		counted.SetText(i18n.T("days_off.counted", strconv.Itoa(y.Year), countWorkingDays(y.Year, read())))
+		workingDays := countWorkingDays(y.Year, read())
+		counted.SetText(i18n.T("days_off.counted", strconv.Itoa(y.Year), workingDays))
 		f.Refresh()
 	}
 	for _, in := range []*form.Input{off, worked} {

@@ -130,7 +130,8 @@ func (rp *Pages) openRule(rowID string) {
 
 	facts := section.Facts("rules.name", upperFirst(translatePhrase(r.Name)), "rules.source", translatePhrase(r.SourceCitation),
 		"rules.need", upperFirst(translatePhrase(r.Threshold)))
-	page := pane.FormLayout(i18n.T("rules.title"), rp.host.Back, nil, facts, section.Note(i18n.T("common.example", ruleExamplesText(r))))
+	examples := section.Note(i18n.T("common.example", ruleExamplesText(r)))
+	page := pane.FormLayout(i18n.T("rules.title"), rp.host.Back, nil, facts, examples)
 	rp.host.Stack.Push(pane.Page{Object: page, IsPanel: true})
 }
 
@@ -208,10 +209,17 @@ func (x *voteFractionField) readFraction() (s roster.Fraction, ok bool) {
 	if at := x.presetOptions.SelectedIndex(); at >= 0 && at < len(x.presets) {
 		return x.presets[at], true
 	}
-	num, problem := strconv.Atoi(x.numerator.Value())
-	den, bad := strconv.Atoi(x.denominator.Value())
+
+	num, numErr := strconv.Atoi(x.numerator.Value())
+	den, denErr := strconv.Atoi(x.denominator.Value())
 	s = roster.Fraction{Num: num, Den: den, More: x.moreThanOrAtLeast.SelectedIndex() == 0}
-	return s, problem == nil && bad == nil && num > 0 && num <= den && den <= 1000 && (!s.More || num < den)
+	if numErr != nil || denErr != nil {
+		return s, false
+	}
+
+	isInRange := num > 0 && num <= den && den <= 1000
+	isReachable := !s.More || num < den // nobody can get more than all votes
+	return s, isInRange && isReachable
 }
 
 // ruleFields holds the fields of the rule form.

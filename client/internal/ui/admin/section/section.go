@@ -148,14 +148,16 @@ func Footer(objects ...fyne.CanvasObject) fyne.CanvasObject {
 	if len(objects) == 0 {
 		return nil
 	}
-	return widget.NewBar(widget.Column(0, widget.Divider(), widget.WithPadding(16, 8, widget.Column(8, objects...))))
+	content := widget.WithPadding(16, 8, widget.Column(8, objects...))
+	return widget.NewBar(widget.Column(0, widget.Divider(), content))
 }
 
 // NewColumn returns a view with a scrolling column, which is built again whenever model changes.
 func NewColumn(model func() any, build func() []fyne.CanvasObject) *View {
 	part := pane.NewComponent()
+	padded := widget.WithPadding(16, 16, part.Object())
 	// The single column takes the width of the window, even if a row would like to be wider.
-	scroll := widget.NewScroll(pane.EqualColumnsOrStack(0, 0, widget.WithPadding(16, 16, part.Object())))
+	scroll := widget.NewScroll(pane.EqualColumnsOrStack(0, 0, padded))
 	part.ParentScroll = func() *widget.Scroll { return scroll }
 	column := func() fyne.CanvasObject { return widget.Column(theme.Gap, build()...) }
 	return &View{Tab: body{object: scroll, part: part, model: model, build: column}, model: model, buildInline: column}
@@ -274,7 +276,8 @@ func Facts(pairs ...string) fyne.CanvasObject {
 	column := widget.Column(theme.Gap)
 	for pair := range slices.Chunk(pairs, 2) {
 		if pair[1] != "" {
-			column.Objects = append(column.Objects, widget.Column(0, Note(i18n.T(pair[0])), widget.NewText(pair[1], widget.StyleBody)))
+			label := Note(i18n.T(pair[0]))
+			column.Objects = append(column.Objects, widget.Column(0, label, widget.NewText(pair[1], widget.StyleBody)))
 		}
 	}
 	return column

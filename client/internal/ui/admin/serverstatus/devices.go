@@ -136,7 +136,8 @@ func (s *deviceList) list() section.Listing {
 	}
 
 	if more := s.devices.Value.More; more > 0 {
-		l.Notes = append(l.Notes, section.Note(i18n.T("server_status.more", i18n.FormatNumber(more))))
+		note := i18n.T("server_status.more", i18n.FormatNumber(more))
+		l.Notes = append(l.Notes, section.Note(note))
 	}
 
 	return l

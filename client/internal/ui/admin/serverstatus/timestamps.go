@@ -51,7 +51,7 @@ func (p *trustPage) openTimestampForm() {
 	address.Field.SetHelp(i18n.T("common.example", "http://tsa.example.vn"))
 
 	address.Validate = func(text string) string {
-		if u, err := url.Parse(text); err != nil || (u.Scheme != "http" && u.Scheme != "https") || u.Hostname() == "" || u.User != nil {
+		if !isValidTimestampURL(text) {
 			return i18n.T("trust.timestamps_bad_address")
 		}
 		return ""
@@ -75,4 +75,14 @@ func (p *trustPage) openTimestampForm() {
 		widget.NewText(i18n.T("trust.timestamps_help"), widget.StyleSecondary),
 		address.Field,
 	)
+}
+
+// isValidTimestampURL reports whether text is an HTTP or HTTPS address with a host and without credentials.
+func isValidTimestampURL(text string) bool {
+	u, err := url.Parse(text)
+	if err != nil {
+		return false
+	}
+	isHTTP := u.Scheme == "http" || u.Scheme == "https"
+	return isHTTP && u.Hostname() != "" && u.User == nil
 }

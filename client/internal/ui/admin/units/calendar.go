@@ -85,7 +85,9 @@ func (c *calendar) build(v admin.OrgView) fyne.CanvasObject {
 	var rows []agenda.MeetingRow
 	var objects []fyne.CanvasObject
 	for _, m := range c.meetings {
-		if (c.body == "" || c.body == m.Body) && (c.phaseKey == "" || c.phaseKey == m.PhaseKey) {
+		matchesBody := c.body == "" || c.body == m.Body
+		matchesPhase := c.phaseKey == "" || c.phaseKey == m.PhaseKey
+		if matchesBody && matchesPhase {
 			rows = append(rows, m.MeetingRow)
 		}
 		if m.Phase == meeting.Published && c.dayOf(m) >= v.Me.Today {

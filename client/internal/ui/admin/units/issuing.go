@@ -233,14 +233,16 @@ func proposalWarnings(office official.Office, before org.State) (out []fyne.Canv
 	}
 
 	if len(missing) > 0 {
-		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("setup.lacks_signers", strings.Join(missing, ", ")), "", nil))
+		warning := i18n.T("setup.lacks_signers", strings.Join(missing, ", "))
+		out = append(out, widget.NewBanner(widget.BannerNotice, warning, "", nil))
 	}
 
 	return out
 }
 
 func letterheadText(l org.Letterhead) string {
-	return i18n.Join("\n", strings.ToUpper(strings.Join(slices.Concat(l.Superior, l.Name), "\n")), i18n.T("letterhead.date", l.Place))
+	names := strings.Join(slices.Concat(l.Superior, l.Name), "\n")
+	return i18n.Join("\n", strings.ToUpper(names), i18n.T("letterhead.date", l.Place))
 }
 
 // editLetterhead opens the form for a unit's letterhead. Saving it empty removes the letterhead.

@@ -111,7 +111,7 @@ func (p *page) positionTable(v admin.OrgView, unit org.UnitID) fyne.CanvasObject
 	for _, person := range v.Room.SortedPeople() {
 		for _, x := range v.Room.Org.PositionsOf(person.ID) {
 			switch {
-			case x.Unit != unit:
+			case x.Unit != unit: // listed with its own unit
 			case x.EndedBefore(v.Me.Today):
 				ended = append(ended, x)
 			default:

@@ -82,7 +82,8 @@ func (up *Pages) openPreview(preview protocol.ImportPreview) {
 			})
 		}
 
-		start.SetEnabled(changing > 0 && (!busy || applied || p.errorCode != ""))
+		awaitsReply := busy && !applied && p.errorCode == ""
+		start.SetEnabled(changing > 0 && !awaitsReply)
 		return p.layout(
 			i18n.T("units.import"),
 			up.host.Back,
