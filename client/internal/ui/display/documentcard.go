@@ -38,7 +38,7 @@ func DocumentCard(d agenda.DocumentRow, shouldBeOnDevice bool, onTap func()) fyn
 	switch {
 	case d.IsErased:
 		data.Chips = []*widget.Chip{widget.NewChip(i18n.T("erase.chip"), widget.ChipNeutral)}
-	case d.Progress.IsComplete():
+	case d.Progress.IsComplete(): // the usual state needs no chip
 	case d.Progress.CachedPages > 0:
 		data.Chips = append(data.Chips,
 			widget.NewChip(

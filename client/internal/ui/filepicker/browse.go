@@ -262,12 +262,20 @@ func (x *fileBrowserPage) refresh() {
 }
 
 func (x *fileBrowserPage) onTap(id string) {
-	n, err := strconv.Atoi(id[1:])
-	switch {
-	case x.loading:
-	case id == "up":
+	if x.loading {
+		return
+	}
+	if id == "up" {
 		x.openFolder(x.listing.ParentPath)
-	case err != nil:
+		return
+	}
+
+	n, err := strconv.Atoi(id[1:])
+	if err != nil {
+		return
+	}
+
+	switch {
 	case id[0] == 'd' && n < len(x.listing.Folders):
 		x.openFolder(x.listing.Folders[n].Path)
 	case id[0] == 'f' && n < len(x.listing.Files):

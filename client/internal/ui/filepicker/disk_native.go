@@ -127,7 +127,7 @@ func (d diskBrowser) List(folder string) (FolderListing, error) {
 		path := filepath.Join(folder, e.Name())
 		info, err := os.Stat(path) // follows symbolic links
 		switch {
-		case err != nil || strings.HasPrefix(e.Name(), "."):
+		case err != nil || strings.HasPrefix(e.Name(), "."): // unreadable or hidden
 		case info.IsDir():
 			l.Folders = append(l.Folders, Folder{e.Name(), path})
 		case info.Mode().IsRegular() && d.filter.matchesName(e.Name()):

@@ -27,7 +27,8 @@ func (d FileDialogs) Save(name string, data []byte, done func(error)) {
 	d.SaveStream(name, func(w io.WriteCloser, written func(error)) {
 		go func() {
 			_, err := w.Write(data)
-			written(session.SaveError(errors.Join(err, w.Close())))
+			err = errors.Join(err, w.Close())
+			written(session.SaveError(err))
 		}()
 	}, done)
 }
@@ -47,7 +48,8 @@ func (d FileDialogs) SaveStream(name string, write func(w io.WriteCloser, writte
 
 	d.chooseOne(request, func(path string) {
 		path = withExtension(path, filepath.Ext(name))
-		partial, err := os.Create(filepath.Clean(filepath.Join(filepath.Dir(path), rand.Text()+".part")))
+		partialPath := filepath.Join(filepath.Dir(path), rand.Text()+".part")
+		partial, err := os.Create(filepath.Clean(partialPath))
 		if err != nil {
 			done(session.SaveError(err))
 			return
@@ -60,7 +62,8 @@ func (d FileDialogs) SaveStream(name string, write func(w io.WriteCloser, writte
 			_ = os.Remove(partial.Name()) // it is gone after a successful rename
 			mainthread.Do(func() {
 				if err == nil {
-					d.offerToOpen(i18n.T("files.saved_in", folderName(filepath.Dir(path))), i18n.T("files.open"), path)
+					folder := folderName(filepath.Dir(path))
+					d.offerToOpen(i18n.T("files.saved_in", folder), i18n.T("files.open"), path)
 				}
 				done(err)
 			})

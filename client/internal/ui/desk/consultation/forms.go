@@ -103,8 +103,9 @@ func (f *contentForm) buildBodyChoice() []fyne.CanvasObject {
 	}
 
 	choose(usual)
+	options := input.MenuLabels(append(names, i18n.T("consultation.no_body"))...)
 	return []fyne.CanvasObject{
-		input.NewDropDown(i18n.T("consultation.body"), input.MenuLabels(append(names, i18n.T("consultation.no_body"))...), usual, choose),
+		input.NewDropDown(i18n.T("consultation.body"), options, usual, choose),
 	}
 }
 

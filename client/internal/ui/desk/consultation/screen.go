@@ -182,7 +182,8 @@ func (s *Screen) addActions(h *widget.PageHeader, uploads []desk.Upload) {
 
 func (s *Screen) buildContent(draft consultations.Draft) fyne.CanvasObject {
 	edit := widget.NewButton(i18n.T("common.edit"), widget.ButtonTinted, s.openContentForm).WithIcon(icons.Pencil)
-	out := widget.Column(8, widget.Row(theme.Gap, 0, widget.NewText(i18n.T("consultation.content"), widget.StyleStrong), edit))
+	heading := widget.NewText(i18n.T("consultation.content"), widget.StyleStrong)
+	out := widget.Column(8, widget.Row(theme.Gap, 0, heading, edit))
 	for n, question := range draft.Questions {
 		out.Add(widget.NewText(fmt.Sprintf("%d. %s", n+1, question), widget.StyleBody))
 	}

@@ -21,7 +21,7 @@ func (r *Fake) Send(call protocol.Call, reply any, done func(error)) {
 	request := uitest.Request{Call: call, Reply: reply, Done: done}
 	r.Requests = append(r.Requests, request)
 	switch {
-	case r.HoldRequests:
+	case r.HoldRequests: // the test responds later
 	case call.Template.Method() == http.MethodGet:
 		request.Respond(r.read(request))
 	case request.Is(protocol.MailInvitations), request.Is(protocol.AddInvitationCopy), request.Is(protocol.DeclareIndependentLAN):
@@ -124,13 +124,13 @@ func (r *Fake) sendInvitations(request protocol.SendInvitations) {
 
 	r.InvitationEmails.People = slices.Clone(r.InvitationEmails.People)
 	for i, p := range r.InvitationEmails.People {
+		isOutdated := p.State == protocol.EmailSent && p.Outdated
+		isDue := p.Mail != "" && (p.State == "" || isOutdated)
 		switch {
 		case request.Withdraw && p.State == protocol.EmailSent:
 			r.InvitationEmails.People[i].State = protocol.EmailWithdrawn
 			r.InvitationEmails.People[i].Outdated = false
-		case !request.Withdraw &&
-			((p.Mail != "" && (p.State == "" || (p.State == protocol.EmailSent && p.Outdated))) ||
-				slices.Contains(request.People, p.Person)):
+		case !request.Withdraw && (isDue || slices.Contains(request.People, p.Person)):
 			r.InvitationEmails.People[i] = protocol.Invitee{
 				Person: p.Person,
 				Name:   p.Name,

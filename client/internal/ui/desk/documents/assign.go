@@ -47,7 +47,8 @@ const maxFilesWithoutReviewFilter = 5
 
 // needsReview reports whether the user should check the assignment before uploading.
 func (p fileAssignment) needsReview() bool {
-	return !p.isItemChosenByUser && (p.hasNoMatchingItem || p.contradictsNumber || p.isKeptInRestrictedItem || p.isDuplicate)
+	isDoubtful := p.hasNoMatchingItem || p.contradictsNumber || p.isKeptInRestrictedItem || p.isDuplicate
+	return isDoubtful && !p.isItemChosenByUser
 }
 
 // fileAssignmentPage lists files before upload, each with its item, which the user can change. Only visible rows are
@@ -237,7 +238,8 @@ func (x *fileAssignmentPage) rows() (rows []table.Row) {
 	for _, i := range x.section.meeting.View.Items {
 		if i.CanReadDocuments {
 			ids = append(ids, i.ID)
-			labels = append(labels, i18n.T("desk.item_line", i.Number, truncateTitle(meetingedit.ItemTitle(i))))
+			title := truncateTitle(meetingedit.ItemTitle(i))
+			labels = append(labels, i18n.T("desk.item_line", i.Number, title))
 		}
 	}
 

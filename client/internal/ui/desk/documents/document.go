@@ -130,10 +130,11 @@ func (d *Section) Menu(item meeting.ItemID, id meeting.DocumentID) (out []widget
 	add(v.CanEdit, icons.Upload, i18n.T("desk.replace"), func() { d.pickNewVersion(item, doc) })
 	add(mayChange, icons.Pencil, i18n.T("desk.rename"), func() { d.renameDocument(item, doc) })
 	add(v.CanEdit && isOpenToAll, icons.RotateCw, i18n.T("desk.turn"), func() { d.openRotateForm(item, doc) })
-	add(v.CanEdit && isOpenToAll && desk.IsConvertible(doc.FileName) && d.host.Save != nil, icons.Download,
-		i18n.T("desk.original", strings.ToUpper(strings.TrimPrefix(path.Ext(doc.FileName), "."))), func() {
-			d.downloadOriginalFile(item, doc)
-		})
+
+	offersOriginal := v.CanEdit && isOpenToAll && desk.IsConvertible(doc.FileName) && d.host.Save != nil
+	format := strings.ToUpper(strings.TrimPrefix(path.Ext(doc.FileName), "."))
+	add(offersOriginal, icons.Download, i18n.T("desk.original", format), func() { d.downloadOriginalFile(item, doc) })
+
 	add(exists && v.CanEdit && i.Documents[0].ID != id, icons.ArrowUp, i18n.T("common.up"), func() { d.MoveOneStep(item, id, sortable.Up) })
 	add(exists && v.CanEdit && i.Documents[len(i.Documents)-1].ID != id, icons.ArrowDown, i18n.T("common.down"), func() {
 		d.MoveOneStep(item, id, sortable.Down)

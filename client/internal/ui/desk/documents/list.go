@@ -131,9 +131,12 @@ func uploadCell(u desk.Upload) table.Cell {
 
 // MissingCell says that an item still lacks its documents, or is empty.
 func (d *Section) MissingCell(i agenda.ItemRow) table.Cell {
+	if !d.meeting.View.CanEdit || !i.CanReadDocuments {
+		return table.Cell{}
+	}
+
 	uploads, _ := d.uploads.visibleUploads(i.ID)
 	switch request := d.submissionsOf(i.ID); {
-	case !d.meeting.View.CanEdit || !i.CanReadDocuments:
 	case request.Overdue:
 		return table.ChipCell(i18n.T("desk.overdue_short"), widget.ChipNegative)
 	case len(i.Documents)+len(uploads)+len(request.AwaitingReview)+i.SubItemCount == 0 && i.Kind.NeedsPreparation():

@@ -273,7 +273,8 @@ func (u *uploadTracker) buildProgressRows(item meeting.ItemID) []fyne.CanvasObje
 	}
 
 	if more > 0 {
-		out = append(out, widget.NewText(i18n.T("desk.more_files", i18n.FormatNumber(more)), widget.StyleSecondary))
+		note := i18n.T("desk.more_files", i18n.FormatNumber(more))
+		out = append(out, widget.NewText(note, widget.StyleSecondary))
 	}
 
 	return out

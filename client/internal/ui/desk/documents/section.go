@@ -137,7 +137,8 @@ func (d *Section) AddMenu(i agenda.ItemRow) (out []widget.MenuItem) {
 		}
 	}
 
-	add(true, icons.Upload, "desk.add_documents", func() { picker.PickFiles(true, func(files []desk.File) { d.attachPicked(i, files) }) })
+	attach := func(files []desk.File) { d.attachPicked(i, files) }
+	add(true, icons.Upload, "desk.add_documents", func() { picker.PickFiles(true, attach) })
 	add(v.CanEdit && picker.Chooser.CanPickFolder(), icons.FolderOpen, "desk.add_folder", func() { d.attachFolder(i.ID) })
 	add(d.services.Library.HasShelves(), icons.BookOpen, "library.attach", func() { d.openLibraryPicker(i) })
 	add(!v.IsUnitDraft, icons.Lock, "handling.add", func() { d.addConfidentialFiles(i.ID) })
@@ -150,16 +151,24 @@ func (d *Section) attachPicked(i agenda.ItemRow, files []desk.File) {
 	switch {
 	case slices.ContainsFunc(files, func(f desk.File) bool { return desk.IsZip(f.Name) }):
 		d.unpackAndUploadFiles(files, nil, i.ID)
-	// Never propose another item for files that the user picked for a restricted one.
-	// The opening words are selected at first, and seldom have documents.
-	case len(files) > 0 &&
-		d.meeting.View.CanEdit &&
-		!i.Restricted &&
-		(i.Kind == meeting.ItemOther || (len(files) > 1 && d.anyNamesAnotherItem(files, i.ID))):
+	case d.mayBelongElsewhere(i, files):
 		d.openFileAssignmentPage(files, i.ID, nil)
 	default:
 		d.attachFiles(i.ID, files)
 	}
+}
+
+// mayBelongElsewhere reports whether to propose other items for the files that the user picked for item i.
+func (d *Section) mayBelongElsewhere(i agenda.ItemRow, files []desk.File) bool {
+	switch {
+	case len(files) == 0 || !d.meeting.View.CanEdit:
+		return false
+	case i.Restricted: // never propose another item for files that the user picked for a restricted one
+		return false
+	case i.Kind == meeting.ItemOther: // the opening words are selected at first, and seldom have documents
+		return true
+	}
+	return len(files) > 1 && d.anyNamesAnotherItem(files, i.ID)
 }
 
 func (d *Section) attachFolder(item meeting.ItemID) {

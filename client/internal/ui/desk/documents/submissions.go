@@ -47,7 +47,8 @@ func (d *Section) remindButton(r desk.ItemSubmissionsRow) fyne.CanvasObject {
 	}).WithIcon(icons.Bell)}
 	if !r.RemindedAt.IsZero() {
 		at := r.RemindedAt.Local()
-		objects = append(objects, widget.NewText(i18n.T("rsvp.reminded_at", datefmt.Date(at), datefmt.Time(at)), widget.StyleSecondary))
+		reminded := i18n.T("rsvp.reminded_at", datefmt.Date(at), datefmt.Time(at))
+		objects = append(objects, widget.NewText(reminded, widget.StyleSecondary))
 	}
 
 	return widget.NewWrappingRow(theme.Gap, objects...)

@@ -196,7 +196,7 @@ func (d *Section) unpackAndUploadFiles(files []desk.File, rejectedNames []string
 
 		d.host.Refresh()
 		switch {
-		case len(files) == 0 || (!d.meeting.View.CanEdit && fallbackItem == ""):
+		case len(files) == 0 || (!d.meeting.View.CanEdit && fallbackItem == ""): // nothing to attach, or nowhere to attach it
 		case len(d.meeting.View.Items) == 0:
 			d.meeting.SetNotice(i18n.T("desk.drop_needs_item"))
 		case (len(files) == 1 || !d.meeting.View.CanEdit) && fallbackItem != "":

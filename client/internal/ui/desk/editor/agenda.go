@@ -178,7 +178,8 @@ func (a *agendaView) buildBelow() fyne.CanvasObject {
 	if len(a.Meeting.View.Items) == 0 {
 		objects = append(objects, widget.NewText(i18n.T("desk.agenda_empty_help"), widget.StyleSecondary))
 	}
-	return widget.WithPadding(theme.Gap, 8, widget.Column(8, slices.Concat(objects, a.taskReview.button(), a.buildOffers())...))
+	objects = slices.Concat(objects, a.taskReview.button(), a.buildOffers())
+	return widget.WithPadding(theme.Gap, 8, widget.Column(8, objects...))
 }
 
 // refreshTable updates the rows and reports whether they changed.

@@ -326,8 +326,12 @@ func (ed *Editor) newItemTracker(i agenda.ItemRow) meetingedit.FormEditTracker[d
 }
 
 func sameItem(a, b desk.ItemForm) bool {
-	return a.Title == b.Title && a.Unit == b.Unit && a.Reporter == b.Reporter && a.Kind == b.Kind && a.PlannedMinutes == b.PlannedMinutes &&
-		a.Restricted == b.Restricted && a.AudienceWiderThanParent == b.AudienceWiderThanParent && slices.Equal(a.Audience, b.Audience)
+	sameDetails := a.Title == b.Title && a.Kind == b.Kind && a.PlannedMinutes == b.PlannedMinutes
+	sameReporter := a.Unit == b.Unit && a.Reporter == b.Reporter
+	sameAudience := a.Restricted == b.Restricted &&
+		a.AudienceWiderThanParent == b.AudienceWiderThanParent &&
+		slices.Equal(a.Audience, b.Audience)
+	return sameDetails && sameReporter && sameAudience
 }
 
 func mergeItem(current, from, to desk.ItemForm, ifUnchanged bool) desk.ItemForm {

@@ -36,7 +36,8 @@ func (r *taskReviewControl) fetchIfNeeded() {
 	live := v.Status.ConnState == session.ConnLive
 
 	kind := v.Form.Kind
-	if asks := live && (!r.statsFetched || r.meetingKind != kind) && r.isAvailable(); !asks {
+	isUpToDate := r.statsFetched && r.meetingKind == kind
+	if !live || isUpToDate || !r.isAvailable() {
 		r.statsFetched = r.statsFetched && live
 		return
 	}

@@ -61,16 +61,15 @@ func (p Pages) OpenDeliveries(meetingID string, item meeting.ItemID, doc meeting
 }
 
 func deliveryCard(d protocol.Delivery, isRecalled bool) fyne.CanvasObject {
+	receivedAt := datefmt.TimeAndDate(d.At.In(workday.VietnamTimeZone))
 	data := widget.CardData{
 		Badge:    widget.Badge{Icon: icons.Monitor},
 		Title:    d.Name,
-		Subtitle: i18n.JoinWithDots(d.Device.Name, i18n.T("handling.received", datefmt.TimeAndDate(d.At.In(workday.VietnamTimeZone)))),
+		Subtitle: i18n.JoinWithDots(d.Device.Name, i18n.T("handling.received", receivedAt)),
 	}
 	if !d.Deleted.IsZero() {
-		data.Chips = append(data.Chips,
-			widget.NewChip(i18n.T("handling.deleted", datefmt.TimeAndDate(d.Deleted.In(workday.VietnamTimeZone))), widget.ChipNeutral).
-				WithIcon(icons.Check),
-		)
+		deletedAt := datefmt.TimeAndDate(d.Deleted.In(workday.VietnamTimeZone))
+		data.Chips = append(data.Chips, widget.NewChip(i18n.T("handling.deleted", deletedAt), widget.ChipNeutral).WithIcon(icons.Check))
 	} else if isRecalled {
 		data.Chips = append(data.Chips, widget.NewChip(i18n.T("handling.unconfirmed"), widget.ChipWaiting))
 	}

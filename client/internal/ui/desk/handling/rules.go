@@ -101,7 +101,8 @@ func (p *rulesPage) build() fyne.CanvasObject {
 	footer := []fyne.CanvasObject{widget.DialogButtons(widget.NewButton(i18n.T("common.cancel"), widget.ButtonTinted, p.Host.Back),
 		widget.NewButton(saveLabel, widget.ButtonFilled, p.submit))}
 	if p.saveErr != nil {
-		footer = slices.Insert(footer, 0, fyne.CanvasObject(widget.NewBanner(widget.BannerError, i18n.ErrorMessage(p.saveErr), "", nil)))
+		failure := widget.NewBanner(widget.BannerError, i18n.ErrorMessage(p.saveErr), "", nil)
+		footer = slices.Insert(footer, 0, fyne.CanvasObject(failure))
 	}
 
 	return pane.FormLayout(title, p.Host.Back, widget.Column(theme.Gap, footer...), objects...)

@@ -94,7 +94,8 @@ func (inv *Pages) openInviteeDeliveryStatus(id meeting.PersonID) {
 			h.Back()
 			inv.copyTextMessage(id)
 		}).WithIcon(icons.Copy)}
-		if inv.isAvailable() && inv.status.Value.Mail && (p.Mail != "" || p.State != "") {
+		isMailRecipient := p.Mail != "" || p.State != ""
+		if inv.isAvailable() && inv.status.Value.Mail && isMailRecipient {
 			buttons = append(buttons, again)
 		}
 

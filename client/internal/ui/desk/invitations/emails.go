@@ -21,7 +21,9 @@ const (
 // isAvailable reports whether the user can send invitations or a cancellation.
 func (inv *Pages) isAvailable() bool {
 	v := inv.meeting.View
-	return v.Exists && ((v.CanEdit && v.Phase != meeting.Draft) || (v.IsSecretary && inv.isCancelled()))
+	mayInvite := v.CanEdit && v.Phase != meeting.Draft
+	mayAnnounceCancellation := v.IsSecretary && inv.isCancelled()
+	return v.Exists && (mayInvite || mayAnnounceCancellation)
 }
 
 func (inv *Pages) isCancelled() bool { return inv.meeting.View.CancellationReason != "" }

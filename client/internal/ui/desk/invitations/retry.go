@@ -14,7 +14,8 @@ import (
 func (inv *Pages) retryAllButton() []fyne.CanvasObject {
 	request := protocol.SendInvitations{Withdraw: inv.status.Value.Withdrawn}
 	for _, p := range inv.status.Value.People {
-		if p.Mail != "" && (p.State == protocol.EmailRefused || (p.State == protocol.EmailWaiting && p.Code != "")) {
+		isDeferred := p.State == protocol.EmailWaiting && p.Code != ""
+		if p.Mail != "" && (p.State == protocol.EmailRefused || isDeferred) {
 			request.People = append(request.People, p.Person)
 		}
 	}

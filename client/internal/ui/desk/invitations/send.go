@@ -33,10 +33,11 @@ func (inv *Pages) openDocument() { inv.options.OnOpenOfficial(inv.meeting.ID, in
 func (inv *Pages) NextStep() (step pane.Step) {
 	v := inv.meeting.View
 	status := inv.status.Value
+	isLoading := inv.status.IsPending() && !inv.status.IsLoaded
 	switch {
 	case v.Phase == meeting.Draft && v.CanEdit:
 		return pane.Step{Label: i18n.N("desk.step_send_to", len(inv.invitees())), Run: inv.confirmSending}
-	case !inv.isAvailable() || inv.mailsAfterPublishing || (inv.status.IsPending() && !inv.status.IsLoaded):
+	case !inv.isAvailable() || inv.mailsAfterPublishing || isLoading: // no step to offer now
 	case status.Due > 0 && inv.isCancelled():
 		step = pane.Step{Label: i18n.N("emails.send_cancel", status.Due), Run: inv.sendDueEmails}
 	case status.Due > 0 && !status.Withdrawn:

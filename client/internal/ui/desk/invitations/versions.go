@@ -51,8 +51,9 @@ func (inv *Pages) outdatedCopyBanners() (out []fyne.CanvasObject) {
 	}
 
 	for _, c := range copies {
-		if key := "emails.old_copy." + c.Form; len(c.Changes) > 0 && i18n.HasTranslation(key) &&
-			(c.Form != protocol.InvitationAsIssued || !inv.isCancelled()) {
+		key := "emails.old_copy." + c.Form
+		isIssuedButCancelled := c.Form == protocol.InvitationAsIssued && inv.isCancelled()
+		if len(c.Changes) > 0 && i18n.HasTranslation(key) && !isIssuedButCancelled {
 			at := c.At.Local()
 			message := i18n.Join(" ", i18n.T(key, datefmt.Time(at)+" "+datefmt.Date(at)), describeChanges(c.Changes))
 			out = append(out, widget.NewBanner(widget.BannerNotice, message, "", nil))

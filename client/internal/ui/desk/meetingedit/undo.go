@@ -81,11 +81,15 @@ func (m *Session) ShowReminded(message string, remindedAt func() time.Time) {
 }
 
 func (m *Session) updateUnsentNotice() {
-	switch h := &m.History; {
-	case h.unsentNotice == "":
+	h := &m.History
+	if h.unsentNotice == "" {
+		return
+	}
+
+	switch {
 	case m.View.Status.ConnState != session.ConnLive:
 		h.unsentNotice = i18n.T("state.will_send")
-	case m.View.Status.PendingCommands > 0:
+	case m.View.Status.PendingCommands > 0: // the notice stays until the server has answered
 	case h.tookEffect():
 		m.ShowUndoNotice(h.FooterMessage)
 	default:
@@ -100,7 +104,7 @@ func (m *Session) expireNotice(number int, wasRunning bool) {
 	time.AfterFunc(pane.NoticeDuration, func() {
 		m.Host.Lifecycle.RunOnMainThread(func() {
 			switch text := h.noticeText(); {
-			case h.latestMessageNumber != number, h.unsentNotice != "":
+			case h.latestMessageNumber != number, h.unsentNotice != "": // replaced by a newer message, or not sent yet
 			case wasRunning:
 				m.expireNotice(number, text != "" && text != h.FooterMessage)
 			default:

@@ -83,7 +83,8 @@ func (mf *Forms) OpenCopyMeetingForm(source agenda.MeetingRow, sourceIsOpen bool
 	}
 
 	head := []fyne.CanvasObject{deskui.TextLineWithIcon(icons.Copy, i18n.T("desk.copy_of", source.Title))}
-	x.form.Open(i18n.T("desk.new_meeting"), i18n.T("desk.create"), append(head, x.objects(what.component.Object())...)...)
+	objects := append(head, x.objects(what.component.Object())...)
+	x.form.Open(i18n.T("desk.new_meeting"), i18n.T("desk.create"), objects...)
 	x.form.SubmitButton.SetEnabled(ready)
 }
 

@@ -40,8 +40,10 @@ func (d *DetailsForms) openDiscardForm() {
 }
 
 func sameMeeting(a, b desk.MeetingForm) bool {
-	return a.Title == b.Title && a.Kind == b.Kind && a.Place == b.Place && a.FormOfAddress == b.FormOfAddress &&
-		a.Body == b.Body && a.HostUnit == b.HostUnit && a.Starts.Equal(b.Starts) && a.Ends.Equal(b.Ends)
+	sameDetails := a.Title == b.Title && a.Kind == b.Kind && a.FormOfAddress == b.FormOfAddress
+	sameHost := a.Body == b.Body && a.HostUnit == b.HostUnit
+	sameSchedule := a.Place == b.Place && a.Starts.Equal(b.Starts) && a.Ends.Equal(b.Ends)
+	return sameDetails && sameHost && sameSchedule
 }
 
 func mergeMeeting(current, from, to desk.MeetingForm, ifUnchanged bool) desk.MeetingForm {
@@ -53,8 +55,9 @@ func mergeMeeting(current, from, to desk.MeetingForm, ifUnchanged bool) desk.Mee
 	form.MergeField(&current.HostUnit, from.HostUnit, to.HostUnit, ifUnchanged)
 
 	// Treat the start and end times as one field. If the edit changed either time, both times are copied together.
-	times := !from.Starts.Equal(to.Starts) || !from.Ends.Equal(to.Ends)
-	if times && (!ifUnchanged || (current.Starts.Equal(from.Starts) && current.Ends.Equal(from.Ends))) {
+	editChangesTimes := !from.Starts.Equal(to.Starts) || !from.Ends.Equal(to.Ends)
+	timesAreUnchanged := current.Starts.Equal(from.Starts) && current.Ends.Equal(from.Ends)
+	if editChangesTimes && (!ifUnchanged || timesAreUnchanged) {
 		current.Starts = to.Starts
 		current.Ends = to.Ends
 	}

@@ -121,27 +121,29 @@ func (x *meetingFields) readSchedule() (desk.MeetingForm, bool) {
 // empty. An empty lastDay defaults to firstDay. On error, the field result identifies the invalid input and message
 // describes the error.
 func parseTimeRange(now time.Time, firstDay, fromClock, lastDay, toClock string) (from, to time.Time, field, message string) {
-	first, dated := form.ParseDate(firstDay, now)
-	start, timed := form.ParseTimeOfDay(fromClock)
-	end, ends := form.ParseTimeOfDay(toClock)
-	last, other := form.ParseDate(lastDay, now)
-	switch {
-	case !dated && (timed || ends || other):
-		return from, to, "day", i18n.T("desk.date_needed")
-	case dated && !timed:
-		return from, to, "from", i18n.T("desk.time_needed")
-	case !dated:
+	first, hasFirstDay := form.ParseDate(firstDay, now)
+	start, hasStart := form.ParseTimeOfDay(fromClock)
+	end, hasEnd := form.ParseTimeOfDay(toClock)
+	last, hasLastDay := form.ParseDate(lastDay, now)
+
+	if !hasFirstDay {
+		if hasStart || hasEnd || hasLastDay {
+			return from, to, "day", i18n.T("desk.date_needed")
+		}
 		return from, to, "", ""
+	}
+	if !hasStart {
+		return from, to, "from", i18n.T("desk.time_needed")
 	}
 
 	from = first.AtMinuteOfDay(start)
-	if !ends && !other {
+	if !hasEnd && !hasLastDay {
 		return from, to, "", ""
 	}
-	if !ends {
+	if !hasEnd {
 		return from, to, "to", i18n.T("desk.time_needed")
 	}
-	if !other {
+	if !hasLastDay {
 		last = first
 	}
 

@@ -177,8 +177,11 @@ func (d *DetailsForms) OpenRescheduleForm(onRescheduled func()) {
 
 	f.Save = func() error {
 		m, ok := x.readSchedule()
+		if !ok {
+			return nil
+		}
+
 		switch {
-		case !ok:
 		case m.Starts.Equal(old.Starts) && m.Ends.Equal(old.Ends) && m.Place == old.Place:
 			f.ShowFieldError(x.firstDay, i18n.T("schedule.unchanged"))
 		case !m.Starts.IsZero() && !m.Starts.Equal(old.Starts) && m.Starts.Before(f.Now()):

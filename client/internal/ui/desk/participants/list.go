@@ -90,7 +90,8 @@ func (l *listTab) build(wide bool) fyne.CanvasObject {
 	scroll := widget.NewScroll(widget.Column(0, l.table))
 	l.table.SetParentScroll(scroll)
 
-	list := widget.NewBar(widget.NewTopMiddleBottomLayout(l.toolbar.Object(), widget.WithNotices(scroll, l.notices.Object()), nil))
+	body := widget.WithNotices(scroll, l.notices.Object())
+	list := widget.NewBar(widget.NewTopMiddleBottomLayout(l.toolbar.Object(), body, nil))
 	if l.roster == nil {
 		return list
 	}

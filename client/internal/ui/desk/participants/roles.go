@@ -114,7 +114,8 @@ func (pp *Pages) editParticipant(p desk.ParticipantRow) {
 // stores a copy of these details, and the copy changes only when the user asks for this update.
 func (pp *Pages) buildUpdateFromRosterPanel(f *form.Form, p desk.ParticipantRow) []fyne.CanvasObject {
 	now, ok := pp.services.RoomAdmin.People().Person(p.Person)
-	if !ok || (now.Name == p.Name && now.Position == p.Position && now.Unit == p.Unit) {
+	matchesRoster := now.Name == p.Name && now.Position == p.Position && now.Unit == p.Unit
+	if !ok || matchesRoster {
 		return nil
 	}
 
@@ -135,10 +136,11 @@ func (pp *Pages) buildUpdateFromRosterPanel(f *form.Form, p desk.ParticipantRow)
 		}
 	}).WithIcon(icons.RefreshCw)
 
+	rosterEntry := i18n.JoinWithDots(now.Name, now.FullPosition())
 	return []fyne.CanvasObject{
 		widget.NewPanel(widget.Column(
 			8,
-			widget.NewText(i18n.T("desk.name_now", i18n.JoinWithDots(now.Name, now.FullPosition())), widget.StyleBody),
+			widget.NewText(i18n.T("desk.name_now", rosterEntry), widget.StyleBody),
 			widget.NewWrappingRow(theme.Gap, take),
 		)),
 	}

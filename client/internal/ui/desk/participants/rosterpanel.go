@@ -55,7 +55,9 @@ func (pp *Pages) newRosterPanel(onAdding func()) *rosterPanel {
 	}
 	r.search.OnCancelled = pp.host.Back // does nothing beside the table
 	r.search.OnSubmitted = r.selectFirstMatch
-	scroll := widget.NewScroll(widget.WithPadding(16, 12, widget.Column(8, r.buttons.Object(), r.search, r.table, r.emptyNote.Object())))
+
+	content := widget.Column(8, r.buttons.Object(), r.search, r.table, r.emptyNote.Object())
+	scroll := widget.NewScroll(widget.WithPadding(16, 12, content))
 	r.table.SetParentScroll(scroll)
 	r.search.OnWheel(scroll.Scrolled)
 	r.object = widget.NewTopMiddleBottomLayout(nil, scroll, widget.WithPadding(16, 10, r.buildAddControls()))

@@ -83,7 +83,8 @@ func (v *Page) Draw() fyne.CanvasObject {
 	if v.data.Next.ID != "" {
 		column.Add(v.buildNextMeeting())
 	} else {
-		column.Add(widget.NewPanel(v.emptyState(v.data.Meetings, v.deskButton(v.data.Meetings))))
+		empty := v.emptyState(v.data.Meetings, v.deskButton(v.data.Meetings))
+		column.Add(widget.NewPanel(empty))
 	}
 
 	lists := widget.Column(theme.Gap, append(v.buildInbox(), v.buildStarted()...)...)
@@ -117,7 +118,8 @@ func (v *Page) buildHeader() fyne.CanvasObject {
 	}
 
 	above := widget.NewText(display.JoinWithDots(v.data.Office, i18n.FormatDate(v.data.Meetings.Today)), widget.StyleSecondary)
-	return widget.Row(theme.Gap, 0, widget.Column(0, above, widget.NewText(v.greeting(), widget.StyleTitle)), search)
+	greeting := widget.NewText(v.greeting(), widget.StyleTitle)
+	return widget.Row(theme.Gap, 0, widget.Column(0, above, greeting), search)
 }
 
 var greetingKeys = map[roster.Honorific]string{roster.Sir: "home.greeting_sir", roster.Madam: "home.greeting_madam",

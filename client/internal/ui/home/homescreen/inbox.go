@@ -150,9 +150,14 @@ func (a *Area) Inbox(meetings agenda.MeetingsView) []inbox.Row {
 	})
 
 	return slices.DeleteFunc(rows, func(r inbox.Row) bool {
-		return ((r.Kind == inbox.NameAttendees || r.Kind == inbox.ReadAuditAlert || r.Kind == inbox.SetUpOffice) &&
-			a.OpenAdministration == nil) ||
-			(r.Kind == inbox.ApproveExport && a.OpenExportRequests == nil)
+		switch r.Kind { // drop the rows that lead to a screen that is not available
+		case inbox.NameAttendees, inbox.ReadAuditAlert, inbox.SetUpOffice:
+			return a.OpenAdministration == nil
+		case inbox.ApproveExport:
+			return a.OpenExportRequests == nil
+		default:
+			return false
+		}
 	})
 }
 

@@ -97,7 +97,8 @@ func (v *meetingsPage) Draw() fyne.CanvasObject {
 	}
 
 	if v.tab != listTab && v.tab != submissionsTab && v.Shell.ShowsTables() { // the calendar uses the whole width
-		pane.SetScrollContent(v.scroll, widget.WithPadding(20, 12, widget.Column(theme.Gap, v.buildTab()...)))
+		content := widget.Column(theme.Gap, v.buildTab()...)
+		pane.SetScrollContent(v.scroll, widget.WithPadding(20, 12, content))
 		return widget.NewTopMiddleBottomLayout(v.Shell.Header(h), v.Shell.WithStatus(v.scroll, v.view.Status), nil)
 	}
 

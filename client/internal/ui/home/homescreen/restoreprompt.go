@@ -24,9 +24,10 @@ func (a *Area) AddRestorePrompt() {
 		}
 
 		title := i18n.T("restored.mail_title", held.Count)
+		backupAt := datefmt.TimeAndDate(held.BackupAt.In(time.Local))
 		return widget.NewPanel(widget.Column(10,
 			widget.NewText(title, widget.StyleStrong),
-			widget.NewText(i18n.T("restored.mail_help", datefmt.TimeAndDate(held.BackupAt.In(time.Local))), widget.StyleSecondary),
+			widget.NewText(i18n.T("restored.mail_help", backupAt), widget.StyleSecondary),
 			widget.NewWrappingRow(theme.Gap,
 				widget.NewButton(i18n.T("restored.mail_send"), widget.ButtonTinted, answer(true)),
 				widget.NewButton(i18n.T("restored.mail_discard"), widget.ButtonTinted, answer(false)),
@@ -40,7 +41,8 @@ func showRestoreReport(a *Area, _ inbox.Row) {
 	status := a.Agenda.Meetings().Status
 	var text []string
 	if !status.RestoredTo.IsZero() {
-		text = append(text, i18n.T("restored.server_to", datefmt.TimeAndDate(status.RestoredTo.Local())))
+		restoredTo := datefmt.TimeAndDate(status.RestoredTo.Local())
+		text = append(text, i18n.T("restored.server_to", restoredTo))
 	}
 	if status.ResentNotes > 0 {
 		text = append(text, i18n.N("restored.notes", status.ResentNotes))

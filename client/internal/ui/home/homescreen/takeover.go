@@ -72,9 +72,8 @@ func buildMeetingTakenOverChips(m agenda.MeetingRow) []*widget.Chip {
 	if m.TakenOver.Name == "" {
 		return nil
 	}
-	return []*widget.Chip{
-		widget.NewChip(i18n.T("takeover.told", m.TakenOver.Name, datefmt.Date(m.TakenOver.At.Local())), widget.ChipNeutral),
-	}
+	label := i18n.T("takeover.told", m.TakenOver.Name, datefmt.Date(m.TakenOver.At.Local()))
+	return []*widget.Chip{widget.NewChip(label, widget.ChipNeutral)}
 }
 
 func (v *takeoverPage) confirmTakeover(m desk.MeetingToTakeOver) {

@@ -93,9 +93,10 @@ func (c *Calendar) Build(meetings []agenda.MeetingRow, now time.Time, isWeek boo
 		}
 	}
 
+	previous := periodAround(p.first.AddDate(0, 0, -1), unit)
 	objects := []fyne.CanvasObject{
 		widget.NewWrappingRow(8, append(controls,
-			widget.NewButton(i18n.T("schedule.previous"), widget.ButtonTinted, show(periodAround(p.first.AddDate(0, 0, -1), unit).first)).
+			widget.NewButton(i18n.T("schedule.previous"), widget.ButtonTinted, show(previous.first)).
 				WithIcon(icons.ChevronLeft).Repeating(),
 			widget.NewButton(i18n.T("schedule.today"), widget.ButtonTinted, show(time.Time{})),
 			widget.NewButton(i18n.T("schedule.next"), widget.ButtonTinted, show(p.end)).WithIcon(icons.ChevronRight).Repeating(),

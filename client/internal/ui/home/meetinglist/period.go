@@ -58,7 +58,9 @@ func meetingsOn(day time.Time, meetings []agenda.MeetingRow) []agenda.MeetingRow
 	next := day.AddDate(0, 0, 1)
 	var found []agenda.MeetingRow
 	for _, m := range meetings {
-		if !m.Starts.IsZero() && m.Starts.Before(next) && (!m.Starts.Before(day) || m.Ends.After(day)) {
+		startsOnDay := !m.Starts.Before(day) && m.Starts.Before(next)
+		continuesOnDay := m.Starts.Before(day) && m.Ends.After(day)
+		if !m.Starts.IsZero() && (startsOnDay || continuesOnDay) {
 			found = append(found, m)
 		}
 	}
