@@ -31,11 +31,13 @@ func (s *Shell) StartClocks() {
 
 // checkIdle updates the screen only after input, which may have uncovered a prompt without changing a model.
 func (s *Shell) checkIdle() {
-	switch {
-	case s.IsClosed() || s.signInStage != device.StageSignedIn:
-	case render.HasInput():
+	if s.IsClosed() || s.signInStage != device.StageSignedIn {
+		return
+	}
+
+	if render.HasInput() {
 		s.Update()
-	default:
+	} else {
 		s.router.LockIfIdle()
 	}
 }

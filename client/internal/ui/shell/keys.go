@@ -36,10 +36,10 @@ func (s *Shell) bindKeyboardHandlers() {
 	c.SetOnTypedKey(func(e *fyne.KeyEvent) {
 		render.NoteInput()
 		switch {
-		case s.IsCovered() && e.Name != mobile.KeyBack:
+		case s.IsCovered() && e.Name != mobile.KeyBack: // the key is not for the covered screen
 		case e.Name == fyne.KeyEscape, e.Name == mobile.KeyBack:
 			s.GoBack()
-		case !s.acceptsKeyboardInput():
+		case !s.acceptsKeyboardInput(): // only going back is allowed
 		case e.Name == fyne.KeyF1:
 			s.router.OpenHelp()
 		case s.Host.Stack.Depth() == 0:
@@ -48,8 +48,11 @@ func (s *Shell) bindKeyboardHandlers() {
 	})
 
 	c.SetOnTypedRune(func(r rune) {
+		if !s.acceptsKeyboardInput() {
+			return
+		}
+
 		switch {
-		case !s.acceptsKeyboardInput():
 		case r == '?':
 			s.router.OpenHelp()
 		case s.Host.Stack.Depth() == 0:

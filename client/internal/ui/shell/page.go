@@ -24,7 +24,9 @@ func (s *Shell) ListPage(h widget.PageHeader, status agenda.Status, scroll *widg
 		objects = []fyne.CanvasObject{widget.WithPadding(8, 0, widget.Column(theme.Gap, objects...))}
 	}
 	column := pane.FillScrollWithColumn(scroll, maxWidth, objects...)
-	return widget.NewTopMiddleBottomLayout(s.Header(h), widget.WithNotices(column, pane.BannerStack(s.StatusBanners(status))), nil)
+	header := s.Header(h)
+	banners := pane.BannerStack(s.StatusBanners(status))
+	return widget.NewTopMiddleBottomLayout(header, widget.WithNotices(column, banners), nil)
 }
 
 // ShowsTables reports whether lists of records are tables, as they are with a mouse in a wide window.

@@ -137,7 +137,9 @@ func (s *Shell) isAtPlace() bool {
 // navigation replaces that.
 func (s *Shell) Header(h widget.PageHeader) fyne.CanvasObject {
 	h.IsCompact = s.IsCompact()
-	if _, isPlaced := s.TopView().(PlacedView); h.OnBack == nil && !s.isAtPlace() && (h.IsCompact || !isPlaced) {
+	_, isPlaced := s.TopView().(PlacedView)
+	needsBackButton := h.IsCompact || !isPlaced
+	if h.OnBack == nil && !s.isAtPlace() && needsBackButton {
 		h.OnBack = s.GoBack
 	}
 	return h.Build(s.Window.Canvas())
@@ -152,7 +154,10 @@ func (s *Shell) navigationForm() pane.NavigationForm {
 
 func (s *Shell) showsNavigation() bool {
 	fillsWindow := s.fullWindowView() != nil
-	return s.signInStage == device.StageSignedIn && !fillsWindow && (!s.IsCompact() || (s.isAtPlace() && s.Host.Stack.Depth() == 0))
+	if s.signInStage != device.StageSignedIn || fillsWindow {
+		return false
+	}
+	return !s.IsCompact() || (s.isAtPlace() && s.Host.Stack.Depth() == 0)
 }
 
 // helpEntryID is that of the navigation's entry for the help, which is no place: it opens over the page that it explains.

@@ -98,7 +98,7 @@ func (s *Shell) showToast(kind widget.BannerKind, text, actionLabel string, acti
 	s.toastTimer = time.AfterFunc(duration, func() {
 		mainthread.Do(func() {
 			switch {
-			case s.toast.Message() != banner || s.IsClosed():
+			case s.toast.Message() != banner || s.IsClosed(): // this toast is already gone
 			case kind == widget.BannerError && s.IsBallotOpen():
 				s.toastTimer.Reset(duration) // the ballot hides it
 			default:

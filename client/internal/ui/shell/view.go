@@ -238,9 +238,13 @@ func (s *Shell) GoBack() { s.TryGoBack() }
 
 // TryGoBack is like GoBack, and reports whether there was a step.
 func (s *Shell) TryGoBack() bool {
-	if layer.Back(s.Window.Canvas()) || s.Host.Stack.HandleEscape() || (len(s.viewStack) > 0 && s.TopView().Back()) {
+	if layer.Back(s.Window.Canvas()) || s.Host.Stack.HandleEscape() {
 		return true
 	}
+	if len(s.viewStack) > 0 && s.TopView().Back() {
+		return true
+	}
+
 	hadPrevious := len(s.viewStack) > 1
 	s.Pop()
 	return hadPrevious

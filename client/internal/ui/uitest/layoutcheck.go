@@ -319,8 +319,11 @@ func (l *layoutChecker) checkOverlaps() {
 		if strings.HasPrefix(a.name, "table.rowView") && strings.HasPrefix(b.name, "table.rowView") {
 			return // rows scroll under their table's header
 		}
-		if (b.paintOrder > a.lastDescendantPaintOrder && !l.isHiddenByOpaqueBackground(a, b.paintOrder, both)) ||
-			(a.paintOrder < b.paintOrder && b.paintOrder <= a.lastDescendantPaintOrder && !a.bounds.contains(both, 1)) {
+
+		isDescendant := a.paintOrder < b.paintOrder && b.paintOrder <= a.lastDescendantPaintOrder
+		sticksOut := isDescendant && !a.bounds.contains(both, 1)
+		covers := b.paintOrder > a.lastDescendantPaintOrder && !l.isHiddenByOpaqueBackground(a, b.paintOrder, both)
+		if covers || sticksOut {
 			l.report("%s lies over %s at %v", b.name, a.name, both)
 		}
 	})

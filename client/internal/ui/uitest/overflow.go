@@ -34,7 +34,9 @@ func HorizontalOverflows(c fyne.Canvas) []string {
 		}
 
 		x += o.Position().X
-		if w := o.Size().Width; w > 0 && o.Size().Height > 0 && (x < -0.5 || x+w > width+0.5) {
+		w := o.Size().Width
+		hasArea := w > 0 && o.Size().Height > 0
+		if hasArea && (x < -0.5 || x+w > width+0.5) {
 			if what, ok := describe(o); ok {
 				out = append(out, fmt.Sprintf("%s from %.0f to %.0f of %.0f", what, x, x+w, width))
 			}

@@ -38,7 +38,8 @@ func (d *debouncer) checkLater() {
 
 func (d *debouncer) check() {
 	waited := time.Since(d.first)
-	if (waited < maxDelayWhenPainting && time.Since(d.last) < settleDelay) || (waited < maxDelayWhenBusy && d.isBusy()) {
+	isSettling := waited < maxDelayWhenPainting && time.Since(d.last) < settleDelay
+	if isSettling || (waited < maxDelayWhenBusy && d.isBusy()) {
 		d.checkLater()
 		return
 	}

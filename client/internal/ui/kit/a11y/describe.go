@@ -42,8 +42,11 @@ var headingLevels = map[fyne.ThemeSizeName]int{theme.Title: 2, theme.HeadingText
 func describe(w fyne.Widget) Description {
 	d := describeByType(w)
 	p, ok := w.(pressable)
+	if !ok || d.Role != RoleButton {
+		return d
+	}
+
 	switch {
-	case !ok || d.Role != RoleButton:
 	case !p.Enabled():
 		d.Disabled = true
 	case p.Disabled(): // it has no callback

@@ -107,12 +107,16 @@ func (m *Mirror) start(dialog *Node) *Node {
 // may have been rebuilt in the meantime.
 func (m *Mirror) afterDialog() *Node {
 	old := m.beforeDialog
-	if old == nil || m.focusID == 0 || (old.Role != RoleButton && old.focusable() != nil) { // a field would open the keyboard
+	if old == nil || m.focusID == 0 {
+		return m.nodes[0]
+	}
+	if old.Role != RoleButton && old.focusable() != nil { // a field would open the keyboard
 		return m.nodes[0]
 	}
 
 	for _, n := range m.nodes {
-		if n.Role == old.Role && (n.Name == old.Name || (old.object != nil && n.object == old.object)) {
+		isSameObject := old.object != nil && n.object == old.object
+		if n.Role == old.Role && (n.Name == old.Name || isSameObject) {
 			return n
 		}
 	}

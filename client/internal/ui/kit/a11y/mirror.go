@@ -149,7 +149,7 @@ func (m *Mirror) assignIDs(previous []*Node) {
 
 	for _, n := range m.nodes {
 		switch ids := unused[key{n.Role, n.Name}]; {
-		case n.ID != 0:
+		case n.ID != 0: // it has kept its ID
 		case len(ids) > 0:
 			n.ID = ids[0]
 			unused[key{n.Role, n.Name}] = ids[1:]

@@ -31,7 +31,10 @@ func Start(c fyne.Canvas, screen func() Screen) {
 
 	m := NewMirror(Options{Canvas: c, ChildrenOf: patched.ChildrenOf, Screen: screen, RequestUpdate: updates.request, Show: func(t Tree) {
 		data, err := json.Marshal(t)
-		if err == nil && (t.MoveFocusTo != 0 || len(t.Announcements) > 0 || !bytes.Equal(data, last)) {
+		if err != nil {
+			return
+		}
+		if t.MoveFocusTo != 0 || len(t.Announcements) > 0 || !bytes.Equal(data, last) {
 			last = data
 			render.Invoke(string(data))
 		}

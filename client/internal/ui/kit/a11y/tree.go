@@ -96,7 +96,8 @@ func (b *builder) walk(objects []fyne.CanvasObject, at placement) (nodes []*Node
 				nodes = append(nodes, paragraph)
 			}
 		case *fyne.Container:
-			nodes = append(nodes, b.walk(topToBottom(o.Objects), placement{at.origin.Add(o.Position()), at.scroll})...)
+			inside := placement{at.origin.Add(o.Position()), at.scroll}
+			nodes = append(nodes, b.walk(topToBottom(o.Objects), inside)...)
 			paragraph = nil
 		case fyne.Widget:
 			nodes = append(nodes, b.walkWidget(o, at)...)

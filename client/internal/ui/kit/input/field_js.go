@@ -129,8 +129,11 @@ func (k *htmlInput) addListener(name string, f func(event js.Value)) {
 func (l *textEntry) OpenKeyboard() {
 	k := htmlInputFor(l)
 	isInTopLayer := browserCanvas().Focused() == fyne.Focusable(l) // each layer has a focus of its own
-	if k == nil || l.Disabled() || !l.hasFocus || !isInTopLayer || (k.entry == l && k.hasBrowserFocus()) {
+	if k == nil || l.Disabled() || !l.hasFocus || !isInTopLayer {
 		return
+	}
+	if k.entry == l && k.hasBrowserFocus() {
+		return // already open
 	}
 
 	k.stop()
@@ -203,7 +206,9 @@ func (k *htmlInput) onInput() {
 // normalizeInput converts text to NFC and removes the emoji that our font lacks. It has some, such as the check mark.
 func normalizeInput(text string) string {
 	return norm.NFC.String(strings.Map(func(r rune) rune {
-		if r >= 0x1F000 || r == 0xFE0F || r == 0x200D || (r >= 0x2600 && r <= 0x27BF && !notetext.HasGlyph(r)) {
+		isEmoji := r >= 0x1F000 || r == 0xFE0F || r == 0x200D // with the variation selector and the joiner
+		isSymbol := r >= 0x2600 && r <= 0x27BF
+		if isEmoji || (isSymbol && !notetext.HasGlyph(r)) {
 			return -1
 		}
 		return r
@@ -222,7 +227,8 @@ func (k *htmlInput) onKeyDown(e js.Value) {
 		return
 	}
 
-	if l := k.entry; (key == "k" || key == "K") && (e.Get("ctrlKey").Truthy() || e.Get("metaKey").Truthy()) && !e.Get("altKey").Truthy() {
+	l := k.entry
+	if (key == "k" || key == "K") && hasShortcutModifier(e) {
 		e.Call("preventDefault") // the browser would open its own search
 		mainthread.Do(func() {
 			l.TypedShortcut(&desktop.CustomShortcut{KeyName: fyne.KeyK, Modifier: fyne.KeyModifierShortcutDefault})
@@ -231,8 +237,10 @@ func (k *htmlInput) onKeyDown(e js.Value) {
 	}
 
 	name := map[string]fyne.KeyName{"Enter": fyne.KeyReturn, "Escape": fyne.KeyEscape}[key]
-	l := k.entry
-	if name == "" || (l.MultiLine && name == fyne.KeyReturn && !e.Get("shiftKey").Bool()) {
+	if name == "" {
+		return
+	}
+	if l.MultiLine && name == fyne.KeyReturn && !e.Get("shiftKey").Bool() {
 		return // Enter starts a new line
 	}
 
@@ -243,6 +251,11 @@ func (k *htmlInput) onKeyDown(e js.Value) {
 	}
 
 	mainthread.Do(func() { l.TypedKey(&fyne.KeyEvent{Name: name}) })
+}
+
+// hasShortcutModifier reports whether Ctrl or Command, but not Alt, is held down in a keyboard event.
+func hasShortcutModifier(e js.Value) bool {
+	return (e.Get("ctrlKey").Truthy() || e.Get("metaKey").Truthy()) && !e.Get("altKey").Truthy()
 }
 
 // caretOffsetOf returns the number of runes before the cursor.

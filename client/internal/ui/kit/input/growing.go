@@ -45,7 +45,7 @@ func (l *textEntry) typedVerticalKey(e *fyne.KeyEvent) {
 	l.Entry.TypedKey(e)
 
 	switch {
-	case l.CursorRow != row || hadSelection || l.SelectedText() != "":
+	case l.CursorRow != row || hadSelection || l.SelectedText() != "": // the key acted inside the text
 	case e.Name == fyne.KeyUp:
 		l.onCursorLeft(-1)
 	default:

@@ -88,12 +88,13 @@ func saveFocus(o fyne.CanvasObject) (state focusState, ok bool) {
 func (h focusState) restore(o fyne.CanvasObject) {
 	all := tabStops(o)
 	best := -1
-	far := 0
+	bestDistance := 0
 	for n, s := range all {
 		d := max(n-h.index, h.index-n)
-		if s.label == h.label && reflect.TypeOf(s.target) == reflect.TypeOf(h.target) && (best < 0 || d < far) {
+		isSameControl := s.label == h.label && reflect.TypeOf(s.target) == reflect.TypeOf(h.target)
+		if isSameControl && (best < 0 || d < bestDistance) {
 			best = n
-			far = d
+			bestDistance = d
 		}
 	}
 

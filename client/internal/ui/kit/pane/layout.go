@@ -25,12 +25,14 @@ func ButtonFooter(buttons ...fyne.CanvasObject) fyne.CanvasObject {
 	if len(buttons) == 0 {
 		return nil
 	}
-	return widget.NewBar(widget.Column(0, widget.Divider(), widget.WithPadding(16, 8, widget.DialogButtons(buttons...))))
+	row := widget.WithPadding(16, 8, widget.DialogButtons(buttons...))
+	return widget.NewBar(widget.Column(0, widget.Divider(), row))
 }
 
 // WithLabelAbove places a label above o. The label's text is the translation of labelKey.
 func WithLabelAbove(labelKey string, o fyne.CanvasObject) fyne.CanvasObject {
-	return widget.WithPadding(0, 6, widget.Column(8, widget.NewText(i18n.T(labelKey), widget.StyleSecondary), o))
+	label := widget.NewText(i18n.T(labelKey), widget.StyleSecondary)
+	return widget.WithPadding(0, 6, widget.Column(8, label, o))
 }
 
 // Paragraphs lays out each non-empty line of text as a paragraph.
@@ -54,7 +56,8 @@ func SetScrollContent(s *widget.Scroll, content fyne.CanvasObject) {
 
 // FillScrollWithColumn fills s with a padded column of limited width, the standard body of a screen, and returns s.
 func FillScrollWithColumn(s *widget.Scroll, width float32, objects ...fyne.CanvasObject) *widget.Scroll {
-	SetScrollContent(s, widget.MaxWidth(width, widget.WithPadding(16, 20, widget.Column(theme.Gap, objects...))))
+	column := widget.WithPadding(16, 20, widget.Column(theme.Gap, objects...))
+	SetScrollContent(s, widget.MaxWidth(width, column))
 	return s
 }
 

@@ -27,7 +27,9 @@ func (l *Lifecycle) RunOnMainThread(f func()) {
 // MainThreadCallback wraps f so that a controller can call it from any goroutine. f receives the error on the main
 // goroutine.
 func (l *Lifecycle) MainThreadCallback(f func(error)) func(err error) {
-	return func(err error) { l.RunOnMainThread(func() { f(err) }) }
+	return func(err error) {
+		l.RunOnMainThread(func() { f(err) })
+	}
 }
 
 // End ends the lifecycle. It is idempotent.

@@ -101,7 +101,8 @@ func NewNavigation(m NavigationModel, c fyne.Canvas, open func(id string)) fyne.
 	}
 
 	if m.Form == NavigationBottomBar {
-		return widget.NewBar(widget.Column(0, widget.Divider(), widget.WithPadding(margin, 4, container.NewGridWithRows(1, items...))))
+		row := widget.WithPadding(margin, 4, container.NewGridWithRows(1, items...))
+		return widget.NewBar(widget.Column(0, widget.Divider(), row))
 	}
 
 	top := widget.Column(0, m.buildBrand(NewProductMark(m.Emblem)), widget.Column(gap, items...))

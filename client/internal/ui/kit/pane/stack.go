@@ -136,7 +136,10 @@ func (s *Stack) top() *Page { return &s.pages[len(s.pages)-1] }
 
 // Push shows p on top of the stack.
 func (s *Stack) Push(p Page) {
-	p.IsPanel = p.IsPanel || p.panels == BaseInPanel || (!p.isBase && s.pages[s.baseIndex()].panels == PagesInPanel)
+	if !p.IsPanel {
+		p.IsPanel = p.panels == BaseInPanel || (!p.isBase && s.pages[s.baseIndex()].panels == PagesInPanel)
+	}
+
 	below := s.top()
 	below.savedFocus, below.hadFocus = saveFocus(below.Object)
 	s.pages = append(s.pages, p)

@@ -234,7 +234,10 @@ func (l *List) UpdateVisibleRows() {
 // of view.
 func (l *List) hasFocus(w *rowWidgets) bool {
 	c := pane.CanvasOf(l)
-	return c != nil && l.hasRow(w.row.ID) && (c.Focused() == fyne.Focusable(w.card) || c.Focused() == fyne.Focusable(w.handle))
+	if c == nil || !l.hasRow(w.row.ID) {
+		return false
+	}
+	return c.Focused() == fyne.Focusable(w.card) || c.Focused() == fyne.Focusable(w.handle)
 }
 
 func (l *List) layoutRow(i int, r Row) {
@@ -312,7 +315,8 @@ func sameLayout(a, b Row) bool {
 // HandleShortcut moves a row on Alt and an arrow key, and reports whether it handled the shortcut.
 func (l *List) HandleShortcut(id string, s fyne.Shortcut) bool {
 	dir, ok := DirectionOf(s)
-	if !ok || !l.reorderable || (!l.AllowNesting && (dir == Indent || dir == Outdent)) {
+	isForbiddenNesting := !l.AllowNesting && (dir == Indent || dir == Outdent)
+	if !ok || !l.reorderable || isForbiddenNesting {
 		return false
 	}
 	if to, ok := TargetOneStepAway(l.Nodes(), id, dir, l.ForbidParentChange); ok {

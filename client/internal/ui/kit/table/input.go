@@ -30,11 +30,14 @@ func (t *Table) canvas() fyne.Canvas { return fyne.CurrentApp().Driver().CanvasF
 
 // focus gives the table the keyboard focus, except where that would open the on-screen keyboard.
 func (t *Table) focus() {
-	switch c := t.canvas(); {
-	case c == nil:
-	case render.IsMobileDriver():
+	c := t.canvas()
+	if c == nil {
+		return
+	}
+
+	if render.IsMobileDriver() {
 		c.Unfocus()
-	default:
+	} else {
 		c.Focus(t)
 	}
 }

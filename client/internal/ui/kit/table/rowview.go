@@ -163,8 +163,10 @@ func (v *rowView) setHovered(cell int) {
 
 // Cursor implements desktop.Cursorable.
 func (v *rowView) Cursor() desktop.Cursor {
+	isOverCell := v.hovered >= 0 && v.hovered < len(v.cells)
+	isHeader := v.id == ""
 	switch {
-	case v.hovered < 0 || v.hovered >= len(v.cells) || (v.id == "" && !v.table.IsSortable):
+	case !isOverCell || (isHeader && !v.table.IsSortable):
 		return desktop.DefaultCursor
 	case v.cells[v.hovered].OnEdit != nil:
 		return desktop.TextCursor
@@ -190,7 +192,7 @@ func (v *rowView) CreateRenderer() fyne.WidgetRenderer {
 func (v *rowView) paint(p *painter, size fyne.Size) {
 	background := theme.CardBackground
 	switch {
-	case v.id == "":
+	case v.id == "": // the header is never highlighted
 	case v.state.selected || v.state.highlighted:
 		background = theme.AccentBackground
 	case v.hovered >= 0 && !widget.IsTouchInput():

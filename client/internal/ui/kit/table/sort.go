@@ -23,14 +23,14 @@ func (c Cell) sortKey() string {
 		return c.SortKey
 	}
 
-	const digits, width = "0123456789", 12
+	const width = 12
 	var padded strings.Builder
 	rest := c.Text
 	for at := strings.IndexAny(rest, digits); at >= 0; at = strings.IndexAny(rest, digits) {
 		before := rest[:at]
 		after := strings.TrimLeft(rest[at:], digits)
 		number := rest[at : len(rest)-len(after)]
-		for len(after) > 3 && (after[0] == '.' || after[0] == ',') && len(strings.TrimLeft(after[1:], digits)) == len(after)-4 {
+		for startsWithDigitGroup(after) {
 			number = number + after[1:4]
 			after = after[4:]
 		}
@@ -39,6 +39,16 @@ func (c Cell) sortKey() string {
 	}
 
 	return text.SortKey(padded.String() + rest)
+}
+
+const digits = "0123456789"
+
+// startsWithDigitGroup reports whether s starts with a thousands separator and exactly three digits.
+func startsWithDigitGroup(s string) bool {
+	if len(s) < 4 || (s[0] != '.' && s[0] != ',') {
+		return false
+	}
+	return len(strings.TrimLeft(s[1:], digits)) == len(s)-4
 }
 
 // apply returns rows in this order, and leaves its argument unchanged.

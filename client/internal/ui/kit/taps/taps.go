@@ -133,7 +133,10 @@ func (f *Filter) FilterTap(target fyne.CanvasObject, at fyne.Position, made time
 
 	// A dropped second half begins no double tap of its own, or somebody who keeps tapping would never get through.
 	now := appendControls(nil, f.screen)
-	if isSecond && ((first.expectsChange && !repeatsTaps(target)) || !f.showed(first.shown, at, target, now)) {
+	if isSecond && first.expectsChange && !repeatsTaps(target) {
+		return
+	}
+	if isSecond && !f.showed(first.shown, at, target, now) {
 		return
 	}
 

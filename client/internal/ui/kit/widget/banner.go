@@ -129,11 +129,13 @@ func (b *Banner) CreateRenderer() fyne.WidgetRenderer {
 
 		render.Place(icon, pad, top+(min(p.textHeight, theme.Scaled(24))-side)/2, side, side)
 		render.Place(b.text, p.textX, top, p.textWidth, p.textHeight)
-		switch {
-		case b.action == nil:
-		case p.actionIsBelowText:
+		if b.action == nil {
+			return
+		}
+
+		if p.actionIsBelowText {
 			render.Place(b.action, p.textX, top+p.textHeight+theme.Scaled(8), p.actionWidth, p.actionHeight)
-		default:
+		} else {
 			render.Place(b.action, size.Width-pad-p.actionWidth, (size.Height-p.actionHeight)/2, p.actionWidth, p.actionHeight)
 		}
 	}

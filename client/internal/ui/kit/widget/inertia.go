@@ -41,7 +41,12 @@ func StartInertia(list fyne.CanvasObject, speed float32, scrollBy func(float32) 
 		way := g.Distance(time.Duration(float64(part) * float64(lasts)))
 		step := way - gone
 		gone = way
-		if now.stopped.Load() || (step != 0 && !scrollBy(step)) || part == 1 {
+
+		keepsMoving := !now.stopped.Load()
+		if keepsMoving && step != 0 {
+			keepsMoving = scrollBy(step)
+		}
+		if !keepsMoving || part == 1 {
 			run.Stop()
 			activeInertialScroll.CompareAndSwap(now, nil)
 		}

@@ -121,7 +121,8 @@ func (h PageHeader) Build(c fyne.Canvas) fyne.CanvasObject {
 		rows = append(rows, WithPadding(padY, 0, newTabRow(h.Tabs, h.SelectedTab, h.OnTab)))
 	}
 
-	header = NewBar(Column(0, append(rows, Divider())...))
+	rows = append(rows, Divider())
+	header = NewBar(Column(0, rows...))
 	return header
 }
 
