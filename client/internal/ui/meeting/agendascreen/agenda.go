@@ -86,7 +86,8 @@ func (v *Page) Back() bool {
 }
 
 func (v *Page) hasStepBack() bool {
-	return (v.showsItem && !v.isWiderThan(minSplitWidth)) || (v.tab != TabAgenda && v.Shell.IsCompact())
+	itemHidesList := v.showsItem && !v.isWiderThan(minSplitWidth)
+	return itemHidesList || (v.tab != TabAgenda && v.Shell.IsCompact())
 }
 
 func (v *Page) isWiderThan(width float32) bool {
@@ -185,7 +186,8 @@ func (v *Page) Draw() fyne.CanvasObject {
 	}
 	v.followButton = nil
 	header, footer := v.buildBars()
-	return widget.NewTopMiddleBottomLayout(header, widget.WithNotices(v.buildBody(), pane.BannerStack(v.buildNotices())), footer)
+	body := widget.WithNotices(v.buildBody(), pane.BannerStack(v.buildNotices()))
+	return widget.NewTopMiddleBottomLayout(header, body, footer)
 }
 
 func (v *Page) buildBody() fyne.CanvasObject {

@@ -126,8 +126,11 @@ func (v *Page) deskModel() any {
 // deskStep returns the secretary's next step, from the first draft to the archive. On the meeting day, chairing comes
 // first, and so does checking in if there is room for only one button.
 func (v *Page) deskStep() pane.Step {
+	if v.desk == nil {
+		return pane.Step{}
+	}
+
 	switch m := v.view; {
-	case v.desk == nil:
 	case m.Phase == meeting.Closed && m.CancellationReason == "":
 		return v.stepAfterClosing()
 	case m.Phase == meeting.Draft || m.Phase == meeting.Closed:
@@ -142,7 +145,8 @@ func (v *Page) deskStep() pane.Step {
 	default:
 		step := v.desk.NextStep()
 		t, ok := v.desk.tabs[TabDocuments].(stepProvider)
-		if ok && m.Phase == meeting.Published && (step.Run != nil || v.tab == TabDocuments) {
+		offersSigning := m.Phase == meeting.Published && (step.Run != nil || v.tab == TabDocuments)
+		if ok && offersSigning {
 			if signing := t.NextStep(); signing.Run != nil || (signing.Missing != "" && v.tab == TabDocuments) {
 				return signing // issuing the invitation also sends it
 			}
@@ -154,8 +158,6 @@ func (v *Page) deskStep() pane.Step {
 
 		return step
 	}
-
-	return pane.Step{}
 }
 
 // stepAfterClosing returns the step of the documents or of the dossier, with a reminder of what the user may have forgotten.

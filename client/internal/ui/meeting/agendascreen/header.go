@@ -48,7 +48,8 @@ func nextStep(m agenda.MeetingView) step {
 }
 
 func canAnswerInvitation(m agenda.MeetingView) bool {
-	return (m.Phase == meeting.Published || m.Phase == meeting.Adjourned) && m.Invitation.CanAnswer && m.CheckIn.Presence == ""
+	awaitsSitting := m.Phase == meeting.Published || m.Phase == meeting.Adjourned
+	return awaitsSitting && m.Invitation.CanAnswer && m.CheckIn.Presence == ""
 }
 
 func hasPresentedPage(m agenda.MeetingView) bool {

@@ -57,7 +57,8 @@ func (v *Page) buildItem() fyne.CanvasObject {
 		objects = append(objects, v.withFollowButton(widget.NewCard(data, nil)))
 	}
 
-	pane.SetScrollContent(v.scroll, widget.WithPadding(padding, 20, widget.Column(theme.Gap, append(objects, v.section.Draw()...)...)))
+	objects = append(objects, v.section.Draw()...)
+	pane.SetScrollContent(v.scroll, widget.WithPadding(padding, 20, widget.Column(theme.Gap, objects...)))
 	return v.scroll
 }
 
@@ -160,10 +161,12 @@ func itemTimeLeft(item agenda.ItemRow) string {
 
 // voteCard builds the card of a vote. It shows the question, the result, or that the user is asked for a written opinion.
 func voteCard(v agenda.ItemVote, onTap func()) fyne.CanvasObject {
+	isAdopted := v.ResultAnnounced && !v.Verdict.IsNotAdopted()
+	isOpinionSent := v.UserGaveOpinion && !v.IsUnsent
 	data := widget.CardData{
 		Badge: widget.Badge{
 			Icon:           icons.Vote,
-			ShowsCheckMark: (v.ResultAnnounced && !v.Verdict.IsNotAdopted()) || (v.UserGaveOpinion && !v.IsUnsent),
+			ShowsCheckMark: isAdopted || isOpinionSent,
 		},
 		Title:       display.TruncateForPreview(v.Question),
 		ShowChevron: true,

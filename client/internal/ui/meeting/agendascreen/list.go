@@ -214,7 +214,7 @@ func (m rowModel) build(onTap func()) fyne.CanvasObject {
 // item starts or ends.
 func itemSummary(i agenda.ItemRow) string {
 	switch {
-	case i.State != meeting.Waiting && i.State != meeting.Done:
+	case i.State != meeting.Waiting && i.State != meeting.Done: // any other state matters more than the details
 	case i.Restricted && i.Title != "":
 		return i18n.T("state.restricted")
 	case i.State == meeting.Waiting &&

@@ -54,7 +54,8 @@ func (t *tab) showArchiveForm(contents protocol.ArchiveContents) {
 
 	objects := warningBanners(contents.Warnings, "export.expect.")
 	if len(t.missing) > 0 {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("export.lacks", i18n.Join("; ", t.missing...)), "", nil))
+		warning := i18n.T("export.lacks", i18n.Join("; ", t.missing...))
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, warning, "", nil))
 	}
 
 	objects = append(objects, widget.NewText(i18n.T("export.ask_clerk"), widget.StyleSecondary), office.Field, number.Field, retention)

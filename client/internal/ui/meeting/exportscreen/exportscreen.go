@@ -224,7 +224,8 @@ func warningBanners(warnings []protocol.ExportWarning, prefix string) (out []fyn
 	}
 
 	for _, code := range codes {
-		out = append(out, widget.NewBanner(widget.BannerInfo, i18n.T(prefix+code, strings.Join(subjects[code], "; ")), "", nil))
+		warning := i18n.T(prefix+code, strings.Join(subjects[code], "; "))
+		out = append(out, widget.NewBanner(widget.BannerInfo, warning, "", nil))
 	}
 
 	return out
@@ -255,7 +256,9 @@ func (v *page) start(kind protocol.ExportKind) {
 // save streams the file to where the user chooses. A browser downloads it by itself.
 func (v *page) save(export protocol.ExportStatus) {
 	if download := v.Shell.Options.DownloadURL; download != nil {
-		v.Exports.WatchExport(export, func(url string) { mainthread.DoAfterTap(func() { download(export.Name, url) }) })
+		v.Exports.WatchExport(export, func(url string) {
+			mainthread.DoAfterTap(func() { download(export.Name, url) })
+		})
 		return
 	}
 

@@ -70,7 +70,8 @@ func (t *tab) load() {
 // NextStep offers archiving once the documents are issued, until there is a package that has them all.
 func (t *tab) NextStep() pane.Step {
 	t.load()
-	if !t.isLoaded || len(t.missing) > 0 || !t.canStart() || (!t.archive.At.IsZero() && !t.archive.Outdated) {
+	isArchived := !t.archive.At.IsZero() && !t.archive.Outdated
+	if !t.isLoaded || len(t.missing) > 0 || !t.canStart() || isArchived {
 		return pane.Step{}
 	}
 	return pane.Step{Label: i18n.T("export.step_archive"), Run: func() {
@@ -114,7 +115,8 @@ func (t *tab) build() fyne.CanvasObject {
 	}
 
 	columns := pane.EqualColumnsOrStack(16, 400, widget.Column(theme.Gap, left...), widget.Column(theme.Gap, right...))
-	pane.SetScrollContent(t.scroll, widget.WithPadding(16, 16, widget.Column(theme.Gap, append(t.warnings(), columns)...)))
+	content := widget.Column(theme.Gap, append(t.warnings(), columns)...)
+	pane.SetScrollContent(t.scroll, widget.WithPadding(16, 16, content))
 	return widget.NewTopMiddleBottomLayout(nil, t.scroll, t.progress())
 }
 

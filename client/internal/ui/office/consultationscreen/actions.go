@@ -74,8 +74,12 @@ func managesMembers(c consultations.View) bool { return c.IsSecretary && c.Stage
 
 // draftButtons returns a secretary's way to the editor, or nil.
 func (v *page) draftButtons() []fyne.CanvasObject {
-	switch c := v.view; {
-	case !c.IsSecretary || v.OpenEditor == nil:
+	c := v.view
+	if !c.IsSecretary || v.OpenEditor == nil {
+		return nil
+	}
+
+	switch {
 	case c.IsDraft():
 		return []fyne.CanvasObject{
 			widget.NewButton(i18n.T("consultation.edit"), widget.ButtonFilled, func() { v.Edit(v.id) }).WithIcon(icons.Pencil),
@@ -196,11 +200,12 @@ func (v *memberPage) Draw() fyne.CanvasObject {
 		objects = append(objects, secondaryText(i18n.T("consultation.not_answered")))
 	}
 	if m.HasLeft {
-		objects = slices.Insert(objects, 0, fyne.CanvasObject(widget.NewText(i18n.T("consultation.left"), widget.StyleStrong)))
+		note := widget.NewText(i18n.T("consultation.left"), widget.StyleStrong)
+		objects = slices.Insert(objects, 0, fyne.CanvasObject(note))
 	}
 
 	switch {
-	case !managesMembers(v.view):
+	case !managesMembers(v.view): // the page is read-only
 	case !m.HasLeft:
 		h.Actions = append(h.Actions, widget.NewButton(i18n.T("consultation.leave"), widget.ButtonTinted, v.leave))
 	case m.CanRejoin:

@@ -96,7 +96,10 @@ func (f *answerForm) build() []fyne.CanvasObject {
 	}
 
 	for n, q := range v.view.Questions {
-		out = append(out, questionText(n, q), input.NewChoice(labels, f.marks[n], func(i int) { f.change(func() { f.marks[n] = i }) }))
+		choose := func(i int) {
+			f.change(func() { f.marks[n] = i })
+		}
+		out = append(out, questionText(n, q), input.NewChoice(labels, f.marks[n], choose))
 		f.remarks[n].SetLabel(i18n.T("consultation.remark"))
 		out = append(out, f.remarks[n])
 	}

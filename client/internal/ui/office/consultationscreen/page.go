@@ -173,7 +173,7 @@ func (v *page) stageChip() *widget.Chip {
 func (v *page) buildHeader() (out []fyne.CanvasObject) {
 	c := v.view
 	switch {
-	case c.Stage == meeting.StageCancelled:
+	case c.Stage == meeting.StageCancelled: // its deadline no longer applies
 	case c.Sent.At.IsZero():
 		out = append(out, widget.NewText(
 			i18n.T("consultation.deadline_if_sent", c.Workdays, display.FormatDateTime(c.Deadline)),
@@ -188,10 +188,12 @@ func (v *page) buildHeader() (out []fyne.CanvasObject) {
 		out = append(out, widget.NewBanner(widget.BannerInfo, i18n.T("vote.silence.warning")+".", "", nil))
 	}
 	if len(c.RecusedNames) > 0 {
-		out = append(out, widget.NewText(i18n.T("vote.chair.recused", strings.Join(c.RecusedNames, ", ")), widget.StyleBody))
+		recused := i18n.T("vote.chair.recused", strings.Join(c.RecusedNames, ", "))
+		out = append(out, widget.NewText(recused, widget.StyleBody))
 	}
 	if c.TakenOverBy != "" {
-		out = append(out, secondaryText(i18n.T("takeover.told", c.TakenOverBy, datefmt.Date(c.TakenOverAt.Local()))))
+		takenOverOn := datefmt.Date(c.TakenOverAt.Local())
+		out = append(out, secondaryText(i18n.T("takeover.told", c.TakenOverBy, takenOverOn)))
 	}
 	if c.Note != "" {
 		out = append(out, pane.Paragraphs(c.Note, widget.StyleBody))

@@ -80,9 +80,13 @@ func tiles(f *protocol.Statistics, isWide bool) fyne.CanvasObject {
 		return pane.EqualColumnsOrStack(theme.Gap, minTileWidth, tiles...)
 	}
 
-	all := []fyne.CanvasObject{tile(i18n.FormatNumber(t.Meetings), i18n.T("stats.meetings", i18n.T(scopeKey(f))), ""),
-		tile(attendance, i18n.T("stats.attended"), attendanceNote), tile(onTime, i18n.T("stats.tasks_on_time"), onTimeNote),
-		tile(pages, i18n.T("stats.not_printed"), pagesNote)}
+	scope := i18n.T(scopeKey(f))
+	all := []fyne.CanvasObject{
+		tile(i18n.FormatNumber(t.Meetings), i18n.T("stats.meetings", scope), ""),
+		tile(attendance, i18n.T("stats.attended"), attendanceNote),
+		tile(onTime, i18n.T("stats.tasks_on_time"), onTimeNote),
+		tile(pages, i18n.T("stats.not_printed"), pagesNote),
+	}
 	if isWide {
 		return row(all...)
 	}
@@ -167,7 +171,9 @@ func taskChart(units []protocol.UnitFigures, isWide bool) fyne.CanvasObject {
 	legend := widget.NewWrappingRow(theme.Gap)
 	rows := []chart.BarRow{}
 	for i, key := range []string{"stats.in_time", "stats.not_due", "stats.late"} {
-		legend.Add(widget.Row(6, -1, chart.NewLegendSwatch(segments(units[0])[i]), widget.NewText(i18n.T(key), widget.StyleSecondary)))
+		swatch := chart.NewLegendSwatch(segments(units[0])[i])
+		label := widget.NewText(i18n.T(key), widget.StyleSecondary)
+		legend.Add(widget.Row(6, -1, swatch, label))
 	}
 
 	for _, u := range units[:min(len(units), maxRows)] {

@@ -38,7 +38,7 @@ func (s *Screen) buildApprovals() fyne.CanvasObject {
 
 	var footer fyne.CanvasObject
 	switch {
-	case !s.approvals.IsLoaded:
+	case !s.approvals.IsLoaded: // the next step is not known yet
 	case !me.IsSecretary() || s.callbacks.OpenOfficeExport == nil:
 		if len(all.Requests) == 0 {
 			objects = append(objects, widget.NewText(i18n.T("office_export.no_requests"), widget.StyleSecondary))

@@ -152,7 +152,8 @@ func (s *Screen) build(isWide bool) fyne.CanvasObject {
 	case !s.figures.IsLoaded:
 		objects = append(objects, s.figures.Status()...)
 	case len(f.Meetings) == 0 && len(f.Polls) == 0:
-		help := i18n.Join(" ", i18n.T("stats.none_help", i18n.T(scopeKey(f))), exclusions(f))
+		scope := i18n.T(scopeKey(f))
+		help := i18n.Join(" ", i18n.T("stats.none_help", scope), exclusions(f))
 		objects = append(objects, widget.EmptyState(icons.ChartColumn, i18n.T("stats.none"), help, s.lastYearButton()))
 	default:
 		objects = append(objects,
@@ -195,7 +196,8 @@ func (s *Screen) tablePanel(f *protocol.Statistics) fyne.CanvasObject {
 	if notes := tabs[s.tab].fill(s.tables[s.tab], f); len(s.tables[s.tab].Rows()) == 0 {
 		body = widget.WithPadding(theme.Gap, theme.Gap, widget.NewText(i18n.T("stats.none"), widget.StyleSecondary))
 	} else if len(notes) > 0 {
-		body = widget.Column(0, widget.WithPadding(theme.Gap, 4, widget.NewText(i18n.JoinWithDots(notes...), widget.StyleSecondary)), body)
+		note := widget.NewText(i18n.JoinWithDots(notes...), widget.StyleSecondary)
+		body = widget.Column(0, widget.WithPadding(theme.Gap, 4, note), body)
 	}
 
 	return widget.NewTightPanel(widget.Column(0, widget.NewTabs(labels, s.tab, func(i int) {

@@ -30,7 +30,9 @@ func (v *taskBoard) build() []fyne.CanvasObject {
 	if v.searchField == nil {
 		v.searchField = input.NewSearchField("task.find")
 		v.searchField.SetText(v.query.Search)
-		v.searchField.OnChanged = func(typed string) { v.updateQuery(func(a *tasks.AssignedTaskQuery) { a.Search = typed }) }
+		v.searchField.OnChanged = func(typed string) {
+			v.updateQuery(func(a *tasks.AssignedTaskQuery) { a.Search = typed })
+		}
 		v.searchField.OnCancelled = v.Shell.Pop
 	}
 

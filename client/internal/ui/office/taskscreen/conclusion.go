@@ -61,7 +61,8 @@ func (a *Area) conclusionTaskCards(set tasksFromConclusion) (out []fyne.CanvasOb
 		return nil
 	}
 
-	out = append(out, widget.WithPadding(0, 8, widget.NewText(i18n.T("task.from_conclusion"), widget.StyleHeading)))
+	heading := widget.NewText(i18n.T("task.from_conclusion"), widget.StyleHeading)
+	out = append(out, widget.WithPadding(0, 8, heading))
 	if set.HasOutdated {
 		out = append(out, widget.NewBanner(widget.BannerNotice, i18n.T("task.outdated"), "", nil))
 	}

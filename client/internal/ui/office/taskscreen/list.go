@@ -79,7 +79,9 @@ func (v *tasksPage) Model() any {
 		v.others, _ = v.Tasks.MeetingTasks("")
 	}
 
-	hasNewRows := (wasLoaded && len(v.board.AssignedByUser) > assignedBefore) || (!hadOthers && len(v.others) > 0)
+	hasNewAssignment := wasLoaded && len(v.board.AssignedByUser) > assignedBefore
+	hasFirstOthers := !hadOthers && len(v.others) > 0
+	hasNewRows := hasNewAssignment || hasFirstOthers
 	if hasNewRows && v.assigned == nil && len(v.listedTasks()) == 0 { // rather than an empty tab
 		v.assigned = &taskBoard{Area: v.Area, scroll: v.scroll}
 	}
@@ -188,12 +190,13 @@ func (v *tasksPage) emptyState() fyne.CanvasObject {
 func (v *tasksPage) buildTaskGroups() []fyne.CanvasObject {
 	var waiting, updated, late, soon, going, finished []tasks.TaskRow
 	for _, r := range slices.Concat(v.board.AssignedToUser, v.board.AssignedByUser) {
+		isOnlyApprover := r.IsApprover && !r.IsAssignee
 		switch {
 		case r.NeedsAction:
 			waiting = append(waiting, r)
-		case r.HasUnseenChange && (r.IsFinished() || (r.IsApprover && !r.IsAssignee)): // the cases below would hide the update
+		case r.HasUnseenChange && (r.IsFinished() || isOnlyApprover): // the cases below would hide the update
 			updated = append(updated, r)
-		case r.IsApprover && !r.IsAssignee: // other tasks assigned by the user are on the task board
+		case isOnlyApprover: // other tasks assigned by the user are on the task board
 		case r.IsFinished():
 			finished = append(finished, r)
 		case r.Overdue:
@@ -208,7 +211,8 @@ func (v *tasksPage) buildTaskGroups() []fyne.CanvasObject {
 	var out []fyne.CanvasObject
 	group := func(key string, rows []tasks.TaskRow) {
 		if len(rows) > 0 {
-			out = append(out, widget.WithPadding(0, 6, widget.NewText(i18n.T(key), widget.StyleCardTitle)))
+			heading := widget.NewText(i18n.T(key), widget.StyleCardTitle)
+			out = append(out, widget.WithPadding(0, 6, heading))
 		}
 		for _, r := range rows {
 			out = append(out, v.TaskCard(r))
@@ -361,7 +365,7 @@ func addDeadlineChip(r tasks.TaskRow, add func(text string, kind widget.ChipKind
 	switch {
 	case r.Overdue:
 		add(i18n.N("task.days_late", r.DaysFromDeadline), widget.ChipNegative, icons.TriangleAlert)
-	case r.Due == "" || r.IsFinished() || r.State == task.Submitted:
+	case r.Due == "" || r.IsFinished() || r.State == task.Submitted: // no deadline is running
 	case r.DaysFromDeadline == 0:
 		add(i18n.T("task.today"), widget.ChipWaiting, icons.Clock)
 	case r.DaysFromDeadline <= dueSoonWorkingDays:

@@ -94,12 +94,14 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 	asks, decision := v.buildPendingDecisionPanels()
 	objects = append(objects, pane.Paragraphs(r.Description, widget.Style{Size: theme.CardTitleTextSize}))
 	if step, ok := r.LastReturn(); ok {
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.Join(": ", i18n.T("task.did.returned"), step.Text), "", nil))
+		reason := i18n.Join(": ", i18n.T("task.did.returned"), step.Text)
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, reason, "", nil))
 	}
 
 	objects = append(objects, v.formerAssigneeBanner()...)
 	firstPanel := len(objects)
-	objects = append(append(objects, asks...), v.detailsPanel())
+	objects = append(objects, asks...)
+	objects = append(objects, v.detailsPanel())
 
 	buttons, menu := v.buttonsAndMenu(decision)
 	if r.IsReadOnly {
@@ -135,7 +137,8 @@ func (v *taskPage) Draw() fyne.CanvasObject {
 	}
 
 	if !r.IsReadOnly {
-		objects = append(objects, widget.WithPadding(0, 8, widget.NewText(i18n.T("task.history"), widget.StyleCardTitle)))
+		heading := widget.NewText(i18n.T("task.history"), widget.StyleCardTitle)
+		objects = append(objects, widget.WithPadding(0, 8, heading))
 	}
 
 	for _, p := range v.data.History {

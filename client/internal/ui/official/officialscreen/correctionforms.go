@@ -60,7 +60,8 @@ func (f *correctionForm) footer(submit func(reason string) error) fyne.CanvasObj
 	}
 
 	button := widget.NewButton(i18n.T("correct.save"), widget.ButtonFilled, save).WithIcon(icons.Check)
-	return widget.MaxWidth(pane.ListWidth, widget.WithPadding(16, 12, widget.Column(10, append(above, widget.DialogButtons(button))...)))
+	content := widget.Column(10, append(above, widget.DialogButtons(button))...)
+	return widget.MaxWidth(pane.ListWidth, widget.WithPadding(16, 12, content))
 }
 
 // checkLength returns an error if a field's text has more than maxRunes runes.
@@ -195,7 +196,7 @@ func (f *attendanceForm) submit(reason string) error {
 		from, validFrom := f.parseTime(fields.from, fields.original.From)
 		to, validTo := f.parseTime(fields.to, fields.original.To)
 		switch {
-		case c.As == attendance.Absent:
+		case c.As == attendance.Absent: // the times are ignored
 		case !validFrom || !validTo:
 			return &meeting.Refusal{Code: meeting.OutsideSitting}
 		case !from.IsZero() || !to.IsZero():

@@ -241,7 +241,8 @@ func titled(headingKey string, objects []fyne.CanvasObject) []fyne.CanvasObject 
 	if len(objects) == 0 {
 		return nil
 	}
-	return append([]fyne.CanvasObject{widget.WithPadding(0, 4, widget.NewText(i18n.T(headingKey), widget.StyleCardTitle))}, objects...)
+	heading := widget.NewText(i18n.T(headingKey), widget.StyleCardTitle)
+	return append([]fyne.CanvasObject{widget.WithPadding(0, 4, heading)}, objects...)
 }
 
 var remarkKeyByPurpose = map[official.RemarkPurpose]string{
@@ -264,7 +265,8 @@ func (v *document) buildRemarks() (out []fyne.CanvasObject) {
 
 	if len(marked) > 0 {
 		heading := widget.NewText(i18n.T("issuing.marks"), widget.StyleStrong)
-		out = append(out, widget.NewPanel(widget.Column(6, heading, widget.NewWrappingRow(8, marked...))))
+		links := widget.Column(6, heading, widget.NewWrappingRow(8, marked...))
+		out = append(out, widget.NewPanel(links))
 	}
 
 	for _, r := range v.view.Remarks {
@@ -273,10 +275,11 @@ func (v *document) buildRemarks() (out []fyne.CanvasObject) {
 		if key, isReason := remarkKeyByPurpose[r.Purpose]; isReason {
 			objects = append(objects, widget.NewText(i18n.T(key), widget.StyleStrong))
 		}
-		out = append(out, widget.NewPanel(widget.Column(6, append(objects,
+		objects = append(objects,
 			pane.Paragraphs(r.Text, widget.StyleBody),
 			widget.NewText(milestoneText(r.Milestone), widget.StyleSecondary),
-		)...)))
+		)
+		out = append(out, widget.NewPanel(widget.Column(6, objects...)))
 	}
 
 	return titled("issuing.remarks", out)
@@ -330,7 +333,8 @@ func (v *document) buildOtherVersions() (out []fyne.CanvasObject) {
 
 		out = append(out, widget.NewCard(data, func() {
 			label, _ := display.OfficialState(row)
-			v.OpenReader(display.ReaderOptions{File: fileOf(row.Target, display.JoinWithDots(label, display.OfficialName(row)))})
+			file := fileOf(row.Target, display.JoinWithDots(label, display.OfficialName(row)))
+			v.OpenReader(display.ReaderOptions{File: file})
 		}))
 	}
 

@@ -115,8 +115,9 @@ func (v *officialPage) buildFooter() fyne.CanvasObject {
 	details := widget.NewButton(label, widget.ButtonPlain, func() { v.showPDF(false) })
 	state, _ := display.OfficialState(v.view.Row)
 
+	status := display.JoinWithDots(state, stepText(v.view.Row))
 	rows := []fyne.CanvasObject{
-		widget.Row(8, 0, widget.NewText(display.JoinWithDots(state, stepText(v.view.Row)), widget.StyleBody), details),
+		widget.Row(8, 0, widget.NewText(status, widget.StyleBody), details),
 	}
 	if buttons := v.buildButtons(v.view.MainActions, v.view.Step.NeedsAction()); len(buttons) > 0 {
 		rows = append(rows, widget.NewWrappingRow(8, buttons...))

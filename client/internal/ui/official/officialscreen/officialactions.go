@@ -107,7 +107,8 @@ func (v *document) doubtsAboutResults() (text string) {
 
 func (v *document) isEnabled(a officialdocs.Action) bool {
 	cannotBeRead := a == officialdocs.ActionApprove && !v.pages.IsLoaded()
-	return v.busyKey == "" && (v.view.InSync || !actionButtons[a].needsServer) && !cannotBeRead
+	awaitsServer := actionButtons[a].needsServer && !v.view.InSync
+	return v.busyKey == "" && !awaitsServer && !cannotBeRead
 }
 
 // fileActions returns the downloads of a draft, including all edits, or the action that files an issued document.
@@ -116,7 +117,10 @@ func (v *document) fileActions() (out []widget.MenuItem) {
 	if m.State == official.Issued && !m.IsExternal && !v.Agenda.Meetings().Me.IsOutsider {
 		return []widget.MenuItem{{Icon: icons.FolderOpen, Label: i18n.T("library.add_official"), Run: func() { v.AddToLibrary(m.Target) }}}
 	}
-	if (!m.Viewer.IsSecretary && !m.Viewer.IsChair) || !m.IsGenerated || !m.Approved.At.IsZero() || v.Shell.Options.SaveFile == nil {
+
+	mayDownloadDraft := m.Viewer.IsSecretary || m.Viewer.IsChair
+	isDraft := m.IsGenerated && m.Approved.At.IsZero()
+	if !mayDownloadDraft || !isDraft || v.Shell.Options.SaveFile == nil {
 		return nil
 	}
 

@@ -90,7 +90,9 @@ func (v *stepForm) submit() {
 	}
 
 	v.failure = ""
-	v.busy = v.send(func(err error) { mainthread.DoAfterTap(func() { v.showResult(err) }) })
+	v.busy = v.send(func(err error) {
+		mainthread.DoAfterTap(func() { v.showResult(err) })
+	})
 	v.shell.Redraw()
 }
 

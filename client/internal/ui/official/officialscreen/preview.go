@@ -90,7 +90,8 @@ func (p *preview) fetchNext() {
 		return
 	}
 
-	pixels, _ := c.PixelCoordinateForPosition(fyne.NewPos(rowWidth(p.list.Size().Width), 0))
+	width := rowWidth(p.list.Size().Width)
+	pixels, _ := c.PixelCoordinateForPosition(fyne.NewPos(width, 0))
 	wanted := sheetVersion{p.revision, min(max(pixels, protocol.WidthThumb), protocol.WidthLarge)}
 	for i, r := range p.list.rows {
 		if s := r.object.(*sheet); p.list.isVisible(r) && s.version != wanted {

@@ -45,7 +45,8 @@ func (v *document) openIssuingForm() {
 			objects = editor.ObjectsWithoutRecipients()
 		}
 
-		objects = slices.Insert(objects, 0, fyne.CanvasObject(widget.NewText(i18n.T(help), widget.StyleSecondary)))
+		helpLine := widget.NewText(i18n.T(help), widget.StyleSecondary)
+		objects = slices.Insert(objects, 0, fyne.CanvasObject(helpLine))
 		var subject *form.Input
 		if m.Ref.AcceptsSubject() {
 			subject = f.AddInput(i18n.T("issuing.listed_subject"), "", m.Subject, true, official.MaxSubject)

@@ -230,7 +230,8 @@ func (t *tab) buildColumns() fyne.CanvasObject {
 
 	top := widget.Column(0, t.switcher.Object())
 	if !t.hasList() {
-		top = widget.Column(0, widget.WithPadding(16, 6, widget.Row(4, 0, t.buildPicker(), t.menuButton())), t.switcher.Object())
+		pickerRow := widget.Row(4, 0, t.buildPicker(), t.menuButton())
+		top = widget.Column(0, widget.WithPadding(16, 6, pickerRow), t.switcher.Object())
 	} else if !t.isSingle {
 		parts = []pane.Part{{Object: t.list.Object(), Width: 232}}
 	}
@@ -247,7 +248,8 @@ func (t *tab) buildColumns() fyne.CanvasObject {
 		shown = t.body.Object()
 	}
 
-	return pane.Split(append(parts, pane.Part{Object: widget.NewBar(widget.NewTopMiddleBottomLayout(top, shown, nil)), Share: 1})...)
+	column := widget.NewBar(widget.NewTopMiddleBottomLayout(top, shown, nil))
+	return pane.Split(append(parts, pane.Part{Object: column, Share: 1})...)
 }
 
 func (t *tab) buildList() fyne.CanvasObject {

@@ -28,10 +28,15 @@ const (
 // sides lists what the user can choose from.
 func (t *tab) sides() (out []side) {
 	m := t.doc.view
-	for s, isOffered := range []bool{
-		sideText: !t.isWide(), sidePage: true, sideMarks: m.MarkedHash != "",
-		sideRemarks: t.editor != nil && (len(m.Remarks) > 0 || (m.State != "" && m.InSync && m.StatusErrorCode != "")),
-	} {
+	remarksFailed := m.State != "" && m.InSync && m.StatusErrorCode != ""
+	offered := []bool{
+		sideText:    !t.isWide(),
+		sidePage:    true,
+		sideMarks:   m.MarkedHash != "",
+		sideRemarks: t.editor != nil && (len(m.Remarks) > 0 || remarksFailed),
+	}
+
+	for s, isOffered := range offered {
 		if isOffered {
 			out = append(out, side(s))
 		}
@@ -89,10 +94,11 @@ func (t *tab) buildSwitcher() fyne.CanvasObject {
 func (t *tab) updatePage(model any) {
 	doc := t.doc
 	m := t.doc.view
-	isFinal := !m.Approved.At.IsZero() ||
-		(!m.Outdated && (m.Step == official.StepApprove || (m.State == official.Submitted && !m.IsGenerated)))
+	awaitsApproval := m.Step == official.StepApprove || (m.State == official.Submitted && !m.IsGenerated)
+	isFinal := !m.Approved.At.IsZero() || (awaitsApproval && !m.Outdated)
+
 	switch {
-	case t.side == sideText:
+	case t.side == sideText: // the page is not shown
 	case t.side == sideRemarks:
 		t.page.RebuildIfChanged([]any{t.side, model}, func() fyne.CanvasObject {
 			return pane.FillScrollWithColumn(t.remarkScroll, pane.ListWidth, doc.buildRemarks()...)

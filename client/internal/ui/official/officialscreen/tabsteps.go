@@ -100,8 +100,12 @@ func (t *tab) selectedStep() pane.Step {
 
 // missingText returns the first problem to fix before the selected document's next step, or "".
 func (t *tab) missingText() string {
-	switch m := t.doc.view; {
-	case !m.Approved.At.IsZero():
+	m := t.doc.view
+	if !m.Approved.At.IsZero() {
+		return ""
+	}
+
+	switch {
 	case m.Issuing.Issuer == "":
 		return i18n.T("issuing.lacks_issuer")
 	case m.Issuing.Signer == "" && !isSignedByChair(m.Ref):
@@ -187,7 +191,10 @@ func (t *tab) run(a officialdocs.Action) {
 
 // hasHeaderButton reports whether the page around the tab offers selectedStep.
 func (t *tab) hasHeaderButton() bool {
-	return t.doc.isUrgent() && (t.isSingle || t.meeting.Phase == meeting.Closed || t.meeting.Phase == meeting.Published)
+	if !t.doc.isUrgent() {
+		return false
+	}
+	return t.isSingle || t.meeting.Phase == meeting.Closed || t.meeting.Phase == meeting.Published
 }
 
 // buildHead returns the stages and the menu, and the issuer and the signer while they can be chosen.
@@ -306,7 +313,8 @@ func (t *tab) buildFoot() fyne.CanvasObject {
 	at := slices.IndexFunc(m.Remarks, func(r officialdocs.Remark) bool { return r.Purpose == official.ReturnReason })
 	if m.Returned && at >= 0 {
 		reason := cmp.Or(display.TruncateForPreview(m.Remarks[at].Text), i18n.T("issuing.see_marks"))
-		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.Join(": ", i18n.T("issuing.state_returned"), reason), "", nil))
+		notice := i18n.Join(": ", i18n.T("issuing.state_returned"), reason)
+		objects = append(objects, widget.NewBanner(widget.BannerNotice, notice, "", nil))
 	}
 
 	if m.LacksQuorumAtOpening && !t.isSingle {

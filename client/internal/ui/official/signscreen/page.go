@@ -138,7 +138,8 @@ func (v *signPage) buildForm() (objects []fyne.CanvasObject) {
 		for _, m := range methods {
 			labels = append(labels, i18n.T(methodLabelKeys[m]))
 		}
-		objects = append(objects, input.NewChoice(labels, slices.Index(methods, v.method()), func(i int) { v.selectMethod(methods[i]) }))
+		selected := slices.Index(methods, v.method())
+		objects = append(objects, input.NewChoice(labels, selected, func(i int) { v.selectMethod(methods[i]) }))
 	}
 
 	switch v.method() {
@@ -181,10 +182,12 @@ func (v *signPage) buildCertificates() (objects []fyne.CanvasObject) {
 		}))
 	}
 
+	isChosenMissing := !slices.ContainsFunc(v.state.certificates, isChosen)
+	lacksToken := isChosenMissing && (chosen.Fingerprint != "" || len(all) == 0)
 	switch {
 	case v.state.searching && len(all) == 0:
 		objects = append(objects, helpText(i18n.T("sign.searching")))
-	case !v.state.searching && !slices.ContainsFunc(v.state.certificates, isChosen) && (chosen.Fingerprint != "" || len(all) == 0):
+	case !v.state.searching && lacksToken:
 		objects = append(objects, widget.NewBanner(widget.BannerNotice, i18n.T("sign.no_token"), i18n.T("sign.search"), v.findCertificates))
 	case !v.state.searching && chosen.Fingerprint == "":
 		objects = append(objects, widget.NewBanner(
@@ -205,7 +208,9 @@ func (v *signPage) buildKeyFile() fyne.CanvasObject {
 		card.Title = filepath.Base(path)
 	}
 	return widget.NewCard(card, func() {
-		v.PickKeyFile(func(path string) { v.change(func() { v.state.choice.FilePath = path }) })
+		v.PickKeyFile(func(path string) {
+			v.change(func() { v.state.choice.FilePath = path })
+		})
 	})
 }
 
@@ -217,7 +222,9 @@ func (v *signPage) buildImage() fyne.CanvasObject {
 		picture.FillMode = canvas.ImageFillContain
 		picture.SetMinSize(fyne.NewSquareSize(110))
 		preview = container.NewStack(canvas.NewRectangle(color.White), picture) // like paper, also in dark mode
-		remove := func() { v.change(func() { v.state.choice.Image = nil }) }
+		remove := func() {
+			v.change(func() { v.state.choice.Image = nil })
+		}
 		buttons = append(buttons, widget.NewButton(i18n.T("common.remove"), widget.ButtonTinted, remove).WithIcon(icons.Trash2))
 	}
 
@@ -324,11 +331,20 @@ func (v *signPage) showProblem(err error) {
 }
 
 func (v *signPage) canSign() bool {
-	c := v.state.choice
-	return !v.state.signing &&
-		(c.Method == signing.SignService ||
-			(c.Method == signing.Token && c.Certificate.Fingerprint != "") ||
-			(c.Method == signing.KeyFile && c.FilePath != ""))
+	if v.state.signing {
+		return false
+	}
+
+	switch c := v.state.choice; c.Method {
+	case signing.SignService:
+		return true
+	case signing.Token:
+		return c.Certificate.Fingerprint != ""
+	case signing.KeyFile:
+		return c.FilePath != ""
+	default:
+		return false
+	}
 }
 
 func (v *signPage) sign() {

@@ -115,7 +115,10 @@ func (c *comparePage) currentPair() pagePair {
 // result uses that version's last page before the pair.
 func (c *comparePage) currentPairWithNearestPages() pagePair {
 	p := c.currentPair()
-	for i := c.currentPairIndex; i >= 0 && i < len(c.pagePairs) && (p.olderPage == 0 || p.newerPage == 0); i-- {
+	for i := c.currentPairIndex; i >= 0 && i < len(c.pagePairs); i-- {
+		if p.olderPage != 0 && p.newerPage != 0 {
+			break
+		}
 		if p.olderPage == 0 {
 			p.olderPage = c.pagePairs[i].olderPage
 		}

@@ -80,11 +80,13 @@ func (p *panes) Close() {
 }
 
 func (p *panes) Draw() fyne.CanvasObject {
+	lacksPage := func(side int) bool { return p.lacksPage != nil && p.lacksPage(side) }
+
 	var tabs, areas, toolbars [2]fyne.CanvasObject
 	for side, r := range p.readers {
-		withMessages := side == 0 || !p.showsBoth() || (p.lacksPage != nil && p.lacksPage(0))
+		withMessages := side == 0 || !p.showsBoth() || lacksPage(0)
 		areas[side], toolbars[side] = r.DrawParts(withMessages)
-		if p.lacksPage != nil && p.lacksPage(side) {
+		if lacksPage(side) {
 			areas[side] = pane.FillScrollWithColumn(
 				pane.NewScroll(),
 				pane.ListWidth,

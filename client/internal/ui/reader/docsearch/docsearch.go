@@ -310,7 +310,8 @@ func (f *SearchPanel) statusMessages() []fyne.CanvasObject {
 	case v.HasMore:
 		say(i18n.T("search.first", v.HitCount))
 	default:
-		say(i18n.N("search.hits_in", v.HitCount, i18n.N("agenda.documents", v.DocumentCount())))
+		documents := i18n.N("agenda.documents", v.DocumentCount())
+		say(i18n.N("search.hits_in", v.HitCount, documents))
 	}
 
 	if v.SearchedCacheOnly {

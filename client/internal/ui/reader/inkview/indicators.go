@@ -72,7 +72,9 @@ func (v *View) ShowChange(change annotations.InkChange) {
 	v.shownChange = change
 	v.drawChange()
 	if len(change.Added)+len(change.Removed) > 0 {
-		v.changeTimer = time.AfterFunc(duration, func() { mainthread.Do(func() { v.ShowChange(annotations.InkChange{}) }) })
+		v.changeTimer = time.AfterFunc(duration, func() {
+			mainthread.Do(func() { v.ShowChange(annotations.InkChange{}) })
+		})
 	}
 }
 

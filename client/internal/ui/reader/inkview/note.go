@@ -18,7 +18,10 @@ const noteHandleReach = 24
 // StrokeAt returns the user's topmost stroke of a tool at a page position, in the layer of TargetAt.
 func (v *View) StrokeAt(tool ink.Tool, x, y float64) (ink.Stroke, bool) {
 	for _, s := range slices.Backward(v.editableStrokes(v.TargetAt(x, y), false)) {
-		if s.Tool == tool && (s.Bounds().Contains(x, y) || (tool == ink.Note && v.isOnHandle(s, x, y))) {
+		if s.Tool != tool {
+			continue
+		}
+		if s.Bounds().Contains(x, y) || (tool == ink.Note && v.isOnHandle(s, x, y)) {
 			return s, true
 		}
 	}

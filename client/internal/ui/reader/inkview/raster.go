@@ -55,7 +55,7 @@ func (b *brush) fill(dst *image.RGBA, scale float64, s ink.Stroke, outlines []in
 	mask := b.coverageMask(outlines, scale, dst.Rect)
 	c := b.colour(s)
 	switch {
-	case mask == nil:
+	case mask == nil: // the stroke covers nothing here
 	case !s.Tool.UsesMultiplyBlend():
 		blendOver(dst, mask, c)
 	case b.colorMode == pageview.ColorModeNight:

@@ -55,7 +55,9 @@ func newTileCache(holder *fyne.Container, onChanged func()) *tileCache {
 		onChanged:   onChanged,
 		rotateImage: func(img *image.RGBA) *image.RGBA { return img },
 	}
-	t.rasterizer = newRasterizer(func(b tileResult) { mainthread.Do(func() { t.onTile(b) }) })
+	t.rasterizer = newRasterizer(func(b tileResult) {
+		mainthread.Do(func() { t.onTile(b) })
+	})
 	return t
 }
 

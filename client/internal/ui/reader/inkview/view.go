@@ -170,7 +170,10 @@ func (v *View) PaperOf(target annotations.StrokeDestination) ink.Paper {
 // TargetAt returns the layer for writing at a page position. The margin and blank pages are always private.
 func (v *View) TargetAt(x, y float64) annotations.StrokeDestination {
 	to := v.inkState.Target
-	if p := v.Paper(); (p.HasMargin && x > p.Width) || (p.BlankPages > 0 && y > p.Height) {
+	p := v.Paper()
+	isInMargin := p.HasMargin && x > p.Width
+	isOnBlankPage := p.BlankPages > 0 && y > p.Height
+	if isInMargin || isOnBlankPage {
 		to.IsShared = false
 	}
 	return to
@@ -274,8 +277,11 @@ func (v *View) appendNewStrokes(previous [2]ink.Layer, onDrawn func()) bool {
 	var added []ink.Stroke
 	for i, l := range v.layers {
 		came, went, top := l.ChangesSince(previous[i], v.pageNumber)
-		if len(went) > 0 || !top || (i == 0 && len(came) > 0 && previous[1].CountOnPage(v.pageNumber) > 0) {
+		if len(went) > 0 || !top {
 			return false
+		}
+		if i == 0 && len(came) > 0 && previous[1].CountOnPage(v.pageNumber) > 0 {
+			return false // the new strokes belong below those of the upper layer
 		}
 		added = append(added, came...)
 	}
@@ -358,21 +364,23 @@ func (v *View) SetPlacement(placement pageview.Placement) {
 		return
 	}
 
-	if placement.ColorMode != v.placement.ColorMode || placement.Rotation != v.placement.Rotation || paperOf(placement) != v.Paper() {
+	old := v.placement
+	looksDifferent := placement.ColorMode != old.ColorMode || placement.Rotation != old.Rotation
+	if looksDifferent || paperOf(placement) != v.Paper() {
 		v.tiles.brush.colorMode = placement.ColorMode
 		v.tiles.rotateImage = placement.Rotate
 		v.tiles.clear()
 	}
 
-	moved := placement.ColorMode != v.placement.ColorMode || placement.Rotation != v.placement.Rotation ||
-		placement.Page != v.placement.Page || placement.X != v.placement.X || placement.Y != v.placement.Y ||
-		placement.Zoom != v.placement.Zoom || placement.PixelsPerUnit != v.placement.PixelsPerUnit ||
-		placement.ViewSize != v.placement.ViewSize ||
-		placement.Pixels != v.placement.Pixels
+	isShifted := placement.Page != old.Page || placement.X != old.X || placement.Y != old.Y
+	isResized := placement.Zoom != old.Zoom ||
+		placement.PixelsPerUnit != old.PixelsPerUnit ||
+		placement.ViewSize != old.ViewSize ||
+		placement.Pixels != old.Pixels
 
 	v.placement = placement
 	v.tiles.setPage(placement.Pixels)
-	if moved {
+	if looksDifferent || isShifted || isResized {
 		v.positionTilesOverPage()
 		for _, all := range []map[string]*liveStroke{v.liveStrokes, v.savedLiveStrokes} {
 			for _, w := range all {
@@ -456,7 +464,9 @@ var laserRed = color.NRGBA{0xe5, 0x1c, 0x23, 0xff}
 
 // showLaser shows the presenter's laser pointer, which fades when it is not updated.
 func (v *View) showLaser(l *session.LaserPointer) {
-	if (l == nil && v.laser == nil) || (l != nil && v.laser != nil && *l == *v.laser) {
+	staysHidden := l == nil && v.laser == nil
+	staysInPlace := l != nil && v.laser != nil && *l == *v.laser
+	if staysHidden || staysInPlace {
 		return
 	}
 	v.laser = l

@@ -190,7 +190,8 @@ func (l *list) buildDocument(item meeting.ItemID, d notesummary.Document) []fyne
 	style := widget.StyleSecondary
 	style.MaxLines = 2
 
-	title := widget.Column(2, widget.NewText(cmp.Or(d.Title, i18n.T("summary.replaced")), style))
+	name := cmp.Or(d.Title, i18n.T("summary.replaced"))
+	title := widget.Column(2, widget.NewText(name, style))
 	if d.IsConfidential {
 		title.Add(secondary("summary.confidential"))
 	}

@@ -50,11 +50,12 @@ func (l *pictureLoader) update() {
 	least := float32(loadDistance)
 
 	visitPictures(l.scroll.Content, -l.scroll.Offset.Y, func(e *entry, top, bottom float32) {
+		isRetryDue := !e.retryAt.IsZero() && l.startedAt.After(e.retryAt)
 		switch distance := max(-bottom, top-height, 0) / height; {
 		case distance > dropDistance && e.picture.Image != nil:
 			e.picture.Image = nil
 			e.picture.Refresh()
-		case distance < loadDistance && (e.picture.Image == nil || (!e.retryAt.IsZero() && l.startedAt.After(e.retryAt))):
+		case distance < loadDistance && (e.picture.Image == nil || isRetryDue):
 			missing = append(missing, e)
 			if distance < least {
 				nearest = e.page

@@ -54,7 +54,7 @@ func (r *row) contentBounds(width float32) (x, y, w, h float32) {
 	padding := theme.Scaled(rowPadding)
 	x, y = padding, padding
 	switch {
-	case r.label.Text() == "":
+	case r.label.Text() == "": // an empty label takes no space
 	case width < theme.Scaled(minWidthForLabelBeside), r.pictured != nil && width < theme.Scaled(minWidthForPictureBeside):
 		y += r.label.HeightFor(width) + padding/3
 	default:

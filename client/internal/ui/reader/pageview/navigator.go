@@ -155,7 +155,7 @@ func (n *pageNavigator) endPan(g pointer.Gesture) {
 	n.drag = dragState{}
 
 	switch {
-	case d.hasScrolled || !g.IsLifted:
+	case d.hasScrolled || !g.IsLifted: // not a page turn
 	case g.SwipeDirection != pointer.NoSwipe && n.viewport.fitsHorizontally():
 		distance = d.dx
 	case n.pages.Layout() != Continuous && max(d.dy, -d.dy) > max(theme.Scaled(overscrollDistanceForPageTurn), d.dx, -d.dx):

@@ -184,8 +184,11 @@ func (p *pageRenderer) newShouldContinueFunc(page int) func() bool {
 		from = time.Now()
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		return p.ctx.Err() == nil &&
-			(p.pendingRequest == nil || p.pendingRequest.current.page == page || p.pendingRequest.current.page == p.pageBeingRendered)
+		if p.ctx.Err() != nil {
+			return false
+		}
+		next := p.pendingRequest
+		return next == nil || next.current.page == page || next.current.page == p.pageBeingRendered
 	}
 }
 

@@ -97,7 +97,8 @@ func (h *mouseDetector) isMouse() bool { return h.hoverMoveCount >= minMouseHove
 
 // SetWords replaces the selectable words of a page, in reading order. nil means none.
 func (c *textSelection) SetWords(page int, words []PageWord) {
-	if c.page == page && len(c.words) == len(words) && (len(words) == 0 || &c.words[0] == &words[0]) {
+	isSameSlice := len(c.words) == len(words) && (len(words) == 0 || &c.words[0] == &words[0])
+	if c.page == page && isSameSlice {
 		return
 	}
 

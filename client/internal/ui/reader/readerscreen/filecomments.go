@@ -32,7 +32,8 @@ func fileCommentList(doc display.Document, v reader.View, show func(protocol.Com
 
 	out := []fyne.CanvasObject{widget.NewText(i18n.T("comments.help"), widget.StyleSecondary), widget.Column(0, cards...)}
 	if more := count - len(comments); more > 0 {
-		out = append(out, widget.NewText(i18n.T("comments.more", i18n.FormatNumber(more)), widget.StyleSecondary))
+		note := i18n.T("comments.more", i18n.FormatNumber(more))
+		out = append(out, widget.NewText(note, widget.StyleSecondary))
 	}
 
 	return out
@@ -87,7 +88,8 @@ func showResult(s *shell.Shell, result annotations.ImportResult, err error) {
 	case err != nil:
 		s.ShowErrorToast(err)
 	case result.Added > 0:
-		s.ShowSuccess(i18n.Join(" ", i18n.T("ink.imported", i18n.FormatNumber(result.Added)), skipped))
+		imported := i18n.T("ink.imported", i18n.FormatNumber(result.Added))
+		s.ShowSuccess(i18n.Join(" ", imported, skipped))
 	case result.Known > 0:
 		s.ShowToast(i18n.Join(" ", i18n.T("ink.import_known"), skipped))
 	default:

@@ -53,11 +53,14 @@ func (s *statusIndicators) forCorner() (out []fyne.CanvasObject) {
 	isShared := s.ink.current().Target.IsShared
 
 	inConsole := hasRoom && s.console.isOpen() && s.textActions.isPageAlone()
-	if (inConsole || (hasRoom && s.window.isEmbedded())) && s.pageIndicator() != nil {
+	isEmbeddedWithRoom := hasRoom && s.window.isEmbedded()
+	if (inConsole || isEmbeddedWithRoom) && s.pageIndicator() != nil {
 		out = append(out, s.pageIndicator())
 	}
-	if (inConsole && (isShared || s.palette.isToolActive())) ||
-		(isShared && !s.console.isOpen() && !s.toolbar.currentLayout().hasLayerChip) {
+
+	consoleNeedsLayerChip := inConsole && (isShared || s.palette.isToolActive())
+	toolbarLacksLayerChip := isShared && !s.console.isOpen() && !s.toolbar.currentLayout().hasLayerChip
+	if consoleNeedsLayerChip || toolbarLacksLayerChip {
 		out = append(out, s.ink.layerChip())
 	}
 	if inConsole && s.position.current().Presenting.PageTurnUnsent {

@@ -27,7 +27,8 @@ func newDocumentLoader(services *Services, file reader.File, position *readingPo
 func (l *documentLoader) load() {
 	want := l.position.current().DocumentHash
 	rules := l.position.current().Document.Handling
-	if want == "" || rules != l.loadedRules || (l.doc != nil && l.doc.IsWithheld()) {
+	isObsolete := want == "" || rules != l.loadedRules
+	if isObsolete || (l.doc != nil && l.doc.IsWithheld()) {
 		l.loadedRules = rules
 		l.doc = nil
 		l.loadedHash = ""

@@ -50,7 +50,8 @@ func (n *notifier) observe(now noticeState) {
 	if hasPrevious {
 		n.reportReturnToPresenter(before, now)
 		n.reportVersions(before, now)
-		if now.Phase == meeting.Open && (before.Phase != now.Phase || before.CurrentItem != now.CurrentItem) && !now.IsConsole {
+		hasMovedOn := before.Phase != now.Phase || before.CurrentItem != now.CurrentItem
+		if now.Phase == meeting.Open && hasMovedOn && !now.IsConsole {
 			n.offerCheckIn()
 		}
 	}

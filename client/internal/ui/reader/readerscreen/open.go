@@ -25,13 +25,20 @@ func (a *Area) OpenDocument(meetingID string, d agenda.DocumentRow) {
 		a.Open(meetingID)
 	}
 
-	r, ok := a.Shell.TopView().(*Page)
-	switch {
-	case !d.HasUnreadVersion(), ok && r.position.current().HasNewerVersion: // the presenter may still show the old one
-	case ok && r.showChangesOf(d):
-	default:
-		a.Shell.ShowToast(i18n.T("reading_list.opened_new", d.LastReadPage))
+	if !d.HasUnreadVersion() {
+		return
 	}
+
+	if r, ok := a.Shell.TopView().(*Page); ok {
+		if r.position.current().HasNewerVersion {
+			return // the presenter may still show the old one
+		}
+		if r.showChangesOf(d) {
+			return
+		}
+	}
+
+	a.Shell.ShowToast(i18n.T("reading_list.opened_new", d.LastReadPage))
 }
 
 // OpenPresentedPage opens the reader at the page being presented.

@@ -143,7 +143,8 @@ func (p *toolPalette) toolbarTools(count int) []penTool {
 func (p *toolPalette) showStyleMenu() {
 	top := p.styleControls()
 	if p.toolbarLayout().toolCount < mainToolCount || top == nil {
-		top = slices.Insert(top, 0, fyne.CanvasObject(widget.NewToolGrid(penToolWidth, p.toolButtons(penTools[:mainToolCount]...)...)))
+		grid := widget.NewToolGrid(penToolWidth, p.toolButtons(penTools[:mainToolCount]...)...)
+		top = slices.Insert(top, 0, fyne.CanvasObject(grid))
 	}
 
 	finger := widget.MenuItem{Icon: icons.Hand, Label: i18n.T("ink.read"), Run: p.ink.stopFingerWriting}
@@ -156,7 +157,9 @@ func (p *toolPalette) showStyleMenu() {
 		}
 	}
 
-	p.showSheet(append(top, widget.Divider()), append(p.history.menuItems(p.toolbarLayout()), finger))
+	top = append(top, widget.Divider())
+	items := append(p.history.menuItems(p.toolbarLayout()), finger)
+	p.showSheet(top, items)
 }
 
 // styleSwatches returns the colour and width choices of the selected tool, and the names of the chosen ones. An eraser

@@ -107,7 +107,8 @@ func (ws *writingSpace) shownSpace() pageview.WritingSpace {
 // hasHiddenNotes reports whether the current page has notes in writing space that is not shown.
 func (ws *writingSpace) hasHiddenNotes() bool {
 	paper := ws.neededPaper()[ws.ink.current().Target.Page]
-	return (paper.HasMargin && !ws.showsMargin()) || (paper.BlankPages > 0 && ws.isRotated())
+	hidesMargin := paper.HasMargin && !ws.showsMargin()
+	return hidesMargin || (paper.BlankPages > 0 && ws.isRotated())
 }
 
 func (ws *writingSpace) menuItems() []widget.MenuItem {

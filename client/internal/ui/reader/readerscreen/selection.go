@@ -104,9 +104,11 @@ func (ts *textSelection) highlightSelection() (s ink.Stroke) {
 
 	var err error
 	for lines := range slices.Chunk(ts.text.selectedLines(), ink.MaxHighlightLines) {
-		if s, err = inkview.NewTextHighlight(settings, to, lines); err == nil {
-			err = ts.inkService.AddStroke(ts.meetingID, to, s)
+		s, err = inkview.NewTextHighlight(settings, to, lines)
+		if err != nil {
+			break
 		}
+		err = ts.inkService.AddStroke(ts.meetingID, to, s)
 		if err != nil {
 			break
 		}

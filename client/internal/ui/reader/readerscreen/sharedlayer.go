@@ -57,7 +57,8 @@ func (s *sharedLayerActions) panelContent() []fyne.CanvasObject {
 // layerSelector returns the choice of the layer, or the reason why there is none.
 func (s *sharedLayerActions) layerSelector() fyne.CanvasObject {
 	if !s.ink.current().CanWriteSharedLayer {
-		return widget.NewText(i18n.T(cmp.Or(s.ink.current().SharingDeniedTranslationKey, "ink.private_note")), widget.StyleSecondary)
+		key := cmp.Or(s.ink.current().SharingDeniedTranslationKey, "ink.private_note")
+		return widget.NewText(i18n.T(key), widget.StyleSecondary)
 	}
 
 	chosen := 0
@@ -96,8 +97,8 @@ func (s *sharedLayerActions) buildLayerInfoRows() []fyne.CanvasObject {
 		}
 	}
 
-	if s.ink.current().OldestSourceVersion > 0 {
-		out = append(out, widget.NewText(i18n.T("ink.old_version", s.ink.current().OldestSourceVersion), widget.StyleSecondary))
+	if version := s.ink.current().OldestSourceVersion; version > 0 {
+		out = append(out, widget.NewText(i18n.T("ink.old_version", version), widget.StyleSecondary))
 	}
 
 	return out

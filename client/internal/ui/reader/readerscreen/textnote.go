@@ -70,13 +70,18 @@ func (e *noteEditor) restoreNoteDraft() {
 	}
 
 	e.lastDocumentHashCheckedForDraft = e.documents.hash()
+	saved := e.shell.Drafts.LoadDraft(e.noteDraftKey(target))
 	var n noteDraft
-	if json.Unmarshal([]byte(e.shell.Drafts.LoadDraft(e.noteDraftKey(target))), &n) != nil || n.To.Layer != target.Layer {
+	err := json.Unmarshal([]byte(saved), &n)
+	if err != nil || n.To.Layer != target.Layer {
 		return
 	}
 
 	mainthread.Do(func() { // defer until the current draw has finished
-		isShown := e.isOnTop() || (e.position.isIndependent() && e.ctx.Err() == nil && !e.position.current().IsReadOnly)
+		isShown := e.isOnTop()
+		if !isShown && e.position.isIndependent() {
+			isShown = e.ctx.Err() == nil && !e.position.current().IsReadOnly
+		}
 		if isShown && layer.Top(e.shell.Window.Canvas()) != layer.Dialog {
 			e.editNote(n)
 		}
@@ -173,19 +178,21 @@ func (e *noteEditor) saveNote(n noteDraft) string {
 
 	if strings.TrimSpace(s.Text) != "" {
 		s.Ink, _ = n.Sheet.Pack() // Normalize needs a box, and Fit needs the normalized text
-		if s, err = s.Normalize(); err == nil {
-			s, err = notetext.Fit(s, n.X, n.Y, n.Width, n.Sheet)
-		}
-		saved = append(saved, s)
+		s, err = s.Normalize()
 		if err != nil {
 			return i18n.T("ink.note_long", ink.MaxText)
 		}
+		s, err = notetext.Fit(s, n.X, n.Y, n.Width, n.Sheet)
+		if err != nil {
+			return i18n.T("ink.note_long", ink.MaxText)
+		}
+		saved = append(saved, s)
 	}
 
 	private, _ := e.ink.current().Private.Stroke(n.Note.ID)
 	shared, _ := e.ink.current().Shared.Stroke(n.Note.ID)
 	switch old := cmp.Or(private, shared); {
-	case old.Text == strings.TrimSpace(s.Text):
+	case old.Text == strings.TrimSpace(s.Text): // unchanged
 	case old.ID == "":
 		err = e.inkService.AddStroke(e.meetingID, n.To, s)
 	default:

@@ -52,7 +52,9 @@ func (m *toolsMenu) items(l toolbarLayout) (items []widget.MenuItem) {
 		}
 	}
 
-	open := func(p sidePanelKind) func() { return func() { m.panels.toggle(p) } }
+	open := func(p sidePanelKind) func() {
+		return func() { m.panels.toggle(p) }
+	}
 	v := m.position.current()
 	isLoaded := m.documents.current() != nil
 	rules := m.documents.rules()

@@ -352,7 +352,7 @@ func (v *seatingPage) onSeatTapped(seatNumber int, tooSmall bool) {
 			Seat:             seatNumber,
 			ExpectedOccupant: seat.Person.ID,
 		}))
-	case seat.Person.ID == "":
+	case seat.Person.ID == "": // an empty seat has nobody to select or show
 	case v.seatsView.CanAssignSeats:
 		v.selectPerson(seat.Person)
 	default:

@@ -74,7 +74,7 @@ func (h *header) place(f frame, y float32) float32 {
 	placeInLine(h.context, f.x+title+f.gap, y, context, height)
 
 	switch {
-	case h.clock == nil:
+	case h.clock == nil: // there is no clock to place
 	case isClockInLine:
 		placeInLine(h.clock, f.x+free+f.gap/2, y, clock-f.gap, height)
 	default:

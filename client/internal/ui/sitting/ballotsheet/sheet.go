@@ -332,11 +332,13 @@ func divide(room, question float32, p plan) (upper, lower float32) {
 
 // setVisible shows or hides o. Fyne would repaint even if nothing changes.
 func setVisible(o fyne.CanvasObject, visible bool) {
-	switch {
-	case visible == o.Visible():
-	case visible:
+	if visible == o.Visible() {
+		return
+	}
+
+	if visible {
 		o.Show()
-	default:
+	} else {
 		o.Hide()
 	}
 }

@@ -30,8 +30,8 @@ func closeMeetingConfirmation(items []agenda.ItemRow, earlierQuestions int) widg
 			suspended = append(suspended, i)
 		}
 
-		if (i.IsCurrent || i.State == meeting.Done || i.State == meeting.Suspended) &&
-			slices.ContainsFunc(i.Votes, func(v agenda.ItemVote) bool { return v.IsUndecided }) {
+		wasOpened := i.IsCurrent || i.State == meeting.Done || i.State == meeting.Suspended
+		if wasOpened && slices.ContainsFunc(i.Votes, func(v agenda.ItemVote) bool { return v.IsUndecided }) {
 			undecided = append(undecided, i)
 		}
 

@@ -116,7 +116,8 @@ func (c *floorSection) build() fyne.CanvasObject {
 	}
 
 	objects = append(objects, widget.NewWrappingRow(8, enter, more)) // above the queue, which may be long
-	return widget.NewPanel(widget.Column(theme.Gap, append(objects, c.buildQueue()...)...))
+	objects = append(objects, c.buildQueue()...)
+	return widget.NewPanel(widget.Column(theme.Gap, objects...))
 }
 
 // buildCurrentSpeaker shows the current speaker and their time.
@@ -154,7 +155,8 @@ func (c *floorSection) buildQueue() []fyne.CanvasObject {
 	v := c.view
 	var out []fyne.CanvasObject
 	if v.QueueClosed {
-		out = append(out, widget.NewWrappingRow(8, widget.NewChip(i18n.T("floor.closed"), widget.ChipNeutral)))
+		closed := widget.NewChip(i18n.T("floor.closed"), widget.ChipNeutral)
+		out = append(out, widget.NewWrappingRow(8, closed))
 	}
 	if len(v.Queue) == 0 {
 		return append(out, widget.NewText(i18n.T("floor.none"), widget.StyleSecondary))

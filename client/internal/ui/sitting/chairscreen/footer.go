@@ -103,7 +103,8 @@ func (f *footer) build() fyne.CanvasObject {
 		free := s.windowSize().Width - f.bigButtonSize().Width - theme.Scaled(2*footerPaddingX+3*footerGap) - more.NaturalWidth()
 		if other := f.alternative.button; other.Label() != "" {
 			width := min(other.NaturalWidth(), free)
-			row = append(row, container.NewGridWrap(fyne.NewSize(width, other.HeightFor(width)), other))
+			size := fyne.NewSize(width, other.HeightFor(width))
+			row = append(row, container.NewGridWrap(size, other))
 			free -= width
 		}
 		row[1] = buildStages(s.view.Stage, free)

@@ -54,7 +54,8 @@ func (s *Screen) buildGuestsPanel() fyne.CanvasObject {
 			continue
 		}
 		step := guestActionsByPresence[group]
-		objects = append(objects, widget.NewText(i18n.T(step.namesTranslationKey, guestNames(in)), widget.StyleBody))
+		names := i18n.T(step.namesTranslationKey, guestNames(in))
+		objects = append(objects, widget.NewText(names, widget.StyleBody))
 		if v.CanCallIn {
 			objects = append(objects, s.guestButton(step, in...))
 		}

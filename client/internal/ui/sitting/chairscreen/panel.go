@@ -250,7 +250,8 @@ func (p *panel) arrangeRows() (cards []fyne.CanvasObject) {
 func (p *panel) buildActivity() fyne.CanvasObject {
 	caption, name := p.activity()
 	who := widget.Column(0, widget.NewText(caption, widget.StyleSecondary), widget.NewText(name, widget.StyleCardTitle))
-	card := widget.NewTightPanel(widget.WithPadding(12, 10, widget.Column(8, widget.Row(8, 0, who, p.clock), p.progress)))
+	content := widget.Column(8, widget.Row(8, 0, who, p.clock), p.progress)
+	card := widget.NewTightPanel(widget.WithPadding(12, 10, content))
 	card.Hidden = p.screen.floor.View().Item == "" && p.screen.hasSidePanel()
 	return card
 }

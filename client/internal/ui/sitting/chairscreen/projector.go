@@ -53,8 +53,9 @@ func (s *Screen) pickProjectorMode() {
 	}, func() fyne.CanvasObject {
 		objects := []fyne.CanvasObject{s.buildPresentationPanel()}
 		for _, c := range projectorModeOptions {
-			if (c.show == meeting.ProjectorSeats && !s.view.HasSeats) ||
-				(c.show == meeting.ProjectorConclusion && s.currentConclusion().Revision == 0) {
+			lacksSeats := c.show == meeting.ProjectorSeats && !s.view.HasSeats
+			lacksConclusion := c.show == meeting.ProjectorConclusion && s.currentConclusion().Revision == 0
+			if lacksSeats || lacksConclusion {
 				continue
 			}
 

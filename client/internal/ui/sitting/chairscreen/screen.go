@@ -128,7 +128,8 @@ func (s *Screen) Frame(page fyne.CanvasObject) fyne.CanvasObject {
 	} else {
 		bottom = widget.Column(0, s.panel.summary.Object(), bottom)
 	}
-	return widget.NewTopMiddleBottomLayout(s.header.Object(), page, widget.NewBar(widget.Column(0, widget.Divider(), bottom)))
+	bar := widget.NewBar(widget.Column(0, widget.Divider(), bottom))
+	return widget.NewTopMiddleBottomLayout(s.header.Object(), page, bar)
 }
 
 // Placeholder implements readerscreen.Console.
@@ -150,7 +151,8 @@ func (s *Screen) hasSidePanel() bool {
 }
 
 func (s *Screen) showSheet(content fyne.CanvasObject) {
-	s.sheet = widget.NewSheet(widget.Column(8, content, widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, s.hideSheet)))
+	closeButton := widget.NewButton(i18n.T("common.close"), widget.ButtonPlain, s.hideSheet)
+	s.sheet = widget.NewSheet(widget.Column(8, content, closeButton))
 	s.sheet.ShowOn(s.shell.Window.Canvas())
 }
 
@@ -179,7 +181,7 @@ func (s *Screen) showMessages(before chair.ConsoleView) {
 	switch v := s.view; {
 	case v.SecretaryActingWithoutConsent.ID != "" && before.SecretaryActingWithoutConsent.ID == "":
 		s.shell.ShowToast(i18n.T("chair.covered_by", v.SecretaryActingWithoutConsent.Name))
-	case !before.Exists:
+	case !before.Exists: // the first view is not a change
 	case v.ItemToReturnTo.ID != "" && v.ItemToReturnTo != before.ItemToReturnTo && s.undoOfferedIn == "":
 		s.undoOfferedIn = v.CurrentItem
 		s.shell.ShowSuccessWithAction(i18n.T("chair.left_item", v.ItemToReturnTo.Number), i18n.T("chair.undo"), s.returnToItem)

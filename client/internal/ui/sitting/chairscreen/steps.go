@@ -73,7 +73,8 @@ func (s *Screen) runStep(st chair.Step) {
 // confirmClosingVote asks before closing a vote, and offers to announce its result as soon as that is counted.
 func (s *Screen) confirmClosingVote(q widget.Confirmation, st chair.Step) {
 	help := widget.NewText(q.HelpText, widget.StyleBody)
-	dialog := widget.NewDialog(widget.NewScroll(widget.Column(theme.Gap, widget.NewText(q.Title, widget.StyleHeading), help)), 620)
+	title := widget.NewText(q.Title, widget.StyleHeading)
+	dialog := widget.NewDialog(widget.NewScroll(widget.Column(theme.Gap, title, help)), 620)
 	s.refreshClosingDialog = func() {
 		now, _ := s.votes.StepConfirmation(st.Vote)
 		if text := cmp.Or(now.HelpText, i18n.T("vote.chair.all_voted")); !st.Is(s.view.NextStep) && !st.Is(s.view.Alternative) {
@@ -106,8 +107,11 @@ func (s *Screen) confirmClosingVote(q widget.Confirmation, st chair.Step) {
 // announceIfCounted announces voteToAnnounce. It gives up if the vote stays open, the sitting moves on or the connection
 // is lost, because a result must not appear when the chair no longer expects it.
 func (s *Screen) announceIfCounted() {
+	if s.voteToAnnounce == "" {
+		return
+	}
+
 	switch st := s.view.NextStep; {
-	case s.voteToAnnounce == "":
 	case st.Vote != s.voteToAnnounce, s.view.Status.ConnState.IsDisconnected(), st.Kind == chair.StepCloseVote && st.Enabled:
 		s.voteToAnnounce = ""
 	case st.Kind == chair.StepAnnounceResult && st.Enabled:

@@ -59,11 +59,9 @@ func (s *Screen) rows() (rows []widget.CardData, actions []func()) {
 	})
 	add(vote.Text != "", vote.HasObstacle, icons.Vote, vote.Text, func() { s.votes.OpenVotePage(s.voteStatus().Vote) })
 
-	if vote.Text != "" &&
-		(vote.HasObstacle ||
-			v.NextStep.FollowsVoteQuestion() ||
-			(vote.HasResult && w.RequestsToSpeak == 0) ||
-			v.NextStep.Kind == chair.StepAnnounceResult) {
+	isResultDue := v.NextStep.Kind == chair.StepAnnounceResult || (vote.HasResult && w.RequestsToSpeak == 0)
+	isReadAloud := vote.HasObstacle || v.NextStep.FollowsVoteQuestion() || isResultDue
+	if vote.Text != "" && isReadAloud {
 		const maxRunes = 200 // about seven lines
 		row := &rows[len(rows)-1]
 		row.Title = display.Truncate(row.Title, maxRunes)

@@ -24,7 +24,8 @@ import (
 // was discussed.
 func (a *Area) ConclusionCard(meetingID string, i agenda.ItemRow, meetingClosed bool) fyne.CanvasObject {
 	conclusion := i.Conclusion
-	isDue := i.IsCurrent || (meetingClosed && (i.State == meeting.Done || i.UsedTime > 0))
+	wasDiscussed := i.State == meeting.Done || i.UsedTime > 0
+	isDue := i.IsCurrent || (meetingClosed && wasDiscussed)
 	if conclusion.Revision == 0 && !(isDue && a.Conclusions.Conclusion(meetingID, i.ID).CanWrite) {
 		return nil
 	}
@@ -142,7 +143,8 @@ func (v *conclusionPage) Draw() fyne.CanvasObject {
 	slices.Reverse(buttons) // the filled button is last
 	objects = append(objects, v.tasks.Draw()...)
 	if len(v.conclusionView.EarlierRevisions) > 0 {
-		objects = append(objects, widget.WithPadding(0, 8, widget.NewText(i18n.T("conclusion.earlier"), widget.StyleHeading)))
+		heading := widget.NewText(i18n.T("conclusion.earlier"), widget.StyleHeading)
+		objects = append(objects, widget.WithPadding(0, 8, heading))
 	}
 
 	for _, was := range v.conclusionView.EarlierRevisions {

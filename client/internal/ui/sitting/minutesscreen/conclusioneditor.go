@@ -146,7 +146,8 @@ func (v *conclusionForm) buildInsertableTexts(notes []minutes.NoteRow) fyne.Canv
 	var objects []fyne.CanvasObject
 	group := func(key string, all []fyne.CanvasObject) {
 		if len(all) > 0 {
-			objects = append(objects, widget.WithPadding(0, 6, widget.NewText(i18n.T(key), widget.StyleStrong)), widget.Column(4, all...))
+			heading := widget.NewText(i18n.T(key), widget.StyleStrong)
+			objects = append(objects, widget.WithPadding(0, 6, heading), widget.Column(4, all...))
 		}
 	}
 
@@ -181,7 +182,8 @@ func (v *conclusionForm) buildInsertableTexts(notes []minutes.NoteRow) fyne.Canv
 	}
 
 	for _, n := range notes {
-		written = append(written, add(icons.Pencil, n.Text, display.JoinWithDots(datefmt.Time(n.At.Local()), n.Speaker), n.Text))
+		subtitle := display.JoinWithDots(datefmt.Time(n.At.Local()), n.Speaker)
+		written = append(written, add(icons.Pencil, n.Text, subtitle, n.Text))
 	}
 
 	group("conclusion.from_votes", voteCards)

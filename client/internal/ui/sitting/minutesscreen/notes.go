@@ -52,7 +52,8 @@ func (v *tab) refreshNotes() {
 	v.notesView = v.Minutes.NotesView(v.meetingID, v.selectedItem, v.maxListedNotes)
 	switch m := v.notesView; {
 	case !m.TypingSince.IsZero():
-		v.speaker.SetText(display.JoinWithDots(datefmt.Time(m.TypingSince.Local()), m.Speaker))
+		since := datefmt.Time(m.TypingSince.Local())
+		v.speaker.SetText(display.JoinWithDots(since, m.Speaker))
 	case m.VoterCount > 0:
 		v.speaker.SetText(i18n.JoinWithDots(i18n.T("vote.state.accepting_ballots"), i18n.T("vote.turnout", m.VotedCount, m.VoterCount)))
 	case m.NeedsAmendedText:
@@ -78,7 +79,7 @@ func (v *tab) focusNoteField() { v.Shell.Window.Canvas().Focus(v.newNoteField.Fo
 func (v *tab) addNote() {
 	text := v.newNoteField.Text()
 	switch {
-	case text == "":
+	case text == "": // there is nothing to save
 	case len([]rune(text)) > secretariat.MaxNoteText:
 		v.newNoteField.SetError(i18n.Refusal("too_long"))
 	default:
@@ -120,7 +121,8 @@ func (v *tab) buildNoteList() fyne.CanvasObject {
 	}
 
 	if v.notesView.Total == 0 {
-		objects = append(objects, widget.WithPadding(12, 0, widget.NewText(i18n.T("notes.none"), widget.StyleSecondary)))
+		hint := widget.NewText(i18n.T("notes.none"), widget.StyleSecondary)
+		objects = append(objects, widget.WithPadding(12, 0, hint))
 	}
 
 	for _, r := range v.notesView.Rows {
@@ -188,7 +190,8 @@ func (v *noteEditor) Draw() fyne.CanvasObject {
 		return text
 	})
 
-	heading := widget.NewText(display.JoinWithDots(datefmt.Time(v.row.At.Local()), v.row.Speaker), widget.StyleHeading)
+	takenAt := datefmt.Time(v.row.At.Local())
+	heading := widget.NewText(display.JoinWithDots(takenAt, v.row.Speaker), widget.StyleHeading)
 	objects := []fyne.CanvasObject{heading, v.Field}
 	if form := v.tab.conclusion; form != nil && form.item == v.row.Item {
 		objects = append(objects, widget.NewWrappingRow(0, widget.NewButton(i18n.T("notes.insert"), widget.ButtonTinted, func() {

@@ -110,7 +110,8 @@ func (v *tab) build(isWide bool) fyne.CanvasObject {
 		return pane.ScrollColumn(widget.EmptyState(icons.Pencil, i18n.T("notes.not_yours"), "", nil))
 	}
 
-	item := widget.Column(0, widget.WithPadding(16, 8, widget.Row(theme.Gap, 1, v.itemPicker.Object(), v.itemTitle)), widget.Divider())
+	itemRow := widget.Row(theme.Gap, 1, v.itemPicker.Object(), v.itemTitle)
+	item := widget.Column(0, widget.WithPadding(16, 8, itemRow), widget.Divider())
 	if isWide {
 		work := pane.Split(pane.Part{Object: v.buildNotes(), Share: 0.5}, pane.Part{Object: v.conclusionPart.Object(), Share: 0.5})
 		return widget.NewBar(pane.Split(pane.Part{Object: v.rollCall.Object(), Width: 400},
@@ -185,8 +186,9 @@ func (v *tab) refreshConclusion() {
 			item = f.item
 		}
 
-		isOutdated := f.editsSeen != v.editorEdits ||
-			(now.Revision != f.original.Revision && (!isEdited || now.Text == strings.TrimSpace(f.Field.Text())))
+		hasNewRevision := now.Revision != f.original.Revision
+		losesNoText := !isEdited || now.Text == strings.TrimSpace(f.Field.Text())
+		isOutdated := f.editsSeen != v.editorEdits || (hasNewRevision && losesNoText)
 		if item != f.item || !f.conclusionView.CanWrite || f.Language != i18n.CurrentLanguage() || isOutdated {
 			v.conclusion = nil
 		}

@@ -39,7 +39,8 @@ func headlineStyle(sizeIndex int) widget.Style {
 func (p *Page) cardFrame(title string, build func(sizeIndex int) fyne.CanvasObject) fyne.CanvasObject {
 	var top fyne.CanvasObject
 	if title != "" {
-		top = widget.WithPadding(40, 16, p.withEmblem(widget.NewText(title, projectorTitleStyle(title).Colored(theme.SecondaryTextColor))))
+		style := projectorTitleStyle(title).Colored(theme.SecondaryTextColor)
+		top = widget.WithPadding(40, 16, p.withEmblem(widget.NewText(title, style)))
 	}
 
 	return widget.NewTopMiddleBottomLayout(
@@ -170,10 +171,8 @@ func (p *Page) welcomeCard() fyne.CanvasObject {
 	return p.cardFrame("", func(size int) fyne.CanvasObject {
 		joinObjects := p.buildJoinInstructions()
 		if v.Title == "" {
-			return widget.Column(
-				20,
-				append([]fyne.CanvasObject{p.withEmblem(widget.NewText(v.RoomName, headlineStyle(size).Centered()))}, joinObjects...)...,
-			)
+			room := p.withEmblem(widget.NewText(v.RoomName, headlineStyle(size).Centered()))
+			return widget.Column(20, append([]fyne.CanvasObject{room}, joinObjects...)...)
 		}
 
 		name := widget.NewText(v.Title, headlineStyle(min(size+1, 2))) // always the largest text
@@ -231,7 +230,8 @@ func expectedAttendees(v chair.ProjectorView, limit, slide int) []fyne.CanvasObj
 		))
 	}
 
-	return append(out, widget.Column(3, append(names, voteview.SlidePageIndicator(from, len(part), len(v.ExpectedAttendees))...)...))
+	names = append(names, voteview.SlidePageIndicator(from, len(part), len(v.ExpectedAttendees))...)
+	return append(out, widget.Column(3, names...))
 }
 
 // buildJoinInstructions returns the QR code, the server address and the key fingerprint to compare.

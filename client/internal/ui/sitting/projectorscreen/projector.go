@@ -91,7 +91,8 @@ const slideInterval = 8 * time.Second
 
 // slideIndex returns a counter that advances every slideInterval, or 0 while a document page is shown.
 func (p *Page) slideIndex() int {
-	if p.projectorView.Now.IsZero() || (p.projectorView.Vote == nil && p.showsCurrentItem() && p.projectorView.Page > 0) {
+	showsDocumentPage := p.projectorView.Vote == nil && p.showsCurrentItem() && p.projectorView.Page > 0
+	if p.projectorView.Now.IsZero() || showsDocumentPage {
 		return 0
 	}
 	return int(p.projectorView.Now.Unix() / int64(slideInterval/time.Second))
@@ -100,13 +101,15 @@ func (p *Page) slideIndex() int {
 // showsCurrentItem reports whether the projector shows the vote or the page of the running item.
 func (p *Page) showsCurrentItem() bool {
 	v := p.projectorView
-	return v.Phase == meeting.Open &&
-		!v.CurrentItemHidden &&
-		v.Item.ID != "" &&
-		v.Mode != meeting.ProjectorAgenda &&
-		v.Mode != meeting.ProjectorTitle &&
-		!p.showsConclusion() &&
-		len(v.Seats.Seats) == 0
+	if v.Phase != meeting.Open || v.CurrentItemHidden || v.Item.ID == "" {
+		return false
+	}
+
+	showsOtherView := v.Mode == meeting.ProjectorAgenda ||
+		v.Mode == meeting.ProjectorTitle ||
+		p.showsConclusion() ||
+		len(v.Seats.Seats) > 0
+	return !showsOtherView
 }
 
 // showsConclusion reports whether the projector shows the conclusion of the running item.
@@ -396,7 +399,8 @@ func (p *Page) header() fyne.CanvasObject {
 		objects = append(objects, mark)
 	}
 
-	return widget.WithPadding(24, 4, widget.Row(16, stretch, append(objects, p.buildClock())...))
+	objects = append(objects, p.buildClock())
+	return widget.WithPadding(24, 4, widget.Row(16, stretch, objects...))
 }
 
 // presenterLabel returns a label with the presenter's name.
@@ -429,7 +433,8 @@ func (p *Page) footer() fyne.CanvasObject {
 	if mark := display.ConnectionChip(p.projectorView.Status); mark != nil {
 		objects = append(objects, mark)
 	}
-	return widget.WithPadding(28, 8, widget.Row(20, 0, append(objects, p.buildClock())...))
+	objects = append(objects, p.buildClock())
+	return widget.WithPadding(28, 8, widget.Row(20, 0, objects...))
 }
 
 func (p *Page) buildClock() fyne.CanvasObject {

@@ -149,7 +149,8 @@ func (v *serviceRequestPage) buildPendingRequestPanel(c requests.AssistanceReque
 		buttons = append([]fyne.CanvasObject{mark("service.seen", widget.ButtonTinted, secretariat.ServiceRequestSeen)}, buttons...)
 	}
 
-	return widget.NewPanel(widget.Column(8, append(objects, widget.NewWrappingRow(theme.Gap, buttons...))...))
+	objects = append(objects, widget.NewWrappingRow(theme.Gap, buttons...))
+	return widget.NewPanel(widget.Column(8, objects...))
 }
 
 // buildOwnRequestsSection returns the status of the user's own assistance requests and the controls to make a new one.

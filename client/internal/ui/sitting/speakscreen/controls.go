@@ -63,7 +63,7 @@ func (s *floorControls) Model() any {
 func (s *floorControls) announceSpeaker() {
 	speaker := s.floorView.Speaker
 	switch {
-	case speaker.ID == s.announcedSpeaker || speaker.ID == "":
+	case speaker.ID == s.announcedSpeaker || speaker.ID == "": // no new speaker
 	case s.floorView.IsSpeaking:
 		a11y.Announce(i18n.T("a11y.your_turn"))
 	default:

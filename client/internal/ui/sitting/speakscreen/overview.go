@@ -64,7 +64,8 @@ func (a *Area) DebateSection(meetingID string, item meeting.ItemID) display.Sect
 		var speaking, waiting, spoken []fyne.CanvasObject
 		if f.Speaker.ID != "" {
 			a.speakerClock.Refresh() // the theme may have changed
-			speaking = append(speaking, widget.NewPanel(widget.Column(0, widget.NewText(f.Speaker.Name, widget.StyleBody), a.speakerClock)))
+			name := widget.NewText(f.Speaker.Name, widget.StyleBody)
+			speaking = append(speaking, widget.NewPanel(widget.Column(0, name, a.speakerClock)))
 		}
 
 		for _, data := range queue {

@@ -159,7 +159,8 @@ func (b *Ballot) minimize() {
 // isUnsent reports whether the user's ballot for a vote in the room has not reached the server.
 func (b *Ballot) isUnsent() bool {
 	s := b.view.BallotState
-	return b.isVoteOpen() && !b.view.IsWrittenOpinion && (s == votes.BallotSending || s == votes.BallotWaitingForConnection)
+	isPending := s == votes.BallotSending || s == votes.BallotWaitingForConnection
+	return b.isVoteOpen() && !b.view.IsWrittenOpinion && isPending
 }
 
 // dismiss hides the vote until the vote's state changes. The notice of an unsent ballot stays as a banner.
@@ -241,7 +242,9 @@ func (b *Ballot) Refresh() {
 // isResultOutdated reports whether the sitting has just left the item of a result that was already shown, or has
 // gone on to the item's next vote. A result whose ballot list is wrong is never outdated.
 func isResultOutdated(shown, latest votes.BallotView) bool {
-	hasMovedOn := (shown.Item.IsCurrent && !latest.Item.IsCurrent) || (!shown.HasLaterVote && latest.HasLaterVote)
+	hasLeftItem := shown.Item.IsCurrent && !latest.Item.IsCurrent
+	hasNewVote := !shown.HasLaterVote && latest.HasLaterVote
+	hasMovedOn := hasLeftItem || hasNewVote
 	return shown.State == meeting.Announced && latest.State == meeting.Announced && hasMovedOn && !hasWrongBallotList(latest)
 }
 

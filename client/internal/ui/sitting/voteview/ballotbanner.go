@@ -39,7 +39,8 @@ func (b *Ballot) buildMinimizedBanner() fyne.CanvasObject {
 	content := widget.Column(8, line, widget.DialogButtons(buttons...))
 	fill := theme.CardBackground
 
-	if (len(buttons) == 1 || (v.UserRunsSitting && v.BallotState == votes.BallotCounted)) && !b.isNarrowerThan(600) {
+	prefersOneRow := len(buttons) == 1 || (v.UserRunsSitting && v.BallotState == votes.BallotCounted)
+	if prefersOneRow && !b.isNarrowerThan(600) {
 		content = widget.Row(theme.Gap, 0, append([]fyne.CanvasObject{line}, buttons...)...)
 	}
 

@@ -266,7 +266,7 @@ func (b *Ballot) toggleChoice(i int) {
 	}
 
 	switch limit := b.view.MaxSelectedOptions; {
-	case len(next) <= limit:
+	case len(next) <= limit: // the new selection is allowed as it is
 	case limit == 1: // as with radio buttons
 		next = []int{i}
 	default:

@@ -277,7 +277,8 @@ func (c *ChairPanel) buildVotePage(vote votes.VoteRow, isOffline bool) fyne.Canv
 		chips = append(chips, c.timeLeftChip)
 	}
 	if vote.CorrectionCount > 0 {
-		chips = append(chips, widget.NewChip(upperFirst(i18n.T("vote.corrected")), widget.ChipNeutral))
+		label := upperFirst(i18n.T("vote.corrected"))
+		chips = append(chips, widget.NewChip(label, widget.ChipNeutral))
 	}
 
 	objects := []fyne.CanvasObject{
@@ -330,7 +331,9 @@ func (c *ChairPanel) buildDeskPage(vote votes.VoteRow, facts, people []fyne.Canv
 		peopleWidth,
 	))
 
-	return widget.NewTopMiddleBottomLayout(h.Build(nil), widget.WithNotices(body, pane.BannerStack(c.statusBanners())), nil)
+	header := h.Build(nil)
+	banners := pane.BannerStack(c.statusBanners())
+	return widget.NewTopMiddleBottomLayout(header, widget.WithNotices(body, banners), nil)
 }
 
 // buildPeople lists who is ready, who has not voted or how each voted, depending on the vote's state.
@@ -597,7 +600,8 @@ func (c *ChairPanel) secondaryButtons(vote votes.VoteRow) fyne.CanvasObject {
 	add(vote.CanCancel, "vote.chair.cancel", widget.ButtonDestructive, icons.X, func() { c.openCancelForm(vote) })
 
 	buttons := widget.NewWrappingRow(10, pane.WithDestructiveInMenu(out)...)
-	if vote.IsManual && vote.Mode == poll.Secret && (vote.State == meeting.Prepared || vote.State == meeting.QuestionDisplayed) {
+	isBeforeVoting := vote.State == meeting.Prepared || vote.State == meeting.QuestionDisplayed
+	if vote.IsManual && vote.Mode == poll.Secret && isBeforeVoting {
 		return widget.Column(10, buttons, widget.NewText(i18n.T("vote.chair.print_ballots"), widget.StyleSecondary))
 	}
 

@@ -117,7 +117,8 @@ func (d *SecretaryPanel) showCommandResult(err error) {
 }
 
 func (d *SecretaryPanel) build(rows []votes.VoteRow) fyne.CanvasObject {
-	if d.item.ID == "" || !d.item.CanReadDocuments || (!d.view.CanPrepareVote && len(rows) == 0) {
+	hasContent := d.view.CanPrepareVote || len(rows) > 0
+	if d.item.ID == "" || !d.item.CanReadDocuments || !hasContent {
 		return nil
 	}
 

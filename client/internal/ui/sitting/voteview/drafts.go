@@ -113,7 +113,8 @@ func (b *Ballot) restoreDraft(v votes.BallotView) {
 
 // HasUnsentInput reports whether there is unsent input that would be lost if the screen closed.
 func (b *Ballot) HasUnsentInput() bool {
-	return len(b.drafts) > 0 || (b.isShown && b.step != stepBallotSent && hasSelection(b.selection))
+	hasUnsentSelection := b.isShown && b.step != stepBallotSent && hasSelection(b.selection)
+	return len(b.drafts) > 0 || hasUnsentSelection
 }
 
 func hasSelection(selection []int) bool {

@@ -96,7 +96,7 @@ func (v *voteForm) showAllSettings() {
 func (v *voteForm) conductSettings() []fyne.CanvasObject {
 	out := v.documentSection()
 	switch {
-	case v.form.Template.IsWrittenOpinion():
+	case v.form.Template.IsWrittenOpinion(): // the settings below are for votes in a sitting
 	case v.form.IsManual:
 		out = append(out, widget.NewText(i18n.T("vote.method.manual_help"), widget.StyleSecondary))
 	default:

@@ -65,7 +65,8 @@ func (v *voteForm) ruleOption(id roster.RuleID) (option input.MenuOption) {
 	// The rule was removed from the room, but the vote has its own copy.
 	f := v.form.SavedRule
 	option.Label = f.Source
-	option.Detail = i18n.Join("\n", upperFirst(translatePhrase(f.Need.Phrase(f.Base))), i18n.T("vote.desk.rule_gone"))
+	threshold := translatePhrase(f.Need.Phrase(f.Base))
+	option.Detail = i18n.Join("\n", upperFirst(threshold), i18n.T("vote.desk.rule_gone"))
 	return option
 }
 

@@ -151,7 +151,8 @@ func matterSection(vote votes.VoteRow) (out []fyne.CanvasObject) {
 	}
 
 	if len(vote.RecusedNames) > 0 {
-		out = append(out, widget.NewText(i18n.T("vote.chair.recused", strings.Join(vote.RecusedNames, ", ")), widget.StyleSecondary))
+		recused := i18n.T("vote.chair.recused", strings.Join(vote.RecusedNames, ", "))
+		out = append(out, widget.NewText(recused, widget.StyleSecondary))
 	}
 
 	switch {

@@ -106,7 +106,10 @@ func buildOpinionDeadlineText(isWrittenOpinion bool, deadline time.Time) []fyne.
 // Open shows a vote at the user's request: a written opinion to give or change, or a result.
 func (b *Ballot) Open(vote agenda.VoteRef) {
 	v, ok := b.actions.Ballot(vote)
-	if !ok || (b.IsModal() && b.canStillVote() && b.view.VoteRef != vote) {
+	if !ok {
+		return
+	}
+	if b.IsModal() && b.canStillVote() && b.view.VoteRef != vote {
 		return // do not replace a ballot that is being filled in
 	}
 	if b.isShown {

@@ -27,7 +27,8 @@ func newTimeLeftChip() *widget.Chip {
 func followTimeLeft(chip *widget.Chip, closesAt time.Time) *widget.Chip {
 	if !closesAt.IsZero() {
 		clock.Follow(chip, closesAt, func(now time.Time) {
-			chip.Set(i18n.T("vote.left", i18n.FormatDuration(closesAt.Sub(now))), widget.ChipNeutral)
+			left := i18n.FormatDuration(closesAt.Sub(now))
+			chip.Set(i18n.T("vote.left", left), widget.ChipNeutral)
 		})
 	}
 	return chip

@@ -45,7 +45,10 @@ func (c *ChairPanel) OpenAllVotes() {
 
 // canStartVote reports whether this user can now show the question of a live vote or open the vote.
 func canStartVote(vote votes.VoteRow) bool {
-	return (vote.CanShowQuestion || vote.CanOpen || isTallyNext(vote)) && !vote.IsWrittenOpinion
+	if vote.IsWrittenOpinion {
+		return false
+	}
+	return vote.CanShowQuestion || vote.CanOpen || isTallyNext(vote)
 }
 
 // buildVoteList shows the votes in agenda order, grouped by item.
