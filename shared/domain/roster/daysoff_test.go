@@ -21,7 +21,7 @@ func TestSetDaysOffPerYear(t *testing.T) {
 	if !slices.Equal(got.DatesOff, []string{"2028-01-25", "2028-01-26"}) || got.OfficialNotice != first.Notice.OfficialNotice {
 		t.Errorf("%+v", got)
 	}
-	if s.DaysOff.Is(time.Date(2028, 1, 25, 9, 0, 0, 0, workday.VietnamTimeZone)) {
+	if s.DaysOff.IsWorkingDay(time.Date(2028, 1, 25, 9, 0, 0, 0, workday.VietnamTimeZone)) {
 		t.Error("the day is worked")
 	}
 	if events, err := Decide(s, Actor{Person: "s"}, first); err != nil || len(events) > 0 {

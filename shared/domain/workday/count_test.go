@@ -20,7 +20,7 @@ func TestIndexAgreesWithCalendar(t *testing.T) {
 		count := c.Index(from, to)
 		n := 0
 		for d := from; !d.After(to); d = d.AddDate(0, 0, 1) {
-			if c.Is(d) {
+			if c.IsWorkingDay(d) {
 				n++
 			}
 			if got := count.WorkdayNumberAt(d); got != n {

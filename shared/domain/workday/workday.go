@@ -30,8 +30,8 @@ type HolidaySchedule struct {
 // Calendar holds the schedules entered by the office, by year. Other years use the built-in data.
 type Calendar map[int]HolidaySchedule
 
-// Is reports whether t falls on a working day in Vietnam.
-func (c Calendar) Is(t time.Time) bool {
+// IsWorkingDay reports whether t falls on a working day in Vietnam.
+func (c Calendar) IsWorkingDay(t time.Time) bool {
 	day := startOfDay(t)
 	n := c.ScheduleFor(day.Year())
 	switch on := day.Format(time.DateOnly); {
@@ -47,7 +47,7 @@ func (c Calendar) Is(t time.Time) bool {
 // NextWorkday returns t if t falls on a working day. Otherwise it returns the next working day, with the time of day of
 // t.
 func (c Calendar) NextWorkday(t time.Time) time.Time {
-	for !c.Is(t) {
+	for !c.IsWorkingDay(t) {
 		t = t.In(VietnamTimeZone).AddDate(0, 0, 1)
 	}
 	return t
@@ -64,7 +64,7 @@ func (c Calendar) SubtractWorkdays(t time.Time, n int) time.Time { return c.shif
 func (c Calendar) shiftByWorkdays(t time.Time, n, step int) time.Time {
 	for t = t.In(VietnamTimeZone); n > 0; {
 		t = t.AddDate(0, 0, step)
-		if c.Is(t) {
+		if c.IsWorkingDay(t) {
 			n--
 		}
 	}

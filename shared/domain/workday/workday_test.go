@@ -68,7 +68,7 @@ func TestWorkingDays(t *testing.T) {
 		"2045-01-02": false,
 		"2045-01-03": true,
 	} {
-		if got := defaultCalendar.Is(parseDay(date)); got != want {
+		if got := defaultCalendar.IsWorkingDay(parseDay(date)); got != want {
 			t.Errorf("%s is a working day: %t", date, got)
 		}
 	}
@@ -92,7 +92,7 @@ func TestCountingWorkingDays(t *testing.T) {
 		if got := defaultCalendar.AddWorkdays(parseDay(c.from), c.n); !got.Equal(parseDay(c.want)) {
 			t.Errorf("%d working days from %s: %s", c.n, c.from, got)
 		}
-		if defaultCalendar.Is(parseDay(c.from)) {
+		if defaultCalendar.IsWorkingDay(parseDay(c.from)) {
 			if back := defaultCalendar.SubtractWorkdays(parseDay(c.want), c.n); !back.Equal(parseDay(c.from)) {
 				t.Errorf("%d working days before %s: %s", c.n, c.want, back)
 			}
@@ -107,7 +107,7 @@ func TestCountingWorkingDays(t *testing.T) {
 func TestDaysUseVietnamTime(t *testing.T) {
 	// Friday evening in London is Saturday in Vietnam.
 	at := time.Date(2026, 11, 27, 18, 0, 0, 0, time.UTC)
-	if defaultCalendar.Is(at) {
+	if defaultCalendar.IsWorkingDay(at) {
 		t.Error("it is a working day")
 	}
 	if got, want := defaultCalendar.NextWorkday(at), time.Date(2026, 11, 30, 1, 0, 0, 0, VietnamTimeZone); !got.Equal(want) {
@@ -135,7 +135,7 @@ func TestCustomScheduleReplacesBuiltinHolidays(t *testing.T) {
 		"2029-09-03": false,
 		"2027-02-04": false,
 	} {
-		if got := c.Is(parseDay(date)); got != want {
+		if got := c.IsWorkingDay(parseDay(date)); got != want {
 			t.Errorf("%s is a working day: %t", date, got)
 		}
 	}
@@ -154,7 +154,7 @@ func TestBuiltinScheduleRoundTrips(t *testing.T) {
 	for year := 2024; year < 2040; year++ {
 		c := Calendar{year: defaultCalendar.ScheduleFor(year)}
 		for d := time.Date(year, time.January, 1, 12, 0, 0, 0, VietnamTimeZone); d.Year() == year; d = d.AddDate(0, 0, 1) {
-			if c.Is(d) != defaultCalendar.Is(d) {
+			if c.IsWorkingDay(d) != defaultCalendar.IsWorkingDay(d) {
 				t.Fatal(d)
 			}
 		}

@@ -20,7 +20,7 @@ func documentDeadline(calendar workday.Calendar, kind string, starts time.Time) 
 	y, m, d := starts.Date()
 	for n := days; n > 0; {
 		d--
-		if calendar.Is(time.Date(y, m, d, 12, 0, 0, 0, workday.VietnamTimeZone)) {
+		if calendar.IsWorkingDay(time.Date(y, m, d, 12, 0, 0, 0, workday.VietnamTimeZone)) {
 			n--
 		}
 	}
@@ -41,7 +41,7 @@ func proposeSubmissionDeadline(calendar workday.Calendar, deadline, starts, now 
 		if !isAfterDay(starts, day) {
 			return time.Date(y, m, d, 0, 0, 0, 0, now.Location())
 		}
-		if calendar.Is(time.Date(y, m, d+n, 12, 0, 0, 0, workday.VietnamTimeZone)) {
+		if calendar.IsWorkingDay(time.Date(y, m, d+n, 12, 0, 0, 0, workday.VietnamTimeZone)) {
 			return day
 		}
 	}

@@ -106,7 +106,7 @@ func (svc *Service) TaskMonthCalendar(month time.Time) MonthCalendar {
 	d := MonthCalendar{TodayDate: svc.today()}
 	first := time.Date(month.Year(), month.Month(), 1, 12, 0, 0, 0, workday.VietnamTimeZone)
 	for day := first; day.Month() == first.Month(); day = day.AddDate(0, 0, 1) {
-		d.DaysOff = append(d.DaysOff, !off.Is(day))
+		d.DaysOff = append(d.DaysOff, !off.IsWorkingDay(day))
 	}
 	return d
 }

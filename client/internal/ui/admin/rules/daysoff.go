@@ -128,7 +128,7 @@ func (rp *Pages) editDaysOff(y admin.YearDaysOffRow) {
 func countWorkingDays(year int, schedule workday.HolidaySchedule) (count int) {
 	c := workday.Calendar{year: schedule}
 	for t := time.Date(year, time.January, 1, 12, 0, 0, 0, workday.VietnamTimeZone); t.Year() == year; t = t.AddDate(0, 0, 1) {
-		if c.Is(t) {
+		if c.IsWorkingDay(t) {
 			count++
 		}
 	}

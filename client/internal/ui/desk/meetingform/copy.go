@@ -279,7 +279,7 @@ func guessNextTitleAndStart(title string, starts, now time.Time) (string, time.T
 
 // avoidDayOff moves a proposed start to the next working day, unless the previous meeting was on a day off too.
 func avoidDayOff(calendar workday.Calendar, previous, next time.Time) time.Time {
-	if previous.IsZero() || !calendar.Is(previous) {
+	if previous.IsZero() || !calendar.IsWorkingDay(previous) {
 		return next
 	}
 	return calendar.NextWorkday(next).Local()

@@ -204,7 +204,7 @@ func TestFieldsSuggestRoomLists(t *testing.T) {
 func TestCopyIsNotProposedForAHoliday(t *testing.T) {
 	april := func(day int) time.Time { return time.Date(2025, 4, day, 8, 0, 0, 0, workday.VietnamTimeZone) }
 	var calendar workday.Calendar
-	if got := avoidDayOff(calendar, april(23), april(30)); !got.After(april(31)) || !calendar.Is(got) {
+	if got := avoidDayOff(calendar, april(23), april(30)); !got.After(april(31)) || !calendar.IsWorkingDay(got) {
 		t.Errorf("30 April became %v", got)
 	}
 	if got := avoidDayOff(calendar, april(13), april(20)); !got.Equal(april(20)) {
