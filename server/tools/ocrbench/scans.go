@@ -212,8 +212,8 @@ func (s *scanner) simulateScan(page scan, degrees float64) scan {
 	scale := (150 + 50*s.random.Float64()) / 240
 	small := image.NewRGBA(image.Rect(0, 0, int(float64(to.X)*scale), int(float64(to.Y)*scale)))
 	draw.Draw(small, small.Rect, image.White, image.Point{}, draw.Src)
-	sin = sin * scale
-	cos = cos * scale
+	sin *= scale
+	cos *= scale
 	x, y := float64(from.X)/2, float64(from.Y)/2
 
 	draw.ApproxBiLinear.Transform(

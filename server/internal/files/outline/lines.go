@@ -62,7 +62,7 @@ func linesOf(pages []Page) (out []line) {
 			right = max(right, l.box[2])
 			if leaderPattern.MatchString(l.text[max(len(l.text)-20, 0):]) {
 				lastLeader = len(lines) - 1
-				leaders = leaders + 1
+				leaders++
 				lines[lastLeader].isInContents = true
 			}
 		}

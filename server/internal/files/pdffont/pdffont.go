@@ -351,8 +351,8 @@ func assembleFont(tables map[string][]byte) []byte {
 	search := uint16(1)
 	log := uint16(0)
 	for search*2 <= n {
-		search = search * 2
-		log = log + 1
+		search *= 2
+		log++
 	}
 
 	for _, v := range []uint16{n, search * 16, log, n*16 - search*16} {

@@ -259,8 +259,8 @@ func (s Statistics) attendanceSection() statisticsSection {
 	late, excused := 0, 0
 	for _, p := range s.People {
 		if p.Sittings+p.Unrecorded > 0 {
-			late = late + p.Late
-			excused = excused + p.Excused
+			late += p.Late
+			excused += p.Excused
 			out.rows = append(out.rows,
 				[]any{p.Name, p.Position, p.Sittings + p.Unrecorded, p.Attended, p.Late, p.Excused, p.OtherAbsences(),
 					p.Unrecorded, shareCell(p.Attendance())},

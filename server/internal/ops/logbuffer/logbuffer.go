@@ -154,7 +154,7 @@ func (b *buffer) dropExcessSimilarEntries(entry protocol.LogEntry) {
 	for i, l := range slices.Backward(b.entries) {
 		if l.Message == entry.Message && l.Error == entry.Error {
 			oldest = i
-			n = n + 1
+			n++
 		}
 	}
 

@@ -52,8 +52,8 @@ func (s *StackedBar) segmentWidths(width, gap float32) []float32 {
 	seen := 0
 	for _, p := range s.segments {
 		if p.Count > 0 {
-			total = total + p.Count
-			seen = seen + 1
+			total += p.Count
+			seen++
 		}
 	}
 

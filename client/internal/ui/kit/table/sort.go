@@ -31,7 +31,7 @@ func (c Cell) sortKey() string {
 		after := strings.TrimLeft(rest[at:], digits)
 		number := rest[at : len(rest)-len(after)]
 		for startsWithDigitGroup(after) {
-			number = number + after[1:4]
+			number += after[1:4]
 			after = after[4:]
 		}
 		padded.WriteString(before + strings.Repeat("0", max(width-len(number), 0)) + number)
