@@ -68,7 +68,7 @@ func (s MeetingData) nameWithHonorific(p record.Person) string {
 	return withPosition(name, p.FullPosition())
 }
 
-// capitalizedNameWithHonorific returns the same text as the addressed method, but capitalized for the start of a
+// capitalizedNameWithHonorific returns the same text as nameWithHonorific, but capitalized for the start of a
 // sentence or list entry.
 func (s MeetingData) capitalizedNameWithHonorific(p record.Person) string {
 	if p.Name == "" {

@@ -115,7 +115,8 @@ func (t *textActions) linkBar() fyne.CanvasObject {
 		widget.NewWrappingRow(8, copying, widget.NewIconButton(icons.X, i18n.T("common.close"), closeButton).WithLabelBeside()))
 }
 
-// followLink goes to the target page of a link. A back button stays visible until the user turns to another page.
+// followLink goes to the target page of a link. A back button is offered until the user turns to another page, unless
+// the button back to the presenter has its place.
 func (t *textActions) followLink(page int) {
 	from := t.position.current().Page
 	if page == from {
