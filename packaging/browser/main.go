@@ -119,7 +119,7 @@ func checkDownloadSize(path string) error {
 	file, err := os.Stat(path)
 	if err == nil && file.Size() > maxProgramBytes {
 		err = fmt.Errorf(
-			"the client is %.2f MB with gzip, over the limit of %.1f MB: check its dependencies with go list -deps and the rules in imports_test.go",
+			"the client is %.2f MB with gzip, over the limit of %.1f MB: check its dependencies with go list -deps and the rules in test/conventions",
 			bytesToMegabytes(int(file.Size())),
 			bytesToMegabytes(maxProgramBytes),
 		)
