@@ -28,7 +28,7 @@ var (
 	TinosBoldItalic []byte
 )
 
-// Noto Sans, for screens and slides. merge.py has added Khmer and common symbols to these files.
+// Noto Sans, for screens and slides. merge.py has added Khmer and common symbols to these files, and removed the hinting.
 var (
 	// NotoSansRegular is used for UI text.
 	//go:embed NotoSans-Regular.ttf

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Rebuilds NotoSans-Regular.ttf and NotoSans-Bold.ttf: Noto Sans with Khmer and common symbols added.
+"""Rebuilds NotoSans-Regular.ttf and NotoSans-Bold.ttf: Noto Sans with Khmer and common symbols added, without hinting.
 
     python3 merge.py /usr/share/fonts/truetype/noto
 
@@ -29,6 +29,14 @@ def cut(path, characters):
     return file, set(font.getBestCmap())
 
 
+def remove_hinting(font):
+    """Removes the TrueType instructions. Fyne does not run them, and they add 75 KB per weight to the browser's download."""
+    for table in ("fpgm", "prep", "cvt ", "gasp"):
+        del font[table]
+    for name in font.getGlyphOrder():
+        font["glyf"][name].removeHinting()
+
+
 source = pathlib.Path(sys.argv[1])
 for weight in ("Regular", "Bold"):
     name = f"NotoSans-{weight}.ttf"
@@ -44,6 +52,7 @@ for weight in ("Regular", "Bold"):
     # The height of a line stays that of Noto Sans.
     for table in ("OS/2", "hhea", "head"):
         merged[table] = base[table]
+    remove_hinting(merged)
     merged["post"].formatType = 3  # without glyph names
     merged.recalcTimestamp = False
     merged.save(pathlib.Path(__file__).with_name(name))
