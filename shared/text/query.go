@@ -56,6 +56,10 @@ func (q Query) LoosePhrase() string {
 // needs a migration that rebuilds the search indexes.
 type Forms struct{ Exact, Folded, Loose string }
 
+// FormsVersion must be increased when SearchableForms or Tokens gives another result for any text. The server then rebuilds its
+// search index.
+const FormsVersion = 1
+
 // SearchableForms returns all forms of a text.
 func SearchableForms(s string) Forms {
 	return Forms{Exact: ExactForm(s), Folded: FoldedForm(s), Loose: LooseForm(s)}

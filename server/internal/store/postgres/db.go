@@ -124,6 +124,10 @@ func (r Room) Open(ctx context.Context, url string) (*DB, error) {
 		return nil, errors.Join(fmt.Errorf("open the database: %w", err), db.Close())
 	}
 
+	if err := db.ensureSearchIndex(ctx); err != nil {
+		return nil, errors.Join(fmt.Errorf("rebuild the search index: %w", err), db.Close())
+	}
+
 	if r.SharedDirectory != nil {
 		if err := db.rebuildMeetingIndex(ctx); err != nil {
 			return nil, errors.Join(fmt.Errorf("open the database: %w", err), db.Close())

@@ -4,10 +4,12 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
 
 	"github.com/jackc/pgx/v5"
 
 	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/store/codec"
 	"phonghop/server/internal/store/sqlcommon"
 	"phonghop/shared/text"
 )
@@ -54,6 +56,57 @@ func indexPage(ctx context.Context, tx pgx.Tx, hash string, page int, plain stri
 	)
 
 	return err
+}
+
+// ensureSearchIndex rebuilds the search index from the stored page text if the index is of another version. It writes one
+// document at a time, and the version last, so the next start repeats a rebuild that was interrupted.
+func (db *DB) ensureSearchIndex(ctx context.Context) error {
+	version := strconv.Itoa(text.FormsVersion)
+	rows, _ := db.reader.Query(ctx, sqlcommon.SearchIndexVersionSQL)
+	stored, err := pgx.CollectOneRow(rows, pgx.RowTo[string])
+	if err != nil || stored == version {
+		return db.mapError(err)
+	}
+
+	rows, _ = db.reader.Query(ctx, `SELECT hash FROM document`)
+	hashes, err := pgx.CollectRows(rows, pgx.RowTo[string])
+	if err != nil {
+		return db.mapError(err)
+	}
+
+	for _, hash := range hashes {
+		if err := db.update(ctx, func(ctx context.Context, tx pgx.Tx) error { return indexDocument(ctx, tx, hash) }); err != nil {
+			return fmt.Errorf("index document %s: %w", hash, err)
+		}
+	}
+
+	return db.SetSetting(ctx, sqlcommon.SettingSearchIndexVersion, version)
+}
+
+// indexDocument replaces the search index entries of all pages of a document. It leaves out a page whose text is damaged.
+func indexDocument(ctx context.Context, tx pgx.Tx, hash string) error {
+	type page struct {
+		Number  int
+		Encoded []byte
+	}
+
+	rows, _ := tx.Query(ctx, `SELECT number, encoded_text FROM page WHERE document = (SELECT id FROM document WHERE hash = $1)`, hash)
+	pages, err := pgx.CollectRows(rows, pgx.RowToStructByPos[page])
+	if err != nil {
+		return err
+	}
+
+	for _, p := range pages {
+		var plain string
+		if decoded, err := codec.DecodePageText(p.Encoded); err == nil {
+			plain = decoded.SearchableText()
+		}
+		if err := indexPage(ctx, tx, hash, p.Number, plain); err != nil {
+			return err
+		}
+	}
+
+	return nil
 }
 
 // pageIndexTokens returns the words by which the search index finds a page.

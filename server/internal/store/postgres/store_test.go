@@ -109,3 +109,16 @@ func TestLookupOfInvalidTextFindsNothing(t *testing.T) {
 		}
 	}
 }
+
+func TestSearchIndexOfAnotherVersionIsRebuilt(t *testing.T) {
+	server := pgtest.Start(t, "fsync=off")
+	url := server.Database(t)
+	db := openAt(t, url)
+	storetest.PutNearMissSample(t, db.Documents())
+	if err := db.Close(); err != nil {
+		t.Fatal(err)
+	}
+
+	server.ExecInDatabaseAtURL(t, url, `DELETE FROM search_index; INSERT INTO setting VALUES ('search_index_version', '0')`)
+	storetest.CheckNearMissSample(t, openAt(t, url).Documents())
+}

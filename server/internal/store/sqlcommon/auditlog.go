@@ -112,7 +112,7 @@ func (l *AuditLog) Prune(ctx context.Context, before time.Time) (expired int, er
 		last := oldest[expired-1]
 		return tx.ExecBatch([]Statement{
 			statement(`DELETE FROM audit_log WHERE id <= $1`, last.ID),
-			statement(putSettingSQL, settingLastPrunedAuditHash, hex.EncodeToString(last.Hash)),
+			statement(PutSettingSQL, settingLastPrunedAuditHash, hex.EncodeToString(last.Hash)),
 		})
 	})
 	if err != nil {

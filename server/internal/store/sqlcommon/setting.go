@@ -11,6 +11,12 @@ import (
 // SettingRoomID is the name of the setting that holds the room's ID.
 const SettingRoomID = "room_id"
 
+// SettingSearchIndexVersion is the name of the setting that holds the text.FormsVersion of the search index.
+const SettingSearchIndexVersion = "search_index_version"
+
+// SearchIndexVersionSQL selects the value of that setting. Release 0.1.0 built version 1, and has no such setting.
+const SearchIndexVersionSQL = `SELECT coalesce((SELECT value FROM setting WHERE name = '` + SettingSearchIndexVersion + `'), '1')`
+
 // Names of the other built-in settings.
 const (
 	settingEpoch               = "epoch"
@@ -20,7 +26,8 @@ const (
 
 const (
 	getSettingSQL = `SELECT value FROM setting WHERE name = $1`
-	putSettingSQL = `INSERT INTO setting (name, value) VALUES ($1, $2) ON CONFLICT (name) DO UPDATE SET value = excluded.value`
+	// PutSettingSQL creates or replaces the setting $1 with the value $2.
+	PutSettingSQL = `INSERT INTO setting (name, value) VALUES ($1, $2) ON CONFLICT (name) DO UPDATE SET value = excluded.value`
 )
 
 // InitSettings gives a new database its room ID and first epoch (the ID of its event history). It does not change an
@@ -54,7 +61,7 @@ func (s Stores) SetSetting(ctx context.Context, name, value string) error {
 		return fmt.Errorf("setting %s is read-only", name)
 	}
 	return wrapError("save setting "+name, s.db.Update(ctx, func(tx Tx) error {
-		_, err := tx.Exec(putSettingSQL, name, value)
+		_, err := tx.Exec(PutSettingSQL, name, value)
 		return err
 	}))
 }

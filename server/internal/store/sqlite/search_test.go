@@ -133,14 +133,20 @@ func corruptPages(t *testing.T, dir, which string, nth int) (n int) {
 }
 
 func TestRebuiltSearchIndexFindsNearMisses(t *testing.T) {
-	dir := t.TempDir()
-	db := openAt(t, dir)
-	storetest.PutNearMissSample(t, db.Documents())
-	if err := db.Close(); err != nil {
-		t.Fatal(err)
+	for name, change := range map[string]string{
+		"missing":            `DROP TABLE search_index`,
+		"of another version": `DELETE FROM search_index; UPDATE setting SET value = '0' WHERE name = 'search_index_version'`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			dir := t.TempDir()
+			db := openAt(t, dir)
+			storetest.PutNearMissSample(t, db.Documents())
+			mustClose(t, db)
+
+			execSQL(t, dir, change)
+			storetest.CheckNearMissSample(t, openAt(t, dir).Documents())
+		})
 	}
-	execSQL(t, dir, `DROP TABLE search_index`)
-	storetest.CheckNearMissSample(t, openAt(t, dir).Documents())
 }
 
 // BenchmarkSearch searches 10,000 pages in 50 documents for a phrase on every fifth page (one result page) and for a
