@@ -44,11 +44,14 @@ func TestReleasesStillWork(t *testing.T) {
 		for name, open := range map[string]func(*testing.T, string) string{"data folder": unpackRelease, "backup": restoreRelease} {
 			t.Run(filepath.Base(release)+"/"+name, func(t *testing.T) {
 				dir := open(t, release)
+				runCLI(t, 0, "verify-log", "--data", dir)
 				p := startServer(t, dir)
 				_, list := p.signIn(firstSecretaryID, firstPIN).requestPage(t, "GET", "/v1/meetings", "")
 				checkTextContains(t, list, "cấp 2 tỷ")
 				p.stop()
-				runCLI(t, 0, "verify-log", "--data", dir)
+				if out := runCLI(t, 0, "verify-log", "--data", dir); strings.Contains(out, "list rows of another") {
+					t.Errorf("the start did not rebuild the lists: %s", out)
+				}
 
 				recorded.replay(t, servertest.OpenSQLite(t, open(t, release), recorded.At))
 			})

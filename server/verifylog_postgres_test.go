@@ -48,6 +48,14 @@ func TestVerifyLogFindsTamperingInPostgreSQL(t *testing.T) {
 		tamperingTestCase{"UPDATE task SET people = '{other}' WHERE id = 't1'", `task list: "t1"`},
 	), "--data", dir)
 
+	t.Run("the start rebuilds lists of another version", func(t *testing.T) {
+		server.ExecInDatabaseAtURL(t, database, "UPDATE meeting_summary SET body = '{}'; UPDATE task SET body = '{}', people = '{}'")
+		f := &verifyLogFixture{t: t}
+		f.open(app.RoomStorageLocation{Dir: dir, DatabaseURL: database})
+		noError(t, f.Close())
+		verifyAndReturnHeadHash(t, "--data", dir, "--database", database)
+	})
+
 	t.Run("a setting cannot redirect the check of the files", func(t *testing.T) {
 		server.ExecInDatabaseAtURL(t, database, "UPDATE setting SET value = 'the database' WHERE name = 'document_store'")
 		verifyAndReturnHeadHash(t, "--data", dir, "--database", database)

@@ -88,6 +88,8 @@ func tamperingTestCases(replace string) []tamperingTestCase {
 		},
 		{nine("note_snapshot", "state"), "snapshot of the private notes"},
 		{nine("meeting_summary", "body"), `meeting list: "m"`},
+		{edit("meeting_summary", "body", "row_version", "old_version"), `meeting list: "m": the row is of another program version`},
+		{edit("task", "body", "row_version", "old_version"), `task list: "t1": the row is of another program version`},
 		{"UPDATE meeting_summary SET changed_at = 1", `meeting list: "m"`},
 		{"DELETE FROM meeting_summary", `meeting list: "m" is missing`},
 		{"INSERT INTO meeting_summary SELECT 'fake', changed_at, body FROM meeting_summary", `"fake" is not in the log`},
@@ -151,6 +153,35 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 			if code != 0 || strings.Contains(out, "another program version") != strings.Contains(statement, "reducer_version") {
 				t.Errorf("%s: exit %d: %s", statement, code, out)
 			}
+		}
+	})
+
+	t.Run("lists of another version are never served, and are checked again after the start", func(t *testing.T) {
+		dir := copyFolder(t, original)
+		const outdated = `CAST('{"row_version":"0","title":["cấp 9 tỷ"]}' AS BLOB)`
+		sqlitetest.Alter(t, dir, "UPDATE meeting_summary SET body = "+outdated+"; UPDATE task SET due_date = '', body = "+outdated)
+		if code, out := verifyLog("--data", dir); code != 0 || !strings.Contains(out, "list rows of another program version") {
+			t.Errorf("before the start: exit %d: %s", code, out)
+		}
+
+		incomplete := copyFolder(t, dir)
+		sqlitetest.Alter(t, incomplete, "UPDATE meeting_summary SET meeting = 'fake'")
+		wantVerifyLogMismatch(t, `"m" is missing`, "--data", incomplete)
+		wantVerifyLogMismatch(t, `"fake" is not in the log`, "--data", incomplete)
+
+		f := &verifyLogFixture{t: t}
+		f.open(app.RoomStorageLocation{Dir: dir})
+		defer func() { noError(t, f.Close()) }()
+		if got := verifyAndReturnHeadHash(t, "--data", dir); got != head {
+			t.Error("the rebuild changed the log")
+		}
+		if got := f.Registry.Catalog().Meetings(firstSecretaryID); len(got) != 1 || !strings.Contains(got[0].Title, "2 tỷ") {
+			t.Errorf("meetings after the start: %+v", got)
+		}
+
+		sqlitetest.Alter(t, dir, "UPDATE task SET body = CAST(replace(CAST(body AS TEXT), 'row_version', 'old_version') AS BLOB)")
+		if _, err := f.Registry.Tasks().ListOpen(t.Context()); !errors.Is(err, engine.ErrOutdatedRow) {
+			t.Errorf("rows that were changed while the server runs: %v", err)
 		}
 	})
 

@@ -98,7 +98,7 @@ func VerifyExport(ctx context.Context, location RoomStorageLocation, room, file 
 		}
 
 		stored := export.Room{Log: func(owner string) ([]engine.LogEntry, error) { return verifylog.Entries(view, owner) }}
-		summaries, err := verifylog.ReadSummaries(view.Query)
+		summaries, err := verifylog.Summaries(view)
 		if err != nil {
 			return err
 		}

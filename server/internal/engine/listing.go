@@ -12,8 +12,11 @@ type MeetingListEntry struct {
 	entry cachedMeetingSummary
 }
 
-// ParseMeetingListEntry decodes a stored summary.
+// ParseMeetingListEntry decodes a stored summary. It returns ErrOutdatedRow for one of another program version.
 func ParseMeetingListEntry(s StoredMeetingSummary) (MeetingListEntry, error) {
+	if !IsCurrentRow(s.Body) {
+		return MeetingListEntry{}, ErrOutdatedRow
+	}
 	entry, err := decodeSummary(s)
 	return MeetingListEntry{entry}, err
 }

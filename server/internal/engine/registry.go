@@ -111,6 +111,11 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 		return nil, err
 	}
 
+	if err := rebuildOutdatedRows(ctx, options.Log); err != nil {
+		return nil, fmt.Errorf("rebuild the lists of meetings and tasks: %w", err)
+	}
+	options.Log = currentTaskRows{options.Log}
+
 	reg := newRegistry(options, epoch)
 	if err := reg.loadSummaries(ctx); err != nil {
 		return nil, err

@@ -90,20 +90,17 @@ func (r *MeetingReplayer) Check(s Snapshot) error {
 	})
 }
 
+// Summary returns the Body of the meeting's row in the meeting list.
+func (r *MeetingReplayer) Summary() ([]byte, error) { return summaryOf(r.ID, r.State) }
+
 // CheckSummary returns an error if body, a stored row of the meeting list, does not follow from the replayed events.
 func (r *MeetingReplayer) CheckSummary(body []byte) error {
-	want, err := summaryOf(r.ID, r.State)
+	want, err := r.Summary()
 	if err != nil {
 		return err
 	}
 
-	return checkSameState(body, want, func(data []byte) ([]byte, error) {
-		var b meetingSummaryBody
-		if err := json.Unmarshal(data, &b); err != nil {
-			return nil, err
-		}
-		return json.Marshal(b)
-	})
+	return checkSameState(body, want, reencode[meetingSummaryBody])
 }
 
 // TasksReplayer replays a top-level task with its subtasks, or the tasks of one person.

@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"encoding/json"
 	"fmt"
 	"slices"
 	"time"
@@ -12,9 +11,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// meetingSummaryBody is a meeting's stored entry in the meeting list. The verify-log command compares each stored
-// entry with one rebuilt from the events. After adding a field in a later release, the stored entries must be
-// rebuilt, or the comparison fails.
+// meetingSummaryBody is a meeting's stored entry in the meeting list. It must follow from the meeting's events alone. Stored
+// entries are rebuilt when a field is added; see listRowRevision.
 type meetingSummaryBody struct {
 	protocol.MeetingSummary
 	RolesByPerson map[string][]string `json:"roles_by_person"` // roles by person
@@ -108,7 +106,7 @@ func summaryOf(id string, s meeting.State) ([]byte, error) {
 	b.addConsultation(s)
 	b.OfficialNotices = append(unsubmittedNoticesOf(s, b.Since), officialNoticesOf(s)...)
 
-	out, err := json.Marshal(b)
+	out, err := encodeRow(b)
 	if err != nil {
 		return nil, fmt.Errorf("summary of %s: %w", id, err)
 	}

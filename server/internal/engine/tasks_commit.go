@@ -2,7 +2,6 @@ package engine
 
 import (
 	"context"
-	"encoding/json"
 
 	"phonghop/shared/domain/task"
 	"phonghop/shared/protocol"
@@ -103,7 +102,7 @@ func taskRowOf(t task.Task) (TaskRow, error) {
 	}
 
 	var err error
-	row.Body, err = json.Marshal(t)
+	row.Body, err = encodeRow(t)
 	return row, err
 }
 

@@ -13,6 +13,7 @@ import (
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/notes"
 	"phonghop/shared/domain/poll"
+	"phonghop/shared/protocol"
 	"phonghop/shared/secretballot"
 )
 
@@ -21,10 +22,49 @@ import (
 type uncheckedMeetingAndTaskRows struct {
 	meetings map[string]engine.StoredMeetingSummary
 	tasks    map[string]engine.TaskRow
+	// awaitRebuild is true if another program version derived all rows. Their contents cannot be compared then. The server
+	// rebuilds all rows in one transaction, so a row of another version beside a current one is a mismatch.
+	awaitRebuild bool
 }
 
-// ReadSummaries returns the stored meeting list by meeting ID, without verifying it.
-func ReadSummaries(query codec.Query) (map[string]engine.StoredMeetingSummary, error) {
+// compare returns the result of check for a current row, whose body is given.
+func (u uncheckedMeetingAndTaskRows) compare(body []byte, check func() error) error {
+	switch {
+	case u.awaitRebuild:
+		return nil
+	case !engine.IsCurrentRow(body):
+		return engine.ErrOutdatedRow
+	}
+	return check()
+}
+
+// Summaries returns the meeting list that the server would load, by meeting ID. It rebuilds the rows of other program versions
+// in memory, and does not verify the others.
+func Summaries(view codec.View) (map[string]engine.StoredMeetingSummary, error) {
+	summaries, err := readSummaries(view.Query)
+	if err != nil {
+		return nil, err
+	}
+
+	for id, s := range summaries {
+		if engine.IsCurrentRow(s.Body) {
+			continue
+		}
+
+		replay := &engine.MeetingReplayer{ID: id}
+		if err := forEachEntry(view.Query, protocol.MeetingStream(id), replay.Apply); err != nil {
+			return nil, fmt.Errorf("replay %q: %w", id, err)
+		}
+		if s.Body, err = replay.Summary(); err != nil {
+			return nil, err
+		}
+		summaries[id] = s
+	}
+
+	return summaries, nil
+}
+
+func readSummaries(query codec.Query) (map[string]engine.StoredMeetingSummary, error) {
 	out := map[string]engine.StoredMeetingSummary{}
 	err := query(`SELECT meeting, changed_at, body FROM meeting_summary`, nil, func(scan codec.ScanFunc) error {
 		var s engine.StoredMeetingSummary
@@ -41,7 +81,7 @@ func ReadSummaries(query codec.Query) (map[string]engine.StoredMeetingSummary, e
 // checkAllStreamOwners replays and checks the events of the roster, of every meeting and of every group of tasks. It
 // handles one at a time, so that memory use does not grow with the room's history.
 func (a *verifier) checkAllStreamOwners() error {
-	summaries, err := ReadSummaries(a.Query)
+	summaries, err := readSummaries(a.Query)
 	if err != nil {
 		return err
 	}
@@ -51,12 +91,22 @@ func (a *verifier) checkAllStreamOwners() error {
 		return err
 	}
 
-	unchecked := uncheckedMeetingAndTaskRows{summaries, map[string]engine.TaskRow{}}
+	unchecked := uncheckedMeetingAndTaskRows{meetings: summaries, tasks: map[string]engine.TaskRow{}, awaitRebuild: true}
 	for _, row := range rows {
 		unchecked.tasks[row.TaskID] = row
+		unchecked.awaitRebuild = unchecked.awaitRebuild && !engine.IsCurrentRow(row.Body)
+	}
+	for _, s := range summaries {
+		unchecked.awaitRebuild = unchecked.awaitRebuild && !engine.IsCurrentRow(s.Body)
 	}
 
-	a.ListRows = len(summaries) + len(rows)
+	if count := len(summaries) + len(rows); unchecked.awaitRebuild && count > 0 {
+		a.Unchecked = append(a.Unchecked, fmt.Sprintf("%d list rows of another program version, which this version rebuilds at its start",
+			count))
+	} else {
+		a.ListRows = count
+	}
+
 	owners, err := queryColumn(a.Query, allOwnersSQL)
 	if err != nil {
 		return err
@@ -144,7 +194,7 @@ func (a *verifier) checkMeetingSummary(r *engine.MeetingReplayer, times []int64,
 	delete(unchecked.meetings, r.ID)
 	if !ok {
 		a.addProblem("meeting list: %q is missing", r.ID)
-	} else if err := r.CheckSummary(stored.Body); err != nil {
+	} else if err := unchecked.compare(stored.Body, func() error { return r.CheckSummary(stored.Body) }); err != nil {
 		a.addProblem("meeting list: %q: %v", r.ID, err)
 	} else if !slices.Contains(times, stored.ChangedAt.UnixMilli()) { // which event it is depends on batching
 		a.addProblem("meeting list: %q: no event has its time of change", r.ID)
@@ -158,7 +208,7 @@ func (a *verifier) checkTasks(r *engine.TasksReplayer, unchecked uncheckedMeetin
 		delete(unchecked.tasks, want.TaskID)
 		if !ok {
 			a.addProblem("task list: %q is missing", want.TaskID)
-		} else if err := engine.CheckTaskRow(stored, want); err != nil {
+		} else if err := unchecked.compare(stored.Body, func() error { return engine.CheckTaskRow(stored, want) }); err != nil {
 			a.addProblem("task list: %q: %v", want.TaskID, err)
 		}
 	}

@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"github.com/jackc/pgx/v5"
@@ -15,6 +16,9 @@ import (
 // ended, the SQL removes the meeting from the index.
 func (c *SharedDirectory) queueIndexUpdate(out *pgx.Batch, s engine.StoredMeetingSummary) error {
 	listing, err := engine.ParseMeetingListEntry(s)
+	if errors.Is(err, engine.ErrOutdatedRow) {
+		return nil // the engine is about to rebuild it
+	}
 	if err != nil {
 		return err
 	}
@@ -63,7 +67,7 @@ type RemoteMeeting struct {
 }
 
 // RemoteMeetings returns, in a stable order, the unfinished meetings of other rooms that people of this room take part
-// in.
+// in. It leaves out the rooms that another program version served last.
 func (c *SharedDirectory) RemoteMeetings(ctx context.Context) ([]RemoteMeeting, error) {
 	type row struct {
 		RemoteMeeting
@@ -93,6 +97,9 @@ func (c *SharedDirectory) RemoteMeetings(ctx context.Context) ([]RemoteMeeting, 
 		}
 	}, func(r row) (err error) {
 		r.RemoteMeeting.Meeting, err = engine.ParseMeetingListEntry(r.StoredMeetingSummary)
+		if errors.Is(err, engine.ErrOutdatedRow) {
+			return nil
+		}
 		out = append(out, r.RemoteMeeting)
 		return err
 	})

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"phonghop/server/internal/engine"
+	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -23,10 +24,14 @@ func TestCrossRoomMeetingIndex(t *testing.T) {
 	tc.must(b.PublishRoom(t.Context(), "room-b", "Phòng b", "key"))
 
 	for phase, want := range map[string]int{"published": 1, "closed": 0} {
-		body := `{"id":"m","title":"Họp","phase":"` + phase + `","roles_by_person":{"lam":[],"dung":["chair"]}}`
+		replayed := engine.MeetingReplayer{ID: "m"}
+		replayed.State.Phase = meeting.Phase(phase)
+		replayed.State.People = map[meeting.PersonID]meeting.Participant{"lam": {}, "dung": {Roles: []meeting.Role{meeting.Chair}}}
+		body, err := replayed.Summary()
+		tc.must(err)
 		tc.must(dbB.Log().Append(t.Context(), engine.LogWriteBatch{
 			Owner:   "meeting/m",
-			Summary: &engine.StoredMeetingSummary{MeetingID: "m", Body: []byte(body)},
+			Summary: &engine.StoredMeetingSummary{MeetingID: "m", Body: body},
 		}))
 
 		found, err := a.RemoteMeetings(t.Context())

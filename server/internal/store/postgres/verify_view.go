@@ -71,7 +71,9 @@ func findWrongMeetingIndexRows(ctx context.Context, tx pgx.Tx, name string) (bad
 		FROM phonghop.meeting_index l LEFT JOIN meeting_summary s ON s.meeting = l.meeting WHERE l.room = $1 ORDER BY l.meeting`, name)
 
 	_, err = pgx.ForEachRow(rows, []any{&s.MeetingID, &s.Body, &people, &same}, func() error {
-		if l, err := engine.ParseMeetingListEntry(s); err != nil || !same || !slices.Equal(people, l.ParticipantIDs()) {
+		entry, err := engine.ParseMeetingListEntry(s)
+		hasRightPeople := err == nil && slices.Equal(people, entry.ParticipantIDs())
+		if !same || (engine.IsCurrentRow(s.Body) && !hasRightPeople) {
 			bad = append(bad, fmt.Sprintf("meeting list of the cluster: %q differs from the room's own list", s.MeetingID))
 		}
 		return nil
