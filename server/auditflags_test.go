@@ -9,7 +9,6 @@ import (
 	"crypto/x509/pkix"
 	"encoding/pem"
 	"fmt"
-	"log/slog"
 	"net"
 	"os"
 	"os/exec"
@@ -21,6 +20,7 @@ import (
 
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/auth/audit/syslog"
+	"phonghop/server/internal/jobs"
 	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/protocol"
 	"phonghop/test/prereq"
@@ -136,11 +136,10 @@ func TestAuditLogReachesRsyslogOverTLS(t *testing.T) {
 			Log:    log,
 			KV:     sqlitetest.New(t).KVStore(),
 			RoomID: "room-1",
-			Logger: slog.New(slog.DiscardHandler),
 		}
 
 		var wait sync.WaitGroup
-		wait.Go(func() { f.Run(t.Context()) })
+		wait.Go(func() { new(jobs.Runner).Run(t.Context(), f.Job()) })
 		t.Cleanup(wait.Wait)
 		return f
 	}

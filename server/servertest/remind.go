@@ -2,7 +2,6 @@ package servertest
 
 import (
 	"context"
-	"log/slog"
 
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/reminder"
@@ -20,10 +19,8 @@ func (r *Room) SendReminders() map[string]string {
 		Settings: r.settings,
 		Notifier: reminder.EmailNotifier{Queue: sent, Roster: r.services.Registry.Roster().State},
 		Now:      r.services.Clock.Now,
-		IsPaused: r.services.Clock.IsInDoubt,
-		Log:      slog.New(slog.DiscardHandler),
 	}
-	if err := s.SendDue(context.Background()); err != nil {
+	if err := r.services.NewJobRunner(nil).RunOnce(context.Background(), s.Job()); err != nil {
 		r.t.Fatal(err)
 	}
 

@@ -23,6 +23,7 @@ import (
 	"phonghop/server/internal/auth/pki"
 	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/files/pdf"
+	"phonghop/server/internal/jobs"
 	"phonghop/server/internal/notify/distribution"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/mailqueue/smtptest"
@@ -261,25 +262,24 @@ func (r *Room) Start() {
 	metrics := prometheus.NewRegistry()
 	mailQueue := r.newMailQueue()
 	ctx, cancel := context.WithCancel(context.Background())
-	var jobs sync.WaitGroup
 	mailings := distribution.Service{Registry: r.services.Registry, Documents: r.services.Documents, Mail: mailQueue}
 	mailQueue.CheckBeforeSending(mailings.IsCurrent)
-	mailings.QueueIssued(ctx)
-	mailings.QueueRequests(ctx)
-	jobs.Go(func() { r.services.Documents.RunRecognition(ctx, r.services.Registry.Meetings().UrgentFiles) })
+	for _, job := range mailings.Jobs() { // only once, so that a test decides when they run
+		if err := job.Run(ctx); err != nil {
+			r.deps.Logger.Error("cannot queue e-mails", "err", err)
+		}
+	}
 
 	apiKeys, webhooks, err := r.services.OpenIntegrations(ctx, r.ID, r.deps.Logger)
 	if err != nil {
 		r.t.Fatal(err)
 	}
 
-	jobs.Go(func() { webhooks.Run(ctx) })
-	jobs.Go(func() { r.services.Erasure.Run(ctx) })
 	figures := statistics.New(r.services.Registry, r.services.KV, "test")
-	jobs.Go(func() { figures.Run(ctx) })
+	var running sync.WaitGroup
 	r.stopJobs = func() {
 		cancel()
-		jobs.Wait()
+		running.Wait()
 	}
 
 	provider, err := r.services.OpenIdentityProvider(ctx, r.services.Clock.Now, r.deps.Logger)
@@ -324,7 +324,16 @@ func (r *Room) Start() {
 		r.t.Fatal(err)
 	}
 
-	jobs.Go(func() { mailQueue.Run(ctx) })
+	background := append([]jobs.Job{
+		r.services.Documents.RecognitionJob(r.services.Registry.Meetings().UrgentFiles),
+		r.services.Confidential.LAN.Job(),
+		webhooks.Job(),
+		figures.Job(),
+		mailQueue.Job(),
+	}, r.services.Erasure.Jobs()...)
+	runner := r.services.NewJobRunner(r.deps.Logger)
+	running.Go(func() { runner.Run(ctx, background...) })
+
 	if r.Fingerprint, err = keypin.Parse(identity.Fingerprint()); err != nil {
 		r.t.Fatal(err)
 	}

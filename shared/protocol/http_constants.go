@@ -65,3 +65,11 @@ const (
 	// SignatureUnchecked means that the signature could not be verified here.
 	SignatureUnchecked = "unchecked"
 )
+
+// Values of JobStatus.State.
+const (
+	JobIdle             = "idle"
+	JobRunning          = "running"
+	JobAwaitsClock      = "awaits_clock" // it is due, but the room's time is not trusted
+	JobAwaitsSittingEnd = "awaits_sitting_end"
+)

@@ -75,9 +75,18 @@ type (
 
 	// HealthReport is the response of GET /v1/health-report.
 	HealthReport struct {
-		Checked time.Time     `json:"checked"` // at most a few seconds ago
-		Version string        `json:"version"` // the server's program version
-		Checks  []HealthCheck `json:"checks"`  // in display order
+		Checked time.Time     `json:"checked"`        // at most a few seconds ago
+		Version string        `json:"version"`        // the server's program version
+		Checks  []HealthCheck `json:"checks"`         // in display order
+		Jobs    []JobStatus   `json:"jobs,omitempty"` // sorted by name
+	}
+
+	// JobStatus is the state of one background job since the server started.
+	JobStatus struct {
+		Name    string    `json:"name"`
+		State   string    `json:"state"`             // one of the Job constants
+		LastRun time.Time `json:"last_run,omitzero"` // when the latest run began; zero if there was none
+		Error   string    `json:"error,omitempty"`   // why the last run failed, in English; at most 300 characters
 	}
 
 	// HealthCheck is the result of one check.

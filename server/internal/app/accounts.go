@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"phonghop/server/internal/jobs"
 	"phonghop/server/internal/ops/fileowner"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/domain/meeting"
@@ -36,29 +37,12 @@ const (
 // UnlockResult is the outcome of an emergency unlock: a name and a temporary PIN, or an error.
 type UnlockResult struct{ Name, PIN, Error string }
 
-// maintainAccounts answers unlock requests, and locks unused accounts every hour, until ctx ends.
-func (s *Server) maintainAccounts(ctx context.Context) {
-	poll := time.NewTicker(unlockPollInterval)
-	defer poll.Stop()
-
-	for nextCheck := time.Now(); ; {
-		select {
-		case <-ctx.Done():
-			return
-		case <-poll.C:
-		}
-
-		if err := s.dataDir.AnswerUnlockRequest(ctx, s.dataDir.Path); err != nil {
-			s.options.Log.Error("cannot answer the unlock command", "err", err)
-		}
-		if time.Now().Before(nextCheck) || !s.dataDir.Clock.AllowsDeletion() {
-			continue
-		}
-
-		nextCheck = time.Now().Add(time.Hour)
-		if err := s.dataDir.LockUnusedAccounts(ctx); err != nil && ctx.Err() == nil {
-			s.options.Log.Error("cannot lock unused accounts", "err", err)
-		}
+// accountJobs returns the jobs that answer unlock requests and lock unused accounts.
+func (f *DataDir) accountJobs() []jobs.Job {
+	answer := func(ctx context.Context) error { return f.AnswerUnlockRequest(ctx, f.Path) }
+	return []jobs.Job{
+		{Name: "unlock-command", Every: unlockPollInterval, Run: answer},
+		{Name: "unused-accounts", Delay: unlockPollInterval, Every: time.Hour, Needs: jobs.DeletionByAge, Run: f.LockUnusedAccounts},
 	}
 }
 

@@ -1,11 +1,10 @@
 package app
 
 import (
-	"context"
-	"sync"
 	"time"
 
 	"phonghop/server/internal/auth/audit/syslog"
+	"phonghop/server/internal/jobs"
 )
 
 // newSyslogForwarder returns nil unless the options name a syslog server.
@@ -19,20 +18,10 @@ func newSyslogForwarder(dataDir *DataDir, options Options) *syslog.Forwarder {
 		Log:    dataDir.AuditLog,
 		KV:     dataDir.KV,
 		RoomID: dataDir.RoomID,
-		Logger: options.Log,
 	}
 }
 
-// startAuditJobs deletes expired audit records and forwards new ones, until ctx is done.
-func (s *Server) startAuditJobs(ctx context.Context, wait *sync.WaitGroup) {
-	wait.Go(func() { s.dataDir.RunAuditRetention(ctx) })
-	if s.syslog != nil {
-		wait.Go(func() { s.syslog.Run(ctx) })
-	}
-}
-
-// RunAuditRetention deletes the audit records that the security profile no longer keeps, until ctx is done.
-func (s *Services) RunAuditRetention(ctx context.Context) {
-	retention := func() time.Duration { return s.Registry.Roster().State().Profile.Policy().AuditRetention }
-	s.AuditLog.RunRetention(ctx, retention, s.Clock.AllowsDeletion)
+// AuditRetentionJob returns the job that deletes the audit records that the security profile no longer keeps.
+func (s *Services) AuditRetentionJob() jobs.Job {
+	return s.AuditLog.RetentionJob(func() time.Duration { return s.Registry.Roster().State().Profile.Policy().AuditRetention })
 }

@@ -45,24 +45,14 @@ func (s *Server) registerCertificateMetrics(reg prometheus.Registerer) {
 	}))
 }
 
-// watchCertificate logs a daily warning while the certificate is about to expire.
-func (s *Server) watchCertificate(ctx context.Context) {
-	day := time.NewTicker(24 * time.Hour)
-	defer day.Stop()
-
-	for {
-		if c := s.tlsIdentity.InstitutionCert(); c != nil && pki.ExpiresSoon(c, time.Now()) {
-			s.options.Log.Warn("the institution's certificate expires soon; upload a new one at /certificate or replace the --cert file",
-				"names", c.DNSNames,
-				"ends", c.NotAfter,
-			)
-			s.dataDir.Registry.Roster().NotifyMeetingListChanged() // so that administrators fetch the alert
-		}
-
-		select {
-		case <-ctx.Done():
-			return
-		case <-day.C:
-		}
+// warnOfCertificateExpiry logs a warning if the certificate is about to expire.
+func (s *Server) warnOfCertificateExpiry(context.Context) error {
+	if c := s.tlsIdentity.InstitutionCert(); c != nil && pki.ExpiresSoon(c, time.Now()) {
+		s.options.Log.Warn("the institution's certificate expires soon; upload a new one at /certificate or replace the --cert file",
+			"names", c.DNSNames,
+			"ends", c.NotAfter,
+		)
+		s.dataDir.Registry.Roster().NotifyMeetingListChanged() // so that administrators fetch the alert
 	}
+	return nil
 }

@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"phonghop/server/internal/jobs"
 	"phonghop/server/internal/store/postgres"
 	"phonghop/server/internal/web/api"
 	"phonghop/shared/domain/org"
@@ -211,44 +212,33 @@ func (f *DataDir) HasAdmin() bool {
 // clusterPollInterval is how often a room checks for changes in other rooms.
 const clusterPollInterval = 2 * time.Second
 
-// clusterPollTimeout limits one round of pollCluster, so that a hung database cannot stall it.
+// clusterPollTimeout limits one run of clusterPollJob, so that a hung database cannot stall it.
 const clusterPollTimeout = 10 * time.Second
 
-// pollCluster periodically checks the other rooms of the cluster for changes to meetings, sessions and people. It runs
-// until ctx ends.
-func (s *Server) pollCluster(ctx context.Context) {
-	ticker := time.NewTicker(clusterPollInterval)
-	defer ticker.Stop()
+// clusterPollJob returns the job that checks the other rooms of the cluster for changes to meetings, sessions and people.
+func (s *Server) clusterPollJob() jobs.Job {
+	isPublished := false
+	return jobs.Job{Name: "cluster-directory", Every: clusterPollInterval, Run: func(ctx context.Context) error {
+		ctx, cancel := context.WithTimeout(ctx, clusterPollTimeout)
+		defer cancel()
 
-	for published, unavailable := false, false; ; {
-		var err error
-		poll, cancel := context.WithTimeout(ctx, clusterPollTimeout)
-		if !published {
-			err = s.dataDir.directory.PublishRoom(poll, s.dataDir.RoomID, s.dataDir.Registry.Roster().State().Name, s.fingerprint.String())
-			published = err == nil
+		var publishErr error
+		if !isPublished {
+			name := s.dataDir.Registry.Roster().State().Name
+			publishErr = s.dataDir.directory.PublishRoom(ctx, s.dataDir.RoomID, name, s.fingerprint.String())
+			isPublished = publishErr == nil
 		}
 
-		changed, refreshErr := s.dataDir.directory.Refresh(poll)
+		changed, refreshErr := s.dataDir.directory.Refresh(ctx)
 		if changed {
 			s.dataDir.Registry.Roster().NotifyMeetingListChanged()
 		}
 		if refreshErr == nil {
-			refreshErr = s.dataDir.addConsentingGuests(poll, s.options.Log)
+			refreshErr = s.dataDir.addConsentingGuests(ctx, s.options.Log)
 		}
 
-		err = errors.Join(err, refreshErr, s.web.RecheckSessions(poll), s.dataDir.syncGuests(poll))
-		cancel()
-		if unavailable != (err != nil) && ctx.Err() == nil {
-			unavailable = err != nil
-			s.options.Log.Warn("cluster directory availability changed", "unavailable", unavailable, "err", err)
-		}
-
-		select {
-		case <-ctx.Done():
-			return
-		case <-ticker.C:
-		}
-	}
+		return errors.Join(publishErr, refreshErr, s.web.RecheckSessions(ctx), s.dataDir.syncGuests(ctx))
+	}}
 }
 
 // addConsentingGuests adds the people who have accepted this room's request, on behalf of the administrator who asked. It

@@ -19,7 +19,10 @@ func (s *Server) runHealthChecks(ctx context.Context, language string) (protocol
 	if err != nil {
 		return protocol.HealthReport{}, err
 	}
-	return found.Report(s.options.ProgramVersion, doctor.LanguageFor(language)), nil
+
+	report := found.Report(s.options.ProgramVersion, doctor.LanguageFor(language))
+	report.Jobs = s.jobs.Status()
+	return report, nil
 }
 
 // doctorConfig describes the running server to the health checks.
@@ -34,6 +37,7 @@ func (s *Server) doctorConfig() doctor.Config {
 		DamagedDocuments:   func() int { return len(s.dataDir.Documents.DamagedHashes()) },
 		LastPostgresBackup: s.dataDir.lastPostgresBackup(),
 		Mail:               s.mail,
+		Jobs:               s.jobs.Status,
 		HasRemoteClient:    s.hasRemoteClientConnected.Load,
 	}
 

@@ -18,12 +18,11 @@ func (s *Services) OpenIntegrations(ctx context.Context, roomID string, log *slo
 
 	source := &integration.EventSource{Registry: s.Registry, RoomID: roomID}
 	webhooks, err := webhook.Open(ctx, webhook.Config{
-		KV:             s.KV,
-		Source:         source,
-		Client:         webhook.NewClient(),
-		Now:            s.Clock.Now,
-		IsClockInDoubt: s.Clock.IsInDoubt,
-		Log:            log,
+		KV:     s.KV,
+		Source: source,
+		Client: webhook.NewClient(),
+		Now:    s.Clock.Now,
+		Log:    log,
 	})
 
 	return keys, webhooks, err

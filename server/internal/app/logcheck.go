@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"phonghop/server/internal/jobs"
 	"phonghop/server/internal/store/codec"
 	"phonghop/server/internal/store/sqlite"
 )
@@ -16,10 +17,8 @@ const (
 	// firstLogCheckDelay keeps the check away from the start, when many devices connect.
 	firstLogCheckDelay = 10 * time.Minute
 	logCheckInterval   = 24 * time.Hour
-	// logCheckRetryDelay follows a check that failed to read the database, or that a sitting interrupted.
+	// logCheckRetryDelay follows a check that failed to read the database.
 	logCheckRetryDelay = time.Hour
-	// sittingPollInterval is how soon a check notices that a sitting has begun or ended.
-	sittingPollInterval = 5 * time.Second
 	// maxLogCheckDelay is how long sittings may postpone a check. It applies to a sitting that was left open.
 	maxLogCheckDelay = 48 * time.Hour
 	// overwrittenAlertDuration is how long a changed record is reported after the server has saved over it.
@@ -30,10 +29,9 @@ const (
 // are checked when they are read and by the daily backup.
 type logChecker struct {
 	// verify returns a description of the first difference, or "" if there is none.
-	verify      func(context.Context) (string, error)
-	isInSitting func() bool
-	onChange    func() // called when hasMismatch changes
-	log         *slog.Logger
+	verify   func(context.Context) (string, error)
+	onChange func() // called when hasMismatch changes
+	log      *slog.Logger
 
 	hasMismatch atomic.Bool // the result of the last completed check
 }
@@ -63,10 +61,9 @@ func (f *DataDir) newLogChecker(location RoomStorageLocation, log *slog.Logger) 
 	}
 
 	return &logChecker{
-		verify:      verify,
-		isInSitting: f.Registry.Catalog().HasActiveSitting,
-		onChange:    f.Registry.Roster().NotifyMeetingListChanged,
-		log:         log,
+		verify:   verify,
+		onChange: f.Registry.Roster().NotifyMeetingListChanged,
+		log:      log,
 	}
 }
 
@@ -87,41 +84,24 @@ func (r VerifyResult) firstProblem(now time.Time) string {
 	return ""
 }
 
-// run checks the log once a day outside sittings, until ctx ends.
-func (c *logChecker) run(ctx context.Context) {
-	due := time.Now().Add(firstLogCheckDelay)
-	for wait := firstLogCheckDelay; ; {
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(wait):
-		}
-
-		mayWait := time.Since(due) < maxLogCheckDelay
-		switch {
-		case mayWait && c.isInSitting():
-			wait = sittingPollInterval
-		case c.check(ctx, mayWait):
-			due = time.Now().Add(logCheckInterval)
-			wait = logCheckInterval
-		default:
-			wait = logCheckRetryDelay
-		}
+// job returns the job that checks the log once a day outside sittings.
+func (c *logChecker) job() jobs.Job {
+	return jobs.Job{
+		Name:             "verify-log",
+		Delay:            firstLogCheckDelay,
+		Every:            logCheckInterval,
+		Retry:            logCheckRetryDelay,
+		WaitsForSittings: maxLogCheckDelay,
+		StopsForSittings: true,
+		Run:              c.check,
 	}
 }
 
-// check verifies the log once, and reports whether it finished. If yieldsToSitting is true, it stops when a sitting begins.
-func (c *logChecker) check(ctx context.Context, yieldsToSitting bool) bool {
-	ctx, cancel := context.WithCancel(ctx)
-	defer cancel()
-
-	if yieldsToSitting {
-		go c.cancelAtSitting(ctx, cancel)
-	}
-
+// check verifies the log once. It returns an error if it could not finish; a difference sets hasMismatch instead.
+func (c *logChecker) check(ctx context.Context) error {
 	problem, err := c.verify(ctx)
 	if ctx.Err() != nil {
-		return false
+		return ctx.Err()
 	}
 
 	if problem != "" {
@@ -129,24 +109,12 @@ func (c *logChecker) check(ctx context.Context, yieldsToSitting bool) bool {
 			"first", problem,
 		)
 	} else if err != nil {
-		c.log.Warn("cannot verify the room's log; the server will try again", "err", err)
-		return false
+		return err
 	}
 
 	if found := problem != ""; c.hasMismatch.Swap(found) != found {
 		c.onChange()
 	}
 
-	return true
-}
-
-func (c *logChecker) cancelAtSitting(ctx context.Context, cancel func()) {
-	defer cancel()
-	for !c.isInSitting() {
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(sittingPollInterval):
-		}
-	}
+	return nil
 }

@@ -9,6 +9,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"phonghop/server/internal/jobs"
 	"phonghop/server/internal/store/sqlite/sqlitetest"
 )
 
@@ -17,8 +18,7 @@ func TestLogIsCheckedDailyOutsideSittings(t *testing.T) {
 		var inSitting, unreadable atomic.Bool
 		var finished atomic.Int64
 		c := &logChecker{
-			isInSitting: inSitting.Load,
-			log:         slog.New(slog.DiscardHandler),
+			log: slog.New(slog.DiscardHandler),
 			verify: func(ctx context.Context) (string, error) {
 				if unreadable.Load() {
 					return "", errors.New("the database is down")
@@ -33,7 +33,8 @@ func TestLogIsCheckedDailyOutsideSittings(t *testing.T) {
 			},
 		}
 
-		go c.run(t.Context())
+		runner := jobs.Runner{IsInSitting: inSitting.Load, Log: c.log}
+		go runner.Run(t.Context(), c.job())
 		after := func(d time.Duration, when string, want int64) {
 			t.Helper()
 			time.Sleep(d)
@@ -74,12 +75,14 @@ func TestChangedLogWarnsTheAdministrator(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if !f.logChecker.check(t.Context(), true) || f.logChecker.hasMismatch.Load() {
+			if f.logChecker.check(t.Context()) != nil || f.logChecker.hasMismatch.Load() {
 				t.Fatal("an untouched room does not pass")
 			}
 
 			sqlitetest.Alter(t, f.Path, change)
-			f.logChecker.check(t.Context(), true)
+			if err := f.logChecker.check(t.Context()); err != nil {
+				t.Fatal(err)
+			}
 			if alerts := f.maintenanceAlerts(nil); alerts == nil || !alerts.LogMismatch {
 				t.Errorf("alerts: %+v", alerts)
 			}

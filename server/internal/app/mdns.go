@@ -2,9 +2,9 @@ package app
 
 import (
 	"context"
-	"sync"
 	"time"
 
+	"phonghop/server/internal/jobs"
 	"phonghop/shared/discovery"
 	"phonghop/shared/protocol"
 )
@@ -13,7 +13,7 @@ import (
 const roomNamePollInterval = 2 * time.Second
 
 // announceOverMDNS announces the room under its current name until ctx ends.
-func (s *Server) announceOverMDNS(ctx context.Context) {
+func (s *Server) announceOverMDNS(ctx context.Context) error {
 	warn := func(err error) {
 		s.options.Log.Warn("the room is not announced on the network; devices can still join by QR code or address",
 			"err", err,
@@ -26,7 +26,7 @@ func (s *Server) announceOverMDNS(ctx context.Context) {
 		return string(name[:min(len(name), discovery.MaxNameRunes)])
 	}
 
-	followRoomName(ctx, currentName, func(ctx context.Context, name string) {
+	return followRoomName(ctx, currentName, func(ctx context.Context, name string) {
 		service := discovery.Service{
 			ID:          s.dataDir.RoomID,
 			Name:        name,
@@ -41,13 +41,13 @@ func (s *Server) announceOverMDNS(ctx context.Context) {
 }
 
 // followRoomName runs announce until ctx ends. When the name changes, it cancels announce, waits for its goodbye, and
-// runs it again.
-func followRoomName(ctx context.Context, currentName func() string, announce func(ctx context.Context, name string)) {
+// runs it again. It returns an error at that point if announce has panicked.
+func followRoomName(ctx context.Context, currentName func() string, announce func(ctx context.Context, name string)) error {
 	poll := time.NewTicker(roomNamePollInterval)
 	defer poll.Stop()
 
 	for ctx.Err() == nil {
-		var running sync.WaitGroup
+		var running jobs.Group
 		name := currentName()
 		untilRenamed, cancel := context.WithCancel(ctx)
 		running.Go(func() { announce(untilRenamed, name) })
@@ -60,6 +60,10 @@ func followRoomName(ctx context.Context, currentName func() string, announce fun
 		}
 
 		cancel()
-		running.Wait()
+		if err := running.Wait(); err != nil {
+			return err
+		}
 	}
+
+	return nil
 }

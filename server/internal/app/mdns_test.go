@@ -19,7 +19,7 @@ func TestRenamedRoomIsAnnouncedAgain(t *testing.T) { // [D1]
 		ctx, cancel := context.WithCancel(t.Context())
 
 		running.Go(func() {
-			followRoomName(ctx, func() string { return name.Load().(string) }, func(ctx context.Context, name string) {
+			_ = followRoomName(ctx, func() string { return name.Load().(string) }, func(ctx context.Context, name string) {
 				steps = append(steps, "announce "+name)
 				<-ctx.Done()
 				steps = append(steps, "goodbye "+name)

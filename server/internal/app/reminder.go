@@ -2,7 +2,6 @@ package app
 
 import (
 	"context"
-	"log/slog"
 
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/reminder"
@@ -11,7 +10,7 @@ import (
 
 // newReminderServices creates the services that send task reminders. One sends email, while the room has a mail server.
 // Another calls the webhook, if a webhook is configured.
-func (f *DataDir) newReminderServices(mailQueue *mailqueue.Service, hook *reminder.Webhook, log *slog.Logger) (out []*reminder.Service) {
+func (f *DataDir) newReminderServices(mailQueue *mailqueue.Service, hook *reminder.Webhook) (out []*reminder.Service) {
 	by := func(name string, notifier reminder.Notifier) {
 		out = append(out, &reminder.Service{
 			Tasks:    f.Registry.Tasks(),
@@ -19,8 +18,6 @@ func (f *DataDir) newReminderServices(mailQueue *mailqueue.Service, hook *remind
 			Notifier: notifierThatAddsRoomID{notifier, f.RoomID},
 			Name:     name,
 			Now:      f.Clock.Now,
-			IsPaused: f.Clock.IsInDoubt,
-			Log:      log,
 		})
 	}
 

@@ -50,7 +50,7 @@ func TestReminderIDsAreScopedByRoom(t *testing.T) {
 		if _, err := f.CreateRoom(t.Context(), RoomSetup{RoomName: name, SecretaryName: "Trần Thu Vân", PIN: "480263"}); err != nil {
 			t.Fatal(err)
 		}
-		notifiers = append(notifiers, f.newReminderServices(mailqueue.New(mailqueue.Config{Store: f.Mail}), hook, log)[1].Notifier)
+		notifiers = append(notifiers, f.newReminderServices(mailqueue.New(mailqueue.Config{Store: f.Mail}), hook)[1].Notifier)
 	}
 
 	m := reminder.MorningBatch{ID: "tasks/1", At: time.Date(2027, 1, 18, 0, 30, 0, 0, time.UTC), Tasks: map[task.ID]task.Task{"t": {}}}

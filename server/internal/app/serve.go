@@ -24,7 +24,7 @@ import (
 	"phonghop/server/internal/auth/audit/syslog"
 	"phonghop/server/internal/auth/identity"
 	"phonghop/server/internal/auth/pki"
-	"phonghop/server/internal/notify/distribution"
+	"phonghop/server/internal/jobs"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/reminder"
 	"phonghop/server/internal/notify/webhook"
@@ -99,7 +99,7 @@ type Server struct {
 	webhooks                 *webhook.Service
 	identityProvider         *identity.Service
 	statistics               *statistics.Service
-	reminders                []*reminder.Service
+	jobs                     *jobs.Runner
 	doctor                   *doctor.Doctor
 	hasRemoteClientConnected atomic.Bool // another machine has connected
 
@@ -117,6 +117,7 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 	}
 
 	s := &Server{dataDir: dataDir, options: options, statistics: statistics.New(dataDir.Registry, dataDir.KV, options.ProgramVersion)}
+	s.jobs = dataDir.NewJobRunner(options.Log)
 	if err := s.loadTLSIdentity(); err != nil {
 		return nil, fmt.Errorf("the room's certificate: %w", err)
 	}
@@ -141,7 +142,6 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		return nil, err
 	}
 
-	s.reminders = dataDir.newReminderServices(s.mail, options.ReminderWebhook, options.Log)
 	client, err := loadBrowserClient(options.Log)
 	if err != nil {
 		return nil, err
@@ -338,38 +338,8 @@ func (s *Server) Run(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 
-	if s.options.AnnounceMDNS && !s.options.Cluster.HostOnly { // mDNS announces IP addresses
-		wait.Go(func() { s.announceOverMDNS(ctx) })
-	}
-
-	wait.Go(func() {
-		s.dataDir.Registry.SearchIndex().WarmSearchCache(ctx)
-		s.statistics.Run(ctx)
-	})
-	wait.Go(func() { s.maintainAccounts(ctx) })
-	wait.Go(func() { s.webhooks.Run(ctx) })
-	wait.Go(func() { s.dataDir.Erasure.Run(ctx) })
-	wait.Go(func() { s.dataDir.logChecker.run(ctx) })
-	s.startAuditJobs(ctx, &wait)
-	wait.Go(func() { s.identityProvider.Run(ctx) })
-	mailings := distribution.Service{Registry: s.dataDir.Registry, Documents: s.dataDir.Documents, Mail: s.mail}
-	s.mail.CheckBeforeSending(mailings.IsCurrent)
-	wait.Go(func() { s.mail.Run(ctx) })
-	wait.Go(func() { mailings.Run(ctx) })
-	wait.Go(func() { mailings.RunRequests(ctx) })
-	wait.Go(func() { s.dataDir.Documents.RunRecognition(ctx, s.dataDir.Registry.Meetings().UrgentFiles) })
-	wait.Go(func() { s.watchCertificate(ctx) })
-
-	if s.acmeRenewer != nil {
-		wait.Go(func() { s.acmeRenewer.Run(ctx) })
-	}
-	if s.dataDir.directory != nil {
-		wait.Go(func() { s.pollCluster(ctx) })
-	}
-
-	for _, r := range s.reminders {
-		wait.Go(func() { r.Run(ctx) })
-	}
+	background := s.backgroundJobs()
+	wait.Go(func() { s.jobs.Run(ctx, background...) })
 
 	ended := make(chan error, 5)
 	wait.Go(func() {

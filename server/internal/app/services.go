@@ -163,7 +163,6 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 	})
 	if err != nil {
 		box.Close()
-		lan.Close()
 		return nil, errors.Join(fmt.Errorf("open the room: %w", err), docs.Close())
 	}
 
@@ -231,7 +230,6 @@ func accountConfig(deps Dependencies, clock *roomclock.Clock) account.Config {
 // acknowledged.
 func (s *Services) Close() error {
 	s.Clock.Close()
-	s.Confidential.LAN.Close()
 	s.Notes.Close()
 	s.Registry.Close()
 	s.Ballots.Close()

@@ -280,7 +280,7 @@ func (x *SearchIndex) indexedMeetingFor(ctx context.Context, id string) (*indexe
 }
 
 // WarmSearchCache indexes all meetings, so that the first search after a start is fast.
-func (x *SearchIndex) WarmSearchCache(ctx context.Context) {
+func (x *SearchIndex) WarmSearchCache(ctx context.Context) error {
 	var ids []string
 	for id := range x.catalog.all() {
 		ids = append(ids, id)
@@ -288,9 +288,11 @@ func (x *SearchIndex) WarmSearchCache(ctx context.Context) {
 
 	for _, id := range ids {
 		if _, err := x.indexedMeetingFor(ctx, id); err != nil && (ctx.Err() != nil || errors.Is(err, ErrClosed)) {
-			return
+			return err
 		}
 	}
+
+	return nil
 }
 
 // UnfilteredOutline returns the description, phase, people and agenda of a meeting. It checks no permissions, and the

@@ -31,7 +31,7 @@ type cachedFigures struct {
 	revision uint64 // see engine.MeetingReader.Revision
 }
 
-// New returns a Service with an empty cache. It ignores the figures in kv that another program version stored. Call Run
+// New returns a Service with an empty cache. It ignores the figures in kv that another program version stored. Run its Job
 // to store figures ahead of the requests.
 func New(registry *engine.Registry, kv kvstore.Store, programVersion string) *Service {
 	return &Service{

@@ -8,6 +8,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"phonghop/server/internal/jobs"
 	"phonghop/server/internal/officialdocs/record"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/domain/attendance"
@@ -439,7 +440,7 @@ func storedTitle(r *room) string {
 func TestRunStoresFiguresWhenAMeetingCloses(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		r := newRoom(t).publish("m", meeting.Description{})
-		go r.service.Run(t.Context())
+		go new(jobs.Runner).Run(t.Context(), r.service.Job())
 		r.at("03-10 08:00").open("fee", chair)
 		synctest.Wait()
 		assertEqual(t, "stored during the meeting", storedTitle(r), "")

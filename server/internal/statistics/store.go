@@ -6,8 +6,9 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"time"
 
-	"phonghop/server/internal/engine"
+	"phonghop/server/internal/jobs"
 	"phonghop/server/internal/officialdocs/record"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/domain/meeting"
@@ -76,31 +77,38 @@ func (s *Service) save(ctx context.Context, id, version string, f *figures) erro
 	})
 }
 
-// Run stores the figures of all closed meetings, and then those of each meeting that closes, until ctx is done. Requests
-// are correct without it, but slower.
-func (s *Service) Run(ctx context.Context) {
+// Job returns the job that stores the figures of all closed meetings, and then those of each meeting that closes. Requests are
+// correct without it, but slower.
+func (s *Service) Job() jobs.Job {
 	checkedRevisions := map[string]uint64{}
-	for {
-		s.storeChanged(ctx, checkedRevisions)
-		select {
-		case <-ctx.Done():
-			return
-		case <-s.registry.Signals().ClosedMeetingChanged():
-		}
+	return jobs.Job{
+		Name:  "statistics",
+		Retry: time.Hour,
+		Wake:  []<-chan struct{}{s.registry.Signals().ClosedMeetingChanged()},
+		Run:   func(ctx context.Context) error { return s.storeChanged(ctx, checkedRevisions) },
 	}
 }
 
 // storeChanged updates the stored figures of the closed meetings whose revision is not in checkedRevisions, and adds it.
-// A meeting that cannot be read is skipped; Compute reports it.
-func (s *Service) storeChanged(ctx context.Context, checkedRevisions map[string]uint64) {
+// A meeting that cannot be read does not hold up the others.
+func (s *Service) storeChanged(ctx context.Context, checkedRevisions map[string]uint64) error {
+	var errs []error
 	for _, id := range s.registry.Catalog().ClosedMeetings() {
 		revision := s.registry.Meetings().Revision(id)
 		if checked, ok := checkedRevisions[id]; ok && checked == revision {
 			continue
 		}
-		if _, err := s.loadOrBuild(ctx, id); ctx.Err() != nil || errors.Is(err, engine.ErrClosed) {
-			return
+
+		_, err := s.loadOrBuild(ctx, id)
+		switch {
+		case ctx.Err() != nil:
+			return ctx.Err()
+		case err != nil:
+			errs = append(errs, fmt.Errorf("meeting %s: %w", id, err))
+		default:
+			checkedRevisions[id] = revision
 		}
-		checkedRevisions[id] = revision
 	}
+
+	return errors.Join(errs...)
 }

@@ -1,7 +1,6 @@
 package web_test
 
 import (
-	"context"
 	"fmt"
 	"net/http"
 	"slices"
@@ -12,6 +11,7 @@ import (
 	"github.com/gorilla/websocket"
 
 	"phonghop/server/internal/auth/audit"
+	"phonghop/server/internal/jobs"
 	"phonghop/server/servertest"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/attendance"
@@ -80,12 +80,10 @@ func restartWithClockError(r *servertest.Room, downtime, systemError time.Durati
 // runJobs does once what the server does by itself because of a date.
 func runJobs(t *testing.T, r *servertest.Room) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), 300*time.Millisecond)
-	defer cancel()
-
-	r.Services().RunAuditRetention(ctx)
-	for _, job := range []func(context.Context) error{r.Services().LockUnusedAccounts, r.Services().Erasure.Collect} {
-		if err := job(t.Context()); err != nil {
+	services := r.Services()
+	all := append(services.Erasure.Jobs(), services.AuditRetentionJob(), jobs.Job{Run: services.LockUnusedAccounts})
+	for _, job := range all {
+		if err := services.NewJobRunner(nil).RunOnce(t.Context(), job); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"sync"
 	"time"
 
+	"phonghop/server/internal/jobs"
 	"phonghop/shared/protocol"
 )
 
@@ -250,22 +251,13 @@ func (l *Log) Prune(ctx context.Context, retention time.Duration) error {
 	}
 }
 
-// RunRetention calls Prune at once and then daily, until ctx is done. retention returns the current period. While
-// allowsDeletion is false, it waits.
-func (l *Log) RunRetention(ctx context.Context, retention func() time.Duration, allowsDeletion func() bool) {
-	for {
-		wait := 24 * time.Hour
-		if !allowsDeletion() {
-			wait = time.Minute
-		} else if err := l.Prune(ctx, retention()); err != nil && ctx.Err() == nil {
-			l.Logger.Error("cannot delete expired audit records", "err", err)
-		}
-
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(wait):
-		}
+// RetentionJob returns the job that calls Prune daily. retention returns the current period.
+func (l *Log) RetentionJob(retention func() time.Duration) jobs.Job {
+	return jobs.Job{
+		Name:  "audit-retention",
+		Every: 24 * time.Hour,
+		Needs: jobs.DeletionByAge,
+		Run:   func(ctx context.Context) error { return l.Prune(ctx, retention()) },
 	}
 }
 

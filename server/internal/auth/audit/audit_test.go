@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/auth/audit"
+	"phonghop/server/internal/jobs"
 	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/protocol"
 )
@@ -61,7 +62,7 @@ func TestRetentionDeletesOnlyExpiredRecordsAndSaysSo(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const day = 24 * time.Hour
 		log := audit.New(sqlitetest.New(t).AuditLog(), time.Now)
-		go log.RunRetention(t.Context(), func() time.Duration { return 30 * day }, func() bool { return true })
+		go new(jobs.Runner).Run(t.Context(), log.RetentionJob(func() time.Duration { return 30 * day }))
 		log.Enqueue(t.Context(), audit.Entry{Action: protocol.AuditUploaded})
 		time.Sleep(20 * day)
 		log.Enqueue(t.Context(), audit.Entry{Action: protocol.AuditOpened})

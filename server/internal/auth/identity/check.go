@@ -5,9 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"sync"
 	"time"
 
+	"phonghop/server/internal/jobs"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -27,15 +27,12 @@ var (
 	errNotLocked   = errors.New("cannot apply the directory's state")
 )
 
-// Run calls Check every minute until ctx ends.
-func (s *Service) Run(ctx context.Context) {
-	for ctx.Err() == nil {
+// Job returns the job that calls Check. A provider's failure is not the job's error; Status reports it.
+func (s *Service) Job() jobs.Job {
+	return jobs.Job{Name: "identity-providers", Every: checkInterval, Run: func(ctx context.Context) error {
 		s.Check(ctx)
-		select {
-		case <-ctx.Done():
-		case <-time.After(checkInterval):
-		}
-	}
+		return nil
+	}}
 }
 
 // Check contacts the providers and records the results for Status. It locks the linked people whose accounts are
@@ -51,7 +48,7 @@ func (s *Service) Check(ctx context.Context) {
 
 	var entries []entry
 	var ldapErr, oidcErr error
-	var requests sync.WaitGroup
+	var requests jobs.Group
 	limited, cancel := context.WithTimeout(ctx, checkTimeout)
 	defer cancel()
 
@@ -67,7 +64,10 @@ func (s *Service) Check(ctx context.Context) {
 		})
 	}
 
-	requests.Wait()
+	if err := requests.Wait(); err != nil { // the results are incomplete, and must not lock anybody
+		ldapErr = err
+		oidcErr = err
+	}
 
 	s.changeMu.Lock()
 	defer s.changeMu.Unlock()

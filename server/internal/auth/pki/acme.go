@@ -17,6 +17,8 @@ import (
 
 	"golang.org/x/crypto/acme"
 	"golang.org/x/crypto/acme/autocert"
+
+	"phonghop/server/internal/jobs"
 )
 
 // ErrInvalidACMEHostName is returned for ACME settings without a usable host name.
@@ -85,24 +87,14 @@ const (
 	acmeRefreshInterval = time.Hour
 )
 
-// Run obtains and renews the certificate until ctx is done. Until it succeeds, browsers get the certificate of the
-// room's own CA.
-func (r *ACMERenewer) Run(ctx context.Context) {
-	for ctx.Err() == nil {
-		wait := acmeRefreshInterval
-		if err := r.refreshCertificate(ctx); err != nil && ctx.Err() == nil {
-			wait = acmeRetryInterval
-			r.log.Warn("no certificate from the ACME CA, retrying in a few minutes; the CA must reach this host by name on port 80 or 443",
-				"name", r.hostName,
-				"err", err,
-			)
+// Job returns the job that obtains and renews the certificate. Until it succeeds, browsers get the certificate of the room's own CA.
+func (r *ACMERenewer) Job() jobs.Job {
+	return jobs.Job{Name: "acme", Every: acmeRefreshInterval, Retry: acmeRetryInterval, Run: func(ctx context.Context) error {
+		if err := r.refreshCertificate(ctx); err != nil {
+			return fmt.Errorf("no certificate from the ACME CA, which must reach %s on port 80 or 443: %w", r.hostName, err)
 		}
-
-		select {
-		case <-ctx.Done():
-		case <-time.After(wait):
-		}
-	}
+		return nil
+	}}
 }
 
 // refreshCertificate installs the current certificate, obtaining one if needed.

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/jobs"
 	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
@@ -73,7 +74,7 @@ func TestLANIsCheckedWhileDeclared(t *testing.T) { // [A26]
 			if err != nil {
 				t.Fatal(err)
 			}
-			t.Cleanup(l.Close)
+			go new(jobs.Runner).Run(t.Context(), l.Job())
 			return l
 		}
 

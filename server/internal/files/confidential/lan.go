@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"phonghop/server/internal/jobs"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/protocol"
 )
@@ -32,14 +33,13 @@ type LAN struct {
 	check NetworkCheck
 	now   func() time.Time
 	log   *slog.Logger
-	stop  func()
 
 	mu     sync.Mutex // held while status is replaced
 	status atomic.Pointer[protocol.IndependentLAN]
 }
 
-// OpenLAN loads the declaration. While the mode is declared, it checks the network at once and then periodically, until
-// Close is called. A nil check means CheckHostNetwork.
+// OpenLAN loads the declaration. While the mode is declared, it checks the network at once; its Job must then repeat the
+// check. A nil check means CheckHostNetwork.
 func OpenLAN(ctx context.Context, kv kvstore.Store, check NetworkCheck, now func() time.Time, log *slog.Logger) (*LAN, error) {
 	var declaration protocol.IndependentLAN
 	stored, ok, err := kv.Open(ctx, lanKey)
@@ -59,34 +59,17 @@ func OpenLAN(ctx context.Context, kv kvstore.Store, check NetworkCheck, now func
 		l.Refresh(ctx)
 	}
 
-	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
-	var loop sync.WaitGroup
-	loop.Go(func() { l.checkPeriodically(ctx) })
-	l.stop = func() {
-		cancel()
-		loop.Wait()
-	}
-
 	return l, nil
 }
 
-// Close stops the periodic checks.
-func (l *LAN) Close() { l.stop() }
-
-func (l *LAN) checkPeriodically(ctx context.Context) {
-	tick := time.NewTicker(lanCheckInterval)
-	defer tick.Stop()
-
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-			if l.status.Load().Declared {
-				l.Refresh(ctx)
-			}
+// Job returns the job that checks the network while the mode is declared.
+func (l *LAN) Job() jobs.Job {
+	return jobs.Job{Name: "independent-lan", Delay: lanCheckInterval, Every: lanCheckInterval, Run: func(ctx context.Context) error {
+		if l.status.Load().Declared {
+			l.Refresh(ctx)
 		}
-	}
+		return nil
+	}}
 }
 
 // IsActive reports whether the mode is declared and the latest check found no problem. It does not block.

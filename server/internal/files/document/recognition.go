@@ -4,10 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"runtime/debug"
 	"slices"
 	"sync"
 	"time"
+
+	"phonghop/server/internal/jobs"
 )
 
 // recognitionAttempts is how often a page is tried before it is skipped until the next start.
@@ -69,6 +70,11 @@ func (q *recognitionQueue) next(urgent func() []string) *recognitionTask {
 		return nil
 	}
 
+	select {
+	case <-q.taskAdded: // this call sees those tasks, and they must not cut short the pause after a failure
+	default:
+	}
+
 	task := q.tasks[0]
 	if i := slices.IndexFunc(hashes, func(hash string) bool { return q.indexOf(hash) >= 0 }); i >= 0 {
 		task = q.tasks[q.indexOf(hashes[i])]
@@ -85,25 +91,32 @@ func (q *recognitionQueue) finish(task *recognitionTask) {
 	q.tasks = slices.DeleteFunc(q.tasks, func(t *recognitionTask) bool { return t == task && !t.hasNews })
 }
 
-// RunRecognition recognises the text of scanned pages, one page at a time, until ctx is done. It continues where the
-// previous run stopped. Before each page it may call urgent for the hashes of the documents that come first, in order;
-// the others follow, newest first. Without a Recognizer it returns at once. Call it once, and end it before Close.
-func (s *Service) RunRecognition(ctx context.Context, urgent func(context.Context) []string) {
-	if s.config.Recognizer == nil {
-		return
-	}
-
-	s.queueStoredScans(ctx)
-	for ctx.Err() == nil {
-		task := s.recognitions.next(func() []string { return urgent(ctx) })
-		if task == nil {
-			select {
-			case <-s.recognitions.taskAdded:
-			case <-ctx.Done():
+// RecognitionJob returns the job that recognises the text of scanned pages, one page in each run. It continues where the server
+// stopped. Before each page it may call urgent for the hashes of the documents that come first, in order; the others follow,
+// newest first. Without a Recognizer it does nothing. End it before Close.
+func (s *Service) RecognitionJob(urgent func(context.Context) []string) jobs.Job {
+	return jobs.Job{
+		Name:  "text-recognition",
+		Retry: retryDelay,
+		Wake:  []<-chan struct{}{s.recognitions.taskAdded},
+		RunDue: func(ctx context.Context) (time.Duration, error) {
+			if s.config.Recognizer == nil {
+				return jobs.Forever, nil
 			}
-		} else if err := s.recognizeNextPage(ctx, task); err != nil {
-			s.pauseRecognitionAfter(ctx, err)
-		}
+			if err := s.queueStoredScans(ctx); err != nil {
+				return retryDelay, err
+			}
+
+			task := s.recognitions.next(func() []string { return urgent(ctx) })
+			if task == nil {
+				return jobs.Forever, nil
+			}
+			if err := s.recognizeNextPage(ctx, task); err != nil {
+				return retryDelay, err
+			}
+
+			return 0, nil
+		},
 	}
 }
 
@@ -113,30 +126,28 @@ func (s *Service) queueRecognition(hash string) {
 	}
 }
 
-func (s *Service) queueStoredScans(ctx context.Context) {
+// queueStoredScans queues the documents from before the start, unless it has done so.
+func (s *Service) queueStoredScans(ctx context.Context) error {
+	q := &s.recognitions
+	q.mu.Lock()
+	isLoaded := q.isLoaded
+	q.mu.Unlock()
+	if isLoaded {
+		return nil
+	}
+
 	hashes, err := s.config.Store.ListPendingScans(ctx)
-	for ; err != nil && ctx.Err() == nil; hashes, err = s.config.Store.ListPendingScans(ctx) {
-		s.pauseRecognitionAfter(ctx, err)
+	if err != nil {
+		return err
 	}
-
 	for _, hash := range hashes {
-		s.recognitions.add(hash)
+		q.add(hash)
 	}
 
-	s.recognitions.mu.Lock()
-	defer s.recognitions.mu.Unlock()
-
-	s.recognitions.isLoaded = true
-}
-
-func (s *Service) pauseRecognitionAfter(ctx context.Context, err error) {
-	if ctx.Err() == nil {
-		s.config.Log.Warn("text recognition failed", "error", err)
-	}
-	select {
-	case <-time.After(retryDelay):
-	case <-ctx.Done():
-	}
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	q.isLoaded = true
+	return nil
 }
 
 // recognizeNextPage recognises a document's first pending page, or ends its task if there is none.
@@ -166,13 +177,7 @@ func (s *Service) recognizeNextPage(ctx context.Context, task *recognitionTask) 
 }
 
 // recognizePage saves the final text of a pending page. A page that cannot be rendered keeps the text that it has.
-func (s *Service) recognizePage(ctx context.Context, hash string, page int) (err error) {
-	defer func() { // the page stays pending, so a panic would otherwise stop the server again after every restart
-		if v := recover(); v != nil {
-			err = fmt.Errorf("panic: %v\n%s", v, debug.Stack())
-		}
-	}()
-
+func (s *Service) recognizePage(ctx context.Context, hash string, page int) error {
 	record, err := s.loadRecord(ctx, hash)
 	if err != nil {
 		return err

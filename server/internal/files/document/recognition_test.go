@@ -11,6 +11,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"phonghop/server/internal/jobs"
 	"phonghop/shared/text"
 )
 
@@ -83,7 +84,7 @@ func (f fixture) uploadScan(t *testing.T, content string) string {
 func (f fixture) recognizeFor(t *testing.T, minutes time.Duration, urgent ...string) {
 	ctx, cancel := context.WithTimeout(t.Context(), minutes*time.Minute+30*time.Second)
 	defer cancel()
-	f.RunRecognition(ctx, func(context.Context) []string { return urgent })
+	new(jobs.Runner).Run(ctx, f.RecognitionJob(func(context.Context) []string { return urgent }))
 }
 
 func (f fixture) assertProgress(t *testing.T, hash, want string) {

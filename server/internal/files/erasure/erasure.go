@@ -15,6 +15,7 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"phonghop/server/internal/auth/audit"
@@ -42,13 +43,14 @@ type Config struct {
 	Log       *slog.Logger
 }
 
-// Service handles requests for erasure, and deletes data in Run. It is safe for concurrent use.
+// Service handles requests for erasure, and deletes data in its Jobs. It is safe for concurrent use.
 type Service struct {
 	// ListBackups is backup.Scheduler.ListContents, or nil if the server makes no backups. Set it before the first use.
 	ListBackups func(hashes []string) ([]backup.Contents, error)
 
-	config Config
-	wake   chan chan struct{} // Run closes the received channel after its next round
+	config     Config
+	wake       chan struct{}
+	nextFinish atomic.Pointer[chan struct{}] // closed when the next run of the job has ended
 
 	requestMu sync.Mutex // held while a request is created, approved or withdrawn
 
@@ -59,7 +61,10 @@ type Service struct {
 
 // New creates a Service. From then on, the document service refuses the files that were erased earlier.
 func New(config Config) *Service {
-	s := &Service{config: config, wake: make(chan chan struct{}), purgedHashes: map[string]bool{}}
+	s := &Service{config: config, wake: make(chan struct{}, 1), purgedHashes: map[string]bool{}}
+	firstFinish := make(chan struct{})
+	s.nextFinish.Store(&firstFinish)
+
 	erased := slices.Collect(maps.Keys(s.room().ErasedFiles))
 	config.Documents.MarkErased(erased...)
 	config.Documents.OnErasedUpload(s.admitUpload)
@@ -301,7 +306,7 @@ func (s *Service) erase(ctx context.Context, by roster.Person, r request) error 
 	if err := s.commit(ctx, by, r); err != nil {
 		return err
 	}
-	s.waitBrieflyForRun(ctx)
+	s.waitBrieflyForFinish(ctx)
 	return nil
 }
 

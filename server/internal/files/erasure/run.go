@@ -8,6 +8,7 @@ import (
 
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/jobs"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"
@@ -38,47 +39,41 @@ const (
 	personalDataKeyPrefix = "personal-data/" // when the data of this former person was deleted
 )
 
-// Run calls Finish after each erasure and periodically, and Collect once a day outside sittings, until ctx ends.
-func (s *Service) Run(ctx context.Context) {
-	nextCollection := time.Now().Add(firstCollectDelay)
-	for done := make(chan struct{}); ; {
-		err := s.Finish(ctx)
-		close(done)
-		registry := s.config.Registry
-		if !registry.Catalog().HasActiveSitting() && time.Now().After(nextCollection) && registry.Clock().AllowsDeletion() {
-			err = errors.Join(err, s.Collect(ctx))
-			nextCollection = time.Now().Add(collectInterval)
-		}
-
-		wait := finishInterval
-		if err != nil && ctx.Err() == nil {
-			s.config.Log.Error("cannot delete erased or expired data; the server will try again", "err", err)
-			wait = retryInterval
-		}
-
-		select {
-		case done = <-s.wake:
-		case <-time.After(wait):
-			done = make(chan struct{})
-		case <-ctx.Done():
-			return
-		}
+// Jobs returns the job that calls Finish after each erasure and periodically, and the job that calls Collect once a day. A sitting
+// does not cancel Collect, which would lose its record of the recently used files.
+func (s *Service) Jobs() []jobs.Job {
+	return []jobs.Job{
+		{Name: "erasure", Every: finishInterval, Retry: retryInterval, Wake: []<-chan struct{}{s.wake}, Run: s.finishAndNotify},
+		{
+			Name:             "expired-data",
+			Delay:            firstCollectDelay,
+			Every:            collectInterval,
+			Needs:            jobs.DeletionByAge,
+			WaitsForSittings: jobs.Forever,
+			Run:              s.Collect,
+		},
 	}
 }
 
-func (s *Service) waitBrieflyForRun(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, maxRequestWait)
-	defer cancel()
+// finishAndNotify calls Finish, and then releases the requests that began to wait before it.
+func (s *Service) finishAndNotify(ctx context.Context) error {
+	next := make(chan struct{})
+	defer close(*s.nextFinish.Swap(&next))
+	return s.Finish(ctx)
+}
 
-	done := make(chan struct{})
+// waitBrieflyForFinish wakes the job, and waits at most maxRequestWait for its next run to end.
+func (s *Service) waitBrieflyForFinish(ctx context.Context) {
+	done := *s.nextFinish.Load()
 	select {
-	case s.wake <- done:
-	case <-ctx.Done():
+	case s.wake <- struct{}{}:
+	default:
 	}
 
 	select {
 	case <-done:
 	case <-ctx.Done():
+	case <-time.After(maxRequestWait):
 	}
 }
 

@@ -21,6 +21,7 @@ import (
 
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/jobs"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/meeting"
@@ -45,37 +46,36 @@ type Service struct {
 	Mail      *mailqueue.Service
 }
 
-// Run calls QueueIssued at once and then periodically, until ctx is done.
-func (s Service) Run(ctx context.Context) { repeat(ctx, retryInterval, s.QueueIssued) }
-
-func repeat(ctx context.Context, interval time.Duration, f func(context.Context)) {
-	for {
-		f(ctx)
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(interval):
-		}
+// Jobs returns the jobs that queue the e-mails of issued documents and of requests.
+func (s Service) Jobs() []jobs.Job {
+	return []jobs.Job{
+		{Name: "issued-document-mail", Every: retryInterval, Run: s.queueIssued},
+		{Name: "request-mail", Every: requestCheckInterval, Run: s.queueRequests},
 	}
 }
 
 // QueueIssued queues the e-mails of recently issued documents that have not been queued yet. It drops the unsent
-// e-mails of an invitation if the meeting has since been cancelled or moved. It only logs failures, because Run tries
+// e-mails of an invitation if the meeting has since been cancelled or moved. It only logs failures, because a job tries
 // again.
 func (s Service) QueueIssued(ctx context.Context) {
+	if err := s.queueIssued(ctx); err != nil && ctx.Err() == nil && !errors.Is(err, engine.ErrClosed) {
+		slog.Error("cannot queue e-mails for an issued document; will retry", "err", err)
+	}
+}
+
+func (s Service) queueIssued(ctx context.Context) error {
 	if !s.Mail.Enabled() {
-		return
+		return nil
 	}
 
+	var errs []error
 	for _, issued := range s.Registry.Register().IssuedForMail(s.Registry.Now().Add(-deliveryPeriod)) {
-		if err := s.queue(ctx, issued); err != nil && ctx.Err() == nil && !errors.Is(err, engine.ErrClosed) {
-			slog.Error("cannot queue e-mails for an issued document; will retry",
-				"meeting", issued.Meeting,
-				"kind", issued.Type,
-				"err", err,
-			)
+		if err := s.queue(ctx, issued); err != nil {
+			errs = append(errs, fmt.Errorf("%s of meeting %s: %w", issued.Type, issued.Meeting, err))
 		}
 	}
+
+	return errors.Join(errs...)
 }
 
 // newMailing returns the empty mailing of a version. The queue replaces a person's unsent e-mail by a newer one with the same

@@ -7,13 +7,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"log/slog"
 	"net/mail"
 	"slices"
 	"strings"
 	"time"
 
-	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
@@ -50,29 +48,32 @@ type requestID struct {
 	Occasion int64  `json:"occasion"`
 }
 
-// RunRequests calls QueueRequests at once and then periodically, until ctx is done.
-func (s Service) RunRequests(ctx context.Context) {
-	repeat(ctx, requestCheckInterval, s.QueueRequests)
-}
-
-// QueueRequests queues e-mails to those who must approve or answer a consultation, comment on, approve or sign an
+// queueRequests queues e-mails to those who must approve or answer a consultation, comment on, approve or sign an
 // official document, or name the attendees of an invited unit. Each person gets one e-mail per occasion, also across
-// restarts. It only logs failures, because RunRequests tries again.
-func (s Service) QueueRequests(ctx context.Context) {
+// restarts.
+func (s Service) queueRequests(ctx context.Context) error {
 	if !s.Mail.Enabled() {
-		return
+		return nil
 	}
 
-	s.queueUnitInvitations(ctx)
+	var errs []error
+	for _, invitation := range s.Registry.Catalog().OpenUnitInvitations() {
+		if err := s.queueUnitInvitation(ctx, invitation); err != nil {
+			errs = append(errs, fmt.Errorf("an invited unit of meeting %s: %w", invitation.Meeting.ID, err))
+		}
+	}
+
 	for _, id := range s.Registry.Catalog().AwaitingAction(s.Registry.Now().Add(-deliveryPeriod)) {
 		requests, err := s.requestsOf(ctx, id)
 		for _, r := range requests {
 			err = errors.Join(err, s.sendOnce(ctx, r))
 		}
-		if err != nil && ctx.Err() == nil && !errors.Is(err, engine.ErrClosed) {
-			slog.Error("cannot queue e-mails about waiting steps; will retry", "meeting", id, "err", err)
+		if err != nil {
+			errs = append(errs, fmt.Errorf("waiting steps of meeting %s: %w", id, err))
 		}
 	}
+
+	return errors.Join(errs...)
 }
 
 // requestsOf returns the current requests of a meeting or consultation.
@@ -95,7 +96,7 @@ func (s Service) requestsOf(ctx context.Context, id string) ([]request, error) {
 }
 
 // IsCurrent is the check for mailqueue.Service.CheckBeforeSending. It rejects the e-mail of a request unless the same
-// e-mail would be queued now. If only its text or address is outdated, QueueRequests then queues a new one.
+// e-mail would be queued now. If only its text or address is outdated, queueRequests then queues a new one.
 func (s Service) IsCurrent(ctx context.Context, queued mailqueue.Email) (bool, error) {
 	id := parseRequestID(queued.Metadata)
 	if id.RequestOf == "" {

@@ -2,7 +2,6 @@ package distribution
 
 import (
 	"context"
-	"log/slog"
 	"time"
 
 	"phonghop/server/internal/engine"
@@ -13,15 +12,7 @@ import (
 // unitInvitationDeliveryPeriod is short, because a queued e-mail is not withdrawn if the meeting is moved or cancelled.
 const unitInvitationDeliveryPeriod = 24 * time.Hour
 
-// queueUnitInvitations asks the administrators of each invited unit, once per meeting and date, to name who attends.
-func (s Service) queueUnitInvitations(ctx context.Context) {
-	for _, invitation := range s.Registry.Catalog().OpenUnitInvitations() {
-		if err := s.queueUnitInvitation(ctx, invitation); err != nil && ctx.Err() == nil {
-			slog.Error("cannot queue e-mails for an invited unit; will retry", "meeting", invitation.Meeting.ID, "err", err)
-		}
-	}
-}
-
+// queueUnitInvitation asks the administrators of an invited unit, once per meeting and date, to name who attends.
 func (s Service) queueUnitInvitation(ctx context.Context, invitation engine.OpenUnitInvitation) error {
 	m := invitation.Meeting
 	room := s.Registry.Roster().State()

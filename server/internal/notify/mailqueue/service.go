@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"phonghop/server/internal/jobs"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
@@ -94,7 +95,7 @@ type retryState struct {
 	lastFailure *SendFailure
 }
 
-// New creates a Service. Call Run to start sending.
+// New creates a Service. Run its Job to start sending.
 func New(c Config) *Service {
 	return &Service{
 		Config:       c,
@@ -109,16 +110,16 @@ func New(c Config) *Service {
 // OnQueued makes Send call f with each mailing that it has stored. Call OnQueued before Send.
 func (s *Service) OnQueued(f func(context.Context, Mailing)) { s.onQueued = f }
 
-// UpdateBeforeSending makes Run call update when it starts, before each e-mail, and whenever needed receives a value.
-// update may queue and replace e-mails, so that an e-mail that has become untrue is not sent. If it returns false, Run
-// calls it again within a minute. Call UpdateBeforeSending before Run.
+// UpdateBeforeSending makes the Job call update when it starts, before each e-mail, and whenever needed receives a value.
+// update may queue and replace e-mails, so that an e-mail that has become untrue is not sent. If it returns false, the Job
+// calls it again within a minute. Call UpdateBeforeSending before Job.
 func (s *Service) UpdateBeforeSending(update func(context.Context) (ok bool), needed <-chan struct{}) {
 	s.update = update
 	s.updateNeeded = needed
 }
 
-// CheckBeforeSending makes Run call isCurrent just before it sends an e-mail. If it returns false, the e-mail is dropped
-// with the state Replaced. After an error, the e-mail stays queued. Call CheckBeforeSending before Run.
+// CheckBeforeSending makes the Job call isCurrent just before it sends an e-mail. If it returns false, the e-mail is dropped
+// with the state Replaced. After an error, the e-mail stays queued. Call CheckBeforeSending before Job.
 func (s *Service) CheckBeforeSending(isCurrent func(context.Context, Email) (bool, error)) {
 	s.isCurrent = isCurrent
 }
@@ -185,32 +186,26 @@ func (s *Service) lastFailure(k emailKey) *SendFailure {
 	return nil
 }
 
-// Run sends e-mails until ctx is done. An e-mail that is being sent at that moment gets a few more seconds to finish.
-func (s *Service) Run(ctx context.Context) {
-	for {
-		updated := s.update(ctx)
-		select {
-		case <-s.wakeUpSignal: // the round below sees that mailing
-		default:
-		}
+// Job returns the job that sends the e-mails. An e-mail that is being sent when it stops gets a few more seconds to finish. A
+// failure of the mail server is not the job's error; Deliveries and Check report it.
+func (s *Service) Job() jobs.Job {
+	return jobs.Job{Name: "mail", Retry: minRetryDelay, Wake: []<-chan struct{}{s.wakeUpSignal, s.updateNeeded}, RunDue: s.sendRound}
+}
 
-		next := s.sendDueEmails(ctx)
-		if !updated {
-			next = min(next, minRetryDelay)
-		}
-
-		timer := time.NewTimer(next)
-		select {
-		case <-ctx.Done():
-			timer.Stop()
-			return
-		case <-s.wakeUpSignal:
-			timer.Stop()
-		case <-s.updateNeeded:
-			timer.Stop()
-		case <-timer.C:
-		}
+// sendRound updates the queue, sends what is due, and returns the delay until the next round.
+func (s *Service) sendRound(ctx context.Context) (time.Duration, error) {
+	updated := s.update(ctx)
+	select {
+	case <-s.wakeUpSignal: // this round sees that mailing
+	default:
 	}
+
+	next, err := s.sendDueEmails(ctx)
+	if !updated {
+		next = min(next, minRetryDelay)
+	}
+
+	return next, err
 }
 
 // idlePollInterval is how often the store is checked when nothing is queued.
@@ -224,15 +219,14 @@ type dueEmail struct {
 }
 
 // sendDueEmails sends the e-mails that are due and returns the delay until the next round.
-func (s *Service) sendDueEmails(ctx context.Context) time.Duration {
+func (s *Service) sendDueEmails(ctx context.Context) (time.Duration, error) {
 	if !s.Enabled() || s.isHeld() {
-		return idlePollInterval
+		return idlePollInterval, nil
 	}
 
 	all, err := s.Store.ListPending(ctx)
 	if err != nil {
-		s.Log.Error("cannot read mail queue", "err", err)
-		return minRetryDelay
+		return minRetryDelay, fmt.Errorf("read the mail queue: %w", err)
 	}
 
 	now := s.Now()
@@ -258,7 +252,7 @@ func (s *Service) sendDueEmails(ctx context.Context) time.Duration {
 
 	// E-mails that failed before are sent last, so that an e-mail that breaks the connection does not block the others.
 	slices.SortStableFunc(due, func(a, b dueEmail) int { return cmp.Compare(a.attempts, b.attempts) })
-	return min(next, s.sendBatch(ctx, due))
+	return min(next, s.sendBatch(ctx, due)), nil
 }
 
 func (s *Service) isExpired(m *Mailing) bool {

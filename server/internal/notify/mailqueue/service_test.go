@@ -14,6 +14,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"phonghop/server/internal/jobs"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/mailqueue/smtptest"
 	"phonghop/server/internal/store/sqlite/sqlitetest"
@@ -51,7 +52,7 @@ func (fx *fixture) start() {
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan struct{})
 	go func() {
-		fx.Run(ctx)
+		new(jobs.Runner).Run(ctx, fx.Job())
 		close(ended)
 	}()
 	fx.stop = func() {

@@ -30,7 +30,7 @@ type InvalidSettingError string
 
 func (e InvalidSettingError) Error() string { return "invalid mail setting: " + string(e) }
 
-// LoadSettings reads the settings that SaveSettings stored. Call it once, before Run.
+// LoadSettings reads the settings that SaveSettings stored. Call it once, before the Job runs.
 func (s *Service) LoadSettings(ctx context.Context) error {
 	file, ok, err := s.KV.Open(ctx, settingsKey)
 	if err != nil || !ok {

@@ -5,10 +5,10 @@ package reminder
 import (
 	"context"
 	"fmt"
-	"log/slog"
 	"strings"
 	"time"
 
+	"phonghop/server/internal/jobs"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
 )
@@ -53,41 +53,25 @@ type Notifier interface {
 }
 
 // Service sends reminders through one Notifier. Each notifier has a separate Service, so that notifiers do not block
-// each other. All fields except Name and IsPaused are required. Services with different names save their progress in separate
-// settings.
+// each other. All fields except Name are required. Services with different names save their progress in separate settings.
 type Service struct {
 	Tasks    Tasks
 	Settings Settings
 	Notifier Notifier
 	Name     string
 	Now      func() time.Time
-	IsPaused func() bool // true while the time is in doubt
-	Log      *slog.Logger
 }
 
-// Run sends reminders until ctx is done.
-func (s *Service) Run(ctx context.Context) {
-	for timer := time.NewTimer(0); ; timer.Reset(pollInterval) {
-		select {
-		case <-ctx.Done():
-			timer.Stop()
-			return
-		case <-timer.C:
-		}
-		if err := s.SendDue(ctx); err != nil && ctx.Err() == nil {
-			s.Log.Error("cannot send task reminders; will retry", "by", s.Name, "err", err)
-		}
-	}
+// Job returns the job that sends the reminders.
+func (s *Service) Job() jobs.Job {
+	name := "task-reminders" + strings.ReplaceAll(s.Name, "/", "-")
+	return jobs.Job{Name: name, Every: pollInterval, Needs: jobs.TrustedTime, Run: s.SendDue}
 }
 
 // SendDue sends a batch of reminders if a workday morning has passed since the last batch. If the last batch was
 // interrupted, SendDue normally sends that batch again unchanged. It sends one new batch for the current tasks instead
 // if another morning has passed, or if the clock was days ahead when the interrupted batch started.
 func (s *Service) SendDue(ctx context.Context) error {
-	if s.IsPaused != nil && s.IsPaused() {
-		return nil
-	}
-
 	saved, _, err := s.Settings.Setting(ctx, progressSettingPrefix+s.Name)
 	if err != nil {
 		return err

@@ -5,12 +5,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"phonghop/server/internal/jobs"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
@@ -69,7 +69,6 @@ func (fx *fixture) service() *Service {
 		Settings: fx,
 		Notifier: fx,
 		Now:      func() time.Time { return time.Now().Add(fx.clockOffset) },
-		Log:      slog.New(slog.DiscardHandler),
 	}
 }
 
@@ -102,7 +101,7 @@ func (fx *fixture) runForDays(days int) {
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan struct{})
 	go func() {
-		fx.service().Run(ctx)
+		new(jobs.Runner).Run(ctx, fx.service().Job())
 		close(done)
 	}()
 	time.Sleep(time.Duration(days)*24*time.Hour + time.Second)

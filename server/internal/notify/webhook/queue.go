@@ -7,9 +7,9 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"sync"
 	"time"
 
+	"phonghop/server/internal/jobs"
 	"phonghop/shared/protocol"
 )
 
@@ -52,27 +52,19 @@ type backoff struct {
 	nextAttempt time.Time
 }
 
-// Run queues and sends events until ctx is done.
-func (s *Service) Run(ctx context.Context) {
-	for {
-		delay := maxRetryDelay
-		if s.config.IsClockInDoubt != nil && s.config.IsClockInDoubt() {
-			delay = storeRetryDelay
-		} else {
-			if err := s.updateQueue(ctx); err != nil && ctx.Err() == nil {
-				s.config.Log.Error("cannot queue webhook messages; will retry", "err", err)
-				delay = storeRetryDelay
-			}
-			delay = min(delay, s.sendDue(ctx))
-		}
-
-		select {
-		case <-ctx.Done():
-			return
-		case <-s.config.Source.Changed():
-		case <-s.wakeUpSignal:
-		case <-time.After(delay):
-		}
+// Job returns the job that queues and sends events. It needs the time, by which messages are selected and expire. A receiver's
+// failure is not the job's error; it is stored with the webhook.
+func (s *Service) Job() jobs.Job {
+	return jobs.Job{
+		Name:  "webhooks",
+		Retry: storeRetryDelay,
+		Wake:  []<-chan struct{}{s.config.Source.Changed(), s.wakeUpSignal},
+		Needs: jobs.TrustedTime,
+		RunDue: func(ctx context.Context) (time.Duration, error) {
+			queueErr := s.updateQueue(ctx)
+			next, sendErr := s.sendDue(ctx)
+			return next, errors.Join(queueErr, sendErr)
+		},
 	}
 }
 
@@ -142,13 +134,16 @@ func (s *Service) pruneDeliveries(ctx context.Context) error {
 }
 
 // sendDue sends to all webhooks in parallel, and returns the delay until the next retry.
-func (s *Service) sendDue(ctx context.Context) time.Duration {
-	var wg sync.WaitGroup
+func (s *Service) sendDue(ctx context.Context) (time.Duration, error) {
+	var senders jobs.Group
 	for _, id := range s.endpointIDs() {
-		wg.Go(func() { s.sendPending(ctx, id) })
+		senders.Go(func() { s.sendPending(ctx, id) })
 	}
 
-	wg.Wait()
+	if err := senders.Wait(); err != nil {
+		return storeRetryDelay, err
+	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
@@ -159,7 +154,7 @@ func (s *Service) sendDue(ctx context.Context) time.Duration {
 		}
 	}
 
-	return delay
+	return delay, nil
 }
 
 // sendPending sends a webhook's pending messages, oldest first, unless the webhook is backing off. A message that the

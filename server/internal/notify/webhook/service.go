@@ -51,9 +51,7 @@ type Config struct {
 	Source Source
 	Client *http.Client
 	Now    func() time.Time // the clock of the events
-	// IsClockInDoubt pauses the queue, because messages are selected and expire by their times. It may be nil.
-	IsClockInDoubt func() bool
-	Log            *slog.Logger
+	Log    *slog.Logger
 }
 
 // endpoint is a stored webhook.

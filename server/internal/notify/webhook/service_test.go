@@ -13,6 +13,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"phonghop/server/internal/jobs"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/domain/roster"
@@ -90,7 +91,7 @@ func (f *fixture) start() {
 
 	ctx, cancel := context.WithCancel(f.t.Context())
 	var wg sync.WaitGroup
-	wg.Go(func() { f.service.Run(ctx) })
+	wg.Go(func() { new(jobs.Runner).Run(ctx, f.service.Job()) })
 	f.stop = func() {
 		cancel()
 		wg.Wait()

@@ -55,6 +55,7 @@ func (c Config) checks() []check {
 		{"office", func(context.Context) Finding { return checkConverters(c.converterCapabilities()) }, timeoutUnknown},
 		{"ocr", func(context.Context) Finding { return checkOCR(c.ocrCapabilities()) }, timeoutUnknown},
 		{"mail", c.checkMail, protocol.HealthCheckWarning},
+		{"jobs", func(context.Context) Finding { return c.checkJobs() }, timeoutUnknown},
 	}
 }
 

@@ -52,8 +52,9 @@ type RunningServerState struct {
 	// InstitutionCert returns the institution's certificate (nil if there is none) and whether that certificate is
 	// renewed automatically. The field is nil if this information is not available.
 	InstitutionCert func() (cert *x509.Certificate, renews bool)
-	HasRemoteClient func() bool // whether another machine has connected since startup
-	Mail            MailServer  // may be nil
+	HasRemoteClient func() bool                 // whether another machine has connected since startup
+	Mail            MailServer                  // may be nil
+	Jobs            func() []protocol.JobStatus // may be nil
 }
 
 // Time limits for running the checks.

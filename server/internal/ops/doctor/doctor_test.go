@@ -151,7 +151,7 @@ func TestDiagnosePrefersServerResults(t *testing.T) {
 		all[c.ID] = c
 	}
 
-	const omitted = 2 // recovery_sheet and mail have nothing to report
+	const omitted = 3 // recovery_sheet, mail and jobs have nothing to report
 	if len(all) != len(got.Checks) || len(all) != len(Config{}.checks())-omitted {
 		t.Errorf("%d checks, %d different ones", len(got.Checks), len(all))
 	}
@@ -268,6 +268,27 @@ func TestFormatTable(t *testing.T) {
 		if len([]rune(strings.TrimSuffix(line, "\n"))) > 45 {
 			t.Errorf("too long: %s", line)
 		}
+	}
+}
+
+func TestTableShowsEachJob(t *testing.T) {
+	at := time.Date(2027, 1, 5, 1, 30, 0, 0, time.UTC)
+	got := English.FormatTable(protocol.HealthReport{Jobs: []protocol.JobStatus{
+		{Name: "erasure", State: protocol.JobIdle, LastRun: at, Error: "disk full"},
+		{Name: "mdns", State: protocol.JobRunning, LastRun: at},
+		{Name: "verify-log", State: protocol.JobAwaitsSittingEnd},
+		{Name: "webhooks", State: protocol.JobAwaitsClock},
+	}}, 100)
+
+	const want = `
+  erasure     08:30 5 January 2027
+    ! disk full
+  mdns        08:30 5 January 2027 (running)
+  verify-log  none (waits for the end of the sitting)
+  webhooks    none (waits until the room's time is confirmed)
+`
+	if !strings.HasSuffix(got, want) {
+		t.Error(got)
 	}
 }
 

@@ -205,6 +205,9 @@ func findingCases() []struct {
 		{checkOCR(ocr.Capabilities{}), stateWarning, "missing"},
 		{checkOCR(ocr.Capabilities{Tesseract: true, HasSandbox: true}), stateWarning, "no_vietnamese"},
 		{checkOCR(ocr.Capabilities{Tesseract: true, HasVietnamese: true}), stateWarning, "no_sandbox"},
+
+		{jobsFinding([]protocol.JobStatus{{Name: "mail"}}), stateGood, "work"},
+		{jobsFinding([]protocol.JobStatus{{Name: "mail"}, {Name: "erasure", Error: "disk full"}}), stateWarning, "failed"},
 	}
 }
 

@@ -16,7 +16,12 @@ var checkIDsAlwaysRunLocally = []string{"port", "version"}
 // Diagnose checks a server from a separate process on the server's host. It first asks the running server for its check
 // results and uses the conclusive ones. It runs the remaining checks in the calling process.
 func Diagnose(ctx context.Context, c Config, lang Language) (protocol.HealthReport, error) {
-	remote := fetchServerChecks(ctx, c.ListenAddr, lang)
+	served := fetchServerReport(ctx, c.ListenAddr, lang)
+	remote := map[string]protocol.HealthCheck{}
+	for _, one := range served.Checks {
+		remote[one.ID] = one
+	}
+
 	all := c.checks()
 	d := New(c)
 
@@ -38,6 +43,7 @@ func Diagnose(ctx context.Context, c Config, lang Language) (protocol.HealthRepo
 		local[one.ID] = one
 	}
 
+	out.Jobs = served.Jobs
 	out.Checks = nil
 	for _, one := range all {
 		check, ranLocally := local[one.id]
@@ -54,12 +60,12 @@ func Diagnose(ctx context.Context, c Config, lang Language) (protocol.HealthRepo
 	return out, nil
 }
 
-// fetchServerChecks asks the server on this host for its check results and returns them by check ID. It returns nil if
-// no server is running or the server's version is too old to provide results.
-func fetchServerChecks(ctx context.Context, listen string, lang Language) map[string]protocol.HealthCheck {
+// fetchServerReport asks the server on this host for its report. The report is empty if no server is running or the server's
+// version is too old to provide one.
+func fetchServerReport(ctx context.Context, listen string, lang Language) protocol.HealthReport {
 	addr, err := localAddr(listen)
 	if err != nil {
-		return nil
+		return protocol.HealthReport{}
 	}
 
 	ctx, cancel := context.WithTimeout(ctx, runTimeout+probeTimeout)
@@ -68,13 +74,8 @@ func fetchServerChecks(ctx context.Context, listen string, lang Language) map[st
 	var r protocol.HealthReport
 	status, body, _ := httpGet(ctx, "https://"+addr+"/v1/health-report?lang="+lang.name)
 	if status != http.StatusOK || json.Unmarshal(body, &r) != nil {
-		return nil
+		return protocol.HealthReport{}
 	}
 
-	remote := map[string]protocol.HealthCheck{}
-	for _, one := range r.Checks {
-		remote[one.ID] = one
-	}
-
-	return remote
+	return r
 }

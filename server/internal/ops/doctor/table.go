@@ -42,7 +42,7 @@ func (l Language) FormatTable(r protocol.HealthReport, width int) string {
 		}
 	}
 
-	return b.String()
+	return b.String() + l.formatJobs(r.Jobs, width)
 }
 
 // wrapText wraps text at word boundaries and indents the continuation lines with margin.

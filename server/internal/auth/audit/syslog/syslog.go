@@ -13,7 +13,6 @@ import (
 	"crypto/tls"
 	"fmt"
 	"io"
-	"log/slog"
 	"net"
 	"os"
 	"strconv"
@@ -22,6 +21,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/auth/audit"
+	"phonghop/server/internal/jobs"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/protocol"
 )
@@ -45,14 +45,13 @@ const (
 	confirmDelay = 3 * time.Minute
 )
 
-// Forwarder sends the records of one room. Set the exported fields, then call Run once. Status is safe for concurrent
+// Forwarder sends the records of one room. Set the exported fields, then run its Job. Status is safe for concurrent
 // use.
 type Forwarder struct {
 	Config
 	Log    *audit.Log
 	KV     kvstore.Store
 	RoomID string
-	Logger *slog.Logger
 
 	lastError atomic.Pointer[string]
 }
@@ -69,23 +68,14 @@ func (f *Forwarder) Status() *protocol.AuditForwarding {
 	return status
 }
 
-// Run forwards records until ctx is done, and reconnects after a failure.
-func (f *Forwarder) Run(ctx context.Context) {
-	for {
+// Job returns the job that forwards records, and reconnects after a failure. The records are kept meanwhile.
+func (f *Forwarder) Job() jobs.Job {
+	return jobs.Job{Name: "audit-forwarding", Retry: retryDelay, Run: func(ctx context.Context) error {
 		err := f.forward(ctx)
-		if ctx.Err() != nil {
-			return
-		}
-		if text := err.Error(); f.lastError.Swap(&text) == nil {
-			f.Logger.Warn("cannot forward the audit log; the records are kept and sent later", "server", f.Address, "err", err)
-		}
-
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(retryDelay):
-		}
-	}
+		text := err.Error()
+		f.lastError.Store(&text)
+		return fmt.Errorf("forward the audit log to %s: %w", f.Address, err)
+	}}
 }
 
 func (f *Forwarder) dial(ctx context.Context) (net.Conn, error) {

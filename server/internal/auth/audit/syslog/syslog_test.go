@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"log/slog"
 	"net"
 	"regexp"
 	"strings"
@@ -17,6 +16,7 @@ import (
 
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/auth/audit/syslog"
+	"phonghop/server/internal/jobs"
 	"phonghop/server/internal/store/sqlite/sqlitetest"
 	"phonghop/shared/protocol"
 )
@@ -27,7 +27,6 @@ func newForwarder(t *testing.T, config syslog.Config) *syslog.Forwarder {
 		Log:    audit.New(sqlitetest.New(t).AuditLog(), time.Now),
 		KV:     sqlitetest.New(t).KVStore(),
 		RoomID: "room-1",
-		Logger: slog.New(slog.DiscardHandler),
 	}
 }
 
@@ -82,7 +81,7 @@ func TestForwardingContinuesAfterAnOutage(t *testing.T) {
 			f.Log.Enqueue(t.Context(), audit.Entry{Action: protocol.AuditOpened})
 			time.Sleep(wait)
 		}
-		go f.Run(t.Context())
+		go new(jobs.Runner).Run(t.Context(), f.Job())
 		recordAndWait(time.Hour)
 		recordAndWait(5 * time.Second) // the receiver may have lost this one
 		server.setDown(true)
