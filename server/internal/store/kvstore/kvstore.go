@@ -1,5 +1,8 @@
 // Package kvstore stores a tenant's small named files, such as templates and edited text, outside the meeting logs.
 // Each file is replaced as a whole.
+//
+// Use [Key] for one setting or record, and [Prefix] for a collection of records. Only implementations and wrappers of
+// [Store] use [File] and call the methods of Store directly.
 package kvstore
 
 import (
