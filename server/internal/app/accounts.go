@@ -127,7 +127,7 @@ func temporaryPIN() string {
 // unusedSinceKey is the key of a map from each unlocked person to the time at which LockUnusedAccounts first saw the
 // account unlocked under a stricter profile. Earlier time does not count, so that neither a change of the profile nor
 // an unlock is followed by an immediate lock.
-const unusedSinceKey = "security/unused-since"
+const unusedSinceKey kvstore.Key[map[roster.PersonID]time.Time] = "security/unused-since"
 
 // LockUnusedAccounts locks the accounts that nobody has used for the time that the security profile allows. It spares
 // the last administrator and the participants of a sitting, and does nothing unless the clock allows deletions.
@@ -136,13 +136,7 @@ func (s *Services) LockUnusedAccounts(ctx context.Context) error {
 		return nil
 	}
 
-	old := map[roster.PersonID]time.Time{}
-	countFrom := map[roster.PersonID]time.Time{}
-
-	file, ok, err := s.KV.Open(ctx, unusedSinceKey)
-	if err == nil && ok {
-		err = json.Unmarshal(file.Data, &old)
-	}
+	old, _, err := unusedSinceKey.Get(ctx, s.KV)
 	if err != nil {
 		return err
 	}
@@ -150,11 +144,14 @@ func (s *Services) LockUnusedAccounts(ctx context.Context) error {
 	state := s.Registry.Roster().State()
 	now := s.Registry.Now().UTC().Truncate(time.Second)
 	limit := state.Profile.Policy().UnusedAccountLimit
+	countFrom := map[roster.PersonID]time.Time{}
 	for id := range state.People {
 		if limit > 0 && !state.Locked[id] {
-			if countFrom[id], ok = old[id]; !ok {
-				countFrom[id] = now
+			since, ok := old[id]
+			if !ok {
+				since = now
 			}
+			countFrom[id] = since
 		}
 	}
 
@@ -163,12 +160,7 @@ func (s *Services) LockUnusedAccounts(ctx context.Context) error {
 		return err
 	}
 
-	data, encodeErr := json.Marshal(countFrom)
-	if encodeErr != nil {
-		return encodeErr
-	}
-
-	return errors.Join(err, s.KV.Put(ctx, kvstore.File{Name: unusedSinceKey, At: now, Data: data}))
+	return errors.Join(err, unusedSinceKey.Put(ctx, s.KV, countFrom, kvstore.Metadata{At: now}))
 }
 
 // lockAccountsUnusedSince locks the accounts in countFrom that were not used after cutoff, and deletes their entries.

@@ -2,7 +2,7 @@ package export
 
 import (
 	"context"
-	"encoding/json"
+	"errors"
 	"slices"
 	"sync"
 	"time"
@@ -15,7 +15,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-const approvalKeyPrefix = "export-approval/"
+const approvalKeyPrefix kvstore.Prefix[protocol.ExportApproval] = "export-approval/"
 
 // How long a request waits, and how long an approval allows exports. A broken download must be able to start again.
 const requestLifetime, approvalLifetime = 7 * 24 * time.Hour, 24 * time.Hour
@@ -37,14 +37,14 @@ func MayReview(p roster.Person) bool { return p.IsSecretary() || p.Has(roster.Le
 func (a *Approvals) List(ctx context.Context) (protocol.ExportApprovals, error) {
 	room := a.Registry.Roster().State()
 	out := protocol.ExportApprovals{SecondPerson: room.Profile.Policy().SecondPersonForExporting}
-	files, err := a.KV.List(ctx, approvalKeyPrefix)
-	for _, listed := range files {
-		var r protocol.ExportApproval
-		f, _, err := a.KV.Open(ctx, listed.Name)
-		if err != nil {
+
+	requesters, err := approvalKeyPrefix.IDs(ctx, a.KV)
+	for _, requester := range requesters {
+		r, ok, err := approvalKeyPrefix.Key(requester).Get(ctx, a.KV)
+		if err != nil && !errors.Is(err, kvstore.ErrDecode) { // an unreadable request counts as missing
 			return out, err
 		}
-		if json.Unmarshal(f.Data, &r) != nil || !a.Registry.Now().Before(r.Expires) {
+		if !ok || !a.Registry.Now().Before(r.Expires) {
 			continue
 		}
 		if !MayReview(room.People[roster.PersonID(r.ApprovedBy)]) {
@@ -101,7 +101,7 @@ func (a *Approvals) Withdraw(ctx context.Context, requester string) error {
 	if _, err := a.find(ctx, requester); err != nil {
 		return err
 	}
-	if err := a.KV.Delete(ctx, approvalKeyPrefix+requester); err != nil {
+	if err := approvalKeyPrefix.Key(requester).Delete(ctx, a.KV); err != nil {
 		return err
 	}
 
@@ -143,15 +143,11 @@ func (a *Approvals) save(ctx context.Context, action string, r protocol.ExportAp
 	now := a.Registry.Now().UTC().Truncate(time.Second)
 	r.Expires = now.Add(lifetime)
 
-	data, err := json.Marshal(r)
-	if err != nil {
-		return err
-	}
 	if err := a.record(ctx, action, r.RequestedBy); err != nil {
 		return err
 	}
 
-	return a.KV.Put(ctx, kvstore.File{Name: approvalKeyPrefix + r.RequestedBy, By: r.RequestedBy, At: now, Data: data})
+	return approvalKeyPrefix.Key(r.RequestedBy).Put(ctx, a.KV, r, kvstore.Metadata{By: r.RequestedBy, At: now})
 }
 
 func (a *Approvals) record(ctx context.Context, action, requester string) error {

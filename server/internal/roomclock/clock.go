@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/protocol"
 )
 
@@ -93,7 +94,7 @@ func Simulated(now func() time.Time) *Clock {
 
 // Open starts a room's clock from its stored record. A missing or unreadable record is treated like a first start. The
 // caller must call Close.
-func Open(ctx context.Context, source Source, store Store, log *slog.Logger) (*Clock, error) {
+func Open(ctx context.Context, source Source, store kvstore.Store, log *slog.Logger) (*Clock, error) {
 	saved, err := load(ctx, store, log)
 	if err != nil {
 		return nil, err

@@ -21,6 +21,8 @@ const day = 24 * time.Hour
 // host is a server whose true time is time.Now.
 type host struct {
 	*roomclock.Clock
+	kvstore.Store // nil: the clock calls only Open and Put
+
 	t                   *testing.T
 	systemError, slept  atomic.Int64 // nanoseconds
 	isSynced, isCrashed atomic.Bool

@@ -2,7 +2,7 @@ package roomclock
 
 import (
 	"context"
-	"encoding/json"
+	"errors"
 	"fmt"
 	"log/slog"
 	"slices"
@@ -19,14 +19,9 @@ const (
 	// checkInterval is how often a clock that nobody reads looks for a jump, and asks whether a time server has answered.
 	checkInterval = 15 * time.Second
 	saveTimeout   = 5 * time.Second
-	recordKey     = "clock"
 )
 
-// Store holds the clock's record. It is part of kvstore.Store.
-type Store interface {
-	Open(ctx context.Context, name string) (f kvstore.File, ok bool, err error)
-	Put(ctx context.Context, f kvstore.File) error
-}
+const recordKey kvstore.Key[record] = "clock"
 
 // record is what the clock remembers between runs.
 type record struct {
@@ -37,15 +32,14 @@ type record struct {
 	Periods          []period      `json:"periods,omitempty"`
 }
 
-func load(ctx context.Context, store Store, log *slog.Logger) (r record, err error) {
-	f, ok, err := store.Open(ctx, recordKey)
+func load(ctx context.Context, store kvstore.Store, log *slog.Logger) (r record, err error) {
+	r, _, err = recordKey.Get(ctx, store)
+	if errors.Is(err, kvstore.ErrDecode) {
+		log.Warn("the clock's record is unreadable; check the server's time")
+		return record{}, nil
+	}
 	if err != nil {
 		return r, fmt.Errorf("read the clock's record: %w", err)
-	}
-
-	if ok && json.Unmarshal(f.Data, &r) != nil {
-		log.Warn("the clock's record is unreadable; check the server's time")
-		r = record{}
 	}
 
 	return r, nil
@@ -71,7 +65,7 @@ type Shift struct {
 // worker saves a Clock's record and calls its listeners.
 type worker struct {
 	isSimulated bool
-	store       Store
+	store       kvstore.Store
 	log         *slog.Logger
 	wakeUp      chan struct{}
 	stop        func()
@@ -98,7 +92,7 @@ func (c *Clock) OnChange(f func(Change)) {
 	c.listeners = append(c.listeners, f)
 }
 
-func (c *Clock) start(store Store, log *slog.Logger) {
+func (c *Clock) start(store kvstore.Store, log *slog.Logger) {
 	quit := make(chan struct{})
 	done := make(chan struct{})
 	c.store = store
@@ -223,13 +217,8 @@ func (c *Clock) save() {
 }
 
 func (c *Clock) putRecord(r record) error {
-	data, err := json.Marshal(r)
-	if err != nil {
-		return err
-	}
-
 	ctx, cancel := context.WithTimeout(context.Background(), saveTimeout)
 	defer cancel()
 
-	return c.store.Put(ctx, kvstore.File{Name: recordKey, At: r.LastGood, Data: data})
+	return recordKey.Put(ctx, c.store, r, kvstore.Metadata{At: r.LastGood})
 }

@@ -2,7 +2,6 @@ package statistics
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -14,8 +13,11 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// load returns a meeting's stored figures, or nil if they are missing or outdated. version names everything that the
-// current figures depend on, and is the title of their entry in the key-value store.
+// figuresPrefix names the stored figures, by meeting ID.
+const figuresPrefix kvstore.Prefix[*figures] = kvstore.StatisticsKeyPrefix
+
+// load returns a meeting's stored figures, or nil if they are missing, unreadable or outdated. version names everything
+// that the current figures depend on, and is the title of their entry in the key-value store.
 func (s *Service) load(ctx context.Context, id string) (f *figures, version string, err error) {
 	count, err := s.registry.Meetings().EventCount(ctx, id)
 	if err != nil {
@@ -23,12 +25,15 @@ func (s *Service) load(ctx context.Context, id string) (f *figures, version stri
 	}
 
 	version = fmt.Sprintf("%s, reducer %d, %d events", s.program, meeting.ReducerVersion, count)
-	stored, _, err := s.kv.Open(ctx, kvstore.StatisticsKeyPrefix+id)
-	if err != nil || stored.Title != version || json.Unmarshal(stored.Data, &f) != nil {
+	stored, _, err := figuresPrefix.Key(id).Record(ctx, s.kv)
+	if errors.Is(err, kvstore.ErrDecode) {
+		return nil, version, nil
+	}
+	if err != nil || stored.Title != version {
 		return nil, version, err
 	}
 
-	return f, version, nil
+	return stored.Value, version, nil
 }
 
 // loadOrBuild returns the current figures of a meeting. If they are not stored, it replays the meeting and stores them.
@@ -55,26 +60,12 @@ func (s *Service) loadOrBuild(ctx context.Context, id string) (*figures, error) 
 	}
 
 	f = figuresOf(record.Build(events))
-	err = s.save(ctx, id, version, f)
+	err = figuresPrefix.Key(id).Put(ctx, s.kv, f, kvstore.Metadata{Title: version, At: s.registry.Now()})
 	if err != nil && ctx.Err() == nil { // statistics must work with a full disk too
 		slog.Warn("cannot store the statistics of a meeting", "meeting", id, "err", err)
 	}
 
 	return f, nil
-}
-
-func (s *Service) save(ctx context.Context, id, version string, f *figures) error {
-	data, err := json.Marshal(f)
-	if err != nil {
-		return err
-	}
-
-	return s.kv.Put(ctx, kvstore.File{
-		Name:  kvstore.StatisticsKeyPrefix + id,
-		Title: version,
-		At:    s.registry.Now(),
-		Data:  data,
-	})
 }
 
 // Job returns the job that stores the figures of all closed meetings, and then those of each meeting that closes. Requests are

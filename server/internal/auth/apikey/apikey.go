@@ -11,7 +11,6 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"crypto/subtle"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -29,9 +28,10 @@ import (
 	"phonghop/shared/text"
 )
 
+const storagePrefix kvstore.Prefix[storedAccount] = "api/account/"
+
 const (
-	storagePrefix = "api/account/"
-	keyIDLength   = 8
+	keyIDLength = 8
 
 	lastUsedSaveInterval = time.Hour
 
@@ -73,7 +73,7 @@ type Service struct {
 
 // Open loads the service accounts.
 func Open(ctx context.Context, kv kvstore.Store, now func() time.Time) (*Service, error) {
-	accounts, err := kvstore.LoadJSON[storedAccount](ctx, kv, storagePrefix)
+	accounts, err := storagePrefix.All(ctx, kv)
 	if err != nil {
 		return nil, fmt.Errorf("load service accounts: %w", err)
 	}
@@ -131,7 +131,7 @@ func (s *Service) Delete(ctx context.Context, id string) error {
 	if _, exists := s.accountByID[id]; !exists {
 		return nil
 	}
-	if err := s.kv.Delete(context.WithoutCancel(ctx), storagePrefix+id); err != nil {
+	if err := storagePrefix.Key(id).Delete(context.WithoutCancel(ctx), s.kv); err != nil {
 		return err
 	}
 
@@ -266,17 +266,7 @@ func (a storedAccount) withEditableKey(id string) (storedAccount, *protocol.APIK
 // store saves an account. It ignores cancellation, so that the store and the memory cannot differ because a client
 // disconnected. The caller must hold s.mu.
 func (s *Service) store(ctx context.Context, a storedAccount) error {
-	data, err := json.Marshal(a)
-	if err != nil {
-		return err
-	}
-
-	err = s.kv.Put(context.WithoutCancel(ctx), kvstore.File{
-		Name: storagePrefix + a.ID,
-		By:   a.Owner,
-		At:   s.now(),
-		Data: data,
-	})
+	err := storagePrefix.Key(a.ID).Put(context.WithoutCancel(ctx), s.kv, a, kvstore.Metadata{By: a.Owner, At: s.now()})
 	if err != nil {
 		return err
 	}

@@ -8,7 +8,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -21,8 +20,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
+const storeKey kvstore.Key[[]entry] = "security/devices"
+
 const (
-	storeKey            = "security/devices"
 	maxDevices          = 10_000
 	maxPendingPerPerson = 50 // a secretary may set up many tablets at once
 	codeLength          = 8
@@ -85,11 +85,7 @@ type List struct {
 
 // Open loads the list from the store.
 func Open(ctx context.Context, store kvstore.Store, now func() time.Time) (*List, error) {
-	var entries []entry
-	file, ok, err := store.Open(ctx, storeKey)
-	if err == nil && ok {
-		err = json.Unmarshal(file.Data, &entries)
-	}
+	entries, _, err := storeKey.Get(ctx, store)
 	if err != nil {
 		return nil, fmt.Errorf("load the approved devices: %w", err)
 	}
@@ -217,13 +213,8 @@ func (l *List) update(ctx context.Context, change func([]entry) ([]entry, error)
 		return err
 	}
 
-	data, err := json.Marshal(entries)
-	if err != nil {
-		return fmt.Errorf("save the approved devices: %w", err)
-	}
-
-	file := kvstore.File{Name: storeKey, At: l.now().UTC().Truncate(time.Second), Data: data}
-	if err := l.store.Put(ctx, file); err != nil {
+	now := l.now().UTC().Truncate(time.Second)
+	if err := storeKey.Put(ctx, l.store, entries, kvstore.Metadata{At: now}); err != nil {
 		return fmt.Errorf("save the approved devices: %w", err)
 	}
 

@@ -12,6 +12,7 @@ import (
 	"golang.org/x/oauth2"
 
 	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"
 )
@@ -205,12 +206,13 @@ func (s *Service) saveGrant(ctx context.Context, person roster.PersonID, g grant
 	s.mu.Unlock()
 	old.triedAt = g.triedAt
 
+	key := grantPrefix.Key(string(person))
 	switch g {
 	case grant{}:
-		return s.config.KV.Delete(ctx, GrantKeyPrefix+string(person))
+		return key.Delete(ctx, s.config.KV)
 	case old:
 		return nil
 	}
 
-	return s.put(ctx, GrantKeyPrefix+string(person), g)
+	return key.Put(ctx, s.config.KV, g, kvstore.Metadata{At: s.config.Now()})
 }

@@ -8,7 +8,6 @@ package identity
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -23,10 +22,11 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// Names in the key-value store.
+// Names in the key-value store. A person's ID follows each prefix.
 const (
-	settingsKey   = kvstore.SecretKeyPrefix + "identity"
-	linkKeyPrefix = "identity/link/" // followed by the person's ID
+	settingsKey kvstore.Key[protocol.IdentitySettings] = kvstore.SecretKeyPrefix + "identity"
+	linkPrefix  kvstore.Prefix[link]                   = "identity/link/"
+	grantPrefix kvstore.Prefix[grant]                  = GrantKeyPrefix
 )
 
 // GrantKeyPrefix starts the names of the people's refresh tokens in the key-value store. They change every few minutes.
@@ -107,7 +107,7 @@ func Open(ctx context.Context, c Config) (*Service, error) {
 		onLocked:      func(roster.PersonID) {},
 	}
 
-	links, err := kvstore.LoadJSON[link](ctx, c.KV, linkKeyPrefix)
+	links, err := linkPrefix.All(ctx, c.KV)
 	if err != nil {
 		return nil, fmt.Errorf("load the links to the identity provider: %w", err)
 	}
@@ -116,7 +116,7 @@ func Open(ctx context.Context, c Config) (*Service, error) {
 		s.links[roster.PersonID(person)] = l
 	}
 
-	grants, err := kvstore.LoadJSON[grant](ctx, c.KV, GrantKeyPrefix)
+	grants, err := grantPrefix.All(ctx, c.KV)
 	if err != nil {
 		return nil, fmt.Errorf("load the OpenID provider's tokens: %w", err)
 	}
@@ -125,12 +125,12 @@ func Open(ctx context.Context, c Config) (*Service, error) {
 		s.grants[roster.PersonID(person)] = g
 	}
 
-	settings, err := kvstore.LoadJSON[protocol.IdentitySettings](ctx, c.KV, settingsKey)
+	settings, _, err := settingsKey.Get(ctx, c.KV)
 	if err != nil {
 		return nil, fmt.Errorf("load the identity provider's settings: %w", err)
 	}
 
-	s.useSettings(settings[""])
+	s.useSettings(settings)
 	c.Accounts.SetIdentityProvider(s)
 	return s, nil
 }
@@ -184,7 +184,7 @@ func (s *Service) SaveSettings(ctx context.Context, in protocol.IdentitySettings
 	if err != nil {
 		return err
 	}
-	if err := s.put(ctx, settingsKey, in); err != nil {
+	if err := settingsKey.Put(ctx, s.config.KV, in, kvstore.Metadata{At: s.config.Now()}); err != nil {
 		return err
 	}
 
@@ -198,17 +198,6 @@ func (s *Service) currentSettings() protocol.IdentitySettings {
 	return s.settings
 }
 
-func (s *Service) put(ctx context.Context, key string, value any) error {
-	data, err := json.Marshal(value)
-	if err != nil {
-		return fmt.Errorf("save %s: %w", key, err)
-	}
-	if err := s.config.KV.Put(ctx, kvstore.File{Name: key, At: s.config.Now(), Data: data}); err != nil {
-		return fmt.Errorf("save %s: %w", key, err)
-	}
-	return nil
-}
-
 func (s *Service) linkOf(person roster.PersonID) link {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -217,10 +206,11 @@ func (s *Service) linkOf(person roster.PersonID) link {
 
 // saveLink stores a person's link, or deletes it if it is zero. The caller holds changeMu.
 func (s *Service) saveLink(ctx context.Context, person roster.PersonID, l link) (err error) {
-	if key := linkKeyPrefix + string(person); l == (link{}) {
-		err = s.config.KV.Delete(ctx, key)
+	key := linkPrefix.Key(string(person))
+	if l == (link{}) {
+		err = key.Delete(ctx, s.config.KV)
 	} else {
-		err = s.put(ctx, key, l)
+		err = key.Put(ctx, s.config.KV, l, kvstore.Metadata{At: s.config.Now()})
 	}
 
 	if err != nil {

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
-	"encoding/json"
+	"encoding/hex"
 	"fmt"
 	"maps"
 	"slices"
@@ -19,7 +19,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-const deliveryKeyPrefix = "delivery/"
+const deliveryKeyPrefix kvstore.Prefix[delivery] = "delivery/"
 
 // place is a file in an agenda item.
 type place struct {
@@ -50,7 +50,7 @@ type deliveryLog struct {
 
 // LoadDeliveries loads the stored record of which devices received which files.
 func (s *Service) LoadDeliveries(ctx context.Context) error {
-	stored, err := kvstore.LoadJSON[delivery](ctx, s.deliveries.kv, deliveryKeyPrefix)
+	stored, err := deliveryKeyPrefix.All(ctx, s.deliveries.kv)
 	if err != nil {
 		return fmt.Errorf("load the deliveries of confidential documents: %w", err)
 	}
@@ -91,19 +91,9 @@ func (l *deliveryLog) update(ctx context.Context, h holder, at place, change fun
 	defer l.writeMu.Unlock()
 
 	d := change(l.get(h, at))
-	data, err := json.Marshal(d)
-	if err != nil {
-		return err
-	}
-
-	key := sha256.Sum256(fmt.Appendf(nil, "%q %q", at, h))
-	err = l.kv.Put(ctx, kvstore.File{
-		Name: fmt.Sprintf("%s%x", deliveryKeyPrefix, key[:16]),
-		By:   d.Person,
-		At:   d.At,
-		Data: data,
-	})
-	if err != nil {
+	sum := sha256.Sum256(fmt.Appendf(nil, "%q %q", at, h))
+	key := deliveryKeyPrefix.Key(hex.EncodeToString(sum[:16]))
+	if err := key.Put(ctx, l.kv, d, kvstore.Metadata{By: d.Person, At: d.At}); err != nil {
 		return fmt.Errorf("record the delivery of a confidential document: %w", err)
 	}
 

@@ -2,7 +2,6 @@ package confidential
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"log/slog"
 	"net"
@@ -18,7 +17,7 @@ import (
 )
 
 const (
-	lanKey = "independent-lan"
+	lanKey kvstore.Key[protocol.IndependentLAN] = "independent-lan"
 	// lanCheckInterval is how often the network is checked while the mode is declared.
 	lanCheckInterval = 30 * time.Second
 )
@@ -41,11 +40,7 @@ type LAN struct {
 // OpenLAN loads the declaration. While the mode is declared, it checks the network at once; its Job must then repeat the
 // check. A nil check means CheckHostNetwork.
 func OpenLAN(ctx context.Context, kv kvstore.Store, check NetworkCheck, now func() time.Time, log *slog.Logger) (*LAN, error) {
-	var declaration protocol.IndependentLAN
-	stored, ok, err := kv.Open(ctx, lanKey)
-	if err == nil && ok {
-		err = json.Unmarshal(stored.Data, &declaration)
-	}
+	declaration, _, err := lanKey.Get(ctx, kv)
 	if err != nil {
 		return nil, fmt.Errorf("load the independent LAN declaration: %w", err)
 	}
@@ -88,19 +83,11 @@ func (l *LAN) Declare(ctx context.Context, declared bool, by string) (protocol.I
 	defer l.mu.Unlock()
 
 	status := protocol.IndependentLAN{Declared: declared, By: by, At: l.now().UTC().Truncate(time.Second)}
-	if err := l.save(ctx, status); err != nil {
+	if err := lanKey.Put(ctx, l.kv, status, kvstore.Metadata{At: status.At}); err != nil {
 		return status, fmt.Errorf("save the independent LAN declaration: %w", err)
 	}
 
 	return l.checkAndPublish(ctx, status), nil
-}
-
-func (l *LAN) save(ctx context.Context, status protocol.IndependentLAN) error {
-	data, err := json.Marshal(status)
-	if err != nil {
-		return err
-	}
-	return l.kv.Put(ctx, kvstore.File{Name: lanKey, At: status.At, Data: data})
 }
 
 func (l *LAN) checkAndPublish(ctx context.Context, status protocol.IndependentLAN) protocol.IndependentLAN {

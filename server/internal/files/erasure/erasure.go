@@ -9,7 +9,6 @@ package erasure
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"log/slog"
 	"maps"
@@ -83,7 +82,7 @@ const (
 	actionPersonalData  = "personal_data_deleted"
 )
 
-const requestKeyPrefix = "erasure/"
+const requestKeyPrefix kvstore.Prefix[request] = "erasure/"
 
 // maxWaitingRequests limits the requests that wait for a second person.
 const maxWaitingRequests = 200
@@ -281,7 +280,7 @@ func (s *Service) Withdraw(ctx context.Context, by roster.Person, hash string) e
 		return refuse(string(meeting.BadState), "erasure")
 	}
 
-	if err := s.config.KV.Delete(ctx, requestKeyPrefix+hash); err != nil {
+	if err := requestKeyPrefix.Key(hash).Delete(ctx, s.config.KV); err != nil {
 		return err
 	}
 
@@ -294,7 +293,7 @@ func (r request) isVisibleTo(p roster.Person) bool {
 
 // requestOf returns the request for a file, if the person may see it.
 func (s *Service) requestOf(ctx context.Context, by roster.Person, hash string) (request, error) {
-	r, ok, err := s.load(ctx, requestKeyPrefix+hash)
+	r, ok, err := s.load(ctx, hash)
 	if err == nil && (!ok || !r.isVisibleTo(by)) {
 		err = refuse(protocol.CodeNotFound, "hash")
 	}
@@ -366,7 +365,7 @@ func (s *Service) takeBack(ctx context.Context, by roster.Person, r request) err
 		}
 		s.config.Documents.UnmarkErased(hash)
 	}
-	return s.config.KV.Delete(ctx, requestKeyPrefix+r.Hash)
+	return requestKeyPrefix.Key(r.Hash).Delete(ctx, s.config.KV)
 }
 
 func (s *Service) record(ctx context.Context, action string, by roster.Person, r request) error {
@@ -452,25 +451,12 @@ func (s *Service) backupsOf(requests []request) (backups []backup.Contents, ok b
 }
 
 func (s *Service) save(ctx context.Context, r request) error {
-	data, err := json.Marshal(r)
-	if err != nil {
-		return err
-	}
-
-	return s.config.KV.Put(ctx, kvstore.File{
-		Name: requestKeyPrefix + r.Hash,
-		By:   r.RequestedBy,
-		At:   r.RequestedAt,
-		Data: data,
-	})
+	return requestKeyPrefix.Key(r.Hash).Put(ctx, s.config.KV, r, kvstore.Metadata{By: r.RequestedBy, At: r.RequestedAt})
 }
 
-func (s *Service) load(ctx context.Context, key string) (r request, ok bool, err error) {
-	f, ok, err := s.config.KV.Open(ctx, key)
+func (s *Service) load(ctx context.Context, hash string) (r request, ok bool, err error) {
+	r, ok, err = requestKeyPrefix.Key(hash).Get(ctx, s.config.KV)
 	if err != nil || !ok {
-		return r, false, err
-	}
-	if err := json.Unmarshal(f.Data, &r); err != nil {
 		return r, false, err
 	}
 
@@ -491,9 +477,9 @@ func (s *Service) load(ctx context.Context, key string) (r request, ok bool, err
 }
 
 func (s *Service) loadRequests(ctx context.Context) (all []request, err error) {
-	files, err := s.config.KV.List(ctx, requestKeyPrefix)
-	for _, f := range files {
-		r, ok, err := s.load(ctx, f.Name)
+	hashes, err := requestKeyPrefix.IDs(ctx, s.config.KV)
+	for _, hash := range hashes {
+		r, ok, err := s.load(ctx, hash)
 		if err != nil {
 			return nil, err
 		}

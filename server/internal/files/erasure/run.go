@@ -35,8 +35,8 @@ const (
 
 // These are prefixes of keys in the key-value store. The entries have a time and no data.
 const (
-	unusedKeyPrefix       = "unused-upload/" // since when nothing has used the upload with this hash
-	personalDataKeyPrefix = "personal-data/" // when the data of this former person was deleted
+	unusedKeyPrefix       kvstore.Prefix[struct{}] = "unused-upload/" // since when nothing has used the upload with this hash
+	personalDataKeyPrefix kvstore.Prefix[struct{}] = "personal-data/" // when the data of this former person was deleted
 )
 
 // Jobs returns the job that calls Finish after each erasure and periodically, and the job that calls Collect once a day. A sitting
@@ -181,27 +181,27 @@ func (s *Service) collectUploads(ctx context.Context, usesByHash map[string][]en
 		return err
 	}
 
-	unusedSince, err := s.timesByKey(ctx, unusedKeyPrefix)
+	unused, err := unusedKeyPrefix.List(ctx, s.config.KV)
 	if err != nil {
 		return err
 	}
 
 	var errs []error
 	for _, hash := range hashes {
-		since, marked := unusedSince[hash]
+		mark, marked := unused[hash]
 		if len(usesByHash[hash]) > 0 {
 			continue
 		}
-		delete(unusedSince, hash)
+		delete(unused, hash)
 		if !marked || recentlyUsed[hash] {
-			errs = append(errs, s.config.KV.Put(ctx, kvstore.File{Name: unusedKeyPrefix + hash, At: s.config.Now()}))
-		} else if s.config.Now().Sub(since) >= UnusedUploadLifetime {
+			errs = append(errs, unusedKeyPrefix.Key(hash).Put(ctx, s.config.KV, struct{}{}, kvstore.Metadata{At: s.config.Now()}))
+		} else if s.config.Now().Sub(mark.At) >= UnusedUploadLifetime {
 			errs = append(errs, s.deleteUpload(ctx, hash))
 		}
 	}
 
-	for hash := range unusedSince { // now referred to, or deleted
-		errs = append(errs, s.config.KV.Delete(ctx, unusedKeyPrefix+hash))
+	for hash := range unused { // now referred to, or deleted
+		errs = append(errs, unusedKeyPrefix.Key(hash).Delete(ctx, s.config.KV))
 	}
 
 	return errors.Join(errs...)
@@ -217,15 +217,6 @@ func (s *Service) deleteUpload(ctx context.Context, hash string) error {
 	return s.config.AuditLog.Record(ctx, audit.Entry{Action: actionCollected, Category: protocol.AuditDocuments, Object: hash})
 }
 
-func (s *Service) timesByKey(ctx context.Context, prefix string) (map[string]time.Time, error) {
-	files, err := s.config.KV.List(ctx, prefix)
-	times := map[string]time.Time{}
-	for _, f := range files {
-		times[f.Name[len(prefix):]] = f.At
-	}
-	return times, err
-}
-
 func (s *Service) expirePersonalData(ctx context.Context, usesByHash map[string][]engine.FileUse, recentlyUsed map[string]bool) error {
 	retention := s.room().Profile.Policy().PersonalDataRetention
 	if retention == 0 {
@@ -237,14 +228,14 @@ func (s *Service) expirePersonalData(ctx context.Context, usesByHash map[string]
 		return err
 	}
 
-	deletedAt, err := s.timesByKey(ctx, personalDataKeyPrefix)
+	deletions, err := personalDataKeyPrefix.List(ctx, s.config.KV)
 	if err != nil {
 		return err
 	}
 
 	var cleared []roster.PersonID
 	for person, at := range removedAt {
-		if s.config.Now().Sub(at) < retention || deletedAt[string(person)].After(at) {
+		if s.config.Now().Sub(at) < retention || deletions[string(person)].At.After(at) {
 			continue
 		}
 		if complete, err := s.deletePersonalData(ctx, person, usesByHash, recentlyUsed); err != nil {
@@ -268,7 +259,7 @@ func (s *Service) expirePersonalData(ctx context.Context, usesByHash map[string]
 				Category: protocol.AuditRights,
 				Object:   string(person),
 			}),
-			s.config.KV.Put(ctx, kvstore.File{Name: personalDataKeyPrefix + string(person), At: s.config.Now()}),
+			personalDataKeyPrefix.Key(string(person)).Put(ctx, s.config.KV, struct{}{}, kvstore.Metadata{At: s.config.Now()}),
 		)
 		if err != nil {
 			return err

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/hex"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net"
@@ -19,8 +18,8 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// settingsKey names the stored protocol.MailSettings, which include the password.
-const settingsKey = kvstore.SecretKeyPrefix + "mail"
+// settingsKey names the stored settings, which include the password.
+const settingsKey kvstore.Key[protocol.MailSettings] = kvstore.SecretKeyPrefix + "mail"
 
 // ErrFixedSettings means that the mail server is set in the server's configuration.
 var ErrFixedSettings = errors.New("the mail settings come from the server's configuration")
@@ -32,7 +31,11 @@ func (e InvalidSettingError) Error() string { return "invalid mail setting: " + 
 
 // LoadSettings reads the settings that SaveSettings stored. Call it once, before the Job runs.
 func (s *Service) LoadSettings(ctx context.Context) error {
-	file, ok, err := s.KV.Open(ctx, settingsKey)
+	saved, ok, err := settingsKey.Get(ctx, s.KV)
+	if errors.Is(err, kvstore.ErrDecode) {
+		s.Log.Error("cannot read the mail settings; enter them again", "err", err) // meetings work without e-mail
+		return nil
+	}
 	if err != nil || !ok {
 		return err
 	}
@@ -40,10 +43,7 @@ func (s *Service) LoadSettings(ctx context.Context) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
-	if err := json.Unmarshal(file.Data, &s.saved); err != nil {
-		s.Log.Error("cannot read the mail settings; enter them again", "err", err) // meetings work without e-mail
-	}
-
+	s.saved = saved
 	return nil
 }
 
@@ -97,11 +97,7 @@ func (s *Service) SaveSettings(ctx context.Context, in protocol.MailSettings, by
 		return err
 	}
 
-	data, err := json.Marshal(in) //nolint:gosec // the password is needed to sign in
-	if err != nil {
-		return err
-	}
-	if err := s.KV.Put(ctx, kvstore.File{Name: settingsKey, By: string(by), At: s.Now(), Data: data}); err != nil {
+	if err := settingsKey.Put(ctx, s.KV, in, kvstore.Metadata{By: string(by), At: s.Now()}); err != nil {
 		return fmt.Errorf("save mail settings: %w", err)
 	}
 

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"phonghop/server/internal/jobs"
+	"phonghop/server/internal/store/kvstore"
 	"phonghop/shared/protocol"
 )
 
@@ -116,7 +117,7 @@ func (s *Service) pruneDeliveries(ctx context.Context) error {
 		_, hasEndpoint := s.endpointByID[d.EndpointID]
 		switch age := s.config.Now().Sub(d.QueuedAt); {
 		case !hasEndpoint || age > retentionPeriod:
-			if err := s.config.KV.Delete(ctx, deliveryPrefix+name); err != nil {
+			if err := deliveryPrefix.Key(name).Delete(ctx, s.config.KV); err != nil {
 				return err
 			}
 			delete(s.deliveryByName, name)
@@ -252,9 +253,9 @@ func (s *Service) markSent(ctx context.Context, d delivery) (failure string) {
 	return ""
 }
 
-// storeDelivery saves a delivery. The caller must hold s.mu.
+// storeDelivery saves a delivery. Like storeEndpoint, it ignores cancellation. The caller must hold s.mu.
 func (s *Service) storeDelivery(ctx context.Context, d delivery) error {
-	err := s.put(ctx, deliveryPrefix+d.name(), d)
+	err := deliveryPrefix.Key(d.name()).Put(context.WithoutCancel(ctx), s.config.KV, d, kvstore.Metadata{At: s.config.Now()})
 	if err == nil {
 		s.deliveryByName[d.name()] = d
 	}

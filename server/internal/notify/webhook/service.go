@@ -5,7 +5,6 @@ import (
 	"context"
 	"crypto/rand"
 	"encoding/base64"
-	"encoding/json"
 	"fmt"
 	"log/slog"
 	"net/http"
@@ -21,8 +20,8 @@ import (
 
 // Name prefixes in the key-value store. A delivery's name continues with the webhook's ID, "/" and the event's ID.
 const (
-	endpointPrefix = kvstore.SecretKeyPrefix + "webhook/"
-	deliveryPrefix = "api/delivery/"
+	endpointPrefix kvstore.Prefix[endpoint] = kvstore.SecretKeyPrefix + "webhook/"
+	deliveryPrefix kvstore.Prefix[delivery] = "api/delivery/"
 )
 
 const secretBytes = 32
@@ -79,10 +78,10 @@ type Service struct {
 func Open(ctx context.Context, c Config) (*Service, error) {
 	s := &Service{config: c, wakeUpSignal: make(chan struct{}, 1), backoffByEndpoint: map[string]backoff{}}
 	var err error
-	if s.endpointByID, err = kvstore.LoadJSON[endpoint](ctx, c.KV, endpointPrefix); err != nil {
+	if s.endpointByID, err = endpointPrefix.All(ctx, c.KV); err != nil {
 		return nil, fmt.Errorf("load webhooks: %w", err)
 	}
-	if s.deliveryByName, err = kvstore.LoadJSON[delivery](ctx, c.KV, deliveryPrefix); err != nil {
+	if s.deliveryByName, err = deliveryPrefix.All(ctx, c.KV); err != nil {
 		return nil, fmt.Errorf("load webhook queue: %w", err)
 	}
 
@@ -179,7 +178,7 @@ func (s *Service) Delete(ctx context.Context, id string) error {
 	}
 
 	ctx = context.WithoutCancel(ctx)
-	if err := s.config.KV.Delete(ctx, endpointPrefix+id); err != nil {
+	if err := endpointPrefix.Key(id).Delete(ctx, s.config.KV); err != nil {
 		return err
 	}
 
@@ -226,22 +225,14 @@ func (s *Service) storeAttempt(ctx context.Context, id string, attempt protocol.
 	return s.storeEndpoint(ctx, id, e)
 }
 
-// storeEndpoint saves a webhook. The caller must hold s.mu.
+// storeEndpoint saves a webhook. It ignores cancellation, so that the store and the memory cannot differ because a client
+// disconnected. The caller must hold s.mu.
 func (s *Service) storeEndpoint(ctx context.Context, id string, e endpoint) error {
-	err := s.put(ctx, endpointPrefix+id, e)
+	err := endpointPrefix.Key(id).Put(context.WithoutCancel(ctx), s.config.KV, e, kvstore.Metadata{At: s.config.Now()})
 	if err == nil {
 		s.endpointByID[id] = e
 	}
 	return err
-}
-
-// put ignores cancellation, so that the store and the memory cannot differ because a client disconnected.
-func (s *Service) put(ctx context.Context, name string, value any) error {
-	data, err := json.Marshal(value)
-	if err != nil {
-		return err
-	}
-	return s.config.KV.Put(context.WithoutCancel(ctx), kvstore.File{Name: name, At: s.config.Now(), Data: data})
 }
 
 // timestamp returns the time with the precision of events.

@@ -156,7 +156,7 @@ func TestSendsOnlyEventsAfterTheSubscriptionAndOnlyOnce(t *testing.T) { // [I11]
 		f.emit("4", protocol.EventMeetingClosed) // committed just before a crash
 		f.start()
 		f.wantAttempts(2*retentionPeriod, "a 4")
-		if left, err := f.List(f.t.Context(), deliveryPrefix); len(left) > 0 || err != nil {
+		if left, err := f.List(f.t.Context(), string(deliveryPrefix)); len(left) > 0 || err != nil {
 			t.Errorf("old deliveries are kept: %v, %v", left, err)
 		}
 	})

@@ -4,7 +4,6 @@ package restorestate
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"sync"
@@ -16,7 +15,7 @@ import (
 	"phonghop/shared/domain/workday"
 )
 
-const storageKey = "restored"
+const storageKey kvstore.Key[record] = "restored"
 
 // record is the stored form. It is zero if the room was never restored.
 type record struct {
@@ -28,11 +27,7 @@ type record struct {
 }
 
 func (r record) save(ctx context.Context, kv kvstore.Store) error {
-	data, err := json.Marshal(r)
-	if err != nil {
-		return err
-	}
-	return kv.Put(ctx, kvstore.File{Name: storageKey, At: r.RestoredAt, Data: data})
+	return storageKey.Put(ctx, kv, r, kvstore.Metadata{At: r.RestoredAt})
 }
 
 // Begin records in a restored database that its backup was made at backupAt. It forgets the answers after earlier restores.
@@ -52,16 +47,12 @@ type State struct {
 
 // Open loads a room's State. A room that was never restored has no questions.
 func Open(ctx context.Context, kv kvstore.Store) (*State, error) {
-	s := &State{kv: kv}
-	f, ok, err := kv.Open(ctx, storageKey)
-	if ok {
-		err = json.Unmarshal(f.Data, &s.record)
-	}
+	r, _, err := storageKey.Get(ctx, kv)
 	if err != nil {
 		return nil, fmt.Errorf("read the record of the last restore: %w", err)
 	}
 
-	return s, nil
+	return &State{kv: kv, record: r}, nil
 }
 
 func (s *State) get() record {

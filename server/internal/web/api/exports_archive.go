@@ -2,7 +2,7 @@ package api
 
 import (
 	"context"
-	"encoding/json"
+	"errors"
 	"slices"
 
 	"phonghop/server/internal/store/kvstore"
@@ -14,8 +14,8 @@ import (
 )
 
 // archiveKeyPrefix and a meeting's ID name the record of its latest archive package. The record's title is the dossier's
-// number, and its data is ExportRequest.Documents in JSON.
-const archiveKeyPrefix = "archived/"
+// number, and its value is ExportRequest.Documents.
+const archiveKeyPrefix kvstore.Prefix[[]protocol.DossierDocument] = "archived/"
 
 // recordArchive remembers a finished archive package. It ignores other exports.
 func (h *ExportHandler) recordArchive(ctx context.Context, caller httpx.Caller, request protocol.ExportRequest) {
@@ -28,16 +28,11 @@ func (h *ExportHandler) recordArchive(ctx context.Context, caller httpx.Caller, 
 	all := slices.Concat(request.Documents, slices.DeleteFunc(earlier, func(d protocol.DossierDocument) bool {
 		return indexOfHash(request.Documents, d.Hash) >= 0
 	}))
-	confirmed, _ := json.Marshal(all[:min(len(all), protocol.MaxDossierDocuments)]) // it has only strings
+	confirmed := all[:min(len(all), protocol.MaxDossierDocuments)]
 
-	record := kvstore.File{
-		Name:  archiveKeyPrefix + request.Meeting,
-		Title: request.Dossier.Number,
-		By:    caller.ID(),
-		At:    h.Official.Registry.Now(),
-		Data:  confirmed,
-	}
-	if err := h.Official.KV.Put(context.WithoutCancel(ctx), record); err != nil { // the caller has the file in any case
+	key := archiveKeyPrefix.Key(request.Meeting)
+	metadata := kvstore.Metadata{Title: request.Dossier.Number, By: caller.ID(), At: h.Official.Registry.Now()}
+	if err := key.Put(context.WithoutCancel(ctx), h.Official.KV, confirmed, metadata); err != nil { // the caller has the file in any case
 		h.Auth.Log.Error("cannot record an archive package", "meeting", request.Meeting, "err", err)
 	}
 }
@@ -49,7 +44,9 @@ func (h *ExportHandler) serveArchiveStatus(r httpx.Request) (out protocol.Archiv
 		return out, err
 	}
 
-	record, ok, err := h.Official.KV.Open(r.Context(), archiveKeyPrefix+r.PathValue("meeting"))
+	// As a struct{}, the value is not decoded: the status is valid even if the list of documents is unreadable.
+	key := kvstore.Key[struct{}](archiveKeyPrefix.Key(r.PathValue("meeting")))
+	record, ok, err := key.Record(r.Context(), h.Official.KV)
 	if err != nil || !ok {
 		return out, err
 	}
@@ -94,8 +91,10 @@ func (h *ExportHandler) serveArchiveContents(r httpx.Request) (out protocol.Arch
 }
 
 func (h *ExportHandler) confirmedDocuments(ctx context.Context, meetingID string) (out []protocol.DossierDocument, err error) {
-	record, _, err := h.Official.KV.Open(context.WithoutCancel(ctx), archiveKeyPrefix+meetingID)
-	_ = json.Unmarshal(record.Data, &out) // there are none without a record
+	out, _, err = archiveKeyPrefix.Key(meetingID).Get(context.WithoutCancel(ctx), h.Official.KV)
+	if errors.Is(err, kvstore.ErrDecode) {
+		return nil, nil // the documents can be confirmed again
+	}
 	return out, err
 }
 

@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"encoding/json"
 	"net/http"
 	"slices"
 
@@ -91,33 +90,19 @@ func (h *OfficialHandler) loadInvitationHistory(
 		return inv, err
 	}
 
-	stored, found, err := h.KV.Open(ctx, invitationCopiesKeyPrefix+id)
-	if found {
-		err = json.Unmarshal(stored.Data, &inv.copies)
-	}
-
+	inv.copies, _, err = invitationCopiesKeyPrefix.Key(id).Get(ctx, h.KV)
 	inv.Previous = inv.copies.Latest(inv.Previous)
 	inv.Revision = inv.Previous.Next(state, false).WithMinSequence(h.Restore.MinCalendarSequence())
 	return inv, err
 }
 
 // invitationCopiesKeyPrefix, followed by a meeting ID, is the storage key of the meeting's invite.Copies.
-const invitationCopiesKeyPrefix = "invitation-copies/"
+const invitationCopiesKeyPrefix kvstore.Prefix[invite.Copies] = "invitation-copies/"
 
 // saveInvitationCopy adds a copy to inv and stores it. The caller must have held h.copiesMu since it loaded inv.
 func (h *OfficialHandler) saveInvitationCopy(r httpx.Request, inv *invitationWithDeliveries, form string, person roster.PersonID) error {
 	inv.copies = inv.copies.With(inv.Invitation, form, person)
-	data, err := json.Marshal(inv.copies)
-	if err != nil {
-		return err
-	}
-
-	return h.KV.Put(r.Context(), kvstore.File{
-		Name: invitationCopiesKeyPrefix + inv.Meeting,
-		By:   r.Caller.ID(),
-		At:   inv.At,
-		Data: data,
-	})
+	return invitationCopiesKeyPrefix.Key(inv.Meeting).Put(r.Context(), h.KV, inv.copies, kvstore.Metadata{By: r.Caller.ID(), At: inv.At})
 }
 
 // recordInvitationCopy records that a secretary took the invitation to pass it on outside the system.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"io"
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -228,14 +229,14 @@ func (h *OfficialHandler) serveMeetingDraft(r httpx.Request) error {
 	}
 
 	if r.URL.Query().Has("custom_template") {
-		template, ok, err := h.KV.Open(r.Context(), templateKeyPrefix+kind)
+		template, ok, err := templateKeyPrefix.Key(kind).Get(r.Context(), h.KV)
 		if err != nil {
 			return err
 		}
 		if !ok || format != "docx" {
 			return httpx.ErrNotFound
 		}
-		write = func(w io.Writer) error { return decree30.Fill(w, template.Data, doc.Fields()) }
+		write = func(w io.Writer) error { return decree30.Fill(w, template, doc.Fields()) }
 	}
 
 	err = h.sendLarge(r, requested.file(doc).Name(format), write)
@@ -253,23 +254,24 @@ func isOrdinaryInvitee(state meeting.State, person meeting.PersonID) bool {
 }
 
 // templateKeyPrefix starts the storage key of every custom DOCX template. The rest of the key is the document kind.
-const templateKeyPrefix = kvstore.TemplateKeyPrefix
+const templateKeyPrefix kvstore.Prefix[[]byte] = kvstore.TemplateKeyPrefix
 
 // listTemplates lists the document kinds that have a custom template.
 func (h *OfficialHandler) listTemplates(r httpx.Request) (out protocol.OfficialTemplates, err error) {
-	templates, err := h.KV.List(r.Context(), templateKeyPrefix)
+	templates, err := templateKeyPrefix.List(r.Context(), h.KV)
 	if err != nil {
 		return out, err
 	}
 
 	out = protocol.OfficialTemplates{Templates: []protocol.OfficialTemplate{}}
 	people := h.Registry.Roster().State().People
-	for _, f := range templates {
+	for _, kind := range slices.Sorted(maps.Keys(templates)) {
+		template := templates[kind]
 		out.Templates = append(out.Templates, protocol.OfficialTemplate{
-			ReportKind:   strings.TrimPrefix(f.Name, templateKeyPrefix),
-			Name:         f.Title,
-			UploadedAt:   f.At,
-			UploaderName: people[roster.PersonID(f.By)].Name,
+			ReportKind:   kind,
+			Name:         template.Title,
+			UploadedAt:   template.At,
+			UploaderName: people[roster.PersonID(template.By)].Name,
 		})
 	}
 
@@ -278,7 +280,7 @@ func (h *OfficialHandler) listTemplates(r httpx.Request) (out protocol.OfficialT
 
 // templateStorageKey returns the storage key of the custom template that the URL path identifies. The caller must be
 // a room secretary.
-func templateStorageKey(r httpx.Request) (string, error) {
+func templateStorageKey(r httpx.Request) (kvstore.Key[[]byte], error) {
 	if !r.Caller.Person.IsSecretary() {
 		return "", httpx.ErrNotAllowed
 	}
@@ -286,12 +288,12 @@ func templateStorageKey(r httpx.Request) (string, error) {
 	if !slices.Contains(protocol.TemplateKinds(), kind) && kind != protocol.DraftOpinions {
 		return "", httpx.ErrNotFound
 	}
-	return templateKeyPrefix + kind, nil
+	return templateKeyPrefix.Key(kind), nil
 }
 
 // saveTemplate stores or replaces the custom template of a document kind.
 func (h *OfficialHandler) saveTemplate(r httpx.Request) error {
-	name, err := templateStorageKey(r)
+	key, err := templateStorageKey(r)
 	if err != nil {
 		return err
 	}
@@ -309,7 +311,7 @@ func (h *OfficialHandler) saveTemplate(r httpx.Request) error {
 		return err
 	}
 
-	return h.KV.Put(r.Context(), kvstore.File{Name: name, Title: title, By: r.Caller.ID(), At: h.Now(), Data: data})
+	return key.Put(r.Context(), h.KV, data, kvstore.Metadata{Title: title, By: r.Caller.ID(), At: h.Now()})
 }
 
 // validateTemplate checks the fields of an uploaded template and returns it as DOCX.
@@ -348,11 +350,11 @@ func (h *OfficialHandler) serveSampleTemplate(r httpx.Request) error {
 
 // deleteTemplate removes a custom template, leaving only the standard layout.
 func (h *OfficialHandler) deleteTemplate(r httpx.Request) error {
-	name, err := templateStorageKey(r)
+	key, err := templateStorageKey(r)
 	if err != nil {
 		return err
 	}
-	return h.KV.Delete(r.Context(), name)
+	return key.Delete(r.Context(), h.KV)
 }
 
 // meetingStateFromMainStream returns the meeting state that is built from the meeting's main event stream. It fails if

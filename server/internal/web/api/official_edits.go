@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
-	"fmt"
 	"maps"
 	"net/http"
 	"slices"
@@ -49,23 +48,19 @@ func (e passageEdits) textByPassageID() map[string]string {
 	return out
 }
 
+const editsKeyPrefix kvstore.Prefix[passageEdits] = kvstore.EditedPassageKeyPrefix
+
 // editsStorageKey returns the storage key of a document's edits.
-func editsStorageKey(meetingID string, ref meeting.OfficialRef) string {
-	return kvstore.EditedPassageKeyPrefix + meetingID + "/" + string(ref.Type) + "/" + string(ref.Item) + "/" + ref.Key
+func editsStorageKey(meetingID string, ref meeting.OfficialRef) kvstore.Key[passageEdits] {
+	return editsKeyPrefix.Key(meetingID + "/" + string(ref.Type) + "/" + string(ref.Item) + "/" + ref.Key)
 }
 
 func (h *OfficialHandler) loadEdits(ctx context.Context, meetingID string, ref meeting.OfficialRef) (passageEdits, error) {
-	f, ok, err := h.KV.Open(ctx, editsStorageKey(meetingID, ref))
+	edits, ok, err := editsStorageKey(meetingID, ref).Get(ctx, h.KV)
 	if err != nil || !ok {
 		return passageEdits{}, err
 	}
-
-	out := passageEdits{}
-	if err := json.Unmarshal(f.Data, &out); err != nil {
-		return nil, fmt.Errorf("decode edits in %s: %w", f.Name, err)
-	}
-
-	return out, nil
+	return edits, nil
 }
 
 // serveDraftText returns a generated document's passages with manual edits applied.
@@ -171,7 +166,7 @@ func (h *OfficialHandler) editDraftText(r httpx.Request, body protocol.PassageCh
 
 	if !maps.Equal(next, edits) {
 		maps.Copy(stored, next)
-		data, err := json.Marshal(stored)
+		data, err := json.Marshal(stored) // only to check the stored size
 		if err != nil {
 			return out, err
 		}
@@ -179,13 +174,8 @@ func (h *OfficialHandler) editDraftText(r httpx.Request, body protocol.PassageCh
 			return out, httpx.NewError(http.StatusConflict, string(meeting.TooMany), "passages")
 		}
 
-		err = h.KV.Put(r.Context(), kvstore.File{
-			Name: editsStorageKey(r.PathValue("meeting"), doc.ref),
-			By:   r.Caller.ID(),
-			At:   h.Now(),
-			Data: data,
-		})
-		if err != nil {
+		key := editsStorageKey(r.PathValue("meeting"), doc.ref)
+		if err := key.Put(r.Context(), h.KV, stored, kvstore.Metadata{By: r.Caller.ID(), At: h.Now()}); err != nil {
 			return out, err
 		}
 	}

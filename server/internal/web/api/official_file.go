@@ -6,6 +6,7 @@ import (
 	"errors"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"phonghop/server/internal/officialdocs/decree30"
@@ -68,13 +69,13 @@ func (h *OfficialHandler) withStatistics(r httpx.Request, t officialText) (offic
 
 // storeFilledTemplate returns the hash of the PDF that the office's template gives for a generated text.
 func (h *OfficialHandler) storeFilledTemplate(ctx context.Context, t officialText) (string, error) {
-	template, ok, err := h.KV.Open(ctx, templateKeyPrefix+string(t.history.Kind))
+	template, ok, err := templateKeyPrefix.Key(string(t.history.Kind)).Get(ctx, h.KV)
 	if err != nil {
 		return "", err
 	}
 
 	var docx bytes.Buffer
-	if !ok || decree30.Fill(&docx, template.Data, t.Fields()) != nil {
+	if !ok || decree30.Fill(&docx, template, t.Fields()) != nil {
 		return "", httpx.NewBadRequestError("template")
 	}
 
@@ -172,8 +173,8 @@ func (h *OfficialHandler) storeWithOverlays(ctx context.Context, hash string, ov
 
 // addDraftFacts adds the data that is needed to finish a text. An unreadable file has no blanks; submitting it reports the error.
 func (h *OfficialHandler) addDraftFacts(r httpx.Request, o officialRequest, status *protocol.OfficialStatus) error {
-	templates, err := h.KV.List(r.Context(), templateKeyPrefix+string(o.ref.Type))
-	status.HasTemplate = len(templates) > 0
+	kinds, err := templateKeyPrefix.IDs(r.Context(), h.KV)
+	status.HasTemplate = slices.ContainsFunc(kinds, func(kind string) bool { return strings.HasPrefix(kind, string(o.ref.Type)) })
 	if err != nil {
 		return err
 	}

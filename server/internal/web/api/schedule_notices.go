@@ -19,7 +19,7 @@ import (
 )
 
 // scheduleNoticeKeyPrefix, followed by a meeting ID, is the storage key of the ID of the meeting's last handled change.
-const scheduleNoticeKeyPrefix = "schedule-notice/"
+const scheduleNoticeKeyPrefix kvstore.Prefix[string] = "schedule-notice/"
 
 // scheduleAnnouncer e-mails the invitees of cancelled and rescheduled meetings (SPEC H34). It derives the e-mails from
 // the meetings' committed state, so neither a lost request nor a crash can skip them. It is safe for concurrent use.
@@ -72,15 +72,15 @@ func scheduleChangeID(meetingID string, s meeting.State) string {
 
 func (a *scheduleAnnouncer) announceChange(ctx context.Context, meetingID string) error {
 	h := a.handler
-	key := scheduleNoticeKeyPrefix + meetingID
+	key := scheduleNoticeKeyPrefix.Key(meetingID)
 
 	state, err := h.Registry.Meetings().UnfilteredState(ctx, meetingID)
 	if err != nil || scheduleChangeID(meetingID, state) == "" {
 		return err
 	}
 
-	stored, _, err := h.KV.Open(ctx, key)
-	if err != nil || string(stored.Data) == scheduleChangeID(meetingID, state) {
+	handledID, _, err := key.Get(ctx, h.KV)
+	if err != nil || handledID == scheduleChangeID(meetingID, state) {
 		return err
 	}
 
@@ -106,7 +106,7 @@ func (a *scheduleAnnouncer) announceChange(ctx context.Context, meetingID string
 		return err
 	}
 
-	return h.KV.Put(ctx, kvstore.File{Name: key, At: inv.At, Data: []byte(changeID)})
+	return key.Put(ctx, h.KV, changeID, kvstore.Metadata{At: inv.At})
 }
 
 // maxNoticeDelay is how long after the planned start a notice is still worth sending.

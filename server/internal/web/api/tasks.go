@@ -93,7 +93,7 @@ func (h *TaskHandler) listMeetingTasks(r httpx.Request) (protocol.MeetingTasks, 
 
 // calendarStorageKeyPrefix, followed by a person ID, is the storage key of the secret token in that person's calendar
 // feed URL.
-const calendarStorageKeyPrefix = "calendar/"
+const calendarStorageKeyPrefix kvstore.Prefix[string] = "calendar/"
 
 func calendarAddress(person, key string) protocol.TaskCalendar {
 	return protocol.TaskCalendar{Path: protocol.GetCalendarFeed.At(person, key).Path}
@@ -102,7 +102,7 @@ func calendarAddress(person, key string) protocol.TaskCalendar {
 // loadCalendarSecret returns the secret part of a person's calendar address. It returns "" if there is none, or if the
 // person's PIN was changed in any room after the secret was created.
 func (h *TaskHandler) loadCalendarSecret(ctx context.Context, person roster.PersonID) (string, error) {
-	f, ok, err := h.KV.Open(ctx, calendarStorageKeyPrefix+string(person))
+	secret, ok, err := calendarStorageKeyPrefix.Key(string(person)).Record(ctx, h.KV)
 	if err != nil || !ok {
 		return "", err
 	}
@@ -111,11 +111,11 @@ func (h *TaskHandler) loadCalendarSecret(ctx context.Context, person roster.Pers
 	if errors.Is(err, account.ErrNoPINOrPassword) {
 		return "", nil
 	}
-	if err != nil || f.Title != strconv.FormatInt(generation, 10) {
+	if err != nil || secret.Title != strconv.FormatInt(generation, 10) {
 		return "", err
 	}
 
-	return string(f.Data), nil
+	return secret.Value, nil
 }
 
 // serveCalendarAddress returns the secret URL of the caller's calendar feed, if the caller has one.
@@ -136,19 +136,17 @@ func (h *TaskHandler) replaceCalendarAddress(r httpx.Request) (out protocol.Task
 
 	key := rand.Text()
 	// The title ties the token to the current PIN: the generation increases with every change of the PIN.
-	err = h.KV.Put(r.Context(), kvstore.File{
-		Name:  calendarStorageKeyPrefix + r.Caller.ID(),
+	err = calendarStorageKeyPrefix.Key(r.Caller.ID()).Put(r.Context(), h.KV, key, kvstore.Metadata{
 		Title: strconv.FormatInt(generation, 10),
 		By:    r.Caller.ID(),
 		At:    h.Now(),
-		Data:  []byte(key),
 	})
 
 	return calendarAddress(r.Caller.ID(), key), err
 }
 
 func (h *TaskHandler) deleteCalendarAddress(r httpx.Request) error {
-	return h.KV.Delete(r.Context(), calendarStorageKeyPrefix+r.Caller.ID())
+	return calendarStorageKeyPrefix.Key(r.Caller.ID()).Delete(r.Context(), h.KV)
 }
 
 // serveCalendarFeed serves task deadlines to calendar apps, which cannot sign in. The secret URL is the only

@@ -10,7 +10,6 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -33,7 +32,7 @@ const MaxBytes = 500 << 20
 // ErrNotInstaller means that a file's name or content is not that of a client's installer.
 var ErrNotInstaller = errors.New("not an installer of the client")
 
-const keyPrefix = "installer/"
+const keyPrefix kvstore.Prefix[Installer] = "installer/"
 
 // saltBytes is the number of random bytes that precede an installer in its blob. Blobs with equal content are shared, so
 // without them removing an installer could delete a document.
@@ -90,14 +89,14 @@ func NewStore(kv kvstore.Store, blobs BlobStore, dataDir string) *Store {
 
 // List returns the installers, sorted by ID.
 func (s *Store) List(ctx context.Context) ([]Installer, error) {
-	files, err := s.kv.List(ctx, keyPrefix)
+	ids, err := keyPrefix.IDs(ctx, s.kv)
 	if err != nil {
 		return nil, err
 	}
 
 	var out []Installer
-	for _, f := range files {
-		in, err := s.load(ctx, strings.TrimPrefix(f.Name, keyPrefix))
+	for _, id := range ids {
+		in, err := s.load(ctx, id)
 		if err == nil {
 			out = append(out, in)
 		} else if !errors.Is(err, fs.ErrNotExist) {
@@ -113,7 +112,7 @@ func (s *Store) load(ctx context.Context, id string) (in Installer, err error) {
 		return in, fs.ErrNotExist
 	}
 
-	f, ok, err := s.kv.Open(ctx, keyPrefix+id)
+	in, ok, err := keyPrefix.Key(id).Get(ctx, s.kv)
 	if err != nil {
 		return in, err
 	}
@@ -121,8 +120,7 @@ func (s *Store) load(ctx context.Context, id string) (in Installer, err error) {
 		return in, fs.ErrNotExist
 	}
 
-	err = json.Unmarshal(f.Data, &in)
-	return in, err
+	return in, nil
 }
 
 // Put stores a file and replaces the installer with the same ID. by is the ID of the person who uploads it. It returns
@@ -158,13 +156,8 @@ func (s *Store) Put(ctx context.Context, name string, content io.Reader, by stri
 	in.BlobHash = stored.Hash
 	in.UploadedAt = at
 
-	data, err := json.Marshal(in)
-	if err != nil {
-		return Installer{}, err
-	}
-
 	return in, s.replace(ctx, in.ID, func() error {
-		return s.kv.Put(ctx, kvstore.File{Name: keyPrefix + in.ID, Title: in.Name, By: by, At: at, Data: data})
+		return keyPrefix.Key(in.ID).Put(ctx, s.kv, in, kvstore.Metadata{Title: in.Name, By: by, At: at})
 	})
 }
 
@@ -200,7 +193,7 @@ func (s *Store) Remove(ctx context.Context, id string) error {
 	if _, err := s.load(ctx, id); errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
-	return s.replace(ctx, id, func() error { return s.kv.Delete(ctx, keyPrefix+id) })
+	return s.replace(ctx, id, func() error { return keyPrefix.Key(id).Delete(ctx, s.kv) })
 }
 
 // replace runs change, and then deletes the content that the entry had before.

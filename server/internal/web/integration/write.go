@@ -28,9 +28,9 @@ const (
 	MaxIdempotencyKey = 255
 
 	// requestPrefix, followed by a meeting's ID, names the key-value entry of the request that created the meeting. Its
-	// title is the request's digest, and its data is requestComplete once all commands were executed.
-	requestPrefix   = "api/request/"
-	requestComplete = "complete"
+	// title is the request's digest, and its value is requestComplete once all commands were executed.
+	requestPrefix   kvstore.Prefix[string] = "api/request/"
+	requestComplete                        = "complete"
 )
 
 var errOwnerNotAllowed = &meeting.Refusal{Code: protocol.CodeAPIOwnerNotAllowed}
@@ -74,8 +74,8 @@ func (s *Service) CreateMeeting(
 	}
 
 	id = meetingIDPrefix(caller) + digest(idempotencyKey)[:24]
-	record := kvstore.File{
-		Name:  requestPrefix + id,
+	key := requestPrefix.Key(id)
+	metadata := kvstore.Metadata{
 		Title: digest(string(canonical)),
 		By:    string(caller.Owner),
 		At:    s.Registry.Now(),
@@ -84,7 +84,7 @@ func (s *Service) CreateMeeting(
 	s.createMu.Lock()
 	defer s.createMu.Unlock()
 
-	earlier, _, err := s.KV.Open(ctx, record.Name)
+	earlier, _, err := key.Record(ctx, s.KV)
 	if err != nil {
 		return "", false, err
 	}
@@ -93,9 +93,9 @@ func (s *Service) CreateMeeting(
 	switch {
 	case err != nil:
 		return "", false, err
-	case state.Exists() && earlier.Title != record.Title:
+	case state.Exists() && earlier.Title != metadata.Title:
 		return "", false, &meeting.Refusal{Code: protocol.CodeIdempotencyConflict, What: IdempotencyKeyHeader}
-	case state.Exists() && string(earlier.Data) == requestComplete:
+	case state.Exists() && earlier.Value == requestComplete:
 		return id, false, nil
 	}
 
@@ -103,7 +103,7 @@ func (s *Service) CreateMeeting(
 	if err != nil {
 		return "", false, err
 	}
-	if err := s.KV.Put(ctx, record); err != nil {
+	if err := key.Put(ctx, s.KV, "", metadata); err != nil {
 		return "", false, err
 	}
 
@@ -116,8 +116,7 @@ func (s *Service) CreateMeeting(
 		}
 	}
 
-	record.Data = []byte(requestComplete)
-	return id, true, s.KV.Put(ctx, record)
+	return id, true, key.Put(ctx, s.KV, requestComplete, metadata)
 }
 
 // isDoneIn reports whether an interrupted request has executed the step. The step is not repeated, because a secretary

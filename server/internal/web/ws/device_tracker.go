@@ -2,7 +2,7 @@ package ws
 
 import (
 	"context"
-	"encoding/json"
+	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -13,11 +13,13 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// These constants define how DeviceTracker stores its records, and the limits that apply to them.
+// deviceRecordsStoreKey names the records of all devices, by session ID.
+const deviceRecordsStoreKey kvstore.Key[map[string]DeviceRecord] = "devices/last-seen"
+
+// These constants limit the records of a DeviceTracker.
 const (
-	deviceRecordsStoreKey = "devices/last-seen" // key in the key-value store
-	maxTrackedDevices     = 5_000               // the least recently seen are evicted first
-	deviceSaveInterval    = 10 * time.Minute    // a power cut loses at most this much
+	maxTrackedDevices  = 5_000            // the least recently seen are evicted first
+	deviceSaveInterval = 10 * time.Minute // a power cut loses at most this much
 )
 
 // DeviceRecord holds what a device reported about itself, and when it was last seen.
@@ -95,16 +97,12 @@ func (t *DeviceTracker) load(ctx context.Context) error {
 		return nil
 	}
 
-	f, ok, err := t.store.Open(ctx, deviceRecordsStoreKey)
-	if err != nil {
+	saved, _, err := deviceRecordsStoreKey.Get(ctx, t.store)
+	if err != nil && !errors.Is(err, kvstore.ErrDecode) { // the next save replaces a corrupt file
 		return err
 	}
 
 	t.recordsLoaded = true
-	saved := map[string]DeviceRecord{}
-	if ok && json.Unmarshal(f.Data, &saved) != nil {
-		return nil // the next save replaces the corrupt file
-	}
 
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -143,14 +141,10 @@ func (t *DeviceTracker) save(ctx context.Context, force bool) error {
 	}
 
 	t.mu.Lock()
-	data, err := json.Marshal(t.recordsBySessionID)
+	records := maps.Clone(t.recordsBySessionID)
 	t.mu.Unlock()
 
-	if err != nil {
-		return err
-	}
-
-	return t.store.Put(ctx, kvstore.File{Name: deviceRecordsStoreKey, At: now.UTC().Truncate(time.Second), Data: data})
+	return deviceRecordsStoreKey.Put(ctx, t.store, records, kvstore.Metadata{At: now.UTC().Truncate(time.Second)})
 }
 
 // userAgentToOSPairs maps User-Agent substrings to operating systems. The first match wins.

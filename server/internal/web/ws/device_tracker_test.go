@@ -79,7 +79,7 @@ func TestDevicesAreRemembered(t *testing.T) {
 	clock := func() time.Time { return now }
 	h := NewDeviceTracker(store, clock)
 	written := func() bool {
-		f, _, _ := store.Open(t.Context(), deviceRecordsStoreKey)
+		f, _, _ := store.Open(t.Context(), string(deviceRecordsStoreKey))
 		return f.At.Equal(now)
 	}
 

@@ -11,6 +11,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/tls"
+	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -34,8 +35,10 @@ type Config struct {
 	Dial func(ctx context.Context) (net.Conn, error)
 }
 
+// positionKey names the ID of the last record that counts as sent.
+const positionKey kvstore.Key[int64] = "audit/syslog-position"
+
 const (
-	positionKey  = "audit/syslog-position"
 	batchSize    = 500
 	pollInterval = 2 * time.Second
 	retryDelay   = 10 * time.Second
@@ -89,12 +92,11 @@ func (f *Forwarder) dial(ctx context.Context) (net.Conn, error) {
 
 // forward sends records on one connection, until that fails or ctx is done. It always returns an error.
 func (f *Forwarder) forward(ctx context.Context) error {
-	stored, _, err := f.KV.Open(ctx, positionKey)
-	if err != nil {
+	sentID, _, err := positionKey.Get(ctx, f.KV) // 0 if missing or unreadable: the whole log is sent
+	if err != nil && !errors.Is(err, kvstore.ErrDecode) {
 		return err
 	}
 
-	sentID, _ := strconv.ParseInt(string(stored.Data), 10, 64) // 0 at first: the whole log is sent
 	conn, err := f.dial(ctx)
 	if err != nil {
 		return err
@@ -128,7 +130,7 @@ func (f *Forwarder) forward(ctx context.Context) error {
 		}
 
 		if unconfirmedID > confirmedID && !time.Now().Before(confirmAt) {
-			err := f.KV.Put(ctx, kvstore.File{Name: positionKey, At: time.Now(), Data: strconv.AppendInt(nil, unconfirmedID, 10)})
+			err := positionKey.Put(ctx, f.KV, unconfirmedID, kvstore.Metadata{At: time.Now()})
 			if err != nil {
 				return err
 			}

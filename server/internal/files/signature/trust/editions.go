@@ -15,23 +15,18 @@ const maxEarlierEditions = 13
 // request to a worker.
 const maxEditionBytes = 8 << 20
 
-func editionPrefix(id string) string { return "replaced-list/" + id + "/" }
-
-// editionKey returns a key that sorts by the time at which an edition was issued.
-func editionKey(id string, issued time.Time) string {
-	return editionPrefix(id) + issued.UTC().Format(time.RFC3339)
+// editionPrefix names the replaced editions of the list with this ID, in DER.
+func editionPrefix(id string) kvstore.Prefix[[]byte] {
+	return kvstore.Prefix[[]byte]("replaced-list/" + id + "/")
 }
+
+// editionID returns an ID that sorts by the time at which an edition was issued.
+func editionID(issued time.Time) string { return issued.UTC().Format(time.RFC3339) }
 
 // keepEdition stores a list that is about to be replaced.
 func (s *Store) keepEdition(ctx context.Context, old entry, by string, at time.Time) error {
-	err := s.kv.Put(ctx, kvstore.File{
-		Name:  editionKey(old.ID, old.ValidFrom),
-		Title: old.Name,
-		By:    by,
-		At:    at,
-		Data:  old.der,
-	})
-	if err != nil {
+	key := editionPrefix(old.ID).Key(editionID(old.ValidFrom))
+	if err := key.Put(ctx, s.kv, old.der, kvstore.Metadata{Title: old.Name, By: by, At: at}); err != nil {
 		return err
 	}
 
@@ -39,9 +34,9 @@ func (s *Store) keepEdition(ctx context.Context, old entry, by string, at time.T
 }
 
 func (s *Store) pruneEditions(ctx context.Context, id string, keep int) error {
-	all, err := s.kv.List(ctx, editionPrefix(id))
+	all, err := editionPrefix(id).IDs(ctx, s.kv)
 	for ; err == nil && len(all) > keep; all = all[1:] {
-		err = s.kv.Delete(ctx, all[0].Name)
+		err = editionPrefix(id).Key(all[0]).Delete(ctx, s.kv)
 	}
 	return err
 }
@@ -62,28 +57,31 @@ func (s *Store) CurrentAndAt(ctx context.Context, times []time.Time) (*Set, erro
 			continue
 		}
 
-		editions, err := s.kv.List(ctx, editionPrefix(e.ID))
+		editions, err := editionPrefix(e.ID).IDs(ctx, s.kv)
 		if err != nil {
 			return nil, err
 		}
 
-		next := editionKey(e.ID, e.ValidFrom)
-		for _, f := range slices.Backward(editions) {
+		next := editionID(e.ValidFrom)
+		for _, edition := range slices.Backward(editions) {
 			wasNewest := slices.ContainsFunc(times, func(t time.Time) bool {
-				return f.Name <= editionKey(e.ID, t) && editionKey(e.ID, t) < next
+				return edition <= editionID(t) && editionID(t) < next
 			})
-			next = f.Name
+			next = edition
 
 			if !wasNewest {
 				continue
 			}
-			if f, _, err = s.kv.Open(ctx, f.Name); err != nil {
+
+			der, _, err := editionPrefix(e.ID).Key(edition).Get(ctx, s.kv)
+			if err != nil {
 				return nil, err
 			}
 
-			if size := len(e.der) + len(f.Data); totalBytes+size <= maxEditionBytes {
+			size := len(e.der) + len(der)
+			if totalBytes+size <= maxEditionBytes {
 				totalBytes += size
-				out.entries = append(out.entries, parseFile(f.Data)...)
+				out.entries = append(out.entries, parseFile(der)...)
 			}
 		}
 	}

@@ -22,6 +22,9 @@ import (
 	"phonghop/shared/protocol"
 )
 
+// entryPrefix names the certificates and revocation lists that administrators added, in DER.
+const entryPrefix kvstore.Prefix[[]byte] = kvstore.TrustKeyPrefix
+
 // RejectedError is the reason why Store.Add did not accept a file: one of the protocol.TrustRejected constants.
 type RejectedError string
 
@@ -74,16 +77,13 @@ func (s *Store) load(ctx context.Context) (*Set, error) {
 		}
 	}
 
-	stored, err := s.kv.List(ctx, kvstore.TrustKeyPrefix)
+	stored, err := entryPrefix.All(ctx, s.kv)
 	if err != nil {
 		return nil, err
 	}
 
-	for _, f := range stored {
-		if f, _, err = s.kv.Open(ctx, f.Name); err != nil {
-			return nil, err
-		}
-		add(f.Data, false)
+	for _, id := range slices.Sorted(maps.Keys(stored)) {
+		add(stored[id], false)
 	}
 
 	s.cached = newSet(byID)
@@ -146,13 +146,7 @@ func (s *Store) Add(ctx context.Context, data []byte, by string, at time.Time) e
 	}
 
 	for _, e := range added {
-		if err := s.kv.Put(ctx, kvstore.File{
-			Name:  kvstore.TrustKeyPrefix + e.ID,
-			Title: e.Name,
-			By:    by,
-			At:    at,
-			Data:  e.der,
-		}); err != nil {
+		if err := entryPrefix.Key(e.ID).Put(ctx, s.kv, e.der, kvstore.Metadata{Title: e.Name, By: by, At: at}); err != nil {
 			return err
 		}
 	}
@@ -203,5 +197,5 @@ func (s *Store) Remove(ctx context.Context, id string) error {
 	if err := s.pruneEditions(ctx, id, 0); err != nil {
 		return err
 	}
-	return s.kv.Delete(ctx, kvstore.TrustKeyPrefix+id)
+	return entryPrefix.Key(id).Delete(ctx, s.kv)
 }

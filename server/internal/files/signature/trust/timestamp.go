@@ -12,24 +12,24 @@ import (
 	"phonghop/server/internal/store/kvstore"
 )
 
-// timestampServerKey names the file that holds the URL of the room's timestamp server.
-const timestampServerKey = "timestamp-server"
+// timestampServerKey names the URL of the room's timestamp server.
+const timestampServerKey kvstore.Key[string] = "timestamp-server"
 
 // ErrNoTimestampServer means that the room has no timestamp server.
 var ErrNoTimestampServer = errors.New("no timestamp server is set")
 
 // TimestampServer returns the URL of the room's timestamp server, or "" if it has none.
 func (s *Store) TimestampServer(ctx context.Context) (string, error) {
-	f, _, err := s.kv.Open(ctx, timestampServerKey)
-	return string(f.Data), err
+	url, _, err := timestampServerKey.Get(ctx, s.kv)
+	return url, err
 }
 
 // SetTimestampServer saves the URL, which is "" for none. by is the ID of the person who sets it.
 func (s *Store) SetTimestampServer(ctx context.Context, url, by string, at time.Time) error {
 	if url == "" {
-		return s.kv.Delete(ctx, timestampServerKey)
+		return timestampServerKey.Delete(ctx, s.kv)
 	}
-	return s.kv.Put(ctx, kvstore.File{Name: timestampServerKey, By: by, At: at, Data: []byte(url)})
+	return timestampServerKey.Put(ctx, s.kv, url, kvstore.Metadata{By: by, At: at})
 }
 
 // ErrUntrustedAuthority means that the timestamp server's certificate does not chain to a trusted one, or is revoked.
