@@ -60,6 +60,8 @@ var absencePart = statePart{
 	},
 }
 
+var _ = declareEvents(StreamAbsence, State.applyAbsence, AbsenceExplained{})
+
 func (s State) applyAbsence(e Event) State {
 	if b, ok := e.Body.(AbsenceExplained); ok {
 		s.AbsenceReasons = withEntry(s.AbsenceReasons, b.Person, b.Reason)

@@ -153,6 +153,20 @@ func (ItemChanged) Kind() string    { return "item.changed" }
 func (AudienceSet) Kind() string    { return "item.audience_set" }
 func (ItemDetailsSet) Kind() string { return "item.details_set" }
 
+var (
+	_ = declare(command[AddItem]{decide: (*decision).addItem, by: (*decision).requireSecretary, onShelf: (*decision).addFolder})
+	_ = declare(command[ChangeItem]{
+		decide:  (*decision).changeItem,
+		by:      (*decision).requireSecretary,
+		onShelf: (*decision).renameFolder,
+	})
+	_ = declare(command[SetAudience]{
+		decide:  (*decision).setAudience,
+		by:      (*decision).requireSecretary,
+		onShelf: (*decision).setFolderAudience,
+	})
+)
+
 // ItemDetails returns an agenda item's details. It reads them from the item's Content if that is loaded, and otherwise
 // from the public agenda. The public agenda has no details for a restricted item, so the result may be empty.
 func (s State) ItemDetails(id ItemID) ItemDetails {
@@ -160,25 +174,6 @@ func (s State) ItemDetails(id ItemID) ItemDetails {
 		return c.Details
 	}
 	return s.Items[id].Details
-}
-
-func (d *decision) decideAgendaCommand(c Command) error {
-	switch c := c.(type) {
-	case AddItem:
-		return d.addItem(c)
-	case ChangeItem:
-		return d.changeItem(c)
-	case MoveItem:
-		return d.moveItem(c)
-	case RemoveItem:
-		return d.removeItem(c)
-	case RestoreItem:
-		return d.restoreItem(c)
-	case SetAudience:
-		return d.setAudience(c)
-	}
-
-	return newRefusal(UnknownKind, c.Kind())
 }
 
 // checkRetriedItem returns nil if the command repeats the one that added the item.
@@ -427,6 +422,16 @@ func moveBefore[T comparable](list []T, id, before T) []T {
 	return out
 }
 
+var _ = declareEvents(StreamMeeting, State.applyAgenda,
+	ItemAdded{},
+	ItemChanged{},
+	ItemMoved{},
+	ItemRemoved{},
+	AudienceSet{},
+	ItemStateSet{},
+	QuestionsEnabled{},
+)
+
 func (s State) applyAgenda(e Event) State {
 	switch b := e.Body.(type) {
 	case ItemAdded:
@@ -453,8 +458,6 @@ func (s State) applyAgenda(e Event) State {
 		}
 	case ItemStateSet:
 		return s.applyItemState(b, e.At)
-	case GuestPresenceSet:
-		return s.applyGuestPresence(b, e)
 	case QuestionsEnabled:
 		return s.withQuestionsEnabled(b.On)
 	}
@@ -501,4 +504,16 @@ func (s State) applyItemAdded(b ItemAdded, at time.Time) State {
 func (s State) withItem(i AgendaItem) State {
 	s.Items = withEntry(s.Items, i.ID, i)
 	return s
+}
+
+var _ = declareEvents(StreamItem, inItem(Content.applyItemTexts), ItemDetailsSet{}, ItemReasonSet{})
+
+func (c Content) applyItemTexts(e Event) (Content, bool) {
+	switch b := e.Body.(type) {
+	case ItemDetailsSet:
+		c.Details = b.Details
+	case ItemReasonSet:
+		c.Reason = b.Reason
+	}
+	return c, true
 }

@@ -56,6 +56,16 @@ func (RestoreItem) Kind() string { return "item.restore" }
 func (ItemMoved) Kind() string   { return "item.moved" }
 func (ItemRemoved) Kind() string { return "item.removed" }
 
+var (
+	_ = declare(command[MoveItem]{decide: (*decision).moveItem, by: (*decision).requireSecretary})
+	_ = declare(command[RemoveItem]{
+		decide:  (*decision).removeItem,
+		by:      (*decision).requireSecretary,
+		onShelf: (*decision).removeFolder,
+	})
+	_ = declare(command[RestoreItem]{decide: (*decision).restoreItem, by: (*decision).requireSecretary})
+)
+
 // SubItems returns the sub-items of an item, in order.
 func (s State) SubItems(id ItemID) []ItemID {
 	if id == "" {

@@ -1,9 +1,8 @@
 package meeting
 
 import (
+	"reflect"
 	"slices"
-
-	"phonghop/shared/domain/official"
 )
 
 // Apply returns the state after one event. It is deterministic and never fails: an event of an unknown kind, or one
@@ -11,97 +10,55 @@ import (
 //
 // An event changes only its own stream's part of the state, so each stream can be resumed independently.
 func Apply(s State, e Event) State {
-	if r, ok := e.rules(); ok {
-		return r.apply(s, e)
+	apply, isKnown := applyByEvent[eventKey{e.Stream.Kind, reflect.TypeOf(e.Body)}]
+	if _, isValidStream := e.rules(); !isKnown || !isValidStream {
+		return s
 	}
-	return s
+	return apply(s, e)
 }
 
-func (s State) applyItemStreamEvent(e Event) State {
-	if next, changed := s.Contents[e.Item].apply(e); changed {
-		s.Contents = withEntry(s.Contents, e.Item, next)
-	}
-	return s
+type eventKey struct {
+	stream StreamKind
+	body   reflect.Type
 }
 
-func (s State) applyMeetingStreamEvent(e Event) State {
-	switch b := e.Body.(type) {
-	case Created:
-		return s.applyCreatedEvent(b)
-	case Described:
-		return s.applyNewDescription(b, e.At)
-	case ParticipantSet:
-		return s.withParticipant(b.Participant)
-	case ParticipantRemoved:
-		return s.withoutParticipant(b.Person)
-	case RSVPGiven, InvitedReminded:
-		return s.applyRSVP(e)
-	case UnitInvited:
-		return s.applyUnitInvitation(b)
-	case PresenceRecorded:
-		return s.applyPresence(b, e)
-	case AttendanceCorrected:
-		return s.applyAttendanceCorrection(b, e.By)
-	case SeatsArranged, SeatAssigned:
-		return s.applySeatingEvent(b)
-	case ActingAllowed, ActingTaken, ActingEnded, ChairDisconnected, ChairReconnected:
-		return s.applyActingForChair(e)
-	case AnnouncementMade:
-		s.Announcements = s.Announcements.Add(e.toAnnouncement(b))
-	case ProjectorViewSet:
-		s.ProjectorView = b.Show
-	case SpeakerClockSet:
-		s.ShowSpeakerClock = b.On
-	case ClockDoubted, ClockCorrected:
-		return s.applyClockEvent(b)
-	case MeetingTakenOver:
-		s.TakenOver = AdminTakeoverRecord{e.By, e.At}
-		s.IsUnitDraft = false
-	case official.Event:
-		s.Official = s.Official.Apply(b, e.action())
-	case MeetingDiscarded:
-		return s.applyMeetingDiscarded(e, b)
-	case MeetingCancelled:
-		s.Cancelled = CancellationRecord{Reason: b.Reason, By: e.By, At: e.At}
-	case MeetingPublished, SittingStarted, SittingPaused, SittingResumed, SittingEnded, MeetingClosed, ChairPassed:
-		return s.applyPhaseEvent(e)
-	default:
-		s.Consultation = s.Consultation.apply(e)
-		return s.applyAgenda(e)
-	}
+// declareEvents fills these tables while the package is initialised. They never change afterwards.
+var (
+	applyByEvent = map[eventKey]func(State, Event) State{}
+	// eventTypeByKind has the events of version 1. If a kind gets a new version, DecodeBody must convert the older ones.
+	eventTypeByKind = map[string]reflect.Type{}
+)
 
-	return s
+// declareEvent makes the event B known to the codec, and applies it in streams of one kind. apply must change only that
+// stream's part of the state. Call it beside the event, as `var _ = declareEvent(…)`.
+func declareEvent[B Body](stream StreamKind, apply func(State, B, Event) State) struct{} {
+	var zero B
+	return declareEvents(stream, func(s State, e Event) State { return apply(s, e.Body.(B), e) }, zero)
 }
 
-// apply applies an event of the item's stream.
-func (c Content) apply(e Event) (Content, bool) {
-	switch b := e.Body.(type) {
-	case ItemDetailsSet:
-		c.Details = b.Details
-	case ItemReasonSet:
-		c.Reason = b.Reason
-	case PresenterSet, PresenterRequested, PresenterRequestCancelled, PageShown, FollowersRecalled, FollowersHeld:
-		c = c.applyPresentation(e)
-	case AnnouncementMade:
-		c.Announcements = c.Announcements.Add(e.toAnnouncement(b))
-	case RecusalSet:
-		c = c.withRecusal(b)
-	case InkOpened:
-		c.InkOpen = true
-	case InkClosed:
-		c.InkOpen = false
-	case FloorRequested, FloorRequestCancelled, FloorRequestMoved, FloorRequestsSorted, FloorGiven, SpeechLimited,
-		SpeechEnded, SpeakerListClosed, FloorCleared, QuestionAsked, QuestionStateSet:
-		return c.applyFloor(e)
-	case ConclusionRecorded, ConclusionApproved:
-		return c.applyConclusion(e)
-	case official.Event:
-		c.Official = c.Official.Apply(b, e.action())
-	default:
-		return c.applyDocument(e)
+// declareEvents is like declareEvent for events that share a function. It panics if an event is declared twice for a stream, or
+// if two types have the same kind.
+func declareEvents(stream StreamKind, apply func(State, Event) State, bodies ...Body) struct{} {
+	for _, b := range bodies {
+		key := eventKey{stream, reflect.TypeOf(b)}
+		other, isTaken := eventTypeByKind[b.Kind()]
+		if applyByEvent[key] != nil || (isTaken && other != key.body) {
+			panic("event " + b.Kind() + " is declared twice")
+		}
+		applyByEvent[key] = apply
+		eventTypeByKind[b.Kind()] = key.body
 	}
+	return struct{}{}
+}
 
-	return c, true
+// inItem adapts a function that applies an event to an item's content, and reports whether the content changed.
+func inItem(apply func(Content, Event) (Content, bool)) func(State, Event) State {
+	return func(s State, e Event) State {
+		if next, changed := apply(s.Contents[e.Item], e); changed {
+			s.Contents = withEntry(s.Contents, e.Item, next)
+		}
+		return s
+	}
 }
 
 func without[T comparable](list []T, x T) []T {

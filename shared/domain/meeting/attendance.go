@@ -39,6 +39,8 @@ func (RecordPresence) Kind() string { return "presence.record" }
 // Kind implements Body.
 func (PresenceRecorded) Kind() string { return "presence.recorded" }
 
+var _ = declare(command[RecordPresence]{decide: (*decision).recordPresence, ignoresVoteBase: true})
+
 // Quorum counts the members who are present now. If the rule lets stand-ins (substitutes) vote, a present stand-in
 // counts in place of the member they represent. Members attending by telephone are not counted.
 func (s State) Quorum(rule poll.Rule) attendance.Quorum {
@@ -260,6 +262,8 @@ func (d *decision) checkInPresiding(register attendance.Register, who PersonID) 
 	d.emit("", PresenceRecorded{People: []PersonID{who}, As: attendance.Present})
 	return nil
 }
+
+var _ = declareEvent(StreamMeeting, State.applyPresence)
 
 func (s State) applyPresence(b PresenceRecorded, e Event) State {
 	people := slices.DeleteFunc(slices.Clone(b.People), func(who PersonID) bool {

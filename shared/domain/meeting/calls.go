@@ -64,10 +64,24 @@ func (ServiceRequested) Kind() string { return "service.requested" }
 func (ServiceStateSet) Kind() string  { return "service.state_set" }
 func (AnnouncementMade) Kind() string { return "announcement.made" }
 
+var (
+	_ = declare(command[RequestService]{decide: (*decision).requestService})
+	_ = declare(command[SetServiceState]{decide: (*decision).setServiceState})
+	_ = declare(command[Announce]{decide: (*decision).announce})
+)
+
 // mayReadInbox reports whether a person may read an inbox. Only its owner may.
 func (s State) mayReadInbox(who PersonID, st Stream) bool {
 	return who == st.Person && s.Phase != Draft && s.MaySeeMeeting(who) && !s.IsProjector(who)
 }
+
+var _ = declareEvents(StreamInbox, State.applyInboxEvent,
+	AnnouncementMade{},
+	ServiceRequested{},
+	ServiceStateSet{},
+	AbsenceExplained{},
+	AnswerRecorded{},
+)
 
 // applyInboxEvent applies an event of an inbox stream.
 func (s State) applyInboxEvent(e Event) State {
@@ -109,20 +123,6 @@ func (e Event) applyToServiceRequests(all secretariat.ServiceRequests) secretari
 	}
 
 	return all
-}
-
-// decideServiceCommand validates a service request command or an announcement command and emits the resulting events.
-func (d *decision) decideServiceCommand(c Command) error {
-	switch c := c.(type) {
-	case RequestService:
-		return d.requestService(c)
-	case SetServiceState:
-		return d.setServiceState(c)
-	case Announce:
-		return d.announce(c)
-	}
-
-	return newRefusal(UnknownKind, c.Kind())
 }
 
 // emitServiceEvent emits an event about a service request to two streams: the stream for the secretaries and the inbox
@@ -251,4 +251,18 @@ func (d *decision) announce(c Announce) error {
 
 	d.emitTo(stream, AnnouncementMade{c.Notice, body})
 	return nil
+}
+
+var _ = declareEvent(StreamMeeting, State.applyAnnouncement)
+
+func (s State) applyAnnouncement(b AnnouncementMade, e Event) State {
+	s.Announcements = s.Announcements.Add(e.toAnnouncement(b))
+	return s
+}
+
+var _ = declareEvents(StreamItem, inItem(Content.applyAnnouncement), AnnouncementMade{})
+
+func (c Content) applyAnnouncement(e Event) (Content, bool) {
+	c.Announcements = c.Announcements.Add(e.toAnnouncement(e.Body.(AnnouncementMade)))
+	return c, true
 }

@@ -23,6 +23,13 @@ func (Cancel) Kind() string { return "meeting.cancel" }
 // Kind implements Body. The value is persisted and must never change.
 func (MeetingCancelled) Kind() string { return "meeting.cancelled" }
 
+var _ = declare(command[Cancel]{
+	decide:   (*decision).cancelMeeting,
+	by:       (*decision).requireSecretary,
+	purposes: meetingsAndPolls,
+	evenIf:   cancelled,
+})
+
 // CancellationRecord records why, when and by whom a meeting was cancelled. At is zero if it was not.
 type CancellationRecord struct {
 	Reason string    `json:"reason"`
@@ -72,4 +79,11 @@ func cleanReasonForInvitees(s string) (string, error) {
 		return "", newRefusal(NeedsReason, "reason")
 	}
 	return reason, nil
+}
+
+var _ = declareEvent(StreamMeeting, State.applyCancellation)
+
+func (s State) applyCancellation(b MeetingCancelled, e Event) State {
+	s.Cancelled = CancellationRecord{Reason: b.Reason, By: e.By, At: e.At}
+	return s
 }

@@ -75,6 +75,17 @@ func (ActingAllowed) Kind() string         { return "acting.allowed" }
 func (ActingTaken) Kind() string           { return "acting.taken" }
 func (ActingEnded) Kind() string           { return "acting.ended" }
 
+var (
+	_ = declare(command[PassChair]{decide: (*decision).passChair})
+	_ = declare(command[AllowActing]{decide: (*decision).allowActingForChair})
+	_ = declare(command[ReportChairConnection]{byServer: (*decision).reportChairConnection})
+	_ = declare(command[Reassign]{
+		onShelf:         (*decision).reassignFolders,
+		byServer:        (*decision).reassignAfterPeopleRemoved,
+		ignoresVoteBase: true,
+	})
+)
+
 // mayActAsChair reports whether the person may send the chair's commands. For a secretary who acts with the chair's
 // consent, onBehalfOf is the presiding chair; in all other cases it is empty. Between sittings, the last presiding
 // person may still send these commands if they have the Chair role.
@@ -154,13 +165,15 @@ func (d *decision) passChair(c PassChair) error {
 	return d.checkInPresiding(d.state.Attendance, c.To)
 }
 
-func (d *decision) reportChairConnection(c ReportChairConnection) {
+func (d *decision) reportChairConnection(c ReportChairConnection) error {
 	switch {
 	case c.Away && d.state.ChairAwaySince.IsZero() && d.state.isSittingInProgress():
 		d.emit("", ChairDisconnected{})
 	case !c.Away && !d.state.ChairAwaySince.IsZero():
 		d.emit("", ChairReconnected{})
 	}
+
+	return nil
 }
 
 func (d *decision) reassignAfterPeopleRemoved(c Reassign) error {
@@ -280,6 +293,14 @@ func (d *decision) allowActingForChair(c AllowActing) error {
 
 	return nil
 }
+
+var _ = declareEvents(StreamMeeting, State.applyActingForChair,
+	ActingAllowed{},
+	ActingTaken{},
+	ActingEnded{},
+	ChairDisconnected{},
+	ChairReconnected{},
+)
 
 // applyActingForChair applies the events that change who may act for the chair, and the events that report the chair's
 // connection status.

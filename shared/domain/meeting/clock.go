@@ -42,8 +42,10 @@ func (s State) OpenClockPeriod() string {
 	return ""
 }
 
-func (s State) applyClockEvent(body Body) State {
-	switch b := body.(type) {
+var _ = declareEvents(StreamMeeting, State.applyClockEvent, ClockDoubted{}, ClockCorrected{})
+
+func (s State) applyClockEvent(e Event) State {
+	switch b := e.Body.(type) {
 	case ClockDoubted:
 		s.ClockPeriods = append(slices.Clip(s.ClockPeriods), b.Period)
 	case ClockCorrected:

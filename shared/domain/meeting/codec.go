@@ -15,174 +15,6 @@ type Envelope struct {
 	Data json.RawMessage `json:"data,omitempty"`
 }
 
-// eventTypeByKind maps each event kind (version 1) to its Go type. If a kind gets a new version, convert the older
-// versions to it here.
-var eventTypeByKind = indexByKind(
-	append(slices.Concat(inkEventBodies(), floorEventBodies(), secretariatEventBodies(), officialEventBodies(), consultationEventBodies()),
-		Created{},
-		Described{},
-		ParticipantSet{},
-		ParticipantRemoved{},
-		ItemAdded{},
-		ItemChanged{},
-		ItemMoved{},
-		ItemRemoved{},
-		AudienceSet{},
-		MeetingPublished{},
-		SittingStarted{},
-		SittingPaused{},
-		SittingResumed{},
-		SittingEnded{},
-		MeetingClosed{},
-		MeetingDiscarded{},
-		MeetingCancelled{},
-		MeetingTakenOver{},
-		ChairPassed{},
-		ChairDisconnected{},
-		ChairReconnected{},
-		ActingAllowed{},
-		ActingTaken{},
-		ActingEnded{},
-		ItemStateSet{},
-		ItemDetailsSet{},
-		ItemReasonSet{},
-		ConclusionRecorded{},
-		ConclusionApproved{},
-		DocumentAttached{},
-		DocumentReplaced{},
-		DocumentRetitled{},
-		DocumentMoved{},
-		DocumentRemoved{},
-		DocumentHandlingSet{},
-		PresenterSet{},
-		PresenterRequested{},
-		PresenterRequestCancelled{},
-		PageShown{},
-		FollowersRecalled{},
-		FollowersHeld{},
-		RecusalSet{},
-		RSVPGiven{},
-		AbsenceExplained{},
-		InvitedReminded{},
-		UnitInvited{},
-		PresenceRecorded{},
-		GuestPresenceSet{},
-		SeatsArranged{},
-		SeatAssigned{},
-		ProjectorViewSet{},
-		VotePrepared{},
-		VoteRemoved{},
-		VotePosed{},
-		VoteOpened{},
-		VoteSeatChanged{},
-		VoterParticipated{},
-		VoteCast{},
-		VotersReminded{},
-		VoteExtended{},
-		VoteHeldOpen{},
-		VoteClosed{},
-		VoteTallied{},
-		VoteCancelled{},
-		VoteAnnounced{},
-		VoteCorrected{},
-		BallotSealed{},
-		VoteCounted{},
-		VoteAnnulled{},
-		TellersAppointed{},
-		ClockDoubted{},
-		ClockCorrected{},
-	),
-)
-
-var commandTypeByKind = indexByKind(
-	append(slices.Concat(floorCommands(), secretariatCommands(), officialCommands(), consultationCommands()),
-		Create{},
-		TakeOver{},
-		Discard{},
-		Cancel{},
-		Reschedule{},
-		Describe{},
-		SetParticipant{},
-		RemoveParticipant{},
-		AddItem{},
-		ChangeItem{},
-		MoveItem{},
-		RemoveItem{},
-		RestoreItem{},
-		SetAudience{},
-		AttachDocument{},
-		ReplaceDocument{},
-		RetitleDocument{},
-		MoveDocument{},
-		RemoveDocument{},
-		SetDocumentHandling{},
-		Publish{},
-		AllowActing{},
-		OpenSitting{},
-		PauseSitting{},
-		ResumeSitting{},
-		EndSitting{},
-		Close{},
-		PassChair{},
-		SetItemState{},
-		RecordConclusion{},
-		ApproveConclusion{},
-		RecallFollowers{},
-		HoldFollowers{},
-		GivePresenter{},
-		RequestPresenter{},
-		CancelPresenterRequest{},
-		ShowPage{},
-		GiveRSVP{},
-		RemindInvited{},
-		InviteUnit{},
-		NameAttendees{},
-		RecordPresence{},
-		SetGuestPresence{},
-		ArrangeSeats{},
-		AssignSeat{},
-		SetProjectorView{},
-		AddStroke{},
-		EraseStrokes{},
-		ReplaceStrokes{},
-		ClearLayer{},
-		LockLayer{},
-		HideLayer{},
-		OpenInk{},
-		CloseInk{},
-		DeclareRecusal{},
-		WithdrawRecusal{},
-		SaveReadingPosition{},
-		BookmarkPage{},
-		SetSpeakingNote{},
-		MarkMeetingSeen{},
-		PrepareVote{},
-		RemoveVote{},
-		PoseVote{},
-		OpenVote{},
-		CastVote{},
-		TakeBallot{},
-		RemindVoters{},
-		ExtendVote{},
-		CloseVote{},
-		CancelVote{},
-		RepeatVote{},
-		EnterManualTally{},
-		CorrectManualTally{},
-		AnnounceVote{},
-		AnnulVote{},
-		AppointTellers{},
-	),
-)
-
-func indexByKind[T interface{ Kind() string }](all []T) map[string]reflect.Type {
-	out := make(map[string]reflect.Type, len(all))
-	for _, x := range all {
-		out[x.Kind()] = reflect.TypeOf(x)
-	}
-	return out
-}
-
 // UnknownBody is an event of an unknown kind or version, written by a newer program. Apply skips it, and it is
 // re-encoded unchanged.
 type UnknownBody struct{ Envelope }
@@ -223,7 +55,7 @@ func DecodeCommand(data []byte) (Command, error) {
 		return nil, newRefusal(Invalid, "command is not JSON")
 	}
 
-	t, ok := commandTypeByKind[e.Kind]
+	t, ok := clientCommandByKind[e.Kind]
 	if !ok {
 		return nil, newRefusal(UnknownKind, "command")
 	}
@@ -258,8 +90,8 @@ func decode[T any](t reflect.Type, e Envelope) (T, error) {
 	return p.Elem().Interface().(T), nil
 }
 
-// CommandKinds returns all command kinds, sorted, for documentation and tests.
-func CommandKinds() []string { return sortedKeys(commandTypeByKind) }
+// CommandKinds returns the kinds of all commands that clients may send, sorted, for documentation and tests.
+func CommandKinds() []string { return sortedKeys(clientCommandByKind) }
 
 // EventKinds returns all event kinds, sorted, for documentation and tests.
 func EventKinds() []string { return sortedKeys(eventTypeByKind) }

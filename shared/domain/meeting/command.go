@@ -1,11 +1,114 @@
 package meeting
 
 import (
+	"reflect"
+
 	"phonghop/shared/domain/roster"
 )
 
 // Command is a request to change a meeting. Kind has the form "noun.verb", in the imperative.
 type Command interface{ Kind() string }
+
+// command holds the rules of the command C. Decide refuses a client's command, in this order, if the sender may not see the
+// meeting; if the purpose does not fit; if the meeting is cancelled, closed or discarded; if the sender is a projector of the room;
+// and if by refuses. The optional fields state the exceptions.
+type command[C Command] struct {
+	// decide validates a client's command and emits its events. Without it, the codec rejects the command.
+	decide func(*decision, C) error
+	// by checks the sender, as requireSecretary and requireChair do. Without it, decide must do that.
+	by func(*decision, Command) error
+
+	purposes purposes
+	// evenIf names a state in which the command is decided as usual.
+	evenIf exception
+	// whenClosed decides the command for a closed meeting, in place of by and decide.
+	whenClosed func(*decision, C) error
+	// inPoll is a further check in a poll, for a command of meetingsAndPolls.
+	inPoll func(*decision, C) error
+	// onShelf decides the command on a shelf of the library, after requireShelfEditor. Without it, shelves refuse the command.
+	onShelf func(*decision, C) error
+	// byServer decides the command if Actor.IsServer. None of the checks precede it.
+	byServer func(*decision, C) error
+
+	// admitsOutsider reports whether a sender who may not see the meeting may send this command.
+	admitsOutsider func(*decision, C) bool
+	// checksAllItself makes Decide call decide without any check, except on a shelf.
+	checksAllItself bool
+	// ignoresVoteBase exempts the command from the rule that an open vote keeps its base; see updateRollOfOpenVote.
+	ignoresVoteBase bool
+}
+
+// purposes states where a command applies. For shelves, see command.onShelf.
+type purposes int
+
+const (
+	meetings purposes = iota
+	polls
+	meetingsAndPolls
+)
+
+func (p purposes) include(purpose Purpose) bool {
+	return p == meetingsAndPolls || (p == meetings && purpose == ForMeeting) || (p == polls && purpose == ForOpinions)
+}
+
+// exception is a state of a meeting in which most commands are refused.
+type exception int
+
+const (
+	closed exception = iota + 1
+	cancelled
+	discarded
+	anyButCancelled // decide checks the phase, and refuses projectors
+)
+
+// declare fills these tables while the package is initialised. They never change afterwards.
+var (
+	rulesByCommand      = map[reflect.Type]command[Command]{}
+	clientCommandByKind = map[string]reflect.Type{}
+)
+
+// declare makes a command known to Decide and to the codec. Call it beside the command, as `var _ = declare(command[C]{…})`. It
+// panics if the type or the kind is declared twice.
+func declare[C Command](rules command[C]) struct{} {
+	var zero C
+	return declareUntyped(zero, command[Command]{
+		decide:          untyped(rules.decide),
+		by:              rules.by,
+		purposes:        rules.purposes,
+		evenIf:          rules.evenIf,
+		whenClosed:      untyped(rules.whenClosed),
+		inPoll:          untyped(rules.inPoll),
+		onShelf:         untyped(rules.onShelf),
+		byServer:        untyped(rules.byServer),
+		admitsOutsider:  untyped(rules.admitsOutsider),
+		checksAllItself: rules.checksAllItself,
+		ignoresVoteBase: rules.ignoresVoteBase,
+	})
+}
+
+func declareUntyped(c Command, rules command[Command]) struct{} {
+	t := reflect.TypeOf(c)
+	if _, isDeclared := rulesByCommand[t]; isDeclared || clientCommandByKind[c.Kind()] != nil {
+		panic("command " + c.Kind() + " is declared twice")
+	}
+
+	rulesByCommand[t] = rules
+	if rules.decide != nil {
+		clientCommandByKind[c.Kind()] = t
+	}
+	return struct{}{}
+}
+
+// untyped converts f to a function that must be called only with a C. It returns nil if f is nil.
+func untyped[C Command, R any](f func(*decision, C) R) func(*decision, Command) R {
+	if f == nil {
+		return nil
+	}
+	return func(d *decision, c Command) R { return f(d, c.(C)) }
+}
+
+// rulesOf returns the rules of a command. They are zero for a type that was not declared.
+func rulesOf(c Command) command[Command] { return rulesByCommand[reflect.TypeOf(c)] }
 
 // Actor is the sender of a command. The server fills it in from the session.
 type Actor struct {

@@ -68,6 +68,11 @@ func (ApproveConclusion) Kind() string { return "conclusion.approve" }
 func (ConclusionRecorded) Kind() string { return "conclusion.recorded" }
 func (ConclusionApproved) Kind() string { return "conclusion.approved" }
 
+var (
+	_ = declare(command[RecordConclusion]{decide: (*decision).recordConclusion, evenIf: closed})
+	_ = declare(command[ApproveConclusion]{decide: (*decision).approveConclusion, evenIf: closed})
+)
+
 // Conclusion returns the current revision and its 1-based number, or 0 if there is none.
 func (c Content) Conclusion() (Conclusion, int) {
 	if len(c.Conclusions) == 0 {
@@ -75,6 +80,8 @@ func (c Content) Conclusion() (Conclusion, int) {
 	}
 	return c.Conclusions[len(c.Conclusions)-1], len(c.Conclusions)
 }
+
+var _ = declareEvents(StreamItem, inItem(Content.applyConclusion), ConclusionRecorded{}, ConclusionApproved{})
 
 func (c Content) applyConclusion(e Event) (Content, bool) {
 	switch b := e.Body.(type) {
@@ -98,16 +105,6 @@ func (c Content) applyConclusion(e Event) (Content, bool) {
 func (s State) MayRecordConclusion(who PersonID, item ItemID) bool {
 	hasRecordingRole := s.People[who].HasRole(Secretary) || s.MayChair(who)
 	return hasRecordingRole && s.MaySeeItem(who, item) && len(s.Sittings) > 0
-}
-
-func (d *decision) decideConclusionCommand(c Command) error {
-	switch c := c.(type) {
-	case RecordConclusion:
-		return d.recordConclusion(c)
-	case ApproveConclusion:
-		return d.approveConclusion(c)
-	}
-	return newRefusal(UnknownKind, c.Kind())
 }
 
 func (d *decision) recordConclusion(c RecordConclusion) error {

@@ -57,22 +57,6 @@ type Consultation struct {
 	ReportedIn string `json:"reported_in,omitempty"`
 }
 
-func consultationCommands() []Command {
-	return []Command{PlanConsultation{}, SubmitConsultation{}, ReturnConsultation{}, SendConsultation{}, AnswerConsultation{},
-		RemindConsulted{}, ExtendConsultation{}, CloseConsultation{}, ReportConsultation{}}
-}
-
-func consultationEventBodies() []Body {
-	return []Body{
-		ConsultationPlanned{},
-		ConsultationSubmitted{},
-		ConsultationReturned{},
-		ConsultationSent{},
-		ConsultationReported{},
-		AnswerRecorded{},
-	}
-}
-
 func (c Consultation) apply(e Event) Consultation {
 	switch b := e.Body.(type) {
 	case ConsultationPlanned:
@@ -212,67 +196,35 @@ func ConsultationVerdict(r poll.Result) poll.Phrase {
 	)
 }
 
-// decideConsultationCommand decides a client's command for a consultation. If handled is false, the rules for meetings
-// apply to the command.
-func (d *decision) decideConsultationCommand(c Command) (handled bool, err error) {
-	me := d.state.People[d.actor.Person]
-	switch c := c.(type) {
-	case Cancel, Discard, officialCommand:
-		return false, nil
-	case AnswerConsultation:
-		return true, d.answerConsultation(c)
-	case SendConsultation, ReturnConsultation, RemindConsulted, ExtendConsultation, CloseConsultation:
-		if !me.HasRole(Chair) && !me.HasRole(Secretary) {
-			return true, newRefusal(NotAllowed, c.Kind())
-		}
-	default:
-		if !me.HasRole(Secretary) {
-			return true, newRefusal(NotAllowed, c.Kind())
-		}
+// requirePollSecretary admits the secretaries of a poll that is not cancelled.
+func (d *decision) requirePollSecretary(c Command) error {
+	if err := d.requireSecretary(c); err != nil {
+		return err
 	}
-
-	if d.state.ConsultationStage() == StageCancelled {
-		return true, newRefusal(ConsultationCancelled, c.Kind())
-	}
-
-	switch c := c.(type) {
-	case PlanConsultation:
-		return true, d.planConsultation(c)
-	case SubmitConsultation:
-		return true, d.submitConsultation()
-	case ReturnConsultation:
-		return true, d.returnConsultation(c)
-	case SendConsultation:
-		return true, d.sendConsultation(c)
-	case RemindConsulted, ExtendConsultation, CloseConsultation, ReportConsultation:
-		return true, d.manageConsultation(c)
-	}
-
-	err = d.checkConsultationEdit(c)
-	return err != nil, err
+	return d.requirePollManager(c)
 }
 
-// decideConsultationServerCommand applies the server's commands for one vote to all questions together. If handled is
-// false, the rules for meetings apply to the command.
-func (d *decision) decideConsultationServerCommand(c Command) (handled bool, err error) {
-	switch c := c.(type) {
-	case EndVote:
-		if d.state.ConsultationStage() == StageOpen && !d.acceptsAnswers() {
-			d.closeConsultation(ClosedByDeadline)
-		}
-		return true, nil
-	case ExtendVote:
-		for _, v := range d.state.ConsultationQuestions() {
-			d.extendAfterOutage(ExtendVote{Item: ConsultationItem, Vote: v.ID, Until: c.Until})
-		}
-		return true, nil
-	case AttachAnswerForm:
-		return true, d.attachAnswerForm(c)
-	case SignOfficial:
-		if c.OfficialRef == AnswerRef {
-			return true, d.signAnswer(c)
-		}
+// requirePollManager admits the leaders and the secretaries of a poll that is not cancelled.
+func (d *decision) requirePollManager(c Command) error {
+	me := d.state.People[d.actor.Person]
+	switch {
+	case !me.HasRole(Chair) && !me.HasRole(Secretary):
+		return newRefusal(NotAllowed, c.Kind())
+	case d.state.ConsultationStage() == StageCancelled:
+		return newRefusal(ConsultationCancelled, c.Kind())
 	}
+	return nil
+}
 
-	return false, nil
+var _ = declareEvents(StreamMeeting, State.applyConsultation,
+	ConsultationPlanned{},
+	ConsultationSubmitted{},
+	ConsultationReturned{},
+	ConsultationSent{},
+	ConsultationReported{},
+)
+
+func (s State) applyConsultation(e Event) State {
+	s.Consultation = s.Consultation.apply(e)
+	return s
 }

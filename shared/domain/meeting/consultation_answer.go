@@ -42,6 +42,11 @@ func (AnswerConsultation) Kind() string { return "consultation.answer" }
 func (AttachAnswerForm) Kind() string   { return "consultation.attach_answer_form" }
 func (AnswerRecorded) Kind() string     { return "consultation.answer_recorded" }
 
+var (
+	_ = declare(command[AnswerConsultation]{decide: (*decision).answerConsultation, purposes: polls})
+	_ = declare(command[AttachAnswerForm]{purposes: polls, byServer: (*decision).attachAnswerForm})
+)
+
 // AnswerFileName returns the name of a file that belongs to an answer which the person may read: their own or, for a
 // secretary, anybody's.
 func (s State) AnswerFileName(who PersonID, hash string) (name string, ok bool) {
@@ -207,6 +212,13 @@ func (d *decision) attachAnswerForm(c AttachAnswerForm) error {
 	a.Form = secretariat.AnswerForm{File: c.Form.File, Anchor: c.Form.Anchor}
 	d.recordAnswer(a)
 	return cmp.Or(checkOfficialFile(a.Form.File), d.checkNotErased(a.Form.File))
+}
+
+func (d *decision) signOfficialOrAnswer(c SignOfficial) error {
+	if d.state.Purpose == ForOpinions && c.OfficialRef == AnswerRef {
+		return d.signAnswer(c)
+	}
+	return d.decideOfficialCommand(c)
 }
 
 func (d *decision) signAnswer(c SignOfficial) error {

@@ -40,50 +40,82 @@ func (CloseConsultation) Kind() string    { return "consultation.close" }
 func (ReportConsultation) Kind() string   { return "consultation.report" }
 func (ConsultationReported) Kind() string { return "consultation.reported" }
 
-// manageConsultation decides the commands that follow the sending.
-func (d *decision) manageConsultation(c Command) error {
-	stage := d.state.ConsultationStage()
-	if c, ok := c.(ReportConsultation); ok && stage == StageClosed {
-		if !text.ValidID(c.Meeting) {
-			return newRefusal(Invalid, "meeting")
-		}
-		if c.Meeting != d.state.Consultation.ReportedIn {
-			d.emit("", ConsultationReported(c))
-		}
-		return nil
-	}
+var (
+	_ = declare(command[RemindConsulted]{decide: (*decision).remindConsulted, by: (*decision).requirePollManager, purposes: polls})
+	_ = declare(command[ExtendConsultation]{
+		decide:   (*decision).extendConsultation,
+		by:       (*decision).requirePollManager,
+		purposes: polls,
+	})
+	_ = declare(command[CloseConsultation]{
+		decide:   (*decision).closeConsultationManually,
+		by:       (*decision).requirePollManager,
+		purposes: polls,
+	})
+	_ = declare(command[ReportConsultation]{
+		decide:   (*decision).reportConsultation,
+		by:       (*decision).requirePollSecretary,
+		purposes: polls,
+	})
+)
 
-	if _, closes := c.(CloseConsultation); closes && stage == StageClosed {
-		return nil
-	}
-	if _, reports := c.(ReportConsultation); reports || stage != StageOpen {
+func (d *decision) requirePollStage(want ConsultationStage) error {
+	if stage := d.state.ConsultationStage(); stage != want {
 		return newRefusal(BadState, string(stage))
 	}
+	return nil
+}
 
-	awaited := d.state.AwaitedMembers(d.actor.RemovedFromRoster)
-	switch c := c.(type) {
-	case ExtendConsultation:
-		return d.extendConsultation(c)
-	case RemindConsulted:
-		if len(awaited) > 0 {
-			d.emit("", InvitedReminded{})
-		}
-	case CloseConsultation:
-		if len(awaited) > 0 {
-			return newRefusal(AnswersMissing, "members")
-		}
-		for _, who := range d.state.firstQuestion().PendingVoters() {
-			if p, ok := d.state.People[who]; ok && !p.HasRole(Secretary) { // so that the summary says why they were not awaited
-				d.emit("", ParticipantRemoved{who})
-			}
-		}
-		d.closeConsultation(ClosedManually)
+func (d *decision) reportConsultation(c ReportConsultation) error {
+	if err := d.requirePollStage(StageClosed); err != nil {
+		return err
+	}
+	if !text.ValidID(c.Meeting) {
+		return newRefusal(Invalid, "meeting")
 	}
 
+	if c.Meeting != d.state.Consultation.ReportedIn {
+		d.emit("", ConsultationReported(c))
+	}
+	return nil
+}
+
+func (d *decision) remindConsulted(RemindConsulted) error {
+	if err := d.requirePollStage(StageOpen); err != nil {
+		return err
+	}
+	if len(d.state.AwaitedMembers(d.actor.RemovedFromRoster)) > 0 {
+		d.emit("", InvitedReminded{})
+	}
+	return nil
+}
+
+func (d *decision) closeConsultationManually(CloseConsultation) error {
+	if d.state.ConsultationStage() == StageClosed {
+		return nil
+	}
+	if err := d.requirePollStage(StageOpen); err != nil {
+		return err
+	}
+	if len(d.state.AwaitedMembers(d.actor.RemovedFromRoster)) > 0 {
+		return newRefusal(AnswersMissing, "members")
+	}
+
+	for _, who := range d.state.firstQuestion().PendingVoters() {
+		if p, ok := d.state.People[who]; ok && !p.HasRole(Secretary) { // so that the summary says why they were not awaited
+			d.emit("", ParticipantRemoved{who})
+		}
+	}
+
+	d.closeConsultation(ClosedManually)
 	return nil
 }
 
 func (d *decision) extendConsultation(c ExtendConsultation) error {
+	if err := d.requirePollStage(StageOpen); err != nil {
+		return err
+	}
+
 	desc := d.state.Description
 	switch {
 	case c.Until.Equal(desc.Ends):

@@ -59,37 +59,65 @@ func (ConsultationSubmitted) Kind() string { return "consultation.submitted" }
 func (ConsultationReturned) Kind() string  { return "consultation.returned" }
 func (ConsultationSent) Kind() string      { return "consultation.sent" }
 
-// checkConsultationEdit checks a command on documents or participants. The members must get exactly what the leader
-// approved, so after the submission people can only leave, and roles can only pass to others.
-func (d *decision) checkConsultationEdit(c Command) error {
-	isSent := !d.state.Consultation.Sent.At.IsZero()
-	isAllowed := !isSent && !d.state.Consultation.IsSubmitted
-	switch c := c.(type) {
-	case RemoveParticipant:
-		isAllowed = isAllowed || isSent
-	case SetParticipant:
-		p := c.Participant
-		members := d.state.ConsultedMembers()
-		wasAsked := containsSorted(members, p.Person) || recusalIndex(d.state.firstQuestion().Roll.Recused, p.Person) >= 0
-		switch {
-		case p.IsGuest() || p.HasRole(Projector) || p.StandInFor != "":
-			return newRefusal(Invalid, "roles")
-		case isAllowed && p.Member && !wasAsked && len(members) >= MaxConsultationMembers:
-			return newRefusal(TooMany, "members")
-		}
+var (
+	_ = declare(command[PlanConsultation]{decide: (*decision).planConsultation, by: (*decision).requirePollSecretary, purposes: polls})
+	_ = declare(command[SubmitConsultation]{
+		decide:   (*decision).submitConsultation,
+		by:       (*decision).requirePollSecretary,
+		purposes: polls,
+	})
+	_ = declare(command[ReturnConsultation]{
+		decide:   (*decision).returnConsultation,
+		by:       (*decision).requirePollManager,
+		purposes: polls,
+	})
+	_ = declare(command[SendConsultation]{decide: (*decision).sendConsultation, by: (*decision).requirePollManager, purposes: polls})
+)
 
-		keepsMembership := p.Member == wasAsked
-		keepsChairman := p.Chairman == d.state.People[p.Person].Chairman
-		if keepsMembership && (isSent || keepsChairman) {
-			isAllowed = true
-		}
+// isPollFrozen reports whether the poll was submitted or sent. The members must get exactly what the leader approved, so from
+// then on people can only leave, and roles can only pass to others.
+func (d *decision) isPollFrozen() bool { return d.isPollSent() || d.state.Consultation.IsSubmitted }
+
+func (d *decision) isPollSent() bool { return !d.state.Consultation.Sent.At.IsZero() }
+
+// requirePollDraft admits a secretary's command while the poll is not frozen.
+func requirePollDraft[C Command](d *decision, c C) error {
+	if err := d.requirePollSecretary(c); err != nil {
+		return err
 	}
-
-	if !isAllowed {
+	if d.isPollFrozen() {
 		return newRefusal(ConsultationFrozen, c.Kind())
 	}
-
 	return nil
+}
+
+func (d *decision) checkPollRemoval(c RemoveParticipant) error {
+	if d.isPollSent() {
+		return d.requirePollSecretary(c)
+	}
+	return requirePollDraft(d, c)
+}
+
+func (d *decision) checkPollParticipant(c SetParticipant) error {
+	if err := d.requirePollSecretary(c); err != nil {
+		return err
+	}
+
+	p := c.Participant
+	members := d.state.ConsultedMembers()
+	wasAsked := containsSorted(members, p.Person) || recusalIndex(d.state.firstQuestion().Roll.Recused, p.Person) >= 0
+	keepsMembership := p.Member == wasAsked
+	keepsChairman := p.Chairman == d.state.People[p.Person].Chairman
+	switch {
+	case p.IsGuest() || p.HasRole(Projector) || p.StandInFor != "":
+		return newRefusal(Invalid, "roles")
+	case !d.isPollFrozen() && p.Member && !wasAsked && len(members) >= MaxConsultationMembers:
+		return newRefusal(TooMany, "members")
+	case keepsMembership && (d.isPollSent() || keepsChairman):
+		return nil
+	}
+
+	return requirePollDraft(d, c)
 }
 
 // addConsultationItem gives a new consultation its item.
@@ -101,7 +129,7 @@ func (d *decision) addConsultationItem(desc Description) {
 }
 
 func (d *decision) planConsultation(c PlanConsultation) error {
-	if err := d.checkConsultationEdit(c); err != nil {
+	if err := requirePollDraft(d, c); err != nil {
 		return err
 	}
 
@@ -169,7 +197,7 @@ func (d *decision) planQuestions(c PlanConsultation) error {
 	return nil
 }
 
-func (d *decision) submitConsultation() error {
+func (d *decision) submitConsultation(SubmitConsultation) error {
 	members := d.state.ConsultedMembers()
 	switch {
 	case d.state.Phase != Draft || d.state.Consultation.IsSubmitted:

@@ -66,6 +66,11 @@ func (AttendanceCorrected) Kind() string           { return "attendance.correcte
 func (AttendanceCorrectionExplained) Kind() string { return "attendance.correction_explained" }
 func (SpeakerCorrected) Kind() string              { return "speaker.corrected" }
 
+var (
+	_ = declare(command[CorrectAttendance]{decide: (*decision).correctAttendance, evenIf: anyButCancelled})
+	_ = declare(command[CorrectSpeaker]{decide: (*decision).correctSpeaker, evenIf: anyButCancelled})
+)
+
 // Stay returns the attendance that the event records.
 func (b AttendanceCorrected) Stay() attendance.Stay { return attendance.Stay{As: b.As, Spans: b.Spans} }
 
@@ -276,4 +281,10 @@ func (s State) speakerOfNewNote(item ItemID, id secretariat.NoteID, at time.Time
 		return ""
 	}
 	return c.Person
+}
+
+var _ = declareEvent(StreamMeeting, State.applyAttendanceCorrected)
+
+func (s State) applyAttendanceCorrected(b AttendanceCorrected, e Event) State {
+	return s.applyAttendanceCorrection(b, e.By)
 }

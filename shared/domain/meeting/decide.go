@@ -71,181 +71,103 @@ func (d *decision) emitTo(stream Stream, b Body) {
 }
 
 func (d *decision) decide(c Command) error {
-	if c, ok := c.(Create); ok {
-		return d.createMeeting(c)
-	}
-	if d.state.Purpose.IsShelf() {
-		return d.decideShelfCommand(c)
-	}
-	if c, ok := c.(TakeOver); ok {
-		return d.takeOver(c)
-	}
-	if d.actor.IsServer && d.state.Exists() {
-		return d.decideServerCommand(c)
-	}
-	if c, ok := c.(SetDocumentHandling); ok {
-		return d.setDocumentHandling(c)
+	rules := rulesOf(c)
+	_, creates := c.(Create)
+	switch {
+	case creates:
+		return rules.decide(d, c)
+	case d.state.Purpose.IsShelf():
+		return d.decideOnShelf(rules, c)
+	case d.actor.IsServer && d.state.Exists():
+		if rules.byServer == nil || (rules.purposes == polls && d.state.Purpose != ForOpinions) {
+			return newRefusal(UnknownKind, c.Kind())
+		}
+		return rules.byServer(d, c)
+	case rules.checksAllItself:
+		return rules.decide(d, c)
 	}
 
-	if handled, err := d.checkPreconditions(c); handled {
+	if err := d.checkMeeting(rules, c); err != nil {
 		return err
 	}
-
-	return d.decideByCommandType(c)
-}
-
-func (d *decision) decideByCommandType(c Command) error {
-	switch c := c.(type) {
-	case OpenSitting, PauseSitting, ResumeSitting, EndSitting, Close, PassChair, SetItemState, SetProjectorView, SetSpeakerClock:
-		return d.decideSittingCommand(c)
-	case RecallFollowers, HoldFollowers, GivePresenter, RequestPresenter, CancelPresenterRequest, ShowPage:
-		return d.decidePresentationCommand(c)
-	case PrepareVote, RemoveVote, PoseVote, OpenVote, CastVote, TakeBallot, RemindVoters, ExtendVote, CloseVote,
-		AnnulVote, AppointTellers, CancelVote, RepeatVote, EnterManualTally, CorrectManualTally, AnnounceVote:
-		return d.decideVoteCommand(c)
-	case AddStroke, EraseStrokes, ReplaceStrokes, ClearLayer, LockLayer, HideLayer, OpenInk, CloseInk:
-		return d.decideInkCommand(c)
-	case RequestFloor, CancelFloorRequest, MoveFloorRequest, SortFloorRequests, GiveFloor, LimitSpeech, EndSpeech, CloseSpeakerList:
-		return d.decideFloorCommand(c)
-	case EnableQuestions, AskQuestion, WithdrawQuestion, CallQuestion, MarkQuestionAnswered:
-		return d.decideQuestionCommand(c)
-	case RequestService, SetServiceState, Announce:
-		return d.decideServiceCommand(c)
-	case DeclareRecusal:
-		return d.declareRecusal(c)
-	case WithdrawRecusal:
-		return d.withdrawRecusal(c)
-	case SetScript:
-		return d.setScript(c)
-	case AllowActing:
-		return d.allowActingForChair(c)
-	case GiveRSVP, RemindInvited, NameAttendees:
-		return d.decideRSVP(c)
-	case RecordPresence, SetGuestPresence:
-		return d.decidePresenceCommand(c)
-	case RecordConclusion, ApproveConclusion:
-		return d.decideConclusionCommand(c)
-	case RequestOfficialComments, CommentOnOfficial, ReturnOfficial, CorrectOfficial, RemoveOfficial:
-		return d.decideOfficialCommand(c.(officialCommand))
-	case RequestSubmission, RemindSubmitter, Submit, WithdrawSubmission, AcceptSubmission, ReturnSubmission:
-		return d.decideSubmission(c)
-	case SaveReadingPosition, BookmarkPage, SetSpeakingNote, MarkMeetingSeen: // only valid on the private notes stream
+	if rules.decide == nil {
 		return newRefusal(UnknownKind, c.Kind())
-	default:
-		return d.decidePreparationCommand(c)
 	}
-}
-
-// checkPreconditions runs the checks that all commands share: whether the meeting is hidden from the actor,
-// cancelled, closed or discarded, and whether the actor is a projector. If handled is true, the command needs no
-// further processing and err is its result.
-func (d *decision) checkPreconditions(c Command) (handled bool, err error) {
-	if d.isHiddenFromActor(c) {
-		return true, newRefusal(NotFound, "meeting")
+	if d.state.Phase == Closed && rules.whenClosed != nil && !d.state.IsCancelled() {
+		return rules.whenClosed(d, c)
 	}
-	if !d.state.Purpose.allows(c) {
-		return true, newRefusal(BadState, "purpose")
+	if err := d.checkPhase(rules, c); err != nil {
+		return err
 	}
-
-	if d.state.Purpose == ForOpinions {
-		if handled, err := d.decideConsultationCommand(c); handled {
-			return true, err
+	if rules.by != nil {
+		if err := rules.by(d, c); err != nil {
+			return err
 		}
 	}
 
-	if d.state.IsCancelled() {
-		_, isRetry := c.(Cancel)
-		return !isRetry, newRefusal(BadState, "cancelled")
-	}
-
-	if handled, err := d.decideIfMeetingClosed(c); handled {
-		return true, err
-	}
-	if _, backs := c.(Discard); d.state.IsDiscarded() && !backs {
-		return true, newRefusal(BadState, "discarded")
-	}
-	if d.state.isRoomProjector(d.actor.Person) {
-		return true, newRefusal(NotAllowed, c.Kind()) // projectors are read-only
-	}
-
-	return false, nil
+	return rules.decide(d, c)
 }
 
-// isHiddenFromActor reports whether the meeting does not exist or the actor may not see it.
-func (d *decision) isHiddenFromActor(c Command) bool {
-	if !d.state.Exists() {
-		return true
-	}
-	return !d.state.MaySeeMeeting(d.actor.Person) && !d.isSubmitterCommand(c) && !d.isInvitedUnitCommand(c)
-}
-
-// decideIfMeetingClosed refuses commands on a closed meeting, except commands on conclusions, on official documents and
-// on documents added after closing, and the filling of a Vacancy. It also processes the secretaries' notes and
-// corrections, whether or not the meeting is closed.
-func (d *decision) decideIfMeetingClosed(c Command) (handled bool, err error) {
-	switch c := c.(type) {
-	case TakeNote, EditNote, RemoveNote:
-		return true, d.decideNoteCommand(c)
-	case CorrectAttendance:
-		return true, d.correctAttendance(c)
-	case CorrectSpeaker:
-		return true, d.correctSpeaker(c)
-	case RecordConclusion, ApproveConclusion, AttachDocument, officialCommand:
-		return false, nil
-	case RetitleDocument:
-		if !d.wasAttachedBeforeClose(c.Item, c.Document) {
-			return false, nil
+// decideOnShelf decides a command for an existing shelf. The server's commands for meetings change nothing there.
+func (d *decision) decideOnShelf(rules command[Command], c Command) error {
+	if d.actor.IsServer {
+		if rules.onShelf == nil || rules.byServer == nil {
+			return nil
 		}
-	case RemoveDocument:
-		if !d.wasAttachedBeforeClose(c.Item, c.Document) {
-			return false, nil
-		}
-	case SetParticipant:
-		if d.state.Phase == Closed {
-			return true, d.fillVacancy(c)
-		}
-	case Close:
-		return d.state.Phase == Closed, nil
+		return rules.onShelf(d, c)
 	}
 
-	return d.state.Phase == Closed, newRefusal(BadState, string(Closed))
+	if err := d.requireShelfEditor(c); err != nil {
+		return err
+	}
+	if rules.onShelf == nil || rules.decide == nil {
+		return newRefusal(BadState, "purpose")
+	}
+
+	return rules.onShelf(d, c)
 }
 
-// decidePreparationCommand validates a command that prepares the meeting and emits its events. Only the meeting's
-// secretaries may send these commands.
-func (d *decision) decidePreparationCommand(c Command) error {
+// checkMeeting refuses a command if the meeting is hidden from the actor, or has a purpose to which the command does not apply.
+func (d *decision) checkMeeting(rules command[Command], c Command) error {
+	isAdmitted := d.state.MaySeeMeeting(d.actor.Person) || (rules.admitsOutsider != nil && rules.admitsOutsider(d, c))
+	switch {
+	case !d.state.Exists() || !isAdmitted:
+		return newRefusal(NotFound, "meeting")
+	case !rules.purposes.include(d.state.Purpose):
+		return newRefusal(BadState, "purpose")
+	case d.state.Purpose == ForOpinions && rules.inPoll != nil:
+		return rules.inPoll(d, c)
+	}
+	return nil
+}
+
+// checkPhase refuses a command for a meeting that is over, and any command of the room's projectors.
+func (d *decision) checkPhase(rules command[Command], c Command) error {
+	switch {
+	case rules.purposes == polls: // these commands check the poll's stage
+		return nil
+	case d.state.IsCancelled() && rules.evenIf == cancelled:
+		return nil
+	case d.state.IsCancelled():
+		return newRefusal(BadState, "cancelled")
+	case rules.evenIf == anyButCancelled:
+		return nil
+	case d.state.Phase == Closed && rules.evenIf != closed:
+		return newRefusal(BadState, string(Closed))
+	case d.state.IsDiscarded() && rules.evenIf != discarded:
+		return newRefusal(BadState, "discarded")
+	case d.state.isRoomProjector(d.actor.Person):
+		return newRefusal(NotAllowed, c.Kind())
+	}
+	return nil
+}
+
+// requireSecretary admits the meeting's secretaries.
+func (d *decision) requireSecretary(c Command) error {
 	if !d.state.People[d.actor.Person].HasRole(Secretary) {
 		return newRefusal(NotAllowed, c.Kind())
 	}
-
-	switch c := c.(type) {
-	case Describe:
-		return d.describe(c.applyTo(d.state.Description), "")
-	case Reschedule:
-		return d.reschedule(c)
-	case Cancel:
-		return d.cancelMeeting(c)
-	case SetParticipant:
-		return d.setParticipant(c)
-	case RemoveParticipant:
-		return d.removeParticipant(c.Person)
-	case InviteUnit:
-		return d.inviteUnit(c)
-	case Publish:
-		return d.publishMeeting()
-	case Discard:
-		return d.discardOrRestoreDraft(c)
-	case ArrangeSeats:
-		return d.arrangeSeats(c)
-	case AssignSeat:
-		return d.assignSeat(c)
-	case AddItem, ChangeItem, MoveItem, RemoveItem, RestoreItem, SetAudience:
-		return d.decideAgendaCommand(c)
-	case AttachDocument, ReplaceDocument, RetitleDocument, MoveDocument, RemoveDocument:
-		return d.decideDocumentCommand(c)
-	default:
-		return newRefusal(UnknownKind, c.Kind())
-	}
+	return nil
 }
 
 func cleanLine(field, s string, minLen, maxLen int) (string, error) {
@@ -254,34 +176,4 @@ func cleanLine(field, s string, minLen, maxLen int) (string, error) {
 		return "", newRefusal(Invalid, field)
 	}
 	return out, nil
-}
-
-func (d *decision) decideServerCommand(c Command) error {
-	if d.state.Purpose == ForOpinions {
-		if handled, err := d.decideConsultationServerCommand(c); handled {
-			return err
-		}
-	}
-
-	switch c := c.(type) {
-	case EndVote:
-		return d.endVote(c)
-	case CountVote:
-		return d.countVote(c)
-	case ExtendVote:
-		d.extendAfterOutage(c)
-		return nil
-	case ReportChairConnection:
-		d.reportChairConnection(c)
-		return nil
-	case FollowOffice:
-		d.followOffice()
-		return nil
-	case Reassign:
-		return d.reassignAfterPeopleRemoved(c)
-	case officialCommand:
-		return d.decideOfficialCommand(c)
-	}
-
-	return newRefusal(UnknownKind, c.Kind())
 }

@@ -25,6 +25,13 @@ func (Discard) Kind() string { return "meeting.discard" }
 // Kind implements Body. The value is persisted and must never change.
 func (MeetingDiscarded) Kind() string { return "meeting.discarded" }
 
+var _ = declare(command[Discard]{
+	decide:   (*decision).discardOrRestoreDraft,
+	by:       (*decision).requireSecretary,
+	purposes: meetingsAndPolls,
+	evenIf:   discarded,
+})
+
 // DraftDeletionRecord records why, when and by whom a draft was deleted. At is zero if it was not.
 type DraftDeletionRecord struct {
 	Reason string    `json:"reason"`
@@ -35,7 +42,9 @@ type DraftDeletionRecord struct {
 // IsDiscarded reports whether the draft was deleted.
 func (s State) IsDiscarded() bool { return !s.Discarded.At.IsZero() }
 
-func (s State) applyMeetingDiscarded(e Event, b MeetingDiscarded) State {
+var _ = declareEvent(StreamMeeting, State.applyMeetingDiscarded)
+
+func (s State) applyMeetingDiscarded(b MeetingDiscarded, e Event) State {
 	s.Discarded = DraftDeletionRecord{}
 	if !b.Undo {
 		s.Discarded = DraftDeletionRecord{Reason: b.Reason, By: e.By, At: e.At}

@@ -197,42 +197,66 @@ func (DocumentRetitled) Kind() string { return "document.retitled" }
 func (DocumentMoved) Kind() string    { return "document.moved" }
 func (DocumentRemoved) Kind() string  { return "document.removed" }
 
-func (d *decision) decideDocumentCommand(c Command) error {
-	switch c := c.(type) {
-	case AttachDocument:
-		return d.attachDocument(c)
-	case ReplaceDocument:
-		return d.replaceDocument(c)
-	case RetitleDocument:
-		content, doc, err := d.findDocument(c.Item, c.Document)
-		if err != nil {
-			return err
-		}
-		return d.retitleDocument(c, content, doc)
-	case MoveDocument:
-		if c.To != "" {
-			return d.moveToOtherItem(c)
-		}
+var (
+	_ = declare(command[AttachDocument]{
+		decide:   (*decision).attachDocument,
+		by:       (*decision).requireSecretary,
+		purposes: meetingsAndPolls,
+		evenIf:   closed,
+		inPoll:   requirePollDraft[AttachDocument],
+		onShelf:  (*decision).attachToShelf,
+	})
+	_ = declare(command[ReplaceDocument]{
+		decide:   (*decision).replaceDocument,
+		by:       (*decision).requireSecretary,
+		purposes: meetingsAndPolls,
+		inPoll:   requirePollDraft[ReplaceDocument],
+		onShelf:  (*decision).replaceOnShelf,
+	})
+	_ = declare(command[RetitleDocument]{
+		decide:     (*decision).retitleDocument,
+		by:         (*decision).requireSecretary,
+		purposes:   meetingsAndPolls,
+		whenClosed: (*decision).retitleDocumentAfterClose,
+		inPoll:     requirePollDraft[RetitleDocument],
+		onShelf:    (*decision).retitleDocument,
+	})
+	_ = declare(command[MoveDocument]{
+		decide:   (*decision).moveDocument,
+		by:       (*decision).requireSecretary,
+		purposes: meetingsAndPolls,
+		inPoll:   requirePollDraft[MoveDocument],
+		onShelf:  (*decision).moveToFolder,
+	})
+	_ = declare(command[RemoveDocument]{
+		decide:     (*decision).removeDocument,
+		by:         (*decision).requireSecretary,
+		purposes:   meetingsAndPolls,
+		whenClosed: (*decision).removeDocumentAfterClose,
+		inPoll:     requirePollDraft[RemoveDocument],
+		onShelf:    (*decision).removeDocument,
+	})
+)
 
-		content, _, err := d.findDocument(c.Item, c.Document)
-		if err != nil {
-			return err
-		}
-		if _, ok := content.Document(c.Before); c.Before != "" && !ok {
-			return newRefusal(NotFound, "before")
-		}
-
-		moved := DocumentMoved{c.Document, c.Before}
-		if next, _ := content.moveDocument(moved); !slices.EqualFunc(next.Documents, content.Documents, sameDocument) {
-			d.emit(c.Item, moved)
-		}
-
-		return nil
-	case RemoveDocument:
-		return d.removeDocument(c)
+func (d *decision) moveDocument(c MoveDocument) error {
+	if c.To != "" {
+		return d.moveToOtherItem(c)
 	}
 
-	return newRefusal(UnknownKind, c.Kind())
+	content, _, err := d.findDocument(c.Item, c.Document)
+	if err != nil {
+		return err
+	}
+	if _, ok := content.Document(c.Before); c.Before != "" && !ok {
+		return newRefusal(NotFound, "before")
+	}
+
+	moved := DocumentMoved{c.Document, c.Before}
+	if next, _ := content.moveDocument(moved); !slices.EqualFunc(next.Documents, content.Documents, sameDocument) {
+		d.emit(c.Item, moved)
+	}
+
+	return nil
 }
 
 // moveToOtherItem is refused after publication, because the readers' notes would stay with the old item.
@@ -349,12 +373,26 @@ func (d *decision) moveSubmissionBeforeAnnex(item ItemID, documents []Document, 
 	}
 }
 
-// wasAttachedBeforeClose reports whether the document was attached before the meeting closed. Such a document belongs
-// to the meeting's official record and can no longer be changed. A document attached after closing can still be removed
-// or renamed, to correct a wrong upload.
-func (d *decision) wasAttachedBeforeClose(item ItemID, id DocumentID) bool {
-	doc, ok := d.state.Contents[item].Document(id)
-	return ok && !doc.AddedAfterClose
+func (d *decision) retitleDocumentAfterClose(c RetitleDocument) error {
+	if err := d.requireAddedAfterClose(c, c.Item, c.Document); err != nil {
+		return err
+	}
+	return d.retitleDocument(c)
+}
+
+func (d *decision) removeDocumentAfterClose(c RemoveDocument) error {
+	if err := d.requireAddedAfterClose(c, c.Item, c.Document); err != nil {
+		return err
+	}
+	return d.removeDocument(c)
+}
+
+// requireAddedAfterClose lets a secretary change only those documents of a closed meeting that were attached after it closed.
+func (d *decision) requireAddedAfterClose(c Command, item ItemID, id DocumentID) error {
+	if doc, ok := d.state.Contents[item].Document(id); ok && !doc.AddedAfterClose {
+		return newRefusal(BadState, string(Closed))
+	}
+	return d.requireSecretary(c)
 }
 
 func (d *decision) replaceDocument(c ReplaceDocument) error {
@@ -392,7 +430,12 @@ func (d *decision) replaceDocument(c ReplaceDocument) error {
 	return nil
 }
 
-func (d *decision) retitleDocument(c RetitleDocument, content Content, doc Document) error {
+func (d *decision) retitleDocument(c RetitleDocument) error {
+	content, doc, err := d.findDocument(c.Item, c.Document)
+	if err != nil {
+		return err
+	}
+
 	title, err := cleanLine("title", c.Title, 1, MaxTitle)
 	if err != nil {
 		return err
@@ -458,6 +501,15 @@ func validHash(s string) bool {
 	return len(s) == 64 && strings.Trim(s, "0123456789abcdef") == ""
 }
 
+var _ = declareEvents(StreamItem, inItem(Content.applyDocument),
+	DocumentAttached{},
+	DocumentReplaced{},
+	DocumentHandlingSet{},
+	DocumentRetitled{},
+	DocumentMoved{},
+	DocumentRemoved{},
+)
+
 func (c Content) applyDocument(e Event) (Content, bool) {
 	switch b := e.Body.(type) {
 	case DocumentAttached:
@@ -503,8 +555,6 @@ func (c Content) applyDocument(e Event) (Content, bool) {
 		if c.Shown.Document == b.Document {
 			c.Shown = PageRef{}
 		}
-	default:
-		return c.applyVote(e)
 	}
 
 	return c, true

@@ -64,12 +64,14 @@ func TestApplyHandlesEveryEvent(t *testing.T) {
 	}
 }
 
-// collectHandledTypes adds to handled the types that appear in f's switch cases and type assertions. It skips a case
+// collectHandledTypes adds to handled the types that appear in f's parameters, switch cases and type assertions. It skips a case
 // that lists several types and only returns a call, because such a case just forwards to another switch.
 func collectHandledTypes(f *ast.FuncDecl, pkg string, handled map[string]bool) {
 	ast.Inspect(f, func(n ast.Node) bool {
 		var types []ast.Expr
 		switch n := n.(type) {
+		case *ast.Field:
+			types = []ast.Expr{n.Type}
 		case *ast.TypeAssertExpr:
 			types = []ast.Expr{n.Type}
 		case *ast.CaseClause:

@@ -133,44 +133,30 @@ func (SpeechEnded) Kind() string           { return "floor.speech_ended" }
 func (SpeakerListClosed) Kind() string     { return "floor.speaker_list_closed" }
 func (FloorCleared) Kind() string          { return "floor.cleared" }
 
-// floorEventBodies lists the event types for the speakers' list and questions, for the codec.
-func floorEventBodies() []Body {
-	return []Body{
-		FloorRequested{},
-		FloorRequestCancelled{},
-		FloorRequestMoved{},
-		FloorRequestsSorted{},
-		FloorGiven{},
-		SpeechLimited{},
-		SpeechEnded{},
-		SpeakerListClosed{},
-		FloorCleared{},
-		QuestionsEnabled{},
-		QuestionAsked{},
-		QuestionStateSet{},
-		SpeakerClockSet{},
-	}
-}
+var (
+	_ = declare(command[RequestFloor]{decide: (*decision).requestFloor})
+	_ = declare(command[CancelFloorRequest]{decide: (*decision).cancelFloorRequest})
+	_ = declare(command[MoveFloorRequest]{decide: (*decision).moveFloorRequest})
+	_ = declare(command[SortFloorRequests]{decide: (*decision).sortFloorRequests})
+	_ = declare(command[GiveFloor]{decide: (*decision).giveFloor})
+	_ = declare(command[LimitSpeech]{decide: (*decision).setSpeechTimeLimit})
+	_ = declare(command[EndSpeech]{decide: (*decision).endSpeech})
+	_ = declare(command[CloseSpeakerList]{decide: (*decision).closeSpeakerList})
+)
 
-// floorCommands lists the command types for the speakers' list and questions, for the codec.
-func floorCommands() []Command {
-	return []Command{
-		RequestFloor{},
-		CancelFloorRequest{},
-		MoveFloorRequest{},
-		SortFloorRequests{},
-		GiveFloor{},
-		LimitSpeech{},
-		EndSpeech{},
-		CloseSpeakerList{},
-		EnableQuestions{},
-		AskQuestion{},
-		WithdrawQuestion{},
-		CallQuestion{},
-		MarkQuestionAnswered{},
-		SetSpeakerClock{},
-	}
-}
+var _ = declareEvents(StreamItem, inItem(Content.applyFloor),
+	FloorRequested{},
+	FloorRequestCancelled{},
+	FloorRequestMoved{},
+	FloorRequestsSorted{},
+	FloorGiven{},
+	SpeechLimited{},
+	SpeechEnded{},
+	SpeakerListClosed{},
+	FloorCleared{},
+	QuestionAsked{},
+	QuestionStateSet{},
+)
 
 // applyFloor applies an event that changes the speakers' list or a question.
 func (c Content) applyFloor(e Event) (Content, bool) {
@@ -227,34 +213,14 @@ func (s State) SpeakingStats(now time.Time) map[PersonID]floor.SpeakingStats {
 	return out
 }
 
-// decideFloorCommand validates a command that changes the list of speakers, and emits the resulting events.
-func (d *decision) decideFloorCommand(c Command) error {
-	switch c := c.(type) {
-	case RequestFloor:
-		return d.requestFloor(c)
-	case CancelFloorRequest:
-		return d.cancelFloorRequest(c)
-	case MoveFloorRequest:
-		return d.moveFloorRequest(c)
-	case SortFloorRequests:
-		return d.sortFloorRequests(c)
-	case GiveFloor:
-		return d.giveFloor(c)
-	case LimitSpeech:
-		return d.setSpeechTimeLimit(c)
-	case EndSpeech:
-		return d.endSpeech(c)
-	case CloseSpeakerList:
-		if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
-			return err
-		}
-		if d.state.Contents[c.Item].Floor.Closed != c.On {
-			d.emit(c.Item, SpeakerListClosed{c.On})
-		}
-		return nil
+func (d *decision) closeSpeakerList(c CloseSpeakerList) error {
+	if err := d.requireChairOfRunningItem(c, c.Item); err != nil {
+		return err
 	}
-
-	return newRefusal(UnknownKind, c.Kind())
+	if d.state.Contents[c.Item].Floor.Closed != c.On {
+		d.emit(c.Item, SpeakerListClosed{c.On})
+	}
+	return nil
 }
 
 // requireChairOfRunningItem checks that the item is running and that the actor may give the chair's commands.

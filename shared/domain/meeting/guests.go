@@ -31,6 +31,8 @@ func (SetGuestPresence) Kind() string { return "guest.set_presence" }
 // Kind implements Body. The value is persisted and must never change.
 func (GuestPresenceSet) Kind() string { return "guest.presence_set" }
 
+var _ = declare(command[SetGuestPresence]{decide: (*decision).setGuestPresence})
+
 // GuestsOf returns the guests invited to the item, sorted by ID.
 func (s State) GuestsOf(item ItemID) (out []PersonID) {
 	for _, who := range s.Items[item].Audience {
@@ -43,18 +45,6 @@ func (s State) GuestsOf(item ItemID) (out []PersonID) {
 
 func isCalledOrPresent(presence attendance.Presence) bool {
 	return presence == attendance.CalledIntoRoom || presence == attendance.Present
-}
-
-// decidePresenceCommand validates an attendance command, for a sitting or for an item's guests, and emits the resulting
-// events.
-func (d *decision) decidePresenceCommand(c Command) error {
-	switch c := c.(type) {
-	case RecordPresence:
-		return d.recordPresence(c)
-	case SetGuestPresence:
-		return d.setGuestPresence(c)
-	}
-	return newRefusal(UnknownKind, c.Kind())
 }
 
 func (d *decision) setGuestPresence(c SetGuestPresence) error {
@@ -191,6 +181,8 @@ func (d *decision) dismissGuestsNoLongerNeeded() {
 		}
 	}
 }
+
+var _ = declareEvent(StreamMeeting, State.applyGuestPresence)
 
 // applyGuestPresence records guest presence, ignoring unknown people.
 func (s State) applyGuestPresence(b GuestPresenceSet, e Event) State {

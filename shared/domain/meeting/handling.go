@@ -112,6 +112,8 @@ type SetDocumentHandling struct {
 // Kind implements Command.
 func (SetDocumentHandling) Kind() string { return "document.set_handling" }
 
+var _ = declare(command[SetDocumentHandling]{decide: (*decision).setDocumentHandling, checksAllItself: true})
+
 // DocumentHandlingSet replaces a document's rules.
 type DocumentHandlingSet struct {
 	Document DocumentID     `json:"document"`
@@ -123,7 +125,7 @@ type DocumentHandlingSet struct {
 func (DocumentHandlingSet) Kind() string { return "document.handling_set" }
 
 func (d *decision) setDocumentHandling(c SetDocumentHandling) error {
-	if d.isHiddenFromActor(c) {
+	if !d.state.Exists() || !d.state.MaySeeMeeting(d.actor.Person) {
 		return newRefusal(NotFound, "meeting")
 	}
 	if !d.state.People[d.actor.Person].HasRole(Secretary) {

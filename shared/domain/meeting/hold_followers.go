@@ -20,6 +20,8 @@ func (HoldFollowers) Kind() string { return "followers.hold" }
 // Kind implements Body. The value is persisted and must never change.
 func (FollowersHeld) Kind() string { return "followers.held" }
 
+var _ = declare(command[HoldFollowers]{decide: (*decision).setReadAheadLimit})
+
 // LastReadablePage returns the highest page of doc that the person should open while the chair restricts reading ahead.
 // That is the highest page presented so far. The result is 0 (no limit) if no page of doc was presented, and for the
 // presenter, the chair and secretaries. The limit is only advice to clients, not access control.

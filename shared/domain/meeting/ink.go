@@ -83,13 +83,16 @@ func (CloseInk) Kind() string       { return "ink.close" }
 func (InkOpened) Kind() string      { return "ink.opened" }
 func (InkClosed) Kind() string      { return "ink.closed" }
 
-func inkEventBodies() []Body {
-	out := []Body{InkOpened{}, InkClosed{}}
-	for _, b := range ink.EventBodies() {
-		out = append(out, b)
-	}
-	return out
-}
+var (
+	_ = declare(command[AddStroke]{decide: (*decision).addStroke})
+	_ = declare(command[EraseStrokes]{decide: (*decision).eraseStrokes})
+	_ = declare(command[ReplaceStrokes]{decide: (*decision).replaceStrokes})
+	_ = declare(command[ClearLayer]{decide: (*decision).clearLayer})
+	_ = declare(command[LockLayer]{decide: (*decision).lockLayer})
+	_ = declare(command[HideLayer]{decide: (*decision).hideLayer})
+	_ = declare(command[OpenInk]{decide: (*decision).openInk})
+	_ = declare(command[CloseInk]{decide: (*decision).closeInk})
+)
 
 // MayAnnotate reports whether the person may draw on the item's shared layers now. The presenter of the running item
 // may draw. If the chair presents, a secretary acting for the chair may draw too. After OpenInk, the whole audience may
@@ -108,36 +111,40 @@ func (s State) MayAnnotate(who PersonID, id ItemID) bool {
 	return ok && onBehalf != "" && c.Presenter == onBehalf
 }
 
-// decideInkCommand validates a command on a shared annotation layer and emits the resulting events.
-func (d *decision) decideInkCommand(c Command) error {
-	switch c := c.(type) {
-	case OpenInk:
-		return d.setSharedDrawingEnabled(c, c.Item, true)
-	case CloseInk:
-		return d.setSharedDrawingEnabled(c, c.Item, false)
-	case ClearLayer:
-		return d.decideChairLayerCommand(c, LayerID{c.Item, c.Document}, func(l ink.Layer) (ink.Body, error) { return l.Clear(c.Page) })
-	case LockLayer:
-		return d.decideChairLayerCommand(c, LayerID{c.Item, c.Document}, func(l ink.Layer) (ink.Body, error) {
-			return eventIfTrue(l.Locked != c.On, ink.LayerLocked{On: c.On})
-		})
-	case HideLayer:
-		return d.decideChairLayerCommand(c, LayerID{c.Item, c.Document}, func(l ink.Layer) (ink.Body, error) {
-			return eventIfTrue(l.Hidden != c.On, ink.LayerHidden{On: c.On})
-		})
-	case EraseStrokes:
-		return d.eraseStrokes(c)
-	case AddStroke:
-		return d.decideDrawingCommand(c, LayerID{c.Item, c.Document}, func(l ink.Layer, on ink.PageBounds) (ink.Body, error) {
-			return l.Add(on, c.Stroke, string(d.actor.Person))
-		})
-	case ReplaceStrokes:
-		return d.decideDrawingCommand(c, LayerID{c.Item, c.Document}, func(l ink.Layer, on ink.PageBounds) (ink.Body, error) {
-			return l.Replace(on, c.IDs, c.Strokes, string(d.actor.Person))
-		})
-	}
+func (d *decision) openInk(c OpenInk) error {
+	return d.setSharedDrawingEnabled(c, c.Item, true)
+}
 
-	return newRefusal(UnknownKind, c.Kind())
+func (d *decision) closeInk(c CloseInk) error {
+	return d.setSharedDrawingEnabled(c, c.Item, false)
+}
+
+func (d *decision) clearLayer(c ClearLayer) error {
+	return d.decideChairLayerCommand(c, LayerID{c.Item, c.Document}, func(l ink.Layer) (ink.Body, error) { return l.Clear(c.Page) })
+}
+
+func (d *decision) lockLayer(c LockLayer) error {
+	return d.decideChairLayerCommand(c, LayerID{c.Item, c.Document}, func(l ink.Layer) (ink.Body, error) {
+		return eventIfTrue(l.Locked != c.On, ink.LayerLocked{On: c.On})
+	})
+}
+
+func (d *decision) hideLayer(c HideLayer) error {
+	return d.decideChairLayerCommand(c, LayerID{c.Item, c.Document}, func(l ink.Layer) (ink.Body, error) {
+		return eventIfTrue(l.Hidden != c.On, ink.LayerHidden{On: c.On})
+	})
+}
+
+func (d *decision) addStroke(c AddStroke) error {
+	return d.decideDrawingCommand(c, LayerID{c.Item, c.Document}, func(l ink.Layer, on ink.PageBounds) (ink.Body, error) {
+		return l.Add(on, c.Stroke, string(d.actor.Person))
+	})
+}
+
+func (d *decision) replaceStrokes(c ReplaceStrokes) error {
+	return d.decideDrawingCommand(c, LayerID{c.Item, c.Document}, func(l ink.Layer, on ink.PageBounds) (ink.Body, error) {
+		return l.Replace(on, c.IDs, c.Strokes, string(d.actor.Person))
+	})
 }
 
 func eventIfTrue(condition bool, b ink.Body) (ink.Body, error) {
@@ -276,8 +283,29 @@ func (s State) mayReadLayer(who PersonID, st Stream) bool {
 	return exists && s.MaySeeItem(who, st.Item)
 }
 
+var _ = declareEvents(StreamInk, State.applyInkLayerEvent, layerEvents()...)
+
+func layerEvents() (out []Body) {
+	for _, b := range ink.EventBodies() {
+		out = append(out, b)
+	}
+	return out
+}
+
 // applyInkLayerEvent applies an event of a layer's stream.
 func (s State) applyInkLayerEvent(e Event) State {
 	s.Layers = withEntry(s.Layers, e.Layer(), s.Layers[e.Layer()].Apply(e.Body, string(e.By), e.At))
 	return s
+}
+
+var _ = declareEvents(StreamItem, inItem(Content.applySharedDrawing), InkOpened{}, InkClosed{})
+
+func (c Content) applySharedDrawing(e Event) (Content, bool) {
+	switch e.Body.(type) {
+	case InkOpened:
+		c.InkOpen = true
+	case InkClosed:
+		c.InkOpen = false
+	}
+	return c, true
 }

@@ -64,6 +64,8 @@ func (SetItemState) Kind() string  { return "item.set_state" }
 func (ItemStateSet) Kind() string  { return "item.state_set" }
 func (ItemReasonSet) Kind() string { return "item.reason_set" }
 
+var _ = declare(command[SetItemState]{decide: (*decision).setItemState, by: (*decision).requireChair})
+
 // ElapsedTime returns how long the item has run up to now.
 func (i AgendaItem) ElapsedTime(now time.Time) time.Duration {
 	if i.RunningSince.IsZero() || now.Before(i.RunningSince) {

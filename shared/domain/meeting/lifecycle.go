@@ -83,6 +83,12 @@ func (Created) Kind() string          { return "meeting.created" }
 func (Described) Kind() string        { return "meeting.described" }
 func (MeetingPublished) Kind() string { return "meeting.published" }
 
+var (
+	_ = declare(command[Create]{decide: (*decision).createMeeting})
+	_ = declare(command[Describe]{decide: (*decision).changeDescription, by: (*decision).requireSecretary})
+	_ = declare(command[Publish]{decide: (*decision).publishMeeting, by: (*decision).requireSecretary})
+)
+
 func (d *decision) createMeeting(c Create) error {
 	if c.Purpose.IsShelf() {
 		return d.createShelf(c)
@@ -122,7 +128,7 @@ func (d *decision) createMeeting(c Create) error {
 }
 
 // publishMeeting publishes the draft and fixes the item numbers.
-func (d *decision) publishMeeting() error {
+func (d *decision) publishMeeting(Publish) error {
 	if d.state.Phase != Draft {
 		return nil // already published
 	}
@@ -188,7 +194,9 @@ func isPlausibleTime(t time.Time) bool {
 	return t.IsZero() || (t.Year() >= 2000 && t.Year() < 2200)
 }
 
-func (s State) applyCreatedEvent(b Created) State {
+var _ = declareEvent(StreamMeeting, State.applyCreatedEvent)
+
+func (s State) applyCreatedEvent(b Created, _ Event) State {
 	s.Description = b.Description
 	s.IsUnitDraft = b.ByUnit
 	s.Phase = Draft
@@ -204,4 +212,10 @@ func (s State) applyCreatedEvent(b Created) State {
 	}
 
 	return s
+}
+
+var _ = declareEvent(StreamMeeting, State.applyDescribed)
+
+func (s State) applyDescribed(b Described, e Event) State {
+	return s.applyNewDescription(b, e.At)
 }

@@ -62,48 +62,11 @@ func (NoteTaken) Kind() string   { return "note.taken" }
 func (NoteEdited) Kind() string  { return "note.edited" }
 func (NoteRemoved) Kind() string { return "note.removed" }
 
-// secretariatEventBodies returns a zero value of each event type used for the secretaries' work, so that the codec can
-// register the types.
-func secretariatEventBodies() []Body {
-	return []Body{
-		ScriptSet{},
-		NoteTaken{},
-		NoteEdited{},
-		NoteRemoved{},
-		SpeakerCorrected{},
-		AttendanceCorrected{},
-		AttendanceCorrectionExplained{},
-		ServiceRequested{},
-		ServiceStateSet{},
-		AnnouncementMade{},
-		SubmissionRequested{},
-		SubmitterReminded{},
-		Submitted{},
-		SubmissionResolved{},
-	}
-}
-
-// secretariatCommands returns a zero value of each command type used for the secretaries' work, so that the codec can
-// register the types.
-func secretariatCommands() []Command {
-	return []Command{
-		SetScript{},
-		TakeNote{},
-		EditNote{},
-		RemoveNote{},
-		CorrectSpeaker{},
-		CorrectAttendance{},
-		RequestService{},
-		SetServiceState{},
-		Announce{},
-		RequestSubmission{},
-		RemindSubmitter{},
-		Submit{},
-		WithdrawSubmission{},
-		AcceptSubmission{},
-		ReturnSubmission{},
-	}
-}
+var (
+	_ = declare(command[TakeNote]{decide: (*decision).takeNote, evenIf: anyButCancelled})
+	_ = declare(command[EditNote]{decide: (*decision).editNote, evenIf: anyButCancelled})
+	_ = declare(command[RemoveNote]{decide: (*decision).removeNote, evenIf: anyButCancelled})
+)
 
 // mayReadSecretariat reports whether the person may read a secretariat stream. A secretary may read that of an item that
 // they can see, and that of the meeting once it is published.
@@ -116,6 +79,22 @@ func (s State) mayReadSecretariat(who PersonID, st Stream) bool {
 	}
 	return s.MaySeeItem(who, st.Item)
 }
+
+var _ = declareEvents(StreamSecretariat, State.applySecretariatEvent,
+	NoteTaken{},
+	NoteEdited{},
+	NoteRemoved{},
+	SpeakerCorrected{},
+	AttendanceCorrectionExplained{},
+	ServiceRequested{},
+	ServiceStateSet{},
+	SubmissionRequested{},
+	SubmitterReminded{},
+	Submitted{},
+	SubmissionResolved{},
+	AnswerRecorded{},
+	official.RemarkAdded{},
+)
 
 // applySecretariatEvent applies an event from a stream that only secretaries can read.
 func (s State) applySecretariatEvent(e Event) State {
@@ -163,23 +142,14 @@ func (s State) applySecretariatEvent(e Event) State {
 	return s
 }
 
-func (d *decision) decideNoteCommand(c Command) error {
-	switch c := c.(type) {
-	case TakeNote:
-		return d.takeNote(c)
-	case EditNote:
-		return d.editNote(c)
-	case RemoveNote:
-		if err := d.requireMayTakeNotes(c, c.Item); err != nil {
-			return err
-		}
-		if _, there := d.state.Secretariat[c.Item].Note(c.Note); there {
-			d.emitTo(SecretariatStream(c.Item), NoteRemoved{c.Note})
-		}
-		return nil
+func (d *decision) removeNote(c RemoveNote) error {
+	if err := d.requireMayTakeNotes(c, c.Item); err != nil {
+		return err
 	}
-
-	return newRefusal(UnknownKind, c.Kind())
+	if _, there := d.state.Secretariat[c.Item].Note(c.Note); there {
+		d.emitTo(SecretariatStream(c.Item), NoteRemoved{c.Note})
+	}
+	return nil
 }
 
 // requireMayTakeNotes checks that the meeting is published and that the actor is a secretary who may see the item.

@@ -16,6 +16,8 @@ type FollowOffice struct{}
 // Kind implements Command.
 func (FollowOffice) Kind() string { return "office.follow" }
 
+var _ = declare(command[FollowOffice]{byServer: (*decision).followOffice})
+
 // WithDetailsOf returns the participant with the details of a person; see roster.State.PersonOn. An outsider becomes a guest
 // of single items, unless p is a guest of the whole meeting.
 func (p Participant) WithDetailsOf(r roster.Person) Participant {
@@ -44,14 +46,14 @@ func (p Participant) withRosterEntry(r roster.Person) Participant {
 // FullPosition returns the position with its unit, as documents print it.
 func (p Participant) FullPosition() string { return org.TitleWithUnit(p.Position, p.Unit) }
 
-func (d *decision) followOffice() {
+func (d *decision) followOffice(FollowOffice) error {
 	s := d.state
 	room := d.actor.Roster
 	day := d.state.Day(d.now)
 
 	isBeingPrepared := s.Phase == Draft || (s.Phase == Published && s.Purpose != ForOpinions)
 	if !isBeingPrepared || s.IsCancelled() {
-		return
+		return nil
 	}
 	if desc := d.withHall(s.Description); !desc.equal(s.Description) {
 		d.emit("", Described{Description: desc})
@@ -80,6 +82,8 @@ func (d *decision) followOffice() {
 			_ = d.changeItem(ChangeItem{ID: id, Type: s.Items[id].Kind, Minutes: s.Items[id].Minutes, Details: now})
 		}
 	}
+
+	return nil
 }
 
 // movePositions gives the participants their positions on the meeting's new day, unless a sitting has been held.

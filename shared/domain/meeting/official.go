@@ -7,17 +7,6 @@ import (
 	"phonghop/shared/domain/official"
 )
 
-func officialCommands() []Command {
-	return []Command{RequestOfficialComments{}, CommentOnOfficial{}, ReturnOfficial{}, CorrectOfficial{}, RemoveOfficial{}}
-}
-
-func officialEventBodies() []Body {
-	return []Body{official.Configured{}, official.Removed{},
-		official.VersionSubmitted{}, official.CommentsRequested{}, official.Commented{}, official.VersionReturned{},
-		official.VersionApproved{}, official.VersionSigned{}, official.VersionScanned{}, official.VersionNumbered{},
-		official.VersionIssued{}, official.VersionExtended{}, official.CorrectionStarted{}, official.RemarkAdded{}}
-}
-
 func (e Event) action() official.Action { return official.Action{By: e.By, At: e.At} }
 
 // OfficialViewer returns a person's relation to a document. Guests read the invitation. Guests and people outside the
@@ -214,6 +203,13 @@ type officialCommand interface {
 	decide(officialDecision) error
 }
 
+// officialCommandOfClients returns the rules of an officialCommand that clients may send too.
+func officialCommandOfClients[C officialCommand]() command[C] {
+	return command[C]{decide: decideOfficial[C], byServer: decideOfficial[C], purposes: meetingsAndPolls, evenIf: closed}
+}
+
+func decideOfficial[C officialCommand](d *decision, c C) error { return d.decideOfficialCommand(c) }
+
 func (d *decision) decideOfficialCommand(c officialCommand) error {
 	ref, number := c.officialTarget()
 	o := officialDecision{
@@ -232,7 +228,7 @@ func (d *decision) decideOfficialCommand(c officialCommand) error {
 		return newRefusal(NotFound, "type")
 	case !c.isAllowedFor(o.viewer):
 		return newRefusal(NotAllowed, c.Kind())
-	case d.state.IsCancelled(): // commands from HTTP handlers do not pass checkPreconditions
+	case d.state.IsCancelled(): // the server's commands skip the checks of the phase
 		return newRefusal(BadState, "cancelled")
 	}
 
@@ -274,4 +270,36 @@ func (d *decision) checkNotErased(f official.File) error {
 func checkOfficialFile(f official.File) error {
 	_, err := checkFile(f.Hash, "file", f.Pages, f.Bytes)
 	return err
+}
+
+// officialEvents change an official document of the meeting or of an item, depending on their stream.
+var officialEvents = []Body{
+	official.Configured{},
+	official.Removed{},
+	official.VersionSubmitted{},
+	official.CommentsRequested{},
+	official.Commented{},
+	official.VersionReturned{},
+	official.VersionApproved{},
+	official.VersionSigned{},
+	official.VersionScanned{},
+	official.VersionNumbered{},
+	official.VersionIssued{},
+	official.VersionExtended{},
+	official.CorrectionStarted{},
+}
+
+var (
+	_ = declareEvents(StreamMeeting, State.applyOfficial, officialEvents...)
+	_ = declareEvents(StreamItem, inItem(Content.applyOfficial), officialEvents...)
+)
+
+func (s State) applyOfficial(e Event) State {
+	s.Official = s.Official.Apply(e.Body.(official.Event), e.action())
+	return s
+}
+
+func (c Content) applyOfficial(e Event) (Content, bool) {
+	c.Official = c.Official.Apply(e.Body.(official.Event), e.action())
+	return c, true
 }

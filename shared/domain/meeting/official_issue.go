@@ -67,6 +67,14 @@ func (NumberOfficial) Kind() string     { return "official.number" }
 func (IssueOfficial) Kind() string      { return "official.issue" }
 func (ExtendOfficial) Kind() string     { return "official.extend" }
 
+var (
+	_ = declare(command[SignOfficial]{purposes: meetingsAndPolls, byServer: (*decision).signOfficialOrAnswer})
+	_ = declare(command[AttachOfficialScan]{purposes: meetingsAndPolls, byServer: decideOfficial[AttachOfficialScan]})
+	_ = declare(command[NumberOfficial]{purposes: meetingsAndPolls, byServer: decideOfficial[NumberOfficial]})
+	_ = declare(command[IssueOfficial]{purposes: meetingsAndPolls, byServer: decideOfficial[IssueOfficial]})
+	_ = declare(command[ExtendOfficial]{purposes: meetingsAndPolls, byServer: decideOfficial[ExtendOfficial]})
+)
+
 func (c ExtendOfficial) officialTarget() (OfficialRef, int) { return c.OfficialRef, c.Version }
 
 func (c SignOfficial) officialTarget() (OfficialRef, int) { return c.OfficialRef, c.Version }

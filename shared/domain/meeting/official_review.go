@@ -81,6 +81,15 @@ func (CorrectOfficial) Kind() string         { return "official.correct" }
 func (SubmitOfficial) Kind() string          { return "official.submit" }
 func (ApproveOfficial) Kind() string         { return "official.approve" }
 
+var (
+	_ = declare(officialCommandOfClients[RequestOfficialComments]())
+	_ = declare(officialCommandOfClients[CommentOnOfficial]())
+	_ = declare(officialCommandOfClients[ReturnOfficial]())
+	_ = declare(officialCommandOfClients[CorrectOfficial]())
+	_ = declare(command[SubmitOfficial]{purposes: meetingsAndPolls, byServer: decideOfficial[SubmitOfficial]})
+	_ = declare(command[ApproveOfficial]{purposes: meetingsAndPolls, byServer: decideOfficial[ApproveOfficial]})
+)
+
 func (c RequestOfficialComments) officialTarget() (OfficialRef, int) { return c.OfficialRef, c.Version }
 
 func (c CommentOnOfficial) officialTarget() (OfficialRef, int) { return c.OfficialRef, c.Version }

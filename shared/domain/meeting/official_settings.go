@@ -27,6 +27,11 @@ type (
 func (ConfigureOfficial) Kind() string { return "official.configure" }
 func (RemoveOfficial) Kind() string    { return "official.remove" }
 
+var (
+	_ = declare(command[ConfigureOfficial]{purposes: meetingsAndPolls, byServer: decideOfficial[ConfigureOfficial]})
+	_ = declare(officialCommandOfClients[RemoveOfficial]())
+)
+
 func (c ConfigureOfficial) officialTarget() (OfficialRef, int) { return c.OfficialRef, c.Version }
 
 func (c RemoveOfficial) officialTarget() (OfficialRef, int) { return c.OfficialRef, 1 }

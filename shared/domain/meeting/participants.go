@@ -83,6 +83,22 @@ func (RemoveParticipant) Kind() string  { return "participant.remove" }
 func (ParticipantSet) Kind() string     { return "participant.set" }
 func (ParticipantRemoved) Kind() string { return "participant.removed" }
 
+var (
+	_ = declare(command[SetParticipant]{
+		decide:     (*decision).setParticipant,
+		by:         (*decision).requireSecretary,
+		purposes:   meetingsAndPolls,
+		whenClosed: (*decision).fillVacancy,
+		inPoll:     (*decision).checkPollParticipant,
+	})
+	_ = declare(command[RemoveParticipant]{
+		decide:   func(d *decision, c RemoveParticipant) error { return d.removeParticipant(c.Person) },
+		by:       (*decision).requireSecretary,
+		purposes: meetingsAndPolls,
+		inPoll:   (*decision).checkPollRemoval,
+	})
+)
+
 func (d *decision) setParticipant(c SetParticipant) error {
 	p, err := c.Participant.normalize()
 	if err != nil {
@@ -310,4 +326,16 @@ func (s State) withoutParticipant(who PersonID) State {
 	}
 
 	return s
+}
+
+var _ = declareEvent(StreamMeeting, State.applyParticipantSet)
+
+func (s State) applyParticipantSet(b ParticipantSet, _ Event) State {
+	return s.withParticipant(b.Participant)
+}
+
+var _ = declareEvent(StreamMeeting, State.applyParticipantRemoved)
+
+func (s State) applyParticipantRemoved(b ParticipantRemoved, _ Event) State {
+	return s.withoutParticipant(b.Person)
 }

@@ -75,30 +75,23 @@ func (PresenterRequestCancelled) Kind() string { return "presenter.request_cance
 func (PageShown) Kind() string                 { return "page.shown" }
 func (FollowersRecalled) Kind() string         { return "followers.recalled" }
 
-func (d *decision) decidePresentationCommand(c Command) error {
-	switch c := c.(type) {
-	case RecallFollowers:
-		if err := d.requireRunningItem(c.Item); err != nil {
-			return err
-		}
-		if err := d.requireChair(c); err != nil {
-			return err
-		}
-		d.emit(c.Item, FollowersRecalled{})
-		return nil
-	case HoldFollowers:
-		return d.setReadAheadLimit(c)
-	case GivePresenter:
-		return d.assignPresenterRole(c)
-	case RequestPresenter:
-		return d.requestPresenterRole(c)
-	case CancelPresenterRequest:
-		return d.cancelPresenterRequest(c)
-	case ShowPage:
-		return d.showPage(c)
-	}
+var (
+	_ = declare(command[GivePresenter]{decide: (*decision).assignPresenterRole})
+	_ = declare(command[RequestPresenter]{decide: (*decision).requestPresenterRole})
+	_ = declare(command[CancelPresenterRequest]{decide: (*decision).cancelPresenterRequest})
+	_ = declare(command[ShowPage]{decide: (*decision).showPage})
+	_ = declare(command[RecallFollowers]{decide: (*decision).recallFollowers})
+)
 
-	return newRefusal(UnknownKind, c.Kind())
+func (d *decision) recallFollowers(c RecallFollowers) error {
+	if err := d.requireRunningItem(c.Item); err != nil {
+		return err
+	}
+	if err := d.requireChair(c); err != nil {
+		return err
+	}
+	d.emit(c.Item, FollowersRecalled{})
+	return nil
 }
 
 // requireRunningItem checks that the item is running and that the actor may see it.
@@ -252,7 +245,16 @@ func (d *decision) revokePresenterRole(who PersonID) {
 	}
 }
 
-func (c Content) applyPresentation(e Event) Content {
+var _ = declareEvents(StreamItem, inItem(Content.applyPresentation),
+	PresenterSet{},
+	PresenterRequested{},
+	PresenterRequestCancelled{},
+	PageShown{},
+	FollowersRecalled{},
+	FollowersHeld{},
+)
+
+func (c Content) applyPresentation(e Event) (Content, bool) {
 	switch b := e.Body.(type) {
 	case PresenterSet:
 		c.Presenter = b.Person
@@ -270,5 +272,5 @@ func (c Content) applyPresentation(e Event) Content {
 		c = c.withReadAheadLimit(b.On)
 	}
 
-	return c
+	return c, true
 }

@@ -51,6 +51,11 @@ func (SpeakerClockSet) Kind() string  { return "speaker_clock.set" }
 func (SetProjectorView) Kind() string { return "projector.set_view" }
 func (ProjectorViewSet) Kind() string { return "projector.view_set" }
 
+var (
+	_ = declare(command[SetSpeakerClock]{decide: (*decision).setSpeakerClock, by: (*decision).requireChair})
+	_ = declare(command[SetProjectorView]{decide: (*decision).setProjectorView, by: (*decision).requireChair})
+)
+
 func (d *decision) setProjectorView(c SetProjectorView) error {
 	if !slices.Contains(
 		[]ProjectorView{ProjectorAuto, ProjectorAgenda, ProjectorPage, ProjectorSeats, ProjectorTitle, ProjectorConclusion},
@@ -104,4 +109,18 @@ func (d *decision) resetsProjectorView(e Event) bool {
 	}
 
 	return false
+}
+
+var _ = declareEvent(StreamMeeting, State.applyProjectorView)
+
+func (s State) applyProjectorView(b ProjectorViewSet, _ Event) State {
+	s.ProjectorView = b.Show
+	return s
+}
+
+var _ = declareEvent(StreamMeeting, State.applySpeakerClock)
+
+func (s State) applySpeakerClock(b SpeakerClockSet, _ Event) State {
+	s.ShowSpeakerClock = b.On
+	return s
 }

@@ -14,17 +14,3 @@ const (
 )
 
 func (p Purpose) isValid() bool { return p == ForMeeting || p == ForOpinions || p.IsShelf() }
-
-// allows reports whether a client's command makes sense for the purpose. Shelves have their own rules.
-func (p Purpose) allows(c Command) bool {
-	switch c.(type) {
-	case SetParticipant, RemoveParticipant, Discard, Cancel, officialCommand, DeclareRecusal, WithdrawRecusal,
-		AttachDocument, ReplaceDocument, RetitleDocument, MoveDocument, RemoveDocument:
-		return true
-	case PlanConsultation, SubmitConsultation, ReturnConsultation, SendConsultation, AnswerConsultation,
-		RemindConsulted, ExtendConsultation, CloseConsultation, ReportConsultation:
-		return p == ForOpinions
-	}
-
-	return p == ForMeeting
-}

@@ -81,6 +81,14 @@ func (QuestionsEnabled) Kind() string { return "questions.enabled" }
 func (QuestionAsked) Kind() string    { return "question.asked" }
 func (QuestionStateSet) Kind() string { return "question.state_set" }
 
+var (
+	_ = declare(command[EnableQuestions]{decide: (*decision).enableQuestions})
+	_ = declare(command[AskQuestion]{decide: (*decision).askQuestion})
+	_ = declare(command[WithdrawQuestion]{decide: (*decision).withdrawQuestion})
+	_ = declare(command[CallQuestion]{decide: (*decision).callQuestion})
+	_ = declare(command[MarkQuestionAnswered]{decide: (*decision).markQuestionAnswered})
+)
+
 // OptionalOnOffSetting is an optional on/off setting. The empty value means the default.
 type OptionalOnOffSetting string
 
@@ -165,29 +173,16 @@ func (s State) withQuestionsEnabled(enabled bool) State {
 	return s
 }
 
-func (d *decision) decideQuestionCommand(c Command) error {
-	switch c := c.(type) {
-	case EnableQuestions:
-		if !d.state.People[d.actor.Person].HasRole(Secretary) {
-			if err := d.requireChair(c); err != nil {
-				return err
-			}
+func (d *decision) enableQuestions(c EnableQuestions) error {
+	if !d.state.People[d.actor.Person].HasRole(Secretary) {
+		if err := d.requireChair(c); err != nil {
+			return err
 		}
-		if d.state.AcceptsQuestions() != c.On {
-			d.emit("", QuestionsEnabled(c))
-		}
-		return nil
-	case AskQuestion:
-		return d.askQuestion(c)
-	case WithdrawQuestion:
-		return d.withdrawQuestion(c)
-	case CallQuestion:
-		return d.callQuestion(c)
-	case MarkQuestionAnswered:
-		return d.markQuestionAnswered(c)
 	}
-
-	return newRefusal(UnknownKind, c.Kind())
+	if d.state.AcceptsQuestions() != c.On {
+		d.emit("", QuestionsEnabled(c))
+	}
+	return nil
 }
 
 // requireItemOpenToQuestions also accepts an unrestricted item for questions, and one that has had its turn, because a

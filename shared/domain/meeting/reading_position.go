@@ -36,6 +36,16 @@ func (SetSpeakingNote) Kind() string     { return "speaking_note.set" }
 // Kind implements Command.
 func (MarkMeetingSeen) Kind() string { return "meeting.mark_seen" }
 
+var (
+	_ = declare(command[SaveReadingPosition]{decide: onlyInPrivateNotes[SaveReadingPosition]})
+	_ = declare(command[BookmarkPage]{decide: onlyInPrivateNotes[BookmarkPage]})
+	_ = declare(command[SetSpeakingNote]{decide: onlyInPrivateNotes[SetSpeakingNote]})
+	_ = declare(command[MarkMeetingSeen]{decide: onlyInPrivateNotes[MarkMeetingSeen]})
+)
+
+// onlyInPrivateNotes refuses a command that package notes decides, on the stream of a person's private notes.
+func onlyInPrivateNotes[C Command](_ *decision, c C) error { return newRefusal(UnknownKind, c.Kind()) }
+
 // TargetLayer returns the ID of the document to which a private notes command adds data, so that the caller can
 // validate the page numbers. It returns the zero value if the command names no document or only removes data.
 func TargetLayer(c Command) LayerID {

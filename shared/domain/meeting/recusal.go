@@ -45,6 +45,19 @@ func (DeclareRecusal) Kind() string  { return "recusal.declare" }
 func (WithdrawRecusal) Kind() string { return "recusal.withdraw" }
 func (RecusalSet) Kind() string      { return "recusal.set" }
 
+var (
+	_ = declare(command[DeclareRecusal]{
+		decide:   (*decision).declareRecusal,
+		purposes: meetingsAndPolls,
+		inPoll:   requirePollDraft[DeclareRecusal],
+	})
+	_ = declare(command[WithdrawRecusal]{
+		decide:   (*decision).withdrawRecusal,
+		purposes: meetingsAndPolls,
+		inPoll:   requirePollDraft[WithdrawRecusal],
+	})
+)
+
 func recusalIndex(all []poll.Recusal, who PersonID) int {
 	return slices.IndexFunc(all, func(r poll.Recusal) bool { return r.Person == who })
 }
@@ -215,4 +228,11 @@ func (c Content) withRecusal(e RecusalSet) Content {
 		c.Recusals = append(slices.Clip(c.Recusals), poll.Recusal(e))
 	}
 	return c
+}
+
+var _ = declareEvents(StreamItem, inItem(Content.applyRecusal), RecusalSet{})
+
+func (c Content) applyRecusal(e Event) (Content, bool) {
+	c = c.withRecusal(e.Body.(RecusalSet))
+	return c, true
 }

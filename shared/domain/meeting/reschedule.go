@@ -22,6 +22,8 @@ type Reschedule struct {
 // Kind implements Command.
 func (Reschedule) Kind() string { return "meeting.reschedule" }
 
+var _ = declare(command[Reschedule]{decide: (*decision).reschedule, by: (*decision).requireSecretary})
+
 // RescheduleRecord records the latest change of time or venue after publication.
 type RescheduleRecord struct {
 	At time.Time `json:"at"`
@@ -73,6 +75,10 @@ func (d *decision) reschedule(c Reschedule) error {
 	desc.Ends = c.Ends
 
 	return d.describe(desc, reason)
+}
+
+func (d *decision) changeDescription(c Describe) error {
+	return d.describe(c.applyTo(d.state.Description), "")
 }
 
 // describe decides both Describe and Reschedule, so that a new start has the same effects whichever command sets it.

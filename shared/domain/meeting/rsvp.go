@@ -82,6 +82,11 @@ func (RSVPGiven) Kind() string { return "rsvp.given" }
 // Kind implements Body.
 func (InvitedReminded) Kind() string { return "rsvp.invited_reminded" }
 
+var (
+	_ = declare(command[GiveRSVP]{decide: (*decision).giveRSVP})
+	_ = declare(command[RemindInvited]{decide: (*decision).remindInvited, by: (*decision).requireSecretary})
+)
+
 // GetsInvitation reports whether the invitation is sent to the participant. A stand-in gets it too, but does not reply.
 func (p Participant) GetsInvitation() bool { return p.ExpectsRSVP() || p.StandInFor != "" }
 
@@ -116,28 +121,14 @@ func (s State) PendingRSVPs() []PersonID {
 	return sortedPeople(out)
 }
 
-// decideRSVP validates a command about replies to the invitation and emits the resulting events. It refuses the command
-// if the meeting is closed.
-func (d *decision) decideRSVP(c Command) error {
-	secretary := d.state.People[d.actor.Person].HasRole(Secretary)
-	switch c := c.(type) {
-	case GiveRSVP:
-		return d.giveRSVP(c, secretary)
-	case NameAttendees:
-		return d.nameAttendees(c)
-	case RemindInvited:
-		switch {
-		case !secretary:
-			return newRefusal(NotAllowed, c.Kind())
-		case d.state.Phase == Draft:
-			return newRefusal(BadState, string(Draft))
-		case len(d.state.PendingRSVPs()) > 0 && d.now.Sub(d.state.RemindedAt) >= MinReminderInterval:
-			d.emit("", InvitedReminded{})
-		}
-		return nil
+func (d *decision) remindInvited(RemindInvited) error {
+	if d.state.Phase == Draft {
+		return newRefusal(BadState, string(Draft))
 	}
-
-	return newRefusal(UnknownKind, c.Kind())
+	if len(d.state.PendingRSVPs()) > 0 && d.now.Sub(d.state.RemindedAt) >= MinReminderInterval {
+		d.emit("", InvitedReminded{})
+	}
+	return nil
 }
 
 func (d *decision) checkMayGiveRSVP(c GiveRSVP, isSecretary bool) error {
@@ -158,7 +149,8 @@ func (d *decision) checkMayGiveRSVP(c GiveRSVP, isSecretary bool) error {
 	return nil
 }
 
-func (d *decision) giveRSVP(c GiveRSVP, isSecretary bool) error {
+func (d *decision) giveRSVP(c GiveRSVP) error {
+	isSecretary := d.state.People[d.actor.Person].HasRole(Secretary)
 	if c.Person == "" {
 		c.Person = d.actor.Person
 	}
@@ -224,6 +216,8 @@ func (c GiveRSVP) normalize() (GiveRSVP, error) {
 
 	return c, nil
 }
+
+var _ = declareEvents(StreamMeeting, State.applyRSVP, RSVPGiven{}, InvitedReminded{})
 
 // applyRSVP applies an RSVP event.
 func (s State) applyRSVP(e Event) State {

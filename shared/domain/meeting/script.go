@@ -28,6 +28,8 @@ func (SetScript) Kind() string { return "script.set" }
 // Kind implements Body. The value is persisted and must never change.
 func (ScriptSet) Kind() string { return "script.set" }
 
+var _ = declare(command[SetScript]{decide: (*decision).setScript})
+
 // mayReadScript reports whether the person may read an item's script stream. Secretaries and people who may preside can
 // read it if they see the item.
 func (s State) mayReadScript(who PersonID, st Stream) bool {
@@ -55,12 +57,9 @@ func (s State) withScript(item ItemID, script string) State {
 	return s
 }
 
-func (s State) applyScript(e Event) State {
-	if b, ok := e.Body.(ScriptSet); ok {
-		return s.withScript(e.Item, b.Text)
-	}
-	return s
-}
+var _ = declareEvent(StreamScript, State.applyScript)
+
+func (s State) applyScript(b ScriptSet, e Event) State { return s.withScript(e.Item, b.Text) }
 
 func (d *decision) setScript(c SetScript) error {
 	if _, err := d.findItemVisibleToActor(c.Item); err != nil {

@@ -54,6 +54,11 @@ func (SeatsArranged) Kind() string { return "seats.arranged" }
 // Kind implements Body. The value is persisted and must never change.
 func (SeatAssigned) Kind() string { return "seat.assigned" }
 
+var (
+	_ = declare(command[ArrangeSeats]{decide: (*decision).arrangeSeats, by: (*decision).requireSecretary})
+	_ = declare(command[AssignSeat]{decide: (*decision).assignSeat, by: (*decision).requireSecretary})
+)
+
 // PeopleByPrecedence returns all participants except projectors in seating order: the presiding chair, the members,
 // then everyone else, each group by precedence.
 func (s State) PeopleByPrecedence() []PersonID {
@@ -177,8 +182,10 @@ func (d *decision) assignSeat(c AssignSeat) error {
 	return nil
 }
 
-func (s State) applySeatingEvent(b Body) State {
-	switch b := b.(type) {
+var _ = declareEvents(StreamMeeting, State.applySeatingEvent, SeatsArranged{}, SeatAssigned{})
+
+func (s State) applySeatingEvent(e Event) State {
+	switch b := e.Body.(type) {
 	case SeatsArranged:
 		people := slices.Clone(b.People)
 		for i, who := range people {

@@ -124,43 +124,27 @@ func (d *decision) createShelf(c Create) error {
 	return nil
 }
 
-// decideShelfCommand decides all commands for an existing shelf, except Create. The owner edits a private shelf.
-// Room secretaries edit the folders of the shared shelf that they may read.
-func (d *decision) decideShelfCommand(c Command) error {
-	if d.actor.IsServer {
-		if c, ok := c.(Reassign); ok && d.state.Purpose == ForLibrary {
-			d.reassignItems(c.Successor.Person, slices.Collect(maps.Keys(d.actor.RemovedFromRoster)))
-		}
-		return nil
-	}
-
+// requireShelfEditor admits the owner of a private shelf, and the room's secretaries to the shared shelf. They edit only the
+// folders that they may read.
+func (d *decision) requireShelfEditor(c Command) error {
 	if !d.state.MaySeeMeeting(d.actor.Person) {
 		return newRefusal(NotFound, "meeting")
 	}
 	if d.state.Purpose == ForLibrary && !d.actor.IsRoomSecretary {
 		return newRefusal(NotAllowed, c.Kind())
 	}
+	return nil
+}
 
-	switch c := c.(type) {
-	case AddItem:
-		return d.addFolder(c)
-	case ChangeItem:
-		return d.changeItem(ChangeItem{ID: c.ID, Type: ItemOther, Details: ItemDetails{Title: c.Details.Title}})
-	case RemoveItem:
-		return d.removeFolder(c)
-	case SetAudience:
-		return d.setFolderAudience(c)
-	case AttachDocument:
-		return d.addFileWithinQuota(c, c.Hash, c.Bytes)
-	case ReplaceDocument:
-		return d.addFileWithinQuota(c, c.Hash, c.Bytes)
-	case MoveDocument:
-		return d.moveToFolder(c)
-	case RetitleDocument, RemoveDocument:
-		return d.decideDocumentCommand(c)
+func (d *decision) reassignFolders(c Reassign) error {
+	if d.state.Purpose == ForLibrary {
+		d.reassignItems(c.Successor.Person, slices.Collect(maps.Keys(d.actor.RemovedFromRoster)))
 	}
+	return nil
+}
 
-	return newRefusal(BadState, "purpose")
+func (d *decision) renameFolder(c ChangeItem) error {
+	return d.changeItem(ChangeItem{ID: c.ID, Type: ItemOther, Details: ItemDetails{Title: c.Details.Title}})
 }
 
 // addFolder adds a folder. Only a top-level folder of the shared shelf has its own audience.
@@ -281,11 +265,22 @@ func (d *decision) moveToFolder(c MoveDocument) error {
 	return nil
 }
 
-// addFileWithinQuota decides a command that adds the file with the given hash and size.
-func (d *decision) addFileWithinQuota(c Command, hash string, sizeBytes int64) error {
-	if err := d.decideDocumentCommand(c); err != nil {
+func (d *decision) attachToShelf(c AttachDocument) error {
+	if err := d.attachDocument(c); err != nil {
 		return err
 	}
+	return d.checkQuota(c.Hash, c.Bytes)
+}
+
+func (d *decision) replaceOnShelf(c ReplaceDocument) error {
+	if err := d.replaceDocument(c); err != nil {
+		return err
+	}
+	return d.checkQuota(c.Hash, c.Bytes)
+}
+
+// checkQuota refuses a file that does not fit on the shelf.
+func (d *decision) checkQuota(hash string, sizeBytes int64) error {
 	if _, isCounted := d.state.fileSizesByHash()[hash]; !isCounted && d.state.UsedBytes()+sizeBytes > d.state.Purpose.QuotaBytes() {
 		return newRefusal(QuotaExceeded, "bytes")
 	}

@@ -92,53 +92,29 @@ func (SittingResumed) Kind() string { return "sitting.resumed" }
 func (SittingEnded) Kind() string   { return "sitting.ended" }
 func (MeetingClosed) Kind() string  { return "meeting.closed" }
 
+var (
+	_ = declare(command[OpenSitting]{decide: (*decision).openSitting})
+	_ = declare(command[PauseSitting]{decide: (*decision).pauseSitting, by: (*decision).requireChair})
+	_ = declare(command[ResumeSitting]{decide: (*decision).resumeSitting, by: (*decision).requireChair})
+	_ = declare(command[EndSitting]{decide: (*decision).endSitting})
+	_ = declare(command[Close]{
+		decide:     (*decision).closeMeeting,
+		by:         (*decision).requireChair,
+		whenClosed: func(*decision, Close) error { return nil },
+	})
+)
+
 func (s State) isSittingInProgress() bool { return s.Phase == Open || s.Phase == Paused }
 
-// decideSittingCommand validates a command that controls a sitting (one session of the meeting), and emits the
-// resulting events.
-func (d *decision) decideSittingCommand(c Command) error {
-	if c, ok := c.(PassChair); ok {
-		return d.passChair(c)
-	}
-	if c, ok := c.(OpenSitting); ok {
-		return d.openSitting(c)
-	}
+func (d *decision) resumeSitting(ResumeSitting) error {
+	return d.changePhase(Paused, Open, SittingResumed{})
+}
 
-	isChair := d.state.People[d.actor.Person].HasRole(Chair)
-	if c, ok := c.(EndSitting); ok && c.Undo && isChair && !d.state.isSittingInProgress() && d.state.Phase != Draft {
-		return nil // a retry by the chair who presided until the opening was undone
+func (d *decision) setSpeakerClock(c SetSpeakerClock) error {
+	if d.state.ShowSpeakerClock != c.On {
+		d.emit("", SpeakerClockSet(c))
 	}
-	if err := d.requireChair(c); err != nil {
-		return err
-	}
-
-	switch c := c.(type) {
-	case PauseSitting:
-		if d.isDifferentSittingNumber(c.Sitting) {
-			return nil
-		}
-		return d.pauseSitting(c)
-	case ResumeSitting:
-		return d.changePhase(Paused, Open, SittingResumed{})
-	case EndSitting:
-		return d.endSitting(c)
-	case Close:
-		if d.isDifferentSittingNumber(c.Sitting) {
-			return newRefusal(BadState, "another sitting is under way")
-		}
-		return d.closeMeeting()
-	case SetItemState:
-		return d.setItemState(c)
-	case SetProjectorView:
-		return d.setProjectorView(c)
-	case SetSpeakerClock:
-		if d.state.ShowSpeakerClock != c.On {
-			d.emit("", SpeakerClockSet(c))
-		}
-		return nil
-	}
-
-	return newRefusal(UnknownKind, c.Kind())
+	return nil
 }
 
 func (d *decision) changePhase(from, to Phase, b Body) error {
@@ -209,6 +185,14 @@ func (d *decision) isDifferentSittingNumber(sitting int) bool {
 }
 
 func (d *decision) endSitting(c EndSitting) error {
+	isChair := d.state.People[d.actor.Person].HasRole(Chair)
+	if c.Undo && isChair && !d.state.isSittingInProgress() && d.state.Phase != Draft {
+		return nil // a retry by the chair who presided until the opening was undone
+	}
+	if err := d.requireChair(c); err != nil {
+		return err
+	}
+
 	switch {
 	case d.state.Phase == Adjourned, d.state.Phase == Published && c.Undo, d.isDifferentSittingNumber(c.Sitting):
 		return nil
@@ -230,7 +214,11 @@ func (d *decision) endSitting(c EndSitting) error {
 	return nil
 }
 
-func (d *decision) closeMeeting() error {
+func (d *decision) closeMeeting(c Close) error {
+	if d.isDifferentSittingNumber(c.Sitting) {
+		return newRefusal(BadState, "another sitting is under way")
+	}
+
 	if d.state.Phase == Draft || d.state.Phase == Published {
 		return newRefusal(BadState, string(d.state.Phase))
 	}
@@ -253,6 +241,10 @@ func (d *decision) closeMeeting() error {
 // pauseSitting starts a break or changes its planned end. A planned end that has already passed, because the command
 // was delayed, is ignored.
 func (d *decision) pauseSitting(c PauseSitting) error {
+	if d.isDifferentSittingNumber(c.Sitting) {
+		return nil
+	}
+
 	if !isPlausibleTime(c.Until) || c.Until.Sub(d.now) > MaxBreakDuration {
 		return newRefusal(Invalid, "until")
 	}
@@ -269,6 +261,16 @@ func (d *decision) pauseSitting(c PauseSitting) error {
 
 	return d.changePhase(Open, Paused, paused)
 }
+
+var _ = declareEvents(StreamMeeting, State.applyPhaseEvent,
+	MeetingPublished{},
+	SittingStarted{},
+	SittingPaused{},
+	SittingResumed{},
+	SittingEnded{},
+	MeetingClosed{},
+	ChairPassed{},
+)
 
 func (s State) applyPhaseEvent(e Event) State {
 	s.ChairAwaySince = time.Time{} // reported again if the chair is still disconnected

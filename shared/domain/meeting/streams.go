@@ -79,58 +79,48 @@ const (
 type streamRules struct {
 	ids     streamIDs
 	mayRead func(State, PersonID, Stream) bool
-	// apply changes only the stream's own part of the state.
-	apply func(State, Event) State
-	part  statePart
+	part    statePart
 }
 
 var streams = map[StreamKind]streamRules{
 	StreamMeeting: {
 		ids:     noIDs,
 		mayRead: func(s State, who PersonID, _ Stream) bool { return s.MaySeeMeeting(who) },
-		apply:   State.applyMeetingStreamEvent,
 		part:    meetingPart,
 	},
 	StreamItem: {
 		ids:     itemID,
 		mayRead: func(s State, who PersonID, st Stream) bool { return s.MaySeeItem(who, st.Item) },
-		apply:   State.applyItemStreamEvent,
 		part:    mapPart(func(s *State, st Stream) (*map[ItemID]Content, ItemID) { return &s.Contents, st.Item }),
 	},
 	StreamInk: {
 		ids:     itemAndDocumentID,
 		mayRead: State.mayReadLayer,
-		apply:   State.applyInkLayerEvent,
 		part:    mapPart(func(s *State, st Stream) (*map[LayerID]ink.Layer, LayerID) { return &s.Layers, st.Layer() }),
 	},
 	StreamSealed: {
 		ids:     itemID,
 		mayRead: func(State, PersonID, Stream) bool { return false },
-		apply:   State.applySealedStreamEvent,
 		part:    mapPart(func(s *State, st Stream) (*map[ItemID]UnpublishedVoteData, ItemID) { return &s.Sealed, st.Item }),
 	},
 	StreamSecretariat: {
 		ids:     optionalItemID,
 		mayRead: State.mayReadSecretariat,
-		apply:   State.applySecretariatEvent,
 		part:    mapPart(func(s *State, st Stream) (*map[ItemID]secretariat.State, ItemID) { return &s.Secretariat, st.Item }),
 	},
 	StreamAbsence: {
 		ids:     noIDs,
 		mayRead: State.mayReadAbsences,
-		apply:   State.applyAbsence,
 		part:    absencePart,
 	},
 	StreamScript: {
 		ids:     itemID,
 		mayRead: State.mayReadScript,
-		apply:   State.applyScript,
 		part:    scriptPart,
 	},
 	StreamInbox: {
 		ids:     personID,
 		mayRead: State.mayReadInbox,
-		apply:   State.applyInboxEvent,
 		part:    mapPart(func(s *State, st Stream) (*map[PersonID]secretariat.Inbox, PersonID) { return &s.Inboxes, st.Person }),
 	},
 }

@@ -95,6 +95,21 @@ func (SubmitterReminded) Kind() string   { return "submission.submitter_reminded
 func (Submitted) Kind() string           { return "submission.submitted" }
 func (SubmissionResolved) Kind() string  { return "submission.resolved" }
 
+var (
+	_ = declare(command[RequestSubmission]{decide: (*decision).requestSubmission})
+	_ = declare(command[RemindSubmitter]{decide: (*decision).remindSubmitter})
+	_ = declare(command[Submit]{
+		decide:         (*decision).submit,
+		admitsOutsider: func(d *decision, c Submit) bool { return d.state.IsSubmitter(d.actor.Person, c.Item) },
+	})
+	_ = declare(command[WithdrawSubmission]{
+		decide:         (*decision).withdrawSubmission,
+		admitsOutsider: func(d *decision, c WithdrawSubmission) bool { return d.state.IsSubmitter(d.actor.Person, c.Item) },
+	})
+	_ = declare(command[AcceptSubmission]{decide: (*decision).acceptSubmission})
+	_ = declare(command[ReturnSubmission]{decide: (*decision).returnSubmission})
+)
+
 // IsSubmitter reports whether the person is a participant who was asked to submit documents for the agenda item. This
 // can be true even if the person cannot see the item, because the meeting is a draft or the item is restricted.
 func (s State) IsSubmitter(who PersonID, id ItemID) bool {
@@ -169,52 +184,33 @@ func (e Event) applySubmission(d secretariat.State) secretariat.State {
 	return d
 }
 
-// isSubmitterCommand reports whether c is a submission command sent by the person who was asked to submit the item's
-// documents. That person may send it even if they cannot see the meeting.
-func (d *decision) isSubmitterCommand(c Command) bool {
-	switch c := c.(type) {
-	case Submit:
-		return d.state.IsSubmitter(d.actor.Person, c.Item)
-	case WithdrawSubmission:
-		return d.state.IsSubmitter(d.actor.Person, c.Item)
+func (d *decision) remindSubmitter(c RemindSubmitter) error {
+	if err := d.requireItemSecretary(c, c.Item); err != nil {
+		return err
 	}
-	return false
+	if d.state.AwaitsSubmission(c.Item) && d.now.Sub(d.state.Secretariat[c.Item].SubmissionRequest.RemindedAt) >= MinReminderInterval {
+		d.emitTo(SecretariatStream(c.Item), SubmitterReminded{})
+	}
+	return nil
 }
 
-func (d *decision) decideSubmission(c Command) error {
-	switch c := c.(type) {
-	case RequestSubmission:
-		return d.requestSubmission(c)
-	case RemindSubmitter:
-		if err := d.requireItemSecretary(c, c.Item); err != nil {
-			return err
-		}
-		if d.state.AwaitsSubmission(c.Item) && d.now.Sub(d.state.Secretariat[c.Item].SubmissionRequest.RemindedAt) >= MinReminderInterval {
-			d.emitTo(SecretariatStream(c.Item), SubmitterReminded{})
-		}
-		return nil
-	case Submit:
-		return d.submit(c)
-	case WithdrawSubmission:
-		return d.resolveSubmission(c, c.Item, SubmissionResolved{Submission: c.Submission, State: secretariat.Retracted})
-	case AcceptSubmission:
-		return d.acceptSubmission(c)
-	case ReturnSubmission:
-		body, ok := text.CleanParagraphs(c.Text, 0, secretariat.MaxReturnText)
-		if err := d.requireItemSecretary(c, c.Item); err != nil {
-			return err
-		}
-		if !ok {
-			return newRefusal(Invalid, "text")
-		}
-		if body == "" {
-			return newRefusal(NeedsReason, "text")
-		}
+func (d *decision) withdrawSubmission(c WithdrawSubmission) error {
+	return d.resolveSubmission(c, c.Item, SubmissionResolved{Submission: c.Submission, State: secretariat.Retracted})
+}
 
-		return d.resolveSubmission(c, c.Item, SubmissionResolved{Submission: c.Submission, State: secretariat.Returned, Text: body})
+func (d *decision) returnSubmission(c ReturnSubmission) error {
+	body, ok := text.CleanParagraphs(c.Text, 0, secretariat.MaxReturnText)
+	if err := d.requireItemSecretary(c, c.Item); err != nil {
+		return err
+	}
+	if !ok {
+		return newRefusal(Invalid, "text")
+	}
+	if body == "" {
+		return newRefusal(NeedsReason, "text")
 	}
 
-	return newRefusal(UnknownKind, c.Kind())
+	return d.resolveSubmission(c, c.Item, SubmissionResolved{Submission: c.Submission, State: secretariat.Returned, Text: body})
 }
 
 // requireItemSecretary checks that the actor is a secretary who may see the item.

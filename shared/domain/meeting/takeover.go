@@ -23,6 +23,13 @@ func (TakeOver) Kind() string { return "meeting.take_over" }
 // Kind implements Body. The value is persisted and must never change.
 func (MeetingTakenOver) Kind() string { return "meeting.taken_over" }
 
+var _ = declare(command[TakeOver]{
+	decide:          (*decision).takeOver,
+	byServer:        (*decision).takeOver,
+	checksAllItself: true,
+	ignoresVoteBase: true,
+})
+
 // AdminTakeoverRecord records which room secretary last made themselves a secretary of the meeting, and when.
 type AdminTakeoverRecord struct {
 	By PersonID  `json:"by"`
@@ -97,4 +104,12 @@ func (d *decision) joinRestrictedItems() {
 			})
 		}
 	}
+}
+
+var _ = declareEvent(StreamMeeting, State.applyTakeover)
+
+func (s State) applyTakeover(_ MeetingTakenOver, e Event) State {
+	s.TakenOver = AdminTakeoverRecord{e.By, e.At}
+	s.IsUnitDraft = false
+	return s
 }

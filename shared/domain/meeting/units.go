@@ -57,6 +57,11 @@ func (NameAttendees) Kind() string { return "unit.name_attendees" }
 // Kind implements Body. The value is persisted and must never change.
 func (UnitInvited) Kind() string { return "unit.invited" }
 
+var (
+	_ = declare(command[InviteUnit]{decide: (*decision).inviteUnit, by: (*decision).requireSecretary})
+	_ = declare(command[NameAttendees]{decide: (*decision).nameAttendees, admitsOutsider: (*decision).administersInvitedUnit})
+)
+
 // Day returns the day on which membership and positions are looked up for the meeting: its planned start, or now if it
 // has none.
 func (desc Description) Day(now time.Time) org.Date {
@@ -169,21 +174,19 @@ func (d *decision) inviteUnit(c InviteUnit) error {
 	return nil
 }
 
-// isInvitedUnitCommand reports whether c comes from an administrator of a unit that knows of its invitation.
-func (d *decision) isInvitedUnitCommand(c Command) bool {
-	name, ok := c.(NameAttendees)
-	_, isInvited := d.state.InvitedUnits[name.Unit]
-	if !ok || !isInvited || d.state.Phase == Draft {
+// administersInvitedUnit reports whether c comes from an administrator of a unit that knows of its invitation.
+func (d *decision) administersInvitedUnit(c NameAttendees) bool {
+	if _, isInvited := d.state.InvitedUnits[c.Unit]; !isInvited || d.state.Phase == Draft {
 		return false
 	}
-	return d.actor.IsRoomSecretary || d.actor.Roster.Org.Administers(d.actor.Person, name.Unit)
+	return d.actor.IsRoomSecretary || d.actor.Roster.Org.Administers(d.actor.Person, c.Unit)
 }
 
 func (d *decision) nameAttendees(c NameAttendees) error {
 	old, isInvited := d.state.InvitedUnits[c.Unit]
 	next := UnitInvitation{Name: old.Name, Attendees: sortedPeople(c.People)}
 	switch {
-	case !d.isInvitedUnitCommand(c) && !d.state.People[d.actor.Person].HasRole(Secretary):
+	case !d.administersInvitedUnit(c) && !d.state.People[d.actor.Person].HasRole(Secretary):
 		return newRefusal(NotAllowed, c.Kind())
 	case !isInvited:
 		return newRefusal(NotFound, "unit")
@@ -234,7 +237,11 @@ func (d *decision) removeReplacedAttendees(unit org.UnitID, added, named []Perso
 	return nil
 }
 
-func (s State) applyUnitInvitation(b UnitInvited) State {
+var _ = declareEvent(StreamMeeting, State.applyUnitInvitation)
+
+func (s State) applyUnitInvitation(b UnitInvited, _ Event) State { return s.withUnitInvitation(b) }
+
+func (s State) withUnitInvitation(b UnitInvited) State {
 	units := map[org.UnitID]UnitInvitation{}
 	maps.Copy(units, s.InvitedUnits)
 	units[b.Unit] = b.UnitInvitation
@@ -258,7 +265,7 @@ func (s State) withoutUnitAttendee(who PersonID) State {
 	}
 	for id, u := range s.InvitedUnits {
 		if slices.Contains(u.Attendees, who) {
-			s = s.applyUnitInvitation(UnitInvited{id, UnitInvitation{
+			s = s.withUnitInvitation(UnitInvited{id, UnitInvitation{
 				Name:      u.Name,
 				Attendees: without(u.Attendees),
 				Added:     without(u.Added),

@@ -266,66 +266,27 @@ func (c Content) ActiveVote() (Voting, bool) {
 	return Voting{}, false
 }
 
-func (d *decision) decideVoteCommand(c Command) error {
-	switch c := c.(type) {
-	case PrepareVote:
-		return d.prepareVote(c)
-	case RemoveVote:
-		return d.removeVote(c)
-	case RepeatVote:
-		return d.repeatVote(c)
-	case AnnulVote:
-		return d.annulVote(c)
-	case AppointTellers:
-		return d.appointTellers(c)
-	case CastVote:
-		return d.castVote(c)
-	case TakeBallot:
-		return d.recordSecretBallotIssued(c)
-	case EnterManualTally:
-		return d.enterManualTally(c)
-	case CorrectManualTally:
-		return d.correctManualTally(c)
-	case PoseVote:
-		return d.showVoteQuestion(c)
-	case OpenVote:
-		return d.openVote(c)
-	default:
-		return d.decideOpenedVoteCommand(c)
+func (d *decision) remindVoters(c RemindVoters) error {
+	v, err := d.requireMayRunVote(c, c.Item, c.Vote)
+	if err == nil && v.State != AcceptingBallots {
+		err = newRefusal(BadState, string(v.State))
 	}
+	if err == nil {
+		d.emit(c.Item, VotersReminded{c.Vote})
+	}
+	return err
 }
 
-// decideOpenedVoteCommand validates a command on a vote that has already been opened, and emits the resulting events.
-func (d *decision) decideOpenedVoteCommand(c Command) error {
-	switch c := c.(type) {
-	case RemindVoters:
-		v, err := d.requireMayRunVote(c, c.Item, c.Vote)
-		if err == nil && v.State != AcceptingBallots {
-			err = newRefusal(BadState, string(v.State))
-		}
-		if err == nil {
-			d.emit(c.Item, VotersReminded{c.Vote})
-		}
+func (d *decision) closeVoteManually(c CloseVote) error {
+	v, err := d.requireMayRunVote(c, c.Item, c.Vote)
+	if err != nil || v.State == PollClosed || v.HasResult() {
 		return err
-	case ExtendVote:
-		return d.extendVote(c)
-	case CloseVote:
-		v, err := d.requireMayRunVote(c, c.Item, c.Vote)
-		if err != nil || v.State == PollClosed || v.HasResult() {
-			return err
-		}
-		if v.State != AcceptingBallots {
-			return newRefusal(BadState, string(v.State))
-		}
-		d.closeVote(d.state, c.Item, v, ClosedManually)
-		return nil
-	case CancelVote:
-		return d.cancelVote(c)
-	case AnnounceVote:
-		return d.announceVote(c)
 	}
-
-	return newRefusal(UnknownKind, c.Kind())
+	if v.State != AcceptingBallots {
+		return newRefusal(BadState, string(v.State))
+	}
+	d.closeVote(d.state, c.Item, v, ClosedManually)
+	return nil
 }
 
 // requireMayRunVote checks that the actor may control the vote, and returns the vote. Besides the chair, secretaries
@@ -344,20 +305,6 @@ func (d *decision) requireMayRunVote(c Command, item ItemID, id VoteID) (Voting,
 	}
 
 	return v, d.requireChair(c)
-}
-
-// applyVote applies a vote event of the item's stream.
-func (c Content) applyVote(e Event) (Content, bool) {
-	switch e.Body.(type) {
-	case VotePrepared, VoteRemoved, TellersAppointed:
-		return c.applyVotePreparation(e)
-	case VotePosed, VoteOpened, VotersReminded, VoteExtended:
-		return c.applyVoteOpening(e)
-	case VoteSeatChanged, VoterParticipated, VoteCast:
-		return c.applyVoteCasting(e)
-	default:
-		return c.applyVoteEnd(e)
-	}
 }
 
 func (c Content) withVote(id VoteID, change func(*Voting)) (Content, bool) {

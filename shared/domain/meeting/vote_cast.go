@@ -50,6 +50,11 @@ func (VoterParticipated) Kind() string { return "vote.voter_participated" }
 func (VoteCast) Kind() string          { return "vote.cast" }
 func (BallotSealed) Kind() string      { return "vote.ballot_sealed" }
 
+var (
+	_ = declare(command[CastVote]{decide: (*decision).castVote})
+	_ = declare(command[TakeBallot]{decide: (*decision).recordSecretBallotIssued})
+)
+
 // BallotOf returns a person's ballot in a non-secret vote, if this State contains it.
 func (s State) BallotOf(item ItemID, vote VoteID, who PersonID) (poll.Ballot, bool) {
 	if v, ok := s.Contents[item].FindVote(vote); ok {
@@ -189,6 +194,8 @@ func (d *decision) recordSecretBallotIssued(c TakeBallot) error {
 
 	return nil
 }
+
+var _ = declareEvents(StreamItem, inItem(Content.applyVoteCasting), VoteSeatChanged{}, VoterParticipated{}, VoteCast{})
 
 func (c Content) applyVoteCasting(e Event) (Content, bool) {
 	switch b := e.Body.(type) {

@@ -91,6 +91,14 @@ func (VoteTallied) Kind() string   { return "vote.tallied" }
 func (VoteCancelled) Kind() string { return "vote.cancelled" }
 func (VoteAnnounced) Kind() string { return "vote.announced" }
 
+var (
+	_ = declare(command[CloseVote]{decide: (*decision).closeVoteManually})
+	_ = declare(command[CancelVote]{decide: (*decision).cancelVote})
+	_ = declare(command[AnnounceVote]{decide: (*decision).announceVote})
+	_ = declare(command[EndVote]{byServer: (*decision).endVote})
+	_ = declare(command[CountVote]{byServer: (*decision).countVote})
+)
+
 // closeVote stops accepting ballots. It also tallies a non-secret vote if s contains all ballots, which is always true
 // on the server. A secret vote is tallied later, by the CountVote command.
 func (d *decision) closeVote(s State, item ItemID, v Voting, cause CloseCause) {
@@ -171,6 +179,13 @@ func (d *decision) announceVote(c AnnounceVote) error {
 }
 
 func (d *decision) endVote(c EndVote) error {
+	if d.state.Purpose == ForOpinions { // all questions of a poll end together
+		if d.state.ConsultationStage() == StageOpen && !d.acceptsAnswers() {
+			d.closeConsultation(ClosedByDeadline)
+		}
+		return nil
+	}
+
 	v, ok := d.state.Contents[c.Item].FindVote(c.Vote)
 	if !ok || v.State != AcceptingBallots {
 		return nil
@@ -232,6 +247,16 @@ func (d *decision) checkVotesFinished(item ItemID, inAdvance bool) error {
 	}
 	return nil
 }
+
+var _ = declareEvents(StreamItem, inItem(Content.applyVoteEnd),
+	VoteHeldOpen{},
+	VoteClosed{},
+	VoteTallied{},
+	VoteCancelled{},
+	VoteAnnulled{},
+	VoteCorrected{},
+	VoteAnnounced{},
+)
 
 func (c Content) applyVoteEnd(e Event) (Content, bool) {
 	switch b := e.Body.(type) {

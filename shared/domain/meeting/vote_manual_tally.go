@@ -43,6 +43,11 @@ func (EnterManualTally) Kind() string   { return "vote.enter_manual_tally" }
 func (CorrectManualTally) Kind() string { return "vote.correct_manual_tally" }
 func (VoteCorrected) Kind() string      { return "vote.corrected" }
 
+var (
+	_ = declare(command[EnterManualTally]{decide: (*decision).enterManualTally})
+	_ = declare(command[CorrectManualTally]{decide: (*decision).correctManualTally})
+)
+
 // enterManualTally opens, closes and tallies a vote in one step, for a show of hands or paper ballots. The counts may
 // be entered again until the result is announced.
 func (d *decision) enterManualTally(c EnterManualTally) error {

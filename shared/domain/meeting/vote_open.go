@@ -76,6 +76,13 @@ func (VoteOpened) Kind() string     { return "vote.opened" }
 func (VotersReminded) Kind() string { return "vote.voters_reminded" }
 func (VoteExtended) Kind() string   { return "vote.extended" }
 
+var (
+	_ = declare(command[PoseVote]{decide: (*decision).showVoteQuestion})
+	_ = declare(command[OpenVote]{decide: (*decision).openVote})
+	_ = declare(command[RemindVoters]{decide: (*decision).remindVoters})
+	_ = declare(command[ExtendVote]{decide: (*decision).extendVote, byServer: (*decision).extendVotesAfterOutage})
+)
+
 // checkVoteCanOpen checks that the vote's question can be shown, or the vote opened, now.
 func (d *decision) checkVoteCanOpen(item ItemID, v Voting) error {
 	if v.Plan.InAdvance {
@@ -238,6 +245,19 @@ func (d *decision) extendVote(c ExtendVote) error {
 	return nil
 }
 
+// extendVotesAfterOutage extends the vote that c names, or all questions of a poll.
+func (d *decision) extendVotesAfterOutage(c ExtendVote) error {
+	if d.state.Purpose != ForOpinions {
+		d.extendAfterOutage(c)
+		return nil
+	}
+
+	for _, v := range d.state.ConsultationQuestions() {
+		d.extendAfterOutage(ExtendVote{Item: ConsultationItem, Vote: v.ID, Until: c.Until})
+	}
+	return nil
+}
+
 // extendAfterOutage extends a vote's deadline for voters who could not reach the server. It never moves the deadline
 // earlier.
 func (d *decision) extendAfterOutage(c ExtendVote) {
@@ -265,6 +285,8 @@ func (c Content) deferAdoption(vote VoteID) Content {
 
 	return c
 }
+
+var _ = declareEvents(StreamItem, inItem(Content.applyVoteOpening), VotePosed{}, VoteOpened{}, VotersReminded{}, VoteExtended{})
 
 func (c Content) applyVoteOpening(e Event) (Content, bool) {
 	switch b := e.Body.(type) {

@@ -63,6 +63,12 @@ func (TellersAppointed) Kind() string { return "vote.tellers_appointed" }
 func (VotePrepared) Kind() string     { return "vote.prepared" }
 func (VoteRemoved) Kind() string      { return "vote.removed" }
 
+var (
+	_ = declare(command[PrepareVote]{decide: (*decision).prepareVote})
+	_ = declare(command[RemoveVote]{decide: (*decision).removeVote})
+	_ = declare(command[AppointTellers]{decide: (*decision).appointTellers})
+)
+
 // requireMayPrepareVote checks that the actor may see the item and prepare its votes.
 func (d *decision) requireMayPrepareVote(c Command, item ItemID) error {
 	if _, err := d.findItemVisibleToActor(item); err != nil {
@@ -310,6 +316,8 @@ func (d *decision) cancelPreparedVotes(item ItemID, reason string) {
 		}
 	}
 }
+
+var _ = declareEvents(StreamItem, inItem(Content.applyVotePreparation), VotePrepared{}, VoteRemoved{}, TellersAppointed{})
 
 func (c Content) applyVotePreparation(e Event) (Content, bool) {
 	switch b := e.Body.(type) {

@@ -201,12 +201,8 @@ func (d *decision) updateRollOfOpenVote(c Command) error {
 		after = Apply(after, e)
 	}
 
-	switch c.(type) {
-	case TakeOver, Reassign, RecordPresence: // the last is frequent, and cannot change the base
-	default:
-		if !after.voteBase(item, v.Plan).HasSameBase(d.state.voteBase(item, v.Plan)) {
-			return newRefusal(VoteIsOpen, c.Kind())
-		}
+	if !rulesOf(c).ignoresVoteBase && !after.voteBase(item, v.Plan).HasSameBase(d.state.voteBase(item, v.Plan)) {
+		return newRefusal(VoteIsOpen, c.Kind())
 	}
 
 	roll := after.withCurrentHolders(item, v)

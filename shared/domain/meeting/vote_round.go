@@ -36,6 +36,11 @@ func (RepeatVote) Kind() string   { return "vote.repeat" }
 func (AnnulVote) Kind() string    { return "vote.annul" }
 func (VoteAnnulled) Kind() string { return "vote.annulled" }
 
+var (
+	_ = declare(command[RepeatVote]{decide: (*decision).repeatVote})
+	_ = declare(command[AnnulVote]{decide: (*decision).annulVote})
+)
+
 func (d *decision) repeatVote(c RepeatVote) error {
 	if err := d.requireMayPrepareVote(c, c.Item); err != nil {
 		return err

@@ -44,6 +44,8 @@ type (
 // Kind implements Command or Body.
 func (VoteCounted) Kind() string { return "vote.counted" }
 
+var _ = declareEvents(StreamSealed, State.applySealedStreamEvent, BallotSealed{}, VoteCounted{})
+
 // applySealedStreamEvent applies an event of an item's sealed stream, which holds the hidden ballots and results.
 func (s State) applySealedStreamEvent(e Event) State {
 	switch b := e.Body.(type) {
