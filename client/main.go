@@ -208,7 +208,7 @@ func followAppLifecycle(a fyne.App, d *device.Device, inBackground *atomic.Bool,
 
 	return d.Subscribe(func() {
 		v := d.SessionView()
-		screen.SetNeeded(isProjector || v.Me.Kind == roster.KindProjector || hasOpenSitting(v.MeetingList))
+		screen.SetNeeded(isProjector || v.Me.Kind == roster.KindProjector || hasOpenSitting(v.List.Meetings))
 	})
 }
 

@@ -111,9 +111,9 @@ func (o *office) play(t *testing.T, pick func(n int) int, step int) {
 		delete(people, other)
 		o.view.Roster.People = people
 	case 2:
-		o.view.MeetingList = slices.Clone(o.view.MeetingList)
-		o.view.MeetingList[0].Phase = string(o.State.Phase)
-		o.view.MeetingList[1].Title = fmt.Sprint("Họp ", step)
+		o.view.List.Meetings = slices.Clone(o.view.List.Meetings)
+		o.view.List.Meetings[0].Phase = string(o.State.Phase)
+		o.view.List.Meetings[1].Title = fmt.Sprint("Họp ", step)
 		o.view.ClockOffset = time.Duration(pick(2)) * 7 * time.Second
 		o.view.Outbox = []replica.OutboxCommand{{Command: meeting.CloseVote{Item: item, Vote: "v"}}}[:pick(2)]
 	case 3:

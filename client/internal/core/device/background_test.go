@@ -14,7 +14,7 @@ import (
 )
 
 func TestBackgroundMeetings(t *testing.T) {
-	v := session.View{MeetingList: []protocol.MeetingSummary{
+	v := session.View{List: protocol.Meetings{Meetings: []protocol.MeetingSummary{
 		{ID: "runs", Phase: "open"},
 		{ID: "tomorrow", Phase: "published", Starts: agendatest.CommandTime.Add(20 * time.Hour)},
 		{ID: "later", Phase: "published", Starts: agendatest.CommandTime.Add(15 * 24 * time.Hour)},
@@ -24,7 +24,7 @@ func TestBackgroundMeetings(t *testing.T) {
 		{ID: "is closed", Phase: "closed"},
 		{ID: "new minutes", Phase: "closed", OfficialAt: agendatest.CommandTime.Add(-time.Hour)},
 		{ID: "old minutes", Phase: "closed", OfficialAt: agendatest.CommandTime.Add(-15 * 24 * time.Hour)},
-	}}
+	}}}
 
 	held := map[string]meeting.Phase{"was closed": meeting.Open, "is closed": meeting.Closed}
 	got := selectBackgroundMeetingIDs(v, held, agendatest.CommandTime)
@@ -33,7 +33,7 @@ func TestBackgroundMeetings(t *testing.T) {
 	}
 
 	for range 50 {
-		v.MeetingList = append(v.MeetingList, protocol.MeetingSummary{ID: "x", Phase: "open"})
+		v.List.Meetings = append(v.List.Meetings, protocol.MeetingSummary{ID: "x", Phase: "open"})
 	}
 
 	if got := selectBackgroundMeetingIDs(v, held, agendatest.CommandTime); len(got) != maxBackgroundMeetings {

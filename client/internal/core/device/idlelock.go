@@ -119,7 +119,7 @@ func (d *Device) CheckIdle(hadInput, isPhoneOrTablet bool) (locked bool) {
 	case limit == 0 || me.Kind == roster.KindProjector:
 		lock.LastInput = now
 		return false
-	case lock.LastInput.IsZero() || slices.ContainsFunc(d.view.MeetingList, isInSession):
+	case lock.LastInput.IsZero() || slices.ContainsFunc(d.view.List.Meetings, isInSession):
 		lock.LastInput = now
 	case now.Sub(lock.LastInput).Abs() >= limit: // also if there was input: it may be the tap that woke the device
 		lock.Locked = true

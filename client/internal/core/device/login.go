@@ -339,12 +339,12 @@ func selectBackgroundMeetingIDs(v session.View, cachedPhases map[string]meeting.
 	}
 
 	// The lists are sorted by start time, latest first. Meetings that start earlier are selected first.
-	for i := len(v.MeetingList) - 1; i >= 0; i-- {
-		consider(&v.MeetingList[i])
+	for i := len(v.List.Meetings) - 1; i >= 0; i-- {
+		consider(&v.List.Meetings[i])
 	}
 
-	for i := len(v.NonMeetings) - 1; i >= 0; i-- {
-		if m := &v.NonMeetings[i]; m.Purpose == string(meeting.ForOpinions) {
+	for i := len(v.List.NonMeetings) - 1; i >= 0; i-- {
+		if m := &v.List.NonMeetings[i]; m.Purpose == string(meeting.ForOpinions) {
 			consider(m)
 		}
 	}

@@ -208,7 +208,7 @@ func TestNoIdleLockDuringSitting(t *testing.T) { // [G35]
 	setPhase := func(phase meeting.Phase) {
 		d.mu.Lock()
 		defer d.mu.Unlock()
-		d.view.MeetingList = []protocol.MeetingSummary{{Phase: string(phase)}}
+		d.view.List.Meetings = []protocol.MeetingSummary{{Phase: string(phase)}}
 	}
 
 	for _, phase := range []meeting.Phase{meeting.Open, meeting.Paused} {
@@ -322,7 +322,7 @@ func TestSittingThatEndedDuringSleepDoesNotUnlock(t *testing.T) { // [G35]
 	d.waitFor("the server's refusal", d.CurrentLogin().Session.Connection.IsLocked)
 	d.waitFor("being offline", func() bool { return d.SessionView().ConnState == session.ConnOffline })
 	d.mu.Lock()
-	d.view.MeetingList = []protocol.MeetingSummary{{Phase: string(meeting.Open)}}
+	d.view.List.Meetings = []protocol.MeetingSummary{{Phase: string(meeting.Open)}}
 	d.mu.Unlock()
 	d.locksAfter(60, true, true)
 	d.waitForReport()

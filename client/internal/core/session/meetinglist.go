@@ -34,9 +34,8 @@ type MeetingList struct {
 	fetchCount atomic.Int64
 
 	// The session lock guards the following fields.
-	list               protocol.Meetings
-	takeoverCandidates []protocol.TakeoverCandidate // includes the consultations of others
-	isLoaded           bool
+	list     protocol.Meetings
+	isLoaded bool
 }
 
 func newMeetingList(server *Server, conn *Connection, onFetched func(context.Context, protocol.Meetings) error) *MeetingList {
@@ -98,29 +97,18 @@ func (l *MeetingList) fetch(ctx context.Context) error {
 func (l *MeetingList) set(list protocol.Meetings) (previous protocol.Meetings) {
 	previous = l.list
 	l.list = list
-	l.takeoverCandidates = slices.Concat(list.TakeoverCandidates, list.OthersConsultations)
 	l.isLoaded = true
 	return previous
 }
 
 // addToView fills in the list. The caller holds the session lock.
 func (l *MeetingList) addToView(v *View) {
-	v.MeetingList = l.list.Meetings
-	v.MeetingListLoaded = l.isLoaded
-	v.NonMeetings = l.list.NonMeetings
-	v.Received = l.list.Received
-	v.SubmissionsDue = l.list.SubmissionRequests
-	v.TakeoverCandidates = l.takeoverCandidates
-	v.Bookings = l.list.Bookings
-	v.UnitInvitations = l.list.UnitInvitations
-	v.RoomRequests = l.list.RoomRequests
-	v.ExportRequests = l.list.ExportRequests
-	v.OtherRoomMeetings = l.list.OtherRooms
-	v.Maintenance = l.list.Maintenance
-	v.IsClockInDoubt = l.list.ClockInDoubt
+	v.List = l.list
+	v.ListLoaded = l.isLoaded
 }
 
-// loadRecords loads what encodeRecords saved. The server sends these lists again, so an unreadable record does no harm.
+// loadRecords loads what encodeRecords saved: the parts that are useful offline. The others, such as alerts and counts of
+// requests, would be misleading once they are old. The server sends the list again, so an unreadable record does no harm.
 func (l *MeetingList) loadRecords(area *cache.Area) {
 	l.isLoaded = area.LoadJSON(meetingListRecordName, &l.list.Meetings)
 	area.LoadJSON(submissionsDueRecordName, &l.list.SubmissionRequests)

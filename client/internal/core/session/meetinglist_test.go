@@ -23,7 +23,7 @@ func TestMeetingListSurvivesARestart(t *testing.T) {
 	var v View
 	loaded.loadRecords(area)
 	loaded.addToView(&v)
-	if !v.MeetingListLoaded || len(v.MeetingList) != 1 || len(v.Received) != 0 {
-		t.Errorf("loaded: %t, meetings: %v, received: %v", v.MeetingListLoaded, v.MeetingList, v.Received)
+	if !v.ListLoaded || len(v.List.Meetings) != 1 || len(v.List.Received) != 0 {
+		t.Errorf("loaded: %t, meetings: %v, received: %v", v.ListLoaded, v.List.Meetings, v.List.Received)
 	}
 }

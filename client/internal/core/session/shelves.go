@@ -111,7 +111,7 @@ func (s *ShelfSelection) addToView(v *View) { v.OfflineFolders = s.offlineFolder
 
 // Shelves lists the library shelves that exist and that the user may read.
 func (v View) Shelves() []protocol.MeetingSummary {
-	return slices.DeleteFunc(slices.Clone(v.NonMeetings), func(m protocol.MeetingSummary) bool {
+	return slices.DeleteFunc(slices.Clone(v.List.NonMeetings), func(m protocol.MeetingSummary) bool {
 		return !meeting.Purpose(m.Purpose).IsShelf()
 	})
 }

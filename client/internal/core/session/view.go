@@ -61,37 +61,15 @@ type View struct {
 	StandbyAddress string
 	// ClockOffset is the server's clock minus the device's.
 	ClockOffset time.Duration
-	// IsClockInDoubt is true while the server's clock may be wrong.
-	IsClockInDoubt bool
 
 	// WithheldDocuments has the documents that the server refused because their file is confidential in another place.
 	WithheldDocuments map[DocumentRef]bool
 
 	Roster roster.State
-	// MeetingList holds the user's meetings. MeetingListLoaded is false until the list has been loaded from the server
-	// or the cache.
-	MeetingList       []protocol.MeetingSummary
-	MeetingListLoaded bool
-	// NonMeetings lists the written opinions and libraries; see meeting.Purpose.
-	NonMeetings []protocol.MeetingSummary
-	// Received is protocol.Meetings.Received. It is not cached.
-	Received []protocol.MeetingSummary
-	// SubmissionsDue lists the agenda items for which the user must submit documents.
-	SubmissionsDue []protocol.SubmissionRequest
-	// UnitInvitations counts the invitations for which the user's units have named nobody.
-	UnitInvitations int
-	// ExportRequests counts the requests to export the office that wait for the user's approval.
-	ExportRequests int
-	// RoomRequests lists the other rooms that wait for the user's consent to add them.
-	RoomRequests []protocol.RoomRequest
-	// TakeoverCandidates lists the meetings that a secretary of the room can take over.
-	TakeoverCandidates []protocol.TakeoverCandidate
-	// Bookings lists the times, venues and chairs of the room's coming meetings, if the user prepares meetings.
-	Bookings []protocol.Booking
-	// OtherRoomMeetings lists the user's meetings in other rooms of the installation.
-	OtherRoomMeetings []protocol.OtherRoomMeeting
-	// Maintenance holds maintenance alerts for the room's secretaries, or nil if unknown.
-	Maintenance *protocol.MaintenanceAlerts
+	// List is the server's latest list of the user's meetings, with all that comes with it. Until the server has sent one, it has
+	// only the cached parts; see MeetingList.loadRecords. ListLoaded is false until it has come from the server or the cache.
+	List       protocol.Meetings
+	ListLoaded bool
 	// Meetings holds the subscribed meetings by ID, with this device's pending commands applied optimistically.
 	Meetings map[string]meeting.State
 	// ErrorCodeByDeniedMeeting holds, by meeting ID, the error code with which the server denied a subscription.

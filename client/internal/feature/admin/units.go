@@ -47,7 +47,7 @@ func (svc *RoomService) Org() OrgView {
 	return OrgView{
 		Room:            v.Roster,
 		Me:              roster.Actor{Person: v.Me.ID, Today: org.DateOf(v.Now(svc.device.Now()))},
-		UnitInvitations: v.UnitInvitations,
+		UnitInvitations: v.List.UnitInvitations,
 	}
 }
 

@@ -74,7 +74,7 @@ func sendConsultation(t *testing.T, r *servertest.Room) (id string, secretary, c
 		})
 	}
 
-	if len(member.Votes.ActiveBallots())+len(member.Device.SessionView().MeetingList) > 0 {
+	if len(member.Votes.ActiveBallots())+len(member.Device.SessionView().List.Meetings) > 0 {
 		t.Error("the consultation appears as a meeting or as a vote")
 	}
 

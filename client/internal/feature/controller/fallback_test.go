@@ -31,7 +31,7 @@ func TestClientsFailOverToStandby(t *testing.T) {
 	room.Start()
 	live := func(d *testDevice) {
 		d.waitFor("live at "+room.URL, func() bool {
-			return d.Device.SessionView().ConnState == session.ConnLive && d.Device.SessionView().MeetingListLoaded
+			return d.Device.SessionView().ConnState == session.ConnLive && d.Device.SessionView().ListLoaded
 		})
 	}
 

@@ -68,7 +68,7 @@ func scheduleConflicts(v session.View, meetingID string, s meeting.State, f Meet
 		}
 	}
 
-	for _, other := range v.Bookings {
+	for _, other := range v.List.Bookings {
 		samePlace, chairs := other.ConflictWith(wanted)
 		if !samePlace && len(chairs) == 0 {
 			continue

@@ -29,8 +29,8 @@ type SubmissionDueRow struct {
 func (svc *MeetingService) SubmissionsDue() []SubmissionDueRow {
 	v := svc.device.SessionView()
 	today := formatDay(v.Now(svc.device.Now()))
-	out := make([]SubmissionDueRow, 0, len(v.SubmissionsDue))
-	for _, x := range v.SubmissionsDue {
+	out := make([]SubmissionDueRow, 0, len(v.List.SubmissionRequests))
+	for _, x := range v.List.SubmissionRequests {
 		row := SubmissionDueRow{SubmissionRequest: x, Overdue: x.Awaited && x.Due < today}
 		for _, u := range svc.uploadsOf(x.Meeting, true) {
 			if string(u.Item) == x.Item {

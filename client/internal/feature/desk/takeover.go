@@ -1,6 +1,7 @@
 package desk
 
 import (
+	"slices"
 	"time"
 
 	"phonghop/client/internal/feature/meeting/agenda"
@@ -25,7 +26,7 @@ type MeetingToTakeOver struct {
 // last.
 func (svc *MeetingService) TakeoverCandidates() (out []MeetingToTakeOver) {
 	v := svc.device.SessionView()
-	for _, m := range v.TakeoverCandidates {
+	for _, m := range slices.Concat(v.List.TakeoverCandidates, v.List.OthersConsultations) {
 		row := MeetingToTakeOver{
 			ID:                  m.ID,
 			Title:               m.Title,

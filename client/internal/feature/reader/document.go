@@ -61,10 +61,10 @@ func isKnownFile(view session.View, meetingID string, item meeting.ItemID, hash 
 	s := view.Meetings[meetingID]
 	_, isAnswer := s.AnswerFileName(view.Me.ID, hash)
 	_, isSubmission := s.FindSubmission(view.Me.ID, item, hash)
-	if isAnswer || isSubmission || hasVersion(s, item, hash) || isOwnSubmission(view.SubmissionsDue, meetingID, item, hash) {
+	if isAnswer || isSubmission || hasVersion(s, item, hash) || isOwnSubmission(view.List.SubmissionRequests, meetingID, item, hash) {
 		return true
 	}
-	if slices.ContainsFunc(view.Received, func(m protocol.MeetingSummary) bool { return m.ID == meetingID }) {
+	if slices.ContainsFunc(view.List.Received, func(m protocol.MeetingSummary) bool { return m.ID == meetingID }) {
 		return true
 	}
 

@@ -136,8 +136,8 @@ func (svc *Service) MeetingSearchResults() MeetingSearchView {
 	view := svc.device.SessionView()
 	var left []protocol.MeetingMatch
 
-	listed := make(map[string]bool, len(view.MeetingList))
-	for _, m := range slices.Concat(view.NonMeetings, view.MeetingList) {
+	listed := make(map[string]bool, len(view.List.Meetings))
+	for _, m := range slices.Concat(view.List.NonMeetings, view.List.Meetings) {
 		listed[m.ID] = true
 	}
 
@@ -145,7 +145,7 @@ func (svc *Service) MeetingSearchResults() MeetingSearchView {
 		id := m.Meeting.ID
 		_, gone := view.ErrorCodeByDeniedMeeting[id]
 
-		isReceived := m.External && slices.ContainsFunc(view.Received, func(r protocol.MeetingSummary) bool { return r.ID == id })
+		isReceived := m.External && slices.ContainsFunc(view.List.Received, func(r protocol.MeetingSummary) bool { return r.ID == id })
 		if (gone || !listed[id]) && !isReceived {
 			continue
 		}
@@ -333,7 +333,7 @@ func (svc *Service) findMeetingsOffline(ctx context.Context, s *session.Session,
 
 // searchOrder returns the shelves, and then the meetings and consultations, latest first, as the server does.
 func searchOrder(view session.View) []protocol.MeetingSummary {
-	all := slices.Concat(view.MeetingList, view.NonMeetings)
+	all := slices.Concat(view.List.Meetings, view.List.NonMeetings)
 	all = slices.DeleteFunc(all, func(m protocol.MeetingSummary) bool { return meeting.IsShelfID(m.ID) })
 	slices.SortStableFunc(all, func(a, b protocol.MeetingSummary) int {
 		return cmp.Or(b.Starts.Compare(a.Starts), cmp.Compare(a.ID, b.ID))

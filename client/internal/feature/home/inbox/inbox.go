@@ -120,17 +120,17 @@ func (s Sources) roleRows() (out []Row) {
 	if m := s.Meetings.Maintenance; (m.AuditAlert || m.PINGuessing) && s.Meetings.Me.Has(roster.Auditor) {
 		out = append(out, Row{Kind: ReadAuditAlert, IsNew: true})
 	}
-	if s.Meetings.UnitInvitations > 0 {
+	if s.Meetings.List.UnitInvitations > 0 {
 		out = append(out, Row{Kind: NameAttendees})
 	}
 	if s.Meetings.NeedsSetup {
 		out = append(out, Row{Kind: SetUpOffice})
 	}
-	if s.Meetings.ExportRequests > 0 {
+	if s.Meetings.List.ExportRequests > 0 {
 		out = append(out, Row{Kind: ApproveExport})
 	}
 
-	for _, r := range s.Meetings.RoomRequests {
+	for _, r := range s.Meetings.List.RoomRequests {
 		out = append(out, Row{Kind: JoinRoom, Title: r.Name, Room: r.Room})
 	}
 

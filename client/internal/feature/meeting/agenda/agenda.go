@@ -66,9 +66,9 @@ func (svc *Service) CurrentUser() device.PersonRow {
 // ListedMeeting returns the basic fields of one entry of this room's list, or the zero value. It builds no other rows.
 func (svc *Service) ListedMeeting(id string) MeetingRow {
 	v := svc.device.SessionView()
-	for i := range v.MeetingList {
-		if v.MeetingList[i].ID == id {
-			return NewMeetingRow(v.MeetingList[i], v.Now(svc.device.Now()))
+	for i := range v.List.Meetings {
+		if v.List.Meetings[i].ID == id {
+			return NewMeetingRow(v.List.Meetings[i], v.Now(svc.device.Now()))
 		}
 	}
 	return MeetingRow{}

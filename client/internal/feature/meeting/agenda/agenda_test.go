@@ -38,7 +38,7 @@ func TestMeetingListOrder(t *testing.T) {
 		return out
 	}
 
-	v := meetingsView(session.View{MeetingList: list}, agendatest.CommandTime)
+	v := meetingsView(session.View{List: protocol.Meetings{Meetings: list}}, agendatest.CommandTime)
 	if got := ids(v.Upcoming); !slices.Equal(got, []string{"draft", "adjourned", "today", "next week"}) {
 		t.Errorf("coming: %v", got)
 	}
@@ -50,14 +50,14 @@ func TestMeetingListOrder(t *testing.T) {
 	}
 
 	list = append(list, row("forgotten", meeting.Open, agendatest.CommandTime.Add(-27*time.Hour)))
-	if v := meetingsView(session.View{MeetingList: list}, agendatest.CommandTime); v.AutoOpenID != "" ||
+	if v := meetingsView(session.View{List: protocol.Meetings{Meetings: list}}, agendatest.CommandTime); v.AutoOpenID != "" ||
 		v.Next().ID != "today" ||
 		len(v.Running) != 1 {
 		t.Errorf("stale sitting: %+v, auto-open %q", v.Running, v.AutoOpenID)
 	}
 
 	list = append(list, row("now", meeting.Paused, agendatest.CommandTime.Add(-time.Hour)))
-	if v := meetingsView(session.View{MeetingList: list}, agendatest.CommandTime); v.AutoOpenID != "now" || len(v.Running) != 2 {
+	if v := meetingsView(session.View{List: protocol.Meetings{Meetings: list}}, agendatest.CommandTime); v.AutoOpenID != "now" || len(v.Running) != 2 {
 		t.Errorf("running: %+v, direct %q", v.Running, v.AutoOpenID)
 	}
 }

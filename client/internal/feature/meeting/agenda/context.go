@@ -56,7 +56,7 @@ func NewMeetingContext(v session.View, meetingID string, deviceTime time.Time) M
 
 // CalendarTime returns the time against which planned dates are judged: Now, or the device's time while the server's is in doubt.
 func (c MeetingContext) CalendarTime() time.Time {
-	if c.View.IsClockInDoubt {
+	if c.View.List.ClockInDoubt {
 		return c.DeviceTime(c.Now)
 	}
 	return c.Now
@@ -85,7 +85,7 @@ func (c MeetingContext) After(cmd meeting.Command) MeetingContext {
 }
 
 func (c MeetingContext) actor() meeting.Actor {
-	return meeting.Actor{Person: c.Me, IsRoomSecretary: c.View.Me.IsSecretary(), IsClockInDoubt: c.View.IsClockInDoubt}
+	return meeting.Actor{Person: c.Me, IsRoomSecretary: c.View.Me.IsSecretary(), IsClockInDoubt: c.View.List.ClockInDoubt}
 }
 
 // Status returns the header status, including this meeting's download progress.

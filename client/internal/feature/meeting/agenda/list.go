@@ -19,7 +19,7 @@ func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 	out := MeetingsView{
 		Status:      SyncStatusOf(v),
 		Me:          device.NewPersonRow(v.Me),
-		Loaded:      v.MeetingListLoaded,
+		Loaded:      v.ListLoaded,
 		CanCreate:   v.Me.IsSecretary(),
 		Maintenance: maintenanceAlerts(v),
 	}
@@ -28,14 +28,12 @@ func meetingsView(v session.View, deviceTime time.Time) MeetingsView {
 	out.CanAdminister = v.Me.Admin
 	out.Today = time.Date(year, month, day, 0, 0, 0, 0, time.Local)
 	out.AdministersUnit = v.Roster.Org.AdministersAny(v.Me.ID)
-	out.UnitInvitations = v.UnitInvitations
-	out.RoomRequests = v.RoomRequests
-	out.ExportRequests = v.ExportRequests
+	out.List = v.List
 	out.NeedsSetup = v.Me.Admin && len(v.Roster.Org.IssuingBody("").Documents) == 0
 
 	in := listInput{
-		Listed:     v.MeetingList,
-		OtherRooms: v.OtherRoomMeetings,
+		Listed:     v.List.Meetings,
+		OtherRooms: v.List.OtherRooms,
 		People:     v.Roster.People,
 		Me:         v.Me.ID,
 		Minute:     now.Truncate(time.Minute),

@@ -27,10 +27,12 @@ func TestMeetingsOfAllRoomsAreOneList(t *testing.T) {
 	}
 
 	v := session.View{
-		MeetingList: []protocol.MeetingSummary{at("third", "Phòng họp A", 72*time.Hour), at("first", "", time.Hour)},
-		OtherRoomMeetings: []protocol.OtherRoomMeeting{
-			{Room: ward, Meeting: at("second", "Hội trường tầng 2", 2*time.Hour)},
-			{Room: ward, Meeting: at("fourth", "", 96*time.Hour)},
+		List: protocol.Meetings{
+			Meetings: []protocol.MeetingSummary{at("third", "Phòng họp A", 72*time.Hour), at("first", "", time.Hour)},
+			OtherRooms: []protocol.OtherRoomMeeting{
+				{Room: ward, Meeting: at("second", "Hội trường tầng 2", 2*time.Hour)},
+				{Room: ward, Meeting: at("fourth", "", 96*time.Hour)},
+			},
 		},
 	}
 
@@ -64,13 +66,13 @@ func TestMeetingsOfAllRoomsAreOneList(t *testing.T) {
 		t.Errorf("two are today, and it opens %q", all.AutoOpenID)
 	}
 
-	v.MeetingList = nil // a meeting in another room is never opened automatically
+	v.List.Meetings = nil // a meeting in another room is never opened automatically
 	if _, _, all := seen(); all.AutoOpenID != "" {
 		t.Errorf("it opens %q, which is in another room", all.AutoOpenID)
 	}
 
-	v.OtherRoomMeetings[0].Meeting.Place = "Phòng 2, UBND phường Đông Sơn"
-	if _, places, _ := seen(); places[0] != v.OtherRoomMeetings[0].Meeting.Place {
+	v.List.OtherRooms[0].Meeting.Place = "Phòng 2, UBND phường Đông Sơn"
+	if _, places, _ := seen(); places[0] != v.List.OtherRooms[0].Meeting.Place {
 		t.Errorf("the room is named twice: %q", places[0])
 	}
 }

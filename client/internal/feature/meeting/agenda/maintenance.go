@@ -42,18 +42,18 @@ func (svc *Service) ClockAlert() (alert ClockAlert, mayAnswer bool) {
 
 // HeldMail returns the e-mails that wait for an administrator after a restore. It is zero if there are none, or no connection.
 func (svc *Service) HeldMail() protocol.HeldMail {
-	if v := svc.device.SessionView(); v.Maintenance != nil && v.ConnState == session.ConnLive {
-		return v.Maintenance.HeldMail
+	if v := svc.device.SessionView(); v.List.Maintenance != nil && v.ConnState == session.ConnLive {
+		return v.List.Maintenance.HeldMail
 	}
 	return protocol.HeldMail{}
 }
 
 // clockAlert reports nothing without a connection, because this device's own report usually ends a doubt.
 func clockAlert(v session.View) ClockAlert {
-	if v.Maintenance == nil || v.Maintenance.Clock == "" || v.ConnState != session.ConnLive {
+	if v.List.Maintenance == nil || v.List.Maintenance.Clock == "" || v.ConnState != session.ConnLive {
 		return ClockAlert{}
 	}
-	return ClockAlert{v.Maintenance.Clock, v.ClockOffset.Round(time.Minute)}
+	return ClockAlert{v.List.Maintenance.Clock, v.ClockOffset.Round(time.Minute)}
 }
 
 var backupMessageKeys = map[string]string{
@@ -84,7 +84,7 @@ func maintenanceAlerts(v session.View) (out MaintenanceAlerts) {
 	out.LostTitles = v.RestoreReport.MissingTitles
 	out.Clock = clockAlert(v)
 
-	u := v.Maintenance
+	u := v.List.Maintenance
 	if u == nil {
 		return out
 	}

@@ -102,13 +102,10 @@ type MeetingsView struct {
 	// CanCreate is true for a room secretary, and CanAdminister for an administrator.
 	CanCreate, CanAdminister bool
 	Maintenance              MaintenanceAlerts
-	// AdministersUnit is true for a unit's administrator. UnitInvitations counts the invitations that they must answer.
+	// AdministersUnit is true for a unit's administrator.
 	AdministersUnit bool
-	UnitInvitations int
-	// ExportRequests counts the requests to export the office that wait for the user's approval.
-	ExportRequests int
-	// RoomRequests lists the other rooms that wait for the user's consent to add them.
-	RoomRequests []protocol.RoomRequest
+	// List is session.View.List, for the facts that need no view model.
+	List protocol.Meetings
 	// NeedsSetup is true for an administrator whose office has no names and signers for its documents yet.
 	NeedsSetup bool
 }

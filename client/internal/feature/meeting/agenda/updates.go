@@ -74,7 +74,7 @@ func (svc *Service) ReadingList() ReadingListView {
 func (svc *Service) Updates() (out []ReadingListEntry) {
 	v := svc.device.SessionView()
 	now := svc.device.Now()
-	for _, m := range slices.Backward(v.MeetingList) {
+	for _, m := range slices.Backward(v.List.Meetings) {
 		if meeting.Phase(m.Phase) == meeting.Closed {
 			continue
 		}
@@ -122,7 +122,7 @@ func readingListView(v session.View, deviceTime time.Time) ReadingListView {
 	var out ReadingListView
 	for id := range v.Meetings {
 		c := NewMeetingContext(v, id, deviceTime)
-		if !c.isUpcoming() || !slices.ContainsFunc(v.MeetingList, func(m protocol.MeetingSummary) bool { return m.ID == id }) {
+		if !c.isUpcoming() || !slices.ContainsFunc(v.List.Meetings, func(m protocol.MeetingSummary) bool { return m.ID == id }) {
 			continue
 		}
 		out.Started = append(out.Started, c.startedDocuments()...)

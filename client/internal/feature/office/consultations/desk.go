@@ -180,9 +180,9 @@ func (d Desk) Offers(meetingID string) (out []Row) {
 	v := d.device.SessionView()
 	now := v.Now(d.device.Now())
 	target := v.Meetings[meetingID]
-	for _, m := range v.NonMeetings {
+	for _, m := range v.List.NonMeetings {
 		status := m.Consultation
-		isCalledOff := slices.ContainsFunc(v.MeetingList, func(o protocol.MeetingSummary) bool {
+		isCalledOff := slices.ContainsFunc(v.List.Meetings, func(o protocol.MeetingSummary) bool {
 			return o.ID == status.ReportedIn && o.Cancelled+o.Discarded != ""
 		})
 		isOnAgenda := slices.ContainsFunc(target.Agenda, func(item meeting.ItemID) bool {

@@ -39,7 +39,7 @@ type Register struct {
 // BuildRegister returns the register. It uses the meeting list, so the consultations need not be subscribed.
 func BuildRegister(v session.View, now time.Time) Register {
 	out := Register{Status: agenda.SyncStatusOf(v), CanCreate: v.Me.IsSecretary()}
-	for _, m := range v.NonMeetings {
+	for _, m := range v.List.NonMeetings {
 		if m.Purpose == string(meeting.ForOpinions) && m.Discarded == "" {
 			row := buildRow(m, v.Meetings[m.ID].HasAnswered(v.Me.ID), now)
 			row.IsUnsent = len(v.Outbox) > 0 && agenda.HasUnsent[meeting.AnswerConsultation](agenda.NewMeetingContext(v, m.ID, now), nil)

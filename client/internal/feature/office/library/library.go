@@ -121,12 +121,12 @@ func (svc *Service) Shelves() (shared, private Shelf) {
 
 func (svc *Service) buildShelf(v session.View, id string, purpose meeting.Purpose) Shelf {
 	c := agenda.NewMeetingContext(v, id, svc.device.Now())
-	isListed := slices.ContainsFunc(v.NonMeetings, func(m protocol.MeetingSummary) bool { return m.ID == id })
+	isListed := slices.ContainsFunc(v.List.NonMeetings, func(m protocol.MeetingSummary) bool { return m.ID == id })
 	out := Shelf{
 		Status:     agenda.SyncStatusOf(v),
 		ID:         id,
 		IsPrivate:  purpose == meeting.ForPrivateLibrary,
-		Loaded:     c.State.Exists() || (v.MeetingListLoaded && !isListed),
+		Loaded:     c.State.Exists() || (v.ListLoaded && !isListed),
 		UsedBytes:  c.State.UsedBytes(),
 		QuotaBytes: purpose.QuotaBytes(),
 	}

@@ -41,7 +41,7 @@ func (svc *Service) Notes(offset int, done func(NoteList, error)) {
 func cachedNotes(s *session.Session) NoteList {
 	v := s.View()
 	out := NoteList{CachedOnly: true}
-	for _, summary := range slices.Concat(v.NonMeetings, v.MeetingList) {
+	for _, summary := range slices.Concat(v.List.NonMeetings, v.List.Meetings) {
 		m, _ := s.CachedMeeting(summary.ID)
 		source := notesummary.Source{
 			State:  m,

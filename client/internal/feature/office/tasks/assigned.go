@@ -61,7 +61,7 @@ func (svc *Service) AssignedTasks(query AssignedTaskQuery) []TaskGroup {
 
 	rows = text.FilterByName(rows, query.Search, searchText)
 	titles := map[string]string{}
-	for _, m := range svc.device.SessionView().MeetingList {
+	for _, m := range svc.device.SessionView().List.Meetings {
 		titles[m.ID] = m.Title
 	}
 

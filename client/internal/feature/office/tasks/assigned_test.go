@@ -147,12 +147,12 @@ func TestCanAssignTasks(t *testing.T) {
 		t.Error("a member can assign tasks")
 	}
 
-	v.MeetingList = []protocol.MeetingSummary{{ID: "m", Roles: []string{"chair"}}}
+	v.List.Meetings = []protocol.MeetingSummary{{ID: "m", Roles: []string{"chair"}}}
 	if !New(devicetest.New(t, v, now), nil).CanAssignTasks() {
 		t.Error("a chair cannot assign tasks")
 	}
 
-	v.MeetingList = nil
+	v.List.Meetings = nil
 	v.Me.Admin = true
 	v.Roster.People = map[roster.PersonID]roster.Person{
 		"van":  {ID: "van", Name: "Lê Văn"},

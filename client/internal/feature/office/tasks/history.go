@@ -64,9 +64,9 @@ func (svc *Service) TaskOrigin(id task.ID) Origin {
 	x, _ := v.Tasks.Task(id)
 	out := Origin{Document: x.Source.Title}
 
-	at := slices.IndexFunc(v.MeetingList, func(m protocol.MeetingSummary) bool { return m.ID == x.Source.Meeting })
+	at := slices.IndexFunc(v.List.Meetings, func(m protocol.MeetingSummary) bool { return m.ID == x.Source.Meeting })
 	if x.Source.Meeting != "" && at >= 0 {
-		out.Title = v.MeetingList[at].Title
+		out.Title = v.List.Meetings[at].Title
 		out.Meeting = x.Source.Meeting
 		out.Item = x.Source.Item
 	}

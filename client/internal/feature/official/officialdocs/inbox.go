@@ -78,7 +78,7 @@ func (svc *Service) entries(needAction bool) []InboxEntry {
 }
 
 func buildEntries(v session.View, now time.Time, needAction bool) (out []InboxEntry) {
-	for i, list := range [][]protocol.MeetingSummary{v.Received, v.MeetingList, v.NonMeetings} {
+	for i, list := range [][]protocol.MeetingSummary{v.List.Received, v.List.Meetings, v.List.NonMeetings} {
 		for _, m := range list {
 			for _, n := range m.Official {
 				if n.Step.NeedsAction() != needAction {
@@ -122,7 +122,7 @@ func buildEntries(v session.View, now time.Time, needAction bool) (out []InboxEn
 // receivedNotice returns the notice about a document of a meeting in which the user takes no part, and that meeting's title. ok
 // is false if there is none.
 func receivedNotice(c agenda.MeetingContext, ref meeting.OfficialRef) (n protocol.OfficialNotice, title string, ok bool) {
-	for _, m := range c.View.Received {
+	for _, m := range c.View.List.Received {
 		for _, n := range m.Official {
 			if m.ID == c.ID && n.Ref() == ref {
 				return n, m.Title, true

@@ -16,10 +16,10 @@ func TestEntriesOmitErasedFilesAndExpiredSteps(t *testing.T) {
 	now := time.Now()
 	v := session.View{
 		Roster: roster.State{ErasedFiles: map[string]bool{"erased": true}},
-		MeetingList: []protocol.MeetingSummary{{Official: []protocol.OfficialNotice{
+		List: protocol.Meetings{Meetings: []protocol.MeetingSummary{{Official: []protocol.OfficialNotice{
 			{Step: official.StepApprove, Hash: "erased"}, {Step: official.StepComment, Until: now}, {Step: official.StepSign},
 			{Step: official.StepRead, Hash: "erased"}, {Step: official.StepRead, Until: now},
-		}}},
+		}}}},
 	}
 
 	for needAction, want := range map[bool]official.Step{true: official.StepSign, false: official.StepRead} {
@@ -34,9 +34,9 @@ func TestIssuedDocumentIsUnreadUntilOpenedOrOld(t *testing.T) {
 	issued := func(kind official.Kind, daysLeft int) protocol.OfficialNotice {
 		return protocol.OfficialNotice{Kind: kind, Hash: string(kind), Step: official.StepRead, Until: now.AddDate(0, 0, daysLeft)}
 	}
-	d := devicetest.New(t, session.View{MeetingList: []protocol.MeetingSummary{{ID: "m", Official: []protocol.OfficialNotice{
+	d := devicetest.New(t, session.View{List: protocol.Meetings{Meetings: []protocol.MeetingSummary{{ID: "m", Official: []protocol.OfficialNotice{
 		issued(official.Notice, 3), issued(official.Minutes, 2), issued(official.Invitation, 1), issued(official.Resolution, -1),
-	}}}}, now)
+	}}}}}, now)
 	svc := New(d)
 	d.SimulateSignIn()
 	if len(svc.Unread()) != 2 {

@@ -22,7 +22,7 @@ func (svc *Service) Projector() ProjectorView {
 	deviceTime := svc.device.Now()
 
 	out := ProjectorView{Status: agenda.SyncStatusOf(v), RoomName: v.Roster.Name, Now: v.Now(deviceTime)}
-	if m, awaited, ok := pickMeetingForProjector(v.MeetingList, out.Now); ok {
+	if m, awaited, ok := pickMeetingForProjector(v.List.Meetings, out.Now); ok {
 		out = projectorView(v, m.ID, deviceTime)
 		if out.Meeting == "" { // not loaded, or no longer subscribed
 			p := meeting.Phase(m.Phase)

@@ -269,7 +269,7 @@ func inShell(t *testing.T, f *desktest.Fake, a access) *screentest.Harness {
 	o := screentest.VietnameseOptions(1)
 	grant(&user.MeetingsView, a)
 	user.MeetingsView.Maintenance = f.MeetingList.Maintenance
-	user.MeetingsView.UnitInvitations = f.Units.UnitInvitations
+	user.MeetingsView.List.UnitInvitations = f.Units.UnitInvitations
 	o.Preferences.Mouse = true
 	o.Consoles.AdministrationSections = Sections
 	o.Consoles.Administration = func(id string, _ fyne.Window, nav shell.NavigationCallbacks) shell.Console {

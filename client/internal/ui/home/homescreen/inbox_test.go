@@ -105,7 +105,7 @@ var inboxCases = []inboxCase{
 			nil,
 		)
 	}},
-	{"Cử người dự", "*shell.ConsoleView", func(f *screentest.Fake, waits bool) { f.MeetingsView.UnitInvitations = either(waits, 2, 0) }},
+	{"Cử người dự", "*shell.ConsoleView", func(f *screentest.Fake, waits bool) { f.MeetingsView.List.UnitInvitations = either(waits, 2, 0) }},
 	{"Nộp tài liệu: Đề án", "*homescreen.submissionPage", func(f *screentest.Fake, waits bool) {
 		f.Submissions = screentest.FakeWithSubmissions().Submissions
 		f.Submissions[0].Awaited = waits
@@ -120,10 +120,10 @@ var inboxCases = []inboxCase{
 	}},
 	{"Duyệt đề nghị xuất", "*shell.ConsoleView", func(f *screentest.Fake, waits bool) {
 		f.MeetingsView.Me.Roles = roster.RoleList(roster.Leader)
-		f.MeetingsView.ExportRequests = either(waits, 1, 0)
+		f.MeetingsView.List.ExportRequests = either(waits, 1, 0)
 	}},
 	{"Trả lời đề nghị tham gia: UBND tỉnh", "dialog", func(f *screentest.Fake, waits bool) {
-		f.MeetingsView.RoomRequests = either(waits, []protocol.RoomRequest{{Room: "tinh", Name: "UBND tỉnh"}}, nil)
+		f.MeetingsView.List.RoomRequests = either(waits, []protocol.RoomRequest{{Room: "tinh", Name: "UBND tỉnh"}}, nil)
 	}},
 	{"Tiếp nhận dự thảo", "*agendascreen.Page", func(f *screentest.Fake, waits bool) {
 		f.MeetingsView.CanCreate = waits

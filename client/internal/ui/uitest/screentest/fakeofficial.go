@@ -101,7 +101,7 @@ func (f *FakeOfficial) Document(_ string, ref meeting.OfficialRef) officialdocs.
 	if _, takesPart := f.State.People[f.User]; !takesPart { // the device gets a notice instead of the meeting
 		notices := []protocol.OfficialNotice{{Kind: ref.Type, Key: ref.Key}}
 		c.State = meeting.State{}
-		c.View.Received = []protocol.MeetingSummary{{ID: c.ID, Title: f.State.Title, Official: notices}}
+		c.View.List.Received = []protocol.MeetingSummary{{ID: c.ID, Title: f.State.Title, Official: notices}}
 	}
 
 	return officialdocs.BuildView(c, ref, protocol.OfficialStatus{

@@ -72,8 +72,8 @@ func (m *Meeting) OfficeView(person meeting.PersonID) session.View {
 		v.Roster.People["x"+id] = roster.Person{ID: "x" + id, Name: p.Name}
 	}
 
-	v.MeetingListLoaded = true
-	v.MeetingList = []protocol.MeetingSummary{{
+	v.ListLoaded = true
+	v.List.Meetings = []protocol.MeetingSummary{{
 		ID:     "m",
 		Title:  m.State.Title,
 		Phase:  string(m.State.Phase),
@@ -90,12 +90,12 @@ func (m *Meeting) OfficeView(person meeting.PersonID) session.View {
 			Roles:  []string{string(meeting.Secretary)},
 		}
 
-		v.MeetingList = append(v.MeetingList, past)
+		v.List.Meetings = append(v.List.Meetings, past)
 		if n%4 == 0 {
 			past.ID = fmt.Sprint("c", n)
 			past.Purpose = string(meeting.ForOpinions)
 			past.Consultation.Stage = string(meeting.StageClosed)
-			v.NonMeetings = append(v.NonMeetings, past)
+			v.List.NonMeetings = append(v.List.NonMeetings, past)
 		}
 	}
 

@@ -97,12 +97,12 @@ func (h *Host) SessionView() session.View {
 	}
 
 	v := session.View{
-		ConnState:   session.ConnLive,
-		Me:          people[h.User],
-		Roster:      roster.State{People: people, Org: h.Org},
-		Meetings:    map[string]meeting.State{h.ID: s},
-		NonMeetings: h.List,
-		Outbox:      h.outbox,
+		ConnState: session.ConnLive,
+		Me:        people[h.User],
+		Roster:    roster.State{People: people, Org: h.Org},
+		Meetings:  map[string]meeting.State{h.ID: s},
+		List:      protocol.Meetings{NonMeetings: h.List},
+		Outbox:    h.outbox,
 	}
 	if h.Offline {
 		v.ConnState = session.ConnOffline
