@@ -9,6 +9,8 @@ import (
 	"sync"
 	"time"
 
+	"golang.org/x/sync/singleflight"
+
 	"phonghop/server/internal/files/convert/office"
 	"phonghop/server/internal/files/ocr"
 	"phonghop/server/internal/ops/backup"
@@ -68,9 +70,10 @@ type Doctor struct {
 	checks func() []check
 	now    func() time.Time
 
+	runs       singleflight.Group
+	lastResult Result // used only in a call of runs
+
 	mu              sync.Mutex
-	lastResult      Result
-	currentRunDone  chan struct{}   // closed when the current run ends
 	runningCheckIDs map[string]bool // checks that have not returned yet, by ID
 }
 
@@ -108,32 +111,22 @@ func New(c Config) *Doctor {
 // RunChecks runs all checks, or returns a result that is less than resultCacheTTL old. It takes at most runTimeout.
 // Concurrent callers share one run.
 func (d *Doctor) RunChecks(ctx context.Context) (Result, error) {
-	d.mu.Lock()
-	if since := d.now().Sub(d.lastResult.At); d.currentRunDone == nil && since >= 0 && since < resultCacheTTL {
-		defer d.mu.Unlock()
+	shared := d.runs.DoChan("", func() (any, error) {
+		if age := d.now().Sub(d.lastResult.At); age < 0 || age >= resultCacheTTL {
+			d.lastResult = d.run(context.WithoutCancel(ctx))
+		}
 		return d.lastResult, nil
-	}
+	})
 
-	if d.currentRunDone == nil {
-		d.currentRunDone = make(chan struct{})
-		go d.run(context.WithoutCancel(ctx), d.currentRunDone)
-	}
-
-	running := d.currentRunDone
-	d.mu.Unlock()
 	select {
-	case <-running:
+	case result := <-shared:
+		return result.Val.(Result), nil
 	case <-ctx.Done():
 		return Result{}, ctx.Err()
 	}
-
-	d.mu.Lock()
-	defer d.mu.Unlock()
-
-	return d.lastResult, nil
 }
 
-func (d *Doctor) run(ctx context.Context, done chan struct{}) {
+func (d *Doctor) run(ctx context.Context) Result {
 	ctx, cancel := context.WithTimeout(ctx, runTimeout)
 	defer cancel()
 
@@ -171,12 +164,7 @@ func (d *Doctor) run(ctx context.Context, done chan struct{}) {
 		}
 	}
 
-	d.mu.Lock()
-	defer d.mu.Unlock()
-
-	d.lastResult = out
-	d.currentRunDone = nil
-	close(done)
+	return out
 }
 
 // markCheckRunning marks a check as running. It returns false if an earlier run of it is still hanging.

@@ -13,6 +13,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"golang.org/x/sync/singleflight"
 )
 
 // RemoteStore is the durable store behind a Cache. It is only given valid hashes. Implementations must be safe for
@@ -42,14 +44,10 @@ type Cache struct {
 	remote   RemoteStore
 	maxBytes int64 // bytes in the folder
 
-	mu              sync.Mutex
-	entries         map[string]*cacheEntry     // by hash
-	downloadsByHash map[string]*activeDownload // running downloads, by hash
-}
+	downloads singleflight.Group // by hash
 
-type activeDownload struct {
-	done chan struct{}
-	err  error
+	mu      sync.Mutex
+	entries map[string]*cacheEntry // by hash
 }
 
 type cacheEntry struct {
@@ -65,11 +63,10 @@ func OpenCache(dir string, remote RemoteStore) (*Cache, error) {
 	}
 
 	c := &Cache{
-		local:           local,
-		remote:          remote,
-		maxBytes:        maxCacheBytes,
-		entries:         map[string]*cacheEntry{},
-		downloadsByHash: map[string]*activeDownload{},
+		local:    local,
+		remote:   remote,
+		maxBytes: maxCacheBytes,
+		entries:  map[string]*cacheEntry{},
 	}
 
 	found, err := filepath.Glob(filepath.Join(dir, "[0-9a-f][0-9a-f]", "*"))
@@ -225,30 +222,16 @@ func (c *Cache) fetch(hash string) error {
 // downloadOrWaitForRunningDownload waits for the download of a file if one is already in progress. Otherwise it
 // downloads the file.
 func (c *Cache) downloadOrWaitForRunningDownload(hash string) (joined bool, err error) {
-	c.mu.Lock()
-	f, running := c.downloadsByHash[hash]
-	if !running {
-		f = &activeDownload{done: make(chan struct{})}
-		c.downloadsByHash[hash] = f
-	}
-	c.mu.Unlock()
-
-	if running {
-		<-f.done
-		return true, f.err
+	joined = true
+	_, err, _ = c.downloads.Do(hash, func() (any, error) {
+		joined = false
+		return nil, c.download(hash)
+	})
+	if err != nil {
+		return joined, fmt.Errorf("fetch a document from the store: %w", err)
 	}
 
-	f.err = c.download(hash)
-	if f.err != nil {
-		f.err = fmt.Errorf("fetch a document from the store: %w", f.err)
-	}
-
-	c.mu.Lock()
-	delete(c.downloadsByHash, hash)
-	c.mu.Unlock()
-	close(f.done)
-
-	return false, f.err
+	return joined, nil
 }
 
 func (c *Cache) download(hash string) error {
