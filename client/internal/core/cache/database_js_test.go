@@ -162,7 +162,7 @@ func TestLRUKeepsRecentFiles(t *testing.T) {
 		}
 	}
 
-	if r.totalBytes != 200 || r.entriesByRecency.Len() != 2 {
-		t.Errorf("%d bytes, %d files", r.totalBytes, r.entriesByRecency.Len())
+	if r.files.Bytes() != 200 || r.files.Len() != 2 {
+		t.Errorf("%d bytes, %d files", r.files.Bytes(), r.files.Len())
 	}
 }

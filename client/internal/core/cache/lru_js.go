@@ -1,8 +1,9 @@
 package cache
 
 import (
-	"container/list"
 	"sync"
+
+	"phonghop/shared/sizedlru"
 )
 
 // lruCache is a size-limited in-memory LRU cache. It is safe for concurrent use. Callers must not modify the slices
@@ -10,33 +11,16 @@ import (
 type lruCache struct {
 	maxBytes int
 
-	mu               sync.Mutex
-	entriesByRecency list.List // of *lruEntry, most recent first
-	files            map[string]*list.Element
-	totalBytes       int
+	mu    sync.Mutex
+	files sizedlru.Cache[string, []byte]
 }
 
-type lruEntry struct {
-	name string
-	data []byte
-}
-
-func newLRUCache(maxBytes int) *lruCache {
-	return &lruCache{maxBytes: maxBytes, files: map[string]*list.Element{}}
-}
+func newLRUCache(maxBytes int) *lruCache { return &lruCache{maxBytes: maxBytes} }
 
 func (r *lruCache) get(name string) ([]byte, bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-
-	e, ok := r.files[name]
-	if !ok {
-		return nil, false
-	}
-
-	r.entriesByRecency.MoveToFront(e)
-	f, _ := e.Value.(*lruEntry)
-	return f.data, true
+	return r.files.Get(name)
 }
 
 // put adds a file unless it is larger than the whole cache.
@@ -44,35 +28,17 @@ func (r *lruCache) put(name string, data []byte) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 
-	r.removeLocked(name)
 	if len(data) > r.maxBytes {
+		r.files.Remove(name)
 		return
 	}
 
-	r.files[name] = r.entriesByRecency.PushFront(&lruEntry{name, data})
-	r.totalBytes += len(data)
-	for r.totalBytes > r.maxBytes {
-		if f, ok := r.entriesByRecency.Back().Value.(*lruEntry); ok {
-			r.removeLocked(f.name)
-		}
-	}
+	r.files.Add(name, data, int64(len(data)))
+	r.files.Trim(int64(r.maxBytes), 0)
 }
 
 func (r *lruCache) remove(name string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.removeLocked(name)
-}
-
-func (r *lruCache) removeLocked(name string) {
-	e, ok := r.files[name]
-	if !ok {
-		return
-	}
-	if f, ok := e.Value.(*lruEntry); ok {
-		r.totalBytes -= len(f.data)
-	}
-
-	r.entriesByRecency.Remove(e)
-	delete(r.files, name)
+	r.files.Remove(name)
 }

@@ -2,7 +2,6 @@ package document
 
 import (
 	"cmp"
-	"container/list"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -17,6 +16,7 @@ import (
 
 	"phonghop/server/internal/store/blob"
 	"phonghop/shared/atomicfile"
+	"phonghop/shared/sizedlru"
 )
 
 // RendererVersion must be incremented whenever rendering or text extraction improves. A new value invalidates the
@@ -30,10 +30,8 @@ type imageCache struct {
 	maxBytes     int64
 	hasFreeSpace func() bool // reports whether the disk has enough free space
 
-	mu        sync.Mutex
-	entries   map[string]*list.Element // by key
-	lru       *list.List               // of *cacheEntry, most recently used first
-	usedBytes int64
+	mu    sync.Mutex
+	index sizedlru.Cache[string, *cacheEntry]
 }
 
 type cacheEntry struct {
@@ -50,8 +48,6 @@ func openImageCache(dir string, limit int64) (*imageCache, error) {
 	c := &imageCache{
 		dir:      filepath.Join(dir, fmt.Sprintf("v%d", RendererVersion)),
 		maxBytes: limit,
-		entries:  map[string]*list.Element{},
-		lru:      list.New(),
 	}
 
 	c.hasFreeSpace = func() bool { return blob.HasFreeSpace(c.dir) }
@@ -69,8 +65,7 @@ func openImageCache(dir string, limit int64) (*imageCache, error) {
 
 	slices.SortFunc(found, func(a, b *cacheEntry) int { return cmp.Or(a.lastUsed.Compare(b.lastUsed), cmp.Compare(a.key, b.key)) })
 	for _, e := range found {
-		c.entries[e.key] = c.lru.PushFront(e)
-		c.usedBytes += e.sizeBytes
+		c.index.Add(e.key, e, e.sizeBytes)
 	}
 
 	c.deleteFiles(c.evictOverLimit())
@@ -124,13 +119,11 @@ func (c *imageCache) path(key string) string {
 // get returns a cached image, or false if it is missing or corrupt.
 func (c *imageCache) get(key string) (Image, bool) {
 	c.mu.Lock()
-	element, ok := c.entries[key]
+	e, ok := c.index.Get(key)
 	var touch bool
 
 	now := time.Now()
 	if ok {
-		c.lru.MoveToFront(element)
-		e := element.Value.(*cacheEntry)
 		touch = now.Sub(e.lastUsed) > modTimeRefreshInterval
 		if touch {
 			e.lastUsed = now
@@ -161,8 +154,7 @@ func (c *imageCache) get(key string) (Image, bool) {
 func (c *imageCache) has(key string) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	_, ok := c.entries[key]
-	return ok
+	return c.index.Contains(key)
 }
 
 // evictionsPerPutOnLowDisk is the number of old images evicted per put while disk space is low.
@@ -189,12 +181,8 @@ func (c *imageCache) put(key string, img Image) error {
 	}
 
 	c.mu.Lock()
-	if element, ok := c.entries[key]; ok {
-		c.removeFromIndex(element)
-	}
-
-	c.entries[key] = c.lru.PushFront(&cacheEntry{key: key, sizeBytes: int64(len(data)), lastUsed: time.Now()})
-	c.usedBytes += int64(len(data))
+	e := &cacheEntry{key: key, sizeBytes: int64(len(data)), lastUsed: time.Now()}
+	c.index.Add(key, e, e.sizeBytes)
 	evicted := c.evictOverLimit()
 	c.mu.Unlock()
 	c.deleteFiles(evicted)
@@ -211,31 +199,18 @@ func writeFileAtomic(path string, data []byte) error {
 	})
 }
 
-// removeFromIndex removes an entry from the index. The caller must hold c.mu.
-func (c *imageCache) removeFromIndex(element *list.Element) {
-	e := element.Value.(*cacheEntry)
-	c.lru.Remove(element)
-	delete(c.entries, e.key)
-	c.usedBytes -= e.sizeBytes
-}
-
 // evictOverLimit removes images from the index until the cache fits its limit, and returns their keys. It never removes
 // the newest image. The caller must have exclusive access.
 func (c *imageCache) evictOverLimit() []string {
-	var keys []string
-	for c.usedBytes > c.maxBytes && c.lru.Len() > 1 {
-		keys = append(keys, c.evictOldest(1)...)
-	}
-	return keys
+	return c.index.Trim(c.maxBytes, 1)
 }
 
 // evictOldest removes the n least recently used images from the index and returns their keys. The caller must have
 // exclusive access.
 func (c *imageCache) evictOldest(n int) (keys []string) {
-	for ; n > 0 && c.lru.Len() > 0; n-- {
-		last := c.lru.Back()
-		keys = append(keys, last.Value.(*cacheEntry).key)
-		c.removeFromIndex(last)
+	for range min(n, c.index.Len()) {
+		key, _ := c.index.RemoveOldest()
+		keys = append(keys, key)
 	}
 	return keys
 }
@@ -251,9 +226,7 @@ func (c *imageCache) deleteFiles(keys []string) {
 
 func (c *imageCache) remove(key string) {
 	c.mu.Lock()
-	if element, ok := c.entries[key]; ok {
-		c.removeFromIndex(element)
-	}
+	c.index.Remove(key)
 	c.mu.Unlock()
 	c.deleteFiles([]string{key})
 }
@@ -261,9 +234,9 @@ func (c *imageCache) remove(key string) {
 // removeDocument removes all cached images of a document.
 func (c *imageCache) removeDocument(hash string) error {
 	c.mu.Lock()
-	for key, element := range c.entries {
+	for _, key := range c.index.Keys() {
 		if strings.HasPrefix(key, hash+"/") {
-			c.removeFromIndex(element)
+			c.index.Remove(key)
 		}
 	}
 	c.mu.Unlock()

@@ -58,8 +58,8 @@ func TestCacheShrinksWhenDiskIsLow(t *testing.T) {
 			t.Fatal(err)
 		}
 		bytes, files := diskBytes(t, dir)
-		if want := max(0, 10-(i+1)*evictionsPerPutOnLowDisk); files != want || bytes != c.usedBytes {
-			t.Errorf("%d files, %d bytes, want %d files; counted %d", files, bytes, want, c.usedBytes)
+		if want := max(0, 10-(i+1)*evictionsPerPutOnLowDisk); files != want || bytes != c.index.Bytes() {
+			t.Errorf("%d files, %d bytes, want %d files; counted %d", files, bytes, want, c.index.Bytes())
 		}
 	}
 
@@ -96,8 +96,8 @@ func TestCacheEvictsLeastRecentlyUsed(t *testing.T) {
 		}
 	}
 
-	if bytes, files := diskBytes(t, dir); files != 10 || bytes != c.usedBytes {
-		t.Errorf("%d files, %d bytes; counted %d", files, bytes, c.usedBytes)
+	if bytes, files := diskBytes(t, dir); files != 10 || bytes != c.index.Bytes() {
+		t.Errorf("%d files, %d bytes; counted %d", files, bytes, c.index.Bytes())
 	}
 }
 
@@ -169,7 +169,7 @@ func TestCacheDetectsCorruption(t *testing.T) {
 				t.Error("get returned a corrupt image")
 			}
 
-			if c.has(testKey(1)) || c.usedBytes != 0 {
+			if c.has(testKey(1)) || c.index.Bytes() != 0 {
 				t.Error("the corrupt image is still in the index")
 			}
 		})
@@ -202,8 +202,8 @@ func TestCacheSizeMatchesDiskAndLimit(t *testing.T) {
 				c.removeDocument(key[:64])
 			}
 
-			if bytes, files := diskBytes(t, dir); bytes != c.usedBytes || files != len(c.entries) || bytes > 5000 {
-				rt.Fatalf("%d bytes in %d files, counted %d in %d", bytes, files, c.usedBytes, len(c.entries))
+			if bytes, files := diskBytes(t, dir); bytes != c.index.Bytes() || files != c.index.Len() || bytes > 5000 {
+				rt.Fatalf("%d bytes in %d files, counted %d in %d", bytes, files, c.index.Bytes(), c.index.Len())
 			}
 		}
 	})

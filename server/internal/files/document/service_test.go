@@ -149,8 +149,8 @@ func TestDelete(t *testing.T) {
 	wantCode(t, err, CodeNotFound)
 	_, err = s.Text(t.Context(), doc.Hash, 1)
 	wantCode(t, err, CodeNotFound)
-	if s.imageCache.usedBytes != 0 {
-		t.Errorf("%d bytes of pictures are left", s.imageCache.usedBytes)
+	if s.imageCache.index.Bytes() != 0 {
+		t.Errorf("%d bytes of pictures are left", s.imageCache.index.Bytes())
 	}
 
 	s.upload(t, "2 pages")

@@ -3,6 +3,8 @@ package pdf
 import (
 	"errors"
 	"io"
+
+	"github.com/hashicorp/golang-lru/v2/simplelru"
 )
 
 // pdfium reads about 512 bytes at a time, jumping between the cross-reference table and the objects. A cache of larger
@@ -12,22 +14,17 @@ const (
 	maxCachedBlocks = 32
 )
 
-type cachedFileBlock struct {
-	data     []byte
-	lastUsed uint64
-}
-
 // blockReader is an io.ReadSeeker over a fixed-size file, with an LRU cache of blocks.
 type blockReader struct {
-	src           io.ReaderAt
-	size          int64
-	pos           int64
-	accessCounter uint64
-	blocks        map[int64]*cachedFileBlock
+	src    io.ReaderAt
+	size   int64
+	pos    int64
+	blocks *simplelru.LRU[int64, []byte] // by index
 }
 
 func newBlockReader(src io.ReaderAt, size int64) *blockReader {
-	return &blockReader{src: src, size: size, blocks: make(map[int64]*cachedFileBlock, maxCachedBlocks)}
+	blocks, _ := simplelru.NewLRU[int64, []byte](maxCachedBlocks, nil) // it fails only for a size below 1
+	return &blockReader{src: src, size: size, blocks: blocks}
 }
 
 // Seek implements io.Seeker.
@@ -73,10 +70,8 @@ func (b *blockReader) Read(p []byte) (int, error) {
 }
 
 func (b *blockReader) loadBlock(index int64) ([]byte, error) {
-	b.accessCounter++
-	if got, ok := b.blocks[index]; ok {
-		got.lastUsed = b.accessCounter
-		return got.data, nil
+	if data, ok := b.blocks.Get(index); ok {
+		return data, nil
 	}
 
 	data := b.evictOrAllocate()
@@ -87,24 +82,15 @@ func (b *blockReader) loadBlock(index int64) ([]byte, error) {
 		return nil, err
 	}
 
-	b.blocks[index] = &cachedFileBlock{data: data[:n], lastUsed: b.accessCounter}
+	b.blocks.Add(index, data[:n])
 	return data[:n], nil
 }
 
 // evictOrAllocate returns the buffer of the least recently used block, or a new one if the cache is not full.
 func (b *blockReader) evictOrAllocate() []byte {
-	if len(b.blocks) < maxCachedBlocks {
+	if b.blocks.Len() < maxCachedBlocks {
 		return make([]byte, blockSize)
 	}
-
-	oldest := int64(-1)
-	for i, got := range b.blocks {
-		if oldest < 0 || got.lastUsed < b.blocks[oldest].lastUsed {
-			oldest = i
-		}
-	}
-
-	data := b.blocks[oldest].data
-	delete(b.blocks, oldest)
+	_, data, _ := b.blocks.RemoveOldest()
 	return data[:blockSize]
 }

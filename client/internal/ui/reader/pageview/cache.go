@@ -3,10 +3,9 @@ package pageview
 import (
 	"cmp"
 	"image"
-	"maps"
-	"slices"
 
 	"phonghop/client/internal/feature/reader/resample"
+	"phonghop/shared/sizedlru"
 )
 
 type imageKey struct {
@@ -16,64 +15,38 @@ type imageKey struct {
 
 // imageCache is a size-limited LRU cache of page images and tiles. The zero value is ready to use.
 type imageCache struct {
-	entries     map[imageKey]*cacheEntry
-	usedBytes   int
-	maxBytes    int // 0 means the default limit
-	accessCount int
+	entries  sizedlru.Cache[imageKey, cacheEntry]
+	maxBytes int // 0 means the default limit
 }
 
 type cacheEntry struct {
-	img                      *image.RGBA
-	tile                     *resample.Tile
-	sizeBytes                int
-	lastAccessSequenceNumber int
+	img  *image.RGBA
+	tile *resample.Tile
 }
 
 // defaultCacheLimitBytes holds three large page images, or one for a high-density screen.
 const defaultCacheLimitBytes = 48 << 20
 
-func (c *imageCache) has(k imageKey) bool {
-	_, ok := c.entries[k]
-	return ok
-}
+func (c *imageCache) has(k imageKey) bool { return c.entries.Contains(k) }
 
 func (c *imageCache) get(k imageKey) (*image.RGBA, bool) {
-	e, ok := c.entries[k]
-	if !ok {
-		return nil, false
-	}
-	c.accessCount++
-	e.lastAccessSequenceNumber = c.accessCount
-	return e.img, true
+	e, ok := c.entries.Get(k)
+	return e.img, ok
 }
 
 func (c *imageCache) getTile(k imageKey) (*resample.Tile, bool) {
-	if _, ok := c.get(k); !ok {
-		return nil, false
-	}
-	return c.entries[k].tile, true
+	e, ok := c.entries.Get(k)
+	return e.tile, ok
 }
 
-func (c *imageCache) put(k imageKey, img *image.RGBA) {
-	c.store(k, &cacheEntry{img: img, sizeBytes: len(img.Pix)})
-}
+func (c *imageCache) put(k imageKey, img *image.RGBA) { c.store(k, cacheEntry{img: img}, len(img.Pix)) }
 
 func (c *imageCache) putTile(k imageKey, t *resample.Tile) {
-	c.store(k, &cacheEntry{tile: t, sizeBytes: t.SizeBytes()})
+	c.store(k, cacheEntry{tile: t}, t.SizeBytes())
 }
 
-func (c *imageCache) store(k imageKey, entry *cacheEntry) {
-	if c.entries == nil {
-		c.entries = map[imageKey]*cacheEntry{}
-	}
-	if old, ok := c.entries[k]; ok {
-		c.usedBytes -= old.sizeBytes
-	}
-
-	c.accessCount++
-	entry.lastAccessSequenceNumber = c.accessCount
-	c.entries[k] = entry
-	c.usedBytes += entry.sizeBytes
+func (c *imageCache) store(k imageKey, entry cacheEntry, sizeBytes int) {
+	c.entries.Add(k, entry, int64(sizeBytes))
 	c.evictOldest(0, 2) // a large page image and its preview must not evict each other
 }
 
@@ -81,11 +54,5 @@ func (c *imageCache) store(k imageKey, entry *cacheEntry) {
 func (c *imageCache) evictFor(bytes int) { c.evictOldest(bytes, 1) }
 
 func (c *imageCache) evictOldest(freeBytes, minEntries int) {
-	for c.usedBytes+freeBytes > cmp.Or(c.maxBytes, defaultCacheLimitBytes) && len(c.entries) > minEntries {
-		oldest := slices.MinFunc(slices.Collect(maps.Keys(c.entries)), func(a, b imageKey) int {
-			return cmp.Compare(c.entries[a].lastAccessSequenceNumber, c.entries[b].lastAccessSequenceNumber)
-		})
-		c.usedBytes -= c.entries[oldest].sizeBytes
-		delete(c.entries, oldest)
-	}
+	c.entries.Trim(int64(cmp.Or(c.maxBytes, defaultCacheLimitBytes)-freeBytes), minEntries)
 }
