@@ -25,7 +25,7 @@ type Config struct {
 	Renderer Renderer
 	// Converter converts non-PDF uploads. It is optional.
 	Converter Converter
-	// Recognizer reads scanned pages; see RunRecognition. It is optional.
+	// Recognizer reads scanned pages; see RecognitionJob. It is optional.
 	Recognizer Recognizer
 	Trust      *trust.Store // for signatures; nil trusts nobody
 	Log        *slog.Logger // for background work; nil disables logging
