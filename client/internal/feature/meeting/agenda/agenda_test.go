@@ -57,7 +57,8 @@ func TestMeetingListOrder(t *testing.T) {
 	}
 
 	list = append(list, row("now", meeting.Paused, agendatest.CommandTime.Add(-time.Hour)))
-	if v := meetingsView(session.View{List: protocol.Meetings{Meetings: list}}, agendatest.CommandTime); v.AutoOpenID != "now" || len(v.Running) != 2 {
+	v = meetingsView(session.View{List: protocol.Meetings{Meetings: list}}, agendatest.CommandTime)
+	if v.AutoOpenID != "now" || len(v.Running) != 2 {
 		t.Errorf("running: %+v, direct %q", v.Running, v.AutoOpenID)
 	}
 }

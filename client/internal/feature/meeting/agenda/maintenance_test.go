@@ -30,7 +30,9 @@ func TestMaintenanceAlerts(t *testing.T) {
 	last := time.Date(2026, 12, 18, 3, 0, 0, 0, time.UTC)
 	v := session.View{
 		Meetings: map[string]meeting.State{"m": {Contents: map[meeting.ItemID]meeting.Content{"i": content}}},
-		List:     protocol.Meetings{Maintenance: &protocol.MaintenanceAlerts{Backup: "a newer word", LastBackup: last, Damaged: []string{a, b}, Certificate: last}},
+		List: protocol.Meetings{
+			Maintenance: &protocol.MaintenanceAlerts{Backup: "a newer word", LastBackup: last, Damaged: []string{a, b}, Certificate: last},
+		},
 	}
 
 	got := maintenanceAlerts(v)

@@ -68,7 +68,9 @@ func (svc *Service) TaskAssignOptions() AssignOptions {
 // one of the room's meetings or be a secretary of the room.
 func canAssignInOwnName(v session.View) bool {
 	return v.Me.IsSecretary() ||
-		slices.ContainsFunc(v.List.Meetings, func(m protocol.MeetingSummary) bool { return slices.Contains(m.Roles, string(meeting.Chair)) })
+		slices.ContainsFunc(v.List.Meetings, func(m protocol.MeetingSummary) bool {
+			return slices.Contains(m.Roles, string(meeting.Chair))
+		})
 }
 
 func chairsUserMayAssignFor(v session.View) (out []device.PersonRow) {

@@ -34,9 +34,10 @@ func TestIssuedDocumentIsUnreadUntilOpenedOrOld(t *testing.T) {
 	issued := func(kind official.Kind, daysLeft int) protocol.OfficialNotice {
 		return protocol.OfficialNotice{Kind: kind, Hash: string(kind), Step: official.StepRead, Until: now.AddDate(0, 0, daysLeft)}
 	}
-	d := devicetest.New(t, session.View{List: protocol.Meetings{Meetings: []protocol.MeetingSummary{{ID: "m", Official: []protocol.OfficialNotice{
+	listed := []protocol.MeetingSummary{{ID: "m", Official: []protocol.OfficialNotice{
 		issued(official.Notice, 3), issued(official.Minutes, 2), issued(official.Invitation, 1), issued(official.Resolution, -1),
-	}}}}}, now)
+	}}}
+	d := devicetest.New(t, session.View{List: protocol.Meetings{Meetings: listed}}, now)
 	svc := New(d)
 	d.SimulateSignIn()
 	if len(svc.Unread()) != 2 {

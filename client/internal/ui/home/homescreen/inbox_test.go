@@ -105,7 +105,9 @@ var inboxCases = []inboxCase{
 			nil,
 		)
 	}},
-	{"Cử người dự", "*shell.ConsoleView", func(f *screentest.Fake, waits bool) { f.MeetingsView.List.UnitInvitations = either(waits, 2, 0) }},
+	{"Cử người dự", "*shell.ConsoleView", func(f *screentest.Fake, waits bool) {
+		f.MeetingsView.List.UnitInvitations = either(waits, 2, 0)
+	}},
 	{"Nộp tài liệu: Đề án", "*homescreen.submissionPage", func(f *screentest.Fake, waits bool) {
 		f.Submissions = screentest.FakeWithSubmissions().Submissions
 		f.Submissions[0].Awaited = waits
