@@ -214,7 +214,10 @@ func writeNoticesGroupedByText(out io.Writer, components []thirdPartyComponent) 
 		}
 	}
 
-	if _, err := io.WriteString(out, "phonghop includes the following third-party software, under these licences.\n"); err != nil {
+	// The Mozilla Public License 2.0, section 3.2, requires telling recipients how to get the source code.
+	const heading = "phonghop includes the following third-party software, under these licences.\n" +
+		"To get the source code of a Go module that is named below, run: go mod download PATH@VERSION\n"
+	if _, err := io.WriteString(out, heading); err != nil {
 		return err
 	}
 
