@@ -31,7 +31,7 @@ type command[C Command] struct {
 	byServer func(*decision, C) error
 
 	// admitsOutsider reports whether a sender who may not see the meeting may send this command.
-	admitsOutsider func(*decision, C) bool
+	admitsOutsider func(*decision, Command) bool
 	// checksAllItself makes Decide call decide without any check, except on a shelf.
 	checksAllItself bool
 	// ignoresVoteBase exempts the command from the rule that an open vote keeps its base; see updateRollOfOpenVote.
@@ -80,13 +80,17 @@ func declare[C Command](rules command[C]) struct{} {
 		inPoll:          untyped(rules.inPoll),
 		onShelf:         untyped(rules.onShelf),
 		byServer:        untyped(rules.byServer),
-		admitsOutsider:  untyped(rules.admitsOutsider),
+		admitsOutsider:  rules.admitsOutsider,
 		checksAllItself: rules.checksAllItself,
 		ignoresVoteBase: rules.ignoresVoteBase,
 	})
 }
 
 func declareUntyped(c Command, rules command[Command]) struct{} {
+	if rules.checksAllItself && rules.by != nil {
+		panic("command " + c.Kind() + " has a check that is never called")
+	}
+
 	t := reflect.TypeOf(c)
 	if _, isDeclared := rulesByCommand[t]; isDeclared || clientCommandByKind[c.Kind()] != nil {
 		panic("command " + c.Kind() + " is declared twice")
@@ -100,11 +104,11 @@ func declareUntyped(c Command, rules command[Command]) struct{} {
 }
 
 // untyped converts f to a function that must be called only with a C. It returns nil if f is nil.
-func untyped[C Command, R any](f func(*decision, C) R) func(*decision, Command) R {
+func untyped[C Command](f func(*decision, C) error) func(*decision, Command) error {
 	if f == nil {
 		return nil
 	}
-	return func(d *decision, c Command) R { return f(d, c.(C)) }
+	return func(d *decision, c Command) error { return f(d, c.(C)) }
 }
 
 // rulesOf returns the rules of a command. They are zero for a type that was not declared.

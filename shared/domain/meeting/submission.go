@@ -100,11 +100,13 @@ var (
 	_ = declare(command[RemindSubmitter]{decide: (*decision).remindSubmitter})
 	_ = declare(command[Submit]{
 		decide:         (*decision).submit,
-		admitsOutsider: func(d *decision, c Submit) bool { return d.state.IsSubmitter(d.actor.Person, c.Item) },
+		admitsOutsider: func(d *decision, c Command) bool { return d.state.IsSubmitter(d.actor.Person, c.(Submit).Item) },
 	})
 	_ = declare(command[WithdrawSubmission]{
-		decide:         (*decision).withdrawSubmission,
-		admitsOutsider: func(d *decision, c WithdrawSubmission) bool { return d.state.IsSubmitter(d.actor.Person, c.Item) },
+		decide: (*decision).withdrawSubmission,
+		admitsOutsider: func(d *decision, c Command) bool {
+			return d.state.IsSubmitter(d.actor.Person, c.(WithdrawSubmission).Item)
+		},
 	})
 	_ = declare(command[AcceptSubmission]{decide: (*decision).acceptSubmission})
 	_ = declare(command[ReturnSubmission]{decide: (*decision).returnSubmission})

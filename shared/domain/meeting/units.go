@@ -59,7 +59,10 @@ func (UnitInvited) Kind() string { return "unit.invited" }
 
 var (
 	_ = declare(command[InviteUnit]{decide: (*decision).inviteUnit, by: (*decision).requireSecretary})
-	_ = declare(command[NameAttendees]{decide: (*decision).nameAttendees, admitsOutsider: (*decision).administersInvitedUnit})
+	_ = declare(command[NameAttendees]{
+		decide:         (*decision).nameAttendees,
+		admitsOutsider: func(d *decision, c Command) bool { return d.administersInvitedUnit(c.(NameAttendees)) },
+	})
 )
 
 // Day returns the day on which membership and positions are looked up for the meeting: its planned start, or now if it
