@@ -26,7 +26,7 @@ func (s *Server) announceOverMDNS(ctx context.Context) error {
 		return string(name[:min(len(name), discovery.MaxNameRunes)])
 	}
 
-	return followRoomName(ctx, currentName, func(ctx context.Context, name string) {
+	return followRoomName(ctx, currentName, func(ctx context.Context, name string) error {
 		service := discovery.Service{
 			ID:          s.dataDir.RoomID,
 			Name:        name,
@@ -34,27 +34,29 @@ func (s *Server) announceOverMDNS(ctx context.Context) error {
 			Fingerprint: s.Fingerprint(),
 			Port:        uint16(s.Port()), //nolint:gosec // a port has 16 bits
 		}
-		if err := discovery.Advertise(ctx, service, warn); err != nil {
-			warn(err)
-		}
+		return discovery.Advertise(ctx, service, warn)
 	})
 }
 
 // followRoomName runs announce until ctx ends. When the name changes, it cancels announce, waits for its goodbye, and
-// runs it again. It returns an error at that point if announce has panicked.
-func followRoomName(ctx context.Context, currentName func() string, announce func(ctx context.Context, name string)) error {
+// runs it again. It returns as soon as announce fails.
+func followRoomName(ctx context.Context, currentName func() string, announce func(ctx context.Context, name string) error) error {
 	poll := time.NewTicker(roomNamePollInterval)
 	defer poll.Stop()
 
 	for ctx.Err() == nil {
 		var running jobs.Group
+		var announceErr error
 		name := currentName()
 		untilRenamed, cancel := context.WithCancel(ctx)
-		running.Go(func() { announce(untilRenamed, name) })
+		running.Go(func() {
+			defer cancel()
+			announceErr = announce(untilRenamed, name)
+		})
 
-		for ctx.Err() == nil && currentName() == name {
+		for untilRenamed.Err() == nil && currentName() == name {
 			select {
-			case <-ctx.Done():
+			case <-untilRenamed.Done():
 			case <-poll.C:
 			}
 		}
@@ -62,6 +64,9 @@ func followRoomName(ctx context.Context, currentName func() string, announce fun
 		cancel()
 		if err := running.Wait(); err != nil {
 			return err
+		}
+		if announceErr != nil {
+			return announceErr
 		}
 	}
 

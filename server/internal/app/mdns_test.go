@@ -2,6 +2,7 @@ package app
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -19,10 +20,11 @@ func TestRenamedRoomIsAnnouncedAgain(t *testing.T) { // [D1]
 		ctx, cancel := context.WithCancel(t.Context())
 
 		running.Go(func() {
-			_ = followRoomName(ctx, func() string { return name.Load().(string) }, func(ctx context.Context, name string) {
+			_ = followRoomName(ctx, func() string { return name.Load().(string) }, func(ctx context.Context, name string) error {
 				steps = append(steps, "announce "+name)
 				<-ctx.Done()
 				steps = append(steps, "goodbye "+name)
+				return nil
 			})
 		})
 
@@ -33,6 +35,16 @@ func TestRenamedRoomIsAnnouncedAgain(t *testing.T) { // [D1]
 		running.Wait()
 		if want := []string{"announce Phòng A", "goodbye Phòng A", "announce Phòng B", "goodbye Phòng B"}; !slices.Equal(steps, want) {
 			t.Errorf("got %q, want %q", steps, want)
+		}
+	})
+}
+
+func TestFailedAnnouncementEndsTheJob(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		failure := errors.New("invalid name")
+		err := followRoomName(t.Context(), func() string { return "" }, func(context.Context, string) error { return failure })
+		if !errors.Is(err, failure) {
+			t.Error(err)
 		}
 	})
 }

@@ -284,8 +284,8 @@ func TestTableShowsEachJob(t *testing.T) {
   erasure     08:30 5 January 2027
     ! disk full
   mdns        08:30 5 January 2027 (running)
-  verify-log  none (waits for the end of the sitting)
-  webhooks    none (waits until the room's time is confirmed)
+  verify-log  not yet (waits for the end of the sitting)
+  webhooks    not yet (waits until the room's time is confirmed)
 `
 	if !strings.HasSuffix(got, want) {
 		t.Error(got)

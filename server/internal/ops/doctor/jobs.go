@@ -43,7 +43,12 @@ func (l Language) formatJobs(all []protocol.JobStatus, width int) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "\n%s\n", l.messages["state.jobs"])
 	for _, job := range all {
-		fmt.Fprintf(&b, "  %-*s  %s", nameWidth, job.Name, l.formatValue(job.LastRun))
+		lastRun := l.messages["state.not_yet"]
+		if !job.LastRun.IsZero() {
+			lastRun = l.formatValue(job.LastRun)
+		}
+
+		fmt.Fprintf(&b, "  %-*s  %s", nameWidth, job.Name, lastRun)
 		if job.State != protocol.JobIdle {
 			fmt.Fprintf(&b, " (%s)", l.messages["state."+job.State])
 		}
