@@ -159,10 +159,14 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 	t.Run("lists of another version are never served, and are checked again after the start", func(t *testing.T) {
 		dir := copyFolder(t, original)
 		const outdated = `CAST('{"row_version":"0","title":["cấp 9 tỷ"]}' AS BLOB)`
-		sqlitetest.Alter(t, dir, "UPDATE meeting_summary SET body = "+outdated+"; UPDATE task SET due_date = '', body = "+outdated)
+		sqlitetest.Alter(t, dir, "UPDATE meeting_summary SET body = "+outdated+"; UPDATE task SET body = "+outdated)
 		if code, out := verifyLog("--data", dir); code != 0 || !strings.Contains(out, "list rows of another program version") {
 			t.Errorf("before the start: exit %d: %s", code, out)
 		}
+
+		hidden := copyFolder(t, dir)
+		sqlitetest.Alter(t, hidden, "UPDATE task SET finished = 1")
+		wantVerifyLogMismatch(t, `task list: "t1"`, "--data", hidden)
 
 		incomplete := copyFolder(t, dir)
 		sqlitetest.Alter(t, incomplete, "UPDATE meeting_summary SET meeting = 'fake'")
@@ -184,6 +188,30 @@ func TestVerifyLogFindsTamperingInSQLite(t *testing.T) {
 			t.Errorf("rows that were changed while the server runs: %v", err)
 		}
 	})
+
+	for name, damage := range map[string]string{
+		"an event": "UPDATE entry SET body = " + fmt.Sprintf(sqliteReplaceSQL, "body", "2 tỷ", "9 tỷ"),
+		"a row":    "UPDATE task SET root_task = 'other'",
+	} {
+		t.Run("an upgrade keeps the lists that it cannot rebuild after damage to "+name, func(t *testing.T) {
+			dir := copyFolder(t, original)
+			outdated := fmt.Sprintf(sqliteReplaceSQL, "body", "row_version", "old_version")
+			sqlitetest.Alter(t, dir, "UPDATE meeting_summary SET body = "+outdated+"; UPDATE task SET body = "+outdated+"; "+damage)
+
+			f := &verifyLogFixture{t: t}
+			f.open(app.RoomStorageLocation{Dir: dir})
+			defer func() { noError(t, f.Close()) }()
+			if got := f.Registry.Catalog().Meetings(firstSecretaryID); len(got) != 1 || !strings.Contains(got[0].Title, "2 tỷ") {
+				t.Errorf("meetings: %+v", got)
+			}
+			if open, err := f.Registry.Tasks().ListOpen(t.Context()); err != nil || len(open) == 0 {
+				t.Errorf("%d tasks, %v", len(open), err)
+			}
+			if code, out := verifyLog("--data", dir); code != 1 {
+				t.Errorf("exit %d: %s", code, out)
+			}
+		})
+	}
 
 	t.Run("ballots", func(t *testing.T) {
 		dir := copyFolder(t, original)

@@ -52,8 +52,7 @@ func (q Query) LoosePhrase() string {
 	return strings.Join(q.looseTokens, " ")
 }
 
-// Forms holds the forms of a text that Query.Matches needs. The databases index them too, so a change to any form
-// needs a migration that rebuilds the search indexes.
+// Forms holds the forms of a text that Query.Matches needs. The databases index them too; see FormsVersion.
 type Forms struct{ Exact, Folded, Loose string }
 
 // FormsVersion must be increased when SearchableForms or Tokens gives another result for any text. The server then rebuilds its

@@ -148,6 +148,7 @@ func (f *DataDir) open(ctx context.Context, location RoomStorageLocation, deps D
 	deps.TrustDir = f.documentTools.trustDir
 	deps.ImageCacheDir = filepath.Join(f.Path, "cache", "pages")
 	deps.Now = location.Now
+	deps.IsLogIntact = location.isLogIntact
 	deps.Logger = log
 	deps.ClockSource = location.ClockSource
 

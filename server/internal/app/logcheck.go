@@ -36,11 +36,22 @@ type logChecker struct {
 	hasMismatch atomic.Bool // the result of the last completed check
 }
 
-func (f *DataDir) newLogChecker(location RoomStorageLocation, log *slog.Logger) *logChecker {
-	room := ""
-	if claim := location.Room.Claim; claim != nil {
-		room = claim.Name
+// roomName returns the room's name in a cluster, and otherwise "".
+func (l RoomStorageLocation) roomName() string {
+	if l.Room.Claim == nil {
+		return ""
 	}
+	return l.Room.Claim.Name
+}
+
+// isLogIntact reports whether the hash chain of the room's events is unbroken.
+func (l RoomStorageLocation) isLogIntact(ctx context.Context) (bool, error) {
+	chains, err := verifyChains(ctx, l, l.roomName(), nil, func(codec.View) error { return nil })
+	return chains.Events.FirstBreak == nil, err
+}
+
+func (f *DataDir) newLogChecker(location RoomStorageLocation, log *slog.Logger) *logChecker {
+	room := location.roomName()
 
 	verify := func(ctx context.Context) (string, error) {
 		if db, ok := f.db.(*sqlite.DB); ok {
@@ -79,6 +90,10 @@ func (r VerifyResult) firstProblem(now time.Time) string {
 		if at, isOver := r.OverwrittenAt[problem]; !isOver || now.Sub(at) < overwrittenAlertDuration {
 			return problem
 		}
+	}
+
+	if r.HasOutdatedLists { // this server has rebuilt them
+		return "the lists of meetings and tasks are of another program version"
 	}
 
 	return ""

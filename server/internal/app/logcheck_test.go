@@ -90,6 +90,14 @@ func TestChangedLogWarnsTheAdministrator(t *testing.T) {
 	}
 }
 
+func TestOutdatedListsAreAProblemOfARunningServer(t *testing.T) {
+	var r VerifyResult
+	r.HasOutdatedLists = true
+	if r.firstProblem(time.Now()) == "" {
+		t.Error("no problem is reported")
+	}
+}
+
 func TestOverwrittenRecordIsReportedForTwoWeeks(t *testing.T) {
 	at := time.Date(2027, 1, 4, 8, 0, 0, 0, time.UTC)
 	var r VerifyResult

@@ -47,6 +47,8 @@ type Dependencies struct {
 	Converter document.Converter
 	// CheckNetwork checks for independent LAN mode. If it is nil, this host is checked.
 	CheckNetwork confidential.NetworkCheck
+	// IsLogIntact is engine.Options.IsLogIntact. It may be nil.
+	IsLogIntact func(context.Context) (bool, error)
 	// Recognizer reads scanned pages. It may be nil.
 	Recognizer document.Recognizer
 
@@ -151,6 +153,7 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 
 	registry, err := engine.Open(ctx, engine.Options{
 		Log:              deps.EventLog,
+		IsLogIntact:      deps.IsLogIntact,
 		Files:            documentFileStore{docs},
 		BallotBox:        box,
 		Clock:            clock,

@@ -21,7 +21,7 @@ import (
 )
 
 // The rows of the meeting list and of the task list are derived from the events. Each row begins with the version of the code
-// that derived it. Open rebuilds the rows of any other version, and nothing reads them before that.
+// that derived it. Open rebuilds the rows of any other version before it reads them.
 
 // listRowRevision must be increased when summaryOf or taskRowOf gives other values for the same state. A new, removed or
 // retyped field changes the version by itself, and so does a new release or reducer version.
@@ -41,7 +41,7 @@ var listRowPrefix = func() []byte {
 }()
 
 // ErrOutdatedRow reports a row of the meeting list or the task list that another version of the program derived.
-var ErrOutdatedRow = errors.New("the row is of another program version; the server rebuilds it when it starts")
+var ErrOutdatedRow = errors.New("the row is of another program version")
 
 // IsCurrentRow reports whether this version of the program derived the Body of a StoredMeetingSummary or a TaskRow.
 func IsCurrentRow(body []byte) bool { return bytes.HasPrefix(body, listRowPrefix) }
@@ -77,17 +77,47 @@ func jsonShape(t reflect.Type, outer ...reflect.Type) string {
 	}
 }
 
-// rebuildOutdatedRows replaces the list rows of other versions. It writes them in one transaction, so that rows of different
-// versions are evidence of tampering. If the events of a row cannot be decoded, it keeps the row, so that the rest of the room
-// stays usable.
-func rebuildOutdatedRows(ctx context.Context, log Log) error {
+// updateListRows rebuilds the list rows of other versions, and returns the Log that the room then uses.
+//
+// If the events are damaged, the stored rows are the better record: a rebuilt row could lack a file's handling rules or a
+// document's number. The room then goes on with the stored rows, and verify-log reports the damage.
+func updateListRows(ctx context.Context, options Options) (Log, error) {
+	log := options.Log
+	batches, err := outdatedRows(ctx, log)
+	if err != nil || len(batches) == 0 {
+		return currentTaskRows{log}, err
+	}
+
+	isIntact := true
+	if options.IsLogIntact != nil {
+		if isIntact, err = options.IsLogIntact(ctx); err != nil {
+			return nil, err
+		}
+	}
+
+	if isIntact {
+		slog.Info("rebuilding the lists of meetings and tasks for this version", "streams", len(batches))
+		if err := rebuildRows(ctx, log, batches); err != nil {
+			return nil, err
+		}
+		if batches, err = outdatedRows(ctx, log); err != nil || len(batches) == 0 {
+			return currentTaskRows{log}, err
+		}
+	}
+
+	slog.Error("rows of the meeting or task list cannot be rebuilt, because the stored data is damaged; run phonghop-server verify-log")
+	return log, nil
+}
+
+// outdatedRows returns a batch for each owner that has a row of another version. The batch of a meeting has its stored row.
+func outdatedRows(ctx context.Context, log Log) ([]LogWriteBatch, error) {
 	summaries, err := log.Summaries(ctx)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	rows, err := log.Tasks(ctx, TaskFilter{})
 	if err != nil {
-		return err
+		return nil, err
 	}
 
 	var batches []LogWriteBatch
@@ -105,11 +135,12 @@ func rebuildOutdatedRows(ctx context.Context, log Log) error {
 		}
 	}
 
-	if len(batches) == 0 {
-		return nil
-	}
+	return batches, nil
+}
 
-	slog.Info("rebuilding the lists of meetings and tasks for this version", "meetings", len(batches)-len(roots), "tasks", len(roots))
+// rebuildRows derives the rows of the batches and writes them. It uses one transaction, so that rows of different versions are
+// evidence of tampering.
+func rebuildRows(ctx context.Context, log Log, batches []LogWriteBatch) error {
 	replays, replayCtx := errgroup.WithContext(ctx)
 	replays.SetLimit(runtime.GOMAXPROCS(0))
 	for i := range batches {
@@ -122,7 +153,8 @@ func rebuildOutdatedRows(ctx context.Context, log Log) error {
 	return log.Append(ctx, LogWriteBatch{Owner: rosterLogOwner, OtherOwners: batches})
 }
 
-// deriveRows sets the rows of b from the events of b.Owner. A summary keeps its time of change.
+// deriveRows sets the rows of b from the events of b.Owner. A summary keeps its time of change. If there are no events, or they
+// cannot be decoded, b stays as it is.
 func deriveRows(ctx context.Context, log Log, b *LogWriteBatch) error {
 	saved, err := log.Load(ctx, b.Owner, noSnapshots)
 	if err != nil {
@@ -136,7 +168,7 @@ func deriveRows(ctx context.Context, log Log, b *LogWriteBatch) error {
 
 	for _, e := range saved.Entries {
 		if err := replayer.Apply(e); err != nil {
-			slog.Error("cannot rebuild a list row; run phonghop-server verify-log", "owner", b.Owner, "err", err)
+			slog.Error("cannot rebuild a list row", "owner", b.Owner, "err", err)
 			return nil
 		}
 	}

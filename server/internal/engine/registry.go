@@ -48,6 +48,8 @@ type Options struct {
 	LastSerial func(issuer org.UnitID, kind official.Kind, year int) (serial int, isKnown bool)
 	// SecretSeries is the meeting.SecretPosition.Series of new state secrets.
 	SecretSeries string
+	// IsLogIntact reports whether the log's hash chain is unbroken. Open calls it before it rebuilds list rows. Nil means yes.
+	IsLogIntact func(context.Context) (bool, error)
 	// Stats receives counters. It may be nil.
 	Stats *Stats
 	// Observer is told about committed changes. It may be nil.
@@ -111,10 +113,9 @@ func Open(ctx context.Context, options Options) (*Registry, error) {
 		return nil, err
 	}
 
-	if err := rebuildOutdatedRows(ctx, options.Log); err != nil {
+	if options.Log, err = updateListRows(ctx, options); err != nil {
 		return nil, fmt.Errorf("rebuild the lists of meetings and tasks: %w", err)
 	}
-	options.Log = currentTaskRows{options.Log}
 
 	reg := newRegistry(options, epoch)
 	if err := reg.loadSummaries(ctx); err != nil {

@@ -93,8 +93,13 @@ func (r *MeetingReplayer) Check(s Snapshot) error {
 // Summary returns the Body of the meeting's row in the meeting list.
 func (r *MeetingReplayer) Summary() ([]byte, error) { return summaryOf(r.ID, r.State) }
 
-// CheckSummary returns an error if body, a stored row of the meeting list, does not follow from the replayed events.
+// CheckSummary returns an error if body, a stored row of the meeting list, does not follow from the replayed events. It
+// returns ErrOutdatedRow for a row of another program version.
 func (r *MeetingReplayer) CheckSummary(body []byte) error {
+	if !IsCurrentRow(body) {
+		return ErrOutdatedRow
+	}
+
 	want, err := r.Summary()
 	if err != nil {
 		return err
@@ -125,7 +130,8 @@ func (r *TasksReplayer) Rows() (out []TaskRow, err error) {
 	return out, nil
 }
 
-// CheckTaskRow returns an error unless a stored row of the task list is equivalent to a replayed one.
+// CheckTaskRow returns an error unless a stored row of the task list is equivalent to a replayed one. Of a row of another program
+// version, it compares only the columns by which tasks are selected, and returns ErrOutdatedRow if they agree.
 func CheckTaskRow(stored, want TaskRow) error {
 	columns := func(l TaskRow) string {
 		return fmt.Sprintf("%q %q %v %d",
@@ -133,6 +139,9 @@ func CheckTaskRow(stored, want TaskRow) error {
 	}
 	if columns(stored) != columns(want) {
 		return ErrReplayMismatch
+	}
+	if !IsCurrentRow(stored.Body) {
+		return ErrOutdatedRow
 	}
 	return checkSameState(stored.Body, want.Body, reencode[task.Task])
 }

@@ -27,15 +27,9 @@ type uncheckedMeetingAndTaskRows struct {
 	awaitRebuild bool
 }
 
-// compare returns the result of check for a current row, whose body is given.
-func (u uncheckedMeetingAndTaskRows) compare(body []byte, check func() error) error {
-	switch {
-	case u.awaitRebuild:
-		return nil
-	case !engine.IsCurrentRow(body):
-		return engine.ErrOutdatedRow
-	}
-	return check()
+// isMismatch reports whether the result of comparing a row is a problem.
+func (u uncheckedMeetingAndTaskRows) isMismatch(err error) bool {
+	return err != nil && (!u.awaitRebuild || !errors.Is(err, engine.ErrOutdatedRow))
 }
 
 // Summaries returns the meeting list that the server would load, by meeting ID. It rebuilds the rows of other program versions
@@ -101,6 +95,7 @@ func (a *verifier) checkAllStreamOwners() error {
 	}
 
 	if count := len(summaries) + len(rows); unchecked.awaitRebuild && count > 0 {
+		a.HasOutdatedLists = true
 		a.Unchecked = append(a.Unchecked, fmt.Sprintf("%d list rows of another program version, which this version rebuilds at its start",
 			count))
 	} else {
@@ -194,7 +189,7 @@ func (a *verifier) checkMeetingSummary(r *engine.MeetingReplayer, times []int64,
 	delete(unchecked.meetings, r.ID)
 	if !ok {
 		a.addProblem("meeting list: %q is missing", r.ID)
-	} else if err := unchecked.compare(stored.Body, func() error { return r.CheckSummary(stored.Body) }); err != nil {
+	} else if err := r.CheckSummary(stored.Body); unchecked.isMismatch(err) {
 		a.addProblem("meeting list: %q: %v", r.ID, err)
 	} else if !slices.Contains(times, stored.ChangedAt.UnixMilli()) { // which event it is depends on batching
 		a.addProblem("meeting list: %q: no event has its time of change", r.ID)
@@ -208,7 +203,7 @@ func (a *verifier) checkTasks(r *engine.TasksReplayer, unchecked uncheckedMeetin
 		delete(unchecked.tasks, want.TaskID)
 		if !ok {
 			a.addProblem("task list: %q is missing", want.TaskID)
-		} else if err := unchecked.compare(stored.Body, func() error { return engine.CheckTaskRow(stored, want) }); err != nil {
+		} else if err := engine.CheckTaskRow(stored, want); unchecked.isMismatch(err) {
 			a.addProblem("task list: %q: %v", want.TaskID, err)
 		}
 	}

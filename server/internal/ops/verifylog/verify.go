@@ -27,6 +27,8 @@ type Report struct {
 	OverwrittenAt map[string]time.Time
 	// Unchecked describes what could not be compared.
 	Unchecked []string
+	// HasOutdatedLists is true if all list rows are of another program version. That is normal only until this version starts.
+	HasOutdatedLists bool
 
 	fileHashes []string // for CheckFiles
 }
