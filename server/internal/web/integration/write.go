@@ -26,12 +26,13 @@ const (
 	IdempotencyKeyHeader = "Idempotency-Key"
 	// MaxIdempotencyKey is the maximum length of its value, in bytes.
 	MaxIdempotencyKey = 255
-
-	// requestPrefix, followed by a meeting's ID, names the key-value entry of the request that created the meeting. Its
-	// title is the request's digest, and its value is requestComplete once all commands were executed.
-	requestPrefix   kvstore.Prefix[string] = "api/request/"
-	requestComplete                        = "complete"
 )
+
+// requestPrefix, followed by a meeting's ID, names the key-value entry of the request that created the meeting. Its
+// title is the request's digest, and its value is requestComplete once all commands were executed.
+const requestPrefix kvstore.Prefix[string] = "api/request/"
+
+const requestComplete = "complete"
 
 var errOwnerNotAllowed = &meeting.Refusal{Code: protocol.CodeAPIOwnerNotAllowed}
 
