@@ -138,35 +138,31 @@ func run(settings settings) {
 	window.Resize(settings.initialWindowSize(a.Preferences()))
 	window.SetMaster()
 	taps.Watch(window.Canvas())
-	var ui shellMessages
-	files := filepicker.FileDialogs{Window: window, Messages: &ui, PDFEngine: pdfEngine}
+	var ui *shell.Shell
 	defer osfile.RemovePrintFiles()
 
-	screens := app.New(app.ServicesFromController(ctrl), window, shell.Options{
+	screens := app.Start(ctrl, window, shell.Options{
 		Preferences:            settings.preferences(a.Preferences()),
 		SavePreferences:        func(p shell.Preferences) { settings.savePreferences(a.Preferences(), p) },
 		ShowProjectorView:      settings.Projector,
 		DisableRoomSelection:   settings.homeURL() != "",
 		Tab:                    currentTab(),
-		History:                browserHistory(func() *shell.Shell { return ui.Shell }),
+		History:                browserHistory(func() *shell.Shell { return ui }),
 		QRCodeTarget:           settings.scannedQRCodeTarget,
 		Unencrypted:            strings.HasPrefix(settings.homeURL(), "http://"),
 		ToggleFullScreen:       fullScreenToggler(),
 		ShowSystemNotification: newNotifier(a, func() bool { return !inBackground.Load() }),
-		SaveFile:               func(_ fyne.Window, name string, data []byte, done func(error)) { files.Save(name, data, done) },
-		SaveStream:             files.SaveStream,
 		DownloadURL:            filepicker.DownloadURL,
-		PickFiles:              files.Pick,
-		Consoles:               newConsoles(ctrl, files),
+		PDFEngine:              pdfEngine,
+		LoadDesk:               deskLoader(),
 	})
 
-	ui.Shell = screens.Shell
-	defer ui.Close()
+	ui = screens.Shell
+	defer screens.Close()
 	defer connectToTab(ctrl.Device, screens)()
 
 	a11y.Start(window.Canvas(), ui.AccessibleScreen)
-	stop := forwardControllerUpdatesToUI(ctrl, ui.Shell, settings)
-	defer stop()
+	defer followSignIn(ctrl, settings)()
 
 	updateSize := func() { size.update(window) }
 	defer ctrl.Device.Subscribe(func() { mainthread.Do(updateSize) })()
@@ -239,20 +235,14 @@ func startWatchdog(settings settings, ctrl *controller.Controller) (stop func())
 	return stop
 }
 
-// forwardControllerUpdatesToUI forwards the controller's state changes and notices to the UI. It also runs the steps
-// of the automatic sign-in.
-func forwardControllerUpdatesToUI(ctrl *controller.Controller, ui *shell.Shell, settings settings) (stop func()) {
+// followSignIn runs the steps of the automatic sign-in, and reloads a browser whose server has been updated.
+func followSignIn(ctrl *controller.Controller, settings settings) (stop func()) {
 	auto := newAutoSignIn(settings)
-	changed := ctrl.Device.Subscribe(func() {
+	stop = ctrl.Device.Subscribe(func() {
 		reloadOnVersionMismatch(ctrl)
 		auto.performNextStep(ctrl.Device)
-		ui.ScheduleUpdate()
 	})
-
-	noticed := ctrl.Device.OnNotice(func(n device.UserNotice) { ui.ShowErrorToast(device.NewError(n.ErrorCode)) })
 	auto.performNextStep(ctrl.Device)
-	return func() {
-		changed()
-		noticed()
-	}
+
+	return stop
 }

@@ -14,8 +14,12 @@ type trackingListener struct {
 	conns map[net.Conn]struct{}
 }
 
-// listen listens on address, retrying while a stopped server still holds the port.
-func listen(address string) (*trackingListener, error) {
+// listen listens on address, retrying while a stopped server still holds the port. network is nil for loopback.
+func listen(network *Network, address string) (*trackingListener, error) {
+	if network != nil {
+		return &trackingListener{Listener: network.listen(), conns: map[net.Conn]struct{}{}}, nil
+	}
+
 	var err error
 	for range 100 {
 		var l net.Listener

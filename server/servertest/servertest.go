@@ -72,16 +72,18 @@ type Room struct {
 	// Query runs SQL on the database that the room was opened with. It is nil for PostgreSQL.
 	Query codec.Query
 
-	t         testing.TB
-	deps      app.Dependencies
-	dir       string
-	address   string
-	services  *app.Services
-	web       *web.Server
-	http      *http.Server
-	listener  *trackingListener
-	serveDone chan struct{}
-	stopJobs  func()
+	t          testing.TB
+	network    *Network                        // nil for loopback
+	middleware func(http.Handler) http.Handler // may be nil
+	deps       app.Dependencies
+	dir        string
+	address    string
+	services   *app.Services
+	web        *web.Server
+	http       *http.Server
+	listener   *trackingListener
+	serveDone  chan struct{}
+	stopJobs   func()
 	clocks
 	settings reminder.Settings
 }
@@ -131,6 +133,22 @@ func (r *Room) AddOffice() {
 func New(t testing.TB) *Room {
 	t.Helper()
 	return OpenSQLite(t, t.TempDir(), time.Time{})
+}
+
+// NewOn is like New for a server on a network in memory. middleware wraps its HTTP handler.
+func NewOn(t testing.TB, network *Network, middleware func(http.Handler) http.Handler) *Room {
+	t.Helper()
+	dir := t.TempDir()
+	db := sqlitetest.Open(t, dir)
+
+	r := newRoom(t, dir, time.Time{}, sqliteStores(db), func(r *Room) {
+		r.network = network
+		r.middleware = middleware
+	})
+	r.Query = db.Query(context.Background())
+	r.settings = db
+
+	return r
 }
 
 // NewRoomSharingAccounts starts a second room that uses the same accounts and sessions as r.
@@ -186,7 +204,7 @@ func sqliteStores(db *sqlite.DB) app.Dependencies {
 }
 
 // startRoom starts a server. deps has the renderer and the stores of its database; startRoom adds the other dependencies.
-func startRoom(t testing.TB, dir string, now time.Time, deps app.Dependencies) *Room {
+func startRoom(t testing.TB, dir string, now time.Time, deps app.Dependencies, options ...func(*Room)) *Room {
 	t.Helper()
 	blobs, err := blob.Open(filepath.Join(dir, "documents"))
 	if err != nil {
@@ -208,12 +226,17 @@ func startRoom(t testing.TB, dir string, now time.Time, deps app.Dependencies) *
 	deps.Blobs = blobs
 	deps.ImageCacheDir = filepath.Join(dir, "pages")
 	deps.HashParams = account.HashParams{MemoryKiB: 64, Iterations: 1}
+	deps.NoSpareBallotKeys = true
 	deps.Logger = slog.New(slog.DiscardHandler)
 	r := &Room{ID: "test-room", t: t, dir: dir, address: "127.0.0.1:0", deps: deps}
 	r.deps.ClockSource = r.clockSource()
 	r.deps.CheckNetwork = func(context.Context) []string {
 		problems, _ := r.NetworkProblems.Load().([]string)
 		return problems
+	}
+
+	for _, change := range options {
+		change(r)
 	}
 
 	if !now.IsZero() {
@@ -226,11 +249,11 @@ func startRoom(t testing.TB, dir string, now time.Time, deps app.Dependencies) *
 }
 
 // newRoom starts a server with the fake renderer, and gives a new room its name and People.
-func newRoom(t testing.TB, dir string, now time.Time, deps app.Dependencies) *Room {
+func newRoom(t testing.TB, dir string, now time.Time, deps app.Dependencies, options ...func(*Room)) *Room {
 	t.Helper()
 	deps.Renderer = Renderer{}
 
-	r := startRoom(t, dir, now, deps)
+	r := startRoom(t, dir, now, deps, options...)
 	if r.services.HasRoom() {
 		return r
 	}
@@ -338,7 +361,12 @@ func (r *Room) Start() {
 		r.t.Fatal(err)
 	}
 
-	r.serve(app.NewHTTPServer(r.web, identity, time.Now, r.deps.Logger))
+	var handler http.Handler = r.web
+	if r.middleware != nil {
+		handler = r.middleware(handler)
+	}
+
+	r.serve(app.NewHTTPServer(handler, identity, time.Now, r.deps.Logger))
 }
 
 func (r *Room) openServices() {
@@ -396,7 +424,7 @@ func (r *Room) serve(server *http.Server) {
 	r.http = server
 
 	var err error
-	if r.listener, err = listen(r.address); err != nil {
+	if r.listener, err = listen(r.network, r.address); err != nil {
 		r.t.Fatal(err)
 	}
 

@@ -71,7 +71,7 @@ var importRules = []importRule{
 	{
 		reason:    "the client reaches the server only over the network",
 		packages:  "client",
-		exempt:    "client/tools",
+		exempt:    "client/tools " + uiFolder + "/app/apptest",
 		scope:     transitive,
 		forbidden: "server modernc.org github.com/klippa-app/go-pdfium github.com/tetratelabs/wazero",
 	},
@@ -85,7 +85,8 @@ var importRules = []importRule{
 	{
 		reason:    "the client's tests start a whole server",
 		packages:  "client",
-		scope:     inTests,
+		exempt:    "client/tools",
+		scope:     anywhere,
 		forbidden: "server",
 		allowed:   "server/servertest",
 	},

@@ -37,7 +37,7 @@ func uiSources(t *testing.T) map[string][][]byte {
 
 // The order of layers holds only if nothing goes around package layer.
 func TestOnlyPackageLayerUsesOverlays(t *testing.T) {
-	allowed := []string{"layer", "uitest", "screentest", "desktest"}
+	allowed := []string{"layer", "uitest", "apptest", "screentest", "desktest"}
 	for dir, files := range uiSources(t) {
 		if slices.Contains(allowed, path.Base(dir)) {
 			continue

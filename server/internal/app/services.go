@@ -56,8 +56,10 @@ type Dependencies struct {
 	TrustDir      string             // optional files with certificates and revocation lists for signatures
 	ImageCacheDir string             // for rendered pages
 	HashParams    account.HashParams // for hashing PINs; zero means the defaults
-	SecretKey     secretkey.Key      // encrypts the secrets in Accounts and KV
-	Logger        *slog.Logger
+	// NoSpareBallotKeys saves the CPU time of keys that are generated in advance. It is for tests.
+	NoSpareBallotKeys bool
+	SecretKey         secretkey.Key // encrypts the secrets in Accounts and KV
+	Logger            *slog.Logger
 	// ClockSource is the host's if it is zero. If Now is set, the room has a simulated clock that trusts it instead.
 	ClockSource roomclock.Source
 	Now         func() time.Time
@@ -150,6 +152,9 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 
 	stats := &engine.Stats{}
 	box := ballotbox.Open(deps.Ballots)
+	if !deps.NoSpareBallotKeys {
+		box.KeepSpareKeys()
+	}
 
 	registry, err := engine.Open(ctx, engine.Options{
 		Log:              deps.EventLog,

@@ -29,7 +29,22 @@ const (
 	probeTimeout     = 3 * time.Second
 )
 
+// DialFunc opens a TCP connection, as net.Dialer.DialContext does.
+type DialFunc func(ctx context.Context, network, address string) (net.Conn, error)
+
+var replacedDialer atomic.Pointer[DialFunc]
+
+// ReplaceDialer makes all sessions connect with dial, until restore is called. It is for tests.
+func ReplaceDialer(dial DialFunc) (restore func()) {
+	previous := replacedDialer.Swap(&dial)
+	return func() { replacedDialer.Store(previous) }
+}
+
 func dialTCP(ctx context.Context, network, address string) (net.Conn, error) {
+	if dial := replacedDialer.Load(); dial != nil {
+		return (*dial)(ctx, network, address)
+	}
+
 	d := net.Dialer{Timeout: dialTimeout, KeepAlive: 15 * time.Second}
 	return d.DialContext(ctx, network, address)
 }

@@ -11,10 +11,16 @@ import (
 )
 
 // HasDialogs reports whether Dialog.Show can work. Linux needs the program zenity.
-func HasDialogs() bool { return os.Getenv(BuiltinDialogEnvVar) == "" && canShowDialogs() }
+func HasDialogs() bool {
+	return os.Getenv(BuiltinDialogEnvVar) == "" && (replacedDesktop.Load() != nil || canShowDialogs())
+}
 
 // Show blocks until the user closes the dialog, and returns at least one path or an error, such as ErrCancelled.
 func (d Dialog) Show() ([]string, error) {
+	if desktop := replacedDesktop.Load(); desktop != nil {
+		return (*desktop).Show(d)
+	}
+
 	paths, err := d.show()
 	if err == nil && len(paths) == 0 {
 		return nil, ErrCancelled
@@ -34,6 +40,10 @@ var printFolders sync.Map
 // false. It blocks for up to a few seconds. The PDF may be confidential: its temporary copy is readable only by the
 // user, and is deleted after ten minutes or by RemovePrintFiles.
 func Print(name string, pdf []byte) (printed bool, err error) {
+	if desktop := replacedDesktop.Load(); desktop != nil {
+		return (*desktop).Print(name, pdf)
+	}
+
 	folder, err := os.MkdirTemp("", printFolderPattern)
 	if err != nil {
 		return false, err

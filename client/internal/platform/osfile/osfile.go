@@ -2,7 +2,10 @@
 // has only the Dialog type and the errors.
 package osfile
 
-import "errors"
+import (
+	"errors"
+	"sync/atomic"
+)
 
 // ErrCancelled means that the user closed a dialog without choosing.
 var ErrCancelled = errors.New("the file dialog was cancelled")
@@ -35,4 +38,18 @@ type Dialog struct {
 	FilterName string
 	// Parent is the owner window: an HWND on Windows, a window ID on X11, and otherwise 0.
 	Parent uintptr
+}
+
+// Desktop does what Dialog.Show and Print ask of the operating system.
+type Desktop interface {
+	Show(d Dialog) (paths []string, err error)
+	Print(name string, pdf []byte) (printed bool, err error)
+}
+
+var replacedDesktop atomic.Pointer[Desktop]
+
+// ReplaceDesktop makes d show all dialogs and print all files, until restore is called. It is for tests.
+func ReplaceDesktop(d Desktop) (restore func()) {
+	previous := replacedDesktop.Swap(&d)
+	return func() { replacedDesktop.Store(previous) }
 }

@@ -62,6 +62,8 @@ type App struct {
 
 	openPollEditor func(id string) // nil if the program neither has it nor can load it
 
+	unsubscribe []func()
+
 	device DeviceService
 	agenda AgendaService
 	reader ReaderService

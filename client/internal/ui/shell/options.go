@@ -10,6 +10,7 @@ import (
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/meeting/agenda"
 	"phonghop/client/internal/feature/sitting/votes"
+	"phonghop/client/internal/platform/pdfrender"
 	"phonghop/client/internal/ui/kit/pane"
 	"phonghop/client/internal/ui/kit/widget"
 	"phonghop/client/internal/ui/reader/pageview"
@@ -50,6 +51,11 @@ type Options struct {
 	// chosen. It is nil where there is no file picker.
 	PickFiles func(multiple bool, onChosen func([]desk.File))
 	Consoles  ConsoleConstructors
+	// PDFEngine renders the pages that a browser prints. It is nil on other platforms.
+	PDFEngine pdfrender.Engine
+	// LoadDesk is set in a program that lacks the secretary's and the administrator's screens. It replaces the running program with
+	// one that has them, which then opens the address.
+	LoadDesk func(address string)
 }
 
 // QRCodeTarget is the content of a QR code on a door or a seat. It identifies a meeting and, for a seat, the person who

@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"phonghop/client/internal/core/device"
+	"phonghop/client/internal/route"
 	"phonghop/client/internal/ui/kit/clock"
 	"phonghop/client/internal/ui/kit/i18n"
 	"phonghop/client/internal/ui/kit/mainthread"
@@ -47,6 +48,8 @@ type Shell struct {
 	Drafts  pane.DraftStore
 	// Host sends the requests of the views. Its Stack is the window's only page stack.
 	Host *pane.Host
+	// Go opens the screen of a route.
+	Go func(route.Route)
 
 	services       Services
 	router         Router

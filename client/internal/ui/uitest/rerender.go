@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+	_ "unsafe" // for go:linkname
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
@@ -13,8 +14,7 @@ import (
 
 // DropRenderers destroys the renderers of all widgets on c, as Fyne does for widgets that were hidden for a minute.
 // They are recreated on next use.
-func DropRenderers(t *testing.T, c fyne.Canvas) {
-	t.Helper()
+func DropRenderers(c fyne.Canvas) {
 	var all []fyne.Widget
 	walkVisible(c, func(o fyne.CanvasObject, _ fyne.Position, _ bool) {
 		if w, ok := o.(fyne.Widget); ok {
@@ -22,11 +22,9 @@ func DropRenderers(t *testing.T, c fyne.Canvas) {
 		}
 	})
 
-	t.Run("forget", func(t *testing.T) { // temporary renderers are destroyed when the subtest ends
-		for _, w := range all {
-			test.TempWidgetRenderer(t, w)
-		}
-	})
+	for _, w := range all {
+		destroyRenderer(w)
+	}
 
 	walkVisible(c, func(o fyne.CanvasObject, _ fyne.Position, _ bool) {
 		if w, ok := o.(fyne.Widget); ok {
@@ -37,6 +35,11 @@ func DropRenderers(t *testing.T, c fyne.Canvas) {
 		}
 	})
 }
+
+// Fyne exports this only as the cleanup of a subtest, and a synctest bubble cannot have subtests.
+//
+//go:linkname destroyRenderer fyne.io/fyne/v2/internal/cache.DestroyRenderer
+func destroyRenderer(fyne.Widget)
 
 // isProjectRenderer reports whether r belongs to this project rather than to Fyne. The difference matters when
 // renderers are recreated: the window lays out Fyne's renderers automatically, but does not lay out a project renderer
@@ -53,7 +56,7 @@ func isProjectRenderer(r fyne.WidgetRenderer) bool {
 func AssertSurvivesRendererDrop(t *testing.T, c fyne.Canvas) {
 	t.Helper()
 	before := describeDrawnObjects(c)
-	DropRenderers(t, c)
+	DropRenderers(c)
 
 	after := describeDrawnObjects(c)
 	for i, s := range before {

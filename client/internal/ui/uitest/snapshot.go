@@ -60,12 +60,9 @@ func AssertSnapshot(t testing.TB, name string, c fyne.Canvas, pump RunQueuedFunc
 		WaitUntilIdle(pump)
 	}
 
-	var err error
-	if renderDir != "" {
-		dir, _ := os.Getwd()
-		err = writePNG(renderDir, filepath.Join(filepath.Base(dir), name+".png"), c.Capture())
-	}
+	SaveScreenshot(t, name, c)
 
+	var err error
 	if update {
 		err = errors.Join(err, g.update(c))
 	} else if diff := g.waitForMatch(c, pump); diff != "" {
@@ -76,6 +73,20 @@ func AssertSnapshot(t testing.TB, name string, c fyne.Canvas, pump RunQueuedFunc
 	}
 
 	if err != nil {
+		t.Error(err)
+	}
+}
+
+// SaveScreenshot saves c as a PNG file if `make screenshots` runs the test.
+func SaveScreenshot(t testing.TB, name string, c fyne.Canvas) {
+	t.Helper()
+	folder := os.Getenv(screenshotDirEnvVar)
+	if folder == "" {
+		return
+	}
+
+	dir, _ := os.Getwd()
+	if err := writePNG(folder, filepath.Join(filepath.Base(dir), name+".png"), c.Capture()); err != nil {
 		t.Error(err)
 	}
 }

@@ -131,10 +131,12 @@ func Open(store Store) *Service {
 		privateKeyByVote: map[string]*rsa.PrivateKey{},
 	}
 
-	s.wg.Go(s.generateKeys)
 	s.wg.Go(s.writeLoop)
 	return s
 }
+
+// KeepSpareKeys generates keys in the background, so that a secret vote opens without delay. Call it at most once.
+func (s *Service) KeepSpareKeys() { s.wg.Go(s.generateKeys) }
 
 // Close finishes the ballot writes in progress, replies to their callers, and stops the service.
 func (s *Service) Close() {

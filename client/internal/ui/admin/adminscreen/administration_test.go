@@ -12,7 +12,7 @@ import (
 	"phonghop/client/internal/core/session"
 	"phonghop/client/internal/feature/desk"
 	"phonghop/client/internal/feature/meeting/agenda"
-	"phonghop/client/internal/ui/app/apptest"
+	"phonghop/client/internal/ui/app/fakeapp"
 	"phonghop/client/internal/ui/desk/desktest"
 	"phonghop/client/internal/ui/kit/form"
 	"phonghop/client/internal/ui/kit/i18n"
@@ -25,7 +25,7 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func TestMain(m *testing.M) { apptest.Main(m) }
+func TestMain(m *testing.M) { fakeapp.Main(m) }
 
 type harness = desktest.Harness[*Screen]
 

@@ -3,7 +3,7 @@ package officialscreen_test
 import (
 	"testing"
 
-	"phonghop/client/internal/ui/app/apptest"
+	"phonghop/client/internal/ui/app/fakeapp"
 )
 
-func TestMain(m *testing.M) { apptest.Main(m) }
+func TestMain(m *testing.M) { fakeapp.Main(m) }

@@ -313,7 +313,7 @@ func TestSelectionOffersHighlightNoteAndSearch(t *testing.T) {
 		t.Errorf("got note %q at %v, want it in the margin beside %v", got.Text, got.Bounds(), first.Rect)
 	}
 
-	uitest.DropRenderers(t, s.Window.Canvas()) // looking for a button has given the page view a second renderer
+	uitest.DropRenderers(s.Window.Canvas()) // looking for a button has given the page view a second renderer
 	s.AssertScreenshot("note-on-selection-vi")
 
 	selectWords(s, r, 9, 12)

@@ -2,7 +2,7 @@
 // and inspects the screen, and the Sample and Fake* functions provide data that several packages share.
 //
 // The tests of an area use its unexported names, so this package cannot import package app, which imports every area.
-// Instead, each test package calls apptest.Main from a TestMain in an external test file.
+// Instead, each test package calls fakeapp.Main from a TestMain in an external test file.
 package screentest
 
 import (
@@ -26,7 +26,7 @@ import (
 	"phonghop/client/internal/ui/uitest"
 )
 
-// BuildApp assembles the application in a window and fills in the Shell, Areas and Open functions of h. apptest.Main
+// BuildApp assembles the application in a window and fills in the Shell, Areas and Open functions of h. fakeapp.Main
 // sets it.
 var BuildApp func(h *Harness, w fyne.Window, o shell.Options)
 
@@ -71,7 +71,7 @@ func StartAppInWindow(f *Fake, w fyne.Window, o shell.Options) *Harness {
 
 func (s *Harness) start(w fyne.Window, o shell.Options) *Harness {
 	if BuildApp == nil {
-		panic("screentest: the package's TestMain must call apptest.Main")
+		panic("screentest: the package's TestMain must call fakeapp.Main")
 	}
 	BuildApp(s, w, o)
 	return s

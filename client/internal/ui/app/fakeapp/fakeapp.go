@@ -1,6 +1,6 @@
-// Package apptest lets tests that use package screentest run the complete application. The documentation of screentest
+// Package fakeapp lets tests that use package screentest run the complete application. The documentation of screentest
 // explains why the two packages are separate.
-package apptest
+package fakeapp
 
 import (
 	"testing"

@@ -1,6 +1,6 @@
 //go:build !no_desk
 
-package main
+package app
 
 import (
 	"phonghop/client/internal/feature/controller"

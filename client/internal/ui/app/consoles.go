@@ -1,4 +1,4 @@
-package main
+package app
 
 import (
 	"fyne.io/fyne/v2"
@@ -11,8 +11,12 @@ import (
 )
 
 // newConsoles returns the factories for the ballot and the secretary's screens.
-func newConsoles(ctrl *controller.Controller, files filepicker.FileDialogs) shell.ConsoleConstructors {
-	consoles := deskConsoles(ctrl, files)
+func newConsoles(ctrl *controller.Controller, files filepicker.FileDialogs, loadDesk func(address string)) shell.ConsoleConstructors {
+	consoles := shell.ConsoleConstructors{LoadDesk: loadDesk}
+	if loadDesk == nil {
+		consoles = deskConsoles(ctrl, files)
+	}
+
 	consoles.Ballot = func(w fyne.Window, onViewDocument func(votes.BallotView)) shell.BallotOverlay {
 		b := voteview.NewBallot(w.Canvas(), ctrl.Votes, ctrl.Drafts)
 		b.OnViewDocument = onViewDocument

@@ -1,0 +1,221 @@
+package route
+
+import (
+	"phonghop/client/internal/core/session"
+	"phonghop/client/internal/feature/meeting/agenda"
+	"phonghop/client/internal/feature/office/library"
+	"phonghop/client/internal/feature/official/signing"
+	"phonghop/shared/domain/ink"
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/task"
+	"phonghop/shared/protocol"
+)
+
+// Route is one of the types of this package.
+type Route interface{ isRoute() }
+
+// Settings is the user's settings.
+type Settings struct{}
+
+// Help is the help for the screen that is open.
+type Help struct{}
+
+// Meeting is the page of a meeting, a poll or a shelf. Item, if set, selects an agenda item or a folder.
+type Meeting struct {
+	ID   string
+	Item meeting.ItemID
+}
+
+// InvitationReply is the user's reply to the invitation to a meeting.
+type InvitationReply struct{ Meeting string }
+
+// Exports is the downloads of a meeting, or of the user's own data if Meeting is "".
+type Exports struct{ Meeting string }
+
+// OfficeExport is the download of the whole office's content.
+type OfficeExport struct{}
+
+// Reader is the reader at the user's current position in a meeting.
+type Reader struct{ Meeting string }
+
+// Document is the reader at a document of the agenda.
+type Document struct {
+	Meeting string
+	Row     agenda.DocumentRow
+}
+
+// DocumentInAgenda is like Document, with the meeting's page below the reader. If the user has no such document, it is the
+// item, or else the meeting.
+type DocumentInAgenda struct {
+	Meeting  string
+	Item     meeting.ItemID
+	Document meeting.DocumentID
+}
+
+// PresentedPage is the reader, following the presenter.
+type PresentedPage struct{ Meeting string }
+
+// File is the reader with a single file that is not on an agenda.
+type File struct {
+	Title string
+	Ref   session.DocumentRef
+}
+
+// DocumentSearch is the search in the documents of a meeting.
+type DocumentSearch struct{ Meeting string }
+
+// SearchHit is the page or item of a hit, with Phrase highlighted. It waits until the meeting has loaded.
+type SearchHit struct {
+	Meeting string
+	Hit     protocol.MeetingHit
+	Phrase  string
+}
+
+// SearchResults is the list of all hits for Phrase in the documents of a meeting.
+type SearchResults struct{ Meeting, Phrase string }
+
+// MarkedArea is a box on a page, in the reader that is on top or else in a new one.
+type MarkedArea struct {
+	Meeting string
+	At      agenda.Position
+	Box     ink.Box
+}
+
+// VersionComparison is the changes of the document at a position since OldVersion, which counts from 1.
+type VersionComparison struct {
+	Meeting    string
+	At         agenda.Position
+	OldVersion int
+}
+
+// SideBySide is the document at a position beside another one, which the user chooses.
+type SideBySide struct {
+	Meeting string
+	At      agenda.Position
+}
+
+// Notes is the user's notes in a meeting.
+type Notes struct{ Meeting string }
+
+// SpeakingNote is the form for what the user plans to say about an item.
+type SpeakingNote struct {
+	Meeting string
+	Item    meeting.ItemID
+}
+
+// ChairConsole is the chair's console. If it is open, the screens over it are closed.
+type ChairConsole struct{ Meeting string }
+
+// Attendance is the roll call.
+type Attendance struct{ Meeting string }
+
+// Recusals is the items on which members do not vote.
+type Recusals struct{ Meeting string }
+
+// Questions is the user's written questions.
+type Questions struct{ Meeting string }
+
+// ServiceRequests is the requests for assistance.
+type ServiceRequests struct{ Meeting string }
+
+// Conclusion is the conclusion of an agenda item.
+type Conclusion struct {
+	Meeting string
+	Item    meeting.ItemID
+}
+
+// OfficialDocuments is the secretary's list of a meeting's official documents.
+type OfficialDocuments struct{ Meeting string }
+
+// OfficialDocument is one official document, with the user's next step.
+type OfficialDocument struct {
+	Meeting string
+	Ref     meeting.OfficialRef
+	// Page counts from 1. Zero means the start.
+	Page int
+}
+
+// ListedOfficialDocument is like OfficialDocument for a row of the inbox or the register. IsExternal is true if the user does
+// not see the meeting.
+type ListedOfficialDocument struct {
+	Meeting    string
+	Ref        meeting.OfficialRef
+	Page       int
+	IsExternal bool
+}
+
+// Signature is the dialog that signs a document. OnPaper, unless it is nil, is called if the user will sign on paper instead.
+type Signature struct {
+	Document signing.Document
+	Title    string
+	OnPaper  func()
+}
+
+// SigningKeys is the list of the certificates with which the user signs.
+type SigningKeys struct{}
+
+// Task is the page of a task.
+type Task struct{ ID task.ID }
+
+// TaskOrigin is the conclusion that a task came from, or its meeting if the user sees no such conclusion.
+type TaskOrigin struct {
+	Meeting string
+	Item    meeting.ItemID
+}
+
+// Poll is the page of a poll for written opinions, or its editor if it is the user's draft.
+type Poll struct{ ID string }
+
+// LibraryCopy is the choice of the library folder that receives a copy of Source.
+type LibraryCopy struct{ Source library.Source }
+
+// NewMeeting is the form for a new meeting. With IsCopy, the user first chooses an earlier meeting.
+type NewMeeting struct{ IsCopy bool }
+
+// PollEditor is the editor of a poll, or of a new one if ID is "".
+type PollEditor struct{ ID string }
+
+// Administration is a section of the administration, or the user's first one if Section is "".
+type Administration struct{ Section string }
+
+// Statistics is the statistics. The Section "export" is the requests for a copy of the office's content.
+type Statistics struct{ Section string }
+
+func (Settings) isRoute()               {}
+func (Help) isRoute()                   {}
+func (Meeting) isRoute()                {}
+func (InvitationReply) isRoute()        {}
+func (Exports) isRoute()                {}
+func (OfficeExport) isRoute()           {}
+func (Reader) isRoute()                 {}
+func (Document) isRoute()               {}
+func (DocumentInAgenda) isRoute()       {}
+func (PresentedPage) isRoute()          {}
+func (File) isRoute()                   {}
+func (DocumentSearch) isRoute()         {}
+func (SearchHit) isRoute()              {}
+func (SearchResults) isRoute()          {}
+func (MarkedArea) isRoute()             {}
+func (VersionComparison) isRoute()      {}
+func (SideBySide) isRoute()             {}
+func (Notes) isRoute()                  {}
+func (SpeakingNote) isRoute()           {}
+func (ChairConsole) isRoute()           {}
+func (Attendance) isRoute()             {}
+func (Recusals) isRoute()               {}
+func (Questions) isRoute()              {}
+func (ServiceRequests) isRoute()        {}
+func (Conclusion) isRoute()             {}
+func (OfficialDocuments) isRoute()      {}
+func (OfficialDocument) isRoute()       {}
+func (ListedOfficialDocument) isRoute() {}
+func (Signature) isRoute()              {}
+func (SigningKeys) isRoute()            {}
+func (Task) isRoute()                   {}
+func (TaskOrigin) isRoute()             {}
+func (Poll) isRoute()                   {}
+func (LibraryCopy) isRoute()            {}
+func (NewMeeting) isRoute()             {}
+func (PollEditor) isRoute()             {}
+func (Administration) isRoute()         {}
+func (Statistics) isRoute()             {}
