@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"phonghop/shared/pagetext"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -30,25 +31,20 @@ func ReadOrigin(page protocol.PageText) (out Origin) {
 		return out
 	}
 
-	var left []row
+	var left []pagetext.Row
 	for _, r := range rows[top:min(len(rows), top+maxLetterheadRows)] {
-		if _, _, isHeading := parseHeading(r.text()); isHeading {
+		if _, _, isHeading := parseHeading(r.Text()); isHeading {
 			break
 		}
 
-		if m := datePattern().FindStringSubmatch(r.text()); m != nil && out.Date == "" && r.right() > right {
+		if m := datePattern().FindStringSubmatch(r.Text()); m != nil && out.Date == "" && r.Box().Right() > right {
 			if day, err := time.Parse("2 1 2006", strings.Join(m[1:], " ")); err == nil {
 				out.Date = day.Format(time.DateOnly)
 			}
 		}
 
-		words := slices.DeleteFunc(slices.Clone(r.columns()[0].words), func(w protocol.TextWord) bool { return w.Box[0] >= right-1 })
-		if len(words) > 0 {
-			// r.bold also depends on the right column, where a Party document has its date.
-			isBold := slices.ContainsFunc(page.Lines, func(l protocol.TextLine) bool {
-				return l.Bold && len(l.Words) > 0 && l.Words[0].Box == words[0].Box
-			})
-			left = append(left, row{words, isBold})
+		if cell := leftOf(r.Cells()[0], right); len(cell.Words) > 0 {
+			left = append(left, cell)
 		}
 	}
 
@@ -58,12 +54,12 @@ func ReadOrigin(page protocol.PageText) (out Origin) {
 }
 
 // findMotto returns the row of the country's or the Party's name, and its left edge, or -1.
-func findMotto(rows []row) (index int, left float64) {
+func findMotto(rows []pagetext.Row) (index int, left float64) {
 	for index, r := range rows {
-		for i, w := range r.words {
-			rest := text.FoldedForm(row{words: r.words[i:]}.text())
+		for i, w := range r.Words {
+			rest := text.FoldedForm(r.Words[i:].Text())
 			if strings.HasPrefix(rest, "cong hoa xa hoi") || strings.HasPrefix(rest, "dang cong san") {
-				return index, w.Box[0]
+				return index, w.Box.Left()
 			}
 		}
 	}
@@ -71,22 +67,31 @@ func findMotto(rows []row) (index int, left float64) {
 	return -1, 0
 }
 
+// leftOf returns the words of a cell that start left of x.
+func leftOf(cell pagetext.Row, x float64) pagetext.Row {
+	n := 0
+	for n < len(cell.Words) && cell.Words[n].Box.Left() < x-1 {
+		n++
+	}
+	return cell.Slice(0, n)
+}
+
 // namesWithoutPlace are folded names that continue in the next row, even if only that row is bold.
 var namesWithoutPlace = []string{"uy ban nhan dan", "hoi dong nhan dan", "ubnd", "hdnd"}
 
 // issuerOf joins the rows in capitals at the top of the left column. The issuer is bold, and a parent body above it is not.
-func issuerOf(left []row) string {
+func issuerOf(left []pagetext.Row) string {
 	var names []string
 	for i, r := range left {
-		name := strings.Trim(r.text(), " _-–—*")
-		if name == "" || !isUpper(name) {
+		name := strings.Trim(r.Text(), " _-–—*")
+		if !pagetext.IsCapitals(name) {
 			break
 		}
 		if strings.HasPrefix(text.FoldedForm(name), "so ") && strings.Contains(name, "/") {
 			break // the document's number
 		}
 
-		if i > 0 && r.bold && !left[i-1].bold && !slices.Contains(namesWithoutPlace, text.FoldedForm(names[len(names)-1])) {
+		if i > 0 && r.IsBold() && !left[i-1].IsBold() && !slices.Contains(namesWithoutPlace, text.FoldedForm(names[len(names)-1])) {
 			names = nil
 		}
 		names = append(names, name)

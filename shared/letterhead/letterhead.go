@@ -8,8 +8,10 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"unicode"
 
 	"phonghop/shared/domain/meeting"
+	"phonghop/shared/pagetext"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -90,7 +92,7 @@ func Read(page protocol.PageText) (out Letterhead) {
 
 	rows, isDraft := withoutDraftMarks(rowsOf(page))
 	for i, r := range rows[:min(len(rows), maxHeadingRow)] {
-		line := r.text()
+		line := r.Text()
 		leftColumn, _, _ := strings.Cut(line, "Độc lập") // the motto may follow a number that wraps
 		if m := numberPattern().FindStringSubmatch(leftColumn); m != nil && out.Number == "" {
 			out.Number = strings.ReplaceAll(m[1]+m[2], " ", "")
@@ -109,7 +111,7 @@ func Read(page protocol.PageText) (out Letterhead) {
 		}
 
 		if folded := text.FoldedForm(line); strings.HasPrefix(folded, "kinh gui") || strings.HasPrefix(folded, "can cu") {
-			if out.Number != "" && numberPattern().MatchString(rows[i-1].text()) && strings.HasPrefix(folded, "kinh gui") {
+			if out.Number != "" && numberPattern().MatchString(rows[i-1].Text()) && strings.HasPrefix(folded, "kinh gui") {
 				out.Kind = letter // without a subject
 			}
 			break
@@ -135,31 +137,48 @@ func Read(page protocol.PageText) (out Letterhead) {
 	return out
 }
 
+// rowsOf returns the rows of a page, without the lines whose text differs from what is displayed.
+func rowsOf(page protocol.PageText) []pagetext.Row {
+	var legible pagetext.Page
+	for _, l := range page.Lines {
+		if !l.CustomEncoding {
+			legible.Lines = append(legible.Lines, l)
+		}
+	}
+
+	rows := legible.Rows()
+	for _, r := range rows {
+		for i, w := range r.Words {
+			r.Words[i].Text = text.RepairLetters(w.Text)
+		}
+	}
+
+	return rows
+}
+
 // withoutDraftMarks removes the box "DỰ THẢO" from the letterhead, and reports whether there was one.
-func withoutDraftMarks(rows []row) (out []row, isDraft bool) {
+func withoutDraftMarks(rows []pagetext.Row) (out []pagetext.Row, isDraft bool) {
 	for i, r := range rows {
-		var words []protocol.TextWord
-		for _, c := range r.columns() {
-			if i < maxHeadingRow && draftPattern().MatchString(text.FoldedForm(c.text())) && c.text() != strings.ToLower(c.text()) {
+		var rest pagetext.Row
+		for _, c := range r.Cells() {
+			if i < maxHeadingRow && draftPattern().MatchString(text.FoldedForm(c.Text())) && c.Text() != strings.ToLower(c.Text()) {
 				isDraft = true
 			} else {
-				words = append(words, c.words...)
+				rest = rest.Join(c)
 			}
 		}
 
-		if len(words) > 0 {
-			out = append(out, row{words, r.bold})
+		if len(rest.Words) > 0 {
+			out = append(out, rest)
 		}
 	}
 
 	return out, isDraft
 }
 
-func isUpper(s string) bool { return s == strings.ToUpper(s) }
-
-func hasMotto(rows []row) bool {
-	return slices.ContainsFunc(rows, func(r row) bool {
-		folded := text.FoldedForm(r.text())
+func hasMotto(rows []pagetext.Row) bool {
+	return slices.ContainsFunc(rows, func(r pagetext.Row) bool {
+		folded := text.FoldedForm(r.Text())
 		return strings.Contains(folded, "hanh phuc") || strings.Contains(folded, "dang cong san")
 	})
 }
@@ -180,7 +199,7 @@ func parseHeading(line string) (kind, rest string, ok bool) {
 			continue
 		}
 		rest = strings.Join(words[n:], " ")
-		if isUpper(line) {
+		if pagetext.IsCapitals(line) {
 			return prefix + kind, rest, true
 		}
 
@@ -203,7 +222,7 @@ var qualifiers = []string{
 // kindAndSubject divides the rest of a heading's row between the kind and the subject that is printed below it. Unknown words
 // keep their capitals, because they may be names, and a dash separates them from a subject that starts a new phrase.
 func kindAndSubject(kind, rest, below string) (fullKind, subject string) {
-	if rest == "" || isUpper(below) || annexNumberPattern().FindString(rest) == rest {
+	if rest == "" || below == "" || pagetext.IsCapitals(below) || annexNumberPattern().FindString(rest) == rest {
 		return kind, strings.TrimSpace(rest + " " + below)
 	}
 	if i := slices.IndexFunc(qualifiers, func(q string) bool { return spells(rest, q) }); i >= 0 {
@@ -225,7 +244,7 @@ func spells(words, kind string) bool {
 
 // subjectBelow joins the rows of the subject that follows a heading. The subject is centred or bold, and ends at a rule,
 // a gap, a remark in brackets, a change to capitals, or the first words of the body.
-func subjectBelow(heading row, rows []row) string {
+func subjectBelow(heading pagetext.Row, rows []pagetext.Row) string {
 	if subject := bracketedSubject(rows); subject != "" {
 		return subject
 	}
@@ -233,7 +252,7 @@ func subjectBelow(heading row, rows []row) string {
 	var lines []string
 	previous := heading
 	for i, r := range rows[:min(len(rows), maxSubjectRows)] {
-		line := r.text()
+		line := r.Text()
 		maxDistance := float64(maxSubjectRowDistance)
 		folded := text.FoldedForm(line)
 
@@ -241,14 +260,14 @@ func subjectBelow(heading row, rows []row) string {
 			maxDistance *= 2
 		}
 
-		isPlaced := r.isBoldOrCentredUnder(heading) || (i == 0 && letterSubjectPattern().MatchString(line))
+		isPlaced := isBoldOrCentredUnder(r, heading) || (i == 0 && letterSubjectPattern().MatchString(line))
 		if folded == "" || !isPlaced || startsNewBlock(r, lines) {
 			break
 		}
 
-		isFarBelow := r.middle()-previous.middle() > maxDistance
-		endsBoldText := i > 0 && previous.bold && !r.bold
-		if isFarBelow || endsBoldText || len(r.columns()) > 1 {
+		isFarBelow := r.Box().Middle()-previous.Box().Middle() > maxDistance
+		endsBoldText := i > 0 && previous.IsBold() && !r.IsBold()
+		if isFarBelow || endsBoldText || len(r.Cells()) > 1 {
 			break
 		}
 
@@ -260,10 +279,10 @@ func subjectBelow(heading row, rows []row) string {
 }
 
 // bracketedSubject returns the subject if the rows start with one in brackets, such as "(V/v: mua sắm thiết bị)".
-func bracketedSubject(rows []row) string {
+func bracketedSubject(rows []pagetext.Row) string {
 	var lines []string
 	for _, r := range rows[:min(len(rows), maxSubjectRows)] {
-		lines = append(lines, r.text())
+		lines = append(lines, r.Text())
 		inside, opens := strings.CutPrefix(strings.Join(lines, " "), "(")
 		if !opens || !letterSubjectPattern().MatchString(inside) {
 			break
@@ -276,35 +295,35 @@ func bracketedSubject(rows []row) string {
 	return ""
 }
 
-func (r row) isBoldOrCentredUnder(heading row) bool {
-	return r.bold || math.Abs(r.centre()-heading.centre()) < maxCentreOffset
+func isBoldOrCentredUnder(r, heading pagetext.Row) bool {
+	return r.IsBold() || math.Abs(r.Box().Centre()-heading.Box().Centre()) < maxCentreOffset
 }
 
-func startsUpperOrDigit(s string) bool { return isUpper(string([]rune(s)[0])) }
+func startsUpperOrDigit(s string) bool { return !unicode.IsLower([]rune(s)[0]) }
 
 // letterSubject joins the rows of an official letter's subject, which is in the left column, starting with rows[0].
-func letterSubject(rows []row) string {
-	first := rows[0].columns()[0]
-	lines := []string{first.text()}
+func letterSubject(rows []pagetext.Row) string {
+	first := rows[0].Cells()[0]
+	lines := []string{first.Text()}
 	previous := first
 	for _, r := range rows[1:min(len(rows), maxSubjectRows+1)] {
-		c := r.columns()[0]
-		if c.left() > first.right() {
+		c := r.Cells()[0]
+		if c.Box().Left() > first.Box().Right() {
 			continue // the date in the right column
 		}
 
-		folded := text.FoldedForm(c.text())
+		folded := text.FoldedForm(c.Text())
 		if folded == "" || strings.HasPrefix(folded, "kinh gui") {
 			break
 		}
 
-		isFarBelow := c.middle()-previous.middle() > maxSubjectRowDistance
-		isMisaligned := math.Abs(c.centre()-first.centre()) > maxCentreOffset && math.Abs(c.left()-first.left()) > maxCentreOffset
-		if isFarBelow || isMisaligned {
+		isFarBelow := c.Box().Middle()-previous.Box().Middle() > maxSubjectRowDistance
+		offset := min(math.Abs(c.Box().Centre()-first.Box().Centre()), math.Abs(c.Box().Left()-first.Box().Left()))
+		if isFarBelow || offset > maxCentreOffset {
 			break
 		}
 
-		lines = append(lines, c.text())
+		lines = append(lines, c.Text())
 		previous = c
 	}
 
@@ -312,8 +331,8 @@ func letterSubject(rows []row) string {
 }
 
 // startsNewBlock reports whether a row begins something other than the subject, whose lines so far are given.
-func startsNewBlock(r row, lines []string) bool {
-	line := r.text()
+func startsNewBlock(r pagetext.Row, lines []string) bool {
+	line := r.Text()
 	if line == strings.ToLower(line) {
 		return false
 	}
@@ -323,6 +342,6 @@ func startsNewBlock(r row, lines []string) bool {
 		return true
 	}
 
-	changesToCapitals := len(lines) > 0 && isUpper(line) && !isUpper(lines[0])
-	return changesToCapitals && len(r.words) > 1
+	changesToCapitals := len(lines) > 0 && pagetext.IsCapitals(line) && !pagetext.IsCapitals(lines[0])
+	return changesToCapitals && len(r.Words) > 1
 }

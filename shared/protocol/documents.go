@@ -5,6 +5,7 @@ import (
 
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/reanchor"
+	"phonghop/shared/pagetext"
 )
 
 // Endpoints for uploads, and for the documents of agenda items. See [H17] to [H22a].
@@ -239,18 +240,9 @@ type (
 	}
 
 	// TextLine is one line of words.
-	TextLine struct {
-		Words []TextWord `json:"words"`
-		Bold  bool       `json:"bold,omitempty"` // the whole line is bold
-		// CustomEncoding is true if the font uses its own encoding, so the extracted text does not match what is
-		// displayed.
-		CustomEncoding bool `json:"custom_encoding,omitempty"`
-	}
+	TextLine = pagetext.Line
 
 	// TextWord is a word with its bounding box: left, top, right and bottom, in points from the page's top left
 	// corner.
-	TextWord struct {
-		Text string     `json:"text"`
-		Box  [4]float64 `json:"box"`
-	}
+	TextWord = pagetext.Word
 )

@@ -131,28 +131,15 @@ func (p PageText) matchAt(s text.WordRange) (out PageMatch) {
 		}
 
 		if len(out.Boxes) == 0 {
-			out.Before = truncateStart(joinWords(line.Words[:first]), MaxSnippetContext)
-			out.Match = truncateEnd(joinWords(line.Words[first:last+1]), 2*MaxSnippetContext)
-			out.After = truncateEnd(joinWords(line.Words[last+1:]), MaxSnippetContext)
+			out.Before = truncateStart(line.Words[:first].Text(), MaxSnippetContext)
+			out.Match = truncateEnd(line.Words[first:last+1].Text(), 2*MaxSnippetContext)
+			out.After = truncateEnd(line.Words[last+1:].Text(), MaxSnippetContext)
 		}
 
-		box := line.Words[first].Box
-		for _, w := range line.Words[first : last+1] {
-			box = [4]float64{min(box[0], w.Box[0]), min(box[1], w.Box[1]), max(box[2], w.Box[2]), max(box[3], w.Box[3])}
-		}
-
-		out.Boxes = append(out.Boxes, box)
+		out.Boxes = append(out.Boxes, line.Words[first:last+1].Box())
 	}
 
 	return out
-}
-
-func joinWords(words []TextWord) string {
-	all := make([]string, len(words))
-	for i, w := range words {
-		all[i] = w.Text
-	}
-	return strings.Join(all, " ")
 }
 
 // truncateEnd shortens s to at most limit runes by replacing the end of s with an ellipsis.

@@ -35,7 +35,8 @@ type importRule struct {
 
 // pureFolders have no clock, randomness or I/O.
 var pureFolders = []string{
-	"shared/domain", "shared/protocol", "shared/text", "shared/datefmt", "client/replica", featureFolder + "/reader/reflow",
+	"shared/domain", "shared/protocol", "shared/text", "shared/pagetext", "shared/datefmt", "client/replica",
+	featureFolder + "/reader/reflow",
 }
 
 // pureLibraries only compute.

@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"phonghop/shared/domain/ink"
+	"phonghop/shared/pagetext"
 	"phonghop/shared/text"
 )
 
@@ -405,7 +406,8 @@ func groupRows(lines []line, firstLine int) []row {
 		box := lines[i].Box
 		if n := len(out); n > 0 {
 			last := &out[n-1]
-			if shared := min(last.bottom, box.MaxY) - box.MinY; shared > 0.3*min(last.bottom-last.top, box.MaxY-box.MinY) {
+			extent := pagetext.Box{0, last.top, 0, last.bottom}
+			if extent.IsLevelWith(pagetext.Box{box.MinX, box.MinY, box.MaxX, box.MaxY}, pagetext.SameTableRow) {
 				last.lines = append(last.lines, firstLine+i)
 				last.bottom = max(last.bottom, box.MaxY)
 				lines[i].rowIndex = n - 1

@@ -7,6 +7,7 @@ import (
 
 	"phonghop/server/internal/files/outline"
 	"phonghop/server/internal/files/versiondiff"
+	"phonghop/shared/pagetext"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -94,7 +95,7 @@ func (s *Service) Changes(ctx context.Context, oldHash, newHash string) (protoco
 }
 
 // loadPageTexts returns all pages of a document. Those beyond maxAnalyzedBytes have no text.
-func (s *Service) loadPageTexts(ctx context.Context, hash string) (pages []outline.Page, isProvisional bool, err error) {
+func (s *Service) loadPageTexts(ctx context.Context, hash string) (pages []pagetext.Page, isProvisional bool, err error) {
 	record, err := s.loadRecord(ctx, hash)
 	if err != nil {
 		return nil, false, err
@@ -114,43 +115,52 @@ func (s *Service) loadPageTexts(ctx context.Context, hash string) (pages []outli
 			used += len(w) + wordOverheadBytes
 		}
 
-		t.Links = nil
-		t.Comments = nil
 		if t.Scan == ScanPending {
 			isProvisional = isProvisional || wasRecognizing || s.IsRecognizing(hash)
 		}
 
-		pages = append(pages, outline.Page{
-			PageText:     t.PageText(i + 1),
-			Width:        float64(size.W),
-			Height:       float64(size.H),
-			IsIncomplete: t.Truncated,
-		})
+		pages = append(pages, t.Page(size))
 	}
 
 	return pages, isProvisional, nil
+}
+
+// Page returns the text in the form in which it is analysed.
+func (t Text) Page(size Size) pagetext.Page {
+	return pagetext.Page{
+		Width:        float64(size.W),
+		Height:       float64(size.H),
+		Lines:        t.convertLines(),
+		IsRecognized: t.IsRecognized(),
+		IsIncomplete: t.Truncated || t.Scan == ScanPending || t.Scan == ScanUnreadable,
+	}
+}
+
+func (t Text) convertLines() []pagetext.Line {
+	lines := make([]pagetext.Line, 0, len(t.Lines))
+	for _, line := range t.Lines {
+		words := make(pagetext.Words, 0, len(line.Words))
+		for _, word := range line.Words {
+			if !line.LegacyEncoded {
+				word.Text = text.RepairLetters(word.Text)
+			}
+			words = append(words, pagetext.Word{Text: word.Text, Box: word.Box.edges()})
+		}
+		lines = append(lines, pagetext.Line{Words: words, Bold: line.Bold, Italic: line.Italic, CustomEncoding: line.LegacyEncoded})
+	}
+
+	return lines
 }
 
 // PageText returns the text of a page (1-based) in the form of the protocol.
 func (t Text) PageText(page int) protocol.PageText {
 	out := protocol.PageText{
 		Page:       page,
-		Lines:      make([]protocol.TextLine, 0, len(t.Lines)),
+		Lines:      t.convertLines(),
 		Pending:    t.Scan == ScanPending,
 		Recognized: t.IsRecognized(),
 		Unreadable: t.Scan == ScanUnreadable,
 		Comments:   ToProtocolComments(t.Comments),
-	}
-
-	for _, line := range t.Lines {
-		words := make([]protocol.TextWord, 0, len(line.Words))
-		for _, word := range line.Words {
-			if !line.LegacyEncoded {
-				word.Text = text.RepairLetters(word.Text)
-			}
-			words = append(words, protocol.TextWord{Text: word.Text, Box: word.Box.edges()})
-		}
-		out.Lines = append(out.Lines, protocol.TextLine{Words: words, Bold: line.Bold, CustomEncoding: line.LegacyEncoded})
 	}
 
 	for _, l := range t.Links {

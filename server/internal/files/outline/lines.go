@@ -7,12 +7,12 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"phonghop/shared/protocol"
+	"phonghop/shared/pagetext"
 )
 
 type line struct {
 	text        string
-	box         [4]float64
+	box         pagetext.Box
 	page, index int
 
 	isBold, isRecognized bool
@@ -21,13 +21,8 @@ type line struct {
 	hasCells             bool // it ends with a number that is set apart
 }
 
-func (l line) height() float64 { return l.box[3] - l.box[1] }
-
 func (l line) isBeside(o line) bool {
-	verticalOverlap := min(l.box[3], o.box[3]) - max(l.box[1], o.box[1])
-	isInSameRow := l.page == o.page && verticalOverlap > min(l.height(), o.height())/3
-	isLeftOrRight := l.box[2] <= o.box[0] || o.box[2] <= l.box[0]
-	return isInSameRow && isLeftOrRight
+	return l.page == o.page && l.box.IsLevelWith(o.box, pagetext.SameTableRow) && !l.box.OverlapsHorizontally(o.box)
 }
 
 var (
@@ -36,30 +31,31 @@ var (
 )
 
 // linesOf returns the lines of all pages, without page numbers. A label is joined with the title after its tab.
-func linesOf(pages []Page) (out []line) {
+func linesOf(pages []pagetext.Page) (out []line) {
 	for n, p := range pages {
 		var lines []line
 		right := 0.8 * p.Width
 		lastLeader := 0
 		leaders := 0
 		for i, source := range p.Lines {
-			l := newLine(source.Words, p.Recognized)
+			l := newLine(source.Words, p.IsRecognized)
 			l.page = n + 1
 			l.index = i
 			l.isBold = source.Bold
 
+			_, isNumber := pagetext.PageNumber(l.text)
 			last := len(lines) - 1
 			switch {
-			case l.text == "", strings.Trim(l.text, "0123456789") == "" && (l.box[3] < 0.08*p.Height || l.box[1] > 0.92*p.Height):
+			case l.text == "", isNumber && p.IsInMargin(l.box):
 				continue
 			case last >= 0 && lines[last].isBeside(l) && labelPattern.MatchString(lines[last].text):
 				lines[last].text = lines[last].text + " " + l.text
-				lines[last].box[2] = l.box[2]
+				lines[last].box[2] = l.box.Right()
 			default:
 				lines = append(lines, l)
 			}
 
-			right = max(right, l.box[2])
+			right = max(right, l.box.Right())
 			if leaderPattern.MatchString(l.text[max(len(l.text)-20, 0):]) {
 				lastLeader = len(lines) - 1
 				leaders++
@@ -68,7 +64,7 @@ func linesOf(pages []Page) (out []line) {
 		}
 
 		for i := range lines {
-			lines[i].isFull = lines[i].box[2] > min(right, 0.92*p.Width)-0.07*p.Width
+			lines[i].isFull = lines[i].box.Right() > min(right, 0.92*p.Width)-0.07*p.Width
 			lines[i].isInContents = lines[i].isInContents || (leaders >= 3 && i < lastLeader)
 		}
 
@@ -78,7 +74,7 @@ func linesOf(pages []Page) (out []line) {
 	return out
 }
 
-func newLine(words []protocol.TextWord, isRecognized bool) line {
+func newLine(words pagetext.Words, isRecognized bool) line {
 	for isRecognized && len(words) > 0 && strings.Trim(words[0].Text, ".,:;'`_|¬~‹›·") == "" { // specks in the margin
 		words = words[1:]
 	}
@@ -87,17 +83,13 @@ func newLine(words []protocol.TextWord, isRecognized bool) line {
 		return line{}
 	}
 
-	l := line{box: words[0].Box, isRecognized: isRecognized}
+	// The height is that of the first word, because the box around a skewed line of a scan overlaps its neighbours.
+	l := line{text: words.Text(), box: words[0].Box, isRecognized: isRecognized}
 	last := words[len(words)-1]
+	l.box[2] = last.Box.Right()
 
-	texts := make([]string, len(words))
-	for i, w := range words {
-		texts[i] = w.Text
-	}
-
-	l.text = strings.Join(texts, " ")
-	l.box[2] = last.Box[2]
-	l.hasCells = len(words) > 2 && last.Box[0]-words[len(words)-2].Box[2] > l.height() && !strings.ContainsFunc(last.Text, unicode.IsLetter)
+	endsWithCell := len(words) > 2 && words[len(words)-2].Box.IsApartFrom(last.Box, pagetext.ColumnGap)
+	l.hasCells = endsWithCell && !strings.ContainsFunc(last.Text, unicode.IsLetter)
 	return l
 }
 
@@ -122,7 +114,7 @@ func continuesSentence(lines []line, i int) bool {
 	last := lines[i-1]
 	l := lines[i]
 	startsBold := l.isBold && !last.isBold
-	if endsSentence(last.text) || startsBold || isCapitals(last.text) || last.isInContents {
+	if pagetext.EndsSentence(last.text) || startsBold || pagetext.IsMostlyCapitals(last.text) || last.isInContents {
 		return false
 	}
 
@@ -131,7 +123,9 @@ func continuesSentence(lines []line, i int) bool {
 		return true
 	}
 
-	return last.isFull && !l.isBold && l.box[0] < last.box[0]+l.height()/2 && l.box[1]-last.box[3] < l.height()/3
+	isIndented := l.box.Left() >= last.box.Left()+l.box.Height()/2
+	isSpaced := l.box.Top()-last.box.Bottom() >= l.box.Height()/3
+	return last.isFull && !l.isBold && !isIndented && !isSpaced
 }
 
 // endOfQuotation returns the last line of the quoted provisions that start on line i, as in an amendment, or -1.
@@ -150,28 +144,4 @@ func endOfQuotation(lines []line, i int) int {
 	}
 
 	return -1
-}
-
-func endsSentence(s string) bool {
-	r, _ := utf8.DecodeLastRuneInString(strings.TrimRight(s, `”")`))
-	return strings.ContainsRune(".:;!?…", r)
-}
-
-func startsUpper(s string) bool {
-	r, _ := utf8.DecodeRuneInString(s)
-	return unicode.IsUpper(r)
-}
-
-// isCapitals reports whether s is written in capitals, apart from a few misread letters.
-func isCapitals(s string) bool {
-	upper, lower := 0, 0
-	for _, r := range s {
-		if unicode.IsUpper(r) {
-			upper++
-		} else if unicode.IsLower(r) {
-			lower++
-		}
-	}
-
-	return upper > 2+5*lower
 }

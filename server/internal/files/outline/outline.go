@@ -8,16 +8,10 @@ import (
 	"strings"
 	"unicode"
 
+	"phonghop/shared/pagetext"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
-
-// Page is the text of a page, with the page's size in points.
-type Page struct {
-	protocol.PageText
-	Width, Height float64
-	IsIncomplete  bool // the page may have more text
-}
 
 // Heading is an entry of the outline.
 type Heading struct {
@@ -65,7 +59,7 @@ const (
 )
 
 // Find returns the headings in reading order.
-func Find(pages []Page) []Heading {
+func Find(pages []pagetext.Page) []Heading {
 	var out, parents []Heading
 	lines := linesOf(pages)
 	quotedUntil := -1
@@ -99,7 +93,7 @@ func Find(pages []Page) []Heading {
 
 // splitKeyword splits a line such as "Điều 3. Hiệu lực" into its heading without a title, the separator and the rest.
 func splitKeyword(l line) (h Heading, separator, rest string, ok bool) {
-	if !startsUpper(l.text) {
+	if !pagetext.StartsWithCapital(l.text) {
 		return h, "", "", false
 	}
 
@@ -136,14 +130,14 @@ func splitKeyword(l line) (h Heading, separator, rest string, ok bool) {
 func keywordHeading(lines []line, i int) (Heading, bool) {
 	l := lines[i]
 	h, separator, rest, ok := splitKeyword(l)
-	if !ok || (rest != "" && !startsUpper(rest)) {
+	if !ok || (rest != "" && !pagetext.StartsWithCapital(rest)) {
 		return h, false
 	}
 
 	_, _, _, isList := splitKeyword(line{text: rest}) // "Điều 5, Điều 6"
 	runsOnInPlainType := separator == "" && !l.isBold
 	hasTypedComma := separator == "," && !l.isRecognized
-	isReference := rest != "" && !isCapitals(rest) && (runsOnInPlainType || hasTypedComma)
+	isReference := rest != "" && !pagetext.IsMostlyCapitals(rest) && (runsOnInPlainType || hasTypedComma)
 	if isList || isReference || continuesSentence(lines, i) {
 		return h, false
 	}
@@ -164,17 +158,17 @@ func numberedHeading(lines []line, i int, parents []Heading) (h Heading, ok bool
 	}
 
 	h.Label = m[1] + m[2]
-	if l.isRecognized && m[1] == "" && isCapitals(m[3]) {
+	if l.isRecognized && m[1] == "" && pagetext.IsMostlyCapitals(m[3]) {
 		h.Label = romanRepairer.Replace(h.Label)
 	}
 
 	switch {
 	case strings.Trim(h.Label, "IVX") == "":
 		h.rank = roman
-		ok = l.isBold || isCapitals(m[3]) || standsAlone(lines, i)
+		ok = l.isBold || pagetext.IsMostlyCapitals(m[3]) || standsAlone(lines, i)
 	case !unicode.IsDigit(rune(h.Label[0])):
 		h.rank = lettered
-		ok = isCapitals(m[3])
+		ok = pagetext.IsMostlyCapitals(m[3])
 	case isBelow(article): // a clause
 	case m[1] != "":
 		h.rank = subnumbered
@@ -191,12 +185,13 @@ func numberedHeading(lines []line, i int, parents []Heading) (h Heading, ok bool
 // standsAlone reports whether line i looks like a heading although it is not bold: it is no sentence, no field of a
 // form and no item of a list.
 func standsAlone(lines []line, i int) bool {
-	if i+1 == len(lines) || endsSentence(lines[i].text) || strings.ContainsAny(lines[i].text, ":…") || lines[i].isFull {
+	if i+1 == len(lines) || pagetext.EndsSentence(lines[i].text) || strings.ContainsAny(lines[i].text, ":…") || lines[i].isFull {
 		return false
 	}
 	isItem := func(l line) bool {
 		m := numberPattern.FindStringSubmatch(l.text)
-		return m != nil && m[1] == "" && !isCapitals(m[3]) && startsUpper(l.text) == startsUpper(lines[i].text)
+		hasSameKindOfLabel := pagetext.StartsWithCapital(l.text) == pagetext.StartsWithCapital(lines[i].text)
+		return m != nil && m[1] == "" && !pagetext.IsMostlyCapitals(m[3]) && hasSameKindOfLabel
 	}
 	return !isItem(lines[i+1]) && (i == 0 || !isItem(lines[i-1]))
 }
@@ -218,23 +213,23 @@ var itemPattern = regexp.MustCompile(`^(\PL|\pL\))`)
 func continuesTitle(title string, last, next line) bool {
 	_, separator, rest, isKeyword := splitKeyword(next)
 	switch {
-	case isKeyword && (separator != "" || rest == ""), numberPattern.MatchString(next.text), endsSentence(title):
+	case isKeyword && (separator != "" || rest == ""), numberPattern.MatchString(next.text), pagetext.EndsSentence(title):
 		return false
 	case title == "":
-		return startsUpper(next.text) && (next.isBold || isCapitals(next.text))
-	case next.page != last.page || next.box[1]-last.box[3] > last.height():
+		return pagetext.StartsWithCapital(next.text) && (next.isBold || pagetext.IsMostlyCapitals(next.text))
+	case next.page != last.page || next.box.Top()-last.box.Bottom() > last.box.Height():
 		return false
-	case isCapitals(title):
-		return isCapitals(next.text)
+	case pagetext.IsMostlyCapitals(title):
+		return pagetext.IsMostlyCapitals(next.text)
 	case last.isBold:
 		return next.isBold && (last.isFull || startsMidSentence(next.text))
 	}
 
-	isOutdented := next.box[0] < last.box[0]-last.height()
+	isOutdented := next.box.Left() < last.box.Left()-last.box.Height()
 	return last.isFull && (isOutdented || startsMidSentence(next.text))
 }
 
 // startsMidSentence reports whether a line starts with neither a capital nor the label of a list item.
 func startsMidSentence(s string) bool {
-	return !startsUpper(s) && !itemPattern.MatchString(s)
+	return !pagetext.StartsWithCapital(s) && !itemPattern.MatchString(s)
 }

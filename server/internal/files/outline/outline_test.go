@@ -4,12 +4,13 @@ import (
 	"strings"
 	"testing"
 
+	"phonghop/shared/pagetext"
 	"phonghop/shared/protocol"
 )
 
 // pageOf lays out lines. A leading * makes one bold, a trailing > makes it reach the margin, and a tab starts a cell.
-func pageOf(content string) Page {
-	p := Page{Width: 595, Height: 842}
+func pageOf(content string) pagetext.Page {
+	p := pagetext.Page{Width: 595, Height: 842}
 	for n, row := range strings.Split(content, "\n") {
 		for column, cell := range strings.Split(strings.Trim(row, "*>"), "\t") {
 			l := protocol.TextLine{Bold: row[0] == '*'}
@@ -59,9 +60,9 @@ func TestFind(t *testing.T) {
 		"scan, report": {"H. NHIỆM VỤ\n1. Về kinh tế\nNội dung.", "II. NHIỆM VỤ|-1. Về kinh tế"},
 	} {
 		p := pageOf(c.text)
-		p.Recognized = strings.HasPrefix(name, "scan")
+		p.IsRecognized = strings.HasPrefix(name, "scan")
 		var got []string
-		for _, h := range Find([]Page{p}) {
+		for _, h := range Find([]pagetext.Page{p}) {
 			got = append(got, strings.Repeat("-", h.Level)+h.Title)
 		}
 		if strings.Join(got, "|") != c.want {

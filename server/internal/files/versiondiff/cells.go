@@ -3,6 +3,8 @@ package versiondiff
 import (
 	"cmp"
 	"slices"
+
+	"phonghop/shared/pagetext"
 )
 
 // headCells is how many cells at the start of a table may belong to its head.
@@ -40,7 +42,7 @@ func unchangedCells(hunks []hunk, older, newer []word) (tables [][]cellPair) {
 		for ; i < h.a0; i, j = i+1, j+1 {
 			a := older[i].span
 			b := newer[j].span
-			isWideText := !b.isCell && b.box[2]-b.box[0] > maxCellWidth
+			isWideText := !b.isCell && b.box.Width() > maxCellWidth
 			if len(table) > 0 && (b.article != table[0].newer.article || isWideText) {
 				tables = append(tables, table)
 				table = nil
@@ -80,7 +82,7 @@ func (p cellPair) hasMoved(head, around []cellPair) bool {
 		is := side(p.newer.box, o.newer.box)
 		switch {
 		case o.isLabel:
-			isResized = isResized || !o.older.box.isAlignedWith(o.newer.box)
+			isResized = isResized || !areAligned(o.older.box, o.newer.box)
 			passesText = passesText || was*is < 0
 			if was != is {
 				leavesText = leavesText || was == 0
@@ -98,15 +100,15 @@ func (p cellPair) hasMoved(head, around []cellPair) bool {
 		return passesText || movesToOtherLabel || votes > 0
 	}
 
-	return p.older.box.offset(p.newer.box) > p.newer.box.height()/2
+	return offset(p.older.box, p.newer.box) > p.newer.box.Height()/2
 }
 
 // side returns -1 if a is left of b, 1 if it is right of it, and 0 if they are aligned.
-func side(a, b box) int {
-	if a.isAlignedWith(b) {
+func side(a, b pagetext.Box) int {
+	if areAligned(a, b) {
 		return 0
 	}
-	return cmp.Compare(a.centre(), b.centre())
+	return cmp.Compare(a.Centre(), b.Centre())
 }
 
 // withoutSplitRows removes the hunks that arise when a page break divides a table's row, which puts the ends of its cells
@@ -148,18 +150,19 @@ func splitRowLength(hunks []hunk, older, newer []word) int {
 
 // columnTexts returns the text of each column, from the left.
 func columnTexts(words []word) []string {
+	byLeftEdge := func(a, b word) int { return cmp.Compare(a.span.box.Left(), b.span.box.Left()) }
 	var rightEdges []float64
-	for _, w := range slices.SortedFunc(slices.Values(words), func(a, b word) int { return cmp.Compare(a.span.box[0], b.span.box[0]) }) {
-		if last := len(rightEdges) - 1; last >= 0 && w.span.box[0] < rightEdges[last] {
-			rightEdges[last] = max(rightEdges[last], w.span.box[2])
+	for _, w := range slices.SortedFunc(slices.Values(words), byLeftEdge) {
+		if last := len(rightEdges) - 1; last >= 0 && w.span.box.Left() < rightEdges[last] {
+			rightEdges[last] = max(rightEdges[last], w.span.box.Right())
 		} else {
-			rightEdges = append(rightEdges, w.span.box[2])
+			rightEdges = append(rightEdges, w.span.box.Right())
 		}
 	}
 
 	out := make([]string, len(rightEdges)+1)
 	for _, w := range words {
-		column, _ := slices.BinarySearch(rightEdges, w.span.box[2])
+		column, _ := slices.BinarySearch(rightEdges, w.span.box.Right())
 		out[column] += w.Text + " "
 	}
 

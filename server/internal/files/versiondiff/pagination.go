@@ -7,54 +7,43 @@ import (
 	"strconv"
 	"strings"
 
-	"phonghop/server/internal/files/outline"
+	"phonghop/shared/pagetext"
 )
 
 // This file removes the text that depends on where pages break. In doubt it keeps the text: a needless entry in the
 // list does less harm than a missed figure.
 
-// isInMargin reports whether a span is in the top or bottom 20 mm, which Decree 30/2020 keeps free of body text.
-func isInMargin(s *span, p outline.Page) bool {
-	const margin = 57
-	middle := (s.box[1] + s.box[3]) / 2
-	return middle < margin || middle > p.Height-margin
-}
-
-// pageNumberPattern allows three digits for the page count, because "3/2026" is a month.
-var pageNumberPattern = regexp.MustCompile(`(?i)^(?:trang |page |[-–] )?(\d{1,4})(?: ?(?:/|of) ?\d{1,3}| [-–])?$`)
-
 // pageNumberOf returns the value of a span that has the form and the place of a page number, or 0.
-func pageNumberOf(s *span, all []*span, p outline.Page) int {
-	isTop := s.box[3] < 0.12*p.Height
-	if !isTop && s.box[1] < 0.88*p.Height {
+func pageNumberOf(s *span, all []*span, p pagetext.Page) int {
+	isTop := s.box.Bottom() < 0.12*p.Height
+	if !isTop && s.box.Top() < 0.88*p.Height {
 		return 0
 	}
 
-	m := pageNumberPattern.FindStringSubmatch(s.text)
-	if m == nil {
+	n, ok := pagetext.PageNumber(s.text)
+	if !ok {
 		return 0
 	}
 
 	isTextNearerEdge := func(o *span) bool {
-		if isInMargin(o, p) {
+		if p.IsInMargin(o.box) {
 			return false
 		}
 		if isTop {
-			return o.box[1] < s.box[1]
+			return o.box.Top() < s.box.Top()
 		}
-		return o.box[3] > s.box[3]
+		return o.box.Bottom() > s.box.Bottom()
 	}
 	if !hasLetter(s.text) && (s.isCell || slices.ContainsFunc(all, isTextNearerEdge)) {
 		return 0
 	}
 
-	n, _ := strconv.Atoi(m[1]) // at most four digits
 	return n
 }
 
 // removePageNumbers removes lone numbers above or below the text that count the pages, from the first page or from that
 // of an attachment.
-func removePageNumbers(spans [][]*span, pages []outline.Page) {
+func removePageNumbers(spans [][]*span, pages []pagetext.Page) {
 	type series struct {
 		skippedPages int
 		isTop        bool
@@ -64,7 +53,7 @@ func removePageNumbers(spans [][]*span, pages []outline.Page) {
 	for i, p := range pages {
 		for _, s := range spans[i] {
 			if n := pageNumberOf(s, spans[i], p); n > 0 {
-				key := series{s.page - n, s.box[1] < p.Height/2}
+				key := series{s.page - n, s.box.Top() < p.Height/2}
 				found[key] = append(found[key], s)
 			}
 		}
@@ -75,7 +64,7 @@ func removePageNumbers(spans [][]*span, pages []outline.Page) {
 		countsPages := key.skippedPages == 0 || (key.skippedPages > 0 && all[0].page-key.skippedPages <= 2)
 		for _, s := range all {
 			p := pages[s.page-1]
-			inMargin := isInMargin(s, p)
+			inMargin := p.IsInMargin(s.box)
 			isRepeated := len(all) > 1
 
 			isLikely := isRepeated || s.page-key.skippedPages == 2
@@ -95,15 +84,15 @@ func removePageNumbers(spans [][]*span, pages []outline.Page) {
 }
 
 // isSetApart reports whether a number is in the margin, or is centred and does not continue a column.
-func isSetApart(s *span, all []*span, p outline.Page) bool {
-	return isInMargin(s, p) || (math.Abs(s.box.centre()-p.Width/2) < 0.05*p.Width && !slices.ContainsFunc(all, func(o *span) bool {
-		return o != s && o.isValue && o.box.isAlignedWith(s.box)
+func isSetApart(s *span, all []*span, p pagetext.Page) bool {
+	return p.IsInMargin(s.box) || (math.Abs(s.box.Centre()-p.Width/2) < 0.05*p.Width && !slices.ContainsFunc(all, func(o *span) bool {
+		return o != s && o.isValue && areAligned(o.box, s.box)
 	}))
 }
 
 // takeRunningText removes the headers and footers that most pages have, and returns one copy of each.
-func takeRunningText(spans [][]*span, pages []outline.Page) (out []*span) {
-	isCandidate := func(s *span) bool { return isInMargin(s, pages[s.page-1]) && !s.isValue && hasLetter(s.text) }
+func takeRunningText(spans [][]*span, pages []pagetext.Page) (out []*span) {
+	isCandidate := func(s *span) bool { return pages[s.page-1].IsInMargin(s.box) && !s.isValue && hasLetter(s.text) }
 	counts := map[string]int{}
 	taken := map[string]bool{}
 
@@ -151,7 +140,7 @@ func repeatedHeadLength(earlier, page []*span) (length int) {
 	for i := range min(len(earlier), len(page)-1, maxSpans) {
 		s := page[i]
 		next := page[i+1]
-		if s.text != earlier[i].text || !s.box.isAlignedWith(earlier[i].box) {
+		if s.text != earlier[i].text || !areAligned(s.box, earlier[i].box) {
 			break
 		}
 
@@ -161,9 +150,9 @@ func repeatedHeadLength(earlier, page []*span) (length int) {
 			break
 		}
 
-		bottom = max(bottom, s.box[3])
+		bottom = max(bottom, s.box.Bottom())
 		hasTitles = hasTitles || (s.isCell && hasLetter(s.text))
-		if hasTitles && i+1 >= minSpans && next.box[1] > bottom-1 && next.box[2] < s.box[0] {
+		if hasTitles && i+1 >= minSpans && next.box.Top() > bottom-1 && next.box.Right() < s.box.Left() {
 			length = i + 1
 		}
 	}

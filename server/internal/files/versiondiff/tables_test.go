@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"phonghop/server/internal/files/outline"
 	"phonghop/server/internal/files/pdf"
 	"phonghop/server/internal/files/pdf/pdftest"
 	"phonghop/server/internal/files/versiondiff"
+	"phonghop/shared/pagetext"
 	"phonghop/test/prereq"
 )
 
@@ -92,7 +92,7 @@ func check(t *testing.T, err error) {
 }
 
 // typeset converts tables with LibreOffice, and extracts their text with pdfium.
-func typeset(t *testing.T, tables []table) [][]outline.Page {
+func typeset(t *testing.T, tables []table) [][]pagetext.Page {
 	prereq.SkipInQuickTier(t, "LibreOffice")
 	prereq.RequirePrograms(t, "soffice")
 
@@ -108,7 +108,7 @@ func typeset(t *testing.T, tables []table) [][]outline.Page {
 	check(t, err)
 	defer func() { check(t, pool.Close()) }()
 
-	out := make([][]outline.Page, len(tables))
+	out := make([][]pagetext.Page, len(tables))
 	for i := range tables {
 		file := filepath.Join(dir, fmt.Sprint(i, ".pdf"))
 		info, err := pool.Inspect(t.Context(), file)
@@ -116,7 +116,7 @@ func typeset(t *testing.T, tables []table) [][]outline.Page {
 		for n, size := range info.PageSizes {
 			text, err := pool.Text(t.Context(), file, n+1)
 			check(t, err)
-			out[i] = append(out[i], outline.Page{PageText: text.PageText(n + 1), Width: float64(size.W), Height: float64(size.H)})
+			out[i] = append(out[i], text.Page(size))
 		}
 	}
 
@@ -182,18 +182,18 @@ func TestChangesInRealTables(t *testing.T) {
 }
 
 // changeEachNumber changes the last digit of one number at a time in the second of two equal documents.
-func changeEachNumber(t *testing.T, older, newer []outline.Page) {
+func changeEachNumber(t *testing.T, older, newer []pagetext.Page) {
 	if len(newer) < 3 {
 		t.Fatalf("only %d pages", len(newer))
 	}
 
-	for _, p := range newer {
+	for n, p := range newer {
 		for _, l := range p.Lines {
 			for i, w := range l.Words {
 				if last := len(w.Text) - 1; strings.Trim(w.Text, "0123456789.") == "" {
 					l.Words[i].Text = w.Text[:last] + fmt.Sprint((w.Text[last]-'0'+5)%10)
 					if got := versiondiff.Summary(versiondiff.Compare(older, newer)); !strings.Contains(got, l.Words[i].Text) {
-						t.Errorf("page %d, %s at %v: %q", p.Page, w.Text, w.Box, got)
+						t.Errorf("page %d, %s at %v: %q", n+1, w.Text, w.Box, got)
 					}
 					l.Words[i] = w
 				}

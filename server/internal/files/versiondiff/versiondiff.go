@@ -9,7 +9,7 @@ import (
 	"strings"
 	"unicode"
 
-	"phonghop/server/internal/files/outline"
+	"phonghop/shared/pagetext"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -21,11 +21,11 @@ const (
 )
 
 // Compare returns the changes from one version to another. There are none if either has no readable page.
-func Compare(oldPages, newPages []outline.Page) protocol.Changes {
+func Compare(oldPages, newPages []pagetext.Page) protocol.Changes {
 	out := protocol.Changes{
 		OldUnread:  unreadPages(oldPages),
 		NewUnread:  unreadPages(newPages),
-		Recognized: slices.ContainsFunc(slices.Concat(oldPages, newPages), func(p outline.Page) bool { return p.Recognized }),
+		Recognized: slices.ContainsFunc(slices.Concat(oldPages, newPages), func(p pagetext.Page) bool { return p.IsRecognized }),
 	}
 
 	older := wordsOf(oldPages)
@@ -53,9 +53,9 @@ func Compare(oldPages, newPages []outline.Page) protocol.Changes {
 	return out
 }
 
-func unreadPages(pages []outline.Page) (out []int) {
+func unreadPages(pages []pagetext.Page) (out []int) {
 	for i, p := range pages {
-		if p.Pending || p.Unreadable || p.IsIncomplete || !p.HasLegibleText() {
+		if p.IsIncomplete || !(protocol.PageText{Lines: p.Lines}).HasLegibleText() {
 			out = append(out, i+1)
 		}
 	}
@@ -132,15 +132,15 @@ func describe(h hunk, older, newer []word) protocol.Change {
 		Recognized: isRecognized(removed...) || isRecognized(at, older[min(h.a0, len(older)-1)]),
 	}
 	if len(added) == 0 {
-		x := at.Box[0] - 2
+		x := at.Box.Left() - 2
 		if h.b0 == len(newer) || (h.b0 > 0 && !removed[0].startsParagraph) {
 			at = newer[h.b0-1]
-			x = at.Box[2] + 1
+			x = at.Box.Right() + 1
 		}
 
 		c.Article = removed[0].span.article
 		c.Page = at.span.page
-		c.Boxes = [][4]float64{{x, at.Box[1], x + 1, at.Box[3]}}
+		c.Boxes = [][4]float64{{x, at.Box.Top(), x + 1, at.Box.Bottom()}}
 		c.Before = textBefore(older, h.a0)
 		c.After = textAfter(older, h.a1)
 
@@ -153,8 +153,8 @@ func describe(h hunk, older, newer []word) protocol.Change {
 	c.After = textAfter(newer, h.b1)
 
 	for _, w := range added {
-		if last := len(c.Boxes) - 1; last >= 0 && box(w.Box).isLevelWith(c.Boxes[last]) {
-			c.Boxes[last] = box(w.Box).union(c.Boxes[last])
+		if last := len(c.Boxes) - 1; last >= 0 && w.Box.IsLevelWith(c.Boxes[last], pagetext.SameTableRow) {
+			c.Boxes[last] = w.Box.Union(c.Boxes[last])
 		} else {
 			c.Boxes = append(c.Boxes, w.Box)
 		}
@@ -198,7 +198,7 @@ func separator(words []word, i int) string {
 
 	last := words[i-1].span
 	s := words[i].span
-	continuesRow := !words[i].startsParagraph && s.box[0] >= last.box[2]
+	continuesRow := !words[i].startsParagraph && s.box.Left() >= last.box.Right()
 	bordersValue := s.isValue || last.isValue
 	if continuesRow && bordersValue && !s.isRecognized {
 		return " | "

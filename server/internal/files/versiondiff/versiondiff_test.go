@@ -9,14 +9,14 @@ import (
 
 	"pgregory.net/rapid"
 
-	"phonghop/server/internal/files/outline"
+	"phonghop/shared/pagetext"
 	"phonghop/shared/protocol"
 )
 
 // pagesOf lays out a text. A form feed starts a page, a tab starts a cell, and a line with ^ is in the top margin.
-func pagesOf(content string) (out []outline.Page) {
+func pagesOf(content string) (out []pagetext.Page) {
 	for page := range strings.SplitSeq(content, "\f") {
-		p := outline.Page{Width: 595, Height: 842}
+		p := pagetext.Page{Width: 595, Height: 842}
 		for n, row := range strings.Split(page, "\n") {
 			y := float64(60 + 16*n)
 			if strings.HasPrefix(row, "^") {
@@ -86,7 +86,7 @@ func TestChangeHasItsPlaceAndContext(t *testing.T) {
 func TestScans(t *testing.T) {
 	typed := pagesOf("Chi đầu tư phát triển là 920 tỷ")
 	scan := pagesOf("Chỉ đâu tư, phát triển là 720 tỷ\f")
-	scan[0].Recognized = true
+	scan[0].IsRecognized = true
 
 	r := Compare(typed, scan)
 	if Summary(r) != "920>720" || !r.Recognized || !r.Changes[0].Recognized || !slices.Equal(r.NewUnread, []int{2}) {

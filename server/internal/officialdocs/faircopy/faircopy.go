@@ -18,6 +18,7 @@ import (
 	"phonghop/server/typeset"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
+	"phonghop/shared/pagetext"
 	"phonghop/shared/protocol"
 )
 
@@ -42,7 +43,7 @@ type Form struct {
 // Text is a text whose form has been found.
 type Text struct {
 	form  Form
-	pages []Page
+	pages []pagetext.Page
 	rows  []span
 
 	labels                   []span
@@ -73,9 +74,10 @@ func (b blank) changesDecision(fill string) bool {
 
 // Read analyses the pages, of which there must be at least one.
 func Read(pages []Page, form Form) *Text {
-	t := &Text{form: form, pages: pages}
+	t := &Text{form: form}
 	for n, p := range pages {
-		t.rows = append(t.rows, rowsOf(p, n+1)...)
+		t.pages = append(t.pages, p.Text.Page(p.Size))
+		t.rows = append(t.rows, rowsOf(t.pages[n], n+1)...)
 	}
 
 	t.findHead()
@@ -89,19 +91,19 @@ func Read(pages []Page, form Form) *Text {
 	}
 
 	for i, w := range t.body {
-		if !dots.MatchString(w.text) || t.isAfterSignatures(w) {
+		if !dots.MatchString(w.Text) || t.isAfterSignatures(w) {
 			continue
 		}
 
 		before := t.body[max(0, i-3):i].String() + " "
 		after := " " + t.body[i+1:min(len(t.body), i+4)].String()
-		for _, at := range blanksIn(before, w.text, after) {
-			rest := w.text[at[1]:] + after
+		for _, at := range blanksIn(before, w.Text, after) {
+			rest := w.Text[at[1]:] + after
 			t.blanks = append(t.blanks, blank{
 				word:     i,
 				from:     at[0],
 				to:       at[1],
-				isNumber: numberGap.MatchString(before + w.text[:at[0]] + "\x00" + rest),
+				isNumber: numberGap.MatchString(before + w.Text[:at[0]] + "\x00" + rest),
 				isAmount: amountUnit.MatchString(rest),
 			})
 		}
@@ -121,7 +123,7 @@ func (t *Text) Blanks() (out []string) {
 
 func (t *Text) around(b blank) string {
 	const reach = 8
-	own := t.body[b.word].text
+	own := t.body[b.word].Text
 	return excerpt(t.body[max(0, b.word-reach):b.word].String()+" "+own[:b.from],
 		"[…]"+own[b.to:]+" "+t.body[b.word+1:min(len(t.body), b.word+reach)].String())
 }
@@ -151,7 +153,7 @@ func (t *Text) CheckSameWords(adopted *Text) error {
 		from := 0
 		ok := true
 		for ; len(blanks) > 0 && blanks[0].word == i; blanks = blanks[1:] {
-			ok = ok && match(piece+w.text[from:blanks[0].from])
+			ok = ok && match(piece+w.Text[from:blanks[0].from])
 			piece = ""
 			from = blanks[0].to
 			slack += official.MaxFillText
@@ -159,7 +161,7 @@ func (t *Text) CheckSameWords(adopted *Text) error {
 		}
 
 		const enoughToFindAfterBlank = 30 // bytes
-		piece += w.text[from:]
+		piece += w.Text[from:]
 		if slack == 0 || len(piece) > enoughToFindAfterBlank || i == len(adopted.body)-1 {
 			ok = ok && match(piece)
 			piece = ""
@@ -190,13 +192,13 @@ func (t *Text) Complete(fills []string) ([]pades.Overlay, official.Anchors, erro
 		l.placeNumberAndDate()
 	}
 
-	if size := t.pages[0].Size; t.form.Note != "" {
+	if t.form.Note != "" {
 		l.write(
 			area{
 				page:   1,
 				left:   margin,
-				top:    float64(size.H) - 2*lineHeight,
-				width:  float64(size.W) - 2*margin,
+				top:    t.pages[0].Height - 2*lineHeight,
+				width:  t.pages[0].Width - 2*margin,
 				height: lineHeight,
 			},
 			pades.Text{Text: t.form.Note, Italic: true},

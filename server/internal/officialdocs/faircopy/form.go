@@ -9,6 +9,7 @@ import (
 
 	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/shared/domain/org"
+	"phonghop/shared/pagetext"
 )
 
 // headShare is the part of the first page's height in which the letterhead and the draft label are.
@@ -29,7 +30,7 @@ var (
 func (t *Text) findHead() {
 	var cells []span
 	for _, row := range t.rows {
-		if row[0].page == 1 && row[0].top < headShare*float64(t.pages[0].Size.H) {
+		if row[0].page == 1 && row.box().Top() < headShare*t.pages[0].Height {
 			cells = append(cells, row.cells()...)
 		}
 	}
@@ -40,14 +41,14 @@ func (t *Text) findHead() {
 		case draftLabel.MatchString(c.key()):
 			t.labels = append(t.labels, c)
 			c.markAsForm()
-		case strings.HasPrefix(c.String(), "DỰ THẢO ") && c.isUpperCase() && t.draftTitle == nil:
+		case strings.HasPrefix(c.String(), "DỰ THẢO ") && pagetext.IsCapitals(c.String()) && t.draftTitle == nil:
 			t.draftTitle = c
 			c[:2].markAsForm()
 		case t.number == nil && numberLine.MatchString(c.String()) && strings.ContainsAny(c.String(), ":/"):
 			t.number = c
 			end = i
 			c.markAsForm()
-		case t.date == nil && dateLine.MatchString(c.String()) && c.center() > 0.55*float64(t.pages[0].Size.W):
+		case t.date == nil && dateLine.MatchString(c.String()) && c.box().Centre() > 0.55*t.pages[0].Width:
 			t.date = c
 			end = cmp.Or(end, i)
 			c.markAsForm()
@@ -62,7 +63,7 @@ func (t *Text) findHead() {
 func (t *Text) findRepeatedLabels() {
 	for _, row := range t.rows {
 		for _, c := range row.cells() {
-			repeats := func(l span) bool { return math.Abs(l.middle()-c.middle()) < rowTolerance && l.String() == c.String() }
+			repeats := func(l span) bool { return l.box().IsLevelWith(c.box(), pagetext.SameRow) && l.String() == c.String() }
 			if c[0].page > 1 && slices.ContainsFunc(t.labels, repeats) && !t.isAfterSignatures(c[0]) {
 				t.labels = append(t.labels, c)
 				c.markAsForm()
@@ -74,9 +75,9 @@ func (t *Text) findRepeatedLabels() {
 func (t *Text) findSymbolEnd(cells []span) {
 	if strings.HasSuffix(t.number.String(), "-") {
 		isBelow := func(c span) bool {
-			return c[0].top > t.number.middle() && math.Abs(c.center()-t.number.center()) < maxOffCenter
+			return c.box().Top() > t.number.box().Middle() && math.Abs(c.box().Centre()-t.number.box().Centre()) < maxOffCenter
 		}
-		if at := slices.IndexFunc(cells, isBelow); at >= 0 && len(cells[at]) == 1 && cells[at].isUpperCase() {
+		if at := slices.IndexFunc(cells, isBelow); at >= 0 && len(cells[at]) == 1 && pagetext.IsCapitals(cells[at].String()) {
 			t.symbolEnd = cells[at]
 			t.symbolEnd.markAsForm()
 		}
@@ -86,7 +87,7 @@ func (t *Text) findSymbolEnd(cells []span) {
 // findIssuer reads the left column of the cells above the number.
 func (t *Text) findIssuer(cells []span) {
 	for _, c := range cells {
-		isLeft := c[0].left < float64(t.pages[0].Size.W)/2
+		isLeft := c.box().Left() < t.pages[0].Width/2
 		if key := strings.TrimSpace(notIssuer.ReplaceAllString(c.key(), "")); isLeft && !c[0].isForm && key != "o0o" {
 			t.issuer = strings.TrimSpace(t.issuer + " " + key)
 		}
@@ -113,18 +114,18 @@ func blockAt(cells []span) (b block, ok bool) {
 	first := cells[0]
 	b.lines = []span{first}
 	for i, c := range cells[1:] {
-		gap := c[0].top - b.lines[len(b.lines)-1][0].bottom
+		gap := c.box().Top() - b.lines[len(b.lines)-1].box().Bottom()
 		switch {
 		case c[0].page != first[0].page || gap > maxSignatureSpace:
 			b.name = distantName(first, cells[1+i:])
 			return b, true
-		case c[0].isForm || c[0].left > first.center() || c.last().right < first.center():
+		case c[0].isForm || c.box().Left() > first.box().Centre() || c.box().Right() < first.box().Centre():
 			// The cell is already part of the form, or stands beside the block.
-		case math.Abs(c.center()-first.center()) > maxOffCenter:
+		case math.Abs(c.box().Centre()-first.box().Centre()) > maxOffCenter:
 			return b, gap > signatureSpace
 		case signingHint.MatchString(c.String()):
 			b.hints = append(b.hints, c)
-		case gap < maxLineGap && c.isUpperCase():
+		case gap < maxLineGap && pagetext.IsCapitals(c.String()):
 			b.lines = append(b.lines, c)
 		default:
 			b.name = c
@@ -138,7 +139,7 @@ func blockAt(cells []span) (b block, ok bool) {
 // distantName returns the name that is the next text below a title, far down or after a page break, or nil.
 func distantName(title span, cells []span) span {
 	for _, c := range cells {
-		if c[0].isForm || c[0].left > title.center() || c.last().right < title.center() {
+		if c[0].isForm || c.box().Left() > title.box().Centre() || c.box().Right() < title.box().Centre() {
 			continue
 		}
 		if c[0].page <= title[0].page+1 && personName.MatchString(c.String()) {
@@ -176,20 +177,20 @@ func (t *Text) findBlocks() {
 	for _, row := range t.rows {
 		cells = append(cells, row.cells()...)
 		if strings.HasPrefix(strings.ToLower(row.String()), "nơi nhận") {
-			recipientsTop[row[0].page] = row[0].top
+			recipientsTop[row[0].page] = row.box().Top()
 		}
 	}
 
 	for i, c := range cells {
-		offCenter := c.center()/float64(t.pages[c[0].page-1].Size.W) - 0.5
+		offCenter := c.box().Centre()/t.pages[c[0].page-1].Width - 0.5
 		isOnLaterPage := len(t.blocks) > 0 && c[0].page != t.blocks[0].lines[0][0].page
-		if c[0].isForm || !c.isUpperCase() || math.Abs(offCenter) < 0.08 || isOnLaterPage {
+		if c[0].isForm || !pagetext.IsCapitals(c.String()) || math.Abs(offCenter) < 0.08 || isOnLaterPage {
 			continue
 		}
 
 		b, ok := blockAt(cells[i:])
 		top, hasRecipients := recipientsTop[c[0].page]
-		isBesideRecipients := hasRecipients && offCenter > 0 && math.Abs(c[0].top-top) < signatureSpace/2
+		isBesideRecipients := hasRecipients && offCenter > 0 && math.Abs(c.box().Top()-top) < signatureSpace/2
 
 		isExpected, isExact := b.matches(t.form.Right, t.form.Left) // an exact block counts even if it has no space to sign
 		if !isExact && !ok {
@@ -212,7 +213,7 @@ func (t *Text) isAfterSignatures(w *word) bool {
 		return false
 	}
 	first := t.blocks[0].lines[0][0]
-	return w.page > first.page || (w.page == first.page && w.top > first.bottom+maxSignatureSpace)
+	return w.page > first.page || (w.page == first.page && w.Box.Top() > first.Box.Bottom()+maxSignatureSpace)
 }
 
 // letters returns the key of lines without spaces. Text extraction loses the space after a letter from a fallback font.

@@ -12,6 +12,7 @@ import (
 	"phonghop/server/typeset"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
+	"phonghop/shared/pagetext"
 	"phonghop/shared/protocol"
 )
 
@@ -37,12 +38,13 @@ type area struct {
 }
 
 func (s span) area() area {
+	b := s.box()
 	return area{
 		page:   s[0].page,
-		left:   s[0].left,
-		top:    s[0].top,
-		width:  s.last().right - s[0].left,
-		height: s[0].bottom - s[0].top,
+		left:   b.Left(),
+		top:    b.Top(),
+		width:  b.Width(),
+		height: b.Height(),
 	}
 }
 
@@ -57,7 +59,7 @@ func (a area) padded(x, y float64) area {
 }
 
 func (a area) touches(w *word) bool {
-	return w.page == a.page && w.right > a.left && w.left < a.left+a.width && w.bottom > a.top && w.top < a.top+a.height
+	return w.page == a.page && w.Box.Intersect(pagetext.Box{a.left, a.top, a.left + a.width, a.top + a.height}).Area() > 0
 }
 
 // layout collects the overlays and anchors of a text.
@@ -72,7 +74,7 @@ func (l *layout) size(page int) (width, height float64) {
 	if page > len(l.pages) {
 		return pades.A4Width, pades.A4Height
 	}
-	return float64(l.pages[page-1].Size.W), float64(l.pages[page-1].Size.H)
+	return l.pages[page-1].Width, l.pages[page-1].Height
 }
 
 func (l *layout) rect(a area) pades.Rect {
@@ -170,7 +172,8 @@ func (l *layout) placeLine(old span, column float64, style string, parts []strin
 	middle := margin - 0.8*lineHeight
 	if old != nil {
 		l.cover(old.area().padded(2, 1))
-		center, middle = old.center(), old.middle()
+		center = old.box().Centre()
+		middle = old.box().Middle()
 	}
 
 	widthOf := func(s string) float64 { return l.metrics.TextWidth(s, style, fontSize) * pointsPerMillimetre }
@@ -203,7 +206,7 @@ func (l *layout) fillBlanks(fills []string) error {
 
 	filled := map[int]string{}
 	for i, b := range slices.Backward(l.blanks) {
-		if old := cmp.Or(filled[b.word], l.body[b.word].text); fills[i] != official.KeepDots {
+		if old := cmp.Or(filled[b.word], l.body[b.word].Text); fills[i] != official.KeepDots {
 			filled[b.word] = old[:b.from] + fills[i] + old[b.to:]
 		}
 	}
@@ -230,7 +233,7 @@ func (l *layout) fillBlanks(fills []string) error {
 // fontSize returns the size in points, of the two that Decree 30/2020 allows for the body, that is closer to the word's own.
 func (w *word) fontSize() float64 {
 	const heightPerPoint = 1.107 // the ascent and descent of Times New Roman
-	return min(max(math.Round((w.bottom-w.top)/heightPerPoint), fontSize), fontSize+1)
+	return min(max(math.Round(w.Box.Height()/heightPerPoint), fontSize), fontSize+1)
 }
 
 // placeSignatures finds each signer's block. A text without any block gets them after its end.
@@ -285,7 +288,7 @@ func (l *layout) placeSignature(s decree30.Signature, column float64) (area, err
 	}
 
 	title := b.lines[len(b.lines)-1]
-	isCramped := b.name != nil && b.name[0].page == title[0].page && b.name[0].top-title[0].bottom <= minSignatureSpace
+	isCramped := b.name != nil && b.name[0].page == title[0].page && b.name.box().Top()-title.box().Bottom() <= minSignatureSpace
 	if isCramped && !l.isEmptyBelow(b.name) {
 		return area{}, &Refusal{protocol.CodeTextSignatureSpace, excerpt(title.String(), b.name.String())}
 	}
@@ -296,15 +299,15 @@ func (l *layout) placeSignature(s decree30.Signature, column float64) (area, err
 	}
 
 	if b.name == nil {
-		return l.addName(s.Name, title[0].page, title.center(), title[0].bottom), nil
+		return l.addName(s.Name, title[0].page, title.box().Centre(), title.box().Bottom()), nil
 	}
 
 	return area{
 		page:   title[0].page,
-		left:   title.center() - signatureWidth/2,
-		top:    title[0].bottom,
+		left:   title.box().Centre() - signatureWidth/2,
+		top:    title.box().Bottom(),
 		width:  signatureWidth,
-		height: b.name[0].top - title[0].bottom,
+		height: b.name.box().Top() - title.box().Bottom(),
 	}, nil
 }
 
@@ -312,8 +315,8 @@ func (l *layout) placeSignature(s decree30.Signature, column float64) (area, err
 func (l *layout) isEmptyBelow(name span) bool {
 	below := area{
 		page:   name[0].page,
-		left:   name.center() - blockWidth/2,
-		top:    name[0].bottom + 1,
+		left:   name.box().Centre() - blockWidth/2,
+		top:    name.box().Bottom() + 1,
 		width:  blockWidth,
 		height: signatureSpace + lineHeight,
 	}
@@ -325,7 +328,7 @@ func (l *layout) addBlock(s decree30.Signature, column float64) area {
 	page := len(l.pages) + 1
 	top := margin
 	if _, height := l.size(len(l.pages)); len(l.body) > 0 && l.body.last().page == len(l.pages) {
-		if end := l.body.last().bottom + lineHeight; end+(org.MaxCapacityLines+1)*lineHeight+signatureSpace < height-margin {
+		if end := l.body.last().Box.Bottom() + lineHeight; end+(org.MaxCapacityLines+1)*lineHeight+signatureSpace < height-margin {
 			page = len(l.pages)
 			top = end
 		}

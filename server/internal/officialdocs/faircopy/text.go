@@ -1,16 +1,14 @@
 package faircopy
 
 import (
-	"cmp"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
-	"unicode"
 
 	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/shared/domain/org"
+	"phonghop/shared/pagetext"
 	"phonghop/shared/protocol"
 )
 
@@ -20,12 +18,11 @@ type Page struct {
 	Text document.Text
 }
 
-// word is a word with the vertical extent of its line. Positions are in points from the top left corner.
+// word is a word with the style of its line. Its box has the line's top and bottom.
 type word struct {
-	text                     string
-	page                     int // 1-based
-	left, right, top, bottom float64
-	isBold, isItalic         bool
+	pagetext.Word
+	page             int // 1-based
+	isBold, isItalic bool
 	// isForm marks a word of the letterhead, the draft label, a page number or a signature block.
 	isForm bool
 }
@@ -36,18 +33,17 @@ type span []*word
 func (s span) String() string {
 	texts := make([]string, len(s))
 	for i, w := range s {
-		texts[i] = w.text
+		texts[i] = w.Text
 	}
 	return strings.Join(texts, " ")
 }
 
-func (s span) key() string     { return org.UnitKey(s.String()) }
-func (s span) last() *word     { return s[len(s)-1] }
-func (s span) center() float64 { return (s[0].left + s.last().right) / 2 }
-func (s span) middle() float64 { return (s[0].top + s[0].bottom) / 2 }
+func (s span) key() string { return org.UnitKey(s.String()) }
+func (s span) last() *word { return s[len(s)-1] }
 
-func (s span) isUpperCase() bool {
-	return strings.ContainsFunc(s.String(), unicode.IsUpper) && !strings.ContainsFunc(s.String(), unicode.IsLower)
+// box returns the box from the first to the last word, at the height of the first.
+func (s span) box() pagetext.Box {
+	return pagetext.Box{s[0].Box.Left(), s[0].Box.Top(), s.last().Box.Right(), s[0].Box.Bottom()}
 }
 
 func (s span) markAsForm() {
@@ -56,17 +52,10 @@ func (s span) markAsForm() {
 	}
 }
 
-// Distances in points, for type of 13 or 14 points.
-const (
-	rowTolerance = 5   // between the middles of lines that form one row
-	blankGap     = 6.5 // two spaces
-	columnGap    = 14
-)
-
 // cells splits a row at the gaps between columns.
 func (s span) cells() (out []span) {
 	for i, w := range s {
-		if i == 0 || w.left-s[i-1].right > columnGap {
+		if i == 0 || s[i-1].Box.IsApartFrom(w.Box, pagetext.ColumnGap) {
 			out = append(out, nil)
 		}
 		out[len(out)-1] = append(out[len(out)-1], w)
@@ -74,76 +63,43 @@ func (s span) cells() (out []span) {
 	return out
 }
 
-// rowsOf returns a page's rows from top to bottom. The order of the extracted lines depends on the program that wrote the file.
-func rowsOf(p Page, number int) (rows []span) {
-	var lines []span
-	for _, l := range p.Text.Lines {
-		var line span
-		box := l.Box()
-		for _, w := range l.Words {
-			line = append(line, &word{
-				text:     w.Text,
-				page:     number,
-				left:     float64(w.Box.X),
-				right:    float64(w.Box.X + w.Box.W),
-				top:      float64(box.Y),
-				bottom:   float64(box.Y + box.H),
-				isBold:   l.Bold,
-				isItalic: l.Italic,
-			})
-		}
-
-		if len(line) > 0 {
-			lines = append(lines, line)
-		}
+// rowsOf returns the rows of the page with the given number, from top to bottom.
+func rowsOf(p pagetext.Page, number int) (out []span) {
+	lineBoxes := map[*pagetext.Line]pagetext.Box{}
+	for i, l := range p.Lines {
+		lineBoxes[&p.Lines[i]] = l.Words.Box()
 	}
 
-	slices.SortStableFunc(lines, func(a, b span) int { return cmp.Compare(a.middle(), b.middle()) })
-	for len(lines) > 0 {
-		n := linesInFirstRow(lines)
-		rows = append(rows, slices.Concat(lines[:n]...))
-		lines = lines[n:]
-	}
+	rows := p.Rows()
+	for n, r := range rows {
+		_, isNumber := pagetext.PageNumber(r.Text())
+		isPageNumber := isNumber && (n == 0 || n == len(rows)-1)
 
-	for i, row := range rows {
-		slices.SortStableFunc(row, func(a, b *word) int { return cmp.Compare(a.left, b.left) })
-		rows[i] = withGapsAsDots(row)
-		if _, err := strconv.Atoi(row.key()); err == nil && (i == 0 || i == len(rows)-1) {
-			row.markAsForm()
+		var row span
+		for i, w := range r.Words {
+			line := r.Lines[i]
+			w.Box = pagetext.Box{w.Box.Left(), lineBoxes[line].Top(), w.Box.Right(), lineBoxes[line].Bottom()}
+			row = append(row, &word{Word: w, page: number, isBold: line.Bold, isItalic: line.Italic, isForm: isPageNumber})
 		}
+
+		out = append(out, withGapsAsDots(row))
 	}
 
-	return rows
+	return out
 }
 
-// linesInFirstRow counts the lines, sorted from top to bottom, that form the first row. The row ends at the widest gap
-// within rowTolerance, so that a column at another height cannot separate the two parts of a line with a blank.
-func linesInFirstRow(lines []span) int {
-	count := 0
-	widest := 0.0
-	for i := 1; i < len(lines); i++ {
-		if gap := lines[i].middle() - lines[i-1].middle(); gap >= widest {
-			count = i
-			widest = gap
-		}
-		if lines[i].middle()-lines[0].middle() > rowTolerance {
-			return count
-		}
-	}
-
-	return len(lines)
-}
+// blankGap is just under two spaces. Drafts leave as little as that for a number.
+const blankGap pagetext.Gap = 0.42
 
 var aroundEmptyBlank = regexp.MustCompile(`(?i)^(ngày tháng|tháng năm|(số:?|ngày|/) /)`)
 
 // withGapsAsDots inserts dots where a number or a date was left as spaces.
 func withGapsAsDots(row span) (out span) {
 	for i, w := range row {
-		if i > 0 && w.left-row[i-1].right >= blankGap && aroundEmptyBlank.MatchString(row[i-1:i+1].String()) {
+		if i > 0 && row[i-1].Box.IsApartFrom(w.Box, blankGap) && aroundEmptyBlank.MatchString(row[i-1:i+1].String()) {
 			gap := *w
-			gap.text = "…"
-			gap.left = row[i-1].right + 1
-			gap.right = w.left - 1
+			gap.Text = "…"
+			gap.Box = pagetext.Box{row[i-1].Box.Right() + 1, w.Box.Top(), w.Box.Left() - 1, w.Box.Bottom()}
 			out = append(out, &gap)
 		}
 		out = append(out, w)

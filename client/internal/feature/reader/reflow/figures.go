@@ -3,6 +3,7 @@ package reflow
 import (
 	"unicode"
 
+	"phonghop/shared/pagetext"
 	"phonghop/shared/protocol"
 )
 
@@ -32,7 +33,7 @@ const (
 
 // FindFigures returns the areas of a page with non-text content: images, tables with borders, stamps, boxed words and
 // struck-through words. Single straight lines are ignored. All boxes lie within the page.
-func FindFigures(img Image, t protocol.PageText, width, height float64) []Box {
+func FindFigures(img Image, t protocol.PageText, width, height float64) []pagetext.Box {
 	if !img.valid() || !(width > 0 && height > 0) {
 		return nil
 	}
@@ -45,13 +46,13 @@ func FindFigures(img Image, t protocol.PageText, width, height float64) []Box {
 		}
 	}
 
-	var out []Box
+	var out []pagetext.Box
 	for _, s := range g.findConnectedInkAreas() {
 		if g.isPageBorder(s) {
 			continue
 		}
 
-		w, h := s.box[2]-s.box[0], s.box[3]-s.box[1]
+		w, h := s.box.Width(), s.box.Height()
 		switch {
 		case w >= minFigureSidePoints && h >= minFigureSidePoints:
 			out = append(out, s.box)
@@ -64,28 +65,22 @@ func FindFigures(img Image, t protocol.PageText, width, height float64) []Box {
 
 	out = append(out, findStruckThroughOrHiddenWords(img, g.background, t, width, height)...)
 	if len(out) > maxFiguresPerPage {
-		return []Box{{0, 0, width, height}}
+		return []pagetext.Box{{0, 0, width, height}}
 	}
 
 	return out
 }
 
 // boxOfLineContainingSymbol returns the box of the text line that a small symbol is on, including the symbol.
-func boxOfLineContainingSymbol(symbol Box, t protocol.PageText) (Box, bool) {
+func boxOfLineContainingSymbol(symbol pagetext.Box, t protocol.PageText) (pagetext.Box, bool) {
 	for _, l := range t.Lines {
-		if len(l.Words) == 0 {
-			continue
-		}
-		box := l.Words[0].Box
-		for _, w := range l.Words[1:] {
-			box = union(box, w.Box)
-		}
-		if onSameLine(symbol, box) {
-			return union(symbol, box), true
+		box := l.Words.Box()
+		if len(l.Words) > 0 && symbol.IsLevelWith(box, pagetext.SameRow) {
+			return symbol.Union(box), true
 		}
 	}
 
-	return Box{}, false
+	return pagetext.Box{}, false
 }
 
 // inkGrid divides a page image into cells and records which cells contain ink (pixels that differ from the
@@ -94,7 +89,7 @@ type inkGrid struct {
 	columnCount, rowCount int
 	width, height         float64 // page size in points
 	hasInk                []bool
-	inkBounds             []Box // bounds of the ink in each cell, in points
+	inkBounds             []pagetext.Box // bounds of the ink in each cell, in points
 	background            [3]uint8
 }
 
@@ -107,7 +102,7 @@ func newGrid(img Image, width, height float64) *inkGrid {
 	}
 
 	g.hasInk = make([]bool, g.columnCount*g.rowCount)
-	g.inkBounds = make([]Box, g.columnCount*g.rowCount)
+	g.inkBounds = make([]pagetext.Box, g.columnCount*g.rowCount)
 	g.background = backgroundColour(img)
 	return g
 }
@@ -158,9 +153,9 @@ func (g *inkGrid) markInk(img Image) {
 			px := float64(x) * g.width / float64(img.W)
 			at := row + min(x*g.columnCount/img.W, g.columnCount-1)
 
-			dot := Box{px, py, px + float64(step)*g.width/float64(img.W), py + float64(step)*g.height/float64(img.H)}
+			dot := pagetext.Box{px, py, px + float64(step)*g.width/float64(img.W), py + float64(step)*g.height/float64(img.H)}
 			if g.hasInk[at] {
-				dot = union(dot, g.inkBounds[at])
+				dot = dot.Union(g.inkBounds[at])
 			}
 
 			g.hasInk[at] = true
@@ -170,11 +165,11 @@ func (g *inkGrid) markInk(img Image) {
 }
 
 // clearInkUnderWord marks the grid cells that a word covers, including its diacritics, as containing no ink.
-func (g *inkGrid) clearInkUnderWord(b Box) {
-	up := 0.25 * (b[3] - b[1])
-	x0 := g.columnIndexAt(b[0] - 2)
-	x1 := g.columnIndexAt(b[2] + 2)
-	for y := g.rowIndexAt(b[1] - up); y <= g.rowIndexAt(b[3]+up/2); y++ {
+func (g *inkGrid) clearInkUnderWord(b pagetext.Box) {
+	up := 0.25 * b.Height()
+	x0 := g.columnIndexAt(b.Left() - 2)
+	x1 := g.columnIndexAt(b.Right() + 2)
+	for y := g.rowIndexAt(b.Top() - up); y <= g.rowIndexAt(b.Bottom()+up/2); y++ {
 		for x := x0; x <= x1; x++ {
 			g.hasInk[y*g.columnCount+x] = false
 		}
@@ -199,7 +194,7 @@ func clampIndex(v float64, length int) int {
 // connectedInkArea is a group of neighbouring grid cells that contain ink, that is, pixels that differ from the page
 // background.
 type connectedInkArea struct {
-	box         Box
+	box         pagetext.Box
 	cellIndexes []int
 }
 
@@ -216,7 +211,7 @@ func (g *inkGrid) findConnectedInkAreas() []connectedInkArea {
 		seen[i] = true
 		for n := 0; n < len(s.cellIndexes); n++ {
 			at := s.cellIndexes[n]
-			s.box = union(s.box, g.inkBounds[at])
+			s.box = s.box.Union(g.inkBounds[at])
 
 			x, y := at%g.columnCount, at/g.columnCount
 			for ny := max(y-2, 0); ny <= min(y+2, g.rowCount-1); ny++ {
@@ -237,14 +232,17 @@ func (g *inkGrid) findConnectedInkAreas() []connectedInkArea {
 
 // isPageBorder reports whether a connected area of ink is only a border drawn around the page.
 func (g *inkGrid) isPageBorder(s connectedInkArea) bool {
-	if s.box[2]-s.box[0] < 0.8*g.width || s.box[3]-s.box[1] < 0.8*g.height {
+	if s.box.Width() < 0.8*g.width || s.box.Height() < 0.8*g.height {
 		return false
 	}
 
-	inner := Box{s.box[0] + 0.1*g.width, s.box[1] + 0.1*g.height, s.box[2] - 0.1*g.width, s.box[3] - 0.1*g.height}
+	dx := 0.1 * g.width
+	dy := 0.1 * g.height
+	inner := pagetext.Box{s.box.Left() + dx, s.box.Top() + dy, s.box.Right() - dx, s.box.Bottom() - dy}
 	in := 0
 	for _, at := range s.cellIndexes {
-		if e := g.inkBounds[at]; e[0] > inner[0] && e[2] < inner[2] && e[1] > inner[1] && e[3] < inner[3] {
+		e := g.inkBounds[at]
+		if e.Left() > inner.Left() && e.Right() < inner.Right() && e.Top() > inner.Top() && e.Bottom() < inner.Bottom() {
 			in++
 		}
 	}
@@ -253,11 +251,11 @@ func (g *inkGrid) isPageBorder(s connectedInkArea) bool {
 }
 
 // findStruckThroughOrHiddenWords returns the boxes of words that are struck through or invisible.
-func findStruckThroughOrHiddenWords(img Image, background [3]uint8, t protocol.PageText, width, height float64) []Box {
-	var out []Box
+func findStruckThroughOrHiddenWords(img Image, background [3]uint8, t protocol.PageText, width, height float64) []pagetext.Box {
+	var out []pagetext.Box
 	for _, l := range t.Lines {
 		for _, w := range l.Words {
-			n := countAlphanumeric(w.Text)
+			n := countRunes(w.Text, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) })
 			isStruck := n >= 3 && isStruckThrough(img, background, w.Box, width, height)
 			if isStruck || (n > 0 && isBlank(img, background, w.Box, width, height)) {
 				out = append(out, w.Box)
@@ -269,11 +267,11 @@ func findStruckThroughOrHiddenWords(img Image, background [3]uint8, t protocol.P
 }
 
 // isBlank reports whether a box contains no ink.
-func isBlank(img Image, background [3]uint8, b Box, width, height float64) bool {
+func isBlank(img Image, background [3]uint8, b pagetext.Box, width, height float64) bool {
 	sx := float64(img.W) / width
 	sy := float64(img.H) / height
-	for y := clampIndex(b[1]*sy, img.H); y <= clampIndex(b[3]*sy, img.H); y++ {
-		for x := clampIndex(b[0]*sx, img.W); x <= clampIndex(b[2]*sx, img.W); x++ {
+	for y := clampIndex(b.Top()*sy, img.H); y <= clampIndex(b.Bottom()*sy, img.H); y++ {
+		for x := clampIndex(b.Left()*sx, img.W); x <= clampIndex(b.Right()*sx, img.W); x++ {
 			if isInk(img.Pix[y*img.Stride+4*x:], background) {
 				return false
 			}
@@ -283,9 +281,9 @@ func isBlank(img Image, background [3]uint8, b Box, width, height float64) bool 
 	return true
 }
 
-func countAlphanumeric(s string) (n int) {
+func countRunes(s string, matches func(rune) bool) (n int) {
 	for _, r := range s {
-		if unicode.IsLetter(r) || unicode.IsDigit(r) {
+		if matches(r) {
 			n++
 		}
 	}
@@ -293,14 +291,14 @@ func countAlphanumeric(s string) (n int) {
 }
 
 // isStruckThrough looks for a horizontal line of ink across the middle of a word.
-func isStruckThrough(img Image, background [3]uint8, b Box, width, height float64) bool {
+func isStruckThrough(img Image, background [3]uint8, b pagetext.Box, width, height float64) bool {
 	sx := float64(img.W) / width
 	sy := float64(img.H) / height
 
-	x0 := clampIndex(b[0]*sx+1, img.W)
-	x1 := clampIndex(b[2]*sx-1, img.W)
-	high := b[3] - b[1]
-	for y := clampIndex((b[1]+0.4*high)*sy, img.H); y <= clampIndex((b[1]+0.7*high)*sy, img.H); y++ {
+	x0 := clampIndex(b.Left()*sx+1, img.W)
+	x1 := clampIndex(b.Right()*sx-1, img.W)
+	high := b.Height()
+	for y := clampIndex((b.Top()+0.4*high)*sy, img.H); y <= clampIndex((b.Top()+0.7*high)*sy, img.H); y++ {
 		inked := 0
 		for x := x0; x < x1; x++ {
 			if isInk(img.Pix[y*img.Stride+4*x:], background) {

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"phonghop/client/internal/feature/reader/reflow"
+	"phonghop/shared/pagetext"
 	"phonghop/shared/protocol"
 )
 
@@ -45,11 +46,11 @@ func (s pageImage) drawText(p protocol.PageText, c color.Color) {
 	}
 }
 
-func (s pageImage) findFigures(p protocol.PageText) []reflow.Box {
+func (s pageImage) findFigures(p protocol.PageText) []pagetext.Box {
 	return reflow.FindFigures(reflow.Image{Pix: s.Pix, Stride: s.Stride, W: s.Rect.Dx(), H: s.Rect.Dy()}, p, a4Width, a4Height)
 }
 
-func boxesAlmostEqual(a, b reflow.Box) bool {
+func boxesAlmostEqual(a, b pagetext.Box) bool {
 	for i := range a {
 		if math.Abs(a[i]-b[i]) > 3 {
 			return false
@@ -65,33 +66,33 @@ func TestFindFigures(t *testing.T) {
 	for _, c := range []struct {
 		name string
 		draw func(s pageImage)
-		want []reflow.Box
+		want []pagetext.Box
 	}{
 		{"text alone", func(pageImage) {}, nil},
-		{"a picture", func(s pageImage) { s.fill(200, 400, 300, 460, color.Gray{90}) }, []reflow.Box{{200, 400, 300, 460}}},
+		{"a picture", func(s pageImage) { s.fill(200, 400, 300, 460, color.Gray{90}) }, []pagetext.Box{{200, 400, 300, 460}}},
 		{"a table's lines", func(s pageImage) {
 			s.drawOutline(90, 290, 500, 340)
 			s.fill(300, 290, 301, 340, color.Black)
-		}, []reflow.Box{{90, 290, 500, 340}}},
+		}, []pagetext.Box{{90, 290, 500, 340}}},
 		{"a rule", func(s pageImage) {
 			s.fill(200, 140, 400, 141, color.Black)
 			s.fill(60, 90, 61, 300, color.Black)
 		}, nil},
 		{"a line around the page", func(s pageImage) { s.drawOutline(20, 20, 575, 822) }, nil},
-		{"a stamp that begins on words", func(s pageImage) { s.drawOutline(380, 134, 450, 190) }, []reflow.Box{{380, 139, 450, 190}}},
-		{"a box to tick belongs to its line", func(s pageImage) { s.drawOutline(80, 303, 90, 313) }, []reflow.Box{{80, 300, 151, 316}}},
+		{"a stamp that begins on words", func(s pageImage) { s.drawOutline(380, 134, 450, 190) }, []pagetext.Box{{380, 139, 450, 190}}},
+		{"a box to tick belongs to its line", func(s pageImage) { s.drawOutline(80, 303, 90, 313) }, []pagetext.Box{{80, 300, 151, 316}}},
 		{"a speck", func(s pageImage) { s.fill(300, 600, 303, 603, color.Black) }, nil},
 		{"a bullet that is drawn", func(s pageImage) { s.fill(90, 307, 94, 311, color.Black) }, nil},
 		{
 			"words struck through",
 			func(s pageImage) { s.fill(100, 308, 157, 309, color.Black) },
-			[]reflow.Box{{100, 300, 118, 316}, {121, 300, 151, 316}},
+			[]pagetext.Box{{100, 300, 118, 316}, {121, 300, 151, 316}},
 		},
 		{"words underlined", func(s pageImage) { s.fill(100, 314, 157, 315, color.Black) }, nil},
 		{
 			"words that are not to be seen",
 			func(s pageImage) { s.fill(85, 297, 200, 316, color.White) },
-			[]reflow.Box{{100, 300, 118, 316}, {121, 300, 151, 316}},
+			[]pagetext.Box{{100, 300, 118, 316}, {121, 300, 151, 316}},
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -155,7 +156,7 @@ func TestFiguresWithInvalidInput(t *testing.T) {
 		}
 	}
 
-	if got := s.findFigures(protocol.PageText{}); len(got) != 1 || got[0] != (reflow.Box{0, 0, a4Width, a4Height}) {
+	if got := s.findFigures(protocol.PageText{}); len(got) != 1 || got[0] != (pagetext.Box{0, 0, a4Width, a4Height}) {
 		t.Errorf("%d figures on a page of specks", len(got))
 	}
 }

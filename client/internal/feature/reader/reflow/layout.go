@@ -5,6 +5,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"phonghop/shared/pagetext"
 )
 
 // buildBlocks groups the lines into paragraphs and inserts the image regions.
@@ -61,11 +63,12 @@ func (p *page) imageRegionBlock(regionIndex int) Block {
 	for _, l := range p.lines {
 		if l.imageRegionNumber == regionIndex+1 {
 			b.Lines = append(b.Lines, l.sourceLineIndexes...)
-			r = union(r, l.box)
+			r = r.Union(l.box)
 		}
 	}
 
-	b.Box = intersect(Box{r[0] - room, r[1] - room, r[2] + room, r[3] + room}, Box{0, 0, p.width, p.height})
+	padded := pagetext.Box{r.Left() - room, r.Top() - room, r.Right() + room, r.Bottom() + room}
+	b.Box = padded.Intersect(pagetext.Box{0, 0, p.width, p.height})
 	return b
 }
 
@@ -78,17 +81,17 @@ func (g paragraph) lastLine() line { return g.lines[len(g.lines)-1] }
 // have the paragraph's style. Also, the line's first word must be too long to fit at the end of the previous line.
 func (p *page) continuesParagraph(para paragraph, l line) bool {
 	last := para.lastLine()
-	d := l.box[1] - last.box[1]
+	d := l.box.Top() - last.box.Top()
 
 	most := max(1.35*p.lineSpacing, 1.35) * max(l.height, last.height)
 	if len(para.lines) > 1 { // use the paragraph's own spacing
-		most = max(para.lines[1].box[1]-para.lines[0].box[1], 0.9*l.height) * 1.3
+		most = max(para.lines[1].box.Top()-para.lines[0].box.Top(), 0.9*l.height) * 1.3
 	}
 
 	switch {
 	case last.isHeaderOrFooter || l.isHeaderOrFooter:
 		return false
-	case l.box[2] < last.box[0]-4*l.height, l.box[0] > last.box[2], d < 0.5*l.height, d > most:
+	case l.box.Right() < last.box.Left()-4*l.height, l.box.Left() > last.box.Right(), d < 0.5*l.height, d > most:
 		// a short line may end left of an indented first line
 		return false
 	case l.bold != last.bold, l.height > 1.15*last.height, last.height > 1.15*l.height:
@@ -101,23 +104,23 @@ func (p *page) continuesParagraph(para paragraph, l line) bool {
 	case definiteMarker:
 		return false
 	case maybeMarker: // an ambiguous number continues the paragraph if it is not indented
-		return abs(l.box[0]-last.box[0]) < 0.5*l.height
+		return abs(l.box.Left()-last.box.Left()) < 0.5*l.height
 	}
 
 	// An indented line starts a new paragraph.
-	return l.box[0] <= last.box[0]+1.2*l.height || haveSameCentre(last.box, l.box, l.height)
+	return l.box.Left() <= last.box.Left()+1.2*l.height || haveSameCentre(last.box, l.box, l.height)
 }
 
-func haveSameCentre(a, b Box, lineHeight float64) bool {
-	return abs(a[0]+a[2]-b[0]-b[2]) < lineHeight
+func haveSameCentre(a, b pagetext.Box, lineHeight float64) bool {
+	return abs(a.Centre()-b.Centre()) < lineHeight/2
 }
 
 // nextWordWouldFit reports whether the first word of the next line would have fitted at the end of the paragraph's last
 // line. If so, the author broke the line on purpose.
 func (p *page) nextWordWouldFit(para paragraph, next line) bool {
-	right := next.box[2]
+	right := next.box.Right()
 	for _, l := range para.lines {
-		right = max(right, l.box[2])
+		right = max(right, l.box.Right())
 	}
 
 	last := para.lastLine()
@@ -127,14 +130,14 @@ func (p *page) nextWordWouldFit(para paragraph, next line) bool {
 			continue
 		}
 
-		isNear := abs(l.box[1]-last.box[1]) < 40*p.bodyLineHeight
-		if isNear && overlapsHorizontally(l.box, last.box) && l.box[0] < last.box[2] {
-			right = max(right, l.box[2])
+		isNear := abs(l.box.Top()-last.box.Top()) < 40*p.bodyLineHeight
+		if isNear && l.box.OverlapsHorizontally(last.box) && l.box.Left() < last.box.Right() {
+			right = max(right, l.box.Right())
 		}
 	}
 
 	const slack = 1.2 // in line heights
-	return last.box[2]+0.3*last.height+next.wordWidths[0]+slack*last.height < right
+	return last.box.Right()+0.3*last.height+next.wordWidths[0]+slack*last.height < right
 }
 
 func abs(v float64) float64 { return max(v, -v) }
@@ -161,7 +164,7 @@ func (g paragraph) toBlock(p *page) Block {
 		}
 
 		b.WriteString(text)
-		out.Box = union(out.Box, l.box)
+		out.Box = out.Box.Union(l.box)
 		out.Lines = append(out.Lines, l.sourceLineIndexes...)
 	}
 
@@ -199,13 +202,13 @@ func endsWithHyphen(s string) bool {
 
 // indentLevel returns a list item's indentation relative to the body text, from 0 to 3.
 func (p *page) indentLevel(first line) int {
-	left := first.box[0]
+	left := first.box.Left()
 	for _, l := range p.lines {
-		if l.imageRegionNumber == 0 && !l.isHeaderOrFooter && overlapsHorizontally(l.box, first.box) {
-			left = min(left, l.box[0])
+		if l.imageRegionNumber == 0 && !l.isHeaderOrFooter && l.box.OverlapsHorizontally(first.box) {
+			left = min(left, l.box.Left())
 		}
 	}
-	return min(int((first.box[0]-left)/(2*p.bodyLineHeight)+0.4), 3)
+	return min(int((first.box.Left()-left)/(2*p.bodyLineHeight)+0.4), 3)
 }
 
 // isHeading reports whether a short paragraph is larger than the body text, bold, or in capitals.
@@ -223,21 +226,8 @@ func (p *page) isHeading(para paragraph, text string) bool {
 		return true
 	}
 
-	return len(para.lines) <= 3 && isAllCaps(text)
-}
-
-func isAllCaps(s string) bool {
-	upper := 0
-	for _, r := range s {
-		switch {
-		case unicode.IsLower(r):
-			return false
-		case unicode.IsUpper(r):
-			upper++
-		}
-	}
-
-	return upper >= 5
+	const minLetters = 5 // a shorter word in capitals is an abbreviation
+	return len(para.lines) <= 3 && pagetext.IsCapitals(text) && countRunes(text, unicode.IsLetter) >= minLetters
 }
 
 // listMarkerLikelihood is how likely a word is to be a list marker.

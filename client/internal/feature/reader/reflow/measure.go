@@ -7,6 +7,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"phonghop/shared/pagetext"
 	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
@@ -14,7 +15,7 @@ import (
 // measureLines loads the page's lines and computes the typical height and spacing.
 func (p *page) measureLines(t protocol.PageText) {
 	for i, l := range t.Lines {
-		if got, ok := newLine(i, l, Box{0, 0, p.width, p.height}); ok {
+		if got, ok := newLine(i, l, pagetext.Box{0, 0, p.width, p.height}); ok {
 			p.lines = append(p.lines, got)
 		}
 	}
@@ -33,7 +34,8 @@ func (p *page) measureLines(t protocol.PageText) {
 		}
 
 		if i > 0 {
-			if d := l.box[1] - p.lines[i-1].box[1]; overlapsHorizontally(l.box, p.lines[i-1].box) && d > 0.5*l.height && d < 3*l.height {
+			d := l.box.Top() - p.lines[i-1].box.Top()
+			if l.box.OverlapsHorizontally(p.lines[i-1].box) && d > 0.5*l.height && d < 3*l.height {
 				pitches = append(pitches, d/l.height)
 			}
 		}
@@ -54,7 +56,7 @@ func median(values []float64, fallback float64) float64 {
 
 // newLine measures a line and returns false if none of its words is on the page. If the line has invalid boxes or words
 // beyond the page edge, it is marked as unreliable, and its visible part is shown as an image.
-func newLine(index int, l protocol.TextLine, pageBox Box) (line, bool) {
+func newLine(index int, l protocol.TextLine, pageBox pagetext.Box) (line, bool) {
 	out := line{sourceLineIndexes: []int{index}, bold: l.Bold, hasUnreliableText: l.CustomEncoding}
 	seen := 0
 	var heights []float64
@@ -67,7 +69,7 @@ func newLine(index int, l protocol.TextLine, pageBox Box) (line, bool) {
 			}
 		}
 
-		b = Box{min(b[0], b[2]), min(b[1], b[3]), max(b[0], b[2]), max(b[1], b[3])}
+		b = pagetext.Box{min(b.Left(), b.Right()), min(b.Top(), b.Bottom()), max(b.Left(), b.Right()), max(b.Top(), b.Bottom())}
 		if n == 0 {
 			out.box = b
 		}
@@ -75,10 +77,10 @@ func newLine(index int, l protocol.TextLine, pageBox Box) (line, bool) {
 			seen++
 		}
 
-		out.box = union(out.box, b)
+		out.box = out.box.Union(b)
 		out.words = append(out.words, w.Text)
-		out.wordWidths = append(out.wordWidths, b[2]-b[0])
-		heights = append(heights, b[3]-b[1])
+		out.wordWidths = append(out.wordWidths, b.Width())
+		heights = append(heights, b.Height())
 		out.runeCount += utf8.RuneCountInString(w.Text)
 	}
 
@@ -99,12 +101,13 @@ func (p *page) joinListMarkersWithText() {
 			len(out[n-1].words) == 1 &&
 			classifyListMarker(out[n-1].words[0]) == definiteMarker {
 			m := &out[n-1]
-			gap := l.box[0] - m.box[2]
-			if onSameLine(m.box, l.box) && gap >= 0 && gap < reach*l.height && !m.hasUnreliableText && !l.hasUnreliableText {
+			gap := l.box.Left() - m.box.Right()
+			isNext := m.box.IsLevelWith(l.box, pagetext.SameRow) && gap >= 0 && gap < reach*l.height
+			if isNext && !m.hasUnreliableText && !l.hasUnreliableText {
 				m.sourceLineIndexes = append(m.sourceLineIndexes, l.sourceLineIndexes...)
 				m.words = append(m.words, l.words...)
 				m.wordWidths = append(m.wordWidths, l.wordWidths...)
-				m.box = union(m.box, l.box)
+				m.box = m.box.Union(l.box)
 				m.height = l.height
 				m.bold = l.bold
 				m.runeCount += l.runeCount
@@ -129,19 +132,13 @@ func (p *page) markUnreliableLines() {
 
 		for k := range i {
 			o := &p.lines[k]
-			if small := min(area(l.box), area(o.box)); small > 0 && positiveArea(intersect(l.box, o.box)) > 0.4*small {
+			small := min(l.box.Area(), o.box.Area())
+			if small > 0 && l.box.Intersect(o.box).Area() > 0.4*small {
 				l.hasUnreliableText = true
 				o.hasUnreliableText = true // overlapping lines
 			}
 		}
 	}
-}
-
-func positiveArea(b Box) float64 {
-	if b[2] <= b[0] || b[3] <= b[1] {
-		return 0
-	}
-	return area(b)
 }
 
 // hasUnreliableText reports whether a line has garbage characters, consists mostly of symbols, or does not run from
@@ -176,21 +173,21 @@ func hasUnreliableText(l line) bool {
 		return true
 	}
 
-	w, h := l.box[2]-l.box[0], l.box[3]-l.box[1]
+	w := l.box.Width()
 	slants := all >= 5 && l.height*float64(all) > 4*w // rotated text has boxes that are too tall for their width
-	return (all >= 3 && h > 1.5*w) || slants
+	return (all >= 3 && l.box.Height() > 1.5*w) || slants
 }
 
 // markHeadersAndFooters marks the header and footer lines.
 func (p *page) markHeadersAndFooters() {
-	const zone = 0.08 // fraction of the page height
+	const zone = 0.08 // of the page height; the margin of pagetext.Page would include the title of a slide
 	top := math.Inf(1)
 	bottom := math.Inf(-1)
-	inside := func(l line) bool { return l.box[3] > zone*p.height && l.box[1] < (1-zone)*p.height }
+	inside := func(l line) bool { return l.box.Bottom() > zone*p.height && l.box.Top() < (1-zone)*p.height }
 	for _, l := range p.lines {
 		if inside(l) {
-			top = min(top, l.box[1])
-			bottom = max(bottom, l.box[3])
+			top = min(top, l.box.Top())
+			bottom = max(bottom, l.box.Bottom())
 		}
 	}
 
@@ -203,24 +200,10 @@ func (p *page) markHeadersAndFooters() {
 		if inside(*l) || l.hasUnreliableText {
 			continue
 		}
-		gap := max(top-l.box[3], l.box[1]-bottom)
-		l.isHeaderOrFooter = gap > 0.8*l.height || (gap > -0.2*l.height && isPageNumber(l.text()))
+		gap := max(top-l.box.Bottom(), l.box.Top()-bottom)
+		_, isPageNumber := pagetext.PageNumber(l.text())
+		l.isHeaderOrFooter = gap > 0.8*l.height || (gap > -0.2*l.height && isPageNumber)
 	}
-}
-
-// isPageNumber reports whether s is only a number, possibly with punctuation.
-func isPageNumber(s string) bool {
-	digits := 0
-	for _, r := range s {
-		switch {
-		case unicode.IsDigit(r):
-			digits++
-		case unicode.IsLetter(r):
-			return false
-		}
-	}
-
-	return digits > 0 && digits <= 8
 }
 
 func compareFirstLine(a, b imageRegion) int { return cmp.Compare(a.firstLine, b.firstLine) }

@@ -10,11 +10,9 @@ package reflow
 import (
 	"strings"
 
+	"phonghop/shared/pagetext"
 	"phonghop/shared/protocol"
 )
-
-// Box is a rectangle: left, top, right, bottom in points from the page's top left corner.
-type Box = [4]float64
 
 // Kind is the type of a block.
 type Kind int
@@ -34,8 +32,8 @@ type Block struct {
 	Text       string // one paragraph, with single spaces between words
 	ListMarker string // list marker as printed
 	Level      int
-	Box        Box   // location, clipped to the page
-	Lines      []int // ascending 0-based indexes of the source lines; none for a figure
+	Box        pagetext.Box // location, clipped to the page
+	Lines      []int        // ascending 0-based indexes of the source lines; none for a figure
 }
 
 // MaxLinesPerPage is the largest number of lines to reflow. A page with more, such as a drawing, becomes a single
@@ -44,7 +42,7 @@ const MaxLinesPerPage = 1500
 
 // Page reflows a page. width and height are in points. figures is the result of FindFigures, or nil if there is no
 // page image.
-func Page(t protocol.PageText, width, height float64, figures []Box) []Block {
+func Page(t protocol.PageText, width, height float64, figures []pagetext.Box) []Block {
 	p := &page{width: width, height: height, figures: figures, isScan: t.Recognized}
 	p.measureLines(t)
 	if len(p.lines) == 0 {
@@ -75,7 +73,7 @@ func CanReflow(t protocol.PageText) bool {
 // page is the working state while a page is analysed.
 type page struct {
 	width, height  float64
-	figures        []Box
+	figures        []pagetext.Box
 	isScan         bool
 	lines          []line
 	bodyLineHeight float64 // median line height
@@ -90,7 +88,7 @@ type line struct {
 	sourceLineIndexes []int // indexes into the page's lines
 	words             []string
 	wordWidths        []float64 // width of each word in points
-	box               Box
+	box               pagetext.Box
 	height            float64 // median word height
 	bold              bool
 	runeCount         int
@@ -105,45 +103,28 @@ func (l line) text() string { return strings.Join(l.words, " ") }
 
 // imageRegion is an area of the page that is shown as an image.
 type imageRegion struct {
-	box       Box
+	box       pagetext.Box
 	isFigure  bool
 	firstLine int // index in page.lines before which the region is inserted
 }
 
 // wholePageBlock returns the whole page as one image region.
 func (p *page) wholePageBlock() Block {
-	b := Block{Kind: ImageRegion, Box: Box{0, 0, p.width, p.height}}
+	b := Block{Kind: ImageRegion, Box: pagetext.Box{0, 0, p.width, p.height}}
 	for _, l := range p.lines {
 		b.Lines = append(b.Lines, l.sourceLineIndexes...)
 	}
 	return b
 }
 
-func union(a, b Box) Box {
-	return Box{min(a[0], b[0]), min(a[1], b[1]), max(a[2], b[2]), max(a[3], b[3])}
-}
-
-func area(b Box) float64 { return max(b[2]-b[0], 0) * max(b[3]-b[1], 0) }
-
-func intersect(a, b Box) Box {
-	return Box{max(a[0], b[0]), max(a[1], b[1]), min(a[2], b[2]), min(a[3], b[3])}
-}
-
 // overlapFraction returns the fraction of the first box's area that lies inside the second box, from 0 to 1.
-func overlapFraction(a, b Box) float64 {
-	c := intersect(a, b)
-	if c[2] < c[0] || c[3] < c[1] {
+func overlapFraction(a, b pagetext.Box) float64 {
+	c := a.Intersect(b)
+	if c.Width() < 0 || c.Height() < 0 {
 		return 0
 	}
-	if area(a) <= 0 {
+	if a.Area() <= 0 {
 		return 1
 	}
-	return area(c) / area(a)
+	return c.Area() / a.Area()
 }
-
-// onSameLine reports whether two boxes overlap vertically by more than half.
-func onSameLine(a, b Box) bool {
-	return min(a[3], b[3])-max(a[1], b[1]) > 0.5*min(a[3]-a[1], b[3]-b[1])
-}
-
-func overlapsHorizontally(a, b Box) bool { return min(a[2], b[2]) > max(a[0], b[0]) }

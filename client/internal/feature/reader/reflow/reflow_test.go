@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"phonghop/client/internal/feature/reader/reflow"
+	"phonghop/shared/pagetext"
 	"phonghop/shared/protocol"
 )
 
@@ -69,7 +70,7 @@ func TestSplitPageIntoBlocks(t *testing.T) {
 	for _, c := range []struct {
 		name    string
 		lines   []protocol.TextLine
-		figures []reflow.Box
+		figures []pagetext.Box
 		want    []string
 	}{
 		{"nothing", nil, nil, nil},
@@ -236,7 +237,7 @@ func TestSplitPageIntoBlocks(t *testing.T) {
 		{
 			"a figure between paragraphs",
 			[]protocol.TextLine{lineToRightMargin(85, 100), lineToRightMargin(85, 400)},
-			[]reflow.Box{{100, 150, 500, 380}},
+			[]pagetext.Box{{100, 150, 500, 380}},
 			[]string{"p " + some, "cut 0", "p " + some},
 		},
 		{
@@ -248,13 +249,13 @@ func TestSplitPageIntoBlocks(t *testing.T) {
 				lineWithHeight(150, 385, 11, "2025"),
 				lineToRightMargin(85, 440),
 			},
-			[]reflow.Box{{100, 150, 500, 380}},
+			[]pagetext.Box{{100, 150, 500, 380}},
 			[]string{"p " + some + " " + some, "cut 2", "p " + some},
 		},
 		{
 			"a figure at the end comes before the foot",
 			[]protocol.TextLine{lineToRightMargin(85, 100), lineToRightMargin(85, 120), lineAt(300, 810, "3")},
-			[]reflow.Box{{100, 300, 500, 380}},
+			[]pagetext.Box{{100, 300, 500, 380}},
 			[]string{"p " + some + " " + some, "cut 0", "m 3"},
 		},
 		{
@@ -354,7 +355,7 @@ func TestTooManyLinesBecomeOneImageRegion(t *testing.T) {
 	if len(got) != 1 ||
 		got[0].Kind != reflow.ImageRegion ||
 		len(got[0].Lines) != len(p.Lines) ||
-		got[0].Box != (reflow.Box{0, 0, a4Width, a4Height}) {
+		got[0].Box != (pagetext.Box{0, 0, a4Width, a4Height}) {
 		t.Errorf("%d blocks", len(got))
 	}
 }
@@ -370,7 +371,7 @@ func TestCanReflow(t *testing.T) {
 	}
 }
 
-func generatePage(t *rapid.T) (protocol.PageText, []reflow.Box) {
+func generatePage(t *rapid.T) (protocol.PageText, []pagetext.Box) {
 	word := rapid.SampledFrom([]string{
 		"những", "Ủy", "BAN", "-", "1.", "a)", "2.1", "kinh-", "\uf0b7", "\ufffd", "…", "12,5", "שלום", "x", "TRANG",
 		"100",
@@ -398,9 +399,9 @@ func generatePage(t *rapid.T) (protocol.PageText, []reflow.Box) {
 		p.Lines = append(p.Lines, l)
 	}
 
-	var figures []reflow.Box
+	var figures []pagetext.Box
 	for range rapid.IntRange(0, 3).Draw(t, "figures") {
-		figures = append(figures, reflow.Box{
+		figures = append(figures, pagetext.Box{
 			coordinate(a4Width).Draw(t, "l"),
 			coordinate(a4Height).Draw(t, "t"),
 			coordinate(a4Width).Draw(t, "r"),
@@ -472,7 +473,7 @@ func TestReflowKeepsEveryCharacter(t *testing.T) {
 }
 
 // isOnPage reports whether a box lies entirely on the page.
-func isOnPage(b reflow.Box) bool {
+func isOnPage(b pagetext.Box) bool {
 	return b[0] >= 0 && b[1] >= 0 && b[2] <= a4Width && b[3] <= a4Height
 }
 
@@ -493,7 +494,7 @@ func expectedOccurrences(l protocol.TextLine) int {
 }
 
 // assertInside checks that a line's on-page words lie within box.
-func assertInside(t *rapid.T, box reflow.Box, l protocol.TextLine) {
+func assertInside(t *rapid.T, box pagetext.Box, l protocol.TextLine) {
 	for _, w := range l.Words {
 		if !isOnPage(w.Box) {
 			continue

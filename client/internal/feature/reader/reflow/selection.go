@@ -5,6 +5,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"phonghop/shared/pagetext"
 	"phonghop/shared/protocol"
 )
 
@@ -54,7 +55,7 @@ func separatorBetweenLines(
 	case blockOfLine[prevLine] == 0 || blockOfLine[prevLine] != blockOfLine[nextLine]:
 		return "\n"
 	case inImageRegion[prevLine]:
-		if onSameLine(t.Lines[prevLine].Words[0].Box, t.Lines[nextLine].Words[0].Box) {
+		if t.Lines[prevLine].Words[0].Box.IsLevelWith(t.Lines[nextLine].Words[0].Box, pagetext.SameRow) {
 			return "\t"
 		}
 		return "\n"

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"phonghop/shared/pagetext"
 )
 
 // markTableCells marks lines that stand side by side on one baseline as table cells. It skips lines that belong to
@@ -13,10 +15,10 @@ func (p *page) markTableCells() {
 	for i := range p.lines {
 		for k := range i {
 			a, b := &p.lines[i], &p.lines[k]
-			if a.isHeaderOrFooter || b.isHeaderOrFooter || !onSameLine(a.box, b.box) {
+			if a.isHeaderOrFooter || b.isHeaderOrFooter || !a.box.IsLevelWith(b.box, pagetext.SameRow) {
 				continue
 			}
-			if a.inTextColumn && b.inTextColumn && !overlapsHorizontally(a.box, b.box) {
+			if a.inTextColumn && b.inTextColumn && !a.box.OverlapsHorizontally(b.box) {
 				continue // two columns of running text
 			}
 
@@ -32,12 +34,12 @@ func (p *page) markTableCells() {
 func (p *page) markWrappedCells() {
 	for i := range p.lines {
 		l := &p.lines[i]
-		if l.inTable || l.isHeaderOrFooter || l.inTextColumn || l.box[2]-l.box[0] > 0.4*p.width {
+		if l.inTable || l.isHeaderOrFooter || l.inTextColumn || l.box.Width() > 0.4*p.width {
 			continue
 		}
 		l.inTable = slices.ContainsFunc(p.lines[:i], func(o line) bool {
-			gap := l.box[1] - o.box[3]
-			return o.inTable && abs(o.box[0]-l.box[0]) < 0.5*l.height && gap > -0.5*l.height && gap < 0.35*l.height
+			gap := l.box.Top() - o.box.Bottom()
+			return o.inTable && abs(o.box.Left()-l.box.Left()) < 0.5*l.height && gap > -0.5*l.height && gap < 0.35*l.height
 		})
 	}
 }
@@ -61,18 +63,18 @@ func (p *page) markTextColumns() {
 		box := run[0].box
 		words := 0
 		for _, l := range run {
-			box = union(box, l.box)
+			box = box.Union(l.box)
 			words += len(l.words)
 		}
 
 		full := 0
 		for _, l := range run {
-			if l.box[2]-l.box[0] > 0.6*(box[2]-box[0]) {
+			if l.box.Width() > 0.6*box.Width() {
 				full++
 			}
 		}
 
-		if 5*full < 3*len(run) || words < 3*len(run) || box[2]-box[0] < 0.2*p.width {
+		if 5*full < 3*len(run) || words < 3*len(run) || box.Width() < 0.2*p.width {
 			continue
 		}
 
@@ -84,15 +86,15 @@ func (p *page) markTextColumns() {
 
 // isNextInColumn reports whether b is the line after a in a column.
 func isNextInColumn(a, b line) bool {
-	d := b.box[1] - a.box[1]
-	return overlapsHorizontally(a.box, b.box) && d > 0.5*min(a.height, b.height) && d < 3*max(a.height, b.height)
+	d := b.box.Top() - a.box.Top()
+	return a.box.OverlapsHorizontally(b.box) && d > 0.5*min(a.height, b.height) && d < 3*max(a.height, b.height)
 }
 
 // buildImageRegions builds the image regions from figures, table cells and unreliable lines.
 func (p *page) buildImageRegions() {
 	for _, f := range p.figures {
-		f = intersect(f, Box{0, 0, p.width, p.height})
-		if positiveArea(f) > 0 {
+		f = f.Intersect(pagetext.Box{0, 0, p.width, p.height})
+		if f.Area() > 0 {
 			p.regions = append(p.regions, imageRegion{box: f, firstLine: -1, isFigure: true})
 		}
 	}
@@ -124,7 +126,7 @@ func (p *page) assignLinesToRegions() bool {
 			if overlapFraction(l.box, r.box) < 0.5 && !p.isFigureLabel(*l, *r) {
 				continue
 			}
-			if u := union(r.box, l.box); u != r.box {
+			if u := r.box.Union(l.box); u != r.box {
 				r.box = u
 				grew = true
 			}
@@ -139,7 +141,7 @@ func (p *page) assignLinesToRegions() bool {
 // isFigureLabel reports whether a line is small text close to a figure: above it, below it, or beside it like the
 // values of an axis.
 func (p *page) isFigureLabel(l line, r imageRegion) bool {
-	distance := max(r.box[1]-l.box[3], l.box[1]-r.box[3], r.box[0]-l.box[2], l.box[0]-r.box[2])
+	distance := max(r.box.Top()-l.box.Bottom(), l.box.Top()-r.box.Bottom(), r.box.Left()-l.box.Right(), l.box.Left()-r.box.Right())
 	reach := p.bodyLineHeight
 	if !strings.ContainsFunc(l.text(), unicode.IsLetter) { // an axis extends beyond the curve or the bars
 		reach *= 4
@@ -156,7 +158,7 @@ func (p *page) mergeRegions() bool {
 			if n < 0 {
 				break
 			}
-			r.box = union(r.box, out[n].box)
+			r.box = r.box.Union(out[n].box)
 			r.isFigure = r.isFigure || out[n].isFigure
 			out = slices.Delete(out, n, n+1)
 		}
@@ -174,12 +176,12 @@ const maxGapInChart = 160
 // areOneChart reports whether a figure and another region lie above each other with no words between them. A chart
 // falls into such parts, because its curve does not touch its axis, and thin grid lines are not figures.
 func (p *page) areOneChart(a, b imageRegion) bool {
-	between := union(a.box, b.box)
-	between[1] = min(a.box[3], b.box[3])
-	between[3] = max(a.box[1], b.box[1])
+	between := a.box.Union(b.box)
+	between[1] = min(a.box.Bottom(), b.box.Bottom())
+	between[3] = max(a.box.Top(), b.box.Top())
 
 	hasFigure := a.isFigure || b.isFigure
-	if !hasFigure || !overlapsHorizontally(a.box, b.box) || between[3]-between[1] > maxGapInChart {
+	if !hasFigure || !a.box.OverlapsHorizontally(b.box) || between.Height() > maxGapInChart {
 		return false
 	}
 
@@ -188,12 +190,12 @@ func (p *page) areOneChart(a, b imageRegion) bool {
 	})
 }
 
-func (p *page) shouldMerge(a, b Box) bool {
+func (p *page) shouldMerge(a, b pagetext.Box) bool {
 	near := 1.5 * p.bodyLineHeight
-	if a[1]-b[3] > near || b[1]-a[3] > near {
+	if a.Top()-b.Bottom() > near || b.Top()-a.Bottom() > near {
 		return false
 	}
-	return overlapsHorizontally(a, b) || onSameLine(a, b)
+	return a.OverlapsHorizontally(b) || a.IsLevelWith(b, pagetext.SameRow)
 }
 
 // lineIndexToInsertRegionAt returns the index of the text line before which an image region is inserted. This is the
@@ -205,7 +207,7 @@ func (p *page) lineIndexToInsertRegionAt(regionIndex int) int {
 		if l.imageRegionNumber == regionIndex+1 {
 			return i
 		}
-		if below < 0 && !l.isHeaderOrFooter && l.box[1] >= (box[1]+box[3])/2 {
+		if below < 0 && !l.isHeaderOrFooter && l.box.Top() >= box.Middle() {
 			below = i
 		}
 	}
@@ -215,7 +217,7 @@ func (p *page) lineIndexToInsertRegionAt(regionIndex int) int {
 	}
 
 	last := len(p.lines)
-	for last > 0 && p.lines[last-1].isHeaderOrFooter && p.lines[last-1].box[1] > box[3] {
+	for last > 0 && p.lines[last-1].isHeaderOrFooter && p.lines[last-1].box.Top() > box.Bottom() {
 		last-- // place the region before the footer
 	}
 

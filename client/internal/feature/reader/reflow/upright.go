@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 
+	"phonghop/shared/pagetext"
 	"phonghop/shared/protocol"
 )
 
@@ -19,7 +20,7 @@ func Upright(t protocol.PageText, img Image, width, height float64) (protocol.Pa
 		for i := range t.Lines {
 			words := slices.Clone(t.Lines[i].Words)
 			for k, w := range words {
-				words[k].Box = Box{w.Box[1], width - w.Box[2], w.Box[3], width - w.Box[0]}
+				words[k].Box = pagetext.Box{w.Box.Top(), width - w.Box.Right(), w.Box.Bottom(), width - w.Box.Left()}
 			}
 			t.Lines[i].Words = words
 		}
@@ -35,8 +36,8 @@ func quarterTurnsOfText(t protocol.PageText) int {
 	var dx, dy float64
 	for _, l := range t.Lines {
 		if n := len(l.Words); n > 1 {
-			dx = dx + l.Words[n-1].Box[0] - l.Words[0].Box[0]
-			dy = dy + l.Words[n-1].Box[1] - l.Words[0].Box[1]
+			dx = dx + l.Words[n-1].Box.Left() - l.Words[0].Box.Left()
+			dy = dy + l.Words[n-1].Box.Top() - l.Words[0].Box.Top()
 		}
 	}
 
