@@ -23,6 +23,9 @@ var datePattern = lazyPattern(`(?i), ?ngày[ .…]*(\d{1,2})[ .…]*tháng[ .…
 // maxLetterheadRows is the number of rows from the motto to the date.
 const maxLetterheadRows = 7
 
+// maxIssuerLineGap is the largest space between two lines of an issuer, in line heights. An empty line leaves more.
+const maxIssuerLineGap = 1.2
+
 // ReadOrigin finds the number, the date and the issuer on the first page of a document. Like Read, it finds nothing on a scan.
 func ReadOrigin(page protocol.PageText) (out Origin) {
 	rows, _ := withoutDraftMarks(rowsOf(page))
@@ -31,9 +34,10 @@ func ReadOrigin(page protocol.PageText) (out Origin) {
 		return out
 	}
 
-	var left []pagetext.Row
-	for _, r := range rows[top:min(len(rows), top+maxLetterheadRows)] {
+	rows = rows[top:min(len(rows), top+maxLetterheadRows)]
+	for i, r := range rows {
 		if _, _, isHeading := parseHeading(r.Text()); isHeading {
+			rows = rows[:i]
 			break
 		}
 
@@ -42,14 +46,10 @@ func ReadOrigin(page protocol.PageText) (out Origin) {
 				out.Date = day.Format(time.DateOnly)
 			}
 		}
-
-		if cell := leftOf(r.Cells()[0], right); len(cell.Words) > 0 {
-			left = append(left, cell)
-		}
 	}
 
 	out.Number = Read(page).Number
-	out.Issuer = issuerOf(left)
+	out.Issuer = issuerOf(leftColumn(rows, right))
 	return out
 }
 
@@ -65,6 +65,33 @@ func findMotto(rows []pagetext.Row) (index int, left float64) {
 	}
 
 	return -1, 0
+}
+
+// leftColumn returns the rows of the column that is left of the motto, which starts at mottoLeft in rows[0]. The column ends at an
+// empty line, or at a title that is centred on the page. Without a number nothing else separates the issuer from the title.
+func leftColumn(rows []pagetext.Row, mottoLeft float64) (column []pagetext.Row) {
+	maxCentre := mottoLeft
+	for i, r := range rows {
+		whole := r.Cells()[0]
+		cell := leftOf(whole, mottoLeft) // columns that are set with spaces may be one cell
+		if len(cell.Words) == 0 {
+			continue
+		}
+
+		box := cell.Box()
+		isTitle := i > 0 && pagetext.IsCapitals(whole.Text()) && whole.Box().Centre() > maxCentre
+		followsEmptyLine := len(column) > 0 && box.Top()-column[len(column)-1].Box().Bottom() > maxIssuerLineGap*box.Height()
+		if isTitle || followsEmptyLine {
+			break
+		}
+
+		if len(column) == 0 {
+			maxCentre = (box.Centre() + mottoLeft) / 2
+		}
+		column = append(column, cell)
+	}
+
+	return column
 }
 
 // leftOf returns the words of a cell that start left of x.

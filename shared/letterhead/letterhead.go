@@ -44,11 +44,11 @@ func (l Letterhead) Title() string {
 	return title
 }
 
-// kinds lists the headings of documents: those of article 7 of the decree, and of legal and Party documents. A kind
-// comes before any kind that is its prefix.
+// kinds lists the headings of documents: those of article 7 of the decree, of legal and Party documents, and of charters. A
+// kind comes before any kind that is its prefix.
 var kinds = []string{
 	"Báo cáo thẩm tra", "Báo cáo", "Tờ trình", "Nghị quyết", "Quyết định", "Chỉ thị", "Quy chế", "Quy định",
-	"Thông cáo", "Thông báo",
+	"Điều lệ", "Nội quy", "Thông cáo", "Thông báo",
 	"Hướng dẫn", "Chương trình", "Kế hoạch", "Phương án", "Đề án", "Dự án", "Biên bản", "Hợp đồng", "Công điện",
 	"Bản ghi nhớ", "Bản thỏa thuận",
 	"Giấy ủy quyền", "Giấy mời", "Giấy giới thiệu", "Giấy nghỉ phép", "Phiếu gửi", "Phiếu chuyển", "Phiếu báo",
@@ -80,7 +80,9 @@ var (
 	annexNumberPattern   = lazyPattern(`(?i)^(?:số )?([IVX]+|\d{1,2}[a-z]?)(?:[.:]? |[.:]?$)`)
 	// These patterns match a text.FoldedForm.
 	draftPattern = lazyPattern(`^du thao(?: lan(?: thu)? \w+| \d+)?$`)
-	bodyPattern  = lazyPattern(`^(?:kinh gui|can cu|dieu \d|chuong (?:[ivx]+|\d+)\b|phan thu|(?:[ivx]+|\d) )`)
+	// divisionPattern matches the start of a part, a chapter, a section or an article.
+	divisionPattern = lazyPattern(`^(?:dieu \d|phan thu\b|(?:phan|chuong|muc) (?:[ivx]+|\d+)\b)`)
+	openingPattern  = lazyPattern(`^(?:kinh gui|can cu|(?:[ivx]+|\d) )`)
 )
 
 // Read finds the letterhead on the first page of a document. It finds none on a scan, because text recognition misreads
@@ -110,7 +112,12 @@ func Read(page protocol.PageText) (out Letterhead) {
 			break
 		}
 
-		if folded := text.FoldedForm(line); strings.HasPrefix(folded, "kinh gui") || strings.HasPrefix(folded, "can cu") {
+		folded := text.FoldedForm(line)
+		if divisionPattern().MatchString(folded) && pagetext.StartsWithCapital(line) {
+			break // a later heading, such as "QUY ĐỊNH CHUNG", is that of a division
+		}
+
+		if strings.HasPrefix(folded, "kinh gui") || strings.HasPrefix(folded, "can cu") {
 			if out.Number != "" && numberPattern().MatchString(rows[i-1].Text()) && strings.HasPrefix(folded, "kinh gui") {
 				out.Kind = letter // without a subject
 			}
@@ -337,7 +344,8 @@ func startsNewBlock(r pagetext.Row, lines []string) bool {
 		return false
 	}
 
-	startsBody := bodyPattern().MatchString(text.FoldedForm(line)) && startsUpperOrDigit(line)
+	folded := text.FoldedForm(line)
+	startsBody := (openingPattern().MatchString(folded) || divisionPattern().MatchString(folded)) && startsUpperOrDigit(line)
 	if startsBody || line[0] == '(' {
 		return true
 	}

@@ -168,3 +168,29 @@ func TestCommitteeKeepsItsNameIfOnlyItsPlaceIsBold(t *testing.T) {
 		}
 	}
 }
+
+func TestTextBelowALetterheadWithoutANumber(t *testing.T) {
+	const motto = "CỘNG HÒA XÃ HỘI CHỦ NGHĨA VIỆT NAM"
+	const top = "ỦY BAN NHÂN DÂN|" + motto + "\nXÃ AN PHÚ|Độc lập - Tự do - Hạnh phúc\n"
+	const issuer = "ỦY BAN NHÂN DÂN XÃ AN PHÚ"
+	const chapter = "\nChương I\nQUY ĐỊNH CHUNG\n>Điều 1. Tên gọi"
+	for _, c := range []struct{ page, issuer, title string }{
+		{top + "ĐIỀU LỆ\nHỘI TIỂU THƯƠNG CÁC CHỢ" + chapter, issuer, "Điều lệ: HỘI TIỂU THƯƠNG CÁC CHỢ"},
+		{top + "DỰ THẢO|\nNỘI QUY\nCHỢ BẾN LAM" + chapter, issuer, "Dự thảo Nội quy: CHỢ BẾN LAM"},
+		{top + "QUY CHẾ\nLàm việc\n(Kèm theo Quyết định số 5/QĐ-UBND)" + chapter, issuer, "Quy chế: Làm việc"},
+		{top + "PHỤ LỤC II\nDANH MỤC" + chapter, issuer, "Phụ lục II: DANH MỤC"},
+		{top + "QUY ƯỚC CỦA THÔN BẾN LAM" + chapter, issuer, ""},
+		{top + "DANH SÁCH CÁC HỘ\nPHẦN THỨ NHẤT\nBÁO CÁO CHUNG", issuer, ""},
+		{top + "\nHỎA TỐC|", issuer, ""},
+		{motto + "\nĐộc lập - Tự do - Hạnh phúc\nĐƠN ĐỀ NGHỊ HỖ TRỢ SỬA CHỮA CÁC CHỢ DÂN SINH TRONG XÃ", "", ""},
+		{chapter, "", ""},
+	} {
+		page := layOut(c.page)
+		if got := letterhead.ReadOrigin(page).Issuer; got != c.issuer {
+			t.Errorf("%q: issuer %q, want %q", c.page, got, c.issuer)
+		}
+		if got := letterhead.Read(page).Title(); got != c.title {
+			t.Errorf("%q: title %q, want %q", c.page, got, c.title)
+		}
+	}
+}
