@@ -173,8 +173,12 @@ func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, c
 	}
 
 	record, err := p.Documents.Document(ctx, version.Hash)
+	if err != nil {
+		return err
+	}
+
 	offsets := pageOffsets(record.Info.PageSizes, strokes)
-	for _, o := range record.Info.Outline {
+	for _, o := range p.Documents.Outline(ctx, record).Entries {
 		if o.Page >= 1 && o.Page <= len(offsets) && offsets[o.Page-1] < section.Pages {
 			p.bookmarks = append(p.bookmarks, pdfjoin.Bookmark{
 				Title: o.Title,
@@ -184,7 +188,7 @@ func (p *packWriter) addDocument(ctx context.Context, item meeting.AgendaItem, c
 		}
 	}
 
-	return err
+	return nil
 }
 
 // pageOffsets returns how many pages, including blank ones, precede each page of a document in its annotated copy.

@@ -193,7 +193,7 @@ func (s *Service) Delete(ctx context.Context, hash string) error {
 	delete(s.cachedRecordsByHash, hash)
 	s.mu.Unlock()
 	s.pageMaps.removeDocument(hash)
-	s.outlines.removeDocument(hash)
+	s.headings.removeDocument(hash)
 	s.comparisons.removeDocument(hash)
 
 	if err := errors.Join(s.imageCache.removeDocument(hash), s.config.Blobs.Delete(hash)); err != nil {

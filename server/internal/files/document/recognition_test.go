@@ -256,9 +256,13 @@ func TestHeadingsReplaceAnAccidentalOutline(t *testing.T) { // [H19]
 		f, _ := newScanService(t, nil)
 		hash := f.uploadScan(t, "4 pages first")
 		f.recognizeFor(t, 10)
-		for own, want := range map[int]int{1: 4, 2: 2} {
-			if o := f.Outline(t.Context(), Record{Hash: hash, Info: Info{Outline: make([]OutlineEntry, own)}}); len(o.Entries) != want {
-				t.Errorf("with %d entries of its own: %+v, want %d", own, o, want)
+		for _, c := range []struct {
+			title       string
+			count, want int
+		}{{"Mở đầu", 1, 4}, {"Mở đầu", 12, 12}, {"Nơi nhận:", 12, 4}} {
+			own := slices.Repeat([]OutlineEntry{{Title: c.title, Page: 2}}, c.count)
+			if o := f.Outline(t.Context(), Record{Hash: hash, Info: Info{Outline: own}}); len(o.Entries) != c.want {
+				t.Errorf("%+v: %+v", c, o)
 			}
 		}
 	})

@@ -81,7 +81,7 @@ type Service struct {
 	prefetcher      *prefetcher
 	recognitions    recognitionQueue
 	pageMaps        *derivedCache[reanchor.Map]
-	outlines        *derivedCache[Outline]
+	headings        *derivedCache[foundHeadings]
 	comparisons     *derivedCache[protocol.Changes]
 
 	previewMu sync.Mutex // held by Preview
@@ -130,7 +130,7 @@ func New(config Config) (*Service, error) {
 	s.unusedHashesBeingDeleted = map[string]bool{}
 	s.recognitions.taskAdded = make(chan struct{}, 1)
 	s.pageMaps = newDerivedCache[reanchor.Map](s, maxCachedPageMaps)
-	s.outlines = newDerivedCache[Outline](s, maxCachedOutlines)
+	s.headings = newDerivedCache[foundHeadings](s, maxCachedOutlines)
 	s.comparisons = newDerivedCache[protocol.Changes](s, maxCachedComparisons)
 	s.prefetcher = newPrefetcher(s)
 

@@ -23,52 +23,57 @@ const (
 	outlineTimeout = 3 * time.Second
 )
 
+// outlineVersion must be incremented whenever package outline can give another result for a stored document. The server keeps
+// outlines in memory only, but devices cache them.
+const outlineVersion = 1
+
+// DeviceCacheVersion is the render_version of the protocol (SPEC [H20a]). When it increases, devices download their documents again.
+// Unlike RendererVersion, it does not make the server render or extract anything again.
+const DeviceCacheVersion = RendererVersion + outlineVersion
+
 // Outline is the table of contents of a document.
 type Outline struct {
 	Entries       []protocol.OutlineEntry
 	IsProvisional bool // some text has not been read yet
 }
 
-// Outline returns the file's own outline, or the headings in its text if those are far more: a Word file often has a
-// heading style on one or two arbitrary paragraphs. It does not wait for text extraction. The caller must not modify the entries.
-func (s *Service) Outline(ctx context.Context, record Record) (out Outline) {
-	const minDeliberateEntries = 10
+// Outline returns the file's bookmarks or the headings in its text; see outline.Choose. It does not wait for text extraction.
+func (s *Service) Outline(ctx context.Context, record Record) Outline {
+	var bookmarks []protocol.OutlineEntry
 	for _, e := range record.Info.Outline {
-		out.Entries = append(out.Entries, protocol.OutlineEntry(e))
+		bookmarks = append(bookmarks, protocol.OutlineEntry(e))
 	}
 
-	if len(out.Entries) >= minDeliberateEntries {
-		return out
-	}
-
-	found := s.outlineFromText(ctx, record.Hash)
-	if len(found.Entries) <= 3*len(out.Entries) {
-		found.Entries = out.Entries
-	}
-
-	return found
+	found := s.findHeadings(ctx, record.Hash)
+	return Outline{Entries: outline.Choose(bookmarks, found.headings), IsProvisional: found.isProvisional}
 }
 
-func (s *Service) outlineFromText(ctx context.Context, hash string) Outline {
+// foundHeadings are the first MaxOutlineEntries headings in the text of a document.
+type foundHeadings struct {
+	headings      []outline.Heading
+	isProvisional bool
+}
+
+func (s *Service) findHeadings(ctx context.Context, hash string) foundHeadings {
 	if s.prefetcher.isExtracting(hash) {
-		return Outline{IsProvisional: true}
+		return foundHeadings{isProvisional: true}
 	}
 
 	ctx, cancel := context.WithTimeout(ctx, outlineTimeout)
 	defer cancel()
 
-	out, err := s.outlines.load(ctx, hash, hash, func() (Outline, bool, error) {
+	out, err := s.headings.load(ctx, hash, hash, func() (foundHeadings, bool, error) {
 		pages, isProvisional, err := s.loadPageTexts(ctx, hash)
-		found := Outline{IsProvisional: isProvisional}
-		headings := outline.Find(pages)
-		for _, h := range headings[:min(len(headings), MaxOutlineEntries)] {
+		found := foundHeadings{isProvisional: isProvisional}
+		all := outline.Find(pages)
+		for _, h := range all[:min(len(all), MaxOutlineEntries)] {
 			h.Title = CleanTitle(h.Title)
-			found.Entries = append(found.Entries, h.OutlineEntry)
+			found.headings = append(found.headings, h)
 		}
 		return found, isProvisional, err
 	})
 	if err != nil { // the document can be read without an outline, and the client asks again
-		return Outline{IsProvisional: true}
+		return foundHeadings{isProvisional: true}
 	}
 
 	return out

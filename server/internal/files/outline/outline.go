@@ -1,5 +1,5 @@
 // Package outline finds the headings of a Vietnamese official document in its text: Phần, Chương, Mục, Điều and Phụ lục
-// (Decree 30/2020, Appendix I), and numbered headings. It has no I/O.
+// (Decree 30/2020, Appendix I), and numbered headings. It chooses between these and the file's bookmarks. It has no I/O.
 package outline
 
 import (
@@ -201,7 +201,7 @@ func titleFrom(lines []line, i int, title string) string {
 	for n := i + 1; n < min(len(lines), i+1+maxTitleLines) && continuesTitle(title, lines[n-1], lines[n]); n++ {
 		title += " " + lines[n].text
 	}
-	words := strings.Fields(strings.TrimRight(title, ".:; "))
+	words := strings.Fields(strings.TrimRight(title, ".:;/ "))
 	if len(words) > maxTitleWords {
 		return strings.Join(words[:maxTitleWords], " ") + "…"
 	}

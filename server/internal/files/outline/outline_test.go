@@ -13,7 +13,7 @@ func pageOf(content string) pagetext.Page {
 	p := pagetext.Page{Width: 595, Height: 842}
 	for n, row := range strings.Split(content, "\n") {
 		for column, cell := range strings.Split(strings.Trim(row, "*>"), "\t") {
-			l := protocol.TextLine{Bold: row[0] == '*'}
+			l := protocol.TextLine{Bold: strings.HasPrefix(row, "*")}
 			x := float64(85 + 200*column)
 			y := float64(80 + 16*n)
 			for w := range strings.FieldsSeq(cell) {
@@ -38,7 +38,7 @@ func TestFind(t *testing.T) {
 			"*PHẦN THỨ NHẤT\n*Chương I\n*QUY ĐỊNH\n*CHUNG\n*Mục 1. GIÁ\n*Điều 1. Phạm vi>\n*Ủy quyền\nNội dung.\n*PHỤ LỤC\n*DANH MỤC",
 			"Phần thứ nhất|-Chương I. QUY ĐỊNH CHUNG|--Mục 1. GIÁ|---Điều 1. Phạm vi Ủy quyền|Phụ lục. DANH MỤC",
 		},
-		"decision": {"QUYẾT ĐỊNH:\nĐiều 1. Phê duyệt>\ndự toán.\nĐiều 2a: Giao Sở.", "Điều 1. Phê duyệt dự toán|Điều 2a. Giao Sở"},
+		"decision": {"QUYẾT ĐỊNH:\nĐiều 1. Phê duyệt>\ndự toán.\nĐiều 2a: Giao Sở./.", "Điều 1. Phê duyệt dự toán|Điều 2a. Giao Sở"},
 		"report": {
 			"*I.\tKẾT QUẢ\n*1. Kinh tế\n*1.1. Thuế\n2. Giao Sở chủ trì.\n*II- NHIỆM VỤ",
 			"I. KẾT QUẢ|-1. Kinh tế|--1.1. Thuế|II. NHIỆM VỤ",
@@ -64,6 +64,53 @@ func TestFind(t *testing.T) {
 		var got []string
 		for _, h := range Find([]pagetext.Page{p}) {
 			got = append(got, strings.Repeat("-", h.Level)+h.Title)
+		}
+		if strings.Join(got, "|") != c.want {
+			t.Errorf("%s: %q, want %s", name, got, c.want)
+		}
+	}
+}
+
+func TestChoose(t *testing.T) { // [H19]
+	const decision = "*QUYẾT ĐỊNH\n*Điều 1. Phí\n*Điều 2. Giá\f*Điều 3. Hiệu lực\nNơi nhận:\tCHỦ TỊCH"
+	const articles = "Điều 1. Phí|Điều 2. Giá|Điều 3. Hiệu lực"
+	const report = "*Mở đầu\n*1. Thuế\n*2. Phí\f*Kết quả\f*PHỤ LỤC"
+
+	// A form feed starts a page, also in the bookmarks.
+	for name, c := range map[string]struct{ text, bookmarks, want string }{
+		"no bookmarks":      {decision, "", articles},
+		"styles for layout": {decision, "QUYẾT ĐỊNH|Về phí chợ|ỦY BAN NHÂN DÂN XÃ|QUYẾT ĐỊNH:\fNơi nhận:|- Như Điều 3;|CHỦ TỊCH", articles},
+		"many recipients":   {decision, "\fNơi nhận:" + strings.Repeat("|Sở Tài chính", 12), articles},
+		"only the signer":   {decision, "\fTM. ỦY BAN NHÂN DÂN|Lê Minh", articles},
+		"styled sentences":  {decision, "\f" + strings.Repeat("a) Giao Sở chủ trì;|", 12), articles},
+		"some articles":     {decision, "Điều 1. Phí\fĐiều 3. Hiệu lực", articles},
+		"articles and form": {decision, "QUYẾT ĐỊNH|Điều 1. Phí|Điều 2. Giá\fĐiều 3. Hiệu lực|CHỦ TỊCH", articles},
+		"all articles":      {decision, "Phí|Giá\fHiệu lực", "Phí|Giá|Hiệu lực"},
+		"one for each page": {decision + "\fa\fb\fc", "Page 1\fPage 2\fPage 3\fPage 4\fPage 5", articles},
+		"numbered report":   {"*I. KẾT QUẢ\n*II. KIẾN NGHỊ", "BÁO CÁO|Tình hình chợ|Tháng 12", "I. KẾT QUẢ|II. KIẾN NGHỊ"},
+		"unnumbered report": {report, "Mở đầu\fKết quả", "Mở đầu|Kết quả"},
+		"report and signer": {report, "Mở đầu\fKết quả|GIÁM ĐỐC|Lê Minh\fSố liệu", "Mở đầu|Kết quả|Số liệu"},
+		"report and draft":  {"a\fb\fc\f*Điều 1. Phí", "Mở đầu\fKết quả\fDự thảo", "Mở đầu|Kết quả|Dự thảo"},
+		"collection":        {strings.Repeat(decision+"\f", 11), strings.Repeat("QĐ\f\f", 10) + "QĐ", strings.Repeat("QĐ|", 10) + "QĐ"},
+		"empty paragraph":   {report, "Mở đầu| \fKết quả", "Mở đầu|Kết quả"},
+		"letter":            {"Kính gửi: Các sở", "Kính gửi: Các sở|Nơi nhận:|CHỦ TỊCH", ""},
+		"unread scan":       {"", "Tờ trình\fChủ tịch và Phó Chủ tịch", "Tờ trình|Chủ tịch và Phó Chủ tịch"},
+	} {
+		var pages []pagetext.Page
+		for content := range strings.SplitSeq(c.text, "\f") {
+			pages = append(pages, pageOf(content))
+		}
+
+		var bookmarks []protocol.OutlineEntry
+		for n, titles := range strings.Split(c.bookmarks, "\f") {
+			for _, title := range strings.FieldsFunc(titles, func(r rune) bool { return r == '|' }) {
+				bookmarks = append(bookmarks, protocol.OutlineEntry{Title: title, Page: n + 1})
+			}
+		}
+
+		var got []string
+		for _, e := range Choose(bookmarks, Find(pages)) {
+			got = append(got, e.Title)
 		}
 		if strings.Join(got, "|") != c.want {
 			t.Errorf("%s: %q, want %s", name, got, c.want)
