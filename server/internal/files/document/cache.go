@@ -20,7 +20,7 @@ import (
 )
 
 // RendererVersion must be incremented whenever rendering or text extraction improves. A new value invalidates the
-// server's image cache. It also invalidates the clients' caches, because the version is part of each image URL.
+// server's image cache. It also invalidates the clients' caches, through DeviceCacheVersion.
 const RendererVersion = 7
 
 // imageCache is a size-limited LRU disk cache of rendered images. Files are written atomically. A file corrupted by a

@@ -115,7 +115,7 @@ func (s *socketSession) handleHello(ctx context.Context, m protocol.Message) err
 		Program:        s.handler.ProgramVersion,
 		Address:        s.conn.advertisedAddress,
 		StandbyAddress: s.handler.fallbackAddress(),
-		RenderVersion:  document.RendererVersion,
+		RenderVersion:  document.DeviceCacheVersion,
 	})
 
 	return s.subscribe(ctx, m.StreamPositions)
