@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/engine"
-	"phonghop/server/internal/web/admission"
 	"phonghop/server/servertest"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"

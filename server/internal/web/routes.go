@@ -5,9 +5,9 @@ import (
 	"net/http"
 	"time"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/export"
 	"phonghop/server/internal/notify/mailqueue"
-	"phonghop/server/internal/web/admission"
 	"phonghop/server/internal/web/api"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"

@@ -15,12 +15,12 @@ import (
 	"strings"
 	"time"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/export"
 	"phonghop/server/internal/files/annotate"
 	"phonghop/server/internal/files/confidential"
 	"phonghop/server/internal/files/document"
 	"phonghop/server/internal/officialdocs/signing"
-	"phonghop/server/internal/web/admission"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/ink"
 	"phonghop/shared/domain/meeting"

@@ -14,11 +14,11 @@ import (
 	"strconv"
 	"time"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/engine/privatenotes"
 	"phonghop/server/internal/files/confidential"
 	"phonghop/server/internal/files/document"
-	"phonghop/server/internal/web/admission"
 	"phonghop/server/internal/web/audittrail"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"

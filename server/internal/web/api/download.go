@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"phonghop/server/internal/web/admission"
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/web/httpx"
 )
 

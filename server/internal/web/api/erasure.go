@@ -3,9 +3,9 @@ package api
 import (
 	"context"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/files/erasure"
 	"phonghop/server/internal/store/blob"
-	"phonghop/server/internal/web/admission"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/roster"
 	"phonghop/shared/protocol"

@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/engine/ballotbox"
@@ -23,7 +24,6 @@ import (
 	"phonghop/server/internal/officialdocs/record"
 	"phonghop/server/internal/officialdocs/signing"
 	"phonghop/server/internal/store/blob"
-	"phonghop/server/internal/web/admission"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"slices"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/store/kvstore"
-	"phonghop/server/internal/web/admission"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"

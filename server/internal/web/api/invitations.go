@@ -5,12 +5,12 @@ import (
 	"net/http"
 	"slices"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/notify/distribution"
 	"phonghop/server/internal/notify/invite"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/officialdocs/generator"
 	"phonghop/server/internal/store/kvstore"
-	"phonghop/server/internal/web/admission"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/roster"

@@ -8,9 +8,9 @@ import (
 	"io"
 	"slices"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/export/notespdf"
 	"phonghop/server/internal/files/confidential"
-	"phonghop/server/internal/web/admission"
 	"phonghop/shared/domain/reanchor"
 	"phonghop/shared/notesummary"
 

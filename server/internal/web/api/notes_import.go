@@ -7,9 +7,9 @@ import (
 	"os"
 	"path/filepath"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/files/confidential"
 	"phonghop/server/internal/files/document"
-	"phonghop/server/internal/web/admission"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/protocol"
 )

@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/engine"
@@ -22,7 +23,6 @@ import (
 	"phonghop/server/internal/ops/restorestate"
 	"phonghop/server/internal/statistics"
 	"phonghop/server/internal/store/kvstore"
-	"phonghop/server/internal/web/admission"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"

@@ -7,9 +7,9 @@ import (
 	"log/slog"
 	"net/http"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/files/signature/trust"
 	"phonghop/server/internal/officialdocs/signing"
-	"phonghop/server/internal/web/admission"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"

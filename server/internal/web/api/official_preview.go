@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"strconv"
 
-	"phonghop/server/internal/web/admission"
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"

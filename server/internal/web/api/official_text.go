@@ -9,10 +9,10 @@ import (
 	"slices"
 	"strings"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/server/internal/officialdocs/generator"
-	"phonghop/server/internal/web/admission"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"

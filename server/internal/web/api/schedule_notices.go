@@ -10,10 +10,10 @@ import (
 	"sync"
 	"time"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/store/kvstore"
-	"phonghop/server/internal/web/admission"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/protocol"
 )

@@ -8,9 +8,9 @@ import (
 	"net/http"
 	"slices"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/export/orgsheet"
-	"phonghop/server/internal/web/admission"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"

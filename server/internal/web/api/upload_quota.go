@@ -6,7 +6,7 @@ import (
 	"net/http"
 	"time"
 
-	"phonghop/server/internal/web/admission"
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 )

@@ -10,7 +10,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"phonghop/server/internal/web/admission"
+	"phonghop/server/internal/admission"
 )
 
 func enter(t *testing.T, c *admission.Controller, kind admission.Kind, person string) *admission.Ticket {
