@@ -59,7 +59,7 @@ func (c demoCommand) Run(ctx context.Context, out io.Writer, log *slog.Logger) (
 	}
 
 	if past != nil {
-		if past.API, err = f.LocalAPI(ctx, log); err != nil {
+		if past.Documents, err = f.NewOfflineOfficialDocs(programVersion(), log); err != nil {
 			return err
 		}
 	}

@@ -28,6 +28,7 @@ import (
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/mailqueue/smtptest"
 	"phonghop/server/internal/notify/reminder"
+	"phonghop/server/internal/officialdocs"
 	"phonghop/server/internal/statistics"
 	"phonghop/server/internal/store/blob"
 	"phonghop/server/internal/store/codec"
@@ -85,7 +86,8 @@ type Room struct {
 	serveDone  chan struct{}
 	stopJobs   func()
 	clocks
-	settings reminder.Settings
+	settings     reminder.Settings
+	officialDocs *officialdocs.Service
 }
 
 // IDs of the people in a new room, and their common PIN.
@@ -299,6 +301,10 @@ func (r *Room) Start() {
 	}
 
 	figures := statistics.New(r.services.Registry, r.services.KV, "test")
+	if r.officialDocs, err = r.services.NewOfficialDocs(mailQueue, figures, r.annotator(), r.deps.Logger); err != nil {
+		r.t.Fatal(err)
+	}
+
 	var running sync.WaitGroup
 	r.stopJobs = func() {
 		cancel()
@@ -333,6 +339,8 @@ func (r *Room) Start() {
 		APIKeys:           apiKeys,
 		Webhooks:          webhooks,
 		Statistics:        figures,
+		OfficialDocs:      r.officialDocs,
+		Admission:         r.services.Admission,
 		Erasure:           r.services.Erasure,
 		Approvals:         r.services.Approvals,
 		Confidential:      r.services.Confidential,
@@ -498,6 +506,9 @@ func (r *Room) DropConnections() { r.listener.resetAllConns() }
 
 // Services returns the room's services, for direct calls.
 func (r *Room) Services() *app.Services { return r.services }
+
+// OfficialDocs returns the service for official documents. A restart replaces it.
+func (r *Room) OfficialDocs() *officialdocs.Service { return r.officialDocs }
 
 // EventLog returns the event log of a room in SQLite, for fault injection.
 func (r *Room) EventLog() *sqlitetest.FaultyLog {

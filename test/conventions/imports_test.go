@@ -145,9 +145,15 @@ var importRules = []importRule{
 	},
 	{
 		reason:    "official documents are made from the record alone",
-		packages:  "server/internal/officialdocs",
+		packages:  "server/internal/officialdocs/*",
 		scope:     direct,
-		forbidden: "server/internal/engine",
+		forbidden: "server/internal/engine server/internal/officialdocs$",
+	},
+	{
+		reason:    "the service for official documents works without HTTP",
+		packages:  "server/internal/officialdocs$ server/internal/app/sample",
+		scope:     direct,
+		forbidden: "net/http server/internal/web",
 	},
 	{
 		reason:    "the parts of the HTTP server share code through httpx; only the API uses the WebSocket hub",

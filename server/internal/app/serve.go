@@ -142,12 +142,34 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		return nil, err
 	}
 
+	officialDocs, err := dataDir.NewOfficialDocs(s.mail, s.statistics, dataDir.documentTools.pdfPool, options.Log)
+	if err != nil {
+		return nil, err
+	}
+
 	client, err := loadBrowserClient(options.Log)
 	if err != nil {
 		return nil, err
 	}
 
-	handler := dataDir.withServices(web.Config{
+	handler := web.Config{
+		Registry:          dataDir.Registry,
+		Accounts:          dataDir.Accounts,
+		Approvals:         dataDir.Approvals,
+		AuditLog:          dataDir.AuditLog,
+		KV:                dataDir.KV,
+		Documents:         dataDir.Documents,
+		Annotator:         dataDir.documentTools.pdfPool,
+		Ballots:           dataDir.Ballots,
+		Notes:             dataDir.Notes,
+		Erasure:           dataDir.Erasure,
+		Confidential:      dataDir.Confidential,
+		Installers:        dataDir.Installers,
+		Restore:           dataDir.Restore,
+		RoomID:            dataDir.RoomID,
+		Now:               dataDir.Clock.Now,
+		Admission:         dataDir.Admission,
+		OfficialDocs:      officialDocs,
 		Mail:              s.mail,
 		ProgramVersion:    options.ProgramVersion,
 		Directory:         s.clusterDirectoryForAPI(),
@@ -170,7 +192,7 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 		CheckHealth:       s.runHealthChecks,
 		Alerts:            func() *protocol.MaintenanceAlerts { return s.maintenanceAlerts(dataDir.Clock.Now()) },
 		RecentLogs:        func() []protocol.LogEntry { return logbuffer.Entries(options.Log) },
-	})
+	}
 
 	handler.Backups = s.backupsForAPI()
 	handler.LastPostgresBackup = dataDir.lastPostgresBackup()
@@ -195,38 +217,6 @@ func New(ctx context.Context, dataDir *DataDir, options Options) (*Server, error
 	}
 
 	return s, nil
-}
-
-// withServices returns c with the room's services.
-func (f *DataDir) withServices(c web.Config) web.Config {
-	c.Registry = f.Registry
-	c.Accounts = f.Accounts
-	c.Approvals = f.Approvals
-	c.AuditLog = f.AuditLog
-	c.KV = f.KV
-	c.Documents = f.Documents
-	c.Annotator = f.documentTools.pdfPool
-	c.Ballots = f.Ballots
-	c.Notes = f.Notes
-	c.Erasure = f.Erasure
-	c.Confidential = f.Confidential
-	c.Installers = f.Installers
-	c.Restore = f.Restore
-	c.RoomID = f.RoomID
-	c.Now = f.Clock.Now
-
-	return c
-}
-
-// LocalAPI returns the HTTP API for official documents, for requests from this process to a room that is not being served.
-// It sends no e-mail. Other routes may lack their services.
-func (f *DataDir) LocalAPI(ctx context.Context, log *slog.Logger) (http.Handler, error) {
-	provider, err := f.OpenIdentityProvider(ctx, f.Clock.Now, log)
-	if err != nil {
-		return nil, err
-	}
-	mail := mailqueue.New(mailqueue.Config{Store: f.Mail, KV: f.KV, Now: f.Clock.Now, Log: log})
-	return web.New(f.withServices(web.Config{Identity: provider, Mail: mail, Log: log}))
 }
 
 // backupsForAPI returns nil if the server makes no backups.

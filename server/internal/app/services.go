@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"time"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/audit"
 	"phonghop/server/internal/auth/audit/changes"
@@ -83,6 +84,7 @@ type Services struct {
 	Confidential *confidential.Service
 	Installers   *installers.Store
 	Restore      *restorestate.State
+	Admission    *admission.Controller
 
 	directory Directory       // nil on a single server
 	secrets   secretkey.Store // is KV
@@ -210,6 +212,7 @@ func newServices(ctx context.Context, deps Dependencies, clock *roomclock.Clock)
 		Erasure:    eraser,
 		Installers: installers.NewStore(deps.KV, deps.Blobs, deps.DataDir),
 		Restore:    restored,
+		Admission:  &admission.Controller{},
 		directory:  deps.Directory,
 	}
 

@@ -51,6 +51,43 @@ func (r *MeetingReader) VisibleState(ctx context.Context, person, id string) (vi
 	return visible, ok, nil
 }
 
+// StateForSecretaryOrChair is like VisibleState for a secretary or chair of the meeting. It refuses other participants with
+// meeting.NotAllowed, and everybody else with meeting.NotFound.
+func (r *MeetingReader) StateForSecretaryOrChair(ctx context.Context, person meeting.PersonID, id string) (meeting.State, error) {
+	state, ok, err := r.VisibleState(ctx, string(person), id)
+	p := state.People[person]
+	switch {
+	case err != nil:
+		return meeting.State{}, err
+	case !ok:
+		return meeting.State{}, &meeting.Refusal{Code: meeting.NotFound}
+	case !p.HasRole(meeting.Secretary) && !p.HasRole(meeting.Chair):
+		return meeting.State{}, &meeting.Refusal{Code: meeting.NotAllowed}
+	}
+
+	return state, nil
+}
+
+// MainStreamState returns the part of a meeting's state that is in its main stream. It refuses with meeting.NotFound if the person
+// may not read that stream, or if the purpose is not meeting.ForMeeting.
+func (r *MeetingReader) MainStreamState(ctx context.Context, person meeting.PersonID, id string) (meeting.State, error) {
+	views, err := r.View(ctx, string(person), id)
+	if err != nil {
+		return meeting.State{}, err
+	}
+
+	for _, v := range views {
+		if v.Stream == protocol.MeetingStream(id) {
+			state, err := (meeting.State{}).Restore(meeting.MeetingStream(), v.Snapshot)
+			if err != nil || state.Purpose == meeting.ForMeeting {
+				return state, err
+			}
+		}
+	}
+
+	return meeting.State{}, &meeting.Refusal{Code: meeting.NotFound}
+}
+
 // MeetingTitle returns a meeting's title, or "" if it cannot be loaded. It checks no permissions.
 func (r *MeetingReader) MeetingTitle(ctx context.Context, id string) string {
 	s, _ := r.actors.committedStateOf(ctx, id)

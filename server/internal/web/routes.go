@@ -5,7 +5,6 @@ import (
 	"net/http"
 	"time"
 
-	"phonghop/server/internal/admission"
 	"phonghop/server/internal/export"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/web/api"
@@ -22,12 +21,11 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 	router := s.router
 	auth := s.router.Auth
 	responder := s.router.Responder
-	admit := &admission.Controller{}
 
 	people := &api.PeopleHandler{
 		Identity:       c.Identity,
 		Workbooks:      c.Annotator,
-		Admission:      admit,
+		Admission:      c.Admission,
 		Auth:           auth,
 		Registry:       c.Registry,
 		Accounts:       c.Accounts,
@@ -91,7 +89,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		Confidential: c.Confidential,
 		Notes:        c.Notes,
 		Annotator:    c.Annotator,
-		Admission:    admit,
+		Admission:    c.Admission,
 		Log:          c.Log,
 		Now:          c.Now,
 	}
@@ -107,7 +105,7 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 	}).Register(router)
 
 	(&api.ClockHandler{Clock: c.Registry.Clock(), AuditLog: c.AuditLog}).Register(router)
-	(&api.ErasureHandler{Service: c.Erasure, Admission: admit}).Register(router)
+	(&api.ErasureHandler{Service: c.Erasure, Admission: c.Admission}).Register(router)
 	(&api.IntegrationHandler{
 		Service:   &integration.Service{Registry: c.Registry, KV: c.KV, Translate: responder.Translator.FormatVietnamese},
 		Keys:      c.APIKeys,
@@ -117,38 +115,41 @@ func (s *Server) registerRoutes(c Config, trail *audittrail.Trail) {
 		Responder: responder,
 	}).Register(router)
 
-	reports := &api.OfficialHandler{
-		Worker:      c.Annotator,
-		Statistics:  c.Statistics,
-		Admission:   admit,
-		Restore:     c.Restore,
-		AuditLog:    c.AuditLog,
-		Accounts:    c.Accounts,
-		Registry:    c.Registry,
-		KV:          c.KV,
-		Documents:   c.Documents,
-		Mail:        c.Mail,
-		Translator:  responder.Translator,
-		Room:        c.RoomID,
-		Fingerprint: c.Fingerprint,
-		Code:        c.FingerprintCode,
-		Now:         c.Now,
-	}
-
-	reports.Register(router)
-	(&api.StatisticsHandler{Official: reports}).Register(router)
-	(&api.SigningHandler{Official: reports, Auth: auth, Worker: c.Annotator}).Register(router)
+	(&api.OfficialHandler{Service: c.OfficialDocs, Admission: c.Admission}).Register(router)
+	(&api.InvitationHandler{Service: c.OfficialDocs}).Register(router)
+	(&api.SigningHandler{Service: c.OfficialDocs, Registry: c.Registry, Auth: auth}).Register(router)
+	(&api.StatisticsHandler{Statistics: c.Statistics, Official: c.OfficialDocs, Admission: c.Admission}).Register(router)
+	(&api.HandoutHandler{
+		Registry:        c.Registry,
+		Accounts:        c.Accounts,
+		Admission:       c.Admission,
+		RoomID:          c.RoomID,
+		Fingerprint:     c.Fingerprint,
+		FingerprintCode: c.FingerprintCode,
+		Now:             c.Now,
+	}).Register(router)
 
 	(&api.ExportHandler{
 		Auth:           auth,
 		Documents:      documents,
-		Official:       reports,
+		Official:       c.OfficialDocs,
+		Registry:       c.Registry,
+		KV:             c.KV,
 		Ballots:        c.Ballots,
 		ProgramVersion: c.ProgramVersion,
 		Approvals:      approvals,
 	}).Register(router)
 
-	(&api.TaskHandler{Registry: c.Registry, Accounts: c.Accounts, KV: c.KV, Restore: c.Restore, Now: c.Now}).Register(router)
+	(&api.TaskHandler{
+		Registry:  c.Registry,
+		Accounts:  c.Accounts,
+		KV:        c.KV,
+		Restore:   c.Restore,
+		Official:  c.OfficialDocs,
+		Admission: c.Admission,
+		Now:       c.Now,
+	}).Register(router)
+
 	(&pages.Handler{
 		Identity:          c.Identity,
 		Confidential:      c.Confidential,

@@ -11,6 +11,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/auth/apikey"
 	"phonghop/server/internal/auth/audit"
@@ -24,6 +25,7 @@ import (
 	"phonghop/server/internal/files/erasure"
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/notify/webhook"
+	"phonghop/server/internal/officialdocs"
 	"phonghop/server/internal/ops/restorestate"
 	"phonghop/server/internal/roomclock"
 	"phonghop/server/internal/statistics"
@@ -54,12 +56,15 @@ type Config struct {
 	Webhooks  *webhook.Service
 	Identity  *identity.Service
 	Restore   *restorestate.State
+	Admission *admission.Controller
 
 	// Installers holds the native clients that the join page offers.
 	Installers *installers.Store
 
 	// Confidential enforces the rules of confidential documents.
 	Confidential *confidential.Service
+	// OfficialDocs generates, signs and issues official documents, and sends invitations.
+	OfficialDocs *officialdocs.Service
 	// Statistics computes the figures of meetings.
 	Statistics *statistics.Service
 	Erasure    *erasure.Service

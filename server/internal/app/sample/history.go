@@ -3,7 +3,6 @@ package sample
 import (
 	"context"
 	"fmt"
-	"net/http"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -12,11 +11,11 @@ import (
 	"phonghop/server/internal/app"
 	"phonghop/server/internal/app/demodata"
 	"phonghop/server/internal/engine"
+	"phonghop/server/internal/officialdocs"
 	"phonghop/shared/datefmt"
 	"phonghop/shared/domain/attendance"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
-	"phonghop/shared/domain/roster"
 	"phonghop/shared/domain/task"
 	"phonghop/shared/domain/workday"
 )
@@ -32,8 +31,8 @@ func (c *Clock) set(t time.Time) { c.offset.Store(int64(time.Until(t))) }
 
 // Past is what Seed needs to record the office's earlier work. Both fields belong to the room that is seeded.
 type Past struct {
-	Clock *Clock
-	API   http.Handler
+	Clock     *Clock
+	Documents *officialdocs.Service
 }
 
 // The people who run the past meetings.
@@ -69,7 +68,7 @@ func pastStart(day time.Time, daysAgo int) time.Time {
 func (h *history) record(ctx context.Context, day time.Time) error {
 	defer h.Clock.offset.Store(0)
 
-	documents := &issuer{history: h, tokens: map[roster.PersonID]string{}, keys: map[string]signingKey{}}
+	documents := &issuer{history: h, keys: map[string]signingKey{}}
 	h.steps = []step{{pastStart(day, 5), h.fillLibrary}, {pastStart(day, 2), h.openConsultation}}
 	for n, m := range demodata.PastMeetings() {
 		h.plan(n, m, pastStart(day, m.DaysAgo), documents)

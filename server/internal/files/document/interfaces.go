@@ -7,6 +7,7 @@ import (
 	"os"
 
 	"phonghop/server/internal/store/blob"
+	"phonghop/shared/protocol"
 	"phonghop/shared/text"
 )
 
@@ -18,6 +19,32 @@ type Record struct {
 	Hash      string // SHA-256 of the file, 64 lower-case hexadecimal digits
 	SizeBytes int64
 	Info      Info
+}
+
+// Describe returns the size of the file and the warnings of its conversion.
+func (r Record) Describe() protocol.UploadResponse {
+	response := protocol.UploadResponse{
+		Hash:                r.Hash,
+		Pages:               r.Info.PageCount(),
+		Bytes:               r.SizeBytes,
+		MissingGlyphs:       r.Info.MissingGlyphs,
+		CommentsUnread:      r.Info.CommentsUnread,
+		SubstitutedFonts:    r.Info.ReplacedFonts,
+		LegacyTextConverted: r.Info.LegacyTextConverted,
+		MissingTextCount:    r.Info.MissingTextCount,
+		Omissions:           r.Info.Omissions,
+	}
+
+	for _, loss := range r.Info.MissingText {
+		response.MissingText = append(response.MissingText, protocol.MissingText{
+			Place: string(loss.Place),
+			Ref:   loss.Ref,
+			Start: loss.Start,
+			Words: loss.Words,
+		})
+	}
+
+	return response
 }
 
 // OriginalFile describes the uploaded file that a document was converted from.

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"phonghop/server/internal/admission"
+	"phonghop/server/internal/officialdocs"
 	"phonghop/server/internal/web/httpx"
 )
 
@@ -34,16 +35,31 @@ func sendGenerated(r httpx.Request, name string, write func(io.Writer) error) er
 	return err
 }
 
-// sendLarge is like sendGenerated, but first waits until no other large document is being generated.
-func (h *OfficialHandler) sendLarge(r httpx.Request, name string, write func(io.Writer) error) error {
-	ticket, err := h.Admission.Enter(r.Context(), admission.Generate, r.Caller.ID())
+// sendAdmitted is like sendGenerated. For a large file, it first waits until no other large one is being generated.
+func sendAdmitted(r httpx.Request, admit *admission.Controller, file officialdocs.File) error {
+	if !file.IsLarge {
+		return sendGenerated(r, file.Name, file.Write)
+	}
+
+	ticket, err := admit.Enter(r.Context(), admission.Generate, r.Caller.ID())
 	if err != nil {
 		return err
 	}
 	defer ticket.Close()
 
-	return sendGenerated(r, name, func(w io.Writer) error {
+	return sendGenerated(r, file.Name, func(w io.Writer) error {
 		defer ticket.Release()
-		return write(w)
+		return file.Write(w)
 	})
+}
+
+// download returns a handler that sends the file that generate returns.
+func download(admit *admission.Controller, generate func(httpx.Request) (officialdocs.File, error)) func(httpx.Request) error {
+	return func(r httpx.Request) error {
+		file, err := generate(r)
+		if err != nil {
+			return err
+		}
+		return sendAdmitted(r, admit, file)
+	}
 }

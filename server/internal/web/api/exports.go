@@ -20,10 +20,11 @@ import (
 	"phonghop/server/internal/export"
 	"phonghop/server/internal/files/annotate"
 	"phonghop/server/internal/files/document"
+	"phonghop/server/internal/officialdocs"
 	"phonghop/server/internal/officialdocs/generator"
-	"phonghop/server/internal/officialdocs/record"
 	"phonghop/server/internal/officialdocs/signing"
 	"phonghop/server/internal/store/blob"
+	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
@@ -40,7 +41,9 @@ const maxExportsPerPerson = 4
 type ExportHandler struct {
 	Auth           *httpx.Authenticator
 	Documents      *DocumentHandler
-	Official       *OfficialHandler
+	Official       *officialdocs.Service
+	Registry       *engine.Registry
+	KV             kvstore.Store
 	Ballots        *ballotbox.Service // nil disables secret votes
 	ProgramVersion string
 	Approvals      *export.Approvals
@@ -102,7 +105,7 @@ var errTooManyExports = httpx.NewError(http.StatusTooManyRequests, protocol.Code
 // newJob returns an export for the caller, without its Progress and Warn functions. Only Job.Check works without a ticket.
 func (h *ExportHandler) newJob(caller httpx.Caller, request protocol.ExportRequest, ticket *admission.Ticket) *export.Job {
 	d := h.Documents
-	extender := h.Official.newExtender(ticket)
+	extender := h.Official.NewExtender(ticket)
 	return &export.Job{
 		ExportRequest: request,
 		Person:        caller.Person,
@@ -117,11 +120,10 @@ func (h *ExportHandler) newJob(caller httpx.Caller, request protocol.ExportReque
 		Worker:        d.Annotator,
 		Approvals:     h.Approvals,
 		Record: func(ctx context.Context) (generator.MeetingData, error) {
-			events, err := d.Registry.Meetings().Events(ctx, request.Meeting)
-			return h.Official.toMeetingData(record.Build(events)), err
+			return h.Official.MeetingData(ctx, request.Meeting)
 		},
 		Extend: func(ctx context.Context, v meeting.OfficialVersion) (official.File, signing.Extension, error) {
-			return h.Official.extendOfficial(ctx, extender, request.Meeting, caller.Person.ID, v)
+			return h.Official.Extend(ctx, extender, request.Meeting, caller.Person.ID, v)
 		},
 		Strokes: func(ctx context.Context, item meeting.ItemID, hash string) ([]annotate.Stroke, error) {
 			return d.strokesForExport(ctx, caller, request.Meeting, string(item), hash, "private")

@@ -31,28 +31,28 @@ func (h *ExportHandler) recordArchive(ctx context.Context, caller httpx.Caller, 
 	confirmed := all[:min(len(all), protocol.MaxDossierDocuments)]
 
 	key := archiveKeyPrefix.Key(request.Meeting)
-	metadata := kvstore.Metadata{Title: request.Dossier.Number, By: caller.ID(), At: h.Official.Registry.Now()}
-	if err := key.Put(context.WithoutCancel(ctx), h.Official.KV, confirmed, metadata); err != nil { // the caller has the file in any case
+	metadata := kvstore.Metadata{Title: request.Dossier.Number, By: caller.ID(), At: h.Registry.Now()}
+	if err := key.Put(context.WithoutCancel(ctx), h.KV, confirmed, metadata); err != nil { // the caller has the file in any case
 		h.Auth.Log.Error("cannot record an archive package", "meeting", request.Meeting, "err", err)
 	}
 }
 
 // serveArchiveStatus describes the latest archive package of a meeting. See [X10].
 func (h *ExportHandler) serveArchiveStatus(r httpx.Request) (out protocol.ArchiveStatus, err error) {
-	state, err := h.Official.loadMeetingForSecretaryOrChair(r)
+	state, err := h.Registry.Meetings().StateForSecretaryOrChair(r.Context(), r.Caller.Person.ID, r.PathValue("meeting"))
 	if err != nil {
 		return out, err
 	}
 
 	// As a struct{}, the value is not decoded: the status is valid even if the list of documents is unreadable.
 	key := kvstore.Key[struct{}](archiveKeyPrefix.Key(r.PathValue("meeting")))
-	record, ok, err := key.Record(r.Context(), h.Official.KV)
+	record, ok, err := key.Record(r.Context(), h.KV)
 	if err != nil || !ok {
 		return out, err
 	}
 
 	out = protocol.ArchiveStatus{At: record.At, Number: record.Title}
-	out.By = h.Official.Registry.Roster().State().People[roster.PersonID(record.By)].Name
+	out.By = h.Registry.Roster().State().People[roster.PersonID(record.By)].Name
 	out.Outdated = slices.ContainsFunc(state.ReadableOfficialVersions(r.Caller.Person.ID),
 		func(v meeting.OfficialVersion) bool { return v.Issued.At.After(record.At) })
 
@@ -91,7 +91,7 @@ func (h *ExportHandler) serveArchiveContents(r httpx.Request) (out protocol.Arch
 }
 
 func (h *ExportHandler) confirmedDocuments(ctx context.Context, meetingID string) (out []protocol.DossierDocument, err error) {
-	out, _, err = archiveKeyPrefix.Key(meetingID).Get(context.WithoutCancel(ctx), h.Official.KV)
+	out, _, err = archiveKeyPrefix.Key(meetingID).Get(context.WithoutCancel(ctx), h.KV)
 	if errors.Is(err, kvstore.ErrDecode) {
 		return nil, nil // the documents can be confirmed again
 	}

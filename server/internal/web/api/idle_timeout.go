@@ -77,3 +77,12 @@ func (w *idleTimeoutWriter) Write(b []byte) (int, error) {
 	_ = w.controller.SetWriteDeadline(time.Now().Add(bodyIdleTimeout))
 	return w.ResponseWriter.Write(b)
 }
+
+// limitBody limits the size of a request body, and the pause between its chunks instead of its total time.
+func limitBody(r httpx.Request, maxBytes int64) io.ReadCloser {
+	return http.MaxBytesReader(
+		r.Writer,
+		io.NopCloser(&idleTimeoutReader{body: r.Body, controller: http.NewResponseController(r.Writer)}),
+		maxBytes,
+	)
+}

@@ -44,6 +44,7 @@ func (h *MeetingHandler) Register(r *httpx.Router) {
 	httpx.Handle(r, protocol.ListMeetings, h.listMeetings, httpx.Route{Summary: "List the person's meetings"})
 	httpx.Handle(r, protocol.GetMeeting, h.serveMeetingView, httpx.Route{Summary: "Get the snapshots of a meeting's streams"})
 	httpx.Handle(r, protocol.ExecuteCommand, h.executeCommand, httpx.Route{Summary: "Execute a command"})
+	httpx.Handle(r, protocol.ListConnectedPeople, h.listConnectedPeople, httpx.Route{Summary: "List who is connected to a meeting"})
 }
 
 // addPINGuessingAlerts adds the current PIN guessing alerts to alerts, which may be nil.
@@ -171,4 +172,13 @@ func (h *MeetingHandler) executeCommand(r httpx.Request, body protocol.CommandRe
 	}
 
 	return protocol.CommandResponse{Positions: res.Positions}, nil
+}
+
+func (h *MeetingHandler) listConnectedPeople(r httpx.Request) (out protocol.ConnectedPeople, err error) {
+	if _, err := h.Registry.Meetings().StateForSecretaryOrChair(r.Context(), r.Caller.Person.ID, r.PathValue("meeting")); err != nil {
+		return out, err
+	}
+
+	out.People, err = h.Registry.Meetings().ConnectedPeople(r.Context(), r.PathValue("meeting"))
+	return out, err
 }

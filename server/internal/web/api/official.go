@@ -2,389 +2,180 @@ package api
 
 import (
 	"context"
-	"errors"
-	"log/slog"
-	"net/http"
-	"slices"
 	"strconv"
+	"strings"
 
-	"phonghop/server/internal/notify/distribution"
+	"phonghop/server/internal/admission"
+	"phonghop/server/internal/officialdocs"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
-	"phonghop/shared/domain/workday"
 	"phonghop/shared/protocol"
 )
 
-// officialRequest is the official document that a request identifies.
-type officialRequest struct {
-	meetingID string
-	ref       meeting.OfficialRef
-	document  official.Document
-	viewer    official.Viewer
-	state     meeting.State // with all streams, so it must not be sent to the caller
+// OfficialHandler serves official documents, their drafts and templates, and the records of attendance and votes.
+type OfficialHandler struct {
+	Service   *officialdocs.Service
+	Admission *admission.Controller
 }
 
-func (h *OfficialHandler) registerOfficial(r *httpx.Router) {
-	httpx.Handle(r, protocol.GetOfficialStatus, h.serveOfficialStatus, httpx.Route{Summary: "Get the state of an official document"})
+// Register adds h's routes.
+func (h *OfficialHandler) Register(r *httpx.Router) {
+	httpx.Handle(r, protocol.GetOfficialStatus, h.serveStatus, httpx.Route{Summary: "Get the state of an official document"})
 	httpx.Handle(r, protocol.GetDraftPage, h.serveDraftPage, httpx.Route{Summary: "Render a page of a draft"})
-	httpx.Handle(r, protocol.ConfigureDocument, officialStep(h, meeting.Secretary, h.configureOfficial),
+	httpx.Handle(r, protocol.ConfigureDocument, officialStep(h.Service, officialdocs.AsSecretary, h.Service.Configure),
 		httpx.Route{Summary: "Add a document, or choose its text, issuer, signer and recipients"})
-	httpx.Handle(r, protocol.SubmitForApproval, officialStep(h, meeting.Secretary, h.submitOfficial),
+	httpx.Handle(r, protocol.SubmitForApproval, officialStep(h.Service, officialdocs.AsSecretary, h.Service.Submit),
 		httpx.Route{Summary: "Submit a document to the chair"})
-	httpx.Handle(r, protocol.ApproveDocument, officialStep(h, meeting.Chair, h.approveOfficial),
+	httpx.Handle(r, protocol.ApproveDocument, officialStep(h.Service, officialdocs.AsChair, h.Service.Approve),
 		httpx.Route{Summary: "Approve a document"})
-	httpx.Handle(r, protocol.NumberDocument, officialStep(h, meeting.Secretary, h.numberOfficial),
+	httpx.Handle(r, protocol.NumberDocument, officialStep(h.Service, officialdocs.AsSecretary, h.Service.Number),
 		httpx.Route{Summary: "Number a document"})
-	httpx.Handle(r, protocol.AttachScan, officialStep(h, meeting.Secretary, h.attachOfficialScan),
+	httpx.Handle(r, protocol.AttachScan, officialStep(h.Service, officialdocs.AsSecretary, h.Service.AttachScan),
 		httpx.Route{Summary: "Attach the scan of the signed paper"})
-	httpx.Handle(r, protocol.IssueDocument, officialStep(h, meeting.Secretary, h.issueOfficial),
+	httpx.Handle(r, protocol.IssueDocument, officialStep(h.Service, officialdocs.AsSecretary, h.Service.Issue),
 		httpx.Route{Summary: "Issue a document"})
-	httpx.Handle(r, protocol.TimestampDocument, officialStep(h, meeting.Secretary, h.timestampOfficial),
-		httpx.Route{Summary: "Add a timestamp to an issued document"})
+	httpx.Handle(r, protocol.TimestampDocument, h.timestamp, httpx.Route{Summary: "Add a timestamp to an issued document"})
 	httpx.Handle(r, protocol.GetNumberRegister, h.serveNumberRegister, httpx.Route{Summary: "Read the register of document numbers"})
+
+	httpx.Handle(r, protocol.GetOfficialText, h.serveDraftText, httpx.Route{Summary: "Get a report's passages"})
+	httpx.Handle(r, protocol.EditOfficialText, h.editDraftText, httpx.Route{Summary: "Edit a report's passage"})
+	httpx.Handle(r, protocol.GetOfficialDraft, download(h.Admission, h.serveMeetingDraft),
+		httpx.Route{Summary: "Generate a report", Produces: "pdf docx"})
+	httpx.Handle(r, protocol.ListTemplates, h.listTemplates, httpx.Route{Summary: "List the office's templates"})
+	httpx.Handle(r, protocol.SaveTemplate, h.saveTemplate,
+		httpx.Route{Summary: "Save a template", Consumes: "docx application/msword"})
+	httpx.Handle(r, protocol.GetSampleTemplate, download(h.Admission, h.serveSampleTemplate),
+		httpx.Route{Summary: "Get a sample template", Produces: "docx"})
+	httpx.Handle(r, protocol.DeleteTemplate, h.deleteTemplate, httpx.Route{Summary: "Delete a template"})
+
+	httpx.Handle(r, protocol.CreateAnswerForm, h.createAnswerForm,
+		httpx.Route{Summary: "Generate the form of one's written opinion for signing"})
+	httpx.Handle(r, protocol.GetAttendanceList, download(h.Admission, h.serveAttendanceList),
+		httpx.Route{Summary: "Get the attendance list", Produces: "pdf xlsx"})
+	httpx.Handle(r, protocol.GetVoteRecord, download(h.Admission, h.serveVoteRecord),
+		httpx.Route{Summary: "Get the record of a vote", Produces: "pdf docx csv json"})
+	httpx.Handle(r, protocol.GetOpinionReport, download(h.Admission, h.serveOpinionPollReport),
+		httpx.Route{Summary: "Get the summary of written opinions", Produces: "pdf docx"})
+	httpx.Handle(r, protocol.GetOpinionForm, download(h.Admission, h.serveOpinionPollForm),
+		httpx.Route{Summary: "Get a person's written opinion", Produces: "pdf"})
 }
 
-// loadOfficial returns the document that the URL identifies, or ErrNotFound if the caller neither sees its stream, nor signs or
-// receives it.
-func (h *OfficialHandler) loadOfficial(r httpx.Request) (officialRequest, error) {
-	ref := requestedRef(r, r.PathValue("kind"))
-	return h.findOfficial(r.Context(), r.Caller, r.PathValue("meeting"), ref)
+// officialID returns the document that the URL identifies.
+func officialID(r httpx.Request) officialdocs.ID {
+	return officialdocs.ID{
+		Meeting: r.PathValue("meeting"),
+		Ref:     meeting.OfficialRef{Type: official.Kind(r.PathValue("kind")), Item: meeting.ItemID(r.Query("item")), Key: r.Query("key")},
+	}
 }
 
-func (h *OfficialHandler) findOfficial(
-	ctx context.Context,
-	caller httpx.Caller,
-	meetingID string,
-	ref meeting.OfficialRef,
-) (officialRequest, error) {
-	state, err := h.Registry.Meetings().UnfilteredState(ctx, meetingID)
-	if err != nil {
-		return officialRequest{}, err
+// readStepBody is like httpx.ReadJSON, but first refuses a caller who may not take a step in the role.
+func readStepBody[Body any](r httpx.Request, service *officialdocs.Service, role officialdocs.Role) (body Body, err error) {
+	if err := service.Authorize(r.Context(), r.Caller.Person.ID, officialID(r), role); err != nil {
+		return body, err
 	}
-
-	who := caller.Person.ID
-	if ref == meeting.AnswerRef && state.Purpose == meeting.ForOpinions && state.MaySeeMeeting(who) {
-		return officialRequest{
-			meetingID: meetingID,
-			ref:       ref,
-			document:  state.AnswerDocument(who),
-			viewer:    official.Viewer{Person: who},
-			state:     state,
-		}, nil
-	}
-
-	viewer := state.OfficialViewer(who, ref)
-	canExist := !state.Purpose.IsShelf() && (ref.IsAdded() || slices.Contains(state.OfficialRefs(), ref))
-	hasAccess := state.MaySeeMeeting(who) || viewer.Person != ""
-	isItemHidden := ref.Item != "" && !state.MaySeeItem(who, ref.Item)
-	if !hasAccess || !canExist || isItemHidden {
-		return officialRequest{}, httpx.ErrNotFound
-	}
-
-	return officialRequest{
-		meetingID: meetingID,
-		ref:       ref,
-		document:  state.OfficialDocument(ref),
-		viewer:    viewer,
-		state:     state,
-	}, nil
+	return httpx.ReadJSON[Body](r)
 }
 
-// serveOfficialStatus returns a protocol.OfficialStatus. Every step responds with it.
-func (h *OfficialHandler) serveOfficialStatus(r httpx.Request) (out protocol.OfficialStatus, err error) {
-	o, err := h.loadOfficial(r)
-	if err != nil {
-		return out, err
-	}
-
-	now := h.Registry.Now()
-	latest := o.document.Latest()
-
-	out = protocol.OfficialStatus{
-		Document: o.document,
-		Step:     o.state.NextOfficialStep(r.Caller.Person.ID, o.ref, now),
-		Remarks:  o.state.OfficialRemarks(r.Caller.Person.ID, o.ref),
-		Mail:     o.viewer.IsSecretary && h.canMail(o),
-	}
-	if !o.state.MaySeeMeeting(r.Caller.Person.ID) {
-		out.Document = o.document.ReadableBy(o.viewer)
-	}
-
-	if o.viewer.IsSecretary && latest.IsFrozen() {
-		out.Addressees, err = h.distribution().Addressees(
-			r.Context(),
-			o.meetingID,
-			o.state,
-			meeting.OfficialVersion{Ref: o.ref, Version: latest},
-		)
-	} else if o.viewer.IsSecretary {
-		err = h.addDraftFacts(r, o, &out)
-	}
-
-	if err != nil {
-		return out, err
-	}
-	if o.viewer.IsSecretary && o.ref.Type.IsNumbered() {
-		h.addSerials(r, o, now, &out)
-	}
-
-	if (o.viewer.IsSecretary || o.viewer.IsChair) && latest.TextDigest != "" {
-		current, err := h.buildOfficialText(r, o)
-		if err != nil {
-			return out, err
-		}
-		out.Outdated = current.digest != latest.TextDigest
-		if !out.Outdated {
-			out.ChangedFigures = current.changedFigures
-		}
-	}
-
-	return out, nil
-}
-
-// officialStep returns the handler of a step whose request body is a T. If the caller has the role, the handler calls
-// do and responds with the document's status.
-func officialStep[T any](
-	h *OfficialHandler,
-	role meeting.Role,
-	do func(httpx.Request, officialRequest, T) error,
+// officialStep returns a handler that takes a step and responds with the document's status.
+func officialStep[Body any](
+	service *officialdocs.Service,
+	role officialdocs.Role,
+	step func(context.Context, meeting.PersonID, officialdocs.ID, Body) error,
 ) func(httpx.Request) (protocol.OfficialStatus, error) {
 	return func(r httpx.Request) (out protocol.OfficialStatus, err error) {
-		o, err := h.loadOfficial(r)
+		body, err := readStepBody[Body](r, service, role)
 		if err != nil {
 			return out, err
 		}
-		if !o.state.People[r.Caller.Person.ID].HasRole(role) {
-			return out, httpx.ErrNotAllowed // before any work is done; the meeting checks it again
-		}
-
-		body, err := httpx.ReadJSON[T](r)
-		if err != nil {
-			return out, err
-		}
-		if err := do(r, o, body); err != nil {
+		if err := step(r.Context(), r.Caller.Person.ID, officialID(r), body); err != nil {
 			return out, err
 		}
 
-		return h.serveOfficialStatus(r)
+		return service.Status(r.Context(), r.Caller.Person.ID, officialID(r))
 	}
 }
 
-func (h *OfficialHandler) configureOfficial(r httpx.Request, o officialRequest, body protocol.ConfigureOfficial) (err error) {
-	source := &body.Settings.Source
-	old := o.document.Settings.Source
-	switch source.Hash {
-	case "":
-		*source = official.File{}
-	case old.Hash:
-		*source = old
-	default:
-		if *source, err = h.uploadedFile(r, source.Hash); err != nil {
-			return err
-		}
-	}
-
-	return h.Registry.ExecuteTrusted(r.Context(), o.meetingID, r.Caller.Person.ID,
-		meeting.ConfigureOfficial{OfficialRef: o.ref, Version: body.Version, Settings: body.Settings})
+func (h *OfficialHandler) serveStatus(r httpx.Request) (protocol.OfficialStatus, error) {
+	return h.Service.Status(r.Context(), r.Caller.Person.ID, officialID(r))
 }
 
-// submitOfficial renders the current text, stores the file and sends it to the chair.
-func (h *OfficialHandler) submitOfficial(r httpx.Request, o officialRequest, body protocol.SubmitOfficial) error {
-	text, err := h.buildOfficialText(r, o)
+func (h *OfficialHandler) timestamp(r httpx.Request) (out protocol.OfficialStatus, err error) {
+	body, err := readStepBody[protocol.OfficialFile](r, h.Service, officialdocs.AsSecretary)
 	if err != nil {
-		return err
-	}
-	if text.hasUnreviewedEdits {
-		return httpx.NewError(http.StatusConflict, protocol.CodeUnreviewedEdits, "text")
+		return out, err
 	}
 
-	latest := o.document.Latest()
-	cmd := meeting.SubmitOfficial{
-		OfficialRef: o.ref,
-		Version:     body.Version,
-		File:        latest.File,
-		Anchors:     latest.Anchors,
-		TextDigest:  text.digest,
-		Issuing:     *text.data.Issuing,
-		Source:      text.source,
-		Signers:     text.signers(),
-		Until:       body.CommentsUntil,
-	}
-	if text.digest != latest.TextDigest || latest.State == official.Draft { // after a return, a template or statistics may have changed
-		// Stored files are never deleted, so do not store one for a command that will be refused.
-		trial := cmd
-		trial.File = official.File{Hash: text.digest, Pages: 1, Bytes: 1}
-		actor := meeting.Actor{Person: r.Caller.Person.ID, IsServer: true, Roster: text.data.Office}
-		if _, err := meeting.Decide(o.state, actor, trial, h.Registry.Now()); err != nil {
-			return err
-		}
-		if cmd.File, cmd.Anchors, err = h.storeOfficialFile(r, text); err != nil {
-			return err
-		}
+	httpx.SetDeadlines(r.Writer, exportTimeout, 0)
+	if err := h.Service.Timestamp(r.Context(), r.Caller.Person.ID, officialID(r), body); err != nil {
+		return out, err
 	}
 
-	return h.Registry.ExecuteTrusted(r.Context(), o.meetingID, r.Caller.Person.ID, cmd)
+	return h.serveStatus(r)
 }
 
-// approveOfficial freezes the file that the chair has read, unless the text or the facts have changed since.
-func (h *OfficialHandler) approveOfficial(r httpx.Request, o officialRequest, body protocol.OfficialFile) error {
-	h.editMu.Lock()
-	defer h.editMu.Unlock()
-
-	return h.Registry.ExecuteTrustedIfUnchanged(r.Context(), o.meetingID, r.Caller.Person.ID, func() (meeting.Command, error) {
-		text, err := h.buildOfficialText(r, o)
-		return meeting.ApproveOfficial{
-			OfficialRef: o.ref,
-			Version:     body.Version,
-			Hash:        body.Hash,
-			TextDigest:  text.digest,
-			Concluded:   text.concludedItems(),
-		}, err
-	})
+func (h *OfficialHandler) serveDraftPage(r httpx.Request) (protocol.DraftPage, error) {
+	page, _ := strconv.Atoi(r.Query("page")) // DraftPage refuses 0
+	width, _ := strconv.Atoi(r.Query("width"))
+	return h.Service.DraftPage(r.Context(), r.Caller.Person.ID, officialID(r), page, width)
 }
 
-func (h *OfficialHandler) numberOfficial(r httpx.Request, o officialRequest, body protocol.NumberOfficial) error {
-	version, _ := o.document.Version(body.Version)
-	if body.LastSerial.Year != 0 && o.viewer.IsSecretary && version.State == official.Approved {
-		if err := h.saveLastSerial(r, version.Issuing.Issuer, o.ref.Type, body.LastSerial); err != nil {
-			return err
-		}
-	}
-	return h.Registry.Register().NumberOfficial(r.Context(), o.meetingID, r.Caller.Person.ID,
-		meeting.NumberOfficial{OfficialRef: o.ref, Version: body.Version, Number: official.Number{Serial: body.Serial, Date: body.Date}})
+func (h *OfficialHandler) serveNumberRegister(r httpx.Request) (protocol.NumberRegister, error) {
+	return h.Service.NumberRegister(r.Caller.Person.ID, r.Query("year"), official.Kind(r.Query("kind")))
 }
 
-// uploadedFile returns a file that the caller has uploaded. Knowing the hash of a file is not enough, because using it in a
-// document makes it readable.
-func (h *OfficialHandler) uploadedFile(r httpx.Request, hash string) (official.File, error) {
-	uploaded, err := h.Documents.UploadedBy(r.Context(), hash, r.Caller.ID())
-	if err != nil {
-		return official.File{}, err
-	}
-	if !uploaded {
-		return official.File{}, httpx.NewError(http.StatusNotFound, protocol.CodeNotFound, "hash")
-	}
-	return h.storedFile(r.Context(), hash)
+func (h *OfficialHandler) serveDraftText(r httpx.Request) (protocol.OfficialText, error) {
+	return h.Service.Text(r.Context(), r.Caller.Person.ID, officialID(r))
 }
 
-func (h *OfficialHandler) attachOfficialScan(r httpx.Request, o officialRequest, body protocol.OfficialFile) error {
-	file, err := h.uploadedFile(r, body.Hash)
-	if err != nil {
-		return err
-	}
-
-	return h.Registry.ExecuteTrusted(r.Context(), o.meetingID, r.Caller.Person.ID, meeting.AttachOfficialScan{
-		OfficialRef: o.ref,
-		Version:     body.Version,
-		File:        file,
-	})
+func (h *OfficialHandler) editDraftText(r httpx.Request, body protocol.PassageChange) (protocol.OfficialText, error) {
+	return h.Service.EditText(r.Context(), r.Caller.Person.ID, officialID(r), body)
 }
 
-// appendSignedRevision appends a signed file to a version. The file must be in h.Documents, and the calling code must
-// have verified that it begins with the bytes of cmd.PreviousHash and has cmd.Signatures. The command's reference and
-// file are filled in here. See meeting.SignOfficial for the refusals.
-func (h *OfficialHandler) appendSignedRevision(ctx context.Context, o officialRequest, hash string, cmd meeting.SignOfficial) (err error) {
-	if cmd.File, err = h.storedFile(ctx, hash); err != nil {
-		return err
-	}
-	cmd.OfficialRef = o.ref
-	return h.Registry.ExecuteTrusted(ctx, o.meetingID, o.viewer.Person, cmd)
+func (h *OfficialHandler) serveMeetingDraft(r httpx.Request) (officialdocs.File, error) {
+	kind, format, _ := strings.Cut(r.PathValue("kind"), ".")
+	id := officialID(r)
+	id.Ref.Type = official.Kind(kind)
+	return h.Service.DraftFile(r.Context(), r.Caller.Person.ID, id, format, r.URL.Query().Has("custom_template"))
 }
 
-func (h *OfficialHandler) storedFile(ctx context.Context, hash string) (official.File, error) {
-	record, err := h.Documents.Document(ctx, hash)
-	return official.File{Hash: hash, Pages: record.Info.PageCount(), Bytes: record.SizeBytes}, err
+func (h *OfficialHandler) listTemplates(r httpx.Request) (protocol.OfficialTemplates, error) {
+	return h.Service.Templates(r.Context(), r.Caller.Person.ID)
 }
 
-func (h *OfficialHandler) distribution() distribution.Service {
-	return distribution.Service{Registry: h.Registry, Documents: h.Documents, Mail: h.Mail}
+func (h *OfficialHandler) saveTemplate(r httpx.Request) error {
+	return h.Service.SaveTemplate(r.Context(), r.Caller.Person.ID, r.PathValue("kind"), r.Query("name"), limitBody(r, protocol.MaxTemplate))
 }
 
-// canMail is false for the invitation to a meeting that is over, which may still be issued for the archive.
-func (h *OfficialHandler) canMail(o officialRequest) bool {
-	return h.Mail.Enabled() && (o.ref.Type != official.Invitation || o.state.Phase != meeting.Closed)
+func (h *OfficialHandler) serveSampleTemplate(r httpx.Request) (officialdocs.File, error) {
+	return h.Service.SampleTemplate(r.Caller.Person.ID, r.PathValue("kind"))
 }
 
-// issueOfficial checks the text again, because notes, conclusions and settings can change after the approval.
-func (h *OfficialHandler) issueOfficial(r httpx.Request, o officialRequest, body protocol.IssueOfficial) error {
-	err := h.Registry.ExecuteTrustedIfUnchanged(r.Context(), o.meetingID, r.Caller.Person.ID, func() (meeting.Command, error) {
-		cmd := meeting.IssueOfficial{
-			OfficialRef: o.ref,
-			Version:     body.Version,
-			Hash:        body.Hash,
-			Mail:        h.canMail(o) && !body.NoMail,
-		}
-		if body.AcceptOutdated {
-			return cmd, nil
-		}
-
-		text, err := h.buildOfficialText(r, o)
-		cmd.TextDigest = text.digest
-		return cmd, err
-	})
-	if err != nil {
-		return err
-	}
-
-	if o.ref.Type == official.Invitation && !body.AcceptOutdated {
-		if err := errors.Join(h.recordIssuedInvitation(r), h.mailIssuedInvitation(r)); err != nil { // the document is issued in any case
-			slog.Error("cannot record or mail an issued invitation", "meeting", o.meetingID, "err", err)
-		}
-	}
-
-	h.distribution().QueueIssued(r.Context())
-	h.keepValidationData(r, o, body.Version)
-	return nil
+func (h *OfficialHandler) deleteTemplate(r httpx.Request) error {
+	return h.Service.DeleteTemplate(r.Context(), r.Caller.Person.ID, r.PathValue("kind"))
 }
 
-// serveNumberRegister lists the document numbers of a year to those who prepare meetings.
-func (h *OfficialHandler) serveNumberRegister(r httpx.Request) (out protocol.NumberRegister, err error) {
-	if !h.Registry.Catalog().MayPrepareMeetings(r.Caller.ID()) {
-		return out, httpx.ErrNotAllowed
-	}
+func (h *OfficialHandler) createAnswerForm(r httpx.Request) (protocol.SigningTarget, error) {
+	return h.Service.CreateAnswerForm(r.Context(), r.Caller.Person.ID, r.PathValue("meeting"))
+}
 
-	year := h.Registry.Now().In(workday.VietnamTimeZone).Year()
-	kind := official.Kind(r.Query("kind"))
-	if param := r.Query("year"); param == protocol.AllYears {
-		year = 0
-	} else if param != "" {
-		var err error
-		if year, err = strconv.Atoi(param); err != nil {
-			return out, httpx.NewBadRequestError("year")
-		}
-	}
+func (h *OfficialHandler) serveAttendanceList(r httpx.Request) (officialdocs.File, error) {
+	return h.Service.AttendanceList(r.Context(), r.Caller.Person.ID, r.PathValue("meeting"), r.Query("sitting"), r.Query("format"))
+}
 
-	takesPart := map[string]bool{}
-	seesDrafts := map[string]bool{}
-	for _, m := range h.Registry.Catalog().List(r.Caller.ID(), meeting.ForMeeting, meeting.ForOpinions) {
-		takesPart[m.ID] = true
-		seesDrafts[m.ID] = slices.Contains(m.Roles, string(meeting.Secretary)) || slices.Contains(m.Roles, string(meeting.Chair))
-	}
+// voteID returns the vote that the URL identifies.
+func voteID(r httpx.Request) officialdocs.VoteID {
+	return officialdocs.VoteID{Meeting: r.PathValue("meeting"), Item: r.PathValue("item"), Vote: r.PathValue("vote")}
+}
 
-	out = protocol.NumberRegister{Year: year, Entries: []protocol.RegisterEntry{}}
-	for _, e := range h.Registry.Register().NumberRegister(year) {
-		if e.Serial == 0 && !seesDrafts[e.Meeting] {
-			continue
-		}
+func (h *OfficialHandler) serveVoteRecord(r httpx.Request) (officialdocs.File, error) {
+	return h.Service.VoteRecord(r.Context(), r.Caller.Person.ID, voteID(r), r.Query("format"))
+}
 
-		if !takesPart[e.Meeting] {
-			e.Meeting = ""
-			e.Title = ""
-			e.Item = ""
-			e.Key = ""
-			e.Version = 0
-		}
+func (h *OfficialHandler) serveOpinionPollReport(r httpx.Request) (officialdocs.File, error) {
+	return h.Service.OpinionPollReport(r.Context(), r.Caller.Person.ID, voteID(r), r.Query("format"))
+}
 
-		if !seesDrafts[e.Meeting] {
-			e.Subject = ""
-		}
-
-		e.IssuerName = h.Registry.Roster().State().Org.Units[e.Issuer].Name
-		if kind == "" || kind.Series() == e.Kind.Series() {
-			out.Entries = append(out.Entries, e)
-		}
-	}
-
-	return out, nil
+func (h *OfficialHandler) serveOpinionPollForm(r httpx.Request) (officialdocs.File, error) {
+	return h.Service.OpinionPollForm(r.Context(), r.Caller.Person.ID, voteID(r), meeting.PersonID(r.PathValue("person")))
 }

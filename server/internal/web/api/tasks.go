@@ -8,9 +8,11 @@ import (
 	"strconv"
 	"time"
 
+	"phonghop/server/internal/admission"
 	"phonghop/server/internal/auth/account"
 	"phonghop/server/internal/engine"
 	"phonghop/server/internal/notify/invite"
+	"phonghop/server/internal/officialdocs"
 	"phonghop/server/internal/ops/restorestate"
 	"phonghop/server/internal/store/kvstore"
 	"phonghop/server/internal/web/httpx"
@@ -19,18 +21,22 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// TaskHandler serves task statistics and the calendar feed of task deadlines.
+// TaskHandler serves task statistics, the task list as a file, and the calendar feed of task deadlines.
 type TaskHandler struct {
-	Restore  *restorestate.State
-	Registry *engine.Registry
-	Accounts *account.Service
-	KV       kvstore.Store
-	Now      func() time.Time
+	Restore   *restorestate.State
+	Registry  *engine.Registry
+	Accounts  *account.Service
+	KV        kvstore.Store
+	Official  *officialdocs.Service
+	Admission *admission.Controller
+	Now       func() time.Time
 }
 
 // Register adds h's routes.
 func (h *TaskHandler) Register(r *httpx.Router) {
 	httpx.Handle(r, protocol.GetTaskStats, h.serveTaskStats, httpx.Route{Summary: "Count tasks"})
+	httpx.Handle(r, protocol.ExportTasks, download(h.Admission, h.serveTaskList),
+		httpx.Route{Summary: "Export the task list", Produces: "xlsx pdf docx"})
 	httpx.Handle(r, protocol.ListMeetingTasks, h.listMeetingTasks, httpx.Route{
 		Summary: "List other people's tasks from the caller's meetings",
 	})
@@ -64,6 +70,10 @@ func (h *TaskHandler) serveTaskStats(r httpx.Request) (out protocol.TaskStats, e
 		return out, err
 	}
 	return protocol.TaskStats{Stats: append([]task.Stats{}, task.ComputeStats(tasks, h.Registry.Roster().State().DaysOff, h.Now())...)}, nil
+}
+
+func (h *TaskHandler) serveTaskList(r httpx.Request) (officialdocs.File, error) {
+	return h.Official.TaskList(r.Context(), r.Caller.Person.ID, parseTaskQuery(r), r.Query("format"))
 }
 
 // listMeetingTasks returns only the fields that the export of tasks also has.

@@ -55,7 +55,7 @@ func (h *DocumentHandler) upload(r httpx.Request) (out protocol.UploadResponse, 
 
 	h.recordUpload(r.Context(), d.Hash, d.Name)
 	stamp, isStampPending := h.Confidential.FindStamp(r.Context(), d.Hash)
-	out = describeUpload(d.Hash, d.SizeBytes, d.Info)
+	out = document.Record{Hash: d.Hash, SizeBytes: d.SizeBytes, Info: d.Info}.Describe()
 	out.Name = d.Name
 	out.SecrecyStamp = string(stamp)
 	out.StampPending = isStampPending
@@ -67,32 +67,6 @@ func (h *DocumentHandler) upload(r httpx.Request) (out protocol.UploadResponse, 
 	}
 
 	return out, nil
-}
-
-// describeUpload returns the size of a stored file and its warnings.
-func describeUpload(hash string, size int64, info document.Info) protocol.UploadResponse {
-	response := protocol.UploadResponse{
-		Hash:                hash,
-		Pages:               info.PageCount(),
-		Bytes:               size,
-		MissingGlyphs:       info.MissingGlyphs,
-		CommentsUnread:      info.CommentsUnread,
-		SubstitutedFonts:    info.ReplacedFonts,
-		LegacyTextConverted: info.LegacyTextConverted,
-		MissingTextCount:    info.MissingTextCount,
-		Omissions:           info.Omissions,
-	}
-
-	for _, loss := range info.MissingText {
-		response.MissingText = append(response.MissingText, protocol.MissingText{
-			Place: string(loss.Place),
-			Ref:   loss.Ref,
-			Start: loss.Start,
-			Words: loss.Words,
-		})
-	}
-
-	return response
 }
 
 func (h *DocumentHandler) recordUpload(ctx context.Context, hash, name string) {

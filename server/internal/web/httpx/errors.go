@@ -126,7 +126,7 @@ func (rs *Responder) ToClientError(r *http.Request, err error) Error {
 	case errors.As(err, &known):
 		return *known
 	case errors.As(err, &meetingRefusal):
-		return *NewError(HTTPStatusForCode(string(meetingRefusal.Code)), string(meetingRefusal.Code), meetingRefusal.What)
+		return *NewError(statusOfRefusal(*meetingRefusal), string(meetingRefusal.Code), meetingRefusal.What)
 	case errors.As(err, &rosterRefusal):
 		return *NewError(HTTPStatusForCode(rosterRefusal.Code), rosterRefusal.Code, rosterRefusal.What)
 	case errors.As(err, &documentRefusal):
@@ -216,6 +216,16 @@ func mapAccountError(err error) *Error {
 	return nil
 }
 
+// statusOfRefusal is like HTTPStatusForCode. Two refusals of an edit to a generated text have another status than their codes have
+// for a command.
+func statusOfRefusal(r meeting.Refusal) int {
+	switch r {
+	case meeting.Refusal{Code: meeting.ChangedSinceRead, What: "passage"}, meeting.Refusal{Code: meeting.TooMany, What: "passages"}:
+		return http.StatusConflict
+	}
+	return HTTPStatusForCode(string(r.Code))
+}
+
 // HTTPStatusForCode returns the HTTP status for the error code of a refused command. A client that does not know the
 // error code can use the status instead.
 func HTTPStatusForCode(code string) int {
@@ -224,12 +234,14 @@ func HTTPStatusForCode(code string) int {
 		protocol.CodeConfidential, protocol.CodeHandlingNotConfirmed, protocol.CodeRecalled,
 		string(meeting.ConfidentialElsewhere), string(meeting.NeedsIndependentLAN):
 		return http.StatusForbidden
-	case protocol.CodeNotFound, string(document.CodeNotFound), string(document.CodeNoSuchPage):
+	case protocol.CodeNotFound, protocol.CodeSigningExpired, string(document.CodeNotFound), string(document.CodeNoSuchPage):
 		return http.StatusNotFound
 	case protocol.CodeInvalid, string(document.CodeBadRequest), string(meeting.UnknownKind):
 		return http.StatusBadRequest
 	case string(meeting.IDAlreadyUsed), string(meeting.BadState), string(meeting.InUse),
-		protocol.CodeIdempotencyConflict, string(meeting.ClockInDoubt):
+		protocol.CodeIdempotencyConflict, string(meeting.ClockInDoubt), protocol.CodeUnreviewedEdits, protocol.CodeSigningOutdated,
+		protocol.CodeTimestampServerMissing, protocol.CodeTimestampUntrusted, protocol.CodeTimestampIncomplete,
+		protocol.CodeTimestampFailed:
 		return http.StatusConflict
 	case string(document.CodeErased):
 		return http.StatusGone

@@ -1,10 +1,10 @@
-package api
+package officialdocs
 
 import (
 	"bytes"
 	"context"
 	"errors"
-	"net/http"
+	"io"
 	"slices"
 	"strings"
 	"time"
@@ -14,7 +14,6 @@ import (
 	"phonghop/server/internal/officialdocs/pades"
 	"phonghop/server/internal/officialdocs/record"
 	"phonghop/server/internal/officialdocs/signing"
-	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/org"
@@ -23,43 +22,43 @@ import (
 	"phonghop/shared/protocol"
 )
 
-// storeOfficialFile makes and stores the file that the chair is asked to approve. It refuses an unfinished text.
-func (h *OfficialHandler) storeOfficialFile(r httpx.Request, t officialText) (file official.File, anchors official.Anchors, err error) {
+// storeFile makes and stores the file that the chair is asked to approve. It refuses an unfinished text.
+func (s *Service) storeFile(ctx context.Context, t officialText) (file official.File, anchors official.Anchors, err error) {
 	defer func() {
 		if refusal, ok := errors.AsType[*faircopy.Refusal](err); ok {
-			err = httpx.NewError(http.StatusUnprocessableEntity, refusal.Code, refusal.Excerpt)
+			err = refuse(meeting.Code(refusal.Code), refusal.Excerpt)
 		}
 	}()
 
 	if t.source.Hash != "" {
-		return h.storeFairCopy(r.Context(), t, t.source.Hash)
+		return s.storeFairCopy(ctx, t, t.source.Hash)
 	}
-	if t, err = h.withStatistics(r, t); err != nil {
+	if t, err = s.withStatistics(ctx, t); err != nil {
 		return file, anchors, err
 	}
 	if err := faircopy.CheckFinished(t.Document); err != nil {
 		return file, anchors, err
 	}
 	if !t.history.Settings.UseTemplate {
-		return h.storeOfficialPDF(r, t.Document)
+		return s.storePDF(ctx, t.caller, t.Document)
 	}
 
-	filled, err := h.storeFilledTemplate(r.Context(), t)
+	filled, err := s.storeFilledTemplate(ctx, t)
 	if err != nil {
 		return file, anchors, err
 	}
 
-	return h.storeFairCopy(r.Context(), t, filled)
+	return s.storeFairCopy(ctx, t, filled)
 }
 
 // withStatistics fills in the body of a statistics report. It returns other texts unchanged.
-func (h *OfficialHandler) withStatistics(r httpx.Request, t officialText) (officialText, error) {
+func (s *Service) withStatistics(ctx context.Context, t officialText) (officialText, error) {
 	period := t.history.Settings.Statistics
 	if period == (org.Period{}) {
 		return t, nil
 	}
 
-	figures, err := h.buildStatistics(r, protocol.StatisticsQuery{Period: period, Body: t.data.Meeting.Body}, t.data)
+	figures, err := s.buildStatistics(ctx, t.caller, protocol.StatisticsQuery{Period: period, Body: t.data.Meeting.Body}, t.data)
 	if err == nil {
 		t.Document = t.data.ForApproval(figures.Document(), t.history)
 	}
@@ -68,28 +67,28 @@ func (h *OfficialHandler) withStatistics(r httpx.Request, t officialText) (offic
 }
 
 // storeFilledTemplate returns the hash of the PDF that the office's template gives for a generated text.
-func (h *OfficialHandler) storeFilledTemplate(ctx context.Context, t officialText) (string, error) {
-	template, ok, err := templateKeyPrefix.Key(string(t.history.Kind)).Get(ctx, h.KV)
+func (s *Service) storeFilledTemplate(ctx context.Context, t officialText) (string, error) {
+	template, ok, err := templateKeyPrefix.Key(string(t.history.Kind)).Get(ctx, s.KV)
 	if err != nil {
 		return "", err
 	}
 
 	var docx bytes.Buffer
 	if !ok || decree30.Fill(&docx, template, t.Fields()) != nil {
-		return "", httpx.NewBadRequestError("template")
+		return "", invalid("template")
 	}
 
-	stored, err := h.Documents.Upload(ctx, "official.docx", &docx)
+	stored, err := s.Documents.Upload(ctx, "official.docx", &docx)
 	return stored.Hash, err
 }
 
 // readOwnText analyses a stored file. It refuses a confidential one, because a copy would have no handling rules.
-func (h *OfficialHandler) readOwnText(ctx context.Context, t officialText, hash string) (*faircopy.Text, error) {
-	if h.Registry.Confidential().IsConfidential(hash) {
-		return nil, &meeting.Refusal{Code: meeting.ConfidentialElsewhere, What: "document"}
+func (s *Service) readOwnText(ctx context.Context, t officialText, hash string) (*faircopy.Text, error) {
+	if s.Registry.Confidential().IsConfidential(hash) {
+		return nil, errConfidential
 	}
 
-	stored, err := h.Documents.Document(ctx, hash)
+	stored, err := s.Documents.Document(ctx, hash)
 	if err != nil {
 		return nil, err
 	}
@@ -97,7 +96,7 @@ func (h *OfficialHandler) readOwnText(ctx context.Context, t officialText, hash 
 	pages := make([]faircopy.Page, stored.Info.PageCount())
 	for n := range pages {
 		pages[n].Size = stored.Info.PageSizes[n]
-		if pages[n].Text, err = h.Documents.Text(ctx, hash, n+1); err != nil {
+		if pages[n].Text, err = s.Documents.Text(ctx, hash, n+1); err != nil {
 			return nil, err
 		}
 	}
@@ -119,18 +118,18 @@ func (h *OfficialHandler) readOwnText(ctx context.Context, t officialText, hash 
 }
 
 // storeFairCopy stores a file that begins with the bytes of a stored one, and is ready to be signed.
-func (h *OfficialHandler) storeFairCopy(
+func (s *Service) storeFairCopy(
 	ctx context.Context,
 	t officialText,
 	hash string,
 ) (file official.File, anchors official.Anchors, err error) {
-	own, err := h.readOwnText(ctx, t, hash)
+	own, err := s.readOwnText(ctx, t, hash)
 	if err != nil {
 		return file, anchors, err
 	}
 
 	if t.adopted.Hash != "" && t.adopted.Hash != hash {
-		adopted, err := h.readOwnText(ctx, t, t.adopted.Hash)
+		adopted, err := s.readOwnText(ctx, t, t.adopted.Hash)
 		if err != nil {
 			return file, anchors, err
 		}
@@ -144,12 +143,12 @@ func (h *OfficialHandler) storeFairCopy(
 		return file, anchors, err
 	}
 
-	file, err = h.storeWithOverlays(ctx, hash, overlays)
+	file, err = s.storeWithOverlays(ctx, hash, overlays)
 	return file, anchors, err
 }
 
-func (h *OfficialHandler) storeWithOverlays(ctx context.Context, hash string, overlays []pades.Overlay) (file official.File, err error) {
-	source, err := h.Documents.Document(ctx, hash)
+func (s *Service) storeWithOverlays(ctx context.Context, hash string, overlays []pades.Overlay) (file official.File, err error) {
+	source, err := s.Documents.Document(ctx, hash)
 	if err != nil {
 		return file, err
 	}
@@ -157,47 +156,47 @@ func (h *OfficialHandler) storeWithOverlays(ctx context.Context, hash string, ov
 		return file, &faircopy.Refusal{Code: protocol.CodeTextUnusable}
 	}
 
-	content, err := h.readFile(ctx, hash)
+	content, err := s.readFile(ctx, hash)
 	if err != nil {
 		return file, err
 	}
 
-	content, err = h.Worker.RunJob(ctx, signing.OverlayJob, content, overlays)
+	content, err = s.Worker.RunJob(ctx, signing.OverlayJob, content, overlays)
 	if err != nil {
 		return file, err
 	}
 
-	stored, err := h.Documents.Upload(ctx, "official.pdf", bytes.NewReader(content))
+	stored, err := s.Documents.Upload(ctx, "official.pdf", bytes.NewReader(content))
 	return official.File{Hash: stored.Hash, Pages: stored.Info.PageCount(), Bytes: stored.SizeBytes}, err
 }
 
 // addDraftFacts adds the data that is needed to finish a text. An unreadable file has no blanks; submitting it reports the error.
-func (h *OfficialHandler) addDraftFacts(r httpx.Request, o officialRequest, status *protocol.OfficialStatus) error {
-	kinds, err := templateKeyPrefix.IDs(r.Context(), h.KV)
-	status.HasTemplate = slices.ContainsFunc(kinds, func(kind string) bool { return strings.HasPrefix(kind, string(o.ref.Type)) })
+func (s *Service) addDraftFacts(ctx context.Context, o openedDocument, status *protocol.OfficialStatus) error {
+	kinds, err := templateKeyPrefix.IDs(ctx, s.KV)
+	status.HasTemplate = slices.ContainsFunc(kinds, func(kind string) bool { return strings.HasPrefix(kind, string(o.Ref.Type)) })
 	if err != nil {
 		return err
 	}
 
-	if o.ref == (meeting.OfficialRef{Type: official.Notice}) {
-		if status.OmittedAssignees, err = h.omittedAssignees(r.Context(), o); err != nil {
+	if o.Ref == (meeting.OfficialRef{Type: official.Notice}) {
+		if status.OmittedAssignees, err = s.omittedAssignees(ctx, o); err != nil {
 			return err
 		}
 	}
-	if status.SkippedItems, err = h.skippedItems(r, o); err != nil {
+	if status.SkippedItems, err = s.skippedItems(ctx, o); err != nil {
 		return err
 	}
 
-	_, _, isAdopted := o.state.AdoptedText(o.ref)
+	_, _, isAdopted := o.state.AdoptedText(o.Ref)
 	if !isAdopted && o.document.Settings.Source.Hash == "" {
 		return nil
 	}
 
-	if t, err := h.buildOfficialText(r, o); err == nil {
-		if own, err := h.readOwnText(r.Context(), t, t.source.Hash); err == nil {
-			source, err := h.Documents.Document(r.Context(), t.source.Hash)
+	if t, err := s.buildText(ctx, o); err == nil {
+		if own, err := s.readOwnText(ctx, t, t.source.Hash); err == nil {
+			source, err := s.Documents.Document(ctx, t.source.Hash)
 			status.Blanks = own.Blanks()
-			status.Source = describeUpload(source.Hash, source.SizeBytes, source.Info)
+			status.Source = source.Describe()
 			return err
 		}
 	}
@@ -206,23 +205,23 @@ func (h *OfficialHandler) addDraftFacts(r httpx.Request, o officialRequest, stat
 }
 
 // skippedItems returns the value of protocol.OfficialStatus.SkippedItems.
-func (h *OfficialHandler) skippedItems(r httpx.Request, o officialRequest) (numbers []string, err error) {
+func (s *Service) skippedItems(ctx context.Context, o openedDocument) (numbers []string, err error) {
 	wasBrief := func(id meeting.ItemID) bool {
 		item := o.state.Items[id]
 		return item.State == meeting.Done && item.TimeSpent < meeting.TimeToCorrectWrongAgendaItem
 	}
-	if o.ref.Type != official.Minutes ||
+	if o.Ref.Type != official.Minutes ||
 		o.document.Settings.Source.Hash != "" ||
-		!slices.ContainsFunc(o.state.ItemsConcludedIn(o.ref), wasBrief) {
+		!slices.ContainsFunc(o.state.ItemsConcludedIn(o.Ref), wasBrief) {
 		return nil, nil
 	}
 
-	draft, err := h.loadDraft(r, o.ref)
+	draft, err := s.loadDraft(ctx, o.caller, o.ID)
 	if err != nil {
 		return nil, err
 	}
 
-	for _, id := range o.state.ItemsConcludedIn(o.ref) {
+	for _, id := range o.state.ItemsConcludedIn(o.Ref) {
 		if item, _ := draft.data.Meeting.Item(id); wasBrief(id) && item.Outcome == record.NotOpened && !o.state.IsBareHeading(id) {
 			numbers = append(numbers, item.Number)
 		}
@@ -232,10 +231,10 @@ func (h *OfficialHandler) skippedItems(r httpx.Request, o officialRequest) (numb
 }
 
 // omittedAssignees returns the value of protocol.OfficialStatus.OmittedAssignees for a meeting's main notice.
-func (h *OfficialHandler) omittedAssignees(ctx context.Context, o officialRequest) (names []string, err error) {
-	tasks, err := h.Registry.Tasks().AssignedAtMeeting(ctx, o.meetingID, time.Time{})
-	draft := meeting.OfficialVersion{Ref: o.ref, Version: official.Version{Issuing: *h.issuingOf(o.state, o.ref)}}
-	addressees := o.state.OfficialAddressees(draft, h.Registry.Roster().State(), h.Now())
+func (s *Service) omittedAssignees(ctx context.Context, o openedDocument) (names []string, err error) {
+	tasks, err := s.Registry.Tasks().AssignedAtMeeting(ctx, o.Meeting, time.Time{})
+	draft := meeting.OfficialVersion{Ref: o.Ref, Version: official.Version{Issuing: *s.issuingOf(o.state, o.Ref)}}
+	addressees := o.state.OfficialAddressees(draft, s.Registry.Roster().State(), s.Now())
 	for _, t := range tasks {
 		for _, p := range append([]task.Party{t.Assignee}, t.Helpers...) {
 			receives := p.Person == draft.Issuing.Signer ||
@@ -247,4 +246,13 @@ func (h *OfficialHandler) omittedAssignees(ctx context.Context, o officialReques
 	}
 
 	return names, err
+}
+
+func (s *Service) readFile(ctx context.Context, hash string) ([]byte, error) {
+	f, err := s.Documents.Open(ctx, hash)
+	if err != nil {
+		return nil, err
+	}
+	defer f.Close()
+	return io.ReadAll(f)
 }

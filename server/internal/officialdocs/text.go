@@ -1,8 +1,9 @@
-package api
+package officialdocs
 
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -13,7 +14,6 @@ import (
 	"phonghop/server/internal/notify/mailqueue"
 	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/server/internal/officialdocs/generator"
-	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/workday"
@@ -23,6 +23,7 @@ import (
 // officialText is the current text of an official document, in the form in which it is approved.
 type officialText struct {
 	decree30.Document
+	caller  meeting.PersonID
 	data    generator.MeetingData
 	history official.Document
 	// source is the own or adopted text that takes the place of the Document's body, and adopted the version that was voted on.
@@ -37,27 +38,28 @@ type officialText struct {
 	changedFigures     []string // see protocol.Passage.ChangedFigures
 }
 
-// buildOfficialText generates the text for a secretary or chair. It is the same for each of them.
-func (h *OfficialHandler) buildOfficialText(r httpx.Request, o officialRequest) (out officialText, err error) {
-	draft, err := h.loadDraft(r, o.ref)
+// buildText generates the text for a secretary or chair. It is the same for each of them.
+func (s *Service) buildText(ctx context.Context, o openedDocument) (out officialText, err error) {
+	draft, err := s.loadDraft(ctx, o.caller, o.ID)
 	if err != nil {
 		return out, err
 	}
 
-	edits, _, err := h.splitEditsByVisibility(r, draft)
+	edits, _, err := s.splitEditsByVisibility(ctx, draft)
 	if err != nil {
 		return out, err
 	}
 
+	out.caller = o.caller
 	out.data = draft.data
-	out.history = draft.meetingState.OfficialDocument(o.ref)
+	out.history = draft.meetingState.OfficialDocument(o.Ref)
 	out.Document = draft.data.ForApproval(draft.WithEdits(edits.textByPassageID()), out.history)
-	_, adopted, _ := draft.meetingState.AdoptedText(o.ref)
+	_, adopted, _ := draft.meetingState.AdoptedText(o.Ref)
 	out.adopted = official.File{Hash: adopted.Hash, Pages: adopted.Pages, Bytes: adopted.Bytes}
 
 	out.source = cmp.Or(out.history.Settings.Source, out.adopted)
 	if out.source.Hash == "" {
-		edited := h.buildDraftText(draft, edits, r.Caller)
+		edited := s.buildDraftText(draft, edits)
 		out.hasUnreviewedEdits = edited.CountToReview() > 0
 		for _, p := range edited.Passages {
 			for _, figure := range p.ChangedFigures() {
@@ -98,16 +100,16 @@ func (t officialText) concludedItems() (out []meeting.ItemID) {
 	return out
 }
 
-// storeOfficialPDF renders a document and stores it durably, like an upload. The document store gives it page images,
+// storePDF renders a document and stores it durably, like an upload. The document store gives it page images,
 // search, backups and the check by verify-log.
-func (h *OfficialHandler) storeOfficialPDF(r httpx.Request, doc decree30.Document) (official.File, official.Anchors, error) {
-	ticket, err := h.Admission.Enter(r.Context(), admission.Generate, r.Caller.ID())
+func (s *Service) storePDF(ctx context.Context, caller meeting.PersonID, doc decree30.Document) (official.File, official.Anchors, error) {
+	ticket, err := s.Admission.Enter(ctx, admission.Generate, string(caller))
 	if err != nil {
 		return official.File{}, official.Anchors{}, err
 	}
 	defer ticket.Close()
 
-	doc.Created = h.Now().In(workday.VietnamTimeZone)
+	doc.Created = s.Now().In(workday.VietnamTimeZone)
 	var out bytes.Buffer
 
 	a, err := doc.PDFForSigning(&out)
@@ -115,7 +117,7 @@ func (h *OfficialHandler) storeOfficialPDF(r httpx.Request, doc decree30.Documen
 		return official.File{}, official.Anchors{}, err
 	}
 
-	stored, err := h.Documents.Upload(r.Context(), "official.pdf", &out)
+	stored, err := s.Documents.Upload(ctx, "official.pdf", &out)
 	anchors := official.Anchors{
 		Secretary: official.Anchor(a.Secretary),
 		Chair:     official.Anchor(a.Chair),
@@ -131,47 +133,44 @@ func (h *OfficialHandler) storeOfficialPDF(r httpx.Request, doc decree30.Documen
 
 // isFrozen reports whether the document's newest version is approved, so that its text must not be edited.
 func (d requestedDraft) isFrozen() bool {
-	return d.meetingState.IsOfficialFrozen(d.ref)
+	return d.meetingState.IsOfficialFrozen(d.Ref)
 }
 
 // issuedInvitation returns the issued invitation as an attachment. It returns nil if there is none, if it is too large,
 // or if the text or the facts have changed since: the attachment must not contradict the e-mail.
-func (h *OfficialHandler) issuedInvitation(r httpx.Request) (*mailqueue.Attachment, error) {
-	o, err := h.findOfficial(r.Context(), r.Caller, r.PathValue("meeting"), invitationRef)
+func (s *Service) issuedInvitation(ctx context.Context, caller meeting.PersonID, meetingID string) (*mailqueue.Attachment, error) {
+	o, err := s.open(ctx, caller, ID{Meeting: meetingID, Ref: invitationRef})
 	v := o.document.Latest()
 	if err != nil || v.State != official.Issued {
 		return nil, err
 	}
 
-	text, err := h.buildOfficialText(r, o)
+	text, err := s.buildText(ctx, o)
 	if err != nil || text.digest != v.TextDigest {
 		return nil, err
 	}
 
-	return h.distribution().Attachment(r.Context(), o.state, meeting.OfficialVersion{Ref: o.ref, Version: v})
+	return s.distribution.Attachment(ctx, o.state, meeting.OfficialVersion{Ref: o.Ref, Version: v})
 }
 
-// serveInvitationToInvitee sends the generated invitation to a participant who does not prepare the meeting. It
-// contains only what every participant can read in the meeting's stream, and the secretary's edits.
-func (h *OfficialHandler) serveInvitationToInvitee(r httpx.Request, state meeting.State) error {
+// invitationForInvitee returns the generated invitation for a participant who does not prepare the meeting. It contains only
+// what every participant can read in the meeting's stream, and the secretary's edits.
+func (s *Service) invitationForInvitee(ctx context.Context, meetingID string, state meeting.State) (File, error) {
 	if state.IsCancelled() {
-		return errMeetingCancelled
+		return File{}, errMeetingCancelled
 	}
 
-	data := h.invitationData(state)
+	data := s.invitationData(state)
 	invitation, err := data.Invitation()
 	if err != nil {
-		return err
+		return File{}, err
 	}
 
-	edits, err := h.loadEditedInvitationTexts(r.Context(), r.PathValue("meeting"), state)
+	edits, err := s.loadEditedInvitationTexts(ctx, meetingID, state)
 	if err != nil {
-		return err
+		return File{}, err
 	}
 
-	return h.sendLarge(
-		r,
-		protocol.FileNameParts{Kind: protocol.DraftInvitation, Date: state.Starts}.Name("pdf"),
-		invitation.WithEdits(edits).PDF,
-	)
+	name := protocol.FileNameParts{Kind: protocol.DraftInvitation, Date: state.Starts}.Name("pdf")
+	return File{Name: name, Write: invitation.WithEdits(edits).PDF, IsLarge: true}, nil
 }

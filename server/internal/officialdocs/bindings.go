@@ -1,11 +1,9 @@
-package api
+package officialdocs
 
 import (
 	"cmp"
-	"net/http"
 	"slices"
 
-	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/org"
 	"phonghop/shared/domain/roster"
@@ -13,25 +11,19 @@ import (
 	"phonghop/shared/text"
 )
 
-func (h *SigningHandler) registerBindings(r *httpx.Router) {
-	h.proposedBySender = map[meeting.PersonID]roster.Certificate{}
-	httpx.Handle(r, protocol.ListBindings, h.listBindings, httpx.Route{Summary: "List the bindings of signing certificates"})
-	httpx.Handle(r, protocol.SaveBinding, h.saveBinding, httpx.Route{Summary: "Confirm or revoke the binding of a signing certificate"})
-}
-
 // proposeBinding keeps a binding until it is confirmed, and returns the refusal of the signature that lacked it.
-func (h *SigningHandler) proposeBinding(sender meeting.PersonID, c roster.Certificate) error {
+func (s *Service) proposeBinding(sender meeting.PersonID, c roster.Certificate) error {
 	c.By = sender
-	c.Day = org.DateOf(h.Official.Now())
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	h.proposedBySender[sender] = c
-	return httpx.NewError(http.StatusUnprocessableEntity, protocol.CodeCertificateUnbound, c.Fingerprint)
+	c.Day = org.DateOf(s.Now())
+	s.signingMu.Lock()
+	defer s.signingMu.Unlock()
+	s.proposedBySender[sender] = c
+	return refuse(protocol.CodeCertificateUnbound, c.Fingerprint)
 }
 
-func (h *SigningHandler) listBindings(r httpx.Request) (protocol.Bindings, error) {
-	room := h.Official.Registry.Roster().State()
-	me := r.Caller.Person.ID
+// Bindings lists the bindings of signing certificates that the caller may confirm or revoke, the proposed ones first. See [U13].
+func (s *Service) Bindings(caller meeting.PersonID) protocol.Bindings {
+	room := s.Registry.Roster().State()
 	describe := func(c roster.Certificate) protocol.Binding {
 		return protocol.Binding{
 			Certificate: c,
@@ -42,30 +34,30 @@ func (h *SigningHandler) listBindings(r httpx.Request) (protocol.Bindings, error
 
 	var proposed, stored []protocol.Binding
 	for _, c := range room.Certificates {
-		if room.MayBind(me, roster.Certificate{Person: c.Person, Unit: c.Unit, Revoked: !c.Revoked}) {
+		if room.MayBind(caller, roster.Certificate{Person: c.Person, Unit: c.Unit, Revoked: !c.Revoked}) {
 			stored = append(stored, describe(c))
 		}
 	}
 
-	h.mu.Lock()
-	for _, c := range h.proposedBySender {
+	s.signingMu.Lock()
+	for _, c := range s.proposedBySender {
 		old, known := room.Certificates[c.Fingerprint]
 		wasRevokedForOtherHolder := old.Revoked && (old.Person != c.Person || old.Unit != c.Unit)
-		if room.MayBind(me, c) && (!known || wasRevokedForOtherHolder) {
+		if room.MayBind(caller, c) && (!known || wasRevokedForOtherHolder) {
 			b := describe(c)
 			b.Proposed = true
-			b.Own = c.By == me && cmp.Or(c.Person, me) == me
+			b.Own = c.By == caller && cmp.Or(c.Person, caller) == caller
 			proposed = append(proposed, b)
 		}
 	}
-	h.mu.Unlock()
+	s.signingMu.Unlock()
 
 	proposed = withoutRepeatedProposals(proposed)
 	for _, list := range [][]protocol.Binding{proposed, stored} {
 		text.SortPeople(list, func(b protocol.Binding) (int, string, string) { return 0, b.HolderName, b.Certificate.Fingerprint })
 	}
 
-	return protocol.Bindings{Bindings: append(proposed, stored...)}, nil
+	return protocol.Bindings{Bindings: append(proposed, stored...)}
 }
 
 // withoutRepeatedProposals keeps one of the proposals that several senders made for the same certificate and holder. It
@@ -84,11 +76,4 @@ func withoutRepeatedProposals(all []protocol.Binding) (out []protocol.Binding) {
 	}
 
 	return out
-}
-
-func (h *SigningHandler) saveBinding(r httpx.Request, body roster.SetCertificate) (protocol.Bindings, error) {
-	if err := changeRoster(r, h.Official.Registry, body); err != nil {
-		return protocol.Bindings{}, err
-	}
-	return h.listBindings(r)
 }

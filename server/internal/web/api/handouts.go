@@ -4,7 +4,12 @@ import (
 	"cmp"
 	"net/http"
 	"net/url"
+	"time"
 
+	"phonghop/server/internal/admission"
+	"phonghop/server/internal/auth/account"
+	"phonghop/server/internal/engine"
+	"phonghop/server/internal/officialdocs"
 	"phonghop/server/internal/officialdocs/generator"
 	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
@@ -13,7 +18,19 @@ import (
 	"phonghop/shared/protocol"
 )
 
-func (h *OfficialHandler) registerHandouts(r *httpx.Router) {
+// HandoutHandler serves the printouts that help people to join: seat cards, PIN handouts and the instructions for connecting.
+type HandoutHandler struct {
+	Registry        *engine.Registry
+	Accounts        *account.Service
+	Admission       *admission.Controller
+	RoomID          string
+	Fingerprint     string
+	FingerprintCode string
+	Now             func() time.Time
+}
+
+// Register adds h's routes.
+func (h *HandoutHandler) Register(r *httpx.Router) {
 	httpx.Handle(r, protocol.GetJoinSheet, h.serveJoinSheet, httpx.Route{
 		Summary:  "Get the instructions for connecting a device",
 		Produces: "pdf",
@@ -24,8 +41,8 @@ func (h *OfficialHandler) registerHandouts(r *httpx.Router) {
 }
 
 // joinLink returns the URL for the room's QR codes.
-func (h *OfficialHandler) joinLink(address string, extra url.Values) string {
-	q := url.Values{"fp": {h.Fingerprint}, "id": {h.Room}}
+func (h *HandoutHandler) joinLink(address string, extra url.Values) string {
+	q := url.Values{"fp": {h.Fingerprint}, "id": {h.RoomID}}
 	for name, values := range extra {
 		q[name] = values
 	}
@@ -34,9 +51,9 @@ func (h *OfficialHandler) joinLink(address string, extra url.Values) string {
 
 // serveSeatCards generates a QR sheet for the entrance and a card for each seat, for the meeting's secretaries and
 // chairs.
-func (h *OfficialHandler) serveSeatCards(r httpx.Request) error {
+func (h *HandoutHandler) serveSeatCards(r httpx.Request) error {
 	id := r.PathValue("meeting")
-	state, err := h.meetingStateFromMainStream(r, id)
+	state, err := h.Registry.Meetings().MainStreamState(r.Context(), r.Caller.Person.ID, id)
 	if err != nil {
 		return err
 	}
@@ -57,7 +74,7 @@ func (h *OfficialHandler) serveSeatCards(r httpx.Request) error {
 		Title:   state.Title,
 		Place:   state.Place,
 		Address: address,
-		Code:    h.Code,
+		Code:    h.FingerprintCode,
 		Date:    h.Now(),
 		Link:    h.joinLink(address, url.Values{protocol.CheckInParam: {id}}),
 	}
@@ -75,12 +92,12 @@ func (h *OfficialHandler) serveSeatCards(r httpx.Request) error {
 		})
 	}
 
-	return h.sendLarge(r, "Mã QR báo có mặt.pdf", printout.PDF)
+	return sendAdmitted(r, h.Admission, officialdocs.File{Name: "Mã QR báo có mặt.pdf", Write: printout.PDF, IsLarge: true})
 }
 
 // servePINHandouts generates a PDF with one printable handout per person. Each handout shows the PIN that an
 // administrator has just set for that person. The server does not store the PDF.
-func (h *OfficialHandler) servePINHandouts(r httpx.Request) error {
+func (h *HandoutHandler) servePINHandouts(r httpx.Request) error {
 	if !administersRoomOrUnit(h.Registry, r.Caller) {
 		return httpx.ErrNotAllowed
 	}
@@ -106,7 +123,7 @@ func (h *OfficialHandler) servePINHandouts(r httpx.Request) error {
 	printout := generator.PINSlips{
 		Room:    room.Name,
 		Address: body.Address,
-		Code:    h.Code,
+		Code:    h.FingerprintCode,
 		Date:    h.Now(),
 		Link:    h.joinLink(body.Address, nil),
 	}
@@ -131,11 +148,11 @@ func (h *OfficialHandler) servePINHandouts(r httpx.Request) error {
 		})
 	}
 
-	return h.sendLarge(r, "Phiếu mã PIN.pdf", printout.PDF)
+	return sendAdmitted(r, h.Admission, officialdocs.File{Name: "Phiếu mã PIN.pdf", Write: printout.PDF, IsLarge: true})
 }
 
 // serveJoinSheet generates the page that says how to connect a device.
-func (h *OfficialHandler) serveJoinSheet(r httpx.Request) error {
+func (h *HandoutHandler) serveJoinSheet(r httpx.Request) error {
 	address := cmp.Or(r.Query("address"), r.Host)
 	if !httpx.HostPortPattern.MatchString(address) {
 		return httpx.NewBadRequestError("address")
@@ -144,7 +161,7 @@ func (h *OfficialHandler) serveJoinSheet(r httpx.Request) error {
 	sheet := generator.PINSlips{
 		Room:    h.Registry.Roster().State().Name,
 		Address: address,
-		Code:    h.Code,
+		Code:    h.FingerprintCode,
 		Date:    h.Now(),
 		Link:    h.joinLink(address, nil),
 	}

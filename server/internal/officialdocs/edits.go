@@ -1,4 +1,4 @@
-package api
+package officialdocs
 
 import (
 	"context"
@@ -6,14 +6,12 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"maps"
-	"net/http"
 	"slices"
 	"strings"
 	"time"
 
 	"phonghop/server/internal/officialdocs/decree30"
 	"phonghop/server/internal/store/kvstore"
-	"phonghop/server/internal/web/httpx"
 	"phonghop/shared/domain/meeting"
 	"phonghop/shared/domain/official"
 	"phonghop/shared/domain/roster"
@@ -35,11 +33,6 @@ type passageEdit struct {
 // text.
 type passageEdits map[string]passageEdit
 
-func (h *OfficialHandler) registerDraftEdits(r *httpx.Router) {
-	httpx.Handle(r, protocol.GetOfficialText, h.serveDraftText, httpx.Route{Summary: "Get a report's passages"})
-	httpx.Handle(r, protocol.EditOfficialText, h.editDraftText, httpx.Route{Summary: "Edit a report's passage"})
-}
-
 func (e passageEdits) textByPassageID() map[string]string {
 	out := make(map[string]string, len(e))
 	for id, edit := range e {
@@ -51,36 +44,36 @@ func (e passageEdits) textByPassageID() map[string]string {
 const editsKeyPrefix kvstore.Prefix[passageEdits] = kvstore.EditedPassageKeyPrefix
 
 // editsStorageKey returns the storage key of a document's edits.
-func editsStorageKey(meetingID string, ref meeting.OfficialRef) kvstore.Key[passageEdits] {
-	return editsKeyPrefix.Key(meetingID + "/" + string(ref.Type) + "/" + string(ref.Item) + "/" + ref.Key)
+func editsStorageKey(id ID) kvstore.Key[passageEdits] {
+	return editsKeyPrefix.Key(id.Meeting + "/" + string(id.Ref.Type) + "/" + string(id.Ref.Item) + "/" + id.Ref.Key)
 }
 
-func (h *OfficialHandler) loadEdits(ctx context.Context, meetingID string, ref meeting.OfficialRef) (passageEdits, error) {
-	edits, ok, err := editsStorageKey(meetingID, ref).Get(ctx, h.KV)
+func (s *Service) loadEdits(ctx context.Context, id ID) (passageEdits, error) {
+	edits, ok, err := editsStorageKey(id).Get(ctx, s.KV)
 	if err != nil || !ok {
 		return passageEdits{}, err
 	}
 	return edits, nil
 }
 
-// serveDraftText returns a generated document's passages with manual edits applied.
-func (h *OfficialHandler) serveDraftText(r httpx.Request) (out protocol.OfficialText, err error) {
-	doc, err := h.buildDraft(r, r.PathValue("kind"))
+// Text returns a generated document's passages, with manual edits applied, to the meeting's secretaries and chairs. See [H36].
+func (s *Service) Text(ctx context.Context, caller meeting.PersonID, id ID) (out protocol.OfficialText, err error) {
+	doc, err := s.buildDraft(ctx, caller, id)
 	if err != nil {
 		return out, err
 	}
 
-	edits, _, err := h.splitEditsByVisibility(r, doc)
+	edits, _, err := s.splitEditsByVisibility(ctx, doc)
 	if err != nil {
 		return out, err
 	}
 
-	return h.buildDraftText(doc, edits, r.Caller), nil
+	return s.buildDraftText(doc, edits), nil
 }
 
-func (h *OfficialHandler) buildDraftText(doc requestedDraft, edits passageEdits, caller httpx.Caller) protocol.OfficialText {
-	out := protocol.OfficialText{Passages: []protocol.Passage{}, MayEdit: doc.canEdit(caller) && !doc.isFrozen()}
-	people := h.Registry.Roster().State().People
+func (s *Service) buildDraftText(doc requestedDraft, edits passageEdits) protocol.OfficialText {
+	out := protocol.OfficialText{Passages: []protocol.Passage{}, MayEdit: doc.canEdit() && !doc.isFrozen()}
+	people := s.Registry.Roster().State().People
 	remaining := maps.Clone(edits)
 
 	addPassage := func(id string, style decree30.PassageKind, source string) {
@@ -127,8 +120,8 @@ func (h *OfficialHandler) buildDraftText(doc requestedDraft, edits passageEdits,
 }
 
 // canEdit reports whether the caller is a secretary of the meeting.
-func (d requestedDraft) canEdit(caller httpx.Caller) bool {
-	return d.meetingState.People[meeting.PersonID(caller.ID())].HasRole(meeting.Secretary)
+func (d requestedDraft) canEdit() bool {
+	return d.meetingState.People[d.caller].HasRole(meeting.Secretary)
 }
 
 // passageETag returns a hash of a passage's text and source, used to detect concurrent edits.
@@ -137,29 +130,33 @@ func passageETag(text, source string) string {
 	return hex.EncodeToString(sum[:8])
 }
 
-// editDraftText edits one passage and returns the whole text. It refuses the edit if the passage changed since the
-// client read it.
-func (h *OfficialHandler) editDraftText(r httpx.Request, body protocol.PassageChange) (out protocol.OfficialText, err error) {
-	h.editMu.Lock()
-	defer h.editMu.Unlock()
+// EditText edits one passage and returns the whole text. It refuses the edit if the passage changed since the caller read it.
+func (s *Service) EditText(
+	ctx context.Context,
+	caller meeting.PersonID,
+	id ID,
+	body protocol.PassageChange,
+) (out protocol.OfficialText, err error) {
+	s.editMu.Lock()
+	defer s.editMu.Unlock()
 
-	doc, err := h.buildDraft(r, r.PathValue("kind"))
+	doc, err := s.buildDraft(ctx, caller, id)
 	if err != nil {
 		return out, err
 	}
-	if !doc.canEdit(r.Caller) {
-		return out, httpx.ErrNotAllowed
+	if !doc.canEdit() {
+		return out, errNotAllowed
 	}
 	if doc.isFrozen() {
-		return out, httpx.NewError(http.StatusConflict, string(meeting.BadState), string(official.Approved))
+		return out, refuse(meeting.BadState, string(official.Approved))
 	}
 
-	edits, stored, err := h.splitEditsByVisibility(r, doc)
+	edits, stored, err := s.splitEditsByVisibility(ctx, doc)
 	if err != nil {
 		return out, err
 	}
 
-	next, err := h.applyEdit(doc, edits, r.Caller, body)
+	next, err := s.applyEdit(doc, edits, body)
 	if err != nil {
 		return out, err
 	}
@@ -171,33 +168,28 @@ func (h *OfficialHandler) editDraftText(r httpx.Request, body protocol.PassageCh
 			return out, err
 		}
 		if len(stored) > protocol.MaxPassages || len(data) > protocol.MaxEditedTextBytes {
-			return out, httpx.NewError(http.StatusConflict, string(meeting.TooMany), "passages")
+			return out, refuse(meeting.TooMany, "passages")
 		}
 
-		key := editsStorageKey(r.PathValue("meeting"), doc.ref)
-		if err := key.Put(r.Context(), h.KV, stored, kvstore.Metadata{By: r.Caller.ID(), At: h.Now()}); err != nil {
+		key := editsStorageKey(id)
+		if err := key.Put(ctx, s.KV, stored, kvstore.Metadata{By: string(caller), At: s.Now()}); err != nil {
 			return out, err
 		}
 	}
 
-	return h.buildDraftText(doc, next, r.Caller), nil
+	return s.buildDraftText(doc, next), nil
 }
 
 // applyEdit returns the document's edits with change applied.
-func (h *OfficialHandler) applyEdit(
-	doc requestedDraft,
-	edits passageEdits,
-	caller httpx.Caller,
-	change protocol.PassageChange,
-) (passageEdits, error) {
+func (s *Service) applyEdit(doc requestedDraft, edits passageEdits, change protocol.PassageChange) (passageEdits, error) {
 	body, ok := text.CleanParagraphs(change.Text, 0, protocol.MaxPassage)
 	if !ok {
-		return nil, httpx.NewBadRequestError("text")
+		return nil, invalid("text")
 	}
 
 	next := maps.Clone(edits)
 	old := edits[change.ID]
-	p, found := h.buildDraftText(doc, edits, caller).Passage(change.ID)
+	p, found := s.buildDraftText(doc, edits).Passage(change.ID)
 
 	source := p.Text
 	if !p.At.IsZero() {
@@ -214,15 +206,15 @@ func (h *OfficialHandler) applyEdit(
 		delete(next, change.ID) // also removes orphaned edits
 		return next, nil
 	case !found:
-		return nil, httpx.ErrNotFound
+		return nil, errNotFound
 	case !change.Undo && !old.EditedAt.IsZero() && old.Text == body && old.OriginalGeneratedText == reviewed:
 		return edits, nil // already applied
 	case decree30.PassageKind(p.Style).IsRecorded():
-		return nil, httpx.NewBadRequestError("id")
+		return nil, invalid("id")
 	case change.ETag != p.ETag:
-		return nil, httpx.NewError(http.StatusConflict, string(meeting.ChangedSinceRead), "passage")
+		return nil, refuse(meeting.ChangedSinceRead, "passage")
 	case p.Style == string(decree30.KindTable) && !change.Undo && body != "":
-		return nil, httpx.NewBadRequestError("id") // a table can only be omitted
+		return nil, invalid("id") // a table can only be omitted
 	case change.Undo || body == source:
 		delete(next, change.ID)
 	default:
@@ -230,8 +222,8 @@ func (h *OfficialHandler) applyEdit(
 			Text:                  body,
 			OriginalGeneratedText: reviewed,
 			Style:                 p.Style,
-			EditedBy:              caller.ID(),
-			EditedAt:              h.Now().UTC().Truncate(time.Millisecond),
+			EditedBy:              string(doc.caller),
+			EditedAt:              s.Now().UTC().Truncate(time.Millisecond),
 		}
 	}
 
@@ -240,8 +232,8 @@ func (h *OfficialHandler) applyEdit(
 
 // splitEditsByVisibility splits a document's manual edits into the edits that the caller may see and the edits that are
 // hidden from the caller. The visible edits are keyed by the current IDs of their passages.
-func (h *OfficialHandler) splitEditsByVisibility(r httpx.Request, doc requestedDraft) (visible, hidden passageEdits, err error) {
-	edits, err := h.loadEdits(r.Context(), r.PathValue("meeting"), doc.ref)
+func (s *Service) splitEditsByVisibility(ctx context.Context, doc requestedDraft) (visible, hidden passageEdits, err error) {
+	edits, err := s.loadEdits(ctx, doc.ID)
 	visible, hidden = doc.splitEdits(edits)
 	return visible, hidden, err
 }
@@ -265,7 +257,7 @@ func (d requestedDraft) splitEdits(edits passageEdits) (visible, hidden passageE
 func (d requestedDraft) isPassageVisible(id string) bool {
 	for item, details := range d.meetingState.Items {
 		prefix := "item " + string(item) + "/"
-		isOtherRestrictedItem := details.Restricted && item != d.ref.Item
+		isOtherRestrictedItem := details.Restricted && item != d.Ref.Item
 		if isOtherRestrictedItem && (strings.HasPrefix(id, prefix) || strings.HasPrefix(id, "programme/"+prefix)) {
 			return false
 		}
@@ -330,13 +322,13 @@ func (e passageEdits) withoutOutdatedEdits(passages []decree30.Passage) passageE
 // loadEditedInvitationTexts returns the manual edits for the invitation that is attached to emails. It omits an edit
 // if the passage's generated text has changed since the edit. Otherwise the attachment could state a different time or
 // place than the email.
-func (h *OfficialHandler) loadEditedInvitationTexts(ctx context.Context, meetingID string, state meeting.State) (map[string]string, error) {
-	invitation, err := h.invitationData(state).Invitation()
+func (s *Service) loadEditedInvitationTexts(ctx context.Context, meetingID string, state meeting.State) (map[string]string, error) {
+	invitation, err := s.invitationData(state).Invitation()
 	if err != nil {
 		return nil, err
 	}
-	doc := requestedDraft{Document: invitation, meetingState: state, ref: invitationRef}
-	edits, err := h.loadEdits(ctx, meetingID, doc.ref)
+	doc := requestedDraft{Document: invitation, meetingState: state, ID: ID{Meeting: meetingID, Ref: invitationRef}}
+	edits, err := s.loadEdits(ctx, doc.ID)
 	edits, _ = doc.splitEdits(edits)
 	return edits.withoutOutdatedEdits(invitation.Passages()).textByPassageID(), err
 }

@@ -1,0 +1,245 @@
+package officialdocs
+
+import (
+	"context"
+	"errors"
+
+	"phonghop/shared/domain/meeting"
+	"phonghop/shared/domain/official"
+	"phonghop/shared/protocol"
+)
+
+// Status returns the state of a document, with what the caller needs for their next step. See [O4].
+func (s *Service) Status(ctx context.Context, caller meeting.PersonID, id ID) (out protocol.OfficialStatus, err error) {
+	o, err := s.open(ctx, caller, id)
+	if err != nil {
+		return out, err
+	}
+
+	now := s.Registry.Now()
+	latest := o.document.Latest()
+
+	out = protocol.OfficialStatus{
+		Document: o.document,
+		Step:     o.state.NextOfficialStep(caller, o.Ref, now),
+		Remarks:  o.state.OfficialRemarks(caller, o.Ref),
+		Mail:     o.viewer.IsSecretary && s.canMail(o),
+	}
+	if !o.state.MaySeeMeeting(caller) {
+		out.Document = o.document.ReadableBy(o.viewer)
+	}
+
+	if o.viewer.IsSecretary && latest.IsFrozen() {
+		out.Addressees, err = s.distribution.Addressees(ctx, o.Meeting, o.state, meeting.OfficialVersion{Ref: o.Ref, Version: latest})
+	} else if o.viewer.IsSecretary {
+		err = s.addDraftFacts(ctx, o, &out)
+	}
+
+	if err != nil {
+		return out, err
+	}
+	if o.viewer.IsSecretary && o.Ref.Type.IsNumbered() {
+		s.addSerials(o, now, &out)
+	}
+
+	if (o.viewer.IsSecretary || o.viewer.IsChair) && latest.TextDigest != "" {
+		current, err := s.buildText(ctx, o)
+		if err != nil {
+			return out, err
+		}
+		out.Outdated = current.digest != latest.TextDigest
+		if !out.Outdated {
+			out.ChangedFigures = current.changedFigures
+		}
+	}
+
+	return out, nil
+}
+
+// Configure adds a document, or chooses its text, issuer, signer and recipients. A new text must be a file that the caller has
+// uploaded. See [O14].
+func (s *Service) Configure(ctx context.Context, caller meeting.PersonID, id ID, body protocol.ConfigureOfficial) error {
+	o, err := s.openAs(ctx, caller, id, AsSecretary)
+	if err != nil {
+		return err
+	}
+
+	source := &body.Settings.Source
+	old := o.document.Settings.Source
+	switch source.Hash {
+	case "":
+		*source = official.File{}
+	case old.Hash:
+		*source = old
+	default:
+		if *source, err = s.uploadedFile(ctx, caller, source.Hash); err != nil {
+			return err
+		}
+	}
+
+	return s.Registry.ExecuteTrusted(ctx, o.Meeting, caller,
+		meeting.ConfigureOfficial{OfficialRef: o.Ref, Version: body.Version, Settings: body.Settings})
+}
+
+// Submit renders the current text, stores the file and sends it to the chair. See [O5].
+func (s *Service) Submit(ctx context.Context, caller meeting.PersonID, id ID, body protocol.SubmitOfficial) error {
+	o, err := s.openAs(ctx, caller, id, AsSecretary)
+	if err != nil {
+		return err
+	}
+
+	text, err := s.buildText(ctx, o)
+	if err != nil {
+		return err
+	}
+	if text.hasUnreviewedEdits {
+		return refuse(protocol.CodeUnreviewedEdits, "text")
+	}
+
+	latest := o.document.Latest()
+	cmd := meeting.SubmitOfficial{
+		OfficialRef: o.Ref,
+		Version:     body.Version,
+		File:        latest.File,
+		Anchors:     latest.Anchors,
+		TextDigest:  text.digest,
+		Issuing:     *text.data.Issuing,
+		Source:      text.source,
+		Signers:     text.signers(),
+		Until:       body.CommentsUntil,
+	}
+	if text.digest != latest.TextDigest || latest.State == official.Draft { // after a return, a template or statistics may have changed
+		// Stored files are never deleted, so do not store one for a command that will be refused.
+		trial := cmd
+		trial.File = official.File{Hash: text.digest, Pages: 1, Bytes: 1}
+		actor := meeting.Actor{Person: caller, IsServer: true, Roster: text.data.Office}
+		if _, err := meeting.Decide(o.state, actor, trial, s.Registry.Now()); err != nil {
+			return err
+		}
+		if cmd.File, cmd.Anchors, err = s.storeFile(ctx, text); err != nil {
+			return err
+		}
+	}
+
+	return s.Registry.ExecuteTrusted(ctx, o.Meeting, caller, cmd)
+}
+
+// Approve freezes the file that the chair has read, unless the text or the facts have changed since. See [O5].
+func (s *Service) Approve(ctx context.Context, caller meeting.PersonID, id ID, body protocol.OfficialFile) error {
+	o, err := s.openAs(ctx, caller, id, AsChair)
+	if err != nil {
+		return err
+	}
+
+	s.editMu.Lock()
+	defer s.editMu.Unlock()
+
+	return s.Registry.ExecuteTrustedIfUnchanged(ctx, o.Meeting, caller, func() (meeting.Command, error) {
+		text, err := s.buildText(ctx, o)
+		return meeting.ApproveOfficial{
+			OfficialRef: o.Ref,
+			Version:     body.Version,
+			Hash:        body.Hash,
+			TextDigest:  text.digest,
+			Concluded:   text.concludedItems(),
+		}, err
+	})
+}
+
+// Number gives an approved version its number and date. See [O6].
+func (s *Service) Number(ctx context.Context, caller meeting.PersonID, id ID, body protocol.NumberOfficial) error {
+	o, err := s.openAs(ctx, caller, id, AsSecretary)
+	if err != nil {
+		return err
+	}
+
+	version, _ := o.document.Version(body.Version)
+	if body.LastSerial.Year != 0 && o.viewer.IsSecretary && version.State == official.Approved {
+		if err := s.saveLastSerial(ctx, caller, version.Issuing.Issuer, o.Ref.Type, body.LastSerial); err != nil {
+			return err
+		}
+	}
+	return s.Registry.Register().NumberOfficial(ctx, o.Meeting, caller,
+		meeting.NumberOfficial{OfficialRef: o.Ref, Version: body.Version, Number: official.Number{Serial: body.Serial, Date: body.Date}})
+}
+
+// uploadedFile returns a file that the caller has uploaded. Knowing the hash of a file is not enough, because using it in a
+// document makes it readable.
+func (s *Service) uploadedFile(ctx context.Context, caller meeting.PersonID, hash string) (official.File, error) {
+	uploaded, err := s.Documents.UploadedBy(ctx, hash, string(caller))
+	if err != nil {
+		return official.File{}, err
+	}
+	if !uploaded {
+		return official.File{}, refuse(protocol.CodeNotFound, "hash")
+	}
+	return s.storedFile(ctx, hash)
+}
+
+// AttachScan attaches the scan of the signed paper, which the caller must have uploaded. See [O7].
+func (s *Service) AttachScan(ctx context.Context, caller meeting.PersonID, id ID, body protocol.OfficialFile) error {
+	o, err := s.openAs(ctx, caller, id, AsSecretary)
+	if err != nil {
+		return err
+	}
+
+	file, err := s.uploadedFile(ctx, caller, body.Hash)
+	if err != nil {
+		return err
+	}
+
+	return s.Registry.ExecuteTrusted(ctx, o.Meeting, caller, meeting.AttachOfficialScan{
+		OfficialRef: o.Ref,
+		Version:     body.Version,
+		File:        file,
+	})
+}
+
+func (s *Service) storedFile(ctx context.Context, hash string) (official.File, error) {
+	record, err := s.Documents.Document(ctx, hash)
+	return official.File{Hash: hash, Pages: record.Info.PageCount(), Bytes: record.SizeBytes}, err
+}
+
+// canMail is false for the invitation to a meeting that is over, which may still be issued for the archive.
+func (s *Service) canMail(o openedDocument) bool {
+	return s.Mail.Enabled() && (o.Ref.Type != official.Invitation || o.state.Phase != meeting.Closed)
+}
+
+// Issue issues a signed version and queues its e-mails. It checks the text again, because notes, conclusions and settings can
+// change after the approval. See [O8].
+func (s *Service) Issue(ctx context.Context, caller meeting.PersonID, id ID, body protocol.IssueOfficial) error {
+	o, err := s.openAs(ctx, caller, id, AsSecretary)
+	if err != nil {
+		return err
+	}
+
+	err = s.Registry.ExecuteTrustedIfUnchanged(ctx, o.Meeting, caller, func() (meeting.Command, error) {
+		cmd := meeting.IssueOfficial{
+			OfficialRef: o.Ref,
+			Version:     body.Version,
+			Hash:        body.Hash,
+			Mail:        s.canMail(o) && !body.NoMail,
+		}
+		if body.AcceptOutdated {
+			return cmd, nil
+		}
+
+		text, err := s.buildText(ctx, o)
+		cmd.TextDigest = text.digest
+		return cmd, err
+	})
+	if err != nil {
+		return err
+	}
+
+	if o.Ref.Type == official.Invitation && !body.AcceptOutdated {
+		err := errors.Join(s.recordIssuedInvitation(ctx, caller, id.Meeting), s.mailIssuedInvitation(ctx, caller, id.Meeting))
+		if err != nil { // the document is issued in any case
+			s.Log.Error("cannot record or mail an issued invitation", "meeting", o.Meeting, "err", err)
+		}
+	}
+
+	s.distribution.QueueIssued(ctx)
+	s.keepValidationData(ctx, o, body.Version)
+	return nil
+}
