@@ -43,13 +43,15 @@ func FingerprintOf(der []byte) string {
 // time. A revoked one can be bound again only by the person who revoked it, or by an administrator.
 type SetCertificate Certificate
 
-func (SetCertificate) isCommand() {}
+func (SetCertificate) requiredRole() Role { return Administrator }
 
 // CertificateSet is the event that confirms or revokes a binding.
 type CertificateSet Certificate
 
 // Kind implements Event.
 func (CertificateSet) Kind() string { return "certificate.set" }
+
+var _ = declareEvents(CertificateSet{})
 
 // IsHeldBy reports whether the binding is in force for a person or a unit. The other argument must be empty.
 func (c Certificate) IsHeldBy(person PersonID, unit org.UnitID) bool {
@@ -66,7 +68,11 @@ func (s State) MayBind(by PersonID, c Certificate) bool {
 	return p.IsAdmin() || (p.Kind == KindPerson && c.Person == by)
 }
 
-func decideSetCertificate(s State, a Actor, c Certificate) ([]Event, error) {
+// isOpenTo admits everybody, because decide checks MayBind.
+func (SetCertificate) isOpenTo(State, Actor) bool { return true }
+
+func (command SetCertificate) decide(s State, a Actor) ([]Event, error) {
+	c := Certificate(command)
 	old, exists := s.Certificates[c.Fingerprint]
 	isAdmin := s.ScopeOf(a).Everything
 	sameHolder := old.Person == c.Person && old.Unit == c.Unit
@@ -127,4 +133,9 @@ func SubjectResembles(subject, name string) bool {
 		})
 	}
 	return isPartOf(name, subject) || isPartOf(subject, name)
+}
+
+func (e CertificateSet) apply(s State) State {
+	s.Certificates = withEntry(s.Certificates, e.Fingerprint, Certificate(e))
+	return s
 }

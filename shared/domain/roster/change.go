@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"slices"
 
 	"phonghop/shared/domain/org"
 	"phonghop/shared/text"
@@ -27,7 +28,17 @@ type Actor struct {
 }
 
 // Command is a request to change the roster.
-type Command interface{ isCommand() }
+type Command interface {
+	// requiredRole returns the role whose holders may send the command. See also openCommand.
+	requiredRole() Role
+	// decide validates the command of a permitted sender, and returns its events.
+	decide(State, Actor) ([]Event, error)
+}
+
+// openCommand is a command that some people may send without its required role.
+type openCommand interface {
+	isOpenTo(State, Actor) bool
+}
 
 // SetRoomName sets the room's name.
 type SetRoomName struct {
@@ -52,12 +63,16 @@ type RemovePerson struct {
 	Person PersonID `json:"person"`
 }
 
-func (SetRoomName) isCommand()  {}
-func (SetPerson) isCommand()    {}
-func (RemovePerson) isCommand() {}
+func (SetRoomName) requiredRole() Role  { return Administrator }
+func (SetPerson) requiredRole() Role    { return Administrator }
+func (RemovePerson) requiredRole() Role { return Administrator }
 
-// Event is a change to the roster.
-type Event interface{ Kind() string }
+// Event is a change to the roster. Each type needs a call of declareEvents.
+type Event interface {
+	Kind() string
+	// apply returns the next state. It must not modify the maps and slices of the old one.
+	apply(State) State
+}
 
 // These are the events of the "room" stream, the event log that stores the roster. All have format version 1.
 type (
@@ -84,70 +99,20 @@ func (PersonSet) Kind() string { return "person.set" }
 // Kind implements Event.
 func (PersonRemoved) Kind() string { return "person.removed" }
 
+var _ = declareEvents(RoomNamed{}, PersonSet{}, PersonRemoved{})
+
 // Decide returns the events that a command produces, or a *Refusal. It returns no events if the roster is already in
 // the state that the command asks for.
 func Decide(s State, a Actor, c Command) ([]Event, error) {
-	if c, ok := c.(SetCertificate); ok {
-		return decideSetCertificate(s, a, Certificate(c))
+	open, ok := c.(openCommand)
+	isPermitted := a.IsOwner || s.People[a.Person].Has(c.requiredRole()) || (ok && open.isOpenTo(s, a))
+	if !isPermitted {
+		return nil, &Refusal{"not_allowed", "needs the role " + string(c.requiredRole())}
 	}
-	if !a.IsOwner && !s.People[a.Person].Has(requiredRole(c)) && !s.mayActForUnit(a, c) {
-		return nil, &Refusal{"not_allowed", "needs the role " + string(requiredRole(c))}
-	}
-
-	switch c := c.(type) {
-	case SetRoomName:
-		return decideSetRoomName(s, c)
-	case ChangeOrg:
-		return decideChangeOrg(s, a, c)
-	case BeginDay:
-		return s.advanceDay(a.Today, nil), nil
-	case LockPerson:
-		return decideLockPerson(s, a, c)
-	case RestoreFile:
-		return decideRestoreFile(s, a, c)
-	case EraseFile:
-		return decideEraseFile(s, a, c)
-	case SetHall:
-		return decideSetHall(s, c)
-	case SetPerson:
-		return decideSetPerson(s, a, c)
-	case SetEmblem:
-		return decideSetEmblem(s, c)
-	case SetProfile:
-		return decideSetProfile(s, c)
-	case SetList:
-		return decideSetList(s, c)
-	case RemovePerson:
-		return decideRemovePerson(s, c)
-	}
-
-	return decideMeetingSetting(s, c)
+	return c.decide(s, a)
 }
 
-// decideMeetingSetting decides the commands for groups, voting rules and days off.
-func decideMeetingSetting(s State, c Command) ([]Event, error) {
-	switch c := c.(type) {
-	case SetGroup:
-		return decideSetGroup(s, c.Group)
-	case RemoveGroup:
-		return decideRemoveGroup(s, c), nil
-	case SetRule:
-		return decideSetRule(s, c.Rule)
-	case RemoveRule:
-		return decideRemoveRule(s, c)
-	case SetDaysOff:
-		return decideSetDaysOff(s, c)
-	case RemoveDaysOff:
-		if _, ok := s.DaysOff[c.Year]; !ok {
-			return nil, nil
-		}
-		return []Event{DaysOffRemoved(c)}, nil
-	default:
-		return nil, &Refusal{"unknown_kind", "unknown command"}
-	}
-}
-
-func decideSetRoomName(s State, c SetRoomName) ([]Event, error) {
+func (c SetRoomName) decide(s State, _ Actor) ([]Event, error) {
 	name, err := cleanLine("name", c.Name, 1, MaxName)
 	if err != nil || name == s.Name {
 		return nil, err
@@ -155,7 +120,25 @@ func decideSetRoomName(s State, c SetRoomName) ([]Event, error) {
 	return []Event{RoomNamed{name}}, nil
 }
 
-func decideSetPerson(s State, a Actor, c SetPerson) ([]Event, error) {
+// isOpenTo lets a unit's administrator add and edit the ordinary people of their units.
+func (c SetPerson) isOpenTo(s State, a Actor) bool {
+	if c.Person.HasAnyRole() || c.Person.Kind == KindProjector || c.Person.IsOutsider() {
+		return false
+	}
+	if _, exists := s.People[c.Person.ID]; exists {
+		return s.MayManageAccount(a, c.Person.ID)
+	}
+
+	by := s.ScopeOf(a)
+	if len(c.Positions) == 0 {
+		unit, _ := s.Org.FindUnit(c.Person.Unit)
+		return s.Org.MayManage(by, unit.ID)
+	}
+
+	return !slices.ContainsFunc(c.Positions, func(p org.Position) bool { return !s.Org.MayManage(by, p.Unit) })
+}
+
+func (c SetPerson) decide(s State, a Actor) ([]Event, error) {
 	p, err := c.Person.Normalize()
 	if err != nil {
 		return nil, err
@@ -227,7 +210,7 @@ func (p Person) Normalize() (Person, error) {
 	return p.normalizeRoles()
 }
 
-func decideRemovePerson(s State, c RemovePerson) ([]Event, error) {
+func (c RemovePerson) decide(s State, _ Actor) ([]Event, error) {
 	p, ok := s.People[c.Person]
 	if !ok {
 		return nil, nil // already removed
@@ -258,71 +241,35 @@ func cleanLine(field, s string, minLen, maxLen int) (string, error) {
 }
 
 // Apply returns the state after one event. An event of an unknown kind changes nothing.
-func Apply(s State, e Event) State {
-	switch e := e.(type) {
-	case RoomNamed:
-		s.Name = e.Name
-	case PersonSet:
-		people := make(map[PersonID]Person, len(s.People)+1)
-		maps.Copy(people, s.People)
-		s.People = people
-		people[e.Person.ID] = e.Person
-		s.People[e.Person.ID] = s.PersonOn(e.Person.ID, s.Day)
-		if s.RemovedPersonIDs[e.Person.ID] { // a returning person
-			s.RemovedPersonIDs = maps.Clone(s.RemovedPersonIDs)
-			delete(s.RemovedPersonIDs, e.Person.ID)
-		}
-	case EmblemSet:
-		s.Emblem = e.PNG
-	case ProfileSet:
-		s.Profile = e.Profile
-	case ListSet:
-		return s.withList(e)
-	case PersonRemoved:
-		s.People = maps.Clone(s.People)
-		delete(s.People, e.Person)
-		removed := map[PersonID]bool{e.Person: true}
-		maps.Copy(removed, s.RemovedPersonIDs)
-		s.RemovedPersonIDs = removed
-		return s.withLock(PersonLocked{Person: e.Person})
-	case PersonLocked:
-		return s.withLock(e)
-	case OrgChanged:
-		return s.withOrgChange(e.Change)
-	case DayBegun:
-		s.Day = e.Day
-		return s.withDerivedPositions()
-	case FileRestored:
-		return s.withRestoredFile(e)
-	case FileErased:
-		return s.withErasedFile(e)
-	default:
-		return s.withCatalogChange(e)
+func Apply(s State, e Event) State { return e.apply(s) }
+
+func (e RoomNamed) apply(s State) State {
+	s.Name = e.Name
+	return s
+}
+
+func (e PersonSet) apply(s State) State {
+	people := make(map[PersonID]Person, len(s.People)+1)
+	maps.Copy(people, s.People)
+	s.People = people
+	people[e.Person.ID] = e.Person
+	s.People[e.Person.ID] = s.PersonOn(e.Person.ID, s.Day)
+
+	if s.RemovedPersonIDs[e.Person.ID] { // a returning person
+		s.RemovedPersonIDs = maps.Clone(s.RemovedPersonIDs)
+		delete(s.RemovedPersonIDs, e.Person.ID)
 	}
 
 	return s
 }
 
-// withCatalogChange applies the events of the room's certificates, halls, groups, voting rules and days off.
-func (s State) withCatalogChange(e Event) State {
-	switch e := e.(type) {
-	case CertificateSet:
-		s.Certificates = withEntry(s.Certificates, e.Fingerprint, Certificate(e))
-	case HallSet:
-		return s.withHall(e)
-	case GroupSet:
-		return s.withGroup(e.Group)
-	case GroupRemoved:
-		return s.withoutGroup(e.Group)
-	case RuleSet:
-		return s.withRule(e.Rule)
-	case RuleRemoved:
-		return s.withoutRule(e.Rule)
-	case DaysOffSet:
-		return s.withDaysOff(e.Year, e.Notice)
-	case DaysOffRemoved:
-		return s.withoutDaysOff(e.Year)
-	}
+func (e PersonRemoved) apply(s State) State {
+	s.People = maps.Clone(s.People)
+	delete(s.People, e.Person)
 
-	return s
+	removed := map[PersonID]bool{e.Person: true}
+	maps.Copy(removed, s.RemovedPersonIDs)
+	s.RemovedPersonIDs = removed
+
+	return PersonLocked{Person: e.Person}.apply(s)
 }

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"reflect"
 )
 
 type envelope struct {
@@ -17,6 +18,23 @@ type UnknownEvent struct{ envelope }
 
 // Kind implements Event.
 func (u UnknownEvent) Kind() string { return u.envelope.Kind }
+
+func (UnknownEvent) apply(s State) State { return s }
+
+// eventTypeByKind is filled while the package is initialised, and never changes afterwards.
+var eventTypeByKind = map[string]reflect.Type{}
+
+// declareEvents makes events known to DecodeEvent. Call it beside them, as `var _ = declareEvents(…)`. It panics if a kind is
+// declared twice.
+func declareEvents(events ...Event) struct{} {
+	for _, e := range events {
+		if eventTypeByKind[e.Kind()] != nil {
+			panic("event " + e.Kind() + " is declared twice")
+		}
+		eventTypeByKind[e.Kind()] = reflect.TypeOf(e)
+	}
+	return struct{}{}
+}
 
 // EncodeEvent encodes an event as {"kind":…,"v":1,"data":{…}}.
 func EncodeEvent(e Event) ([]byte, error) {
@@ -36,63 +54,18 @@ func DecodeEvent(b []byte) (Event, error) {
 	if err := json.Unmarshal(b, &e); err != nil {
 		return nil, fmt.Errorf("event: %w", err)
 	}
-	if e.V != 1 {
+
+	t, ok := eventTypeByKind[e.Kind]
+	if !ok || e.V != 1 {
 		return UnknownEvent{e}, nil
 	}
-	return decodeByKind(e)
-}
 
-func decodeByKind(e envelope) (Event, error) {
-	switch e.Kind {
-	case RoomNamed{}.Kind():
-		return decode[RoomNamed](e)
-	case PersonSet{}.Kind():
-		return decode[PersonSet](e)
-	case PersonRemoved{}.Kind():
-		return decode[PersonRemoved](e)
-	case EmblemSet{}.Kind():
-		return decode[EmblemSet](e)
-	case ProfileSet{}.Kind():
-		return decode[ProfileSet](e)
-	case ListSet{}.Kind():
-		return decode[ListSet](e)
-	case GroupSet{}.Kind():
-		return decode[GroupSet](e)
-	case GroupRemoved{}.Kind():
-		return decode[GroupRemoved](e)
-	case OrgChanged{}.Kind():
-		return decode[OrgChanged](e)
-	case PersonLocked{}.Kind():
-		return decode[PersonLocked](e)
-	case FileErased{}.Kind():
-		return decode[FileErased](e)
-	case FileRestored{}.Kind():
-		return decode[FileRestored](e)
-	case DayBegun{}.Kind():
-		return decode[DayBegun](e)
-	case CertificateSet{}.Kind():
-		return decode[CertificateSet](e)
-	case HallSet{}.Kind():
-		return decode[HallSet](e)
-	case RuleSet{}.Kind():
-		return decode[RuleSet](e)
-	case RuleRemoved{}.Kind():
-		return decode[RuleRemoved](e)
-	case DaysOffSet{}.Kind():
-		return decode[DaysOffSet](e)
-	case DaysOffRemoved{}.Kind():
-		return decode[DaysOffRemoved](e)
-	}
-
-	return UnknownEvent{e}, nil
-}
-
-func decode[T Event](e envelope) (Event, error) {
-	var out T
-	if err := json.Unmarshal(e.Data, &out); err != nil {
+	out := reflect.New(t)
+	if err := json.Unmarshal(e.Data, out.Interface()); err != nil {
 		return nil, fmt.Errorf("%s: %w", e.Kind, err)
 	}
-	return out, nil
+
+	return out.Elem().Interface().(Event), nil
 }
 
 // Snapshot encodes the state.

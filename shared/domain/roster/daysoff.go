@@ -28,8 +28,8 @@ type RemoveDaysOff struct {
 	Year int `json:"year"`
 }
 
-func (SetDaysOff) isCommand()    {}
-func (RemoveDaysOff) isCommand() {}
+func (SetDaysOff) requiredRole() Role    { return Secretary }
+func (RemoveDaysOff) requiredRole() Role { return Secretary }
 
 // Holiday events, all at version 1.
 type (
@@ -50,7 +50,9 @@ func (DaysOffSet) Kind() string { return "days_off.set" }
 // Kind implements Event.
 func (DaysOffRemoved) Kind() string { return "days_off.removed" }
 
-func decideSetDaysOff(s State, c SetDaysOff) ([]Event, error) {
+var _ = declareEvents(DaysOffSet{}, DaysOffRemoved{})
+
+func (c SetDaysOff) decide(s State, _ Actor) ([]Event, error) {
 	if c.Year < minHolidayYear || c.Year > maxHolidayYear {
 		return nil, &Refusal{"invalid", "year"}
 	}
@@ -100,17 +102,24 @@ func normalizeDays(year int, field string, days []string) ([]string, error) {
 	return slices.Compact(slices.Sorted(slices.Values(days))), nil
 }
 
-func (s State) withDaysOff(year int, schedule workday.HolidaySchedule) State {
+func (c RemoveDaysOff) decide(s State, _ Actor) ([]Event, error) {
+	if _, ok := s.DaysOff[c.Year]; !ok {
+		return nil, nil
+	}
+	return []Event{DaysOffRemoved(c)}, nil
+}
+
+func (e DaysOffSet) apply(s State) State {
 	s.DaysOff = maps.Clone(s.DaysOff)
 	if s.DaysOff == nil {
 		s.DaysOff = workday.Calendar{}
 	}
-	s.DaysOff[year] = schedule
+	s.DaysOff[e.Year] = e.Notice
 	return s
 }
 
-func (s State) withoutDaysOff(year int) State {
+func (e DaysOffRemoved) apply(s State) State {
 	s.DaysOff = maps.Clone(s.DaysOff)
-	delete(s.DaysOff, year)
+	delete(s.DaysOff, e.Year)
 	return s
 }

@@ -16,7 +16,7 @@ type SetEmblem struct {
 	PNG []byte `json:"png,omitempty"`
 }
 
-func (SetEmblem) isCommand() {}
+func (SetEmblem) requiredRole() Role { return Secretary }
 
 // EmblemSet is the event that replaces or removes the emblem.
 type EmblemSet struct {
@@ -26,7 +26,9 @@ type EmblemSet struct {
 // Kind implements Event.
 func (EmblemSet) Kind() string { return "emblem.set" }
 
-func decideSetEmblem(s State, c SetEmblem) ([]Event, error) {
+var _ = declareEvents(EmblemSet{})
+
+func (c SetEmblem) decide(s State, _ Actor) ([]Event, error) {
 	switch {
 	case bytes.Equal(c.PNG, s.Emblem):
 		return nil, nil
@@ -34,6 +36,11 @@ func decideSetEmblem(s State, c SetEmblem) ([]Event, error) {
 		return nil, &Refusal{"invalid", "png"}
 	}
 	return []Event{EmblemSet(c)}, nil
+}
+
+func (e EmblemSet) apply(s State) State {
+	s.Emblem = e.PNG
+	return s
 }
 
 // isSmallPNG reports whether data starts with the header of a PNG image whose sides are at most MaxEmblemSide. This

@@ -1,6 +1,8 @@
 package roster
 
-import "maps"
+import (
+	"maps"
+)
 
 // MaxErasedFiles limits State.ErasedFiles, which every device receives.
 const MaxErasedFiles = 10_000
@@ -17,12 +19,14 @@ type FileErased struct {
 // Kind implements Event.
 func (FileErased) Kind() string { return "file.erased" }
 
+var _ = declareEvents(FileErased{})
+
 // EraseFile is the command to record an erasure. Only the server sends it, after it has checked the sender's rights.
 type EraseFile FileErased
 
-func (EraseFile) isCommand() {}
+func (EraseFile) requiredRole() Role { return Administrator }
 
-func decideEraseFile(s State, a Actor, c EraseFile) ([]Event, error) {
+func (c EraseFile) decide(s State, a Actor) ([]Event, error) {
 	switch {
 	case !a.IsOwner:
 		return nil, &Refusal{"not_allowed", "file"}
@@ -35,7 +39,7 @@ func decideEraseFile(s State, a Actor, c EraseFile) ([]Event, error) {
 	return []Event{FileErased(c)}, nil
 }
 
-func (s State) withErasedFile(e FileErased) State {
+func (e FileErased) apply(s State) State {
 	erased := map[string]bool{e.Hash: true}
 	if e.Original != "" {
 		erased[e.Original] = true
@@ -53,12 +57,14 @@ type FileRestored struct {
 // Kind implements Event.
 func (FileRestored) Kind() string { return "file.restored" }
 
+var _ = declareEvents(FileRestored{})
+
 // RestoreFile is the command to record a FileRestored. Only the server sends it.
 type RestoreFile FileRestored
 
-func (RestoreFile) isCommand() {}
+func (RestoreFile) requiredRole() Role { return Administrator }
 
-func decideRestoreFile(s State, a Actor, c RestoreFile) ([]Event, error) {
+func (c RestoreFile) decide(s State, a Actor) ([]Event, error) {
 	switch {
 	case !a.IsOwner:
 		return nil, &Refusal{"not_allowed", "file"}
@@ -68,7 +74,7 @@ func decideRestoreFile(s State, a Actor, c RestoreFile) ([]Event, error) {
 	return []Event{FileRestored(c)}, nil
 }
 
-func (s State) withRestoredFile(e FileRestored) State {
+func (e FileRestored) apply(s State) State {
 	s.ErasedFiles = maps.Clone(s.ErasedFiles)
 	delete(s.ErasedFiles, e.Hash)
 	return s

@@ -56,8 +56,8 @@ type SetGroup struct{ Group Group }
 // RemoveGroup is the command to delete a group.
 type RemoveGroup struct{ Group GroupID }
 
-func (SetGroup) isCommand()    {}
-func (RemoveGroup) isCommand() {}
+func (SetGroup) requiredRole() Role    { return Secretary }
+func (RemoveGroup) requiredRole() Role { return Secretary }
 
 // GroupSet is the event that adds or replaces a group.
 type GroupSet struct {
@@ -75,7 +75,10 @@ func (GroupSet) Kind() string { return "group.set" }
 // Kind implements Event.
 func (GroupRemoved) Kind() string { return "group.removed" }
 
-func decideSetGroup(s State, g Group) (events []Event, err error) {
+var _ = declareEvents(GroupSet{}, GroupRemoved{})
+
+func (c SetGroup) decide(s State, _ Actor) (events []Event, err error) {
+	g := c.Group
 	old, exists := s.Groups[g.ID]
 	switch {
 	case !text.ValidID(string(g.ID)):
@@ -121,24 +124,24 @@ func (s State) areValidGroupMembers(members []GroupMember) bool {
 	return len(members) > 0
 }
 
-func decideRemoveGroup(s State, c RemoveGroup) []Event {
+func (c RemoveGroup) decide(s State, _ Actor) ([]Event, error) {
 	if _, ok := s.Groups[c.Group]; !ok {
-		return nil
+		return nil, nil
 	}
-	return []Event{GroupRemoved(c)}
+	return []Event{GroupRemoved(c)}, nil
 }
 
-func (s State) withGroup(g Group) State {
+func (e GroupSet) apply(s State) State {
 	groups := make(map[GroupID]Group, len(s.Groups)+1)
 	maps.Copy(groups, s.Groups)
 	s.Groups = groups
-	groups[g.ID] = g
+	groups[e.Group.ID] = e.Group
 	return s
 }
 
-func (s State) withoutGroup(id GroupID) State {
+func (e GroupRemoved) apply(s State) State {
 	s.Groups = maps.Clone(s.Groups)
-	delete(s.Groups, id)
+	delete(s.Groups, e.Group)
 	if len(s.Groups) == 0 {
 		s.Groups = nil // as after Restore
 	}

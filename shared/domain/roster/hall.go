@@ -34,13 +34,15 @@ type SetHall struct {
 	Remove bool          `json:"remove,omitempty"`
 }
 
-func (SetHall) isCommand() {}
+func (SetHall) requiredRole() Role { return Secretary }
 
 // HallSet is the event that adds or replaces a hall. An empty Name removes it.
 type HallSet Hall
 
 // Kind implements Event.
 func (HallSet) Kind() string { return "hall.set" }
+
+var _ = declareEvents(HallSet{})
 
 // HallNamed returns the hall with a name, or the zero Hall.
 func (s State) HallNamed(name string) Hall {
@@ -59,7 +61,7 @@ func (s State) SortedHalls() []Hall {
 	})
 }
 
-func decideSetHall(s State, c SetHall) ([]Event, error) {
+func (c SetHall) decide(s State, _ Actor) ([]Event, error) {
 	old, exists := s.Halls[c.ID]
 	name, ok := text.CleanLine(c.Name, 1, org.MaxText)
 	given := cmp.Or(c.Plan, &old.Plan)
@@ -88,7 +90,7 @@ func decideSetHall(s State, c SetHall) ([]Event, error) {
 	return []Event{HallSet{ID: c.ID, Name: name, Plan: plan}}, nil
 }
 
-func (s State) withHall(e HallSet) State {
+func (e HallSet) apply(s State) State {
 	halls := map[HallID]Hall{}
 	maps.Copy(halls, s.Halls)
 	halls[e.ID] = Hall(e)

@@ -36,7 +36,7 @@ type SetList struct {
 	Defaults bool     `json:"defaults,omitempty"`
 }
 
-func (SetList) isCommand() {}
+func (SetList) requiredRole() Role { return Secretary }
 
 // ListSet is the event that replaces the entries of an autocomplete list. If Defaults is true, it removes the room's
 // custom entries, so the built-in entries apply again.
@@ -49,7 +49,9 @@ type ListSet struct {
 // Kind implements Event.
 func (ListSet) Kind() string { return "list.set" }
 
-func decideSetList(s State, c SetList) ([]Event, error) {
+var _ = declareEvents(ListSet{})
+
+func (c SetList) decide(s State, _ Actor) ([]Event, error) {
 	if !slices.Contains(ListNames(), c.List) {
 		return nil, &Refusal{"invalid", "list"}
 	}
@@ -89,7 +91,7 @@ func decideSetList(s State, c SetList) ([]Event, error) {
 	return []Event{ListSet{List: c.List, Entries: entries}}, nil
 }
 
-func (s State) withList(e ListSet) State {
+func (e ListSet) apply(s State) State {
 	s.AutocompleteLists = maps.Clone(s.AutocompleteLists)
 	switch {
 	case e.Defaults:

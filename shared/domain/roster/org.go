@@ -26,8 +26,8 @@ type LockPerson struct {
 // ErrAccountProtected refuses a unit's administrator an account that only somebody above them may manage.
 var ErrAccountProtected = &Refusal{"account_protected", "person"}
 
-func (ChangeOrg) isCommand()  {}
-func (LockPerson) isCommand() {}
+func (ChangeOrg) requiredRole() Role  { return Administrator }
+func (LockPerson) requiredRole() Role { return Administrator }
 
 // OrgChanged is the event that edits the units, positions and standing bodies.
 type OrgChanged struct{ org.Change }
@@ -45,6 +45,8 @@ func (OrgChanged) Kind() string { return "org.changed" }
 
 // Kind implements Event.
 func (PersonLocked) Kind() string { return "person.locked" }
+
+var _ = declareEvents(OrgChanged{}, PersonLocked{})
 
 // ScopeOf returns the part of the organization that an actor may change.
 func (s State) ScopeOf(a Actor) org.Scope {
@@ -77,34 +79,10 @@ func (s State) MayManageAccount(a Actor, person PersonID) bool {
 	return ok
 }
 
-// mayActForUnit reports whether a command is open to an actor who does not administer the room.
-func (s State) mayActForUnit(a Actor, c Command) bool {
-	by := s.ScopeOf(a)
-	switch c := c.(type) {
-	case ChangeOrg:
-		return true // org.Decide checks the scope
-	case LockPerson:
-		return s.MayManageAccount(a, c.Person)
-	case SetPerson:
-		if c.Person.HasAnyRole() || c.Person.Kind == KindProjector || c.Person.IsOutsider() {
-			return false
-		}
-		if _, exists := s.People[c.Person.ID]; exists {
-			return s.MayManageAccount(a, c.Person.ID)
-		}
+// isOpenTo admits everybody, because org.Decide checks the sender's scope.
+func (ChangeOrg) isOpenTo(State, Actor) bool { return true }
 
-		if len(c.Positions) == 0 {
-			unit, _ := s.Org.FindUnit(c.Person.Unit)
-			return s.Org.MayManage(by, unit.ID)
-		}
-
-		return !slices.ContainsFunc(c.Positions, func(p org.Position) bool { return !s.Org.MayManage(by, p.Unit) })
-	}
-
-	return false
-}
-
-func decideChangeOrg(s State, a Actor, c ChangeOrg) ([]Event, error) {
+func (c ChangeOrg) decide(s State, a Actor) ([]Event, error) {
 	change, err := org.Decide(s.Org, s.ScopeOf(a), c.Change)
 	switch {
 	case err != nil || change.IsEmpty():
@@ -187,7 +165,9 @@ func (s State) checkReferences(c org.Change) error {
 	return nil
 }
 
-func decideLockPerson(s State, a Actor, c LockPerson) ([]Event, error) {
+func (c LockPerson) isOpenTo(s State, a Actor) bool { return s.MayManageAccount(a, c.Person) }
+
+func (c LockPerson) decide(s State, a Actor) ([]Event, error) {
 	p, ok := s.People[c.Person]
 	by := s.ScopeOf(a)
 
@@ -214,7 +194,7 @@ func decideLockPerson(s State, a Actor, c LockPerson) ([]Event, error) {
 	return []Event{event}, nil
 }
 
-func (s State) withLock(e PersonLocked) State {
+func (e PersonLocked) apply(s State) State {
 	s.Locked = withEntry(s.Locked, e.Person, e.On)
 	s.LockedByUnit = withEntry(s.LockedByUnit, e.Person, e.Unit)
 	return s

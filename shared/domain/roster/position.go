@@ -10,7 +10,7 @@ import (
 // BeginDay is the server's daily command to show the positions that apply today.
 type BeginDay struct{}
 
-func (BeginDay) isCommand() {}
+func (BeginDay) requiredRole() Role { return Administrator }
 
 // DayBegun is the event that sets State.Day.
 type DayBegun struct {
@@ -19,6 +19,15 @@ type DayBegun struct {
 
 // Kind implements Event.
 func (DayBegun) Kind() string { return "day.begun" }
+
+var _ = declareEvents(DayBegun{})
+
+func (BeginDay) decide(s State, a Actor) ([]Event, error) { return s.advanceDay(a.Today, nil), nil }
+
+func (e DayBegun) apply(s State) State {
+	s.Day = e.Day
+	return s.withDerivedPositions()
+}
 
 // PersonOn returns a person with the title and unit that apply on a day, or the zero Person for an unknown ID.
 func (s State) PersonOn(person PersonID, day org.Date) Person {
@@ -48,8 +57,9 @@ func (s State) withDerivedPositions() State {
 	return s
 }
 
-// withOrgChange applies a change. Unless it edits units, it affects only the people whom it names.
-func (s State) withOrgChange(c org.Change) State {
+// apply affects only the people whom the change names, unless it edits units.
+func (e OrgChanged) apply(s State) State {
+	c := e.Change
 	s.Org = org.Apply(s.Org, c)
 	if len(c.Units) > 0 {
 		return s.withDerivedPositions()

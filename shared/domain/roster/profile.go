@@ -11,7 +11,7 @@ type SetProfile struct {
 	Profile security.Profile `json:"profile"`
 }
 
-func (SetProfile) isCommand() {}
+func (SetProfile) requiredRole() Role { return Administrator }
 
 // ProfileSet is the event that changes the room's security profile.
 type ProfileSet SetProfile
@@ -19,7 +19,9 @@ type ProfileSet SetProfile
 // Kind implements Event.
 func (ProfileSet) Kind() string { return "profile.set" }
 
-func decideSetProfile(s State, c SetProfile) ([]Event, error) {
+var _ = declareEvents(ProfileSet{})
+
+func (c SetProfile) decide(s State, _ Actor) ([]Event, error) {
 	switch {
 	case !slices.Contains(security.Profiles(), c.Profile):
 		return nil, &Refusal{"invalid", "profile"}
@@ -27,4 +29,9 @@ func decideSetProfile(s State, c SetProfile) ([]Event, error) {
 		return nil, nil
 	}
 	return []Event{ProfileSet(c)}, nil
+}
+
+func (e ProfileSet) apply(s State) State {
+	s.Profile = e.Profile
+	return s
 }

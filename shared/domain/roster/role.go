@@ -96,12 +96,3 @@ func (p Person) normalizeRoles() (Person, error) {
 	}
 	return p.WithRoles(p.HeldRoles()...), nil
 }
-
-// requiredRole returns the role that may send a command.
-func requiredRole(c Command) Role {
-	switch c.(type) {
-	case SetList, SetEmblem, SetGroup, RemoveGroup, SetHall, SetRule, RemoveRule, SetDaysOff, RemoveDaysOff:
-		return Secretary
-	}
-	return Administrator
-}

@@ -72,8 +72,8 @@ type RemoveRule struct {
 	Rule RuleID `json:"rule"`
 }
 
-func (SetRule) isCommand()    {}
-func (RemoveRule) isCommand() {}
+func (SetRule) requiredRole() Role    { return Secretary }
+func (RemoveRule) requiredRole() Role { return Secretary }
 
 // Rule events, all at version 1.
 type (
@@ -93,6 +93,8 @@ func (RuleSet) Kind() string { return "rule.set" }
 // Kind implements Event.
 func (RuleRemoved) Kind() string { return "rule.removed" }
 
+var _ = declareEvents(RuleSet{}, RuleRemoved{})
+
 // SortedVotingRules returns the committee's rules ordered by name, then ID.
 func (s State) SortedVotingRules() []Rule {
 	return slices.SortedStableFunc(maps.Values(s.VotingRules), func(a, b Rule) int {
@@ -100,11 +102,11 @@ func (s State) SortedVotingRules() []Rule {
 	})
 }
 
-func decideSetRule(s State, r Rule) ([]Event, error) {
-	old, exists := s.VotingRules[r.ID]
-	given := r.Version
+func (c SetRule) decide(s State, _ Actor) ([]Event, error) {
+	old, exists := s.VotingRules[c.Rule.ID]
+	given := c.Rule.Version
 
-	r, err := r.normalize()
+	r, err := c.Rule.normalize()
 	if err != nil {
 		return nil, err
 	}
@@ -125,7 +127,7 @@ func decideSetRule(s State, r Rule) ([]Event, error) {
 	return []Event{RuleSet{r}}, nil
 }
 
-func decideRemoveRule(s State, c RemoveRule) ([]Event, error) {
+func (c RemoveRule) decide(s State, _ Actor) ([]Event, error) {
 	if _, ok := s.VotingRules[c.Rule]; !ok {
 		return nil, nil
 	}
@@ -186,17 +188,17 @@ func isValidDate(s string) bool {
 	return s[5:7] >= "01" && s[5:7] <= "12" && s[8:] >= "01" && s[8:] <= "31" && s[:4] > "0000"
 }
 
-func (s State) withRule(r Rule) State {
+func (e RuleSet) apply(s State) State {
 	s.VotingRules = maps.Clone(s.VotingRules)
 	if s.VotingRules == nil {
 		s.VotingRules = map[RuleID]Rule{}
 	}
-	s.VotingRules[r.ID] = r
+	s.VotingRules[e.Rule.ID] = e.Rule
 	return s
 }
 
-func (s State) withoutRule(id RuleID) State {
+func (e RuleRemoved) apply(s State) State {
 	s.VotingRules = maps.Clone(s.VotingRules)
-	delete(s.VotingRules, id)
+	delete(s.VotingRules, e.Rule)
 	return s
 }
