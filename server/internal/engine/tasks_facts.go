@@ -86,18 +86,9 @@ func (r *taskResolver) fillTrustedTaskFields(ctx context.Context, person roster.
 		c.By.Person = person.ID
 		err = r.fillPartiesFromRoster("by", &c.By)
 		return c, err
-	case task.Report:
-		c.Files, err = r.fillTaskFileMetadata(ctx, person.ID, c.Files)
-		return c, err
-	case task.Ask:
-		c.Files, err = r.fillTaskFileMetadata(ctx, person.ID, c.Files)
-		return c, err
-	case task.Answer:
-		c.Files, err = r.fillTaskFileMetadata(ctx, person.ID, c.Files)
-		return c, err
-	case task.Submit:
-		c.Files, err = r.fillTaskFileMetadata(ctx, person.ID, c.Files)
-		return c, err
+	case task.MessageCommand:
+		files, err := r.fillTaskFileMetadata(ctx, person.ID, c.AttachedFiles())
+		return c.WithFiles(files), err
 	}
 
 	return c, nil
@@ -105,17 +96,9 @@ func (r *taskResolver) fillTrustedTaskFields(ctx context.Context, person roster.
 
 // filesOf returns the files that a command adds to a task.
 func filesOf(c task.Command) []task.File {
-	switch c := c.(type) {
-	case task.Report:
-		return c.Files
-	case task.Ask:
-		return c.Files
-	case task.Answer:
-		return c.Files
-	case task.Submit:
-		return c.Files
+	if c, ok := c.(task.MessageCommand); ok {
+		return c.AttachedFiles()
 	}
-
 	return nil
 }
 

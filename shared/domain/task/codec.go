@@ -10,46 +10,6 @@ import (
 	"phonghop/shared/domain/meeting"
 )
 
-// eventTypeByKind maps each event kind (version 1) to its type.
-var eventTypeByKind = indexByKind[Body](
-	Assigned{},
-	SubtaskAssigned{},
-	TaskAccepted{},
-	Reported{},
-	Asked{},
-	Answered{},
-	ExtensionRequested{},
-	DueSet{},
-	ReassignRequested{},
-	Reassigned{},
-	Declined{},
-	TaskSubmitted{},
-	TaskConfirmed{},
-	Returned{},
-	TaskWithdrawn{},
-	Amended{},
-	RemindersSet{},
-	TakenOver{},
-	PersonRemoved{},
-	Shown{},
-	Hidden{},
-)
-
-// commandTypeByKind maps each command kind that clients may send to its Go type. Server-only commands are not in the
-// map, so they cannot be decoded.
-var commandTypeByKind = indexByKind[Command](
-	Assign{}, Accept{}, Report{}, Ask{}, Answer{}, SetDue{}, Reassign{}, Decline{}, Submit{}, Confirm{}, Return{}, Withdraw{}, Amend{},
-	SetReminders{}, TakeOver{},
-)
-
-func indexByKind[T interface{ Kind() string }](all ...T) map[string]reflect.Type {
-	out := make(map[string]reflect.Type, len(all))
-	for _, x := range all {
-		out[x.Kind()] = reflect.TypeOf(x)
-	}
-	return out
-}
-
 // UnknownBody is an event of an unknown kind or version, written by a newer program. Apply skips it, and it is
 // re-encoded unchanged.
 type UnknownBody struct{ meeting.Envelope }

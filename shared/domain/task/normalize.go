@@ -148,19 +148,3 @@ func (f *File) normalize() error {
 func (msg Message) matches(s HistoryStep) bool {
 	return msg.Text == s.Text && slices.Equal(msg.Files, s.Files)
 }
-
-// messageOf returns a copy of the event's message, or an empty one.
-func messageOf(b Body) *Message {
-	switch b := b.(type) {
-	case Reported:
-		return &b.Message
-	case Asked:
-		return &b.Message
-	case Answered:
-		return &b.Message
-	case TaskSubmitted:
-		return &b.Message
-	}
-
-	return &Message{}
-}
