@@ -45,7 +45,7 @@ func (a *FileAccess) findReasonsPersonMayUseFile(
 	id string,
 	cmd meeting.Command,
 ) (*fileAccessProof, error) {
-	hash := hashOfAddedFile(cmd)
+	hash, _ := addedFile(cmd)
 	if hash == "" {
 		return nil, nil //nolint:nilnil // the command names no file
 	}
@@ -96,20 +96,12 @@ func (a *FileAccess) findReasonsPersonMayUseFile(
 	return proof, nil
 }
 
-// hashOfAddedFile returns the hash of the file that a command adds to a meeting, or "".
-func hashOfAddedFile(cmd meeting.Command) string {
-	switch c := cmd.(type) {
-	case meeting.AttachDocument:
-		return c.Hash
-	case meeting.ReplaceDocument:
-		return c.Hash
-	case meeting.Submit:
-		return c.Hash
-	case meeting.AnswerConsultation:
-		return c.File.Hash
+// addedFile returns the hash of the file that a command adds to a meeting.
+func addedFile(cmd meeting.Command) (hash string, ok bool) {
+	if c, ok := cmd.(meeting.FileCommand); ok {
+		return c.AddedFile()
 	}
-
-	return ""
+	return "", false
 }
 
 // mayCopyFrom reports whether a person who may read a file in a meeting may also add it to another one. Only the

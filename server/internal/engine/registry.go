@@ -347,31 +347,22 @@ func (reg *Registry) fillTrustedFields(
 		c.Participant = c.Participant.WithDetailsOf(p)
 		return c, nil
 	case meeting.AttachDocument:
-		f, err := lookUpFileInfo(ctx, reg.options.Files, c.Hash)
-		c.Pages = f.PageCount
-		c.Bytes = f.SizeBytes
 		c.Handling = reg.confidential.inheritHandling(c.Handling, c.Hash)
-		return c, err
-	case meeting.ReplaceDocument:
-		f, err := lookUpFileInfo(ctx, reg.options.Files, c.Hash)
-		c.Pages = f.PageCount
-		c.Bytes = f.SizeBytes
-		return c, err
-	case meeting.AnswerConsultation:
-		if c.File.Hash != "" {
-			f, err := lookUpFileInfo(ctx, reg.options.Files, c.File.Hash)
-			c.File.Pages = f.PageCount
-			c.File.Bytes = f.SizeBytes
-			return c, err
-		}
-	case meeting.Submit:
-		f, err := lookUpFileInfo(ctx, reg.options.Files, c.Hash)
-		c.Pages = f.PageCount
-		c.Bytes = f.SizeBytes
-		return c, err
+		return reg.fillFileSize(ctx, c)
 	}
 
-	return c, nil
+	return reg.fillFileSize(ctx, c)
+}
+
+// fillFileSize sets the size of the file that a command adds. It returns other commands unchanged.
+func (reg *Registry) fillFileSize(ctx context.Context, c meeting.Command) (meeting.Command, error) {
+	hash, ok := addedFile(c)
+	if !ok {
+		return c, nil
+	}
+
+	f, err := lookUpFileInfo(ctx, reg.options.Files, hash)
+	return c.(meeting.FileCommand).WithFileSize(f.PageCount, f.SizeBytes), err
 }
 
 // lookUpFileInfo returns a refusal if there is no such file.

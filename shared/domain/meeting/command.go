@@ -9,6 +9,15 @@ import (
 // Command is a request to change a meeting. Kind has the form "noun.verb", in the imperative.
 type Command interface{ Kind() string }
 
+// FileCommand is a client's command that can add a file to a meeting. The server checks that the sender may use the file, and
+// does not trust the size that the client states.
+type FileCommand interface {
+	// AddedFile returns the file's hash. ok is false if the file is optional and absent.
+	AddedFile() (hash string, ok bool)
+	// WithFileSize returns a copy of the command with the file's true size.
+	WithFileSize(pages int, bytes int64) Command
+}
+
 // command holds the rules of the command C. Decide refuses a client's command, in this order, if the sender may not see the
 // meeting; if the purpose does not fit; if the meeting is cancelled, closed or discarded; if the sender is a projector of the room;
 // and if by refuses. The optional fields state the exceptions.

@@ -42,6 +42,16 @@ func (AnswerConsultation) Kind() string { return "consultation.answer" }
 func (AttachAnswerForm) Kind() string   { return "consultation.attach_answer_form" }
 func (AnswerRecorded) Kind() string     { return "consultation.answer_recorded" }
 
+// AddedFile implements FileCommand.
+func (c AnswerConsultation) AddedFile() (string, bool) { return c.File.Hash, c.File.Hash != "" }
+
+// WithFileSize implements FileCommand.
+func (c AnswerConsultation) WithFileSize(pages int, bytes int64) Command {
+	c.File.Pages = pages
+	c.File.Bytes = bytes
+	return c
+}
+
 var (
 	_ = declare(command[AnswerConsultation]{decide: (*decision).answerConsultation, purposes: polls})
 	_ = declare(command[AttachAnswerForm]{purposes: polls, byServer: (*decision).attachAnswerForm})

@@ -197,6 +197,26 @@ func (DocumentRetitled) Kind() string { return "document.retitled" }
 func (DocumentMoved) Kind() string    { return "document.moved" }
 func (DocumentRemoved) Kind() string  { return "document.removed" }
 
+// AddedFile implements FileCommand.
+func (c AttachDocument) AddedFile() (string, bool) { return c.Hash, true }
+
+// WithFileSize implements FileCommand.
+func (c AttachDocument) WithFileSize(pages int, bytes int64) Command {
+	c.Pages = pages
+	c.Bytes = bytes
+	return c
+}
+
+// AddedFile implements FileCommand.
+func (c ReplaceDocument) AddedFile() (string, bool) { return c.Hash, true }
+
+// WithFileSize implements FileCommand.
+func (c ReplaceDocument) WithFileSize(pages int, bytes int64) Command {
+	c.Pages = pages
+	c.Bytes = bytes
+	return c
+}
+
 var (
 	_ = declare(command[AttachDocument]{
 		decide:   (*decision).attachDocument,

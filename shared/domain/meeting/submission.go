@@ -95,6 +95,16 @@ func (SubmitterReminded) Kind() string   { return "submission.submitter_reminded
 func (Submitted) Kind() string           { return "submission.submitted" }
 func (SubmissionResolved) Kind() string  { return "submission.resolved" }
 
+// AddedFile implements FileCommand.
+func (c Submit) AddedFile() (string, bool) { return c.Hash, true }
+
+// WithFileSize implements FileCommand.
+func (c Submit) WithFileSize(pages int, bytes int64) Command {
+	c.Pages = pages
+	c.Bytes = bytes
+	return c
+}
+
 var (
 	_ = declare(command[RequestSubmission]{decide: (*decision).requestSubmission})
 	_ = declare(command[RemindSubmitter]{decide: (*decision).remindSubmitter})
